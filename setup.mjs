@@ -1,13 +1,12 @@
 #!/usr/bin/env node
-// Brings a fresh clone to life: plain JavaScript for any Node ≥ 18, because nothing is installed yet when it starts.
-//
-//   node setup.mjs [--tools] [--pages] -- SCRIPT [ARGS…]   installs what is missing, then runs SCRIPT under the pinned Node 24
-//   quoin [ARGS…]                                  the same for the command line (package.json "bin"; a link named quoin)
-//   quoin demo [-- OPTIONS…]                       the same for the demonstration
-//
-// Below somebody's node_modules the packages are npm's business, and what runs is `built/` (image/npm-package.ts).
-// --tools: the packages for checking and testing, too. --pages: the pages of webui/ are built first, from packages of their own there. npm itself records what it installed (node_modules/.package-lock.json),
-// so "is everything there?" is two files compared, needs no network, and holds for a tree that `npm install` made by hand.
+// Installs what a fresh clone lacks, then runs a script under the pinned Node 24. Plain JavaScript for any
+// Node ≥ 18, because nothing is installed yet when it starts. Usage: `node setup.mjs [--tools] [--pages] --
+// SCRIPT [ARGS…]`. Through a link named quoin (package.json "bin"), `quoin [ARGS…]` runs the command line and
+// `quoin demo [-- OPTIONS…]` the demo. --tools also installs the packages for checking and testing; --pages
+// first builds webui/, which has its own packages. When Quoin is installed under node_modules, npm manages
+// the packages and `built/` is run (image/npm-package.ts). Whether anything is missing is decided by
+// comparing package-lock.json with node_modules/.package-lock.json, which needs no network and also works
+// after a manual `npm install`.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
@@ -15,33 +14,40 @@ import { basename, delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = dirname(fileURLToPath(import.meta.url));
-/** A checkout has the sources; the npm package has only what was built of them. */
+/** A checkout has the sources; the npm package has only the built files. */
 const isCheckout = existsSync(join(root, "daemon"));
 const product = isCheckout ? root : join(root, "built");
 const nodePackage = `node-linux-${process.arch}`;
 const pinnedNode = findNode();
-/** Folder of Node's compile cache; `daemon/main.ts` names the same. Known before Node starts, it need not load what strips types: 13 MB. */
+/**
+ * Folder of Node's compile cache; `daemon/main.ts` names the same one. Setting it before Node starts saves
+ * loading the type stripper, which takes 13 MB.
+ */
 const compileCache = join(product, "node_modules", ".cache", "node");
 
 main(process.argv.slice(2));
 
 function main(argv) {
-  const { tools, pages, script, args } = asked(argv);
+  const { tools, pages, script, args } = parseArguments(argv);
   if (process.platform !== "linux" || !["x64", "arm64"].includes(process.arch)) {
-    stop(`Quoin runs on Linux on x64 or arm64 processors; this is ${process.platform} on ${process.arch}.`);
+    exitWithError(
+      `Quoin runs on Linux on x64 or arm64 processors; this is ${process.platform} on ${process.arch}.`,
+    );
   }
   if (isCheckout) {
     install(root, tools);
     if (pages) buildPages();
   } else {
     if (!existsSync(pinnedNode))
-      stop(`npm left out ${nodePackage}, on which Quoin runs. Install Quoin again with --include=optional.`);
+      exitWithError(
+        `npm left out ${nodePackage}, on which Quoin runs. Install Quoin again with --include=optional.`,
+      );
     if (!existsSync(product)) buildPackage();
   }
   execute([join(product, isCheckout ? script : script.replace(/\.ts$/, ".js")), ...args]);
 }
 
-/** npm puts the packages of an installed package beside it or further up. */
+/** Finds the pinned Node. For an installed package, npm may have put it in a parent folder's node_modules. */
 function findNode() {
   const inside = (folder) => join(folder, "node_modules", nodePackage, "bin", "node");
   let folder = root;
@@ -49,7 +55,7 @@ function findNode() {
   return inside(folder);
 }
 
-function asked(argv) {
+function parseArguments(argv) {
   if (basename(process.argv[1]) === "quoin") {
     if (argv[0] !== "demo") return { tools: false, pages: false, script: "daemon/main.ts", args: argv };
     return {
@@ -67,7 +73,7 @@ function asked(argv) {
     script === undefined ||
     options.some((option) => option !== "--tools" && option !== "--pages")
   ) {
-    stop(
+    exitWithError(
       "Usage: node setup.mjs [--tools] [--pages] -- SCRIPT [ARGS…]   (npm run demo, npm test and the other npm scripts call it)",
       2,
     );
@@ -80,27 +86,29 @@ function asked(argv) {
   };
 }
 
-/** Installs the packages of a folder's package.json. */
+/** Installs the packages of a folder's package.json, unless they are all present. */
 function install(folder, tools) {
-  const wanted = packages(folder, "package-lock.json");
-  if (wanted === undefined)
-    stop(
+  const locked = readLockedPackages(folder, "package-lock.json");
+  if (locked === undefined)
+    exitWithError(
       `${join(folder, "package-lock.json")} is missing or not readable: take it from the repository again.`,
     );
-  const present = packages(folder, "node_modules/.package-lock.json") ?? {};
+  const present = readLockedPackages(folder, "node_modules/.package-lock.json") ?? {};
   const pinned =
-    wanted[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version &&
+    locked[`node_modules/${nodePackage}`]?.version === present[`node_modules/${nodePackage}`]?.version &&
     existsSync(pinnedNode);
-  const isThere = ([path, entry]) =>
+  const isSatisfied = ([path, entry]) =>
     path === "" ||
     entry.optional === true ||
     (entry.dev === true && !tools) ||
     present[path]?.version === entry.version;
-  if (pinned && Object.entries(wanted).every(isThere) && !lacksNewOptional(folder, wanted, present)) return;
-  // A tree that has the tools keeps them when only the product's packages changed.
+  if (pinned && Object.entries(locked).every(isSatisfied) && !lacksNewOptional(folder, locked, present))
+    return;
+  // If the tools are installed already, keep them.
   const keepTools = tools || Object.values(present).some((entry) => entry.dev === true);
-  const what = folder === root ? `packages${keepTools ? " and tools" : ""}` : "what the pages are built from";
-  process.stderr.write(`quoin: installing ${what} (only this once)\n`);
+  const description =
+    folder === root ? `packages${keepTools ? " and tools" : ""}` : "what the pages are built from";
+  process.stderr.write(`quoin: installing ${description} (only this once)\n`);
   const flags = [
     "install",
     "--no-save",
@@ -111,48 +119,57 @@ function install(folder, tools) {
     keepTools ? "--include=dev" : "--omit=dev",
   ];
   const npm = process.env.npm_execpath; // set when an npm script called us
-  const [program, before] = npm?.endsWith("npm-cli.js") ? [process.execPath, [npm]] : ["npm", []];
-  // Not `npm ci`: it refuses a lock file whose platform packages a registry lacks. Standard output stays free for the script.
-  const npmRun = spawnSync(program, [...before, ...flags], {
+  const [program, npmArgs] = npm?.endsWith("npm-cli.js") ? [process.execPath, [npm]] : ["npm", []];
+  // Not `npm ci`: it refuses a lock file whose platform packages a registry lacks. Standard output stays free
+  // for the script.
+  const npmRun = spawnSync(program, [...npmArgs, ...flags], {
     cwd: folder,
     stdio: ["ignore", 2, 2],
     env: cleanEnvironment(),
   });
   if (npmRun.status !== 0 || !existsSync(pinnedNode)) {
-    const why =
+    const reason =
       npmRun.error?.message ??
       (npmRun.status === 0 ? `${nodePackage} did not arrive` : `npm ended with code ${npmRun.status}`);
-    stop(
-      `Quoin's packages could not be installed (${why}). This needs the network once; run the same command again when it is there.`,
+    exitWithError(
+      `Quoin's packages could not be installed (${reason}). This needs the network once; run the same command again when it is there.`,
     );
   }
 }
 
-/** Says whether an update of the checkout named an optional package that npm has not tried yet. One that did not come is not asked for again. */
-function lacksNewOptional(folder, wanted, present) {
-  const paths = Object.keys(wanted[""]?.optionalDependencies ?? {}).map((name) => `node_modules/${name}`);
+/**
+ * Says whether an update of the checkout added an optional package that npm has not tried yet. A package that
+ * failed to install is not retried.
+ */
+function lacksNewOptional(folder, locked, present) {
+  const paths = Object.keys(locked[""]?.optionalDependencies ?? {}).map((name) => `node_modules/${name}`);
   const changedAt = (file) => statSync(join(folder, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   return (
-    paths.some((path) => wanted[path]?.cpu === undefined && present[path] === undefined) &&
+    paths.some((path) => locked[path]?.cpu === undefined && present[path] === undefined) &&
     changedAt("package-lock.json") > changedAt("node_modules/.package-lock.json")
   );
 }
 
-/** Does nothing where they are built as their sources stand. */
+/** Builds the web pages; does nothing if they are up to date. */
 function buildPages() {
   install(join(root, "webui"), false);
   const built = spawnSync(pinnedNode, [join(root, "webui/build.ts")], {
     stdio: ["ignore", 2, 2],
-    env: environment(),
+    env: scriptEnvironment(),
   });
-  if (built.status !== 0) stop(`The pages could not be built (the builder ended with code ${built.status}).`);
+  if (built.status !== 0)
+    exitWithError(`The pages could not be built (the builder ended with code ${built.status}).`);
 }
 
-/** Builds a package that npm took from git without running scripts: asked to pack the same commit, npm builds it. */
+/**
+ * Builds a package that npm installed from git without running scripts, by having npm pack the same commit,
+ * which builds it.
+ */
 function buildPackage() {
-  const source = packages(dirname(root), ".package-lock.json")?.["node_modules/quoin"]?.resolved ?? "";
+  const source =
+    readLockedPackages(dirname(root), ".package-lock.json")?.["node_modules/quoin"]?.resolved ?? "";
   const again = "Install Quoin again with --ignore-scripts=false.";
-  if (!source.startsWith("git")) stop(`This package was made without its built files. ${again}`);
+  if (!source.startsWith("git")) exitWithError(`This package was made without its built files. ${again}`);
   process.stderr.write("quoin: building, because npm ran no scripts when it installed (only this once)\n");
   const folder = mkdtempSync(join(tmpdir(), "quoin-build-"));
   const options = { cwd: folder, stdio: ["ignore", 2, 2], env: cleanEnvironment() };
@@ -164,11 +181,11 @@ function buildPackage() {
     options,
   );
   rmSync(folder, { recursive: true, force: true });
-  if (unpacked.status !== 0) stop(`Quoin could not be built. ${again}`);
+  if (unpacked.status !== 0) exitWithError(`Quoin could not be built. ${again}`);
 }
 
-/** path → entry, as npm's lock files record it; undefined when there is none. */
-function packages(folder, file) {
+/** Reads the entries of an npm lock file, by path. Returns undefined if the file is missing or unreadable. */
+function readLockedPackages(folder, file) {
   try {
     return JSON.parse(readFileSync(join(folder, file), "utf8")).packages;
   } catch {
@@ -176,7 +193,10 @@ function packages(folder, file) {
   }
 }
 
-/** npm hands its own options to the scripts it runs as npm_config_…; a nested npm must not obey `--omit`, `--json` or `--global` meant for the outer one. */
+/**
+ * The environment for a nested npm. npm passes its options to scripts as npm_config_…, and the nested one
+ * must not obey `--omit`, `--json` or `--global` meant for the outer one.
+ */
 function cleanEnvironment() {
   return Object.fromEntries(
     Object.entries(process.env).filter(
@@ -186,9 +206,9 @@ function cleanEnvironment() {
   );
 }
 
-function environment() {
+function scriptEnvironment() {
   const bin = join(root, "node_modules", ".bin");
-  // One heap for what is not JavaScript: each thread's own would keep its largest size, 20 MB of an idle box.
+  // Use one malloc arena: per-thread arenas keep their peak size, which costs an idle box 20 MB.
   return {
     NODE_COMPILE_CACHE: compileCache,
     MALLOC_ARENA_MAX: "1",
@@ -198,19 +218,20 @@ function environment() {
 }
 
 function execute(argv) {
-  const env = environment();
-  // The pinned Node can become the script: one process, so a signal meant for it reaches it.
+  const env = scriptEnvironment();
+  // Replace this process if possible, so that signals reach the script directly.
   if (typeof process.execve === "function") process.execve(pinnedNode, [pinnedNode, ...argv], env);
   const child = spawn(pinnedNode, argv, { stdio: "inherit", env });
-  const passed = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
-  for (const signal of passed) process.on(signal, () => signal !== "SIGINT" && child.kill(signal)); // a terminal's Ctrl-C reaches the child by itself
+  const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
+  // a terminal's Ctrl-C already reaches the child directly
+  for (const signal of signals) process.on(signal, () => signal !== "SIGINT" && child.kill(signal));
   child.on("error", (error) =>
-    stop(`${pinnedNode} does not start (${error.message}): it needs a Linux with glibc ≥ 2.28.`),
+    exitWithError(`${pinnedNode} does not start (${error.message}): it needs a Linux with glibc ≥ 2.28.`),
   );
   child.on("exit", (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)));
 }
 
-function stop(sentence, code = 1) {
-  process.stderr.write(`${sentence}\n`);
+function exitWithError(message, code = 1) {
+  process.stderr.write(`${message}\n`);
   process.exit(code);
 }

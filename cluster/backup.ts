@@ -1,41 +1,42 @@
-// Writes a store as lines of text and reads it back: one pinned revision, each line checked, the end marked, so that a cut or altered file
-// is refused.
+// Dumps a store as lines of text, and loads such a dump. A dump holds one revision, with a checksum on each
+// line and an end marker, so that a truncated or altered file is rejected.
 import { crc32 } from "node:zlib";
 import { lockDirectory } from "./data-lock.ts";
 import { type EmbeddedStore, openEmbeddedStore } from "./embedded-store.ts";
-import { fill, type Item } from "./store-move.ts";
-import { StoreDamaged, type Revision, type StateStore } from "./store.ts";
+import { type Revision, type StateStore, StoreDamaged } from "./store.ts";
+import { fillStore, type Item } from "./store-move.ts";
 
-/** Raised when a line's meaning changes; older ones stay readable. */
-const format = 1;
-/** Keys read at once: bounds memory and how long the store is kept from other work. */
-const page = 500;
+/** Raise this when the meaning of a line changes, and keep older formats readable. */
+const dumpFormat = 1;
+/** Keys read at a time. Bounds memory use and how long the store is kept from other work. */
+const pageSize = 500;
 /**
- * Writes the store as lines without their newline: a head, one per key in byte order, an end with the count.
- * Reads it as of now, or `at` a revision; throws RevisionCompacted when that is compacted during the dump.
+ * Yields the store as lines without newlines: a header, one line per key in byte order, and an end line with
+ * the count. Reads the current revision, or `at`; throws RevisionCompacted if that revision is compacted
+ * during the dump.
  */
-export async function* dump(
+export async function* dumpStore(
   store: Pick<StateStore, "range" | "status">,
   at?: Revision,
 ): AsyncGenerator<string> {
   const revision = at ?? (await store.status()).revision;
-  yield line({ quoin: "state", format, revision });
+  yield encodeLine({ quoin: "state", format: dumpFormat, revision });
   let count = 0;
   for (let after: string | undefined; ; ) {
     const { items } = await store.range("", {
       at: revision,
-      limit: page,
+      limit: pageSize,
       ...(after === undefined ? {} : { after }),
     });
-    for (const { key, value } of items) yield line({ key, value });
+    for (const { key, value } of items) yield encodeLine({ key, value });
     count += items.length;
     after = items.at(-1)?.key;
-    if (items.length < page) break;
+    if (items.length < pageSize) break;
   }
-  yield line({ end: count });
+  yield encodeLine({ end: count });
 }
 
-type Line = {
+type DumpLine = {
   quoin?: string;
   format?: number;
   revision?: Revision;
@@ -45,40 +46,41 @@ type Line = {
 };
 
 /**
- * Loads a dump into an empty store. The lines are checked as they come, so load into a store that is not in use yet, and throw it away when
- * this throws {@link StoreDamaged}. Revisions start anew: followers must hear of a new incarnation.
+ * Loads a dump into an empty store. Lines are checked while loading, so use a store that is not in service
+ * yet, and discard it if this throws {@link StoreDamaged}. Revisions restart, so followers must be given a
+ * new incarnation.
  */
-export async function load(
+export async function loadDump(
   store: StateStore,
   lines: AsyncIterable<string> | Iterable<string>,
 ): Promise<{ keys: number; revision: Revision }> {
   let revision = 0;
-  const { filled } = await fill(
+  const { filled } = await fillStore(
     store,
-    readDump(lines, (made) => (revision = made)),
+    readDump(lines, (dumpRevision) => (revision = dumpRevision)),
   );
   return { keys: filled, revision };
 }
 
 /**
- * Reads the keys of a dump, and of which revision it is.
- * Throws {@link StoreDamaged} where it is cut off, altered or of another kind: at its end at last.
+ * Yields the keys of a dump, and passes its revision to `onRevision`. Throws {@link StoreDamaged}, possibly
+ * only after the last key, if the dump is truncated, altered or in another format.
  */
 export async function* readDump(
   lines: AsyncIterable<string> | Iterable<string>,
-  madeAt: (revision: Revision) => void = () => undefined,
+  onRevision: (revision: Revision) => void = () => undefined,
 ): AsyncGenerator<Item> {
-  let head: Line | undefined;
+  let head: DumpLine | undefined;
   let ended = false;
   let count = 0;
   for await (const text of lines) {
-    const parsed = parse(text, count);
+    const parsed = parseLine(text, count);
     if (ended) throw new StoreDamaged("the backup goes on after its end");
     if (head === undefined) {
       head = parsed;
-      if (head.quoin !== "state" || head.format !== format)
+      if (head.quoin !== "state" || head.format !== dumpFormat)
         throw new StoreDamaged("this is not a backup that this version reads");
-      madeAt(head.revision ?? 0);
+      onRevision(head.revision ?? 0);
     } else if (parsed.end !== undefined) {
       if (parsed.end !== count)
         throw new StoreDamaged(`the backup ends after ${count} keys; it was made of ${parsed.end}`);
@@ -91,22 +93,23 @@ export async function* readDump(
   if (!ended) throw new StoreDamaged(`the backup is cut off after ${count} keys`);
 }
 
-function line(content: Line): string {
+function encodeLine(content: DumpLine): string {
   const text = JSON.stringify(content);
   return `${crc32(text).toString(16).padStart(8, "0")} ${text}`;
 }
 
-function parse(text: string, count: number): Line {
+function parseLine(text: string, count: number): DumpLine {
   const content = text.slice(9);
   if (text.slice(0, 8) !== crc32(content).toString(16).padStart(8, "0"))
     throw new StoreDamaged(`line ${count + 2} of the backup does not match its checksum`);
-  return JSON.parse(content) as Line;
+  return JSON.parse(content) as DumpLine;
 }
 
 /** Parts of the embedded engine that a restore needs. */
-export const restoring = {
+export const restoreEngine = {
   create: (directory: string): Promise<EmbeddedStore> => openEmbeddedStore({ directory, restoring: true }),
-  load: (store: EmbeddedStore, lines: AsyncIterable<string>): ReturnType<typeof load> => load(store, lines),
-  /** Locks this directory against other processes, a box's store included. Throws {@link InUse}. */
+  load: (store: EmbeddedStore, lines: AsyncIterable<string>): ReturnType<typeof loadDump> =>
+    loadDump(store, lines),
+  /** Locks a directory against other processes, including a running box. Throws {@link StoreInUse}. */
   lock: lockDirectory,
 };

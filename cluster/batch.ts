@@ -1,11 +1,14 @@
-// One transaction in the making: an overlay of what its commands write, and the keys below it that they read.
+// Collects commands into one transaction: an overlay of their writes, and the underlying keys that they read.
 import { checkKey, checkWrite } from "./draft.ts";
 import { type Revision, storeLimits, type Transaction } from "./store.ts";
 
 type KeyReader = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
 
-/** Limit of values in a transaction: etcd takes requests below 1.5 MB, with keys and framing. */
-const mostValueBytes = 1_000_000;
+/**
+ * Limit on the total size of a transaction's values. etcd accepts requests below 1.5 MB, including keys and
+ * framing.
+ */
+const maxValueBytes = 1_000_000;
 /** The revision of a value that is written earlier in this batch. */
 const inThisBatch: Revision = -1;
 
@@ -13,27 +16,31 @@ export class Batch {
   /** The last write of each key: one final operation per key. */
   readonly writes = new Map<string, string | undefined>();
   readonly #compares = new Map<string, Revision>();
-  readonly #below: KeyReader;
+  readonly #readBase: KeyReader;
   #valueBytes = 0;
 
-  constructor(below: KeyReader) {
-    this.#below = below;
+  constructor(readBase: KeyReader) {
+    this.#readBase = readBase;
   }
 
   readonly read: KeyReader = (key) => {
-    if (this.writes.size === 0 || !this.writes.has(key)) return this.#below(key);
+    if (this.writes.size === 0 || !this.writes.has(key)) return this.#readBase(key);
     const value = this.writes.get(key);
     return value === undefined ? undefined : { value, revision: inThisBatch };
   };
 
-  /** False, and nothing added, when the transaction would grow beyond what a store takes. Throws TypeError for what no store takes. */
+  /**
+   * Adds a command's reads and writes. Returns false and adds nothing if the transaction would exceed the
+   * store's limits. Throws TypeError for an invalid key or value.
+   */
   add(reads: ReadonlyMap<string, Revision>, writes: ReadonlyMap<string, string | undefined>): boolean {
-    // Refuses the one command with a bad key: in the store it would fail the whole batch.
+    // Check keys now so that only this command fails; in the store a bad key would fail the whole batch.
     for (const key of reads.keys()) checkKey(key);
     for (const [key, value] of writes) checkWrite(key, value);
     if (!this.#fits(reads, writes)) return false;
     for (const [key, revision] of reads) {
-      // A key that this batch writes was read from the overlay: the command that wrote it answers for the former value.
+      // A key that this batch writes was read from the overlay and needs no compare: the command that wrote
+      // it compares the earlier value if it has to.
       if (!this.writes.has(key)) this.#compares.set(key, revision);
     }
     for (const [key, value] of writes) this.writes.set(key, value);
@@ -56,19 +63,19 @@ export class Batch {
   #fits(reads: ReadonlyMap<string, Revision>, writes: ReadonlyMap<string, string | undefined>): boolean {
     let valueBytes = this.#valueBytes;
     for (const value of writes.values()) valueBytes += value === undefined ? 0 : Buffer.byteLength(value);
-    // The sizes of the union are bounded by their sum; only when that is too much are the keys looked at.
+    // The sum of the sizes is an upper bound of the union, so count the union only if the sum is too large.
     const fits =
-      valueBytes <= mostValueBytes &&
+      valueBytes <= maxValueBytes &&
       (this.#compares.size + reads.size <= storeLimits.operations ||
-        union(this.#compares, reads) <= storeLimits.operations) &&
+        unionSize(this.#compares, reads) <= storeLimits.operations) &&
       (this.writes.size + writes.size <= storeLimits.operations ||
-        union(this.writes, writes) <= storeLimits.operations);
+        unionSize(this.writes, writes) <= storeLimits.operations);
     if (fits) this.#valueBytes = valueBytes;
     return fits;
   }
 }
 
-function union(a: ReadonlyMap<string, unknown>, b: ReadonlyMap<string, unknown>): number {
+function unionSize(a: ReadonlyMap<string, unknown>, b: ReadonlyMap<string, unknown>): number {
   let size = a.size;
   for (const key of b.keys()) if (!a.has(key)) size++;
   return size;

@@ -1,40 +1,42 @@
-// The file under the embedded store: the keys, their history and the summary; one draft written and made durable at a time. Room for a
-// commit is checked first: LMDB's library breaks its own heap when it runs out of room amid one.
-import { sumOf } from "./record-checksum.ts";
+// The embedded store's data file: the keys, their history and the summary. Writes and syncs one draft at a
+// time. Free space is checked before each commit, because the LMDB library corrupts its heap if it runs out
+// of space during one.
+
+import { dataFilePath, witnessFilePath } from "./data-file-check.ts";
 import type { Draft } from "./draft.ts";
 import { LmdbFile, type RecordWrite } from "./lmdb-file.ts";
-import { dataFile, witnessFile } from "./data-file-check.ts";
+import { storedChecksumOf } from "./record-checksum.ts";
 import {
   decodeSummary,
   decodeVersion,
+  type Entry,
   emptySummary,
   encodeSummary,
-  type Entry,
   entryName,
   type KeyChange,
   type Summary,
   summaryName,
   versionName,
 } from "./records.ts";
-import { StoreDamaged, type KeyValue, type Revision } from "./store.ts";
+import { type KeyValue, type Revision, StoreDamaged } from "./store.ts";
 import { openWitness, type Witness } from "./witness.ts";
 
 export class DataFile {
-  /** Durable summary, which reads see: both change together, after a flush. */
+  /** The summary of the durable state. It changes after a flush, together with the data that reads see. */
   summary: Summary;
   readonly #file: LmdbFile;
   readonly #witness: Witness;
 
-  /** `found` is what the check of the file saw; LMDB must see the same. */
+  /** `found` is the result of the file check; LMDB must report the same revision. */
   constructor(directory: string, found: { readonly revision: number } | undefined) {
-    this.#file = new LmdbFile(dataFile(directory));
+    this.#file = new LmdbFile(dataFilePath(directory));
     const record = this.#file.read(summaryName);
     this.summary = record ? decodeSummary(record.bytes, record.size) : emptySummary;
     if (this.summary.revision !== (found?.revision ?? 0))
       throw new StoreDamaged(
         `LMDB reads revision ${this.summary.revision}, the check of the file ${found?.revision ?? 0}`,
       );
-    this.#witness = openWitness(witnessFile(directory));
+    this.#witness = openWitness(witnessFilePath(directory));
     if (this.summary.revision > 0) this.#witness.recordRevision(this.summary.revision);
   }
 
@@ -47,7 +49,7 @@ export class DataFile {
     return this.#file.entries(prefix, after, limit);
   }
 
-  /** Changes of a revision; undefined: forgotten. */
+  /** Returns the changes of a revision, or undefined if it has been compacted. */
   version(revision: Revision): KeyChange[] | undefined {
     const record = this.#file.read(versionName(revision));
     return record && decodeVersion(record.bytes, record.size);
@@ -55,25 +57,31 @@ export class DataFile {
 
   versionRecord(revision: Revision): { readonly size: number; readonly sum: number } | undefined {
     const record = this.#file.read(versionName(revision));
-    return record && { size: record.size, sum: sumOf(record.bytes) };
+    return record && { size: record.size, sum: storedChecksumOf(record.bytes) };
   }
 
-  /** Durable when it resolves. Throws {@link Unavailable} or DiskFailed, whose cause is what the writers of the draft must hear. */
+  /**
+   * Writes a draft, which is durable once this resolves. Throws {@link StoreUnavailable} or DiskFailed; pass
+   * the cause of a DiskFailed on to the draft's writers.
+   */
   async write(draft: Draft): Promise<void> {
     const puts: RecordWrite[] = [];
     for (const [key, put] of draft.entries) puts.push([entryName(key), put?.record]);
     for (const { revision, record } of draft.versions) puts.push([versionName(revision), record]);
     puts.push([summaryName, encodeSummary(draft.summary)]);
-    const forgotten: string[] = [];
+    const compactedNames: string[] = [];
     for (let revision = Math.max(this.summary.compacted, 1); revision < draft.summary.compacted; revision++)
-      forgotten.push(versionName(revision));
-    await this.#file.write(puts, forgotten);
+      compactedNames.push(versionName(revision));
+    await this.#file.write(puts, compactedNames);
     this.#file.show();
     this.summary = draft.summary;
     this.#witness.recordRevision(draft.summary.revision);
   }
 
-  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
+  /**
+   * Moves everything into a new file, without traces of deleted records. The caller must not write until it
+   * resolves.
+   */
   rewrite(): Promise<void> {
     return this.#file.rewrite();
   }

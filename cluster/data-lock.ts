@@ -1,5 +1,5 @@
-// Locks a data directory for one daemon. Node has no flock, so it is SQLite's lock, which the kernel drops when its holder dies, by kill −9
-// too: no stale lock can keep a box down.
+// Locks a data directory for one daemon. Node has no flock, so this uses SQLite's lock. The kernel drops it
+// when its holder dies, even by kill -9, so a stale lock can never keep a box from starting.
 import { truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -10,19 +10,21 @@ export interface DataLock {
 }
 
 /**
- * Locks the directory until the answer is released. Throws {@link StoreInUse} when another process, or another opener in this one, holds
- * it, {@link StoreUnavailable} where nothing can be written. Node has no flock(2); SQLite's exclusive transaction on an empty file is an
- * fcntl lock, and it sees openers of its own process too.
+ * Locks the directory until the returned lock is released. Throws {@link StoreInUse} if this or another
+ * process already holds it, and {@link StoreUnavailable} if the directory is not writable. SQLite's exclusive
+ * transaction on an empty file is an fcntl lock that also detects holders in the same process.
  */
 export function lockDirectory(directory: string): DataLock {
   const file = join(directory, "lock");
   try {
-    return take(file);
+    return acquireLock(file);
   } catch (error) {
-    const busy = (error as { errcode?: number }).errcode;
-    if (busy !== undefined && (busy & 0xff) === sqliteNotADatabase) {
-      truncateSync(file); // the lock holds nothing worth keeping; the same file, so that a holder is still seen
-      return take(file);
+    const errorCode = (error as { errcode?: number }).errcode;
+    if (errorCode !== undefined && (errorCode & 0xff) === sqliteNotADatabase) {
+      // The content does not matter. Truncate instead of replacing the file, so that an existing holder is
+      // still detected.
+      truncateSync(file);
+      return acquireLock(file);
     }
     throw error;
   }
@@ -32,8 +34,8 @@ export function lockDirectory(directory: string): DataLock {
 const sqliteBusy = 5;
 const sqliteNotADatabase = 26;
 
-function take(file: string): DataLock {
-  const database = opened(file);
+function acquireLock(file: string): DataLock {
+  const database = openLockFile(file);
   try {
     database.exec("PRAGMA busy_timeout=0; PRAGMA journal_mode=MEMORY; BEGIN EXCLUSIVE");
   } catch (error) {
@@ -48,7 +50,7 @@ function take(file: string): DataLock {
   return { release: () => database.close() };
 }
 
-function opened(file: string): DatabaseSync {
+function openLockFile(file: string): DatabaseSync {
   try {
     return new DatabaseSync(file);
   } catch (cause) {

@@ -1,24 +1,29 @@
-// Decides transactions against the current store, before anything is written. Several transactions go into one draft, each a revision of
-// its own, each seeing those before it; the engine then writes the draft in one flush.
+// Evaluates transactions against the current store before anything is written. Several transactions go into
+// one draft; each gets its own revision and sees those before it. The engine then writes the draft in one
+// flush.
 import { type Entry, encodeEntry, encodeVersion, type KeyChange, type Summary } from "./records.ts";
 import { type CommitResult, type KeyValue, type Revision, storeLimits, type Transaction } from "./store.ts";
 
-/** Transactions that are decided and not yet written: their entries, their history records and the summary after them. */
+/**
+ * Transactions that are decided and not yet written: their entries, their history records and the summary
+ * after them.
+ */
 export class Draft {
   /** The last state of every key the draft touched; undefined: deleted. */
   readonly entries = new Map<string, { readonly entry: Entry; readonly record: Buffer } | undefined>();
   readonly versions: { readonly revision: Revision; readonly record: Buffer }[] = [];
   summary: Summary;
-  readonly #stored: (key: string) => Entry | undefined;
+  readonly #readStored: (key: string) => Entry | undefined;
 
   constructor(summary: Summary, stored: (key: string) => Entry | undefined) {
     this.summary = summary;
-    this.#stored = stored;
+    this.#readStored = stored;
   }
 
   add(transaction: Transaction): CommitResult {
     for (const { key, revision } of transaction.compares) {
-      if ((this.#read(key)?.revision ?? 0) !== revision) return this.#refused(transaction.otherwise ?? []);
+      if ((this.#read(key)?.revision ?? 0) !== revision)
+        return this.#failedResult(transaction.otherwise ?? []);
     }
     const revision = this.summary.revision + 1;
     const changes: KeyChange[] = [];
@@ -28,7 +33,7 @@ export class Draft {
       changes.push({ key, value, before });
       this.#put(key, value, before, revision);
     }
-    // Deleting what is not there changes nothing: no revision, as in etcd.
+    // Deleting absent keys changes nothing and creates no revision, as in etcd.
     if (changes.length === 0) return { committed: true, revision: this.summary.revision };
     const record = encodeVersion(revision, changes);
     this.versions.push({ revision, record });
@@ -43,7 +48,7 @@ export class Draft {
     return { committed: true, revision };
   }
 
-  /** Takes a version out of the account; the engine removes it. */
+  /** Subtracts a history record from the summary; the engine deletes the record itself. */
   forget(revision: Revision, size: number, sum: number): void {
     const { versions, versionsBytes, versionsDigest } = this.summary;
     this.summary = {
@@ -56,7 +61,7 @@ export class Draft {
   }
 
   #read(key: string): Entry | undefined {
-    return this.entries.has(key) ? this.entries.get(key)?.entry : this.#stored(key);
+    return this.entries.has(key) ? this.entries.get(key)?.entry : this.#readStored(key);
   }
 
   #put(key: string, value: string | undefined, before: Entry | undefined, revision: Revision): void {
@@ -75,7 +80,7 @@ export class Draft {
     this.summary = { ...this.summary, keys, keysDigest: keysDigest >>> 0 };
   }
 
-  #refused(otherwise: readonly string[]): CommitResult {
+  #failedResult(otherwise: readonly string[]): CommitResult {
     const found = otherwise.map((key): KeyValue | undefined => {
       const entry = this.#read(key);
       return entry && { key, value: entry.value, revision: entry.revision };
@@ -84,7 +89,10 @@ export class Draft {
   }
 }
 
-/** Checks a transaction before it waits. Throws TypeError for what no engine would take: a mistake of the caller. */
+/**
+ * Validates a transaction before it is queued. Throws TypeError if no engine would accept it, which is a bug
+ * in the caller.
+ */
 export function checkTransaction({ compares, writes, otherwise }: Transaction): void {
   for (const list of [compares, writes, otherwise ?? []]) {
     if (list.length > storeLimits.operations)
@@ -109,12 +117,12 @@ export function checkWrite(key: string, value: string | undefined): void {
     throw new TypeError(`value of ${key} is not well-formed Unicode and would not come back as it is`);
 }
 
-/** UTF-16 units that are surely few enough bytes: most keys are counted no further. */
-const surelyShort = storeLimits.keyBytes / 3;
+/** A key of up to this many UTF-16 units is always within the byte limit, so most keys need no byte count. */
+const safeKeyLength = storeLimits.keyBytes / 3;
 
 /** Throws TypeError for a key that is empty, too long or not well-formed Unicode. */
 export function checkKey(key: string): void {
   if (key === "" || !key.isWellFormed()) throw new TypeError("a key is well-formed Unicode and not empty");
-  if (key.length > surelyShort && Buffer.byteLength(key) > storeLimits.keyBytes)
+  if (key.length > safeKeyLength && Buffer.byteLength(key) > storeLimits.keyBytes)
     throw new TypeError(`a key has at most ${storeLimits.keyBytes} bytes: ${key.slice(0, 80)}…`);
 }

@@ -1,63 +1,81 @@
-// The StateStore of one box, on LMDB. Reads are answered at once from the last durable state; commits that wait together share one flush.
-// LMDB runs without overlapping sync, so that a resolved commit is a synced one.
+// The StateStore of a single box, on LMDB. Reads are answered at once from the last durable state; concurrent
+// commits share one flush. LMDB's overlapping sync is off, so a commit is on disk when it resolves.
 import { mkdirSync } from "node:fs";
+import { DataFile } from "./data-file.ts";
+import { inspectDataFile } from "./data-file-check.ts";
 import { lockDirectory } from "./data-lock.ts";
 import { checkTransaction, Draft } from "./draft.ts";
-import { DataFile } from "./data-file.ts";
 import { DiskFailed } from "./lmdb-file.ts";
-import { inspectFile } from "./data-file-check.ts";
 import type { KeyChange } from "./records.ts";
 import {
   type CommitResult,
-  RevisionCompacted,
   type KeyValue,
   type Projection,
   type Revision,
   type RevisionChanges,
+  RevisionCompacted,
   type StateStore,
   type StoreStatus,
-  type Transaction,
   StoreUnavailable,
+  type Transaction,
 } from "./store.ts";
 
 export interface EmbeddedOptions {
   readonly directory: string;
-  /** A new file may take the place of one that was quarantined. */
+  /** Allows a new data file to replace one that was quarantined. */
   readonly restoring?: boolean;
-  /** Revisions that can be watched and ranged over. */
+  /** How many recent revisions stay available to `watch` and `range`. */
   readonly keepRevisions?: number;
-  /** The disk failed under a commit: nothing more is accepted until the process starts again and looks at its file. Called once. */
+  /**
+   * Called once if the disk fails during a commit. The store then accepts nothing until the process restarts
+   * and checks its file.
+   */
   readonly failed?: (error: Error) => void;
 }
 
 export interface EmbeddedStore extends StateStore {
   /** The same data, read synchronously. */
   readonly projection: Projection;
-  /** Forgets all history, and leaves no trace of deleted records in the file. Commits wait until it is done. */
+  /**
+   * Discards all history and rewrites the file, leaving no trace of deleted records. Commits wait until it is
+   * done.
+   */
   rewrite(): Promise<void>;
 }
 
-/** A follower that was away longer than this re-reads everything; a quiet office writes 10 000 revisions in days. */
-const keepRevisionsByDefault = 10_000;
-/** Bounds the file where revisions are large; 64 MB is little beside a spool and read in a second. */
-const keepVersionBytes = 64 * 1024 * 1024;
-/** Old revisions forgotten per flush, beyond as many as it adds: no flush waits for a large clean-up. */
-const forgetAtOnce = 64;
-/** Waiting transactions. At 500 flushes a second and hundreds a flush this is a tenth of a second; more is an overload, told at once. */
-const mostWaiting = 20_000;
-/** Transactions in one flush: keeps one from holding the thread for long. */
-const mostInGroup = 1_000;
-const rangePage = 512;
+/**
+ * A follower that falls further behind must re-read everything. A quiet office takes days to write 10 000
+ * revisions.
+ */
+const defaultKeptRevisions = 10_000;
+/**
+ * Limits the history's size when revisions are large. 64 MB is small next to the spool and can be read in a
+ * second.
+ */
+const maxHistoryBytes = 64 * 1024 * 1024;
+/**
+ * Old revisions deleted per flush, on top of as many as the flush adds, so that no flush waits for a large
+ * clean-up.
+ */
+const maxCompactedPerFlush = 64;
+/**
+ * Limit of the transaction queue: about 0.1 s of work at 500 flushes a second with hundreds in each. Beyond
+ * it, commits fail at once as an overload.
+ */
+const maxQueuedCommits = 20_000;
+/** Limit of transactions in one flush, so that a flush does not block the thread for long. */
+const maxCommitsPerFlush = 1_000;
+const rangePageSize = 512;
 
 /**
- * Locks the directory, checks its data file and opens the store.
- * Throws {@link StoreInUse}, {@link StoreDamaged}, and {@link StoreUnavailable} where the file could not be checked.
+ * Locks the directory, checks its data file and opens the store. Throws {@link StoreInUse},
+ * {@link StoreDamaged}, and {@link StoreUnavailable} where the file could not be checked.
  */
 export async function openEmbeddedStore(options: EmbeddedOptions): Promise<EmbeddedStore> {
   mkdirSync(options.directory, { recursive: true, mode: 0o700 });
   const lock = lockDirectory(options.directory);
   try {
-    const found = await inspectFile(options.directory, options.restoring ?? false);
+    const found = await inspectDataFile(options.directory, options.restoring ?? false);
     return new LmdbStore(new DataFile(options.directory, found), lock.release, options);
   } catch (error) {
     lock.release();
@@ -74,30 +92,31 @@ type PendingCommit = {
 class LmdbStore implements EmbeddedStore {
   readonly projection: Projection;
   readonly #file: DataFile;
-  readonly #release: () => void;
+  readonly #releaseLock: () => void;
   readonly #keepRevisions: number;
-  readonly #failed: ((error: Error) => void) | undefined;
+  readonly #onFailure: ((error: Error) => void) | undefined;
   #waiting: PendingCommit[] = [];
   #pumping: Promise<void> | undefined;
-  /** Reason why nothing more is accepted. */
-  #refusing: string | undefined;
-  readonly #sleepers = new Set<() => void>();
+  /** Why the store no longer accepts commits, if it does not. */
+  #refusalReason: string | undefined;
+  readonly #waitingWatchers = new Set<() => void>();
 
   constructor(file: DataFile, release: () => void, options: EmbeddedOptions) {
     this.#file = file;
-    this.#release = release;
-    this.#keepRevisions = options.keepRevisions ?? keepRevisionsByDefault;
-    this.#failed = options.failed;
+    this.#releaseLock = release;
+    this.#keepRevisions = options.keepRevisions ?? defaultKeptRevisions;
+    this.#onFailure = options.failed;
     const items = (prefix: string, after: string | undefined, limit: number): KeyValue[] =>
       this.#items(prefix, after, limit);
     this.projection = {
       get: (key) => file.entry(key),
       *scan(prefix, { after, limit = Infinity } = {}) {
-        // Reads in pages, so that no read transaction stays open while the caller thinks; one synchronous loop sees one state.
+        // Read in pages, so that no read transaction stays open while the caller works. A synchronous loop
+        // still sees one consistent state.
         for (let left = limit, last = after; left > 0; ) {
-          const page = items(prefix, last, Math.min(left, rangePage));
+          const page = items(prefix, last, Math.min(left, rangePageSize));
           yield* page;
-          if (page.length < rangePage) return;
+          if (page.length < rangePageSize) return;
           left -= page.length;
           last = page.at(-1)?.key;
         }
@@ -126,13 +145,13 @@ class LmdbStore implements EmbeddedStore {
     if (at === undefined || at === revision) return { revision, items: this.#items(prefix, after, limit) };
     if (at > revision) throw new RangeError(`revision ${at} is not yet written; the store is at ${revision}`);
     if (at < compacted) throw new RevisionCompacted(compacted);
-    // Backwards from now: the first change after `at` says what the value was then.
+    // Reconstruct the past: the first change to a key after `at` holds the value that it had at `at`.
     const before = new Map<string, KeyChange["before"]>();
     for (let next = at + 1; next <= revision; next++) {
       for (const change of this.#file.version(next) ?? []) {
         if (
           change.key.startsWith(prefix) &&
-          (after === undefined || byteOrder(change.key, after) > 0) &&
+          (after === undefined || compareByteOrder(change.key, after) > 0) &&
           !before.has(change.key)
         )
           before.set(change.key, change.before);
@@ -140,16 +159,17 @@ class LmdbStore implements EmbeddedStore {
     }
     const items = this.#items(prefix, after, limit + before.size).filter(({ key }) => !before.has(key));
     for (const [key, entry] of before) if (entry) items.push({ key, ...entry });
-    items.sort((a, b) => byteOrder(a.key, b.key));
+    items.sort((a, b) => compareByteOrder(a.key, b.key));
     return { revision: at, items: items.slice(0, limit) };
   }
 
   async *watch(prefix: string, from: Revision, signal: AbortSignal): AsyncGenerator<RevisionChanges> {
-    // Always read from the history, never from a queue: a watcher that is slow costs no memory, and one that is too slow is told.
+    // Read from the history instead of queueing changes: a slow watcher then costs no memory, and one that
+    // falls too far behind gets RevisionCompacted.
     for (let next = Math.max(from, 1); !signal.aborted; ) {
       const { revision, compacted } = this.#file.summary;
       if (next < compacted || from < compacted) throw new RevisionCompacted(compacted);
-      if (this.#refusing === closed) throw new StoreUnavailable(closed);
+      if (this.#refusalReason === closedMessage) throw new StoreUnavailable(closedMessage);
       if (next > revision) {
         await this.#sleep(signal);
         continue;
@@ -166,18 +186,18 @@ class LmdbStore implements EmbeddedStore {
     if (revision > this.#file.summary.revision)
       throw new RangeError(`revision ${revision} is not yet written`);
     await this.#enqueue((draft) => {
-      this.#forget(draft, revision, Infinity);
+      this.#dropHistory(draft, revision, Infinity);
       return { committed: true, revision: draft.summary.revision };
     });
   }
 
   async rewrite(): Promise<void> {
     await this.#enqueue((draft) => {
-      this.#forget(draft, draft.summary.revision + 1, Infinity);
+      this.#dropHistory(draft, draft.summary.revision + 1, Infinity);
       return { committed: true, revision: draft.summary.revision };
     });
     while (this.#pumping) await this.#pumping;
-    if (this.#refusing !== undefined) throw new StoreUnavailable(this.#refusing);
+    if (this.#refusalReason !== undefined) throw new StoreUnavailable(this.#refusalReason);
     const rewriting = this.#file.rewrite();
     this.#pumping = rewriting.catch(() => undefined).then(() => this.#pump());
     await rewriting;
@@ -189,40 +209,41 @@ class LmdbStore implements EmbeddedStore {
   }
 
   async close(): Promise<void> {
-    if (this.#refusing === closed) return;
+    if (this.#refusalReason === closedMessage) return;
     while (this.#pumping) await this.#pumping;
-    this.#refusing = closed;
+    this.#refusalReason = closedMessage;
     this.#wake();
     await this.#file.close();
-    this.#release();
+    this.#releaseLock();
   }
 
   #enqueue(act: PendingCommit["act"]): Promise<CommitResult> {
-    if (this.#refusing !== undefined) throw new StoreUnavailable(this.#refusing);
-    if (this.#waiting.length >= mostWaiting)
-      throw new StoreUnavailable(`${mostWaiting} transactions are already waiting`);
+    if (this.#refusalReason !== undefined) throw new StoreUnavailable(this.#refusalReason);
+    if (this.#waiting.length >= maxQueuedCommits)
+      throw new StoreUnavailable(`${maxQueuedCommits} transactions are already waiting`);
     return new Promise((resolve, reject) => {
       this.#waiting.push({ act, resolve, reject });
       this.#pumping ??= Promise.resolve().then(() => this.#pump());
     });
   }
 
-  /** One group at a time: while it is being flushed, the next one gathers. */
+  /** Flushes one group of transactions at a time; the next group accumulates meanwhile. */
   async #pump(): Promise<void> {
-    while (this.#waiting.length > 0) await this.#flush(this.#waiting.splice(0, mostInGroup));
+    while (this.#waiting.length > 0) await this.#flush(this.#waiting.splice(0, maxCommitsPerFlush));
     this.#pumping = undefined;
   }
 
   async #flush(group: readonly PendingCommit[]): Promise<void> {
     const answers: (() => void)[] = [];
     try {
-      if (this.#refusing !== undefined) throw new StoreUnavailable(this.#refusing);
+      if (this.#refusalReason !== undefined) throw new StoreUnavailable(this.#refusalReason);
       const draft = new Draft(this.#file.summary, (key) => this.#file.entry(key));
       for (const { act, resolve } of group) {
         const answer = act(draft);
         answers.push(() => resolve(answer));
       }
-      // A transaction that only compared is answered from durable state: the previous group was flushed before this one began.
+      // A group that only compared needs no write: the previous group was flushed before this one began, so
+      // its result rests on durable state.
       if (draft.summary !== this.#file.summary) {
         this.#trim(draft);
         await this.#file.write(draft);
@@ -237,26 +258,37 @@ class LmdbStore implements EmbeddedStore {
   }
 
   #fail(error: DiskFailed): void {
-    this.#refusing = `the disk failed (${error.message}); the box must start again and check its data`;
-    this.#failed?.(error);
+    this.#refusalReason = `the disk failed (${error.message}); the box must start again and check its data`;
+    this.#onFailure?.(error);
   }
 
   #trim(draft: Draft): void {
     const { versions, versionsBytes, revision } = draft.summary;
     const oldest = revision - versions + 1;
     if (versions > this.#keepRevisions)
-      this.#forget(draft, revision - this.#keepRevisions + 1, draft.versions.length + forgetAtOnce);
-    else if (versionsBytes > keepVersionBytes)
-      this.#forget(draft, oldest + draft.versions.length + 1, draft.versions.length + forgetAtOnce);
+      this.#dropHistory(
+        draft,
+        revision - this.#keepRevisions + 1,
+        draft.versions.length + maxCompactedPerFlush,
+      );
+    else if (versionsBytes > maxHistoryBytes)
+      this.#dropHistory(
+        draft,
+        oldest + draft.versions.length + 1,
+        draft.versions.length + maxCompactedPerFlush,
+      );
   }
 
-  /** Never what the draft itself adds: those are not in the file yet. */
-  #forget(draft: Draft, upTo: Revision, most: number): void {
+  /**
+   * Drops up to `limit` revisions below `upTo` from the history, except those that the draft itself adds,
+   * which are not in the file yet.
+   */
+  #dropHistory(draft: Draft, upTo: Revision, limit: number): void {
     const end = Math.min(upTo, draft.versions[0]?.revision ?? Infinity);
     for (
       let revision = Math.max(draft.summary.compacted, 1);
-      revision < end && most > 0;
-      revision++, most--
+      revision < end && limit > 0;
+      revision++, limit--
     ) {
       const stored = this.#file.versionRecord(revision);
       if (stored) draft.forget(revision, stored.size, stored.sum);
@@ -268,22 +300,22 @@ class LmdbStore implements EmbeddedStore {
   }
 
   #wake(): void {
-    for (const wake of [...this.#sleepers]) wake();
+    for (const wake of [...this.#waitingWatchers]) wake();
   }
 
   #sleep(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const wake = (): void => {
-        this.#sleepers.delete(wake);
+        this.#waitingWatchers.delete(wake);
         signal.removeEventListener("abort", wake);
         resolve();
       };
-      this.#sleepers.add(wake);
+      this.#waitingWatchers.add(wake);
       signal.addEventListener("abort", wake, { once: true });
     });
   }
 }
 
-const closed = "the store is closed";
+const closedMessage = "the store is closed";
 
-const byteOrder = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
+const compareByteOrder = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));

@@ -1,95 +1,113 @@
-// Finds the etcd for this machine. npm has none, and Debian bookworm's loses changes: the one of a later Debian is fetched from the mirror
-// this machine already uses and unpacked beside the project, where no service is registered and nothing needs root.
+// Finds or fetches an etcd binary for this machine. npm has none and Debian bookworm's loses changes, so a
+// later Debian's package is fetched from the machine's own mirror and unpacked beside the project. That
+// registers no service and needs no root.
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { StoreUnavailable } from "./store.ts";
 
-/** Older ones lose watch events, so that a box would show a balance that is not so, or do not know a flag that a member is started with. */
+/**
+ * Older versions lose watch events, so that a box would show a wrong balance, or lack a flag that members are
+ * started with.
+ */
 const oldestVersion = "3.5.14";
-/** First version of etcd with flags that were never tried with a member. */
-const firstUntried = "3.7.0";
-export const supportedVersions = `${oldestVersion} or later, below ${firstUntried}`;
-/** The first Debian whose etcd is new enough; its program runs on the one before, too. */
-const suite = "trixie";
+/** The first etcd version on which our member flags are untested. */
+const firstUntestedVersion = "3.7.0";
+export const supportedVersions = `${oldestVersion} or later, below ${firstUntestedVersion}`;
+/** The first Debian release whose etcd is new enough. Its binary also runs on the previous release. */
+const debianSuite = "trixie";
 const keyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
-/** 21 MB over a slow line. */
+/** Enough to download 21 MB over a slow line. */
 const fetchTimeoutMs = 10 * 60_000;
 
-/** Path of the unpacked program, under this folder of the project. */
-const unpacked = join("usr", "bin", "etcd");
+/** Path of the binary, relative to the folder that the package is unpacked in. */
+const unpackedBinaryPath = join("usr", "bin", "etcd");
 
 /** Says whether this version of etcd is among the {@link supportedVersions}. */
-export const isSupported = (version: string): boolean =>
-  isSince(version, oldestVersion) && !isSince(version, firstUntried);
+export const isSupportedEtcdVersion = (version: string): boolean =>
+  isVersionAtLeast(version, oldestVersion) && !isVersionAtLeast(version, firstUntestedVersion);
 
 /** Says whether `version` is `first` or a later one. */
-export function isSince(version: string, first: string): boolean {
-  const [have, least] = [version, first].map((text) => text.split(".").map(Number)) as [number[], number[]];
-  const differs = least.findIndex((number, i) => number !== have[i]);
-  return differs < 0 || (have[differs] ?? 0) > (least[differs] ?? 0);
+export function isVersionAtLeast(version: string, first: string): boolean {
+  const [actual, minimum] = [version, first].map((text) => text.split(".").map(Number)) as [
+    number[],
+    number[],
+  ];
+  const firstDifference = minimum.findIndex((number, i) => number !== actual[i]);
+  return firstDifference < 0 || (actual[firstDifference] ?? 0) > (minimum[firstDifference] ?? 0);
 }
 
-/** Runs a binary to read its version of etcd; undefined: it is not there, or no etcd. */
-export function versionOf(binary: string): string | undefined {
+/** Runs a binary to read its etcd version. Returns undefined if it is missing or is not etcd. */
+export function readEtcdVersion(binary: string): string | undefined {
   const { stdout } = spawnSync(binary, ["--version"], { encoding: "utf8", timeout: 10_000, env: {} });
   return /^etcd Version: (\d+\.\d+\.\d+)/m.exec(stdout ?? "")?.[1];
 }
 
-/** Reads the version of an etcd binary. Throws {@link StoreUnavailable} when the binary is none, too old or too new. */
-export function supportedVersionOf(binary: string): string {
-  const version = versionOf(binary);
+/**
+ * Reads the version of an etcd binary. Throws {@link StoreUnavailable} if the binary is not etcd, too old or
+ * too new.
+ */
+export function requireSupportedEtcd(binary: string): string {
+  const version = readEtcdVersion(binary);
   if (version === undefined) throw new StoreUnavailable(`${binary} is not etcd, or does not run here`);
-  if (!isSupported(version))
+  if (!isSupportedEtcdVersion(version))
     throw new StoreUnavailable(`${binary} is etcd ${version}; Quoin needs ${supportedVersions}`);
   return version;
 }
 
 /**
- * Finds the first etcd that a member can be run with: `named` (which must do), the one unpacked in `folder`, one of the machine's PATH.
- * Throws {@link StoreUnavailable} when the named one is not etcd, too old or too new.
+ * Finds a supported etcd: `named` if given, else the one unpacked in `folder`, else one on `path`. Throws
+ * {@link StoreUnavailable} if `named` is not etcd, too old or too new.
  */
 export function findEtcd(folder: string, named: string | undefined, path: string): string | undefined {
   if (named !== undefined) {
-    supportedVersionOf(named);
+    requireSupportedEtcd(named);
     return named;
   }
-  const places = [
-    join(folder, unpacked),
+  const candidates = [
+    join(folder, unpackedBinaryPath),
     ...path.split(delimiter).map((directory) => join(directory, "etcd")),
   ];
-  return places.find((place) => existsSync(place) && isSupported(versionOf(place) ?? "0"));
+  return candidates.find(
+    (place) => existsSync(place) && isSupportedEtcdVersion(readEtcdVersion(place) ?? "0"),
+  );
 }
 
-/** The mirror of Debian's main archive that this machine's apt is set to, from its own list of what it would fetch. */
-export function mirrorOf(targets: string, codename: string): string | undefined {
+/** Finds this machine's mirror of Debian's main archive in the output of `apt-get indextargets`. */
+export function findDebianMirror(targets: string, codename: string): string | undefined {
   return targets
     .split("\n")
     .map((line) => line.split(" "))
-    .find(([, of, component]) => of === codename && component === "main")?.[0];
+    .find(([, targetCodename, component]) => targetCodename === codename && component === "main")?.[0];
 }
 
-/** Fetches and unpacks Debian's etcd in `folder`. Throws {@link StoreUnavailable} with a sentence when this machine cannot. */
+/**
+ * Fetches and unpacks Debian's etcd in `folder`. Throws {@link StoreUnavailable} with an explanation if that
+ * fails.
+ */
 export function fetchEtcd(folder: string): string {
   unpackEtcd(folder);
   const binary = findEtcd(folder, undefined, "");
   if (binary === undefined)
     throw new StoreUnavailable(
-      `the etcd of Debian ${suite} does not run here, or is not ${supportedVersions}`,
+      `the etcd of Debian ${debianSuite} does not run here, or is not ${supportedVersions}`,
     );
   return binary;
 }
 
-/** Unpacks the etcd of a Debian architecture, by default this machine's, in `folder`, and returns its path. Throws like {@link fetchEtcd}. */
+/**
+ * Unpacks the etcd of a Debian architecture, by default this machine's, in `folder`, and returns its path.
+ * Throws like {@link fetchEtcd}.
+ */
 export function unpackEtcd(folder: string, architecture?: string): string {
   const codename = /^VERSION_CODENAME=(\w+)$/m.exec(readFileSync("/etc/os-release", "utf8"))?.[1] ?? "";
-  const targets = run("apt-get", [
+  const targets = runProgram("apt-get", [
     "indextargets",
     "--format",
     "$(REPO_URI) $(CODENAME) $(COMPONENT)",
     "Created-By: Packages",
   ]);
-  const mirror = mirrorOf(targets, codename);
+  const mirror = findDebianMirror(targets, codename);
   if (mirror === undefined)
     throw new StoreUnavailable("apt names no mirror of Debian here: name an etcd binary with QUOIN_ETCD");
   const work = join(folder, "fetching");
@@ -99,10 +117,10 @@ export function unpackEtcd(folder: string, architecture?: string): string {
   const signed = existsSync(keyring) ? `Signed-By: ${keyring}\n` : "";
   writeFileSync(
     join(work, "source.sources"),
-    `Types: deb\nURIs: ${mirror}\nSuites: ${suite}\nComponents: main\n${signed}`,
+    `Types: deb\nURIs: ${mirror}\nSuites: ${debianSuite}\nComponents: main\n${signed}`,
   );
-  // apt with folders of its own: what this machine installs, and from where, stays as it is.
-  const own = {
+  // Give apt private directories, so that the machine's own packages and sources are left untouched.
+  const aptSettings = {
     "Dir::State": work,
     "Dir::State::lists": join(work, "lists"),
     "Dir::State::status": "/dev/null",
@@ -112,27 +130,27 @@ export function unpackEtcd(folder: string, architecture?: string): string {
     "APT::Sandbox::User": "",
     ...(architecture && { "APT::Architecture": architecture, "APT::Architectures": architecture }),
   };
-  const options = Object.entries(own).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
-  run("apt-get", ["-qq", ...options, "update"], work);
-  run("apt-get", ["-qq", ...options, "download", "etcd-server"], work);
+  const options = Object.entries(aptSettings).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
+  runProgram("apt-get", ["-qq", ...options, "update"], work);
+  runProgram("apt-get", ["-qq", ...options, "download", "etcd-server"], work);
   const [archive] = readdirSync(work).filter((name) => name.endsWith(".deb"));
-  if (archive === undefined) throw new StoreUnavailable(`${mirror} has no etcd-server in ${suite}`);
-  run("dpkg-deb", ["-x", archive, "new"], work);
+  if (archive === undefined) throw new StoreUnavailable(`${mirror} has no etcd-server in ${debianSuite}`);
+  runProgram("dpkg-deb", ["-x", archive, "new"], work);
   rmSync(join(folder, "usr"), { recursive: true, force: true });
   renameSync(join(work, "new", "usr"), join(folder, "usr"));
   rmSync(work, { recursive: true });
-  return join(folder, unpacked);
+  return join(folder, unpackedBinaryPath);
 }
 
-function run(program: string, args: readonly string[], cwd?: string): string {
-  const ran: SpawnSyncReturns<string> = spawnSync(program, args, {
+function runProgram(program: string, args: readonly string[], cwd?: string): string {
+  const result: SpawnSyncReturns<string> = spawnSync(program, args, {
     encoding: "utf8",
     timeout: fetchTimeoutMs,
     ...(cwd === undefined ? {} : { cwd }),
   });
-  if (ran.status === 0) return ran.stdout;
-  const why = ran.error?.message ?? ran.stderr.trim().split("\n").at(-1);
+  if (result.status === 0) return result.stdout;
+  const reason = result.error?.message ?? result.stderr.trim().split("\n").at(-1);
   throw new StoreUnavailable(
-    `etcd could not be fetched: ${program} ${args.at(-1)}: ${why}. Name a binary with QUOIN_ETCD`,
+    `etcd could not be fetched: ${program} ${args.at(-1)}: ${reason}. Name a binary with QUOIN_ETCD`,
   );
 }

@@ -1,5 +1,6 @@
-// Speaks etcd's protocol to one server: calls with a time limit and no silent second try, watches as streams that wait for their reader. It
-// knows messages and failures; the meaning of keys and revisions belongs to `cluster/etcd-store.ts`.
+// A gRPC client for one etcd server. Calls have a timeout and are never retried silently; watches are streams
+// with backpressure. It handles messages and errors only: the meaning of keys and revisions is in
+// `cluster/etcd-store.ts`.
 import { fileURLToPath } from "node:url";
 import {
   type ChannelCredentials,
@@ -15,10 +16,10 @@ import {
 import { loadSync } from "@grpc/proto-loader";
 import {
   type Calls,
-  failure,
   type RangeAnswer,
   type StatusAnswer,
   type TransactionAnswer,
+  toStoreError,
   type WatchAnswer,
   type WireAlarm,
   type WireMember,
@@ -30,40 +31,49 @@ import { StoreUnavailable } from "./store.ts";
 export interface EtcdAddress {
   /** `host:port`, or `unix:PATH`. */
   readonly address: string;
-  /** PEM. Absent: in clear, for a server on this machine that only we reach. */
+  /**
+   * TLS credentials in PEM. If absent the connection is unencrypted, for a local server that only we can
+   * reach.
+   */
   readonly tls?: {
     readonly ca: Buffer;
     readonly certificate: Buffer;
     readonly key: Buffer;
-    /** Name that the server's certificate must have: every voter's is also for 127.0.0.1. */
+    /**
+     * Name that the server's certificate must have. Checking the address is not enough: every voter's
+     * certificate is also valid for 127.0.0.1.
+     */
     readonly serverName: string;
   };
 }
 
 export interface EtcdClientOptions extends EtcdAddress {
   readonly clock: { now(): number };
-  /** ms after which a call is given up. */
+  /** Timeout of a call, in ms. */
   readonly timeoutMs?: number;
   /**
-   * Signal of the current leader; aborted once it leads no more. Requests that it has by then may be lost, and its server would keep them
-   * for seconds.
+   * Returns a signal that aborts when the current leader steps down. Pending calls are then cancelled,
+   * because they may be lost and the server would hold them for seconds.
    */
   readonly reign?: () => AbortSignal;
 }
 
-/** Longer than an election; who waits for it at a reader is told sooner, by their own limit. */
+/**
+ * Longer than an election. Someone waiting at a card reader gets an answer sooner, from the caller's own
+ * timeout.
+ */
 const defaultTimeoutMs = 5_000;
 
-const channel = {
-  // Retries are decided where the conditions of a transaction are known.
+const channelOptions = {
+  // No gRPC retries: the layer that knows a transaction's conditions decides whether to retry.
   "grpc.enable_retries": 0,
-  // A whole range or a watch that catches up is larger than the library's 4 MB.
+  // A full range, or a watch that is catching up, exceeds the library's default of 4 MB.
   "grpc.max_receive_message_length": -1,
   "grpc.max_send_message_length": -1,
-  // A server that was started again is found soon.
+  // Short back-off, so that a restarted server is reconnected quickly.
   "grpc.initial_reconnect_backoff_ms": 100,
   "grpc.max_reconnect_backoff_ms": 1_000,
-  // A half-open connection is noticed; the server allows one question in five seconds.
+  // Keepalive pings detect a half-open connection. The server allows one ping every five seconds.
   "grpc.keepalive_time_ms": 10_000,
   "grpc.keepalive_timeout_ms": 3_000,
 } as const;
@@ -75,8 +85,8 @@ type Unary = (
   done: (error: ServiceError | null, answer: never) => void,
 ) => ClientUnaryCall;
 type OpenWatch = (metadata: Metadata) => ClientDuplexStream<object, WatchAnswer>;
-type Reading = (request: object, metadata: Metadata) => ClientReadableStream<{ readonly blob: Buffer }>;
-type Stream = ReturnType<OpenWatch> | ReturnType<Reading>;
+type OpenSnapshot = (request: object, metadata: Metadata) => ClientReadableStream<{ readonly blob: Buffer }>;
+type Stream = ReturnType<OpenWatch> | ReturnType<OpenSnapshot>;
 type Service = Record<string, unknown> & { close(): void };
 
 const services = ["KV", "Watch", "Cluster", "Maintenance"] as const;
@@ -97,8 +107,8 @@ const serviceOf: Readonly<Record<keyof Calls, (typeof services)[number]>> = {
   Defragment: "Maintenance",
 };
 
-/** Kind of a call: it may change something; it needs a leader; how long it may take. */
-interface Manner {
+/** Traits of a call: whether it may write, whether it works without a leader, and its timeout. */
+interface CallTraits {
   readonly writes?: boolean;
   readonly leaderless?: boolean;
   readonly timeoutMs?: number;
@@ -106,33 +116,35 @@ interface Manner {
 
 type MemberChange = Exclude<Extract<keyof Calls, `Member${string}`>, "MemberList">;
 
-/** A file of two gigabytes on a slow disk, copied as it is read. */
-const defragmentMs = 120_000;
+/** Long enough to copy a 2 GB file on a slow disk. */
+const maintenanceTimeoutMs = 120_000;
 
 /** A gRPC client of one etcd server: keys, watches, members and maintenance. */
 export class EtcdClient {
   readonly #services: Readonly<Record<(typeof services)[number], Service>>;
   readonly #clock: { now(): number };
   readonly #timeoutMs: number;
-  readonly #reign: () => AbortSignal | undefined;
+  readonly #leaderSignal: () => AbortSignal | undefined;
   readonly #streams = new Set<Stream>();
-  /** A server that was left alone by its cluster says so at once, instead of letting us wait for it. */
+  /** Metadata that makes a server without a leader fail the call at once instead of waiting for one. */
   readonly #withLeader = new Metadata();
   readonly #leaderless = new Metadata();
   #closed = false;
 
   constructor({ address, tls, clock, timeoutMs = defaultTimeoutMs, reign }: EtcdClientOptions) {
-    const secured: ChannelCredentials = tls
+    const channelCredentials: ChannelCredentials = tls
       ? credentials.createSsl(tls.ca, tls.key, tls.certificate)
       : credentials.createInsecure();
-    const options = tls ? { ...channel, "grpc.ssl_target_name_override": tls.serverName } : channel;
-    const made = wire();
+    const options = tls
+      ? { ...channelOptions, "grpc.ssl_target_name_override": tls.serverName }
+      : channelOptions;
+    const protocol = loadProtocol();
     const connect = (name: string): Service =>
-      new (made[name] as ServiceClientConstructor)(address, secured, options) as never;
+      new (protocol[name] as ServiceClientConstructor)(address, channelCredentials, options) as never;
     this.#services = Object.fromEntries(services.map((name) => [name, connect(name)])) as never;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
-    this.#reign = reign ?? (() => undefined);
+    this.#leaderSignal = reign ?? (() => undefined);
     this.#withLeader.set("hasleader", "true");
   }
 
@@ -140,42 +152,51 @@ export class EtcdClient {
     return this.#call("Range", request);
   }
 
-  /** Throws {@link Ambiguous} when it may have been applied. */
+  /** Throws {@link AmbiguousOutcome} if the transaction may have been applied. */
   transact(request: WireTransaction): Promise<TransactionAnswer> {
     return this.#call("Txn", request, { writes: request.success.length > 0 });
   }
 
-  /** Resolves once this server's file has room again for what was forgotten; of a long history that takes some seconds. */
+  /**
+   * Compacts the history. Resolves once this server has freed the space in its file, which takes some seconds
+   * for a long history.
+   */
   async compact(revision: number): Promise<void> {
-    await this.#call("Compact", { revision, physical: true }, { timeoutMs: defragmentMs });
+    await this.#call("Compact", { revision, physical: true }, { timeoutMs: maintenanceTimeoutMs });
   }
 
-  /** Status of this server, whether or not it has a leader, and while it only learns. */
+  /** Status of this server. Works without a leader, and on a learner. */
   status(): Promise<StatusAnswer> {
     return this.#call("Status", {}, { leaderless: true });
   }
 
-  /** Members as this server knows them; or, which needs a majority, as they surely are. */
-  async members(surely: boolean): Promise<readonly WireMember[]> {
-    return (await this.#call("MemberList", { linearizable: surely }, { leaderless: !surely })).members;
+  /** Lists the members as this server knows them or, if `linearizable`, as confirmed by a majority. */
+  async members(linearizable: boolean): Promise<readonly WireMember[]> {
+    return (await this.#call("MemberList", { linearizable }, { leaderless: !linearizable })).members;
   }
 
-  /** Throws {@link Declined}, or Ambiguous when it may have been done: look, and ask again. */
+  /**
+   * Throws {@link RequestDeclined}, or AmbiguousOutcome if the change may have been made: list the members,
+   * and retry if it was not.
+   */
   async changeMembers<N extends MemberChange>(name: N, request: Calls[N][0]): Promise<void> {
     await this.#call(name, request, { writes: true });
   }
 
-  /** Only the server that leads moves the lead; the others throw {@link Declined}. */
+  /** Transfers leadership. Only the leader can do so; other servers throw {@link RequestDeclined}. */
   async moveLeader(targetID: string): Promise<void> {
     await this.#call("MoveLeader", { targetID }, { writes: true });
   }
 
-  /** Hash of all keys and their history up to a revision, as this server has them: equal on all of them when asked at the same. */
+  /**
+   * Hash of this server's keys and their history up to a revision. All servers return the same hash for the
+   * same revision.
+   */
   async hashOf(revision: number): Promise<{ readonly hash: number; readonly compacted: number }> {
     const { hash, compact_revision } = await this.#call(
       "HashKV",
       { revision },
-      { leaderless: true, timeoutMs: defragmentMs },
+      { leaderless: true, timeoutMs: maintenanceTimeoutMs },
     );
     return { hash, compacted: Number(compact_revision) };
   }
@@ -185,17 +206,20 @@ export class EtcdClient {
     return (await this.#call("Alarm", { action: 0, alarm: 0 })).alarms;
   }
 
-  /** An alarm stays, and with it the refusal of writes, until it is taken back of the member that raised it. */
+  /** Clears an alarm for the member that raised it. Until then etcd refuses writes. */
   async disarm({ memberID, alarm }: WireAlarm): Promise<void> {
     await this.#call("Alarm", { action: 2, alarm, memberID }, { writes: true });
   }
 
-  /** Gives what was compacted back to the disk; this server answers nothing until it is done. */
+  /** Returns compacted space to the file system. The server answers no requests until it is done. */
   async defragment(): Promise<void> {
-    await this.#call("Defragment", {}, { leaderless: true, timeoutMs: defragmentMs });
+    await this.#call("Defragment", {}, { leaderless: true, timeoutMs: maintenanceTimeoutMs });
   }
 
-  /** Changes in `range` from `start` on; ends when the signal aborts. Throws {@link StoreUnavailable} when the server is lost. */
+  /**
+   * Changes in `range` from `start` on; ends when the signal aborts. Throws {@link StoreUnavailable} when the
+   * server is lost.
+   */
   async *watch(range: WireRange, start: number, signal: AbortSignal): AsyncGenerator<WatchAnswer> {
     yield* this.#stream(signal, () => {
       const stream = (this.#services.Watch["Watch"] as OpenWatch).call(
@@ -212,7 +236,7 @@ export class EtcdClient {
   async *snapshot(signal: AbortSignal): AsyncGenerator<Buffer> {
     const service = this.#services.Maintenance;
     const parts = this.#stream(signal, () =>
-      (service["Snapshot"] as Reading).call(service, {}, this.#leaderless),
+      (service["Snapshot"] as OpenSnapshot).call(service, {}, this.#leaderless),
     );
     for await (const { blob } of parts as AsyncIterable<{ readonly blob: Buffer }>) yield blob;
     signal.throwIfAborted();
@@ -234,43 +258,43 @@ export class EtcdClient {
     try {
       yield* stream as AsyncIterable<unknown>;
     } catch (error) {
-      if (!signal.aborted) throw failure(error as ServiceError, false);
+      if (!signal.aborted) throw toStoreError(error as ServiceError, false);
     } finally {
       signal.removeEventListener("abort", stop);
       this.#streams.delete(stream);
-      stream.on("error", () => undefined); // it is told once more that it was cancelled
+      stream.on("error", () => undefined); // the stream emits one more error when it is cancelled
       stream.cancel();
     }
   }
 
-  #call<N extends keyof Calls>(name: N, request: Calls[N][0], manner: Manner = {}): Promise<Calls[N][1]> {
+  #call<N extends keyof Calls>(name: N, request: Calls[N][0], traits: CallTraits = {}): Promise<Calls[N][1]> {
     if (this.#closed) return Promise.reject(new StoreUnavailable("the store is closed"));
-    const { writes = false, leaderless = false, timeoutMs = this.#timeoutMs } = manner;
+    const { writes = false, leaderless = false, timeoutMs = this.#timeoutMs } = traits;
     const deadline = this.#clock.now() + timeoutMs;
     const service = this.#services[serviceOf[name]];
     const metadata = leaderless ? this.#leaderless : this.#withLeader;
-    const reign = leaderless ? undefined : this.#reign();
+    const leaderSignal = leaderless ? undefined : this.#leaderSignal();
     return new Promise((resolve, reject) => {
-      const giveUp = (): void => call.cancel();
+      const cancelCall = (): void => call.cancel();
       const call = (service[name] as Unary).call(
         service,
         request,
         metadata,
         { deadline },
         (error, answer) => {
-          reign?.removeEventListener("abort", giveUp);
-          if (error) reject(failure(error, writes));
+          leaderSignal?.removeEventListener("abort", cancelCall);
+          if (error) reject(toStoreError(error, writes));
           else resolve(answer);
         },
       );
-      reign?.addEventListener("abort", giveUp, { once: true });
+      leaderSignal?.addEventListener("abort", cancelCall, { once: true });
     });
   }
 }
 
 let definition: Record<string, unknown> | undefined;
 
-function wire(): Record<string, unknown> {
+function loadProtocol(): Record<string, unknown> {
   const file = fileURLToPath(new URL("./etcd.proto", import.meta.url));
   definition ??= loadPackageDefinition(loadSync(file, { keepCase: true, longs: String, defaults: true }))[
     "etcdserverpb"

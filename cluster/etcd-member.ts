@@ -1,54 +1,65 @@
-// Arguments with which one etcd of a cluster starts, and the contents of its directory.
+// Builds the command line for one etcd member of a cluster, and finds its data directory and orphaned
+// processes.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isSince } from "./etcd-binary.ts";
+import { isVersionAtLeast } from "./etcd-binary.ts";
 
-/** Files in PEM, read by etcd itself whenever they change. */
+/** Paths of PEM files. etcd reloads them whenever they change. */
 export interface EtcdTls {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
   /** Name that other members need in their certificate. */
   readonly peersName?: string;
-  /** Certificates that are worth nothing any more; read with every connection. */
+  /** The certificate revocation list; etcd reads it for every connection. */
   readonly crl?: string;
 }
 
 export interface EtcdMember {
   readonly name: string;
-  /** Directory of this member alone; made, and closed to others. */
+  /** This member's own directory. It is created if needed, and closed to other users. */
   readonly directory: string;
   /** `http(s)://host:port` where the daemon reaches it. */
   readonly client: string;
   /** Addresses for the other members: where it listens, and how they reach it. */
   readonly peer: { readonly listen: string; readonly advertised: string };
-  /** Every member's name and peer address, this one's included. Heard only while its directory is empty. */
+  /**
+   * Every member's name and peer address, this one's included. etcd uses it only while its directory is
+   * empty.
+   */
   readonly members: Readonly<Record<string, string>>;
-  /** false: these members begin a cluster; true: it joins one that is there. */
+  /** true to join an existing cluster; false to start a new one with `members`. */
   readonly joins: boolean;
-  /** Tells clusters apart that begin with the same members. */
+  /** Distinguishes clusters that start with the same members. */
   readonly token: string;
-  /** Forget the other members and go on alone: for the last one left, once. */
+  /**
+   * Forces a new one-member cluster, dropping the other members. For a single start of the last surviving
+   * member.
+   */
   readonly alone?: boolean;
-  /** Certificates for both ports; clients without one of this authority are turned away. */
+  /** Certificates for both ports. Clients without a certificate from this authority are rejected. */
   readonly tls?: EtcdTls;
-  /** ms between two signs of life of the leader, and without any until another is elected; more over slow lines. */
+  /** The leader's heartbeat interval and the election timeout, in ms. Raise them for slow links. */
   readonly pace?: { readonly heartbeat: number; readonly election: number };
-  /** Largest size of its file; usually {@link usualStoreBytes}. */
+  /** Size limit of etcd's database file; {@link defaultStoreBytes} if absent. */
   readonly storeBytes?: number;
 }
 
-/** Far above what our state grows to while its history is compacted; a store that reaches it refuses writes and says so. */
-export const usualStoreBytes = 2 * 1024 ** 3;
 /**
- * Transactions kept in memory for members that lag, and as many more until they are dropped; members that lag further are sent the whole
- * store. On a busy day 10 000 hold some hundred megabytes, far above the limit of its heap.
+ * Far above what our state reaches while its history is being compacted. A store that reaches it refuses
+ * writes and raises an alarm.
  */
-const keptForOthers = 500;
-const usualPace = { heartbeat: 100, election: 1_000 };
+export const defaultStoreBytes = 2 * 1024 ** 3;
+/**
+ * Raft entries kept in memory for lagging members (up to twice as many between snapshots); a member that lags
+ * further is sent the whole store. On a busy day 10 000 entries would take some hundred MB, far above etcd's
+ * heap limit.
+ */
+const catchUpEntries = 500;
+const defaultPace = { heartbeat: 100, election: 1_000 };
 
 /** Command-line flags for an etcd of that version. */
-export function flags(member: EtcdMember, version: string): string[] {
+export function buildEtcdFlags(member: EtcdMember, version: string): string[] {
   const {
     name,
     directory,
@@ -59,12 +70,12 @@ export function flags(member: EtcdMember, version: string): string[] {
     token,
     alone = false,
     tls,
-    pace = usualPace,
-    storeBytes = usualStoreBytes,
+    pace = defaultPace,
+    storeBytes = defaultStoreBytes,
   } = member;
-  const named = {
+  const flagValues = {
     name,
-    "data-dir": dataOf(directory),
+    "data-dir": etcdDataPath(directory),
     "listen-client-urls": client,
     "advertise-client-urls": client,
     "listen-peer-urls": peer.listen,
@@ -78,62 +89,65 @@ export function flags(member: EtcdMember, version: string): string[] {
     "election-timeout": pace.election,
     "max-txn-ops": 512,
     "quota-backend-bytes": storeBytes,
-    "snapshot-count": keptForOthers,
-    ...byVersion(version),
-    // A second interface, in JSON, that is not used.
+    "snapshot-count": catchUpEntries,
+    ...versionSpecificFlags(version),
+    // Turn off etcd's JSON interface, which we do not use.
     "enable-grpc-gateway": false,
     ...(alone ? { "force-new-cluster": true } : {}),
-    ...(tls ? secured("", tls) : {}),
-    ...(tls ? secured("peer-", tls) : {}),
+    ...(tls ? tlsFlags("", tls) : {}),
+    ...(tls ? tlsFlags("peer-", tls) : {}),
     ...(tls?.peersName === undefined ? {} : { "peer-cert-allowed-hostname": tls.peersName }),
     ...(tls?.crl === undefined ? {} : { "client-crl-file": tls.crl, "peer-crl-file": tls.crl }),
   };
-  return Object.entries(named).map(([of, value]) => `--${of}=${value}`);
+  return Object.entries(flagValues).map(([of, value]) => `--${of}=${value}`);
 }
 
 /**
- * The source address of a peer is not compared with its certificate: behind NAT, on a second interface or after a new DHCP lease it is another one.
- * The cluster's own authority, the voters' name and the list of revoked certificates say who may speak.
+ * Flags whose names depend on the etcd version. A peer's source address is not checked against its
+ * certificate, because NAT, a second interface or a new DHCP lease changes it. Peers are authenticated by the
+ * cluster's authority, the voters' name and the revocation list.
  */
-const byVersion = (version: string): Record<string, unknown> =>
-  isSince(version, "3.6.0")
+const versionSpecificFlags = (version: string): Record<string, unknown> =>
+  isVersionAtLeast(version, "3.6.0")
     ? {
-        "snapshot-catchup-entries": keptForOthers,
+        "snapshot-catchup-entries": catchUpEntries,
         "feature-gates": "InitialCorruptCheck=true",
         "peer-skip-client-san-verification": true,
       }
     : {
-        "experimental-snapshot-catchup-entries": keptForOthers,
+        "experimental-snapshot-catchup-entries": catchUpEntries,
         "experimental-initial-corrupt-check": true,
         "experimental-peer-skip-client-san-verification": true,
       };
 
-const secured = (door: "" | "peer-", { ca, certificate, key }: EtcdTls): Record<string, unknown> => ({
-  [`${door}trusted-ca-file`]: ca,
-  [`${door}cert-file`]: certificate,
-  [`${door}key-file`]: key,
-  [`${door}client-cert-auth`]: true,
+const tlsFlags = (prefix: "" | "peer-", { ca, certificate, key }: EtcdTls): Record<string, unknown> => ({
+  [`${prefix}trusted-ca-file`]: ca,
+  [`${prefix}cert-file`]: certificate,
+  [`${prefix}key-file`]: key,
+  [`${prefix}client-cert-auth`]: true,
 });
 
 /** Path of etcd's own data inside a member's directory. */
-export const dataOf = (directory: string): string => join(directory, "data");
+export const etcdDataPath = (directory: string): string => join(directory, "data");
 
 /**
- * Kills the etcds that outlived a killed daemon and hold the directory and its ports; each is known as ours by its command line.
- * Answers their ids.
+ * Kills etcd processes that outlived a killed daemon and still hold the directory and its ports. Recognises
+ * them by their command line, and returns their pids.
  */
-export function endOrphans(directory: string, kill: (pid: number) => void): readonly number[] {
+export function killOrphanedEtcds(directory: string, kill: (pid: number) => void): readonly number[] {
   const orphans = readdirSync("/proc")
     .map(Number)
     .filter(
       (pid) =>
-        Number.isSafeInteger(pid) && pid > 1 && commandOf(pid).includes(`--data-dir=${dataOf(directory)}`),
+        Number.isSafeInteger(pid) &&
+        pid > 1 &&
+        readCommandLine(pid).includes(`--data-dir=${etcdDataPath(directory)}`),
     );
   for (const pid of orphans) kill(pid);
   return orphans;
 }
 
-function commandOf(pid: number): readonly string[] {
+function readCommandLine(pid: number): readonly string[] {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0");
   } catch {

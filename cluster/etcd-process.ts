@@ -1,22 +1,25 @@
-// Runs etcd beside the daemon of a voter: in a directory of its own, started again when it ends, its last words kept. An etcd that outlived
-// a killed daemon is known by its command line, and ended first.
+// Supervises a voter's etcd process: runs it in its own directory, restarts it when it exits, and keeps its
+// last log lines. First kills any etcd that outlived a killed daemon.
 import { type ChildProcess, spawn } from "node:child_process";
 import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { supportedVersionOf } from "./etcd-binary.ts";
-import { dataOf, endOrphans, type EtcdMember, flags } from "./etcd-member.ts";
-import { endOf, type EtcdEnd, read, type EtcdLogLine } from "./etcd-words.ts";
+import { requireSupportedEtcd } from "./etcd-binary.ts";
+import { diagnoseEtcdExit, type EtcdExit, type EtcdLogLine, parseEtcdLogLine } from "./etcd-log.ts";
+import { buildEtcdFlags, type EtcdMember, etcdDataPath, killOrphanedEtcds } from "./etcd-member.ts";
 
 export interface EtcdProcessOptions {
   readonly binary: string;
   readonly member: EtcdMember;
-  /** Limit of its heap, in bytes. */
+  /** Limit of etcd's heap, in bytes. */
   readonly memoryBytes?: number;
-  /** Ends a process of this machine at once. */
+  /** Kills a local process at once. */
   readonly kill: (pid: number) => void;
-  /** Called each time etcd ended by itself; where it is damaged or removed it is not started again. Must not throw. */
-  readonly ended?: (end: EtcdEnd) => void;
+  /**
+   * Called whenever etcd exits on its own. It is not restarted if it is damaged or was removed from the
+   * cluster. Must not throw.
+   */
+  readonly ended?: (end: EtcdExit) => void;
   readonly clock: { monotonic(): number; after(ms: number, act: () => void): () => void };
   readonly log: {
     info(event: string, facts?: object): void;
@@ -26,32 +29,41 @@ export interface EtcdProcessOptions {
 }
 
 export interface EtcdProcess {
-  /** Number of starts, and the last end, where there was one. */
-  state(): { readonly running: boolean; readonly starts: number; readonly ended?: EtcdEnd };
-  /** SIGTERM, then SIGKILL; resolves once it is gone. */
+  /** Whether etcd is running, how often it was started, and why it last exited. */
+  state(): { readonly running: boolean; readonly starts: number; readonly ended?: EtcdExit };
+  /** Sends SIGTERM, then SIGKILL; resolves once etcd has exited. */
   stop(): Promise<void>;
 }
 
-const usualMemory = 192 * 1024 * 1024;
-/** Percent by which its heap grows before it is collected. Go's own 100 held 85 MB after 1 500 batches where this holds 70, and was no faster. */
+const defaultMemoryBytes = 192 * 1024 * 1024;
+/**
+ * GOGC: the percentage by which etcd's heap grows before it is collected. After 1 500 batches this used 70
+ * MB; Go's default of 100 used 85 MB and was no faster.
+ */
 const heapGrowth = 50;
-/** The same of a large store, whose index fills the heap: with 100 000 people it is 20 MB smaller, and has as much room as a small one. */
+/**
+ * A large store, whose index fills the heap, gets a lower GOGC. With 100 000 people that saves 20 MB and
+ * leaves as much headroom as a small store has.
+ */
 const largeBytes = 32 * 1024 * 1024;
 const heapGrowthOfLarge = 15;
 
-/** Until it is started again: doubled with each end that comes soon. */
+/** Delay before a restart. It doubles each time etcd exits soon after starting. */
 const firstPauseMs = 500;
-const lastPauseMs = 30_000;
-/** Running time after which the next restart begins from the first pause again. */
-const livedMs = 60_000;
+const maxPauseMs = 30_000;
+/** After etcd has run this long, the restart delay is reset. */
+const stableUptimeMs = 60_000;
 const stopWithinMs = 5_000;
-/** A cry and the calls that led to it. */
-const lastLines = 60;
+/** Enough for a panic message and its stack trace. */
+const maxRecentLines = 60;
 
-/** Starts etcd and restarts it when it ends. Throws {@link StoreUnavailable} when the binary is none, too old or too new. */
+/**
+ * Starts etcd and restarts it when it exits. Throws {@link StoreUnavailable} if the binary is not etcd, too
+ * old or too new.
+ */
 export function runEtcd(options: EtcdProcessOptions): EtcdProcess {
   const { binary, member } = options;
-  const version = supportedVersionOf(binary);
+  const version = requireSupportedEtcd(binary);
   mkdirSync(member.directory, { recursive: true, mode: 0o700 });
   chmodSync(member.directory, 0o700);
   return new SupervisedEtcd(options, version);
@@ -64,10 +76,10 @@ class SupervisedEtcd implements EtcdProcess {
   #child: ChildProcess | undefined;
   #starts = 0;
   #pauseMs = firstPauseMs;
-  #ended: EtcdEnd | undefined;
+  #ended: EtcdExit | undefined;
   #stopping = false;
   #cancelPause: () => void = () => undefined;
-  #warned = "";
+  #lastWarning = "";
 
   constructor(options: EtcdProcessOptions, version: string) {
     this.#options = options;
@@ -76,7 +88,7 @@ class SupervisedEtcd implements EtcdProcess {
     this.#start();
   }
 
-  state(): { running: boolean; starts: number; ended?: EtcdEnd } {
+  state(): { running: boolean; starts: number; ended?: EtcdExit } {
     return {
       running: this.#child !== undefined,
       starts: this.#starts,
@@ -89,64 +101,73 @@ class SupervisedEtcd implements EtcdProcess {
     this.#cancelPause();
     const child = this.#child;
     if (!child) return;
-    const gone = new Promise<void>((resolve) => child.once("close", () => resolve()));
+    const exited = new Promise<void>((resolve) => child.once("close", () => resolve()));
     child.kill("SIGTERM");
     const cancel = this.#options.clock.after(stopWithinMs, () => child.kill("SIGKILL"));
-    await gone;
+    await exited;
     cancel();
   }
 
   #start(): void {
-    const { binary, member, memoryBytes = usualMemory, kill, clock } = this.#options;
-    endOrphans(member.directory, kill);
+    const { binary, member, memoryBytes = defaultMemoryBytes, kill, clock } = this.#options;
+    killOrphanedEtcds(member.directory, kill);
     const startedAt = clock.monotonic();
-    const said: EtcdLogLine[] = [];
-    const child = spawn(binary, flags(member, this.#version), {
+    const recentLines: EtcdLogLine[] = [];
+    const child = spawn(binary, buildEtcdFlags(member, this.#version), {
       stdio: ["ignore", "ignore", "pipe"],
       env: { GOGC: `${heapGrowthOf(member.directory)}`, GOMEMLIMIT: `${memoryBytes}` },
     });
     this.#child = child;
     this.#starts++;
     if (child.pid !== undefined) writeFileSync(this.#pidFile, `${child.pid}\n`, { mode: 0o600 });
-    createInterface({ input: child.stderr }).on("line", (line) => this.#heard(read(line), said));
-    child.on("error", (error) => said.push({ level: "fatal", words: error.message }));
+    createInterface({ input: child.stderr }).on("line", (line) =>
+      this.#handleLogLine(parseEtcdLogLine(line), recentLines),
+    );
+    child.on("error", (error) => recentLines.push({ level: "fatal", words: error.message }));
     child.once("close", (code, signal) => {
       this.#child = undefined;
       rmSync(this.#pidFile, { force: true });
-      if (!this.#stopping) this.#over(endOf(said, `exit ${code ?? signal}`), clock.monotonic() - startedAt);
+      if (!this.#stopping)
+        this.#handleExit(
+          diagnoseEtcdExit(recentLines, `exit ${code ?? signal}`),
+          clock.monotonic() - startedAt,
+        );
     });
   }
 
-  #over(end: EtcdEnd, livedForMs: number): void {
+  #handleExit(end: EtcdExit, uptimeMs: number): void {
     const { clock, log, ended } = this.#options;
     this.#ended = end;
     ended?.(end);
     if (end.why === "removed" || end.why === "damaged") return log.error("etcd ended for good", end);
-    if (livedForMs >= livedMs) this.#pauseMs = firstPauseMs;
+    if (uptimeMs >= stableUptimeMs) this.#pauseMs = firstPauseMs;
     log.error("etcd ended and is started again", { ...end, inMs: this.#pauseMs });
     this.#cancelPause = clock.after(this.#pauseMs, () => this.#start());
-    this.#pauseMs = Math.min(this.#pauseMs * 2, lastPauseMs);
+    this.#pauseMs = Math.min(this.#pauseMs * 2, maxPauseMs);
   }
 
-  /** Once: whom it turns away knocks ten times a second. */
-  #warns(words: string): void {
-    if (words !== this.#warned) this.#options.log.info("etcd warns", { words });
-    this.#warned = words;
+  /** Logs a warning unless it repeats the last one: a rejected peer retries ten times a second. */
+  #logWarning(words: string): void {
+    if (words !== this.#lastWarning) this.#options.log.info("etcd warns", { words });
+    this.#lastWarning = words;
   }
 
-  /** Keeps what could be its last words, and passes on what its operator should know: of a stack of calls, the first line. */
-  #heard(line: EtcdLogLine | undefined, said: EtcdLogLine[]): void {
+  /**
+   * Keeps the line in case etcd exits, and logs it for the operator. Of a stack trace, only the first line is
+   * logged.
+   */
+  #handleLogLine(line: EtcdLogLine | undefined, recentLines: EtcdLogLine[]): void {
     if (!line) return;
-    const inDespair = line.level === "panic" && said.some(({ level }) => level === "panic");
-    said.push(line);
-    if (said.length > lastLines) said.splice(0, 1);
-    if (line.level === "warn") this.#warns(line.words);
-    else if (!inDespair) this.#options.log.warn("etcd reports", line);
+    const isStackTrace = line.level === "panic" && recentLines.some(({ level }) => level === "panic");
+    recentLines.push(line);
+    if (recentLines.length > maxRecentLines) recentLines.splice(0, 1);
+    if (line.level === "warn") this.#logWarning(line.words);
+    else if (!isStackTrace) this.#options.log.warn("etcd reports", line);
   }
 }
 
-/** Growth of its heap: the part of every key that it keeps in memory grows with its file. */
+/** Chooses GOGC from the size of etcd's file, because its in-memory key index grows with the file. */
 function heapGrowthOf(directory: string): number {
-  const file = statSync(join(dataOf(directory), "member/snap/db"), { throwIfNoEntry: false });
+  const file = statSync(join(etcdDataPath(directory), "member/snap/db"), { throwIfNoEntry: false });
   return file && file.size >= largeBytes ? heapGrowthOfLarge : heapGrowth;
 }

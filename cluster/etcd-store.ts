@@ -1,44 +1,47 @@
-// The StateStore contract on etcd, for voters: revisions, keys and values as etcd keeps them. An empty etcd is at revision 1 and an empty
-// store at 0, so the two differ by one, for ever.
-import { isSupported, supportedVersions } from "./etcd-binary.ts";
-import { EtcdClient, type EtcdClientOptions } from "./etcd-client.ts";
-import { RevisionGone, NoSpace, type WatchAnswer, type WireKeyValue, type WireRange } from "./etcd-wire.ts";
+// The StateStore on etcd, used by voters. An empty etcd is at revision 1 and an empty store at 0, so etcd's
+// revisions are always one higher than the store's.
+
 import { checkTransaction } from "./draft.ts";
+import { isSupportedEtcdVersion, supportedVersions } from "./etcd-binary.ts";
+import { EtcdClient, type EtcdClientOptions } from "./etcd-client.ts";
+import { NoSpace, RevisionGone, type WatchAnswer, type WireKeyValue, type WireRange } from "./etcd-wire.ts";
 import {
   type Change,
   type CommitResult,
-  RevisionCompacted,
   type KeyValue,
   type Revision,
   type RevisionChanges,
+  RevisionCompacted,
   type StateStore,
   type StoreStatus,
-  type Transaction,
   StoreUnavailable,
+  type Transaction,
 } from "./store.ts";
-import { appliedAt, isSurelyNotApplied } from "./transaction-fate.ts";
+import { findAppliedRevision, isSurelyNotApplied } from "./transaction-fate.ts";
 
-/** Keys of one answer while a range is read; a longer one is asked for in parts of the same revision. */
-const keysAtOnce = 1_000;
+/**
+ * Keys per response when reading a range. A longer range is read in several requests at the same revision.
+ */
+const rangePageSize = 1_000;
 
 const toWire = (revision: Revision): number => revision + 1;
 const fromWire = (revision: string): Revision => Math.max(0, Number(revision) - 1);
 
-/** etcd's numbers (rpc.proto, Compare). */
-const wire = { equal: 0, modRevision: 2, deleted: 1 } as const;
+/** Enum values from etcd's rpc.proto. */
+const wireEnums = { equal: 0, modRevision: 2, deleted: 1 } as const;
 
 /** A key that no transaction writes. */
-const neverWritten = "\0quoin";
+const neverWrittenKey = "\0quoin";
 
 /**
- * Connects and makes sure that both sides mean the same. Throws {@link StoreUnavailable}: no answer, an unsupported version, or it
- * misunderstands us.
+ * Connects, and checks that etcd evaluates compares as expected. Throws {@link StoreUnavailable} if it does
+ * not answer, is an unsupported version, or fails that check.
  */
 export async function openEtcdStore(options: EtcdClientOptions): Promise<StateStore> {
   const client = new EtcdClient(options);
   try {
-    await refuseUnsupported(client);
-    await refuseMisunderstanding(client);
+    await checkVersion(client);
+    await checkCompares(client);
   } catch (error) {
     client.close();
     throw error;
@@ -46,17 +49,25 @@ export async function openEtcdStore(options: EtcdClientOptions): Promise<StateSt
   return new EtcdStore(client);
 }
 
-async function refuseUnsupported(client: EtcdClient): Promise<void> {
+async function checkVersion(client: EtcdClient): Promise<void> {
   const { version } = await client.status();
-  if (!isSupported(version))
+  if (!isSupportedEtcdVersion(version))
     throw new StoreUnavailable(`this etcd is version ${version}; Quoin needs ${supportedVersions}`);
 }
 
-/** Tests a compare that holds and one that does not, on a key that is never written: an encoder that lost a field would answer alike. */
-async function refuseMisunderstanding(client: EtcdClient): Promise<void> {
+/**
+ * Tries one compare that must hold and one that must fail, on a key that is never written. If the encoder
+ * dropped a field, both would give the same result.
+ */
+async function checkCompares(client: EtcdClient): Promise<void> {
   const holds = async (mod_revision: number): Promise<boolean> => {
     const compare = [
-      { key: Buffer.from(neverWritten), target: wire.modRevision, result: wire.equal, mod_revision },
+      {
+        key: Buffer.from(neverWrittenKey),
+        target: wireEnums.modRevision,
+        result: wireEnums.equal,
+        mod_revision,
+      },
     ];
     return (await client.transact({ compare, success: [], failure: [] })).succeeded;
   };
@@ -77,23 +88,27 @@ class EtcdStore implements StateStore {
     try {
       return await this.#commit(transaction);
     } catch (error) {
-      if (error instanceof NoSpace) return this.#foundOut(transaction, error);
+      if (error instanceof NoSpace) return this.#resolveAmbiguousCommit(transaction, error);
       throw error;
     }
   }
 
-  /** Finds out from the keys whether the transaction was applied: etcd may answer "no space" after it. */
-  async #foundOut(transaction: Transaction, doubt: NoSpace): Promise<CommitResult> {
+  /**
+   * Reads the keys to find out whether the transaction was applied, because etcd may report "no space" after
+   * applying it.
+   */
+  async #resolveAmbiguousCommit(transaction: Transaction, ambiguity: NoSpace): Promise<CommitResult> {
     const otherwise = transaction.writes.map(({ key }) => key);
     const { compares } = transaction;
-    // Without a write, so that a full store answers, too; the compare that never holds makes it answer the keys.
-    const never = { key: neverWritten, revision: 1 };
-    const now = await this.#commit({ compares: [never], writes: [], otherwise }).catch(() => undefined);
-    if (!now || now.committed) throw doubt;
-    if (isSurelyNotApplied({ compares, writes: transaction.writes }, now.found))
-      throw new StoreUnavailable("the ledger's store is full, and nothing was written", { cause: doubt });
-    const revision = compares.length > 0 ? appliedAt(transaction, now.found) : undefined;
-    if (revision === undefined) throw doubt;
+    // No writes, so that a full store still answers. The compare never holds, which makes etcd return the
+    // `otherwise` keys.
+    const never = { key: neverWrittenKey, revision: 1 };
+    const probe = await this.#commit({ compares: [never], writes: [], otherwise }).catch(() => undefined);
+    if (!probe || probe.committed) throw ambiguity;
+    if (isSurelyNotApplied({ compares, writes: transaction.writes }, probe.found))
+      throw new StoreUnavailable("the ledger's store is full, and nothing was written", { cause: ambiguity });
+    const revision = compares.length > 0 ? findAppliedRevision(transaction, probe.found) : undefined;
+    if (revision === undefined) throw ambiguity;
     return { committed: true, revision };
   }
 
@@ -101,8 +116,8 @@ class EtcdStore implements StateStore {
     const { header, succeeded, responses } = await this.#client.transact({
       compare: compares.map(({ key, revision }) => ({
         key: Buffer.from(key),
-        target: wire.modRevision,
-        result: wire.equal,
+        target: wireEnums.modRevision,
+        result: wireEnums.equal,
         mod_revision: revision === 0 ? 0 : toWire(revision),
       })),
       success: writes.map(({ key, value }) =>
@@ -117,30 +132,31 @@ class EtcdStore implements StateStore {
     return {
       committed: false,
       revision,
-      found: responses.map(({ response_range }) => response_range?.kvs.map(keyValue)[0]),
+      found: responses.map(({ response_range }) => response_range?.kvs.map(toKeyValue)[0]),
     };
   }
 
   async get(key: string): Promise<KeyValue | undefined> {
     const { kvs } = await this.#client.range({ key: Buffer.from(key) });
-    return kvs.map(keyValue)[0];
+    return kvs.map(toKeyValue)[0];
   }
 
   async range(
     prefix: string,
     { at, limit = Number.POSITIVE_INFINITY, after }: { at?: Revision; limit?: number; after?: string } = {},
   ): Promise<{ revision: Revision; items: readonly KeyValue[] }> {
-    const under = startingWith(prefix);
+    const prefixRange = rangeOfPrefix(prefix);
     const items: KeyValue[] = [];
     let revision = at;
-    let key = after === undefined ? under.key : later(under.key, behind(Buffer.from(after)));
+    let key = after === undefined ? prefixRange.key : maxKey(prefixRange.key, keyAfter(Buffer.from(after)));
     for (;;) {
-      const most = Math.min(limit - items.length, keysAtOnce);
-      // Nothing is left under the prefix; the revision is asked for all the same.
-      const request = isBefore(key, under)
-        ? { ...under, key, limit: most }
-        : { key: under.key, count_only: true };
-      const { header, kvs } = await this.#past(
+      const pageLimit = Math.min(limit - items.length, rangePageSize);
+      // Past the end of the prefix there are no keys left, but a count-only request still returns the
+      // revision.
+      const request = isBeforeRangeEnd(key, prefixRange)
+        ? { ...prefixRange, key, limit: pageLimit }
+        : { key: prefixRange.key, count_only: true };
+      const { header, kvs } = await this.#readAtRevision(
         () =>
           this.#client.range({
             ...request,
@@ -149,38 +165,39 @@ class EtcdStore implements StateStore {
         at,
       );
       revision ??= fromWire(header.revision);
-      for (const kv of kvs) items.push(keyValue(kv));
-      if (kvs.length < most || items.length >= limit) return { revision, items };
-      key = behind(kvs.at(-1)?.key ?? key);
+      for (const kv of kvs) items.push(toKeyValue(kv));
+      if (kvs.length < pageLimit || items.length >= limit) return { revision, items };
+      key = keyAfter(kvs.at(-1)?.key ?? key);
     }
   }
 
   /**
-   * Watches a prefix. Throws {@link StoreUnavailable} when its server is lost: the follower makes sure that the store is still the same before
-   * it goes on.
+   * Watches a prefix. Throws {@link StoreUnavailable} when the connection is lost, so that the follower
+   * checks that it is still the same store before it resumes.
    */
   watch(prefix: string, from: Revision, signal: AbortSignal): AsyncIterable<RevisionChanges> {
     const stop = AbortSignal.any([signal, this.#closed.signal]);
-    // One revision more than asked for: etcd before 3.5.18 leaves out what was deleted at the compacted revision where a watch begins just there.
-    return wholeRevisions(
-      this.#client.watch(startingWith(prefix), Math.max(1, toWire(from) - 1), stop),
+    // Start one revision early: etcd before 3.5.18 omits deletions at the compacted revision if a watch
+    // starts exactly there.
+    return groupByRevision(
+      this.#client.watch(rangeOfPrefix(prefix), Math.max(1, toWire(from) - 1), stop),
       from,
     );
   }
 
   async compact(revision: Revision): Promise<void> {
     await this.#client.compact(toWire(revision)).catch((error: unknown) => {
-      if (!(error instanceof RevisionGone)) throw error; // it was done before
+      if (!(error instanceof RevisionGone)) throw error; // already compacted
     });
   }
 
   async status(): Promise<StoreStatus> {
     const { dbSize } = await this.#client.status();
-    const { header, count } = await this.#client.range({ ...startingWith(""), count_only: true });
+    const { header, count } = await this.#client.range({ ...rangeOfPrefix(""), count_only: true });
     return {
       engine: "etcd",
       revision: fromWire(header.revision),
-      compacted: await this.#compacted(),
+      compacted: await this.#oldestRevision(),
       keys: Number(count),
       bytes: Number(dbSize),
     };
@@ -191,46 +208,52 @@ class EtcdStore implements StateStore {
     this.#client.close();
   }
 
-  /** Reads at a revision; throws {@link RevisionCompacted} where it is gone. */
-  async #past<A>(read: () => Promise<A>, at: Revision | undefined): Promise<A> {
+  /** Reads at a past revision; throws {@link RevisionCompacted} if it has been compacted. */
+  async #readAtRevision<A>(read: () => Promise<A>, at: Revision | undefined): Promise<A> {
     try {
       return await read();
     } catch (error) {
       throw error instanceof RevisionGone
-        ? new RevisionCompacted(await this.#compactedAbove(at ?? 0))
+        ? new RevisionCompacted(await this.#oldestRevisionAbove(at ?? 0))
         : error;
     }
   }
 
-  async #compacted(): Promise<Revision> {
+  async #oldestRevision(): Promise<Revision> {
     try {
       await this.#client.range({ key: Buffer.from("\0"), count_only: true, revision: toWire(0) });
       return 0;
     } catch (error) {
-      if (error instanceof RevisionGone) return this.#compactedAbove(0);
+      if (error instanceof RevisionGone) return this.#oldestRevisionAbove(0);
       throw error;
     }
   }
 
-  /** Oldest revision: etcd names it only to a watch that asks for what is gone. */
-  async #compactedAbove(gone: Revision): Promise<Revision> {
+  /**
+   * Finds the oldest revision that is left. etcd reveals it only to a watch that asks for a compacted
+   * revision.
+   */
+  async #oldestRevisionAbove(compactedRevision: Revision): Promise<Revision> {
     const stop = new AbortController();
     try {
       for await (const { compact_revision } of this.#client.watch(
         { key: Buffer.from("\0") },
-        toWire(gone),
+        toWire(compactedRevision),
         stop.signal,
       ))
         if (compact_revision !== "0") return fromWire(compact_revision);
-      return gone;
+      return compactedRevision;
     } finally {
       stop.abort();
     }
   }
 }
 
-/** Answers are cut where they grow large, also within a revision: one is whole once a later one begins or the answer ends. */
-async function* wholeRevisions(
+/**
+ * Regroups watch responses by revision. etcd splits large responses, even within a revision, so a revision is
+ * complete only once a later one begins or the last fragment arrives.
+ */
+async function* groupByRevision(
   answers: AsyncIterable<WatchAnswer>,
   from: Revision,
 ): AsyncGenerator<RevisionChanges> {
@@ -240,16 +263,16 @@ async function* wholeRevisions(
     if (compact_revision !== "0") throw new RevisionCompacted(fromWire(compact_revision));
     if (canceled) throw new StoreUnavailable(`etcd ended the watch: ${cancel_reason}`);
     for (const { type, kv } of events) {
-      const of = fromWire(kv.mod_revision);
-      if (of < from) continue;
-      if (of !== revision && changes.length > 0) {
+      const eventRevision = fromWire(kv.mod_revision);
+      if (eventRevision < from) continue;
+      if (eventRevision !== revision && changes.length > 0) {
         yield { revision, changes };
         changes = [];
       }
-      revision = of;
+      revision = eventRevision;
       changes.push({
         key: kv.key.toString(),
-        value: type === wire.deleted ? undefined : kv.value.toString(),
+        value: type === wireEnums.deleted ? undefined : kv.value.toString(),
       });
     }
     if (fragment || changes.length === 0) continue;
@@ -258,7 +281,7 @@ async function* wholeRevisions(
   }
 }
 
-const keyValue = ({ key, value, mod_revision }: WireKeyValue): KeyValue => ({
+const toKeyValue = ({ key, value, mod_revision }: WireKeyValue): KeyValue => ({
   key: key.toString(),
   value: value.toString(),
   revision: fromWire(mod_revision),
@@ -266,8 +289,8 @@ const keyValue = ({ key, value, mod_revision }: WireKeyValue): KeyValue => ({
 
 const zero = Buffer.from([0]);
 
-/** UTF-8 has no byte 0xff, so the last one can always grow. */
-function startingWith(prefix: string): Required<WireRange> {
+/** Returns the key range of a prefix. UTF-8 has no byte 0xff, so the last byte can always be incremented. */
+function rangeOfPrefix(prefix: string): Required<WireRange> {
   if (prefix === "") return { key: zero, range_end: zero };
   const key = Buffer.from(prefix);
   const end = Buffer.from(key);
@@ -276,7 +299,7 @@ function startingWith(prefix: string): Required<WireRange> {
 }
 
 /** The first key after this one. */
-const behind = (key: Buffer): Buffer => Buffer.concat([key, zero]);
-const later = (a: Buffer, b: Buffer): Buffer => (Buffer.compare(a, b) < 0 ? b : a);
-const isBefore = (key: Buffer, { range_end }: Required<WireRange>): boolean =>
+const keyAfter = (key: Buffer): Buffer => Buffer.concat([key, zero]);
+const maxKey = (a: Buffer, b: Buffer): Buffer => (Buffer.compare(a, b) < 0 ? b : a);
+const isBeforeRangeEnd = (key: Buffer, { range_end }: Required<WireRange>): boolean =>
   range_end.equals(zero) || Buffer.compare(key, range_end) < 0;

@@ -1,9 +1,12 @@
-// Messages to and from etcd, as `cluster/etcd.proto` defines them, and its failures in the terms of the store. Enums are numbers: an
-// unknown name would silently be 0.
+// Types of the messages in `cluster/etcd.proto`, and the mapping of etcd's errors to the store's. Enums are
+// numbers, because an unknown name would silently become 0.
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 
-/** 64-bit numbers come as text: ids of members do not fit a double. Revisions do, and are turned into numbers where they are used. */
+/**
+ * 64-bit numbers arrive as strings, because member ids do not fit a double. Revisions do fit, and are
+ * converted where they are used.
+ */
 type Int64 = string;
 
 export interface Header {
@@ -18,7 +21,9 @@ export interface WireKeyValue {
   readonly mod_revision: Int64;
 }
 
-/** Keys from `key` up to but without `range_end`; a single zero byte there: to the last key. */
+/**
+ * Keys from `key` up to, but excluding, `range_end`. A `range_end` of one zero byte means up to the last key.
+ */
 export interface WireRange {
   readonly key: Buffer;
   readonly range_end?: Buffer;
@@ -54,10 +59,10 @@ export interface WatchAnswer {
   readonly header: Header;
   readonly created: boolean;
   readonly canceled: boolean;
-  /** Not "0": versions before it are gone, and with them what was asked for. */
+  /** If not "0", the requested revision has been compacted, and this is the oldest one left. */
   readonly compact_revision: Int64;
   readonly cancel_reason: string;
-  /** More of the same answer follows. */
+  /** The response is split, and more fragments follow. */
   readonly fragment: boolean;
   readonly events: readonly { readonly type: number; readonly kv: WireKeyValue }[];
 }
@@ -65,12 +70,12 @@ export interface WatchAnswer {
 export interface StatusAnswer {
   readonly header: Header;
   readonly version: string;
-  /** Bytes of its file, and of those the ones in use; the rest is given back by Defragment. */
+  /** Size of etcd's file in bytes, and how much of it is in use. Defragment frees the rest. */
   readonly dbSize: Int64;
   readonly dbSizeInUse: Int64;
-  /** The leader's member id; "0": none is known. */
+  /** The leader's member id, or "0" if none is known. */
   readonly leader: Int64;
-  /** Index of the last agreed entry, and of the last one that this server applied. */
+  /** Index of the last committed Raft entry, and of the last one that this server applied. */
   readonly raftIndex: Int64;
   readonly raftAppliedIndex: Int64;
   /** Errors that this member reports of itself or of the cluster, such as the alarms of all members. */
@@ -80,7 +85,7 @@ export interface StatusAnswer {
 
 export interface WireMember {
   readonly ID: Int64;
-  /** "" until its etcd was started once. */
+  /** Empty until the member's etcd has been started once. */
   readonly name: string;
   readonly peerURLs: readonly string[];
   readonly isLearner: boolean;
@@ -92,7 +97,7 @@ interface Members {
 
 export interface WireAlarm {
   readonly memberID: Int64;
-  /** 1: its disk or quota is full; 2: it does not hold what the others hold. */
+  /** 1: the member's disk or quota is full. 2: its data differs from the other members'. */
   readonly alarm: number;
 }
 
@@ -130,57 +135,66 @@ export class RevisionGone extends Error {
 /** A request that etcd declines now, or in its present state; nothing has changed. */
 export class RequestDeclined extends StoreUnavailable {
   readonly why: DeclineReason;
-  constructor(why: DeclineReason, told: string, cause: Error) {
-    super(told, { cause });
-    this.why = why;
+  constructor(reason: DeclineReason, message: string, cause: Error) {
+    super(message, { cause });
+    this.why = reason;
   }
 }
 
-/** Its words (rpctypes/error.go) have no other sign than their text; this is the only place that reads it. */
-const reasons = {
-  /** Not all that decide are connected, or not for five seconds yet. */
+/**
+ * etcd's errors (rpctypes/error.go) can be told apart only by their text. This is the only place that matches
+ * it.
+ */
+const declinePatterns = {
+  /** Not all voters are connected, or they have been for less than five seconds. */
   unhealthy: /unhealthy cluster/,
   /** The learner has not caught up. */
   behind: /in sync with leader/,
-  /** Another member is still learning. */
+  /** Another member is still a learner. */
   crowded: /too many learner/,
-  /** Too few would be left, or are running, to decide. */
+  /** Too few running voters would be left for a quorum. */
   quorum: /not enough started members/,
   taken: /Peer URLs already exists|member ID already exist/,
   unknown: /member not found/,
-  /** The member is no learner any more. */
+  /** The member is already a voter. */
   decides: /only promote a learner/,
   "not-leader": /not leader/,
-  /** The server only learns, and answers next to nothing. */
+  /** The server is a learner, and so supports almost no requests. */
   learner: /not supported for learner/,
   /** The proposed leader does not vote. */
   "no-voter": /bad leader transferee/,
 } as const;
-type DeclineReason = keyof typeof reasons;
+type DeclineReason = keyof typeof declinePatterns;
 
 /** etcd refuses these before anything is proposed to its cluster. */
-const surelyNotApplied = /^etcdserver: (no leader|too many requests|not capable)|^No connection established/;
+const notAppliedPattern = /^etcdserver: (no leader|too many requests|not capable)|^No connection established/;
 
-/** etcd says so before it proposes a transaction, and also after it has applied one that its file had hardly any room for. */
-const noSpace = /mvcc: database space exceeded/;
+/**
+ * etcd reports this both before it proposes a transaction and after it has applied one that barely fit in its
+ * file.
+ */
+const noSpacePattern = /mvcc: database space exceeded/;
 
-/** Unknown outcome of a transaction that can no longer change the store. */
+/**
+ * etcd reported that it is full. The transaction may have been applied already, but will not be applied
+ * later.
+ */
 export class NoSpace extends AmbiguousOutcome {}
 
-/** Translates a failure of the connection: surely not written, or unknown. */
-export function failure(error: ServiceError, writes: boolean): Error {
+/** Converts a gRPC error to a store error, distinguishing "certainly not written" from "outcome unknown". */
+export function toStoreError(error: ServiceError, writes: boolean): Error {
   const { code, details } = error;
   if (code === status.OUT_OF_RANGE)
     return /compacted/.test(details) ? new RevisionGone(details) : new RangeError(details);
   if (code === status.INVALID_ARGUMENT) return new TypeError(details);
-  const told = `etcd: ${details || error.message}`;
-  const why = (Object.keys(reasons) as DeclineReason[]).find(
-    (name) => details.startsWith("etcdserver: ") && reasons[name].test(details),
+  const message = `etcd: ${details || error.message}`;
+  const reason = (Object.keys(declinePatterns) as DeclineReason[]).find(
+    (name) => details.startsWith("etcdserver: ") && declinePatterns[name].test(details),
   );
-  if (why !== undefined) return new RequestDeclined(why, told, error);
-  if (writes && noSpace.test(details)) return new NoSpace(told, { cause: error });
+  if (reason !== undefined) return new RequestDeclined(reason, message, error);
+  if (writes && noSpacePattern.test(details)) return new NoSpace(message, { cause: error });
   const refused = code === status.PERMISSION_DENIED || code === status.UNAUTHENTICATED;
-  return writes && !refused && !surelyNotApplied.test(details)
-    ? new AmbiguousOutcome(told, { cause: error })
-    : new StoreUnavailable(told, { cause: error });
+  return writes && !refused && !notAppliedPattern.test(details)
+    ? new AmbiguousOutcome(message, { cause: error })
+    : new StoreUnavailable(message, { cause: error });
 }

@@ -1,5 +1,6 @@
-// Decides commands in order, in batches, and commits each batch as one transaction that compares everything its decisions read. Generic:
-// `decide` knows the commands and their keys. Safety is only in the compares; two executors at once cost throughput, nothing else.
+// Decides commands in order and commits them in batches, each as one transaction that compares every key its
+// decisions read. It knows no particular command; `decide` does. The compares alone guarantee safety, so two
+// executors running at once only cost throughput.
 import { Batch } from "./batch.ts";
 import {
   AmbiguousOutcome,
@@ -7,42 +8,50 @@ import {
   type Projection,
   type Revision,
   type StateStore,
-  type Transaction,
   StoreUnavailable,
+  type Transaction,
 } from "./store.ts";
-import { appliedAt } from "./transaction-fate.ts";
+import { findAppliedRevision } from "./transaction-fate.ts";
 
-/** Reads a key for the command being decided. Revision −1: written by a command before it in the same batch. */
+/**
+ * Reads a key for the command being decided. Revision −1: written by a command before it in the same batch.
+ */
 export type ReadKey = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
 
 export interface Decision<Outcome> {
   readonly outcome: Outcome;
-  /** Every key whose value or absence the decision rests on, with the revision `read` answered (0: absent). */
+  /**
+   * Every key whose value or absence the decision depends on, with the revision that `read` returned (0 if
+   * absent).
+   */
   readonly reads: ReadonlyMap<string, Revision>;
-  /** undefined deletes. */
+  /** The keys to write; a value of undefined deletes the key. */
   readonly writes: ReadonlyMap<string, string | undefined>;
 }
 
 export interface ExecutorOptions<Command, Outcome, Stamp> {
   readonly store: Pick<StateStore, "commit">;
   readonly projection: Projection;
-  /** Pure and synchronous. One that throws fails its own command only. */
+  /** Pure and synchronous. If it throws, only that command fails. */
   readonly decide: (command: Command, read: ReadKey, stamp: Stamp) => Decision<Outcome>;
   /** `order` is the command's place in its batch. */
   readonly stamp: (order: number) => Stamp;
-  /** Called with each committed batch before its answers leave. Must not throw or wait. */
+  /** Called with each committed batch before its commands resolve. Must not throw or block. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
-  /** Waits before a commit in doubt is sent again, where the store may be without a leader for a moment. */
+  /** Waits before a commit with an unknown outcome is retried, for stores that may briefly have no leader. */
   readonly pause?: () => Promise<void>;
 }
 
 export interface Executor<Command, Outcome> {
   /**
-   * Resolves after the commit. Rejects with {@link StoreUnavailable} when nothing was written, {@link AmbiguousOutcome} when the outcome is unknown,
-   * and with whatever `decide` threw.
+   * Resolves after the commit. Rejects with {@link StoreUnavailable} when nothing was written,
+   * {@link AmbiguousOutcome} when the outcome is unknown, and with whatever `decide` threw.
    */
   propose(command: Command): Promise<Outcome>;
-  /** The same, with the revision at which it was true: its own, or the newest its compares were held against. */
+  /**
+   * Like the method above, but also returns the revision at which the outcome held: that of its own commit,
+   * or the one its compares were checked at.
+   */
   decided(command: Command): Promise<DecidedOutcome<Outcome>>;
 }
 
@@ -51,14 +60,17 @@ export interface DecidedOutcome<Outcome> {
   readonly revision: Revision;
 }
 
-/** Commands waiting to be decided: seconds of work for the slowest disk. More is an overload, told at once. */
-export const mostWaitingCommands = 10_000;
-/** Limit of batches that lose to other writers: after so many the store is contended beyond use. */
-const mostTries = 8;
-/** A commit whose fate is unknown is asked again under the same compares. */
-const mostAsked = 3;
-/** Limit of pauses for elections, two if need be; a commit in doubt is awaited no longer. */
-const mostPauses = 60;
+/**
+ * Limit of the command queue: seconds of work on the slowest disk. Beyond it, commands fail at once as an
+ * overload.
+ */
+export const maxQueuedCommands = 10_000;
+/** After this many conflicts in a row with other writers, the store is too contended and the batch fails. */
+const maxConflicts = 8;
+/** How often a commit with an unknown outcome is sent, with the same compares. */
+const maxCommitAttempts = 3;
+/** How many pauses a commit with an unknown outcome waits for a leader; enough for two elections. */
+const maxPauses = 60;
 
 interface Proposal<Command, Outcome> {
   readonly command: Command;
@@ -80,10 +92,13 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
   readonly #options: ExecutorOptions<Command, Outcome, Stamp>;
   #waiting: Proposal<Command, Outcome>[] = [];
   #running = false;
-  #tries = 0;
-  /** Keys that are newer than the projection may be: from our own commits, and from failed compares. */
-  readonly #known = new Map<string, { readonly value: string | undefined; readonly revision: Revision }>();
-  #knownUpTo: Revision = 0;
+  #conflicts = 0;
+  /** Values that may be newer than the projection, learnt from our own commits and from failed compares. */
+  readonly #newerValues = new Map<
+    string,
+    { readonly value: string | undefined; readonly revision: Revision }
+  >();
+  #newerUpTo: Revision = 0;
 
   constructor(options: ExecutorOptions<Command, Outcome, Stamp>) {
     this.#options = options;
@@ -95,8 +110,8 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
 
   decided(command: Command): Promise<DecidedOutcome<Outcome>> {
     return new Promise((resolve, reject) => {
-      if (this.#waiting.length >= mostWaitingCommands)
-        return reject(new StoreUnavailable(`${mostWaitingCommands} commands are already waiting`));
+      if (this.#waiting.length >= maxQueuedCommands)
+        return reject(new StoreUnavailable(`${maxQueuedCommands} commands are already waiting`));
       this.#waiting.push({ command, resolve, reject });
       if (this.#running) return;
       this.#running = true;
@@ -104,14 +119,14 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     });
   }
 
-  /** One batch at a time: while it is being made durable, the next one gathers. */
+  /** Commits one batch at a time; the next batch accumulates meanwhile. */
   async #run(): Promise<void> {
     while (this.#waiting.length > 0) {
       const batch = new Batch(this.#read);
       const decided = this.#fill(batch);
       if (decided.length === 0) continue;
       try {
-        this.#finish(batch, decided, await commit(this.#options, batch.transaction()));
+        this.#finish(batch, decided, await commitWithRetry(this.#options, batch.transaction()));
       } catch (error) {
         for (const { proposal } of decided) proposal.reject(error);
       }
@@ -119,10 +134,13 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     this.#running = false;
   }
 
-  /** Takes commands from the front until the batch is full; those whose `decide` throws are answered and left out. */
+  /**
+   * Decides queued commands until the batch is full. A command whose `decide` throws is rejected and left
+   * out.
+   */
   #fill(batch: Batch): QueuedProposal<Command, Outcome>[] {
     const { projection, decide, stamp } = this.#options;
-    if (projection.revision >= this.#knownUpTo) this.#known.clear();
+    if (projection.revision >= this.#newerUpTo) this.#newerValues.clear();
     const decided: QueuedProposal<Command, Outcome>[] = [];
     let taken = 0;
     for (const proposal of this.#waiting) {
@@ -142,31 +160,33 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     return decided;
   }
 
-  #finish(batch: Batch, decided: readonly QueuedProposal<Command, Outcome>[], answer: CommitResult): void {
-    if (answer.committed) {
-      this.#tries = 0;
-      if (batch.writes.size > 0) this.#tell(answer.revision, batch.writes);
-      for (const { proposal, outcome } of decided) proposal.resolve({ outcome, revision: answer.revision });
+  #finish(batch: Batch, decided: readonly QueuedProposal<Command, Outcome>[], result: CommitResult): void {
+    if (result.committed) {
+      this.#conflicts = 0;
+      if (batch.writes.size > 0) this.#announceCommit(result.revision, batch.writes);
+      for (const { proposal, outcome } of decided) proposal.resolve({ outcome, revision: result.revision });
       return;
     }
-    if (++this.#tries >= mostTries) {
-      this.#tries = 0;
+    if (++this.#conflicts >= maxConflicts) {
+      this.#conflicts = 0;
       throw new StoreUnavailable(
-        `what these commands read changed ${mostTries} times before they could be committed`,
+        `what these commands read changed ${maxConflicts} times before they could be committed`,
       );
     }
     for (const [i, key] of batch.comparedKeys().entries())
-      this.#learn(key, answer.found[i]?.value, answer.found[i]?.revision ?? answer.revision);
+      this.#rememberNewer(key, result.found[i]?.value, result.found[i]?.revision ?? result.revision);
     this.#waiting = [...decided.map(({ proposal }) => proposal), ...this.#waiting];
   }
 
-  #tell(revision: Revision, writes: ReadonlyMap<string, string | undefined>): void {
+  #announceCommit(revision: Revision, writes: ReadonlyMap<string, string | undefined>): void {
     const { projection, committed } = this.#options;
-    if (projection.revision < revision) for (const [key, value] of writes) this.#learn(key, value, revision);
+    if (projection.revision < revision)
+      for (const [key, value] of writes) this.#rememberNewer(key, value, revision);
     try {
       committed?.(revision, writes);
     } catch (error) {
-      // The batch is committed, and its commands must hear so; a listener's mistake may only end the process.
+      // The batch is committed, so its commands must still resolve. Rethrow the listener's error outside this
+      // call, where it crashes the process.
       queueMicrotask(() => {
         throw error;
       });
@@ -175,48 +195,52 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
 
   readonly #read: ReadKey = (key) => {
     const stored = this.#options.projection.get(key);
-    if (this.#known.size === 0) return stored;
-    const newer = this.#known.get(key);
+    if (this.#newerValues.size === 0) return stored;
+    const newer = this.#newerValues.get(key);
     if (newer === undefined || (stored?.revision ?? 0) >= newer.revision) return stored;
     return newer.value === undefined ? undefined : { value: newer.value, revision: newer.revision };
   };
 
-  #learn(key: string, value: string | undefined, revision: Revision): void {
-    this.#known.set(key, { value, revision });
-    this.#knownUpTo = Math.max(this.#knownUpTo, revision);
+  #rememberNewer(key: string, value: string | undefined, revision: Revision): void {
+    this.#newerValues.set(key, { value, revision });
+    this.#newerUpTo = Math.max(this.#newerUpTo, revision);
   }
 }
 
 type CommitOptions = Pick<ExecutorOptions<never, never, never>, "store" | "pause">;
 
 /**
- * Commits, asking again under the same compares when the fate is unknown. Asking twice cannot write twice: the first to arrive changes
- * a key that the second compares. Where nothing written is compared there is no such proof, and the doubt is handed on.
+ * Commits, and retries with the same compares if the outcome is unknown. A retry cannot write twice, because
+ * the first attempt changes a key that the second compares. If no written key is compared there is no such
+ * guarantee, so the AmbiguousOutcome is rethrown.
  */
-async function commit({ store, pause }: CommitOptions, transaction: Transaction): Promise<CommitResult> {
+async function commitWithRetry(
+  { store, pause }: CommitOptions,
+  transaction: Transaction,
+): Promise<CommitResult> {
   const compared = new Set(transaction.compares.map(({ key }) => key));
-  const provable = transaction.writes.some(({ key }) => compared.has(key));
-  let doubt: AmbiguousOutcome | undefined;
-  for (let asked = 1, paused = 0; ; ) {
+  const isRetrySafe = transaction.writes.some(({ key }) => compared.has(key));
+  let ambiguity: AmbiguousOutcome | undefined;
+  for (let attempts = 1, paused = 0; ; ) {
     try {
-      // A transaction in doubt asks for the keys that it writes: they show whether it was applied.
-      const answer = await store.commit(
-        doubt ? { ...transaction, otherwise: transaction.writes.map(({ key }) => key) } : transaction,
+      // On a retry, ask for the written keys: they show whether the earlier attempt was applied.
+      const result = await store.commit(
+        ambiguity ? { ...transaction, otherwise: transaction.writes.map(({ key }) => key) } : transaction,
       );
-      if (answer.committed || doubt === undefined) return answer;
-      const revision = appliedAt(transaction, answer.found);
+      if (result.committed || ambiguity === undefined) return result;
+      const revision = findAppliedRevision(transaction, result.found);
       if (revision !== undefined) return { committed: true, revision };
-      throw doubt;
+      throw ambiguity;
     } catch (error) {
-      if (doubt === undefined && !(error instanceof AmbiguousOutcome)) throw error;
-      doubt ??= error as AmbiguousOutcome;
-      if (!provable) throw doubt;
+      if (ambiguity === undefined && !(error instanceof AmbiguousOutcome)) throw error;
+      ambiguity ??= error as AmbiguousOutcome;
+      if (!isRetrySafe) throw ambiguity;
       if (!(error instanceof StoreUnavailable)) {
-        if (++asked > mostAsked) throw doubt;
+        if (++attempts > maxCommitAttempts) throw ambiguity;
         continue;
       }
-      // No member leads: this time nothing was written, which says nothing of the first.
-      if (!pause || ++paused > mostPauses) throw doubt;
+      // There is no leader. This attempt wrote nothing, but the outcome of the first is still unknown.
+      if (!pause || ++paused > maxPauses) throw ambiguity;
       await pause();
     }
   }

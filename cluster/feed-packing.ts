@@ -1,22 +1,23 @@
-// Compresses a relayed feed: the records of one job repeat each other, and every observer receives them over whatever line its site has.
+// Compresses a relayed feed. The records of one job are repetitive, and every observer receives them over its
+// site's link, which may be slow.
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { constants, createDeflate, createInflate } from "node:zlib";
 
-/** Window of 8 KB, some jobs, in which repetitions are found. A voter holds 48 KB for it for each of two hundred boxes. */
-const window = { windowBits: 13, memLevel: 5 } as const;
+/** An 8 KB window covers a few jobs. It costs a voter 48 KB for each of up to 200 boxes. */
+const windowOptions = { windowBits: 13, memLevel: 5 } as const;
 const chunkSize = 4 * 1024;
 
-/** Compresses a feed; each text leaves at once, whole. */
-export function packed(texts: AsyncIterable<string>): AsyncIterable<Buffer> {
-  const deflate = createDeflate({ ...window, chunkSize, flush: constants.Z_SYNC_FLUSH });
-  // Errors reach the reader. Nothing is read ahead: a slow reader costs no memory here.
+/** Compresses a feed, flushing after each text so that it is sent at once and whole. */
+export function compressFeed(texts: AsyncIterable<string>): AsyncIterable<Buffer> {
+  const deflate = createDeflate({ ...windowOptions, chunkSize, flush: constants.Z_SYNC_FLUSH });
+  // Errors reach the reader through the stream. Nothing is read ahead, so a slow reader costs no memory here.
   pipeline(Readable.from(texts, { highWaterMark: 1 }), deflate).catch(() => undefined);
   return deflate;
 }
 
 /** Inflates a compressed feed while it arrives. */
-export function unpacked(body: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
+export function decompressFeed(body: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
   const inflate = createInflate({ chunkSize });
   pipeline(Readable.from(body, { highWaterMark: 1 }), inflate).catch(() => undefined);
   return inflate;

@@ -1,65 +1,72 @@
-// Relays a voter's changes to observers, each revision written once for all who listen. A slow one costs no memory here: revisions that are
-// no longer kept are read from the store for it.
-import { type Heartbeat, type Feed, StoreReplaced, storeFeed } from "./feed.ts";
-import { executorOf, lineOf, paths } from "./feed-lines.ts";
-import { packed } from "./feed-packing.ts";
+// Relays a voter's changes to observers. Each revision is encoded once and buffered for all listeners. A slow
+// listener costs no memory: revisions that have left the buffer are read from the store for it.
+import { type Feed, type Heartbeat, StoreReplaced, storeFeed } from "./feed.ts";
+import { encodeFeedLine, executorField, feedPaths } from "./feed-lines.ts";
+import { compressFeed } from "./feed-packing.ts";
 import type { PeerAnswer, PeerCall, Peers } from "./peers.ts";
 import type { Position } from "./projection-file.ts";
 import {
   AmbiguousOutcome,
-  RevisionCompacted,
   type Revision,
   type RevisionChanges,
+  RevisionCompacted,
   type StateStore,
   StoreUnavailable,
 } from "./store.ts";
 
 export interface RelayOptions {
   readonly store: Pick<StateStore, "range" | "watch">;
-  /** Says which keys other boxes are shown. */
+  /** Says whether a key is shared with boxes that do not vote. */
   readonly shows: (key: string) => boolean;
   readonly isVoter: (node: string) => boolean;
   readonly executor: () => string | undefined;
   readonly clock: { after(ms: number, act: () => void): () => void };
 }
 
-/** Interval of heartbeats, which tell every listener which box is the executor and that the connection is alive. */
-const beatMs = 1_000;
-/** Kept for those who are a little behind, in characters; some minutes of a busy school. */
-const mostKept = 4 * 1024 * 1024;
+/**
+ * Interval of heartbeats, which tell every listener which box is the executor and that the connection is
+ * alive.
+ */
+const heartbeatMs = 1_000;
+/** Size of the buffer for listeners that lag a little, in characters: a few minutes at a busy school. */
+const maxBufferedChars = 4 * 1024 * 1024;
 
 interface RelayedRevision {
   readonly revision: Revision;
   readonly line: string;
 }
 
-/** One watch of the store for all observers. */
+/** Serves all observers from a single watch of the store. */
 export class Relay {
   readonly #options: RelayOptions;
   readonly #stop = new AbortController();
-  /** Consecutive: nothing between the first and the last is missing. */
-  #kept: RelayedRevision[] = [];
-  #length = 0;
-  /** The newest revision seen, shown or not; and the last before what is kept. */
+  /** The buffered revisions, without gaps. */
+  #buffer: RelayedRevision[] = [];
+  #bufferedChars = 0;
+  /**
+   * `#newest` is the newest revision seen, shared or not. `#bufferedAfter` is the last revision before the
+   * buffer starts.
+   */
   #newest: Revision = 0;
-  #keptAfter: Revision = 0;
+  #bufferedAfter: Revision = 0;
   #incarnation: string | undefined;
-  readonly #sleepers = new Set<() => void>();
+  readonly #waitingListeners = new Set<() => void>();
   #beats = 0;
   #cancelBeat: () => void = () => undefined;
 
   constructor(options: RelayOptions) {
     this.#options = options;
     void this.#run();
-    this.#beat();
+    this.#scheduleHeartbeat();
   }
 
   serve(peers: Pick<Peers, "serve">): void {
     const { store, shows, isVoter } = this.#options;
     const shared = storeFeed(store, shows);
     const all = storeFeed(store);
-    // Only voters get everything. A box that is not known to vote yet is told so: a part must not be taken for the whole.
-    const fed =
+    // Only voters get all keys. A box not yet known to be a voter is refused rather than sent the shared
+    // keys, which it would mistake for the whole store.
+    const withFeed =
       (answer: (call: PeerCall, feed: Feed) => Promise<PeerAnswer>) =>
       async (call: PeerCall): Promise<PeerAnswer> => {
         if (call.query.get("scope") !== "all") return answer(call, shared);
@@ -69,14 +76,14 @@ export class Relay {
           body: { code: "no-voter", problem: "this box does not vote, as far as is known here" },
         };
       };
-    peers.serve(paths.head, async () => ({ body: await shared.head() }));
+    peers.serve(feedPaths.head, async () => ({ body: await shared.head() }));
     peers.serve(
-      paths.snapshot,
-      fed(async (call, feed) => snapshotAnswer(feed, call.query)),
+      feedPaths.snapshot,
+      withFeed(async (call, feed) => serveSnapshot(feed, call.query)),
     );
     peers.serve(
-      paths.feed,
-      fed((call, feed) => this.#answer(call, feed)),
+      feedPaths.feed,
+      withFeed((call, feed) => this.#serveFeed(call, feed)),
     );
   }
 
@@ -86,7 +93,7 @@ export class Relay {
     this.#wake();
   }
 
-  async #answer({ query, signal }: PeerCall, feed: Feed): Promise<PeerAnswer> {
+  async #serveFeed({ query, signal }: PeerCall, feed: Feed): Promise<PeerAnswer> {
     const after: Position = {
       incarnation: query.get("incarnation") ?? "",
       revision: Number(query.get("after") ?? 0),
@@ -100,40 +107,45 @@ export class Relay {
       return { status: 409, body: { code: "other-life", problem: "the ledger is another one now" } };
     const ended = AbortSignal.any([signal, this.#stop.signal]);
     const body =
-      feed.scope === "all" ? this.#withBeats(feed.changes(after, ended), ended) : this.#lines(after, ended);
+      feed.scope === "all"
+        ? this.#withHeartbeats(feed.changes(after, ended), ended)
+        : this.#sharedLines(after, ended);
     const headers = { "content-type": "application/x-ndjson" };
     // Older boxes do not ask for compression.
     if (query.get("packed") !== "1") return { headers, body };
-    return { headers: { ...headers, "content-encoding": "deflate" }, body: packed(body) };
+    return { headers: { ...headers, "content-encoding": "deflate" }, body: compressFeed(body) };
   }
 
-  /** Straight from the store: only another voter whose own is away asks for this. */
-  async *#withBeats(
+  /**
+   * Streams all keys straight from the store, adding heartbeats. Only a voter whose own etcd is down asks for
+   * this.
+   */
+  async *#withHeartbeats(
     changes: AsyncIterable<RevisionChanges | Heartbeat>,
     signal: AbortSignal,
   ): AsyncGenerator<string> {
     const source = changes[Symbol.asyncIterator]();
     let at = 0;
     for (let next = source.next(); !signal.aborted; ) {
-      const come = await Promise.race([next, this.#sleep(signal).then(() => undefined)]);
-      if (come?.done) return;
-      if (come) {
-        at = "beat" in come.value ? come.value.beat : come.value.revision;
-        yield lineOf(come.value);
+      const received = await Promise.race([next, this.#sleep(signal).then(() => undefined)]);
+      if (received?.done) return;
+      if (received) {
+        at = "beat" in received.value ? received.value.beat : received.value.revision;
+        yield encodeFeedLine(received.value);
         next = source.next();
-      } else yield lineOf({ beat: at, ...executorOf(this.#options.executor()) });
+      } else yield encodeFeedLine({ beat: at, ...executorField(this.#options.executor()) });
     }
   }
 
-  async *#lines(after: Position, signal: AbortSignal): AsyncGenerator<string> {
+  async *#sharedLines(after: Position, signal: AbortSignal): AsyncGenerator<string> {
     let at = after.revision;
     try {
-      if (at < this.#keptAfter) {
-        // Too far behind for what is kept: from the store, until it has caught up.
+      if (at < this.#bufferedAfter) {
+        // The listener is behind the buffer: read from the store until it has caught up.
         for await (const next of storeFeed(this.#options.store, this.#options.shows).changes(after, signal)) {
-          yield lineOf(next);
+          yield encodeFeedLine(next);
           at = "beat" in next ? next.beat : next.revision;
-          if (at >= this.#keptAfter) break;
+          if (at >= this.#bufferedAfter) break;
         }
       }
     } catch (error) {
@@ -142,27 +154,28 @@ export class Relay {
     }
     const { incarnation } = after;
     for (let beats = -1; !signal.aborted && this.#incarnation === incarnation; ) {
-      if (at < this.#keptAfter) return; // slower than what comes: it begins again from where it is
-      const next = this.#keptFrom(at);
+      // the listener fell behind the buffer; end the stream so that it reconnects from its position
+      if (at < this.#bufferedAfter) return;
+      const next = this.#bufferedSince(at);
       if (next.length > 0) {
         at = next.at(-1)?.revision ?? at;
         yield next.map(({ line }) => line).join("");
       } else if (beats !== this.#beats) {
         beats = this.#beats;
         at = Math.max(at, this.#newest);
-        yield lineOf({ beat: at, ...executorOf(this.#options.executor()) });
+        yield encodeFeedLine({ beat: at, ...executorField(this.#options.executor()) });
       } else await this.#sleep(signal);
     }
   }
 
-  #keptFrom(after: Revision): readonly RelayedRevision[] {
+  #bufferedSince(after: Revision): readonly RelayedRevision[] {
     let low = 0;
-    for (let high = this.#kept.length; low < high; ) {
+    for (let high = this.#buffer.length; low < high; ) {
       const middle = (low + high) >> 1;
-      if ((this.#kept[middle]?.revision ?? 0) <= after) low = middle + 1;
+      if ((this.#buffer[middle]?.revision ?? 0) <= after) low = middle + 1;
       else high = middle;
     }
-    return this.#kept.slice(low);
+    return this.#buffer.slice(low);
   }
 
   async #run(): Promise<void> {
@@ -173,7 +186,7 @@ export class Relay {
         const feed = storeFeed(store, shows);
         const head = await feed.head();
         this.#begin(head);
-        for await (const next of feed.changes(head, signal)) this.#take(next);
+        for await (const next of feed.changes(head, signal)) this.#append(next);
       } catch (error) {
         if (
           error instanceof StoreReplaced ||
@@ -185,62 +198,64 @@ export class Relay {
           this.#wake();
         } else throw error;
       }
-      await new Promise<void>((resolve) => clock.after(beatMs, resolve));
+      await new Promise<void>((resolve) => clock.after(heartbeatMs, resolve));
     }
   }
 
   #begin({ incarnation, revision }: Position): void {
-    this.#kept = [];
-    this.#length = 0;
+    this.#buffer = [];
+    this.#bufferedChars = 0;
     this.#incarnation = incarnation;
     this.#newest = revision;
-    this.#keptAfter = revision;
+    this.#bufferedAfter = revision;
     this.#wake();
   }
 
-  #take(next: RevisionChanges | Heartbeat): void {
+  #append(next: RevisionChanges | Heartbeat): void {
     this.#newest = "beat" in next ? next.beat : next.revision;
     if ("beat" in next) return;
-    const line = lineOf(next);
-    this.#kept.push({ revision: next.revision, line });
-    this.#length += line.length;
-    while (this.#length > mostKept && this.#kept.length > 1) {
-      const gone = this.#kept.shift();
-      this.#length -= gone?.line.length ?? 0;
-      this.#keptAfter = gone?.revision ?? this.#keptAfter;
+    const line = encodeFeedLine(next);
+    this.#buffer.push({ revision: next.revision, line });
+    this.#bufferedChars += line.length;
+    while (this.#bufferedChars > maxBufferedChars && this.#buffer.length > 1) {
+      const evicted = this.#buffer.shift();
+      this.#bufferedChars -= evicted?.line.length ?? 0;
+      this.#bufferedAfter = evicted?.revision ?? this.#bufferedAfter;
     }
     this.#wake();
   }
 
-  #beat(): void {
-    this.#cancelBeat = this.#options.clock.after(beatMs, () => {
+  #scheduleHeartbeat(): void {
+    this.#cancelBeat = this.#options.clock.after(heartbeatMs, () => {
       this.#beats++;
       this.#wake();
-      this.#beat();
+      this.#scheduleHeartbeat();
     });
   }
 
   #wake(): void {
-    for (const wake of [...this.#sleepers]) wake();
+    for (const wake of [...this.#waitingListeners]) wake();
   }
 
   #sleep(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve();
       const wake = (): void => {
-        this.#sleepers.delete(wake);
+        this.#waitingListeners.delete(wake);
         signal.removeEventListener("abort", wake);
         resolve();
       };
-      this.#sleepers.add(wake);
+      this.#waitingListeners.add(wake);
       signal.addEventListener("abort", wake, { once: true });
     });
   }
 }
 
-async function snapshotAnswer(feed: Feed, query: URLSearchParams): Promise<PeerAnswer> {
-  const asked = query.get("at");
-  const { at, items } = await feed.snapshot(asked === null ? undefined : Number(asked));
+async function serveSnapshot(feed: Feed, query: URLSearchParams): Promise<PeerAnswer> {
+  const requestedRevision = query.get("at");
+  const { at, items } = await feed.snapshot(
+    requestedRevision === null ? undefined : Number(requestedRevision),
+  );
   return {
     headers: { "content-type": "application/x-ndjson" },
     body: (async function* () {

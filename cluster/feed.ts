@@ -1,5 +1,6 @@
-// Sources of a copy of the keys: the store itself on a voter, a voter's daemon on any other box.
-import { metaKey } from "./store-move.ts";
+// The feed from which a box builds its copy of the keys. A voter reads it from the store itself; any other
+// box, from a voter's daemon.
+
 import type { Position, Scope } from "./projection-file.ts";
 import {
   type KeyValue,
@@ -8,8 +9,9 @@ import {
   type StateStore,
   StoreUnavailable,
 } from "./store.ts";
+import { metaKey } from "./store-move.ts";
 
-/** Message that nothing changed up to this revision, with the current executor, as far as is known. */
+/** Says that nothing changed up to revision `beat`, and names the current executor if known. */
 export interface Heartbeat {
   readonly beat: number;
   readonly executor?: string;
@@ -23,27 +25,33 @@ export interface Snapshot {
 
 export interface Feed {
   readonly scope: Scope;
-  /** The store's life, and its newest revision. */
+  /** Returns the store's incarnation and newest revision. */
   head(): Promise<Position>;
-  /** All that this feed shows, at one revision: the newest, or that one. Throws Compacted. */
+  /** Returns all of this feed's keys at revision `at`, by default the newest. Throws RevisionCompacted. */
   snapshot(at?: Revision): Promise<Snapshot>;
-  /** Each later revision that touched what this feed shows, whole and in order. Throws Compacted, Unavailable or {@link StoreReplaced}. */
+  /**
+   * Yields, whole and in order, each later revision that changed this feed's keys. Throws RevisionCompacted,
+   * StoreUnavailable or {@link StoreReplaced}.
+   */
   changes(after: Position, signal: AbortSignal): AsyncIterable<RevisionChanges | Heartbeat>;
 }
 
-/** The store is not the one that position is of: it was restored, recovered or begun anew. */
+/** The position belongs to another incarnation: the store has been restored, recovered or recreated since. */
 export class StoreReplaced extends Error {
   override readonly name = "OtherLife";
 }
 
-const keysAtOnce = 500;
+const snapshotPageSize = 500;
 
-/** The feed of a store itself. `shows`: which keys are shared with boxes that do not vote; all are shown without it. */
+/**
+ * Creates a feed that reads a store directly. `shared` selects the keys for boxes that do not vote; without
+ * it the feed has all keys.
+ */
 export function storeFeed(
   store: Pick<StateStore, "range" | "watch">,
   shared?: (key: string) => boolean,
 ): Feed {
-  const shows = shared ?? (() => true);
+  const isShared = shared ?? (() => true);
   const head = async (): Promise<Position> => {
     const { revision, items } = await store.range(metaKey, { limit: 1 });
     return { incarnation: incarnationOf(items[0]?.value), revision };
@@ -54,7 +62,7 @@ export function storeFeed(
     snapshot: async (revision) => {
       const now = await head();
       const at = { ...now, revision: revision ?? now.revision };
-      return { at, items: itemsAt(store, at.revision, shows) };
+      return { at, items: readItemsAt(store, at.revision, isShared) };
     },
     changes: async function* (after, signal) {
       const now = await head();
@@ -62,34 +70,34 @@ export function storeFeed(
       for await (const { revision, changes } of store.watch("", after.revision + 1, signal)) {
         const meta = changes.find(({ key }) => key === metaKey);
         if (meta && incarnationOf(meta.value) !== after.incarnation) throw new StoreReplaced();
-        const shown = changes.filter(({ key }) => shows(key));
+        const shown = changes.filter(({ key }) => isShared(key));
         yield shown.length > 0 ? { revision, changes: shown } : { beat: revision };
       }
     },
   };
 }
 
-async function* itemsAt(
+async function* readItemsAt(
   store: Pick<StateStore, "range">,
   at: number,
-  shows: (key: string) => boolean,
+  isShared: (key: string) => boolean,
 ): AsyncGenerator<readonly KeyValue[]> {
   for (let after: string | undefined; ; ) {
     const { items } = await store.range("", {
       at,
-      limit: keysAtOnce,
+      limit: snapshotPageSize,
       ...(after === undefined ? {} : { after }),
     });
-    const shown = items.filter(({ key }) => shows(key));
+    const shown = items.filter(({ key }) => isShared(key));
     if (shown.length > 0) yield shown;
     after = items.at(-1)?.key;
-    if (items.length < keysAtOnce) return;
+    if (items.length < snapshotPageSize) return;
   }
 }
 
 /**
- * Reads the incarnation from a store's head.
- * Throws {@link StoreUnavailable} where there is none: nothing may be read from a store that is still being made.
+ * Reads the incarnation from a store's meta record. Throws {@link StoreUnavailable} if there is none, because
+ * a store that is still being created must not be read.
  */
 export function incarnationOf(meta: string | undefined): string {
   const { incarnation } = meta === undefined ? {} : (JSON.parse(meta) as { incarnation?: string });

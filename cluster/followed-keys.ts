@@ -1,10 +1,13 @@
-// The copy of the keys that a box reads, and every change to it in order.
+// A box's copy of the keys, with a subscription to its changes in order.
 import type { Projection, Revision, RevisionChanges, StateStore } from "./store.ts";
 
-/** A copy whose changes are told. */
+/** A projection whose changes can be subscribed to. */
 export interface FollowedProjection extends Projection {
-  /** Calls with each revision once it can be read here, in order, from now on. `tell` must not throw or wait. The answer stops the calls. */
-  follow(tell: (changes: RevisionChanges) => void): () => void;
+  /**
+   * Calls `listener` with each new revision, in order, once it can be read here. `listener` must not throw or
+   * block. Returns a function that unsubscribes.
+   */
+  follow(listener: (changes: RevisionChanges) => void): () => void;
   close(): Promise<void>;
 }
 
@@ -13,12 +16,12 @@ interface FeedParts {
   readonly projection: Projection;
 }
 
-/** Makes a projection that can be followed, over a store that reads its own data at once. */
-export function followed({ store, projection }: FeedParts): FollowedProjection {
+/** Adds change subscriptions to the projection of a store that reads its own data synchronously. */
+export function followProjection({ store, projection }: FeedParts): FollowedProjection {
   const followers = new Set<(changes: RevisionChanges) => void>();
   const stop = new AbortController();
-  const watching = watch(store, projection.revision + 1, stop.signal, (changes) => {
-    for (const tell of followers) tell(changes);
+  const watching = watchStore(store, projection.revision + 1, stop.signal, (changes) => {
+    for (const listener of followers) listener(changes);
   });
   return {
     get: (key) => projection.get(key),
@@ -26,9 +29,9 @@ export function followed({ store, projection }: FeedParts): FollowedProjection {
     get revision() {
       return projection.revision;
     },
-    follow: (tell) => {
-      followers.add(tell);
-      return () => followers.delete(tell);
+    follow: (listener) => {
+      followers.add(listener);
+      return () => followers.delete(listener);
     },
     close: async () => {
       stop.abort();
@@ -37,11 +40,11 @@ export function followed({ store, projection }: FeedParts): FollowedProjection {
   };
 }
 
-async function watch(
+async function watchStore(
   store: Pick<StateStore, "watch">,
   from: Revision,
   signal: AbortSignal,
-  tell: (changes: RevisionChanges) => void,
+  listener: (changes: RevisionChanges) => void,
 ): Promise<void> {
-  for await (const changes of store.watch("", from, signal)) tell(changes);
+  for await (const changes of store.watch("", from, signal)) listener(changes);
 }

@@ -1,36 +1,48 @@
-// Calculates up to which revision the history of the keys may be forgotten (pure): behind every copy that still follows it and every read
-// in progress.
+// Calculates up to which revision the store's history may be compacted without overtaking a box that still
+// follows it or a read in progress. Pure.
 import type { Revision } from "./store.ts";
 
 export interface HistoryNeeds {
-  /** ms of a clock that is never set. */
+  /** Monotonic time, in ms. */
   readonly now: number;
   /** Revision of this box's own copy. */
   readonly head: Revision;
   /** Revisions of the other boxes' copies, as last reported. */
   readonly copies: readonly Revision[];
-  /** Revisions that are being read: by a backup, or a box that reads everything anew. */
+  /** Revisions that are being read, by a backup or by a box that is loading a snapshot. */
   readonly reads: readonly Revision[];
   /** The store's file has little room left. */
   readonly tight: boolean;
 }
 
-/** A copy that is further behind reads everything anew once it follows again: some megabytes on its line, and no harm. */
-const patienceMs = 60 * 60_000;
-const patienceWhenTightMs = 60_000;
+/**
+ * How long compaction waits for a lagging copy. One that lags further loads a new snapshot, which only costs
+ * some MB of traffic.
+ */
+const maxLagMs = 60 * 60_000;
+const maxLagWhenTightMs = 60_000;
 
-/** Remembers the head revision at each look, and answers up to which revision the history may be compacted. */
+/**
+ * Records the head revision at each call of `next`, and returns up to which revision the history may be
+ * compacted.
+ */
 export class HistoryHorizon {
-  /** The newest revision at each look, the oldest first: one of them is older than the patience, where there is any. */
+  /**
+   * The head revision at each call, oldest first. Keeps one entry that is older than `maxLagMs`, once there
+   * is one.
+   */
   #marks: { readonly at: number; readonly head: Revision }[] = [];
 
-  /** 0: nothing yet. Never the newest revision, which an answer in several parts may be of. */
+  /**
+   * Returns the revision to compact up to, or 0 for none. Never the newest revision, which a paged read may
+   * still be using.
+   */
   next({ now, head, copies, reads, tight }: HistoryNeeds): Revision {
-    const before = this.#marks.at(-1)?.head ?? 0;
-    const overtaken =
-      this.#marks.findLast(({ at }) => now - at >= (tight ? patienceWhenTightMs : patienceMs))?.head ?? 0;
+    const previousHead = this.#marks.at(-1)?.head ?? 0;
+    const lagLimit =
+      this.#marks.findLast(({ at }) => now - at >= (tight ? maxLagWhenTightMs : maxLagMs))?.head ?? 0;
     this.#marks.push({ at: now, head });
-    while (this.#marks[1] !== undefined && now - this.#marks[1].at >= patienceMs) this.#marks.shift();
-    return Math.min(before, Math.max(Math.min(...copies, head), overtaken), ...reads);
+    while (this.#marks[1] !== undefined && now - this.#marks[1].at >= maxLagMs) this.#marks.shift();
+    return Math.min(previousHead, Math.max(Math.min(...copies, head), lagLimit), ...reads);
   }
 }

@@ -1,23 +1,24 @@
-// Makes a node of a box: finds the cluster that the token pins, and no other, shows the secret, and has a key of its own signed.
+// Joins a box to a cluster: finds the cluster whose authority the join token pins, presents the token's
+// secret, and gets a certificate for its own key.
 import { X509Certificate } from "node:crypto";
 import { request } from "node:https";
 import { connect, type DetailedPeerCertificate } from "node:tls";
-import { type PeerCall, type Peers, readJson } from "./peers.ts";
-import { fingerprintOf, hostOf, isWhole, makeRequest, type NodeIdentity } from "./pki.ts";
-import { hashOf, type Token } from "./token.ts";
-import { StoreUnavailable } from "./store.ts";
 import { errorMessage } from "./error-message.ts";
+import { type PeerCall, type Peers, readJson } from "./peers.ts";
+import { fingerprintOf, hostOf, isValidIdentity, makeCertificateRequest, type NodeIdentity } from "./pki.ts";
+import { StoreUnavailable } from "./store.ts";
+import { hashJoinSecret, type Token } from "./token.ts";
 
 /** Facts that a box reports about itself. */
 export interface Applicant {
   readonly node: string;
   readonly name: string;
   readonly version: string;
-  /** Feature level of its code. */
+  /** Feature level of the box's code. */
   readonly level: number;
   /** `host:port` where the others reach it. */
   readonly addresses: readonly string[];
-  /** Member before a restore that returns under its old identity. */
+  /** The box was a member before a restore, and rejoins under its old identity. */
   readonly returns?: boolean;
 }
 
@@ -26,7 +27,7 @@ export interface Admission<Welcome> {
   readonly welcome: Welcome;
 }
 
-/** Refusal, with its code. */
+/** The cluster's refusal to admit a box, with a refusal code. */
 export interface JoinRefusal {
   readonly refused: string;
   readonly with?: Readonly<Record<string, string | number>>;
@@ -37,36 +38,48 @@ interface JoinOptions {
 }
 
 const path = "join";
-const withinMs = 10_000;
+const timeoutMs = 10_000;
 
-/** Asks a cluster to admit this box with a token. Throws {@link StoreUnavailable} where no address of the token answers as that cluster. */
-export async function join<Welcome>(
+/**
+ * Asks a cluster to admit this box with a token. Throws {@link StoreUnavailable} if that cluster answers at
+ * none of the token's addresses.
+ */
+export async function joinCluster<Welcome>(
   token: Token,
   applicant: Applicant,
   { clock }: JoinOptions,
 ): Promise<Admission<Welcome> | JoinRefusal> {
-  const { key, csr } = await makeRequest();
-  let why: unknown;
+  const { key, csr } = await makeCertificateRequest();
+  let lastError: unknown;
   for (const address of token.addresses) {
     let ca: string;
     try {
-      ca = await pinnedCa(address, token.pin, clock);
+      ca = await fetchPinnedCa(address, token.pin, clock);
     } catch (error) {
-      why = error;
+      lastError = error;
       continue;
     }
-    // The secret leaves with this request, so no further address is tried: it would not know more.
-    const answer = await ask<Welcome>(address, ca, { ...applicant, secret: token.secret, csr }, clock);
+    // This request reveals the secret, so do not try further addresses: they would give the same answer.
+    const answer = await sendJoinRequest<Welcome>(
+      address,
+      ca,
+      { ...applicant, secret: token.secret, csr },
+      clock,
+    );
     if ("refused" in answer) return answer;
     const identity: NodeIdentity = { node: applicant.node, key, certificate: answer.certificate, ca };
-    if (!isWhole(identity)) throw new StoreUnavailable("the certificate that came back is not for this box");
+    if (!isValidIdentity(identity))
+      throw new StoreUnavailable("the certificate that came back is not for this box");
     return { identity, welcome: answer.welcome };
   }
-  throw new StoreUnavailable(`no box of the token answers: ${errorMessage(why)}`, { cause: why });
+  throw new StoreUnavailable(`no box of the token answers: ${errorMessage(lastError)}`, { cause: lastError });
 }
 
-/** Authority of the box that answers there, once it is the one that the token pins. Nothing is sent before. */
-function pinnedCa(address: string, pin: string, clock: JoinOptions["clock"]): Promise<string> {
+/**
+ * Fetches the certificate authority of the box at `address`, and checks that it is the one that the token
+ * pins. Sends no data.
+ */
+function fetchPinnedCa(address: string, pin: string, clock: JoinOptions["clock"]): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect({
       host: hostOf(address),
@@ -74,14 +87,14 @@ function pinnedCa(address: string, pin: string, clock: JoinOptions["clock"]): Pr
       rejectUnauthorized: false,
       minVersion: "TLSv1.3",
     });
-    const cancel = clock.after(withinMs, () =>
+    const cancel = clock.after(timeoutMs, () =>
       socket.destroy(new StoreUnavailable(`${address} does not answer`)),
     );
     socket.once("close", cancel);
     socket.once("error", reject);
     socket.once("secureConnect", () => {
       const leaf = socket.getPeerCertificate(true);
-      const ca = caIn(leaf, pin);
+      const ca = findPinnedCa(leaf, pin);
       socket.destroy();
       if (ca === undefined)
         reject(new StoreUnavailable(`what answers at ${address} is not the cluster of this token`));
@@ -90,7 +103,7 @@ function pinnedCa(address: string, pin: string, clock: JoinOptions["clock"]): Pr
   });
 }
 
-function caIn(leaf: DetailedPeerCertificate, pin: string): string | undefined {
+function findPinnedCa(leaf: DetailedPeerCertificate, pin: string): string | undefined {
   const raw = leaf.issuerCertificate?.raw;
   if (raw === undefined || leaf.raw === undefined) return undefined;
   const ca = new X509Certificate(raw);
@@ -98,16 +111,16 @@ function caIn(leaf: DetailedPeerCertificate, pin: string): string | undefined {
   return fingerprintOf(pem) === pin && new X509Certificate(leaf.raw).verify(ca.publicKey) ? pem : undefined;
 }
 
-type Answer<Welcome> = { readonly certificate: string; readonly welcome: Welcome } | JoinRefusal;
+type JoinResponse<Welcome> = { readonly certificate: string; readonly welcome: Welcome } | JoinRefusal;
 
-function ask<Welcome>(
+function sendJoinRequest<Welcome>(
   address: string,
   ca: string,
   body: object,
   clock: JoinOptions["clock"],
-): Promise<Answer<Welcome>> {
+): Promise<JoinResponse<Welcome>> {
   return new Promise((resolve, reject) => {
-    const sending = request({
+    const outgoing = request({
       host: hostOf(address),
       port: portOf(address),
       method: "POST",
@@ -116,26 +129,26 @@ function ask<Welcome>(
       agent: false,
       minVersion: "TLSv1.3",
       headers: { "content-type": "application/json" },
-      // Any node of that cluster will do.
+      // Accept any node certified by that authority.
       checkServerIdentity: () => undefined,
     });
-    const cancel = clock.after(withinMs, () => sending.destroy(new Error(`${address} does not answer`)));
-    sending.once("close", cancel);
-    sending.once("error", (error) =>
+    const cancel = clock.after(timeoutMs, () => outgoing.destroy(new Error(`${address} does not answer`)));
+    outgoing.once("close", cancel);
+    outgoing.once("error", (error) =>
       reject(new StoreUnavailable(`the cluster did not answer: ${error.message}`, { cause: error })),
     );
-    sending.once("response", (answer) => {
-      readJson<Answer<Welcome> & { problem?: string }>(answer).then((read) => {
-        if (answer.statusCode === 200) resolve(read);
+    outgoing.once("response", (answer) => {
+      readJson<JoinResponse<Welcome> & { problem?: string }>(answer).then((parsed) => {
+        if (answer.statusCode === 200) resolve(parsed);
         else
           reject(
             new StoreUnavailable(
-              `the cluster could not let this box in: ${read.problem ?? answer.statusCode}`,
+              `the cluster could not let this box in: ${parsed.problem ?? answer.statusCode}`,
             ),
           );
       }, reject);
     });
-    sending.end(JSON.stringify(body));
+    outgoing.end(JSON.stringify(body));
   });
 }
 
@@ -148,26 +161,32 @@ export interface Request extends Applicant {
 }
 
 /**
- * Serves requests to join, which need no certificate.
- * `admit` consumes the token, then answers the certificate and what the new box is to know; or a refusal.
+ * Serves join requests, which need no client certificate. `admit` consumes the token and returns the new
+ * box's certificate and welcome data, or a refusal.
  */
 export function serveJoin<Welcome>(
   peers: Pick<Peers, "serve">,
-  admit: (request: Request) => Promise<Answer<Welcome>>,
+  admit: (request: Request) => Promise<JoinResponse<Welcome>>,
 ): void {
   peers.serve(
     path,
     async ({ body }: PeerCall) => {
-      const asked = await readJson<Partial<Applicant & { secret: string; csr: string }>>(body).catch(
+      const input = await readJson<Partial<Applicant & { secret: string; csr: string }>>(body).catch(
         () => ({}) as Record<string, never>,
       );
-      const { node, name, version, level = 1, addresses, secret, csr, returns } = asked;
-      const texts = [node, name, version, secret, csr].every(
-        (one): one is string => typeof one === "string" && one.length < 8_192,
+      const { node, name, version, level = 1, addresses, secret, csr, returns } = input;
+      const hasValidTexts = [node, name, version, secret, csr].every(
+        (value): value is string => typeof value === "string" && value.length < 8_192,
       );
-      const places =
-        Array.isArray(addresses) && addresses.every((one) => typeof one === "string" && one.length < 300);
-      if (!texts || !places || !Number.isSafeInteger(level) || !/^[0-9a-z-]{8,64}$/i.test(node as string))
+      const hasValidAddresses =
+        Array.isArray(addresses) &&
+        addresses.every((value) => typeof value === "string" && value.length < 300);
+      if (
+        !hasValidTexts ||
+        !hasValidAddresses ||
+        !Number.isSafeInteger(level) ||
+        !/^[0-9a-z-]{8,64}$/i.test(node as string)
+      )
         return { status: 400, body: { code: "bad-input", problem: "this is no request to join" } };
       const request = {
         node,
@@ -178,7 +197,7 @@ export function serveJoin<Welcome>(
         csr,
         returns: returns === true,
       } as Applicant & { csr: string };
-      return { body: await admit({ ...request, secretHash: hashOf(secret as string) }) };
+      return { body: await admit({ ...request, secretHash: hashJoinSecret(secret as string) }) };
     },
     "open",
   );

@@ -1,22 +1,24 @@
-// A store that may not be there yet, or was lost and comes back: while it is away, requests fail at once with nothing written.
+// Wraps a store that may not be reachable yet. Until it has been opened, requests fail at once and write
+// nothing.
+
+import { errorMessage } from "./error-message.ts";
 import type { ReadMarks } from "./read-marks.ts";
 import { type StateStore, StoreUnavailable } from "./store.ts";
-import { errorMessage } from "./error-message.ts";
 
 export interface LateStore extends StateStore {
-  /** Once it was opened. */
+  /** Resolves once the store has been opened. */
   readonly ready: Promise<void>;
 }
 
-/** Opens again and again until it is there. `reads` hears of each read at a past revision. */
-export function lateStore(
+/** Retries `open` until it succeeds. Each read at a past revision is reported to `reads`. */
+export function createLateStore(
   open: () => Promise<StateStore>,
   clock: { after(ms: number, act: () => void): () => void },
   reads?: Pick<ReadMarks, "mark">,
-  everyMs = 200,
+  retryMs = 200,
 ): LateStore {
   let store: StateStore | undefined;
-  let why = "it has not been opened yet";
+  let lastFailure = "it has not been opened yet";
   let closed = false;
   let cancel = (): void => undefined;
   const { promise: ready, resolve } = Promise.withResolvers<void>();
@@ -27,26 +29,26 @@ export function lateStore(
       store = opened;
       resolve();
     } catch (error) {
-      why = errorMessage(error);
-      if (!closed) cancel = clock.after(everyMs, () => void attempt());
+      lastFailure = errorMessage(error);
+      if (!closed) cancel = clock.after(retryMs, () => void attempt());
     }
   };
   void attempt();
-  const there = (): StateStore => {
-    if (!store) throw new StoreUnavailable(`the store is not there: ${why}`);
+  const requireStore = (): StateStore => {
+    if (!store) throw new StoreUnavailable(`the store is not there: ${lastFailure}`);
     return store;
   };
   return {
     ready,
-    commit: async (transaction) => there().commit(transaction),
+    commit: async (transaction) => requireStore().commit(transaction),
     range: async (prefix, options) => {
       if (options?.at !== undefined) reads?.mark(options.at);
-      return there().range(prefix, options);
+      return requireStore().range(prefix, options);
     },
-    get: async (key) => there().get(key),
-    watch: (prefix, from, signal) => there().watch(prefix, from, signal),
-    compact: async (revision) => there().compact(revision),
-    status: async () => there().status(),
+    get: async (key) => requireStore().get(key),
+    watch: (prefix, from, signal) => requireStore().watch(prefix, from, signal),
+    compact: async (revision) => requireStore().compact(revision),
+    status: async () => requireStore().status(),
     close: async () => {
       closed = true;
       cancel();

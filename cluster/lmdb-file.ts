@@ -1,22 +1,31 @@
-// One LMDB file of named records: each checked when it is read, and on the disk when its write resolves. Tells a full disk from a failed
-// one.
+// An LMDB file of named records. Each record's checksum is verified on reading, and a write is on disk when
+// it resolves. Distinguishes a full disk from a failed one.
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, statfsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { open, type RootDatabase, type Transaction } from "lmdb";
 import { isIntact } from "./record-checksum.ts";
 import { decodeEntry, type Entry, entryName } from "./records.ts";
-import { AmbiguousOutcome, StoreDamaged, type KeyValue, StoreUnavailable } from "./store.ts";
+import { AmbiguousOutcome, type KeyValue, StoreDamaged, StoreUnavailable } from "./store.ts";
 
-/** Address space, not disk: LMDB maps the file once. 100 000 keys and their history take 0.2 GB. */
+/**
+ * Reserves address space, not disk space: LMDB maps the file once. 100 000 keys and their history take 0.2
+ * GB.
+ */
 const mapSize = 8 * 1024 ** 3;
 
-/** errno of a disk without room: EFBIG, ENOSPC, EDQUOT. LMDB says EIO where the kernel wrote a part ("short write, filesystem full?"). */
-const noRoom = new Set([27, 28, 122]);
+/**
+ * The errno values of a full disk: EFBIG, ENOSPC, EDQUOT. LMDB reports a partial write as EIO ("short write,
+ * filesystem full?").
+ */
+const diskFullCodes = new Set([27, 28, 122]);
 const inputOutputError = 5;
-/** Free space below which a short write is a full disk; above it, the disk itself failed. A commit writes a few hundred KB. */
-const littleRoomBytes = 16 * 1024 * 1024;
+/**
+ * With less free space than this, a short write means a full disk; with more, a failed one. A commit writes a
+ * few hundred KB.
+ */
+const lowSpaceBytes = 16 * 1024 * 1024;
 
-/** The disk failed, not merely filled up: the file must be looked at again before anything more is written. */
+/** The disk failed, rather than filled up. The file must be checked again before anything more is written. */
 export class DiskFailed extends Error {
   override readonly name = "DiskFailed";
 }
@@ -29,10 +38,13 @@ export interface StoredRecord {
 /** A record's name and its new content; undefined deletes it. */
 export type RecordWrite = readonly [name: string, record: Buffer | undefined];
 
-/** View of one moment, whatever is written later. While it is held, no page of that moment is used anew. */
+/**
+ * A read-only view of one moment, unaffected by later writes. LMDB reuses none of its pages until it is
+ * released.
+ */
 export interface PinnedSnapshot {
   read(name: string): StoredRecord | undefined;
-  /** Entries as in {@link LmdbFile.entries}; those that do not match their checksum are reported instead, and left out. */
+  /** Like {@link LmdbFile.entries}, but entries with a bad checksum are reported to `damaged` and skipped. */
   entries(after: string | undefined, limit: number, damaged: (key: string) => void): KeyValue[];
   release(): void;
 }
@@ -41,31 +53,37 @@ export interface PinnedSnapshot {
 export class LmdbFile {
   #database: RootDatabase<Buffer, string>;
   readonly #path: string;
-  /** Transaction of all reads: never a commit that its writer has not heard of yet. */
-  #shown: Transaction;
+  /** The transaction that all reads use, so that they never see a commit before its writer knows of it. */
+  #readTransaction: Transaction;
   #isClosed = false;
 
-  /** Its caller holds the directory alone. */
+  /** The caller must hold the directory's lock. */
   constructor(path: string) {
     this.#path = path;
     clearReaders(path);
-    removeLmdb(besideOf(path));
+    removeLmdb(tempPathOf(path));
     this.#database = openLmdb(path);
-    this.#shown = this.#database.useReadTransaction();
+    this.#readTransaction = this.#database.useReadTransaction();
     syncDirectory(dirname(path));
   }
 
-  /** Shows readers the last write from now on. A caller that keeps a number of theirs changes it at the same time. */
+  /**
+   * Makes the last write visible to readers. A caller that tracks a revision for them must update it in the
+   * same step.
+   */
   show(): void {
     this.#database.resetReadTxn();
-    const former = this.#shown;
-    this.#shown = this.#database.useReadTransaction();
+    const former = this.#readTransaction;
+    this.#readTransaction = this.#database.useReadTransaction();
     former.done();
   }
 
-  /** Valid until the next read: LMDB's buffer is used again, and longer than the record in it. */
+  /**
+   * The result is valid only until the next read: LMDB reuses its buffer, which may be longer than the
+   * record.
+   */
   read(name: string): StoredRecord | undefined {
-    return this.#read(name, this.#shown);
+    return this.#read(name, this.#readTransaction);
   }
 
   entry(key: string): Entry | undefined {
@@ -76,31 +94,32 @@ export class LmdbFile {
   /** Lists up to `limit` entries under a prefix, in byte order of the keys, which is LMDB's own. */
   entries(prefix: string, after: string | undefined, limit: number): KeyValue[] {
     const refuse = (key: string): never => {
-      throw damaged(entryName(key));
+      throw damagedRecordError(entryName(key));
     };
-    return this.#entries(prefix, after, limit, refuse, this.#shown);
+    return this.#entries(prefix, after, limit, refuse, this.#readTransaction);
   }
 
   pin(): PinnedSnapshot {
-    const transaction = this.#shown as Transaction & { use(): void };
+    const transaction = this.#readTransaction as Transaction & { use(): void };
     transaction.use();
     return {
       read: (name) => this.#read(name, transaction),
-      entries: (after, limit, tell) => this.#entries("", after, limit, tell, transaction),
+      entries: (after, limit, onDamaged) => this.#entries("", after, limit, onDamaged, transaction),
       release: () => transaction.done(),
     };
   }
 
   /**
-   * Durable when it resolves, and read from the next {@link show} on: without overlapping sync, LMDB's commit syncs the pages, then writes
-   * the head page synchronously. So no read, the projection's included, ever sees what a power cut could take back.
-   * All puts are one LMDB transaction: if one fails, none counts. Throws {@link StoreUnavailable} or {@link DiskFailed}, whose cause is what
-   * the writers must hear. `forgotten` are removed, too; they lie side by side, so that little is written for them.
+   * Writes `puts` and deletes `removals` in one atomic LMDB transaction; `removals` should be adjacent, so
+   * that few pages are written. Durable when it resolves (LMDB syncs the pages, then the head page) and
+   * visible after the next {@link show}, so no read sees data that a power cut could undo. Throws
+   * {@link StoreUnavailable}, or {@link DiskFailed} whose cause is the error to pass on to the writers.
    */
-  async write(puts: readonly RecordWrite[], forgotten: readonly string[] = []): Promise<void> {
+  async write(puts: readonly RecordWrite[], removals: readonly string[] = []): Promise<void> {
     const database = this.#database;
-    // A commit that runs out of room in the middle breaks the library's own memory, and with it the process: it is not begun.
-    if (this.#room() < roomFor(puts))
+    // Check for space first: running out during a commit corrupts the library's memory and crashes the
+    // process.
+    if (this.#freeBytes() < estimateSpace(puts))
       throw new StoreUnavailable("nothing was written: there is no room left on the disk");
     try {
       await database.batch(() => {
@@ -108,18 +127,21 @@ export class LmdbFile {
           if (record) database.put(name, record);
           else database.remove(name);
         }
-        for (const name of forgotten) database.remove(name);
+        for (const name of removals) database.remove(name);
       });
     } catch (error) {
-      throw await this.#explain(error);
+      throw await this.#classifyWriteError(error);
     }
   }
 
-  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
+  /**
+   * Moves everything into a new file, without traces of deleted records. The caller must not write until it
+   * resolves.
+   */
   async rewrite(): Promise<void> {
-    const former = { database: this.#database, shown: this.#shown };
-    this.#database = await rewritten(this.#database, this.#path);
-    this.#shown = this.#database.useReadTransaction();
+    const former = { database: this.#database, shown: this.#readTransaction };
+    this.#database = await rewriteLmdb(this.#database, this.#path);
+    this.#readTransaction = this.#database.useReadTransaction();
     former.shown.done();
     await former.database.close();
   }
@@ -130,7 +152,7 @@ export class LmdbFile {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#shown.done();
+    this.#readTransaction.done();
     await this.#database.close();
   }
 
@@ -143,8 +165,8 @@ export class LmdbFile {
     this.#checkOpen();
     const bytes = (this.#database as ReadsFast).getBinaryFast(name, { transaction });
     if (bytes === undefined) return undefined;
-    const size = bytes.length; // of the record: LMDB's reused buffer is longer than it says
-    if (!isIntact(name, bytes, size)) throw damaged(name);
+    const size = bytes.length; // the record's size; LMDB's reused buffer is really longer than its `length`
+    if (!isIntact(name, bytes, size)) throw damagedRecordError(name);
     return { bytes, size };
   }
 
@@ -157,11 +179,12 @@ export class LmdbFile {
   ): KeyValue[] {
     this.#checkOpen();
     const items: KeyValue[] = [];
-    const beyond = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
-    const start = entryName(beyond ? after : prefix);
+    const startsAfterKey =
+      after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
+    const start = entryName(startsAfterKey ? after : prefix);
     for (const { key: name, value } of this.#database.getRange({
       start,
-      exclusiveStart: beyond,
+      exclusiveStart: startsAfterKey,
       ...(transaction ? { transaction } : {}),
     })) {
       if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
@@ -176,10 +199,11 @@ export class LmdbFile {
   }
 
   /**
-   * The head page is written last, and LMDB marks the environment when that fails. Unmarked, the transaction surely does not count.
-   * A disk that is merely full may be written again; one that failed otherwise has perhaps lost pages it said it took.
+   * Classifies a failed write. LMDB writes the head page last and marks the environment if that fails; if it
+   * is unmarked, the transaction was certainly not applied. A full disk may be written again, but a failed
+   * one may have lost pages that it acknowledged.
    */
-  async #explain(error: unknown): Promise<Error> {
+  async #classifyWriteError(error: unknown): Promise<Error> {
     const cause = await causeOf(error);
     if (!this.#isSound())
       return new DiskFailed(cause.message, { cause: new AmbiguousOutcome(cause.message, { cause }) });
@@ -188,12 +212,12 @@ export class LmdbFile {
   }
 
   #isFull(code: number | undefined): boolean {
-    if (code === undefined || code !== inputOutputError) return code !== undefined && noRoom.has(code);
-    return this.#room() < littleRoomBytes;
+    if (code === undefined || code !== inputOutputError) return code !== undefined && diskFullCodes.has(code);
+    return this.#freeBytes() < lowSpaceBytes;
   }
 
-  /** Bytes that may still be written beside it. */
-  #room(): number {
+  /** Free bytes on the file's disk. */
+  #freeBytes(): number {
     const { bavail, bsize } = statfsSync(this.#path);
     return bavail * bsize;
   }
@@ -209,37 +233,40 @@ export class LmdbFile {
   }
 }
 
-/** Syncs a directory: a file's name must outlive a power cut as its content does. */
+/** Syncs a directory, so that a file's name survives a power cut as its content does. */
 export function syncDirectory(directory: string): void {
   const entry = openSync(directory, "r");
   fsyncSync(entry);
   closeSync(entry);
 }
 
-/** LMDB's table of readers and its mutex. We hold the directory alone, so whatever a killed or damaged predecessor left there is void. */
+/**
+ * Deletes LMDB's lock file (reader table and mutex). We hold the directory's lock, so anything that a
+ * previous process left there is stale.
+ */
 const clearReaders = (path: string): void => rmSync(`${path}-lock`, { force: true });
 
-/** Names of records begin with a letter. */
-const beforeAll = " ";
-const besideOf = (path: string): string => `${path}.new`;
+/** Sorts before all record names, which begin with a letter. */
+const lowestName = " ";
+const tempPathOf = (path: string): string => `${path}.new`;
 /** Records copied in one transaction. */
-const copiedAtOnce = 1_000;
+const copyBatchSize = 1_000;
 
 /**
- * Copies every record into a new file, which takes the place of the old one, and answers it open: free pages and the gaps of used ones hold
- * what was deleted until they are used again. The caller does not write to the old one during the copy, reads from the new one at once, and
- * closes the old one.
+ * Copies every record into a new file that replaces the old one, and returns it open. This erases deleted
+ * data, which otherwise lingers in free pages and gaps. The caller must not write during the copy, and must
+ * then switch to the new database and close the old one.
  */
-export async function rewritten(
+export async function rewriteLmdb(
   from: RootDatabase<Buffer, string>,
   path: string,
 ): Promise<RootDatabase<Buffer, string>> {
-  const beside = besideOf(path);
-  removeLmdb(beside);
-  const to = openLmdb(beside);
+  const tempPath = tempPathOf(path);
+  removeLmdb(tempPath);
+  const to = openLmdb(tempPath);
   try {
     for (let last: string | undefined; ; ) {
-      const after = { start: last ?? beforeAll, exclusiveStart: last !== undefined, limit: copiedAtOnce };
+      const after = { start: last ?? lowestName, exclusiveStart: last !== undefined, limit: copyBatchSize };
       const records = Array.from(from.getRange(after), ({ key, value }) => ({
         key,
         value: Buffer.from(value),
@@ -248,33 +275,36 @@ export async function rewritten(
         for (const { key, value } of records) to.put(key, value);
       });
       last = records.at(-1)?.key;
-      if (records.length < copiedAtOnce) break;
+      if (records.length < copyBatchSize) break;
     }
-    renameSync(beside, path);
+    renameSync(tempPath, path);
     syncDirectory(dirname(path));
     return to;
   } catch (error) {
     await to.close();
-    removeLmdb(beside);
+    removeLmdb(tempPath);
     throw error;
   }
 }
 
-/** Removes an LMDB file, and what LMDB keeps beside it. */
+/** Removes an LMDB file and its lock file. */
 export function removeLmdb(path: string): void {
   rmSync(path, { force: true });
   clearReaders(path);
 }
 
-/** Its types leave the second argument out. */
+/** The library's type declarations omit the second argument. */
 type ReadsFast = { getBinaryFast(name: string, options: { transaction: Transaction }): Buffer | undefined };
 
 const pageBytes = 4096;
-/** Pages from the root of the tree to a record, all of which a change writes anew, and as many for its list of free pages. */
+/**
+ * Pages that changing one record may write: the path from the tree's root to the record, and as many for the
+ * free list.
+ */
 const pagesPerRecord = 8;
 
-/** Far more than it will take, and little beside any disk. */
-function roomFor(puts: readonly RecordWrite[]): number {
+/** A generous estimate of the disk space that a commit needs. */
+function estimateSpace(puts: readonly RecordWrite[]): number {
   let bytes = 0;
   for (const [, record] of puts) bytes += record?.length ?? 0;
   return bytes + puts.length * pagesPerRecord * pageBytes;
@@ -293,13 +323,13 @@ export function openLmdb(path: string): RootDatabase<Buffer, string> {
     },
     cache: false,
     compression: false,
-    eventTurnBatching: false, // we batch; and its own promise would reject unheard
+    eventTurnBatching: false, // we batch ourselves, and the library's batch promise would reject unhandled
     overlappingSync: false,
     mapSize,
   });
 }
 
-/** lmdb-js rejects with a promise of the real error beside. */
+/** Returns the real error: lmdb-js rejects with a wrapper whose `commitError` promise carries it. */
 async function causeOf(error: unknown): Promise<Error & { code?: number }> {
   try {
     await (error as { commitError?: Promise<never> }).commitError;
@@ -309,5 +339,5 @@ async function causeOf(error: unknown): Promise<Error & { code?: number }> {
   }
 }
 
-const damaged = (name: string): StoreDamaged =>
+const damagedRecordError = (name: string): StoreDamaged =>
   new StoreDamaged(`the record ${JSON.stringify(name.slice(0, 80))} does not match its checksum`);

@@ -1,25 +1,25 @@
-// Walks every page of an LMDB data file without LMDB, and checks what LMDB takes on trust: it follows a damaged page number into a SIGSEGV,
-// and hands a page that a damaged free list names to the next writer although it is in use.
-//
-// The format is that of lmdb-js 3.5 (LMDB data version 2, little-endian, without overlapping sync): MDB_page_header, MDB_meta, MDB_db,
-// MDB_node and MDB_ovpage of its mdb.c. package.json pins that version; tests compare both readers.
+// Walks every page of an LMDB data file without using LMDB, to check what LMDB trusts: a damaged page number
+// makes it crash with SIGSEGV, and a damaged free list makes it overwrite a page in use. The format is that
+// of lmdb-js 3.5 (LMDB data version 2, little-endian, no overlapping sync): MDB_page_header, MDB_meta,
+// MDB_db, MDB_node and MDB_ovpage in its mdb.c. package.json pins that version, and tests compare both
+// readers.
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
-/** Damage in an LMDB file, with its page. */
+/** Damage found in an LMDB file; the message names the page. */
 export class BadPage extends Error {
   override readonly name = "BadPage";
 }
 
-const pageHeader = 24;
-const nodeHeader = 8;
+const pageHeaderBytes = 24;
+const nodeHeaderBytes = 8;
 const magic = 0xbeefc0de;
 const dataVersion = 2;
 const flag = { branch: 0x01, leaf: 0x02, overflow: 0x04, meta: 0x08 } as const;
 const bigData = 0x01;
 const noPage = 0xffff_ffff_ffff_ffffn;
-const overflowReference = 24;
+const overflowReferenceBytes = 24;
 /** LMDB's own bound on a cursor's stack. */
-const deepest = 32;
+const maxTreeDepth = 32;
 
 interface Tree {
   readonly name: string;
@@ -43,7 +43,7 @@ interface Meta {
 export function walkPages(file: string, visit: (key: Buffer, value: Buffer) => void): void {
   const fd = openSync(file, "r");
   try {
-    const walk = new Walk(fd, fstatSync(fd).size);
+    const walk = new PageWalker(fd, fstatSync(fd).size);
     walk.tree(walk.meta.main, visit, Buffer.compare);
     walk.tree(
       walk.meta.free,
@@ -55,12 +55,12 @@ export function walkPages(file: string, visit: (key: Buffer, value: Buffer) => v
   }
 }
 
-class Walk {
+class PageWalker {
   readonly meta: Meta;
   readonly #fd: number;
   readonly #size: number;
-  /** A bit per page: in use by a tree, or free. Each page is one of them, once. */
-  readonly #seen: Uint8Array;
+  /** One bit per page, set when a tree or the free list refers to it. No page may be referred to twice. */
+  readonly #visitedPages: Uint8Array;
   #counts = { branches: 0, leaves: 0, overflows: 0, entries: 0 };
   #previous: Buffer | undefined;
 
@@ -75,9 +75,9 @@ class Walk {
       this.meta.last < size / this.meta.pageSize + 0x100_0000,
       "the head page names more pages than the file could have",
     );
-    this.#seen = new Uint8Array((this.meta.last >> 3) + 1);
-    this.#see(0);
-    this.#see(1);
+    this.#visitedPages = new Uint8Array((this.meta.last >> 3) + 1);
+    this.#markVisited(0);
+    this.#markVisited(1);
   }
 
   tree(
@@ -98,7 +98,10 @@ class Walk {
     );
   }
 
-  /** One record of the free list: a count, then page numbers; a negative number is the length of a run, 0 a hole. */
+  /**
+   * Checks one record of the free list: a count, then page numbers, where a negative number is the length of
+   * a run and 0 is a hole.
+   */
   checkFreeList(list: Buffer): void {
     check(list.length >= 8 && list.length % 8 === 0, "a record of the free list has an odd size");
     const count = Number(list.readBigInt64LE(0));
@@ -106,11 +109,11 @@ class Walk {
     for (let i = 1; i <= count; i++) {
       const entry = Number(list.readBigInt64LE(i * 8));
       if (entry === 0) continue;
-      if (entry > 0) this.#see(entry);
+      if (entry > 0) this.#markVisited(entry);
       else {
         check(i < count && -entry <= this.meta.last, "a run in the free list has no start");
         const start = Number(list.readBigInt64LE(++i * 8));
-        for (let page = start; page < start - entry; page++) this.#see(page);
+        for (let page = start; page < start - entry; page++) this.#markVisited(page);
       }
     }
   }
@@ -159,21 +162,24 @@ class Walk {
     }
   }
 
-  /** Nodes lie packed at the end of a page, each aligned to 2 bytes; a writer trusts the bounds it finds. */
+  /**
+   * Reads a page's nodes and checks their bounds, which LMDB's writer trusts. Nodes are packed at the end of
+   * the page, aligned to 2 bytes.
+   */
   #nodes(page: Buffer, number: number): { readonly at: number; readonly key: Buffer }[] {
     const lower = page.readUInt16LE(20);
     const upper = page.readUInt16LE(22);
     const leaf = (page.readUInt16LE(18) & flag.leaf) !== 0;
     check(
-      lower % 2 === 0 && lower <= upper && upper <= page.length - pageHeader,
+      lower % 2 === 0 && lower <= upper && upper <= page.length - pageHeaderBytes,
       `page ${number} has impossible bounds`,
     );
     const nodes: { readonly at: number; readonly key: Buffer }[] = [];
     let used = 0;
     for (let i = 0; i < lower; i += 2) {
-      const at = page.readUInt16LE(pageHeader + i) + pageHeader;
+      const at = page.readUInt16LE(pageHeaderBytes + i) + pageHeaderBytes;
       check(
-        at >= upper + pageHeader && at % 2 === 0 && at + nodeHeader <= page.length,
+        at >= upper + pageHeaderBytes && at % 2 === 0 && at + nodeHeaderBytes <= page.length,
         `page ${number} points outside itself`,
       );
       const keySize = page.readUInt16LE(at + 6);
@@ -181,35 +187,35 @@ class Walk {
       const big = flags === bigData;
       check(flags === 0 || big, `page ${number} holds a record of an unknown kind`);
       check(keySize > 0 || (!leaf && i === 0), `page ${number} holds a record without a key`);
-      const valueSize = leaf ? (big ? overflowReference : page.readUInt32LE(at)) : 0;
-      const size = nodeHeader + keySize + valueSize;
+      const valueSize = leaf ? (big ? overflowReferenceBytes : page.readUInt32LE(at)) : 0;
+      const size = nodeHeaderBytes + keySize + valueSize;
       check(at + size <= page.length, `page ${number} holds a record longer than itself`);
       used += size + (size & 1);
-      nodes.push({ at, key: page.subarray(at + nodeHeader, at + nodeHeader + keySize) });
+      nodes.push({ at, key: page.subarray(at + nodeHeaderBytes, at + nodeHeaderBytes + keySize) });
     }
-    check(used === page.length - pageHeader - upper, `page ${number} has records that overlap`);
+    check(used === page.length - pageHeaderBytes - upper, `page ${number} has records that overlap`);
     return nodes;
   }
 
   #value(page: Buffer, at: number, keySize: number, number: number): Buffer {
     const size = page.readUInt32LE(at);
-    const start = at + nodeHeader + keySize;
+    const start = at + nodeHeaderBytes + keySize;
     if (page.readUInt16LE(at + 4) !== bigData) return page.subarray(start, start + size);
     const first = this.#number(page, start);
     const pages = this.#number(page, start + 16);
     check(this.#number(page, start + 8) <= this.meta.txn, `page ${number} refers to a page from the future`);
     check(
-      pages === Math.floor((pageHeader - 1 + size) / this.meta.pageSize) + 1,
+      pages === Math.floor((pageHeaderBytes - 1 + size) / this.meta.pageSize) + 1,
       `page ${number} refers to a record of another length`,
     );
     const overflow = this.#readPage(first, pages, flag.overflow);
     check(overflow.readUInt32LE(20) === pages, `page ${first} has another length than its record`);
     this.#counts.overflows += pages;
-    return overflow.subarray(pageHeader, pageHeader + size);
+    return overflow.subarray(pageHeaderBytes, pageHeaderBytes + size);
   }
 
   #readPage(number: number, pages: number, kind: number): Buffer {
-    for (let i = 0; i < pages; i++) this.#see(number + i);
+    for (let i = 0; i < pages; i++) this.#markVisited(number + i);
     const page = this.#read(number * this.meta.pageSize, pages * this.meta.pageSize);
     check(
       this.#number(page, 0) === number && page.readUInt16LE(18) === kind,
@@ -238,7 +244,8 @@ class Walk {
       page.readBigUInt64LE(32) === 0n && this.#number(page, 40) < 2 ** 44,
       "the head page has an impossible map",
     );
-    // MDB_NOSUBDIR, and MDB_INTEGERKEY on the free list; none on our tree: another one would compare keys otherwise.
+    // Expect MDB_NOSUBDIR and MDB_INTEGERKEY on the free list, and no flags on our tree: any flag there would
+    // change how keys are compared.
     check(
       page.readUInt16LE(52) === 0x4008 && page.readUInt16LE(100) === 0,
       "the head page has unknown flags",
@@ -258,7 +265,7 @@ class Walk {
     const depth = page.readUInt16LE(at + 6);
     const root = page.readBigUInt64LE(at + 40);
     check(
-      depth <= deepest && (depth === 0) === (root === noPage),
+      depth <= maxTreeDepth && (depth === 0) === (root === noPage),
       `the ${name} tree has an impossible depth`,
     );
     return {
@@ -272,12 +279,12 @@ class Walk {
     };
   }
 
-  #see(page: number): void {
+  #markVisited(page: number): void {
     check(page <= this.meta.last, `page ${page} is beyond the last one`);
     const bit = 1 << (page & 7);
-    const seen = this.#seen[page >> 3] ?? 0;
-    check((seen & bit) === 0, `page ${page} is used twice`);
-    this.#seen[page >> 3] = seen | bit;
+    const bits = this.#visitedPages[page >> 3] ?? 0;
+    check((bits & bit) === 0, `page ${page} is used twice`);
+    this.#visitedPages[page >> 3] = bits | bit;
   }
 
   #number(page: Buffer, at: number): number {
@@ -297,6 +304,6 @@ class Walk {
   }
 }
 
-function check(condition: boolean, what: string): asserts condition {
-  if (!condition) throw new BadPage(what);
+function check(condition: boolean, problem: string): asserts condition {
+  if (!condition) throw new BadPage(problem);
 }

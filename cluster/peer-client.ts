@@ -1,22 +1,23 @@
-// Sends requests to other boxes: kept connections to each, certified both ways, to the node that is meant and no other.
+// Sends requests to other boxes over keep-alive connections with mutual TLS, and verifies that the intended
+// node is the one that answers.
 import { Agent, request } from "node:https";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { fingerprintOf, hostOf, nameOf, type NodeIdentity } from "./pki.ts";
-import { type PeerReply, replyOf, RequestRejected } from "./peer-reply.ts";
+import { awaitReply, type PeerReply, RequestRejected } from "./peer-reply.ts";
+import { fingerprintOf, hostOf, type NodeIdentity, nodeDnsName } from "./pki.ts";
 import { StoreUnavailable } from "./store.ts";
 
 export interface PeerRequest {
-  /** An object goes as JSON. */
+  /** An object is sent as JSON. */
   readonly body?: object | AsyncIterable<Uint8Array>;
   readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Until the answer begins. */
+  /** Timeout until the response starts. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
 }
 
-interface AskingOptions {
+interface PeerClientOptions {
   readonly identity: NodeIdentity;
   readonly known: (
     node: string,
@@ -24,36 +25,39 @@ interface AskingOptions {
   readonly clock: { after(ms: number, act: () => void): () => void };
 }
 
-const usualMs = 10_000;
-/** Less than the other side keeps it: none is closed there amid a request. */
-const keepsMs = 20_000;
+const defaultTimeoutMs = 10_000;
+/**
+ * Shorter than the server's keep-alive timeout, so that the server never closes a connection during a
+ * request.
+ */
+const keepAliveMs = 20_000;
 
 /** HTTPS client for other boxes: tries the addresses of a node in turn, and keeps its connections. */
 export class PeerClient {
-  readonly #options: AskingOptions;
+  readonly #options: PeerClientOptions;
   #identity: NodeIdentity;
   readonly #agents = new Map<string, Agent>();
 
-  constructor(options: AskingOptions) {
+  constructor(options: PeerClientOptions) {
     this.#options = options;
     this.#identity = options.identity;
   }
 
-  async call(node: string, path: string, asked: PeerRequest): Promise<PeerReply> {
+  async call(node: string, path: string, peerRequest: PeerRequest): Promise<PeerReply> {
     const known = this.#options.known(node);
     if (!known || known.addresses.length === 0)
       throw new StoreUnavailable(`the box ${node} is not known, or was removed`);
-    let why: unknown;
+    let lastError: unknown;
     for (const address of known.addresses) {
       try {
-        return await this.#ask(node, address, path, asked);
+        return await this.#send(node, address, path, peerRequest);
       } catch (error) {
-        // Another address only where this one surely heard nothing.
+        // Try the next address only if the request certainly did not reach this one.
         if (!(error instanceof StoreUnavailable) || error instanceof RequestRejected) throw error;
-        why = error;
+        lastError = error;
       }
     }
-    throw why;
+    throw lastError;
   }
 
   cut(node: string): void {
@@ -71,12 +75,12 @@ export class PeerClient {
     this.#agents.clear();
   }
 
-  async #ask(node: string, address: string, path: string, asked: PeerRequest): Promise<PeerReply> {
-    const { body, query = {}, headers = {}, timeoutMs = usualMs, signal } = asked;
+  async #send(node: string, address: string, path: string, peerRequest: PeerRequest): Promise<PeerReply> {
+    const { body, query = {}, headers = {}, timeoutMs = defaultTimeoutMs, signal } = peerRequest;
     const json =
       body === undefined || Symbol.asyncIterator in body ? undefined : Buffer.from(JSON.stringify(body));
     const search = new URLSearchParams(query).toString();
-    const sending = request({
+    const outgoing = request({
       agent: this.#agentFor(node),
       host: hostOf(address),
       port: Number(/:(\d+)$/.exec(address)?.[1] ?? 443),
@@ -88,31 +92,31 @@ export class PeerClient {
       },
       ...(signal ? { signal } : {}),
     });
-    const reply = replyOf(sending, { clock: this.#options.clock, timeoutMs, node });
-    // The reply reports the failure; here it is only handled, so that the process does not end.
+    const reply = awaitReply(outgoing, { clock: this.#options.clock, timeoutMs, node });
+    // `reply` reports any failure; this catch only prevents an unhandled rejection.
     if (body !== undefined && json === undefined)
-      pipeline(Readable.from(body as AsyncIterable<Uint8Array>), sending).catch(() => undefined);
-    else sending.end(json);
+      pipeline(Readable.from(body as AsyncIterable<Uint8Array>), outgoing).catch(() => undefined);
+    else outgoing.end(json);
     return reply;
   }
 
   #agentFor(node: string): Agent {
-    const made = this.#agents.get(node);
-    if (made) return made;
+    const existing = this.#agents.get(node);
+    if (existing) return existing;
     const { key, certificate, ca } = this.#identity;
     const agent = new Agent({
       keepAlive: true,
-      timeout: keepsMs,
-      maxCachedSessions: 0, // every connection shows its certificate anew
+      timeout: keepAliveMs,
+      maxCachedSessions: 0, // no session resumption, so every connection presents its certificate
       minVersion: "TLSv1.3",
       key,
       cert: `${certificate.trimEnd()}\n${ca}`,
       ca,
-      servername: nameOf(node),
-      // Not any certificate of the cluster's: that node's own.
-      checkServerIdentity: (_host, shown) => {
-        const fingerprint = fingerprintOf(pemOf(shown.raw));
-        if (shown.subject.CN === node && this.#options.known(node)?.fingerprints.includes(fingerprint))
+      servername: nodeDnsName(node),
+      // Require that node's own certificate, not just any certificate of the cluster.
+      checkServerIdentity: (_host, presented) => {
+        const fingerprint = fingerprintOf(pemOf(presented.raw));
+        if (presented.subject.CN === node && this.#options.known(node)?.fingerprints.includes(fingerprint))
           return undefined;
         return new Error(`what answers there is not the box ${node}`);
       },

@@ -1,21 +1,24 @@
-// Reads the feed of a voter's relay: for an observer, or a voter whose own etcd is away.
+// Reads the feed from a voter's relay. Used by observers, and by a voter whose own etcd is down.
 import { type Feed, StoreReplaced } from "./feed.ts";
-import { executorOf, type Line, paths } from "./feed-lines.ts";
-import { unpacked } from "./feed-packing.ts";
+import { executorField, type FeedLine, feedPaths } from "./feed-lines.ts";
+import { decompressFeed } from "./feed-packing.ts";
 import { RequestRejected } from "./peer-reply.ts";
 import type { Peers } from "./peers.ts";
 import type { Position, Scope } from "./projection-file.ts";
+import { type Change, type KeyValue, type Revision, RevisionCompacted, StoreUnavailable } from "./store.ts";
 import { metaKey } from "./store-move.ts";
-import { type Change, RevisionCompacted, type KeyValue, type Revision, StoreUnavailable } from "./store.ts";
 
-/** A voter's relay, as an observer reads it. `next` names another voter with each try, which begins with asking for the head. */
+/**
+ * Creates a feed that reads from a voter's relay. Each attempt starts with `head()`, which calls `next` to
+ * pick another voter.
+ */
 export function peerFeed(
   peers: Pick<Peers, "call">,
   next: () => string | undefined,
   scope: Scope = "shared",
 ): Feed {
   let node: string | undefined;
-  const ask = (path: string, query: Record<string, string> = {}, signal?: AbortSignal) => {
+  const callVoter = (path: string, query: Record<string, string> = {}, signal?: AbortSignal) => {
     if (node === undefined) throw new StoreUnavailable("no box that votes is known");
     return peers.call(node, path, { query: { ...query, scope }, ...(signal ? { signal } : {}) });
   };
@@ -23,29 +26,31 @@ export function peerFeed(
     scope,
     head: async () => {
       node = next();
-      return (await ask(paths.head)).json<Position>();
+      return (await callVoter(feedPaths.head)).json<Position>();
     },
     snapshot: async (revision) => {
-      const lines = linesOf(
-        (await ask(paths.snapshot, revision === undefined ? {} : { at: String(revision) })).body,
+      const lines = splitLines(
+        (await callVoter(feedPaths.snapshot, revision === undefined ? {} : { at: String(revision) })).body,
       );
       const { value } = await lines.next();
-      return { at: JSON.parse(value ?? "{}") as Position, items: itemsOf(lines) };
+      return { at: JSON.parse(value ?? "{}") as Position, items: readSnapshotPages(lines) };
     },
     changes: async function* (after, signal) {
       const query = { incarnation: after.incarnation, after: String(after.revision), packed: "1" };
-      const reply = await ask(paths.feed, query, signal).catch((error: unknown) => {
+      const reply = await callVoter(feedPaths.feed, query, signal).catch((error: unknown) => {
         throw error instanceof RequestRejected && error.code === "other-life" ? new StoreReplaced() : error;
       });
       // Older voters do not compress.
-      const body = reply.headers["content-encoding"] === "deflate" ? unpacked(reply.body) : reply.body;
-      for await (const text of linesOf(body)) {
-        const line = JSON.parse(text) as Line | { readonly gone: Revision };
+      const body = reply.headers["content-encoding"] === "deflate" ? decompressFeed(reply.body) : reply.body;
+      for await (const text of splitLines(body)) {
+        const line = JSON.parse(text) as FeedLine | { readonly gone: Revision };
         if ("gone" in line) throw new RevisionCompacted(line.gone);
-        if ("b" in line) yield { beat: line.b, ...executorOf(line.e) };
+        if ("b" in line) yield { beat: line.b, ...executorField(line.e) };
         else {
           const changes = line.c.map(([key, value]): Change => ({ key, value }));
-          if (changes.some(({ key, value }) => key === metaKey && isOther(value, after.incarnation)))
+          if (
+            changes.some(({ key, value }) => key === metaKey && isOtherIncarnation(value, after.incarnation))
+          )
             throw new StoreReplaced();
           yield { revision: line.r, changes };
         }
@@ -55,10 +60,10 @@ export function peerFeed(
   };
 }
 
-const isOther = (meta: string | undefined, incarnation: string): boolean =>
+const isOtherIncarnation = (meta: string | undefined, incarnation: string): boolean =>
   meta === undefined || (JSON.parse(meta) as { incarnation?: string }).incarnation !== incarnation;
 
-async function* itemsOf(lines: AsyncGenerator<string>): AsyncGenerator<readonly KeyValue[]> {
+async function* readSnapshotPages(lines: AsyncGenerator<string>): AsyncGenerator<readonly KeyValue[]> {
   let count = 0;
   for await (const text of lines) {
     const line = JSON.parse(text) as
@@ -75,10 +80,10 @@ async function* itemsOf(lines: AsyncGenerator<string>): AsyncGenerator<readonly 
   throw new StoreUnavailable("the snapshot was cut");
 }
 
-/** No revision of ours is longer: a transaction holds a million bytes. */
-const longestLine = 16 * 1024 * 1024;
+/** Far more than any revision needs: a transaction holds at most a million bytes. */
+const maxLineBytes = 16 * 1024 * 1024;
 
-async function* linesOf(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
+async function* splitLines(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
   let rest: Buffer = Buffer.alloc(0);
   for await (const chunk of body) {
     rest = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
@@ -86,6 +91,6 @@ async function* linesOf(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
       yield rest.toString("utf8", 0, end);
       rest = rest.subarray(end + 1);
     }
-    if (rest.length > longestLine) throw new StoreUnavailable("a line of the feed that does not end");
+    if (rest.length > maxLineBytes) throw new StoreUnavailable("a line of the feed that does not end");
   }
 }

@@ -1,17 +1,18 @@
-// Result of a request to another box: its answer, or what is known of a request that was not answered.
+// Waits for another box's response, and classifies a failed request as certainly not executed or as outcome
+// unknown.
 import type { ClientRequest, IncomingMessage } from "node:http";
-import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 import { errorMessage } from "./error-message.ts";
+import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 
 export interface PeerReply {
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
-  /** Ends with an error when the box falls silent amid it. */
+  /** Throws if the other box stops sending in the middle of the body. */
   readonly body: AsyncIterable<Buffer>;
-  /** Throws {@link AmbiguousOutcome} where what came is no whole JSON. */
+  /** Throws {@link AmbiguousOutcome} if the body is not complete JSON. */
   json<T>(): Promise<T>;
 }
 
-/** The other box refused: it did nothing. */
+/** The other box rejected the request and did nothing. */
 export class RequestRejected extends StoreUnavailable {
   readonly code: string;
   constructor(code: string, problem: string) {
@@ -22,23 +23,26 @@ export class RequestRejected extends StoreUnavailable {
 
 interface ReplyOptions {
   readonly clock: { after(ms: number, act: () => void): () => void };
-  /** Until the answer begins. */
+  /** Timeout until the response starts. */
   readonly timeoutMs: number;
   readonly node: string;
 }
 
-/** Nothing is heard amid an answer for so long: the other side hangs. Feeds say something more often. */
+/**
+ * After this long without data during a response, the other box is taken to hang. Feeds send heartbeats more
+ * often.
+ */
 const silenceMs = 15_000;
-const longestJson = 16 * 1024 * 1024;
+const maxJsonBytes = 16 * 1024 * 1024;
 
-/** Waits for the reply to a request. A request surely did not leave where there was no connection, or one that was not secured. */
-export async function replyOf(
-  sending: ClientRequest,
+/** Waits for the reply to a request. The request counts as not sent if no TLS connection was established. */
+export async function awaitReply(
+  outgoing: ClientRequest,
   { clock, timeoutMs, node }: ReplyOptions,
 ): Promise<PeerReply> {
   let sent = false;
-  sending.once("socket", (socket) => {
-    // A kept connection is secured already; of a new one nothing leaves before it is.
+  outgoing.once("socket", (socket) => {
+    // A reused connection is already secure; a new one sends nothing until its handshake is done.
     if (
       socket.connecting ||
       !("encrypted" in socket) ||
@@ -47,48 +51,54 @@ export async function replyOf(
       socket.once("secureConnect", () => (sent = true));
     else sent = true;
   });
-  const late = clock.after(timeoutMs, () => sending.destroy(new Error(`no answer within ${timeoutMs} ms`)));
+  const cancelTimeout = clock.after(timeoutMs, () =>
+    outgoing.destroy(new Error(`no answer within ${timeoutMs} ms`)),
+  );
   try {
-    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      sending.once("response", resolve);
-      sending.on("error", reject);
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      outgoing.once("response", resolve);
+      outgoing.on("error", reject);
     });
-    answer.setTimeout(silenceMs, () => answer.destroy(new Error(`nothing was heard for ${silenceMs} ms`)));
-    const { statusCode = 500 } = answer;
-    if (statusCode < 400) return reply(answer);
+    response.setTimeout(silenceMs, () =>
+      response.destroy(new Error(`nothing was heard for ${silenceMs} ms`)),
+    );
+    const { statusCode = 500 } = response;
+    if (statusCode < 400) return toPeerReply(response);
     const { code = "fault", problem = `answer ${statusCode}` } = await readJson<{
       code?: string;
       problem?: string;
-    }>(answer);
-    // A box that fails amid a request may have carried it out.
+    }>(response);
+    // A box that fails during a request may have carried it out.
     throw statusCode < 500 ? new RequestRejected(code, problem) : new AmbiguousOutcome(problem);
   } catch (error) {
     if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) throw error;
-    const why = `the box ${node} did not answer: ${errorMessage(error)}`;
-    throw sent ? new AmbiguousOutcome(why, { cause: error }) : new StoreUnavailable(why, { cause: error });
+    const message = `the box ${node} did not answer: ${errorMessage(error)}`;
+    throw sent
+      ? new AmbiguousOutcome(message, { cause: error })
+      : new StoreUnavailable(message, { cause: error });
   } finally {
-    late();
+    cancelTimeout();
   }
 }
 
-const reply = (answer: IncomingMessage): PeerReply => ({
-  headers: answer.headers,
-  body: answer as AsyncIterable<Buffer>,
-  json: () => readJson(answer),
+const toPeerReply = (response: IncomingMessage): PeerReply => ({
+  headers: response.headers,
+  body: response as AsyncIterable<Buffer>,
+  json: () => readJson(response),
 });
 
-async function readJson<T>(answer: IncomingMessage): Promise<T> {
+async function readJson<T>(response: IncomingMessage): Promise<T> {
   const parts: Buffer[] = [];
   let length = 0;
   try {
-    for await (const part of answer as AsyncIterable<Buffer>) {
+    for await (const part of response as AsyncIterable<Buffer>) {
       length += part.length;
-      if (length > longestJson) throw new RangeError(`an answer of more than ${longestJson} bytes`);
+      if (length > maxJsonBytes) throw new RangeError(`an answer of more than ${maxJsonBytes} bytes`);
       parts.push(part);
     }
     return JSON.parse(Buffer.concat(parts).toString()) as T;
   } catch (error) {
-    answer.destroy();
+    response.destroy();
     throw new AmbiguousOutcome(`the answer was not whole: ${errorMessage(error)}`, { cause: error });
   }
 }

@@ -1,5 +1,5 @@
-// The cluster's own authority and what it signs: a certificate for each node, for its names, renewed long before it ends. No internet and
-// no correct clock are needed: certificates begin years ago.
+// The cluster's own certificate authority. It signs a certificate for each node, which is renewed long before
+// it expires. Needs no internet and no correct clock, because certificates are backdated by years.
 import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import type { X509CertificateCreateParams } from "@peculiar/x509";
@@ -10,10 +10,10 @@ export interface KeyAndCertificate {
   readonly certificate: string;
 }
 
-/** Identity that a node shows to the others. */
+/** The identity that a node presents to other nodes. */
 export interface NodeIdentity extends KeyAndCertificate {
   readonly node: string;
-  /** The authority of the cluster, in PEM. */
+  /** The certificate of the cluster's authority, in PEM. */
   readonly ca: string;
 }
 
@@ -21,49 +21,58 @@ export interface SigningTools {
   /** ms since 1970. */
   readonly now: () => number;
   readonly random: (bytes: number) => Uint8Array;
-  /** The library asks for Dates. */
+  /** Converts ms since 1970 to a Date, which the X.509 library requires. */
   readonly dateOf: (at: number) => NonNullable<X509CertificateCreateParams["notAfter"]>;
 }
 
 const dayMs = 24 * 60 * 60_000;
 /** Validity of the authority, longer than any box it signs for. */
-const caMs = 30 * 365 * dayMs;
-/** A box that is put away over a school's summer, just before it is due, comes back. One that is lost is removed, not waited for. */
-const nodeMs = 365 * dayMs;
-/** Tolerance for clocks: a box without a battery believes in the year of its image, and one a day off must not shut the others out. */
-const slackMs = 5 * 365 * dayMs;
+const caValidityMs = 30 * 365 * dayMs;
+/**
+ * Validity of a node's certificate. Long enough that a box switched off for a school's summer, just before
+ * its renewal, can still rejoin. A lost box is removed explicitly, not left to expire.
+ */
+const nodeValidityMs = 365 * dayMs;
+/**
+ * How far certificates are backdated, for wrong clocks: a box without a clock battery starts in the year of
+ * its image, and a box that is a day off must not reject the others.
+ */
+const backdateMs = 5 * 365 * dayMs;
 /** Time of the first release, before which no box existed. */
-const writtenAt = 1_795_737_600_000;
+const firstReleaseAt = 1_795_737_600_000;
 
-/** Name that only voters have in their certificates, and that etcd asks for. */
-export const votersName = "voters.quoin.internal";
+/** A name that only voters have in their certificates, and that etcd requires of its peers. */
+export const votersDnsName = "voters.quoin.internal";
 /** DNS name of a node in its certificate. */
-export const nameOf = (node: string): string => `${node.toLowerCase()}.quoin.internal`;
+export const nodeDnsName = (node: string): string => `${node.toLowerCase()}.quoin.internal`;
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
-/** 22 MB, needed where something is signed. */
-async function library() {
+/** Loads the X.509 library on demand: it takes 22 MB and is needed only for signing. */
+async function loadX509() {
   await import("reflect-metadata");
   return import("@peculiar/x509");
 }
 
-/** Time of signing. A clock that was never set counts as the first release, or the beginning of the authority. */
-const when = ({ now }: SigningTools, notBefore = 0): number => Math.max(now(), writtenAt, notBefore);
-/** Above 0 in its first byte, as a serial number must be. */
-const serial = ({ random }: SigningTools): string => `01${Buffer.from(random(15)).toString("hex")}`;
+/**
+ * The time to sign with. If the clock was never set, the first release's time or `notBefore` is used instead.
+ */
+const signingTime = ({ now }: SigningTools, notBefore = 0): number =>
+  Math.max(now(), firstReleaseAt, notBefore);
+/** A random serial number. The leading 01 keeps it positive, as X.509 requires. */
+const randomSerial = ({ random }: SigningTools): string => `01${Buffer.from(random(15)).toString("hex")}`;
 
 /** Makes the key and the self-signed certificate of a cluster's authority. */
 export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndCertificate> {
-  const x509 = await library();
+  const x509 = await loadX509();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    serialNumber: serial(tools),
+    serialNumber: randomSerial(tools),
     name: [{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }],
     keys,
     signingAlgorithm: algorithm,
-    notBefore: tools.dateOf(when(tools) - slackMs),
-    notAfter: tools.dateOf(when(tools) + caMs),
+    notBefore: tools.dateOf(signingTime(tools) - backdateMs),
+    notAfter: tools.dateOf(signingTime(tools) + caValidityMs),
     extensions: [
       new x509.BasicConstraintsExtension(true, 0, true),
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
@@ -73,9 +82,9 @@ export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndC
   return { key: await pemOf(keys.privateKey), certificate: certificate.toString("pem") };
 }
 
-/** Makes a node's key, and the request to sign it, which says nothing else. */
-export async function makeRequest(): Promise<{ readonly key: string; readonly csr: string }> {
-  const x509 = await library();
+/** Makes a node's key, and a signing request that contains nothing but the public key. */
+export async function makeCertificateRequest(): Promise<{ readonly key: string; readonly csr: string }> {
+  const x509 = await loadX509();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const csr = await x509.Pkcs10CertificateRequestGenerator.create({
     name: "CN=quoin",
@@ -87,40 +96,41 @@ export async function makeRequest(): Promise<{ readonly key: string; readonly cs
 
 export interface CertificateSubject {
   readonly node: string;
-  /** `host:port`, or hosts. */
+  /** The node's addresses, as `host:port` or plain hosts. */
   readonly addresses: readonly string[];
   readonly voter: boolean;
 }
 
 /**
- * Signs a request. Only its key counts, once its signature shows that the sender has it; names are set here, since a wildcard, the voters'
- * name or another box's would open etcd to it. Throws TypeError for any other.
+ * Signs a certificate request. Only the request's key is used; the names are set here, because a wildcard,
+ * the voters' name or another box's name would give the sender access to etcd. Throws TypeError unless the
+ * request is validly signed with a P-256 key.
  */
-export async function sign(
+export async function signCertificate(
   ca: KeyAndCertificate,
   csr: string,
   { node, addresses, voter }: CertificateSubject,
   tools: SigningTools,
 ): Promise<string> {
-  const x509 = await library();
-  const request = await readRequest(csr);
-  const above = new x509.X509Certificate(ca.certificate);
-  const hosts = [...new Set(["127.0.0.1", "::1", ...addresses.map(hostOf).filter(isHost)])];
-  const from = above.notBefore.getTime();
-  const now = when(tools, from + slackMs);
+  const x509 = await loadX509();
+  const request = await parseCertificateRequest(csr);
+  const authority = new x509.X509Certificate(ca.certificate);
+  const hosts = [...new Set(["127.0.0.1", "::1", ...addresses.map(hostOf).filter(isAllowedHost)])];
+  const from = authority.notBefore.getTime();
+  const now = signingTime(tools, from + backdateMs);
   const certificate = await x509.X509CertificateGenerator.create({
-    serialNumber: serial(tools),
+    serialNumber: randomSerial(tools),
     subject: [{ O: ["Quoin"] }, { CN: [node] }],
-    issuer: above.subject,
+    issuer: authority.subject,
     publicKey: request.publicKey,
     signingKey: await signingKeyOf(ca),
     signingAlgorithm: algorithm,
     notBefore: tools.dateOf(from),
-    notAfter: tools.dateOf(Math.min(now + nodeMs, above.notAfter.getTime())),
+    notAfter: tools.dateOf(Math.min(now + nodeValidityMs, authority.notAfter.getTime())),
     extensions: [
       new x509.SubjectAlternativeNameExtension([
-        { type: "dns", value: nameOf(node) },
-        ...(voter ? [{ type: "dns" as const, value: votersName }] : []),
+        { type: "dns", value: nodeDnsName(node) },
+        ...(voter ? [{ type: "dns" as const, value: votersDnsName }] : []),
         ...hosts.map((host) =>
           isIP(host)
             ? { type: "ip" as const, value: host }
@@ -134,68 +144,75 @@ export async function sign(
         x509.ExtendedKeyUsage.clientAuth,
       ]),
       await x509.SubjectKeyIdentifierExtension.create(request.publicKey),
-      await x509.AuthorityKeyIdentifierExtension.create(above.publicKey),
+      await x509.AuthorityKeyIdentifierExtension.create(authority.publicKey),
     ],
   });
   return certificate.toString("pem");
 }
 
-/** Accepts the addresses that a box gives itself, but no name of a box or of the voters, and no wildcard, which would cover all of them. */
-const isHost = (host: string): boolean =>
+/**
+ * Says whether a box may have this host in its certificate: any IP address or host name, except wildcards and
+ * the internal names of boxes and voters.
+ */
+const isAllowedHost = (host: string): boolean =>
   isIP(host) !== 0 ||
   (/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/i.test(host) &&
     host.length < 254 &&
     !/(^|\.)quoin\.internal$/i.test(host));
 
-const longestRequest = 8_192;
+const maxRequestLength = 8_192;
 
-async function readRequest(csr: string) {
-  const x509 = await library();
-  if (csr.length > longestRequest) throw new TypeError("the certificate request is too long");
-  let isGood = false;
+async function parseCertificateRequest(csr: string) {
+  const x509 = await loadX509();
+  if (csr.length > maxRequestLength) throw new TypeError("the certificate request is too long");
+  let isValid = false;
   let request: InstanceType<typeof x509.Pkcs10CertificateRequest> | undefined;
   try {
     request = new x509.Pkcs10CertificateRequest(csr);
     const key = createPublicKey({ key: Buffer.from(request.publicKey.rawData), format: "der", type: "spki" });
-    isGood =
+    isValid =
       key.asymmetricKeyType === "ec" &&
       key.asymmetricKeyDetails?.namedCurve === "prime256v1" &&
       (await request.verify());
   } catch {
-    // told below
+    // reported below
   }
-  if (request === undefined || !isGood)
+  if (request === undefined || !isValid)
     throw new TypeError("this is no certificate request for a key on P-256 that its sender holds");
   return request;
 }
 
-/** Revocation list for etcd, with valid certificates whose boxes were removed. */
-export async function crl(
+/** Builds the revocation list for etcd, from the unexpired certificates of removed boxes. */
+export async function buildRevocationList(
   ca: KeyAndCertificate,
   serials: readonly string[],
   tools: SigningTools,
 ): Promise<string> {
-  const x509 = await library();
-  const above = new x509.X509Certificate(ca.certificate);
+  const x509 = await loadX509();
+  const authority = new x509.X509Certificate(ca.certificate);
   const list = await x509.X509CrlGenerator.create({
-    issuer: above.subject,
-    // Valid for any clock: the list is written anew when it changes.
-    thisUpdate: above.notBefore,
-    nextUpdate: above.notAfter,
+    issuer: authority.subject,
+    // Valid for the authority's whole lifetime, so that wrong clocks do not matter. The list is rewritten
+    // whenever it changes.
+    thisUpdate: authority.notBefore,
+    nextUpdate: authority.notAfter,
     signingAlgorithm: algorithm,
     signingKey: await signingKeyOf(ca),
-    entries: serials.map((serialNumber) => ({ serialNumber, revocationDate: tools.dateOf(when(tools)) })),
+    entries: serials.map((serialNumber) => ({
+      serialNumber,
+      revocationDate: tools.dateOf(signingTime(tools)),
+    })),
   });
-  // Go, and so etcd, knows it by this name only.
+  // Go, and so etcd, accepts only the PEM label "X509 CRL".
   return list.toString("pem").replaceAll(/(BEGIN|END) CRL/g, "$1 X509 CRL");
 }
 
-/** Says whether the certificate is that authority's, for this node and this key. */
-export function isWhole({ node, key, certificate, ca }: NodeIdentity): boolean {
+/** Says whether the certificate was signed by `ca` and matches this node and this key. */
+export function isValidIdentity({ node, key, certificate, ca }: NodeIdentity): boolean {
   try {
     const leaf = new X509Certificate(certificate);
-    const above = new X509Certificate(ca);
-    const isSigned = leaf.checkIssued(above) && leaf.verify(above.publicKey);
+    const authority = new X509Certificate(ca);
+    const isSigned = leaf.checkIssued(authority) && leaf.verify(authority.publicKey);
     return (
       isSigned &&
       leaf.checkPrivateKey(createPrivateKey(key)) &&
@@ -210,9 +227,9 @@ export function isWhole({ node, key, certificate, ca }: NodeIdentity): boolean {
 export const fingerprintOf = (certificate: string): string =>
   new X509Certificate(certificate).fingerprint256.replaceAll(":", "").toLowerCase();
 
-/** Says whether a certificate is due for renewal: a third of its time is left for whatever may go wrong. */
-export const isDue = (certificate: string, now: number): boolean =>
-  now >= new X509Certificate(certificate).validToDate.getTime() - nodeMs / 3;
+/** Says whether a certificate is due for renewal: only a third of its validity is left. */
+export const isDueForRenewal = (certificate: string, now: number): boolean =>
+  now >= new X509Certificate(certificate).validToDate.getTime() - nodeValidityMs / 3;
 
 /** The host of `host`, `host:port`, `[v6]` or `[v6]:port`. */
 export function hostOf(address: string): string {

@@ -1,24 +1,27 @@
-// The file under a projection: a checked copy of the keys, with its revision and the life of the store. All of it comes from the store; a
-// damaged one is deleted and read anew.
+// The LMDB file behind a projection: a checksummed copy of the keys, with the store's revision and
+// incarnation. It is only a cache of the store, so a damaged file is deleted and loaded again.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RootDatabase } from "lmdb";
-import { isIntact } from "./record-checksum.ts";
-import { openLmdb, removeLmdb, rewritten } from "./lmdb-file.ts";
-import { decodeEntry, encodeEntry, entryName } from "./records.ts";
-import { StoreDamaged, type KeyValue, type Revision } from "./store.ts";
 import { errorMessage } from "./error-message.ts";
+import { openLmdb, removeLmdb, rewriteLmdb } from "./lmdb-file.ts";
+import { isIntact } from "./record-checksum.ts";
+import { decodeEntry, encodeEntry, entryName } from "./records.ts";
+import { type KeyValue, type Revision, StoreDamaged } from "./store.ts";
 
-/** A revision of one life of the store. */
+/** A revision within one incarnation of the store. */
 export interface Position {
   readonly incarnation: string;
   readonly revision: Revision;
 }
 
-/** Keys that a feed shows: a copy of one kind is none of the other. */
+/**
+ * Which keys a feed has: all, or only those shared with observers. A copy of one scope cannot continue from a
+ * feed of the other.
+ */
 export type Scope = "all" | "shared";
 
-/** New value of a key; undefined: deleted. */
+/** New value of a key; undefined means deleted. */
 export interface KeyWrite {
   readonly key: string;
   readonly value: string | undefined;
@@ -26,15 +29,15 @@ export interface KeyWrite {
 }
 
 export interface ProjectionClock {
-  /** Answers how to call it off. */
+  /** Starts a timer, and returns a function that cancels it. */
   after(ms: number, act: () => void): () => void;
 }
 
-/** Before anything was read. */
-const nowhere: Position = { incarnation: "", revision: 0 };
+/** The position of a file that has not been filled yet. */
+const initialPosition: Position = { incarnation: "", revision: 0 };
 
 const headKey = "head";
-/** Not among the keys: theirs begin with k. */
+/** Name of the head record. It cannot clash with a key's record, because those names begin with "k". */
 const headName = "p";
 
 /** The LMDB file of a projection, with the position up to which it follows the store. */
@@ -42,28 +45,29 @@ export class ProjectionFile {
   readonly #path: string;
   readonly #clock: ProjectionClock;
   #database: RootDatabase<Buffer, string>;
-  #position: Position = nowhere;
+  #position: Position = initialPosition;
   #scope: Scope | undefined;
   #keys = 0;
   #isWriting = false;
-  /** Entries, since it was opened. */
-  #read = 0;
-  /** Not to let go any more. */
-  #keep: (() => void) | undefined;
+  /** Entries read since the file was opened. */
+  #entriesRead = 0;
+  /** Cancels the scheduled reopening of the file. */
+  #cancelReopen: (() => void) | undefined;
 
   /** `discarded` is called when the existing file could not be used. */
-  constructor(directory: string, clock: ProjectionClock, discarded: (why: string) => void) {
+  constructor(directory: string, clock: ProjectionClock, discarded: (reason: string) => void) {
     this.#clock = clock;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     const file = join(directory, "projection.mdb");
-    const opening = join(directory, "opening");
+    const openingMarker = join(directory, "opening");
     this.#path = file;
-    // A file that ends the process that looks at it would end every one after it.
-    if (existsSync(opening)) {
+    // A leftover marker means that the last process crashed while opening the file. Delete the file, or every
+    // later start would crash too.
+    if (existsSync(openingMarker)) {
       removeLmdb(file);
       discarded("the process that opened it last did not live through it");
     }
-    writeFileSync(opening, "");
+    writeFileSync(openingMarker, "");
     let database = openLmdb(file);
     try {
       this.#check(database);
@@ -71,20 +75,20 @@ export class ProjectionFile {
       void database.close();
       removeLmdb(file);
       discarded(errorMessage(error));
-      this.#position = nowhere;
+      this.#position = initialPosition;
       this.#scope = undefined;
       this.#keys = 0;
       database = openLmdb(file);
     }
     this.#database = database;
-    rmSync(opening);
+    rmSync(openingMarker);
   }
 
   get position(): Position {
     return this.#position;
   }
 
-  /** Kind of feed that was copied; undefined: nothing was read yet. */
+  /** Scope of the feed that was copied; undefined if nothing has been copied yet. */
   get scope(): Scope | undefined {
     return this.#scope;
   }
@@ -103,16 +107,18 @@ export class ProjectionFile {
     return decodeEntry(bytes, size);
   }
 
-  /** Records in byte order, read a page at a time: a caller that stops half-way holds nothing. */
+  /**
+   * Yields records in byte order. Reads a page at a time, so a caller that stops early leaves no cursor open.
+   */
   *scan(
     prefix: string,
     { after, limit = Number.POSITIVE_INFINITY }: { after?: string; limit?: number } = {},
   ): Generator<KeyValue> {
     for (let last = after, left = limit; left > 0; ) {
-      const items = entriesOf(this.#database, prefix, last, Math.min(left, atOnce));
-      this.#hasRead(items.length);
+      const items = readEntries(this.#database, prefix, last, Math.min(left, pageSize));
+      this.#countRead(items.length);
       yield* items;
-      if (items.length < Math.min(left, atOnce)) return;
+      if (items.length < Math.min(left, pageSize)) return;
       left -= items.length;
       last = items.at(-1)?.key;
     }
@@ -133,8 +139,8 @@ export class ProjectionFile {
     let keys = this.#keys;
     const before = new Map<string, boolean>();
     for (const { key, value } of puts) {
-      const was = before.get(key) ?? database.doesExist(entryName(key));
-      keys += Number(value !== undefined) - Number(was);
+      const existed = before.get(key) ?? database.doesExist(entryName(key));
+      keys += Number(value !== undefined) - Number(existed);
       before.set(key, value !== undefined);
     }
     await database.batch(() => {
@@ -151,12 +157,15 @@ export class ProjectionFile {
     this.#scope = scope;
   }
 
-  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
+  /**
+   * Moves everything into a new file, without traces of deleted records. The caller must not write until it
+   * resolves.
+   */
   async rewrite(): Promise<void> {
     this.#isWriting = true;
     try {
       const former = this.#database;
-      this.#database = await rewritten(former, this.#path);
+      this.#database = await rewriteLmdb(former, this.#path);
       await former.close();
     } finally {
       this.#isWriting = false;
@@ -164,35 +173,42 @@ export class ProjectionFile {
   }
 
   async close(): Promise<void> {
-    this.#keep?.();
+    this.#cancelReopen?.();
     await this.#database.close();
   }
 
-  /** Reopens the file after much was read: the pages stay in the process's memory for as long as it is open. */
-  #hasRead(entries: number): void {
-    this.#read += entries;
-    if (this.#read > muchRead) this.#keep ??= this.#clock.after(letGoAfterMs, () => void this.#letGo());
+  /**
+   * Counts entries read, and schedules a reopening after many: mapped pages stay in the process's memory for
+   * as long as the file is open.
+   */
+  #countRead(entries: number): void {
+    this.#entriesRead += entries;
+    if (this.#entriesRead > reopenAfterEntries)
+      this.#cancelReopen ??= this.#clock.after(reopenDelayMs, () => void this.#reopen());
   }
 
-  /** A task of its own: between two writes LMDB closes without giving way to another task, so that no read can meet a closed file. */
-  async #letGo(): Promise<void> {
-    this.#keep = undefined;
-    if (this.#isWriting) return this.#hasRead(0);
-    this.#read = 0;
+  /**
+   * Reopens the file, in a task of its own. With no write in progress LMDB closes without yielding to other
+   * tasks, so no read can find the file closed.
+   */
+  async #reopen(): Promise<void> {
+    this.#cancelReopen = undefined;
+    if (this.#isWriting) return this.#countRead(0);
+    this.#entriesRead = 0;
     await this.#database.close();
     this.#database = openLmdb(this.#path);
   }
 
-  /** Reads everything once: a copy in which anything is wrong is none. */
+  /** Reads the whole file once, and throws if anything in it is wrong. */
   #check(database: RootDatabase<Buffer, string>): void {
     const head = database.getBinary(headName);
     let keys = 0;
     for (let after: string | undefined; ; ) {
-      const items = entriesOf(database, "", after, atOnce);
+      const items = readEntries(database, "", after, pageSize);
       keys += items.length;
-      this.#hasRead(items.length);
+      this.#countRead(items.length);
       after = items.at(-1)?.key;
-      if (items.length < atOnce) break;
+      if (items.length < pageSize) break;
     }
     if (head === undefined) {
       if (keys > 0) throw new StoreDamaged("it has keys and no head");
@@ -201,30 +217,31 @@ export class ProjectionFile {
     if (!isIntact(entryName(headKey), head, head.length))
       throw new StoreDamaged("its head does not match its checksum");
     const { value, revision } = decodeEntry(head, head.length);
-    const said = JSON.parse(value) as { incarnation: string; scope?: Scope; keys: number };
-    if (said.keys !== keys) throw new StoreDamaged(`it says that it has ${said.keys} keys, and has ${keys}`);
-    this.#position = { incarnation: said.incarnation, revision };
-    this.#scope = said.scope;
+    const storedHead = JSON.parse(value) as { incarnation: string; scope?: Scope; keys: number };
+    if (storedHead.keys !== keys)
+      throw new StoreDamaged(`it says that it has ${storedHead.keys} keys, and has ${keys}`);
+    this.#position = { incarnation: storedHead.incarnation, revision };
+    this.#scope = storedHead.scope;
     this.#keys = keys;
   }
 }
 
-const atOnce = 500;
-/** Entries of some 500 bytes. */
-const muchRead = 10_000;
-const letGoAfterMs = 5_000;
+const pageSize = 500;
+/** About 5 MB, at 500 bytes an entry. */
+const reopenAfterEntries = 10_000;
+const reopenDelayMs = 5_000;
 
-function entriesOf(
+function readEntries(
   database: RootDatabase<Buffer, string>,
   prefix: string,
   after: string | undefined,
   limit: number,
 ): KeyValue[] {
   const items: KeyValue[] = [];
-  const beyond = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
+  const startsAfterKey = after !== undefined && Buffer.compare(Buffer.from(after), Buffer.from(prefix)) >= 0;
   for (const { key: name, value } of database.getRange({
-    start: entryName(beyond ? after : prefix),
-    exclusiveStart: beyond,
+    start: entryName(startsAfterKey ? after : prefix),
+    exclusiveStart: startsAfterKey,
   })) {
     if (items.length >= limit || !name.startsWith(entryName(prefix))) break;
     if (!isIntact(name, value, value.length))

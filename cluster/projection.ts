@@ -1,40 +1,45 @@
-// The box's own copy of the keys: every read is from here, at once, also when no other box can be reached. It follows one feed, revision by
-// revision; where that is impossible, everything is read anew and the differences are reported as one change.
-import type { Heartbeat, Feed } from "./feed.ts";
+// The box's own copy of the keys. All reads are served from it at once, even when no other box is reachable.
+// It follows one feed, revision by revision; if that is impossible, it loads a snapshot and reports the
+// differences as one change.
+
+import { errorMessage } from "./error-message.ts";
+import type { Feed, Heartbeat } from "./feed.ts";
 import { StoreReplaced } from "./feed.ts";
 import type { FollowedProjection } from "./followed-keys.ts";
 import {
+  type KeyWrite,
   type Position,
   type ProjectionClock,
   ProjectionFile,
-  type KeyWrite,
   type Scope,
 } from "./projection-file.ts";
 import {
   type Change,
-  RevisionCompacted,
   type KeyValue,
   type Revision,
   type RevisionChanges,
+  RevisionCompacted,
 } from "./store.ts";
-import { errorMessage } from "./error-message.ts";
 
 export interface Replica extends FollowedProjection {
   readonly position: Position;
   readonly keys: number;
-  /** Kind of feed that was copied; undefined: nothing was read yet. */
+  /** Scope of the feed that was copied; undefined if nothing has been copied yet. */
   readonly scope: Scope | undefined;
   state(): ReplicaState;
-  /** Reads everything once more and mends what differs, and says so in the log. Answers the keys that did. */
+  /**
+   * Compares the copy with a snapshot of the store, then repairs and logs any differences. Returns the keys
+   * that differed.
+   */
   compare(): Promise<readonly string[]>;
-  /** Leaves no trace of deleted records in the file. */
+  /** Rewrites the file, leaving no trace of deleted records. */
   rewrite(): Promise<void>;
 }
 
 export interface ReplicaState {
   /** A feed is being followed now. */
   readonly linked: boolean;
-  /** The executor, as last heard. */
+  /** The executor that the last heartbeat named. */
   readonly executor?: string;
   /** Reason why no feed is followed. */
   readonly problem?: string;
@@ -42,7 +47,7 @@ export interface ReplicaState {
 
 export interface ProjectionOptions {
   readonly directory: string;
-  /** Tried in order, each time a link is lost. */
+  /** The feeds in order of preference; they are tried again each time the link is lost. */
   readonly feeds: readonly Feed[];
   readonly clock: ProjectionClock;
   readonly log: {
@@ -52,18 +57,18 @@ export interface ProjectionOptions {
   };
 }
 
-/** Between two rounds of trying all feeds. */
+/** Back-off between two rounds of trying all feeds. */
 const firstPauseMs = 100;
-const lastPauseMs = 3_000;
-/** Interval for trying a lost feed again while another one is followed. */
-const lookEveryMs = 2_000;
-/** Revisions read ahead of the disk. */
-const mostWaiting = 2_000;
+const maxPauseMs = 3_000;
+/** How often a preferred feed is retried while another one is followed. */
+const preferredFeedRetryMs = 2_000;
+/** Limit of revisions that are received but not yet written to disk. */
+const maxQueuedRevisions = 2_000;
 
-/** Answers as soon as the copy on the disk can be read. Throws Damaged never: a damaged copy is thrown away. */
+/** Opens the copy on disk and returns at once. Never throws StoreDamaged: a damaged copy is discarded. */
 export function openProjection(options: ProjectionOptions): Replica {
-  const file = new ProjectionFile(options.directory, options.clock, (why) =>
-    options.log.warn("the copy of the ledger was thrown away and is read anew", { why }),
+  const file = new ProjectionFile(options.directory, options.clock, (reason) =>
+    options.log.warn("the copy of the ledger was thrown away and is read anew", { why: reason }),
   );
   return new LocalReplica(file, options);
 }
@@ -74,12 +79,12 @@ class LocalReplica implements Replica {
   readonly #followers = new Set<(changes: RevisionChanges) => void>();
   readonly #stop = new AbortController();
   readonly #running: Promise<void>;
-  /** Read, not yet on the disk. */
+  /** Revisions that are received but not yet written to disk. */
   #waiting: RevisionChanges[] = [];
   #writing: Promise<void> | undefined;
   #failure: unknown;
-  /** Nothing changed since the disk's position up to here. */
-  #beat: Revision = 0;
+  /** Revision of the last heartbeat: nothing changed between the file's position and this one. */
+  #heartbeatRevision: Revision = 0;
   #state: ReplicaState = { linked: false };
   #feed: Feed | undefined;
 
@@ -90,7 +95,7 @@ class LocalReplica implements Replica {
   }
 
   get revision(): Revision {
-    return Math.max(this.#file.position.revision, this.#beat);
+    return Math.max(this.#file.position.revision, this.#heartbeatRevision);
   }
 
   get position(): Position {
@@ -113,9 +118,9 @@ class LocalReplica implements Replica {
     return this.#file.scan(prefix, options);
   }
 
-  follow(tell: (changes: RevisionChanges) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  follow(listener: (changes: RevisionChanges) => void): () => void {
+    this.#followers.add(listener);
+    return () => this.#followers.delete(listener);
   }
 
   state(): ReplicaState {
@@ -123,12 +128,12 @@ class LocalReplica implements Replica {
   }
 
   async compare(): Promise<readonly string[]> {
-    await this.#flushed();
+    await this.#flush();
     const feed = this.#feed;
     if (!feed) return [];
-    // Later changes wait, so that both sides are of one revision.
+    // Setting `#writing` holds back later changes, so that both sides are compared at one revision.
     let found: readonly KeyWrite[] = [];
-    this.#writing = this.#mend(feed).then(
+    this.#writing = this.#repair(feed).then(
       (differing) => {
         found = differing;
       },
@@ -146,7 +151,7 @@ class LocalReplica implements Replica {
   async close(): Promise<void> {
     this.#stop.abort();
     await this.#running;
-    await this.#flushed();
+    await this.#flush();
     await this.#file.close();
   }
 
@@ -156,22 +161,22 @@ class LocalReplica implements Replica {
       for (const feed of this.#options.feeds) {
         if (signal.aborted) return;
         try {
-          await this.#followOne(feed, () => (pauseMs = firstPauseMs));
+          await this.#followFeed(feed, () => (pauseMs = firstPauseMs));
         } catch (error) {
-          this.#lost(error);
+          this.#onLinkLost(error);
         }
       }
       await this.#pause(pauseMs);
-      pauseMs = Math.min(pauseMs * 2, lastPauseMs);
+      pauseMs = Math.min(pauseMs * 2, maxPauseMs);
     }
   }
 
-  /** Until the link is lost. */
-  async #followOne(feed: Feed, linked: () => void): Promise<void> {
+  /** Follows one feed until the link is lost. */
+  async #followFeed(feed: Feed, linked: () => void): Promise<void> {
     const head = await feed.head();
     const { position } = this;
-    const isOther = head.incarnation !== position.incarnation || feed.scope !== this.#file.scope;
-    if (isOther || head.revision < position.revision) await this.#readAnew(feed, head);
+    const isIncompatible = head.incarnation !== position.incarnation || feed.scope !== this.#file.scope;
+    if (isIncompatible || head.revision < position.revision) await this.#loadSnapshot(feed, head);
     const { signal, done } = this.#whilePreferred(feed);
     for (;;) {
       try {
@@ -179,14 +184,14 @@ class LocalReplica implements Replica {
         this.#state = { ...this.#state, linked: true };
         linked();
         for await (const next of feed.changes(this.position, signal)) {
-          if ("beat" in next) this.#heard(next);
-          else await this.#take(next);
+          if ("beat" in next) this.#onHeartbeat(next);
+          else await this.#enqueue(next);
         }
         return done();
       } catch (error) {
         done();
         if (!(error instanceof RevisionCompacted) && !(error instanceof StoreReplaced)) throw error;
-        await this.#readAnew(
+        await this.#loadSnapshot(
           feed,
           error instanceof RevisionCompacted ? "what came since is gone" : "another life of the ledger",
         );
@@ -194,17 +199,18 @@ class LocalReplica implements Replica {
     }
   }
 
-  /** Until one that comes before it can be followed again. */
+  /** Returns a signal that aborts as soon as a more preferred feed is reachable again. */
   #whilePreferred(feed: Feed): { readonly signal: AbortSignal; done(): void } {
     const { feeds, clock } = this.#options;
-    const better = feeds.slice(0, feeds.indexOf(feed));
+    const preferred = feeds.slice(0, feeds.indexOf(feed));
     const found = new AbortController();
-    const look = async (): Promise<void> => {
-      const heads = await Promise.allSettled(better.map((one) => one.head()));
+    const probe = async (): Promise<void> => {
+      const heads = await Promise.allSettled(preferred.map((other) => other.head()));
       if (heads.some(({ status }) => status === "fulfilled")) found.abort();
-      else if (!found.signal.aborted) cancel = clock.after(lookEveryMs, () => void look());
+      else if (!found.signal.aborted) cancel = clock.after(preferredFeedRetryMs, () => void probe());
     };
-    let cancel = better.length > 0 ? clock.after(lookEveryMs, () => void look()) : () => undefined;
+    let cancel =
+      preferred.length > 0 ? clock.after(preferredFeedRetryMs, () => void probe()) : () => undefined;
     const done = (): void => {
       cancel();
       found.abort();
@@ -212,18 +218,19 @@ class LocalReplica implements Replica {
     return { signal: AbortSignal.any([this.#stop.signal, found.signal]), done };
   }
 
-  #heard({ beat, executor }: Heartbeat): void {
-    if (this.#waiting.length === 0 && !this.#writing) this.#beat = Math.max(this.#beat, beat);
+  #onHeartbeat({ beat, executor }: Heartbeat): void {
+    if (this.#waiting.length === 0 && !this.#writing)
+      this.#heartbeatRevision = Math.max(this.#heartbeatRevision, beat);
     if (executor !== this.#state.executor && executor !== undefined)
       this.#state = { ...this.#state, executor };
   }
 
-  /** Put aside until the disk has taken what came before; then all that waits goes at once. */
-  async #take(changes: RevisionChanges): Promise<void> {
+  /** Queues a revision. When the current write finishes, everything queued is written together. */
+  async #enqueue(changes: RevisionChanges): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
     this.#waiting.push(changes);
     this.#writing ??= this.#write();
-    if (this.#waiting.length >= mostWaiting) await this.#writing;
+    if (this.#waiting.length >= maxQueuedRevisions) await this.#writing;
   }
 
   async #write(): Promise<void> {
@@ -236,7 +243,7 @@ class LocalReplica implements Replica {
         );
         const revision = taken.at(-1)?.revision ?? this.revision;
         await this.#file.write(puts, { ...this.#file.position, revision });
-        for (const changes of taken) for (const tell of this.#followers) tell(changes);
+        for (const changes of taken) for (const listener of this.#followers) listener(changes);
       }
     } catch (error) {
       this.#failure = error;
@@ -246,49 +253,50 @@ class LocalReplica implements Replica {
     }
   }
 
-  async #flushed(): Promise<void> {
+  async #flush(): Promise<void> {
     while (this.#writing) await this.#writing;
   }
 
-  async #readAnew(feed: Feed, why: Position | string): Promise<void> {
-    await this.#flushed();
+  async #loadSnapshot(feed: Feed, reason: Position | string): Promise<void> {
+    await this.#flush();
     this.#failure = undefined;
     const { at, items } = await feed.snapshot();
     const first = this.position.incarnation === "";
-    if (!first) this.#options.log.warn("the ledger is read anew", { why, from: this.position, at });
+    if (!first) this.#options.log.warn("the ledger is read anew", { why: reason, from: this.position, at });
     const differing = await this.#differences(items);
-    this.#beat = 0;
+    this.#heartbeatRevision = 0;
     const changes: Change[] = differing.filter(({ key, value }) => this.#file.get(key)?.value !== value);
-    await this.#tell({ revision: at.revision, changes }, differing, at, feed.scope);
+    await this.#writeAndNotify({ revision: at.revision, changes }, differing, at, feed.scope);
     this.#options.log.info("the ledger was read", { keys: this.keys, changed: changes.length, ...at });
   }
 
-  async #tell(
+  async #writeAndNotify(
     changes: RevisionChanges,
     puts: readonly KeyWrite[],
     position: Position,
     scope = this.#file.scope,
   ): Promise<void> {
     await this.#file.write(puts, position, scope);
-    for (const tell of this.#followers) tell(changes);
+    for (const listener of this.#followers) listener(changes);
   }
 
-  async #mend(feed: Feed): Promise<readonly KeyWrite[]> {
+  async #repair(feed: Feed): Promise<readonly KeyWrite[]> {
     const at = this.#file.position;
     const { items } = await feed.snapshot(at.revision);
     const differing = await this.#differences(items);
-    if (differing.length > 0) await this.#tell({ revision: at.revision, changes: differing }, differing, at);
+    if (differing.length > 0)
+      await this.#writeAndNotify({ revision: at.revision, changes: differing }, differing, at);
     return differing;
   }
 
-  /** Two lists in the same order, walked together. */
+  /** Returns the writes that turn the file into the snapshot, by merging the two sorted lists. */
   async #differences(items: AsyncIterable<readonly KeyValue[]>): Promise<KeyWrite[]> {
     const puts: KeyWrite[] = [];
     const old = this.#file.scan("")[Symbol.iterator]();
     let before = old.next();
     for await (const page of items) {
       for (const { key, value, revision } of page) {
-        while (!before.done && order(before.value.key, key) < 0) {
+        while (!before.done && compareByteOrder(before.value.key, key) < 0) {
           puts.push({ key: before.value.key, value: undefined, revision: before.value.revision });
           before = old.next();
         }
@@ -303,13 +311,13 @@ class LocalReplica implements Replica {
   }
 
   async rewrite(): Promise<void> {
-    await this.#flushed();
+    await this.#flush();
     const rewriting = this.#file.rewrite();
     this.#writing = rewriting.catch(() => undefined).then(() => this.#write());
     await rewriting;
   }
 
-  #lost(error: unknown): void {
+  #onLinkLost(error: unknown): void {
     const problem = errorMessage(error);
     if (this.#state.linked) this.#options.log.warn("the ledger is not followed", { problem });
     this.#feed = undefined;
@@ -331,6 +339,6 @@ class LocalReplica implements Replica {
   }
 }
 
-/** LMDB's and etcd's: of the bytes. */
-const order = (a: string, b: string): number =>
+/** Compares keys in byte order, as LMDB and etcd do. */
+const compareByteOrder = (a: string, b: string): number =>
   a === b ? 0 : Buffer.compare(Buffer.from(a), Buffer.from(b));

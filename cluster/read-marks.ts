@@ -1,26 +1,29 @@
-// Remembers at which past revisions a store is being read in several parts, so that its history is kept until the read ends.
+// Tracks the past revisions at which a paged read of the store is in progress, so that their history is not
+// compacted until the read ends.
 import type { Revision } from "./store.ts";
 
-/** Between two parts: a slow line takes some seconds for one. */
-const pauseMs = 2 * 60_000;
+/**
+ * A read counts as finished after this long without a request. One page takes some seconds on a slow link.
+ */
+const readExpiryMs = 2 * 60_000;
 
 export class ReadMarks {
-  readonly #at = new Map<Revision, number>();
+  readonly #lastReadAt = new Map<Revision, number>();
   readonly #clock: { monotonic(): number };
 
   constructor(clock: { monotonic(): number }) {
     this.#clock = clock;
   }
 
-  /** A part of the store was asked for as of that revision. */
+  /** Records that a page was requested at this revision. */
   mark(revision: Revision): void {
-    this.#at.set(revision, this.#clock.monotonic());
+    this.#lastReadAt.set(revision, this.#clock.monotonic());
   }
 
-  /** Oldest revision that is being read; undefined: none. */
+  /** The oldest revision that is being read, or undefined if there is none. */
   oldest(): Revision | undefined {
-    for (const [revision, at] of this.#at)
-      if (this.#clock.monotonic() - at > pauseMs) this.#at.delete(revision);
-    return this.#at.size === 0 ? undefined : Math.min(...this.#at.keys());
+    for (const [revision, at] of this.#lastReadAt)
+      if (this.#clock.monotonic() - at > readExpiryMs) this.#lastReadAt.delete(revision);
+    return this.#lastReadAt.size === 0 ? undefined : Math.min(...this.#lastReadAt.keys());
   }
 }

@@ -1,7 +1,7 @@
-// Names of the records in the data file: `k<key>` the key as it is now, `h<revision>` what one revision changed and what was there
-// before, `s` the summary. The letters keep the three kinds apart in one tree; `h` sorts first, so forgetting old revisions frees the left
-// edge. A copy of a store has only keys, and `p`: its revision.
-import { headerBytes, seal, sumOf } from "./record-checksum.ts";
+// Encodes the records of the data file: `k<key>` holds a key's current value, `h<revision>` what one revision
+// changed and the previous values, `s` the summary. `h` sorts first, so compaction frees the left edge of the
+// tree. A copy of a store has only keys and `p`, which holds its revision.
+import { headerBytes, storedChecksumOf, writeChecksum } from "./record-checksum.ts";
 import type { Revision } from "./store.ts";
 
 export interface Entry {
@@ -10,19 +10,22 @@ export interface Entry {
   readonly sum: number;
 }
 
-/** One key's part in a revision; `before` is what makes reading at an older revision possible. */
+/** The change to one key in a revision. `before` makes it possible to read at an older revision. */
 export interface KeyChange {
   readonly key: string;
   readonly value: string | undefined;
   readonly before: Pick<Entry, "value" | "revision"> | undefined;
 }
 
-/** Counts and digests of everything in the file, written in the same transaction: a record that vanished whole is found too. */
+/**
+ * Counts and digests of all records in the file, written in the same transaction as they are, so that a
+ * missing record is detected.
+ */
 export interface Summary {
   readonly revision: Revision;
   readonly compacted: Revision;
   readonly keys: number;
-  /** Exclusive or of all checksums of the kind. */
+  /** XOR of the checksums of all key records; `versionsDigest` is the same for history records. */
   readonly keysDigest: number;
   readonly versions: number;
   readonly versionsBytes: number;
@@ -49,7 +52,7 @@ export const summaryName = "s";
 const revisionBytes = 6;
 const valueStart = headerBytes + revisionBytes;
 
-/** Encodes a key's revision and value as a record, and answers its checksum too. */
+/** Encodes a key's revision and value as a record, and returns it with its checksum. */
 export function encodeEntry(
   key: string,
   value: string,
@@ -58,42 +61,45 @@ export function encodeEntry(
   const record = Buffer.allocUnsafe(valueStart + Buffer.byteLength(value));
   record.writeUIntLE(revision, headerBytes, revisionBytes);
   record.write(value, valueStart, "utf8");
-  return { record, sum: seal(entryName(key), record) };
+  return { record, sum: writeChecksum(entryName(key), record) };
 }
 
 /** Decodes a key's value, revision and checksum from its record. */
 export const decodeEntry = (record: Buffer, size: number): Entry => ({
   value: record.toString("utf8", valueStart, size),
   revision: record.readUIntLE(headerBytes, revisionBytes),
-  sum: sumOf(record),
+  sum: storedChecksumOf(record),
 });
 
 /** Length that marks an absent value. */
-const absent = 0xffff_ffff;
-const changeHeader = 4 + 4 + revisionBytes + 4;
+const absentLength = 0xffff_ffff;
+const changeHeaderBytes = 4 + 4 + revisionBytes + 4;
 
 const sizeOf = (text: string | undefined): number => (text === undefined ? 0 : Buffer.byteLength(text));
 
-/** Encodes a history record. Per change: lengths of key, value and former value, the former revision, then the three texts. */
+/**
+ * Encodes a history record. Per change: lengths of key, value and former value, the former revision, then the
+ * three texts.
+ */
 export function encodeVersion(revision: Revision, changes: readonly KeyChange[]): Buffer {
   let size = headerBytes;
   for (const { key, value, before } of changes)
-    size += changeHeader + Buffer.byteLength(key) + sizeOf(value) + sizeOf(before?.value);
+    size += changeHeaderBytes + Buffer.byteLength(key) + sizeOf(value) + sizeOf(before?.value);
   const record = Buffer.allocUnsafe(size);
   let at = headerBytes;
   for (const { key, value, before } of changes) {
-    const text = at + changeHeader;
+    const text = at + changeHeaderBytes;
     const keySize = record.write(key, text, "utf8");
     const valueSize = value === undefined ? 0 : record.write(value, text + keySize, "utf8");
     const beforeSize =
       before === undefined ? 0 : record.write(before.value, text + keySize + valueSize, "utf8");
     record.writeUInt32LE(keySize, at);
-    record.writeUInt32LE(value === undefined ? absent : valueSize, at + 4);
+    record.writeUInt32LE(value === undefined ? absentLength : valueSize, at + 4);
     record.writeUIntLE(before?.revision ?? 0, at + 8, revisionBytes);
-    record.writeUInt32LE(before === undefined ? absent : beforeSize, at + 8 + revisionBytes);
+    record.writeUInt32LE(before === undefined ? absentLength : beforeSize, at + 8 + revisionBytes);
     at = text + keySize + valueSize + beforeSize;
   }
-  seal(versionName(revision), record);
+  writeChecksum(versionName(revision), record);
   return record;
 }
 
@@ -106,15 +112,15 @@ export function decodeVersion(record: Buffer, size: number): KeyChange[] {
     const valueSize = record.readUInt32LE(at + 4);
     const beforeSize = record.readUInt32LE(at + 8 + revisionBytes);
     const beforeRevision = record.readUIntLE(at + 8, revisionBytes);
-    const text = at + changeHeader;
+    const text = at + changeHeaderBytes;
     const afterKey = text + keySize;
-    const afterValue = afterKey + (valueSize === absent ? 0 : valueSize);
-    at = afterValue + (beforeSize === absent ? 0 : beforeSize);
+    const afterValue = afterKey + (valueSize === absentLength ? 0 : valueSize);
+    at = afterValue + (beforeSize === absentLength ? 0 : beforeSize);
     changes.push({
       key: record.toString("utf8", text, afterKey),
-      value: valueSize === absent ? undefined : record.toString("utf8", afterKey, afterValue),
+      value: valueSize === absentLength ? undefined : record.toString("utf8", afterKey, afterValue),
       before:
-        beforeSize === absent
+        beforeSize === absentLength
           ? undefined
           : { value: record.toString("utf8", afterValue, at), revision: beforeRevision },
     });
@@ -132,7 +138,7 @@ function encodeDocument(name: string, content: object): Buffer {
   const text = JSON.stringify(content);
   const record = Buffer.allocUnsafe(headerBytes + Buffer.byteLength(text));
   record.write(text, headerBytes, "utf8");
-  seal(name, record);
+  writeChecksum(name, record);
   return record;
 }
 

@@ -1,7 +1,9 @@
-// Checks a data file as a process of its own before it is opened: argv = the file, the witness file. One message says what it
-// found. Its memory is given back when it ends, and a file bad enough to crash a reader does not take the box with it.
-import { isIntact, sumOf } from "./record-checksum.ts";
+// Checks a data file as a process of its own before it is opened: argv = the file, the witness file. One
+// message says what it found. Its memory is given back when it ends, and a file bad enough to crash a reader
+// does not take the box with it.
+
 import { BadPage, walkPages } from "./lmdb-pages.ts";
+import { isIntact, storedChecksumOf } from "./record-checksum.ts";
 import { decodeSummary, emptySummary, type Summary, summaryName } from "./records.ts";
 import { readWitness } from "./witness.ts";
 
@@ -11,83 +13,90 @@ export interface StoreContents {
   readonly keys: number;
 }
 
-/** `damaged` names what is wrong with the file; `unread` says why that is unknown: a disk that fails to read, no memory. */
+/**
+ * `damaged` says what is wrong with the file. `unread` says why it could not be checked, such as a read error
+ * or lack of memory.
+ */
 export type ScanProblem = { readonly damaged: string } | { readonly unread: string };
 
-/** Records between two looks at whether the box that asked still lives. */
-const lookEvery = 1_000;
-const parent = process.ppid;
+/** After this many records, check that the parent process is still alive. */
+const parentCheckInterval = 1_000;
+const parentPid = process.ppid;
 
-/** Every record in order, its checksum compared. */
-function eachRecord(file: string, visit: (name: string, record: Buffer) => void): void {
+/** Visits every record in order, after verifying its checksum. */
+function forEachRecord(file: string, visit: (name: string, record: Buffer) => void): void {
   let records = 0;
   walkPages(file, (nameBytes, record) => {
-    // Ends with its parent: in a process group of its own, nothing else ends this process when the box is killed.
-    if (++records % lookEvery === 0 && process.ppid !== parent) process.exit(1);
+    // Exit if the parent has died: this process is in its own process group, so nothing else would stop it.
+    if (++records % parentCheckInterval === 0 && process.ppid !== parentPid) process.exit(1);
     const name = nameBytes.toString("utf8");
     if (!isIntact(name, record, record.length))
-      throw new BadPage(`the record ${shown(name)} does not match its checksum`);
+      throw new BadPage(`the record ${quoteName(name)} does not match its checksum`);
     visit(name, record);
   });
 }
 
-const shown = (name: string): string => JSON.stringify(name.slice(0, 80));
-const unknown = (name: string): BadPage =>
-  new BadPage(`there is a record of an unknown kind, ${shown(name)}`);
+const quoteName = (name: string): string => JSON.stringify(name.slice(0, 80));
+const unknownRecordError = (name: string): BadPage =>
+  new BadPage(`there is a record of an unknown kind, ${quoteName(name)}`);
 
-const digits = /^h\d{16}$/;
+const versionNamePattern = /^h\d{16}$/;
 
 function scanStore(file: string, witness: string): StoreContents {
   const found = { keys: 0, keysDigest: 0, versions: 0, versionsBytes: 0, versionsDigest: 0 };
   let summary: Summary | undefined;
   let oldest: number | undefined;
   let newest = 0;
-  eachRecord(file, (name, record) => {
+  forEachRecord(file, (name, record) => {
     if (name === summaryName) summary = decodeSummary(record, record.length);
     else if (name.startsWith("k")) {
       found.keys++;
-      found.keysDigest = (found.keysDigest ^ sumOf(record)) >>> 0;
-    } else if (digits.test(name)) {
+      found.keysDigest = (found.keysDigest ^ storedChecksumOf(record)) >>> 0;
+    } else if (versionNamePattern.test(name)) {
       oldest ??= Number(name.slice(1));
       newest = Number(name.slice(1));
       found.versions++;
       found.versionsBytes += record.length;
-      found.versionsDigest = (found.versionsDigest ^ sumOf(record)) >>> 0;
-    } else throw unknown(name);
+      found.versionsDigest = (found.versionsDigest ^ storedChecksumOf(record)) >>> 0;
+    } else throw unknownRecordError(name);
   });
-  const said = summary ?? emptySummary;
-  checkCounts(found, said);
-  if (found.versions > 0 && (newest !== said.revision || newest - (oldest ?? 0) + 1 !== found.versions))
+  const expected = summary ?? emptySummary;
+  checkCounts(found, expected);
+  if (found.versions > 0 && (newest !== expected.revision || newest - (oldest ?? 0) + 1 !== found.versions))
     throw new BadPage("the history has holes");
-  const known = readWitness(witness);
-  if (known !== undefined && known > said.revision)
-    throw new BadPage(`it stands at revision ${said.revision}, but revision ${known} had been acknowledged`);
-  return { revision: said.revision, keys: found.keys };
+  const acknowledged = readWitness(witness);
+  if (acknowledged !== undefined && acknowledged > expected.revision)
+    throw new BadPage(
+      `it stands at revision ${expected.revision}, but revision ${acknowledged} had been acknowledged`,
+    );
+  return { revision: expected.revision, keys: found.keys };
 }
 
 function checkCounts<Found extends Readonly<Record<string, number>>>(
   found: Found,
-  said: { readonly [K in keyof Found]: number },
+  expected: { readonly [K in keyof Found]: number },
 ): void {
-  for (const what of Object.keys(found))
-    if (said[what] !== found[what])
-      throw new BadPage(`records are missing or too many (${what} ${found[what]}, expected ${said[what]})`);
+  for (const field of Object.keys(found))
+    if (expected[field] !== found[field])
+      throw new BadPage(
+        `records are missing or too many (${field} ${found[field]}, expected ${expected[field]})`,
+      );
 }
 
-function answer(): StoreContents | ScanProblem {
+function scanFile(): StoreContents | ScanProblem {
   const [file = "", witness = ""] = process.argv.slice(2);
   try {
     return scanStore(file, witness);
   } catch (error) {
     if (error instanceof BadPage) return { damaged: error.message };
-    if (isBeyond(error)) return { damaged: `a record points outside itself (${String(error)})` };
+    if (isDecodingError(error)) return { damaged: `a record points outside itself (${String(error)})` };
     return { unread: String(error) };
   }
 }
 
-/** Damaged lengths lead the walk over the end of a page. */
-const isBeyond = (error: unknown): boolean =>
+/** Says whether an error came from damaged data, such as a length that points past the end of a page. */
+const isDecodingError = (error: unknown): boolean =>
   ["ERR_OUT_OF_RANGE", "ERR_BUFFER_OUT_OF_BOUNDS"].includes((error as NodeJS.ErrnoException).code ?? "") ||
   error instanceof SyntaxError;
 
-process.send?.(answer());
+process.send?.(scanFile());

@@ -1,32 +1,41 @@
-// The file of this box's etcd: its size, its alarms, and giving back what was compacted.
+// Maintains the database file of this box's etcd: its size, its alarms and its defragmentation.
 import type { EtcdClient } from "./etcd-client.ts";
 
 /** Sizes of an etcd's file, in bytes. */
 export interface StoreSize {
   /** Size of the file in bytes; it counts against the limit. */
   readonly file: number;
-  /** Bytes in use; the rest is written over, or given back by a defragmentation. */
+  /** Bytes in use. The rest is reused, or freed by defragmentation. */
   readonly used: number;
-  /** etcd accepts nothing more from here on. */
+  /** The quota: at this size etcd refuses writes. */
   readonly limit: number;
 }
 
 export interface StoreFile {
-  /** Last known size; undefined before the first look. */
+  /** The size at the last `look()`; undefined before the first. */
   size(): StoreSize | undefined;
-  /** Looks now. `full`: a member of the cluster has reached its limit, and all refuse what would be written. */
+  /**
+   * Fetches the current size. `full` means that some member has reached its limit, so all members refuse
+   * writes.
+   */
   look(): Promise<StoreSize & { readonly full: boolean }>;
-  /** Gives free room back to the disk, and answers the size then. This member answers nothing while it runs, for a second or more. */
+  /**
+   * Returns free space to the file system, and resolves to the new size. The member answers no requests
+   * meanwhile, for a second or more.
+   */
   defragment(): Promise<StoreSize>;
-  /** Lets the members accept writes again. One that has no room raises its alarm anew. */
+  /**
+   * Clears the "no space" alarms, so that the members accept writes again. A member that is still full raises
+   * its alarm again.
+   */
   reopen(): Promise<void>;
 }
 
 /** etcd's number for "no space" (rpc.proto, AlarmType). */
-const noSpace = 1;
+const noSpaceAlarm = 1;
 
 /** Gives access to the file of the etcd behind `client`; `limit` is its quota in bytes. */
-export function storeFile(client: EtcdClient, limit: number): StoreFile {
+export function createStoreFile(client: EtcdClient, limit: number): StoreFile {
   let size: StoreSize | undefined;
   const look = async (): Promise<StoreSize & { full: boolean }> => {
     const { dbSize, dbSizeInUse, errors } = await client.status();
@@ -38,11 +47,11 @@ export function storeFile(client: EtcdClient, limit: number): StoreFile {
     look,
     defragment: async () => {
       await client.defragment();
-      const { full: _full, ...now } = await look();
-      return now;
+      const { full: _full, ...newSize } = await look();
+      return newSize;
     },
     reopen: async () => {
-      for (const alarm of await client.alarms()) if (alarm.alarm === noSpace) await client.disarm(alarm);
+      for (const alarm of await client.alarms()) if (alarm.alarm === noSpaceAlarm) await client.disarm(alarm);
     },
   };
 }

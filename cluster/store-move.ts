@@ -1,30 +1,34 @@
-// Copies a store's keys into another one: from one box's own into the etcd of a new cluster, from a backup, or from the freshest copy that
-// survived. The head with a new incarnation is written last, once all else is there and equal: until then the copy does not count.
+// Copies keys into a new store: from a single box's store into a new cluster's etcd, from a backup, or from
+// the newest surviving copy. The meta record with the new incarnation is written last, after everything else
+// is verified; until then the new store is not valid.
 import { createHash, type Hash } from "node:crypto";
 import type { EmbeddedStore } from "./embedded-store.ts";
-import { StoreDamaged, type KeyValue, storeLimits, type StateStore, type Write } from "./store.ts";
+import { type KeyValue, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
 
-/** Key of a store's head: JSON whose `incarnation` names the store's life. A store without it is still being made, and not valid. */
+/**
+ * Key of a store's meta record, whose JSON names the store's `incarnation`. A store without it is still being
+ * created, and is not valid.
+ */
 export const metaKey = "/q/meta";
 
 export type Item = Pick<KeyValue, "key" | "value">;
 
 export interface CopyResult {
   readonly keys: number;
-  /** SHA-256, in hex, of all keys and values but the head's, in byte order. */
+  /** SHA-256, in hex, of all keys and values in byte order, except the meta record. */
   readonly digest: string;
 }
 
-/** Keys read, and compared, at once: a page of either store. */
-const page = 500;
-/** Half of what a store takes, and far below what etcd does: its own answer is not waited for long. */
-const perTransaction = storeLimits.operations / 2;
+/** Keys read at a time when the copy is verified. */
+const pageSize = 500;
+/** Half the store's limit and far below etcd's, so that each transaction finishes quickly. */
+const writesPerTransaction = storeLimits.operations / 2;
 const bytesPerTransaction = 512 * 1024;
 
 /**
- * Moves the data of a box that worked alone into a fresh etcd. `from` must not be written during the move; otherwise this throws. Until the
- * caller has durably switched, `from` is the truth, and the move is repeated with another fresh etcd whatever ended it. {@link copyStore}
- * says what begins anew with the revisions.
+ * Moves the data of a single box into a fresh etcd. Throws if `from` is written during the move. `from` stays
+ * authoritative until the caller has durably switched; after any failure, repeat the move with another fresh
+ * etcd. See {@link copyStore} for the effects of restarting the revisions.
  */
 export async function moveToEtcd({
   from,
@@ -43,44 +47,44 @@ export async function moveToEtcd({
 }
 
 /**
- * Fills an empty store with keys in byte order: of another store, of a backup ({@link readDump}), of a copy that survived. Its head gets
- * `incarnation` and is written last, after all else was read back and found equal; before that the store is not valid.
- *
- * Revisions begin anew. Followers keep each revision with its incarnation, and act on seeing another one: a copy reads everything again, a
- * watch begins at the copy's revision, what a keeper acknowledged counts as nothing, and an allowance is not used before its holder's
- * counters were settled with.
- *
- * Throws {@link StoreDamaged} when the head is missing or the store holds something else afterwards, TypeError when it was not empty or the keys
- * are not in order, and what the store throws. Whatever it throws, the store is to be thrown away.
+ * Fills an empty store with keys in byte order, from another store, a backup ({@link readDump}) or a
+ * surviving copy. The meta record gets `incarnation` and is written last, after all other keys were read back
+ * and verified. Revisions restart, so followers that see the new incarnation must reset: copies reload,
+ * watches restart at the copy's revision, earlier acknowledgements are void, and an allowance is not used
+ * until its holder's counters are reconciled. Throws {@link StoreDamaged} if the meta record is missing or
+ * verification fails, TypeError if the store was not empty or the keys are out of order, and any error of the
+ * store. After any error, discard the store.
  */
 export async function copyStore(
   items: AsyncIterable<Item> | Iterable<Item>,
   to: Pick<StateStore, "commit" | "range" | "get" | "status">,
   incarnation: string,
 ): Promise<CopyResult> {
-  let head: string | undefined;
+  let metaValue: string | undefined;
   const digest = new Digest();
-  const { filled } = await fill(
+  const { filled } = await fillStore(
     to,
-    withoutHead(items, digest, (value) => (head = value)),
+    withoutMeta(items, digest, (value) => (metaValue = value)),
   );
-  if (head === undefined)
+  if (metaValue === undefined)
     throw new StoreDamaged("what is to be copied has no head: it is not the whole of a store");
-  const there = await digestOf(to);
-  const given = digest.done();
-  if (there.keys !== given.keys || there.digest !== given.digest)
-    throw new StoreDamaged(`${filled} keys were copied, and ${there.keys} stand there, or other values`);
-  const meta = JSON.stringify({ ...(JSON.parse(head) as object), incarnation });
+  const actual = await digestOf(to);
+  const expected = digest.done();
+  if (actual.keys !== expected.keys || actual.digest !== expected.digest)
+    throw new StoreDamaged(`${filled} keys were copied, and ${actual.keys} stand there, or other values`);
+  const meta = JSON.stringify({ ...(JSON.parse(metaValue) as object), incarnation });
   const { committed } = await to.commit({
     compares: [{ key: metaKey, revision: 0 }],
     writes: [{ key: metaKey, value: meta }],
   });
   if (!committed) throw new TypeError("somebody else made this store's head");
-  return given;
+  return expected;
 }
 
-/** Fills an empty store, in as few transactions as it takes. Throws TypeError where the store holds keys already. */
-export async function fill(
+/**
+ * Fills an empty store in as few transactions as possible. Throws TypeError if the store already holds keys.
+ */
+export async function fillStore(
   store: Pick<StateStore, "commit" | "status">,
   items: AsyncIterable<Item> | Iterable<Item>,
 ): Promise<{ readonly filled: number }> {
@@ -97,7 +101,7 @@ export async function fill(
   };
   for await (const { key, value } of items) {
     const size = Buffer.byteLength(key) + Buffer.byteLength(value);
-    if (writes.length >= perTransaction || bytes + size > bytesPerTransaction) await flush();
+    if (writes.length >= writesPerTransaction || bytes + size > bytesPerTransaction) await flush();
     writes.push({ key, value });
     bytes += size;
   }
@@ -105,14 +109,14 @@ export async function fill(
   return { filled };
 }
 
-async function* withoutHead(
+async function* withoutMeta(
   items: AsyncIterable<Item> | Iterable<Item>,
   digest: Digest,
-  head: (value: string) => void,
+  onMeta: (value: string) => void,
 ): AsyncGenerator<Item> {
   for await (const item of items) {
     if (item.key === metaKey) {
-      head(item.value);
+      onMeta(item.value);
       continue;
     }
     digest.add(item);
@@ -123,10 +127,10 @@ async function* withoutHead(
 async function digestOf(store: Pick<StateStore, "range">): Promise<CopyResult> {
   const digest = new Digest();
   for (let after: string | undefined; ; ) {
-    const { items } = await store.range("", { limit: page, ...(after === undefined ? {} : { after }) });
+    const { items } = await store.range("", { limit: pageSize, ...(after === undefined ? {} : { after }) });
     for (const item of items) digest.add(item);
     after = items.at(-1)?.key;
-    if (items.length < page) return digest.done();
+    if (items.length < pageSize) return digest.done();
   }
 }
 
@@ -140,7 +144,7 @@ class Digest {
     if (this.#keys++ > 0 && Buffer.compare(this.#last, name) >= 0)
       throw new TypeError(`keys are copied in byte order, and each once: ${key}`);
     this.#last = name;
-    // JSON, so that no two different pairs read alike.
+    // JSON is unambiguous, so two different pairs never hash as the same text.
     this.#hash.update(JSON.stringify([key, value]));
   }
 

@@ -1,17 +1,23 @@
-// Keeps the store of a cluster small for years: forgets history that is not needed, gives its room back to the members' disks one by one,
-// and lets a full store accept writes again. One box does it at a time, the one whose etcd leads.
+// Keeps a cluster's store small: compacts history that is no longer needed, defragments the members one at a
+// time, and lets a full store accept writes again. Runs only on the box whose etcd is the leader.
 import { HistoryHorizon } from "./history-horizon.ts";
-import type { StoreFile, StoreSize } from "./store-file.ts";
 import type { Revision, StateStore } from "./store.ts";
+import type { StoreFile, StoreSize } from "./store-file.ts";
 
 /** Another member of the store. */
 export interface OtherMember {
   readonly name: string;
-  /** Last size that the member reported; undefined where it does not answer or is too old to tell. */
+  /**
+   * The size that the member last reported; undefined if it does not answer or its version does not report
+   * it.
+   */
   readonly size: StoreSize | undefined;
-  /** Holds nearly all that was written. A member that lags may be sent the whole store, which must not meet a defragmentation. */
+  /**
+   * Whether the member is nearly up to date. A lagging member may be sent the whole store, which must not
+   * coincide with a defragmentation.
+   */
   readonly isInStep: boolean;
-  /** Answers its size then. */
+  /** Defragments the member, and returns its new size. */
   defragment(): Promise<StoreSize>;
 }
 
@@ -23,7 +29,7 @@ export interface StoreUpkeepParts {
   readonly copies: () => readonly Revision[];
   readonly reads: () => readonly Revision[];
   readonly others: () => readonly OtherMember[];
-  /** Lets that member lead. */
+  /** Transfers leadership to that member. */
   readonly handOver: (name: string) => Promise<void>;
   readonly clock: { monotonic(): number };
   readonly log: {
@@ -33,20 +39,20 @@ export interface StoreUpkeepParts {
   };
 }
 
-/** Each compaction looks through all keys: it waits until so much can go. */
-const leastRevisions = 1_000;
-/** A smaller file is not worth the second in which its member answers nothing. */
-const leastBytes = 64 * 1024 * 1024;
+/** Each compaction scans all keys, so wait until at least this many revisions can be dropped. */
+const minRevisionsToCompact = 1_000;
+/** A smaller file is not worth defragmenting, which blocks its member for a second. */
+const minBytesToDefragment = 64 * 1024 * 1024;
 
-/** Until a full store that was defragmented, and stayed full, is once more. */
-const againMs = 60_000;
+/** Delay before a store that stayed full after a defragmentation is defragmented again. */
+const defragmentRetryMs = 60_000;
 
-/** There is little room left: copies that are away are waited for no longer. */
+/** Says whether space is short. Compaction then stops waiting for lagging copies sooner. */
 const isTight = ({ file, limit }: StoreSize): boolean => file >= limit / 2;
-const isLoose = ({ file, used }: StoreSize): boolean => file >= leastBytes && used <= file / 2;
+const isFragmented = ({ file, used }: StoreSize): boolean => file >= minBytesToDefragment && used <= file / 2;
 const hasRoom = ({ file, limit }: StoreSize): boolean => file <= limit * 0.9;
 
-/** Compacts and defragments the cluster's store, one step at each `look`. */
+/** Compacts and defragments the cluster's store, one step at each call of `look`. */
 export class StoreUpkeep {
   readonly #parts: StoreUpkeepParts;
   readonly #horizon = new HistoryHorizon();
@@ -58,13 +64,13 @@ export class StoreUpkeep {
     this.#parts = parts;
   }
 
-  /** To be called every some seconds where this box's etcd leads. */
+  /** Call this every few seconds on the box whose etcd is the leader. */
   async look(): Promise<void> {
     const { file, log } = this.#parts;
     const size = await file.look();
     if (size.full) log.warn("the ledger's store is full: it is made smaller", size);
-    await this.#compact(size.full || isTight(size), size.full ? 1 : leastRevisions);
-    const sizes = await this.#giveBack(size.full);
+    await this.#compact(size.full || isTight(size), size.full ? 1 : minRevisionsToCompact);
+    const sizes = await this.#defragmentMembers(size.full);
     if (!size.full) return;
     if (!sizes.every(hasRoom))
       return log.error("the ledger's store stays full: what it holds now needs all its room", { sizes });
@@ -72,7 +78,7 @@ export class StoreUpkeep {
     log.info("the ledger's store accepts writes again", { sizes });
   }
 
-  async #compact(tight: boolean, least: number): Promise<void> {
+  async #compact(tight: boolean, minRevisions: number): Promise<void> {
     const { store, head, copies, reads, clock } = this.#parts;
     const upTo = this.#horizon.next({
       now: clock.monotonic(),
@@ -81,20 +87,21 @@ export class StoreUpkeep {
       reads: reads(),
       tight,
     });
-    if (upTo - this.#compacted < least) return;
+    if (upTo - this.#compacted < minRevisions) return;
     await store.compact(upTo);
     this.#compacted = upTo;
   }
 
   /**
-   * One member after the other, so that the rest can decide; the one that leads last, and not while it decides where another can. Answers the size of
-   * each, as far as it is known.
+   * Defragments the members one at a time, so that the others keep a quorum. The leader goes last, and hands
+   * over leadership instead if it can. Returns the members' known sizes.
    */
-  async #giveBack(full: boolean): Promise<readonly StoreSize[]> {
+  async #defragmentMembers(full: boolean): Promise<readonly StoreSize[]> {
     const { file, others, handOver, log } = this.#parts;
-    const frees = full && this.#freesMore();
-    // A member's size lags behind its last writes, so one that still seems to have room may be as full as the others.
-    const isDue = full ? (size: StoreSize): boolean => frees && isTight(size) : isLoose;
+    const mayFreeSpace = full && this.#mayFreeSpace();
+    // A member's size lags behind its last writes, so one that still seems to have room may be as full as the
+    // others.
+    const isDue = full ? (size: StoreSize): boolean => mayFreeSpace && isTight(size) : isFragmented;
     const sizes: StoreSize[] = [];
     for (const member of others()) {
       if (member.size === undefined) continue;
@@ -104,24 +111,26 @@ export class StoreUpkeep {
     }
     const own = await file.look();
     if (!isDue(own)) return [...sizes, own];
-    const heir = full ? undefined : others().find(({ isInStep }) => isInStep);
-    if (heir) {
-      await handOver(heir.name);
+    const nextLeader = full ? undefined : others().find(({ isInStep }) => isInStep);
+    if (nextLeader) {
+      await handOver(nextLeader.name);
       return [...sizes, own];
     }
-    const now = await file.defragment();
-    log.info("this member's store was defragmented", { before: own.file, now: now.file });
-    return [...sizes, now];
+    const newSize = await file.defragment();
+    log.info("this member's store was defragmented", { before: own.file, now: newSize.file });
+    return [...sizes, newSize];
   }
 
   /**
-   * Says whether a full store has room to give back. Its sizes do not tell: a member counts as used what it has just forgotten, until the
-   * next write. So it is tried after each compaction, and again where a member took longer to forget.
+   * Says whether defragmenting a full store may free space. The sizes do not show it, because a member counts
+   * compacted data as used until its next write. So try after each compaction, and again later in case a
+   * member compacted slowly.
    */
-  #freesMore(): boolean {
+  #mayFreeSpace(): boolean {
     const at = this.#parts.clock.monotonic();
     const { at: last, compacted } = this.#defragmented;
-    if (this.#compacted === 0 || (this.#compacted === compacted && at - last < againMs)) return false;
+    if (this.#compacted === 0 || (this.#compacted === compacted && at - last < defragmentRetryMs))
+      return false;
     this.#defragmented = { at, compacted: this.#compacted };
     return true;
   }
@@ -129,9 +138,9 @@ export class StoreUpkeep {
   async #defragment({ name, defragment }: OtherMember, before: StoreSize): Promise<StoreSize> {
     const { log } = this.#parts;
     try {
-      const now = await defragment();
-      log.info("a member's store was defragmented", { member: name, before: before.file, now: now.file });
-      return now;
+      const newSize = await defragment();
+      log.info("a member's store was defragmented", { member: name, before: before.file, now: newSize.file });
+      return newSize;
     } catch (error) {
       log.warn("a member's store was not defragmented", { member: name, error });
       return before;

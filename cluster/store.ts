@@ -1,4 +1,5 @@
-// The StateStore contract: the engine that keeps the keys. One box runs it on LMDB, a cluster on etcd; one conformance suite tests both.
+// The StateStore interface: the key-value store that holds the state. A single box runs it on LMDB, a cluster
+// on etcd; one conformance suite tests both.
 
 /** 0 before anything was written; grows by one with each transaction that changes something. */
 export type Revision = number;
@@ -10,7 +11,9 @@ export interface KeyValue {
   readonly revision: Revision;
 }
 
-/** Holds when the key's last change is `revision`; 0: when the key is absent. */
+/**
+ * A condition that holds if the key was last changed at `revision`, or, for revision 0, if the key is absent.
+ */
 export interface Compare {
   readonly key: string;
   readonly revision: Revision;
@@ -25,7 +28,7 @@ export interface Write {
 export interface Transaction {
   readonly compares: readonly Compare[];
   readonly writes: readonly Write[];
-  /** Keys read and answered when a compare does not hold. */
+  /** Keys to read and return if a compare fails. */
   readonly otherwise?: readonly string[];
 }
 
@@ -39,7 +42,7 @@ export type CommitResult =
 
 export interface Change {
   readonly key: string;
-  /** undefined: deleted. */
+  /** undefined means that the key was deleted. */
   readonly value: string | undefined;
 }
 
@@ -59,17 +62,26 @@ export interface StoreStatus {
 }
 
 export interface StateStore {
-  /** Resolves once durable. Throws {@link StoreUnavailable} when surely not applied, {@link AmbiguousOutcome} when the outcome is unknown. */
+  /**
+   * Resolves once the commit is durable. Throws {@link StoreUnavailable} if it was certainly not applied,
+   * {@link AmbiguousOutcome} if the outcome is unknown.
+   */
   commit(transaction: Transaction): Promise<CommitResult>;
-  /** Keys that start with `prefix`, in byte order, as of `at` (default: now). Throws {@link RevisionCompacted} when that is gone. */
+  /**
+   * Keys that start with `prefix`, in byte order, as of `at` (default: now). Throws {@link RevisionCompacted}
+   * if `at` has been compacted.
+   */
   range(
     prefix: string,
     options?: { at?: Revision; limit?: number; after?: string },
   ): Promise<{ revision: Revision; items: readonly KeyValue[] }>;
   get(key: string): Promise<KeyValue | undefined>;
-  /** Each revision from `from` on that touched `prefix`, whole and in order; ends when `signal` aborts. Throws {@link RevisionCompacted}. */
+  /**
+   * Each revision from `from` on that touched `prefix`, whole and in order; ends when `signal` aborts. Throws
+   * {@link RevisionCompacted}.
+   */
   watch(prefix: string, from: Revision, signal: AbortSignal): AsyncIterable<RevisionChanges>;
-  /** Forgets versions older than `revision`. */
+  /** Discards the history before `revision`. */
   compact(revision: Revision): Promise<void>;
   status(): Promise<StoreStatus>;
   close(): Promise<void>;
@@ -80,7 +92,7 @@ export class StoreUnavailable extends Error {
   override readonly name = "Unavailable";
 }
 
-/** A transaction may or may not have been written: ask again under the same compares, never assume. */
+/** A transaction may or may not have been written. Never assume either: retry it with the same compares. */
 export class AmbiguousOutcome extends Error {
   override readonly name = "Ambiguous";
 }
@@ -106,19 +118,19 @@ export class StoreInUse extends Error {
 }
 
 /**
- * Limits of every engine: etcd's own (--max-txn-ops, a request below 1.5 MB), kept on one box too, so that nothing passes there that a
- * cluster refuses.
+ * Limits of every engine. They are etcd's (--max-txn-ops, a request below 1.5 MB), and a single box enforces
+ * them too, so that it accepts nothing that a cluster would refuse.
  */
 export const storeLimits = {
-  /** UTF-8 bytes. LMDB's keys end at 1978 bytes. */
+  /** Longest key, in UTF-8 bytes. LMDB's own limit is 1978. */
   keyBytes: 1024,
   /** Longest value in UTF-16 units: records are small; documents never enter the store. */
   valueLength: 65_536,
-  /** Compares, and writes, of one transaction. */
+  /** Limit of compares, and of writes, in one transaction. */
   operations: 512,
 } as const;
 
-/** Reads that never wait: the box's own copy of the keys. Commands and queries both read from it. */
+/** Synchronous reads from the box's own copy of the keys. Commands and queries both use it. */
 export interface Projection {
   get(key: string): { readonly value: string; readonly revision: Revision } | undefined;
   /** Lists the keys under a prefix, in byte order. */

@@ -1,4 +1,5 @@
-// A join token: the addresses of a cluster, its fingerprint, and the secret that lets one box in. One line that people copy.
+// A join token: one line, for people to copy, with a cluster's addresses, its fingerprint, and a secret that
+// admits one box.
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 
@@ -8,24 +9,27 @@ export interface Token {
   /** SHA-256 of the authority's certificate, in hex. */
   readonly pin: string;
   readonly secret: string;
-  /** ms since 1970, as its maker's clock had it: the cluster decides, this is for the person who reads it. */
+  /**
+   * Expiry time by the issuer's clock, ms since 1970. Informational only: the cluster decides whether the
+   * token is still valid.
+   */
   readonly until: number;
 }
 
-const mark = "quoin1";
+const tokenPrefix = "quoin1";
 /** 128 bits. */
 export const secretBytes = 16;
 
 /** Encodes a join token as one line, with a checksum against mistakes in copying. */
-export function writeToken({ addresses, pin, secret, until }: Token): string {
+export function encodeJoinToken({ addresses, pin, secret, until }: Token): string {
   const body = Buffer.from(JSON.stringify([addresses, pin, secret, until])).toString("base64url");
-  return `${mark}.${body}.${sumOf(body)}`;
+  return `${tokenPrefix}.${body}.${checksumOf(body)}`;
 }
 
-/** Decodes a join token; undefined: it was altered, cut or is none. */
-export function readToken(text: string): Token | undefined {
-  const [start, body = "", sum, ...more] = text.trim().split(".");
-  if (start !== mark || sum !== sumOf(body) || more.length > 0) return undefined;
+/** Decodes a join token. Returns undefined if the text is altered, truncated or not a token. */
+export function decodeJoinToken(text: string): Token | undefined {
+  const [start, body = "", sum, ...extraParts] = text.trim().split(".");
+  if (start !== tokenPrefix || sum !== checksumOf(body) || extraParts.length > 0) return undefined;
   try {
     const [addresses, pin, secret, until] = JSON.parse(Buffer.from(body, "base64url").toString()) as [
       string[],
@@ -33,9 +37,14 @@ export function readToken(text: string): Token | undefined {
       string,
       number,
     ];
-    const good =
-      Array.isArray(addresses) && addresses.length > 0 && addresses.every((one) => typeof one === "string");
-    return good && /^[0-9a-f]{64}$/.test(pin) && typeof secret === "string" && Number.isSafeInteger(until)
+    const hasAddresses =
+      Array.isArray(addresses) &&
+      addresses.length > 0 &&
+      addresses.every((address) => typeof address === "string");
+    return hasAddresses &&
+      /^[0-9a-f]{64}$/.test(pin) &&
+      typeof secret === "string" &&
+      Number.isSafeInteger(until)
       ? { addresses, pin, secret, until }
       : undefined;
   } catch {
@@ -43,8 +52,8 @@ export function readToken(text: string): Token | undefined {
   }
 }
 
-/** Hash of the secret, as the state keeps it. */
-export const hashOf = (secret: string): string =>
+/** Hashes a token's secret; the state stores only this hash. */
+export const hashJoinSecret = (secret: string): string =>
   createHash("sha256").update(`quoin join ${secret}`).digest("base64url");
 
-const sumOf = (body: string): string => crc32(body).toString(36);
+const checksumOf = (body: string): string => crc32(body).toString(36);

@@ -1,30 +1,34 @@
-// Finds out from the keys of a transaction whether it was applied, where its answer was lost or does not say (pure).
+// Works out from a transaction's keys whether it was applied, when its response was lost or inconclusive.
+// Pure.
 import type { KeyValue, Revision, Transaction } from "./store.ts";
 
-/** Values of the keys that the transaction writes, in its order. */
+/** The current values of the keys that the transaction writes, in the order of its writes. */
 type CurrentValues = readonly (KeyValue | undefined)[];
 
-/** Finds the one revision at which the store holds all writes of a transaction; undefined: there is none. */
-export function appliedAt(
+/**
+ * Returns the revision at which all writes of a transaction were applied together, or undefined if the keys
+ * do not show that.
+ */
+export function findAppliedRevision(
   { writes }: Pick<Transaction, "writes">,
   found: CurrentValues,
 ): Revision | undefined {
   let revision: Revision | undefined;
   for (const [i, { value }] of writes.entries()) {
-    const there = found[i];
+    const current = found[i];
     if (
-      there?.value !== value ||
-      (there !== undefined && revision !== undefined && there.revision !== revision)
+      current?.value !== value ||
+      (current !== undefined && revision !== undefined && current.revision !== revision)
     )
       return undefined;
-    revision = there?.revision ?? revision;
+    revision = current?.revision ?? revision;
   }
   return revision;
 }
 
 /**
- * Says whether a transaction provably failed: a key that it changes is still as old as the transaction compared it to be.
- * A key that was compared as absent proves nothing: another transaction may have deleted it since.
+ * Says whether a transaction provably failed: a key that it writes still has the revision that it compared. A
+ * key that was compared as absent proves nothing, because another transaction may have deleted it since.
  */
 export function isSurelyNotApplied(
   { compares, writes }: Pick<Transaction, "compares" | "writes">,

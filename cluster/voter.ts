@@ -1,16 +1,16 @@
-// The etcd of a voter, with the parts that use it: the process, the store, its members. Loaded only where one runs: other boxes never load
-// gRPC.
+// Starts a voter's etcd process, with the store and the membership client that use it. Imported only on
+// voters, so that other boxes never load gRPC.
 import { readFileSync } from "node:fs";
 import { EtcdClient } from "./etcd-client.ts";
-import { type EtcdMember, type EtcdTls, usualStoreBytes } from "./etcd-member.ts";
+import { defaultStoreBytes, type EtcdMember, type EtcdTls } from "./etcd-member.ts";
 import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "./etcd-process.ts";
 import { openEtcdStore } from "./etcd-store.ts";
-import { nameOf } from "./pki.ts";
-import { type LateStore, lateStore } from "./late-store.ts";
+import { createLateStore, type LateStore } from "./late-store.ts";
 import { type Membership, type MembershipOptions, openMembership } from "./membership.ts";
+import { nodeDnsName } from "./pki.ts";
 import { ReadMarks } from "./read-marks.ts";
-import { type StoreFile, storeFile } from "./store-file.ts";
 import type { Revision } from "./store.ts";
+import { createStoreFile, type StoreFile } from "./store-file.ts";
 
 export interface VoterOptions extends Omit<EtcdProcessOptions, "clock"> {
   readonly member: EtcdMember & { readonly tls: EtcdTls };
@@ -24,16 +24,16 @@ export interface RunningVoter {
   readonly file: StoreFile;
   /** Oldest past revision that is being read through `store` now. */
   oldestRead(): Revision | undefined;
-  /** The node whose etcd leads, as this box's etcd knew it a moment ago. */
+  /** The node whose etcd is the leader, as of the last poll. */
   leader(): string | undefined;
   close(): Promise<void>;
 }
 
-/** Interval for asking who leads: an election takes longer. */
-const leaderEveryMs = 300;
-const sizeEveryMs = 10_000;
+/** How often to poll for the leader; shorter than an election. */
+const leaderPollMs = 300;
+const sizePollMs = 10_000;
 
-/** Starts a voter's etcd. The answer comes at once; its store refuses requests until etcd serves. */
+/** Starts a voter's etcd. Returns at once; the store refuses requests until etcd is serving. */
 export function startVoter(options: VoterOptions): RunningVoter {
   const { member, clock } = options;
   const process = runEtcd(options);
@@ -44,35 +44,39 @@ export function startVoter(options: VoterOptions): RunningVoter {
       ca: readFileSync(ca),
       certificate: readFileSync(certificate),
       key: readFileSync(key),
-      serverName: nameOf(member.name),
+      serverName: nodeDnsName(member.name),
     },
     clock,
   };
-  let reign = new AbortController();
+  let leaderTerm = new AbortController();
   const reads = new ReadMarks(clock);
-  const store = lateStore(() => openEtcdStore({ ...address, reign: () => reign.signal }), clock, reads);
+  const store = createLateStore(
+    () => openEtcdStore({ ...address, reign: () => leaderTerm.signal }),
+    clock,
+    reads,
+  );
   const client = new EtcdClient(address);
-  const file = storeFile(client, member.storeBytes ?? usualStoreBytes);
+  const file = createStoreFile(client, member.storeBytes ?? defaultStoreBytes);
   const membership = openMembership(address);
   let leader: string | undefined;
   let cancel = (): void => undefined;
   let closed = false;
-  const look = async (): Promise<void> => {
+  const pollLeader = async (): Promise<void> => {
     const before = leader;
     leader = await membership.leader().catch(() => undefined);
     if (before !== undefined && before !== leader) {
-      reign.abort();
-      reign = new AbortController();
+      leaderTerm.abort();
+      leaderTerm = new AbortController();
     }
-    if (!closed) cancel = clock.after(leaderEveryMs, () => void look());
+    if (!closed) cancel = clock.after(leaderPollMs, () => void pollLeader());
   };
-  void look();
+  void pollLeader();
   let cancelMeasuring = (): void => undefined;
-  const measure = async (): Promise<void> => {
+  const pollSize = async (): Promise<void> => {
     await file.look().catch(() => undefined);
-    if (!closed) cancelMeasuring = clock.after(sizeEveryMs, () => void measure());
+    if (!closed) cancelMeasuring = clock.after(sizePollMs, () => void pollSize());
   };
-  void store.ready.then(measure);
+  void store.ready.then(pollSize);
   return {
     store,
     membership,

@@ -1,12 +1,16 @@
-// Keeps the newest acknowledged revision beside the data file. LMDB has two head pages and takes the newer one; when that one is damaged in
-// the right bits it takes the older, and the last commits are gone in silence. A file older than its witness is known to be damaged.
+// The witness file records the newest acknowledged revision beside the data file. If LMDB's newer head page
+// is damaged, LMDB may fall back to the older one and silently lose the last commits; a data file that is
+// older than its witness reveals this.
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { crc32 } from "node:zlib";
 
-const size = 16;
+const recordBytes = 16;
 
 export interface Witness {
-  /** Not synced: it may lag behind after a power cut, and never runs ahead, because it is written after the commit. */
+  /**
+   * Records a committed revision. Not synced, so it may lag after a power cut; it is never ahead, because it
+   * is written after the commit.
+   */
   recordRevision(revision: number): void;
   close(): void;
 }
@@ -15,23 +19,26 @@ export interface Witness {
 export function openWitness(file: string): Witness {
   closeSync(openSync(file, "a"));
   const fd = openSync(file, "r+");
-  const record = Buffer.alloc(size);
+  const record = Buffer.alloc(recordBytes);
   return {
     recordRevision(revision) {
       record.writeBigUInt64LE(BigInt(revision), 0);
       record.writeUInt32LE(crc32(record.subarray(0, 8)), 8);
       try {
-        writeSync(fd, record, 0, size, 0);
+        writeSync(fd, record, 0, recordBytes, 0);
       } catch {
-        // The witness lags behind then, as after a power cut. The commit is durable and must be answered so; the next one reports the
-        // disk's fault.
+        // Ignore the error: the witness only lags, as after a power cut. The commit is durable and must
+        // succeed; the next one will report the disk's fault.
       }
     },
     close: () => closeSync(fd),
   };
 }
 
-/** Reads the revision in a witness file; undefined: none, or unreadable, and the data file's own checks must do. */
+/**
+ * Reads the revision in a witness file. Returns undefined if the file is missing or unreadable; the data
+ * file's own checks must then suffice.
+ */
 export function readWitness(file: string): number | undefined {
   let record: Buffer;
   try {
@@ -39,7 +46,7 @@ export function readWitness(file: string): number | undefined {
   } catch {
     return undefined;
   }
-  return record.length === size && record.readUInt32LE(8) === crc32(record.subarray(0, 8))
+  return record.length === recordBytes && record.readUInt32LE(8) === crc32(record.subarray(0, 8))
     ? Number(record.readBigUInt64LE(0))
     : undefined;
 }

@@ -1,39 +1,42 @@
-// Checks conditions between settings: limits that contradict each other, names given twice, devices that are switched off.
-import { type ConfigProblem, type SettingsSource, problem } from "./problems.ts";
+// Checks settings against each other: contradictory limits, duplicate names, and simulated devices while
+// simulation is off.
+import { buildProblem, type ConfigProblem, type SettingsSource } from "./problems.ts";
 import type { Config } from "./schema.ts";
-import { sizeText } from "./values.ts";
+import { formatSize } from "./values.ts";
 import type { Path } from "./walk.ts";
 
-/** Lists the problems between settings. `placeOf`: the file that holds a setting, or would. */
-export function acrossSettings(config: Config, placeOf: (path: Path) => SettingsSource): ConfigProblem[] {
+/**
+ * Lists the conflicts between settings. `placeOf` returns the file that holds a setting, or would hold it.
+ */
+export function crossCheckSettings(config: Config, placeOf: (path: Path) => SettingsSource): ConfigProblem[] {
   return [
-    ...spoolLimits(config.spool, placeOf),
-    ...snmpUser(config.snmp, placeOf),
-    ...terminals(config, placeOf),
+    ...checkSpoolLimits(config.spool, placeOf),
+    ...checkSnmpUser(config.snmp, placeOf),
+    ...checkTerminals(config, placeOf),
   ];
 }
 
-function* spoolLimits(
+function* checkSpoolLimits(
   spool: Config["spool"],
   placeOf: (path: Path) => SettingsSource,
 ): Iterable<ConfigProblem> {
   const { maxDocumentBytes, maxBytesPerPerson, maxBytes, maxJobsPerPerson, maxJobs } = spool;
-  const atLeast = (name: keyof Config["spool"], what: string, least: string): ConfigProblem =>
-    problem(placeOf(["spool", name]), ["spool", name], what, `Write at least ${name}: ${least}`, {
+  const atLeast = (name: keyof Config["spool"], message: string, minimum: string): ConfigProblem =>
+    buildProblem(placeOf(["spool", name]), ["spool", name], message, `Write at least ${name}: ${minimum}`, {
       code: "at-least",
-      with: { least },
+      with: { least: minimum },
     });
   if (maxDocumentBytes > maxBytesPerPerson)
     yield atLeast(
       "maxBytesPerPerson",
       "One document may be larger than what one person may have waiting.",
-      sizeText(maxDocumentBytes),
+      formatSize(maxDocumentBytes),
     );
   if (maxBytesPerPerson > maxBytes)
     yield atLeast(
       "maxBytes",
       "One person may have more waiting than the whole box.",
-      sizeText(maxBytesPerPerson),
+      formatSize(maxBytesPerPerson),
     );
   if (maxJobsPerPerson > maxJobs)
     yield atLeast(
@@ -43,18 +46,20 @@ function* spoolLimits(
     );
 }
 
-/** SNMP knows no privacy without authentication: the secret part would be readable on the network. */
-function* snmpUser(
+/**
+ * SNMPv3 cannot encrypt without authentication, so a privacy password alone would leave the traffic readable.
+ */
+function* checkSnmpUser(
   { user, password, encryption }: Config["snmp"],
   placeOf: (path: Path) => SettingsSource,
 ): Iterable<ConfigProblem> {
   if (user === "" || encryption === "" || password !== "") return;
   const path = ["snmp", "password"];
-  const what = `The SNMP user "${user}" has a privacy password and none for authentication; SNMP encrypts nothing without it.`;
-  yield problem(
+  const message = `The SNMP user "${user}" has a privacy password and none for authentication; SNMP encrypts nothing without it.`;
+  yield buildProblem(
     placeOf(path),
     path,
-    what,
+    message,
     "Write the authentication password, too, or leave encryption empty.",
     {
       code: "snmp-password",
@@ -63,24 +68,24 @@ function* snmpUser(
   );
 }
 
-function* terminals(config: Config, placeOf: (path: Path) => SettingsSource): Iterable<ConfigProblem> {
+function* checkTerminals(config: Config, placeOf: (path: Path) => SettingsSource): Iterable<ConfigProblem> {
   const place = placeOf(["terminals"]);
-  const seen = new Set<string>();
+  const names = new Set<string>();
   for (const [index, { name, devices }] of config.terminals.entries()) {
-    if (seen.has(name)) {
-      const why = { code: "twice", with: { name } } as const;
-      yield problem(
+    if (names.has(name)) {
+      const reason = { code: "twice", with: { name } } as const;
+      yield buildProblem(
         place,
         ["terminals", index, "name"],
         `A second terminal is named "${name}".`,
         "Give each terminal a name of its own.",
-        why,
+        reason,
       );
     }
-    seen.add(name);
+    names.add(name);
     for (const [at, { driver }] of devices.entries()) {
       if (!driver.startsWith("simulated-") || config.devices.simulated) continue;
-      yield problem(
+      yield buildProblem(
         place,
         ["terminals", index, "devices", at, "driver"],
         `The driver ${driver} simulates a device, and simulated devices are off.`,

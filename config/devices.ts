@@ -1,18 +1,24 @@
 // Settings of the devices at a box and of its terminals.
 import { z } from "zod";
-import { name } from "./entries.ts";
+import { nameSetting } from "./entries.ts";
 
-/** USB id as `lsusb` prints it, four hexadecimal digits: quoted, or YAML reads 0420 as a number. */
-const usbId = (what: string, example: string) =>
+/**
+ * A USB id as `lsusb` prints it: four hexadecimal digits. It must be quoted, or YAML reads 0420 as a number.
+ */
+const usbId = (description: string, example: string) =>
   z
     .string()
     .regex(/^[0-9a-fA-F]{4}$/)
     .transform((digits) => Number.parseInt(digits, 16))
     .optional()
-    .meta({ what, mustBe: 'four hexadecimal digits in quotes, like "09d8"', example: `"${example}"` });
+    .meta({
+      what: description,
+      mustBe: 'four hexadecimal digits in quotes, like "09d8"',
+      example: `"${example}"`,
+    });
 
 const device = z.strictObject({
-  driver: name("The driver. `quoin doctor` lists those this box has.", "serial-line"),
+  driver: nameSetting("The driver. `quoin doctor` lists those this box has.", "serial-line"),
   port: z.string().min(1).max(4096).optional().meta({
     what: "The serial or hidraw port, by its lasting name, or the socket of a PC/SC reader as `quoin reader plugged-in` shows it; not needed where the driver finds its device by USB ids.",
     mustBe: "the path of a device",
@@ -35,7 +41,7 @@ const device = z.strictObject({
       mustBe: "a name or an IP address, a colon and a port",
       example: "10.0.0.9:4001",
     }),
-  profile: name(
+  profile: nameSetting(
     "How the reader writes cards: a profile that was learnt in the console.",
     "office",
   ).optional(),
@@ -47,8 +53,8 @@ const device = z.strictObject({
 });
 
 export const terminal = z.strictObject({
-  name: name("The place where people stand.", "hall"),
-  printers: z.array(name("A printer.", "hall")).max(50).default([]).meta({
+  name: nameSetting("The place where people stand.", "hall"),
+  printers: z.array(nameSetting("A printer.", "hall")).max(50).default([]).meta({
     what: "Names of the printers that stand beside it.",
     mustBe: "a list of printer names",
     example: "[hall]",

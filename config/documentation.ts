@@ -1,15 +1,15 @@
-// Writes config/SETTINGS.md from the schema, so that it cannot say anything else.
+// Generates config/SETTINGS.md from the schema, so that the two cannot disagree.
 import type { z } from "zod";
 import { environmentSettings } from "./environment.ts";
-import { defaults } from "./load.ts";
+import { defaultConfig } from "./load.ts";
 import { valueAt } from "./problems.ts";
 import { configSchema } from "./schema.ts";
-import { settings, takenAtOnce } from "./settings.ts";
-import { durationText, sizeText } from "./values.ts";
-import { explained, fieldsOf, itemOf, type Path, pathText } from "./walk.ts";
+import { liveSettingNames, settings } from "./settings.ts";
+import { formatDuration, formatSize } from "./values.ts";
+import { fieldsOf, findDescription, formatSettingPath, itemOf, type Path } from "./walk.ts";
 
 /** The text of config/SETTINGS.md, in Markdown. */
-export function documentation(): string {
+export function generateSettingsDoc(): string {
   return `# Settings
 
 Made from \`config/schema.ts\` by \`npm run settings\`; a test holds it to that.
@@ -27,24 +27,24 @@ IPP listens on every interface, the pages only on this machine, until \`listen\`
 be open to the network.
 
 \`\`\`yaml
-${example.trim()}
+${exampleSettings.trim()}
 \`\`\`
 
-${tables(configSchema, []).join("\n")}
+${buildTables(configSchema, []).join("\n")}
 ## In effect at once
 
-${atOnce().join("\n")}
+${listLiveSettings().join("\n")}
 
 ## Environment
 
 | Variable | Default | What it does |
 |---|---|---|
-${environmentSettings.map(({ variable, standard, what }) => `| \`${variable}\` | ${code(standard)} | ${what} |`).join("\n")}
+${environmentSettings.map(({ variable, standard, what }) => `| \`${variable}\` | ${asCode(standard)} | ${what} |`).join("\n")}
 `;
 }
 
-/** Every setting that most boxes want to set; a test loads it. */
-export const example = `version: 1
+/** An example file with the settings that most boxes need; a test checks that it loads. */
+export const exampleSettings = `version: 1
 box:
   name: library
 listen:
@@ -64,49 +64,50 @@ terminals:
 `;
 
 /** Lists the settings that need no restart, a line for each section. */
-function atOnce(): string[] {
-  const taken = settings.filter(({ name }) => takenAtOnce.has(name));
-  return [...Map.groupBy(taken, ({ section }) => section).values()].map(
-    (each) => `- ${each.map(({ name }) => code(name)).join(", ")}`,
+function listLiveSettings(): string[] {
+  const liveSettings = settings.filter(({ name }) => liveSettingNames.has(name));
+  return [...Map.groupBy(liveSettings, ({ section }) => section).values()].map(
+    (each) => `- ${each.map(({ name }) => asCode(name)).join(", ")}`,
   );
 }
 
-/** A table for the settings of one section, then those of the sections inside it. */
-function tables(section: z.ZodType, path: Path): string[] {
+/** Builds the table for one section's settings, followed by the tables of its subsections. */
+function buildTables(section: z.ZodType, path: Path): string[] {
   const fields = Object.entries(fieldsOf(section) ?? {});
   const rows = fields
     .filter(([, schema]) => fieldsOf(schema) === undefined)
-    .map(([name, schema]) => row(schema, [...path, name]));
-  const head = `## ${pathText(path) || "At the top"}\n\n| Setting | Default | Must be | What it does |\n|---|---|---|---|`;
+    .map(([name, schema]) => buildRow(schema, [...path, name]));
+  const head = `## ${formatSettingPath(path) || "At the top"}\n\n| Setting | Default | Must be | What it does |\n|---|---|---|---|`;
   const own = rows.length === 0 ? [] : [`${head}\n${rows.join("\n")}\n`];
   const inner = fields.flatMap(([name, schema]) => {
     const item = itemOf(schema);
-    if (item !== undefined && fieldsOf(item) !== undefined) return tables(item, [...path, `${name}[]`]);
-    return fieldsOf(schema) === undefined ? [] : tables(schema, [...path, name]);
+    if (item !== undefined && fieldsOf(item) !== undefined) return buildTables(item, [...path, `${name}[]`]);
+    return fieldsOf(schema) === undefined ? [] : buildTables(schema, [...path, name]);
   });
   return [...own, ...inner];
 }
 
-function row(schema: z.ZodType, path: Path): string {
-  const about = explained(schema);
-  return `| \`${path.at(-1)}\` | ${standardText(path, schema)} | ${about?.mustBe ?? ""} | ${about?.what ?? ""} |`;
+function buildRow(schema: z.ZodType, path: Path): string {
+  const description = findDescription(schema);
+  return `| \`${path.at(-1)}\` | ${formatDefault(path, schema)} | ${description?.mustBe ?? ""} | ${description?.what ?? ""} |`;
 }
 
-const code = (text: string): string => `\`${text}\``;
+const asCode = (text: string): string => `\`${text}\``;
 
-function standardText(path: Path, schema: z.ZodType): string {
+function formatDefault(path: Path, schema: z.ZodType): string {
   const inList = path.some((step) => String(step).endsWith("[]"));
-  const value = inList ? standardInList(schema) : valueAt(defaults, path);
+  const value = inList ? defaultInList(schema) : valueAt(defaultConfig, path);
   if (value === undefined) return inList && !schema.safeParse(undefined).success ? "required" : "none";
-  const entry = explained(schema)?.entry;
-  if (typeof value === "number" && entry?.kind === "size") return code(sizeText(value));
-  if (typeof value === "number" && entry?.kind === "duration") return code(durationText(value, entry.unit));
+  const entry = findDescription(schema)?.entry;
+  if (typeof value === "number" && entry?.kind === "size") return asCode(formatSize(value));
+  if (typeof value === "number" && entry?.kind === "duration")
+    return asCode(formatDuration(value, entry.unit));
   if (typeof value === "object" && value !== null && "host" in value && "port" in value)
-    return code(`${value.host}:${value.port}`);
-  return code(typeof value === "string" ? value : JSON.stringify(value));
+    return asCode(`${value.host}:${value.port}`);
+  return asCode(typeof value === "string" ? value : JSON.stringify(value));
 }
 
-function standardInList(schema: z.ZodType): unknown {
+function defaultInList(schema: z.ZodType): unknown {
   const parsed = schema.safeParse(undefined);
   return parsed.success ? parsed.data : undefined;
 }

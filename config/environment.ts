@@ -1,6 +1,6 @@
-// The settings that come from the environment, and the only reader of them.
+// Reads the settings that come from environment variables. No other module reads them.
 
-/** Variables of the environment, for the documentation. */
+/** The environment variables, as the documentation lists them. */
 export const environmentSettings = [
   {
     variable: "QUOIN_DATA",
@@ -16,13 +16,13 @@ export const environmentSettings = [
 
 export interface Environment {
   readonly dataDirectory: string;
-  /** A program. */
+  /** Path of the etcd binary. */
   readonly etcd?: string;
-  /** Directories of programs. */
+  /** The value of PATH. */
   readonly path: string;
-  /** pcscd's socket, by libpcsclite's own variable. */
+  /** Path of pcscd's socket, from libpcsclite's own variable. */
   readonly pcscSocket?: string;
-  /** Locale in POSIX form, such as fr_FR.UTF-8: the machine's, no setting of Quoin's. */
+  /** The machine's locale in POSIX form, such as fr_FR.UTF-8. Not a Quoin setting. */
   readonly locale: string;
 }
 
@@ -31,11 +31,11 @@ export function readEnvironment(
   variables: Readonly<Record<string, string | undefined>> = process.env,
 ): Environment {
   const [data, etcd] = environmentSettings;
-  const named = variables[etcd.variable];
+  const etcdPath = variables[etcd.variable];
   const pcscSocket = variables["PCSCLITE_CSOCK_NAME"];
   return {
     ...(pcscSocket ? { pcscSocket } : {}),
-    ...(named ? { etcd: named } : {}),
+    ...(etcdPath ? { etcd: etcdPath } : {}),
     path: variables["PATH"] ?? "",
     dataDirectory: variables[data.variable] || data.standard,
     locale: variables["LC_ALL"] || variables["LC_MESSAGES"] || variables["LANG"] || "en",

@@ -1,23 +1,30 @@
-// Reads settings files, one over the other: YAML with positions, brought to the newest form, judged by the schema and as a whole. An
-// unknown name is an error; an empty section has its defaults.
+// Loads layered settings files: parses the YAML with line numbers, migrates it to the current version,
+// validates it against the schema and cross-checks it. An unknown name is an error; an empty section has its
+// defaults.
 import { type Document, isMap, isNode, isPair, isScalar, LineCounter, type Pair, parseDocument } from "yaml";
-import { acrossSettings } from "./cross-checks.ts";
+import { crossCheckSettings } from "./cross-checks.ts";
 import { migrate } from "./migrations.ts";
-import { type ConfigProblem, type SettingsSource, problem, problemsOf, valueAt } from "./problems.ts";
+import {
+  buildProblem,
+  type ConfigProblem,
+  type SettingsSource,
+  toConfigProblems,
+  valueAt,
+} from "./problems.ts";
 import { type Config, configSchema, configVersion } from "./schema.ts";
-import { at, fieldsOf, type Path, pathText } from "./walk.ts";
+import { fieldsOf, formatSettingPath, type Path, schemaAt } from "./walk.ts";
 
 /** A hundred terminals with all their devices are 40 kB. */
-const mostCharacters = 1_000_000;
-/** A file that names no version was written for this one. */
+const maxFileLength = 1_000_000;
+/** The version assumed for a file that states none. */
 const firstVersion = 1;
 /** Limit on aliases: with them a short YAML text can expand without end. */
-const mostAliases = 100;
+const maxAliases = 100;
 
 export interface SettingsFile {
   readonly text: string;
   readonly name: string;
-  /** Names at its top that are none of the schema's: what its writer notes about itself. */
+  /** Top-level names that are not settings, but metadata that the file's writer keeps in it. */
   readonly notes?: readonly string[];
 }
 
@@ -32,21 +39,21 @@ export interface SettingOrigin {
 
 export interface LayeredConfig {
   readonly config: Config;
-  /** Values by the name of the setting, only of those in a file. */
+  /** The settings that some file sets, by name; a later file wins. */
   readonly written: ReadonlyMap<string, SettingOrigin>;
-  /** Values of each file by itself. */
+  /** The same for each file separately. */
   readonly each: readonly ReadonlyMap<string, SettingOrigin>[];
-  /** Notes of the files about themselves, by name. */
+  /** The files' metadata (`SettingsFile.notes`), by name. */
   readonly notes: Readonly<Record<string, unknown>>;
 }
 
-/** Loads the settings with every default in its place, or all problems of the file. */
+/** Loads one settings file with defaults filled in, or returns all of its problems. */
 export function loadConfig(text: string, fileName: string): Config | readonly ConfigProblem[] {
   const loaded = loadLayers([{ text, name: fileName }]);
   return "config" in loaded ? loaded.config : loaded;
 }
 
-/** Loads settings files, one over the other: a setting of a later file wins. A list is one setting. */
+/** Loads settings files in layers: a setting in a later file wins. A list counts as one setting. */
 export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | readonly ConfigProblem[] {
   const each: Map<string, SettingOrigin>[] = [];
   const places = new Map<string, SettingsSource>();
@@ -54,12 +61,12 @@ export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | read
   const problems: ConfigProblem[] = [];
   let last: SettingsSource = { file: files.at(-1)?.name ?? "", lineOf: () => 1 };
   for (const file of files) {
-    const read = readOne(file);
-    if (!("given" in read)) {
-      problems.push(...read);
+    const parsedFile = parseSettingsFile(file);
+    if (!("given" in parsedFile)) {
+      problems.push(...parsedFile);
       continue;
     }
-    const { given, place, noted } = read;
+    const { given, place, noted } = parsedFile;
     Object.assign(notes, noted);
     last = place;
     const written = new Map<string, SettingOrigin>();
@@ -67,37 +74,37 @@ export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | read
     for (const path of settingPaths) {
       const value = valueAt(given, path);
       if (value === undefined) continue;
-      const name = pathText(path);
+      const name = formatSettingPath(path);
       written.set(name, { value, file: file.name, line: place.lineOf(path) });
       places.set(name, place);
     }
   }
   if (problems.length > 0) return problems;
-  const written = new Map(each.flatMap((one) => [...one]));
-  const config = configSchema.parse(merged(written));
+  const written = new Map(each.flatMap((item) => [...item]));
+  const config = configSchema.parse(mergeSettings(written));
   const placeOf = (path: Path): SettingsSource =>
-    places.get(pathText(settingPaths.find((one) => isBelow(path, one)) ?? [])) ?? last;
-  const contradictions = inOrder(acrossSettings(config, placeOf));
+    places.get(formatSettingPath(settingPaths.find((item) => isBelow(path, item)) ?? [])) ?? last;
+  const contradictions = sortByLine(crossCheckSettings(config, placeOf));
   return contradictions.length > 0 ? contradictions : { config, written, each, notes };
 }
 
 /** The settings of a box without a file. */
-export const defaults: Config = configSchema.parse({});
+export const defaultConfig: Config = configSchema.parse({});
 
-/** Sections are walked into, lists are one setting each. */
+/** The paths of all settings. Sections are expanded; a list counts as one setting. */
 const settingPaths: readonly Path[] = pathsOf([]);
 
 function pathsOf(path: Path): Path[] {
-  const fields = fieldsOf(at(path) ?? configSchema);
+  const fields = fieldsOf(schemaAt(path) ?? configSchema);
   return fields === undefined ? [path] : Object.keys(fields).flatMap((step) => pathsOf([...path, step]));
 }
 
 const isBelow = (path: Path, above: Path): boolean => above.every((step, index) => path[index] === step);
 
-function merged(written: ReadonlyMap<string, SettingOrigin>): Record<string, unknown> {
+function mergeSettings(written: ReadonlyMap<string, SettingOrigin>): Record<string, unknown> {
   const all: Record<string, unknown> = {};
   for (const path of settingPaths) {
-    const found = written.get(pathText(path));
+    const found = written.get(formatSettingPath(path));
     if (found === undefined) continue;
     const section = path.slice(0, -1).reduce<Record<string, unknown>>((inner, step) => {
       inner[step] ??= {};
@@ -108,37 +115,44 @@ function merged(written: ReadonlyMap<string, SettingOrigin>): Record<string, unk
   return all;
 }
 
-interface GivenValue {
+interface ParsedFile {
   readonly given: unknown;
   readonly place: SettingsSource;
   readonly noted: Readonly<Record<string, unknown>>;
 }
 
-/** Spaces that do not break, where word processors and web pages put them around names; and the line ends of old Macs. */
-const typed = (text: string): string =>
+/**
+ * Replaces non-breaking spaces, which word processors and web pages put around names, and the line ends of
+ * old Macs.
+ */
+const normalizeWhitespace = (text: string): string =>
   text
     .replaceAll(/\r(?!\n)/g, "\n")
     .replaceAll(/^[ \u00a0\u202f]+/gm, (indent) => " ".repeat(indent.length))
     .replaceAll(/^([ -]*[A-Za-z]+:)[\u00a0\u202f]/gm, "$1 ");
 
-/** One file by itself: what it says, or every value that does not fit. */
-function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonly ConfigProblem[] {
+/** Parses and validates one file; returns its content, or all of its problems. */
+function parseSettingsFile({ text, name, notes = [] }: SettingsFile): ParsedFile | readonly ConfigProblem[] {
   const lines = new LineCounter();
-  const nowhere: SettingsSource = { file: name, lineOf: () => 1 };
-  if (text.length > mostCharacters)
+  const wholeFile: SettingsSource = { file: name, lineOf: () => 1 };
+  if (text.length > maxFileLength)
     return [
-      problem(
-        nowhere,
+      buildProblem(
+        wholeFile,
         [],
         `This file has ${text.length} characters.`,
         "A settings file is a few pages: is it the right file?",
       ),
     ];
-  const document = parseDocument(typed(text), { lineCounter: lines, prettyErrors: false, logLevel: "error" });
+  const document = parseDocument(normalizeWhitespace(text), {
+    lineCounter: lines,
+    prettyErrors: false,
+    logLevel: "error",
+  });
   const faults = [...document.errors, ...document.warnings];
   if (faults.length > 0) {
     return faults.map(({ message, pos }) =>
-      problem(
+      buildProblem(
         { file: name, lineOf: () => lines.linePos(pos[0]).line },
         [],
         `This is not YAML as Quoin reads it: ${firstLine(message)}.`,
@@ -154,7 +168,7 @@ function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonl
     document.contents !== null && isMap(document.contents) ? document.get("version") : undefined;
   if (typeof version === "number" && version > configVersion) {
     return [
-      problem(
+      buildProblem(
         place,
         ["version"],
         `This file has version ${version}; this box reads versions up to ${configVersion}.`,
@@ -163,20 +177,20 @@ function readOne({ text, name, notes = [] }: SettingsFile): GivenValue | readonl
     ];
   }
   migrate(document, typeof version === "number" ? version : firstVersion);
-  return judged(document, place, notes);
+  return validateDocument(document, place, notes);
 }
 
-function judged(
+function validateDocument(
   document: Document,
   place: SettingsSource,
   notes: readonly string[],
-): GivenValue | readonly ConfigProblem[] {
-  let given: unknown;
+): ParsedFile | readonly ConfigProblem[] {
+  let content: unknown;
   try {
-    given = document.toJS({ maxAliasCount: mostAliases });
+    content = document.toJS({ maxAliasCount: maxAliases });
   } catch {
     return [
-      problem(
+      buildProblem(
         place,
         [],
         "This file repeats itself through too many aliases (*name).",
@@ -186,17 +200,19 @@ function judged(
   }
   const noted: Record<string, unknown> = {};
   if (isMap(document.contents)) {
-    const all = given as Record<string, unknown>;
+    const all = content as Record<string, unknown>;
     for (const note of notes) {
       noted[note] = all[note];
       delete all[note];
     }
   }
-  const parsed = configSchema.safeParse(given);
-  return parsed.success ? { given, place, noted } : inOrder(problemsOf(parsed.error, given, place));
+  const parsed = configSchema.safeParse(content);
+  return parsed.success
+    ? { given: content, place, noted }
+    : sortByLine(toConfigProblems(parsed.error, content, place));
 }
 
-const inOrder = (problems: ConfigProblem[]): ConfigProblem[] => problems.sort((a, b) => a.line - b.line);
+const sortByLine = (problems: ConfigProblem[]): ConfigProblem[] => problems.sort((a, b) => a.line - b.line);
 
 /** Offset of a setting; where it is absent, that of its nearest present parent. */
 function offsetOf(document: Document, path: Path): number {

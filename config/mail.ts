@@ -1,54 +1,54 @@
-// Settings of mail: the servers that take it, who is told of problems, and the address for documents.
+// Mail settings: the outgoing servers, who is notified of problems, and the address for printing by mail.
 import { z } from "zod";
-import { listen, oneOf, section, whole, yes } from "./entries.ts";
+import { booleanSetting, choiceSetting, integerSetting, listenSetting, section } from "./entries.ts";
 
-const server = (what: string, example: string) =>
+const serverSetting = (description: string, example: string) =>
   z
     .string()
     .regex(/^[A-Za-z0-9[][A-Za-z0-9.:\]-]{0,252}$/)
     .optional()
-    .meta({ what, mustBe: "the name or address of a mail server", example });
+    .meta({ what: description, mustBe: "the name or address of a mail server", example });
 
-const account = (what: string, example: string) =>
-  z.string().max(254).default("").meta({ what, mustBe: "up to 254 characters", example });
+const accountSetting = (description: string, example: string) =>
+  z.string().max(254).default("").meta({ what: description, mustBe: "up to 254 characters", example });
 
-const password = (what: string) =>
+const passwordSetting = (description: string) =>
   z
     .string()
     .max(254)
     .default("")
-    .meta({ what, mustBe: "up to 254 characters", example: "correct horse", secret: true });
+    .meta({ what: description, mustBe: "up to 254 characters", example: "correct horse", secret: true });
 
-const address = (what: string, example: string) =>
-  z.email().max(254).optional().meta({ what, mustBe: "a mail address", example });
+const addressSetting = (description: string, example: string) =>
+  z.email().max(254).optional().meta({ what: description, mustBe: "a mail address", example });
 
-/** Settings of the connection to a mail server that takes mail. */
+/** Connection settings of an outgoing mail server. */
 const connection = {
-  port: whole(1, 65_535, 587, "Its port: 587 with STARTTLS, 465 with TLS, 25 without either."),
-  encryption: oneOf(
+  port: integerSetting(1, 65_535, 587, "Its port: 587 with STARTTLS, 465 with TLS, 25 without either."),
+  encryption: choiceSetting(
     ["starttls", "tls", "none"],
     "starttls",
     "How the connection is protected; none: passwords and codes can be read on the way.",
   ),
-  user: account(
+  user: accountSetting(
     "The account as which the box signs in there; empty: none is needed.",
     "print@school.example",
   ),
-  password: password("The password of that account."),
+  password: passwordSetting("The password of that account."),
 };
 
-const spare = (what: string) =>
+const fallbackServer = (description: string) =>
   section({
-    server: server(what, "smtp.provider.example"),
+    server: serverSetting(description, "smtp.provider.example"),
     ...connection,
-    sender: address(
+    sender: addressSetting(
       "The address from which mail comes through this server; absent: the same as through the first.",
       "print@school.example",
     ),
   });
 
 export const mail = section({
-  server: server(
+  server: serverSetting(
     "The mail server that takes the box's mail; absent: the box sends none.",
     "smtp.school.example",
   ),
@@ -69,31 +69,37 @@ export const mail = section({
       example: "[technician, office@school.example]",
       entry: { kind: "list" },
     }),
-  sender: address("The address from which mail comes, and to which people answer.", "print@school.example"),
-  second: spare("The mail server that takes mail when the first one fails; absent: none."),
-  third: spare("The mail server that takes mail when both others fail; absent: none."),
+  sender: addressSetting(
+    "The address from which mail comes, and to which people answer.",
+    "print@school.example",
+  ),
+  second: fallbackServer("The mail server that takes mail when the first one fails; absent: none."),
+  third: fallbackServer("The mail server that takes mail when both others fail; absent: none."),
 });
 
 export const mailToPrint = section({
-  address: address(
+  address: addressSetting(
     "The address to which people mail documents that they want to print; absent: none.",
     "documents@school.example",
   ),
-  listen: listen("Where mail for that address arrives by SMTP; absent: nowhere.", "0.0.0.0:2525").optional(),
-  onlyEncrypted: yes(
+  listen: listenSetting(
+    "Where mail for that address arrives by SMTP; absent: nowhere.",
+    "0.0.0.0:2525",
+  ).optional(),
+  onlyEncrypted: booleanSetting(
     false,
     "Whether mail that arrives there without TLS is refused. TLS is always offered, with the box's certificate.",
   ),
-  server: server(
+  server: serverSetting(
     "The mail server whose mailbox the box reads by IMAP for that address; absent: none.",
     "imap.school.example",
   ),
-  port: whole(1, 65_535, 993, "Its port: 993 with TLS, 143 with STARTTLS or without either."),
-  encryption: oneOf(
+  port: integerSetting(1, 65_535, 993, "Its port: 993 with TLS, 143 with STARTTLS or without either."),
+  encryption: choiceSetting(
     ["tls", "starttls", "none"],
     "tls",
     "How the connection is protected; none: the mails can be read on the way.",
   ),
-  user: account("The account of that mailbox.", "documents@school.example"),
-  password: password("Its password."),
+  user: accountSetting("The account of that mailbox.", "documents@school.example"),
+  password: passwordSetting("Its password."),
 });

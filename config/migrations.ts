@@ -1,9 +1,10 @@
-// Changes in the form of the settings file, as data. A file of an older version is moved forward in memory, value by value, so that
-// problems still name its own lines; the file itself is never rewritten. A file without a version is one of version 1.
+// Migrations of the settings file's format, as data. An older file is migrated in memory, value by value, so
+// that error messages still refer to its own lines; the file itself is never rewritten. A file without a
+// version counts as version 1.
 import { type Document, isMap, isSeq } from "yaml";
 import type { Path } from "./walk.ts";
 
-/** Path of settings, in which `*` matches each item of a list; in `to`, the same item again. */
+/** A settings path in which `*` matches every item of a list. In `to`, `*` stands for the same item. */
 type Pattern = readonly string[];
 
 export type MigrationStep =
@@ -11,39 +12,41 @@ export type MigrationStep =
   | { readonly drop: Pattern; readonly because: string };
 
 export interface Migration {
-  /** Brings a file of this version to the next one. */
+  /** The version that this migration upgrades to the next one. */
   readonly from: number;
   readonly steps: readonly MigrationStep[];
 }
 
-/** Append only: a file of any age is read. Version 1 is the first. */
+/** Only append to this list, so that files of any age stay readable. The first version is 1. */
 export const migrations: readonly Migration[] = [];
 
-/** Moves a parsed settings file from version `from` to the newest, in place. */
+/** Migrates a parsed settings file from version `from` to the newest, in place. */
 export function migrate(document: Document, from: number, list: readonly Migration[] = migrations): void {
   for (const migration of [...list].sort((a, b) => a.from - b.from)) {
     if (migration.from < from) continue;
-    for (const step of migration.steps) apply(document, step);
+    for (const step of migration.steps) applyStep(document, step);
   }
   if (isMap(document.contents) && document.has("version"))
     document.set("version", Math.max(from, ...list.map((step) => step.from + 1)));
 }
 
-function apply(document: Document, step: MigrationStep): void {
-  for (const path of matches(document, "move" in step ? step.move : step.drop)) {
+function applyStep(document: Document, step: MigrationStep): void {
+  for (const path of findMatchingPaths(document, "move" in step ? step.move : step.drop)) {
     const node = document.getIn(path, true);
     document.deleteIn(path);
     if (!("move" in step)) continue;
     const indices = path.filter((part) => typeof part === "number");
     const to = step.to.map((part) => (part === "*" ? (indices.shift() ?? 0) : part));
-    if (!document.hasIn(to)) document.setIn(to, node); // what is already written in the new form wins
+    if (!document.hasIn(to)) document.setIn(to, node); // a value already written in the new form wins
   }
 }
 
-function matches(document: Document, pattern: Pattern, before: Path = []): Path[] {
+function findMatchingPaths(document: Document, pattern: Pattern, prefix: Path = []): Path[] {
   const [part, ...rest] = pattern;
-  if (part === undefined) return document.hasIn(before) ? [before] : [];
-  if (part !== "*") return matches(document, rest, [...before, part]);
-  const list = document.getIn(before, true);
-  return isSeq(list) ? list.items.flatMap((_, index) => matches(document, rest, [...before, index])) : [];
+  if (part === undefined) return document.hasIn(prefix) ? [prefix] : [];
+  if (part !== "*") return findMatchingPaths(document, rest, [...prefix, part]);
+  const list = document.getIn(prefix, true);
+  return isSeq(list)
+    ? list.items.flatMap((_, index) => findMatchingPaths(document, rest, [...prefix, index]))
+    : [];
 }

@@ -1,20 +1,24 @@
-// Describes problems of a settings file as sentences: file, line, what was found, what it must be, and what to write.
+// Describes problems of a settings file as sentences: file, line, what was found, what it must be, and what
+// to write.
 import type { z } from "zod";
-import { at, explained, fieldsOf, type Path, pathText } from "./walk.ts";
+import { fieldsOf, findDescription, formatSettingPath, type Path, schemaAt } from "./walk.ts";
 
 export interface ConfigProblem {
   readonly file: string;
   /** Line number, from 1. */
   readonly line: number;
-  /** "spool.holdHours"; empty where the file as a whole is meant. */
+  /** The setting's name, such as "spool.holdHours"; empty if the problem concerns the whole file. */
   readonly setting: string;
-  /** All of it, ready to be read. */
+  /** The complete message, in English. */
   readonly sentence: string;
-  /** The same for another language's words; absent: only the sentence says it. */
+  /** The problem as a code, for translation. If absent, only `sentence` describes it. */
   readonly why?: ProblemReason;
 }
 
-/** value: not what the setting must be. unknown: no setting of that name. The others span several settings. */
+/**
+ * `value`: the value is invalid. `unknown`: there is no setting of that name. The other codes concern several
+ * settings.
+ */
 export interface ProblemReason {
   readonly code:
     | "value"
@@ -35,43 +39,50 @@ export interface SettingsSource {
 }
 
 /** Builds the problem of one setting: a sentence with its file and line, what is wrong, and the remedy. */
-export function problem(
+export function buildProblem(
   { file, lineOf }: SettingsSource,
   path: Path,
-  what: string,
+  description: string,
   remedy: string,
-  why?: ProblemReason,
+  reason?: ProblemReason,
 ): ConfigProblem {
   const line = lineOf(path);
   return {
     file,
     line,
-    setting: pathText(path),
-    sentence: `${file}:${line}: ${what} ${remedy}`,
-    ...(why === undefined ? {} : { why }),
+    setting: formatSettingPath(path),
+    sentence: `${file}:${line}: ${description} ${remedy}`,
+    ...(reason === undefined ? {} : { why: reason }),
   };
 }
 
-/** One sentence for each thing that zod found. */
-export function problemsOf(error: z.core.$ZodError, given: unknown, place: SettingsSource): ConfigProblem[] {
+/** Converts zod's issues to problems, one for each issue or unknown key. */
+export function toConfigProblems(
+  error: z.core.$ZodError,
+  input: unknown,
+  place: SettingsSource,
+): ConfigProblem[] {
   return error.issues.flatMap((issue) => {
     const path = issue.path.filter((step) => typeof step !== "symbol");
-    if (issue.code === "unrecognized_keys") return issue.keys.map((key) => unknownSetting(place, path, key));
-    return [wrongValue(place, path, valueAt(given, path))];
+    if (issue.code === "unrecognized_keys")
+      return issue.keys.map((key) => unknownSettingProblem(place, path, key));
+    return [wrongValueProblem(place, path, valueAt(input, path))];
   });
 }
 
-function unknownSetting(place: SettingsSource, parent: Path, key: string): ConfigProblem {
+function unknownSettingProblem(place: SettingsSource, parent: Path, key: string): ConfigProblem {
   const path = [...parent, key];
-  const schema = at(parent);
+  const schema = schemaAt(parent);
   const names = Object.keys((schema && fieldsOf(schema)) ?? {});
-  const meant = nearest(key, names);
+  const suggestion = findClosestName(key, names);
   const remedy =
-    meant === undefined ? `Take it out, or write one of: ${names.join(", ")}.` : `Did you mean ${meant}?`;
-  return problem(
+    suggestion === undefined
+      ? `Take it out, or write one of: ${names.join(", ")}.`
+      : `Did you mean ${suggestion}?`;
+  return buildProblem(
     place,
     path,
-    `${parent.length === 0 ? "There" : `In ${pathText(parent)} there`} is no setting "${key}".`,
+    `${parent.length === 0 ? "There" : `In ${formatSettingPath(parent)} there`} is no setting "${key}".`,
     remedy,
     {
       code: "unknown",
@@ -80,20 +91,31 @@ function unknownSetting(place: SettingsSource, parent: Path, key: string): Confi
   );
 }
 
-function wrongValue(place: SettingsSource, path: Path, found: unknown): ConfigProblem {
-  const schema = at(path);
-  const about = schema && explained(schema);
+function wrongValueProblem(place: SettingsSource, path: Path, found: unknown): ConfigProblem {
+  const schema = schemaAt(path);
+  const setting = schema && findDescription(schema);
   const last = path.at(-1) ?? "";
-  const what =
+  const description =
     found === undefined
-      ? `${pathText(path)} is missing`
-      : `${pathText(path) || "This file"} is ${shown(found)}`;
-  if (about === undefined)
-    return problem(place, path, `${what}; it must hold settings by name.`, "See config/SETTINGS.md.");
-  const example = typeof last === "string" ? `${last}: ${about.example}` : `- ${about.example}`;
-  return problem(place, path, `${what}; it must be ${about.mustBe}.`, `Write, for example, ${example}`, {
-    code: "value",
-  });
+      ? `${formatSettingPath(path)} is missing`
+      : `${formatSettingPath(path) || "This file"} is ${describeValue(found)}`;
+  if (setting === undefined)
+    return buildProblem(
+      place,
+      path,
+      `${description}; it must hold settings by name.`,
+      "See config/SETTINGS.md.",
+    );
+  const example = typeof last === "string" ? `${last}: ${setting.example}` : `- ${setting.example}`;
+  return buildProblem(
+    place,
+    path,
+    `${description}; it must be ${setting.mustBe}.`,
+    `Write, for example, ${example}`,
+    {
+      code: "value",
+    },
+  );
 }
 
 /** Looks up a path in a parsed value; undefined where a step is missing. */
@@ -104,30 +126,30 @@ export function valueAt(value: unknown, path: Path): unknown {
   );
 }
 
-/** A long value would hide the sentence around it. */
-const shownLength = 60;
+/** Longer values are truncated, so that they do not drown out the message. */
+const maxValueLength = 60;
 
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === null) return "empty";
   if (Array.isArray(value)) return "a list";
   if (typeof value === "object") return "a group of settings";
   const text = JSON.stringify(value) ?? String(value);
-  return text.length > shownLength ? `${text.slice(0, shownLength)}…` : text;
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 }
 
-/** Further away than this, a guess misleads more than it helps. */
-const farthest = (word: string): number => Math.max(1, Math.floor(word.length / 3));
+/** The largest edit distance at which a name is still suggested; beyond it a guess would mislead. */
+const maxDistance = (word: string): number => Math.max(1, Math.floor(word.length / 3));
 
-function nearest(word: string, names: readonly string[]): string | undefined {
+function findClosestName(word: string, names: readonly string[]): string | undefined {
   const [best] = names
-    .map((name) => ({ name, distance: distance(word.toLowerCase(), name.toLowerCase()) }))
-    .filter(({ distance, name }) => distance <= farthest(name))
+    .map((name) => ({ name, distance: editDistance(word.toLowerCase(), name.toLowerCase()) }))
+    .filter(({ distance, name }) => distance <= maxDistance(name))
     .sort((a, b) => a.distance - b.distance);
   return best?.name;
 }
 
-/** Levenshtein: how many letters must be put in, taken out or changed. */
-function distance(a: string, b: string): number {
+/** Levenshtein distance: how many letters must be inserted, deleted or changed. */
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (const [i, letter] of [...a].entries()) {
     const next = [i + 1];

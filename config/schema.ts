@@ -1,33 +1,44 @@
-// Every setting of a box, once: its type, its default, what it must be, and the sentence that explains it. Documentation, problems and the
-// settings form are made from here; no default is written anywhere else. Drivers check their own options.
+// Defines every setting of a box once: its type, default, constraints and description. The documentation,
+// error messages and the settings form are generated from it, and no default is written anywhere else.
+// Drivers validate their own options.
 import { z } from "zod";
 import { parseCertificates } from "./certificates.ts";
-import { listen, name, oneOf, section, whole, yes } from "./entries.ts";
-import { mail, mailToPrint } from "./mail.ts";
-import { scans } from "./scans.ts";
-import { snmp } from "./snmp.ts";
 import { terminal } from "./devices.ts";
+import {
+  booleanSetting,
+  choiceSetting,
+  integerSetting,
+  listenSetting,
+  nameSetting,
+  section,
+} from "./entries.ts";
+import { mail, mailToPrint } from "./mail.ts";
+import { scanSettings } from "./scans.ts";
+import { snmp } from "./snmp.ts";
 import { inspect, spool } from "./spool.ts";
 
-/** The newest form of the file. Older ones are read through migrations.ts. */
+/** The current version of the file format. Older files are read through migrations.ts. */
 export const configVersion = 1;
 
-/** A name of the DNS, as browsers send it: without a port, and no address. */
-const hostName = /^(?!\d+(\.\d+)*$)(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
+/** A DNS name as browsers send it: no port, and not an IP address. */
+const hostNamePattern = /^(?!\d+(\.\d+)*$)(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
 
-/** Forms of an entry in `network.withoutProxy`; a domain may be written as other programs want it, with `.` or `*.` before it. */
+/**
+ * The valid forms of an entry in `network.withoutProxy`. A domain may start with `.` or `*.`, as in other
+ * programs.
+ */
 const siteEntries = [
   z.ipv4(),
   z.ipv6(),
   z.cidrv4(),
   z.cidrv6(),
-  z.string().refine((text) => hostName.test(text.replace(/^\*?\./, ""))),
+  z.string().refine((text) => hostNamePattern.test(text.replace(/^\*?\./, ""))),
 ];
 
-const hostNames = (what: string) =>
+const hostNamesSetting = (description: string) =>
   z
     .array(
-      z.string().trim().toLowerCase().max(253).regex(hostName).meta({
+      z.string().trim().toLowerCase().max(253).regex(hostNamePattern).meta({
         what: "A name of the DNS.",
         mustBe: "a name such as print.school.example, without https:// and without a port",
         example: "print.school.example",
@@ -35,17 +46,22 @@ const hostNames = (what: string) =>
     )
     .max(20)
     .default([])
-    .meta({ what, mustBe: "a list of names", example: "[print.school.example]", entry: { kind: "list" } });
+    .meta({
+      what: description,
+      mustBe: "a list of names",
+      example: "[print.school.example]",
+      entry: { kind: "list" },
+    });
 
-const simulated = (what: string, example: string) =>
+const simulatedCardField = (description: string, example: string) =>
   z
     .string()
     .min(1)
     .max(64)
-    .meta({ what, mustBe: "1 to 64 characters, in quotes where they are all digits", example });
+    .meta({ what: description, mustBe: "1 to 64 characters, in quotes where they are all digits", example });
 
 const paper = section({
-  sheetsPerTree: whole(
+  sheetsPerTree: integerSetting(
     1,
     1_000_000,
     8333,
@@ -57,7 +73,7 @@ const paper = section({
     example: "Conservatree",
   }),
 });
-/** Also those that the list has under another name today. */
+/** Says whether a time zone name is valid. Accepts old names that the IANA list has since replaced. */
 function isTimeZone(name: string): boolean {
   try {
     return new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone !== "";
@@ -66,17 +82,18 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-const notice = (what: string) => oneOf(["none", "info", "confirm"], "info", what);
+const noticeSetting = (description: string) =>
+  choiceSetting(["none", "info", "confirm"], "info", description);
 
 const messages = section({
-  printed: notice(
+  printed: noticeSetting(
     "How people are told that a job of theirs was printed, with its price, where they chose nothing themselves.",
   ),
-  refunded: notice("How they are told that a job stopped half-way and what went back."),
-  expired: notice("How they are told that a job was deleted because nobody fetched it in time."),
-  creditLow: notice("How they are told that their credit is low."),
-  refused: notice("How they are told that a document cannot be printed."),
-  lowCreditHundredths: whole(
+  refunded: noticeSetting("How they are told that a job stopped half-way and what went back."),
+  expired: noticeSetting("How they are told that a job was deleted because nobody fetched it in time."),
+  creditLow: noticeSetting("How they are told that their credit is low."),
+  refused: noticeSetting("How they are told that a document cannot be printed."),
+  lowCreditHundredths: integerSetting(
     0,
     1_000_000,
     50,
@@ -85,11 +102,11 @@ const messages = section({
 });
 
 const registration = section({
-  open: yes(
+  open: booleanSetting(
     false,
     "Whether people may make their own account, after a code sent to their mail address. It needs a mail server.",
   ),
-  domains: hostNames("Mail domains whose people may; none: those of every domain."),
+  domains: hostNamesSetting("Mail domains whose people may; none: those of every domain."),
   group: z
     .string()
     .trim()
@@ -104,7 +121,7 @@ const registration = section({
 });
 
 const visits = section({
-  open: yes(
+  open: booleanSetting(
     false,
     "Whether people without an account may print: they scan a code, send a document, pay, and print it with six digits.",
   ),
@@ -132,14 +149,14 @@ const visits = section({
 });
 
 const cutOff = section({
-  overdraftEachHundredths: whole(
+  overdraftEachHundredths: integerSetting(
     0,
     100_000,
     0,
     "How much somebody limited may print for beyond what is set aside for them here, in one outage; in hundredths of the currency unit.",
   ),
-  overdraftAllHundredths: whole(0, 10_000_000, 0, "How much all of them together may, at this box."),
-  unlimitedEachHundredths: whole(
+  overdraftAllHundredths: integerSetting(0, 10_000_000, 0, "How much all of them together may, at this box."),
+  unlimitedEachHundredths: integerSetting(
     0,
     10_000_000,
     10_000,
@@ -156,7 +173,7 @@ export const configSchema = section({
       mustBe: `a version up to ${configVersion}`,
       example: String(configVersion),
     }),
-  box: section({ name: name("What people call this box.", "quoin").default("quoin") }),
+  box: section({ name: nameSetting("What people call this box.", "quoin").default("quoin") }),
   currency: z
     .string()
     .refine((code) => Intl.supportedValuesOf("currency").includes(code))
@@ -171,37 +188,39 @@ export const configSchema = section({
     mustBe: "a name of the IANA list, such as Europe/Paris",
     example: "Europe/Paris",
   }),
-  names: hostNames(
+  names: hostNamesSetting(
     "What people type to reach a box, the same for all boxes: they answer to these names, their certificate is for them, and links, QR codes and printed addresses hold the first.",
   ),
-  language: oneOf(
+  language: choiceSetting(
     ["fr", "en"],
     "fr",
     "For people whose browser or terminal does not say which language they read.",
   ),
   listen: section({
-    http: listen("Where the pages and the API are served.", "127.0.0.1:8080").prefault("127.0.0.1:8080"),
-    https: listen(
+    http: listenSetting("Where the pages and the API are served.", "127.0.0.1:8080").prefault(
+      "127.0.0.1:8080",
+    ),
+    https: listenSetting(
       "Where they are served with TLS, as passwords want it; absent: nowhere.",
       "0.0.0.0:8443",
     ).optional(),
-    ipp: listen("Where jobs arrive over IPP.", "0.0.0.0:8631").prefault("0.0.0.0:8631"),
-    ipps: listen("Where jobs arrive over IPP with TLS; absent: nowhere.", "0.0.0.0:8632").optional(),
-    lpd: listen(
+    ipp: listenSetting("Where jobs arrive over IPP.", "0.0.0.0:8631").prefault("0.0.0.0:8631"),
+    ipps: listenSetting("Where jobs arrive over IPP with TLS; absent: nowhere.", "0.0.0.0:8632").optional(),
+    lpd: listenSetting(
       "Where old machines that know no IPP send jobs by LPD, to the queue they name; absent: nowhere. Who sent one is a mere name.",
       "0.0.0.0:515",
     ).optional(),
-    raw: listen(
+    raw: listenSetting(
       "Where old machines send documents as they are, to the default queue; absent: nowhere. Nothing says who sent one, so it waits until somebody claims it.",
       "0.0.0.0:9100",
     ).optional(),
-    announce: yes(
+    announce: booleanSetting(
       true,
       "Whether the box tells its own network that it is there, as quoin-XXXX.local; never where it listens for this machine alone.",
     ),
   }),
   people: section({
-    printFromAnywhere: yes(
+    printFromAnywhere: booleanSetting(
       false,
       "Whether people may print from their page outside the site's network, without the code on the printer's screen. Documents may then lie at a printer for others to take.",
     ),
@@ -227,7 +246,7 @@ export const configSchema = section({
         example: "[SCHOOL, school.example]",
         entry: { kind: "list" },
       }),
-    secondFactor: yes(
+    secondFactor: booleanSetting(
       false,
       "Whether people with a role need a second factor: a code of their authenticator app after the password. Until they set one up they may do what everybody may.",
     ),
@@ -236,7 +255,7 @@ export const configSchema = section({
   visits,
   mail,
   mailToPrint,
-  scans,
+  scans: scanSettings,
   spool,
   inspect,
   messages,
@@ -325,7 +344,7 @@ export const configSchema = section({
         mustBe: "the http:// or https:// address of a file",
         example: "https://files.school.example/quoin.update",
       }),
-    trialMinutes: whole(
+    trialMinutes: integerSetting(
       1,
       8,
       5,
@@ -333,7 +352,7 @@ export const configSchema = section({
     ),
   }),
   devices: section({
-    simulated: yes(
+    simulated: booleanSetting(
       false,
       "Whether simulated readers and keypads exist: for demonstrations and tests, never where people pay.",
     ),
@@ -350,8 +369,8 @@ export const configSchema = section({
     cards: z
       .array(
         z.strictObject({
-          name: simulated("Who holds it.", "Amélie"),
-          number: simulated("Its number.", "25F512BA"),
+          name: simulatedCardField("Who holds it.", "Amélie"),
+          number: simulatedCardField("Its number.", "25F512BA"),
         }),
       )
       .max(50)
@@ -378,7 +397,7 @@ export const configSchema = section({
   }),
   snmp,
   cluster: section({
-    listen: listen("Where the other boxes of its cluster reach this one.", "0.0.0.0:7443").prefault(
+    listen: listenSetting("Where the other boxes of its cluster reach this one.", "0.0.0.0:7443").prefault(
       "0.0.0.0:7443",
     ),
     address: z
@@ -390,7 +409,7 @@ export const configSchema = section({
         mustBe: "HOST or HOST:PORT",
         example: "10.2.0.11",
       }),
-    etcdPeers: listen("Where etcd hears the other boxes that decide.", "0.0.0.0:2380").prefault(
+    etcdPeers: listenSetting("Where etcd hears the other boxes that decide.", "0.0.0.0:2380").prefault(
       "0.0.0.0:2380",
     ),
     etcdAddress: z
@@ -402,11 +421,16 @@ export const configSchema = section({
         mustBe: "HOST:PORT",
         example: "10.2.0.11:2380",
       }),
-    standIn: yes(
+    standIn: booleanSetting(
       true,
       "Whether it decides by itself in the place of a main box that was not heard for 15 minutes. It needs etcd for that; and whoever takes a main box has the whole ledger in their hands.",
     ),
-    etcdClient: whole(1, 65_535, 2379, "The port of etcd for this box itself, on this machine alone."),
+    etcdClient: integerSetting(
+      1,
+      65_535,
+      2379,
+      "The port of etcd for this box itself, on this machine alone.",
+    ),
   }),
   cutOff,
   terminals: z
@@ -422,7 +446,11 @@ export const configSchema = section({
       entry: { kind: "list" },
     }),
   log: section({
-    level: oneOf(["debug", "info", "warn", "error"], "info", "The least important lines that are logged."),
+    level: choiceSetting(
+      ["debug", "info", "warn", "error"],
+      "info",
+      "The least important lines that are logged.",
+    ),
     syslog: z
       .string()
       .regex(/^((udp|tcp):\/\/)?([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\[[0-9A-Fa-f:]{2,45}\])(:\d{1,5})?$/)

@@ -1,28 +1,30 @@
-// Lists the settings of a box by their names, with how a value is written: for a form.
+// Lists a box's settings by name, each with what the settings form needs to show it.
 import { stringify } from "yaml";
-import { defaults } from "./load.ts";
-import { valueAt } from "./problems.ts";
-import type { Entry, SettingDescription } from "./entries.ts";
-import { configSchema } from "./schema.ts";
-import { durationText, sizeText } from "./values.ts";
-import { explained, fieldsOf, type Path, pathText } from "./walk.ts";
 import type { z } from "zod";
+import type { SettingDescription, ValueKind } from "./entries.ts";
+import { defaultConfig } from "./load.ts";
+import { valueAt } from "./problems.ts";
+import { configSchema } from "./schema.ts";
+import { formatDuration, formatSize } from "./values.ts";
+import { fieldsOf, findDescription, formatSettingPath, type Path } from "./walk.ts";
 
 export interface Setting extends Required<Pick<SettingDescription, "what" | "mustBe" | "example" | "entry">> {
-  /** "spool.holdHours" */
+  /** The full name, such as "spool.holdHours". */
   readonly name: string;
-  /** "spool"; "" for those at the top. */
+  /** The section's name, such as "spool"; empty for top-level settings. */
   readonly section: string;
   readonly path: Path;
   readonly secret: boolean;
-  /** Default as a person writes it; "" where there is none. */
+  /** The default, formatted as a person would write it; empty if there is none. */
   readonly standard: string;
 }
 
-const text: Entry = { kind: "text" };
+const textEntry: ValueKind = { kind: "text" };
 
-/** Settings that a school changes first, in the order of the form; all others are folded away there. */
-export const usualSettings: readonly string[] = [
+/**
+ * The settings that a school usually changes first, in the order of the form. The form collapses all others.
+ */
+export const commonSettings: readonly string[] = [
   "box.name",
   "names",
   "language",
@@ -38,10 +40,11 @@ export const usualSettings: readonly string[] = [
 ];
 
 /**
- * Settings in effect at once: their readers take them from the running `config` each time, or are told by `follow`. All others are read when the
- * box starts: where it listens, how much it holds, its currency and time zone.
+ * Settings that take effect without a restart: the code reads them from the running `config` each time, or is
+ * notified through `follow`. All others, such as listen addresses, storage limits, currency and time zone,
+ * are read at startup.
  */
-export const takenAtOnce: ReadonlySet<string> = new Set([
+export const liveSettingNames: ReadonlySet<string> = new Set([
   "terminals",
   "devices.cctalkPin",
   "box.name",
@@ -82,41 +85,41 @@ export const takenAtOnce: ReadonlySet<string> = new Set([
   "messages.lowCreditHundredths",
 ]);
 
-/** The form of the file cannot be chosen. */
-const isChosen = (name: string): boolean => name !== "version";
+/** The file's format version is not a setting that people can edit. */
+const isEditable = (name: string): boolean => name !== "version";
 
-export const settings: readonly Setting[] = leaves(configSchema, []);
+export const settings: readonly Setting[] = listSettings(configSchema, []);
 
-function leaves(section: z.ZodType, path: Path): Setting[] {
+function listSettings(section: z.ZodType, path: Path): Setting[] {
   return Object.entries(fieldsOf(section) ?? {}).flatMap(([step, schema]) => {
-    const here = [...path, step];
-    if (fieldsOf(schema) !== undefined) return leaves(schema, here);
-    const about = explained(schema);
-    if (about === undefined || !isChosen(pathText(here))) return [];
-    const { what, mustBe, example, entry = text, secret = false } = about;
-    const standard = writtenText(valueAt(defaults, here), entry);
+    const settingPath = [...path, step];
+    if (fieldsOf(schema) !== undefined) return listSettings(schema, settingPath);
+    const description = findDescription(schema);
+    if (description === undefined || !isEditable(formatSettingPath(settingPath))) return [];
+    const { what, mustBe, example, entry = textEntry, secret = false } = description;
+    const defaultText = formatSettingValue(valueAt(defaultConfig, settingPath), entry);
     return [
       {
-        name: pathText(here),
-        section: pathText(path),
-        path: here,
+        name: formatSettingPath(settingPath),
+        section: formatSettingPath(path),
+        path: settingPath,
         what,
         mustBe,
         example,
         entry,
         secret,
-        standard,
+        standard: defaultText,
       },
     ];
   });
 }
 
-/** A value as a person writes it. */
-export function writtenText(value: unknown, entry: Entry): string {
+/** Formats a value as a person would write it in a settings file. */
+export function formatSettingValue(value: unknown, entry: ValueKind): string {
   if (value === undefined || value === null) return "";
   if (entry.kind === "list") return Array.isArray(value) && value.length === 0 ? "" : stringify(value).trim();
-  if (typeof value === "number" && entry.kind === "size") return sizeText(value);
-  if (typeof value === "number" && entry.kind === "duration") return durationText(value, entry.unit);
+  if (typeof value === "number" && entry.kind === "size") return formatSize(value);
+  if (typeof value === "number" && entry.kind === "duration") return formatDuration(value, entry.unit);
   if (typeof value === "object" && "host" in value && "port" in value) {
     const host = String(value.host);
     return `${host.includes(":") ? `[${host}]` : host}:${String(value.port)}`;

@@ -1,13 +1,18 @@
-// Settings for reading printers by SNMP: by a community, or as a user of version 3.
+// Settings for reading printers over SNMP, with a community string or as an SNMPv3 user.
 import { z } from "zod";
-import { oneOf, section, whole } from "./entries.ts";
+import { choiceSetting, integerSetting, section } from "./entries.ts";
 
-const snmpPassword = (what: string) =>
+const snmpPassword = (description: string) =>
   z
     .string()
     .regex(/^(.{8,64})?$/)
     .default("")
-    .meta({ what, mustBe: "8 to 64 characters, or empty", example: "correct horse", secret: true });
+    .meta({
+      what: description,
+      mustBe: "8 to 64 characters, or empty",
+      example: "correct horse",
+      secret: true,
+    });
 
 export const snmp = section({
   community: z.string().min(1).max(64).default("public").meta({
@@ -16,13 +21,13 @@ export const snmp = section({
     example: "public",
     secret: true,
   }),
-  port: whole(1, 65_535, 161, "The port on which they answer."),
+  port: integerSetting(1, 65_535, 161, "The port on which they answer."),
   user: z.string().max(32).default("").meta({
     what: "The user as whom printers are read that speak SNMP version 3, unless a printer has one of its own; empty: by the community.",
     mustBe: "up to 32 characters",
     example: "quoin",
   }),
-  authentication: oneOf(
+  authentication: choiceSetting(
     ["sha256", "sha1", "md5"],
     "sha256",
     "How that user signs, as it is set in the printers.",

@@ -1,31 +1,41 @@
 // Settings of the spool and of the inspection of documents.
 import { z } from "zod";
-import { bytes, duration, GiB, MiB, name, oneOf, section, whole, yes } from "./entries.ts";
+import {
+  booleanSetting,
+  choiceSetting,
+  durationSetting,
+  GiB,
+  integerSetting,
+  MiB,
+  nameSetting,
+  section,
+  sizeSetting,
+} from "./entries.ts";
 
 export const spool = section({
-  maxDocumentBytes: bytes(
+  maxDocumentBytes: sizeSetting(
     MiB,
     64 * GiB,
     2 * GiB,
     "One document, unpacked. A larger one is refused while it arrives.",
   ),
-  maxBytesPerPerson: bytes(MiB, 1024 * GiB, 4 * GiB, "What one person may have waiting on this box."),
-  maxBytes: bytes(MiB, 16_384 * GiB, 20 * GiB, "What may wait on this box in all."),
-  maxJobsPerPerson: whole(
+  maxBytesPerPerson: sizeSetting(MiB, 1024 * GiB, 4 * GiB, "What one person may have waiting on this box."),
+  maxBytes: sizeSetting(MiB, 16_384 * GiB, 20 * GiB, "What may wait on this box in all."),
+  maxJobsPerPerson: integerSetting(
     1,
     100_000,
     1000,
     "Jobs that one person, or one address where nobody is proven, may have waiting on this box.",
   ),
-  maxJobs: whole(1, 100_000, 50_000, "Jobs that may wait on this box in all."),
-  keepFreeBytes: bytes(
+  maxJobs: integerSetting(1, 100_000, 50_000, "Jobs that may wait on this box in all."),
+  keepFreeBytes: sizeSetting(
     0,
     1024 * GiB,
     GiB,
     "Left free on the disk for accounts, books and logs, which never fail because somebody prints.",
   ),
   secondCopyOn: z
-    .array(name("A box.", "box2"))
+    .array(nameSetting("A box.", "box2"))
     .max(20)
     .default([])
     .meta({
@@ -34,35 +44,41 @@ export const spool = section({
       example: "[box2]",
       entry: { kind: "list" },
     }),
-  holdHours: duration("h", 1, 8760, 24, "Time after which a held job that nobody released is deleted."),
-  keepPrintedHours: whole(
+  holdHours: durationSetting(
+    "h",
+    1,
+    8760,
+    24,
+    "Time after which a held job that nobody released is deleted.",
+  ),
+  keepPrintedHours: integerSetting(
     0,
     72,
     0,
     "Hours for which a printed document stays, encrypted, so that its sender can print it again; until then it counts in what they may have waiting. 0: it is destroyed at once.",
   ),
-  markSentTwice: yes(
+  markSentTwice: booleanSetting(
     true,
     "Whether a document that comes again within 30 seconds, from the same person, with the same title and options, is marked as sent twice. It then waits until its owner chooses it, also on a direct queue; a tracked queue prints it.",
   ),
 });
 
 export const inspect = section({
-  engine: oneOf(
+  engine: choiceSetting(
     ["auto", "poppler", "pdfium"],
     "auto",
     "Who looks into PDF files; auto: PDFium for small ones, poppler for large ones where it is installed.",
   ),
-  dpi: whole(20, 300, 50, "Resolution in which pages are looked at, in dots per inch."),
-  colorThreshold: whole(
+  dpi: integerSetting(20, 300, 50, "Resolution in which pages are looked at, in dots per inch."),
+  colorThreshold: integerSetting(
     0,
     254,
     24,
     "A pixel is coloured when its strongest and weakest of red, green and blue differ by more than this.",
   ),
-  colorPixels: whole(0, 1_000_000, 2, "More coloured pixels than this make a page a colour page."),
-  workers: whole(1, 16, 2, "Documents looked into at the same time."),
-  timeoutMs: duration(
+  colorPixels: integerSetting(0, 1_000_000, 2, "More coloured pixels than this make a page a colour page."),
+  workers: integerSetting(1, 16, 2, "Documents looked into at the same time."),
+  timeoutMs: durationSetting(
     "ms",
     1000,
     600_000,

@@ -1,6 +1,7 @@
-// Reads values that people write as text in a settings file or on the command line: sizes with a unit, host and port.
+// Reads values that people write as text in a settings file or on the command line: sizes with a unit, host
+// and port.
 
-const units: Readonly<Record<string, number>> = {
+const sizeUnits: Readonly<Record<string, number>> = {
   b: 1,
   kb: 1e3,
   mb: 1e6,
@@ -12,35 +13,41 @@ const units: Readonly<Record<string, number>> = {
   tib: 1024 ** 4,
 };
 
-/** Reads a whole number in quotes as that number. What is no such text comes back as it is, for the schema to judge. */
-export const wholeOf = (given: unknown): unknown =>
-  typeof given === "string" && /^\s*-?\d{1,15}\s*$/.test(given) ? Number(given) : given;
+/**
+ * Converts a quoted whole number to a number. Anything else is returned unchanged, for the schema to
+ * validate.
+ */
+export const coerceInteger = (input: unknown): unknown =>
+  typeof input === "string" && /^\s*-?\d{1,15}\s*$/.test(input) ? Number(input) : input;
 
-const answers: ReadonlyMap<unknown, boolean> = new Map([
+const booleanWords: ReadonlyMap<unknown, boolean> = new Map([
   ...["true", "yes", "on", "oui"].map((word) => [word, true] as const),
   ...["false", "no", "off", "non"].map((word) => [word, false] as const),
 ]);
 
-/** Reads "yes", "Off" or "true" in quotes as true or false. */
-export const yesOf = (given: unknown): unknown =>
-  typeof given === "string" ? (answers.get(given.trim().toLowerCase()) ?? given) : given;
+/** Converts a string such as "yes", "Off" or "true" to a boolean. */
+export const coerceBoolean = (input: unknown): unknown =>
+  typeof input === "string" ? (booleanWords.get(input.trim().toLowerCase()) ?? input) : input;
 
-/** Reads "2 GiB", "500 MB" or "1,5 Go" as bytes. What is no such text comes back as it is, for the schema to judge. */
-export function bytesOf(given: unknown): unknown {
+/**
+ * Converts "2 GiB", "500 MB" or "1,5 Go" to bytes. Anything else is returned unchanged, for the schema to
+ * validate.
+ */
+export function coerceBytes(input: unknown): unknown {
   const [, digits = "", unit = ""] =
-    typeof given === "string"
-      ? (/^(\d{1,15}(?:[.,]\d{1,3})?)\s*([kmgt]?i?)[bo]$/i.exec(given.trim()) ?? [])
+    typeof input === "string"
+      ? (/^(\d{1,15}(?:[.,]\d{1,3})?)\s*([kmgt]?i?)[bo]$/i.exec(input.trim()) ?? [])
       : [];
-  const factor = units[`${unit.toLowerCase()}b`];
+  const factor = sizeUnits[`${unit.toLowerCase()}b`];
   return digits === "" || factor === undefined
-    ? wholeOf(given)
+    ? coerceInteger(input)
     : Math.round(Number(digits.replace(",", ".")) * factor);
 }
 
 /** Writes a size with its unit: 2147483648 → "2 GiB", 50000000000 → "50 GB". */
-export function sizeText(size: number): string {
+export function formatSize(size: number): string {
   for (const unit of ["GiB", "MiB", "KiB", "GB", "MB"]) {
-    const factor = units[unit.toLowerCase()] ?? 1;
+    const factor = sizeUnits[unit.toLowerCase()] ?? 1;
     if (size >= factor && size % factor === 0) return `${size / factor} ${unit}`;
   }
   return `${size}`;
@@ -48,7 +55,7 @@ export function sizeText(size: number): string {
 
 export type TimeUnit = "ms" | "h";
 
-const times: Readonly<Record<string, number>> = {
+const msPerUnit: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1e3,
   min: 60e3,
@@ -58,31 +65,35 @@ const times: Readonly<Record<string, number>> = {
 };
 const longNames = /^(s|h|d|j)(?:ec|econds?|ours?|eures?|ays?)?$/;
 
-/** "90 s", "2 days", "1,5 h" → that many of the unit, where it comes out whole. What is no such text comes back as it is. */
-export const durationOf =
+/**
+ * Returns a function that converts "90 s", "2 days" or "1,5 h" to a number of `unit`. Anything else is
+ * returned unchanged, for the schema to validate.
+ */
+export const coerceDuration =
   (unit: TimeUnit) =>
-  (given: unknown): unknown => {
+  (input: unknown): unknown => {
     const [, digits = "", name = ""] =
-      typeof given === "string"
-        ? (/^(\d{1,12}(?:[.,]\d{1,3})?)\s*([a-z]{1,8})$/i.exec(given.trim()) ?? [])
+      typeof input === "string"
+        ? (/^(\d{1,12}(?:[.,]\d{1,3})?)\s*([a-z]{1,8})$/i.exec(input.trim()) ?? [])
         : [];
     const word = name.toLowerCase();
-    const factor = times[word] ?? times[longNames.exec(word)?.[1] ?? word.replace(/^minutes?$/, "min")];
-    if (digits === "" || factor === undefined) return wholeOf(given);
-    return (Number(digits.replace(",", ".")) * factor) / (times[unit] ?? 1);
+    const factor =
+      msPerUnit[word] ?? msPerUnit[longNames.exec(word)?.[1] ?? word.replace(/^minutes?$/, "min")];
+    if (digits === "" || factor === undefined) return coerceInteger(input);
+    return (Number(digits.replace(",", ".")) * factor) / (msPerUnit[unit] ?? 1);
   };
 
 /** Writes a time with its unit: 60000 ms → "1 min"; 24 h stays "24 h", 48 h is "2 d". */
-export function durationText(value: number, unit: TimeUnit): string {
-  const ms = value * (times[unit] ?? 1);
-  for (const [name, least] of [
+export function formatDuration(value: number, unit: TimeUnit): string {
+  const ms = value * (msPerUnit[unit] ?? 1);
+  for (const [name, minCount] of [
     ["d", 2],
     ["h", 1],
     ["min", 1],
     ["s", 1],
   ] as const) {
-    const factor = times[name] ?? 1;
-    if (ms >= least * factor && ms % factor === 0) return `${ms / factor} ${name}`;
+    const factor = msPerUnit[name] ?? 1;
+    if (ms >= minCount * factor && ms % factor === 0) return `${ms / factor} ${name}`;
   }
   return `${ms} ms`;
 }

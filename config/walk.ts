@@ -1,4 +1,4 @@
-// Walks the schema by the names of the settings: for the documentation, the problems and the suggestions.
+// Navigates the settings schema by path, for the documentation, error messages and name suggestions.
 import type { z } from "zod";
 import type { SettingDescription } from "./entries.ts";
 import { configSchema } from "./schema.ts";
@@ -14,42 +14,45 @@ interface Definition {
   readonly shape?: Readonly<Record<string, z.ZodType>>;
 }
 
-const definition = (schema: z.ZodType): Definition => schema.def as unknown as Definition;
+const definitionOf = (schema: z.ZodType): Definition => schema.def as unknown as Definition;
 
-/** Past defaults, optionals and transforms, down to what is written in the file. */
-function core(schema: z.ZodType): z.ZodType {
-  const { type, innerType, in: before, out } = definition(schema);
-  if (innerType !== undefined) return core(innerType);
-  if (type !== "pipe" || before === undefined || out === undefined) return schema;
-  return core(definition(before).type === "transform" ? out : before);
+/** Unwraps defaults, optionals and transforms, down to the schema of what is written in the file. */
+function unwrapSchema(schema: z.ZodType): z.ZodType {
+  const { type, innerType, in: input, out } = definitionOf(schema);
+  if (innerType !== undefined) return unwrapSchema(innerType);
+  if (type !== "pipe" || input === undefined || out === undefined) return schema;
+  return unwrapSchema(definitionOf(input).type === "transform" ? out : input);
 }
 
 /** The settings inside an object; undefined for anything else. */
 export const fieldsOf = (schema: z.ZodType): Readonly<Record<string, z.ZodType>> | undefined =>
-  definition(core(schema)).shape;
+  definitionOf(unwrapSchema(schema)).shape;
 
 /** Schema of a list's items; undefined for anything else. */
-export const itemOf = (schema: z.ZodType): z.ZodType | undefined => definition(core(schema)).element;
+export const itemOf = (schema: z.ZodType): z.ZodType | undefined =>
+  definitionOf(unwrapSchema(schema)).element;
 
-/** Finds a setting's description: the one nearest to the outside, since `.meta()` comes last in the schema. */
-export function explained(schema: z.ZodType): SettingDescription | undefined {
+/** Finds a setting's description. The outermost one wins, because `.meta()` is applied last. */
+export function findDescription(schema: z.ZodType): SettingDescription | undefined {
   const meta = schema.meta() as Partial<SettingDescription> | undefined;
   if (meta?.what !== undefined && meta.mustBe !== undefined && meta.example !== undefined)
     return meta as SettingDescription;
-  const { innerType } = definition(schema);
-  return innerType === undefined ? undefined : explained(innerType);
+  const { innerType } = definitionOf(schema);
+  return innerType === undefined ? undefined : findDescription(innerType);
 }
 
-/** Finds the schema of the setting at a path; undefined: there is no such setting. */
-export function at(path: Path, from: z.ZodType = configSchema): z.ZodType | undefined {
+/** Finds the schema of the setting at a path, or undefined if there is no such setting. */
+export function schemaAt(path: Path, from: z.ZodType = configSchema): z.ZodType | undefined {
   const [step, ...rest] = path;
   if (step === undefined) return from;
   const next = typeof step === "number" ? itemOf(from) : fieldsOf(from)?.[step];
-  return next === undefined ? undefined : at(rest, next);
+  return next === undefined ? undefined : schemaAt(rest, next);
 }
 
-/** Writes a path as administrators read it, counted from one: terminals, 0, name → "terminals[1].name". */
-export const pathText = (path: Path): string =>
+/**
+ * Formats a path for administrators, counting list items from one: terminals, 0, name → "terminals[1].name".
+ */
+export const formatSettingPath = (path: Path): string =>
   path.reduce<string>(
     (text, step) =>
       typeof step === "number" ? `${text}[${step + 1}]` : text === "" ? step : `${text}.${step}`,

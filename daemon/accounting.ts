@@ -1,4 +1,5 @@
-// The only way to the replicated state: propose a command, ask a query, follow the changes. Small and generic on purpose.
+// The only interface to the replicated state: execute a command, run a query, or subscribe to changes. It is
+// deliberately small and generic.
 import {
   AmbiguousOutcome,
   type DecidedOutcome,
@@ -9,7 +10,7 @@ import {
   StoreUnavailable,
 } from "../cluster/index.ts";
 import type { Account } from "./domain/account.ts";
-import type { Engine } from "./domain/conversion.ts";
+import type { ConversionEngine } from "./domain/conversion.ts";
 import { defined } from "./domain/defined.ts";
 import type { BoxId, JobId, UserId } from "./domain/ids.ts";
 import type { Job } from "./domain/job.ts";
@@ -23,13 +24,13 @@ import type { Command, CommandName, Outcome } from "./state/commands.ts";
 import { type EndedJob, JobIndex } from "./state/job-index.ts";
 import { keys, type OutboxRow, type Records } from "./state/keys.ts";
 import { People } from "./state/people.ts";
-import { answer, type Answer, type Query, type QueryName } from "./state/queries.ts";
+import { type Answer, answerQuery, type Query, type QueryName } from "./state/queries.ts";
 import type { StateReader } from "./state/reader.ts";
-import { recordsOf } from "./state/records.ts";
+import { createRecordReader } from "./state/records.ts";
 
-/** Change of the state, in the order of commits. A closed union. */
+/** A change to the replicated state. Subscribers receive these in commit order. */
 export type Fact =
-  /** Change of a job; `before`: its former owner, where that is another one. */
+  /** A job changed. `before` is its previous owner, set only if the owner changed. */
   | {
       readonly kind: "job";
       readonly revision: number;
@@ -38,90 +39,105 @@ export type Fact =
       readonly before?: UserId;
     }
   | { readonly kind: "config"; readonly revision: number }
-  /** A box came, went, or is another than it was. */
+  /** A box was added to the cluster, removed or changed. */
   | { readonly kind: "boxes"; readonly revision: number }
-  /** A user got a message, or confirmed one; or an order of theirs changed. */
+  /** A user received or confirmed a message, or one of their print-room orders changed. */
   | { readonly kind: "message"; readonly revision: number; readonly user: UserId }
-  /** Rows for the ledger were left in the outbox. `users`: those whose account or jobs they tell of. */
+  /** Ledger rows were added to the outbox. `users` are the users whose accounts or jobs the rows concern. */
   | { readonly kind: "rows"; readonly revision: number; readonly users: ReadonlySet<UserId> };
 
 export interface Accounting {
   /**
-   * Commits, then answers. A refusal too is answered only after the keys it read were compared. `shown`: the token of the browser it was asked for
-   * with, which is never kept. Throws Fault store-unavailable or store-ambiguous.
+   * Commits a command and returns its outcome. Even a refusal is returned only after checking that the keys
+   * it read are unchanged. `browserToken` is the token of the requesting browser and is never stored. Throws
+   * a store-unavailable or store-ambiguous Fault.
    */
-  execute<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>>;
-  /** Answers a query at once, from this box's projection. */
+  execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>>;
+  /** Answers a query synchronously from this box's copy of the state. */
   query<N extends QueryName>(query: Query<N>): Answer<N>;
-  /** Every fact committed from now on. The answer stops the calls. `tell` must not throw and must not wait. */
-  follow(tell: (fact: Fact) => void): () => void;
-  /** Rows not yet in the ledger, oldest first, with the revision they were committed at. Reads the whole outbox. */
+  /**
+   * Calls `listener` for every change committed from now on, and returns an unsubscribe function. The
+   * listener must not throw or block.
+   */
+  follow(listener: (fact: Fact) => void): () => void;
+  /**
+   * Rows not yet in the ledger, oldest first, with the revision they were committed at. Reads the whole
+   * outbox.
+   */
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
 }
 
-/** Adds this browser's token to all requests. */
-export const shownWith = (accounting: Accounting, shown: string): Accounting => ({
-  execute: (command) => accounting.execute(command, shown),
+/** Wraps `accounting` so that every command carries the given browser token. */
+export const withBrowserToken = (accounting: Accounting, browserToken: string): Accounting => ({
+  execute: (command) => accounting.execute(command, browserToken),
   query: (query) => accounting.query(query),
-  follow: (tell) => accounting.follow(tell),
+  follow: (listener) => accounting.follow(listener),
   rows: (limit) => accounting.rows(limit),
   get revision() {
     return accounting.revision;
   },
 });
 
-/** A row on its way to the ledger. */
+/** A row in the outbox, waiting to be written to the ledger. */
 export interface WaitingRow {
   readonly row: Row;
   readonly revision: number;
-  /** Its place among the rows of that revision. */
+  /** The row's position among the rows of its revision. */
   readonly index: number;
 }
 
-/** Rows of the outbox looked at before others get their turn: some 10 ms. */
-const lookedAtAtOnce = 2_000;
-/** Records a trim looks at before others get their turn: each is parsed, and the ledger is asked for the old ones. Some 30 ms. */
-const judgedAtOnce = 1_000;
-/** Keys written by one trim; far below the engine's limit of operations. */
-const trimAtOnce = 256;
+/** Outbox rows to scan before yielding to the event loop (about 10 ms). */
+const outboxScanBatchSize = 2_000;
+/**
+ * Records a trim checks before yielding to the event loop (about 30 ms: each is parsed, and old ones are
+ * looked up in the ledger).
+ */
+const trimScanBatchSize = 1_000;
+/** Keys deleted per transaction, far below the store's limit on operations. */
+const deleteBatchSize = 256;
 
-/** Longest wait for a copy that lags behind an answer, and the interval of looks: the client reads the copy next. */
-const copyLagsMs = 2_000;
-const lookEveryMs = 50;
+/**
+ * How long to wait for the local copy to catch up with a commit, and how often to poll it. The client is
+ * likely to read the copy next.
+ */
+const maxReplicaLagMs = 2_000;
+const pollIntervalMs = 50;
 
-/** Records that are kept for a while only. */
+/** Key prefixes of records that expire. */
 type TrimmedPrefix =
   | ("/k/receipt/" | "/q/lock/" | "/q/session/" | "/q/delegation/" | "/q/account/" | "/q/allowance/")
   | ("/q/payment/" | "/q/paid/" | "/q/refund/" | "/q/user/" | "/q/order/")
   | ("/q/token/" | "/q/linked/" | "/q/usage/");
 
-/** Records of which a part is kept for a while only. */
+/** Key prefixes of records in which only some parts expire. */
 type AmendedPrefix = "/q/message/" | "/q/erased/";
 
 export interface AccountingDeps {
-  /** This one, where there are others. */
+  /** This box's id, if it is part of a cluster. */
   readonly box?: BoxId;
   readonly replica: FollowedProjection;
-  /** ms since 1970. */
+  /** The current time in ms since 1970. */
   readonly now: () => number;
-  /** Converters of this box. Absent: none. */
-  readonly engines?: readonly Engine[];
-  /** Domains whose users are known here by a name with its domain. Absent: any. */
+  /** The document converters installed on this box. Defaults to none. */
+  readonly engines?: readonly ConversionEngine[];
+  /** The domains accepted in domain-qualified user names. Defaults to any domain. */
   readonly domains?: Domains;
   /** Throws Unavailable when nothing was written, Ambiguous when the outcome is unknown. */
-  readonly propose: (command: Command, shown?: string) => Promise<DecidedOutcome<Outcome>>;
-  /** Waits for a copy that may lag. */
+  readonly propose: (command: Command, browserToken?: string) => Promise<DecidedOutcome<Outcome>>;
+  /** Sleeps between polls while the local copy catches up. */
   readonly sleep?: (ms: number) => Promise<void>;
-  /** Store for trimming; only where it is at hand. */
+  /** The store, needed to delete expired records. Set only on boxes with direct access to it. */
   readonly store?: Pick<StateStore, "commit">;
 }
 
-/** {@link Accounting} over this box's copy of the state, with the indexes of jobs and users that queries need. */
+/**
+ * {@link Accounting} over this box's copy of the state, with the indexes of jobs and users that queries need.
+ */
 export class BoxAccounting implements Accounting {
   readonly #deps: AccountingDeps;
   readonly #index: JobIndex;
-  readonly #followers = new Set<(fact: Fact) => void>();
+  readonly #listeners = new Set<(fact: Fact) => void>();
   readonly #unfollow: () => void;
   readonly #reader: StateReader;
   readonly #people: People;
@@ -136,7 +152,7 @@ export class BoxAccounting implements Accounting {
     this.#applied = deps.replica.revision;
     for (const { value } of deps.replica.scan("/q/job/")) this.#index.put(JSON.parse(value));
     for (const _ of deps.replica.scan("/k/row/")) this.#rowsWaiting++;
-    const records = recordsOf(deps.replica);
+    const records = createRecordReader(deps.replica);
     const people = new People(records);
     this.#people = people;
     this.#reader = {
@@ -154,11 +170,11 @@ export class BoxAccounting implements Accounting {
     this.#unfollow = deps.replica.follow((changes) => this.#apply(changes));
   }
 
-  async execute<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>> {
+  async execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>> {
     try {
-      const { outcome, revision } = await this.#deps.propose(command as Command, shown);
-      // A refusal changed nothing that could be looked for.
-      if (!isRefusal(outcome)) await this.#reached(revision);
+      const { outcome, revision } = await this.#deps.propose(command as Command, browserToken);
+      // A refusal writes nothing, so there is no revision to wait for.
+      if (!isRefusal(outcome)) await this.#waitForRevision(revision);
       return outcome as Outcome<N>;
     } catch (error) {
       if (error instanceof StoreUnavailable)
@@ -170,19 +186,19 @@ export class BoxAccounting implements Accounting {
   }
 
   query<N extends QueryName>(query: Query<N>): Answer<N> {
-    return answer(query, this.#reader);
+    return answerQuery(query, this.#reader);
   }
 
-  follow(tell: (fact: Fact) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  follow(listener: (fact: Fact) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   rows(limit: number): readonly WaitingRow[] {
-    return [...this.#deps.replica.scan("/k/row/")].map(waitingRow).sort(inOrder).slice(0, limit);
+    return [...this.#deps.replica.scan("/k/row/")].map(toWaitingRow).sort(byCommitOrder).slice(0, limit);
   }
 
-  /** Reads all users, so that lists of them answer at once; others work in between. */
+  /** Indexes all users so that user lists are fast, yielding to the event loop as it goes. */
   learnPeople(breathe: () => Promise<void>): Promise<void> {
     return this.#people.preload(breathe, { aborted: () => this.#closed });
   }
@@ -193,44 +209,45 @@ export class BoxAccounting implements Accounting {
   }
 
   /**
-   * Rows on their way to the ledger, oldest first, in batches of `atOnce` rows or as many more as its last revision has. The outbox is read
-   * once, whatever its length, and others work in between; later rows are left for the next time. `after`: of later revisions only.
+   * Yields the outbox rows with a revision above `after`, oldest first, in batches of `batchSize` (larger if
+   * needed to keep a revision together). It scans the outbox once, yielding to the event loop; rows added
+   * meanwhile are left for the next call.
    */
   async *outbox(
-    atOnce: number,
+    batchSize: number,
     breathe: () => Promise<void>,
     after = 0,
   ): AsyncGenerator<readonly WaitingRow[]> {
     const { replica: projection } = this.#deps;
     const upTo = projection.revision;
-    const places: Pick<KeyValue, "key" | "revision">[] = [];
+    const entries: Pick<KeyValue, "key" | "revision">[] = [];
     for (const { key, revision } of projection.scan("/k/row/")) {
       if (revision > upTo || revision <= after) continue;
-      places.push({ key, revision });
-      if (places.length % lookedAtAtOnce === 0) await breathe();
+      entries.push({ key, revision });
+      if (entries.length % outboxScanBatchSize === 0) await breathe();
     }
-    places.sort((a, b) => a.revision - b.revision);
-    for (let start = 0, end = 0; start < places.length; start = end) {
-      end = Math.min(start + atOnce, places.length);
-      while (places[end] && places[end]?.revision === places[end - 1]?.revision) end++;
-      yield places
+    entries.sort((a, b) => a.revision - b.revision);
+    for (let start = 0, end = 0; start < entries.length; start = end) {
+      end = Math.min(start + batchSize, entries.length);
+      while (entries[end] && entries[end]?.revision === entries[end - 1]?.revision) end++;
+      yield entries
         .slice(start, end)
         .flatMap(({ key }) => {
           const found = projection.get(key);
-          return found ? waitingRow(found) : [];
+          return found ? toWaitingRow(found) : [];
         })
-        .sort(inOrder);
+        .sort(byCommitOrder);
     }
   }
 
   /** Removes rows from the outbox that are durable in the ledger. */
   async trimRows(rows: readonly Pick<WaitingRow, "row" | "revision">[]): Promise<void> {
-    await this.#forget(rows.map(({ row, revision }) => ({ key: keys.row(row.id), revision })));
+    await this.#deleteRecords(rows.map(({ row, revision }) => ({ key: keys.row(row.id), revision })));
   }
 
   /**
-   * Forgets the records under a prefix that are `stale`; `name` is what follows the prefix.
-   * Others work in between, and a record that changes then is left for the next time.
+   * Deletes the records under `prefix` for which `stale` returns true; `name` is the key without the prefix.
+   * The scan yields to the event loop, and a record that changes meanwhile is left for the next call.
    */
   async trim<P extends TrimmedPrefix>(
     prefix: P,
@@ -238,15 +255,15 @@ export class BoxAccounting implements Accounting {
     breathe: () => Promise<void>,
   ): Promise<number> {
     const old: Pick<KeyValue, "key" | "revision">[] = [];
-    let judged = 0;
+    let checked = 0;
     for (const { key, value, revision } of this.#deps.replica.scan(prefix)) {
       if (stale(JSON.parse(value), key.slice(prefix.length), revision)) old.push({ key, revision });
-      if (++judged % judgedAtOnce === 0) await breathe();
+      if (++checked % trimScanBatchSize === 0) await breathe();
     }
-    return this.#forget(old);
+    return this.#deleteRecords(old);
   }
 
-  /** Changes records that are kept for a while only: `change` answers the record as it is to be, or undefined to delete it. */
+  /** Rewrites the records under `prefix`. `change` returns the new record, or undefined to delete it. */
   async amend<P extends AmendedPrefix>(
     prefix: P,
     change: (record: Records[P]) => Records[P] | undefined,
@@ -264,25 +281,25 @@ export class BoxAccounting implements Accounting {
     return amended;
   }
 
-  /** Forgets titles of ended jobs that clients could still ask for. */
+  /** Erases the titles of ended jobs that are still cached for clients. */
   forgetTitles(isOver: (ended: EndedJob) => boolean): void {
     this.#index.forgetTitles(isOver);
   }
 
-  async #forget(records: readonly Pick<KeyValue, "key" | "revision">[]): Promise<number> {
+  async #deleteRecords(records: readonly Pick<KeyValue, "key" | "revision">[]): Promise<number> {
     const { store } = this.#deps;
     if (!store)
       throw new Fault("store-unavailable", "only a box that keeps the store forgets", { retry: "never" });
-    let forgotten = 0;
-    for (let i = 0; i < records.length; i += trimAtOnce) {
-      const compares = records.slice(i, i + trimAtOnce).map(({ key, revision }) => ({ key, revision }));
+    let deleted = 0;
+    for (let i = 0; i < records.length; i += deleteBatchSize) {
+      const compares = records.slice(i, i + deleteBatchSize).map(({ key, revision }) => ({ key, revision }));
       const answer = await store.commit({
         compares,
         writes: compares.map(({ key }) => ({ key, value: undefined })),
       });
-      if (answer.committed) forgotten += compares.length;
+      if (answer.committed) deleted += compares.length;
     }
-    return forgotten;
+    return deleted;
   }
 
   /** Lists every account of money with its current balance. */
@@ -303,19 +320,19 @@ export class BoxAccounting implements Accounting {
     for (const { resolve } of this.#waiting.splice(0)) resolve();
   }
 
-  /** Resolves once the index and the followers have seen `revision`, or the copy lags behind it for long. */
-  async #reached(revision: number): Promise<void> {
+  /** Resolves once the index and the subscribers have seen `revision`, or after a timeout. */
+  async #waitForRevision(revision: number): Promise<void> {
     const { sleep, replica } = this.#deps;
     if (this.#applied >= revision || replica.revision >= revision || this.#closed) return;
-    const told = new Promise<void>((resolve) => this.#waiting.push({ revision, resolve }));
-    if (!sleep) return told;
-    // A revision that changed nothing which is shown here is not told of: the copy is looked at as well.
+    const applied = new Promise<void>((resolve) => this.#waiting.push({ revision, resolve }));
+    if (!sleep) return applied;
+    // Revisions that touch no key in this copy trigger no notification, so poll the copy's revision too.
     for (
       let waitedMs = 0;
-      waitedMs < copyLagsMs && replica.revision < revision && !this.#closed;
-      waitedMs += lookEveryMs
+      waitedMs < maxReplicaLagMs && replica.revision < revision && !this.#closed;
+      waitedMs += pollIntervalMs
     )
-      if (await Promise.race([told.then(() => true), sleep(lookEveryMs)])) return;
+      if (await Promise.race([applied.then(() => true), sleep(pollIntervalMs)])) return;
   }
 
   #apply({ revision, changes }: RevisionChanges): void {
@@ -323,50 +340,50 @@ export class BoxAccounting implements Accounting {
       .filter((change) => change.key.startsWith("/k/row/") && change.value !== undefined)
       .map((change) => JSON.parse(change.value as string) as Row);
     for (const { key, value } of changes) {
-      // Ids of rows are derived from their acts: one is never written over another.
+      // Row ids are derived from their commands and never overwritten, so every write is a new row.
       if (key.startsWith("/k/row/")) this.#rowsWaiting += value === undefined ? -1 : 1;
       else if (key.startsWith("/q/job/"))
-        this.#jobChanged(revision, key.slice("/q/job/".length) as JobId, value, rows);
+        this.#applyJobChange(revision, key.slice("/q/job/".length) as JobId, value, rows);
       else if (key.startsWith("/q/order/") && value !== undefined)
-        this.#tell({ kind: "message", revision, user: (JSON.parse(value) as PrintRoomOrder).user });
+        this.#notify({ kind: "message", revision, user: (JSON.parse(value) as PrintRoomOrder).user });
       else if (key.startsWith("/q/message/"))
-        this.#tell({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
-      else if (key.startsWith("/q/box/")) this.#tell({ kind: "boxes", revision });
-      else if (key === "/q/config") this.#tell({ kind: "config", revision });
+        this.#notify({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
+      else if (key.startsWith("/q/box/")) this.#notify({ kind: "boxes", revision });
+      else if (key === "/q/config") this.#notify({ kind: "config", revision });
       else if (value !== undefined || key.startsWith("/q/user/")) this.#people.changed(key);
     }
-    if (rows.length > 0) this.#tell({ kind: "rows", revision, users: usersOf(rows) });
+    if (rows.length > 0) this.#notify({ kind: "rows", revision, users: usersOf(rows) });
     this.#applied = revision;
-    // Answers come from several boxes, and not in the order of their revisions.
-    for (const waiting of this.#waiting.filter((one) => one.revision <= revision)) {
+    // Outcomes arrive from several boxes, so the waiters are not sorted by revision.
+    for (const waiting of this.#waiting.filter((waiter) => waiter.revision <= revision)) {
       this.#waiting.splice(this.#waiting.indexOf(waiting), 1);
       waiting.resolve();
     }
   }
 
-  #jobChanged(revision: number, id: JobId, value: string | undefined, rows: readonly Row[]): void {
+  #applyJobChange(revision: number, id: JobId, value: string | undefined, rows: readonly Row[]): void {
     if (value !== undefined) {
       const job = JSON.parse(value) as Job;
       const before = this.#index.put(job);
-      this.#tell({ kind: "job", revision, job, ended: false, ...defined({ before }) });
+      this.#notify({ kind: "job", revision, job, ended: false, ...defined({ before }) });
       return;
     }
     const row = rows.find((row) => row.kind === "job" && row.job === id);
     const job = this.#index.end(id, row?.kind === "job" ? row : undefined);
-    if (job) this.#tell({ kind: "job", revision, job, ended: true });
+    if (job) this.#notify({ kind: "job", revision, job, ended: true });
   }
 
-  #tell(fact: Fact): void {
-    for (const tell of this.#followers) tell(fact);
+  #notify(fact: Fact): void {
+    for (const listener of this.#listeners) listener(fact);
   }
 }
 
 const usersOf = (rows: readonly Row[]): ReadonlySet<UserId> =>
   new Set(rows.flatMap((row) => ("user" in row && row.user !== undefined ? [row.user] : [])));
 
-function waitingRow({ value, revision }: Pick<KeyValue, "value" | "revision">): WaitingRow {
+function toWaitingRow({ value, revision }: Pick<KeyValue, "value" | "revision">): WaitingRow {
   const { index, ...row } = JSON.parse(value) as OutboxRow;
   return { row: row as Row, revision, index };
 }
 
-const inOrder = (a: WaitingRow, b: WaitingRow): number => a.revision - b.revision || a.index - b.index;
+const byCommitOrder = (a: WaitingRow, b: WaitingRow): number => a.revision - b.revision || a.index - b.index;

@@ -1,85 +1,99 @@
-// The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing here decides anything.
-import type { RestoreInput } from "./domain/backup.ts";
-import { openOutgoing } from "./outgoing.ts";
-import { type ClockWatch, watchClock } from "./runtime/clock-watch.ts";
+// The composition root: builds one running box from its parts, in order, and stops them in reverse. Nothing
+// here decides anything.
+
 import { join } from "node:path";
-import about from "../package.json" with { type: "json" };
 import {
   type FollowedProjection,
-  restoring,
+  restoreEngine,
   StoreDamaged,
   StoreInUse,
   StoreUnavailable,
 } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
+import about from "../package.json" with { type: "json" };
 import { BoxAccounting } from "./accounting.ts";
-import { type Books, namelessAct, openBooks } from "./books/index.ts";
-import { type EngineAccess, keepReady, openEngineAccess, cutOffOf } from "./boxes/cut-off.ts";
+import { anonymizeActionId, type Books, openBooks } from "./books/index.ts";
+import { createLedgerReader } from "./books/ledger-reader.ts";
+import { LedgerReader } from "./books/reading.ts";
+import {
+  createCutOffStatus,
+  type EngineAccess,
+  openEngineAccess,
+  prefetchAllowances,
+} from "./boxes/cut-off.ts";
 import type { Decide, Engine } from "./boxes/engine.ts";
 import { openCluster, openEngine } from "./boxes/engine-start.ts";
-import { type TitleTexts, titleTexts, withOpenTitles } from "./boxes/open-titles.ts";
-import { keepTogether } from "./boxes/ledger-upkeep.ts";
+import { startLedgerReplication } from "./boxes/ledger-upkeep.ts";
+import { createTitleTexts, type TitleTexts, withOpenTitles } from "./boxes/open-titles.ts";
+import type { StartupCore } from "./core.ts";
+import type { RestoreInput } from "./domain/backup.ts";
 import { mayJudgeAge } from "./domain/clock-trust.ts";
 import { defined } from "./domain/defined.ts";
+import { errorMessage } from "./domain/error-message.ts";
 import type { BoxId } from "./domain/ids.ts";
 import {
+  abortRestore,
+  completeRestore,
+  listDeviceProblems,
+  prepareRestore,
+  type RestoreState,
+  recordRestore,
+  repeatErasuresAfterRestore,
+  restoreBox as restoreInto,
+  runPendingRestore,
+  startFeatures,
+} from "./features.ts";
+import { assertStoreNotLost, identifyBox, type MoneyMovement } from "./identity.ts";
+import { cannotListen, chooseListenAddresses, portsOf } from "./listen-addresses.ts";
+import { startLedgerMaintenance } from "./maintenance.ts";
+import { openOutgoing } from "./outgoing.ts";
+import { enginesOf, findConversionTools } from "./printing/documents/convert/engines.ts";
+import { startPrinting } from "./printing/start.ts";
+import {
+  recordNotices,
+  recordSettings,
+  recordSettingsChanges,
+  type SettingsRecord,
+} from "./recorded-settings.ts";
+import { createRestartControl, type RestartState } from "./restart-state.ts";
+import { createCatchUp } from "./runtime/catch-up.ts";
+import { systemClock } from "./runtime/clock.ts";
+import { type ClockWatch, watchClock } from "./runtime/clock-watch.ts";
+import { Fault, isFault } from "./runtime/faults.ts";
+import { makeDirectory } from "./runtime/files.ts";
+import type { HashCost } from "./runtime/hashing.ts";
+import { createLog, type Log, teeWithStderr } from "./runtime/log.ts";
+import { type LogFiles, openLogFiles } from "./runtime/log-files.ts";
+import { forwardLog } from "./runtime/log-forwarding.ts";
+import { endProcess } from "./runtime/machine.ts";
+import { Mailer } from "./runtime/mail/mailer.ts";
+import { growInLargeSteps } from "./runtime/memory.ts";
+import { newSalt, systemRandom, uuidv7 } from "./runtime/random.ts";
+import { openSecrets } from "./runtime/secrets.ts";
+import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
+import { TitleSeal } from "./runtime/title-seal.ts";
+import {
   type BoxSettings,
-  type Flags,
+  type ListenFlags,
   readSettings,
   type SettingProblem,
   undoSettings,
   zoneOf,
 } from "./settings.ts";
-import { cannotListen, placesOf, portsOf } from "./listen-addresses.ts";
-import {
-  deviceProblems,
-  giveUp,
-  prepareIn,
-  recordRestore,
-  repeatErasuresAfterRestore,
-  restoreBox as restoreInto,
-  type RestoreState,
-  restoreStateOf,
-  settle,
-  startFeatures,
-} from "./features.ts";
-import { identify, type MoneyMovement, refuseLostStore } from "./identity.ts";
-import { type RestartState, nextLife } from "./restart-state.ts";
-import type { HashCost } from "./runtime/hashing.ts";
-import { openSecrets } from "./runtime/secrets.ts";
-import { recordChanges, recordNotices, type SettingsRecord, recordSettings } from "./recorded-settings.ts";
-import { enginesOf, findMachine } from "./printing/documents/convert/engines.ts";
-import { startPrinting } from "./printing/start.ts";
-import { keepBooks } from "./maintenance.ts";
-import { systemClock } from "./runtime/clock.ts";
-import { Fault, isFault } from "./runtime/faults.ts";
-import { makeDirectory } from "./runtime/files.ts";
-import { andStderr, createLog, type Log } from "./runtime/log.ts";
-import { keepLog, type LogFiles } from "./runtime/log-files.ts";
-import { endProcess } from "./runtime/machine.ts";
-import { growInLargeSteps } from "./runtime/memory.ts";
-import { newSalt, systemRandom, uuidv7 } from "./runtime/random.ts";
-import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
-import { TitleSeal } from "./runtime/title-seal.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
 import type { Secrecy } from "./state/view.ts";
-import { forwardLog } from "./runtime/log-forwarding.ts";
-import { Reading } from "./books/reading.ts";
-import { Mailer } from "./runtime/mail/mailer.ts";
-import type { StartupCore } from "./core.ts";
-import { createLedgerReader } from "./books/ledger-reader.ts";
-import { createCatchUp } from "./runtime/catch-up.ts";
-import { errorMessage } from "./domain/error-message.ts";
 
-export interface BoxOptions extends Flags {
+export interface BoxOptions extends ListenFlags {
   readonly data: string;
   readonly config?: string;
-  /** Cheaper hashes of passwords for the boxes of tests. No flag, setting or variable leads here. */
+  /** Cheaper password hashing, for tests only. No flag, setting or environment variable sets it. */
   readonly hashCost?: HashCost;
 }
 
 export interface Box {
-  /** Resolves when the box can no longer promise anything, and must end: its disk failed under a commit, or the others are newer. */
+  /**
+   * Resolves when the box must exit: its disk failed during a commit, or the other boxes run a newer version.
+   */
   readonly failed: Promise<Error>;
   readonly ready: {
     readonly box: string;
@@ -88,11 +102,11 @@ export interface Box {
     readonly ipp: string;
     readonly ipps?: string;
   };
-  /** Text for the machine's console: the box has no administrator yet. */
+  /** Text for the machine's console while the box has no administrator. */
   readonly notice?: string;
-  /** Resolves when the box was asked to restart, which its caller does. */
+  /** Resolves when a restart was requested. The caller performs the restart. */
   readonly restartAsked: Promise<void>;
-  /** State that the next start begins with, so that the box keeps its addresses. */
+  /** State to pass to the next start, so that the box keeps its addresses. */
   readonly before: RestartState;
   stop(): Promise<void>;
 }
@@ -100,30 +114,30 @@ export interface Box {
 const { version } = about;
 const clock = systemClock;
 const random = systemRandom;
-const secrecyWith = (titles: TitleSeal): Secrecy => ({
+const createSecrecy = (titles: TitleSeal): Secrecy => ({
   salt: () => newSalt(random),
-  namelessAct,
+  namelessAct: anonymizeActionId,
   mark: (title) => titles.mark(title),
 });
 const newId = (): string => uuidv7(clock.now(), random);
 
 /**
- * Starts a box. A restore that the last run decided comes first. If the box cannot start with it, or with settings that were changed since
- * `before`, this is undone and reported: its console must stay within reach.
- * Throws Fault: config-invalid, data-in-use, data-damaged, store-unavailable, disk-full.
+ * Starts a box, first applying any restore that the previous run scheduled. If the restore, or settings
+ * changed since `before`, prevent the start, they are undone and reported, so that the console stays
+ * reachable. Throws Fault: config-invalid, data-in-use, data-damaged, store-unavailable, disk-full.
  */
 export async function startBox(options: BoxOptions, before?: RestartState): Promise<Box> {
   const { data } = options;
   await makeDirectory(data);
-  const lock = locked(data);
+  const lock = lockDataDirectory(data);
   try {
-    const restored = await restoreStateOf(data, before?.restore);
+    const restored = await runPendingRestore(data, before?.restore);
     try {
       return await startOnce(options, before, { restored });
     } catch (error) {
       const problem = errorMessage(error);
       if (restored.is === "proving")
-        return await startOnce(options, before, { restored: await giveUp(data, problem) });
+        return await startOnce(options, before, { restored: await abortRestore(data, problem) });
       if (!before || !isFault(error, "config-invalid") || !(await undoSettings(data, before.settings)))
         throw error;
       return await startOnce(options, before, { restored, undone: problem });
@@ -133,16 +147,19 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
   }
 }
 
-/** Locks the data directory against a restore during the start, and the reverse. */
-function locked(data: string): { release(): void } {
+/** Locks the data directory, so that a start and a restore cannot run at the same time. */
+function lockDataDirectory(data: string): { release(): void } {
   try {
-    return restoring.lock(data);
+    return restoreEngine.lock(data);
   } catch (error) {
-    throw explained(error);
+    throw toStartupFault(error);
   }
 }
 
-/** Result of a restore or new settings: `undone`: why the box could not start with them. */
+/**
+ * Result of applying a restore or new settings. `undone` says why the box could not start with the new
+ * settings.
+ */
 interface Outcome {
   readonly restored: RestoreState;
   readonly undone?: string;
@@ -159,12 +176,12 @@ async function startOnce(
     data: options.data,
     ...defined({ file: options.config }),
     flags: options,
-    judge: (config, running) => misfits(config, running, money),
+    judge: (config, running) => findSettingProblems(config, running, money),
     ...defined({ undone }),
   });
-  const kept = await keepLog(options.data);
+  const logFiles = await openLogFiles(options.data);
   const forwarding = forwardLog(settings.config, clock);
-  const log = createLog({ level: settings.config.log.level, sink: andStderr(kept, forwarding) });
+  const log = createLog({ level: settings.config.log.level, sink: teeWithStderr(logFiles, forwarding) });
   if (undone !== undefined)
     log.error("changed settings do not let the box start and were undone", { problem: undone });
   if (restored.is === "undone")
@@ -172,20 +189,20 @@ async function startOnce(
   const shutdown = createShutdown({ clock, log });
   shutdown.add("syslog", forwarding.stop);
   try {
-    const box = await build(options, { settings, money, kept, restored }, log, shutdown, before);
-    if (restored.is === "proving") await settle(options.data);
+    const box = await build(options, { settings, money, kept: logFiles, restored }, log, shutdown, before);
+    if (restored.is === "proving") await completeRestore(options.data);
     log.info("ready", box.ready);
     return box;
   } catch (error) {
     await shutdown.run("could not start");
-    throw explained(error);
+    throw toStartupFault(error);
   }
 }
 
 /** Restores a backup into the data directory of a stopped box. */
-export const restoreBox = (file: string, data: string, asked: RestoreInput): ReturnType<typeof restoreInto> =>
-  restoreInto(file, data, { engine: restoring, newId }, asked).catch((error: unknown) =>
-    Promise.reject(explained(error)),
+export const restoreBox = (file: string, data: string, input: RestoreInput): ReturnType<typeof restoreInto> =>
+  restoreInto(file, data, { engine: restoreEngine, newId }, input).catch((error: unknown) =>
+    Promise.reject(toStartupFault(error)),
   );
 
 type StartParts = {
@@ -202,9 +219,9 @@ async function build(
   shutdown: Shutdown,
   before?: RestartState,
 ): Promise<Box> {
-  const { settings, money, kept, restored } = parts;
+  const { settings, money, kept: logFiles, restored } = parts;
   const { data } = options;
-  const next = nextLife(clock);
+  const next = createRestartControl(clock);
   const {
     core: base,
     engine,
@@ -216,9 +233,9 @@ async function build(
   const { box, config, accounting, secrets } = base;
   const keys = secrets.fingerprints;
   await repeatErasuresAfterRestore(base);
-  keepRecorded(engine, settings, { ...base, keys });
-  const printing = await startPrinting({ ...base, ...secrets, ...othersOf(engine), books: ledger.books });
-  shutdown.add("presence", keepReady(access, accounting, printing.spool, box));
+  recordSettingChanges(engine, settings, { ...base, keys });
+  const printing = await startPrinting({ ...base, ...secrets, ...peersOf(engine), books: ledger.books });
+  shutdown.add("presence", prefetchAllowances(access, accounting, printing.spool, box));
   const catchUp = createCatchUp([() => printing.arrivals.caughtUp(), () => ledger.keeper.caughtUp()], clock);
   const core: StartupCore = { ...base, catchUp };
   const cluster = await openCluster({
@@ -226,7 +243,7 @@ async function build(
     ...next.acts,
     engine,
     keys,
-    rename: renaming(settings, box),
+    rename: createRenamer(settings, box),
     isInUse: () => money.moved() || accounting.query({ name: "jobs" }).length > 0,
   });
   const { addresses, notice } = await startFeatures(core, {
@@ -235,18 +252,18 @@ async function build(
     ledger,
     printing,
     cluster,
-    logFiles: kept,
-    listen: placesOf(options, config, before?.ports),
+    logFiles,
+    listen: chooseListenAddresses(options, config, before?.ports),
     restart: next.acts.restart,
     restoring: {
       restored,
       restore: next.acts.restore,
       prepareRestore: (file, passphrase) =>
-        prepareIn(data, {
+        prepareRestore(data, {
           file,
           passphrase: async () => passphrase,
           newId,
-          engine: restoring,
+          engine: restoreEngine,
           breathe: () => clock.sleep(0),
         }),
     },
@@ -266,7 +283,7 @@ async function build(
   };
 }
 
-/** Opens the state, the ledger and the keys, and everything else that all features may use. */
+/** Opens the state, the ledger, the keys and the other services that all features share. */
 async function openCore(options: BoxOptions, { settings, money }: StartParts, log: Log, shutdown: Shutdown) {
   const { data } = options;
   const { config } = settings;
@@ -277,8 +294,16 @@ async function openCore(options: BoxOptions, { settings, money }: StartParts, lo
     log,
     shutdown,
   );
-  const box = await identify({ data, store: engine.replica, books, currency, money, newId, now: clock.now });
-  const secrets = await unlock(options, inUse, log);
+  const box = await identifyBox({
+    data,
+    store: engine.replica,
+    books,
+    currency,
+    money,
+    newId,
+    now: clock.now,
+  });
+  const secrets = await unlockSecrets(options, inUse, log);
   const watched: WatchedClock = {};
   const base = { data, box, config, clock, random, log, shutdown };
   const { accounting, access, keeper, verifier } = await openLedger(engine, {
@@ -290,12 +315,12 @@ async function openCore(options: BoxOptions, { settings, money }: StartParts, lo
     watched,
     keys: secrets.fingerprints,
   });
-  const isClockRight = ageJudge(watched, books);
+  const isClockRight = createClockCheck(watched, books);
   const time = await watchClock({ data, clock, log: log.child("clock") });
   shutdown.add("clock", () => time.stop());
   watched.time = time;
-  const reading = new Reading(join(data, "books.sqlite"), clock);
-  const reporting = new Reading(join(data, "books.sqlite"), clock);
+  const reading = new LedgerReader(join(data, "books.sqlite"), clock);
+  const reporting = new LedgerReader(join(data, "books.sqlite"), clock);
   shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
   const ledger = { books, keeper, verifier, reading };
   const mailer = new Mailer({ ...base, secrets, directory: join(data, "mail"), log: log.child("mail") });
@@ -311,7 +336,7 @@ async function openCore(options: BoxOptions, { settings, money }: StartParts, lo
     zone: zoneOf(config),
     accounting,
     books: createLedgerReader({ ...ledger, reporting, accounting, clock }),
-    cutOff: cutOffOf(access),
+    cutOff: createCutOffStatus(access),
     secrets,
     time,
     mailer,
@@ -320,13 +345,13 @@ async function openCore(options: BoxOptions, { settings, money }: StartParts, lo
   return { core, engine, access, ledger, failed, isClockRight };
 }
 
-/** Gives the box another name, as an administrator does in its console. */
-const renaming =
+/** Returns a function that renames the box through its settings, as the console does. */
+const createRenamer =
   (settings: BoxSettings, by: string) =>
   (name: string): ReturnType<BoxSettings["change"]> =>
     settings.change({ values: { "box.name": name }, by, at: clock.now() });
 
-function keepRecorded(
+function recordSettingChanges(
   { role }: Engine,
   settings: BoxSettings,
   parts: Omit<SettingsRecord, "newId"> & Pick<LedgerParts, "log" | "shutdown">,
@@ -334,30 +359,37 @@ function keepRecorded(
   const recorded = { ...parts, newId };
   const record = (changed: readonly string[]): ReturnType<typeof recordNotices> =>
     role === "alone" ? recordSettings(recorded).then(() => undefined) : recordNotices(recorded, changed);
-  parts.shutdown.add("recorded settings", recordChanges(settings, record, { clock, log: parts.log }).stop);
+  parts.shutdown.add(
+    "recorded settings",
+    recordSettingsChanges(settings, record, { clock, log: parts.log }).stop,
+  );
 }
 
-/** The boxes that this one fetches documents from, and asks what became of its own jobs where its ledger does not say. */
-const othersOf = ({ clustered }: Engine): Pick<Parameters<typeof startPrinting>[0], "others" | "voters"> =>
+/**
+ * Returns the peers from which this box fetches documents, and the voters that it asks about jobs missing
+ * from its own ledger.
+ */
+const peersOf = ({ clustered }: Engine): Pick<Parameters<typeof startPrinting>[0], "others" | "voters"> =>
   clustered ? { others: clustered, ...(clustered.voter ? {} : { voters: clustered.voters }) } : {};
 
 async function openData(data: string, config: Config, log: Log, shutdown: Shutdown) {
   const { promise: failed, resolve } = Promise.withResolvers<Error>();
   const titles = new TitleSeal(data);
-  const secrecy = secrecyWith(titles);
-  const salted: Decide = (command, read, stamp) => decideOnKeys(command, read, { ...stamp, secrecy });
-  const ways = { kill: endProcess, failed: resolve, decide: salted };
-  const sealed = await openEngine({ data, config, version, clock, random, log, shutdown, ...ways });
-  const texts = titleTexts(sealed, titles);
+  const secrecy = createSecrecy(titles);
+  const decideWithSecrecy: Decide = (command, read, stamp) =>
+    decideOnKeys(command, read, { ...stamp, secrecy });
+  const hooks = { kill: endProcess, failed: resolve, decide: decideWithSecrecy };
+  const sealed = await openEngine({ data, config, version, clock, random, log, shutdown, ...hooks });
+  const texts = createTitleTexts(sealed, titles);
   const engine = withOpenTitles(sealed, texts);
   const books = openBooks(join(data, "books.sqlite"));
   shutdown.add("books", () => books.close());
   const inUse = engine.replica.revision > 0;
-  refuseLostStore(data, inUse, books.rows);
+  assertStoreNotLost(data, inUse, books.rows);
   return { engine, texts, secrecy, books, inUse, failed, diskFailed: resolve };
 }
 
-async function unlock(
+async function unlockSecrets(
   { data, hashCost }: BoxOptions,
   inUse: boolean,
   log: Log,
@@ -368,13 +400,16 @@ async function unlock(
   return secrets;
 }
 
-/** Conditions beyond the settings file: drivers check their own options, and money cannot be relabelled. */
-const misfits = (
+/**
+ * Checks what the settings schema cannot: the options of device drivers, and that the currency is not changed
+ * once money has moved.
+ */
+const findSettingProblems = (
   config: Config,
   running: Config = config,
   money: MoneyMovement,
 ): readonly SettingProblem[] => [
-  ...deviceProblems(config).map((sentence) => ({ setting: "terminals", sentence })),
+  ...listDeviceProblems(config).map((sentence) => ({ setting: "terminals", sentence })),
   ...(config.currency === running.currency || !money.moved()
     ? []
     : [
@@ -386,19 +421,22 @@ const misfits = (
       ]),
 ];
 
-/** Watch of the clock, which starts after the first commands. */
+/** Holds the clock watcher, which starts only after the first commands have run. */
 interface WatchedClock {
   time?: Pick<ClockWatch, "trust" | "up">;
 }
 
-/** Error of a clock that was set wrong: by it no day, month or year begins. */
+/** Returns the offset of an untrusted clock, so that a wrong time cannot start a new day, month or year. */
 function skewOf({ time }: WatchedClock): { readonly skew?: number } {
   const trust = time?.trust();
   return trust && !trust.trusted && trust.byMs !== undefined ? { skew: trust.byMs } : {};
 }
 
-/** Judges the clock by the last row of the run before, which no wrong clock of this one has written. */
-function ageJudge(watched: WatchedClock, books: Books): () => boolean {
+/**
+ * Returns a check of whether the clock is reliable enough to judge ages. It compares with the previous run's
+ * last row, which this run's clock cannot have affected.
+ */
+function createClockCheck(watched: WatchedClock, books: Books): () => boolean {
   const [last] = books.rowsAfter(Math.max(0, books.rows - 1));
   return () => {
     const { time } = watched;
@@ -415,22 +453,28 @@ interface LedgerParts {
   readonly books: Books;
   readonly box: BoxId;
   readonly config: Config;
-  /** Fingerprints of those with which people's secrets are stored. */
+  /** Fingerprints of the keys under which users' secrets are stored. */
   readonly keys: Readonly<Record<string, string>>;
   readonly log: Log;
   readonly shutdown: Shutdown;
 }
 
-/** Starts deciding commands, whose rows go into the ledger. */
+/** Starts command processing and the copying of the resulting rows into the ledger. */
 async function openLedger(engine: Engine, parts: LedgerParts) {
   const past = { isKnown: () => true };
   const { accounting, access } = await openAccounting(engine, { ...parts, past });
-  const together = keepTogether({ ...parts, engine, accounting, clock, past });
+  const together = startLedgerReplication({ ...parts, engine, accounting, clock, past });
   const incarnation = (): string => incarnationOf(engine.replica);
   return {
     accounting,
     access,
-    ...keepBooks({ ...parts, accounting, clock, incarnation, ...(together ? { together } : {}) }),
+    ...startLedgerMaintenance({
+      ...parts,
+      accounting,
+      clock,
+      incarnation,
+      ...(together ? { together } : {}),
+    }),
   };
 }
 
@@ -443,7 +487,7 @@ async function openAccounting(
   parts: AccountingParts,
 ): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
   const { books, past, box, config, secrecy, shutdown, watched } = parts;
-  const machine = findMachine();
+  const machine = findConversionTools();
   const decide: Decide = (command, read, stamp) =>
     decideOnKeys(command, read, { ...stamp, ...skewOf(watched), secrecy }, books.findCommand);
   const propose = engine.start({ box, decide, now: () => clock.now(), knowsPast: () => past.isKnown() });
@@ -457,11 +501,12 @@ async function openAccounting(
     ...(access.offline ? { sleep: clock.sleep } : {}),
     ...(store ? { store } : {}),
     engines: enginesOf(await machine),
-    // The box knows no directories: without a list every domain's people are its own.
+    // With no domains configured, users of any domain are accepted.
     domains: config.people.domains.length > 0 ? config.people.domains : "any",
   });
   shutdown.add("accounting", () => accounting.close());
-  // A box of a cluster is in the ledger already, and shared records are not one box's settings.
+  // Only a standalone box records its settings: a cluster member is already in the ledger, and must not
+  // overwrite the shared records.
   if (engine.role === "alone") await recordSettings({ ...parts, accounting, newId });
   return { accounting, access };
 }
@@ -469,12 +514,12 @@ async function openAccounting(
 const incarnationOf = (replica: FollowedProjection): string =>
   (JSON.parse(replica.get("/q/meta")?.value ?? "{}") as { incarnation?: string }).incarnation ?? "";
 
-/** Explains what keeps a box from starting, as a fault that `daemon/main.ts` prints. */
-function explained(error: unknown): unknown {
-  const taken = [error, (error as { cause?: unknown }).cause].find(
-    (one) => (one as NodeJS.ErrnoException | undefined)?.syscall === "listen",
+/** Converts a startup error to a fault that `daemon/main.ts` prints. */
+function toStartupFault(error: unknown): unknown {
+  const listenError = [error, (error as { cause?: unknown }).cause].find(
+    (candidate) => (candidate as NodeJS.ErrnoException | undefined)?.syscall === "listen",
   );
-  if (taken) return cannotListen(taken as NodeJS.ErrnoException);
+  if (listenError) return cannotListen(listenError as NodeJS.ErrnoException);
   if (error instanceof StoreInUse)
     return new Fault("data-in-use", error.message, { retry: "later", cause: error });
   if (error instanceof StoreUnavailable)

@@ -1,27 +1,28 @@
 // The HTTP contract: the routes of all features. The pages and the command line import only its types.
-import { routes as network } from "./features/network/routes.ts";
-import { routes as signIn } from "./features/sign-in/routes.ts";
-import { routes as printers } from "./features/printers/routes.ts";
-import { routes as limits } from "./features/limits/routes.ts";
-import { routes as credit } from "./features/credit/routes.ts";
-import { routes as vouchers } from "./features/vouchers/routes.ts";
-import { routes as people } from "./features/people/routes.ts";
-import { routes as directories } from "./features/directories/routes.ts";
-import { routes as tills } from "./features/tills/routes.ts";
-import { routes as payments } from "./features/payments/routes.ts";
-import { routes as printRoom } from "./features/print-room/routes.ts";
-import { routes as copiers } from "./features/copiers/routes.ts";
-import { routes as terminals } from "./features/terminals/routes.ts";
-import { routes as scans } from "./features/scans/routes.ts";
-import { routes as jobs } from "./features/jobs/routes.ts";
-import { routes as printServers } from "./features/print-servers/routes.ts";
-import { routes as notifications } from "./features/notifications/routes.ts";
-import { routes as reports } from "./features/reports/routes.ts";
-import { routes as integrations } from "./features/integrations/routes.ts";
-import { routes as privacy } from "./features/privacy/routes.ts";
+
 import { routes as backup } from "./features/backup/routes.ts";
 import { routes as cluster } from "./features/cluster/routes.ts";
+import { routes as copiers } from "./features/copiers/routes.ts";
+import { routes as credit } from "./features/credit/routes.ts";
+import { routes as directories } from "./features/directories/routes.ts";
+import { routes as integrations } from "./features/integrations/routes.ts";
+import { routes as jobs } from "./features/jobs/routes.ts";
+import { routes as limits } from "./features/limits/routes.ts";
+import { routes as network } from "./features/network/routes.ts";
+import { routes as notifications } from "./features/notifications/routes.ts";
+import { routes as payments } from "./features/payments/routes.ts";
+import { routes as people } from "./features/people/routes.ts";
+import { routes as printRoom } from "./features/print-room/routes.ts";
+import { routes as printServers } from "./features/print-servers/routes.ts";
+import { routes as printers } from "./features/printers/routes.ts";
+import { routes as privacy } from "./features/privacy/routes.ts";
+import { routes as reports } from "./features/reports/routes.ts";
+import { routes as scans } from "./features/scans/routes.ts";
+import { routes as signIn } from "./features/sign-in/routes.ts";
 import { routes as system } from "./features/system/routes.ts";
+import { routes as terminals } from "./features/terminals/routes.ts";
+import { routes as tills } from "./features/tills/routes.ts";
+import { routes as vouchers } from "./features/vouchers/routes.ts";
 
 export const contract = {
   ...network,

@@ -1,30 +1,32 @@
-// `npm run demo:cluster`: three boxes become one cluster, a job sent at one comes out at another, the line to one of them is cut and the
-// same credit spent on both sides; afterwards every ledger is the same. It needs no root, and brings etcd by itself.
+// `npm run demo:cluster`: joins three boxes into a cluster, releases a job at a different box than it was
+// sent to, disconnects one box and spends the same credit on both sides, then shows that all ledgers agree.
+// It needs no root and installs etcd itself.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { bringEtcd, startBoxes } from "./demo/boxes.ts";
-import { tellFailure } from "./demo/failure.ts";
-import { tellStory } from "./demo/story.ts";
+import { ensureEtcd, startBoxes } from "./demo/boxes.ts";
+import { reportDemoFailure } from "./demo/failure.ts";
+import { runClusterStory } from "./demo/story.ts";
 
 const { values: options } = parseArgs({
   options: { json: { type: "boolean", default: false }, keep: { type: "boolean", default: false } },
 });
-const tell = (line: string): void => void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
+const printLine = (line: string): void =>
+  void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
 const data = await mkdtemp(join(tmpdir(), "quoin-boxes-"));
 try {
-  bringEtcd(tell);
-  const boxes = await startBoxes(data, tell);
+  ensureEtcd(printLine);
+  const boxes = await startBoxes(data, printLine);
   try {
-    const result = await tellStory(boxes, tell);
+    const result = await runClusterStory(boxes, printLine);
     if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
   } finally {
     await boxes.stop();
   }
-  if (options.keep) tell(`\nThe boxes' data, their logs and the paper stay in ${data}.`);
+  if (options.keep) printLine(`\nThe boxes' data, their logs and the paper stay in ${data}.`);
   else await rm(data, { recursive: true, force: true });
 } catch (error) {
-  tellFailure(error, data, tell);
+  reportDemoFailure(error, data, printLine);
   process.exitCode = 1;
 }

@@ -1,19 +1,30 @@
-// `npm run demo`: a school after a year's work, in which Amélie prints one job from end to end; then it goes on serving. With --once a box
-// with one printer prints just that one job, and ends.
+// `npm run demo`: starts a box for a fictional school with a year of history, prints one job end to end as
+// Amélie, then keeps serving. With --once, a box with one printer prints that job and exits.
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DemoBox } from "./demo/box.ts";
 import { DemoDirectory } from "./demo/directory.ts";
-import { documentOf } from "./demo/documents.ts";
-import { tellFailure } from "./demo/failure.ts";
-import { begunBefore, live } from "./demo/history.ts";
-import { startStripe, type StripeServer, stripeEndpoint, stripeKey } from "./demo/payments/stripe-server.ts";
-import { hasNetwork, openScreen, tellLinks } from "./demo/links.ts";
-import { openPast } from "./demo/past-box.ts";
-import { members, pupilsList, type SchoolPrinter, settings, waiting } from "./demo/school.ts";
-import { printOnce, printWithCups, type Result } from "./demo/visit.ts";
+import { buildDemoPdf } from "./demo/documents.ts";
+import { reportDemoFailure } from "./demo/failure.ts";
+import { historyStartOf, playSchoolYear } from "./demo/history.ts";
+import { hasNetwork, openScreen, printDemoLinks } from "./demo/links.ts";
+import { openPastBox } from "./demo/past-box.ts";
+import {
+  type StripeServer,
+  startStripe,
+  stripeKey,
+  stripeWebhookSecret,
+} from "./demo/payments/stripe-server.ts";
+import { type DemoPrintResult, printOnce, printWithCups } from "./demo/print-once.ts";
+import {
+  heldDocuments,
+  pupilsList,
+  type SchoolPrinter,
+  schoolMembers,
+  schoolSettings,
+} from "./demo/school.ts";
 import { dateOf, systemClock } from "./runtime/clock.ts";
 import { systemRandom } from "./runtime/random.ts";
 
@@ -21,25 +32,26 @@ const { values: options } = parseArgs({
   options: {
     once: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
-    /** Lets the network in. */
+    /** Makes the box reachable from the local network. */
     lan: { type: "boolean", default: false },
   },
 });
-const tell = (line: string): void => void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
+const printLine = (line: string): void =>
+  void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
 const data = await mkdtemp(join(tmpdir(), "quoin-demo-"));
-const box = new DemoBox(data, process.execPath, tell);
+const box = new DemoBox(data, process.execPath, printLine);
 let provider: StripeServer | undefined;
 const directory = new DemoDirectory();
 try {
-  const result = options.once ? await once() : await school();
+  const result = options.once ? await runOnce() : await runSchoolDemo();
   if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
   if (options.once)
-    tell(
+    printLine(
       `\nThe printed file and the box's data stay in ${data}; remove that directory when you have seen them.`,
     );
   else await serve();
 } catch (error) {
-  tellFailure(error, data, tell);
+  reportDemoFailure(error, data, printLine);
   process.exitCode = 1;
 } finally {
   await provider?.[Symbol.asyncDispose]();
@@ -47,8 +59,8 @@ try {
   box.stop();
 }
 
-/** A printer that is a folder: what it printed stays there. */
-async function once(): Promise<Result> {
+/** Runs the --once demo. Its printer is a folder, which keeps the printed files. */
+async function runOnce(): Promise<DemoPrintResult> {
   const paper = join(data, "paper");
   await mkdir(paper);
   await box.start(`version: 1
@@ -66,54 +78,55 @@ terminals:
       - driver: simulated-dispenser
         options: { price: 1.00 }
 `);
-  tell(`A box is running: ${box.ready.ipp}\n`);
-  tell("A printer, a queue, prices, and Amélie with five euros and a card:");
+  printLine(`A box is running: ${box.ready.ipp}\n`);
+  printLine("A printer, a queue, prices, and Amélie with five euros and a card:");
   await box.quoin("price", "set", "default", "--mono", "0.05", "--color", "0.20");
   await box.quoin("printer", "add", "hall", "--uri", `folder:${paper}`);
   await box.quoin("queue", "add", "school", "--pull", "hall", "--default");
   await box.quoin("user", "add", "amelie", "--name", "Amélie Brunel", "--limited");
   await box.quoin("card", "add", "amelie", "25F512BA");
   await box.quoin("topup", "amelie", "5.00", "--reason", "cash desk");
-  const result = await printOnce(box, paper, tell);
-  await printWithCups(box, "school", result, tell);
+  const result = await printOnce(box, paper, printLine);
+  await printWithCups(box, "school", result, printLine);
   return result;
 }
 
-async function school(): Promise<Result> {
+async function runSchoolDemo(): Promise<DemoPrintResult> {
   const onNetwork = options.lan && hasNetwork();
-  if (options.lan && !onNetwork) tell("This machine has no network now: the box is reached from here only.");
-  // The password is public, so it opens nothing beyond this machine.
+  if (options.lan && !onNetwork)
+    printLine("This machine has no network now: the box is reached from here only.");
+  // The default password is public, so use a random one when the box is reachable from the network.
   const password = onNetwork ? Buffer.from(systemRandom.bytes(9)).toString("base64url") : "quoin-demo";
   await mkdir(join(data, "paper"));
-  await liveYear(password);
-  await box.start(settings, onNetwork ? "0.0.0.0" : "127.0.0.1");
-  tell(
-    `A school's box is running, with three printers, ${members.length} people and a year behind it: ${box.ready.ipp}`,
+  await simulateYear(password);
+  await box.start(schoolSettings, onNetwork ? "0.0.0.0" : "127.0.0.1");
+  printLine(
+    `A school's box is running, with three printers, ${schoolMembers.length} people and a year behind it: ${box.ready.ipp}`,
   );
-  await bringPupils();
+  await importPupils();
   await openPaymentPage();
   if (await directory.startAndImport(box, password))
-    tell("The pupils come from a list, the teachers from a directory (OpenLDAP).");
+    printLine("The pupils come from a list, the teachers from a directory (OpenLDAP).");
   const screen = await openScreen(box);
-  const result = await printOnce(box, paperOf({ name: "hall" }), tell);
-  for (const { login, title, leaves } of waiting) await box.submit(documentOf(leaves), login, title);
-  await box.waitForPrices(waiting.length);
-  tellLinks(box, { screen, password, onNetwork }, tell);
+  const result = await printOnce(box, paperFolderOf({ name: "hall" }), printLine);
+  for (const { login, title, leaves } of heldDocuments) await box.submit(buildDemoPdf(leaves), login, title);
+  await box.waitForPrices(heldDocuments.length);
+  printDemoLinks(box, { screen, password, onNetwork }, printLine);
   return result;
 }
 
-/** The pupils come from the school's own list, and follow it from now on. */
-async function bringPupils(): Promise<void> {
+/** Imports the pupils from a CSV file that stays configured as their user source. */
+async function importPupils(): Promise<void> {
   const list = join(data, "eleves.csv");
   await writeFile(list, pupilsList);
   await box.runQuietly("sources", "file", "eleves", list);
 }
 
-/** Payments on the web at a simulated provider, which speaks Stripe's protocol; and pages for people without an account. */
+/** Sets up web payments with a simulated Stripe, which the guest pages use too. */
 async function openPaymentPage(): Promise<void> {
   provider = await startStripe(undefined, new URL(box.ready.http).hostname);
   const { address } = provider;
-  const fields = { key: stripeKey, endpoint: stripeEndpoint, address };
+  const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address };
   const amounts = [50_000, 100_000, 200_000];
   await box.callApi("PUT", "/api/v1/payment-contracts/carte", {
     provider: "stripe",
@@ -124,19 +137,27 @@ async function openPaymentPage(): Promise<void> {
   });
 }
 
-function paperOf({ name }: Pick<SchoolPrinter, "name">): string {
+function paperFolderOf({ name }: Pick<SchoolPrinter, "name">): string {
   return join(data, "paper", name);
 }
 
-async function liveYear(password: string): Promise<void> {
+async function simulateYear(password: string): Promise<void> {
   const now = systemClock.now();
   const midnight = dateOf(now).setHours(0, 0, 0, 0);
-  await using past = await openPast(data, begunBefore(midnight), {
+  await using past = await openPastBox(data, historyStartOf(midnight), {
     clock: systemClock,
     random: systemRandom,
   });
-  const uriOf = (printer: SchoolPrinter): string => `simulated:${paperOf(printer)}${printer.query}`;
-  await live({ past, random: systemRandom, now, midnight, weekday: dateOf(now).getDay(), password, uriOf });
+  const uriOf = (printer: SchoolPrinter): string => `simulated:${paperFolderOf(printer)}${printer.query}`;
+  await playSchoolYear({
+    past,
+    random: systemRandom,
+    now,
+    midnight,
+    weekday: dateOf(now).getDay(),
+    password,
+    uriOf,
+  });
 }
 
 async function serve(): Promise<void> {
@@ -145,7 +166,7 @@ async function serve(): Promise<void> {
     process.once("SIGTERM", resolve);
     void box.waitForExit().then(resolve);
   });
-  // Programs that still run would write into the folder again.
+  // Stop the child processes first, or they would write into the folder again after it is deleted.
   directory.stop();
   await box.end();
   await rm(data, { recursive: true, force: true });

@@ -1,42 +1,43 @@
 // The one list of features: starts each with what it needs, and joins their handlers into the API. A feature
 // may use only those that come before it here.
-import * as network from "./features/network/index.ts";
-import * as signIn from "./features/sign-in/index.ts";
-import * as printers from "./features/printers/index.ts";
-import * as limits from "./features/limits/index.ts";
-import * as credit from "./features/credit/index.ts";
-import * as vouchers from "./features/vouchers/index.ts";
-import * as people from "./features/people/index.ts";
-import * as directories from "./features/directories/index.ts";
-import * as tills from "./features/tills/index.ts";
-import * as payments from "./features/payments/index.ts";
-import * as printRoom from "./features/print-room/index.ts";
-import * as copiers from "./features/copiers/index.ts";
-import * as terminals from "./features/terminals/index.ts";
-import * as scans from "./features/scans/index.ts";
-import * as jobs from "./features/jobs/index.ts";
-import * as printServers from "./features/print-servers/index.ts";
-import * as notifications from "./features/notifications/index.ts";
-import * as reports from "./features/reports/index.ts";
-import * as integrations from "./features/integrations/index.ts";
-import * as privacy from "./features/privacy/index.ts";
+
+import type { OpenLedger } from "./books/ledger-reader.ts";
+import type { Cluster } from "./boxes/cluster.ts";
+import type { EngineAccess } from "./boxes/cut-off.ts";
+import { type Contract, contract } from "./contract.ts";
+import type { Core, StartupCore } from "./core.ts";
+import { defined } from "./domain/defined.ts";
 import * as backup from "./features/backup/index.ts";
 import * as clusterFeature from "./features/cluster/index.ts";
+import * as copiers from "./features/copiers/index.ts";
+import * as credit from "./features/credit/index.ts";
+import * as directories from "./features/directories/index.ts";
+import * as integrations from "./features/integrations/index.ts";
+import * as jobs from "./features/jobs/index.ts";
+import * as limits from "./features/limits/index.ts";
+import * as network from "./features/network/index.ts";
+import * as notifications from "./features/notifications/index.ts";
+import * as payments from "./features/payments/index.ts";
+import * as people from "./features/people/index.ts";
+import * as printRoom from "./features/print-room/index.ts";
+import * as printServers from "./features/print-servers/index.ts";
+import * as printers from "./features/printers/index.ts";
+import * as privacy from "./features/privacy/index.ts";
+import * as reports from "./features/reports/index.ts";
+import * as scans from "./features/scans/index.ts";
+import * as signIn from "./features/sign-in/index.ts";
 import * as system from "./features/system/index.ts";
-import type { EngineAccess } from "./boxes/cut-off.ts";
-import type { OpenLedger } from "./books/ledger-reader.ts";
-import type { Printing } from "./printing/start.ts";
-import type { Cluster } from "./boxes/cluster.ts";
-import type { LogFiles } from "./runtime/log-files.ts";
-import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
-import type { Addresses } from "./runtime/addresses.ts";
-import type { Core, StartupCore } from "./core.ts";
-import { carryOutApproved } from "./http/approvals/carry-out.ts";
+import * as terminals from "./features/terminals/index.ts";
+import * as tills from "./features/tills/index.ts";
+import * as vouchers from "./features/vouchers/index.ts";
 import { startApi } from "./http/api.ts";
-import { defined } from "./domain/defined.ts";
+import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
-import { contract, type Contract } from "./contract.ts";
 import type { WebApp } from "./http/web-app.ts";
+import { type ListenAddresses, portsOf } from "./listen-addresses.ts";
+import type { Printing } from "./printing/start.ts";
+import type { Addresses } from "./runtime/addresses.ts";
+import type { LogFiles } from "./runtime/log-files.ts";
 
 /** The service of each feature whose handlers need more than the core. */
 export interface Services {
@@ -90,7 +91,8 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   const listening: Addresses = { ipp: "", http: "" };
   const services = await startServices(core, platform, listening);
   const app = createWebApp(core, services);
-  if (core.role !== "observer") core.shutdown.add("large acts", carryOutApproved(core, app.handlers).stop);
+  if (core.role !== "observer")
+    core.shutdown.add("large acts", scheduleApprovedActs(core, app.handlers).stop);
   const { tls } = services.network.certificates;
   const api = await startApi(core, app, {
     data: core.data,
@@ -103,7 +105,7 @@ export async function startFeatures(core: StartupCore, platform: Platform): Prom
   await services.printers.announce();
   return {
     addresses: listening,
-    notice: system.setupNotice(services.system, listening, core.config.language).text,
+    notice: system.buildSetupNotice(services.system, listening, core.config.language).text,
   };
 }
 
@@ -117,7 +119,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     certificates,
     addresses,
     clustered,
-    directories: directories.sourceDirectories({ ...core, log: core.log.child("sign-in") }),
+    directories: directories.createPasswordDirectories({ ...core, log: core.log.child("sign-in") }),
   });
   const printersService = printers.start(core, { certificates, addresses, printing, listen, listening });
   const peopleService = people.start(core, {
@@ -276,31 +278,34 @@ export function createWebApp(core: Core, services: Services): WebApp {
     routes: contract,
     handlers: joinHandlers(services),
     sessions: services.signIn,
-    probes: system.probes({ ...core, ...services.system }),
+    probes: system.createProbes({ ...core, ...services.system }),
     isOwnName: (name) => services.network.certificates.isOwnName(name),
     isNew: () => services.system.setup.isOpen() && core.accounting.query({ name: "user-count" }) === 0,
     followPrinters: (changed) => services.printers.printers.follow(changed),
-    takesForeignOrigin: (request) => signIn.bringsAnswer(request) || payments.bringsPayment(request),
+    takesForeignOrigin: (request) =>
+      signIn.isSignInServiceMessage(request) || payments.isPaymentCallback(request),
     addOtherAddresses(server, languageFor) {
-      network.addStrictness(server, { ...core, ...services.network });
-      network.addTrust(server, { ...core, ...services.network });
+      network.addHstsHeader(server, { ...core, ...services.network });
+      network.addTrustRoutes(server, { ...core, ...services.network });
       printers.addInstallers(server, { ...core, ...services.printers }, languageFor);
       signIn.addSignInServices(server, { ...core, ...services.signIn });
-      payments.addPayments(server, { ...core, ...services.payments });
+      payments.addPaymentCallbacks(server, { ...core, ...services.payments });
     },
   };
 }
 
 // For `daemon/box.ts`, which needs these before any feature starts.
 export {
-  giveUp,
-  prepareIn,
+  abortRestore,
+  completeRestore,
+  prepareRestore,
+  type RestoreState,
   recordRestore,
   restoreBox,
-  type RestoreState,
-  restoreStateOf,
-  settle,
+  runPendingRestore,
 } from "./features/backup/index.ts";
+
 import type { Engine } from "./boxes/engine.ts";
+
 export { repeatErasuresAfterRestore } from "./features/privacy/index.ts";
-export { deviceProblems } from "./features/terminals/index.ts";
+export { listDeviceProblems } from "./features/terminals/index.ts";

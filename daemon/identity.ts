@@ -1,5 +1,5 @@
-// Identity of this box, and the check that the store belongs to it. A box keeps its id for life: under another one its own jobs and
-// reservations would be a stranger's.
+// Determines this box's id and checks that the store belongs to it. The id never changes, or the box would no
+// longer recognise its own jobs and reservations.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxId } from "./domain/ids.ts";
@@ -7,7 +7,7 @@ import { isPosted, type Row } from "./domain/ledger.ts";
 import { Fault } from "./runtime/faults.ts";
 import { replaceFile } from "./runtime/files.ts";
 import type { Meta } from "./state/keys.ts";
-import { levelOf, ownLevel } from "./state/levels.ts";
+import { featureLevelOf, ownFeatureLevel } from "./state/levels.ts";
 
 interface IdentityParts {
   readonly data: string;
@@ -25,40 +25,53 @@ interface IdentifyParts extends Omit<IdentityParts, "known"> {
   };
   readonly books: { hasMoney(): boolean };
   readonly currency: string;
-  /** Gets its `moved` here, which says from then on whether money has moved. */
+  /** An output: `identifyBox` sets `moved` to a function that says whether any money has moved yet. */
   readonly money: MoneyMovement;
 }
 
-/** Identifies the box once it is sure that the store is its own. */
-/** Tells whether any money has moved, after which the currency cannot change. True until the ledger is open. */
+/** Returns the box's id after checking that the store is its own. */
+/**
+ * Tells whether any money has moved, after which the currency cannot change. True until the ledger is open.
+ */
 export interface MoneyMovement {
   moved: () => boolean;
 }
 
-export function identify({ data, store, books, currency, money, newId, now }: IdentifyParts): Promise<BoxId> {
+export function identifyBox({
+  data,
+  store,
+  books,
+  currency,
+  money,
+  newId,
+  now,
+}: IdentifyParts): Promise<BoxId> {
   const meta = store.get("/q/meta");
-  const isIn = (prefix: string, counts: (value: string) => boolean): boolean =>
-    [...store.scan(prefix)].some(({ value }) => counts(value));
+  const hasRecord = (prefix: string, matches: (value: string) => boolean): boolean =>
+    [...store.scan(prefix)].some(({ value }) => matches(value));
   money.moved = () =>
     books.hasMoney() ||
-    isIn("/q/reservation/", () => true) ||
-    isIn("/k/row/", (row) => isPosted(JSON.parse(row) as Row));
-  refuseOtherMeta(meta && (JSON.parse(meta.value) as Meta), currency, money.moved());
+    hasRecord("/q/reservation/", () => true) ||
+    hasRecord("/k/row/", (row) => isPosted(JSON.parse(row) as Row));
+  assertCompatibleMeta(meta && (JSON.parse(meta.value) as Meta), currency, money.moved());
   const known = Array.from(store.scan("/q/box/"), ({ value }) => (JSON.parse(value) as { id: BoxId }).id);
-  return identityOf({ data, known, newId, now });
+  return loadBoxId({ data, known, newId, now });
 }
 
-/** Reads box.json; where it is gone, the store says who it was. Throws Fault data-damaged when neither is sure. */
-async function identityOf({ data, known, newId, now }: IdentityParts): Promise<BoxId> {
+/**
+ * Reads the id from box.json, or recovers it from the store if that file is missing. Throws a data-damaged
+ * Fault if the two conflict or the id is ambiguous.
+ */
+async function loadBoxId({ data, known, newId, now }: IdentityParts): Promise<BoxId> {
   const file = join(data, "box.json");
-  const said = await readId(file);
-  if (said !== undefined && (known.length === 0 || known.includes(said))) return said;
-  if (said !== undefined)
-    throw damaged(
-      `${file} says that this is the box ${said}, but the store is of the box ${known.join(", ")}: one of them was put here from elsewhere`,
+  const savedId = await readId(file);
+  if (savedId !== undefined && (known.length === 0 || known.includes(savedId))) return savedId;
+  if (savedId !== undefined)
+    throw damagedFault(
+      `${file} says that this is the box ${savedId}, but the store is of the box ${known.join(", ")}: one of them was put here from elsewhere`,
     );
   if (known.length > 1)
-    throw damaged(
+    throw damagedFault(
       `${file}, which says who this box is, is gone, and the store knows several: ${known.join(", ")}`,
     );
   const id = known[0] ?? (newId() as BoxId);
@@ -76,20 +89,21 @@ async function readId(file: string): Promise<BoxId | undefined> {
     const { id } = JSON.parse(text) as { id?: unknown };
     if (typeof id === "string" && id !== "") return id as BoxId;
   } catch {
-    // told below, as any other text without a user
+    // invalid JSON is reported below, like any file without an id
   }
-  throw damaged(
+  throw damagedFault(
     `${file} does not say who this box is. Move it away: where the store knows, it is written anew`,
   );
 }
 
 /**
- * Amounts are numbers: under another currency they would be relabelled, not converted. Before any has moved the settings may name another one.
- * Throws Fault config-invalid or data-damaged.
+ * Rejects a store written by a newer version (data-damaged Fault) or kept in another currency (config-invalid
+ * Fault). The currency may change only before any money has moved, because amounts would be relabelled, not
+ * converted.
  */
-function refuseOtherMeta(meta: Meta | undefined, currency: string, moneyMoved: boolean): void {
+function assertCompatibleMeta(meta: Meta | undefined, currency: string, moneyMoved: boolean): void {
   if (meta === undefined) return;
-  const newer = newerThanThis(meta);
+  const newer = checkStoreLevel(meta);
   if (newer) throw newer;
   if (meta.currency !== currency && moneyMoved)
     throw new Fault(
@@ -99,28 +113,31 @@ function refuseOtherMeta(meta: Meta | undefined, currency: string, moneyMoved: b
     );
 }
 
-/** Reason why this code must not use a store: it would read it, and not maintain fields that it does not know. */
-export const newerThanThis = (meta: Pick<Meta, "level">): Fault | undefined =>
-  levelOf(meta) <= ownLevel
+/**
+ * Returns a Fault if the store was written by a newer version, whose extra fields this version would fail to
+ * maintain.
+ */
+export const checkStoreLevel = (meta: Pick<Meta, "level">): Fault | undefined =>
+  featureLevelOf(meta) <= ownFeatureLevel
     ? undefined
     : new Fault(
         "data-damaged",
-        `The ledger was written by a newer version of Quoin (level ${levelOf(meta)}; this one knows ${ownLevel}). Upgrade this box: it goes on where it was, and what it did alone is told then`,
+        `The ledger was written by a newer version of Quoin (level ${featureLevelOf(meta)}; this one knows ${ownFeatureLevel}). Upgrade this box: it goes on where it was, and what it did alone is told then`,
         { retry: "never" },
       );
 
 /**
- * Refuses a ledger with rows beside an empty store: every balance would be 0, and new rows would contradict the old ones.
- * Throws Fault data-damaged.
+ * Throws a data-damaged Fault if the ledger has rows but the store is empty: every balance would be 0, and
+ * new rows would contradict the old ones.
  */
-export function refuseLostStore(data: string, inUse: boolean, rows: number): void {
+export function assertStoreNotLost(data: string, inUse: boolean, rows: number): void {
   if (!inUse && rows > 0)
-    throw damaged(
+    throw damagedFault(
       `The books hold ${rows} rows, but the store in ${join(data, "store")}, where the balances stand, is gone or empty`,
     );
 }
 
-const damaged = (what: string): Fault =>
-  new Fault("data-damaged", `${what}. Put it back, or restore a backup with: quoin restore FILE`, {
+const damagedFault = (problem: string): Fault =>
+  new Fault("data-damaged", `${problem}. Put it back, or restore a backup with: quoin restore FILE`, {
     retry: "never",
   });

@@ -1,13 +1,14 @@
-// Addresses on which a box listens: from the command line, else the settings; after a restart those it had.
+// Chooses the addresses on which a box listens: from the command line, else from the settings. Automatically
+// chosen ports are reused after a restart.
 import type { Config, Listen } from "../config/index.ts";
+import { isExternalHost } from "./runtime/addresses.ts";
 import { Fault } from "./runtime/faults.ts";
-import type { Flags } from "./settings.ts";
-import { isOpen } from "./runtime/addresses.ts";
+import type { ListenFlags } from "./settings.ts";
 
 const listenerNames = ["http", "https", "ipp", "ipps"] as const;
 type ListenerName = (typeof listenerNames)[number];
 
-/** The ports that were found where any free one was asked for. */
+/** The port that each listener got, for reuse by listeners that are configured with port 0. */
 export type Ports = Readonly<Partial<Record<ListenerName, number>>>;
 
 export interface ListenAddresses {
@@ -17,22 +18,32 @@ export interface ListenAddresses {
   readonly ipps?: Listen;
 }
 
-/** Chooses the address of each listener: a flag before the settings. Port 0 becomes the port that it had before. */
-export function placesOf(flags: Flags, { listen }: Config, before: Ports = {}): ListenAddresses {
+/**
+ * Chooses each listener's address, preferring a flag to the settings. Port 0 is replaced with the listener's
+ * previous port, if it had one.
+ */
+export function chooseListenAddresses(
+  flags: ListenFlags,
+  { listen }: Config,
+  previousPorts: Ports = {},
+): ListenAddresses {
   const found = Object.fromEntries(
     listenerNames.flatMap((name) => {
-      const place = flags[name] ?? listen[name];
-      if (place === undefined) return [];
-      return [[name, place.port === 0 ? { ...place, port: before[name] ?? 0 } : place]];
+      const address = flags[name] ?? listen[name];
+      if (address === undefined) return [];
+      return [[name, address.port === 0 ? { ...address, port: previousPorts[name] ?? 0 } : address]];
     }),
   );
   return { http: listen.http, ipp: listen.ipp, ...found };
 }
 
-/** Says whether other machines reach a listener of this box; a box that none can reach sends nothing beyond its own machine. */
-export const isReachable = (places: ListenAddresses, { listen }: Config): boolean =>
-  [...Object.values<Listen | undefined>({ ...places }), listen.lpd, listen.raw].some(
-    (each) => each !== undefined && isOpen(each.host),
+/**
+ * Says whether other machines reach a listener of this box; a box that none can reach sends nothing beyond
+ * its own machine.
+ */
+export const isReachable = (addresses: ListenAddresses, { listen }: Config): boolean =>
+  [...Object.values<Listen | undefined>({ ...addresses }), listen.lpd, listen.raw].some(
+    (each) => each !== undefined && isExternalHost(each.host),
   );
 
 /** Reads the ports out of the listeners' addresses, to be used again after a restart. */
@@ -44,24 +55,24 @@ export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>
     }),
   );
 
-/** Fault for an address that cannot be listened on, with its cause and the remedy. */
+/** Builds the fault for an address that cannot be listened on, with its cause and the remedy. */
 export function cannotListen(
   cause: NodeJS.ErrnoException & { readonly address?: string; readonly port?: number },
 ): Fault {
   const { code, address, port } = cause;
-  const why =
+  const reason =
     code === "EADDRINUSE"
       ? "another program listens there"
       : code === "EACCES"
         ? "ports below 1024 need a right this user does not have"
         : `this machine answers ${code}`;
-  const sentence = `The box cannot listen on ${address}:${port}: ${why}.`;
+  const sentence = `The box cannot listen on ${address}:${port}: ${reason}.`;
   const remedy =
     "Name another place with --http, --https, --ipp or --ipps, or under listen: in the settings.";
   return new Fault("config-invalid", `${sentence} ${remedy}`, { retry: "later", cause });
 }
 
-/** The address of the pages that a box announces on its network: that with TLS, if there is one. */
+/** Returns the web address that a box announces on its network, preferring HTTPS. */
 export function announcedEndpoint(
   config: Config,
   listen: ListenAddresses,

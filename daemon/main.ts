@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The entry point: `quoin run` starts a box, everything else is the command line. Exit codes: 0 done, 1 refused, 2 usage, 3 fault.
+// The entry point: `quoin run` starts a box, everything else is the command line. Exit codes: 0 done, 1
+// refused, 2 usage, 3 fault.
 import { enableCompileCache, flushCompileCache } from "node:module";
 import { join } from "node:path";
 import process from "node:process";
@@ -8,38 +9,40 @@ import type { Listen } from "../config/index.ts";
 import type { Box, BoxOptions } from "./box.ts";
 import type { Settings } from "./cli/context.ts";
 import { defined } from "./domain/defined.ts";
+import { errorMessage } from "./domain/error-message.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { isFault } from "./runtime/faults.ts";
 import { systemRandom } from "./runtime/random.ts";
-import { errorMessage } from "./domain/error-message.ts";
 
 const usage =
   "Usage: quoin run --data DIR [--config FILE] [--http HOST:PORT] [--https HOST:PORT] [--ipp HOST:PORT] [--ipps HOST:PORT]";
 
-/** Longer than any box takes to stop: every step of the stopping has its own limit. */
+/** Longer than any normal shutdown, since every shutdown step has its own timeout. */
 const stopTimeoutMs = 60_000;
 
-// Types are stripped once per file, not at every start: 35 MB and 115 ms less. Under our own folder: what lies there is run. With
-// NODE_COMPILE_CACHE set, as setup.mjs does, this file is spared, too.
+// Cache compiled code so that types are not stripped at every start, saving 35 MB and 115 ms. The cache is in
+// our own folder because its contents are executed. Setting NODE_COMPILE_CACHE, as setup.mjs does, caches
+// this file too.
 enableCompileCache(join(import.meta.dirname, "../node_modules/.cache/node"));
-// A reader that has seen enough (`| head`) is no failure.
+// A closed pipe (as with `| head`) is not a failure.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 3));
-// A bug ends the process with the code of a fault, not with 1, which means refused.
+// An uncaught exception exits with code 3 (fault) rather than Node's default 1, which here means "refused".
 process.on("uncaughtException", (error) => {
   process.stderr.write(`quoin: ${error.stack ?? error.message}\n`);
   process.exit(3);
 });
 
-// Store and ledger contain names and titles, which other accounts of the machine must not read, whichever account made the data directory.
+// Store and ledger contain names and titles, which other accounts of the machine must not read, whichever
+// account made the data directory.
 process.umask(0o077);
 
 const argv = process.argv.slice(2);
-const command = commandAt(argv);
+const command = findCommandIndex(argv);
 if (argv[command] === "run") await runBox(argv.toSpliced(command, 1));
-else process.exitCode = await commandLine(argv);
+else process.exitCode = await runCommandLine(argv);
 
 /** Finds the index of the command among the arguments: options may come before it, each with its value. */
-function commandAt(args: readonly string[]): number {
+function findCommandIndex(args: readonly string[]): number {
   const flags = new Set(["--", "--json", "--help", "--version"]);
   let at = 0;
   while (args[at]?.startsWith("-")) at += flags.has(args[at] ?? "") || args[at]?.includes("=") ? 1 : 2;
@@ -48,18 +51,18 @@ function commandAt(args: readonly string[]): number {
 
 async function runBox(args: readonly string[]): Promise<void> {
   if (args.includes("--help")) return void process.stdout.write(`${usage}\n`);
-  const options = await runOptions(args);
+  const options = await parseRunOptions(args);
   if (typeof options === "string") {
     process.stderr.write(`quoin: ${options} ${usage}\n`);
     process.exitCode = 2;
     return;
   }
-  const stopAsked = new Promise<"stop">((resolve) => {
+  const stopRequested = new Promise<"stop">((resolve) => {
     for (const signal of ["SIGTERM", "SIGINT"] as const) {
-      let asked = false;
+      let isStopping = false;
       process.on(signal, () => {
-        if (asked) process.exit(3);
-        asked = true;
+        if (isStopping) process.exit(3);
+        isStopping = true;
         resolve("stop");
       });
     }
@@ -68,18 +71,19 @@ async function runBox(args: readonly string[]): Promise<void> {
     const { startBox } = await import("./box.ts");
     let box = await startBox(options);
     process.stdout.write(`${JSON.stringify({ ready: true, ...box.ready })}\n`);
-    tellNotice(box);
-    // Node keeps compiled code when a process ends in order. Boxes are switched off by their plug.
+    printNotice(box);
+    // Flush now: Node writes the compile cache only on a clean exit, and boxes are usually just unplugged.
     flushCompileCache();
-    let end = await endOf(box, stopAsked);
-    // Restarts within this process: a supervisor sees one run, and the console comes back by itself.
+    let end = await waitForEnd(box, stopRequested);
+    // Restart within this process, so that the supervisor sees no exit and the web console reconnects by
+    // itself.
     while (end === "restart") {
-      await stop(box);
+      await stopBox(box);
       box = await startBox(options, box.before);
-      tellNotice(box);
-      end = await endOf(box, stopAsked);
+      printNotice(box);
+      end = await waitForEnd(box, stopRequested);
     }
-    await stop(box);
+    await stopBox(box);
     const failure = end instanceof Error ? end : undefined;
     const disk = isFault(failure, "data-damaged")
       ? ""
@@ -87,31 +91,32 @@ async function runBox(args: readonly string[]): Promise<void> {
     if (failure) process.stderr.write(`quoin: ${disk}${failure.message}\n`);
     process.exit(failure ? 3 : 0);
   } catch (error) {
-    // The error's own words say what kept the box from running: file, line and remedy of a setting, or the process that holds the data.
+    // The error message already explains why the box cannot run, such as a bad setting or a locked data
+    // directory.
     process.stderr.write(`quoin: ${errorMessage(error)}\n`);
     if (!isFault(error) && error instanceof Error) process.stderr.write(`${error.stack ?? ""}\n`);
     process.exit(3);
   }
 }
 
-/** Writes the text for the machine's console, from where an appliance has it on its screen. */
-function tellNotice({ notice }: Box): void {
+/** Writes the box's startup notice to stderr, which an appliance shows on its screen. */
+function printNotice({ notice }: Box): void {
   if (notice !== undefined) process.stderr.write(`quoin: ${notice}\n`);
 }
 
-function endOf(box: Box, stopAsked: Promise<"stop">): Promise<"stop" | "restart" | Error> {
-  return Promise.race([stopAsked, box.failed, box.restartAsked.then(() => "restart" as const)]);
+function waitForEnd(box: Box, stopRequested: Promise<"stop">): Promise<"stop" | "restart" | Error> {
+  return Promise.race([stopRequested, box.failed, box.restartAsked.then(() => "restart" as const)]);
 }
 
-function stop(box: Box): Promise<void> {
+function stopBox(box: Box): Promise<void> {
   const late = systemClock
     .sleep(stopTimeoutMs)
     .then(() => Promise.reject(new Error("the box did not stop in time")));
   return Promise.race([box.stop(), late]);
 }
 
-/** The options, or the sentence that says what does not fit. */
-async function runOptions(args: readonly string[]): Promise<BoxOptions | string> {
+/** Parses the options of `quoin run`. Returns an error message if they are invalid. */
+async function parseRunOptions(args: readonly string[]): Promise<BoxOptions | string> {
   const { parseListen, readEnvironment } = await import("../config/index.ts");
   const text = { type: "string" } as const;
   try {
@@ -123,10 +128,10 @@ async function runOptions(args: readonly string[]): Promise<BoxOptions | string>
     });
     const listens: Record<string, Listen> = {};
     for (const name of ["http", "https", "ipp", "ipps"] as const) {
-      const given = values[name];
-      if (given === undefined) continue;
-      const listen = parseListen(given);
-      if (!listen) return `--${name} needs an address such as 127.0.0.1:8080, not "${given}".`;
+      const value = values[name];
+      if (value === undefined) continue;
+      const listen = parseListen(value);
+      if (!listen) return `--${name} needs an address such as 127.0.0.1:8080, not "${value}".`;
       listens[name] = listen;
     }
     return {
@@ -139,7 +144,7 @@ async function runOptions(args: readonly string[]): Promise<BoxOptions | string>
   }
 }
 
-async function commandLine(args: readonly string[]): Promise<number> {
+async function runCommandLine(args: readonly string[]): Promise<number> {
   const [{ runCli }, { default: about }] = await Promise.all([
     import("./cli/index.ts"),
     import("../package.json", { with: { type: "json" } }),
@@ -150,39 +155,43 @@ async function commandLine(args: readonly string[]): Promise<number> {
     stderr: process.stderr,
     clock: systemClock,
     random: systemRandom,
-    locale: await spokenHere(),
+    locale: await detectLocale(),
     version: about.version,
     nodeVersion: process.version,
-    // Loaded only where they are needed: most commands name their data directory and have nothing to do with settings.
+    // Imported lazily, because most commands are given their data directory and never need the settings.
     dataDirectory: async () => (await import("../config/index.ts")).readEnvironment().dataDirectory,
-    settings,
-    restore: async (file, data, asked) => (await import("./box.ts")).restoreBox(file, data, asked),
+    settings: loadSettings,
+    restore: async (file, data, options) => (await import("./box.ts")).restoreBox(file, data, options),
   });
 }
 
-/** Node asks the first of LC_ALL, LC_MESSAGES and LANG that is there, and makes "und" of one that is there and empty. */
-async function spokenHere(): Promise<string> {
+/**
+ * Detects the user's locale. Node uses the first of LC_ALL, LC_MESSAGES and LANG that is set, and yields
+ * "und" if that one is empty.
+ */
+async function detectLocale(): Promise<string> {
   const { locale } = Intl.DateTimeFormat().resolvedOptions();
   return locale === "und" ? (await import("../config/index.ts")).readEnvironment().locale : locale;
 }
 
-/** Settings with which a box would start, for `doctor`. */
-async function settings(file: string | undefined, data: string): Promise<Settings> {
-  const [{ defaults }, { deviceProblems, driverNames }, { readSettings }] = await Promise.all([
+/** Loads the settings that the box would start with, for `quoin doctor`. */
+async function loadSettings(file: string | undefined, data: string): Promise<Settings> {
+  const [{ defaultConfig }, { listDeviceProblems, listDriverNames }, { readSettings }] = await Promise.all([
     import("../config/index.ts"),
     import("./terminals/device-plan.ts"),
     import("./settings.ts"),
   ]);
-  const asked = { data, ...defined({ file }), flags: {}, judge: () => [] };
-  const read = await readSettings(asked).catch((error: unknown) => {
+  const request = { data, ...defined({ file }), flags: {}, judge: () => [] };
+  const loaded = await readSettings(request).catch((error: unknown) => {
     if (isFault(error, "config-invalid")) return error.message.split("\n");
     throw error;
   });
-  if (Array.isArray(read)) return { listens: [], problems: read, drivers: driverNames(defaults) };
-  const { listen } = read.config;
+  if (Array.isArray(loaded))
+    return { listens: [], problems: loaded, drivers: listDriverNames(defaultConfig) };
+  const { listen } = loaded.config;
   const listens = (["http", "https", "ipp", "ipps"] as const).flatMap((option) => {
     const at = listen[option];
     return at === undefined ? [] : [{ option, host: at.host, port: at.port }];
   });
-  return { listens, problems: deviceProblems(read.config), drivers: driverNames(read.config) };
+  return { listens, problems: listDeviceProblems(loaded.config), drivers: listDriverNames(loaded.config) };
 }

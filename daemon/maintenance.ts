@@ -1,48 +1,45 @@
-// Regular maintenance of ledger and store: copies, verifies, forgets.
+// Periodic maintenance: copies outbox rows to the ledger, verifies the ledger and deletes expired records.
 import type { BoxAccounting } from "./accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "./books/index.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Log } from "./runtime/log.ts";
-import { every } from "./runtime/schedule.ts";
+import { runEvery } from "./runtime/schedule.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
-import { breaches } from "./state/invariants.ts";
-import { recordsOf } from "./state/records.ts";
+import { findViolations } from "./state/invariants.ts";
+import { createRecordReader } from "./state/records.ts";
 import { trimStore } from "./trimming.ts";
 
-/** Interval of verification: a small SD card is read in a second, and the ledger is not edited by hand. */
+/** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
 const verifyEveryMs = 60 * 60_000;
 
-/** Interval of trimming: records that are kept for a day may stay some minutes longer. */
+/** How often expired records are deleted. They may outlive their day by a few minutes. */
 const trimEveryMs = 10 * 60_000;
 
-interface KeepingParts {
+interface MaintenanceParts {
   readonly books: Books;
   readonly accounting: BoxAccounting;
-  /** Incarnation of the store, which may change while the box runs. */
+  /** Returns the store's incarnation id, which changes after a recovery, possibly while the box runs. */
   readonly incarnation: () => string;
-  /** Replication of the ledger; absent: this box has the only one. */
+  /** Ledger replication. Absent if the box is not in a cluster. */
   readonly together?: ClusterBooks;
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
 }
 
-/** Maintenance of a ledger that other boxes have, too. */
+/** What maintenance needs to know when the ledger is replicated across boxes. */
 export interface ClusterBooks {
   readonly outbox: Outbox;
-  /** The ledger is complete: only then can it be compared with the accounts. */
+  /** Says whether this box's ledger is complete. Only then can it be compared with the accounts. */
   readonly hasAll: () => boolean;
-  /** This box trims for all: one at a time does. */
+  /** Says whether this box is the one that currently trims the store for the cluster. */
   readonly mayTrim: () => boolean;
-  /** Up to which revision all books have everything. */
+  /** The revision up to which every box's ledger is complete. */
   readonly allHave: () => number;
 }
 
-/**
- * Starts copying rows from the outbox to the ledger, and verifying the ledger.
- * The store keeps what is not in the ledger yet under `incarnation`.
- */
-export function keepBooks(parts: KeepingParts): { keeper: Keeper; verifier: Verifier } {
+/** Starts the background tasks that copy outbox rows to the ledger, verify the ledger and trim the store. */
+export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keeper; verifier: Verifier } {
   const { books, accounting, together, clock, log, shutdown } = parts;
   const keeper = new Keeper({
     books: books.file,
@@ -55,36 +52,43 @@ export function keepBooks(parts: KeepingParts): { keeper: Keeper; verifier: Veri
   });
   shutdown.add("keeper", () => keeper.close());
   const verifier = new Verifier(books, accounting, clock);
-  const verify = every(
+  const verify = runEvery(
     verifyEveryMs,
     "verify the books",
     async () => {
       if (together?.hasAll() === false) return;
-      // Else the verdict of a start would count none of the rows that came last.
+      // Wait for pending rows first, or the verification at startup would miss the latest ones.
       await keeper.settled();
       const verified = await verifier.run();
       if (!verified.ok) log.error("the books do not verify", { sentence: verified.sentence });
     },
     { clock, log },
   );
-  void verify.runNow(); // beside the work of starting: books take a second for each hundred thousand rows
+  void verify.runNow(); // in the background, since it takes a second per 100,000 rows
   shutdown.add("verification", () => verify.stop());
-  const trimming = every(trimEveryMs, "trim the store", async () => void (await trim(parts)), { clock, log });
+  const trimming = runEvery(trimEveryMs, "trim the store", async () => void (await trim(parts)), {
+    clock,
+    log,
+  });
   shutdown.add("trimming", () => trimming.stop());
   void accounting.learnPeople(() => clock.sleep(0));
   return { keeper, verifier };
 }
 
-async function trim({ accounting, books, clock, together }: KeepingParts): Promise<void> {
+async function trim({ accounting, books, clock, together }: MaintenanceParts): Promise<void> {
   if (together?.mayTrim() === false) return;
   await trimStore({ accounting, books, clock, ...(together ? { allHave: together.allHave() } : {}) });
 }
 
 /**
- * Contradictions between ledger and accounts. The shared accounts are compared: those that a cut-off box shows include its own credit only.
+ * Logs and returns the violated invariants of the state. Pass the replicated state, because a cut-off box's
+ * local view includes only its own credit.
  */
-export function contradictions(replica: Parameters<typeof recordsOf>[0], log: Log): readonly string[] {
-  const found = [...breaches(recordsOf(replica))];
+export function findStateContradictions(
+  replica: Parameters<typeof createRecordReader>[0],
+  log: Log,
+): readonly string[] {
+  const found = [...findViolations(createRecordReader(replica))];
   for (const breach of found) log.error("the state contradicts itself", { breach });
   return found;
 }

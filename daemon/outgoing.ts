@@ -1,10 +1,11 @@
-// Prepares a box's connections to others: the guard of addresses, the HTTP client, and the site's certificate authorities.
+// Sets up the box's outgoing connections: the guard that blocks forbidden addresses, the HTTP client, and the
+// site's certificate authorities.
 import { type Config, parseCertificates } from "../config/index.ts";
 import type { Accounting } from "./accounting.ts";
+import type { Clock } from "./runtime/clock.ts";
+import { Guard, type HostAndPort } from "./runtime/outgoing/guard.ts";
 import { createHttpClient, type HttpClient } from "./runtime/outgoing/http-client.ts";
 import { setSiteAuthorities } from "./runtime/outgoing/site-authorities.ts";
-import { Guard, type HostAndPort } from "./runtime/outgoing/guard.ts";
-import type { Clock } from "./runtime/clock.ts";
 import type { BoxSettings } from "./settings.ts";
 
 interface OutgoingParts {
@@ -18,33 +19,36 @@ export function openOutgoing({ accounting, settings, clock }: OutgoingParts): {
   readonly http: HttpClient;
 } {
   const { config } = settings;
-  const trust = (): void =>
+  const loadAuthorities = (): void =>
     setSiteAuthorities((parseCertificates(config.network.authority ?? "") ?? []).map(String));
-  trust();
+  loadAuthorities();
   settings.follow(async (changed) => {
-    if (changed.includes("network.authority")) trust();
+    if (changed.includes("network.authority")) loadAuthorities();
   });
-  const guard = guardOf({ accounting, config });
+  const guard = createGuard({ accounting, config });
   return {
     guard,
     http: createHttpClient({ clock, settings: () => config.network, closedAt: (port) => guard.atWeb(port) }),
   };
 }
 
-const placeOf = (address: string): HostAndPort => {
+const parseHostAndPort = (address: string): HostAndPort => {
   const { hostname, port } = new URL(`http://${address}`);
   return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) };
 };
 
-interface GuardParts {
+interface GuardDeps {
   readonly accounting: Pick<Accounting, "query">;
   readonly config: Pick<Config, "listen" | "cluster" | "printers">;
 }
 
-/** Builds the guard from ledger and settings; listeners whose ports are chosen as they open are added then. */
-function guardOf({ accounting, config: { listen, cluster, printers } }: GuardParts): Guard {
+/**
+ * Builds the guard from the cluster's state and the settings. Listeners with a dynamic port register it when
+ * they open.
+ */
+function createGuard({ accounting, config: { listen, cluster, printers } }: GuardDeps): Guard {
   const boxes = (): HostAndPort[] =>
-    accounting.query({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(placeOf));
+    accounting.query({ name: "boxes" }).flatMap(({ addresses = [] }) => addresses.map(parseHostAndPort));
   const guard = new Guard(boxes, printers.ports);
   guard.addOwnPorts([
     listen.lpd?.port,

@@ -1,10 +1,11 @@
-// Records in the ledger what it holds of a box's settings: those of a lone box, and the notifications that a cluster shares.
+// Copies those of a box's settings that belong in the replicated state: a standalone box's identity and
+// currency, and the notification defaults that a cluster shares.
 import type { Config } from "../config/index.ts";
 import type { BoxAccounting } from "./accounting.ts";
 import type { BoxId } from "./domain/ids.ts";
 import type { Actor } from "./domain/ledger.ts";
 import type { NoticeDefaults } from "./domain/message.ts";
-import { money, unit } from "./domain/money.ts";
+import { currencyUnit, money } from "./domain/money.ts";
 import { isRefusal, type Refusal } from "./domain/refusal.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Log } from "./runtime/log.ts";
@@ -14,12 +15,12 @@ export interface SettingsRecord {
   readonly accounting: Pick<BoxAccounting, "query" | "execute">;
   readonly box: BoxId;
   readonly config: Config;
-  /** Fingerprints of those with which people's secrets are stored. */
+  /** Fingerprints of the keys that protect users' cards, codes and PINs. */
   readonly keys: Readonly<Record<string, string>>;
   readonly newId: () => string;
 }
 
-/** Records all that the ledger holds of a lone box's settings. */
+/** Records all the relevant settings of a standalone box. */
 export async function recordSettings({
   accounting,
   box,
@@ -42,26 +43,26 @@ export async function recordSettings({
 }
 
 /**
- * Records the default notifications of the settings.
- * In a cluster only those that were changed: the others may have been set at another box.
+ * Records the notification defaults, but only the `changed` ones, because the others may have been set at
+ * another box.
  */
 export async function recordNotices(
   { accounting, box, config }: SettingsRecord,
   changed: readonly string[],
 ): Promise<Refusal | undefined> {
-  const notices = noticesAfter(accounting.query({ name: "notices" }), noticesOf(config), changed);
+  const notices = mergeChangedNotices(accounting.query({ name: "notices" }), noticesOf(config), changed);
   if (notices === undefined) return undefined;
-  const done = await accounting.execute({ name: "set-notices", by: { kind: "box", name: box }, notices });
-  return isRefusal(done) ? done : undefined;
+  const outcome = await accounting.execute({ name: "set-notices", by: { kind: "box", name: box }, notices });
+  return isRefusal(outcome) ? outcome : undefined;
 }
 
 /** Default notification preferences, from the settings. */
 const noticesOf = ({ messages: { creditLow, lowCreditHundredths, ...events } }: Config): NoticeDefaults => ({
   events: { ...events, "credit-low": creditLow },
-  lowCredit: money(lowCreditHundredths * (unit / 100)),
+  lowCredit: money(lowCreditHundredths * (currencyUnit / 100)),
 });
 
-function noticesAfter(
+function mergeChangedNotices(
   shared: NoticeDefaults | undefined,
   own: NoticeDefaults,
   changed: readonly string[],
@@ -79,41 +80,47 @@ function noticesAfter(
   };
 }
 
-/** The answer to a change waits so long for the ledger; what is in force is no error. */
-const patienceMs = 2_000;
-const againMs = 10_000;
+/**
+ * How long saving a setting waits for it to be recorded. A timeout is no error, since the setting is already
+ * in effect.
+ */
+const recordTimeoutMs = 2_000;
+const retryDelayMs = 10_000;
 
-/** Records each change, and tries again until that is done or refused. A box that does not vote may not change what all share. */
-export function recordChanges(
+/**
+ * Records each settings change, retrying until it succeeds or is refused. A non-voting box may not change
+ * shared settings.
+ */
+export function recordSettingsChanges(
   settings: Pick<BoxSettings, "follow">,
   record: (changed: readonly string[]) => Promise<Refusal | undefined>,
   { clock, log }: { readonly clock: Pick<Clock, "after" | "sleep">; readonly log: Log },
 ): { stop(): void } {
-  const left = new Set<string>();
+  const unrecorded = new Set<string>();
   let last = Promise.resolve();
   let stopTimer = (): void => undefined;
   const attempt = async (): Promise<void> => {
-    const changed = [...left];
+    const changed = [...unrecorded];
     if (changed.length === 0) return;
-    left.clear();
+    unrecorded.clear();
     try {
-      const refused = await record(changed);
-      if (refused)
+      const refusal = await record(changed);
+      if (refusal)
         log.warn("changed settings count for this box alone", {
           settings: changed,
-          refused: refused.refused,
+          refused: refusal.refused,
         });
     } catch (error) {
-      for (const name of changed) left.add(name);
+      for (const name of changed) unrecorded.add(name);
       log.warn("changed settings are in force and not recorded yet", { settings: changed, error });
       stopTimer();
-      stopTimer = clock.after(againMs, () => void next());
+      stopTimer = clock.after(retryDelayMs, () => void scheduleAttempt());
     }
   };
-  const next = (): Promise<void> => (last = last.then(attempt));
+  const scheduleAttempt = (): Promise<void> => (last = last.then(attempt));
   settings.follow((changed) => {
-    for (const name of changed) left.add(name);
-    return Promise.race([next(), clock.sleep(patienceMs)]);
+    for (const name of changed) unrecorded.add(name);
+    return Promise.race([scheduleAttempt(), clock.sleep(recordTimeoutMs)]);
   });
   return { stop: () => stopTimer() };
 }

@@ -1,57 +1,64 @@
-// Stops a box and starts it again within its process: the reason, and the state for the next start.
+// Supports restarting a box within its process: the restart request, and the state carried over to the next
+// start.
+
+import type { Actor } from "./domain/ledger.ts";
 import type { Ports } from "./listen-addresses.ts";
 import type { Clock } from "./runtime/clock.ts";
-import type { Actor } from "./domain/ledger.ts";
 
-/** State that the next start begins with, so that the box keeps its addresses. */
+/** The state carried across an in-process restart, so that the box keeps its addresses. */
 export interface RestartState {
-  /** Ports that were chosen where any free one was asked for. */
+  /** The ports that were assigned where the settings asked for any free one. */
   readonly ports: Ports;
-  /** The box's own settings file, with which it ran. */
+  /** The settings file that the box was running with. */
   readonly settings: string | undefined;
-  /** A prepared backup that is to take the place of its data. */
-  readonly restore?: Decision;
+  /** A prepared backup that should replace the box's data. */
+  readonly restore?: RestoreDecision;
 }
 
-interface NextLife {
+interface RestartControl {
   /** Resolves once a restart is requested. */
   readonly asked: Promise<void>;
-  readonly acts: { restart(): void; restore(decision: Decision): void };
+  readonly acts: { restart(): void; restore(decision: RestoreDecision): void };
   decided(): Pick<RestartState, "restore">;
 }
 
-/** The answer that says so goes out first. */
-const answerMs = 200;
+/** The restart is delayed by this long so that the HTTP response goes out first. */
+const restartDelayMs = 200;
 
-/** Creates the acts that restart the box, with or without a restore, a moment later so that the answer can leave first. */
-export function nextLife(clock: Pick<Clock, "after">): NextLife {
-  const asked = Promise.withResolvers<void>();
-  let decided: Decision | undefined;
-  const restart = (): void => void clock.after(answerMs, asked.resolve);
+/**
+ * Creates the actions that restart the box, with or without a restore, after a short delay for the response.
+ */
+export function createRestartControl(clock: Pick<Clock, "after">): RestartControl {
+  const requested = Promise.withResolvers<void>();
+  let pendingRestore: RestoreDecision | undefined;
+  const restart = (): void => void clock.after(restartDelayMs, requested.resolve);
   return {
-    asked: asked.promise,
+    asked: requested.promise,
     acts: {
       restart,
       restore: (decision) => {
-        decided = decision;
+        pendingRestore = decision;
         restart();
       },
     },
-    decided: () => (decided === undefined ? {} : { restore: decided }),
+    decided: () => (pendingRestore === undefined ? {} : { restore: pendingRestore }),
   };
 }
 
-export interface Decision {
-  /** Below the data directory: what is put in place. */
+export interface RestoreDecision {
+  /** The paths to put in place, relative to the data directory. */
   readonly places: readonly string[];
-  /** The backup is another box's: documents that wait here lose their owners. */
+  /** True if the backup is from another box, so this box's held documents lose their owners. */
   readonly ofAnother: boolean;
-  /** Request of the console: the box has to start with the backup before it counts. */
+  /**
+   * Set if the restore was requested in the console. It then counts only once the box has started with the
+   * backup.
+   */
   readonly asked?: RestoreRequest;
 }
 
 export interface RestoreRequest {
-  /** The same is recorded once. */
+  /** Makes recording the restore idempotent. */
   readonly id: string;
   readonly by: Actor;
   /** Time of the backup, ms since 1970. */

@@ -1,24 +1,24 @@
-// Settings of a running box: the file that it writes itself, under the file of --config, under the command line. The only place that changes
-// settings; console, first run and certificates call `change`.
+// A running box's settings, layered from its own settings file, then the --config file, then command-line
+// flags. All changes, from the console, the first-run wizard or certificates, go through `change`.
 import { readFile, rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import {
-  changesOf,
   type Config,
   type ConfigProblem,
+  formatOwnSettings,
+  formatSettingValue,
   type LayeredConfig,
   type Listen,
+  liveSettingNames,
   loadLayers,
   noOwnSettings,
   type OwnSettings,
-  ownNotes,
-  ownText,
+  ownMetadataKeys,
+  parseTypedValue,
+  readChangeHistory,
   type Setting,
-  settings,
   type SettingsFile,
-  takenAtOnce,
-  typedValue,
-  writtenText,
+  settings,
 } from "../config/index.ts";
 import { defined } from "./domain/defined.ts";
 import { type Refusal, refuse } from "./domain/refusal.ts";
@@ -27,21 +27,21 @@ import { replaceFile } from "./runtime/files.ts";
 import { decodeText } from "./runtime/text.ts";
 
 /** Name of the box's own settings file, in the data directory. */
-export const ownName = "settings.yaml";
-/** Name of the settings with which the box could not start. */
-const refusedName = "settings.refused.yaml";
+export const ownSettingsFileName = "settings.yaml";
+/** The file to which settings are moved if the box could not start with them. */
+const refusedSettingsFileName = "settings.refused.yaml";
 
 /** Settings that the command line may name. */
-export type Flags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
+export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
 
 export interface SettingsSources {
   readonly data: string;
-  /** File of --config; never written. */
+  /** The path of the --config file, which is never written. */
   readonly file?: string;
-  readonly flags: Flags;
-  /** Checks settings beyond their schema; `running`: those they would replace. */
+  readonly flags: ListenFlags;
+  /** Validates settings beyond their schema. `running` are the settings that they would replace. */
   readonly judge: (config: Config, running?: Config) => readonly SettingProblem[];
-  /** Reason why the box could not start with the last change. */
+  /** Set if the last change was rolled back: why the box could not start with it. */
   readonly undone?: string;
 }
 
@@ -54,71 +54,85 @@ export interface SettingProblem {
 export type SettingSource = "default" | "box" | "file" | "flag" | "cluster";
 
 export interface SettingState extends Setting {
-  /** Value as a person wrote it; "" where it has none. A secret's is never given out. */
+  /** The value as written, or "" if there is none. A secret's value is never returned. */
   readonly text: string;
   readonly source: SettingSource;
-  /** Place where it is fixed: "quoin.yaml:12", "--http". */
+  /** Where the value is fixed, such as "quoin.yaml:12" or "--http". */
   readonly where?: string;
-  /** Changed, and not yet in effect. */
+  /** True if the setting was changed but needs a restart to take effect. */
   readonly waits: boolean;
   readonly changed?: { readonly at: number; readonly by: string };
 }
 
 export interface SettingsChange {
-  /** Setting → typed text; null: its default. */
+  /** The new text of each setting, or null to reset it to its default. */
   readonly values: Readonly<Record<string, string | null>>;
-  /** The revision that was looked at; a setting changed since then is refused. Absent: any revision. */
+  /**
+   * The revision that the editor saw. Settings changed since then are refused. If absent, no such check is
+   * made.
+   */
   readonly since?: number;
   readonly by: string;
-  /** ms since 1970. */
+  /** When the change was made, in ms since 1970. */
   readonly at: number;
 }
 
 export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingProblem[] };
 
-/** Each with the file that says so. */
-const misfitsOf = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
+/** Validates the settings and returns each problem prefixed with the file that causes it. */
+const listProblems = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
   judge(config).map(({ setting, sentence }) =>
     [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "),
   );
 
-/** Reads the box's own settings file and that of --config. Throws Fault config-invalid with every problem and what to do. */
-export async function readSettings(asked: SettingsSources): Promise<BoxSettings> {
-  const own = await textOf(join(asked.data, ownName));
-  const given = asked.file === undefined ? undefined : await textOf(asked.file);
-  if (asked.file !== undefined && given === undefined) throw unreadable(asked.file, "there is no such file");
-  const files = layers(asked, own, given);
+/**
+ * Reads the box's own settings file and the --config file. Throws a config-invalid Fault that lists every
+ * problem and how to fix it.
+ */
+export async function readSettings(sources: SettingsSources): Promise<BoxSettings> {
+  const own = await readOptional(join(sources.data, ownSettingsFileName));
+  const configText = sources.file === undefined ? undefined : await readOptional(sources.file);
+  if (sources.file !== undefined && configText === undefined)
+    throw unreadableFault(sources.file, "there is no such file");
+  const files = layers(sources, own, configText);
   const loaded = loadLayers(files);
-  const problems = "config" in loaded ? misfitsOf(loaded, asked) : loaded.map(({ sentence }) => sentence);
+  const problems =
+    "config" in loaded ? listProblems(loaded, sources) : loaded.map(({ sentence }) => sentence);
   if (problems.length > 0 || !("config" in loaded)) {
-    const path = join(asked.data, ownName);
+    const path = join(sources.data, ownSettingsFileName);
     const remedy =
       own === undefined
         ? []
         : [`The box wrote ${path} itself: mend it there, or move it away and the box has its defaults.`];
     throw new Fault(
       "config-invalid",
-      [...problems, ...(problems.some((problem) => problem.includes(ownName)) ? remedy : [])].join("\n"),
+      [
+        ...problems,
+        ...(problems.some((problem) => problem.includes(ownSettingsFileName)) ? remedy : []),
+      ].join("\n"),
       {
         retry: "never",
       },
     );
   }
-  return new BoxSettings(asked, loaded, { ...defined({ own, given }) });
+  return new BoxSettings(sources, loaded, { ...defined({ own, given: configText }) });
 }
 
-/** Restores the settings that the box ran with; those it could not start with stay beside them. false: they are the same. */
+/**
+ * Restores the settings that the box last ran with, keeping the failed ones in a separate file. Returns false
+ * if nothing had changed.
+ */
 export async function undoSettings(data: string, before: string | undefined): Promise<boolean> {
-  const file = join(data, ownName);
-  const now = await textOf(file);
+  const file = join(data, ownSettingsFileName);
+  const now = await readOptional(file);
   if (now === before || now === undefined) return false;
-  await rename(file, join(data, refusedName));
+  await rename(file, join(data, refusedSettingsFileName));
   if (before !== undefined) await replaceFile(file, before);
   return true;
 }
 
-/** The files as they were read at the start. */
-interface Texts {
+/** The contents of the box's own file and the --config file at startup. */
+interface SettingsTexts {
   readonly own?: string;
   readonly given?: string;
 }
@@ -128,38 +142,38 @@ export class BoxSettings {
   /** Settings with which the box runs. */
   readonly config: Config;
   readonly undone: string | undefined;
-  readonly #asked: SettingsSources;
-  /** The file of --config as it was at the start: what it says now counts from the next one. */
-  readonly #given: string | undefined;
-  #own: string | undefined;
-  #now: LayeredConfig;
+  readonly #sources: SettingsSources;
+  /** The --config file as read at startup. Later edits take effect only after a restart. */
+  readonly #configText: string | undefined;
+  #ownText: string | undefined;
+  #latest: LayeredConfig;
   /** The box's own file without the changes that wait for the next start. */
   #inForce: { readonly text: string | undefined; readonly settings: OwnSettings };
-  #last: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
 
-  constructor(asked: SettingsSources, loaded: LayeredConfig, { own, given }: Texts) {
-    this.#asked = asked;
-    this.#given = given;
-    this.#own = own;
-    this.#now = loaded;
+  constructor(sources: SettingsSources, loaded: LayeredConfig, { own, given: configText }: SettingsTexts) {
+    this.#sources = sources;
+    this.#configText = configText;
+    this.#ownText = own;
+    this.#latest = loaded;
     this.config = loaded.config;
     this.#inForce = { text: own, settings: this.#ownNow() };
-    this.undone = asked.undone;
+    this.undone = sources.undone;
   }
 
-  /** The box's own file with which it could start again: as it started, and with what was put in force since. */
+  /** The last known-good content of the box's own file: as at startup, plus the changes already in effect. */
   get startedWith(): string | undefined {
     return this.#inForce.text;
   }
 
   get revision(): number {
-    return changesOf(this.#now.notes).revision;
+    return readChangeHistory(this.#latest.notes).revision;
   }
 
-  /** Settings for the next start; those that are read at each use count at once. */
+  /** The settings including changes that wait for a restart. */
   get wanted(): Config {
-    return this.#now.config;
+    return this.#latest.config;
   }
 
   /** Says whether a change waits for the next start. */
@@ -168,55 +182,57 @@ export class BoxSettings {
   }
 
   list(): readonly SettingState[] {
-    const { changed } = changesOf(this.#now.notes);
+    const { changed } = readChangeHistory(this.#latest.notes);
     return settings.map((setting) => {
       const { name } = setting;
       const last = changed[name];
       return {
         ...setting,
-        ...this.#standing(setting),
+        ...this.#describeValue(setting),
         waits: this.#waits(setting),
         ...(last === undefined ? {} : { changed: { at: last.at, by: last.by } }),
       };
     });
   }
 
-  /** Called after each change with the names of its settings, before it is answered. */
-  follow(tell: (changed: readonly string[]) => Promise<unknown>): void {
-    this.#followers.push(tell);
+  /**
+   * Registers a listener that gets the names of the changed settings. It is awaited before `change` resolves.
+   */
+  follow(listener: (changed: readonly string[]) => Promise<unknown>): void {
+    this.#followers.push(listener);
   }
 
-  /** Durable when it answers; all of it or nothing. One change after the other. */
-  change(asked: SettingsChange): Promise<SettingsRefusal | undefined> {
-    const mine = this.#last.then(() => this.#change(asked));
-    this.#last = mine.catch(() => undefined);
-    return mine;
+  /** Applies a change atomically and resolves once it is on disk. Changes run one at a time. */
+  change(request: SettingsChange): Promise<SettingsRefusal | undefined> {
+    const result = this.#queue.then(() => this.#change(request));
+    this.#queue = result.catch(() => undefined);
+    return result;
   }
 
   async #change({ values, since, by, at }: SettingsChange): Promise<SettingsRefusal | undefined> {
     const names = Object.keys(values);
     const before = this.#ownNow();
-    const misfits = names.flatMap((name) => this.#unchangeable(name));
+    const misfits = names.flatMap((name) => this.#findChangeProblems(name));
     if (misfits.length > 0) return refuseFields(misfits);
     const revision = before.revision + 1;
-    const overtaken = names.find(
+    const conflicting = names.find(
       (name) =>
         since !== undefined && (since > before.revision || (before.changed[name]?.revision ?? 0) > since),
     );
-    if (overtaken !== undefined)
-      return refuse("settings-changed", { setting: overtaken, by: before.changed[overtaken]?.by ?? "" });
+    if (conflicting !== undefined)
+      return refuse("settings-changed", { setting: conflicting, by: before.changed[conflicting]?.by ?? "" });
     const changed = { ...before.changed, ...changesBy(names, { revision, at, by }) };
-    const text = ownText({ revision, changed, values: withValues(before.values, values) });
-    const loaded = loadLayers(layers(this.#asked, text, this.#given));
-    const wrong = "config" in loaded ? this.#asked.judge(loaded.config, this.config) : loaded;
-    if (wrong.length > 0 || !("config" in loaded)) return refuseFields(wrong);
-    await replaceFile(join(this.#asked.data, ownName), text);
-    this.#own = text;
-    this.#now = loaded;
+    const text = formatOwnSettings({ revision, changed, values: withValues(before.values, values) });
+    const loaded = loadLayers(layers(this.#sources, text, this.#configText));
+    const problems = "config" in loaded ? this.#sources.judge(loaded.config, this.config) : loaded;
+    if (problems.length > 0 || !("config" in loaded)) return refuseFields(problems);
+    await replaceFile(join(this.#sources.data, ownSettingsFileName), text);
+    this.#ownText = text;
+    this.#latest = loaded;
     for (const { name, path } of settings)
-      if (takenAtOnce.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
+      if (liveSettingNames.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
     this.#inForce = this.#inForceAfter(values, { revision, at, by });
-    for (const tell of this.#followers) await tell(names);
+    for (const listener of this.#followers) await listener(names);
     return undefined;
   }
 
@@ -224,8 +240,8 @@ export class BoxSettings {
     values: SettingsChange["values"],
     change: OwnSettings["changed"][string],
   ): { text: string | undefined; settings: OwnSettings } {
-    if (!this.waits) return { text: this.#own, settings: this.#ownNow() };
-    const taken = Object.entries(values).filter(([name]) => takenAtOnce.has(name));
+    if (!this.waits) return { text: this.#ownText, settings: this.#ownNow() };
+    const taken = Object.entries(values).filter(([name]) => liveSettingNames.has(name));
     if (taken.length === 0) return this.#inForce;
     const { settings: before } = this.#inForce;
     const names = taken.map(([name]) => name);
@@ -234,33 +250,42 @@ export class BoxSettings {
       changed: { ...before.changed, ...changesBy(names, change) },
       values: withValues(before.values, Object.fromEntries(taken)),
     };
-    return { text: ownText(after), settings: after };
+    return { text: formatOwnSettings(after), settings: after };
   }
 
   #ownNow(): OwnSettings {
-    if (this.#own === undefined) return noOwnSettings;
-    const values = Array.from(this.#now.each[0] ?? [], ([name, { value }]) => [name, value]);
-    return { ...changesOf(this.#now.notes), values: Object.fromEntries(values) };
+    if (this.#ownText === undefined) return noOwnSettings;
+    const values = Array.from(this.#latest.each[0] ?? [], ([name, { value }]) => [name, value]);
+    return { ...readChangeHistory(this.#latest.notes), values: Object.fromEntries(values) };
   }
 
-  #standing({ name, entry, secret, standard }: Setting): Pick<SettingState, "text" | "source" | "where"> {
+  #describeValue({
+    name,
+    entry,
+    secret,
+    standard,
+  }: Setting): Pick<SettingState, "text" | "source" | "where"> {
     const flag = this.#flag(name);
     if (flag !== undefined)
-      return { text: writtenText(flag, entry), source: "flag", where: `--${name.replace("listen.", "")}` };
-    const written = this.#now.written.get(name);
+      return {
+        text: formatSettingValue(flag, entry),
+        source: "flag",
+        where: `--${name.replace("listen.", "")}`,
+      };
+    const written = this.#latest.written.get(name);
     if (written === undefined) return { text: secret ? "" : standard, source: "default" };
-    const text = secret ? "" : writtenText(written.value, entry);
-    const isOwn = written.file === join(this.#asked.data, ownName);
+    const text = secret ? "" : formatSettingValue(written.value, entry);
+    const isOwn = written.file === join(this.#sources.data, ownSettingsFileName);
     return isOwn
       ? { text, source: "box" }
       : { text, source: "file", where: `${basename(written.file)}:${written.line}` };
   }
 
-  #unchangeable(name: string): SettingProblem[] {
+  #findChangeProblems(name: string): SettingProblem[] {
     const setting = settings.find((each) => each.name === name);
     if (setting === undefined)
       return [{ setting: name, sentence: "", why: { code: "unknown", with: { name } } }];
-    const { source, where = "" } = this.#standing(setting);
+    const { source, where = "" } = this.#describeValue(setting);
     return source === "file" || source === "flag"
       ? [{ setting: name, sentence: "", why: { code: "fixed", with: { where } } }]
       : [];
@@ -268,12 +293,14 @@ export class BoxSettings {
 
   #waits({ name, path }: Setting): boolean {
     if (this.#flag(name) !== undefined) return false;
-    return JSON.stringify(settingIn(this.config, path)) !== JSON.stringify(settingIn(this.#now.config, path));
+    return (
+      JSON.stringify(settingIn(this.config, path)) !== JSON.stringify(settingIn(this.#latest.config, path))
+    );
   }
 
   #flag(name: string): Listen | undefined {
     return name.startsWith("listen.")
-      ? this.#asked.flags[name.replace("listen.", "") as keyof Flags]
+      ? this.#sources.flags[name.replace("listen.", "") as keyof ListenFlags]
       : undefined;
   }
 }
@@ -292,7 +319,7 @@ function withValues(before: OwnSettings["values"], typed: SettingsChange["values
   const after = { ...before };
   for (const [name, text] of Object.entries(typed)) {
     if (text === null) delete after[name];
-    else after[name] = typedValue(name, text);
+    else after[name] = parseTypedValue(name, text);
   }
   return after;
 }
@@ -300,11 +327,13 @@ function withValues(before: OwnSettings["values"], typed: SettingsChange["values
 function layers(
   { data, file }: Pick<SettingsSources, "data" | "file">,
   own: string | undefined,
-  given: string | undefined,
+  configText: string | undefined,
 ): SettingsFile[] {
   return [
-    ...(own === undefined ? [] : [{ text: own, name: join(data, ownName), notes: ownNotes }]),
-    ...(file === undefined || given === undefined ? [] : [{ text: given, name: file }]),
+    ...(own === undefined
+      ? []
+      : [{ text: own, name: join(data, ownSettingsFileName), notes: ownMetadataKeys }]),
+    ...(file === undefined || configText === undefined ? [] : [{ text: configText, name: file }]),
   ];
 }
 
@@ -319,16 +348,19 @@ function setIn(config: Config, path: readonly (string | number)[], value: unknow
   section[path.at(-1) ?? ""] = value;
 }
 
-async function textOf(path: string): Promise<string | undefined> {
+async function readOptional(path: string): Promise<string | undefined> {
   const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code === "ENOENT" || cause.code === "ENOTDIR") return undefined;
-    throw unreadable(path, cause.message, cause);
+    throw unreadableFault(path, cause.message, cause);
   });
   return bytes && decodeText(bytes);
 }
 
-const unreadable = (path: string, why: string, cause?: unknown): Fault =>
-  new Fault("config-invalid", `The settings file ${path} cannot be read: ${why}.`, { retry: "never", cause });
+const unreadableFault = (path: string, reason: string, cause?: unknown): Fault =>
+  new Fault("config-invalid", `The settings file ${path} cannot be read: ${reason}.`, {
+    retry: "never",
+    cause,
+  });
 
 /** Time zone of the site: from the settings, or the machine's own. */
 export const zoneOf = ({ timeZone }: Pick<Config, "timeZone">): string =>

@@ -1,5 +1,5 @@
-// Counts wrong tries before the answer leaves. A try under way counts as a wrong one until it is known to be right, so a hundred guesses at
-// once are no more than a hundred in a row.
+// Rate-limits sign-in attempts, recording each failure before responding. Attempts in progress count as
+// failures, so parallel guesses gain nothing over sequential ones.
 import type { Accounting } from "./accounting.ts";
 import type { Actor } from "./domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "./domain/refusal.ts";
@@ -7,20 +7,23 @@ import { lockedUntil, type TryLimit } from "./domain/user.ts";
 import type { Clock } from "./runtime/clock.ts";
 import { Fault } from "./runtime/faults.ts";
 
-export interface Subject {
+export interface RateLimitSubject {
   readonly subject: string;
   readonly limit: TryLimit;
 }
 
-/** More than this many waiting for others' tries to end is an attack, not a queue of people. */
-const mostWaiting = 256;
+/** The most attempts that may wait for others to finish. More than this is an attack. */
+const maxWaitingAttempts = 256;
 
 export class SignInAttempts {
   readonly #accounting: Pick<Accounting, "execute" | "query">;
   readonly #clock: Clock;
   readonly #by: Actor;
-  readonly #underWay = new Map<string, number>();
-  /** Wrong tries the store could not take: they count here until the box restarts, or guessing would be free while it is away. */
+  readonly #inProgress = new Map<string, number>();
+  /**
+   * Failures that could not be written to the store. They count locally until a restart, or guessing would be
+   * unlimited while the store is down.
+   */
   readonly #uncounted = new Map<string, number[]>();
   #waiting: (() => void)[] = [];
 
@@ -30,13 +33,16 @@ export class SignInAttempts {
     this.#by = by;
   }
 
-  /** Runs `check` unless a subject is locked. What it answers undefined to is a wrong try, counted durably before `sign-in-failed` is told. */
+  /**
+   * Runs `check` unless a subject is locked. If it returns undefined, the failure is recorded durably and
+   * "sign-in-failed" is returned.
+   */
   async attempt<T>(
-    subjects: readonly Subject[],
+    subjects: readonly RateLimitSubject[],
     check: () => Promise<T | undefined> | T | undefined,
   ): Promise<T | Refusal> {
-    const refused = await this.#enter(subjects);
-    if (refused) return refused;
+    const refusal = await this.#enter(subjects);
+    if (refusal) return refusal;
     try {
       const found = await check();
       if (found !== undefined) return found;
@@ -47,12 +53,15 @@ export class SignInAttempts {
     }
   }
 
-  /** Until when the first locked subject is, or undefined. */
-  locked(subjects: readonly Subject[]): number | undefined {
+  /** Returns when the first locked subject's lock ends, or undefined if none is locked. */
+  locked(subjects: readonly RateLimitSubject[]): number | undefined {
     return this.#lockedUntil(subjects, false);
   }
 
-  /** The right PIN or password ends the counting for this person; places and the box go on. Failing to is no reason to refuse the person. */
+  /**
+   * Resets a user's failure count after a successful sign-in; the counts per place and box remain. If the
+   * reset fails, the sign-in still succeeds.
+   */
   async forgive(subject: string): Promise<void> {
     this.#uncounted.delete(subject);
     if (this.#accounting.query({ name: "locked-until", subject }).length === 0) return;
@@ -63,30 +72,31 @@ export class SignInAttempts {
     }
   }
 
-  /** Waits while others' tries, should they be wrong, would lock a subject. */
-  async #enter(subjects: readonly Subject[]): Promise<Refusal | undefined> {
+  /** Waits while the attempts in progress would lock a subject if they all failed. */
+  async #enter(subjects: readonly RateLimitSubject[]): Promise<Refusal | undefined> {
     for (;;) {
       const until = this.#lockedUntil(subjects, false);
       if (until !== undefined) return refuse("locked", { until });
       if (this.#lockedUntil(subjects, true) === undefined) break;
-      if (this.#waiting.length >= mostWaiting)
+      if (this.#waiting.length >= maxWaitingAttempts)
         throw new Fault("overloaded", "too many sign-ins at once", { retry: "later" });
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
-    for (const { subject } of subjects) this.#underWay.set(subject, (this.#underWay.get(subject) ?? 0) + 1);
+    for (const { subject } of subjects)
+      this.#inProgress.set(subject, (this.#inProgress.get(subject) ?? 0) + 1);
     return undefined;
   }
 
-  #leave(subjects: readonly Subject[]): void {
+  #leave(subjects: readonly RateLimitSubject[]): void {
     for (const { subject } of subjects) {
-      const left = (this.#underWay.get(subject) ?? 0) - 1;
-      if (left > 0) this.#underWay.set(subject, left);
-      else this.#underWay.delete(subject);
+      const left = (this.#inProgress.get(subject) ?? 0) - 1;
+      if (left > 0) this.#inProgress.set(subject, left);
+      else this.#inProgress.delete(subject);
     }
-    for (const go of this.#waiting.splice(0)) go();
+    for (const wake of this.#waiting.splice(0)) wake();
   }
 
-  #lockedUntil(subjects: readonly Subject[], withUnderWay: boolean): number | undefined {
+  #lockedUntil(subjects: readonly RateLimitSubject[], withUnderWay: boolean): number | undefined {
     const now = this.#clock.now();
     for (const { subject, limit } of subjects) {
       const known = [
@@ -94,7 +104,7 @@ export class SignInAttempts {
         ...(this.#uncounted.get(subject) ?? []),
       ].sort((a, b) => a - b);
       const underWay = withUnderWay
-        ? Array.from({ length: this.#underWay.get(subject) ?? 0 }, () => now)
+        ? Array.from({ length: this.#inProgress.get(subject) ?? 0 }, () => now)
         : [];
       const until = lockedUntil({ tries: [...known, ...underWay] }, limit, now);
       if (until !== undefined) return until;
@@ -102,18 +112,18 @@ export class SignInAttempts {
     return undefined;
   }
 
-  async #count(subjects: readonly Subject[]): Promise<void> {
+  async #count(subjects: readonly RateLimitSubject[]): Promise<void> {
     try {
       const counted = await this.#accounting.execute({ name: "count-wrong-try", subjects, by: this.#by });
       if (!isRefusal(counted)) return;
     } catch (error) {
-      this.#countHere(subjects);
+      this.#countLocally(subjects);
       throw error;
     }
-    this.#countHere(subjects);
+    this.#countLocally(subjects);
   }
 
-  #countHere(subjects: readonly Subject[]): void {
+  #countLocally(subjects: readonly RateLimitSubject[]): void {
     const now = this.#clock.now();
     for (const { subject, limit } of subjects) {
       const recent = (this.#uncounted.get(subject) ?? []).filter((at) => at > now - limit.withinMs);

@@ -1,39 +1,50 @@
-// Trims the store: receipts that the ledger can answer for, tries that no longer lock, sessions and delegations that have ended. Without this it grows for
-// ever.
+// Deletes expired records from the store, which would otherwise grow forever: idempotency records, failed
+// sign-in attempts, ended sessions, delegations and more.
 import type { BoxAccounting } from "./accounting.ts";
 import type { Books } from "./books/index.ts";
 import type { Account } from "./domain/account.ts";
-import { type Allowance, outstanding } from "./domain/allowance.ts";
+import { type Allowance, outstandingAllowance } from "./domain/allowance.ts";
 import { readBookedPayment } from "./domain/booked-payment.ts";
-import { dateAt, dayAfter } from "./domain/calendar.ts";
+import { dateAt, firstDayOfNextSpan } from "./domain/calendar.ts";
 import { type CommandId, ownerOf, type UserId } from "./domain/ids.ts";
 import { isOpenOrder, type PrintRoomOrder } from "./domain/order.ts";
-import { type Payment, type PaymentState, type RefundRequest, reviewedForMs } from "./domain/payment.ts";
+import { type Payment, type PaymentState, type RefundRequest, reversalWindowMs } from "./domain/payment.ts";
 import { isQuotaAccount, type QuotaAccount } from "./domain/quota.ts";
 import type { QuotaUsage } from "./domain/quota-usage.ts";
 import { isRefusal } from "./domain/refusal.ts";
-import { isOver, type User } from "./domain/user.ts";
+import { hourMs } from "./domain/time-units.ts";
+import { isSessionExpired, type User } from "./domain/user.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Command } from "./state/commands.ts";
-import type { Receipt } from "./state/keys.ts";
-import { hourMs } from "./domain/time-units.ts";
+import type { IdempotencyRecord } from "./state/keys.ts";
 
 /**
- * Time for which a receipt stays: a client that lost its answer asks again within minutes, and is answered without a look into the ledger.
+ * How long idempotency records are kept. A client that lost its response retries within minutes, and is
+ * answered without a ledger lookup.
  */
-export const receiptKeptMs = 24 * hourMs;
-/** Time for which the counters of quotas stay after their end: a clock that was set forward for some days and back again must give nothing anew. */
-const quotasKeptMs = 14 * 24 * hourMs;
-/** Time for which tries stay: no window is longer than an hour, but a clock set forward by a day and back again must forgive none. */
-export const triesKeptMs = 48 * hourMs;
+export const idempotencyRetentionMs = 24 * hourMs;
+/**
+ * How long quota counters are kept after their period ends, so that setting the clock forward a few days and
+ * back does not reset them.
+ */
+const quotaRetentionMs = 14 * 24 * hourMs;
+/**
+ * How long failed attempts are kept. No lockout window exceeds an hour, but setting the clock forward a day
+ * and back must not clear them.
+ */
+export const failedAttemptRetentionMs = 48 * hourMs;
 
-/** Time for which a delegation stays after its end: a clock that is set back gives it again, and none is lost to one set forward for an hour. */
-const delegationKeptMs = 48 * hourMs;
+/** How long a delegation is kept after it ends, so that a clock briefly set forward does not delete it. */
+const delegationRetentionMs = 48 * hourMs;
 
-/** Time for which the store keeps a credited payment after its last change. Later it is read from the ledger. */
-const paidKeptMs = 60 * 24 * hourMs;
-/** Time for which people see payments that came to nothing, and decided refunds: longer than any bank takes to say yes to a debit. */
-const unpaidKeptMs = 30 * 24 * hourMs;
+/**
+ * Time for which the store keeps a credited payment after its last change. Later it is read from the ledger.
+ */
+const paidRetentionMs = 60 * 24 * hourMs;
+/**
+ * How long failed payments and decided refunds stay visible: longer than any bank takes to confirm a debit.
+ */
+const unpaidRetentionMs = 30 * 24 * hourMs;
 
 export interface TrimmingParts {
   readonly accounting: Pick<BoxAccounting, "trim" | "query">;
@@ -44,10 +55,9 @@ export interface TrimmingParts {
 }
 
 /**
- * Deletes the records that are no longer needed, and counts them.
- * Trimming by a wrong clock does no harm: a receipt goes only when the ledger holds what its command did, and the ledger is asked before
- * anything is done. A release leaves no row under its own id: its receipt goes when its job has left the state, for what is not there
- * cannot be released once more. Of any other command that left no row nothing else would know: its receipt stays.
+ * Deletes obsolete records and returns the counts. A wrong clock is harmless, because an idempotency record
+ * goes only once a repeat can be detected without it: the ledger has the command's row or, for a release, the
+ * job is gone. Records of other commands that left no row are kept.
  */
 export async function trimStore({
   accounting,
@@ -58,104 +68,115 @@ export async function trimStore({
   const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
-  const isKnownWithout = ({ fingerprint, outcome }: Receipt, id: string): boolean => {
-    if (isRefusal(outcome)) return true; // what was still under way then has arrived since
+  const isRedundant = ({ fingerprint, outcome }: IdempotencyRecord, id: string): boolean => {
+    if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
     const command = JSON.parse(fingerprint) as Command;
     if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
     return books.findCommand(id as CommandId).length > 0;
   };
   const receipts = await accounting.trim(
     "/k/receipt/",
-    (receipt, id, revision) =>
-      revision <= allHave && isOld(receipt.at, receiptKeptMs) && isKnownWithout(receipt, id),
+    (record, id, revision) =>
+      revision <= allHave && isOld(record.at, idempotencyRetentionMs) && isRedundant(record, id),
     breathe,
   );
   const locks = await accounting.trim(
     "/q/lock/",
-    ({ tries }) => tries.every((at) => isOld(at, triesKeptMs)),
+    ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
     breathe,
   );
-  // Pages that are lent to a box, or on their way to a printer, count in the span that they were taken from.
-  const lately = dateAt(now - quotasKeptMs, "UTC");
+  // Keep old quota accounts that still have pages reserved or set aside for a box, because those count in
+  // their original period.
+  const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const isFormer = (account: Account): boolean =>
     isQuotaAccount(account.id) &&
     account.reserved === 0 &&
     account.allowances === 0 &&
-    (account as QuotaAccount).next < lately;
+    (account as QuotaAccount).next < cutoffDay;
   await accounting.trim("/q/account/", isFormer, breathe);
   const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
-    year !== undefined && dayAfter("year", year.first) < lately;
+    year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
   await accounting.trim("/q/usage/", isFormerUsage, breathe);
   const isSpent = (lent: Allowance): boolean =>
-    isQuotaAccount(lent.account) && outstanding(lent) === 0 && isOld(lent.at, quotasKeptMs);
+    isQuotaAccount(lent.account) && outstandingAllowance(lent) === 0 && isOld(lent.at, quotaRetentionMs);
   await accounting.trim("/q/allowance/", isSpent, breathe);
-  const sessions = await accounting.trim("/q/session/", (session) => isOver(session, now), breathe);
-  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationKeptMs, breathe);
+  const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
+  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
   await trimMoney({ accounting, clock });
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
   return { receipts, locks, sessions };
 }
 
-/** Says whether a record is old. One from the future is old as well: it was made by a clock that has been set back since. */
+/**
+ * Says whether a record is old. One dated far in the future counts too, since the clock must have been set
+ * back.
+ */
 const isOldAt =
   (now: number) =>
-  (at: number, keptMs: number): boolean =>
-    Math.abs(now - at) >= keptMs;
+  (at: number, retentionMs: number): boolean =>
+    Math.abs(now - at) >= retentionMs;
 
 type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
 
-/** Refunds and orders of the print room that ended some weeks ago. */
+/** Deletes refund requests and print-room orders that ended some weeks ago. */
 async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
   const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
   const isDecided = ({ decision, user }: RefundRequest): boolean =>
-    (decision !== undefined && isOld(decision.at, unpaidKeptMs)) || isErased(user);
+    (decision !== undefined && isOld(decision.at, unpaidRetentionMs)) || isErased(user);
   await accounting.trim("/q/refund/", isDecided, breathe);
   const isOverOrder = (order: PrintRoomOrder): boolean =>
-    !isOpenOrder(order) && (isOld(order.changedAt, unpaidKeptMs) || isErased(order.user));
+    !isOpenOrder(order) && (isOld(order.changedAt, unpaidRetentionMs) || isErased(order.user));
   await accounting.trim("/q/order/", isOverOrder, breathe);
 }
 
-/** Payments on the web that have ended. A credited one goes only when every ledger can answer for it. */
+/** Deletes online payments that have ended. A credited one is deleted only when every box's ledger has it. */
 async function trimPayments({ accounting, books, clock, allHave }: Required<TrimmingParts>): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
-  // One that is still open was never answered for, as after the restore of an old backup: its provider is asked first.
-  const keptMs = (state: PaymentState): number =>
-    state === "open" || state === "pending" ? reviewedForMs : state === "doubt" ? paidKeptMs : unpaidKeptMs;
+  // Keep open payments much longer: their provider has not confirmed them, as after restoring an old backup,
+  // and must be asked first.
+  const retentionMs = (state: PaymentState): number =>
+    state === "open" || state === "pending"
+      ? reversalWindowMs
+      : state === "doubt"
+        ? paidRetentionMs
+        : unpaidRetentionMs;
   await accounting.trim(
     "/q/payment/",
-    ({ at, endedAt = at, state }) => isOld(endedAt, keptMs(state)),
+    ({ at, endedAt = at, state }) => isOld(endedAt, retentionMs(state)),
     breathe,
   );
   const isInLedger = (payment: Payment): boolean => {
-    const booked = readBookedPayment(payment.id, (act) => books.findCommand(act));
+    const booked = readBookedPayment(payment.id, (commandId) => books.findCommand(commandId));
     if (
       !booked ||
       (booked.reversed ?? 0) !== (payment.reversed ?? 0) ||
       booked.reinstatements !== payment.reinstatements
     )
       return false;
-    // Older rows lack the provider's reference, by which it is asked for disputes.
-    return booked.reference === payment.reference || isOld(payment.at, reviewedForMs);
+    // Older ledger rows lack the provider's reference, which is needed to check for disputes.
+    return booked.reference === payment.reference || isOld(payment.at, reversalWindowMs);
   };
   await accounting.trim(
     "/q/paid/",
     (payment, _name, revision) =>
-      revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidKeptMs) && isInLedger(payment),
+      revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidRetentionMs) && isInLedger(payment),
     breathe,
   );
 }
 
-/** Visits without money, once no payment of theirs can be taken back: first the account, then whose it was. */
+/**
+ * Deletes visits without money once none of their payments can be reversed: first the account, then the user.
+ */
 async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
   const isOld = isOldAt(now);
   const breathe = (): Promise<void> => clock.sleep(0);
   const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean =>
-    visit !== undefined && closed && isOld(endsAt, paidKeptMs);
+    visit !== undefined && closed && isOld(endsAt, paidRetentionMs);
   const isEmpty = ({ id, balance, granted, reserved, allowances }: Account): boolean => {
     const owner =
       balance === 0 && granted === undefined && reserved === 0 && allowances === 0 && !isQuotaAccount(id)

@@ -1,17 +1,26 @@
-// Follows the cards in the field of a reader that is polled, so that one which lies there counts once. PURE.
+// Tracks the cards in a polled reader's field, so that a card left lying there counts only once. Pure.
 import type { DropReason } from "./drop-reason.ts";
 
 /** A card's identifier in hexadecimal digits, or the reason why it has none. */
 export type Sighting = { readonly id: string } | { readonly dropped: DropReason };
 
-/** Cards of the last moments, each with the time since which it is missing; undefined: it is there. */
+/**
+ * Recently seen cards, each with the time since which it has been missing, or undefined if it is still
+ * present.
+ */
 export type CardField = ReadonlyMap<string, number | undefined>;
 
 export const emptyField: CardField = new Map();
 
-/** A card at the edge of the field comes and goes faster than this; a hand that shows it again takes longer. */
+/**
+ * How long a card must be missing before it counts again. A card at the edge of the field flickers faster
+ * than this; a deliberate second tap takes longer.
+ */
 export const defaultAwayMs = 750;
-/** Limit of cards on a reader. More identifiers than this come from one card that changes its own at every search. */
+/**
+ * Limit of tracked cards. More identifiers than this come from one card that changes its identifier at every
+ * poll.
+ */
 const maxCards = 4;
 
 export interface FieldChange {
@@ -19,10 +28,13 @@ export interface FieldChange {
   readonly arrived: readonly Sighting[];
 }
 
-/** Compares what a reader sees now with what it saw. A card arrives anew only after it was missing for `awayMs`. */
-export function watchField(
+/**
+ * Compares what a reader sees now with what it saw before. A card counts as arriving again only after it was
+ * missing for `awayMs`.
+ */
+export function updateCardField(
   before: CardField,
-  seen: readonly Sighting[],
+  sightings: readonly Sighting[],
   now: number,
   awayMs = defaultAwayMs,
 ): FieldChange {
@@ -30,7 +42,7 @@ export function watchField(
   for (const [key, missingSince = now] of before)
     if (now - missingSince < awayMs) field.set(key, missingSince);
   const arrived: Sighting[] = [];
-  for (const sighting of seen) {
+  for (const sighting of sightings) {
     const key = "id" in sighting ? sighting.id : sighting.dropped;
     if (!field.has(key) && field.size < maxCards) arrived.push(sighting);
     field.set(key, undefined);
@@ -38,11 +50,14 @@ export function watchField(
   return { field, arrived };
 }
 
-/** Reads the UID of an ISO 14443 A card. Four bytes that begin with 08 are drawn anew at each tap (NXP AN10927), as phones do. */
+/**
+ * Converts the UID of an ISO 14443 A card to a sighting. A four-byte UID that begins with 08 is random at
+ * each tap (NXP AN10927), as on phones, and is dropped.
+ */
 export const sightingOfUid = (uid: string): Sighting =>
   /^08.{6}$/.test(uid) ? { dropped: "random-number" } : { id: uid };
 
-/** Writes a number of so many bits as whole bytes, the most significant first. */
+/** Formats the low `bits` bits of a number as whole hexadecimal bytes, most significant first. */
 export const hexOfBits = (value: bigint, bits: number): string =>
   BigInt.asUintN(bits, value)
     .toString(16)

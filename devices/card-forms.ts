@@ -1,7 +1,8 @@
-// Finds how a reader writes the number of a card: tries the usual forms until one makes the number that the site knows. PURE.
-import { type CardRules, readCard } from "./card-number.ts";
+// Finds out how a reader formats card numbers, by trying the common formats until one yields a number that
+// the site knows. Pure.
+import { type CardRules, parseCardNumber } from "./card-number.ts";
 
-/** Rules that differ from a reader's defaults, without its own prefix and suffix. */
+/** The conversion rules that differ from a reader's defaults; prefix and suffix are not included. */
 export type CardForm = Partial<
   Pick<
     CardRules,
@@ -9,8 +10,8 @@ export type CardForm = Partial<
   >
 >;
 
-/** Nothing is changed, and what could be a bank card's number is dropped. */
-const plain: CardRules = {
+/** Rules that leave the text unchanged, but drop anything that could be a bank card's number. */
+const plainRules: CardRules = {
   prefix: "",
   suffix: "",
   cutStart: 0,
@@ -23,23 +24,26 @@ const plain: CardRules = {
   dropParity: false,
 };
 
-/** Fewer digits than this fit by chance, once characters are cut or bits are dropped. */
-const leastWhenCut = 6;
-const mostCut = 8;
-const mostForms = 3;
+/** After cutting characters or dropping bits, a number with fewer digits could match by chance. */
+const minDigitsAfterCut = 6;
+const maxCut = 8;
+const maxForms = 3;
 
-/** The simplest forms in which the text is a number that `isKnown` accepts; none: no usual one is. */
-export function formsOf(text: string, isKnown: (number: string) => boolean): readonly CardForm[] {
+/**
+ * Returns the simplest formats that turn the text into a number that `isKnown` accepts; empty if no common
+ * format does.
+ */
+export function findCardForms(text: string, isKnown: (number: string) => boolean): readonly CardForm[] {
   const found: CardForm[] = [];
-  const seen = new Map<string, boolean>();
-  for (const form of usualForms(text)) {
-    const read = readCard(text, { ...plain, written: "hex", ...form });
-    if (!("number" in read) || (shortens(form) && read.number.length < leastWhenCut)) continue;
+  const triedNumbers = new Map<string, boolean>();
+  for (const form of commonForms(text)) {
+    const result = parseCardNumber(text, { ...plainRules, written: "hex", ...form });
+    if (!("number" in result) || (shortens(form) && result.number.length < minDigitsAfterCut)) continue;
     // A simpler form gave the same number.
-    if (seen.has(read.number)) continue;
-    seen.set(read.number, isKnown(read.number));
-    if (seen.get(read.number)) found.push(form);
-    if (found.length === mostForms) break;
+    if (triedNumbers.has(result.number)) continue;
+    triedNumbers.set(result.number, isKnown(result.number));
+    if (triedNumbers.get(result.number)) found.push(form);
+    if (found.length === maxForms) break;
   }
   return found;
 }
@@ -48,45 +52,48 @@ const shortens = ({ cutStart, cutEnd, keepBits }: CardForm): boolean =>
   [cutStart, cutEnd, keepBits].some((cut) => cut !== undefined);
 
 /** Lists the forms to try, from the simplest to the rarest. */
-function* usualForms(text: string): Iterable<CardForm> {
+function* commonForms(text: string): Iterable<CardForm> {
   yield { written: "text" };
-  yield* numbersIn({});
+  yield* numericForms({});
   const length = text.replace(/[\s:.,-]/g, "").length;
-  const most = Math.min(mostCut, length - leastWhenCut);
-  for (let cut = 1; cut <= most; cut++)
+  const cutLimit = Math.min(maxCut, length - minDigitsAfterCut);
+  for (let cut = 1; cut <= cutLimit; cut++)
     for (let start = cut; start >= 0; start--) {
       const cuts = {
         ...(start > 0 ? { cutStart: start } : {}),
         ...(cut > start ? { cutEnd: cut - start } : {}),
       };
       yield { ...cuts, written: "text" };
-      yield* numbersIn(cuts);
+      yield* numericForms(cuts);
     }
 }
 
-/** Chips have four, five, seven or eight bytes; Wiegand readers send 24, 32 or 35 bits between two of parity. */
+/**
+ * Chip numbers have four, five, seven or eight bytes. Wiegand readers send 24, 32 or 35 bits between two
+ * parity bits.
+ */
 const widths = [32, 40, 24, 56, 64] as const;
-const wiegand = [26, 34, 37] as const;
+const wiegandWidths = [26, 34, 37] as const;
 
-function* numbersIn(cuts: CardForm): Iterable<CardForm> {
+function* numericForms(cuts: CardForm): Iterable<CardForm> {
   for (const reverse of [false, true]) {
-    const turned = reverse ? { reverse } : {};
-    yield* writtenAs({ ...cuts, written: "hex", ...turned });
-    for (const bits of widths) yield* writtenAs({ ...cuts, written: "decimal", bits, ...turned });
+    const reversal = reverse ? { reverse } : {};
+    yield* withOutputNotations({ ...cuts, written: "hex", ...reversal });
+    for (const bits of widths) yield* withOutputNotations({ ...cuts, written: "decimal", bits, ...reversal });
   }
-  yield* writtenAs({ ...cuts, written: "facility" });
-  for (const bits of wiegand) {
-    yield* writtenAs({ ...cuts, written: "hex", bits, dropParity: true });
-    yield* writtenAs({ ...cuts, written: "decimal", bits, dropParity: true });
+  yield* withOutputNotations({ ...cuts, written: "facility" });
+  for (const bits of wiegandWidths) {
+    yield* withOutputNotations({ ...cuts, written: "hex", bits, dropParity: true });
+    yield* withOutputNotations({ ...cuts, written: "decimal", bits, dropParity: true });
   }
   for (const keepBits of [32, 24, 16]) {
-    yield* writtenAs({ ...cuts, written: "hex", keepBits });
-    yield* writtenAs({ ...cuts, written: "decimal", bits: 64, keepBits });
-    yield* writtenAs({ ...cuts, written: "hex", reverse: true, keepBits });
+    yield* withOutputNotations({ ...cuts, written: "hex", keepBits });
+    yield* withOutputNotations({ ...cuts, written: "decimal", bits: 64, keepBits });
+    yield* withOutputNotations({ ...cuts, written: "hex", reverse: true, keepBits });
   }
 }
 
-function* writtenAs(form: CardForm): Iterable<CardForm> {
+function* withOutputNotations(form: CardForm): Iterable<CardForm> {
   yield { ...form, write: "hex" };
   yield { ...form, write: "decimal" };
   for (const digits of [8, 10]) yield { ...form, write: "decimal", digits };

@@ -1,35 +1,43 @@
-// Turns a reader's text into the number that the box compares. Makes of readers write one chip's number in many ways (hexadecimal or
-// decimal, either end first, with or without parity bits): rules for each reader, as data, make them one. PURE.
+// Converts a reader's text to the card number that the box compares. Readers format the same chip's number in
+// many ways (hexadecimal or decimal, either byte order, with or without parity bits), so each reader has
+// rules that normalise it. Pure.
 
 /** Rules for a reader's text, in the order in which they are applied. */
 export interface CardRules {
   /** Removed where present, such as a magnetic track's sentinels. */
   readonly prefix: string;
   readonly suffix: string;
-  /** Characters removed at either end, whatever they are: a reader's own number, a check digit. */
+  /** Number of characters removed at either end, such as a reader's own id or a check digit. */
   readonly cutStart: number;
   readonly cutEnd: number;
   /**
-   * Notation of the number. facility: a facility code and a number of five decimal digits, as printed on many cards (123,45678); text: letters and
-   * digits that are no number and stay as they are.
+   * The reader's notation. `facility` is a facility code and a five-digit decimal number, as printed on many
+   * cards (123,45678). `text` is letters and digits that are not a number and are left unchanged.
    */
   readonly written: "hex" | "decimal" | "facility" | "text";
-  /** Length that a number may have as the reader writes it, without prefix, suffix and separators. */
+  /**
+   * Minimum and maximum length of a number as the reader writes it, without prefix, suffix and separators.
+   */
   readonly least: number;
   readonly most: number;
   /** This reader could read a payment card's stripe. */
   readonly magnetic: boolean;
-  /** Bits the reader means, where writing lost leading zeros, as decimal does; the low ones count. */
+  /**
+   * Width of the number in bits, for notations such as decimal that lose leading zeros. Higher bits are
+   * dropped.
+   */
   readonly bits?: number | undefined;
-  /** Last byte first. */
+  /** Reverses the byte order. */
   readonly reverse: boolean;
-  /** Without the first and the last bit, the parities of Wiegand formats. */
+  /** Drops the first and the last bit, which are the parity bits of Wiegand formats. */
   readonly dropParity: boolean;
-  /** Only the low bits: a reader that gives 7 bytes beside one that gives 4. */
+  /**
+   * Keeps only this many low bits, for example to match a reader that gives 7 bytes with one that gives 4.
+   */
   readonly keepBits?: number | undefined;
-  /** Notation that the box uses; absent: as it came. */
+  /** The notation of the result; the reader's own if absent. */
   readonly write?: "hex" | "decimal" | "facility" | undefined;
-  /** Length up to which the box fills the number with zeros. */
+  /** Pads the result with leading zeros to this length. */
   readonly digits?: number | undefined;
 }
 
@@ -46,27 +54,38 @@ const patterns = {
   text: /^[0-9A-Z]+$/,
 } as const;
 
-/** Turns a reader's text into a card's number by its rules, or says why it is dropped: unreadable, or a payment card. */
-export function readCard(text: string, rules: CardRules): CardNumberResult {
+/**
+ * Turns a reader's text into a card's number by its rules, or says why it is dropped: unreadable, or a
+ * payment card.
+ */
+export function parseCardNumber(text: string, rules: CardRules): CardNumberResult {
   if (rules.magnetic && looksLikePaymentCard(text)) return { dropped: "payment-card" };
   // 04:A1:B2:C3, 04-A1-B2-C3 and "04 A1 B2 C3" are one number.
-  const whole = stripped(text, rules)
+  const compact = stripAffixes(text, rules)
     .replace(/[\s:.,-]/g, "")
     .toUpperCase();
-  const bare = whole.slice(rules.cutStart, Math.max(rules.cutStart, whole.length - rules.cutEnd));
+  const bare = compact.slice(rules.cutStart, Math.max(rules.cutStart, compact.length - rules.cutEnd));
   if (bare.length < rules.least || bare.length > rules.most || !patterns[rules.written].test(bare))
     return unreadable;
   if (rules.written === "facility" && !isFacility(bare)) return unreadable;
-  return asItCame(rules) ? { number: bare } : converted(bare, rules);
+  return needsNoConversion(rules) ? { number: bare } : convertNumber(bare, rules);
 }
 
-function stripped(text: string, { prefix, suffix }: CardRules): string {
+function stripAffixes(text: string, { prefix, suffix }: CardRules): string {
   const start = text.startsWith(prefix) ? prefix.length : 0;
   const end = suffix !== "" && text.endsWith(suffix) ? text.length - suffix.length : text.length;
   return text.slice(start, Math.max(start, end));
 }
 
-const asItCame = ({ written, bits, reverse, dropParity, keepBits, write, digits }: CardRules): boolean =>
+const needsNoConversion = ({
+  written,
+  bits,
+  reverse,
+  dropParity,
+  keepBits,
+  write,
+  digits,
+}: CardRules): boolean =>
   written === "text" ||
   (bits === undefined &&
     !reverse &&
@@ -75,56 +94,65 @@ const asItCame = ({ written, bits, reverse, dropParity, keepBits, write, digits 
     digits === undefined &&
     (write ?? written) === written);
 
-/** A number of so many bits. */
+/** A number and its width in bits. */
 interface Bits {
   readonly value: bigint;
   readonly width: number;
 }
 
-function converted(bare: string, rules: CardRules): CardNumberResult {
-  let read = parsed(bare, rules);
+function convertNumber(bare: string, rules: CardRules): CardNumberResult {
+  let number = parseBits(bare, rules);
   if (rules.reverse) {
-    if (read.width % 8 !== 0) return unreadable;
-    read = reversed(read);
+    if (number.width % 8 !== 0) return unreadable;
+    number = reverseBytes(number);
   }
   if (rules.dropParity) {
-    if (read.width < 3) return unreadable;
-    read = low({ value: read.value >> 1n, width: read.width - 1 }, read.width - 2);
+    if (number.width < 3) return unreadable;
+    number = keepLowBits({ value: number.value >> 1n, width: number.width - 1 }, number.width - 2);
   }
-  if (rules.keepBits !== undefined) read = low(read, rules.keepBits);
+  if (rules.keepBits !== undefined) number = keepLowBits(number, rules.keepBits);
   const notation = rules.write ?? (rules.written === "text" ? "hex" : rules.written);
-  return { number: written(read, notation).padStart(rules.digits ?? 0, "0") };
+  return { number: formatBits(number, notation).padStart(rules.digits ?? 0, "0") };
 }
 
-/** Decimal digits of the number behind a facility code: sixteen bits. */
+/** Decimal digits of the 16-bit number that follows a facility code. */
 const numberDigits = 5;
 
-/** One byte and two: a larger number would be taken for that of another card. */
+/**
+ * Checks that the facility code fits one byte and the number two. A larger number would be mistaken for
+ * another card's.
+ */
 const isFacility = (bare: string): boolean =>
   Number(bare.slice(0, -numberDigits)) <= 0xff && Number(bare.slice(-numberDigits)) <= 0xffff;
 
-/** Hexadecimal digits tell their width; of decimal ones the fewest whole bytes, unless the rules say. */
-function parsed(bare: string, rules: CardRules): Bits {
+/**
+ * Parses the number and its width. Unless `rules.bits` sets it, hexadecimal has four bits a digit, and
+ * decimal the fewest whole bytes that fit.
+ */
+function parseBits(bare: string, rules: CardRules): Bits {
   if (rules.written === "facility") {
     const value =
       (BigInt(bare.slice(0, -numberDigits)) << 16n) | BigInt.asUintN(16, BigInt(bare.slice(-numberDigits)));
-    return low({ value, width: 24 }, rules.bits ?? 24);
+    return keepLowBits({ value, width: 24 }, rules.bits ?? 24);
   }
   const value = rules.written === "decimal" ? BigInt(bare) : BigInt(`0x${bare}`);
   const width =
     rules.written === "decimal" ? Math.max(1, Math.ceil(value.toString(16).length / 2)) * 8 : bare.length * 4;
-  return rules.bits === undefined ? { value, width } : low({ value, width }, rules.bits);
+  return rules.bits === undefined ? { value, width } : keepLowBits({ value, width }, rules.bits);
 }
 
-const low = ({ value }: Bits, width: number): Bits => ({ value: BigInt.asUintN(width, value), width });
+const keepLowBits = ({ value }: Bits, width: number): Bits => ({
+  value: BigInt.asUintN(width, value),
+  width,
+});
 
-function reversed({ value, width }: Bits): Bits {
-  let turned = 0n;
-  for (let at = 0; at < width; at += 8) turned = (turned << 8n) | ((value >> BigInt(at)) & 0xffn);
-  return { value: turned, width };
+function reverseBytes({ value, width }: Bits): Bits {
+  let result = 0n;
+  for (let at = 0; at < width; at += 8) result = (result << 8n) | ((value >> BigInt(at)) & 0xffn);
+  return { value: result, width };
 }
 
-function written({ value, width }: Bits, as: "hex" | "decimal" | "facility"): string {
+function formatBits({ value, width }: Bits, as: "hex" | "decimal" | "facility"): string {
   if (as === "decimal") return value.toString();
   if (as === "facility")
     return (
@@ -137,22 +165,27 @@ function written({ value, width }: Bits, as: "hex" | "decimal" | "facility"): st
     .padStart(Math.ceil(width / 4), "0");
 }
 
-/** ISO/IEC 7812: 13 to 19 digits. First digit 2 to 6: the networks that issue payment cards. Numbers on badges that begin otherwise,
- *  such as NXP's seven-byte serial numbers in decimal (1…), are left alone. */
-const accountNumber = /^[2-6][0-9]{12,18}$/;
+/**
+ * A payment card number (ISO/IEC 7812): 13 to 19 digits, the first from 2 to 6. Badge numbers that start
+ * otherwise, such as NXP's seven-byte serial numbers in decimal (1…), do not match.
+ */
+const paymentCardPattern = /^[2-6][0-9]{12,18}$/;
 
-/** A run of digits; people's terminals and some readers group them by spaces or dashes. */
+/** A run of digits, which some terminals and readers group with spaces or dashes. */
 const digitRuns = /[0-9](?:[ -]?[0-9]){12,}/g;
 
-/** A magnetic reader reads whatever is swiped. A bank card's number must never be kept, compared or logged: it is dropped here. */
+/**
+ * Says whether the text contains a bank card's number. A magnetic reader reads whatever is swiped, and such a
+ * number must never be stored, compared or logged.
+ */
 const looksLikePaymentCard = (text: string): boolean =>
   [...text.matchAll(digitRuns)].some(([run]) => {
     const digits = run.replace(/[ -]/g, "");
-    return accountNumber.test(digits) && luhn(digits);
+    return paymentCardPattern.test(digits) && passesLuhnCheck(digits);
   });
 
-/** ISO/IEC 7812-1 annex B: from the right, every second digit doubled. */
-function luhn(digits: string): boolean {
+/** The Luhn check (ISO/IEC 7812-1 annex B): from the right, every second digit is doubled. */
+function passesLuhnCheck(digits: string): boolean {
   let sum = 0;
   for (let at = 0; at < digits.length; at++) {
     const digit = Number(digits[digits.length - 1 - at]);

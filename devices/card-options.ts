@@ -1,26 +1,26 @@
-// Options that all readers share: their notation of a card's number, and the box's.
+// The options that all readers share: how the reader writes a card's number, and how the box should.
 import { z } from "zod";
 import type { CardRules } from "./card-number.ts";
 
 /** Longer than any chip's serial number (10 bytes) or a badge's text. */
-const mostDigits = 64;
+const maxDigits = 64;
 /** The largest identifiers on cards are 16 bytes. */
-const mostBits = 128;
+const maxBits = 128;
 
-const bits = z.int().min(4).max(mostBits);
-const length = z.int().min(1).max(mostDigits);
-const cut = z.int().min(0).max(mostDigits);
+const bits = z.int().min(4).max(maxBits);
+const length = z.int().min(1).max(maxDigits);
+const cut = z.int().min(0).max(maxDigits);
 
-const shared = {
+const sharedOptions = {
   prefix: z.string().max(16).default(""),
   suffix: z.string().max(16).default(""),
   cutStart: cut.default(0),
   cutEnd: cut.default(0),
   written: z.enum(["hex", "decimal", "facility", "text"]).default("hex"),
-  /** Fewer digits are noise, or an accidental key. */
+  /** Anything shorter is noise or an accidental key press. */
   least: length.default(4),
-  most: length.default(mostDigits),
-  /** Bank cards may come until the setting says that no stripe is read here. */
+  most: length.default(maxDigits),
+  /** Assume that bank cards may be swiped, unless the settings say that this reader reads no stripes. */
   magnetic: z.boolean().default(true),
   bits: bits.optional(),
   reverse: z.boolean().default(false),
@@ -30,20 +30,20 @@ const shared = {
   digits: length.optional(),
 };
 
-/** Options of a reader: the shared ones and its own. */
-export const readerOptions = <S extends z.ZodRawShape>(own: S) =>
-  z.strictObject({ ...shared, ...own }).superRefine((given, context) => {
-    for (const [path, message] of contradictions(given as unknown as CardRules))
+/** Builds a reader's options schema from the shared options and its own. */
+export const readerOptions = <S extends z.ZodRawShape>(ownOptions: S) =>
+  z.strictObject({ ...sharedOptions, ...ownOptions }).superRefine((options, context) => {
+    for (const [path, message] of findContradictions(options as unknown as CardRules))
       context.addIssue({ code: "custom", path: [path], message });
   });
 
-/** Reason why these rules of a reader cannot be; undefined: they can. */
-export function formProblem(form: object): string | undefined {
+/** Returns why a reader's rules are invalid, or undefined if they are valid. */
+export function findCardFormProblem(form: object): string | undefined {
   const [issue] = readerOptions({}).safeParse(form).error?.issues ?? [];
   return issue && `${issue.path.join(".")} ${issue.message}`;
 }
 
-function* contradictions(rules: CardRules): Iterable<[keyof CardRules, string]> {
+function* findContradictions(rules: CardRules): Iterable<[keyof CardRules, string]> {
   const { written, bits, reverse, dropParity, keepBits, write, digits, least, most } = rules;
   const changed = reverse || dropParity || [bits, keepBits, write, digits].some((rule) => rule !== undefined);
   if (least > most) yield ["least", `cannot be more than most (${most})`];

@@ -1,14 +1,14 @@
 // Polls a reader for as long as it is open, and reports each card that arrives.
-import { type CardField, emptyField, type Sighting, watchField } from "./card-field.ts";
+import { type CardField, emptyField, type Sighting, updateCardField } from "./card-field.ts";
 import type { CardRules } from "./card-number.ts";
-import type { Closable, Reports, Timers } from "./contract.ts";
-import { deviceFault } from "./faults.ts";
+import type { Closable, DriverReports, Timers } from "./contract.ts";
+import { toDeviceFault } from "./faults.ts";
 
 export interface PolledReader {
   readonly device: Closable;
-  /** Asks the reader what lies in its field. A rejection loses the device. */
+  /** Asks the reader which cards are in its field. If this rejects, the device counts as lost. */
   look(): Promise<readonly Sighting[]>;
-  /** Tells the person that the card was read. */
+  /** Signals to the person that the card was read. */
   acknowledge?(): Promise<void>;
   readonly pauseMs: number;
   readonly awayMs?: number;
@@ -16,30 +16,30 @@ export interface PolledReader {
 
 export interface ReaderContext {
   readonly rules: CardRules;
-  readonly report: Reports["reader"];
+  readonly report: DriverReports["reader"];
   readonly timers: Timers;
 }
 
 /**
- * Resolves after the first look, whose cards do not count: a card that was forgotten on the reader must not print when the box or the reader
- * starts again.
+ * Starts polling, and resolves after the first poll. That poll's cards are ignored, so that a card forgotten
+ * on the reader does not print when the box or the reader restarts.
  */
 export async function pollCards(
   reader: PolledReader,
   { rules, report, timers }: ReaderContext,
 ): Promise<Closable> {
-  // A chip's serial number is no bank account, whatever its digits.
+  // Skip the payment card check: a chip's serial number is never a bank card's number, whatever its digits.
   const chipRules = { ...rules, magnetic: false };
   let field: CardField = emptyField;
   let isClosed = false;
   let cancel = (): void => undefined;
-  const look = async (): Promise<readonly Sighting[]> => {
-    const change = watchField(field, await reader.look(), timers.monotonic(), reader.awayMs);
+  const findArrivals = async (): Promise<readonly Sighting[]> => {
+    const change = updateCardField(field, await reader.look(), timers.monotonic(), reader.awayMs);
     field = change.field;
     return change.arrived;
   };
   const poll = async (): Promise<void> => {
-    for (const card of await look()) {
+    for (const card of await findArrivals()) {
       if ("dropped" in card) report.drop(card.dropped);
       else {
         void report.read(card.id, chipRules);
@@ -51,10 +51,10 @@ export async function pollCards(
     if (isClosed) return;
     cancel = timers.after(
       reader.pauseMs,
-      () => void poll().then(schedule, (error: unknown) => report.lost(deviceFault(error))),
+      () => void poll().then(schedule, (error: unknown) => report.lost(toDeviceFault(error))),
     );
   };
-  await look();
+  await findArrivals();
   schedule();
   return {
     close: () => {

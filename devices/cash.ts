@@ -1,39 +1,46 @@
-// Devices that take money and give it back: their reports, and their controls. Amounts are cents.
+// Interfaces of devices that take and return cash: what they report, and how they are controlled. Amounts are
+// in cents.
 import type { DeviceFault } from "./faults.ts";
 
-/** Counters of a device, as its driver needs them again. The box keeps them and does not read them. */
+/**
+ * A device's counters, which its driver needs in order to resume. The box stores them without interpreting
+ * them.
+ */
 export type CashPosition = Readonly<Record<string, number>>;
 
 export interface CashTaken {
-  /** Counters behind this money: it is never reported again. */
+  /** The counters after this money, so that it is never reported again. */
   readonly position: CashPosition;
-  /** Coins and notes that fell in, one by one. */
+  /** The value of each coin or note that was inserted. */
   readonly amounts: readonly number[];
-  /** Coins that the device counted without saying which. "some": it cannot say whether there were any. */
+  /**
+   * Number of coins that the device counted without reporting their value; "some" if it cannot tell whether
+   * there were any.
+   */
   readonly unseen?: number | "some";
 }
 
 export interface CashReports {
-  /** Position of the last report that is durable. Absent: the device was never here. */
+  /** Returns the counters of the last durable report, or undefined if this device has never reported. */
   position(): CashPosition | undefined;
-  /** Resolves once the money is durable; the device takes no more before. */
+  /** Reports inserted money. Resolves once it is stored durably; until then the device accepts no more. */
   taken(taken: CashTaken): Promise<void>;
-  /** Called when the lever that gives coins back was pressed. */
+  /** Called when the coin-return lever is pressed. */
   backAsked(): void;
-  /** The device works: these are its controls until it is lost. */
+  /** Called when the device is working. The controls are valid until it is lost. */
   ready(controls: CashControls): void;
-  /** The device does not answer any more. */
+  /** Called when the device stops answering. */
   lost(fault: DeviceFault): void;
 }
 
 export interface CashControls {
-  /** Lets money in, or no longer. Closing resolves when all that fell in is reported. */
+  /** Starts or stops accepting money. Stopping resolves once all inserted money has been reported. */
   admit(open: boolean): Promise<void>;
-  /** An acceptor or a validator works. */
+  /** Whether a coin acceptor or a note validator is working. */
   readonly takesMoney: boolean;
   /** Hoppers that answer, each with coins of one value. */
   readonly hoppers: readonly Hopper[];
-  /** Fault of one part of the line. The others go on working. */
+  /** The fault of one device on the bus, if any. The other devices keep working. */
   readonly trouble: DeviceFault | undefined;
 }
 
@@ -41,10 +48,10 @@ export interface Hopper {
   readonly name: string;
   /** Value of its coins. */
   readonly cents: number;
-  /** False: it is empty, jammed or locked, and can only be asked for its count. */
+  /** False if the hopper is empty, jammed or locked; it can then only be asked for its count. */
   readonly canGive: boolean;
-  /** Number of coins that it gave in its life. */
+  /** Returns the lifetime count of coins that the hopper has paid out. */
   countDispensed(): Promise<number>;
-  /** Gives so many coins, or as many as it has. Resolves when it has stopped. */
+  /** Pays out this many coins, or as many as the hopper has. Resolves when it has stopped. */
   give(coins: number): Promise<void>;
 }

@@ -1,5 +1,5 @@
-// The interface of drivers: their declaration, the ports they get, and their reports. Everything else in this folder is built around these
-// types.
+// The driver interface: how a driver is declared, which ports it gets and what it reports. Everything else in
+// this folder builds on these types.
 import type { z } from "zod";
 import type { CardRules } from "./card-number.ts";
 import type { CashReports } from "./cash.ts";
@@ -12,16 +12,16 @@ import type { IoModule } from "./transport/io-module.ts";
 import type { FoundPort } from "./transport/port.ts";
 
 /**
- * `cash` takes coins or notes, and may give some back; a `card-terminal` lets cards pay; `vending` is a machine that the box pays; a `dispenser`
- * gives cards out.
+ * `cash` takes coins or notes and may give change; `card-terminal` takes card payments; `vending` is a
+ * machine that the box pays; `dispenser` hands out cards.
  */
 export type DeviceKind = "reader" | "keypad" | "display" | "cash" | "card-terminal" | "vending" | "dispenser";
 
-/** Time, handed in: devices/ has no clock of its own. */
+/** The injected clock; code in devices/ never reads the time itself. */
 export interface Timers {
-  /** ms since some start, never going back. */
+  /** Monotonic time, in ms. */
   monotonic(): number;
-  /** Calls `act` once after `ms`; the answer cancels it. */
+  /** Calls `act` once after `ms`. Returns a function that cancels the timer. */
   after(ms: number, act: () => void): () => void;
 }
 
@@ -33,7 +33,10 @@ export interface Fingerprint {
 
 /** Location of a device, from the settings. */
 export interface DeviceLocation {
-  /** A path that outlives unplugging, such as /dev/serial/by-id/…; never ttyUSB0 or hidraw0. Of a PC/SC reader: its socket or name. */
+  /**
+   * A path that stays the same after replugging, such as /dev/serial/by-id/…; never ttyUSB0 or hidraw0. For a
+   * PC/SC reader, its USB socket or name.
+   */
   readonly port?: string;
   readonly vendorId?: number;
   readonly productId?: number;
@@ -42,7 +45,7 @@ export interface DeviceLocation {
   readonly address?: string;
 }
 
-/** One device that the settings name. */
+/** One device as the settings configure it. */
 export interface DeviceSettings extends DeviceLocation {
   readonly driver: string;
   readonly options: Readonly<Record<string, unknown>>;
@@ -57,7 +60,7 @@ export interface SerialLine extends Closable {
   write(bytes: Uint8Array): Promise<void>;
 }
 
-/** An open HID device. Its feature reports are those without a report id. */
+/** An open HID device. Only feature reports without a report id are supported. */
 export interface HidDevice extends Closable {
   sendFeature(report: Uint8Array): Promise<void>;
   getFeature(length: number): Promise<Uint8Array>;
@@ -66,7 +69,7 @@ export interface HidDevice extends Closable {
 /** A card in a slot of a PC/SC reader. */
 export interface InsertedCard {
   readonly slot: string;
-  /** Hexadecimal; empty where the card is mute. */
+  /** The card's Answer To Reset, in hexadecimal; empty if the card does not respond. */
   readonly atr: string;
   /** Differs for each card that is put on this slot. */
   readonly insertion: number;
@@ -74,9 +77,15 @@ export interface InsertedCard {
 
 /** An open PC/SC reader. Both calls throw DeviceFault. */
 export interface PcscReader extends Closable {
-  /** Answers at once the first time, then after a change or a second. */
+  /**
+   * Lists the inserted cards. The first call returns at once; later calls wait for a change, for up to a
+   * second.
+   */
   cards(): Promise<readonly InsertedCard[]>;
-  /** Command and response are hexadecimal; undefined: the card is mute or gone. */
+  /**
+   * Sends a command to a card; command and response are hexadecimal. Returns undefined if the card does not
+   * respond or was removed.
+   */
   transmit(slot: string, command: string): Promise<string | undefined>;
 }
 
@@ -88,49 +97,64 @@ export interface SerialSettings {
 }
 
 export interface SimulatedActs {
-  /** Answers why the card counted for nothing, where it did. */
+  /** Simulates a card. Returns the reason if the card was ignored. */
   swipe?(number: string): Promise<DropReason | undefined>;
   press?(key: PadKey): Promise<void>;
-  /** Drops a coin or note into the slot. Answers whether the device took it. */
+  /** Simulates inserting a coin or note. Returns whether the device accepted it. */
   insert?(cents: number): Promise<boolean>;
 }
 
-/** Ports for a driver: found already, opened by the driver, watched and reopened by the supervisor. */
+/**
+ * The ports that a driver can get. The supervisor locates a port, the driver opens it, and the supervisor
+ * watches it and has it reopened.
+ */
 export interface Ports {
   readonly serial: {
-    open(settings: SerialSettings, heard: (bytes: Uint8Array) => void): Promise<SerialLine>;
+    open(settings: SerialSettings, onData: (bytes: Uint8Array) => void): Promise<SerialLine>;
     /** Looks up what is known of the hardware behind the line. */
     identify?(): Promise<Partial<FoundPort>>;
   };
   readonly hid: {
-    /** `heard` is given whole reports. Reports of the first moments are dropped: the system queued them before the device was open. */
-    open(heard: (report: Uint8Array) => void): Promise<HidDevice>;
+    /**
+     * `onData` receives whole reports. Reports in the first moments are dropped, because the system queued
+     * them before the device was opened.
+     */
+    open(onData: (report: Uint8Array) => void): Promise<HidDevice>;
     readonly found: FoundPort;
   };
   readonly pcsc: { readonly found: FoundPort; open(): Promise<PcscReader> };
   readonly network: {
-    open(heard: (bytes: Uint8Array) => void): Promise<Closable>;
+    open(onData: (bytes: Uint8Array) => void): Promise<Closable>;
   };
-  /** Contacts behind an I/O module. It connects with the first question; a fault of one question is no end of the device. */
+  /**
+   * Contacts behind an I/O module. It connects on the first request, and one failed request does not count as
+   * losing the device.
+   */
   readonly contacts: { open(): IoModule };
-  /** A person played by command. */
+  /** A simulated person, whose actions are triggered by commands. */
   readonly hand: {
     open(acts: SimulatedActs): Promise<Closable>;
   };
 }
 export type Transport = keyof Ports;
 
-/** Reports of a driver, by its kind. Each resolves when the box has dealt with it; hardware need not wait. */
-export interface Reports {
+/**
+ * What a driver reports, by its kind. Each call resolves when the box has handled it; the driver need not
+ * wait for that.
+ */
+export interface DriverReports {
   readonly reader: {
-    /** The text as the reader wrote it, undefined where it was spoilt. Answers why it counted for nothing, where it did. */
+    /**
+     * Reports the text that the reader sent, or undefined if it was garbled. Returns the reason if the card
+     * was ignored.
+     */
     read(text: string | undefined, rules: CardRules): Promise<DropReason | undefined>;
-    /** The driver itself found that what was shown is no usable card. */
-    drop(why: DropReason): void;
+    /** Reports that the driver itself found the presented card unusable. */
+    drop(reason: DropReason): void;
     lost(fault: DeviceFault): void;
   };
   readonly keypad: { key(key: PadKey): Promise<void> };
-  /** Calls `show` with the text of now, then with every change. The answer ends it. */
+  /** Calls `show` with the current text, then with every change. Returns a function that unsubscribes. */
   readonly display: { follow(show: (lines: readonly [string, string]) => void): () => void };
   readonly cash: CashReports;
   readonly "card-terminal": CardPayReports;
@@ -144,48 +168,51 @@ export interface DriverDeclaration<K extends DeviceKind, T extends Transport, O 
   readonly kind: K;
   /** Transport to its hardware. */
   readonly over: T;
-  /** Ids of its hardware, which is used where the settings name neither port nor ids. Empty: the settings must name it. */
+  /**
+   * USB ids of supported hardware, used if the settings name neither a port nor ids. If empty, the settings
+   * must name the device.
+   */
   readonly fits: readonly Fingerprint[];
   readonly options: O;
-  /** Time after which an opening that has not ended is a fault, for a driver that needs more than five seconds. */
+  /** Timeout for opening, for a driver that needs more than the default five seconds. */
   readonly openMs?: number;
   open(opening: {
     readonly port: Ports[T];
     readonly options: z.output<O>;
-    readonly report: Reports[K];
+    readonly report: DriverReports[K];
     readonly timers: Timers;
   }): Promise<Closable>;
 }
 
-/** A driver as the supervisor sees it: what differs between drivers is inside. */
+/** A driver as the supervisor sees it, with the driver-specific types hidden. */
 export interface Driver {
   readonly name: string;
   readonly kind: DeviceKind;
   readonly over: Transport;
   readonly fits: readonly Fingerprint[];
   readonly openMs?: number | undefined;
-  /** Checks its options. */
+  /** Validates the driver's options. */
   prepare(options: unknown): PreparedDriver | OptionProblems;
 }
 
 export interface PreparedDriver {
-  open(locate: LocatePorts, reports: Reports, timers: Timers): Promise<Closable>;
+  open(locate: LocatePorts, reports: DriverReports, timers: Timers): Promise<Closable>;
 }
 
 /** Finds the port of one device. Throws DeviceFault. */
 export type LocatePorts = { readonly [T in Transport]: () => Promise<Ports[T]> };
 
 export interface OptionProblems {
-  /** "baudRate: must be a number". */
+  /** Messages such as "baudRate: must be a number". */
   readonly problems: readonly string[];
 }
 
-/** Condition of a device. */
-export interface Condition {
+/** The current status of a device. */
+export interface DeviceCondition {
   readonly name: string;
   readonly driver: string;
   readonly kind: DeviceKind;
-  /** absent: nothing that fits is plugged in, or it was not looked for yet. */
+  /** "absent" means that no matching device is plugged in, or that none has been looked for yet. */
   readonly state: "ready" | "absent" | "failed";
   readonly fault?: DeviceFault;
 }

@@ -1,8 +1,8 @@
-// Keeps one device open: found, opened, watched, and after it was unplugged found again. Only a missing device is polled for, which needs
-// no native hotplug library.
-import type { Closable, Condition, Reports, Timers } from "./contract.ts";
-import { DeviceFault, deviceFault, isAbsence } from "./faults.ts";
-import { locator, type Transports } from "./locate.ts";
+// Keeps one device open: finds it, opens it, watches it, and finds it again after it was unplugged. Only a
+// missing device is polled for, so no native hotplug library is needed.
+import type { Closable, DeviceCondition, DriverReports, Timers } from "./contract.ts";
+import { DeviceFault, isAbsence, toDeviceFault } from "./faults.ts";
+import { createPortLocator, type Transports } from "./locate.ts";
 import type { PlannedDevice } from "./plan.ts";
 import { createHand, type SimulatedHand } from "./transport/hand.ts";
 
@@ -10,40 +10,48 @@ export interface SupervisedParts {
   readonly planned: PlannedDevice;
   readonly transports: Transports;
   readonly timers: Timers;
-  readonly reports: Reports;
-  /** Called when the condition is another than before. */
-  readonly changed: (condition: Condition) => void;
+  readonly reports: DriverReports;
+  /** Called when the device's condition changes. */
+  readonly changed: (condition: DeviceCondition) => void;
 }
 
-/** First retry: at once where a plug was only loose; then at most this long after it is back, before a user tries again. */
+/**
+ * Retry delays. The first is short, for a plug that was only loose; the longest finds a replugged device
+ * before its user tries again.
+ */
 export const firstRetryMs = 250;
-export const mostRetryMs = 2_000;
-/** Open this long, a device works; one that opens and fails sooner is tried less and less often. */
+export const maxRetryMs = 2_000;
+/**
+ * A device that stays open this long counts as working. One that fails sooner is retried with growing delays.
+ */
 const steadyMs = 2_000;
-/** Opening takes milliseconds. One that does not end cannot be ended either, but must be told. */
-const openMs = 5_000;
+/**
+ * Opening normally takes milliseconds. An opening that hangs cannot be cancelled, but is reported as a fault
+ * after this time.
+ */
+const defaultOpenTimeoutMs = 5_000;
 
-/** One device of the settings with its condition; it is opened again after each loss. */
+/** One configured device and its condition. It is reopened whenever it is lost. */
 export class SupervisedDevice {
   readonly hand: SimulatedHand = createHand();
   readonly #parts: SupervisedParts;
-  #condition: Condition;
+  #condition: DeviceCondition;
   #attempt: Promise<void> = Promise.resolve();
   #device: Closable | undefined;
   #retryMs = firstRetryMs;
   #cancelRetry = (): void => undefined;
   #openedAt = 0;
   #closed = false;
-  #told = "";
+  #lastReported = "";
 
   constructor(parts: SupervisedParts) {
     this.#parts = parts;
     const { name, driver } = parts.planned;
     this.#condition = { name, driver: driver.name, kind: driver.kind, state: "absent" };
-    this.#try();
+    this.#startAttempt();
   }
 
-  get condition(): Condition {
+  get condition(): DeviceCondition {
     return this.#condition;
   }
 
@@ -55,15 +63,15 @@ export class SupervisedDevice {
     await Promise.all([device?.close(), this.#attempt]);
   }
 
-  #try(): void {
+  #startAttempt(): void {
     this.#attempt = this.#open();
   }
 
   async #open(): Promise<void> {
     const { planned, transports, timers } = this.#parts;
-    /** An attempt ends once: by the device that goes, or by the box that stops. Later reports are ignored. */
+    /** An attempt ends only once, when the device is lost or the box stops. Later reports are ignored. */
     const attempt: { over: boolean; fault?: DeviceFault } = { over: false };
-    const gone = (fault: DeviceFault): void => {
+    const onLost = (fault: DeviceFault): void => {
       if (attempt.over) return;
       attempt.over = true;
       attempt.fault = fault;
@@ -71,16 +79,23 @@ export class SupervisedDevice {
       this.#device = undefined;
       if (device) {
         void device.close().catch(() => undefined);
-        this.#failed(fault);
+        this.#handleFailure(fault);
       }
     };
-    const cancelSlow = timers.after(planned.driver.openMs ?? openMs, () =>
-      this.#set(new DeviceFault("broken", "it does not answer to being opened")),
+    const cancelSlow = timers.after(planned.driver.openMs ?? defaultOpenTimeoutMs, () =>
+      this.#setCondition(new DeviceFault("broken", "it does not answer to being opened")),
     );
     try {
       const place = planned.settings;
-      const locate = locator({ place, driver: planned.driver, transports, timers, hand: this.hand, gone });
-      const device = await planned.prepared.open(locate, this.#heard(attempt, gone), timers);
+      const locate = createPortLocator({
+        place,
+        driver: planned.driver,
+        transports,
+        timers,
+        hand: this.hand,
+        gone: onLost,
+      });
+      const device = await planned.prepared.open(locate, this.#guardReports(attempt, onLost), timers);
       if (this.#closed || attempt.over) {
         attempt.over = true;
         await device.close();
@@ -89,70 +104,73 @@ export class SupervisedDevice {
       }
       this.#device = device;
       this.#openedAt = timers.monotonic();
-      this.#set();
+      this.#setCondition();
     } catch (error) {
       attempt.over = true;
-      this.#failed(deviceFault(error));
+      this.#handleFailure(toDeviceFault(error));
     } finally {
       cancelSlow();
     }
   }
 
-  #heard(attempt: { readonly over: boolean }, gone: (fault: DeviceFault) => void): Reports {
+  #guardReports(attempt: { readonly over: boolean }, onLost: (fault: DeviceFault) => void): DriverReports {
     const { reader, keypad, display, cash, "card-terminal": cards, vending, dispenser } = this.#parts.reports;
-    const live = (): boolean => !attempt.over && !this.#closed;
+    const isLive = (): boolean => !attempt.over && !this.#closed;
     return {
       reader: {
-        read: async (text, rules) => (live() ? reader.read(text, rules) : undefined),
-        drop: (why) => void (live() && reader.drop(why)),
-        lost: gone,
+        read: async (text, rules) => (isLive() ? reader.read(text, rules) : undefined),
+        drop: (reason) => void (isLive() && reader.drop(reason)),
+        lost: onLost,
       },
-      keypad: { key: async (key) => void (live() && (await keypad.key(key))) },
+      keypad: { key: async (key) => void (isLive() && (await keypad.key(key))) },
       display,
       cash: {
         position: () => cash.position(),
-        // The next attempt finds this money by the device's counters.
+        // Reject if the attempt is over: the next attempt recovers this money from the device's counters.
         taken: (taken) =>
-          live() ? cash.taken(taken) : Promise.reject(new DeviceFault("gone", this.#condition.name)),
-        backAsked: () => void (live() && cash.backAsked()),
-        ready: (controls) => void (live() && cash.ready(controls)),
-        lost: gone,
+          isLive() ? cash.taken(taken) : Promise.reject(new DeviceFault("gone", this.#condition.name)),
+        backAsked: () => void (isLive() && cash.backAsked()),
+        ready: (controls) => void (isLive() && cash.ready(controls)),
+        lost: onLost,
       },
-      "card-terminal": { ready: (controls) => void (live() && cards.ready(controls)), lost: gone },
+      "card-terminal": { ready: (controls) => void (isLive() && cards.ready(controls)), lost: onLost },
       vending: {
-        ready: (controls) => void (live() && vending.ready(controls)),
-        asked: async (cents, item) => live() && (await vending.asked(cents, item)),
+        ready: (controls) => void (isLive() && vending.ready(controls)),
+        asked: async (cents, item) => isLive() && (await vending.asked(cents, item)),
         awaitsOutcome: () => vending.awaitsOutcome(),
         ended: (outcome) => vending.ended(outcome),
-        lost: gone,
+        lost: onLost,
       },
       dispenser: {
-        ready: (controls) => void (live() && dispenser.ready(controls)),
-        stocked: (hasCards) => void (live() && dispenser.stocked(hasCards)),
-        lost: gone,
+        ready: (controls) => void (isLive() && dispenser.ready(controls)),
+        stocked: (hasCards) => void (isLive() && dispenser.stocked(hasCards)),
+        lost: onLost,
       },
     };
   }
 
-  #failed(fault: DeviceFault): void {
+  #handleFailure(fault: DeviceFault): void {
     if (this.#closed) return;
-    this.#set(fault);
+    this.#setCondition(fault);
     const { timers } = this.#parts;
     if (this.#openedAt > 0 && timers.monotonic() - this.#openedAt >= steadyMs) this.#retryMs = firstRetryMs;
     this.#openedAt = 0;
-    this.#cancelRetry = timers.after(this.#retryMs, () => this.#try());
-    this.#retryMs = Math.min(mostRetryMs, this.#retryMs * 2);
+    this.#cancelRetry = timers.after(this.#retryMs, () => this.#startAttempt());
+    this.#retryMs = Math.min(maxRetryMs, this.#retryMs * 2);
   }
 
-  /** No fault: ready. Told once, not at every try; gone and absent are the same to those who look after it. */
-  #set(fault?: DeviceFault): void {
+  /**
+   * Sets the condition; no fault means ready. Only changes are reported, not every retry, and "gone" and
+   * "absent" count as the same.
+   */
+  #setCondition(fault?: DeviceFault): void {
     if (this.#closed) return;
     const { name, driver, kind } = this.#condition;
     const state = fault === undefined ? "ready" : isAbsence(fault) ? "absent" : "failed";
     this.#condition = { name, driver, kind, state, ...(fault ? { fault } : {}) };
-    const news = state === "failed" ? `${fault?.code} ${fault?.detail}` : state;
-    if (news === this.#told) return;
-    this.#told = news;
+    const summary = state === "failed" ? `${fault?.code} ${fault?.detail}` : state;
+    if (summary === this.#lastReported) return;
+    this.#lastReported = summary;
     this.#parts.changed(this.#condition);
   }
 }

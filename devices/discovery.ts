@@ -1,34 +1,36 @@
-// Finds the plugged-in device that the settings mean: by what lasts (ids, serial number, socket), never by the number that the system gave
-// it this time. PURE.
-import type { Driver, Fingerprint, DeviceLocation } from "./contract.ts";
+// Finds the plugged-in device that the settings refer to, by stable properties (ids, serial number, USB
+// socket) and never by the number that the system assigned this time. Pure.
+import type { DeviceLocation, Driver, Fingerprint } from "./contract.ts";
 import { DeviceFault } from "./faults.ts";
 import type { PlannedDevice } from "./plan.ts";
 import type { FoundPcscReader } from "./transport/pcsc/readers.ts";
 import type { FoundPort } from "./transport/port.ts";
 
 /**
- * Picks the one device that is meant. `at`: where the port of the settings leads now, if they name one.
- * Throws DeviceFault absent, ambiguous.
+ * Picks the one matching device. `at` is the path that the configured port currently resolves to, if a port
+ * is configured. Throws DeviceFault "absent" or "ambiguous".
  */
-export function choose<F extends FoundPort & { readonly keyboard?: boolean }>(
+export function chooseDevice<F extends FoundPort & { readonly keyboard?: boolean }>(
   found: readonly F[],
   place: DeviceLocation,
   fits: readonly Fingerprint[],
   at?: string,
 ): F {
-  const meant = found.filter(
-    (one) => (at === undefined || one.path === at) && isMeant(one, place, at === undefined ? fits : []),
+  const matching = found.filter(
+    (candidate) =>
+      (at === undefined || candidate.path === at) &&
+      matchesLocation(candidate, place, at === undefined ? fits : []),
   );
-  // A reader with several interfaces types on one of them.
-  const typing = meant.filter((one) => one.keyboard === true);
-  const chosen = typing.length > 0 ? typing : meant;
+  // If a reader has several interfaces, prefer the one that acts as a keyboard.
+  const keyboards = matching.filter((candidate) => candidate.keyboard === true);
+  const chosen = keyboards.length > 0 ? keyboards : matching;
   const [first, second] = chosen;
-  if (first === undefined) throw new DeviceFault("absent", described(place, fits));
+  if (first === undefined) throw new DeviceFault("absent", describeLocation(place, fits));
   if (second !== undefined) throw new DeviceFault("ambiguous", chosen.map(({ path }) => path).join(", "));
   return first;
 }
 
-function isMeant(
+function matchesLocation(
   found: FoundPort,
   { vendorId, productId, serialNumber }: DeviceLocation,
   fits: readonly Fingerprint[],
@@ -40,111 +42,137 @@ function isMeant(
   return fits.some((fit) => fit.vendorId === found.vendorId && fit.productId === found.productId);
 }
 
-/** "/dev/serial/by-id/usb-reader", "09d8:0420, serial number 12", or the ids that the driver knows. */
-function described(
+/**
+ * Describes the device that was looked for: "/dev/serial/by-id/usb-reader", "09d8:0420, serial number 12", or
+ * the driver's known ids.
+ */
+function describeLocation(
   { port, vendorId, productId, serialNumber }: DeviceLocation,
   fits: readonly Fingerprint[],
 ): string {
   const ids =
     vendorId === undefined && productId === undefined
-      ? fits.map((fit) => `${four(fit.vendorId)}:${four(fit.productId)}`).join(", ")
-      : `${vendorId === undefined ? "*" : four(vendorId)}:${productId === undefined ? "*" : four(productId)}`;
+      ? fits.map((fit) => `${formatUsbId(fit.vendorId)}:${formatUsbId(fit.productId)}`).join(", ")
+      : `${vendorId === undefined ? "*" : formatUsbId(vendorId)}:${productId === undefined ? "*" : formatUsbId(productId)}`;
   return [port ?? ids, ...(serialNumber === undefined ? [] : [`serial number ${serialNumber}`])].join(", ");
 }
 
-const four = (id: number): string => id.toString(16).padStart(4, "0");
+const formatUsbId = (id: number): string => id.toString(16).padStart(4, "0");
 
-/** Device that could belong to a terminal and is in no settings. */
+/** A plugged-in device that could belong to a terminal, but is not in the settings. */
 export interface UnusedDevice {
   readonly driver: Driver;
   readonly found: FoundPort;
-  /** Known by its ids; else it only seems to fit the driver, by its name or its reports. */
+  /**
+   * True if the driver was identified by the device's ids; false if it is a guess from the device's name or
+   * reports.
+   */
   readonly known: boolean;
-  /** Drivers that could fit one that is not known. */
+  /** The drivers that might fit, if the device is not `known`. */
   readonly could: readonly Driver[];
-  /** Port that its settings need, where ids and serial number do not tell it from others. */
+  /** The port to put in its settings, if ids and serial number do not distinguish it from other devices. */
   readonly port?: string;
 }
 
-/** Planned device with the path to which its port leads now. */
+/** A planned device, with the path that its port currently resolves to. */
 export interface PlacedDevice extends PlannedDevice {
   readonly at?: string;
 }
 
-/** Plugged-in devices of one transport that could be a reader or a keypad, and that no planned device could be. */
-export function unused(
+/**
+ * Lists the plugged-in devices of one transport that could be a reader or a keypad and that match no planned
+ * device.
+ */
+export function findUnusedDevices(
   found: readonly (FoundPort & { readonly keyboard?: boolean })[],
   drivers: readonly Driver[],
   planned: readonly PlacedDevice[],
 ): UnusedDevice[] {
-  const isPlanned = (one: FoundPort): boolean =>
+  const isPlanned = (candidate: FoundPort): boolean =>
     planned.some(({ settings, driver, at }) =>
       settings.port === undefined
-        ? isMeant(one, settings, driver.fits)
+        ? matchesLocation(candidate, settings, driver.fits)
         : at === undefined
-          ? isMeant(one, settings, [])
-          : at === one.path,
+          ? matchesLocation(candidate, settings, [])
+          : at === candidate.path,
     );
   const free = found
-    .filter((one) => !isPlanned(one))
-    .flatMap((one): UnusedDevice[] => {
-      const knows = drivers.find(({ fits }) =>
-        fits.some((fit) => fit.vendorId === one.vendorId && fit.productId === one.productId),
+    .filter((candidate) => !isPlanned(candidate))
+    .flatMap((candidate): UnusedDevice[] => {
+      const knownDriver = drivers.find(({ fits }) =>
+        fits.some((fit) => fit.vendorId === candidate.vendorId && fit.productId === candidate.productId),
       );
       const driver =
-        knows ??
-        (one.keyboard === false ? undefined : drivers.find(({ kind }) => kind === seemsToBe(one.name)));
-      return driver ? [{ driver, found: one, known: knows !== undefined, could: knows ? [] : drivers }] : [];
+        knownDriver ??
+        (candidate.keyboard === false
+          ? undefined
+          : drivers.find(({ kind }) => kind === guessKind(candidate.name)));
+      return driver
+        ? [{ driver, found: candidate, known: knownDriver !== undefined, could: knownDriver ? [] : drivers }]
+        : [];
     });
-  // One with several interfaces is one.
-  const nameOf = ({ found: { vendorId, productId, serialNumber } }: UnusedDevice): string =>
+  // A device with several interfaces is listed only once.
+  const identityOf = ({ found: { vendorId, productId, serialNumber } }: UnusedDevice): string =>
     [vendorId, productId, serialNumber].join();
-  return free.filter((one, place) => free.findIndex((other) => nameOf(other) === nameOf(one)) === place);
+  return free.filter(
+    (candidate, place) => free.findIndex((other) => identityOf(other) === identityOf(candidate)) === place,
+  );
 }
 
-/** PC/SC readers that settings could mean. A port may name one slot. Known models go before others, such as a server's signing token. */
-export function meantPcscReaders(
+/**
+ * Lists the PC/SC readers that match the settings; a port may name a single slot. Known models are preferred
+ * over others, such as a server's signing token.
+ */
+export function findMatchingPcscReaders(
   found: readonly FoundPcscReader[],
   place: DeviceLocation,
   fits: readonly Fingerprint[],
 ): readonly FoundPcscReader[] {
   const { port } = place;
-  const meant = found
-    .filter((one) => isMeant(one, place, []))
-    .flatMap((one) =>
-      port === undefined || one.path === port
-        ? [one]
-        : one.slots.includes(port)
-          ? [{ ...one, slots: [port] }]
+  const matching = found
+    .filter((candidate) => matchesLocation(candidate, place, []))
+    .flatMap((candidate) =>
+      port === undefined || candidate.path === port
+        ? [candidate]
+        : candidate.slots.includes(port)
+          ? [{ ...candidate, slots: [port] }]
           : [],
     );
-  const known = meant.filter((one) => isMeant(one, {}, fits));
-  return known.length > 0 ? known : meant;
+  const known = matching.filter((candidate) => matchesLocation(candidate, {}, fits));
+  return known.length > 0 ? known : matching;
 }
 
-/** PC/SC readers that no planned device could be. Many have no serial number: two of one model are offered with their sockets. */
-export function unusedPcscReaders(
+/**
+ * Lists the PC/SC readers that match no planned device. Many have no serial number, so two of the same model
+ * are listed with their USB sockets.
+ */
+export function findUnusedPcscReaders(
   found: readonly FoundPcscReader[],
   driver: Driver,
   planned: readonly PlannedDevice[],
 ): UnusedDevice[] {
   const used = planned
     .filter((device) => device.driver === driver)
-    .flatMap(({ settings }) => meantPcscReaders(found, settings, driver.fits));
+    .flatMap(({ settings }) => findMatchingPcscReaders(found, settings, driver.fits));
   return found
-    .filter((one) => !used.some(({ path }) => path === one.path))
-    .map((one) => {
-      const needsPort = one.vendorId === 0 || found.some((other) => other !== one && isMeant(other, one, []));
+    .filter((candidate) => !used.some(({ path }) => path === candidate.path))
+    .map((candidate) => {
+      const needsPort =
+        candidate.vendorId === 0 ||
+        found.some((other) => other !== candidate && matchesLocation(other, candidate, []));
       return {
         driver,
-        found: one,
-        known: isMeant(one, {}, driver.fits),
+        found: candidate,
+        known: matchesLocation(candidate, {}, driver.fits),
         could: [],
-        ...(needsPort ? { port: one.path } : {}),
+        ...(needsPort ? { port: candidate.path } : {}),
       };
     });
 }
 
-/** Words by which makers name number pads. Everything else that types or writes is taken for a reader, as which most of them call themselves a keyboard. */
+/**
+ * Words that makers use in the names of number pads. Any other input device is taken for a reader, because
+ * most readers call themselves a keyboard.
+ */
 const padNames = /key ?pad|num(eric|ber)? ?(key)?pad|pinpad/i;
-const seemsToBe = (name = ""): "reader" | "keypad" => (padNames.test(name) ? "keypad" : "reader");
+const guessKind = (name = ""): "reader" | "keypad" => (padNames.test(name) ? "keypad" : "reader");

@@ -1,10 +1,11 @@
-// Devices that give cards out: their reports, and their controls. The card is read by a reader at their slot.
+// Interfaces of card dispensers: what they report, and how they are controlled. A reader at the dispenser's
+// slot reads the card.
 import type { DeviceFault } from "./faults.ts";
 
 export interface DispenserReports {
-  /** The device works: these are its controls until it is lost. */
+  /** Called when the device is working. The controls are valid until it is lost. */
   ready(controls: DispenserControls): void;
-  /** Called with the first look, and whenever the last card is gone or there are cards again. */
+  /** Called after the first poll, and whenever the dispenser runs out of cards or is refilled. */
   stocked(hasCards: boolean): void;
   lost(fault: DeviceFault): void;
 }
@@ -12,10 +13,10 @@ export interface DispenserReports {
 export interface DispenserControls {
   /** Price of a card in cents. The rest of what its buyer pays becomes credit. */
   readonly cents: number;
-  /** Driver of the reader at the slot. Absent: any reader of the terminal. */
+  /** Driver of the reader at the slot. If absent, any reader of the terminal may read the card. */
   readonly reader?: string;
-  /** Number of cards that it gave in its life. */
+  /** Returns the lifetime count of cards dispensed. */
   countDispensed(): Promise<number>;
-  /** Asks for one card. Answers its number where the dispenser reads it by itself. */
+  /** Dispenses one card. Returns its number if the dispenser reads cards itself. */
   give(): Promise<string | undefined>;
 }

@@ -1,6 +1,7 @@
-// The interface of `devices/`: the drivers, the plan that the settings make of them, and the running devices.
-export { formsOf } from "./card-forms.ts";
-export { formProblem } from "./card-options.ts";
+// The public interface of `devices/`: the drivers, the device plan built from the settings, and the running
+// devices.
+export { findCardForms } from "./card-forms.ts";
+export { findCardFormProblem } from "./card-options.ts";
 export type { CashControls, CashPosition, CashReports, CashTaken, Hopper } from "./cash.ts";
 export type {
   CardPayControls,
@@ -9,19 +10,19 @@ export type {
   VendingOutcome,
   VendingReports,
 } from "./cashless.ts";
-export type { Condition, DeviceKind, DeviceSettings, Timers } from "./contract.ts";
+export type { DeviceCondition, DeviceKind, DeviceSettings, Timers } from "./contract.ts";
 export type { DispenserControls, DispenserReports } from "./dispenser.ts";
 export type { DropReason } from "./drop-reason.ts";
 export type { DeviceFault, DeviceFaultCode } from "./faults.ts";
-export { type IoModule, openIoModule } from "./transport/io-module.ts";
 export type { PadKey } from "./pad-key.ts";
 export { isPaymentFault, paymentFaultCodes } from "./payments/faults.ts";
-export { type NamedDevice, type Plan, planDevices, type PlanProblem } from "./plan.ts";
-export { driversOf } from "./registry.ts";
+export { type NamedDevice, type Plan, type PlanProblem, planDevices } from "./plan.ts";
+export { listDrivers } from "./registry.ts";
 export {
-  type Devices,
   type DeviceEvents,
+  type Devices,
   type DevicesParts,
   type PaymentReceivers,
   startDevices,
 } from "./supervisor.ts";
+export { type IoModule, openIoModule } from "./transport/io-module.ts";

@@ -1,17 +1,21 @@
-// Opens the port that the settings describe: finds the hardware, and hands it over watched.
+// Finds the hardware that a device's settings describe, and gives its driver a port that reports when the
+// device is lost.
 import { basename } from "node:path";
-import type { Driver, LocatePorts, DeviceLocation, Timers } from "./contract.ts";
-import { choose, meantPcscReaders } from "./discovery.ts";
-import { type DeviceFault, deviceFault } from "./faults.ts";
+import type { DeviceLocation, Driver, LocatePorts, Timers } from "./contract.ts";
+import { chooseDevice, findMatchingPcscReaders } from "./discovery.ts";
+import { type DeviceFault, toDeviceFault } from "./faults.ts";
 import type { SimulatedHand } from "./transport/hand.ts";
-import type { IoModule } from "./transport/io-module.ts";
 import type { Hid } from "./transport/hid.ts";
+import type { IoModule } from "./transport/io-module.ts";
 import type { Network } from "./transport/network.ts";
 import type { Pcsc } from "./transport/pcsc/pcsc.ts";
-import { currentPath } from "./transport/port-path.ts";
+import { resolveDevicePath } from "./transport/port-path.ts";
 import type { Serial } from "./transport/serial.ts";
 
-/** Loaded when they are first needed; each throws DeviceFault library-missing. */
+/**
+ * The transports. Each loads its library on first use, and throws DeviceFault "library-missing" if that
+ * fails.
+ */
 export interface Transports {
   serial(): Promise<Serial>;
   hid(): Promise<Hid>;
@@ -26,26 +30,33 @@ export interface LocatedDevice {
   readonly transports: Transports;
   readonly timers: Timers;
   readonly hand: SimulatedHand;
-  /** The device was lost, or its driver broke over what it sent. */
+  /** Called when the device is lost, or its driver throws on the data that it sent. */
   readonly gone: (fault: DeviceFault) => void;
 }
 
 /** Creates, for each kind of transport, the function that finds this device's port. */
-export function locator({ place, driver, transports, timers, hand, gone }: LocatedDevice): LocatePorts {
-  const at = async (): Promise<string | undefined> =>
-    place.port === undefined ? undefined : currentPath(place.port);
+export function createPortLocator({
+  place,
+  driver,
+  transports,
+  timers,
+  hand,
+  gone,
+}: LocatedDevice): LocatePorts {
+  const resolvePort = async (): Promise<string | undefined> =>
+    place.port === undefined ? undefined : resolveDevicePath(place.port);
   return {
     serial: async () => {
       const serial = await transports.serial();
-      const here = await at();
-      // A port alone needs no look around, and so no udev.
+      const resolvedPort = await resolvePort();
+      // If only a port is configured there is no need to enumerate devices, and so no need for udev.
       const path =
-        here !== undefined && !hasIds(place)
-          ? here
-          : choose(await serial.devices(), place, driver.fits, here).path;
+        resolvedPort !== undefined && !hasIds(place)
+          ? resolvedPort
+          : chooseDevice(await serial.devices(), place, driver.fits, resolvedPort).path;
       return {
-        open: (settings, heard) => serial.open(path, settings, guarded(heard, gone), gone),
-        // Without udev a lasting name still tells the make: usb-OEM_TWN4_B1.09_NCF4.06_PRS1.04-if00.
+        open: (settings, onData) => serial.open(path, settings, guardHandler(onData, gone), gone),
+        // Without udev, the stable path still reveals the make: usb-OEM_TWN4_B1.09_NCF4.06_PRS1.04-if00.
         identify: async () =>
           (await serial.devices().catch(() => [])).find((found) => found.path === path) ?? {
             name: basename(place.port ?? ""),
@@ -54,16 +65,16 @@ export function locator({ place, driver, transports, timers, hand, gone }: Locat
     },
     hid: async () => {
       const hid = await transports.hid();
-      const found = choose(await hid.devices(), place, driver.fits, await at());
+      const found = chooseDevice(await hid.devices(), place, driver.fits, await resolvePort());
       return {
         found,
-        open: (heard) => {
-          const settled = settling(timers);
-          const take = guarded(heard, gone);
+        open: (onData) => {
+          const settled = createSettlingCheck(timers);
+          const handleReport = guardHandler(onData, gone);
           return hid.open(
             found.path,
             (report) => {
-              if (settled()) take(report);
+              if (settled()) handleReport(report);
             },
             gone,
           );
@@ -71,11 +82,15 @@ export function locator({ place, driver, transports, timers, hand, gone }: Locat
       };
     },
     pcsc: async () => {
-      const found = choose(meantPcscReaders(await transports.pcsc.devices(), place, driver.fits), place, []);
+      const found = chooseDevice(
+        findMatchingPcscReaders(await transports.pcsc.devices(), place, driver.fits),
+        place,
+        [],
+      );
       return { found, open: () => transports.pcsc.open(found) };
     },
     network: async () => ({
-      open: (heard) => transports.network.open(place.address ?? "", guarded(heard, gone), gone),
+      open: (onData) => transports.network.open(place.address ?? "", guardHandler(onData, gone), gone),
     }),
     contacts: async () => {
       const module = await transports.contacts(place.address ?? "");
@@ -88,36 +103,43 @@ export function locator({ place, driver, transports, timers, hand, gone }: Locat
 const hasIds = ({ vendorId, productId, serialNumber }: DeviceLocation): boolean =>
   vendorId !== undefined || productId !== undefined || serialNumber !== undefined;
 
-/** A driver that breaks over some bytes loses its device, which is opened anew; the box lives. */
-const guarded =
-  (heard: (bytes: Uint8Array) => void, gone: (fault: DeviceFault) => void) =>
+/**
+ * Wraps a driver's data handler. If it throws, the device counts as lost and is reopened, instead of the box
+ * crashing.
+ */
+const guardHandler =
+  (onData: (bytes: Uint8Array) => void, onLost: (fault: DeviceFault) => void) =>
   (bytes: Uint8Array): void => {
     try {
-      heard(bytes);
+      onData(bytes);
     } catch (error) {
-      gone(deviceFault(error));
+      onLost(toDeviceFault(error));
     }
   };
 
 /**
- * Time for which input is dropped after opening: hidraw delivers what was typed while nothing had it open in front of the next card. The
- * end waits for a pause, or half a number would count as another one.
+ * How long input is dropped after opening, because hidraw first delivers what was typed while the device was
+ * closed.
  */
 export const settleMs = 200;
-/** A card that is being typed when that time is over is dropped to its end: half a number is another number. */
+/**
+ * After `settleMs`, input is still dropped until a pause this long, because half a card number would count as
+ * another number.
+ */
 export const quietMs = 100;
-/** A device that is never quiet is listened to all the same. */
-export const settleMostMs = 2_000;
+/** After this long, input is accepted even if the device never pauses. */
+export const maxSettleMs = 2_000;
 
-/** Answers, at each report, whether it may be heard. */
-export function settling(timers: Timers): () => boolean {
-  const opened = timers.monotonic();
-  let last = opened;
+/** Returns a function that says, for each report, whether the settling time is over. */
+export function createSettlingCheck(timers: Timers): () => boolean {
+  const openedAt = timers.monotonic();
+  let lastReportAt = openedAt;
   let settled = false;
   return () => {
     const now = timers.monotonic();
-    settled ||= (now - opened >= settleMs && now - last >= quietMs) || now - opened >= settleMostMs;
-    last = now;
+    settled ||=
+      (now - openedAt >= settleMs && now - lastReportAt >= quietMs) || now - openedAt >= maxSettleMs;
+    lastReportAt = now;
     return settled;
   };
 }

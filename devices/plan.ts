@@ -1,7 +1,8 @@
-// Turns the settings into devices that can be opened, or sentences about what does not fit. Touches no hardware. PURE but for zod.
+// Turns the settings into devices that are ready to be opened, or into messages about what is wrong. Touches
+// no hardware; pure except that it uses zod.
 import type { DeviceSettings, Driver, PreparedDriver } from "./contract.ts";
-import { driversOf } from "./registry.ts";
-import { lastingNames } from "./transport/port-path.ts";
+import { listDrivers } from "./registry.ts";
+import { stableNamesFolder } from "./transport/port-path.ts";
 
 /** One device under its name on this box, such as hall/serial-line. */
 export interface NamedDevice {
@@ -16,7 +17,7 @@ export interface PlannedDevice extends NamedDevice {
 
 export interface PlanProblem {
   readonly name: string;
-  /** Sentence about the problem, with what to write instead. */
+  /** A message that describes the problem and what to write instead. */
   readonly sentence: string;
 }
 
@@ -25,36 +26,39 @@ export interface Plan {
   readonly problems: readonly PlanProblem[];
 }
 
-/** Checks each device against its driver and those before it, and answers the usable ones and the problems. */
+/**
+ * Checks each device against its driver and against the devices before it. Returns the usable devices and the
+ * problems.
+ */
 export function planDevices(
-  wanted: readonly NamedDevice[],
+  configured: readonly NamedDevice[],
   { simulated }: { readonly simulated: boolean },
 ): Plan {
-  const drivers = driversOf({ simulated });
+  const drivers = listDrivers({ simulated });
   const devices: PlannedDevice[] = [];
   const problems: PlanProblem[] = [];
-  for (const { name, settings } of wanted) {
-    const checked = check({ name, settings }, drivers, devices);
+  for (const { name, settings } of configured) {
+    const checked = planDevice({ name, settings }, drivers, devices);
     if (typeof checked === "string") problems.push({ name, sentence: checked });
     else devices.push(checked);
   }
   return { devices, problems };
 }
 
-function check(
+function planDevice(
   device: NamedDevice,
   drivers: readonly Driver[],
-  before: readonly PlannedDevice[],
+  earlier: readonly PlannedDevice[],
 ): PlannedDevice | string {
   const { settings } = device;
   const driver = drivers.find(({ name }) => name === settings.driver);
   if (!driver)
     return `There is no driver ${settings.driver}. Write one of ${drivers.map(({ name }) => name).join(", ")}.`;
-  if (isCalled(driver) !== (settings.address !== undefined))
-    return isCalled(driver)
+  if (isNetworked(driver) !== (settings.address !== undefined))
+    return isNetworked(driver)
       ? `The driver ${driver.name} reads over the network. Write the reader's address, such as 10.0.0.9:4001.`
       : `The driver ${driver.name} has no address. Take address away, or write driver: network-line.`;
-  const folder = settings.port === undefined ? undefined : lastingNames(settings.port);
+  const folder = settings.port === undefined ? undefined : stableNamesFolder(settings.port);
   if (folder !== undefined)
     return `The port ${settings.port} is given out anew at each plugging in. Write its lasting name: ls -l ${folder}, or name vendorId and productId.`;
   if (
@@ -64,7 +68,7 @@ function check(
     settings.vendorId === undefined
   )
     return `The driver ${driver.name} knows no device by itself. Write vendorId and productId as lsusb shows them, or port.`;
-  const twin = before.find((other) => driver.over !== "hand" && sameHardware(other.settings, settings));
+  const twin = earlier.find((other) => driver.over !== "hand" && sameHardware(other.settings, settings));
   if (twin) return `${twin.name} could be the same device. Tell them apart by port or serialNumber.`;
   const prepared = driver.prepare(settings.options);
   if ("problems" in prepared)
@@ -72,11 +76,14 @@ function check(
   return { ...device, driver, prepared };
 }
 
-/** Says whether the box calls it by an address. */
-const isCalled = ({ over }: Driver): boolean => over === "network" || over === "contacts";
-const hasCable = (driver: Driver): boolean => driver.over !== "hand" && !isCalled(driver);
+/** Says whether the driver reaches its device at a network address. */
+const isNetworked = ({ over }: Driver): boolean => over === "network" || over === "contacts";
+const hasCable = (driver: Driver): boolean => driver.over !== "hand" && !isNetworked(driver);
 
-/** Two that nothing tells apart would be taken in the order in which they answer. */
+/**
+ * Says whether two settings could mean the same hardware. Such devices would be assigned in whatever order
+ * they answer.
+ */
 function sameHardware(a: DeviceSettings, b: DeviceSettings): boolean {
   if (a.address !== undefined || b.address !== undefined) return a.address === b.address;
   if (a.port !== undefined || b.port !== undefined) return a.port === b.port;

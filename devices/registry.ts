@@ -1,4 +1,4 @@
-// All drivers: a list to read; none registers itself.
+// The list of all drivers. Add new ones here; no driver registers itself.
 import type { Driver } from "./contract.ts";
 import { twoLineDisplay } from "./displays/two-lines/driver.ts";
 import { numberPad } from "./keypads/number-pad/driver.ts";
@@ -10,15 +10,15 @@ import { mdbCardTerminal } from "./payments/mdb/card-terminal.ts";
 import { mdbVending } from "./payments/mdb/vending.ts";
 import { keyboardWedge } from "./readers/keyboard-wedge/driver.ts";
 import { networkLine } from "./readers/network-line/driver.ts";
-import { pcsc } from "./readers/pcsc/driver.ts";
+import { pcscReader } from "./readers/pcsc/driver.ts";
 import { serialLine } from "./readers/serial-line/driver.ts";
 import { simulatedKeypad } from "./simulated/keypad.ts";
 import { simulatedReader } from "./simulated/reader.ts";
 
-const real: readonly Driver[] = [
+const realDrivers: readonly Driver[] = [
   serialLine,
   keyboardWedge,
-  pcsc,
+  pcscReader,
   networkLine,
   numberPad,
   twoLineDisplay,
@@ -27,8 +27,13 @@ const real: readonly Driver[] = [
   mdbVending,
   cardDispenser,
 ];
-const simulated: readonly Driver[] = [simulatedReader, simulatedKeypad, simulatedCoins, simulatedDispenser];
+const simulatedDrivers: readonly Driver[] = [
+  simulatedReader,
+  simulatedKeypad,
+  simulatedCoins,
+  simulatedDispenser,
+];
 
 /** Lists the drivers; simulated ones exist only where the settings switch them on. */
-export const driversOf = (settings: { readonly simulated: boolean }): readonly Driver[] =>
-  settings.simulated ? [...real, ...simulated] : real;
+export const listDrivers = (settings: { readonly simulated: boolean }): readonly Driver[] =>
+  settings.simulated ? [...realDrivers, ...simulatedDrivers] : realDrivers;

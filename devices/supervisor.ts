@@ -1,43 +1,57 @@
-// Runs all devices of a box: opens those that the settings name, keeps them open, and reports input and conditions.
+// Runs all devices of a box: opens the configured ones, keeps them open, and reports their input and their
+// conditions.
 import { BlockList } from "node:net";
-import { type CardRules, readCard } from "./card-number.ts";
+import { type CardRules, parseCardNumber } from "./card-number.ts";
 import type { CashReports } from "./cash.ts";
 import type { CardPayReports, VendingReports } from "./cashless.ts";
-import type { Condition, Driver, Reports, Timers, Transport } from "./contract.ts";
-import type { DropReason } from "./drop-reason.ts";
+import type { DeviceCondition, Driver, DriverReports, Timers, Transport } from "./contract.ts";
+import { SupervisedDevice } from "./device-loop.ts";
+import {
+  findUnusedDevices,
+  findUnusedPcscReaders,
+  type PlacedDevice,
+  type UnusedDevice,
+} from "./discovery.ts";
 import type { DispenserReports } from "./dispenser.ts";
-import { type PlacedDevice, type UnusedDevice, unused, unusedPcscReaders } from "./discovery.ts";
+import type { DropReason } from "./drop-reason.ts";
 import type { Transports } from "./locate.ts";
 import type { PadKey } from "./pad-key.ts";
 import type { Plan, PlannedDevice } from "./plan.ts";
-import { driversOf } from "./registry.ts";
-import { SupervisedDevice } from "./device-loop.ts";
-import type { FoundPort } from "./transport/port.ts";
+import { listDrivers } from "./registry.ts";
+import type { ClosedAddresses } from "./transport/closed-addresses.ts";
 import type { SimulatedHand } from "./transport/hand.ts";
 import { type Hid, loadHid } from "./transport/hid.ts";
 import { openIoModule } from "./transport/io-module.ts";
-import type { ClosedAddresses } from "./transport/closed-addresses.ts";
 import { openNetwork } from "./transport/network.ts";
 import { createPcsc } from "./transport/pcsc/pcsc.ts";
-import { currentPath } from "./transport/port-path.ts";
+import type { FoundPort } from "./transport/port.ts";
+import { resolveDevicePath } from "./transport/port-path.ts";
 import { loadSerial, type Serial } from "./transport/serial.ts";
 
-/** Receivers of input, by the name of the device. Card numbers and keys are for the terminal alone: never log them. */
+/**
+ * Callbacks for input, with the device's name. Card numbers and keys are for the terminal alone: never log
+ * them.
+ */
 export interface DeviceEvents {
-  /** Takes a reader's own text instead of the number that its rules make of it: its profile is being learnt. */
+  /**
+   * Offers a reader's raw text before it is converted to a number. Return true to consume it, as is done
+   * while the reader's profile is being learnt.
+   */
   text?(device: string, text: string): boolean;
-  /** Resolves when the terminal has dealt with it. */
+  /** Reports a card. Resolves when the terminal has handled it. */
   card(device: string, number: string): Promise<void>;
   key(device: string, key: PadKey): Promise<void>;
-  dropped(device: string, why: DropReason): void;
-  /** Calls `show` with what a display shows now, then with every change. The answer ends it. */
+  dropped(device: string, reason: DropReason): void;
+  /**
+   * Calls `show` with a display's current text, then with every change. Returns a function that unsubscribes.
+   */
   lines?(device: string, show: (lines: readonly [string, string]) => void): () => void;
-  changed(condition: Condition): void;
-  /** Absent: devices for payments do not open. */
+  changed(condition: DeviceCondition): void;
+  /** If absent, payment devices cannot be opened. */
   readonly payments?: PaymentReceivers;
 }
 
-/** Receivers of devices that pay or are paid, by the name of the device. */
+/** Returns the callbacks for a payment device, by the device's name. */
 export interface PaymentReceivers {
   cash(device: string): Omit<CashReports, "lost">;
   cardTerminal(device: string): Omit<CardPayReports, "lost">;
@@ -49,30 +63,36 @@ export interface DevicesParts {
   readonly plan: Plan;
   readonly timers: Timers;
   readonly hearing: DeviceEvents;
-  /** Addresses that no reader on the network has; absent: any may be one's. */
+  /** Addresses that network devices must not be opened at; no restriction if absent. */
   readonly closed?: ClosedAddresses;
   /** pcscd's socket, where it is not the usual one. */
   readonly pcscSocket?: string | undefined;
-  /** Tests hand in hardware of their own. */
+  /** Lets tests inject fake hardware. */
   readonly transports?: Transports;
 }
 
 export interface Devices {
-  /** Opens and closes devices until they are those of another plan. One that stays as it was is not touched. */
+  /** Opens and closes devices to match a new plan. Devices whose settings are unchanged stay open. */
   change(plan: Plan): Promise<void>;
-  conditions(): readonly Condition[];
-  /** Controls of a simulated device; undefined: the device is real, or there is none of that name. */
+  conditions(): readonly DeviceCondition[];
+  /** Returns the controls of a simulated device, or undefined if the device is real or unknown. */
   hand(device: string): SimulatedHand | undefined;
-  /** Plugged in, fit for a driver, and named by no setting. What cannot be looked for on this machine is not there. */
+  /**
+   * Lists plugged-in devices that fit a driver but are not configured. Transports that are unavailable on
+   * this machine are skipped.
+   */
   unused(): Promise<readonly UnusedDevice[]>;
   close(): Promise<void>;
 }
 
-/** Asks for a receiver only where the device is of that kind. */
-function paymentsOf(
+/**
+ * Builds a device's payment reports. Only the receiver for the device's own kind is created; the others throw
+ * if called.
+ */
+function buildPaymentReports(
   { name, driver: { kind } }: PlannedDevice,
   payments: PaymentReceivers | undefined,
-): Pick<Reports, "cash" | "card-terminal" | "vending" | "dispenser"> {
+): Pick<DriverReports, "cash" | "card-terminal" | "vending" | "dispenser"> {
   const lost = (): void => undefined;
   const none = (): never => {
     throw new Error(`${name} is no device for payments`);
@@ -96,16 +116,18 @@ function paymentsOf(
   };
 }
 
-/** Starts the devices. Never throws: one that does not open has a condition, and is tried again. */
+/**
+ * Starts the devices. Never throws: a device that fails to open shows that in its condition, and is retried.
+ */
 export function startDevices({
-  plan: first,
+  plan: initialPlan,
   timers,
   hearing,
-  closed = noneClosed,
+  closed = noClosedAddresses,
   pcscSocket,
   transports = nativeTransports(timers, closed, pcscSocket),
 }: DevicesParts): Devices {
-  let plan = first;
+  let plan = initialPlan;
   const supervised = new Map(plan.devices.map((planned) => [planned.name, supervise(planned)]));
 
   function supervise(planned: PlannedDevice): SupervisedDevice {
@@ -117,13 +139,13 @@ export function startDevices({
       changed: hearing.changed,
       reports: {
         reader: {
-          read: (text, rules) => heard(hearing, name, text, rules),
-          drop: (why) => hearing.dropped(name, why),
+          read: (text, rules) => handleReaderText(hearing, name, text, rules),
+          drop: (reason) => hearing.dropped(name, reason),
           lost: () => undefined,
         },
         keypad: { key: (key) => hearing.key(name, key) },
         display: { follow: (show) => hearing.lines?.(name, show) ?? (() => undefined) },
-        ...paymentsOf(planned, hearing.payments),
+        ...buildPaymentReports(planned, hearing.payments),
       },
     });
   }
@@ -133,10 +155,10 @@ export function startDevices({
       const before = new Map(plan.devices.map(({ name, settings }) => [name, JSON.stringify(settings)]));
       const after = new Map(next.devices.map(({ name, settings }) => [name, JSON.stringify(settings)]));
       plan = next;
-      const ended = [...supervised].filter(([name]) => before.get(name) !== after.get(name));
-      for (const [name] of ended) supervised.delete(name);
-      // The port of one may be that of another from now on.
-      await Promise.all(ended.map(([, device]) => device.close()));
+      const removed = [...supervised].filter(([name]) => before.get(name) !== after.get(name));
+      for (const [name] of removed) supervised.delete(name);
+      // Close old devices first, because a new device may use one of their ports.
+      await Promise.all(removed.map(([, device]) => device.close()));
       for (const planned of next.devices)
         if (!supervised.has(planned.name)) supervised.set(planned.name, supervise(planned));
     },
@@ -147,8 +169,9 @@ export function startDevices({
         : undefined,
     unused: () => findUnused(transports, plan),
     close: async () => {
-      const closing = [...supervised.values()].map((one) => one.close());
-      // A device that is being looked for may wait for a pcscd that hangs.
+      const closing = [...supervised.values()].map((device) => device.close());
+      // Close PC/SC before waiting, because a device that is being searched for may be blocked on a hung
+      // pcscd.
       transports.pcsc.close();
       await Promise.all(closing);
     },
@@ -157,46 +180,49 @@ export function startDevices({
 
 async function findUnused(transports: Transports, plan: Plan): Promise<readonly UnusedDevice[]> {
   const driversOver = (over: Transport): readonly Driver[] =>
-    driversOf({ simulated: false }).filter((driver) => driver.over === over);
+    listDrivers({ simulated: false }).filter((driver) => driver.over === over);
   const onCables = (["serial", "hid"] as const).map(async (over) => {
     const found = await transports[over]()
       .then((transport): Promise<readonly FoundPort[]> => transport.devices())
       .catch(() => []);
-    return unused(
+    return findUnusedDevices(
       found,
       driversOver(over),
-      await Promise.all(plan.devices.filter(({ driver }) => driver.over === over).map(placed)),
+      await Promise.all(plan.devices.filter(({ driver }) => driver.over === over).map(resolvePort)),
     );
   });
   const atPcscd = driversOver("pcsc").map(async (driver) =>
-    unusedPcscReaders(await transports.pcsc.devices().catch(() => []), driver, plan.devices),
+    findUnusedPcscReaders(await transports.pcsc.devices().catch(() => []), driver, plan.devices),
   );
   return (await Promise.all([...onCables, ...atPcscd])).flat();
 }
 
-const noneClosed: ClosedAddresses = () => new BlockList();
+const noClosedAddresses: ClosedAddresses = () => new BlockList();
 
-async function placed(planned: PlannedDevice): Promise<PlacedDevice> {
+async function resolvePort(planned: PlannedDevice): Promise<PlacedDevice> {
   const { port } = planned.settings;
-  const at = port === undefined ? undefined : await currentPath(port).catch(() => undefined);
+  const at = port === undefined ? undefined : await resolveDevicePath(port).catch(() => undefined);
   return at === undefined ? planned : { ...planned, at };
 }
 
-async function heard(
-  hearing: DeviceEvents,
+async function handleReaderText(
+  events: DeviceEvents,
   device: string,
   text: string | undefined,
   rules: CardRules,
 ): Promise<DropReason | undefined> {
-  const read = text === undefined ? { dropped: "unreadable" as const } : readCard(text, rules);
-  const isSecret = "dropped" in read && read.dropped === "payment-card";
-  if (text !== undefined && !isSecret && hearing.text?.(device, text)) return undefined;
-  if ("number" in read) await hearing.card(device, read.number);
-  else hearing.dropped(device, read.dropped);
-  return "number" in read ? undefined : read.dropped;
+  const result = text === undefined ? { dropped: "unreadable" as const } : parseCardNumber(text, rules);
+  const isSecret = "dropped" in result && result.dropped === "payment-card";
+  if (text !== undefined && !isSecret && events.text?.(device, text)) return undefined;
+  if ("number" in result) await events.card(device, result.number);
+  else events.dropped(device, result.dropped);
+  return "number" in result ? undefined : result.dropped;
 }
 
-/** Native libraries, loaded by the first device that needs one; a failed loading is tried again with the device. */
+/**
+ * Native libraries, loaded by the first device that needs one; a failed loading is tried again with the
+ * device.
+ */
 function nativeTransports(
   timers: Timers,
   closed: ClosedAddresses,

@@ -1,5 +1,6 @@
-// Writes `quoin_VERSION_ARCH.deb` for x86-64 or arm64: the product as image/npm-package.ts builds it, its packages, the pinned Node
-// and etcd, and a hardened service. `npm run deb -- [--arch amd64|arm64] [--quick] [FOLDER]`; --quick leaves out compression.
+// Writes `quoin_VERSION_ARCH.deb` for x86-64 or arm64: the product as image/npm-package.ts builds it, its
+// packages, the pinned Node and etcd, and a hardened service. `npm run deb -- [--arch amd64|arm64] [--quick]
+// [FOLDER]`; --quick leaves out compression.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { chmod, copyFile, cp, lstat, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,7 +8,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
-import { partsFor } from "./processor-parts.ts";
+import { fetchProcessorParts } from "./processor-parts.ts";
 
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "debian");
@@ -16,10 +17,10 @@ const { values, positionals } = parseArgs({
   options: { arch: { type: "string" }, quick: { type: "boolean" } },
   allowPositionals: true,
 });
-const { architecture, processor, project, node, etcd } = await partsFor(values.arch);
+const { architecture, processor, project, node, etcd } = await fetchProcessorParts(values.arch);
 
-/** Programs without which a box refuses a kind of document, and the letters of plain text. */
-const needs = [
+/** Programs without which a box refuses some kinds of document, and the font for plain text. */
+const dependencies = [
   "adduser",
   "bubblewrap",
   "fonts-dejavu-core",
@@ -30,13 +31,16 @@ const needs = [
   "passwd",
   "poppler-utils",
   "util-linux",
-  // Readers and keypads are opened through these.
+  // Libraries needed to open readers and keypads.
   "libpcsclite1",
   "libstdc++6",
   "libudev1",
   "libusb-1.0-0",
 ];
-/** Office documents, scans into people's folders, PC/SC readers, and rights on devices that are plugged in. */
+/**
+ * Optional packages: for office documents, scans to people's folders, PC/SC readers, and permissions on
+ * plugged-in devices.
+ */
 const recommended = [
   "libccid",
   "libreoffice-calc",
@@ -52,52 +56,59 @@ interface LockedPackage {
   readonly devOptional?: boolean;
 }
 
-/** Folders of the packages that run in a box, below the project's. */
-async function productPackages(): Promise<readonly string[]> {
+/** Lists the folders of the production npm packages, relative to the project. */
+async function listProductPackages(): Promise<readonly string[]> {
   const lock = JSON.parse(await readFile(join(project, "node_modules/.package-lock.json"), "utf8")) as {
     readonly packages: Readonly<Record<string, LockedPackage>>;
   };
-  // A checkout works without the libraries of card readers; a box that lacks one could never get it.
-  const lacking = Object.keys(about.optionalDependencies).filter(
+  // A checkout works without the optional card reader libraries, but a box could never install a missing one,
+  // so require them all.
+  const missing = Object.keys(about.optionalDependencies).filter(
     (name) => !name.startsWith("node-linux-") && lock.packages[`node_modules/${name}`] === undefined,
   );
-  if (lacking.length > 0)
-    throw new Error(`${lacking.join(", ")} is not installed: run npm install --include=optional`);
+  if (missing.length > 0)
+    throw new Error(`${missing.join(", ")} is not installed: run npm install --include=optional`);
   return Object.entries(lock.packages).flatMap(([path, { dev, devOptional }]) =>
     dev || devOptional ? [] : [path],
   );
 }
 
-async function put(from: string, to: string, mode = 0o644): Promise<void> {
+async function installFile(from: string, to: string, mode = 0o644): Promise<void> {
   const target = join(tree, to);
   await mkdir(dirname(target), { recursive: true });
   await copyFile(from, target);
   await chmod(target, mode);
 }
 
-/** Compiled parts for other systems and processors, which packages bring along. */
+/** Matches the prebuilt binaries for other systems and processors that npm packages include. */
 const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${processor}$)[^/]+$`);
 
-/** Sources, descriptions, tests and copies for browsers, which packages bring along and no box reads. */
-const unread =
+/**
+ * Matches the sources, documentation, tests and browser builds that npm packages include and a box never
+ * reads.
+ */
+const unusedFilePattern =
   /\.(map|[mc]?ts|md|markdown|c|cc|cpp|h|hh|musl\.node)$|\.(base64-\w+|standalone|bc)\.js$|jschardet\/dist\/|pdfmake\/build\/|koffi\/(lib|vendor|src\/abi)\/|\/musl_\w+\//;
-const unreadFolders = new Set(["test", "tests", "docs", "examples", "example", "benchmark", "benchmarks"]);
+const unusedFolders = new Set(["test", "tests", "docs", "examples", "example", "benchmark", "benchmarks"]);
 const licence = /licen[cs]e|copying|notice/i;
 
-/** Says whether a box may need this file of a package, which lies in the folder `of`. */
-function isRead(file: string, of: string): boolean {
-  const path = relative(of, file);
+/** Says whether a box may need this file of the package in `packageFolder`. */
+function isNeeded(file: string, packageFolder: string): boolean {
+  const path = relative(packageFolder, file);
   if (licence.test(basename(path))) return true;
   const abi = /\.abi(\d+)\./.exec(path)?.[1];
   return (
-    !unread.test(file) &&
-    !unreadFolders.has(path.split(sep)[0] ?? "") &&
+    !unusedFilePattern.test(file) &&
+    !unusedFolders.has(path.split(sep)[0] ?? "") &&
     (abi === undefined || abi === process.versions.modules)
   );
 }
 
-/** Nested packages are copied with those that hold them, and chosen by themselves. */
-async function putPackage(path: string): Promise<void> {
+/**
+ * Copies one npm package, without its nested `node_modules`, whose packages are copied separately if they are
+ * needed.
+ */
+async function installPackage(path: string): Promise<void> {
   const from = join(project, path);
   const to = join(tree, "usr/lib/quoin", path);
   // Packages for other processors are not installed here.
@@ -106,7 +117,7 @@ async function putPackage(path: string): Promise<void> {
     () => false,
   );
   if (!isHere || /node_modules\/node-linux-/.test(path)) return;
-  const runsHere = (file: string): boolean => isRead(file, from) && !otherMachines.test(file);
+  const runsHere = (file: string): boolean => isNeeded(file, from) && !otherMachines.test(file);
   await cp(from, to, {
     recursive: true,
     filter: (file) => file !== join(from, "node_modules") && runsHere(file),
@@ -121,12 +132,12 @@ async function bytesIn(folder: string): Promise<number> {
   return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
 }
 
-const control = (bytes: number): string => `Package: quoin
+const buildControlFile = (bytes: number): string => `Package: quoin
 Version: ${about.version}
 Architecture: ${architecture}
 Maintainer: Quoin <quoin@localhost>
 Installed-Size: ${Math.ceil(bytes / 1024)}
-Depends: ${needs.join(", ")}
+Depends: ${dependencies.join(", ")}
 Recommends: ${recommended.join(", ")}
 Section: net
 Priority: optional
@@ -139,35 +150,35 @@ await rm(join(root, "built"), { recursive: true, force: true });
 await import("./npm-package.ts");
 for (const folder of ["cluster", "config", "daemon", "devices", "webui", "package.json"])
   await cp(join(root, "built", folder), join(tree, "usr/lib/quoin", folder), { recursive: true });
-for (const path of await productPackages()) await putPackage(path);
-await put(node, "usr/lib/quoin/bin/node", 0o755);
-await put(etcd, "usr/lib/quoin/bin/etcd", 0o755);
+for (const path of await listProductPackages()) await installPackage(path);
+await installFile(node, "usr/lib/quoin/bin/node", 0o755);
+await installFile(etcd, "usr/lib/quoin/bin/etcd", 0o755);
 for (const [name, licence] of [
   ["node", join(dirname(node), "../LICENSE")],
   ["etcd", join(dirname(etcd), "../share/doc/etcd-server/copyright")],
 ] as const)
-  if (existsSync(licence)) await put(licence, `usr/lib/quoin/bin/${name}.LICENSE`);
+  if (existsSync(licence)) await installFile(licence, `usr/lib/quoin/bin/${name}.LICENSE`);
 
-await put(join(sources, "quoin.sh"), "usr/bin/quoin", 0o755);
-await put(join(sources, "quoin.service"), "lib/systemd/system/quoin.service");
+await installFile(join(sources, "quoin.sh"), "usr/bin/quoin", 0o755);
+await installFile(join(sources, "quoin.service"), "lib/systemd/system/quoin.service");
 for (const unit of ["quoin-keyboards.path", "quoin-keyboards.service", "quoin-display@.service"])
-  await put(join(sources, unit), `lib/systemd/system/${unit}`);
-await put(join(sources, "keyboards"), "usr/lib/quoin/bin/keyboards", 0o755);
-await put(join(sources, "apparmor"), "usr/share/quoin/apparmor");
-await put(join(sources, "pcscd.rules"), "usr/share/polkit-1/rules.d/60-quoin-pcscd.rules");
-await put(join(sources, "modprobe.conf"), "lib/modprobe.d/quoin.conf");
-await put(join(sources, "quoin.yaml"), "etc/quoin/quoin.yaml");
-await put(join(root, "image/udev/70-quoin-devices.rules"), "lib/udev/rules.d/70-quoin-devices.rules");
+  await installFile(join(sources, unit), `lib/systemd/system/${unit}`);
+await installFile(join(sources, "keyboards"), "usr/lib/quoin/bin/keyboards", 0o755);
+await installFile(join(sources, "apparmor"), "usr/share/quoin/apparmor");
+await installFile(join(sources, "pcscd.rules"), "usr/share/polkit-1/rules.d/60-quoin-pcscd.rules");
+await installFile(join(sources, "modprobe.conf"), "lib/modprobe.d/quoin.conf");
+await installFile(join(sources, "quoin.yaml"), "etc/quoin/quoin.yaml");
+await installFile(join(root, "image/udev/70-quoin-devices.rules"), "lib/udev/rules.d/70-quoin-devices.rules");
 for (const [file, name] of [
   ["README.md", "README.md"],
   ["config/SETTINGS.md", "SETTINGS.md"],
   ["LICENSE", "copyright"],
 ] as const)
-  await put(join(root, file), `usr/share/doc/quoin/${name}`);
+  await installFile(join(root, file), `usr/share/doc/quoin/${name}`);
 for (const script of ["postinst", "prerm", "postrm"])
-  await put(join(sources, script), `DEBIAN/${script}`, 0o755);
+  await installFile(join(sources, script), `DEBIAN/${script}`, 0o755);
 await writeFile(join(tree, "DEBIAN/conffiles"), "/etc/quoin/quoin.yaml\n");
-await writeFile(join(tree, "DEBIAN/control"), control(await bytesIn(tree)));
+await writeFile(join(tree, "DEBIAN/control"), buildControlFile(await bytesIn(tree)));
 
 const file = join(positionals[0] ?? root, `quoin_${about.version}_${architecture}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];

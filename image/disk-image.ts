@@ -1,5 +1,6 @@
-// Writes `quoin-VERSION.img`, a disk to flash on an x86-64 computer, and `quoin-VERSION.update`, the same system for boxes that run already.
-// `npm run image -- [--office] [--touch] [--fresh] [--twice] [--packages FOLDER] [--key FILE] [FOLDER]`, as root, on Debian or Ubuntu.
+// Writes `quoin-VERSION.img`, a disk image to flash on an x86-64 computer, and `quoin-VERSION.update`, the
+// same system as an update for running boxes. Run `npm run image -- [--office] [--touch] [--fresh] [--twice]
+// [--packages FOLDER] [--key FILE] [FOLDER]` as root, on Debian or Ubuntu.
 import { execFileSync } from "node:child_process";
 import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
@@ -8,7 +9,10 @@ import { join, resolve } from "node:path";
 import process from "node:process";
 import { pipeline } from "node:stream/promises";
 import { parseArgs } from "node:util";
+import { defined } from "../daemon/domain/defined.ts";
+import { signUpdateHeader } from "../daemon/update-format/bundle.ts";
 import about from "../package.json" with { type: "json" };
+import { buildPackageList } from "./disk/licences.ts";
 import {
   dependenciesOf,
   fetchPackages,
@@ -18,9 +22,6 @@ import {
   touchPackages,
 } from "./disk/packages.ts";
 import { slotBytes, writeDisk } from "./disk/partitions.ts";
-import { packageList } from "./disk/licences.ts";
-import { defined } from "../daemon/domain/defined.ts";
-import { headerOf } from "../daemon/update-format/bundle.ts";
 
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "disk");
@@ -47,21 +48,21 @@ const { values, positionals } = parseArgs({
 const out = resolve(positionals[0] ?? root);
 const work = join(root, ".image");
 const edition = (["office", "touch"] as const).filter((each) => values[each]).join("-") || undefined;
-const named = (name: string): string => (edition === undefined ? name : `${name}-${edition}`);
-const kept = resolve(values.packages ?? join(work, named("packages")));
-/** Packages beside Quoin's own. */
-const wanted = values.touch ? [...systemPackages, ...touchPackages] : systemPackages;
+const withEdition = (name: string): string => (edition === undefined ? name : `${name}-${edition}`);
+const packageCache = resolve(values.packages ?? join(work, withEdition("packages")));
+/** The Debian packages to install besides Quoin's own. */
+const extraPackages = values.touch ? [...systemPackages, ...touchPackages] : systemPackages;
 const madeAt = Number(
   process.env["SOURCE_DATE_EPOCH"] ??
     execFileSync("git", ["log", "-1", "--format=%ct"], { cwd: root, encoding: "utf8" }),
 );
 const release = { version: about.version, built: madeAt, ...defined({ edition }) };
 
-const say = (line: string): void => void process.stderr.write(`quoin: ${line}\n`);
+const logProgress = (line: string): void => void process.stderr.write(`quoin: ${line}\n`);
 
-function need(): void {
+function checkPrerequisites(): void {
   if (process.getuid?.() !== 0) throw new Error("an image is built as root: its files belong to root");
-  const lacking = Object.entries(programs).filter(([program]) => {
+  const missing = Object.entries(programs).filter(([program]) => {
     try {
       execFileSync("sh", ["-c", `command -v ${program}`], { stdio: "ignore" });
       return false;
@@ -69,11 +70,11 @@ function need(): void {
       return true;
     }
   });
-  if (lacking.length > 0) throw new Error(`apt install ${lacking.map(([, name]) => name).join(" ")}`);
+  if (missing.length > 0) throw new Error(`apt install ${missing.map(([, name]) => name).join(" ")}`);
 }
 
-/** Quoin's own package, in a folder that apt can install from. */
-async function ownPackage(): Promise<string> {
+/** Builds Quoin's own package in a folder that apt can install from. */
+async function buildOwnPackage(): Promise<string> {
   const folder = join(work, "own");
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
@@ -90,20 +91,23 @@ async function ownPackage(): Promise<string> {
   return made.toString().trim();
 }
 
-/** Returns the key that signs updates. Boxes trust any holder of its private half: keep it, or no box of this image can be updated. */
-async function signingKey(): Promise<ReturnType<typeof createPrivateKey>> {
+/**
+ * Loads or creates the key that signs updates. Boxes trust whoever holds the private key, and without it no
+ * box of this image can be updated.
+ */
+async function loadSigningKey(): Promise<ReturnType<typeof createPrivateKey>> {
   const file = values.key ?? join(work, "update-key.pem");
   const found = await readFile(file, "utf8").catch(() => undefined);
   if (found !== undefined) return createPrivateKey(found);
   if (values.key !== undefined) throw new Error(`${file} cannot be read`);
   const { privateKey } = generateKeyPairSync("ed25519");
   await writeFile(file, privateKey.export({ type: "pkcs8", format: "pem" }), { mode: 0o600 });
-  say(`made a key for updates, ${file}: keep it safe`);
+  logProgress(`made a key for updates, ${file}: keep it safe`);
   return privateKey;
 }
 
-/** Writes the files by which the system knows its release, and whose updates it takes. */
-async function facts(key: ReturnType<typeof createPrivateKey>): Promise<string> {
+/** Writes the files that tell the system its release and which key its updates must be signed with. */
+async function writeReleaseFiles(key: ReturnType<typeof createPrivateKey>): Promise<string> {
   const folder = join(work, "facts");
   await rm(folder, { recursive: true, force: true });
   await mkdir(join(folder, "update-keys"), { recursive: true });
@@ -127,13 +131,16 @@ async function writeUpdate(
   key: ReturnType<typeof createPrivateKey>,
 ): Promise<void> {
   const { size: bytes } = await stat(squashed);
-  const header = headerOf({ ...release, architecture: "x64", bytes, sha256: await digestOf(squashed) }, key);
+  const header = signUpdateHeader(
+    { ...release, architecture: "x64", bytes, sha256: await digestOf(squashed) },
+    key,
+  );
   await writeFile(file, header);
   await pipeline(createReadStream(squashed), createWriteStream(file, { flags: "a" }));
 }
 
-/** The system as one file: read-only, with its kernel. */
-async function system(own: string, given: string): Promise<string> {
+/** Builds the system, with its kernel, as one read-only squashfs file. */
+async function buildSystem(ownPackageFile: string, releaseFolder: string): Promise<string> {
   const tree = join(work, "system");
   const file = join(work, "system.squashfs");
   await rm(tree, { recursive: true, force: true });
@@ -150,16 +157,16 @@ async function system(own: string, given: string): Promise<string> {
       "--variant=essential",
       ...leaveOut,
       "--dpkgopt=path-include=/usr/share/doc/*/copyright",
-      // A build that a power cut ends begins anew: it need not wait for the disk after every file.
+      // Skip the sync after every file: an interrupted build starts over anyway.
       "--dpkgopt=force-unsafe-io",
-      `--include=${[...wanted, "quoin", ...(values.office ? dependenciesOf(own, ["Recommends"]) : [])].join(",")}`,
+      `--include=${[...extraPackages, "quoin", ...(values.office ? dependenciesOf(ownPackageFile, ["Recommends"]) : [])].join(",")}`,
       `--essential-hook=cp --recursive ${sources}/tree/etc/initramfs-tools "$1/etc/"`,
-      // An update must find the data of the one before: the number of its user never changes.
+      // Fix the quoin user's uid, so that an updated system can still read the existing data.
       '--essential-hook=groupadd --root "$1" --system --gid 800 quoin; useradd --root "$1" --system --uid 800 --gid 800 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin quoin',
-      `--customize-hook=${sources}/customize.sh "$1" ${values.touch ? "touch" : ""} && cp --recursive --no-preserve=ownership ${given}/. "$1/usr/lib/quoin-system/"`,
+      `--customize-hook=${sources}/customize.sh "$1" ${values.touch ? "touch" : ""} && cp --recursive --no-preserve=ownership ${releaseFolder}/. "$1/usr/lib/quoin-system/"`,
       "",
       tree,
-      `deb [trusted=yes] copy:${kept} ./`,
+      `deb [trusted=yes] copy:${packageCache} ./`,
       `deb [trusted=yes] copy:${join(work, "own")} ./`,
     ],
     { env, stdio: ["ignore", 2, 2] },
@@ -183,50 +190,53 @@ async function system(own: string, given: string): Promise<string> {
   return file;
 }
 
-/** Answers the files that it wrote. */
+/** Builds the image, the update and the package list, and returns their paths. */
 async function build(folder: string): Promise<readonly string[]> {
-  const own = await ownPackage();
-  const names = [...wanted, ...dependenciesOf(own, values.office ? ["Depends", "Recommends"] : ["Depends"])];
-  const there = await readdir(kept).catch(() => []);
-  const lacking = names.filter((name) => !there.some((file) => file.startsWith(`${name}_`)));
-  if (lacking.length > 0) {
-    say(
-      there.length === 0
+  const ownPackageFile = await buildOwnPackage();
+  const names = [
+    ...extraPackages,
+    ...dependenciesOf(ownPackageFile, values.office ? ["Depends", "Recommends"] : ["Depends"]),
+  ];
+  const cachedFiles = await readdir(packageCache).catch(() => []);
+  const missing = names.filter((name) => !cachedFiles.some((file) => file.startsWith(`${name}_`)));
+  if (missing.length > 0) {
+    logProgress(
+      cachedFiles.length === 0
         ? "fetching Debian's packages (only this once)"
-        : `fetching packages that are new here: ${lacking.join(" ")}`,
+        : `fetching packages that are new here: ${missing.join(" ")}`,
     );
-    await fetchPackages(kept, names, loaderPackages);
+    await fetchPackages(packageCache, names, loaderPackages);
   }
-  await indexPackages(kept);
-  say("installing the system");
-  const key = await signingKey();
-  const squashed = await system(own, await facts(key));
+  await indexPackages(packageCache);
+  logProgress("installing the system");
+  const key = await loadSigningKey();
+  const squashed = await buildSystem(ownPackageFile, await writeReleaseFiles(key));
   await mkdir(folder, { recursive: true });
-  const name = named(`quoin-${about.version}`);
+  const name = withEdition(`quoin-${about.version}`);
   const [image, update, list] = ["img", "update", "packages.txt"].map((end) =>
     join(folder, `${name}.${end}`),
   ) as [string, string, string];
-  await writeFile(list, await packageList(join(work, "system"), kept));
+  await writeFile(list, await buildPackageList(join(work, "system"), packageCache));
   await writeUpdate(update, squashed, key);
-  await writeDisk(image, { packages: kept, system: squashed, madeAt });
+  await writeDisk(image, { packages: packageCache, system: squashed, madeAt });
   return [image, update, list];
 }
 
-/** Builds all of it once more, and compares. */
-async function mustBeEqual(files: readonly string[]): Promise<void> {
+/** Checks that the build is reproducible: builds everything again and compares. */
+async function checkReproducible(files: readonly string[]): Promise<void> {
   const again = join(work, "again");
   for (const [i, file] of (await build(again)).entries()) {
     const [first = "", second] = [files[i], file];
     const digest = await digestOf(first);
     if (digest !== (await digestOf(second))) throw new Error(`${first} and ${second} differ`);
-    say(`equal twice: ${digest}  ${first}`);
+    logProgress(`equal twice: ${digest}  ${first}`);
   }
   await rm(again, { recursive: true });
 }
 
-need();
+checkPrerequisites();
 await mkdir(work, { recursive: true });
-if (values.fresh) await rm(kept, { recursive: true, force: true });
+if (values.fresh) await rm(packageCache, { recursive: true, force: true });
 const files = await build(out);
-if (values.twice) await mustBeEqual(files);
+if (values.twice) await checkReproducible(files);
 process.stdout.write(`${files[0]}\n`);

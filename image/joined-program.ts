@@ -1,4 +1,5 @@
-// Joins the daemon and the packages that every start reads into a few files: reading 1,300 files costs a box half a second and 20 MB.
+// Bundles the daemon, and the packages that every start loads, into a few files: loading 1,300 files costs a
+// box half a second and 20 MB.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import { createRequire } from "node:module";
@@ -10,7 +11,7 @@ interface Plugin {
   readonly resolveId?: (
     id: string,
     importer: string | undefined,
-    how: { readonly kind: string },
+    options: { readonly kind: string },
   ) => object | undefined;
   readonly load?: (id: string) => string | undefined;
   readonly transform?: (code: string, file: string) => { code: string } | undefined;
@@ -20,18 +21,23 @@ interface Bundler {
   rolldown(options: object): Promise<{ write(output: object): Promise<unknown>; close(): Promise<void> }>;
 }
 
-/** Packages that every start reads; they bring their own along. The others stay apart: some look for files beside their own. */
-const everyStart = /^(fastify|pino|ws|yaml|yargs|zod)(\/|$)/;
+/**
+ * Packages that every start loads; they are bundled with their dependencies. Other packages stay external,
+ * because some look for files beside their own.
+ */
+const bundledPackages = /^(fastify|pino|ws|yaml|yargs|zod)(\/|$)/;
 
-const isApart = (id: string, importer = ""): boolean =>
+const isExternal = (id: string, importer = ""): boolean =>
   id !== "node:http" &&
-  (id.startsWith("node:") || !(/^[./]/.test(id) || importer.includes("node_modules") || everyStart.test(id)));
+  (id.startsWith("node:") ||
+    !(/^[./]/.test(id) || importer.includes("node_modules") || bundledPackages.test(id)));
 
 /**
- * Writes `main.js` and its parts into the folder, and answers its path. `entry` is the daemon's main file inside `root`. Its threads and helper
- * programs are joined in the same way; other files stay where they are. `others`: further entries that share its parts, by name.
+ * Bundles `entry`, the daemon's main file inside `root`, into `main.js` and its chunks in `folder`, and
+ * returns that file's path. Worker threads and helper programs are bundled too; other files stay where they
+ * are. `others` names further entry points that share the chunks.
  */
-export async function joinProgram(
+export async function bundleProgram(
   root: string,
   entry: string,
   folder: string,
@@ -43,50 +49,61 @@ export async function joinProgram(
   mkdirSync(folder, { recursive: true });
   const helpers = new Map<string, string>();
   const write = async (input: Readonly<Record<string, string>>): Promise<void> => {
-    const plugins = [helperPrograms(root, helpers), placesOfSources(root, folder), httpAlone];
-    const joined = await rolldown({
+    const plugins = [
+      helperProgramsPlugin(root, helpers),
+      sourcePathsPlugin(root, folder),
+      httpWithoutGettersPlugin,
+    ];
+    const bundle = await rolldown({
       input,
       cwd: root,
       platform: "node",
-      external: isApart,
+      external: isExternal,
       plugins,
       logLevel: "silent",
     });
-    await joined.write({
+    await bundle.write({
       dir: folder,
       format: "esm",
       entryFileNames: "[name].js",
       chunkFileNames: "[name]-[hash].js",
       comments: false,
     });
-    await joined.close();
+    await bundle.close();
   };
   await write({ main: join(root, entry), ...others });
-  // Apart from the daemon, whose start would read what they share from more files. Sorted: they are found in another order each time.
+  // Bundle the helpers separately, or shared chunks would make the daemon's start read more files. Sort them,
+  // because they are found in a different order each time.
   await write(Object.fromEntries([...helpers].sort()));
-  for (const file of readdirSync(folder)) writePlainLetters(join(folder, file));
+  for (const file of readdirSync(folder)) escapeNonAscii(join(folder, file));
   return join(folder, "main.js");
 }
 
-/** Notes the threads and helper programs that a source starts, by name, and has them started from beside the joined files. */
-const helperPrograms = (root: string, helpers: Map<string, string>): Plugin => ({
+/**
+ * A plugin that collects the worker threads and helper programs that a source file starts, and rewrites their
+ * URLs to the bundled files.
+ */
+const helperProgramsPlugin = (root: string, helpers: Map<string, string>): Plugin => ({
   name: "helper-programs",
   transform: (code, file) => {
     if (!file.startsWith(root + sep) || !code.includes("import.meta.url")) return undefined;
     return {
       code: code.replaceAll(/new URL\("\.\/([\w-]+)\.[jt]s", import\.meta\.url\)/g, (_, name: string) => {
         helpers.set(name, join(dirname(file), `${name}${extname(file)}`));
-        return `new URL("./${name}.js", ${ownAddress})`;
+        return `new URL("./${name}.js", ${bundleUrl})`;
       }),
     };
   },
 });
 
-/** Address of the joined file, which `placesOfSources` leaves as it is. */
-const ownAddress = 'import.meta["url"]';
+/** The bundled file's own URL, spelt so that `sourcePathsPlugin` does not rewrite it. */
+const bundleUrl = 'import.meta["url"]';
 
-/** Names the place of a source in it, from the folder of the joined files. */
-const placesOfSources = (root: string, folder: string): Plugin => ({
+/**
+ * A plugin that rewrites `import.meta.dirname` and `import.meta.url` to point at the original source file,
+ * relative to the bundle's folder.
+ */
+const sourcePathsPlugin = (root: string, folder: string): Plugin => ({
   name: "places-of-sources",
   transform: (code, file) => {
     if (!file.startsWith(root + sep) || !code.includes("import.meta.")) return undefined;
@@ -100,8 +117,11 @@ const placesOfSources = (root: string, folder: string): Plugin => ({
   },
 });
 
-/** Takes Node's HTTP module without its getters: an import reads them all, and one loads a second HTTP client, at 40 ms a start. */
-const httpAlone: Plugin = {
+/**
+ * A plugin that imports node:http without its getters. An ES import evaluates them all, and one loads a
+ * second HTTP client, which costs 40 ms at each start.
+ */
+const httpWithoutGettersPlugin: Plugin = {
   name: "http-alone",
   resolveId: (id, _importer, { kind }) => {
     if (id !== "node:http") return undefined;
@@ -116,8 +136,11 @@ const httpAlone: Plugin = {
   },
 };
 
-/** Writes other letters than ASCII as escapes: with one such letter V8 keeps a whole file at two bytes a letter. */
-function writePlainLetters(file: string): void {
+/**
+ * Escapes all non-ASCII characters in a file, because a single one makes V8 hold the whole source at two
+ * bytes a character.
+ */
+function escapeNonAscii(file: string): void {
   const escaped = (letter: string): string => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
   writeFileSync(file, readFileSync(file, "utf8").replaceAll(/[^\0-\x7f]/g, escaped));
 }

@@ -1,18 +1,19 @@
-// Brings the compiled parts of a package: those of this checkout, or for the other processor the same versions in `.image/`.
+// Provides the compiled parts of a package: this checkout's own or, for the other processor, the same
+// versions installed under `.image/`.
 import { execFileSync } from "node:child_process";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import process from "node:process";
 
 const root = join(import.meta.dirname, "..");
-/** Node's name of a processor, by Debian's. */
+/** Maps Debian's name of a processor to Node's. */
 const processors: Readonly<Record<string, string>> = { amd64: "x64", arm64: "arm64" };
 
-/** Places of everything in a package that is compiled for one processor. */
+/** Paths of everything in a package that is compiled for one processor. */
 export interface ProcessorParts {
   /** Debian's name of the processor. */
   readonly architecture: string;
-  /** Node's name of it. */
+  /** Node's name of the processor. */
   readonly processor: string;
   /** Folder whose `node_modules` has the packages. */
   readonly project: string;
@@ -20,20 +21,20 @@ export interface ProcessorParts {
   readonly etcd: string;
 }
 
-const bringEtcd = (...args: readonly string[]): string =>
+const fetchEtcd = (...args: readonly string[]): string =>
   execFileSync(process.execPath, [join(root, "test/setup/bring-etcd.ts"), ...args], {
     encoding: "utf8",
   }).trim();
 
 /** Returns the parts for a Debian architecture, by default this machine's, and fetches what is missing. */
-export async function partsFor(
+export async function fetchProcessorParts(
   architecture = process.arch === "x64" ? "amd64" : "arm64",
 ): Promise<ProcessorParts> {
   const processor = processors[architecture];
   if (processor === undefined)
     throw new Error(`there is no package for ${architecture}: --arch is amd64 or arm64`);
   if (processor === process.arch)
-    return { architecture, processor, project: root, node: process.execPath, etcd: bringEtcd() };
+    return { architecture, processor, project: root, node: process.execPath, etcd: fetchEtcd() };
   const project = join(root, ".image", architecture);
   await mkdir(project, { recursive: true });
   for (const file of ["package.json", "package-lock.json", ".npmrc"])
@@ -47,5 +48,5 @@ export async function partsFor(
   ];
   execFileSync("npm", ["install", ...options], { cwd: project, stdio: ["ignore", 2, 2] });
   const node = join(project, `node_modules/node-linux-${processor}/bin/node`);
-  return { architecture, processor, project, node, etcd: bringEtcd(architecture, join(project, "etcd")) };
+  return { architecture, processor, project, node, etcd: fetchEtcd(architecture, join(project, "etcd")) };
 }

@@ -1,4 +1,4 @@
-// Builds the pages if their sources changed. Silent when there is nothing to do.
+// Builds the web pages if their sources have changed, and prints nothing otherwise.
 import { createHash } from "node:crypto";
 import { glob, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,8 +7,8 @@ import { brotliCompress, gzipSync } from "node:zlib";
 import { buildHelp } from "./help/build-help.ts";
 
 const root = join(import.meta.dirname, "..");
-const stamp = join(import.meta.dirname, "dist", ".stamp");
-/** Sources of the pages. */
+const stampFile = join(import.meta.dirname, "dist", ".stamp");
+/** Globs of the files that the pages are built from. */
 const sources = [
   "webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}",
   "daemon/words/**/*.ts",
@@ -16,18 +16,24 @@ const sources = [
   "daemon/domain/**/*.ts",
 ];
 
-const wanted = await hashOfSources();
-if ((await readFile(stamp, "utf8").catch(() => "")) !== wanted) {
+const sourceHash = await hashSources();
+if ((await readFile(stampFile, "utf8").catch(() => "")) !== sourceHash) {
   process.stderr.write("quoin: building the pages (only this once)\n");
-  const [{ build }, { configOf, pages }] = await Promise.all([import("vite"), import("./vite.config.ts")]);
-  for (const page of pages) await build(configOf(page));
+  const [{ build }, { buildConfigOf, pages }] = await Promise.all([
+    import("vite"),
+    import("./vite.config.ts"),
+  ]);
+  for (const page of pages) await build(buildConfigOf(page));
   await buildHelp(join(import.meta.dirname, "dist"));
-  await compress();
-  await writeFile(stamp, wanted);
+  await compressAssets();
+  await writeFile(stampFile, sourceHash);
 }
 
-/** Once here instead of with every answer: a box has better things to do. Fonts are compressed as they come. */
-async function compress(): Promise<void> {
+/**
+ * Precompresses scripts and styles, so that the box need not do it for each response. Fonts are already
+ * compressed.
+ */
+async function compressAssets(): Promise<void> {
   const assets = join(import.meta.dirname, "dist", "assets");
   const names = await Array.fromAsync(glob("*.{js,css}", { cwd: assets }));
   await Promise.all(
@@ -40,7 +46,7 @@ async function compress(): Promise<void> {
   );
 }
 
-async function hashOfSources(): Promise<string> {
+async function hashSources(): Promise<string> {
   const hash = createHash("sha256");
   const files = (
     await Array.fromAsync(glob(sources, { cwd: root, exclude: ["webui/dist/**", "webui/node_modules/**"] }))

@@ -1,4 +1,5 @@
-// Splits the catalogues for the pages: the sentences of a first view come with it, the others right after it.
+// Vite plugin that splits each translation catalogue per app: the texts of the first view load with the page,
+// and the rest right after.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
@@ -6,48 +7,58 @@ import { en } from "../daemon/words/en.ts";
 import { fr } from "../daemon/words/fr.ts";
 
 const catalogues = { fr, en } as const;
-const all = Object.keys(en);
+const allKeys = Object.keys(en);
 
-/** Serves `daemon/words/fr.ts?first=portal` and `daemon/words/fr.ts?rest=portal`. */
+/**
+ * Creates the plugin, which resolves imports such as `daemon/words/fr.ts?first=portal` and `?rest=portal`.
+ */
 export function catalogueParts(): Plugin {
   return {
     name: "quoin-catalogue-parts",
     load(id) {
-      const [, language, part, face = ""] = /daemon\/words\/(fr|en)\.ts\?(first|rest)=(\w+)$/.exec(id) ?? [];
+      const [, language, part, app = ""] = /daemon\/words\/(fr|en)\.ts\?(first|rest)=(\w+)$/.exec(id) ?? [];
       if (language === undefined) return null;
-      const { first, rest } = keysOf(face);
+      const { first, rest } = splitCatalogueKeys(app);
       const words = catalogues[language as keyof typeof catalogues] as Readonly<Record<string, unknown>>;
-      const wanted = (part === "first" ? first : rest).map((key) => [key, words[key]]);
-      return `export const words = ${JSON.stringify(Object.fromEntries(wanted))};`;
+      const entries = (part === "first" ? first : rest).map((key) => [key, words[key]]);
+      return `export const words = ${JSON.stringify(Object.fromEntries(entries))};`;
     },
   };
 }
 
-/** Keys that a face can say: those of the sources that its first view imports, and all others of the same subjects. */
-export function keysOf(face: string): {
+/**
+ * Returns the translation keys of one app (admin, portal or kiosk). `first` are those in its statically
+ * imported sources; `rest` are all others under the top-level prefixes that it uses.
+ */
+export function splitCatalogueKeys(app: string): {
   readonly first: readonly string[];
   readonly rest: readonly string[];
 } {
-  const main = join(import.meta.dirname, face, "main.tsx");
-  const first = new Set([...sourcesOf(main, findStaticImports).values()].flatMap(keysIn));
-  const subjects = new Set([...sourcesOf(main, findAllImports).values()].flatMap(keysIn).map(subjectOf));
+  const main = join(import.meta.dirname, app, "main.tsx");
+  const first = new Set([...collectSources(main, findStaticImports).values()].flatMap(findCatalogueKeys));
+  const prefixes = new Set(
+    [...collectSources(main, findAllImports).values()].flatMap(findCatalogueKeys).map(prefixOf),
+  );
   return {
     first: [...first].sort(),
-    rest: all.filter((key) => subjects.has(subjectOf(key)) && !first.has(key)),
+    rest: allKeys.filter((key) => prefixes.has(prefixOf(key)) && !first.has(key)),
   };
 }
 
-const subjectOf = (key: string): string => key.split(".", 1)[0] ?? key;
+const prefixOf = (key: string): string => key.split(".", 1)[0] ?? key;
 
-/** Finds the keys that a source names whole, or begin as a template of it does: `money.${kind}`. */
-export function keysIn(source: string): string[] {
-  const whole = [...source.matchAll(/"([\w.-]+)"/g)]
+/**
+ * Finds the translation keys that a source file names, either in full or through a template prefix such as
+ * `money.${kind}`.
+ */
+export function findCatalogueKeys(source: string): string[] {
+  const literalKeys = [...source.matchAll(/"([\w.-]+)"/g)]
     .map(([, key]) => key ?? "")
     .filter((key) => Object.hasOwn(en, key));
-  const begun = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) =>
-    all.filter((key) => key.startsWith(start ?? "")),
+  const templateKeys = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) =>
+    allKeys.filter((key) => key.startsWith(start ?? "")),
   );
-  return [...whole, ...begun];
+  return [...literalKeys, ...templateKeys];
 }
 
 /** An import or re-export of one of our files, on one line or several, unless it is of types only. */
@@ -66,18 +77,18 @@ export const findAllImports = (source: string): string[] => [
   ...findPaths(source, dynamicImport),
 ];
 
-/** A page's sources, as one leads to the next; the catalogues themselves say nothing. */
-function sourcesOf(
+/** Reads a source file and all that it imports, recursively, skipping the catalogues themselves. */
+function collectSources(
   file: string,
   findImports: (source: string) => readonly string[],
-  seen = new Map<string, string>(),
+  sources = new Map<string, string>(),
 ): ReadonlyMap<string, string> {
-  if (seen.has(file)) return seen;
+  if (sources.has(file)) return sources;
   const source = readFileSync(file, "utf8");
-  seen.set(file, source);
-  for (const to of findImports(source)) {
-    const next = join(dirname(file), to);
-    if (!/\/words\/(fr|en)\b|catalogues\.ts$/.test(next)) sourcesOf(next, findImports, seen);
+  sources.set(file, source);
+  for (const importPath of findImports(source)) {
+    const next = join(dirname(file), importPath);
+    if (!/\/words\/(fr|en)\b|catalogues\.ts$/.test(next)) collectSources(next, findImports, sources);
   }
-  return seen;
+  return sources;
 }

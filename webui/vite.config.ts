@@ -3,11 +3,11 @@ import { join } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { InlineConfig } from "vite";
 import { catalogueParts } from "./catalogue-parts.ts";
-import { weights } from "./weights.ts";
+import { weightsPlugin } from "./weights.ts";
 
-const here = import.meta.dirname;
+const webRoot = import.meta.dirname;
 
-/** One page for each face, and one into which the manual's are set. */
+/** One HTML entry per app, plus the template of the manual's pages. */
 export const pages = [
   "portal/index.html",
   "kiosk/index.html",
@@ -15,32 +15,42 @@ export const pages = [
   "help/shell.html",
 ] as const;
 
-/** Everything that the first view of a page imports, in one script. */
-const first = { name: "first", tags: ["$initial" as const], priority: 1 };
-/** Parts that several sections of the console share, in one script. A phone fetches only those that a section of the portal needs. */
-const common = { name: "common", minShareCount: 2 };
+/** Chunk with everything that a page's first view imports. */
+const firstViewChunk = { name: "first", tags: ["$initial" as const], priority: 1 };
+/**
+ * Chunk for code shared by several console sections. The portal has none, so that a phone downloads only what
+ * one section needs.
+ */
+const commonChunk = { name: "common", minShareCount: 2 };
 
-/** Each page is built by itself: in a joint build the bundler writes a file for each set of users of a part, and a page asks for ninety. */
-export const configOf = (page: (typeof pages)[number]): InlineConfig => ({
+/**
+ * Returns the build config of one page. Pages are built separately, because a joint build makes a chunk per
+ * combination of importers, about ninety per page.
+ */
+export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   configFile: false,
   logLevel: "warn",
-  root: here,
+  root: webRoot,
   base: "/pages/",
-  publicDir: join(here, "shared/public"),
-  plugins: [catalogueParts(), react(), weights()],
-  // A page fetches the one catalogue it is read in.
-  resolve: { alias: [{ find: /^\.\/catalogues\.ts$/, replacement: join(here, "shared/catalogues.ts") }] },
+  publicDir: join(webRoot, "shared/public"),
+  plugins: [catalogueParts(), react(), weightsPlugin()],
+  // Replace the daemon's catalogues with the lazy ones, so that a page downloads only the language in use.
+  resolve: { alias: [{ find: /^\.\/catalogues\.ts$/, replacement: join(webRoot, "shared/catalogues.ts") }] },
   build: {
-    outDir: join(here, "dist"),
+    outDir: join(webRoot, "dist"),
     emptyOutDir: page === pages[0],
-    // A strict policy allows no inline script.
+    // The Content Security Policy forbids inline scripts.
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
-    // `weights.ts` and the check judge sizes.
+    // No warning here: `weights.ts` measures the sizes and the test runner enforces the limits.
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     rolldownOptions: {
-      input: join(here, page),
-      output: { codeSplitting: { groups: page === "admin/index.html" ? [first, common] : [first] } },
+      input: join(webRoot, page),
+      output: {
+        codeSplitting: {
+          groups: page === "admin/index.html" ? [firstViewChunk, commonChunk] : [firstViewChunk],
+        },
+      },
     },
   },
 });

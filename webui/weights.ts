@@ -1,15 +1,15 @@
-// Weighs the script that a page loads first, compressed as a box serves it, and lists its parts.
+// Measures the gzipped size of the scripts that a page loads first, and lists their largest parts.
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "vite";
 
 export interface Weight {
   readonly face: string;
   readonly bytes: number;
-  /** Packages and files of ours, the largest first, in bytes before they are made small and compressed. */
+  /** The largest packages and source files, in bytes before minification and compression. */
   readonly largest: readonly (readonly [what: string, bytes: number])[];
 }
 
-const mostNamed = 12;
+const maxListed = 12;
 
 interface Chunk {
   readonly code: string;
@@ -18,8 +18,11 @@ interface Chunk {
   readonly modules: Readonly<Record<string, { readonly renderedLength: number }>>;
 }
 
-/** Writes `dist/.weight-FACE.json`: the check compares it with the limits (`test/runner/budgets.ts`). */
-export function weights(): Plugin {
+/**
+ * Vite plugin that writes `dist/.weight-APP.json` for each app, which `test/runner/budgets.ts` compares with
+ * the size limits.
+ */
+export function weightsPlugin(): Plugin {
   return {
     name: "quoin-weights",
     generateBundle(_options, bundle) {
@@ -34,40 +37,42 @@ export function weights(): Plugin {
         this.emitFile({
           type: "asset",
           fileName: `.weight-${face}.json`,
-          source: JSON.stringify(weightOf(face, chunk, chunks)),
+          source: JSON.stringify(measureWeight(face, chunk, chunks)),
         });
       }
     },
   };
 }
 
-function weightOf(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>): Weight {
-  const fetched = new Set<Chunk>();
-  const fetch = (chunk: Chunk | undefined): void => {
-    if (!chunk || fetched.has(chunk)) return;
-    fetched.add(chunk);
-    for (const name of chunk.imports) fetch(chunks.get(name));
+function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>): Weight {
+  const included = new Set<Chunk>();
+  const include = (chunk: Chunk | undefined): void => {
+    if (!chunk || included.has(chunk)) return;
+    included.add(chunk);
+    for (const name of chunk.imports) include(chunks.get(name));
   };
-  fetch(entry);
-  // The first sentences come with every page; the French ones are the longer.
-  const words = (chunk: Chunk | undefined): boolean =>
+  include(entry);
+  // Every page also loads its first-view translations. Count the French ones, which are longer.
+  const isFirstCatalogue = (chunk: Chunk | undefined): boolean =>
     chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
-  const sentences = [...chunks.values()].find(words);
-  if (!sentences) throw new Error(`the first sentences of ${face} are not found among its scripts`);
-  fetch(sentences);
+  const catalogueChunk = [...chunks.values()].find(isFirstCatalogue);
+  if (!catalogueChunk) throw new Error(`the first sentences of ${face} are not found among its scripts`);
+  include(catalogueChunk);
   const parts = new Map<string, number>();
-  for (const { modules } of fetched)
+  for (const { modules } of included)
     for (const [id, { renderedLength }] of Object.entries(modules))
-      parts.set(partOf(id), (parts.get(partOf(id)) ?? 0) + renderedLength);
+      parts.set(partNameOf(id), (parts.get(partNameOf(id)) ?? 0) + renderedLength);
   return {
     face,
-    bytes: [...fetched].reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0),
-    largest: [...parts].sort((a, b) => b[1] - a[1]).slice(0, mostNamed),
+    bytes: [...included].reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0),
+    largest: [...parts].sort((a, b) => b[1] - a[1]).slice(0, maxListed),
   };
 }
 
-/** A package, a component of the component library, or a file of ours. */
-function partOf(id: string): string {
+/**
+ * Returns the name under which a module is counted: its package, its Mantine component, or its source file.
+ */
+function partNameOf(id: string): string {
   const inPackage = /.*node_modules\/(@mantine\/core\/esm\/\w+\/\w+|(?:@[^/]+\/)?[^/]+)/.exec(id)?.[1];
   return (
     inPackage?.replace("/esm/components", "") ??

@@ -1,54 +1,68 @@
-// Compares the end of the ledger with the accounts. A ledger that was lost, or put back from an older day, is consistent in itself: only
-// the accounts know that something is missing.
+// Checks that the ledger ends at the accounts' current balances. A lost or outdated ledger still has a valid
+// hash chain, so only this comparison shows that rows are missing.
 import type { Account } from "../domain/account.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
-import type { PauseBetweenSlices, AccountPosition, Verification, VerifiedBooks } from "./verify.ts";
+import type { AccountPosition, PauseBetweenSlices, Verification, VerifiedBooks } from "./verify.ts";
 
 export interface VerifiableBooks {
   readonly rows: number;
-  verifyGently(breathe: PauseBetweenSlices): Promise<VerifiedBooks>;
+  verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
   rowsAfter(seq: number): Iterable<Row>;
 }
 
-/** The part of accounting that is compared. */
+/** The methods of Accounting that the comparison needs. */
 export interface ComparedAccounting {
   accounts(): Iterable<Account>;
   rows(limit: number): readonly { readonly row: Row }[];
 }
 
-/** Verifies the ledger in itself, letting others work in between; then, at one moment, beside the accounts. */
-export async function verifyBeside(
+/**
+ * Verifies the ledger's chain in slices, yielding to other work, then compares it with the accounts in one
+ * synchronous step.
+ */
+export async function verifyLedgerAgainstAccounts(
   books: VerifiableBooks,
   accounting: ComparedAccounting,
-  breathe: PauseBetweenSlices,
+  pause: PauseBetweenSlices,
 ): Promise<Verification> {
-  const { verdict, ends } = await books.verifyGently(breathe);
+  const { verdict, ends } = await books.verifyGently(pause);
   if (!verdict.ok) return verdict;
-  const sentence = disagreement(accounting.accounts(), later(books, verdict.rows, accounting), ends);
+  const sentence = findAccountMismatch(
+    accounting.accounts(),
+    rowsSinceVerification(books, verdict.rows, accounting),
+    ends,
+  );
   return sentence === undefined ? verdict : { ok: false, sentence };
 }
 
-/** Rows that came since the verification, then those still in the outbox. */
-function* later(books: VerifiableBooks, verified: number, accounting: ComparedAccounting): Iterable<Row> {
-  yield* books.rowsAfter(verified);
+/** Yields the ledger rows appended since the verification, then the rows still in the outbox. */
+function* rowsSinceVerification(
+  books: VerifiableBooks,
+  verifiedRows: number,
+  accounting: ComparedAccounting,
+): Iterable<Row> {
+  yield* books.rowsAfter(verifiedRows);
   for (const { row } of accounting.rows(Number.POSITIVE_INFINITY)) yield row;
 }
 
-/** `later`: rows that may follow `ends`, some of which may be among them already. undefined: they agree. */
-export function disagreement(
+/**
+ * Describes the first account that differs from the ledger, or returns undefined if all match. `newerRows`
+ * are applied on top of the positions in `ends`; rows already counted there are skipped.
+ */
+export function findAccountMismatch(
   accounts: Iterable<Account>,
-  later: Iterable<Row>,
+  newerRows: Iterable<Row>,
   ends: ReadonlyMap<AccountId, AccountPosition>,
 ): string | undefined {
-  const moved = new Map<AccountId, AccountPosition>();
+  const advancedPositions = new Map<AccountId, AccountPosition>();
   const endOf = (account: AccountId): AccountPosition =>
-    moved.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
-  for (const row of later) {
+    advancedPositions.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
+  for (const row of newerRows) {
     for (const { account, n, balance } of isMoneyRow(row) ? row.legs : []) {
-      // A hole stays a hole: only the very next row carries an account on.
+      // Only the next row in an account's sequence advances its position, so a missing row is still detected.
       if (n !== undefined && balance !== undefined && n === endOf(account).n + 1)
-        moved.set(account, { n, balance });
+        advancedPositions.set(account, { n, balance });
     }
   }
   for (const { id, n, balance } of accounts) {

@@ -1,11 +1,11 @@
-// Alerts of printers and boxes in a period: each one, or their sums by device.
+// Reads the printer and box alerts of a period from the ledger, as a list or summed by device.
 import {
   type Alert,
   type AlertCause,
-  type AlertQuery,
   type AlertCoverage,
-  byDevice,
+  type AlertQuery,
   type DeviceAlerts,
+  sumAlertsByDevice,
 } from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import type { BooksFile } from "./books.ts";
@@ -13,7 +13,7 @@ import type { BooksFile } from "./books.ts";
 export interface AlertPage extends AlertCoverage {
   /** Newest first. */
   readonly alerts: readonly Alert[];
-  /** Number of all that there are. */
+  /** Number of matching alerts, including those beyond the limit. */
   readonly count: number;
 }
 
@@ -21,30 +21,34 @@ export interface DeviceAlertSums extends AlertCoverage {
   readonly devices: readonly DeviceAlerts[];
 }
 
-/** `limit`: alerts, the newest. */
-export function alerts(books: BooksFile, asked: AlertQuery, limit: number): AlertPage {
-  const covered = coveredBy(books, asked);
-  const found = read(books, asked, covered.upTo);
-  return { ...covered, alerts: found.slice(0, limit), count: found.length };
+/** Lists the newest `limit` alerts that match the query. */
+export function listAlerts(books: BooksFile, query: AlertQuery, limit: number): AlertPage {
+  const coverage = readCoverage(books, query);
+  const found = readAlerts(books, query, coverage.upTo);
+  return { ...coverage, alerts: found.slice(0, limit), count: found.length };
 }
 
-/** `now`: end of those that go on. */
-export function deviceAlerts(books: BooksFile, asked: AlertQuery, now: number): DeviceAlertSums {
-  const covered = coveredBy(books, asked);
-  // The same on every box: what went on at the row that was asked for is as long as it was then.
-  const to = Math.min(asked.to, asked.upTo === undefined ? now : covered.at);
-  const period = { from: asked.from, to };
-  const found = read(books, asked, covered.upTo);
-  const devices = byDevice(found, period).map((line) =>
+/** Sums the alerts of a period by device. Alerts that are still active count up to `now`. */
+export function sumDeviceAlerts(books: BooksFile, query: AlertQuery, now: number): DeviceAlertSums {
+  const coverage = readCoverage(books, query);
+  // With `upTo`, active alerts count up to that row's time instead of `now`, so every box returns the same
+  // sums.
+  const to = Math.min(query.to, query.upTo === undefined ? now : coverage.at);
+  const period = { from: query.from, to };
+  const found = readAlerts(books, query, coverage.upTo);
+  const devices = sumAlertsByDevice(found, period).map((line) =>
     line.device.kind === "box"
-      ? { ...line, charged: chargedAlone(books, line.device.name, found, { ...period, upTo: covered.upTo }) }
+      ? {
+          ...line,
+          charged: sumChargesWhileCutOff(books, line.device.name, found, { ...period, upTo: coverage.upTo }),
+        }
       : line,
   );
-  return { ...covered, devices };
+  return { ...coverage, devices };
 }
 
-/** Charges of jobs at a box while it was offline. */
-function chargedAlone(
+/** Sums the charges for jobs at a box while it was cut off. */
+function sumChargesWhileCutOff(
   books: BooksFile,
   box: string,
   found: readonly Alert[],
@@ -65,8 +69,8 @@ function chargedAlone(
     );
 }
 
-function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: number): Alert[] {
-  const narrowed = [
+function readAlerts(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: number): Alert[] {
+  const conditions = [
     ...(device ? ["kind = :kind AND name = :name"] : []),
     ...(cause === undefined ? [] : ["cause = :cause"]),
   ];
@@ -75,13 +79,13 @@ function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: n
       .prepare(
         `SELECT kind, name, cause, supply, keywords, since, iif(ended <= :upTo, until, NULL) AS until FROM alert
          WHERE (until > :from OR until IS NULL OR ended > :upTo) AND since < :to AND began <= :upTo
-           ${narrowed.map((each) => `AND ${each}`).join(" ")} ORDER BY since DESC, began DESC`,
+           ${conditions.map((each) => `AND ${each}`).join(" ")} ORDER BY since DESC, began DESC`,
       )
       .all({ from, to, upTo, ...device, ...defined({ cause }) }),
   );
-  return rows.map(({ kind, name, cause: of, supply, keywords, since, until }) => ({
+  return rows.map(({ kind, name, cause: storedCause, supply, keywords, since, until }) => ({
     device: { kind: kind === "box" ? "box" : "printer", name: String(name) },
-    cause: of as AlertCause,
+    cause: storedCause as AlertCause,
     ...(supply === null ? {} : { supply: String(supply) }),
     ...(keywords === null ? {} : { keywords: String(keywords) }),
     since: Number(since),
@@ -89,14 +93,15 @@ function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: n
   }));
 }
 
-function coveredBy(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: AlertQuery): AlertCoverage {
-  const first = (sql: string): Record<string, unknown> | undefined =>
+function readCoverage(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: AlertQuery): AlertCoverage {
+  const selectOne = (sql: string): Record<string, unknown> | undefined =>
     books.guard(() => books.database.prepare(sql).get(upTo));
-  const last = first("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
-  // Alerts are kept since the facts of jobs are.
+  const last = selectOne("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
+  // Alerts have been recorded for as long as job reports, so the earliest of either marks the start of
+  // coverage.
   const times = [
-    first("SELECT at FROM job_report WHERE seq <= ? ORDER BY seq LIMIT 1")?.["at"],
-    first("SELECT since AS at FROM alert WHERE began <= ? ORDER BY began LIMIT 1")?.["at"],
+    selectOne("SELECT at FROM job_report WHERE seq <= ? ORDER BY seq LIMIT 1")?.["at"],
+    selectOne("SELECT since AS at FROM alert WHERE began <= ? ORDER BY began LIMIT 1")?.["at"],
   ]
     .filter((at) => at !== undefined)
     .map(Number);

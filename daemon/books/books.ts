@@ -1,25 +1,28 @@
-// The file of the ledger: SQLite, appended to by the keeper alone. A row is stored once and stays for ever.
+// The ledger's SQLite file. Only the Keeper appends to it; a row is stored once and never removed.
 import { dirname } from "node:path";
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import { assert } from "../domain/bug.ts";
 import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "../domain/ledger.ts";
-import { plain } from "../domain/plain.ts";
+import { foldForSearch } from "../domain/search-text.ts";
 import { Fault } from "../runtime/faults.ts";
 import { TitleSeal } from "../runtime/title-seal.ts";
 import {
-  comparable,
-  hasForgedWords,
+  addDerivedSalt,
+  hasReservedFields,
   isSalted,
   type KeptRow,
   type PersonalField,
-  saltedLate,
-  withoutWords,
+  toComparableRows,
+  withoutPersonalFields,
 } from "./personal-words.ts";
-import { canonical, chained, noHash, type StoredRow } from "./rows.ts";
-import { openedRow, sealedText, titleIn } from "./sealed-rows.ts";
-import { beginAlert, endAlert, insertReport, prepareReports, prepareSchema } from "./schema.ts";
+import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./rows.ts";
+import { beginAlertSql, endAlertSql, insertReportSql, prepareReports, prepareSchema } from "./schema.ts";
+import { parseSealedRow, serializeSealedRow, unsealRowTitle } from "./sealed-rows.ts";
 
-/** Progress of copying the store's outbox. Revisions count within one incarnation of the store only. */
+/**
+ * How far the store's outbox has been copied into the ledger. Revisions are comparable only within one
+ * incarnation of the store.
+ */
 export interface CopyPosition {
   readonly incarnation: string;
   readonly revision: number;
@@ -28,23 +31,23 @@ export interface CopyPosition {
 export class BooksFile {
   readonly database: DatabaseSync;
   readonly #file: string;
-  /** The key to titles is that of the data directory in which the file lies. */
+  /** Encrypts and decrypts job titles with the key of the data directory that holds this file. */
   readonly #titles: TitleSeal;
-  /** The rows whose id begins with an act, asked for with each command. */
+  /** Selects an action's rows by id prefix. Prepared once because it runs for every command. */
   readonly byAct: StatementSync;
   readonly #insertRow: StatementSync;
   readonly #insertLeg: StatementSync;
   readonly #find: StatementSync;
   readonly #report: StatementSync;
   readonly #alert: { readonly begin: StatementSync; readonly end: StatementSync };
-  readonly #keep: StatementSync;
+  readonly #savePosition: StatementSync;
   #seq = 0;
-  #hash: Uint8Array = noHash;
+  #hash: Uint8Array = initialChainHash;
   #isSalted = false;
-  /** Progress as this file last wrote it: it has no other writer, and is asked before every command. */
-  #kept: CopyPosition | undefined;
+  /** Cached copy position. It is read before every command, and this object is its only writer. */
+  #copyPosition: CopyPosition | undefined;
 
-  /** Throws Fault data-damaged with a sentence. */
+  /** Throws the Fault data-damaged, with a readable message, if the file is damaged. */
   constructor(file: string, options: { readonly readOnly?: boolean; readonly salts?: boolean } = {}) {
     this.#file = file;
     this.#titles = new TitleSeal(dirname(file));
@@ -52,7 +55,8 @@ export class BooksFile {
     this.database = this.guard(() => new DatabaseSync(file, { readOnly }));
     try {
       this.guard(() => {
-        // FULL: a commit in WAL mode is on the disk before the outbox is trimmed. Deleted words are overwritten.
+        // synchronous = FULL puts each commit on disk before the outbox is trimmed; secure_delete overwrites
+        // deleted personal data.
         this.database.exec(
           `PRAGMA busy_timeout = ${busyTimeoutMs}; ${readOnly ? "" : "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;"}`,
         );
@@ -70,14 +74,14 @@ export class BooksFile {
         "INSERT INTO leg (account, currency, seq, place, amount) VALUES (?, ?, ?, ?, ?)",
       );
       this.#find = prepare("SELECT json FROM row WHERE id = ?");
-      this.#report = readOnly ? this.#find : prepare(insertReport);
+      this.#report = readOnly ? this.#find : prepare(insertReportSql);
       this.#alert = readOnly
         ? { begin: this.#find, end: this.#find }
-        : { begin: prepare(beginAlert), end: prepare(endAlert) };
+        : { begin: prepare(beginAlertSql), end: prepare(endAlertSql) };
       this.byAct = prepare(
         "SELECT json FROM row WHERE id >= ? AND id < ? AND substr(id, ?) NOT GLOB '*[^0-9]*' ORDER BY seq",
       );
-      this.#keep = prepare(
+      this.#savePosition = prepare(
         "INSERT INTO kept (one, incarnation, revision) VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET incarnation = excluded.incarnation, revision = excluded.revision",
       );
       this.#isSalted = options.salts ?? false;
@@ -88,21 +92,24 @@ export class BooksFile {
     }
   }
 
-  /** The row of a text from the table, with its title. */
+  /** Parses a stored row's JSON and decrypts its title. */
   row(json: unknown): KeptRow {
-    return openedRow(String(json), this.#titles);
+    return parseSealedRow(String(json), this.#titles);
   }
 
-  /** Says whether each word is in the text or in the sealed title. SQLite's own comparisons know the capitals of ASCII only. */
+  /**
+   * Whether every search word occurs in the text or the encrypted title. Done here because SQLite ignores
+   * case only for ASCII.
+   */
   #hasWords(words: string, text: string, sealed: unknown): boolean {
-    const searched = plain(text);
-    const others = words.split(" ").filter((word) => !searched.includes(word));
-    if (others.length === 0 || typeof sealed !== "string") return others.length === 0;
-    const title = plain(titleIn(sealed, this.#titles));
-    return others.every((word) => title.includes(word));
+    const searchedText = foldForSearch(text);
+    const missingWords = words.split(" ").filter((word) => !searchedText.includes(word));
+    if (missingWords.length === 0 || typeof sealed !== "string") return missingWords.length === 0;
+    const title = foldForSearch(unsealRowTitle(sealed, this.#titles));
+    return missingWords.every((word) => title.includes(word));
   }
 
-  /** Rows, numbered without a gap. */
+  /** Number of rows, which is also the last row's `seq`. */
   get rows(): number {
     return this.#seq;
   }
@@ -112,21 +119,24 @@ export class BooksFile {
     return this.#hash;
   }
 
-  /** The chain covers hashes of personal words: of the last row, and so of all before it. */
+  /**
+   * Whether the last row is salted, i.e. the chain covers hashes of its personal fields. If so, all later
+   * rows are salted too.
+   */
   get isSalted(): boolean {
     return this.#isSalted;
   }
 
-  /** undefined: nothing was kept yet. */
+  /** Returns how far the outbox has been copied, or undefined if nothing has been copied yet. */
   readCopyPosition(): CopyPosition | undefined {
-    if (this.#kept) return this.#kept;
+    if (this.#copyPosition) return this.#copyPosition;
     const row = this.guard(() => this.database.prepare("SELECT incarnation, revision FROM kept").get());
     return row && { incarnation: String(row.incarnation), revision: Number(row.revision) };
   }
 
   /**
-   * Appends in the order given and remembers how far that goes, in one transaction that is on the disk when this returns. A row that is
-   * already there is passed over, so that the same rows may be given again after a crash; other content under its id is damage.
+   * Appends the rows in order and stores the copy position, in one durable transaction. Idempotent: an
+   * existing row is skipped, but the same id with different content throws data-damaged.
    */
   append(rows: readonly Row[], upTo: CopyPosition): void {
     const before = { seq: this.#seq, hash: this.#hash, isSalted: this.#isSalted };
@@ -134,10 +144,10 @@ export class BooksFile {
     try {
       this.guard(() => {
         for (const row of rows) this.#insert(row);
-        this.#keep.run(upTo.incarnation, upTo.revision);
+        this.#savePosition.run(upTo.incarnation, upTo.revision);
         this.database.exec("COMMIT");
       });
-      this.#kept = { incarnation: upTo.incarnation, revision: upTo.revision };
+      this.#copyPosition = { incarnation: upTo.incarnation, revision: upTo.revision };
     } catch (error) {
       this.#seq = before.seq;
       this.#hash = before.hash;
@@ -147,17 +157,18 @@ export class BooksFile {
     }
   }
 
-  /** Deletes words from rows, and whatever the file and its log held of them. */
+  /** Deletes personal fields from the given rows, leaving no trace in the file or its write-ahead log. */
   deleteWords(seqs: Iterable<number>, fields: readonly PersonalField[]): void {
     const sorted = [...seqs].sort((a, b) => a - b);
-    const wanted = new Set(sorted);
-    this.deleteDue(sorted[0] ?? 1, sorted.at(-1) ?? 0, (_, seq) => (wanted.has(seq) ? fields : []));
+    const selected = new Set(sorted);
+    this.deleteDue(sorted[0] ?? 1, sorted.at(-1) ?? 0, (_, seq) => (selected.has(seq) ? fields : []));
     this.emptyLog();
   }
 
   /**
-   * Deletes from the rows `first` to `last` the words that `due` names; the rows' hashes stay. Rows from before salts keep theirs, and so do rows
-   * that cannot be opened. Answers how many rows it changed. The former text stays in SQLite's log until {@link emptyLog}.
+   * Deletes the fields returned by `due` from rows `first` to `last`, keeping their hashes, and returns the
+   * number of rows changed. Unsalted rows and rows that cannot be decrypted are skipped. The old text stays
+   * in the write-ahead log until {@link emptyLog}.
    */
   deleteDue(
     first: number,
@@ -169,8 +180,8 @@ export class BooksFile {
     );
     const changes = found.flatMap(({ seq, json }) => {
       const row = this.row(json);
-      const after = row.sealed === undefined ? withoutWords(row, due(row, Number(seq))) : row;
-      return after === row ? [] : [{ seq: Number(seq), json: sealedText(after, this.#titles) }];
+      const after = row.sealed === undefined ? withoutPersonalFields(row, due(row, Number(seq))) : row;
+      return after === row ? [] : [{ seq: Number(seq), json: serializeSealedRow(after, this.#titles) }];
     });
     if (changes.length === 0) return 0;
     this.guard(() => this.database.exec("BEGIN IMMEDIATE"));
@@ -187,10 +198,13 @@ export class BooksFile {
     return changes.length;
   }
 
-  /** Empties SQLite's log, which holds the former text of rows. Throws Fault data-in-use while a reader still needs it. */
+  /**
+   * Truncates SQLite's write-ahead log, which still holds the old text of changed rows. Throws the Fault
+   * data-in-use while a reader needs the log.
+   */
   emptyLog(): void {
-    const emptied = this.guard(() => this.database.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get());
-    if (emptied?.busy !== 0)
+    const checkpoint = this.guard(() => this.database.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get());
+    if (checkpoint?.busy !== 0)
       throw new Fault("data-in-use", `somebody reads ${this.#file}, whose log holds deleted words`, {
         retry: "later",
       });
@@ -200,22 +214,24 @@ export class BooksFile {
     if (this.database.isOpen) this.database.close();
   }
 
-  /** Runs what talks to SQLite; its errors become Faults. */
-  guard<T>(act: () => T): T {
+  /** Runs a SQLite operation and converts its errors to Faults. */
+  guard<T>(operation: () => T): T {
     try {
-      return act();
+      return operation();
     } catch (error) {
-      throw this.#explain(error);
+      throw this.#toFault(error);
     }
   }
 
-  #insert(told: Row): void {
-    if (hasForgedWords(told)) throw this.#damaged(`row ${told.id} has a field that no row has`);
-    // Waiting rows change places when their store is copied: the chain stays one that is salted from some row on.
-    const row = this.#isSalted && !isSalted(told) ? saltedLate(told, canonical(told)) : told;
-    const json = canonical(row);
+  #insert(input: Row): void {
+    if (hasReservedFields(input))
+      throw this.#createDamageFault(`row ${input.id} has a field that no row has`);
+    // Copying a store can reorder its outbox, so an unsalted row may follow a salted one. Salt it, so that
+    // every row after the first salted one is salted.
+    const row = this.#isSalted && !isSalted(input) ? addDerivedSalt(input, toCanonicalJson(input)) : input;
+    const json = toCanonicalJson(row);
     const seq = this.#seq + 1;
-    const hash = chained(this.#hash, row, json);
+    const hash = computeChainHash(this.#hash, row, json);
     const money = isPosted(row);
     const reservation = "reservation" in row ? row.reservation : undefined;
     const { changes } = this.#insertRow.run(
@@ -225,11 +241,11 @@ export class BooksFile {
       row.at,
       row.kind,
       reservation ?? null,
-      sealedText(row, this.#titles),
+      serializeSealedRow(row, this.#titles),
     );
     if (changes === 0) {
-      if (!isSame(this.row(this.#find.get(row.id)?.json), row))
-        throw this.#damaged(`row ${row.id} is already there with another content`);
+      if (!isSameRow(this.row(this.#find.get(row.id)?.json), row))
+        throw this.#createDamageFault(`row ${row.id} is already there with another content`);
       return;
     }
     if (row.kind === "job" && row.report) this.#insertReport(seq, row, row.report);
@@ -279,38 +295,42 @@ export class BooksFile {
     );
   }
 
-  /** The last row must be the one its hash was made of: a torn or hand-edited end is found before anything is added to it. */
+  /**
+   * Loads the last row and checks its hash, so that a torn or hand-edited end is detected before anything is
+   * appended.
+   */
   #readEnd(): void {
     const last = this.guard(() =>
       this.database.prepare("SELECT seq, id, hash, json FROM row ORDER BY seq DESC LIMIT 2").all(),
     ) as unknown as StoredRow[];
     const [end, before] = last;
     if (end === undefined) return;
-    if (before === undefined && end.seq !== 1) throw this.#damaged(`row ${end.seq} stands alone`);
-    const row = this.#parsed(end);
+    if (before === undefined && end.seq !== 1) throw this.#createDamageFault(`row ${end.seq} stands alone`);
+    const row = this.#parseRow(end);
     const isSealed = row.sealed !== undefined;
     if (
       !isSealed &&
-      (hasForgedWords(row) || !Buffer.from(chained(before?.hash ?? noHash, row, end.json)).equals(end.hash))
+      (hasReservedFields(row) ||
+        !Buffer.from(computeChainHash(before?.hash ?? initialChainHash, row, end.json)).equals(end.hash))
     )
-      throw this.#damaged(`row ${end.seq} (${end.id}) does not match its hash`);
+      throw this.#createDamageFault(`row ${end.seq} (${end.id}) does not match its hash`);
     this.#isSalted = isSalted(row);
     this.#seq = end.seq;
     this.#hash = end.hash;
   }
 
-  #parsed({ seq, id, json }: StoredRow): KeptRow {
+  #parseRow({ seq, id, json }: StoredRow): KeptRow {
     try {
       return this.row(json);
     } catch (error) {
-      throw this.#damaged(`row ${seq} (${id}) cannot be read`, error);
+      throw this.#createDamageFault(`row ${seq} (${id}) cannot be read`, error);
     }
   }
 
-  #damaged(what: string, cause?: unknown): Fault {
+  #createDamageFault(detail: string, cause?: unknown): Fault {
     return new Fault(
       "data-damaged",
-      `The books in ${this.#file} are damaged: ${what}. Restore a backup with: quoin restore FILE`,
+      `The books in ${this.#file} are damaged: ${detail}. Restore a backup with: quoin restore FILE`,
       {
         retry: "never",
         cause,
@@ -318,14 +338,14 @@ export class BooksFile {
     );
   }
 
-  #explain(error: unknown): unknown {
+  #toFault(error: unknown): unknown {
     const code = (error as { errcode?: number }).errcode;
     if (code === undefined) return error;
     const { message } = error as Error;
     switch (code & 0xff) {
       case sqlite.corrupt:
       case sqlite.notADatabase:
-        return this.#damaged(message, error);
+        return this.#createDamageFault(message, error);
       case sqlite.full:
         return new Fault("disk-full", "there is no room for the books", { retry: "later", cause: error });
       case sqlite.busy:
@@ -348,12 +368,12 @@ export class BooksFile {
   }
 }
 
-const isSame = (one: KeptRow, other: KeptRow): boolean => {
-  const [here, there] = comparable(one, other);
-  return canonical(here) === canonical(there);
+const isSameRow = (a: KeptRow, b: KeptRow): boolean => {
+  const [comparableA, comparableB] = toComparableRows(a, b);
+  return toCanonicalJson(comparableA) === toCanonicalJson(comparableB);
 };
 
-/** Another reader holds a lock for milliseconds; one that holds it longer is said to be in the way. */
+/** Normal readers hold a lock for milliseconds. A lock held longer than this is reported as data-in-use. */
 const busyTimeoutMs = 2_000;
 
 /** Primary result codes of sqlite3.h. */

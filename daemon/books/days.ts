@@ -1,23 +1,27 @@
 // Sums of a period: jobs, pages, charges and payments.
 import type { UserId } from "../domain/ids.ts";
 import type { JobRow } from "../domain/ledger.ts";
-import { type ExplainedPaper, explainedBy } from "../domain/unexplained-pages.ts";
+import { type ExplainedPaper, toExplainedPaper } from "../domain/unexplained-pages.ts";
 import type { BooksFile } from "./books.ts";
-import { ofUsers } from "./queries.ts";
+import { userInListSql } from "./queries.ts";
 
 export interface Takings {
-  /** That printed something. */
+  /** Number of jobs that printed at least one impression. */
   readonly jobs: number;
-  /** Impressions. */
+  /** Black-and-white impressions. */
   readonly mono: number;
   readonly color: number;
-  /** Less what was given back in that time, which may be more. */
+  /** Charges minus the period's refunds; can be negative. */
   readonly charged: number;
   readonly paidIn: number;
 }
 
-/** Paper that the ledger has at some printers after `from` (ms since 1970), oldest first. */
-export function printed(books: BooksFile, printers: readonly string[], from: number): ExplainedPaper[] {
+/** Lists the paper use that job rows record for these printers after `from` (ms since 1970), oldest first. */
+export function listPrintedPaper(
+  books: BooksFile,
+  printers: readonly string[],
+  from: number,
+): ExplainedPaper[] {
   const rows = books.guard(() =>
     books.database
       .prepare(
@@ -26,11 +30,13 @@ export function printed(books: BooksFile, printers: readonly string[], from: num
       )
       .all(from, JSON.stringify(printers)),
   );
-  return rows.flatMap(({ json }) => explainedBy(JSON.parse(String(json)) as JobRow) ?? []);
+  return rows.flatMap(({ json }) => toExplainedPaper(JSON.parse(String(json)) as JobRow) ?? []);
 }
 
-/** Sums the period from `from` on, before `to`; ms since 1970. `users`: of these people only. */
-export function takings(books: BooksFile, from: number, to: number, users?: readonly UserId[]): Takings {
+/**
+ * Sums the period from `from` (inclusive) to `to` (exclusive), in ms since 1970, optionally only for `users`.
+ */
+export function sumTakings(books: BooksFile, from: number, to: number, users?: readonly UserId[]): Takings {
   const sum = (path: string, kind: string): string =>
     `coalesce(sum(json_extract(json, '${path}')) FILTER (WHERE kind = '${kind}'), 0)`;
   const found = books.guard(() =>
@@ -39,7 +45,7 @@ export function takings(books: BooksFile, from: number, to: number, users?: read
         `SELECT count(*) FILTER (WHERE kind = 'job' AND json_extract(json, '$.impressions') > 0) AS jobs,
            ${sum("$.impressions", "job")} AS impressions, ${sum("$.impressionsColor", "job")} AS color, ${sum("$.charged", "job")} AS charged,
            ${sum("$.legs[0].amount", "refund")} AS refunded, ${sum("$.legs[0].amount", "top-up")} AS paidIn
-         FROM row WHERE at >= ? AND at < ? AND kind IN ('job', 'refund', 'top-up')${users ? ` AND ${ofUsers}` : ""}`,
+         FROM row WHERE at >= ? AND at < ? AND kind IN ('job', 'refund', 'top-up')${users ? ` AND ${userInListSql}` : ""}`,
       )
       .get(from, to, ...(users ? [JSON.stringify(users)] : [])),
   );

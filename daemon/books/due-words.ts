@@ -1,22 +1,26 @@
-// Personal words whose time is over: by the age of their row, and those of people who were erased. Every ledger finds the same ones.
+// Decides which personal fields of a ledger row must be deleted, because its retention has expired or the
+// user was erased. Deterministic, so all boxes delete the same fields.
 import { hash } from "node:crypto";
-import type { Erasure, WordMarks } from "../domain/erasure.ts";
-import { madeAt, type UserId } from "../domain/ids.ts";
+import type { Erasure, IdentifierHashes } from "../domain/erasure.ts";
+import { type UserId, uuidTimeOf } from "../domain/ids.ts";
 import { isPosted, type Row } from "../domain/ledger.ts";
-import { plain } from "../domain/plain.ts";
 import { daysAgo, type Retention } from "../domain/retention.ts";
+import { foldForSearch } from "../domain/search-text.ts";
 import type { PersonalField } from "./personal-words.ts";
 
-/** The box that made an id and the one that wrote the first row may differ by this. */
-export const clocksDifferMs = 10 * 60_000;
+/** Allowed clock skew between the box that created a user id and the box that wrote the user's first row. */
+export const maxClockSkewMs = 10 * 60_000;
 
-/** Logins mean one person in the ledger; other names may be those of several people, and are looked for in free texts alone. */
+/**
+ * A login identifies one person in the ledger. A name may be shared by several people, so it is matched only
+ * in free text.
+ */
 type MarkKind = "login" | "name";
 
-const markOf = (salt: string, kind: MarkKind, word: string): string =>
+const hashIdentifier = (salt: string, kind: MarkKind, word: string): string =>
   hash(
     "sha256",
-    JSON.stringify(kind === "login" ? [salt, plain(word)] : [salt, plain(word), kind]),
+    JSON.stringify(kind === "login" ? [salt, foldForSearch(word)] : [salt, foldForSearch(word), kind]),
     "base64url",
   ).slice(0, 22);
 
@@ -26,36 +30,36 @@ interface PersonWords {
   readonly names: Iterable<string | undefined>;
 }
 
-/** Hashes of a person's names, by which rows without their id are found. */
-export function marksOf(salt: string, { user, logins, names }: PersonWords): WordMarks {
-  const marked = (kind: MarkKind, words: Iterable<string | undefined>): string[] =>
+/** Hashes a user's logins and names, so that rows that mention the user without the user id can be found. */
+export function hashUserIdentifiers(salt: string, { user, logins, names }: PersonWords): IdentifierHashes {
+  const hashAll = (kind: MarkKind, words: Iterable<string | undefined>): string[] =>
     [...new Set(words)].flatMap((word) =>
-      word === undefined || word.trim() === "" ? [] : [markOf(salt, kind, word)],
+      word === undefined || word.trim() === "" ? [] : [hashIdentifier(salt, kind, word)],
     );
   return {
     salt,
-    hashes: [...new Set([...marked("login", logins), ...marked("name", names)])],
-    since: madeAt(user) - clocksDifferMs,
+    hashes: [...new Set([...hashAll("login", logins), ...hashAll("name", names)])],
+    since: uuidTimeOf(user) - maxClockSkewMs,
   };
 }
 
-/** Time in which a word was a name of a user who was erased. */
+/** Period during which a login or name belonged to a user who has since been erased. */
 interface Span {
   readonly since: number;
   readonly until: number;
 }
 
-/** Words hashed and remembered: logins come again in thousands of rows. */
-const mostKnown = 10_000;
-/** Words of the longest name that is looked for as a phrase. */
-const longestPhrase = 3;
+/** Size limit of the lookup cache, which saves hashing the same login for thousands of rows. */
+const maxCachedLookups = 10_000;
+/** Maximum number of words in a name that is searched for as a phrase. */
+const maxPhraseWords = 3;
 
-/** People who were erased, by their ids and by their names. */
+/** Looks up erased users by id, login or name. */
 export class ErasedPeople {
   readonly #byId = new Map<UserId, number>();
-  /** Salt → hash → times. */
+  /** Maps a salt, then the hash of a login or name, to the periods in which an erased user had it. */
   readonly #marks = new Map<string, Map<string, readonly Span[]>>();
-  readonly #known = new Map<string, readonly Span[]>();
+  readonly #cache = new Map<string, readonly Span[]>();
 
   constructor(erasures: readonly Erasure[]) {
     for (const { user, at, marks } of erasures) {
@@ -72,20 +76,23 @@ export class ErasedPeople {
     return user !== undefined && at <= (this.#byId.get(user) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Says whether this was the login, at that time, of a user who was erased since. A row may name the device behind it. */
+  /**
+   * Whether `word` was, at time `at`, the login of a user who has since been erased. A trailing " at <IP
+   * address>" is ignored.
+   */
   isLogin(word: unknown, at: number): boolean {
     return typeof word === "string" && this.#isMarked("login", word.replace(/ at [\d.:a-f]+$/i, ""), at);
   }
 
-  /** Says whether a text names a user who was there at that time and was erased since. */
+  /** Whether a text mentions a user who existed at time `at` and has since been erased. */
   isMentionedIn(text: unknown, at: number): boolean {
     if (this.#marks.size === 0 || typeof text !== "string") return false;
     const words = text.split(/[\s,;:()"“”«»]+/).filter((word) => word !== "");
     return words.some(
       (word, first) =>
         this.#isMarked("login", word, at) ||
-        Array.from({ length: longestPhrase }, (_, more) =>
-          words.slice(first, first + more + 1).join(" "),
+        Array.from({ length: maxPhraseWords }, (_, extraWords) =>
+          words.slice(first, first + extraWords + 1).join(" "),
         ).some((phrase) => this.#isMarked("name", phrase, at)),
     );
   }
@@ -93,11 +100,14 @@ export class ErasedPeople {
   #isMarked(kind: MarkKind, word: string, at: number): boolean {
     if (this.#marks.size === 0 || word === "") return false;
     const key = `${kind} ${word}`;
-    let spans = this.#known.get(key);
+    let spans = this.#cache.get(key);
     if (spans === undefined) {
-      if (this.#known.size >= mostKnown) this.#known.clear();
-      spans = Array.from(this.#marks, ([salt, marked]) => marked.get(markOf(salt, kind, word)) ?? []).flat();
-      this.#known.set(key, spans);
+      if (this.#cache.size >= maxCachedLookups) this.#cache.clear();
+      spans = Array.from(
+        this.#marks,
+        ([salt, marked]) => marked.get(hashIdentifier(salt, kind, word)) ?? [],
+      ).flat();
+      this.#cache.set(key, spans);
     }
     return spans.some(({ since, until }) => since <= at && at <= until);
   }
@@ -110,24 +120,28 @@ export interface WordDeadlines {
   readonly now: number;
 }
 
-/** Fields of a row whose words are to be deleted now. */
-export function dueWords(row: Row, { retention, erased, now }: WordDeadlines): readonly PersonalField[] {
+/** Returns the personal fields of a row that must be deleted now. */
+export function findFieldsDueForDeletion(
+  row: Row,
+  { retention, erased, now }: WordDeadlines,
+): readonly PersonalField[] {
   const isOlder = (kind: keyof Retention): boolean => row.at < daysAgo(now, retention[kind]);
   const due = new Set<PersonalField>();
   const add = (...fields: readonly PersonalField[]): void => fields.forEach((field) => void due.add(field));
   if ("title" in row && isOlder("titles")) add("title");
   if (isOlder(row.kind === "audit" ? "log" : isPosted(row) ? "money" : "history"))
     add("by", "login", "named", "title", "reason", "subject", "detail", "stopper");
-  // A row with the id of its person is judged by it: a namesake before or after them is another one.
-  const own = "user" in row && row.user !== undefined && "login" in row ? row.login : undefined;
+  // If the row has a user id, match on the id and not on its login, which may have belonged to someone else
+  // before or since.
+  const ownLogin = "user" in row && row.user !== undefined && "login" in row ? row.login : undefined;
   if ("user" in row && erased.has(row.user, row.at)) {
     add("login", "named", "title", "reason");
     if (row.by.kind === "user") add("by");
     if (row.kind === "job" && row.evidence?.stoppedBy?.kind === "user") add("stopper");
   }
-  if (row.kind === "job" && row.stopper !== own && erased.isLogin(row.stopper, row.at)) add("stopper");
-  if (row.by.name !== own && erased.isLogin(row.by.name, row.at)) add("by");
-  if (own === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
+  if (row.kind === "job" && row.stopper !== ownLogin && erased.isLogin(row.stopper, row.at)) add("stopper");
+  if (row.by.name !== ownLogin && erased.isLogin(row.by.name, row.at)) add("by");
+  if (ownLogin === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
   if ("subject" in row && erased.isMentionedIn(row.subject, row.at)) add("subject", "detail", "reason");
   for (const [field, text] of Object.entries({
     reason: "reason" in row ? row.reason : "",

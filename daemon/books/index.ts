@@ -1,49 +1,49 @@
-// The ledger: every row for ever. Opened here; written by the keeper alone.
+// Opens the ledger, the permanent record of all rows. Only the Keeper writes to it.
 import type { AccountId, BoxId, CommandId, JobId, PaymentId, RowId, TillName } from "../domain/ids.ts";
 import type { JobRow, MoneyRow, Row, TillRow } from "../domain/ledger.ts";
 import { BooksFile } from "./books.ts";
 import type { Takings } from "./days.ts";
-import { type EntriesQuery, type Entry, entries, entry } from "./entries.ts";
-import { countPayments, type PaymentIdQuery, paymentIds } from "./payments.ts";
+import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./entries.ts";
+import { countPayments, listPaymentIds, type PaymentIdQuery } from "./payments.ts";
 import {
   type AccountSum,
   type ArchiveRow,
-  archiveRows,
   type ArchiveSpan,
-  archiveSpan,
+  dumpLedger,
   type EndedJobsQuery,
-  balances,
-  hasMoney,
-  hashOf,
-  dump,
-  chargesOfJob,
+  findArchiveSpan,
   findCommand,
+  findHighestJobNumber,
   findJob,
-  highestNumber,
-  jobsByNumber,
-  statement,
-  storedRows,
+  findJobsByNumber,
+  hasMoney,
+  iterateArchiveRows,
+  iterateStoredRows,
+  listJobCharges,
+  listTillRows,
+  readChainHash,
+  readStatement,
   type StatementOptions,
-  tillRows,
+  sumBalances,
   type TillRowsQuery,
 } from "./queries.ts";
+import { type NumberedRow, readRowsToReview } from "./review.ts";
 import type { TimelineQuery, TimelineRow } from "./timeline.ts";
-import { type NumberedRow, rowsToReview } from "./review.ts";
 import {
   type PauseBetweenSlices,
   type Verification,
   type VerifiedBooks,
-  verify,
-  verifyGently,
+  verifyLedger,
+  verifyLedgerInSlices,
 } from "./verify.ts";
 
+export { ErasedPeople, findFieldsDueForDeletion, hashUserIdentifiers } from "./due-words.ts";
 export { Keeper, type Outbox } from "./keeper.ts";
-export { dueWords, ErasedPeople, marksOf } from "./due-words.ts";
-export { namelessAct } from "./personal-words.ts";
-export { Reading, type Searches } from "./reading.ts";
+export { anonymizeActionId } from "./personal-words.ts";
+export { LedgerReader, type LedgerSearches } from "./reading.ts";
 export { BookReview } from "./review.ts";
 export { Verifier } from "./verifier.ts";
-export { inAccountOrder } from "./waiting-rows.ts";
+export { sortInAccountOrder } from "./waiting-rows.ts";
 export type {
   AccountSum,
   ArchiveRow,
@@ -58,50 +58,58 @@ export type {
 
 export interface Books {
   readonly rows: number;
-  /** One JSON row a line, oldest first, with `seq` and `hash`, up to and with row `last`; flat memory. */
+  /**
+   * Streams the rows up to and including `last` as JSON lines with `seq` and `hash`, oldest first, in
+   * constant memory.
+   */
   dump(last?: number): Iterable<string>;
   verify(): Verification;
-  /** Lets others work between slices, which `breathe` waits for. */
-  verifyGently(breathe: PauseBetweenSlices): Promise<VerifiedBooks>;
-  /** Hash of row `seq`, in hexadecimal, which covers every row before it, too. undefined: there is no such row. */
+  /** Like `verify`, but awaits `pause` between slices so that other work can run. */
+  verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
+  /**
+   * Returns the chain hash at row `seq` in hex, or undefined if there is no such row. It covers all earlier
+   * rows too.
+   */
   hashOf(seq: number): string | undefined;
   /** Rows after row `seq`, oldest first. */
   rowsAfter(seq: number): Iterable<Row>;
   /** Newest first. */
   statement(account: AccountId, options: StatementOptions): readonly MoneyRow[];
-  /** Rows of a till, the last first. */
-  tillRows(till: TillName, asked: TillRowsQuery): readonly (MoneyRow | TillRow)[];
-  /** Rows of a year: from `from` on, before `to`. */
+  /** Returns a till's rows, newest first. */
+  tillRows(till: TillName, query: TillRowsQuery): readonly (MoneyRow | TillRow)[];
+  /** Returns the range of rows in a year's archive; `from` is inclusive, `to` exclusive. */
   archive(from: number, to: number, year: string): ArchiveSpan;
   archiveRows(first: number, last: number): Iterable<ArchiveRow>;
   balances(): readonly AccountSum[];
   /** Says whether any amount was ever booked. */
   hasMoney(): boolean;
-  /** Newest first; undefined: time for others. */
-  entries(asked: EntriesQuery): Iterable<Entry | undefined>;
+  /** Yields money rows, newest first, and undefined wherever the caller should pause for other work. */
+  entries(query: EntriesQuery): Iterable<Entry | undefined>;
   entry(id: RowId): Entry | undefined;
-  /** Rows of payments, tills, the rule of VAT and corrections after row `after`, up to and with `last`. */
+  /**
+   * Returns the payment, till, VAT-rule and correction rows after row `after`, up to and including `last`.
+   */
   rowsToReview(after: number, last: number): readonly NumberedRow[];
-  /** The rows a command left, for ever. */
+  /** Returns the rows that a command wrote, however long ago. */
   findCommand(id: CommandId): readonly Row[];
-  /** Credited payments on the web, newest first. */
+  /** Returns the ids of credited online payments, newest first. */
   paymentIds(query: PaymentIdQuery): readonly PaymentId[];
   countPayments(): number;
-  /** IPP's job-id, among the last jobs of a box; 0 without any. */
-  highestNumber(box: BoxId, among: number): number;
+  /** Returns the box's highest IPP job-id within the last `recentJobs` job rows, or 0 if there is none. */
+  highestNumber(box: BoxId, recentJobs: number): number;
   findJob(id: JobId): JobRow | undefined;
   /** Charges of a job, oldest first. */
   chargesOfJob(id: JobId): readonly MoneyRow[];
-  /** Jobs to which a box gave this number, the last first; two at most. */
+  /** Returns up to two jobs to which the box gave this number, newest first. */
   jobsByNumber(box: BoxId, number: number): readonly JobRow[];
-  /** File for the keeper. */
+  /** The underlying file, which the Keeper writes to. */
   readonly file: BooksFile;
   close(): void;
 }
 
 /**
- * Opens the ledger. Throws Fault data-damaged with a sentence. `readOnly` looks into the ledger of a stopped box. `salts`: also rows from
- * before salts get one.
+ * Opens the ledger; throws the Fault data-damaged if it is damaged. `readOnly` is for inspecting a stopped
+ * box. With `salts`, rows that arrive without a salt are given one.
  */
 export function openBooks(
   path: string,
@@ -112,29 +120,29 @@ export function openBooks(
     get rows() {
       return file.rows;
     },
-    dump: (last) => dump(file, last),
-    verify: () => verify(file),
-    verifyGently: (breathe) => verifyGently(file, breathe),
-    hashOf: (seq) => hashOf(file, seq),
+    dump: (last) => dumpLedger(file, last),
+    verify: () => verifyLedger(file),
+    verifyGently: (pause) => verifyLedgerInSlices(file, pause),
+    hashOf: (seq) => readChainHash(file, seq),
     *rowsAfter(seq) {
-      for (const { json } of storedRows(file, seq + 1)) yield file.row(json);
+      for (const { json } of iterateStoredRows(file, seq + 1)) yield file.row(json);
     },
-    statement: (account, how) => statement(file, account, how),
-    tillRows: (till, asked) => tillRows(file, till, asked),
-    archive: (from, to, year) => archiveSpan(file, from, to, year),
-    archiveRows: (first, last) => archiveRows(file, first, last),
-    balances: () => balances(file),
+    statement: (account, statementOptions) => readStatement(file, account, statementOptions),
+    tillRows: (till, query) => listTillRows(file, till, query),
+    archive: (from, to, year) => findArchiveSpan(file, from, to, year),
+    archiveRows: (first, last) => iterateArchiveRows(file, first, last),
+    balances: () => sumBalances(file),
     hasMoney: () => hasMoney(file),
-    entries: (asked) => entries(file, asked),
-    entry: (id) => entry(file, id),
-    rowsToReview: (after, last) => rowsToReview(file, after, last),
+    entries: (query) => searchEntries(file, query),
+    entry: (id) => findEntry(file, id),
+    rowsToReview: (after, last) => readRowsToReview(file, after, last),
     findCommand: (id) => findCommand(file, id),
-    paymentIds: (query) => paymentIds(file, query),
+    paymentIds: (query) => listPaymentIds(file, query),
     countPayments: () => countPayments(file),
-    highestNumber: (box, among) => highestNumber(file, box, among),
-    chargesOfJob: (id) => chargesOfJob(file, id),
+    highestNumber: (box, recentJobs) => findHighestJobNumber(file, box, recentJobs),
+    chargesOfJob: (id) => listJobCharges(file, id),
     findJob: (id) => findJob(file, id),
-    jobsByNumber: (box, number) => jobsByNumber(file, box, number),
+    jobsByNumber: (box, number) => findJobsByNumber(file, box, number),
     file,
     close: () => file.close(),
   };

@@ -1,12 +1,14 @@
-// Copies rows from the store's outbox into the ledger, then lets the store forget them: never before they are on the disk here.
+// Copies rows from the store's outbox into the ledger, and trims them from the outbox only once they are on
+// disk.
+
+import { errorMessage } from "../domain/error-message.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { BooksFile } from "./books.ts";
-import { errorMessage } from "../domain/error-message.ts";
 
-/** A row in the outbox. Rows of one revision go into one batch, never apart. */
+/** A row in the outbox. Rows of the same revision are always copied in the same batch. */
 interface WaitingRow {
   readonly row: Row;
   readonly revision: number;
@@ -15,100 +17,111 @@ interface WaitingRow {
 /** The part of Accounting a keeper needs. */
 export interface Outbox {
   readonly rowsWaiting: number;
-  outbox(atOnce: number, breathe: () => Promise<void>): AsyncIterable<readonly WaitingRow[]>;
+  outbox(batchSize: number, pause: () => Promise<void>): AsyncIterable<readonly WaitingRow[]>;
   trimRows(rows: readonly WaitingRow[]): Promise<void>;
-  follow(tell: (fact: { readonly kind: string }) => void): () => void;
+  follow(listener: (fact: { readonly kind: string }) => void): () => void;
 }
 
 export interface KeeperOptions {
   readonly books: BooksFile;
   readonly outbox: Outbox;
-  /** Current incarnation of the store: revisions of another one mean nothing here. */
+  /**
+   * The store's current incarnation. Revisions from another incarnation cannot be compared with its
+   * revisions.
+   */
   readonly incarnation: string;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Rows in one SQLite transaction: about 20 ms of the box's thread, and one flush. */
-const rowsAtOnce = 1_000;
-/** Rows are safe in the outbox: gathering them saves a flush for each, and the waiting thread. A statement is not read this fast. */
-const gatherMs = 50;
+/** Rows per SQLite transaction: about 20 ms on the main thread, and one disk flush. */
+const rowsPerTransaction = 1_000;
 /**
- * Gathering time: up to half a second under load, since each time costs a flush and a look through the outbox, however few rows it takes.
- * Rows are already durable in the outbox.
+ * Minimum delay for batching rows, which saves one blocking disk flush per row. The rows are already durable
+ * in the outbox, and no user opens a statement this quickly.
  */
-const gatherTimes = 4;
-const mostGatherMs = 500;
+const minBatchDelayMs = 50;
+/**
+ * Under load the batching delay grows to four times the last run's duration, up to half a second, because
+ * every run costs a flush and an outbox scan.
+ */
+const batchDelayFactor = 4;
+const maxBatchDelayMs = 500;
 /** Pause after a fault, such as a full disk: the rows wait safely in the outbox. */
 const retryAfterMs = 5_000;
 
 export class Keeper {
   readonly #options: KeeperOptions;
   readonly #unfollow: () => void;
-  readonly #followers = new Set<(revision: number) => void>();
+  readonly #listeners = new Set<(revision: number) => void>();
   #running: Promise<void> | undefined;
-  #again = false;
-  /** Looks through the outbox, begun so far; and who waits for one that begins later than now. */
-  #begun = 0;
-  #reading: { readonly look: number; readonly resolve: () => void }[] = [];
+  #shouldRunAgain = false;
+  /** Number of outbox scans started so far. Each waiter below needs a particular scan to finish. */
+  #scansStarted = 0;
+  #waiters: { readonly look: number; readonly resolve: () => void }[] = [];
   #closed = false;
   #problem: string | undefined;
   #cancelTimer: (() => void) | undefined;
-  /** Duration of the last time. */
-  #tookMs = 0;
+  /** Duration of the last copy run. */
+  #lastRunMs = 0;
 
-  /** Begins at once with what an earlier life left. */
+  /** Starts at once to copy any rows left in the outbox from before the restart. */
   constructor(options: KeeperOptions) {
     this.#options = options;
     this.#unfollow = options.outbox.follow((fact) => {
       if (fact.kind === "rows")
-        this.#wakeAfter(Math.min(mostGatherMs, Math.max(gatherMs, gatherTimes * this.#tookMs)));
+        this.#wakeAfter(
+          Math.min(maxBatchDelayMs, Math.max(minBatchDelayMs, batchDelayFactor * this.#lastRunMs)),
+        );
     });
     this.wake();
   }
 
-  /** Rows that are not in the ledger yet. */
+  /** Number of rows that are not in the ledger yet. */
   get behind(): number {
     return this.#options.outbox.rowsWaiting;
   }
 
-  /** Reason why the last write failed; undefined: it did not. */
+  /** Error message of the last write, or undefined if it succeeded. */
   get problem(): string | undefined {
     return this.#problem;
   }
 
-  /** Calls when the ledger has the rows up to a revision. The answer stops the calls. */
-  follow(tell: (revision: number) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  /**
+   * Calls `listener` whenever the ledger has all rows up to a revision. Returns a function that unsubscribes.
+   */
+  follow(listener: (revision: number) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   wake(): void {
     if (this.#closed) return;
-    this.#again = true;
+    this.#shouldRunAgain = true;
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
     this.#running ??= this.#run();
   }
 
-  /** Resolves when the ledger holds all that the outbox holds now, or a fault has put it off. */
+  /** Resolves when the outbox has been drained into the ledger, or copying has failed. */
   async settled(): Promise<void> {
     this.wake();
     while (this.#running) await this.#running;
   }
 
-  /** Resolves when the ledger holds every row that was committed before this call, or a fault has put them off. */
+  /** Resolves when every row committed before this call is in the ledger, or copying has failed. */
   caughtUp(): Promise<void> {
-    // After a fault the retry timer decides when to write again: otherwise every request would try, and log an error.
+    // After a fault the retry timer decides when to write again: otherwise every request would try, and log
+    // an error.
     if (this.#closed || this.behind === 0 || this.#problem !== undefined) return Promise.resolve();
     const { promise, resolve } = Promise.withResolvers<void>();
-    // One under way may have looked past the newest rows.
-    this.#reading.push({ look: this.#begun + 1, resolve });
+    // Wait for the next scan, because one already running may have missed the newest rows.
+    this.#waiters.push({ look: this.#scansStarted + 1, resolve });
     this.wake();
     return promise;
   }
 
-  /** Finishes the step it is at. */
+  /** Stops copying once the current batch is finished. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#unfollow();
@@ -116,7 +129,7 @@ export class Keeper {
     while (this.#running) await this.#running;
   }
 
-  /** A timer that runs already, a retry's too, is soon enough. */
+  /** Schedules a copy run, unless a timer (including a retry timer) is already pending. */
   #wakeAfter(ms: number): void {
     if (this.#closed || this.#cancelTimer !== undefined) return;
     this.#cancelTimer = this.#options.clock.after(ms, () => this.wake());
@@ -126,11 +139,11 @@ export class Keeper {
     const { clock } = this.#options;
     const start = clock.monotonic();
     try {
-      while (this.#again && !this.#closed) {
-        this.#again = false;
-        const look = ++this.#begun;
+      while (this.#shouldRunAgain && !this.#closed) {
+        this.#shouldRunAgain = false;
+        const scan = ++this.#scansStarted;
         await this.#drain();
-        this.#answer(look);
+        this.#resolveWaiters(scan);
       }
       this.#problem = undefined;
     } catch (error) {
@@ -138,30 +151,31 @@ export class Keeper {
       this.#options.log.error("the books could not be written", { error });
       if (!isFault(error) || error.retry !== "never") this.#wakeAfter(retryAfterMs);
     } finally {
-      this.#tookMs = clock.monotonic() - start;
+      this.#lastRunMs = clock.monotonic() - start;
       this.#running = undefined;
-      this.#answer(Number.POSITIVE_INFINITY);
+      this.#resolveWaiters(Number.POSITIVE_INFINITY);
     }
   }
 
-  #answer(look: number): void {
-    const due = this.#reading.filter((reading) => reading.look <= look);
-    this.#reading = this.#reading.filter((reading) => reading.look > look);
+  #resolveWaiters(scan: number): void {
+    const due = this.#waiters.filter((waiter) => waiter.look <= scan);
+    this.#waiters = this.#waiters.filter((waiter) => waiter.look > scan);
     for (const { resolve } of due) resolve();
   }
 
-  /** Everything that waits now, a transaction's worth at a time. */
+  /** Copies all rows in the outbox, one transaction per batch. */
   async #drain(): Promise<void> {
     const { books, outbox, incarnation, clock } = this.#options;
-    for await (const rows of outbox.outbox(rowsAtOnce, () => clock.sleep(0))) {
+    for await (const rows of outbox.outbox(rowsPerTransaction, () => clock.sleep(0))) {
       const last = rows.at(-1);
       if (last === undefined) continue;
       books.append(
         rows.map(({ row }) => row),
         { incarnation, revision: last.revision },
       );
-      for (const tell of this.#followers) tell(last.revision);
-      // From here on the rows are in the ledger; killed before the trim, they are read, found there and trimmed the next time.
+      for (const listener of this.#listeners) listener(last.revision);
+      // The rows are now in the ledger. After a crash before the trim, the next run skips them as duplicates
+      // and trims them.
       await outbox.trimRows(rows);
       if (this.#closed) return;
     }

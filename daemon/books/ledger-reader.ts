@@ -1,21 +1,29 @@
 // Reads the ledger for handlers. Searches through many rows run in worker threads.
-import { BookReview, type Books, type Keeper, type Reading, type Searches, type Verifier } from "./index.ts";
+
+import type { Accounting } from "../accounting.ts";
 import {
-  approvalOf,
   type CommandId,
-  correctionOf,
+  chargeApprovalId,
   type JobId,
-  refundOf,
   type ReservationId,
   type RowId,
+  refundCommandId,
+  vatCorrectionCommandId,
 } from "../domain/ids.ts";
 import { listVat, paymentRateAt, type Vat } from "../domain/vat.ts";
 import type { Clock } from "../runtime/clock.ts";
-import type { Accounting } from "../accounting.ts";
+import {
+  BookReview,
+  type Books,
+  type Keeper,
+  type LedgerSearches,
+  type LedgerReader as Reading,
+  type Verifier,
+} from "./index.ts";
 
-/** The ledger. Searches through many rows run in a thread of their own. */
+/** Read access to the ledger. Searches through many rows run in a worker thread. */
 export interface LedgerReader
-  extends Omit<Searches, "clearRows" | "personRows">,
+  extends Omit<LedgerSearches, "clearRows" | "personRows">,
     Pick<
       Books,
       | "statement"
@@ -28,7 +36,10 @@ export interface LedgerReader
       | "rowsAfter"
     > {
   readonly rowCount: number;
-  /** Calls when the ledger has the rows up to a revision, a moment after the state told of them. The answer stops the calls. */
+  /**
+   * Calls a listener once the ledger holds the rows up to a revision, shortly after the state does. Returns a
+   * function that unsubscribes.
+   */
   readonly follow: Keeper["follow"];
   /** One JSON row a line, oldest first. */
   dump(): Iterable<string>;
@@ -47,15 +58,18 @@ export interface LedgerReader
   readonly chargesOfJob: Books["chargesOfJob"];
 }
 
-/** Open pages ask again at each change: while one answer is under way, all who ask the same wait for it. */
-function oneAtOnce<Given extends readonly unknown[], Answer>(
-  ask: (...given: Given) => Promise<Answer>,
-): typeof ask {
-  const under = new Map<string, Promise<Answer>>();
-  return (...given) => {
-    const key = JSON.stringify(given);
-    const answer = under.get(key) ?? ask(...given).finally(() => under.delete(key));
-    under.set(key, answer);
+/**
+ * Makes concurrent calls with the same arguments share one result, because every open page queries again at
+ * each change.
+ */
+function shareConcurrentCalls<Args extends readonly unknown[], Answer>(
+  load: (...args: Args) => Promise<Answer>,
+): typeof load {
+  const pending = new Map<string, Promise<Answer>>();
+  return (...args) => {
+    const key = JSON.stringify(args);
+    const answer = pending.get(key) ?? load(...args).finally(() => pending.delete(key));
+    pending.set(key, answer);
     return answer;
   };
 }
@@ -65,14 +79,16 @@ export interface OpenLedger {
   readonly books: Books;
   readonly keeper: Keeper;
   readonly verifier: Verifier;
-  /** The thread for lists. */
+  /** The worker thread that serves lists. */
   readonly reading: Reading;
 }
 
 interface LedgerParts extends OpenLedger {
   readonly clock: Clock;
   readonly accounting: Pick<Accounting, "query">;
-  /** The thread for reports: the first report of a large ledger takes a while, and lists must not wait for it. */
+  /**
+   * The thread for reports: the first report of a large ledger takes a while, and lists must not wait for it.
+   */
   readonly reporting: Reading;
 }
 
@@ -88,36 +104,38 @@ export function createLedgerReader({
   const rateAt = (at: number): number | undefined => paymentRateAt(accounting.query({ name: "vat" }), at);
   const review = new BookReview({ books, rateAt, pause: () => clock.sleep(0) });
   return {
-    follow: (tell) => keeper.follow(tell),
+    follow: (listener) => keeper.follow(listener),
     dump: () => books.dump(),
     verify: () => verifier.run(),
     mistakes: () => review.mistakes(),
     correctedVat: (row) =>
-      books.findCommand(correctionOf(row)).flatMap((entry) => (entry.kind === "audit" ? listVat(entry) : [])),
+      books
+        .findCommand(vatCorrectionCommandId(row))
+        .flatMap((entry) => (entry.kind === "audit" ? listVat(entry) : [])),
     verification: () => ({
       ...(verifier.running ? { running: verifier.running } : {}),
       ...(verifier.last ? { last: verifier.last } : {}),
     }),
-    statement: (account, how) => books.statement(account, how),
-    tillRows: (till, asked) => books.tillRows(till, asked),
-    archive: (...given) => books.archive(...given),
+    statement: (account, options) => books.statement(account, options),
+    tillRows: (till, query) => books.tillRows(till, query),
+    archive: (...args) => books.archive(...args),
     archiveRows: (first, last) => books.archiveRows(first, last),
-    use: (...given) => reading.query("use", ...given),
-    report: oneAtOnce((...given) => reporting.query("report", ...given)),
-    transactions: oneAtOnce((...given) => reporting.query("transactions", ...given)),
-    alerts: (...given) => reporting.query("alerts", ...given),
-    deviceAlerts: (...given) => reporting.query("deviceAlerts", ...given),
-    lastPrints: (...given) => reporting.query("lastPrints", ...given),
-    lateJobs: (...given) => reporting.query("lateJobs", ...given),
-    lateMovements: (...given) => reporting.query("lateMovements", ...given),
-    ruleTrial: (...given) => reporting.query("ruleTrial", ...given),
-    takings: (...given) => reading.query("takings", ...given),
-    printed: (...given) => reading.query("printed", ...given),
-    endedJobs: (asked) => reading.query("endedJobs", asked),
-    timeline: (asked) => reading.query("timeline", asked),
-    receiptRows: (...given) => reading.query("receiptRows", ...given),
+    use: (...args) => reading.query("use", ...args),
+    report: shareConcurrentCalls((...args) => reporting.query("report", ...args)),
+    transactions: shareConcurrentCalls((...args) => reporting.query("transactions", ...args)),
+    alerts: (...args) => reporting.query("alerts", ...args),
+    deviceAlerts: (...args) => reporting.query("deviceAlerts", ...args),
+    lastPrints: (...args) => reporting.query("lastPrints", ...args),
+    lateJobs: (...args) => reporting.query("lateJobs", ...args),
+    lateMovements: (...args) => reporting.query("lateMovements", ...args),
+    ruleTrial: (...args) => reporting.query("ruleTrial", ...args),
+    takings: (...args) => reading.query("takings", ...args),
+    printed: (...args) => reading.query("printed", ...args),
+    endedJobs: (query) => reading.query("endedJobs", query),
+    timeline: (query) => reading.query("timeline", query),
+    receiptRows: (...args) => reading.query("receiptRows", ...args),
     formerPerson: (login) => reading.query("formerPerson", login),
-    entries: (asked) => books.entries(asked),
+    entries: (query) => books.entries(query),
     entry: (id) => books.entry(id),
     rowsAfter: (seq) => books.rowsAfter(seq),
     get rowCount() {
@@ -126,7 +144,7 @@ export function createLedgerReader({
     endedJob: (id) => books.findJob(id),
     jobsByNumber: (box, number) => books.jobsByNumber(box, number),
     isLookedAt: (job, reservation) =>
-      [approvalOf(job), ...(reservation ? [refundOf(reservation)] : [])].some(
+      [chargeApprovalId(job), ...(reservation ? [refundCommandId(reservation)] : [])].some(
         (act) => books.findCommand(act as CommandId).length > 0,
       ),
     chargesOfJob: (job) => books.chargesOfJob(job),

@@ -1,5 +1,6 @@
-// Finds credited payments in the ledger. A payment's id begins with its time, so the index of row ids lists them in order.
-import { creditOf, type PaymentId, userAccount, type UserId } from "../domain/ids.ts";
+// Finds credited payments in the ledger. A payment's id begins with its time, so the index of row ids lists
+// them in order.
+import { type PaymentId, paymentCreditCommandId, type UserId, userAccount } from "../domain/ids.ts";
 import type { BooksFile } from "./books.ts";
 
 export interface PaymentIdQuery {
@@ -7,17 +8,17 @@ export interface PaymentIdQuery {
   readonly from?: string;
   readonly before?: string;
   readonly user?: UserId;
-  /** The provider's own id. */
+  /** The payment provider's id for the payment. */
   readonly reference?: string;
   readonly limit: number;
 }
 
 /** Sorts after every id. */
 const afterAll = "~";
-const boundOf = (id: string): string => creditOf(id as PaymentId);
+const toRowIdBound = (id: string): string => paymentCreditCommandId(id as PaymentId);
 
 /** Returns the ids of credited payments, newest first. */
-export function paymentIds(
+export function listPaymentIds(
   books: BooksFile,
   { from = "", before = afterAll, user, reference, limit }: PaymentIdQuery,
 ): PaymentId[] {
@@ -31,12 +32,12 @@ export function paymentIds(
     conditions.push("kind = 'top-up' AND json_extract(json, '$.provider.reference') = ?");
     values.push(reference);
   }
-  // "+" keeps SQLite from walking through all payments where a narrower index applies.
+  // The unary "+" stops SQLite from scanning the id index when a more selective index applies.
   const id = conditions.length > 0 ? "+id" : "id";
   const select = `SELECT json_extract(json, '$.payment') AS payment FROM row
     WHERE ${[...conditions, `${id} >= ? AND ${id} < ?`].join(" AND ")} ORDER BY ${id} DESC LIMIT ?`;
   const found = books.guard(() =>
-    books.database.prepare(select).all(...values, boundOf(from), boundOf(before), limit),
+    books.database.prepare(select).all(...values, toRowIdBound(from), toRowIdBound(before), limit),
   );
   return found.map(({ payment }) => payment as PaymentId);
 }
@@ -44,5 +45,7 @@ export function paymentIds(
 /** Counts all credited payments. */
 export function countPayments(books: BooksFile): number {
   const select = "SELECT count(*) AS count FROM row WHERE id >= ? AND id < ?";
-  return Number(books.guard(() => books.database.prepare(select).get(boundOf(""), boundOf(afterAll)))?.count);
+  return Number(
+    books.guard(() => books.database.prepare(select).get(toRowIdBound(""), toRowIdBound(afterAll)))?.count,
+  );
 }

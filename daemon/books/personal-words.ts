@@ -1,145 +1,182 @@
-// Personal words of a row: names, logins, titles, reasons. The chain covers a salted hash of each instead of the word, so that a word can be
-// deleted from a row of any age, and the chain still verifies. Pure.
+// Pure functions for a row's personal fields (names, logins, titles, reasons). The hash chain covers a salted
+// hash of each value, so a value can be deleted later and the chain still verifies.
 import { hash } from "node:crypto";
 import type { Row } from "../domain/ledger.ts";
 
-/** Their places are part of every hash: a new one is added at the end, and there is room for eight. */
+/**
+ * A field's position determines its salt and so its hash. Add new fields only at the end; there is room for
+ * eight in all.
+ */
 const personalFields = ["by", "login", "named", "title", "reason", "subject", "detail", "stopper"] as const;
 export type PersonalField = (typeof personalFields)[number];
 
-/** A row as the ledger keeps it. Only rows with a salt have hashed words; others are covered in clear. */
+/**
+ * A row as stored in the ledger. The chain covers hashes of the personal fields of a salted row, and the
+ * plain text of other rows.
+ */
 export type KeptRow = Row & {
-  /** Salts of the fields that are left, once one was deleted: its own went with it. */
+  /** Per-field salts that replace `salt` once a field is deleted. The deleted field's salt is discarded. */
   readonly salts?: Readonly<Partial<Record<PersonalField, string>>>;
-  /** Hashes of the words that were deleted. */
+  /** Hashes of the deleted fields' values. */
   readonly deleted?: Readonly<Partial<Record<PersonalField, string>>>;
-  /** Title and salts as they lie on the disk (`daemon/books/sealed-rows.ts`), where the key to them is not here. */
+  /**
+   * The encrypted title and salts as stored on disk (see `daemon/books/sealed-rows.ts`). Present only if this
+   * box lacks the key.
+   */
   readonly sealed?: string;
 };
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** 64 bits for each of eight fields: too many to find a word by trying. */
+/** 64 bits of salt for each of the eight fields, too many to recover a deleted value by brute force. */
 const saltDigits = 16;
 
-function saltsOf(salt: string): (field: PersonalField) => string {
+function deriveFieldSalts(salt: string): (field: PersonalField) => string {
   const digits = hash("sha512", salt);
   return (field) => digits.slice(personalFields.indexOf(field) * saltDigits).slice(0, saltDigits);
 }
 
-/** Hash of a canonical list, so that no character can move from the word to its salt. */
-const hashOf = (salt: string, word: string): string => hash("sha256", JSON.stringify([salt, word]));
+/** Hashes salt and value as a JSON array, so that the boundary between them is unambiguous. */
+const hashValue = (salt: string, word: string): string => hash("sha256", JSON.stringify([salt, word]));
 
-const wordIn = (row: object, field: PersonalField): string => {
+const readPersonalField = (row: object, field: PersonalField): string => {
   const fields = row as Fields;
   const word = field === "by" ? (fields["by"] as Fields | undefined)?.["name"] : fields[field];
   return typeof word === "string" ? word : "";
 };
 
-/** The row without this word: absent, and for its author the kind alone. */
-function without(row: Record<string, unknown>, field: PersonalField): void {
+/** Removes a personal field from the row, in place. For `by`, only the name is removed. */
+function removeField(row: Record<string, unknown>, field: PersonalField): void {
   if (field === "by") {
     const { name: _name, ...by } = row["by"] as Fields;
     row["by"] = by;
   } else delete row[field];
 }
 
-/** Says whether the chain covers hashes of a row's personal words, not the words themselves. */
+/** Whether the chain covers hashes of the row's personal fields instead of their values. */
 export const isSalted = ({ salt, salts, deleted, sealed }: KeptRow): boolean =>
   salt !== undefined || salts !== undefined || deleted !== undefined || sealed !== undefined;
 
-/** The part of a row that its hash is made of. */
-export function coveredBy(row: KeptRow): unknown {
+/** Returns the form of the row that is hashed into the chain. */
+export function toHashedForm(row: KeptRow): unknown {
   if (!isSalted(row)) return row;
   const { salt, salts, deleted, ...rest } = row;
-  const saltOf = salt === undefined ? (field: PersonalField): string => salts?.[field] ?? "" : saltsOf(salt);
-  const open: Record<string, unknown> = rest;
+  const saltOf =
+    salt === undefined ? (field: PersonalField): string => salts?.[field] ?? "" : deriveFieldSalts(salt);
+  const copy: Record<string, unknown> = rest;
   const words: Partial<Record<PersonalField, string>> = { ...deleted };
   for (const field of personalFields) {
-    const word = wordIn(open, field);
-    if (word !== "") words[field] = hashOf(saltOf(field), word);
-    if (words[field] !== undefined) without(open, field);
+    const word = readPersonalField(copy, field);
+    if (word !== "") words[field] = hashValue(saltOf(field), word);
+    if (words[field] !== undefined) removeField(copy, field);
   }
-  return { ...open, words };
+  return { ...copy, words };
 }
 
-/** A word with its salt: who has both can see that the row's hash covers it. undefined: there is none, or it is covered in clear. */
-export function provenWord(
+/**
+ * Returns a field's salt and value, which together prove that the row's hash covers the value. Undefined if
+ * the field is empty or the row unsalted.
+ */
+export function getFieldProof(
   row: KeptRow,
   field: PersonalField,
 ): readonly [salt: string, word: string] | undefined {
-  const word = wordIn(row, field);
-  const salt = row.salt === undefined ? row.salts?.[field] : saltsOf(row.salt)(field);
+  const word = readPersonalField(row, field);
+  const salt = row.salt === undefined ? row.salts?.[field] : deriveFieldSalts(row.salt)(field);
   return word === "" || salt === undefined ? undefined : [salt, word];
 }
 
-/** The same row with the same hash, without these words. A row whose words are not hashed stays as it is. */
-export function withoutWords(row: KeptRow, fields: readonly PersonalField[]): KeptRow {
+/**
+ * Returns the row without the values of these fields; its hash stays the same. An unsalted row is returned
+ * unchanged.
+ */
+export function withoutPersonalFields(row: KeptRow, fields: readonly PersonalField[]): KeptRow {
   if (!isSalted(row)) return row;
-  const gone = fields.filter((field) => wordIn(row, field) !== "");
-  if (gone.length === 0) return row;
+  const removedFields = fields.filter((field) => readPersonalField(row, field) !== "");
+  if (removedFields.length === 0) return row;
   const { salt, salts: before, deleted, ...rest } = row;
-  const saltOf = salt === undefined ? (field: PersonalField): string => before?.[field] ?? "" : saltsOf(salt);
-  const left = personalFields.filter((field) => wordIn(row, field) !== "" && !gone.includes(field));
-  const hashes = gone.map((field) => [field, hashOf(saltOf(field), wordIn(row, field))]);
-  // Empty instead of absent: who reads a row finds the fields that it always has.
+  const saltOf =
+    salt === undefined ? (field: PersonalField): string => before?.[field] ?? "" : deriveFieldSalts(salt);
+  const remainingFields = personalFields.filter(
+    (field) => readPersonalField(row, field) !== "" && !removedFields.includes(field),
+  );
+  const hashes = removedFields.map((field) => [
+    field,
+    hashValue(saltOf(field), readPersonalField(row, field)),
+  ]);
+  // Blank the fields instead of removing them, so that the row keeps the shape that readers expect.
   const emptied = Object.fromEntries(
-    gone.map((field) => [field, field === "by" ? { ...row.by, name: "" } : ""]),
+    removedFields.map((field) => [field, field === "by" ? { ...row.by, name: "" } : ""]),
   );
   return {
     ...rest,
     ...emptied,
-    salts: Object.fromEntries(left.map((field) => [field, saltOf(field)])),
+    salts: Object.fromEntries(remainingFields.map((field) => [field, saltOf(field)])),
     deleted: { ...deleted, ...Object.fromEntries(hashes) },
   } as KeptRow;
 }
 
 /**
- * A row that was decided before salts, and follows one with a salt. Its salt is made of its text, so that it is the same on every box: a deleted
- * word can be tried out with that text.
+ * Salts an unsalted row that follows a salted one. The salt is derived from the row's text so that all boxes
+ * agree; anyone with that text can therefore test guesses at a deleted value.
  */
-export const saltedLate = (row: Row, json: string): Row => ({
+export const addDerivedSalt = (row: Row, json: string): Row => ({
   ...row,
   salt: hash("sha256", json, "base64url").slice(0, 22),
 });
 
-/** Says whether a row brings its own `words` or `sealed`. Hashes and what is sealed go there: such a row could pass for another one. */
-export const hasForgedWords = (row: object): boolean => "words" in row || "sealed" in row;
+/**
+ * Whether an incoming row has a `words` or `sealed` field. These are reserved for hashes and encrypted data,
+ * so such a row could pass for another one.
+ */
+export const hasReservedFields = (row: object): boolean => "words" in row || "sealed" in row;
 
 /**
- * Identity of an act without the login that requests of the API have in theirs: `http.LOGIN.KEY`. Their own key stays, by which callers find
- * the row; one that names a person of the row is hidden, too.
+ * Hashes the login in an API action id (`http.LOGIN.KEY`). The key stays readable so that callers can find
+ * the row, unless it contains a name from the row.
  */
-export function namelessAct(act: string, row: object): string {
-  const at = act.lastIndexOf(".");
-  const key = act.slice(at).toLowerCase();
+export function anonymizeActionId(actionId: string, row: object): string {
+  const at = actionId.lastIndexOf(".");
+  const key = actionId.slice(at).toLowerCase();
   const names = (["by", "login", "named", "subject"] as const).map((field) =>
-    wordIn(row, field).toLowerCase(),
+    readPersonalField(row, field).toLowerCase(),
   );
   return names.some((name) => name !== "" && key.includes(name))
-    ? hiddenAct(act, act.length)
-    : hiddenAct(act, at);
+    ? hashActionIdPrefix(actionId, actionId.length)
+    : hashActionIdPrefix(actionId, at);
 }
 
-/** Identities under which the rows of an act may be stored: with its key, without it, and from before feature level 2. */
-export const namesOfAct = (act: string): readonly string[] => [
-  ...new Set([hiddenAct(act, act.lastIndexOf(".")), hiddenAct(act, act.length), act]),
+/**
+ * Returns the ids under which an action's rows may be stored: login hashed, login and key hashed, and plain
+ * (before feature level 2).
+ */
+export const listStoredActionIds = (actionId: string): readonly string[] => [
+  ...new Set([
+    hashActionIdPrefix(actionId, actionId.lastIndexOf(".")),
+    hashActionIdPrefix(actionId, actionId.length),
+    actionId,
+  ]),
 ];
 
-const hiddenAct = (act: string, end: number): string =>
-  act.startsWith("http.") ? `http.${hash("sha256", act.slice(0, end), "base64url")}${act.slice(end)}` : act;
+const hashActionIdPrefix = (actionId: string, end: number): string =>
+  actionId.startsWith("http.")
+    ? `http.${hash("sha256", actionId.slice(0, end), "base64url")}${actionId.slice(end)}`
+    : actionId;
 
-/** The row as it was told first, but for these words. */
-function told(row: KeptRow, deleted: readonly string[]): Fields {
+/** Returns the row as originally submitted (without salts), minus the `deleted` fields. */
+function toOriginalRow(row: KeptRow, deleted: readonly string[]): Fields {
   const { salt: _salt, salts: _salts, deleted: _deleted, ...rest } = row;
-  const open: Record<string, unknown> = rest;
+  const copy: Record<string, unknown> = rest;
   for (const field of personalFields)
-    if (deleted.includes(field) && open[field] !== undefined) without(open, field);
-  return open;
+    if (deleted.includes(field) && copy[field] !== undefined) removeField(copy, field);
+  return copy;
 }
 
-/** Both rows as far as they can be compared: a salt came later, and words may be deleted from one of them. */
-export function comparable(one: KeptRow, other: KeptRow): readonly [Fields, Fields] {
-  const deleted = Object.keys({ ...one.deleted, ...other.deleted });
-  return [told(one, deleted), told(other, deleted)];
+/**
+ * Strips two rows for comparison: removes salts, which may have been added later, and any field deleted from
+ * either row.
+ */
+export function toComparableRows(a: KeptRow, b: KeptRow): readonly [Fields, Fields] {
+  const deleted = Object.keys({ ...a.deleted, ...b.deleted });
+  return [toOriginalRow(a, deleted), toOriginalRow(b, deleted)];
 }

@@ -1,34 +1,34 @@
-// Reads the ledger: rows in order, statements, sums, an act by its id for ever.
+// Read-only ledger queries: rows in order, account statements, sums, and the rows of an action by its id.
 import {
   type AccountId,
-  approvalOf,
   type BoxId,
   type CommandId,
-  isAllReversals,
+  chargeApprovalId,
+  isReversalIdPrefix,
   type JobId,
   type PrinterName,
-  receiptCorrectionOf,
-  refundOf,
   type ReservationId,
   type RowId,
+  receiptCorrectionCommandId,
+  refundCommandId,
   rowId,
   type TillName,
   type UserId,
   userAccount,
 } from "../domain/ids.ts";
 import type { Currency, JobEnd, JobRow, MoneyRow, Row, Service, TillRow } from "../domain/ledger.ts";
-import { tillAccount } from "../domain/till.ts";
 import type { JobFacts } from "../domain/report.ts";
-import { type SavedBy, savingCauses } from "../domain/saving.ts";
-import { wordsIn } from "../domain/plain.ts";
+import { type SavingFilter, savingCauses } from "../domain/saving.ts";
+import { splitSearchWords } from "../domain/search-text.ts";
+import { tillAccount } from "../domain/till.ts";
 import type { BooksFile } from "./books.ts";
-import { namesOfAct, provenWord } from "./personal-words.ts";
-import { canonical, coveredText, dumpLine, noHash, type StoredRow } from "./rows.ts";
-import { isOrderCharge } from "./schema.ts";
-import { endedAs } from "./timeline.ts";
+import { getFieldProof, listStoredActionIds } from "./personal-words.ts";
+import { formatDumpLine, initialChainHash, type StoredRow, toCanonicalJson, toHashedText } from "./rows.ts";
+import { isOrderChargeSql } from "./schema.ts";
+import { jobEndConditions } from "./timeline.ts";
 
 export interface StatementOptions {
-  /** ms since 1970, both included. */
+  /** Start of the period in ms since 1970. `from` and `to` are both inclusive. */
   readonly from?: number;
   readonly to?: number;
   /** Only rows older than this one. */
@@ -36,8 +36,8 @@ export interface StatementOptions {
   readonly limit: number;
 }
 
-/** The place of a row that is known by its id; of one that is not there: after all others. */
-const place = "coalesce((SELECT seq FROM row WHERE id = ?), 9e15)";
+/** SQL for the `seq` of the row with a given id. An unknown id sorts after all rows. */
+const seqOfRowId = "coalesce((SELECT seq FROM row WHERE id = ?), 9e15)";
 
 export interface AccountSum {
   readonly account: AccountId;
@@ -46,19 +46,22 @@ export interface AccountSum {
   readonly legs: number;
 }
 
-/** Rows read at once: no cursor stays open while a slow reader takes its time, so the keeper is never in its way. */
-const page = 500;
+/**
+ * Rows per read. Paging avoids a cursor that stays open for a slow reader and gets in the way of the Keeper's
+ * writes.
+ */
+const pageSize = 500;
 
 /** All rows in order, from row `first` on. */
-export function* storedRows(books: BooksFile, first = 1): Generator<StoredRow> {
+export function* iterateStoredRows(books: BooksFile, first = 1): Generator<StoredRow> {
   const select = books.guard(() =>
     books.database.prepare("SELECT seq, id, hash, json FROM row WHERE seq >= ? ORDER BY seq LIMIT ?"),
   );
   for (let next = first; ; ) {
-    const rows = books.guard(() => select.all(next, page)) as unknown as StoredRow[];
+    const rows = books.guard(() => select.all(next, pageSize)) as unknown as StoredRow[];
     yield* rows;
     const last = rows.at(-1);
-    if (last === undefined || rows.length < page) return;
+    if (last === undefined || rows.length < pageSize) return;
     next = last.seq + 1;
   }
 }
@@ -70,32 +73,40 @@ export interface ArchiveSpan {
   readonly before: string;
 }
 
-/** Rows of a year, up to the closing of that year and the entries that explain its receipts, which are written after it. */
-export function archiveSpan(books: BooksFile, from: number, to: number, year: string): ArchiveSpan {
-  const one = (sql: string, ...given: (string | number)[]): number =>
-    Number(books.guard(() => books.database.prepare(sql).get(...given))?.seq ?? 0);
-  const first = one("SELECT min(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to) || books.rows + 1;
+/**
+ * Returns the range of a year's rows, extended to include the year's till closings and receipt corrections,
+ * which are written later.
+ */
+export function findArchiveSpan(books: BooksFile, from: number, to: number, year: string): ArchiveSpan {
+  const selectSeq = (sql: string, ...parameters: (string | number)[]): number =>
+    Number(books.guard(() => books.database.prepare(sql).get(...parameters))?.seq ?? 0);
+  const first =
+    selectSeq("SELECT min(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to) || books.rows + 1;
   const closing =
     "kind = 'till' AND json_extract(json, '$.till.closing.span') = 'year' AND json_extract(json, '$.till.closing.start') = ?";
-  const closed = one(`SELECT max(seq) AS seq FROM row WHERE at >= ? AND ${closing}`, from, year);
+  const lastClosing = selectSeq(`SELECT max(seq) AS seq FROM row WHERE at >= ? AND ${closing}`, from, year);
   let last = Math.max(
-    one("SELECT max(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to),
-    closed,
+    selectSeq("SELECT max(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to),
+    lastClosing,
     first - 1,
   );
-  const explains = `SELECT max(entry.seq) AS seq FROM row AS entry JOIN row AS old ON old.id = json_extract(entry.json, '$.corrects')
+  const lastCorrectionSql = `SELECT max(entry.seq) AS seq FROM row AS entry JOIN row AS old ON old.id = json_extract(entry.json, '$.corrects')
     WHERE entry.id >= ? AND entry.id < ? AND +old.seq BETWEEN ? AND ?`;
-  const prefix = receiptCorrectionOf("" as RowId);
-  // The rows that this adds may have entries of their own.
+  const prefix = receiptCorrectionCommandId("" as RowId);
+  // Repeat, because the rows just added to the range may have corrections of their own.
   for (;;) {
-    const explained = one(explains, prefix, `${prefix}\uffff`, first, last);
-    if (explained <= last) break;
-    last = explained;
+    const lastCorrection = selectSeq(lastCorrectionSql, prefix, `${prefix}\uffff`, first, last);
+    if (lastCorrection <= last) break;
+    last = lastCorrection;
   }
-  return { first, last, before: hashOf(books, first - 1) ?? Buffer.from(noHash).toString("hex") };
+  return {
+    first,
+    last,
+    before: readChainHash(books, first - 1) ?? Buffer.from(initialChainHash).toString("hex"),
+  };
 }
 
-/** Row as its hash covers it, with the name of a cashier and its salt. */
+/** A row in the form that is hashed. For till rows, `who` holds the salt and the cashier's name. */
 export interface ArchiveRow {
   readonly seq: number;
   readonly hash: string;
@@ -103,37 +114,46 @@ export interface ArchiveRow {
   readonly who?: readonly [salt: string, word: string];
 }
 
-/** Yields the rows from `first` to `last` as their hashes cover them; those of tills with the cashier's name and its salt. */
-export function* archiveRows(books: BooksFile, first: number, last: number): Generator<ArchiveRow> {
-  for (const { seq, hash, json } of storedRows(books, first)) {
+/**
+ * Yields rows `first` to `last` in the form that is hashed. Till rows also carry the cashier's name and its
+ * salt.
+ */
+export function* iterateArchiveRows(books: BooksFile, first: number, last: number): Generator<ArchiveRow> {
+  for (const { seq, hash, json } of iterateStoredRows(books, first)) {
     if (seq > last) return;
     const row = books.row(json);
-    const who = "till" in row ? provenWord(row, "by") : undefined;
+    const cashierProof = "till" in row ? getFieldProof(row, "by") : undefined;
     yield {
       seq,
       hash: Buffer.from(hash).toString("hex"),
-      row: coveredText(row, json),
-      ...(who ? { who } : {}),
+      row: toHashedText(row, json),
+      ...(cashierProof ? { who: cashierProof } : {}),
     };
   }
 }
 
-/** Yields the ledger as lines, up to and with row `last`: a backup cuts the ledger where it cut the state. */
-export function* dump(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
-  for (const row of storedRows(books)) {
+/**
+ * Yields the ledger as lines up to and including row `last`, so that a backup's ledger ends at the same point
+ * as its state.
+ */
+export function* dumpLedger(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
+  for (const row of iterateStoredRows(books)) {
     if (row.seq > last) return;
-    yield dumpLine(row, row.json.includes('"sealed":"') ? canonical(books.row(row.json)) : row.json);
+    yield formatDumpLine(
+      row,
+      row.json.includes('"sealed":"') ? toCanonicalJson(books.row(row.json)) : row.json,
+    );
   }
 }
 
-/** Hash of the chain at a row, in hex. undefined: no such row. */
-export function hashOf(books: BooksFile, seq: number): string | undefined {
+/** Returns the chain hash at a row in hex, or undefined if there is no such row. */
+export function readChainHash(books: BooksFile, seq: number): string | undefined {
   const row = books.guard(() => books.database.prepare("SELECT hash FROM row WHERE seq = ?").get(seq));
   return row && Buffer.from(row.hash as Uint8Array).toString("hex");
 }
 
-/** An account's rows, newest first; the customer's legs carry the balance after each. */
-export function statement(
+/** Returns an account's rows, newest first. The legs on the user's account carry the running balance. */
+export function readStatement(
   books: BooksFile,
   account: AccountId,
   { from = 0, to = Number.MAX_SAFE_INTEGER, before = "" as RowId, limit }: StatementOptions,
@@ -142,7 +162,7 @@ export function statement(
     books.database
       .prepare(
         `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
-         WHERE account = ? AND currency = 'money' AND at BETWEEN ? AND ? AND leg.seq < ${place}
+         WHERE account = ? AND currency = 'money' AND at BETWEEN ? AND ? AND leg.seq < ${seqOfRowId}
          GROUP BY leg.seq ORDER BY leg.seq DESC LIMIT ?`,
       )
       .all(account, from, to, before, limit),
@@ -151,14 +171,14 @@ export function statement(
 }
 
 export interface TillRowsQuery {
-  /** Only counts and closings. */
+  /** If true, only cash counts and till closings. */
   readonly closings: boolean;
   readonly before?: RowId;
   readonly limit: number;
 }
 
-/** Rows of a till, the last first. */
-export function tillRows(
+/** Returns a till's rows, newest first. */
+export function listTillRows(
   books: BooksFile,
   till: TillName,
   { closings, before, limit }: TillRowsQuery,
@@ -170,15 +190,18 @@ export function tillRows(
     books.database
       .prepare(
         `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
-         WHERE account = ? AND currency = 'money' AND leg.seq < ${place} ${only} ORDER BY leg.seq DESC LIMIT ?`,
+         WHERE account = ? AND currency = 'money' AND leg.seq < ${seqOfRowId} ${only} ORDER BY leg.seq DESC LIMIT ?`,
       )
       .all(tillAccount(till), before ?? "", limit),
   );
   return found.map(({ json }) => books.row(json) as MoneyRow | TillRow);
 }
 
-/** Rows of a till with this receipt, the last first: more than one only where its number was given twice. */
-export function receiptRows(books: BooksFile, till: TillName, receipt: string): MoneyRow[] {
+/**
+ * Returns a till's rows with this receipt number, newest first. There are several only if the number was
+ * issued twice.
+ */
+export function listReceiptRows(books: BooksFile, till: TillName, receipt: string): MoneyRow[] {
   const select = `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
     WHERE account = ? AND currency = 'money' AND json_extract(json, '$.till.receipt') = ? ORDER BY leg.seq DESC LIMIT 5`;
   return books
@@ -186,12 +209,12 @@ export function receiptRows(books: BooksFile, till: TillName, receipt: string): 
     .map(({ json }) => books.row(json) as MoneyRow);
 }
 
-/** Says whether any row of the ledger has a leg. */
+/** Whether any amount was ever posted to an account. */
 export const hasMoney = (books: BooksFile): boolean =>
   books.guard(() => books.database.prepare("SELECT 1 FROM leg LIMIT 1").get()) !== undefined;
 
 /** Sums the legs of each account and currency, over the whole ledger. */
-export function balances(books: BooksFile): AccountSum[] {
+export function sumBalances(books: BooksFile): AccountSum[] {
   const found = books.guard(() =>
     books.database
       .prepare(
@@ -207,26 +230,26 @@ export function balances(books: BooksFile): AccountSum[] {
   }));
 }
 
-/** Ids of the rows that close a review: a refund, or an approval. */
-const looked = [
-  `'${refundOf("" as ReservationId)}' || row.reservation`,
-  `'${approvalOf("" as JobId)}' || json_extract(row.json, '$.job')`,
+/** SQL list of the ids of the rows that would close a job's review: its refund and its approval. */
+const reviewClosingIds = [
+  `'${refundCommandId("" as ReservationId)}' || row.reservation`,
+  `'${chargeApprovalId("" as JobId)}' || json_extract(row.json, '$.job')`,
 ]
   .map((act) => `${act} || '${rowId("", 0)}'`)
   .join(", ");
 
-/** Condition on a row: its user is in the list that is given as JSON. */
-export const ofUsers = "json_extract(json, '$.user') IN (SELECT value FROM json_each(?))";
+/** SQL condition: the row's user is in the JSON array bound as a parameter. */
+export const userInListSql = "json_extract(json, '$.user') IN (SELECT value FROM json_each(?))";
 
 export interface EndedJobsQuery {
   readonly user?: UserId;
   /** Only jobs of these people. */
   readonly users?: readonly UserId[];
-  /** Facts for reports that all hold. */
+  /** Only jobs whose report attributes match all of these. */
   readonly facts?: JobFacts;
-  /** Only those that saved something, by this cause or by any. */
-  readonly saved?: SavedBy;
-  /** Only those a person should look at. */
+  /** Only jobs with a saving of this cause, or of any cause. */
+  readonly saved?: SavingFilter;
+  /** Only jobs that still await an administrator's review. */
   readonly review?: boolean;
   /** Ended at this time or later, ms since 1970. */
   readonly since?: number;
@@ -234,11 +257,14 @@ export interface EndedJobsQuery {
   readonly to?: number;
   readonly end?: JobEnd;
   readonly printer?: PrinterName;
-  /** Selects jobs of which something came out, or nothing. */
+  /** True selects jobs that printed at least one impression, false those that printed none. */
   readonly printed?: boolean;
-  /** Words in its title, its printer, its activity code or its extra fields; in lists of all jobs also in its sender's name or its number. */
+  /**
+   * Words to find in the title, printer, activity code or extra fields. Without `user`, the sender's name and
+   * the job number are searched too.
+   */
   readonly search?: string;
-  /** Only those whose row is older than this one. */
+  /** Only jobs whose row is older than the row with this id. */
   readonly before?: RowId;
   readonly limit: number;
 }
@@ -246,12 +272,15 @@ export interface EndedJobsQuery {
 export interface EndedJobs {
   /** Newest first. */
   readonly jobs: readonly JobRow[];
-  /** Number of matches, beyond the limit too. */
+  /** Total number of matches, including those beyond the limit. */
   readonly total: number;
 }
 
-/** Condition on the facts of jobs for reports, with its values. undefined: any job. */
-function factsAre({
+/**
+ * Builds the SQL condition and its values for the `facts` and `saved` filters. Returns undefined if neither
+ * is set.
+ */
+function buildReportCondition({
   facts = {},
   saved,
 }: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
@@ -268,27 +297,27 @@ function factsAre({
     : [`seq IN (SELECT seq FROM job_report WHERE ${where.join(" AND ")})`, ...values];
 }
 
-/** Finds a page of ended jobs by user, time, printer, end or words. */
-export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
-  const { user, users, review = false, since = 0, to, end, printer, printed, search, before, limit } = asked;
-  // "+": by the jobs' own indexes; that of all times would lead through every row since then.
+/** Finds a page of ended jobs by user, time, printer, outcome or search words. */
+export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJobs {
+  const { user, users, review = false, since = 0, to, end, printer, printed, search, before, limit } = query;
+  // The unary "+" makes SQLite use the job indexes; the time index would scan rows of every kind.
   const where = ["kind = 'job'", ...(since > 0 ? ["+at >= ?"] : [])];
   const values: (string | number)[] = since > 0 ? [since] : [];
   if (review)
     where.push(
       "json_extract(json, '$.review') IS NOT NULL",
-      `NOT EXISTS (SELECT 1 FROM row AS found WHERE found.id IN (${looked}))`,
+      `NOT EXISTS (SELECT 1 FROM row AS found WHERE found.id IN (${reviewClosingIds}))`,
     );
   if (printed !== undefined) where.push(`json_extract(json, '$.impressions') ${printed ? ">" : "="} 0`);
-  const narrow = (condition: string, ...given: string[]): void => {
+  const addCondition = (condition: string, ...parameters: string[]): void => {
     where.push(condition);
-    values.push(...given);
+    values.push(...parameters);
   };
-  if (user !== undefined) narrow("json_extract(json, '$.user') = ?", user);
-  if (users) narrow(ofUsers, JSON.stringify(users));
-  const known = factsAre(asked);
-  if (known) narrow(...known);
-  const searched = [
+  if (user !== undefined) addCondition("json_extract(json, '$.user') = ?", user);
+  if (users) addCondition(userInListSql, JSON.stringify(users));
+  const reportCondition = buildReportCondition(query);
+  if (reportCondition) addCondition(...reportCondition);
+  const searchedFields = [
     "title",
     "printer",
     "activity",
@@ -296,40 +325,41 @@ export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
     "fields",
     ...(user === undefined ? ["login", "named", "number"] : []),
   ];
-  const line = `concat_ws(' ', ${searched.map((field) => `json_extract(json, '$.${field}')`).join(", ")})`;
+  const line = `concat_ws(' ', ${searchedFields.map((field) => `json_extract(json, '$.${field}')`).join(", ")})`;
   if (to !== undefined) {
     where.push("+at < ?");
     values.push(to);
   }
-  if (end !== undefined) where.push(endedAs[end]);
-  if (printer !== undefined) narrow("json_extract(json, '$.printer') = ?", printer);
-  const words = wordsIn(search ?? "");
-  if (words.length > 0) narrow(`has_words(?, ${line}, json_extract(json, '$.sealed'))`, words.join(" "));
-  const select = (what: string, ...more: string[]): string =>
-    `SELECT ${what} FROM row WHERE ${[...where, ...more].join(" AND ")}`;
+  if (end !== undefined) where.push(jobEndConditions[end]);
+  if (printer !== undefined) addCondition("json_extract(json, '$.printer') = ?", printer);
+  const words = splitSearchWords(search ?? "");
+  if (words.length > 0)
+    addCondition(`has_words(?, ${line}, json_extract(json, '$.sealed'))`, words.join(" "));
+  const select = (columns: string, ...extraConditions: string[]): string =>
+    `SELECT ${columns} FROM row WHERE ${[...where, ...extraConditions].join(" AND ")}`;
   return books.guard(() => ({
     jobs: books.database
-      .prepare(`${select("json", `seq < ${place}`)} ORDER BY seq DESC LIMIT ?`)
+      .prepare(`${select("json", `seq < ${seqOfRowId}`)} ORDER BY seq DESC LIMIT ?`)
       .all(...values, before ?? "", limit)
       .map(({ json }) => books.row(json) as JobRow),
     total: Number(books.database.prepare(select("count(*) AS total")).get(...values)?.total),
   }));
 }
 
-export interface Use {
+export interface UserUsage {
   readonly jobs: number;
-  /** Impressions. */
+  /** Black-and-white impressions. */
   readonly mono: number;
   readonly color: number;
-  /** The same by what the machine was used for. */
+  /** Impressions by service: print, copy, scan or fax. */
   readonly services: Readonly<Record<Service, number>>;
   readonly sheets: number;
-  /** Less what was given back. */
+  /** Charges minus refunds. */
   readonly charged: number;
 }
 
-/** Pages that a user printed since then, ms since 1970. */
-export function use(books: BooksFile, user: UserId, since: number): Use {
+/** Sums a user's jobs, pages and charges from `since` (ms since 1970) onwards. */
+export function sumUserUsage(books: BooksFile, user: UserId, since: number): UserUsage {
   const sum = (field: string): string => `coalesce(sum(json_extract(json, '$.${field}')), 0)`;
   const found = books.guard(() =>
     books.database
@@ -348,25 +378,33 @@ export function use(books: BooksFile, user: UserId, since: number): Use {
       )
       .get(userAccount(user), since),
   );
-  const number = (name: string, rows = found): number =>
+  const sumColumn = (name: string, rows = found): number =>
     rows.reduce((all, row) => all + Number(row[name]), 0);
-  const of = (service: Service): number =>
-    number(
+  const sumImpressions = (service: Service): number =>
+    sumColumn(
       "impressions",
       found.filter((row) => row["service"] === service),
     );
   return {
-    jobs: number("jobs"),
-    mono: number("impressions") - number("color"),
-    color: number("color"),
-    services: { copy: of("copy"), print: of("print"), scan: of("scan"), fax: of("fax") },
-    sheets: number("sheets"),
-    charged: number("charged") - Number(refunded?.money ?? 0),
+    jobs: sumColumn("jobs"),
+    mono: sumColumn("impressions") - sumColumn("color"),
+    color: sumColumn("color"),
+    services: {
+      copy: sumImpressions("copy"),
+      print: sumImpressions("print"),
+      scan: sumImpressions("scan"),
+      fax: sumImpressions("fax"),
+    },
+    sheets: sumColumn("sheets"),
+    charged: sumColumn("charged") - Number(refunded?.money ?? 0),
   };
 }
 
-/** Ends of the jobs to which a box gave this number, the last first: several, where it began to count anew. */
-export function jobsByNumber(books: BooksFile, box: BoxId, number: number): JobRow[] {
+/**
+ * Returns the ended jobs to which a box gave this number, newest first. There can be several if the box
+ * restarted its numbering.
+ */
+export function findJobsByNumber(books: BooksFile, box: BoxId, number: number): JobRow[] {
   const select = `SELECT json FROM row WHERE kind = 'job' AND json_extract(json, '$.number') = ? AND json_extract(json, '$.spoolBox') = ?
     ORDER BY seq DESC LIMIT 2`;
   return books
@@ -374,44 +412,53 @@ export function jobsByNumber(books: BooksFile, box: BoxId, number: number): JobR
     .map(({ json }) => books.row(json) as JobRow);
 }
 
-/** The rows an act left, in their order; none: it never happened, or is still in the outbox. */
-export function rowsOf(books: BooksFile, act: string): Row[] {
-  // Ids are `<act>/<place>`; "0" is the character after "/". An act may hold a "/" itself: `a/b` is none of the acts of `a`.
+/**
+ * Returns an action's rows in order. Empty if the action never happened or its rows are still in the outbox.
+ */
+export function findActionRows(books: BooksFile, act: string): Row[] {
+  // Row ids are `<action>/<index>`, and "0" is the character after "/". The statement accepts only a numeric
+  // index, so action `a` does not match the rows of action `a/b`.
   const found = books.guard(() => books.byAct.all(`${act}/`, `${act}0`, act.length + 2));
   return found.map(({ json }) => books.row(json));
 }
 
-/** Rows of the act, under each identity they may have. */
+/** Returns a command's rows, trying each id under which they may be stored. */
 export function findCommand(books: BooksFile, id: CommandId): Row[] {
-  if (!isAllReversals(id)) return namesOfAct(id).flatMap((act) => rowsOf(books, act));
+  if (!isReversalIdPrefix(id)) return listStoredActionIds(id).flatMap((act) => findActionRows(books, act));
   const found = books.guard(() =>
     books.database.prepare("SELECT json FROM row WHERE id > ? AND id < ? ORDER BY +seq").all(id, `${id}~`),
   );
   return found.map(({ json }) => books.row(json));
 }
 
-/** Highest number among the jobs of a box that ended last: a higher one cannot have ended long before all these. */
-export function highestNumber(books: BooksFile, box: BoxId, among: number): number {
+/**
+ * Returns the box's highest job number within the last `recentJobs` job rows. A job with a higher number
+ * cannot have ended much earlier than those.
+ */
+export function findHighestJobNumber(books: BooksFile, box: BoxId, recentJobs: number): number {
   const found = books.guard(() =>
     books.database
       .prepare(
         `SELECT max(json_extract(json, '$.number')) AS number
          FROM (SELECT json FROM row WHERE kind = 'job' ORDER BY seq DESC LIMIT ?) WHERE json_extract(json, '$.spoolBox') = ?`,
       )
-      .get(among, box),
+      .get(recentJobs, box),
   );
   return Number(found?.number ?? 0);
 }
 
-/** End of a job. */
+/** Finds the row that was written when the job ended. */
 export const findJob = (books: BooksFile, id: JobId): JobRow | undefined =>
-  rowsOf(books, `job.${id}`).find((row): row is JobRow => row.kind === "job");
+  findActionRows(books, `job.${id}`).find((row): row is JobRow => row.kind === "job");
 
-/** Charges of a job, oldest first: of its releases, its copies or its order. "/" is the character after ".". */
-export function chargesOfJob(books: BooksFile, id: JobId): MoneyRow[] {
+/**
+ * Returns the charges for a job's releases, copies or print-room order, oldest first. The id range works
+ * because "/" is the character after ".".
+ */
+export function listJobCharges(books: BooksFile, id: JobId): MoneyRow[] {
   const select = `SELECT seq, json FROM row WHERE id > 'settle.' || :job || '.' AND id < 'settle.' || :job || '/'
     UNION ALL SELECT seq, json FROM row WHERE id = 'settle.copy.' || :job || '/0'
-    UNION ALL SELECT seq, json FROM row WHERE ${isOrderCharge} AND json_extract(json, '$.job') = :job
+    UNION ALL SELECT seq, json FROM row WHERE ${isOrderChargeSql} AND json_extract(json, '$.job') = :job
     ORDER BY seq`;
   const rows = books
     .guard(() => books.database.prepare(select).all({ job: id }))

@@ -1,57 +1,58 @@
-// The worker thread of `daemon/books/reading.ts`: answers one question after the other, from the same file as the keeper writes.
+// Worker thread for `daemon/books/reading.ts`. It runs queries one at a time on a read-only connection to the
+// ledger file.
 import { dirname, join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import type { SumsQuery, ReportResult, TransactionsQuery } from "../domain/report.ts";
+import type { ReportResult, SumsQuery, TransactionsQuery } from "../domain/report.ts";
 import { isFault } from "../runtime/faults.ts";
-import { alerts, deviceAlerts } from "./alerts.ts";
+import { listAlerts, sumDeviceAlerts } from "./alerts.ts";
 import { BooksFile } from "./books.ts";
-import { printed, takings } from "./days.ts";
-import { clearRows, formerPerson, personRows } from "./person-rows.ts";
-import { endedJobs, receiptRows, use } from "./queries.ts";
+import { listPrintedPaper, sumTakings } from "./days.ts";
+import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
+import { findEndedJobs, listReceiptRows, sumUserUsage } from "./queries.ts";
 import { ReportSumsFile } from "./report-sums.ts";
 import {
-  lastPrints,
-  lateJobs,
-  lateMovements,
-  report as readReport,
-  transactions as readTransactions,
+  computeReport,
+  computeTransactionsReport,
+  findLastPrintTimes,
+  sumLateJobs,
+  sumLateTransactions,
 } from "./reports.ts";
-import { ruleTrial } from "./rule-trial.ts";
-import { timeline } from "./timeline.ts";
+import { runRuleTrial } from "./rule-trial.ts";
+import { readTimeline } from "./timeline.ts";
 
-const report = (books: BooksFile, asked: SumsQuery): ReportResult =>
-  fromSums((kept) => kept.report(asked)) ?? readReport(books, asked);
-const transactions = (books: BooksFile, asked: TransactionsQuery): ReportResult =>
-  fromSums((kept) => kept.transactions(asked)) ?? readTransactions(books, asked);
+const report = (books: BooksFile, query: SumsQuery): ReportResult =>
+  readCachedSums((cache) => cache.report(query)) ?? computeReport(books, query);
+const transactions = (books: BooksFile, query: TransactionsQuery): ReportResult =>
+  readCachedSums((cache) => cache.transactions(query)) ?? computeTransactionsReport(books, query);
 
-const questions = {
-  alerts,
-  clearRows,
-  deviceAlerts,
-  endedJobs,
-  formerPerson,
-  lastPrints,
-  lateJobs,
-  lateMovements,
-  personRows,
-  printed,
-  receiptRows,
+const queries = {
+  alerts: listAlerts,
+  clearRows: countUnsaltedRows,
+  deviceAlerts: sumDeviceAlerts,
+  endedJobs: findEndedJobs,
+  formerPerson: findFormerPerson,
+  lastPrints: findLastPrintTimes,
+  lateJobs: sumLateJobs,
+  lateMovements: sumLateTransactions,
+  personRows: listPersonRows,
+  printed: listPrintedPaper,
+  receiptRows: listReceiptRows,
   report,
-  ruleTrial,
-  takings,
-  timeline,
+  ruleTrial: runRuleTrial,
+  takings: sumTakings,
+  timeline: readTimeline,
   transactions,
-  use,
+  use: sumUserUsage,
 };
-export type Questions = typeof questions;
+export type LedgerQueries = typeof queries;
 
 export interface ReadRequest {
   readonly id: number;
-  readonly name: keyof Questions;
+  readonly name: keyof LedgerQueries;
   readonly given: readonly unknown[];
 }
 
-export type ReadAnswer = { readonly id: number } & (
+export type ReadResponse = { readonly id: number } & (
   | { readonly answer: unknown }
   | { readonly fault: { readonly code: string; readonly message: string; readonly retry: string } }
 );
@@ -59,8 +60,11 @@ export type ReadAnswer = { readonly id: number } & (
 const books = new BooksFile(String(workerData), { readOnly: true });
 let sums: ReportSumsFile | undefined;
 
-/** undefined: the kept sums cannot be read or written, as on a full disk. The ledger has the same answer, later. */
-function fromSums<T>(read: (kept: ReportSumsFile) => T): T | undefined {
+/**
+ * Reads from the cache of report sums. Returns undefined if the cache is unusable (e.g. disk full); the
+ * caller then gets the same result from the ledger, more slowly.
+ */
+function readCachedSums<T>(read: (cache: ReportSumsFile) => T): T | undefined {
   try {
     sums ??= new ReportSumsFile(String(workerData), join(dirname(String(workerData)), "report-sums.sqlite"));
     return read(sums);
@@ -72,13 +76,13 @@ function fromSums<T>(read: (kept: ReportSumsFile) => T): T | undefined {
   }
 }
 
-parentPort?.on("message", ({ id, name, given }: ReadRequest) => {
-  const question = questions[name] as (books: BooksFile, ...given: readonly unknown[]) => unknown;
+parentPort?.on("message", ({ id, name, given: args }: ReadRequest) => {
+  const runQuery = queries[name] as (books: BooksFile, ...args: readonly unknown[]) => unknown;
   try {
-    parentPort?.postMessage({ id, answer: question(books, ...given) } satisfies ReadAnswer);
+    parentPort?.postMessage({ id, answer: runQuery(books, ...args) } satisfies ReadResponse);
   } catch (error) {
     if (!isFault(error)) throw error;
     const { code, message, retry } = error;
-    parentPort?.postMessage({ id, fault: { code, message, retry } } satisfies ReadAnswer);
+    parentPort?.postMessage({ id, fault: { code, message, retry } } satisfies ReadResponse);
   }
 });

@@ -1,37 +1,40 @@
-// Answers queries that read many rows in a worker thread: a search through years of jobs takes seconds, and would hold up a user with a
-// card at a reader. The thread, some 20 MB, ends when it is idle.
+// Runs large ledger queries in a worker thread, because a search through years of jobs takes seconds and
+// would delay card releases. The thread uses about 20 MB and exits when idle.
 import { Worker } from "node:worker_threads";
+import type { FaultCode } from "../domain/fault-code.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
-import type { FaultCode } from "../domain/fault-code.ts";
-import type { ReadAnswer, ReadRequest, Questions } from "./reading-thread.ts";
+import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
 
-type QuestionInput<Name extends keyof Questions> = Questions[Name] extends (
+type QueryArguments<Name extends keyof LedgerQueries> = LedgerQueries[Name] extends (
   books: never,
-  ...given: infer Rest
+  ...args: infer Rest
 ) => unknown
   ? Rest
   : never;
-type Answer<Name extends keyof Questions> = ReturnType<Questions[Name]>;
+type QueryResult<Name extends keyof LedgerQueries> = ReturnType<LedgerQueries[Name]>;
 
-/** Every question of the thread, answered as a promise. */
-export type Searches = {
-  readonly [Name in keyof Questions]: (...given: QuestionInput<Name>) => Promise<Answer<Name>>;
+/** The worker thread's queries as async functions. */
+export type LedgerSearches = {
+  readonly [Name in keyof LedgerQueries]: (...args: QueryArguments<Name>) => Promise<QueryResult<Name>>;
 };
 
-/** Idle time of the thread: open pages ask once a minute; without them the box saves its 20 MB. */
-const restMs = 120_000;
+/**
+ * Idle time after which the thread exits to free its 20 MB. Open web pages poll once a minute and so keep it
+ * alive.
+ */
+const idleTimeoutMs = 120_000;
 const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 4 };
 
-export class Reading {
+export class LedgerReader {
   readonly #file: string;
   readonly #clock: Clock;
-  readonly #waiting = new Map<
+  readonly #pending = new Map<
     number,
     { readonly resolve: (answer: unknown) => void; readonly reject: (error: Error) => void }
   >();
   #worker: Worker | undefined;
-  #next = 1;
+  #nextId = 1;
   #stopTimer: () => void = () => undefined;
 
   constructor(file: string, clock: Clock) {
@@ -39,26 +42,32 @@ export class Reading {
     this.#clock = clock;
   }
 
-  /** Asks the thread. Throws what the ledger throws, and Fault overloaded when the thread ends before it has answered. */
-  query<Name extends keyof Questions>(name: Name, ...given: QuestionInput<Name>): Promise<Answer<Name>> {
-    this.#awaitRest();
+  /**
+   * Runs a query in the worker thread. Rejects with the ledger's Fault, or with the Fault overloaded if the
+   * thread exits first.
+   */
+  query<Name extends keyof LedgerQueries>(
+    name: Name,
+    ...args: QueryArguments<Name>
+  ): Promise<QueryResult<Name>> {
+    this.#restartIdleTimer();
     return new Promise((resolve, reject) => {
-      const id = this.#next++;
-      this.#waiting.set(id, { resolve: (answer) => resolve(answer as Answer<Name>), reject });
+      const id = this.#nextId++;
+      this.#pending.set(id, { resolve: (answer) => resolve(answer as QueryResult<Name>), reject });
       const worker = (this.#worker ??= this.#start());
       worker.ref();
-      worker.postMessage({ id, name, given } satisfies ReadRequest);
+      worker.postMessage({ id, name, given: args } satisfies ReadRequest);
     });
   }
 
-  #awaitRest(): void {
+  #restartIdleTimer(): void {
     this.#stopTimer();
-    this.#stopTimer = this.#clock.after(restMs, () =>
-      this.#waiting.size > 0 ? this.#awaitRest() : void this.close(),
+    this.#stopTimer = this.#clock.after(idleTimeoutMs, () =>
+      this.#pending.size > 0 ? this.#restartIdleTimer() : void this.close(),
     );
   }
 
-  /** Its thread lives. */
+  /** Whether the worker thread is running. */
   get awake(): boolean {
     return this.#worker !== undefined;
   }
@@ -66,8 +75,9 @@ export class Reading {
   async close(): Promise<void> {
     this.#stopTimer();
     const worker = this.#worker;
-    // A query that comes while the thread ends starts another; one that waits for this one fails.
-    if (this.#waiting.size === 0) this.#worker = undefined;
+    // If idle, forget the worker now so that a new query starts another one. Otherwise its exit handler
+    // rejects the pending queries.
+    if (this.#pending.size === 0) this.#worker = undefined;
     await worker?.terminate();
   }
 
@@ -76,26 +86,26 @@ export class Reading {
       workerData: this.#file,
       resourceLimits,
     });
-    worker.on("message", (answered: ReadAnswer) => this.#hear(worker, answered));
-    worker.on("error", (error) => this.#lost(worker, error));
-    worker.on("exit", () => this.#lost(worker));
+    worker.on("message", (response: ReadResponse) => this.#handleResponse(worker, response));
+    worker.on("error", (error) => this.#handleWorkerExit(worker, error));
+    worker.on("exit", () => this.#handleWorkerExit(worker));
     return worker;
   }
 
-  #hear(worker: Worker, answered: ReadAnswer): void {
-    const asked = this.#waiting.get(answered.id);
-    this.#waiting.delete(answered.id);
-    if (this.#waiting.size === 0) worker.unref();
-    if ("answer" in answered) return asked?.resolve(answered.answer);
-    const { code, message, retry } = answered.fault;
-    asked?.reject(new Fault(code as FaultCode, message, { retry: retry as Fault["retry"] }));
+  #handleResponse(worker: Worker, response: ReadResponse): void {
+    const request = this.#pending.get(response.id);
+    this.#pending.delete(response.id);
+    if (this.#pending.size === 0) worker.unref();
+    if ("answer" in response) return request?.resolve(response.answer);
+    const { code, message, retry } = response.fault;
+    request?.reject(new Fault(code as FaultCode, message, { retry: retry as Fault["retry"] }));
   }
 
-  #lost(worker: Worker, cause?: Error): void {
+  #handleWorkerExit(worker: Worker, cause?: Error): void {
     if (this.#worker !== worker) return;
     this.#worker = undefined;
-    for (const { reject } of this.#waiting.values())
+    for (const { reject } of this.#pending.values())
       reject(new Fault("overloaded", "the books were not read to the end", { retry: "now", cause }));
-    this.#waiting.clear();
+    this.#pending.clear();
   }
 }

@@ -1,91 +1,97 @@
-// Sums of each month and quarter, kept in a file beside the ledger, so that a report of a year reads some thousand lines instead of millions.
-// The file says up to which row it counts; it is brought up to date before each report, and made anew from the ledger where it is missing or
-// of another.
+// Caches monthly and quarterly sums in a file beside the ledger, so that a yearly report reads thousands of
+// lines instead of millions. The cache is updated before each report, and rebuilt if it is missing or belongs
+// to another ledger.
 import { DatabaseSync } from "node:sqlite";
-import { dateOf, momentOf } from "../runtime/clock.ts";
 import {
   noSums,
-  type SumsQuery,
   type ReportKey,
-  reportKeys,
   type ReportLine,
   type ReportResult,
   type ReportSums,
+  reportKeys,
+  type SumsQuery,
   type TransactionsQuery,
 } from "../domain/report.ts";
+import { dateOf, parseTimestamp } from "../runtime/clock.ts";
 import {
-  added,
-  fields,
-  isNarrowed,
-  isSomething,
-  jobLines,
-  jobTotal,
-  lastRow,
-  lineIn,
+  addReportSums,
+  hasNonZeroSum,
+  isReportFiltered,
+  iterateJobLines,
   type LedgerTables,
-  moneyLines,
+  listTransactionLines,
   type RowRange,
-  rangeOf,
-  sums,
-  sumsIn,
-  unknown,
+  readLastSeq,
+  sumColumnsSql,
+  sumFields,
+  sumJobs,
+  sumJobsWithoutReport,
+  toReportLine,
+  toReportSums,
+  toRowRange,
   withFacts,
 } from "./reports.ts";
 
-/** Kinds of lines beside those of jobs: all jobs once, those without facts, movements of money. */
-type KeptKey = ReportKey | "total" | "unknown" | "transaction";
+/**
+ * Keys of the cached sums: the job report keys, plus the total of all jobs, jobs without report data, and
+ * money transactions.
+ */
+type CacheKey = ReportKey | "total" | "unknown" | "transaction";
 
-const saved = "(savedNotReleased + savedBlack + savedTwoSided + savedCheaper)";
+const totalSavedSql = "(savedNotReleased + savedBlack + savedTwoSided + savedCheaper)";
 
-/** Raised when the same rows give other sums: the file is then counted anew. */
+/** Increase this when the way of summing changes, so that existing caches are rebuilt. */
 const countingVersion = 1;
 
-/** Rows in one transaction of the file: some seconds on a small box. */
-const rowsAtOnce = 250_000;
+/** Ledger rows summed per transaction: a few seconds on a small box. */
+const rowsPerTransaction = 250_000;
 
 export class ReportSumsFile {
   readonly #books: LedgerTables;
-  /** Report whose lines are in the table `found`. */
+  /** The report whose lines are currently in the temporary table `found`. */
   #report: ({ readonly id: string } & Pick<ReportResult, "total" | "unknown">) | undefined;
 
-  /** `file`: "" for one that ends with this object. */
+  /** Pass "" as `file` for an in-memory cache. */
   constructor(ledger: string, file: string) {
     const database = new DatabaseSync(file === "" ? ":memory:" : file);
     database.exec("PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL");
-    // A version with other sums made them: they are counted anew.
-    const kept = database.prepare("SELECT name FROM pragma_table_info('span_sum')").all();
+    // Drop a cache that was written by a version with different columns or a different way of summing.
+    const existingColumns = database.prepare("SELECT name FROM pragma_table_info('span_sum')").all();
     const hasOtherFields =
-      kept
+      existingColumns
         .slice(3)
         .map(({ name }) => name)
-        .join() !== fields.join();
+        .join() !== sumFields.join();
     if (hasOtherFields || database.prepare("PRAGMA user_version").get()?.["user_version"] !== countingVersion)
       database.exec(`BEGIN IMMEDIATE; DROP TABLE IF EXISTS month_sum; DROP TABLE IF EXISTS span_sum; DROP TABLE IF EXISTS counted;
         PRAGMA user_version = ${countingVersion}; COMMIT`);
     database.exec(`CREATE TABLE IF NOT EXISTS span_sum (
-        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, ${fields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
+        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
         PRIMARY KEY (key, span, value)
       ) WITHOUT ROWID;
       CREATE TABLE IF NOT EXISTS counted (one INTEGER PRIMARY KEY CHECK (one = 1), seq INTEGER NOT NULL, hash BLOB);`);
-    const columns = fields.map((field) => `${field} INTEGER`).join(", ");
+    const columns = sumFields.map((field) => `${field} INTEGER`).join(", ");
     database.exec(`CREATE TEMP TABLE part (key TEXT, ${columns});
       CREATE TEMP TABLE found (place INTEGER PRIMARY KEY, key TEXT, isShown INTEGER, ${columns})`);
     database.prepare("ATTACH ? AS ledger").run(ledger);
-    this.#books = { database, guard: (act) => act() };
+    this.#books = { database, guard: (operation) => operation() };
   }
 
   close(): void {
     this.#books.database.close();
   }
 
-  /** Counts the rows that came since. Answers the last. `tell`: part that is done, from 0 to 1. */
-  catchUp(tell: (part: number) => void = () => undefined): number {
+  /**
+   * Adds new ledger rows to the cache and returns the last row's `seq`. `onProgress` receives the fraction
+   * done, from 0 to 1.
+   */
+  catchUp(onProgress: (fraction: number) => void = () => undefined): number {
     const { database } = this.#books;
-    const last = lastRow(this.#books);
-    const first = this.#counted();
-    for (let after = first; after < last; after += rowsAtOnce) {
-      const upTo = Math.min(last, after + rowsAtOnce);
-      // Not IMMEDIATE, which would lock the ledger, too: its rows are written during the count.
+    const last = readLastSeq(this.#books);
+    const first = this.#readLastCountedRow();
+    for (let after = first; after < last; after += rowsPerTransaction) {
+      const upTo = Math.min(last, after + rowsPerTransaction);
+      // BEGIN IMMEDIATE would also lock the attached ledger, which must stay writable meanwhile.
       database.exec("BEGIN");
       try {
         this.#count(after, upTo);
@@ -99,110 +105,126 @@ export class ReportSumsFile {
         database.exec("ROLLBACK");
         throw error;
       }
-      tell((upTo - first) / (last - first));
+      onProgress((upTo - first) / (last - first));
     }
     return last;
   }
 
-  /** The lines of the last report stay in a table, in their order: a file reads them page by page. */
-  report({ most, skip = 0, ...asked }: SumsQuery): ReportResult {
+  /**
+   * Returns one page of a report. The last report's sorted lines stay in a temporary table so that an export
+   * can page through them.
+   */
+  report({ most: maxLines, skip = 0, ...query }: SumsQuery): ReportResult {
     const last = this.catchUp();
-    const upTo = Math.min(last, asked.upTo ?? last);
-    const id = JSON.stringify({ ...asked, upTo });
+    const upTo = Math.min(last, query.upTo ?? last);
+    const id = JSON.stringify({ ...query, upTo });
     if (this.#report?.id !== id) {
       this.#report = undefined;
-      this.#report = { id, ...this.#find({ ...asked, upTo }, upTo === last && !isNarrowed(asked)) };
+      this.#report = {
+        id,
+        ...this.#computeLines({ ...query, upTo }, upTo === last && !isReportFiltered(query)),
+      };
     }
     const { total, unknown: notKnown } = this.#report;
-    return { ...this.#page(most, skip), total, unknown: notKnown, upTo };
+    return { ...this.#readPage(maxLines, skip), total, unknown: notKnown, upTo };
   }
 
-  transactions(asked: TransactionsQuery): ReportResult {
+  transactions(query: TransactionsQuery): ReportResult {
     const last = this.catchUp();
-    const upTo = Math.min(last, asked.upTo ?? last);
-    const isKept = upTo === last && asked.users === undefined && asked.department === undefined;
-    this.#add(isKept ? "transaction" : undefined, rangeOf({ ...asked, upTo }), (edge) =>
-      moneyLines(this.#books, asked, edge),
+    const upTo = Math.min(last, query.upTo ?? last);
+    const useCache = upTo === last && query.users === undefined && query.department === undefined;
+    this.#fillPart(useCache ? "transaction" : undefined, toRowRange({ ...query, upTo }), (edge) =>
+      listTransactionLines(this.#books, query, edge),
     );
     const found = this.#books.database
-      .prepare(`SELECT key, ${sums} FROM temp.part GROUP BY key ORDER BY key`)
+      .prepare(`SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key ORDER BY key`)
       .all();
-    const lines = found.map(lineIn).filter(isSomething);
-    return { lines, total: added(lines), unknown: noSums, upTo };
+    const lines = found.map(toReportLine).filter(hasNonZeroSum);
+    return { lines, total: addReportSums(lines), unknown: noSums, upTo };
   }
 
-  /** Puts the lines into the table `found`. `isKept`: the sums of months answer it. */
-  #find(asked: SumsQuery, isKept: boolean): Pick<ReportResult, "total" | "unknown"> {
+  /**
+   * Computes the report's lines into the table `found`. With `useCache`, the cached monthly sums are used.
+   */
+  #computeLines(query: SumsQuery, useCache: boolean): Pick<ReportResult, "total" | "unknown"> {
     const { database } = this.#books;
-    const range = rangeOf(asked);
-    this.#add(isKept ? asked.by : undefined, range, (edge) => jobLines(this.#books, asked, edge));
-    const columns = fields.join(", ");
+    const range = toRowRange(query);
+    this.#fillPart(useCache ? query.by : undefined, range, (edge) =>
+      iterateJobLines(this.#books, query, edge),
+    );
+    const columns = sumFields.join(", ");
     database.exec(`DELETE FROM temp.found;
       INSERT INTO temp.found (key, isShown, ${columns})
-      SELECT key, mono + color > 0 OR scans > 0 OR charged <> 0 OR unprinted > 0 OR ${saved} > 0 AS isShown, ${columns}
-      FROM (SELECT key, ${sums} FROM temp.part GROUP BY key) WHERE ${fields.map((field) => `${field} <> 0`).join(" OR ")}
-      ORDER BY isShown DESC, mono + color DESC, ${saved} DESC, key`);
-    // Jobs of people in two groups are in two lines; all other lines hold each job once.
-    if (asked.by === "group")
-      this.#add(isKept ? "total" : undefined, range, (edge) => [
-        { key: "", ...jobTotal(this.#books, asked, edge) },
+      SELECT key, mono + color > 0 OR scans > 0 OR charged <> 0 OR unprinted > 0 OR ${totalSavedSql} > 0 AS isShown, ${columns}
+      FROM (SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key) WHERE ${sumFields.map((field) => `${field} <> 0`).join(" OR ")}
+      ORDER BY isShown DESC, mono + color DESC, ${totalSavedSql} DESC, key`);
+    // A user in two groups counts in both groups' lines, so the total needs its own query. Other reports
+    // count each job once.
+    if (query.by === "group")
+      this.#fillPart(useCache ? "total" : undefined, range, (edge) => [
+        { key: "", ...sumJobs(this.#books, query, edge) },
       ]);
     const total = this.#sum();
-    if (!isKept) return { total, unknown: isNarrowed(asked) ? noSums : unknown(this.#books, range) };
-    this.#add("unknown", range, (edge) =>
-      this.#hasUnknown() ? [{ key: "", ...unknown(this.#books, edge) }] : [],
+    if (!useCache)
+      return { total, unknown: isReportFiltered(query) ? noSums : sumJobsWithoutReport(this.#books, range) };
+    this.#fillPart("unknown", range, (edge) =>
+      this.#hasUnknown() ? [{ key: "", ...sumJobsWithoutReport(this.#books, edge) }] : [],
     );
     return { total, unknown: this.#sum() };
   }
 
-  #sum = (): ReportSums => sumsIn(this.#books.database.prepare(`SELECT ${sums} FROM temp.part`).get());
+  #sum = (): ReportSums =>
+    toReportSums(this.#books.database.prepare(`SELECT ${sumColumnsSql} FROM temp.part`).get());
 
-  #page(most: number | undefined, skip: number): Pick<ReportResult, "lines" | "others"> {
+  #readPage(maxLines: number | undefined, skip: number): Pick<ReportResult, "lines" | "others"> {
     const { database } = this.#books;
     const lines: ReportLine[] = [];
-    const [where, given] =
-      most === undefined
+    const [where, parameters] =
+      maxLines === undefined
         ? ["ORDER BY key", []]
-        : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + most]];
+        : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + maxLines]];
     for (const row of database
-      .prepare(`SELECT key, ${fields.join(", ")} FROM temp.found ${where}`)
-      .iterate(...given))
-      lines.push(lineIn(row));
-    if (most === undefined) return { lines };
-    const left = database
-      .prepare(`SELECT count(*) AS n, ${sums} FROM temp.found WHERE place > ? AND isShown`)
-      .get(skip + most);
-    const n = Number(left?.["n"]);
-    return { lines, ...(n > 0 ? { others: { n, sums: sumsIn(left) } } : {}) };
+      .prepare(`SELECT key, ${sumFields.join(", ")} FROM temp.found ${where}`)
+      .iterate(...parameters))
+      lines.push(toReportLine(row));
+    if (maxLines === undefined) return { lines };
+    const remainder = database
+      .prepare(`SELECT count(*) AS n, ${sumColumnsSql} FROM temp.found WHERE place > ? AND isShown`)
+      .get(skip + maxLines);
+    const n = Number(remainder?.["n"]);
+    return { lines, ...(n > 0 ? { others: { n, sums: toReportSums(remainder) } } : {}) };
   }
 
   /**
-   * Fills the table `part` with sums of whole months, and with rows for what these have too much or too little at both ends of the period:
-   * sums can be taken away from each other, so at most half a month is read at each end, and some hours where the period begins with a month
-   * of the place. `key` absent: with the rows alone.
+   * Fills the table `part` with cached sums of whole months, then adds or subtracts ledger rows to fit the
+   * period's exact ends. This reads at most half a month at each end, and only a few hours if the period
+   * starts with a local month. Without `key`, only ledger rows are used.
    */
-  #add(
-    key: KeptKey | undefined,
+  #fillPart(
+    key: CacheKey | undefined,
     { from, to, ...rows }: RowRange,
     read: (edge: RowRange) => Iterable<ReportLine>,
   ): void {
     const { database } = this.#books;
     database.exec("DELETE FROM temp.part");
-    const put = database.prepare(`INSERT INTO temp.part VALUES (?, ${fields.map(() => "?").join(", ")})`);
+    const insert = database.prepare(
+      `INSERT INTO temp.part VALUES (?, ${sumFields.map(() => "?").join(", ")})`,
+    );
     const add = (edge: Pick<RowRange, "from" | "to">, sign: 1 | -1): void => {
       for (const line of read({ ...edge, ...rows }))
-        put.run(line.key, ...fields.map((field) => sign * line[field]));
+        insert.run(line.key, ...sumFields.map((field) => sign * line[field]));
     };
-    // After the last row there is nothing to take away: today's report of this month reads its sums.
+    // If the period ends after the last row, there is nothing to subtract, so the current month's cached sums
+    // can be used whole.
     const first = nearestMonth(from);
     const end = this.#isPastEnd(to) ? monthOf(to) + 1 : nearestMonth(to);
     if (key === undefined || first >= end) return add({ from, to }, 1);
     const whole = database.prepare(
-      `INSERT INTO temp.part SELECT value, ${fields.join(", ")} FROM span_sum WHERE key = ? AND span >= ? AND span < ?`,
+      `INSERT INTO temp.part SELECT value, ${sumFields.join(", ")} FROM span_sum WHERE key = ? AND span >= ? AND span < ?`,
     );
-    for (const [begin, after] of spansBetween(first, end)) whole.run(key, begin, after);
-    const begins = beginningOf(first);
-    const ends = beginningOf(end);
+    for (const [begin, after] of splitIntoSpans(first, end)) whole.run(key, begin, after);
+    const begins = startOfMonth(first);
+    const ends = startOfMonth(end);
     if (from < begins) add({ from, to: begins }, 1);
     if (from > begins) add({ from: begins, to: from }, -1);
     if (to > ends) add({ from: ends, to }, 1);
@@ -222,34 +244,44 @@ export class ReportSumsFile {
     const found = this.#books.database
       .prepare("SELECT min(at) AS first, max(at) AS last FROM row WHERE seq > ? AND seq <= ?")
       .get(after, upTo);
-    const put = this.#books.database.prepare(
-      `INSERT INTO span_sum VALUES (?, ?, ?, ${fields.map(() => "?").join(", ")})
-       ON CONFLICT (key, span, value) DO UPDATE SET ${fields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`,
+    const insert = this.#books.database.prepare(
+      `INSERT INTO span_sum VALUES (?, ?, ?, ${sumFields.map(() => "?").join(", ")})
+       ON CONFLICT (key, span, value) DO UPDATE SET ${sumFields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`,
     );
     for (let month = monthOf(Number(found?.["first"])); month <= monthOf(Number(found?.["last"])); month++) {
-      const range = { from: beginningOf(month), to: beginningOf(month + 1), after, upTo };
-      const keep = (key: KeptKey, lines: Iterable<ReportLine>): void => {
+      const range = { from: startOfMonth(month), to: startOfMonth(month + 1), after, upTo };
+      const keep = (key: CacheKey, lines: Iterable<ReportLine>): void => {
         for (const line of lines)
           for (const span of [month, quarterOf(month)])
-            put.run(key, span, line.key, ...fields.map((field) => line[field]));
+            insert.run(key, span, line.key, ...sumFields.map((field) => line[field]));
       };
       withFacts(this.#books, range, () => {
-        for (const by of reportKeys) keep(by, jobLines(this.#books, { by }));
-        keep("total", [{ key: "", ...jobTotal(this.#books, {}) }].filter(isSomething));
+        for (const by of reportKeys) keep(by, iterateJobLines(this.#books, { by }));
+        keep("total", [{ key: "", ...sumJobs(this.#books, {}) }].filter(hasNonZeroSum));
       });
-      keep("unknown", [{ key: "", ...unknown(this.#books, range, "seq") }].filter(isSomething));
-      keep("transaction", moneyLines(this.#books, {}, range, "seq"));
+      keep(
+        "unknown",
+        [{ key: "", ...sumJobsWithoutReport(this.#books, range, "seq") }].filter(hasNonZeroSum),
+      );
+      keep("transaction", listTransactionLines(this.#books, {}, range, "seq"));
     }
   }
 
-  /** Last row that is counted. A ledger that came from a backup, or from another box, may have another row there: then all is counted anew. */
-  #counted(): number {
+  /**
+   * Returns the last row counted in the cache. Clears the cache if that row's hash differs, as it may in a
+   * ledger restored from a backup or another box.
+   */
+  #readLastCountedRow(): number {
     const { database } = this.#books;
     const row = database.prepare("SELECT seq, hash FROM counted").get();
     if (row === undefined) return 0;
-    const here = this.#hashOf(Number(row["seq"]));
-    const kept = row["hash"];
-    if (here !== null && kept !== null && Buffer.from(here).equals(kept as Uint8Array))
+    const ledgerHash = this.#hashOf(Number(row["seq"]));
+    const cachedHash = row["hash"];
+    if (
+      ledgerHash !== null &&
+      cachedHash !== null &&
+      Buffer.from(ledgerHash).equals(cachedHash as Uint8Array)
+    )
       return Number(row["seq"]);
     database.exec("BEGIN IMMEDIATE; DELETE FROM span_sum; DELETE FROM counted; COMMIT");
     return 0;
@@ -261,23 +293,26 @@ export class ReportSumsFile {
   }
 }
 
-/** Months since the year 0 in Greenwich: a ledger knows no time zones, and each site may have its own. */
+/** Months since the year 0, in UTC, because the ledger has no time zone and sites may differ in theirs. */
 const monthOf = (at: number): number => dateOf(at).getUTCFullYear() * 12 + dateOf(at).getUTCMonth();
-const beginningOf = (month: number): number =>
-  momentOf(
+const startOfMonth = (month: number): number =>
+  parseTimestamp(
     `${String(Math.floor(month / 12)).padStart(4, "0")}-${String((month % 12) + 1).padStart(2, "0")}-01T00:00:00Z`,
   );
 const nearestMonth = (at: number): number => {
   const month = monthOf(at);
-  return at - beginningOf(month) <= beginningOf(month + 1) - at ? month : month + 1;
+  return at - startOfMonth(month) <= startOfMonth(month + 1) - at ? month : month + 1;
 };
 
-/** Number of the first quarter: quarters come after all months. */
+/** Span number of the first quarter, chosen so that quarter numbers never collide with month numbers. */
 const firstQuarter = 1_000_000;
 const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
 
-/** Whole quarters, and the months before and after them; each from its first span to the one after its last. */
-function spansBetween(first: number, end: number): (readonly [number, number])[] {
+/**
+ * Splits a range of months into leading months, whole quarters and trailing months, each as a half-open range
+ * of span numbers.
+ */
+function splitIntoSpans(first: number, end: number): (readonly [number, number])[] {
   const begins = Math.ceil(first / 3);
   const ends = Math.floor(end / 3);
   if (begins >= ends) return [[first, end]];

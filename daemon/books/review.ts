@@ -1,13 +1,13 @@
-// Reviews the ledger for rows that an accountant would refuse. The first review reads all payments and lines of tills, a slice at a
-// time; each later one only the rows that came since.
+// Checks the ledger for VAT and till mistakes that an accountant would reject. The first review reads all
+// payments and till lines in slices; later reviews read only new rows.
 import type { BookMistake } from "../domain/book-mistakes.ts";
-import { correctionOf, receiptCorrectionOf, type RowId } from "../domain/ids.ts";
+import { type RowId, receiptCorrectionCommandId, vatCorrectionCommandId } from "../domain/ids.ts";
 import { type AuditRow, isMoneyRow, isPosted, type Row } from "../domain/ledger.ts";
 import { vatRuleSet } from "../domain/vat.ts";
 import type { BooksFile } from "./books.ts";
 import type { Entry } from "./entries.ts";
 import { TillReview } from "./till-review.ts";
-import { isMoneyIn, VatReview } from "./vat-review.ts";
+import { isIncomingPayment, VatReview } from "./vat-review.ts";
 
 export interface NumberedRow {
   readonly seq: number;
@@ -16,28 +16,37 @@ export interface NumberedRow {
 
 export interface ReviewedBooks {
   readonly rows: number;
-  /** Rows after `after` up to and with `last`: at least those of payments, tills, the rule of VAT and corrections. */
+  /**
+   * Returns rows after `after` up to and including `last`: at least the payment, till, VAT-rule and
+   * correction rows.
+   */
   rowsToReview(after: number, last: number): readonly NumberedRow[];
   entry(id: RowId): Entry | undefined;
 }
 
 export interface ReviewParts {
   readonly books: ReviewedBooks;
-  /** Rate of payments at a time, as far as the state remembers. */
+  /** The VAT rate on payments at a given time, if the state still records it. */
   readonly rateAt: (at: number) => number | undefined;
   /** Lets other work run. */
   readonly pause: () => Promise<void>;
 }
 
-/** Rows passed before other work runs: some 10 ms where all of them are payments. */
-const slice = 1_000;
+/** Rows scanned before yielding to other work: about 10 ms if all are payments. */
+const rowsPerSlice = 1_000;
 
-/** Reads the rows of a slice that a review needs. Jobs and charges, which are most, are not parsed. */
-export function rowsToReview(books: BooksFile, after: number, last: number): NumberedRow[] {
+/**
+ * Reads the rows of a slice that the review needs. Jobs and charges, the bulk of the ledger, are not parsed.
+ */
+export function readRowsToReview(books: BooksFile, after: number, last: number): NumberedRow[] {
   const select = `SELECT seq, json FROM row WHERE seq > ? AND seq <= ? AND (kind IN ('top-up', 'adjustment', 'till')
     OR (kind = 'audit' AND (instr(json, ?) OR instr(id, ?) = 1 OR instr(id, ?) = 1))) ORDER BY seq`;
-  const marks = [JSON.stringify(vatRuleSet), correctionOf("" as RowId), receiptCorrectionOf("" as RowId)];
-  const found = books.guard(() => books.database.prepare(select).all(after, last, ...marks));
+  const patterns = [
+    JSON.stringify(vatRuleSet),
+    vatCorrectionCommandId("" as RowId),
+    receiptCorrectionCommandId("" as RowId),
+  ];
+  const found = books.guard(() => books.database.prepare(select).all(after, last, ...patterns));
   return found.map(({ seq, json }) => ({ seq: Number(seq), row: books.row(json) }));
 }
 
@@ -53,15 +62,15 @@ export class BookReview {
     this.#vat = new VatReview((id) => parts.books.entry(id));
   }
 
-  /** Lists the mistakes that are not corrected, oldest first. Throws what the ledger throws. */
+  /** Lists the uncorrected mistakes, oldest first. Ledger errors are passed on. */
   async mistakes(): Promise<readonly BookMistake[]> {
     const last = this.#parts.books.rows;
     while (this.#seq < last)
-      await (this.#running ??= this.#readOn().finally(() => (this.#running = undefined)));
+      await (this.#running ??= this.#readNewRows().finally(() => (this.#running = undefined)));
     return [...this.#vat.mistakes.values(), ...this.#tills.mistakes].sort((a, b) => a.seq - b.seq);
   }
 
-  async #readOn(): Promise<void> {
+  async #readNewRows(): Promise<void> {
     for await (const { last, rows } of this.#slices(this.#seq)) {
       for (const { seq, row } of rows) {
         if (row.kind === "audit" && row.act === vatRuleSet)
@@ -77,7 +86,7 @@ export class BookReview {
     const { books, pause } = this.#parts;
     for (let from = after; from < books.rows; ) {
       if (from > after) await pause();
-      const last = Math.min(from + slice, books.rows);
+      const last = Math.min(from + rowsPerSlice, books.rows);
       yield { last, rows: books.rowsToReview(from, last) };
       from = last;
     }
@@ -92,14 +101,17 @@ export class BookReview {
     if (isPosted(row) && row.till) this.#tills.add(seq, row, row.till);
   }
 
-  /** Retention deletes the words of a rule's row. Its rate is then that of the next payment at another door, or the one that still holds. */
+  /**
+   * Returns the VAT rate that a rule's audit row set. If retention has deleted the row's text, use the rate
+   * of the next payment that records one reliably, or else the rate in the state.
+   */
   async #rateOfRule(seq: number, { subject, detail = "", at }: AuditRow): Promise<number | undefined> {
     if (subject === "print") return undefined;
     if (subject === "payment" && detail !== "") return Math.round(Number.parseFloat(detail) * 10);
     for await (const { rows } of this.#slices(seq))
       for (const { row } of rows) {
         if (row.kind === "audit" && row.act === vatRuleSet) return undefined;
-        if (isMoneyRow(row) && isMoneyIn(row) && (row.vat || row.means !== "online"))
+        if (isMoneyRow(row) && isIncomingPayment(row) && (row.vat || row.means !== "online"))
           return row.vat?.permille;
       }
     return this.#parts.rateAt(at);

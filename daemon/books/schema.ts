@@ -1,12 +1,15 @@
-// Tables of the ledger. A row is stored once as the text that is hashed; its legs are repeated in columns, for sums and statements.
+// The ledger's SQLite schema. Each row is stored once as JSON; its legs are repeated in a table of their own
+// for sums and statements.
 import type { DatabaseSync } from "node:sqlite";
 import { Fault } from "../runtime/faults.ts";
 
-/** "QuoB", so that another program's file is not taken for ours. */
+/** ASCII "QuoB". Marks the SQLite file as a Quoin ledger. */
 const applicationId = 0x51756f42;
 
-/** One entry a step; the number of steps done is the file's user_version. Never change one that was released. */
-const steps: readonly string[] = [
+/**
+ * Schema migrations. The file's user_version is the number applied so far. Never change a released migration.
+ */
+const migrations: readonly string[] = [
   `CREATE TABLE row (
      seq INTEGER PRIMARY KEY,          -- dense from 1
      id TEXT NOT NULL UNIQUE,          -- <act>/<place>: an act, such as a command id, is found for ever
@@ -30,7 +33,8 @@ const steps: readonly string[] = [
      incarnation TEXT NOT NULL,
      revision INTEGER NOT NULL
    );`,
-  // A reservation is settled once and ends one job: earlier rows are found here, not remembered by readers.
+  // Finds a reservation's earlier rows, to check that it is settled only once and ends only one job without
+  // keeping them all in memory.
   "CREATE INDEX row_reservation ON row (reservation, kind) WHERE reservation IS NOT NULL;",
   // Indexes for ended jobs: by number, by user, and those for review.
   `CREATE INDEX row_job_number ON row (json_extract(json, '$.number'), seq) WHERE kind = 'job';
@@ -38,21 +42,28 @@ const steps: readonly string[] = [
    CREATE INDEX row_job_review ON row (seq) WHERE kind = 'job' AND json_extract(json, '$.review') IS NOT NULL;`,
   // Index for the sums of a day.
   "CREATE INDEX row_at ON row (at);",
-  // Index for the pages of each printer: with five hundred, each query would read all jobs.
+  // Index for page counts per printer. Without it, each of up to 500 printers' queries would scan all jobs.
   "CREATE INDEX row_job_printer ON row (json_extract(json, '$.printer'), at) WHERE kind = 'job';",
   // Attempts by user, for their timeline.
   "CREATE INDEX row_attempt_user ON row (json_extract(json, '$.user'), seq) WHERE kind = 'attempt';",
 ];
 
-/** Conditions of partial indexes: SQLite uses one only for a query that repeats its condition. */
-export const isOrderCharge = "kind = 'charge' AND substr(id, 1, 6) = 'order.'";
-/** Charges that the row of their job may not hold. Earlier versions did not mark those of orders. */
-export const mayStandAlone =
+/**
+ * Shared by a partial index and its queries, because SQLite uses such an index only if the query repeats its
+ * condition.
+ */
+export const isOrderChargeSql = "kind = 'charge' AND substr(id, 1, 6) = 'order.'";
+/**
+ * SQL condition for charges that their job's row may not include. Order charges are matched by id because
+ * older versions did not flag them `standalone`.
+ */
+export const mayBeStandaloneChargeSql =
   "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone'))";
 
 /**
- * Facts of jobs for reports, in columns that are summed quickly. Jobs from before feature level 2 are not in it: nothing is known of them. No step of
- * the file's version: until that level is in force, a box may go back to the version before, which knows none of these tables.
+ * Creates the report and alert tables; jobs from before feature level 2 have no report data. This is not a
+ * numbered migration because, until that level is active, a box may roll back to a version that does not know
+ * these tables.
  */
 export function prepareReports(database: DatabaseSync): void {
   database.exec(`CREATE TABLE IF NOT EXISTS job_report (
@@ -77,8 +88,8 @@ export function prepareReports(database: DatabaseSync): void {
    CREATE INDEX IF NOT EXISTS job_report_user ON job_report (user, at);
    CREATE INDEX IF NOT EXISTS job_report_department ON job_report (department, at);
    CREATE INDEX IF NOT EXISTS row_refund ON row (at) WHERE kind = 'refund';
-   CREATE INDEX IF NOT EXISTS row_order_charge ON row (json_extract(json, '$.job')) WHERE ${isOrderCharge};
-   CREATE INDEX IF NOT EXISTS row_standalone_charge ON row (at) WHERE ${mayStandAlone};
+   CREATE INDEX IF NOT EXISTS row_order_charge ON row (json_extract(json, '$.job')) WHERE ${isOrderChargeSql};
+   CREATE INDEX IF NOT EXISTS row_standalone_charge ON row (at) WHERE ${mayBeStandaloneChargeSql};
    CREATE INDEX IF NOT EXISTS row_payment_reference ON row (json_extract(json, '$.provider.reference')) WHERE kind = 'top-up';`);
   database.exec(`CREATE TABLE IF NOT EXISTS alert (
      began INTEGER PRIMARY KEY,        -- row of its beginning
@@ -93,34 +104,37 @@ export function prepareReports(database: DatabaseSync): void {
    );
    CREATE INDEX IF NOT EXISTS alert_until ON alert (until);
    CREATE INDEX IF NOT EXISTS alert_open ON alert (kind, name) WHERE ended IS NULL;`);
-  // Copies and scans came later than the table.
+  // Older files lack the `service` column, which tells copies and scans from prints.
   if (!database.prepare("SELECT 1 FROM pragma_table_info('job_report') WHERE name = 'service'").get())
     database.exec("ALTER TABLE job_report ADD COLUMN service TEXT");
 }
 
-export const insertReport = `INSERT INTO job_report
+export const insertReportSql = `INSERT INTO job_report
   (seq, at, user, printer, department, activity, format, source, mono, color, sheets, two_sided, charged, saved, groups, sizes, service)
   VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
 
-export const beginAlert =
+export const beginAlertSql =
   "INSERT INTO alert (began, kind, name, cause, supply, keywords, since) VALUES (?, ?, ?, ?, ?, ?, ?)";
-export const endAlert =
+export const endAlertSql =
   "UPDATE alert SET ended = ?, until = ? WHERE ended IS NULL AND kind = ? AND name = ? AND cause = ? AND supply IS ?";
 
-/** Makes or brings up to date. Throws Fault data-damaged for a file that is not ours or newer than we are. */
+/**
+ * Creates or migrates the schema. Throws the Fault data-damaged if the file is not a ledger or was written by
+ * a newer version.
+ */
 export function prepareSchema(database: DatabaseSync, file: string, readOnly: boolean): void {
-  const version = pragma(database, "user_version");
-  const application = pragma(database, "application_id");
+  const version = readPragma(database, "user_version");
+  const application = readPragma(database, "application_id");
   if (version === 0 && application === 0 && !readOnly) {
     database.exec(`PRAGMA application_id = ${applicationId}`);
   } else if (application !== applicationId) {
     throw new Fault("data-damaged", `${file} is not a file of books`, { retry: "never" });
   }
-  if (version > steps.length)
+  if (version > migrations.length)
     throw new Fault("data-damaged", `${file} was written by a newer version of Quoin; start that version`, {
       retry: "never",
     });
-  if (readOnly && version < steps.length)
+  if (readOnly && version < migrations.length)
     throw new Fault(
       "data-damaged",
       `${file} was written by an older version; start the box once to bring it up to date`,
@@ -128,11 +142,11 @@ export function prepareSchema(database: DatabaseSync, file: string, readOnly: bo
         retry: "never",
       },
     );
-  for (const [i, step] of steps.entries()) {
+  for (const [i, migration] of migrations.entries()) {
     if (i < version) continue;
-    database.exec(`BEGIN IMMEDIATE; ${step} PRAGMA user_version = ${i + 1}; COMMIT`);
+    database.exec(`BEGIN IMMEDIATE; ${migration} PRAGMA user_version = ${i + 1}; COMMIT`);
   }
 }
 
-const pragma = (database: DatabaseSync, name: string): number =>
+const readPragma = (database: DatabaseSync, name: string): number =>
   Number(Object.values(database.prepare(`PRAGMA ${name}`).get() ?? {})[0]);

@@ -1,19 +1,26 @@
-// Rows as they lie on the disk: the title of a document is sealed there, together with the salts by which guesses could be tried on the hash.
+// Encrypts the document title in rows stored on disk. The salts are encrypted with it, since they would allow
+// guessing the title from its hash.
 import type { TitleSeal } from "../runtime/title-seal.ts";
 import { isSalted, type KeptRow } from "./personal-words.ts";
-import { canonical } from "./rows.ts";
+import { toCanonicalJson } from "./rows.ts";
 
-/** Canonical text for the disk. Rows from before salts stay in clear: their hash covers their text to the byte. */
-export function sealedText(row: KeptRow, seal: TitleSeal): string {
+/**
+ * Serialises a row for the disk with its title encrypted. Unsalted rows stay in plain text because their hash
+ * covers their exact text.
+ */
+export function serializeSealedRow(row: KeptRow, seal: TitleSeal): string {
   if (!isSalted(row) || !("title" in row) || row.title === undefined || row.title === "")
-    return canonical(row);
+    return toCanonicalJson(row);
   const { title, salt, salts, ...rest } = row;
   const sealed = seal.seal(JSON.stringify({ title, salt, salts }));
-  return canonical(sealed === undefined ? row : { ...rest, sealed });
+  return toCanonicalJson(sealed === undefined ? row : { ...rest, sealed });
 }
 
-/** The row of a text from the disk. It keeps `sealed` where that cannot be opened. */
-export function openedRow(json: string, seal: TitleSeal): KeptRow {
+/**
+ * Parses a row from the disk and decrypts its title. If that fails, the row keeps `sealed` and gets an empty
+ * title.
+ */
+export function parseSealedRow(json: string, seal: TitleSeal): KeptRow {
   const row = JSON.parse(json) as KeptRow;
   if (row.sealed === undefined) return row;
   const text = seal.unseal(row.sealed);
@@ -22,6 +29,6 @@ export function openedRow(json: string, seal: TitleSeal): KeptRow {
   return { ...rest, ...(JSON.parse(text) as object) } as KeptRow;
 }
 
-/** The title alone; empty where it cannot be opened. */
-export const titleIn = (sealed: string, seal: TitleSeal): string =>
+/** Decrypts only the title; returns "" if it cannot be decrypted. */
+export const unsealRowTitle = (sealed: string, seal: TitleSeal): string =>
   (JSON.parse(seal.unseal(sealed) ?? '{"title":""}') as { title: string }).title;

@@ -1,18 +1,18 @@
-// Checks the lines of tills as the program of the archive does (`verify-archive.py`): no line is missing, no receipt is missing or stands
-// twice, and each closing has the sums of its lines.
+// Runs the same checks on till lines as the archive's `verify-archive.py`: no missing line, no missing or
+// duplicate receipt, and closings that match the sums of their lines.
 import type { BookMistake } from "../domain/book-mistakes.ts";
 import type { RowId, TillName } from "../domain/ids.ts";
 import type { MoneyRow, TillRow } from "../domain/ledger.ts";
 import {
-  added,
+  addAmounts,
+  addToTotals,
   type ClosingSpan,
   closingSpans,
-  counted,
   noAmounts,
   noTotals,
-  receiptCount,
+  parseReceiptSequence,
   receiptPrefix,
-  sumOf,
+  sumAmounts,
   type TillLine,
   type TillTotals,
 } from "../domain/till.ts";
@@ -22,11 +22,14 @@ interface TillProgress {
   readonly sums: Partial<Record<ClosingSpan, TillTotals>>;
 }
 
-/** Numbers of a series that have no line. */
+/** A range of receipt numbers that is missing from a series. */
 interface Gap {
   readonly from: number;
   readonly to: number;
-  /** The receipt after the gap; absent where that receipt records the gap itself. */
+  /**
+   * The mistake to report, on the receipt after the gap. Undefined if that receipt itself records the skipped
+   * numbers.
+   */
   readonly mistake: BookMistake | undefined;
 }
 
@@ -41,15 +44,15 @@ type RowPosition = Pick<BookMistake, "row" | "seq" | "at" | "till">;
 export class TillReview {
   readonly #tills = new Map<TillName, TillProgress>();
   readonly #series = new Map<string, Series>();
-  readonly #found: BookMistake[] = [];
+  readonly #mistakes: BookMistake[] = [];
   readonly #corrected = new Set<RowId>();
 
-  /** Mistakes that no entry explains. */
+  /** Mistakes that no correcting entry has explained yet. */
   get mistakes(): readonly BookMistake[] {
     const gaps = [...this.#series.values()].flatMap((series) =>
       series.gaps.flatMap(({ mistake }) => mistake ?? []),
     );
-    return [...this.#found, ...new Set(gaps)].filter(
+    return [...this.#mistakes, ...new Set(gaps)].filter(
       ({ row, receipt }) => receipt === undefined || !this.#corrected.has(row),
     );
   }
@@ -58,38 +61,42 @@ export class TillReview {
     this.#corrected.add(row);
   }
 
-  /** Takes the rows in the order of the ledger. */
+  /** Checks the next till row. Rows must be added in ledger order. */
   add(seq: number, { id, at }: MoneyRow | TillRow, line: TillLine): void {
-    const place: RowPosition = { row: id, seq, at, till: line.name };
+    const position: RowPosition = { row: id, seq, at, till: line.name };
     const till = this.#tills.get(line.name) ?? { line: line.line - 1, sums: {} };
     this.#tills.set(line.name, till);
-    if (line.line !== till.line + 1) this.#found.push({ ...place, kind: "line-missing" });
+    if (line.line !== till.line + 1) this.#mistakes.push({ ...position, kind: "line-missing" });
     till.line = line.line;
     if (line.receipt !== undefined) {
-      this.#addReceipt(place, line.receipt, line.skipped ?? 0);
-      const amount = sumOf(added(noAmounts, line.forms ?? {}));
-      for (const span of closingSpans) till.sums[span] = counted(till.sums[span] ?? noTotals, amount);
+      this.#addReceipt(position, line.receipt, line.skipped ?? 0);
+      const amount = sumAmounts(addAmounts(noAmounts, line.forms ?? {}));
+      for (const span of closingSpans) till.sums[span] = addToTotals(till.sums[span] ?? noTotals, amount);
     }
     if (!line.closing) return;
     const { span, receipts, taken, back } = line.closing;
     const sums = till.sums[span] ?? noTotals;
     if (receipts !== sums.receipts || taken !== sums.taken || back !== sums.back)
-      this.#found.push({ ...place, kind: "closing-wrong" });
+      this.#mistakes.push({ ...position, kind: "closing-wrong" });
     till.sums[span] = noTotals;
   }
 
-  #addReceipt(place: RowPosition, receipt: string, skipped: number): void {
-    const n = receiptCount(receipt);
+  #addReceipt(position: RowPosition, receipt: string, skipped: number): void {
+    const n = parseReceiptSequence(receipt);
     const series = this.#series.get(receiptPrefix(receipt)) ?? { first: n, last: n - 1, gaps: [] };
     this.#series.set(receiptPrefix(receipt), series);
     const gap = series.gaps.find(({ from, to }) => from <= n && n <= to);
     if (n > series.last) {
       const mistake: BookMistake | undefined =
-        n - series.last - 1 > skipped ? { ...place, kind: "receipt-missing", receipt } : undefined;
+        n - series.last - 1 > skipped ? { ...position, kind: "receipt-missing", receipt } : undefined;
       if (n > series.last + 1) series.gaps.push({ from: series.last + 1, to: n - 1, mistake });
       series.last = n;
     } else if (gap) {
-      const mistake: BookMistake | undefined = gap.mistake && { ...place, kind: "receipt-missing", receipt };
+      const mistake: BookMistake | undefined = gap.mistake && {
+        ...position,
+        kind: "receipt-missing",
+        receipt,
+      };
       const rest = [
         { from: gap.from, to: n - 1, mistake },
         { ...gap, from: n + 1 },
@@ -99,6 +106,6 @@ export class TillReview {
         ...rest.filter(({ from, to }) => from <= to),
       ];
     } else if (n < series.first) series.first = n;
-    else this.#found.push({ ...place, kind: "receipt-doubled", receipt });
+    else this.#mistakes.push({ ...position, kind: "receipt-doubled", receipt });
   }
 }

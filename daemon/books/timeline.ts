@@ -1,16 +1,17 @@
-// Queries the rows about one user, newest first: ends of jobs, refusals and stops, and payments, refunds and corrections.
+// Queries a user's timeline from the ledger, newest first: ended jobs, refused or stopped attempts, payments,
+// refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "../domain/ids.ts";
 import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
 
 export interface TimelineQuery {
   readonly user: UserId;
-  /** ms since 1970; from it on, and before `to`. */
+  /** Start of the period in ms since 1970, inclusive; `to` is exclusive. */
   readonly from?: number;
   readonly to?: number;
   readonly state?: TimelineState;
   readonly printer?: PrinterName;
-  /** Only what is older than this row. */
+  /** Only rows with a lower `seq` than this. */
   readonly before?: number;
   readonly limit: number;
 }
@@ -20,33 +21,33 @@ export interface TimelineRow {
   readonly row: JobRow | AttemptRow | MoneyRow;
 }
 
-const field = (name: string): string => `json_extract(json, '$.${name}')`;
+const buildFieldSql = (name: string): string => `json_extract(json, '$.${name}')`;
 
-/** SQL condition of each end of a job. */
-export const endedAs: Readonly<Record<JobEnd, string>> = {
-  printed: `${field("ended")} = 'completed'`,
-  "partly-printed": `${field("ended")} <> 'completed' AND ${field("impressions")} > 0`,
-  "not-printed": `${field("ended")} = 'aborted' AND ${field("impressions")} = 0`,
-  deleted: `${field("ended")} = 'canceled' AND ${field("impressions")} = 0 AND ${field("reason")} IS NOT 'retention'`,
-  expired: `${field("ended")} = 'canceled' AND ${field("reason")} IS 'retention'`,
+/** SQL condition for each way in which a job can end. */
+export const jobEndConditions: Readonly<Record<JobEnd, string>> = {
+  printed: `${buildFieldSql("ended")} = 'completed'`,
+  "partly-printed": `${buildFieldSql("ended")} <> 'completed' AND ${buildFieldSql("impressions")} > 0`,
+  "not-printed": `${buildFieldSql("ended")} = 'aborted' AND ${buildFieldSql("impressions")} = 0`,
+  deleted: `${buildFieldSql("ended")} = 'canceled' AND ${buildFieldSql("impressions")} = 0 AND ${buildFieldSql("reason")} IS NOT 'retention'`,
+  expired: `${buildFieldSql("ended")} = 'canceled' AND ${buildFieldSql("reason")} IS 'retention'`,
 };
 
-const attemptedAs: Partial<Record<TimelineState, string>> = {
-  refused: `${field("refusal")} IS NOT NULL`,
-  stopped: `${field("refusal")} IS NULL`,
+const attemptConditions: Partial<Record<TimelineState, string>> = {
+  refused: `${buildFieldSql("refusal")} IS NOT NULL`,
+  stopped: `${buildFieldSql("refusal")} IS NULL`,
 };
 
-const movedAs: Partial<Record<TimelineState, string>> = {
+const moneyKindConditions: Partial<Record<TimelineState, string>> = {
   "top-up": "= 'top-up'",
   refund: "= 'refund'",
   adjustment: "= 'adjustment'",
 };
-const byHand = "IN ('top-up', 'refund', 'adjustment')";
+const allMoneyKindsSql = "IN ('top-up', 'refund', 'adjustment')";
 
-const isEnd = (state: TimelineState): state is JobEnd => state in endedAs;
+const isEnd = (state: TimelineState): state is JobEnd => state in jobEndConditions;
 
 /** Reads each kind of row by its own index and merges them. */
-export function timeline(books: BooksFile, asked: TimelineQuery): TimelineRow[] {
+export function readTimeline(books: BooksFile, query: TimelineQuery): TimelineRow[] {
   const {
     user,
     from = 0,
@@ -55,31 +56,32 @@ export function timeline(books: BooksFile, asked: TimelineQuery): TimelineRow[] 
     state,
     printer,
     limit,
-  } = asked;
+  } = query;
   const found: TimelineRow[] = [];
-  const look = (sql: string, ...values: (string | number)[]): void => {
+  const collectRows = (sql: string, ...values: (string | number)[]): void => {
     const rows = books.guard(() =>
       books.database.prepare(`${sql} ORDER BY seq DESC LIMIT ?`).all(...values, limit),
     );
     for (const { seq, json } of rows)
       found.push({ seq: Number(seq), row: books.row(json) as TimelineRow["row"] });
   };
-  const ofUser = (kind: string, condition = "true"): void =>
-    look(
-      `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${field("user")} = ? AND seq < ? AND +at >= ? AND +at < ?
-         AND ${condition} ${printer === undefined ? "" : `AND +${field("printer")} = ?`}`,
+  const collectUserRows = (kind: string, condition = "true"): void =>
+    collectRows(
+      `SELECT seq, json FROM row WHERE kind = '${kind}' AND ${buildFieldSql("user")} = ? AND seq < ? AND +at >= ? AND +at < ?
+         AND ${condition} ${printer === undefined ? "" : `AND +${buildFieldSql("printer")} = ?`}`,
       user,
       before,
       from,
       to,
       ...(printer === undefined ? [] : [printer]),
     );
-  if (state === undefined || isEnd(state)) ofUser("job", state && endedAs[state]);
-  if (state === undefined || attemptedAs[state]) ofUser("attempt", state && attemptedAs[state]);
-  if (printer === undefined && (state === undefined || movedAs[state]))
-    look(
+  if (state === undefined || isEnd(state)) collectUserRows("job", state && jobEndConditions[state]);
+  if (state === undefined || attemptConditions[state])
+    collectUserRows("attempt", state && attemptConditions[state]);
+  if (printer === undefined && (state === undefined || moneyKindConditions[state]))
+    collectRows(
       `SELECT DISTINCT leg.seq AS seq, json FROM leg JOIN row ON row.seq = leg.seq
-       WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND kind ${(state && movedAs[state]) ?? byHand}`,
+       WHERE account = ? AND currency = 'money' AND leg.seq < ? AND at >= ? AND at < ? AND kind ${(state && moneyKindConditions[state]) ?? allMoneyKindsSql}`,
       userAccount(user),
       before,
       from,

@@ -1,22 +1,29 @@
-// Finds payments, and money that went back, whose rows bear other VAT than the rule of their day demands.
+// Finds payments, reversals and pay-outs whose recorded VAT differs from what the VAT rule at the time
+// required.
 import type { BookMistake } from "../domain/book-mistakes.ts";
 import { defined } from "../domain/defined.ts";
-import { creditOf, type RowId, rowId, type UserId } from "../domain/ids.ts";
+import { paymentCreditCommandId, type RowId, rowId, type UserId } from "../domain/ids.ts";
 import type { MoneyRow } from "../domain/ledger.ts";
 import { type Money, money, zero } from "../domain/money.ts";
-import { addPart, type CreditPart, removePart, sliceParts, vatOfPayOut } from "../domain/taxed-credit.ts";
+import {
+  addCreditPart,
+  type CreditPart,
+  removeCreditPart,
+  sliceCreditParts,
+  vatOfPayOut,
+} from "../domain/taxed-credit.ts";
 import { listVat, type Vat, vatBetween, vatIn } from "../domain/vat.ts";
 import type { Entry } from "./entries.ts";
 
-/** Rate of payments from a row of the ledger on. */
+/** The VAT rate on payments from ledger row `seq` onwards. */
 interface RatePeriod {
   readonly seq: number;
-  /** Absent: VAT was due with prints. */
+  /** Undefined if VAT was charged on prints instead of payments. */
   readonly permille: number | undefined;
 }
 
-/** Says whether a row is money that came in, and no correction of an earlier one. */
-export const isMoneyIn = (row: MoneyRow): boolean =>
+/** Whether a row is an incoming payment, as opposed to a correction or reversal of one. */
+export const isIncomingPayment = (row: MoneyRow): boolean =>
   row.kind === "top-up" && row.corrects === undefined && row.means !== "reversal";
 
 export class VatReview {
@@ -25,7 +32,7 @@ export class VatReview {
   readonly #entry: (id: RowId) => Entry | undefined;
   readonly #periods: RatePeriod[] = [];
   readonly #credits = new Map<UserId, readonly CreditPart[]>();
-  /** Sum that has gone back of each payment. */
+  /** Amount reversed so far, by payment. */
   readonly #reversed = new Map<RowId, number>();
 
   constructor(entry: (id: RowId) => Entry | undefined) {
@@ -36,12 +43,12 @@ export class VatReview {
     this.#periods.push({ seq, permille });
   }
 
-  /** Takes the rows in the order of the ledger. */
+  /** Checks the next money row. Rows must be added in ledger order. */
   add({ seq, row }: Entry): void {
     if (this.#periods.length === 0) return;
     const amount = money(row.legs.find(({ n }) => n !== undefined)?.amount ?? 0);
-    const due = this.#dueOf({ seq, row }, amount);
-    const vat = due && difference(due, listVat(row));
+    const due = this.#computeDueVat({ seq, row }, amount);
+    const vat = due && subtractVat(due, listVat(row));
     if (vat?.length)
       this.mistakes.set(row.id, {
         kind: row.vat ? "vat-rate" : "vat-missing",
@@ -53,27 +60,29 @@ export class VatReview {
       });
   }
 
-  /** undefined: the row is right as it is. */
-  #dueOf(entry: Entry, amount: Money): readonly Vat[] | undefined {
+  /** Returns the VAT that the row should have recorded, or undefined if the row is correct. */
+  #computeDueVat(entry: Entry, amount: Money): readonly Vat[] | undefined {
     const { seq, row } = entry;
     const parts = this.#credits.get(row.user) ?? [];
-    if (isMoneyIn(row)) {
+    if (isIncomingPayment(row)) {
       const permille = this.#rateOf(entry);
-      this.#credits.set(row.user, addPart(parts, { amount, ...defined({ permille }) }));
+      this.#credits.set(row.user, addCreditPart(parts, { amount, ...defined({ permille }) }));
       return permille && !row.vat ? [vatIn(amount, permille)] : undefined;
     }
     const payment =
-      row.means === "reversal" && row.payment ? rowId(creditOf(row.payment), 0) : row.till && row.corrects;
-    if (payment) return this.#dueOfReversal(row, payment, amount);
+      row.means === "reversal" && row.payment
+        ? rowId(paymentCreditCommandId(row.payment), 0)
+        : row.till && row.corrects;
+    if (payment) return this.#computeReversalVat(row, payment, amount);
     if (amount >= 0 || (row.means !== "pay-out" && row.till === undefined && row.voucher === undefined))
       return undefined;
-    const taken = sliceParts(parts, 0, -amount, undefined);
-    this.#credits.set(row.user, taken.reduce(removePart, parts));
+    const taken = sliceCreditParts(parts, 0, -amount, undefined);
+    this.#credits.set(row.user, taken.reduce(removeCreditPart, parts));
     const lacksVat = row.means === "pay-out" && !row.vat && !row.untaxed && this.#rateAt(seq) !== undefined;
     return lacksVat ? vatOfPayOut(taken) : undefined;
   }
 
-  #dueOfReversal(row: MoneyRow, payment: RowId, amount: Money): readonly Vat[] | undefined {
+  #computeReversalVat(row: MoneyRow, payment: RowId, amount: Money): readonly Vat[] | undefined {
     const paid = this.#entry(payment);
     if (!paid) return undefined;
     const permille = this.#rateOf(paid);
@@ -81,12 +90,14 @@ export class VatReview {
     this.#reversed.set(payment, before - amount);
     const parts = this.#credits.get(row.user) ?? [];
     const part = { amount: money(Math.abs(amount)), ...defined({ permille }) };
-    this.#credits.set(row.user, amount < 0 ? removePart(parts, part) : addPart(parts, part));
+    this.#credits.set(row.user, amount < 0 ? removeCreditPart(parts, part) : addCreditPart(parts, part));
     if ((row.vat?.permille ?? 0) === (permille ?? 0)) return undefined;
     return permille ? [vatBetween(money(before - amount), money(before), permille)] : [];
   }
 
-  /** Only payments on the web were written without their VAT: every other row names its own rate. */
+  /**
+   * Only online payments were ever written without their VAT, so only they fall back to the period's rate.
+   */
   #rateOf({ seq, row }: Entry): number | undefined {
     return row.vat?.permille ?? (row.means === "online" ? this.#rateAt(seq) : undefined);
   }
@@ -96,8 +107,8 @@ export class VatReview {
   }
 }
 
-/** Returns what has to be added to the written VAT, by rate. */
-function difference(due: readonly Vat[], written: readonly Vat[]): Vat[] {
+/** Returns the VAT to add to the recorded VAT to reach what is due, by rate. */
+function subtractVat(due: readonly Vat[], written: readonly Vat[]): Vat[] {
   const opposite = written.map(({ permille, net, amount }) => ({
     permille,
     net: money(0 - net),

@@ -1,11 +1,11 @@
-// Verifies the ledger against the accounts, regularly and on request, and remembers the result for administrators. One verification at a
-// time: a request during one joins it.
+// Verifies the ledger against the accounts, on a schedule and on request, and keeps the last result for
+// administrators. Concurrent requests share one run.
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
-import { type ComparedAccounting, type VerifiableBooks, verifyBeside } from "./agreement.ts";
+import { type ComparedAccounting, type VerifiableBooks, verifyLedgerAgainstAccounts } from "./agreement.ts";
 import type { Verification } from "./verify.ts";
 
-/** Result and its time. */
+/** A verification result and when it was reached. */
 export type Verdict = { readonly at: number } & Verification;
 
 export interface Progress {
@@ -26,17 +26,17 @@ export class Verifier {
     this.#clock = clock;
   }
 
-  /** undefined: none has ended yet. */
+  /** The last result; undefined until a verification has finished. */
   get last(): Verdict | undefined {
     return this.#last;
   }
 
-  /** Progress of the current verification, in rows; undefined: none runs. */
+  /** Progress of the current verification in rows, or undefined if none is running. */
   get running(): Progress | undefined {
     return this.#running && { rows: this.#running.rows, of: this.#running.of };
   }
 
-  /** Lets others work in between. One at a time: who asks while one is under way hears what comes out of that. */
+  /** Verifies in slices so that other work can run. A call during a run returns that run's result. */
   run(): Promise<Verification> {
     this.#running ??= {
       rows: 0,
@@ -46,15 +46,15 @@ export class Verifier {
     return this.#running.done;
   }
 
-  /** Books that cannot be read are a verdict too. */
+  /** An unreadable ledger is reported as a failed verification instead of an exception. */
   async #verify(): Promise<Verification> {
-    const breathe = (rows: number): Promise<void> => {
+    const pause = (rows: number): Promise<void> => {
       if (this.#running) this.#running.rows = rows;
       return this.#clock.sleep(0);
     };
-    // The first slice has somewhere to write how far it is.
+    // Let `run` assign `#running` first, so that the first slice can record its progress.
     await Promise.resolve();
-    const verdict = await verifyBeside(this.#books, this.#accounting, breathe).catch(
+    const verdict = await verifyLedgerAgainstAccounts(this.#books, this.#accounting, pause).catch(
       (error: unknown): Verification => {
         if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
         throw error;

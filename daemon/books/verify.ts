@@ -1,24 +1,25 @@
-// Verifies the ledger: nothing changed, nothing missing, every row balanced, every account adding up. The first break is named.
+// Verifies the ledger: no row changed or missing, every row balanced, every account adding up. Reports the
+// first problem found.
 import type { StatementSync } from "node:sqlite";
 import type { AccountId } from "../domain/ids.ts";
 import {
   type Currency,
+  findUnbalancedCurrency,
   isPosted,
   type MoneyRow,
-  type TillRow,
   type Row,
-  unbalanced,
+  type TillRow,
 } from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
-import { type AccountSum, storedRows } from "./queries.ts";
-import { hasForgedWords, isSalted, type KeptRow } from "./personal-words.ts";
-import { canonical, chained, noHash, type StoredRow } from "./rows.ts";
+import { hasReservedFields, isSalted, type KeptRow } from "./personal-words.ts";
+import { type AccountSum, iterateStoredRows } from "./queries.ts";
+import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./rows.ts";
 
 export type Verification =
   | { readonly ok: true; readonly rows: number }
   | { readonly ok: false; readonly sentence: string };
 
-/** Result of a verification: kept for each account only, however many rows there are. */
+/** Result of a verification. Its size depends on the number of accounts, not of rows. */
 export interface VerifiedBooks {
   readonly verdict: Verification;
   /** Counters and balances of the users' accounts after the last row. */
@@ -31,44 +32,47 @@ export interface AccountPosition {
   readonly balance: number;
 }
 
-/** Rows checked before others get their turn: about 10 ms. */
-const slice = 1_000;
-/** Legs added up in SQL before others get their turn: about 5 ms. */
-const sumSlice = 20_000;
-/** Finding the next account costs as much as adding up so many legs. */
-const legsOfALook = 20;
+/** Rows checked before yielding to other work: about 10 ms. */
+const rowsPerSlice = 1_000;
+/** Legs summed in SQL before yielding to other work: about 5 ms. */
+const legsPerSlice = 20_000;
+/** Seeking the next account takes about as long as summing this many legs. */
+const seekCostInLegs = 20;
 
-/** Waited for between slices. */
+/** Awaited between slices so that other work can run. Receives the number of rows verified so far. */
 export type PauseBetweenSlices = (rows: number) => Promise<void>;
 
 /** Verifies the whole ledger in one go, without letting other work run. */
-export function verify(books: BooksFile): Verification {
-  const work = verifying(books, new Check());
+export function verifyLedger(books: BooksFile): Verification {
+  const work = runVerification(books, new BalanceCheck());
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
   }
 }
 
-/** The same, letting others work in between; `breathe` is told how many rows were read again. */
-export async function verifyGently(books: BooksFile, breathe: PauseBetweenSlices): Promise<VerifiedBooks> {
-  const check = new Check();
-  const work = verifying(books, check);
+/** Verifies the whole ledger in slices, awaiting `pause` with the number of rows checked after each slice. */
+export async function verifyLedgerInSlices(
+  books: BooksFile,
+  pause: PauseBetweenSlices,
+): Promise<VerifiedBooks> {
+  const check = new BalanceCheck();
+  const work = runVerification(books, check);
   for (;;) {
     const { done, value } = work.next();
     if (done) return { verdict: value, ends: check.customers };
-    await breathe(value);
+    await pause(value);
   }
 }
 
-class Check {
+class BalanceCheck {
   readonly customers = new Map<AccountId, AccountPosition>();
   readonly sums = new Map<string, { sum: number; legs: number }>();
 
-  /** Fault of this row after all before it, or undefined. */
+  /** Checks the next row against the running sums. Returns the problem, or undefined if there is none. */
   row(row: Row): string | undefined {
     if (!isPosted(row)) return undefined;
-    const currency = unbalanced(row.legs);
+    const currency = findUnbalancedCurrency(row.legs);
     return currency === undefined ? this.#legs(row) : `its legs in ${currency} do not sum to zero`;
   }
 
@@ -91,37 +95,42 @@ class Check {
   }
 }
 
-function* verifying(books: BooksFile, check: Check): Generator<number, Verification> {
-  const indexes = new Indexes(books);
-  let hash = noHash;
+function* runVerification(books: BooksFile, check: BalanceCheck): Generator<number, Verification> {
+  const indexes = new IndexCheck(books);
+  let hash = initialChainHash;
   let hasSalts = false;
   let seq = 0;
-  for (const stored of storedRows(books)) {
-    const wrong = (what: string): Verification => ({
+  for (const stored of iterateStoredRows(books)) {
+    const reportProblem = (description: string): Verification => ({
       ok: false,
-      sentence: `Row ${stored.seq} (${stored.id}): ${what}.`,
+      sentence: `Row ${stored.seq} (${stored.id}): ${description}.`,
     });
     if (stored.seq !== seq + 1)
       return {
         ok: false,
         sentence: `Row ${seq + 1} is missing; after row ${seq} comes row ${stored.seq} (${stored.id}).`,
       };
-    const row = linkedRow(books, hash, stored);
-    if (row === "sealed") return wrong("its title is sealed with a key that is not in secrets/pepper.key");
-    if (row === undefined) return wrong("it does not match its hash, so it or a row before it was changed");
-    if (hasSalts && !isSalted(row)) return wrong("it has no salt, and rows before it have one");
+    const row = parseChainedRow(books, hash, stored);
+    if (row === "sealed")
+      return reportProblem("its title is sealed with a key that is not in secrets/pepper.key");
+    if (row === undefined)
+      return reportProblem("it does not match its hash, so it or a row before it was changed");
+    if (hasSalts && !isSalted(row)) return reportProblem("it has no salt, and rows before it have one");
     hasSalts = isSalted(row);
     hash = stored.hash;
     const problem = indexes.row(stored, row) ?? check.row(row);
-    if (problem !== undefined) return wrong(problem);
+    if (problem !== undefined) return reportProblem(problem);
     seq = stored.seq;
-    if (seq % slice === 0) yield seq;
+    if (seq % rowsPerSlice === 0) yield seq;
   }
-  return yield* sumsAgree(books, check, seq);
+  return yield* verifyLegSums(books, check, seq);
 }
 
-/** The row, where its hash is that of its text after the row before. */
-function linkedRow(
+/**
+ * Parses a row and checks its chain hash. Returns undefined on a mismatch, and "sealed" if its title cannot
+ * be decrypted.
+ */
+function parseChainedRow(
   books: BooksFile,
   before: Uint8Array,
   { hash, json }: StoredRow,
@@ -129,9 +138,10 @@ function linkedRow(
   try {
     const row = books.row(json);
     if (row.sealed !== undefined) return "sealed";
-    // SQLite and JavaScript read a text with the same key twice differently: only the canonical text is the row.
-    if (hasForgedWords(row) || (isSalted(row) && canonical(JSON.parse(json)) !== json)) return undefined;
-    return Buffer.from(chained(before, row, json)).equals(hash) ? row : undefined;
+    // Accept only canonical JSON, because SQLite and JavaScript read a duplicate key differently.
+    if (hasReservedFields(row) || (isSalted(row) && toCanonicalJson(JSON.parse(json)) !== json))
+      return undefined;
+    return Buffer.from(computeChainHash(before, row, json)).equals(hash) ? row : undefined;
   } catch {
     return undefined;
   }
@@ -139,8 +149,11 @@ function linkedRow(
 
 const indexDamaged = "so an index of the file is damaged";
 
-/** Verifies the indexes: an act that the index by id misses would be done twice, and a reservation settled twice. */
-class Indexes {
+/**
+ * Verifies the indexes. A row missing from them would let a command run twice, or a reservation be settled
+ * twice.
+ */
+class IndexCheck {
   readonly #books: BooksFile;
   readonly #byId: StatementSync;
   readonly #first: StatementSync;
@@ -163,17 +176,21 @@ class Indexes {
     const first = Number(this.#books.guard(() => this.#first.get(reservation, row.kind))?.seq ?? 0);
     if (first === seq) return undefined;
     if (first === 0 || first > seq) return `it cannot be found by its reservation, ${indexDamaged}`;
-    const again =
+    const duplicate =
       row.kind === "charge"
         ? "settles a reservation that was settled before"
         : "ends a release that had ended before";
-    return `it ${again} (${reservation})`;
+    return `it ${duplicate} (${reservation})`;
   }
 }
 
-/** Statements and reports add up the legs' own table: it must say what the rows say, up to the last that was looked at. */
-function* sumsAgree(books: BooksFile, check: Check, last: number): Generator<number, Verification> {
-  for (const sum of legSums(books, last)) {
+/** Checks that the `leg` table, which statements and reports sum, matches the rows up to row `last`. */
+function* verifyLegSums(
+  books: BooksFile,
+  check: BalanceCheck,
+  last: number,
+): Generator<number, Verification> {
+  for (const sum of iterateLegSums(books, last)) {
     if (sum === undefined) {
       yield last;
       continue;
@@ -197,10 +214,14 @@ function* sumsAgree(books: BooksFile, check: Check, last: number): Generator<num
   return { ok: true, rows: last };
 }
 
-/** The sum of each account up to row `last`; undefined: time for others. No statement adds up more than a slice of an account. */
-function* legSums(books: BooksFile, last: number): Generator<AccountSum | undefined> {
+/**
+ * Yields each account's sum up to row `last`, and undefined wherever the caller should pause. No SQL
+ * statement sums more than one slice.
+ */
+function* iterateLegSums(books: BooksFile, last: number): Generator<AccountSum | undefined> {
   const prepare = (sql: string): StatementSync => books.guard(() => books.database.prepare(sql));
-  // Two seeks: asked as one pair, SQLite walks over every leg of the account before.
+  // Use two seeks: with a single (account, currency) comparison, SQLite would scan every leg of the previous
+  // account.
   const nextCurrency = prepare(
     "SELECT account, currency FROM leg WHERE account = ? AND currency > ? ORDER BY currency LIMIT 1",
   );
@@ -208,7 +229,7 @@ function* legSums(books: BooksFile, last: number): Generator<AccountSum | undefi
     "SELECT account, currency FROM leg WHERE account > ? ORDER BY account, currency LIMIT 1",
   );
   const part = "FROM leg WHERE account = ? AND currency = ? AND seq > ? AND seq <= ?";
-  const end = prepare(`SELECT max(seq) AS seq FROM (SELECT seq ${part} ORDER BY seq LIMIT ${sumSlice})`);
+  const end = prepare(`SELECT max(seq) AS seq FROM (SELECT seq ${part} ORDER BY seq LIMIT ${legsPerSlice})`);
   const add = prepare(`SELECT sum(amount) AS amount, count(*) AS legs ${part}`);
   let work = 0;
   for (let account = "", currency = ""; ; ) {
@@ -224,9 +245,9 @@ function* legSums(books: BooksFile, last: number): Generator<AccountSum | undefi
       const sum = books.guard(() => add.get(account, currency, from, to));
       balance += Number(sum?.amount);
       legs += Number(sum?.legs);
-      work += Number(sum?.legs) + legsOfALook;
+      work += Number(sum?.legs) + seekCostInLegs;
       from = to;
-      if (work >= sumSlice) {
+      if (work >= legsPerSlice) {
         work = 0;
         yield undefined;
       }

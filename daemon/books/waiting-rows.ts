@@ -1,34 +1,36 @@
-// Orders rows that still wait for the ledger when their store is copied: revisions begin anew there, and with them goes the order of the rows. Pure.
+// Restores the order of outbox rows when a store is copied. The copy starts new revisions, so the order by
+// revision is lost.
 import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
 import type { OutboxRow } from "../state/keys.ts";
 
 /**
- * Orders rows by time, but each account's rows by their counter: a journal's rows are booked later than they say. All that wait must be
- * given.
+ * Sorts rows by time, but keeps each account's rows in counter order, because rows from an offline journal
+ * are booked later than their timestamp. Pass all the outbox rows.
  */
-export function inAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
+export function sortInAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
   const byTime = waiting.toSorted((a, b) => a.at - b.at || a.index - b.index);
   const accounts = new Map<AccountId, OutboxRow[]>();
   for (const row of byTime)
-    for (const { account } of countedLegs(row))
+    for (const { account } of listNumberedLegs(row))
       accounts.set(account, [...(accounts.get(account) ?? []), row]);
-  for (const [account, rows] of accounts) rows.sort((a, b) => countOf(a, account) - countOf(b, account));
+  for (const [account, rows] of accounts)
+    rows.sort((a, b) => getAccountCounter(a, account) - getAccountCounter(b, account));
   const ordered = new Set<OutboxRow>();
   const add = (row: OutboxRow): void => {
     if (ordered.has(row)) return;
-    const own = countedLegs(row).map(({ account }) => accounts.get(account) ?? []);
-    for (const rows of own)
+    const accountQueues = listNumberedLegs(row).map(({ account }) => accounts.get(account) ?? []);
+    for (const rows of accountQueues)
       for (let [first] = rows; first !== undefined && first !== row; [first] = rows) add(first);
-    for (const rows of own) rows.shift();
+    for (const rows of accountQueues) rows.shift();
     ordered.add(row);
   };
   for (const row of byTime) add(row);
   return Array.from(ordered, ({ index: _index, ...row }) => row as Row);
 }
 
-const countedLegs = (row: Row): readonly { readonly account: AccountId; readonly n?: number }[] =>
+const listNumberedLegs = (row: Row): readonly { readonly account: AccountId; readonly n?: number }[] =>
   isMoneyRow(row) ? row.legs.filter(({ n }) => n !== undefined) : [];
 
-const countOf = (row: Row, account: AccountId): number =>
-  countedLegs(row).find((leg) => leg.account === account)?.n ?? 0;
+const getAccountCounter = (row: Row, account: AccountId): number =>
+  listNumberedLegs(row).find((leg) => leg.account === account)?.n ?? 0;

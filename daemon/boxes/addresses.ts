@@ -2,16 +2,19 @@
 import { networkInterfaces } from "node:os";
 import type { Config } from "../../config/index.ts";
 
-/** The host alone: as the settings say, or the machine's first address that others can reach. */
-export function ownAddress(config: Pick<Config, "cluster">): string {
-  const named = config.cluster.address?.replace(/:\d+$/, "");
-  if (named !== undefined) return named;
+/** Returns this box's host without a port: the configured one, or else the first external IPv4 address. */
+export function findOwnHost(config: Pick<Config, "cluster">): string {
+  const configuredHost = config.cluster.address?.replace(/:\d+$/, "");
+  if (configuredHost !== undefined) return configuredHost;
   const addresses = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
   return addresses.find(({ internal, family }) => !internal && family === "IPv4")?.address ?? "127.0.0.1";
 }
 
-/** The `host:port` at which other boxes call this one. `listens`: the port it listens on, used where the settings name no other. */
-export function addressOf(config: Pick<Config, "cluster">, listens: number): string {
-  const port = /:(\d+)$/.exec(config.cluster.address ?? "")?.[1] ?? listens;
-  return `${ownAddress(config)}:${port}`;
+/**
+ * Returns the `host:port` at which other boxes call this one. The configured port takes precedence over
+ * `listeningPort`.
+ */
+export function findOwnPeerAddress(config: Pick<Config, "cluster">, listeningPort: number): string {
+  const port = /:(\d+)$/.exec(config.cluster.address ?? "")?.[1] ?? listeningPort;
+  return `${findOwnHost(config)}:${port}`;
 }

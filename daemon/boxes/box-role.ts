@@ -1,11 +1,12 @@
-// Role of this box, on its own disk: read before anything else, because it says where the true state is. Absent: it works alone.
+// Stores this box's cluster role on its disk. The role is read first at start-up because it says where the
+// state lives; a box without one is standalone.
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Actor } from "../domain/ledger.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 
-/** Another box as last known: asked until this box's own copy of the state knows better. */
+/** Last known contact details of another box, used until the replicated state has its record. */
 export interface KnownBox {
   readonly node: string;
   readonly addresses: readonly string[];
@@ -13,17 +14,18 @@ export interface KnownBox {
 }
 
 export interface EtcdRole {
-  /** Names of members and where they hear each other; what etcd is started with the first time. */
+  /** Member names and their peer URLs, with which etcd is bootstrapped on its first start. */
   readonly members: Readonly<Record<string, string>>;
   readonly joins: boolean;
-  /** Tells this cluster's etcds from any others. */
+  /** etcd's initial cluster token, which tells this cluster from others. */
   readonly token: string;
 }
 
 /**
- * Step that the next start does first. found: the box's own store moves into an etcd of its own. join: its former data gives way. vote: its
- * etcd learns and becomes a voter. observe: it votes no more. return: it follows the cluster that let it in again, and forgets the one it
- * knew. alone: it forgets the other members. leave: it is emptied. Each may be repeated until it is done.
+ * Pending role change, run first at the next start and safe to repeat. found: move the local store into a new
+ * etcd. join: discard the local data. vote: catch up as an etcd learner, then vote. observe: stop voting.
+ * return: follow the cluster that readmitted this box and forget the previous one. alone: forget the other
+ * members. leave: erase this box's data.
  */
 export type Step = "found" | "join" | "vote" | "observe" | "return" | "alone" | "leave";
 
@@ -31,54 +33,62 @@ export interface StoredRole {
   readonly role: "voter" | "observer";
   readonly node: string;
   readonly step?: Step;
-  /** The life of the store that a step begins; of "observe": it is over. */
+  /** The store incarnation that the step starts; for "observe", the one that has ended. */
   readonly incarnation?: string;
-  /** Author of the request. */
+  /** Who requested the step. */
   readonly by?: Actor;
   readonly etcd?: EtcdRole;
   readonly boxes: readonly KnownBox[];
 }
 
-const directory = (data: string): string => join(data, "cluster");
-const file = (data: string): string => join(directory(data), "place.json");
+const getClusterDirectory = (data: string): string => join(data, "cluster");
+const getRoleFile = (data: string): string => join(getClusterDirectory(data), "place.json");
 
-/** Paths of the cluster's authority, its key, this box's certificate and the list of revoked ones. */
+/** Paths of the cluster's CA certificate and key, this box's certificate, and the revocation list. */
 export const clusterFiles = (data: string) => {
-  const at = (name: string): string => join(directory(data), name);
-  return { ca: at("ca.pem"), caKey: at("ca.key"), own: at("node.pem"), crl: at("revoked.pem") };
+  const toPath = (name: string): string => join(getClusterDirectory(data), name);
+  return {
+    ca: toPath("ca.pem"),
+    caKey: toPath("ca.key"),
+    own: toPath("node.pem"),
+    crl: toPath("revoked.pem"),
+  };
 };
 
-/** Reads this box's stored role; undefined: it works alone. */
+/** Reads this box's stored role, or returns undefined if the box is standalone. */
 export async function readRole(data: string): Promise<StoredRole | undefined> {
-  const text = await readFile(file(data), "utf8").catch((error: NodeJS.ErrnoException) => {
+  const text = await readFile(getRoleFile(data), "utf8").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
   });
   return text === undefined ? undefined : (JSON.parse(text) as StoredRole);
 }
 
-/** Stores this box's role, durably: what the box is changes in this moment. */
-export async function writeRole(data: string, place: StoredRole): Promise<void> {
-  await makeDirectory(directory(data));
-  await replaceFile(file(data), JSON.stringify(place));
+/** Stores this box's role durably. This write is the commit point of a role change. */
+export async function writeRole(data: string, role: StoredRole): Promise<void> {
+  await makeDirectory(getClusterDirectory(data));
+  await replaceFile(getRoleFile(data), JSON.stringify(role));
 }
 
-/** Makes the box work alone: its own store is the truth again. Its role is removed last, so that a step that is cut short is repeated. */
-export async function standAlone(data: string): Promise<void> {
+/**
+ * Makes the box standalone, using its own store again. The role file is removed last so that an interrupted
+ * step is repeated.
+ */
+export async function makeStandalone(data: string): Promise<void> {
   for (const name of ["etcd", "projection"]) await rm(join(data, name), { recursive: true, force: true });
-  await rm(file(data), { force: true });
-  if (existsSync(directory(data))) await syncDirectory(directory(data));
+  await rm(getRoleFile(data), { force: true });
+  if (existsSync(getClusterDirectory(data))) await syncDirectory(getClusterDirectory(data));
 }
 
-/** Removes everything of the cluster: the box begins anew. */
-export async function leavePlace(data: string): Promise<void> {
+/** Removes all cluster data, certificates and the journal from this box. */
+export async function removeClusterData(data: string): Promise<void> {
   for (const path of [...Object.values(clusterFiles(data)), join(data, "journal")])
     await rm(path, { recursive: true, force: true });
-  await standAlone(data);
-  await rm(directory(data), { recursive: true, force: true });
+  await makeStandalone(data);
+  await rm(getClusterDirectory(data), { recursive: true, force: true });
 }
 
-/** Removes the store of a box that worked alone, which would be a second truth in a cluster. */
+/** Removes a formerly standalone box's own store, which would conflict with the cluster's state. */
 export async function removeOwnStore(data: string): Promise<void> {
   await rm(join(data, "store"), { recursive: true, force: true });
 }

@@ -1,5 +1,5 @@
-// Acts on the cluster: list its boxes, found it, let in, promote, leave, remove. Each refuses with a sentence before anything changes, and
-// an act that changes what this box is begins with its next start.
+// Cluster administration: list the boxes, found a cluster, admit, promote, leave, remove. Each operation is
+// validated before anything changes; a change of this box's own role takes effect at its next start.
 import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 
@@ -9,13 +9,13 @@ import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { declareDead } from "../offline/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import type { Engine } from "./engine.ts";
-import { invitations } from "./invitations.ts";
-import { heldBy } from "./removed-boxes.ts";
-import type { MembershipChanges } from "./membership-changes.ts";
-import type { JoinTokens } from "./tokens.ts";
-import { clusterView } from "./view.ts";
 import type { Cluster } from "./cluster.ts";
+import type { Engine } from "./engine.ts";
+import { createInvitations } from "./invitations.ts";
+import type { JoinTokens } from "./join-token-expiry.ts";
+import type { MembershipChanges } from "./membership-changes.ts";
+import { sumHeldCredit } from "./removed-boxes.ts";
+import { buildClusterView } from "./view.ts";
 
 export interface BoxesServiceParts {
   readonly box: BoxId;
@@ -24,7 +24,7 @@ export interface BoxesServiceParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly moves: MembershipChanges;
   readonly tokens: JoinTokens;
-  /** Says whether data here would be lost by joining. */
+  /** Says whether this box holds data that joining a cluster would erase. */
   readonly isInUse: () => boolean;
   readonly zone: string;
   readonly clock: Clock;
@@ -37,40 +37,46 @@ const notFound = (name: string): Refusal => refuse("no-such-thing", { kind: "box
 export function createBoxesService(parts: BoxesServiceParts): Cluster {
   const { box, engine, accounting, moves, tokens, clock, log } = parts;
   const boxes = (): readonly BoxRecord[] => accounting.query({ name: "boxes" });
-  const named = (name: string): BoxRecord | undefined =>
-    boxes().find((one) => !one.removed && (one.id === name || one.name.toLowerCase() === name.toLowerCase()));
-  const mayAct = (): Refusal | undefined => (engine.role === "alone" ? refuse("cluster-none") : undefined);
-  const member = (name: string): BoxRecord | Refusal => mayAct() ?? named(name) ?? notFound(name);
-  const another = (name: string): BoxRecord | Refusal => {
-    const found = member(name);
+  const findBox = (name: string): BoxRecord | undefined =>
+    boxes().find(
+      (candidate) =>
+        !candidate.removed && (candidate.id === name || candidate.name.toLowerCase() === name.toLowerCase()),
+    );
+  const checkClustered = (): Refusal | undefined =>
+    engine.role === "alone" ? refuse("cluster-none") : undefined;
+  const findMember = (name: string): BoxRecord | Refusal =>
+    checkClustered() ?? findBox(name) ?? notFound(name);
+  const findOtherMember = (name: string): BoxRecord | Refusal => {
+    const found = findMember(name);
     return !isRefusal(found) && found.id === box ? refuse("box-needed", { name: found.name }) : found;
   };
 
   return {
-    storage: () => storageOf(engine, boxes()),
+    storage: () => listStoreSizes(engine, boxes()),
 
     view: async (language) => {
       const { revision, cutOffSince, executor } = engine.link();
       const { since, undrained, halt } = engine.clustered?.own.status() ?? { undrained: 0 };
-      const lost = since ?? cutOffSince;
-      return clusterView({
+      const lostSince = since ?? cutOffSince;
+      return buildClusterView({
         ...parts,
         here: box,
         role: engine.role,
         boxes: boxes(),
         level: accounting.query({ name: "level" }),
-        // Connection to the others. While the box's own journal is being booked, there is one already.
+        // State of the connection to the cluster. A box that is still uploading its offline journal counts as
+        // connected.
         link: {
           revision,
           undrained,
           halt,
-          ...(lost === undefined || (undrained > 0 && cutOffSince === undefined)
+          ...(lostSince === undefined || (undrained > 0 && cutOffSince === undefined)
             ? {}
-            : { cutOffSince: lost }),
+            : { cutOffSince: lostSince }),
         },
         executor,
-        seen: (of) => engine.clustered?.neighbours.of(of),
-        held: (of) => heldBy(engine.replica, of),
+        seen: (boxId) => engine.clustered?.neighbours.of(boxId),
+        held: (boxId) => sumHeldCredit(engine.replica, boxId),
         storage: engine.clustered?.voter?.file.size(),
         language,
       });
@@ -89,48 +95,49 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     },
 
     token: async (by, replaces) => {
-      const refused = mayAct();
+      const refused = checkClustered();
       if (refused) return refused;
-      const former = replaces === undefined ? undefined : named(replaces);
+      const former = replaces === undefined ? undefined : findBox(replaces);
       if (replaces !== undefined && !former) return notFound(replaces);
       if (former?.id === box) return refuse("box-needed", { name: former.name });
       const { token, hash } = await moves.newToken();
       tokens.scheduleExpiry(hash, by);
-      const made = await accounting.execute({
+      const outcome = await accounting.execute({
         name: "add-join-token",
         by,
         hash,
         ...(former ? { replaces: former.id } : {}),
       });
-      if (isRefusal(made)) return made;
+      if (isRefusal(outcome)) return outcome;
       return { token, until: clock.now() + joinTokenMs };
     },
 
-    ...invitations({ accounting, moves, clock, log, mayAct }),
+    ...createInvitations({ accounting, moves, clock, log, mayAct: checkClustered }),
 
     join: async (token, by) => {
-      // A box of a cluster comes back to its ledger after a restore; any other joins as a new one.
+      // A standalone box may join only while unused. A former cluster member may rejoin after a restore.
       if (engine.role === "alone" && parts.isInUse()) return refuse("box-not-new");
       log.warn("this box joins a cluster", { by: by.name });
       return moves.join(token);
     },
 
     leave: async (by, forget = false) => {
-      const refused = mayAct() ?? mayGo(boxes(), box) ?? (forget ? undefined : mayBeEmptied(parts));
+      const refused =
+        checkClustered() ?? checkNotLastVoter(boxes(), box) ?? (forget ? undefined : checkErasable(parts));
       if (refused) return refused;
       log.warn("this box leaves its cluster", { by: by.name, forget });
       return moves.leave(by, forget);
     },
 
     setRole: async (name, role, by) => {
-      // A box that changed its own role answered before it restarted.
+      // Wait for this box's own role change to be recorded: that request was answered before the restart.
       if (engine.role !== "alone") await waitForRole(parts, box, engine.role);
-      const found = member(name);
+      const found = findMember(name);
       if (isRefusal(found)) return found;
       if (found.role === role) return undefined;
       if (role === "observer") {
-        const needed = mayGo(boxes(), found.id);
-        if (needed) return needed;
+        const refusal = checkNotLastVoter(boxes(), found.id);
+        if (refusal) return refusal;
       }
       log.warn("a box changes its role", { by: by.name, box: found.name, role });
       const refused = await moves.setRole(found, role);
@@ -139,7 +146,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     },
 
     remove: async (name, reason, by) => {
-      const found = another(name);
+      const found = findOtherMember(name);
       if (isRefusal(found)) return found;
       log.warn("a box is removed", { by: by.name, box: found.name, reason });
       const done = await accounting.execute({ name: "remove-box", by, box: found.id, reason });
@@ -147,44 +154,50 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     },
 
     free: async (name, reason, by) => {
-      const found = another(name);
+      const found = findOtherMember(name);
       if (isRefusal(found)) return found;
-      const { setAside, open } = heldBy(engine.replica, found.id);
+      const { setAside, open } = sumHeldCredit(engine.replica, found.id);
       const death = { box: found.id, by, reason };
-      const kept = await declareDead(
+      const refusal = await declareDead(
         { copy: engine.replica, propose: (command) => accounting.execute(command) },
         death,
       );
-      if (kept) return kept;
+      if (refusal) return refusal;
       log.warn("what a box held is free", { by: by.name, box: found.name, reason, setAside, open });
       return { freed: setAside + open };
     },
 
     passOver: async (name, by) => {
-      const found = member(name);
+      const found = findMember(name);
       if (isRefusal(found)) return found;
       const done = await accounting.execute({ name: "pass-over-box", by, box: found.id });
       return isRefusal(done) ? done : undefined;
     },
 
     recover: async (name, by) => {
-      const refused = mayAct();
+      const refused = checkClustered();
       if (refused) return refused;
-      const own = accounting.query({ name: "box", id: box });
-      if (own?.role !== "voter") return refuse("box-needed", { name: own?.name ?? "" });
-      if (name.trim().toLowerCase() !== own.name.toLowerCase())
-        return refuse("bad-input", { field: "name", detail: "box-name", box: own.name });
+      const ownRecord = accounting.query({ name: "box", id: box });
+      if (ownRecord?.role !== "voter") return refuse("box-needed", { name: ownRecord?.name ?? "" });
+      if (name.trim().toLowerCase() !== ownRecord.name.toLowerCase())
+        return refuse("bad-input", { field: "name", detail: "box-name", box: ownRecord.name });
       log.warn("this box goes on alone", { by: by.name });
       return moves.recover(by);
     },
   };
 }
 
-/** A new voter reads the whole store first. Past this limit the change goes on after the answer. */
+/**
+ * How long a request waits for a role change, which is slow because a new voter first copies the whole store.
+ * After that, the change continues in the background.
+ */
 const maxRoleWaitMs = 60_000;
 const rolePollMs = 100;
 
-/** Waits until the state shows a box in its new role, which the box records after its restart: the next change of roles is judged by it. */
+/**
+ * Waits until the state shows the box in its new role, which the box records after its restart. The next role
+ * change is validated against that record.
+ */
 async function waitForRole(
   { accounting, clock }: BoxesServiceParts,
   id: BoxId,
@@ -195,7 +208,7 @@ async function waitForRole(
     await clock.sleep(rolePollMs);
 }
 
-function storageOf({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnType<Cluster["storage"]> {
+function listStoreSizes({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnType<Cluster["storage"]> {
   const sizeOf = (id: BoxId): StoreSize | undefined =>
     id === clustered?.place.node ? clustered.voter?.file.size() : clustered?.neighbours.of(id)?.health?.store;
   return boxes.flatMap(({ id, name, removed }) => {
@@ -204,17 +217,19 @@ function storageOf({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnTy
   });
 }
 
-/** Refuses to empty a box with waiting documents or an unbooked journal, which only this box has. */
-function mayBeEmptied({ box, engine, accounting }: BoxesServiceParts): Refusal | undefined {
+/** Refuses to erase this box while it holds waiting documents or journal entries that no other box has. */
+function checkErasable({ box, engine, accounting }: BoxesServiceParts): Refusal | undefined {
   const n = accounting.query({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box).length;
   if (n > 0) return refuse("jobs-wait-here", { n });
   return (engine.clustered?.own.status().undrained ?? 0) > 0 ? refuse("box-cut-off") : undefined;
 }
 
-/** Refuses to remove the last voter while others need it, or one of two, since the other could then decide nothing. */
-function mayGo(boxes: readonly BoxRecord[], who: BoxId): Refusal | undefined {
+/** Refuses to remove or demote the cluster's last voter. */
+function checkNotLastVoter(boxes: readonly BoxRecord[], boxId: BoxId): Refusal | undefined {
   const members = boxes.filter(({ removed }) => !removed);
   const voters = members.filter(({ role }) => role === "voter");
-  const own = members.find(({ id }) => id === who);
-  return own?.role === "voter" && voters.length === 1 ? refuse("box-needed", { name: own.name }) : undefined;
+  const record = members.find(({ id }) => id === boxId);
+  return record?.role === "voter" && voters.length === 1
+    ? refuse("box-needed", { name: record.name })
+    : undefined;
 }

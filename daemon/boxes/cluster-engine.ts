@@ -1,11 +1,11 @@
-// State of a box in a cluster: its own copy, the way to the executor, and, on a voter, etcd beside it.
+// Opens the state on a cluster member: its local replica, the route to the executor and, on a voter, etcd.
 import { join } from "node:path";
 import {
   type NodeIdentity,
   openPeers,
   openProjection,
-  peerFeed,
   type Peers,
+  peerFeed,
   Relay,
   type Replica,
   type RunningVoter,
@@ -20,12 +20,12 @@ import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import { keys, type Meta } from "../state/keys.ts";
-import { addressOf } from "./addresses.ts";
-import type { ClusterAccess, Engine, Link } from "./engine.ts";
-import { startDeciding } from "./command-routing.ts";
-import { memberOf } from "./member.ts";
-import { type Health, Neighbours } from "./neighbours.ts";
+import { findOwnPeerAddress } from "./addresses.ts";
 import type { KnownBox, StoredRole } from "./box-role.ts";
+import { startCommandRouting } from "./command-routing.ts";
+import type { ClusterAccess, Engine, Link } from "./engine.ts";
+import { buildEtcdMember } from "./etcd-member.ts";
+import { type Health, Neighbours } from "./neighbours.ts";
 
 export interface ClusteredParts {
   readonly data: string;
@@ -33,7 +33,7 @@ export interface ClusteredParts {
   readonly version: string;
   readonly place: StoredRole;
   readonly identity: NodeIdentity;
-  /** The program; on a box that votes. */
+  /** Path of the etcd binary; needed only on a voter. */
   readonly etcd?: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -41,21 +41,21 @@ export interface ClusteredParts {
   readonly kill: (pid: number) => void;
 }
 
-/** A box that has never read the state knows no user: it waits for it, at its first start only. */
-const firstReadMs = 60_000;
-const lookEveryMs = 250;
+/** How long a box waits for the state at its very first start, since it knows no users without it. */
+const firstReadTimeoutMs = 60_000;
+const pollIntervalMs = 250;
 
 /** Opens the state of a box in a cluster: its copy, its connections to other boxes and, on a voter, etcd. */
-export async function openClustered(parts: ClusteredParts): Promise<Engine> {
+export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> {
   const { data, config, place, identity, clock, shutdown } = parts;
   const log = parts.log.child("cluster");
   const voter = place.role === "voter" ? await startEtcd(parts, log) : undefined;
-  const doors: { peers?: Peers } = {};
+  const lateBound: { peers?: Peers } = {};
   const records = { boxes: (): readonly BoxRecord[] => [] as readonly BoxRecord[] };
-  const voters = (): readonly string[] => votersOf(records.boxes(), place.boxes);
+  const voters = (): readonly string[] => listVoters(records.boxes(), place.boxes);
   const follow = peerFeed(
-    { call: (...asked) => (doors.peers as Peers).call(...asked) },
-    inTurn(voters, place.node),
+    { call: (...args) => (lateBound.peers as Peers).call(...args) },
+    createRoundRobin(voters, place.node),
     voter ? "all" : "shared",
   );
   const replica = openProjection({
@@ -65,10 +65,10 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
     log,
   });
   shutdown.add("replica", () => replica.close());
-  const known = knownFrom(replica, place.boxes);
-  records.boxes = () => boxesIn(replica);
+  const known = createBoxLookup(replica, place.boxes);
+  records.boxes = () => listMemberBoxes(replica);
   const peers = await openPeers({ identity, listen: config.cluster.listen, known, clock, log });
-  doors.peers = peers;
+  lateBound.peers = peers;
   shutdown.add("peers", () => peers.close());
   replica.follow(({ changes }) => {
     for (const { key } of changes)
@@ -76,11 +76,12 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
         peers.cut(key.slice("/q/box/".length));
   });
   const executor = (): string | undefined => voter?.leader() ?? replica.state().executor;
-  const address = addressOf(config, Number(/:(\d+)$/.exec(peers.address)?.[1]));
+  const address = findOwnPeerAddress(config, Number(/:(\d+)$/.exec(peers.address)?.[1]));
   if (voter) {
     const relay = new Relay({
       store: voter.store,
-      // The state, and the rows on their way to the ledger, which every box keeps; not what was answered to whom.
+      // Relay the state and the outbox rows, which every box needs for its ledger, but not the idempotency
+      // records.
       shows: (key) => /^\/(q\/|k\/row\/|k\/trimmed$)/.test(key),
       isVoter: (node) => voters().includes(node),
       executor,
@@ -89,11 +90,11 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
     relay.serve(peers);
     shutdown.add("relay", () => relay.close());
   }
-  await firstRead(replica, clock);
+  await waitForFirstRead(replica, clock);
   const own: ClusterAccess["own"] = { status: () => ({ cutOff: false, undrained: 0 }), mayStandIn: false };
-  const neighbours = neighboursOf({ parts, peers, replica, executor, own, ...(voter ? { voter } : {}) });
+  const neighbours = createNeighbours({ parts, peers, replica, executor, own, ...(voter ? { voter } : {}) });
   shutdown.add("neighbours", () => neighbours.close());
-  const link = linkOf(replica, executor, clock, shutdown);
+  const link = watchLink(replica, executor, clock, shutdown);
   return {
     role: place.role,
     link,
@@ -101,7 +102,7 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
       place,
       peers,
       replica,
-      ...showing(identity, peers),
+      ...createIdentityHolder(identity, peers),
       neighbours,
       voters,
       address,
@@ -119,7 +120,7 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
       bytes: voter?.file.size()?.file ?? 0,
     }),
     start: (deciding) =>
-      startDeciding(
+      startCommandRouting(
         { node: place.node, replica, peers, voters, executor, clock, log, ...(voter ? { voter } : {}) },
         deciding,
       ),
@@ -138,19 +139,19 @@ async function startEtcd(
         retry: "never",
       },
     );
-  const member = memberOf(data, config, place);
+  const member = buildEtcdMember(data, config, place);
   const voter = await startVoter({ binary: etcd, member, kill, clock, log: log.child("etcd") });
   shutdown.add("etcd", () => voter.close());
   return voter;
 }
 
-function* recordsIn(replica: Pick<Replica, "scan">): Generator<BoxRecord> {
+function* scanBoxRecords(replica: Pick<Replica, "scan">): Generator<BoxRecord> {
   for (const { value } of replica.scan("/q/box/")) yield JSON.parse(value) as BoxRecord;
 }
-const boxesIn = (replica: Pick<Replica, "scan">): readonly BoxRecord[] =>
-  [...recordsIn(replica)].filter(({ removed }) => !removed);
+const listMemberBoxes = (replica: Pick<Replica, "scan">): readonly BoxRecord[] =>
+  [...scanBoxRecords(replica)].filter(({ removed }) => !removed);
 
-function showing(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identity" | "shows"> {
+function createIdentityHolder(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identity" | "shows"> {
   let identity = first;
   return {
     identity: () => identity,
@@ -161,28 +162,34 @@ function showing(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identi
   };
 }
 
-/** Looks up a box's addresses and fingerprints in the state; the list from joining counts only for boxes without a record there. */
-const knownFrom =
-  (replica: Pick<Replica, "get">, told: readonly KnownBox[]) =>
+/**
+ * Looks up a box's addresses and fingerprints in the state; the list from joining counts only for boxes
+ * without a record there.
+ */
+const createBoxLookup =
+  (replica: Pick<Replica, "get">, boxesFromJoin: readonly KnownBox[]) =>
   (node: string): KnownBox | undefined => {
     const value = replica.get(`/q/box/${node}`)?.value;
-    if (value === undefined) return told.find((one) => one.node === node);
+    if (value === undefined) return boxesFromJoin.find((candidate) => candidate.node === node);
     const { removed, addresses = [], fingerprint, nextFingerprint } = JSON.parse(value) as BoxRecord;
     if (removed) return undefined;
     return {
       node,
       addresses,
-      fingerprints: [fingerprint, nextFingerprint].filter((one) => one !== undefined),
+      fingerprints: [fingerprint, nextFingerprint].filter((candidate) => candidate !== undefined),
     };
   };
 
-function votersOf(boxes: readonly BoxRecord[], told: readonly KnownBox[]): readonly string[] {
+function listVoters(boxes: readonly BoxRecord[], boxesFromJoin: readonly KnownBox[]): readonly string[] {
   const voters = boxes.filter(({ role }) => role === "voter").map(({ id }) => id as string);
-  return voters.length > 0 ? voters : told.map(({ node }) => node);
+  return voters.length > 0 ? voters : boxesFromJoin.map(({ node }) => node);
 }
 
-/** Another one with each try; each box begins with one of its own, so that they are spread. */
-function inTurn(voters: () => readonly string[], node: string): () => string | undefined {
+/**
+ * Returns a function that picks the other voters round-robin. The starting point depends on the box, which
+ * spreads the load.
+ */
+function createRoundRobin(voters: () => readonly string[], node: string): () => string | undefined {
   let turn = [...node].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
   return () => {
     const others = voters().filter((name) => name !== node);
@@ -190,8 +197,8 @@ function inTurn(voters: () => readonly string[], node: string): () => string | u
   };
 }
 
-async function firstRead(replica: Replica, clock: Clock): Promise<void> {
-  const until = clock.monotonic() + firstReadMs;
+async function waitForFirstRead(replica: Replica, clock: Clock): Promise<void> {
+  const until = clock.monotonic() + firstReadTimeoutMs;
   while (replica.position.incarnation === "") {
     if (clock.monotonic() > until)
       throw new Fault(
@@ -201,7 +208,7 @@ async function firstRead(replica: Replica, clock: Clock): Promise<void> {
           retry: "later",
         },
       );
-    await clock.sleep(lookEveryMs);
+    await clock.sleep(pollIntervalMs);
   }
 }
 
@@ -214,7 +221,7 @@ interface ClusterParts {
   readonly voter?: RunningVoter;
 }
 
-function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterParts): Neighbours {
+function createNeighbours({ parts, peers, replica, executor, own, voter }: ClusterParts): Neighbours {
   const { place, version, clock } = parts;
   const former = (): readonly string[] =>
     (JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>).former ?? [];
@@ -229,13 +236,19 @@ function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterPa
     };
     const store = voter?.file.size();
     const reads = voter?.oldestRead();
-    const kept = { ...(store ? { store } : {}), ...defined({ reads }) };
+    const storeHealth = { ...(store ? { store } : {}), ...defined({ reads }) };
     return {
-      body: { ...now, version, former: former(), mayStandIn: own.mayStandIn, ...kept } satisfies Health,
+      body: {
+        ...now,
+        version,
+        former: former(),
+        mayStandIn: own.mayStandIn,
+        ...storeHealth,
+      } satisfies Health,
     };
   });
   return new Neighbours({
-    boxes: () => boxesIn(replica).flatMap(({ id }) => (id === place.node ? [] : [id])),
+    boxes: () => listMemberBoxes(replica).flatMap(({ id }) => (id === place.node ? [] : [id])),
     revision: () => replica.revision,
     fetchHealth: async (box) => (await peers.call(box, "health", { timeoutMs: 2_000 })).json(),
     clock,
@@ -243,10 +256,10 @@ function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterPa
   });
 }
 
-/** A line that is lost for less is an election. */
-const soonMs = 3_000;
+/** A shorter loss of connection is taken for a leader election, not for being cut off. */
+const cutOffAfterMs = 3_000;
 
-function linkOf(
+function watchLink(
   replica: Replica,
   executor: () => string | undefined,
   clock: Clock,
@@ -254,22 +267,22 @@ function linkOf(
 ): () => Link {
   let lostAt: number | undefined;
   let since: number | undefined;
-  const look = (): void => {
+  const poll = (): void => {
     const lost = !replica.state().linked;
     lostAt = lost ? (lostAt ?? clock.monotonic()) : undefined;
     since =
-      lostAt !== undefined && clock.monotonic() - lostAt >= soonMs
-        ? (since ?? clock.now() - soonMs)
+      lostAt !== undefined && clock.monotonic() - lostAt >= cutOffAfterMs
+        ? (since ?? clock.now() - cutOffAfterMs)
         : undefined;
-    cancel = clock.after(lookEveryMs, look);
+    cancel = clock.after(pollIntervalMs, poll);
   };
-  let cancel = clock.after(lookEveryMs, look);
+  let cancel = clock.after(pollIntervalMs, poll);
   shutdown.add("link", () => cancel());
   return () => {
-    const decides = executor();
+    const currentExecutor = executor();
     return {
       revision: replica.revision,
-      ...defined({ cutOffSince: since, executor: decides }),
+      ...defined({ cutOffSince: since, executor: currentExecutor }),
     };
   };
 }

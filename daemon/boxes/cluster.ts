@@ -1,37 +1,43 @@
 // The interface through which features see and change the cluster. `boxes-service.ts` implements it.
 import type { InvitedBox } from "../domain/box.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { Actor } from "../domain/ledger.ts";
-import type { Halt } from "../domain/cut-off.ts";
-import type { Language } from "../words/index.ts";
 import type { ClusterView } from "../domain/cluster-view.ts";
+import type { Halt } from "../domain/cut-off.ts";
+import type { Actor } from "../domain/ledger.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { Language } from "../words/index.ts";
 
-/** The boxes that share one ledger (boxes/boxes-service.ts). Acts that answer nothing were done, or have begun with the box's next start. */
+/**
+ * Administration of the boxes that share one ledger. A method that returns undefined has succeeded, or takes
+ * effect at the box's next start.
+ */
 export interface Cluster {
   view(language: Language): Promise<ClusterView>;
-  /** Files in which voters keep the state, in bytes, as they last reported. */
+  /** Size and limit of each voter's state file in bytes, as last reported. */
   storage(): readonly { readonly name: string; readonly file: number; readonly limit: number }[];
-  /** Other boxes that print nothing until an administrator lets them go on. */
+  /** Other boxes that have stopped printing until an administrator resumes them. */
   halted(): readonly { readonly name: string; readonly halt: Halt }[];
   found(by: Actor): Promise<Refusal | undefined>;
   token(by: Actor, replaces?: string): Promise<{ readonly token: string; readonly until: number } | Refusal>;
-  /** Makes a token for each box of a list: all of them, or none where one cannot be expected. */
+  /** Creates a join token for each listed box. If any box is refused, no token is created. */
   invite(
     boxes: readonly InvitedBox[],
     by: Actor,
   ): Promise<{ readonly until: number; readonly tokens: readonly string[] } | Refusal>;
-  /** Boxes that are expected and have not come. */
+  /** Invited boxes that have not joined yet. */
   invitations(): readonly (InvitedBox & { readonly until: number })[];
-  /** Takes back the token of a box that is expected. */
+  /** Revokes the token of an invited box. */
   uninvite(name: string, by: Actor): Promise<Refusal | undefined>;
   join(token: string, by: Actor): Promise<Refusal | undefined>;
-  /** Leaves the cluster. `forget`: also where no other box hears this one. */
+  /** Leaves the cluster. With `forget`, leaves even if no other box is reachable. */
   leave(by: Actor, forget?: boolean): Promise<Refusal | undefined>;
   setRole(box: string, role: "voter" | "observer", by: Actor): Promise<Refusal | undefined>;
   passOver(box: string, by: Actor): Promise<Refusal | undefined>;
   remove(box: string, reason: string, by: Actor): Promise<Refusal | undefined>;
-  /** Frees what is set aside for a box, and reserved there, that is not expected back soon. In ten-thousandths. */
+  /**
+   * Frees the allowances and reservations of a box that is not expected back soon. `freed` is in
+   * ten-thousandths of the currency unit.
+   */
   free(box: string, reason: string, by: Actor): Promise<{ readonly freed: number } | Refusal>;
-  /** `name`: what was typed for that of this box. */
+  /** Makes this voter continue without the others. `name` is the box's name, typed as a confirmation. */
   recover(name: string, by: Actor): Promise<Refusal | undefined>;
 }

@@ -1,22 +1,22 @@
-// Decides commands here on a voter, and sends them to a voter otherwise.
+// Routes commands: a voter can decide them locally, other boxes forward them to a voter.
 import {
   createExecutor,
+  createForwarder,
   type DecidedOutcome,
   type Decision,
-  forwarding,
+  type ForwardedCommand,
   type Peers,
   type Replica,
   type RunningVoter,
-  type ForwardedCommand,
-  serveCommands,
   StoreUnavailable,
+  serveCommands,
 } from "../../cluster/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type RefusalCode } from "../domain/refusal.ts";
-import { tokenHash } from "../runtime/secrets.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { type Command, isRepeatable, type Outcome } from "../state/commands.ts";
+import { tokenHash } from "../runtime/secrets.ts";
+import { type Command, isIdempotent, type Outcome } from "../state/commands.ts";
 import type { Stamp } from "../state/view.ts";
 import type { DecisionParts, Propose } from "./engine.ts";
 
@@ -31,69 +31,77 @@ interface Parts {
   readonly log: Log;
 }
 
-/** While they elect, a commit in doubt is asked for again so often. */
-const electingMs = 50;
+/** Retry interval for a commit whose outcome is unknown during a leader election. */
+const electionRetryMs = 50;
 
-export function startDeciding(
+export function startCommandRouting(
   { node, voter, replica, peers, voters, executor, clock, log }: Parts,
   { decide, now, knowsPast = () => true }: DecisionParts,
 ): Propose {
-  let here: ((sent: ForwardedCommand<Command>) => Promise<DecidedOutcome<Outcome>>) | undefined;
+  let decideLocally: ((forwarded: ForwardedCommand<Command>) => Promise<DecidedOutcome<Outcome>>) | undefined;
   if (voter) {
     const deciding = createExecutor<ForwardedCommand<Command>, Outcome, Omit<Stamp, "box">>({
       store: voter.store,
       projection: replica,
-      decide: ({ command, node: of, shown, again }, read, stamp) => {
+      decide: ({ command, node: senderBox, shown, again }, read, stamp) => {
         const session = shown === undefined ? {} : { session: tokenHash(shown) };
-        return orElsewhere(
-          decide(command, read, { ...stamp, box: of as BoxId, ...session, ...(again ? { again } : {}) }),
+        return throwIfOutdated(
+          decide(command, read, {
+            ...stamp,
+            box: senderBox as BoxId,
+            ...session,
+            ...(again ? { again } : {}),
+          }),
         );
       },
       stamp: (order) => ({ at: now(), order }),
-      pause: () => clock.sleep(electingMs),
+      pause: () => clock.sleep(electionRetryMs),
     });
-    here = async (sent) => {
+    decideLocally = async (forwarded) => {
       if (!knowsPast()) throw new StoreUnavailable("the books of this box are not complete yet");
-      return deciding.decided(sent);
+      return deciding.decided(forwarded);
     };
-    serveCommands(peers, told(here, log), (error, of) =>
-      log.error("a command of another box could not be decided", { box: of, error }),
+    serveCommands(peers, logForbiddenCommands(decideLocally, log), (error, senderBox) =>
+      log.error("a command of another box could not be decided", { box: senderBox, error }),
     );
   }
-  return forwarding<Command, Outcome>({
+  return createForwarder<Command, Outcome>({
     node,
     executor,
     voters,
     peers,
-    isRepeatable,
+    isRepeatable: isIdempotent,
     clock,
-    ...(here ? { here } : {}),
+    ...(decideLocally ? { here: decideLocally } : {}),
   });
 }
 
-/** Passes a command on where this box is too old to decide it. */
-function orElsewhere(decision: Decision<Outcome>): Decision<Outcome> {
+/**
+ * Throws StoreUnavailable if this box's software is too old to decide the command, so that the sender tries
+ * another voter.
+ */
+function throwIfOutdated(decision: Decision<Outcome>): Decision<Outcome> {
   const { outcome } = decision;
   if (isRefusal(outcome) && outcome.refused === "box-outdated")
     throw new StoreUnavailable("the software of this box is too old to decide");
   return decision;
 }
 
-/** Sentence for users of this box's command line, who may have nothing else: an administrator can tell more. */
-const told =
-  (decides: (sent: ForwardedCommand<Command>) => Promise<DecidedOutcome<Outcome>>, log: Log) =>
-  async (sent: ForwardedCommand<Command>): Promise<DecidedOutcome<Outcome>> => {
-    const decided = await decides(sent);
+/** Wraps `decide` to log a warning when another box sends a command that it is not permitted to send. */
+const logForbiddenCommands =
+  (decide: (forwarded: ForwardedCommand<Command>) => Promise<DecidedOutcome<Outcome>>, log: Log) =>
+  async (forwarded: ForwardedCommand<Command>): Promise<DecidedOutcome<Outcome>> => {
+    const decided = await decide(forwarded);
     const { outcome } = decided;
-    if (isRefusal(outcome) && beyondIt.has(outcome.refused))
+    if (isRefusal(outcome) && forbiddenRefusals.has(outcome.refused))
       log.warn("a box asked for what it may not do", {
-        box: sent.node,
-        command: sent.command.name,
+        box: forwarded.node,
+        command: forwarded.command.name,
         refused: outcome.refused,
       });
     return decided;
   };
-const beyondIt: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
+const forbiddenRefusals: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   "box-observes",
   "browser-needed",
   "box-takes-no-more",

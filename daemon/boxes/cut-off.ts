@@ -1,13 +1,14 @@
-// Lets a box of a cluster go on while it is cut off: commands pass through `daemon/offline/`, which knows what may be done alone.
+// Keeps a cluster member working while it is cut off, by passing commands through `daemon/offline/`, which
+// decides what may be done alone.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
+import { type CutOff, neverCutOff } from "../domain/cut-off.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
 import { isHeld } from "../domain/job.ts";
 import { type Money, money, zero } from "../domain/money.ts";
-import { neverCutOff, type CutOff } from "../domain/cut-off.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { haltOf, type Offline, offlinePolicy, openOffline } from "../offline/index.ts";
 import type { Spool } from "../printing/spool/spool.ts";
@@ -23,47 +24,54 @@ interface Parts {
   readonly box: BoxId;
   readonly config: Pick<Config, "cutOff">;
   readonly engine: Engine;
-  /** Seals titles in the journal. */
+  /** Encrypts job titles in the journal. */
   readonly texts: TitleTexts;
   readonly propose: Propose;
   readonly decide: Decide;
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
-  /** Its disk failed under the journal, and the box must end. */
+  /** Called when a disk error hits the journal; the box must then shut down. */
   readonly failed: (error: Error) => void;
 }
 
-/** Access to the state for the rest of the box; on a box that works alone, the store itself. */
+/** How the rest of the box reads the state and executes commands. */
 export interface EngineAccess {
   readonly replica: FollowedProjection;
   readonly propose: Propose;
   readonly offline?: Offline;
-  /** Answers that are filled in later, once the parts that know them have started. */
-  readonly late: LateAnswer;
+  /** Callbacks that are filled in later, once the components that implement them have started. */
+  readonly late: LateCallbacks;
 }
 
-interface LateAnswer {
-  /** Its document is here no more, or was given to another box, which has not told its end. */
+interface LateCallbacks {
+  /**
+   * Whether the job's document has left this box, or was handed to another box that has not reported the
+   * result yet.
+   */
   isAway: (job: JobId) => boolean;
-  /** Price of a user's waiting jobs here. */
+  /** Total price of a user's held jobs. */
   wanted: (user: UserId) => Money;
 }
 
-/** Opens the way to the state for the rest of the box: through its journal in a cluster, or where a restore left one; else directly. */
+/**
+ * Opens access to the state: through the offline journal in a cluster or if a restore left a journal, and
+ * directly otherwise.
+ */
 export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   const { data, box, engine, propose, decide, clock, shutdown, failed } = parts;
-  const late: LateAnswer = { isAway: () => false, wanted: () => zero };
+  const late: LateCallbacks = { isAway: () => false, wanted: () => zero };
   const { clustered, replica } = engine;
   const directory = join(data, "journal");
-  // One that restored a backup of its cluster and works alone has a journal, too, which knows what the backup does not.
+  // A standalone box restored from a cluster backup may still have a journal, with entries that the backup
+  // lacks.
   if (!clustered && !existsSync(directory)) return { replica, propose, late };
   const offline = await openOffline({
     directory,
     texts: parts.texts,
     box,
-    online: (command, shown) =>
-      propose(command, shown).catch((error: unknown) => Promise.reject(told(error))),
+    online: (command, sessionToken) =>
+      propose(command, sessionToken).catch((error: unknown) => Promise.reject(toStoreFault(error))),
     copy: replica,
     decide,
     policy: offlinePolicy(parts.config.cutOff),
@@ -71,7 +79,7 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
     log: parts.log.child("journal"),
     isAway: (job) => late.isAway(job),
     wanted: (user) => late.wanted(user),
-    // A single box shares with no other.
+    // Allowances are needed only if the cluster has other boxes.
     needed: () => clustered?.neighbours.any() ?? false,
     failed,
   });
@@ -79,24 +87,27 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   if (clustered) clustered.own.status = () => ({ ...offline.status, halt: haltOf(offline.status) });
   return {
     replica: offline.replica,
-    propose: (command, shown) => offline.propose(command, shown),
+    propose: (command, sessionToken) => offline.propose(command, sessionToken),
     offline,
     late,
   };
 }
 
-/** Reports since when the box is cut off and why it halts, and resumes it; a box without a journal is never cut off. */
-export const cutOffOf = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
+/**
+ * Exposes since when the box is cut off and why it has halted, and lets it be resumed. A box without a
+ * journal is never cut off.
+ */
+export const createCutOffStatus = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
   offline
     ? {
         since: () => offline.status.since,
-        follow: (tell) => offline.follow(tell),
+        follow: (listener) => offline.follow(listener),
         halt: () => haltOf(offline.status),
         resume: async (by, reason) => (offline.status.quarantine ? offline.renew(by, reason) : undefined),
       }
     : neverCutOff;
 
-function told(error: unknown): unknown {
+function toStoreFault(error: unknown): unknown {
   if (error instanceof StoreUnavailable)
     return new Fault("store-unavailable", error.message, { retry: "later", cause: error });
   if (error instanceof AmbiguousOutcome)
@@ -104,8 +115,10 @@ function told(error: unknown): unknown {
   return error;
 }
 
-/** Asks for allowances of users who are here, or send jobs here: they are likely to print here. */
-export function keepReady(
+/**
+ * Requests allowances for users whose held jobs are stored on this box, since they are likely to print here.
+ */
+export function prefetchAllowances(
   { offline, late }: EngineAccess,
   accounting: BoxAccounting,
   spool: Pick<Spool, "handed" | "has" | "isBeingWritten">,
@@ -113,10 +126,13 @@ export function keepReady(
 ): () => void {
   if (!offline) return () => undefined;
   late.isAway = (job) => {
-    // A copy of the state may be behind what was printed: the document itself is not.
+    // Check the spool first, because the replica may not show yet that the job was printed.
     if (!spool.has(job) && !spool.isBeingWritten(job)) return true;
-    const given = spool.handed.of(job);
-    return given !== undefined && accounting.query({ name: "resolution", id: given.reservation }) === undefined;
+    const handover = spool.handed.of(job);
+    return (
+      handover !== undefined &&
+      accounting.query({ name: "resolution", id: handover.reservation }) === undefined
+    );
   };
   late.wanted = (user) =>
     money(

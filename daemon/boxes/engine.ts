@@ -1,11 +1,12 @@
-// The state of this box: its own store, or a cluster's. The rest of the daemon proposes and reads, and need not know which.
+// One interface to the state, whether it is this box's own store or a cluster's. The rest of the daemon
+// executes commands and reads without knowing which.
 import { join } from "node:path";
 import {
   createExecutor,
   type DecidedOutcome,
   type Decision,
   type FollowedProjection,
-  followed,
+  followProjection,
   type NodeIdentity,
   openEmbeddedStore,
   type Peers,
@@ -15,15 +16,15 @@ import {
   type StateStore,
   type StoreStatus,
 } from "../../cluster/index.ts";
-import type { Neighbours } from "./neighbours.ts";
-import type { StoredRole } from "./box-role.ts";
 import type { BoxRole } from "../domain/box.ts";
-import type { BoxId } from "../domain/ids.ts";
 import type { Halt } from "../domain/cut-off.ts";
+import type { BoxId } from "../domain/ids.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { Stamp } from "../state/view.ts";
+import type { StoredRole } from "./box-role.ts";
+import type { Neighbours } from "./neighbours.ts";
 
 /** Decision function for the executor (`daemon/state/decide/`). */
 export type Decide = (command: Command, read: ReadKey, stamp: Stamp) => Decision<Outcome>;
@@ -33,16 +34,16 @@ export interface DecisionParts {
   readonly decide: Decide;
   /** ms since 1970. */
   readonly now: () => number;
-  /** Says whether the ledger here holds everything that has left the store: nothing is decided before. */
+  /** Whether the local ledger has every row trimmed from the store. No command is decided until it does. */
   readonly knowsPast?: () => boolean;
 }
 
-/** Connection of this box to the others, as it knows now. */
+/** This box's current view of its connection to the cluster. */
 export interface Link {
   readonly revision: number;
-  /** Time since which no voter answers, ms since 1970. */
+  /** Since when no voter has answered, in ms since 1970. */
   readonly cutOffSince?: number;
-  /** The box beside which commands are decided. */
+  /** The box that currently decides commands. */
   readonly executor?: string;
 }
 
@@ -52,19 +53,19 @@ export interface ClusterAccess {
   readonly peers: Peers;
   readonly replica: Replica;
   readonly voter?: RunningVoter;
-  /** Certificate that it shows the others. */
+  /** The certificate that this box presents to the others. */
   identity(): NodeIdentity;
-  /** Shows another certificate from now on, which is on the disk. */
+  /** Switches to a new certificate, which the caller has already saved to disk. */
   shows(identity: NodeIdentity): void;
   readonly neighbours: Neighbours;
-  /** `host:port` where the others reach it. */
+  /** The `host:port` at which other boxes reach this one. */
   readonly address: string;
   readonly voters: () => readonly string[];
-  /** Status of this box, which it reports itself once it knows. */
+  /** The status that this box reports to the others. Filled in as its components start. */
   readonly own: { status: () => OwnStatus; mayStandIn: boolean; hasStrayed?: () => boolean };
 }
 
-/** undrained: entries of its journal that the ledger does not hold yet. */
+/** This box's offline status. `undrained` counts the journal entries that are not in the ledger yet. */
 export interface OwnStatus {
   readonly cutOff: boolean;
   readonly since?: number;
@@ -75,23 +76,29 @@ export interface OwnStatus {
 export interface Engine {
   readonly role: BoxRole;
   readonly link: () => Link;
-  /** Parts for a box of a cluster. */
+  /** Present only on a cluster member. */
   readonly clustered?: ClusterAccess;
   readonly replica: FollowedProjection;
-  /** Only where the store is at hand: an observer asks those who have it. */
+  /** Direct access to the store. Absent on an observer, which must ask a voter. */
   readonly store?: Pick<StateStore, "commit" | "range" | "status">;
   status(): Promise<StoreStatus>;
-  /** Leaves no trace of deleted records in this box's copy of the state. */
+  /** Rewrites this box's copy of the state so that deleted records leave no trace on disk. */
   rewrite(): Promise<void>;
   /** Starts deciding commands: this box's own and, on a voter, those of other boxes. */
   start(deciding: DecisionParts): Propose;
 }
 
-/** `shown`: the token of the browser with which the command came. Never kept; an observer proves by it who wants the act. */
-export type Propose = (command: Command, shown?: string) => Promise<DecidedOutcome<Outcome>>;
+/**
+ * Executes a command. `sessionToken` is the requesting browser's token, by which an observer proves who
+ * asked; it is never stored.
+ */
+export type Propose = (command: Command, sessionToken?: string) => Promise<DecidedOutcome<Outcome>>;
 
-/** Opens the store of a box that works alone. `failed`: its disk failed under a commit, and it must end. */
-export async function openAlone(
+/**
+ * Opens the store of a standalone box. `failed` is called on a disk error during a commit; the box must then
+ * shut down.
+ */
+export async function openStandaloneEngine(
   data: string,
   shutdown: Shutdown,
   failed: (error: Error) => void,
@@ -100,7 +107,7 @@ export async function openAlone(
   await makeDirectory(directory);
   const store = await openEmbeddedStore({ directory, failed });
   shutdown.add("store", () => store.close());
-  const replica = followed({ store, projection: store.projection });
+  const replica = followProjection({ store, projection: store.projection });
   shutdown.add("replica", () => replica.close());
   return {
     role: "alone",

@@ -1,20 +1,26 @@
-// Keys and certificates of a node, as files: etcd reads them itself, with every connection.
+// Reads and writes a node's keys and certificates. They are plain files because etcd reloads them for every
+// connection.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import type { KeyAndCertificate, NodeIdentity } from "../../cluster/index.ts";
 import { makeDirectory, replaceFile } from "../runtime/files.ts";
-import { dirname } from "node:path";
 import { clusterFiles } from "./box-role.ts";
 
 /** Reads this node's key and certificate, and the certificate of the cluster's authority. */
 export async function readIdentity(data: string, node: string): Promise<NodeIdentity> {
   const files = clusterFiles(data);
-  const [ca = "", own = ""] = await Promise.all([files.ca, files.own].map((name) => readFile(name, "utf8")));
-  const begin = own.indexOf("-----BEGIN CERTIFICATE-----");
-  return { node, ca, key: own.slice(0, begin), certificate: own.slice(begin) };
+  const [ca = "", keyAndCertificate = ""] = await Promise.all(
+    [files.ca, files.own].map((name) => readFile(name, "utf8")),
+  );
+  const begin = keyAndCertificate.indexOf("-----BEGIN CERTIFICATE-----");
+  return { node, ca, key: keyAndCertificate.slice(0, begin), certificate: keyAndCertificate.slice(begin) };
 }
 
-/** Stores a node's identity, key and certificate in one file: a box that dies between the two would have a key that fits nothing. */
+/**
+ * Stores a node's identity. Key and certificate share one file so that a crash cannot leave a mismatched
+ * pair.
+ */
 export async function writeIdentity(data: string, { ca, key, certificate }: NodeIdentity): Promise<void> {
   const files = clusterFiles(data);
   await makeDirectory(dirname(files.ca));
@@ -22,8 +28,11 @@ export async function writeIdentity(data: string, { ca, key, certificate }: Node
   await replaceFile(files.own, `${key.trimEnd()}\n${certificate.trimEnd()}\n`);
 }
 
-/** Below the data directory: what a backup carries, so that boxes which know their cluster know it again. */
-export const authorityOfCluster: readonly string[] = ["cluster/ca.pem", "cluster/ca.key"];
+/**
+ * The cluster CA's files, relative to the data directory. Backups include them so that existing boxes still
+ * trust a restored cluster.
+ */
+export const clusterCaFiles: readonly string[] = ["cluster/ca.pem", "cluster/ca.key"];
 
 /** Reads the cluster's authority with its key, which only voters have. */
 export async function readCa(data: string): Promise<KeyAndCertificate | undefined> {
@@ -32,9 +41,9 @@ export async function readCa(data: string): Promise<KeyAndCertificate | undefine
   return { key: await readFile(files.caKey, "utf8"), certificate: await readFile(files.ca, "utf8") };
 }
 
-/** Stores the key of the cluster's authority, whole or not at all. */
+/** Stores the cluster CA's key atomically. */
 export const writeCaKey = (data: string, key: string): Promise<void> =>
   replaceFile(clusterFiles(data).caKey, key);
-/** Stores the list of revoked certificates, whole or not at all. */
+/** Stores the certificate revocation list atomically. */
 export const writeCrl = (data: string, crl: string): Promise<void> =>
   replaceFile(clusterFiles(data).crl, crl);

@@ -1,10 +1,11 @@
-// Boxes that are expected from a list: each has a token of its own, which lets it in under its name for thirty days.
+// Invites a list of boxes to the cluster. Each gets its own join token, valid for thirty days and tied to its
+// name.
 import type { Accounting } from "../accounting.ts";
-import type { Cluster } from "./cluster.ts";
-import { endOfToken, invitationMs, type JoinToken } from "../domain/box.ts";
+import { invitationMs, type JoinToken, joinTokenExpiryOf } from "../domain/box.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
+import type { Cluster } from "./cluster.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
 
 interface InvitationsParts {
@@ -15,43 +16,47 @@ interface InvitationsParts {
   readonly mayAct: () => Refusal | undefined;
 }
 
-/** A city's schools and libraries, several times over. */
-export const mostInvited = 2_000;
+/** Several times the number of schools and libraries in a city. */
+export const maxInvitations = 2_000;
 
-/** Creates the acts that invite boxes from a list, show the open invitations and withdraw one. */
-export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "invitations" | "uninvite"> {
+/** Creates the operations that invite boxes, list the open invitations and withdraw one. */
+export function createInvitations(
+  parts: InvitationsParts,
+): Pick<Cluster, "invite" | "invitations" | "uninvite"> {
   const { accounting, moves, clock, log, mayAct } = parts;
-  const open = (): readonly JoinToken[] =>
+  const listOpenInvitations = (): readonly JoinToken[] =>
     accounting
       .query({ name: "join-tokens" })
-      .filter((token) => token.invited && endOfToken(token) > clock.now());
+      .filter((token) => token.invited && joinTokenExpiryOf(token) > clock.now());
   return {
     invite: async (boxes, by) => {
-      const before = open();
+      const before = listOpenInvitations();
       const refused =
         mayAct() ??
-        taken(
+        checkNamesAreFree(
           accounting,
           before,
           boxes.map(({ name }) => name),
         );
       if (refused) return refused;
-      if (before.length + boxes.length > mostInvited)
-        return refuse("bad-input", { field: "boxes", detail: "too-many", n: mostInvited });
+      if (before.length + boxes.length > maxInvitations)
+        return refuse("bad-input", { field: "boxes", detail: "too-many", n: maxInvitations });
       const tokens: string[] = [];
       for (const invited of boxes) {
         const { token, hash } = await moves.newToken(invitationMs);
-        const made = await accounting.execute({ name: "add-join-token", by, hash, invited });
-        if (isRefusal(made)) return made;
+        const outcome = await accounting.execute({ name: "add-join-token", by, hash, invited });
+        if (isRefusal(outcome)) return outcome;
         tokens.push(token);
       }
       log.info("boxes are expected", { by: by.name, boxes: boxes.length });
       return { until: clock.now() + invitationMs, tokens };
     },
     invitations: () =>
-      open().flatMap((token) => (token.invited ? [{ ...token.invited, until: endOfToken(token) }] : [])),
+      listOpenInvitations().flatMap((token) =>
+        token.invited ? [{ ...token.invited, until: joinTokenExpiryOf(token) }] : [],
+      ),
     uninvite: async (name, by) => {
-      const token = open().find(({ invited }) => invited?.name === name);
+      const token = listOpenInvitations().find(({ invited }) => invited?.name === name);
       if (!token) return mayAct() ?? refuse("no-such-thing", { kind: "box", name });
       const ended = await accounting.execute({ name: "end-join-token", by, hash: token.hash });
       return isRefusal(ended) ? ended : undefined;
@@ -59,16 +64,16 @@ export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "
   };
 }
 
-/** Each name once, and none that a box has already. */
-function taken(
+/** Refuses a name that is listed twice, already invited, or used by a box. */
+function checkNamesAreFree(
   accounting: Pick<Accounting, "query">,
-  open: readonly JoinToken[],
+  openInvitations: readonly JoinToken[],
   names: readonly string[],
 ): Refusal | undefined {
   const used = new Set(
     [
       ...accounting.query({ name: "boxes" }).filter(({ removed }) => !removed),
-      ...open.flatMap(({ invited }) => invited ?? []),
+      ...openInvitations.flatMap(({ invited }) => invited ?? []),
     ].map(({ name }) => name.toLowerCase()),
   );
   for (const name of names) {

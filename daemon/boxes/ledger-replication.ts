@@ -1,9 +1,9 @@
-// Replicates the ledger: every box keeps all rows, in the same order. Voters report their progress, and what all of them have leaves the
-// outbox; others are not waited for. A box whose ledger lacks earlier rows takes them from a voter's before anything else.
+// Replicates the ledger so that every box has all rows in the same order. Rows are trimmed from the outbox
+// once all voters have acknowledged them; a box that missed some first fetches them from a voter's ledger.
 import { type Peers, type Replica, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
-import type { Books, Outbox } from "../books/index.ts";
 import type { CopyPosition } from "../books/books.ts";
+import type { Books, Outbox } from "../books/index.ts";
 import { defined } from "../domain/defined.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -16,137 +16,164 @@ export interface LedgerReplicationParts {
   readonly books: Books;
   readonly accounting: BoxAccounting;
   readonly replica: Replica;
-  /** Store of a voter. */
+  /** The store; present only on a voter. */
   readonly store?: Pick<StateStore, "commit">;
   readonly peers: Pick<Peers, "call" | "serve">;
   readonly voters: () => readonly string[];
   readonly isExecutor: () => boolean;
-  /** Time of a box's last answer, ms since 1970; undefined: none since the start. */
+  /** When a box last answered, in ms since 1970; undefined if it has not since this box started. */
   readonly seenAt: (box: string) => number | undefined;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Interval for reporting progress: each report is a commit. */
-export const tellEveryMs = 1_000;
-/** A voter that says nothing for so long is not waited for, if two others have the rows: it takes them from one of those when it is back. */
-const waitedForMs = 24 * 60 * 60_000;
-const enoughKeepers = 2;
-const rowsAtOnce = 1_000;
-const trimAtOnce = 256;
+/** Interval between progress reports, each of which costs a commit. */
+export const ackIntervalMs = 1_000;
+/**
+ * Trimming stops waiting for a voter that is silent this long, provided two others have the rows. It fetches
+ * them when it returns.
+ */
+const silentVoterTimeoutMs = 24 * 60 * 60_000;
+const minLedgerCopies = 2;
+const rowsPerBatch = 1_000;
+const rowsPerTrim = 256;
 
-interface Head extends CopyPosition {
+interface TransferHeader extends CopyPosition {
   readonly rows: number;
-  /** Hash of the last row of the ledger that asks. */
+  /** The sender's chain hash at the requester's last row, to check that both ledgers agree. */
   readonly hash?: string;
 }
 
-/** Keeps this box's ledger in step with the others': reports its progress, lends rows, and borrows those that it lacks. */
+/**
+ * Keeps this box's ledger in sync with the others: reports its progress, serves rows to other boxes, and
+ * fetches the rows it lacks.
+ */
 export class LedgerReplication {
   readonly #parts: LedgerReplicationParts;
-  #told = 0;
-  #borrowing: Promise<void> | undefined;
-  /** The rows belong to a life of the state that went on otherwise. */
+  #ackedRevision = 0;
+  #fetching: Promise<void> | undefined;
+  /**
+   * True if this ledger diverged from the cluster's, because it has rows from an incarnation that a recovery
+   * replaced.
+   */
   hasStrayed = false;
 
   constructor(parts: LedgerReplicationParts) {
     this.#parts = parts;
-    parts.peers.serve("books", async ({ query }) => ({ body: this.#lend(Number(query.get("after") ?? 0)) }));
+    parts.peers.serve("books", async ({ query }) => ({
+      body: this.#streamRows(Number(query.get("after") ?? 0)),
+    }));
   }
 
-  /** The life of the store whose rows these are. */
+  /** The store's current incarnation. */
   get #incarnation(): string {
     return this.#parts.replica.position.incarnation;
   }
 
-  /** Up to which revision these books hold every row. */
-  #has(): number {
-    const kept = this.#parts.books.file.readCopyPosition();
-    return kept?.incarnation === this.#incarnation ? kept.revision : -1;
+  /**
+   * The revision up to which this ledger has every row, or -1 if its position is from another incarnation.
+   */
+  #getCopiedRevision(): number {
+    const position = this.#parts.books.file.readCopyPosition();
+    return position?.incarnation === this.#incarnation ? position.revision : -1;
   }
 
-  #trimmed(): number {
-    return kept(this.#parts.replica.get(keys.trimmed)?.value, this.#incarnation);
+  #getTrimmedRevision(): number {
+    return parseRevision(this.#parts.replica.get(keys.trimmed)?.value, this.#incarnation);
   }
 
-  /** Every row that left the outbox is here: only then may the past be asked (state/decide/repeat). */
+  /**
+   * Whether this ledger has every row trimmed from the outbox. Only then can it be used to detect repeated
+   * commands (state/decide/repeat).
+   */
   isComplete(): boolean {
-    return this.#hasRead && this.#has() >= this.#trimmed();
+    return this.#hasFullScope && this.#getCopiedRevision() >= this.#getTrimmedRevision();
   }
 
-  /** Says whether everything was read: a new voter was shown a part only before. */
-  get #hasRead(): boolean {
+  /**
+   * Whether the replica has the key scope of this box's role. A newly promoted voter starts with only the
+   * shared keys.
+   */
+  get #hasFullScope(): boolean {
     return this.#parts.replica.scope === (this.#parts.store ? "all" : "shared");
   }
 
   outbox(): Outbox {
     const { accounting } = this.#parts;
-    const behind = (): number => this.#waiting();
-    const after = (): number => Math.max(0, this.#has());
+    const behind = (): number => this.#countPendingRows();
+    const after = (): number => Math.max(0, this.#getCopiedRevision());
     return {
       get rowsWaiting() {
         return behind();
       },
-      outbox: (atOnce, breathe) => this.#outbox(atOnce, breathe, after),
-      // Others may not have them yet.
+      outbox: (batchSize, pause) => this.#outbox(batchSize, pause, after),
+      // Do not trim here, because other boxes may not have these rows yet.
       trimRows: async () => undefined,
-      follow: (tell) => accounting.follow(tell),
+      follow: (listener) => accounting.follow(listener),
     };
   }
 
-  async *#outbox(atOnce: number, breathe: () => Promise<void>, after: () => number) {
-    // Until it has read everything, which it is told of, it knows of no rows.
-    if (!this.#hasRead) return;
-    for (let whole = false; !whole; ) {
+  async *#outbox(batchSize: number, pause: () => Promise<void>, after: () => number) {
+    // The outbox cannot be read until the replica has its full scope; the Keeper is notified then.
+    if (!this.#hasFullScope) return;
+    for (let isComplete = false; !isComplete; ) {
       await this.complete();
-      whole = true;
-      for await (const rows of this.#parts.accounting.outbox(atOnce, breathe, after())) {
-        // Some may have left the outbox while this box was not yet waited for: then what was gathered may be less than there was.
-        whole = this.isComplete();
-        if (!whole) break;
+      isComplete = true;
+      for await (const rows of this.#parts.accounting.outbox(batchSize, pause, after())) {
+        // Rows may have been trimmed before the cluster waited for this box, so this batch could have gaps.
+        // If so, fetch them and start over.
+        isComplete = this.isComplete();
+        if (!isComplete) break;
         yield rows;
       }
     }
-    // Nothing waits up to here: said, so that others need not wait for this box.
+    // No rows are pending, so advance the copy position to spare the other boxes waiting for this one.
     const { revision } = this.#parts.replica;
-    if (this.#has() < revision && this.isComplete() && this.#waiting() === 0)
+    if (this.#getCopiedRevision() < revision && this.isComplete() && this.#countPendingRows() === 0)
       this.#parts.books.file.append([], { incarnation: this.#incarnation, revision });
   }
 
-  #waiting(): number {
-    const has = this.#has();
+  #countPendingRows(): number {
+    const copiedRevision = this.#getCopiedRevision();
     let waiting = 0;
-    for (const { revision } of this.#parts.replica.scan("/k/row/")) if (revision > has) waiting++;
+    for (const { revision } of this.#parts.replica.scan("/k/row/")) if (revision > copiedRevision) waiting++;
     return waiting;
   }
 
-  /** Throws Fault store-unavailable where no other box has what is missing here. */
+  /**
+   * Fetches missing rows from other boxes until the ledger is complete. Throws the Fault store-unavailable if
+   * no box has them.
+   */
   async complete(): Promise<void> {
-    if (!this.#hasRead)
+    if (!this.#hasFullScope)
       throw new Fault("store-unavailable", "this box has not read everything yet", { retry: "later" });
     while (!this.isComplete()) {
-      this.#borrowing ??= this.#borrow().finally(() => (this.#borrowing = undefined));
-      await this.#borrowing;
+      this.#fetching ??= this.#fetchMissingRows().finally(() => (this.#fetching = undefined));
+      await this.#fetching;
     }
   }
 
-  /** Says how far these books are, where that is news; and, beside the leader, lets go what all have. */
+  /**
+   * On a voter, acknowledges how far this ledger has got. The executor also trims the rows that all voters
+   * have.
+   */
   async tell(): Promise<void> {
     const { store, node, isExecutor } = this.#parts;
     await this.complete();
     if (!store) return;
-    const revision = this.#has();
-    if (revision > this.#told && this.#hasRowsUpTo(revision)) {
+    const revision = this.#getCopiedRevision();
+    if (revision > this.#ackedRevision && this.#hasRowsUpTo(revision)) {
       const value = JSON.stringify({ incarnation: this.#incarnation, revision });
       await store.commit({ compares: [], writes: [{ key: keys.ack(node), value }] });
-      this.#told = revision;
+      this.#ackedRevision = revision;
     }
     if (isExecutor()) await this.#trim(store);
   }
 
-  /** Without rows that wait to be let go there is nothing to say. */
-  #hasRowsUpTo(has: number): boolean {
-    for (const { revision } of this.#parts.replica.scan("/k/row/")) if (revision <= has) return true;
+  /** Whether the outbox still has rows up to this revision. If not, an acknowledgement is pointless. */
+  #hasRowsUpTo(copiedRevision: number): boolean {
+    for (const { revision } of this.#parts.replica.scan("/k/row/"))
+      if (revision <= copiedRevision) return true;
     return false;
   }
 
@@ -156,8 +183,8 @@ export class LedgerReplication {
     const rows = [...replica.scan("/k/row/")]
       .filter(({ revision }) => revision <= upTo)
       .sort((a, b) => a.revision - b.revision);
-    for (let i = 0; i < rows.length; i += trimAtOnce) {
-      const batch = rows.slice(i, i + trimAtOnce);
+    for (let i = 0; i < rows.length; i += rowsPerTrim) {
+      const batch = rows.slice(i, i + rowsPerTrim);
       const trimmed = JSON.stringify({ incarnation: this.#incarnation, revision: batch.at(-1)?.revision });
       const compares = batch.map(({ key, revision }) => ({ key, revision }));
       const writes = [
@@ -168,30 +195,35 @@ export class LedgerReplication {
     }
   }
 
-  /** Revision that every awaited box has reached. */
+  /** The lowest revision acknowledged by the voters that trimming waits for. */
   allHave(): number {
     const { replica, voters, node, seenAt, clock } = this.#parts;
     const acks = voters().map((box) => ({
       box,
-      has: kept(replica.get(keys.ack(box))?.value, this.#incarnation),
-      silent: box !== node && clock.now() - (seenAt(box) ?? Number.NEGATIVE_INFINITY) > waitedForMs,
+      has: parseRevision(replica.get(keys.ack(box))?.value, this.#incarnation),
+      silent: box !== node && clock.now() - (seenAt(box) ?? Number.NEGATIVE_INFINITY) > silentVoterTimeoutMs,
     }));
     const waitedFor = acks.filter(({ silent }) => !silent);
-    const counted = waitedFor.length >= enoughKeepers || waitedFor.length === acks.length ? waitedFor : acks;
-    return Math.min(...counted.map(({ has }) => has));
+    const counted =
+      waitedFor.length >= minLedgerCopies || waitedFor.length === acks.length ? waitedFor : acks;
+    return Math.min(...counted.map(({ has: revision }) => revision));
   }
 
-  /** The rows another's books have beyond ours. They are one history, or something is wrong with one of them. */
-  async #borrow(): Promise<void> {
+  /**
+   * Fetches the rows after our last one from another voter's ledger. Throws data-damaged if the two ledgers
+   * have diverged.
+   */
+  async #fetchMissingRows(): Promise<void> {
     const { books, peers, voters, node, clock, log } = this.#parts;
-    let why: unknown;
+    let lastError: unknown;
     for (const voter of voters().filter((name) => name !== node)) {
       try {
         const reply = await peers.call(voter, "books", { query: { after: String(books.rows) } });
-        const lines = linesOf(reply.body);
-        const head = JSON.parse((await lines.next()).value ?? "{}") as Head;
-        if (head.incarnation !== this.#incarnation || head.revision < this.#trimmed()) continue;
-        if (books.rows > 0 && head.hash !== books.hashOf(books.rows)) {
+        const lines = readLines(reply.body);
+        const header = JSON.parse((await lines.next()).value ?? "{}") as TransferHeader;
+        if (header.incarnation !== this.#incarnation || header.revision < this.#getTrimmedRevision())
+          continue;
+        if (books.rows > 0 && header.hash !== books.hashOf(books.rows)) {
           this.hasStrayed = books.file.readCopyPosition()?.incarnation !== this.#incarnation;
           throw new Fault(
             "data-damaged",
@@ -201,25 +233,26 @@ export class LedgerReplication {
             },
           );
         }
-        await this.#take(lines, head);
+        await this.#appendFetchedRows(lines, header);
         log.info("rows were taken from another box's books", { box: voter, rows: books.rows });
         return;
       } catch (error) {
         if (!(error instanceof StoreUnavailable)) throw error;
-        why = error;
+        lastError = error;
       }
       await clock.sleep(0);
     }
     throw new Fault("store-unavailable", "no other box has the rows that are missing here", {
       retry: "later",
-      cause: why,
+      cause: lastError,
     });
   }
 
-  async #take(lines: AsyncGenerator<string>, head: Head): Promise<void> {
+  async #appendFetchedRows(lines: AsyncGenerator<string>, header: TransferHeader): Promise<void> {
     const { books, clock } = this.#parts;
     let rows: Row[] = [];
-    // Under no incarnation: half of them are nothing to go on from.
+    // Intermediate batches are stored with an empty incarnation, so that a partial transfer is not mistaken
+    // for a valid position.
     const flush = async (upTo: CopyPosition): Promise<void> => {
       books.file.append(rows, upTo);
       rows = [];
@@ -227,35 +260,37 @@ export class LedgerReplication {
     };
     for await (const line of lines) {
       rows.push(JSON.parse(line) as Row);
-      if (rows.length >= rowsAtOnce) await flush({ incarnation: "", revision: 0 });
+      if (rows.length >= rowsPerBatch) await flush({ incarnation: "", revision: 0 });
     }
-    if (books.rows + rows.length !== head.rows)
-      throw new StoreUnavailable(`${head.rows} rows were to come, and ${books.rows + rows.length} are here`);
-    await flush({ incarnation: head.incarnation, revision: head.revision });
+    if (books.rows + rows.length !== header.rows)
+      throw new StoreUnavailable(
+        `${header.rows} rows were to come, and ${books.rows + rows.length} are here`,
+      );
+    await flush({ incarnation: header.incarnation, revision: header.revision });
   }
 
-  async *#lend(after: number): AsyncGenerator<string> {
+  async *#streamRows(after: number): AsyncGenerator<string> {
     const { books, clock } = this.#parts;
     const position = books.file.readCopyPosition() ?? { incarnation: "", revision: 0 };
     const { rows } = books;
     const hash = books.hashOf(after);
-    const head: Head = { ...position, rows, ...defined({ hash }) };
-    yield `${JSON.stringify(head)}\n`;
-    let given = after;
+    const header: TransferHeader = { ...position, rows, ...defined({ hash }) };
+    yield `${JSON.stringify(header)}\n`;
+    let lastSentSeq = after;
     for (const row of books.rowsAfter(after)) {
-      if (given++ >= rows) return;
+      if (lastSentSeq++ >= rows) return;
       yield `${JSON.stringify(row)}\n`;
-      if (given % rowsAtOnce === 0) await clock.sleep(0);
+      if (lastSentSeq % rowsPerBatch === 0) await clock.sleep(0);
     }
   }
 }
 
-function kept(value: string | undefined, incarnation: string): number {
-  const said = value === undefined ? undefined : (JSON.parse(value) as CopyPosition);
-  return said?.incarnation === incarnation ? said.revision : 0;
+function parseRevision(value: string | undefined, incarnation: string): number {
+  const position = value === undefined ? undefined : (JSON.parse(value) as CopyPosition);
+  return position?.incarnation === incarnation ? position.revision : 0;
 }
 
-async function* linesOf(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
+async function* readLines(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
   let rest = "";
   const decoder = new TextDecoder();
   for await (const chunk of body) {

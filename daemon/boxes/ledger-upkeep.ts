@@ -1,16 +1,16 @@
-// Runs the replication of the ledger beside everything else.
+// Runs ledger replication in the background.
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { Books } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { ClusterBooks } from "../maintenance.ts";
 import type { Clock } from "../runtime/clock.ts";
-import type { Log } from "../runtime/log.ts";
 import { isFault } from "../runtime/faults.ts";
-import { every } from "../runtime/schedule.ts";
+import type { Log } from "../runtime/log.ts";
+import { runEvery } from "../runtime/schedule.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
-import { LedgerReplication, tellEveryMs } from "./ledger-replication.ts";
 import type { Engine } from "./engine.ts";
+import { ackIntervalMs, LedgerReplication } from "./ledger-replication.ts";
 
 interface Parts {
   readonly engine: Engine;
@@ -20,12 +20,14 @@ interface Parts {
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
-  /** Gets its `isKnown` here: whether this box's ledger has the earlier rows. */
+  /**
+   * `isKnown` is set by this module. It tells whether this box's ledger has all rows trimmed from the outbox.
+   */
   readonly past: { isKnown: () => boolean };
 }
 
-/** Starts the replication of the ledger; undefined: the box works alone. */
-export function keepTogether({
+/** Starts ledger replication. Returns undefined on a standalone box. */
+export function startLedgerReplication({
   engine,
   box,
   books,
@@ -38,7 +40,7 @@ export function keepTogether({
   const { clustered, store } = engine;
   if (!clustered) return undefined;
   const isExecutor = (): boolean => engine.link().executor === box;
-  const together = new LedgerReplication({
+  const replication = new LedgerReplication({
     node: box,
     books,
     accounting,
@@ -49,25 +51,30 @@ export function keepTogether({
     replica: clustered.replica,
     peers: clustered.peers,
     voters: clustered.voters,
-    seenAt: (of) => clustered.neighbours.of(of)?.at,
+    seenAt: (boxId) => clustered.neighbours.of(boxId)?.at,
   });
-  past.isKnown = () => together.isComplete();
-  clustered.own.hasStrayed = () => together.hasStrayed;
-  const tell = every(tellEveryMs, "tell how far the books are", () => together.tell().catch(later), {
-    clock,
-    log,
-  });
-  shutdown.add("books together", () => tell.stop());
+  past.isKnown = () => replication.isComplete();
+  clustered.own.hasStrayed = () => replication.hasStrayed;
+  const ackTask = runEvery(
+    ackIntervalMs,
+    "tell how far the books are",
+    () => replication.tell().catch(ignoreStoreUnavailable),
+    {
+      clock,
+      log,
+    },
+  );
+  shutdown.add("books together", () => ackTask.stop());
   return {
-    outbox: together.outbox(),
-    hasAll: () => together.isComplete(),
+    outbox: replication.outbox(),
+    hasAll: () => replication.isComplete(),
     mayTrim: isExecutor,
-    allHave: () => together.allHave(),
+    allHave: () => replication.allHave(),
   };
 }
 
-/** No voter decides now: the report is repeated later. */
-function later(error: unknown): void {
+/** Ignores errors caused by an unavailable store, since the next interval retries. */
+function ignoreStoreUnavailable(error: unknown): void {
   if (
     !(error instanceof StoreUnavailable) &&
     !(error instanceof AmbiguousOutcome) &&

@@ -1,19 +1,20 @@
-// Changes of membership: the box founds, joins, leaves, votes. Prepared while it runs, done by its next start (`daemon/boxes/role-transition.ts`).
+// Membership changes: founding, joining, leaving and becoming a voter. They are prepared while the box runs
+// and completed at its next start (`daemon/boxes/role-transition.ts`).
 import { rm } from "node:fs/promises";
 import { join as joinPath } from "node:path";
 import {
+  buildRevocationList,
+  decodeJoinToken,
+  encodeJoinToken,
   fingerprintOf,
-  hashOf,
-  join,
+  hashJoinSecret,
+  joinCluster,
   type KeyAndCertificate,
   makeCa,
-  makeRequest,
-  readToken,
-  secretBytes,
-  sign,
+  makeCertificateRequest,
   type SigningTools,
-  crl,
-  writeToken,
+  secretBytes,
+  signCertificate,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
@@ -24,32 +25,35 @@ import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { ownLevel } from "../state/levels.ts";
-import { addressOf, ownAddress } from "./addresses.ts";
-import type { ClusterAccess } from "./engine.ts";
-import { readCa, writeCaKey, writeCrl, writeIdentity } from "./identity-files.ts";
-import { peerUrlOf } from "./member.ts";
-import { takePeoplesKeys } from "./shared-keys.ts";
+import { ownFeatureLevel } from "../state/levels.ts";
+import { findOwnHost, findOwnPeerAddress } from "./addresses.ts";
 import { type StoredRole, writeRole } from "./box-role.ts";
-import type { Vote, JoinAnswer } from "./voter-service.ts";
+import type { ClusterAccess } from "./engine.ts";
+import { peerUrlOf } from "./etcd-member.ts";
+import { readCa, writeCaKey, writeCrl, writeIdentity } from "./identity-files.ts";
+import { writeUserSecretKeys } from "./shared-keys.ts";
+import type { JoinAnswer, PromotionResponse } from "./voter-service.ts";
 
-/** Each answers what keeps it from happening; nothing: it is done, or begins with the next start. */
+/**
+ * The operations resolve to a refusal, or to undefined if the change is done or will complete at the next
+ * start.
+ */
 export interface MembershipChanges {
   found(): Promise<Refusal | undefined>;
-  /** `lastsMs`: absent: as long as any token. */
-  newToken(lastsMs?: number): Promise<{ readonly token: string; readonly hash: string }>;
+  /** Creates a join token. `lifetimeMs` defaults to the standard token lifetime. */
+  newToken(lifetimeMs?: number): Promise<{ readonly token: string; readonly hash: string }>;
   join(token: string): Promise<Refusal | undefined>;
-  /** Leaves the cluster. `forget`: also where no other box hears it. */
+  /** Leaves the cluster. With `forget`, leaves even if the other boxes cannot be told. */
   leave(by: Actor, forget: boolean): Promise<Refusal | undefined>;
   setRole(box: BoxRecord, role: "voter" | "observer"): Promise<Refusal | undefined>;
-  /** Its certificate is worth nothing from now on; where it voted, it does no more. */
+  /** Disconnects a removed box and, if it was a voter, removes it from etcd. */
   removed(box: BoxRecord): Promise<undefined>;
   recover(by: Actor): Promise<Refusal | undefined>;
   /**
-   * Makes an observer of this box after it found out that it votes no more. `over`: the life of the state it voted in, where the others are
-   * in another.
+   * Makes this box an observer after it finds that it lost its vote. `endedIncarnation` is the incarnation it
+   * voted in, if the cluster has moved to a new one.
    */
-  observe(over?: string): Promise<undefined>;
+  observe(endedIncarnation?: string): Promise<undefined>;
   /** Changes the role of this box, at a voter's request. */
   become(role: BoxRole): Promise<Refusal | undefined>;
 }
@@ -59,7 +63,7 @@ export interface MembershipChangesParts {
   readonly box: BoxId;
   readonly version: string;
   readonly config: Config;
-  /** Absent: this box works alone. */
+  /** Absent on a standalone box. */
   readonly clustered?: ClusterAccess;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly etcd: string | undefined;
@@ -68,31 +72,34 @@ export interface MembershipChangesParts {
   readonly newId: () => string;
   readonly log: Log;
   readonly restart: () => void;
-  /** Gives this box the name under which it was expected. */
+  /** Renames this box to the name on its invitation. */
   readonly rename: (name: string) => Promise<Refusal | undefined>;
 }
 
-/** Creates the changes of membership. A change of this box's own role is stored, and restarts the box. */
-export function movesOf(parts: MembershipChangesParts): MembershipChanges {
+/** Creates the membership operations. A change of this box's own role is stored and then restarts the box. */
+export function createMembershipChanges(parts: MembershipChangesParts): MembershipChanges {
   const { data, box, clustered, tools, newId, restart } = parts;
-  const next = async (place: StoredRole): Promise<undefined> => {
+  const restartAs = async (place: StoredRole): Promise<undefined> => {
     await writeRole(data, place);
     restart();
     return undefined;
   };
   const become = async (role: BoxRole): Promise<Refusal | undefined> => {
     if (!clustered || clustered.place.role === role) return undefined;
-    return role === "voter" ? vote(parts, clustered, next) : unvote(parts, clustered, next);
+    return role === "voter"
+      ? becomeVoter(parts, clustered, restartAs)
+      : becomeObserver(parts, clustered, restartAs);
   };
   return {
     found: async () => {
       if (parts.etcd === undefined) return refuse("etcd-missing");
-      // The authority from before, where a backup brought it along: boxes and browsers that know it know the cluster again.
+      // Reuse a CA restored from a backup, so that boxes and browsers that trust it also trust the new
+      // cluster.
       const ca = (await readCa(data)) ?? (await makeCa(`${parts.config.box.name} cluster`, tools));
-      await certify(parts, ca, true);
+      await issueOwnCertificate(parts, ca, true);
       await writeCaKey(data, ca.key);
-      await writeCrl(data, await crl(ca, [], tools));
-      return next({
+      await writeCrl(data, await buildRevocationList(ca, [], tools));
+      return restartAs({
         role: "voter",
         node: box,
         step: "found",
@@ -101,24 +108,29 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
         boxes: [],
       });
     },
-    newToken: async (lastsMs = joinTokenMs) => {
+    newToken: async (lifetimeMs = joinTokenMs) => {
       const secret = Buffer.from(tools.random(secretBytes)).toString("base64url");
       const { identity, address } = clustered as ClusterAccess;
       const { ca } = identity();
       const others = parts.accounting
         .query({ name: "boxes" })
         .filter(({ id, role, removed }) => id !== box && role === "voter" && !removed);
-      const addresses = [address, ...others.flatMap((one) => one.addresses ?? [])].slice(0, 4);
+      const addresses = [address, ...others.flatMap((voter) => voter.addresses ?? [])].slice(0, 4);
       return {
-        hash: hashOf(secret),
-        token: writeToken({ addresses, secret, pin: fingerprintOf(ca), until: tools.now() + lastsMs }),
+        hash: hashJoinSecret(secret),
+        token: encodeJoinToken({
+          addresses,
+          secret,
+          pin: fingerprintOf(ca),
+          until: tools.now() + lifetimeMs,
+        }),
       };
     },
-    join: (token) => joinWith(parts, token, next),
+    join: (token) => joinWith(parts, token, restartAs),
     leave: async (by, forget) => {
-      const heard = await takeLeave(parts, by);
-      if (heard && !forget) return heard;
-      return next({ ...(clustered as ClusterAccess).place, step: "leave" });
+      const refusal = await removeSelfFromCluster(parts, by);
+      if (refusal && !forget) return refusal;
+      return restartAs({ ...(clustered as ClusterAccess).place, step: "leave" });
     },
     setRole: async (target, role) => {
       if (role === "voter") {
@@ -133,7 +145,7 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
       try {
         const reply = await (clustered as ClusterAccess).peers.call(target.id, "role", {
           body: { role },
-          timeoutMs: becomesMs,
+          timeoutMs: roleChangeTimeoutMs,
         });
         const answer = await reply.json<object>();
         return isRefusal(answer) ? answer : undefined;
@@ -150,77 +162,88 @@ export function movesOf(parts: MembershipChangesParts): MembershipChanges {
       return undefined;
     },
     recover: async (by) =>
-      next({ ...(clustered as ClusterAccess).place, step: "alone", incarnation: newId(), by }),
-    observe: async (over) => next(asObserver((clustered as ClusterAccess).place, over)),
+      restartAs({ ...(clustered as ClusterAccess).place, step: "alone", incarnation: newId(), by }),
+    observe: async (endedIncarnation) =>
+      restartAs(toObserverRole((clustered as ClusterAccess).place, endedIncarnation)),
     become,
   };
 }
 
-async function takeLeave(parts: MembershipChangesParts, by: Actor): Promise<Refusal | undefined> {
+async function removeSelfFromCluster(parts: MembershipChangesParts, by: Actor): Promise<Refusal | undefined> {
   const { clustered, accounting, box } = parts;
-  const away = clustered?.place.role === "voter" ? await askVoter(parts, clustered, "unvote") : undefined;
-  if (away) return away;
+  const refusal =
+    clustered?.place.role === "voter" ? await callOtherVoter(parts, clustered, "unvote") : undefined;
+  if (refusal) return refusal;
   const done = await accounting.execute({ name: "remove-box", by, box, reason: "left" });
   return isRefusal(done) ? done : undefined;
 }
 
-/** etcd takes a member in within seconds; one that was just added must be healthy first. */
-const becomesMs = 60_000;
+/**
+ * Timeout for a role change. etcd adds a member within seconds, but first waits for a recently added one to
+ * be healthy.
+ */
+const roleChangeTimeoutMs = 60_000;
 
-async function certify(
+async function issueOwnCertificate(
   { data, box, config, tools }: MembershipChangesParts,
   ca: KeyAndCertificate,
   voter: boolean,
 ): Promise<void> {
-  const { key, csr } = await makeRequest();
-  const certificate = await sign(ca, csr, { node: box, addresses: [ownAddress(config)], voter }, tools);
+  const { key, csr } = await makeCertificateRequest();
+  const certificate = await signCertificate(
+    ca,
+    csr,
+    { node: box, addresses: [findOwnHost(config)], voter },
+    tools,
+  );
   await writeIdentity(data, { node: box, key, certificate, ca: ca.certificate });
 }
 
 async function joinWith(
   parts: MembershipChangesParts,
   text: string,
-  next: (place: StoredRole) => Promise<undefined>,
+  restartAs: (place: StoredRole) => Promise<undefined>,
 ): Promise<Refusal | undefined> {
   const { data, box, version, config, clustered, clock, log } = parts;
   const returns = clustered !== undefined;
-  const token = readToken(text);
+  const token = decodeJoinToken(text);
   if (!token) return refuse("join-token-unreadable");
   const { port } = config.cluster.listen;
   const applicant = {
     node: box,
     name: config.box.name,
     version,
-    level: ownLevel,
-    addresses: [addressOf(config, port)],
+    level: ownFeatureLevel,
+    addresses: [findOwnPeerAddress(config, port)],
     returns,
   };
-  const admitted = await join<JoinAnswer>(token, applicant, { clock }).catch((error: unknown) => {
+  const admitted = await joinCluster<JoinAnswer>(token, applicant, { clock }).catch((error: unknown) => {
     log.warn("no cluster was joined", { error });
     return refuse("cluster-silent");
   });
   if ("refused" in admitted) return admitted as Refusal;
   const { identity, welcome } = admitted;
-  const unnamed = welcome.name === undefined ? undefined : await parts.rename(welcome.name);
-  if (unnamed) log.warn("this box keeps its own name", { expected: welcome.name, refused: unnamed.refused });
-  await takePeoplesKeys(data, welcome.keys);
+  const renameRefusal = welcome.name === undefined ? undefined : await parts.rename(welcome.name);
+  if (renameRefusal)
+    log.warn("this box keeps its own name", { expected: welcome.name, refused: renameRefusal.refused });
+  await writeUserSecretKeys(data, welcome.keys);
   await writeIdentity(data, identity);
   const place = { role: "observer", node: box, boxes: welcome.boxes } as const;
-  return next(
+  return restartAs(
     clustered
       ? { ...place, step: "return", incarnation: clustered.replica.position.incarnation }
       : { ...place, step: "join" },
   );
 }
 
-async function vote(
+async function becomeVoter(
   parts: MembershipChangesParts,
   clustered: ClusterAccess,
-  next: (place: StoredRole) => Promise<undefined>,
+  restartAs: (place: StoredRole) => Promise<undefined>,
 ): Promise<Refusal | undefined> {
   const { data, box, config, tools } = parts;
   if (parts.etcd === undefined) return refuse("etcd-missing");
-  const { key, csr } = await makeRequest();
+  const { key, csr } = await makeCertificateRequest();
   const granted = await requestVote(parts, clustered, { peer: peerUrlOf(config), csr });
   if (!granted) return refuse("cluster-silent");
   const { certificate, caKey, members, token } = granted;
@@ -229,8 +252,8 @@ async function vote(
   await writeIdentity(data, { node: box, key, certificate, ca });
   await writeCaKey(data, caKey);
   const authority = await readCa(data);
-  if (authority) await writeCrl(data, await crl(authority, [], tools));
-  return next({
+  if (authority) await writeCrl(data, await buildRevocationList(authority, [], tools));
+  return restartAs({
     role: "voter",
     node: box,
     step: "vote",
@@ -243,18 +266,21 @@ async function vote(
 const requestVoteForMs = 15_000;
 const requestVoteEveryMs = 500;
 
-/** Asks the voters in turn, repeatedly, to add this box to etcd. The request can be repeated; undefined: none granted it in time. */
+/**
+ * Asks the voters in turn, repeatedly, to add this box to etcd. The request can be repeated; undefined: none
+ * granted it in time.
+ */
 async function requestVote(
   { clock, log }: MembershipChangesParts,
   { voters, peers }: ClusterAccess,
   body: { readonly peer: string; readonly csr: string },
-): Promise<Vote | undefined> {
+): Promise<PromotionResponse | undefined> {
   const deadline = clock.monotonic() + requestVoteForMs;
   do {
     for (const voter of voters()) {
       try {
-        const reply = await peers.call(voter, "vote", { body, timeoutMs: becomesMs });
-        return await reply.json<Vote>();
+        const reply = await peers.call(voter, "vote", { body, timeoutMs: roleChangeTimeoutMs });
+        return await reply.json<PromotionResponse>();
       } catch (error) {
         log.warn("a voter did not take this box in", { voter, error });
       }
@@ -264,32 +290,32 @@ async function requestVote(
   return undefined;
 }
 
-async function unvote(
+async function becomeObserver(
   parts: MembershipChangesParts,
   clustered: ClusterAccess,
-  next: (place: StoredRole) => Promise<undefined>,
+  restartAs: (place: StoredRole) => Promise<undefined>,
 ): Promise<Refusal | undefined> {
-  const away = await askVoter(parts, clustered, "unvote");
-  if (away) return away;
-  return next(asObserver(clustered.place));
+  const refusal = await callOtherVoter(parts, clustered, "unvote");
+  if (refusal) return refusal;
+  return restartAs(toObserverRole(clustered.place));
 }
 
-const asObserver = ({ etcd: _etcd, ...place }: StoredRole, over?: string): StoredRole => ({
+const toObserverRole = ({ etcd: _etcd, ...place }: StoredRole, endedIncarnation?: string): StoredRole => ({
   ...place,
   role: "observer",
   step: "observe",
-  ...defined({ incarnation: over }),
+  ...defined({ incarnation: endedIncarnation }),
 });
 
-/** Another one: who goes cannot say it to itself. */
-async function askVoter(
+/** Sends the request to another voter, because a departing box cannot remove itself. */
+async function callOtherVoter(
   { box, log }: MembershipChangesParts,
   { voters, peers }: ClusterAccess,
   path: string,
 ): Promise<Refusal | undefined> {
   for (const voter of voters().filter((name) => name !== box)) {
     try {
-      await peers.call(voter, path, { body: {}, timeoutMs: becomesMs });
+      await peers.call(voter, path, { body: {}, timeoutMs: roleChangeTimeoutMs });
       return undefined;
     } catch (error) {
       log.warn("a voter did not answer", { voter, path, error });

@@ -1,5 +1,5 @@
-// Health of the other boxes, as they last reported: asked every few seconds, and shown at once.
-import { type StoreSize, RequestRejected } from "../../cluster/index.ts";
+// Polls the other boxes' health every few seconds and caches it, so that reading it never waits.
+import { RequestRejected, type StoreSize } from "../../cluster/index.ts";
 import type { Halt } from "../domain/cut-off.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
@@ -11,33 +11,33 @@ export interface Health {
   readonly version: string;
   /** Entries of its journal that the ledger does not hold yet. */
   readonly undrained: number;
-  /** Commands are decided there now. */
+  /** Whether that box is currently the executor. */
   readonly executor: boolean;
-  /** Reason why it prints nothing. */
+  /** Why that box has stopped printing, if it has. */
   readonly halt?: Halt | undefined;
-  /** Time by that box's clock, ms since 1970; absent: an older version. */
+  /** That box's clock, in ms since 1970. Older versions do not send it. */
   readonly at?: number;
   /** Able and allowed to replace a lost voter. */
   readonly mayStandIn?: boolean;
-  /** Lives of the ledger that are over (state/keys, Meta). */
+  /** Earlier incarnations of the state, ended by a recovery (see Meta in state/keys). */
   readonly former?: readonly string[];
-  /** Store of a voter. */
+  /** Size of the store; voters only. */
   readonly store?: StoreSize;
-  /** Oldest past revision that is being read at a voter now. */
+  /** The oldest past revision currently being read from that voter, which compaction must keep. */
   readonly reads?: number;
 }
 
 export interface NeighbourStatus {
   readonly health?: Health;
-  /** Revisions that this box had and that one lacked when it answered last. */
+  /** How many revisions that box was behind this one at its last answer. */
   readonly behind?: number;
   /** Time of its last answer, ms since 1970. */
   readonly at?: number;
-  /** Its clock before this box's, ms. */
+  /** How far that box's clock is ahead of this one's, in ms. */
   readonly aheadMs?: number;
-  /** No answer when it was last asked. */
+  /** True if the last poll got no answer. */
   readonly silent: boolean;
-  /** Answered that it does not know this box. */
+  /** Set if that box answered that this box is not a member. */
   readonly disowns?: true;
 }
 
@@ -50,49 +50,49 @@ export interface NeighboursParts {
   readonly log: Pick<Log, "warn">;
 }
 
-const askEveryMs = 3_000;
-/** More than any answer takes. */
-const mostClockOffMs = 5 * 60_000;
+const pollIntervalMs = 3_000;
+/** Tolerated clock difference; far more than any response time could explain. */
+const maxClockOffsetMs = 5 * 60_000;
 
 /** Says whether another box's clock differs from this one's by more than is tolerated. */
 export const isClockOff = ({ aheadMs = 0 }: Pick<NeighbourStatus, "aheadMs">): boolean =>
-  Math.abs(aheadMs) > mostClockOffMs;
+  Math.abs(aheadMs) > maxClockOffsetMs;
 
 /** Polls the other boxes for their health, from its construction until it is closed. */
 export class Neighbours {
   readonly #parts: NeighboursParts;
-  readonly #seen = new Map<string, NeighbourStatus>();
-  readonly #followers = new Set<() => void>();
+  readonly #statuses = new Map<string, NeighbourStatus>();
+  readonly #listeners = new Set<() => void>();
   #cancel: () => void = () => undefined;
   #closed = false;
 
   constructor(parts: NeighboursParts) {
     this.#parts = parts;
-    void this.#round();
+    void this.#pollAll();
   }
 
-  /** There are others. */
+  /** Whether the cluster has any other boxes. */
   any(): boolean {
     return this.#parts.boxes().length > 0;
   }
 
   of(box: string): NeighbourStatus | undefined {
-    return this.#seen.get(box);
+    return this.#statuses.get(box);
   }
 
   all(): readonly NeighbourStatus[] {
-    return [...this.#seen.values()];
+    return [...this.#statuses.values()];
   }
 
-  /** Calls when one falls silent, or answers again. The answer ends it. */
-  follow(tell: () => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  /** Calls `listener` when a box stops or resumes answering. Returns a function that unsubscribes. */
+  follow(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
-  /** Says whether the others went on without those that still are in this life of the state. */
+  /** Whether a reachable box reports that this incarnation of the state was ended by a recovery. */
   hasLeft(incarnation: string): boolean {
-    return [...this.#seen.values()].some(
+    return [...this.#statuses.values()].some(
       ({ health, silent }) => !silent && health?.former?.includes(incarnation) === true,
     );
   }
@@ -102,35 +102,35 @@ export class Neighbours {
     this.#cancel();
   }
 
-  async #round(): Promise<void> {
+  async #pollAll(): Promise<void> {
     const boxes = this.#parts.boxes();
-    for (const box of this.#seen.keys()) if (!boxes.includes(box)) this.#seen.delete(box);
-    await Promise.all(boxes.map((box) => this.#ask(box)));
-    if (!this.#closed) this.#cancel = this.#parts.clock.after(askEveryMs, () => void this.#round());
+    for (const box of this.#statuses.keys()) if (!boxes.includes(box)) this.#statuses.delete(box);
+    await Promise.all(boxes.map((box) => this.#pollAndNotify(box)));
+    if (!this.#closed) this.#cancel = this.#parts.clock.after(pollIntervalMs, () => void this.#pollAll());
   }
 
-  async #ask(box: string): Promise<void> {
-    const wasSilent = this.#seen.get(box)?.silent ?? false;
-    await this.#hear(box);
-    if (this.#seen.get(box)?.silent !== wasSilent) for (const tell of this.#followers) tell();
+  async #pollAndNotify(box: string): Promise<void> {
+    const wasSilent = this.#statuses.get(box)?.silent ?? false;
+    await this.#fetchStatus(box);
+    if (this.#statuses.get(box)?.silent !== wasSilent) for (const listener of this.#listeners) listener();
   }
 
-  async #hear(box: string): Promise<void> {
+  async #fetchStatus(box: string): Promise<void> {
     try {
       const health = await this.#parts.fetchHealth(box);
-      // Compared at once: a second later this box has seen more, and so may that one have.
+      // Compare the revisions now, since both boxes will have moved on a second later.
       const behind = Math.max(0, this.#parts.revision() - health.revision);
       const at = this.#parts.clock.now();
-      const seen: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };
-      if (isClockOff(seen) && !isClockOff(this.#seen.get(box) ?? {}))
+      const status: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };
+      if (isClockOff(status) && !isClockOff(this.#statuses.get(box) ?? {}))
         this.#parts.log.warn("the clocks of two boxes differ: one of them is wrong", {
           box,
-          aheadMs: seen.aheadMs,
+          aheadMs: status.aheadMs,
         });
-      this.#seen.set(box, seen);
+      this.#statuses.set(box, status);
     } catch (error) {
-      const { disowns: _before, ...seen } = this.#seen.get(box) ?? {};
-      this.#seen.set(box, { ...seen, silent: true, ...(isDisowned(error) ? { disowns: true } : {}) });
+      const { disowns: _before, ...status } = this.#statuses.get(box) ?? {};
+      this.#statuses.set(box, { ...status, silent: true, ...(isDisowned(error) ? { disowns: true } : {}) });
     }
   }
 }

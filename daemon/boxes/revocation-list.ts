@@ -1,5 +1,5 @@
 // Writes the list of revoked certificates, which etcd reads with every connection.
-import { crl, type KeyAndCertificate, type SigningTools } from "../../cluster/index.ts";
+import { buildRevocationList, type KeyAndCertificate, type SigningTools } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { Log } from "../runtime/log.ts";
 import { writeCrl } from "./identity-files.ts";
@@ -12,28 +12,37 @@ interface RevokedParts {
   readonly log: Pick<Log, "error">;
 }
 
-/** Answers a promise of the list as it is to be by now. */
-export function keepRevoked({ data, ca, tools, accounting, log }: RevokedParts): () => Promise<void> {
+/**
+ * Keeps the revocation list file up to date. The returned function resolves when the pending writes have
+ * finished.
+ */
+export function maintainRevocationList({
+  data,
+  ca,
+  tools,
+  accounting,
+  log,
+}: RevokedParts): () => Promise<void> {
   let written = "";
   const write = async (): Promise<void> => {
-    const gone = accounting
+    const revokedSerials = accounting
       .query({ name: "boxes" })
       .flatMap(({ removed, serials = [], revoked = [] }) => [...revoked, ...(removed ? serials : [])]);
-    const serials = [...new Set(gone)].sort();
+    const serials = [...new Set(revokedSerials)].sort();
     if (serials.join() === written) return;
-    await writeCrl(data, await crl(ca, serials, tools));
+    await writeCrl(data, await buildRevocationList(ca, serials, tools));
     written = serials.join();
   };
-  // Lists are written one after the other: of two at once the older could be the last, and admit a removed box.
+  // Serialise the writes, because an older list that finished last would readmit a removed box.
   let writing = Promise.resolve();
-  const keep = (): void => {
+  const scheduleWrite = (): void => {
     writing = writing
       .then(write)
       .catch((error: unknown) => log.error("the list of removed boxes was not written", { error }));
   };
-  keep();
+  scheduleWrite();
   accounting.follow((fact) => {
-    if (fact.kind === "boxes") keep();
+    if (fact.kind === "boxes") scheduleWrite();
   });
   return () => writing;
 }

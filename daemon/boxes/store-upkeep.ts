@@ -1,4 +1,5 @@
-// Tells the upkeep of the cluster's store about the other boxes: how far their copies are, who reads it, and how large their files are.
+// Gives the store's compaction and defragmentation task what it needs to know about the other boxes: their
+// revisions, ongoing reads and file sizes.
 import { type OtherMember, type RunningVoter, type StoreSize, StoreUpkeep } from "../../cluster/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
@@ -11,21 +12,23 @@ interface Parts {
   readonly log: Log;
 }
 
-/** A member that lags by fewer is sent what it lacks, never the whole store. */
-const inStepWithin = 100;
-/** Two gigabytes on a slow disk. */
-const defragmentMs = 150_000;
+/** A member that lags by at most this many revisions catches up from the log and needs no full snapshot. */
+const maxLagRevisions = 100;
+/** Long enough to defragment two gigabytes on a slow disk. */
+const defragmentTimeoutMs = 150_000;
 
-export function upkeepOf({ clustered, voter, clock, log }: Parts): StoreUpkeep {
+export function createStoreUpkeep({ clustered, voter, clock, log }: Parts): StoreUpkeep {
   const { place, peers, replica, neighbours, voters } = clustered;
   const member = (name: string): OtherMember => {
     const { health, behind = Number.POSITIVE_INFINITY, silent = true } = neighbours.of(name) ?? {};
     return {
       name,
       size: silent ? undefined : health?.store,
-      isInStep: !silent && behind <= inStepWithin,
+      isInStep: !silent && behind <= maxLagRevisions,
       defragment: async () =>
-        (await peers.call(name, "defragment", { body: {}, timeoutMs: defragmentMs })).json<StoreSize>(),
+        (
+          await peers.call(name, "defragment", { body: {}, timeoutMs: defragmentTimeoutMs })
+        ).json<StoreSize>(),
     };
   };
   return new StoreUpkeep({

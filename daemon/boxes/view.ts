@@ -1,12 +1,13 @@
-// The cluster as administrators see it: every box with a sentence that says what works there now.
+// Builds the administrators' view of the cluster, with a status sentence for each box.
+
+import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/box.ts";
 import type { ClusterBoxView, ClusterView } from "../domain/cluster-view.ts";
-import { type BoxRecord, type BoxRole, upgradeOf } from "../domain/box.ts";
-import { defined } from "../domain/defined.ts";
 import type { Halt } from "../domain/cut-off.ts";
+import { defined } from "../domain/defined.ts";
 import { formatDate, formatDuration } from "../words/format.ts";
 import { fill, type Language, say } from "../words/index.ts";
-import type { HeldCredit } from "./removed-boxes.ts";
 import { isClockOff, type NeighbourStatus } from "./neighbours.ts";
+import type { HeldCredit } from "./removed-boxes.ts";
 
 /** Data for the view. */
 export interface ClusterViewParts {
@@ -16,7 +17,7 @@ export interface ClusterViewParts {
   readonly boxes: readonly BoxRecord[];
   /** Feature level in force. */
   readonly level: number;
-  /** Connection of this box: its revision, and since when no voter answers. */
+  /** This box's connection to the cluster: its revision, and since when it has been cut off. */
   readonly link: {
     readonly revision: number;
     readonly undrained: number;
@@ -27,17 +28,17 @@ export interface ClusterViewParts {
   readonly seen: (box: string) => NeighbourStatus | undefined;
   /** Credit and reservations that a box holds. */
   readonly held: (box: string) => HeldCredit;
-  /** Store of this box, where it votes. */
+  /** Size of this box's store, if it is a voter. */
   readonly storage?: ClusterBoxView["storage"];
   readonly zone: string;
   readonly language: Language;
 }
 
 /** Builds the cluster's view: its boxes, how many voters may fail, and the state of an upgrade. */
-export function clusterView(told: ClusterViewParts): ClusterView {
-  const { role, link, boxes, level } = told;
-  const { newest, late } = upgradeOf(boxes);
-  const upgrade = role === "alone" ? undefined : sentenceOfUpgrade(told, newest, late);
+export function buildClusterView(parts: ClusterViewParts): ClusterView {
+  const { role, link, boxes, level } = parts;
+  const { newest, late } = getUpgradeStatus(boxes);
+  const upgrade = role === "alone" ? undefined : describeUpgrade(parts, newest, late);
   const members = boxes.filter(({ removed }) => !removed);
   const voters = members.filter((box) => box.role === "voter").length;
   return {
@@ -47,22 +48,22 @@ export function clusterView(told: ClusterViewParts): ClusterView {
     level,
     ...defined({ upgrade }),
     mayFail: voters === 0 ? 0 : Math.floor((voters - 1) / 2),
-    sentence: sentenceOf(told, members, voters),
-    exposure: exposureOf(told, members),
+    sentence: describeCluster(parts, members, voters),
+    exposure: computeExposure(parts, members),
     boxes: boxes
-      .map((box) => boxView(told, box, late.includes(box)))
+      .map((box) => buildBoxView(parts, box, late.includes(box)))
       .sort((a, b) => Number(b.here) - Number(a.here) || a.name.localeCompare(b.name)),
   };
 }
 
-function sentenceOf(
+function describeCluster(
   { role, here, boxes, seen, link, language, zone }: ClusterViewParts,
   members: readonly BoxRecord[],
   voters: number,
 ): string {
   if (role === "alone") return say(language, "cluster.now.alone");
   if (link.halt !== undefined)
-    return haltSentence(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
+    return describeHalt(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
   if (link.cutOffSince !== undefined && boxes.some(({ id }) => seen(id)?.disowns)) {
     const name = boxes.find(({ id }) => id === here)?.name ?? "";
     return fill(language, "cluster.now.removed", { name });
@@ -81,10 +82,10 @@ function sentenceOf(
     : fill(language, "cluster.now.linked", { n });
 }
 
-const haltSentence = (language: Language, halt: Halt, name: string): string =>
+const describeHalt = (language: Language, halt: Halt, name: string): string =>
   `${fill(language, `doctor.box-${halt}`, { name })} ${fill(language, `doctor.box-${halt}.remedy`, { name })}`;
 
-function sentenceOfUpgrade(
+function describeUpgrade(
   { level, language }: ClusterViewParts,
   newest: number,
   late: readonly BoxRecord[],
@@ -94,25 +95,26 @@ function sentenceOfUpgrade(
   return newest > level ? say(language, "cluster.upgrade.soon") : undefined;
 }
 
-/** Amount that may be spent at boxes that do not answer now. */
-function exposureOf(
+/** Sums the money that could be spent at boxes that are currently unreachable. */
+function computeExposure(
   { here, seen, held }: ClusterViewParts,
   members: readonly BoxRecord[],
 ): ClusterView["exposure"] {
   const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true);
-  const sum = (of: (box: BoxRecord) => number): number => silent.reduce((all, box) => all + of(box), 0);
+  const sum = (amountOf: (box: BoxRecord) => number): number =>
+    silent.reduce((all, box) => all + amountOf(box), 0);
   return { setAside: sum(({ id }) => held(id).setAside), overdraft: sum(({ overdraft = 0 }) => overdraft) };
 }
 
-function boxView(told: ClusterViewParts, box: BoxRecord, late: boolean): ClusterBoxView {
-  const { here, role, version, link, executor, seen, held } = told;
+function buildBoxView(parts: ClusterViewParts, box: BoxRecord, late: boolean): ClusterBoxView {
+  const { here, role, version, link, executor, seen, held } = parts;
   const isHere = box.id === here;
-  const last = isHere ? undefined : seen(box.id);
-  const undrained = isHere ? link.undrained : last?.health?.undrained;
-  const behind = isHere ? behindHere(told) : last?.behind;
-  const halt = isHere ? link.halt : last?.health?.halt;
-  const known = isHere ? version : (last?.health?.version ?? box.version);
-  const storage = isHere ? told.storage : last?.health?.store;
+  const status = isHere ? undefined : seen(box.id);
+  const undrained = isHere ? link.undrained : status?.health?.undrained;
+  const behind = isHere ? computeOwnLag(parts) : status?.behind;
+  const halt = isHere ? link.halt : status?.health?.halt;
+  const boxVersion = isHere ? version : (status?.health?.version ?? box.version);
+  const storage = isHere ? parts.storage : status?.health?.store;
   const view: Omit<ClusterBoxView, "sentence"> = {
     id: box.id,
     name: box.name,
@@ -120,38 +122,38 @@ function boxView(told: ClusterViewParts, box: BoxRecord, late: boolean): Cluster
     role: isHere ? role : (box.role ?? "alone"),
     here: isHere,
     executor: box.id === executor,
-    state: box.removed ? "removed" : isHere || last?.silent === false ? "reached" : "silent",
+    state: box.removed ? "removed" : isHere || status?.silent === false ? "reached" : "silent",
     addresses: [...(box.addresses ?? [])],
-    ...defined({ version: known }),
+    ...defined({ version: boxVersion }),
     late,
     ...(box.passedOver ? { passedOver: box.passedOver.at } : {}),
     ...(box.overdraft ? { overdraft: box.overdraft } : {}),
     ...held(box.id),
-    ...defined({ storage, seenAt: last?.at }),
+    ...defined({ storage, seenAt: status?.at }),
     ...(halt === undefined || box.removed ? {} : { halt }),
     ...defined({ joinedAt: box.joinedAt }),
     // A removed box has no revision any more.
     ...(box.removed ? { removed: box.removed } : { ...defined({ behind, undrained }) }),
   };
-  const standIn = told.boxes.find(({ id }) => id === box.standIn)?.name;
-  const sentence = box.awaited ? say(told.language, "cluster.box.awaited") : sentenceOfBox(told, view);
+  const standIn = parts.boxes.find(({ id }) => id === box.standIn)?.name;
+  const sentence = box.awaited ? say(parts.language, "cluster.box.awaited") : describeBox(parts, view);
   const isReplaced = view.state === "silent" && standIn !== undefined;
   return {
     ...view,
     sentence: isReplaced
-      ? `${sentence} ${fill(told.language, "cluster.box.replaced", { name: standIn })}`
+      ? `${sentence} ${fill(parts.language, "cluster.box.replaced", { name: standIn })}`
       : sentence,
   };
 }
 
-/** Revisions that others have and this box lacks. */
-const behindHere = ({ boxes, link, seen }: ClusterViewParts): number =>
+/** How many revisions this box is behind the most advanced other box. */
+const computeOwnLag = ({ boxes, link, seen }: ClusterViewParts): number =>
   Math.max(0, ...boxes.map(({ id }) => (seen(id)?.health?.revision ?? 0) - link.revision));
 
-/** So few are on their way at any moment. */
-const fewRevisions = 50;
+/** A lag of up to this many revisions is normal and not reported. */
+const normalLagRevisions = 50;
 
-function sentenceOfBox(
+function describeBox(
   { language, zone, seen }: ClusterViewParts,
   box: Omit<ClusterBoxView, "sentence">,
 ): string {
@@ -164,7 +166,7 @@ function sentenceOfBox(
     return box.seenAt === undefined
       ? say(language, "cluster.box.silent.never")
       : fill(language, "cluster.box.silent", { since: date(box.seenAt) });
-  if (box.halt !== undefined) return haltSentence(language, box.halt, box.name);
+  if (box.halt !== undefined) return describeHalt(language, box.halt, box.name);
   const { aheadMs = 0 } = seen(box.id) ?? {};
   if (isClockOff({ aheadMs })) {
     return fill(language, aheadMs > 0 ? "cluster.box.ahead" : "cluster.box.late", {
@@ -173,7 +175,7 @@ function sentenceOfBox(
   }
   if ((box.undrained ?? 0) > 0)
     return fill(language, "cluster.box.undrained", { undrained: String(box.undrained) });
-  if ((box.behind ?? 0) > fewRevisions)
+  if ((box.behind ?? 0) > normalLagRevisions)
     return fill(language, "cluster.box.behind", { behind: String(box.behind) });
   return say(language, "cluster.box.reached");
 }

@@ -1,4 +1,4 @@
-// Lets a feature on an observer have a voter do something for it, and lets voters serve such calls.
+// Remote calls from an observer to a voter, for features that need a voter to do the work.
 import { AmbiguousOutcome, type Peers, StoreUnavailable } from "../../cluster/index.ts";
 
 export { readJson } from "../../cluster/index.ts";

@@ -1,15 +1,15 @@
-// Duties of voters besides deciding: one does them at a time, the one that decides commands now.
+// Periodic cluster maintenance by voters. Only the current executor performs it.
 import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { every } from "../runtime/schedule.ts";
+import { runEvery } from "../runtime/schedule.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { ClusterAccess } from "./engine.ts";
-import { freeRemoved } from "./removed-boxes.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
-import { replaceSilentVoter } from "./voter-replacement.ts";
-import { upkeepOf } from "./store-upkeep.ts";
+import { freeCreditOfRemovedBoxes } from "./removed-boxes.ts";
+import { createStoreUpkeep } from "./store-upkeep.ts";
+import { createVoterReplacement } from "./voter-replacement.ts";
 
 interface Parts {
   readonly box: BoxId;
@@ -22,12 +22,12 @@ interface Parts {
   readonly shutdown: Shutdown;
 }
 
-const lookEveryMs = 2_000;
-const tidyEveryMs = 60_000;
-/** Interval of the store's upkeep: a full store takes no writes until the next. */
-const upkeepEveryMs = 10_000;
+const recoveryCheckIntervalMs = 2_000;
+const cleanupIntervalMs = 60_000;
+/** Kept short because a full store rejects writes until the next upkeep. */
+const upkeepIntervalMs = 10_000;
 
-export function takeDuties({
+export function startVoterDuties({
   box,
   accounting,
   clustered,
@@ -39,51 +39,53 @@ export function takeDuties({
 }: Parts): void {
   const { voter, replica, neighbours } = clustered;
   const tools = { clock, log };
-  const look = every(
-    lookEveryMs,
+  const recoveryCheck = runEvery(
+    recoveryCheckIntervalMs,
     "see whether the ledger goes on elsewhere",
-    () => goesOnElsewhere(clustered, moves, log),
+    () => followRecoveredCluster(clustered, moves, log),
     tools,
   );
-  shutdown.add("look elsewhere", () => look.stop());
+  shutdown.add("look elsewhere", () => recoveryCheck.stop());
   if (!voter) return;
-  const free = every(
-    tidyEveryMs,
+  const freeCreditTask = runEvery(
+    cleanupIntervalMs,
     "free what removed boxes held",
     async () =>
-      void (decides() && (await freeRemoved({ replica, accounting, by: { kind: "box", name: box } }))),
+      void (
+        decides() && (await freeCreditOfRemovedBoxes({ replica, accounting, by: { kind: "box", name: box } }))
+      ),
     tools,
   );
-  const standIn = replaceSilentVoter({
+  const standIn = createVoterReplacement({
     box,
     accounting,
     decides,
     clock,
     log,
-    seen: (of) => neighbours.of(of),
-    silence: (of) => voter.membership.remove(of),
-    letDecide: (of) => moves.setRole(of, "voter"),
+    seen: (target) => neighbours.of(target),
+    silence: (target) => voter.membership.remove(target),
+    letDecide: (target) => moves.setRole(target, "voter"),
   });
-  const replace = every(tidyEveryMs, "replace a lost box that decides", standIn, tools);
-  const upkeep = upkeepOf({ clustered, voter, clock, log });
-  const small = every(
-    upkeepEveryMs,
+  const replacementTask = runEvery(cleanupIntervalMs, "replace a lost box that decides", standIn, tools);
+  const upkeep = createStoreUpkeep({ clustered, voter, clock, log });
+  const upkeepTask = runEvery(
+    upkeepIntervalMs,
     "keep the store small",
     async () => void (decides() && (await upkeep.look())),
     tools,
   );
-  const unfollow = accounting.follow((fact) => void (fact.kind === "boxes" && free.runNow()));
+  const unfollow = accounting.follow((fact) => void (fact.kind === "boxes" && freeCreditTask.runNow()));
   shutdown.add("duties", async () => {
     unfollow();
-    await Promise.all([free.stop(), replace.stop(), small.stop()]);
+    await Promise.all([freeCreditTask.stop(), replacementTask.stop(), upkeepTask.stop()]);
   });
 }
 
 /**
- * Goes on alone after most voters are lost: those that return have no vote any more, whatever their own etcd says, nor do voters that the
- * others added. An observer may have rows in its ledger that were lost with the others.
+ * Makes this box an observer if it was removed as a voter, or if another box recovered the cluster without it
+ * (whatever its own etcd says). An observer does the same if its ledger has rows that the recovery lost.
  */
-async function goesOnElsewhere(
+async function followRecoveredCluster(
   { neighbours, replica, voter, own }: ClusterAccess,
   moves: MembershipChanges,
   log: Log,

@@ -1,4 +1,5 @@
-// Replaces a voter that was silent for 15 minutes by an observer, while the others still decide: the next failure could stop them all.
+// Replaces a voter that has been silent for 15 minutes with an observer, while there is still a quorum.
+// Another failure could otherwise stop the cluster.
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";
@@ -11,26 +12,26 @@ import { isClockOff, type NeighbourStatus } from "./neighbours.ts";
 export interface StandInParts {
   readonly box: BoxId;
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  /** Commands are decided on this box now: so enough of them are left. */
+  /** Whether this box is the executor, which implies that there is a quorum. */
   readonly decides: () => boolean;
   readonly seen: (box: BoxId) => NeighbourStatus | undefined;
-  /** Its etcd counts no more among those that vote. */
+  /** Removes a box from etcd's voting members. */
   readonly silence: (box: BoxId) => Promise<void>;
   readonly letDecide: (box: BoxRecord) => Promise<Refusal | undefined>;
   readonly clock: Pick<Clock, "monotonic">;
   readonly log: Pick<Log, "warn">;
 }
 
-/** Longer than an upgrade, a restart, a cable that is put elsewhere. */
+/** Longer than an upgrade, a restart or re-plugging a cable takes. */
 export const lostAfterMs = 15 * 60_000;
-/** Revisions that a box may lag and still count as in step: so many are on their way at any moment. */
-const mostBehind = 1_000;
+/** A box that lags by up to this many revisions still counts as up to date. */
+const maxLagRevisions = 1_000;
 
 /**
- * Creates the check that replaces a lost voter, to be called every minute.
- * Each step is in the ledger before the next: another voter can go on from there after a crash.
+ * Creates the check that replaces a lost voter; call it every minute. Each step is committed before the next,
+ * so another voter can resume after a crash.
  */
-export function replaceSilentVoter({
+export function createVoterReplacement({
   box,
   accounting,
   decides,
@@ -51,34 +52,38 @@ export function replaceSilentVoter({
       else silentSince.delete(id);
     }
     if (!decides()) return;
-    const fit = fittest(members, seen);
-    if (!fit) return;
-    const lost = members.find((one) => one.role === "voter" && isLost(one));
+    const candidate = pickStandIn(members, seen);
+    if (!candidate) return;
+    const lost = members.find((member) => member.role === "voter" && isLost(member));
     if (lost) {
       log.warn("a box that decides was not heard for long: another takes its place", {
         lost: lost.name,
-        standIn: fit.name,
+        standIn: candidate.name,
       });
-      const meant = await accounting.execute({ name: "promote-box", by, box: fit.id });
-      if (isRefusal(meant)) return;
+      const promotion = await accounting.execute({ name: "promote-box", by, box: candidate.id });
+      if (isRefusal(promotion)) return;
       await silence(lost.id);
-      await accounting.execute({ name: "demote-box", by, box: lost.id, standIn: fit.id });
-    } else if (!fit.promoted) return;
-    const refused = await letDecide(fit);
+      await accounting.execute({ name: "demote-box", by, box: lost.id, standIn: candidate.id });
+    } else if (!candidate.promoted) return;
+    const refused = await letDecide(candidate);
     if (refused)
-      log.warn("it does not decide yet, and is asked again", { standIn: fit.name, refused: refused.refused });
+      log.warn("it does not decide yet, and is asked again", {
+        standIn: candidate.name,
+        refused: refused.refused,
+      });
   };
 }
 
-/** Finds the fittest observer: one that was promoted already, and stopped on the way, comes first; then the one that is least behind. */
-function fittest(members: readonly BoxRecord[], seen: StandInParts["seen"]): BoxRecord | undefined {
-  const behind = ({ id }: BoxRecord): number => seen(id)?.behind ?? Number.POSITIVE_INFINITY;
-  const isFit = (one: BoxRecord): boolean => {
-    const { health, silent = true, ...heard } = seen(one.id) ?? {};
-    const isWell = !silent && health?.undrained === 0 && behind(one) <= mostBehind && !isClockOff(heard);
-    return one.role === "observer" && isWell && health?.mayStandIn === true;
+/** Picks the observer to promote: one whose promotion was interrupted, or else the one that lags least. */
+function pickStandIn(members: readonly BoxRecord[], statusOf: StandInParts["seen"]): BoxRecord | undefined {
+  const behind = ({ id }: BoxRecord): number => statusOf(id)?.behind ?? Number.POSITIVE_INFINITY;
+  const isEligible = (member: BoxRecord): boolean => {
+    const { health, silent = true, ...status } = statusOf(member.id) ?? {};
+    const isHealthy =
+      !silent && health?.undrained === 0 && behind(member) <= maxLagRevisions && !isClockOff(status);
+    return member.role === "observer" && isHealthy && health?.mayStandIn === true;
   };
-  const order = (a: BoxRecord, b: BoxRecord): number =>
+  const compareCandidates = (a: BoxRecord, b: BoxRecord): number =>
     Number(b.promoted ?? false) - Number(a.promoted ?? false) || behind(a) - behind(b);
-  return members.filter(isFit).sort(order)[0];
+  return members.filter(isEligible).sort(compareCandidates)[0];
 }

@@ -1,14 +1,14 @@
-// Serves the other boxes: a voter lets them in, renews their certificates, and adds and removes voters. Every box changes its role when a
-// voter asks.
+// Peer routes for membership. A voter admits boxes, renews their certificates, and adds and removes voters;
+// every box changes its role when a voter asks.
 import {
   fingerprintOf,
   type JoinRequest,
   type KeyAndCertificate,
   readJson,
+  type SigningTools,
   serialOf,
   serveJoin,
-  sign,
-  type SigningTools,
+  signCertificate,
 } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
@@ -16,23 +16,23 @@ import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Log } from "../runtime/log.ts";
-import type { ClusterAccess } from "./engine.ts";
 import type { KnownBox } from "./box-role.ts";
-import { peoplesKeys } from "./shared-keys.ts";
-import { keepRevoked } from "./revocation-list.ts";
+import type { ClusterAccess } from "./engine.ts";
+import { maintainRevocationList } from "./revocation-list.ts";
+import { readUserSecretKeys } from "./shared-keys.ts";
 
-/** Data for a box that was let in. */
+/** The response to a box that was admitted to the cluster. */
 export interface JoinAnswer {
   readonly currency: string;
   readonly boxes: readonly KnownBox[];
-  /** Name → content in base64: what cards, codes and PINs were written with. */
+  /** The keys that protect cards, codes and PINs, as a map from file name to base64 content. */
   readonly keys: Readonly<Record<string, string>>;
-  /** Name under which it was expected. */
+  /** The name on the box's invitation, if it differs from its own. */
   readonly name?: string;
 }
 
-/** Data for a box that becomes a voter. */
-export interface Vote {
+/** The response to a box that is becoming a voter. */
+export interface PromotionResponse {
   readonly certificate: string;
   readonly caKey: string;
   readonly members: Readonly<Record<string, string>>;
@@ -51,24 +51,24 @@ export interface ServingParts {
 }
 
 type Rest = Pick<ServingParts, "accounting" | "clustered">;
-const knownBoxes = ({ accounting }: Rest, which: (box: BoxRecord) => boolean): readonly KnownBox[] =>
+const listKnownBoxes = ({ accounting }: Rest, predicate: (box: BoxRecord) => boolean): readonly KnownBox[] =>
   accounting
     .query({ name: "boxes" })
-    .filter((box) => !box.removed && which(box))
+    .filter((box) => !box.removed && predicate(box))
     .map(({ id, addresses = [], fingerprint }) => ({
       node: id,
       addresses,
       fingerprints: fingerprint === undefined ? [] : [fingerprint],
     }));
 
-/** Routes of a box that votes. */
-export function serveBoxes(parts: ServingParts): void {
+/** Registers the peer routes that only a voter serves. */
+export function serveVoterRoutes(parts: ServingParts): void {
   const { clustered, ca, tools, accounting, box, log } = parts;
   const { peers, voter } = clustered;
   const by: Actor = { kind: "box", name: box };
   if (!voter) return;
   serveJoin<JoinAnswer>(peers, async (request) => {
-    const admitted = await admit(parts, by, request);
+    const admitted = await admitBox(parts, by, request);
     if ("refused" in admitted)
       log.warn("a box was not let in", {
         name: request.name,
@@ -82,8 +82,8 @@ export function serveBoxes(parts: ServingParts): void {
     const { csr } = await readJson<{ csr: string }>(body);
     const record = accounting.query({ name: "box", id: node as BoxId });
     if (!record) return { status: 403, body: { code: "no-member", problem: "this box is not known" } };
-    const named = { node, addresses: record.addresses ?? [], voter: record.role === "voter" };
-    const certificate = await sign(ca, csr, named, tools);
+    const subject = { node, addresses: record.addresses ?? [], voter: record.role === "voter" };
+    const certificate = await signCertificate(ca, csr, subject, tools);
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
     const done = await accounting.execute({ name: "report-box", by, box: record.id, renewed });
     if (isRefusal(done))
@@ -98,7 +98,7 @@ export function serveBoxes(parts: ServingParts): void {
         body: { code: "not-promoted", problem: "nobody has said that this box is to decide" },
       };
     const { peer, csr } = await readJson<{ peer: string; csr: string }>(body);
-    const certificate = await sign(
+    const certificate = await signCertificate(
       ca,
       csr,
       { node, addresses: [...(record.addresses ?? []), peer.replace(/^https:\/\//, "")], voter: true },
@@ -107,13 +107,13 @@ export function serveBoxes(parts: ServingParts): void {
     const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
     await accounting.execute({ name: "report-box", by, box: record.id, renewed });
     const members = await voter.membership.add(node, peer, "anew");
-    const vote: Vote = {
+    const response: PromotionResponse = {
       certificate,
       caKey: ca.key,
       members,
       token: clustered.place.etcd?.token ?? clustered.place.node,
     };
-    return { body: vote };
+    return { body: response };
   });
   peers.serve("promoted", async ({ node }) => {
     await voter.membership.promote(node);
@@ -123,17 +123,20 @@ export function serveBoxes(parts: ServingParts): void {
     await voter.membership.remove(node);
     return {};
   });
-  // The box whose etcd leads asks for it, one of those that vote after the other.
+  // The etcd leader sends this request to the voters one at a time.
   peers.serve("defragment", async ({ node }) =>
     clustered.voters().includes(node)
       ? { body: await voter.file.defragment() }
       : { status: 403, body: { code: "no-voter", problem: "only a box that votes may ask for this" } },
   );
-  keepRevoked(parts);
+  maintainRevocationList(parts);
 }
 
-/** Signed first, so that the token is used up only for a box that can be let in; and only for who shows one, for signing is work. */
-async function admit(
+/**
+ * Admits a joining box. The token is checked before the costly signing, but consumed only after signing has
+ * succeeded.
+ */
+async function admitBox(
   parts: ServingParts,
   by: Actor,
   request: JoinRequest,
@@ -142,7 +145,7 @@ async function admit(
   const { node, name, version, level, addresses, secretHash, csr, returns } = request;
   if (!accounting.query({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
     return refuse("join-token-unknown");
-  const certificate = await sign(ca, csr, { node, addresses, voter: false }, tools);
+  const certificate = await signCertificate(ca, csr, { node, addresses, voter: false }, tools);
   const admitted = await accounting.execute({
     name: "join-box",
     by,
@@ -157,13 +160,13 @@ async function admit(
     ...(returns ? { returns } : {}),
   });
   if (isRefusal(admitted)) return admitted;
-  const named = admitted.name === name ? {} : { name: admitted.name };
-  const boxes = knownBoxes(parts, ({ role }) => role === "voter");
-  return { certificate, welcome: { currency, boxes, keys: await peoplesKeys(data), ...named } };
+  const assignedName = admitted.name === name ? {} : { name: admitted.name };
+  const boxes = listKnownBoxes(parts, ({ role }) => role === "voter");
+  return { certificate, welcome: { currency, boxes, keys: await readUserSecretKeys(data), ...assignedName } };
 }
 
 /** Serves a voter's request that this box change its role; an observer's is refused. */
-export function serveBecoming(
+export function serveRoleChange(
   { peers }: ClusterAccess,
   accounting: Pick<Accounting, "query">,
   become: (role: BoxRole) => Promise<Refusal | undefined>,

@@ -2,4 +2,4 @@
 import type { Cli } from "./context.ts";
 
 /** Adds the required argument `login` to a command. */
-export const login = (y: Cli) => y.positional("login", { type: "string", demandOption: true });
+export const withLogin = (y: Cli) => y.positional("login", { type: "string", demandOption: true });

@@ -1,12 +1,13 @@
-// Calls a box over its API. Knows the contract by its types only: the name of a route is its method and its path.
+// The command line's HTTP client for a box's API. It imports only the contract's types; a route is named by
+// its method and path.
 import { createWriteStream } from "node:fs";
 import { type ClientRequest, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
 import type { Contract, RouteName } from "../contract.ts";
-import type { ClientInput, ClientAnswer } from "../http/route.ts";
 import { defined } from "../domain/defined.ts";
+import type { ClientAnswer, ClientInput } from "../http/route.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Language } from "../words/index.ts";
@@ -14,12 +15,15 @@ import { connectSecurely } from "./secure-connection.ts";
 
 export type Target =
   | { readonly socketPath: string }
-  /** `fingerprint`: SHA-256 of the certificate that the box shows, where no authority of this machine vouches for it. */
+  /**
+   * `fingerprint` is the SHA-256 of the box's certificate, for use when this machine does not trust its
+   * issuer.
+   */
   | { readonly url: string; readonly token: string; readonly fingerprint?: string };
 
-/** The box said no, or that something failed, in a problem document. It ends the command. */
+/** The box answered with a problem document (a refusal or a fault), which ends the command. */
 export class ProblemAnswer extends Error {
-  override readonly name = "Told";
+  override readonly name = "ProblemAnswer";
   readonly problem: ProblemDocument;
   constructor(problem: ProblemDocument) {
     super(problem.detail);
@@ -27,17 +31,20 @@ export class ProblemAnswer extends Error {
   }
 }
 
-/** No box answers: nothing does, it went away, it did before and an act may be done, or what answers is no box. */
+/**
+ * The box could not be reached. `how` is `silent` (nothing answers), `gone` (the answer broke off),
+ * `meanwhile` (it vanished and the operation may have happened) or `stranger` (another server answers).
+ */
 export class BoxUnreachable extends Fault {
   readonly how: "silent" | "gone" | "meanwhile" | "stranger";
-  /** Address that was asked; of another server, its answer. */
+  /** The address that was called or, if another server answered, its HTTP status. */
   readonly where: string;
   constructor(
-    how: BoxUnreachable["how"],
+    reason: BoxUnreachable["how"],
     { where, cause }: { readonly where: string; readonly cause?: unknown },
   ) {
-    super("not-running", `${how}: ${where}`, { retry: how === "stranger" ? "never" : "later", cause });
-    this.how = how;
+    super("not-running", `${reason}: ${where}`, { retry: reason === "stranger" ? "never" : "later", cause });
+    this.how = reason;
     this.where = where;
   }
 }
@@ -50,14 +57,14 @@ export interface ProblemDocument {
   readonly retry?: "now" | "later" | "never";
 }
 
-/** Pauses before a request is repeated. Only safe ones are: those under the same key, or that change nothing the second time. */
-const pausesMs = [200, 800];
-/** The box answers within 2 s or says why not; calibration and backup take longer. */
+/** Delays before each retry. Only idempotent requests and those with an idempotency key are retried. */
+const retryDelaysMs = [200, 800];
+/** Generous because calibration and backup are slow; other requests are answered within 2 s. */
 const answerTimeoutMs = 300_000;
 const connectTimeoutMs = 15_000;
-const longestAnswer = 64 * 1024 * 1024;
+const maxAnswerBytes = 64 * 1024 * 1024;
 
-/** Acts that move money carry the key under which they happen once, however often they are asked. */
+/** Input of a call. Requests that move money carry an idempotency key, `once`. */
 type Call<N extends RouteName> = ClientInput<Contract[N]> &
   (Contract[N] extends { readonly repeat: "by-key" } ? { readonly once: string } : unknown) &
   (Contract[N] extends { readonly document: readonly string[] }
@@ -71,7 +78,10 @@ type UntypedInput = {
   document?: Uint8Array;
 };
 
-/** Client of one box's API, over its local socket or its URL; it learns the box's currency and time zone from the answers. */
+/**
+ * Client of one box's API, over its local socket or its URL; it learns the box's currency and time zone from
+ * the answers.
+ */
 export class Client {
   readonly #target: Target;
   readonly #language: Language;
@@ -92,44 +102,48 @@ export class Client {
     return this.#currency;
   }
 
-  /** The time zone of its place; undefined before its first answer. */
+  /** Time zone of the box; undefined before its first answer. */
   get zone(): string | undefined {
     return this.#zone;
   }
 
-  /** Throws {@link ProblemAnswer} when the box says no, {@link BoxUnreachable} when none answers. */
-  async call<N extends RouteName>(route: N, asked: Call<N>): Promise<ClientAnswer<Contract[N]>> {
-    const loose = asked as UntypedInput;
-    const mayRepeat = !route.startsWith("POST ") || loose.once !== undefined;
+  /**
+   * Calls a route. Throws {@link ProblemAnswer} if the box reports a problem, {@link BoxUnreachable} if no
+   * box answers.
+   */
+  async call<N extends RouteName>(route: N, input: Call<N>): Promise<ClientAnswer<Contract[N]>> {
+    const untyped = input as UntypedInput;
+    const mayRepeat = !route.startsWith("POST ") || untyped.once !== undefined;
     for (let attempt = 0; ; attempt++) {
-      const pause = mayRepeat ? pausesMs[attempt] : undefined;
+      const pause = mayRepeat ? retryDelaysMs[attempt] : undefined;
       try {
-        return JSON.parse(await this.#text(route, loose)) as ClientAnswer<Contract[N]>;
+        return JSON.parse(await this.#fetchText(route, untyped)) as ClientAnswer<Contract[N]>;
       } catch (error) {
-        if (pause === undefined || !passes(error)) throw error;
+        if (pause === undefined || !isRetryable(error)) throw error;
         await this.#clock.sleep(pause);
       }
     }
   }
 
-  /** The lines of a route that answers lines, as they come. Empty lines are heartbeats. */
+  /** Yields the JSON lines of a streaming route as they arrive, skipping the empty heartbeat lines. */
   async *lines<N extends RouteName>(
     route: N,
-    asked: Call<N>,
+    input: Call<N>,
     signal?: AbortSignal,
   ): AsyncGenerator<ClientAnswer<Contract[N]>> {
-    for await (const line of this.rawLines(route, asked, signal))
+    for await (const line of this.rawLines(route, input, signal))
       yield JSON.parse(line) as ClientAnswer<Contract[N]>;
   }
 
   async *rawLines<N extends RouteName>(
     route: N,
-    asked: Call<N>,
+    input: Call<N>,
     signal?: AbortSignal,
   ): AsyncGenerator<string> {
-    const response = await this.#send(route, asked as UntypedInput, signal);
-    if ((response.statusCode ?? 500) >= 400) throw told(await textOf(response), response.statusCode);
-    // readline may end quietly when its input breaks off: an answer cut short must not look whole.
+    const response = await this.#send(route, input as UntypedInput, signal);
+    if ((response.statusCode ?? 500) >= 400)
+      throw toResponseError(await readResponseText(response), response.statusCode);
+    // readline may end without an error when its input breaks off, so check that the response was complete.
     let broken: unknown;
     try {
       for await (const line of createInterface({ input: response, crlfDelay: Number.POSITIVE_INFINITY }))
@@ -138,40 +152,44 @@ export class Client {
       broken = error;
     }
     if (signal?.aborted || (broken === undefined && response.complete)) return;
-    throw new BoxUnreachable("gone", { where: whereOf(this.#target), cause: broken });
+    throw new BoxUnreachable("gone", { where: addressOf(this.#target), cause: broken });
   }
 
-  /** Writes the file that a route answers to `path`. */
-  async save<N extends RouteName>(route: N, asked: Call<N>, path: string): Promise<void> {
-    const response = await this.#send(route, asked as UntypedInput);
-    if ((response.statusCode ?? 500) >= 400) throw told(await textOf(response), response.statusCode);
+  /** Downloads a route's response to the file `path`. */
+  async save<N extends RouteName>(route: N, input: Call<N>, path: string): Promise<void> {
+    const response = await this.#send(route, input as UntypedInput);
+    if ((response.statusCode ?? 500) >= 400)
+      throw toResponseError(await readResponseText(response), response.statusCode);
     await pipeline(response, createWriteStream(path));
   }
 
-  async #text(route: RouteName, asked: UntypedInput): Promise<string> {
-    const response = await this.#send(route, asked);
-    const text = await textOf(response);
-    if ((response.statusCode ?? 500) >= 400) throw told(text, response.statusCode);
+  async #fetchText(route: RouteName, input: UntypedInput): Promise<string> {
+    const response = await this.#send(route, input);
+    const text = await readResponseText(response);
+    if ((response.statusCode ?? 500) >= 400) throw toResponseError(text, response.statusCode);
     return text;
   }
 
-  async #send(route: RouteName, asked: UntypedInput, signal?: AbortSignal): Promise<IncomingMessage> {
+  async #send(route: RouteName, input: UntypedInput, signal?: AbortSignal): Promise<IncomingMessage> {
     const [method = "", path = ""] = route.split(" ");
     const target = this.#target;
-    const url = new URL(filled(path, asked.params ?? {}), "url" in target ? target.url : "http://localhost");
-    for (const [name, value] of Object.entries(asked.query ?? {}))
+    const url = new URL(
+      fillPath(path, input.params ?? {}),
+      "url" in target ? target.url : "http://localhost",
+    );
+    for (const [name, value] of Object.entries(input.query ?? {}))
       if (value !== undefined) url.searchParams.set(name, String(value));
-    const body = asked.document ?? (asked.body === undefined ? undefined : JSON.stringify(asked.body));
-    const type = asked.document ? "application/octet-stream" : "application/json";
+    const body = input.document ?? (input.body === undefined ? undefined : JSON.stringify(input.body));
+    const type = input.document ? "application/octet-stream" : "application/json";
     const headers: Record<string, string> = {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
       ...(body === undefined
         ? {}
         : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
-      ...defined({ "idempotency-key": asked.once }),
+      ...defined({ "idempotency-key": input.once }),
     };
-    const secure = url.protocol === "https:" ? await this.#connection(url, target) : undefined;
+    const secure = url.protocol === "https:" ? await this.#connect(url, target) : undefined;
     if (secure) url.protocol = "http:";
     return new Promise((resolve, reject) => {
       const sent: ClientRequest = request(
@@ -181,7 +199,7 @@ export class Client {
           headers,
           timeout: this.#timeoutMs,
           ...("socketPath" in target ? { socketPath: target.socketPath } : {}),
-          // With an agent, even none, `createConnection` is not called.
+          // Node ignores `createConnection` if `agent` is set, even to false.
           ...(secure ? { createConnection: () => secure } : { agent: false }),
           ...(signal ? { signal } : {}),
         },
@@ -195,65 +213,69 @@ export class Client {
         sent.destroy(new Fault("timeout", "no answer from the box", { retry: "now" })),
       );
       sent.on("error", (cause: NodeJS.ErrnoException) =>
-        reject(cause instanceof Fault || signal?.aborted ? cause : unreachable(cause, target)),
+        reject(cause instanceof Fault || signal?.aborted ? cause : toConnectionFault(cause, target)),
       );
       sent.end(body);
     });
   }
 
-  /** Rejects before the token leaves. */
-  #connection(url: URL, target: Target): Promise<Socket> {
+  /** Opens the TLS connection, verifying the certificate before the token is sent. */
+  #connect(url: URL, target: Target): Promise<Socket> {
     const pinned = "url" in target ? target.fingerprint : undefined;
     return connectSecurely(url, pinned, Math.min(this.#timeoutMs, connectTimeoutMs)).catch((cause: Error) => {
-      throw cause instanceof Fault ? cause : unreachable(cause, target);
+      throw cause instanceof Fault ? cause : toConnectionFault(cause, target);
     });
   }
 }
 
-/** Three letters (ISO 4217), or what answers is no box. */
+/** Reads the ISO 4217 currency code from the response header; undefined if it is missing or malformed. */
 function currencyOf({ headers }: IncomingMessage): string | undefined {
-  const told = headers["quoin-currency"];
-  return typeof told === "string" && /^[A-Z]{3}$/.test(told) ? told : undefined;
+  const header = headers["quoin-currency"];
+  return typeof header === "string" && /^[A-Z]{3}$/.test(header) ? header : undefined;
 }
 
-/** A name that this machine knows a zone by. */
+/** Reads the time zone from the response header; undefined if this machine does not know the zone. */
 function zoneOf({ headers }: IncomingMessage): string | undefined {
-  const told = headers["quoin-zone"];
+  const header = headers["quoin-zone"];
   try {
-    return typeof told === "string"
-      ? new Intl.DateTimeFormat("en", { timeZone: told }).resolvedOptions().timeZone
+    return typeof header === "string"
+      ? new Intl.DateTimeFormat("en", { timeZone: header }).resolvedOptions().timeZone
       : undefined;
   } catch {
     return undefined;
   }
 }
 
-function passes(error: unknown): boolean {
+function isRetryable(error: unknown): boolean {
   if (error instanceof ProblemAnswer) return error.problem.kind === "fault" && error.problem.retry === "now";
   return error instanceof Fault && error.code === "timeout";
 }
 
-const whereOf = (target: Target): string => ("url" in target ? target.url : target.socketPath);
+const addressOf = (target: Target): string => ("url" in target ? target.url : target.socketPath);
 
-const filled = (path: string, params: Record<string, unknown>): string =>
+const fillPath = (path: string, params: Record<string, unknown>): string =>
   path.replaceAll(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(params[name] ?? "")));
 
-/** Fault for a socket that is absent or closed to this user: no box runs there for them. A cut connection is another matter. */
-function unreachable(cause: NodeJS.ErrnoException, target: Target): Fault {
-  const where = whereOf(target);
+/**
+ * Converts a socket error to a fault. A cut connection may be retried; a missing or forbidden socket means
+ * that no box is reachable.
+ */
+function toConnectionFault(cause: NodeJS.ErrnoException, target: Target): Fault {
+  const where = addressOf(target);
   const lost = cause.code === "ECONNRESET" || cause.code === "EPIPE";
   return lost
     ? new Fault("timeout", `the connection to ${where} was cut`, { retry: "now", cause })
     : new BoxUnreachable("silent", { where, cause });
 }
 
-async function textOf(response: IncomingMessage): Promise<string> {
+async function readResponseText(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {
     for await (const chunk of response as AsyncIterable<Buffer>) {
       length += chunk.length;
-      if (length > longestAnswer) throw new Fault("overloaded", "the answer is too long", { retry: "never" });
+      if (length > maxAnswerBytes)
+        throw new Fault("overloaded", "the answer is too long", { retry: "never" });
       chunks.push(chunk);
     }
   } catch (cause) {
@@ -264,14 +286,17 @@ async function textOf(response: IncomingMessage): Promise<string> {
   return Buffer.concat(chunks).toString();
 }
 
-/** A box always answers in problem documents; something else at that address does not. */
-function told(text: string, status = 500): Error {
+/**
+ * Converts an error response to an error. A box always sends a problem document, so anything else came from
+ * another server.
+ */
+function toResponseError(text: string, status = 500): Error {
   try {
     const problem = JSON.parse(text) as ProblemDocument;
     if (typeof problem.detail === "string" && typeof problem.code === "string")
       return new ProblemAnswer(problem);
   } catch {
-    // Not JSON: told below.
+    // Not JSON: handled below.
   }
   return new BoxUnreachable("stranger", { where: `HTTP ${status}` });
 }

@@ -1,19 +1,19 @@
-// Context of a command: the box it speaks to, the language it answers in, and the two ways to print an answer.
+// Context of a command: the box that it calls, its language, and its output as text or JSON.
 import { once } from "node:events";
 import { join, resolve } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import type { ArgumentsCamelCase, Argv } from "yargs";
-import type { Clock } from "../runtime/clock.ts";
+import type { RestoredBackup, RestoreInput } from "../domain/backup.ts";
 import { defined } from "../domain/defined.ts";
 import { money, showMoney } from "../domain/money.ts";
 import type { Refusal } from "../domain/refusal.ts";
+import type { Clock } from "../runtime/clock.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
-import type { RestoreInput, RestoredBackup } from "../domain/backup.ts";
 import { formatDate, formatMoney } from "../words/format.ts";
 import { type Language, languages } from "../words/index.ts";
 import { Client, type Target } from "./client.ts";
 
-/** The world of one command, handed in by main.ts. */
+/** The streams and system services that main.ts provides to a command. */
 export interface Io {
   readonly stdin: Readable & { readonly isTTY?: boolean; setRawMode?(raw: boolean): unknown };
   readonly stdout: Writable & { readonly isTTY?: boolean; readonly columns?: number; readonly rows?: number };
@@ -25,15 +25,18 @@ export interface Io {
   dataDirectory(): Promise<string>;
   /** The settings a box would start with. Throws where the file cannot be read. */
   settings(file: string | undefined, data: string): Promise<Settings>;
-  /** Puts a backup in the place of a stopped box's data; refused where the file is none. Throws Fault data-in-use where one runs. */
-  restore(file: string, data: string, asked: RestoreInput): Promise<RestoredBackup | Refusal>;
+  /**
+   * Replaces a stopped box's data with a backup; refuses a file that is not a backup. Throws Fault
+   * data-in-use if the box is running.
+   */
+  restore(file: string, data: string, input: RestoreInput): Promise<RestoredBackup | Refusal>;
   readonly version: string;
   readonly nodeVersion: string;
 }
 
 export interface Settings {
   readonly listens: readonly { readonly option: string; readonly host: string; readonly port: number }[];
-  /** Sentences; a box does not start with any. */
+  /** Errors in the settings, as sentences. Any of them prevents the box from starting. */
   readonly problems: readonly string[];
   /** Names of the device drivers that a box with these settings has. */
   readonly drivers: readonly string[];
@@ -49,29 +52,35 @@ export interface Globals {
   readonly language?: string | undefined;
 }
 
-/** Output of a command: for programs (undefined: printed already), for people, and the exit code where it is not 0. */
+/**
+ * Result of a command: `value` for `--json` (undefined if already printed), `lines` for people, and an exit
+ * code if not 0.
+ */
 export interface Output {
   readonly value: unknown;
   readonly lines: readonly string[];
   readonly code?: 0 | 1;
 }
 
-/** The command line while it is being put together. */
+/** The yargs parser to which commands are added. */
 export type Cli = Argv<Globals>;
-/** Wraps what a command does with what every command does: the context before, the printing and the exit code after. */
+/** Wraps a command's action: builds the context before it, then prints the output and sets the exit code. */
 export type RunCommand = <A extends Globals>(
   act: (context: Context, args: ArgumentsCamelCase<A>) => Promise<Output>,
 ) => (args: ArgumentsCamelCase<A>) => Promise<void>;
 
-/** 0 done, 1 refused, 2 usage, 3 fault. */
+/** Exit code: 0 success, 1 refused, 2 usage error, 3 fault. */
 export type ExitCode = 0 | 1 | 2 | 3;
 
-/** The command line does not fit: one sentence, exit code 2. */
-export class Usage extends Error {
+/** An invalid command line, reported in one sentence with exit code 2. */
+export class UsageError extends Error {
   override readonly name = "Usage";
 }
 
-/** Context of one run of a command: its streams, its language, and the client of the box that the global options name. */
+/**
+ * Context of one run of a command: its streams, its language, and the client of the box that the global
+ * options name.
+ */
 export class Context {
   readonly io: Io;
   readonly language: Language;
@@ -102,12 +111,15 @@ export class Context {
     return "socketPath" in this.target;
   }
 
-  /** The key of one act, made once per command so that its retries are the same act. */
+  /** Creates an idempotency key. Call it once per command, so that retries reuse the key. */
   newKey(): string {
     return uuidv7(this.io.clock.now(), this.io.random);
   }
 
-  /** Amount for people: as they write it, in the box's currency. Without a box to ask (the ledger of a stopped one) a plain number. */
+  /**
+   * Formats an amount in the box's currency, or as a plain number if no box has answered (such as when
+   * reading a stopped box's ledger).
+   */
   money(amount: number): string {
     const { currency } = this.client;
     return currency === undefined
@@ -115,7 +127,7 @@ export class Context {
       : formatMoney(this.language, money(amount), currency);
   }
 
-  /** Time for people: in the time zone of the site. Without a box to ask, in this machine's. */
+  /** Formats a time in the box's time zone, or in this machine's if no box has answered. */
   date(at: number): string {
     return formatDate(this.language, at, this.client.zone);
   }
@@ -124,7 +136,7 @@ export class Context {
     this.io.stdout.write(`${line}\n`);
   }
 
-  /** Waits while the reader of a pipe is slower than the writer. */
+  /** Prints a line, waiting if the pipe is full. */
   async printSlowly(line: string): Promise<void> {
     if (!this.io.stdout.write(`${line}\n`)) await once(this.io.stdout, "drain");
   }
@@ -137,6 +149,6 @@ export class Context {
   }
 }
 
-/** Returns the language that an option names, or `otherwise` where it names no known one. */
-export const languageOption = (given: string | undefined, otherwise: Language): Language =>
-  languages.find((language) => language === given) ?? otherwise;
+/** Returns the language that an option names, or `fallback` if it names no known language. */
+export const parseLanguageOption = (option: string | undefined, fallback: Language): Language =>
+  languages.find((language) => language === option) ?? fallback;

@@ -1,5 +1,36 @@
-// The command line: `quoin <noun> <verb>`. Parses, runs one command, answers its exit code. Never loaded by `quoin run`.
+// The command line, `quoin <noun> <verb>`: parses the arguments, runs one command and returns its exit code.
+// Never loaded by `quoin run`.
 import yargs from "yargs";
+import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
+import { clusterCommands } from "../features/cluster/cli.ts";
+import { copierCommands } from "../features/copiers/cli.ts";
+import {
+  debtCommands,
+  grantCommands,
+  ledgerCommands,
+  moneyCommands,
+  payOutCommands,
+  refundCommands,
+  transferCommand,
+} from "../features/credit/cli.ts";
+import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
+import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
+import { delegationCommands, jobCommands, jobFieldCommand } from "../features/jobs/cli.ts";
+import { quotaCommands, rightCommands, ruleCommands } from "../features/limits/cli.ts";
+import { certificateCommand } from "../features/network/cli.ts";
+import { paymentCommands } from "../features/payments/cli.ts";
+import { credentialCommands, guestCommands, unitCommands, userCommands } from "../features/people/cli.ts";
+import { orderCommands } from "../features/print-room/cli.ts";
+import { printServerCommands } from "../features/print-servers/cli.ts";
+import { priceCommands, printerCommands, queueCommands } from "../features/printers/cli.ts";
+import { privacyCommands } from "../features/privacy/cli.ts";
+import { reportCommand } from "../features/reports/cli.ts";
+import { scanCommands } from "../features/scans/cli.ts";
+import { signInCommands } from "../features/sign-in/cli.ts";
+import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../features/system/cli.ts";
+import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
+import { tillCommands } from "../features/tills/cli.ts";
+import { voucherCommands } from "../features/vouchers/cli.ts";
 import { type Fault, isFault } from "../runtime/faults.ts";
 import { faultSentence } from "../words/faults.ts";
 import { type Language, languageOf, say } from "../words/index.ts";
@@ -9,44 +40,14 @@ import {
   Context,
   type ExitCode,
   type Io,
-  languageOption,
+  parseLanguageOption,
   type RunCommand,
-  Usage,
+  UsageError,
 } from "./context.ts";
-import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
-import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../features/system/cli.ts";
-import { clusterCommands } from "../features/cluster/cli.ts";
-import { certificateCommand } from "../features/network/cli.ts";
-import { credentialCommands, guestCommands, unitCommands, userCommands } from "../features/people/cli.ts";
-import { delegationCommands, jobFieldCommand, jobCommands } from "../features/jobs/cli.ts";
-import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
-import { importCommand, schoolYearCommand, sourceCommands } from "../features/directories/cli.ts";
-import { apiKeyCommand, approvalCommand, webhookCommand } from "../features/integrations/cli.ts";
-import { quotaCommands, rightCommands, ruleCommands } from "../features/limits/cli.ts";
-import { copierCommands } from "../features/copiers/cli.ts";
-import { scanCommands } from "../features/scans/cli.ts";
-import { orderCommands } from "../features/print-room/cli.ts";
 import { withParsing } from "./parsing.ts";
-import {
-  debtCommands,
-  grantCommands,
-  ledgerCommands,
-  payOutCommands,
-  refundCommands,
-  moneyCommands,
-  transferCommand,
-} from "../features/credit/cli.ts";
-import { paymentCommands } from "../features/payments/cli.ts";
-import { privacyCommands } from "../features/privacy/cli.ts";
-import { priceCommands, printerCommands, queueCommands } from "../features/printers/cli.ts";
-import { printServerCommands } from "../features/print-servers/cli.ts";
-import { reportCommand } from "../features/reports/cli.ts";
-import { signInCommands } from "../features/sign-in/cli.ts";
-import { tillCommands } from "../features/tills/cli.ts";
 import { UnknownCertificate } from "./secure-connection.ts";
-import { voucherCommands } from "../features/vouchers/cli.ts";
 
-const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[] = [
+const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[] = [
   userCommands,
   guestCommands,
   unitCommands,
@@ -97,36 +98,37 @@ const nouns: readonly ((cli: Cli, run: RunCommand, language: Language) => Cli)[]
   simCommands,
 ];
 
-export async function runCli(typed: readonly string[], io: Io): Promise<ExitCode> {
-  // A comma is a decimal sign here; to yargs "-1,50" would be an option.
-  const argv = typed.map((arg) => arg.replace(/^(-\d+),(\d+)$/, "$1.$2"));
-  const language = languageOption(optionOf(argv, "language"), languageOf(io.locale));
+export async function runCli(rawArgs: readonly string[], io: Io): Promise<ExitCode> {
+  // Rewrite a negative amount with a decimal comma, because yargs would read "-1,50" as an option.
+  const argv = rawArgs.map((arg) => arg.replace(/^(-\d+),(\d+)$/, "$1.$2"));
+  const language = parseLanguageOption(peekOption(argv, "language"), languageOf(io.locale));
   const json = argv.includes("--json");
-  const data = optionOf(argv, "data") ?? (await io.dataDirectory());
+  const data = peekOption(argv, "data") ?? (await io.dataDirectory());
   let code: ExitCode = 0;
   const run: RunCommand = (act) => async (args) => {
-    if (args.box !== undefined && args.token === undefined) throw new Usage(say(language, "cli.usage.token"));
-    const box = args.box === undefined ? undefined : boxAddress(args.box, language);
+    if (args.box !== undefined && args.token === undefined)
+      throw new UsageError(say(language, "cli.usage.token"));
+    const box = args.box === undefined ? undefined : parseBoxAddress(args.box, language);
     const context = new Context(io, { ...args, box }, data, language);
     code = context.finish(await act(context, args));
   };
   try {
-    await grammar(argv, language, io, run);
+    await parseAndRun(argv, language, io, run);
   } catch (error) {
-    code = explain(error, { language, json, io, data });
+    code = reportError(error, { language, json, io, data });
   }
   return code;
 }
 
-/** An address as the console shows it. HOST:PORT alone means http. */
-function boxAddress(text: string, language: Language): string {
+/** Parses a box's address as the console shows it. A bare HOST:PORT means http. */
+function parseBoxAddress(text: string, language: Language): string {
   const url = URL.parse(/^(?:[^/:@]+|\[[\da-f:]+\]):\d+$/i.test(text) ? `http://${text}` : text);
   if (url?.protocol !== "http:" && url?.protocol !== "https:")
-    throw new Usage(say(language, "cli.usage.box", { url: text }));
+    throw new UsageError(say(language, "cli.usage.box", { url: text }));
   return url.href;
 }
 
-function grammar(argv: readonly string[], language: Language, io: Io, run: RunCommand): Promise<unknown> {
+function parseAndRun(argv: readonly string[], language: Language, io: Io, run: RunCommand): Promise<unknown> {
   let cli: Cli = yargs([...argv])
     .scriptName("quoin")
     .locale(language)
@@ -150,9 +152,9 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
     .implies("token", "box")
     .implies("fingerprint", "box");
   cli = cli.command("run", say(language, "cli.help.run"), {}, () => {
-    throw new Usage(say(language, "cli.usage.run"));
+    throw new UsageError(say(language, "cli.usage.run"));
   });
-  for (const noun of nouns) cli = noun(cli, run, language);
+  for (const addCommands of commandGroups) cli = addCommands(cli, run, language);
   return withParsing(cli)
     .strict()
     .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
@@ -162,36 +164,36 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
     .exitProcess(false)
     .showHelpOnFail(false)
     .fail((message: string | null, error: Error | undefined) => {
-      throw error ?? new Usage(message ?? "");
+      throw error ?? new UsageError(message ?? "");
     })
     .parseAsync();
 }
 
-/** One sentence on stderr, or the problem as JSON on stdout, and the exit code that goes with it. */
-function explain(
+/** Reports an error as one sentence on stderr, or as JSON on stdout, and returns the matching exit code. */
+function reportError(
   error: unknown,
   { language, json, io, data }: { language: Language; json: boolean; io: Io; data: string },
 ): ExitCode {
-  const tell = (sentence: string, problem: object): void => {
+  const report = (sentence: string, problem: object): void => {
     if (json) io.stdout.write(`${JSON.stringify(problem)}\n`);
     else io.stderr.write(`quoin: ${sentence}\n`);
   };
   if (error instanceof ProblemAnswer) {
-    tell(error.problem.detail, error.problem);
+    report(error.problem.detail, error.problem);
     return error.problem.kind === "fault" ? 3 : 1;
   }
   if (isFault(error)) {
-    const sentence = faultTold(error, language, data);
-    tell(sentence, { kind: "fault", code: error.code, detail: sentence, retry: error.retry });
+    const sentence = describeFault(error, language, data);
+    report(sentence, { kind: "fault", code: error.code, detail: sentence, retry: error.retry });
     return 3;
   }
-  if (error instanceof Usage || (error instanceof Error && error.name === "YError")) {
+  if (error instanceof UsageError || (error instanceof Error && error.name === "YError")) {
     const sentence = `${firstLine(error.message).replace(/([^.!?])$/, "$1.")} ${say(language, "cli.usage.help")}`;
-    tell(sentence, { kind: "usage", code: "usage", detail: sentence });
+    report(sentence, { kind: "usage", code: "usage", detail: sentence });
     return 2;
   }
   const detail = faultSentence(language, "bug");
-  tell(`${detail}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, {
+  report(`${detail}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`, {
     kind: "fault",
     code: "bug",
     detail,
@@ -199,8 +201,8 @@ function explain(
   return 3;
 }
 
-/** Sentence for a fault, with its own words where they say more than its code: the address that answers, the file that is broken. */
-function faultTold(fault: Fault, language: Language, data: string): string {
+/** Returns the sentence for a fault, including details such as the address or the damaged file. */
+function describeFault(fault: Fault, language: Language, data: string): string {
   if (fault instanceof UnknownCertificate)
     return say(language, "cli.no-box.certificate", { where: fault.where, print: fault.fingerprint });
   if (fault instanceof BoxUnreachable) {
@@ -212,7 +214,10 @@ function faultTold(fault: Fault, language: Language, data: string): string {
   return fault.code === "data-damaged" ? fault.message : faultSentence(language, fault.code);
 }
 
-/** yargs adds lists and hints below its sentence, or, after a colon, the sentence's end. */
+/**
+ * Returns the first line of a yargs error, without the hints below it. A line ending in a colon is joined
+ * with the next.
+ */
 function firstLine(message: string): string {
   const [first = "", second = ""] = message
     .split("\n")
@@ -221,8 +226,8 @@ function firstLine(message: string): string {
   return first.endsWith(":") ? `${first} ${second}` : first;
 }
 
-/** Before yargs runs: the language it is to speak. */
-const optionOf = (argv: readonly string[], name: string): string | undefined => {
+/** Reads an option before yargs runs, such as the language that yargs itself must use. */
+const peekOption = (argv: readonly string[], name: string): string | undefined => {
   const at = argv.indexOf(`--${name}`);
   return at >= 0 ? argv[at + 1] : argv.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
 };

@@ -1,10 +1,10 @@
 // For commands that send a list from a file: reads the file, and reports what the box left out.
 import { readFile } from "node:fs/promises";
 import { type Language, say } from "../words/index.ts";
-import { type Context, Usage } from "./context.ts";
+import { type Context, UsageError } from "./context.ts";
 
-/** Names the columns and the rows of a list that were left out. */
-export const leftOutLines = (
+/** Formats the columns that an import ignored and the rows that it refused. */
+export const formatSkippedInput = (
   language: Language,
   ignored: readonly string[],
   rows: readonly { row: number; why: string }[],
@@ -14,7 +14,7 @@ export const leftOutLines = (
 ];
 
 /** Reads a file named on the command line; one that cannot be read is a usage error. */
-export const documentIn = ({ language }: Context, file: string) =>
+export const readFileArgument = ({ language }: Context, file: string) =>
   readFile(file).catch(() => {
-    throw new Usage(say(language, "cli.usage.file", { file }));
+    throw new UsageError(say(language, "cli.usage.file", { file }));
   });

@@ -1,8 +1,8 @@
-// Settings by which words of the command line are parsed.
+// Configures how yargs parses the command line.
 import type { Argv } from "yargs";
 
-/** Card numbers and logins keep their zeros; a reason may hold a dot. */
-const parsing = {
+/** Keep values as text: card numbers and logins may have leading zeros, and a reason may contain a dot. */
+const parserSettings = {
   "parse-numbers": false,
   "parse-positional-numbers": false,
   "dot-notation": false,
@@ -14,14 +14,17 @@ interface OptionSource {
   getOptions(): { readonly array: readonly string[] };
 }
 
-/** Sets the parser up: a list takes every value that is given, and of any other repeated option the last one holds. */
+/**
+ * Configures the parser. A repeated list option collects all its values; for any other repeated option the
+ * last value wins.
+ */
 export const withParsing = <T>(cli: Argv<T>): Argv<T> =>
-  cli.parserConfiguration(parsing).middleware((args: Record<string, unknown>) => {
+  cli.parserConfiguration(parserSettings).middleware((args: Record<string, unknown>) => {
     const lists = ["_", "--", ...(cli as unknown as OptionSource).getOptions().array];
     for (const [key, value] of Object.entries(args))
       if (Array.isArray(value) && !lists.includes(key)) args[key] = value.at(-1);
   }, true);
 
-/** Adds a positional of several words. */
+/** Adds a positional argument that takes several words. */
 export const withWords = <T, Name extends string>(y: Argv<T>, name: Name) =>
   y.positional(name, { type: "string", array: true, default: [] as string[] });

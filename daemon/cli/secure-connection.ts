@@ -1,5 +1,5 @@
-// Opens a TLS connection to a box. Its certificate is checked before anything is sent: by an authority that this machine knows, or by the
-// fingerprint that was given.
+// Opens a TLS connection to a box. Its certificate is checked before anything is sent: by an authority that
+// this machine knows, or by the fingerprint that was given.
 import { isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
 import { Fault } from "../runtime/faults.ts";
@@ -15,7 +15,10 @@ export class UnknownCertificate extends Fault {
   }
 }
 
-/** Connects by TLS. Rejects with `UnknownCertificate` unless the certificate matches `pinned` or, without a pin, a known authority. */
+/**
+ * Connects by TLS. Rejects with `UnknownCertificate` unless the certificate matches `pinned` or, without a
+ * pin, a known authority.
+ */
 export function connectSecurely(url: URL, pinned: string | undefined, timeoutMs: number): Promise<Socket> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const name = isIP(host) === 0 ? { servername: host } : {};
@@ -25,7 +28,10 @@ export function connectSecurely(url: URL, pinned: string | undefined, timeoutMs:
     socket.once("error", reject);
     socket.once("secureConnect", () => {
       const { fingerprint256 = "" } = socket.getPeerCertificate();
-      const isKnown = pinned === undefined ? socket.authorized : plain(pinned) === plain(fingerprint256);
+      const isKnown =
+        pinned === undefined
+          ? socket.authorized
+          : normalizeFingerprint(pinned) === normalizeFingerprint(fingerprint256);
       socket.setTimeout(0);
       socket.off("error", reject);
       if (isKnown) return resolve(socket);
@@ -35,5 +41,6 @@ export function connectSecurely(url: URL, pinned: string | undefined, timeoutMs:
   });
 }
 
-/** Browsers show pairs of digits with colons between them, in either case. */
-const plain = (fingerprint: string): string => fingerprint.replaceAll(/[^\da-f]/gi, "").toLowerCase();
+/** Normalises a fingerprint, which browsers show with colons and in upper or lower case. */
+const normalizeFingerprint = (fingerprint: string): string =>
+  fingerprint.replaceAll(/[^\da-f]/gi, "").toLowerCase();

@@ -1,4 +1,5 @@
-// Runs the demonstration's box as a process of its own, used through its public interfaces: IPP for jobs, the `quoin` command, and the API.
+// Runs the demo's box as a child process and drives it through its public interfaces: IPP, the `quoin`
+// command and the API.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
@@ -6,8 +7,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import type { JobRow, Row } from "../domain/ledger.ts";
-import { group, groupOf, languageOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
-import { ippCall } from "../ipp-protocol/client.ts";
+import { charsetAndLanguage, group, groupOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
+import { sendIppRequest } from "../ipp-protocol/client.ts";
 import { operations } from "../ipp-protocol/codes.ts";
 import { tags } from "../ipp-protocol/message.ts";
 import { systemClock } from "../runtime/clock.ts";
@@ -20,8 +21,8 @@ interface BoxAddresses {
 
 const main = join(import.meta.dirname, "../main.ts");
 const run = promisify(execFile);
-/** Everything here takes a second or two, and on a busy machine a minute; a demo that hangs says so. */
-const patienceMs = 120_000;
+/** Timeout for each demo step. A step takes a second or two, or up to a minute on a busy machine. */
+const timeoutMs = 120_000;
 
 export type PrintLine = (line: string) => void;
 
@@ -29,19 +30,19 @@ export class DemoBox {
   readonly data: string;
   readonly log: string;
   readonly #node: string;
-  readonly #tell: PrintLine;
+  readonly #printLine: PrintLine;
   #process: ChildProcess | undefined;
   #ready: BoxAddresses | undefined;
 
-  /** `node`: the program that runs it. */
-  constructor(data: string, node: string, tell: PrintLine) {
+  /** `node` is the path of the Node.js executable that runs the box. */
+  constructor(data: string, node: string, printLine: PrintLine) {
     this.#node = node;
     this.data = data;
     this.log = join(data, "box.log");
-    this.#tell = tell;
+    this.#printLine = printLine;
   }
 
-  /** `host`: where it listens, on free ports. */
+  /** Starts the box, listening on free ports of `host`. */
   async start(settings: string, host = "127.0.0.1"): Promise<void> {
     const config = join(this.data, "quoin.yaml");
     await writeFile(config, settings);
@@ -75,7 +76,7 @@ export class DemoBox {
     return this.#process?.pid;
   }
 
-  /** Resolves when it has ended. */
+  /** Stops the box and waits for its process to exit. */
   async end(): Promise<void> {
     if (this.#process?.exitCode !== null || this.#process.signalCode !== null) return;
     const gone = this.waitForExit();
@@ -87,56 +88,56 @@ export class DemoBox {
     this.#process?.kill("SIGTERM");
   }
 
-  /** Resolves when its process is gone. */
+  /** Resolves when the box's process exits. */
   waitForExit(): Promise<void> {
     return new Promise((resolve) => this.#process?.once("exit", () => resolve()));
   }
 
-  /** Runs `quoin …` as a person would, and shows it. */
+  /** Runs a `quoin` command and echoes the command line. */
   quoin(...args: string[]): Promise<string> {
-    const shown = args.map((arg) => (/[^\w./:-]/.test(arg) ? `"${arg}"` : arg)).join(" ");
-    this.#tell(`  $ quoin ${shown}`);
-    return this.#quietly(...args);
+    const commandLine = args.map((arg) => (/[^\w./:-]/.test(arg) ? `"${arg}"` : arg)).join(" ");
+    this.#printLine(`  $ quoin ${commandLine}`);
+    return this.#runCommand(...args);
   }
 
-  /** The same, unseen. */
+  /** Runs a `quoin` command without echoing it, and parses its JSON output. */
   async runQuietly(...args: string[]): Promise<Record<string, unknown>> {
-    return JSON.parse(await this.#quietly(...args)) as Record<string, unknown>;
+    return JSON.parse(await this.#runCommand(...args)) as Record<string, unknown>;
   }
 
-  async #quietly(...args: string[]): Promise<string> {
+  async #runCommand(...args: string[]): Promise<string> {
     return (
       await run(this.#node, [main, ...args, "--data", this.data, "--json"], { maxBuffer: 64 * 1024 * 1024 })
     ).stdout;
   }
 
-  /** Calls the API as an operator, by the box's token; or with a cookie, as a screen. */
+  /** Calls the API as an operator with the box's token, or as a kiosk screen if `cookie` is given. */
   async callApi(
     method: string,
     path: string,
     body: object,
     cookie?: string,
   ): Promise<{ json: unknown; cookie: string }> {
-    const caller = cookie === undefined ? await this.#operator() : { cookie, "quoin-csrf": "kiosk" };
+    const caller = cookie === undefined ? await this.#operatorHeaders() : { cookie, "quoin-csrf": "kiosk" };
     const headers = { "content-type": "application/json", ...caller };
-    const answer = await this.#request(path, { method, headers, body: JSON.stringify(body) });
-    return { json: await answer.json(), cookie: answer.headers.get("set-cookie")?.split(";")[0] ?? "" };
+    const response = await this.#request(path, { method, headers, body: JSON.stringify(body) });
+    return { json: await response.json(), cookie: response.headers.get("set-cookie")?.split(";")[0] ?? "" };
   }
 
-  /** Reads through the API: a command for each look would take half a second. */
+  /** Reads through the API, because running a CLI command for every poll would take half a second. */
   async #read(path: string): Promise<string> {
-    return (await this.#request(path, { headers: await this.#operator() })).text();
+    return (await this.#request(path, { headers: await this.#operatorHeaders() })).text();
   }
 
-  async #operator(): Promise<{ authorization: string }> {
+  async #operatorHeaders(): Promise<{ authorization: string }> {
     const token = await readFile(join(this.data, "secrets/api-token"), "utf8");
     return { authorization: `Bearer ${token.trim()}` };
   }
 
   async #request(path: string, request: RequestInit): Promise<Response> {
-    const answer = await fetch(new URL(path, this.ready.http), request);
-    if (!answer.ok) throw new Error(`${path} was answered ${answer.status}: ${await answer.text()}`);
-    return answer;
+    const response = await fetch(new URL(path, this.ready.http), request);
+    if (!response.ok) throw new Error(`${path} was answered ${response.status}: ${await response.text()}`);
+    return response;
   }
 
   async rows(): Promise<Row[]> {
@@ -154,7 +155,7 @@ export class DemoBox {
     return (JSON.parse(await this.#read(`/api/v1/users/${login}`)) as { balance: number }).balance;
   }
 
-  /** Waits until so many held jobs have their price. */
+  /** Waits until `count` held jobs have been priced. */
   async waitForPrices(count: number): Promise<void> {
     await this.until("the price of what waits", async () => {
       const { jobs } = JSON.parse(await this.#read("/api/v1/jobs?held=true")) as {
@@ -164,22 +165,25 @@ export class DemoBox {
     });
   }
 
-  /** Waits for what the box does by itself; every look is a real one. */
-  async until<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-    const end = systemClock.monotonic() + patienceMs;
+  /**
+   * Polls until `poll` returns a value, and throws on timeout. `description` names the awaited event in the
+   * error.
+   */
+  async until<T>(description: string, poll: () => Promise<T | undefined>): Promise<T> {
+    const end = systemClock.monotonic() + timeoutMs;
     while (systemClock.monotonic() < end) {
-      const found = await look();
+      const found = await poll();
       if (found !== undefined) return found;
       await systemClock.sleep(100);
     }
-    throw new Error(`waited ${patienceMs / 1000} s for ${what}; see ${this.log}`);
+    throw new Error(`waited ${timeoutMs / 1000} s for ${description}; see ${this.log}`);
   }
 
-  /** Print-Job with our own client. Answers IPP's job-id. */
+  /** Submits a document with IPP Print-Job and returns its job-id. */
   async submit(document: Uint8Array, login: string, title: string): Promise<number> {
     const { ipp } = this.ready;
     const attributes = [
-      ...languageOf("en"),
+      ...charsetAndLanguage("en"),
       uri("printer-uri", ipp),
       nameValue("requesting-user-name", login),
       nameValue("job-name", title),
@@ -191,17 +195,17 @@ export class DemoBox {
       requestId: 1,
       groups: [group(tags.operation, attributes)],
     };
-    const answer = await ippCall(ipp, message, {
+    const response = await sendIppRequest(ipp, message, {
       clock: systemClock,
-      signal: systemClock.timeout(patienceMs),
+      signal: systemClock.timeout(timeoutMs),
       accept: async () => true,
       document: (async function* () {
         yield document;
       })(),
     });
-    const number = numberOf(groupOf(answer, tags.job), "job-id");
+    const number = numberOf(groupOf(response, tags.job), "job-id");
     if (number === undefined)
-      throw new Error(`the box refused the job with IPP status 0x${answer.code.toString(16)}`);
+      throw new Error(`the box refused the job with IPP status 0x${response.code.toString(16)}`);
     return number;
   }
 }

@@ -1,4 +1,5 @@
-// The demonstration's three boxes: in the hall, the library and a branch, all on this machine, with lines between them that can be cut.
+// Starts the cluster demo's three boxes (hall, library and branch) on this machine, connected by links that
+// can be cut.
 import { mkdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
@@ -8,45 +9,45 @@ import { systemRandom } from "../runtime/random.ts";
 import { DemoBox, type PrintLine } from "./box.ts";
 import { CuttableLinks } from "./wires.ts";
 
-export const names = ["hall", "library", "branch"] as const;
-export type Name = (typeof names)[number];
+export const demoBoxNames = ["hall", "library", "branch"] as const;
+export type DemoBoxName = (typeof demoBoxNames)[number];
 
-export interface Boxes {
+export interface DemoBoxes {
   readonly paper: string;
   readonly wires: CuttableLinks;
-  at(name: Name): DemoBox;
+  at(name: DemoBoxName): DemoBox;
   stop(): Promise<void>;
 }
 
-/** Brings etcd where this machine has none that will do, to where a box looks for it. */
-export function bringEtcd(tell: PrintLine): void {
+/** Downloads etcd to the folder where a box looks for it, unless a suitable version is installed. */
+export function ensureEtcd(printLine: PrintLine): void {
   const folder = join(import.meta.dirname, "../../.etcd");
   const { etcd, path } = readEnvironment();
   if (findEtcd(folder, etcd, path) !== undefined) return;
-  tell(
+  printLine(
     "Several boxes agree through etcd, which npm does not have: it is fetched from this machine's own Debian mirror, unpacked beside the project.",
   );
   fetchEtcd(folder);
 }
 
 /** Starts the three boxes, each in a folder of `data`. If one fails to start, all are stopped. */
-export async function startBoxes(data: string, tell: PrintLine): Promise<Boxes> {
+export async function startBoxes(data: string, printLine: PrintLine): Promise<DemoBoxes> {
   const paper = join(data, "paper");
   mkdirSync(paper);
-  const boxes = new Map<Name, DemoBox>();
-  const wires = new CuttableLinks((name) => processesOf(boxes.get(name as Name)));
+  const boxes = new Map<DemoBoxName, DemoBox>();
+  const wires = new CuttableLinks((name) => processesOf(boxes.get(name as DemoBoxName)));
   const stop = async (): Promise<void> => {
     await Promise.all([...boxes.values()].map((box) => box.end()));
     wires.close();
   };
-  wires.setBoxes(names);
+  wires.setBoxes(demoBoxNames);
   try {
-    for (const name of names) {
-      const place = join(data, name);
-      mkdirSync(place);
-      const box = new DemoBox(place, process.execPath, tell);
+    for (const name of demoBoxNames) {
+      const folder = join(data, name);
+      mkdirSync(folder);
+      const box = new DemoBox(folder, process.execPath, printLine);
       boxes.set(name, box);
-      await box.start(await settingsOf(name, wires));
+      await box.start(await buildSettings(name, wires));
     }
   } catch (error) {
     await stop();
@@ -55,10 +56,10 @@ export async function startBoxes(data: string, tell: PrintLine): Promise<Boxes> 
   return { paper, wires, at: (name) => boxes.get(name) as DemoBox, stop };
 }
 
-async function settingsOf(name: Name, wires: CuttableLinks): Promise<string> {
-  const listen = await freePort();
-  const peers = await freePort();
-  const client = await freePort();
+async function buildSettings(name: DemoBoxName, wires: CuttableLinks): Promise<string> {
+  const listen = await findFreePort();
+  const peers = await findFreePort();
+  const client = await findFreePort();
   const address = await wires.addProxy(name, listen);
   const etcdAddress = await wires.addProxy(name, peers);
   return `version: 1
@@ -84,17 +85,20 @@ function processesOf(box: DemoBox | undefined): readonly number[] {
   try {
     return [pid, ...readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number)];
   } catch {
-    return [pid]; // it is gone
+    return [pid]; // the process has exited
   }
 }
 
-/** Below those that the kernel gives to outgoing connections: one of these would have it when a box starts again. */
+/**
+ * Use ports below the kernel's ephemeral range, or an outgoing connection could take a box's port while it
+ * restarts.
+ */
 const firstPort = 10_000;
-const ports = 20_000;
+const portCount = 20_000;
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   for (;;) {
-    const port = firstPort + (Buffer.from(systemRandom.bytes(2)).readUInt16BE() % ports);
+    const port = firstPort + (Buffer.from(systemRandom.bytes(2)).readUInt16BE() % portCount);
     const server = createServer();
     const isFree = await new Promise<boolean>((resolve) => {
       server.once("error", () => resolve(false));

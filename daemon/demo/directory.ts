@@ -1,4 +1,4 @@
-// The school's directory, with its teachers: OpenLDAP's own server, where this machine has one.
+// Runs an OpenLDAP server with the demo school's teachers, if OpenLDAP is installed.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { access, mkdir, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -6,24 +6,28 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
-import { groupOf, members } from "./school.ts";
+import { groupByRole, schoolMembers } from "./school.ts";
 
 const base = "dc=lycee,dc=example";
 const reader = `cn=reader,${base}`;
-/** Debian's places. */
-const programs = "/usr/sbin";
+/** Where Debian installs OpenLDAP. */
+const systemPath = "/usr/sbin";
 const schemas = "/etc/ldap/schema";
 const modules = "/usr/lib/ldap";
-const patienceMs = 10_000;
-const lookEveryMs = 50;
+const drainTimeoutMs = 10_000;
+const pollIntervalMs = 50;
 
-/** The administrator's account is the box's own: a directory that had the same login would be another person's. */
-const staff = members.filter(({ role }) => role === "teacher");
+/**
+ * Teachers only. The administrator is a local user of the box, and a directory entry with the same login
+ * would count as a different person.
+ */
+const staff = schoolMembers.filter(({ role }) => role === "teacher");
 const dnOf = (login: string): string => `uid=${login},${base}`;
 
-const encoded = (name: string, value: string): string => `${name}:: ${Buffer.from(value).toString("base64")}`;
+const base64Attribute = (name: string, value: string): string =>
+  `${name}:: ${Buffer.from(value).toString("base64")}`;
 
-const entriesWith = (password: string): string =>
+const buildLdif = (password: string): string =>
   [
     [`dn: ${base}`, "objectClass: dcObject", "objectClass: organization", "dc: lycee", "o: lycee"],
     [
@@ -31,29 +35,29 @@ const entriesWith = (password: string): string =>
       "objectClass: organizationalRole",
       "objectClass: simpleSecurityObject",
       "cn: reader",
-      encoded("userPassword", password),
+      base64Attribute("userPassword", password),
     ],
     ...staff.map(({ login, name, department }) => [
       `dn: ${dnOf(login)}`,
       "objectClass: inetOrgPerson",
       `uid: ${login}`,
-      encoded("userPassword", password),
-      encoded("cn", name),
-      encoded("sn", name),
-      encoded("departmentNumber", department),
+      base64Attribute("userPassword", password),
+      base64Attribute("cn", name),
+      base64Attribute("sn", name),
+      base64Attribute("departmentNumber", department),
       `mail: ${login}@lycee.example`,
     ]),
     [
-      `dn: cn=${groupOf.teacher},${base}`,
+      `dn: cn=${groupByRole.teacher},${base}`,
       "objectClass: groupOfNames",
-      `cn: ${groupOf.teacher}`,
+      `cn: ${groupByRole.teacher}`,
       ...staff.map(({ login }) => `member: ${dnOf(login)}`),
     ],
   ]
     .map((lines) => `${lines.join("\n")}\n`)
     .join("\n");
 
-const settingsOf = (folder: string): string =>
+const buildSlapdConfig = (folder: string): string =>
   [
     ...["core", "cosine", "inetorgperson"].map((name) => `include ${schemas}/${name}.schema`),
     `modulepath ${modules}`,
@@ -68,7 +72,7 @@ const settingsOf = (folder: string): string =>
     "",
   ].join("\n");
 
-const freePort = (): Promise<number> =>
+const findFreePort = (): Promise<number> =>
   new Promise((resolve, reject) => {
     const server = createServer().once("error", reject);
     server.listen(0, "127.0.0.1", () => {
@@ -77,14 +81,17 @@ const freePort = (): Promise<number> =>
     });
   });
 
-/** A directory server of this machine alone. */
+/** An LDAP server that listens on localhost only. */
 export class DemoDirectory {
   #server: ChildProcess | undefined;
 
-  /** Connects the box to it, and has it read. false: no directory server can run here. */
+  /**
+   * Starts the server, adds it to the box as a user source and imports it. Returns false if the server cannot
+   * run on this machine.
+   */
   async startAndImport(box: DemoBox, password: string): Promise<boolean> {
     const folder = join(box.data, "directory");
-    const port = await freePort();
+    const port = await findFreePort();
     try {
       await this.#start(folder, port, password);
     } catch {
@@ -109,28 +116,28 @@ export class DemoDirectory {
   }
 
   async #start(folder: string, port: number, password: string): Promise<void> {
-    const slapd = join(programs, "slapd");
+    const slapd = join(systemPath, "slapd");
     await access(slapd);
     await mkdir(join(folder, "entries"), { recursive: true });
     const settings = join(folder, "slapd.conf");
     const entries = join(folder, "school.ldif");
-    await writeFile(settings, settingsOf(folder));
-    await writeFile(entries, entriesWith(password), { mode: 0o600 });
-    await promisify(execFile)(join(programs, "slapadd"), ["-q", "-f", settings, "-l", entries]);
+    await writeFile(settings, buildSlapdConfig(folder));
+    await writeFile(entries, buildLdif(password), { mode: 0o600 });
+    await promisify(execFile)(join(systemPath, "slapadd"), ["-q", "-f", settings, "-l", entries]);
     const server = spawn(slapd, ["-f", settings, "-h", `ldap://127.0.0.1:${port}/`, "-d", "0"], {
       stdio: "ignore",
     });
     this.#server = server;
     // The server writes this file once it listens.
-    for (let waited = 0; ; waited += lookEveryMs) {
-      if (await isThere(join(folder, "pid"))) return;
-      if (waited > patienceMs || server.exitCode !== null) throw new Error("slapd does not start");
-      await systemClock.sleep(lookEveryMs);
+    for (let waited = 0; ; waited += pollIntervalMs) {
+      if (await fileExists(join(folder, "pid"))) return;
+      if (waited > drainTimeoutMs || server.exitCode !== null) throw new Error("slapd does not start");
+      await systemClock.sleep(pollIntervalMs);
     }
   }
 }
 
-const isThere = (file: string): Promise<boolean> =>
+const fileExists = (file: string): Promise<boolean> =>
   access(file).then(
     () => true,
     () => false,

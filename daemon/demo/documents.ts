@@ -1,14 +1,15 @@
-// Writes the small documents of the demonstration: real PDF files with a heading, lines to read and a figure, in colour or in black.
+// Generates the demo's small PDF documents. Each page has a heading, some text and a bar chart, in colour or
+// black.
 
-export interface Leaf {
+export interface DemoPage {
   readonly heading: string;
   readonly lines: readonly string[];
   readonly color?: boolean;
   readonly a3?: boolean;
 }
 
-/** PDF 1.4, its text in the Latin alphabet of the fonts every reader has. */
-export function documentOf(leaves: readonly Leaf[]): Uint8Array {
+/** Builds a PDF 1.4 file. It uses the standard fonts, so the text must be Latin-1. */
+export function buildDemoPdf(leaves: readonly DemoPage[]): Uint8Array {
   const firstPage = 5;
   const kids = leaves.map((_, place) => `${firstPage + 2 * place} 0 R`).join(" ");
   const objects = [
@@ -17,7 +18,7 @@ export function documentOf(leaves: readonly Leaf[]): Uint8Array {
     "<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
     "<</Type/Font/Subtype/Type1/BaseFont/Helvetica-Bold/Encoding/WinAnsiEncoding>>",
     ...leaves.flatMap((leaf, place) => {
-      const content = drawn(leaf, place + 1, leaves.length);
+      const content = drawPage(leaf, place + 1, leaves.length);
       return [
         `<</Type/Page/Parent 2 0 R/MediaBox[0 0 ${leaf.a3 ? "842 1191" : "595 842"}]/Contents ${firstPage + 1 + 2 * place} 0 R>>`,
         `<</Length ${content.length}>>stream\n${content}\nendstream`,
@@ -35,15 +36,19 @@ export function documentOf(leaves: readonly Leaf[]): Uint8Array {
   return Buffer.from(text, "latin1");
 }
 
-const shown = (text: string): string => `(${text.replaceAll("’", "'").replaceAll(/[\\()]/g, "\\$&")})`;
+const toPdfString = (text: string): string => `(${text.replaceAll("’", "'").replaceAll(/[\\()]/g, "\\$&")})`;
 const line = (font: string, size: number, x: number, y: number, text: string): string =>
-  `BT /${font} ${size} Tf ${x} ${y} Td ${shown(text)} Tj ET`;
+  `BT /${font} ${size} Tf ${x} ${y} Td ${toPdfString(text)} Tj ET`;
 
 /** Red, green and blue from 0 to 1. */
 const inks = ["0.05 0.37 0.35", "0.85 0.55 0.10", "0.75 0.20 0.20", "0.35 0.25 0.60", "0.20 0.45 0.70"];
 const bars = [120, 190, 95, 160, 60];
 
-function drawn({ heading, lines, color = false, a3 = false }: Leaf, page: number, of: number): string {
+function drawPage(
+  { heading, lines, color = false, a3 = false }: DemoPage,
+  page: number,
+  pageCount: number,
+): string {
   const top = a3 ? 1110 : 770;
   const floor = a3 ? 420 : 150;
   const ink = (place: number): string =>
@@ -56,6 +61,6 @@ function drawn({ heading, lines, color = false, a3 = false }: Leaf, page: number
       (height, place) => `${ink(place)} rg ${90 + place * 80} ${floor} 48 ${a3 ? height * 2 : height} re f`,
     ),
     `0 0 0 rg 80 ${floor - 2} ${bars.length * 80} 1 re f`,
-    line("R", 9, 80, 60, `${page} / ${of}`),
+    line("R", 9, 80, 60, `${page} / ${pageCount}`),
   ].join("\n");
 }

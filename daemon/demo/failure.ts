@@ -1,8 +1,11 @@
-// Ends a demonstration that could not be finished: with a sentence, and the directory with the boxes' logs.
+// Reports a failed demo run with its reason and the directory that holds the boxes' logs.
 import type { PrintLine } from "./box.ts";
 
-/** A `quoin` command that failed says why as JSON on its output; any other error in its first line. */
-function whyOf(error: unknown): string {
+/**
+ * Extracts the reason from an error: the JSON output of a failed `quoin` command, or else the message's first
+ * line.
+ */
+function failureReasonOf(error: unknown): string {
   const { stdout = "", message = String(error) } = error as {
     readonly stdout?: string;
     readonly message?: string;
@@ -15,7 +18,7 @@ function whyOf(error: unknown): string {
   }
 }
 
-export function tellFailure(error: unknown, data: string, tell: PrintLine): void {
-  tell(`\nThe demonstration stopped: ${whyOf(error).replace(/\.$/, "")}.`);
-  tell(`The boxes' data and logs are in ${data}. On a busy machine, try again later.`);
+export function reportDemoFailure(error: unknown, data: string, printLine: PrintLine): void {
+  printLine(`\nThe demonstration stopped: ${failureReasonOf(error).replace(/\.$/, "")}.`);
+  printLine(`The boxes' data and logs are in ${data}. On a busy machine, try again later.`);
 }

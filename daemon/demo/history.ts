@@ -1,4 +1,5 @@
-// Lives the school's year: users enrolled, credit paid in, and every job accepted, reserved and settled as a box does it.
+// Plays the demo school's year through the real commands: enrols users, tops up credit, and accepts, reserves
+// and settles every job.
 import { defined } from "../domain/defined.ts";
 import { impressionsInCopy, type PackedFacts, plainTicket, type Ticket } from "../domain/document.ts";
 import {
@@ -14,49 +15,58 @@ import {
 import type { Job, JobSource } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { money } from "../domain/money.ts";
-import { noAmounts } from "../domain/till.ts";
-import { mostTakenADay } from "../domain/takings.ts";
 import { isRefusal } from "../domain/refusal.ts";
+import { dailyTakingsLimit } from "../domain/takings.ts";
+import { noAmounts } from "../domain/till.ts";
+import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
 import {
   type DemoEvent,
-  daysBack,
-  daysBefore,
+  type DemoPayment,
   type ForgottenDocument,
+  generateDemoEvents,
+  historyDays,
   type PastAlert,
-  type Payment,
   type PrintedDocument,
-} from "./days.ts";
-import { activitiesOf, limitSchool, planCredit, placePerson, printerGroupsOf } from "./limits.ts";
-import type { Past } from "./past-box.ts";
+} from "./events.ts";
 import {
-  ableTo,
-  copier,
-  groupOf,
-  members,
-  prices,
-  printers,
+  activitiesByLogin,
+  assignGroupAndActivities,
+  groupsByPrinter,
+  setPupilGrantPlan,
+  setSchoolLimits,
+} from "./limits.ts";
+import type { PastBox } from "./past-box.ts";
+import {
+  groupByRole,
   printRoom,
   type SchoolPrinter,
-  queue,
+  schoolCopier,
+  schoolMembers,
+  schoolPrices,
+  schoolPrinters,
+  schoolQueue,
+  simulatedCapabilitiesOf,
 } from "./school.ts";
-import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 
-export interface LifeParts {
-  readonly past: Past;
+export interface HistoryParts {
+  readonly past: PastBox;
   readonly random: Random;
-  /** ms since 1970, and the midnight before it where the school is. */
+  /** The current time and the school's most recent midnight, in ms since 1970. */
   readonly now: number;
   readonly midnight: number;
   readonly weekday: number;
-  /** Time of the day whose holidays lie behind today; free credit then begins today, and the past is the same on every day. */
+  /**
+   * A fixed date from which holidays are counted back. If set, free credit starts today, so the history is
+   * the same whenever it is generated.
+   */
   readonly holidaysOf?: number;
   /** Password of all users. */
   readonly password: string;
   readonly uriOf: (printer: SchoolPrinter) => string;
 }
 
-/** Number of prints after which a user copies something as well. */
+/** Every this many jobs, the user also makes some copies. */
 const copiedEvery = 6;
 const operator: Actor = { kind: "operator", name: "bernard" };
 const float = money(500_000);
@@ -64,36 +74,37 @@ const till = {
   name: "accueil" as TillName,
   title: "Accueil",
   mostHeld: money(3_000_000),
-  mostADay: mostTakenADay,
+  mostADay: dailyTakingsLimit,
   zone: "Europe/Paris",
 } as const;
-/** Below this a pupil goes to the cash desk in the morning. */
+/** A pupil whose credit is below this tops up the next morning. */
 const lowCredit = 20_000;
-const paidIn = 50_000;
-/** Duration of one side, and of the longest job. */
+const topUpAmount = 50_000;
+/** Printing time per side, and the cap for a whole job. */
 const sideMs = 2_500;
-const longestMs = 2 * minuteMs;
+const maxJobMs = 2 * minuteMs;
 
 /** Returns the time at which the invented history begins: a day before its first school day. */
-export const begunBefore = (midnight: number): number => midnight - (daysBack + 1) * dayMs;
+export const historyStartOf = (midnight: number): number => midnight - (historyDays + 1) * dayMs;
 
-/** Sets up the school, enrols its users, and plays their acts day by day up to now. */
-export async function live(parts: LifeParts): Promise<void> {
+/** Sets up the school, enrols its users, and plays their events day by day up to now. */
+export async function playSchoolYear(parts: HistoryParts): Promise<void> {
   const { now, midnight, weekday, holidaysOf } = parts;
-  await furnish(parts);
-  if (holidaysOf === undefined) await planCredit(parts.past, begunBefore(midnight) + 9 * hourMs, operator);
+  await setUpSchool(parts);
+  if (holidaysOf === undefined)
+    await setPupilGrantPlan(parts.past, historyStartOf(midnight) + 9 * hourMs, operator);
   const users = await enrol(parts);
   const school = new DemoSchool(parts, users);
-  const acts = daysBefore(now, midnight, weekday, holidaysOf);
-  for (let morning = midnight - daysBack * dayMs; morning <= midnight; morning += dayMs) {
-    const today = acts.filter(({ at }) => at >= morning && at < morning + dayMs);
+  const events = generateDemoEvents(now, midnight, weekday, holidaysOf);
+  for (let morning = midnight - historyDays * dayMs; morning <= midnight; morning += dayMs) {
+    const today = events.filter(({ at }) => at >= morning && at < morning + dayMs);
     if (today.length > 0) await school.day(morning, today);
   }
-  if (holidaysOf !== undefined) await planCredit(parts.past, now, operator);
+  if (holidaysOf !== undefined) await setPupilGrantPlan(parts.past, now, operator);
 }
 
-async function furnish({ past, midnight, random, uriOf }: LifeParts): Promise<void> {
-  const at = begunBefore(midnight) + 9 * hourMs;
+async function setUpSchool({ past, midnight, random, uriOf }: HistoryParts): Promise<void> {
+  const at = historyStartOf(midnight) + 9 * hourMs;
   const box: Actor = { kind: "box", name: past.box };
   await past.must(at, {
     name: "init-box",
@@ -103,17 +114,17 @@ async function furnish({ past, midnight, random, uriOf }: LifeParts): Promise<vo
     incarnation: uuidv7(at, random),
     currency: "EUR",
   });
-  for (const { name, mono, color, sizes } of prices) {
+  for (const { name, mono, color, sizes } of schoolPrices) {
     const profile = { name: name as PriceName, mono: money(mono), color: money(color), sizes };
     await past.must(at, { name: "set-price", by: operator, profile });
   }
-  for (const printer of printers) {
+  for (const printer of schoolPrinters) {
     const name = printer.name as PrinterName;
     const set = {
       printer: name,
       uri: uriOf(printer),
       price: printer.price as PriceName,
-      groups: printerGroupsOf[name] ?? [],
+      groups: groupsByPrinter[name] ?? [],
     };
     await past.must(at, { name: "set-printer", by: operator, ...set });
     const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: at };
@@ -121,37 +132,46 @@ async function furnish({ past, midnight, random, uriOf }: LifeParts): Promise<vo
       name: "report-printer",
       by: box,
       printer: name,
-      capabilities: ableTo(printer, at),
+      capabilities: simulatedCapabilitiesOf(printer, at),
       evidence,
     });
   }
   await past.must(at, { name: "set-print-room", by: operator, room: printRoom });
   await past.must(at, { name: "set-till", by: operator, till: { ...till, box: past.box } });
-  const names = printers.map(({ name }) => name as PrinterName);
+  const names = schoolPrinters.map(({ name }) => name as PrinterName);
   await past.must(at, {
     name: "set-queue",
     by: operator,
-    queue: { name: queue as QueueName, mode: "pull", printers: names },
+    queue: { name: schoolQueue as QueueName, mode: "pull", printers: names },
     makeDefault: true,
   });
   await past.must(at, {
     name: "set-terminal",
     by: box,
-    terminal: { name: copier.terminal, printers: names },
+    terminal: { name: schoolCopier.terminal, printers: names },
   });
   const trial = { at, made: 3, counted: 3, locked: true, runsOn: 1 } as const;
-  await past.must(at, { name: "set-copier", by: operator, copier: { ...copier, box: past.box, trial } });
-  await limitSchool(past, at, operator);
+  await past.must(at, {
+    name: "set-copier",
+    by: operator,
+    copier: { ...schoolCopier, box: past.box, trial },
+  });
+  await setSchoolLimits(past, at, operator);
 }
 
-/** Most documents come from computers. */
-const ways: readonly JobSource[] = ["ipp", "ipp", "ipp", "portal", "ipp", "portal", "mail"];
+/** Job sources, weighted so that most jobs arrive over IPP. */
+const jobSources: readonly JobSource[] = ["ipp", "ipp", "ipp", "portal", "ipp", "portal", "mail"];
 
-async function enrol({ past, midnight, random, password }: LifeParts): Promise<ReadonlyMap<string, UserId>> {
+async function enrol({
+  past,
+  midnight,
+  random,
+  password,
+}: HistoryParts): Promise<ReadonlyMap<string, UserId>> {
   const hash = await past.secrets.hashSecret(password);
   const users = new Map<string, UserId>();
-  for (const [place, { login, name, department, role, card }] of members.entries()) {
-    const at = begunBefore(midnight) + 10 * hourMs + place * minuteMs;
+  for (const [place, { login, name, department, role, card }] of schoolMembers.entries()) {
+    const at = historyStartOf(midnight) + 10 * hourMs + place * minuteMs;
     const user = uuidv7(at, random) as UserId;
     users.set(login, user);
     if (role === "office") {
@@ -178,54 +198,57 @@ async function enrol({ past, midnight, random, password }: LifeParts): Promise<R
       await past.must(at, { name: "change-user", by: operator, user, change: { password: hash } });
     }
     await past.must(at, { name: "add-card", by: operator, user, index: past.secrets.cardIndex(card) });
-    await placePerson(past, at, operator, { user, login, group: groupOf[role] });
+    await assignGroupAndActivities(past, at, operator, { user, login, group: groupByRole[role] });
   }
   return users;
 }
 
 class DemoSchool {
-  readonly #parts: LifeParts;
+  readonly #parts: HistoryParts;
   readonly #users: ReadonlyMap<string, UserId>;
   /** Remaining credit of each pupil. */
   readonly #credit = new Map(
-    members.filter(({ role }) => role === "pupil").map(({ login }) => [login, Number.POSITIVE_INFINITY]),
+    schoolMembers
+      .filter(({ role }) => role === "pupil")
+      .map(({ login }) => [login, Number.POSITIVE_INFINITY]),
   );
   #number = 0;
   #payments = 0;
   #alerts = 0;
-  /** Cash in the till of the school's office; undefined: it is closed. */
+  /** The cash in the school office's till, or undefined while the till is closed. */
   #drawer: number | undefined;
 
-  constructor(parts: LifeParts, users: ReadonlyMap<string, UserId>) {
+  constructor(parts: HistoryParts, users: ReadonlyMap<string, UserId>) {
     this.#parts = parts;
     this.#users = users;
   }
 
-  async day(morning: number, acts: readonly DemoEvent[]): Promise<void> {
+  async day(morning: number, events: readonly DemoEvent[]): Promise<void> {
     for (const [login, left] of this.#credit)
       if (left < lowCredit)
         await this.#pay({
           what: "paid",
           at: morning + 7.5 * hourMs,
           login,
-          amount: paidIn,
+          amount: topUpAmount,
           reason: "Caisse du secrétariat",
         });
-    // Sent off together: a day is made durable at once, and is decided in the order it happened.
+    // Submit the whole day at once so that it is committed in one batch. Commands are still decided in
+    // submission order.
     await Promise.all(
-      acts.map((act) => {
-        if (act.what === "stood") return this.#stand(act);
-        return act.what === "paid"
-          ? this.#pay(act)
-          : act.what === "printed"
-            ? this.#print(act)
-            : this.#forget(act);
+      events.map((event) => {
+        if (event.what === "stood") return this.#reportAlert(event);
+        return event.what === "paid"
+          ? this.#pay(event)
+          : event.what === "printed"
+            ? this.#print(event)
+            : this.#expireJob(event);
       }),
     );
     if (morning < this.#parts.midnight) await this.#countTill(morning);
   }
 
-  /** Once a week a coin is missing. */
+  /** Counts and closes the till. Once a week it is one coin short. */
   async #countTill(morning: number): Promise<void> {
     if (this.#drawer === undefined) return;
     const isShort = Math.floor(morning / dayMs) % 7 === 3;
@@ -242,7 +265,7 @@ class DemoSchool {
     this.#drawer = undefined;
   }
 
-  async #pay({ at, login, amount, reason, correction }: Payment): Promise<void> {
+  async #pay({ at, login, amount, reason, correction }: DemoPayment): Promise<void> {
     const { past } = this.#parts;
     const id = `demo.${++this.#payments}` as CommandId;
     const paid = { by: operator, id, user: this.#userOf(login), amount: money(amount), reason };
@@ -265,26 +288,26 @@ class DemoSchool {
     if (this.#credit.has(login)) this.#credit.set(login, balance);
   }
 
-  async #print(act: PrintedDocument): Promise<void> {
+  async #print(event: PrintedDocument): Promise<void> {
     const { past } = this.#parts;
     const ticket: Ticket = {
       ...plainTicket,
-      copies: act.copies,
-      sides: act.twoSided ? "two-sided-long-edge" : "one-sided",
+      copies: event.copies,
+      sides: event.twoSided ? "two-sided-long-edge" : "one-sided",
     };
-    const { job, accepted } = this.#accept(act, act.at - act.waitedMs, ticket);
-    const by: Actor = { kind: "user", name: act.login };
-    const expected = impressionsInCopy(factsOf(act.pages), ticket) * act.copies;
-    const began = act.at - Math.min(longestMs, expected * sideMs);
+    const { job, accepted } = this.#accept(event, event.at - event.waitedMs, ticket);
+    const by: Actor = { kind: "user", name: event.login };
+    const expected = impressionsInCopy(factsOf(event.pages), ticket) * event.copies;
+    const began = event.at - Math.min(maxJobMs, expected * sideMs);
     const reserved = past.tell(began, {
       name: "reserve",
       by,
       job,
-      printer: act.printer as PrinterName,
+      printer: event.printer as PrinterName,
       settler: past.box,
     });
-    const impressions = Math.min(expected, act.jammedAfter ?? expected);
-    const settled = past.tell(act.at, {
+    const impressions = Math.min(expected, event.jammedAfter ?? expected);
+    const settled = past.tell(event.at, {
       name: "settle",
       by,
       reservation: reservationId(job, past.box, 1, 1),
@@ -296,17 +319,17 @@ class DemoSchool {
         ...(impressions < expected ? { reasons: ["job-canceled-by-user", "media-jam"] } : {}),
       },
     });
-    // Jobs without enough credit stay behind.
+    // A job that the user cannot afford is cancelled.
     await accepted;
-    if (isRefusal(await reserved)) await this.#cancel(job, act.at);
+    if (isRefusal(await reserved)) await this.#cancel(job, event.at);
     const outcome = await settled;
-    const copied = this.#number % copiedEvery === 0 ? await this.#copy(act) : 0;
-    const left = this.#credit.get(act.login);
+    const copied = this.#number % copiedEvery === 0 ? await this.#copy(event) : 0;
+    const left = this.#credit.get(event.login);
     if (left !== undefined && !isRefusal(outcome))
-      this.#credit.set(act.login, left - outcome.charged - copied);
+      this.#credit.set(event.login, left - outcome.charged - copied);
   }
 
-  async #stand({ what: _what, at, ms, printer, ...facts }: PastAlert): Promise<void> {
+  async #reportAlert({ what: _what, at, ms, printer, ...facts }: PastAlert): Promise<void> {
     const { past } = this.#parts;
     const device =
       printer === undefined
@@ -327,7 +350,7 @@ class DemoSchool {
     });
   }
 
-  /** A few copies, or a scan, made on the way. Answers their price. */
+  /** Books a few copies or a scan for a user who just printed, and returns the price. */
   async #copy({ at, login }: PrintedDocument): Promise<number> {
     const { past, random } = this.#parts;
     const number = ++this.#number;
@@ -335,7 +358,7 @@ class DemoSchool {
     const { charged } = await past.must(at, {
       name: "book-copies",
       by: { kind: "box", name: past.box },
-      copier: copier.name,
+      copier: schoolCopier.name,
       service,
       number,
       job: uuidv7(Math.floor(at), random) as JobId,
@@ -346,9 +369,9 @@ class DemoSchool {
     return charged;
   }
 
-  async #forget(act: ForgottenDocument): Promise<void> {
-    const { job, accepted } = this.#accept(act, act.at - dayMs, plainTicket);
-    await Promise.all([accepted, this.#cancel(job, act.at)]);
+  async #expireJob(event: ForgottenDocument): Promise<void> {
+    const { job, accepted } = this.#accept(event, event.at - dayMs, plainTicket);
+    await Promise.all([accepted, this.#cancel(job, event.at)]);
   }
 
   async #cancel(job: JobId, at: number): Promise<void> {
@@ -363,12 +386,12 @@ class DemoSchool {
     ticket: Ticket,
   ): { job: JobId; accepted: Promise<unknown> } {
     const { past, random } = this.#parts;
-    const projects = activitiesOf[login] ?? [];
+    const projects = activitiesByLogin[login] ?? [];
     const activity = projects[this.#number % Math.max(1, projects.length)];
     const job: Job = {
       id: uuidv7(Math.floor(at), random) as JobId,
       number: ++this.#number,
-      queue: queue as QueueName,
+      queue: schoolQueue as QueueName,
       title,
       sender: { strength: "named", user: this.#userOf(login), named: login, address: "192.0.2.10", station },
       state: "pending-held",
@@ -385,7 +408,7 @@ class DemoSchool {
       resolved: [],
       createdAt: Math.floor(at),
       heldByClient: false,
-      source: ways[this.#number % ways.length] ?? "ipp",
+      source: jobSources[this.#number % jobSources.length] ?? "ipp",
       ...defined({ activity }),
     };
     return {

@@ -1,19 +1,19 @@
-// Quotas, free credit, rights and print rules of the demonstration's school, each to be tried on the page it applies to.
+// The demo school's quotas, free credit, rights and print rules, as examples for their admin pages.
 import type { PrinterName, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { money } from "../domain/money.ts";
 import type { Quota } from "../domain/quota.ts";
 import type { Rule } from "../domain/rule.ts";
-import type { Past } from "./past-box.ts";
+import type { PastBox } from "./past-box.ts";
 
 const zone = "Europe/Paris";
 
 /** Group of printers to which the pupils have fewer rights. */
 const adultsOnly = "Salles des adultes";
-export const printerGroupsOf: Readonly<Record<string, readonly string[]>> = { profs: [adultsOnly] };
+export const groupsByPrinter: Readonly<Record<string, readonly string[]>> = { profs: [adultsOnly] };
 
-/** Projects that teachers print for. The first one asks its people each time. */
-export const activitiesOf: Readonly<Record<string, readonly string[]>> = {
+/** The activities (projects) that teachers print for. A teacher with several is asked to choose each time. */
+export const activitiesByLogin: Readonly<Record<string, readonly string[]>> = {
   "o.faure": ["Fête de la science", "Club robotique"],
   "d.riviere": ["Fête de la science"],
 };
@@ -54,7 +54,7 @@ const rules: readonly Rule[] = [
 ];
 
 /** Sets the school's quotas, the rights of pupils and teachers, and the print rules. */
-export async function limitSchool(past: Pick<Past, "must">, at: number, by: Actor): Promise<void> {
+export async function setSchoolLimits(past: Pick<PastBox, "must">, at: number, by: Actor): Promise<void> {
   for (const quota of quotas) await past.must(at, { name: "set-quota", by, quota: { ...quota, zone } });
   const pupils = {
     print: true,
@@ -77,8 +77,8 @@ export async function limitSchool(past: Pick<Past, "must">, at: number, by: Acto
   await past.must(at, { name: "set-rules", by, zone, rules });
 }
 
-/** Free credit of each pupil, from the first print of a month on. */
-export const planCredit = (past: Pick<Past, "must">, at: number, by: Actor): Promise<unknown> =>
+/** Sets up the pupils' monthly free credit, granted with their first print of the month. */
+export const setPupilGrantPlan = (past: Pick<PastBox, "must">, at: number, by: Actor): Promise<unknown> =>
   past.must(at, {
     name: "set-grant-plan",
     by,
@@ -86,14 +86,14 @@ export const planCredit = (past: Pick<Past, "must">, at: number, by: Actor): Pro
     plan: { amount: money(10_000), span: "month", zone },
   });
 
-/** Group of a person, and the projects that they print for. */
-export async function placePerson(
-  past: Pick<Past, "must">,
+/** Assigns a user to a group and to their activities. */
+export async function assignGroupAndActivities(
+  past: Pick<PastBox, "must">,
   at: number,
   by: Actor,
   { user, login, group }: { readonly user: UserId; readonly login: string; readonly group: string },
 ): Promise<void> {
-  const activities = activitiesOf[login] ?? [];
+  const activities = activitiesByLogin[login] ?? [];
   const projects = activities.length === 0 ? {} : { activities, asksActivity: activities.length > 1 };
   await past.must(at, { name: "change-user", by, user, change: { groups: [group], ...projects } });
 }

@@ -1,26 +1,26 @@
-// A box without listeners and with a clock of the past: the same store and the same decisions as the real one that starts on its data
-// afterwards. So the ledger verifies, and no row in it was written by hand.
+// Writes the demo's history: a box without listeners that executes commands with past timestamps. It uses the
+// same store and decision logic as the real box that later starts on its data, so the ledger verifies.
 import { join } from "node:path";
 import { createExecutor, openEmbeddedStore, type ReadKey } from "../../cluster/index.ts";
-import { namelessAct } from "../books/index.ts";
+import { anonymizeActionId } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { openSecrets, type Secrets } from "../runtime/secrets.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import { newSalt, type Random, uuidv7 } from "../runtime/random.ts";
+import { openSecrets, type Secrets } from "../runtime/secrets.ts";
 import type { Command, CommandName, Outcome } from "../state/commands.ts";
 import { decideOnKeys } from "../state/decide/on-keys.ts";
 import type { Stamp } from "../state/view.ts";
 
 type SuccessfulOutcome<N extends CommandName> = Exclude<Outcome<N>, { readonly refused: unknown }>;
 
-export interface Past extends AsyncDisposable {
+export interface PastBox extends AsyncDisposable {
   readonly box: BoxId;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "hashSecret">;
-  /** Decides a command at a time of the past. Commands that are sent without waiting are decided in the order of sending. */
+  /** Executes a command at a past time. Concurrent calls are decided in call order. */
   tell<N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>>;
-  /** Throws where it is refused. */
+  /** Executes a command at a past time, and throws if it is refused. */
   must<N extends CommandName>(at: number, command: Command<N>): Promise<SuccessfulOutcome<N>>;
 }
 
@@ -29,33 +29,37 @@ interface DatedCommand {
   readonly command: Command;
 }
 
-/** Opens a box of the past in a new data directory; its history starts at `begun`. */
-export async function openPast(
+/** Creates a box for writing history in a new data directory. Its history starts at `startedAt`. */
+export async function openPastBox(
   data: string,
-  begun: number,
+  startedAt: number,
   { clock, random }: { clock: Clock; random: Random },
-): Promise<Past> {
+): Promise<PastBox> {
   const directory = join(data, "store");
   await makeDirectory(directory);
   const store = await openEmbeddedStore({ directory, failed: () => undefined });
   const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock });
-  const box = uuidv7(begun, random) as BoxId;
+  const box = uuidv7(startedAt, random) as BoxId;
   const executor = createExecutor({
     store,
     projection: store.projection,
     decide: ({ at, command }: DatedCommand, read: ReadKey, stamp: Stamp) =>
-      decideOnKeys(command, read, { ...stamp, at, secrecy: { salt: () => newSalt(random), namelessAct } }),
-    stamp: (order) => ({ at: begun, box, order }),
+      decideOnKeys(command, read, {
+        ...stamp,
+        at,
+        secrecy: { salt: () => newSalt(random), namelessAct: anonymizeActionId },
+      }),
+    stamp: (order) => ({ at: startedAt, box, order }),
   });
-  const tell = async <N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>> =>
+  const executeAt = async <N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>> =>
     (await executor.propose({ at: Math.floor(at), command: command as Command })) as Outcome<N>;
   const must = async <N extends CommandName>(
     at: number,
     command: Command<N>,
   ): Promise<SuccessfulOutcome<N>> => {
-    const outcome = await tell(at, command);
+    const outcome = await executeAt(at, command);
     if (isRefusal(outcome)) throw new Error(`the past refused ${command.name}: ${JSON.stringify(outcome)}`);
     return outcome as SuccessfulOutcome<N>;
   };
-  return { box, secrets, tell, must, [Symbol.asyncDispose]: () => store.close() };
+  return { box, secrets, tell: executeAt, must, [Symbol.asyncDispose]: () => store.close() };
 }

@@ -1,25 +1,25 @@
-// The school of the demonstration: users, printers, prices and waiting jobs. Everything in it is invented.
+// The fictional school of the demo: its users, printers, prices and held jobs.
 import type { CopierName, TerminalName } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
 import type { Capabilities } from "../domain/printing.ts";
-import type { Leaf } from "./documents.ts";
+import type { DemoPage } from "./documents.ts";
 
-export type Role = "pupil" | "teacher" | "office";
+export type SchoolRole = "pupil" | "teacher" | "office";
 
-export const groupOf = { pupil: "élèves", teacher: "professeurs", office: "administration" } as const;
+export const groupByRole = { pupil: "élèves", teacher: "professeurs", office: "administration" } as const;
 
-export interface Member {
+export interface SchoolMember {
   readonly login: string;
   readonly name: string;
-  /** Short name on the member's card in the strip. */
+  /** The label on this user's card in the kiosk's simulation bar. */
   readonly short: string;
   readonly department: string;
-  readonly role: Role;
+  readonly role: SchoolRole;
   readonly card: string;
 }
 
-/** The first is the secretary, who runs the box. */
-export const members: readonly Member[] = [
+/** The school's users. The first is the secretary, who administers the box. */
+export const schoolMembers: readonly SchoolMember[] = [
   {
     login: "bernard",
     name: "Bernard Petit",
@@ -121,35 +121,37 @@ export const members: readonly Member[] = [
 /** List of the pupils, as the school's own software exports it. */
 export const pupilsList: string = [
   "Identifiant;Nom complet;Classe;Carte",
-  ...members
+  ...schoolMembers
     .filter(({ role }) => role === "pupil")
     .map(({ login, name, department, card }) => `${login};${name};${department};${card}`),
 ].join("\r\n");
 
-/** Amélie's card is the first in the strip: hers is the way the demonstration tells. */
-const atHand = [...members].sort((a, b) => Number(b.login === "amelie") - Number(a.login === "amelie"));
+/** The cards in the kiosk's simulation bar. Amélie's comes first because the demo follows her. */
+const simulationCards = [...schoolMembers].sort(
+  (a, b) => Number(b.login === "amelie") - Number(a.login === "amelie"),
+);
 
 export interface SchoolPrinter {
   readonly name: string;
-  /** Missing features and toner levels, as a simulated printer's address gives them. */
+  /** The query string of the simulated printer's URI, which turns features off and sets toner levels. */
   readonly query: string;
   readonly price: string;
   readonly jammed?: true;
 }
 
-export const printers: readonly SchoolPrinter[] = [
+export const schoolPrinters: readonly SchoolPrinter[] = [
   { name: "hall", query: "", price: "default" },
   { name: "cdi", query: "?color=no&a3=no", price: "noir" },
   { name: "profs", query: "?yellow=7", price: "default", jammed: true },
 ];
 
 /** Ten-thousandths of a euro; sizes in permille of A4. */
-export const prices = [
+export const schoolPrices = [
   { name: "default", mono: 500, color: 2000, sizes: { a3: 2000 } },
   { name: "noir", mono: 400, color: 400, sizes: { a3: 2000 } },
 ] as const;
 
-export const queue = "lycee";
+export const schoolQueue = "lycee";
 
 export const printRoom = {
   open: true,
@@ -163,8 +165,8 @@ export const printRoom = {
   ],
 };
 
-/** Capabilities that a simulated printer will report once it is asked; the past was priced by the same. */
-export const ableTo = ({ query }: SchoolPrinter, askedAt: number): Capabilities => {
+/** The capabilities that a simulated printer will report. The history is priced with the same values. */
+export const simulatedCapabilitiesOf = ({ query }: SchoolPrinter, askedAt: number): Capabilities => {
   const color = !query.includes("color=no");
   const a3 = !query.includes("a3=no");
   return {
@@ -186,8 +188,8 @@ export const ableTo = ({ query }: SchoolPrinter, askedAt: number): Capabilities 
   };
 };
 
-/** Copier beside the screen, whose panel is shown below it. */
-export const copier = {
+/** The simulated copier at the kiosk, whose panel appears below the kiosk's screen. */
+export const schoolCopier = {
   name: "copieur" as CopierName,
   title: "Copieur du hall",
   address: "simulated:copieur",
@@ -195,18 +197,18 @@ export const copier = {
   interface: "coin-box",
 } as const;
 
-/** Settings of the demonstration's box, in YAML, which reads JSON. */
-export const settings = `version: 1
+/** The demo box's settings in YAML. Lists are inserted as JSON, which is valid YAML. */
+export const schoolSettings = `version: 1
 box:
   name: lycee
 visits:
   open: true
 devices:
   simulated: true
-  cards: ${JSON.stringify(atHand.map(({ short, card }) => ({ name: short, number: card })))}
+  cards: ${JSON.stringify(simulationCards.map(({ short, card }) => ({ name: short, number: card })))}
 terminals:
   - name: hall
-    printers: ${JSON.stringify(printers.map(({ name }) => name))}
+    printers: ${JSON.stringify(schoolPrinters.map(({ name }) => name))}
     devices:
       - driver: simulated-reader
       - driver: simulated-keypad
@@ -216,17 +218,17 @@ terminals:
 export interface WaitingDocument {
   readonly login: string;
   readonly title: string;
-  readonly leaves: readonly Leaf[];
+  readonly leaves: readonly DemoPage[];
 }
 
-const leaf = (heading: string, lines: readonly string[], more: Partial<Leaf> = {}): Leaf => ({
+const leaf = (heading: string, lines: readonly string[], overrides: Partial<DemoPage> = {}): DemoPage => ({
   heading,
   lines,
-  ...more,
+  ...overrides,
 });
 
-/** Four documents that wait for their owners' cards. */
-export const waiting: readonly WaitingDocument[] = [
+/** Four held jobs, waiting for their owners to release them. */
+export const heldDocuments: readonly WaitingDocument[] = [
   {
     login: "amelie",
     title: "Exposé - Les abeilles et nous.pdf",

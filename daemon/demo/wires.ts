@@ -1,9 +1,9 @@
-// Lines between the demonstration's boxes: every connection to a box goes through here, and all of one box's can be cut, both ways. No root
-// and no real network: the process at the other end tells which box connects.
+// TCP proxies between the demo's boxes, so that one box can be cut off in both directions without root or a
+// real network. The connecting box is identified by the process that owns the socket.
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
-import { createServer, connect, type Server, type Socket } from "node:net";
+import { connect, createServer, type Server, type Socket } from "node:net";
 
-interface Line {
+interface ProxiedConnection {
   readonly to: string;
   readonly from: string | undefined;
   readonly ends: readonly [Socket, Socket];
@@ -11,18 +11,18 @@ interface Line {
 
 export class CuttableLinks {
   readonly #servers: Server[] = [];
-  readonly #lines = new Set<Line>();
+  readonly #lines = new Set<ProxiedConnection>();
   readonly #cut = new Set<string>();
   readonly #processes: (box: string) => readonly number[];
 
-  /** `processes`: of a box, its etcd among them. */
+  /** `processes` returns the process ids of a box, including its etcd. */
   constructor(processes: (box: string) => readonly number[]) {
     this.#processes = processes;
   }
 
-  /** Opens a line to `port` of a box, and answers the port through which others reach it. */
+  /** Starts a proxy to a box's `port`, and returns the port that the other boxes should use. */
   addProxy(box: string, port: number): Promise<number> {
-    const server = createServer((socket) => this.#carry(socket, box, port));
+    const server = createServer((socket) => this.#proxy(socket, box, port));
     this.#servers.push(server);
     return new Promise((resolve) =>
       server.listen(0, "127.0.0.1", () => resolve((server.address() as { port: number }).port)),
@@ -45,17 +45,17 @@ export class CuttableLinks {
   }
 
   #isCut(to: string, from: string | undefined): boolean {
-    // A connection whose process is not known for a moment is refused, and tried again.
+    // While any box is cut off, refuse a connection whose owner is not known yet. The client will retry.
     return (
       to !== from && (this.#cut.has(to) || (from === undefined ? this.#cut.size > 0 : this.#cut.has(from)))
     );
   }
 
-  #carry(socket: Socket, to: string, port: number): void {
+  #proxy(socket: Socket, to: string, port: number): void {
     const from = this.#ownerOf(socket.remotePort ?? 0, socket.localPort ?? 0);
     if (this.#isCut(to, from)) return void socket.destroy();
     const onward = connect(port, "127.0.0.1");
-    const line: Line = { to, from, ends: [socket, onward] };
+    const line: ProxiedConnection = { to, from, ends: [socket, onward] };
     this.#lines.add(line);
     for (const end of line.ends) {
       end.on("error", () => undefined);
@@ -67,17 +67,17 @@ export class CuttableLinks {
     socket.pipe(onward).pipe(socket);
   }
 
-  /** The box one of whose processes holds this end. */
+  /** Finds the box whose process owns the client end of a connection. */
   #ownerOf(port: number, to: number): string | undefined {
     const inode = inodeOf(port, to);
     return inode === undefined
       ? undefined
-      : this.#boxes.find((box) => this.#processes(box).some((pid) => holds(pid, inode)));
+      : this.#boxes.find((box) => this.#processes(box).some((pid) => ownsSocket(pid, inode)));
   }
 
   #boxes: readonly string[] = [];
 
-  /** All that there are. */
+  /** Sets the names of all boxes. */
   setBoxes(boxes: readonly string[]): void {
     this.#boxes = boxes;
   }
@@ -85,11 +85,11 @@ export class CuttableLinks {
 
 const established = "01";
 
-/** Inode of a connection from this port of loopback, as the kernel lists them (proc(5), /proc/net/tcp). */
+/** Looks up the socket inode of a loopback connection in /proc/net/tcp (see proc(5)). */
 function inodeOf(port: number, to: number): string | undefined {
-  // One port may have connections to several places.
+  // Match both ports, since one local port may have several connections.
   const [local, remote] = [port, to].map(
-    (one) => `0100007F:${one.toString(16).toUpperCase().padStart(4, "0")}`,
+    (portNumber) => `0100007F:${portNumber.toString(16).toUpperCase().padStart(4, "0")}`,
   );
   const lines = readFileSync("/proc/net/tcp", "utf8").split("\n").slice(1);
   return lines
@@ -97,11 +97,11 @@ function inodeOf(port: number, to: number): string | undefined {
     .find(([, at, other, state]) => at === local && other === remote && state === established)?.[9];
 }
 
-function holds(pid: number, inode: string): boolean {
+function ownsSocket(pid: number, inode: string): boolean {
   try {
     return readdirSync(`/proc/${pid}/fd`).some((fd) => isSocket(`/proc/${pid}/fd/${fd}`, inode));
   } catch {
-    return false; // it is gone
+    return false; // the process has exited
   }
 }
 

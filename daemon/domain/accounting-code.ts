@@ -1,15 +1,18 @@
 // Accounting codes: some printers delete every job that does not carry a code from their own list.
 
-/** Makes whose way of writing a code is known. `other` has it in the attributes of IPP alone. */
+/** Printer makes whose accounting-code format is known. `other` sends the code only in IPP attributes. */
 export const codeMakes = ["ricoh", "kyocera", "xerox", "sharp", "konica-minolta", "other"] as const;
 export type CodeMake = (typeof codeMakes)[number];
 
-/** The setting by which the jobs of a printer get their code. */
+/** A printer's setting for which accounting code its jobs carry. */
 export interface PrinterAccounting {
   readonly make: CodeMake;
-  /** Jobs carry the copier code of the person who pays. The printer's own code is then for prints without a payer. */
+  /**
+   * If set, jobs carry the payer's copier code, and the printer's own code is used only for jobs without a
+   * payer.
+   */
   readonly payers?: true;
-  /** The printer's own {@link CodeSecret}, sealed. */
+  /** The printer's own {@link CodeSecret}, encrypted. */
   readonly sealed: string;
 }
 
@@ -19,11 +22,11 @@ export interface CodeSecret {
   readonly account?: string;
 }
 
-/** The code that one job carries. It is a secret: no log and no answer has it. */
+/** The accounting code that one job carries. It is secret and must never appear in logs or API responses. */
 export interface AccountingCode extends CodeSecret {
   readonly make: CodeMake;
 }
 
-/** Says whether the printers of a make can have such a code. */
-export const fitsMake = (make: CodeMake, code: string): boolean =>
+/** Whether `code` is a valid accounting code for this printer make. */
+export const isValidCodeForMake = (make: CodeMake, code: string): boolean =>
   (make === "ricoh" || make === "kyocera" || make === "sharp" ? /^\d{1,8}$/ : /^[\w.@-]{1,32}$/).test(code);

@@ -1,11 +1,11 @@
-// Actor of an act: a user, an operator or a box.
+// Identifies who performed an action.
 
-/** Author of an act: a user, an operator of the command line or the API, or the box itself. */
+/** A user, an operator using the command line or the API, or a box itself. */
 export interface Actor {
   readonly kind: "user" | "operator" | "box";
   readonly name: string;
 }
 
-/** Says whether `by` may undo what `author` began: operators any act, users their own. */
+/** Whether `by` may undo an action of `author`. Operators may undo any action, others only their own. */
 export const mayUndo = (author: Actor, by: Actor): boolean =>
   by.kind === "operator" || (author.kind === by.kind && author.name === by.name);

@@ -1,12 +1,12 @@
-// Alerts: a printer that has stopped, a supply that is low, a printer or a box that does not answer. The ledger has a row for the beginning
-// of each, and one for its end.
+// Device alerts: a stopped printer, a low supply, or a printer or box that does not answer. The ledger
+// records one row when an alert begins and one when it ends.
 import type { BoxId } from "./ids.ts";
 import type { Supply } from "./printing.ts";
 
 export const alertCauses = ["jam", "paper", "stopped", "supply", "offline"] as const;
 export type AlertCause = (typeof alertCauses)[number];
 
-/** `name`: of a printer its name, of a box its id. */
+/** The device that an alert is about. `name` is a printer's name or a box's id. */
 export interface AlertDevice {
   readonly kind: "printer" | "box";
   readonly name: string;
@@ -16,7 +16,7 @@ export interface AlertFacts {
   readonly cause: AlertCause;
   /** The printer's own word for the toner, ink or waste box; may be empty. */
   readonly supply?: string;
-  /** Keywords of the printer, when it began. */
+  /** The printer's state-reason keywords when the alert began. */
   readonly keywords?: string;
 }
 
@@ -24,42 +24,49 @@ export interface AlertFacts {
 export interface OpenAlert extends AlertFacts {
   /** ms since 1970. */
   readonly since: number;
-  /** Boxes that see it. */
+  /** The boxes that currently observe this alert. */
   readonly boxes: readonly BoxId[];
 }
 
 export interface Alert extends AlertFacts {
   readonly device: AlertDevice;
   readonly since: number;
-  /** Absent: it has not ended. */
+  /** When the alert ended; absent while it is active. */
   readonly until?: number;
 }
 
 /** Says whether two facts are about the same alert of a device. */
-export const isSameAlert = (one: AlertFacts, other: AlertFacts): boolean =>
-  one.cause === other.cause && one.supply === other.supply;
+export const isSameAlert = (a: AlertFacts, b: AlertFacts): boolean =>
+  a.cause === b.cause && a.supply === b.supply;
 
-interface Condition {
+interface PrinterCondition {
   readonly state: string;
   readonly reasons: readonly string[];
   readonly supplies?: readonly Supply[];
 }
 
-const longestName = 60;
-const longestKeywords = 200;
+const maxNameLength = 60;
+const maxKeywordsLength = 200;
 
-/** Alerts of a printer in this condition. undefined: the condition is not known here. */
-export function alertsIn({ state, reasons, supplies = [] }: Condition): readonly AlertFacts[] | undefined {
+/** Derives a printer's alerts from its status. Returns undefined if this box does not know the status. */
+export function derivePrinterAlerts({
+  state,
+  reasons,
+  supplies = [],
+}: PrinterCondition): readonly AlertFacts[] | undefined {
   if (state === "unknown" || reasons.includes("printer-elsewhere")) return undefined;
-  const low = supplies.filter((supply) => supply.low).map(({ name }) => name.slice(0, longestName));
-  const isSaid = reasons.some((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
-  const supplied = [...new Set(low.length === 0 && isSaid ? [""] : low)].map(
+  const low = supplies.filter((supply) => supply.low).map(({ name }) => name.slice(0, maxNameLength));
+  const reportsLowSupply = reasons.some((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
+  const supplyAlerts = [...new Set(low.length === 0 && reportsLowSupply ? [""] : low)].map(
     (supply) => ({ cause: "supply", supply }) as const,
   );
-  const keywords = reasons.join(", ").slice(0, longestKeywords);
-  const stop = (cause: AlertCause): AlertFacts => ({ cause, ...(keywords === "" ? {} : { keywords }) });
-  if (state === "unreachable") return [stop("offline"), ...supplied];
-  return state === "stopped" ? [stop(causeOf(reasons)), ...supplied] : supplied;
+  const keywords = reasons.join(", ").slice(0, maxKeywordsLength);
+  const toStopAlert = (cause: AlertCause): AlertFacts => ({
+    cause,
+    ...(keywords === "" ? {} : { keywords }),
+  });
+  if (state === "unreachable") return [toStopAlert("offline"), ...supplyAlerts];
+  return state === "stopped" ? [toStopAlert(causeOf(reasons)), ...supplyAlerts] : supplyAlerts;
 }
 
 function causeOf(reasons: readonly string[]): AlertCause {
@@ -70,11 +77,11 @@ function causeOf(reasons: readonly string[]): AlertCause {
 /** Alerts of one device in a period. */
 export interface DeviceAlerts {
   readonly device: AlertDevice;
-  /** Number by cause. One that lasts longer than the period counts in it, too. */
+  /** Number of alerts by cause, including those that extend beyond the period. */
   readonly counts: Readonly<Record<AlertCause, number>>;
-  /** Time in which it did not print, ms. */
+  /** Total downtime in ms. */
   readonly outMs: number;
-  /** Amount that a box charged while the others did not hear it, of the credit that was set aside there. */
+  /** Amount that a box charged against its allowances while it was cut off. */
   readonly charged?: number;
 }
 
@@ -83,28 +90,28 @@ export const noAlerts: Omit<DeviceAlerts, "device"> = {
   outMs: 0,
 };
 
-/** Sums by device. `alerts` reach into the period from `from` to `to`. */
-export function byDevice(
+/** Sums alerts by device. Pass the alerts that overlap the period from `from` to `to`. */
+export function sumAlertsByDevice(
   alerts: readonly Alert[],
   { from, to }: { readonly from: number; readonly to: number },
 ): DeviceAlerts[] {
   const devices = Map.groupBy(alerts, ({ device: { kind, name } }) => `${kind} ${name}`);
-  return [...devices.values()].flatMap((own) => {
-    const [first] = own;
+  return [...devices.values()].flatMap((deviceAlerts) => {
+    const [first] = deviceAlerts;
     if (first === undefined) return [];
     const counts = { ...noAlerts.counts };
-    for (const { cause } of own) counts[cause] += 1;
-    return [{ device: first.device, counts, outMs: outOfOrder(own, from, to) }];
+    for (const { cause } of deviceAlerts) counts[cause] += 1;
+    return [{ device: first.device, counts, outMs: sumDowntime(deviceAlerts, from, to) }];
   });
 }
 
-/** Time that any of these took, each moment once. A low supply stops nothing. */
-function outOfOrder(alerts: readonly Alert[], from: number, to: number): number {
+/** Total downtime caused by these alerts, counting overlaps once. A low supply is not downtime. */
+function sumDowntime(alerts: readonly Alert[], from: number, to: number): number {
   let sum = 0;
   let last = from;
   for (const { since, until = to } of alerts
     .filter(({ cause }) => cause !== "supply")
-    .toSorted((a, b) => a.since - b.since)) {
+    .toSorted((first, second) => first.since - second.since)) {
     const begin = Math.max(since, last);
     const end = Math.min(until, to);
     if (end <= begin) continue;
@@ -114,22 +121,22 @@ function outOfOrder(alerts: readonly Alert[], from: number, to: number): number 
   return sum;
 }
 
-/** Period, device and cause of the alerts that are asked for. */
+/** Selects alerts by period, device and cause. */
 export interface AlertQuery {
-  /** ms since 1970: those that reach into the time from `from` on and before `to`. */
+  /** Selects alerts that overlap the period from `from` (inclusive) to `to` (exclusive), in ms since 1970. */
   readonly from: number;
   readonly to: number;
   readonly device?: AlertDevice;
   readonly cause?: AlertCause;
-  /** Last row of the ledger that counts. Absent: all of them. */
+  /** Ignore ledger rows after this `seq`. By default all rows count. */
   readonly upTo?: number;
 }
 
-/** Rows of the ledger that an answer about alerts covers. */
+/** The part of the ledger on which an alert report is based. */
 export interface AlertCoverage {
-  /** Last row of the ledger that counts, and its time. */
+  /** The last ledger row that was taken into account; `at` is its time. */
   readonly upTo: number;
   readonly at: number;
-  /** First time of which the ledger would know, ms since 1970. Absent: it has nothing yet. */
+  /** Since when the ledger has recorded alerts, in ms since 1970. Absent if it has no data yet. */
   readonly knownSince?: number;
 }

@@ -1,29 +1,32 @@
 // An allowance: an amount of one account set aside for one box, which may spend it while it is cut off.
 import type { AccountId, BoxId } from "./ids.ts";
-import { type Money, money, share, unit, zero } from "./money.ts";
+import { applyPermille, currencyUnit, type Money, money, zero } from "./money.ts";
 
-/** Amounts moved at a box on one account, as its journal says. Counters only grow. */
+/** What a box's journal has recorded against one account's allowance. The totals only ever grow. */
 export interface AllowanceUse {
-  /** Taken for prints. */
+  /** Charged for prints. */
   readonly spent: Money;
-  /** Given back unspent. */
+  /** Returned to the account unspent. */
   readonly returned: Money;
-  /** Paid in there while it was cut off: it may be spent there at once, and nowhere else before it was given back. */
+  /**
+   * Paid in at the box while it was cut off. Spendable there at once, but elsewhere only after it is
+   * returned.
+   */
   readonly paidIn: Money;
 }
 
-export const nothingMoved: AllowanceUse = { spent: zero, returned: zero, paidIn: zero };
+export const noAllowanceUse: AllowanceUse = { spent: zero, returned: zero, paidIn: zero };
 
 export interface Allowance extends AllowanceUse {
   readonly box: BoxId;
   readonly account: AccountId;
   /** Epoch of the box. An allowance of an earlier epoch belongs to the account again. */
   readonly epoch: number;
-  /** Raised by the executor alone. */
+  /** Total set aside for the box so far. Only the executor increases it. */
   readonly granted: Money;
-  /** Another box needs it: this one has to give back what it can. */
+  /** Set when another box needs the credit; this box must return what it can. */
   readonly recalled?: true;
-  /** Time of the last grant, ms since 1970. */
+  /** When `granted` was last increased, in ms since 1970. */
   readonly at: number;
 }
 
@@ -33,28 +36,34 @@ export const openAllowance = (box: BoxId, account: AccountId, epoch: number, at:
   account,
   epoch,
   granted: zero,
-  ...nothingMoved,
+  ...noAllowanceUse,
   at,
 });
 
-/** Amount still set aside of `granted`, after what is known to have moved. */
-export const outstanding = ({
+/** The part of an allowance that the box still holds, as far as is known. */
+export const outstandingAllowance = ({
   granted,
   paidIn,
   spent,
   returned,
 }: AllowanceUse & Pick<Allowance, "granted">): Money => money(granted + paidIn - spent - returned);
 
-/** Size of a grant: enough for a few pages, more where more jobs wait, never most of a user's credit. */
+/**
+ * Size of an allowance: enough for a few pages, more if more jobs are waiting, but never most of a user's
+ * credit.
+ */
 export const allowancePolicy = {
-  least: money(unit),
-  most: money(5 * unit),
+  least: money(currencyUnit),
+  most: money(5 * currencyUnit),
   /** Share of the credit that may be spent at the box, in permille. */
   share: 250,
 } as const;
 
-/** Amount to grant to a box that holds `there`, while `free` is set aside for no box. `wanted`: the price of the user's jobs there. */
-export function grantOf({
+/**
+ * Returns how much to add to a box's allowance. `there` is its current allowance, `free` the credit not set
+ * aside for any box, and `wanted` the price of the user's held jobs.
+ */
+export function computeAllowanceIncrease({
   free,
   there,
   wanted,
@@ -63,7 +72,7 @@ export function grantOf({
   readonly there: Money;
   readonly wanted: Money;
 }): Money {
-  const { least, most, share: part } = allowancePolicy;
-  const target = Math.max(least, Math.min(wanted, most, share(money(free + there), part)));
+  const { least, most, share: sharePermille } = allowancePolicy;
+  const target = Math.max(least, Math.min(wanted, most, applyPermille(money(free + there), sharePermille)));
   return money(Math.max(0, Math.min(free, target - there)));
 }

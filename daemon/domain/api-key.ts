@@ -1,7 +1,7 @@
-// API keys: each opens the API to one program, within its scopes.
+// API keys. Each gives one program access to the API, limited to the key's scopes.
 import type { Role } from "./user.ts";
 
-/** Roles that a key can have. A head of a department is a person. */
+/** Roles that a key can have. Head of department is excluded because that role belongs to a person. */
 const roleScopes = [
   "administrator",
   "operator",
@@ -9,7 +9,10 @@ const roleScopes = [
   "technician",
   "auditor",
 ] as const satisfies readonly Role[];
-/** `read`: whatever can be seen, changing nothing. `counting`: for computers that tell what they print by themselves. */
+/**
+ * `read` allows viewing everything without changes. `counting` is for computers that report their own direct
+ * printing.
+ */
 export const keyScopes = ["read", "people", "jobs", "money", "counting", ...roleScopes] as const;
 export type KeyScope = (typeof keyScopes)[number];
 
@@ -19,26 +22,26 @@ export interface ApiKey {
   readonly hash: string;
   readonly scopes: readonly KeyScope[];
   readonly createdAt: number;
-  /** Login of its maker. */
+  /** Login of the user who created the key. */
   readonly by: string;
-  /** Opens nothing from then on, ms since 1970. */
+  /** When the key expires, in ms since 1970. */
   readonly endsAt?: number;
   /** Last use, to the hour. */
   readonly seenAt?: number;
 }
 
-export const mostKeys = 100;
-/** Tokens of keys begin with this, so that scanners for leaked secrets know them. */
+export const maxApiKeys = 100;
+/** Prefix of every key's token, so that secret scanners can recognise a leaked one. */
 export const keyPrefix = "quoin_";
 
-/** Author of what a key's holder does. No login has a colon. */
+/** Prefix of a key's actor name. It cannot clash with a login, because logins have no colon. */
 const actorPrefix = "key:";
-/** Name under which the acts of an API key are recorded. */
+/** Returns the actor name under which an API key's actions are recorded. */
 export const actorOfKey = (name: string): string => `${actorPrefix}${name}`;
-/** Name of the API key behind an actor's name. undefined: the actor is no key. */
+/** Returns the API key's name from an actor name, or undefined if the actor is not a key. */
 export const keyOfActor = (actor: string): string | undefined =>
   actor.startsWith(actorPrefix) ? actor.slice(actorPrefix.length) : undefined;
 
-/** Says whether a key has expired at this time; one without an end never does. */
-export const isKeyOver = ({ endsAt }: Pick<ApiKey, "endsAt">, at: number): boolean =>
+/** Whether a key has expired at this time. A key without `endsAt` never expires. */
+export const isKeyExpired = ({ endsAt }: Pick<ApiKey, "endsAt">, at: number): boolean =>
   endsAt !== undefined && at >= endsAt;

@@ -1,8 +1,9 @@
-// Large acts that wait for a second administrator.
+// Two-person approval: administrative actions that affect much money or many users wait for a second
+// administrator.
 import type { BoxId, UserId } from "./ids.ts";
 import type { Money } from "./money.ts";
 
-/** Limits above which an act needs a second person. Absent: no limit. */
+/** Limits above which an action needs a second administrator's approval. An absent limit does not apply. */
 export interface ApprovalRule {
   readonly amount?: Money;
   readonly people?: number;
@@ -16,39 +17,42 @@ export type LargeActState = "waiting" | "approved" | "refused" | "done" | "faile
 export interface LargeAct {
   readonly id: string;
   readonly kind: LargeActKind;
-  /** Box that was asked, and that carries it out. */
+  /** The box that received the request and will carry it out. */
   readonly box: BoxId;
   readonly by: string;
   readonly at: number;
   readonly people: number;
-  /** Sum of the money that it gives. */
+  /** Total money that the action credits. */
   readonly amount?: Money;
-  /** The user it concerns, where it is a single one. */
+  /** The affected user, if there is only one. */
   readonly user?: UserId;
-  /** Limits that it sets. */
+  /** The new limits, if the action changes the approval rule itself. */
   readonly rule?: ApprovalRule;
   readonly state: LargeActState;
   /** Administrator who approved or refused it. */
   readonly judge?: string;
 }
 
-/** Time after which an act that is not approved is dropped. */
-export const approvalMs = 7 * 24 * 60 * 60 * 1000;
-export const mostLargeActs = 200;
+/** Time after which an unapproved action is dropped. */
+export const approvalTimeoutMs = 7 * 24 * 60 * 60 * 1000;
+export const maxLargeActs = 200;
 
-/** Says whether a rule asks less often than the one before: the first half of a large act would else be to lift it. */
-export const isLooser = (before: ApprovalRule, after: ApprovalRule): boolean =>
+/**
+ * Whether the new rule raises or removes a limit. That needs approval too, or one administrator could simply
+ * lift the rule first.
+ */
+export const isLooserApprovalRule = (before: ApprovalRule, after: ApprovalRule): boolean =>
   (["amount", "people"] as const).some(
     (limit) => before[limit] !== undefined && (after[limit] ?? Number.POSITIVE_INFINITY) > before[limit],
   );
 
-/** Says whether an act touches more users or more money than the rule allows without approval. */
+/** Whether an action affects more users or money than the rule allows without approval. */
 export const isOverLimit = (
   { amount, people }: ApprovalRule,
   act: Pick<LargeAct, "people" | "amount">,
 ): boolean =>
   (people !== undefined && act.people > people) || (amount !== undefined && (act.amount ?? 0) > amount);
 
-/** Says whether an act still waits for approval and has not expired. */
-export const isAwaited = ({ state, at }: Pick<LargeAct, "state" | "at">, now: number): boolean =>
-  state === "waiting" && now < at + approvalMs;
+/** Whether an action still awaits approval and has not expired. */
+export const isAwaitingApproval = ({ state, at }: Pick<LargeAct, "state" | "at">, now: number): boolean =>
+  state === "waiting" && now < at + approvalTimeoutMs;

@@ -1,13 +1,16 @@
 // Backup files and their restore, as the command line and other features see them.
 
 /** Path of the key of a backup that was made without a passphrase. */
-export const keyBeside = (file: string): string => `${file}.key`;
+export const recoveryKeyPath = (file: string): string => `${file}.key`;
 
 /** Options of the restore. */
 export interface RestoreInput {
-  /** Asks for the passphrase, where the backup is sealed and its key does not lie beside it. */
+  /** Prompts for the passphrase. Called only if the backup is encrypted and has no key file next to it. */
   readonly passphrase: () => Promise<string | undefined>;
-  /** Fingerprint of the authority that is to have signed it, whatever is known here. */
+  /**
+   * The fingerprint of the authority that must have signed the backup. It overrides the one that this box
+   * knows.
+   */
   readonly authority?: string;
 }
 
@@ -18,11 +21,11 @@ export interface RestoredBackup {
   readonly rows: number;
   /** Fingerprint of the signer. Absent in an older backup. */
   readonly authority?: string;
-  /** Names of the other boxes of its cluster. */
+  /** The names of the other boxes in the backup's cluster. */
   readonly awaited: readonly string[];
   /** Time of the last row, ms since 1970. */
   readonly lastAt?: number;
   readonly madeAt?: number;
-  /** Rows that this box's ledger has and the backup lacks, and the folder in which that ledger is kept. */
+  /** How many rows of this box's old ledger the backup lacks, and the folder where that ledger is kept. */
   readonly lost?: { readonly rows: number; readonly in: string };
 }

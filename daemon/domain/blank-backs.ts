@@ -1,7 +1,11 @@
-// Blank backs that a driver draws between copies, so that each begins on a new sheet. They are free.
+// Detects the blank pages that a driver inserts between duplex copies so that each starts on a new sheet.
+// They are not charged.
 import type { PackedFacts, Ticket } from "./document.ts";
 
-/** Finds the shortest run of pages that repeats to the end and ends with a blank back. `blanks`: page numbers, from 1. */
+/**
+ * Returns the length of the shortest run of pages that repeats throughout the document and ends with a blank
+ * back. `blanks` lists the blank pages, numbered from 1.
+ */
 export function findBlankBacks(pages: string, blanks: readonly number[]): number | undefined {
   const isBlank = new Set(blanks);
   const repeatsEvery = (length: number): boolean => {
@@ -12,12 +16,18 @@ export function findBlankBacks(pages: string, blanks: readonly number[]): number
   return blanks.find((length) => length % 2 === 0 && pages.length % length === 0 && repeatsEvery(length));
 }
 
-/** Says whether the drawn blank pages are still the backs of copies when the document is printed by this ticket. */
+/**
+ * Whether the driver's blank pages still fall on the backs of copies when the document is printed with this
+ * ticket.
+ */
 export const hasBlankBacks = ({ driver }: PackedFacts, { sides, numberUp, pageRanges }: Ticket): boolean =>
   driver?.blankBackEvery !== undefined && sides !== "one-sided" && numberUp === 1 && pageRanges === undefined;
 
-/** The facts by which a job is charged: a file of several copies with blank backs counts as those copies without them. */
-export function billedFacts(facts: PackedFacts, ticket: Ticket): PackedFacts {
+/**
+ * Returns the page facts to charge by: a file of several copies with blank backs is billed as those copies
+ * without the blanks.
+ */
+export function toBilledFacts(facts: PackedFacts, ticket: Ticket): PackedFacts {
   const { blankBackEvery: length, ...driver } = facts.driver ?? {};
   if (length === undefined || !hasBlankBacks(facts, ticket)) return facts;
   const copies = facts.pages.length / length;

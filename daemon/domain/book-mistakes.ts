@@ -1,4 +1,5 @@
-// Rows of the ledger that were written wrongly. A row is never changed: a correcting entry names it and holds what it lacks.
+// Mistakes in ledger rows. Rows are never changed; a correcting entry refers to the faulty row and supplies
+// what it lacks.
 import type { RowId, TillName } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { Vat } from "./vat.ts";
@@ -33,11 +34,14 @@ export type BookCorrection = { readonly row: RowId } & (
   | { readonly receipt: string }
 );
 
-/** Corrections of one command: each is a row. */
+/** Maximum number of corrections in one command; each writes a row. */
 export const maxCorrectionsAtOnce = 100;
 
-/** Returns the entry that corrects a mistake; undefined: none can, since the till's own sums are damaged. */
-export function correctionFor({ row, vat, receipt }: BookMistake): BookCorrection | undefined {
+/**
+ * Returns the entry that corrects a mistake, or undefined if the till's own lines or sums are damaged, which
+ * no entry can fix.
+ */
+export function buildBookCorrection({ row, vat, receipt }: BookMistake): BookCorrection | undefined {
   if (vat) return { row, vat };
   return receipt === undefined ? undefined : { row, receipt };
 }

@@ -1,12 +1,13 @@
-// Reads a credited payment from the ledger's rows, which are kept long after the store has forgotten it.
+// Reconstructs a credited payment from the ledger, which keeps its rows long after the store has dropped the
+// payment's record.
 import { defined } from "./defined.ts";
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type PaymentId,
+  paymentCreditCommandId,
   paymentTime,
-  reversalsOf,
+  reversalIdPrefix,
 } from "./ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "./ledger.ts";
 import { money } from "./money.ts";
@@ -15,18 +16,18 @@ import type { Payment } from "./payment.ts";
 type RowReader = (act: CommandId) => readonly Row[];
 type Reversals = Pick<Payment, "reversed" | "reversedByHand" | "reinstatements">;
 
-/** Contract of a payment whose row names none, as rows from before feature level 3 do. */
+/** Placeholder contract for payment rows from before feature level 3, which name none. */
 export const noContract = "" as ContractName;
 
 const amountOf = ({ legs }: MoneyRow): number => legs[0]?.amount ?? 0;
 
-/** Returns a payment as the ledger has it. undefined: the ledger has no credit for it. */
+/** Reconstructs a payment from the ledger. Returns undefined if it was never credited. */
 export function readBookedPayment(id: PaymentId, readRows: RowReader): Payment | undefined {
-  const credit = readRows(creditOf(id)).find(isMoneyRow);
+  const credit = readRows(paymentCreditCommandId(id)).find(isMoneyRow);
   if (!credit) return undefined;
   const { contract = noContract, reference } = credit.provider ?? {};
   const at = paymentTime(id) || credit.at;
-  const reversals = readRows(reversalsOf(id)).filter(isMoneyRow);
+  const reversals = readRows(reversalIdPrefix(id)).filter(isMoneyRow);
   return {
     id,
     contract,
@@ -43,7 +44,10 @@ export function readBookedPayment(id: PaymentId, readRows: RowReader): Payment |
   };
 }
 
-/** Completes the store's record of a credited payment, if there is one, with what the ledger knows. The record is never behind. */
+/**
+ * Merges a payment's record in the store, if there is one, with the ledger's data. The record wins because it
+ * is never older.
+ */
 export function completePayment(
   id: PaymentId,
   stored: Payment | undefined,
@@ -56,12 +60,12 @@ export function completePayment(
 function sumReversals(rows: readonly MoneyRow[]): Reversals {
   const sum: Reversals = {};
   for (const row of rows)
-    Object.assign(sum, changeReversed(sum, (sum.reversed ?? 0) - amountOf(row), row.by.kind !== "box"));
+    Object.assign(sum, withReversedTotal(sum, (sum.reversed ?? 0) - amountOf(row), row.by.kind !== "box"));
   return sum;
 }
 
 /** Returns the fields of a payment that change when its reversed total becomes `total`. */
-export function changeReversed(
+export function withReversedTotal(
   { reversed = money(0), reinstatements = 0 }: Reversals,
   total: number,
   isByHand: boolean,
@@ -74,7 +78,10 @@ export function changeReversed(
   };
 }
 
-/** Returns the round in which a reversed total is booked. Each decrease begins a round, so no total comes twice in one. */
+/**
+ * Returns the round number under which a reversed total is booked. Each decrease starts a new round, so round
+ * and total together are unique.
+ */
 export const reversalRound = (
   { reversed = money(0), reinstatements = 0 }: Reversals,
   total: number,

@@ -1,89 +1,115 @@
-// A box as its cluster knows it: identity, addresses, role, version.
+// The cluster's record of a box: identity, addresses, role and version.
 import type { BoxId } from "./ids.ts";
 import type { Money } from "./money.ts";
 
-/** `alone`: no cluster. A voter keeps the state and decides; an observer follows it. */
+/**
+ * `alone` is a standalone box. A voter stores the state and decides commands; an observer only follows the
+ * state.
+ */
 export type BoxRole = "alone" | "voter" | "observer";
 
 export interface BoxRecord {
   readonly id: BoxId;
   readonly name: string;
-  /** Its place, from the list that it was expected from. */
+  /** The box's location, from its invitation. */
   readonly place?: string;
-  /** Absent: alone. */
+  /** Absent on a standalone box. */
   readonly role?: BoxRole;
-  /** SHA-256 of its certificate, in hex; and of the one that was signed for it since, until it says that it holds it. */
+  /**
+   * SHA-256 of the box's certificate, in hex. `nextFingerprint` is that of a renewed certificate until the
+   * box confirms it.
+   */
   readonly fingerprint?: string;
   readonly nextFingerprint?: string;
-  /** Serial numbers of its certificates, in hex, newest first, to be named when they are revoked. */
+  /** Serial numbers of the box's certificates, in hex and newest first, kept for the revocation list. */
   readonly serials?: readonly string[];
-  /** Serial numbers of certificates from the time when it voted: etcd refuses them since it votes no more. */
+  /**
+   * Serial numbers of the certificates that the box had as a voter. etcd rejects them now that it no longer
+   * votes.
+   */
   readonly revoked?: readonly string[];
-  /** An administrator let it become a voter. */
+  /** Set once an administrator has allowed the box to become a voter. */
   readonly promoted?: true;
-  /** Box that votes in place of this one, which was lost. Ends when this one reports again. */
+  /** The box that votes in place of this one since it was lost. Cleared when this box reports again. */
   readonly standIn?: BoxId;
   /** `host:port` where other boxes reach it. */
   readonly addresses?: readonly string[];
   readonly version?: string;
-  /** Fingerprints of the keys with which it stores cards, codes, PINs and passwords, by file. The first one told stays. */
+  /**
+   * Fingerprints of the keys that protect cards, codes, PINs and passwords, by file name. The first one
+   * reported is kept.
+   */
   readonly keys?: Readonly<Record<string, string>>;
   /** Feature level of its code (`daemon/state/levels.ts`), as it reported last. */
   readonly level?: number;
-  /** Overdraft that all users together may make there in one outage; absent: none. */
+  /** Total overdraft that all users together may run up at this box during one outage. None if absent. */
   readonly overdraft?: Money;
-  /** The day on which it last said anything of itself, ms since 1970. */
+  /** The day of the box's last report, in ms since 1970. */
   readonly saidAt?: number;
-  /** No upgrade waits for it any more, since then; until it is back. */
+  /** Since when upgrades no longer wait for this box. Cleared when it returns. */
   readonly passedOver?: { readonly at: number };
-  /** Time of the last erasure whose words this box has deleted from its ledger. */
+  /** Time of the latest user erasure that this box has applied to its ledger. */
   readonly erasedUpTo?: number;
   /** ms since 1970. */
   readonly joinedAt?: number;
-  /** Known from before a restore, and not back yet: a token lets it in under its old identity, with the journal it kept. */
+  /**
+   * Set if the box has not rejoined since a restore. A join token readmits it with its old identity and
+   * journal.
+   */
   readonly awaited?: true;
-  /** Removed for ever: it may do nothing any more, even with all of its data. */
+  /**
+   * Set once the box is permanently removed. It is then refused everything, even if it still has its data.
+   */
   readonly removed?: { readonly at: number; readonly reason: string };
 }
 
-/** The beginning of an id is the time at which it was made. */
-export const endOf = (id: BoxId): string => id.slice(-8);
+/** Shortens a box id to its last 8 characters. The start of an id is only a timestamp. */
+export const shortenBoxId = (id: BoxId): string => id.slice(-8);
 
-/** Name of a box until it is given one. */
-const unnamed = "quoin";
+/** Default name of a box. */
+const defaultBoxName = "quoin";
 
-/** A job's number for the log, which is read at every box, for ever: each box counts its own. */
-export function loggedNumber(number: number, box: BoxRecord | undefined): string {
+/**
+ * Formats a job number for the audit log. In a cluster the box name is appended, because each box numbers its
+ * own jobs.
+ */
+export function formatLoggedJobNumber(number: number, box: BoxRecord | undefined): string {
   if (!box?.role || box.role === "alone") return String(number);
-  return `${number}@${box.name === unnamed ? endOf(box.id) : box.name}`;
+  return `${number}@${box.name === defaultBoxName ? shortenBoxId(box.id) : box.name}`;
 }
 
-/** Feature level of a box for which upgrades wait; undefined: they do not. */
-export const holdsAt = (box: BoxRecord): number | undefined => (isExpected(box) ? box.level : undefined);
+/**
+ * Returns the feature level at which a box holds the cluster back, or undefined if upgrades do not wait for
+ * it.
+ */
+export const blockingLevelOf = (box: BoxRecord): number | undefined =>
+  countsForUpgrade(box) ? box.level : undefined;
 
-const isExpected = ({ removed, passedOver, awaited }: BoxRecord): boolean =>
+const countsForUpgrade = ({ removed, passedOver, awaited }: BoxRecord): boolean =>
   !removed && !passedOver && !awaited;
 
-/** State of an upgrade: the newest level that a box can do, and the boxes that are still below it. */
-export function upgradeOf(boxes: readonly BoxRecord[]): {
+/** Returns the highest feature level that any box supports, and the boxes that are still below it. */
+export function getUpgradeStatus(boxes: readonly BoxRecord[]): {
   readonly newest: number;
   readonly late: readonly BoxRecord[];
 } {
-  const expected = boxes.filter(isExpected);
+  const expected = boxes.filter(countsForUpgrade);
   const newest = Math.max(1, ...expected.map(({ level = 1 }) => level));
   return { newest, late: expected.filter(({ level = 1 }) => level < newest) };
 }
 
-/** A box that said nothing for so long lies in a drawer: an upgrade may go on without it. */
-export const inDrawerMs = 30 * 24 * 60 * 60_000;
+/**
+ * A box that has not reported for this long is presumed out of use, and an upgrade may proceed without it.
+ */
+export const boxOutOfUseMs = 30 * 24 * 60 * 60_000;
 
-/** A token admits one box, once, for so long. */
+/** Lifetime of a join token, which admits one box once. */
 export const joinTokenMs = 15 * 60_000;
 
-/** Time for which a box from a list is let in: it is sent by post, and plugged in by the staff there. */
+/** Lifetime of an invitation: long enough for the box to be shipped and plugged in by local staff. */
 export const invitationMs = 30 * 24 * 60 * 60_000;
 
-/** Name and place that a box from a list has from its first day on. */
+/** The name and location that an invited box gets when it joins. */
 export interface InvitedBox {
   readonly name: string;
   readonly place?: string;
@@ -93,17 +119,19 @@ export interface JoinToken {
   readonly hash: string;
   /** ms since 1970. */
   readonly madeAt: number;
-  /** The box that counts its time. */
+  /** The box that created the token and runs its expiry timer. */
   readonly madeBy: BoxId;
-  /** The box whose place the new one takes: that one is removed in the same moment. */
+  /** The box that the new one replaces. It is removed when the new one joins. */
   readonly replaces?: BoxId;
   readonly invited?: InvitedBox;
 }
 
-/** Time at which a join token expires, ms since 1970: an invitation from a list lasts longer. */
-export const endOfToken = ({ madeAt, invited }: JoinToken): number =>
+/** When a join token expires, in ms since 1970. Invitations last longer than ordinary tokens. */
+export const joinTokenExpiryOf = ({ madeAt, invited }: JoinToken): number =>
   madeAt + (invited ? invitationMs : joinTokenMs);
 
-/** Rejects tokens from the future, too: the clock of their maker was set. */
-export const isGoodToken = (token: JoinToken, now: number): boolean =>
-  now >= token.madeAt && now < endOfToken(token);
+/**
+ * Whether a join token is valid now. A token from the future is not, since a clock must have been changed.
+ */
+export const isJoinTokenValid = (token: JoinToken, now: number): boolean =>
+  now >= token.madeAt && now < joinTokenExpiryOf(token);

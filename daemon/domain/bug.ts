@@ -1,7 +1,9 @@
-// Bugs: our own mistakes are asserted, never explained to users. Refusals are in `daemon/domain/refusal.ts`, faults in
-// `daemon/runtime/faults.ts`.
+// Assertions for programming errors, which are never explained to users. Refusals are in
+// `daemon/domain/refusal.ts`, faults in `daemon/runtime/faults.ts`.
 
-/** A mistake in this code. Nothing handles it but the process boundary, which logs it and refuses the one command that met it. */
+/**
+ * A programming error. It is caught only at the top level, which logs it and fails the command that hit it.
+ */
 export class Bug extends Error {
   override readonly name = "Bug";
 }
@@ -11,7 +13,7 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Bug(message);
 }
 
-/** The default branch of an exhaustive switch: an unhandled member does not compile. */
+/** For the default branch of an exhaustive switch, so that an unhandled case fails to compile. */
 export function unreachable(value: never): never {
   throw new Bug(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -1,48 +1,57 @@
-// Decides whether the box's clock may close a day, a month or a quota period. A clock is right once something outside vouched for it, and
-// stays right for as long as the wall clock runs as evenly as the machine's own count of time since it started.
+// Decides whether the box's clock is reliable enough to close a day, month or quota period. It is trusted
+// once an outside source confirms it, and for as long as it then advances in step with the machine's uptime.
 import { type Refusal, refuse } from "./refusal.ts";
 
-/** Both clocks, read at one moment. */
+/** The wall clock and the uptime, read at the same moment. */
 export interface ClockReading {
-  /** ms since 1970, as the wall clock says. */
+  /** Wall-clock time in ms since 1970. */
   readonly now: number;
-  /** ms since the machine started, sleep included; it cannot be set. */
+  /** Uptime in ms, including sleep. Unlike the wall clock, it cannot be set. */
   readonly up: number;
 }
 
-/** Source of trust in a clock: a time server, the machine's battery clock, or a person who compared it. */
-export type Voucher = "network" | "chip" | "person";
+/** What confirmed the clock: a time server, the battery-backed hardware clock (`chip`), or a person. */
+export type ClockSource = "network" | "chip" | "person";
 
-/** A moment of this machine's present run at which the clock was right. */
-export interface Anchor extends ClockReading {
-  readonly by: Voucher;
+/** A reading since the last boot at which the clock was confirmed to be right. */
+export interface ClockAnchor extends ClockReading {
+  readonly by: ClockSource;
 }
 
 export interface ClockFacts {
   readonly reading: ClockReading;
-  /** A time service of this machine says that it follows a server now. */
+  /** Whether the system's time service is currently synchronised with a server. */
   readonly synchronised: boolean;
-  /** The machine set its clock at its start from one with a battery. */
+  /** Whether the clock was set from a battery-backed hardware clock at boot. */
   readonly chip: boolean;
-  readonly anchor?: Anchor;
-  /** The last moment, in whatever run, at which the clock was known to be right. */
+  readonly anchor?: ClockAnchor;
+  /** The last time at which the clock was known to be right, including earlier boots. */
   readonly last?: number;
 }
 
 export type ClockTrust =
-  | { readonly trusted: true; readonly by: Voucher; readonly anchor: Anchor }
-  /** unset: no confirmation since the machine started; stepped: it was set by so much since then; back: it shows a time that is past. */
+  | { readonly trusted: true; readonly by: ClockSource; readonly anchor: ClockAnchor }
+  /**
+   * unset: not confirmed since boot. stepped: it has jumped by `byMs` since it was confirmed. back: it shows
+   * a time before the last trusted one.
+   */
   | { readonly trusted: false; readonly why: "unset" | "stepped" | "back"; readonly byMs?: number };
 
-/** Difference up to which clocks agree. Slewing and rounding stay far below five minutes; a wrong hour or day never does. */
+/**
+ * Largest difference at which clocks still agree. Slewing and rounding stay far below five minutes; a wrong
+ * hour or day is well above.
+ */
 export const clockToleranceMs = 5 * 60_000;
-/** A battery lasts for years, but a clock that says a year has passed has more likely lost its mind. */
-const longestDarkMs = 400 * 24 * 60 * 60_000;
+/** A hardware clock that claims the box was off for longer than this is more likely wrong than right. */
+const maxPowerOffMs = 400 * 24 * 60 * 60_000;
 
-/** Judges the clock: trusted by the network, an earlier anchor or the battery clock; otherwise stepped, set back or unset. */
+/**
+ * Decides whether the clock is trusted (by the network, an earlier anchor or the hardware clock), and if not,
+ * why.
+ */
 export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockFacts): ClockTrust {
-  const vouched = (by: Voucher): ClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
-  if (synchronised) return vouched("network");
+  const trustBy = (by: ClockSource): ClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
+  if (synchronised) return trustBy("network");
   if (anchor) {
     const byMs = reading.now - anchor.now - (reading.up - anchor.up);
     return Math.abs(byMs) <= clockToleranceMs
@@ -51,30 +60,30 @@ export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockF
   }
   if (last !== undefined && reading.now < last - clockToleranceMs)
     return { trusted: false, why: "back", byMs: reading.now - last };
-  // A battery clock is believed where this box has seen it right before.
-  return chip && last !== undefined && reading.now - last <= longestDarkMs
-    ? vouched("chip")
+  // Trust the hardware clock only if this box has had the right time before, and not too long ago.
+  return chip && last !== undefined && reading.now - last <= maxPowerOffMs
+    ? trustBy("chip")
     : { trusted: false, why: "unset" };
 }
 
 /**
- * Current period, where the ledger is in `current` and the clock says `due` (both grow with time): never an earlier one, and a later one
- * only by a clock that can be trusted. Every change of period asks this.
+ * Returns the period to use when the state is in `current` and the clock says `due`. It never goes back, and
+ * advances only if the clock is trusted. Every period change goes through here.
  */
-export const periodToday = (current: number, due: number, trust: ClockTrust): number =>
+export const resolveCurrentPeriod = (current: number, due: number, trust: ClockTrust): number =>
   due > current && trust.trusted ? due : current;
 
 /**
- * Says whether data may be deleted because of its age. A clock that nothing vouches for may, where it has not left the box's `last` row further behind
- * than a box is ever off.
+ * Whether data may be deleted by age. An unconfirmed clock suffices if it has not jumped and the box booted
+ * within a plausible time of its `last` row.
  */
 export const mayJudgeAge = (
   trust: ClockTrust,
   { now, up }: ClockReading,
   last: number | undefined,
 ): boolean =>
-  trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= longestDarkMs));
+  trust.trusted || (trust.byMs === undefined && (last === undefined || now - up - last <= maxPowerOffMs));
 
 /** Refuses to close a period while the clock cannot be trusted. */
-export const refusesClosing = (trust: ClockTrust): Refusal | undefined =>
+export const requireTrustedClock = (trust: ClockTrust): Refusal | undefined =>
   trust.trusted ? undefined : refuse("time-untrusted");

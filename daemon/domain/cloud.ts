@@ -1,16 +1,17 @@
-// Permissions to read a user's files in a cloud, given at the cloud itself and taken back there or here.
+// Permission to read a user's cloud files. The user grants it at the cloud service and can revoke it there or
+// in Quoin.
 
 export const cloudKinds = ["nextcloud"] as const;
 export type CloudKind = (typeof cloudKinds)[number];
 
 export interface CloudAccess {
   readonly kind: CloudKind;
-  /** Server that gave it: what it proves is shown to no other. */
+  /** The server that issued these credentials. They are never sent to any other. */
   readonly address: string;
-  /** Name to sign in with, and the one in addresses of files, which can be another. */
+  /** The sign-in name. `account` is the name used in file URLs, which may differ. */
   readonly login: string;
   readonly account: string;
-  /** Password for this box alone, sealed. */
+  /** An app password issued for this box, encrypted. */
   readonly secret: string;
   /** ms since 1970. */
   readonly since: number;

@@ -3,62 +3,73 @@
 export interface ClusterBoxView {
   readonly id: string;
   readonly name: string;
-  /** Its place, from the list that it was expected from. */
+  /** Where the box is installed, from the invitation list. */
   readonly place?: string;
   readonly role: "alone" | "voter" | "observer";
-  /** The box that answers this. */
+  /** True for the box that served this request. */
   readonly here: boolean;
-  /** Commands are decided there now. */
+  /** True for the box that currently executes commands. */
   readonly executor: boolean;
-  /** silent: it was asked and did not answer. removed: for ever. */
+  /** `silent`: the box did not answer when polled. `removed`: it was removed permanently. */
   readonly state: "reached" | "silent" | "removed";
   readonly addresses: string[];
   readonly version?: string;
-  /** An upgrade waits for this box. */
+  /** True if an upgrade is waiting for this box. */
   readonly late: boolean;
-  /** Since when upgrades go on without it. */
+  /** When an administrator allowed upgrades to proceed without this box. */
   readonly passedOver?: number;
-  /** Halted: the box prints nothing until an administrator lets it go on: its data is an older copy, or its journal is damaged. */
+  /**
+   * Why the box has stopped printing until an administrator resumes it: its data is an older copy, or its
+   * journal is damaged.
+   */
   readonly halt?: "copy" | "damaged";
-  /** Revisions it has not seen yet. */
+  /** Number of state revisions that the box has not received yet. */
   readonly behind?: number;
-  /** Journal entries it has not brought to the ledger yet. */
+  /** Number of the box's offline journal entries not yet in the ledger. */
   readonly undrained?: number;
-  /** Amount set aside for it, over all accounts. */
+  /** Sum of the box's allowances over all accounts. */
   readonly setAside?: number;
-  /** Overdraft that all users together may make there in one outage. */
+  /** Total overdraft that all users together may run up at this box in one outage. */
   readonly overdraft?: number;
-  /** Reserved there for releases whose end it has not told. */
+  /** Amount reserved at this box for releases whose result it has not reported. */
   readonly open?: number;
-  /** Store of a voter, in bytes: size of the file, its contents, and the limit from which on nothing more is accepted. */
+  /**
+   * A voter's store, in bytes: the file's size, the part in use, and the limit at which writes are refused.
+   */
   readonly storage?: { readonly file: number; readonly used: number; readonly limit: number };
-  /** Time of its last answer. */
+  /** When the box last answered. */
   readonly seenAt?: number;
   readonly joinedAt?: number;
   readonly removed?: { readonly at: number; readonly reason: string };
-  /** Sentence that says what works there now. */
+  /** A sentence for people that says what currently works on this box. */
   readonly sentence: string;
 }
 
 export interface ClusterView {
-  /** alone: this box is in no cluster. */
+  /** This box's role; `alone` if it is in no cluster. */
   readonly role: "alone" | "voter" | "observer";
-  /** This box hears the voters. */
+  /** True if this box can reach the voters. */
   readonly linked: boolean;
   readonly cutOffSince?: number;
-  /** Feature level that every box has: raised some minutes after the last one is upgraded. */
+  /** Feature level that every box supports. It is raised a few minutes after the last box is upgraded. */
   readonly level: number;
-  /** State of an upgrade, in a sentence. Absent: none is under way. */
+  /** A sentence on the progress of an upgrade; absent if none is under way. */
   readonly upgrade?: string;
-  /** Number of voters that may fail at once while the others go on. */
+  /** Number of voters that may fail at once without stopping the cluster. */
   readonly mayFail: number;
-  /** Sentence that says what works here now and what waits. */
+  /** A sentence for people that says what currently works on this box and what has to wait. */
   readonly sentence: string;
-  /** Amounts at boxes that do not answer now: credit set aside there, and the largest overdraft, in ten-thousandths. */
+  /**
+   * Money at risk on unreachable boxes, in ten-thousandths: their allowances and the largest possible
+   * overdraft.
+   */
   readonly exposure: { readonly setAside: number; readonly overdraft: number };
   readonly boxes: ClusterBoxView[];
 }
 
-/** Only a box that is alone or cut off may take over: a page that was left open must not split a cluster whose voters are back. */
+/**
+ * Only a box that is alone or cut off may take over: a page that was left open must not split a cluster whose
+ * voters are back.
+ */
 export const mayTakeOver = ({ role, cutOffSince }: ClusterView): boolean =>
   role === "alone" || cutOffSince !== undefined;

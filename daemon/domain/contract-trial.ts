@@ -1,9 +1,9 @@
-// Notes with which the trial of a payment contract says what it proved, what it could not prove, and what is wrong.
+// Results of testing a payment provider contract: what was proven, what could not be proven, and what failed.
 
 export const trialResults = ["failed", "proven", "unproven"] as const;
 export type TrialResult = (typeof trialResults)[number];
 
-/** Each note has its sentence under `contracts.trial.` in the words. */
+/** The result that each note implies. A note's text is in the translations under `contracts.trial.`. */
 export const resultsOfTrialNotes = {
   "page-ordered": "proven",
   "page-read": "proven",

@@ -1,16 +1,16 @@
-// Decides whether a printer gets a document as it came, a converted one, or none. Price, reservation, offer and delivery all ask here, so
-// that what is charged is what comes out.
+// Decides whether a document goes to a printer unchanged, converted, or not at all. Pricing, reservation and
+// delivery all use this plan, so that the charge matches the output.
 import { defined } from "./defined.ts";
 import {
   bookletOrder,
-  isBooklet,
   copiesOf,
   type DocumentFormat,
-  drawnByPrinters,
   impressionsInCopy,
-  mostPages,
+  isBooklet,
+  maxDocumentPages,
   type PackedFacts,
   pagesOf,
+  passThroughFormats,
   rangesOf,
   type Sides,
   type SizeClass,
@@ -18,9 +18,24 @@ import {
   type Ticket,
 } from "./document.ts";
 import { finishesOf } from "./finishes.ts";
-import { forFormat, isStreamed, maxCopiesOf } from "./format-support.ts";
-import { fitsOn, isSameSize, mediaSize, type PaperSize, sheets, sizeOfMedia, usualPapers } from "./paper.ts";
-import { asTold, type Capabilities, type Feature, lacking, neverAsked, type SheetBack } from "./printing.ts";
+import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "./format-support.ts";
+import {
+  fitsOn,
+  isSameSize,
+  mediaSize,
+  type PaperSize,
+  paperSizes,
+  sizeOfMedia,
+  usualPapers,
+} from "./paper.ts";
+import {
+  adaptTicketToPrinter,
+  type Capabilities,
+  defaultCapabilities,
+  type Feature,
+  listUnsupportedFeatures,
+  type SheetBack,
+} from "./printing.ts";
 import {
   chooseDpi,
   chooseType,
@@ -32,11 +47,14 @@ import {
   sheetBackFor,
 } from "./raster.ts";
 
-/** Converters of a box: its own readers of rasters and pictures, and Ghostscript where it is installed. */
-export type Engine = "rasters" | "ghostscript";
+/** The converters on a box: the built-in raster and image code, and Ghostscript if installed. */
+export type ConversionEngine = "rasters" | "ghostscript";
 
-/** Best first: nothing is lost in a PDF, rasters are what IPP Everywhere and AirPrint ask of every printer, the last are slow or coarse. */
-export const makeable = [
+/**
+ * Formats that a box can produce, best first: PDF is lossless, IPP Everywhere and AirPrint printers must
+ * accept rasters, and the rest are slow or coarse.
+ */
+export const producibleFormats = [
   "application/pdf",
   "image/pwg-raster",
   "image/urf",
@@ -46,32 +64,35 @@ export const makeable = [
   "application/vnd.hp-PCL",
 ] as const;
 
-export type Target = (typeof makeable)[number];
+export type TargetFormat = (typeof producibleFormats)[number];
 
-/** A document that is made for one printer. */
-export interface ConversionOrder {
-  readonly target: Target;
-  /** Without colour, whatever the pages have. */
+/** Specifies how to convert a document for one printer. */
+export interface ConversionSpec {
+  readonly target: TargetFormat;
+  /** Convert to greyscale, even if pages have colour. */
   readonly gray: boolean;
-  /** Upwards, none twice. */
+  /** Ascending and without overlaps. */
   readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
-  /** Several pages on a side. Needs a sheet. */
+  /** Layout of several pages on one side. Requires `sheet`. */
   readonly layout?: Layout;
-  /** So often after each other in the document itself, for a printer that prints one. */
+  /** Number of copies to write into the document itself, for a printer that cannot make copies. */
   readonly copies: number;
   /** Each sheet is repeated before the next one. Rasters only. */
   readonly uncollated?: true;
-  /** Written into formats that carry their own. */
+  /** Duplex setting, written into formats that carry one. */
   readonly sides: Sides;
   readonly back: SheetBack;
-  /** Width and height in points, upright: every page is laid on it. Absent: each page has its own. */
+  /**
+   * Portrait width and height in points of the sheet that every page is placed on. If absent, each page keeps
+   * its size.
+   */
   readonly sheet?: PaperSize;
   readonly dpi: number;
-  /** Pixels of a PWG or Apple raster; absent: sGray or sRGB. */
+  /** Pixel type of a PWG or Apple raster. Defaults to sGray or sRGB. */
   readonly rasterType?: RasterType;
   /** Lines in each strip of PCLm. */
   readonly stripHeight?: number;
-  /** Sides that must come of it: another number would be printed otherwise than it is paid for. */
+  /** The number of sides that the result must have; otherwise the print would differ from what is charged. */
   readonly impressions: number;
 }
 
@@ -79,19 +100,21 @@ export interface Layout {
   readonly numberUp: number;
   /** Number of pages of one copy, empty ones included. */
   readonly pages: number;
-  /** Pages lie across the sheet. */
+  /** Set if the pages are landscape. */
   readonly across?: true;
-  /** The document's pages as they are laid, 0 for an empty one; absent: those of the ranges, one after the other. */
+  /**
+   * Page numbers in layout order, with 0 for a blank. If absent, the pages of the ranges follow in sequence.
+   */
   readonly order?: readonly number[];
 }
 
 export interface PrintPlan {
   /** Ticket as it is printed and charged. */
   readonly ticket: Ticket;
-  /** Ticket as the printer hears it. */
+  /** The ticket that is sent to the printer. */
   readonly told: Ticket;
-  /** Absent: it gets the document that came. */
-  readonly making?: ConversionOrder;
+  /** The conversion to run. If absent, the printer gets the original document. */
+  readonly making?: ConversionSpec;
   /** Format as the printer spells it. */
   readonly format: string;
 }
@@ -109,99 +132,113 @@ interface PrintRequest {
 }
 
 /**
- * Finds how the document is printed there as `wanted`, or which feature the printer lacks and this box cannot replace. Where the plan tells
- * the printer more copies than it makes, they become several jobs (`daemon/printing/jobs/copy-rounds.ts`).
+ * Plans how to print a document with the `requested` ticket, or lists the features that neither the printer
+ * nor a conversion can provide. Copies beyond the printer's limit become several jobs
+ * (`daemon/printing/jobs/copy-rounds.ts`).
  */
-export function wayToPrint(
-  wanted: Ticket,
+export function planPrint(
+  requested: Ticket,
   facts: PackedFacts,
   format: DocumentFormat,
-  able: Capabilities = neverAsked,
-  engines: readonly Engine[] = [],
+  capabilities: Capabilities = defaultCapabilities,
+  engines: readonly ConversionEngine[] = [],
 ): PrintPlan | MissingFeatures {
-  const own = forFormat(able, format);
-  if (drawnByPrinters.includes(format)) return wayAsItCame(wanted, facts, format, own);
-  const ticket = asTold(wanted, facts, own);
-  const request: PrintRequest = { ticket, facts, format, able };
-  const [first, ...more] = lackingUnconverted(request);
+  const formatCapabilities = capabilitiesForFormat(capabilities, format);
+  if (passThroughFormats.includes(format))
+    return planPassThrough(requested, facts, format, formatCapabilities);
+  const ticket = adaptTicketToPrinter(requested, facts, formatCapabilities);
+  const request: PrintRequest = { ticket, facts, format, able: capabilities };
+  const [first, ...rest] = listMissingFeatures(request);
   if (first === undefined) {
     const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
-    return checkCollation(converted ?? { ticket, told: ticket, format }, able);
+    return checkCollation(converted ?? { ticket, told: ticket, format }, capabilities);
   }
-  const [lack, ...others] = [first, ...more].filter((feature) => !makesUpFor(feature, request));
-  if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...more] };
-  const keepsPaper = isRaster(format) && able.formats.includes(format) && ticket.numberUp === 1;
+  const [lack, ...others] = [first, ...rest].filter((feature) => !canConversionProvide(feature, request));
+  if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...rest] };
+  const keepsPaper = isRaster(format) && capabilities.formats.includes(format) && ticket.numberUp === 1;
   const converted = planConversion(
-    keepsPaper ? request : { ...request, ticket: onOnePaper(request) },
+    keepsPaper ? request : { ...request, ticket: withSinglePaperSize(request) },
     engines,
   );
-  return converted ? checkCollation(converted, able) : { lacks: [first, ...more] };
+  return converted ? checkCollation(converted, capabilities) : { lacks: [first, ...rest] };
 }
 
-/** Lists what keeps the printer from printing the document as it came. Copies never do. */
-function lackingUnconverted(request: PrintRequest): readonly Feature[] {
-  const { ticket, facts, format, able } = request;
-  const lacks = lacking(ticket, format, able).filter((feature) => feature !== "copies");
+/**
+ * Lists the missing features that keep the printer from printing the document unconverted. Copies are never
+ * among them.
+ */
+function listMissingFeatures(request: PrintRequest): readonly Feature[] {
+  const { ticket, facts, format, able: capabilities } = request;
+  const lacks = listUnsupportedFeatures(ticket, format, capabilities).filter(
+    (feature) => feature !== "copies",
+  );
   if (!isRaster(format) || facts.raster === undefined || lacks.includes("document-format")) return lacks;
   const job = { sides: sidesOf(facts, ticket), isGray: ticket.color === "monochrome" };
-  const isUnsure = format === "image/pwg-raster" && prefersUrf(able, job.sides);
-  return fitsPrinter(facts.raster, format, able, job) && !isUnsure ? lacks : ["document-format", ...lacks];
+  const isUnsure = format === "image/pwg-raster" && prefersUrf(capabilities, job.sides);
+  return fitsPrinter(facts.raster, format, capabilities, job) && !isUnsure
+    ? lacks
+    : ["document-format", ...lacks];
 }
 
-/** Says whether a document that the printer takes is better converted, where the box can do that. */
+/** Whether a document that the printer accepts should still be converted if the box can do so. */
 function gainsByConversion(request: PrintRequest): boolean {
-  const { ticket, facts, format, able } = request;
-  // A picture has no size of its own to printers, and each of its copies should look like a single one.
+  const { ticket, facts, format, able: capabilities } = request;
+  // Never convert a JPEG for this reason: printers scale it to the paper anyway, and multiple copies should
+  // look like a single one.
   if (format === "image/jpeg") return false;
-  // Printers cut what is larger than the paper they are told, or ask for another. A user may want just that.
+  // Printers crop pages that are larger than the paper, or ask for other paper. Convert unless the user chose
+  // cropping.
   const isCutOnPurpose =
     (ticket.scaling === "none" || ticket.scaling === "fill") &&
-    able.scalings?.includes(ticket.scaling) === true;
+    capabilities.scalings?.includes(ticket.scaling) === true;
   if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
-  // Printers announce ranges and layouts for the formats that they draw. Older records do not say how a raster was drawn.
+  // Printers support page ranges and layouts only for formats that they render. Older job records lack the
+  // raster's details.
   if (
     isRaster(format) &&
     (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
   )
     return true;
-  return repeatsOf(request, format) > 1;
+  return countEmbeddedCopies(request, format) > 1;
 }
 
-function planConversion(request: PrintRequest, engines: readonly Engine[]): PrintPlan | undefined {
-  const { ticket, facts, format, able } = request;
-  const making = makingOf(request, engines);
-  if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return undefined;
+function planConversion(request: PrintRequest, engines: readonly ConversionEngine[]): PrintPlan | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
+  const conversion = buildConversionSpec(request, engines);
+  if (!conversion || !listRequiredEngines(conversion, format).every((engine) => engines.includes(engine)))
+    return undefined;
   return {
     ticket,
-    told: toldOf(making, ticket, facts, able),
-    making,
-    format: spelling(making.target, able) ?? making.target,
+    told: buildPrinterTicket(conversion, ticket, facts, capabilities),
+    making: conversion,
+    format: findFormatSpelling(conversion.target, capabilities) ?? conversion.target,
   };
 }
 
-/** Copies in several jobs cannot come out uncollated. */
-function checkCollation(plan: PrintPlan, able: Capabilities): PrintPlan | MissingFeatures {
+/** Rejects a plan for uncollated copies that would have to be split into several jobs. */
+function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan | MissingFeatures {
   const { told, format } = plan;
-  return told.uncollated && told.copies > maxCopiesOf(able, format)
+  return told.uncollated && told.copies > maxCopiesOf(capabilities, format)
     ? { lacks: ["multiple-document-handling"] }
     : plan;
 }
 
 /**
- * A document in a printer's own language says itself how often and on which sides it is printed, so that it needs no printer that can be told: those who speak LPD cannot.
- * Copies are the printer's where it makes them, for then they come out one after the other.
+ * Plans a document in a printer language (PCL), which sets its own copies and sides and so works even over
+ * LPD. Copies are left to the printer if it can make them, so that they come out together.
  */
-function wayAsItCame(
-  wanted: Ticket,
+function planPassThrough(
+  requested: Ticket,
   facts: PackedFacts,
   format: DocumentFormat,
-  able: Capabilities,
+  capabilities: Capabilities,
 ): PrintPlan | MissingFeatures {
-  const willing = facts.ownSides === wanted.sides ? { ...able, duplex: true } : able;
-  const ticket = asTold(wanted, facts, willing);
-  const [first, ...more] = lacking({ ...ticket, copies: 1 }, format, willing);
-  if (first !== undefined) return { lacks: [first, ...more] };
-  // Larger pages would be cut, for nothing here draws them smaller.
+  const assumedCapabilities =
+    facts.ownSides === requested.sides ? { ...capabilities, duplex: true } : capabilities;
+  const ticket = adaptTicketToPrinter(requested, facts, assumedCapabilities);
+  const [first, ...rest] = listUnsupportedFeatures({ ...ticket, copies: 1 }, format, assumedCapabilities);
+  if (first !== undefined) return { lacks: [first, ...rest] };
+  // Larger pages would be cropped, because the box cannot scale these formats.
   const sheet = sizeOfMedia(ticket.media ?? "");
   if (sheet && pagesOf(facts, ticket).some(({ size }) => !fitsOn(size, facts.odd, sheet)))
     return { lacks: ["media"] };
@@ -210,22 +247,27 @@ function wayAsItCame(
     ticket,
     told: {
       ...ticket,
-      copies: copies > able.copies ? 1 : copies,
-      sides: able.duplex ? ticket.sides : "one-sided",
+      copies: copies > capabilities.copies ? 1 : copies,
+      sides: capabilities.duplex ? ticket.sides : "one-sided",
     },
     format,
   };
 }
 
-/** Some page is of another size than the paper that it comes out on. Of several on a side each is made to fit anyway. */
+/**
+ * Whether any page differs in size from the chosen paper. Irrelevant with several pages per side, which are
+ * scaled anyway.
+ */
 function isOnOtherPaper(ticket: Ticket, facts: PackedFacts): boolean {
   const sheet = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
   if (sheet === undefined || ticket.numberUp !== 1) return false;
-  return pagesOf(facts, ticket).some(({ size }) => !isSameSize(sheets[size] ?? facts.odd ?? [1, 1], sheet));
+  return pagesOf(facts, ticket).some(
+    ({ size }) => !isSameSize(paperSizes[size] ?? facts.odd ?? [1, 1], sheet),
+  );
 }
 
-function makesUpFor(feature: Feature, request: PrintRequest): boolean {
-  const { ticket, able } = request;
+function canConversionProvide(feature: Feature, request: PrintRequest): boolean {
+  const { ticket, able: capabilities } = request;
   switch (feature) {
     case "document-format":
     case "page-ranges":
@@ -233,116 +275,130 @@ function makesUpFor(feature: Feature, request: PrintRequest): boolean {
     case "imposition-template":
       return true;
     case "sides":
-      return able.duplex; // in another format
+      return capabilities.duplex; // The printer can print duplex in another format.
     case "multiple-document-handling":
-      return repeatsOf(request, chooseTarget(request) ?? "") > 1;
+      return countEmbeddedCopies(request, chooseTarget(request) ?? "") > 1;
     case "print-color-mode":
       return ticket.color === "monochrome";
     default:
-      return false; // it has no such paper, turns none over, and has no stapler
+      return false; // Conversion cannot replace missing paper, a duplexer or a stapler.
   }
 }
 
-/** Ghostscript draws every copy before the first is sent. Beyond so many sides a job for each copy starts sooner. */
+/**
+ * Ghostscript renders all copies before the first is sent. Above this many sides, one job per copy starts
+ * printing sooner.
+ */
 const maxDrawnRepeats = 500;
 
 /**
- * Returns how many copies go into the document itself: all or one. All, for a printer of single copies, where each copy begins on a new sheet
- * and none is finished: one staple would hold them all together.
+ * Returns how many copies to write into the document: all or one. All only if the printer cannot make copies,
+ * each starts on a new sheet, and there is no finishing (one staple would bind them all).
  */
-function repeatsOf({ ticket, facts, able }: PrintRequest, format: string): number {
+function countEmbeddedCopies({ ticket, facts, able: capabilities }: PrintRequest, format: string): number {
   const copies = copiesOf(facts, ticket);
-  if (copies === 1 || maxCopiesOf(able, format) > 1 || finishesOf(ticket).length > 0) return 1;
+  if (copies === 1 || maxCopiesOf(capabilities, format) > 1 || finishesOf(ticket).length > 0) return 1;
   const sides = impressionsInCopy(facts, ticket);
-  // A single side is sent one-sided.
-  if (able.duplex && sidesOf(facts, ticket) !== "one-sided" && sides % 2 === 1 && sides > 1) return 1;
-  if (isRaster(format)) return sides * copies <= mostPages ? copies : 1;
+  // An odd number of duplex sides would make copies share a sheet, except for a single side, which is sent
+  // one-sided.
+  if (capabilities.duplex && sidesOf(facts, ticket) !== "one-sided" && sides % 2 === 1 && sides > 1) return 1;
+  if (isRaster(format)) return sides * copies <= maxDocumentPages ? copies : 1;
   return sides * copies <= maxDrawnRepeats && !ticket.uncollated ? copies : 1;
 }
 
-/** A raster without colour stays without. */
+/** Whether the job prints in grey, because the ticket says so or its raster has no colour. */
 const isGrayJob = ({ ticket, facts }: PrintRequest): boolean =>
   ticket.color === "monochrome" || facts.raster?.types.some(isColorType) === false;
 
-/** Chooses the best format in which the printer prints this job. A raster stays in its own where it can. */
-function chooseTarget(request: PrintRequest): Target | undefined {
-  const { ticket, facts, format, able } = request;
+/** Chooses the best format in which this printer can print the job. A raster keeps its format if possible. */
+function chooseTarget(request: PrintRequest): TargetFormat | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
   const sides = sidesOf(facts, ticket);
-  const usable = [...(isRaster(format) ? [format] : []), ...makeable].filter(
+  const usable = [...(isRaster(format) ? [format] : []), ...producibleFormats].filter(
     (target) =>
-      spelling(target, able) !== undefined &&
-      (sides === "one-sided" || forFormat(able, target).duplex === able.duplex) &&
-      (!isRaster(target) || chooseType(target, able, isGrayJob(request)) !== undefined),
+      findFormatSpelling(target, capabilities) !== undefined &&
+      (sides === "one-sided" || capabilitiesForFormat(capabilities, target).duplex === capabilities.duplex) &&
+      (!isRaster(target) || chooseType(target, capabilities, isGrayJob(request)) !== undefined),
   );
-  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(able, sides)
+  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(capabilities, sides)
     ? "image/urf"
     : usable[0];
 }
 
 /**
- * Slides have a size of no paper, and many a document is from where paper is Letter. Where such pages are laid together, or drawn for a printer that would wait
- * for paper of that very size, they come out, and are paid for, on what most of them have, or lies in it.
+ * Picks one paper size when pages of mixed or unusual sizes (slides, Letter on an A4 printer) are laid out
+ * together or rendered. They are printed and charged on the most common page size, or else the printer's
+ * default paper.
  */
-function onOnePaper(request: PrintRequest): Ticket {
-  const { ticket, facts, able } = request;
+function withSinglePaperSize(request: PrintRequest): Ticket {
+  const { ticket, facts, able: capabilities } = request;
   const target = chooseTarget(request) ?? "application/pdf";
-  const isLaidOut = layoutOf(request, target) !== undefined;
+  const isLaidOut = planLayout(request, target) !== undefined;
   if (ticket.media !== undefined || (!isLaidOut && target === "application/pdf")) return ticket;
-  const own = mediaSize(able.mediaDefault);
+  const defaultSize = mediaSize(capabilities.mediaDefault);
   const sides = new Map<SizeClass, number>();
-  let isStrange = false;
+  let hasUnusualSize = false;
   for (const { size, count } of pagesOf(facts, ticket)) {
-    const sheet = (size === "letter" && own === "a4") || (size === "a4" && own === "letter") ? own : size;
-    isStrange ||= sheet !== size || size === "other";
+    const sheet =
+      (size === "letter" && defaultSize === "a4") || (size === "a4" && defaultSize === "letter")
+        ? defaultSize
+        : size;
+    hasUnusualSize ||= sheet !== size || size === "other";
     if (size !== "other") sides.set(sheet, (sides.get(sheet) ?? 0) + count);
   }
-  if (sides.size > 1 ? !isLaidOut : !isStrange) return ticket; // each has paper of its own, or all have the same
-  const [most] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
+  // Each page has its own paper, or all pages share a standard size.
+  if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
+  const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
   const usual = [
-    able.mediaDefault ?? "",
-    ...usualPapers.filter((each) => able.media.includes(each)),
+    capabilities.mediaDefault ?? "",
+    ...usualPapers.filter((each) => capabilities.media.includes(each)),
     ...usualPapers,
   ].filter(sizeOfMedia);
   return {
     ...ticket,
     media:
-      [...usual, ...able.media.filter(sizeOfMedia)].find((each) => mediaSize(each) === most) ??
-      (usual[0] as string),
+      [...usual, ...capabilities.media.filter(sizeOfMedia)].find(
+        (each) => mediaSize(each) === commonestSize,
+      ) ?? (usual[0] as string),
   };
 }
 
-function makingOf(request: PrintRequest, engines: readonly Engine[]): ConversionOrder | undefined {
-  const { ticket, facts, format, able } = request;
+function buildConversionSpec(
+  request: PrintRequest,
+  engines: readonly ConversionEngine[],
+): ConversionSpec | undefined {
+  const { ticket, facts, format, able: capabilities } = request;
   const target = chooseTarget(request);
-  if (target === undefined) return undefined; // nothing that is made here
+  if (target === undefined) return undefined; // The printer accepts no format that the box can produce.
   // Without Ghostscript a picture still becomes a PDF, which is then sent once for each copy.
-  const copies = isRaster(target) || engines.includes("ghostscript") ? repeatsOf(request, target) : 1;
-  const layout = layoutOf(request, target);
+  const copies =
+    isRaster(target) || engines.includes("ghostscript") ? countEmbeddedCopies(request, target) : 1;
+  const layout = planLayout(request, target);
   const keepsSizes = target === "application/pdf" || (isRaster(format) && isRaster(target));
   const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(ticket, facts);
-  if (layout && !sheet) return undefined; // pages of several sizes are paid for as what they are laid on
+  if (layout && !sheet) return undefined; // A layout needs a single sheet size to print and charge by.
   const impressions = impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 });
   return {
     target,
     gray: ticket.color === "monochrome",
     ...(ticket.pageRanges ? { pageRanges: rangesOf(facts, ticket) } : {}),
     copies,
-    sides: able.duplex && !(copies > 1 && impressions === 1) ? sidesOf(facts, ticket) : "one-sided",
-    back: isRaster(target) || target === "application/PCLm" ? sheetBackFor(target, able) : "normal",
-    dpi: chooseDpi(target, able, facts.raster?.dpi),
+    sides: capabilities.duplex && !(copies > 1 && impressions === 1) ? sidesOf(facts, ticket) : "one-sided",
+    back: isRaster(target) || target === "application/PCLm" ? sheetBackFor(target, capabilities) : "normal",
+    dpi: chooseDpi(target, capabilities, facts.raster?.dpi),
     impressions: impressions * copies,
     ...defined({
       layout,
       sheet,
       uncollated: copies > 1 ? ticket.uncollated : undefined,
-      rasterType: isRaster(target) ? chooseType(target, able, isGrayJob(request)) : undefined,
-      stripHeight: target === "application/PCLm" ? able.pclm?.stripHeight : undefined,
+      rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,
+      stripHeight: target === "application/PCLm" ? capabilities.pclm?.stripHeight : undefined,
     }),
   };
 }
 
-function layoutOf(request: PrintRequest, target: Target): Layout | undefined {
-  const { ticket, facts, able } = request;
+function planLayout(request: PrintRequest, target: TargetFormat): Layout | undefined {
+  const { ticket, facts, able: capabilities } = request;
   const { numberUp } = ticket;
   const across = facts.across ? { across: true as const } : {};
   if (isBooklet(ticket)) {
@@ -352,40 +408,54 @@ function layoutOf(request: PrintRequest, target: Target): Layout | undefined {
     const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
     return { numberUp, pages: order.length, ...across, order };
   }
-  // Left to the printer, the last side of a copy would be filled up with the first pages of the next.
+  // Do the layout here when copies are written into the document, or the printer would fill a copy's last
+  // side with the next copy's first pages.
   const printerLaysOut =
-    forFormat(able, target).numberUp?.includes(numberUp) &&
+    capabilitiesForFormat(capabilities, target).numberUp?.includes(numberUp) &&
     !isStreamed(target) &&
-    repeatsOf(request, target) === 1;
+    countEmbeddedCopies(request, target) === 1;
   if (numberUp === 1 || printerLaysOut) return undefined;
   return { numberUp, pages: impressionsInCopy(facts, { ...ticket, numberUp: 1 }), ...across };
 }
 
 /** Ticket for the printer, without what the conversion has already done to the document. */
-function toldOf(making: ConversionOrder, ticket: Ticket, facts: PackedFacts, able: Capabilities): Ticket {
+function buildPrinterTicket(
+  conversion: ConversionSpec,
+  ticket: Ticket,
+  facts: PackedFacts,
+  capabilities: Capabilities,
+): Ticket {
   const { pageRanges: _, booklet: __, orientation, ...rest } = ticket;
-  const isTold = !making.gray || !able.color || able.colorModes?.includes("monochrome");
+  const mayRequestColorMode =
+    !conversion.gray || !capabilities.color || capabilities.colorModes?.includes("monochrome");
   return {
     ...rest,
-    // Sheets that were laid out or drawn here must not be turned again.
-    ...(orientation && making.target === "application/pdf" && !making.layout ? { orientation } : {}),
-    numberUp: making.layout ? 1 : ticket.numberUp,
-    copies: making.copies > 1 ? 1 : copiesOf(facts, ticket),
-    sides: making.sides,
-    color: isTold ? ticket.color : "auto",
+    // Omit the orientation for sheets laid out or rendered here, so that the printer does not rotate them
+    // again.
+    ...(orientation && conversion.target === "application/pdf" && !conversion.layout ? { orientation } : {}),
+    numberUp: conversion.layout ? 1 : ticket.numberUp,
+    copies: conversion.copies > 1 ? 1 : copiesOf(facts, ticket),
+    sides: conversion.sides,
+    color: mayRequestColorMode ? ticket.color : "auto",
   };
 }
 
 const pictures: readonly DocumentFormat[] = ["image/jpeg", "image/pwg-raster", "image/urf"];
 
-/** Says whether a raster is only rewritten, and not drawn anew. */
-export const isRasterRewrite = ({ target, layout, sheet }: ConversionOrder, format: string): boolean =>
+/** Whether the conversion only re-encodes a raster, without rendering it again. */
+export const isRasterRewrite = ({ target, layout, sheet }: ConversionSpec, format: string): boolean =>
   isRaster(format) && isRaster(target) && !layout && !sheet;
 
-/** Other pictures become a PDF first; whatever else is done to it is Ghostscript's. */
-export function enginesFor(making: ConversionOrder, format: DocumentFormat): readonly Engine[] {
-  if (isRasterRewrite(making, format)) return ["rasters"];
-  const { target, gray, pageRanges, layout, copies, sheet } = making;
+/**
+ * Lists the converters needed. An image is first wrapped in a PDF by the built-in code; anything beyond that
+ * needs Ghostscript.
+ */
+export function listRequiredEngines(
+  conversion: ConversionSpec,
+  format: DocumentFormat,
+): readonly ConversionEngine[] {
+  if (isRasterRewrite(conversion, format)) return ["rasters"];
+  const { target, gray, pageRanges, layout, copies, sheet } = conversion;
   const isPicture = pictures.includes(format);
   const isDone =
     isPicture &&
@@ -398,15 +468,15 @@ export function enginesFor(making: ConversionOrder, format: DocumentFormat): rea
   return [...(isPicture ? (["rasters"] as const) : []), ...(isDone ? [] : (["ghostscript"] as const))];
 }
 
-/** Printers write media types in capitals and not (RFC 2045 §5.1: it is the same). */
-const spelling = (target: Target, { formats }: Capabilities): string | undefined =>
+/** Returns the printer's own spelling of a media type. Media types are case-insensitive (RFC 2045 §5.1). */
+const findFormatSpelling = (target: TargetFormat, { formats }: Capabilities): string | undefined =>
   formats.find((each) => each.toLowerCase() === target.toLowerCase());
 
-/** The paper that was asked for, or that all pages have. */
+/** Returns the requested paper size, or else the size that all pages share. */
 function sheetOf(ticket: Ticket, facts: PackedFacts): PaperSize | undefined {
-  const asked = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
-  if (asked) return asked;
+  const requestedSize = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
+  if (requestedSize) return requestedSize;
   const sizes = new Set(pagesOf(facts, ticket).map(({ size }) => size));
   const [only = "other"] = sizes;
-  return sizes.size === 1 ? (sheets[only] ?? facts.odd) : undefined;
+  return sizes.size === 1 ? (paperSizes[only] ?? facts.odd) : undefined;
 }

@@ -1,65 +1,73 @@
-// Copiers beside terminals: how each is counted, and how far a card opens it.
+// Copiers beside terminals: how their pages are counted, and which functions a card unlocks.
 import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { SizeClass } from "./paper.ts";
 
 /**
- * Way in which a copier is counted: its counters by SNMP, its own user codes, or its interface for coin boxes. `none`: it is listed only, and its
- * scans are known by its address.
+ * How a copier is counted: by its SNMP counters, its own user codes, or its coin-box interface. With `none`
+ * it is only listed, and its scans are recognised by its address.
  */
 export const copierInterfaces = ["counters", "codes", "coin-box", "none"] as const;
 export type CopierInterface = (typeof copierInterfaces)[number];
 
-/** Level of control, as the console says it. Never more than was seen. */
+/** How well a copier is controlled, as shown in the console. Never claims more than a trial has shown. */
 export const copierControls = ["locked", "own-codes", "counted", "none"] as const;
 export type CopierControl = (typeof copierControls)[number];
 
 export interface Copier {
   readonly name: CopierName;
-  /** Name for people. */
+  /** Display name. */
   readonly title?: string;
-  /** Host name or address: it answers SNMP there, and sends its scans from there. */
+  /** The copier's host name or address, used for SNMP and to recognise its scans. */
   readonly address: string;
-  /** Terminal beside it: who is signed in there makes the copies. */
+  /** The terminal beside the copier. Copies are charged to the user signed in there. */
   readonly terminal?: TerminalName;
-  /** Printer that is the same machine: its rights and its prices hold for copies, too. */
+  /** The printer that is the same machine. Its rights and prices also apply to copies. */
   readonly printer?: PrinterName;
   readonly interface: CopierInterface;
-  /** Profile of its counters or codes, by maker. */
+  /** The maker-specific profile for reading the copier's counters or codes. */
   readonly profile?: string;
-  /** Address of the I/O module between the box and its interface for coin boxes. */
+  /** Address of the I/O module that connects the box to the copier's coin-box interface. */
   readonly module?: string;
-  /** Absent: the prices of its printer, else the default ones. */
+  /** The price list. Defaults to that of the copier's printer, or else the default prices. */
   readonly price?: PriceName;
-  /** Box that counts it: the one beside it. */
+  /** The box beside the copier, which counts its pages. */
   readonly box?: BoxId;
-  /** Time at which another box took it over, ms since 1970: counters that a box kept from before are out of date. */
+  /**
+   * When another box took over the counting, in ms since 1970. Counter readings from before then are stale.
+   */
   readonly movedAt?: number;
-  /** Its scan counter is not read: on some models it also counts the originals of copies. */
+  /** Ignore the scan counter, which on some models also counts the originals of copies. */
   readonly ignoreScans?: boolean;
   readonly trial?: CopierTrial;
   readonly found?: FoundCounters;
   readonly version?: number;
 }
 
-/** Features that a copier's counters can tell apart. `copies`: from prints. `sizes`: the paper of copies. */
+/**
+ * What a copier's counters can distinguish. `copies` means copies from prints; `sizes` means the paper sizes
+ * of copies.
+ */
 export const counterFeatures = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"] as const;
 export type CounterFeature = (typeof counterFeatures)[number];
 
-/** Evidence for a profile: a recording of a real device, public programs that read the same counters, or nothing. */
-export const proofs = ["recording", "programs", "none"] as const;
-export type Proof = (typeof proofs)[number];
+/**
+ * Evidence for a profile: a recording of a real device, public programs that read the same counters, or
+ * nothing.
+ */
+export const profileProofs = ["recording", "programs", "none"] as const;
+export type ProfileProof = (typeof profileProofs)[number];
 
-/** Counters that the counting box found in the machine, or in its last file. */
+/** The counters that the box found in the copier, or in its last imported counter file. */
 export interface FoundCounters {
-  /** Name of the maker's table that answered. Absent for a file. */
+  /** Name of the maker's SNMP table that answered. Absent for an imported file. */
   readonly layout?: string;
   readonly features: readonly CounterFeature[];
   /** Profile that would count more than the one in use. */
   readonly betterProfile?: string;
 }
 
-/** Paper other than A4 that copiers count apart, the dearest first. */
+/** Paper sizes other than A4 that copiers count separately, the most expensive first. */
 export const countedSizes = [
   "large",
   "a3",
@@ -71,11 +79,14 @@ export const countedSizes = [
 ] as const satisfies readonly SizeClass[];
 export type CountedSize = (typeof countedSizes)[number];
 
-/** Prices that a page of a trial can move. */
+/** The price categories whose counters a trial page can advance. */
 export const trialPrices = ["copy", "copy-color", "a3", "scan", "fax"] as const;
 export type TrialPrice = (typeof trialPrices)[number];
 
-/** `counted`: black copies on A4. `stopped`: the copier is closed with the first copy, to see how many follow. */
+/**
+ * The parts of a copier trial. `counted` makes black A4 copies; `stopped` locks the copier after the first
+ * copy to see how many more come out.
+ */
 export const trialParts = ["counted", "stopped", "color", "scan", "a3"] as const;
 export type TrialPart = (typeof trialParts)[number];
 
@@ -83,39 +94,48 @@ export type TrialPart = (typeof trialParts)[number];
 export interface TrialResult {
   /** ms since 1970. */
   readonly at: number;
-  /** Pages that were to be made, and those that were counted. */
+  /** Number of pages that the trial asked for; `counted` is how many were counted. */
   readonly made: number;
   readonly counted: number;
-  /** Other prices that the same pages moved. */
+  /** Other price categories whose counters the same pages advanced. */
   readonly alsoMoved?: readonly TrialPrice[];
-  /** Part `a3` only: by how much the counter of all copies moved. `counted` is that of large paper. */
+  /**
+   * For part `a3`: how far the counter of all copies advanced. `counted` then refers to the large-paper
+   * counter.
+   */
   readonly total?: number;
 }
 
-/** Result of its last black trial copies, with those of the other parts. */
+/** Result of a copier's last trial with black copies, plus the results of the other parts. */
 export interface CopierTrial extends TrialResult {
-  /** True where it stopped early when it was closed. */
+  /** Set if the copier stopped early when it was locked. */
   readonly locked?: true;
-  /** Sheets that it still put out after it was closed. */
+  /** Sheets that still came out after the copier was locked. */
   readonly runsOn?: number;
   readonly color?: TrialResult;
   readonly scan?: TrialResult;
   readonly a3?: TrialResult;
 }
 
-/** Amount that one large side adds to the counter of all copies, and to that of its size. Suppliers set either to 1 or 2. */
+/**
+ * How much one large side adds to the total copy counter and to its size's counter. Dealers configure each as
+ * 1 or 2.
+ */
 export interface LargeSteps {
   readonly total: number;
   readonly size: number;
 }
 
-/** Steps that an A3 trial measured. undefined: its counters did not follow the paper, so sizes are not used. */
+/**
+ * Returns the counter steps that an A3 trial measured, or undefined if they are not 1 or 2. Paper sizes are
+ * then ignored.
+ */
 export function largeStepsOf({ made, counted, total = 0 }: TrialResult): LargeSteps | undefined {
   const steps = { total: total / made, size: counted / made };
   return [steps.total, steps.size].every((step) => step === 1 || step === 2) ? steps : undefined;
 }
 
-/** Says whether no part of a trial has failed. A3 that is counted as A4 overcharges nobody, and is no failure. */
+/** Whether no part of a trial failed. Counting A3 as A4 overcharges nobody, so it is not a failure. */
 function hasPassed(trial: CopierTrial): boolean {
   const exact = [trial, trial.color, trial.scan].filter((part) => part !== undefined);
   return (
@@ -123,25 +143,28 @@ function hasPassed(trial: CopierTrial): boolean {
   );
 }
 
-/** Control of a copier: locked only where its trial copies showed it. */
-export function controlOf({ interface: way, trial }: Pick<Copier, "interface" | "trial">): CopierControl {
-  if (way === "none" || trial === undefined || !hasPassed(trial)) return "none";
-  if (way === "codes") return "own-codes";
-  return way === "coin-box" && trial.locked ? "locked" : "counted";
+/** Returns a copier's level of control. It is `locked` only if a trial showed that locking works. */
+export function controlOf({
+  interface: copierInterface,
+  trial,
+}: Pick<Copier, "interface" | "trial">): CopierControl {
+  if (copierInterface === "none" || trial === undefined || !hasPassed(trial)) return "none";
+  if (copierInterface === "codes") return "own-codes";
+  return copierInterface === "coin-box" && trial.locked ? "locked" : "counted";
 }
 
-/** Functions that a card opens, as far as the copier tells them apart. */
+/** Functions that a card can unlock, as far as the copier distinguishes them. */
 export const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
 export type CopierFunction = (typeof copierFunctions)[number];
 
-/** Terms of a person at a copier: functions, prices, and what their credit and quotas still allow. */
+/** What a user may do at a copier: functions, prices, and remaining credit and quotas. */
 export interface CopierTerms {
   readonly functions: readonly CopierFunction[];
   /** Price of a side or a page of A4. */
   readonly prices: Readonly<Record<CopierFunction, Money>>;
-  /** Price of a copied side of other paper. Absent: the copier tells no sizes. */
+  /** Price of a copied side on other paper sizes. Absent if the copier does not report sizes. */
   readonly sizePrices?: Readonly<Partial<Record<SizeClass, { readonly mono: Money; readonly color: Money }>>>;
-  /** Absent: no limit. */
+  /** Remaining credit; unlimited if absent, as are the page quotas below. */
   readonly credit?: Money;
   readonly pages?: number;
   readonly colorPages?: number;
@@ -149,13 +172,13 @@ export interface CopierTerms {
   readonly asksActivity?: true;
 }
 
-/** Use of a copier that is counted. */
+/** The uses of a copier that are counted. */
 export const copierServices = ["copy", "scan", "fax"] as const;
 export type CopierService = (typeof copierServices)[number];
 
 /**
- * Reason to list a copier's pages: no user was signed in, two people could have made them, the credit or the right of the person did not
- * cover them, or the count itself is in doubt.
+ * Why a copier's pages need review: nobody was signed in, two users could have made them, the user lacked the
+ * credit or the right, or the count is doubtful.
  */
 export type CopierReview =
   | "copied-by-nobody"
@@ -164,6 +187,9 @@ export type CopierReview =
   | "copied-without-right"
   | "copied-unchecked";
 
-/** Counters by code that the operator has set to 0 on a copier since its last file: all, or those that are lower now. */
+/**
+ * Which per-code counters the operator has reset on the copier since the last imported file: all, or only
+ * those that are now lower.
+ */
 export const codeResets = ["all", "lower"] as const;
 export type CodeReset = (typeof codeResets)[number];

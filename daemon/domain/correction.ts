@@ -1,14 +1,15 @@
-// Pockets that a correction of credit moves. A correction downwards and its opposite never turn granted money into own money.
+// Splits a credit correction between own and granted money, so that a downward correction and its reversal
+// never turn granted money into own money.
 import { type Account, ownMoney } from "./account.ts";
 import {
   addGrants,
-  firstOfGrants,
   type Grant,
   type GrantedMoney,
-  hasEnded,
-  leftOfGrants,
+  isGrantExpired,
+  listRemainingGrants,
   removeGrants,
   sumOfGrants,
+  takeFromGrants,
   withGrants,
 } from "./grant.ts";
 import { type Money, money } from "./money.ts";
@@ -21,19 +22,19 @@ export interface Correction {
 }
 
 /**
- * Splits a correction. Downwards it takes own money, then granted money. Upwards it first restores what earlier corrections took, own money
- * before grants that still run; the rest is own money.
+ * Splits a correction. A downward one takes own money first, then grants. An upward one first restores what
+ * earlier corrections took (own money, then unexpired grants); the rest becomes own money.
  */
 export function splitCorrection(account: Account, amount: Money, today: number): Correction {
-  const isRunning = (grant: Grant): boolean => !hasEnded(grant, today);
-  const running = (account.corrected?.grants ?? []).filter(isRunning);
-  const takenGrants = withGrants<GrantedMoney>({}, running);
-  const takenOwn = running.length > 0 ? (account.corrected?.own ?? 0) : 0;
+  const isUnexpired = (grant: Grant): boolean => !isGrantExpired(grant, today);
+  const unexpired = (account.corrected?.grants ?? []).filter(isUnexpired);
+  const takenGrants = withGrants<GrantedMoney>({}, unexpired);
+  const takenOwn = unexpired.length > 0 ? (account.corrected?.own ?? 0) : 0;
   const grants =
     amount > 0
-      ? firstOfGrants(running.toReversed(), money(Math.max(0, amount - takenOwn)))
-      : firstOfGrants(
-          leftOfGrants(account).filter(isRunning),
+      ? takeFromGrants(unexpired.toReversed(), money(Math.max(0, amount - takenOwn)))
+      : takeFromGrants(
+          listRemainingGrants(account).filter(isUnexpired),
           money(Math.max(0, -amount - ownMoney(account))),
         );
   const rest = (amount > 0 ? removeGrants(takenGrants, grants) : addGrants(takenGrants, grants)).grants;

@@ -1,28 +1,32 @@
-// Documents that another server or a computer printed, as its print log tells of them: counted here, and never charged.
+// Prints imported from the log of another print server or computer. They are counted in reports but never
+// charged.
 import type { JobId, UserId } from "./ids.ts";
 
 export interface CountedPrint {
-  /** Made of its place in that log, so that a log that is read twice counts once. */
+  /** Derived from the position in the log, so that importing a log twice counts each print once. */
   readonly job: JobId;
   /** Number of the job where it was printed. */
   readonly number: number;
   /** ms since 1970. */
   readonly at: number;
-  /** Name in the log; evidence of nothing. */
+  /** The user name as it appears in the log; not authenticated. */
   readonly named: string;
-  /** The user of that name. */
+  /** The Quoin user with that name, if there is one. */
   readonly user?: UserId;
   readonly title: string;
   readonly impressions: number;
   readonly twoSided?: true;
-  /** Ids that a shorter log gave the same job: `impressions` includes what was counted under them. */
+  /**
+   * Ids under which an earlier, shorter version of the log reported this job. `impressions` includes their
+   * pages.
+   */
   readonly earlier?: readonly JobId[];
 }
 
-/** Limit of `earlier`. */
+/** Maximum length of `earlier`. */
 export const maxEarlierLines = 100;
 
-/** Reasons why a line of a log is not counted; each has its sentence. */
+/** Reasons why a log line is not counted. Each has a translated message. */
 export const skipReasons = [
   "not-understood",
   "no-pages",
@@ -33,11 +37,11 @@ export const skipReasons = [
 ] as const;
 export type SkipReason = (typeof skipReasons)[number];
 
-/** Prints in one command: each leaves a row. */
-export const mostCountedAtOnce = 50;
+/** Maximum number of prints in one command; each writes a row. */
+export const maxCountedPerCommand = 50;
 
-/** Prints older than this are not counted: they would change reports that were handed out long ago. */
-export const oldestCountedMs = 400 * 86_400_000;
+/** Older prints are not counted, because they would change reports issued long ago. */
+export const maxCountedAgeMs = 400 * 86_400_000;
 
-/** The sender's clock, or its time zone, may be ahead by this much: such a print is booked for now. */
+/** How far the sender's clock or time zone may be ahead. Such a print is booked at the current time. */
 export const maxAheadMs = 86_400_000;

@@ -1,18 +1,27 @@
-// A box that is cut off from the voters, or halted, as pages, terminals and clients report it.
+// Status of a box that is cut off from the voters or halted, for web pages, terminals and clients to show.
 import type { Actor } from "./ledger.ts";
 import type { Refusal } from "./refusal.ts";
 
-/** `copy`: its data is an older copy, or runs on another box, too. `damaged`: its record of what it did alone is. */
+/**
+ * Why a box has halted. `copy`: its data is an outdated copy or also runs on another box. `damaged`: its
+ * offline journal is damaged.
+ */
 export type Halt = "copy" | "damaged";
 
 export interface CutOff {
-  /** ms since 1970; undefined: the box is linked, or alone by choice. */
+  /** Since when the box has been cut off, in ms since 1970; undefined if it is connected or standalone. */
   since(): number | undefined;
-  /** Calls when it begins or ends. The answer stops the calls. */
-  follow(tell: () => void): () => void;
-  /** Reason why this box takes and prints nothing until an administrator lets it go on. */
+  /** Calls `listener` when the box is cut off or reconnects. Returns a function that unsubscribes. */
+  follow(listener: () => void): () => void;
+  /**
+   * Why this box accepts and prints nothing until an administrator resumes it; undefined if it has not
+   * halted.
+   */
   halt(): Halt | undefined;
-  /** Sets aside what the box did alone and the others do not know. Throws Fault store-* when no voter answers. */
+  /**
+   * Resumes a halted box, setting aside the journal entries that the cluster lacks. Throws a store-* Fault if
+   * no voter answers.
+   */
   resume(by: Actor, reason: string): Promise<Refusal | undefined>;
 }
 

@@ -1,11 +1,14 @@
-// Leaves out fields without a value, for objects whose optional fields are absent, never undefined. PURE.
+// Drops undefined fields from an object, for types whose optional fields may be absent but not undefined.
 
-/** `{ ...defined({ printer, price }) }` has a printer and a price where these are known. */
+/**
+ * For example, `{ ...defined({ printer, price }) }` includes `printer` and `price` only if they are not
+ * undefined.
+ */
 export function defined<Fields extends object>(
   fields: Fields,
 ): { [Name in keyof Fields]?: Exclude<Fields[Name], undefined> } {
-  // A loop, not lists of entries: every decision about money comes through here.
-  const kept: Partial<Fields> = {};
-  for (const name in fields) if (fields[name] !== undefined) kept[name] = fields[name];
-  return kept as ReturnType<typeof defined<Fields>>;
+  // A plain loop instead of Object.entries, because this runs in every money decision and must be fast.
+  const result: Partial<Fields> = {};
+  for (const name in fields) if (fields[name] !== undefined) result[name] = fields[name];
+  return result as ReturnType<typeof defined<Fields>>;
 }

@@ -7,19 +7,21 @@ export interface Delegation {
   /** Owner of the documents, who pays for them. */
   readonly from: UserId;
   readonly to: UserId;
-  /** ms since 1970: it ends by itself. */
+  /** When the delegation expires, in ms since 1970. */
   readonly endsAt: number;
   readonly createdAt: number;
 }
 
-/** Longest delegation: a year with its holidays. A user who needs longer renews it. */
-export const longestDelegationMs = 400 * dayMs;
+/** Maximum length of a delegation: a little over a year. It can then be renewed. */
+export const maxDelegationMs = 400 * dayMs;
 
 /** Says whether a delegation exists and has not ended. */
-export const isInForce = (delegation: Delegation | undefined, now: number): delegation is Delegation =>
-  delegation !== undefined && now < delegation.endsAt;
+export const isDelegationActive = (
+  delegation: Delegation | undefined,
+  now: number,
+): delegation is Delegation => delegation !== undefined && now < delegation.endsAt;
 
-/** Says whether others may be allowed to release a job: not one that its owner keeps to themselves, or that needs a PIN. */
+/** Whether a delegate may release this job. Confidential, PIN-protected and ownerless jobs are excluded. */
 export const isShareable = ({
   confidential,
   pin,

@@ -1,11 +1,11 @@
-// Names of a terminal's devices: after their drivers, numbered where there are several of one kind.
+// Names a terminal's devices after their drivers, with a number if several share a driver.
 
-/** serial-line, and serial-line-2 for a second one. */
-export function deviceNames(devices: readonly { readonly driver: string }[]): string[] {
-  const seen = new Map<string, number>();
+/** For example, two serial-line devices are named serial-line and serial-line-2. */
+export function buildDeviceNames(devices: readonly { readonly driver: string }[]): string[] {
+  const countByDriver = new Map<string, number>();
   return devices.map(({ driver }) => {
-    const n = (seen.get(driver) ?? 0) + 1;
-    seen.set(driver, n);
+    const n = (countByDriver.get(driver) ?? 0) + 1;
+    countByDriver.set(driver, n);
     return n === 1 ? driver : `${driver}-${n}`;
   });
 }

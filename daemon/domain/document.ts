@@ -1,10 +1,14 @@
-// Pages of a document, the ticket by which a user wants them printed, and the impressions and sheets that result.
+// Pages of a document, the ticket by which a user wants them printed, and the impressions and sheets that
+// result.
 import { assert } from "./bug.ts";
 import type { DriverSettings } from "./driver-file.ts";
 import { mediaSize, type PaperSize, type SizeClass } from "./paper.ts";
 import type { PrintOptions } from "./print-options.ts";
 
-/** Formats of word processors, tables and slides; the older kind is one format for all three. */
+/**
+ * Word processor, spreadsheet and presentation formats. application/msword stands for all three in the older
+ * Office format.
+ */
 export const officeFormats = [
   "application/msword",
   "application/rtf",
@@ -32,10 +36,10 @@ export type DocumentFormat =
   | "text/plain"
   | "application/octet-stream";
 
-/** Formats that are printed as something else: the box makes a PDF of them, looks into that, and sends it to the printer. */
-const becomePdf: ReadonlySet<DocumentFormat> = new Set<DocumentFormat>([
+/** Formats that the box converts to PDF before inspecting and printing them. */
+const formatsConvertedToPdf: ReadonlySet<DocumentFormat> = new Set<DocumentFormat>([
   ...officeFormats,
-  "application/PCLm", // it is one, with a comment for printers that read no other
+  "application/PCLm", // PCLm is already a PDF, with a marker comment for printers that read only this subset.
   "application/postscript",
   "image/heic",
   "image/png",
@@ -43,12 +47,12 @@ const becomePdf: ReadonlySet<DocumentFormat> = new Set<DocumentFormat>([
   "text/plain",
 ]);
 
-/** Format that a document has by the time a printer is chosen for it. */
-export const printedAs = (format: DocumentFormat): DocumentFormat =>
-  becomePdf.has(format) ? "application/pdf" : format;
+/** Returns a document's format after the initial conversion to PDF, if there is one. */
+export const toPrintFormat = (format: DocumentFormat): DocumentFormat =>
+  formatsConvertedToPdf.has(format) ? "application/pdf" : format;
 
-/** Languages of printers that nothing here can draw: counted, and sent only as they came. */
-export const drawnByPrinters: readonly DocumentFormat[] = [
+/** Printer languages that the box cannot render. Their pages are counted and the file is sent unchanged. */
+export const passThroughFormats: readonly DocumentFormat[] = [
   "application/vnd.hp-PCL",
   "application/vnd.hp-PCLXL",
 ];
@@ -62,40 +66,45 @@ export interface Page {
 
 /** Resolution, pixel types and header settings of a client's PWG or Apple raster. */
 export interface RasterFacts {
-  /** Absent where pages differ, or dots are not square. */
+  /** Absent if pages differ in resolution, or if horizontal and vertical resolution differ. */
   readonly dpi?: number;
   /** Pixel types of its pages, by IPP's keywords. */
   readonly types: readonly string[];
-  /** Sides and copies in its page headers. */
+  /** The duplex setting in the page headers; `copies` is from there too. */
   readonly sides: Sides;
   readonly copies: number;
-  /** Its headers say that backs are turned, or do not agree on the sides. */
+  /** Set if the page headers say that back sides are flipped, or disagree about duplex. */
   readonly irregular?: true;
-  /** Its pages are so many equal copies, collated or not; absent: one. */
+  /** Number of identical copies that the pages make up, collated or not. Defaults to one. */
   readonly repeats?: number;
 }
 
 /** Result of an inspection. Pages are the document's own, before copies, ranges and number-up. */
 export interface DocumentFacts {
   readonly pages: readonly Page[];
-  /** Copies the bytes themselves ask for; multiplies the ticket's until `asAsked` has moved them there. */
+  /**
+   * Copies that the file itself requests. Multiplies the ticket's copies until `mergeDocumentSettings` moves
+   * them into the ticket.
+   */
   readonly copiesInside: number;
-  /** Sides that the bytes themselves ask for. */
+  /** The duplex setting that the file itself requests. */
   readonly sidesInside?: Sides;
   readonly raster?: RasterFacts;
-  /** PWG name of the paper that PJL before the document asks for. Absent where all pages have that size. */
+  /** PWG name of the paper that the PJL header requests. Absent if all pages already have that size. */
   readonly mediaInside?: string;
-  /** Most pages lie across: several of them on a side are read with the sheet held the other way. */
+  /** Set if most pages are landscape, which changes the layout of several pages on a side. */
   readonly across?: true;
   /** Width and height in points of pages that are of no named size, where they share one. */
   readonly odd?: PaperSize;
-  /** Counted without being drawn: what is charged by it is not verified. */
+  /** Set if the pages were counted without rendering. A charge based on this count is not verified. */
   readonly estimated?: true;
-  /** Absent: no driver wrote anything into it that matters. */
+  /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
   readonly driver?: DriverSettings;
-  /** A PDF with layers or faulty annotations: Ghostscript gets it as the inspector has corrected it. */
+  /**
+   * Set for a PDF with layers or faulty annotations. Ghostscript then gets the inspector's corrected version.
+   */
   readonly needsCorrection?: true;
-  /** The engine that looked, such as "poppler" or "pdfium". */
+  /** The engine that inspected the document, such as "poppler" or "pdfium". */
   readonly engine: string;
 }
 
@@ -107,32 +116,40 @@ export interface DocumentCommands {
   readonly media?: string;
 }
 
-/** Facts as they are kept: a character per page, so that a thick book fits in a record (64 KB) and in memory. */
+/** Document facts as stored, with one character per page so that a long document fits in a 64 KB record. */
 export type PackedFacts = Omit<DocumentFacts, "pages"> & {
-  /** The document asked for these sides itself, not its client: a printer without them prints it all the same. */
+  /**
+   * The duplex setting, if it came from the file and not from the client. A printer without duplex then
+   * prints the job anyway.
+   */
   readonly ownSides?: Sides;
-  /** Present where its queue may pass it on unconverted. */
+  /** Present if the job's queue may pass the file to the printer unconverted. */
   readonly original?: OriginalFacts;
-  /** One letter of its size per page, upper case where it has colour. */
+  /** One letter per page for its size, in upper case if the page has colour. */
   readonly pages: string;
 };
 
-/** Kept with the facts of a document that came by a queue that is raw, or tied to its driver (`daemon/domain/original.ts`). */
+/**
+ * Extra facts about a document from a raw queue or a queue tied to a driver (see
+ * `daemon/domain/original.ts`).
+ */
 export interface OriginalFacts {
-  /** Name of the queue's driver; absent: the queue was raw. */
+  /** Name of the queue's driver; absent for a raw queue. */
   readonly driver?: string;
-  /** Ticket that the file's own commands make. */
+  /** The ticket that results from the file's own commands. */
   readonly own: Ticket;
   /** The job's ticket when it arrived at a raw queue, which ignores its clients' options. */
   readonly sent?: Ticket;
-  /** Its pages could not be counted. It is recorded as one side. */
+  /** Set if the pages could not be counted. The job is then recorded as one side. */
   readonly uncounted?: true;
 }
 
-/** Limit of pages: inspection refuses more. Two records of so many pages fit in a transaction. */
-export const mostPages = 20_000;
+/**
+ * Inspection refuses documents with more pages. Two job records of this size still fit in one transaction.
+ */
+export const maxDocumentPages = 20_000;
 
-const letterOf: Readonly<Record<SizeClass, string>> = {
+const sizeLetters: Readonly<Record<SizeClass, string>> = {
   a4: "a",
   a3: "b",
   a5: "c",
@@ -147,30 +164,37 @@ const letterOf: Readonly<Record<SizeClass, string>> = {
 };
 
 /** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
-export const pack = (facts: DocumentFacts): PackedFacts => ({
+export const packFacts = (facts: DocumentFacts): PackedFacts => ({
   ...facts,
   pages: facts.pages
-    .map(({ color, size }) => (color ? letterOf[size].toUpperCase() : letterOf[size]))
+    .map(({ color, size }) => (color ? sizeLetters[size].toUpperCase() : sizeLetters[size]))
     .join(""),
 });
 
-/** Pages of so many of each kind, packed. */
+/** Builds the packed page string from counts of pages by size and colour. */
 export const packCounts = (counts: Tally): PackedFacts["pages"] =>
   counts
-    .map(({ color, size, count }) => (color ? letterOf[size].toUpperCase() : letterOf[size]).repeat(count))
+    .map(({ color, size, count }) =>
+      (color ? sizeLetters[size].toUpperCase() : sizeLetters[size]).repeat(count),
+    )
     .join("");
 
-/** Letter → page. Shared objects: a thick book is priced without making one per page. */
-const pageOf = new Map<string, Page>(
-  (Object.keys(letterOf) as SizeClass[]).flatMap((size) => [
-    [letterOf[size], { color: false, size }] as const,
-    [letterOf[size].toUpperCase(), { color: true, size }] as const,
+/**
+ * Maps a letter to its page. The objects are shared, so that pricing a long document allocates none per page.
+ */
+const pagesByLetter = new Map<string, Page>(
+  (Object.keys(sizeLetters) as SizeClass[]).flatMap((size) => [
+    [sizeLetters[size], { color: false, size }] as const,
+    [sizeLetters[size].toUpperCase(), { color: true, size }] as const,
   ]),
 );
 
-/** Page of a letter in packed facts; a letter of a later version is priced as its colour says. */
-const page = (letter: string): Page =>
-  pageOf.get(letter) ?? { color: letter !== letter.toLowerCase(), size: "other" };
+/**
+ * Unpacks one page letter. An unknown letter from a newer version counts as size "other" and keeps its
+ * colour.
+ */
+const unpackPage = (letter: string): Page =>
+  pagesByLetter.get(letter) ?? { color: letter !== letter.toLowerCase(), size: "other" };
 
 export type Sides = "one-sided" | "two-sided-long-edge" | "two-sided-short-edge";
 export type ColorMode = "auto" | "monochrome" | "color";
@@ -184,47 +208,49 @@ export interface Ticket extends PrintOptions {
   readonly sides: Sides;
   readonly color: ColorMode;
   readonly numberUp: number;
-  /** Sheets to be folded in the middle, as long as the rest of the ticket allows it (`isBooklet`). */
+  /** Print as a booklet to be folded in the middle, if the other settings allow it (see `isBooklet`). */
   readonly booklet?: true;
-  /** 1-based, inclusive; undefined: all. */
+  /** Page ranges, 1-based and inclusive. All pages if absent. */
   readonly pageRanges?: readonly (readonly [number, number])[];
-  /** PWG media name such as iso_a4_210x297mm; undefined: the document's own. */
+  /** PWG media name such as iso_a4_210x297mm. Defaults to the document's own size. */
   readonly media?: string;
-  /** Absent: the printer's own. */
+  /** Defaults to the printer's setting. */
   readonly quality?: Quality;
-  /** Print it as it was sent, whatever the rules make of it: for those whose group may print in colour by a tick of its own. */
+  /**
+   * Print as sent, overriding the print rules. Set by a checkbox for users whose group may opt in to colour.
+   */
   readonly asSent?: true;
-  /** Its owner says so: it is printed only where printers are cleared for that. */
+  /** Marked confidential by the owner, so it prints only on printers cleared for that. */
   readonly confidential?: true;
 }
 
 export const plainTicket: Ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 };
 
-export const mostCopies = 999;
+export const maxTicketCopies = 999;
 
 /** One printed side. */
 export type Impression = Page;
 
-const folded = {
+const bookletSettings = {
   numberUp: 2,
   sides: "two-sided-short-edge",
   booklet: true,
 } as const satisfies Partial<Ticket>;
 
 /** The same ticket with the settings of a folded booklet. */
-export const asBooklet = (ticket: Ticket): Ticket => ({ ...ticket, ...folded });
+export const asBooklet = (ticket: Ticket): Ticket => ({ ...ticket, ...bookletSettings });
 
-/** Says whether the ticket still makes a booklet: other sides, or more pages on one, end it. */
+/** Whether the ticket still makes a booklet. Changing the duplex setting or the pages per side cancels it. */
 export const isBooklet = ({ booklet, numberUp, sides }: Ticket): boolean =>
-  booklet === true && numberUp === folded.numberUp && sides === folded.sides;
+  booklet === true && numberUp === bookletSettings.numberUp && sides === bookletSettings.sides;
 
-/** Ticket with so many pages on a side, in reading order; a former booklet stays printed on both sides. */
+/** Returns the ticket with `numberUp` pages per side in reading order. A former booklet stays two-sided. */
 export function withPagesOnSide(ticket: Ticket, numberUp: number): Ticket {
   const { booklet: _, ...rest } = ticket;
   return { ...rest, numberUp, sides: isBooklet(ticket) ? "two-sided-long-edge" : ticket.sides };
 }
 
-/** Pages on a side, or a booklet. */
+/** The layouts that users can choose: a number of pages per side, or a booklet. */
 export const layouts = ["1", "2", "4", "6", "9", "16", "booklet"] as const;
 export type PageLayout = (typeof layouts)[number];
 
@@ -233,10 +259,10 @@ export const layoutOf = (ticket: Ticket): PageLayout =>
   isBooklet(ticket) ? "booklet" : (`${ticket.numberUp}` as PageLayout);
 
 /** The same ticket with another layout. */
-export const laidOut = (ticket: Ticket, layout: PageLayout): Ticket =>
+export const withLayout = (ticket: Ticket, layout: PageLayout): Ticket =>
   layout === "booklet" ? asBooklet(ticket) : withPagesOnSide(ticket, Number(layout));
 
-/** Pages from 1 on, two for each side in the order in which sides are printed; 0: a half without a page. */
+/** Returns the page numbers (from 1) in booklet print order, two per side, with 0 for a blank half. */
 export function bookletOrder(pages: number): readonly number[] {
   const all = Math.ceil(pages / 4) * 4;
   const order: number[] = [];
@@ -246,26 +272,30 @@ export function bookletOrder(pages: number): readonly number[] {
   return order.slice(0, pages === 1 ? 2 : undefined).map((page) => (page <= pages ? page : 0));
 }
 
-/** The sides a job really gets: in older records raster pages carry their own, unless they are laid on other sheets. */
+/**
+ * Returns the job's effective duplex setting. In older records a raster's own setting wins, except in a
+ * booklet.
+ */
 export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides =>
   (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
 
 /**
- * Makes what the document asks for itself a part of its job, once: where its client asked for copies, both sides or paper, that holds, else what the document says. From
- * here on only the ticket counts, people may change it, and the document's own words are left away on the way to the printer. PCL goes on saying its paper itself.
+ * Merges the file's own copies, duplex and paper settings into the ticket; the client's choices win. From
+ * then on only the ticket counts and the file's commands are stripped, except that PCL keeps selecting its
+ * own paper.
  */
-export function asAsked(
+export function mergeDocumentSettings(
   ticket: Ticket,
   format: DocumentFormat,
   facts: PackedFacts,
 ): { ticket: Ticket; facts: PackedFacts } {
   const { copiesInside, sidesInside = "one-sided", mediaInside, ...rest } = facts;
   const isOwn = ticket.sides === "one-sided" && sidesInside !== "one-sided";
-  const saysPaper = drawnByPrinters.includes(format);
+  const saysPaper = passThroughFormats.includes(format);
   return {
     ticket: {
       ...ticket,
-      copies: holdsCopies(facts, ticket.copies) ? 1 : ticket.copies > 1 ? ticket.copies : copiesInside,
+      copies: containsCopies(facts, ticket.copies) ? 1 : ticket.copies > 1 ? ticket.copies : copiesInside,
       sides: isOwn ? sidesInside : ticket.sides,
       ...(mediaInside === undefined || saysPaper || ticket.media !== undefined ? {} : { media: mediaInside }),
     },
@@ -278,8 +308,11 @@ export function asAsked(
   };
 }
 
-/** Macs draw every copy into a raster, and send the number of copies as well (OpenPrinting/cups 1143). */
-const holdsCopies = ({ raster }: PackedFacts, copies: number): boolean =>
+/**
+ * Whether a raster already contains the requested copies. macOS renders every copy and also sends the number
+ * of copies (OpenPrinting/cups 1143).
+ */
+const containsCopies = ({ raster }: PackedFacts, copies: number): boolean =>
   raster?.repeats !== undefined && raster.copies === 1 && raster.repeats % copies === 0;
 
 /** Number of copies that come out: those that the document itself asks for, times those of the ticket. */
@@ -287,78 +320,87 @@ export const copiesOf = (facts: PackedFacts, ticket: Ticket): number => facts.co
 
 /** The impressions of one copy, in output order. */
 export function impressionsOfCopy(facts: PackedFacts, ticket: Ticket): readonly Impression[] {
-  const chosen = chosenPages(facts, ticket);
+  const chosen = listSelectedPages(facts, ticket);
   if (ticket.numberUp === 1 && ticket.color !== "monochrome" && ticket.media === undefined) return chosen;
   assert(ticket.numberUp >= 1, "number-up starts at 1");
   const media = mediaSize(ticket.media);
-  const laid = isBooklet(ticket) ? bookletOrder(chosen.length).map((n) => chosen[n - 1]) : chosen;
+  const orderedPages = isBooklet(ticket) ? bookletOrder(chosen.length).map((n) => chosen[n - 1]) : chosen;
   const impressions: Impression[] = [];
-  for (let i = 0; i < laid.length; i += ticket.numberUp) {
-    const together = laid.slice(i, i + ticket.numberUp).filter((each) => each !== undefined);
+  for (let i = 0; i < orderedPages.length; i += ticket.numberUp) {
+    const pagesOnSide = orderedPages.slice(i, i + ticket.numberUp).filter((each) => each !== undefined);
     impressions.push({
-      color: ticket.color !== "monochrome" && together.some(({ color }) => color),
-      size: media ?? together[0]?.size ?? "other",
+      color: ticket.color !== "monochrome" && pagesOnSide.some(({ color }) => color),
+      size: media ?? pagesOnSide[0]?.size ?? "other",
     });
   }
   return impressions;
 }
 
-/** Number of impressions of one copy, counted by ranges without listing them: lists of jobs ask for each job. */
+/**
+ * Counts one copy's impressions from the page ranges without listing them, because job lists call this for
+ * every job.
+ */
 export function impressionsInCopy(facts: PackedFacts, ticket: Ticket): number {
   let chosen = 0;
   for (const [from, to] of rangesOf(facts, ticket)) chosen += to - from + 1;
   return isBooklet(ticket) && chosen > 1 ? Math.ceil(chosen / 4) * 2 : Math.ceil(chosen / ticket.numberUp);
 }
 
-/** Impressions of one kind. */
+/** Counts of impressions by size and colour. */
 export type Tally = readonly (Impression & { readonly count: number })[];
 
-/** A job is priced again by every list that shows it; 20 000 pages are counted once. Packed facts are never changed. */
+/**
+ * Cache of tallies, because every list that shows a job prices it again. Packed facts are immutable, so they
+ * can be the key.
+ */
 const tallies = new WeakMap<PackedFacts, Map<string, Tally>>();
-/** Ways one document is asked for: its own, in black, at another size. */
-const mostTallies = 8;
+/**
+ * Maximum cached tallies per document, one for each variant of its ticket (as sent, in black, on other
+ * paper).
+ */
+const maxCachedTallies = 8;
 
-/** One copy's impressions by kind, of which there are ten at most. */
+/** Counts one copy's impressions by size and colour. */
 export function tallyOfCopy(facts: PackedFacts, ticket: Ticket): Tally {
-  const way = [
+  const cacheKey = [
     ticket.numberUp,
     isBooklet(ticket),
     ticket.color === "monochrome",
     ticket.media,
     ticket.pageRanges,
   ].join();
-  const known = tallies.get(facts) ?? new Map<string, Tally>();
-  const before = known.get(way);
-  if (before) return before;
-  const counted = tally([], impressionsOfCopy(facts, ticket), 1);
-  if (known.size >= mostTallies) known.clear();
-  tallies.set(facts, known.set(way, counted));
+  const cache = tallies.get(facts) ?? new Map<string, Tally>();
+  const cached = cache.get(cacheKey);
+  if (cached) return cached;
+  const counted = addToTally([], impressionsOfCopy(facts, ticket), 1);
+  if (cache.size >= maxCachedTallies) cache.clear();
+  tallies.set(facts, cache.set(cacheKey, counted));
   return counted;
 }
 
-/** The document's pages that are to be printed, by kind. */
+/** Counts the document's selected pages by size and colour. */
 export const pagesOf = (facts: PackedFacts, { pageRanges }: Ticket): Tally =>
   tallyOfCopy(facts, pageRanges === undefined ? plainTicket : { ...plainTicket, pageRanges });
 
 /** `counts` with each of `impressions` added `times` times. */
-export function tally(counts: Tally, impressions: readonly Impression[], times: number): Tally {
+export function addToTally(counts: Tally, impressions: readonly Impression[], times: number): Tally {
   const all = counts.map((entry) => ({ ...entry }));
   for (const { color, size } of impressions) {
-    const entry = all.find((one) => one.color === color && one.size === size); // ten kinds at most
+    const entry = all.find((candidate) => candidate.color === color && candidate.size === size);
     if (entry) entry.count += times;
     else all.push({ color, size, count: times });
   }
   return all;
 }
 
-function chosenPages(facts: PackedFacts, ticket: Ticket): readonly Page[] {
+function listSelectedPages(facts: PackedFacts, ticket: Ticket): readonly Page[] {
   const chosen: Page[] = [];
   for (const [from, to] of rangesOf(facts, ticket))
-    for (let i = from - 1; i < to; i++) chosen.push(page(facts.pages.charAt(i)));
+    for (let i = from - 1; i < to; i++) chosen.push(unpackPage(facts.pages.charAt(i)));
   return chosen;
 }
 
-/** The ranges of pages that are there, in order, none twice. */
+/** Returns the ticket's page ranges, sorted, clipped to the document and without overlaps. */
 export function rangesOf(
   { pages }: PackedFacts,
   { pageRanges }: Ticket,

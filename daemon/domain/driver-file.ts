@@ -1,7 +1,9 @@
 // Commands and choices that a printer driver wrote into a file besides its pages.
 import type { Finish } from "./finishes.ts";
 
-/** Options that only the printer of a driver carries out. They are lost when the box converts the file. */
+/**
+ * Options that only the driver's own printer model can carry out. They are lost if the box converts the file.
+ */
 export const driverOptions = [
   "user-code",
   "tray",
@@ -12,20 +14,23 @@ export const driverOptions = [
 ] as const;
 export type DriverOption = (typeof driverOptions)[number];
 
-/** Names under which people are told before a print that one of these options, or storing, is left out. */
+/** Keys of the warnings shown before printing when one of these options, or job storing, will be dropped. */
 export const driverOmissions = [
   ...driverOptions.map((option) => `driver-${option}` as const),
   "driver-storing",
 ] as const;
 
 /**
- * Commands that never reach a printer. `storing` keeps the job there for free reprints, `extra-pages` makes pages that nobody pays for,
- * and `permanent` changes the printer for later jobs or reads its disk.
+ * Commands that are stripped before printing: `storing` keeps the job on the printer for free reprints,
+ * `extra-pages` prints unpaid pages, and `permanent` changes the printer's settings or reads its disk.
  */
 export const removedCommands = ["storing", "extra-pages", "permanent"] as const;
 export type RemovedCommand = (typeof removedCommands)[number];
 
-/** Findings of the inspection about a driver's commands. Copies, sides and paper size are in the document's other facts. */
+/**
+ * Findings of the inspection about a driver's commands. Copies, sides and paper size are in the document's
+ * other facts.
+ */
 export interface DriverSettings {
   readonly options?: readonly DriverOption[];
   readonly removed?: readonly RemovedCommand[];
@@ -34,13 +39,20 @@ export interface DriverSettings {
   readonly finishes?: readonly Finish[];
   /** IPP's `media-type`, where the driver's name for the paper is a known one. */
   readonly paperType?: string;
-  /** Commands stand before the document. */
+  /** Set if printer commands precede the document. */
   readonly hasHeader?: true;
-  /** Only comments ask for its copies or sides. A print server carries them out, a printer does not. */
+  /**
+   * Set if copies or duplex are requested only in comments, which a print server obeys but a printer ignores.
+   */
   readonly needsServer?: true;
-  /** A PCL 5 document asks for its copies itself, and `QTY` would multiply them. Drivers of other languages write the number twice. */
+  /**
+   * Set if a PCL 5 document requests its copies itself, so that PJL's `QTY` would multiply them. In other
+   * languages both numbers mean the same copies.
+   */
   readonly copiesInDocument?: true;
-  /** The filters of CUPS have put the job's copies into the file, though CUPS also names them by IPP. */
+  /**
+   * Set if CUPS filters have already put the copies into the file, although CUPS also requests them by IPP.
+   */
   readonly copiesIncluded?: true;
   /** Each copy has this even number of pages, and its last one is blank. */
   readonly blankBackEvery?: number;

@@ -1,17 +1,20 @@
-// Erasure of a person: what stays of them is a number and a time.
+// Records the erasure of a user, of whom only the id and the time remain.
 import type { UserId } from "./ids.ts";
 
-/** Hashed words by which rows that name a person without their id are found: each ledger deletes its own. */
-export interface WordMarks {
+/**
+ * Hashes of an erased user's logins and names. Each box uses them to find ledger rows that mention the user
+ * without the id.
+ */
+export interface IdentifierHashes {
   readonly salt: string;
   readonly hashes: readonly string[];
-  /** The person was not here before, ms since 1970: an earlier use of their name means another person. */
+  /** When the user was created, in ms since 1970. Earlier uses of the name refer to someone else. */
   readonly since?: number;
 }
 
 export interface Erasure {
   readonly user: UserId;
-  /** ms since 1970. A later person with the same login is another one. */
+  /** Time of the erasure, in ms since 1970. Later uses of the login refer to someone else. */
   readonly at: number;
-  readonly marks: WordMarks;
+  readonly marks: IdentifierHashes;
 }

@@ -1,7 +1,11 @@
-// Evidence: what a printer reports about a job, and how many sides that proves. A missing count is never a count of zero.
+// Evidence: what a printer reports about a job, and how many sides that proves. A missing count is never a
+// count of zero.
 import type { Actor } from "./actor.ts";
 
-/** Best first. `quote` is no evidence at all: nothing but the spool's own count. */
+/**
+ * Sources of page counts, most reliable first. `quote` means that there is only the box's own count from
+ * before printing.
+ */
 export type EvidenceSource = "ipp" | "pjl" | "snmp" | "paper-log" | "quote";
 
 /** End of a job as the printer reports it; `unknown` when it no longer knows the job or cannot be reached. */
@@ -10,54 +14,60 @@ export type FinalState = "completed" | "aborted" | "canceled" | "unknown";
 export interface Evidence {
   readonly source: EvidenceSource;
   readonly final: FinalState;
-  /** Sides, as the printer counts them; undefined: it said nothing. */
+  /** Sides as the printer counts them; absent if it reported none. */
   readonly impressions?: number;
   readonly sheets?: number;
-  /** The printer's own words on why it stopped. */
+  /** The printer's state reasons for why the job stopped. */
   readonly reasons?: readonly string[];
-  /** A byte left for the printer. Nothing sent is nothing printed. */
+  /** Whether any data was sent to the printer. If not, nothing can have printed. */
   readonly sent: boolean;
-  /** Given up, but the printer is still stopped on it and was not heard to drop it: once it is put right, the rest may come out. */
+  /**
+   * Set if the box gave up but the stopped printer may still hold the job, so the rest may print once it is
+   * fixed.
+   */
   readonly keeps?: true;
-  /** Actor who stopped it. */
+  /** Who stopped the job. */
   readonly stoppedBy?: Actor;
 }
 
-/** Among the reasons: a person stopped it. IPP's own word for it (RFC 8011 §5.3.8). */
-export const stoppedByPerson = "job-canceled-by-user";
+/** IPP's job-state reason for a job that a user canceled (RFC 8011 §5.3.8). */
+export const canceledByUserReason = "job-canceled-by-user";
 
-/** Adds the actor of a stop, unless the job was complete before it. */
-export const stoppedBy = (evidence: Evidence, by: Actor | undefined): Evidence =>
+/** Records who stopped the job, unless it had already completed. */
+export const withStoppedBy = (evidence: Evidence, by: Actor | undefined): Evidence =>
   by && evidence.final !== "completed" ? { ...evidence, stoppedBy: by } : evidence;
 
 /** Way in which a printer counts, measured by a calibration print. */
 export interface EvidenceProfile {
-  /** Counts one copy only, or all copies. */
+  /** True if the printer counts only one copy, false if it counts all copies. */
   readonly perCopy: boolean;
   /** Counts the blank back of an odd duplex job. */
   readonly countsBlankBacks: boolean;
-  /** Its impressions are sheets. */
+  /** Set if the printer reports sheets as impressions. */
   readonly inSheets?: true;
-  /** With `perCopy`: its sheets showed that all copies came out. */
+  /** With `perCopy`: set if the sheet count proved that all copies were printed. */
   readonly copiesProven?: true;
-  /** A second copy was not seen to come out, so the box makes all copies itself. */
+  /** Set if calibration did not show a second copy being printed, so the box makes all copies itself. */
   readonly singleCopies?: true;
   readonly calibratedAt: number;
   /** Source of the count in the calibration print. */
   readonly source?: EvidenceSource;
 }
 
-/** Knowledge of a printer's counting; `none`: its calibration print came out, but was not counted. Absent: never measured. */
+/**
+ * How a printer counts, or `none` if its calibration print came out but was not counted. An uncalibrated
+ * printer has no profile.
+ */
 export type CountingProfile = EvidenceProfile | "none";
 
-/** Part of the reservation that judging needs. */
+/** The pages that were reserved, against which the printer's count is judged. */
 export interface ExpectedPages {
   readonly impressions: number;
   readonly copies: number;
   readonly duplex: boolean;
-  /** Number of A3 impressions, which some printers count as two; absent: none. */
+  /** Number of A3 impressions, which some printers count twice. Defaults to 0. */
   readonly large?: number;
-  /** The blank backs of the copies are pages of the document, which the printer may count. */
+  /** Set if the copies' blank backs are real pages in the document, which the printer may count. */
   readonly drawnBacks?: true;
 }
 
@@ -65,9 +75,9 @@ export interface Verdict {
   /** Impressions to charge, at most what was reserved. */
   readonly impressions: number;
   readonly verified: boolean;
-  /** Printed nothing at all: the job may be released again. */
+  /** True if nothing was printed, so the job may be released again. */
   readonly none: boolean;
-  /** Set when a person should look: the sentence's key in the words. */
+  /** Why an administrator should review the job, as a translation key. */
   readonly review?: ReviewReason;
 }
 
@@ -75,26 +85,30 @@ export type ReviewReason =
   | ("no-count" | "more-than-sent" | "fewer-than-sent" | "stopped-without-count")
   | ("printer-lost" | "never-confirmed" | "may-come-out");
 
-/** The whole table. `completed` without a count charges the quote, unverified; stopped without a count charges nothing and is listed. */
-export function judge(
+/**
+ * Decides how many impressions to charge. Without a count, a completed job is charged as quoted but
+ * unverified, and a stopped job is not charged but flagged for review.
+ */
+export function judgeEvidence(
   evidence: Evidence,
   expected: ExpectedPages,
   counting: CountingProfile | undefined,
 ): Verdict {
   if (!evidence.sent) return { impressions: 0, verified: true, none: true };
-  // A printer's job counter and its life counter need not run alike.
+  // A calibration of the job counter does not apply to the SNMP lifetime counter, which may count
+  // differently.
   const isOtherCounter =
     evidence.source === "snmp" && counting !== "none" && (counting?.source ?? "snmp") !== "snmp";
   const profile = counting === "none" || isOtherCounter ? undefined : counting;
   const trusted = profile !== undefined || evidence.source === "paper-log";
-  const counted = countedImpressions(evidence, expected, profile, trusted);
+  const counted = interpretCount(evidence, expected, profile, trusted);
   if (counted === undefined) {
     if (evidence.final === "completed")
       return {
         impressions: expected.impressions,
         verified: false,
         none: false,
-        ...(isUsual(evidence, counting) ? {} : { review: "no-count" }),
+        ...(isMissingCountNormal(evidence, counting) ? {} : { review: "no-count" }),
       };
     if (evidence.final === "unknown")
       return {
@@ -109,7 +123,7 @@ export function judge(
   const impressions = Math.min(counted.sides, expected.impressions);
   if (counted.sides > expected.impressions)
     return { impressions, verified, none: false, review: "more-than-sent" };
-  // Counted so far, then lost: more may have come out since.
+  // Contact was lost after this count, so more pages may have printed since.
   if (evidence.final === "unknown")
     return {
       impressions,
@@ -123,26 +137,27 @@ export function judge(
 }
 
 /**
- * Says whether a complete job without a count is normal for this printer. Listing each job of a printer that never counts would make a list
- * that is not read. A life count proves nothing on days when others copy there.
+ * Whether a completed job without a count is normal for this printer, and so not worth flagging for review.
+ * This includes lifetime counters, which are unusable while others make copies.
  */
-const isUsual = ({ source }: Evidence, counting: CountingProfile | undefined): boolean =>
+const isMissingCountNormal = ({ source }: Evidence, counting: CountingProfile | undefined): boolean =>
   counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp";
 
 interface CountEvidence {
   /** Count as the printer reports it. */
   readonly shown: number;
-  /** Sides in all copies that this proves; never more than came out. */
+  /** Number of sides, over all copies, that the count proves. Never more than were printed. */
   readonly sides: number;
-  /** false: as many more may have come out as the way of counting leaves open. */
+  /** False if the printer's way of counting leaves open whether more sides were printed. */
   readonly exact: boolean;
 }
 
 /**
- * Number of sides that a count proves, or undefined if it proves nothing: absent, negative, or 0 from a printer that completed the job or
- * was never seen to count. Otherwise a printer whose counter never moves would print for nothing when a job is canceled at its panel.
+ * Returns what a count proves, or undefined if it is absent, negative, or 0 for a completed job or an
+ * uncalibrated printer. Trusting that 0 would make jobs canceled at the panel free on printers whose counter
+ * never moves.
  */
-function countedImpressions(
+function interpretCount(
   evidence: Evidence,
   expected: ExpectedPages,
   profile: EvidenceProfile | undefined,
@@ -153,17 +168,17 @@ function countedImpressions(
     ? [0, evidence.impressions || evidence.sheets]
     : [evidence.impressions, evidence.sheets];
   const isCount = (count: number): boolean => Number.isSafeInteger(count) && count > 0;
-  // Until it is calibrated, a life counter may include blank backs.
+  // Assume that an uncalibrated lifetime counter includes blank backs.
   const assumed = evidence.source === "snmp" ? { perCopy: false, countsBlankBacks: true } : undefined;
-  if (isCount(sides)) return provenBy(sides, evidence, expected, profile ?? assumed);
+  if (isCount(sides)) return computeProvenSides(sides, evidence, expected, profile ?? assumed);
   if (isCount(sheets))
-    return provenBy(
+    return computeProvenSides(
       withoutBlanks(expected.duplex ? 2 * sheets : sheets, expected, true),
       evidence,
       expected,
       undefined,
     );
-  // Some count their sheets only, and leave the other number at 0.
+  // Some printers count only sheets and leave the impressions at 0.
   const zeroProves =
     trusted &&
     (final === "aborted" || final === "canceled") &&
@@ -171,44 +186,47 @@ function countedImpressions(
   return zeroProves && sides === 0 && sheets === 0 ? { shown: 0, sides: 0, exact: true } : undefined;
 }
 
-function provenBy(
-  shown: number,
+function computeProvenSides(
+  reported: number,
   { source, final }: Evidence,
   expected: ExpectedPages,
   profile: Pick<EvidenceProfile, "perCopy" | "countsBlankBacks"> | undefined,
 ): CountEvidence {
   const completed = final === "completed";
   const blanks = profile?.countsBlankBacks === true || expected.drawnBacks === true;
-  // Stopped, a counter of one copy does not say in which copy.
-  const whichCopy = profile?.perCopy !== true || completed || expected.copies === 1 || shown === 0;
-  const all = profile?.perCopy && completed ? shown * expected.copies : shown;
+  // If the job stopped early, a per-copy counter does not tell which copy it stopped in.
+  const isCopyKnown = profile?.perCopy !== true || completed || expected.copies === 1 || reported === 0;
+  const all = profile?.perCopy && completed ? reported * expected.copies : reported;
   const large = source === "paper-log" ? 0 : (expected.large ?? 0);
-  const backs = blanks ? blankBacks(expected) : 0;
-  // A whole job shows how A3 is counted, and its counter may yet be late by the last backs.
-  const wholeAs = (each: 1 | 2): number => expected.impressions + (each - 1) * large;
+  const backs = blanks ? countBlankBacks(expected) : 0;
+  // Accept a completed job whose count fits A3 sides counted once or twice, with or without the blank backs.
+  const countOfWholeJob = (each: 1 | 2): number => expected.impressions + (each - 1) * large;
   const whole =
     completed &&
-    ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + each * backs);
-  if (whole) return { shown, sides: expected.impressions, exact: true };
-  if (large === 0) return { shown, sides: withoutBlanks(all, expected, blanks), exact: whichCopy };
-  // Each A3 side of a partial job may be two in the count.
-  const least = completed ? all : undoubled(all, large + backs);
-  return { shown, sides: withoutBlanks(least, expected, blanks), exact: false };
+    ([1, 2] as const).some(
+      (each) => all >= countOfWholeJob(each) && all <= countOfWholeJob(each) + each * backs,
+    );
+  if (whole) return { shown: reported, sides: expected.impressions, exact: true };
+  if (large === 0)
+    return { shown: reported, sides: withoutBlanks(all, expected, blanks), exact: isCopyKnown };
+  // In a partial job, each A3 side may have been counted twice.
+  const minSides = completed ? all : countFewestSides(all, large + backs);
+  return { shown: reported, sides: withoutBlanks(minSides, expected, blanks), exact: false };
 }
 
-/** The fewest sides that can show this number when up to `large` of them count twice. */
-const undoubled = (all: number, large: number): number =>
+/** Returns the fewest sides that can produce this count if up to `large` of them count twice. */
+const countFewestSides = (all: number, large: number): number =>
   all <= 2 * large ? Math.ceil(all / 2) : all - large;
 
 /**
- * The sides among what was counted, each finished copy with its blank back. Printed copy by copy this is exact; printed sheet by sheet the
- * blanks come last, so it is never more than came out.
+ * Subtracts one blank back for each finished copy from a count. This is exact for collated copies, and never
+ * too high for uncollated ones, whose blanks come last.
  */
 function withoutBlanks(all: number, expected: ExpectedPages, counted: boolean): number {
-  if (!counted || blankBacks(expected) === 0) return all;
+  if (!counted || countBlankBacks(expected) === 0) return all;
   return all - Math.floor(all / (expected.impressions / expected.copies + 1));
 }
 
 /** Number of blank backs in an odd duplex job: one for each copy. */
-const blankBacks = ({ impressions, copies, duplex }: ExpectedPages): number =>
+const countBlankBacks = ({ impressions, copies, duplex }: ExpectedPages): number =>
   duplex && (impressions / copies) % 2 === 1 ? copies : 0;

@@ -1,4 +1,5 @@
-// Operations of a finisher on a copy: staples, holes, folds and the like, named by IPP's keywords (PWG 5100.1).
+// Operations of a finisher on a copy: staples, holes, folds and the like, named by IPP's keywords (PWG
+// 5100.1).
 
 /** Each finish with its number in IPP's `finishings`. */
 export const finishNumbers = {
@@ -117,7 +118,7 @@ export const bindsSheets = (finish: Finish): boolean =>
 export const areCompatible = (finishes: readonly Finish[]): boolean =>
   new Set(finishes.map(kindOfFinish)).size === finishes.length;
 
-/** Staples and holes in short, wherever on the paper they go. */
+/** Short form of the finishes: staples and holes, without their position. */
 export const finishings = ["none", "staple", "punch", "staple-punch"] as const;
 export type Finishing = (typeof finishings)[number];
 export type Finisher = "staple" | "punch";
@@ -129,9 +130,11 @@ export const finishersFor: Readonly<Record<Finishing, readonly Finisher[]>> = {
   "staple-punch": ["staple", "punch"],
 };
 
-/** The finishing fields of a ticket. Read them with {@link finishesOf}, write them with {@link withFinishes}. */
+/**
+ * The finishing fields of a ticket. Read them with {@link finishesOf}, write them with {@link withFinishes}.
+ */
 export interface FinishingOptions {
-  /** Absent: none. */
+  /** Defaults to "none". */
   readonly finishing?: Finishing;
   /** The exact finishes, where `finishing` cannot express them. */
   readonly finishes?: readonly Finish[];
@@ -139,7 +142,10 @@ export interface FinishingOptions {
 
 const isFinisher = (name: string): name is Finisher => name === "staple" || name === "punch";
 
-/** Lists the finishes of a ticket. Where `finishing` was changed alone, it decides whether there are staples and holes. */
+/**
+ * Lists a ticket's finishes. If `finishing` and `finishes` disagree, `finishing` decides whether there are
+ * staples and holes.
+ */
 export function finishesOf({ finishing, finishes = [] }: FinishingOptions): readonly Finish[] {
   if (finishing === undefined) return finishes;
   const finishers = finishersFor[finishing];
@@ -155,10 +161,13 @@ export function withFinishes<T extends FinishingOptions>(ticket: T, finishes: re
   return { ...rest, finishing, ...(finishes.every(isFinisher) ? {} : { finishes }) } as T;
 }
 
-/** Places that most people mean by a bare `staple` or `punch`. */
+/** The positions that most people mean by a plain `staple` or `punch`. */
 const usualPlaces: readonly Finish[] = ["staple-top-left", "punch-dual-left"];
 
-/** Finds the finish to request from a printer that has `available`. A bare staple or punch goes wherever the printer has one. */
+/**
+ * Picks the finish to request from a printer's `available` ones. A plain staple or punch uses any position
+ * that the printer supports.
+ */
 export function resolveFinish(finish: Finish, available: readonly Finish[]): Finish | undefined {
   if (available.includes(finish)) return finish;
   const places = available.filter((each) => isFinisher(finish) && kindOfFinish(each) === finish);

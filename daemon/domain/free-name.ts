@@ -1,15 +1,18 @@
 // Makes an unused name for addresses from a text that people wrote.
 
-const longestName = 32;
+const maxNameLength = 32;
 
-/** Salle des profs → salle-des-profs; salle-des-profs-2 where that is taken. */
-export function freeName(text: string, taken: ReadonlySet<string>): string {
+/**
+ * Turns a text into an unused printer name: "Salle des profs" becomes salle-des-profs, or salle-des-profs-2
+ * if that is taken.
+ */
+export function suggestUnusedName(text: string, taken: ReadonlySet<string>): string {
   const plain = text
     .normalize("NFD")
     .replace(/\p{M}+/gu, "")
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
-    .slice(0, longestName)
+    .slice(0, maxNameLength)
     .replace(/^-+|-+$/g, "");
   const base = plain === "" ? "printer" : plain;
   for (let n = 1; ; n++) {

@@ -1,14 +1,15 @@
-// Plans of regular grants: money that the people of a group are given each period. `regular-grant.ts` applies one to an account.
-import { daysIn, type Span } from "./calendar.ts";
+// Plans for regular grants: free credit that a group's members receive each period. `regular-grant.ts`
+// applies a plan to an account.
+import { type Span, typicalDaysInSpan } from "./calendar.ts";
 import type { Money } from "./money.ts";
-import { plain } from "./plain.ts";
+import { foldForSearch } from "./search-text.ts";
 
 export interface GrantTerms {
   readonly amount: Money;
   readonly span: Span;
-  /** Place whose midnight begins a period, by its IANA name. */
+  /** IANA time zone whose midnight starts a period. */
   readonly zone: string;
-  /** Unspent money stays until the school year ends. Absent: it ends with the period, and each begins with the same amount. */
+  /** If set, unspent money accumulates until the school year ends. Otherwise it expires with each period. */
   readonly adds?: true;
 }
 
@@ -19,18 +20,20 @@ export interface GrantPlan extends GrantTerms {
 /** Plans by group. */
 export type GrantPlans = Readonly<Record<string, GrantPlan>>;
 
-/** Plan of a person: of several groups the most generous. */
-export function planFor(
+/** Returns the most generous plan among a user's groups. */
+export function findGrantPlan(
   plans: GrantPlans | undefined,
   groups: readonly string[] = [],
 ): GrantPlan | undefined {
   if (!plans || groups.length === 0) return undefined;
-  const theirs = groups
-    .map(plain)
+  const groupPlans = groups
+    .map(foldForSearch)
     .flatMap((group) => (Object.hasOwn(plans, group) ? (plans[group] ?? []) : []));
-  return theirs.toSorted((a, b) => b.amount / daysIn[b.span] - a.amount / daysIn[a.span])[0];
+  return groupPlans.toSorted(
+    (a, b) => b.amount / typicalDaysInSpan[b.span] - a.amount / typicalDaysInSpan[a.span],
+  )[0];
 }
 
-/** Most that a plan gives one person in a year; 0 without a plan. */
+/** The most that a plan grants one user in a year; 0 without a plan. */
 export const yearlyAmount = (plan: Pick<GrantPlan, "amount" | "span"> | undefined): number =>
-  plan ? plan.amount * Math.floor(daysIn.year / daysIn[plan.span]) : 0;
+  plan ? plan.amount * Math.floor(typicalDaysInSpan.year / typicalDaysInSpan[plan.span]) : 0;

@@ -1,19 +1,23 @@
-// Granted money: credit that the place gives, with an end. It is spent before a person's own money, and never paid out.
+// Grants: free credit from the site, with an expiry date. Granted money is spent before the user's own money
+// and is never paid out.
 import { dateAt } from "./calendar.ts";
 import { type Money, money, zero } from "./money.ts";
 
 export interface Grant {
   readonly amount: Money;
-  /** First day on which it cannot be spent, by the clock of `zone`. */
+  /** The day on which the grant expires (the first day it cannot be spent), in time zone `zone`. */
   readonly next: string;
   readonly zone: string;
 }
 
 /** Granted part of an account's balance. */
 export interface GrantedMoney {
-  /** Absent: nothing. A number beside the list, so that a box that is cut off can take from it. */
+  /**
+   * Total granted money left; none if absent. Kept beside the list so that a cut-off box can simply subtract
+   * from it.
+   */
   readonly granted?: Money;
-  /** Grants that it is left of; the first to end comes first. */
+  /** The grants that make up `granted`, earliest expiry first. */
   readonly grants?: readonly Grant[];
 }
 
@@ -21,8 +25,8 @@ export interface GrantedMoney {
 export const sumOfGrants = (grants: readonly Grant[]): Money =>
   money(grants.reduce((sum, { amount }) => sum + amount, 0));
 
-/** Rest of each grant: the first to end is spent first. */
-export function leftOfGrants({ granted = zero, grants = [] }: GrantedMoney): readonly Grant[] {
+/** Returns what is left of each grant, given that the earliest to expire is spent first. */
+export function listRemainingGrants({ granted = zero, grants = [] }: GrantedMoney): readonly Grant[] {
   let rest: number = granted;
   const left = grants.toReversed().map((grant) => {
     const amount = money(Math.max(0, Math.min(rest, grant.amount)));
@@ -32,26 +36,26 @@ export function leftOfGrants({ granted = zero, grants = [] }: GrantedMoney): rea
   return left.toReversed().filter(({ amount }) => amount > 0);
 }
 
-/** The account with just these grants. */
+/** Returns the account with its grants replaced by these. */
 export function withGrants<A extends GrantedMoney>(account: A, grants: readonly Grant[]): A {
   const { granted: _granted, grants: _grants, ...rest } = account;
   const granted = sumOfGrants(grants);
   return (granted === 0 ? rest : { ...rest, granted, grants }) as A;
 }
 
-/** The account with at most so much granted money. */
-export function limitGranted<A extends GrantedMoney>(account: A, most: number): A {
+/** Returns the account with its granted money capped at `maxGranted`. */
+export function limitGranted<A extends GrantedMoney>(account: A, maxGranted: number): A {
   const { granted } = account;
   return granted === undefined
     ? account
-    : withGrants(account, leftOfGrants({ ...account, granted: money(Math.min(granted, most)) }));
+    : withGrants(account, listRemainingGrants({ ...account, granted: money(Math.min(granted, maxGranted)) }));
 }
 
-/** The account with these grants besides its own. Those that end on the same day are one. */
-export function addGrants<A extends GrantedMoney>(account: A, more: readonly Grant[]): A {
-  const all = [...leftOfGrants(account)];
-  for (const grant of more) {
-    const same = all.findIndex((each) => endTogether(each, grant));
+/** Returns the account with these grants added. Grants with the same expiry are merged. */
+export function addGrants<A extends GrantedMoney>(account: A, newGrants: readonly Grant[]): A {
+  const all = [...listRemainingGrants(account)];
+  for (const grant of newGrants) {
+    const same = all.findIndex((each) => haveSameExpiry(each, grant));
     const before = all[same];
     if (before) all[same] = { ...before, amount: money(before.amount + grant.amount) };
     else all.push(grant);
@@ -62,23 +66,23 @@ export function addGrants<A extends GrantedMoney>(account: A, more: readonly Gra
   );
 }
 
-/** Granted money that a movement took, by grant. */
-export function takenFromGrants(before: GrantedMoney, after: GrantedMoney): readonly Grant[] {
-  const rest = leftOfGrants(after);
-  return leftOfGrants(before).flatMap((grant) => {
-    const { amount = zero } = rest.find((each) => endTogether(each, grant)) ?? {};
+/** Returns how much was taken from each grant between two states of an account. */
+export function listTakenFromGrants(before: GrantedMoney, after: GrantedMoney): readonly Grant[] {
+  const rest = listRemainingGrants(after);
+  return listRemainingGrants(before).flatMap((grant) => {
+    const { amount = zero } = rest.find((each) => haveSameExpiry(each, grant)) ?? {};
     return grant.amount > amount ? [{ ...grant, amount: money(grant.amount - amount) }] : [];
   });
 }
 
-/** The account without these parts of its grants. */
+/** Returns the account with these amounts removed from its grants. */
 export function removeGrants<A extends GrantedMoney>(account: A, parts: readonly Grant[]): A {
   if (parts.length === 0) return account;
-  // Earlier versions stored several grants with one end on closed accounts.
-  const merged = leftOfGrants(addGrants<GrantedMoney>({}, leftOfGrants(account)));
+  // Merge first, because older versions stored several grants with the same expiry on closed accounts.
+  const merged = listRemainingGrants(addGrants<GrantedMoney>({}, listRemainingGrants(account)));
   const rest = merged.map((grant) => ({
     ...grant,
-    amount: money(grant.amount - sumOfGrants(parts.filter((part) => endTogether(part, grant)))),
+    amount: money(grant.amount - sumOfGrants(parts.filter((part) => haveSameExpiry(part, grant)))),
   }));
   return withGrants(
     account,
@@ -86,8 +90,8 @@ export function removeGrants<A extends GrantedMoney>(account: A, parts: readonly
   );
 }
 
-/** Parts of the grants that make up `amount`, or all of them, taken from the front of the list. */
-export function firstOfGrants(grants: readonly Grant[], amount: Money): readonly Grant[] {
+/** Takes up to `amount` from the grants in list order, and returns the parts taken. */
+export function takeFromGrants(grants: readonly Grant[], amount: Money): readonly Grant[] {
   let rest: number = amount;
   return grants.flatMap((grant) => {
     const part = money(Math.min(rest, grant.amount));
@@ -97,10 +101,10 @@ export function firstOfGrants(grants: readonly Grant[], amount: Money): readonly
 }
 
 /**
- * Part of a refund of `amount` that goes back to the grants that paid the charge. The money spent last comes back first, so own money
- * before any grant. `refundedBefore`: the sum of earlier refunds of the same charge.
+ * Returns the parts of a refund that go back to the grants that paid the charge. Refunds reverse the order of
+ * spending, so own money comes first. `refundedBefore` sums earlier refunds of the same charge.
  */
-export function givenBackToGrants(
+export function splitRefundToGrants(
   taken: readonly Grant[],
   paid: Money,
   amount: Money,
@@ -108,14 +112,14 @@ export function givenBackToGrants(
 ): readonly Grant[] {
   const own = paid - sumOfGrants(taken);
   const returnedAfter = (refunded: number): GrantedMoney =>
-    withGrants({}, firstOfGrants(taken.toReversed(), money(Math.max(0, refunded - own))));
-  return takenFromGrants(returnedAfter(refundedBefore + amount), returnedAfter(refundedBefore));
+    withGrants({}, takeFromGrants(taken.toReversed(), money(Math.max(0, refunded - own))));
+  return listTakenFromGrants(returnedAfter(refundedBefore + amount), returnedAfter(refundedBefore));
 }
 
-/** Says whether two grants have the same end, which makes them one in an account. */
-export const endTogether = (a: Pick<Grant, "next" | "zone">, b: Pick<Grant, "next" | "zone">): boolean =>
+/** Whether two grants expire at the same time, in which case an account merges them. */
+export const haveSameExpiry = (a: Pick<Grant, "next" | "zone">, b: Pick<Grant, "next" | "zone">): boolean =>
   a.next === b.next && a.zone === b.zone;
 
 /** Says whether a grant can no longer be spent, by the date in its own time zone. */
-export const hasEnded = ({ next, zone }: Pick<Grant, "next" | "zone">, today: number): boolean =>
+export const isGrantExpired = ({ next, zone }: Pick<Grant, "next" | "zone">, today: number): boolean =>
   dateAt(today, zone) >= next;

@@ -1,18 +1,21 @@
-// Hours at a place: when a printer may be used, and the hour that a rule asks for. Pure: the time is always given.
+// Local opening hours, for printers and for print rules. Pure: the current time is always passed in.
 import { minuteMs } from "./time-units.ts";
 
-/** Hours from one time of the day to another, on some days of the week. `22:00` to `07:00` goes over midnight. */
+/** A daily time range on some days of the week. It may cross midnight, as in `22:00` to `07:00`. */
 export interface Hours {
   readonly from: string;
   readonly to: string;
-  /** 1 is Monday, 7 Sunday. Absent: every day. Over midnight the day on which they begin counts. */
+  /**
+   * Weekdays from 1 (Monday) to 7 (Sunday); every day if absent. A range that crosses midnight belongs to the
+   * day on which it starts.
+   */
   readonly days?: readonly number[];
 }
 
 export interface LocalTime {
   /** 1 is Monday. */
   readonly day: number;
-  /** `07:05`. */
+  /** Time of day, such as `07:05`. */
   readonly time: string;
 }
 
@@ -20,7 +23,7 @@ const weekdays = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Weekday (1 is Monday) and time of day, as HH:MM, of a moment in a time zone. */
-export function localTime(at: number, zone: string): LocalTime {
+export function toLocalTime(at: number, zone: string): LocalTime {
   const options = {
     timeZone: zone,
     weekday: "short",
@@ -36,16 +39,19 @@ export function localTime(at: number, zone: string): LocalTime {
 
 export const timePattern = /^([01]\d|2[0-4]):[0-5]\d$/;
 
-/** Says whether a local time is within these hours. Hours that pass midnight belong to the day on which they begin. */
-export function isWithin({ from, to, days }: Hours, { day, time }: LocalTime): boolean {
+/**
+ * Says whether a local time is within these hours. Hours that pass midnight belong to the day on which they
+ * begin.
+ */
+export function isWithinHours({ from, to, days }: Hours, { day, time }: LocalTime): boolean {
   const isOn = (each: number): boolean => days === undefined || days.includes(each);
   if (from < to) return isOn(day) && time >= from && time < to;
   return (isOn(day) && time >= from) || (isOn(day === 1 ? 7 : day - 1) && time < to);
 }
 
-/** The last time that the clock of a place showed `at`, ms since 1970. */
-export function lastTime(at: string, now: number, zone: string): number {
+/** Returns the most recent moment at which the local time was `at` (HH:MM), in ms since 1970. */
+export function findLastOccurrence(at: string, now: number, zone: string): number {
   const minutesOf = (time: string): number => Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
-  const minutes = minutesOf(localTime(now, zone).time) - minutesOf(at);
+  const minutes = minutesOf(toLocalTime(now, zone).time) - minutesOf(at);
   return now - (now % minuteMs) - (minutes < 0 ? minutes + 24 * 60 : minutes) * minuteMs;
 }

@@ -1,76 +1,85 @@
-// Identity providers: services outside the box where people sign in, and what they answered about a person.
+// External identity providers for single sign-on, and the records of their responses.
 import type { ProviderName, UserId } from "./ids.ts";
 
 export const providerKinds = ["cas", "oidc", "saml"] as const;
 export type ProviderKind = (typeof providerKinds)[number];
 
-/** Field by which a person is found here. */
+/** The user fields against which a provider's name for a person can be matched. */
 export const matchedFields = ["login", "email"] as const;
 
 export interface IdentityProvider {
   readonly name: ProviderName;
-  /** Name on the button. Absent: `name`. */
+  /** Label of the sign-in button. Defaults to `name`. */
   readonly title?: string;
   readonly kind: ProviderKind;
   /** CAS: its server. OpenID Connect: its issuer. SAML: the page where people sign in. */
   readonly address: string;
-  /** OpenID Connect: id of the box there. */
+  /** OpenID Connect: the client id. */
   readonly client?: string;
-  /** OpenID Connect: secret of the box there, sealed. */
+  /** OpenID Connect: the client secret, encrypted. */
   readonly secret?: string;
-  /** SAML: id of the provider; absent: any that signs with the certificate. */
+  /** SAML: the provider's entity id. If absent, any issuer that signs with the certificate is accepted. */
   readonly issuer?: string;
   /** SAML: certificates with which it signs, as PEM. */
   readonly certificate?: string;
   /** SAML: page where people sign out. */
   readonly signOut?: string;
-  /** Attribute that names a person. Absent: the usual one of the protocol. */
+  /** The attribute that identifies the user. Defaults to the protocol's usual one. */
   readonly attribute?: string;
   readonly finds: (typeof matchedFields)[number];
-  /** Domain that is cut from a login: `amelie@school.example` is amelie. */
+  /** Domain to strip from logins, so that `amelie@school.example` becomes amelie. */
   readonly domain?: string;
-  /** Makes an account for a person who has none. */
+  /** Create a user at first sign-in if none exists. */
   readonly addsPeople?: true;
-  /** Sign-in pages have its button. */
+  /** Show this provider's button on the sign-in pages. */
   readonly offered?: true;
   readonly version?: number;
 }
 
-/** Time in which people sign in at a provider. */
-export const signInMs = 15 * 60_000;
-/** Boxes' clocks may differ: an answer is remembered for longer than it could come again. */
-export const rememberedMs = 2 * signInMs;
+/** How long a user has to complete a sign-in at a provider. */
+export const providerSignInTimeoutMs = 15 * 60_000;
+/**
+ * How long a response is remembered to prevent replay: twice its validity, to allow for clock differences
+ * between boxes.
+ */
+export const signInReplayWindowMs = 2 * providerSignInTimeoutMs;
 
 /**
- * A provider's answer about a person, checked by a voter. Its record is what makes the answer count once, and it waits here for the browser
- * that had asked.
+ * A provider's response that a voter has verified. The record prevents replay and holds the result until the
+ * requesting browser collects it.
  */
 export interface ProvenSignIn {
   /** Hash of the token that the browser keeps. */
   readonly id: string;
-  /** Hash of the proof that only the browser got which brought the answer: the link to a service may have been opened in another one. */
+  /**
+   * Hash of a secret given only to the browser that delivered the response, which may not be the one that
+   * started the sign-in.
+   */
   readonly proof: string;
   readonly provider: ProviderName;
   readonly at: number;
   /** Name that the provider gave the person. */
   readonly named: string;
-  /** Absent: no user here has that name. */
+  /** The matching user; absent if no user has that name. */
   readonly user?: UserId;
-  /** Hash of the session's name there, by which the provider ends it. */
+  /** Hash of the provider's session id, by which the provider can end the session. */
   readonly ticket?: string;
-  /** Attributes that came back, sealed: of a trial only, which signs no user in. */
+  /**
+   * Present only for a test sign-in, which signs nobody in: the attributes that the provider returned,
+   * encrypted.
+   */
   readonly trial?: string;
   readonly used?: true;
 }
 
-/** Second factor of a user: codes of an app that change every 30 seconds (RFC 6238). */
+/** A user's second factor: TOTP codes from an authenticator app, which change every 30 seconds (RFC 6238). */
 export interface SecondFactor {
   readonly user: UserId;
-  /** Shared with the app, sealed. */
+  /** The secret shared with the app, encrypted. */
   readonly secret: string;
-  /** Hashes of codes that each replace the app once. */
+  /** Hashes of the single-use recovery codes. */
   readonly recovery: readonly string[];
   readonly since: number;
-  /** Period of the last code that was used: neither it nor an earlier one counts again. */
+  /** Time step of the last accepted code. Codes of this or an earlier step are rejected. */
   readonly period?: number;
 }

@@ -1,38 +1,38 @@
-// Names and ids. Random ids are UUIDv7, made by `daemon/runtime/random.ts`. Derived ids join the parts that identify their subject: a retry
-// finds the same thing, a dump stays readable, and pure code needs no hash function.
+// Name and id types. Random ids are UUIDv7 from `daemon/runtime/random.ts`. Derived ids concatenate their
+// subject's parts, which makes retries idempotent, keeps dumps readable and needs no hashing.
 
 declare const idBrand: unique symbol;
 type Id<Name extends string> = string & { readonly [idBrand]: Name };
 
-/** UUIDv7. */
+/** A scan's id, a UUIDv7. */
 export type BoxId = Id<"box">;
 export type UserId = Id<"user">;
 export type JobId = Id<"job">;
-/** The identity of one command: the same id is the same act, however often it is sent. */
+/** A command's idempotency key: commands with the same id take effect only once. */
 export type CommandId = Id<"command">;
 
-/** Name given by the operator, unique: see {@link isName}. */
+/** A unique name chosen by the operator; see {@link isName}. */
 export type QueueName = Id<"queue">;
 export type PrinterName = Id<"printer">;
 export type TerminalName = Id<"terminal">;
 export type PriceName = Id<"price">;
 export type CopierName = Id<"copier">;
-/** Scanner: that of a copier, where the same machine copies. */
+/** Name of a scanner. If the machine is also a copier, it is the copier's name. */
 export type ScannerName = Id<"scanner">;
-/** UUIDv7. */
+/** A scan's id, a UUIDv7. */
 export type ScanId = Id<"scan">;
-/** Till of the cash desk. */
+/** Name of a till at the cash desk. */
 export type TillName = Id<"till">;
-/** Directory or list that people come from. */
+/** Name of a directory or list from which users are imported. */
 export type SourceName = Id<"source">;
-/** Service where people sign in. */
+/** Name of an identity provider. */
 export type ProviderName = Id<"provider">;
-/** Contract with a provider of payments. */
+/** Name of a contract with a payment provider. */
 export type ContractName = Id<"contract">;
-/** Payment on the web: letters and digits that every provider takes for an order's number. */
+/** Id of an online payment. Only letters and digits, so that every provider accepts it as an order number. */
 export type PaymentId = Id<"payment">;
 
-/** Order of the print room. */
+/** Id of a print-room order. */
 export type OrderId = Id<"order">;
 
 /** `user.<UserId>`, or a contra account such as `revenue`, `cash`, `adjustment`. */
@@ -40,13 +40,13 @@ export type AccountId = Id<"account">;
 export type ReservationId = Id<"reservation">;
 export type RowId = Id<"row">;
 
-/** Time at which a UUIDv7 was made, ms since 1970; 0 for an id that is none. */
-export const madeAt = (id: string): number =>
+/** Extracts the creation time from a UUIDv7, in ms since 1970. Returns 0 for any other id. */
+export const uuidTimeOf = (id: string): number =>
   /^[0-9a-f]{8}-[0-9a-f]{4}-7/.test(id) ? Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16) : 0;
 
 /**
- * Names of queues, printers, terminals and price profiles: they appear in URIs, files and commands, so letters, digits, dot, dash,
- * underscore.
+ * Names of queues, printers, terminals and price profiles: they appear in URIs, files and commands, so
+ * letters, digits, dot, dash, underscore.
  */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 /** Says whether a text may be the name of a queue, a printer, a terminal or a price profile. */
@@ -59,75 +59,96 @@ export const userAccount = (user: UserId): AccountId => `user.${user}` as Accoun
 export const ownerOf = (account: AccountId): UserId => account.slice("user.".length) as UserId;
 
 /** Account of what was charged. Those of the other movements are named in `movement.ts`. */
-export const revenue = "revenue" as AccountId;
-/** Accountant, who gives tills their float and gets what they took. */
-export const accountant = "accountant" as AccountId;
-/** Money that was too much or missing when a till was counted. */
-export const tillDifferences = "till-differences" as AccountId;
+export const revenueAccount = "revenue" as AccountId;
+/** Contra account for the accountant, who provides the tills' float and receives their takings. */
+export const accountantAccount = "accountant" as AccountId;
+/** Contra account for surpluses and shortfalls found when a till is counted. */
+export const tillDifferencesAccount = "till-differences" as AccountId;
 
-/** Account for amounts of a box that was cut off which cannot be charged to anyone: an administrator has to look. */
-export const suspense = "suspense" as AccountId;
+/**
+ * Account for amounts from a cut-off box that cannot be charged to anyone. An administrator must review them.
+ */
+export const suspenseAccount = "suspense" as AccountId;
 
-/** One reservation per job, box, epoch of that box and attempt: a second try of the same attempt is the same reservation. */
+/**
+ * Derives a reservation's id from job, box, epoch and attempt, so that retrying an attempt yields the same
+ * reservation.
+ */
 export const reservationId = (job: JobId, box: BoxId, epoch: number, attempt: number): ReservationId =>
   `${job}.${box}.${epoch}.${attempt}` as ReservationId;
 
-/** Id of the reservation for pages of a copier, by which their charge is found and refunded. */
-export const copyingOf = (job: JobId): ReservationId => `copy.${job}` as ReservationId;
+/** Reservation id for a copier's pages, under which their charge is found and refunded. */
+export const copyReservationId = (job: JobId): ReservationId => `copy.${job}` as ReservationId;
 
-/** Id by which a job without a release is refunded: an order that was finished by hand, a print of a log. */
-export const unreservedChargeOf = (job: JobId): ReservationId => `job.${job}` as ReservationId;
+/**
+ * Reservation id for refunding a job that had no release, such as an order finished by hand or a print
+ * imported from a log.
+ */
+export const unreservedChargeId = (job: JobId): ReservationId => `job.${job}` as ReservationId;
 
 /** Extracts the job's id from a charge's id, which may begin with `copy.` or `job.`. */
 export const jobOfCharge = (id: ReservationId): JobId =>
   id.replace(/^(copy|job)\./, "").split(".")[0] as JobId;
 
-/** The only id under which an order of the print room is charged. */
-export const chargingOf = (order: OrderId): CommandId => `order.${order}` as CommandId;
+/** Command id for charging a print-room order. It is fixed, so the order is charged only once. */
+export const orderChargeCommandId = (order: OrderId): CommandId => `order.${order}` as CommandId;
 
-/** Reservation made while cut off: the number of its journal entry tells it from one that was requested and never answered. */
-export const journalledReservation = (id: ReservationId, sequence: number): ReservationId =>
+/**
+ * Id of a reservation made while cut off. The journal sequence number distinguishes it from an online request
+ * that got no answer.
+ */
+export const journalledReservationId = (id: ReservationId, sequence: number): ReservationId =>
   `${id}.${sequence}` as ReservationId;
 
-/** The only id under which a charge is refunded: once, for ever, at any box. */
-export const refundOf = (reservation: ReservationId): CommandId => `refund.${reservation}` as CommandId;
+/** Command id for refunding a charge. It is fixed, so the charge is refunded only once across all boxes. */
+export const refundCommandId = (reservation: ReservationId): CommandId =>
+  `refund.${reservation}` as CommandId;
 
-/** The only id under which a payment on the web is credited: once, for ever, at any box. */
-export const creditOf = (payment: PaymentId): CommandId => `payment.${payment}` as CommandId;
+/**
+ * Command id for crediting an online payment. It is fixed, so the payment is credited only once across all
+ * boxes.
+ */
+export const paymentCreditCommandId = (payment: PaymentId): CommandId => `payment.${payment}` as CommandId;
 
-/** Stands for all reversals of a payment when the ledger is asked for an act's rows: their ids begin with it. */
-export const reversalsOf = (payment: PaymentId): CommandId => `reversal.${payment}.` as CommandId;
+/**
+ * The prefix of all of a payment's reversal ids. Passing it to the ledger as a command id returns the rows of
+ * all those reversals.
+ */
+export const reversalIdPrefix = (payment: PaymentId): CommandId => `reversal.${payment}.` as CommandId;
 
-/** Id under which a provider took back `total` of a payment in all. `round`: how often that total has gone down. */
-export const reversalOf = (payment: PaymentId, total: number, round = 0): CommandId =>
-  `${reversalsOf(payment)}${total}${round > 0 ? `.${round}` : ""}` as CommandId;
+/**
+ * Command id for the reversal that brings a payment's reversed amount to `total`. `round` counts how often
+ * that total has decreased.
+ */
+export const reversalCommandId = (payment: PaymentId, total: number, round = 0): CommandId =>
+  `${reversalIdPrefix(payment)}${total}${round > 0 ? `.${round}` : ""}` as CommandId;
 
-/** Says whether an id is one that {@link reversalsOf} makes. */
-export const isAllReversals = (act: string): boolean => /^reversal\.\w+\.$/.test(act);
+/** Whether an id is a prefix made by {@link reversalIdPrefix}. */
+export const isReversalIdPrefix = (actionId: string): boolean => /^reversal\.\w+\.$/.test(actionId);
 
-/** Returns the time at which a payment began, ms since 1970; 0 for an id that holds none. */
+/** Extracts a payment's start time from its id, in ms since 1970. Returns 0 if the id has another format. */
 export const paymentTime = (id: string): number =>
   /^QN[\dA-F]{26}$/.test(id) ? Number.parseInt(id.slice(2, 14), 16) : 0;
 
-/** Returns the prefix of the ids of payments that began at a time. Earlier ones sort before it. */
+/** Returns the id prefix of payments started at a given time. Ids of earlier payments sort before it. */
 export const paymentPrefixAt = (at: number): string =>
   `QN${Math.max(0, Math.floor(at)).toString(16).padStart(12, "0").toUpperCase()}`;
 
-/** Makes the id of a payment from a UUIDv7: PayFiP takes 6 to 30 letters and digits. */
+/** Builds a payment id from a UUIDv7, shortened because PayFiP accepts only 6 to 30 letters and digits. */
 export const paymentId = (uuid: string): PaymentId =>
   `QN${uuid.replaceAll("-", "").slice(0, 26).toUpperCase()}` as PaymentId;
 
-/** The only id under which a payment is taken back. */
-export const takenBackOf = (payment: RowId): CommandId => `back.${payment}` as CommandId;
+/** Command id for taking back a payment. It is fixed, so that happens only once. */
+export const takeBackCommandId = (payment: RowId): CommandId => `back.${payment}` as CommandId;
 
-/** The only id under which the VAT of a row is corrected. */
-export const correctionOf = (row: RowId): CommandId => `correction.${row}` as CommandId;
+/** Command id for correcting a row's VAT. It is fixed, so that happens only once. */
+export const vatCorrectionCommandId = (row: RowId): CommandId => `correction.${row}` as CommandId;
 
-/** The only id under which the number of a row's receipt is explained. */
-export const receiptCorrectionOf = (row: RowId): CommandId => `receipt-correction.${row}` as CommandId;
+/** Command id for the entry that explains a row's receipt number. It is fixed, so there is only one. */
+export const receiptCorrectionCommandId = (row: RowId): CommandId => `receipt-correction.${row}` as CommandId;
 
-/** Id of the approval of a charge without proof. */
-export const approvalOf = (job: JobId): string => `approval.${job}`;
+/** Id for an administrator's approval of a job's unverified charge. */
+export const chargeApprovalId = (job: JobId): string => `approval.${job}`;
 
-/** A row is identified by the act that made it and its place among that act's rows. */
-export const rowId = (act: string, index: number): RowId => `${act}/${index}` as RowId;
+/** A row's id is the id of the action that wrote it, plus its index among that action's rows. */
+export const rowId = (actionId: string, index: number): RowId => `${actionId}/${index}` as RowId;

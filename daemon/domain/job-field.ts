@@ -5,35 +5,43 @@ export interface JobField {
   /** Key in exports and the API. It never changes. */
   readonly name: string;
   readonly title: string;
-  /** Jobs print only with a value. */
+  /** If true, a job cannot print until this field has a value. */
   readonly required?: boolean;
-  /** Only these values. Absent: any text. */
+  /** The allowed values. Any text is allowed if absent. */
   readonly choices?: readonly string[];
 }
 
 /** Values by the names of their fields. */
 export type JobFieldValues = Readonly<Record<string, string>>;
 
-export const mostJobFields = 5;
-export const mostChoices = 50;
-export const longestFieldValue = 100;
+export const maxJobFields = 5;
+export const maxJobFieldChoices = 50;
+export const maxFieldValueLength = 100;
 
-/** Required field without a value. */
-export const lacking = (fields: readonly JobField[], values: JobFieldValues = {}): JobField | undefined =>
-  fields.find(({ name, required }) => required && (values[name] ?? "") === "");
+/** Finds the first required field that has no value. */
+export const findMissingJobField = (
+  fields: readonly JobField[],
+  values: JobFieldValues = {},
+): JobField | undefined => fields.find(({ name, required }) => required && (values[name] ?? "") === "");
 
-/** Reason why these values cannot be taken. */
-export function refusesValues(fields: readonly JobField[], change: JobFieldValues): Refusal | undefined {
+/**
+ * Refuses values for unknown fields, values that are not among a field's choices, and values that are too
+ * long.
+ */
+export function checkJobFieldValues(
+  fields: readonly JobField[],
+  change: JobFieldValues,
+): Refusal | undefined {
   for (const [name, value] of Object.entries(change)) {
     const field = fields.find((each) => each.name === name);
     if (!field) return refuse("no-such-thing", { kind: "job-field", name });
     const fits =
-      value === "" || (field.choices ? field.choices.includes(value) : value.length <= longestFieldValue);
+      value === "" || (field.choices ? field.choices.includes(value) : value.length <= maxFieldValueLength);
     if (!fits) return refuse("bad-input", { field: field.title, detail: "choice" });
   }
   return undefined;
 }
 
-/** Values after a change: an empty text takes one away. */
-export const withValues = (before: JobFieldValues = {}, change: JobFieldValues): JobFieldValues =>
+/** Applies a change to a job's field values. An empty string removes a value. */
+export const withJobFieldValues = (before: JobFieldValues = {}, change: JobFieldValues): JobFieldValues =>
   Object.fromEntries(Object.entries({ ...before, ...change }).filter(([, value]) => value !== ""));

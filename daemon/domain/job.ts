@@ -1,10 +1,11 @@
 // A job, from acceptance to its end. States are IPP's, verbatim (RFC 8011 §5.3.7).
+
+import type { Actor } from "./actor.ts";
 import { defined } from "./defined.ts";
 import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
-import type { Actor } from "./actor.ts";
+import type { HoldPeriod } from "./hold-period.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "./ids.ts";
 import type { JobFieldValues } from "./job-field.ts";
-import type { HoldPeriod } from "./period.ts";
 import type { RefusalCode } from "./refusal.ts";
 
 export type JobState =
@@ -20,29 +21,32 @@ export type JobState =
 export type IdentityStrength = "none" | "named" | "bound" | "proven";
 
 const strengths: readonly IdentityStrength[] = ["none", "named", "bound", "proven"];
-/** Says whether the sender of a job is known at least as surely as `least` asks. */
-export const atLeast = (strength: IdentityStrength, least: IdentityStrength): boolean =>
-  strengths.indexOf(strength) >= strengths.indexOf(least);
+/** Whether the sender is identified at least as strongly as `minimum` requires. */
+export const hasStrength = (strength: IdentityStrength, minimum: IdentityStrength): boolean =>
+  strengths.indexOf(strength) >= strengths.indexOf(minimum);
 
-/** Way by which a job came in: the pages, IPP, LPD, a bare TCP connection, or mail. */
+/** How a job arrived: the web portal, IPP, LPD, a raw TCP socket, or mail. */
 export type JobSource = "portal" | "ipp" | "lpd" | "socket" | "mail";
 
 export interface Sender {
   readonly strength: IdentityStrength;
-  /** The person, where the strength and the queue's least allow one to be told. */
+  /** The user, if the sender was identified strongly enough for the queue. */
   readonly user?: UserId;
   /** `requesting-user-name`, as sent. */
   readonly named: string;
   /** Source address, without port. */
   readonly address: string;
   readonly station?: string;
-  /** Sent without an account: all of these fill one share. */
+  /** Set if sent without an account. All such jobs share one spool limit. */
   readonly visit?: true;
 }
 
-/** Subject whose limits a job fills: the user if bound or proven, else the address it came from. A forged name fills its forger's share. */
-export const fillsFor = ({ user, strength, address, visit }: Sender): string =>
-  visit ? "visits" : user && atLeast(strength, "bound") ? `user ${user}` : `address ${address}`;
+/**
+ * Returns whose spool limit a job counts against: the user if bound or proven, else the source address. A
+ * forged user name thus uses up only the forger's limit.
+ */
+export const spoolLimitKeyOf = ({ user, strength, address, visit }: Sender): string =>
+  visit ? "visits" : user && hasStrength(strength, "bound") ? `user ${user}` : `address ${address}`;
 
 export interface JobDocument {
   readonly format: DocumentFormat;
@@ -52,13 +56,16 @@ export interface JobDocument {
   readonly hash: string;
   /** Present once inspected. */
   readonly facts?: PackedFacts;
-  /** Present when inspection ended without facts; the job stays held. */
+  /** Why inspection failed, if it did. The job then stays held. */
   readonly problem?: RefusalCode;
-  /** The same document was sent just before (`daemon/domain/twice.ts`): printed only on an order for this very job. */
+  /**
+   * Set if the same document was sent just before (`daemon/domain/sent-twice.ts`). The job then prints only
+   * if it is selected explicitly.
+   */
   readonly sentTwice?: true;
 }
 
-/** Headings of the banner pages of CUPS that classify a document. */
+/** Classification headings of CUPS banner pages. */
 export const coverMarkings = ["Classified", "Confidential", "Secret", "Top Secret", "Unclassified"] as const;
 export type CoverMarking = (typeof coverMarkings)[number];
 
@@ -74,64 +81,83 @@ export interface Job {
   readonly reasons: readonly string[];
   readonly ticket: Ticket;
   readonly document?: JobDocument;
-  /** The box that holds the bytes. */
+  /** The box that stores the document. */
   readonly spoolBox: BoxId;
-  /** Another box that has them, too, for the day on which that one is dead. */
+  /** A second box that stores the document, in case the spool box fails. */
   readonly copy?: BoxId;
   /** Releases tried so far; the next reservation's attempt is one more. */
   readonly attempt: number;
-  /** Nothing was sent in the last attempt, which the box made by itself and no person stopped: it may try again by itself. */
+  /**
+   * Set if the last attempt was automatic, sent nothing and was not stopped by a person. The box may then
+   * retry automatically.
+   */
   readonly unsent?: true;
-  /** Reservations of attempts that are over; their resolve keys leave the store with the job. */
+  /**
+   * Reservations of finished attempts. Their resolution keys are deleted from the store together with the
+   * job.
+   */
   readonly resolved: readonly ReservationId[];
-  /** The open reservation, while one is. */
+  /** The open reservation, if any. */
   readonly reservation?: ReservationId;
   readonly printer?: PrinterName;
   /** ms since 1970. */
   readonly createdAt: number;
-  /** The client's own job-hold-until: released by Release-Job, never by the card. */
+  /** True if the client held the job with job-hold-until. Only Release-Job releases it then, not a card. */
   readonly heldByClient: boolean;
-  /** Its owner said yes to what a rule asks. */
+  /** Set once the owner has confirmed a print rule's prompt. */
   readonly agreed?: true;
-  /** Printer at which a rule refused it, for another one. */
+  /** The printer at which a rule refused the job and pointed to another printer. */
   readonly turnedAway?: PrinterName;
   /** Activity that its owner chose, or the account or project named by the client (`job-account-id`). */
   readonly activity?: string;
   /** Extra fields that the administrator asks for. */
   readonly fields?: JobFieldValues;
-  /** Hash of the `job-password` it was sent with: it is printed only where that is typed. */
+  /** Hash of the job's `job-password`. The job prints only after this PIN is entered. */
   readonly pin?: string;
-  /** Released by its owner alone, even where delegates may release their other documents. */
+  /** Only the owner may release the job, even if they have delegates. */
   readonly confidential?: true;
-  /** A sheet with its owner's name is to come before it. */
+  /** Print a cover sheet with the owner's name before the job. */
   readonly coverSheet?: true;
-  /** Word on that sheet, from the banner page that it stands for. */
+  /** The cover sheet's marking, taken from the banner page that it replaces. */
   readonly coverMarking?: CoverMarking;
-  /** Its client sent it as a further document of that job: they print in the order of their numbers. */
+  /**
+   * The first job of a multi-document submission that this one belongs to. The parts print in job-number
+   * order.
+   */
   readonly partOf?: JobId;
-  /** Absent in jobs taken by older versions. */
+  /** How the job arrived. Absent in jobs accepted by older versions. */
   readonly source?: JobSource;
-  /** Period in which the job prints by itself, on queues that need no card; a card prints it at any time. */
+  /**
+   * On queues that need no card, the period in which the job prints automatically. A card releases it at any
+   * time.
+   */
   readonly holdUntil?: HoldPeriod;
-  /** Order of the print room that it is printed for: only the print room releases it, and the order pays. */
+  /**
+   * The print-room order that the job belongs to. Only the print room releases it, and the order is charged
+   * instead.
+   */
   readonly order?: OrderId;
-  /** Its owner was told that it will soon be deleted. */
+  /** Set once the owner has been warned that the job will soon be deleted. */
   readonly warned?: true;
-  /** Its deletion can be undone: no box releases it before `until`, ms since 1970. */
+  /**
+   * A pending deletion that can be undone until `until` (ms since 1970). No box releases the job meanwhile.
+   */
   readonly leaving?: { readonly by: Actor; readonly until: number };
 }
 
-/** Job under which a client sent this document: the same for all documents that it sent together. */
+/** Returns the id of the first job of a multi-document submission, which all its documents share. */
 export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;
 
-/** Says whether a job is being deleted, and that can still be undone. */
-export const isLeaving = ({ leaving }: Job, now: number): boolean =>
+/** Whether a job is being deleted and the deletion can still be undone. */
+export const isPendingDeletion = ({ leaving }: Job, now: number): boolean =>
   leaving !== undefined && now < leaving.until;
 
-/** Secret that is needed before a job can be printed, besides being its owner. */
+/** A secret that the owner must enter before a job can print. */
 export type Lock = "document" | "pin";
 
-/** Secret that a job needs: the document's password comes before a PIN. undefined: none. */
+/**
+ * Returns which secret a job needs next: the document's password, then the PIN. Undefined if it needs none.
+ */
 export const lockOf = ({ document, pin }: Pick<Job, "document" | "pin">): Lock | undefined =>
   document?.problem === "document-password-error" ? "document" : pin === undefined ? undefined : "pin";
 
@@ -140,8 +166,8 @@ type CarriedFields = Pick<
   "activity" | "fields" | "pin" | "confidential" | "coverSheet" | "holdUntil" | "source"
 >;
 
-/** Fields that go with a document when another job is made of it. */
-export const alongWith = ({
+/** Picks the fields to carry over when a new job is made from a job's document. */
+export const pickCarriedFields = ({
   activity,
   fields,
   pin,
@@ -157,7 +183,10 @@ export const alongWith = ({
   ...defined({ source }),
 });
 
-/** job-state-reasons of a job that waits: for an owner, for its client, for a card, for its PIN (RFC 8011, PWG 5100.11). */
+/**
+ * Returns the job-state-reasons of a held job, which may wait for an owner, its client, a card or its PIN
+ * (RFC 8011, PWG 5100.11).
+ */
 export const waitingReasons = (
   job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">,
 ): readonly string[] => [
@@ -167,19 +196,22 @@ export const waitingReasons = (
   ...(job.document ? [] : ["job-incoming"]),
 ];
 
-/** Reason of a deletion for which none was given. */
-export const unexplained = "deleted by an operator";
+/** Default reason for deleting a job. */
+export const defaultDeletionReason = "deleted by an operator";
 
 /** Says whether a state is final: canceled, aborted or completed. */
 export const isEnded = (state: JobState): boolean =>
   state === "canceled" || state === "aborted" || state === "completed";
 
-/** Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can claim it. */
+/**
+ * Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can
+ * claim it.
+ */
 export const isUnowned = (job: Job): boolean => job.sender.user === undefined;
 
-/** Waiting for its owner: complete, not being printed. */
+/** Whether a job is held and not currently being printed. */
 export const isHeld = (job: Job): boolean => job.state === "pending-held" && job.reservation === undefined;
 
-/** An engine gave up on its document; another look may find it a quieter machine. */
-export const mayReadBetter = ({ document }: Job): boolean =>
+/** Whether inspection gave up on the document, so that a retry on a less busy box might succeed. */
+export const mayRetryInspection = ({ document }: Job): boolean =>
   document?.problem === "document-unreadable" && !document.facts;

@@ -1,5 +1,11 @@
-// Rows of the ledger: double entry. A row is immutable; its legs sum to zero per currency; a correction is a new row naming the old one.
+// Rows of the ledger: double entry. A row is immutable; its legs sum to zero per currency; a correction is a
+// new row naming the old one.
+
+import type { Actor } from "./actor.ts";
 import type { Alert } from "./alert.ts";
+import type { DocumentFormat, SizeClass } from "./document.ts";
+import type { Evidence } from "./evidence.ts";
+import type { Grant } from "./grant.ts";
 import type {
   AccountId,
   BoxId,
@@ -12,17 +18,13 @@ import type {
   RowId,
   UserId,
 } from "./ids.ts";
-import type { DocumentFormat, SizeClass } from "./document.ts";
-import type { Grant } from "./grant.ts";
-import type { JobSource, IdentityStrength } from "./job.ts";
+import type { IdentityStrength, JobSource } from "./job.ts";
 import type { JobFieldValues } from "./job-field.ts";
 import type { Money } from "./money.ts";
 import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
-import type { Actor } from "./actor.ts";
-import type { Evidence } from "./evidence.ts";
-import type { Refusal } from "./refusal.ts";
 import type { PriceLine } from "./price.ts";
 import type { CountedUse } from "./quota-usage.ts";
+import type { Refusal } from "./refusal.ts";
 import type { Savings } from "./saving.ts";
 import type { CreditPart } from "./taxed-credit.ts";
 import type { TillLine } from "./till.ts";
@@ -36,7 +38,7 @@ export interface Leg {
   readonly account: AccountId;
   readonly currency: Currency;
   readonly amount: number;
-  /** Customer-side accounts only: the account's counter and balance after this leg. */
+  /** Only on users' accounts: the account's row counter after this leg. `balance` is its balance then. */
   readonly n?: number;
   readonly balance?: number;
 }
@@ -47,9 +49,9 @@ export interface RowBase {
   readonly at: number;
   readonly by: Actor;
   readonly box: BoxId;
-  /** Makes the hashes of its personal words unguessable. Absent in rows from before feature level 2. */
+  /** Salt for the hashes of the row's personal fields. Absent in rows from before feature level 2. */
   readonly salt?: string;
-  /** Hashes of the personal words that were deleted from the row, by field. */
+  /** Hashes of the personal values that were deleted from the row, by field. */
   readonly deleted?: Readonly<Partial<Record<string, string>>>;
 }
 
@@ -58,50 +60,56 @@ export interface MoneyRow extends RowBase {
   readonly legs: readonly Leg[];
   readonly user: UserId;
   readonly login: string;
-  /** A charge and its refund have the department and the activity that were checked for the job. */
+  /** On a charge and its refund: the department and activity that were validated for the job. */
   readonly department?: string;
   readonly activity?: string;
   readonly reason?: string;
-  /** Document of an order that the print room printed. */
+  /** Document title, for a print-room order. */
   readonly title?: string;
   /** The row this one corrects. */
   readonly corrects?: RowId;
   readonly reservation?: ReservationId;
   readonly job?: JobId;
   readonly lines?: readonly PriceLine[];
-  /** Granted money that moved, by its end. The rest of the amount is the person's own. */
+  /** The granted money that moved, by expiry. The rest of the amount is the user's own money. */
   readonly grants?: readonly Grant[];
-  /** Accounts of the quotas that a charge counted in, or that a refund gave something back to, with their part. */
+  /** The quota accounts that a charge used or a refund restored, with the amount for each. */
   readonly quotas?: readonly { readonly account: AccountId; readonly amount: number }[];
-  /** Use of a charge that no row of a job accounts for. */
+  /** Usage to count for a charge that has no job row. */
   readonly counted?: CountedUse;
-  /** A charge that no row of a job holds, such as an order that was finished after a jam: reports add it. */
+  /**
+   * Marks a charge that no job row includes, such as an order finished after a jam. Reports add it
+   * separately.
+   */
   readonly standalone?: true;
-  /** Pages that a refund is for, and those in colour among them. */
+  /** Number of pages refunded; `colorPages` is how many of them were in colour. */
   readonly pages?: number;
   readonly colorPages?: number;
   /** VAT contained in what was charged to the user. */
   readonly vat?: Vat;
-  /** VAT at further rates: a pay-out may give back payments of several. */
+  /** VAT at further rates, since one pay-out may return payments taxed at different rates. */
   readonly moreVat?: readonly Vat[];
-  /** Pay-out of credit that bore no VAT, although VAT is due with payments by now. */
+  /** Marks a pay-out of credit that was paid in without VAT, although payments now carry VAT. */
   readonly untaxed?: true;
-  /** Credit that a charge used and whose payment bore the VAT, by rate. */
+  /** The credit that a charge used whose VAT was already due at payment, by rate. */
   readonly prepaid?: readonly CreditPart[];
-  /** Way of the money, where it is not the kind's usual one. */
+  /** How the money moved, if not in the usual way for this kind of row. */
   readonly means?: PaymentMeans;
-  /** Payment on the web that was credited, or taken back. */
+  /** The online payment that was credited or reversed. */
   readonly payment?: PaymentId;
-  /** Contract of a credited payment, and the provider's own id of it. Absent in rows from before feature level 3. */
+  /**
+   * Contract of a credited payment, and the provider's own id of it. Absent in rows from before feature level
+   * 3.
+   */
   readonly provider?: { readonly contract: ContractName; readonly reference?: string };
-  /** Reason why the amount is in suspense instead of on a user's account: an administrator has to look. */
+  /** Why the amount went to the suspense account instead of a user's. An administrator must review it. */
   readonly suspense?: string;
   readonly till?: TillLine;
   /** Batch of the voucher that was redeemed. */
   readonly voucher?: string;
 }
 
-/** Row of a till that was opened, emptied, counted or closed: no user's credit moved. */
+/** Records that a till was opened, emptied, counted or closed. No user's credit changes. */
 export interface TillRow extends RowBase {
   readonly kind: "till";
   readonly legs: readonly Leg[];
@@ -112,28 +120,34 @@ export interface TillRow extends RowBase {
   readonly till: TillLine;
 }
 
-/** Use of a machine (PWG 5108.1). A job row without one is a print. */
+/** What a machine was used for (PWG 5108.1). A job row without a service is a print. */
 export type Service = "print" | "copy" | "scan" | "fax";
 
-/** The end of a job, charged or not: one line of the log. */
+/** Records the end of a job, whether or not it was charged. */
 export interface JobRow extends RowBase {
   readonly kind: "job";
   readonly job: JobId;
   readonly number: number;
-  /** Box whose number it is: each box counts its own jobs. */
+  /** The box that assigned `number`; each box numbers its own jobs. */
   readonly spoolBox: BoxId;
   readonly queue: QueueName;
   readonly printer?: PrinterName;
   readonly user?: UserId;
   readonly login?: string;
-  /** Sender's name as the client gave it; evidence of nothing. */
+  /** The sender's name as the client gave it; not authenticated. */
   readonly named: string;
   readonly strength: IdentityStrength;
-  /** Empty where nothing was printed, or without a user. */
+  /** Empty if nothing was printed or the job had no user. */
   readonly title: string;
-  /** Activity that was checked and charged. Earlier versions also wrote the word of a client here. */
+  /**
+   * The activity that was validated and charged. Older versions also stored the client's unvalidated code
+   * here.
+   */
   readonly activity?: string;
-  /** Code that the client sent (`job-account-id`), where no activity was charged; evidence of nothing, and in no report. */
+  /**
+   * The code that the client sent (`job-account-id`) if no activity was charged. It is not validated and
+   * appears in no report.
+   */
   readonly namedActivity?: string;
   /** Extra fields, by their names. */
   readonly fields?: JobFieldValues;
@@ -143,31 +157,37 @@ export interface JobRow extends RowBase {
   /** Number of impressions that were to be printed, where fewer came out. */
   readonly expected?: number;
   readonly sheets: number;
-  /** `lone`: one page on each sheet, sent two-sided; some printers count the backs. `drawn`: they are pages of the file; all printers do. */
+  /**
+   * Blank backs that a printer may count. `lone`: one-page copies sent as duplex, which some printers count
+   * twice. `drawn`: blank pages in the file, which all printers count.
+   */
   readonly blankBacks?: "lone" | "drawn";
-  /** The document could not be read: `impressions` is a placeholder. */
+  /** Set if the document could not be read; `impressions` is then a placeholder. */
   readonly uncounted?: true;
-  /** The printer keeps it until its owner types a code there. */
+  /** Set if the printer holds the job until its owner enters a code at the panel. */
   readonly lockedPrint?: true;
-  /** Box that printed a cover sheet before it, which no other field includes. */
+  /** The box that printed a cover sheet for the job. The sheet is not included in the other counts. */
   readonly coverSheetAt?: BoxId;
   readonly charged: Money;
-  /** Price of the pages where no user was charged: a tracked queue only records. */
+  /** What the pages would have cost, on a tracked queue that records jobs without charging. */
   readonly price?: Money;
-  /** Amount that was set aside for pages that did not come out, and is free again. */
+  /** The reserved amount that was released because its pages were not printed. */
   readonly refunded?: Money;
   readonly service?: Service;
   readonly evidence?: Evidence;
-  /** Name of the actor in `evidence.stoppedBy`, which has none there. */
+  /**
+   * Name of the actor who stopped the job. It is stored here instead of in `evidence.stoppedBy` so that it
+   * can be deleted.
+   */
   readonly stopper?: string;
   readonly verified?: boolean;
-  /** A person should look at it: the evidence was missing, late or contradictory. */
+  /** Why an administrator should review the job: its page count was missing, late or contradictory. */
   readonly review?: string;
   readonly reservation?: ReservationId;
-  /** Absent where no quota counted the job, and in rows of earlier versions. */
+  /** Usage counted against quotas. Absent if no quota applied, and in rows from older versions. */
   readonly counted?: CountedUse;
   readonly reason?: string;
-  /** Absent in rows from before feature level 2: not known, which is not 0. */
+  /** Data for reports. Absent in rows from before feature level 2, where it is unknown and not zero. */
   readonly report?: JobReport;
 }
 
@@ -182,17 +202,17 @@ export interface JobReport {
   readonly sides: Readonly<Partial<Record<SizeClass, readonly [mono: number, color: number]>>>;
   /** Sheets with both sides printed. */
   readonly twoSided: number;
-  /** Printed without an account: such jobs belong to no user in lists of people. */
+  /** Set if printed without an account. Reports by user attribute such jobs to nobody. */
   readonly visit?: true;
-  /** Absent: nothing was saved. */
+  /** Money and paper saved, by cause; absent if there were no savings. */
   readonly saved?: Savings;
 }
 
-/** Ends of jobs, as people search for them. */
+/** The job outcomes that users can search for. */
 export const jobEnds = ["printed", "partly-printed", "not-printed", "deleted", "expired"] as const;
 export type JobEnd = (typeof jobEnds)[number];
 
-/** End of a job as people read it: printed, partly printed, not printed, expired or deleted. */
+/** Classifies a job's outcome for display: printed, partly printed, not printed, expired or deleted. */
 export function endOfJob({
   ended,
   impressions,
@@ -217,33 +237,41 @@ export const timelineStates = [
 ] as const;
 export type TimelineState = (typeof timelineStates)[number];
 
-/** Act of an administrator that moved no money. */
+/** Records an administrator's action that moved no money. */
 export interface AuditRow extends RowBase {
   readonly kind: "audit";
   readonly act: string;
   readonly subject: string;
   readonly reason?: string;
   readonly detail?: string;
-  /** Row that was written wrongly. This entry adds `vat` and `moreVat` to it, or explains the number of its `receipt`. */
+  /**
+   * The faulty row that this entry corrects, by adding `vat` and `moreVat` to it or by explaining its
+   * `receipt` number.
+   */
   readonly corrects?: RowId;
   readonly vat?: Vat;
   readonly moreVat?: readonly Vat[];
   readonly receipt?: string;
 }
 
-/** An attempt to print that brought no paper: refused before the printer, or stopped at it. Holds no title and no login. */
+/**
+ * Records a print attempt that was refused or stopped before any paper came out. It holds no title and no
+ * login.
+ */
 export interface AttemptRow extends RowBase {
   readonly kind: "attempt";
   readonly user: UserId;
-  /** Absent where the document was not taken at all. */
+  /** Absent if the document was never accepted as a job. */
   readonly job?: JobId;
   readonly queue?: QueueName;
   readonly printer?: PrinterName;
-  /** Refusal, with the missing amount. */
+  /** The refusal, including any missing amount. */
   readonly refusal?: Refusal;
-  /** Keywords of the printer for a stop. */
+  /** The printer's state-reason keywords, if it stopped. */
   readonly reason?: string;
-  /** Programs sum the legs of all rows that are neither jobs nor audits: here nothing moved. */
+  /**
+   * Always empty. Present because external programs sum the legs of every row that is not a job or an audit.
+   */
   readonly legs: readonly [];
 }
 
@@ -271,14 +299,17 @@ export const movementOfRow = ({ kind, legs }: Pick<MoneyRow, "kind" | "legs">): 
 /** Says whether a row moves money between accounts: its legs sum to zero. */
 export const isPosted = (row: Row): row is MoneyRow | TillRow => isMoneyRow(row) || row.kind === "till";
 
-/** The first currency whose legs do not sum to zero, or undefined. */
-export function unbalanced(legs: readonly Leg[]): Currency | undefined {
+/** Returns the first currency whose legs do not sum to zero, or undefined if the row is balanced. */
+export function findUnbalancedCurrency(legs: readonly Leg[]): Currency | undefined {
   const sums = new Map<Currency, number>();
   for (const leg of legs) sums.set(leg.currency, (sums.get(leg.currency) ?? 0) + leg.amount);
   for (const [currency, sum] of sums) if (sum !== 0) return currency;
   return undefined;
 }
 
-/** Actor who stopped a job. Rows from before feature level 2 name them in their evidence. */
+/**
+ * Returns who stopped a job. Rows from before feature level 2 have the name in their evidence instead of
+ * `stopper`.
+ */
 export const stopperOf = ({ evidence, stopper }: Pick<JobRow, "evidence" | "stopper">): Actor | undefined =>
   evidence?.stoppedBy && { ...evidence.stoppedBy, name: stopper ?? evidence.stoppedBy.name };

@@ -1,11 +1,14 @@
-// Ways in which a printer's life counter runs. The unit that it names does not tell: Ricoh's says "sheets" and goes up by two for a
-// two-sided sheet, and many count A3 twice.
+// Models how a printer's lifetime page counter counts. Its stated unit is unreliable: Ricoh's says "sheets"
+// but adds two per duplex sheet, and many count A3 twice.
 import type { ExpectedPages } from "./evidence.ts";
 
 export interface CountingWay {
-  /** `backs`: sides, and the blank back of an odd last page. `all-backs`: also that of a one-page document that was sent two-sided. */
+  /**
+   * What is counted. `backs`: sides plus the blank back of an odd last page. `all-backs`: also the back of a
+   * one-page document sent as duplex.
+   */
   readonly counts: "sheets" | "sides" | "backs" | "all-backs";
-  /** Count for A3 and larger paper. */
+  /** How much an A3 or larger page adds to the counter. */
   readonly large: 1 | 2;
 }
 
@@ -30,8 +33,11 @@ export const paperOf = ({ impressions, copies, duplex, large = 0 }: ExpectedPage
   duplex,
 });
 
-/** Number by which a job moves a counter that runs this way. For a job of mixed sizes it is the highest possible. */
-export function countOf(
+/**
+ * Returns how far a job advances a counter that counts this way. For mixed paper sizes it is the highest
+ * possible value.
+ */
+export function computeCounterIncrement(
   { counts, large: timesLarge }: CountingWay,
   { sides, sheets, large, duplex }: JobPaper,
 ): number {
@@ -46,9 +52,9 @@ export interface CountRange {
   readonly max: number;
 }
 
-/** Lowest and highest number by which a job moves a counter that runs in one of these ways. */
+/** Returns the least and the most that a job advances a counter that counts in one of these ways. */
 export function countRange(paper: JobPaper, ways: readonly CountingWay[] = countingWays): CountRange {
-  const counts = ways.map((way) => countOf(way, paper));
+  const counts = ways.map((way) => computeCounterIncrement(way, paper));
   return { min: Math.min(...counts), max: Math.max(...counts) };
 }
 

@@ -1,14 +1,15 @@
-// Mails and push messages that one box of all sends: messages to people who chose that, and incidents that need attention.
+// The queue of mails and push messages that exactly one box of the cluster sends: user notifications and
+// incident alerts.
 import type { BoxId, UserId } from "./ids.ts";
 import type { Message } from "./message.ts";
 
-/** Sentences that say the problem and the remedy, in each language that people may read. */
+/** An incident's description and remedy, by language. */
 export type IncidentTexts = Readonly<Record<string, { readonly sentence: string; readonly remedy: string }>>;
 
 export type MailOrder = {
   readonly id: string;
   readonly at: number;
-  /** A box began to write its mails then. */
+  /** When a box claimed this entry and began sending its mails. */
   readonly takenAt?: number;
 } & (
   | { readonly kind: "message" | "push"; readonly user: UserId; readonly message: Message }
@@ -20,31 +21,34 @@ export type MailOrder = {
     }
 );
 
-/** Time after which another box writes the mails of a box that was lost while it wrote them. */
-const writingMs = 60_000;
+/** Lease on a claimed entry. After it expires, another box sends the mails. */
+const claimLeaseMs = 60_000;
 
-/** Says whether a box may take an order: none has, or the one that did has not finished in time. */
-export const isWaiting = ({ takenAt }: Pick<MailOrder, "takenAt">, now: number): boolean =>
-  takenAt === undefined || now - takenAt >= writingMs;
+/** Whether a box may claim an entry: it is unclaimed, or its lease has expired. */
+export const isMailClaimable = ({ takenAt }: Pick<MailOrder, "takenAt">, now: number): boolean =>
+  takenAt === undefined || now - takenAt >= claimLeaseMs;
 
-/** Problem at one or more boxes, for as long as one of them sees it. */
+/** A problem at one or more boxes. It lasts as long as any box reports it. */
 export interface Incident {
   readonly texts: IncidentTexts;
-  /** Boxes that see it now. None: it is over. */
+  /** The boxes that currently report the problem; empty once it is over. */
   readonly boxes: readonly BoxId[];
-  /** Beginning of this time, ms since 1970. */
+  /** When the current occurrence began, in ms since 1970. */
   readonly since: number;
-  /** This time was mailed. */
+  /** Whether the current occurrence has been mailed. */
   readonly isMailed: boolean;
-  /** Last mail that said that it began. */
+  /** When the last mail announcing this incident was sent. */
   readonly mailedAt?: number;
 }
 
-/** One that comes and goes is mailed once in this time. */
+/** A flapping incident is mailed at most once in this interval. */
 export const mailPauseMs = 60 * 60_000;
 
-/** Says whether an incident is to be mailed now: this occurrence was not, and the pause after the last mail is over. */
-export const isDue = (
+/**
+ * Whether to mail an incident now: this occurrence has not been mailed, and the pause since the last mail is
+ * over.
+ */
+export const isIncidentMailDue = (
   { isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">,
   now: number,
 ): boolean => !isMailed && (mailedAt === undefined || now - mailedAt >= mailPauseMs);

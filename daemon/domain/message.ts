@@ -1,63 +1,72 @@
-// Notifications to a user: events, insistence, and texts kept until they are seen.
+// Notifications to users: the events, how insistently each is shown, and the messages stored until they are
+// seen.
 import type { JobId } from "./ids.ts";
 import type { Money } from "./money.ts";
 
 export const noticeEvents = ["printed", "refunded", "expired", "credit-low", "refused"] as const;
 export type NoticeEvent = (typeof noticeEvents)[number];
 
-/** Insistence of a notification: not sent; shown until closed or old; shown until confirmed. */
+/**
+ * `none` is not sent, `info` is shown until closed or expired, and `confirm` is shown until the user confirms
+ * it.
+ */
 export type NoticeLevel = "none" | "info" | "confirm";
 
 export type NoticeChoices = Readonly<Partial<Record<NoticeEvent, NoticeLevel>>>;
 
-/** Preferences of users who chose nothing, and the limit below which credit is low. */
+/** Default notification preferences, and the threshold below which credit counts as low. */
 export interface NoticeDefaults {
   readonly events: NoticeChoices;
   readonly lowCredit: Money;
 }
 
 export interface Message {
-  /** One event is told once, however often it is decided. */
+  /** Derived from the event, so that a retried command notifies only once. */
   readonly id: string;
   /** ms since 1970. */
   readonly at: number;
   readonly event: NoticeEvent;
   readonly notice: "info" | "confirm";
   readonly title?: string;
-  /** Job that waits because of it: the message goes with the job. */
+  /** The held job that the message is about. The message is removed with the job. */
   readonly job?: JobId;
-  /** Credit came since it was missing. */
+  /** Set if the user has received credit since this message reported a shortfall. */
   readonly credited?: true;
-  /** Name of the printer, as people read it. */
+  /** The printer's display name. */
   readonly printer?: string;
   readonly impressions?: number;
   readonly amount?: Money;
   readonly refunded?: Money;
-  /** Reason, as a code of the registry of refusals. */
+  /** The reason, as a refusal code. */
   readonly problem?: string;
-  /** Values that its sentence needs. */
+  /** Values for the placeholders in the message's text. */
   readonly facts?: Readonly<Record<string, string | number>>;
 }
 
-/** Messages kept for each user: after a month away these are enough. */
-const mostMessages = 20;
-/** Read at once or never: of those that ask for nothing. */
-const mostInfos = 5;
-const infoMs = 60 * 60_000;
-/** Enough to know a job by; a record stays small. */
-const longestTitle = 80;
+/** Maximum messages kept per user; enough to catch up after a month away. */
+const maxMessages = 20;
+/** Maximum `info` messages kept per user. Few, because they are read at once or never. */
+const maxInfoMessages = 5;
+const infoLifetimeMs = 60 * 60_000;
+/** Titles are cut to this length, which identifies a job and keeps the record small. */
+const maxTitleLength = 80;
 
-/** The warning that a document will be deleted lasts as long as the document. */
-export const isFresh = ({ notice, at, event, job }: Message, now: number): boolean =>
-  notice === "confirm" || (event === "expired" && job !== undefined) || Math.abs(now - at) < infoMs;
+/**
+ * Whether a message is still shown. `info` messages expire after an hour, except a deletion warning, which
+ * lasts as long as its job.
+ */
+export const isMessageCurrent = ({ notice, at, event, job }: Message, now: number): boolean =>
+  notice === "confirm" || (event === "expired" && job !== undefined) || Math.abs(now - at) < infoLifetimeMs;
 
-/** Adds a message to a user's list; the oldest make room. */
+/** Adds a message to a user's list, dropping expired messages and the oldest ones beyond the limits. */
 export function withMessage(before: readonly Message[], message: Message, now: number): readonly Message[] {
-  const title = message.title === undefined ? {} : { title: message.title.slice(0, longestTitle) };
+  const title = message.title === undefined ? {} : { title: message.title.slice(0, maxTitleLength) };
   const all = [
-    ...before.filter((one) => one.id !== message.id && isFresh(one, now)),
+    ...before.filter((existing) => existing.id !== message.id && isMessageCurrent(existing, now)),
     { ...message, ...title },
   ];
-  const infos = all.filter(({ notice }) => notice === "info").slice(-mostInfos);
-  return all.filter((one) => one.notice === "confirm" || infos.includes(one)).slice(-mostMessages);
+  const infos = all.filter(({ notice }) => notice === "info").slice(-maxInfoMessages);
+  return all
+    .filter((existing) => existing.notice === "confirm" || infos.includes(existing))
+    .slice(-maxMessages);
 }

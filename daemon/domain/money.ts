@@ -1,4 +1,5 @@
-// Amounts of money: whole ten-thousandths of the currency unit, so that a price of 0.0195 is exact and no float appears.
+// Amounts of money: whole ten-thousandths of the currency unit, so that a price of 0.0195 is exact and no
+// float appears.
 import { assert } from "./bug.ts";
 
 declare const moneyBrand: unique symbol;
@@ -6,9 +7,12 @@ declare const moneyBrand: unique symbol;
 /** A safe integer count of 1/10 000 of the currency unit: 0.05 € = 500. May be negative. */
 export type Money = number & { readonly [moneyBrand]: "Money" };
 
-export const unit = 10_000;
+export const currencyUnit = 10_000;
 
-/** Brands a whole number; anything else is a bug. Add and subtract with `money(a + b)`, so that an overflow is caught where it happens. */
+/**
+ * Brands a whole number; anything else is a bug. Add and subtract with `money(a + b)`, so that an overflow is
+ * caught where it happens.
+ */
 export function money(amount: number): Money {
   assert(Number.isSafeInteger(amount), `not a whole amount: ${amount}`);
   return (amount === 0 ? 0 : amount) as Money;
@@ -16,11 +20,17 @@ export function money(amount: number): Money {
 
 export const zero = money(0);
 
-/** Limit of a line, a hundred million units: far above real prices, and the sum of all waiting jobs at that is still a number. */
-const mostShare = 1_000_000_000_000n;
+/**
+ * Cap on a price line: 100 million currency units. Far above real prices, yet low enough for the sum over all
+ * held jobs to stay a safe integer.
+ */
+const maxLineAmount = 1_000_000_000_000n;
 
-/** `amount` × each `permille` / 1000, rounded once per job line. Limited: a mistyped price must not stop all printing. */
-export function share(amount: Money, ...permilles: readonly number[]): Money {
+/**
+ * Multiplies `amount` by each permille / 1000 and rounds once. The result is capped so that a mistyped price
+ * cannot overflow and stop all printing.
+ */
+export function applyPermille(amount: Money, ...permilles: readonly number[]): Money {
   let product = BigInt(amount);
   let whole = 1n;
   for (const permille of permilles) {
@@ -28,28 +38,31 @@ export function share(amount: Money, ...permilles: readonly number[]): Money {
     product *= BigInt(permille);
     whole *= 1000n;
   }
-  return rounded(product > mostShare * whole ? mostShare * whole : product, whole);
+  return divideRounded(product > maxLineAmount * whole ? maxLineAmount * whole : product, whole);
 }
 
-/** `dividend` / `divisor`, half up (towards +∞ at the half). The only rounding in the product. */
-export function rounded(dividend: bigint, divisor: bigint): Money {
+/** Divides and rounds half up (towards +∞). All rounding of money goes through this function. */
+export function divideRounded(dividend: bigint, divisor: bigint): Money {
   const product = dividend + divisor / 2n;
   const floored = product >= 0n ? product / divisor : -((-product + divisor - 1n) / divisor);
   return money(Number(floored));
 }
 
 /**
- * Reads what `showMoney` writes; anything else, or more than four decimals, → undefined. Amounts typed by people are read in
- * `daemon/domain/typed-amount.ts`.
+ * Parses the output of `showMoney`; returns undefined for anything else, including more than four decimals.
+ * User input is parsed in `daemon/domain/typed-amount.ts`.
  */
 export function parseMoney(text: string): Money | undefined {
   const match = /^(-?)(\d{1,11})(?:[.,](\d{1,4}))?$/.exec(text.trim());
   if (!match) return undefined;
-  const amount = Number(match[2]) * unit + Number((match[3] ?? "").padEnd(4, "0"));
+  const amount = Number(match[2]) * currencyUnit + Number((match[3] ?? "").padEnd(4, "0"));
   return money(match[1] === "-" ? -amount : amount);
 }
 
-/** Plain decimal with a dot, at least two decimals and no more than needed: 500 → "0.05", 195 → "0.0195". For logs and the CLI; people read words/format. */
+/**
+ * Formats an amount for logs and the CLI with two to four decimals: 500 → "0.05", 195 → "0.0195". Localised
+ * formatting is in words/format.
+ */
 export function showMoney(amount: Money): string {
   const digits = Math.abs(amount).toString().padStart(5, "0");
   const decimals = digits.slice(-4).replace(/0{1,2}$/, "");

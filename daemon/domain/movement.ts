@@ -3,7 +3,9 @@
 import type { AccountId, TillName } from "./ids.ts";
 import { tillAccount } from "./till.ts";
 
-/** The `kind` of a stored money row. The list is closed: the ledger's searches and other programs rely on it. */
+/**
+ * The `kind` of a stored money row. The list is closed: the ledger's searches and other programs rely on it.
+ */
 export type MoneyRowKind = "charge" | "refund" | "top-up" | "adjustment";
 
 interface MovementEntry {

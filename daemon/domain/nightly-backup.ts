@@ -1,17 +1,20 @@
 // Nightly backups: when they are made, where they go, and how the last ones ended.
-import { lastTime } from "./hours.ts";
+import { findLastOccurrence } from "./hours.ts";
 import type { BoxId } from "./ids.ts";
 import { hourMs } from "./time-units.ts";
 
 export interface BackupPlan {
-  /** Time of the day, `02:00`. */
+  /** Local time of day, such as `02:00`. */
   readonly at: string;
   readonly zone: string;
-  /** Folder of the machine, `/mnt/nas`, or on a file server, `//server/share/folder`. */
+  /** A local folder such as `/mnt/nas`, or one on a file server such as `//server/share/folder`. */
   readonly folder: string;
-  /** Account at the file server: `DOMAIN\name`, or a name alone. */
+  /** User name for the file server, as `DOMAIN\name` or a plain name. */
   readonly user?: string;
-  /** The folder was on another disk than the data when it was chosen: without that disk nothing is written there. */
+  /**
+   * True if the folder was on a different disk from the data when it was chosen. No backup is written while
+   * that disk is not mounted.
+   */
   readonly otherDisk?: boolean;
   /** Number of backups that are kept. */
   readonly keep: number;
@@ -19,7 +22,7 @@ export interface BackupPlan {
 
 export interface BackupFile {
   readonly name: string;
-  /** Time at which it was begun, ms since 1970. */
+  /** When the backup started, in ms since 1970. */
   readonly at: number;
   readonly bytes: number;
   readonly box: BoxId;
@@ -27,22 +30,22 @@ export interface BackupFile {
 
 /** Reasons why a backup was not made. */
 export const backupProblems = [
-  "disk-missing", // there is no such folder
-  "disk-away", // the folder is there, but not the disk that was mounted on it
-  "disk-denied", // the box may not write there
+  "disk-missing", // The folder does not exist.
+  "disk-away", // The folder exists, but its disk is not mounted.
+  "disk-denied", // The box has no permission to write to the folder.
   "disk-full",
   "disk-failed",
-  "box-full", // the box's own disk, where the backup is made first
-  "file-altered", // what was read back differs from what was written
-  "passphrase-lost", // the kept passphrase cannot be opened
-  "folder-away", // from here on: a file server, as with scans
+  "box-full", // The box's own disk, where the backup is built first, is full.
+  "file-altered", // The file read back differs from what was written.
+  "passphrase-lost", // The stored passphrase cannot be decrypted.
+  "folder-away", // The "folder-" problems concern a file server and are the same as for scans.
   "folder-password",
   "folder-full",
   "folder-missing",
   "folder-denied",
   "folder-failed",
   "folder-program",
-  "backup-failed", // `told` is the error
+  "backup-failed", // Any other error; its message is in the failure's `told` field.
 ] as const;
 export type BackupProblem = (typeof backupProblems)[number];
 
@@ -50,67 +53,81 @@ export interface BackupFailure {
   readonly at: number;
   readonly box: BoxId;
   readonly problem: BackupProblem;
-  /** Words of the system or the server, for the log. */
+  /** The error message from the system or the file server, for the log. */
   readonly told?: string;
 }
 
 /** The plan with its progress: one record for all boxes. */
 export interface NightlyBackup extends BackupPlan {
-  /** Time at which it was set, ms since 1970. */
+  /** When the plan was set, in ms since 1970. */
   readonly since: number;
   /** Backups in the folder, newest first. */
   readonly files: readonly BackupFile[];
   /** Failure of the last try. */
   readonly failure?: BackupFailure;
-  /** A box makes one now. */
+  /** The box that is making a backup now, and when it started. */
   readonly running?: { readonly box: BoxId; readonly at: number };
-  /** Restored from a backup: nothing is written until an administrator says that this is the box in use, and not a rehearsal. */
+  /**
+   * Set after a restore. No backups are written until an administrator confirms that this is the production
+   * box and not a test restore.
+   */
   readonly paused?: boolean;
   readonly version?: number;
 }
 
-/** Secrets of the plan, sealed. */
+/** The backup plan's secrets, stored encrypted. */
 export interface BackupSecrets {
   readonly passphrase: string;
   /** Password of the account at the file server. */
   readonly password?: string;
 }
 
-export const mostKept = 366;
+export const maxBackupsKept = 366;
 
 /** Time after which a failed backup is tried again. */
-const againMs = hourMs;
-/** Time after which the box that makes one counts as lost. */
-const longestMs = 3 * hourMs;
-/** Two nights, and the hour in which the second one is made. */
+const retryDelayMs = hourMs;
+/** After this time a running backup is assumed to have died with its box. */
+const maxBackupDurationMs = 3 * hourMs;
+/** Two nights, plus an hour for the second backup to finish. */
 const overdueMs = 49 * hourMs;
 
 /** Says whether a box is making the backup. One that began more than three hours ago no longer counts. */
-export const isRunning = ({ running }: Pick<NightlyBackup, "running">, now: number): boolean =>
-  running !== undefined && Math.abs(now - running.at) < longestMs;
+export const isBackupRunning = ({ running }: Pick<NightlyBackup, "running">, now: number): boolean =>
+  running !== undefined && Math.abs(now - running.at) < maxBackupDurationMs;
 
-/** Says whether another box makes one: a box that was started again goes on itself. */
-export const isElsewhere = (plan: Pick<NightlyBackup, "running">, box: BoxId, now: number): boolean =>
-  plan.running?.box !== box && isRunning(plan, now);
+/**
+ * Whether another box is making the backup. This box's own marker is ignored, so that it can try again after
+ * a restart.
+ */
+export const isBackupRunningElsewhere = (
+  plan: Pick<NightlyBackup, "running">,
+  box: BoxId,
+  now: number,
+): boolean => plan.running?.box !== box && isBackupRunning(plan, now);
 
-/** Time since when a backup is due; undefined: none is. The first one is due at once, so that a mistake shows while its author is there. */
-export function dueSince(plan: NightlyBackup, box: BoxId, now: number): number | undefined {
+/**
+ * Returns since when a backup has been due, or undefined if none is. The first is due at once, so that the
+ * administrator sees a mistake immediately.
+ */
+export function backupDueSince(plan: NightlyBackup, box: BoxId, now: number): number | undefined {
   const { at, zone, since, files, failure, paused } = plan;
-  const night = Math.max(lastTime(at, now, zone), files.length === 0 ? since : 0);
+  const night = Math.max(findLastOccurrence(at, now, zone), files.length === 0 ? since : 0);
   const isMade = files.some((file) => file.at >= night && file.at <= now);
-  if (paused || isMade || isElsewhere(plan, box, now)) return undefined;
+  if (paused || isMade || isBackupRunningElsewhere(plan, box, now)) return undefined;
   if (failure === undefined || failure.at < night || failure.at > now) return night;
-  // Another try would lock the account.
+  // Do not retry a wrong password, which could lock the file server account.
   if (failure.problem === "folder-password") return undefined;
-  return failure.at + againMs <= now ? failure.at + againMs : undefined;
+  return failure.at + retryDelayMs <= now ? failure.at + retryDelayMs : undefined;
 }
 
 /** Says whether two nights have passed without a backup, while backups are not paused. */
-export const isOverdue = ({ files, since, paused }: NightlyBackup, now: number): boolean =>
+export const isBackupOverdue = ({ files, since, paused }: NightlyBackup, now: number): boolean =>
   !paused && now - Math.max(since, files[0]?.at ?? 0) > overdueMs;
 
-/** Files that go: beyond the number to keep, and those whose time is over; never the newest. */
-export const outlived = (
+/**
+ * Lists the backups to delete: those beyond the number to keep or older than `until`, but never the newest.
+ */
+export const listExpiredBackups = (
   { files, keep }: Pick<NightlyBackup, "files" | "keep">,
   until: number,
 ): readonly BackupFile[] => files.filter(({ at }, place) => place > 0 && (place >= keep || at < until));

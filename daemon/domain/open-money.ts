@@ -1,26 +1,32 @@
-// Money that keeps a person's record from being erased or removed: credit, a debt, a reservation, an open payment.
+// Unsettled money that prevents erasing or removing a user: credit, a debt, a reservation or an open payment.
 import { isPaymentOver, type Payment } from "./payment.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 
 export interface OpenMoney {
-  /** Own money; below 0 a debt. Granted money is no obstacle: it lapses when the account is closed. */
+  /**
+   * The user's own money; negative for a debt. Granted money is ignored because it lapses when the account is
+   * closed.
+   */
   readonly own: number;
   readonly reserved: number;
-  /** Set aside for boxes. */
+  /** Credit set aside in boxes' allowances. */
   readonly lent: number;
-  /** Payments on the web, in any state. */
+  /** The user's online payments, in any state. */
   readonly payments: readonly Payment[];
 }
 
-/** Says whether real money may still come of a payment, or has come and is not credited. */
+/** Whether a live payment may still bring in money, or has done so without being credited. */
 export const isOpenPayment = (payment: Payment, now: number): boolean => {
   const { mode, state, settledAt } = payment;
   if (state === "doubt") return mode === "live" && settledAt === undefined;
   return mode === "live" && (state === "open" || state === "pending") && !isPaymentOver(payment, now);
 };
 
-/** Names the first thing that has to be settled before a person can be erased. undefined: there is none. */
-export function refusesOpenMoney(
+/**
+ * Returns a refusal naming the first thing to settle before a user can be erased, or undefined if there is
+ * none.
+ */
+export function checkNoOpenMoney(
   name: string,
   { own, reserved, lent, payments }: OpenMoney,
   now: number,

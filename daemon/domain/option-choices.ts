@@ -1,5 +1,5 @@
-// Print options as people choose them: one value for each named option. The portal, terminals, the command line and a queue's defaults all use
-// these names, so that an option is added in one place.
+// Print options as people choose them: one value for each named option. The portal, terminals, the command
+// line and a queue's defaults all use these names, so that an option is added in one place.
 import {
   allFinishes,
   type Finish,
@@ -9,7 +9,7 @@ import {
   kindOfFinish,
   withFinishes,
 } from "./finishes.ts";
-import { finishesAt, type OptionCapabilities, plainPaper, type PrintOptions } from "./print-options.ts";
+import { finishesAt, type OptionCapabilities, type PrintOptions, plainPaper } from "./print-options.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 
 const fieldNames = ["paperType", "tray", "outputBin", "orientation", "scaling"] as const;
@@ -26,7 +26,7 @@ export const optionNames = [
 ] as const;
 export type OptionName = (typeof optionNames)[number];
 
-/** Values by option. An option that is not named stays as it is. */
+/** Values by option. Options that are not listed stay unchanged. */
 export type OptionValues = Readonly<Partial<Record<OptionName, string>>>;
 
 /** One option of a job: its value, and all values to choose from. */
@@ -40,7 +40,7 @@ export interface OptionChoice {
 export const isFinishKind = (name: OptionName): name is FinishKind =>
   finishKinds.some((kind) => kind === name);
 
-/** Returns the value of an option that a ticket does not set. */
+/** Returns an option's default value, for a ticket that does not set it. */
 export const unsetValue = (name: OptionName): string =>
   isFinishKind(name) ? "none" : name === "collation" ? "collated" : "auto";
 
@@ -70,8 +70,11 @@ export function withOptionValues<T extends PrintOptions>(ticket: T, values: Opti
   return withFinishes(changed as T, finishes as Finish[]);
 }
 
-/** Lists the finishes that can be ordered at any of these printers: their own, and a bare staple or punch where they have a place for one. */
-export function finishesOffered(printers: readonly OptionCapabilities[]): readonly Finish[] {
+/**
+ * Lists the finishes that any of these printers supports, plus plain `staple` and `punch` if a printer
+ * supports them at some position.
+ */
+export function listOfferedFinishes(printers: readonly OptionCapabilities[]): readonly Finish[] {
   const own = printers.flatMap((printer) => finishesAt(printer));
   const kinds: readonly string[] = own.map(kindOfFinish);
   return allFinishes.filter(
@@ -81,24 +84,34 @@ export function finishesOffered(printers: readonly OptionCapabilities[]): readon
 }
 
 /** Lists the values of an option that any of these printers has, without the unset one. */
-export function valuesOffered(printers: readonly OptionCapabilities[], name: OptionName): readonly string[] {
-  if (isFinishKind(name)) return finishesOffered(printers).filter((finish) => kindOfFinish(finish) === name);
+export function listOfferedValues(
+  printers: readonly OptionCapabilities[],
+  name: OptionName,
+): readonly string[] {
+  if (isFinishKind(name))
+    return listOfferedFinishes(printers).filter((finish) => kindOfFinish(finish) === name);
   const values = new Set<string>(printers.flatMap((printer) => printer[`${name}s`] ?? []));
   return [...values].filter(
     (value) => value !== unsetValue(name) && !(name === "paperType" && value === plainPaper),
   );
 }
 
-/** Lists the options that are worth showing for a ticket at these printers. A value that the ticket has is listed, so that it can be removed. */
-export function optionChoices(ticket: PrintOptions, printers: readonly OptionCapabilities[]): OptionChoice[] {
+/**
+ * Lists the options that are worth showing for a ticket at these printers. A value that the ticket has is
+ * listed, so that it can be removed.
+ */
+export function listOptionChoices(
+  ticket: PrintOptions,
+  printers: readonly OptionCapabilities[],
+): OptionChoice[] {
   return optionNames.flatMap((name) => {
-    // A printer's only tray or bin is no choice.
+    // Do not offer a printer's only tray or bin as a choice.
     const relevant =
       name === "tray" || name === "outputBin"
         ? printers.filter((each) => (each[`${name}s`]?.length ?? 0) > 1)
         : printers;
     const value = optionValue(ticket, name);
-    const values = [...new Set([unsetValue(name), ...valuesOffered(relevant, name), value])];
+    const values = [...new Set([unsetValue(name), ...listOfferedValues(relevant, name), value])];
     return values.length > 1 ? [{ name, value, values }] : [];
   });
 }
@@ -110,14 +123,17 @@ export function checkOptionValues(
 ): Refusal | undefined {
   for (const name of optionNames) {
     const value = values[name];
-    const available = [unsetValue(name), ...valuesOffered(printers, name)];
+    const available = [unsetValue(name), ...listOfferedValues(printers, name)];
     if (value !== undefined && !available.includes(value) && !(name === "paperType" && value === plainPaper))
       return refuse("bad-input", { field: name, detail: "options", options: available.join(", ") });
   }
   return undefined;
 }
 
-/** Says whether a ticket has options beyond the bare staple and punch, which are all that boxes of earlier releases know. */
+/**
+ * Whether a ticket has options other than plain staple and punch, which are all that older releases
+ * understand.
+ */
 export const hasExactOptions = (ticket: PrintOptions): boolean =>
   ticket.finishes !== undefined ||
   ticket.uncollated === true ||

@@ -1,4 +1,5 @@
-// Orders of the print room: asked for, quoted, accepted, printed, collected. What is paid is the quote that was accepted, never more.
+// Print-room orders, which are requested, quoted, accepted, printed and collected. The user never pays more
+// than the accepted quote.
 import type { JobId, OrderId, UserId } from "./ids.ts";
 import { type Money, money } from "./money.ts";
 import type { Quote } from "./price.ts";
@@ -6,7 +7,7 @@ import type { PrintUse } from "./quota.ts";
 import type { Attribution } from "./quota-usage.ts";
 import type { QuotaHold } from "./reservation.ts";
 
-/** `refused`: by the print room; `canceled`: by the person. */
+/** An order is `refused` by the print room and `canceled` by the user. */
 export const orderStates = [
   "asked",
   "quoted",
@@ -18,7 +19,10 @@ export const orderStates = [
 ] as const;
 export type OrderState = (typeof orderStates)[number];
 
-/** Paper or binding that the print room offers, with what it costs beside the print: for each sheet, or for each copy. */
+/**
+ * A paper or binding that the print room offers, with its surcharge: per sheet for paper, per copy for a
+ * binding.
+ */
 export interface PrintRoomOption {
   readonly name: string;
   readonly price: Money;
@@ -32,12 +36,15 @@ export interface PrintRoom {
 }
 
 export const noPrintRoom: PrintRoom = { open: false, papers: [], bindings: [] };
-/** Papers, and bindings, of a print room. */
-export const mostOptions = 40;
+/** Maximum number of papers, and of bindings, that a print room can offer. */
+export const maxPrintRoomOptions = 40;
 
-export interface OrderWish {
+export interface OrderRequest {
   readonly copies: number;
-  /** Names of options; absent: as the document is, without binding. */
+  /**
+   * Name of the chosen paper; `binding` names the chosen binding. If absent, the document's own paper and no
+   * binding.
+   */
   readonly paper?: string;
   readonly binding?: string;
   /** Day on which it is needed: `2026-12-22`. */
@@ -45,21 +52,24 @@ export interface OrderWish {
   readonly note?: string;
 }
 
-export interface PrintRoomOrder extends OrderWish {
+export interface PrintRoomOrder extends OrderRequest {
   readonly id: OrderId;
   readonly user: UserId;
-  /** Its document, which waits as long as the order is open. */
+  /** The job with the order's document. It stays held while the order is open. */
   readonly job: JobId;
   readonly title: string;
   readonly state: OrderState;
-  /** The quote. Set aside from its acceptance on. */
+  /** The quoted price. It is reserved once the user accepts it. */
   readonly price?: Money;
-  /** From its acceptance on: its department, activity and quotas, and its pages. Absent in orders that an earlier version accepted. */
+  /**
+   * The department, activity and quotas to charge, set on acceptance together with `pages`. Absent in orders
+   * accepted by older versions.
+   */
   readonly attribution?: Attribution;
   readonly pages?: Omit<PrintUse, "total">;
-  /** Set aside in quotas while it is accepted. */
+  /** Amounts reserved in quotas while the order is accepted. */
   readonly quotas?: readonly QuotaHold[];
-  /** Words of the print room with its quote or refusal. */
+  /** The print room's note with its quote or refusal. */
   readonly answer?: string;
   /** ms since 1970. */
   readonly at: number;
@@ -70,13 +80,15 @@ export interface PrintRoomOrder extends OrderWish {
 export const isOpenOrder = ({ state }: Pick<PrintRoomOrder, "state">): boolean =>
   state === "asked" || state === "quoted" || state === "accepted";
 
-/** Price by the lists: the print, the paper of each sheet, and the binding of each copy. */
-export function estimateOf(
+/** Estimates an order's price from the price lists: printing, plus paper per sheet, plus binding per copy. */
+export function estimateOrderPrice(
   { total, sheets }: Pick<Quote, "total" | "sheets">,
-  wish: OrderWish,
+  request: OrderRequest,
   { papers, bindings }: PrintRoom,
 ): Money {
   const priceOf = (options: readonly PrintRoomOption[], name: string | undefined): number =>
     options.find((option) => option.name === name)?.price ?? 0;
-  return money(total + sheets * priceOf(papers, wish.paper) + wish.copies * priceOf(bindings, wish.binding));
+  return money(
+    total + sheets * priceOf(papers, request.paper) + request.copies * priceOf(bindings, request.binding),
+  );
 }

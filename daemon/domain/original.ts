@@ -1,16 +1,17 @@
-// Decides when a printer gets a driver's file as it came instead of a conversion, and what is lost when it does not. PostScript is a
-// program, and can draw one page for the box and 500 for the printer, so originals pass only on queues that were set up for them.
+// Decides when a printer gets a driver's original file instead of a conversion, and which options a
+// conversion loses. Originals pass only on queues set up for them, because PostScript can render one page for
+// the box and 500 for the printer.
 import { defined } from "./defined.ts";
 import {
-  asAsked,
   type DocumentFormat,
-  drawnByPrinters,
   impressionsInCopy,
+  mergeDocumentSettings,
   type PackedFacts,
   pagesOf,
+  passThroughFormats,
   plainTicket,
-  printedAs,
   type Ticket,
+  toPrintFormat,
 } from "./document.ts";
 import type { DriverOption } from "./driver-file.ts";
 import { finishesOf, withFinishes } from "./finishes.ts";
@@ -22,11 +23,11 @@ import { isRefusal, type Refusal } from "./refusal.ts";
 
 /** Plan for printing an original. */
 export interface OriginalPlan {
-  /** No byte is changed. Otherwise the commands of `removedCommands` are taken out. */
+  /** Send the file byte for byte. Otherwise the commands in `removedCommands` are stripped. */
   readonly raw?: true;
-  /** The file is sent so many times. */
+  /** How many times to send the file. */
   readonly times: number;
-  /** The box orders grey. */
+  /** The box tells the printer to print in grey. */
   readonly gray?: true;
 }
 
@@ -39,24 +40,33 @@ export const passesUncounted = ({ raw, driver, mode }: Queue): boolean =>
 
 const unknownFormat = "application/octet-stream";
 
-/** Clients that run a driver themselves send PCL, or its maker's own language, through the print server as it is. */
+/**
+ * Whether a format is one that a client's own driver may send through the print server unchanged: the
+ * driver's language, PCL, or an unknown vendor language.
+ */
 const isInDriverLanguage = ({ driver }: Queue, format: DocumentFormat): boolean =>
-  driver ? [driver.language, unknownFormat, ...drawnByPrinters].includes(format) : false;
+  driver ? [driver.language, unknownFormat, ...passThroughFormats].includes(format) : false;
 
-/** Formats whose pages are counted on a raw queue. Text is not among them: there it is the commands of a label or a receipt. */
-const countedWhenRaw: readonly DocumentFormat[] = [
+/**
+ * Formats whose pages are counted on a raw queue. Text is excluded because there it is usually commands for a
+ * label or receipt printer.
+ */
+const rawQueueCountedFormats: readonly DocumentFormat[] = [
   ...driverLanguages,
   "image/jpeg",
   "image/pwg-raster",
   "image/urf",
 ];
 
-/** The format in which a queue takes a document for its printers as it is; undefined: it is judged as on any queue. */
+/**
+ * Returns the format in which a queue accepts a document as an original, or undefined if the normal format
+ * checks apply.
+ */
 export function formatAsOriginal(
   queue: Queue,
   recognized: DocumentFormat | Refusal,
 ): DocumentFormat | undefined {
-  if (queue.raw) return countedWhenRaw.find((format) => format === recognized) ?? unknownFormat;
+  if (queue.raw) return rawQueueCountedFormats.find((format) => format === recognized) ?? unknownFormat;
   if (queue.driver && recognized === queue.driver.language) return recognized;
   return passesUncounted(queue) &&
     isRefusal(recognized) &&
@@ -78,17 +88,21 @@ export function withDriverSettings(ticket: Ticket, { driver = {} }: PackedFacts)
 
 interface ArrivedDocument {
   readonly format: DocumentFormat;
-  /** Undefined: the inspection found no pages. */
+  /** Undefined if the inspection found no pages. */
   readonly facts: PackedFacts | undefined;
 }
 
-/** Makes the ticket and the facts of a job from what its client and its document ask for. Undefined: the document cannot be printed. */
+/**
+ * Builds a job's ticket and facts from what its client and its document request. Returns undefined if the
+ * document cannot be printed.
+ */
 export function describeArrival(
   client: Ticket,
   { format, facts: found }: ArrivedDocument,
   queue: Queue | undefined,
 ): { readonly ticket: Ticket; readonly facts: PackedFacts } | undefined {
-  const isRaw = queue?.raw === true && (printedAs(format) === format || format === "application/postscript");
+  const isRaw =
+    queue?.raw === true && (toPrintFormat(format) === format || format === "application/postscript");
   if (
     found === undefined &&
     !isRaw &&
@@ -97,8 +111,8 @@ export function describeArrival(
     return undefined;
   const counted = found ?? uncountedFacts;
   const included = counted.driver?.copiesIncluded ? { ...client, copies: 1 } : client;
-  const merged = asAsked(withDriverSettings(included, counted), format, counted);
-  const own = asAsked(withDriverSettings(plainTicket, counted), format, counted).ticket;
+  const merged = mergeDocumentSettings(withDriverSettings(included, counted), format, counted);
+  const own = mergeDocumentSettings(withDriverSettings(plainTicket, counted), format, counted).ticket;
   const uncounted = found === undefined ? { uncounted: true as const } : {};
   if (isRaw) {
     const sent = { ...merged.ticket, copies: client.copies * own.copies };
@@ -109,7 +123,8 @@ export function describeArrival(
     (found !== undefined && !(format === queue.driver.language && mayPassAsOriginal(format, found)))
   )
     return merged;
-  // A print server names by IPP what the driver has put into the file already, and a queue's defaults are for clients without a driver.
+  // The file's own settings win if the IPP attributes only repeat them, as a print server does, or are just
+  // the queue's defaults for driverless clients.
   const isPlain = client.numberUp === 1 && client.pageRanges === undefined;
   const fileDecides =
     found === undefined ||
@@ -119,11 +134,14 @@ export function describeArrival(
   const ticket = fileDecides
     ? { ...own, copies: merged.ticket.copies, ...defined({ asSent, confidential }) }
     : merged.ticket;
-  const { facts } = fileDecides ? asAsked(plainTicket, format, counted) : merged;
+  const { facts } = fileDecides ? mergeDocumentSettings(plainTicket, format, counted) : merged;
   return { ticket, facts: { ...facts, original: { driver: queue.driver.name, own, ...uncounted } } };
 }
 
-/** Says whether a file tells its printer everything itself. A PDF without a header does not: its options come by IPP. */
+/**
+ * Whether a file carries all its print options itself. A PDF without a header does not, since its options
+ * come by IPP.
+ */
 export const mayPassAsOriginal = (format: DocumentFormat, { driver }: PackedFacts): boolean =>
   driverLanguages.some((language) => language === format) &&
   !driver?.needsServer &&
@@ -164,7 +182,10 @@ interface OriginalRequest {
   readonly canConvert: boolean;
 }
 
-/** Plans the print of the original, with the ticket by which it is priced. Undefined: the job has to be converted. */
+/**
+ * Plans printing the original file and returns the ticket to price it by. Returns undefined if the job must
+ * be converted.
+ */
 export function planOriginal(
   request: OriginalRequest,
 ): { readonly ticket: Ticket; readonly original: OriginalPlan } | undefined {
@@ -173,29 +194,33 @@ export function planOriginal(
   const { own, sent = own } = facts.original;
   const times = ticket.copies / own.copies;
   if (!Number.isInteger(times) || !hasSameEffect(ticket, sent, facts)) return undefined;
-  const priced = (isGray: boolean): Ticket => ({
+  const buildPricingTicket = (isGray: boolean): Ticket => ({
     ...own,
     copies: ticket.copies,
     color: isGray ? "monochrome" : "auto",
   });
   const { color = true, colorModes = [] } = printer.capabilities ?? {};
   if (facts.original.driver === undefined)
-    return queue.raw ? { ticket: priced(!color), original: { raw: true, times } } : undefined;
+    return queue.raw ? { ticket: buildPricingTicket(!color), original: { raw: true, times } } : undefined;
   if (!queue.driver || queue.driver.name !== facts.original.driver || !isTiedTo(queue.driver, printer))
     return undefined;
   const { colors = color ? "color" : "black" } = queue.driver;
   const wantsGray = own.color === "monochrome" && pagesOf(facts, own).some((page) => page.color);
-  if (colors === "black" || !wantsGray) return { ticket: priced(colors === "black"), original: { times } };
-  // The file's own word for grey may be one that this printer ignores.
+  if (colors === "black" || !wantsGray)
+    return { ticket: buildPricingTicket(colors === "black"), original: { times } };
+  // The printer may ignore the file's own grey command, so charge for grey only if the box can enforce it.
   if (colors === "color-or-gray" || colorModes.includes("monochrome"))
-    return { ticket: priced(true), original: { times, gray: true } };
-  return canConvert ? undefined : { ticket: priced(false), original: { times } };
+    return { ticket: buildPricingTicket(true), original: { times, gray: true } };
+  return canConvert ? undefined : { ticket: buildPricingTicket(false), original: { times } };
 }
 
 const isTiedTo = ({ printers }: QueueDriver, { name, capabilities }: Printer): boolean =>
   printers.some((tied) => tied.name === name && isSameModel(tied.makeModel, capabilities?.makeModel ?? ""));
 
-/** Removes the finishes or the paper type from a ticket, where they came from the driver's file and not from a person. */
+/**
+ * Removes the finishes or paper type from a ticket if they came from the driver's file and not from the user.
+ * Returns undefined otherwise.
+ */
 export function withoutDriverOption(
   ticket: Ticket,
   { driver = {} }: PackedFacts,
@@ -211,23 +236,29 @@ export function withoutDriverOption(
   return feature === "media-type" && chosen !== undefined && chosen === paperType ? rest : undefined;
 }
 
-/** Lists the options of a driver's file that a conversion loses. `printed` keeps, or replaces, those that a ticket can express. */
-export function lostOptions(
+/**
+ * Lists the driver options that a conversion loses. Options that the `printed` ticket keeps or replaces are
+ * not lost.
+ */
+export function listLostOptions(
   { driver = {} }: PackedFacts,
-  wanted: Ticket,
+  requested: Ticket,
   printed: Ticket,
 ): readonly DriverOption[] {
   const isKept: Readonly<Partial<Record<DriverOption, boolean>>> = {
-    finishing: finishesOf(printed).length === finishesOf(wanted).length,
-    "paper-type": driver.paperType !== undefined && printed.paperType === wanted.paperType,
-    tray: wanted.tray !== undefined,
-    "output-bin": wanted.outputBin !== undefined,
+    finishing: finishesOf(printed).length === finishesOf(requested).length,
+    "paper-type": driver.paperType !== undefined && printed.paperType === requested.paperType,
+    tray: requested.tray !== undefined,
+    "output-bin": requested.outputBin !== undefined,
   };
   return (driver.options ?? []).filter((option) => !isKept[option]);
 }
 
-/** Lists, for the person who is about to print, where the print differs from the document, and from what its driver asked for. */
-export function omissionsOf(
+/**
+ * Lists the ways in which the print will differ from the document and its driver's options, to warn the user
+ * before printing.
+ */
+export function listOmissions(
   { original, lost = [] }: Pick<Quote, "original" | "lost">,
   facts: PackedFacts,
   differences: readonly OmittedOption[],

@@ -1,26 +1,33 @@
-// Overruns: originals of which a printer counted more pages than the box had counted and reserved.
+// Overruns: original driver files for which the printer counted more pages than the box had counted and
+// reserved.
 import type { ExpectedPages } from "./evidence.ts";
 import type { JobId, PrinterName, UserId } from "./ids.ts";
 
 export interface Overrun {
   readonly job: JobId;
-  /** The files of this user are converted for as long as the record stands. Absent: the sender is not known. */
+  /** The sender, if known. This user's files are converted for as long as the record exists. */
   readonly user?: UserId;
   readonly printer: PrinterName;
-  /** Sides, by the printer and by the reservation. */
+  /** Sides that the printer counted; `reserved` is how many were reserved. */
   readonly counted: number;
   readonly reserved: number;
   /** ms since 1970. */
   readonly at: number;
 }
 
-/** Limit of the list, which is one record. A user has one entry, so only a printer that counts wrongly for everybody fills it. */
+/**
+ * Maximum length of the list, which is stored as one record. Each user has one entry, so only a miscounting
+ * printer can fill it.
+ */
 export const maxOverruns = 200;
 
-/** Among the reasons of a job that the box stopped for an overrun. */
+/** Job-state reason for a job that the box stopped because of an overrun. */
 export const overrunReason = "quoin-more-than-reserved";
 
-/** The highest count that a job explains, however its printer counts: each copy with a blank back, and large sides twice. */
+/**
+ * The highest count that a job can legitimately produce on any printer: a blank back for each copy, and large
+ * sides counted twice.
+ */
 export function maxExplainedCount({ impressions, copies, duplex, large = 0 }: ExpectedPages): number {
   const backs = duplex && (impressions / copies) % 2 === 1 ? copies : 0;
   return impressions + backs + (large > 0 ? large + backs : 0);

@@ -1,7 +1,8 @@
-// Energy and CO2 of making a sheet of A4, with the sources of the figures. They are shown beside each figure that is made of them.
+// Energy and CO2 needed to make an A4 sheet. Reports show each factor's source beside the figures derived
+// from it.
 
 export interface PaperFactors {
-  /** Sheets that a tree is taken for. */
+  /** Number of sheets assumed to come from one tree. */
   readonly sheetsPerTree: number;
   readonly source: string;
 }

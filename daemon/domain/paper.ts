@@ -1,6 +1,10 @@
-// Paper sizes, and the choice of a printer's paper for a document: the one that the printer is told, the user reads, and the price counts.
+// Paper sizes, and the choice of a printer's paper for a document. The same choice is sent to the printer,
+// shown to the user and priced.
 
-/** Sizes that change a price, or are told by their name. `large`: another that is larger than Legal. `other`: anything else, priced as A4. */
+/**
+ * Paper sizes that have their own price or label. `large` is any other size above Legal; `other` is
+ * everything else and is priced as A4.
+ */
 export type SizeClass =
   | "a5"
   | "letter"
@@ -14,17 +18,17 @@ export type SizeClass =
   | "large"
   | "other";
 
-/** Paper for plans and posters, smallest first: none costs less than the one before. */
+/** Paper for plans and posters, smallest first. Each costs at least as much as the previous one. */
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];
 
 /** Says whether a size class is Ledger, A3 or larger. */
 export const isLarge = (size: SizeClass): boolean => largeSizes.some((each) => each === size);
 
-/** Width and height in points of 1/72 inch, upright. */
+/** Portrait width and height in points (1/72 inch). */
 export type PaperSize = readonly [width: number, height: number];
 
-/** The named sizes, each of which has its own price or its own word. */
-export const sheets: Readonly<Partial<Record<SizeClass, PaperSize>>> = {
+/** Dimensions of the named size classes. */
+export const paperSizes: Readonly<Partial<Record<SizeClass, PaperSize>>> = {
   a5: [419.528, 595.276],
   letter: [612, 792],
   a4: [595.276, 841.89],
@@ -57,46 +61,47 @@ const largeSheets: readonly PaperSize[] = [
   [2592, 3456],
 ];
 
-/** Tolerance for rounding and cutting: no two sizes on sale are closer. */
+/** Relative tolerance for rounding and trimming. No two commercial sizes are closer than this. */
 const tolerance = 0.03;
 
 /** Says whether two sizes are the same paper within the tolerance, in either orientation. */
 export function isSameSize([a, b]: PaperSize, [c, d]: PaperSize): boolean {
-  const near = (one: number, other: number): boolean => Math.abs(one - other) <= other * tolerance;
+  const near = (length: number, reference: number): boolean =>
+    Math.abs(length - reference) <= reference * tolerance;
   return near(Math.min(a, b), Math.min(c, d)) && near(Math.max(a, b), Math.max(c, d));
 }
 
 /** The size class of a page of `width` × `height` points, either way round. */
 export function sizeClass(width: number, height: number): SizeClass {
   const size = [width, height] as const;
-  const [named] = Object.entries(sheets).find(([, sheet]) => isSameSize(size, sheet)) ?? [];
+  const [named] = Object.entries(paperSizes).find(([, sheet]) => isSameSize(size, sheet)) ?? [];
   if (named !== undefined) return named as SizeClass;
   return largeSheets.some((sheet) => isSameSize(size, sheet)) ? "large" : "other";
 }
 
-/** Margin on which no printer draws, at each edge, in points. */
-const unprintable = 18;
+/** The unprintable margin at each edge, in points. */
+const unprintableMargin = 18;
 
 /**
- * Says whether a page comes out whole on `sheet` without being made smaller. A4 and Letter replace each other. `odd`: what size `other` and
- * `large` are.
+ * Whether a page fits on `sheet` without scaling. A4 and Letter count as interchangeable. `odd` gives the
+ * dimensions of size `other` or `large`.
  */
 export function fitsOn(size: SizeClass, odd: PaperSize | undefined, sheet: PaperSize): boolean {
-  const page = sheets[size] ?? odd;
+  const page = paperSizes[size] ?? odd;
   if (page === undefined) return !isLarge(size);
   const on = sizeClass(...sheet);
   const isNear = (size === "a4" && on === "letter") || (size === "letter" && on === "a4");
-  return isNear || page.every((length, i) => length <= (sheet[i] ?? 0) + 2 * unprintable);
+  return isNear || page.every((side, i) => side <= (sheet[i] ?? 0) + 2 * unprintableMargin);
 }
 
-/** Finds the class of each page, and whether those of no named size share one. */
+/** Classifies page sizes, and tracks whether all pages of no named size have the same dimensions. */
 export class OddSizes {
   #odd: PaperSize | undefined;
   #differ = false;
 
   classOf(width: number, height: number): SizeClass {
     const size = sizeClass(width, height);
-    if (sheets[size] === undefined) {
+    if (paperSizes[size] === undefined) {
       this.#odd ??= [width, height];
       this.#differ ||= !isSameSize(this.#odd, [width, height]);
     }
@@ -109,8 +114,8 @@ export class OddSizes {
   }
 }
 
-/** Paper that people choose, by the names printers have for it. */
-export const chosenPapers = {
+/** The papers that users can choose, with their PWG media names. */
+export const selectablePapers = {
   a5: "iso_a5_148x210mm",
   a4: "iso_a4_210x297mm",
   a3: "iso_a3_297x420mm",
@@ -118,7 +123,7 @@ export const chosenPapers = {
   legal: "na_legal_8.5x14in",
   ledger: "na_ledger_11x17in",
 } as const satisfies Partial<Record<SizeClass, string>>;
-export type ChosenPaper = keyof typeof chosenPapers;
+export type ChosenPaper = keyof typeof selectablePapers;
 
 const pointsPer: Readonly<Record<string, number>> = { mm: 72 / 25.4, in: 72 };
 
@@ -139,7 +144,7 @@ export function mediaSize(media: string | undefined): SizeClass | undefined {
   return size ? sizeClass(...size) : "other";
 }
 
-/** Paper that a printer reports; `media` is empty where it reports none. */
+/** The papers that a printer reports; `media` is empty if it reports none. */
 export interface PrinterPaper {
   readonly media: readonly string[];
   readonly mediaDefault?: string;
@@ -151,7 +156,7 @@ interface PagesOfSize {
   readonly count: number;
 }
 
-/** Papers of which every printer has one, in their order. */
+/** Standard papers in order of preference. Every printer has one of them. */
 export const usualPapers: readonly string[] = ["iso_a4_210x297mm", "na_letter_8.5x11in"];
 const largePapers: readonly string[] = [
   "na_ledger_11x17in",
@@ -162,20 +167,25 @@ const largePapers: readonly string[] = [
 ];
 
 /**
- * Paper for a document whose size the printer lacks: the next larger one for a plan or poster, else the largest; for anything else the
- * printer's usual paper. Pages of several sizes use the paper that most of them have. undefined: the printer has them all, or does not say.
- * `odd`: the size of `other` and `large`.
+ * Picks substitute paper if the printer lacks a page size: the commonest page size, or for posters the next
+ * larger (or largest) paper, or else the printer's default. Returns undefined if none is needed or the
+ * printer's papers are unknown.
  */
-export function paperInstead(
+export function chooseSubstitutePaper(
   pages: readonly PagesOfSize[],
   odd: PaperSize | undefined,
-  here: PrinterPaper,
+  printer: PrinterPaper,
 ): string | undefined {
-  if (here.media.length === 0) return undefined;
-  const own = (size: SizeClass): string | undefined => here.media.find((each) => isPaperFor(each, size, odd));
-  if (pages.every(({ size }) => own(size) !== undefined)) return undefined;
-  const most = pages.toSorted((a, b) => b.count - a.count)[0]?.size ?? "other";
-  return own(most) ?? (isLarge(most) ? largestFor(most, here) : undefined) ?? usualOf(here);
+  if (printer.media.length === 0) return undefined;
+  const findPaper = (size: SizeClass): string | undefined =>
+    printer.media.find((each) => isPaperFor(each, size, odd));
+  if (pages.every(({ size }) => findPaper(size) !== undefined)) return undefined;
+  const commonestSize = pages.toSorted((a, b) => b.count - a.count)[0]?.size ?? "other";
+  return (
+    findPaper(commonestSize) ??
+    (isLarge(commonestSize) ? chooseLargePaper(commonestSize, printer) : undefined) ??
+    chooseStandardPaper(printer)
+  );
 }
 
 function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined): boolean {
@@ -184,14 +194,14 @@ function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined):
   return odd !== undefined && sheet !== undefined && isSameSize(sheet, odd);
 }
 
-function largestFor(size: SizeClass, { media }: PrinterPaper): string | undefined {
-  const rank = (one: SizeClass): number => largeSizes.findIndex((each) => each === one);
+function chooseLargePaper(size: SizeClass, { media }: PrinterPaper): string | undefined {
+  const rank = (sizeToRank: SizeClass): number => largeSizes.findIndex((each) => each === sizeToRank);
   const all = largePapers.filter((each) => media.includes(each));
   return all.find((each) => rank(mediaSize(each)) >= rank(size)) ?? all.at(-1);
 }
 
-function usualOf({ media, mediaDefault = "" }: PrinterPaper): string | undefined {
-  const own = mediaSize(mediaDefault);
-  if (media.includes(mediaDefault) && (own === "a4" || own === "letter")) return mediaDefault;
+function chooseStandardPaper({ media, mediaDefault = "" }: PrinterPaper): string | undefined {
+  const defaultSize = mediaSize(mediaDefault);
+  if (media.includes(mediaDefault) && (defaultSize === "a4" || defaultSize === "letter")) return mediaDefault;
   return usualPapers.find((each) => media.includes(each));
 }

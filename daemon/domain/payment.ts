@@ -1,22 +1,25 @@
-// Payments on the web: the contract of a site with a provider, and each payment from its beginning to its end.
+// Online payments: a site's contracts with payment providers, and the life cycle of each payment.
 import type { BoxId, ContractName, PaymentId, UserId } from "./ids.ts";
 import type { Money } from "./money.ts";
 import { hourMs, minuteMs, secondMs } from "./time-units.ts";
 
-/** `activation`: the last trial that PayFiP asks for. Only `live` moves money. */
+/** `activation` is the final test that PayFiP requires. Only `live` moves money. */
 export const paymentModes = ["test", "activation", "live"] as const;
 export type PaymentMode = (typeof paymentModes)[number];
 
 export interface PaymentContract {
   readonly name: ContractName;
-  /** Name on the button. Absent: the provider's. */
+  /** Label of the payment button. Defaults to the provider's name. */
   readonly title?: string;
   /** Provider, by its name in `daemon/features/payments/registry.ts`. */
   readonly provider: string;
-  /** Site whose people pay by it. Absent: everybody whose site has no contract of its own. */
+  /**
+   * The site whose users pay through this contract. If absent, it serves all sites that have no contract of
+   * their own.
+   */
   readonly site?: string;
   readonly mode: PaymentMode;
-  /** Settings that are no secret, by the names of the provider's fields. */
+  /** The non-secret settings, keyed by the provider's field names. */
   readonly fields: Readonly<Record<string, string>>;
   /** Amounts offered as buttons. */
   readonly amounts: readonly Money[];
@@ -26,11 +29,17 @@ export interface PaymentContract {
   readonly changedAt?: number;
 }
 
-/** `pending`: the bank is still to say. `doubt`: the provider reports something else than was asked for. */
+/**
+ * `pending`: the bank has not decided yet. `doubt`: the provider's report does not match the requested
+ * payment.
+ */
 export const paymentStates = ["open", "pending", "paid", "refused", "canceled", "expired", "doubt"] as const;
 export type PaymentState = (typeof paymentStates)[number];
 
-/** Difference between a payment and what its provider reports; `account`: its owner's account is gone. */
+/**
+ * What differs between a payment and its provider's report. `account` means that the payer's account no
+ * longer exists.
+ */
 export type PaymentDoubt = "amount" | "currency" | "mode" | "payment" | "account";
 
 export interface Payment {
@@ -40,51 +49,57 @@ export interface Payment {
   readonly user: UserId;
   readonly amount: Money;
   readonly state: PaymentState;
-  /** Box that began it, and asks the provider first. */
+  /** The box that started the payment. It polls the provider most often. */
   readonly box: BoxId;
-  /** Beginning, and the time until which people can pay, ms since 1970. */
+  /** When the payment was started, in ms since 1970. It can be paid until `until`. */
   readonly at: number;
   readonly until: number;
   /** Provider's own id of it. */
   readonly reference?: string;
-  /** Provider's page for it. */
+  /** URL of the provider's checkout page. */
   readonly page?: string;
   readonly endedAt?: number;
   readonly doubt?: PaymentDoubt;
-  /** Amount that the provider reports, where it is another. */
+  /** The amount that the provider reports, if it differs. */
   readonly reported?: Money;
-  /** Amount that the provider took back since. */
+  /** Total that the provider has reversed since. */
   readonly reversed?: Money;
-  /** Reversed total that an administrator booked: no report of the provider lowers it. */
+  /** Reversed total that an administrator booked. No provider report can lower it. */
   readonly reversedByHand?: Money;
   /** Number of times that the reversed total went down. */
   readonly reinstatements?: number;
   /** Time of the last change of the reversed total, ms since 1970. */
   readonly reversedAt?: number;
-  /** Number of notifications after which the reversed total was found right. */
+  /** Number of notifications that confirmed the current reversed total. */
   readonly confirmations?: number;
-  /** Time at which an administrator dealt with its doubt. */
+  /** When an administrator resolved the payment's doubt. */
   readonly settledAt?: number;
 }
 
-/** `not-here`: paid there, not credited here. `not-there`: credited here, on a day of the statement, and not in it. */
+/**
+ * Differences from a provider's statement. `not-here`: paid at the provider but not credited. `not-there`:
+ * credited on a day that the statement covers, but missing from it.
+ */
 export const differenceKinds = ["not-here", "not-there", "amount"] as const;
 
-/** Report of a provider about a payment, signed or asked for. */
+/** A payment's status according to its provider, from a signed notification or a status query. */
 export interface PaymentReport {
-  /** Our id of it, as the provider has it. */
+  /** Quoin's payment id, as the provider recorded it. */
   readonly payment: string;
   readonly state: Exclude<PaymentState, "doubt">;
   readonly amount: Money;
   readonly currency: string;
   readonly mode: PaymentMode;
-  /** Net total that the provider has taken back by now; it can go down. Absent: this report does not say, which is not 0. */
+  /** Net total reversed so far; it can decrease. Absent if this report does not say, which differs from 0. */
   readonly reversed?: Money;
 }
 
 type Verdict = Pick<Payment, "state" | "doubt" | "reported">;
 
-/** State of a payment by its provider's report. Another amount, currency or mode is never believed. */
+/**
+ * Derives a payment's state from its provider's report. A different id, amount, currency or mode gives the
+ * state `doubt`.
+ */
 export function judgePayment(
   payment: Pick<Payment, "id" | "amount" | "mode">,
   report: PaymentReport,
@@ -98,7 +113,10 @@ export function judgePayment(
   return { state: "paid" };
 }
 
-/** Says whether a credited payment was canceled before its capture: it is no longer paid, and its whole amount has gone back. */
+/**
+ * Whether a credited payment was canceled before capture: it is no longer paid and its whole amount was
+ * reversed.
+ */
 export const isPaymentUndone = (
   payment: Pick<Payment, "id" | "amount" | "mode" | "state">,
   report: PaymentReport,
@@ -110,23 +128,27 @@ export const isPaymentUndone = (
   report.mode === payment.mode &&
   (report.reversed ?? 0) >= payment.amount;
 
-/** Banks answer for a debit within two weeks. */
-const debitMs = 14 * 24 * hourMs;
-/** A result may come a moment after the page's end. */
-const lateMs = 10 * minuteMs;
-
-/** Card holders dispute for 120 days and more, and a direct debit can be recalled for 13 months. */
-export const reviewedForMs = 400 * 24 * hourMs;
-
-/** Says whether a payment can no longer be made, though the provider has not said so. */
-export const isPaymentOver = ({ state, until }: Pick<Payment, "state" | "until">, now: number): boolean =>
-  (state === "open" && now >= until + lateMs) || (state === "pending" && now >= until + debitMs);
+/** Banks confirm a direct debit within two weeks. */
+const directDebitTimeoutMs = 14 * 24 * hourMs;
+/** Grace period for a result that arrives just after the checkout page has expired. */
+const lateResultGraceMs = 10 * minuteMs;
 
 /**
- * Pause between two questions to the provider, ms. `waitingSince`: its owner came back from the provider's page, and looks at their credit.
- * `elsewhere`: another box asks first, and this one only if that is away.
+ * How long a payment can still be reversed: card disputes take 120 days or more, and a direct debit can be
+ * recalled for 13 months.
  */
-export function paymentPauseMs(
+export const reversalWindowMs = 400 * 24 * hourMs;
+
+/** Whether a payment has timed out, even though the provider has not said so. */
+export const isPaymentOver = ({ state, until }: Pick<Payment, "state" | "until">, now: number): boolean =>
+  (state === "open" && now >= until + lateResultGraceMs) ||
+  (state === "pending" && now >= until + directDebitTimeoutMs);
+
+/**
+ * Returns the interval for polling the provider, in ms. It is short just after the payer returned from the
+ * checkout (`waitingSince`), and longer if another box is responsible (`elsewhere`).
+ */
+export function paymentPollIntervalMs(
   { state, until }: Pick<Payment, "state" | "until">,
   now: number,
   { waitingSince, elsewhere }: { readonly waitingSince: number | undefined; readonly elsewhere: boolean },
@@ -136,22 +158,28 @@ export function paymentPauseMs(
   return (isSlow ? hourMs : 30 * secondMs) * (elsewhere ? 4 : 1);
 }
 
-/** A user's request to get money back for a print. One for each charge, as a charge is refunded once. */
+/**
+ * A user's request for a refund of a print. There is at most one per charge, since a charge is refunded only
+ * once.
+ */
 export interface RefundRequest {
   readonly reservation: string;
   readonly job: string;
   readonly user: UserId;
-  /** Pages that are to be paid back, of those that were printed. */
+  /** Number of pages to refund, out of `printed`. */
   readonly pages: number;
   readonly printed: number;
-  /** Amount that they cost. */
+  /** The price of the pages to refund. */
   readonly amount: Money;
   readonly reason: string;
   readonly at: number;
   readonly decision?: {
     readonly amount: Money;
     readonly pages?: number;
-    /** Granted for its pages, which cost nothing. Otherwise an amount of 0 is a refusal. */
+    /**
+     * Marks an approved request whose pages cost nothing. Without it, an amount of 0 means that the request
+     * was refused.
+     */
     readonly granted?: true;
     readonly reason: string;
     readonly by: string;

@@ -1,10 +1,13 @@
-// The fields of a person's profile. The record, the API, the command line, imports, directories and forms follow this table. PURE.
+// The fields of a person's profile. The record, the API, the command line, imports, directories and forms
+// follow this table. PURE.
 
 /** Kinds of directory whose usual attributes are known. */
 export const directoryPresets = ["active-directory", "openldap", "supann"] as const;
 export type DirectoryPreset = (typeof directoryPresets)[number];
 
-/** What a field of each kind holds. An empty text, an empty list and `false` are stored as no field at all. */
+/**
+ * What a field of each kind holds. An empty text, an empty list and `false` are stored as no field at all.
+ */
 interface ValueOfKind {
   /** Free text on one line. */
   line: string;
@@ -26,11 +29,14 @@ interface FieldRules {
   readonly changedBy: "operator" | "person";
   /** The option of `quoin user add` and `quoin user change`. */
   readonly flag: string;
-  /** Column heads that mean this field in a list: in lower case without accents or signs, with spaces between the heads. */
+  /**
+   * Column heads that mean this field in a list: in lower case without accents or signs, with spaces between
+   * the heads.
+   */
   readonly heads: string;
   /**
-   * The attributes that each kind of directory is asked for by default, with commas between; empty: none; `dn:ou`: the entry's organisational
-   * unit. `never`: directories cannot give the field.
+   * The attributes that each kind of directory is asked for by default, with commas between; empty: none;
+   * `dn:ou`: the entry's organisational unit. `never`: directories cannot give the field.
    */
   readonly attributes: Readonly<Record<DirectoryPreset, string>> | "never";
 }
@@ -42,8 +48,8 @@ export type PersonField = FieldRules &
   );
 
 /**
- * In the order of the command line's options. The login, name, cards, secrets, roles, credit limit and end date have rules of their own and
- * are declared in `User`.
+ * In the order of the command line's options. The login, name, cards, secrets, roles, credit limit and end
+ * date have rules of their own and are declared in `User`.
  */
 export const personFields = {
   department: {
@@ -151,7 +157,10 @@ export const fieldsOfKind = <Kind extends FieldKind>(
 /** Fields that are only stored and shown. Forms and lists show them together, paragraphs last. */
 export const freeTextFields = fieldsOfKind("line", "paragraph");
 
-/** Fields that hold one text. A source's hash of a person depends on their order: in another, every person is written once more. */
+/**
+ * Fields that hold one text. A source's hash of a person depends on their order: in another, every person is
+ * written once more.
+ */
 export const textFields = fieldsOfKind("email", "unit", "line", "paragraph");
 
 export type OwnField = FieldWith<{ changedBy: "person" }>;

@@ -1,4 +1,5 @@
-// Pools: queues that print without a card and have several printers. Decides which printers work, and in which order they are tried.
+// Pools: queues that print without a card and have several printers. Decides which printers work, and in
+// which order they are tried.
 import type { PrinterName } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { Queue } from "./printing.ts";
@@ -7,12 +8,18 @@ import type { Queue } from "./printing.ts";
 export const isPool = ({ mode, printers }: Pick<Queue, "mode" | "printers">): boolean =>
   mode !== "pull" && printers.length > 1;
 
-/** Reasons that keep a printer from printing even without the suffix `-error`. With `-warning` or `-report` they concern one tray. */
+/**
+ * State reasons that stop a printer: any `-error`, and these keywords without a suffix. With `-warning` or
+ * `-report` they affect only one tray.
+ */
 const haltingReasons =
   /-error$|^(?:media-(?:empty|needed|jam)|(?:door|cover)-open|(?:toner|marker-supply)-empty|paused|shutdown)$/;
 
-/** Says whether a printer would print nothing now. Many call themselves idle without paper, until a job needs some. */
-export const standsStill = ({
+/**
+ * Whether a printer cannot print now. The reasons are checked too, because many printers report idle when out
+ * of paper.
+ */
+export const isPrinterStalled = ({
   state,
   reasons,
 }: {
@@ -24,14 +31,17 @@ export const standsStill = ({
 /** A printer of a pool that may print a job. */
 export interface PoolCandidate {
   readonly printer: PrinterName;
-  /** Jobs that print or wait there. */
+  /** Number of jobs printing or queued at this printer. */
   readonly load: number;
   readonly price: Money;
-  /** The printer has printed the document before this one, of the same client's job. */
+  /** Whether this printer printed the previous document of the same multi-document job. */
   readonly hasEarlierDocument: boolean;
 }
 
-/** Orders candidates: where the job's other documents lie, then the least busy, then the cheapest, then as the queue lists them. */
+/**
+ * Ranks printers: the one with the job's earlier documents first, then the least busy, then the cheapest,
+ * then in the queue's order.
+ */
 export const rankCandidates = (candidates: readonly PoolCandidate[]): readonly PoolCandidate[] =>
   candidates.toSorted(
     (a, b) =>

@@ -1,6 +1,9 @@
-// Calculates the price of a print. A price is a list of lines, so that each can be explained; one half-up rounding for each line.
-import { billedFacts } from "./blank-backs.ts";
+// Calculates the price of a print. A price is a list of lines, so that each can be explained; one half-up
+// rounding for each line.
+import { toBilledFacts } from "./blank-backs.ts";
+import { defined } from "./defined.ts";
 import {
+  addToTally,
   copiesOf,
   type Impression,
   impressionsInCopy,
@@ -8,41 +11,45 @@ import {
   type PackedFacts,
   type SizeClass,
   sidesOf,
-  tally,
   type Tally,
-  tallyOfCopy,
   type Ticket,
+  tallyOfCopy,
 } from "./document.ts";
 import type { DriverOption } from "./driver-file.ts";
 import { type FinishKind, finishesOf, kindOfFinish } from "./finishes.ts";
-import { defined } from "./defined.ts";
 import type { PriceName, PrinterName } from "./ids.ts";
-import { type Money, money, share, zero } from "./money.ts";
+import { applyPermille, type Money, money, zero } from "./money.ts";
 import { isLarge, largeSizes } from "./paper.ts";
-import { plain } from "./plain.ts";
 import type { Savings } from "./saving.ts";
+import { foldForSearch } from "./search-text.ts";
 
 export interface Prices {
-  /** Per impression of A4. */
+  /** Price of one black A4 impression; `color` is that of a colour one. */
   readonly mono: Money;
   readonly color: Money;
   /** Factors of sizes other than A4, in permille: `{ a3: 2000 }`. A size that is not named costs as A4. */
   readonly sizes: Readonly<Partial<Record<SizeClass, number>>>;
-  /** Factor of an impression on a sheet printed on both sides, in permille. Absent: 1000. */
+  /** Price factor for duplex impressions, in permille. Defaults to 1000. */
   readonly duplex?: number;
-  /** Per sheet of paper, of any size. Absent: nothing. */
+  /** Price per sheet of paper, of any size. Defaults to 0. */
   readonly sheet?: Money;
-  /** Per copy that is stapled, punched or both, where `finishes` has no price for that. Absent: nothing. */
+  /** Price per stapled or punched copy, unless `finishes` has its own price for that. Defaults to 0. */
   readonly finishing?: Money;
-  /** Per copy, for each kind of finish that it gets: `{ fold: 200 }`. */
+  /** Price per copy for each kind of finish, such as `{ fold: 200 }`. */
   readonly finishes?: Readonly<Partial<Record<FinishKind, Money>>>;
-  /** Per sheet of a paper type, on top of `sheet`: `{ cardstock: 1000 }`. */
+  /** Surcharge per sheet by paper type, on top of `sheet`, such as `{ cardstock: 1000 }`. */
   readonly paperTypes?: Readonly<Record<string, Money>>;
-  /** Prices at copiers. Absent: copies cost what prints do, scans and faxes nothing. */
+  /** Prices at copiers. By default copies cost the same as prints, and scans and faxes are free. */
   readonly copier?: CopierPrices;
-  /** Factors of groups on the whole price, in permille: `{ staff: 500 }`. For a user in several groups, the cheapest named here counts. */
+  /**
+   * Factors of groups on the whole price, in permille: `{ staff: 500 }`. For a user in several groups, the
+   * cheapest named here counts.
+   */
   readonly groups?: Readonly<Record<string, number>>;
-  /** The VAT in these prices, in permille of the net amount: 200 is 20 %. Absent or 0: receipts tell none. */
+  /**
+   * VAT included in these prices, in permille of the net amount (200 is 20 %). If absent or 0, receipts show
+   * no VAT.
+   */
   readonly vat?: number;
 }
 
@@ -62,12 +69,15 @@ export interface PriceProfile extends Prices {
 }
 
 /**
- * Change of a profile: a field that is not given stays. Only a new profile needs both prices. `from`: not before then; `never`: these
- * prices, without the ones that were to come.
+ * A change to a price profile. Omitted fields stay; only a new profile needs both `mono` and `color`. `from`
+ * schedules the change, and "never" cancels a scheduled one.
  */
 export type PriceChange = Pick<PriceProfile, "name"> & Partial<Prices> & { readonly from?: number | "never" };
 
-/** The profile with the prices in force at this time, and none that come later. Their day is a change like any other: who saw those before is told. */
+/**
+ * Returns the profile in force at a time, without scheduled prices. A scheduled change that has taken effect
+ * increases the version, like any edit.
+ */
 export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<PriceProfile, "next"> {
   if (!next || at < next.from) return profile;
   const { from: _from, ...prices } = next;
@@ -75,56 +85,66 @@ export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<P
   return { name, version: version + 1, ...prices };
 }
 
-/** Coming prices after `now` has replaced `was`: a price that they did not change goes on as it is now. */
-export function comingAfter<P extends Prices>(was: Prices, now: Prices, coming: P): P {
-  const of = <T>(part: (prices: Prices) => T): T => (part(coming) === part(was) ? part(now) : part(coming));
+/**
+ * Updates scheduled prices after the current ones changed from `previous` to `current`. Prices that the
+ * schedule left unchanged follow the new values.
+ */
+export function rebaseScheduledPrices<P extends Prices>(previous: Prices, current: Prices, scheduled: P): P {
+  const rebase = <T>(part: (prices: Prices) => T): T =>
+    part(scheduled) === part(previous) ? part(current) : part(scheduled);
   return {
-    ...coming,
-    mono: of(({ mono }) => mono),
-    color: of(({ color }) => color),
-    duplex: of(({ duplex = 1000 }) => duplex),
-    sheet: of(({ sheet = zero }) => sheet),
-    finishing: of(({ finishing = zero }) => finishing),
-    vat: of(({ vat = 0 }) => vat),
-    sizes: sharesAfter(was.sizes, now.sizes, coming.sizes, 1000),
-    groups: sharesAfter(was.groups, now.groups, coming.groups),
-    ...(now.finishes || coming.finishes
-      ? { finishes: sharesAfter(was.finishes, now.finishes, coming.finishes) }
+    ...scheduled,
+    mono: rebase(({ mono }) => mono),
+    color: rebase(({ color }) => color),
+    duplex: rebase(({ duplex = 1000 }) => duplex),
+    sheet: rebase(({ sheet = zero }) => sheet),
+    finishing: rebase(({ finishing = zero }) => finishing),
+    vat: rebase(({ vat = 0 }) => vat),
+    sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, 1000),
+    groups: rebaseFactors(previous.groups, current.groups, scheduled.groups),
+    ...(current.finishes || scheduled.finishes
+      ? { finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes) }
       : {}),
-    ...(now.paperTypes || coming.paperTypes
-      ? { paperTypes: sharesAfter(was.paperTypes, now.paperTypes, coming.paperTypes) }
+    ...(current.paperTypes || scheduled.paperTypes
+      ? { paperTypes: rebaseFactors(previous.paperTypes, current.paperTypes, scheduled.paperTypes) }
       : {}),
-    ...(JSON.stringify(coming.copier) === JSON.stringify(was.copier) ? { copier: now.copier ?? {} } : {}),
+    ...(JSON.stringify(scheduled.copier) === JSON.stringify(previous.copier)
+      ? { copier: current.copier ?? {} }
+      : {}),
   };
 }
 
 type Shares<N extends number> = Readonly<Record<string, N>>;
 
-function sharesAfter<N extends number>(
-  was: Shares<N> = {},
-  now: Shares<N> = {},
-  coming: Shares<N> = {},
+function rebaseFactors<N extends number>(
+  previous: Shares<N> = {},
+  current: Shares<N> = {},
+  scheduled: Shares<N> = {},
   absent?: number,
 ): Shares<N> {
-  const names = new Set([...Object.keys(now), ...Object.keys(coming)]);
+  const names = new Set([...Object.keys(current), ...Object.keys(scheduled)]);
   const shares = [...names].map(
-    (name) => [name, (coming[name] ?? absent) === (was[name] ?? absent) ? now[name] : coming[name]] as const,
+    (name) =>
+      [
+        name,
+        (scheduled[name] ?? absent) === (previous[name] ?? absent) ? current[name] : scheduled[name],
+      ] as const,
   );
   return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));
 }
 
-/** Prices as one person pays them. */
-export interface OwnPrices extends Omit<PriceProfile, "next" | "groups"> {
-  /** Theirs that counts. */
+/** Prices as they apply to one user. */
+export interface UserPrices extends Omit<PriceProfile, "next" | "groups"> {
+  /** The user's group whose price factor applies. */
   readonly group?: { readonly name: string; readonly permille: number };
 }
 
 /** Prices for a user in these groups at this time. */
-export function pricesFor(profile: PriceProfile, at: number, groups: readonly string[] = []): OwnPrices {
+export function pricesFor(profile: PriceProfile, at: number, groups: readonly string[] = []): UserPrices {
   const { groups: shares = {}, ...prices } = pricesAt(profile, at);
-  const theirs = new Set(groups.map(plain));
+  const userGroups = new Set(groups.map(foldForSearch));
   const [group] = Object.entries(shares)
-    .flatMap(([name, permille]) => (theirs.has(plain(name)) ? [{ name, permille }] : []))
+    .flatMap(([name, permille]) => (userGroups.has(foldForSearch(name)) ? [{ name, permille }] : []))
     .sort((a, b) => a.permille - b.permille);
   return group ? { ...prices, group } : prices;
 }
@@ -135,29 +155,36 @@ export function sidePrices({
   color,
   sheet = zero,
   group,
-}: OwnPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
+}: UserPrices): Required<Pick<Prices, "mono" | "color" | "sheet">> {
   const permille = group?.permille ?? 1000;
-  return { mono: share(mono, permille), color: share(color, permille), sheet: share(sheet, permille) };
+  return {
+    mono: applyPermille(mono, permille),
+    color: applyPermille(color, permille),
+    sheet: applyPermille(sheet, permille),
+  };
 }
 
 export interface PriceLine {
   readonly color: boolean;
   readonly size: SizeClass;
   readonly impressions: number;
-  /** Per impression at A4, before the size's share. */
+  /** Price per A4 impression, before the size factor in `permille`. */
   readonly unitPrice: Money;
   readonly permille: number;
-  /** The share of an impression on a sheet with two, where it has one. */
+  /** The duplex factor in permille, if one applies. */
   readonly duplex?: number;
-  /** A line of paper instead of impressions: so many sheets. */
+  /** Set on a line for paper instead of impressions: the number of sheets. */
   readonly sheets?: number;
-  /** With `sheets`: the line is the extra for this paper type. */
+  /** With `sheets`: the line is the surcharge for this paper type. */
   readonly paperType?: string;
-  /** A line of finished copies: so many. */
+  /** Set on a line for finishing: the number of finished copies. */
   readonly finished?: number;
-  /** With `finished`: the kind of finish. Absent: staples, holes or both, at their common price. */
+  /** With `finished`: the kind of finish. Absent for staples or holes at the common `finishing` price. */
   readonly finish?: FinishKind;
-  /** Difference that the group makes to the lines before: `unitPrice` × `permille` − `unitPrice`. */
+  /**
+   * Set on a line for a group's discount or surcharge: `unitPrice` is the sum of the other lines, and
+   * `permille` the group's factor.
+   */
   readonly group?: string;
   readonly amount: Money;
 }
@@ -168,44 +195,44 @@ export interface Quote {
   readonly impressions: number;
   readonly impressionsColor: number;
   readonly sheets: number;
-  /** Absent: no rule did anything. */
+  /** What the print rules changed; absent if no rule applied. */
   readonly ruled?: RuledQuote;
-  /** Absent: nothing was saved. */
+  /** Money and paper saved, by cause; absent if there were no savings. */
   readonly savings?: Savings;
   /** The printer gets the file as its driver wrote it. */
   readonly original?: true;
-  /** Options of its driver that the conversion loses. */
+  /** Driver options that the conversion loses. */
   readonly lost?: readonly DriverOption[];
 }
 
 /** Change that a print rule makes to a ticket. */
 export type RuledChange = "black" | "two-sided" | "confidential";
 
-/** Effect of the place's rules on a print. */
+/** The effect of the site's print rules on a print. */
 export interface RuledQuote {
-  /** Ids of the rules that did something, in their order. */
+  /** Ids of the rules that had an effect, in order. */
   readonly rules: readonly string[];
   readonly becomes: readonly RuledChange[];
-  /** The user has to say yes; the words of the rule's author, or none. */
+  /** Set if the user must confirm the print. Holds the rule author's message, which may be empty. */
   readonly asks?: string;
-  /** Activity that a rule charges it to. */
+  /** The activity to which a rule charges the print. */
   readonly activity?: string;
   /** A cheaper printer. */
   readonly suggested?: PrinterName;
 }
 
 /** Prices a whole document with all its copies, as this ticket prints it. */
-export function quote(document: PackedFacts, ticket: Ticket, profile: OwnPrices): Quote {
-  const facts = billedFacts(document, ticket);
+export function quoteDocument(document: PackedFacts, ticket: Ticket, profile: UserPrices): Quote {
+  const facts = toBilledFacts(document, ticket);
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);
   const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
   const paper = paperOf(facts, ticket, copies * sheetsOf(facts, ticket, sides), copies);
-  return priced(counts, paper, profile, onBothSides(facts, ticket));
+  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
 }
 
-/** Price of pages made at a copier. The paper of copies is in their price, for no copier tells how many sheets it took. */
-export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: OwnPrices): Quote {
+/** Prices pages made at a copier. Paper is not charged separately, because copiers do not report sheets. */
+export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: UserPrices): Quote {
   const { copier = {}, mono, color, sheet: _sheet, finishing: _finishing, ...prices } = profile;
   const each = service === "copy" ? zero : (copier[service] ?? zero);
   const own =
@@ -213,17 +240,20 @@ export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, prof
       ? { mono: copier.mono ?? mono, color: copier.color ?? color }
       : { mono: each, color: each };
   const sheets = service === "copy" ? sides.reduce((sum, { count }) => sum + count, 0) : 0;
-  return priced(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
+  return buildQuote(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
 }
 
-/** A single side has nothing on its back, whatever was asked. */
-const onBothSides = (facts: PackedFacts, ticket: Ticket): boolean =>
+/** Whether the duplex factor applies. It does not for a single side, whatever the ticket says. */
+const isChargedAsDuplex = (facts: PackedFacts, ticket: Ticket): boolean =>
   sidesOf(facts, ticket) !== "one-sided" && impressionsInCopy(facts, ticket) > 1;
 
 const sheetsOf = (facts: PackedFacts, ticket: Ticket, sides: number): number =>
   sidesOf(facts, ticket) === "one-sided" ? sides : Math.ceil(sides / 2);
 
-/** The paper of a print of so many sheets and complete copies. No printer staples or binds a single sheet, so that is not charged. */
+/**
+ * Describes the paper and finishes to charge for. A single sheet cannot be stapled or bound, so that is not
+ * charged.
+ */
 function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies: number): Paper {
   const sheetsInCopy = sheetsOf(facts, ticket, impressionsInCopy(facts, ticket));
   const finishes = finishesOf(ticket)
@@ -233,42 +263,60 @@ function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies
 }
 
 /**
- * The price of the first `k` impressions in output order, copies collated; sides that share a sheet count it once, and a copy that is not whole
- * is not stapled.
+ * Prices the first `k` impressions in collated output order. A duplex sheet counts once, and an incomplete
+ * copy is not charged for finishing.
  */
-export function quoteFirst(document: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
-  const facts = billedFacts(document, ticket);
+export function quoteFirstImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
   const copy = impressionsOfCopy(facts, ticket);
   const copies = copy.length === 0 ? 0 : Math.floor(k / copy.length);
   const rest = copy.slice(0, k - copies * copy.length);
   const sheets = copies * sheetsOf(facts, ticket, copy.length) + sheetsOf(facts, ticket, rest.length);
   const paper = paperOf(facts, ticket, sheets, copies);
-  return priced(tally(tally([], copy, copies), rest, 1), paper, profile, onBothSides(facts, ticket));
+  return buildQuote(
+    addToTally(addToTally([], copy, copies), rest, 1),
+    paper,
+    profile,
+    isChargedAsDuplex(facts, ticket),
+  );
 }
 
-/** The `k` cheapest impressions, for when a printer stopped and the order it printed in is not known. */
-export function quoteCheapest(document: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
-  const facts = billedFacts(document, ticket);
+/** Prices the `k` cheapest impressions, for a job that stopped when the printer's output order is unknown. */
+export function quoteCheapestImpressions(
+  document: PackedFacts,
+  ticket: Ticket,
+  profile: UserPrices,
+  k: number,
+): Quote {
+  const facts = toBilledFacts(document, ticket);
   const copy = impressionsOfCopy(facts, ticket);
-  if (k === copy.length * copiesOf(facts, ticket)) return quoteFirst(facts, ticket, profile, k);
+  if (k === copy.length * copiesOf(facts, ticket)) return quoteFirstImpressions(facts, ticket, profile, k);
   const cheapestFirst = copy.toSorted((a, b) => costOf(a, profile) - costOf(b, profile));
   let left = k;
   let counts: Tally = [];
   for (const impression of cheapestFirst) {
     const taken = Math.min(left, copiesOf(facts, ticket));
-    counts = tally(counts, [impression], taken);
+    counts = addToTally(counts, [impression], taken);
     left -= taken;
   }
-  // Each side that is missing may be another copy's.
+  // Count only the copies that must be complete, since each missing side may belong to a different copy.
   const whole = Math.max(0, copiesOf(facts, ticket) * (1 - copy.length) + k);
   const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
-  return priced(counts, paper, profile, onBothSides(facts, ticket));
+  return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
 }
 
-const unitPrice = (impression: Impression, profile: OwnPrices): Money =>
+const unitPrice = (impression: Impression, profile: UserPrices): Money =>
   impression.color ? profile.color : profile.mono;
-/** Larger paper costs what the next smaller one with a price of its own does, and no less than any other size. */
-function permille({ size }: Impression, { sizes }: OwnPrices): number {
+/**
+ * Returns the size factor. A large size without its own factor uses the next smaller priced size's, and at
+ * least that of `other`.
+ */
+function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
   const own = sizes[size];
   if (own !== undefined || !isLarge(size)) return own ?? 1000;
   const smaller = [
@@ -283,9 +331,9 @@ function permille({ size }: Impression, { sizes }: OwnPrices): number {
     sizes.other ?? 0,
   );
 }
-/** Exact, in 1/1000 of Money: for comparing, never for charging. */
-const costOf = (impression: Impression, profile: OwnPrices): number =>
-  unitPrice(impression, profile) * permille(impression, profile);
+/** Unrounded cost in 1/1000 of Money, for comparisons only. */
+const costOf = (impression: Impression, profile: UserPrices): number =>
+  unitPrice(impression, profile) * sizeFactorOf(impression, profile);
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;
 const sumOf = (lines: readonly PriceLine[]): Money =>
@@ -302,10 +350,10 @@ interface Paper {
 /** Kinds that the common price `finishing` covers. A booklet is stapled in its fold. */
 const stapledOrPunched: readonly FinishKind[] = ["staple", "punch", "booklet"];
 
-/** Lines for the sheets, their paper type, and the finishes. What costs nothing has no line. */
-function paperLines(
+/** Builds the price lines for sheets, paper type and finishes, omitting those that are free. */
+function buildPaperLines(
   { sheets, paperType, finished, finishes }: Paper,
-  prices: OwnPrices,
+  prices: UserPrices,
 ): readonly PriceLine[] {
   const line = (
     unitPrice: Money | undefined,
@@ -313,7 +361,15 @@ function paperLines(
     subject: Partial<PriceLine>,
   ): readonly PriceLine[] =>
     unitPrice && count > 0
-      ? [{ ...noImpressions, unitPrice, permille: 1000, ...subject, amount: share(unitPrice, 1000 * count) }]
+      ? [
+          {
+            ...noImpressions,
+            unitPrice,
+            permille: 1000,
+            ...subject,
+            amount: applyPermille(unitPrice, 1000 * count),
+          },
+        ]
       : [];
   const { paperTypes = {} } = prices;
   const hasCommonPrice = finishes.some(
@@ -329,13 +385,13 @@ function paperLines(
   ];
 }
 
-function priced(counts: Tally, paper: Paper, profile: OwnPrices, bothSides: boolean): Quote {
+function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides: boolean): Quote {
   const duplex = bothSides ? (profile.duplex ?? 1000) : 1000;
   const lines = counts
     .filter((entry) => entry.count > 0)
     .map((entry): PriceLine => {
       const price = unitPrice(entry, profile);
-      const factor = permille(entry, profile);
+      const factor = sizeFactorOf(entry, profile);
       return {
         color: entry.color,
         size: entry.size,
@@ -343,17 +399,17 @@ function priced(counts: Tally, paper: Paper, profile: OwnPrices, bothSides: bool
         unitPrice: price,
         permille: factor,
         ...(duplex === 1000 ? {} : { duplex }),
-        amount: share(price, 1000 * entry.count, factor, duplex),
+        amount: applyPermille(price, 1000 * entry.count, factor, duplex),
       };
     });
-  lines.push(...paperLines(paper, profile));
-  const everybodys = sumOf(lines);
+  lines.push(...buildPaperLines(paper, profile));
+  const subtotal = sumOf(lines);
   const { group } = profile;
-  if (group && group.permille !== 1000 && everybodys > 0) {
-    const amount = money(share(everybodys, group.permille) - everybodys);
+  if (group && group.permille !== 1000 && subtotal > 0) {
+    const amount = money(applyPermille(subtotal, group.permille) - subtotal);
     lines.push({
       ...noImpressions,
-      unitPrice: everybodys,
+      unitPrice: subtotal,
       permille: group.permille,
       group: group.name,
       amount,

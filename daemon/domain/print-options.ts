@@ -1,12 +1,12 @@
-// Options of a job that only the printer can carry out: tray, paper type, output bin, finishes, orientation, scaling and the order of copies.
-// Values are IPP's keywords, or a maker's own as its printer announces them.
+// Options of a job that only the printer can carry out: tray, paper type, output bin, finishes, orientation,
+// scaling and the order of copies. Values are IPP's keywords, or a maker's own as its printer announces them.
 import { defined } from "./defined.ts";
 import {
   type Finish,
-  finishByNumber,
   type Finisher,
-  finishesOf,
   type FinishingOptions,
+  finishByNumber,
+  finishesOf,
   resolveFinish,
 } from "./finishes.ts";
 
@@ -14,7 +14,7 @@ import {
 export const orientations = ["portrait", "landscape", "reverse-landscape", "reverse-portrait"] as const;
 export type Orientation = (typeof orientations)[number];
 
-/** IPP's `print-scaling` without `auto`, which an absent value stands for. */
+/** IPP's `print-scaling` values. `auto` is represented by an absent value. */
 export const scalings = ["auto-fit", "fit", "fill", "none"] as const;
 export type Scaling = (typeof scalings)[number];
 
@@ -31,7 +31,7 @@ export interface PrintOptions extends FinishingOptions {
   readonly outputBin?: string;
   readonly orientation?: Orientation;
   readonly scaling?: Scaling;
-  /** All copies of the first sheet come out, then all of the second. */
+  /** Print all copies of the first sheet, then all copies of the second, and so on. */
   readonly uncollated?: true;
 }
 
@@ -50,13 +50,15 @@ export interface OptionCapabilities {
   readonly trays?: readonly string[];
   readonly paperTypes?: readonly string[];
   readonly outputBins?: readonly string[];
-  /** Read it with {@link finishesAt}: older records have only `finishings`. */
+  /**
+   * The supported finishes. Read them with {@link finishesAt}, because older records have only `finishings`.
+   */
   readonly finishes?: readonly Finish[];
-  /** IPP's numbers of the staple and the punch that it uses where no place is named. */
+  /** The IPP `finishings` numbers to use for a staple or punch without a position. */
   readonly finishings?: Readonly<Partial<Record<Finisher, number>>>;
   readonly orientations?: readonly Orientation[];
   readonly scalings?: readonly Scaling[];
-  /** Orders of copies that it can be told. */
+  /** The collation modes that the printer supports. */
   readonly collations?: readonly Collation[];
   readonly loaded?: readonly LoadedTray[];
 }
@@ -71,7 +73,9 @@ export const optionFeatures = [
 ] as const;
 export type OptionFeature = (typeof optionFeatures)[number];
 
-/** Says whether a text can name a tray, a paper type or a bin: a keyword, or a short name that a site gave it. */
+/**
+ * Says whether a text can name a tray, a paper type or a bin: a keyword, or a short name that a site gave it.
+ */
 export const isOptionName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} ._+/()-]{0,63}$/u.test(name);
 
 /** Lists the finishes that a printer has. */
@@ -79,8 +83,8 @@ export const finishesAt = ({ finishes, finishings = {} }: OptionCapabilities = {
   finishes ?? Object.values(finishings).flatMap((number) => finishByNumber(number) ?? []);
 
 /**
- * Returns the size and the special type of the paper in a ticket's tray, as far as the printer reports them and can be told them. A tray that is
- * listed with several kinds of paper tells nothing.
+ * Returns the size and special type of the paper in the ticket's tray, if the printer reports and accepts
+ * them. Empty if the tray is listed with several papers.
  */
 export function paperInTray(
   { tray }: PrintOptions,
@@ -94,7 +98,7 @@ export function paperInTray(
 }
 
 /** Lists the options of a ticket that a printer lacks. */
-export function missingOptions(
+export function listMissingOptions(
   ticket: PrintOptions & { readonly copies: number },
   printer: OptionCapabilities & { readonly copies?: number },
 ): readonly OptionFeature[] {

@@ -2,33 +2,38 @@
 import type { PrinterAccounting } from "./accounting-code.ts";
 import { defined } from "./defined.ts";
 import {
-  isBooklet,
   type ColorMode,
   type DocumentFormat,
   impressionsInCopy,
-  mostCopies,
+  isBooklet,
+  maxTicketCopies,
   type PackedFacts,
   pagesOf,
-  printedAs,
   type Quality,
   type Tally,
-  tallyOfCopy,
   type Ticket,
+  tallyOfCopy,
+  toPrintFormat,
 } from "./document.ts";
 import { driverOmissions } from "./driver-file.ts";
 import type { CountingProfile, EvidenceProfile } from "./evidence.ts";
 import { type Finishing, finishings } from "./finishes.ts";
-import { forFormat, type FormatCapabilities } from "./format-support.ts";
+import { capabilitiesForFormat, type FormatCapabilities } from "./format-support.ts";
 import type { Hours } from "./hours.ts";
 import type { PriceName, PrinterName, QueueName, TerminalName } from "./ids.ts";
 import type { IdentityStrength } from "./job.ts";
+import { chooseSubstitutePaper, mediaSize } from "./paper.ts";
+import {
+  listMissingOptions,
+  type OptionCapabilities,
+  type OptionFeature,
+  paperInTray,
+} from "./print-options.ts";
+import type { QueueDefaults } from "./queue-defaults.ts";
 import type { QueueDriver } from "./queue-driver.ts";
 import type { ReleaseMode } from "./user.ts";
-import { mediaSize, paperInstead } from "./paper.ts";
-import { missingOptions, type OptionCapabilities, type OptionFeature, paperInTray } from "./print-options.ts";
-import type { QueueDefaults } from "./queue-defaults.ts";
 
-/** Capabilities that a printer reported when it was last asked. Documents are checked against them; what comes back is judged. */
+/** The capabilities that a printer last reported. Jobs are checked against them before they are sent. */
 export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly makeModel: string;
   readonly formats: readonly string[];
@@ -36,19 +41,22 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly duplex: boolean;
   readonly copies: number;
   readonly media: readonly string[];
-  /** Usual paper; absent: not reported. */
+  /** The printer's default paper, if it reports one. */
   readonly mediaDefault?: string;
-  /** Paper that is loaded now; absent: not reported. */
+  /** The paper currently loaded, if the printer reports it. */
   readonly mediaReady?: readonly string[];
-  /** print-color-mode-supported; absent: none announced, so the printer's own choice cannot be overruled. */
+  /** IPP's print-color-mode-supported. If absent, the box cannot override the printer's colour mode. */
   readonly colorModes?: readonly string[];
-  /** number-up-supported; absent: 1 only. */
+  /** IPP's number-up-supported. If absent, only one page per side. */
   readonly numberUp?: readonly number[];
-  /** Absent: the printer prints every page it is sent. */
+  /** Whether the printer supports page ranges. If not, it prints every page that it is sent. */
   readonly pageRanges?: boolean;
-  /** print-quality-supported, by IPP's numbers; absent: normal only. */
+  /** IPP's print-quality-supported. If absent, only normal quality. */
   readonly qualities?: readonly Quality[];
-  /** Accepted PWG rasters; absent: those that every printer with PWG raster accepts. */
+  /**
+   * The PWG raster variants that the printer accepts. If absent, the ones that every PWG raster printer
+   * accepts.
+   */
   readonly raster?: RasterKinds;
   /** Resolutions for Apple raster, dots per inch. */
   readonly urfDpi?: readonly number[];
@@ -56,23 +64,27 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly urfTypes?: readonly string[];
   /** Resolutions for PCLm, and the lines in each of its strips. */
   readonly pclm?: { readonly dpi: readonly number[]; readonly stripHeight?: number };
-  /** Orientation of the back of a sheet in a raster; absent: as the front. */
+  /**
+   * How the printer expects back sides to be oriented, by raster format. Defaults to the same as the front.
+   */
   readonly backs?: Partial<
     Readonly<Record<"image/pwg-raster" | "image/urf" | "application/PCLm", SheetBack>>
   >;
-  /** A print server (CUPS): its count is of what it passed on, never of what came out. */
+  /** Set for a print server (CUPS), whose page count shows what it forwarded and not what was printed. */
   readonly passesOn?: true;
-  /** 0: it takes documents and never said a word, so this is what is believed of it. */
+  /** When the printer was last queried. 0 if it has never answered, so these capabilities are assumed. */
   readonly askedAt: number;
 }
 
-/** Finishing that all of these printers offer. */
-export const finishingsOf = (able: readonly (Capabilities | undefined)[]): readonly Finishing[] =>
+/** Lists the finishings that at least one of these printers offers. */
+export const listOfferedFinishings = (
+  capabilities: readonly (Capabilities | undefined)[],
+): readonly Finishing[] =>
   finishings.filter((finishing) =>
-    able.some((each) => missingOptions({ copies: 1, finishing }, each ?? {}).length === 0),
+    capabilities.some((each) => listMissingOptions({ copies: 1, finishing }, each ?? {}).length === 0),
   );
 
-/** PWG 5102.4, sheet-back; Apple's DM1, 2, 3 and 4. */
+/** Back-side orientation: PWG 5102.4's sheet-back, or Apple's DM1 to DM4. */
 export type SheetBack = "normal" | "flipped" | "rotated" | "manual-tumble";
 
 export interface RasterKinds {
@@ -83,40 +95,43 @@ export interface RasterKinds {
 }
 
 /** Level in percent at which a supply is low, where the printer names none. */
-export const lowPercent = 10;
+export const lowSupplyPercent = 10;
 
-/** Toner, ink, a drum, a waste box, as a printer last told of it: cut to size where it is read, and believed by nothing that decides. */
+/**
+ * A supply such as toner, ink, a drum or a waste box, as the printer last reported it. Sanitised when read,
+ * and never used for decisions.
+ */
 export interface Supply {
   /** The printer's own word for it; may be empty. */
   readonly name: string;
   /** Percent, 0 to 100; absent where the printer does not say. */
   readonly level?: number;
-  /** Without a level: something is left, not how much. */
+  /** Set if the printer reports that some is left, but not how much. */
   readonly some?: true;
   readonly low?: true;
-  /** A box that printing fills. */
+  /** Set for a container that fills up, such as a waste toner box. */
   readonly waste?: true;
   /** `#rrggbb`, several for a cartridge of several inks. */
   readonly colors: readonly string[];
 }
 
-/** Life count: pages that a printer has ever put out, by its own counter. */
+/** A printer's lifetime page counter. */
 export interface LifeCount {
   readonly unit: "impressions" | "sheets";
   readonly count: number;
-  /** Part of them in colour; absent where the maker does not report it. */
+  /** How many of the pages were in colour; absent if the maker does not report it. */
   readonly color?: number;
 }
 
 export type SnmpAuthentication = "sha256" | "sha1" | "md5";
 
-/** User for reading a printer by SNMP version 3. */
+/** The SNMPv3 user with which a printer is read. */
 export interface SnmpReader {
   readonly user: string;
-  /** Absent: it only says its name. */
+  /** The authentication protocol. If absent, only the user name is sent. */
   readonly authentication?: SnmpAuthentication;
   readonly encrypts?: true;
-  /** Keys derived from its passwords, sealed. */
+  /** Keys derived from the user's passwords, encrypted. */
   readonly keys?: string;
 }
 
@@ -125,32 +140,32 @@ export interface Printer {
   /** `ipp:`, `ipps:`, `socket:`, `lpd:`, `usb:` or `folder:`. */
   readonly uri: string;
   readonly price: PriceName;
-  /** Name for people, as they know the place: "Hall, ground floor". Absent: `name`. */
+  /** Display name, such as "Hall, ground floor". Defaults to `name`. */
   readonly title?: string;
   /** The operator's own note: the corridor, the contract, whom to call. */
   readonly comment?: string;
   readonly version?: number;
   readonly capabilities?: Capabilities;
   readonly evidence?: EvidenceProfile;
-  /** Its calibration print came out, and it told of no page. */
+  /** Set if the calibration print came out but the printer reported no pages. */
   readonly countsNothing?: true;
-  /** Absent: as the settings of its box say. */
+  /** SNMPv3 credentials. Defaults to the box's SNMP settings. */
   readonly snmp?: SnmpReader;
-  /** Absent: at any hour. */
+  /** Opening hours. If absent, the printer is always open. */
   readonly open?: OpeningHours;
   /** Confidential documents may be printed here. */
   readonly cleared?: boolean;
   /** Site of the printer. */
   readonly site?: string;
-  /** Groups of printers that it is in, to which access rights apply. */
+  /** The printer groups that it belongs to, for access rights. */
   readonly groups?: readonly string[];
-  /** A card alone releases nothing here: its owner types a PIN or password, too. */
+  /** If true, a card alone releases nothing at this printer; the user must also enter a PIN or password. */
   readonly pinNeeded?: boolean;
-  /** Absent: its jobs need no code. */
+  /** The accounting code to send with jobs; absent if the printer needs none. */
   readonly accounting?: PrinterAccounting;
 }
 
-/** Hours in which a printer may be used, by the clock of its place. */
+/** The hours in which a printer may be used, in its local time zone. */
 export interface OpeningHours {
   readonly hours: readonly Hours[];
   readonly zone: string;
@@ -164,15 +179,18 @@ export const countingOf = (
   printer: Pick<Printer, "evidence" | "countsNothing"> | undefined,
 ): CountingProfile | undefined => (printer?.countsNothing ? "none" : printer?.evidence);
 
-/** Says whether two names may mean one model: a printer's port, its SNMP agent and IPP each write it their own way. */
+/**
+ * Whether two names may refer to the same model. The match is loose because a printer's port, SNMP agent and
+ * IPP each spell it differently.
+ */
 export function isSameModel(first: string, second: string): boolean {
-  const [one = "", other = ""] = [first, second].map((name) =>
+  const [firstKey = "", secondKey = ""] = [first, second].map((name) =>
     name.toLowerCase().replaceAll(/[^a-z0-9]/g, ""),
   );
-  return one.includes(other) || other.includes(one);
+  return firstKey.includes(secondKey) || secondKey.includes(firstKey);
 }
 
-/** Printers at one host are one device with one counter; "" where there is none. */
+/** Returns the printer's host name, or "". Printers on the same host are one device with one page counter. */
 export const deviceOf = ({ uri }: Pick<Printer, "uri">): string =>
   URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "";
 
@@ -182,43 +200,55 @@ export type QueueMode = "direct" | "pull" | "tracked";
 export interface Queue {
   readonly name: QueueName;
   readonly mode: QueueMode;
-  /** One or more. Several make a direct or tracked queue a pool (`daemon/domain/pool.ts`). */
+  /** At least one printer. With several, a direct or tracked queue is a pool (`daemon/domain/pool.ts`). */
   readonly printers: readonly PrinterName[];
-  /** Name for people, as in Printer. */
+  /** Display name. Defaults to `name`. */
   readonly title?: string;
-  /** Below this a job is unclaimed. */
+  /** Minimum identity strength of a sender. A job below it has no owner until it is claimed. */
   readonly leastStrength: IdentityStrength;
   /**
-   * Addresses and networks of computers that sign people in themselves: the user name they give is bound to the person. A box that does not know
-   * this field keeps it, and takes the name for a mere name.
+   * Addresses and networks of computers that authenticate their users, so that the user names they send count
+   * as `bound`. Older boxes preserve this field but treat the names as `named`.
    */
   readonly trustedComputers?: readonly string[];
-  /** Effect of a card, for users who leave it to the queue: `manual` lists their documents, `automatic` prints them. Absent: manual. */
+  /**
+   * What a card does for users without a preference: `manual` (the default) lists their documents,
+   * `automatic` prints them.
+   */
   readonly release?: Exclude<ReleaseMode, "default">;
-  /** State reported to clients whose job waits: the true one, or `completed` for clients that block on it. `auto`: by User-Agent. */
+  /**
+   * The state reported to clients for a held job: `held`, or `completed` for clients that block until a job
+   * ends. `auto` chooses by User-Agent.
+   */
   readonly tell: "auto" | "held" | "completed";
-  /** Nothing is taken until an administrator opens it again. */
+  /** If true, the queue accepts no jobs until an administrator reopens it. */
   readonly closed?: boolean;
-  /** ms since 1970: what came since then is not printed until an administrator lets it go on; 0: nothing is. */
+  /**
+   * Jobs created at or after this time (ms since 1970) do not print until an administrator resumes the queue.
+   * 0 pauses all jobs.
+   */
   readonly pausedSince?: number | false;
   /** Location, and a note for users, in the administrator's own words. */
   readonly location?: string;
   readonly notice?: string;
-  /** Everything that is sent here is confidential. */
+  /** If true, all jobs sent to this queue are confidential. */
   readonly confidential?: boolean;
-  /** Options that its jobs start from. */
+  /** Default print options for the queue's jobs. */
   readonly defaults?: QueueDefaults;
-  /** The files of this driver pass to its printers unconverted. */
+  /** The driver whose files are passed to the queue's printers unconverted. */
   readonly driver?: QueueDriver | false;
   /** Documents pass byte for byte, also those that cannot be counted. */
   readonly raw?: boolean;
   readonly version?: number;
 }
 
-/** Name of a user's personal address of a queue: on a shared computer each user has one, beside the queue for all. */
-export const personalName = (queue: string, login: string): string => `${queue} (${login})`;
+/**
+ * Name of a user's personal variant of a queue. On a shared computer each user has one, besides the common
+ * queue.
+ */
+export const personalQueueName = (queue: string, login: string): string => `${queue} (${login})`;
 
-/** Says whether a queue's pause holds a job back: it does for jobs that came since it began. */
+/** Whether a queue's pause holds this job back, which it does for jobs created since the pause began. */
 export const isPaused = (
   { pausedSince = false }: Queue,
   { createdAt }: { readonly createdAt: number },
@@ -252,46 +282,50 @@ export type Feature =
   | OptionFeature;
 
 /**
- * Capabilities of a printer that was never asked: PDF, and whatever every printer can do or visibly leaves undone. Features that a printer
- * would ignore in silence are not assumed: it would print what was not paid for.
+ * Capabilities assumed for a printer that was never queried: PDF, plus features whose absence is harmless or
+ * obvious. Features that it might silently ignore are not assumed, since the print would not match the price.
  */
-export const neverAsked: Capabilities = {
+export const defaultCapabilities: Capabilities = {
   makeModel: "",
   formats: ["application/pdf"],
   color: true,
   duplex: true,
-  copies: mostCopies,
+  copies: maxTicketCopies,
   media: [],
   askedAt: 0,
 };
 
 /**
- * Features of a ticket that the printer lacks; empty when it has all. A capability that an older record does not mention counts as missing.
+ * Features of a ticket that the printer lacks; empty when it has all. A capability that an older record does
+ * not mention counts as missing.
  */
-export function lacking(
+export function listUnsupportedFeatures(
   ticket: Ticket,
   format: string,
-  printer: Capabilities = neverAsked,
+  printer: Capabilities = defaultCapabilities,
 ): readonly Feature[] {
-  const able = forFormat(printer, format);
+  const capabilities = capabilitiesForFormat(printer, format);
   const lacks: readonly [feature: Feature, lacking: boolean][] = [
-    ["document-format", !able.formats.includes(format)],
-    ["copies", ticket.copies > able.copies],
-    ["sides", ticket.sides !== "one-sided" && !able.duplex],
-    ["print-color-mode", !hasColorMode(ticket.color, able)],
-    ["number-up", ticket.numberUp > 1 && !able.numberUp?.includes(ticket.numberUp)],
+    ["document-format", !capabilities.formats.includes(format)],
+    ["copies", ticket.copies > capabilities.copies],
+    ["sides", ticket.sides !== "one-sided" && !capabilities.duplex],
+    ["print-color-mode", !hasColorMode(ticket.color, capabilities)],
+    ["number-up", ticket.numberUp > 1 && !capabilities.numberUp?.includes(ticket.numberUp)],
     ["imposition-template", isBooklet(ticket)],
-    ["page-ranges", ticket.pageRanges !== undefined && !choosesPages(ticket, able)],
-    ["media", ticket.media !== undefined && !able.media.includes(ticket.media)],
+    ["page-ranges", ticket.pageRanges !== undefined && !supportsPageRanges(ticket, capabilities)],
+    ["media", ticket.media !== undefined && !capabilities.media.includes(ticket.media)],
   ];
   return [
-    ...lacks.filter(([, lacking]) => lacking).map(([feature]) => feature),
-    ...missingOptions(ticket, able),
+    ...lacks.filter(([, isMissing]) => isMissing).map(([feature]) => feature),
+    ...listMissingOptions(ticket, capabilities),
   ];
 }
 
-/** CUPS takes page-ranges for the sides that number-up leaves, not for the document's pages. */
-const choosesPages = ({ numberUp }: Ticket, { pageRanges, passesOn }: Capabilities): boolean =>
+/**
+ * Whether the printer can select pages. CUPS cannot with number-up, because it applies page-ranges to output
+ * sides and not to the document's pages.
+ */
+const supportsPageRanges = ({ numberUp }: Ticket, { pageRanges, passesOn }: Capabilities): boolean =>
   pageRanges === true && !(passesOn && numberUp > 1);
 
 /** A printer without colour prints monochrome without being told to. */
@@ -302,24 +336,28 @@ function hasColorMode(color: ColorMode, { color: hasColor, colorModes }: Capabil
 }
 
 /**
- * The ticket as this printer is told it: one without colour prints, and is paid for, in black. Many devices ask for colour and both sides with whatever
- * they print; of black pages, or a single one, that asks for nothing.
+ * Adapts a ticket to a printer; a monochrome printer prints and charges in black. Colour for black pages and
+ * duplex for a single page are dropped, since many clients always request them.
  */
-export function asTold(ticket: Ticket, facts: PackedFacts, able: Capabilities = neverAsked): Ticket {
-  const { media: asked, uncollated, ...rest } = ticket;
+export function adaptTicketToPrinter(
+  ticket: Ticket,
+  facts: PackedFacts,
+  capabilities: Capabilities = defaultCapabilities,
+): Ticket {
+  const { media: requestedMedia, uncollated, ...rest } = ticket;
   const pages = pagesOf(facts, ticket);
-  // A tray gives the paper that it holds, and the job is priced as that.
-  const inTray = paperInTray(ticket, able);
+  // A chosen tray determines the paper, and the job is priced for that paper.
+  const inTray = paperInTray(ticket, capabilities);
   const media =
-    (asked === undefined ? inTray.media : undefined) ??
-    loadedInstead(mediaTold(asked, pages, facts, able), pages, able);
+    (requestedMedia === undefined ? inTray.media : undefined) ??
+    preferLoadedPaper(chooseMediaToSend(requestedMedia, pages, facts, capabilities), pages, capabilities);
   const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
   return {
     ...rest,
     ...defined({ media, paperType: ticket.paperType ?? inTray.paperType }),
     ...(uncollated && hasOrderOfCopies(ticket, facts) ? { uncollated } : {}),
-    ...(able.color || wantsColor ? {} : { color: "monochrome" }),
-    ...(able.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides)
+    ...(capabilities.color || wantsColor ? {} : { color: "monochrome" }),
+    ...(capabilities.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides)
       ? {}
       : { sides: "one-sided" }),
   };
@@ -330,10 +368,10 @@ const hasOrderOfCopies = (ticket: Ticket, facts: PackedFacts): boolean =>
   ticket.copies > 1 && impressionsInCopy(facts, ticket) > (ticket.sides === "one-sided" ? 1 : 2);
 
 /**
- * Differences between the pages and what this printer puts out: colour in black, A3 on smaller paper, other sizes on paper that the printer
- * has, its own orientation, scaling or order of copies. None is a reason to refuse, so users read them before they print.
+ * Ways in which a print can differ from the request: black instead of colour, other paper, or the printer's
+ * own orientation, scaling or collation. They are shown as warnings and never refuse a job.
  */
-export const leftOuts = [
+export const omittedOptions = [
   "color",
   "a3",
   "on-a4",
@@ -345,50 +383,57 @@ export const leftOuts = [
   "collation",
   ...driverOmissions,
 ] as const;
-export type OmittedOption = (typeof leftOuts)[number];
+export type OmittedOption = (typeof omittedOptions)[number];
 
-/** Lists what a printer will do otherwise than the ticket asks: colour in black, or other paper. */
-export function leftOut(
+/**
+ * Lists how a printer's output will differ from the ticket, such as black instead of colour, or other paper.
+ */
+export function listOmittedOptions(
   ticket: Ticket,
   facts: PackedFacts,
-  able: Capabilities = neverAsked,
+  capabilities: Capabilities = defaultCapabilities,
   format: DocumentFormat = "application/pdf",
 ): readonly OmittedOption[] {
-  const instead = asTold(ticket, facts, able);
-  const wanted = tallyOfCopy(facts, ticket);
-  const told = tallyOfCopy(facts, instead);
-  const color = wanted.some((each) => each.color) && !told.some((each) => each.color);
+  const adapted = adaptTicketToPrinter(ticket, facts, capabilities);
+  const requestedPages = tallyOfCopy(facts, ticket);
+  const printedPages = tallyOfCopy(facts, adapted);
+  const color = requestedPages.some((each) => each.color) && !printedPages.some((each) => each.color);
   return [
     ...(color ? (["color"] as const) : []),
-    ...paperLeftOut(ticket.media, wanted, instead.media),
-    ...layoutLeftOut(instead, facts, able, format),
+    ...listPaperOmissions(ticket.media, requestedPages, adapted.media),
+    ...listLayoutOmissions(adapted, facts, capabilities, format),
   ];
 }
 
-/** `ticket`: with the paper that the printer is told. */
-function layoutLeftOut(
+/** Lists the layout options that will be ignored. `ticket` must already be adapted to the printer. */
+function listLayoutOmissions(
   ticket: Ticket,
   facts: PackedFacts,
-  able: Capabilities,
+  capabilities: Capabilities,
   format: DocumentFormat,
 ): readonly OmittedOption[] {
   const { orientation = "portrait", scaling = "auto-fit" } = ticket;
   const rasters: readonly string[] = ["image/urf", "image/pwg-raster"];
-  // The client has turned and scaled the pages of a raster already.
+  // The client has already rotated and scaled a raster's pages.
   const isRaster = rasters.includes(format);
-  // Pages that the box draws for a printer are not turned, and are fitted where they are not of the paper's size.
-  const isDrawnThere = able.formats.includes(printedAs(format)) || able.formats.includes("application/pdf");
+  // If the box renders the pages instead of the printer, it never rotates them and always fits them to the
+  // paper.
+  const isRenderedByPrinter =
+    capabilities.formats.includes(toPrintFormat(format)) || capabilities.formats.includes("application/pdf");
   const hasPaperSize = pagesOf(facts, ticket).every(
     ({ size }) => size !== "other" && size === (mediaSize(ticket.media) ?? size),
   );
-  const turns = orientation === "portrait" || (isDrawnThere && able.orientations?.includes(orientation));
+  const turns =
+    orientation === "portrait" || (isRenderedByPrinter && capabilities.orientations?.includes(orientation));
   const scales =
     scaling === "auto-fit" ||
-    (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit" || hasPaperSize);
-  // The box makes the copies of a raster itself, one after the other.
-  const getsRaster = isRaster || (!isDrawnThere && able.formats.some((each) => rasters.includes(each)));
-  const makesCopies = able.copies > 1 && !getsRaster && hasOrderOfCopies(ticket, facts);
-  const collates = !makesCopies || ticket.uncollated || (able.collations?.includes("collated") ?? true);
+    (isRenderedByPrinter ? capabilities.scalings?.includes(scaling) : scaling === "fit" || hasPaperSize);
+  // The box makes a raster's copies itself, always collated.
+  const getsRaster =
+    isRaster || (!isRenderedByPrinter && capabilities.formats.some((each) => rasters.includes(each)));
+  const makesCopies = capabilities.copies > 1 && !getsRaster && hasOrderOfCopies(ticket, facts);
+  const collates =
+    !makesCopies || ticket.uncollated || (capabilities.collations?.includes("collated") ?? true);
   return [
     ...(isRaster || turns ? [] : (["orientation"] as const)),
     ...(isRaster || scales ? [] : (["scaling"] as const)),
@@ -396,49 +441,51 @@ function layoutLeftOut(
   ];
 }
 
-function paperLeftOut(
-  asked: string | undefined,
-  wanted: Tally,
-  told: string | undefined,
+function listPaperOmissions(
+  requestedMedia: string | undefined,
+  requestedPages: Tally,
+  sentMedia: string | undefined,
 ): readonly OmittedOption[] {
-  if (told === undefined || told === asked) return [];
-  const size = mediaSize(told);
-  if (wanted.every((each) => each.size === size && size !== "other")) return [];
-  if (wanted.some((each) => each.size === "a3") && size !== "a3") return ["a3"];
+  if (sentMedia === undefined || sentMedia === requestedMedia) return [];
+  const size = mediaSize(sentMedia);
+  if (requestedPages.every((each) => each.size === size && size !== "other")) return [];
+  if (requestedPages.some((each) => each.size === "a3") && size !== "a3") return ["a3"];
   return [size === "a4" || size === "letter" || size === "a3" ? `on-${size}` : "on-other"];
 }
 
 /**
- * Loaded paper for A4 and Letter, which replace each other: a printer that is asked for the missing one waits for it, and so do all jobs
- * behind it. Other sizes are not exchanged.
+ * Swaps A4 and Letter if only the other one is loaded, because the printer would otherwise wait for paper and
+ * block the jobs behind. Other sizes are never swapped.
  */
-function loadedInstead(
-  told: string | undefined,
+function preferLoadedPaper(
+  sentMedia: string | undefined,
   pages: Tally,
   { media, mediaReady }: Capabilities,
 ): string | undefined {
   const ready = mediaReady?.filter((each) => media.includes(each)) ?? [];
   const [own, another] = new Set(pages.map(({ size }) => size));
-  const size = told === undefined && another === undefined ? own : mediaSize(told);
+  const size = sentMedia === undefined && another === undefined ? own : mediaSize(sentMedia);
   const near = { a4: "letter", letter: "a4" }[size as "a4"];
-  if (near === undefined || ready.some((each) => mediaSize(each) === size)) return told;
-  return ready.find((each) => mediaSize(each) === near) ?? told;
+  if (near === undefined || ready.some((each) => mediaSize(each) === size)) return sentMedia;
+  return ready.find((each) => mediaSize(each) === near) ?? sentMedia;
 }
 
 /**
- * A medium that the printer does not announce is left away where the pages have that size already, for then nothing changes; another that was asked for by name is
- * lacking there.
+ * Returns the media name to send. An unsupported name is dropped if the pages already have that size;
+ * otherwise it is kept and later reported as missing.
  */
-function mediaTold(
-  asked: string | undefined,
+function chooseMediaToSend(
+  requestedMedia: string | undefined,
   pages: Tally,
   { odd }: PackedFacts,
-  able: Capabilities,
+  capabilities: Capabilities,
 ): string | undefined {
-  const instead = paperInstead(pages, odd, able);
-  if (asked === undefined) return instead;
-  const size = mediaSize(asked);
-  return !able.media.includes(asked) && instead === undefined && pages.every((page) => page.size === size)
+  const substitute = chooseSubstitutePaper(pages, odd, capabilities);
+  if (requestedMedia === undefined) return substitute;
+  const size = mediaSize(requestedMedia);
+  return !capabilities.media.includes(requestedMedia) &&
+    substitute === undefined &&
+    pages.every((page) => page.size === size)
     ? undefined
-    : asked;
+    : requestedMedia;
 }

@@ -1,15 +1,18 @@
-// Browser of a person that shows messages while no page is open (RFC 8030).
+// A browser's Web Push subscription, for notifying a user while no page is open (RFC 8030).
 
 export interface PushAddress {
   /** Address at the browser's own push service. */
   readonly endpoint: string;
-  /** Public key of the browser and its secret, in base64url: only it reads what is sent. */
+  /**
+   * The browser's public key, in base64url like its `auth` secret. Messages are encrypted so that only this
+   * browser can read them.
+   */
   readonly key: string;
   readonly auth: string;
 }
 
-/** Push services of Chrome, Chromium as distributions build it, Firefox, Safari and Edge. A box sends nowhere else, whatever a page says. */
-const services = [
+/** Push services of Chrome, Chromium, Firefox, Safari and Edge. A box refuses to send to any other host. */
+const pushServiceHosts = [
   "fcm.googleapis.com",
   "jmt17.google.com",
   "push.services.mozilla.com",
@@ -17,11 +20,13 @@ const services = [
   "notify.windows.com",
 ] as const;
 
-/** `url`: `https://fcm.googleapis.com/fcm/send/…` */
+/** Whether a URL such as `https://fcm.googleapis.com/fcm/send/…` belongs to a known push service. */
 export function isPushService(url: string): boolean {
   const host = /^https:\/\/([a-z0-9.-]+)\//i.exec(url)?.[1]?.toLowerCase();
-  return host !== undefined && services.some((service) => host === service || host.endsWith(`.${service}`));
+  return (
+    host !== undefined && pushServiceHosts.some((service) => host === service || host.endsWith(`.${service}`))
+  );
 }
 
-/** Browsers of one person: the newest stay. */
-export const mostPushAddresses = 8;
+/** Maximum subscriptions per user; the newest are kept. */
+export const maxPushAddresses = 8;

@@ -1,16 +1,19 @@
-// The options that jobs of a queue start from. Clients see them as the printer's defaults, and may change each of them.
+// A queue's default print options. Clients see them as the printer's defaults and may override each one.
 import { defined } from "./defined.ts";
 import { type ColorMode, plainTicket, type Sides, type Ticket } from "./document.ts";
 import { type OptionValues, withOptionValues } from "./option-choices.ts";
 
-/** An absent value is that of a plain ticket. */
+/** Absent values default to those of `plainTicket`. */
 export interface QueueDefaults {
   readonly color?: Exclude<ColorMode, "color">;
   readonly sides?: Sides;
   readonly options?: OptionValues;
 }
 
-/** Returns the ticket of a job whose sender chose nothing. A raw queue changes no byte, so its defaults would be priced and not printed. */
+/**
+ * Returns the ticket for a job whose sender chose no options. A raw queue ignores its defaults, which would
+ * be priced but never applied.
+ */
 export function defaultTicket({
   defaults = {},
   raw,

@@ -1,7 +1,7 @@
 // The maker's driver to which a queue is tied.
 import type { PrinterName } from "./ids.ts";
 
-/** Languages of drivers whose files a box counts. */
+/** The driver languages in which a box can count pages. */
 export const driverLanguages = [
   "application/postscript",
   "application/pdf",
@@ -9,7 +9,7 @@ export const driverLanguages = [
   "application/vnd.hp-PCLXL",
 ] as const;
 
-/** Colour of a driver's printers: black only; colour; colour, and grey when they are told so. */
+/** Colour support of a driver's printers: black only, colour only, or colour with grey on request. */
 export const driverColors = ["black", "color", "color-or-gray"] as const;
 
 /** The driver to which a queue is tied. */
@@ -17,8 +17,10 @@ export interface QueueDriver {
   /** Name that people know, such as the PPD's `NickName`. */
   readonly name: string;
   readonly language: (typeof driverLanguages)[number];
-  /** Absent: the printers' own capabilities count. */
+  /** Defaults to each printer's own capabilities. */
   readonly colors?: (typeof driverColors)[number];
-  /** The printers that it was made for, each with the model that stood there when the queue was tied. */
+  /**
+   * The printers that the driver is for, each with its model at the time the queue was tied to the driver.
+   */
   readonly printers: readonly { readonly name: PrinterName; readonly makeModel: string }[];
 }

@@ -1,6 +1,6 @@
-// Usage of one owner of quotas, in every unit and every kind of period. A quota that changes its period, unit or size reads here what is
-// used already.
-import { addDays, dayAfter, firstDay, type Span, spans } from "./calendar.ts";
+// Tracks a quota owner's usage in every unit and kind of period, so that the usage is still known when a
+// quota changes its period, unit or size.
+import { addDays, firstDayOfNextSpan, firstDayOfSpan, type Span, spans } from "./calendar.ts";
 import type { AccountId } from "./ids.ts";
 import { type PrintUse, type QuotaOwner, type QuotaUnit, usedOf } from "./quota.ts";
 
@@ -18,9 +18,12 @@ export interface PeriodUse extends QuotaUse {
 export interface QuotaUsage {
   /** The latest day, week, month, term and school year in which something was counted. */
   readonly periods: Readonly<Partial<Record<Span, PeriodUse>>>;
-  /** The account that each unit used last. It outlives a change of period, with the pages that are reserved or lent. */
+  /**
+   * The quota account that each unit last used. It is kept across periods because it may still hold
+   * reservations or allowances.
+   */
   readonly accounts: Readonly<Partial<Record<QuotaUnit, AccountId>>>;
-  /** Time at which the counters of a version without usage records were taken over, ms since 1970. */
+  /** When the counters were migrated from a version without usage records, in ms since 1970. */
   readonly carriedAt?: number;
 }
 
@@ -28,7 +31,9 @@ export interface QuotaUsage {
 export interface CountedQuota {
   readonly owner: QuotaOwner;
   readonly day: string;
-  /** Days of units that a cut-off box took from an earlier period. */
+  /**
+   * For units that a cut-off box charged to an earlier period's allowance: the day to count them on instead.
+   */
   readonly earlier?: Readonly<Partial<Record<QuotaUnit, string>>>;
 }
 
@@ -38,7 +43,7 @@ export interface CountedUse {
   readonly quotas: readonly CountedQuota[];
 }
 
-/** Department, activity and quotas of a job, pinned when they were checked. */
+/** A job's department, activity and quotas, fixed at the time they were checked. */
 export interface Attribution {
   readonly department?: string;
   readonly activity?: string;
@@ -63,24 +68,30 @@ const unitOf = (measure: Measure): QuotaUnit => (measure === "sheets" ? "pages" 
 
 export const countedDay = ({ day, earlier }: CountedQuota, unit: QuotaUnit): string => earlier?.[unit] ?? day;
 
-/** The given day, or the last day of a period that ended before it. */
+/** Returns `day`, or the last day of the period that ends before `next` if that is earlier. */
 export const lastDayBefore = (next: string, day: string): string => (day < next ? day : addDays(next, -1));
 
-/** Use in the period that begins on `first`. undefined: a later period has replaced it, so the clock was set back. */
-export function usedIn({ periods }: QuotaUsage, span: Span, first: string): QuotaUse | undefined {
+/**
+ * Returns the usage in the period that starts on `first`, or undefined if a later period is stored, which
+ * means that the clock was set back.
+ */
+export function usageInPeriod({ periods }: QuotaUsage, span: Span, first: string): QuotaUse | undefined {
   const period = periods[span];
   if (period === undefined || period.first < first) return noUse;
   return period.first === first ? period : undefined;
 }
 
-/** Adds a job to the periods that hold its day, or takes a refund off them with negative numbers. No counter goes below 0. */
+/**
+ * Adds a job's usage to the periods that contain its day; negative numbers subtract a refund. No counter goes
+ * below 0.
+ */
 export function addUse(usage: QuotaUsage, counted: CountedQuota, use: QuotaUse): QuotaUsage {
   const periods = { ...usage.periods };
   for (const measure of measures) {
     if (use[measure] === 0) continue;
     for (const span of spans) {
-      const first = firstDay(span, countedDay(counted, unitOf(measure)));
-      const before = usedIn({ ...usage, periods }, span, first);
+      const first = firstDayOfSpan(span, countedDay(counted, unitOf(measure)));
+      const before = usageInPeriod({ ...usage, periods }, span, first);
       if (before)
         periods[span] = { ...before, first, [measure]: Math.max(0, before[measure] + use[measure]) };
     }
@@ -88,14 +99,16 @@ export function addUse(usage: QuotaUsage, counted: CountedQuota, use: QuotaUse):
   return { ...usage, periods };
 }
 
-/** Forgets what one unit used in the period of `span` that holds `day`. Longer periods keep what was used before it. */
+/**
+ * Resets one unit's usage in the `span` that contains `day`. Longer periods keep the usage from before it.
+ */
 export function forgetUse(usage: QuotaUsage, unit: QuotaUnit, span: Span, day: string): QuotaUsage {
-  const first = firstDay(span, day);
-  const forgotten = usedIn(usage, span, first) ?? noUse;
+  const first = firstDayOfSpan(span, day);
+  const forgotten = usageInPeriod(usage, span, first) ?? noUse;
   const periods = { ...usage.periods };
   for (const each of spans) {
     const period = periods[each];
-    if (period === undefined || dayAfter(each, period.first) <= first) continue;
+    if (period === undefined || firstDayOfNextSpan(each, period.first) <= first) continue;
     const rest = (measure: Measure): number =>
       period.first >= first ? 0 : Math.max(0, period[measure] - forgotten[measure]);
     periods[each] = {

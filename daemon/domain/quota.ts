@@ -1,61 +1,66 @@
-// Quotas: how many pages, colour pages or how much money a user, a department or an activity may use in a day, a month, a school year.
-//
-// An account for each span holds the rest of a quota (`/q/account/quota.…`), which is set aside, spent, and lent to boxes like credit. Such
-// accounts are counters, not money: the ledger has no row of them.
+// Quotas limit the pages, colour pages or money that a user, department or activity may use per period. The
+// remainder is kept in an account (`/q/account/quota.…`) that is reserved and spent like credit, but has no
+// ledger rows.
 import type { Account } from "./account.ts";
-import { dateAt, dayAfter, daysIn, firstDay, type Span } from "./calendar.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan, type Span, typicalDaysInSpan } from "./calendar.ts";
 import type { AccountId, BoxId } from "./ids.ts";
-import { plain } from "./plain.ts";
-import { type Money, money, share, unit as moneyUnit, zero } from "./money.ts";
+import { applyPermille, currencyUnit, type Money, money, zero } from "./money.ts";
+import { foldForSearch } from "./search-text.ts";
 
 export const quotaUnits = ["pages", "color", "amount"] as const;
 export type QuotaUnit = (typeof quotaUnits)[number];
 
-/** Owner of a quota. The quota of a group holds for each of its people. */
+/** Owner of a quota. A group's quota applies to each member separately. */
 export interface QuotaOwner {
   readonly kind: "user" | "group" | "department" | "activity";
-  /** Id of a user, name of a unit. */
+  /** A user's id, or the name of a group, department or activity. */
   readonly name: string;
 }
 
 export interface Quota {
   readonly owner: QuotaOwner;
-  /** Printed sides, sides in colour, and money in ten-thousandths. Absent: no limit. */
+  /** Limits on printed sides, colour sides and money (in ten-thousandths). An absent limit does not apply. */
   readonly limits: Readonly<Partial<Record<QuotaUnit, number>>>;
   /** Sheets of paper count instead of printed sides. */
   readonly sheets?: true;
   readonly span: Span;
-  /** Place whose midnight begins a span, by its IANA name. */
+  /** IANA time zone whose midnight starts a period. */
   readonly zone: string;
-  /** The last change holds for the span under way, too. */
+  /** Set if the last change also applies to the current period. */
   readonly now?: true;
-  /** Terms of the last change that held at once, and its time. Later changes wait for the next span of those who have begun this one. */
+  /**
+   * The terms and time of the last change that applied immediately. Later changes wait for the next period if
+   * the owner has already started this one.
+   */
   readonly immediate?: Pick<Quota, "limits" | "sheets"> & { readonly at: number };
   readonly version?: number;
 }
 
-/** Account of the rest of a quota in one span. */
+/** The account that holds what is left of a quota in one period. */
 export interface QuotaAccount extends Account {
   /** The limit when it was last set. */
   readonly limit: number;
-  /** First day after its span. */
+  /** First day of the next period. */
   readonly next: string;
-  /** Sheets of paper count in this span, not sides. */
+  /** Set if this period counts sheets instead of sides. */
   readonly sheets?: true;
-  /** The quota that its limit came from, and that quota's last change that held at once. Absent in accounts of earlier versions. */
+  /**
+   * Identifies the quota that set the limit, and that quota's last immediate change. Absent in accounts from
+   * older versions.
+   */
   readonly source?: { readonly quota: string; readonly change: string };
 }
 
 const prefix = "quota.";
-/** Says whether an account holds the rest of a quota, not credit. */
+/** Whether an account holds a quota's remainder instead of money. */
 export const isQuotaAccount = (id: AccountId): boolean => id.startsWith(prefix);
 
-/** Account of what is left in the span that begins on `first`. */
+/** Returns the id of the quota account for the period that starts on `first`. */
 export const quotaAccount = ({ kind, name }: QuotaOwner, quota: QuotaUnit, first: string): AccountId =>
-  `${prefix}${kind}.${encodeURIComponent(plain(name).toWellFormed())}.${quota}.${first}` as AccountId;
+  `${prefix}${kind}.${encodeURIComponent(foldForSearch(name).toWellFormed())}.${quota}.${first}` as AccountId;
 
 /** Unit, owner and first day in the id of a quota's account. */
-export function partsOfQuota(
+export function parseQuotaAccountId(
   id: AccountId,
 ): { readonly owner: QuotaOwner; readonly unit: QuotaUnit; readonly first: string } | undefined {
   const [, kind, name, unit, first] = /^quota\.([a-z]+)\.(.*)\.([a-z]+)\.([\d-]+)$/.exec(id) ?? [];
@@ -68,8 +73,8 @@ export function spanAt(
   { span, zone }: Pick<Quota, "span" | "zone">,
   at: number,
 ): { readonly first: string; readonly next: string } {
-  const first = firstDay(span, dateAt(at, zone));
-  return { first, next: dayAfter(span, first) };
+  const first = firstDayOfSpan(span, dateAt(at, zone));
+  return { first, next: firstDayOfNextSpan(span, first) };
 }
 
 /** Makes the account of a quota for one span, with the whole limit left. */
@@ -88,17 +93,17 @@ export const openQuotaAccount = (id: AccountId, limit: number, next: string): Qu
 type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
 
 /**
- * Terms of a limit in the span that ends before `next`. An account keeps its terms while its own quota changes for later spans; another
- * quota, another span and a change with `now` hold at once.
+ * Returns the terms for the period that ends before `next`. An account keeps its terms when its quota is
+ * changed for later periods; a different quota, a different span or a change with `now` applies at once.
  */
 export function termsOf(
-  { unit, limit, quota }: OwnLimit,
+  { unit, limit, quota }: UserLimit,
   next: string,
   account: QuotaAccount | undefined,
 ): QuotaTerms {
   const { owner, immediate } = quota;
   const source = {
-    quota: `${owner.kind}/${plain(owner.name)}`,
+    quota: `${owner.kind}/${foldForSearch(owner.name)}`,
     change: immediate ? `${immediate.at}/${immediate.limits[unit]}` : "",
   };
   const terms = (size: number, { sheets }: Pick<Quota, "sheets">): QuotaTerms => ({
@@ -110,11 +115,12 @@ export function termsOf(
     return terms(limit, quota);
   if (account.source?.change === source.change) return terms(account.limit, account);
   if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);
-  // An earlier version did not record the source. A person may have changed groups since; a department has had only this quota.
+  // Older versions did not record the source. A user may have changed groups since, so take the new limit; a
+  // department's quota is still the same one.
   return terms(owner.kind === "user" || owner.kind === "group" ? limit : account.limit, quota);
 }
 
-/** The terms that hold at once after a change of a quota. */
+/** Returns the terms that apply immediately after a quota is changed. */
 export function immediateTerms(
   before: Quota | undefined,
   after: Quota,
@@ -123,12 +129,16 @@ export function immediateTerms(
   const sheetsOf = ({ sheets }: Pick<Quota, "sheets">): Pick<Quota, "sheets"> => (sheets ? { sheets } : {});
   if (!before || after.now || before.span !== after.span)
     return { limits: after.limits, ...sheetsOf(after), at };
-  const kept = before.immediate ?? { limits: before.limits, ...sheetsOf(before), at };
+  const previousTerms = before.immediate ?? { limits: before.limits, ...sheetsOf(before), at };
   const limits = Object.fromEntries(
-    limitsIn(after).map(({ unit, limit }) => [unit, kept.limits[unit] ?? limit]),
+    limitsIn(after).map(({ unit, limit }) => [unit, previousTerms.limits[unit] ?? limit]),
   );
-  // A limit of pages that is new counts sides or sheets as it says, whatever an earlier one did.
-  return { at: kept.at, limits, ...sheetsOf(kept.limits.pages === undefined ? after : kept) };
+  // A newly added page limit uses its own `sheets` setting, not that of an earlier limit.
+  return {
+    at: previousTerms.at,
+    limits,
+    ...sheetsOf(previousTerms.limits.pages === undefined ? after : previousTerms),
+  };
 }
 
 /** Use of one print. */
@@ -139,21 +149,21 @@ export interface PrintUse {
   readonly total: Money;
 }
 
-/** Part of a print that counts in a quota. */
+/** Returns how much of a quota unit a print uses. */
 export const usedOf = (
   unit: QuotaUnit | "sheets",
   { impressions, impressionsColor, sheets, total }: PrintUse,
 ): Money =>
   unit === "amount" ? total : money({ pages: impressions, color: impressionsColor, sheets }[unit]);
 
-/** A limit of one person, from their own quota or from one of their groups. */
-export interface OwnLimit {
+/** A limit that applies to one user, from their own quota or a group's. */
+export interface UserLimit {
   readonly unit: QuotaUnit;
   readonly limit: number;
   readonly quota: Quota;
 }
 
-/** Use and rest of one limit, for people. */
+/** One limit's usage and remainder, for display. */
 export interface QuotaLine {
   readonly owner: QuotaOwner;
   readonly unit: QuotaUnit | "sheets";
@@ -164,22 +174,26 @@ export interface QuotaLine {
   /** Set aside for boxes, which may print it while they are cut off. */
   readonly aside: readonly { readonly box: BoxId; readonly amount: number }[];
   readonly span: Span;
-  /** Day on which it begins anew. */
+  /** The day on which the quota resets. */
   readonly next: string;
 }
 
-/** Limits of a user: their own quota counts alone; of several groups the most generous in each unit. */
-export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): readonly OwnLimit[] {
+/**
+ * Returns a user's limits. Their own quota overrides all others; otherwise the most generous group applies
+ * for each unit.
+ */
+export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): readonly UserLimit[] {
   if (own) return limitsIn(own);
   const limits = quotaUnits.flatMap((unit) => {
-    const named = groups.filter(({ limits }) => limits[unit] !== undefined);
-    const [best] = named.toSorted(
-      (a, b) => (b.limits[unit] ?? 0) / daysIn[b.span] - (a.limits[unit] ?? 0) / daysIn[a.span],
+    const limitingQuotas = groups.filter(({ limits }) => limits[unit] !== undefined);
+    const [best] = limitingQuotas.toSorted(
+      (a, b) =>
+        (b.limits[unit] ?? 0) / typicalDaysInSpan[b.span] - (a.limits[unit] ?? 0) / typicalDaysInSpan[a.span],
     );
     const limit = best?.limits[unit];
     return best && limit !== undefined ? [{ unit, limit, quota: best }] : [];
   });
-  // One midnight counts for all limits of a person.
+  // Use one time zone for all of a user's limits, so that they reset together.
   const zone = limits[0]?.quota.zone ?? "UTC";
   return limits.map((each) =>
     each.quota.zone === zone ? each : { ...each, quota: { ...each.quota, zone } },
@@ -187,22 +201,30 @@ export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): read
 }
 
 /** Lists the limits of a quota, one for each unit that it limits. */
-export const limitsIn = (quota: Quota): readonly OwnLimit[] =>
+export const limitsIn = (quota: Quota): readonly UserLimit[] =>
   quotaUnits.flatMap((unit) => {
     const limit = quota.limits[unit];
     return limit === undefined ? [] : [{ unit, limit, quota }];
   });
 
-/** Pages lent to a box that has a user who may print: enough for some documents, never most of what is left. */
-const pagesLent = { least: 10, most: 100, share: 250 } as const;
+/** Size of a box's page allowance: enough for a few documents, but never most of what is left. */
+const pageAllowancePolicy = { least: 10, most: 100, share: 250 } as const;
 
-/** Amount to lend to a box that holds `there`, while `free` is lent to none. */
-export function quotaGrantOf(
+/**
+ * Returns how much to add to a box's quota allowance. `there` is its current allowance, `free` the quota not
+ * set aside for any box.
+ */
+export function computeQuotaAllowanceIncrease(
   { id }: Pick<Account, "id">,
   { free, there }: { readonly free: number; readonly there: number },
 ): Money {
-  const isMoney = partsOfQuota(id)?.unit === "amount";
-  const [least, most] = isMoney ? [moneyUnit, 5 * moneyUnit] : [pagesLent.least, pagesLent.most];
-  const target = Math.max(least, Math.min(most, share(money(free + there), pagesLent.share)));
+  const isMoney = parseQuotaAccountId(id)?.unit === "amount";
+  const [minAllowance, maxAllowance] = isMoney
+    ? [currencyUnit, 5 * currencyUnit]
+    : [pageAllowancePolicy.least, pageAllowancePolicy.most];
+  const target = Math.max(
+    minAllowance,
+    Math.min(maxAllowance, applyPermille(money(free + there), pageAllowancePolicy.share)),
+  );
   return money(Math.max(0, Math.min(free, target - there)));
 }

@@ -1,20 +1,22 @@
-// Page ranges as users write them: "1-3, 5, 8-". The text is shown again as it was written.
+// Parses and formats page ranges as users write them: "1-3, 5, 8-".
 import type { Ticket } from "./document.ts";
 
 type Ranges = NonNullable<Ticket["pageRanges"]>;
 
-/** More than anybody types; each costs a moment of every price. */
-const mostRanges = 100;
-/** Highest page number in a range; what lies beyond a document's end is ignored. */
-const highest = 999_999;
+/** More ranges than anyone types. Limited because each one slows down pricing. */
+const maxRanges = 100;
+/** Upper bound of an open range such as "8-". Pages beyond a document's end are ignored. */
+const maxPageNumber = 999_999;
 
-/** undefined: this is no list of pages. Empty text: all of them, an empty list. */
+/**
+ * Parses page ranges. Returns undefined if the text is invalid, and an empty list (all pages) if it is empty.
+ */
 export function parseRanges(text: string): Ranges | undefined {
   const parts = text
     .split(/[,;]/)
     .map((part) => part.trim())
     .filter((part) => part !== "");
-  if (parts.length > mostRanges) return undefined;
+  if (parts.length > maxRanges) return undefined;
   const ranges: [number, number][] = [];
   for (const part of parts) {
     const found = /^(\d{1,6})?\s*([-–]?)\s*(\d{1,6})?$/.exec(part);
@@ -26,13 +28,15 @@ export function parseRanges(text: string): Ranges | undefined {
     )
       return undefined;
     const first = Number(from ?? (dash === "" ? to : 1));
-    const last = to !== undefined ? Number(to) : dash === "" ? first : highest;
+    const last = to !== undefined ? Number(to) : dash === "" ? first : maxPageNumber;
     if (first < 1 || last < first) return undefined;
     ranges.push([first, last]);
   }
   return ranges;
 }
 
-/** Writes ranges as users do: "1-3, 5, 8-". No ranges are an empty text. */
-export const showRanges = (ranges: Ranges = []): string =>
-  ranges.map(([from, to]) => (from === to ? String(from) : `${from}-${to >= highest ? "" : to}`)).join(", ");
+/** Formats ranges as "1-3, 5, 8-". No ranges give an empty string. */
+export const formatPageRanges = (ranges: Ranges = []): string =>
+  ranges
+    .map(([from, to]) => (from === to ? String(from) : `${from}-${to >= maxPageNumber ? "" : to}`))
+    .join(", ");

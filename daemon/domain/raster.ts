@@ -1,4 +1,5 @@
-// The rasters that a printer takes, and whether a client's raster is one of them. Covers PWG raster (PWG 5102.4), Apple raster and PCLm.
+// The rasters that a printer takes, and whether a client's raster is one of them. Covers PWG raster (PWG
+// 5102.4), Apple raster and PCLm.
 import type { RasterFacts, Sides } from "./document.ts";
 import type { Capabilities, SheetBack } from "./printing.ts";
 
@@ -18,7 +19,10 @@ const grayTypes: readonly RasterType[] = ["sgray_8", "black_8", ...colorTypes, "
 /** Says whether pixels of this type can have colour. */
 export const isColorType = (type: string): boolean => !/^(s?gray|black)_/.test(type);
 
-/** Rasters that a printer announces for one format. An empty list, or an absent `back`, means that it did not say. */
+/**
+ * Rasters that a printer announces for one format. An empty list, or an absent `back`, means that it did not
+ * say.
+ */
 interface RasterSupport {
   readonly types: readonly string[];
   readonly dpi: readonly number[];
@@ -29,7 +33,7 @@ function supportFor(format: string, printer: Capabilities): RasterSupport {
   const back = printer.backs?.[format as RasterFormat];
   if (format === "image/urf") return { types: printer.urfTypes ?? [], dpi: printer.urfDpi ?? [], back };
   if (format === "application/PCLm") return { types: [], dpi: printer.pclm?.dpi ?? [], back };
-  // Older records have the types in the printer's own capitals.
+  // Older records keep the printer's own capitalisation of the types.
   const types = printer.raster?.types.map((type) => type.toLowerCase()) ?? [];
   return { types, dpi: printer.raster?.dpi ?? printer.urfDpi ?? [], back };
 }
@@ -47,7 +51,10 @@ export function chooseType(
 /** Text needs this resolution; twice as much takes four times the time and space. */
 const textDpi = 300;
 
-/** Chooses the resolution for a printer. A raster of `sourceDpi` keeps it if it can, and else gets a whole multiple, which loses nothing. */
+/**
+ * Chooses the resolution for a printer. A raster of `sourceDpi` keeps it if it can, and else gets a whole
+ * multiple, which loses nothing.
+ */
 export function chooseDpi(format: string, printer: Capabilities, sourceDpi?: number): number {
   const ascending = supportFor(format, printer).dpi.toSorted((a, b) => a - b);
   if (ascending.length === 0) return sourceDpi ?? textDpi;
@@ -55,11 +62,17 @@ export function chooseDpi(format: string, printer: Capabilities, sourceDpi?: num
   return multiple ?? ascending.find((dpi) => dpi >= textDpi) ?? (ascending.at(-1) as number);
 }
 
-/** Returns how a printer wants backs. One that names it for Apple raster only turns its paper the same way for other formats. */
+/**
+ * Returns a printer's back-side orientation. If it reports one only for Apple raster, that is used for the
+ * other formats too.
+ */
 export const sheetBackFor = (format: string, printer: Capabilities): SheetBack =>
   supportFor(format, printer).back ?? printer.backs?.["image/urf"] ?? "normal";
 
-/** Says whether a printer describes its Apple raster, and leaves open what this job needs to know of its PWG raster. */
+/**
+ * Whether to use Apple raster because the printer describes it fully but omits details of its PWG raster that
+ * this job needs.
+ */
 export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
   if (!printer.formats.includes("image/urf")) return false;
   const hasOnlyUrfBack =
@@ -70,10 +83,13 @@ export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
   );
 }
 
-/** Direction of a page's pixels and of its lines: 1 as on a front, -1 reversed. PWG's CrossFeedTransform and FeedTransform. */
+/**
+ * Direction of a page's pixels and of its lines: 1 as on a front, -1 reversed. PWG's CrossFeedTransform and
+ * FeedTransform.
+ */
 export type Transform = readonly [across: 1 | -1, down: 1 | -1];
 
-export const upright: Transform = [1, 1];
+export const uprightTransform: Transform = [1, 1];
 
 const backTransforms: Readonly<Record<SheetBack, Readonly<Partial<Record<Sides, Transform>>>>> = {
   normal: {},
@@ -82,16 +98,16 @@ const backTransforms: Readonly<Record<SheetBack, Readonly<Partial<Record<Sides, 
   "manual-tumble": { "two-sided-short-edge": [-1, -1] },
 };
 
-/** Returns the transform of every second side of a job. */
+/** Returns the transform to apply to a job's back sides. */
 export const backTransform = (back: SheetBack, sides: Sides): Transform =>
-  backTransforms[back][sides] ?? upright;
+  backTransforms[back][sides] ?? uprightTransform;
 
 interface RasterJob {
   readonly sides: Sides;
   readonly isGray: boolean;
 }
 
-/** Says whether a printer prints this raster as the job is priced, without a change to its bytes. */
+/** Whether a printer can print this raster unchanged and as the job is priced. */
 export function fitsPrinter(
   raster: RasterFacts,
   format: RasterFormat,
@@ -100,7 +116,7 @@ export function fitsPrinter(
 ): boolean {
   const { types, dpi } = supportFor(format, printer);
   const hasUprightBacks =
-    !raster.irregular && backTransform(sheetBackFor(format, printer), sides) === upright;
+    !raster.irregular && backTransform(sheetBackFor(format, printer), sides) === uprightTransform;
   return (
     (dpi.length === 0 || (raster.dpi !== undefined && dpi.includes(raster.dpi))) &&
     raster.types.every(

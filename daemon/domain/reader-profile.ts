@@ -1,6 +1,10 @@
-// Reader profiles: how readers write the number of a card, learnt once and used by all readers of a kind. A reader applies them (`devices/`).
+// Reader profiles describe how a kind of card reader formats card numbers. A profile is learnt once and
+// applied by all such readers (`devices/`).
 
-/** Rules that make a reader's text the number that the site knows, in the order in which they are applied. Absent: nothing is done. */
+/**
+ * Rules that convert a reader's output to the site's card number, in the order in which they are applied.
+ * Absent rules are skipped.
+ */
 export interface CardForm {
   readonly cutStart?: number;
   readonly cutEnd?: number;
@@ -21,5 +25,5 @@ export interface ReaderProfile {
 /** Reader profiles by name. */
 export type ReaderProfiles = Readonly<Record<string, ReaderProfile>>;
 
-/** A site has a handful of makes of readers. */
-export const mostProfiles = 100;
+/** Generous, since a site has only a few makes of readers. */
+export const maxReaderProfiles = 100;

@@ -1,18 +1,21 @@
-// The size of a refund: money and pages of a job, whichever of them was asked for.
+// Computes a refund's amount and pages from whichever of the two was requested.
 import { defined } from "./defined.ts";
 import {
   type OrderId,
   type ReservationId,
-  revenue,
-  unreservedChargeOf,
-  userAccount,
+  revenueAccount,
   type UserId,
+  unreservedChargeId,
+  userAccount,
 } from "./ids.ts";
 import type { JobRow, MoneyRow } from "./ledger.ts";
-import { type Money, money, rounded } from "./money.ts";
+import { divideRounded, type Money, money } from "./money.ts";
 import type { QuotaUse } from "./quota-usage.ts";
 
-/** Rows of one charge. A job that cost nothing has no `charge`; a print that outlived its job at a cut-off box has no `ending`. */
+/**
+ * The ledger rows of one charge. A free job has no `charge`; a print at a cut-off box of a job that had
+ * already ended has no `ending`.
+ */
 export interface ChargeRows {
   readonly charge?: MoneyRow;
   readonly ending?: JobRow;
@@ -21,13 +24,13 @@ export interface ChargeRows {
 /** The most that a refund can give back. */
 export interface Refundable {
   readonly user: UserId;
-  /** Less than the charge where the user's credit did not cover it. */
+  /** What the user actually paid, which is less than the charge if their credit did not cover it. */
   readonly paid: Money;
   readonly pages: number;
   readonly colorPages: number;
 }
 
-/** undefined: the job has no owner, or nothing came out and nothing was paid. */
+/** Returns what can be refunded, or undefined if the job has no owner, or printed and cost nothing. */
 export function refundableOf({ charge, ending }: ChargeRows): Refundable | undefined {
   const user = charge?.user ?? ending?.user;
   if (user === undefined) return undefined;
@@ -42,21 +45,24 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
 
 /** Id by which the charge of an ended job is refunded. */
 export const chargeIdOf = ({ job, reservation }: Pick<JobRow, "job" | "reservation">): ReservationId =>
-  reservation ?? unreservedChargeOf(job);
+  reservation ?? unreservedChargeId(job);
 
 /** The order of the print room that a charge is for. */
 export const orderOfCharge = (charge: Pick<MoneyRow, "id"> | undefined): OrderId | undefined =>
   /^order\.(.+)\/\d+$/.exec(charge?.id ?? "")?.[1] as OrderId | undefined;
 
-const shareOf = (whole: number, part: number, of: number): number =>
-  of === 0 ? whole : Number((BigInt(whole) * BigInt(part)) / BigInt(of));
+const shareOf = (whole: number, part: number, total: number): number =>
+  total === 0 ? whole : Number((BigInt(whole) * BigInt(part)) / BigInt(total));
 
 export interface RefundedPages {
   readonly pages: number;
   readonly colorPages: number;
 }
 
-/** Pages of a refund. Without `pages` they are the share of `amount` in the price; without `colorPages` their share. Both round down. */
+/**
+ * Returns a refund's pages. `pages` defaults to the share that `amount` is of the price, and `colorPages` to
+ * the same share of colour pages. Both round down.
+ */
 export function refundedPages(
   whole: Refundable,
   request: { readonly amount: number } & Partial<RefundedPages>,
@@ -65,7 +71,10 @@ export function refundedPages(
   return { pages, colorPages: request.colorPages ?? shareOf(whole.colorPages, pages, whole.pages) };
 }
 
-/** Price of some pages: their share of what was paid, weighed by the lines of the charge where the colour pages are named. */
+/**
+ * Prices some pages as their share of what was paid. If `colorPages` is given, colour and black pages are
+ * weighted by the charge's price lines.
+ */
 export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number, colorPages?: number): Money {
   const { paid } = whole;
   const monoPages = whole.pages - whole.colorPages;
@@ -79,14 +88,19 @@ export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number,
   const total = cost(true) + cost(false);
   if (pages >= whole.pages) return paid;
   if (colorPages === undefined || monoPages === 0 || whole.colorPages === 0 || total <= 0n)
-    return rounded(BigInt(paid) * BigInt(pages), BigInt(whole.pages));
+    return divideRounded(BigInt(paid) * BigInt(pages), BigInt(whole.pages));
   const weight =
     cost(true) * BigInt(colorPages * monoPages) +
     cost(false) * BigInt((pages - colorPages) * whole.colorPages);
-  return money(Math.min(paid, rounded(BigInt(paid) * weight, total * BigInt(monoPages * whole.colorPages))));
+  return money(
+    Math.min(paid, divideRounded(BigInt(paid) * weight, total * BigInt(monoPages * whole.colorPages))),
+  );
 }
 
-/** Part of what quotas counted that a refund takes off them. Money that they counted and that was never charged follows the pages. */
+/**
+ * Returns how much a refund restores to quotas. Money that a quota counted but that was never charged is
+ * restored in proportion to the pages.
+ */
 export function refundedUse(
   counted: QuotaUse,
   { charge }: ChargeRows,
@@ -95,7 +109,7 @@ export function refundedUse(
 ): QuotaUse {
   const ofPages = (all: number): number =>
     refund.pages === 0 && whole.pages > 0 ? 0 : shareOf(all, refund.pages, whole.pages);
-  const charged = charge?.legs.find(({ account }) => account === revenue)?.amount ?? 0;
+  const charged = charge?.legs.find(({ account }) => account === revenueAccount)?.amount ?? 0;
   return {
     pages: ofPages(counted.pages),
     sheets: ofPages(counted.sheets),
@@ -104,7 +118,7 @@ export function refundedUse(
   };
 }
 
-/** Department and activity of a charge, which its refund keeps whatever became of the person. */
+/** Returns a charge's department and activity. Its refund uses them even if the user has moved since. */
 export const unitsOfCharge = ({ charge, ending }: ChargeRows): Pick<MoneyRow, "department" | "activity"> =>
   defined({
     department: charge ? charge.department : ending?.report?.department,

@@ -1,185 +1,191 @@
-// Refusals: values that are returned, never thrown. One registry (`daemon/words/refusals.ts`) maps each code to IPP, HTTP and a sentence.
-// Where several apply, the order of the checks in `daemon/state/decide/` is their precedence.
+// Refusals are expected rejections, returned as values and never thrown. `daemon/words/refusals.ts` maps each
+// code to an IPP status, an HTTP status and a message. If several apply, the first check in
+// `daemon/state/decide/` wins.
 
-/** Closed list. IPP's own names where IPP has one (RFC 8011, PWG 5100.x). */
+/**
+ * All refusal codes, using IPP's names where they exist (RFC 8011, PWG 5100.x). Names in backticks below are
+ * fields of the refusal's `with`.
+ */
 export type RefusalCode =
-  | "account-authorization-failed" // this person may not do this
+  | "account-authorization-failed" // the user is not allowed to do this
   | "account-closed"
   | "account-info-needed" // the job has no owner yet
-  | "account-limit-reached" // not enough credit; `missing` says how much
-  | "approval-needed" // of another administrator; `n` people, `total`
-  | "approval-own" // an administrator cannot approve their own act
-  | "already-claimed" // the box has its administrator
+  | "account-limit-reached" // not enough credit; `missing` is the shortfall
+  | "approval-needed" // a second administrator must approve (`n` users, amount `total`)
+  | "approval-own" // administrators cannot approve their own actions
+  | "already-claimed" // the box already has an administrator
   | "already-exists"
-  | "backup-not-made" // `detail` says why
+  | "backup-not-made" // the scan failed; `detail` says why
   | "backup-under-way"
-  | "backup-unusable" // `detail` says why it cannot be restored
-  | "bad-input" // `field` and `detail` say what
-  | "box-cut-off" // from the others, and this needs them
-  | "box-quarantined" // its disk is not the one its cluster knows
-  | "box-needed" // `name` decides alone, or is the one that is asked
-  | "box-not-awaited" // it is one of another cluster
-  | "box-not-new" // joining would delete the data there
+  | "backup-unusable" // the backup cannot be restored; `detail` says why
+  | "bad-input" // `field` is invalid; `detail` says how
+  | "box-cut-off" // this needs the other boxes, which are unreachable
+  | "box-quarantined" // the box's data does not match what its cluster has recorded
+  | "box-needed" // box `name` is the only voter, or is handling this request
+  | "box-not-awaited" // the rejoining box belongs to another cluster
+  | "box-not-new" // joining would delete the box's data
   | "box-observes" // only a voter may do this
-  | "box-expected" // `name` said something lately: an upgrade waits for it until `day`
-  | "box-outdated" // its software is older than what its cluster has agreed on
-  | "box-removed" // from its cluster, for ever
-  | "box-silent" // `name` does not answer
-  | "box-takes-no-more" // money, of which it may take `most` a day; `left` is what it still may
-  | "browser-needed" // of an authorised user: this box's own word is not enough
-  | "card-awaited" // its owner, at a page, is to say yes
-  | "card-ended" // lent until `until`
-  | "card-not-paid" // the reader approved nothing
-  | "card-no-number" // a reader finds no serial number on it
-  | "card-random-number" // it shows another number at each tap
+  | "box-expected" // box `name` reported recently, so upgrades wait for it until `day`
+  | "box-outdated" // the box's software is below the cluster's feature level
+  | "box-removed" // the box was permanently removed from its cluster
+  | "box-silent" // identity provider `name` does not answer
+  | "box-takes-no-more" // the box may take in `most` money a day, of which `left` remains
+  | "browser-needed" // an authorised user's session is needed; the box's own request is not enough
+  | "card-awaited" // the card's owner must first confirm it on a web page
+  | "card-ended" // the temporary card expired at `until`
+  | "card-not-paid" // the card terminal did not approve the payment
+  | "card-no-number" // the reader finds no serial number on the card
+  | "card-random-number" // the card shows a different number at each tap
   | "card-taken"
   | "card-not-given" // no card came out of the dispenser
-  | "card-unread" // one came out, and no reader knew it
-  | "card-unknown" // its owner can add it by signing in now
-  | "changed-meanwhile" // another person changed it since the caller saw it
-  | "cloud-access-ended" // its owner took the permission back, or never gave one
-  | "cloud-address" // leads to the box itself, or to what configures a machine
+  | "card-unread" // the dispenser issued a card, but no reader read it
+  | "card-unknown" // the card is not registered; its owner can sign in to add it
+  | "changed-meanwhile" // someone else changed the record since the caller read it
+  | "cloud-access-ended" // the user revoked cloud access, or never granted it
+  | "cloud-address" // the address points to the box itself or to a metadata service
   | "cloud-file-missing"
-  | "cloud-folder-too-large" // more than `n` files
-  | "cloud-not-told" // that its permission has ended
-  | "cloud-silent" // or its answer is none that a cloud gives
-  | "cluster-already" // this box is in one
-  | "cluster-answers" // so that no box has to go on alone
-  | "cluster-none" // this box is in none
-  | "cluster-silent" // no box of the token answers, or it is not that cluster
-  | "code-wrong" // of a second factor
-  | "code-refused" // too short, or taken: never says which; `digits` would do
-  | "coin-refused" // the slot is closed, or it is no coin of the device's
-  | "command-conflict" // same command id, other content
-  | "credit-left" // `balance` of a person who is to be erased
-  | "currency-fixed" // money has moved in it
-  | "directory-away" // it knows the password, and does not answer
+  | "cloud-folder-too-large" // the folder has more than `n` files
+  | "cloud-not-told" // the cloud service could not be told to revoke the access
+  | "cloud-silent" // the cloud service does not answer, or answers invalidly
+  | "cluster-already" // this box is already in a cluster
+  | "cluster-answers" // the cluster is reachable, so no recovery is needed
+  | "cluster-none" // this box is not in a cluster
+  | "cluster-silent" // no box in the join token answers, or it is the wrong cluster
+  | "code-wrong" // wrong second-factor code
+  | "code-refused" // the code is too short or taken (not revealed which); use `digits` digits
+  | "coin-refused" // the coin slot is closed or does not accept this coin
+  | "command-conflict" // the command id was already used with different content
+  | "credit-left" // the user to be erased still has a `balance`
+  | "currency-fixed" // the currency cannot change once money has moved
+  | "directory-away" // the directory that checks the password does not answer
   | "document-damaged"
-  | "document-font-missing" // for letters of its text
-  | "document-for-browser" // a web page, which only a browser shows as it is meant
-  | "document-for-mail" // a message
-  | "document-for-program" // another file whose source is not worth printing
+  | "document-font-missing" // no font has some characters of the text
+  | "document-for-browser" // a web page, which should be printed from a browser
+  | "document-for-mail" // a mail message, which should be printed from a mail program
+  | "document-for-program" // another file type that should be printed from its own program
   | "document-empty"
-  | "document-format-not-supported" // `other` names a printer that takes it
-  | "document-locked" // by a password that cannot be asked for
+  | "document-format-not-supported" // `other` names a printer that accepts the format
+  | "document-locked" // the document needs a password that cannot be asked for
   | "document-password-error"
   | "document-too-large"
-  | "document-unreadable" // the engine gave up; a person can look
+  | "document-unreadable" // inspection gave up; an administrator can review the document
   | "join-token-expired"
   | "join-token-unreadable"
-  | "join-token-unknown" // used already, or of another cluster
-  | "journal-forked" // the cluster has another history in its place
-  | "etcd-missing" // a voter needs it
-  | "jobs-wait-here" // `n` of them, which only this box can print
-  | "job-password-wait" // for the PIN it was sent with; `number`: of a job that is released for another user
-  | "job-not-here" // its bytes are in another box
-  | "job-not-printing" // there is nothing to stop
-  | "job-prints-elsewhere" // at a box that does not answer
-  | "job-not-possible" // its state does not allow this; `reservation`: the one under this command id came to nothing
+  | "join-token-unknown" // the token was already used or is from another cluster
+  | "journal-forked" // the box's journal conflicts with what the cluster has recorded
+  | "etcd-missing" // a voter needs the etcd binary
+  | "jobs-wait-here" // `n` held jobs are stored only on this box
+  | "job-password-wait" // the job needs its PIN; `number` identifies it when an operator releases it
+  | "job-not-here" // the document is stored on another box
+  | "job-not-printing" // the job is not printing, so it cannot be stopped
+  | "job-prints-elsewhere" // the job is printing at a box that does not answer
+  | "job-not-possible" // the job's state forbids this, or this command id's `reservation` failed
   | "job-not-found"
-  | "locked" // too many wrong tries; `until` says when it ends
-  | "mail-failed" // `detail` says why, `told` is what the mail server said
-  | "network-fixed" // the machine's own system sets it
-  | "network-not-pending" // no change of the network waits to be confirmed
-  | "no-such-thing" // `kind` and `name`
-  | "copier-closed" // no user is signed in who may use that function
-  | "copier-elsewhere" // `name` is counted by `box`
-  | "copier-silent" // `name` does not answer
-  | "copier-codes-lower" // a file has counters below those that were read last
-  | "copier-codes-other" // a file has counters far above them
-  | "copier-codes-unknown" // no row of a file has the code of a user: `codes`
-  | "copier-counter-unknown" // it has no counter for this part of the trial
-  | "copier-profile-unknown" // the profile is none of `profiles`
-  | "copier-trial-first" // black copies come before the other parts
-  | "copier-not-counted" // `name` counted nothing in its trial
-  | "orders-off" // the print room takes none
-  | "order-state" // it was accepted, printed or canceled since
-  | "update-by-system" // the machine's own system brings new versions
+  | "locked" // too many wrong attempts; locked until `until`
+  | "mail-failed" // `detail` says why; `told` is the mail server's reply
+  | "network-fixed" // the operating system manages the network settings
+  | "network-not-pending" // no network change is waiting for confirmation
+  | "no-such-thing" // there is no `kind` called `name`
+  | "copier-closed" // no signed-in user may use that copier function
+  | "copier-elsewhere" // copier `name` is counted by box `box`
+  | "copier-silent" // identity provider `name` does not answer
+  | "copier-codes-lower" // the imported file's counters are below the last readings
+  | "copier-codes-other" // the imported file's counters are far above the last readings
+  | "copier-codes-unknown" // none of the imported file's `codes` belongs to a user
+  | "copier-counter-unknown" // the copier has no counter for this part of the trial
+  | "copier-profile-unknown" // the profile is not one of `profiles`
+  | "copier-trial-first" // the trial with black copies must be run first
+  | "copier-not-counted" // copier `name` counted nothing in its trial
+  | "orders-off" // the print room is not taking orders
+  | "order-state" // the order was accepted, printed or canceled meanwhile
+  | "update-by-system" // the operating system manages updates
   | "update-under-way"
-  | "update-unusable" // `detail` says why it cannot be installed
-  | "password-wrong" // of a document
-  | "pin-wrong" // of a job
-  | "price-changed" // `total` is the price now; `effect` that of the rules, where it is not the one that was shown
-  | "payment-credited" // the payment of a finding is credited already
+  | "update-unusable" // the update cannot be installed; `detail` says why
+  | "password-wrong" // wrong document password
+  | "pin-wrong" // wrong job PIN
+  | "price-changed" // `total` is the new price; `effect` is the rules' new effect, if it changed
+  | "payment-credited" // the finding's payment is already credited
   | "payment-findings-full" // too many findings wait for an administrator
-  | "payment-least" // the provider takes `total` at least
-  | "payment-off" // payments on the web are off here
-  | "payment-refused" // the provider `name` does not take it; `told` is what it said
-  | "payment-silent" // the provider `name` does not answer
-  | "payments-open" // too many of one person, who should end one of them first
-  | "transfers-off" // transfers of credit are off here
-  | "proof-needed" // of who sits at the page: the amount is large, or a second factor changes
-  | "provider-off" // sign-in with `name` is off
-  | "provider-refused" // what came back from `name` proves no identity
-  | "provider-silent" // `name` does not answer
-  | "provider-unknown-person" // `name` calls them `login`
-  | "public-name-needed" // providers send people back to a name
+  | "payment-least" // the provider's minimum amount is `total`
+  | "payment-off" // online payments are switched off
+  | "payment-refused" // provider `name` refused the payment; `told` is its reply
+  | "payment-silent" // payment provider `name` does not answer
+  | "payments-open" // the user has too many open payments and must finish one first
+  | "transfers-off" // credit transfers are switched off
+  | "proof-needed" // the user must re-authenticate, for a large amount or a second-factor change
+  | "provider-off" // sign-in with provider `name` is switched off
+  | "provider-refused" // the response of provider `name` proves no identity
+  | "provider-silent" // identity provider `name` does not answer
+  | "provider-unknown-person" // provider `name` returned `login`, which matches no user
+  | "public-name-needed" // the box needs a public host name for providers to redirect to
   | "printer-busy"
-  | "printer-not-calibrated" // `reason` says why
+  | "printer-not-calibrated" // the test page failed; `reason` says why
   | "printer-not-compatible"
   | "printer-unreachable"
-  | "queue-closed" // an administrator lets it take nothing
-  | "queue-paused" // an administrator lets nothing of it be printed
-  | "pool-stopped" // every printer of the pool that could print it stands still
-  | "quota-reached" // of `owner` `name`: `left` of its `unit`s, `missing` more
-  | "registration-closed" // people cannot make their own account here
-  | "registration-code" // another one than in the mail
-  | "registration-domain" // only addresses of `domains`
-  | "registration-over" // its code is too old
-  | "refunded-before" // a print is given back once
+  | "queue-closed" // an administrator closed the queue to new jobs
+  | "queue-paused" // an administrator paused the queue's printing
+  | "pool-stopped" // every suitable printer of the pool is stopped
+  | "quota-reached" // quota of `owner` `name`: `left` of `unit` remain, `missing` more are needed
+  | "registration-closed" // self-registration is switched off
+  | "registration-code" // the code differs from the one that was mailed
+  | "registration-domain" // only mail addresses in `domains` may register
+  | "registration-over" // the registration code has expired
+  | "refunded-before" // a print can be refunded only once
   | "restore-under-way"
-  | "field-synced" // `name` gives `field`: it is changed there
-  | "job-field-needed" // `name` has no value
-  | "activity-needed" // the person has several, and chose none
-  | "pin-needed" // beside the card, at the printer `name`
-  | "document-unchangeable" // it can be printed only as it came
-  | "locked-print-lost" // a conversion would print it without its PIN
-  | "printer-not-cleared" // `name`, for confidential documents
-  | "copier-code-missing" // `name` prints under its payers' codes, and this one has none
-  | "printer-closed" // at this hour; `opens` is when it can be used again
-  | "right-missing" // `function` at `name`, which the group `group` does not have
-  | "rule-refuses" // `message`, in an administrator's own words
-  | "rule-asks" // the person has to say yes; `message`
-  | "rule-redirects" // to the printer `name`
-  | "run-over" // another run of the source `name` has taken its place
-  | "run-under-way" // of the source `name`
-  | "settings-changed" // `setting` by `by`, since they were looked at
+  | "field-synced" // `field` comes from source `name` and must be changed there
+  | "job-field-needed" // the required job field `name` has no value
+  | "activity-needed" // the user has several activities and chose none
+  | "pin-needed" // printer `name` needs a PIN as well as the card
+  | "document-unchangeable" // the document can only be printed unchanged
+  | "locked-print-lost" // converting the job would drop its PIN protection
+  | "printer-not-cleared" // printer `name` is not cleared for confidential documents
+  | "copier-code-missing" // printer `name` needs the payer's copier code, and this user has none
+  | "printer-closed" // outside the printer's opening hours; it reopens at `opens`
+  | "right-missing" // group `group` may not use `function` at `name`
+  | "rule-refuses" // a print rule refuses the job with the administrator's `message`
+  | "rule-asks" // a print rule needs the user to confirm `message`
+  | "rule-redirects" // a print rule redirects the job to printer `name`
+  | "run-over" // a newer run of source `name` has replaced this one
+  | "run-under-way" // source `name` is already being read
+  | "settings-changed" // `by` changed `setting` since the caller read the settings
   | "setup-code-wrong"
-  | "sign-in-failed" // never says which half was wrong
+  | "sign-in-failed" // does not reveal whether the login or the password was wrong
   | "second-factor-needed"
-  | "sign-in-over" // late, or used before
+  | "sign-in-over" // the sign-in has expired or was already used
   | "spool-full"
   | "spool-quota-reached"
-  | "scan-not-delivered" // `detail` says why, `told` is what the server said
-  | "scan-not-made" // `detail` says why
-  | "shuts-you-out" // an administrator would lose their own rights
+  | "scan-not-delivered" // `detail` says why; `told` is the server's reply
+  | "scan-not-made" // the scan failed; `detail` says why
+  | "shuts-you-out" // the administrator would lose their own rights
   | "still-in-use"
-  | "not-at-printer" // `name`: its user is outside the site's network, and nothing says that they are there
+  | "not-at-printer" // the user is off the site's network and has not shown to be at printer `name`
   | "strength-too-low"
-  | "test-page-not-printed" // `reason` says why
-  | "receipt-counted" // its till was counted since
-  | "receipt-overtaken" // the request arrived after its till had given later numbers
-  | "till-closed" // `name` is not open
-  | "till-elsewhere" // `name` belongs to `box`
-  | "till-keeps-cash" // `name` pays nothing out
-  | "till-open" // `name`, by the cashier `by`
-  | "visits-full" // too many people without an account at once
-  | "visits-off" // printing without an account is off here
-  | "voucher-over" // its time has ended
+  | "test-page-not-printed" // the test page failed; `reason` says why
+  | "receipt-counted" // the receipt's till has been counted since
+  | "receipt-overtaken" // the till has already issued later receipt numbers
+  | "till-closed" // till `name` is not open
+  | "till-elsewhere" // till `name` belongs to box `box`
+  | "till-keeps-cash" // till `name` does not pay out cash
+  | "till-open" // till `name` is already open, by cashier `by`
+  | "visits-full" // too many people are printing without an account at once
+  | "visits-off" // printing without an account is switched off
+  | "voucher-over" // the voucher has expired
   | "voucher-unknown"
   | "voucher-used"
-  | "time-differs" // two clocks that were compared say another time
-  | "time-untrusted" // nothing is closed by a clock that may be wrong
-  | "too-many-addresses" // a person has `most` already
-  | "upgrade-under-way"; // not every box knows this yet
+  | "time-differs" // the two compared clocks disagree
+  | "time-untrusted" // no period is closed while the clock may be wrong
+  | "too-many-addresses" // the user already has the maximum of `most` addresses
+  | "upgrade-under-way"; // not every box supports this feature yet
 
 export interface Refusal {
   readonly refused: RefusalCode;
-  /** Facts the sentence needs, such as `missing` (Money), `name`, `until` (ms). Never a secret. */
+  /**
+   * Values for the message's placeholders, such as `missing` (Money), `name` or `until` (ms). Never a secret.
+   */
   readonly with?: Readonly<Record<string, string | number>>;
 }
 
-/** Makes a refusal; `facts` fill in its sentence. */
+/** Creates a refusal; `facts` fill the placeholders in its message. */
 export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal =>
   facts ? { refused: code, with: facts } : { refused: code };
 
@@ -187,6 +193,6 @@ export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal =>
 export const isRefusal = (value: unknown): value is Refusal =>
   typeof value === "object" && value !== null && "refused" in value && typeof value.refused === "string";
 
-/** Says whether the same print in black could be allowed: only the right to colours is missing. */
-export const isOnlyColor = (refusal: Refusal): boolean =>
+/** Whether only the right to print in colour is missing, so that the same print in black might be allowed. */
+export const lacksOnlyColorRight = (refusal: Refusal): boolean =>
   refusal.refused === "right-missing" && refusal.with?.["function"] === "print-color";

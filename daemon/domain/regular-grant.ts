@@ -1,48 +1,54 @@
-// Regular grant of one person: given once a period. When their plan changes, the new one holds at once, less what they have had.
+// Applies a user's regular grant once per period. A changed plan takes effect at once, minus what was already
+// granted.
 import { type Account, endGrants, grantMoney, takeMoney } from "./account.ts";
-import { dateAt, dayAfter, firstDay } from "./calendar.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan } from "./calendar.ts";
 import { defined } from "./defined.ts";
-import { addGiven, type Days, type GivenDays, sumGiven } from "./given-days.ts";
+import { type Grant, haveSameExpiry, isGrantExpired, listRemainingGrants } from "./grant.ts";
 import type { GrantTerms } from "./grant-plan.ts";
-import { endTogether, type Grant, hasEnded, leftOfGrants } from "./grant.ts";
+import { addGrantedDays, type DayRange, type GrantedDays, sumGrantedForDays } from "./granted-days.ts";
 import { type Money, money } from "./money.ts";
 
 /** Stored with an account from its first regular grant on. */
 export interface RegularGrants {
-  /** Terms under which `nextGrant` was set. */
+  /** The plan's terms when `nextGrant` was last set. */
   readonly terms: GrantTerms;
-  /** Given under them for the period that ends at `nextGrant`. Absent: nothing. */
-  readonly current?: Days & { readonly amount: Money };
-  readonly earlier: readonly GivenDays[];
+  /** What was granted under those terms for the period that ends at `nextGrant`, if anything. */
+  readonly current?: DayRange & { readonly amount: Money };
+  readonly earlier: readonly GrantedDays[];
 }
 
 export type GrantedAccount = Account & { readonly regular?: RegularGrants };
 
-/** One change of an account: a grant was given, or ended, or only the record changed. */
+/** One change to an account: a grant was added or expired, or only the record was updated. */
 export interface GrantStep {
   readonly before: GrantedAccount;
   readonly after: GrantedAccount;
-  /** Absent: nothing was given. */
+  /** The grant that this step added, if any. */
   readonly grant?: Grant;
 }
 
 export interface Entitlement {
-  /** Absent: the person has no regular grant. */
+  /** The user's grant plan, if they have one. */
   readonly plan?: GrantTerms;
-  /** A closed user keeps no grant. */
+  /** A closed user loses all grants. */
   readonly closed: boolean;
-  /** All boxes maintain the field `regular`. Until then a changed plan holds from the end of the last period. */
+  /**
+   * True once all boxes maintain the `regular` field. Until then, a changed plan applies only from the next
+   * period.
+   */
   readonly keepsRecord: boolean;
 }
 
-/** Changes that are due on an account. One of a box that is cut off shows what was lent to it, and is left alone. */
-export function dueGrants(
+/**
+ * Returns the grant changes that are due on an account. A cut-off box's view of an account is never changed.
+ */
+export function listDueGrantSteps(
   account: GrantedAccount,
   { plan, closed, keepsRecord }: Entitlement,
   now: number,
 ): readonly GrantStep[] {
   if (account.lent || (plan === undefined && account.granted === undefined)) return [];
-  const ended = endGrants(account, (grant) => closed || hasEnded(grant, now));
+  const ended = endGrants(account, (grant) => closed || isGrantExpired(grant, now));
   const steps: GrantStep[] = ended === account ? [] : [{ before: account, after: ended }];
   if (!plan) return steps;
   const today = dateAt(now, plan.zone);
@@ -63,7 +69,7 @@ function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): 
   const earlier = closeCurrent(record, unspent, today);
   const period = periodOf(terms, today);
   const due = grantOf(terms, amountDue(terms, earlier, period), today);
-  // A grant that begins or changes in the middle of a period stands for the days that are left of it.
+  // A grant that starts or changes in mid-period covers only the remaining days.
   const from = account.nextGrant === period.from ? period.from : today;
   const regular: RegularGrants = {
     terms,
@@ -71,8 +77,8 @@ function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): 
     ...(due.amount > 0 ? { current: { ...period, from, amount: due.amount } } : {}),
   };
 
-  // Grants with one end need one row, for their difference.
-  const common = unspent && endTogether(unspent, due) ? Math.min(unspent.amount, due.amount) : 0;
+  // If the old and new grant expire together, book only their difference, in one row.
+  const common = unspent && haveSameExpiry(unspent, due) ? Math.min(unspent.amount, due.amount) : 0;
   const steps: GrantStep[] = [];
   let after: GrantedAccount = { ...account, nextGrant: period.next, regular };
   if (unspent && unspent.amount > common) {
@@ -87,42 +93,55 @@ function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): 
   return steps.length > 0 ? steps : [{ before: account, after }];
 }
 
-/** Record of all given days, once the current grant is over or its unspent rest is taken back. */
+/**
+ * Moves the current grant into the record of granted days, after it has expired or its unspent part was taken
+ * back.
+ */
 function closeCurrent(
   { terms: { span }, current, earlier }: RegularGrants,
   unspent: Grant | undefined,
   today: string,
-): readonly GivenDays[] {
+): readonly GrantedDays[] {
   if (!current) return earlier;
-  const isWholePeriod = firstDay(span, current.from) === current.from;
-  const kept = unspent && money(current.amount - unspent.amount);
-  return addGiven(earlier, { ...current, ...(isWholePeriod ? { span } : {}), ...defined({ kept }) }, today);
+  const isWholePeriod = firstDayOfSpan(span, current.from) === current.from;
+  const keptAmount = unspent && money(current.amount - unspent.amount);
+  return addGrantedDays(
+    earlier,
+    { ...current, ...(isWholePeriod ? { span } : {}), ...defined({ kept: keptAmount }) },
+    today,
+  );
 }
 
-/** Rest of the running period's grant. An amount that is set aside for a print or a box counts as spent. */
+/** Returns the unspent part of the current period's grant. Reservations and allowances count as spent. */
 function findUnspent(account: Account, { terms, current }: RegularGrants): Grant | undefined {
   if (!current) return undefined;
-  const given = grantOf(terms, current.amount, current.from);
-  const left = leftOfGrants(account).find((grant) => endTogether(grant, given))?.amount ?? 0;
+  const currentGrant = grantOf(terms, current.amount, current.from);
+  const left = listRemainingGrants(account).find((grant) => haveSameExpiry(grant, currentGrant))?.amount ?? 0;
   const free = (account.granted ?? 0) - account.reserved - account.allowances;
-  const amount = Math.min(given.amount, left, free);
-  return amount > 0 ? { ...given, amount: money(amount) } : undefined;
+  const amount = Math.min(currentGrant.amount, left, free);
+  return amount > 0 ? { ...currentGrant, amount: money(amount) } : undefined;
 }
 
-/** Record of an account that an earlier version stored: the days before its `nextGrant` count as given by today's plan. */
+/**
+ * Builds the record for an account from an older version, assuming that the days before `nextGrant` were
+ * granted under the current plan.
+ */
 function assumeRecord({ nextGrant }: Account, terms: GrantTerms, today: string): RegularGrants {
   if (nextGrant === undefined) return { terms, earlier: [] };
   const { span, amount } = terms;
   const period = periodOf(terms, today);
-  const from = firstDay(span, firstDay("year", today));
+  const from = firstDayOfSpan(span, firstDayOfSpan("year", today));
   if (nextGrant !== period.next) return { terms, earlier: [{ from, next: nextGrant, span, amount }] };
   return { terms, earlier: [{ from, next: period.from, span, amount }], current: { ...period, amount } };
 }
 
-/** Periods that are searched for the next grant: a year of days. */
+/** How many periods ahead to search for the next grant: a year of daily periods. */
 const maxPeriodsAhead = 366;
 
-/** Next regular grant of an account that is up to date. Periods that an earlier plan has paid for are passed over. */
+/**
+ * Returns the next regular grant of an up-to-date account, skipping periods that an earlier plan has already
+ * covered.
+ */
 export function findNextGrant(
   { nextGrant, regular }: GrantedAccount,
   plan: GrantTerms,
@@ -139,15 +158,15 @@ export function findNextGrant(
   return { amount: plan.amount, day };
 }
 
-const amountDue = ({ amount }: GrantTerms, earlier: readonly GivenDays[], period: Days): Money =>
-  money(Math.max(0, amount - sumGiven(earlier, period)));
+const amountDue = ({ amount }: GrantTerms, earlier: readonly GrantedDays[], period: DayRange): Money =>
+  money(Math.max(0, amount - sumGrantedForDays(earlier, period)));
 
-function periodOf({ span }: GrantTerms, day: string): Days {
-  const from = firstDay(span, day);
-  return { from, next: dayAfter(span, from) };
+function periodOf({ span }: GrantTerms, day: string): DayRange {
+  const from = firstDayOfSpan(span, day);
+  return { from, next: firstDayOfNextSpan(span, from) };
 }
 
-/** Grant of a plan that is given on `day`. */
+/** Builds the grant that a plan gives on `day`, with its expiry. */
 const grantOf = (terms: GrantTerms, amount: Money, day: string): Grant => ({
   amount,
   next: periodOf(terms.adds ? { ...terms, span: "year" } : terms, day).next,

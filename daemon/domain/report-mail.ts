@@ -1,12 +1,15 @@
 // Reports that are mailed whenever a day, a week or a month has ended.
-import { dateAt, dayAfter, firstBefore, firstDay } from "./calendar.ts";
+import { dateAt, firstDayOfNextSpan, firstDayOfPreviousSpan, firstDayOfSpan } from "./calendar.ts";
 import type { mailedReports, ReportFormat } from "./report.ts";
 import type { Role } from "./user.ts";
 
 export const mailSpans = ["day", "week", "month"] as const;
 export type MailSpan = (typeof mailSpans)[number];
 
-/** Heads of departments are chosen by themselves: each gets the own department. */
+/**
+ * Roles that can receive a report. Department heads are a separate option, since each gets only their own
+ * department.
+ */
 export const mailedRoles = [
   "administrator",
   "operator",
@@ -20,40 +23,43 @@ export interface ReportMail {
   readonly report: (typeof mailedReports)[number];
   readonly span: MailSpan;
   readonly as: ReportFormat;
-  /** Addresses. */
+  /** The recipients' mail addresses. */
   readonly to: readonly string[];
   /** Everybody with one of these roles gets it, too. */
   readonly roles?: readonly (typeof mailedRoles)[number][];
-  /** Each head of a department gets the pages of theirs. */
+  /** If true, each department head gets the report for their department. */
   readonly heads?: boolean;
   /** BCP 47 tag. */
   readonly language: string;
   readonly zone: string;
-  /** First day of the last period that was mailed, or that was over when this was set up. */
+  /** First day of the last period that was mailed, or that had already ended when this mail was set up. */
   readonly sent: string;
-  /** Last row of the ledger that the last mail covered. What comes later about its days goes into the next one. */
+  /** The last ledger row that the last mail covered. Later rows for that period go into the next mail. */
   readonly upTo?: number;
-  /** A box is sending that period. Absent: its mails are on the disk of that box, or delivered. */
+  /**
+   * Set while a box is preparing that period's mails; cleared once they are queued on its disk or delivered.
+   */
   readonly sending?: {
     readonly at: number;
-    /** `upTo` of the mail before. */
+    /** `upTo` of the previous mail. */
     readonly after?: number;
   };
 }
 
-/** Time after which another box sends a report whose box was lost before its mails were safe. */
-const sendingMs = 10 * 60_000;
+/** Lease on `sending`. If the box has not queued its mails by then, another box sends the report. */
+const sendingLeaseMs = 10 * 60_000;
 
 /** Says whether the period that begins on this day is still to be mailed. */
-export const isToSend = (
+export const isReportMailDue = (
   { sent, sending }: Pick<ReportMail, "sent" | "sending">,
   first: string,
   now: number,
-): boolean => sent < first || (sent === first && sending !== undefined && now - sending.at >= sendingMs);
+): boolean => sent < first || (sent === first && sending !== undefined && now - sending.at >= sendingLeaseMs);
 
-/** First day of the last period that is over. */
-export const lastEnded = (span: MailSpan, at: number, zone: string): string =>
-  firstBefore(span, firstDay(span, dateAt(at, zone)));
+/** First day of the most recent period that has ended. */
+export const firstDayOfLastEndedSpan = (span: MailSpan, at: number, zone: string): string =>
+  firstDayOfPreviousSpan(span, firstDayOfSpan(span, dateAt(at, zone)));
 
 /** Last day of the period that begins on this day. */
-export const lastDay = (span: MailSpan, first: string): string => firstBefore("day", dayAfter(span, first));
+export const lastDayOfSpan = (span: MailSpan, first: string): string =>
+  firstDayOfPreviousSpan("day", firstDayOfNextSpan(span, first));

@@ -1,33 +1,33 @@
-// Reports: the sums of jobs in a period, by one of their facts.
+// Report types: sums of a period's jobs, grouped by one job attribute.
 import type { UserId } from "./ids.ts";
 
 export const reportKeys = ["department", "user", "printer", "activity", "group", "format", "source"] as const;
 export type ReportKey = (typeof reportKeys)[number];
 
-/** Facts that lead from a line of a report to its jobs. "": none. */
+/** Filters that select the jobs behind a report line. "" selects the jobs without a value. */
 export type JobFacts = Readonly<
   Partial<Record<"group" | "department" | "activity" | "format" | "source", string>>
 >;
 
 export interface ReportSums {
-  /** Jobs of which something came out. */
+  /** Number of jobs that printed at least one side. */
   readonly jobs: number;
-  /** Printed sides. */
+  /** Printed black-and-white sides. */
   readonly mono: number;
   readonly color: number;
-  /** Sides on A4, and sides that share their sheet. */
+  /** Sides printed on A4; `twoSided` counts the sides printed in duplex. */
   readonly a4: number;
   readonly twoSided: number;
   readonly sheets: number;
-  /** Sides that were copied, and are among the printed ones. */
+  /** Copied sides, which are included in the printed sides. */
   readonly copies: number;
-  /** Sides that were scanned: no paper, and not among the printed ones. */
+  /** Scanned sides, which are not included in the printed sides. */
   readonly scans: number;
-  /** Less what was given back in that time. */
+  /** Charges minus the period's refunds. */
   readonly charged: number;
   /** Documents that were never released. */
   readonly unprinted: number;
-  /** Money that was saved, by cause, and sheets by all of them. */
+  /** Money saved, in one field per cause; `savedSheets` counts the sheets saved by all causes. */
   readonly savedNotReleased: number;
   readonly savedBlack: number;
   readonly savedTwoSided: number;
@@ -57,42 +57,42 @@ export const noSums: ReportSums = {
 };
 
 /** Money saved by all causes together. */
-export const savedBy = (sums: ReportSums): number =>
+export const totalSavingsOf = (sums: ReportSums): number =>
   sums.savedNotReleased + sums.savedBlack + sums.savedTwoSided + sums.savedCheaper;
 
 /** Pages in black and in colour together. */
 export const pagesOf = ({ mono, color }: Pick<ReportSums, "mono" | "color">): number => mono + color;
 
-/** Says whether there is anything to show; sums can also be of nothing but jobs. */
-export const isShown = (sums: ReportSums): boolean =>
-  pagesOf(sums) > 0 || sums.scans > 0 || sums.charged !== 0 || sums.unprinted > 0 || savedBy(sums) > 0;
+/** Whether a line has anything to show besides a job count. */
+export const isReportLineShown = (sums: ReportSums): boolean =>
+  pagesOf(sums) > 0 || sums.scans > 0 || sums.charged !== 0 || sums.unprinted > 0 || totalSavingsOf(sums) > 0;
 
-/** Most pages first. */
-export const byPages = (a: ReportLine, b: ReportLine): number =>
-  pagesOf(b) - pagesOf(a) || savedBy(b) - savedBy(a) || (a.key < b.key ? -1 : 1);
+/** Comparator that sorts the lines with the most pages first. */
+export const compareByPages = (a: ReportLine, b: ReportLine): number =>
+  pagesOf(b) - pagesOf(a) || totalSavingsOf(b) - totalSavingsOf(a) || (a.key < b.key ? -1 : 1);
 
 export interface ReportLine extends ReportSums {
-  /** Name of a unit, id of a user. "": none. */
+  /** The value grouped by, such as a department's name or a user's id. "" for jobs without one. */
   readonly key: string;
-  /** Last print, ms since 1970. Known of printers. */
+  /** Time of the last print, in ms since 1970. Only set for printers. */
   readonly last?: number;
 }
 
 export interface ReportResult {
   readonly lines: readonly ReportLine[];
-  /** Sums of all jobs, each once: one whose user is in two groups is in two lines. */
+  /** Sums with each job counted once, although a job appears in the line of each of its user's groups. */
   readonly total: ReportSums;
-  /** Lines that were left out, and their sums. Absent: none. */
+  /** Number and sums of the lines that were left out, if any. */
   readonly others?: { readonly n: number; readonly sums: ReportSums };
-  /** Jobs from before these facts were kept. */
+  /** Sums of the jobs from before report data was recorded. */
   readonly unknown: ReportSums;
-  /** Last row of the ledger that it covers. */
+  /** The last ledger row that the report covers. */
   readonly upTo: number;
 }
 
 export interface SumsQuery {
   readonly by: ReportKey;
-  /** ms since 1970: from it on, and before `to`. */
+  /** Start of the period in ms since 1970, inclusive; `to` is exclusive. */
   readonly from: number;
   readonly to: number;
   readonly only?: Readonly<Partial<Record<ReportKey, string>>>;
@@ -100,31 +100,34 @@ export interface SumsQuery {
   readonly users?: readonly UserId[];
   /** Departments whose jobs count beside those of `users`, regardless of their present members. */
   readonly departments?: readonly string[];
-  /** Last row of the ledger that counts. Absent: all of them. */
+  /** Ignore ledger rows after this `seq`. By default all rows count. */
   readonly upTo?: number;
-  /** Number of lines, those with the most pages. Absent: all of them. */
+  /** Maximum number of lines; those with the most pages come first. Unlimited if absent. */
   readonly most?: number;
-  /** Lines before these, which were read with the same `upTo`. */
+  /** Number of lines to skip, for paging. Use the same `upTo` for all pages. */
   readonly skip?: number;
 }
 
-/** Rows that a report of earlier days lacked: they came after it, from a box that was cut off. */
+/** Selects the rows that an earlier report missed because they arrived later from a cut-off box. */
 export interface LateRowsQuery {
-  /** ms since 1970: before it. */
+  /** Only rows dated before this time, in ms since 1970. */
   readonly before: number;
-  /** Last row that the earlier report covered, and the last that counts now. */
+  /** The last row that the earlier report covered; `upTo` is the last row to include now. */
   readonly after: number;
   readonly upTo: number;
   readonly department?: string;
 }
 
-/** Movements of money, by kind and the account on the other side: `jobs` counts them, `charged` sums them up. */
+/**
+ * Query for money transactions by kind and counter-account. In the result, `jobs` is their number and
+ * `charged` their sum.
+ */
 export interface TransactionsQuery extends Pick<SumsQuery, "from" | "to" | "users" | "departments" | "upTo"> {
-  /** Department that the person was in. */
+  /** The user's department at the time of the transaction. */
   readonly department?: string;
 }
 
-/** Reports about jobs, and those about money. */
+/** The reports that sum jobs. */
 export const jobReports = [
   "departments",
   "users",
@@ -140,13 +143,13 @@ export const jobReports = [
   "environment",
 ] as const;
 export type JobReportName = (typeof jobReports)[number];
-/** About printers and boxes: they hold nothing about people. */
+/** The reports about printers and boxes. They contain no personal data. */
 export const deviceReports = ["operations", "alerts"] as const;
 export type DeviceReportName = (typeof deviceReports)[number];
 export const reportNames = [...jobReports, "transactions", "statement", ...deviceReports] as const;
 export type ReportName = (typeof reportNames)[number];
 
-/** A statement is of one person, who is asked for on the page. */
+/** The reports that can be mailed. Statements are excluded because they need a user to be chosen. */
 export const mailedReports = [...jobReports, "transactions", ...deviceReports] as const;
 
 /** Says whether a report sums jobs. */

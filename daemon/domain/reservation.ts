@@ -1,5 +1,5 @@
-// A reservation: money set aside for one release, with the prices at that time. The charge is calculated from these, never from today's
-// list.
+// A reservation is the money set aside for one release, with the prices at that time. The charge uses these
+// prices, not the current ones.
 import type { PackedFacts, Ticket } from "./document.ts";
 import {
   type AccountId,
@@ -12,7 +12,7 @@ import {
 import type { Actor } from "./ledger.ts";
 import type { Money } from "./money.ts";
 import type { OriginalPlan } from "./original.ts";
-import type { OwnPrices, Quote } from "./price.ts";
+import type { Quote, UserPrices } from "./price.ts";
 import type { QuotaUnit } from "./quota.ts";
 import type { Attribution } from "./quota-usage.ts";
 
@@ -20,9 +20,12 @@ import type { Attribution } from "./quota-usage.ts";
 export interface Hold {
   readonly account: AccountId;
   readonly amount: Money;
-  /** Set aside in what the settler was allowed in this epoch, and not on the account a second time. */
+  /**
+   * If set, the amount is covered by the settler's allowance of this epoch and is not reserved on the account
+   * again.
+   */
   readonly allowance?: number;
-  /** Part of the amount that is set aside nowhere, but granted by the policy of a box that was cut off. */
+  /** The part of the amount that no credit covers, allowed by a cut-off box's overdraft policy. */
   readonly owed?: Money;
 }
 
@@ -34,36 +37,45 @@ export interface QuotaHold extends Omit<Hold, "owed"> {
 export interface Reservation {
   readonly id: ReservationId;
   readonly job: JobId;
-  /** The box that alone settles. */
+  /** The box that releases the job. Only it may settle the reservation. */
   readonly settler: BoxId;
-  /** Epoch of the settler when the reservation was made; absent in old records: 1. */
+  /** The settler's epoch when the reservation was made. Defaults to 1 in old records. */
   readonly epoch?: number;
   readonly attempt: number;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
   readonly facts: PackedFacts;
-  /** Present where the printer gets the original. */
+  /** Present if the printer gets the driver's original file. */
   readonly original?: OriginalPlan;
-  /** Pinned when reserved. */
-  readonly profile: OwnPrices;
+  /** The prices at the time of the reservation. */
+  readonly profile: UserPrices;
   readonly quote: Quote;
-  /** Accounts and the amount set aside on each. Empty for a job that charges no user (tracked only, merely named). */
+  /**
+   * The amount set aside on each account. Empty if nobody is charged, as on a tracked queue or for a merely
+   * named sender.
+   */
   readonly holds: readonly Hold[];
-  /** Absent: it counts in no quota. */
+  /** The amounts set aside in quotas; absent if no quota applies. */
   readonly quotas?: readonly QuotaHold[];
-  /** Absent in reservations of earlier versions, and in those for an order, which has its own. */
+  /**
+   * The department, activity and quotas to charge. Absent in older reservations, and for print-room orders,
+   * which store their own.
+   */
   readonly attribution?: Attribution;
   readonly by: Actor;
   /** ms since 1970. */
   readonly at: number;
 }
 
-/** Says whether a box made it while cut off: its job may have gone its own way since, and know nothing of it. */
+/**
+ * Whether a box made the reservation while cut off. The job may have changed since and may not refer to it.
+ */
 export const isJournalled = ({ id, job, settler, epoch = 1, attempt }: Reservation): boolean =>
   id !== reservationId(job, settler, epoch, attempt);
 
 /**
- * Answer to a request for a reservation. Its receipt is kept for a day and longer, so the document's facts and the prices are not in it.
+ * The response to a reservation request. It omits the page facts and prices because it is stored in an
+ * idempotency record for a day or more.
  */
 export type ReservationAnswer = Pick<Reservation, "id" | "holds" | "quote">;
 

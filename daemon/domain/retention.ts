@@ -6,9 +6,9 @@ export interface Retention {
   readonly titles: number;
   /** Names in the history of jobs. */
   readonly history: number;
-  /** Names and words in the record of acts and in the log files. */
+  /** Names and free text in the audit log and the log files. */
   readonly log: number;
-  /** Names in payments and charges: the amounts stay for ever. */
+  /** Names in payments and charges. The amounts are kept forever. */
   readonly money: number;
   /** Backups, and data that a restore replaced. */
   readonly backups: number;
@@ -16,20 +16,26 @@ export interface Retention {
 
 export const retentionKinds = ["titles", "history", "log", "money", "backups"] as const;
 
-/** Accounts are kept ten years in France; a title is of use while its owner remembers the document. */
+/**
+ * French law requires accounts to be kept for ten years. A title is useful only while its owner remembers the
+ * document.
+ */
 export const defaultRetention: Retention = { titles: 30, history: 365, log: 365, money: 3653, backups: 90 };
 
-/** A century: a slip of the keyboard is refused, and so is "for ever". */
-export const longestRetention = 36_525;
+/** Maximum retention in days: a century, so that typos and "forever" values are refused. */
+export const maxRetentionDays = 36_525;
 
-/** Days after closing, and after the last movement of money: until then a mistake, a refund or a payment that is taken back needs the record. */
-export const shortestStay = 90;
+/**
+ * Minimum days to keep a user's record after closing and after the last transaction, in case of a correction,
+ * refund or chargeback.
+ */
+export const minClosedUserRetentionDays = 90;
 
-/** Days for which the record of a closed person without money stays: as long as the history of jobs names them. */
-export const daysOfLeavers = ({ history }: Pick<Retention, "history">): number =>
-  Math.max(history, shortestStay);
+/** Days to keep the record of a closed user without money: as long as the job history names them. */
+export const closedUserRetentionDays = ({ history }: Pick<Retention, "history">): number =>
+  Math.max(history, minClosedUserRetentionDays);
 
-/** Time so many days of 24 hours before `now`, ms since 1970. */
+/** Returns the time `days` × 24 hours before `now`, in ms since 1970. */
 export const daysAgo = (now: number, days: number): number => now - days * dayMs;
-/** Time so many days of 24 hours after `at`, ms since 1970. */
+/** Returns the time `days` × 24 hours after `at`, in ms since 1970. */
 export const daysAfter = (at: number, days: number): number => at + days * dayMs;

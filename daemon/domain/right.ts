@@ -1,9 +1,10 @@
-// Access rights: what the people of a group may do at a printer, for all printers, for a group of printers, or for one.
+// Access rights: what the people of a group may do at a printer, for all printers, for a group of printers,
+// or for one.
 import type { PrinterName } from "./ids.ts";
-import { plain } from "./plain.ts";
+import { foldForSearch } from "./search-text.ts";
 
-/** Columns of the matrix, in its order. */
-export const functions = [
+/** The functions in the rights matrix, in column order. */
+export const printerFunctions = [
   "print",
   "print-color",
   "copy",
@@ -16,33 +17,36 @@ export const functions = [
   "admin",
   "free",
 ] as const;
-export type PrinterFunction = (typeof functions)[number];
+export type PrinterFunction = (typeof printerFunctions)[number];
 
-/** Yes and no of one row. What is absent is decided by the person's other groups, or allowed. */
+/**
+ * One row of the rights matrix: allowed or denied, by function. An absent entry is left to the user's other
+ * groups or the default.
+ */
 export type Ticks = Readonly<Partial<Record<PrinterFunction, boolean>>>;
 
 export interface GroupRights {
   readonly all: Ticks;
-  /** Ticks for groups of printers, which count there instead. */
+  /** Overrides for groups of printers. */
   readonly printerGroups?: Readonly<Record<string, Ticks>>;
-  /** Ticks for single printers, which count there before all others. */
+  /** Overrides for single printers, which take precedence over all others. */
   readonly printers?: Readonly<Record<string, Ticks>>;
 }
 
-/** The whole matrix, by group. */
+/** The whole rights matrix, by user group. */
 export type Rights = Readonly<Record<string, GroupRights>>;
 
-/** Row for everybody who is in no other group of the matrix. */
-export const everybody = "*";
+/** The matrix row for users who are in none of its other groups. */
+export const defaultRightsGroup = "*";
 
 export interface RightVerdict {
   readonly allowed: boolean;
-  /** Group whose tick decided. Absent: no tick applies. */
+  /** The group whose entry decided; absent if the default applied. */
   readonly group?: string;
 }
 
-/** Functions that no user has unless a tick gives them. */
-const neverByDefault: ReadonlySet<PrinterFunction> = new Set(["admin", "free"]);
+/** Functions that are denied unless explicitly allowed. */
+const deniedByDefault: ReadonlySet<PrinterFunction> = new Set(["admin", "free"]);
 
 /** A printer with the groups that it is in. */
 export interface GroupedPrinter {
@@ -50,28 +54,41 @@ export interface GroupedPrinter {
   readonly groups?: readonly string[];
 }
 
-/** One yes among the groups of a person is enough. `printer` absent: what holds everywhere. */
+/**
+ * Decides whether a user's groups allow a function; one group that allows it is enough. Without `printer`,
+ * the all-printers entries apply.
+ */
 export function judgeRight(
   rights: Rights,
   groups: readonly string[],
-  wanted: PrinterFunction,
+  printerFunction: PrinterFunction,
   printer?: GroupedPrinter,
 ): RightVerdict {
-  const theirs = new Set(groups.map(plain));
-  const named = Object.keys(rights).filter((group) => group !== everybody && theirs.has(plain(group)));
-  const rows = named.length > 0 ? named : Object.hasOwn(rights, everybody) ? [everybody] : [];
+  const userGroups = new Set(groups.map(foldForSearch));
+  const matchingGroups = Object.keys(rights).filter(
+    (group) => group !== defaultRightsGroup && userGroups.has(foldForSearch(group)),
+  );
+  const rows =
+    matchingGroups.length > 0
+      ? matchingGroups
+      : Object.hasOwn(rights, defaultRightsGroup)
+        ? [defaultRightsGroup]
+        : [];
   const ticks = rows.map((group) => ({
     group,
-    allowed: tickOf(rights[group] ?? { all: {} }, wanted, printer),
+    allowed: tickOf(rights[group] ?? { all: {} }, printerFunction, printer),
   }));
   const yes = ticks.find(({ allowed }) => allowed === true);
   if (yes) return { allowed: true, group: yes.group };
   const no = ticks.find(({ allowed }) => allowed === false);
-  return no ? { allowed: false, group: no.group } : { allowed: !neverByDefault.has(wanted) };
+  return no ? { allowed: false, group: no.group } : { allowed: !deniedByDefault.has(printerFunction) };
 }
 
-/** Says whether a person may have back the colours that a rule took away: a tick of one of their groups says so. */
-export function keepsColor(
+/**
+ * Whether a user may override a rule that forces black, which requires one of their groups to allow colour
+ * explicitly.
+ */
+export function mayOverrideBlackRule(
   rights: Rights,
   groups: readonly string[] = [],
   printer?: GroupedPrinter,
@@ -80,20 +97,24 @@ export function keepsColor(
   return allowed && group !== undefined;
 }
 
-/** The nearest tick counts: that of the printer, of its groups, of all printers. One yes among its groups is enough. */
+/**
+ * Returns the most specific entry: the printer's, then its printer groups' (where one yes is enough), then
+ * that for all printers.
+ */
 function tickOf(
   { all, printers, printerGroups }: GroupRights,
-  wanted: PrinterFunction,
+  printerFunction: PrinterFunction,
   printer?: GroupedPrinter,
 ): boolean | undefined {
-  const own = printer && ownTick(printers, printer.name, wanted);
+  const own = printer && ownTick(printers, printer.name, printerFunction);
   if (own !== undefined) return own;
-  const ticks = printerGroups && printer?.groups?.map((group) => ownTick(printerGroups, group, wanted));
-  return ticks?.includes(true) ? true : ticks?.includes(false) ? false : all[wanted];
+  const ticks =
+    printerGroups && printer?.groups?.map((group) => ownTick(printerGroups, group, printerFunction));
+  return ticks?.includes(true) ? true : ticks?.includes(false) ? false : all[printerFunction];
 }
 
 const ownTick = (
   ticks: Readonly<Record<string, Ticks>> = {},
   name: string,
-  wanted: PrinterFunction,
-): boolean | undefined => (Object.hasOwn(ticks, name) ? ticks[name]?.[wanted] : undefined);
+  printerFunction: PrinterFunction,
+): boolean | undefined => (Object.hasOwn(ticks, name) ? ticks[name]?.[printerFunction] : undefined);

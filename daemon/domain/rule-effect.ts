@@ -1,24 +1,25 @@
-// Effect of the print rules on a job, as one text that a screen hands back with the price. A release with another effect asks again.
+// Encodes the print rules' effect on a job as a string that the UI sends back with the price. If the effect
+// differs at release, the user is asked again.
 import type { Quote, RuledChange, RuledQuote } from "./price.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;
 
 const changes: readonly RuledChange[] = ["black", "two-sided", "confidential"];
 
-/** Longer than the changes and any activity's name. */
+/** Room for all changes plus any activity name. */
 export const maxEffectLength = 1_000;
 
 const noEffect = "none";
 
-/** The same for rules that do the same, in whichever order. */
-export function effectOf({ ruled }: Pick<Quote, "ruled">): string {
+/** Encodes a quote's rule effect. The result does not depend on the order of the rules. */
+export function encodeRuleEffect({ ruled }: Pick<Quote, "ruled">): string {
   const named = changes.filter((change) => ruled?.becomes.includes(change)).join(",") || noEffect;
   return ruled?.activity === undefined ? named : `${named};${ruled.activity}`;
 }
 
-/** The effect in an answer of the API, which leaves it out where no rule changes the job. */
-export const effectField = (quote: Pick<Quote, "ruled">): { effect?: string } =>
-  effectOf(quote) === noEffect ? {} : { effect: effectOf(quote) };
+/** Returns the `effect` field for an API response, or nothing if no rule changes the job. */
+export const toEffectField = (quote: Pick<Quote, "ruled">): { effect?: string } =>
+  encodeRuleEffect(quote) === noEffect ? {} : { effect: encodeRuleEffect(quote) };
 
 export function parseEffect(effect: string): RuleEffect {
   const [named = "", ...rest] = effect.split(";");

@@ -1,29 +1,35 @@
-// Savings by print rules: of one release, and of the prints of the last weeks that a new rule would have changed.
+// Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
 import { defined } from "./defined.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket } from "./document.ts";
-import { localTime } from "./hours.ts";
+import { toLocalTime } from "./hours.ts";
 import type { PrinterName } from "./ids.ts";
 import type { JobReport, JobRow } from "./ledger.ts";
-import { type PriceProfile, pricesFor, quote } from "./price.ts";
+import { type PriceProfile, pricesFor, quoteDocument } from "./price.ts";
 import {
-  inBlack,
-  onBothSides,
   type Rule,
   type RuledJob,
   type RuleOutcome,
   type RulePrinter,
   runRules,
+  withDuplex,
+  withMonochrome,
 } from "./rule.ts";
-import { type Saving, savingOf, type Savings } from "./saving.ts";
+import { type Saving, type Savings, savingOf } from "./saving.ts";
 
-/** Savings of each rule that changed the ticket, on what those before it left. */
-export function savingsOf({ applied }: RuleOutcome, asked: Ticket, priced: RulePrinter["priced"]): Savings {
+/**
+ * Returns the savings of each rule that changed the ticket, relative to the result of the rules before it.
+ */
+export function computeRuleSavings(
+  { applied }: RuleOutcome,
+  requested: Ticket,
+  priced: RulePrinter["priced"],
+): Savings {
   const savings: Partial<Record<"black" | "two-sided", Saving>> = {};
-  let ticket = asked;
+  let ticket = requested;
   for (const { action } of applied) {
     if (action.do !== "black" && action.do !== "two-sided") continue;
     const before = priced(ticket);
-    ticket = action.do === "black" ? inBlack(ticket) : onBothSides(ticket);
+    ticket = action.do === "black" ? withMonochrome(ticket) : withDuplex(ticket);
     const after = priced(ticket);
     const sides =
       action.do === "black"
@@ -35,10 +41,10 @@ export function savingsOf({ applied }: RuleOutcome, asked: Ticket, priced: RuleP
   return savings;
 }
 
-/** A rule, and what it is tried with. */
+/** A rule to dry-run, with the time zone and prices to use. */
 export interface TrialQuery {
   readonly rule: Rule;
-  /** Place whose clock counts for hours, by its IANA name. */
+  /** IANA time zone for the rule's hours. */
   readonly zone: string;
   /** Prices at each printer. */
   readonly prices: Readonly<Partial<Record<PrinterName, PriceProfile>>>;
@@ -46,58 +52,58 @@ export interface TrialQuery {
 
 /** Effect that a rule would have had. */
 export interface RuleTrial {
-  /** Prints that it was tried on. */
+  /** Number of prints examined; `touched` is how many the rule would have affected. */
   readonly looked: number;
   readonly touched: number;
-  /** Money and sheets of paper that they would have cost less. */
+  /** Money and sheets that the rule would have saved. */
   readonly saved: { readonly amount: number; readonly sheets: number };
-  /** The first of them. */
+  /** The first few affected jobs, as examples. */
   readonly jobs: readonly JobRow[];
 }
 
-/** Prints named as examples. */
-const mostNamed = 20;
+/** Maximum number of example jobs. */
+const maxExamples = 20;
 
-/** Judges prints as they came out, at today's prices. Of those without facts for reports nothing is known. */
+/** Dry-runs a rule on past prints, at the current prices. Jobs without report data are skipped. */
 export function tryRule(
   { rule: { off: _off, ...rule }, zone, prices }: TrialQuery,
   rows: Iterable<JobRow>,
 ): RuleTrial {
   const saved = { amount: 0, sheets: 0 };
   const jobs: JobRow[] = [];
-  let looked = 0;
+  let examined = 0;
   let touched = 0;
   for (const row of rows) {
     const { printer, report } = row;
     const profile = printer && prices[printer];
     if (!printer || !report || !profile || row.impressions === 0 || (row.service ?? "print") !== "print")
       continue;
-    looked++;
-    const job = printedJob(row, printer, report);
+    examined++;
+    const job = toRuledJob(row, printer, report);
     const pricedBy = (by: PriceProfile) => (ticket: Ticket) =>
-      quote(job.facts, ticket, pricesFor(by, row.at, job.groups));
+      quoteDocument(job.facts, ticket, pricesFor(by, row.at, job.groups));
     const at = { priced: pricedBy(profile), can: () => true };
-    const outcome = runRules([rule], job, localTime(row.at, zone), at);
+    const outcome = runRules([rule], job, toLocalTime(row.at, zone), at);
     if (outcome.applied.length === 0) continue;
     const elsewhere = outcome.suggested ?? outcome.redirected;
-    const there = elsewhere && prices[elsewhere];
-    const savings = there
-      ? [savingOf(at.priced(job.ticket), pricedBy(there)(job.ticket), row.impressions)]
-      : Object.values(savingsOf(outcome, job.ticket, at.priced));
-    // A black page stays as it is where a rule takes colours away.
+    const otherPrices = elsewhere && prices[elsewhere];
+    const savings = otherPrices
+      ? [savingOf(at.priced(job.ticket), pricedBy(otherPrices)(job.ticket), row.impressions)]
+      : Object.values(computeRuleSavings(outcome, job.ticket, at.priced));
+    // A job that is already black, or cannot save a sheet, does not count as affected.
     if ((rule.action.do === "black" || rule.action.do === "two-sided") && savings.length === 0) continue;
     touched++;
-    if (jobs.length < mostNamed) jobs.push(row);
+    if (jobs.length < maxExamples) jobs.push(row);
     for (const saving of savings) {
       saved.amount += saving?.amount ?? 0;
       saved.sheets += saving?.sheets ?? 0;
     }
   }
-  return { looked, touched, saved, jobs };
+  return { looked: examined, touched, saved, jobs };
 }
 
-/** The print as a document that is sent once more: its sides are the pages. */
-function printedJob(
+/** Rebuilds a job from its ledger row, with each printed side as a page. */
+function toRuledJob(
   row: JobRow,
   printer: PrinterName,
   { sides, twoSided, groups, department, format }: JobReport,
@@ -113,7 +119,7 @@ function printedJob(
     printer,
     groups,
     facts,
-    ticket: twoSided > 0 ? onBothSides(plainTicket) : plainTicket,
+    ticket: twoSided > 0 ? withDuplex(plainTicket) : plainTicket,
     ...defined({ login: row.login, department, format }),
   };
 }

@@ -1,14 +1,15 @@
-// Print rules: when a job is like this, do that. Run once from top to bottom, each on what those before it left. Pure, in linear time.
+// Print rules: conditions on a job, each with an action. Rules run once, in order, and each sees the result
+// of the previous ones. Pure, and linear in time.
 import type { PackedFacts, SizeClass, Ticket } from "./document.ts";
-import { type Hours, isWithin, type LocalTime } from "./hours.ts";
+import { type Hours, isWithinHours, type LocalTime } from "./hours.ts";
 import type { PrinterName, QueueName } from "./ids.ts";
 import type { Money } from "./money.ts";
-import { plain } from "./plain.ts";
 import type { Quote } from "./price.ts";
+import { foldForSearch } from "./search-text.ts";
 
-/** All that are given must hold. */
+/** A rule's condition. All fields that are present must match. */
 export interface RuleCondition {
-  /** One of these groups is the person's. */
+  /** The user must be in at least one of these groups. */
   readonly groups?: readonly string[];
   readonly departments?: readonly string[];
   readonly logins?: readonly string[];
@@ -23,7 +24,7 @@ export interface RuleCondition {
   readonly size?: SizeClass;
   /** Format, as a media type. */
   readonly format?: string;
-  /** Title with `*` for anything, without regard to capitals and accents. */
+  /** Title pattern in which `*` matches anything. Case and accents are ignored. */
   readonly title?: string;
   readonly hours?: Hours;
 }
@@ -31,20 +32,20 @@ export interface RuleCondition {
 export type RuleAction =
   | { readonly do: "black" }
   | { readonly do: "two-sided" }
-  /** `message`: shown to the person. Absent: a plain sentence. */
+  /** Refuses the job, showing `message` or a default text. */
   | { readonly do: "refuse"; readonly message?: string }
-  /** The person has to say yes. */
+  /** Asks the user to confirm. */
   | { readonly do: "ask"; readonly message?: string }
   /** Offers a cheaper printer. */
   | { readonly do: "suggest"; readonly printer: PrinterName }
-  /** Prints there only. */
+  /** Allows the job only at this printer. */
   | { readonly do: "redirect"; readonly printer: PrinterName }
-  /** Prints only at printers that are cleared for it. */
+  /** Allows the job only at printers cleared for confidential documents. */
   | { readonly do: "confidential" }
   | { readonly do: "activity"; readonly activity: string }
-  /** Share of the price that is paid, in permille: 500 is half of it, 0 nothing. */
+  /** Multiplies the price by a factor in permille: 500 is half price, 0 is free. */
   | { readonly do: "price"; readonly permille: number }
-  /** Mails this address when it is printed. */
+  /** Sends a mail to this address when the job is printed. */
   | { readonly do: "mail"; readonly to: string };
 
 export interface Rule {
@@ -52,14 +53,14 @@ export interface Rule {
   readonly title?: string;
   readonly when: RuleCondition;
   readonly action: RuleAction;
-  /** Switched off: kept, and without effect. */
+  /** Set if the rule is disabled. */
   readonly off?: true;
 }
 
-/** All rules of a place, in their order. */
+/** All of a site's rules, in order. */
 export interface RuleBook {
   readonly rules: readonly Rule[];
-  /** Place whose clock counts for hours, by its IANA name. */
+  /** IANA time zone for the rules' hours. */
   readonly zone: string;
   readonly version?: number;
   /** ms since 1970. */
@@ -82,29 +83,29 @@ export interface RuledJob {
 /** Result of the rules for a job. */
 export interface RuleOutcome {
   readonly ticket: Ticket;
-  /** Rules that did something, in their order. */
+  /** The rules that had an effect, in order. */
   readonly applied: readonly Rule[];
   readonly refused?: Extract<RuleAction, { do: "refuse" }>;
   readonly asks?: Extract<RuleAction, { do: "ask" }>;
   readonly suggested?: PrinterName;
   readonly redirected?: PrinterName;
   readonly activity?: string;
-  /** Share of the price, of all rules that set one. Absent: the whole. */
+  /** The combined price factor of all price rules, in permille. Full price if absent. */
   readonly permille?: number;
 }
 
 /** The same ticket without colour. */
-export const inBlack = (ticket: Ticket): Ticket => ({ ...ticket, color: "monochrome" });
+export const withMonochrome = (ticket: Ticket): Ticket => ({ ...ticket, color: "monochrome" });
 /** The same ticket on both sides, turned on the long edge. */
-export const onBothSides = (ticket: Ticket): Ticket => ({ ...ticket, sides: "two-sided-long-edge" });
+export const withDuplex = (ticket: Ticket): Ticket => ({ ...ticket, sides: "two-sided-long-edge" });
 
 export interface RulePrinter {
-  /** The job as it would be printed with this ticket. Asked only where a rule looks at pages or the price. */
+  /** Quotes the job with this ticket. Called only if a rule tests pages or the price. */
   readonly priced: (ticket: Ticket) => Quote;
   readonly can: (ticket: Ticket) => boolean;
 }
 
-/** Runs the rules. One that asks the printer for what it cannot do leaves the job as it is. */
+/** Runs the rules on a job. A rule whose change the printer cannot carry out is skipped. */
 export function runRules(
   rules: readonly Rule[],
   job: RuledJob,
@@ -112,15 +113,15 @@ export function runRules(
   { priced: price, can }: RulePrinter,
 ): RuleOutcome {
   let outcome: RuleOutcome = { ticket: job.ticket, applied: [] };
-  // Priced once for each ticket: most rules change none.
+  // Cache the last quote, since most rules leave the ticket unchanged.
   let last: { readonly ticket: Ticket; readonly quote: Quote } | undefined;
   const priced = (ticket: Ticket): Quote => {
     if (last?.ticket !== ticket) last = { ticket, quote: price(ticket) };
     return last.quote;
   };
   for (const rule of rules) {
-    if (rule.off || !holds(rule.when, { ...job, ticket: outcome.ticket }, time, priced)) continue;
-    const after = act(outcome, rule.action, job.printer);
+    if (rule.off || !matchesCondition(rule.when, { ...job, ticket: outcome.ticket }, time, priced)) continue;
+    const after = applyAction(outcome, rule.action, job.printer);
     if (after === outcome || (after.ticket !== outcome.ticket && !can(after.ticket))) continue;
     outcome = { ...after, applied: [...outcome.applied, rule] };
     if (outcome.refused) break;
@@ -128,13 +129,15 @@ export function runRules(
   return outcome;
 }
 
-function act(before: RuleOutcome, action: RuleAction, printer: PrinterName): RuleOutcome {
+function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterName): RuleOutcome {
   const { ticket } = before;
   switch (action.do) {
     case "black":
-      return ticket.color === "monochrome" || ticket.asSent ? before : { ...before, ticket: inBlack(ticket) };
+      return ticket.color === "monochrome" || ticket.asSent
+        ? before
+        : { ...before, ticket: withMonochrome(ticket) };
     case "two-sided":
-      return ticket.sides === "one-sided" ? { ...before, ticket: onBothSides(ticket) } : before;
+      return ticket.sides === "one-sided" ? { ...before, ticket: withDuplex(ticket) } : before;
     case "confidential":
       return ticket.confidential ? before : { ...before, ticket: { ...ticket, confidential: true } };
     case "refuse":
@@ -154,30 +157,36 @@ function act(before: RuleOutcome, action: RuleAction, printer: PrinterName): Rul
   }
 }
 
-function holds(
+function matchesCondition(
   when: RuleCondition,
   job: RuledJob,
   time: LocalTime,
   priced: (ticket: Ticket) => Quote,
 ): boolean {
-  const isOne = (wanted: readonly string[] | undefined, ...own: readonly (string | undefined)[]): boolean =>
-    wanted === undefined ||
-    own.some((each) => each !== undefined && wanted.some((one) => plain(one) === plain(each)));
+  const matchesAny = (
+    accepted: readonly string[] | undefined,
+    ...values: readonly (string | undefined)[]
+  ): boolean =>
+    accepted === undefined ||
+    values.some(
+      (each) =>
+        each !== undefined && accepted.some((candidate) => foldForSearch(candidate) === foldForSearch(each)),
+    );
   if (
-    !isOne(when.groups, ...job.groups) ||
-    !isOne(when.departments, job.department) ||
-    !isOne(when.logins, job.login)
+    !matchesAny(when.groups, ...job.groups) ||
+    !matchesAny(when.departments, job.department) ||
+    !matchesAny(when.logins, job.login)
   )
     return false;
   if (
-    !isOne(when.queues, job.queue) ||
-    !isOne(when.printers, job.printer) ||
-    !isOne(when.format === undefined ? undefined : [when.format], job.format)
+    !matchesAny(when.queues, job.queue) ||
+    !matchesAny(when.printers, job.printer) ||
+    !matchesAny(when.format === undefined ? undefined : [when.format], job.format)
   )
     return false;
-  if (when.hours && !isWithin(when.hours, time)) return false;
+  if (when.hours && !isWithinHours(when.hours, time)) return false;
   if (when.twoSided !== undefined && when.twoSided === (job.ticket.sides === "one-sided")) return false;
-  if (when.title !== undefined && !isLike(when.title, job.title)) return false;
+  if (when.title !== undefined && !matchesWildcard(when.title, job.title)) return false;
   if (
     [when.pagesOver, when.colorPagesOver, when.costOver, when.color, when.size].every(
       (each) => each === undefined,
@@ -194,10 +203,10 @@ function holds(
   );
 }
 
-/** Compares a text with a pattern in which `*` is anything: each part is searched for once, from left to right. */
-export function isLike(pattern: string, text: string): boolean {
-  const parts = plain(pattern).split("*");
-  const found = plain(text);
+/** Matches a text against a pattern in which `*` matches anything, in one left-to-right pass. */
+export function matchesWildcard(pattern: string, text: string): boolean {
+  const parts = foldForSearch(pattern).split("*");
+  const found = foldForSearch(text);
   if (parts.length === 1) return found === parts[0];
   const [first = "", last = ""] = [parts.at(0), parts.at(-1)];
   if (!found.startsWith(first) || !found.endsWith(last) || found.length < first.length + last.length)

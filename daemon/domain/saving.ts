@@ -1,30 +1,40 @@
-// Savings: what a print did not use, because a rule changed it, it went to a cheaper printer, or it was never released.
-import { type Money, money, rounded } from "./money.ts";
+// Savings: what a print did not use, because a rule changed it, it went to a cheaper printer, or it was never
+// released.
+import { divideRounded, type Money, money } from "./money.ts";
 
-/** Black instead of colour, both sides of a sheet, a cheaper printer, and a document that was never released. */
+/**
+ * Black instead of colour, both sides of a sheet, a cheaper printer, and a document that was never released.
+ */
 export const savingCauses = ["black", "two-sided", "cheaper", "not-released"] as const;
 export type SavingCause = (typeof savingCauses)[number];
 
-/** Cause by which jobs are found; any: one of those that save something. */
-export const savedBys = [...savingCauses, "declined", "any"] as const;
-export type SavedBy = (typeof savedBys)[number];
+/** Filters for finding jobs by their savings. `any` matches every cause except `declined`. */
+export const savingFilters = [...savingCauses, "declined", "any"] as const;
+export type SavingFilter = (typeof savingFilters)[number];
 
 export interface Saving {
   /** Difference in price. */
   readonly amount: Money;
-  /** Printed sides that changed: in black, on a shared sheet, or elsewhere; of a document that was not released, all of them. */
+  /**
+   * Number of sides affected: printed in black, in duplex or elsewhere, or all sides of a document that was
+   * never released.
+   */
   readonly sides: number;
   /** Sheets of paper that were not used. */
   readonly sheets: number;
 }
 
-/** `declined`: what a printer that a rule suggested would have saved, where its owner printed elsewhere. No saving, and in no sum of them. */
+/**
+ * Savings by cause. `declined` is what a suggested cheaper printer would have saved; it is never included in
+ * sums.
+ */
 export type Savings = Readonly<Partial<Record<SavingCause | "declined", Saving>>>;
 
 /** Savings of a print that stopped after `printed` of its `expected` sides. */
 export function savingsOfPart(savings: Savings, printed: number, expected: number): Savings {
   if (printed >= expected) return savings;
-  const part = (n: number): Money => rounded(BigInt(n) * BigInt(printed), BigInt(Math.max(1, expected)));
+  const part = (n: number): Money =>
+    divideRounded(BigInt(n) * BigInt(printed), BigInt(Math.max(1, expected)));
   const parts = Object.entries(savings).map(([cause, { amount, sides, sheets }]) => {
     const saving: Saving = { amount: part(amount), sides: part(sides), sheets: part(sheets) };
     return [cause, saving] as const;
@@ -32,7 +42,7 @@ export function savingsOfPart(savings: Savings, printed: number, expected: numbe
   return Object.fromEntries(parts.filter(([, { amount, sides, sheets }]) => amount + sides + sheets > 0));
 }
 
-/** Difference between a print as it was asked for and as it is made. undefined: it costs no less, and uses no less paper. */
+/** Returns what a print saved compared with the request, or undefined if it saved neither money nor paper. */
 export function savingOf(
   before: { readonly total: Money; readonly sheets: number },
   after: { readonly total: Money; readonly sheets: number },

@@ -1,111 +1,120 @@
 // Scans: the scanners that they come from, where they go, and why one has not arrived there yet.
 import type { ScannerName, TerminalName } from "./ids.ts";
-import { plain } from "./plain.ts";
 import { type GroupedPrinter, judgeRight, type PrinterFunction, type Rights } from "./right.ts";
+import { foldForSearch } from "./search-text.ts";
 
-/** Destination of a scan: its owner's page, their mail address, or their folder on a file server. */
+/** Destination of a scan: its owner's web portal, mail address, or folder on a file server. */
 export const scanTargets = ["portal", "mail", "folder"] as const;
 export type ScanTarget = (typeof scanTargets)[number];
 
 export interface Scanner {
-  /** That of the copier, where the same machine copies. */
+  /** The scanner's name, which is the copier's if the machine also copies. */
   readonly name: ScannerName;
-  /** Name for people. */
+  /** Display name. */
   readonly title?: string;
-  /** Host name or address from which it sends scans; from elsewhere none is taken. */
+  /** The host name or address from which the scanner sends. Scans from other addresses are rejected. */
   readonly address?: string;
-  /** Terminal beside it: a scan belongs to the person who is signed in there. */
+  /** The terminal beside the scanner. A scan belongs to the user signed in there. */
   readonly terminal?: TerminalName;
-  /** Address of its eSCL service, such as http://192.0.2.9/eSCL: the terminal can start a scan there. */
+  /**
+   * URL of the scanner's eSCL service, such as http://192.0.2.9/eSCL, through which the terminal can start
+   * scans.
+   */
   readonly escl?: string;
-  /** Hash of the password with which it signs in by FTP, under its name. */
+  /** Hash of the scanner's FTP password. Its FTP user is the scanner's name. */
   readonly ftpHash?: string;
-  /** Address from which its mail comes, where a mailbox receives it. */
+  /** The scanner's sender address, if its scans arrive by mail. */
   readonly mail?: string;
-  /** Sends Internet faxes through this box: a TIFF that it mails to another address than that for documents is one. */
+  /**
+   * Set if the scanner sends Internet faxes through this box. A TIFF mailed to any address but the one for
+   * documents is then a fax.
+   */
   readonly ifax?: true;
 }
 
-/** Account and folder on a file server. */
+/** A folder on a file server, and the credentials for it. */
 export interface ScanFolder {
-  /** `//server/share/folder/{login}` */
+  /** Path template such as `//server/share/folder/{login}`. */
   readonly path: string;
-  /** `DOMAIN\name`, or a name alone. */
+  /** User name for the file server, as `DOMAIN\name` or a plain name. */
   readonly user: string;
-  /** Sealed password. */
+  /** The password, encrypted. */
   readonly secret?: string;
 }
 
-/** The whole set-up: one record, so that all boxes deliver alike. */
+/** All scan settings, in one record so that all boxes deliver alike. */
 export interface Scanning {
   readonly scanners: readonly Scanner[];
-  /** Destination for people in none of the groups below. */
+  /** Default destination for users in none of `groups`. */
   readonly to: ScanTarget;
   readonly groups?: Readonly<Record<string, ScanTarget>>;
   readonly folder?: ScanFolder;
-  /** The largest scan that is mailed. */
+  /** Maximum size of a scan that is sent by mail. */
   readonly mailBytes: number;
   readonly version?: number;
 }
 
-export const mostScanners = 500;
+export const maxScanners = 500;
 const MB = 1_000_000;
 export const noScanning: Scanning = { scanners: [], to: "portal", mailBytes: 10 * MB };
 
-/** Column of the matrix of rights for each destination. */
-export const functionOf: Readonly<Record<ScanTarget, PrinterFunction>> = {
+/** The right that each scan destination requires. */
+export const rightByScanTarget: Readonly<Record<ScanTarget, PrinterFunction>> = {
   portal: "scan-efile",
   mail: "scan-mail",
   folder: "scan-file",
 };
 
-/** Sizes of originals. `any`: all of the glass or the feeder, up to A3 and Ledger. */
+/** Sizes of originals. `any` scans the whole glass or feeder, up to A3 or Ledger. */
 export const scanSizes = ["any", "a4", "a3", "letter", "legal"] as const;
 export type ScanSize = (typeof scanSizes)[number];
 
-/** Reason why the end of a scan is missing. */
+/** Reasons why a scan is incomplete. */
 export const cutReasons = [
   "jam",
-  "scanner", // it stopped, or no longer answers
-  "stopped", // by its owner, at the terminal
-  "limit", // of pages, or of room on the box
-  "transfer", // only a part of the scanner's file came
+  "scanner", // the scanner stopped or no longer answers
+  "stopped", // the user stopped the scan at the terminal
+  "limit", // the page limit or the box's disk space was reached
+  "transfer", // only part of the scanner's file arrived
 ] as const;
 export type CutReason = (typeof cutReasons)[number];
 
-/** Reason why a scan has not arrived. */
+/** Reasons why a scan could not be delivered. */
 export const scanProblems = [
-  "folder-away", // the server does not answer
-  "folder-password", // it refuses the account
+  "folder-away", // the file server does not answer
+  "folder-password", // the file server rejects the credentials
   "folder-full",
   "folder-missing", // there is no such share or folder
-  "folder-denied", // the account may not write there
-  "folder-login", // a login that cannot be the name of a folder
+  "folder-denied", // the file server denies write access
+  "folder-login", // the user's login is not a valid folder name
   "folder-failed",
   "folder-off", // no folder is set up
   "folder-program", // smbclient is not installed
   "mail-off", // no mail server is set up
-  "mail-missing", // the person has no address
+  "mail-missing", // the user has no mail address
   "mail-large",
   "mail-failed",
-  "fax-refused", // the mail server refuses an Internet fax for good
+  "fax-refused", // the mail server permanently rejects an Internet fax
   "right-missing",
 ] as const;
 export type ScanProblem = (typeof scanProblems)[number];
 
-/** Problems that time alone does not mend: the scan waits on its owner's page. */
-const lasting: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
+/** Problems that retrying cannot fix. The scan then stays in its owner's portal. */
+const permanentProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
   "folder-login",
   "mail-missing",
   "mail-large",
   "fax-refused",
   "right-missing",
 ]);
-/** Says whether time alone does not mend the problem. */
-export const isLasting = (problem: ScanProblem): boolean => lasting.has(problem);
+/** Whether retrying cannot fix the problem. */
+export const isPermanentScanProblem = (problem: ScanProblem): boolean => permanentProblems.has(problem);
 
-/** Destinations that a person may choose: set up, and not ticked away. `printer`: the same machine as the scanner. */
-export function targetsOf(
+/**
+ * Lists the destinations that are configured and allowed for these groups. `printer` is the printer that is
+ * the same machine as the scanner.
+ */
+export function listScanTargets(
   scanning: Scanning,
   rights: Rights,
   groups: readonly string[] = [],
@@ -113,30 +122,32 @@ export function targetsOf(
 ): readonly ScanTarget[] {
   const isSetUp = (target: ScanTarget): boolean => target !== "folder" || scanning.folder !== undefined;
   return scanTargets.filter(
-    (target) => isSetUp(target) && judgeRight(rights, groups, functionOf[target], printer).allowed,
+    (target) => isSetUp(target) && judgeRight(rights, groups, rightByScanTarget[target], printer).allowed,
   );
 }
 
-/** Destination of a scan whose owner chose none, among those that are allowed; undefined: their groups may not scan. */
-export function usualTarget(
+/** Picks the default destination among the allowed ones. Returns undefined if none is allowed. */
+export function chooseDefaultScanTarget(
   scanning: Scanning,
   allowed: readonly ScanTarget[],
   groups: readonly string[] = [],
 ): ScanTarget | undefined {
-  const theirs = new Set(groups.map(plain));
-  const [, named] = Object.entries(scanning.groups ?? {}).find(([group]) => theirs.has(plain(group))) ?? [];
+  const userGroups = new Set(groups.map(foldForSearch));
+  const [, groupTarget] =
+    Object.entries(scanning.groups ?? {}).find(([group]) => userGroups.has(foldForSearch(group))) ?? [];
   return (
-    [named, scanning.to].find((target) => target !== undefined && allowed.includes(target)) ?? allowed[0]
+    [groupTarget, scanning.to].find((target) => target !== undefined && allowed.includes(target)) ??
+    allowed[0]
   );
 }
 
-/** Folder of one person; undefined: their login cannot be the name of a folder. */
-export function folderOf(
+/** Resolves the folder template for one user. Returns undefined if their login is not a valid folder name. */
+export function resolveScanFolder(
   { path }: Pick<ScanFolder, "path">,
   login: string,
 ): { readonly share: string; readonly port: number; readonly folder: string } | undefined {
   if (path.includes("{login}") && !/^(?!\.+$)[^\\/:*?"<>|;\p{Cc}]{1,64}$/u.test(login)) return undefined;
-  const [, server, port = "445", share, folder = ""] = folderPath.exec(path) ?? [];
+  const [, server, port = "445", share, folder = ""] = folderPathPattern.exec(path) ?? [];
   if (server === undefined) return undefined;
   return {
     share: `//${server}/${share?.replaceAll("{login}", login)}`,
@@ -145,12 +156,12 @@ export function folderOf(
   };
 }
 
-/** `//server/share`, where a port may follow the server, and folders below it. */
-export const folderPath =
+/** Matches `//server[:port]/share`, with optional folders below it. */
+export const folderPathPattern =
   /^\/\/([A-Za-z0-9][A-Za-z0-9.-]{0,252})(?::(\d{1,5}))?\/([^\\/:*?"<>|;\p{Cc}]{1,80})((?:\/(?!\.+(?:\/|$))[^\\/:*?"<>|;\p{Cc}]{1,120})*)\/?$/u;
 
-/** People copy paths from Windows: `\\server\share`. */
-export const typedFolder = (text: string): string => text.trim().replaceAll("\\", "/");
+/** Normalises a path typed in Windows style, such as `\\server\share`. */
+export const normalizeFolderPath = (text: string): string => text.trim().replaceAll("\\", "/");
 
-/** Server of such a path, with its port. */
+/** Extracts the server, with its port, from a `//server/share` path. */
 export const serverOf = (path: string): string => (/^\/\/([^/]*)/.exec(path)?.[1] ?? "").toLowerCase();

@@ -1,13 +1,13 @@
-// The settlement of one release: judged by its evidence, and priced as it was reserved. The box with the evidence calculates it; others
-// book it unchanged.
-import { billedFacts, hasBlankBacks } from "./blank-backs.ts";
+// Computes what a release is charged, from the printer's evidence and the reserved prices. The box with the
+// evidence computes it; other boxes book it unchanged.
+import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import { copiesOf, sidesOf } from "./document.ts";
 import {
   type CountingProfile,
   type Evidence,
   type ExpectedPages,
-  judge,
+  judgeEvidence,
   type ReviewReason,
   type Verdict,
 } from "./evidence.ts";
@@ -15,7 +15,7 @@ import type { AccountId } from "./ids.ts";
 import { type Money, money } from "./money.ts";
 import { maxExplainedCount } from "./overrun.ts";
 import { isLarge } from "./paper.ts";
-import { type PriceLine, quoteCheapest, quoteFirst } from "./price.ts";
+import { type PriceLine, quoteCheapestImpressions, quoteFirstImpressions } from "./price.ts";
 import { type PrintUse, usedOf } from "./quota.ts";
 import type { QuotaHold, Reservation } from "./reservation.ts";
 
@@ -25,17 +25,17 @@ export interface Settlement {
   readonly impressionsColor: number;
   readonly sheets: number;
   readonly lines: readonly PriceLine[];
-  /** Amount for each account of the reservation; 0 needs no row. */
+  /** The charge for each account of the reservation. An amount of 0 writes no row. */
   readonly charges: readonly { readonly account: AccountId; readonly amount: Money }[];
   /** Use of each quota of the reservation. */
   readonly used?: readonly { readonly account: AccountId; readonly amount: Money }[];
   readonly verified: boolean;
-  /** Nothing came out, and the job waits again. */
+  /** True if nothing was printed; the job is then held again. */
   readonly none: boolean;
-  /** Fewer sides than were reserved, or not to the printer's own end. */
+  /** True if fewer sides were printed than reserved, or the printer did not complete the job. */
   readonly stopped: boolean;
   readonly review?: ReviewReason;
-  /** The printer's count, where it got an original and counted more than was reserved. */
+  /** The printer's count, if it got an original file and counted more than was reserved. */
   readonly overrun?: number;
 }
 
@@ -43,7 +43,7 @@ export interface Settlement {
 export function expectedPagesOf({ facts, ticket, quote }: Reservation): ExpectedPages {
   return {
     impressions: quote.impressions,
-    copies: copiesOf(billedFacts(facts, ticket), ticket),
+    copies: copiesOf(toBilledFacts(facts, ticket), ticket),
     duplex: sidesOf(facts, ticket) !== "one-sided",
     ...defined({ large: largeSidesOf(quote.lines) || undefined }),
     ...(hasBlankBacks(facts, ticket) ? { drawnBacks: true } : {}),
@@ -54,7 +54,7 @@ export function expectedPagesOf({ facts, ticket, quote }: Reservation): Expected
 export const isLockedPrint = ({ original, facts }: Reservation): boolean =>
   original !== undefined && facts.driver?.options?.includes("locked-print") === true;
 
-/** Count of a printer that got an original and reports more than it can explain. */
+/** Returns the printer's count if it got an original file and counted more than the job can explain. */
 function overrunOf(
   reservation: Reservation,
   { impressions, sheets }: Evidence,
@@ -65,7 +65,10 @@ function overrunOf(
   return isCounted && counted > maxExplainedCount(expected) ? counted : undefined;
 }
 
-/** A locked print comes out later, and nothing counts an uncounted document: both are charged as the box counted them, unverified. */
+/**
+ * Judges the evidence. Locked prints (which come out later) and uncounted documents are charged as reserved,
+ * unverified.
+ */
 function verdictOf(
   reservation: Reservation,
   evidence: Evidence,
@@ -80,9 +83,9 @@ function verdictOf(
     overrunOf(reservation, evidence, expected) === undefined
   )
     return { impressions: expected.impressions, verified: false, none: false };
-  // Copies that the driver drew are one copy to the printer.
+  // The printer sees copies that the driver rendered into the file as a single copy.
   const isOneCopy = expected.drawnBacks && reservation.ticket.copies === 1;
-  return judge(
+  return judgeEvidence(
     evidence,
     expected,
     isOneCopy && typeof counting === "object" ? { ...counting, perCopy: false } : counting,
@@ -93,8 +96,8 @@ function verdictOf(
 export const largeSidesOf = (lines: readonly PriceLine[]): number =>
   lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
 
-/** `counting`: of that printer. */
-export function settlementOf(
+/** Computes a reservation's settlement. `counting` is the counting profile of its printer. */
+export function computeSettlement(
   reservation: Reservation,
   evidence: Evidence,
   counting: CountingProfile | undefined,
@@ -103,10 +106,10 @@ export function settlementOf(
   const expected = expectedPagesOf(reservation);
   const { large = 0 } = expected;
   const verdict = verdictOf(reservation, evidence, counting);
-  // Collation of copies and the counting of A3 are not known: then the first k sides may be any k, and the user pays for the
-  // cheapest.
+  // With several copies or unverified A3 counts it is unknown which sides were printed, so the user pays for
+  // the cheapest.
   const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
-  const priceOf = orderKnown ? quoteFirst : quoteCheapest;
+  const priceOf = orderKnown ? quoteFirstImpressions : quoteCheapestImpressions;
   const { total, lines, impressionsColor, sheets } = priceOf(
     facts,
     ticket,
@@ -125,7 +128,7 @@ export function settlementOf(
     })),
     ...(reservation.quotas
       ? {
-          used: usedOfQuotas(reservation.quotas, {
+          used: computeQuotaUse(reservation.quotas, {
             impressions: verdict.impressions,
             impressionsColor,
             sheets,
@@ -141,7 +144,7 @@ export function settlementOf(
   };
 }
 
-const usedOfQuotas = (quotas: readonly QuotaHold[], use: PrintUse): NonNullable<Settlement["used"]> =>
+const computeQuotaUse = (quotas: readonly QuotaHold[], use: PrintUse): NonNullable<Settlement["used"]> =>
   quotas.map(({ account, amount, counts }) => ({
     account,
     amount: money(Math.min(amount, usedOf(counts, use))),

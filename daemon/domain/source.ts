@@ -1,50 +1,56 @@
-// Sources of people: directories and lists that are read again and again, and the runs that read them.
+// User sources: directories and lists from which users are synchronised regularly, and the runs that read
+// them.
 import type { BoxId, SourceName } from "./ids.ts";
-import type { User } from "./user.ts";
 import type { PersonProfile } from "./person-fields.ts";
+import type { User } from "./user.ts";
 
 export interface Source {
   readonly name: SourceName;
-  /** Name that is shown. Absent: `name`. */
+  /** Display name. Defaults to `name`. */
   readonly title?: string;
   readonly kind: "directory" | "list";
-  /** Place among the sources: of several that know one person, the first gives a field. */
+  /** The source's priority. If several sources know a user, the first one supplies each field. */
   readonly order: number;
-  /** Domains that tell its people from others with the same login: `SCHOOL`, `school.example`. */
+  /**
+   * Domains that distinguish this source's users from others with the same login, such as `SCHOOL` or
+   * `school.example`.
+   */
   readonly domains?: readonly string[];
   /** Address, mapping and schedule (`daemon/features/directories/sources/`). */
   readonly options: Readonly<Record<string, unknown>>;
-  /** Password of the account that reads it, sealed. */
+  /** The password for reading the source, encrypted. */
   readonly secret?: string;
-  /** Reads nothing until it is switched on again. */
+  /** Set while synchronisation is paused. */
   readonly paused?: true;
   readonly version?: number;
 }
 
-/** The last run of a source. Its number is in each of its commands: those of an older run are refused. */
+/**
+ * A source's latest run. Every command of a run carries its number, and commands of older runs are refused.
+ */
 export interface SourceRun {
   readonly source: SourceName;
   /** Number of the run, from 1. */
   readonly run: number;
-  /** Box that reads. */
+  /** The box that performs the run. */
   readonly box: BoxId;
-  /** Reads everybody, not only what changed. */
+  /** True for a full run, false for an incremental one. */
   readonly full: boolean;
   readonly startedAt: number;
-  /** Absent: under way, or broken off. */
+  /** When the run ended; absent if it is still running or was interrupted. */
   readonly endedAt?: number;
-  /** Time at which everybody was last read to the end. */
+  /** When the last full run completed. */
   readonly fullAt?: number;
   readonly counts?: RunCounts;
-  /** Reason why it stopped before its end, as a code of `daemon/features/directories/sources/`. */
+  /** Why the run stopped early, as a code from `daemon/people/sources/`. */
   readonly problem?: string;
-  /** Certificate, file or answer of the server that the problem is about. */
+  /** The certificate, file or server response that the problem concerns. */
   readonly detail?: string;
-  /** People who would leave and wait for an administrator's yes. */
+  /** Number of users whose removal awaits an administrator's confirmation. */
   readonly awaits?: number;
-  /** Position up to which the server has told its changes. */
+  /** The server's change marker, from which the next incremental run continues. */
   readonly marker?: string;
-  /** Leavers of the last days, for the brake. */
+  /** How many users left in recent days, for the safeguard against mass removals. */
   readonly left?: readonly { readonly at: number; readonly people: number }[];
 }
 
@@ -56,5 +62,8 @@ export interface RunCounts {
   readonly refused: number;
 }
 
-/** Fields of a person that a source can give. An empty one is empty there; an absent one is not the source's. */
+/**
+ * The user fields that a source can supply. An empty value is empty at the source; an absent field is not
+ * managed by it.
+ */
 export type SyncedFields = PersonProfile & Partial<Pick<User, "name" | "limited" | "endsAt">>;

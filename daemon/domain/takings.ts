@@ -1,22 +1,25 @@
-// Limits the money that an observer may take in each day: a stolen one could otherwise create any amount of credit.
-import { type Money, money, unit } from "./money.ts";
+// Limits the money that an observer may take in per day, because a stolen box could otherwise create
+// unlimited credit.
+import { currencyUnit, type Money, money } from "./money.ts";
 import { dayMs } from "./time-units.ts";
 
-/** A busy cash desk of a school takes less on the first day of a term. */
-export const mostTakenADay = money(500 * unit);
+/** More than a busy school cash desk takes on the first day of term. */
+export const dailyTakingsLimit = money(500 * currencyUnit);
 
-/** A box tells of an outage at once: of a week, what a week may bring. */
-export const mostTakenCutOff = money(7 * mostTakenADay);
+/** A box reports a whole outage at once, so allow a week's worth of takings. */
+export const cutOffTakingsLimit = money(7 * dailyTakingsLimit);
 
-/** Part of its daily limit that a box has used; it refills evenly over a day. */
+/** The part of its daily limit that a box has used. The limit refills evenly over a day. */
 export interface DayTakings {
   readonly amount: Money;
   /** ms since 1970. */
   readonly at: number;
 }
 
-/** A clock that was set back gives nothing back. */
-export const takenNow = (before: DayTakings | undefined, now: number): Money =>
+/** Returns how much of the daily limit is in use now. Setting the clock back refills nothing. */
+export const currentTakings = (before: DayTakings | undefined, now: number): Money =>
   before === undefined
     ? money(0)
-    : money(Math.max(0, before.amount - Math.floor((mostTakenADay * Math.max(0, now - before.at)) / dayMs)));
+    : money(
+        Math.max(0, before.amount - Math.floor((dailyTakingsLimit * Math.max(0, now - before.at)) / dayMs)),
+      );

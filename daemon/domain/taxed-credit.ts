@@ -1,33 +1,36 @@
-// The VAT that a person's own credit bore when it was paid in. Credit is spent oldest first, so a balance always consists of the latest
-// payments: a list of payments by rate says what is in it, and a charge need not change that list.
+// Tracks the VAT rates at which a user's own credit was paid in. Credit is spent oldest first, so the balance
+// always consists of the latest payments and charges need not update this list.
 import { type Money, money } from "./money.ts";
-import { type Vat, vatGivenBack } from "./vat.ts";
+import { reversedVatIn, type Vat } from "./vat.ts";
 
 /** Part of a person's credit, from consecutive payments with the same rate of VAT. */
 export interface CreditPart {
   readonly amount: Money;
-  /** Absent: paid in while VAT was due with prints, so not taxed yet. */
+  /** The VAT rate. Absent if VAT was charged on prints at the time, so this credit is not taxed yet. */
   readonly permille?: number;
 }
 
-/** A person's payments, the latest first. */
+/** A user's payments, newest first. */
 export interface TaxedCredit {
   readonly parts: readonly CreditPart[];
 }
 
-/** Changes of the rate that one balance can span. */
+/** Maximum number of VAT rate changes tracked within one balance. */
 const maxParts = 20;
 
 /** Puts a payment in front of the earlier ones. */
-export function addPart(parts: readonly CreditPart[], part: CreditPart): readonly CreditPart[] {
+export function addCreditPart(parts: readonly CreditPart[], part: CreditPart): readonly CreditPart[] {
   const [latest, ...earlier] = parts;
   if (part.amount <= 0) return parts;
   if (latest === undefined || latest.permille !== part.permille) return [part, ...parts].slice(0, maxParts);
   return [{ ...latest, amount: money(latest.amount + part.amount) }, ...earlier];
 }
 
-/** Returns the parts between two depths of a balance, counted from the latest payment. `oldestRate` holds below the last known part. */
-export function sliceParts(
+/**
+ * Returns the parts between offsets `from` and `to` of a balance, counted from the newest payment.
+ * `oldestRate` applies beyond the last known part.
+ */
+export function sliceCreditParts(
   parts: readonly CreditPart[],
   from: number,
   to: number,
@@ -47,8 +50,8 @@ export function sliceParts(
   return slice;
 }
 
-/** Takes an amount out of the latest parts of its rate. */
-export function removePart(
+/** Removes an amount from the newest parts with the same rate. */
+export function removeCreditPart(
   parts: readonly CreditPart[],
   { amount, permille }: CreditPart,
 ): readonly CreditPart[] {
@@ -60,10 +63,10 @@ export function removePart(
   });
 }
 
-/** Returns the VAT that goes back with these parts, one amount for each rate. */
+/** Returns the VAT to refund when these parts are paid out, one amount per rate. */
 export function vatOfPayOut(parts: readonly CreditPart[]): Vat[] {
   const byRate = new Map<number, number>();
   for (const { permille, amount } of parts)
     if (permille) byRate.set(permille, (byRate.get(permille) ?? 0) + amount);
-  return [...byRate].map(([permille, amount]) => vatGivenBack(money(amount), permille));
+  return [...byRate].map(([permille, amount]) => reversedVatIn(money(amount), permille));
 }

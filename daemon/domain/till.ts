@@ -1,42 +1,48 @@
-// The cash desk. A till belongs to one box, which alone takes money there: so its lines and receipts are numbered without gaps, also while
-// that box is cut off. Totals never restart.
-import { dateAt, firstDay } from "./calendar.ts";
+// Tills at the cash desk. Each till belongs to one box, so its lines and receipts are numbered without gaps
+// even while that box is cut off. Totals are never reset.
+import { dateAt, firstDayOfSpan } from "./calendar.ts";
 import { defined } from "./defined.ts";
 import type { AccountId, BoxId, RowId, TillName, UserId } from "./ids.ts";
 import { type Money, money, zero } from "./money.ts";
 import type { Vat } from "./vat.ts";
 
-/** Money of a till by its form. `card`: slips of a card terminal beside it. */
+/** Forms of payment at a till. `card` means slips from a separate card terminal. */
 export const payForms = ["cash", "cheque", "card"] as const;
 export type PayForm = (typeof payForms)[number];
 export type Amounts = Readonly<Record<PayForm, Money>>;
 
 export const noAmounts: Amounts = { cash: zero, cheque: zero, card: zero };
 /** Sum of cash, cheques and card slips. */
-export const sumOf = (amounts: Amounts): Money =>
+export const sumAmounts = (amounts: Amounts): Money =>
   money(payForms.reduce((sum, form) => sum + amounts[form], 0));
 /** Says whether every form is 0. */
-export const isNothing = (amounts: Amounts): boolean => payForms.every((form) => amounts[form] === 0);
-/** `sign` -1 takes the second away from the first. */
-export const added = (one: Amounts, other: Partial<Amounts>, sign: 1 | -1 = 1): Amounts => {
-  const form = (name: PayForm): Money => money(one[name] + sign * (other[name] ?? 0));
+export const areAmountsZero = (amounts: Amounts): boolean => payForms.every((form) => amounts[form] === 0);
+/** Adds two sets of amounts, form by form. */
+export const addAmounts = (amounts: Amounts, change: Partial<Amounts>): Amounts =>
+  combineAmounts(amounts, change, 1);
+/** Subtracts the second set of amounts from the first, form by form. */
+export const subtractAmounts = (amounts: Amounts, change: Partial<Amounts>): Amounts =>
+  combineAmounts(amounts, change, -1);
+
+function combineAmounts(amounts: Amounts, change: Partial<Amounts>, sign: 1 | -1): Amounts {
+  const form = (name: PayForm): Money => money(amounts[name] + sign * (change[name] ?? 0));
   return { cash: form("cash"), cheque: form("cheque"), card: form("card") };
-};
+}
 
 /** A till as an administrator sets it up. */
 export interface Till {
   readonly name: TillName;
   readonly title?: string;
   readonly box: BoxId;
-  /** Cash that it may hold; the cashier is told to pay in what is beyond. 0 or absent: any amount. */
+  /** Maximum cash in the drawer; the cashier is told to deposit any excess. No limit if 0 or absent. */
   readonly mostHeld?: Money;
-  /** Payments that its box may take in a day without a voter's word for each. */
+  /** Daily limit on the payments that the till's box may take without a voter authorising each one. */
   readonly mostADay: Money;
   /** Credit may be paid out in cash. */
   readonly paysOut?: boolean;
-  /** Place whose midnight ends its days, by its IANA name. */
+  /** IANA time zone whose midnight ends the till's days. */
   readonly zone: string;
-  /** Coin acceptors of its box fill it: it opens with the first coin, and is counted when it is emptied. */
+  /** Set for a till fed by coin acceptors. It opens with the first coin and is counted when it is emptied. */
   readonly automatic?: true;
   readonly version?: number;
 }
@@ -44,37 +50,40 @@ export interface Till {
 /** Money in an automatic till whose owner is not known. The cashier who counts the till settles it. */
 export interface UnclaimedCash {
   readonly at: number;
-  /** Absent: the device cannot say how much. */
+  /** The amount; absent if the device could not report it. */
   readonly amount?: Money;
-  /** Number of coins. Absent: perhaps none; with an amount, a card payment or vending sale that was cut off. */
+  /**
+   * Number of coins. If absent there may be none; with an `amount`, it was an interrupted card payment or
+   * vending sale.
+   */
   readonly coins?: number;
 }
 
-/** More than that are counted together when the till is emptied. */
-export const mostUnclaimed = 100;
+/** Maximum unclaimed entries kept. Any further ones show up together when the till is counted. */
+export const maxUnclaimedEntries = 100;
 
-/** Sums that only grow. */
+/** A till's running totals, which only ever increase. */
 export interface TillTotals {
   readonly receipts: number;
   readonly taken: Money;
-  /** Taken back, or paid out. */
+  /** Total of reversed payments and pay-outs. */
   readonly back: Money;
 }
 
 export const closingSpans = ["day", "month", "year"] as const;
 export type ClosingSpan = (typeof closingSpans)[number];
 
-/** A day, month or year that is not over. */
+/** A till's totals for a day, month or year that is not closed yet. */
 export interface TillPeriod extends TillTotals {
   /** First day. */
   readonly start: string;
-  /** Its first line. */
+  /** Number of the period's first line. */
   readonly first: number;
-  /** Payments less what went back. */
+  /** Payments minus reversals and pay-outs, by form of payment. */
   readonly forms: Amounts;
 }
 
-/** Work of one cashier, from opening to counting. */
+/** One cashier's session, from opening the till to counting it. */
 export interface TillSession {
   /** Login of the cashier. */
   readonly by: string;
@@ -82,7 +91,7 @@ export interface TillSession {
   readonly first: number;
   readonly float: Money;
   readonly totals: TillTotals;
-  /** Deposits with cheques or slips, the last first. */
+  /** Deposits that included cheques or card slips, newest first. */
   readonly deposits?: readonly TillDeposit[];
 }
 
@@ -93,74 +102,83 @@ interface TillDeposit {
   readonly left: Amounts;
 }
 
-/** The drawer as the box knows it that the till has left. */
+/** The drawer's state at a box from which the till has been moved. */
 export interface FormerDrawer {
   readonly box: BoxId;
   readonly held: Amounts;
   readonly open?: TillSession;
-  /** The part of `held` that the present drawer has accounted for. */
+  /** The part of `held` that the current drawer has accounted for. */
   readonly settled: Amounts;
-  /** A cashier has counted the present drawer since the move: its cash for a float, or all of it. */
+  /**
+   * What a cashier has counted in the current drawer since the move: only its cash for a float, or
+   * everything.
+   */
   readonly recounted?: "cash" | "all";
 }
 
-/** A series of receipts that has ended, though a journal may still bring some. */
+/** A receipt series that has ended. An offline journal may still deliver receipts from it. */
 interface EndedSeries {
-  /** Its receipts without their number: `desk-B`. */
+  /** The series' receipt prefix, such as `desk-B`. */
   readonly prefix: string;
   readonly last: number;
 }
 
-/** One of the last receipts: known here also while the ledger has no row of it yet. */
+/** A recent receipt, kept in the state so that it is available before its row reaches the ledger. */
 export interface TillReceipt {
   readonly row: RowId;
   readonly receipt: string;
   readonly line: number;
   readonly user: UserId;
-  /** Below 0: money went back. */
+  /** Negative for a reversal or pay-out. */
   readonly amount: Money;
   readonly form: PayForm;
   readonly at: number;
   readonly by: string;
-  /** Credit of the person afterwards. */
+  /** The user's credit after this payment. */
   readonly balance: Money;
   readonly vat?: Vat;
   readonly moreVat?: readonly Vat[];
-  /** The payment was taken back. */
+  /** Set if the payment was reversed. */
   readonly back?: true;
-  /** Printed or mailed: the next one is a duplicate. */
+  /** Set once the receipt was printed or mailed; further copies are marked as duplicates. */
   readonly handed?: true;
 }
 
-/** Receipts that a cashier looks back at. */
-export const mostRecent = 40;
+/** Number of recent receipts kept for the cashier to look at. */
+export const maxRecentReceipts = 40;
 
-/** A till as it is now. Only its own box changes this. */
+/** A till's current state. Only the till's own box changes it. */
 export interface TillState {
   readonly till: TillName;
-  /** Absent: closed. */
+  /** The current cashier session; absent if the till is closed. */
   readonly open?: TillSession;
   readonly held: Amounts;
-  /** Number of its last line, and of its last receipt. */
+  /** Number of the till's last line; `receipts` is that of its last receipt. */
   readonly lines: number;
   readonly receipts: number;
-  /** Life of the state, and how many there were: paper of a life that was lost keeps its own numbers. */
+  /**
+   * The state's incarnation. A restore starts a new receipt `series`, because lost numbers may already be
+   * printed.
+   */
   readonly life: string;
   readonly series: number;
-  /** Letters of this life in its receipts: two restores of one backup both begin the same series. */
+  /**
+   * Letters derived from the incarnation and added to receipts, because two restores of one backup would
+   * otherwise use the same series.
+   */
   readonly tag?: string;
   /** Number of receipts when this series began. */
   readonly seriesAfter?: number;
-  /** The last first. */
+  /** The most recent receipts, newest first. */
   readonly endedSeries?: readonly EndedSeries[];
   readonly former?: readonly FormerDrawer[];
-  /** Place of a till that was removed. */
+  /** The box and time zone of a till that was removed. */
   readonly removedFrom?: Pick<Till, "box" | "zone">;
   readonly totals: TillTotals;
   readonly periods: Readonly<Partial<Record<ClosingSpan, TillPeriod>>>;
-  /** The last first. */
+  /** The most recent receipts, newest first. */
   readonly recent: readonly TillReceipt[];
-  /** Since the till was counted, oldest first. */
+  /** Unclaimed cash since the till was last counted, oldest first. */
   readonly unclaimed?: readonly UnclaimedCash[];
 }
 
@@ -178,12 +196,12 @@ export const tillActs = [
 ] as const;
 export type TillAct = (typeof tillActs)[number];
 
-/** Closing of a day, month or year: it covers lines by their number, not by their date. */
+/** Closing of a day, month or year. It covers a range of line numbers, not of dates. */
 export interface TillClosing extends TillPeriod {
   readonly span: ClosingSpan;
-  /** Its last line. */
+  /** Number of the last line that the closing covers. */
   readonly last: number;
-  /** Since the till was set up. */
+  /** Totals since the till was set up. */
   readonly ever: TillTotals;
 }
 
@@ -193,13 +211,18 @@ export interface TillLine {
   readonly line: number;
   readonly act: TillAct;
   readonly receipt?: string;
-  /** Numbers just before this receipt that have no line: reserved for requests that were not carried out, or lost in a restore. */
+  /**
+   * How many numbers just before this receipt have no line, because they were reserved for failed requests or
+   * lost in a restore.
+   */
   readonly skipped?: number;
   readonly forms?: Partial<Amounts>;
-  /** Its day was closed before it was told. */
+  /** Set if the line arrived after its day had been closed. */
   readonly late?: true;
   readonly closing?: TillClosing;
-  /** Work of the cashier who has counted. Their name is in the row alone, whose words can be deleted. */
+  /**
+   * The session that this count ends. The cashier's name is stored only in the row, where it can be deleted.
+   */
   readonly session?: Omit<TillSession, "by" | "deposits">;
   readonly unclaimed?: UnclaimedCash;
 }
@@ -207,20 +230,23 @@ export interface TillLine {
 export const noTotals: TillTotals = { receipts: 0, taken: zero, back: zero };
 
 /** State of a till that was never used: no money, no lines, the first series of receipts. */
-export const newTillState = (till: TillName, life: string): TillState => ({
+export const newTillState = (till: TillName, incarnation: string): TillState => ({
   till,
   held: noAmounts,
   lines: 0,
   receipts: 0,
-  life,
+  life: incarnation,
   series: 1,
   totals: noTotals,
   periods: {},
   recent: [],
 });
 
-/** Opens an automatic till by itself, as it is. */
-export const openedByItself = (
+/**
+ * Opens an automatic till with its current cash as the float. Other tills, and open ones, are returned
+ * unchanged.
+ */
+export const openIfAutomatic = (
   till: Pick<Till, "name" | "automatic">,
   state: TillState,
   at: number,
@@ -235,14 +261,20 @@ export const openedByItself = (
 /** Id of a till's account in the ledger. */
 export const tillAccount = (till: TillName): AccountId => `till.${till}` as AccountId;
 
-/** Calendar years: accounts of schools, too, end with December. */
+/**
+ * Returns the first day of a till's period. Years are calendar years, because schools' accounts also end in
+ * December.
+ */
 export function periodStart(span: ClosingSpan, at: number, zone: string): string {
   const date = dateAt(at, zone);
-  return span === "year" ? `${date.slice(0, 4)}-01-01` : firstDay(span, date);
+  return span === "year" ? `${date.slice(0, 4)}-01-01` : firstDayOfSpan(span, date);
 }
 
-/** `desk-12`; after a move `desk-B13`, since `desk-13` may be on paper already. */
-export const receiptNumber = (state: Pick<TillState, "till" | "series" | "tag">, n: number): string =>
+/**
+ * Formats a receipt number, such as `desk-12`. A later series adds letters (`desk-B13`), since `desk-13` may
+ * already be printed.
+ */
+export const formatReceiptNumber = (state: Pick<TillState, "till" | "series" | "tag">, n: number): string =>
   `${seriesPrefix(state)}${n}`;
 
 const seriesPrefix = ({ till, series, tag = "" }: Pick<TillState, "till" | "series" | "tag">): string =>
@@ -251,9 +283,11 @@ const seriesPrefix = ({ till, series, tag = "" }: Pick<TillState, "till" | "seri
 /** A receipt's name without the number at its end. */
 export const receiptPrefix = (receipt: string): string => receipt.replace(/\d+$/, "");
 
-/** Returns three letters from the random end of a life's id; undefined for an id without one. */
-export function lifeTag(life: string): string | undefined {
-  const random = /-([0-9a-f]{12})$/.exec(life)?.[1];
+/**
+ * Derives three letters from the random end of an incarnation id. Returns undefined if the id is not a UUID.
+ */
+export function toIncarnationTag(incarnation: string): string | undefined {
+  const random = /-([0-9a-f]{12})$/.exec(incarnation)?.[1];
   if (random === undefined) return undefined;
   return [1, 26, 26 * 26]
     .map((place) => String.fromCharCode(65 + (Math.floor(Number.parseInt(random, 16) / place) % 26)))
@@ -270,7 +304,7 @@ const withEndedSeries = (state: TillState, ended: EndedSeries): TillState => ({
   ),
 });
 
-/** Begins the next series of receipts. Numbers go on. */
+/** Starts the next receipt series. The numbering continues. */
 export function withNextSeries(state: TillState): TillState {
   const prefix = seriesPrefix(state);
   const last = lastOfSeries(state, prefix);
@@ -278,17 +312,17 @@ export function withNextSeries(state: TillState): TillState {
   return { ...ended, series: state.series + 1, seriesAfter: state.receipts };
 }
 
-/** Returns the highest number of a series; undefined: it has no receipt yet, and may begin anywhere. */
+/** Returns a series' highest number, or undefined if it has no receipt yet and may start at any number. */
 function lastOfSeries(state: TillState, prefix: string): number | undefined {
   if (prefix !== seriesPrefix(state))
     return state.endedSeries?.find((ended) => ended.prefix === prefix)?.last;
   return state.receipts > (state.seriesAfter ?? 0) ? state.receipts : undefined;
 }
 
-/** Counts a receipt in its series, and says how many numbers it leaves out. */
+/** Records a receipt in its series and returns how many numbers it skips. */
 function withReceipt(state: TillState, receipt: string): { state: TillState; skipped: number } {
   const prefix = receiptPrefix(receipt);
-  const n = receiptCount(receipt);
+  const n = parseReceiptSequence(receipt);
   const last = lastOfSeries(state, prefix);
   const skipped = last === undefined ? 0 : Math.max(0, n - last - 1);
   if (prefix === seriesPrefix(state))
@@ -298,7 +332,9 @@ function withReceipt(state: TillState, receipt: string): { state: TillState; ski
 
 const maxDeposits = 50;
 
-/** Notes a deposit of cheques or slips in the cashier's session; the drawer of `state` is already without it. */
+/**
+ * Records a deposit of cheques or card slips in the cashier's session. `state.held` must already exclude it.
+ */
 export function withDeposit(state: TillState, line: number, amounts: Amounts): TillState {
   const { open, held: left } = state;
   if (!open || amounts.cheque + amounts.card === 0) return state;
@@ -309,8 +345,8 @@ export function withDeposit(state: TillState, line: number, amounts: Amounts): T
 }
 
 /**
- * Says whether the money of a payment can be given back from the drawer. Any cash will do. A cheque or slip has left with a count, or
- * with a later deposit that was large enough, unless exactly its amount stayed behind.
+ * Whether a payment can be returned from the drawer. Any cash will do. A cheque or slip is assumed gone after
+ * a count or a large enough later deposit, unless exactly its amount remained.
  */
 export function isInDrawer(
   { held, open }: TillState,
@@ -327,33 +363,36 @@ export function isInDrawer(
   );
 }
 
-/** 2 is B, 27 is AA. */
+/** Converts a series number to letters: 2 is B, 27 is AA. */
 function seriesLetters(series: number): string {
   const rest = series - 1;
   return `${rest >= 26 ? seriesLetters(Math.floor(rest / 26)) : ""}${String.fromCharCode(65 + (rest % 26))}`;
 }
 
 /** Number at the end of a receipt's name. */
-export const receiptCount = (receipt: string): number => Number(/\d+$/.exec(receipt)?.[0] ?? 0);
+export const parseReceiptSequence = (receipt: string): number => Number(/\d+$/.exec(receipt)?.[0] ?? 0);
 
-/** Adds a payment, or what went back of one, to sums. */
-export const counted = <T extends TillTotals>(totals: T, amount: number): T => ({
+/** Adds one receipt to totals: a payment, or a reversal if `amount` is negative. */
+export const addToTotals = <T extends TillTotals>(totals: T, amount: number): T => ({
   ...totals,
   receipts: totals.receipts + 1,
   ...(amount >= 0 ? { taken: money(totals.taken + amount) } : { back: money(totals.back - amount) }),
 });
 
-/** Cash beyond what the till may hold. */
-export const beyondHeld = ({ mostHeld }: Till, { held }: TillState): Money =>
+/** Returns the cash above the till's limit. */
+export const excessCashOf = ({ mostHeld }: Till, { held }: TillState): Money =>
   money(mostHeld ? Math.max(0, held.cash - mostHeld) : 0);
 
-/** Movement at a till. Amounts have the sign by which its content changes. */
+/** A movement of money at a till. Amounts are positive into the drawer and negative out of it. */
 export interface TillMovement {
   readonly act: TillAct;
   readonly forms?: Partial<Amounts>;
-  /** Payments, and what goes back of them, have a receipt. A text: the one that was handed out while the box was cut off. */
+  /**
+   * True to issue the next receipt number, or the number already issued while the box was cut off. Only
+   * payments and their reversals have receipts.
+   */
   readonly receipt?: true | string;
-  /** Number of the last receipt that the box gave or reserved. */
+  /** The last receipt number that the box has issued or reserved. */
   readonly after?: number;
 }
 
@@ -362,7 +401,7 @@ export interface TillStep {
   readonly line: TillLine;
 }
 
-/** Adds a line, in the day, month and year of this time. */
+/** Appends a line to a till and updates the totals of its session, day, month and year. */
 export function withLine(
   before: TillState,
   { zone }: Pick<Till, "zone">,
@@ -371,15 +410,16 @@ export function withLine(
 ): TillStep {
   const { act, forms, receipt, after = 0 } = movement;
   const line = before.lines + 1;
-  const given = receipt === true ? receiptNumber(before, Math.max(before.receipts, after) + 1) : receipt;
+  const receiptName =
+    receipt === true ? formatReceiptNumber(before, Math.max(before.receipts, after) + 1) : receipt;
   const { state: numbered, skipped } =
-    given === undefined ? { state: before, skipped: 0 } : withReceipt(before, given);
-  const amount = forms === undefined ? 0 : sumOf(added(noAmounts, forms));
+    receiptName === undefined ? { state: before, skipped: 0 } : withReceipt(before, receiptName);
+  const amount = forms === undefined ? 0 : sumAmounts(addAmounts(noAmounts, forms));
   const count = <T extends TillTotals>(totals: T): T =>
-    receipt === undefined ? totals : counted(totals, amount);
+    receipt === undefined ? totals : addToTotals(totals, amount);
   const periods = Object.fromEntries(
     closingSpans.map((span): [ClosingSpan, TillPeriod] => {
-      const under = before.periods[span] ?? {
+      const period = before.periods[span] ?? {
         start: periodStart(span, at, zone),
         first: line,
         ...noTotals,
@@ -387,7 +427,10 @@ export function withLine(
       };
       return [
         span,
-        { ...count(under), forms: receipt === undefined ? under.forms : added(under.forms, forms ?? {}) },
+        {
+          ...count(period),
+          forms: receipt === undefined ? period.forms : addAmounts(period.forms, forms ?? {}),
+        },
       ];
     }),
   );
@@ -395,7 +438,7 @@ export function withLine(
   const state: TillState = {
     ...numbered,
     ...(before.open ? { open: { ...before.open, totals: count(before.open.totals) } } : {}),
-    held: added(before.held, forms ?? {}),
+    held: addAmounts(before.held, forms ?? {}),
     lines: line,
     totals: count(before.totals),
     periods,
@@ -406,7 +449,7 @@ export function withLine(
       name: before.till,
       line,
       act,
-      ...defined({ receipt: given, forms }),
+      ...defined({ receipt: receiptName, forms }),
       ...(skipped > 0 ? { skipped } : {}),
       ...(isLate ? { late: true } : {}),
     },
@@ -417,7 +460,7 @@ export function withLine(
 export const isPeriodOver = ({ periods }: TillState, { zone }: Pick<Till, "zone">, at: number): boolean =>
   closingSpans.some((span) => (periods[span]?.start ?? "9999") < periodStart(span, at, zone));
 
-/** Closes the days, months and years that are over: each by a line of its own. */
+/** Closes the day, month and year if they have ended, each with its own line. */
 export function withClosings(
   before: TillState,
   { zone }: Pick<Till, "zone">,

@@ -1,10 +1,17 @@
-// Compares a printer's life counter with the ledger. Where several readings are possible, the one with the fewest unexplained pages holds.
+// Compares a printer's lifetime page counter with the ledger to find unaccounted pages. If the counter can be
+// interpreted in several ways, the one with the fewest such pages is used.
 import type { BoxId } from "./ids.ts";
 import type { JobRow } from "./ledger.ts";
-import { type CountingWay, countingWays, countOf, type JobPaper, maxCounterLagMs } from "./life-count.ts";
+import {
+  type CountingWay,
+  computeCounterIncrement,
+  countingWays,
+  type JobPaper,
+  maxCounterLagMs,
+} from "./life-count.ts";
 import { largeSizes } from "./paper.ts";
 
-/** Pages by which the counter moved between two looks. ms since 1970. */
+/** How far the counter advanced between two readings. Times are in ms since 1970. */
 export interface CountedInterval {
   readonly since: number;
   readonly until: number;
@@ -13,44 +20,53 @@ export interface CountedInterval {
 }
 
 export interface CountedPages {
-  /** By the hour, oldest first. One leaves off where the next begins, but for times without a page. */
+  /** Hourly intervals, oldest first. They are contiguous, except that times without pages are omitted. */
   readonly stretches: readonly CountedInterval[];
-  /** The last moves, each from one look to the next: few of them mix a job with other pages. */
+  /**
+   * The latest increments between consecutive readings. They are short, so they rarely mix a job with other
+   * pages.
+   */
   readonly moves?: readonly CountedInterval[];
-  /** First look at this counter; absent: long ago. */
+  /** When the counter was first read; absent if that was long ago. */
   readonly watchedSince?: number;
 }
 
 /** Paper that a row of the ledger accounts for. */
 export interface ExplainedPaper extends JobPaper {
   readonly at: number;
-  /** Sides in colour, and those of them on large paper. */
+  /** Sides in colour; `largeColor` counts those on large paper. */
   readonly color: number;
   readonly largeColor: number;
-  /** Copies and received faxes are booked after the counter showed them, days later from a file of user codes; locked prints before. */
+  /**
+   * When the row was booked relative to the counter. Copies and received faxes are `late` (by days, if
+   * imported from a file); locked prints are `early`.
+   */
   readonly booked: "on-time" | "late" | "early";
-  /** Number by which the life counter was seen to move for this job. */
+  /** How far the lifetime counter was seen to advance for this job. */
   readonly measured: number;
-  /** The number of its pages is unknown. */
+  /** True if the job's page count is unknown. */
   readonly isUncounted: boolean;
   readonly coverSheetAt?: BoxId;
 }
 
-/** After these, more may have come out than was charged. */
-const openEnded: ReadonlySet<string | undefined> = new Set([
+/** Review reasons for which more pages may have been printed than were charged. */
+const openEndedReviews: ReadonlySet<string | undefined> = new Set([
   "stopped-without-count",
   "printer-lost",
   "never-confirmed",
   "may-come-out",
 ]);
 
-/** Reads the paper of a row; undefined: it took none, as scans and sent faxes do. */
-export function explainedBy(row: JobRow): ExplainedPaper | undefined {
+/**
+ * Returns the paper that a job row accounts for, or undefined if it used none, as with scans and sent faxes.
+ */
+export function toExplainedPaper(row: JobRow): ExplainedPaper | undefined {
   const { service = "print", evidence, review, report, coverSheetAt } = row;
   const isReceivedFax = service === "fax" && row.user === undefined && review === undefined;
   if (service === "scan" || (service === "fax" && !isReceivedFax)) return undefined;
   const reported = evidence?.impressions ?? evidence?.sheets ?? 0;
-  const possible = review === "more-than-sent" ? reported : openEnded.has(review) ? (row.expected ?? 0) : 0;
+  const possible =
+    review === "more-than-sent" ? reported : openEndedReviews.has(review) ? (row.expected ?? 0) : 0;
   const uncharged = Math.max(0, possible - row.impressions);
   const largeSides = (place: 0 | 1): number =>
     largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
@@ -76,37 +92,42 @@ export interface UnexplainedPages {
   readonly color: number;
 }
 
-/** Sums the count of the papers with a time after `from`, up to and with `to`. */
+/** Sums the counter increments of the jobs after time `from`, up to and including `to`. */
 type Sum = (from: number, to: number) => number;
 
-/** Counts by the time of their booking. */
+/** One sum for each kind of booking time: on time, late or early. */
 type Sums = Readonly<Record<ExplainedPaper["booked"], Sum>>;
 
-/** The ledger as a counter that runs in one way would show it. */
+/** The counter increments that the ledger predicts, under one way of counting. */
 interface Explanation {
   readonly pages: Sums;
   readonly color: Sums;
 }
 
 /**
- * Finds the unexplained pages of each day. `days`: their beginnings, oldest first; a stretch belongs to the day in which it began.
- * `papers`: oldest first. `box`: the one that read the counter, and has taken its own cover sheets off it.
+ * Finds each day's unexplained pages. `days` (start times) and `papers` are oldest first; an interval counts
+ * for the day it began in. `box` read the counter and has already subtracted its own cover sheets.
  */
-export function unexplainedByDay(
+export function findUnexplainedPagesByDay(
   counted: CountedPages,
   papers: readonly ExplainedPaper[],
   { days, box }: { readonly days: readonly number[]; readonly box: BoxId },
 ): UnexplainedPages[] {
   const measured = withUncountedPages(papers, counted);
-  const explanations = countingWays.map((way) => explain(way, measured, box));
-  const results = mostLikely(explanations, counted).map((explanation) => compare(counted, explanation, days));
+  const explanations = countingWays.map((way) => predictCounter(way, measured, box));
+  const results = pickBestExplanations(explanations, counted).map((explanation) =>
+    compare(counted, explanation, days),
+  );
   return days.map((_, day) => {
     const pages = Math.min(...results.map((result) => result[day]?.pages ?? 0));
     return { pages, color: Math.min(pages, ...results.map((result) => result[day]?.color ?? 0)) };
   });
 }
 
-/** Gives an uncounted job all that the counter showed at its end. Of several in one interval, the first takes it. */
+/**
+ * Attributes the whole counter increment around an uncounted job's end to that job. If an interval has
+ * several, the first gets it.
+ */
 function withUncountedPages(
   papers: readonly ExplainedPaper[],
   { stretches, moves = [] }: CountedPages,
@@ -123,23 +144,23 @@ function withUncountedPages(
   });
 }
 
-function explain(way: CountingWay, papers: readonly ExplainedPaper[], box: BoxId): Explanation {
+function predictCounter(way: CountingWay, papers: readonly ExplainedPaper[], box: BoxId): Explanation {
   const count = (paper: ExplainedPaper): number =>
-    Math.max(countOf(way, paper), paper.measured) +
+    Math.max(computeCounterIncrement(way, paper), paper.measured) +
     (paper.coverSheetAt === undefined || paper.coverSheetAt === box ? 0 : 1);
   const color = (paper: ExplainedPaper): number => paper.color + (way.large - 1) * paper.largeColor;
-  const sumsOf = (of: (paper: ExplainedPaper) => number): Sums => {
+  const sumsOf = (valueOf: (paper: ExplainedPaper) => number): Sums => {
     const sum = (time: ExplainedPaper["booked"]): Sum =>
-      sumOf(
+      buildRangeSum(
         papers.filter(({ booked }) => booked === time),
-        of,
+        valueOf,
       );
     return { "on-time": sum("on-time"), late: sum("late"), early: sum("early") };
   };
   return { pages: sumsOf(count), color: sumsOf(color) };
 }
 
-function sumOf(papers: readonly ExplainedPaper[], count: (paper: ExplainedPaper) => number): Sum {
+function buildRangeSum(papers: readonly ExplainedPaper[], count: (paper: ExplainedPaper) => number): Sum {
   const totals = [0];
   for (const paper of papers) totals.push((totals.at(-1) ?? 0) + count(paper));
   const upTo = (time: number): number => {
@@ -155,8 +176,8 @@ function sumOf(papers: readonly ExplainedPaper[], count: (paper: ExplainedPaper)
   return (from, to) => upTo(to) - upTo(from);
 }
 
-/** The ways of counting that explain the most intervals to the page; all of them where nothing tells them apart. */
-function mostLikely(
+/** Keeps the ways of counting that match the most intervals exactly, including all that tie. */
+function pickBestExplanations(
   explanations: readonly Explanation[],
   { stretches, moves = [] }: CountedPages,
 ): readonly Explanation[] {
@@ -181,19 +202,28 @@ function compare(
   explanation: Explanation,
   days: readonly number[],
 ): UnexplainedPages[] {
-  const periods = periodsOf(counted, days);
-  const pages = leftOver(periods, "pages", explanation.pages);
-  const color = leftOver(periods, "color", explanation.color);
+  const periods = mergeIntervalsByDay(counted, days);
+  const pages = countUnexplained(periods, "pages", explanation.pages);
+  const color = countUnexplained(periods, "color", explanation.color);
   return days.map((_, day) => ({ pages: pages.get(day) ?? 0, color: color.get(day) ?? 0 }));
 }
 
-/** The stretches of one day as one interval. Without a day, those before the first: their jobs explain nothing later. */
+/**
+ * One day's intervals merged into one. Day -1 collects those before the first day, so that their jobs explain
+ * no later pages.
+ */
 interface Period extends CountedInterval {
   readonly day: number;
 }
 
-/** A period begins a little before its first move, for a counter that lags; never before the period before it ended. */
-function periodsOf({ stretches, watchedSince = 0 }: CountedPages, days: readonly number[]): Period[] {
+/**
+ * Merges intervals by day. A period starts slightly early to allow for a lagging counter, but not before the
+ * previous one ended.
+ */
+function mergeIntervalsByDay(
+  { stretches, watchedSince = 0 }: CountedPages,
+  days: readonly number[],
+): Period[] {
   const periods: Period[] = [];
   for (const stretch of stretches) {
     const day = days.findLastIndex((from) => from <= stretch.since);
@@ -218,17 +248,20 @@ function periodsOf({ stretches, watchedSince = 0 }: CountedPages, days: readonly
   return periods;
 }
 
-/** Copies that a day has no pages for were made before it; locked prints that it has no pages for come out after it. */
-function leftOver(
+/**
+ * Returns each day's unexplained pages. Copies booked beyond a day's count explain earlier days, and locked
+ * prints explain later days.
+ */
+function countUnexplained(
   periods: readonly Period[],
-  of: "pages" | "color",
+  field: "pages" | "color",
   sums: Sums,
 ): ReadonlyMap<number, number> {
   const left = new Map<number, number>();
   let spareCopies = 0;
   let nextSince = Number.POSITIVE_INFINITY;
   for (const period of periods.toReversed()) {
-    const beyondPrints = Math.max(0, period[of] - sums["on-time"](period.since, period.until));
+    const beyondPrints = Math.max(0, period[field] - sums["on-time"](period.since, period.until));
     const booked = spareCopies + sums.late(period.since, nextSince);
     left.set(period.day, Math.max(0, beyondPrints - booked));
     spareCopies = Math.max(0, booked - beyondPrints);

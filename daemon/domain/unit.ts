@@ -1,4 +1,5 @@
-// Sites, groups, departments and activities: what people belong to, and what prices, quotas, rights and roles apply to.
+// Organisational units (sites, groups, departments, activities). Users belong to them, and prices, quotas,
+// rights and roles apply to them.
 import type { BoxId, SourceName, UserId } from "./ids.ts";
 
 export const unitKinds = ["site", "group", "department", "activity"] as const;
@@ -6,33 +7,36 @@ export type UnitKind = (typeof unitKinds)[number];
 
 export interface Unit {
   readonly kind: UnitKind;
-  /** Word by which people and prices name it. It never changes: a new name is its title. */
+  /** The key by which users and prices refer to the unit. It never changes; renaming sets `title`. */
   readonly name: string;
-  /** Name that is shown. Absent: the word. */
+  /** Display name. Defaults to `name`. */
   readonly title?: string;
   readonly comment?: string;
-  /** Head of a department, or the user who answers for an activity, a group or a site. */
+  /** The head of a department, or the user responsible for an activity, group or site. */
   readonly manager?: UserId;
-  /** Directory or list that it comes from. */
+  /** The directory or list from which the unit was imported. */
   readonly source?: SourceName;
-  /** Time zone of a site by its IANA name. Absent: that of the box. */
+  /** A site's IANA time zone. Defaults to the box's. */
   readonly zone?: string;
   /** Boxes at a site. */
   readonly boxes?: readonly BoxId[];
-  /** Closed to new people; its history stays. */
+  /** Set if no new members may be added. The unit's history is kept. */
   readonly closed?: true;
   readonly version?: number;
 }
 
-/** Entry among a user's activities that means every one of the place. */
+/** Wildcard in a user's activities that allows all activities. */
 export const everyActivity = "*";
 
 /** Activity that a person can choose. */
 export type ActivityChoice = Pick<Unit, "name" | "title">;
 
-/** Says whether a person has to choose: a single activity is theirs without a word. */
-export const hasChoice = ({ activities = [] }: { readonly activities?: readonly string[] }): boolean =>
-  activities.length > 1 || activities.includes(everyActivity);
+/** Whether a user must choose an activity. With only one, it is used automatically. */
+export const hasActivityChoice = ({
+  activities = [],
+}: {
+  readonly activities?: readonly string[];
+}): boolean => activities.length > 1 || activities.includes(everyActivity);
 
 /** A unit with its number of people. */
 export interface UnitView {

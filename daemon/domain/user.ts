@@ -2,10 +2,10 @@
 import type { BoxId, ProviderName, SourceName, UserId } from "./ids.ts";
 import type { NoticeChoices, NoticeEvent } from "./message.ts";
 import type { Money } from "./money.ts";
-import { hourMs } from "./time-units.ts";
 import type { PersonProfile } from "./person-fields.ts";
+import { hourMs } from "./time-units.ts";
 
-/** Roles over the affairs of others. Every user may do everything for themselves. */
+/** Roles that give access to other users' data. Users need no role for their own. */
 export const roles = [
   "administrator",
   "operator",
@@ -16,28 +16,31 @@ export const roles = [
 ] as const;
 export type Role = (typeof roles)[number];
 
-/** Units within which the roles of a user hold. A department's head needs none: the department names its head. */
+/**
+ * The sites and departments to which a user's roles are limited. A department head needs no scope, because
+ * the department names its head.
+ */
 export interface RoleScope {
   readonly sites?: readonly string[];
   readonly departments?: readonly string[];
 }
 
-/** A directory or list that knows a user. */
+/** A directory or list from which a user is synchronised. */
 export interface PersonSource {
   readonly name: SourceName;
-  /** Id of the person there, which never changes. */
+  /** The user's permanent id in that source. */
   readonly id: string;
-  /** Fields that it gives: they are changed there, and locked here. */
+  /** The fields that the source supplies. They are read-only in Quoin. */
   readonly fields: readonly string[];
-  /** Hash of what it gave last: a run that reads the same has nothing to do. */
+  /** Hash of the data last read, so that a run can skip unchanged users. */
   readonly digest: string;
-  /** Cards that it gave. */
+  /** The cards that the source supplied. */
   readonly cards?: readonly string[];
 }
 
 /**
- * `manual`: documents wait until their owner chooses them, also on direct queues. `automatic`: they print as soon as the queue allows, and all
- * together at the card. `default`: as the queue is set.
+ * `manual`: documents wait until their owner selects them, even on direct queues. `automatic`: they print as
+ * soon as the queue allows, all at once on a card tap. `default`: the queue decides.
  */
 export type ReleaseMode = "default" | "manual" | "automatic";
 
@@ -46,118 +49,134 @@ export interface User extends PersonProfile {
   readonly realm: string;
   readonly login: string;
   readonly name: string;
-  /** A limited person prints within their credit; an unlimited one is counted and never refused for credit. */
+  /** A limited user can print only within their credit. An unlimited user is charged but never refused. */
   readonly limited: boolean;
-  /** Debt that a limited person may have. Absent: not at all. */
+  /** The debt that a limited user may run up. None if absent. */
   readonly overdraft?: Money;
-  /** The address as an administrator entered it. The person is known by it while it is also `email`, which they may change themselves. */
+  /**
+   * The mail address as an administrator entered it. It identifies the user only while it equals `email`,
+   * which the user may change.
+   */
   readonly enteredEmail?: string;
   readonly release: ReleaseMode;
-  /** Titles of documents show their first letter only at printers' screens. */
+  /** If true, terminals show only the first letter of document titles. */
   readonly titlesHidden?: boolean;
-  /** Sessions at printers' screens end later. */
+  /** If true, terminal sessions have a longer timeout. */
   readonly moreTime?: boolean;
-  /** Keys of the unique indexes this person holds: `/q/card/…` and `/q/code/…` without their prefix. */
+  /**
+   * The user's keys in the unique index `/q/card/…`, without the prefix. `code` is their key in `/q/code/…`.
+   */
   readonly cards: readonly string[];
   readonly code?: string;
-  /** scrypt hash made by people/secrets; undefined: the card alone is enough. */
+  /** scrypt hash of the PIN (see people/secrets). If absent, the card alone is enough. */
   readonly pin?: string;
   readonly password?: string;
-  /** Absent: none. */
   readonly roles?: readonly Role[];
-  /** Absent: everywhere. */
+  /** Limits the user's roles to some sites or departments. If absent, they apply everywhere. */
   readonly scope?: RoleScope;
-  /** Absent: a member of the house. */
+  /** Absent for regular users. */
   readonly kind?: "guest";
-  /** Session of a visitor without an account (`daemon/domain/visit.ts`): they are in no list of people. */
+  /**
+   * Set on the temporary record of a visitor without an account (`daemon/domain/visit.ts`). Such records
+   * appear in no user list.
+   */
   readonly visit?: string;
-  /** Further logins that lead to this person. */
+  /** Alternative logins of this user. */
   readonly logins?: readonly string[];
   /** The activity that they chose last, which is offered first. */
   readonly lastActivity?: string;
   readonly sources?: readonly PersonSource[];
-  /** End of a guest's account, or of a user's time here, ms since 1970. */
+  /** When the user's access expires, in ms since 1970. */
   readonly endsAt?: number;
-  /** Left at this time: cards, code and sign-ins are off. Closed as soon as nothing of theirs is open. */
+  /**
+   * When the user left. Cards, code and sign-in are disabled, and the user is closed once nothing of theirs
+   * is pending.
+   */
   readonly leavingSince?: number;
-  /** Erased at this time, ms since 1970: a user who is here again has come back since. */
+  /**
+   * When the user was erased, in ms since 1970. If the record exists with this set, the user has since
+   * returned.
+   */
   readonly erasedAt?: number;
-  /** Times that they came back after they had left: browsers of the time before stay signed out. */
+  /** How often the user has returned after leaving. Browser sessions from before a return are invalid. */
   readonly returns?: number;
-  /** Preferred language as a BCP 47 tag; absent: that of the page or the box. */
+  /** Preferred language as a BCP 47 tag. Defaults to that of the page or the box. */
   readonly language?: string;
-  /** Chosen notifications; absent: the defaults of the box. */
+  /** The user's notification preferences. Defaults to the box's. */
   readonly notices?: NoticeChoices;
-  /** Events of which they want a mail, too. */
+  /** The events for which the user also wants a mail. */
   readonly mailed?: readonly NoticeEvent[];
-  /** Lifted only by directories and administrators; a closed person neither signs in nor prints. */
+  /** A closed user can neither sign in nor print. Only a directory or an administrator can reopen them. */
   readonly closed: boolean;
-  /** Closed at this time, ms since 1970. Absent in old records until the upkeep of personal data sees them. */
+  /**
+   * When the user was closed, in ms since 1970. Absent in old records until the retention task fills it in.
+   */
   readonly closedAt?: number;
   readonly version?: number;
 }
 
-/** Administrator of everything. One of a site alone has a scope. */
+/** Whether a user is a full administrator, as opposed to one limited by a scope. */
 export const isAdministrator = (user: User): boolean =>
   !user.closed && user.scope === undefined && (user.roles?.includes("administrator") ?? false);
 
 /** Says whether a user may still sign in and print. */
-export const isPresent = (user: Pick<User, "closed" | "leavingSince" | "endsAt">, now: number): boolean =>
+export const isUserActive = (user: Pick<User, "closed" | "leavingSince" | "endsAt">, now: number): boolean =>
   !user.closed && user.leavingSince === undefined && (user.endsAt === undefined || now < user.endsAt);
 
-/** The code typed instead of a card: its key in the unique index, and how long it is. */
+/** A code typed instead of a card: its key in the unique index, and its length. */
 export interface PrintCode {
   readonly index: string;
   readonly digits: number;
 }
 
-/** A card as its owner tells it from another; `id` is its key in the unique index. */
-export interface CardOf {
+/** A card as shown to its owner. `id` is its key in the unique index. */
+export interface UserCard {
   readonly id: string;
   /** The last two characters of its number. */
   readonly ends?: string;
   readonly addedAt?: number;
-  /** End of a card that is lent, ms since 1970. */
+  /** When a temporary card expires, in ms since 1970. */
   readonly endsAt?: number;
 }
 
-/** Says whether a card is still worth something. */
-export const isCardValid = ({ endsAt }: Pick<CardOf, "endsAt">, now: number): boolean =>
+/** Whether a card has not expired. */
+export const isCardValid = ({ endsAt }: Pick<UserCard, "endsAt">, now: number): boolean =>
   endsAt === undefined || now < endsAt;
 
 /** A browser in which a user signed in. */
 export interface BrowserSession {
-  /** The hash of its token: who reads it here cannot use it. */
+  /** Hash of the session token, so that reading the record does not allow using the session. */
   readonly id: string;
   readonly user: UserId;
   readonly createdAt: number;
-  /** Never more than an hour behind. */
+  /** Time of the last request, updated at most once an hour. */
   readonly seenAt: number;
   readonly address: string;
   /** User-Agent of the browser. */
   readonly agent: string;
-  /** Observer that alone saw the password: no other box believes the session. */
+  /** Set if only this observer verified the password. No other box then accepts the session. */
   readonly onlyAt?: BoxId;
-  /** Service at which the user signed in, and the hash of the session's name there. */
+  /** The identity provider at which the user signed in; `ticket` is the hash of its session id. */
   readonly provider?: ProviderName;
   readonly ticket?: string;
-  /** `returns` of the user when it began. */
+  /** The user's `returns` count when the session began. */
   readonly returns?: number;
 }
 
-/** A browser left alone is signed out after half a day, and any after a month. */
-const idleMs = 12 * hourMs;
-const longestMs = 30 * 24 * hourMs;
-export const seenEveryMs = hourMs;
+/** A session expires after 12 idle hours, and after 30 days in any case. */
+const sessionIdleTimeoutMs = 12 * hourMs;
+const maxSessionAgeMs = 30 * 24 * hourMs;
+export const sessionTouchIntervalMs = hourMs;
 
-/** Says whether a session began in the time that its user is here now. */
-export const isOfNow = (session: BrowserSession, user: User): boolean => session.returns === user.returns;
+/** Whether a session began after the user's last return; earlier sessions are invalid. */
+export const isSessionOfCurrentStay = (session: BrowserSession, user: User): boolean =>
+  session.returns === user.returns;
 
-/** Says whether a session has ended. A clock that was set back makes none last longer. */
-export const isOver = ({ createdAt, seenAt }: BrowserSession, now: number): boolean =>
-  Math.abs(now - seenAt) >= idleMs || Math.abs(now - createdAt) >= longestMs;
+/** Whether a session has expired. Setting the clock back does not extend it. */
+export const isSessionExpired = ({ createdAt, seenAt }: BrowserSession, now: number): boolean =>
+  Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;
 
-/** Wrong tries inside a sliding window. Kept replicated, so that a restart forgives nothing. */
+/** Failed attempts within a sliding window. Replicated, so that a restart does not reset them. */
 export interface Lock {
   /** Times of wrong tries, ms since 1970, oldest first; never more than the limit. */
   readonly tries: readonly number[];
@@ -172,11 +191,14 @@ export const triesPerAccount: TryLimit = { most: 5, withinMs: 15 * 60_000 };
 export const triesPerReader: TryLimit = { most: 20, withinMs: 15 * 60_000 };
 export const triesPerBox: TryLimit = { most: 100, withinMs: 60 * 60_000 };
 
-/** Tries within the window. Those far ahead were made before the clock was set back: a step of a day must not lock users for a day. */
+/**
+ * Returns the attempts within the window. Those far in the future are ignored, so that setting the clock back
+ * a day does not lock users out for a day.
+ */
 const triesWithin = (lock: Lock | undefined, { withinMs }: TryLimit, now: number): readonly number[] =>
   (lock?.tries ?? []).filter((at) => Math.abs(now - at) < withinMs);
 
-/** Time until which no further try is allowed, in ms since 1970; undefined when one is. */
+/** Returns when the lockout ends, in ms since 1970, or undefined if another attempt is allowed now. */
 export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number): number | undefined {
   const recent = triesWithin(lock, limit, now);
   const oldest = recent.at(-limit.most);
@@ -184,15 +206,15 @@ export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number
 }
 
 /** Adds a wrong try to a lock, keeping only the tries that still count for its limit. */
-export const afterWrongTry = (lock: Lock | undefined, limit: TryLimit, now: number): Lock => ({
+export const withWrongTry = (lock: Lock | undefined, limit: TryLimit, now: number): Lock => ({
   ...lock,
   tries: [...triesWithin(lock, limit, now), now].slice(-limit.most),
 });
 
 /** Digits that a code needs to sign in alone: 4 + ⌈log10(users)⌉. */
-export const codeDigits = (users: number): number => 4 + Math.ceil(Math.log10(Math.max(1, users)));
+export const requiredCodeDigits = (users: number): number => 4 + Math.ceil(Math.log10(Math.max(1, users)));
 
-/** One to spare: a code given today still signs in when there are ten times as many people. */
+/** One extra digit, so that today's codes stay long enough with ten times as many users. */
 const spareDigits = 1;
-/** Digits of a new code for so many users: those that are needed, and one to spare. */
-export const codeDigitsToSet = (users: number): number => codeDigits(users) + spareDigits;
+/** Length of a new code for this many users: the required digits plus one. */
+export const newCodeDigits = (users: number): number => requiredCodeDigits(users) + spareDigits;

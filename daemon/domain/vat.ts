@@ -1,5 +1,6 @@
-// VAT contained in a payment. Prices include it, so it is taken out once for each receipt, and a month is the sum of its receipts.
-import { type Money, money, rounded, zero } from "./money.ts";
+// The VAT included in a payment. It is computed once per receipt, and a month's VAT is the sum of its
+// receipts.
+import { divideRounded, type Money, money, zero } from "./money.ts";
 
 export interface Vat {
   /** Rate on the net amount: 200 is 20 %. */
@@ -8,11 +9,11 @@ export interface Vat {
   readonly amount: Money;
 }
 
-/** Time at which VAT is due, and the rate of payments. */
+/** Whether VAT is due on prints or on payments, and the rate for payments. */
 export interface VatRule {
   readonly due: "print" | "payment";
   readonly permille: number;
-  /** Rules that held before, the oldest first. Absent: this one has always held, as far as the state knows. */
+  /** Previous rules, oldest first. Absent if the state knows of no earlier rule. */
   readonly earlier?: readonly EarlierVatRule[];
   readonly version?: number;
 }
@@ -22,7 +23,7 @@ interface EarlierVatRule extends Pick<VatRule, "due" | "permille"> {
   readonly until: number;
 }
 
-/** Act of the ledger's row that records a rule. */
+/** The `act` of the audit row that records a new VAT rule. */
 export const vatRuleSet = "VAT rule set";
 
 interface RowVat {
@@ -31,7 +32,7 @@ interface RowVat {
 }
 
 /** Returns the fields in which a row holds VAT at several rates. */
-export const rowVat = ([vat, ...moreVat]: readonly Vat[]): RowVat => ({
+export const toRowVatFields = ([vat, ...moreVat]: readonly Vat[]): RowVat => ({
   ...(vat ? { vat } : {}),
   ...(moreVat.length > 0 ? { moreVat } : {}),
 });
@@ -41,13 +42,16 @@ export const listVat = ({ vat, moreVat = [] }: RowVat): readonly Vat[] => (vat ?
 
 const maxEarlierRules = 50;
 
-/** Returns the rate of payments at a time; undefined where VAT was due with prints. */
+/** Returns the VAT rate on payments at a time, or undefined if VAT was then due on prints. */
 export function paymentRateAt(rule: VatRule | undefined, at: number): number | undefined {
-  const held = rule?.earlier?.find(({ until }) => at < until) ?? rule;
-  return held?.due === "payment" ? held.permille : undefined;
+  const ruleThen = rule?.earlier?.find(({ until }) => at < until) ?? rule;
+  return ruleThen?.due === "payment" ? ruleThen.permille : undefined;
 }
 
-/** Keeps the rule that a new one replaces. The oldest always stays: credit from before the first change is taxed by it. */
+/**
+ * Adds the replaced rule to a new rule's history. The oldest entry is never dropped, because it applies to
+ * credit from before the first change.
+ */
 export function withEarlierRule(rule: VatRule, before: VatRule | undefined, until: number): VatRule {
   const { due = "print", permille = 0, earlier = [] } = before ?? {};
   if (due === rule.due && (due === "print" || permille === rule.permille)) return rule;
@@ -55,33 +59,42 @@ export function withEarlierRule(rule: VatRule, before: VatRule | undefined, unti
   return { ...rule, earlier: all.length > maxEarlierRules ? all.toSpliced(1, 1) : all };
 }
 
-/** Net and VAT are together what was paid, to the last digit: only the VAT is rounded. */
+/** Splits a gross amount into net and VAT. Only the VAT is rounded, so the two add up exactly. */
 export function vatIn(paid: Money, permille: number): Vat {
-  const amount = rounded(BigInt(paid) * BigInt(permille), BigInt(1000 + permille));
+  const amount = divideRounded(BigInt(paid) * BigInt(permille), BigInt(1000 + permille));
   return { permille, net: money(paid - amount), amount };
 }
 
-/** The same to the last digit where all of it is given back, so that a charge and its refund are nothing together. */
-export function vatGivenBack(amount: Money, permille: number): Vat {
+/** Returns the negated VAT of an amount, so that a charge and its full refund cancel exactly. */
+export function reversedVatIn(amount: Money, permille: number): Vat {
   const vat = vatIn(amount, permille);
   return { permille, net: money(0 - vat.net), amount: money(0 - vat.amount) };
 }
 
-/** Returns the VAT of the step from one sum to another, so that the steps of a payment add up to its VAT to the last digit. */
+/**
+ * Returns the VAT on the difference between two running totals, so that partial steps add up exactly to the
+ * payment's VAT.
+ */
 export function vatBetween(from: Money, to: Money, permille: number): Vat {
   const amount = vatIn(to, permille).amount - vatIn(from, permille).amount;
   return { permille, net: money(to - from - amount), amount: money(amount) };
 }
 
-/** Returns the VAT that a refund of `amount` takes out of a charge of `paid`, of which perhaps only a part bore VAT. */
-export const vatRefunded = ({ permille, net, amount: vat }: Vat, paid: Money, amount: Money): Vat =>
-  vatGivenBack(rounded(BigInt(net + vat) * BigInt(amount), BigInt(paid)), permille);
+/**
+ * Returns the VAT to reverse when `amount` of a charge of `paid` is refunded. Only part of the charge may
+ * have carried VAT.
+ */
+export const vatOfRefund = ({ permille, net, amount: vat }: Vat, paid: Money, amount: Money): Vat =>
+  reversedVatIn(divideRounded(BigInt(net + vat) * BigInt(amount), BigInt(paid)), permille);
 
 export interface VatTotal extends Vat {
   readonly receipts: number;
 }
 
-/** Adds a receipt, or what was given back of one, to the others of its rate: a year of them is never in memory at once. */
+/**
+ * Adds a receipt or refund to the running total of its rate, so that a year's receipts need not be in memory
+ * at once.
+ */
 export function addVat(
   totals: Map<number, VatTotal>,
   { permille, net, amount }: Vat,

@@ -1,16 +1,23 @@
-// A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an hour, with all of its
-// documents.
-import { codeDigits } from "./user.ts";
+// A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an
+// hour, with all of its documents.
+
 import { minuteMs } from "./time-units.ts";
+import { requiredCodeDigits } from "./user.ts";
 
-/** The account is closed within a minute of its end, and its documents are destroyed within another: nothing is left after an hour. */
+/**
+ * Two minutes short of an hour, since closing the account and deleting its documents take up to a minute
+ * each.
+ */
 export const visitMs = 58 * minuteMs;
-/** Visits at one time in all boxes. */
-export const mostVisits = 1_000;
-/** Documents of one visit that wait at one time. */
-export const mostVisitDocuments = 10;
+/** Maximum concurrent visits across all boxes. */
+export const maxVisits = 1_000;
+/** Maximum held documents per visit. */
+export const maxVisitDocuments = 10;
 
-const leastDigits = 6;
+const minDigits = 6;
 
-/** Digits of a code while so many visits last: at any length one code in ten thousand opens something, as with codes of users. */
-export const visitDigits = (visits: number): number => Math.max(leastDigits, codeDigits(visits));
+/**
+ * Returns the code length for this many active visits, so that at most one guess in 10,000 succeeds, as with
+ * users' codes.
+ */
+export const visitDigits = (visits: number): number => Math.max(minDigits, requiredCodeDigits(visits));

@@ -6,46 +6,46 @@ export interface VoucherBatch {
   readonly id: string;
   /** Purpose, as it is written on the cards and in statements. */
   readonly title: string;
-  /** Value of each; absent: a list with several values. */
+  /** Value of each voucher; absent for an imported list with different values. */
   readonly amount?: Money;
   readonly count: number;
-  /** ms since 1970; absent: no end. */
+  /** When the vouchers expire, in ms since 1970. Never if absent. */
   readonly endsAt?: number;
   readonly madeAt: number;
   readonly by: string;
-  /** Codes come from a list of another program: no sheets can be printed. */
+  /** Set if the codes were imported from another program. Their sheets cannot be printed. */
   readonly imported?: true;
-  /** An administrator ended it: its cards are worth nothing any more. */
+  /** Set if an administrator has canceled the batch, which invalidates its vouchers. */
   readonly ended?: true;
 }
 
 export interface Voucher {
   readonly batch: string;
   readonly amount: Money;
-  /** End of this card where it comes before that of its batch, ms since 1970. */
+  /** This voucher's expiry, if earlier than its batch's, in ms since 1970. */
   readonly endsAt?: number;
   /** ms since 1970. */
   readonly usedAt?: number;
 }
 
-/** Cards of a batch: more do not fit on the sheets that people cut. */
-export const mostInBatch = 5_000;
-/** Cards that one command adds: each is a key of its transaction. */
-export const mostAddedAtOnce = 200;
+/** Maximum vouchers per batch; more would be too many sheets to cut by hand. */
+export const maxVouchersPerBatch = 5_000;
+/** Maximum vouchers added by one command; each is a key in its transaction. */
+export const maxVouchersPerCommand = 200;
 
 /** Letters and digits that are not mistaken for one another. */
 const alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 const codeLength = 12;
 
-/** Makes the code of a voucher from random bytes. 60 bits: too many to find one by trying. */
-export const voucherCode = (random: Uint8Array): string =>
+/** Builds a voucher code from random bytes. Its 60 bits cannot be guessed. */
+export const createVoucherCode = (random: Uint8Array): string =>
   Array.from(random.subarray(0, codeLength), (byte) => alphabet[byte % alphabet.length]).join("");
 
-/** `ABCD-EFGH-JKLM`, as it is printed. */
-export const shownCode = (code: string): string => code.match(/.{1,4}/g)?.join("-") ?? code;
+/** Formats a code for printing, as `ABCD-EFGH-JKLM`. */
+export const formatVoucherCode = (code: string): string => code.match(/.{1,4}/g)?.join("-") ?? code;
 
-/** The code as it is compared: without blanks and dashes. */
-export const typedCode = (text: string): string =>
+/** Normalises a typed code for comparison: upper case, without spaces and dashes. */
+export const normalizeVoucherCode = (text: string): string =>
   text
     .normalize("NFKC")
     .toUpperCase()

@@ -1,17 +1,17 @@
-// Webhooks: addresses that are told of each event in the ledger, in order.
+// Webhooks: URLs that are notified of each ledger event, in order.
 import type { BoxId } from "./ids.ts";
 
 export const webhookTopics = ["jobs", "money"] as const;
 export type WebhookTopic = (typeof webhookTopics)[number];
 
 export interface Delivery {
-  /** The same for every try, so that receivers know an event that comes twice. */
+  /** Stays the same across retries, so that receivers can detect duplicates. */
   readonly id: string;
-  /** Row of the ledger. */
+  /** The `seq` of the event's ledger row. */
   readonly row: number;
   readonly type: string;
   readonly at: number;
-  /** HTTP status. Absent: no answer. */
+  /** The HTTP status; absent if there was no response. */
   readonly status?: number;
   readonly tries: number;
 }
@@ -22,7 +22,7 @@ export interface WebhookFailure {
   /** Time of the next try, ms since 1970. */
   readonly next: number;
   readonly status?: number;
-  /** Words of the system, where no answer came. */
+  /** The system's error message, if there was no response. */
   readonly problem?: string;
 }
 
@@ -30,24 +30,24 @@ export interface Webhook {
   readonly id: string;
   readonly url: string;
   readonly topics: readonly WebhookTopic[];
-  /** Sealed. */
+  /** The signing secret, encrypted. */
   readonly secret: string;
   readonly createdAt: number;
-  /** Last row of the ledger that was delivered, or is none of its topics. */
+  /** The last ledger row that was delivered, or skipped because it matches no topic. */
   readonly upTo: number;
-  /** Box that delivers, and when it last said so. */
+  /** The box that delivers this webhook, and when it last renewed that lease. */
   readonly sender?: { readonly box: BoxId; readonly at: number };
   readonly failure?: WebhookFailure;
-  /** Newest first. */
+  /** The most recent deliveries, newest first. */
   readonly last?: readonly Delivery[];
 }
 
-export const mostWebhooks = 20;
-export const keptDeliveries = 20;
+export const maxWebhooks = 20;
+export const maxKeptDeliveries = 20;
 
-/** A box that was silent for longer delivers no more: another one takes over. */
-export const senderLostMs = 2 * 60_000;
+/** The sending box's lease. If it is not renewed in time, another box takes over. */
+export const webhookLeaseMs = 2 * 60_000;
 
 const pausesMs = [5_000, 30_000, 2 * 60_000, 5 * 60_000] as const;
-/** Pause after a number of failed tries. A receiver that is back hears from the box within five minutes. */
+/** Returns the retry delay after a number of failed attempts, at most five minutes. */
 export const webhookPauseMs = (tries: number): number => pausesMs[Math.min(tries, pausesMs.length) - 1] ?? 0;

@@ -1,11 +1,12 @@
 // Applies one act to many things, and reports for which of them it was refused.
+
+import type { Core } from "../core.ts";
+import type { CommandId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Language } from "../words/index.ts";
-import { sentence } from "../words/refusals.ts";
-import type { DoneView } from "./schemas/acts.ts";
-import type { Core } from "../core.ts";
-import type { CommandId } from "../domain/ids.ts";
+import { refusalSentence } from "../words/refusals.ts";
+import type { BulkResultView } from "./schemas/acts.ts";
 
 /** Who asks for a bulk act, and the idempotency key of the whole request. */
 export interface ActRequest {
@@ -14,26 +15,29 @@ export interface ActRequest {
   readonly language: Language;
 }
 
-/** Commits that are under way together share a batch; more would keep others waiting. */
-const atOnce = 16;
+/**
+ * Commands run concurrently, so that they share a commit. A larger batch would keep other requests waiting.
+ */
+const batchSize = 16;
 
-/** Applies the act to each id, in order and some at once. A refusal of one stops none of the others. */
+/** Applies `act` to each id in concurrent batches. One refusal does not stop the rest. */
 export async function applyToEach<Id extends string>(
   { currency }: Core,
   language: Language,
   ids: readonly Id[],
   act: (id: Id) => Promise<Refusal | undefined>,
   nameOf: (id: Id) => string,
-): Promise<DoneView> {
+): Promise<BulkResultView> {
   const done: Id[] = [];
-  const failed: DoneView["failed"] = [];
+  const failed: BulkResultView["failed"] = [];
   const unique = [...new Set(ids)];
-  for (let first = 0; first < unique.length; first += atOnce) {
-    const these = unique.slice(first, first + atOnce);
+  for (let first = 0; first < unique.length; first += batchSize) {
+    const these = unique.slice(first, first + batchSize);
     const outcomes = await Promise.all(these.map(act));
     for (const [i, id] of these.entries()) {
       const refused = outcomes[i];
-      if (refused) failed.push({ id, name: nameOf(id), sentence: sentence(language, refused, currency) });
+      if (refused)
+        failed.push({ id, name: nameOf(id), sentence: refusalSentence(language, refused, currency) });
       else done.push(id);
     }
   }

@@ -1,35 +1,46 @@
-// Browsers: the cookies they show, the sessions and screens these belong to, and the proof that a page of this box sent the request.
+// Identifies browsers by their cookies (user sessions and kiosks), and checks the CSRF header of their
+// requests.
 import { timingSafeEqual } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { signInMs } from "../domain/identity-provider.ts";
-import { type BrowserSession, isOfNow, isOver, isPresent, seenEveryMs, type User } from "../domain/user.ts";
-import { shownWith } from "../accounting.ts";
-import type { RouteAudience } from "./route.ts";
-import type { Principal } from "./principal.ts";
-import type { UserId } from "../domain/ids.ts";
+import { withBrowserToken } from "../accounting.ts";
 import type { Core } from "../core.ts";
+import { providerSignInTimeoutMs } from "../domain/identity-provider.ts";
+import type { UserId } from "../domain/ids.ts";
+import {
+  type BrowserSession,
+  isSessionExpired,
+  isSessionOfCurrentStay,
+  isUserActive,
+  sessionTouchIntervalMs,
+  type User,
+} from "../domain/user.ts";
+import type { Principal } from "./principal.ts";
+import type { RouteAudience } from "./route.ts";
 
-/** `sign-in`: kept while its owner signs in at a service outside the box. */
+/** The kinds of cookie. `sign-in` exists only while the user signs in at an external service. */
 type Cookie = "session" | "kiosk" | "sign-in";
 
-/** Browser of a request, and the cookies it is to keep. */
+/** The browser that sent a request, with access to its cookies. */
 export interface Browser {
   readonly address: string;
-  /** Origin of the page, as the browser writes it; undefined: over the box's own socket. */
+  /** The origin that the browser addressed. Undefined for a request over the Unix socket. */
   readonly origin: string | undefined;
   /** User-Agent. */
   readonly agent: string;
-  /** Shows this token with every request from now on; no script of a page can read it. */
-  remember(what: Cookie, token: string): void;
-  /** Token that the browser showed with this request. */
-  shown(what: Cookie): string | undefined;
-  forget(what: Cookie): void;
+  /**
+   * Stores the token in an HttpOnly cookie, which the browser sends with every request and scripts cannot
+   * read.
+   */
+  remember(cookie: Cookie, token: string): void;
+  /** Returns the token in this cookie of the request, if there is one. */
+  shown(cookie: Cookie): string | undefined;
+  forget(cookie: Cookie): void;
 }
 
-/** Part of a request that identifies a browser, also as it opens a socket. */
+/** The parts of a request that identify a browser. A WebSocket upgrade has them too. */
 export type BrowserRequest = Pick<FastifyRequest, "headers" | "protocol" | "ip">;
 
-/** The parts of the sign-in feature by which the server judges a session. */
+/** The parts of the sign-in feature that the server needs to validate a session. */
 export interface SessionChecks {
   readonly secondFactors: { isOn(user: UserId): boolean };
   /** True if the settings require a second factor of people with a role. */
@@ -40,28 +51,52 @@ export interface SessionChecks {
   readonly proofs: { isRecent(session: BrowserSession): boolean };
 }
 
-/** Header by which a page of the box shows that it is one. */
-export const pageHeader = "quoin-csrf";
-/** Longer than a token, shorter than what makes hashing it an attack. */
-const longestToken = 128;
-/** A screen stays bound until it is unbound; browsers keep no cookie longer than some 400 days. */
-const kioskDays = 400;
+/** The CSRF header, which proves that a request comes from one of the box's own pages. */
+export const csrfHeader = "quoin-csrf";
+/** Length limit of a cookie's value: longer than any token, but cheap to hash. */
+const maxTokenLength = 128;
+/**
+ * Cookie lifetime. A kiosk stays bound until it is unbound, but browsers keep no cookie longer than about 400
+ * days.
+ */
+const cookieLifetimeDays = 400;
 
-/** Principal of these cookies, for a route of this kind: one browser may be a screen and a signed-in user at once. */
-export function whoShows(deps: Core & SessionChecks, request: BrowserRequest, who: RouteAudience): Principal {
-  if (who === "kiosk") {
-    const screen = shown(deps, request, "kiosk", (id) => deps.accounting.query({ name: "screen", id }));
+/**
+ * Identifies the caller from the request's cookies. The route's audience picks the cookie, because one
+ * browser can be both a kiosk and a signed-in user.
+ */
+export function identifyByCookie(
+  context: Core & SessionChecks,
+  request: BrowserRequest,
+  audience: RouteAudience,
+): Principal {
+  if (audience === "kiosk") {
+    const screen = findByCookie(context, request, "kiosk", (id) =>
+      context.accounting.query({ name: "screen", id }),
+    );
     return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
   }
-  const session = shown(deps, request, "session", (id) => deps.accounting.query({ name: "session", id }));
-  if (!session || isOver(session, deps.clock.now()) || (session.onlyAt ?? deps.box) !== deps.box)
+  const session = findByCookie(context, request, "session", (id) =>
+    context.accounting.query({ name: "session", id }),
+  );
+  if (
+    !session ||
+    isSessionExpired(session, context.clock.now()) ||
+    (session.onlyAt ?? context.box) !== context.box
+  )
     return { kind: "anonymous" };
-  const found = deps.accounting.query({ name: "user", id: session.user });
-  if (!found || !isPresent(found, deps.clock.now()) || !isOfNow(session, found)) return { kind: "anonymous" };
-  // Without the second factor that the settings ask for a role is worth nothing.
-  const user = needsSecondFactor(deps, found) ? { ...found, roles: [] } : found;
-  if (Math.abs(deps.clock.now() - session.seenAt) >= seenEveryMs) see(deps, session.id);
-  deps.present.seen(addressOf(request), session);
+  const storedUser = context.accounting.query({ name: "user", id: session.user });
+  if (
+    !storedUser ||
+    !isUserActive(storedUser, context.clock.now()) ||
+    !isSessionOfCurrentStay(session, storedUser)
+  )
+    return { kind: "anonymous" };
+  // A user loses their roles until they set up the second factor that the settings require.
+  const user = needsSecondFactor(context, storedUser) ? { ...storedUser, roles: [] } : storedUser;
+  if (Math.abs(context.clock.now() - session.seenAt) >= sessionTouchIntervalMs)
+    touchSession(context, session.id);
+  context.present.seen(addressOf(request), session);
   return { kind: "person", user, session };
 }
 
@@ -71,75 +106,91 @@ export const needsSecondFactor = (
   { id, roles = [] }: User,
 ): boolean => asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
 
-/** Address in the form that the print listeners use, so that both mean the same device; "" over the box's own socket. */
+/**
+ * Returns the client's IP address in the same form as the print listeners use, so that the two can be
+ * compared. It is "" over the Unix socket.
+ */
 export const addressOf = ({ ip }: { readonly ip: string | undefined }): string =>
   (ip ?? "").replace(/^::ffff:(?=\d+\.)/, "");
 
-function shown<T>(
-  deps: Core,
+function findByCookie<T>(
+  core: Core,
   request: BrowserRequest,
   cookie: Cookie,
   find: (id: string) => T | undefined,
 ): T | undefined {
-  const token = cookieOf(request, cookie);
-  return token === undefined ? undefined : find(deps.secrets.tokenHash(token));
-}
-
-/** Adds the browser's token to its requests: an observer has no other proof of the user who sends them. */
-export function askingWith(deps: Core, request: BrowserRequest): Core {
-  const token = cookieOf(request, "session");
-  return token === undefined ? deps : { ...deps, accounting: shownWith(deps.accounting, token) };
-}
-
-/** Records the visit without delaying the request: if it fails, the next request tries again. */
-function see(deps: Core, id: string): void {
-  const by = { kind: "box", name: "api" } as const;
-  deps.accounting
-    .execute({ name: "see-session", by, hash: id })
-    .catch((error) => deps.log.debug("a session was not marked as seen", { error }));
+  const token = readCookie(request, cookie);
+  return token === undefined ? undefined : find(core.secrets.tokenHash(token));
 }
 
 /**
- * Says whether a page of this box sent the request: it alone knows the session's own token (and a form of another site cannot send a header
- * at all). Reading needs none.
+ * Attaches the browser's session token to the request's commands, because an observer has no other way to
+ * prove to a voter who sent them.
  */
-export function isOwnPage(deps: Core, request: FastifyRequest, principal: Principal): boolean {
-  if (principal.kind !== "person" && principal.kind !== "kiosk") return true;
-  if (request.method === "GET") return true;
-  const given = request.headers[pageHeader];
-  if (typeof given !== "string") return false;
-  if (principal.kind === "kiosk") return true;
-  const wanted = Buffer.from(csrfOf(deps, principal.session.id));
-  const got = Buffer.from(given);
-  return wanted.length === got.length && timingSafeEqual(wanted, got);
+export function withSessionToken(core: Core, request: BrowserRequest): Core {
+  const token = readCookie(request, "session");
+  return token === undefined ? core : { ...core, accounting: withBrowserToken(core.accounting, token) };
 }
 
-/** Follows from the session, so that it need not be kept; says nothing of the token. */
-export const csrfOf = (deps: Core, session: string): string => deps.secrets.tokenHash(`csrf ${session}`);
+/**
+ * Updates the session's last-seen time without delaying the request. If that fails, the next request tries
+ * again.
+ */
+function touchSession(core: Core, id: string): void {
+  const by = { kind: "box", name: "api" } as const;
+  core.accounting
+    .execute({ name: "see-session", by, hash: id })
+    .catch((error) => core.log.debug("a session was not marked as seen", { error }));
+}
 
-/** Over TLS the name itself forbids that another port or path of the host sets it. */
+/**
+ * The CSRF check. A request that changes data must carry the CSRF header, which another site's form cannot
+ * send. For a user it must hold the session's CSRF token.
+ */
+export function passesCsrfCheck(core: Core, request: FastifyRequest, principal: Principal): boolean {
+  if (principal.kind !== "person" && principal.kind !== "kiosk") return true;
+  if (request.method === "GET") return true;
+  const header = request.headers[csrfHeader];
+  if (typeof header !== "string") return false;
+  if (principal.kind === "kiosk") return true;
+  const expected = Buffer.from(deriveCsrfToken(core, principal.session.id));
+  const actual = Buffer.from(header);
+  return expected.length === actual.length && timingSafeEqual(expected, actual);
+}
+
+/**
+ * Derives the CSRF token from the session id, so it need not be stored. It reveals nothing about the
+ * session's token.
+ */
+export const deriveCsrfToken = (core: Core, session: string): string =>
+  core.secrets.tokenHash(`csrf ${session}`);
+
+/** Over TLS, the `__Host-` prefix stops other subdomains and insecure pages from setting the cookie. */
 export const cookieName = (cookie: Cookie, overTls: boolean): string =>
   `${overTls ? "__Host-" : ""}quoin-${cookie}`;
 
-const nameOf = (request: BrowserRequest, cookie: Cookie): string =>
+const cookieNameFor = (request: BrowserRequest, cookie: Cookie): string =>
   cookieName(cookie, request.protocol === "https");
 
-function cookieOf(request: BrowserRequest, cookie: Cookie): string | undefined {
-  const name = nameOf(request, cookie);
+function readCookie(request: BrowserRequest, cookie: Cookie): string | undefined {
+  const name = cookieNameFor(request, cookie);
   for (const part of (request.headers.cookie ?? "").split(";")) {
     const [key, value] = part.trim().split("=", 2);
-    if (key === name && value !== undefined && value !== "" && value.length <= longestToken) return value;
+    if (key === name && value !== undefined && value !== "" && value.length <= maxTokenLength) return value;
   }
   return undefined;
 }
 
-/** The browser behind a request: its address, origin and agent, and the means to read, set and delete its cookies. */
-export function browserOf(request: FastifyRequest, reply: FastifyReply): Browser {
-  const set = (cookie: Cookie, value: string, seconds: number | undefined): void => {
+/**
+ * The browser behind a request: its address, origin and agent, and the means to read, set and delete its
+ * cookies.
+ */
+export function createBrowser(request: FastifyRequest, reply: FastifyReply): Browser {
+  const setCookie = (cookie: Cookie, value: string, seconds: number | undefined): void => {
     const flags = ["Path=/", "HttpOnly", "SameSite=Strict"];
     if (request.protocol === "https") flags.push("Secure");
     if (seconds !== undefined) flags.push(`Max-Age=${seconds}`);
-    void reply.header("set-cookie", [`${nameOf(request, cookie)}=${value}`, ...flags].join("; "));
+    void reply.header("set-cookie", [`${cookieNameFor(request, cookie)}=${value}`, ...flags].join("; "));
   };
   return {
     address: addressOf(request),
@@ -148,10 +199,15 @@ export function browserOf(request: FastifyRequest, reply: FastifyReply): Browser
         ? undefined
         : `${request.protocol}://${request.headers.host}`,
     agent: request.headers["user-agent"] ?? "",
-    // The box ends a session itself; the cookie outlives the window, as people expect on their own phone.
+    // The cookie outlives the browser window, as users expect on their own phone. The box expires sessions
+    // itself.
     remember: (cookie, token) =>
-      set(cookie, token, cookie === "sign-in" ? signInMs / 1000 : kioskDays * 24 * 60 * 60),
-    shown: (cookie) => cookieOf(request, cookie),
-    forget: (cookie) => set(cookie, "", 0),
+      setCookie(
+        cookie,
+        token,
+        cookie === "sign-in" ? providerSignInTimeoutMs / 1000 : cookieLifetimeDays * 24 * 60 * 60,
+      ),
+    shown: (cookie) => readCookie(request, cookie),
+    forget: (cookie) => setCookie(cookie, "", 0),
   };
 }

@@ -1,4 +1,5 @@
-// Serves built files whose names hold a hash of what is in them: a browser keeps them for ever, and the box those that pages ask for.
+// Serves built files whose names contain a content hash. Browsers cache them forever, and the box can cache
+// them in memory.
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import type { FastifyInstance } from "fastify";
@@ -11,29 +12,32 @@ const types: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-/** Packed by the build beside the file itself; the smallest first. */
-const packings = [
+/** The compressed variants that the build writes beside each file, smallest first. */
+const compressions = [
   { encoding: "br", ending: ".br" },
   { encoding: "gzip", ending: ".gz" },
 ] as const;
 
-const plain = { encoding: "", ending: "" } as const;
+const uncompressed = { encoding: "", ending: "" } as const;
 
-/** No folder, and nothing hidden. */
-const fileName = /^\w[\w.-]*$/;
+/** Matches a plain file name, with no directory part and no leading dot. */
+const fileNamePattern = /^\w[\w.-]*$/;
 
-/** Serves the files of one folder below `prefix`. `isKept`: in memory, for small files that every page asks for. */
+/**
+ * Serves the files of one folder under `prefix`. `isKept` caches them in memory, for small files that every
+ * page loads.
+ */
 export function addBuiltFiles(
   app: FastifyInstance,
   prefix: string,
   folder: string,
   { isKept = false } = {},
 ): void {
-  const kept = new Map<string, Promise<Buffer | undefined>>();
-  const contents = (name: string): Promise<Buffer | undefined> => {
-    const read = kept.get(name) ?? readFile(join(folder, name)).catch(() => undefined);
-    // Only files that are there: others' names are without number.
-    if (isKept) void read.then((bytes) => bytes && kept.set(name, read));
+  const cache = new Map<string, Promise<Buffer | undefined>>();
+  const readContents = (name: string): Promise<Buffer | undefined> => {
+    const read = cache.get(name) ?? readFile(join(folder, name)).catch(() => undefined);
+    // Cache only files that exist, or requests for made-up names would grow the cache without limit.
+    if (isKept) void read.then((bytes) => bytes && cache.set(name, read));
     return read;
   };
   const url = `${prefix}:name`;
@@ -42,13 +46,13 @@ export function addBuiltFiles(
     url,
     handler: async ({ params: { name }, headers }, reply) => {
       const type = types[extname(name)];
-      if (type === undefined || !fileName.test(name)) return reply.callNotFound();
-      const taken = takenEncodings(headers["accept-encoding"]);
+      if (type === undefined || !fileNamePattern.test(name)) return reply.callNotFound();
+      const accepted = parseAcceptedEncodings(headers["accept-encoding"]);
       for (const { encoding, ending } of [
-        ...packings.filter((packing) => taken.has(packing.encoding)),
-        plain,
+        ...compressions.filter((compression) => accepted.has(compression.encoding)),
+        uncompressed,
       ]) {
-        const bytes = await contents(name + ending);
+        const bytes = await readContents(name + ending);
         if (bytes === undefined) continue;
         if (encoding !== "") reply.header("content-encoding", encoding);
         return reply
@@ -62,8 +66,8 @@ export function addBuiltFiles(
   });
 }
 
-/** Encodings in an Accept-Encoding header, but those it refuses with `q=0`. */
-const takenEncodings = (header: string | string[] = ""): ReadonlySet<string> =>
+/** Parses the encodings of an Accept-Encoding header, leaving out those with `q=0`. */
+const parseAcceptedEncodings = (header: string | string[] = ""): ReadonlySet<string> =>
   new Set(
     String(header)
       .split(",")

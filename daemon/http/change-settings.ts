@@ -1,58 +1,67 @@
 // Changes settings for a request, and words a refusal in the caller's language.
-import { type Setting, writtenText } from "../../config/index.ts";
-import type { Refusal } from "../domain/refusal.ts";
-import type { SettingProblem, SettingsChange, SettingState } from "../settings.ts";
-import { settingProblem, settingText, type SettingText, valueText } from "../words/settings.ts";
-import { type Language, say } from "../words/index.ts";
-import { refuseFields } from "./problems.ts";
+import { formatSettingValue, type Setting } from "../../config/index.ts";
 import type { Core } from "../core.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { SettingProblem, SettingState, SettingsChange } from "../settings.ts";
+import { type Language, say } from "../words/index.ts";
+import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
+import { refuseFields } from "./problems.ts";
 
-/** Says no in words, beside the field it is about. */
+/** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */
 export async function changeSettings(
-  deps: Core,
-  asked: Omit<SettingsChange, "at">,
+  core: Core,
+  change: Omit<SettingsChange, "at">,
   language: Language,
 ): Promise<Refusal | undefined> {
-  const { settings, clock, log } = deps;
-  const shared = observes(deps) ? Object.keys(asked.values).filter(isShared) : [];
+  const { settings, clock, log } = core;
+  const shared = isObserver(core) ? Object.keys(change.values).filter(isShared) : [];
   if (shared.length > 0)
     return refuseFields(shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })));
-  const refused = await settings.change({ ...asked, at: clock.now() });
+  const refused = await settings.change({ ...change, at: clock.now() });
   if (refused?.misfits)
-    return refuseFields(refused.misfits.map((misfit) => told(language, settings.list(), misfit)));
+    return refuseFields(refused.misfits.map((problem) => toFieldError(language, settings.list(), problem)));
   if (refused)
-    return { ...refused, with: { ...refused.with, setting: labelOf(settings.list(), refused, language) } };
+    return {
+      ...refused,
+      with: { ...refused.with, setting: findSettingLabel(settings.list(), refused, language) },
+    };
   log.info("settings changed", {
-    settings: Object.keys(asked.values),
-    by: asked.by,
+    settings: Object.keys(change.values),
+    by: change.by,
     revision: settings.revision,
   });
   return undefined;
 }
 
-const labelOf = (all: readonly SettingState[], refused: Refusal, language: Language): string => {
+const findSettingLabel = (all: readonly SettingState[], refused: Refusal, language: Language): string => {
   const setting = all.find(({ name }) => name === refused.with?.["setting"]);
-  return setting === undefined ? "" : said(setting, language).label;
+  return setting === undefined ? "" : describeSetting(setting, language).label;
 };
 
-export const observes = ({ accounting, box }: Core): boolean =>
+export const isObserver = ({ accounting, box }: Core): boolean =>
   accounting.query({ name: "box", id: box })?.role === "observer";
 
-/** Notifications are the same at all boxes: the ledger holds them. */
+/** The notification settings (`messages.*`) are replicated, so they are the same on all boxes. */
 export const isShared = (name: string): boolean => name.startsWith("messages.");
 
-export function said(setting: Setting, language: Language): SettingText {
+export function describeSetting(setting: Setting, language: Language): SettingText {
   const { entry } = setting;
-  const bound = (n: number): string => valueText(language, entry.kind, writtenText(n, entry));
+  const formatBound = (n: number): string =>
+    settingValueText(language, entry.kind, formatSettingValue(n, entry));
   return settingText(
     language,
     setting,
-    "least" in entry ? { least: bound(entry.least), most: bound(entry.most) } : { least: "", most: "" },
+    "least" in entry
+      ? { least: formatBound(entry.least), most: formatBound(entry.most) }
+      : { least: "", most: "" },
   );
 }
 
-/** A misfit deep in a list is shown beside the list. */
-function told(
+/**
+ * Converts a validation problem to a field error. A problem inside a list is attached to the list's own
+ * field.
+ */
+function toFieldError(
   language: Language,
   all: readonly SettingState[],
   { setting: path, sentence, why }: SettingProblem,
@@ -65,15 +74,15 @@ function told(
       field: setting?.name ?? path,
       detail: why ? settingProblem(language, why.code, why.with ?? {}) : sentence,
     };
-  // Values inside a list have only the schema's own sentence.
+  // Values inside a list have no localised message, so use the schema's own.
   if (why.code === "value" && path !== setting.name) return { field: setting.name, detail: sentence };
-  const { mustBe } = said(setting, language);
-  const least = valueText(language, setting.entry.kind, why.with?.["least"] ?? "");
+  const { mustBe } = describeSetting(setting, language);
+  const minText = settingValueText(language, setting.entry.kind, why.with?.["least"] ?? "");
   const facts = {
     ...why.with,
     mustBe,
-    least,
-    example: valueText(language, setting.entry.kind, setting.example),
+    least: minText,
+    example: settingValueText(language, setting.entry.kind, setting.example),
   };
   return { field: setting.name, detail: settingProblem(language, why.code, facts) };
 }

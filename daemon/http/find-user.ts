@@ -1,52 +1,59 @@
-// Finds the user whom a request names by login, or answers the refusal.
+// Looks up the user that a request names by login, or returns a refusal.
+
+import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
-import { loginOf } from "../domain/login.ts";
+import { normalizeLogin } from "../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
-import type { Core } from "../core.ts";
 
 /** Refusal for a login that no user has. */
 export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });
 
-/** The person of that name, or the refusal that says there is none. */
-export function withUser<A>(deps: Core, login: string, act: (user: User) => A): A | Refusal {
-  const user = presentUser(deps, login);
+/** Calls `act` with the active user of that login, or returns a refusal if there is none. */
+export function withUser<A>(core: Core, login: string, act: (user: User) => A): A | Refusal {
+  const user = findActiveUser(core, login);
   return user ? act(user) : noSuchUser(login);
 }
 
-/** The login of a closed user means no other: a repeated top-up must not reach another person. */
-function presentUser({ accounting }: Core, login: string): User | undefined {
+/**
+ * Finds an active user. A closed user's login is never matched to anyone else, so that a retried top-up
+ * cannot reach another person.
+ */
+function findActiveUser({ accounting }: Core, login: string): User | undefined {
   const user = accounting.query({ name: "user-by-login", login });
   if (user || accounting.query({ name: "closed-users", login }).length > 0) return user;
   return accounting.query({ name: "user-by-name", typed: login });
 }
 
 /**
- * Finds closed users, too: by id, or by their login while it is still theirs alone. Their money can be seen and paid out; nothing else of
- * theirs is reached.
+ * Like `withUser`, but also finds closed users, by id or by an unambiguous login. It is meant for viewing and
+ * paying out their money.
  */
-export function withAnybody<A>(deps: Core, login: string, act: (user: User) => A): A | Refusal {
+export function withActiveOrClosedUser<A>(core: Core, login: string, act: (user: User) => A): A | Refusal {
   const present =
-    presentUser(deps, login) ?? deps.accounting.query({ name: "user", id: login.toLowerCase() as UserId });
+    findActiveUser(core, login) ?? core.accounting.query({ name: "user", id: login.toLowerCase() as UserId });
   if (present) return act(present);
-  const left = deps.accounting.query({ name: "closed-users", login });
-  const [one, another] =
-    left.length > 1 ? deps.accounting.query({ name: "closed-users", login, owed: true }) : left;
+  const closedUsers = core.accounting.query({ name: "closed-users", login });
+  const [closedUser, another] =
+    closedUsers.length > 1 ? core.accounting.query({ name: "closed-users", login, owed: true }) : closedUsers;
   if (another) return refuse("bad-input", { field: "login", detail: "several-left" });
-  return one ? act(one) : noSuchUser(login);
+  return closedUser ? act(closedUser) : noSuchUser(login);
 }
 
-/** Finds also who was removed since they left, by the login under which the ledger still names them. */
-export async function withFormer<A>(
-  deps: Core,
-  typed: string,
+/**
+ * Like `withActiveOrClosedUser`, but also finds deleted users, by the login that the ledger still has for
+ * them.
+ */
+export async function withCurrentOrFormerUser<A>(
+  core: Core,
+  typedLogin: string,
   act: (user: User) => A,
 ): Promise<Awaited<A> | Refusal> {
-  const found = withAnybody(deps, typed, (user) => ({ user }));
+  const found = withActiveOrClosedUser(core, typedLogin, (user) => ({ user }));
   if (!isRefusal(found)) return await act(found.user);
   const former =
-    found.refused === "no-such-thing" ? await deps.books.formerPerson(loginOf(typed)) : undefined;
-  if (!former || deps.accounting.query({ name: "user", id: former.id })) return found;
+    found.refused === "no-such-thing" ? await core.books.formerPerson(normalizeLogin(typedLogin)) : undefined;
+  if (!former || core.accounting.query({ name: "user", id: former.id })) return found;
   const { id, login } = former;
   return await act({
     id,

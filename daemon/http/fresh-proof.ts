@@ -1,15 +1,19 @@
-// Enforces the `freshProof` key of routes: a page that was left open must not be enough for a large act.
+// Enforces the routes' `freshProof` setting: sensitive requests need a recently typed password, so that a
+// page left open is not enough.
 import type { Core } from "../core.ts";
+import { type Refusal, refuse } from "../domain/refusal.ts";
+import type { BrowserSession } from "../domain/user.ts";
 import type { SessionChecks } from "./browsers.ts";
 import type { Call, Endpoint } from "./handler.ts";
-import type { BrowserSession } from "../domain/user.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Route } from "./route.ts";
 
 /** The largest amount that a signed-in operator may move without a fresh proof, in ten-thousandths. */
 const maxWithoutProof = 50 * 10_000;
 
-/** Refuses a request that needs a fresh proof and lacks one. Requests of programs have no session, and pass. */
+/**
+ * Refuses a request that needs a recently typed password and lacks one. API clients have no session and
+ * always pass.
+ */
 export async function refuseWithoutProof(
   core: Core,
   { proofs }: Pick<SessionChecks, "proofs">,

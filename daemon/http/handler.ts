@@ -1,14 +1,15 @@
-// Type of handlers: plain functions of the box and a checked request. One per route; a missing one does not compile.
+// The types of route handlers, which are plain functions of the box's services and a validated request. A
+// route without a handler does not compile.
 import type { Readable } from "node:stream";
+import type { Core } from "../core.ts";
 import type { CommandId, TerminalName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { BrowserSession, User } from "../domain/user.ts";
 import type { Language } from "../words/index.ts";
+import type { ActSize } from "./approvals/act-size.ts";
 import type { Browser } from "./browsers.ts";
 import type { HandlerAnswer, HandlerInput, Route } from "./route.ts";
-import type { Core } from "../core.ts";
-import type { ActSize } from "./approvals/act-size.ts";
 
 export type Call<R> = HandlerInput<R> &
   Caller &
@@ -18,7 +19,7 @@ export type Call<R> = HandlerInput<R> &
     : unknown) &
   (R extends { readonly sealed: true } ? { readonly passphrase?: string } : unknown) &
   (R extends { readonly who: "person" } ? { readonly me: User; readonly session: BrowserSession } : unknown) &
-  /** Absent: who calls is no person, and comes with the token or by the socket. */
+  /** `me` and `session` are absent if the caller uses a token or the Unix socket instead of signing in. */
   (R extends { readonly who: "operator" }
     ? { readonly me?: User; readonly session?: BrowserSession }
     : unknown) &
@@ -28,16 +29,16 @@ export interface Caller {
   readonly by: Actor;
   readonly language: Language;
   readonly browser: Browser;
-  /** Aborts when the caller is gone. */
+  /** Aborts when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
-/** Answer as a file to keep, with its name. */
+/** A response that is a file to download. */
 export interface FileAnswer {
   readonly name: string;
   readonly type: string;
   readonly body: Uint8Array | Readable;
-  /** A page without scripts, for the browser to show. */
+  /** The file is an HTML page without scripts, which the browser should display rather than download. */
   readonly isShown?: true;
 }
 
@@ -56,13 +57,15 @@ export type Handler<R, Context = Core> = (
   call: Call<R>,
 ) => MaybePromise<Reply<R> | Refusal>;
 
-/** Functions that the server asks before it runs a handler. The route's entry says which are required. */
+/** Functions that the server calls before it runs a handler. The route's entry says which are required. */
 interface Checks<R, Context> {
   /** The amount of money that the request would move. */
   readonly amount: (context: Context, call: Call<R>) => MaybePromise<number>;
   /** Tells whether this request needs a fresh proof. */
   readonly needsFreshProof: (context: Context, call: Call<R>) => boolean;
-  /** The size of the request, which is compared with the approval rule. undefined: it needs no approval. */
+  /**
+   * Returns the size of the request, to compare with the approval rule, or undefined if it needs no approval.
+   */
   readonly measure: (context: Context, call: Call<R>) => MaybePromise<ActSize | undefined>;
 }
 
@@ -88,7 +91,10 @@ export type Endpoint<Context = Core> = Partial<Checks<Route, Context>> & {
 /** The handlers of all routes, by the route's name. */
 export type HandlerTable = Readonly<Record<string, object>>;
 
-/** Forgets the types of an entry's own route. This is sound because a handler gets what its route's schemas parsed. */
+/**
+ * Erases an entry's route-specific types. This is safe because a handler only receives what its own route's
+ * schemas parsed.
+ */
 export const toEndpoint = <Context = Core>(entry: object): Endpoint<Context> =>
   (typeof entry === "function" ? { handle: entry } : entry) as Endpoint<Context>;
 

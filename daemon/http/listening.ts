@@ -1,43 +1,50 @@
-// Servers that share the routes of one fastify instance: building all routes costs a starting box 70 ms and 6 MB for each instance.
+// Creates the HTTPS and Unix-socket servers without building the routes again at start, because each fastify
+// instance costs 70 ms and 6 MB.
 import { once } from "node:events";
 import { chmod, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import { createServer as createSafeServer } from "node:https";
-import { fastify, type FastifyInstance } from "fastify";
-import type { Tls } from "../runtime/tls.ts";
-import { Fault } from "../runtime/faults.ts";
+import { type FastifyInstance, fastify } from "fastify";
 import { pageAddress } from "../runtime/addresses.ts";
+import { Fault } from "../runtime/faults.ts";
+import type { Tls } from "../runtime/tls.ts";
 
 export interface WebAddress {
   readonly host: string;
   readonly port: number;
 }
 
-/** sun_path holds 108 bytes with the last one 0: a longer name would be cut off in silence. */
-const longestSocketPath = 107;
+/** sun_path holds 108 bytes including the terminating zero, and a longer path would be silently truncated. */
+const maxSocketPathBytes = 107;
 
-/** Same times as fastify's own server: documents may take as long as they like. */
-const times = { requestTimeout: 0, keepAliveTimeout: 72_000 };
+/** The same timeouts as fastify's own server. Requests have none, because uploads can be slow. */
+const timeouts = { requestTimeout: 0, keepAliveTimeout: 72_000 };
 
-/** Creates a server whose routes are built at its first request: many boxes never see one on their own socket. */
-export function lateServer(build: () => FastifyInstance): Server {
+/**
+ * Creates a server that builds its routes on the first request, because many boxes never get one on their
+ * Unix socket.
+ */
+export function createLazyServer(build: () => FastifyInstance): Server {
   let app: Promise<FastifyInstance> | undefined;
-  const ready = async (): Promise<FastifyInstance> => {
+  const buildApp = async (): Promise<FastifyInstance> => {
     const built = build();
     await built.ready();
     return built;
   };
-  return createServer(times, (request, response) => {
-    app ??= ready();
+  return createServer(timeouts, (request, response) => {
+    app ??= buildApp();
     void app.then((built) => built.routing(request, response));
   });
 }
 
-/** Creates the server that answers over TLS what `web` answers without it. It has no routes, only fastify's way to listen and to close. */
-export function serverOverTls(web: FastifyInstance, { follow, ...tls }: Tls): FastifyInstance {
+/**
+ * Creates the HTTPS server, which forwards every request to `web`. It has no routes of its own, and uses
+ * fastify only to listen and close.
+ */
+export function createTlsServer(web: FastifyInstance, { follow, ...tls }: Tls): FastifyInstance {
   // Called once for each address that a name such as `localhost` resolves to.
   const serverFactory = (): Server => {
-    const server = createSafeServer({ ...tls, ...times }, (request, response) =>
+    const server = createSafeServer({ ...tls, ...timeouts }, (request, response) =>
       web.routing(request, response),
     );
     follow?.(server);
@@ -47,17 +54,20 @@ export function serverOverTls(web: FastifyInstance, { follow, ...tls }: Tls): Fa
   return fastify(options);
 }
 
-/** Listens, and answers the address of the pages. Throws Fault config-invalid where it cannot. */
+/** Starts listening and returns the URL of the web pages. Throws Fault config-invalid if it cannot listen. */
 export async function listen(app: FastifyInstance, { host, port }: WebAddress): Promise<string> {
-  const heard = await app.listen({ host, port }).catch((cause: unknown) => {
+  const address = await app.listen({ host, port }).catch((cause: unknown) => {
     throw new Fault("config-invalid", `cannot listen on ${host}:${port}`, { retry: "never", cause });
   });
-  return pageAddress(heard, host);
+  return pageAddress(address, host);
 }
 
-/** Opens the box's own socket, for its owner alone. The data directory belongs to one box at a time, so a socket left there is a dead one's. */
+/**
+ * Listens on the Unix socket, which only its owner may open. An existing socket file is stale and is removed,
+ * because only one box uses a data directory at a time.
+ */
 export async function listenLocally(server: Server, path: string): Promise<void> {
-  if (Buffer.byteLength(path) > longestSocketPath) {
+  if (Buffer.byteLength(path) > maxSocketPathBytes) {
     throw new Fault("config-invalid", `the path of the data directory is too long for a socket: ${path}`, {
       retry: "never",
     });

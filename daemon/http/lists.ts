@@ -1,6 +1,7 @@
 // Sorts, searches and pages every list of the API (`daemon/http/schemas/lists.ts`).
-import { plain, wordsIn } from "../domain/plain.ts";
+
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
+import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
 
 export interface ListQuery<C extends string> {
   readonly sort: C | `-${C}`;
@@ -9,7 +10,10 @@ export interface ListQuery<C extends string> {
   readonly limit: number;
 }
 
-/** End of a page: its value in the sorted column, and its id. It stays valid when rows come and go between two pages. */
+/**
+ * The sort value and id of a page's last row. As a cursor, it stays valid when rows are added or removed
+ * between requests.
+ */
 interface PageEnd {
   readonly at: string | number;
   readonly id: string;
@@ -23,73 +27,76 @@ interface ListOrder<C extends string> {
   readonly limit: number;
 }
 
-/** Reads the parameters of a list; refuses a cursor of another one. */
-export function asked<C extends string>({
+/** Parses a list's query parameters. Refuses a cursor that was made for a different sort order. */
+export function parseListQuery<C extends string>({
   sort,
   search = "",
   after,
   limit,
 }: ListQuery<C>): ListOrder<C> | Refusal {
-  const place = after === undefined ? undefined : placeIn(after, sort);
-  if (place && isRefusal(place)) return place;
+  const position = after === undefined ? undefined : decodeCursor(after, sort);
+  if (position && isRefusal(position)) return position;
   return {
     sort: sort.replace(/^-/, "") as C,
     down: sort.startsWith("-"),
-    words: wordsIn(search),
+    words: splitSearchWords(search),
     limit,
-    ...(place ? { after: place } : {}),
+    ...(position ? { after: position } : {}),
   };
 }
 
 /** Cursor for the next page: the sort and the end of this page, in base64url. */
-export const cursorOf = (sort: string, { at, id }: PageEnd): string =>
+export const encodeCursor = (sort: string, { at, id }: PageEnd): string =>
   Buffer.from(JSON.stringify([sort, at, id])).toString("base64url");
 
-function placeIn(cursor: string, sort: string): PageEnd | Refusal {
+function decodeCursor(cursor: string, sort: string): PageEnd | Refusal {
   try {
-    const [of, at, id] = JSON.parse(Buffer.from(cursor, "base64url").toString()) as unknown[];
-    if (of === sort && (typeof at === "string" || typeof at === "number") && typeof id === "string")
+    const [cursorSort, at, id] = JSON.parse(Buffer.from(cursor, "base64url").toString()) as unknown[];
+    if (cursorSort === sort && (typeof at === "string" || typeof at === "number") && typeof id === "string")
       return { at, id };
   } catch {
-    // A cursor from elsewhere.
+    // A malformed cursor is refused below.
   }
   return refuse("bad-input", { field: "after", detail: "cursor" });
 }
 
 export interface ListSource<Row, C extends string> {
   readonly id: (row: Row) => string;
-  /** Text that a search looks through. */
+  /** Returns the text of a row that a search matches against. */
   readonly text: (row: Row) => string;
   readonly columns: Readonly<Record<C, (row: Row) => string | number>>;
 }
 
-/** A page of rows that are in memory anyway: some ten thousand at most. */
-export function pageOf<Row, C extends string>(
+/** Searches, sorts and pages rows that are already in memory (up to some ten thousand). */
+export function paginateRows<Row, C extends string>(
   rows: readonly Row[],
   query: ListQuery<C>,
   { id, text, columns }: ListSource<Row, C>,
 ): { readonly rows: readonly Row[]; readonly total: number; readonly next?: string } | Refusal {
-  const wanted = asked(query);
-  if (isRefusal(wanted)) return wanted;
-  const { sort, down, words, after, limit } = wanted;
+  const order = parseListQuery(query);
+  if (isRefusal(order)) return order;
+  const { sort, down, words, after, limit } = order;
   const found = rows.flatMap((row) => {
-    if (words.length > 0 && !isIn(plain(text(row)), words)) return [];
+    if (words.length > 0 && !containsAllWords(foldForSearch(text(row)), words)) return [];
     const at = columns[sort](row);
-    return [{ row, id: id(row), at: typeof at === "string" ? plain(at) : at }];
+    return [{ row, id: id(row), at: typeof at === "string" ? foldForSearch(at) : at }];
   });
   found.sort((a, b) => (down ? compare(b, a) : compare(a, b)));
-  const start = after ? found.findIndex((one) => (down ? compare(after, one) : compare(one, after)) > 0) : 0;
+  const start = after
+    ? found.findIndex((each) => (down ? compare(after, each) : compare(each, after)) > 0)
+    : 0;
   const page = start < 0 ? [] : found.slice(start, start + limit);
   const last = page.at(-1);
-  const more = last !== undefined && start + limit < found.length;
+  const hasMore = last !== undefined && start + limit < found.length;
   return {
     rows: page.map(({ row }) => row),
     total: found.length,
-    ...(more ? { next: cursorOf(query.sort, last) } : {}),
+    ...(hasMore ? { next: encodeCursor(query.sort, last) } : {}),
   };
 }
 
-const isIn = (text: string, words: readonly string[]): boolean => words.every((word) => text.includes(word));
+const containsAllWords = (text: string, words: readonly string[]): boolean =>
+  words.every((word) => text.includes(word));
 
 function compare(a: PageEnd, b: PageEnd): number {
   if (a.at !== b.at) return a.at < b.at ? -1 : 1;

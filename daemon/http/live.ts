@@ -1,25 +1,25 @@
-// Tells open pages that something changed, so that they ask again: within a tenth of a second, and only those it concerns. The data itself
-// comes by the usual routes: a lost message costs one question.
+// A WebSocket that tells the affected open pages, within 100 ms, that something changed. Pages then refetch
+// through the normal routes, so the messages carry no data.
 import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { FastifyInstance } from "fastify";
-import { WebSocketServer, type WebSocket } from "ws";
+import { type WebSocket, WebSocketServer } from "ws";
 import type { Fact } from "../accounting.ts";
-import type { UserId } from "../domain/ids.ts";
 import type { Core } from "../core.ts";
+import type { UserId } from "../domain/ids.ts";
 import type { WebApp } from "./web-app.ts";
 
 export const livePath = "/api/v1/live";
 
-/** Subject of a connection: all news, or those of one user. */
+/** The changes that a connection is notified of: all of them, or one user's. */
 type Listener = { readonly user: UserId; readonly address: string } | "all";
 
-/** Pages of one school, open all day. */
-const mostListeners = 1_000;
-/** A run of jobs is one change. */
-const togetherMs = 100;
-/** A page that does not answer this is gone; one whose person signed out is closed by then. */
+/** Connection limit: enough for all the pages that one school keeps open all day. */
+const maxListeners = 1_000;
+/** Changes within this time, such as a burst of jobs, are sent as one message. */
+const batchMs = 100;
+/** Ping interval. A connection is closed if it missed the previous ping or its user has signed out. */
 const pingMs = 25_000;
-/** A client only listens. */
+/** Clients have nothing to send, so the payload limit is small. */
 const maxPayload = 1_024;
 
 export interface AdmittedListener {
@@ -34,64 +34,72 @@ interface Connection extends AdmittedListener {
 }
 
 /**
- * `admit` says who asks for it, or with which HTTP status they are sent away. The first message is `{revision}`: a page that saw that revision
- * has missed nothing (every answer of the API names it in a header). Each later one is `{revision}` too, after a change.
+ * Adds the live WebSocket. `admit` identifies the client or returns the HTTP status to reject it with. Every
+ * message is `{revision}`: one on connect, then one after each change. A page has missed nothing if its last
+ * API response had that revision in its header.
  */
 export function addLive(
   app: FastifyInstance,
-  deps: Core & Pick<WebApp, "followPrinters">,
+  context: Core & Pick<WebApp, "followPrinters">,
   admit: (request: IncomingMessage) => AdmittedListener | number,
 ): void {
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
-  /** Connections that were told of rows which the ledger may have only a moment later, up to this revision: statements are read from it. */
-  const ahead = new Map<Connection, number>();
-  let stopTelling: (() => void) | undefined;
+  /**
+   * Connections that were notified of rows not yet in the ledger, with the rows' revision. They are notified
+   * again when the ledger catches up, because statements are read from it.
+   */
+  const awaitingLedger = new Map<Connection, number>();
+  let cancelFlush: (() => void) | undefined;
   let closing = false;
 
-  const message = (): string => JSON.stringify({ revision: deps.accounting.revision });
-  const tell = (): void => {
-    stopTelling = undefined;
-    const news = message();
-    for (const connection of waiting) if (connections.has(connection)) connection.socket.send(news);
+  const message = (): string => JSON.stringify({ revision: context.accounting.revision });
+  const flush = (): void => {
+    cancelFlush = undefined;
+    const payload = message();
+    for (const connection of waiting) if (connections.has(connection)) connection.socket.send(payload);
     waiting.clear();
   };
-  const moved = (concerned: (who: Listener, connection: Connection) => boolean): void => {
-    for (const connection of connections) if (concerned(connection.who, connection)) waiting.add(connection);
-    if (waiting.size > 0) stopTelling ??= deps.clock.after(togetherMs, tell);
+  const notify = (isConcerned: (listener: Listener, connection: Connection) => boolean): void => {
+    for (const connection of connections)
+      if (isConcerned(connection.who, connection)) waiting.add(connection);
+    if (waiting.size > 0) cancelFlush ??= context.clock.after(batchMs, flush);
   };
   const unfollow = [
-    deps.accounting.follow((fact) =>
-      moved((who, connection) => {
-        const isTold = concerns(fact, who);
-        if (isTold && fact.kind === "rows") ahead.set(connection, fact.revision);
-        return isTold;
+    context.accounting.follow((fact) =>
+      notify((listener, connection) => {
+        const isAffected = concerns(fact, listener);
+        if (isAffected && fact.kind === "rows") awaitingLedger.set(connection, fact.revision);
+        return isAffected;
       }),
     ),
-    deps.books.follow((revision) =>
-      moved((_, connection) => (ahead.get(connection) ?? Infinity) <= revision && ahead.delete(connection)),
+    context.books.follow((revision) =>
+      notify(
+        (_, connection) =>
+          (awaitingLedger.get(connection) ?? Infinity) <= revision && awaitingLedger.delete(connection),
+      ),
     ),
-    // Printers and their stops concern all users.
-    deps.followPrinters(() => moved(() => true)),
-    deps.cutOff.follow(() => moved(() => true)),
+    // Changes of printers' conditions and of the box's link to the cluster concern all users.
+    context.followPrinters(() => notify(() => true)),
+    context.cutOff.follow(() => notify(() => true)),
   ];
-  const beat = (): (() => void) =>
-    deps.clock.after(pingMs, () => {
+  const schedulePing = (): (() => void) =>
+    context.clock.after(pingMs, () => {
       for (const connection of connections) {
         if (!connection.answered || !connection.isStillSignedIn()) connection.socket.terminate();
         connection.answered = false;
         connection.socket.ping();
       }
-      stopBeating = beat();
+      cancelPing = schedulePing();
     });
-  let stopBeating = beat();
+  let cancelPing = schedulePing();
 
   app.server.on("upgrade", (request, socket, head) => {
-    // Without this listener, a client that breaks off would end the box.
+    // Without this listener, a client that disconnects abruptly would crash the process.
     socket.on("error", () => socket.destroy());
     const admitted = closing ? 503 : request.url === livePath ? admit(request) : 404;
-    if (typeof admitted === "number" || connections.size >= mostListeners) {
+    if (typeof admitted === "number" || connections.size >= maxListeners) {
       const status = typeof admitted === "number" ? admitted : 503;
       socket.end(
         `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`,
@@ -99,33 +107,37 @@ export function addLive(
       );
       return;
     }
-    server.handleUpgrade(request, socket, head, (opened) => {
-      const connection: Connection = { socket: opened, ...admitted, answered: true };
+    server.handleUpgrade(request, socket, head, (webSocket) => {
+      const connection: Connection = { socket: webSocket, ...admitted, answered: true };
       connections.add(connection);
-      opened.on("pong", () => (connection.answered = true));
-      opened.on("close", () => {
+      webSocket.on("pong", () => (connection.answered = true));
+      webSocket.on("close", () => {
         connections.delete(connection);
-        ahead.delete(connection);
+        awaitingLedger.delete(connection);
       });
-      opened.on("error", () => opened.terminate());
-      opened.send(message());
+      webSocket.on("error", () => webSocket.terminate());
+      webSocket.send(message());
     });
   });
   app.addHook("preClose", async () => {
     closing = true;
     for (const stop of unfollow) stop();
-    stopBeating();
-    stopTelling?.();
+    cancelPing();
+    cancelFlush?.();
     for (const { socket } of connections) socket.terminate();
   });
 }
 
-function concerns(fact: Fact, who: Listener): boolean {
-  if (who === "all" || fact.kind === "config") return true;
+function concerns(fact: Fact, listener: Listener): boolean {
+  if (listener === "all" || fact.kind === "config") return true;
   if (fact.kind === "boxes") return false;
-  if (fact.kind === "message") return fact.user === who.user;
-  if (fact.kind === "rows") return fact.users.has(who.user);
+  if (fact.kind === "message") return fact.user === listener.user;
+  if (fact.kind === "rows") return fact.users.has(listener.user);
   const { user, address } = fact.job.sender;
-  // A job without owner: the user at that address may claim it.
-  return user === who.user || fact.before === who.user || (user === undefined && address === who.address);
+  // A job without an owner concerns the user at its sender's address, who may claim it.
+  return (
+    user === listener.user ||
+    fact.before === listener.user ||
+    (user === undefined && address === listener.address)
+  );
 }

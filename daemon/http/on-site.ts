@@ -1,4 +1,5 @@
-// Tells whether a browser is in the site's own network: at a private address, or in a public network that this box is part of, too.
+// Tells whether a browser is on the site's own network: at a private address, or in the same public network
+// as this box.
 import { BlockList, isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 
@@ -19,24 +20,31 @@ const privateNetworks = [
   ["fe80::", 10],
 ] as const;
 
-/** A site with public addresses has more than the box's own network: universities hold a /16, or a /48 of IPv6. */
+/**
+ * Prefix length assumed for a site with public addresses. It is wider than the box's subnet, because
+ * universities hold a /16, or a /48 of IPv6.
+ */
 const siteBits = { IPv4: 16, IPv6: 48 } as const;
 
-/** "" is the box's own socket. */
+/**
+ * Checks whether an address is on the site's network. The empty address means the Unix socket, which always
+ * is.
+ */
 export function isOnSite(
   address: string,
-  own: OwnAddresses = Object.values(networkInterfaces()).flatMap((all) => all ?? []),
+  own: OwnAddresses = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []),
 ): boolean {
   if (address === "") return true;
   const site = new BlockList();
   for (const [network, bits] of privateNetworks)
     site.addSubnet(network, bits, isIPv6(network) ? "ipv6" : "ipv4");
   for (const each of own) {
-    // A network around ::1 would hold every IPv4 address, which are compared in their IPv6 form.
+    // Skip loopback: a /48 around ::1 would contain every IPv4 address, because those are compared in their
+    // IPv6-mapped form.
     if (each.internal) continue;
     if (each.family === "IPv4") site.addSubnet(each.address, siteBits.IPv4, "ipv4");
     else if (each.family === "IPv6") site.addSubnet(each.address.replace(/%.*$/, ""), siteBits.IPv6, "ipv6");
   }
-  const plain = address.replace(/%.*$/, "");
-  return site.check(plain, isIPv6(plain) ? "ipv6" : "ipv4");
+  const withoutZone = address.replace(/%.*$/, "");
+  return site.check(withoutZone, isIPv6(withoutZone) ? "ipv6" : "ipv4");
 }

@@ -2,7 +2,7 @@
 import type { RouteAudience } from "./route.ts";
 import type { Subject } from "./schemas/subjects.ts";
 
-/** JSON Schema 2020-12, as far as the contract's shapes become it. */
+/** The subset of JSON Schema 2020-12 that the API's schemas use. */
 export interface Schema {
   readonly $ref?: string;
   readonly type?: string | readonly string[];
@@ -41,7 +41,7 @@ export type Content = Readonly<Record<string, { readonly schema: Schema }>>;
 export interface Response {
   readonly description: string;
   readonly content: Content;
-  /** Values of a problem's `code` that come with this status. */
+  /** The values of a problem document's `code` that can occur with this status. */
   readonly "x-quoin-codes"?: readonly string[];
 }
 
@@ -50,9 +50,12 @@ export interface Operation {
   readonly tags: readonly [Subject];
   readonly summary: string;
   readonly "x-quoin-who": RouteAudience;
-  /** One of these, with all that it names. Empty: nothing is asked for. */
+  /**
+   * Alternative ways to authenticate. A request must satisfy every scheme of one entry. An empty list means
+   * no authentication.
+   */
   readonly security: readonly Readonly<Record<string, readonly []>>[];
-  /** Address of the route, where it differs from all others. */
+  /** The route's own server URL, if it differs from that of the other routes. */
   readonly servers?: readonly { readonly url: string; readonly description: string }[];
   readonly parameters: readonly Parameter[];
   readonly requestBody?: { readonly required: true; readonly content: Content };
@@ -74,7 +77,7 @@ export interface ApiDocument {
   readonly openapi: "3.1.0";
   readonly info: { readonly title: string; readonly version: string; readonly description: string };
   readonly servers: readonly { readonly url: string }[];
-  /** Subjects, in the order people read them. */
+  /** The groups of routes, in reading order. */
   readonly tags: readonly { readonly name: Subject; readonly description: string }[];
   readonly paths: Readonly<Record<string, Readonly<Partial<Record<Method, Operation>>>>>;
   readonly components: {

@@ -1,24 +1,24 @@
-// Writes OpenAPI 3.1 from the contract. Its schema language is JSON Schema 2020-12, which zod writes.
+// Generates the OpenAPI 3.1 description from the routes. zod converts their schemas to JSON Schema 2020-12.
 import { z } from "zod";
+import type { RefusalCode } from "../domain/refusal.ts";
+import { faults } from "../words/faults.ts";
 import { type Language, say } from "../words/index.ts";
-import { described } from "./schemas/described.ts";
+import { refusalHttpStatus, refusals } from "../words/refusals.ts";
+import { cookieName, csrfHeader } from "./browsers.ts";
 import type {
   ApiDocument,
   Content,
   Method,
   Operation,
   Parameter,
-  Schema,
   Response,
+  Schema,
   SecurityScheme,
 } from "./openapi-document.ts";
+import { type AccessProblemCode, accessProblemStatus, problemType } from "./problems.ts";
 import { note, type Route, type RouteAudience } from "./route.ts";
+import { documentedSchemas } from "./schemas/described.ts";
 import { subjects } from "./schemas/subjects.ts";
-import { problemType, type AccessProblemCode, doorStatus } from "./problems.ts";
-import { faults } from "../words/faults.ts";
-import { httpStatus, refusals } from "../words/refusals.ts";
-import type { RefusalCode } from "../domain/refusal.ts";
-import { cookieName, pageHeader } from "./browsers.ts";
 
 type Components = Record<string, Schema>;
 
@@ -27,8 +27,8 @@ const description = `Print management on this box. Money is a whole number of te
 \`x-quoin-who\` says who may call: \`anyone\`; a \`person\` who is signed in, for themselves; a \`kiosk\`, the screen bound to a terminal; an \
 \`operator\`: the box's token, or an administrator who is signed in; the \`owner\`, over the box's own socket only.`;
 
-/** `language`: of the summaries of routes and of the notes on their fields. */
-export function openapi(
+/** Builds the OpenAPI document, with route summaries and field descriptions in `language`. */
+export function buildOpenApiDocument(
   routes: Readonly<Record<string, Route>>,
   version: string,
   language: Language = "en",
@@ -37,9 +37,13 @@ export function openapi(
   const components: Components = { Problem: problemSchema };
   for (const [name, route] of Object.entries(routes)) {
     const [method = "", path = ""] = name.split(" ");
-    paths[path] = { ...paths[path], [method.toLowerCase()]: operation(name, route, components, language) };
+    paths[path] = {
+      ...paths[path],
+      [method.toLowerCase()]: buildOperation(name, route, components, language),
+    };
   }
-  for (const [id, shape] of Object.entries(described)) components[id] = schemaOf(shape, "output", components);
+  for (const [id, shape] of Object.entries(documentedSchemas))
+    components[id] = toJsonSchema(shape, "output", components);
   const document: ApiDocument = {
     openapi: "3.1.0",
     info: { title: "Quoin", version, description },
@@ -51,36 +55,39 @@ export function openapi(
   return JSON.parse(JSON.stringify(document, (_key, value) => translateNote(value, language))) as ApiDocument;
 }
 
-/** Leaves one of the two descriptions that {@link note} gave to a field. Other values pass unchanged. */
+/**
+ * Keeps only one language of the two descriptions that {@link note} gave to a field. Other values pass
+ * unchanged.
+ */
 function translateNote(value: unknown, language: Language): unknown {
   if (typeof value !== "object" || value === null || !("frenchDescription" in value)) return value;
   const { frenchDescription, ...field } = value;
   return language === "fr" ? { ...field, description: frenchDescription } : field;
 }
 
-function operation(name: string, route: Route, components: Components, language: Language): Operation {
+function buildOperation(name: string, route: Route, components: Components, language: Language): Operation {
   return {
     operationId: operationId(name),
     tags: [route.subject],
     summary: route.summary[language],
     "x-quoin-who": route.who,
-    security: securityOf(route.who, name.startsWith("GET ")),
+    security: buildSecurity(route.who, name.startsWith("GET ")),
     ...(route.who === "owner"
       ? { servers: [{ url: "http://localhost", description: "Only quoin.sock in the box's data directory" }] }
       : {}),
     parameters: [
-      ...parameters(route.params, "path", components),
-      ...parameters(route.query, "query", components),
+      ...buildParameters(route.params, "path", components),
+      ...buildParameters(route.query, "query", components),
       ...(route.repeat === "by-key" ? [idempotencyKey] : []),
       ...(route.sealed ? [passphrase] : []),
     ],
-    ...bodyOf(route, components),
+    ...buildRequestBody(route, components),
     responses: {
       200: {
         description: route.lines ? "One JSON value a line" : "Done",
-        content: answerOf(route, components),
+        content: buildResponseContent(route, components),
       },
-      ...refusedBefore(route, !name.startsWith("GET ")),
+      ...buildErrorResponses(route, !name.startsWith("GET ")),
       default: {
         description: "Whatever else it says no with (RFC 9457)",
         content: { [problemType]: { schema: referTo("Problem") } },
@@ -105,32 +112,37 @@ const passphrase: Parameter = {
   ...note("Of a sealed file, percent-encoded.", "D'un fichier scellé, en encodage-pourcent."),
 };
 
-function bodyOf({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
+function buildRequestBody({ body, document }: Route, components: Components): Pick<Operation, "requestBody"> {
   if (document)
     return {
       requestBody: {
         required: true,
-        content: Object.fromEntries(document.map((type) => [type, { schema: bytes }])),
+        content: Object.fromEntries(document.map((type) => [type, { schema: binarySchema }])),
       },
     };
   if (!body) return {};
   return {
     requestBody: {
       required: true,
-      content: { "application/json": { schema: schemaOf(body, "input", components) } },
+      content: { "application/json": { schema: toJsonSchema(body, "input", components) } },
     },
   };
 }
 
-function answerOf({ answer, file, lines }: Route, components: Components): Content {
-  if (file) return { "application/octet-stream": { schema: bytes } };
+function buildResponseContent({ answer, file, lines }: Route, components: Components): Content {
+  if (file) return { "application/octet-stream": { schema: binarySchema } };
   return {
-    [lines ? "application/x-ndjson" : "application/json"]: { schema: schemaOf(answer, "output", components) },
+    [lines ? "application/x-ndjson" : "application/json"]: {
+      schema: toJsonSchema(answer, "output", components),
+    },
   };
 }
 
-/** A file as it is. OpenAPI 3.1 would leave its schema empty; generators of clients still go by this form of 3.0. */
-const bytes: Schema = { type: "string", format: "binary" };
+/**
+ * Schema of a binary file. OpenAPI 3.1 would leave it empty, but client generators still expect this form
+ * from 3.0.
+ */
+const binarySchema: Schema = { type: "string", format: "binary" };
 
 /** "POST /api/v1/users/{login}/top-ups" → "post-users-login-top-ups". */
 const operationId = (name: string): string =>
@@ -140,13 +152,13 @@ const operationId = (name: string): string =>
     .replaceAll(/[^a-z0-9]+/g, "-")
     .replace(/-$/, "");
 
-function parameters(
+function buildParameters(
   shape: z.ZodObject | undefined,
   place: "path" | "query",
   components: Components,
 ): Parameter[] {
   if (!shape) return [];
-  const schema = schemaOf(shape, "input", components);
+  const schema = toJsonSchema(shape, "input", components);
   return Object.entries(schema.properties ?? {}).map(([name, property]) => ({
     name,
     in: place,
@@ -156,7 +168,7 @@ function parameters(
 }
 
 /** Writes a shape as JSON Schema. Shapes with an id appear once among the components and are referred to. */
-function schemaOf(shape: z.ZodType, io: "input" | "output", components: Components): Schema {
+function toJsonSchema(shape: z.ZodType, io: "input" | "output", components: Components): Schema {
   const {
     $schema: _version,
     $defs,
@@ -165,17 +177,17 @@ function schemaOf(shape: z.ZodType, io: "input" | "output", components: Componen
     $schema?: string;
     $defs?: Components;
   };
-  for (const [id, definition] of Object.entries($defs ?? {})) components[id] = referring(definition);
+  for (const [id, definition] of Object.entries($defs ?? {})) components[id] = rewriteRefs(definition);
   const id = z.globalRegistry.get(shape)?.id;
-  if (id === undefined) return referring(schema);
-  // zod puts a shape with an id among the definitions, too, and then only refers to it.
-  if (schema.$ref === undefined) components[id] = referring(schema);
+  if (id === undefined) return rewriteRefs(schema);
+  // zod may already have put the schema among the definitions and returned only a reference to it.
+  if (schema.$ref === undefined) components[id] = rewriteRefs(schema);
   return referTo(id);
 }
 
 const referTo = (id: string): Schema => ({ $ref: `#/components/schemas/${id}` });
 
-const referring = (schema: Schema): Schema =>
+const rewriteRefs = (schema: Schema): Schema =>
   JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", "#/components/schemas/")) as Schema;
 
 const problemSchema: Schema = {
@@ -195,7 +207,7 @@ const problemSchema: Schema = {
     code: {
       type: "string",
       enum: [
-        ...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(doorStatus)]),
+        ...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(accessProblemStatus)]),
       ].sort(),
     },
     kind: { type: "string", enum: ["refusal", "fault"] },
@@ -212,10 +224,15 @@ const problemSchema: Schema = {
   },
 };
 
-/** Responses of a route's refusals, by status. A handler may say no with any other code, too. */
-function refusedBefore(route: Route, changes: boolean): Record<string, Response> {
-  const byStatus = Map.groupBy(codesBefore(route, changes), (code) =>
-    code in doorStatus ? doorStatus[code as AccessProblemCode] : httpStatus(code as RefusalCode),
+/**
+ * Builds the error responses that the server can give before a route's handler runs, by status. The handler
+ * may refuse with other codes too.
+ */
+function buildErrorResponses(route: Route, isWrite: boolean): Record<string, Response> {
+  const byStatus = Map.groupBy(listErrorCodes(route, isWrite), (code) =>
+    code in accessProblemStatus
+      ? accessProblemStatus[code as AccessProblemCode]
+      : refusalHttpStatus(code as RefusalCode),
   );
   return Object.fromEntries(
     [...byStatus].map(([status, codes]) => [
@@ -229,18 +246,18 @@ function refusedBefore(route: Route, changes: boolean): Record<string, Response>
   );
 }
 
-function codesBefore(
-  { who, params, query, body, repeat }: Route,
-  changes: boolean,
+function listErrorCodes(
+  { who: audience, params, query, body, repeat }: Route,
+  isWrite: boolean,
 ): (AccessProblemCode | RefusalCode)[] {
   const needsKey = repeat === "by-key";
-  const isKnown = who === "person" || who === "kiosk" || who === "operator";
-  const isShut: AccessProblemCode[] =
-    who === "person" || who === "kiosk" ? ["not-a-person"] : ["not-allowed", "not-authorized"];
+  const hasSession = audience === "person" || audience === "kiosk" || audience === "operator";
+  const deniedCodes: AccessProblemCode[] =
+    audience === "person" || audience === "kiosk" ? ["not-a-person"] : ["not-allowed", "not-authorized"];
   return [
     ...(params || query || body || needsKey ? (["bad-input"] as const) : []),
-    ...(who === "anyone" ? [] : (["not-authenticated", ...isShut] as const)),
-    ...(isKnown && changes ? (["stale-page"] as const) : []),
+    ...(audience === "anyone" ? [] : (["not-authenticated", ...deniedCodes] as const)),
+    ...(hasSession && isWrite ? (["stale-page"] as const) : []),
     "foreign-origin",
     "unknown-host",
     ...(body && "version" in body.shape ? (["changed-meanwhile"] as const) : []),
@@ -249,7 +266,7 @@ function codesBefore(
   ];
 }
 
-const cookie = (name: string, description: string): SecurityScheme => ({
+const cookieScheme = (name: string, description: string): SecurityScheme => ({
   type: "apiKey",
   in: "cookie",
   name,
@@ -262,14 +279,14 @@ const securitySchemes = {
     scheme: "bearer",
     description: "What stands in secrets/api-token in the box's data directory",
   },
-  session: cookie(cookieName("session", false), "Set by POST /api/v1/session over HTTP"),
-  sessionOverTls: cookie(cookieName("session", true), "Set by POST /api/v1/session over HTTPS"),
-  kiosk: cookie(cookieName("kiosk", false), "Set by POST /api/v1/kiosk over HTTP"),
-  kioskOverTls: cookie(cookieName("kiosk", true), "Set by POST /api/v1/kiosk over HTTPS"),
+  session: cookieScheme(cookieName("session", false), "Set by POST /api/v1/session over HTTP"),
+  sessionOverTls: cookieScheme(cookieName("session", true), "Set by POST /api/v1/session over HTTPS"),
+  kiosk: cookieScheme(cookieName("kiosk", false), "Set by POST /api/v1/kiosk over HTTP"),
+  kioskOverTls: cookieScheme(cookieName("kiosk", true), "Set by POST /api/v1/kiosk over HTTPS"),
   page: {
     type: "apiKey",
     in: "header",
-    name: pageHeader,
+    name: csrfHeader,
     description:
       "Beside a cookie, with whatever changes something: `csrf` of GET /api/v1/session; for a screen any word",
   },
@@ -277,19 +294,19 @@ const securitySchemes = {
 
 type Scheme = keyof typeof securitySchemes;
 
-function securityOf(who: RouteAudience, isRead: boolean): Operation["security"] {
-  const shown = (...schemes: Scheme[]): Operation["security"] =>
+function buildSecurity(audience: RouteAudience, isRead: boolean): Operation["security"] {
+  const withCookies = (...schemes: Scheme[]): Operation["security"] =>
     schemes.map((scheme) => ({ [scheme]: [] as const, ...(isRead ? {} : { page: [] as const }) }));
-  switch (who) {
-    // The box's own socket asks for nothing: a user who can open it is its owner.
+  switch (audience) {
+    // The Unix socket needs no authentication, because only the box's owner can open it.
     case "anyone":
     case "owner":
       return [];
     case "person":
-      return shown("session", "sessionOverTls");
+      return withCookies("session", "sessionOverTls");
     case "kiosk":
-      return shown("kiosk", "kioskOverTls");
+      return withCookies("kiosk", "kioskOverTls");
     case "operator":
-      return [{ token: [] }, ...shown("session", "sessionOverTls")];
+      return [{ token: [] }, ...withCookies("session", "sessionOverTls")];
   }
 }

@@ -1,19 +1,23 @@
-// Serves the built pages of webui/: three at their own addresses, their parts under /pages/, the manual under /help/.
+// Serves the built web pages of webui/: the portal, console and kiosk at their own paths, their assets under
+// /pages/, and the manual under /help/.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { languageOf, languages } from "../words/index.ts";
 import type { FastifyInstance, FastifyReply } from "fastify";
+import { languageOf, languages } from "../words/index.ts";
 import { addBuiltFiles } from "./built-files.ts";
 
-/** Folder in which `npm run build` leaves them; beside the daemon on a box as in a checkout. */
-const built = join(import.meta.dirname, "../../webui/dist");
+/**
+ * The folder where `npm run build` puts the web pages. It is at the same relative path on a box as in a
+ * checkout.
+ */
+const distFolder = join(import.meta.dirname, "../../webui/dist");
 
 /** Says whether the pages were built; a fresh checkout has none. */
-export const pagesAreBuilt = (): boolean => existsSync(join(built, "portal/index.html"));
+export const pagesAreBuilt = (): boolean => existsSync(join(distFolder, "portal/index.html"));
 
-/** Built page of each address. The path below an address is the page's own to read. */
-const faces = {
+/** The web app that each path serves. The app routes any deeper path itself. */
+const appByPath = {
   "/": "portal",
   "/my": "portal",
   "/trust": "portal",
@@ -23,8 +27,11 @@ const faces = {
   "/kiosk": "kiosk",
 } as const;
 
-/** Files that keep their names: the worker must be at the root to serve the pages there. */
-const loose = [
+/**
+ * Files served under fixed names, without a content hash. The service worker must be at the root to control
+ * the pages there.
+ */
+const fixedNameFiles = [
   { address: "/worker.js", name: "worker.js", type: "text/javascript; charset=utf-8" },
   { address: "/pages/manifest.webmanifest", name: "manifest.webmanifest", type: "application/manifest+json" },
   { address: "/pages/mark.svg", name: "mark.svg", type: "image/svg+xml" },
@@ -36,8 +43,8 @@ const loose = [
 ] as const;
 
 /**
- * Content security policy: nothing from elsewhere, no script in a page. Styles may be in attributes: the component library sets sizes
- * there.
+ * Content security policy: no external resources and no inline scripts. Inline styles are allowed because the
+ * component library sets sizes with them.
  */
 const policy = [
   "default-src 'none'",
@@ -56,43 +63,48 @@ const policy = [
 const showPage = (reply: FastifyReply, page: Buffer): FastifyReply =>
   reply.type("text/html; charset=utf-8").header("content-security-policy", policy).send(page);
 
-/** Page to which a box without an administrator leads everybody. */
-export const firstSteps = "/admin";
+/** The page to which a box without an administrator redirects. */
+export const setupPath = "/admin";
 
-/** Pages that a new box shows beside its first steps: how to trust its certificate. */
-const shownBefore: ReadonlySet<string> = new Set([firstSteps, "/trust"]);
+/**
+ * The pages that a box without an administrator still serves: the setup, and how to trust its certificate.
+ */
+const pathsBeforeSetup: ReadonlySet<string> = new Set([setupPath, "/trust"]);
 
-/** Adds the routes of the pages, their files and the manual. A new box leads from most pages to its first steps. */
+/**
+ * Adds the routes of the web pages, their assets and the manual. A box that is not set up redirects most
+ * pages to the setup.
+ */
 export function addPages(app: FastifyInstance, isNew: () => boolean): void {
-  addBuiltFiles(app, "/pages/assets/", join(built, "assets"), { isKept: true });
-  for (const [address, face] of Object.entries(faces)) {
+  addBuiltFiles(app, "/pages/assets/", join(distFolder, "assets"), { isKept: true });
+  for (const [address, webApp] of Object.entries(appByPath)) {
     const show = async (_request: unknown, reply: FastifyReply): Promise<FastifyReply> =>
-      isNew() && !shownBefore.has(address)
-        ? reply.redirect(firstSteps)
-        : showPage(reply, await readFile(join(built, face, "index.html")));
+      isNew() && !pathsBeforeSetup.has(address)
+        ? reply.redirect(setupPath)
+        : showPage(reply, await readFile(join(distFolder, webApp, "index.html")));
     app.get(address, show);
-    // Below /add are files (`daemon/features/printers/installers.ts`).
+    // The paths below /add serve installer files (`daemon/features/printers/installers.ts`), not the portal.
     if (address !== "/" && address !== "/add") app.get(`${address}/*`, show);
   }
   addManual(app);
-  for (const { address, name, type } of loose)
+  for (const { address, name, type } of fixedNameFiles)
     app.get(address, async (_request, reply) =>
       reply
         .type(type)
         .header("cache-control", "no-cache")
-        .send(await readFile(join(built, name))),
+        .send(await readFile(join(distFolder, name))),
     );
 }
 
-/** The manual needs no sign-in: it also explains how to sign in. */
+/** Adds the manual's routes. They need no sign-in, because the manual also explains how to sign in. */
 function addManual(app: FastifyInstance): void {
   for (const language of languages)
-    addBuiltFiles(app, `/help/pictures/${language}/`, join(built, "help/pictures", language));
+    addBuiltFiles(app, `/help/pictures/${language}/`, join(distFolder, "help/pictures", language));
   app.get("/help", async (request, reply) =>
     reply.redirect(`/help/${languageOf(request.headers["accept-language"])}/`),
   );
   for (const language of languages) {
-    const folder = join(built, "help", language);
+    const folder = join(distFolder, "help", language);
     app.get(`/help/${language}`, async (_request, reply) => reply.redirect(`/help/${language}/`));
     app.get(`/help/${language}/words.json`, async (_request, reply) =>
       reply.type("application/json").send(await readFile(join(folder, "words.json"))),

@@ -1,30 +1,31 @@
-// Identifies callers: the owner of the box's own socket, the holder of the token, a browser that signed in, a bound screen, or anyone.
+// Identifies the API's callers: the owner of the Unix socket, the holder of the box's token or an API key, a
+// signed-in user, a kiosk, or an anonymous client.
 import { createHash, timingSafeEqual } from "node:crypto";
 import { chmod, mkdir, open, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { actorOfKey, type ApiKey, isKeyOver, keyPrefix } from "../domain/api-key.ts";
+import type { Core } from "../core.ts";
+import { type ApiKey, actorOfKey, isKeyExpired, keyPrefix } from "../domain/api-key.ts";
 import type { TerminalName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
-import { hasPermission, type Permission, scopesHave } from "../domain/permissions.ts";
+import { hasPermission, type Permission, scopesGrantPermission } from "../domain/permissions.ts";
 import {
-  afterWrongTry,
   type BrowserSession,
   isAdministrator,
   type Lock,
   lockedUntil,
-  seenEveryMs,
+  sessionTouchIntervalMs,
   type TryLimit,
   type User,
+  withWrongTry,
 } from "../domain/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Random } from "../runtime/random.ts";
 import type { RouteAudience } from "./route.ts";
-import type { Core } from "../core.ts";
 
 export type Principal =
   | { readonly kind: "owner" }
   | { readonly kind: "operator" }
-  /** A program with a key of its own. `reads`: this request changes nothing. */
+  /** A program with an API key. `reads` is true if this request changes nothing. */
   | { readonly kind: "key"; readonly key: ApiKey; readonly token: string; readonly reads: boolean }
   | { readonly kind: "person"; readonly user: User; readonly session: BrowserSession }
   | { readonly kind: "kiosk"; readonly terminal: TerminalName }
@@ -32,25 +33,28 @@ export type Principal =
 
 const actorNames = { owner: "cli", operator: "api", kiosk: "kiosk", anonymous: "anonymous" } as const;
 
-/** Author of an act: users act for themselves as users, and for others as operators. */
-export function actorOf(principal: Principal, who: RouteAudience): Actor {
+/**
+ * Returns the actor to record for a request. A person is a `user` on their own routes and an `operator` on
+ * all others.
+ */
+export function actorOf(principal: Principal, audience: RouteAudience): Actor {
   if (principal.kind === "person")
-    return { kind: who === "person" ? "user" : "operator", name: principal.user.login };
+    return { kind: audience === "person" ? "user" : "operator", name: principal.user.login };
   if (principal.kind === "key") return { kind: "operator", name: actorOfKey(principal.key.name) };
   return { kind: "operator", name: actorNames[principal.kind] };
 }
 
 /**
- * Says whether a caller may use a route. The socket's owner is no particular user: acts of users and screens for themselves are not the
- * owner's to do. `permission`: that which a signed-in operator needs; absent: only administrators may.
+ * Checks whether a caller may use a route. The socket's owner is not a user or kiosk, so it cannot use their
+ * routes. `permission` is what a signed-in operator needs. Without it, only administrators may.
  */
-export function may(principal: Principal, who: RouteAudience, permission?: Permission): boolean {
-  switch (who) {
+export function mayUseRoute(principal: Principal, audience: RouteAudience, permission?: Permission): boolean {
+  switch (audience) {
     case "anyone":
       return true;
     case "person":
     case "kiosk":
-      return principal.kind === who;
+      return principal.kind === audience;
     case "operator":
       if (principal.kind === "person")
         return permission === undefined
@@ -60,7 +64,7 @@ export function may(principal: Principal, who: RouteAudience, permission?: Permi
         const { key, reads } = principal;
         return permission === undefined
           ? key.scopes.includes("administrator")
-          : scopesHave(key.scopes, permission, reads);
+          : scopesGrantPermission(key.scopes, permission, reads);
       }
       return principal.kind === "owner" || principal.kind === "operator";
     case "owner":
@@ -68,26 +72,32 @@ export function may(principal: Principal, who: RouteAudience, permission?: Permi
   }
 }
 
-/** 256 bits cannot be guessed; the limit of tries only keeps the log readable and a broken script from hammering. */
+/**
+ * A 256-bit token cannot be guessed. The limit on wrong tries only stops a broken script from flooding the
+ * box and its log.
+ */
 const tokenBytes = 32;
 
-export const wrongTokens: TryLimit = { most: 20, withinMs: 15 * 60_000 };
+export const wrongTokenLimit: TryLimit = { most: 20, withinMs: 15 * 60_000 };
 
-/** Addresses remembered at once; beyond it the longest quiet one is forgotten. */
-const mostAddresses = 1000;
+/**
+ * Limit on the addresses whose wrong tries are remembered. Beyond it, the one with the oldest wrong try is
+ * dropped.
+ */
+const maxTrackedAddresses = 1000;
 
-/** Reads the token of this box, making it at the first start. */
+/** Reads the box's API token, creating it at the first start. */
 export async function loadToken(data: string, random: Random): Promise<string> {
   const directory = join(data, "secrets");
   const file = join(directory, "api-token");
   await mkdir(directory, { recursive: true, mode: 0o700 });
-  const found = await readFile(file, "utf8").then(
+  const existing = await readFile(file, "utf8").then(
     (text) => text.trim(),
     () => "",
   );
-  if (found.length >= tokenBytes) {
+  if (existing.length >= tokenBytes) {
     await chmod(file, 0o600);
-    return found;
+    return existing;
   }
   const token = Buffer.from(random.bytes(tokenBytes)).toString("base64url");
   await using handle = await open(file, "w", 0o600);
@@ -100,50 +110,56 @@ export async function loadToken(data: string, random: Random): Promise<string> {
 export class TokenVerifier {
   readonly #digest: Buffer;
   readonly #clock: Clock;
-  readonly #wrong = new Map<string, Lock>();
-  readonly #keyOf: (token: string) => ApiKey | undefined;
+  readonly #locks = new Map<string, Lock>();
+  readonly #findKey: (token: string) => ApiKey | undefined;
 
-  /** `keyOf`: the API key with this token, where it is in force. */
-  constructor(token: string, clock: Clock, keyOf: (token: string) => ApiKey | undefined = () => undefined) {
+  /** `findKey` returns the valid API key that has this token, if there is one. */
+  constructor(token: string, clock: Clock, findKey: (token: string) => ApiKey | undefined = () => undefined) {
     this.#digest = digest(token);
-    this.#keyOf = keyOf;
+    this.#findKey = findKey;
     this.#clock = clock;
   }
 
-  /** `until`: this address has been wrong too often and must wait. */
+  /**
+   * Identifies the caller from the Authorization header. Returns `until` if the address is locked out after
+   * too many wrong tokens.
+   */
   authenticate(
     authorization: string | undefined,
     address: string,
     reads = true,
   ): Principal | { readonly until: number } {
-    const until = lockedUntil(this.#wrong.get(address), wrongTokens, this.#clock.now());
+    const until = lockedUntil(this.#locks.get(address), wrongTokenLimit, this.#clock.now());
     if (until !== undefined) return { until };
-    const shown = /^Bearer +([\x21-\x7e]{1,256})$/i.exec(authorization ?? "")?.[1];
-    if (shown === undefined) return { kind: "anonymous" };
-    if (timingSafeEqual(digest(shown), this.#digest)) return { kind: "operator" };
-    const key = shown.startsWith(keyPrefix) ? this.#keyOf(shown) : undefined;
-    if (key) return { kind: "key", key, token: shown, reads };
-    this.#remember(address);
+    const bearerToken = /^Bearer +([\x21-\x7e]{1,256})$/i.exec(authorization ?? "")?.[1];
+    if (bearerToken === undefined) return { kind: "anonymous" };
+    if (timingSafeEqual(digest(bearerToken), this.#digest)) return { kind: "operator" };
+    const key = bearerToken.startsWith(keyPrefix) ? this.#findKey(bearerToken) : undefined;
+    if (key) return { kind: "key", key, token: bearerToken, reads };
+    this.#recordWrongTry(address);
     return { kind: "anonymous" };
   }
 
-  #remember(address: string): void {
-    const lock = afterWrongTry(this.#wrong.get(address), wrongTokens, this.#clock.now());
-    this.#wrong.delete(address);
-    this.#wrong.set(address, lock);
-    const oldest = this.#wrong.keys().next().value;
-    if (this.#wrong.size > mostAddresses && oldest !== undefined) this.#wrong.delete(oldest);
+  #recordWrongTry(address: string): void {
+    const lock = withWrongTry(this.#locks.get(address), wrongTokenLimit, this.#clock.now());
+    this.#locks.delete(address);
+    this.#locks.set(address, lock);
+    const oldest = this.#locks.keys().next().value;
+    if (this.#locks.size > maxTrackedAddresses && oldest !== undefined) this.#locks.delete(oldest);
   }
 }
 
 const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
 
-/** Key with this token, where it is in force. Its use is recorded once an hour, without delaying the request. */
-export function keyWith({ accounting, secrets, clock, log }: Core, token: string): ApiKey | undefined {
+/**
+ * Finds the unexpired API key with this token. Records its use at most once an hour, without delaying the
+ * request.
+ */
+export function findApiKey({ accounting, secrets, clock, log }: Core, token: string): ApiKey | undefined {
   const hash = secrets.tokenHash(token);
   const key = accounting.query({ name: "api-keys" }).find((each) => each.hash === hash);
-  if (!key || isKeyOver(key, clock.now())) return undefined;
-  if (clock.now() - (key.seenAt ?? 0) >= seenEveryMs)
+  if (!key || isKeyExpired(key, clock.now())) return undefined;
+  if (clock.now() - (key.seenAt ?? 0) >= sessionTouchIntervalMs)
     accounting
       .execute({ name: "see-api-key", by: { kind: "box", name: "api" }, key: key.name })
       .catch((error) => log.debug("the use of an API key was not recorded", { error }));

@@ -1,18 +1,22 @@
 // The titles under which people know the printers.
-import type { PrinterName } from "../domain/ids.ts";
-import type { Core } from "../core.ts";
 
-/** Name of a printer for people, where it has one. */
-export function titleOf({ accounting }: Pick<Core, "accounting">, printer: PrinterName): { title?: string } {
+import type { Core } from "../core.ts";
+import type { PrinterName } from "../domain/ids.ts";
+
+/** Returns a printer's display title, if it has one. */
+export function printerTitleOf(
+  { accounting }: Pick<Core, "accounting">,
+  printer: PrinterName,
+): { title?: string } {
   const { title } = accounting.query({ name: "printer", printer }) ?? {};
   return title === undefined ? {} : { title };
 }
 
-/** Name of a printer in sentences. */
-export const printerName = (deps: Pick<Core, "accounting">, printer: PrinterName): string =>
-  titleOf(deps, printer).title ?? printer;
+/** Returns a printer's title for use in sentences, or its name if it has no title. */
+export const printerDisplayName = (context: Pick<Core, "accounting">, printer: PrinterName): string =>
+  printerTitleOf(context, printer).title ?? printer;
 
-/** Names of printers that people read, by those of their addresses; without those that have no other. */
+/** Maps printer names to display titles, omitting printers without a title. */
 export const printerTitles = ({ accounting }: Pick<Core, "accounting">): Record<string, string> =>
   Object.fromEntries(
     accounting

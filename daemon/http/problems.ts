@@ -1,13 +1,14 @@
-// Makes problem documents (RFC 9457) of refusals, faults and bugs. `code` is for programs, `detail` for people.
+// Builds problem documents (RFC 9457) from refusals, faults and bugs. `code` is for programs, and `detail`
+// for people.
 import type { z } from "zod";
+import type { FaultCode } from "../domain/fault-code.ts";
 import { namePattern } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { isFault } from "../runtime/faults.ts";
-import type { FaultCode } from "../domain/fault-code.ts";
-import { faultHttpStatus, faultSentence } from "../words/faults.ts";
 import type { Key } from "../words/en.ts";
+import { faultHttpStatus, faultSentence } from "../words/faults.ts";
 import { type Language, say } from "../words/index.ts";
-import { httpStatus, sentence } from "../words/refusals.ts";
+import { refusalHttpStatus, refusalSentence } from "../words/refusals.ts";
 import { fill } from "../words/say.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
 
@@ -19,27 +20,27 @@ export interface Problem {
   /** The refusal's or fault's own name, or `not-authenticated`, `not-authorized`, `no-such-route`. */
   readonly code: string;
   readonly kind: "refusal" | "fault";
-  /** Faults: whether trying the same again may help. */
+  /** For a fault, whether retrying the request may help. */
   readonly retry?: "now" | "later" | "never";
   readonly with?: Refusal["with"];
-  /** Every field of a request that does not fit. */
+  /** Every invalid field of the request, each with its message. */
   readonly errors?: readonly { readonly field: string; readonly detail: string }[];
 }
 
 export const problemType = "application/problem+json";
 
-/** Currency and time zone of the texts. */
+/** The currency and time zone with which messages are formatted. */
 export interface Site {
   readonly currency: string;
   readonly zone: string;
 }
 
-/** A refusal that says of several fields at once why each does not fit. */
+/** A refusal that lists several invalid fields, each with its message. */
 export interface FieldsRefusal extends Refusal {
   readonly errors: NonNullable<Problem["errors"]>;
 }
 
-/** Makes a refusal of bad input that lists several fields; the first gives its sentence. */
+/** Builds a `bad-input` refusal for several fields. The first field supplies the main message. */
 export const refuseFields = (errors: FieldsRefusal["errors"]): FieldsRefusal => ({
   ...refuse("bad-input", { field: errors[0]?.field ?? "", detail: errors[0]?.detail ?? "" }),
   errors,
@@ -49,15 +50,18 @@ export const refuseFields = (errors: FieldsRefusal["errors"]): FieldsRefusal => 
 export const refusalProblem = (language: Language, refusal: Refusal, { currency, zone }: Site): Problem => ({
   type: `urn:quoin:refusal:${refusal.refused}`,
   title: refusal.refused,
-  status: httpStatus(refusal.refused),
-  detail: sentence(language, refusal, currency, zone),
+  status: refusalHttpStatus(refusal.refused),
+  detail: refusalSentence(language, refusal, currency, zone),
   code: refusal.refused,
   kind: "refusal",
   ...(refusal.with ? { with: refusal.with } : {}),
   ...("errors" in refusal ? { errors: (refusal as FieldsRefusal).errors } : {}),
 });
 
-/** Anything thrown. What is no fault is a bug of ours: the log has it in full, the caller a sentence. */
+/**
+ * Builds the problem document for a thrown error. Anything but a Fault is a bug: the log gets the details,
+ * and the caller only a general message.
+ */
 export function faultProblem(language: Language, error: unknown): Problem {
   const code: FaultCode = isFault(error) ? error.code : "bug";
   return {
@@ -73,7 +77,7 @@ export function faultProblem(language: Language, error: unknown): Problem {
 
 /** Problem document of input that does not fit its schema, with a sentence for each field. */
 export function invalidProblem(language: Language, error: z.ZodError, site: Site): Problem {
-  const [first = refuse("bad-input"), ...others] = error.issues.map(misfit);
+  const [first = refuse("bad-input"), ...others] = error.issues.map(issueToRefusal);
   const errors = [first, ...others].map((refusal) => ({
     field: String(refusal.with?.["field"] ?? "request"),
     detail: fill(language, `detail.${refusal.with?.["detail"] ?? "other"}` as Key, refusal.with ?? {}),
@@ -81,40 +85,40 @@ export function invalidProblem(language: Language, error: z.ZodError, site: Site
   return { ...refusalProblem(language, first, site), errors };
 }
 
-/** Refusal for a schema's finding, like those of the state. */
-function misfit(issue: z.core.$ZodIssue): Refusal {
+/** Converts a zod issue to a `bad-input` refusal, in the same form as the domain's own refusals. */
+function issueToRefusal(issue: z.core.$ZodIssue): Refusal {
   const path = [...issue.path, ...(issue.code === "unrecognized_keys" ? issue.keys.slice(0, 1) : [])];
-  return refuse("bad-input", { field: path.join(".") || "request", ...misfitOf(issue) });
+  return refuse("bad-input", { field: path.join(".") || "request", ...describeIssue(issue) });
 }
 
-function misfitOf(issue: z.core.$ZodIssue): { detail: string; n?: number; options?: string } {
+function describeIssue(issue: z.core.$ZodIssue): { detail: string; n?: number; options?: string } {
   switch (issue.code) {
     case "too_small":
-      return { detail: bounds[issue.origin]?.[0] ?? "too-small", n: Number(issue.minimum) };
+      return { detail: boundDetails[issue.origin]?.[0] ?? "too-small", n: Number(issue.minimum) };
     case "too_big":
-      return { detail: bounds[issue.origin]?.[1] ?? "too-big", n: Number(issue.maximum) };
+      return { detail: boundDetails[issue.origin]?.[1] ?? "too-big", n: Number(issue.maximum) };
     case "invalid_type":
       if (issue.input === undefined) return { detail: "missing" };
       return { detail: issue.expected === "int" || issue.expected === "number" ? "whole-number" : "other" };
     case "invalid_format":
       if (issue.pattern === String(namePattern)) return { detail: "name" };
       if (issue.pattern === String(unroundedNumber)) return { detail: "rounded-number" };
-      return { detail: expected[placeOf(issue)] ?? "characters" };
+      return { detail: detailByField[fieldPathOf(issue)] ?? "characters" };
     case "invalid_value":
       return { detail: "options", options: issue.values.map(String).join(", ") };
     case "unrecognized_keys":
       return { detail: "unknown" };
     default:
-      return { detail: expected[placeOf(issue)] ?? "other" };
+      return { detail: detailByField[fieldPathOf(issue)] ?? "other" };
   }
 }
 
-/** Field of an issue; all entries of a list are one field. */
-const placeOf = ({ path }: z.core.$ZodIssue): string =>
+/** Returns an issue's field path without array indexes, so that all entries of a list count as one field. */
+const fieldPathOf = ({ path }: z.core.$ZodIssue): string =>
   path.filter((part) => typeof part === "string").join(".");
 
-/** Fields that say better what they want than a pattern does. */
-const expected: Readonly<Record<string, string>> = {
+/** Fields with a specific error message, which explains the expected format better than the generic one. */
+const detailByField: Readonly<Record<string, string>> = {
   job: "job",
   code: "digits",
   pin: "digits",
@@ -122,13 +126,13 @@ const expected: Readonly<Record<string, string>> = {
   trustedComputers: "network",
 };
 
-const bounds: Readonly<Record<string, readonly [least: string, most: string]>> = {
+const boundDetails: Readonly<Record<string, readonly [least: string, most: string]>> = {
   string: ["too-short", "too-long"],
   array: ["too-few", "too-many"],
 };
 
-/** Refusals of the listeners, with their HTTP status. */
-export const doorStatus = {
+/** The HTTP status of each refusal that the server gives before a handler runs. */
+export const accessProblemStatus = {
   "not-authenticated": 401,
   "not-authorized": 403,
   "not-allowed": 403,
@@ -139,13 +143,13 @@ export const doorStatus = {
   "no-such-route": 404,
   "too-many-tries": 429,
 } as const;
-export type AccessProblemCode = keyof typeof doorStatus;
+export type AccessProblemCode = keyof typeof accessProblemStatus;
 
-/** Problem that is answered before any handler runs. */
-export const doorProblem = (language: Language, code: AccessProblemCode): Problem => ({
+/** Builds the problem document for a request that is refused before any handler runs. */
+export const accessProblem = (language: Language, code: AccessProblemCode): Problem => ({
   type: `urn:quoin:door:${code}`,
   title: code,
-  status: doorStatus[code],
+  status: accessProblemStatus[code],
   detail: say(language, `door.${code}`),
   code,
   kind: "refusal",

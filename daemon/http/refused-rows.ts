@@ -1,16 +1,22 @@
-// Turns the refused rows of a list into sentences.
+// Builds the error messages for the refused rows of an imported list.
 import type { RefusedCell } from "../runtime/sheets/table.ts";
 import { fill, isKey, type Key, type Language } from "../words/index.ts";
 
 const maxShown = 1000;
 
-/** Lists the first thousand. A reason that the list's `prefix` has no sentence for is one of all lists, below `import.why`. */
-export const rowSentences = (
+/**
+ * Describes the first thousand refused rows. A reason with no message under the list's `prefix` uses the
+ * general one under `import.why`.
+ */
+export const describeRefusedRows = (
   language: Language,
   prefix: "import.price" | "import.account" | "import.voucher" | "import.statement",
   refused: readonly RefusedCell<string>[],
 ): { row: number; why: string }[] =>
   refused.slice(0, maxShown).map(({ row, why, what }) => {
-    const own = `${prefix}.${why}`;
-    return { row, why: fill(language, isKey(own) ? own : (`import.why.${why}` as Key), { what }) };
+    const specificKey = `${prefix}.${why}`;
+    return {
+      row,
+      why: fill(language, isKey(specificKey) ? specificKey : (`import.why.${why}` as Key), { what }),
+    };
   });

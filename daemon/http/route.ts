@@ -15,8 +15,8 @@ type RouteAccess =
   /** A signed-in user, for themselves. `account-or-visit` also admits people who print without an account. */
   | { readonly who: "person"; readonly permission: "account" | "account-or-visit" }
   /**
-   * `anyone`: no sign-in is needed. `kiosk`: a touch screen that is bound to a terminal. `owner`: only over the
-   * box's own socket, because the request reads or writes files of the machine.
+   * `anyone` needs no sign-in. `kiosk` is a touch screen that is bound to a terminal. `owner` works only over
+   * the Unix socket, because the request reads or writes files of the machine.
    */
   | { readonly who: "anyone" | "kiosk" | "owner"; readonly permission: "none" };
 
@@ -40,7 +40,8 @@ export type Route = RouteAccess & {
   readonly approval: "never" | "when-large";
   /**
    * The effect of sending a request twice. `by-key`: it needs an Idempotency-Key header, and is carried out
-   * once for each key; every route that moves money is of this kind. `runs-again`: the handler runs each time.
+   * once for each key; every route that moves money is of this kind. `runs-again`: the handler runs each
+   * time.
    */
   readonly repeat: "by-key" | "runs-again";
   readonly params?: z.ZodObject;
@@ -75,7 +76,7 @@ export const note = (en: string, fr: string): { description: string; frenchDescr
 type ParsedPart<R, Part extends string> = R extends { readonly [P in Part]: infer S extends z.ZodType }
   ? z.output<S>
   : undefined;
-type GivenPart<R, Part extends "params" | "query" | "body"> = R extends {
+type InputPart<R, Part extends "params" | "query" | "body"> = R extends {
   readonly [P in Part]: infer S extends z.ZodType;
 }
   ? object extends z.input<S>
@@ -91,9 +92,9 @@ export interface HandlerInput<R> {
 }
 
 /** Input from a client. */
-export type ClientInput<R> = GivenPart<R, "params"> & GivenPart<R, "query"> & GivenPart<R, "body">;
+export type ClientInput<R> = InputPart<R, "params"> & InputPart<R, "query"> & InputPart<R, "body">;
 
-/** Answer of a handler, before the contract strips fields that it does not promise. */
+/** The response as a handler returns it, before the schema strips undeclared fields. */
 export type HandlerAnswer<R> = R extends { readonly answer: infer S extends z.ZodType } ? z.input<S> : never;
 
 /** Answer as the client gets it. */

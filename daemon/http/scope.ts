@@ -1,77 +1,89 @@
-// The box as an operator with a scope sees it: people of other sites and departments, their jobs and their money do not exist.
+// Restricts the state and the ledger to an operator's scope, hiding the users of other sites and departments
+// with their jobs and money.
 import type { Accounting } from "../accounting.ts";
+import type { Core } from "../core.ts";
 import type { AlertDevice } from "../domain/alert.ts";
 import type { PrinterName, UserId } from "../domain/ids.ts";
-import { isPrinterSeen, isWithin, type Permission, reachOf } from "../domain/permissions.ts";
+import { isWithinReach, maySeePrinter, type Permission, reachOf } from "../domain/permissions.ts";
 import type { User } from "../domain/user.ts";
-import { answerInScope } from "../state/queries.ts";
 import type { OperatorScope } from "../state/queries/query-table.ts";
-import type { Core } from "../core.ts";
+import { answerInScope } from "../state/queries.ts";
 
-/** The same where the permission holds everywhere. */
-export function narrowed(deps: Core, user: User, permission: Permission): Core {
-  const departments = deps.accounting.query({ name: "units", kind: "department" });
-  const headed = departments.flatMap(({ unit }) => (unit.manager === user.id ? [unit.name] : []));
-  const reach = reachOf(user, permission, headed);
-  if (reach === "everywhere") return deps;
+/**
+ * Returns `deps` restricted to the sites and departments where the user has this permission, or unchanged if
+ * they have it everywhere.
+ */
+export function restrictToScope(core: Core, user: User, permission: Permission): Core {
+  const departments = core.accounting.query({ name: "units", kind: "department" });
+  const managedDepartments = departments.flatMap(({ unit }) => (unit.manager === user.id ? [unit.name] : []));
+  const reach = reachOf(user, permission, managedDepartments);
+  if (reach === "everywhere") return core;
   const includesUser = (id: UserId | undefined): boolean => {
-    const person = id === undefined ? undefined : deps.accounting.query({ name: "user", id });
-    return person !== undefined && isWithin(reach, person);
+    const person = id === undefined ? undefined : core.accounting.query({ name: "user", id });
+    return person !== undefined && isWithinReach(reach, person);
   };
   const scope = { reach, permission, includesUser };
-  return { ...deps, accounting: accountingWithin(deps.accounting, scope), books: booksWithin(deps, scope) };
+  return { ...core, accounting: scopeAccounting(core.accounting, scope), books: scopeBooks(core, scope) };
 }
 
-/** Applies the `scope` of each query's entry. Commands are checked when they are decided. */
-const accountingWithin = (accounting: Accounting, scope: OperatorScope): Accounting => ({
-  execute: (command, shown) => accounting.execute(command, shown),
+/**
+ * Filters each query by the `scope` that its definition declares. Commands pass through, because their scope
+ * is checked when they execute.
+ */
+const scopeAccounting = (accounting: Accounting, scope: OperatorScope): Accounting => ({
+  execute: (command, token) => accounting.execute(command, token),
   query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),
-  follow: (tell) => accounting.follow(tell),
+  follow: (listener) => accounting.follow(listener),
   rows: (limit) => accounting.rows(limit),
   get revision() {
     return accounting.revision;
   },
 });
 
-/** Names every member instead of spreading `books`, so that a new search does not compile until it is here. */
-function booksWithin({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
-  const isSeen = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
+/**
+ * Restricts the ledger's queries to the scope. Every member is listed instead of spreading `books`, so that a
+ * new query does not compile until it is handled here.
+ */
+function scopeBooks({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
+  const isRowVisible = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
   const users = (): readonly UserId[] => accounting.query({ name: "people-within", reach });
-  // A department's past is its own: it keeps the pages of those who left, and has none that others brought along.
-  const isSeenDevice = ({ device: { kind, name } }: { readonly device: AlertDevice }): boolean => {
+  // Alerts are visible for all boxes, but only for printers in scope. Reports (`reportScope` below) go by the
+  // department at the time of printing, so a department keeps the pages of people who left it.
+  const isDeviceVisible = ({ device: { kind, name } }: { readonly device: AlertDevice }): boolean => {
     const printer =
       kind === "printer" ? accounting.query({ name: "printer", printer: name as PrinterName }) : undefined;
-    return kind === "box" || (printer !== undefined && isPrinterSeen(reach, printer));
+    return kind === "box" || (printer !== undefined && maySeePrinter(reach, printer));
   };
   const { sites, departments } = reach;
-  const reported = () => ({
+  const reportScope = () => ({
     users: accounting.query({ name: "people-within", reach: { sites, departments: [] } }),
     departments,
   });
   return {
-    endedJobs: (asked) => books.endedJobs(asked.user === undefined ? { ...asked, users: users() } : asked),
+    endedJobs: (query) => books.endedJobs(query.user === undefined ? { ...query, users: users() } : query),
     endedJob: (id) => {
       const row = books.endedJob(id);
-      return row && isSeen(row) ? row : undefined;
+      return row && isRowVisible(row) ? row : undefined;
     },
-    jobsByNumber: (box, number) => books.jobsByNumber(box, number).filter(isSeen),
-    // People without a record have neither site nor department.
+    jobsByNumber: (box, number) => books.jobsByNumber(box, number).filter(isRowVisible),
+    // A deleted user has no site or department, and so is in no operator's scope.
     formerPerson: async () => undefined,
-    report: (asked) => books.report({ ...asked, ...reported() }),
-    transactions: (asked) => books.transactions({ ...asked, ...reported() }),
-    alerts: async (asked, limit) => {
-      const found = await books.alerts(asked, limit);
-      return { ...found, alerts: found.alerts.filter(isSeenDevice) };
+    report: (query) => books.report({ ...query, ...reportScope() }),
+    transactions: (query) => books.transactions({ ...query, ...reportScope() }),
+    alerts: async (query, limit) => {
+      const found = await books.alerts(query, limit);
+      return { ...found, alerts: found.alerts.filter(isDeviceVisible) };
     },
-    deviceAlerts: async (asked, now) => {
-      const found = await books.deviceAlerts(asked, now);
-      return { ...found, devices: found.devices.filter(isSeenDevice) };
+    deviceAlerts: async (query, now) => {
+      const found = await books.deviceAlerts(query, now);
+      return { ...found, devices: found.devices.filter(isDeviceVisible) };
     },
     takings: (from, to) => books.takings(from, to, users()),
-    *entries(asked) {
-      for (const entry of books.entries(asked)) if (entry === undefined || isSeen(entry.row)) yield entry;
+    *entries(query) {
+      for (const entry of books.entries(query))
+        if (entry === undefined || isRowVisible(entry.row)) yield entry;
     },
-    // Unscoped: the operator gets the whole answer.
+    // These queries are not filtered by scope, so the operator gets the full result.
     archive: books.archive,
     archiveRows: books.archiveRows,
     chargesOfJob: books.chargesOfJob,

@@ -1,53 +1,63 @@
-// Serves the contract: checks input, calls the handler, strips the answer. The same routes on every listener.
+// Serves the API's routes: validates the input, calls the handler, and strips undeclared fields from the
+// response. Every listener has the same routes.
 import { Readable } from "node:stream";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { ZodError } from "zod";
-import { shownWith } from "../accounting.ts";
+import { withBrowserToken } from "../accounting.ts";
+import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import type { CommandId } from "../domain/ids.ts";
-import { isRefusal, refuse } from "../domain/refusal.ts";
-import { othersTurn } from "../runtime/turn.ts";
 import type { Permission } from "../domain/permissions.ts";
-import type { PathParams, Route, RouteAudience } from "./route.ts";
+import { isRefusal, refuse } from "../domain/refusal.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
+import { holdIfApprovalNeeded } from "./approvals/hold-back.ts";
+import { createBrowser, passesCsrfCheck, withSessionToken } from "./browsers.ts";
+import { refuseWithoutProof } from "./fresh-proof.ts";
 import { type Call, type FileAnswer, toEndpoint } from "./handler.ts";
-import { askingWith, browserOf, isOwnPage } from "./browsers.ts";
-import { heldBack } from "./approvals/hold-back.ts";
-import { actorOf, may, type Principal } from "./principal.ts";
+import { setupPath } from "./pages.ts";
+import { actorOf, mayUseRoute, type Principal } from "./principal.ts";
 import {
-  doorProblem,
+  accessProblem,
   faultProblem,
   invalidProblem,
   type Problem,
   problemType,
   refusalProblem,
 } from "./problems.ts";
-import { narrowed } from "./scope.ts";
-import type { Core } from "../core.ts";
+import type { PathParams, Route, RouteAudience } from "./route.ts";
+import { restrictToScope } from "./scope.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
-import { firstSteps } from "./pages.ts";
-import { refuseWithoutProof } from "./fresh-proof.ts";
 
-/** The largest body is a list of printers: documents do not come this way. */
+/** Size limit of a JSON body. The largest is a list of printers, because documents are streamed instead. */
 const bodyLimit = 64 * 1024;
-/** The body of a request must be here by then; answers, and documents, may take longer. */
+/** Time limit for receiving a JSON body. It does not apply to responses or uploaded documents. */
 const bodyTimeoutMs = 30_000;
-const longestParam = 256;
-/** UUIDs, ULIDs and hashes all fit. */
-const idempotencyKey = /^[\x21-\x7e]{8,128}$/;
-/** A line of the ledger is some 500 bytes: chunks of this size keep a dump from being a system call a row. */
+const maxParamLength = 256;
+/** The accepted form of an Idempotency-Key, which allows UUIDs, ULIDs and hashes. */
+const idempotencyKeyPattern = /^[\x21-\x7e]{8,128}$/;
+/**
+ * Chunk size of streamed responses. A ledger row is about 500 bytes, so this avoids one system call per row
+ * in a dump.
+ */
 const chunkBytes = 32 * 1024;
 
-/** A phone on a slow network sends a document for as long as it likes, but not in silence. */
-const silenceMs = 30_000;
+/**
+ * Idle timeout of a document upload. A phone on a slow network may take any time, as long as data keeps
+ * arriving.
+ */
+const uploadIdleTimeoutMs = 30_000;
 
-/** Identifies the caller for a route of this kind, or answers the refusal. */
+/** Identifies the caller for a route with this audience, or returns the problem to respond with. */
 export type Authorize = (
   request: FastifyRequest,
   reply: FastifyReply,
-  who: RouteAudience,
+  audience: RouteAudience,
 ) => Principal | Problem;
 
-/** The contract's schemas check input and write answers. Without these, fastify loads compilers of its own, a hundred modules, at each start. */
+/**
+ * A stub for fastify's schema compilers, which are not needed because zod validates input and output. Without
+ * it, fastify loads a hundred modules at each start.
+ */
 const noCompiler = (): never => {
   throw new Error("routes have no schema of fastify's");
 };
@@ -55,9 +65,12 @@ const schemaController = {
   compilersFactory: { buildValidator: () => noCompiler, buildSerializer: () => noCompiler },
 };
 
-/** Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as problem documents. */
+/**
+ * Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as
+ * problem documents.
+ */
 export function buildServer(
-  deps: Core,
+  core: Core,
   web: WebApp,
   admit: Authorize,
   languageOf: LanguageOfRequest,
@@ -65,42 +78,44 @@ export function buildServer(
   const app = fastify({
     logger: false,
     bodyLimit,
-    routerOptions: { maxParamLength: longestParam },
+    routerOptions: { maxParamLength },
     forceCloseConnections: true,
-    // Every route's own schema answers; fastify's would answer in other words.
+    // Serve only the declared routes: fastify would otherwise add a HEAD route for every GET.
     exposeHeadRoutes: false,
     schemaController,
   });
   app.setNotFoundHandler((request, reply) => {
     const isPage = request.method === "GET" && (request.headers.accept ?? "").includes("text/html");
-    if (isPage && web.isNew()) return reply.redirect(firstSteps);
-    return tell(reply, doorProblem(languageOf(request), "no-such-route"));
+    if (isPage && web.isNew()) return reply.redirect(setupPath);
+    return sendProblem(reply, accessProblem(languageOf(request), "no-such-route"));
   });
   app.setErrorHandler((error: Error & { statusCode?: number; code?: string }, request, reply) => {
     if (error.statusCode !== undefined && error.statusCode < 500) {
       const problem = refusalProblem(
         languageOf(request),
         refuse("bad-input", { field: "request", detail: error.message }),
-        deps,
+        core,
       );
-      return tell(reply, { ...problem, status: error.statusCode });
+      return sendProblem(reply, { ...problem, status: error.statusCode });
     }
     const problem = faultProblem(languageOf(request), error);
     if (problem.code === "bug")
-      deps.log.error("a request met a bug", { error, route: request.routeOptions.url });
-    else deps.log.warn("a request met a fault", { fault: problem.code, route: request.routeOptions.url });
-    return tell(reply, problem);
+      core.log.error("a request met a bug", { error, route: request.routeOptions.url });
+    else core.log.warn("a request met a fault", { fault: problem.code, route: request.routeOptions.url });
+    return sendProblem(reply, problem);
   });
-  // Amounts are bare numbers and times count from 1970, in answers to programs as in answers to people.
+  // Responses hold amounts and times as bare numbers, so every response names the currency and time zone in
+  // headers.
   app.addHook(
     "onRequest",
     async (_request, reply) =>
-      void reply.headers({ "quoin-currency": deps.currency, "quoin-zone": deps.zone }),
+      void reply.headers({ "quoin-currency": core.currency, "quoin-zone": core.zone }),
   );
-  // Revision from before the answer was made: a page that hears a later one from the live socket asks again.
+  // Report the revision from before the handler runs. A page refetches when the live socket announces a later
+  // one.
   app.addHook(
     "onRequest",
-    async (_request, reply) => void reply.header("quoin-revision", deps.accounting.revision),
+    async (_request, reply) => void reply.header("quoin-revision", core.accounting.revision),
   );
   app.addHook("onSend", async (_request, reply) => {
     reply.headers({
@@ -110,14 +125,14 @@ export function buildServer(
       "x-frame-options": "DENY",
     });
   });
-  const all = Object.entries(web.routes);
-  const parts = { deps, web, admit, languageOf };
-  for (const [name, route] of all) if (!route.document) mount(app, name, route, parts);
+  const routeEntries = Object.entries(web.routes);
+  const parts = { deps: core, web, admit, languageOf };
+  for (const [name, route] of routeEntries) if (!route.document) mountRoute(app, name, route, parts);
   app.register(async (scope) => {
-    // The client's media type is ignored: the box looks for itself.
+    // Accept any media type and leave the body unparsed, because the box detects a document's format itself.
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser("*", (_request, _payload, done) => done(null));
-    for (const [name, route] of all) if (route.document) mount(scope, name, route, parts);
+    for (const [name, route] of routeEntries) if (route.document) mountRoute(scope, name, route, parts);
   });
   return app;
 }
@@ -129,11 +144,11 @@ interface ServerParts {
   readonly languageOf: LanguageOfRequest;
 }
 
-function mount(
+function mountRoute(
   app: FastifyInstance,
   name: string,
   route: Route,
-  { deps, web, admit, languageOf }: ServerParts,
+  { deps: context, web, admit, languageOf }: ServerParts,
 ): void {
   const [method = "", path = ""] = name.split(" ");
   const permissionOf = ({ params }: FastifyRequest) => requiredPermission(route, params as PathParams);
@@ -142,82 +157,86 @@ function mount(
   app.route({
     method,
     url: path.replaceAll(/\{(\w+)\}/g, ":$1"),
-    // Before the body is read: strangers cost no memory.
+    // Authorise before reading the body, so that unauthorised requests cost no memory.
     onRequest: async (request, reply) => {
       const principal = admit(request, reply, route.who);
-      if ("status" in principal) return tell(reply, principal);
-      if (!may(principal, route.who, permissionOf(request)) || isShutToVisit(principal, route))
-        return tell(reply, doorProblem(languageOf(request), shutTo(principal, route.who)));
-      if (route.who !== "anyone" && !isOwnPage(deps, request, principal))
-        return tell(reply, doorProblem(languageOf(request), "stale-page"));
+      if ("status" in principal) return sendProblem(reply, principal);
+      if (!mayUseRoute(principal, route.who, permissionOf(request)) || isClosedToVisitor(principal, route))
+        return sendProblem(reply, accessProblem(languageOf(request), denialCodeOf(principal, route.who)));
+      if (route.who !== "anyone" && !passesCsrfCheck(context, request, principal))
+        return sendProblem(reply, accessProblem(languageOf(request), "stale-page"));
       callers.set(request, principal);
-      if (!route.document) limitBody(deps, request);
+      if (!route.document) limitBodyTime(context, request);
     },
     handler: async (request, reply) => {
       const language = languageOf(request);
-      const gone = new AbortController();
-      reply.raw.once("close", () => gone.abort());
+      const disconnect = new AbortController();
+      reply.raw.once("close", () => disconnect.abort());
       const principal = callers.get(request) ?? { kind: "anonymous" };
       const caller = {
         by: actorOf(principal, route.who),
         language,
-        signal: gone.signal,
-        browser: browserOf(request, reply),
+        signal: disconnect.signal,
+        browser: createBrowser(request, reply),
       };
-      const call = accepted(route, request, { ...caller, ...themselves(principal) });
-      if (call instanceof ZodError) return tell(reply, invalidProblem(language, call, deps));
+      const call = parseCall(route, request, { ...caller, ...callerFieldsOf(principal) });
+      if (call instanceof ZodError) return sendProblem(reply, invalidProblem(language, call, context));
       if (route.repeat === "by-key" && call.id === undefined) {
-        return tell(
+        return sendProblem(
           reply,
-          refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), deps),
+          refusalProblem(language, refuse("bad-input", { field: "Idempotency-Key", detail: "key" }), context),
         );
       }
       const document = route.document
-        ? { document: documentOf(deps, request), declared: request.headers["content-type"] }
+        ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
-      const passphrase = route.sealed ? passphraseOf(request) : {};
-      const showing = method === "GET" ? deps : shownBy(deps, principal, request);
+      const passphrase = route.sealed ? readPassphrase(request) : {};
+      const callerDeps = method === "GET" ? context : withCallerToken(context, principal, request);
       const permission = permissionOf(request);
-      const asked =
+      const scopedDeps =
         principal.kind === "person" && permission !== undefined
-          ? narrowed(showing, principal.user, permission)
-          : showing;
-      const given = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
-      await deps.catchUp();
-      const held = await heldBack(asked, name, endpoint, given);
-      const answer = isRefusal(held)
-        ? held
-        : ((await refuseWithoutProof(asked, web.sessions, endpoint, held)) ??
-          (await endpoint.handle(asked, held)));
-      if (isRefusal(answer)) return tell(reply, refusalProblem(language, answer, deps));
-      if (route.file) return keep(reply, answer as FileAnswer);
-      if (route.lines) return stream(reply, answer as Iterable<string>, gone.signal);
+          ? restrictToScope(callerDeps, principal.user, permission)
+          : callerDeps;
+      const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
+      await context.catchUp();
+      const admitted = await holdIfApprovalNeeded(scopedDeps, name, endpoint, fullCall);
+      const answer = isRefusal(admitted)
+        ? admitted
+        : ((await refuseWithoutProof(scopedDeps, web.sessions, endpoint, admitted)) ??
+          (await endpoint.handle(scopedDeps, admitted)));
+      if (isRefusal(answer)) return sendProblem(reply, refusalProblem(language, answer, context));
+      if (route.file) return sendFile(reply, answer as FileAnswer);
+      if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
       return reply.type("application/json").send(JSON.stringify(route.answer.parse(answer)));
     },
   });
 }
 
-/** Requests with the proof of who sends them: an observer has no other. */
-function shownBy(deps: Core, principal: Principal, request: FastifyRequest): Core {
-  if (principal.kind === "key") return { ...deps, accounting: shownWith(deps.accounting, principal.token) };
-  return principal.kind === "person" ? askingWith(deps, request) : deps;
+/**
+ * Attaches the caller's API key or session token to the request's commands, because an observer has no other
+ * way to prove to a voter who sent them.
+ */
+function withCallerToken(core: Core, principal: Principal, request: FastifyRequest): Core {
+  if (principal.kind === "key")
+    return { ...core, accounting: withBrowserToken(core.accounting, principal.token) };
+  return principal.kind === "person" ? withSessionToken(core, request) : core;
 }
 
-/** Headers hold Latin letters only. */
-function passphraseOf({ headers }: FastifyRequest): { readonly passphrase?: string } {
-  const given = headers["quoin-passphrase"];
+/** Reads the passphrase header, which is percent-encoded because headers allow only Latin characters. */
+function readPassphrase({ headers }: FastifyRequest): { readonly passphrase?: string } {
+  const header = headers["quoin-passphrase"];
   try {
-    return typeof given === "string" && given !== "" ? { passphrase: decodeURIComponent(given) } : {};
+    return typeof header === "string" && header !== "" ? { passphrase: decodeURIComponent(header) } : {};
   } catch {
     return {};
   }
 }
 
-/** Keeps people without an account to the few routes that they need. */
-const isShutToVisit = (principal: Principal, { who, permission }: Route): boolean =>
+/** Checks whether a visitor without an account is calling a route that is not open to visitors. */
+const isClosedToVisitor = (principal: Principal, { who: audience, permission }: Route): boolean =>
   principal.kind === "person" &&
   principal.user.visit !== undefined &&
-  who !== "anyone" &&
+  audience !== "anyone" &&
   permission !== "account-or-visit";
 
 /** The permission that an operator needs for this request; undefined on routes for other callers. */
@@ -226,39 +245,45 @@ function requiredPermission(route: Route, params: PathParams): Permission | unde
   return typeof route.permission === "function" ? route.permission(params) : route.permission;
 }
 
-function shutTo({ kind }: Principal, who: RouteAudience) {
+function denialCodeOf({ kind }: Principal, audience: RouteAudience) {
   if (kind === "anonymous") return "not-authenticated";
-  if (who === "person" || who === "kiosk") return "not-a-person";
+  if (audience === "person" || audience === "kiosk") return "not-a-person";
   return kind === "person" ? "not-allowed" : "not-authorized";
 }
 
-/** Caller of a route that acts for its caller. */
-function themselves(principal: Principal): object {
+/** Returns the call's fields that identify the caller: the user and session, or the kiosk's terminal. */
+function callerFieldsOf(principal: Principal): object {
   if (principal.kind === "person") return { me: principal.user, session: principal.session };
   return principal.kind === "kiosk" ? { terminal: principal.terminal } : {};
 }
 
-/** Small bodies that dawdle are attacks on the number of connections. */
-function limitBody({ clock }: Core, request: FastifyRequest): void {
+/**
+ * Closes the connection if a JSON body arrives too slowly, because slow requests could use up all
+ * connections.
+ */
+function limitBodyTime({ clock }: Core, request: FastifyRequest): void {
   if (request.raw.complete || request.method === "GET") return;
   const stop = clock.after(bodyTimeoutMs, () => request.raw.destroy());
   request.raw.once("close", stop).once("end", stop);
 }
 
-/** The body as it comes; a client that falls silent is given up, so that its place in the spool is free again. */
-function documentOf({ clock }: Core, { raw }: FastifyRequest): AsyncIterable<Uint8Array> {
+/**
+ * Returns the body as a stream. A client that stops sending is disconnected, which frees its space in the
+ * spool.
+ */
+function streamDocument({ clock }: Core, { raw }: FastifyRequest): AsyncIterable<Uint8Array> {
   let stop = (): void => undefined;
-  const listen = (): void => {
+  const resetTimeout = (): void => {
     stop();
-    stop = clock.after(silenceMs, () => raw.destroy());
+    stop = clock.after(uploadIdleTimeoutMs, () => raw.destroy());
   };
-  listen();
-  raw.on("data", listen).pause();
+  resetTimeout();
+  raw.on("data", resetTimeout).pause();
   raw.once("close", () => stop()).once("end", () => stop());
   return raw;
 }
 
-function accepted(
+function parseCall(
   route: Route,
   request: FastifyRequest,
   caller: Pick<Call<Route>, "by" | "language" | "signal" | "browser">,
@@ -274,49 +299,55 @@ function accepted(
   if (issues.length > 0) return new ZodError(issues);
   const key = request.headers["idempotency-key"];
   const id =
-    typeof key === "string" && idempotencyKey.test(key)
+    typeof key === "string" && idempotencyKeyPattern.test(key)
       ? (`http.${caller.by.name}.${key}` as CommandId)
       : undefined;
   return { ...parsed, ...caller, ...defined({ id }) } as Call<Route> & { id?: CommandId };
 }
 
-/** Styles of its own, and nothing else. */
-const stillPage = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+/** Content security policy for a generated page: inline styles and nothing else. */
+const staticPagePolicy = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
 /** Sends a problem document with its status. */
-export const tell = (reply: FastifyReply, problem: Problem): FastifyReply =>
+export const sendProblem = (reply: FastifyReply, problem: Problem): FastifyReply =>
   reply.code(problem.status).type(problemType).send(JSON.stringify(problem));
 
-function keep(reply: FastifyReply, { name, type, body, isShown }: FileAnswer): FastifyReply {
-  if (isShown) return reply.type(type).header("content-security-policy", stillPage).send(body);
+function sendFile(reply: FastifyReply, { name, type, body, isShown }: FileAnswer): FastifyReply {
+  if (isShown) return reply.type(type).header("content-security-policy", staticPagePolicy).send(body);
   return reply.type(type).header("content-disposition", `attachment; filename="${name}"`).send(body);
 }
 
-/** Lines as they come; each is already JSON. Short waits gather several in one chunk, a slow source is passed on at once. */
-function stream(
+/**
+ * Streams lines of JSON as the response. Lines from a synchronous source are batched into chunks, and those
+ * from an asynchronous one are sent at once.
+ */
+function sendLines(
   reply: FastifyReply,
   lines: Iterable<string> | AsyncIterable<string>,
   signal: AbortSignal,
 ): FastifyReply {
-  const body = Symbol.iterator in lines ? chunked(lines) : eachLine(lines);
+  const body = Symbol.iterator in lines ? toChunks(lines) : withNewlines(lines);
   const readable = Readable.from(body, { objectMode: false });
   signal.addEventListener("abort", () => readable.destroy(), { once: true });
   return reply.type("application/x-ndjson").send(readable);
 }
 
-/** Others have their turn after each chunk: a reader that is as quick as the disk would keep them waiting for seconds. */
-async function* chunked(lines: Iterable<string>): AsyncGenerator<string> {
+/**
+ * Batches lines into chunks, yielding to the event loop after each. Otherwise a fast client would block other
+ * requests for seconds.
+ */
+async function* toChunks(lines: Iterable<string>): AsyncGenerator<string> {
   let chunk = "";
   for (const line of lines) {
     chunk += `${line}\n`;
     if (chunk.length < chunkBytes) continue;
     yield chunk;
     chunk = "";
-    await othersTurn();
+    await yieldToEventLoop();
   }
   if (chunk !== "") yield chunk;
 }
 
-async function* eachLine(lines: AsyncIterable<string>): AsyncGenerator<string> {
+async function* withNewlines(lines: AsyncIterable<string>): AsyncGenerator<string> {
   for await (const line of lines) yield `${line}\n`;
 }

@@ -1,8 +1,8 @@
-// What the HTTP server needs of the features. `daemon/features.ts` puts it together.
+// The interface through which the HTTP server uses the features. `daemon/features.ts` implements it.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Language } from "../words/index.ts";
-import type { HandlerTable } from "./handler.ts";
 import type { SessionChecks } from "./browsers.ts";
+import type { HandlerTable } from "./handler.ts";
 import type { Route } from "./route.ts";
 
 export type LanguageOfRequest = (request: FastifyRequest) => Language;
@@ -26,8 +26,8 @@ export interface WebApp {
 
 export interface Probes {
   isReady(): Promise<boolean>;
-  /** In Prometheus' text format. */
+  /** Returns the metrics in Prometheus' text format. */
   metrics(): Promise<string>;
-  /** The HTML of the first page, for a checkout whose pages are not built. */
+  /** Returns the HTML of the fallback home page, for a checkout whose web pages are not built. */
   plainHome(language: Language): Promise<string>;
 }

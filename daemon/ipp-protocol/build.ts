@@ -1,4 +1,4 @@
-// Builds and reads messages in small steps, so that operations read like the RFC's text. Pure.
+// Pure helpers that build the attributes of an IPP message and read values from them.
 import { decodeClientText } from "../domain/client-text.ts";
 import {
   type Attribute,
@@ -11,8 +11,10 @@ import {
   type Value,
 } from "./message.ts";
 
-/** Value of a tag in memory. Out-of-band tags take no value: use {@link outOfBand}. */
-type Plain<T extends number> = T extends 0x21 | 0x23
+/**
+ * The TypeScript type of a value with the IPP tag `T`. Out-of-band tags take no value: use {@link outOfBand}.
+ */
+type ValueOfTag<T extends number> = T extends 0x21 | 0x23
   ? number
   : T extends 0x22
     ? boolean
@@ -32,17 +34,20 @@ type Plain<T extends number> = T extends 0x21 | 0x23
 export const attribute = <T extends number>(
   name: string,
   tag: T,
-  ...values: readonly [Plain<T>, ...Plain<T>[]]
+  ...values: readonly [ValueOfTag<T>, ...ValueOfTag<T>[]]
 ): Attribute => ({
   name,
   values: values.map((value) => ({ tag, value }) as Value),
 });
 
-/** Builds an attribute from a list of values; undefined when there are none, since an attribute is never empty. */
+/**
+ * Builds an attribute from a list of values; undefined when there are none, since an attribute is never
+ * empty.
+ */
 export const setOf = <T extends number>(
   name: string,
   tag: T,
-  values: readonly Plain<T>[],
+  values: readonly ValueOfTag<T>[],
 ): Attribute | undefined =>
   values.length === 0 ? undefined : { name, values: values.map((value) => ({ tag, value }) as Value) };
 
@@ -83,10 +88,13 @@ export const collection = (
 ): Attribute => attribute(name, tags.begCollection, ...values);
 /** Builds an attribute of syntax `dateTime` (RFC 2579 DateAndTime) in UTC, from ms since 1970. */
 export const dateTime = (name: string, at: number): Attribute =>
-  attribute(name, tags.dateTime, dateBytes(at));
+  attribute(name, tags.dateTime, encodeDateTime(at));
 
-/** Civil date from days since 1970 by integer arithmetic (proleptic Gregorian, eras of 400 years from 1 March): no Date object needed. */
-function dateBytes(at: number): Uint8Array {
+/**
+ * Encodes a time as RFC 2579 DateAndTime in UTC. The date is computed with integers, without a Date object
+ * (proleptic Gregorian calendar, 400-year eras that start on 1 March).
+ */
+function encodeDateTime(at: number): Uint8Array {
   const seconds = Math.floor(at / 1000);
   const days = Math.floor(seconds / 86_400) + 719_468;
   const era = Math.floor(days / 146_097);
@@ -103,15 +111,15 @@ function dateBytes(at: number): Uint8Array {
   const day = dayOfYear - Math.floor((153 * shifted + 2) / 5) + 1;
   const month = shifted < 10 ? shifted + 3 : shifted - 9;
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  const rest = seconds - Math.floor(seconds / 86_400) * 86_400;
+  const secondOfDay = seconds - Math.floor(seconds / 86_400) * 86_400;
   return Uint8Array.of(
     year >> 8,
     year & 0xff,
     month,
     day,
-    Math.floor(rest / 3600),
-    Math.floor(rest / 60) % 60,
-    rest % 60,
+    Math.floor(secondOfDay / 3600),
+    Math.floor(secondOfDay / 60) % 60,
+    secondOfDay % 60,
     0,
     0x2b,
     0,
@@ -119,8 +127,8 @@ function dateBytes(at: number): Uint8Array {
   );
 }
 
-/** The first two attributes of every request and answer (RFC 8011 §4.1.4). */
-export const languageOf = (language: string): readonly Attribute[] => [
+/** Builds the charset and language attributes that start every request and response (RFC 8011 §4.1.4). */
+export const charsetAndLanguage = (language: string): readonly Attribute[] => [
   attribute("attributes-charset", tags.charset, "utf-8"),
   attribute("attributes-natural-language", tags.naturalLanguage, language),
 ];
@@ -139,40 +147,45 @@ export const groupsOf = (message: Message, tag: number): readonly Group[] =>
   message.groups.filter((each) => each.tag === tag);
 
 type Attributes = Group | readonly Attribute[] | undefined;
-const listOf = (from: Attributes): readonly Attribute[] =>
+const toAttributeList = (from: Attributes): readonly Attribute[] =>
   from === undefined ? [] : "attributes" in from ? from.attributes : from;
 
 /** The attribute of that name, from a group or from a collection's members. */
-export const find = (from: Attributes, name: string): Attribute | undefined =>
-  listOf(from).find((each) => each.name === name);
+export const findAttribute = (from: Attributes, name: string): Attribute | undefined =>
+  toAttributeList(from).find((each) => each.name === name);
 /** The first value of the attribute with this name, with its tag. */
-export const firstOf = (from: Attributes, name: string): Value | undefined => find(from, name)?.values[0];
+export const firstValueOf = (from: Attributes, name: string): Value | undefined =>
+  findAttribute(from, name)?.values[0];
 
-/** Every value of an attribute that is text of some kind, as plain strings; values of other kinds are passed over. */
+/** All text values of the attribute with this name, as plain strings; other values are skipped. */
 export const textsOf = (from: Attributes, name: string): readonly string[] =>
-  (find(from, name)?.values ?? []).map((value) => plainText(value)).filter((each) => each !== undefined);
+  (findAttribute(from, name)?.values ?? [])
+    .map((value) => plainText(value))
+    .filter((each) => each !== undefined);
 /** The first text of the attribute with this name. */
 export const textOf = (from: Attributes, name: string): string | undefined => textsOf(from, name)[0];
 
 /** The integers and enums among the values of the attribute with this name. */
 export const numbersOf = (from: Attributes, name: string): readonly number[] =>
-  (find(from, name)?.values ?? []).map((each) => each.value).filter((each) => typeof each === "number");
+  (findAttribute(from, name)?.values ?? [])
+    .map((each) => each.value)
+    .filter((each) => typeof each === "number");
 /** The first number of the attribute with this name. */
 export const numberOf = (from: Attributes, name: string): number | undefined => numbersOf(from, name)[0];
 
-/** The first value of the attribute with this name; undefined where it is no boolean. */
+/** The first value of the attribute with this name; undefined if it is not a boolean. */
 export const booleanOf = (from: Attributes, name: string): boolean | undefined => {
-  const value = firstOf(from, name)?.value;
+  const value = firstValueOf(from, name)?.value;
   return typeof value === "boolean" ? value : undefined;
 };
 /** The ranges among the values of the attribute with this name. */
 export const rangesOf = (from: Attributes, name: string): readonly Range[] =>
-  (find(from, name)?.values ?? [])
+  (findAttribute(from, name)?.values ?? [])
     .filter((each) => each.tag === tags.rangeOfInteger)
     .map((each) => each.value as Range);
 /** The collections among the values of the attribute with this name, each as its members. */
 export const collectionsOf = (from: Attributes, name: string): readonly (readonly Attribute[])[] =>
-  (find(from, name)?.values ?? [])
+  (findAttribute(from, name)?.values ?? [])
     .filter((each) => each.tag === tags.begCollection)
     .map((each) => each.value as readonly Attribute[]);
 
@@ -189,13 +202,16 @@ const textTags: ReadonlySet<number> = new Set([
   tags.nameWithLanguage,
 ]);
 
-/** The text of a value without its language; undefined for a value that is no text. `charset`: of bytes that are not UTF-8. */
+/**
+ * Returns the text of a value without its language, or undefined if the value is not text. `charset` is used
+ * to decode bytes that are not UTF-8.
+ */
 export function plainText({ tag, value }: Value, charset?: string): string | undefined {
   if (typeof value === "string") return value;
   if (!textTags.has(tag)) return undefined;
   if (!(value instanceof Uint8Array)) return (value as LocalText).text;
   const hasLanguage = tag === tags.textWithLanguage || tag === tags.nameWithLanguage;
-  // The language and the text each follow two bytes of length (RFC 8010 §3.9).
+  // The language and the text are each preceded by a two-byte length (RFC 8010 §3.9).
   const start = hasLanguage ? 4 + (value[0] ?? 0) * 256 + (value[1] ?? 0) : 0;
   return decodeClientText(value.subarray(start), charset);
 }

@@ -1,9 +1,12 @@
-// Decodes the texts of a request that declares a charset of one byte a letter. The codec leaves what is not UTF-8 as bytes.
+// Decodes the text values of a request that declares a single-byte charset. The codec leaves text that is not
+// UTF-8 as bytes.
 import { isLegacyCharset } from "../domain/client-text.ts";
 import { plainText, textOf } from "./build.ts";
 import { type Attribute, type Message, tags, type Value } from "./message.ts";
 
-/** The message with its texts as strings; the same message where it declares no such charset. */
+/**
+ * Returns the message with its text values decoded to strings, or unchanged if it declares no legacy charset.
+ */
 export function decodeDeclaredCharset(message: Message): Message {
   const charset = textOf(message.groups[0], "attributes-charset") ?? "";
   if (!isLegacyCharset(charset)) return message;

@@ -1,24 +1,33 @@
-// Reads IPP messages (RFC 8010 §3): strict, lossless, incremental. The bytes are hostile on both sides: clients' requests and printers'
-// answers.
+// A strict, lossless, incremental parser of IPP messages (RFC 8010 §3). Its input is untrusted, whether a
+// client's request or a printer's response.
 import { assert } from "../domain/bug.ts";
 import { statuses } from "./codes.ts";
 import { type Group, type LocalText, type Message, tags, type Value } from "./message.ts";
 
 export { encode } from "./encode.ts";
 
-/** A request's attributes fit many times over; the document is not counted. Readers of printers' answers pass a larger cap. */
-export const requestHeaderBytes = 64 * 1024;
-/** media-col-database nests 3 deep; nothing defined nests more than 5. */
-export const deepestCollection = 16;
+/**
+ * Size limit of a request's attributes, far above normal use; the document does not count. Printers'
+ * responses are read with a larger limit.
+ */
+export const maxRequestHeaderBytes = 64 * 1024;
+/** media-col-database nests 3 deep, and no standard attribute nests more than 5 deep. */
+export const maxCollectionDepth = 16;
 
-/** Part of a message that could be read before it went wrong, so that the answer can name its request. */
+/**
+ * The fixed header of a message. It is kept when parsing fails, so that the error response can carry the
+ * request id.
+ */
 export interface MessageStart {
   readonly version: readonly [number, number];
   readonly code: number;
   readonly requestId: number;
 }
 
-/** The bytes are no IPP message, or one over the limits. `status` is what to answer. */
+/**
+ * Thrown when the bytes are not an IPP message or exceed the limits. `status` is the IPP status to respond
+ * with.
+ */
 export class BadMessage extends Error {
   override readonly name = "BadMessage";
   readonly status: number;
@@ -40,8 +49,8 @@ export interface DecodedMessage {
 }
 
 /** Decodes a whole message. Throws BadMessage also when it ends early. */
-export function decode(bytes: Uint8Array, most: number = Number.POSITIVE_INFINITY): DecodedMessage {
-  const reader = new MessageReader(most);
+export function decode(bytes: Uint8Array, maxBytes: number = Number.POSITIVE_INFINITY): DecodedMessage {
+  const reader = new MessageReader(maxBytes);
   const decoded = reader.push(bytes);
   if (decoded === undefined) throw reader.truncationError();
   return decoded;
@@ -53,62 +62,70 @@ interface OpenAttribute {
 }
 interface OpenCollection {
   readonly members: OpenAttribute[];
-  /** A member was named and its first value has not come yet. */
+  /** Name of the member whose first value has not been read yet. */
   waiting: string | undefined;
 }
 
-/** Treatment of an attribute that is not written as it must be: `refuse` the message, or `empty` it and read on. */
+/**
+ * What to do with a malformed attribute: `refuse` the whole message, or `empty` the attribute and keep
+ * reading.
+ */
 export type MalformedValuePolicy = "refuse" | "empty";
 
-/** Takes a message in chunks of any size. Work and memory are linear in the bytes, whatever their split. */
+/**
+ * Parses a message from chunks of any size. Time and memory are linear in the bytes, however they are split.
+ */
 export class MessageReader {
-  readonly #most: number;
-  readonly #spoiled: MalformedValuePolicy;
-  /** The rest of an attribute that was emptied is passed over. */
-  #isPassing = false;
+  readonly #maxBytes: number;
+  readonly #malformedPolicy: MalformedValuePolicy;
+  /** True while the remaining values of a malformed attribute are being skipped. */
+  #isSkipping = false;
   #bytes: Uint8Array = new Uint8Array(0);
   #used = 0;
-  #at = 0;
-  #opening: MessageStart | undefined;
+  #offset = 0;
+  #header: MessageStart | undefined;
   readonly #groups: { readonly tag: number; readonly attributes: OpenAttribute[] }[] = [];
   readonly #operationNames = new Set<string>();
   readonly #collections: OpenCollection[] = [];
 
-  constructor(most: number = requestHeaderBytes, spoiled: MalformedValuePolicy = "refuse") {
-    this.#most = most;
-    this.#spoiled = spoiled;
+  constructor(maxBytes: number = maxRequestHeaderBytes, malformedPolicy: MalformedValuePolicy = "refuse") {
+    this.#maxBytes = maxBytes;
+    this.#malformedPolicy = malformedPolicy;
   }
 
-  /** The message and what follows it, once its end was seen. Throws BadMessage; the reader is spent then, as after an answer. */
+  /**
+   * Adds a chunk. Once the end tag is read, returns the message and the bytes after it. Throws BadMessage.
+   * The reader cannot be reused after a result or an error.
+   */
   push(chunk: Uint8Array): DecodedMessage | undefined {
-    const before = this.#used;
-    const room = chunk.subarray(0, this.#most - before);
-    if (before === 0) {
-      this.#bytes = room;
-      this.#used = room.length;
-    } else this.#append(room);
+    const usedBefore = this.#used;
+    const fittingBytes = chunk.subarray(0, this.#maxBytes - usedBefore);
+    if (usedBefore === 0) {
+      this.#bytes = fittingBytes;
+      this.#used = fittingBytes.length;
+    } else this.#append(fittingBytes);
     if (this.#read()) {
-      assert(this.#opening !== undefined, "a message has an opening");
+      assert(this.#header !== undefined, "a message has an opening");
       return {
-        message: { ...this.#opening, groups: this.#groups as readonly Group[] },
-        rest: chunk.subarray(this.#at - before),
+        message: { ...this.#header, groups: this.#groups as readonly Group[] },
+        rest: chunk.subarray(this.#offset - usedBefore),
       };
     }
-    if (room.length < chunk.length) throw this.#tooLarge();
-    // The chunk is the caller's: keep our own copy of what was not finished.
-    if (before === 0) this.#bytes = new Uint8Array(room);
+    if (fittingBytes.length < chunk.length) throw this.#tooLarge();
+    // The caller owns the chunk, so copy the unfinished bytes.
+    if (usedBefore === 0) this.#bytes = new Uint8Array(fittingBytes);
     return undefined;
   }
 
   /** Error for a stream that ended before the message did. */
   truncationError(): BadMessage {
-    return this.#bad("The request ended before its end-of-attributes tag.");
+    return this.#badRequest("The request ended before its end-of-attributes tag.");
   }
 
   #append(chunk: Uint8Array): void {
     const needed = this.#used + chunk.length;
     if (needed > this.#bytes.length) {
-      const grown = new Uint8Array(Math.min(this.#most, Math.max(needed, this.#bytes.length * 2)));
+      const grown = new Uint8Array(Math.min(this.#maxBytes, Math.max(needed, this.#bytes.length * 2)));
       grown.set(this.#bytes.subarray(0, this.#used));
       this.#bytes = grown;
     }
@@ -116,166 +133,170 @@ export class MessageReader {
     this.#used = needed;
   }
 
-  /** Reads every complete token there is; true once the end tag was read. */
+  /** Parses all complete tokens in the buffer. Returns true once the end tag has been read. */
   #read(): boolean {
     const view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset, this.#used);
-    if (this.#opening === undefined) {
+    if (this.#header === undefined) {
       if (this.#used < 8) return false;
-      this.#opening = {
+      this.#header = {
         version: [view.getUint8(0), view.getUint8(1)],
         code: view.getUint16(2),
         requestId: view.getInt32(4),
       };
-      this.#at = 8;
+      this.#offset = 8;
     }
-    while (this.#at < this.#used) {
-      const tag = view.getUint8(this.#at);
+    while (this.#offset < this.#used) {
+      const tag = view.getUint8(this.#offset);
       if (tag < 0x10) {
-        this.#at += 1;
-        if (this.#delimit(tag)) return true;
+        this.#offset += 1;
+        if (this.#readDelimiter(tag)) return true;
       } else if (!this.#readValue(view, tag)) return false;
     }
     return false;
   }
 
-  /** tag, name length, name, value length, value; false while it is not complete. */
+  /**
+   * Reads one value (tag, name length, name, value length, value). Returns false if more bytes are needed.
+   */
   #readValue(view: DataView, tag: number): boolean {
-    const nameAt = this.#at + 3;
+    const nameAt = this.#offset + 3;
     if (this.#used < nameAt) return false;
-    const valueAt = nameAt + view.getUint16(this.#at + 1) + 2;
-    // One more byte: the end tag must still fit.
-    if (valueAt + 1 > this.#most) throw this.#tooLarge();
+    const valueAt = nameAt + view.getUint16(this.#offset + 1) + 2;
+    // The extra byte leaves room for the end tag.
+    if (valueAt + 1 > this.#maxBytes) throw this.#tooLarge();
     if (this.#used < valueAt) return false;
     const end = valueAt + view.getUint16(valueAt - 2);
-    if (end + 1 > this.#most) throw this.#tooLarge();
+    if (end + 1 > this.#maxBytes) throw this.#tooLarge();
     if (this.#used < end) return false;
     const name = this.#bytes.subarray(nameAt, valueAt - 2);
     const value = this.#bytes.subarray(valueAt, end);
-    if (this.#spoiled === "refuse") this.#take(tag, name, value);
-    else this.#takeLoosely(tag, name, value);
-    this.#at = end;
+    if (this.#malformedPolicy === "refuse") this.#addValue(tag, name, value);
+    else this.#addValueLeniently(tag, name, value);
+    this.#offset = end;
     return true;
   }
 
   /**
-   * Reads an attribute of a printer's answer without refusing the rest: a faulty one has no value. It keeps its name, which is all that
-   * counts among unsupported attributes.
+   * Adds a value from a printer's response. A malformed attribute loses its values instead of failing the
+   * message. It keeps its name, which is all that matters in the unsupported-attributes group.
    */
-  #takeLoosely(tag: number, name: Uint8Array, value: Uint8Array): void {
+  #addValueLeniently(tag: number, name: Uint8Array, value: Uint8Array): void {
     if (name.length > 0) {
-      if (this.#collections.length > 0) this.#emptyLast(); // one begins within a collection, so that was not closed
-      this.#isPassing = false;
+      // a new attribute starts inside a collection that was never closed
+      if (this.#collections.length > 0) this.#emptyLastAttribute();
+      this.#isSkipping = false;
     }
-    if (this.#isPassing) return;
+    if (this.#isSkipping) return;
     try {
-      this.#take(tag, name, value);
+      this.#addValue(tag, name, value);
     } catch (error) {
       const group = this.#groups.at(-1);
       if (!(error instanceof BadMessage) || group === undefined) throw error;
-      const named = name.length > 0 ? readText(name) : undefined;
-      if (named !== undefined && group.attributes.at(-1)?.name !== named)
-        group.attributes.push({ name: named, values: [] });
-      if (name.length === 0 || named !== undefined) this.#emptyLast();
-      this.#isPassing = true;
+      const attributeName = name.length > 0 ? readText(name) : undefined;
+      if (attributeName !== undefined && group.attributes.at(-1)?.name !== attributeName)
+        group.attributes.push({ name: attributeName, values: [] });
+      if (name.length === 0 || attributeName !== undefined) this.#emptyLastAttribute();
+      this.#isSkipping = true;
     }
   }
 
-  #emptyLast(): void {
+  #emptyLastAttribute(): void {
     this.#collections.length = 0;
     this.#groups.at(-1)?.attributes.at(-1)?.values.splice(0);
   }
 
-  /** A delimiter tag; true for the end. */
-  #delimit(tag: number): boolean {
-    this.#isPassing = false;
-    if (this.#collections.length > 0 && this.#spoiled === "empty") this.#emptyLast();
-    if (this.#collections.length > 0) throw this.#bad("A collection is not closed.");
+  /** Handles a delimiter tag. Returns true for the end tag. */
+  #readDelimiter(tag: number): boolean {
+    this.#isSkipping = false;
+    if (this.#collections.length > 0 && this.#malformedPolicy === "empty") this.#emptyLastAttribute();
+    if (this.#collections.length > 0) throw this.#badRequest("A collection is not closed.");
     if (tag === tags.end) return true;
-    if (tag === 0) throw this.#bad("The group tag 0x00 is reserved.");
+    if (tag === 0) throw this.#badRequest("The group tag 0x00 is reserved.");
     if (tag === tags.operation && this.#groups.some((group) => group.tag === tag))
-      throw this.#bad("There are two groups of operation attributes.");
+      throw this.#badRequest("There are two groups of operation attributes.");
     this.#groups.push({ tag, attributes: [] });
     return false;
   }
 
-  #take(tag: number, nameBytes: Uint8Array, bytes: Uint8Array): void {
+  #addValue(tag: number, nameBytes: Uint8Array, bytes: Uint8Array): void {
     const group = this.#groups.at(-1);
-    if (group === undefined) throw this.#bad("An attribute stands before the first group.");
+    if (group === undefined) throw this.#badRequest("An attribute stands before the first group.");
     const collection = this.#collections.at(-1);
     if (collection !== undefined) {
-      if (nameBytes.length > 0) throw this.#bad("An attribute begins inside a collection.");
-      return this.#takeMember(collection, tag, bytes);
+      if (nameBytes.length > 0) throw this.#badRequest("An attribute begins inside a collection.");
+      return this.#addMember(collection, tag, bytes);
     }
     if (tag === tags.memberName || tag === tags.endCollection)
-      throw this.#bad("A part of a collection stands outside one.");
+      throw this.#badRequest("A part of a collection stands outside one.");
     if (nameBytes.length === 0) {
       const attribute = group.attributes.at(-1);
-      if (attribute === undefined) throw this.#bad("An additional value has no attribute.");
-      attribute.values.push(this.#value(tag, bytes));
+      if (attribute === undefined) throw this.#badRequest("An additional value has no attribute.");
+      attribute.values.push(this.#decodeValue(tag, bytes));
       return;
     }
-    const name = this.#name(nameBytes);
+    const name = this.#decodeName(nameBytes);
     if (group.tag === tags.operation) {
       if (this.#operationNames.has(name))
-        throw this.#bad(`The operation attribute ${shown(name)} is there twice.`);
+        throw this.#badRequest(`The operation attribute ${toPrintable(name)} is there twice.`);
       this.#operationNames.add(name);
     }
-    group.attributes.push({ name, values: [this.#value(tag, bytes)] });
+    group.attributes.push({ name, values: [this.#decodeValue(tag, bytes)] });
   }
 
-  #takeMember(collection: OpenCollection, tag: number, bytes: Uint8Array): void {
+  #addMember(collection: OpenCollection, tag: number, bytes: Uint8Array): void {
     if (tag === tags.memberName) {
       if (collection.waiting !== undefined)
-        throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
-      if (bytes.length === 0) throw this.#bad("A collection member has no name.");
-      collection.waiting = this.#name(bytes);
+        throw this.#badRequest(`The collection member ${toPrintable(collection.waiting)} has no value.`);
+      if (bytes.length === 0) throw this.#badRequest("A collection member has no name.");
+      collection.waiting = this.#decodeName(bytes);
     } else if (tag === tags.endCollection) {
       if (collection.waiting !== undefined)
-        throw this.#bad(`The collection member ${shown(collection.waiting)} has no value.`);
-      if (bytes.length > 0) throw this.#bad("The end of a collection carries a value.");
+        throw this.#badRequest(`The collection member ${toPrintable(collection.waiting)} has no value.`);
+      if (bytes.length > 0) throw this.#badRequest("The end of a collection carries a value.");
       this.#collections.pop();
     } else if (collection.waiting !== undefined) {
-      collection.members.push({ name: collection.waiting, values: [this.#value(tag, bytes)] });
+      collection.members.push({ name: collection.waiting, values: [this.#decodeValue(tag, bytes)] });
       collection.waiting = undefined;
     } else {
       const member = collection.members.at(-1);
-      if (member === undefined) throw this.#bad("A collection begins with a value that has no member.");
-      member.values.push(this.#value(tag, bytes));
+      if (member === undefined)
+        throw this.#badRequest("A collection begins with a value that has no member.");
+      member.values.push(this.#decodeValue(tag, bytes));
     }
   }
 
-  #value(tag: number, bytes: Uint8Array): Value {
+  #decodeValue(tag: number, bytes: Uint8Array): Value {
     if (tag !== tags.begCollection) {
       const value = readPlain(tag, bytes);
       if (value === undefined)
-        throw this.#bad(
+        throw this.#badRequest(
           `A value of tag 0x${tag.toString(16)} has ${bytes.length} bytes that do not make one.`,
         );
       return value;
     }
-    if (bytes.length > 0) throw this.#bad("The beginning of a collection carries a value.");
-    if (this.#collections.length >= deepestCollection)
-      throw this.#bad(`Collections are nested more than ${deepestCollection} deep.`);
+    if (bytes.length > 0) throw this.#badRequest("The beginning of a collection carries a value.");
+    if (this.#collections.length >= maxCollectionDepth)
+      throw this.#badRequest(`Collections are nested more than ${maxCollectionDepth} deep.`);
     const members: OpenAttribute[] = [];
     this.#collections.push({ members, waiting: undefined });
     return { tag: tags.begCollection, value: members };
   }
 
-  #name(bytes: Uint8Array): string {
+  #decodeName(bytes: Uint8Array): string {
     const name = readText(bytes);
-    if (name === undefined) throw this.#bad("The name of an attribute is not UTF-8.");
+    if (name === undefined) throw this.#badRequest("The name of an attribute is not UTF-8.");
     return name;
   }
 
-  #bad(sentence: string): BadMessage {
-    return new BadMessage(statuses.badRequest, sentence, this.#opening);
+  #badRequest(sentence: string): BadMessage {
+    return new BadMessage(statuses.badRequest, sentence, this.#header);
   }
 
   #tooLarge(): BadMessage {
     return new BadMessage(
       statuses.requestEntityTooLarge,
-      `The attributes take more than ${this.#most} bytes.`,
-      this.#opening,
+      `The attributes take more than ${this.#maxBytes} bytes.`,
+      this.#header,
     );
   }
 }
@@ -290,10 +311,13 @@ function readText(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Names quoted in sentences: short and printable. */
-const shown = (name: string): string => name.slice(0, 40).replace(/[^\x21-\x7e]/g, "?");
+/** Makes an attribute name short and printable, for error messages. */
+const toPrintable = (name: string): string => name.slice(0, 40).replace(/[^\x21-\x7e]/g, "?");
 
-/** Any value but a collection; undefined when the bytes do not fit the tag. Text that is not UTF-8 keeps its bytes, so that nothing is lost. */
+/**
+ * Decodes any value except a collection; undefined if the bytes do not fit the tag. Text that is not UTF-8 is
+ * kept as bytes, so that nothing is lost.
+ */
 function readPlain(tag: number, bytes: Uint8Array): Value | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   switch (tag) {

@@ -1,4 +1,5 @@
-// Operation ids and status codes of IPP, as data (RFC 8011 §5.4.15 and appendix B, RFC 3380, RFC 3995, RFC 3998, PWG 5100.1, 5100.5, 5100.11, 5100.13, 5100.22).
+// Operation ids and status codes of IPP, as data (RFC 8011 §5.4.15 and appendix B, RFC 3380, RFC 3995, RFC
+// 3998, PWG 5100.1, 5100.5, 5100.11, 5100.13, 5100.22).
 
 export const operations = {
   printJob: 0x0002,
@@ -119,5 +120,5 @@ export const documentStates = { pending: 3, processing: 5, canceled: 7, aborted:
 /** printer-state (RFC 8011 §5.4.11). */
 export const printerStates = { idle: 3, processing: 4, stopped: 5 } as const;
 
-/** Says whether a status is a success: every one below 0x0100 is (RFC 8011 appendix B.1). */
+/** Says whether an IPP status means success, which all below 0x0100 do (RFC 8011 appendix B.1). */
 export const isSuccess = (status: number): boolean => status < 0x0100;

@@ -1,4 +1,5 @@
-// Writes IPP messages (RFC 8010 §3). A value that cannot be written without loss is our bug, so it is asserted.
+// Encodes IPP messages (RFC 8010 §3). A value that cannot be encoded without loss is a bug of ours, so it
+// fails an assertion.
 import { assert } from "../domain/bug.ts";
 import {
   type Attribute,
@@ -10,9 +11,12 @@ import {
   type Value,
 } from "./message.ts";
 
-/** The header of a request or answer, up to and with the end-of-attributes tag; a document follows as it is. */
+/**
+ * Encodes a request or response up to and including the end-of-attributes tag. Any document is sent after
+ * these bytes, unchanged.
+ */
 export function encode(message: Message): Uint8Array {
-  const out = new Bytes();
+  const out = new ByteWriter();
   out.u8(message.version[0]);
   out.u8(message.version[1]);
   out.u16(message.code);
@@ -26,7 +30,7 @@ export function encode(message: Message): Uint8Array {
   return out.bytes();
 }
 
-function writeAttribute(out: Bytes, attribute: Attribute): void {
+function writeAttribute(out: ByteWriter, attribute: Attribute): void {
   assert(
     attribute.values.length > 0 && attribute.name !== "",
     `attribute "${attribute.name}" without name or value`,
@@ -38,7 +42,7 @@ function writeAttribute(out: Bytes, attribute: Attribute): void {
   }
 }
 
-function writeValue(out: Bytes, name: string, { tag, value }: Value): void {
+function writeValue(out: ByteWriter, name: string, { tag, value }: Value): void {
   assert(
     tag >= 0x10 && tag <= 0xff && tag !== tags.endCollection && tag !== tags.memberName,
     `no value tag: ${tag}`,
@@ -55,7 +59,7 @@ function writeValue(out: Bytes, name: string, { tag, value }: Value): void {
   else writePlain(out, tag, value);
 }
 
-function writeMember(out: Bytes, member: Attribute): void {
+function writeMember(out: ByteWriter, member: Attribute): void {
   assert(member.values.length > 0 && member.name !== "", `member "${member.name}" without name or value`);
   out.u8(tags.memberName);
   out.u16(0);
@@ -63,7 +67,7 @@ function writeMember(out: Bytes, member: Attribute): void {
   for (const value of member.values) writeValue(out, "", value);
 }
 
-function writePlain(out: Bytes, tag: number, value: Value["value"]): void {
+function writePlain(out: ByteWriter, tag: number, value: Value["value"]): void {
   if (typeof value === "string") return out.text(value);
   if (typeof value === "boolean") {
     out.u16(1);
@@ -85,7 +89,7 @@ function writePlain(out: Bytes, tag: number, value: Value["value"]): void {
   } else {
     assert(tag === tags.textWithLanguage || tag === tags.nameWithLanguage, `no such value: tag ${tag}`);
     const { language, text } = value as LocalText;
-    const inner = new Bytes();
+    const inner = new ByteWriter();
     inner.text(language);
     inner.text(text);
     out.block(inner.bytes());
@@ -95,7 +99,7 @@ function writePlain(out: Bytes, tag: number, value: Value["value"]): void {
 const utf8 = new TextEncoder();
 
 /** A growing buffer of big-endian fields. */
-class Bytes {
+class ByteWriter {
   #bytes = new Uint8Array(1024);
   #view = new DataView(this.#bytes.buffer);
   #used = 0;
@@ -118,7 +122,7 @@ class Bytes {
     this.#view.setInt32(at, value);
   }
   text(text: string): void {
-    // Most text is short ASCII: no allocation for it.
+    // Encode straight into the buffer, to avoid an allocation for each short string.
     const at = this.#reserve(2 + text.length * 3);
     const { written } = utf8.encodeInto(text, this.#bytes.subarray(at + 2));
     this.#used = at;

@@ -1,14 +1,15 @@
-// IPP's values for finishes, orientations and the order of copies (RFC 8011 §5.2, PWG 5100.1). Pure.
+// IPP's values for finishings (such as stapling), orientation and collation (RFC 8011 §5.2, PWG 5100.1).
+// Pure.
 import { type Finish, finishNumbers } from "../domain/finishes.ts";
 import { type Collation, type Orientation, orientations } from "../domain/print-options.ts";
 
-/** IPP's number for loose sheets. */
+/** The `finishings` value `none`: loose sheets. */
 export const noFinishing = 3;
 
-/** Returns the values of `finishings` for these finishes; `none` where there is none. */
+/** Returns the `finishings` values for these finishes, or the value `none` for an empty list. */
 export function finishingNumbers(finishes: readonly Finish[]): readonly [number, ...number[]] {
-  const [first = noFinishing, ...more] = finishes.map((finish) => finishNumbers[finish]);
-  return [first, ...more];
+  const [first = noFinishing, ...rest] = finishes.map((finish) => finishNumbers[finish]);
+  return [first, ...rest];
 }
 
 /** Values of `multiple-document-handling` that set the order of copies (RFC 8011 §5.2.4). */

@@ -1,43 +1,47 @@
-// Reads PWG self-describing names of paper (PWG 5101.1). They come from printers and clients: a name that does not parse is dropped.
-import { plainPaper, type PrintOptions } from "../domain/print-options.ts";
+// Parses PWG self-describing paper names (PWG 5101.1). They come from printers and clients, so a name that
+// does not parse is dropped.
+import { type PrintOptions, plainPaper } from "../domain/print-options.ts";
 import { attribute, collection, integer } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 
 export interface Media {
   readonly name: string;
-  /** 1/100 mm, as IPP counts. */
+  /** In hundredths of a millimetre, IPP's unit. */
   readonly width: number;
   readonly height: number;
 }
 
 export const a4: Media = { name: "iso_a4_210x297mm", width: 21_000, height: 29_700 };
 
-/** A printer that lists more is not helped by a longer answer. */
-const mostMedia = 64;
+/** Cap on the number of paper sizes offered; a longer list would help nobody. */
+const maxMediaCount = 64;
 
-const named =
+const mediaNamePattern =
   /^(?:iso|jis|jpn|prc|om|na|oe|roc)_[a-z0-9][a-z0-9.-]{0,60}_(\d{1,4}(?:\.\d{1,3})?)x(\d{1,4}(?:\.\d{1,3})?)(mm|in)$/;
 
-/** Reads a paper's size from its name. Custom sizes and rolls are no names here: they could be neither loaded nor priced. */
+/**
+ * Reads a paper's size from its name. Custom sizes and rolls are not accepted, because they could be neither
+ * loaded nor priced.
+ */
 export function parseMedia(name: string): Media | undefined {
-  const match = named.exec(name);
+  const match = mediaNamePattern.exec(name);
   if (!match) return undefined;
   const scale = match[3] === "mm" ? 100 : 2540;
   return { name, width: Math.round(Number(match[1]) * scale), height: Math.round(Number(match[2]) * scale) };
 }
 
-/** The media of all the lists, A4 first and always. */
+/** Merges lists of paper names. A4 is always included and comes first. */
 export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Media[] {
   const names = new Set([a4.name, ...lists.flat()]);
   return [...names]
     .map(parseMedia)
     .filter((each) => each !== undefined)
-    .slice(0, mostMedia);
+    .slice(0, maxMediaCount);
 }
 
 /**
- * Finds a paper by its own name, or as users write it behind `lp -o media=`: A3, letter; or iso-a3, as IPP 1.1 called it.
- * Without these short names the job would come out on A4.
+ * Finds a paper by its PWG name or a short name: `A3` or `letter` as in `lp -o media=`, or IPP 1.1's
+ * `iso-a3`. Without the short names such jobs would print on A4.
  */
 export function mediaByName(supported: readonly Media[], name: string): Media | undefined {
   const short = name.toLowerCase().replace(/^(?:iso|jis|na)-/, "");
@@ -47,7 +51,7 @@ export function mediaByName(supported: readonly Media[], name: string): Media | 
   );
 }
 
-/** Clients round inches and points differently. */
+/** Sizes match within 0.6 mm, because clients round inches and points differently. */
 const toleranceHundredths = 60;
 
 /** Finds the paper of this width and height, in hundredths of a millimetre, within a tolerance. */
@@ -58,10 +62,16 @@ export const mediaBySize = (supported: readonly Media[], width: number, height: 
       Math.abs(each.height - height) <= toleranceHundredths,
   );
 
-/** 4.23 mm, a sixth of an inch: what lasers cannot print on. Printers say better; Quoin only announces a safe frame. */
-export const margin = 423;
+/**
+ * The margin announced to clients: 4.23 mm (1/6 inch), which laser printers cannot print on. It is a safe
+ * default, not a printer's own value.
+ */
+export const defaultMargin = 423;
 
-/** Builds an attribute of syntax `keyword | name`: a name where the value has characters that no keyword has. */
+/**
+ * Builds an attribute of syntax `keyword | name`. A value is tagged as a name if it has characters that a
+ * keyword may not have.
+ */
 export const keywordOrName = (name: string, ...values: readonly [string, ...string[]]): Attribute => ({
   name,
   values: values.map((value) => ({ tag: /^[\w.-]+$/.test(value) ? tags.keyword : tags.name, value })),
@@ -80,15 +90,18 @@ export const mediaCol = (
 ): readonly Attribute[] => [
   collection("media-size", mediaSize(media)),
   attribute("media-size-name", tags.keyword, media.name),
-  integer("media-bottom-margin", margin),
-  integer("media-left-margin", margin),
-  integer("media-right-margin", margin),
-  integer("media-top-margin", margin),
+  integer("media-bottom-margin", defaultMargin),
+  integer("media-left-margin", defaultMargin),
+  integer("media-right-margin", defaultMargin),
+  integer("media-top-margin", defaultMargin),
   keywordOrName("media-source", tray),
   keywordOrName("media-type", paperType),
 ];
 
-/** Builds a job's `media-col`; undefined where it names neither a tray nor a paper type, for `media` then says it all. */
+/**
+ * Builds a job's `media-col`; undefined if the job names neither a tray nor a paper type, because `media`
+ * alone is then enough.
+ */
 export function jobMediaCol({
   media,
   tray,

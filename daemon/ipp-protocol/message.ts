@@ -1,4 +1,4 @@
-// An IPP message in memory, without loss: every group, attribute and value in the order it came (RFC 8010 §3).
+// Types for an IPP message in memory. Every group, attribute and value is kept, in wire order (RFC 8010 §3).
 
 export const tags = {
   operation: 0x01,
@@ -77,7 +77,7 @@ export interface Group {
 
 export interface Message {
   readonly version: readonly [major: number, minor: number];
-  /** Operation id in a request, status code in an answer. */
+  /** The operation id in a request, the status code in a response. */
   readonly code: number;
   readonly requestId: number;
   readonly groups: readonly Group[];

@@ -1,13 +1,13 @@
-// Reads the Line Printer Daemon protocol (RFC 1179) as its clients speak it: a line for each request, and a control file that describes
-// documents. Pure.
+// Parses the Line Printer Daemon protocol (RFC 1179) as real clients use it: one line per command, and a
+// control file that describes the documents. Pure.
 import { decodeClientText } from "../domain/client-text.ts";
 
-export const yes = "\0";
-export const no = "\x01";
+export const lpdAck = "\0";
+export const lpdNack = "\x01";
 
-export type Command =
+export type LpdCommand =
   | { readonly wants: "wake" | "receive" | "remove"; readonly queue: string }
-  /** `about`: numbers of jobs and names of people; none: everything. */
+  /** `about` lists the job numbers and user names to report on; empty means all. */
   | {
       readonly wants: "state";
       readonly queue: string;
@@ -15,8 +15,8 @@ export type Command =
       readonly about: readonly string[];
     };
 
-/** Parses a daemon command (RFC 1179 §5); undefined: nothing this protocol knows. */
-export function readCommand(line: string): Command | undefined {
+/** Parses a daemon command (RFC 1179 §5); undefined if the line is not one. */
+export function parseLpdCommand(line: string): LpdCommand | undefined {
   const [queue = "", ...about] = line.slice(1).trim().split(/\s+/);
   if (queue === "") return undefined;
   switch (line.charCodeAt(0)) {
@@ -34,16 +34,22 @@ export function readCommand(line: string): Command | undefined {
   }
 }
 
-/** `bytes` undefined: until the client has no more to say. */
-export type Part =
+/** A subcommand of "receive job". If `bytes` is undefined, the file runs until the client closes its side. */
+export type LpdSubcommand =
   | { readonly part: "abort" }
   | { readonly part: "control" | "document"; readonly name: string; readonly bytes: number | undefined };
 
-/** Windows announces 125 899 906 843 000 bytes where it does not count them first ("LPR byte counting"), others 0. */
-const uncounted = 2 ** 40;
+/**
+ * Sizes from here up mean "unknown". Without "LPR byte counting", Windows announces 125 899 906 843 000
+ * bytes; other clients announce 0.
+ */
+const unknownSizeThreshold = 2 ** 40;
 
-/** Parses a subcommand of "receive job" (RFC 1179 §6): abort, or the name and size of a control file or a document. */
-export function readPart(line: string): Part | undefined {
+/**
+ * Parses a subcommand of "receive job" (RFC 1179 §6): abort, or the name and size of a control file or a
+ * document.
+ */
+export function parseLpdSubcommand(line: string): LpdSubcommand | undefined {
   if (line.trim() === "\x01") return { part: "abort" };
   const [, kind, digits, name] = /^([\x02\x03])(\d{1,20})\s+(\S.*?)\s*$/.exec(line) ?? [];
   if (name === undefined) return undefined;
@@ -51,7 +57,7 @@ export function readPart(line: string): Part | undefined {
   return {
     part: kind === "\x02" ? "control" : "document",
     name,
-    bytes: bytes === 0 || bytes >= uncounted ? undefined : bytes,
+    bytes: bytes === 0 || bytes >= unknownSizeThreshold ? undefined : bytes,
   };
 }
 
@@ -59,13 +65,16 @@ export function readPart(line: string): Part | undefined {
 export interface ControlFile {
   /** User name as the client gives it; it proves nothing. */
   readonly user: string;
-  /** "" where there is none. */
+  /** The document's title; "" if it has none. */
   readonly title: string;
   readonly copies: number;
 }
 
-/** Parses a control file (RFC 1179 §7), by the name of each document. One that is to be printed several times is named as often. */
-export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
+/**
+ * Parses a control file (RFC 1179 §7) into a map by document file name. A file that is listed several times
+ * is printed that many times.
+ */
+export function parseControlFile(bytes: Uint8Array): Map<string, ControlFile> {
   const files = new Map<string, { title: string; copies: number }>();
   let user = "";
   let job = "";
@@ -82,11 +91,11 @@ export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
       last = value;
     }
   }
-  files.delete(""); // a name before any document
-  // Several documents each have their own name: the job's is the first one's.
-  const titled = (title: string): string => (files.size > 1 ? title || job : job || title);
+  files.delete(""); // drop a title that came before any document
+  // With several documents, prefer each one's own title, because the job title is only that of the first.
+  const chooseTitle = (title: string): string => (files.size > 1 ? title || job : job || title);
   return new Map(
-    [...files].map(([name, { title, copies }]) => [name, { user, title: titled(title), copies }]),
+    [...files].map(([name, { title, copies }]) => [name, { user, title: chooseTitle(title), copies }]),
   );
 }
 
@@ -116,18 +125,18 @@ export interface QueueState {
   readonly others: number;
 }
 
-/** Writes the state of a queue as `lpq` lays it out since BSD: RFC 1179 leaves the words to the server. */
-export function queueText({ queue, open, jobs, others }: QueueState, long: boolean): string {
+/** Formats a queue's state in the layout of BSD `lpq`. RFC 1179 leaves the wording to the server. */
+export function formatQueueState({ queue, open, jobs, others }: QueueState, long: boolean): string {
   const lines = [`${queue} is ${open ? "ready" : "not ready: it takes no documents now"}`];
   if (jobs.length + others === 0) lines.push("no entries");
-  if (jobs.length > 0 && !long) lines.push(row("State", "Owner", "Job", "Document", "Size"));
+  if (jobs.length > 0 && !long) lines.push(formatRow("State", "Owner", "Job", "Document", "Size"));
   for (const { number, state, owner, title, bytes } of jobs) {
     if (long) lines.push("", `${owner}: ${state} [job ${number}]`, `        ${title}  ${bytes} bytes`);
-    else lines.push(row(state, owner, String(number), title, `${bytes} bytes`));
+    else lines.push(formatRow(state, owner, String(number), title, `${bytes} bytes`));
   }
   if (others > 0) lines.push(`${others} of other people`);
   return `${lines.join("\n")}\n`;
 }
 
-const row = (...[state = "", owner = "", job = "", title = "", size = ""]: readonly string[]): string =>
+const formatRow = (...[state = "", owner = "", job = "", title = "", size = ""]: readonly string[]): string =>
   `${state.padEnd(11)} ${owner.slice(0, 15).padEnd(15)} ${job.padEnd(6)} ${title.slice(0, 37).padEnd(37)} ${size}`;

@@ -1,71 +1,75 @@
-// Conducts one conversation with an LPD client (RFC 1179). CUPS and Windows send the control file first, BSD the documents. No job can be
-// removed by LPD: a name proves nothing.
+// Handles one LPD connection (RFC 1179). CUPS and Windows send the control file first; BSD sends the
+// documents first. Removing jobs is refused, because LPD user names are not authenticated.
 import type { JobId } from "../domain/ids.ts";
-import { no, readCommand, readControl, readPart, yes } from "./codec.ts";
+import { lpdAck, lpdNack, parseControlFile, parseLpdCommand, parseLpdSubcommand } from "./codec.ts";
 import { type BufferedDocument, type LpdDocument, ReceivedJobs } from "./received-job.ts";
 import type { LpdConnection } from "./wire.ts";
 
-/** Parts of the box that a conversation needs. */
+/** The parts of the box that an LPD connection uses. */
 export interface LpdService {
-  /** Says whether there is such a queue that takes documents. */
+  /** Says whether the queue exists and accepts documents. */
   takes(queue: string): boolean;
-  /** undefined: refused. What reading the document throws is thrown on, and nothing is left of it. */
+  /**
+   * Submits a job; undefined if it is refused. If reading the document throws, the error propagates and the
+   * job is discarded.
+   */
   submit(
     queue: string,
-    described: LpdDocument,
+    description: LpdDocument,
     document: AsyncIterable<Uint8Array>,
     address: string,
   ): Promise<JobId | undefined>;
-  /** undefined: too large to be kept. */
+  /** Buffers a document until its control file arrives; undefined if it is too large. */
   keep(document: AsyncIterable<Uint8Array>, bytes: number): Promise<BufferedDocument | undefined>;
   /** Describes a queue and its jobs as text. */
   state(
     queue: string,
-    asked: { readonly long: boolean; readonly about: readonly string[]; readonly address: string },
+    query: { readonly long: boolean; readonly about: readonly string[]; readonly address: string },
   ): string;
 }
 
-/** Some hundred documents with long names; CUPS sends a line for each copy. */
-const longestControl = 64 * 1024;
+/** Enough for a few hundred documents with long names. CUPS sends one line per copy. */
+const maxControlFileBytes = 64 * 1024;
 
-/** Reads a client's one command and carries it out. Throws ClientGone, and what the service throws. */
-export async function converse(wire: LpdConnection, service: LpdService): Promise<void> {
-  const line = await wire.readLine();
+/** Reads the client's single command and carries it out. Throws ClientGone, or any error from the service. */
+export async function handleLpdConnection(connection: LpdConnection, service: LpdService): Promise<void> {
+  const line = await connection.readLine();
   if (line === undefined) return;
-  const command = readCommand(line);
+  const command = parseLpdCommand(line);
   switch (command?.wants) {
     case "wake":
-      return wire.reply(service.takes(command.queue) ? yes : no);
+      return connection.reply(service.takes(command.queue) ? lpdAck : lpdNack);
     case "state":
-      return wire.reply(service.state(command.queue, { ...command, address: wire.address }));
+      return connection.reply(service.state(command.queue, { ...command, address: connection.address }));
     case "receive":
-      if (!service.takes(command.queue)) return wire.reply(no);
-      wire.reply(yes);
-      return receive(wire, service, command.queue);
+      if (!service.takes(command.queue)) return connection.reply(lpdNack);
+      connection.reply(lpdAck);
+      return receiveJobs(connection, service, command.queue);
     default:
-      // Jobs are removed by who proves to own them, and a name proves nothing.
-      return wire.reply(no);
+      // Removal is refused: it needs proof of ownership, and an LPD user name is no proof.
+      return connection.reply(lpdNack);
   }
 }
 
-async function receive(wire: LpdConnection, service: LpdService, queue: string): Promise<void> {
+async function receiveJobs(connection: LpdConnection, service: LpdService, queue: string): Promise<void> {
   const jobs = new ReceivedJobs({
-    submit: (described, document) => service.submit(queue, described, document, wire.address),
+    submit: (description, document) => service.submit(queue, description, document, connection.address),
     keep: (document, bytes) => service.keep(document, bytes),
   });
   try {
-    for (let line = await wire.readLine(); line !== undefined; line = await wire.readLine()) {
-      const part = readPart(line);
-      if (part === undefined || part.part === "abort") return wire.reply(part ? yes : no);
+    for (let line = await connection.readLine(); line !== undefined; line = await connection.readLine()) {
+      const part = parseLpdSubcommand(line);
+      if (part === undefined || part.part === "abort") return connection.reply(part ? lpdAck : lpdNack);
       const { name, bytes } = part;
-      if (part.part === "control" && (bytes === undefined || bytes > longestControl)) return wire.reply(no);
-      wire.reply(yes);
-      const file = wire.readFile(bytes);
-      const taken = await (part.part === "control"
-        ? jobs.takeControl(readControl(await wholeOf(file)))
+      if (part.part === "control" && (bytes === undefined || bytes > maxControlFileBytes))
+        return connection.reply(lpdNack);
+      connection.reply(lpdAck);
+      const file = connection.readFile(bytes);
+      const isAccepted = await (part.part === "control"
+        ? jobs.takeControl(parseControlFile(await readAll(file)))
         : jobs.takeDocument(name, bytes, file));
       await file.drain();
-      wire.reply(taken ? yes : no);
+      connection.reply(isAccepted ? lpdAck : lpdNack);
     }
     await jobs.finish();
   } finally {
@@ -73,7 +77,7 @@ async function receive(wire: LpdConnection, service: LpdService, queue: string):
   }
 }
 
-async function wholeOf(file: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+async function readAll(file: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of file) chunks.push(chunk);
   return Buffer.concat(chunks);

@@ -1,7 +1,7 @@
-// Collects the files of one LPD job, and submits them in the order of its control file. Equal files that follow each other are copies of one
-// document: SAP sends a file for each copy.
+// Collects the files of one LPD job, and submits them in the order of its control file. Consecutive identical
+// files become copies of one document, because SAP sends one file per copy.
 import { createHash } from "node:crypto";
-import { mostCopies } from "../domain/document.ts";
+import { maxTicketCopies } from "../domain/document.ts";
 import type { JobId } from "../domain/ids.ts";
 import type { ControlFile } from "./codec.ts";
 
@@ -11,31 +11,37 @@ export interface BufferedDocument {
   close(): Promise<void>;
 }
 
-/** A document as it is submitted. `partOf`: the job that the first document of its LPD job became. */
+/** A document to submit. `partOf` is the job created from the first document of the same LPD job. */
 export type LpdDocument = ControlFile & { readonly partOf?: JobId };
 
 export interface JobReceiver {
-  /** undefined: refused. */
-  submit(described: LpdDocument, document: AsyncIterable<Uint8Array>): Promise<JobId | undefined>;
-  /** undefined: too large to be kept. */
+  /** Submits one document as a job; undefined if it is refused. */
+  submit(description: LpdDocument, document: AsyncIterable<Uint8Array>): Promise<JobId | undefined>;
+  /** Buffers a document for later; undefined if it is too large. */
   keep(document: AsyncIterable<Uint8Array>, bytes: number): Promise<BufferedDocument | undefined>;
 }
 
-/** A job of BSD's has no more different files (RFC 1179 §6: dfA to dfz). */
+/** The most distinct files that a BSD job can have (RFC 1179 §6: dfA to dfz). */
 const maxDocuments = 52;
 /** A control file has no room for more names. */
 const maxFiles = 10_000;
 
-/** The files of one connection. Its methods answer whether the client is told yes. */
+/**
+ * The files received on one LPD connection. The `take…` methods return whether to send the client a positive
+ * acknowledgement.
+ */
 export class ReceivedJobs {
   readonly #receiver: JobReceiver;
-  /** Hash of each kept file, by its name. */
+  /** The content hash of each buffered file, by file name. */
   readonly #files = new Map<string, string>();
-  /** Kept content by its hash: equal files share one. */
+  /** Buffered content by hash, so that identical files share one buffer. */
   readonly #documents = new Map<string, BufferedDocument>();
-  /** Files that the last control file names and that were not submitted yet, in its order. */
-  #awaited = new Map<string, ControlFile>();
-  /** Set once a part of the job was taken. A client that hears no sends all of a job again, which must not be printed twice. */
+  /** The files listed in the last control file that have not been submitted yet, in its order. */
+  #pending = new Map<string, ControlFile>();
+  /**
+   * Set once any document of the job has been accepted. From then on the client gets a positive
+   * acknowledgement, or it would resend the whole job and print it twice.
+   */
   #firstJob: JobId | undefined;
 
   constructor(receiver: JobReceiver) {
@@ -43,10 +49,10 @@ export class ReceivedJobs {
   }
 
   async takeControl(files: ReadonlyMap<string, ControlFile>): Promise<boolean> {
-    await this.#submitKept();
-    this.#awaited = new Map(files);
+    await this.#submitBuffered();
+    this.#pending = new Map(files);
     this.#firstJob = undefined;
-    return files.size > 0 && (this.#missing().length > 0 || this.#submitKept());
+    return files.size > 0 && (this.#missingFiles().length > 0 || this.#submitBuffered());
   }
 
   async takeDocument(
@@ -54,23 +60,23 @@ export class ReceivedJobs {
     bytes: number | undefined,
     file: AsyncIterable<Uint8Array>,
   ): Promise<boolean> {
-    const missing = this.#missing();
-    // Not every client calls its document as it said.
-    const name = this.#awaited.has(sentName) ? sentName : missing[0];
-    if (name === undefined) return bytes !== undefined && this.#keep(sentName, bytes, file);
-    if (this.#documents.size >= maxDocuments) await this.#submitKept();
-    const described = this.#awaited.get(name);
-    if (described && this.#awaited.size === 1) {
-      this.#awaited.clear();
-      return this.#submit(described, file);
+    const missing = this.#missingFiles();
+    // Some clients send a file under another name than the one in the control file.
+    const name = this.#pending.has(sentName) ? sentName : missing[0];
+    if (name === undefined) return bytes !== undefined && this.#bufferFile(sentName, bytes, file);
+    if (this.#documents.size >= maxDocuments) await this.#submitBuffered();
+    const description = this.#pending.get(name);
+    if (description && this.#pending.size === 1) {
+      this.#pending.clear();
+      return this.#submit(description, file);
     }
-    if (!(await this.#keep(name, bytes ?? 0, file))) return this.#giveUp();
-    return this.#missing().length > 0 || this.#submitKept();
+    if (!(await this.#bufferFile(name, bytes ?? 0, file))) return this.#abandonJob();
+    return this.#missingFiles().length > 0 || this.#submitBuffered();
   }
 
-  /** Submits the files that were answered with yes, of a job whose client sent no more. */
+  /** Submits the files acknowledged so far, when the client stops sending before its job is complete. */
   async finish(): Promise<void> {
-    await this.#submitKept();
+    await this.#submitBuffered();
   }
 
   /** Forgets every file that was not submitted. */
@@ -79,30 +85,33 @@ export class ReceivedJobs {
     await this.#closeUnused();
   }
 
-  #missing(): readonly string[] {
-    return [...this.#awaited.keys()].filter((name) => !this.#files.has(name));
+  #missingFiles(): readonly string[] {
+    return [...this.#pending.keys()].filter((name) => !this.#files.has(name));
   }
 
-  /** The client will send the whole job again, so none of it prints now. */
-  async #giveUp(): Promise<boolean> {
-    this.#awaited.clear();
+  /**
+   * Discards the buffered files, because the client will resend the whole job after a negative
+   * acknowledgement.
+   */
+  async #abandonJob(): Promise<boolean> {
+    this.#pending.clear();
     await this.close();
     return false;
   }
 
-  async #keep(name: string, bytes: number, file: AsyncIterable<Uint8Array>): Promise<boolean> {
+  async #bufferFile(name: string, bytes: number, file: AsyncIterable<Uint8Array>): Promise<boolean> {
     if (this.#documents.size >= maxDocuments || this.#files.size >= maxFiles) return false;
     const digest = createHash("sha256");
-    async function* hashed(): AsyncGenerator<Uint8Array> {
+    async function* hashWhileReading(): AsyncGenerator<Uint8Array> {
       for await (const chunk of file) {
         digest.update(chunk);
         yield chunk;
       }
     }
-    const document = await this.#receiver.keep(hashed(), bytes);
+    const document = await this.#receiver.keep(hashWhileReading(), bytes);
     if (!document) return false;
     const hash = digest.digest("hex");
-    // A name may come again only with the same content.
+    // A file name may be repeated only with the same content.
     const isConsistent = (this.#files.get(name) ?? hash) === hash;
     if (isConsistent) this.#files.set(name, hash);
     if (isConsistent && !this.#documents.has(hash)) this.#documents.set(hash, document);
@@ -110,30 +119,30 @@ export class ReceivedJobs {
     return isConsistent;
   }
 
-  async #submitKept(): Promise<boolean> {
+  async #submitBuffered(): Promise<boolean> {
     const runs: { readonly hash: string; described: ControlFile }[] = [];
-    for (const [name, described] of this.#awaited) {
+    for (const [name, description] of this.#pending) {
       const hash = this.#files.get(name);
       if (hash === undefined) continue;
       const last = runs.at(-1);
-      const copies = (last?.described.copies ?? 0) + described.copies;
-      if (last?.hash === hash && copies <= mostCopies) last.described = { ...last.described, copies };
-      else runs.push({ hash, described });
-      this.#awaited.delete(name);
+      const copies = (last?.described.copies ?? 0) + description.copies;
+      if (last?.hash === hash && copies <= maxTicketCopies) last.described = { ...last.described, copies };
+      else runs.push({ hash, described: description });
+      this.#pending.delete(name);
       this.#files.delete(name);
     }
-    for (const { hash, described } of runs) {
+    for (const { hash, described: description } of runs) {
       const document = this.#documents.get(hash);
-      if (document) await this.#submit(described, document.read());
+      if (document) await this.#submit(description, document.read());
     }
     await this.#closeUnused();
     return this.#firstJob !== undefined;
   }
 
-  async #submit(described: ControlFile, document: AsyncIterable<Uint8Array>): Promise<boolean> {
+  async #submit(description: ControlFile, document: AsyncIterable<Uint8Array>): Promise<boolean> {
     const partOf = this.#firstJob;
     const job = await this.#receiver.submit(
-      partOf === undefined ? described : { ...described, partOf },
+      partOf === undefined ? description : { ...description, partOf },
       document,
     );
     this.#firstJob ??= job;

@@ -1,26 +1,27 @@
-// Reads a client's connection: by lines, by counted bytes, or to its end. One that falls silent is given up.
+// Reads from an LPD client's socket: a line, a number of bytes, or everything up to the end. An idle client
+// is disconnected.
 import type { Socket } from "node:net";
 import { decodeClientText } from "../domain/client-text.ts";
 import type { Clock } from "../runtime/clock.ts";
 
-/** The client is gone, silent, or sends nonsense. */
+/** Thrown when the client disconnects, times out or violates the protocol. */
 export class ClientGone extends Error {
   override readonly name = "ClientGone";
 }
 
-/** Names of queues and documents, and whom is asked about; a browser that came to the wrong door says more. */
-const longestLine = 1024;
+/** Enough for queue, document and user names. A browser that connects to this port by mistake sends more. */
+const maxLineBytes = 1024;
 
-/** Time for which a refused client may go on sending before the line is cut. */
+/** How long a refused client may keep sending before it is disconnected. */
 const drainMs = 30_000;
 
-/** A document in the middle of a connection. A reader that stops early leaves the rest to `drain`. */
+/** A file that is being read from the connection. If its reader stops early, `drain` consumes the rest. */
 export interface IncomingFile extends AsyncIterable<Uint8Array> {
-  /** Reads and forgets the rest: a client listens only once it has said everything. */
+  /** Reads and discards the rest, because a client reads the reply only after it has sent everything. */
   drain(): Promise<void>;
 }
 
-/** An LPD client's socket, with a limit on silence. */
+/** An LPD client's socket, with an idle timeout. */
 export class LpdConnection {
   readonly address: string;
   readonly #socket: Socket;
@@ -34,11 +35,11 @@ export class LpdConnection {
     this.#socket = socket;
     this.#clock = clock;
     this.#idleMs = idleMs;
-    // The client's end is not ours: it still waits for an answer.
+    // Keep the socket open when the client finishes sending, because it still waits for a reply.
     this.#chunks = socket.iterator({ destroyOnReturn: false }) as AsyncIterator<Buffer>;
   }
 
-  /** Without its end; undefined where the client has no more to say. Throws ClientGone. */
+  /** Reads one line, without the newline; undefined at the end of the input. Throws ClientGone. */
   async readLine(): Promise<string | undefined> {
     let line: Buffer = Buffer.alloc(0);
     for (;;) {
@@ -47,7 +48,7 @@ export class LpdConnection {
       if (chunk === undefined) throw new ClientGone("it ended amid a line");
       line = Buffer.concat([line, chunk]);
       const end = line.indexOf("\n");
-      if (end > longestLine || (end < 0 && line.length > longestLine))
+      if (end > maxLineBytes || (end < 0 && line.length > maxLineBytes))
         throw new ClientGone("that is no command");
       if (end < 0) continue;
       this.#rest = line.subarray(end + 1);
@@ -55,20 +56,23 @@ export class LpdConnection {
     }
   }
 
-  /** So many bytes and the zero behind them, without which they are not whole (RFC 1179 §6); undefined: all that comes. Reading throws ClientGone. */
+  /**
+   * Reads a file of `bytes` bytes, which must be followed by a zero byte (RFC 1179 §6). If `bytes` is
+   * undefined, reads to the end of the input. Reading throws ClientGone.
+   */
   readFile(bytes: number | undefined): IncomingFile {
-    let left = bytes ?? Number.POSITIVE_INFINITY;
-    let over = false;
+    let bytesLeft = bytes ?? Number.POSITIVE_INFINITY;
+    let isDone = false;
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
-      if (over) return { done: true, value: undefined };
+      if (isDone) return { done: true, value: undefined };
       const chunk = await this.#next();
-      if (left > 0 && chunk !== undefined) {
-        const value = chunk.subarray(0, left);
+      if (bytesLeft > 0 && chunk !== undefined) {
+        const value = chunk.subarray(0, bytesLeft);
         this.#rest = chunk.subarray(value.length);
-        left -= value.length;
+        bytesLeft -= value.length;
         return { done: false, value };
       }
-      over = true;
+      isDone = true;
       if (chunk !== undefined) this.#rest = chunk.subarray(1);
       if (bytes !== undefined && chunk?.[0] !== 0) throw new ClientGone("the file is not whole");
       return { done: true, value: undefined };
@@ -76,33 +80,33 @@ export class LpdConnection {
     return {
       [Symbol.asyncIterator]: () => ({ next }),
       drain: async () => {
-        const until = this.#clock.monotonic() + drainMs;
+        const deadline = this.#clock.monotonic() + drainMs;
         while (!(await next()).done)
-          if (this.#clock.monotonic() > until) throw new ClientGone("it sends without end");
+          if (this.#clock.monotonic() > deadline) throw new ClientGone("it sends without end");
       },
     };
   }
 
-  /** A byte, or a page at most: the kernel takes it. */
+  /** Writes a reply. It is a page of text at most, which the kernel's buffer takes without backpressure. */
   reply(text: string): void {
     this.#socket.write(text);
   }
 
-  /** Never empty. */
+  /** Returns the next non-empty chunk, or undefined at the end of the input. */
   async #next(): Promise<Buffer | undefined> {
     if (this.#rest.length > 0) {
       const rest = this.#rest;
       this.#rest = Buffer.alloc(0);
       return rest;
     }
-    const giveUp = this.#clock.after(this.#idleMs, () => this.#socket.destroy());
+    const cancelTimeout = this.#clock.after(this.#idleMs, () => this.#socket.destroy());
     try {
       const { value, done } = await this.#chunks.next();
       return done ? undefined : (value as Buffer);
     } catch (error) {
       throw new ClientGone("the connection broke", { cause: error });
     } finally {
-      giveUp();
+      cancelTimeout();
     }
   }
 }

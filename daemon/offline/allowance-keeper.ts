@@ -1,21 +1,21 @@
-// Keeps allowances at this box: requests them when a limited user signs in or sends a job, and gives them back when they are unused or
-// recalled.
-import { left } from "../domain/account.ts";
-import { type Allowance, grantOf, outstanding } from "../domain/allowance.ts";
+// Manages this box's allowances: requests one when a limited user signs in or sends a job, and returns it
+// when it is unused or recalled.
+import { availableCredit } from "../domain/account.ts";
+import { type Allowance, computeAllowanceIncrease, outstandingAllowance } from "../domain/allowance.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import { type Money, money, zero } from "../domain/money.ts";
-import { isQuotaAccount, quotaGrantOf } from "../domain/quota.ts";
+import { computeQuotaAllowanceIncrease, isQuotaAccount } from "../domain/quota.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { type Key, keys, type RecordOf } from "../state/keys.ts";
 import { activityOf } from "../state/activities.ts";
-import { creditNow } from "../state/credit.ts";
-import { limitsFor, quotaAccountAt, quotaAccountOf } from "../state/quotas.ts";
+import { computeCurrentCredit } from "../state/credit.ts";
+import { type Key, keys, type RecordOf } from "../state/keys.ts";
+import { quotaAccountAt, quotaAccountOf, quotaLimitsFor } from "../state/quotas.ts";
 import type { View } from "../state/view.ts";
-import { type Copy, epochIn, type Online, type ReadText } from "./copy.ts";
+import { type Copy, type Online, type ReadText, readEpoch } from "./copy.ts";
+import type { LocalCredit } from "./local-credit.ts";
 import type { LocalExecutor } from "./local-executor.ts";
 import type { Overlay } from "./overlay.ts";
-import type { LocalCredit } from "./local-credit.ts";
 
 export interface PresenceParts {
   readonly box: BoxId;
@@ -27,25 +27,25 @@ export interface PresenceParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly idleMs: number;
-  /** A voter answers, and no journal entry waits to be booked. */
+  /** Whether a voter is reachable and no journal entry is waiting to be booked. */
   readonly flows: () => boolean;
-  /** Another box could spend what is here, so that it has to be set aside. */
+  /** Whether allowances are needed at all, i.e. other boxes could spend the same credit. */
   readonly needed: () => boolean;
-  /** Price of a user's waiting jobs here. */
+  /** Total price of a user's held jobs. */
   readonly wanted: (user: UserId) => Money;
 }
 
 /** Interval for finding unused allowances. */
-const lookEveryMs = 60_000;
-/** Pause before an allowance that was given back is requested again, so that two boxes do not compete for it. */
-const pauseMs = 60_000;
+const sweepIntervalMs = 60_000;
+/** How long to wait before requesting a returned allowance again, so that two boxes do not fight over it. */
+const requestCooldownMs = 60_000;
 
-/** Requests and returns this box's allowances, one act at a time for each account. */
+/** Requests and returns this box's allowances, one operation at a time per account. */
 export class AllowanceKeeper {
   readonly #parts: PresenceParts;
-  readonly #seen = new Map<AccountId, number>();
-  readonly #gaveBack = new Map<AccountId, number>();
-  /** Recalled, and not answered yet. */
+  readonly #lastUsedAt = new Map<AccountId, number>();
+  readonly #returnedAt = new Map<AccountId, number>();
+  /** Accounts whose allowance was recalled and has not been fully returned yet. */
   readonly #recalled = new Set<AccountId>();
   readonly #busy = new Set<AccountId>();
   readonly #missed = new Set<AccountId>();
@@ -55,78 +55,91 @@ export class AllowanceKeeper {
   constructor(parts: PresenceParts) {
     this.#parts = parts;
     this.#startedAt = parts.clock.monotonic();
-    this.#lookLater();
+    this.#scheduleSweep();
   }
 
-  /** Asks for an allowance in the background: the user is here and may print. */
+  /** Requests allowances in the background for a user who is at this box and may print. */
   here(user: UserId): void {
     const { clock, overlay, localCredit, executor, wanted } = this.#parts;
-    const records = recordsIn(overlay.read);
-    const account = creditNow(records, user, clock.now())?.account;
-    if (account?.limited && this.#mayAsk(account.id)) {
-      const wish = wanted(user);
-      const free = money(Math.max(0, left(account)));
+    const records = toRecordReader(overlay.read);
+    const account = computeCurrentCredit(records, user, clock.now())?.account;
+    if (account?.limited && this.#mayRequest(account.id)) {
+      const heldJobsPrice = wanted(user);
+      const free = money(Math.max(0, availableCredit(account)));
       const there = localCredit.available(account.id, executor.own);
-      if (grantOf({ free, there, wanted: wish }) > 0)
-        void this.#exclusive(account.id, () => this.#ask(account.id, wish));
+      if (computeAllowanceIncrease({ free, there, wanted: heldJobsPrice }) > 0)
+        void this.#exclusive(account.id, () => this.#requestAllowance(account.id, heldJobsPrice));
     }
     const person = records.get(keys.user(user));
     const activity = person && (activityOf(records, person, person.lastActivity) ?? person.activities?.at(0));
-    for (const { owner, ...limit } of person ? limitsFor(records, person, activity) : []) {
+    for (const { owner, ...limit } of person ? quotaLimitsFor(records, person, activity) : []) {
       const quota = quotaAccountOf(records, clock.now(), owner, limit);
-      if (!this.#mayAsk(quota.id)) continue;
-      const part = { free: Math.max(0, left(quota)), there: localCredit.available(quota.id, executor.own) };
-      if (quotaGrantOf(quota, part) > 0) void this.#exclusive(quota.id, () => this.#ask(quota.id, zero));
+      if (!this.#mayRequest(quota.id)) continue;
+      const part = {
+        free: Math.max(0, availableCredit(quota)),
+        there: localCredit.available(quota.id, executor.own),
+      };
+      if (computeQuotaAllowanceIncrease(quota, part) > 0)
+        void this.#exclusive(quota.id, () => this.#requestAllowance(quota.id, zero));
     }
   }
 
-  /** Its user is here. Says whether more of it may be asked for. */
-  #mayAsk(id: AccountId): boolean {
+  /** Records that the account is in use, and returns whether more allowance may be requested now. */
+  #mayRequest(id: AccountId): boolean {
     const { clock, flows, needed } = this.#parts;
-    this.#seen.set(id, clock.monotonic());
+    this.#lastUsedAt.set(id, clock.monotonic());
     return (
       flows() &&
       needed() &&
-      clock.monotonic() - (this.#gaveBack.get(id) ?? Number.NEGATIVE_INFINITY) >= pauseMs
+      clock.monotonic() - (this.#returnedAt.get(id) ?? Number.NEGATIVE_INFINITY) >= requestCooldownMs
     );
   }
 
-  async #ask(account: AccountId, wanted: Money): Promise<void> {
+  async #requestAllowance(account: AccountId, heldJobsPrice: Money): Promise<void> {
     const { online, box } = this.#parts;
-    await online({ name: "grant-allowance", by: { kind: "box", name: box }, box, account, wanted });
+    await online({
+      name: "grant-allowance",
+      by: { kind: "box", name: box },
+      box,
+      account,
+      wanted: heldJobsPrice,
+    });
   }
 
-  /** The copy shows it changed. */
+  /** Call when the replica shows a change to an allowance. Returns the allowance if it was recalled. */
   onAllowanceChanged(account: AccountId): void {
     if (!this.#parts.localCredit.record(account)?.recalled) return;
     this.#recalled.add(account);
     this.giveBack(account);
   }
 
-  /** The journal grew: what was in a release that is over may be given back now. */
+  /**
+   * Call after a journal write. Retries the pending recalls, since a finished release may have freed credit.
+   */
   onJournalWritten(): void {
     for (const account of this.#recalled) this.giveBack(account);
   }
 
   giveBack(account: AccountId): void {
-    this.#gaveBack.set(account, this.#parts.clock.monotonic());
+    this.#returnedAt.set(account, this.#parts.clock.monotonic());
     void this.#exclusive(account, async () => {
       const { executor } = this.#parts;
       await executor.giveBack(account);
-      // Said once: until that is booked the copy goes on showing the recall.
+      // Track locally that the recall is answered, because the replica keeps showing it until the return is
+      // booked.
       if (executor.own.holdings.held(account) === 0) this.#recalled.delete(account);
     });
   }
 
   /**
-   * Runs one act at a time for each account; a failed one is tried at the next occasion.
-   * A recall that comes during an act is answered after it.
+   * Runs one operation at a time per account. A failure waits for the next occasion; a recall that arrives
+   * meanwhile is handled afterwards.
    */
-  async #exclusive(account: AccountId, act: () => Promise<void>): Promise<void> {
+  async #exclusive(account: AccountId, operation: () => Promise<void>): Promise<void> {
     if (this.#busy.has(account)) return void this.#missed.add(account);
     this.#busy.add(account);
     try {
-      await act();
+      await operation();
     } catch (error) {
       this.#parts.log.info("an allowance is asked for or given back later", { error });
     } finally {
@@ -135,25 +148,28 @@ export class AllowanceKeeper {
     if (this.#missed.delete(account) && this.#recalled.has(account)) this.giveBack(account);
   }
 
-  #lookLater(): void {
-    this.#parts.clock.after(lookEveryMs, () => {
+  #scheduleSweep(): void {
+    this.#parts.clock.after(sweepIntervalMs, () => {
       if (this.#stopped) return;
       this.returnUnneeded();
-      this.#lookLater();
+      this.#scheduleSweep();
     });
   }
 
-  /** Gives back allowances that are idle, recalled, of users who are unlimited by now, or of quotas that have shrunk below them. */
+  /**
+   * Returns allowances that are idle or recalled, whose user is now unlimited, or whose quota has shrunk
+   * below them.
+   */
   returnUnneeded(): void {
     const { copy, box, localCredit, executor, clock, idleMs, flows, online } = this.#parts;
     if (!flows()) return;
-    const { epoch } = epochIn(copy, box);
+    const { epoch } = readEpoch(copy, box);
     for (const { value } of copy.scan(keys.allowance(box, "" as AccountId))) {
       const record = JSON.parse(value) as Allowance;
       const { account } = record;
-      const since = this.#seen.get(account) ?? this.#startedAt;
+      const since = this.#lastUsedAt.get(account) ?? this.#startedAt;
       const isIdle = clock.monotonic() - since >= idleMs;
-      if (record.epoch < epoch && outstanding(record) > 0) {
+      if (record.epoch < epoch && outstandingAllowance(record) > 0) {
         void this.#exclusive(
           account,
           async () =>
@@ -169,9 +185,9 @@ export class AllowanceKeeper {
 
   #isNeedless(account: AccountId): boolean {
     const { copy, clock } = this.#parts;
-    const records = recordsIn((key) => copy.get(key));
+    const records = toRecordReader((key) => copy.get(key));
     const quota = isQuotaAccount(account) ? quotaAccountAt(records, clock.now(), account) : undefined;
-    return quota ? left(quota) < 0 : !records.get(keys.account(account))?.limited;
+    return quota ? availableCredit(quota) < 0 : !records.get(keys.account(account))?.limited;
   }
 
   stop(): void {
@@ -179,12 +195,12 @@ export class AllowanceKeeper {
   }
 }
 
-const recordsIn = (read: ReadText): Pick<View, "get"> => ({
+const toRecordReader = (read: ReadText): Pick<View, "get"> => ({
   get<K extends Key>(key: K): RecordOf<K> | undefined {
     const found = read(key);
     return found && (JSON.parse(found.value) as RecordOf<K>);
   },
 });
 
-/** The credit that a user's waiting jobs need, where none is known: zero. */
+/** Default for `wanted` when no held jobs are known. */
 export const noWaitingJobs = (): Money => zero;

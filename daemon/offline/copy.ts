@@ -1,4 +1,5 @@
-// Interfaces of `daemon/offline/` to the rest of the box: its copy of the state, the way to the executor, and the decision function.
+// What `daemon/offline/` needs from the rest of the box: the local replica of the state, the route to the
+// executor, and the decision function.
 import type { BoxId } from "../domain/ids.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { DecisionOnKeys } from "../state/decide/on-keys.ts";
@@ -14,7 +15,7 @@ export interface KeyText extends Text {
   readonly key: string;
 }
 
-/** undefined: deleted. */
+/** A changed key. `value` is undefined if the key was deleted. */
 export interface KeyChange {
   readonly key: string;
   readonly value: string | undefined;
@@ -25,28 +26,31 @@ export interface Changes {
   readonly changes: readonly KeyChange[];
 }
 
-/** The box's own copy of the keys, and every change to it in order. Reads never wait. */
+/** The box's local replica of the state, and its changes in order. Reads never block. */
 export interface Copy {
   get(key: string): Text | undefined;
   /** Lists the keys under a prefix, in byte order. */
   scan(prefix: string, options?: { readonly after?: string; readonly limit?: number }): Iterable<KeyText>;
   readonly revision: number;
-  /** Calls with each revision once it can be read, from now on. `tell` must not throw or wait. The answer stops the calls. */
-  follow(tell: (changes: Changes) => void): () => void;
+  /**
+   * Calls `listener` with each new revision once it is readable; it must not throw or block. Returns a
+   * function that unsubscribes.
+   */
+  follow(listener: (changes: Changes) => void): () => void;
   close(): Promise<void>;
 }
 
 export interface ProposalAnswer {
   readonly outcome: Outcome;
-  /** The revision at which it was true. */
+  /** The revision at which the outcome was decided. */
   readonly revision: number;
 }
 
 /**
- * `shown`: the browser's token with the request. Throws Fault store-unavailable where surely nothing was written, store-ambiguous where the
- * outcome is unknown.
+ * Sends a command to the cluster, with the browser's session token if any. Throws the Fault store-unavailable
+ * if nothing was written, and store-ambiguous if that is unknown.
  */
-export type Online = (command: Command, shown?: string) => Promise<ProposalAnswer>;
+export type Online = (command: Command, sessionToken?: string) => Promise<ProposalAnswer>;
 
 export type ReadText = (key: string) => Text | undefined;
 
@@ -59,8 +63,8 @@ export interface OfflineContext {
   readonly decide: Decide;
 }
 
-/** Progress of booking this box's journal, as its copy of the state shows. */
-export function epochIn(copy: Pick<Copy, "get">, box: BoxId): Required<Omit<Epoch, "held">> {
+/** Returns a box's epoch and how much of its journal is booked, according to the replica. */
+export function readEpoch(copy: Pick<Copy, "get">, box: BoxId): Required<Omit<Epoch, "held">> {
   const {
     epoch = 1,
     drained = 0,

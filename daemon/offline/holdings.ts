@@ -1,5 +1,6 @@
-// Allowances of this box by its own journal: the copy of the state is never believed for what was spent or given back.
-import { type Allowance, type AllowanceUse, nothingMoved } from "../domain/allowance.ts";
+// Tracks this box's allowances from its own journal. The replica may lag, so it is never used for what was
+// spent or returned.
+import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/allowance.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Hold } from "../domain/reservation.ts";
@@ -12,10 +13,10 @@ interface SavedHoldings {
 }
 
 export class Holdings {
-  /** Epoch of the last entry; earlier ones count no more. */
+  /** Epoch of the last journal entry. Entries of earlier epochs no longer count. */
   #epoch = 0;
   readonly #moved = new Map<AccountId, AllowanceUse>();
-  /** Releases of this journal that are not over, with what they hold of an allowance. */
+  /** The journal's unfinished releases, with what each holds of an allowance. */
   readonly #open = new Map<ReservationId, readonly Hold[]>();
 
   constructor(saved?: unknown) {
@@ -26,7 +27,7 @@ export class Holdings {
     for (const [id, holds] of open) this.#open.set(id, holds);
   }
 
-  /** Saved form for a journal that begins in this epoch. */
+  /** Returns the saved form of empty holdings, for a journal that starts in this epoch. */
   static of(epoch: number): unknown {
     return { epoch, moved: [], open: [] } satisfies SavedHoldings;
   }
@@ -81,15 +82,18 @@ export class Holdings {
     }
   }
 
-  /** Amount that may be spent here of this account: grants from the copy of the state, the rest from this journal. */
+  /**
+   * Returns how much of an account's allowance this box can still spend. The amount set aside comes from the
+   * replica, its use from the journal.
+   */
   available(account: AccountId, record: Allowance | undefined, epoch: number): Money {
     const isNew = epoch !== this.#epoch;
-    const { paidIn, spent, returned } = (isNew ? undefined : this.#moved.get(account)) ?? nothingMoved;
+    const { paidIn, spent, returned } = (isNew ? undefined : this.#moved.get(account)) ?? noAllowanceUse;
     const granted = record?.epoch === epoch ? record.granted : 0;
     return money(Math.max(0, granted + paidIn - spent - returned - (isNew ? 0 : this.held(account))));
   }
 
-  /** Sums up what releases under way hold of an account's allowance. */
+  /** Sums what unfinished releases hold of an account's allowance. */
   held(account: AccountId): Money {
     let held = 0;
     for (const holds of this.#open.values())
@@ -98,7 +102,7 @@ export class Holdings {
   }
 
   #raise(account: AccountId, counter: keyof AllowanceUse, by: number): void {
-    const before = this.#moved.get(account) ?? nothingMoved;
+    const before = this.#moved.get(account) ?? noAllowanceUse;
     this.#moved.set(account, { ...before, [counter]: money(before[counter] + by) });
   }
 }

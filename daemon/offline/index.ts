@@ -1,13 +1,14 @@
-// Opens the offline parts on their directory: the journal and the pending payments, laid over the copy of the state.
+// Entry point of offline operation: opens the journal and the pending payments, which overlay the replica of
+// the state.
 import { join } from "node:path";
 import type { JournalFact } from "../state/journal.ts";
-import { PendingPayments } from "./pending-payments.ts";
 import { Holdings } from "./holdings.ts";
 import { Journal } from "./journal.ts";
+import { openJournalDirectory } from "./journal-files.ts";
 import type { EntryTexts } from "./journal-lines.ts";
-import { journalDirectory } from "./journal-files.ts";
 import { Offline } from "./offline.ts";
 import type { OfflineParts } from "./parts.ts";
+import { PendingPayments } from "./pending-payments.ts";
 import { ReceiptNumbers } from "./receipt-numbers.ts";
 
 export { declareDead } from "./dead-boxes.ts";
@@ -16,23 +17,28 @@ export { haltOf } from "./parts.ts";
 export { offlinePolicy } from "./policy.ts";
 
 export interface OfflineOptions extends Omit<OfflineParts, "journal" | "asked" | "receipts"> {
-  /** `data/journal` of the box. */
+  /** The box's `data/journal` directory. */
   readonly directory: string;
   readonly texts?: EntryTexts;
-  /** Called once when the disk failed under a write: the box must end, and start again. */
+  /** Called once on a disk error during a write; the box must then restart. */
   readonly failed?: (error: Error) => void;
 }
 
-/** Opens the journal and the pending payments in `directory`, and the routing of commands over them. */
+/**
+ * Opens the journal and the pending payments in `directory`, and returns the command router that uses them.
+ */
 export async function openOffline({ directory, texts, failed, ...parts }: OfflineOptions): Promise<Offline> {
   const journal = await Journal.open<JournalFact, Holdings>({
-    files: await journalDirectory(directory),
+    files: await openJournalDirectory(directory),
     sum: (saved) => new Holdings(saved),
     log: parts.log,
     ...(texts ? { texts } : {}),
     ...(failed ? { failed } : {}),
   });
-  const asked = await PendingPayments.open(await journalDirectory(join(directory, "asked")), parts.log);
-  const receipts = await ReceiptNumbers.open(await journalDirectory(join(directory, "asked")));
-  return Offline.open({ ...parts, journal, asked, receipts });
+  const pendingPayments = await PendingPayments.open(
+    await openJournalDirectory(join(directory, "asked")),
+    parts.log,
+  );
+  const receipts = await ReceiptNumbers.open(await openJournalDirectory(join(directory, "asked")));
+  return Offline.open({ ...parts, journal, asked: pendingPayments, receipts });
 }

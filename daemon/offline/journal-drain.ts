@@ -1,5 +1,5 @@
-// Sends the journal to the cluster: as soon as a voter answers, in order, some entries in each command. During an outage this request is
-// also how its end is noticed.
+// Uploads the journal to the cluster in order and in batches, as soon as a voter answers. Its retries also
+// detect the end of an outage.
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -16,27 +16,27 @@ export interface JournalDrainParts {
   readonly journal: Journal<JournalFact, Holdings>;
   readonly clock: Clock;
   readonly log: Log;
-  /** The link was lost, or everything is booked, or the journal is in quarantine. */
+  /** Called when the connection is lost, everything is booked, or the journal is quarantined. */
   readonly turned: () => void;
 }
 
-/** Entries of one command: each writes up to a dozen keys, of 512 that a transaction takes. */
-const mostEntries = 32;
-/** Limit of one command, in UTF-16 units; an entry with a long document alone has up to 130 000. */
-const mostLength = 200_000;
-/** Intervals for trying again while no voter answers. */
-const askAgainMs = { least: 250, most: 2_000 } as const;
-/** Time after which the journal counts as stuck: a voter answers but books nothing, because it is older or has a defect. */
-const stuckMs = 10_000;
+/** Entries per command. Each writes up to a dozen keys, and a transaction allows 512. */
+const maxEntriesPerCommand = 32;
+/** Maximum size of one command in UTF-16 units. A single entry for a long document can reach 130,000. */
+const maxCommandLength = 200_000;
+/** Bounds of the retry backoff while no voter answers. */
+const retryBackoffMs = { least: 250, most: 2_000 } as const;
+/** Retry delay when a voter answers but books nothing, because it is outdated or has a bug. */
+const stuckRetryMs = 10_000;
 
 /** The queue of journal entries that the cluster has not booked yet, and the loop that sends them. */
 export class JournalDrain {
   readonly #parts: JournalDrainParts;
-  /** Booked, as the cluster says. */
+  /** Sequence number of the last entry that the cluster has booked. */
   #drained: number;
-  /** Entries behind that. */
+  /** The entries that are not booked yet. */
   #queue: JournalEntry[] = [];
-  #most = mostEntries;
+  #batchSize = maxEntriesPerCommand;
   #linked = true;
   #running = false;
   #stop = new AbortController();
@@ -47,7 +47,7 @@ export class JournalDrain {
     this.#drained = drained;
   }
 
-  /** A voter answers. */
+  /** Whether a voter is reachable. */
   get linked(): boolean {
     return this.#linked;
   }
@@ -56,7 +56,7 @@ export class JournalDrain {
     return this.#parts.journal.last.sequence - this.#drained;
   }
 
-  /** Adds entries that were written. */
+  /** Queues newly written entries for upload. */
   add(entries: readonly JournalEntry[]): void {
     this.#queue.push(...entries);
     this.wake();
@@ -72,7 +72,10 @@ export class JournalDrain {
     this.wake();
   }
 
-  /** Waits until everything up to this entry is booked: true once it is, false where the connection is lost first or the time is over. */
+  /**
+   * Resolves to true once all entries up to `sequence` are booked, or to false on a lost connection or
+   * timeout.
+   */
   waitUntilBooked(sequence: number, withinMs: number): Promise<boolean> {
     if (this.#drained >= sequence) return Promise.resolve(true);
     if (!this.#linked || this.#stop.signal.aborted) return Promise.resolve(false);
@@ -86,14 +89,17 @@ export class JournalDrain {
     });
   }
 
-  /** Asks how far the cluster is, too: a copied or restored disk is known by that. */
-  wake(asking = false): void {
+  /**
+   * Starts the upload loop. With `checkPosition` it contacts the cluster even if nothing is queued, which
+   * detects a cloned or restored disk.
+   */
+  wake(checkPosition = false): void {
     if (this.#running || this.#stop.signal.aborted) return;
     this.#running = true;
-    void this.#run(asking);
+    void this.#run(checkPosition);
   }
 
-  /** The journal begins anew behind this entry. */
+  /** Resets the upload after the journal was restarted from this sequence number. */
   renew(drained: number): void {
     this.#drained = drained;
     this.#queue = [];
@@ -105,29 +111,29 @@ export class JournalDrain {
     for (const { resolve } of this.#waiting.splice(0)) resolve(false);
   }
 
-  async #run(asking: boolean): Promise<void> {
+  async #run(checkPosition: boolean): Promise<void> {
     const { journal, clock, log } = this.#parts;
-    let again: number = askAgainMs.least;
-    let mustAsk = asking;
+    let backoffMs: number = retryBackoffMs.least;
+    let mustContact = checkPosition;
     while (
       !this.#stop.signal.aborted &&
       !journal.quarantine &&
-      (mustAsk || !this.#linked || this.undrained > 0)
+      (mustContact || !this.#linked || this.undrained > 0)
     ) {
       let pauseMs = 0;
       try {
-        pauseMs = await this.#step();
-        mustAsk = false;
-        again = askAgainMs.least;
+        pauseMs = await this.#sendBatch();
+        mustContact = false;
+        backoffMs = retryBackoffMs.least;
       } catch (error) {
         if (isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")) {
           this.noteLinkLost();
-          pauseMs = again;
-          again = Math.min(again * 2, askAgainMs.most);
+          pauseMs = backoffMs;
+          backoffMs = Math.min(backoffMs * 2, retryBackoffMs.most);
         } else {
-          log.error("what was done while cut off could not be booked", { error, entries: this.#most });
-          pauseMs = this.#most > 1 ? 0 : stuckMs;
-          this.#most = Math.ceil(this.#most / 4);
+          log.error("what was done while cut off could not be booked", { error, entries: this.#batchSize });
+          pauseMs = this.#batchSize > 1 ? 0 : stuckRetryMs;
+          this.#batchSize = Math.ceil(this.#batchSize / 4);
         }
       }
       if (pauseMs > 0) await clock.sleep(pauseMs, this.#stop.signal).catch(() => undefined);
@@ -137,21 +143,21 @@ export class JournalDrain {
     this.#parts.turned();
   }
 
-  /** Asks once. Answers how long to wait before the next time. */
-  async #step(): Promise<number> {
+  /** Sends one batch and returns the delay before the next, in ms. */
+  async #sendBatch(): Promise<number> {
     const { online, box } = this.#parts;
-    const entries = await this.#next();
+    const entries = await this.#nextBatch();
     const by = { kind: "box", name: box } as const;
     const { outcome } = await online({ name: "drain", by, box, entries });
     this.#linked = true;
-    if (isRefusal(outcome)) return this.#refused(outcome);
+    if (isRefusal(outcome)) return this.#handleRefusal(outcome);
     const before = this.#drained;
-    await this.#heard(outcome as DrainPosition);
-    if (this.#drained > before) this.#most = Math.min(this.#most * 2, mostEntries);
-    return entries.length > 0 && this.#drained === before ? stuckMs : 0;
+    await this.#applyClusterPosition(outcome as DrainPosition);
+    if (this.#drained > before) this.#batchSize = Math.min(this.#batchSize * 2, maxEntriesPerCommand);
+    return entries.length > 0 && this.#drained === before ? stuckRetryMs : 0;
   }
 
-  async #heard({ drained, head }: DrainPosition): Promise<void> {
+  async #applyClusterPosition({ drained, head }: DrainPosition): Promise<void> {
     const { journal } = this.#parts;
     await journal.heard({ sequence: drained, hash: head });
     if (journal.quarantine) return;
@@ -164,18 +170,18 @@ export class JournalDrain {
     for (const { resolve } of reached) resolve(true);
   }
 
-  async #refused({ refused }: Refusal): Promise<number> {
+  async #handleRefusal({ refused }: Refusal): Promise<number> {
     const { online, box, log } = this.#parts;
     log.warn("what was done while cut off is not booked", { refused });
-    if (refused !== "journal-forked") return stuckMs;
+    if (refused !== "journal-forked") return stuckRetryMs;
     const by = { kind: "box", name: box } as const;
     const { outcome } = await online({ name: "drain", by, box, entries: [] });
-    if (!isRefusal(outcome)) await this.#heard(outcome as DrainPosition);
-    return askAgainMs.least;
+    if (!isRefusal(outcome)) await this.#applyClusterPosition(outcome as DrainPosition);
+    return retryBackoffMs.least;
   }
 
-  /** The next entries; from the disk where a restored cluster asks for those it had before. */
-  async #next(): Promise<readonly JournalEntry[]> {
+  /** Returns the next batch, rereading entries from disk if a restored cluster needs earlier ones again. */
+  async #nextBatch(): Promise<readonly JournalEntry[]> {
     if (this.undrained > 0 && this.#queue[0]?.sequence !== this.#drained + 1) {
       const read: JournalEntry[] = [];
       for await (const entries of this.#parts.journal.entries(this.#drained)) read.push(...entries);
@@ -185,7 +191,7 @@ export class JournalDrain {
     let length = 0;
     for (const entry of this.#queue) {
       length += JSON.stringify(entry).length;
-      if (entries.length > 0 && (entries.length >= this.#most || length > mostLength)) break;
+      if (entries.length > 0 && (entries.length >= this.#batchSize || length > maxCommandLength)) break;
       entries.push(entry);
     }
     return entries;

@@ -1,4 +1,4 @@
-// Files of the journal: they grow at their end, or are replaced whole.
+// File access for the journal. Files are either appended to or replaced whole.
 import { mkdir, open, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
@@ -6,19 +6,21 @@ import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 export interface JournalFiles {
   names(): Promise<readonly string[]>;
   read(name: string): Promise<Buffer>;
-  /** Opens a file to grow after its first `length` bytes; the rest is cut. The name of a new one is durable. */
+  /**
+   * Opens a file for appending after truncating it to `length` bytes. A new file's directory entry is synced.
+   */
   grow(name: string, length: number): Promise<GrowingFile>;
-  /** Durable when it resolves: the old or the new, never a half. */
+  /** Replaces a file atomically and durably. */
   replace(name: string, text: string): Promise<void>;
-  /** Not synced: may be lost or older after a power cut. */
+  /** Writes a file without syncing, so a power cut may lose the write. */
   note(name: string, text: string): Promise<void>;
   remove(name: string): Promise<void>;
-  /** Moves everything into a folder beside, and makes that durable. */
+  /** Moves all files into a subfolder, durably. */
   setAside(folder: string): Promise<void>;
 }
 
 export interface GrowingFile {
-  /** May write a part before it throws. */
+  /** May have written some of the bytes when it throws. */
   write(bytes: Uint8Array): Promise<void>;
   /** Resolves when everything written is on the disk. */
   sync(): Promise<void>;
@@ -27,30 +29,30 @@ export interface GrowingFile {
 }
 
 /** Gives access to the journal's files in a directory, and creates it where it is missing. */
-export async function journalDirectory(path: string): Promise<JournalFiles> {
+export async function openJournalDirectory(path: string): Promise<JournalFiles> {
   await makeDirectory(path);
-  const at = (name: string): string => join(path, name);
+  const toPath = (name: string): string => join(path, name);
   return {
     names: async () =>
       (await readdir(path, { withFileTypes: true }))
         .filter((entry) => entry.isFile())
         .map(({ name }) => name),
-    read: (name) => readFile(at(name)),
-    grow: (name, length) => growing(path, at(name), length),
-    replace: (name, text) => replaceFile(at(name), text),
-    note: (name, text) => writeFile(at(name), text, { mode: 0o600 }),
-    remove: (name) => rm(at(name), { force: true }),
+    read: (name) => readFile(toPath(name)),
+    grow: (name, length) => openForAppend(path, toPath(name), length),
+    replace: (name, text) => replaceFile(toPath(name), text),
+    note: (name, text) => writeFile(toPath(name), text, { mode: 0o600 }),
+    remove: (name) => rm(toPath(name), { force: true }),
     setAside: async (folder) => {
-      await mkdir(at(folder), { recursive: true, mode: 0o700 });
+      await mkdir(toPath(folder), { recursive: true, mode: 0o700 });
       for (const entry of await readdir(path, { withFileTypes: true }))
-        if (entry.isFile()) await rename(at(entry.name), join(at(folder), entry.name));
-      await syncDirectory(at(folder));
+        if (entry.isFile()) await rename(toPath(entry.name), join(toPath(folder), entry.name));
+      await syncDirectory(toPath(folder));
       await syncDirectory(path);
     },
   };
 }
 
-async function growing(directory: string, path: string, length: number): Promise<GrowingFile> {
+async function openForAppend(directory: string, path: string, length: number): Promise<GrowingFile> {
   const file = await open(path, "a", 0o600);
   try {
     await file.truncate(length);

@@ -1,8 +1,11 @@
-// Text form of a journal file: one line for each entry, chained by hashes, with the group in which it became durable. A later group proves
-// that the one before was complete, so a broken line before it is damage.
+// The journal's file format: one hash-chained line per entry, tagged with its group commit. A broken line
+// followed by a later group is real damage, not a torn write.
 import { createHash } from "node:crypto";
 
-/** Texts of entries for the disk: the hash of an entry is that of its text before. */
+/**
+ * Encrypts (`seal`) and decrypts (`open`) an entry's text for the disk. The entry's hash covers the plain
+ * text.
+ */
 export interface EntryTexts {
   seal(json: string): string;
   open(json: string): string;
@@ -11,7 +14,7 @@ export interface EntryTexts {
 export interface Entry<Fact> {
   readonly epoch: number;
   readonly sequence: number;
-  /** Hash of the entry before; "" of the first. */
+  /** Hash of the previous entry; "" for the first. */
   readonly after: string;
   /** ms since 1970. */
   readonly at: number;
@@ -19,49 +22,58 @@ export interface Entry<Fact> {
   readonly hash: string;
 }
 
-/** A place in the chain: the entry of this number, and its hash. */
+/** A position in the chain: an entry's sequence number and hash. */
 export interface ChainPosition {
   readonly sequence: number;
   readonly hash: string;
 }
 
-export const beginning: ChainPosition = { sequence: 0, hash: "" };
+export const journalStart: ChainPosition = { sequence: 0, hash: "" };
 
 /** SHA-256 of a text, in hexadecimal. */
 export const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
 
-/** Makes entries of facts: numbers them from `before` on, and binds each to the hash of the one before. */
-export function chained<Fact>(
+/**
+ * Turns facts into entries that continue the chain from `before`, each with the next sequence number and the
+ * previous hash.
+ */
+export function chainEntries<Fact>(
   before: ChainPosition,
-  told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[],
+  facts: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[],
 ): readonly Entry<Fact>[] {
   let { sequence, hash: after } = before;
-  return told.map(({ epoch, at, fact }) => {
+  return facts.map(({ epoch, at, fact }) => {
     const entry = { epoch, sequence: ++sequence, after, at, fact };
     after = hashText(JSON.stringify(entry));
     return { ...entry, hash: after };
   });
 }
 
-/** `group`: the number of the first entry that was made durable together with this one; all before it were durable by then. */
-const lineOf = ({ hash, ...entry }: Entry<unknown>, group: number, texts?: EntryTexts): string => {
+/**
+ * Formats an entry's line. `group` is the first sequence number of its group commit; all earlier entries were
+ * already durable.
+ */
+const formatLine = ({ hash, ...entry }: Entry<unknown>, group: number, texts?: EntryTexts): string => {
   const text = JSON.stringify(entry);
   return `{"hash":"${hash}","group":${group},"entry":${texts?.seal(text) ?? text}}\n`;
 };
 
 const linePattern = /^\{"hash":"([0-9a-f]{64})","group":(\d+),"entry":(\{.*\})\}$/s;
 
-/** Encodes entries that become durable together; each line names the group by its first entry. */
-export function writeGroup(entries: readonly Entry<unknown>[], texts?: EntryTexts): Buffer {
+/** Encodes the entries of one group commit. */
+export function encodeGroup(entries: readonly Entry<unknown>[], texts?: EntryTexts): Buffer {
   const group = entries[0]?.sequence ?? 0;
-  return Buffer.from(entries.map((entry) => lineOf(entry, group, texts)).join(""));
+  return Buffer.from(entries.map((entry) => formatLine(entry, group, texts)).join(""));
 }
 
 export interface ReadLines<Fact> {
   readonly entries: readonly Entry<Fact>[];
   /** Length of the part with valid entries, in bytes. */
   readonly length: number;
-  /** Broken data behind the valid entries. `later`: an entry follows that was written when this was durable already. */
+  /**
+   * Present if broken data follows the valid entries. `later` is true if a later group follows it, so it is
+   * not just a torn write.
+   */
   readonly broken?: { readonly later: boolean };
 }
 
@@ -71,7 +83,7 @@ export function readLines<Fact>(bytes: Buffer, before: ChainPosition, texts?: En
   let last = before;
   let length = 0;
   let broken = false;
-  for (const { text, end } of linesOf(bytes)) {
+  for (const { text, end } of splitLines(bytes)) {
     const line = text === undefined ? undefined : readLine<Fact>(text, texts);
     if (broken) {
       if (line && line.group > last.sequence + 1) return { entries, length, broken: { later: true } };
@@ -86,8 +98,8 @@ export function readLines<Fact>(bytes: Buffer, before: ChainPosition, texts?: En
   return broken ? { entries, length, broken: { later: false } } : { entries, length };
 }
 
-/** `text` undefined: the last one has no end. */
-function* linesOf(bytes: Buffer): Generator<{ readonly text: string | undefined; readonly end: number }> {
+/** Splits bytes into lines. `text` is undefined for a last line without a newline. */
+function* splitLines(bytes: Buffer): Generator<{ readonly text: string | undefined; readonly end: number }> {
   for (let start = 0; start < bytes.length; ) {
     const at = bytes.indexOf(10, start);
     const end = at < 0 ? bytes.length : at + 1;

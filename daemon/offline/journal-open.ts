@@ -1,11 +1,11 @@
-// Reads a journal from its files: finds the durable entries, the place to cut a torn end, and damage.
+// Reads a journal from its files: finds the durable entries, where to truncate a torn write, and any damage.
 import { defined } from "../domain/defined.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
 import {
-  beginning,
   type ChainPosition,
   type EntryTexts,
+  journalStart,
   type ReadLines,
   readLines,
 } from "./journal-lines.ts";
@@ -18,30 +18,30 @@ import {
   witnessName,
 } from "./journal-records.ts";
 
-/** One file of entries. */
+/** One file of the journal. */
 export interface Part {
   /** The number of its first entry. */
   readonly first: number;
-  /** Bytes that hold whole entries. */
+  /** Length in bytes of the file's complete entries. */
   length: number;
 }
 
 export interface OpenedJournal<S> {
   readonly sum: S;
-  /** Before the oldest entry. */
+  /** The chain position just before the oldest kept entry. */
   readonly base: ChainPosition;
-  /** Sum of the entries up to the base. */
+  /** The saved sum of the entries up to `base`. */
   readonly saved: unknown;
   readonly last: ChainPosition;
   readonly parts: readonly Part[];
-  /** Hashes of the entry at the base, and of each after it. */
+  /** Hashes of the entry at `base` and of all later entries. */
   readonly hashes: readonly string[];
   readonly quarantine?: Quarantine;
 }
 
-const ending = ".journal";
+const extension = ".journal";
 /** File name of the journal's part that begins with this entry; the names sort by number. */
-export const partName = (first: number): string => `${String(first).padStart(12, "0")}${ending}`;
+export const partName = (first: number): string => `${String(first).padStart(12, "0")}${extension}`;
 
 /** Reads the entries of the part that begins with entry `first`. */
 export const readPart = async <Fact>(
@@ -52,7 +52,7 @@ export const readPart = async <Fact>(
 
 export interface JournalDisk {
   readonly files: JournalFiles;
-  /** Absent: entries are written as they are. */
+  /** Encryption for entries. If absent, they are written in plain text. */
   readonly texts?: EntryTexts;
 }
 
@@ -62,8 +62,11 @@ interface Opening<Fact, S> extends JournalDisk {
   readonly _fact?: Fact;
 }
 
-/** Reads the checkpoint and all parts of a journal, sums up their entries, and says whether it is in quarantine. */
-export async function openFiles<Fact, S extends { add(entry: never): void }>({
+/**
+ * Reads the checkpoint and all parts of a journal, sums up their entries, and says whether it is in
+ * quarantine.
+ */
+export async function readJournalFiles<Fact, S extends { add(entry: never): void }>({
   sum: open,
   log,
   ...disk
@@ -74,18 +77,18 @@ export async function openFiles<Fact, S extends { add(entry: never): void }>({
     names.includes(name) ? (await files.read(name)).toString("utf8") : "";
   const saved = await text(checkpointName);
   const checkpoint = saved === "" ? undefined : readCheckpoint(saved);
-  const { sequence, hash } = checkpoint ?? beginning;
+  const { sequence, hash } = checkpoint ?? journalStart;
   const base = { sequence, hash };
   const sum = open(checkpoint?.sum);
   const found = await readParts<Fact, S>(
     { ...disk, sum, log },
-    { base, firsts: firstsOf(names), witness: readWitness(await text(witnessName)) },
+    { base, firsts: listPartStarts(names), witness: readWitness(await text(witnessName)) },
   );
-  const told = await text(quarantineName);
+  const quarantineText = await text(quarantineName);
   const damaged = saved !== "" && !checkpoint ? sequence : found.damaged;
   const quarantine: Quarantine | undefined =
-    told !== ""
-      ? (JSON.parse(told) as Quarantine)
+    quarantineText !== ""
+      ? (JSON.parse(quarantineText) as Quarantine)
       : damaged === undefined
         ? undefined
         : { why: "damaged", sequence: damaged, last: found.last.sequence };
@@ -101,24 +104,24 @@ export async function openFiles<Fact, S extends { add(entry: never): void }>({
   };
 }
 
-const firstsOf = (names: readonly string[]): readonly number[] =>
+const listPartStarts = (names: readonly string[]): readonly number[] =>
   names
     .filter((name) => /^\d{12}\.journal$/.test(name))
-    .map((name) => Number(name.slice(0, -ending.length)))
+    .map((name) => Number(name.slice(0, -extension.length)))
     .sort((a, b) => a - b);
 
 interface JournalContents {
   readonly last: ChainPosition;
   readonly parts: readonly Part[];
   readonly hashes: readonly string[];
-  /** The number of the first entry that should be there and is not. */
+  /** If the journal is damaged, the sequence number of the first missing entry. */
   readonly damaged?: number;
 }
 
 interface JournalLocation {
   readonly base: ChainPosition;
   readonly firsts: readonly number[];
-  /** An entry that surely was durable. */
+  /** Sequence number of an entry that is known to have been durable. */
   readonly witness: number;
 }
 
@@ -129,14 +132,19 @@ async function readParts<Fact, S extends { add(entry: never): void }>(
   let last = base;
   const parts: Part[] = [];
   const hashes = [base.hash];
-  const found = (damaged?: number): JournalContents => ({ last, parts, hashes, ...defined({ damaged }) });
+  const toContents = (damaged?: number): JournalContents => ({
+    last,
+    parts,
+    hashes,
+    ...defined({ damaged }),
+  });
   for (const [i, first] of firsts.entries()) {
     const next = firsts[i + 1];
     if (next !== undefined && next <= base.sequence + 1) {
-      await disk.files.remove(partName(first)); // it was being forgotten
+      await disk.files.remove(partName(first)); // left over from an interrupted deletion
       continue;
     }
-    if (first !== last.sequence + 1) return found(last.sequence + 1);
+    if (first !== last.sequence + 1) return toContents(last.sequence + 1);
     const { entries, length, broken } = await readPart<Fact>(disk, first, last);
     for (const entry of entries) {
       sum.add(entry as never);
@@ -144,9 +152,9 @@ async function readParts<Fact, S extends { add(entry: never): void }>(
       last = { sequence: entry.sequence, hash: entry.hash };
     }
     parts.push({ first, length });
-    if (broken && (broken.later || next !== undefined)) return found(last.sequence + 1);
+    if (broken && (broken.later || next !== undefined)) return toContents(last.sequence + 1);
     if (broken && witness <= last.sequence)
       log.warn("what a power cut left half written was cut off the journal", { behind: last.sequence });
   }
-  return found(witness > last.sequence ? last.sequence + 1 : undefined);
+  return toContents(witness > last.sequence ? last.sequence + 1 : undefined);
 }

@@ -1,34 +1,36 @@
-// Records beside the entries of a journal: where it begins, how far it surely was, and why it is in quarantine.
-import { hashText, type ChainPosition } from "./journal-lines.ts";
+// The journal's side files: the checkpoint (where it starts), the witness (how far it was durable) and the
+// quarantine reason.
+import { type ChainPosition, hashText } from "./journal-lines.ts";
 
 export const checkpointName = "checkpoint.json";
 export const witnessName = "witness.json";
 export const quarantineName = "quarantine.json";
 
-/** Entries up to this one are forgotten; what they come to is not. */
+/** The position up to which entries were deleted, and their sum. */
 export interface Checkpoint extends ChainPosition {
   readonly sum: unknown;
 }
 
 export interface Quarantine {
   /**
-   * `damaged`: the files contradict themselves. `shorter`: the cluster has more of it. `forked`: it has another entry in the place of one.
-   * `forgotten`: it asks for what is no longer kept, since it was restored from an older backup.
+   * `damaged`: the files are inconsistent. `shorter`: the cluster has booked more entries than exist here.
+   * `forked`: the cluster has a different entry at the same position. `forgotten`: a restored cluster needs
+   * entries that were deleted.
    */
   readonly why: "damaged" | "shorter" | "forked" | "forgotten";
   /** Number of the entry at which the damage shows. */
   readonly sequence: number;
-  /** The last entry here. */
+  /** Sequence number of the journal's last entry. */
   readonly last: number;
 }
 
 /** Encodes a checkpoint as JSON, with its hash. */
-export const checkpointText = (checkpoint: Checkpoint): string => {
+export const encodeCheckpoint = (checkpoint: Checkpoint): string => {
   const text = JSON.stringify(checkpoint);
   return JSON.stringify({ checkpoint, hash: hashText(text) });
 };
 
-/** Decodes a checkpoint; undefined: it is damaged. */
+/** Decodes a checkpoint, or returns undefined if it is damaged. */
 export function readCheckpoint(text: string): Checkpoint | undefined {
   try {
     const { checkpoint, hash } = JSON.parse(text) as { checkpoint: Checkpoint; hash: string };
@@ -38,7 +40,10 @@ export function readCheckpoint(text: string): Checkpoint | undefined {
   }
 }
 
-/** Reads the number of the entry that the journal surely reached; 0: none, or unreadable after a power cut. */
+/**
+ * Reads the sequence number that the journal is known to have reached. Returns 0 if the file is empty or was
+ * torn by a power cut.
+ */
 export function readWitness(text: string): number {
   try {
     const { sequence } = JSON.parse(text) as { sequence?: unknown };

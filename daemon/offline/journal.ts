@@ -1,41 +1,45 @@
-// The journal of a box that is cut off: a chain of facts, each durable before it is answered. An end torn by a power cut is cut off when
-// the journal is opened; damage anywhere else, and a history that the cluster does not know, put it into quarantine.
+// The write-ahead journal of a cut-off box: a hash chain of facts, each durable before it is acknowledged. A
+// torn last write is truncated on opening; other damage, or a mismatch with the cluster, quarantines the
+// journal.
+
+import { errorMessage } from "../domain/error-message.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { GrowingFile } from "./journal-files.ts";
-import { chained, type Entry, type ChainPosition, writeGroup } from "./journal-lines.ts";
+import { type ChainPosition, chainEntries, type Entry, encodeGroup } from "./journal-lines.ts";
 import {
   type JournalDisk,
-  openFiles,
   type OpenedJournal,
   type Part,
   partName,
+  readJournalFiles,
   readPart,
 } from "./journal-open.ts";
 import {
   checkpointName,
-  checkpointText,
+  encodeCheckpoint,
   type Quarantine,
   quarantineName,
   witnessName,
 } from "./journal-records.ts";
-import { errorMessage } from "../domain/error-message.ts";
 
-/** Sum of all entries; kept when they are deleted. */
+/** A running sum of all entries, which outlives their deletion. */
 export interface Sum<Fact> {
   add(entry: Entry<Fact>): void;
   save(): unknown;
 }
 
 export interface JournalOptions<Fact, S extends Sum<Fact>> extends JournalDisk {
-  /** A sum of nothing, or as it was saved. */
+  /** Creates the sum, empty or from its saved form. */
   readonly sum: (saved?: unknown) => S;
   readonly log: Log;
-  /** Called once when the disk failed under a write: nothing more is promised before the process starts again. */
+  /**
+   * Called once on a disk error during a write. The journal then accepts nothing until the process restarts.
+   */
   readonly failed?: (error: Error) => void;
 }
 
-/** A file is as long as this at least before the next begins: what is forgotten is forgotten by the file. */
+/** Size at which a new file is started. Old entries are deleted one whole file at a time. */
 const partBytes = 1 << 20;
 
 /** An open journal: appends facts durably, and keeps their running sum. */
@@ -43,12 +47,12 @@ export class Journal<Fact, S extends Sum<Fact>> {
   readonly #options: JournalOptions<Fact, S>;
   #sum: S;
   #last: ChainPosition;
-  /** Before the oldest entry that is still kept. */
+  /** The chain position just before the oldest kept entry. */
   #base: ChainPosition;
   /** Sum of the entries up to the base. */
   #saved: unknown;
   #parts: Part[];
-  /** Hash of each entry from the one at the base on. */
+  /** Hashes of the entry at the base and of all later entries. */
   #hashes: string[];
   #file: GrowingFile | undefined;
   #quarantine: Quarantine | undefined;
@@ -66,9 +70,9 @@ export class Journal<Fact, S extends Sum<Fact>> {
     this.#quarantine = opened.quarantine;
   }
 
-  /** Throws Fault where the disk cannot be read. */
+  /** Opens the journal. Throws a Fault if the disk cannot be read. */
   static async open<Fact, S extends Sum<Fact>>(options: JournalOptions<Fact, S>): Promise<Journal<Fact, S>> {
-    return new Journal<Fact, S>(options, await openFiles<Fact, S>(options));
+    return new Journal<Fact, S>(options, await readJournalFiles<Fact, S>(options));
   }
 
   /** Sum of every durable entry. */
@@ -85,44 +89,44 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Durable, all or none, when it resolves. Throws Fault disk-full where nothing was written, store-unavailable where that is unknown
-   * before the next start.
+   * Appends facts atomically and durably. Throws the Fault disk-full if nothing was written, and
+   * store-unavailable if that is unknown until the next start.
    */
-  append(told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): Promise<readonly Entry<Fact>[]> {
+  append(facts: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): Promise<readonly Entry<Fact>[]> {
     return this.#exclusive(async () => {
       if (this.#quarantine)
         throw new Fault("data-damaged", "the journal is in quarantine", { retry: "never" });
       if (this.#broken) throw this.#broken;
-      const entries = chained(this.#last, told);
-      await this.#write(writeGroup(entries, this.#options.texts), this.#last.sequence + entries.length);
-      for (const entry of entries) this.#took(entry);
+      const entries = chainEntries(this.#last, facts);
+      await this.#write(encodeGroup(entries, this.#options.texts), this.#last.sequence + entries.length);
+      for (const entry of entries) this.#recordEntry(entry);
       return entries;
     });
   }
 
-  #took(entry: Entry<Fact>): void {
+  #recordEntry(entry: Entry<Fact>): void {
     this.#sum.add(entry);
     this.#last = { sequence: entry.sequence, hash: entry.hash };
     this.#hashes.push(entry.hash);
   }
 
-  /** `sequence`: of the last entry in them. */
+  /** Writes and syncs encoded entries. `sequence` is that of the last one. */
   async #write(bytes: Buffer, sequence: number): Promise<void> {
-    const part = await this.#part();
+    const part = await this.#openCurrentPart();
     const file = this.#file as GrowingFile;
     try {
       await file.write(bytes);
       await file.sync();
     } catch (error) {
-      await this.#takeBack(file, part, error);
+      await this.#rollBackWrite(file, part, error);
     }
     part.length += bytes.length;
-    // The witness may lag, as after a power cut; the entries are durable all the same.
+    // Ignore a failure to update the witness, which may lag anyway. The entries are already durable.
     await this.#options.files.note(witnessName, JSON.stringify({ sequence })).catch(() => undefined);
   }
 
-  /** The file that grows; a new one where the last is long enough. */
-  async #part(): Promise<Part> {
+  /** Opens the file to append to, starting a new one if the last is full. */
+  async #openCurrentPart(): Promise<Part> {
     const last = this.#parts.at(-1);
     if (last && this.#file && last.length < partBytes) return last;
     const part = last && last.length < partBytes ? last : { first: this.#last.sequence + 1, length: 0 };
@@ -131,22 +135,25 @@ export class Journal<Fact, S extends Sum<Fact>> {
       this.#file = await this.#options.files.grow(partName(part.first), part.length);
     } catch (error) {
       this.#file = undefined;
-      throw isFull(error) ? diskFull(error) : this.#fail(error);
+      throw isFull(error) ? createDiskFullFault(error) : this.#fail(error);
     }
     if (part !== last) this.#parts.push(part);
     return part;
   }
 
-  /** A full disk leaves things as they were; after any other failure only the next start sees what is on the disk. */
-  async #takeBack(file: GrowingFile, { length }: Part, error: unknown): Promise<never> {
+  /**
+   * Handles a failed write. On a full disk the write is rolled back; after any other error the file's state
+   * is unknown until the next start.
+   */
+  async #rollBackWrite(file: GrowingFile, { length }: Part, error: unknown): Promise<never> {
     if (!isFull(error)) throw this.#fail(error);
-    await file.cut(length).catch((worse: unknown) => Promise.reject(this.#fail(worse)));
-    throw diskFull(error);
+    await file.cut(length).catch((truncateError: unknown) => Promise.reject(this.#fail(truncateError)));
+    throw createDiskFullFault(error);
   }
 
   #fail(cause: unknown): Fault {
-    const why = errorMessage(cause);
-    this.#broken = new Fault("store-unavailable", `the disk failed under the journal: ${why}`, {
+    const message = errorMessage(cause);
+    this.#broken = new Fault("store-unavailable", `the disk failed under the journal: ${message}`, {
       retry: "later",
       cause,
     });
@@ -155,8 +162,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Compares the cluster's last entry with the journal. If it is another one, or beyond the journal, or already deleted, this disk is an
-   * older copy: the journal goes into quarantine.
+   * Checks the cluster's last booked entry against the journal, and quarantines the journal if that entry
+   * differs, lies beyond its end or was already deleted.
    */
   async heard({ sequence, hash }: ChainPosition): Promise<void> {
     if (this.#quarantine) return;
@@ -165,14 +172,14 @@ export class Journal<Fact, S extends Sum<Fact>> {
     if (this.#hashes[sequence - this.#base.sequence] !== hash) return this.#setQuarantine("forked", sequence);
   }
 
-  async #setQuarantine(why: Quarantine["why"], sequence: number): Promise<void> {
+  async #setQuarantine(reason: Quarantine["why"], sequence: number): Promise<void> {
     const { files, log } = this.#options;
-    this.#quarantine = { why, sequence, last: this.#last.sequence };
-    log.error("the journal is in quarantine", { why, sequence, last: this.#last.sequence });
+    this.#quarantine = { why: reason, sequence, last: this.#last.sequence };
+    log.error("the journal is in quarantine", { why: reason, sequence, last: this.#last.sequence });
     await files.replace(quarantineName, JSON.stringify(this.#quarantine));
   }
 
-  /** Entries after `after`, oldest first, as far as they are kept; read from the disk. */
+  /** Reads the kept entries after `after` from disk, oldest first. */
   async *entries(after: number): AsyncGenerator<readonly Entry<Fact>[]> {
     for (const [i, { first }] of this.#parts.entries()) {
       const next = this.#parts[i + 1];
@@ -192,7 +199,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
     return this.#hashes[sequence - this.#base.sequence] ?? "";
   }
 
-  /** Begins a new file, so that all entries of the last one can be forgotten. */
+  /** Starts a new file, so that the current one can be deleted later. */
   rotate(): Promise<void> {
     return this.#exclusive(async () => {
       const last = this.#parts.at(-1);
@@ -205,7 +212,10 @@ export class Journal<Fact, S extends Sum<Fact>> {
     });
   }
 
-  /** A backup holds what is booked up to this number: whole files of such entries are forgotten, never what they come to. */
+  /**
+   * Deletes the files whose entries up to `upTo` are all covered by a backup. Their sum is kept in the
+   * checkpoint.
+   */
   discardUpTo(upTo: number): Promise<void> {
     return this.#exclusive(async () => {
       const old = this.#parts.filter(
@@ -224,7 +234,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
       }
       const base = { sequence: next.first - 1, hash: this.#hashAt(next.first - 1) };
       this.#saved = before.save();
-      await files.replace(checkpointName, checkpointText({ ...base, sum: this.#saved }));
+      await files.replace(checkpointName, encodeCheckpoint({ ...base, sum: this.#saved }));
       this.#hashes = this.#hashes.slice(base.sequence - this.#base.sequence);
       this.#base = base;
       this.#parts = this.#parts.slice(old.length);
@@ -233,8 +243,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * A new life, behind what the cluster has of the old one, in whose place an operator sets it. The old files stay in a folder beside. `saved`:
-   * the sum it begins with.
+   * Restarts the journal from the cluster's position `from`, at an operator's request. The old files move to
+   * a subfolder; `saved` is the initial sum.
    */
   renew(from: ChainPosition, saved?: unknown): Promise<void> {
     return this.#exclusive(async () => {
@@ -244,7 +254,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
       this.#file = undefined;
       await files.setAside(`before-${from.sequence}-${this.#last.sequence}`);
       this.#saved = sum().save();
-      await files.replace(checkpointName, checkpointText({ ...from, sum: this.#saved }));
+      await files.replace(checkpointName, encodeCheckpoint({ ...from, sum: this.#saved }));
       this.#sum = sum();
       this.#base = from;
       this.#last = from;
@@ -262,8 +272,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
     });
   }
 
-  #exclusive<T>(act: () => Promise<T>): Promise<T> {
-    const done = this.#writing.then(act);
+  #exclusive<T>(operation: () => Promise<T>): Promise<T> {
+    const done = this.#writing.then(operation);
     this.#writing = done.catch(() => undefined);
     return done;
   }
@@ -272,5 +282,5 @@ export class Journal<Fact, S extends Sum<Fact>> {
 const isFull = (error: unknown): boolean =>
   ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "");
 
-const diskFull = (cause: unknown): Fault =>
+const createDiskFullFault = (cause: unknown): Fault =>
   new Fault("disk-full", "there is no room for the journal", { retry: "later", cause });

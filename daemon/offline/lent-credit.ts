@@ -1,33 +1,36 @@
-// Sends a command that may need credit which is lent to boxes: linked boxes give it back first. A box that is cut off keeps what it holds.
+// Sends a command that may need credit held in boxes' allowances, recalling them first if necessary. A
+// cut-off box keeps its allowance.
 import { type AccountId, userAccount } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { type Command, offlineRuleOf } from "../state/commands.ts";
 import type { ProposalAnswer } from "./copy.ts";
-import { recall, recallAll } from "./recalls.ts";
+import { recallAllAllowances, recallAllowances } from "./recalls.ts";
 import type { ReservingParts } from "./remote-reservation.ts";
 
-/** Has the executor decide a command, and again after a recall where it was refused only for credit that boxes hold. */
+/** Sends a command, and retries it after recalling allowances if it was refused only because of them. */
 export async function proposeWithRecall(
   parts: ReservingParts,
   command: Command,
-  shown?: string,
+  sessionToken?: string,
 ): Promise<ProposalAnswer> {
-  // A voucher and an erasure take the whole account, and so never name an amount that is missing.
+  // These commands take the whole balance and so never report a missing amount; recall everything up front.
   if (offlineRuleOf(command.name) === "never-recall-credit" && "user" in command && command.user) {
     const account = userAccount(command.user);
-    await fetchOwn(parts, account);
-    await recallAll(parts, account);
+    await returnOwnAllowance(parts, account);
+    await recallAllAllowances(parts, account);
   }
-  let answer = await parts.online(command, shown);
-  let lack = lackOf(answer);
-  if (lack && (await fetchOwn(parts, lack.account))) {
-    answer = await parts.online(command, shown);
-    lack = lackOf(answer);
+  let answer = await parts.online(command, sessionToken);
+  let shortfall = findRecallableShortfall(answer);
+  if (shortfall && (await returnOwnAllowance(parts, shortfall.account))) {
+    answer = await parts.online(command, sessionToken);
+    shortfall = findRecallableShortfall(answer);
   }
-  return lack && (await recall(parts, lack.account, lack.missing)) ? parts.online(command, shown) : answer;
+  return shortfall && (await recallAllowances(parts, shortfall.account, shortfall.missing))
+    ? parts.online(command, sessionToken)
+    : answer;
 }
 
-function lackOf({
+function findRecallableShortfall({
   outcome,
 }: ProposalAnswer): { readonly account: AccountId; readonly missing: number } | undefined {
   if (
@@ -42,8 +45,11 @@ function lackOf({
   };
 }
 
-/** Gives back this box's own allowance. Answers whether there was one. */
-async function fetchOwn({ localCredit, own, fetch }: ReservingParts, account: AccountId): Promise<boolean> {
+/** Returns this box's own allowance to the account. Resolves to whether there was one. */
+async function returnOwnAllowance(
+  { localCredit, own, fetch }: ReservingParts,
+  account: AccountId,
+): Promise<boolean> {
   if (localCredit.available(account, own()) === 0) return false;
   await fetch(account);
   return true;

@@ -1,18 +1,18 @@
-// Credit that a user can spend at this box, online and cut off. Allowances of other boxes are out of reach; while it is cut off, its own is
-// all there is.
+// Computes the credit that a user can spend at this box. Other boxes' allowances are never available; while
+// cut off, only this box's allowance is.
 import type { Account } from "../domain/account.ts";
-import { left } from "../domain/account.ts";
+import { availableCredit } from "../domain/account.ts";
 import type { Allowance } from "../domain/allowance.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
 import { keys } from "../state/keys.ts";
-import type { OfflineOverdraft } from "./offline-overdraft.ts";
 import type { OfflineContext, ReadText, Text } from "./copy.ts";
 import type { Holdings } from "./holdings.ts";
+import type { OfflineOverdraft } from "./offline-overdraft.ts";
 import type { OfflinePolicy } from "./policy.ts";
 
-/** Money of this box itself, durable or in the current decision. */
+/** This box's allowances and offline overdraft, either as journalled or including the batch being decided. */
 export interface LocalHoldings {
   readonly holdings: Holdings;
   readonly beyond: OfflineOverdraft;
@@ -20,72 +20,80 @@ export interface LocalHoldings {
 }
 
 const accountPrefix = "/q/account/";
-/** The account that a key of the state belongs to; undefined: it is no account's key. */
-export const accountOf = (key: string): AccountId | undefined =>
+/** Returns the account id in a state key, or undefined if it is not an account's key. */
+export const accountIdOfKey = (key: string): AccountId | undefined =>
   key.startsWith(accountPrefix) ? (key.slice(accountPrefix.length) as AccountId) : undefined;
 
 /** Calculates spendable credit from the copy of the state, the journal and the box's policy. */
 export class LocalCredit {
-  readonly #here: OfflineContext;
+  readonly #context: OfflineContext;
   readonly #policy: OfflinePolicy;
 
-  constructor(here: OfflineContext, policy: OfflinePolicy) {
-    this.#here = here;
+  constructor(context: OfflineContext, policy: OfflinePolicy) {
+    this.#context = context;
     this.#policy = policy;
   }
 
-  /** Available allowance: grants from the copy of the state, movements from the journal. */
+  /**
+   * Returns the available allowance: the amount set aside according to the replica, minus its use according
+   * to the journal.
+   */
   available(account: AccountId, { holdings, epoch }: LocalHoldings): Money {
     return holdings.available(account, this.record(account), epoch);
   }
 
   record(account: AccountId): Allowance | undefined {
-    const found = this.#here.copy.get(keys.allowance(this.#here.box, account));
+    const found = this.#context.copy.get(keys.allowance(this.#context.box, account));
     return found && (JSON.parse(found.value) as Allowance);
   }
 
-  /** Record of an account as queries see it. `alone`: no voter can be asked now. */
-  viewAccount(text: Text, own: LocalHoldings, alone: boolean): string {
+  /**
+   * Returns an account's JSON as queries should see it at this box. `isCutOff` means that no voter is
+   * reachable.
+   */
+  viewAccount(text: Text, own: LocalHoldings, isCutOff: boolean): string {
     const account = JSON.parse(text.value) as Account;
     const held = own.holdings.held(account.id);
     const available = this.available(account.id, own);
-    if (held === 0 && available === 0 && !(alone && account.limited)) return text.value;
+    if (held === 0 && available === 0 && !(isCutOff && account.limited)) return text.value;
     const reserved = money(account.reserved + held);
-    const mine = money(account.allowances - held - available);
-    const seen = { ...account, reserved, allowances: mine };
-    if (!alone || !account.limited) return JSON.stringify(seen);
-    return JSON.stringify(leaving(seen, available + this.#overdraft(account.id, own)));
+    const otherAllowances = money(account.allowances - held - available);
+    const adjusted = { ...account, reserved, allowances: otherAllowances };
+    if (!isCutOff || !account.limited) return JSON.stringify(adjusted);
+    return JSON.stringify(withSpendable(adjusted, available + this.#overdraft(account.id, own)));
   }
 
-  /** Reads for a decision without the others: an account may spend only what is here. */
+  /**
+   * Wraps `read` for offline decisions, so that each account can spend only what is available at this box.
+   */
   limitReads(read: ReadText, own: LocalHoldings): ReadText {
     return (key) => {
       const found = read(key);
-      const id = accountOf(key);
+      const id = accountIdOfKey(key);
       return found && id !== undefined
-        ? { ...found, value: this.#mine(JSON.parse(found.value) as Account, own) }
+        ? { ...found, value: this.#limitToLocalCredit(JSON.parse(found.value) as Account, own) }
         : found;
     };
   }
 
-  /** A quota knows no overdraft. */
+  /** Quotas have no overdraft. */
   #overdraft(account: AccountId, { beyond }: LocalHoldings): number {
     return isQuotaAccount(account) ? 0 : beyond.overdraft(account, this.#policy);
   }
 
-  #mine(account: Account, own: LocalHoldings): string {
+  #limitToLocalCredit(account: Account, own: LocalHoldings): string {
     const held = own.holdings.held(account.id);
-    const seen = { ...account, limited: true, reserved: money(account.reserved + held) };
+    const adjusted = { ...account, limited: true, reserved: money(account.reserved + held) };
     const spendable = account.limited
       ? this.available(account.id, own) + this.#overdraft(account.id, own)
       : own.beyond.unlimited(account.id, this.#policy);
-    return JSON.stringify(leaving(seen, spendable));
+    return JSON.stringify(withSpendable(adjusted, spendable));
   }
 }
 
-/** So much set aside elsewhere that just `spendable` is left. */
-const leaving = (account: Account, spendable: number): Account => ({
+/** Adjusts an account's `allowances` so that exactly `spendable` is left to spend. */
+const withSpendable = (account: Account, spendable: number): Account => ({
   ...account,
   lent: true,
-  allowances: money(account.allowances + left(account) - spendable),
+  allowances: money(account.allowances + availableCredit(account) - spendable),
 });

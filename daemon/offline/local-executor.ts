@@ -1,4 +1,5 @@
-// Executes commands while the box is cut off, in order, and answers each once its fact is durable. Those that wait share one flush.
+// Executes commands in order while the box is cut off, and answers each once its fact is durable. Queued
+// commands share one disk flush.
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import { type Money, money } from "../domain/money.ts";
@@ -6,14 +7,14 @@ import { refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { JournalEntry, JournalFact } from "../state/journal.ts";
-import { OfflineOverdraft } from "./offline-overdraft.ts";
-import { type Copy, type Decide, epochIn } from "./copy.ts";
-import { localDecisionOf } from "./local-decision.ts";
+import { type Copy, type Decide, readEpoch } from "./copy.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
-import { chained, type ChainPosition } from "./journal-lines.ts";
+import { type ChainPosition, chainEntries } from "./journal-lines.ts";
+import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
+import { decideOffline } from "./local-decision.ts";
+import { OfflineOverdraft } from "./offline-overdraft.ts";
 import type { Overlay } from "./overlay.ts";
-import type { LocalHoldings, LocalCredit } from "./local-credit.ts";
 
 export interface LocalExecutorParts {
   readonly box: BoxId;
@@ -29,7 +30,7 @@ export interface LocalExecutorParts {
   readonly wrote: (entries: readonly JournalEntry[]) => void;
 }
 
-/** A thing to write down: of a command, or what is given back of an account. */
+/** A queued request: a command to decide, or an allowance to return. */
 type LocalRequest =
   | { readonly command: Command; readonly doubt: boolean }
   | { readonly giveBack: AccountId; readonly most: number };
@@ -40,48 +41,54 @@ interface WaitingRequest {
   readonly reject: (error: unknown) => void;
 }
 
-/** Limit of a batch: some hundred kilobytes. */
-const mostAtOnce = 64;
+/** Maximum requests per batch, which is a few hundred kilobytes. */
+const maxBatchSize = 64;
 
-/** The executor of a box that is cut off: decides waiting commands in batches, and writes their facts to the journal. */
+/**
+ * The executor of a box that is cut off: decides waiting commands in batches, and writes their facts to the
+ * journal.
+ */
 export class LocalExecutor {
   readonly #parts: LocalExecutorParts;
   #waiting: WaitingRequest[] = [];
   #exclusive: (() => Promise<void>)[] = [];
   #running = false;
-  /** Overdraft of this outage. */
+  /** The overdraft used during this outage. */
   beyond = new OfflineOverdraft();
 
   constructor(parts: LocalExecutorParts) {
     this.#parts = parts;
   }
 
-  /** This box's own state, as far as it is durable. */
+  /** This box's allowances and overdraft, as far as they are journalled. */
   get own(): LocalHoldings {
     return { holdings: this.#parts.journal.sum, beyond: this.beyond, epoch: this.#epoch() };
   }
 
-  /** `doubt`: it was sent to a voter that did not answer. Throws Fault as the journal does: then nothing was done. */
+  /**
+   * Executes a command. `doubt` means that it was already sent to a voter that did not answer. If the journal
+   * throws a Fault, nothing was done.
+   */
   act(command: Command, doubt: boolean): Promise<Outcome> {
-    return this.#ask({ command, doubt }) as Promise<Outcome>;
+    return this.#enqueue({ command, doubt }) as Promise<Outcome>;
   }
 
-  /** Gives back what is here of an account, up to `most`. Answers how much. */
-  giveBack(giveBack: AccountId, most = Number.POSITIVE_INFINITY): Promise<Money> {
-    return this.#ask({ giveBack, most }) as Promise<Money>;
+  /** Returns up to `maxAmount` of an account's allowance, and resolves to the amount returned. */
+  giveBack(giveBack: AccountId, maxAmount = Number.POSITIVE_INFINITY): Promise<Money> {
+    return this.#enqueue({ giveBack, most: maxAmount }) as Promise<Money>;
   }
 
-  /** Nothing is decided while `act` runs. */
-  exclusively(act: () => Promise<void>): Promise<void> {
+  /** Runs `operation` while no command is being decided. */
+  exclusively(operation: () => Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#exclusive.push(() => act().then(resolve, reject));
+      this.#exclusive.push(() => operation().then(resolve, reject));
       this.#begin();
     });
   }
 
-  #ask(wish: LocalRequest): Promise<Outcome | Money> {
+  #enqueue(request: LocalRequest): Promise<Outcome | Money> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ wish, resolve, reject });
+      this.#waiting.push({ wish: request, resolve, reject });
       this.#begin();
     });
   }
@@ -94,32 +101,32 @@ export class LocalExecutor {
 
   async #run(): Promise<void> {
     while (this.#waiting.length > 0 || this.#exclusive.length > 0) {
-      for (const act of this.#exclusive.splice(0)) await act();
-      const taken = this.#waiting.splice(0, mostAtOnce);
+      for (const operation of this.#exclusive.splice(0)) await operation();
+      const batch = this.#waiting.splice(0, maxBatchSize);
       try {
-        await this.#write(taken);
+        await this.#write(batch);
       } catch (error) {
         this.#parts.overlay.dropDraft();
-        for (const { reject } of taken) reject(error);
+        for (const { reject } of batch) reject(error);
       }
     }
     this.#running = false;
   }
 
-  async #write(taken: readonly WaitingRequest[]): Promise<void> {
+  async #write(batch: readonly WaitingRequest[]): Promise<void> {
     const { journal, wrote } = this.#parts;
     // The quarantine may have begun while these commands waited.
     if (journal.quarantine) {
-      for (const { wish, resolve } of taken)
-        resolve("command" in wish ? refuse("box-quarantined") : money(0));
+      for (const { wish: request, resolve } of batch)
+        resolve("command" in request ? refuse("box-quarantined") : money(0));
       return;
     }
     const draft = new Draft(this.#parts, this.own);
-    const answers = taken.map(({ wish, reject }) => {
+    const answers = batch.map(({ wish: request, reject }) => {
       try {
-        return { answer: draft.take(wish) };
+        return { answer: draft.take(request) };
       } catch (error) {
-        reject(error); // a mistake of ours: it is this command's alone
+        reject(error); // a bug, which fails only this command
         return undefined;
       }
     });
@@ -128,15 +135,15 @@ export class LocalExecutor {
       this.beyond = draft.own.beyond;
       wrote(entries);
     }
-    for (const [i, { resolve }] of taken.entries()) if (answers[i]) resolve(answers[i].answer);
+    for (const [i, { resolve }] of batch.entries()) if (answers[i]) resolve(answers[i].answer);
   }
 
   #epoch(): number {
-    return Math.max(this.#parts.journal.sum.epoch, epochIn(this.#parts.copy, this.#parts.box).epoch);
+    return Math.max(this.#parts.journal.sum.epoch, readEpoch(this.#parts.copy, this.#parts.box).epoch);
   }
 }
 
-/** State of a batch: decisions on top of what is durable. */
+/** A batch's decisions that are not durable yet, applied on top of the journal. */
 class Draft {
   readonly own: LocalHoldings;
   readonly told: { readonly epoch: number; readonly at: number; readonly fact: JournalFact }[] = [];
@@ -149,11 +156,11 @@ class Draft {
     this.#last = parts.journal.last;
   }
 
-  take(wish: LocalRequest): Outcome | Money {
-    if ("giveBack" in wish) return this.#giveBack(wish.giveBack, wish.most);
+  take(request: LocalRequest): Outcome | Money {
+    if ("giveBack" in request) return this.#giveBack(request.giveBack, request.most);
     const { box, decide, localCredit, overlay, isHere, isCopied, clock } = this.#parts;
     const stamp = { at: clock.now(), box, order: 0, journal: this.#last.sequence + 1 };
-    const { outcome, facts } = localDecisionOf(wish.command, {
+    const { outcome, facts } = decideOffline(request.command, {
       box,
       decide,
       localCredit,
@@ -162,28 +169,28 @@ class Draft {
       stamp,
       read: overlay.readDraft,
       own: this.own,
-      doubt: wish.doubt,
+      doubt: request.doubt,
     });
-    for (const fact of facts) this.#tell(fact);
+    for (const fact of facts) this.#addFact(fact);
     return outcome;
   }
 
-  #giveBack(account: AccountId, most: number): Money {
-    const amount = money(Math.min(most, this.#parts.localCredit.available(account, this.own)));
+  #giveBack(account: AccountId, maxAmount: number): Money {
+    const amount = money(Math.min(maxAmount, this.#parts.localCredit.available(account, this.own)));
     const isRecalled = this.#parts.localCredit.record(account)?.recalled === true;
     if (amount > 0 || (isRecalled && this.own.holdings.held(account) === 0))
-      this.#tell({ kind: "returned", account, amount });
+      this.#addFact({ kind: "returned", account, amount });
     return amount;
   }
 
-  #tell(fact: JournalFact): void {
-    const told = { epoch: this.own.epoch, at: this.#parts.clock.now(), fact };
-    const [entry] = chained(this.#last, [told]) as [JournalEntry];
+  #addFact(fact: JournalFact): void {
+    const entryData = { epoch: this.own.epoch, at: this.#parts.clock.now(), fact };
+    const [entry] = chainEntries(this.#last, [entryData]) as [JournalEntry];
     if (!this.#parts.overlay.applyEntry(entry))
       throw new Error(`entry ${entry.sequence} does not follow on what the copy of the state has`);
     this.#last = { sequence: entry.sequence, hash: entry.hash };
     this.own.holdings.add(entry);
     this.own.beyond.add(fact);
-    this.told.push(told);
+    this.told.push(entryData);
   }
 }

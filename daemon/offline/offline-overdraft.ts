@@ -1,18 +1,21 @@
-// Overdraft granted in this outage, limited by the policy of the box.
+// Tracks the overdraft used during the current outage, which the box's policy limits.
 import type { AccountId, ReservationId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Hold } from "../domain/reservation.ts";
 import type { JournalFact } from "../state/journal.ts";
 import type { OfflinePolicy } from "./policy.ts";
 
-interface Part {
+interface OverdraftUse {
   readonly account: AccountId;
   readonly kind: "owed" | "unlimited";
   readonly amount: number;
 }
 
 export class OfflineOverdraft {
-  readonly #sums: Record<Part["kind"], Map<AccountId, number>> = { owed: new Map(), unlimited: new Map() };
+  readonly #sums: Record<OverdraftUse["kind"], Map<AccountId, number>> = {
+    owed: new Map(),
+    unlimited: new Map(),
+  };
   readonly #open = new Map<ReservationId, readonly Hold[]>();
 
   copy(): OfflineOverdraft {
@@ -27,19 +30,22 @@ export class OfflineOverdraft {
     if (fact.kind === "reserved") {
       const { id, holds } = fact.reservation;
       this.#open.set(id, holds);
-      for (const hold of holds) this.#count(partOf(hold, hold.amount), 1);
+      for (const hold of holds) this.#count(toOverdraftUse(hold, hold.amount), 1);
     } else if (fact.kind === "settled" || fact.kind === "voided") {
       const { reservation } = fact.command;
       for (const hold of this.#open.get(reservation) ?? []) {
-        this.#count(partOf(hold, hold.amount), -1);
+        this.#count(toOverdraftUse(hold, hold.amount), -1);
         const charges = fact.kind === "settled" ? fact.settlement.charges : [];
-        this.#count(partOf(hold, charges.find(({ account }) => account === hold.account)?.amount ?? 0), 1);
+        this.#count(
+          toOverdraftUse(hold, charges.find(({ account }) => account === hold.account)?.amount ?? 0),
+          1,
+        );
       }
       this.#open.delete(reservation);
     }
   }
 
-  #count({ account, kind, amount }: Part, sign: 1 | -1): void {
+  #count({ account, kind, amount }: OverdraftUse, sign: 1 | -1): void {
     const sums = this.#sums[kind];
     sums.set(account, (sums.get(account) ?? 0) + sign * amount);
   }
@@ -58,8 +64,8 @@ export class OfflineOverdraft {
   }
 }
 
-/** Part of `amount` beyond what was set aside: it is taken last. */
-function partOf({ account, amount: held, allowance, owed }: Hold, amount: number): Part {
+/** Returns the part of `amount` that the allowance does not cover; the allowance is used first. */
+function toOverdraftUse({ account, amount: held, allowance, owed }: Hold, amount: number): OverdraftUse {
   if (allowance === undefined) return { account, kind: "unlimited", amount };
   return { account, kind: "owed", amount: Math.max(0, amount - (held - (owed ?? 0))) };
 }

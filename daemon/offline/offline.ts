@@ -1,6 +1,6 @@
-// Routes the commands of a box that may be cut off at any moment: to the executor, or, where none answers, to its own decision within
-// the credit set aside for it, written to the journal and booked later. While the journal is not empty, money goes through it even when the
-// box is connected.
+// Routes a box's commands to the cluster or, if it is unreachable, decides them locally within the box's
+// allowances and journals them for later booking. Until the journal is fully booked, money commands keep
+// going through it.
 import { defined } from "../domain/defined.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
@@ -12,24 +12,24 @@ import { Fault, isFault } from "../runtime/faults.ts";
 import { type Command, isSignInCommand, type Outcome } from "../state/commands.ts";
 import type { DrainPosition, JournalEntry } from "../state/journal.ts";
 import { keys } from "../state/keys.ts";
-import { OfflineOverdraft } from "./offline-overdraft.ts";
-import { type ProposalAnswer, epochIn, type KeyChange } from "./copy.ts";
+import { AllowanceKeeper, noWaitingJobs } from "./allowance-keeper.ts";
+import { type KeyChange, type ProposalAnswer, readEpoch } from "./copy.ts";
 import { declareDead } from "./dead-boxes.ts";
-import { canBeDoneHere } from "./local-decision.ts";
-import { LocalExecutor } from "./local-executor.ts";
-import { JournalDrain } from "./journal-drain.ts";
 import { Holdings } from "./holdings.ts";
-import type { OfflineParts, OfflineStatus } from "./parts.ts";
-import { Overlay } from "./overlay.ts";
-import { noWaitingJobs, AllowanceKeeper } from "./allowance-keeper.ts";
+import { JournalDrain } from "./journal-drain.ts";
 import { proposeWithRecall } from "./lent-credit.ts";
 import { LocalCredit } from "./local-credit.ts";
+import { canDecideOffline } from "./local-decision.ts";
+import { LocalExecutor } from "./local-executor.ts";
+import { OfflineOverdraft } from "./offline-overdraft.ts";
+import { Overlay } from "./overlay.ts";
+import type { OfflineParts, OfflineStatus } from "./parts.ts";
 import { receiptTillOf } from "./receipt-numbers.ts";
+import { type ReservingParts, reserveInCluster } from "./remote-reservation.ts";
 import { OwnReplica } from "./replica.ts";
-import { reserveByOthers, type ReservingParts } from "./remote-reservation.ts";
 
-/** Time to wait for the journal to be booked, for a request that needs more credit than is here. */
-const patienceMs = 10_000;
+/** How long a request that needs the cluster waits for the journal to be booked first. */
+const drainTimeoutMs = 10_000;
 
 export class Offline {
   readonly replica: OwnReplica;
@@ -37,12 +37,12 @@ export class Offline {
   readonly #overlay: Overlay;
   readonly #executor: LocalExecutor;
   readonly #journalDrain: JournalDrain;
-  readonly #presence: AllowanceKeeper;
+  readonly #allowances: AllowanceKeeper;
   readonly #reserving: ReservingParts;
-  readonly #followers = new Set<() => void>();
+  readonly #listeners = new Set<() => void>();
   #since: number | undefined;
-  /** Last journal entry that the copy of the state includes; later ones are laid over it. */
-  #shown = 0;
+  /** The last journal entry that the replica includes; later entries are overlaid on it. */
+  #replicatedSequence = 0;
 
   private constructor(parts: OfflineParts) {
     this.#parts = parts;
@@ -60,7 +60,7 @@ export class Offline {
       localCredit,
       isHere,
       isCopied,
-      wrote: (entries) => this.#wrote(entries),
+      wrote: (entries) => this.#onJournalWritten(entries),
     });
     const own = () => this.#executor.own;
     this.replica = new OwnReplica({
@@ -69,15 +69,15 @@ export class Offline {
       localCredit,
       own,
       alone: () => this.cutOff,
-      booked: () => this.#booked(),
-      allowed: (account) => this.#presence.onAllowanceChanged(account),
+      booked: () => this.#onEpochChanged(),
+      allowed: (account) => this.#allowances.onAllowanceChanged(account),
       reborn: () => this.#journalDrain.wake(true),
     });
     this.#journalDrain = new JournalDrain(
-      { box, online, journal, clock, log, turned: () => this.#turned() },
-      epochIn(copy, box).drained,
+      { box, online, journal, clock, log, turned: () => this.#updateStatus() },
+      readEpoch(copy, box).drained,
     );
-    this.#presence = new AllowanceKeeper({
+    this.#allowances = new AllowanceKeeper({
       box,
       online,
       copy,
@@ -87,45 +87,51 @@ export class Offline {
       log,
       idleMs: policy.idleMs,
       executor: this.#executor,
-      flows: () => this.#flows,
+      flows: () => this.#isFullyOnline,
       needed: parts.needed ?? (() => true),
       wanted: parts.wanted ?? noWaitingJobs,
     });
-    this.#reserving = { ...parts, overlay, localCredit, own, fetch: (account) => this.#fetch(account) };
+    this.#reserving = {
+      ...parts,
+      overlay,
+      localCredit,
+      own,
+      fetch: (account) => this.#returnAllowance(account),
+    };
   }
 
-  /** Opens it with the journal of the last run: while some of that is not booked yet, the box is as cut off as it was. */
+  /** Opens the router with the existing journal. The box counts as cut off until all of it is booked. */
   static async open(parts: OfflineParts): Promise<Offline> {
     const offline = new Offline(parts);
     const { copy, box, journal } = parts;
-    const { drained, head } = epochIn(copy, box);
+    const { drained, head } = readEpoch(copy, box);
     await journal.heard({ sequence: drained, hash: head });
-    if (!journal.quarantine) await offline.#lay(drained);
+    if (!journal.quarantine) await offline.#overlayJournal(drained);
     return offline;
   }
 
-  /** Entries behind what the copy shows, from the disk. */
-  async #lay(after: number, uncovered: readonly KeyChange[] = []): Promise<void> {
+  /** Reads the entries after `after` from disk and overlays them on the replica. */
+  async #overlayJournal(after: number, uncovered: readonly KeyChange[] = []): Promise<void> {
     const { copy, box, journal } = this.#parts;
     const read: JournalEntry[] = [];
     for await (const entries of journal.entries(after)) read.push(...entries);
-    // The copy went on while the entries were read: what it shows by now is not laid over it.
-    const { drained } = epochIn(copy, box);
-    this.#shown = drained;
-    const behind = read.filter(({ sequence }) => sequence > drained);
-    for (const entry of behind) {
+    // The replica may have advanced while the entries were read, so skip those it now includes.
+    const { drained } = readEpoch(copy, box);
+    this.#replicatedSequence = drained;
+    const unbooked = read.filter(({ sequence }) => sequence > drained);
+    for (const entry of unbooked) {
       if (!this.#overlay.applyEntry(entry))
         throw new Fault("data-damaged", `entry ${entry.sequence} of the journal follows on nothing`, {
           retry: "never",
         });
       this.#executor.beyond.add(entry.fact);
     }
-    this.#since ??= behind[0]?.at;
+    this.#since ??= unbooked[0]?.at;
     this.replica.reset([...uncovered, ...this.#overlay.commitDraft(this.replica.next())]);
     this.#journalDrain.wake(true);
   }
 
-  /** No voter answers, or the work since then is not booked yet. */
+  /** True while no voter answers, and until everything done meanwhile is booked. */
   get cutOff(): boolean {
     return this.#since !== undefined;
   }
@@ -141,61 +147,64 @@ export class Offline {
     };
   }
 
-  /** Calls when the status becomes another. The answer stops the calls. */
-  follow(tell: () => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  /** Calls `listener` when the status changes. Returns a function that unsubscribes. */
+  follow(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /**
-   * Has a command decided by the executor, or here where no voter answers.
-   * Throws Fault store-ambiguous for acts that only others can do and that were not answered, and as the journal does.
+   * Executes a command in the cluster, or locally if no voter answers. Throws the Fault store-ambiguous if a
+   * cluster-only command got no answer, and passes on journal Faults.
    */
-  propose(command: Command, shown?: string): Promise<ProposalAnswer> {
+  propose(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     const till = receiptTillOf(command);
-    if (till === undefined) return this.#route(command, shown);
+    if (till === undefined) return this.#route(command, sessionToken);
     return this.#parts.receipts.sendNumbered({
       command,
       till,
       lastKnown: () =>
         (JSON.parse(this.#overlay.read(keys.tillState(till))?.value ?? "{}") as Partial<TillState>)
           .receipts ?? 0,
-      send: (numbered) => this.#routeReceipt(numbered, shown),
+      send: (numbered) => this.#routeReceipt(numbered, sessionToken),
       isInDoubt: () => command.id !== undefined && this.#parts.asked.has(command.id),
     });
   }
 
-  /** Money leaves a till only by a voter's word, and after the receipts of the journal. */
-  async #routeReceipt(command: Command, shown?: string): Promise<ProposalAnswer> {
+  /** Pay-outs and reversals need a voter, and must wait until the journal's earlier receipts are booked. */
+  async #routeReceipt(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     const { journal } = this.#parts;
-    const mustWait = !canBeDoneHere(command) && !journal.quarantine;
-    if (mustWait && !(await this.#journalDrain.waitUntilBooked(journal.last.sequence, patienceMs)))
-      return this.#says(refuse("box-cut-off"));
-    return this.#route(command, shown);
+    const mustWait = !canDecideOffline(command) && !journal.quarantine;
+    if (mustWait && !(await this.#journalDrain.waitUntilBooked(journal.last.sequence, drainTimeoutMs)))
+      return this.#toAnswer(refuse("box-cut-off"));
+    return this.#route(command, sessionToken);
   }
 
-  async #route(command: Command, shown?: string): Promise<ProposalAnswer> {
+  async #route(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     if (this.#parts.journal.quarantine)
       return isSignInCommand(command.name)
-        ? this.#parts.online(command, shown)
-        : this.#says(refuse("box-quarantined"));
-    if (!canBeDoneHere(command)) return this.#byOthers(command, shown);
-    if (this.#isTheJournals(command)) return this.#here(command);
-    if (this.#flows) return this.#there(command, shown);
-    const here = await this.#here(command);
-    if (!isRefusal(here.outcome) || !this.#journalDrain.linked) return here;
-    const isBooked = await this.#journalDrain.waitUntilBooked(this.#parts.journal.last.sequence, patienceMs);
-    return isBooked && this.#flows ? this.#there(command, shown) : here;
+        ? this.#parts.online(command, sessionToken)
+        : this.#toAnswer(refuse("box-quarantined"));
+    if (!canDecideOffline(command)) return this.#executeClusterOnly(command, sessionToken);
+    if (this.#endsLocalReservation(command)) return this.#executeLocally(command);
+    if (this.#isFullyOnline) return this.#executeInCluster(command, sessionToken);
+    const localAnswer = await this.#executeLocally(command);
+    if (!isRefusal(localAnswer.outcome) || !this.#journalDrain.linked) return localAnswer;
+    const isBooked = await this.#journalDrain.waitUntilBooked(
+      this.#parts.journal.last.sequence,
+      drainTimeoutMs,
+    );
+    return isBooked && this.#isFullyOnline ? this.#executeInCluster(command, sessionToken) : localAnswer;
   }
 
-  /** Asks for an allowance in the background: the user is here and may print. */
+  /** Requests allowances in the background for a user who is at this box and may print. */
   notePresence(user: UserId): void {
-    this.#presence.here(user);
+    this.#allowances.here(user);
   }
 
   /**
-   * Lets the box go on after an administrator's decision, when its disk was an older copy: in a new epoch and with a new journal. Entries
-   * of the old one that were never booked stay in a folder beside. Throws Fault store-* when no voter answers.
+   * Resumes a quarantined box at an administrator's request, with a new epoch and journal. Unbooked old
+   * entries are kept in a subfolder. Throws a store-* Fault if no voter answers.
    */
   async renew(by: Actor, reason: string): Promise<Refusal | undefined> {
     const { box, copy, online, journal, log } = this.#parts;
@@ -207,44 +216,45 @@ export class Offline {
     if (refused) return refused;
     await this.#executor.exclusively(async () => {
       await journal.renew({ sequence: drained, hash: head }, Holdings.of(epoch + 1));
-      this.#shown = drained;
+      this.#replicatedSequence = drained;
       this.replica.reset(this.#overlay.clear());
       this.#journalDrain.renew(drained);
       log.warn("this box goes on with a new journal", { epoch: epoch + 1, behind: drained });
     });
-    this.#turned();
+    this.#updateStatus();
     return undefined;
   }
 
   async close(): Promise<void> {
-    this.#presence.stop();
+    this.#allowances.stop();
     this.#journalDrain.close();
     await this.replica.close();
     await this.#parts.asked.close();
     await this.#parts.journal.close();
   }
 
-  get #flows(): boolean {
+  get #isFullyOnline(): boolean {
     return this.#journalDrain.linked && this.#journalDrain.undrained === 0 && !this.#parts.journal.quarantine;
   }
 
-  #says(outcome: Refusal): ProposalAnswer {
+  #toAnswer(outcome: Refusal): ProposalAnswer {
     return { outcome, revision: this.replica.revision };
   }
 
-  async #byOthers(command: Command, shown?: string): Promise<ProposalAnswer> {
-    if (!this.#journalDrain.linked) return this.#says(refuse("box-cut-off"));
+  async #executeClusterOnly(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
+    if (!this.#journalDrain.linked) return this.#toAnswer(refuse("box-cut-off"));
     try {
-      return await proposeWithRecall(this.#reserving, command, shown);
+      return await proposeWithRecall(this.#reserving, command, sessionToken);
     } catch (error) {
-      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable")) this.#journalDrain.noteLinkLost();
-      if (isFault(error, "store-unavailable")) return this.#says(refuse("box-cut-off"));
+      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable"))
+        this.#journalDrain.noteLinkLost();
+      if (isFault(error, "store-unavailable")) return this.#toAnswer(refuse("box-cut-off"));
       throw error;
     }
   }
 
-  /** Says whether only the journal may end this reservation: it is in the box's allowance. */
-  #isTheJournals(command: Command): boolean {
+  /** Whether this command ends a reservation made from the box's allowance, which only the journal may do. */
+  #endsLocalReservation(command: Command): boolean {
     if (command.name !== "settle" && command.name !== "void") return false;
     const found = this.#overlay.readDraft(keys.reservation(command.reservation));
     if (found === undefined) return false;
@@ -252,76 +262,89 @@ export class Offline {
     return [...holds, ...quotas].some(({ allowance }) => allowance !== undefined);
   }
 
-  async #here(command: Command, doubt = false): Promise<ProposalAnswer> {
-    const { asked } = this.#parts;
+  async #executeLocally(command: Command, doubt = false): Promise<ProposalAnswer> {
+    const { asked: pendingPayments } = this.#parts;
     const payment = command.name === "top-up" ? command.id : undefined;
-    const outcome = await this.#executor.act(command, doubt || (payment !== undefined && asked.has(payment)));
-    if (payment !== undefined && !isRefusal(outcome)) asked.markAnswered(payment);
+    const outcome = await this.#executor.act(
+      command,
+      doubt || (payment !== undefined && pendingPayments.has(payment)),
+    );
+    if (payment !== undefined && !isRefusal(outcome)) pendingPayments.markAnswered(payment);
     return { outcome, revision: this.replica.revision };
   }
 
-  async #there(command: Command, shown?: string): Promise<ProposalAnswer> {
-    const { asked } = this.#parts;
+  async #executeInCluster(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
+    const { asked: pendingPayments } = this.#parts;
     const payment = command.name === "top-up" ? command.id : undefined;
-    const before = payment !== undefined && asked.has(payment);
-    if (payment !== undefined) await asked.markPending(payment);
+    const wasPending = payment !== undefined && pendingPayments.has(payment);
+    if (payment !== undefined) await pendingPayments.markPending(payment);
     try {
       const answer = await (command.name === "reserve"
-        ? reserveByOthers(this.#reserving, command)
-        : this.#parts.online(command, shown));
-      if (payment !== undefined) asked.markAnswered(payment);
+        ? reserveInCluster(this.#reserving, command)
+        : this.#parts.online(command, sessionToken));
+      if (payment !== undefined) pendingPayments.markAnswered(payment);
       return answer;
     } catch (error) {
       const doubt = isFault(error, "store-ambiguous");
       if (!doubt && !isFault(error, "store-unavailable")) throw error;
       this.#journalDrain.noteLinkLost();
-      if (payment !== undefined && !doubt && !before) asked.markAnswered(payment);
-      return this.#here(command, doubt);
+      if (payment !== undefined && !doubt && !wasPending) pendingPayments.markAnswered(payment);
+      return this.#executeLocally(command, doubt);
     }
   }
 
-  async #fetch(account: AccountId): Promise<void> {
+  async #returnAllowance(account: AccountId): Promise<void> {
     const { box, online } = this.#parts;
-    // Given back without a voter, the allowance would be lost for this outage.
+    // Check first that a voter answers, since an allowance returned while cut off is unusable for the rest of
+    // the outage.
     await online({ name: "drain", by: { kind: "box", name: box }, box, entries: [] });
     await this.#executor.giveBack(account);
-    const isBooked = await this.#journalDrain.waitUntilBooked(this.#parts.journal.last.sequence, patienceMs);
+    const isBooked = await this.#journalDrain.waitUntilBooked(
+      this.#parts.journal.last.sequence,
+      drainTimeoutMs,
+    );
     if (!isBooked) throw new Fault("store-unavailable", "nobody answers", { retry: "later" });
   }
 
-  #wrote(entries: readonly JournalEntry[]): void {
+  #onJournalWritten(entries: readonly JournalEntry[]): void {
     const revision = this.replica.next();
     this.replica.publishJournalChanges(revision, this.#overlay.commitDraft(revision));
     this.#journalDrain.add(entries);
-    this.#presence.onJournalWritten();
+    this.#allowances.onJournalWritten();
   }
 
-  #booked(): void {
+  #onEpochChanged(): void {
     this.#executor
-      .exclusively(() => this.#follows())
+      .exclusively(() => this.#syncWithReplica())
       .catch((error: unknown) => this.#parts.log.error("the journal could not be read again", { error }));
   }
 
-  /** A restored cluster lacks entries that were booked before: they are shown, and booked, again. */
-  async #follows(): Promise<void> {
+  /**
+   * Syncs with the replica's booked position. If a restore has moved it back, the lost entries are overlaid
+   * and booked again.
+   */
+  async #syncWithReplica(): Promise<void> {
     const { copy, box, journal } = this.#parts;
-    const { drained, head, safe } = epochIn(copy, box);
+    const { drained, head, safe } = readEpoch(copy, box);
     await journal.heard({ sequence: drained, hash: head });
-    if (journal.quarantine) return this.#turned();
-    if (drained >= this.#shown) this.#shown = drained;
+    if (journal.quarantine) return this.#updateStatus();
+    if (drained >= this.#replicatedSequence) this.#replicatedSequence = drained;
     else {
       const uncovered = this.#overlay.clear();
-      await this.#lay(drained, uncovered);
+      await this.#overlayJournal(drained, uncovered);
     }
     await journal.discardUpTo(Math.min(safe, drained));
-    this.#turned();
+    this.#updateStatus();
   }
 
-  /** Forgets a journal that was booked before this time, ms since 1970: every backup that may lack it is over. */
+  /**
+   * Deletes a fully booked journal whose last entry is older than `before` (ms since 1970), when every backup
+   * that could lack it has expired.
+   */
   async forget(before: number): Promise<void> {
     const { copy, box, journal } = this.#parts;
     const { sequence } = journal.last;
-    if (journal.quarantine || epochIn(copy, box).drained < sequence) return;
+    if (journal.quarantine || readEpoch(copy, box).drained < sequence) return;
     let lastAt: number | undefined;
     for await (const entries of journal.entries(sequence - 1)) lastAt = entries.at(-1)?.at;
     if (lastAt === undefined || lastAt >= before) return;
@@ -329,11 +352,14 @@ export class Offline {
     await journal.discardUpTo(sequence);
   }
 
-  #turned(): void {
+  #updateStatus(): void {
     const before = this.#since;
     if (!this.#journalDrain.linked) this.#since ??= this.#parts.clock.now();
-    // Booked entries that the copy lacks show that it may be as old as the outage.
-    else if (this.#journalDrain.undrained === 0 && this.#shown >= this.#parts.journal.last.sequence)
+    // Stay cut off until the replica shows the booked entries too, since it may be as stale as the outage.
+    else if (
+      this.#journalDrain.undrained === 0 &&
+      this.#replicatedSequence >= this.#parts.journal.last.sequence
+    )
       this.#since = undefined;
     const { journal, log } = this.#parts;
     if (before === this.#since && !journal.quarantine) return;
@@ -341,6 +367,6 @@ export class Offline {
     if (before !== this.#since)
       log.warn(this.#since === undefined ? "this box is linked again" : "this box is cut off");
     this.replica.publishViewChange();
-    for (const tell of this.#followers) tell();
+    for (const listener of this.#listeners) listener();
   }
 }

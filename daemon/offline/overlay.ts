@@ -1,14 +1,14 @@
-// The state as it will be once this box's journal is booked: its copy of the keys, and over it the changes of entries that the copy does
-// not show yet. Calculated by the very command that books them.
+// Shows the state as it will be once this box's journal is booked, by overlaying the unbooked entries'
+// changes on the replica. The changes are computed by the same command that books them.
 import { isRefusal } from "../domain/refusal.ts";
 import type { DrainPosition, JournalEntry } from "../state/journal.ts";
-import { epochIn, type OfflineContext, type KeyChange, type ReadText, type Text } from "./copy.ts";
-import { isSum, Sum } from "./summed-records.ts";
+import { type KeyChange, type OfflineContext, type ReadText, readEpoch, type Text } from "./copy.ts";
+import { isSummedKey, RecordDelta } from "./summed-records.ts";
 
 interface OverlayValue {
-  /** undefined: deleted. */
+  /** Undefined if the key was deleted. */
   readonly value: string | undefined;
-  /** The entry that wrote it last. */
+  /** Sequence number of the entry that last wrote the key. */
   readonly by: number;
   readonly revision: number;
 }
@@ -18,83 +18,86 @@ interface OverlayEntry {
   readonly keys: readonly string[];
 }
 
-/** An entry that is only being decided, with what it leaves. */
+/** An entry that is not durable yet, with its writes. */
 interface DraftEntry extends OverlayEntry {
   readonly writes: ReadonlyMap<string, string | undefined>;
   readonly before: ReadonlyMap<string, string | undefined>;
 }
 
-/** Revision of an unfinished decision: it is not readable yet. */
-const undecided = -1;
+/** Placeholder revision for a draft value, which clients cannot read yet. */
+const draftRevision = -1;
 
 export class Overlay {
-  readonly #here: OfflineContext;
-  readonly #laid = new Map<string, OverlayValue>();
-  readonly #sums = new Map<string, { readonly sum: Sum; revision: number }>();
+  readonly #context: OfflineContext;
+  readonly #overlaid = new Map<string, OverlayValue>();
+  readonly #sums = new Map<string, { readonly sum: RecordDelta; revision: number }>();
   /** The writes of each entry, oldest first. */
   #layers: OverlayEntry[] = [];
   #draft = new Map<string, string | undefined>();
   #drafted: DraftEntry[] = [];
 
-  constructor(here: OfflineContext) {
-    this.#here = here;
+  constructor(context: OfflineContext) {
+    this.#context = context;
   }
 
-  /** Reads the state that clients see: durable. */
+  /** Reads a key as clients see it, with durable entries only. */
   readonly read: ReadText = (key) => {
-    if (isSum(key)) return this.#summed(key);
-    const laid = this.#laid.get(key);
-    if (!laid) return this.#here.copy.get(key);
-    return laid.value === undefined ? undefined : { value: laid.value, revision: laid.revision };
+    if (isSummedKey(key)) return this.#readSummed(key);
+    const overlaid = this.#overlaid.get(key);
+    if (!overlaid) return this.#context.copy.get(key);
+    return overlaid.value === undefined ? undefined : { value: overlaid.value, revision: overlaid.revision };
   };
 
-  /** Reads the state for the next decision, after all that were decided before it. */
+  /** Reads a key for the next decision, including the drafts of earlier decisions. */
   readonly readDraft: ReadText = (key) => {
     if (!this.#draft.has(key)) return this.read(key);
     const value = this.#draft.get(key);
-    return value === undefined ? undefined : { value, revision: undecided };
+    return value === undefined ? undefined : { value, revision: draftRevision };
   };
 
-  #summed(key: string): Text | undefined {
-    const { copy, box } = this.#here;
+  #readSummed(key: string): Text | undefined {
+    const { copy, box } = this.#context;
     const found = copy.get(key);
     const own = this.#sums.get(key);
     if (!own) return found;
-    const record = own.sum.applyTo(found && JSON.parse(found.value), epochIn(copy, box).drained);
+    const record = own.sum.applyTo(found && JSON.parse(found.value), readEpoch(copy, box).drained);
     return { value: JSON.stringify(record), revision: Math.max(found?.revision ?? 0, own.revision) };
   }
 
   covers(key: string): boolean {
-    return this.#laid.has(key);
+    return this.#overlaid.has(key);
   }
 
-  /** Keys under a prefix that are laid over the copy, in no order. */
+  /** Yields the overlaid keys under a prefix, in no particular order. */
   *keysUnder(prefix: string): Generator<string> {
-    for (const keys of [this.#laid, this.#sums])
+    for (const keys of [this.#overlaid, this.#sums])
       for (const key of keys.keys()) if (key.startsWith(prefix)) yield key;
   }
 
-  /** Books one more entry, for the decisions behind it. False: it does not follow on what the copy has of this journal. */
+  /**
+   * Applies an entry to the draft, so that later decisions see it. Returns false if it does not continue the
+   * journal as the replica has it.
+   */
   applyEntry(entry: JournalEntry): boolean {
-    const { box, decide } = this.#here;
+    const { box, decide } = this.#context;
     const by = { kind: "box", name: box } as const;
     const stamp = { at: entry.at, box, order: 0, preview: true } as const;
     const { outcome, writes } = decide({ name: "drain", by, box, entries: [entry] }, this.readDraft, stamp);
     if (isRefusal(outcome) || (outcome as DrainPosition).drained !== entry.sequence) return false;
     const keys = [...writes.keys()];
-    const before = new Map(keys.filter(isSum).map((key) => [key, this.readDraft(key)?.value]));
+    const before = new Map(keys.filter(isSummedKey).map((key) => [key, this.readDraft(key)?.value]));
     for (const [key, value] of writes) this.#draft.set(key, value);
     this.#drafted.push({ sequence: entry.sequence, keys, writes, before });
     return true;
   }
 
-  /** Makes the draft durable: it is readable from now on as of `revision`, which is the answer. */
+  /** Publishes the draft as of `revision`, once it is durable. Returns the changed keys. */
   commitDraft(revision: number): readonly KeyChange[] {
     const settled = [...this.#draft].map(([key, value]) => ({ key, value }));
     for (const { sequence, keys, writes, before } of this.#drafted) {
       for (const [key, value] of writes) {
-        if (isSum(key)) this.#add(key, { sequence, before: before.get(key), after: value, revision });
-        else this.#laid.set(key, { value, by: sequence, revision });
+        if (isSummedKey(key)) this.#add(key, { sequence, before: before.get(key), after: value, revision });
+        else this.#overlaid.set(key, { value, by: sequence, revision });
       }
       this.#layers.push({ sequence, keys });
     }
@@ -111,10 +114,11 @@ export class Overlay {
       revision,
     }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
   ): void {
-    if (after === undefined) return; // what an epoch left is the account's again: the copy shows it when it is booked
-    const made = JSON.parse(after);
-    const own = this.#sums.get(key) ?? { sum: new Sum(made), revision };
-    own.sum.add(sequence, before === undefined ? undefined : JSON.parse(before), made);
+    // an ended epoch's allowance was deleted; the replica shows that once it is booked
+    if (after === undefined) return;
+    const record = JSON.parse(after);
+    const own = this.#sums.get(key) ?? { sum: new RecordDelta(record), revision };
+    own.sum.add(sequence, before === undefined ? undefined : JSON.parse(before), record);
     own.revision = revision;
     this.#sums.set(key, own);
   }
@@ -125,17 +129,20 @@ export class Overlay {
     this.#drafted = [];
   }
 
-  /** The copy shows by now what entries up to this one did. Answers the keys it is seen through at from now on, with what lay over them. */
+  /**
+   * Removes the overlay of entries up to `drained`, which the replica now includes. Returns the affected keys
+   * with their overlaid values.
+   */
   uncover(drained: number): readonly { readonly key: string; readonly was: string | undefined }[] {
     const uncovered: { key: string; was: string | undefined }[] = [];
     let done = 0;
     for (const { sequence, keys: written } of this.#layers) {
       if (sequence > drained) break;
       for (const key of written) {
-        const laid = this.#laid.get(key);
-        if (laid?.by !== sequence) continue;
-        this.#laid.delete(key);
-        uncovered.push({ key, was: laid.value });
+        const overlaid = this.#overlaid.get(key);
+        if (overlaid?.by !== sequence) continue;
+        this.#overlaid.delete(key);
+        uncovered.push({ key, was: overlaid.value });
       }
       done++;
     }
@@ -144,10 +151,10 @@ export class Overlay {
     return uncovered;
   }
 
-  /** Nothing is laid over the copy any more. Answers what was. */
+  /** Removes the whole overlay and returns what it contained. */
   clear(): readonly KeyChange[] {
-    const was = [...this.#laid].map(([key, { value }]) => ({ key, value }));
-    this.#laid.clear();
+    const was = [...this.#overlaid].map(([key, { value }]) => ({ key, value }));
+    this.#overlaid.clear();
     this.#sums.clear();
     this.#layers = [];
     this.dropDraft();

@@ -1,15 +1,16 @@
-// Parts of `daemon/offline/`, and the status that they report.
+// The dependencies of `daemon/offline/`, and the status that it reports.
+
+import type { Halt } from "../domain/cut-off.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
 import type { Money } from "../domain/money.ts";
-import type { Halt } from "../domain/cut-off.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFact } from "../state/journal.ts";
-import type { PendingPayments } from "./pending-payments.ts";
 import type { Copy, Decide, Online } from "./copy.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
 import type { Quarantine } from "./journal-records.ts";
+import type { PendingPayments } from "./pending-payments.ts";
 import type { OfflinePolicy } from "./policy.ts";
 import type { ReceiptNumbers } from "./receipt-numbers.ts";
 
@@ -24,25 +25,28 @@ export interface OfflineParts {
   readonly policy: OfflinePolicy;
   readonly clock: Clock;
   readonly log: Log;
-  /** Its document is not here any more, or given to another box until that attempt is resolved. Absent: none ever is. */
+  /**
+   * Whether a job's document has left this box, or was handed to another box for an unresolved attempt.
+   * Defaults to never.
+   */
   readonly isAway?: (job: JobId) => boolean;
-  /** Price of a user's waiting jobs here. */
+  /** Total price of a user's held jobs. */
   readonly wanted?: (user: UserId) => Money;
-  /** Says whether another box could spend a user's credit. */
+  /** Whether allowances are needed at all, i.e. other boxes could spend the same credit. */
   readonly needed?: () => boolean;
 }
 
 export interface OfflineStatus {
   readonly cutOff: boolean;
-  /** ms since 1970. */
+  /** Since when the box has been cut off, in ms since 1970. */
   readonly since?: number;
-  /** Entries that wait to be booked. */
+  /** Number of journal entries waiting to be booked. */
   readonly undrained: number;
   readonly quarantine?: Quarantine;
-  /** `allowed`: what this box may do alone. */
+  /** Which commands work now. `allowed` means only those that the box may decide offline. */
   readonly works: "everything" | "allowed" | "nothing";
 }
 
-/** The reason why a box halts, by its journal's quarantine; undefined: there is none. */
+/** Returns why a box is halted, from its journal's quarantine, or undefined if it is not. */
 export const haltOf = ({ quarantine }: Pick<OfflineStatus, "quarantine">): Halt | undefined =>
   quarantine && (quarantine.why === "damaged" ? "damaged" : "copy");

@@ -1,10 +1,10 @@
-// Remembers payments that were sent to a voter and not answered yet, durably before they are sent: after a crash the same payment, repeated
-// while the box is cut off, must not be spendable here and elsewhere.
+// Durably records each payment before it is sent to a voter, until it is answered. Otherwise a payment
+// repeated offline after a crash could be spent both here and elsewhere.
 import type { CommandId } from "../domain/ids.ts";
 import type { Log } from "../runtime/log.ts";
 import type { GrowingFile, JournalFiles } from "./journal-files.ts";
 
-const name = "asked.txt";
+const fileName = "asked.txt";
 
 export class PendingPayments {
   readonly #file: GrowingFile;
@@ -20,9 +20,9 @@ export class PendingPayments {
 
   static async open(files: JournalFiles, log: Log): Promise<PendingPayments> {
     const open = new Set<string>();
-    if ((await files.names()).includes(name)) {
-      // A line without an end was not durable, and so not sent.
-      const lines = (await files.read(name)).toString("utf8").split("\n").slice(0, -1);
+    if ((await files.names()).includes(fileName)) {
+      // Ignore a last line without a newline: it was never durable, so its payment was never sent.
+      const lines = (await files.read(fileName)).toString("utf8").split("\n").slice(0, -1);
       for (const line of lines) {
         if (line.startsWith("+")) open.add(JSON.parse(line.slice(1)) as string);
         if (line.startsWith("-")) open.delete(JSON.parse(line.slice(1)) as string);
@@ -30,26 +30,26 @@ export class PendingPayments {
     }
     if (open.size > 0)
       log.warn("payments were asked for and not answered before the restart", { count: open.size });
-    const text = [...open].map((id) => lineOf("+", id)).join("");
-    await files.replace(name, text);
+    const text = [...open].map((id) => formatLine("+", id)).join("");
+    await files.replace(fileName, text);
     const length = Buffer.byteLength(text);
-    return new PendingPayments(await files.grow(name, length), open, length);
+    return new PendingPayments(await files.grow(fileName, length), open, length);
   }
 
   has(id: CommandId): boolean {
     return this.#open.has(id);
   }
 
-  /** Durable when it resolves. Throws where the disk does: then nothing may be asked. */
+  /** Durably marks a payment as pending. If this throws, the payment must not be sent. */
   async markPending(id: CommandId): Promise<void> {
     if (this.#open.has(id)) return;
-    await this.#write(lineOf("+", id), true);
+    await this.#write(formatLine("+", id), true);
     this.#open.add(id);
   }
 
   /** Forgets a payment whose result is known. */
   markAnswered(id: CommandId): void {
-    if (this.#open.delete(id)) this.#write(lineOf("-", id), false).catch(() => undefined);
+    if (this.#open.delete(id)) this.#write(formatLine("-", id), false).catch(() => undefined);
   }
 
   async close(): Promise<void> {
@@ -63,7 +63,7 @@ export class PendingPayments {
         await this.#file.write(Buffer.from(line));
         if (durable) await this.#file.sync();
       } catch (error) {
-        await this.#file.cut(this.#length); // or half a line would spoil the next
+        await this.#file.cut(this.#length); // a partial line would corrupt the next one
         throw error;
       }
       this.#length += Buffer.byteLength(line);
@@ -73,4 +73,4 @@ export class PendingPayments {
   }
 }
 
-const lineOf = (sign: "+" | "-", id: string): string => `${sign}${JSON.stringify(id)}\n`;
+const formatLine = (sign: "+" | "-", id: string): string => `${sign}${JSON.stringify(id)}\n`;

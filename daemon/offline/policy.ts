@@ -1,9 +1,9 @@
-// Policy for credit beyond the allowances while cut off: none, unless the settings say otherwise.
+// Policy for credit beyond the allowances while cut off. There is none unless the settings allow it.
 import type { Config } from "../../config/index.ts";
-import { type Money, money, unit } from "../domain/money.ts";
+import { currencyUnit, type Money, money } from "../domain/money.ts";
 
 export interface OfflinePolicy {
-  /** Overdraft of each limited user in one outage, and of all together at this box. */
+  /** Overdraft per limited user during one outage. `overdraftAll` caps the total at this box. */
   readonly overdraftEach: Money;
   readonly overdraftAll: Money;
   /** Amount for which each unlimited user may print in one outage. */
@@ -12,9 +12,9 @@ export interface OfflinePolicy {
   readonly idleMs: number;
 }
 
-const hundredth = unit / 100;
+const hundredth = currencyUnit / 100;
 
-/** Reads the policy from the settings `cutOff`, whose amounts are in hundredths. */
+/** Builds the policy from the `cutOff` settings, whose amounts are in hundredths of the currency unit. */
 export const offlinePolicy = (cutOff: Config["cutOff"]): OfflinePolicy => ({
   overdraftEach: money(cutOff.overdraftEachHundredths * hundredth),
   overdraftAll: money(cutOff.overdraftAllHundredths * hundredth),

@@ -1,5 +1,6 @@
-// Fetches credit of a user who is here from boxes that they left: those are asked for it, and may answer within a moment.
-import { type Allowance, outstanding } from "../domain/allowance.ts";
+// Recalls a user's allowances from other boxes when the credit is needed at this one, and waits briefly for
+// their return.
+import { type Allowance, outstandingAllowance } from "../domain/allowance.ts";
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -13,45 +14,55 @@ export interface RecallParts {
 }
 
 const prefix = "/q/allowance/";
-/** Time limit while a user waits at a terminal: those boxes may be cut off. */
-const patienceMs = 2_000;
+/** Short, because a user is waiting at a terminal and the other boxes may be cut off. */
+const recallTimeoutMs = 2_000;
 
-/** Asks the other boxes back for `missing` of the account. Answers whether that much came. */
-export async function recall(parts: RecallParts, account: AccountId, missing: number): Promise<boolean> {
-  const records = elsewhere(parts, account);
-  if (sumOf(records) < missing) return false;
-  const enough = sumOf(records) - missing;
-  const came = waitFor(parts, account, enough);
+/**
+ * Recalls the account's allowances from the other boxes. Resolves to whether at least `missing` came back in
+ * time.
+ */
+export async function recallAllowances(
+  parts: RecallParts,
+  account: AccountId,
+  missing: number,
+): Promise<boolean> {
+  const records = listOtherAllowances(parts, account);
+  if (sumOutstanding(records) < missing) return false;
+  const maxRemaining = sumOutstanding(records) - missing;
+  const returned = waitForReturn(parts, account, maxRemaining);
   const by: Actor = { kind: "box", name: parts.box };
   for (const { box } of records) await parts.online({ name: "recall-allowance", by, box, account });
-  return came;
+  return returned;
 }
 
-/** Asks the other boxes back for all that they hold of the account, and waits a moment for it. */
-export async function recallAll(parts: RecallParts, account: AccountId): Promise<void> {
-  const lent = sumOf(elsewhere(parts, account));
-  if (lent > 0) await recall(parts, account, lent);
+/** Recalls all of an account's allowances from the other boxes, and waits briefly for them. */
+export async function recallAllAllowances(parts: RecallParts, account: AccountId): Promise<void> {
+  const lent = sumOutstanding(listOtherAllowances(parts, account));
+  if (lent > 0) await recallAllowances(parts, account, lent);
 }
 
-function elsewhere({ box, copy }: RecallParts, account: AccountId): readonly Allowance[] {
+function listOtherAllowances({ box, copy }: RecallParts, account: AccountId): readonly Allowance[] {
   const records: Allowance[] = [];
   for (const { key, value } of copy.scan(prefix)) {
     if (!key.endsWith(`/${account}`)) continue;
     const record = JSON.parse(value) as Allowance;
-    if (record.box !== box && outstanding(record) > 0) records.push(record);
+    if (record.box !== box && outstandingAllowance(record) > 0) records.push(record);
   }
   return records;
 }
 
-const sumOf = (records: readonly Allowance[]): number =>
-  records.reduce((sum, record) => sum + outstanding(record), 0);
+const sumOutstanding = (records: readonly Allowance[]): number =>
+  records.reduce((sum, record) => sum + outstandingAllowance(record), 0);
 
-/** Resolves once no more than `enough` is left elsewhere, or the patience is over. */
-function waitFor(parts: RecallParts, account: AccountId, enough: number): Promise<boolean> {
+/** Resolves to true once the other boxes hold at most `maxRemaining`, or to false on timeout. */
+function waitForReturn(parts: RecallParts, account: AccountId, maxRemaining: number): Promise<boolean> {
   const { promise, resolve } = Promise.withResolvers<boolean>();
-  const cancel = parts.clock.after(patienceMs, () => resolve(false));
+  const cancel = parts.clock.after(recallTimeoutMs, () => resolve(false));
   const unfollow = parts.copy.follow(({ changes }) => {
-    if (changes.some(({ key }) => key.startsWith(prefix)) && sumOf(elsewhere(parts, account)) <= enough)
+    if (
+      changes.some(({ key }) => key.startsWith(prefix)) &&
+      sumOutstanding(listOtherAllowances(parts, account)) <= maxRemaining
+    )
       resolve(true);
   });
   return promise.finally(() => {

@@ -1,8 +1,9 @@
-// Reserves each receipt's number on this box's disk before a voter hears of it. A request that is never answered may still be carried
-// out, so its number is not given again, also after a restart. Acts of one till take turns: at most one of them is in flight.
+// Reserves each receipt number on this box's disk before the command goes to a voter. An unanswered request
+// may still succeed, so its number is never reused, even after a restart. Each till has at most one command
+// in flight.
 import type { TillName } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { receiptCount } from "../domain/till.ts";
+import { parseReceiptSequence } from "../domain/till.ts";
 import type { Command, CommandName } from "../state/commands.ts";
 import type { ProposalAnswer } from "./copy.ts";
 import type { JournalFiles } from "./journal-files.ts";
@@ -11,21 +12,23 @@ const fileName = "receipts.json";
 
 interface ReservedNumber {
   readonly number: number;
-  /** The command that it was reserved for: a repeat gets the same number. */
+  /** Id of the command that the number was reserved for. A retry gets the same number. */
   readonly id?: string | undefined;
 }
 
 export interface ReceiptRequest {
   readonly command: Command;
   readonly till: TillName;
-  /** Number of the till's last receipt in this box's copy of the state, which may lag. */
+  /** The till's last receipt number according to the replica, which may lag. */
   readonly lastKnown: () => number;
   readonly send: (command: Command) => Promise<ProposalAnswer>;
-  /** Says whether a voter may still carry out a command that this box refused by itself. */
+  /** Whether a voter may still execute a command that this box refused locally. */
   readonly isInDoubt: () => boolean;
 }
 
-/** Commands with a `till` and with `after`, the number of the last receipt that their box gave or reserved. */
+/**
+ * Commands with a `till` and with `after`, the number of the last receipt that their box gave or reserved.
+ */
 type ReceiptCommand = {
   [N in CommandName]: "after" | "till" extends keyof Command<N> ? N : never;
 }[CommandName];
@@ -36,7 +39,7 @@ const receiptTills: { readonly [N in ReceiptCommand]: (command: Command<N>) => T
   "pay-out-cash": ({ till }) => till,
 };
 
-/** Returns the till that gives a receipt for a command; undefined: none does. */
+/** Returns the till that issues a receipt for a command, if any. */
 export const receiptTillOf = (command: Command): TillName | undefined =>
   command.name in receiptTills ? receiptTills[command.name as ReceiptCommand](command as never) : undefined;
 
@@ -58,7 +61,7 @@ export class ReceiptNumbers {
     return new ReceiptNumbers(files, new Map(JSON.parse(text) as [TillName, ReservedNumber][]));
   }
 
-  /** Sends a command with the next number of its till. Throws where the disk or `send` does. */
+  /** Sends a command with its till's next receipt number. Disk and `send` errors are passed on. */
   sendNumbered(request: ReceiptRequest): Promise<ProposalAnswer> {
     const { till } = request;
     const answer = (this.#turns.get(till) ?? Promise.resolve()).then(() => this.#send(request));
@@ -77,11 +80,11 @@ export class ReceiptNumbers {
     const after = Math.max(lastKnown(), (before?.number ?? 0) - (isRepeat ? 1 : 0));
     await this.#reserve(till, { number: after + 1, id: command.id });
     const answer = await send({ ...command, after } as Command);
-    const given = isRefusal(answer.outcome)
+    const issuedNumber = isRefusal(answer.outcome)
       ? 0
-      : receiptCount((answer.outcome as { receipt?: string }).receipt ?? "");
-    if (given > after + 1) await this.#reserve(till, { number: given });
-    else if (given <= after && !isInDoubt()) await this.#reserve(till, before);
+      : parseReceiptSequence((answer.outcome as { receipt?: string }).receipt ?? "");
+    if (issuedNumber > after + 1) await this.#reserve(till, { number: issuedNumber });
+    else if (issuedNumber <= after && !isInDoubt()) await this.#reserve(till, before);
     return answer;
   }
 

@@ -1,5 +1,5 @@
-// Requests a release from the executor: with the number of its attempt, so that a late request is refused, and after fetching
-// allowances back where nothing else is left.
+// Asks the executor to reserve a release. The request carries its attempt number, so that a late one is
+// refused, and allowances are returned first if the credit needs them.
 import { type AccountId, type BoxId, type JobId, userAccount } from "../domain/ids.ts";
 import { isHeld, type Job } from "../domain/job.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
@@ -7,10 +7,10 @@ import type { ReservationAnswer } from "../domain/reservation.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Command } from "../state/commands.ts";
 import { keys } from "../state/keys.ts";
-import type { ProposalAnswer, Copy, Decide, Online } from "./copy.ts";
+import type { Copy, Decide, Online, ProposalAnswer } from "./copy.ts";
+import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";
-import type { LocalHoldings, LocalCredit } from "./local-credit.ts";
-import { recall } from "./recalls.ts";
+import { recallAllowances } from "./recalls.ts";
 
 export interface ReservingParts {
   readonly box: BoxId;
@@ -21,34 +21,41 @@ export interface ReservingParts {
   readonly overlay: Overlay;
   readonly localCredit: LocalCredit;
   readonly own: () => LocalHoldings;
-  /** Gives back what is here of the account, and has that booked. Throws Fault store-unavailable. */
+  /**
+   * Returns this box's allowance to the account and waits until that is booked. Throws the Fault
+   * store-unavailable.
+   */
   readonly fetch: (account: AccountId) => Promise<void>;
 }
 
-/** Has the executor reserve a release. Asks once more after credit was recalled, or where the attempt's number was stale. */
-export async function reserveByOthers(
+/**
+ * Has the executor reserve a release. Retries once after recalling credit, or if the attempt number was
+ * stale.
+ */
+export async function reserveInCluster(
   parts: ReservingParts,
   command: Command<"reserve">,
 ): Promise<ProposalAnswer> {
-  const own = needsOwn(parts, command);
-  if (own !== undefined) {
-    // A voter decides now. Without this question a box could give its allowance back, find its line cut, and have nothing left to spend.
+  const accountToRefill = findAccountNeedingOwnAllowance(parts, command);
+  if (accountToRefill !== undefined) {
+    // Check first that a voter answers. Otherwise the box could return its allowance, find itself cut off,
+    // and have nothing to spend.
     await parts.online({ name: "drain", by: { kind: "box", name: parts.box }, box: parts.box, entries: [] });
-    await parts.fetch(own);
+    await parts.fetch(accountToRefill);
   }
-  const asked = { ...command, ...nextAttempt(parts, command.job) };
-  const answer = await parts.online(asked);
+  const request = { ...command, ...nextAttempt(parts, command.job) };
+  const answer = await parts.online(request);
   const { outcome } = answer;
   if (!isRefusal(outcome)) return answer;
-  const again = (): Promise<ProposalAnswer> =>
+  const retry = (): Promise<ProposalAnswer> =>
     parts.online({ ...command, ...nextAttempt(parts, command.job) });
   const account = outcome.with?.account as AccountId | undefined;
   if (lacksCredit(outcome) && account !== undefined && command.by.kind !== "box")
-    return (await recall(parts, account, Number(outcome.with?.missing))) ? again() : answer;
+    return (await recallAllowances(parts, account, Number(outcome.with?.missing))) ? retry() : answer;
   // Another box made an attempt since this one read the job.
   const isStale =
-    outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== asked.attempt;
-  return isStale ? again() : answer;
+    outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== request.attempt;
+  return isStale ? retry() : answer;
 }
 
 function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt?: number } {
@@ -57,12 +64,12 @@ function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt
   return job && isHeld(job) ? { attempt: job.attempt + 1 } : {};
 }
 
-/** Credit or a quota: what is missing may be lent to another box. */
+/** Whether the refusal is for lack of credit or quota, which another box may hold as an allowance. */
 const lacksCredit = ({ refused }: Refusal): boolean =>
   refused === "account-limit-reached" || refused === "quota-reached";
 
-/** The account that could pay only with what is set aside for this very box. */
-function needsOwn(
+/** Returns the account that can pay for this release only if this box's own allowance is returned, if any. */
+function findAccountNeedingOwnAllowance(
   { copy, decide, clock, box, localCredit, own }: ReservingParts,
   command: Command<"reserve">,
 ): AccountId | undefined {

@@ -1,64 +1,75 @@
-// The state as this box shows it: its copy of the keys, the additions of its journal, and accounts as they can be spent here; with every
-// change, in order. Revisions of the box's own are fractions after the revision of the copy that they followed, so that code that waits for
-// a revision need not know of journals.
+// The state as this box presents it: the replica, plus the unbooked journal, with accounts limited to what is
+// spendable here. Local changes get fractional revisions after the replica's, so code that waits for a
+// revision need not know about the journal.
 import type { AccountId } from "../domain/ids.ts";
 import { keys } from "../state/keys.ts";
 import {
   type Changes,
   type Copy,
-  epochIn,
-  type OfflineContext,
   type KeyChange,
   type KeyText,
+  type OfflineContext,
+  readEpoch,
   type Text,
 } from "./copy.ts";
+import { accountIdOfKey, type LocalCredit, type LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";
-import { accountOf, type LocalHoldings, type LocalCredit } from "./local-credit.ts";
 
-/** A million changes of its own fit between two revisions, and revisions up to 8 billion are exact. */
-const step = 2 ** -20;
-/** Rows and receipts are real once they are booked: before that they are neither kept nor forgotten. */
-const unbooked = "/k/";
+/**
+ * Revision increment of a local change. A million fit between two revisions, and it stays exact up to
+ * revision 8 billion.
+ */
+const revisionStep = 2 ** -20;
+/**
+ * Prefix of outbox rows and idempotency records. They are never overlaid, because they only exist once
+ * booked.
+ */
+const bookedOnlyPrefix = "/k/";
 
 export interface ReplicaParts extends OfflineContext {
   readonly overlay: Overlay;
   readonly localCredit: LocalCredit;
   readonly own: () => LocalHoldings;
-  /** No voter can be asked now. */
+  /** Whether no voter is reachable. */
   readonly alone: () => boolean;
-  /** The copy shows something new of this box: how far it is booked; what is set aside for it; that its cluster began another life. */
+  /**
+   * Callbacks for replica changes: `booked` for this box's journal position, `allowed` for one of its
+   * allowances, `reborn` for the cluster's metadata, such as a new incarnation.
+   */
   readonly booked: () => void;
   readonly allowed: (account: AccountId) => void;
   readonly reborn: () => void;
 }
 
-/** The copy of the state that the rest of the box reads and follows, with the journal laid over it. */
+/** The replica with the journal overlaid, which the rest of the box reads and subscribes to. */
 export class OwnReplica implements Copy {
   readonly #parts: ReplicaParts;
-  readonly #followers = new Set<(changes: Changes) => void>();
+  readonly #listeners = new Set<(changes: Changes) => void>();
   readonly #unfollow: () => void;
   readonly #allowancePrefix: string;
-  /** Last revision of the copy that was passed on. */
-  #told: number;
+  /** The last replica revision that was passed to subscribers. */
+  #replicaRevision: number;
   #steps = 0;
-  /** Revision at which the view of all accounts changed. */
-  #turned = 0;
+  /** The last revision at which the view of any account may have changed. */
+  #accountViewRevision = 0;
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
-    this.#told = parts.copy.revision;
+    this.#replicaRevision = parts.copy.revision;
     this.#allowancePrefix = keys.allowance(parts.box, "" as AccountId);
-    this.#unfollow = parts.copy.follow((changes) => this.#copied(changes));
+    this.#unfollow = parts.copy.follow((changes) => this.#onReplicaChanged(changes));
   }
 
   get revision(): number {
-    return this.#told + this.#steps * step;
+    return this.#replicaRevision + this.#steps * revisionStep;
   }
 
   get(key: string): Text | undefined {
-    const found = key.startsWith(unbooked) ? this.#parts.copy.get(key) : this.#parts.overlay.read(key);
-    const account = accountOf(key);
-    return found && account !== undefined ? this.#seen(account, found) : found;
+    const found = key.startsWith(bookedOnlyPrefix)
+      ? this.#parts.copy.get(key)
+      : this.#parts.overlay.read(key);
+    const account = accountIdOfKey(key);
+    return found && account !== undefined ? this.#viewAccount(account, found) : found;
   }
 
   *scan(
@@ -68,24 +79,24 @@ export class OwnReplica implements Copy {
     let left = options.limit ?? Number.POSITIVE_INFINITY;
     for (const item of this.#merged(prefix, options.after)) {
       if (left-- <= 0) return;
-      const account = accountOf(item.key);
-      yield account === undefined ? item : { key: item.key, ...this.#seen(account, item) };
+      const account = accountIdOfKey(item.key);
+      yield account === undefined ? item : { key: item.key, ...this.#viewAccount(account, item) };
     }
   }
 
   *#merged(prefix: string, after: string | undefined): Generator<KeyText> {
     const { copy, overlay } = this.#parts;
     const from = after === undefined ? {} : { after };
-    const laid = prefix.startsWith(unbooked) ? [] : [...overlay.keysUnder(prefix)];
-    if (laid.length === 0) return yield* copy.scan(prefix, from);
-    const own = laid
-      .filter((key) => !key.startsWith(unbooked) && (after === undefined || key > after))
-      .sort(byBytes);
+    const overlaidKeys = prefix.startsWith(bookedOnlyPrefix) ? [] : [...overlay.keysUnder(prefix)];
+    if (overlaidKeys.length === 0) return yield* copy.scan(prefix, from);
+    const own = overlaidKeys
+      .filter((key) => !key.startsWith(bookedOnlyPrefix) && (after === undefined || key > after))
+      .sort(compareBytes);
     let next = 0;
     const ownUpTo = function* (end: string | undefined): Generator<KeyText> {
       for (; next < own.length; next++) {
         const key = own[next] as string;
-        if (end !== undefined && byBytes(key, end) > 0) return;
+        if (end !== undefined && compareBytes(key, end) > 0) return;
         const found = overlay.read(key);
         if (found) yield { key, ...found };
       }
@@ -98,83 +109,87 @@ export class OwnReplica implements Copy {
     yield* ownUpTo(undefined);
   }
 
-  #seen(account: AccountId, found: Text): Text {
+  #viewAccount(account: AccountId, found: Text): Text {
     const { localCredit, copy, box, own, alone } = this.#parts;
     const granted = copy.get(keys.allowance(box, account))?.revision ?? 0;
     return {
       value: localCredit.viewAccount(found, own(), alone()),
-      revision: Math.max(found.revision, granted, this.#turned),
+      revision: Math.max(found.revision, granted, this.#accountViewRevision),
     };
   }
 
-  follow(tell: (changes: Changes) => void): () => void {
-    this.#followers.add(tell);
-    return () => this.#followers.delete(tell);
+  follow(listener: (changes: Changes) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
-  /** The number of the next change of the box's own. */
+  /** Allocates the revision for the next local change. */
   next(): number {
     this.#steps += 1;
     return this.revision;
   }
 
-  /** Passes on what the journal just added, readable as of `revision`. */
+  /** Notifies subscribers of the changes that the journal has just added, as of `revision`. */
   publishJournalChanges(revision: number, written: readonly KeyChange[]): void {
-    this.#turned = revision; // what is held of an allowance is seen in its account, which did not change
+    // allowance holds change an account's view without changing its record
+    this.#accountViewRevision = revision;
     const changes = written.map(({ key, value }) => ({
       key,
-      value: accountOf(key) === undefined ? value : this.get(key)?.value,
+      value: accountIdOfKey(key) === undefined ? value : this.get(key)?.value,
     }));
-    // A row tells followers how a job ended; the ledger gets it when it is booked.
+    // Announce each row and then its deletion. Subscribers learn how a job ended, but the ledger gets the row
+    // only once it is booked.
     const rows = changes
       .filter(({ key }) => key.startsWith("/k/row/"))
       .map(({ key }) => ({ key, value: undefined }));
-    this.#tell({
+    this.#notify({
       revision,
       changes: [...changes.filter(({ key }) => !key.startsWith("/k/receipt/")), ...rows],
     });
   }
 
-  /** Accounts are seen another way from now on. */
+  /** Notifies subscribers that the view of accounts has changed, as when the box is cut off or reconnects. */
   publishViewChange(): void {
-    this.#turned = this.next();
-    this.#tell({ revision: this.#turned, changes: [] });
+    this.#accountViewRevision = this.next();
+    this.#notify({ revision: this.#accountViewRevision, changes: [] });
   }
 
-  /** The journal was read anew. */
+  /** Notifies subscribers of these keys after the overlay was rebuilt. */
   reset(uncovered: readonly KeyChange[]): void {
     const revision = this.next();
-    this.#turned = revision;
-    this.#tell({ revision, changes: uncovered.map(({ key }) => ({ key, value: this.get(key)?.value })) });
+    this.#accountViewRevision = revision;
+    this.#notify({ revision, changes: uncovered.map(({ key }) => ({ key, value: this.get(key)?.value })) });
   }
 
   async close(): Promise<void> {
     this.#unfollow();
   }
 
-  #copied({ revision, changes }: Changes): void {
+  #onReplicaChanged({ revision, changes }: Changes): void {
     const { overlay, box, copy, booked, allowed, reborn } = this.#parts;
-    this.#told = revision;
+    this.#replicaRevision = revision;
     this.#steps = 0;
     const isEpoch = changes.some(({ key }) => key === keys.epoch(box));
-    const uncovered = isEpoch ? overlay.uncover(epochIn(copy, box).drained) : [];
-    if (isEpoch) this.#turned = revision;
-    const told = new Map<string, string | undefined>();
-    const shows = new Set(uncovered.map(({ key }) => key)); // told only where it is another than what lay over it
+    const uncovered = isEpoch ? overlay.uncover(readEpoch(copy, box).drained) : [];
+    if (isEpoch) this.#accountViewRevision = revision;
+    const visibleChanges = new Map<string, string | undefined>();
+    // reported only if the value differs from the overlay's
+    const uncoveredKeys = new Set(uncovered.map(({ key }) => key));
     for (const { key, value } of changes) {
       const account = this.#accountOf(key);
-      if (account !== undefined) told.set(keys.account(account), this.get(keys.account(account))?.value);
+      if (account !== undefined)
+        visibleChanges.set(keys.account(account), this.get(keys.account(account))?.value);
       if (
-        accountOf(key) === undefined &&
-        (key.startsWith(unbooked) || (!overlay.covers(key) && !shows.has(key)))
+        accountIdOfKey(key) === undefined &&
+        (key.startsWith(bookedOnlyPrefix) || (!overlay.covers(key) && !uncoveredKeys.has(key)))
       )
-        told.set(key, value);
+        visibleChanges.set(key, value);
     }
     for (const { key, was } of uncovered) {
       const now = this.get(key)?.value;
-      if (!key.startsWith(unbooked) && now !== was) told.set(key, now);
+      if (!key.startsWith(bookedOnlyPrefix) && now !== was) visibleChanges.set(key, now);
     }
-    this.#tell({ revision, changes: [...told].map(([key, value]) => ({ key, value })) });
+    this.#notify({ revision, changes: [...visibleChanges].map(([key, value]) => ({ key, value })) });
     if (isEpoch) booked();
     for (const { key } of changes)
       if (key.startsWith(this.#allowancePrefix))
@@ -182,17 +197,17 @@ export class OwnReplica implements Copy {
     if (changes.some(({ key }) => key === keys.meta)) reborn();
   }
 
-  /** Account whose credit changes with this key. */
+  /** Returns the account whose spendable credit changes with this key. */
   #accountOf(key: string): AccountId | undefined {
     return key.startsWith(this.#allowancePrefix)
       ? (key.slice(this.#allowancePrefix.length) as AccountId)
-      : accountOf(key);
+      : accountIdOfKey(key);
   }
 
-  #tell(changes: Changes): void {
-    for (const tell of this.#followers) tell(changes);
+  #notify(changes: Changes): void {
+    for (const listener of this.#listeners) listener(changes);
   }
 }
 
-/** Keys are ASCII but for logins and names; stores order them by their UTF-8 bytes. */
-const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
+/** Compares keys by their UTF-8 bytes, as the stores do. Logins and names in keys may be non-ASCII. */
+const compareBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));

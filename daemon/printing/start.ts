@@ -1,54 +1,54 @@
-// Builds the printing parts of a box, from intake to delivery. Recovery needs this order: what the last run left is handled before anything
-// new is taken.
+// Builds and starts the printing components of a box, from intake to delivery. The order matters: what the
+// previous run left behind is recovered before any new job is accepted.
 import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
-import type { DocumentFormat } from "../domain/document.ts";
 import type { Books } from "../books/index.ts";
+import type { DocumentFormat } from "../domain/document.ts";
 import type { BoxId, JobId, PrinterName } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import { type CountRange, countRange, paperOf } from "../domain/life-count.ts";
 import { deviceOf } from "../domain/printing.ts";
-import type { Secrets } from "../runtime/secrets.ts";
-import { Deletions } from "./jobs/deletions.ts";
-import { SignInAttempts } from "../sign-in-attempts.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
+import type { Guard } from "../runtime/outgoing/guard.ts";
 import type { Random } from "../runtime/random.ts";
+import type { Secrets } from "../runtime/secrets.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
+import { SignInAttempts } from "../sign-in-attempts.ts";
 import type { AwayBox } from "../words/away.ts";
+import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
+import { withConversion } from "./documents/convert/convert-before-delivery.ts";
+import { deliverAsPdf } from "./documents/convert/printable.ts";
+import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
+import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspection.ts";
+import { runDocumentSelfTest } from "./documents/self-test.ts";
+import { countUnreadable } from "./documents/unreadable.ts";
 import { Arrivals } from "./jobs/accepted-jobs.ts";
-import { inRounds } from "./jobs/copy-rounds.ts";
-import { coverSheets } from "./jobs/cover-sheet.ts";
+import { withCopyRounds } from "./jobs/copy-rounds.ts";
+import { createCoverSheets } from "./jobs/cover-sheet.ts";
+import { PendingJobDeletions } from "./jobs/deletions.ts";
 import { createDelivery, type Delivery } from "./jobs/delivery.ts";
 import { DocumentReplicas } from "./jobs/document-replicas.ts";
-import { deliverOriginals } from "./jobs/original-delivery.ts";
-import { PrinterMonitor, type PrinterMonitorParts } from "./printers/printer-monitor.ts";
-import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
-import { makeFirst } from "./documents/convert/conversion-order.ts";
-import { deliverAsPdf } from "./documents/convert/printable.ts";
-import { takingPdf } from "./documents/convert/trials.ts";
-import { createInspection, giveWay, type Inspection } from "./documents/inspect/inspection.ts";
-import { HoldTimes, type HoldTimesParts } from "./jobs/hold-times.ts";
+import { HoldTimes, type HoldTimesDeps } from "./jobs/hold-times.ts";
 import { createIntake, type Intake } from "./jobs/intake.ts";
-import { Locks, type LocksParts } from "./jobs/locks.ts";
-import { highestNumber, settleSpool } from "./jobs/leftovers.ts";
-import { PageCounts } from "./printers/page-counts.ts";
+import { findHighestJobNumber, recoverSpool } from "./jobs/leftovers.ts";
+import { Locks, type LocksDeps } from "./jobs/locks.ts";
+import { deliverOriginals } from "./jobs/original-delivery.ts";
+import { Pools } from "./jobs/pools.ts";
+import { Recovery } from "./jobs/recovery.ts";
+import { type Deliver, Releases } from "./jobs/release.ts";
+import { type DocumentPeers, type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
+import type { Retention } from "./jobs/retention.ts";
+import { Stops, type StopsDeps } from "./jobs/stops.ts";
 import { refuseWithoutCode, withAccountingCodes } from "./printers/accounting-codes.ts";
 import type { PrinterDevice } from "./printers/drivers/contract.ts";
-import type { Guard } from "../runtime/outgoing/guard.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { openTrust } from "./printers/drivers/trust.ts";
-import { Recovery } from "./jobs/recovery.ts";
-import { Pools } from "./jobs/pools.ts";
-import { type DocumentPeers, Documents, type DocumentsDeps } from "./jobs/remote-documents.ts";
-import { type Deliver, Releases } from "./jobs/release.ts";
-import type { Retention } from "./jobs/retention.ts";
-import { snmpUser } from "./printers/snmp/user.ts";
+import { PageCounts } from "./printers/page-counts.ts";
+import { PrinterMonitor, type PrinterMonitorDeps } from "./printers/printer-monitor.ts";
+import { deriveSnmpUser } from "./printers/snmp/user.ts";
 import { Spool, type SpoolLimits } from "./spool/spool.ts";
-import { Stops, type StopsParts } from "./jobs/stops.ts";
-import { selfTest } from "./documents/self-test.ts";
-import { countUnreadable } from "./documents/unreadable.ts";
 import { startUpkeep } from "./upkeep.ts";
 
 export interface PrintingParts {
@@ -56,12 +56,15 @@ export interface PrintingParts {
   readonly config: Config;
   readonly accounting: Accounting;
   readonly guard: Guard;
-  /** The other boxes; absent: this one works alone. */
+  /** Access to the other boxes; absent if this box works alone. */
   readonly others?: {
     readonly peers: DocumentPeers;
     readonly neighbours: {
       of: DocumentsDeps["seen"];
-      /** Calls when one falls silent, or answers again. The answer ends it. */
+      /**
+       * Calls `changed` when another box stops answering or answers again. Returns a function that
+       * unsubscribes.
+       */
       follow(changed: () => void): () => void;
     };
   };
@@ -74,10 +77,10 @@ export interface PrintingParts {
   readonly verifySecret: Secrets["verifySecret"];
   readonly unseal: Secrets["unseal"];
   readonly mac: Secrets["mac"];
-  /** Boxes with the ledger, where this one has none. */
+  /** Lists the voters, which hold the ledger. Set only on a box that has no ledger itself. */
   readonly voters?: () => readonly string[];
   readonly random: Random;
-  readonly time: HoldTimesParts["time"];
+  readonly time: HoldTimesDeps["time"];
 }
 
 export interface Printing {
@@ -87,43 +90,46 @@ export interface Printing {
   readonly releases: Releases;
   readonly pools: Pools;
   readonly monitor: PrinterMonitor;
-  /** Guard of printers' addresses; it is given this box's ports once the box listens. */
+  /** Checks which addresses printers may have. It is told this box's own ports once the box is listening. */
   readonly guard: Guard;
   readonly delivery: Delivery;
   readonly pages: PageCounts;
   /** Number of waiting documents that cannot be decrypted. */
   readonly unreadable: () => number;
-  /** Formats this box can look into, and print or make into what printers take. */
+  /** Document formats that this box can inspect, and print directly or convert for its printers. */
   readonly reads: readonly DocumentFormat[];
   readonly picture: Inspection["picture"];
   readonly inspect: Inspection["inspect"];
-  /** Inspects and converts a page without printing it; throws where that fails. */
+  /** Inspects and converts a test page without printing it; throws if that fails. */
   readonly selfTest: () => Promise<void>;
   readonly locks: Locks;
-  readonly deletions: Deletions;
+  readonly deletions: PendingJobDeletions;
   readonly stops: Stops;
-  /** Printed documents stay for a while, for reprints. */
+  /** Says whether printed documents are kept for a while, for reprints. */
   readonly reprints: () => boolean;
   readonly printed: (job: JobId) => AsyncIterable<Uint8Array> | undefined;
-  /** Reason why the document of a job is out of reach now. */
+  /** Returns the box that holds a job's document, if that box cannot be reached now. */
   readonly away: (job: Pick<Job, "spoolBox" | "copy">) => AwayBox | undefined;
-  /** Calls whenever the condition of printers or the places of documents may have changed. The answer ends it. */
+  /**
+   * Calls `changed` whenever the printers' condition or the documents' availability may have changed. Returns
+   * a function that unsubscribes.
+   */
   readonly follow: (changed: () => void) => () => void;
-  /** Absent: the settings enable no simulated devices. */
+  /** Present only if the settings enable simulated devices. */
   readonly simulated?: SimulatedPrinters;
-  /** Keeps inspection from taking the processor from jobs that arrive. */
+  /** Holds back document inspection, so that it does not take CPU time from arriving jobs. */
   readonly giveWay: () => () => void;
 }
 
 /** Starts spool, printers, conversion, delivery, releases and intake, and registers each for the shutdown. */
 export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const { box, config, accounting, clock, log, shutdown } = parts;
-  const spool = await spoolOf(parts);
+  const spool = await openSpool(parts);
   const { conversion, ...printers } = await startPrinters(parts, spool);
   const { monitor, delivery } = printers;
-  const documents = documentsOf(parts, spool);
+  const documents = createDocuments(parts, spool);
   const deliver = madeFor(delivery, conversion, (...of) => inspection.toPdf(...of), parts);
-  const deletions = new Deletions(clock);
+  const deletions = new PendingJobDeletions(clock);
   const releases = new Releases({
     accounting,
     spool,
@@ -138,8 +144,8 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   });
   shutdown.add("releases", () => releases.close());
 
-  const inspection = inspectionOf(parts);
-  const reads = inspection.formats(); // while the spool is looked through
+  const inspection = startInspection(parts);
+  const reads = inspection.formats(); // runs while the spool is being checked
   shutdown.add("deletions", () => deletions.finish());
   const pools = new Pools({ accounting, releases, monitor });
   const { intake, arrivals } = startIntake(parts, {
@@ -150,7 +156,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     deletions,
     inspect: inspection.inspect,
   });
-  const locks: Locks = locksOf(parts, { spool, intake, inspection });
+  const locks: Locks = createLocks(parts, { spool, intake, inspection });
   const services = { spool, intake, arrivals, releases, monitor, delivery };
   const { stops, retention } = await resumeJobs(parts, services, documents);
   return {
@@ -171,8 +177,8 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
     away: (job) => documents?.away(job),
     follow: followBoth(monitor, parts.others?.neighbours),
-    selfTest: () => selfTest(inspection, conversion),
-    giveWay: () => giveWay(inspection, clock),
+    selfTest: () => runDocumentSelfTest(inspection, conversion),
+    giveWay: () => pauseForUpload(inspection, clock),
   };
 }
 
@@ -187,8 +193,8 @@ async function startPrinters(
 > {
   const { data, config, guard, clock, random, shutdown } = parts;
   const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock) } : {};
-  const pages = await pageCountsOf(parts);
-  const monitor = await monitorOf(parts, { ...simulated, pages, guard });
+  const pages = await openPageCounts(parts);
+  const monitor = await createMonitor(parts, { ...simulated, pages, guard });
   const conversion = createConversion({
     directory: data,
     keepFreeBytes: config.spool.keepFreeBytes,
@@ -196,21 +202,21 @@ async function startPrinters(
     random,
   });
   shutdown.add("conversion", () => conversion.close());
-  const delivery = deliveryTo(monitor, spool, pages, conversion, parts);
+  const delivery = buildDelivery(monitor, spool, pages, conversion, parts);
   return { ...simulated, pages, guard, monitor, conversion, delivery };
 }
 
 /** Starts the intake of documents, and the recording of the jobs that it accepts. */
 function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Printing, "intake" | "arrivals"> {
   const { box, clock, random, log, shutdown } = parts;
-  const arrivals: Arrivals = arrivalsOf(parts, services, (job) => intake.markRecorded(job));
+  const arrivals: Arrivals = createArrivals(parts, services, (job) => intake.markRecorded(job));
   const intake = createIntake({
     spool: services.spool,
     clock,
     random,
     box,
     log: log.child("intake"),
-    accepted: (job, why) => arrivals.accepted(job, why),
+    accepted: (job, reason) => arrivals.accepted(job, reason),
   });
   shutdown.add("intake", () => {
     intake.stop();
@@ -223,11 +229,11 @@ function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Prin
 async function resumeJobs(
   parts: PrintingParts,
   services: Pick<Printing, "spool" | "intake" | "arrivals" | "releases" | "monitor" | "delivery">,
-  documents: Documents | undefined,
+  documents: RemoteDocuments | undefined,
 ): Promise<{ readonly stops: Stops; readonly retention: Retention }> {
   const { box, accounting, clock, log } = parts;
   const { spool, intake, arrivals, releases, monitor, delivery } = services;
-  const isUnsure = await settleSpool(parts, { spool, intake, documents });
+  const isUnsure = await recoverSpool(parts, { spool, intake, documents });
   arrivals.resume();
   const recovery = new Recovery({
     accounting,
@@ -239,9 +245,9 @@ async function resumeJobs(
     box,
   });
   void recovery.pass();
-  const stops = stopsOf(parts, { releases, recovery });
+  const stops = createStops(parts, { releases, recovery });
 
-  const copies = documents && copiesOf(parts, spool, documents);
+  const copies = documents && createDocumentReplicas(parts, spool, documents);
   const holds = await HoldTimes.open(parts);
   const retention = startUpkeep(parts, {
     holds,
@@ -259,7 +265,7 @@ async function resumeJobs(
 
 type ArrivalServices = Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">;
 
-function arrivalsOf(
+function createArrivals(
   { accounting, box, clock, config, log }: PrintingParts,
   { monitor, deletions, ...printing }: ArrivalServices,
   recorded: (job: JobId) => void,
@@ -278,7 +284,7 @@ function arrivalsOf(
   });
 }
 
-function inspectionOf({ config, clock, log, shutdown }: PrintingParts): Inspection {
+function startInspection({ config, clock, log, shutdown }: PrintingParts): Inspection {
   const { workers, ...inspect } = config.inspect;
   const inspection = createInspection({
     clock,
@@ -298,7 +304,7 @@ const spoolLimits = ({ spool }: Config): SpoolLimits => ({
   keepFreeBytes: spool.keepFreeBytes,
 });
 
-async function spoolOf(parts: PrintingParts): Promise<Spool> {
+async function openSpool(parts: PrintingParts): Promise<Spool> {
   const { data, boxKey, config, clock, random, log, shutdown } = parts;
   const limits = spoolLimits(config);
   const spool = await Spool.open({
@@ -310,13 +316,13 @@ async function spoolOf(parts: PrintingParts): Promise<Spool> {
     log: log.child("spool"),
   });
   shutdown.add("spool", () => spool.close());
-  await spool.passOver(highestNumber(parts));
+  await spool.passOver(findHighestJobNumber(parts));
   return spool;
 }
 
-function locksOf(
+function createLocks(
   parts: PrintingParts,
-  documents: Pick<LocksParts, "spool" | "intake" | "inspection">,
+  documents: Pick<LocksDeps, "spool" | "intake" | "inspection">,
 ): Locks {
   const { accounting, clock, box, verifySecret: verify, others } = parts;
   const tries = new SignInAttempts(accounting, clock, { kind: "box", name: box });
@@ -331,9 +337,9 @@ function locksOf(
   });
 }
 
-function stopsOf(
+function createStops(
   { accounting, clock, box, log, others }: PrintingParts,
-  printing: Pick<StopsParts, "releases" | "recovery">,
+  printing: Pick<StopsDeps, "releases" | "recovery">,
 ): Stops {
   return new Stops({
     ...printing,
@@ -345,18 +351,18 @@ function stopsOf(
   });
 }
 
-async function monitorOf(
+async function createMonitor(
   parts: PrintingParts,
-  more: Pick<PrinterMonitorParts, "simulated" | "pages" | "guard">,
+  extraParts: Pick<PrinterMonitorDeps, "simulated" | "pages" | "guard">,
 ): Promise<PrinterMonitor> {
   const { data, box, config, accounting, clock, random, log, unseal } = parts;
   const trust = await openTrust(join(data, "printer-certificates.json"));
   const { user } = config.snmp;
-  const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: snmpUser(config.snmp) }) };
+  const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: deriveSnmpUser(config.snmp) }) };
   const wrap = (device: PrinterDevice, name: PrinterName) =>
     withAccountingCodes({ accounting, secrets: parts }, device, name);
   return new PrinterMonitor({
-    ...more,
+    ...extraParts,
     wrap,
     accounting,
     clock,
@@ -372,11 +378,17 @@ async function monitorOf(
 type Followable = { follow(changed: () => void): () => void };
 
 const followBoth = (monitor: Followable, neighbours: Followable | undefined) => (changed: () => void) => {
-  const ends = [monitor.follow(changed), neighbours?.follow(changed)];
-  return () => ends.forEach((end) => void end?.());
+  const unsubscribers = [monitor.follow(changed), neighbours?.follow(changed)];
+  return () => unsubscribers.forEach((end) => void end?.());
 };
 
-async function pageCountsOf({ data, accounting, clock, log, shutdown }: PrintingParts): Promise<PageCounts> {
+async function openPageCounts({
+  data,
+  accounting,
+  clock,
+  log,
+  shutdown,
+}: PrintingParts): Promise<PageCounts> {
   const pages = await PageCounts.open(join(data, "page-counts.json"), {
     isBusy: (device) =>
       accounting.query({ name: "reservations" }).some(({ printer: name }) => {
@@ -390,7 +402,7 @@ async function pageCountsOf({ data, accounting, clock, log, shutdown }: Printing
   return pages;
 }
 
-function deliveryTo(
+function buildDelivery(
   monitor: PrinterMonitor,
   spool: Spool,
   pages: PageCounts,
@@ -398,48 +410,51 @@ function deliveryTo(
   parts: PrintingParts,
 ): Delivery {
   const { accounting, config, clock, log } = parts;
-  // Pages that a printer prints for the box itself are in no job's row.
-  const own = (printer: PrinterName, count: CountRange): void =>
+  // Records pages that the box prints for itself, such as cover sheets, because no job's row accounts for
+  // them.
+  const recordOwnPages = (printer: PrinterName, count: CountRange): void =>
     pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
-  const notingOwn = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({
+  const withOwnPagesRecorded = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({
     ...device,
     async print(order, following) {
       const evidence = await device.print(order, following);
-      if (evidence.sent) own(printer, countRange(paperOf(order.expected)));
+      if (evidence.sent) recordOwnPages(printer, countRange(paperOf(order.expected)));
       return evidence;
     },
   });
   const taking = (device: PrinterDevice) =>
-    takingPdf(device, conversion, accounting.query({ name: "engines" }));
+    withPdfSupport(device, conversion, accounting.query({ name: "engines" }));
   const delivery = createDelivery({
     clock,
     log: log.child("delivery"),
     addressOf: (printer) => monitor.addressOf(printer),
     deviceFor: (name, uri) =>
-      inRounds(monitor.deviceFor(name, uri), () => accounting.query({ name: "printer", printer: name })),
+      withCopyRounds(monitor.deviceFor(name, uri), () =>
+        accounting.query({ name: "printer", printer: name }),
+      ),
     heard: (printer, progress) => monitor.heard(printer, progress),
     record: {
       sending: (job, record) => spool.markSending(job, { ...record, at: clock.now() }),
       handle: (job, handle) => spool.addHandle(job, handle),
     },
-    cover: coverSheets({
+    cover: createCoverSheets({
       accounting,
       clock,
       log: log.child("delivery"),
       language: () => config.language,
       zone: config.timeZone,
       taking,
-      own: (printer, count) => own(printer, { min: count, max: count }),
+      own: (printer, count) => recordOwnPages(printer, { min: count, max: count }),
     }),
   });
   return {
     ...delivery,
     runExclusive: (printer, signal, act) =>
-      delivery.runExclusive(printer, signal, (device) => act(notingOwn(printer, taking(device)))),
+      delivery.runExclusive(printer, signal, (device) => act(withOwnPagesRecorded(printer, taking(device)))),
   };
 }
 
-/** Printers get what they take. */
+/** Wraps delivery so that each document is first converted to a format that its printer accepts. */
 const madeFor = (
   delivery: Delivery,
   conversion: Conversion,
@@ -452,7 +467,7 @@ const madeFor = (
     conversion,
     send: delivery.deliver,
     convert: deliverAsPdf(
-      makeFirst({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
+      withConversion({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
       toPdf,
     ),
   });
@@ -465,16 +480,17 @@ const boxesOf = ({
   seen: (box) => neighbours.of(box),
 });
 
-const documentsOf = (
+const createDocuments = (
   { others, box, accounting, clock, log }: PrintingParts,
   spool: Spool,
-): Documents | undefined =>
-  others && new Documents({ ...boxesOf(others), box, spool, accounting, clock, log: log.child("documents") });
+): RemoteDocuments | undefined =>
+  others &&
+  new RemoteDocuments({ ...boxesOf(others), box, spool, accounting, clock, log: log.child("documents") });
 
-function copiesOf(
+function createDocumentReplicas(
   { others, box, accounting, config, clock, log, shutdown }: PrintingParts,
   spool: Spool,
-  documents: Documents,
+  documents: RemoteDocuments,
 ) {
   if (!others) return undefined;
   const { secondCopyOn: keepers, maxBytes } = config.spool;

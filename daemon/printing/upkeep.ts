@@ -1,22 +1,23 @@
 // The periodic work of printing.
-import type { BoxId, JobId } from "../domain/ids.ts";
-import type { Actor } from "../domain/ledger.ts";
-import { every } from "../runtime/schedule.ts";
-import type { DocumentReplicas } from "./jobs/document-replicas.ts";
-import type { HoldTimes } from "./jobs/hold-times.ts";
-import type { Recovery } from "./jobs/recovery.ts";
-import { createRetention, type Retention } from "./jobs/retention.ts";
+
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
+import type { BoxId, JobId } from "../domain/ids.ts";
+import type { Actor } from "../domain/ledger.ts";
+import { hourMs } from "../domain/time-units.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
+import { runEvery } from "../runtime/schedule.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
-import type { Spool } from "./spool/spool.ts";
-import type { Intake } from "./jobs/intake.ts";
 import type { Arrivals } from "./jobs/accepted-jobs.ts";
+import type { DocumentReplicas } from "./jobs/document-replicas.ts";
+import type { HoldTimes } from "./jobs/hold-times.ts";
+import type { Intake } from "./jobs/intake.ts";
+import type { Recovery } from "./jobs/recovery.ts";
 import type { Releases } from "./jobs/release.ts";
+import { createRetention, type Retention } from "./jobs/retention.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
-import { hourMs } from "../domain/time-units.ts";
+import type { Spool } from "./spool/spool.ts";
 
 interface UpkeepParts {
   readonly box: BoxId;
@@ -39,14 +40,23 @@ interface PrintingServices {
   readonly isUnsure: (id: JobId) => boolean;
 }
 
-/** A printer that answers again, or a reservation a crash left, is looked after this often: well inside the two minutes promised. */
+/**
+ * How often open reservations are recovered, after a crash or once a printer answers again. Well within the
+ * two minutes that recovery may take.
+ */
 const recoverEveryMs = 10_000;
-/** Interval of new tries: a sender waits at the printer of a direct queue, which should go on soon after it was switched on. */
-const tryAgainEveryMs = 5_000;
-/** Paper and toner change slowly; a terminal shows the state it heard last. */
-const askPrintersEveryMs = 60_000;
-/** Polling interval for stopped printers: a person who repairs one looks at the screen beside it. */
-const askStoppedEveryMs = 5_000;
+/**
+ * How often failed sends are retried. Short, because the sender to a direct queue is waiting at the printer
+ * and expects it to print soon after it is switched on.
+ */
+const retryEveryMs = 5_000;
+/** Polling interval for printers. Paper and toner change slowly, and terminals show the last known state. */
+const printerPollMs = 60_000;
+/**
+ * Polling interval for stopped printers. Short, because the person who fixes one is watching the screen
+ * beside it.
+ */
+const stoppedPrinterPollMs = 5_000;
 
 /** Starts the periodic work: recovery, retention, polling of printers. */
 export function startUpkeep(
@@ -61,7 +71,7 @@ export function startUpkeep(
     log: log.child("retention"),
     holdMs: () => config.spool.holdHours * hourMs,
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
-    // Documents of the print room's orders wait as long as these are open.
+    // Jobs of print-room orders do not expire while their order is open.
     jobs: () =>
       accounting.query({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
     needed: (id) => {
@@ -81,25 +91,41 @@ export function startUpkeep(
   retention.start();
   const unfollow = accounting.follow((fact) => {
     if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
-    // Released elsewhere, too, while this box was cut off: what is coming out here is not over with its job.
-    const here = releases.running(fact.job.id)?.reservation.id;
-    if (here === undefined || accounting.query({ name: "reservation", id: here }) === undefined) {
+    // If the job was also released elsewhere while this box was cut off, it may still be printing here
+    // although it has ended; keep its document then.
+    const localReservation = releases.running(fact.job.id)?.reservation.id;
+    if (
+      localReservation === undefined ||
+      accounting.query({ name: "reservation", id: localReservation }) === undefined
+    ) {
       const isPrinted = accounting.query({ name: "ended-job", id: fact.job.id })?.state === "completed";
-      // Documents that came without an account are not printed again.
-      const mayComeAgain = isPrinted && fact.job.sender.visit === undefined;
-      void retention.ended(fact.job.id, mayComeAgain && fact.job.spoolBox === box);
+      // Visitors' documents are not kept for reprints.
+      const mayBeReprinted = isPrinted && fact.job.sender.visit === undefined;
+      void retention.ended(fact.job.id, mayBeReprinted && fact.job.spoolBox === box);
     }
   });
-  // Not waited for: a job watched for an hour at one printer must not keep the others' reservations open. Each is asked about once at a time.
-  const recovering = every(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
-  const trying = every(tryAgainEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
-  const asking = every(askPrintersEveryMs, "ask printers", () => monitor.pollAll(), { clock, log });
-  void asking.runNow();
-  const mending = every(askStoppedEveryMs, "ask stopped printers", () => monitor.pollStopped(), { clock, log });
+  // Do not await the pass: a job that is watched for an hour at one printer must not keep other reservations
+  // open. Recovery never checks one reservation twice at once.
+  const recoveryTask = runEvery(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
+  const retryTask = runEvery(retryEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
+  const pollTask = runEvery(printerPollMs, "ask printers", () => monitor.pollAll(), { clock, log });
+  void pollTask.runNow();
+  const stoppedPollTask = runEvery(
+    stoppedPrinterPollMs,
+    "ask stopped printers",
+    () => monitor.pollStopped(),
+    { clock, log },
+  );
   shutdown.add("schedules", async () => {
     unfollow();
     monitor.close();
-    await Promise.all([retention.stop(), recovering.stop(), trying.stop(), asking.stop(), mending.stop()]);
+    await Promise.all([
+      retention.stop(),
+      recoveryTask.stop(),
+      retryTask.stop(),
+      pollTask.stop(),
+      stoppedPollTask.stop(),
+    ]);
   });
   return retention;
 }

@@ -1,29 +1,36 @@
-// Addresses that users can print to: a box that listens on every interface is reached by its name.
+// Turns listening addresses into addresses that other machines can use. A box that listens on every interface
+// is addressed by its host name or IP address.
 import { hostname, networkInterfaces } from "node:os";
 
-/** "ipp://0.0.0.0:8631/ipp/print" → "ipp://corridor:8631/ipp/print"; with a queue, and a token, below it. */
-export function printAddress(listening: string, ...below: readonly string[]): string {
-  return [named(listening), ...below].join("/");
+/**
+ * Builds a print URI: "ipp://0.0.0.0:8631/ipp/print" becomes "ipp://corridor:8631/ipp/print". `segments`
+ * appends a queue and a token.
+ */
+export function printAddress(listening: string, ...segments: readonly string[]): string {
+  return [withHostName(listening), ...segments].join("/");
 }
 
-/** Address of the pages for other machines, of a box that listens on `host`: on every interface, one of its own network. */
+/**
+ * Returns the URL of the web pages for other machines. If the box listens on every interface, uses its first
+ * external IPv4 address.
+ */
 export function pageAddress(listening: string, host: string): string {
   if (host !== "0.0.0.0" && host !== "::") return listening;
   const own = Object.values(networkInterfaces())
-    .flatMap((all) => all ?? [])
+    .flatMap((addresses) => addresses ?? [])
     .find(({ family, internal }) => family === "IPv4" && !internal);
   const url = new URL(listening);
   url.hostname = own?.address ?? hostname();
   return url.origin;
 }
 
-const named = (listening: string): string =>
+const withHostName = (listening: string): string =>
   listening
     .replace(/^(ipps?:\/\/)(0\.0\.0\.0|\[::\])(?=[:/])/, (_, scheme: string) => scheme + hostname())
     .replace(/\/$/, "");
 
 /** Says whether any other machine can reach the address. */
-export const isOpen = (host: string): boolean => !/^(localhost|127\..*|::1)$/.test(host);
+export const isExternalHost = (host: string): boolean => !/^(localhost|127\..*|::1)$/.test(host);
 
 export interface Addresses {
   ipp: string;
@@ -32,7 +39,7 @@ export interface Addresses {
   ipps?: string;
 }
 
-/** Port of a URI. Where it names none: 443 for https, else 80. */
+/** Returns a URI's port, defaulting to 443 for https and 80 otherwise. */
 export const portOf = (uri: string): number => {
   const { protocol, port } = new URL(uri.replace(/^ipps?:/, "http:"));
   return Number(port || (protocol === "https:" ? 443 : 80));

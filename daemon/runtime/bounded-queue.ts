@@ -1,28 +1,29 @@
-// A queue with limits: so much runs, so much waits, the next is refused as overloaded. It gives way while paused.
+// A task queue that limits how many tasks run and wait, and rejects further ones as overloaded. It can be
+// paused to yield to other work.
 import { assert } from "../domain/bug.ts";
 import type { Clock } from "./clock.ts";
 import { Fault } from "./faults.ts";
 
 export interface BoundedQueueOptions {
-  /** Said in the fault, such as "inspection". */
+  /** Name used in the Fault's message, such as "inspection". */
   readonly name: string;
   readonly clock: Clock;
   readonly mostRunning: number;
   readonly mostWaiting: number;
-  /** Sum of weights that may run at once; something heavier than all of it runs alone. Default: no limit. */
+  /** Maximum total weight of running tasks; a heavier task runs alone. Unlimited by default. */
   readonly mostWeight?: number;
-  /** While paused, work that has waited this long starts all the same, one at a time: giving way must not become starving. */
+  /** While paused, a task that has waited this long starts anyway, one at a time, to prevent starvation. */
   readonly patienceMs: number;
 }
 
 export interface BoundedQueue {
-  /** Runs `work` when its turn comes, first in, first out. Throws Fault overloaded when the line is full or closed. */
+  /** Runs `work` in FIFO order. Throws the Fault overloaded if the queue is full or closed. */
   run<T>(work: () => Promise<T>, options?: { weight?: number; signal?: AbortSignal | undefined }): Promise<T>;
-  /** Starts nothing new until the answer is called; pauses nest. What runs goes on. */
+  /** Starts no new tasks until the returned function is called. Pauses nest, and running tasks continue. */
   pause(): () => void;
   /** Resolves when nothing runs and nothing waits. */
   idle(): Promise<void>;
-  /** Refuses what waits and what comes; resolves when what runs has ended. */
+  /** Rejects waiting and new tasks, and resolves when the running ones have ended. */
   close(): Promise<void>;
   readonly waiting: number;
   readonly running: number;
@@ -39,61 +40,61 @@ interface WaitingTask {
 export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   const { clock } = options;
   assert(options.mostRunning >= 1 && options.mostWaiting >= 0, "a queue runs at least one thing");
-  const mostWeight = options.mostWeight ?? Number.POSITIVE_INFINITY;
-  const line: WaitingTask[] = [];
-  const idlers: (() => void)[] = [];
+  const maxWeight = options.mostWeight ?? Number.POSITIVE_INFINITY;
+  const queue: WaitingTask[] = [];
+  const idleWaiters: (() => void)[] = [];
   let running = 0;
   let weight = 0;
   let pauses = 0;
   let closed = false;
-  let cancelPatience: (() => void) | undefined;
+  let cancelStarvationTimer: (() => void) | undefined;
 
-  const overloaded = (): Fault =>
+  const createOverloadedFault = (): Fault =>
     new Fault(
       "overloaded",
-      closed ? `${options.name} is closed` : `${options.name} is full: ${line.length} wait`,
+      closed ? `${options.name} is closed` : `${options.name} is full: ${queue.length} wait`,
       { retry: "later" },
     );
 
   const mayStart = (next: WaitingTask): boolean => {
     if (running >= options.mostRunning) return false;
-    if (running > 0 && weight + next.weight > mostWeight) return false;
+    if (running > 0 && weight + next.weight > maxWeight) return false;
     return pauses === 0 || (running === 0 && clock.monotonic() - next.since >= options.patienceMs);
   };
 
-  const turn = (): void => {
-    cancelPatience?.();
-    cancelPatience = undefined;
-    for (let next = line[0]; next !== undefined && mayStart(next); next = line[0]) {
-      line.shift();
+  const startReadyTasks = (): void => {
+    cancelStarvationTimer?.();
+    cancelStarvationTimer = undefined;
+    for (let next = queue[0]; next !== undefined && mayStart(next); next = queue[0]) {
+      queue.shift();
       running += 1;
       weight += next.weight;
       next.start();
     }
-    const first = line[0];
+    const first = queue[0];
     if (first !== undefined && pauses > 0) {
       const left = options.patienceMs - (clock.monotonic() - first.since);
-      if (left > 0) cancelPatience = clock.after(left, turn);
+      if (left > 0) cancelStarvationTimer = clock.after(left, startReadyTasks);
     }
-    if (running === 0 && line.length === 0) for (const tell of idlers.splice(0)) tell();
+    if (running === 0 && queue.length === 0) for (const notifyIdle of idleWaiters.splice(0)) notifyIdle();
   };
 
-  const ended = (by: number): void => {
+  const onTaskEnded = (taskWeight: number): void => {
     running -= 1;
-    weight -= by;
-    turn();
+    weight -= taskWeight;
+    startReadyTasks();
   };
 
-  const waitTurn = (own: number, signal: AbortSignal | undefined): Promise<void> =>
+  const waitTurn = (taskWeight: number, signal: AbortSignal | undefined): Promise<void> =>
     new Promise((resolve, reject) => {
       const leave = (): void => {
-        const at = line.indexOf(entry);
-        if (at >= 0) line.splice(at, 1);
+        const at = queue.indexOf(entry);
+        if (at >= 0) queue.splice(at, 1);
         entry.drop(signal?.reason);
-        turn();
+        startReadyTasks();
       };
       const entry: WaitingTask = {
-        weight: own,
+        weight: taskWeight,
         since: clock.monotonic(),
         start: () => {
           signal?.removeEventListener("abort", leave);
@@ -105,23 +106,25 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
         },
       };
       signal?.addEventListener("abort", leave, { once: true });
-      line.push(entry);
-      turn();
+      queue.push(entry);
+      startReadyTasks();
     });
 
   const idle = (): Promise<void> =>
-    running === 0 && line.length === 0 ? Promise.resolve() : new Promise((resolve) => idlers.push(resolve));
+    running === 0 && queue.length === 0
+      ? Promise.resolve()
+      : new Promise((resolve) => idleWaiters.push(resolve));
 
   return {
-    async run(work, { weight: own = 1, signal } = {}) {
+    async run(work, { weight: taskWeight = 1, signal } = {}) {
       signal?.throwIfAborted();
-      if (closed || line.length >= options.mostWaiting + Math.max(0, options.mostRunning - running))
-        throw overloaded();
-      await waitTurn(own, signal);
+      if (closed || queue.length >= options.mostWaiting + Math.max(0, options.mostRunning - running))
+        throw createOverloadedFault();
+      await waitTurn(taskWeight, signal);
       try {
         return await work();
       } finally {
-        ended(own);
+        onTaskEnded(taskWeight);
       }
     },
     pause() {
@@ -131,18 +134,18 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
         if (!paused) return;
         paused = false;
         pauses -= 1;
-        turn();
+        startReadyTasks();
       };
     },
     idle,
     async close() {
       closed = true;
-      for (const entry of line.splice(0)) entry.drop(overloaded());
-      cancelPatience?.();
+      for (const entry of queue.splice(0)) entry.drop(createOverloadedFault());
+      cancelStarvationTimer?.();
       await idle();
     },
     get waiting() {
-      return line.length;
+      return queue.length;
     },
     get running() {
       return running;

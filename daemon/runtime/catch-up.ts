@@ -1,11 +1,11 @@
-// Lets a client read back at once what this box has answered as done. The box answers as soon as a change is durable, and records jobs
-// and ledger rows a moment later, in batches; every request waits for those batches before its handler runs.
+// Gives clients read-your-writes consistency. The box acknowledges a change once it is durable, but records
+// jobs and ledger rows a moment later in batches, so every request first waits for the pending batches.
 import type { Clock } from "./clock.ts";
 
-/** Resolves when a part of the box has written what was acknowledged before the call. Never rejects. */
+/** Resolves once a component has written everything that was acknowledged before the call. Never rejects. */
 export type CatchUp = () => Promise<void>;
 
-/** Batches take milliseconds. Past this limit a request is served from what is there. */
+/** Batches take milliseconds. After this limit, a request is served from the data written so far. */
 export const maxCatchUpMs = 2_000;
 
 /** Waits for each part in turn, and for none longer than {@link maxCatchUpMs}. */
@@ -16,7 +16,10 @@ export function createCatchUp(parts: readonly CatchUp[], clock: Pick<Clock, "aft
   };
 }
 
-/** A part that overran the limit is not waited for again until it is through: a full disk or a long download must not slow every request. */
+/**
+ * Limits the wait for a component. After a timeout it is skipped until it has caught up, so that a full disk
+ * or a long download does not slow every request.
+ */
 function limitWait(catchUp: CatchUp, clock: Pick<Clock, "after">): CatchUp {
   let isOverdue = false;
   return async () => {

@@ -1,11 +1,11 @@
-// Watches the clock of this machine: whether a time service follows a server, and whether the wall clock was set since. The knowledge
-// survives a restart of the box; of a restart of the machine only the last good moment does.
+// Watches the system clock: whether it is synchronised and whether it has been set since. This survives a
+// daemon restart; after a reboot only the last trusted time is kept.
 import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { uptime } from "node:os";
 import { join } from "node:path";
 import {
-  type Anchor,
+  type ClockAnchor,
   type ClockReading,
   type ClockTrust,
   clockToleranceMs,
@@ -15,38 +15,38 @@ import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
 import type { Log } from "./log.ts";
-import { every, type ScheduledTask } from "./schedule.ts";
+import { runEvery, type ScheduledTask } from "./schedule.ts";
 
-/** Reports of the machine about its time. */
+/** The operating system's time information. */
 export interface MachineTime {
-  /** ms since it started. */
+  /** Uptime in ms. */
   up(): number;
-  /** Id of the machine's current run. */
+  /** Id of the current boot. */
   boot(): Promise<string>;
-  /** `now`: by the wall clock. */
+  /** Whether a time service is synchronised; `now` is the wall-clock time. */
   synchronised(now: number): Promise<boolean>;
   chip(): Promise<boolean>;
 }
 
 export interface ClockWatch {
-  /** ms since the machine started, which cannot be set; and the id of that run. */
+  /** Uptime in ms, which cannot be set. `boot` identifies the current boot. */
   up(): number;
   readonly boot: string;
   trust(): ClockTrust;
-  /** Confirms the clock after a person compared it with another one, which said `theirs`. */
-  confirm(theirs: number): Promise<Refusal | undefined>;
+  /** Confirms the clock after a person compared it with another clock that showed `referenceTime`. */
+  confirm(referenceTime: number): Promise<Refusal | undefined>;
   stop(): Promise<void>;
 }
 
 interface StoredAnchor {
   readonly boot: string;
-  readonly anchor?: Anchor;
+  readonly anchor?: ClockAnchor;
   readonly last?: number;
 }
 
-const lookEveryMs = 60_000;
-/** The last good moment is written so often at most: a card wears. */
-const keepEveryMs = 60 * 60_000;
+const checkIntervalMs = 60_000;
+/** The last trusted time is written at most this often, to limit SD card wear. */
+const saveIntervalMs = 60 * 60_000;
 
 interface Parts {
   readonly data: string;
@@ -55,53 +55,53 @@ interface Parts {
   readonly machine?: MachineTime;
 }
 
-/** Reads what `clock.json` keeps of earlier runs, and starts watching the clock. */
+/** Loads the saved state from `clock.json` and starts watching the clock. */
 export async function watchClock({ data, clock, log, machine = thisMachine }: Parts): Promise<ClockWatch> {
   const file = join(data, "clock.json");
   const boot = await machine.boot();
-  const before = readKept(await readFile(file, "utf8").catch(() => ""));
+  const before = parseStoredAnchor(await readFile(file, "utf8").catch(() => ""));
   const { boot: _, anchor: _anchor, ...past } = before;
-  let kept: StoredAnchor = before.boot === boot ? { ...before, boot } : { ...past, boot };
+  let stored: StoredAnchor = before.boot === boot ? { ...before, boot } : { ...past, boot };
   let facts = { synchronised: false, chip: await machine.chip() };
-  let looked: ScheduledTask | undefined;
+  let checkTask: ScheduledTask | undefined;
 
   const reading = (): ClockReading => ({ now: clock.now(), up: machine.up() });
-  const judge = (): ClockTrust => judgeClock({ reading: reading(), ...facts, ...kept });
-  const keep = async (anchor: Anchor | undefined): Promise<void> => {
-    const fresh = kept.last !== undefined && Math.abs(clock.now() - kept.last) < keepEveryMs;
-    const same = anchor?.by === kept.anchor?.by;
-    kept = {
+  const judge = (): ClockTrust => judgeClock({ reading: reading(), ...facts, ...stored });
+  const saveAnchor = async (anchor: ClockAnchor | undefined): Promise<void> => {
+    const fresh = stored.last !== undefined && Math.abs(clock.now() - stored.last) < saveIntervalMs;
+    const same = anchor?.by === stored.anchor?.by;
+    stored = {
       boot,
       ...(anchor
-        ? { anchor, last: fresh && same && kept.last !== undefined ? kept.last : clock.now() }
-        : kept),
+        ? { anchor, last: fresh && same && stored.last !== undefined ? stored.last : clock.now() }
+        : stored),
     };
-    if (!fresh || !same) await replaceFile(file, JSON.stringify(kept));
+    if (!fresh || !same) await replaceFile(file, JSON.stringify(stored));
   };
-  const look = async (): Promise<void> => {
+  const checkClock = async (): Promise<void> => {
     facts = { ...facts, synchronised: await machine.synchronised(clock.now()) };
     const trust = judge();
-    if (trust.trusted) await keep(trust.anchor);
-    // Without a time server the clocks alone count.
+    if (trust.trusted) await saveAnchor(trust.anchor);
+    // Between checks, rely only on the anchor, so that a clock change is noticed at once.
     facts = { ...facts, synchronised: false };
   };
-  await look();
-  looked = every(lookEveryMs, "look at the clock", look, { clock, log });
+  await checkClock();
+  checkTask = runEvery(checkIntervalMs, "look at the clock", checkClock, { clock, log });
   return {
     up: () => machine.up(),
     boot,
     trust: judge,
-    confirm: async (theirs) => {
+    confirm: async (referenceTime) => {
       const { now, up } = reading();
-      if (Math.abs(theirs - now) > clockToleranceMs) return refuse("time-differs");
-      await keep({ now, up, by: "person" });
+      if (Math.abs(referenceTime - now) > clockToleranceMs) return refuse("time-differs");
+      await saveAnchor({ now, up, by: "person" });
       return undefined;
     },
-    stop: () => looked.stop(),
+    stop: () => checkTask.stop(),
   };
 }
 
-function readKept(text: string): Partial<StoredAnchor> {
+function parseStoredAnchor(text: string): Partial<StoredAnchor> {
   try {
     const { boot, anchor, last } = JSON.parse(text) as Partial<StoredAnchor>;
     const sound =
@@ -114,11 +114,11 @@ function readKept(text: string): Partial<StoredAnchor> {
       ...(typeof last === "number" && Number.isFinite(last) ? { last } : {}),
     };
   } catch {
-    return {}; // absent, or damaged: as on the first day
+    return {}; // A missing or damaged file is treated like a first start.
   }
 }
 
-/** systemd-timesyncd asks every 34 minutes at most, and touches its file each time. */
+/** systemd-timesyncd polls at least every 34 minutes and touches its file each time. */
 const freshMs = 70 * 60_000;
 
 const thisMachine: MachineTime = {
@@ -127,18 +127,20 @@ const thisMachine: MachineTime = {
   synchronised: async (now) => {
     const at = (await stat("/run/systemd/timesync/synchronized").catch(() => undefined))?.mtimeMs;
     if (at !== undefined && at <= now + clockToleranceMs && now - at < freshMs) return true;
-    // The folder is there while the service runs: it has had no answer yet, and timedatectl, which starts a service of its own, knows no more.
+    // If the folder exists, timesyncd is running but not yet synchronised. timedatectl would know no more,
+    // and starts a service of its own.
     if (at === undefined && (await stat("/run/systemd/timesync").catch(() => undefined))) return false;
-    // The kernel's own flag, which chrony and ntpd keep, too, and which setting the clock clears.
+    // The kernel's synchronised flag, which chrony and ntpd also maintain and which setting the clock clears.
     return (
-      (await answerOf("timedatectl", ["show", "--property=NTPSynchronized", "--value"])).trim() === "yes"
+      (await readProgramOutput("timedatectl", ["show", "--property=NTPSynchronized", "--value"])).trim() ===
+      "yes"
     );
   },
   chip: async () => (await readFile("/sys/class/rtc/rtc0/hctosys", "utf8").catch(() => "0")).trim() === "1",
 };
 
-/** Empty where there is no such program, or it does not answer soon. */
-const answerOf = (program: string, args: readonly string[]): Promise<string> =>
+/** Returns a program's output, or "" if it is missing, fails or times out. */
+const readProgramOutput = (program: string, args: readonly string[]): Promise<string> =>
   new Promise((resolve) => {
     execFile(program, [...args], { timeout: 2_000 }, (error, stdout) => resolve(error ? "" : stdout));
   });

@@ -1,14 +1,14 @@
 // The only place that reads the clock and sets timers. Tests pass a clock of their own.
 
 export interface Clock {
-  /** ms since 1970, as the wall clock says. */
+  /** Wall-clock time in ms since 1970. */
   now(): number;
-  /** ms since some start, never going back. */
+  /** Monotonic time in ms, from an arbitrary start. */
   monotonic(): number;
-  /** Resolves after `ms`, or rejects with the signal's reason. Does not keep the process alive. */
+  /** Resolves after `ms`, or rejects with the signal's reason if it aborts first. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
-  /** Calls `act` once after `ms`; the answer cancels it. */
-  after(ms: number, act: () => void): () => void;
+  /** Calls `callback` once after `ms`. Returns a function that cancels it. */
+  after(ms: number, callback: () => void): () => void;
   /** A signal that aborts after `ms`. */
   timeout(ms: number): AbortSignal;
 }
@@ -29,19 +29,19 @@ export const systemClock: Clock = {
       }, ms);
       signal?.addEventListener("abort", stop, { once: true });
     }),
-  after: (ms, act) => {
-    const timer = setTimeout(act, ms);
+  after: (ms, callback) => {
+    const timer = setTimeout(callback, ms);
     timer.unref();
     return () => clearTimeout(timer);
   },
   timeout: (ms) => AbortSignal.timeout(ms),
 };
 
-/** Converts a time for libraries that need a Date. */
+/** Converts ms since 1970 to a Date, for libraries that need one. */
 export const dateOf = (ms: number): Date => new Date(ms);
 
 /** Hour and weekday of a moment in a time zone, or in the machine's own. `weekday`: 0 is Sunday. */
-export function localTime(
+export function localHourAndWeekday(
   at: number,
   timeZone?: string,
 ): { readonly hour: number; readonly weekday: number } {
@@ -59,5 +59,5 @@ export function localTime(
   };
 }
 
-/** Parses a moment in ISO 8601 to ms since 1970; NaN where it is none. */
-export const momentOf = (text: string): number => Date.parse(text);
+/** Parses an ISO 8601 time to ms since 1970; NaN if it is invalid. */
+export const parseTimestamp = (text: string): number => Date.parse(text);

@@ -2,18 +2,18 @@
 import type { Socket } from "node:net";
 
 export class ConnectionLimiter {
-  readonly #most: number;
+  readonly #maxPerAddress: number;
   readonly #open = new Map<string, number>();
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(maxPerAddress: number) {
+    this.#maxPerAddress = maxPerAddress;
   }
 
-  /** Ends a connection over the limit at once; counts the others until they close. */
+  /** Closes a connection that exceeds the limit, and counts the others until they close. */
   admit(socket: Socket): void {
     const address = socket.remoteAddress ?? "";
     const open = this.#open.get(address) ?? 0;
-    if (open >= this.#most) {
+    if (open >= this.#maxPerAddress) {
       socket.destroy();
       return;
     }

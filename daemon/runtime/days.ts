@@ -1,20 +1,21 @@
-// Days of a site, by its own clock: beginning and name of each.
-import { momentOf } from "./clock.ts";
-import { dayMs } from "../domain/time-units.ts";
+// Computes calendar days in a site's time zone: the date of each, and when it starts.
 
-/** Clocks are put forward and back by whole halves of an hour. */
+import { dayMs } from "../domain/time-units.ts";
+import { parseTimestamp } from "./clock.ts";
+
+/** Daylight-saving changes are multiples of half an hour. */
 const stepMs = 30 * 60_000;
 
 export interface Day {
   /** Such as `2026-11-26`. */
   readonly day: string;
-  /** ms since 1970. */
+  /** Start of the day, in ms since 1970. */
   readonly from: number;
-  /** The beginning of the next. */
+  /** Start of the next day, in ms since 1970. */
   readonly to: number;
 }
 
-const clockOf = (zone: string): Intl.DateTimeFormat =>
+const createFormatter = (zone: string): Intl.DateTimeFormat =>
   new Intl.DateTimeFormat("en-CA", {
     timeZone: zone,
     hourCycle: "h23",
@@ -22,50 +23,53 @@ const clockOf = (zone: string): Intl.DateTimeFormat =>
     timeStyle: "medium",
   });
 
-/** Day of a moment in ms since 1970, such as `2026-11-26`. */
-export const dayAt = (at: number, zone: string): string => dayOf(clockOf(zone), at);
+/** Returns the date, such as `2026-11-26`, of a time in ms since 1970. */
+export const dayAt = (at: number, zone: string): string => formatDate(createFormatter(zone), at);
 
-/** The site's clock at a moment, in ms since 1970 as if it were that of Greenwich. */
+/** Returns the local wall-clock time at a moment, in ms since 1970 as if that time were UTC. */
 export function wallTimeOf(at: number, zone: string): number {
-  const clock = clockOf(zone);
-  return momentOf(dayOf(clock, at)) + sinceMidnight(clock, at);
+  const formatter = createFormatter(zone);
+  return parseTimestamp(formatDate(formatter, at)) + msSinceMidnight(formatter, at);
 }
 
-/** Beginning of a day written like that, in ms since 1970: its noon in Greenwich is in it, or in one beside it. */
+/**
+ * Returns the start of a date such as `2026-11-26`, in ms since 1970. The date's noon in UTC falls within one
+ * day of it in every time zone.
+ */
 export function beginningOf(day: string, zone: string): number {
-  const clock = clockOf(zone);
-  const noon = momentOf(`${day}T12:00:00Z`);
-  const near = [noon - dayMs, noon, noon + dayMs].find((at) => dayOf(clock, at) === day) ?? noon;
-  return beginning(clock, near);
+  const formatter = createFormatter(zone);
+  const noon = parseTimestamp(`${day}T12:00:00Z`);
+  const near = [noon - dayMs, noon, noon + dayMs].find((at) => formatDate(formatter, at) === day) ?? noon;
+  return startOfDay(formatter, near);
 }
 
-/** The last days, oldest first, today last. */
+/** Lists the last `count` days, oldest first and ending with today. */
 export function lastDays(now: number, count: number, zone: string): Day[] {
-  const clock = clockOf(zone);
+  const formatter = createFormatter(zone);
   const days: Day[] = [];
-  // No day is longer than 25 hours, none shorter than 23: a day and a half after midnight is the next one.
-  let to = beginning(clock, beginning(clock, now) + dayMs * 1.5);
+  // A day has 23 to 25 hours, so 36 hours after midnight is always in the next day.
+  let to = startOfDay(formatter, startOfDay(formatter, now) + dayMs * 1.5);
   while (days.length < count) {
-    const from = beginning(clock, to - 1);
-    days.unshift({ day: dayOf(clock, from), from, to });
+    const from = startOfDay(formatter, to - 1);
+    days.unshift({ day: formatDate(formatter, from), from, to });
     to = from;
   }
   return days;
 }
 
-const dayOf = (clock: Intl.DateTimeFormat, at: number): string => clock.format(at).slice(0, 10);
+const formatDate = (formatter: Intl.DateTimeFormat, at: number): string => formatter.format(at).slice(0, 10);
 
-function beginning(clock: Intl.DateTimeFormat, at: number): number {
-  const day = dayOf(clock, at);
-  let start = at - sinceMidnight(clock, at);
-  // After a change of the clock since midnight, this is an hour off.
-  while (dayOf(clock, start) !== day) start += stepMs;
-  while (dayOf(clock, start - 1) === day) start -= stepMs;
+function startOfDay(formatter: Intl.DateTimeFormat, at: number): number {
+  const day = formatDate(formatter, at);
+  let start = at - msSinceMidnight(formatter, at);
+  // If daylight saving changed since midnight, `start` is an hour off, so step to the real start of the day.
+  while (formatDate(formatter, start) !== day) start += stepMs;
+  while (formatDate(formatter, start - 1) === day) start -= stepMs;
   return start;
 }
 
-function sinceMidnight(clock: Intl.DateTimeFormat, at: number): number {
-  const [hours = 0, minutes = 0, seconds = 0] = clock
+function msSinceMidnight(formatter: Intl.DateTimeFormat, at: number): number {
+  const [hours = 0, minutes = 0, seconds = 0] = formatter
     .formatToParts(at)
     .filter(({ type }) => type === "hour" || type === "minute" || type === "second")
     .map(({ value }) => Number(value));

@@ -1,28 +1,28 @@
-// Faults: failures of the world, thrown with a code and a hint about trying again. Texts for people are in `daemon/words/faults.ts`, by
-// code.
+// Faults are external failures (disk, network, devices), thrown with a code and a retry hint. Their
+// user-facing texts are in `daemon/words/faults.ts`.
 import type { FaultCode } from "../domain/fault-code.ts";
 
 /**
- * Troubles of printers, where people are told more than that one failed: keywords beside its own, with their texts in `daemon/words/`
- * (`reason.…`).
+ * Specific printer failures, shown to users alongside the printer's own state reasons. Their texts are in
+ * `daemon/words/` (`reason.…`).
  */
 export type PrinterTrouble =
-  | "printer-unreachable" // off, or not on the network
-  | "printer-garbled" // what it answers cannot be understood
-  | "printer-refuses" // it says no
-  | "printer-not-accepting" // it takes no jobs now
-  | "printer-cannot" // it lacks what is asked of it
-  | "printer-busy" // other jobs have it
-  | "printer-elsewhere" // another box has it on its cable
-  | "printer-forbidden" // its name leads where no printer is
-  | "printer-needs-driver" // it understands only what its maker's driver makes
-  | "snmp-locked" // its SNMP agent answers users alone, and not the community
-  | "snmp-user" // or knows no such user
-  | "snmp-password" // or another password
-  | "snmp-encryption" // or another one for what is encrypted
-  | "snmp-level" // or not with, or without, these passwords
-  | "snmp-access" // or lets this user read nothing
-  | "certificate-changed"; // someone else may be answering in its place
+  | "printer-unreachable" // the printer is off or not on the network
+  | "printer-garbled" // the printer's response cannot be parsed
+  | "printer-refuses" // the printer rejected the request
+  | "printer-not-accepting" // the printer is not accepting jobs now
+  | "printer-cannot" // the printer lacks a requested feature
+  | "printer-busy" // the printer is busy with other jobs
+  | "printer-elsewhere" // the printer is connected to another box by cable
+  | "printer-forbidden" // the printer's name resolves to a blocked address
+  | "printer-needs-driver" // the printer understands only its maker's driver output
+  | "snmp-locked" // the SNMP agent requires an SNMPv3 user instead of a community
+  | "snmp-user" // the SNMP agent does not know the user
+  | "snmp-password" // wrong SNMP authentication password
+  | "snmp-encryption" // wrong SNMP encryption password
+  | "snmp-level" // the SNMP agent requires a different security level
+  | "snmp-access" // the SNMP user has no read access
+  | "certificate-changed"; // another device may be impersonating the printer
 
 interface FaultOptions {
   readonly retry: "now" | "later" | "never";
@@ -30,7 +30,7 @@ interface FaultOptions {
   readonly trouble?: PrinterTrouble;
 }
 
-/** An error with a code, whether to try again, and for a printer the trouble that it has. */
+/** An error with a code, a retry hint and, for printers, the specific trouble. */
 export class Fault extends Error {
   override readonly name = "Fault";
   readonly code: FaultCode;
@@ -46,10 +46,10 @@ export class Fault extends Error {
 }
 
 /**
- * The fault of a printer that is off, not on the network, or at an address that a connection is not made to
- * (daemon/runtime/outgoing/guard.ts).
+ * Creates the Fault for a printer that is off, not on the network, or at a blocked address (see
+ * printing/printers/drivers/guard.ts).
  */
-export function unreachable(message: string, cause?: unknown): Fault {
+export function createUnreachableFault(message: string, cause?: unknown): Fault {
   const isForbidden = (cause as { readonly code?: string } | undefined)?.code === "ERR_IP_BLOCKED";
   return new Fault("printer-failed", message, {
     ...(isForbidden

@@ -1,8 +1,8 @@
-// Replaces small files as a whole: a reader after a crash finds the old one or the new, never a half.
+// Writes small files atomically, so that after a crash a reader finds either the old or the new content.
 import { mkdir, open, rename, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { Fault } from "./faults.ts";
 import { errorMessage } from "../domain/error-message.ts";
+import { Fault } from "./faults.ts";
 
 /** Replaces a file as a whole, readable by its owner only. Durable when it resolves. */
 export async function replaceFile(path: string, text: string | Uint8Array): Promise<void> {
@@ -18,21 +18,21 @@ export async function replaceFile(path: string, text: string | Uint8Array): Prom
 }
 
 export interface BackgroundFile {
-  /** Writes in the background. A change during a write is written after it, once. */
+  /** Writes in the background. Changes during a write are combined into one further write. */
   write(text: () => string): void;
   written(): Promise<void>;
 }
 
-/** A small file that follows what it tells of. `failed` hears why it was not written. */
+/** Creates a write-behind file that mirrors some in-memory state. `failed` receives any write error. */
 export function writeBehind(path: string, failed: (error: unknown) => void): BackgroundFile {
   let writing: Promise<void> = Promise.resolve();
-  let waits = false;
+  let isQueued = false;
   return {
     write(text) {
-      if (waits) return;
-      waits = true;
+      if (isQueued) return;
+      isQueued = true;
       writing = writing.then(async () => {
-        waits = false;
+        isQueued = false;
         await replaceFile(path, text()).catch(failed);
       });
     },
@@ -40,40 +40,41 @@ export function writeBehind(path: string, failed: (error: unknown) => void): Bac
   };
 }
 
-/** Syncs a directory: names made, changed or removed there are durable when it resolves. */
+/** Syncs a directory, making its created, renamed and removed entries durable. */
 export async function syncDirectory(path: string): Promise<void> {
   const folder = await open(path);
   await folder.sync().finally(() => folder.close());
 }
 
 /**
- * Makes a directory of the box's data and those above it. Not Node's own recursion: where a system that makes no directories answers
- * "no such file", as /proc does, that asks for ever. Throws Fault config-invalid with a sentence.
+ * Creates a directory and its parents; throws the Fault config-invalid on failure. Node's recursive mkdir is
+ * avoided because it loops forever where mkdir returns ENOENT, as in /proc.
  */
 export async function makeDirectory(path: string): Promise<void> {
   try {
-    await make(resolve(path));
+    await makeRecursively(resolve(path));
   } catch (cause) {
-    const why = errorMessage(cause);
+    const reason = errorMessage(cause);
     throw new Fault(
       "config-invalid",
-      `The directory ${path} cannot be made (${why}). Name another with --data`,
+      `The directory ${path} cannot be made (${reason}). Name another with --data`,
       { retry: "later", cause },
     );
   }
 }
 
-async function make(path: string): Promise<void> {
+async function makeRecursively(path: string): Promise<void> {
   if (await isDirectory(path)) return;
-  const above = dirname(path);
-  if (above !== path) await make(above);
+  const parent = dirname(path);
+  if (parent !== path) await makeRecursively(parent);
   await mkdir(path, { mode: 0o700 }).catch(async (error: NodeJS.ErrnoException) => {
-    if (error.code !== "EEXIST" || !(await isDirectory(path))) throw error; // another start just made it
+    // another process has just created it
+    if (error.code !== "EEXIST" || !(await isDirectory(path))) throw error;
   });
 }
 
 const isDirectory = (path: string): Promise<boolean> =>
   stat(path).then(
-    (about) => about.isDirectory(),
+    (stats) => stats.isDirectory(),
     () => false,
   );

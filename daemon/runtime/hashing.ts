@@ -1,4 +1,5 @@
-// Hashes passwords and PINs: slow on purpose, few at once, the same work for a wrong guess as for an unknown user.
+// Hashes passwords and PINs with scrypt, a few at a time. Verifying takes equally long for a wrong password
+// and an unknown user.
 import { createHmac, type KeyObject, scrypt, timingSafeEqual } from "node:crypto";
 import { createBoundedQueue } from "./bounded-queue.ts";
 import type { Clock } from "./clock.ts";
@@ -10,43 +11,43 @@ export interface Hasher {
 }
 
 export interface HashCost {
-  /** log2 of N. */
+  /** The base-2 logarithm of scrypt's cost parameter N. */
   readonly ln: number;
   readonly r: number;
   readonly p: number;
 }
 
 /**
- * Cost of scrypt, 177 ms and 32 MiB on the box: a four-digit PIN lasts half an hour against an attacker with store, pepper and the box's
- * speed.
+ * The scrypt cost: 177 ms and 32 MiB on the box. At that speed, an attacker with the store and the pepper
+ * needs half an hour for a four-digit PIN.
  */
-const usualCost: HashCost = { ln: 15, r: 8, p: 3 };
-/** A hash read from the store may ask for no more than this. */
-const mostCost: HashCost = { ln: 17, r: 16, p: 4 };
+const defaultCost: HashCost = { ln: 15, r: 8, p: 3 };
+/** The highest cost accepted in a stored hash. */
+const maxCost: HashCost = { ln: 17, r: 16, p: 4 };
 const saltBytes = 16;
 const hashBytes = 32;
 
-/** Two threads of four: the other two keep writing jobs. 64 MiB at most. */
-const mostAtOnce = 2;
-/** Limit of waiting hashes, six seconds' worth: later ones are refused at once. */
-const mostWaiting = 64;
+/** Use two of Node's four pool threads (64 MiB at most), leaving two for writing jobs to disk. */
+const maxConcurrentHashes = 2;
+/** The queue's size limit, about six seconds of work. Further requests are refused immediately. */
+const maxQueuedHashes = 64;
 
 interface HasherParts {
   readonly pepper: KeyObject;
   readonly random: Random;
   readonly clock: Clock;
-  /** Cost of new hashes; a stored one names its own. */
+  /** The cost of new hashes. Stored hashes carry their own. */
   readonly cost?: HashCost | undefined;
 }
 
-export function createHasher({ pepper, random, clock, cost = usualCost }: HasherParts): Hasher {
-  // Hash for users without one. No text has it: it is all zeros.
-  const nobody = encoded(cost, Buffer.alloc(saltBytes), Buffer.alloc(hashBytes));
+export function createHasher({ pepper, random, clock, cost = defaultCost }: HasherParts): Hasher {
+  // A dummy hash, checked for users who have none. It is all zeros, so no password matches it.
+  const dummyHash = formatHash(cost, Buffer.alloc(saltBytes), Buffer.alloc(hashBytes));
   const queue = createBoundedQueue({
     name: "hashing",
     clock,
-    mostRunning: mostAtOnce,
-    mostWaiting,
+    mostRunning: maxConcurrentHashes,
+    mostWaiting: maxQueuedHashes,
     patienceMs: 0,
   });
   const derive = (text: string, salt: Buffer, { ln, r, p }: HashCost): Promise<Buffer> =>
@@ -54,7 +55,7 @@ export function createHasher({ pepper, random, clock, cost = usualCost }: Hasher
       () =>
         new Promise((resolve, reject) => {
           const N = 2 ** ln;
-          // The same character typed on two systems may arrive composed or not (RFC 8265 §4.2).
+          // Normalise first, because systems differ in how they encode accented letters (RFC 8265 §4.2).
           const peppered = createHmac("sha256", pepper).update(text.normalize("NFC")).digest();
           scrypt(peppered, salt, hashBytes, { N, r, p, maxmem: 128 * r * (N + p) * 2 }, (error, key) =>
             error ? reject(error) : resolve(key),
@@ -64,23 +65,26 @@ export function createHasher({ pepper, random, clock, cost = usualCost }: Hasher
   return {
     hash: async (text) => {
       const salt = Buffer.from(random.bytes(saltBytes));
-      return encoded(cost, salt, await derive(text, salt, cost));
+      return formatHash(cost, salt, await derive(text, salt, cost));
     },
     verify: async (text, hash) => {
-      const parsed = decoded(hash ?? nobody) ?? decoded(nobody);
+      const parsed = parseHash(hash ?? dummyHash) ?? parseHash(dummyHash);
       if (!parsed) return false;
       return timingSafeEqual(await derive(text, parsed.salt, parsed.cost), parsed.hash) && hash !== undefined;
     },
   };
 }
 
-/** PHC string format, as other scrypt libraries write it; the pepper makes it ours. */
-function encoded({ ln, r, p }: HashCost, salt: Buffer, hash: Buffer): string {
+/**
+ * Formats a hash as a PHC string like other scrypt libraries do, although it cannot be verified without our
+ * pepper.
+ */
+function formatHash({ ln, r, p }: HashCost, salt: Buffer, hash: Buffer): string {
   const text = (bytes: Buffer): string => bytes.toString("base64").replace(/=+$/, "");
   return `$scrypt$ln=${ln},r=${r},p=${p}$${text(salt)}$${text(hash)}`;
 }
 
-function decoded(text: string): { cost: HashCost; salt: Buffer; hash: Buffer } | undefined {
+function parseHash(text: string): { cost: HashCost; salt: Buffer; hash: Buffer } | undefined {
   const match = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d)\$([A-Za-z0-9+/]{22})\$([A-Za-z0-9+/]{43})$/.exec(
     text,
   );
@@ -88,8 +92,8 @@ function decoded(text: string): { cost: HashCost; salt: Buffer; hash: Buffer } |
   const ln = Number(match[1]);
   const r = Number(match[2]);
   const p = Number(match[3]);
-  const bounded = ln >= 1 && r >= 1 && p >= 1 && ln <= mostCost.ln && r <= mostCost.r && p <= mostCost.p;
-  return bounded
+  const isWithinLimits = ln >= 1 && r >= 1 && p >= 1 && ln <= maxCost.ln && r <= maxCost.r && p <= maxCost.p;
+  return isWithinLimits
     ? {
         cost: { ln, r, p },
         salt: Buffer.from(match[4] ?? "", "base64"),

@@ -1,5 +1,5 @@
-// Keeps the log in the data directory, so that it can be read after a restart and in the console: files of bounded size, the oldest
-// deleted. Written synchronously, a line at a time, so that a crash has told its reason; a full disk costs the line, never the box.
+// Stores the log in rotating files in the data directory, for the console and for reading after a restart.
+// Lines are written synchronously so that a crash's reason is kept; on a full disk they are dropped.
 import {
   appendFileSync,
   readdirSync,
@@ -13,19 +13,19 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDirectory } from "./files.ts";
 
-/** Size of a log file, which is read as a whole while the box does nothing else. */
-const mostFileBytes = 1024 ** 2;
-/** 32 MB in all: months of a quiet box, and little of a small SD card. */
-const mostFiles = 32;
+/** Maximum size of a log file. Small, because processing one blocks the event loop. */
+const maxFileBytes = 1024 ** 2;
+/** 32 MB in total: months of a quiet box's log, and a small part of an SD card. */
+const maxFiles = 32;
 
-/** Opens the log's folder in the data directory. Throws Fault config-invalid. */
-export async function keepLog(data: string): Promise<LogFiles> {
+/** Opens the log folder in the data directory. Throws the Fault config-invalid if it cannot be created. */
+export async function openLogFiles(data: string): Promise<LogFiles> {
   const directory = join(data, "log");
   await makeDirectory(directory);
   return new LogFiles(directory);
 }
 
-/** The numbered files of the log: appends to the newest, and begins another when it is full. */
+/** The numbered log files. Appends to the newest and starts a new one when it is full. */
 export class LogFiles {
   readonly #directory: string;
   #number: number;
@@ -37,18 +37,21 @@ export class LogFiles {
     this.#bytes = statSync(this.#path(this.#number), { throwIfNoEntry: false })?.size ?? 0;
   }
 
-  /** Never throws: a full disk costs the line here, not on stderr. A process that is killed loses nothing, a power cut the last seconds. */
+  /**
+   * Appends a line and never throws; on a full disk the line only reaches stderr. Nothing is synced, so a
+   * power cut loses the last seconds.
+   */
   write(line: string): void {
     try {
       appendFileSync(this.#path(this.#number), line, { mode: 0o600 });
       this.#bytes += Buffer.byteLength(line);
-      if (this.#bytes >= mostFileBytes) this.#turn();
+      if (this.#bytes >= maxFileBytes) this.#rotate();
     } catch {
-      // stderr has it
+      // The line was still written to stderr.
     }
   }
 
-  /** Whole lines, newest first, a file at a time. */
+  /** Yields the lines, newest first, reading one file at a time. */
   async *newestFirst(): AsyncGenerator<string> {
     for (const number of this.#numbers().reverse()) yield* (await this.#lines(number)).reverse();
   }
@@ -58,26 +61,26 @@ export class LogFiles {
     return (await this.#lines(this.#numbers()[0] ?? this.#number))[0];
   }
 
-  /** Deletes the lines that are over, a file at a time. */
-  async forget(isOver: (line: string) => boolean, breathe: () => Promise<void>): Promise<void> {
+  /** Deletes the expired lines, awaiting `pause` before each file. */
+  async forget(isExpired: (line: string) => boolean, pause: () => Promise<void>): Promise<void> {
     for (const number of this.#numbers()) {
-      await breathe();
+      await pause();
       const text = readFileSync(this.#path(number), "utf8");
       const lines = text.split("\n");
-      const left = lines.filter((line) => line === "" || !isOver(line));
+      const left = lines.filter((line) => line === "" || !isExpired(line));
       if (left.length === lines.length) continue;
-      const kept = left.join("\n");
-      if (number === this.#number) this.#bytes = Buffer.byteLength(kept);
-      else if (kept.trim() === "") {
+      const remainingText = left.join("\n");
+      if (number === this.#number) this.#bytes = Buffer.byteLength(remainingText);
+      else if (remainingText.trim() === "") {
         rmSync(this.#path(number), { force: true });
         continue;
       }
-      writeFileSync(`${this.#path(number)}.new`, kept, { mode: 0o600 });
+      writeFileSync(`${this.#path(number)}.new`, remainingText, { mode: 0o600 });
       renameSync(`${this.#path(number)}.new`, this.#path(number));
     }
   }
 
-  /** Lines of a file; none of one that was just deleted. */
+  /** Reads a file's lines; empty if the file has just been deleted. */
   async #lines(number: number): Promise<string[]> {
     const text = await readFile(this.#path(number), "utf8").catch(() => "");
     return text.split("\n").filter((line) => line !== "");
@@ -92,9 +95,9 @@ export class LogFiles {
 
   #path = (number: number): string => join(this.#directory, `${number}.ndjson`);
 
-  #turn(): void {
+  #rotate(): void {
     this.#number += 1;
     this.#bytes = 0;
-    for (const number of this.#numbers().slice(0, 1 - mostFiles)) rmSync(this.#path(number), { force: true });
+    for (const number of this.#numbers().slice(0, 1 - maxFiles)) rmSync(this.#path(number), { force: true });
   }
 }

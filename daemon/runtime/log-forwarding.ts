@@ -1,4 +1,4 @@
-// Forwards the log to the syslog server that the settings name now. A box without one does not load the sender.
+// Forwards the log to the currently configured syslog server. The syslog module is loaded only if one is set.
 import type { Config } from "../../config/index.ts";
 import type { Clock } from "./clock.ts";
 import type { LogSink } from "./log.ts";
@@ -9,7 +9,7 @@ export interface LogForwarding extends LogSink {
   stop(): Promise<void>;
 }
 
-/** `config`: the running settings, which change in place. */
+/** Creates the forwarder. `config` is the live settings object, which changes in place. */
 export function forwardLog(config: Pick<Config, "log" | "box">, clock: Clock): LogForwarding {
   let current: { readonly address: string; readonly sender: Promise<Syslog> } | undefined;
   let isStopped = false;

@@ -1,7 +1,7 @@
 // Writes the log: one JSON line per event on stderr, never a secret, never a title.
 import { pino } from "pino";
 
-/** Flat on purpose: what is not nested can be redacted by name. */
+/** A log line's fields. Keep them flat, because only top-level fields are redacted by name. */
 export type LogFacts = Readonly<Record<string, unknown>>;
 
 /** `event` is a fixed phrase, never built from data. */
@@ -10,13 +10,13 @@ export interface Log {
   info(event: string, facts?: LogFacts): void;
   warn(event: string, facts?: LogFacts): void;
   error(event: string, facts?: LogFacts): void;
-  /** The same log with `room` on every line. */
+  /** Returns a child logger that adds the component's name as `room` to every line. */
   child(name: string): Log;
 }
 
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
-/** Names of facts that are never written, also when they are passed by mistake. */
+/** Field names whose values are redacted, in case they are logged by mistake. */
 export const secretNames: readonly string[] = [
   "pin",
   "code",
@@ -40,11 +40,14 @@ export interface LogSink {
 
 const stderr = pino.destination({ fd: 2, sync: true });
 
-/** Takes logins and passwords out of the addresses in a text that leaves the box: those of printers, of a proxy. */
-export const withoutLogins = (text: string): string => text.replaceAll(/\/\/[^/@\s"]*@/g, "//");
+/**
+ * Strips user names and passwords from URLs, such as those of printers or a proxy, in a text that leaves the
+ * box.
+ */
+export const stripUrlCredentials = (text: string): string => text.replaceAll(/\/\/[^/@\s"]*@/g, "//");
 
-/** Adds destinations to stderr. */
-export const andStderr = (...others: readonly LogSink[]): LogSink => ({
+/** Creates a sink that writes to stderr and to the given sinks. */
+export const teeWithStderr = (...others: readonly LogSink[]): LogSink => ({
   write: (line) => {
     stderr.write(line);
     for (const other of others) other.write(line);
@@ -59,22 +62,25 @@ export function createLog(options: { level: LogLevel; sink?: LogSink }): Log {
     redact: { paths: [...secretNames], censor: "[secret]" },
     timestamp: pino.stdTimeFunctions.isoTime,
   };
-  return over(pino(settings, options.sink ?? stderr));
+  return wrapPino(pino(settings, options.sink ?? stderr));
 }
 
 type Pino = ReturnType<typeof pino>;
 
-const over = (to: Pino): Log => ({
-  // Most boxes keep none of these, and a stack costs more than a line.
-  debug: (event, facts) => void (to.isLevelEnabled("debug") && to.debug(written(facts), event)),
-  info: (event, facts) => to.info(written(facts), event),
-  warn: (event, facts) => to.warn(written(facts), event),
-  error: (event, facts) => to.error(written(facts), event),
-  child: (name) => over(to.child({ room: name })),
+const wrapPino = (logger: Pino): Log => ({
+  // Check the level first: debug is usually off, and building an error's stack is expensive.
+  debug: (event, facts) => void (logger.isLevelEnabled("debug") && logger.debug(toLogFields(facts), event)),
+  info: (event, facts) => logger.info(toLogFields(facts), event),
+  warn: (event, facts) => logger.warn(toLogFields(facts), event),
+  error: (event, facts) => logger.error(toLogFields(facts), event),
+  child: (name) => wrapPino(logger.child({ room: name })),
 });
 
-/** An error is written by kind, code, message and stack; other properties may hold what was being handled. */
-function written(facts: LogFacts | undefined): Record<string, unknown> {
+/**
+ * Logs only an error's kind, code, message, cause and stack, because other properties may hold sensitive
+ * data.
+ */
+function toLogFields(facts: LogFacts | undefined): Record<string, unknown> {
   if (facts?.error === undefined) return { ...facts };
   const { error, ...rest } = facts;
   if (!(error instanceof Error)) return { ...rest, error: String(error) };

@@ -1,12 +1,11 @@
-// Measures event-loop stalls: the times in which the daemon's one thread was busy and answered nothing. Time that the machine gave to other
-// programs is left out, where the kernel tells it.
+// Measures event-loop stalls. Time spent waiting for a CPU is excluded if the kernel reports it.
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Clock } from "./clock.ts";
 
 export interface LoopDelays {
-  /** Since the box had started. */
+  /** The longest stall since start-up. */
   readonly longestMs: number;
-  /** Times it was longer than 50 ms. */
+  /** Number of stalls longer than 50 ms. */
   readonly long: number;
 }
 
@@ -15,39 +14,41 @@ export interface LoopWatch {
   stop(): void;
 }
 
-/** Duration from which a stall is counted: users of a page notice a tenth of a second, and a request is seldom one turn. */
-const noticedMs = 50;
+/**
+ * Threshold for counting a stall. Users notice 100 ms, and a request usually takes several turns of the loop.
+ */
+const stallThresholdMs = 50;
 /** Interval of the measurement; shorter stalls may be missed. */
-const everyMs = 20;
+const sampleIntervalMs = 20;
 
-/** Starting is over then, with what other boxes had to tell. */
+/** Delay before measuring, by which start-up and the first sync with other boxes are over. */
 const startedAfterMs = 5_000;
 
-/** Starts measuring a while after the start. `last`: what ends the start, and is not counted. */
+/** Starts measuring shortly after start-up. `finishStartup` runs just before, so its time is not counted. */
 export function watchLoop(
   clock: Clock,
-  last: () => void,
-  waited: ProcessorWait = waitedForProcessor(),
+  finishStartup: () => void,
+  waited: ProcessorWait = openProcessorWait(),
 ): LoopWatch {
   let longestMs = 0;
   let long = 0;
   let before = 0;
   let waitedBefore = 0;
-  const look = (): void => {
+  const sample = (): void => {
     const now = clock.monotonic();
     const waitedNow = waited.ms();
-    const late = now - before - everyMs - (waitedNow - waitedBefore);
+    const late = now - before - sampleIntervalMs - (waitedNow - waitedBefore);
     longestMs = Math.max(longestMs, late);
-    if (late > noticedMs) long++;
+    if (late > stallThresholdMs) long++;
     before = now;
     waitedBefore = waitedNow;
-    cancel = clock.after(everyMs, look);
+    cancel = clock.after(sampleIntervalMs, sample);
   };
   let cancel = clock.after(startedAfterMs, () => {
-    last();
+    finishStartup();
     before = clock.monotonic();
     waitedBefore = waited.ms();
-    cancel = clock.after(everyMs, look);
+    cancel = clock.after(sampleIntervalMs, sample);
   });
   return {
     delays: () => ({ longestMs: Math.round(longestMs), long }),
@@ -58,14 +59,17 @@ export function watchLoop(
   };
 }
 
-/** Time for which this thread was ready to run, and another had the processor. */
+/** Total time for which this thread was runnable but waited for a CPU. */
 interface ProcessorWait {
   ms(): number;
   close(): void;
 }
 
-/** Second of three numbers, in ns (Linux, Documentation/scheduler/sched-stats). */
-function waitedForProcessor(): ProcessorWait {
+/**
+ * Reads the run-queue wait from schedstat: the second of three numbers, in ns (Linux,
+ * Documentation/scheduler/sched-stats).
+ */
+function openProcessorWait(): ProcessorWait {
   let file: number;
   try {
     file = openSync("/proc/thread-self/schedstat", "r");

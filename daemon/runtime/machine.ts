@@ -2,7 +2,7 @@
 import { arch, cpus, freemem, loadavg, release, totalmem } from "node:os";
 
 /** Reports versions, system, processors, load, memory and uptime. */
-export const machine = (): object => ({
+export const describeMachine = (): object => ({
   node: process.version,
   versions: process.versions,
   system: `${process.platform} ${arch()} ${release()}`,
@@ -12,7 +12,7 @@ export const machine = (): object => ({
   uptimeSeconds: process.uptime(),
 });
 
-/** Ends a process of this machine at once. */
+/** Kills a local process with SIGKILL. */
 export const endProcess = (pid: number): void => void process.kill(pid, "SIGKILL");
 
 /** Processor of this machine, by Node's name: x64, arm64. */

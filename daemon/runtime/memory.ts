@@ -1,6 +1,5 @@
-// Measures this process's memory, and gives back what it no longer needs: after the start, and after each small request, since fresh pages
-// cost a virtual machine more than the bytes in them. The heap may double between full collections: V8 counts documents that stream through
-// as growth.
+// Measures the process's memory and tunes V8's garbage collection: releases memory after start-up and when
+// idle, and lets the heap grow between full collections.
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Clock } from "./clock.ts";
@@ -8,13 +7,15 @@ import type { Clock } from "./clock.ts";
 /** Resident memory of this process, in bytes. */
 export const memoryBytes = (): number => process.memoryUsage.rss();
 
-/** V8 lets its heap grow by a tenth between two full collections where it finds them cheap, and counts the documents streaming through as
- * growth: 8 MB of them, a hundred and thirty small jobs, cost one. Doubled, the same jobs cost a fifth of that. */
+/**
+ * By default V8 allows only about 10 % heap growth between full collections and counts streamed documents as
+ * growth, so 130 small jobs (8 MB) trigger one. At 100 % the cost drops to a fifth.
+ */
 const growingPercent = 100;
 
 const shrinkEveryMs = 8_000;
 
-type Collector = (how: { readonly type: "major" | "minor"; readonly execution: "sync" }) => void;
+type Collector = (options: { readonly type: "major" | "minor"; readonly execution: "sync" }) => void;
 
 let collector: Collector | undefined;
 
@@ -24,16 +25,16 @@ export function growInLargeSteps(): void {
 }
 
 /**
- * Collects garbage once, when starting has left 30 MB that an idle box would keep for hours. V8 gives the pages back in the seconds after it.
- * Its flavour "last-resort" would do so at once, but stops a box that knows 10,000 people for most of a second, and a cluster that it decides for.
+ * Runs one full collection to release the 30 MB that start-up leaves. The "last-resort" flavour would return
+ * the pages sooner, but blocks for almost a second with 10,000 users.
  */
-export function giveBackMemory(): void {
+export function releaseStartupMemory(): void {
   collect("major");
 }
 
 /**
- * Collects young objects at short intervals, which takes less than a millisecond in a quiet box. V8 leaves the 30 MB that a busy second made
- * it take for them until two collections have found little to do.
+ * Runs a minor collection periodically (under 1 ms when idle), because V8 shrinks its young generation by the
+ * 30 MB from a busy second only after two quiet collections.
  */
 export function shrinkWhenQuiet(clock: Clock): () => void {
   const shrink = (): void => {
@@ -51,10 +52,10 @@ function collect(type: "major" | "minor"): void {
 }
 
 /**
- * Frees the memory of unused bytes, instead of leaving it to the collector: the next ones then get the same, which the processor still has
- * at hand. Memory that is shared is left alone.
+ * Frees a buffer now instead of leaving it to the collector, so that the next allocation reuses memory that
+ * is still in the CPU cache. A view of a larger buffer is left alone.
  */
-export function free(bytes: Uint8Array): void {
+export function freeBuffer(bytes: Uint8Array): void {
   const { buffer } = bytes;
   if (bytes.length > 0 && buffer instanceof ArrayBuffer && buffer.byteLength === bytes.length)
     buffer.transfer(0);

@@ -1,7 +1,10 @@
 // What the tests of the site's servers share: their result, and how they read an address.
 import { isIP } from "node:net";
 
-/** Result, by its key in `daemon/words/` (`network.test.…`), with its facts. */
+/**
+ * A test result. `said` is the key of its message (`network.test.…` in `daemon/words/`) and `facts` fills
+ * that message's placeholders.
+ */
 export interface NetworkTestResult {
   readonly ok: boolean;
   readonly said: NetworkTestCode;
@@ -28,10 +31,10 @@ export type NetworkTestCode =
   | "name-elsewhere"
   | "host-unknown";
 
-/** Host and port as people write them; IPv6 in brackets, or bare without a port. */
-export function hostAndPort(text: string, standard: number): { host: string; port: number } {
+/** Parses "host" or "host:port". An IPv6 address needs brackets only if a port follows. */
+export function parseHostAndPort(text: string, defaultPort: number): { host: string; port: number } {
   const trimmed = text.trim();
-  if (isIP(trimmed) === 6) return { host: trimmed, port: standard };
+  if (isIP(trimmed) === 6) return { host: trimmed, port: defaultPort };
   const [, host = trimmed, port] = /^\[?([^\]]*?)\]?(?::(\d{1,5}))?$/.exec(trimmed) ?? [];
-  return { host, port: port === undefined ? standard : Number(port) };
+  return { host, port: port === undefined ? defaultPort : Number(port) };
 }

@@ -7,8 +7,8 @@ export const ink = "#1c2433";
 export const accent = "#0f766e";
 export const faint = "#94a3b8";
 
-/** The font has no narrow no-break space. */
-export const drawn = (text: string): string => text.replaceAll("\u202f", "\u00a0");
+/** Replaces narrow no-break spaces, which the font lacks. */
+export const toPdfText = (text: string): string => text.replaceAll("\u202f", "\u00a0");
 
 const fonts = join(dirname(fileURLToPath(import.meta.resolve("pdfmake/package.json"))), "fonts/Roboto");
 pdfmake.addFonts({

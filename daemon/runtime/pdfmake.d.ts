@@ -1,4 +1,4 @@
-// Types of pdfmake, as far as reports use it. Its published types bring those of browsers into the whole daemon.
+// Minimal types for pdfmake. Its published types would pull the browser's DOM types into the whole daemon.
 declare module "pdfmake" {
   export type Content = Readonly<Record<string, unknown>>;
   interface Document {

@@ -5,20 +5,23 @@ export interface Random {
   bytes(length: number): Uint8Array;
 }
 
-/** Drawing a few bytes costs 10 µs whatever their number, and a job draws three times: so many are drawn ahead. */
-const ahead = Buffer.alloc(4096);
-let used = ahead.length;
+/**
+ * Pool of pre-drawn random bytes. Each draw from the system costs 10 µs regardless of size, and a job needs
+ * three.
+ */
+const pool = Buffer.alloc(4096);
+let used = pool.length;
 
 export const systemRandom: Random = {
   bytes(length) {
-    if (length > ahead.length / 16) return randomBytes(length);
-    if (used + length > ahead.length) {
-      randomFillSync(ahead);
+    if (length > pool.length / 16) return randomBytes(length);
+    if (used + length > pool.length) {
+      randomFillSync(pool);
       used = 0;
     }
-    const drawn = Uint8Array.from(ahead.subarray(used, used + length));
-    // Keys are among them: no copy stays behind.
-    ahead.fill(0, used, used + length);
+    const drawn = Uint8Array.from(pool.subarray(used, used + length));
+    // Wipe the used bytes from the pool, since they may become keys.
+    pool.fill(0, used, used + length);
     used += length;
     return drawn;
   },
@@ -38,5 +41,5 @@ export function uuidv7(now: number, random: Random): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 
-/** Draws a salt of 128 bits, for a hash that must not be found out by trying. */
+/** Draws a 128-bit salt, for hashes that must resist guessing. */
 export const newSalt = (random: Random): string => Buffer.from(random.bytes(16)).toString("base64url");

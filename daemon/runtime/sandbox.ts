@@ -1,4 +1,5 @@
-// Starts helper programs with limits on memory, processor, files and network, by the means that this machine offers.
+// Starts helper programs with limits on memory, CPU, files and network, using whichever tools the machine
+// has.
 import { type ChildProcess, execFile, type StdioOptions, spawn } from "node:child_process";
 import { readlinkSync, realpathSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
@@ -6,11 +7,14 @@ import { setPriority } from "node:os";
 import { delimiter, join } from "node:path";
 
 export interface Limits {
-  /** RLIMIT_AS, bytes of addresses: for ordinary programs. */
+  /** RLIMIT_AS, bytes of address space. For ordinary programs. */
   readonly addressBytes?: number;
-  /** RLIMIT_DATA, bytes of private writable memory: for programs such as Node that reserve far more addresses than they use. */
+  /**
+   * RLIMIT_DATA, bytes of private writable memory. For programs such as Node that reserve far more address
+   * space than they use.
+   */
   readonly dataBytes?: number;
-  /** RLIMIT_CPU: seconds of processor over the whole life; then SIGKILL. */
+  /** RLIMIT_CPU, total CPU seconds before the process is killed. */
   readonly cpuSeconds: number;
   /** RLIMIT_FSIZE: the largest file it may write. Pipes do not count. */
   readonly fileBytes: number;
@@ -18,21 +22,30 @@ export interface Limits {
   readonly openFiles: number;
 }
 
-/** Means of confinement that were found. JSON-safe: a child that starts helpers of its own gets a copy. */
+/**
+ * The confinement tools found on this machine. JSON-safe, so it can be passed to a child that starts its own
+ * helpers.
+ */
 export interface Sandbox {
-  /** util-linux prlimit: limits. */
+  /** Path of util-linux prlimit, which sets resource limits. */
   readonly prlimit?: string;
-  /** util-linux setpriv: dies with its parent, gains no privilege. */
+  /** Path of util-linux setpriv, which makes a helper die with its parent and blocks new privileges. */
   readonly setpriv?: string;
-  /** util-linux unshare with the flags that work here: an empty network. */
+  /** The util-linux unshare command line that gives an empty network namespace on this machine. */
   readonly network?: readonly string[];
-  /** The same, and a folder in memory of its own (`confine` says how large). Undefined: the kernel allows no mounts here. */
+  /**
+   * Like `network`, but also mounts a private tmpfs, sized in `buildConfinedCommand`. Undefined if the kernel
+   * allows no such mount.
+   */
   readonly scratch?: readonly string[];
-  /** bubblewrap: sees no files but the system's and those it is given, no other processes, no network. */
+  /**
+   * Path of bubblewrap, which hides the network, other processes, and all files except the system's and those
+   * listed.
+   */
   readonly bubblewrap?: string;
 }
 
-/** One line for `doctor`. */
+/** One sandbox protection, as the `doctor` command reports it. */
 export interface SandboxPart {
   readonly part: "limits" | "ends-with-the-daemon" | "no-network" | "no-files";
   readonly works: boolean;
@@ -42,47 +55,63 @@ export interface SandboxPart {
 export interface ConfinedOptions {
   readonly limits: Limits;
   readonly stdio: StdioOptions;
-  /** The helper belongs to a confined process: network and files are gone already. */
+  /**
+   * True if the helper is started by an already confined process, so network and files need no further
+   * isolation.
+   */
   readonly nested?: boolean;
-  /** Files and folders of ours it may read, where bubblewrap hides the rest. */
+  /** The files and folders that the helper may read under bubblewrap, which hides all others. */
   readonly sees?: readonly string[];
-  /** Size of its own folder in memory, `scratchFolder`, which ends with it. */
+  /** Size of the helper's private tmpfs at `scratchFolder`, which disappears when it exits. */
   readonly scratchBytes?: number;
 }
 
-/** Files that helpers make on the way are plain documents: they stay in memory. */
+/** Helpers' temporary files hold unencrypted documents, so they stay in memory. */
 export const scratchFolder = "/dev/shm";
 
-/** Says whether a program that writes files of its own choice can be started: their size is limited, and it finds no files of others. */
+/**
+ * Whether helpers get a private, size-limited scratch folder, as programs that write arbitrary files need.
+ */
 export const hasScratch = ({ scratch, setpriv, bubblewrap }: Sandbox): boolean =>
   bubblewrap !== undefined || (scratch !== undefined && setpriv !== undefined);
 
-/** Behind everything people wait for: the daemon, the database, the terminal. */
+/**
+ * Helpers run at lower priority than everything that users wait for: the daemon, the database and the
+ * terminal.
+ */
 export const niceness = 10;
 
-/** RLIMIT_STACK, Linux' own default. Each thread's stack counts as memory: on a machine that allows larger ones no program would fit its limit. */
+/**
+ * RLIMIT_STACK, fixed at the Linux default. Thread stacks count as memory, so larger ones would push programs
+ * over their limit.
+ */
 const stackBytes = 8 * 1024 * 1024;
 
-/** Nothing of the daemon's own environment (it may hold secrets) reaches a helper. HOME nowhere: no caches, no settings files. */
-const scrubbed = {
+/**
+ * The helpers' whole environment, since the daemon's may hold secrets. HOME does not exist, so there are no
+ * caches or settings files.
+ */
+const helperEnvironment = {
   PATH: "/usr/local/bin:/usr/bin:/bin",
   LANG: "C.UTF-8",
   HOME: "/nonexistent",
   TMPDIR: scratchFolder,
 };
 
-/** The Node this process runs on, for helpers written in TypeScript. */
+/** Path of the running Node binary, for helpers written in TypeScript. */
 export const ownNode = process.execPath;
 
 /**
- * Time limit of a probe: usually a few ms, but after a power cut a slow card may need long. A means that is not found is missing until the
- * next start.
+ * Timeout for probing a tool. Probes take milliseconds, but can be slow on an SD card after a power cut, and
+ * a failed one is not retried until restart.
  */
 const probeTimeoutMs = 20_000;
 
 const succeeds = (command: string, args: readonly string[]): Promise<boolean> =>
   new Promise((resolve) =>
-    execFile(command, args, { timeout: probeTimeoutMs, env: scrubbed }, (error) => resolve(error === null)),
+    execFile(command, args, { timeout: probeTimeoutMs, env: helperEnvironment }, (error) =>
+      resolve(error === null),
+    ),
   );
 
 /** The full path of an installed program, or undefined. */
@@ -110,17 +139,21 @@ const systemFiles = [
   "/var/lib/ghostscript",
 ];
 
-/** LibreOffice's starter puts a socket into /tmp, whatever TMPDIR says. */
+/** Size of /tmp. LibreOffice's launcher creates a socket there regardless of TMPDIR. */
 const socketBytes = 64 * 1024;
 
-/** Links into /usr on Debian, folders of their own elsewhere. */
+/** These are symlinks into /usr on Debian, and real folders elsewhere. */
 const systemLinks = ["/bin", "/sbin", "/lib", "/lib32", "/lib64"];
 
-function bubble(bubblewrap: string, sees: readonly string[], scratchBytes = 1024 * 1024): string[] {
-  const apart = ["--unshare-user-try", "--unshare-ipc", "--unshare-pid", "--unshare-net"];
+function buildBubblewrapCommand(
+  bubblewrap: string,
+  visiblePaths: readonly string[],
+  scratchBytes = 1024 * 1024,
+): string[] {
+  const isolationFlags = ["--unshare-user-try", "--unshare-ipc", "--unshare-pid", "--unshare-net"];
   const line = [
     bubblewrap,
-    ...apart,
+    ...isolationFlags,
     "--die-with-parent",
     "--new-session",
     "--proc",
@@ -143,16 +176,16 @@ function bubble(bubblewrap: string, sees: readonly string[], scratchBytes = 1024
     const target = linkTarget(path);
     line.push(...(target === undefined ? ["--ro-bind-try", path, path] : ["--symlink", target, path]));
   }
-  for (const path of new Set(sees.flatMap((seen) => [seen, realPath(seen)])))
+  for (const path of new Set(visiblePaths.flatMap((visiblePath) => [visiblePath, realPath(visiblePath)])))
     line.push("--ro-bind-try", path, path);
-  return [...line, "--remount-ro", "/"]; // it is in memory too, and has no limit
+  return [...line, "--remount-ro", "/"]; // the root is a tmpfs too, without a size limit
 }
 
 const linkTarget = (path: string): string | undefined => {
   try {
     return readlinkSync(path);
   } catch {
-    return undefined; // a folder, or nothing
+    return undefined; // not a symlink, or missing
   }
 };
 
@@ -160,20 +193,20 @@ const realPath = (path: string): string => {
   try {
     return realpathSync(path);
   } catch {
-    return path; // nothing there: nothing to see
+    return path; // the path does not exist
   }
 };
 
-/** A shell's line: mounts the folder of so many bytes, then becomes the program. It is visible in this mount namespace only. */
+/** Shell script that mounts a tmpfs of $0 bytes in the private mount namespace and then execs the program. */
 const mountScratch = `mount -t tmpfs -o "size=$0,mode=1777,nosuid,nodev" quoin ${scratchFolder} && exec "$@"`;
 
-let found: Promise<Sandbox> | undefined;
+let sandboxProbe: Promise<Sandbox> | undefined;
 
-/** Means of confinement of this machine, tried once in the life of the process. */
-export const findSandbox = (): Promise<Sandbox> => (found ??= trySandbox());
+/** Returns this machine's confinement tools, probed once per process. */
+export const findSandbox = (): Promise<Sandbox> => (sandboxProbe ??= probeSandbox());
 
-/** Tries each part on this machine; takes a few ms a part. */
-async function trySandbox(): Promise<Sandbox> {
+/** Probes each confinement tool, which takes a few ms each. */
+async function probeSandbox(): Promise<Sandbox> {
   const programs = ["prlimit", "setpriv", "unshare", "bwrap"].map(findProgram);
   const [prlimit, setpriv, unshare, bwrap] = await Promise.all(programs);
   const limits =
@@ -195,8 +228,8 @@ async function trySandbox(): Promise<Sandbox> {
     if (scratch === undefined && (await succeeds(line[0] ?? "false", [...line.slice(1), "4096", "true"])))
       scratch = line;
   }
-  const [bubblewrap = "", ...bubbled] = bwrap === undefined ? [] : bubble(bwrap, []);
-  const files = bwrap !== undefined && (await succeeds(bubblewrap, [...bubbled, "true"]));
+  const [bubblewrap = "", ...bubblewrapArgs] = bwrap === undefined ? [] : buildBubblewrapCommand(bwrap, []);
+  const files = bwrap !== undefined && (await succeeds(bubblewrap, [...bubblewrapArgs, "true"]));
   return {
     ...(files ? { bubblewrap: bwrap } : {}),
     ...(limits ? { prlimit } : {}),
@@ -206,7 +239,7 @@ async function trySandbox(): Promise<Sandbox> {
   };
 }
 
-/** Lists each protection of the sandbox, whether it works here, and a sentence for the administrator. */
+/** Lists each sandbox protection, whether it works on this machine, and a sentence for the administrator. */
 export function describeSandbox(sandbox: Sandbox): readonly SandboxPart[] {
   const part = (name: SandboxPart["part"], works: boolean, yes: string, no: string): SandboxPart => ({
     part: name,
@@ -241,8 +274,10 @@ export function describeSandbox(sandbox: Sandbox): readonly SandboxPart[] {
   ];
 }
 
-/** The command line that starts `program` within `limits`. Each wrapper but bubblewrap replaces itself by the next. */
-export function confine(
+/**
+ * Builds the command line that runs `program` within `limits`. Each wrapper except bubblewrap execs the next.
+ */
+export function buildConfinedCommand(
   sandbox: Sandbox,
   program: string,
   args: readonly string[],
@@ -250,23 +285,25 @@ export function confine(
 ): string[] {
   const { limits, scratchBytes } = options;
   const line: string[] = [];
-  const bubbled = sandbox.bubblewrap !== undefined && !options.nested;
+  const usesBubblewrap = sandbox.bubblewrap !== undefined && !options.nested;
   const mounts = scratchBytes !== undefined && sandbox.scratch !== undefined && sandbox.setpriv !== undefined;
-  if (!options.nested && !bubbled)
+  if (!options.nested && !usesBubblewrap)
     line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
   // After unshare: a new user namespace clears the parent-death signal (prctl(2), PR_SET_PDEATHSIG).
-  // Bubblewrap sets that signal itself, later: killed while it creates its namespaces, it leaves a child that waits for it for ever.
+  // Bubblewrap sets that signal itself, later: killed while it creates its namespaces, it leaves a child that
+  // waits for it for ever.
   if (sandbox.setpriv)
-    line.push(sandbox.setpriv, ...(bubbled ? [] : ["--pdeathsig", "KILL"]), "--no-new-privs");
-  if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all"); // what mounting took, the program does not get
+    line.push(sandbox.setpriv, ...(usesBubblewrap ? [] : ["--pdeathsig", "KILL"]), "--no-new-privs");
+  // drop the capabilities that mounting needed
+  if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all");
   if (sandbox.prlimit) {
     line.push(sandbox.prlimit, "--core=0", `--stack=${stackBytes}`, `--cpu=${limits.cpuSeconds}`);
     line.push(`--fsize=${limits.fileBytes}`, `--nofile=${limits.openFiles}`);
     if (limits.addressBytes !== undefined) line.push(`--as=${limits.addressBytes}`);
     if (limits.dataBytes !== undefined) line.push(`--data=${limits.dataBytes}`);
   }
-  if (sandbox.bubblewrap !== undefined && bubbled)
-    line.push(...bubble(sandbox.bubblewrap, options.sees ?? [], scratchBytes));
+  if (sandbox.bubblewrap !== undefined && usesBubblewrap)
+    line.push(...buildBubblewrapCommand(sandbox.bubblewrap, options.sees ?? [], scratchBytes));
   return [...line, program, ...args];
 }
 
@@ -277,19 +314,24 @@ export function startConfined(
   args: readonly string[],
   options: ConfinedOptions,
 ): ChildProcess {
-  const [command = program, ...rest] = confine(sandbox, program, args, options);
-  const child = spawn(command, rest, { stdio: options.stdio, env: scrubbed, cwd: "/", detached: true });
+  const [command = program, ...rest] = buildConfinedCommand(sandbox, program, args, options);
+  const child = spawn(command, rest, {
+    stdio: options.stdio,
+    env: helperEnvironment,
+    cwd: "/",
+    detached: true,
+  });
   if (child.pid !== undefined) {
     try {
       setPriority(child.pid, niceness);
     } catch {
-      // Already gone; its exit says the rest.
+      // The child has already exited; its exit handler reports why.
     }
   }
   return child;
 }
 
-/** Kills a helper program and whatever it started, by kill −9. */
+/** Kills a helper and all its child processes with SIGKILL. */
 export function killGroup(child: ChildProcess): void {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   try {

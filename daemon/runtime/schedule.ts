@@ -1,19 +1,19 @@
-// Repeats work at an interval: never twice at once, never fatal.
+// Runs periodic tasks. Runs never overlap, and errors are logged instead of thrown.
 import type { Clock } from "./clock.ts";
 import type { Log } from "./log.ts";
 
 export interface ScheduledTask {
-  /** Runs now, or joins the run under way. */
+  /** Runs the task now, or joins the current run. */
   runNow(): Promise<void>;
-  /** No further run begins; resolves when the one under way has ended. */
+  /** Stops scheduling, and resolves when the current run has ended. */
   stop(): Promise<void>;
 }
 
-/** Calls `act` every `ms`, counted from the end of the last run. The first run is after `ms`. What it throws is logged. */
-export function every(
+/** Runs `task` repeatedly, `ms` after the end of each run. The first run is after `ms`. Errors are logged. */
+export function runEvery(
   ms: number,
   name: string,
-  act: () => Promise<void> | void,
+  task: () => Promise<void> | void,
   { clock, log }: { clock: Clock; log: Log },
 ): ScheduledTask {
   let running: Promise<void> | undefined;
@@ -26,7 +26,7 @@ export function every(
     cancel();
     running = (async () => {
       try {
-        await act();
+        await task();
       } catch (error) {
         log.error("scheduled work failed", { work: name, error });
       } finally {

@@ -1,4 +1,4 @@
-// Seals texts for the disk: AES-256-GCM, as base64url of nonce, text and tag.
+// Encrypts ("seals") texts for the disk with AES-256-GCM, as base64url of nonce, ciphertext and tag.
 import { createCipheriv, createDecipheriv, type KeyObject } from "node:crypto";
 import type { Random } from "./random.ts";
 
@@ -7,12 +7,12 @@ const tagBytes = 16;
 
 export interface Sealing {
   seal(text: string): string;
-  /** undefined: sealed under another key, or damaged. */
+  /** Decrypts a text. Returns undefined if it was sealed under another key or is damaged. */
   unseal(sealed: string): string | undefined;
 }
 
 /** Seals and unseals texts under one key, with a random nonce for each. */
-export const sealingUnder = (key: KeyObject, random: Random): Sealing => ({
+export const createSealing = (key: KeyObject, random: Random): Sealing => ({
   seal(text) {
     const nonce = random.bytes(nonceBytes);
     const cipher = createCipheriv("aes-256-gcm", key, nonce);

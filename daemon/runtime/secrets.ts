@@ -1,87 +1,98 @@
-// The box's secrets, made at its first start: the spool's key, indexes of cards and codes, hashes.
-//
-// Card and code numbers are short: a plain hash of them is undone by counting. The store holds HMACs under keys that stay here, and hashes
-// of PINs and passwords carry a pepper from here, so a copied store reveals no number, no code and no PIN.
+// The box's secret keys, generated at first start. Card numbers and codes are short enough to brute-force
+// from a plain hash, so the store holds HMACs under these keys, and PIN and password hashes use a pepper kept
+// here. A copy of the store alone reveals none of them.
 import { createHash, createHmac, createSecretKey, type KeyObject } from "node:crypto";
 import { chmod, mkdir, open, readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { Clock } from "./clock.ts";
 import { Fault } from "./faults.ts";
-import type { Random } from "./random.ts";
-import { sealingUnder } from "./sealing.ts";
 import { createHasher, type HashCost } from "./hashing.ts";
+import type { Random } from "./random.ts";
+import { createSealing } from "./sealing.ts";
 
 export interface Secrets {
   /** 32 bytes: wraps the keys of spooled documents. */
   readonly boxKey: Uint8Array;
-  /** The spool's key was made at this start: what was taken before, if anything, cannot be opened. No backup holds that key. */
+  /**
+   * True if the spool key was generated at this start, so any earlier spooled documents are unreadable.
+   * Backups never include that key.
+   */
   readonly made: boolean;
-  /** Fingerprints of the keys with which cards, codes, PINs and passwords are stored: file below the data directory → fingerprint. */
+  /**
+   * Fingerprints of the keys that protect cards, codes, PINs and passwords, by file path relative to the data
+   * directory.
+   */
   readonly fingerprints: Readonly<Record<string, string>>;
-  /** `<keyversion>.<hmac>` of the normalised number, under the newest key. */
+  /** Returns a card's index, `<keyversion>.<hmac>` of its normalised number, under the newest key. */
   cardIndex(number: string): string;
-  /** Under every key still in use, newest first: where to look a number up. */
+  /** Returns a card's index under every key still in use, newest first, for lookups. */
   cardIndexes(number: string): readonly string[];
   codeIndex(code: string): string;
   codeIndexes(code: string): readonly string[];
-  /** Hashes a password or PIN. Takes a fifth of a second; two at a time. Throws Fault overloaded when too many wait. */
+  /**
+   * Hashes a password or PIN. Takes a fifth of a second; two at a time. Throws Fault overloaded when too many
+   * wait.
+   */
   hashSecret(text: string): Promise<string>;
-  /** Takes the same time whether there is a hash or not. */
+  /** Verifies a password or PIN. It takes the same time even if `hash` is undefined. */
   verifySecret(text: string, hash: string | undefined): Promise<boolean>;
   /** Token for a personal queue URI: 256 bits. */
   newToken(): string;
   tokenHash(token: string): string;
   /**
-   * Seals a text that the store must give back, such as a printer's password: the site's boxes open it, and a copy of the store alone does
-   * not.
+   * Encrypts a text that must be readable again, such as a printer's password. Any box of the site can
+   * decrypt it; a copy of the store alone cannot.
    */
   seal(text: string): string;
-  /** undefined: sealed at another site, or damaged. */
+  /** Decrypts a text. Returns undefined if it is damaged or was encrypted at another site. */
   unseal(sealed: string): string | undefined;
-  /** Hash of a text that only the boxes of this site can make. */
+  /** Computes an HMAC with a key that only this site's boxes have. */
   mac(text: string): string;
-  /** One of 256 names for a text: counts tries at unknown logins without storing them. */
+  /**
+   * Hashes a text into one of 256 buckets, so that attempts on unknown logins can be counted without storing
+   * the logins.
+   */
   bucket(text: string): string;
 }
 
-/** Key files with which records in the store were written. */
-const peoplesKeys: readonly RegExp[] = [
+/** The key files that the store's user records depend on. */
+const sharedKeyPatterns: readonly RegExp[] = [
   /^card-index-\d{1,4}\.key$/,
   /^code-index-\d{1,4}\.key$/,
   /^pepper\.key$/,
 ];
 
-/** Says whether the secret must be given to a box that joins. */
-export const isPeoplesKey = (name: string): boolean => peoplesKeys.some((key) => key.test(name));
+/** Says whether a key file must be given to a box that joins the cluster. */
+export const isSharedKeyFile = (name: string): boolean => sharedKeyPatterns.some((key) => key.test(name));
 
-/** The keys are random: a hash tells nothing of them. */
-async function fingerprintsIn(directory: string): Promise<Record<string, string>> {
-  const names = (await readdir(directory)).filter(isPeoplesKey).sort();
-  const hashed = async (name: string): Promise<[string, string]> => {
+/** Fingerprints the shared key files. The keys are random, so a hash reveals nothing about them. */
+async function fingerprintKeys(directory: string): Promise<Record<string, string>> {
+  const names = (await readdir(directory)).filter(isSharedKeyFile).sort();
+  const fingerprintFile = async (name: string): Promise<[string, string]> => {
     const hash = createHash("sha256")
       .update("fingerprint")
       .update(await readFile(join(directory, name)));
     return [`secrets/${name}`, hash.digest("base64url").slice(0, 16)];
   };
-  return Object.fromEntries(await Promise.all(names.map(hashed)));
+  return Object.fromEntries(await Promise.all(names.map(fingerprintFile)));
 }
 
 const keyBytes = 32;
-/** 256 bits need no slow hash: they cannot be counted through. */
+/** A 256-bit token cannot be brute-forced, so it needs no slow hash. */
 const tokenBytes = 32;
 
 export interface SecretsParts {
   readonly directory: string;
   readonly random: Random;
   readonly clock: Clock;
-  /** The store holds people already: what their cards, codes and PINs were written with must be here. */
+  /** True if the store already has users, so the keys for their cards, codes and PINs must exist. */
   readonly inUse?: boolean;
   readonly hashCost?: HashCost | undefined;
 }
 
 /**
- * Throws Fault data-damaged when a key is not whole, or gone from a box in use: a new one in its place would silently make every card
- * unknown and every PIN wrong.
+ * Loads or generates the keys. Throws a data-damaged Fault if a key is truncated, or missing on a box in use:
+ * a new key would silently invalidate every card and PIN.
  */
 export async function openSecrets({
   directory,
@@ -93,7 +104,7 @@ export async function openSecrets({
   await mkdir(directory, { recursive: true, mode: 0o700 });
   await chmod(directory, 0o700);
   const names = await readdir(directory);
-  const lost = peoplesKeys.filter((key) => !names.some((name) => key.test(name)));
+  const lost = sharedKeyPatterns.filter((key) => !names.some((name) => key.test(name)));
   if (inUse && lost.length > 0) {
     const sentence = `Keys of this box are missing in ${directory}, and the store holds people whose cards, codes and PINs mean nothing without them`;
     throw new Fault(
@@ -105,7 +116,7 @@ export async function openSecrets({
     );
   }
   const made = !names.includes("box.key");
-  const load = (name: string): Promise<Buffer> => loadOrMake(directory, name, random);
+  const load = (name: string): Promise<Buffer> => loadOrCreateKey(directory, name, random);
   const boxKey = await load("box.key");
   const cards = await loadVersions(directory, "card", random);
   const codes = await loadVersions(directory, "code", random);
@@ -114,43 +125,43 @@ export async function openSecrets({
   return {
     boxKey,
     made,
-    fingerprints: await fingerprintsIn(directory),
-    cardIndex: (number) => newest(cards, normalCard(number)),
-    cardIndexes: (number) => cards.map((key) => indexed(key, normalCard(number))),
-    codeIndex: (code) => newest(codes, code.trim()),
-    codeIndexes: (code) => codes.map((key) => indexed(key, code.trim())),
+    fingerprints: await fingerprintKeys(directory),
+    cardIndex: (number) => indexUnderNewest(cards, normalizeCardNumber(number)),
+    cardIndexes: (number) => cards.map((key) => indexUnder(key, normalizeCardNumber(number))),
+    codeIndex: (code) => indexUnderNewest(codes, code.trim()),
+    codeIndexes: (code) => codes.map((key) => indexUnder(key, code.trim())),
     hashSecret: hasher.hash,
     verifySecret: hasher.verify,
     newToken: () => Buffer.from(random.bytes(tokenBytes)).toString("base64url"),
     tokenHash,
-    // Under the one secret that all boxes of a site have.
-    ...sealingUnder(createSecretKey(createHmac("sha256", pepper).update("seal").digest()), random),
+    // The sealing key is derived from the pepper, which all boxes of a site share.
+    ...createSealing(createSecretKey(createHmac("sha256", pepper).update("seal").digest()), random),
     mac: (text) => createHmac("sha256", pepper).update(`mac ${text}`).digest("base64url"),
     bucket: (text) => createHmac("sha256", pepper).update(`bucket ${text}`).digest("hex").slice(0, 2),
   };
 }
 
-/** Hash of a token, as the state knows it: it cannot be used as the token. */
+/** Hashes a token for storage, so that the stored value cannot be used as the token. */
 export const tokenHash = (token: string): string => createHash("sha256").update(token).digest("base64url");
 
-/** Readers write one number as 04:a1:b2, 04-A1-B2 or 04A1B2. */
-const normalCard = (number: string): string => number.replace(/[\s:.-]/g, "").toUpperCase();
+/** Normalises a card number, which readers may write as 04:a1:b2, 04-A1-B2 or 04A1B2. */
+const normalizeCardNumber = (number: string): string => number.replace(/[\s:.-]/g, "").toUpperCase();
 
 interface VersionedKey {
   readonly version: number;
   readonly key: KeyObject;
 }
 
-const indexed = ({ version, key }: VersionedKey, text: string): string =>
+const indexUnder = ({ version, key }: VersionedKey, text: string): string =>
   `${version}.${createHmac("sha256", key).update(text).digest("base64url")}`;
 
-const newest = (keys: readonly VersionedKey[], text: string): string =>
+const indexUnderNewest = (keys: readonly VersionedKey[], text: string): string =>
   keys
     .slice(0, 1)
-    .map((key) => indexed(key, text))
+    .map((key) => indexUnder(key, text))
     .join();
 
-/** `<use>-index-<version>.key`, newest first; version 1 is made where there is none. */
+/** Loads all `<use>-index-<version>.key` files, newest first. Creates version 1 if there is none. */
 async function loadVersions(
   directory: string,
   use: "card" | "code",
@@ -162,18 +173,18 @@ async function loadVersions(
   return Promise.all(
     versions.map(async (version) => ({
       version,
-      key: createSecretKey(await loadOrMake(directory, `${use}-index-${version}.key`, random)),
+      key: createSecretKey(await loadOrCreateKey(directory, `${use}-index-${version}.key`, random)),
     })),
   );
 }
 
-async function loadOrMake(directory: string, name: string, random: Random): Promise<Buffer> {
+async function loadOrCreateKey(directory: string, name: string, random: Random): Promise<Buffer> {
   const path = join(directory, name);
   const found = await readFile(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
   });
-  if (found === undefined) return make(directory, path, random);
+  if (found === undefined) return createKey(directory, path, random);
   if (found.length !== keyBytes)
     throw new Fault("data-damaged", `${path} has ${found.length} bytes instead of ${keyBytes}`, {
       retry: "never",
@@ -182,8 +193,8 @@ async function loadOrMake(directory: string, name: string, random: Random): Prom
   return found;
 }
 
-/** Durable before it is used, and under its name only when whole. */
-async function make(directory: string, path: string, random: Random): Promise<Buffer> {
+/** Generates a key and writes it atomically and durably before it is used. */
+async function createKey(directory: string, path: string, random: Random): Promise<Buffer> {
   const key = Buffer.from(random.bytes(keyBytes));
   const file = await open(`${path}.new`, "w", 0o600);
   try {

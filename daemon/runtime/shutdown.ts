@@ -1,21 +1,28 @@
-// Ends a process in order: the part that started last stops first, and none may keep the box from ending.
+// Orderly shutdown: components stop in reverse order of starting, each with a timeout so that none can block
+// the exit.
 import type { Clock } from "./clock.ts";
 import type { Log } from "./log.ts";
 
 export interface Shutdown {
-  /** Adds a part, which is stopped before all earlier ones. */
+  /** Registers a component. It is stopped before all that were added earlier. */
   add(name: string, stop: () => Promise<void> | void): void;
-  /** Stops everything, once, however often it is called. Answers with the names that failed or ran out of time. */
+  /**
+   * Stops everything; repeated calls share one run. Resolves to the names of the components that failed or
+   * timed out.
+   */
   run(reason: string): Promise<readonly string[]>;
-  /** Runs at SIGTERM or SIGINT, then exits: 0 when all stopped, 3 otherwise. A second signal exits at once. */
+  /**
+   * Shuts down on SIGTERM or SIGINT, then exits with 0 if everything stopped and 3 otherwise. A second signal
+   * exits at once.
+   */
   handleSignals(): void;
   readonly begun: boolean;
 }
 
-/** systemd waits 90 s before it kills; people at a console wait less. One step that hangs leaves time for the others. */
+/** Timeout per step. Well below systemd's 90 s, so that one hanging step leaves time for the others. */
 export const stopLimitMs = 10_000;
 
-/** Creates the list of steps that stop a process, each within `limitMs`. */
+/** Creates a shutdown sequence in which each step may take up to `limitMs`. */
 export function createShutdown({
   clock,
   log,
@@ -59,14 +66,14 @@ export function createShutdown({
   return shutdown;
 }
 
-/** Stops one part. Answers its failure, or undefined. */
+/** Stops one component. Resolves to its error, or to undefined on success. */
 async function stopOne(stop: () => Promise<void> | void, clock: Clock, limitMs: number): Promise<unknown> {
   let cancel = (): void => {};
-  const late = new Promise<Error>((resolve) => {
+  const timeout = new Promise<Error>((resolve) => {
     cancel = clock.after(limitMs, () => resolve(new Error(`still running after ${limitMs} ms`)));
   });
   try {
-    return await Promise.race([Promise.resolve(stop()).then(() => undefined), late]);
+    return await Promise.race([Promise.resolve(stop()).then(() => undefined), timeout]);
   } catch (error) {
     return error ?? new Error("stopped without a reason");
   } finally {

@@ -2,22 +2,25 @@
 
 const blockBytes = 512;
 
-/** Fills the last block of a file of `size` bytes. */
-export const tarFill = (size: number): Buffer =>
+/** Returns the zero padding that fills the last block of a file of `size` bytes. */
+export const tarPadding = (size: number): Buffer =>
   Buffer.alloc((blockBytes - (size % blockBytes)) % blockBytes);
 export const tarEnd: Buffer = Buffer.alloc(2 * blockBytes);
 
-/** `at`: seconds since 1970. Names of at most 100 bytes. */
-export function tarOf(files: Readonly<Record<string, string>>, at: number): Buffer {
+/**
+ * Builds a tar archive of text files. `at` is their modification time in seconds since 1970. Names may have
+ * at most 100 bytes.
+ */
+export function buildTar(files: Readonly<Record<string, string>>, at: number): Buffer {
   const parts = Object.entries(files).flatMap(([name, text]) => {
     const body = Buffer.from(text);
-    return [tarHead(name, body.length, at), body, tarFill(body.length)];
+    return [buildTarHeader(name, body.length, at), body, tarPadding(body.length)];
   });
   return Buffer.concat([...parts, tarEnd]);
 }
 
-/** Head of a file, which follows it. */
-export function tarHead(name: string, size: number, at: number): Buffer {
+/** Builds the header block that precedes a file's content. */
+export function buildTarHeader(name: string, size: number, at: number): Buffer {
   const block = Buffer.alloc(blockBytes);
   const octal = (value: number, digits: number): string => `${value.toString(8).padStart(digits, "0")}\0`;
   block.write(name, 0, 100);

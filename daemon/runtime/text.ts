@@ -1,10 +1,10 @@
-// Decodes text as people, their systems and old machines save or send it, whatever its encoding.
+// Decodes text files of unknown encoding, as users and older machines produce them.
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /**
- * Decodes a text by its byte-order mark, else by its zero bytes (UTF-16 of PowerShell and Notepad), else as UTF-8; what is no UTF-8 is
- * taken for Windows-1252, in which Excel saves CSV in western Europe. The mark is left out.
+ * Decodes UTF-16 if there is a byte-order mark or a leading zero byte, else UTF-8, else Windows-1252 (Excel's
+ * western European CSV). The byte-order mark is dropped.
  */
 export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;

@@ -1,9 +1,9 @@
 // The key and certificate that every TLS listener of a box uses.
 import type { SecureContext, Server } from "node:tls";
 
-/** Certificate for a listener; `follow` passes on later ones. */
+/** The TLS options for a listener. `follow` registers a server to receive renewed certificates. */
 export interface Tls {
-  /** PEM. */
+  /** The private key and certificate chain in PEM. */
   readonly key: string;
   readonly cert: string;
   readonly SNICallback?: (name: string, done: (error: null, context?: SecureContext) => void) => void;

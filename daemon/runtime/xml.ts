@@ -1,16 +1,19 @@
-// The reader of XML, for sign-in services, payment providers, clouds, scanners and print logs. Document types are refused, and with them
-// entities of a document's own.
+// Parses XML from identity and payment providers, clouds, scanners and print logs. DOCTYPEs, and so custom
+// entities, are rejected.
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 
 export interface XmlElement {
-  /** Without its prefix, as are the names of attributes. */
+  /** The element's name without its namespace prefix. Attribute names are stripped likewise. */
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
   readonly text: string;
   readonly children: readonly XmlElement[];
 }
 
-/** The library's form: the one key beside `:@`, the attributes, is the element's name, `#text` or `#cdata`. */
+/**
+ * A node from the XML library. `:@` holds the attributes; the only other key is the element's name, `#text`
+ * or `#cdata`.
+ */
 interface ParsedNode {
   readonly [name: string]: unknown;
   readonly ":@"?: Readonly<Record<string, string>>;
@@ -33,28 +36,28 @@ const parser = new XMLParser({
 const entities = new Map(Object.entries({ amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" }));
 
 /**
- * undefined: the text is not one well-formed element. `lenient` is for devices and logs that write XML carelessly: a bare `&` and an unknown
- * entity stay as they are, and text after the first element is ignored.
+ * Parses XML, or returns undefined if it is not one well-formed element. `lenient`, for sloppy devices and
+ * logs, keeps a bare `&` or unknown entity and ignores text after the first element.
  */
 export function readXml(
   document: string,
   { lenient = false }: { readonly lenient?: boolean } = {},
 ): XmlElement | undefined {
-  // `trim` takes a byte order mark, too.
+  // `trim` also removes a byte-order mark.
   const text = document.trim();
   if (/<!(DOCTYPE|ENTITY)/i.test(text) || (!lenient && XMLValidator.validate(text) !== true))
     return undefined;
   try {
-    const { children, text: outside } = elementOf("", {}, parser.parse(text) as ParsedNode[], lenient);
+    const { children, text: outside } = toElement("", {}, parser.parse(text) as ParsedNode[], lenient);
     return lenient || (children.length === 1 && outside.trim() === "") ? children[0] : undefined;
   } catch {
     return undefined;
   }
 }
 
-function elementOf(
+function toElement(
   name: string,
-  written: Readonly<Record<string, string>>,
+  rawAttributes: Readonly<Record<string, string>>,
   nodes: readonly ParsedNode[],
   lenient: boolean,
 ): XmlElement {
@@ -64,9 +67,9 @@ function elementOf(
     const key = Object.keys(node).find((each) => each !== ":@") ?? "";
     if (key === "#text") text += decodeEntities(String(node[key]), lenient);
     else if (key === "#cdata") text += String((node[key] as ParsedNode[])[0]?.["#text"] ?? "");
-    else children.push(elementOf(localName(key), node[":@"] ?? {}, node[key] as ParsedNode[], lenient));
+    else children.push(toElement(localName(key), node[":@"] ?? {}, node[key] as ParsedNode[], lenient));
   }
-  const attributes = Object.entries(written).map(([key, value]) => [
+  const attributes = Object.entries(rawAttributes).map(([key, value]) => [
     localName(key.slice(1)),
     decodeEntities(value, lenient),
   ]);
@@ -75,7 +78,7 @@ function elementOf(
 
 const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
-/** Throws at an unknown entity, unless `lenient`. */
+/** Decodes entities. Throws on an unknown one unless `lenient`. */
 const decodeEntities = (text: string, lenient: boolean): string =>
   text.replaceAll(
     /&(?:#x([\da-fA-F]{1,6})|#(\d{1,7})|(\w{1,32}));/g,
@@ -92,7 +95,7 @@ const decodeEntities = (text: string, lenient: boolean): string =>
     },
   );
 
-/** All elements of that name below one, in their order. */
+/** Yields all descendants with this name, in document order. */
 export function* elementsNamed(element: XmlElement, name: string): Generator<XmlElement> {
   for (const child of element.children) {
     if (child.name === name) yield child;

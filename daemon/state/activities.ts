@@ -1,6 +1,7 @@
-// Activities that a person may print for: their own few, or every one of the place, searched by a word.
+// Determines which activities a user may charge prints to (their own, or all of the site's), and searches
+// them.
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { type ActivityChoice, everyActivity, hasChoice, type Unit } from "../domain/unit.ts";
+import { type ActivityChoice, everyActivity, hasActivityChoice, type Unit } from "../domain/unit.ts";
 import type { User } from "../domain/user.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
@@ -19,18 +20,21 @@ export function mayPrintFor(
   return unit !== undefined && !unit.closed;
 }
 
-/** Activity that a job counts for: the chosen one if the person has it, else their only one. Any other word counts for nothing. */
+/**
+ * Returns the activity to charge a job to: the chosen one if the user may use it, else their only one.
+ * Invalid choices are ignored.
+ */
 export function activityOf(
   view: Pick<View, "get">,
   user: User,
   chosen: string | undefined,
 ): string | undefined {
   if (chosen !== undefined && mayPrintFor(view, user, chosen)) return chosen;
-  return hasChoice(user) ? undefined : user.activities?.[0];
+  return hasActivityChoice(user) ? undefined : user.activities?.[0];
 }
 
-/** Refuses until a person who is asked for an activity has chosen one. */
-export function needsActivity(
+/** Refuses if the user must choose an activity and has not done so. */
+export function checkActivityChosen(
   { asksActivity, activities = [] }: User,
   activity: string | undefined,
 ): Refusal | undefined {
@@ -40,16 +44,17 @@ export function needsActivity(
   });
 }
 
-export function choicesOf(state: StateReader, own: readonly string[] = []): readonly ActivityChoice[] {
-  if (own.includes(everyActivity)) return [...everyOne(state)].filter(({ closed }) => !closed).map(choiceOf);
-  return own.map((name) => choiceOf(state.get(keys.unit("activity", name)) ?? { name }));
+export function listChoices(state: StateReader, own: readonly string[] = []): readonly ActivityChoice[] {
+  if (own.includes(everyActivity))
+    return [...iterateActivities(state)].filter(({ closed }) => !closed).map(toChoice);
+  return own.map((name) => toChoice(state.get(keys.unit("activity", name)) ?? { name }));
 }
 
-const choiceOf = ({ name, title }: ActivityChoice): ActivityChoice =>
+const toChoice = ({ name, title }: ActivityChoice): ActivityChoice =>
   title === undefined ? { name } : { name, title };
 
-/** Activities are the first of all units, by their keys. */
-function* everyOne(state: StateReader): Generator<Unit> {
+/** Yields all activities. They sort first among the unit keys, so the scan stops at the first other kind. */
+function* iterateActivities(state: StateReader): Generator<Unit> {
   for (const unit of state.scan("/q/unit/")) {
     if (unit.kind !== "activity") return;
     yield unit;

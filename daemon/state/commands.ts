@@ -10,16 +10,16 @@ export type Command<N extends CommandName = CommandName> = CommandOf<AllCommands
 
 export type Outcome<N extends CommandName = CommandName> = AllCommands[N]["answer"] | Refusal;
 
-/** Feature level from which a command may be requested. Infinite for one that only later code knows. */
+/** Returns the feature level that a command needs; infinite for a command that this code does not know. */
 export const levelOfCommand = (name: string): number =>
   findCommandEntry(name)?.level ?? Number.POSITIVE_INFINITY;
 
 /** Says what a box does with the command while it is cut off. */
 export const offlineRuleOf = (name: CommandName): OfflineRule => findCommandEntry(name)?.offline ?? "never";
 
-/** Says whether a command only signs a browser in or out, or counts its tries. */
+/** Says whether a command only signs a browser in or out, or counts failed attempts. */
 export const isSignInCommand = (name: CommandName): boolean => offlineRuleOf(name) === "journal-sign-in";
 
 /** Says whether a command may be sent again when its answer was lost. */
-export const isRepeatable = ({ name, id }: Command): boolean =>
+export const isIdempotent = ({ name, id }: Command): boolean =>
   id !== undefined || findCommandEntry(name)?.repeat === "idempotent";

@@ -3,7 +3,7 @@ import { type Account, debtOf } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
-import { isWithin, type Reach } from "../domain/permissions.ts";
+import { isWithinReach, type Reach } from "../domain/permissions.ts";
 import type { User } from "../domain/user.ts";
 
 export const debtorStandings = ["left", "guest", "present"] as const;
@@ -14,9 +14,9 @@ export interface Debtor extends Pick<User, "id" | "site" | "department"> {
 }
 
 export interface DebtorQuery {
-  /** Also people who are still here. Without it: guests, and people who left. */
+  /** If true, include current users. Otherwise only guests and users who have left. */
   readonly all: boolean;
-  /** Only people whom an operator may see. Absent: everybody. */
+  /** Limits the list to the users within an operator's reach. Defaults to everyone. */
   readonly within?: Reach;
   readonly limit: number;
 }
@@ -24,7 +24,7 @@ export interface DebtorQuery {
 export interface DebtorList {
   /** The largest debts first, up to the limit. */
   readonly debtors: readonly Debtor[];
-  /** Number and sum of all debts, also beyond the limit. */
+  /** Number of all matching debts, including those beyond the limit; `total` is their sum. */
   readonly count: number;
   readonly total: Money;
 }
@@ -36,7 +36,7 @@ export class Debtors {
     const { id, site, department } = user;
     const amount = account ? debtOf(account) : money(0);
     const standing = standingOf(user);
-    // The balance of an unlimited user who is still here counts their prints: nobody expects a payment.
+    // A current unlimited user's negative balance only tallies their prints and is not a debt.
     if (amount === 0 || (standing === "present" && !user.limited)) this.#debtors.delete(id);
     else this.#debtors.set(id, { id, standing, amount, ...defined({ site, department }) });
   }
@@ -47,7 +47,7 @@ export class Debtors {
 
   list({ all, within = "everywhere", limit }: DebtorQuery): DebtorList {
     const found = [...this.#debtors.values()].filter(
-      (debtor) => (all || debtor.standing !== "present") && isWithin(within, debtor),
+      (debtor) => (all || debtor.standing !== "present") && isWithinReach(within, debtor),
     );
     const total = money(found.reduce((sum, { amount }) => sum + amount, 0));
     const debtors =

@@ -1,11 +1,12 @@
-// Invariants of the state at every revision. Checked at start, by the simulator after every step, and by `quoin doctor`.
-import { left } from "../domain/account.ts";
-import { outstanding } from "../domain/allowance.ts";
+// Invariants of the state at every revision. Checked at start, by the simulator after every step, and by
+// `quoin doctor`.
+import { availableCredit } from "../domain/account.ts";
+import { outstandingAllowance } from "../domain/allowance.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
+import { findUnbalancedCurrency, isPosted, type Row } from "../domain/ledger.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
 import { isJournalled } from "../domain/reservation.ts";
-import { isPosted, type Row, unbalanced } from "../domain/ledger.ts";
 import { keys, type Prefix, type Records } from "./keys.ts";
 
 export interface WholeState {
@@ -13,44 +14,44 @@ export interface WholeState {
   scan<P extends Prefix>(prefix: P): Iterable<Records[P]>;
 }
 
-/** Each breach as a sentence; none when all is well. */
-export function* breaches(state: WholeState): Generator<string> {
-  yield* moneyBreaches(state);
-  yield* jobBreaches(state);
-  yield* indexBreaches(state);
-  for (const row of state.scan("/k/row/")) yield* rowBreaches(row);
+/** Yields one sentence for each violated invariant, and nothing if the state is consistent. */
+export function* findViolations(state: WholeState): Generator<string> {
+  yield* findMoneyViolations(state);
+  yield* findJobViolations(state);
+  yield* findIndexViolations(state);
+  for (const row of state.scan("/k/row/")) yield* findRowViolations(row);
 }
 
 /**
- * Compares reserved amounts with open reservations and allowances. No limited account is below 0, except by what a box that was cut off let
- * it owe.
+ * Checks each account's reserved totals against open reservations and allowances, and that no limited account
+ * is below 0, except by debt that a cut-off box allowed.
  */
-function* moneyBreaches(state: WholeState): Generator<string> {
+function* findMoneyViolations(state: WholeState): Generator<string> {
   const reserved = new Map<AccountId, number>();
   for (const reservation of state.scan("/q/reservation/")) {
     for (const { account, amount, allowance } of [...reservation.holds, ...(reservation.quotas ?? [])])
       if (allowance === undefined) reserved.set(account, (reserved.get(account) ?? 0) + amount);
   }
-  for (const { state: standing, user, price = 0, quotas = [] } of state.scan("/q/order/")) {
-    if (standing !== "accepted") continue;
+  for (const { state: orderState, user, price = 0, quotas = [] } of state.scan("/q/order/")) {
+    if (orderState !== "accepted") continue;
     for (const { account, amount } of [{ account: userAccount(user), amount: price }, ...quotas])
       reserved.set(account, (reserved.get(account) ?? 0) + amount);
   }
   const allowed = new Map<AccountId, number>();
   for (const record of state.scan("/q/allowance/")) {
-    allowed.set(record.account, (allowed.get(record.account) ?? 0) + outstanding(record));
-    if (outstanding(record) < 0)
-      yield `box ${record.box} spent ${-outstanding(record)} more of account ${record.account} than it was given`;
+    allowed.set(record.account, (allowed.get(record.account) ?? 0) + outstandingAllowance(record));
+    if (outstandingAllowance(record) < 0)
+      yield `box ${record.box} spent ${-outstandingAllowance(record)} more of account ${record.account} than it was given`;
   }
   for (const account of state.scan("/q/account/")) {
     const open = reserved.get(account.id) ?? 0;
     if (account.reserved !== open)
       yield `account ${account.id} says ${account.reserved} is set aside, its reservations and orders say ${open}`;
-    const out = allowed.get(account.id) ?? 0;
-    if (account.allowances !== out)
-      yield `account ${account.id} says ${account.allowances} is set aside for boxes, they say ${out}`;
-    const free = left(account) + (account.owed ?? 0);
-    // A quota that was lowered stays below 0 until its next day, month or year.
+    const allowanceTotal = allowed.get(account.id) ?? 0;
+    if (account.allowances !== allowanceTotal)
+      yield `account ${account.id} says ${account.allowances} is set aside for boxes, they say ${allowanceTotal}`;
+    const free = availableCredit(account) + (account.owed ?? 0);
+    // Quotas are exempt: a lowered quota stays below 0 until its next day, month or year.
     if (account.limited && free < 0 && !isQuotaAccount(account.id))
       yield `account ${account.id} is limited and ${-free} below what it may spend`;
     reserved.delete(account.id);
@@ -62,7 +63,7 @@ function* moneyBreaches(state: WholeState): Generator<string> {
     if (amount !== 0) yield `${amount} is set aside for boxes on account ${account}, which is not there`;
 }
 
-function* jobBreaches(state: WholeState): Generator<string> {
+function* findJobViolations(state: WholeState): Generator<string> {
   const open = new Set<ReservationId>();
   for (const reservation of state.scan("/q/reservation/")) {
     open.add(reservation.id);
@@ -82,7 +83,7 @@ function* jobBreaches(state: WholeState): Generator<string> {
   }
 }
 
-function* indexBreaches(state: WholeState): Generator<string> {
+function* findIndexViolations(state: WholeState): Generator<string> {
   let open = 0;
   let visits = 0;
   for (const user of state.scan("/q/user/")) {
@@ -108,8 +109,8 @@ function* indexBreaches(state: WholeState): Generator<string> {
 }
 
 /** Yields a sentence if the legs of a row do not sum to zero. */
-export function* rowBreaches(row: Row): Generator<string> {
+export function* findRowViolations(row: Row): Generator<string> {
   if (!isPosted(row)) return;
-  const currency = unbalanced(row.legs);
+  const currency = findUnbalancedCurrency(row.legs);
   if (currency) yield `row ${row.id} does not sum to zero in ${currency}`;
 }

@@ -1,32 +1,35 @@
-// Live jobs by owner and number, and how the last few ended. Derived from the keys at start and kept parsed, so that a list at a terminal
-// costs no parsing.
+// In-memory index of live jobs by owner and number, plus the most recently ended jobs. Built from the store
+// at start and kept parsed, so that listing jobs at a terminal needs no parsing.
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
 import type { Job, JobState } from "../domain/job.ts";
 import type { JobRow } from "../domain/ledger.ts";
 import type { Money } from "../domain/money.ts";
 
-/** A job that left the store lately, kept in memory so that clients can still ask how it ended. */
+/** A job that recently left the store, kept in memory so that clients can still ask how it ended. */
 export interface EndedJob {
   readonly job: Job;
   readonly state: JobState;
   readonly endedAt: number;
   readonly impressions: number;
   readonly charged: Money;
-  /** Fields of its row: expected impressions, price without a charge, and the reason why it stopped. */
+  /**
+   * Copied from the job's ledger row: the expected impressions, the price if nothing was charged, and why the
+   * job stopped.
+   */
   readonly expected?: number;
   readonly price?: Money;
   readonly reason?: string;
-  /** Reason for review, where it was charged without proof. */
+  /** Why the job needs review, if it was charged without proof from the printer. */
   readonly review?: string;
 }
 
-/** Ended jobs that are kept: enough for clients that ask how their job ended; the ledger has the rest. */
-const endedKept = 500;
+/** Enough for clients that ask how their job ended; older jobs are in the ledger. */
+const maxEndedJobs = 500;
 
 export class JobIndex {
-  /** Box whose numbers count here: each box gives its own. */
+  /** Only this box's jobs are indexed by number, because each box numbers its jobs independently. */
   readonly #box: BoxId | undefined;
-  /** Live jobs, in order of arrival here. */
+  /** Live jobs, in the order in which they reached this box. */
   readonly #live = new Map<JobId, Job>();
   readonly #byUser = new Map<UserId, Set<JobId>>();
   readonly #byNumber = new Map<number, JobId>();
@@ -42,11 +45,11 @@ export class JobIndex {
     return this.#box === undefined || spoolBox === this.#box;
   }
 
-  /** Answers whose it was, where it changes hands. */
+  /** Adds or updates a job. Returns the previous owner if the owner changed. */
   put(job: Job): UserId | undefined {
     const owner = job.sender.user;
     const before = this.#live.get(job.id)?.sender.user;
-    if (before !== owner) this.#leave(before, job.id);
+    if (before !== owner) this.#removeFromUser(before, job.id);
     this.#live.set(job.id, job);
     if (this.#isOwn(job)) this.#byNumber.set(job.number, job.id);
     const jobs = owner && this.#byUser.get(owner);
@@ -55,19 +58,19 @@ export class JobIndex {
     return before === owner ? undefined : before;
   }
 
-  /** The job is gone; `row` says how it ended. Answers its last record. */
+  /** Removes a job from the live jobs and returns its last record. `row` says how the job ended. */
   end(id: JobId, row: JobRow | undefined): Job | undefined {
     const last = this.#live.get(id);
     if (!last) return undefined;
     this.#live.delete(id);
-    // Numbers may have been given again after the first ones were forgotten.
+    // The number may have been reused for a newer job.
     if (this.#byNumber.get(last.number) === id) this.#byNumber.delete(last.number);
-    this.#leave(last.sender.user, id);
-    if (row) this.#remember(last, row);
+    this.#removeFromUser(last.sender.user, id);
+    if (row) this.#rememberEnded(last, row);
     return last;
   }
 
-  #remember(last: Job, row: JobRow): void {
+  #rememberEnded(last: Job, row: JobRow): void {
     const { ended, at, impressions, charged, expected, price, reason, review } = row;
     this.#ended.set(last.id, {
       job: last,
@@ -82,13 +85,13 @@ export class JobIndex {
     });
     if (this.#isOwn(last)) this.#endedByNumber.set(last.number, last.id);
     for (const [id, { job }] of this.#ended) {
-      if (this.#ended.size <= endedKept) break;
+      if (this.#ended.size <= maxEndedJobs) break;
       this.#ended.delete(id);
       if (this.#endedByNumber.get(job.number) === id) this.#endedByNumber.delete(job.number);
     }
   }
 
-  /** Ended jobs stay without their titles. */
+  /** Clears the titles of the ended jobs that `isOver` selects. */
   forgetTitles(isOver: (ended: EndedJob) => boolean): void {
     for (const [id, ended] of this.#ended)
       if (ended.job.title !== "" && isOver(ended))
@@ -116,8 +119,8 @@ export class JobIndex {
   }
 
   ended({ id, number }: { id?: JobId; number?: number }): EndedJob | undefined {
-    const wanted = id ?? (number === undefined ? undefined : this.#endedByNumber.get(number));
-    return wanted === undefined ? undefined : this.#ended.get(wanted);
+    const jobId = id ?? (number === undefined ? undefined : this.#endedByNumber.get(number));
+    return jobId === undefined ? undefined : this.#ended.get(jobId);
   }
 
   /** Newest first. */
@@ -125,7 +128,7 @@ export class JobIndex {
     return [...this.#ended.values()].reverse();
   }
 
-  #leave(user: UserId | undefined, job: JobId): void {
+  #removeFromUser(user: UserId | undefined, job: JobId): void {
     if (user === undefined) return;
     const jobs = this.#byUser.get(user);
     jobs?.delete(job);

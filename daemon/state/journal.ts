@@ -4,13 +4,13 @@ import type { Money } from "../domain/money.ts";
 import type { Reservation } from "../domain/reservation.ts";
 import type { Settlement } from "../domain/settlement.ts";
 import type { CommandOf, JournaledWithAmounts, PlainAct } from "./decide/command-table.ts";
+import type { CreditCommands } from "./decide/credit.ts";
 import type { JobCommands } from "./decide/jobs.ts";
 import type { NotificationCommands } from "./decide/notifications.ts";
-import type { CreditCommands } from "./decide/credit.ts";
-import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
 import type { ReleaseCommands } from "./decide/release.ts";
 import type { SettlementCommands } from "./decide/settle.ts";
 import type { SignInCommands } from "./decide/sign-in.ts";
+import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
 import type { TillCountCommands } from "./decide/till-counts.ts";
 import type { TillCommands } from "./decide/tills.ts";
 
@@ -27,18 +27,26 @@ type OfflineCommands = CreditCommands &
 
 export type JournaledCommand<N extends PlainAct | JournaledWithAmounts> = CommandOf<OfflineCommands, N>;
 
-/** Fact in the journal of a box that is cut off, with the prices and amounts at which it was decided. Booked later unchanged. */
+/**
+ * A fact in a cut-off box's journal, with the prices and amounts at which it was decided. It is later booked
+ * unchanged.
+ */
 export type JournalFact =
   | { readonly kind: "act"; readonly command: JournaledCommand<PlainAct> }
-  /** `here`: set aside for this box, where it may have been spent since. Not where the same payment may have been booked before. */
-  /** `receipt`: as it was handed out. */
+  /**
+   * With `here`, the payment joins this box's allowance, since it may already be spent there. False if the
+   * cluster may have booked it already.
+   */
+  /** `receipt` is the receipt number that was issued. */
   | {
       readonly kind: "paid-in";
       readonly command: JournaledCommand<"top-up">;
       readonly here: boolean;
       readonly receipt?: string;
     }
-  /** `instead`: the reservation this attempt would have been elsewhere; should it come late, it is void. */
+  /**
+   * `instead` is the id that this attempt would have had online. If that request arrives late, it is void.
+   */
   | {
       readonly kind: "reserved";
       readonly command: JournaledCommand<"reserve">;
@@ -52,18 +60,18 @@ export type JournalFact =
       readonly of: PrintOwner;
     }
   | { readonly kind: "voided"; readonly command: JournaledCommand<"void"> }
-  /** Allowance given back. 0: there was nothing. */
+  /** An allowance was returned. The amount is 0 if nothing was left. */
   | { readonly kind: "returned"; readonly account: AccountId; readonly amount: Money };
 
-/** User who printed, for a row that has to be complete without its job. */
+/** The user who printed, so that the row can be written even if the job no longer exists. */
 type PrintOwner = Pick<Reservation, "job" | "by"> & { readonly user?: UserId; readonly login?: string };
 
 export interface JournalEntry {
   /** Epoch of the box when it wrote the entry. */
   readonly epoch: number;
-  /** Number in the journal: from 1, without holes. */
+  /** Sequence number in the journal, from 1 and without gaps. */
   readonly sequence: number;
-  /** Hash of the entry before; "" of the first. */
+  /** Hash of the previous entry; "" for the first. */
   readonly after: string;
   /** Time of the event by the clock of the box, ms since 1970. */
   readonly at: number;
@@ -75,6 +83,6 @@ export interface JournalEntry {
 export interface DrainPosition {
   readonly epoch: number;
   readonly drained: number;
-  /** Hash of that entry; "": none. */
+  /** Hash of the last booked entry; "" if there is none. */
   readonly head: string;
 }

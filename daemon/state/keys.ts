@@ -1,12 +1,17 @@
 // Every key of the store and the record it holds. Values are JSON; readers keep fields they do not know.
-import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
+
 import type { Account } from "../domain/account.ts";
+import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
 import type { Allowance } from "../domain/allowance.ts";
-import type { Copier } from "../domain/copier.ts";
 import type { ApiKey } from "../domain/api-key.ts";
 import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord, JoinToken } from "../domain/box.ts";
+import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
+import type { Copier } from "../domain/copier.ts";
 import type { Delegation } from "../domain/delegation.ts";
+import type { Erasure } from "../domain/erasure.ts";
+import type { GrantPlans } from "../domain/grant-plan.ts";
+import type { IdentityProvider, ProvenSignIn, SecondFactor } from "../domain/identity-provider.ts";
 import type {
   AccountId,
   BoxId,
@@ -27,57 +32,59 @@ import type {
   TillName,
   UserId,
 } from "../domain/ids.ts";
-import type { IdentityProvider, ProvenSignIn, SecondFactor } from "../domain/identity-provider.ts";
-import type { Erasure } from "../domain/erasure.ts";
-import type { Overrun } from "../domain/overrun.ts";
-import type { ReaderProfiles } from "../domain/reader-profile.ts";
-import type { GrantPlans } from "../domain/grant-plan.ts";
 import type { Job } from "../domain/job.ts";
 import type { JobField } from "../domain/job-field.ts";
 import type { Row } from "../domain/ledger.ts";
+import type { Incident, MailOrder } from "../domain/mail-order.ts";
 import type { Message, NoticeDefaults } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
 import type { BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
+import type { PrintRoom, PrintRoomOrder } from "../domain/order.ts";
+import type { Overrun } from "../domain/overrun.ts";
 import type { Payment, PaymentContract, RefundRequest } from "../domain/payment.ts";
 import type { PaymentFinding } from "../domain/payment-finding.ts";
-import type { Scanning } from "../domain/scan.ts";
-import type { PrintRoomOrder, PrintRoom } from "../domain/order.ts";
-import { plain } from "../domain/plain.ts";
 import type { PriceProfile } from "../domain/price.ts";
 import type { Printer, Queue, Terminal, TerminalScreen } from "../domain/printing.ts";
+import type { PushAddress } from "../domain/push-address.ts";
 import type { Quota, QuotaOwner } from "../domain/quota.ts";
 import type { QuotaUsage } from "../domain/quota-usage.ts";
-import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
-import type { Incident, MailOrder } from "../domain/mail-order.ts";
-import type { PushAddress } from "../domain/push-address.ts";
+import type { ReaderProfiles } from "../domain/reader-profile.ts";
 import type { ReportMail } from "../domain/report-mail.ts";
 import type { Reservation, Resolution } from "../domain/reservation.ts";
+import type { Retention } from "../domain/retention.ts";
 import type { Rights } from "../domain/right.ts";
 import type { RuleBook } from "../domain/rule.ts";
-import type { Retention } from "../domain/retention.ts";
+import type { Scanning } from "../domain/scan.ts";
+import { foldForSearch } from "../domain/search-text.ts";
 import type { Source, SourceRun } from "../domain/source.ts";
 import type { DayTakings } from "../domain/takings.ts";
+import type { TaxedCredit } from "../domain/taxed-credit.ts";
 import type { Till, TillState } from "../domain/till.ts";
 import type { Unit, UnitKind } from "../domain/unit.ts";
 import type { BrowserSession, Lock, User } from "../domain/user.ts";
-import type { TaxedCredit } from "../domain/taxed-credit.ts";
 import type { VatRule } from "../domain/vat.ts";
 import type { Voucher, VoucherBatch } from "../domain/voucher.ts";
 import type { Webhook } from "../domain/webhook.ts";
 
 export interface Meta {
-  /** Feature level of all boxes (`daemon/state/levels.ts`): older code neither reads nor decides here. Only ever raised. Absent: 1. */
+  /**
+   * Feature level that all boxes support (`daemon/state/levels.ts`); a box with older code must not read or
+   * change this state. Never lowered. Defaults to 1.
+   */
   readonly level?: number;
   readonly incarnation: string;
-  /** Lives that ended when one box went on alone, newest first: boxes that still are in one of them follow this one. */
+  /**
+   * Earlier incarnations, each ended by a recovery from a single box, newest first. A box that is still in
+   * one of them switches to the current one.
+   */
   readonly former?: readonly string[];
   /** Currency of every amount in the state and the ledger. */
   readonly currency: string;
 }
 
-/** A personal queue URI: its token proves the user. */
+/** The token in a personal queue URI, which authenticates the user. */
 export interface QueueToken {
-  /** The hash of the token: who reads it here cannot print by it. */
+  /** Hash of the token, so that someone who reads the state cannot print with it. */
   readonly id: string;
   readonly user: UserId;
   readonly queue: QueueName;
@@ -86,14 +93,23 @@ export interface QueueToken {
   readonly createdAt: number;
 }
 
-/** Progress of a box, as its cluster knows it. */
+/** A box's epoch and the progress of its journal, as recorded by the cluster. */
 export interface Epoch {
-  /** Raised when the box is declared dead: what it did before and tells later is another's. */
+  /**
+   * Raised when the box is declared dead, so that work it did earlier but reports later is recognised as
+   * belonging to an old epoch.
+   */
   readonly epoch: number;
-  /** The last entry of its journal that is booked, and that entry's hash. Absent: none yet. */
+  /**
+   * `drained` is the last booked entry of the box's journal, `head` that entry's hash. Absent until an entry
+   * is booked.
+   */
   readonly drained?: number;
   readonly head?: string;
-  /** The last entry that the last backup holds; and the one before that, up to which its box need not keep them. */
+  /**
+   * `held` is the last journal entry in the latest backup, `safe` the last in the backup before it. The box
+   * may discard entries up to `safe`.
+   */
   readonly held?: number;
   readonly safe?: number;
 }
@@ -103,12 +119,12 @@ export interface Suspense {
   readonly rows: number;
   /** Sum of the amounts that were not charged. */
   readonly amount: Money;
-  /** Time of the last one, ms since 1970. */
+  /** Time of the latest suspense row, ms since 1970. */
   readonly at: number;
 }
 
-/** The answer of one command, kept so that the same id is never acted on twice. */
-export interface Receipt {
+/** The stored result of a command, so that a retry with the same id is not executed twice. */
+export interface IdempotencyRecord {
   /** Hash of the request, to tell a retry from another command under the same id. */
   readonly fingerprint: string;
   readonly outcome: unknown;
@@ -121,17 +137,20 @@ export const keys = {
   config: "/q/config",
   user: (id: UserId) => `/q/user/${id}` as const,
   login: (realm: string, login: string) => `/q/login/${realm}/${login}` as const,
-  /** Everybody who has this login in some directory, where they are several. */
+  /** The users who share this login across directories; stored only if there are several. */
   namesakes: (login: string) => `/q/namesake/${login}` as const,
-  /** Users who were here before a directory named them, by the id that the directory would have given them. */
+  /**
+   * Finds a user who existed before a directory listed them, by the id that the directory would have given
+   * them.
+   */
   linked: (id: UserId) => `/q/linked/${id}` as const,
   delegation: (from: UserId, to: UserId) => `/q/delegation/${from}/${to}` as const,
   unit: (kind: UnitKind, name: string) =>
     `/q/unit/${kind}/${encodeURIComponent(name.toWellFormed())}` as const,
   quota: (kind: Exclude<QuotaOwner["kind"], "group">, name: string) =>
-    `/q/quota/${kind}/${encodeURIComponent(plain(name).toWellFormed())}` as const,
+    `/q/quota/${kind}/${encodeURIComponent(foldForSearch(name).toWellFormed())}` as const,
   quotaUsage: ({ kind, name }: QuotaOwner) =>
-    `/q/usage/${kind}/${encodeURIComponent(plain(name).toWellFormed())}` as const,
+    `/q/usage/${kind}/${encodeURIComponent(foldForSearch(name).toWellFormed())}` as const,
   groupQuotas: "/q/quotas/group",
   grantPlans: "/q/grant-plans",
   rights: "/q/rights",
@@ -146,7 +165,7 @@ export const keys = {
   alerts: ({ kind, name }: AlertDevice) => `/q/alert/${kind}/${name}` as const,
   receivedMails: "/q/received-mails",
   rules: "/q/rules",
-  /** Rules as they were before, by their version. */
+  /** Earlier versions of the rules. */
   formerRules: (version: number) => `/q/rules-before/${version}` as const,
   source: (name: SourceName) => `/q/source/${name}` as const,
   run: (name: SourceName) => `/q/run/${name}` as const,
@@ -158,7 +177,7 @@ export const keys = {
   code: (index: string) => `/q/code/${index}` as const,
   lock: (subject: string) => `/q/lock/${subject}` as const,
   userCount: "/q/count/user",
-  /** Visits of people without an account, now. */
+  /** Number of current visits (people printing without an account). */
   visitCount: "/q/count/visit",
   auditCount: "/q/count/audit",
   claim: "/q/claim",
@@ -171,7 +190,7 @@ export const keys = {
   taken: (box: BoxId) => `/q/taken/${box}` as const,
   suspense: "/q/suspense",
   contract: (name: ContractName) => `/q/contract/${name}` as const,
-  /** Under a prefix that only boxes which vote are shown. */
+  /** Under `/k/`, which only voting boxes can read. */
   contractSecrets: (name: ContractName) => `/k/contract/${name}` as const,
   payment: (id: PaymentId) => `/q/payment/${id}` as const,
   paid: (user: UserId, id: PaymentId) => `/q/paid/${user}/${id}` as const,
@@ -188,7 +207,7 @@ export const keys = {
   price: (name: PriceName) => `/q/price/${name}` as const,
   terminal: (name: TerminalName) => `/q/terminal/${name}` as const,
   copier: (name: CopierName) => `/q/copier/${name}` as const,
-  /** A code for copiers that a user has, by its hash. It is never given again: copiers keep its counters. */
+  /** A user's copier code, by its hash. A code is never reassigned, because copiers keep counters for it. */
   copierCode: (index: string) => `/q/copier-code/${index}` as const,
   overruns: "/q/overruns",
   readerProfiles: "/q/reader-profiles",
@@ -205,7 +224,7 @@ export const keys = {
   notices: "/q/notices",
   retention: "/q/retention",
   nightlyBackup: "/q/nightly-backup",
-  /** Under a prefix that only boxes which vote are shown. */
+  /** Under `/k/`, which only voting boxes can read. */
   backupSecrets: "/k/nightly-backup",
   erased: (id: UserId) => `/q/erased/${id}` as const,
   pushAddresses: (user: UserId) => `/q/push/${user}` as const,
@@ -219,10 +238,13 @@ export const keys = {
   receipt: (id: CommandId) => `/k/receipt/${id}` as const,
 } as const;
 
-/** Prefix → record. The longest matching prefix decides. */
+/** The record type for each key prefix. The longest matching prefix decides. */
 export interface Records {
   "/q/meta": Meta;
-  /** Level → how many boxes can do that and no more; of those that an upgrade waits for. */
+  /**
+   * For each feature level, how many boxes support that level and no higher. Counts only the boxes that an
+   * upgrade waits for.
+   */
   "/q/levels": Readonly<Record<string, number>>;
   "/q/config": number;
   "/q/user/": User;
@@ -233,7 +255,7 @@ export interface Records {
   "/q/unit/": Unit;
   "/q/quota/": Quota;
   "/q/usage/": QuotaUsage;
-  /** Quotas of the people of groups, by group. */
+  /** Quotas that apply to the members of a group, by group. */
   "/q/quotas/group": Readonly<Record<string, Quota>>;
   "/q/grant-plans": GrantPlans;
   "/q/rights": Rights;
@@ -246,7 +268,7 @@ export interface Records {
   "/q/large-acts": Readonly<Record<string, LargeAct>>;
   /** Oldest first. */
   "/q/mail-orders": readonly MailOrder[];
-  /** Mails with documents that came lately, by their id. */
+  /** Recently received mails with documents, by their id. */
   "/q/received-mails": Readonly<Record<string, { readonly at: number; readonly isOver: boolean }>>;
   "/q/incidents": Readonly<Record<string, Incident>>;
   /** Alerts of a printer or a box that have not ended. */
@@ -256,24 +278,30 @@ export interface Records {
   "/q/source/": Source;
   "/q/run/": SourceRun;
   "/q/provider/": IdentityProvider;
-  /** Answers of providers, kept for as long as they could come again. */
+  /** Sign-in responses of identity providers, kept for as long as they could be replayed. */
   "/q/sign-in/": ProvenSignIn;
   "/q/factor/": SecondFactor;
   "/q/cloud/": Readonly<Partial<Record<CloudKind, CloudAccess>>>;
-  /** Index of cards. The last characters and the time are absent in old records. `endsAt`: of a card that is lent. */
+  /**
+   * Index of cards. `ends` (the card's last characters) and `addedAt` are absent in old records. `endsAt` is
+   * when a lent card expires.
+   */
   "/q/card/": {
     readonly user: UserId;
     readonly ends?: string;
     readonly addedAt?: number;
     readonly endsAt?: number;
   };
-  /** Index of codes. `digits`: length, to warn users whose code becomes too short to sign in; absent in old records. */
+  /**
+   * Index of codes. `digits`: length, to warn users whose code becomes too short to sign in; absent in old
+   * records.
+   */
   "/q/code/": { readonly user: UserId; readonly digits?: number };
   "/q/lock/": Lock;
   "/q/count/user": number;
   "/q/count/visit": number;
   "/q/count/audit": number;
-  /** First administrator, and when: the box has an owner from then on. */
+  /** Who became the first administrator, and when. Once this record exists, the box is claimed. */
   "/q/claim": { readonly user: UserId; readonly at: number };
   "/q/session/": BrowserSession;
   "/q/screen/": TerminalScreen;
@@ -291,7 +319,7 @@ export interface Records {
   "/q/payment-finding/": PaymentFinding;
   "/q/count/payment-finding": number;
   "/q/refund/": RefundRequest;
-  /** People may give credit to each other. */
+  /** Whether users may transfer credit to each other. */
   "/q/transfers": { readonly open: boolean };
   "/q/reservation/": Reservation;
   "/q/resolve/": Resolution;
@@ -307,7 +335,7 @@ export interface Records {
   "/q/overruns": readonly Overrun[];
   "/q/reader-profiles": ReaderProfiles;
   "/q/till/": Till;
-  /** Kept when its till is removed: numbers of receipts go on. */
+  /** Kept when its till is removed, so that receipt numbering continues. */
   "/q/till-state/": TillState;
   "/q/count/till": number;
   "/q/vat": VatRule;
@@ -321,20 +349,23 @@ export interface Records {
   "/q/retention": Retention;
   "/q/nightly-backup": NightlyBackup;
   "/k/nightly-backup": BackupSecrets;
-  /** People who were erased: backups may still hold them. */
+  /** Users whose data was erased; recorded because backups may still contain them. */
   "/q/erased/": Erasure;
   /** Messages of one user, oldest first; few, and old ones are dropped. */
   "/q/message/": readonly Message[];
   "/q/push/": readonly PushAddress[];
   "/q/box/": BoxRecord;
-  /** Issuers on a box's receipts, each with its time; the last first. */
+  /** The issuer names printed on a box's receipts, each with its start time, newest first. */
   "/q/issuer/": readonly { readonly name: string; readonly since: number }[];
   "/q/epoch/": Epoch;
-  /** Secrets of contracts, sealed, by the provider's fields. */
+  /** Encrypted secrets of a payment contract, by the provider's field name. */
   "/k/contract/": Readonly<Record<string, string>>;
   "/k/row/": OutboxRow;
-  "/k/receipt/": Receipt;
-  /** Progress of a box's ledger, and of the outbox. */
+  "/k/receipt/": IdempotencyRecord;
+  /**
+   * `/k/ack/`: the revision up to which a box has copied rows into its ledger. `/k/trimmed`: the revision up
+   * to which the outbox is trimmed.
+   */
   "/k/ack/": { readonly incarnation: string; readonly revision: number };
   "/k/trimmed": { readonly incarnation: string; readonly revision: number };
 }

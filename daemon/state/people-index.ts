@@ -1,16 +1,17 @@
-// Users in the order of any column of their list, kept in memory: with 100,000 users a page, a search and a sort answer at once. It holds
-// only what lists are sorted and searched by (some 400 bytes a user); rows are read from the state.
-import { type Account, ownBalance, spendable } from "../domain/account.ts";
+// In-memory index for the user list, so that paging, searching and sorting are instant with 100,000 users. It
+// holds only the fields used to sort and search (about 400 bytes a user); full records are read from the
+// state.
+import { type Account, ownBalance, spendableCredit } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
-import { userAccount, type UserId } from "../domain/ids.ts";
-import { emailOf } from "../domain/login.ts";
-import { plain } from "../domain/plain.ts";
-import { isWithin, type Reach } from "../domain/permissions.ts";
+import { type UserId, userAccount } from "../domain/ids.ts";
+import { normalizeEmail } from "../domain/login.ts";
+import { isWithinReach, type Reach } from "../domain/permissions.ts";
+import { foldForSearch } from "../domain/search-text.ts";
 import { everyActivity, type UnitKind } from "../domain/unit.ts";
 import type { User } from "../domain/user.ts";
 import { Debtors } from "./debtors.ts";
-import { SortedIndex, type SortPosition } from "./ordered.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
+import { SortedIndex, type SortPosition } from "./sorted-index.ts";
 
 export const peopleColumns = [
   "login",
@@ -24,27 +25,27 @@ export const peopleColumns = [
 ] as const;
 export type PeopleColumn = (typeof peopleColumns)[number];
 
-const searched = ["login", "name", "department", "groups"] as const;
+const searchedColumns = ["login", "name", "department", "groups"] as const;
 
 export interface PeopleQuery {
   readonly sort: PeopleColumn;
   readonly down: boolean;
-  /** All of them must be found in a person's login, name, department or groups. */
+  /** Search words. Each must occur in the person's login, name, department or groups. */
   readonly words: readonly string[];
-  /** Lists closed users who still have money here, instead of the others. */
+  /** Lists closed users who still have a balance, instead of active users. */
   readonly closed: boolean;
   /** Only guests. */
   readonly guests?: boolean;
   /** Only people of this site, group, department or activity. */
   readonly unit?: UnitName;
-  /** Only people whom an operator may see. Absent: all. */
+  /** Restricts the list to the people that an operator may see; unrestricted if absent. */
   readonly within?: Reach;
-  /** End of the page before. It stays valid when users come and go between two pages. */
+  /** Cursor: where the previous page ended. It stays valid if users are added or removed between pages. */
   readonly after?: SortPosition;
   readonly limit: number;
 }
 
-/** People of a list, without its order. */
+/** The part of a `PeopleQuery` that selects people, without sorting or paging. */
 type PeopleFilter = Pick<PeopleQuery, "words" | "closed"> & {
   readonly guests: boolean;
   readonly unit: UnitName | undefined;
@@ -55,7 +56,7 @@ export interface PeoplePage {
   readonly ids: readonly UserId[];
   /** Number of matches on all pages. */
   readonly total: number;
-  /** Absent on the last page. */
+  /** Cursor for the next page; absent on the last page. */
   readonly next?: SortPosition;
 }
 
@@ -64,7 +65,7 @@ export interface UnitName {
   readonly name: string;
 }
 
-/** Units of a person, held once for all who have the same. */
+/** The units that a person belongs to. People with the same units share one object. */
 interface UnitLabels {
   /** Texts by which lists are sorted and searched. */
   readonly department: string;
@@ -72,7 +73,7 @@ interface UnitLabels {
   readonly units: readonly UnitName[];
   readonly site: string | undefined;
   readonly departmentName: string | undefined;
-  /** People who are not closed. */
+  /** Number of active users who have exactly these units. */
   members: number;
 }
 
@@ -83,7 +84,7 @@ const unitsOf = ({ site, groups = [], department, activities = [] }: User): read
   ...activities.flatMap((name) => (name === everyActivity ? [] : [{ kind: "activity" as const, name }])),
 ];
 
-const nowhere: UnitLabels = {
+const noUnits: UnitLabels = {
   department: "",
   groups: "",
   units: [],
@@ -92,12 +93,15 @@ const nowhere: UnitLabels = {
   members: 0,
 };
 
-/** Its fields are given one by one: a hundred thousand objects made by spreading others took a tenth more memory. */
+/**
+ * One user in the index. A class with explicit fields, because 100,000 objects built by spreading took 10 %
+ * more memory.
+ */
 class Person implements Record<PeopleColumn, string | number> {
   readonly id: UserId;
   login = "";
   name = "";
-  belonging: UnitLabels = nowhere;
+  belonging: UnitLabels = noUnits;
   credit = 0;
   reserved = 0;
   cards = 0;
@@ -106,9 +110,9 @@ class Person implements Record<PeopleColumn, string | number> {
   closed = false;
   owed = false;
   guest = false;
-  /** The search that found them last. */
+  /** Serial number of the last search that matched this person. */
   foundBy = 0;
-  /** Block with its search text. */
+  /** The block that holds this person's search text. */
   readonly block: Block<Person>;
 
   constructor(id: UserId, texts: SearchTexts<Person>) {
@@ -127,59 +131,64 @@ class Person implements Record<PeopleColumn, string | number> {
 
 type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "groups">;
 
-/** Matches that are sorted; beyond, the whole order is walked until the page is full. */
-const mostSorted = 2_000;
+/**
+ * Up to this many matches are sorted directly; with more, the full sorted index is scanned until the page is
+ * full.
+ */
+const maxSortedMatches = 2_000;
 
-/** Index of users for their list, for mail addresses and for the members of units. A column is sorted when it is first asked for. */
+/** Indexes users for the user list, by mail address and by unit. A column is sorted on first use. */
 export class PeopleIndex {
   readonly debtors = new Debtors();
   readonly #people = new Map<UserId, Person>();
-  readonly #left = new Set<Person>();
-  /** People who are leaving, or whose account has an end. */
-  readonly #ending = new Set<UserId>();
+  readonly #closedPeople = new Set<Person>();
+  /** Users who are leaving, or who have an expiry date. */
+  readonly #expiring = new Set<UserId>();
   /** Users by mail address, without closed ones. Most addresses have one user, who then needs no list. */
   readonly #byEmail = new Map<string, UserId | readonly UserId[]>();
-  /** Orders of the columns that were asked for. */
-  readonly #orders = new Map<PeopleColumn, SortedIndex<Person>>();
-  readonly #belongings = new Map<string, UnitLabels>();
-  readonly #texts = new SearchTexts<Person>((person) => searched.map((column) => person[column]).join("\t"));
-  #searches = 0;
+  /** Sorted indexes of the columns that have been used. */
+  readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();
+  readonly #unitLabels = new Map<string, UnitLabels>();
+  readonly #texts = new SearchTexts<Person>((person) =>
+    searchedColumns.map((column) => person[column]).join("\t"),
+  );
+  #searchSerial = 0;
 
-  /** A new person, or a changed one, with their account. */
+  /** Adds or updates a user, with their account. */
   put(user: User, account: Account | undefined): void {
     this.debtors.put(user, account);
-    // People without an account are listed only where their money stayed.
+    // A visitor is listed only if the visit has ended with a balance left.
     if (user.visit !== undefined && !(user.closed && account && ownBalance(account) !== 0)) {
       this.#unlist(user.id);
-      if (!user.closed) this.#ending.add(user.id);
+      if (!user.closed) this.#expiring.add(user.id);
       return;
     }
-    const now = this.#keysOf(user, account);
+    const facts = this.#factsOf(user, account);
     const known = this.#people.get(user.id);
     const person = known ?? new Person(user.id, this.#texts);
-    const after = { ...now, department: now.belonging.department, groups: now.belonging.groups };
-    const moves = [...this.#orders]
+    const after = { ...facts, department: facts.belonging.department, groups: facts.belonging.groups };
+    const affectedIndexes = [...this.#sortedByColumn]
       .filter(([column]) => !known || known[column] !== after[column])
       .map(([, people]) => people);
-    if (known) for (const people of moves) people.delete(known);
-    if (searched.some((column) => person[column] !== after[column])) person.block.text = undefined;
+    if (known) for (const people of affectedIndexes) people.delete(known);
+    if (searchedColumns.some((column) => person[column] !== after[column])) person.block.text = undefined;
     if (known && !known.closed) known.belonging.members -= 1;
-    if (!now.closed) now.belonging.members += 1;
-    if (person.email !== now.email) {
+    if (!facts.closed) facts.belonging.members += 1;
+    if (person.email !== facts.email) {
       this.#setEmails(person.email, (ids) => ids.filter((id) => id !== user.id));
-      this.#setEmails(now.email, (ids) => [...ids, user.id]);
+      this.#setEmails(facts.email, (ids) => [...ids, user.id]);
     }
-    Object.assign(person, now);
-    for (const people of moves) people.add(person);
+    Object.assign(person, facts);
+    for (const people of affectedIndexes) people.add(person);
     this.#people.set(user.id, person);
-    if (person.closed) this.#left.add(person);
-    else this.#left.delete(person);
+    if (person.closed) this.#closedPeople.add(person);
+    else this.#closedPeople.delete(person);
     if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined))
-      this.#ending.add(user.id);
-    else this.#ending.delete(user.id);
+      this.#expiring.add(user.id);
+    else this.#expiring.delete(user.id);
   }
 
-  /** The record of a closed person, or of a visit, has left the state. */
+  /** Removes a closed user or a visitor whose record was deleted from the state. */
   forget(id: UserId): void {
     this.debtors.forget(id);
     this.#unlist(id);
@@ -187,22 +196,22 @@ export class PeopleIndex {
 
   #unlist(id: UserId): void {
     const person = this.#people.get(id);
-    this.#ending.delete(id);
+    this.#expiring.delete(id);
     if (!person?.closed) return;
-    for (const people of this.#orders.values()) people.delete(person);
+    for (const people of this.#sortedByColumn.values()) people.delete(person);
     this.#texts.remove(person, person.block);
     this.#people.delete(id);
-    this.#left.delete(person);
+    this.#closedPeople.delete(person);
   }
 
-  /** Users who are leaving, or whose account has an end. */
+  /** Users who are leaving, or who have an expiry date. */
   expiringUsers(): readonly UserId[] {
-    return [...this.#ending];
+    return [...this.#expiring];
   }
 
-  /** Sorts by this column now rather than when it is asked for: a tenth of a second for a hundred thousand. */
+  /** Sorts by this column now instead of on first use, which takes 0.1 s for 100,000 users. */
   prepare(column: PeopleColumn): void {
-    this.#ordered(column);
+    this.#sortedBy(column);
   }
 
   /** Users with this mail address, without closed ones. */
@@ -221,13 +230,13 @@ export class PeopleIndex {
 
   /** Closed users with this login, which may belong to another user today. */
   closedWithLogin(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
-    return [...this.#left].filter((person) => person.login === plain(login));
+    return [...this.#closedPeople].filter((person) => person.login === foldForSearch(login));
   }
 
   /** Units that have members, with their number of people. */
   units(kind: UnitKind): ReadonlyMap<string, number> {
     const members = new Map<string, number>();
-    for (const belonging of this.#belongings.values())
+    for (const belonging of this.#unitLabels.values())
       for (const unit of belonging.units)
         if (unit.kind === kind && belonging.members > 0)
           members.set(unit.name, (members.get(unit.name) ?? 0) + belonging.members);
@@ -245,10 +254,10 @@ export class PeopleIndex {
     after,
     limit,
   }: PeopleQuery): PeoplePage {
-    const found = this.#found({ words, closed, guests, unit, within });
-    const few = found !== undefined && found.length <= mostSorted;
-    const people = few ? new SortedIndex((person) => person[sort], found) : this.#ordered(sort);
-    const search = this.#searches;
+    const found = this.#findMatches({ words, closed, guests, unit, within });
+    const hasFewMatches = found !== undefined && found.length <= maxSortedMatches;
+    const people = hasFewMatches ? new SortedIndex((person) => person[sort], found) : this.#sortedBy(sort);
+    const search = this.#searchSerial;
     const ids: UserId[] = [];
     let last: Person | undefined;
     for (const person of people.iterateAfter(after, down)) {
@@ -257,21 +266,21 @@ export class PeopleIndex {
       ids.push(person.id);
       if (ids.length > limit) break;
     }
-    const total = found?.length ?? this.#people.size - this.#left.size;
+    const total = found?.length ?? this.#people.size - this.#closedPeople.size;
     if (ids.length <= limit || !last) return { ids, total };
     return { ids: ids.slice(0, limit), total, next: { at: last[sort], id: last.id } };
   }
 
-  /** undefined: all users who are not closed. */
-  #found({ words, closed, guests, unit, within }: PeopleFilter): Person[] | undefined {
+  /** Returns the people who match the filter, or undefined if it matches all active users. */
+  #findMatches({ words, closed, guests, unit, within }: PeopleFilter): Person[] | undefined {
     if (words.length === 0 && !closed && !guests && !unit && within === "everywhere") return undefined;
-    this.#searches++;
+    this.#searchSerial++;
     const found: Person[] = [];
-    const belongings = unit || within !== "everywhere" ? this.#belongingsIn(unit, within) : undefined;
+    const belongings = unit || within !== "everywhere" ? this.#unitLabelsIn(unit, within) : undefined;
     for (const person of words.length > 0
       ? this.#texts.search(words)
       : closed
-        ? this.#left
+        ? this.#closedPeople
         : this.#people.values()) {
       if (
         person.closed !== closed ||
@@ -280,71 +289,73 @@ export class PeopleIndex {
         belongings?.has(person.belonging) === false
       )
         continue;
-      person.foundBy = this.#searches;
+      person.foundBy = this.#searchSerial;
       found.push(person);
     }
     return found;
   }
 
-  #belongingsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<UnitLabels> {
-    const isOf = ({ units }: UnitLabels): boolean =>
+  #unitLabelsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<UnitLabels> {
+    const isInUnit = ({ units }: UnitLabels): boolean =>
       !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
-    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean =>
-      isWithin(within, { ...defined({ site, department }) });
-    return new Set(this.#belongings.values().filter((belonging) => isOf(belonging) && isSeen(belonging)));
+    const isVisible = ({ site, departmentName: department }: UnitLabels): boolean =>
+      isWithinReach(within, { ...defined({ site, department }) });
+    return new Set(
+      this.#unitLabels.values().filter((belonging) => isInUnit(belonging) && isVisible(belonging)),
+    );
   }
 
-  /** People whom an operator may see, also those who left. */
+  /** Returns the people that an operator may see, closed users included. */
   within(reach: Reach): readonly UserId[] {
-    const belongings = this.#belongingsIn(undefined, reach);
+    const belongings = this.#unitLabelsIn(undefined, reach);
     return [...this.#people.values()].flatMap(({ id, belonging }) => (belongings.has(belonging) ? [id] : []));
   }
 
-  #ordered(column: PeopleColumn): SortedIndex<Person> {
-    const known = this.#orders.get(column);
+  #sortedBy(column: PeopleColumn): SortedIndex<Person> {
+    const known = this.#sortedByColumn.get(column);
     if (known) return known;
     const people = new SortedIndex((person: Person) => person[column], this.#people.values());
-    this.#orders.set(column, people);
+    this.#sortedByColumn.set(column, people);
     return people;
   }
 
-  #keysOf(user: User, account: Account | undefined): PersonFacts {
+  #factsOf(user: User, account: Account | undefined): PersonFacts {
     return {
       closed: user.closed,
       guest: user.kind === "guest",
       owed: account !== undefined && ownBalance(account) !== 0,
-      email: user.closed ? "" : emailOf(user.email ?? ""),
-      login: plain(user.login),
-      name: plain(user.name),
-      belonging: this.#belonging(user),
+      email: user.closed ? "" : normalizeEmail(user.email ?? ""),
+      login: foldForSearch(user.login),
+      name: foldForSearch(user.name),
+      belonging: this.#unitLabelsOf(user),
       // Unlimited users sort above all others.
-      credit: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : spendable(account),
+      credit: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : spendableCredit(account),
       reserved: account?.reserved ?? 0,
       cards: user.cards.length,
       role: user.roles?.length ?? 0,
     };
   }
 
-  #belonging(user: User): UnitLabels {
+  #unitLabelsOf(user: User): UnitLabels {
     const units = unitsOf(user);
     const key = JSON.stringify(units);
-    const known = this.#belongings.get(key);
+    const known = this.#unitLabels.get(key);
     if (known) return known;
     const belonging = {
-      department: plain(user.department ?? ""),
-      groups: plain(user.groups?.join(", ") ?? ""),
+      department: foldForSearch(user.department ?? ""),
+      groups: foldForSearch(user.groups?.join(", ") ?? ""),
       units,
       site: user.site,
       departmentName: user.department,
       members: 0,
     };
-    this.#belongings.set(key, belonging);
+    this.#unitLabels.set(key, belonging);
     return belonging;
   }
 }
 
-const accountsOfPeople = userAccount("" as UserId);
+const userAccountPrefix = userAccount("" as UserId);
 
-/** Owner of an account; undefined: a contra account. */
-export const ownerOf = (account: string): UserId | undefined =>
-  account.startsWith(accountsOfPeople) ? (account.slice(accountsOfPeople.length) as UserId) : undefined;
+/** Returns the user who owns an account, or undefined for a contra account. */
+export const accountOwnerOf = (account: string): UserId | undefined =>
+  account.startsWith(userAccountPrefix) ? (account.slice(userAccountPrefix.length) as UserId) : undefined;

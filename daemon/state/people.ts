@@ -1,44 +1,47 @@
-// Fills the index of users from the state while others work, and keeps it as records change.
+// Builds the user index from the state in the background, and keeps it up to date as records change.
 import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import { userAccount } from "../domain/ids.ts";
 import { keys } from "./keys.ts";
-import { ownerOf, peopleColumns, PeopleIndex } from "./people-index.ts";
+import { accountOwnerOf, PeopleIndex, peopleColumns } from "./people-index.ts";
 import type { StateReader } from "./reader.ts";
 
-/** People read before others get their turn: some 5 ms. */
-const learntAtOnce = 500;
+/** Users loaded before yielding to other work; a batch takes about 5 ms. */
+const loadBatchSize = 500;
 
 export class People {
   readonly #state: Pick<StateReader, "get" | "scan">;
   readonly #index = new PeopleIndex();
-  readonly #lessons: Iterator<void>;
+  readonly #loader: Iterator<void>;
 
   constructor(state: Pick<StateReader, "get" | "scan">) {
     this.#state = state;
-    this.#lessons = this.#learnt();
+    this.#loader = this.#loadBatches();
   }
 
-  /** Complete index: a request before all users were read waits for it. */
+  /** The complete index. If loading is not finished, this finishes it synchronously. */
   get index(): PeopleIndex {
-    while (!this.#lessons.next().done);
+    while (!this.#loader.next().done);
     return this.#index;
   }
 
-  /** Reads the users in the quiet after a start, so that no request has to wait. */
-  async preload(breathe: () => Promise<void>, { aborted }: { readonly aborted: () => boolean }): Promise<void> {
-    while (!aborted() && !this.#lessons.next().done) await breathe();
+  /** Loads the users in the background after startup, so that no request has to wait. */
+  async preload(
+    yieldToOthers: () => Promise<void>,
+    { aborted }: { readonly aborted: () => boolean },
+  ): Promise<void> {
+    while (!aborted() && !this.#loader.next().done) await yieldToOthers();
     for (const column of peopleColumns) {
-      await breathe();
+      await yieldToOthers();
       if (!aborted()) this.#index.prepare(column);
     }
   }
 
-  /** This record was written. */
+  /** Updates the index after the record with this key was written. */
   changed(key: string): void {
     if (key.startsWith("/q/user/")) this.#read(key.slice("/q/user/".length) as UserId);
     else if (key.startsWith("/q/account/")) {
-      const owner = ownerOf(key.slice("/q/account/".length));
+      const owner = accountOwnerOf(key.slice("/q/account/".length));
       if (owner !== undefined) this.#read(owner);
     }
   }
@@ -49,13 +52,13 @@ export class People {
     else this.#index.forget(id);
   }
 
-  /** Reads the users a page at a time, as they are at that moment: `changed` reports what changes between pages. */
-  *#learnt(): Generator<void, void> {
+  /** Loads the users one batch at a time from the current state; `changed` handles writes between batches. */
+  *#loadBatches(): Generator<void, void> {
     for (let after: string | undefined; ; ) {
-      const users = [...this.#state.scan("/q/user/", { limit: learntAtOnce, ...defined({ after }) })];
+      const users = [...this.#state.scan("/q/user/", { limit: loadBatchSize, ...defined({ after }) })];
       for (const user of users) this.#index.put(user, this.#state.get(keys.account(userAccount(user.id))));
       const last = users.at(-1);
-      if (!last || users.length < learntAtOnce) return;
+      if (!last || users.length < loadBatchSize) return;
       after = keys.user(last.id);
       yield;
     }

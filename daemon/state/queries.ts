@@ -1,4 +1,5 @@
-// Answers queries from this box's copy of the state, without the network. Lists belong here, never in `decide`.
+// Answers queries from this box's copy of the state, without the network. Lists belong here, never in
+// `decide`.
 import { type AllQueries, queries } from "./queries/query-list.ts";
 import type { OperatorScope, QueryEntry, QueryOf } from "./queries/query-table.ts";
 import type { StateReader } from "./reader.ts";
@@ -10,10 +11,12 @@ export type Answer<N extends QueryName> = AllQueries[N]["answer"];
 const entryOf = <N extends QueryName>({ name }: Query<N>): QueryEntry<Query<N>, Answer<N>> =>
   queries[name as N];
 
-export const answer = <N extends QueryName>(query: Query<N>, state: StateReader): Answer<N> =>
+export const answerQuery = <N extends QueryName>(query: Query<N>, state: StateReader): Answer<N> =>
   entryOf(query).answer(state, query);
 
-/** Answers a query for an operator who is limited to sites or departments. `ask` gives the unscoped answer. */
+/**
+ * Answers a query for an operator who is limited to sites or departments. `ask` gives the unscoped answer.
+ */
 export function answerInScope<N extends QueryName>(
   query: Query<N>,
   scope: OperatorScope,

@@ -1,27 +1,29 @@
-// Reads the usage record of a quota's owner. An owner without one gets it from the accounts that an earlier version kept.
-import { dateAt, dayAfter, firstDay, type Span, spans } from "../domain/calendar.ts";
+// Reads the usage record of a quota's owner. If there is none, derives it from the quota accounts that an
+// earlier version kept.
+import { dateAt, firstDayOfNextSpan, firstDayOfSpan, type Span, spans } from "../domain/calendar.ts";
 import type { AccountId } from "../domain/ids.ts";
 import {
   type QuotaAccount,
-  quotaAccount,
   type QuotaOwner,
   type QuotaUnit,
+  quotaAccount,
   quotaUnits,
 } from "../domain/quota.ts";
 import type { PeriodUse, QuotaUsage } from "../domain/quota-usage.ts";
 import { keys } from "./keys.ts";
-import { levelOf, quotaUsageFrom } from "./levels.ts";
+import { featureLevelOf, quotaUsageFrom } from "./levels.ts";
 import type { View } from "./view.ts";
 
 type Records = Pick<View, "get">;
 
-export const keepsQuotaUsage = (view: Records): boolean => levelOf(view.get(keys.meta)) >= quotaUsageFrom;
+export const keepsQuotaUsage = (view: Records): boolean =>
+  featureLevelOf(view.get(keys.meta)) >= quotaUsageFrom;
 
 export const storedQuotaAccount = (view: Records, id: AccountId | undefined): QuotaAccount | undefined =>
   id === undefined ? undefined : (view.get(keys.account(id)) as QuotaAccount | undefined);
 
-/** undefined: some box is of a version that would not keep the record up to date. */
-export function usageOf(
+/** Returns the owner's quota usage, or undefined while some box is too old to keep the record up to date. */
+export function quotaUsageOf(
   view: Records,
   today: number,
   owner: QuotaOwner,
@@ -31,24 +33,33 @@ export function usageOf(
   return view.get(keys.quotaUsage(owner)) ?? carryUsageOver(view, today, owner, dateAt(today, zone));
 }
 
-/** An old account knows no days: its use counts in every period under way that has no account of its own. */
+/**
+ * Builds a usage record from old quota accounts. These do not record days, so their usage counts in every
+ * current period that has no account of its own.
+ */
 function carryUsageOver(view: Records, today: number, owner: QuotaOwner, day: string): QuotaUsage {
-  const firsts = [...new Set(spans.map((span) => firstDay(span, day)))];
-  const running = (unit: QuotaUnit): readonly QuotaAccount[] =>
-    firsts
+  const firstDays = [...new Set(spans.map((span) => firstDayOfSpan(span, day)))];
+  const currentAccounts = (unit: QuotaUnit): readonly QuotaAccount[] =>
+    firstDays
       .flatMap((first) => storedQuotaAccount(view, quotaAccount(owner, unit, first)) ?? [])
       .filter(({ next }) => next > day);
-  const found = { pages: running("pages"), color: running("color"), amount: running("amount") };
+  const found = {
+    pages: currentAccounts("pages"),
+    color: currentAccounts("color"),
+    amount: currentAccounts("amount"),
+  };
   if (quotaUnits.every((unit) => found[unit].length === 0)) return { periods: {}, accounts: {} };
   const periodOf = (span: Span): PeriodUse => {
-    const first = firstDay(span, day);
+    const first = firstDayOfSpan(span, day);
     const used = (unit: QuotaUnit): number => {
-      const own = found[unit].filter(
-        ({ id, next }) => id === quotaAccount(owner, unit, first) && next === dayAfter(span, first),
+      const periodAccounts = found[unit].filter(
+        ({ id, next }) => id === quotaAccount(owner, unit, first) && next === firstDayOfNextSpan(span, first),
       );
       return Math.max(
         0,
-        ...(own.length > 0 ? own : found[unit]).map(({ limit, balance }) => limit - balance),
+        ...(periodAccounts.length > 0 ? periodAccounts : found[unit]).map(
+          ({ limit, balance }) => limit - balance,
+        ),
       );
     };
     return {

@@ -1,20 +1,20 @@
-// Copy of the state as queries read it.
-import type { Engine } from "../domain/conversion.ts";
+// The interface through which queries read this box's copy of the state.
+import type { ConversionEngine } from "../domain/conversion.ts";
 import type { Domains } from "../domain/login.ts";
 import type { JobIndex } from "./job-index.ts";
 import type { Key, Prefix, RecordOf, Records } from "./keys.ts";
 import type { PeopleIndex } from "./people-index.ts";
 
-/** Sources of answers: single records, ordered scans, and the indexes beside them. */
+/** What a query can read: single records, ordered scans and the in-memory indexes. */
 export interface StateReader {
   get<K extends Key>(key: K): RecordOf<K> | undefined;
   scan<P extends Prefix>(prefix: P, options?: { after?: string; limit?: number }): Iterable<Records[P]>;
-  /** Now, ms since 1970: prices may change at a date. */
+  /** The current time, ms since 1970. Needed because prices can change on a set date. */
   readonly at: number;
   readonly people: PeopleIndex;
-  /** Domains whose users are known here by a name with its domain. Absent: any. */
+  /** Domains that are accepted in a domain-qualified user name; any domain if absent. */
   readonly domains?: Domains;
-  /** Converters of this box. Absent: none. */
-  readonly engines?: readonly Engine[];
+  /** The document converters of this box, if any. */
+  readonly engines?: readonly ConversionEngine[];
   readonly jobs: Pick<JobIndex, "job" | "jobsOf" | "all" | "byNumber" | "ended" | "allEnded">;
 }

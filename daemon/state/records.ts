@@ -1,9 +1,12 @@
-// Records as the rest of the daemon reads them: parsed once for as long as they do not change.
+// Reads records from the state and caches the parsed value until the record changes.
 import type { Prefix, Records } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 
-/** Records read lately: a job asks for its queue, its printers and their prices half a dozen times, and changes come a few times a second. */
-const mostKnown = 1_000;
+/**
+ * Size of the cache. It pays off because one job reads its queue, printers and prices about six times, while
+ * the state changes a few times a second.
+ */
+const maxCachedRecords = 1_000;
 
 interface ReadableKeys {
   get(key: string): { readonly value: string; readonly revision: number } | undefined;
@@ -12,20 +15,20 @@ interface ReadableKeys {
 }
 
 /** Reads parsed records out of the projection. */
-export function recordsOf(projection: ReadableKeys): Pick<StateReader, "get" | "scan"> {
-  const known = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
+export function createRecordReader(projection: ReadableKeys): Pick<StateReader, "get" | "scan"> {
+  const cache = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
   const read = (key: string): unknown => {
     const asOf = projection.revision;
-    const before = known.get(key);
-    if (before?.asOf === asOf) return before.record;
+    const cached = cache.get(key);
+    if (cached?.asOf === asOf) return cached.record;
     const found = projection.get(key);
-    if (before && before.revision === (found?.revision ?? 0)) {
-      before.asOf = asOf;
-      return before.record;
+    if (cached && cached.revision === (found?.revision ?? 0)) {
+      cached.asOf = asOf;
+      return cached.record;
     }
-    if (known.size >= mostKnown) known.clear();
+    if (cache.size >= maxCachedRecords) cache.clear();
     const record: unknown = found && JSON.parse(found.value);
-    known.set(key, { asOf, revision: found?.revision ?? 0, record });
+    cache.set(key, { asOf, revision: found?.revision ?? 0, record });
     return record;
   };
   return {

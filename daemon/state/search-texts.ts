@@ -1,27 +1,28 @@
-// Searches many short texts for words: several hundred are joined in one string, which is searched at the speed of memory.
+// Word search over many short texts. Several hundred texts are joined into one string, so that `indexOf`
+// scans them quickly.
 
-/** Number of texts in one string: some 15 KB, written anew for a search after one of them changed. */
-const atOnce = 256;
+/** About 15 KB a block. After a text changes, the next search rebuilds its block's string. */
+const textsPerBlock = 256;
 
 /** Texts that are joined in one string. */
-export interface Block<Of> {
-  readonly owners: Of[];
-  /** Text of all lines; undefined: to be written, after a change. */
+export interface Block<Owner> {
+  readonly owners: Owner[];
+  /** The texts, one a line; undefined after a change, until the next search rebuilds it. */
   text: string | undefined;
 }
 
-export class SearchTexts<Of extends object> {
-  readonly #textOf: (owner: Of) => string;
-  readonly #blocks: Block<Of>[] = [];
+export class SearchTexts<Owner extends object> {
+  readonly #textOf: (owner: Owner) => string;
+  readonly #blocks: Block<Owner>[] = [];
 
-  constructor(textOf: (owner: Of) => string) {
+  constructor(textOf: (owner: Owner) => string) {
     this.#textOf = textOf;
   }
 
-  /** Adds the text of an owner, and answers the block that holds it. */
-  add(owner: Of): Block<Of> {
+  /** Adds the text of an owner, and returns the block that holds it. */
+  add(owner: Owner): Block<Owner> {
     let block = this.#blocks.at(-1);
-    if (!block || block.owners.length === atOnce) {
+    if (!block || block.owners.length === textsPerBlock) {
       block = { owners: [], text: undefined };
       this.#blocks.push(block);
     }
@@ -30,14 +31,14 @@ export class SearchTexts<Of extends object> {
     return block;
   }
 
-  /** Forgets the text of an owner in this block. */
-  remove(owner: Of, block: Block<Of>): void {
+  /** Removes the text of an owner from this block. */
+  remove(owner: Owner, block: Block<Owner>): void {
     block.owners.splice(block.owners.indexOf(owner), 1);
     block.text = undefined;
   }
 
-  /** Texts that contain all the words. */
-  *search([first = "", ...others]: readonly string[]): Iterable<Of> {
+  /** Yields the owners whose text contains all the words. */
+  *search([first = "", ...others]: readonly string[]): Iterable<Owner> {
     for (const block of this.#blocks) {
       block.text ??= block.owners.map((owner) => `${this.#textOf(owner).replaceAll("\n", " ")}\n`).join("");
       const { text, owners } = block;
@@ -49,8 +50,8 @@ export class SearchTexts<Of extends object> {
           begin = end + 1;
         }
         const end = text.indexOf("\n", begin);
-        const said = text.slice(begin, end);
-        if (others.every((word) => said.includes(word))) yield owners[line] as Of;
+        const lineText = text.slice(begin, end);
+        if (others.every((word) => lineText.includes(word))) yield owners[line] as Owner;
         line++;
         begin = end + 1;
       }

@@ -1,6 +1,9 @@
-// Version of a record that the author of a change saw.
+// The version field that commands carry for optimistic locking.
 
-/** The version its author saw of what they change; refused where it is another by now, and not asked where it is not given. 0: a new one. */
+/**
+ * The version of the record that the command's author saw; 0 for a new record. The command is refused if the
+ * version has changed since, and is not checked if `version` is absent.
+ */
 export interface SeenVersion {
   readonly version?: number;
 }

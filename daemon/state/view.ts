@@ -1,30 +1,34 @@
-// The state as one command sees it. It remembers what was read, with revisions: those reads are the conditions of the transaction, so that
-// a command depends on exactly what it saw. Single keys only: etcd's range conditions miss deletions.
+// The state as one command sees it. It records each key read with its revision; these become the conditions
+// of the transaction, so a command depends on exactly what it read. Single keys only, because etcd's range
+// conditions miss deletions.
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
-import { levelOf, saltedFrom } from "./levels.ts";
+import { featureLevelOf, saltedRowsFrom } from "./levels.ts";
 
-/** Reads the keys below: parsed record and the revision of its last change; revision 0 when the key is absent. */
+/**
+ * Reads a key from the underlying state: the parsed record and the revision of its last change, or revision 0
+ * if the key is absent.
+ */
 export type ReadRecord = (key: string) => { readonly value: unknown; readonly revision: number };
 
-/** A row as a decision states it; its identity, time and place are added by the view. */
+/** A ledger row as a decision writes it; the view adds its id, time and box. */
 export type NewRow = Row extends infer R ? (R extends Row ? Omit<R, "id" | "at" | "box"> : never) : never;
 
 export class View {
   readonly reads = new Map<string, number>();
   readonly writes = new Map<string, unknown>();
-  #rows = 0;
-  /** Number of rows of each act. */
-  readonly #acts = new Map<string, number>();
-  /** Rows of the command before this part of it. */
+  #rowCount = 0;
+  /** How many rows have been appended for each `act` id. */
+  readonly #rowsByAct = new Map<string, number>();
+  /** How many rows the command appended before this sub-view. */
   #rowsBefore: number;
-  readonly #below: ReadRecord;
+  readonly #readBase: ReadRecord;
   readonly #stamp: Stamp;
 
-  constructor(below: ReadRecord, stamp: Stamp, rowsBefore = 0) {
-    this.#below = below;
+  constructor(readBase: ReadRecord, stamp: Stamp, rowsBefore = 0) {
+    this.#readBase = readBase;
     this.#stamp = stamp;
     this.#rowsBefore = rowsBefore;
   }
@@ -39,19 +43,22 @@ export class View {
     return this.#stamp.box;
   }
 
-  /** Time by which days, months and years begin: a clock that was set wrong begins none. */
+  /**
+   * The time, corrected for known clock error. Used for calendar periods, so that a wrongly set clock does
+   * not start a new day, month or year.
+   */
   get today(): number {
     return this.#stamp.at - (this.#stamp.skew ?? 0);
   }
 
-  /** Decided at a box that is cut off. */
+  /** Whether the command is being decided at a box that is cut off. */
   get isAlone(): boolean {
     return this.#stamp.journal !== undefined;
   }
 
   get<K extends Key>(key: K): RecordOf<K> | undefined {
     if (this.writes.has(key)) return this.writes.get(key) as RecordOf<K> | undefined;
-    const found = this.#below(key);
+    const found = this.#readBase(key);
     this.reads.set(key, found.revision);
     return found.value as RecordOf<K> | undefined;
   }
@@ -65,72 +72,78 @@ export class View {
   }
 
   /**
-   * Runs one of the parts of a command, each of its own time: its rows are its own, and it writes nothing where `act` throws, or
-   * answers what is not `done`.
+   * Runs one part of a command in a sub-view with its own time and row numbering. Its writes are discarded if
+   * `act` throws or `done` rejects the result.
    */
-  part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (answer: T) => boolean = () => true): T {
+  part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (result: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
     const view = new View(
       (key) => ({ value: this.get(key as Key), revision: 0 }),
       stamp,
-      this.#rowsBefore + this.#rows,
+      this.#rowsBefore + this.#rowCount,
     );
-    const answer = act(view, stamp);
-    if (!done(answer)) return answer;
+    const result = act(view, stamp);
+    if (!done(result)) return result;
     for (const [key, value] of view.writes) this.writes.set(key, value);
-    // Parts of the part have raised its own count of earlier rows.
-    this.#rowsBefore = view.#rowsBefore + view.#rows - this.#rows;
-    return answer;
+    // Use the sub-view's `#rowsBefore`, which nested parts may have raised.
+    this.#rowsBefore = view.#rowsBefore + view.#rowCount - this.#rowCount;
+    return result;
   }
 
   /**
-   * Adds a row to the outbox. `act` is the identity of the act, which can never leave two equal rows; they are counted by act, so that the
-   * id of its row is known, whatever else the command did.
+   * Adds a row to the outbox. `act` identifies the operation, so that it can never be booked twice. Rows are
+   * numbered per `act`, so a row's id is predictable whatever else the command did.
    */
   append(act: string, row: NewRow): RowId {
-    const nth = this.#acts.get(act) ?? 0;
+    const nth = this.#rowsByAct.get(act) ?? 0;
     const { at, box, secrecy } = this.#stamp;
-    const hides = secrecy !== undefined && levelOf(this.get(keys.meta)) >= saltedFrom;
-    const id = rowId(hides ? secrecy.namelessAct(act, row) : act, nth);
+    const hidesPersonalData = secrecy !== undefined && featureLevelOf(this.get(keys.meta)) >= saltedRowsFrom;
+    const id = rowId(hidesPersonalData ? secrecy.namelessAct(act, row) : act, nth);
     assert(!this.writes.has(keys.row(id)), `row ${id} twice in one command`);
-    const stamped = { ...row, id, at, box, ...(hides ? { salt: secrecy.salt() } : {}) } as Row;
-    const place = this.#rowsBefore + this.#rows;
-    this.put(keys.row(id), { ...stamped, index: this.#stamp.order * rowsPerCommand + place });
-    this.#acts.set(act, nth + 1);
-    this.#rows += 1;
-    assert(place < rowsPerCommand, "a command leaves few rows");
+    const stamped = { ...row, id, at, box, ...(hidesPersonalData ? { salt: secrecy.salt() } : {}) } as Row;
+    const position = this.#rowsBefore + this.#rowCount;
+    this.put(keys.row(id), { ...stamped, index: this.#stamp.order * rowsPerCommand + position });
+    this.#rowsByAct.set(act, nth + 1);
+    this.#rowCount += 1;
+    assert(position < rowsPerCommand, "a command leaves few rows");
     return id;
   }
 }
 
-/** Rows of one transaction are ordered by the command's place in it, then by their own. */
+/**
+ * Rows of one transaction are ordered by their command's position in it, then by their position in the
+ * command.
+ */
 const rowsPerCommand = 1000;
 
-/** Stamp of the executor on a command: the time, the box it came from, and its place in the batch. */
+/** What the executor attaches to a command: the time, the box it came from, and its position in the batch. */
 export interface Stamp {
   /** ms since 1970. */
   readonly at: number;
   readonly box: RowBox;
   readonly order: number;
-  /** Error of the clock since it was set wrong, ms. Absent: not at all, as far as the box knows. */
+  /** The clock's error in ms, if the box knows that its clock was set wrong. */
   readonly skew?: number;
-  /** Browser that was shown for the command, by the hash of its session. */
+  /** Hash of the browser session that the command was made in. */
   readonly session?: string;
-  /** Decided at a box that is cut off: the number of the entry of its journal that will tell of it. */
+  /** Set when the box is cut off: the number of the journal entry that will record this command. */
   readonly journal?: number;
-  /** Calculated for what a box shows of its own journal, and never stored. */
+  /** Set when a box replays its own journal only to display the result, which is never stored. */
   readonly preview?: true;
-  /** Repeated: the first one may still arrive, however late. */
+  /** The command is a retry; the first attempt may still arrive, however late. */
   readonly again?: boolean;
-  /** Absent: rows have no salt, and their acts' own ids. */
+  /** If absent, rows get no salt and their ids use `act` unchanged. */
   readonly secrecy?: Secrecy;
 }
 
-/** Keeps personal words out of the hashes of rows, and out of ids. */
+/** Keeps personal data out of row hashes and ids. */
 export interface Secrecy {
   readonly salt: () => string;
   readonly namelessAct: (act: string, row: object) => string;
-  /** Replaces a title in an id: the same on every box, and not to be guessed elsewhere. Absent: the id holds the title itself. */
+  /**
+   * Returns a token to use instead of a title in an id: the same on every box, and unguessable elsewhere. If
+   * absent, the id contains the title itself.
+   */
   readonly mark?: (title: string) => string;
 }
 

@@ -1,71 +1,85 @@
-// Fits text into fixed cells: titles from clients are made legible, measured, cut and wrapped before they reach a screen. PURE.
+// Fits text into the fixed character cells of a display: sanitises, measures, truncates and wraps the titles
+// that clients send. Pure.
 
-/** Titles come from strangers: no control character, no escape sequence, no direction override, no invisible joiner reaches a terminal. */
-export const legible = (text: string): string =>
+/**
+ * Sanitises an untrusted title: removes control characters (and so escape sequences), direction overrides and
+ * invisible joiners.
+ */
+export const sanitizeText = (text: string): string =>
   text
     .replace(/[\t\n\r\u2028\u2029]+/g, " ")
     .replace(/[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Cn}]/gu, "")
     .trim();
 
-/** Letters, digits, signs and rules of one cell each: nearly every line, and measured by counting. */
-const simple =
+/**
+ * Matches text whose characters all take one cell. Nearly every line does, and its width is then its length.
+ */
+const singleCellPattern =
   /^[\u0020-\u007e\u00a0-\u00ac\u00ae-\u02ff\u2010-\u2027\u202f-\u205e\u20a0-\u20bf\u2500-\u257f]*$/;
 
 const segments = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 
-/** A letter under more marks than this is an attack on the line above, not a word. */
-const mostMarks = 3;
+/**
+ * Limit of combining marks on one letter. More than this is an attempt to spill into the line above, not a
+ * word.
+ */
+const maxMarks = 3;
 
-const letters = (text: string): string[] =>
-  simple.test(text)
+const splitGraphemes = (text: string): string[] =>
+  singleCellPattern.test(text)
     ? [...text]
     : [...segments.segment(text)].map(({ segment }) =>
         Array.from(segment)
-          .slice(0, 1 + mostMarks)
+          .slice(0, 1 + maxMarks)
           .join(""),
       );
 
-/** East Asian letters, full-width forms and pictures take two cells. */
-const wide =
+/** East Asian letters, full-width forms and emoji take two cells. */
+const widePattern =
   /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Emoji_Presentation}\u3000-\u303e\uff01-\uff60\uffe0-\uffe6]/u;
 
-const cells = (letter: string): number => (wide.test(letter) ? 2 : /^\p{M}+$/u.test(letter) ? 0 : 1);
+const cellsOf = (letter: string): number => (widePattern.test(letter) ? 2 : /^\p{M}+$/u.test(letter) ? 0 : 1);
 
 /** Measures a text in cells of a display. */
-export const width = (text: string): number =>
-  simple.test(text) ? text.length : letters(text).reduce((sum, letter) => sum + cells(letter), 0);
+export const cellWidth = (text: string): number =>
+  singleCellPattern.test(text)
+    ? text.length
+    : splitGraphemes(text).reduce((sum, letter) => sum + cellsOf(letter), 0);
 
-/** The text in at most `most` cells, an ellipsis where something is missing. */
-export function cut(text: string, most: number): string {
-  const clean = legible(text);
-  if (width(clean) <= most) return letters(clean).join("");
-  return `${head(clean, most - 1)}…`;
+/** Truncates a text to at most `maxCells` cells, with an ellipsis if it was too long. */
+export function truncateToCells(text: string, maxCells: number): string {
+  const clean = sanitizeText(text);
+  if (cellWidth(clean) <= maxCells) return splitGraphemes(clean).join("");
+  return `${takeCells(clean, maxCells - 1)}…`;
 }
 
-function head(text: string, most: number): string {
+function takeCells(text: string, maxCells: number): string {
   let taken = "";
-  let room = most;
-  for (const letter of letters(text)) {
-    room -= cells(letter);
+  let room = maxCells;
+  for (const letter of splitGraphemes(text)) {
+    room -= cellsOf(letter);
     if (room < 0) break;
     taken += letter;
   }
   return taken;
 }
 
-/** Lines of at most `most` cells, broken at spaces; a no-break space holds, a word longer than a line is split. */
-export function wrap(text: string, most: number): string[] {
+/**
+ * Wraps a text into lines of at most `maxCells` cells. Breaks at spaces but not at no-break spaces, and
+ * splits a word that is longer than a line.
+ */
+export function wrapToCells(text: string, maxCells: number): string[] {
   const lines: string[] = [];
   let line = "";
-  for (const word of legible(text).split(/ +/)) {
-    if (line !== "" && width(line) + 1 + width(word) <= most) {
+  for (const word of sanitizeText(text).split(/ +/)) {
+    if (line !== "" && cellWidth(line) + 1 + cellWidth(word) <= maxCells) {
       line = `${line} ${word}`;
       continue;
     }
     if (line !== "") lines.push(line);
     let rest = word;
-    while (width(rest) > most) {
-      const start = head(rest, most);
+    while (cellWidth(rest) > maxCells) {
+      const start = takeCells(rest, maxCells);
       lines.push(start);
       rest = rest.slice(start.length);
     }
@@ -74,15 +88,17 @@ export function wrap(text: string, most: number): string[] {
   return line === "" && lines.length > 0 ? lines : [...lines, line];
 }
 
-/** Left in `room` cells. */
-export const left = (text: string, room: number): string => padded(cut(text, room), room, false);
-/** Cuts a text to `room` cells and aligns it on the right. */
-export const right = (text: string, room: number): string => padded(cut(text, room), room, true);
+/** Truncates a text to `room` cells and aligns it on the left. */
+export const alignLeft = (text: string, room: number): string =>
+  pad(truncateToCells(text, room), room, false);
+/** Truncates a text to `room` cells and aligns it on the right. */
+export const alignRight = (text: string, room: number): string =>
+  pad(truncateToCells(text, room), room, true);
 
-function padded(text: string, most: number, before: boolean): string {
-  const space = " ".repeat(Math.max(0, most - width(text)));
-  return before ? space + text : text + space;
+function pad(text: string, maxCells: number, padsLeft: boolean): string {
+  const space = " ".repeat(Math.max(0, maxCells - cellWidth(text)));
+  return padsLeft ? space + text : text + space;
 }
 
-/** Displays know one space. */
-export const plainSpaces = (line: string): string => line.replace(/[\u00a0\u202f]/g, " ");
+/** Replaces no-break spaces, because displays have only the plain space. */
+export const toPlainSpaces = (line: string): string => line.replace(/[\u00a0\u202f]/g, " ");

@@ -1,20 +1,20 @@
-// Change for people without an account, whose credit ends soon: what they paid here and did not print comes back in coins, and the rest as a code
-// for the desk or the next print. PURE.
+// State transitions for giving change to visitors, whose credit expires soon. What they paid here and did not
+// spend is returned in coins, and any remainder as a code for the desk or their next print. Pure.
 import { money } from "../domain/money.ts";
 import type { SignedInState, State } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
-import { limitOf, type Visit } from "./visit.ts";
+import { spendableCreditOf, type UserSession } from "./visit.ts";
 
-/** Signs out, for guests after their change. */
-export function leaving(turn: Transition, state: SignedInState): State {
+/** Signs the user out. A visitor with unspent coins gets change first. */
+export function signOutWithChange(turn: Transition, state: SignedInState): State {
   const { coins, ...visit } = state.visit;
-  const amount = money(Math.min(coins?.amount ?? 0, limitOf(visit) ?? 0));
+  const amount = money(Math.min(coins?.amount ?? 0, spendableCreditOf(visit) ?? 0));
   if (!visit.person.guest || amount <= 0) return turn.leave(state);
   return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
 }
 
-/** Counts a payment by card like coins, for people without an account. */
-export const withPayment = (visit: Visit, amount: number): Visit =>
+/** Records a visitor's card payment like inserted coins, so that it counts towards their change. */
+export const withPayment = (visit: UserSession, amount: number): UserSession =>
   visit.person.guest
     ? {
         ...visit,

@@ -1,22 +1,23 @@
-// Moves of a signed-in screen when coins fall in or are given back, and when pages are copied beside it. Both say "I am here", like a key. PURE.
+// State transitions of a signed-in screen when coins are inserted or returned, or pages are copied at the
+// copier beside it. Both count as user activity, like a key press. Pure.
 import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money.ts";
-import { looked } from "./list-keys.ts";
+import { toReviewState } from "./list-keys.ts";
 import { type InputNamed, isSignedIn, type SignedInState, type State, type StateName } from "./states.ts";
 import type { Transition } from "./transition.ts";
-import type { Visit } from "./visit.ts";
+import type { UserSession } from "./visit.ts";
 
 type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "copied">;
 
-/** Says whether an input is one for {@link coinMoved}: a coin, change, or copied pages. */
-export const isAboutCoins = (input: { readonly name: string }): input is CoinInput =>
+/** Says whether an input is one for {@link applyCoinInput}: a coin, change, or copied pages. */
+export const isCoinInput = (input: { readonly name: string }): input is CoinInput =>
   input.name === "coin" ||
   input.name === "give-back" ||
   input.name === "given-back" ||
   input.name === "copied";
 
-/** The credit is being spent, or on its way: coins are given back before or afterwards. */
-const busy: ReadonlySet<StateName> = new Set<StateName>([
+/** States in which credit is being spent or added. Coins cannot be returned during them. */
+const busyStates: ReadonlySet<StateName> = new Set<StateName>([
   "releasing",
   "stopped",
   "paying",
@@ -25,30 +26,39 @@ const busy: ReadonlySet<StateName> = new Set<StateName>([
   "change",
 ]);
 
-/** Applies a coin, change or copied pages to a signed-in state, and ends its countdown. Other states stay as they are. */
-export function coinMoved(turn: Transition, state: State, input: CoinInput): State {
-  const seen = state.name === "countdown" ? state.under : state;
-  if (!isSignedIn(seen)) return state;
-  const touched: Visit = { ...seen.visit, touchedAt: turn.now };
+/**
+ * Applies a coin, change or copied pages to a signed-in state, and cancels its sign-out countdown. Other
+ * states are unchanged.
+ */
+export function applyCoinInput(turn: Transition, state: State, input: CoinInput): State {
+  const current = state.name === "countdown" ? state.under : state;
+  if (!isSignedIn(current)) return state;
+  const touched: UserSession = { ...current.visit, touchedAt: turn.now };
   if (input.name === "copied")
-    return { ...seen, visit: { ...touched, copied: { pages: input.pages, amount: input.amount } } };
-  if (input.name === "given-back") return givenBack(turn, state, touched, input);
+    return { ...current, visit: { ...touched, copied: { pages: input.pages, amount: input.amount } } };
+  if (input.name === "given-back") return handleChangeGiven(turn, state, touched, input);
   if (input.name === "coin") {
     const amount = money((touched.coins?.amount ?? 0) + input.amount);
-    return afresh({ ...seen, visit: { ...touched, coins: { amount, returnable: input.returnable } } });
+    return leaveCreditNotice({
+      ...current,
+      visit: { ...touched, coins: { amount, returnable: input.returnable } },
+    });
   }
   const { coins, ...visit } = touched;
-  const isComing = seen.name === "card-sale" && seen.waiting !== undefined;
-  if (!coins?.returnable || isComing || busy.has(seen.name)) return { ...seen, visit: touched };
+  const isDispensingCard = current.name === "card-sale" && current.waiting !== undefined;
+  if (!coins?.returnable || isDispensingCard || busyStates.has(current.name))
+    return { ...current, visit: touched };
   turn.request({ name: "give-back", amount: coins.amount });
-  return { ...seen, visit };
+  return { ...current, visit };
 }
 
-/** Handles the end of giving change. A code is shown whatever the screen showed before: it is money. */
-function givenBack(
+/**
+ * Handles the end of giving change. A code is worth money, so it is shown whatever the screen showed before.
+ */
+function handleChangeGiven(
   turn: Transition,
   state: State,
-  visit: Visit,
+  visit: UserSession,
   { id, code, amount }: InputNamed<"given-back">,
 ): State {
   const problem = state.name === "change" ? state.problem : undefined;
@@ -58,8 +68,8 @@ function givenBack(
   return problem ? { name: "change", visit, since: turn.now, problem } : turn.leave(state);
 }
 
-/** Leads back to documents that lacked credit. */
-const afresh = (state: SignedInState): State =>
+/** After a coin, returns from a "not enough credit" notice to the documents that it was about. */
+const leaveCreditNotice = (state: SignedInState): State =>
   state.name === "notice" && "refused" in state.problem && state.problem.refused === "account-limit-reached"
-    ? looked(state.visit)
+    ? toReviewState(state.visit)
     : state;

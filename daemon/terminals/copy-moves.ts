@@ -1,7 +1,8 @@
-// Moves of a user whom the copier beside the terminal asks for an activity: a digit chooses it, and * goes on without copies. PURE.
-import { withFound } from "./found-activities.ts";
-import { listed } from "./list-keys.ts";
-import { follow } from "./refresh-moves.ts";
+// State transitions for choosing the activity that copies at the adjacent copier are charged to: a digit
+// chooses one, and * continues without copying. Pure.
+import { withFoundActivities } from "./found-activities.ts";
+import { toListState } from "./list-keys.ts";
+import { refreshMoves } from "./refresh-moves.ts";
 import {
   type ActivitySearch,
   choicesOnPage,
@@ -11,15 +12,20 @@ import {
   type TerminalKey,
 } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
-import type { Visit } from "./visit.ts";
+import type { UserSession } from "./visit.ts";
 
-/** The list, after the activity of copies where the copier asks for it. */
-export const withActivity = (turn: Transition, visit: Visit): State =>
+/** Asks for the activity of copies if the copier needs one, and otherwise shows the job list. */
+export const askActivityOrList = (turn: Transition, visit: UserSession): State =>
   visit.asksCopies
-    ? { name: "copy-activity", visit, activities: searched(turn, visit, "", 0), since: turn.now }
-    : listed(visit);
+    ? { name: "copy-activity", visit, activities: searchActivities(turn, visit, "", 0), since: turn.now }
+    : toListState(visit);
 
-const searched = (turn: Transition, { person }: Visit, search: string, from: number): ActivitySearch => ({
+const searchActivities = (
+  turn: Transition,
+  { person }: UserSession,
+  search: string,
+  from: number,
+): ActivitySearch => ({
   found: [],
   total: 0,
   search,
@@ -27,28 +33,31 @@ const searched = (turn: Transition, { person }: Visit, search: string, from: num
   id: turn.request({ name: "activities", of: { user: person.id }, search, from }),
 });
 
-/** Each visit is asked once. */
-const withoutQuestion = ({ asksCopies: _, ...visit }: Visit): Visit => visit;
+/** Clears the flag, so that the question is asked only once per session. */
+const withoutQuestion = ({ asksCopies: _, ...visit }: UserSession): UserSession => visit;
 
-function pressed(turn: Transition, state: StateNamed<"copy-activity">, key: TerminalKey): State {
+function handleKey(turn: Transition, state: StateNamed<"copy-activity">, key: TerminalKey): State {
   const { visit, activities, since } = state;
   const { found, total, search, from } = activities;
-  if (key === "back") return listed(withoutQuestion(visit));
+  if (key === "back") return toListState(withoutQuestion(visit));
   if (key === "0" && total > choicesOnPage) {
     const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
-    return { ...state, activities: searched(turn, visit, search, next) };
+    return { ...state, activities: searchActivities(turn, visit, search, next) };
   }
   const activity = turn.now < since + readingMs ? undefined : found[Number(key) - 1]?.name;
   if (activity === undefined) return state;
   turn.tell({ name: "copy-for", activity });
-  return listed(withoutQuestion(visit));
+  return toListState(withoutQuestion(visit));
 }
 
 export const copyMoves: TransitionTable<"copy-activity"> = {
   "copy-activity": {
-    ...follow<StateNamed<"copy-activity">>(),
-    key: (turn, state, { key }) => pressed(turn, state, key),
-    search: (turn, state, { text }) => ({ ...state, activities: searched(turn, state.visit, text, 0) }),
-    activities: (turn, state, answer) => withFound(state, turn.now, answer),
+    ...refreshMoves<StateNamed<"copy-activity">>(),
+    key: (turn, state, { key }) => handleKey(turn, state, key),
+    search: (turn, state, { text }) => ({
+      ...state,
+      activities: searchActivities(turn, state.visit, text, 0),
+    }),
+    activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
   },
 };

@@ -1,8 +1,8 @@
-// Turns the terminals of the settings into the plan of their devices, each reader with the rules of its profile.
+// Builds the list of devices to open from the terminals in the settings, applying each reader's profile.
 import type { Config } from "../../config/index.ts";
-import { driversOf, type NamedDevice, type Plan, planDevices } from "../../devices/index.ts";
+import { listDrivers, type NamedDevice, type Plan, planDevices } from "../../devices/index.ts";
 import { defined } from "../domain/defined.ts";
-import { deviceNames } from "../domain/device-name.ts";
+import { buildDeviceNames } from "../domain/device-name.ts";
 import type { TerminalName } from "../domain/ids.ts";
 import type { ReaderProfiles } from "../domain/reader-profile.ts";
 
@@ -14,41 +14,59 @@ export interface TerminalPlan {
   readonly terminals: ReadonlyMap<string, TerminalName>;
   /** Profile of each reader that has one. */
   readonly profiles: ReadonlyMap<string, string>;
-  /** Readers whose profile is not there: as others write cards, theirs would be taken for those of strangers. */
+  /**
+   * Readers whose profile is missing. They are not opened, because without the profile a card could be
+   * mistaken for another user's.
+   */
   readonly withoutProfile: readonly { readonly name: string; readonly profile: string }[];
 }
 
-/** hall/serial-line. Without `profiles` only the settings are looked at. */
+/**
+ * Plans the terminals' devices, with names such as hall/serial-line. Without `profiles`, only the settings
+ * are checked.
+ */
 export function planTerminals(config: DeviceConfig, profiles?: ReaderProfiles): TerminalPlan {
   const { terminals, devices } = config;
-  const named: NamedDevice[] = [];
-  const places = new Map<string, TerminalName>();
-  const follows = new Map<string, string>();
+  const namedDevices: NamedDevice[] = [];
+  const terminalByDevice = new Map<string, TerminalName>();
+  const profileByDevice = new Map<string, string>();
   const withoutProfile: { name: string; profile: string }[] = [];
   for (const terminal of terminals) {
-    const names = deviceNames(terminal.devices);
+    const names = buildDeviceNames(terminal.devices);
     for (const [
-      at,
+      index,
       { driver, port, vendorId, productId, serialNumber, address, profile, options },
     ] of terminal.devices.entries()) {
-      const name = `${terminal.name}/${names[at]}`;
-      places.set(name, terminal.name as TerminalName);
-      if (profile !== undefined) follows.set(name, profile);
+      const name = `${terminal.name}/${names[index]}`;
+      terminalByDevice.set(name, terminal.name as TerminalName);
+      if (profile !== undefined) profileByDevice.set(name, profile);
       const form = profile === undefined ? {} : profiles?.[profile]?.form;
       if (profiles && profile !== undefined && !form) withoutProfile.push({ name, profile });
       else {
-        const place = defined({ port, vendorId, productId, serialNumber, address });
-        named.push({
+        const location = defined({ port, vendorId, productId, serialNumber, address });
+        namedDevices.push({
           name,
-          settings: { driver, options: { ...form, ...withSiteOptions(config, driver, options) }, ...place },
+          settings: {
+            driver,
+            options: { ...form, ...withSiteOptions(config, driver, options) },
+            ...location,
+          },
         });
       }
     }
   }
-  return { plan: planDevices(named, devices), terminals: places, profiles: follows, withoutProfile };
+  return {
+    plan: planDevices(namedDevices, devices),
+    terminals: terminalByDevice,
+    profiles: profileByDevice,
+    withoutProfile,
+  };
 }
 
-/** Adds what drivers for payments take from other settings. The PIN has a secret setting because `terminals` is shown in the console. */
+/**
+ * Adds the site-wide settings that payment drivers need. The PIN is a separate secret setting, because the
+ * console shows `terminals` in clear.
+ */
 function withSiteOptions(
   { currency, devices }: DeviceConfig,
   driver: string,
@@ -58,13 +76,13 @@ function withSiteOptions(
   return driver === "mdb-card-terminal" ? { currency, ...options } : options;
 }
 
-/** Settings that fit no driver, as sentences with their remedy. */
-export const deviceProblems = (config: DeviceConfig): string[] =>
+/** Lists the device settings that no driver accepts, as messages that say how to fix them. */
+export const listDeviceProblems = (config: DeviceConfig): string[] =>
   planTerminals(config).plan.problems.map(({ name, sentence }) => {
     const [terminal, device] = name.split("/");
     return `Terminal ${terminal}, device ${device}: ${sentence}`;
   });
 
 /** Names of the drivers, for `quoin doctor`. */
-export const driverNames = (config: Pick<Config, "devices">): string[] =>
-  driversOf(config.devices).map(({ name }) => name);
+export const listDriverNames = (config: Pick<Config, "devices">): string[] =>
+  listDrivers(config.devices).map(({ name }) => name);

@@ -1,19 +1,20 @@
-// Runs the effects of a terminal session: questions with their answers, releases with their progress. Every answer is an input again.
+// Runs the effects of a terminal session: requests to the service, and releases with their progress. Every
+// result is fed back to the session as an input.
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
-import type { Actor } from "../domain/ledger.ts";
 import type { JobId } from "../domain/ids.ts";
+import type { Actor } from "../domain/ledger.ts";
 import type { Terminal } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import { ReservationClosed } from "../printing/jobs/release.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
-import type { TerminalService } from "./terminal-service.ts";
 import type { Effect, Input, Problem } from "./states.ts";
-import type { Ask, OtherPrinter, Person, PricedOffer } from "./visit.ts";
+import type { TerminalService } from "./terminal-service.ts";
+import type { OtherPrinter, Person, PricedOffer, PriceQuery } from "./visit.ts";
 
-/** Effects for the terminal's service; the others are the terminal's own. */
+/** The effects that the terminal's service handles; the terminal handles the others itself. */
 export type ServiceEffect = Exclude<
   Effect,
   { name: "signed-in" | "signed-out" | "wake" | "give-back" | "pay-by-card" | "cancel-card" | "copy-for" }
@@ -29,34 +30,44 @@ type Release = Exclude<Awaited<ReturnType<TerminalService["release"]>>, { refuse
 
 export class EffectRunner {
   readonly #parts: EffectRunnerParts;
-  readonly #hear: (input: Input) => void;
-  /** Returns, when called within a visit, a check that tells later whether this visit still lasts. */
-  readonly #lasting: () => () => boolean;
-  /** Short questions still open: sign-in, PIN, deletion. */
-  readonly #open = new Set<Promise<void>>();
-  /** Releases by the id of their effect: under way, or to be left or stopped as soon as they are. */
+  readonly #dispatch: (input: Input) => void;
+  /**
+   * Called while a user is signed in, it returns a function that says later whether that same sign-in still
+   * lasts.
+   */
+  readonly #captureSession: () => () => boolean;
+  /** Short requests in progress, such as sign-in, PIN check and deletion. */
+  readonly #pending = new Set<Promise<void>>();
+  /**
+   * Releases by the id of their effect: the running release, or "leave" or "stop" if that was requested
+   * before it started.
+   */
   readonly #releases = new Map<number, Release | "leave" | "stop">();
 
-  constructor(parts: EffectRunnerParts, hear: (input: Input) => void, lasting: () => () => boolean) {
+  constructor(
+    parts: EffectRunnerParts,
+    dispatch: (input: Input) => void,
+    captureSession: () => () => boolean,
+  ) {
     this.#parts = parts;
-    this.#hear = hear;
-    this.#lasting = lasting;
+    this.#dispatch = dispatch;
+    this.#captureSession = captureSession;
   }
 
-  /** Resolves when no short question is open. */
+  /** Resolves when no short request is in progress. */
   async settled(): Promise<void> {
-    while (this.#open.size > 0) await Promise.allSettled(this.#open);
+    while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
   }
 
   #sell(effect: Extract<ServiceEffect, { name: "begin-sale" | "sell-card" }>): void {
     const { service, terminal } = this.#parts;
     if (effect.name === "begin-sale")
-      return this.#ask(
+      return this.#request(
         effect.id,
         async () => (await service.beginSale?.(terminal.name)) ?? refuse("card-not-given"),
-        (id, { user, paid }) => ({ name: "buyer", id, person: personOf(user), paid }),
+        (id, { user, paid }) => ({ name: "buyer", id, person: toPerson(user), paid }),
       );
-    return this.#ask(
+    return this.#request(
       effect.id,
       async () => (await service.sellCard?.(effect.user, terminal.name)) ?? refuse("card-not-given"),
       (id, sold) => ({ name: "sold", id, ...sold }),
@@ -67,40 +78,44 @@ export class EffectRunner {
     const { service, terminal } = this.#parts;
     switch (effect.name) {
       case "sign-in-by-card":
-        return this.#ask(effect.id, () => service.signInByCard(effect.number, terminal.name), known);
+        return this.#request(
+          effect.id,
+          () => service.signInByCard(effect.number, terminal.name),
+          toKnownInput,
+        );
       case "sign-in-by-code":
-        return this.#ask(effect.id, () => service.signInByCode(effect.code, terminal.name), known);
+        return this.#request(effect.id, () => service.signInByCode(effect.code, terminal.name), toKnownInput);
       case "sign-in-by-login":
-        return this.#ask(
+        return this.#request(
           effect.id,
           () => service.signInByLogin(effect.login, effect.secret, terminal.name),
-          known,
+          toKnownInput,
         );
       case "begin-sale":
       case "sell-card":
         return this.#sell(effect);
       case "check-pin":
-        return this.#ask(
+        return this.#request(
           effect.id,
           () => service.checkPin(effect.user, effect.pin, terminal.name),
           (id) => ({ name: "pin-right", id }),
         );
       case "delete":
-        return this.#ask(
+        return this.#request(
           effect.id,
-          () => service.deleteJob(effect.job, actor(effect.person)),
+          () => service.deleteJob(effect.job, toActor(effect.person)),
           (id) => ({ name: "deleted", id }),
         );
       case "unlock":
-        return this.#ask(
+        return this.#request(
           effect.id,
-          () => service.unlock(effect.job, effect.secret, actor(effect.person), this.#lasting()),
+          () => service.unlock(effect.job, effect.secret, toActor(effect.person), this.#captureSession()),
           (id) => ({ name: "unlocked", id }),
         );
       case "confirm":
-        return this.#ask(
+        return this.#request(
           effect.id,
-          () => service.confirmMessage(effect.person.id, effect.message, actor(effect.person)),
+          () => service.confirmMessage(effect.person.id, effect.message, toActor(effect.person)),
           (id) => ({ name: "confirmed", id }),
         );
       case "list":
@@ -128,7 +143,7 @@ export class EffectRunner {
         return this.#read(effect.id, (id) => ({
           name: "priced",
           id,
-          ...pricesOf(service, effect.asks, terminal),
+          ...quotePrices(service, effect.asks, terminal),
         }));
       case "activities":
         return this.#read(effect.id, (id) => {
@@ -143,42 +158,42 @@ export class EffectRunner {
       case "release":
         return void this.#release(effect);
       case "refused":
-        return void service.refused({ ...effect, by: actor(effect.person) }, effect.refusal);
+        return void service.refused({ ...effect, by: toActor(effect.person) }, effect.refusal);
       case "stop":
       case "leave":
-        return this.#tell(effect.release, effect.name);
+        return this.#signalRelease(effect.release, effect.name);
       default:
         return unreachable(effect);
     }
   }
 
-  #read(id: number, look: (id: number) => Input): void {
+  #read(id: number, buildInput: (id: number) => Input): void {
     try {
-      this.#hear(look(id));
+      this.#dispatch(buildInput(id));
     } catch (error) {
-      this.#hear({ name: "failed", id, problem: this.#problem(error) });
+      this.#dispatch({ name: "failed", id, problem: this.#toProblem(error) });
     }
   }
 
-  #ask<T>(
+  #request<T>(
     id: number,
-    question: () => Promise<T>,
-    answer: (id: number, value: Exclude<T, { refused: unknown }>) => Input,
+    send: () => Promise<T>,
+    toInput: (id: number, value: Exclude<T, { refused: unknown }>) => Input,
   ): void {
-    const asked = (async (): Promise<void> => {
+    const request = (async (): Promise<void> => {
       try {
-        const value = await question();
-        this.#hear(
+        const value = await send();
+        this.#dispatch(
           isRefusal(value)
             ? { name: "failed", id, problem: value }
-            : answer(id, value as Exclude<T, { refused: unknown }>),
+            : toInput(id, value as Exclude<T, { refused: unknown }>),
         );
       } catch (error) {
-        this.#hear({ name: "failed", id, problem: this.#problem(error) });
+        this.#dispatch({ name: "failed", id, problem: this.#toProblem(error) });
       }
     })();
-    this.#open.add(asked);
-    void asked.finally(() => this.#open.delete(asked));
+    this.#pending.add(request);
+    void request.finally(() => this.#pending.delete(request));
   }
 
   async #release({ id, order, person }: Extract<Effect, { name: "release" }>): Promise<void> {
@@ -189,34 +204,37 @@ export class EffectRunner {
         printer,
         ticket,
         opened: true,
-        by: actor(person),
+        by: toActor(person),
         at: { terminal: this.#parts.terminal.name, user: person.id },
         ...defined({ shown, effect }),
         ...(said ? { said } : {}),
         ...defined({ instead }),
       });
-      if (isRefusal(running)) return this.#hear({ name: "failed", id, problem: running });
+      if (isRefusal(running)) return this.#dispatch({ name: "failed", id, problem: running });
       const before = this.#releases.get(id);
       this.#releases.set(id, running);
       if (typeof before === "string") running[before]();
-      const unfollow = running.follow((progress) => this.#hear({ name: "progress", id, progress }));
+      const unfollow = running.follow((progress) => this.#dispatch({ name: "progress", id, progress }));
       const settled = await running.done.finally(unfollow);
-      this.#hear({ name: "ended", id, settled });
+      this.#dispatch({ name: "ended", id, settled });
     } catch (error) {
-      this.#hear({ name: "failed", id, problem: this.#problem(error) });
+      this.#dispatch({ name: "failed", id, problem: this.#toProblem(error) });
     } finally {
       this.#releases.delete(id);
     }
   }
 
-  /** The person may stop or leave before the reservation is even committed. */
-  #tell(id: number, what: "stop" | "leave"): void {
+  /**
+   * Stops or leaves a release. If it has not started yet, because its reservation is not committed, remembers
+   * the request.
+   */
+  #signalRelease(id: number, action: "stop" | "leave"): void {
     const release = this.#releases.get(id);
-    if (typeof release === "object") release[what]();
-    else if (release !== "stop") this.#releases.set(id, what);
+    if (typeof release === "object") release[action]();
+    else if (release !== "stop") this.#releases.set(id, action);
   }
 
-  #problem(error: unknown): Problem {
+  #toProblem(error: unknown): Problem {
     if (error instanceof ReservationClosed) return error.refusal;
     if (isFault(error)) {
       this.#parts.log.warn("the service failed", { error, terminal: this.#parts.terminal.name });
@@ -227,29 +245,33 @@ export class EffectRunner {
   }
 }
 
-/** Prices of the printers here, and the other places where a job could go. */
-function pricesOf(
+/** Quotes the jobs at this terminal's printers, and finds other printers where each job could go. */
+function quotePrices(
   service: TerminalService,
-  asks: readonly Ask[],
+  queries: readonly PriceQuery[],
   { printers }: Terminal,
 ): { prices: readonly PricedOffer[]; elsewhere: ReadonlyMap<JobId, OtherPrinter> } {
-  const prices = asks.map((ask): PricedOffer => {
-    const { job, printer, ticket } = ask;
-    return { ...ask, answer: service.quote(job, printer, ticket), ...service.outlook(job, printer, ticket) };
+  const prices = queries.map((query): PricedOffer => {
+    const { job, printer, ticket } = query;
+    return {
+      ...query,
+      answer: service.quote(job, printer, ticket),
+      ...service.outlook(job, printer, ticket),
+    };
   });
   const elsewhere = new Map<JobId, OtherPrinter>();
-  for (const { job, ticket } of new Map(asks.map((ask) => [ask.job, ask])).values()) {
+  for (const { job, ticket } of new Map(queries.map((query) => [query.job, query])).values()) {
     const other = service.elsewhere(job, ticket, printers);
     if (other) elsewhere.set(job, other);
   }
   return { prices, elsewhere };
 }
 
-const actor = ({ login }: Person): Actor => ({ kind: "user", name: login });
+const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });
 
-const known = (id: number, user: User): Input => ({ name: "known", id, person: personOf(user) });
+const toKnownInput = (id: number, user: User): Input => ({ name: "known", id, person: toPerson(user) });
 
-const personOf = (user: User): Person => ({
+const toPerson = (user: User): Person => ({
   id: user.id,
   login: user.login,
   name: user.name,

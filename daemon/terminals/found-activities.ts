@@ -1,4 +1,4 @@
-// Takes the answer to a search for activities into the state that waits for it. PURE.
+// Applies the result of an activity search to the state that is waiting for it. Pure.
 import type { ActivityChoice } from "../domain/unit.ts";
 import { type ActivitySearch, readingMs } from "./states.ts";
 
@@ -8,10 +8,11 @@ interface SearchState {
 }
 
 /**
- * The state with the activities that were found; unchanged by an older answer. Digits count after a moment of reading, for the first list appears by
- * itself under a hurried finger. Who typed a search has waited for its answer: the first key counts.
+ * Returns the state with the activities that were found; the result of an older search is ignored. The first
+ * list appears unasked, so digits count only after a moment for reading it. After a typed search they count
+ * at once.
  */
-export function withFound<S extends SearchState>(
+export function withFoundActivities<S extends SearchState>(
   state: S,
   now: number,
   {

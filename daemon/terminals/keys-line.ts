@@ -1,20 +1,20 @@
-// Last line of a text screen: the meaning of its keys. PURE.
+// Builds the last line of a text screen, which explains its keys. Pure.
 import { unreachable } from "../domain/bug.ts";
 import type { Money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
-import { price, type Viewer } from "./viewer.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { choicesOnPage } from "./states.ts";
+import { priceText, type Viewer } from "./viewer.ts";
 
 /** Describes the list's keys on a screen that is shown in front of the list. */
 const listKeys = ({ jobs }: { readonly jobs: number }, { language }: Viewer): string =>
   jobs > 0 ? `   ${say(language, "keys.choose")}` : "";
 
-const byCard = (missing: Money, reader: Viewer): string =>
-  say(reader.language, "keys.by-card", { amount: price(reader, missing) });
+const payByCardKeys = (missing: Money, viewer: Viewer): string =>
+  say(viewer.language, "keys.by-card", { amount: priceText(viewer, missing) });
 
-export function keysLine(screen: Screen, reader: Viewer): string {
-  const { language } = reader;
+export function formatKeysLine(screen: Screen, viewer: Viewer): string {
+  const { language } = viewer;
   switch (screen.state) {
     case "idle":
       return screen.sellsCards === undefined ? "" : say(language, "keys.buy-card");
@@ -30,9 +30,9 @@ export function keysLine(screen: Screen, reader: Viewer): string {
     case "message":
       return say(language, "keys.any");
     case "notice":
-      return `${say(language, "keys.back")}${listKeys(screen, reader)}`;
+      return `${say(language, "keys.back")}${listKeys(screen, viewer)}`;
     case "told":
-      return `${say(language, screen.message.notice === "confirm" ? "keys.told" : "keys.on")}${listKeys(screen, reader)}`;
+      return `${say(language, screen.message.notice === "confirm" ? "keys.told" : "keys.on")}${listKeys(screen, viewer)}`;
     case "list":
       if (screen.jobs === 0) return say(language, "keys.list.none");
       return say(
@@ -40,14 +40,14 @@ export function keysLine(screen: Screen, reader: Viewer): string {
         screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list",
       );
     case "job":
-      return jobKeys(screen, reader);
+      return jobKeys(screen, viewer);
     case "copies":
     case "pages":
       return say(language, "keys.copies");
     case "choices":
       return say(language, screen.pages > 1 ? "keys.choices.more" : "keys.choices");
     case "basket":
-      return basketKeys(screen, reader);
+      return basketKeys(screen, viewer);
     case "change":
       return screen.code === undefined && !screen.problem ? "" : say(language, "keys.any");
     case "card-sale":
@@ -63,10 +63,10 @@ export function keysLine(screen: Screen, reader: Viewer): string {
     case "stopped":
       return say(language, screen.mayStop ? "keys.stopped.offer" : "keys.stopped");
     case "price-changed":
-      return say(language, "keys.price-changed", { total: price(reader, screen.total) });
+      return say(language, "keys.price-changed", { total: priceText(viewer, screen.total) });
     case "question":
       if (!screen.choices) return say(language, "keys.question");
-      return activityKeys(screen, reader);
+      return activityKeys(screen, viewer);
     case "result":
       return say(
         language,
@@ -77,13 +77,15 @@ export function keysLine(screen: Screen, reader: Viewer): string {
   }
 }
 
-function jobKeys({ row, missing, cards }: ScreenOf<"job">, reader: Viewer): string {
-  const { language } = reader;
+function jobKeys({ row, missing, cards }: ScreenOf<"job">, viewer: Viewer): string {
+  const { language } = viewer;
   const { price: total, impressions: n } = row;
   if (row.lock) return say(language, "keys.locked");
-  if (missing !== undefined && cards) return byCard(missing, reader);
+  if (missing !== undefined && cards) return payByCardKeys(missing, viewer);
   const ready = total !== undefined && n !== undefined && missing === undefined;
-  return ready ? say(language, "keys.print", { n, total: price(reader, total) }) : say(language, "keys.back");
+  return ready
+    ? say(language, "keys.print", { n, total: priceText(viewer, total) })
+    : say(language, "keys.back");
 }
 
 function activityKeys({ copies, total = 0 }: ScreenOf<"question">, { language }: Viewer): string {
@@ -92,14 +94,15 @@ function activityKeys({ copies, total = 0 }: ScreenOf<"question">, { language }:
   return say(language, hasMore ? "keys.activity.more" : "keys.activity");
 }
 
-function basketKeys(screen: ScreenOf<"basket">, reader: Viewer): string {
-  const { language } = reader;
+function basketKeys(screen: ScreenOf<"basket">, viewer: Viewer): string {
+  const { language } = viewer;
   const { impressions: n, total } = screen.covered ?? screen;
   const ready = n > 0 && (screen.missing === undefined || screen.covered);
-  if (screen.missing !== undefined && screen.cards && !screen.covered) return byCard(screen.missing, reader);
+  if (screen.missing !== undefined && screen.cards && !screen.covered)
+    return payByCardKeys(screen.missing, viewer);
   const other = say(
     language,
     screen.digitsChoose ? "keys.choose" : screen.otherPrinter ? "keys.basket.printer" : "keys.basket",
   );
-  return `${other}   ${ready ? say(language, "keys.print", { n, total: price(reader, total) }) : say(language, "keys.back")}`;
+  return `${other}   ${ready ? say(language, "keys.print", { n, total: priceText(viewer, total) }) : say(language, "keys.back")}`;
 }

@@ -1,67 +1,84 @@
-// Moves of the list's keys, which other screens share: a message, a refusal or a changed price never takes a key away, and "1 #" means the
-// first document whatever is shown. PURE.
-import { isSentTwice } from "../domain/twice.ts";
-import { leaving } from "./change-moves.ts";
+// Handles the keys of the job list. Messages, refusals and price changes reuse them, so that "1 #" means the
+// first document whatever the screen shows. Pure.
+import { isSentTwice } from "../domain/sent-twice.ts";
+import { signOutWithChange } from "./change-moves.ts";
 import { isDigit } from "./sign-in-moves.ts";
 import type { State, StateNamed, TerminalKey } from "./states.ts";
 import type { Transition } from "./transition.ts";
 import {
-  choosable,
-  choosing,
   chosenRows,
   nextPage,
   type Row,
   rowsOnPage,
+  selectableRows,
+  selectRows,
   shownRows,
-  toggled,
-  type Visit,
+  toggleRow,
+  type UserSession,
 } from "./visit.ts";
 
-/** Clears the choice of rows. */
-export const noneChosen = (visit: Visit): Visit => choosing(visit, () => false);
-const allChosen = (visit: Visit): Visit => choosing(visit, ({ chosen, job }) => chosen || !isSentTwice(job));
+/** Deselects all rows. */
+export const clearSelection = (visit: UserSession): UserSession => selectRows(visit, () => false);
+const selectAll = (visit: UserSession): UserSession =>
+  selectRows(visit, ({ chosen, job }) => chosen || !isSentTwice(job));
 
-/** Returns the state that shows the list of a visit. */
-export const listed = (visit: Visit): StateNamed<"list"> => ({ name: "list", visit });
+/** Returns the state that shows the user's job list. */
+export const toListState = (visit: UserSession): StateNamed<"list"> => ({ name: "list", visit });
 
-/** The page of what is chosen, where it is looked at before it is printed. */
-export function looked(visit: Visit): State {
+/**
+ * Returns the state that reviews the selection before printing: the job's page for one document, the basket
+ * for several, the list for none.
+ */
+export function toReviewState(visit: UserSession): State {
   const [first, ...others] = chosenRows(visit);
-  if (!first) return listed(visit);
+  if (!first) return toListState(visit);
   return others.length === 0 ? { name: "job", visit, job: first.job.id } : { name: "basket", visit };
 }
 
 /**
- * Document that `#` means where nothing is chosen: the only one. Of several it means none, since a user with a missing key would pay for
- * all; `0` means all. Where all were sent twice it is the first, whose page says so.
+ * Returns the document that `#` means when nothing is selected: the only one. With several it means none, or
+ * a missed key press would make the user pay for all (`0` selects all). If all were sent twice it means the
+ * first, whose page says so.
  */
-function onlyRow({ rows, ...visit }: Visit): Row | undefined {
-  const once = choosable({ rows, ...visit });
-  return once.length > 1 ? undefined : (once[0] ?? rows[0]);
+function onlyRow({ rows, ...visit }: UserSession): Row | undefined {
+  const selectable = selectableRows({ rows, ...visit });
+  return selectable.length > 1 ? undefined : (selectable[0] ?? rows[0]);
 }
 
-/** Handles a key on the list: digits choose, # opens what is chosen or the only row, * clears the choice or signs out. */
-export function pressedOnList(turn: Transition, visit: Visit, key: TerminalKey): State {
+/**
+ * Handles a key on the list: digits select, # opens the selection or the only row, * clears the selection or
+ * signs out.
+ */
+export function handleListKey(turn: Transition, visit: UserSession, key: TerminalKey): State {
   const chosen = chosenRows(visit);
-  if (key === "back") return chosen.length > 0 ? listed(noneChosen(visit)) : leaving(turn, listed(visit));
-  if (key !== "enter") return picked(visit, key);
-  if (visit.rows.length === 0) return leaving(turn, listed(visit));
-  if (chosen.length > 0) return looked(visit);
+  if (key === "back")
+    return chosen.length > 0
+      ? toListState(clearSelection(visit))
+      : signOutWithChange(turn, toListState(visit));
+  if (key !== "enter") return handleDigit(visit, key);
+  if (visit.rows.length === 0) return signOutWithChange(turn, toListState(visit));
+  if (chosen.length > 0) return toReviewState(visit);
   const only = onlyRow(visit);
-  return only ? looked(choosing(visit, (row) => row === only)) : { ...listed(visit), unchosen: true };
+  return only
+    ? toReviewState(selectRows(visit, (row) => row === only))
+    : { ...toListState(visit), unchosen: true };
 }
 
-/** Handles a key as on a list that has just been opened: what was chosen before is not chosen now. */
-export const pressedAfresh = (turn: Transition, visit: Visit, key: TerminalKey): State =>
-  pressedOnList(turn, noneChosen(visit), key);
+/** Handles a key as if the list had just been opened, with nothing selected. */
+export const handleListKeyAfresh = (turn: Transition, visit: UserSession, key: TerminalKey): State =>
+  handleListKey(turn, clearSelection(visit), key);
 
-function picked(visit: Visit, digit: TerminalKey): StateNamed<"list"> {
-  if (digit === "0") return listed(choosable(visit).length > 0 ? allChosen(visit) : noneChosen(visit));
-  if (digit === String(rowsOnPage) && visit.rows.length > rowsOnPage) return listed(nextPage(visit));
+function handleDigit(visit: UserSession, digit: TerminalKey): StateNamed<"list"> {
+  if (digit === "0")
+    return toListState(selectableRows(visit).length > 0 ? selectAll(visit) : clearSelection(visit));
+  if (digit === String(rowsOnPage) && visit.rows.length > rowsOnPage) return toListState(nextPage(visit));
   const row = shownRows(visit)[Number(digit) - 1];
-  return row ? listed(toggled(visit, row.job.id)) : listed(visit);
+  return row ? toListState(toggleRow(visit, row.job.id)) : toListState(visit);
 }
 
-/** The list as a digit begins it anew on a screen that has no digits of its own; undefined for other keys, and where nothing waits. */
-export const begunAgain = (visit: Visit, key: TerminalKey): StateNamed<"list"> | undefined =>
-  isDigit(key) && visit.rows.length > 0 ? picked(noneChosen(visit), key) : undefined;
+/**
+ * On a screen that does not use digits itself, a digit returns to the list and starts a new selection.
+ * Returns undefined for other keys, or if no jobs are waiting.
+ */
+export const restartSelection = (visit: UserSession, key: TerminalKey): StateNamed<"list"> | undefined =>
+  isDigit(key) && visit.rows.length > 0 ? handleDigit(clearSelection(visit), key) : undefined;

@@ -1,42 +1,42 @@
-// Moves of a user who chooses among their jobs: which, where; deleting; and the step to printing. PURE.
+// State transitions for selecting jobs and their printers, deleting jobs, and starting to print. Pure.
 import { defined } from "../domain/defined.ts";
 import type { JobId } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { follow, relisted } from "./refresh-moves.ts";
-import { begunAgain, listed, looked, noneChosen, pressedOnList } from "./list-keys.ts";
-import { automaticRows, beginRun, orderOf, unseen } from "./release-moves.ts";
+import { clearSelection, handleListKey, restartSelection, toListState, toReviewState } from "./list-keys.ts";
+import { toWelcomeState } from "./message-moves.ts";
+import { startCardPayment } from "./paying-moves.ts";
+import { applyListing, refreshMoves } from "./refresh-moves.ts";
+import { beginRun, listAutomaticRows, orderOf, toUnpricedOrders } from "./release-moves.ts";
 import {
-  answerMs,
   isSignedIn,
+  maxBackgroundRuns,
   messageMs,
-  mostBackground,
+  type PrintRun,
   type Problem,
   readingMs,
-  type PrintRun,
-  type Session,
+  requestTimeoutMs,
   type SignedInState,
   type State,
   type StateNamed,
+  type TerminalSession,
 } from "./states.ts";
-import { welcome } from "./message-moves.ts";
-import { payingByCard } from "./paying-moves.ts";
-import type { TransitionTable, Transition } from "./transition.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
 import {
+  affordableRows,
   atNextPrinter,
   chosenRows,
-  covered,
-  isDearer,
-  missingFor,
+  isCheaperElsewhere,
+  missingCreditFor,
   offerOf,
   priceOf,
+  type Row,
   refusalOf,
   rowOf,
-  type Row,
-  type Visit,
+  type UserSession,
   withPrices,
 } from "./visit.ts";
 
-const notice = (visit: Visit, problem: Problem): State => ({ name: "notice", visit, problem });
+const notice = (visit: UserSession, problem: Problem): State => ({ name: "notice", visit, problem });
 
 export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "deleting" | "notice"> = {
   opening: {
@@ -48,70 +48,77 @@ export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "del
         ...defined({ asksCopies }),
         ...(messages.length === 0 ? {} : { messages }),
       };
-      return { ...state, visit: relisted(turn, visit, input) };
+      return { ...state, visit: applyListing(turn, visit, input) };
     },
     priced: (turn, state, { id, prices, elsewhere }) => {
       if (id !== state.visit.pricing) return state;
       const visit = withPrices(state.visit, prices, elsewhere);
-      const rows = state.automatic ? automaticRows(visit) : [];
-      if (rows.length === 0 || turn.background.length >= mostBackground) return welcome(turn, visit);
-      return rows.some(isDearer)
-        ? askedFirst(turn, visit)
-        : beginRun(turn, visit, unseen(rows), { byCard: true });
+      const rows = state.automatic ? listAutomaticRows(visit) : [];
+      if (rows.length === 0 || turn.background.length >= maxBackgroundRuns)
+        return toWelcomeState(turn, visit);
+      return rows.some(isCheaperElsewhere)
+        ? askBeforePrinting(turn, visit)
+        : beginRun(turn, visit, toUnpricedOrders(rows), { byCard: true });
     },
     failed: (turn, state, { id, problem }) =>
-      id === state.visit.listing || id === state.visit.pricing ? shutOut(turn, state, problem) : state,
+      id === state.visit.listing || id === state.visit.pricing
+        ? signOutWithProblem(turn, state, problem)
+        : state,
     tick: (turn, state) =>
-      turn.now >= state.since + answerMs ? shutOut(turn, state, { fault: "timeout" }) : state,
+      turn.now >= state.since + requestTimeoutMs
+        ? signOutWithProblem(turn, state, { fault: "timeout" })
+        : state,
   },
   list: {
-    ...follow<StateNamed<"list">>(),
-    key: (turn, { visit }, { key }) => pressedOnList(turn, visit, key),
+    ...refreshMoves<StateNamed<"list">>(),
+    key: (turn, { visit }, { key }) => handleListKey(turn, visit, key),
   },
   basket: {
-    ...follow<StateNamed<"basket">>(),
+    ...refreshMoves<StateNamed<"basket">>(),
     key: (turn, state, { key }) => {
       const { visit } = state;
-      const again = takesCard(visit) ? begunAgain(visit, key) : undefined;
+      const again = confirmsByCard(visit) ? restartSelection(visit, key) : undefined;
       if (again) return again;
       const ids = chosenRows(visit).map((row) => row.job.id);
-      if (key === "back") return listed(visit);
-      if (key === "4") return asking(turn, visit, ownOf(visit, ids)) ?? state;
+      if (key === "back") return toListState(visit);
+      if (key === "4") return toDeletingState(turn, visit, filterOwnJobs(visit, ids)) ?? state;
       if (key === "5") return { name: "basket", visit: atNextPrinter(visit, ids, turn.session.printers) };
-      return key === "enter" ? accept(turn, state, chosenRows(visit)) : state;
+      return key === "enter" ? acceptSelection(turn, state, chosenRows(visit)) : state;
     },
   },
   deleting: {
-    ...follow<StateNamed<"deleting">>(),
+    ...refreshMoves<StateNamed<"deleting">>(),
     key: (turn, state, { key }) => {
       if (state.waiting.length > 0) return state;
-      if (key === "back") return listed(state.visit);
+      if (key === "back") return toListState(state.visit);
       if (key !== "enter") return state;
-      const waiting = state.jobs.map((job) => turn.request({ name: "delete", job, person: state.visit.person }));
+      const waiting = state.jobs.map((job) =>
+        turn.request({ name: "delete", job, person: state.visit.person }),
+      );
       return { ...state, waiting, since: turn.now };
     },
-    deleted: (turn, state, { id }) => answered(turn, state, id),
-    failed: (turn, state, { id, problem }) => answered(turn, state, id, problem),
+    deleted: (turn, state, { id }) => handleDeletionResult(turn, state, id),
+    failed: (turn, state, { id, problem }) => handleDeletionResult(turn, state, id, problem),
     tick: (turn, state) =>
-      state.waiting.length > 0 && turn.now >= state.since + answerMs
+      state.waiting.length > 0 && turn.now >= state.since + requestTimeoutMs
         ? turn.fetch({ name: "notice", visit: state.visit, problem: { fault: "timeout" } })
         : state,
   },
   notice: {
-    ...follow<StateNamed<"notice">>(),
+    ...refreshMoves<StateNamed<"notice">>(),
     key: (turn, { visit }, { key }) => {
-      // # tries again what was chosen; a digit begins anew.
+      // # retries the selection; a digit starts a new one.
       const next =
         key === "back" || visit.rows.length === 0
-          ? listed(visit)
-          : (begunAgain(visit, key) ?? pressedOnList(turn, visit, key));
+          ? toListState(visit)
+          : (restartSelection(visit, key) ?? handleListKey(turn, visit, key));
       return isSignedIn(next) ? turn.fetch(next) : next;
     },
   },
 };
 
 /** State that asks for the secret of a locked job. */
-export const askedFor = (visit: Visit, job: JobId, now: number): StateNamed<"secret"> => ({
+export const toSecretState = (visit: UserSession, job: JobId, now: number): StateNamed<"secret"> => ({
   name: "secret",
   visit,
   job,
@@ -119,56 +126,77 @@ export const askedFor = (visit: Visit, job: JobId, now: number): StateNamed<"sec
   since: now,
 });
 
-/** Somewhere else it costs less: the card alone prints nothing before its owner has seen the price here, and said yes with # or the card again. */
-function askedFirst(turn: Transition, visit: Visit): State {
-  const shown: Visit = { ...asByCard(visit), asked: turn.now };
+/**
+ * Used when a job costs less at another printer: instead of printing automatically, shows the price here and
+ * waits for # or a second tap of the card.
+ */
+function askBeforePrinting(turn: Transition, visit: UserSession): State {
+  const shown: UserSession = { ...selectAutomaticJobs(visit), asked: turn.now };
   const { yes } = turn.session;
-  const isYes = yes?.person === visit.person.id && yes.to === told(shown);
-  if (isYes) return accept(turn, { name: "basket", visit: shown }, chosenRows(shown), { byCard: true });
-  // Digits change a document on its own page. Beside others they still choose one: the basket lets them.
-  return shown.rows.length === 1 ? looked(shown) : { name: "basket", visit: shown };
+  const isConfirmed = yes?.person === visit.person.id && yes.to === summarizeSelection(shown);
+  if (isConfirmed)
+    return acceptSelection(turn, { name: "basket", visit: shown }, chosenRows(shown), { byCard: true });
+  // With several jobs show the basket, where digits still select jobs; on a job's own page they would change
+  // its options.
+  return shown.rows.length === 1 ? toReviewState(shown) : { name: "basket", visit: shown };
 }
 
-/** Chooses the jobs that the card alone would print, at the printers where they would go. */
-function asByCard(visit: Visit): Visit {
-  const theirs = new Map(automaticRows(visit).map((row) => [row.job.id, { ...row, chosen: true }]));
-  return { ...visit, rows: visit.rows.map((row) => theirs.get(row.job.id) ?? { ...row, chosen: false }) };
+/** Selects the jobs that a card tap would print automatically, at the printers where they would go. */
+function selectAutomaticJobs(visit: UserSession): UserSession {
+  const automatic = new Map(listAutomaticRows(visit).map((row) => [row.job.id, { ...row, chosen: true }]));
+  return { ...visit, rows: visit.rows.map((row) => automatic.get(row.job.id) ?? { ...row, chosen: false }) };
 }
 
-/** Says whether the card, shown again, prints what is on the screen: its owner was asked, and has changed nothing since. */
-export function takesCard(visit: Visit): boolean {
+/**
+ * Says whether a second card tap prints what is on the screen: the user was asked to confirm, and has changed
+ * nothing since.
+ */
+export function confirmsByCard(visit: UserSession): boolean {
   const unchanged = visit.rows.map(({ at: _, ...row }) => ({ ...row, ticket: row.job.ticket }));
-  return visit.asked !== undefined && told(visit) === told(asByCard({ ...visit, rows: unchanged }));
+  return (
+    visit.asked !== undefined &&
+    summarizeSelection(visit) === summarizeSelection(selectAutomaticJobs({ ...visit, rows: unchanged }))
+  );
 }
 
-/** Meaning of a card that is shown again where its owner was asked. */
-export function yesOf(state: State, now: number): Session["yes"] {
-  const seen = state.name === "countdown" ? state.under : state;
-  if (seen.name !== "job" && seen.name !== "basket") return undefined;
-  const { person, asked } = seen.visit;
+/**
+ * Returns what a second card tap would confirm in this state, or undefined if the user was not asked or has
+ * had no time to read.
+ */
+export function pendingConfirmationOf(state: State, now: number): TerminalSession["yes"] {
+  const current = state.name === "countdown" ? state.under : state;
+  if (current.name !== "job" && current.name !== "basket") return undefined;
+  const { person, asked } = current.visit;
   return asked === undefined || now < asked + readingMs
     ? undefined
-    : { person: person.id, to: told(seen.visit) };
+    : { person: person.id, to: summarizeSelection(current.visit) };
 }
 
-/** Summary of a choice: jobs, printers, options and prices. */
-const told = (visit: Visit): string => JSON.stringify(chosenRows(visit).flatMap(orderOf));
+/** A comparable summary of the selection: jobs, printers, options and prices. */
+const summarizeSelection = (visit: UserSession): string => JSON.stringify(chosenRows(visit).flatMap(orderOf));
 
-/** Signs out with a reason, since nothing can be shown. */
-function shutOut(turn: Transition, state: SignedInState, problem: Problem): State {
+/** Signs the user out with an error message, when their jobs cannot be shown. */
+function signOutWithProblem(turn: Transition, state: SignedInState, problem: Problem): State {
   turn.leave(state);
   return { name: "message", problem, until: turn.now + messageMs };
 }
 
-/** Returns the state that asks before jobs are deleted; undefined: there is none to delete. */
-export const asking = (turn: Transition, visit: Visit, jobs: readonly JobId[]): State | undefined =>
+/**
+ * Returns the state that asks for confirmation before jobs are deleted, or undefined if there are none to
+ * delete.
+ */
+export const toDeletingState = (
+  turn: Transition,
+  visit: UserSession,
+  jobs: readonly JobId[],
+): State | undefined =>
   jobs.length === 0 ? undefined : { name: "deleting", visit, jobs, waiting: [], since: turn.now };
 
-/** Keeps the user's own jobs: only owners delete their documents. */
-export const ownOf = (visit: Visit, jobs: readonly JobId[]): readonly JobId[] =>
+/** Filters out other people's jobs, because only owners may delete documents. */
+export const filterOwnJobs = (visit: UserSession, jobs: readonly JobId[]): readonly JobId[] =>
   jobs.filter((job) => !rowOf(visit, job)?.job.owner);
 
-function answered(
+function handleDeletionResult(
   turn: Transition,
   state: StateNamed<"deleting">,
   id: number,
@@ -178,43 +206,53 @@ function answered(
   const waiting = state.waiting.filter((waited) => waited !== id);
   if (waiting.length > 0) return { ...state, waiting, ...(problem ? { problem } : {}) };
   return turn.fetch(
-    problem ? { name: "notice", visit: noneChosen(state.visit), problem } : listed(noneChosen(state.visit)),
+    problem
+      ? { name: "notice", visit: clearSelection(state.visit), problem }
+      : toListState(clearSelection(state.visit)),
   );
 }
 
-/** The person said yes to what they see. What cannot be printed is said, never tried; what the credit does not cover stays. */
-export function accept(
+/**
+ * Starts printing the rows that the user has confirmed. A row that cannot be printed is reported and never
+ * tried; rows that the credit does not cover stay held.
+ */
+export function acceptSelection(
   turn: Transition,
   state: SignedInState,
   rows: readonly Row[],
-  how?: Pick<PrintRun, "byCard">,
+  options?: Pick<PrintRun, "byCard">,
 ): State {
   const { visit } = state;
   if (visit.repricedAt !== undefined && turn.now < visit.repricedAt + readingMs) return state;
   if (turn.session.printers.length === 0)
     return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
-  if (turn.background.length >= mostBackground) return notice(visit, refuse("printer-busy"));
+  if (turn.background.length >= maxBackgroundRuns) return notice(visit, refuse("printer-busy"));
   if (rows.some((row) => !offerOf(row))) return state;
   const printable = rows.filter(priceOf);
   const refusal = rows.map(refusalOf).find((refused) => refused);
   if (printable.length === 0) {
-    for (const row of rows) tellRefused(turn, visit, row, refusalOf(row));
+    for (const row of rows) recordRefusal(turn, visit, row, refusalOf(row));
     return refusal ? notice(visit, refusal) : state;
   }
-  const payable = covered(visit, printable);
-  const byCard = payable.length === 0 ? payingByCard(turn, visit, printable) : undefined;
+  const payable = affordableRows(visit, printable);
+  const byCard = payable.length === 0 ? startCardPayment(turn, visit, printable) : undefined;
   if (byCard) return byCard;
   if (payable.length === 0) {
-    const lack = (of: readonly Row[]): Refusal =>
-      refuse("account-limit-reached", { missing: missingFor(visit, of) });
-    for (const row of printable) tellRefused(turn, visit, row, lack([row]));
-    return notice(visit, lack(printable));
+    const creditRefusal = (of: readonly Row[]): Refusal =>
+      refuse("account-limit-reached", { missing: missingCreditFor(visit, of) });
+    for (const row of printable) recordRefusal(turn, visit, row, creditRefusal([row]));
+    return notice(visit, creditRefusal(printable));
   }
-  return beginRun(turn, noneChosen(visit), payable.flatMap(orderOf), how);
+  return beginRun(turn, clearSelection(visit), payable.flatMap(orderOf), options);
 }
 
-/** Has a refusal recorded that needed no attempt at a release. */
-function tellRefused(turn: Transition, { person }: Visit, row: Row, refusal: Refusal | undefined): void {
+/** Records a refusal that was found without attempting a release. */
+function recordRefusal(
+  turn: Transition,
+  { person }: UserSession,
+  row: Row,
+  refusal: Refusal | undefined,
+): void {
   const printer = offerOf(row)?.printer;
   if (refusal && printer !== undefined)
     turn.tell({ name: "refused", job: row.job.id, printer, refusal, person });

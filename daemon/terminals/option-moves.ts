@@ -1,13 +1,14 @@
-// Moves of a user who chooses a document's paper and finishing: a list of options, and for each a list of its values. PURE.
+// State transitions for choosing a document's paper and finishing: a list of options, and for each option a
+// list of its values. Pure.
 import {
   type OptionChoice,
-  optionChoices,
   type OptionName,
+  listOptionChoices as optionChoices,
   unsetValue,
   withOptionValues,
 } from "../domain/option-choices.ts";
-import { listed } from "./list-keys.ts";
-import { follow } from "./refresh-moves.ts";
+import { toListState } from "./list-keys.ts";
+import { refreshMoves } from "./refresh-moves.ts";
 import type { ChoiceEntry } from "./screen.ts";
 import type { StateNamed } from "./states.ts";
 import type { TransitionTable } from "./transition.ts";
@@ -18,11 +19,11 @@ const entriesOnPage = 4;
 
 export const optionMoves: TransitionTable<"choices"> = {
   choices: {
-    ...follow<StateNamed<"choices">>(),
+    ...refreshMoves<StateNamed<"choices">>(),
     key: (turn, state, { key }) => {
       const { visit, job, option } = state;
       const row = rowOf(visit, job);
-      if (!row) return listed(visit);
+      if (!row) return toListState(visit);
       const { entries, page, pages } = choicesPage(row, state);
       const overview = {
         name: "choices",
@@ -44,8 +45,11 @@ export const optionMoves: TransitionTable<"choices"> = {
   },
 };
 
-/** Lists the options of a row at this terminal's printers. A bare staple or punch has a key of its own. */
-export const choicesHere = ({ ticket, offers }: Row): readonly OptionChoice[] =>
+/**
+ * Lists a row's options at this terminal's printers. A plain on/off staple or punch is left out, because it
+ * has its own key.
+ */
+export const listOptionChoices = ({ ticket, offers }: Row): readonly OptionChoice[] =>
   optionChoices(
     ticket,
     offers.flatMap(({ options }) => options ?? []),
@@ -57,9 +61,9 @@ export const choicesHere = ({ ticket, offers }: Row): readonly OptionChoice[] =>
       ),
   );
 
-/** Lists the options of a row that are set. */
+/** Lists those of a row's options that are set. */
 export const chosenOptions = (row: Row): readonly ChoiceEntry[] =>
-  choicesHere(row).flatMap(({ name, value }) =>
+  listOptionChoices(row).flatMap(({ name, value }) =>
     value === unsetValue(name) ? [] : [{ option: name, value }],
   );
 
@@ -67,22 +71,25 @@ const pageOfOption = (row: Row, option: OptionName): number =>
   Math.floor(
     Math.max(
       0,
-      choicesHere(row).findIndex(({ name }) => name === option),
+      listOptionChoices(row).findIndex(({ name }) => name === option),
     ) / entriesOnPage,
   ) + 1;
 
-/** Returns one page of the options, or of the values of `option`. The lists may have shrunk since the page was turned. */
+/**
+ * Returns one page of the options, or of the values of `option`. The page number is clamped, because the list
+ * may have shrunk.
+ */
 export function choicesPage(
   row: Row,
-  { option, page: wanted }: Pick<StateNamed<"choices">, "option" | "page">,
+  { option, page: requestedPage }: Pick<StateNamed<"choices">, "option" | "page">,
 ): { readonly entries: readonly ChoiceEntry[]; readonly page: number; readonly pages: number } {
-  const all = choicesHere(row).flatMap(({ name, value, values }): readonly ChoiceEntry[] => {
+  const all = listOptionChoices(row).flatMap(({ name, value, values }): readonly ChoiceEntry[] => {
     if (option === undefined) return [{ option: name, value }];
     return name === option
       ? values.map((each) => ({ option, value: each, ...(each === value ? { chosen: true } : {}) }))
       : [];
   });
   const pages = Math.max(1, Math.ceil(all.length / entriesOnPage));
-  const page = Math.min(wanted, pages);
+  const page = Math.min(requestedPage, pages);
   return { entries: all.slice((page - 1) * entriesOnPage, page * entriesOnPage), page, pages };
 }

@@ -1,6 +1,7 @@
-// Draws the lists of print options and of their values, for terminals with text and with two lines.
-import { optionLabel, optionValueLabel } from "../words/option-labels.ts";
+// Formats the lists of print options and their values, for text screens and two-line displays.
+
 import { type Language, say } from "../words/index.ts";
+import { optionLabel, optionValueLabel } from "../words/option-labels.ts";
 import type { ChoiceEntry, ScreenOf } from "./screen.ts";
 
 /** Names the options that are set, or says that none is. */

@@ -1,15 +1,23 @@
-// Moves of a user whose credit lacks something and who pays it by card: the amount is approved whole, then the print begins. PURE.
+// State transitions for paying missing credit by bank card: the whole amount is approved first, then printing
+// starts. Pure.
 import { withPayment } from "./change-moves.ts";
-import { noneChosen } from "./list-keys.ts";
+import { clearSelection } from "./list-keys.ts";
 import { beginRun, orderOf } from "./release-moves.ts";
 import { cardPayMs, type State } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
-import { missingFor, type Row, type Visit } from "./visit.ts";
+import { missingCreditFor, type Row, type UserSession } from "./visit.ts";
 
-/** Begins to pay what the credit lacks by card. undefined: no card pays here, or others pay for these documents. */
-export function payingByCard(turn: Transition, visit: Visit, rows: readonly Row[]): State | undefined {
+/**
+ * Starts a card payment for the missing credit. Returns undefined if this terminal takes no cards, or some of
+ * the documents are other people's.
+ */
+export function startCardPayment(
+  turn: Transition,
+  visit: UserSession,
+  rows: readonly Row[],
+): State | undefined {
   if (!visit.cards || rows.some(({ job }) => job.owner)) return undefined;
-  const amount = missingFor(visit, rows);
+  const amount = missingCreditFor(visit, rows);
   return {
     name: "paying",
     visit,
@@ -24,7 +32,7 @@ export const payingMoves: TransitionTable<"paying"> = {
   paying: {
     paid: (turn, state, { id }) =>
       id === state.id
-        ? beginRun(turn, withPayment(noneChosen(state.visit), state.amount), state.orders)
+        ? beginRun(turn, withPayment(clearSelection(state.visit), state.amount), state.orders)
         : state,
     failed: (turn, state, { id, problem }) =>
       id === state.id ? turn.fetch({ name: "notice", visit: state.visit, problem }) : state,

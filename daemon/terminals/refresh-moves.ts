@@ -1,6 +1,7 @@
-// Moves of a signed-in screen when the world changes: jobs, credit and prices are fetched again. PURE.
+// State transitions that refresh a signed-in screen: when the user's data changes, jobs, credit and prices
+// are fetched again. Pure.
 import { defined } from "../domain/defined.ts";
-import { listed } from "./list-keys.ts";
+import { toListState } from "./list-keys.ts";
 import type { InputNamed, SignedInState, State } from "./states.ts";
 import type { Transition } from "./transition.ts";
 import {
@@ -9,14 +10,17 @@ import {
   priceOf,
   type Row,
   rowOf,
-  sumOf,
-  type Visit,
+  totalPriceOf,
+  type UserSession,
   withJobs,
   withPrices,
 } from "./visit.ts";
 
-/** Returns the moves that keep a signed-in state up to date. Only the answer to the latest listing or pricing counts. */
-export function follow<S extends SignedInState>(): {
+/**
+ * Returns the transitions that keep a signed-in state up to date. Only the response to the latest list or
+ * price request is used.
+ */
+export function refreshMoves<S extends SignedInState>(): {
   readonly changed: (turn: Transition, state: S, input: InputNamed<"changed">) => State;
   readonly listed: (turn: Transition, state: S, input: InputNamed<"listed">) => State;
   readonly priced: (turn: Transition, state: S, input: InputNamed<"priced">) => State;
@@ -25,40 +29,48 @@ export function follow<S extends SignedInState>(): {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
     listed: (turn, state, input) =>
       input.id === state.visit.listing
-        ? withoutGoneJobs({ ...state, visit: relisted(turn, state.visit, input) })
+        ? withoutRemovedJobs({ ...state, visit: applyListing(turn, state.visit, input) })
         : state,
     priced: (turn, state, { id, prices, elsewhere }) =>
-      id === state.visit.pricing ? repriced(turn, state, withPrices(state.visit, prices, elsewhere)) : state,
+      id === state.visit.pricing
+        ? applyPrices(turn, state, withPrices(state.visit, prices, elsewhere))
+        : state,
   };
 }
 
-/** Puts newly listed jobs and credit into a visit, and asks for their prices. */
-export function relisted(
+/** Stores newly listed jobs and credit in the user's session, and requests their prices. */
+export function applyListing(
   turn: Transition,
-  visit: Visit,
+  visit: UserSession,
   { jobs, automatic, userCredit, cards }: InputNamed<"listed">,
-): Visit {
+): UserSession {
   return turn.price({ ...withJobs(visit, jobs, turn.busy()), ...defined({ automatic, userCredit, cards }) });
 }
 
-/** Drops jobs that have gone from a state; returns to the list where none of its jobs is left. */
-function withoutGoneJobs(state: SignedInState): SignedInState {
+/** Drops jobs that no longer exist from a state, and returns to the list if none of its jobs is left. */
+function withoutRemovedJobs(state: SignedInState): SignedInState {
   const { visit } = state;
-  if ("job" in state && !rowOf(visit, state.job)) return listed(visit);
-  if (state.name === "basket" && chosenRows(visit).length === 0) return listed(visit);
+  if ("job" in state && !rowOf(visit, state.job)) return toListState(visit);
+  if (state.name === "basket" && chosenRows(visit).length === 0) return toListState(visit);
   if (state.name === "deleting" && state.waiting.length === 0) {
     const jobs = state.jobs.filter((job) => rowOf(visit, job));
-    return jobs.length === 0 ? listed(visit) : { ...state, jobs };
+    return jobs.length === 0 ? toListState(visit) : { ...state, jobs };
   }
   return state;
 }
 
-/** A total that became another under the person's eyes is marked: it is not accepted in the same breath. */
-function repriced(turn: Transition, state: SignedInState, visit: Visit): State {
-  const rows = (of: Visit): Row[] =>
+/**
+ * Applies new prices. If the total on screen changed, records when, so that a key pressed at that moment does
+ * not accept it.
+ */
+function applyPrices(turn: Transition, state: SignedInState, visit: UserSession): State {
+  const rows = (of: UserSession): Row[] =>
     state.name === "job" ? of.rows.filter((row) => row.job.id === state.job) : chosenRows(of);
   const before = rows(state.visit);
   const after = rows(visit);
-  const moved = before.some(priceOf) && before.every((row) => offerOf(row)) && sumOf(before) !== sumOf(after);
-  return { ...state, visit: moved ? { ...visit, repricedAt: turn.now } : visit };
+  const hasTotalChanged =
+    before.some(priceOf) &&
+    before.every((row) => offerOf(row)) &&
+    totalPriceOf(before) !== totalPriceOf(after);
+  return { ...state, visit: hasTotalChanged ? { ...visit, repricedAt: turn.now } : visit };
 }

@@ -1,4 +1,5 @@
-// Moves of a visitor without an account who buys a card: coins fall in, one key says yes, and the card that comes out is theirs. PURE.
+// State transitions for a visitor who buys a card: they insert coins, confirm with one key, and the dispensed
+// card becomes theirs. Pure.
 import { money } from "../domain/money.ts";
 import type { SignedInState, State, StateNamed } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -7,20 +8,28 @@ type Sale = StateNamed<"card-sale">;
 
 const paidIn = ({ visit }: Sale): number => visit.coins?.amount ?? 0;
 
-/** A free card costs a coin, too: it is the first credit. Else one key would empty the dispenser. */
-export const isCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn(sale) >= sale.price;
+/**
+ * Says whether the coins cover the price. Even a free card needs a coin, which becomes its first credit;
+ * otherwise one key could empty the dispenser.
+ */
+export const isSaleCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn(sale) >= sale.price;
 
 /** Says whether a state is the sale of a card. */
 export const isSale = (state: SignedInState): state is Sale => state.name === "card-sale";
 
-/** Says whether a card that is shown now has to wait: it would leave money behind, or be taken for the one that comes. */
-export const holdsMoney = (state: State): boolean => {
-  const seen = state.name === "countdown" ? state.under : state;
-  return seen.name === "card-sale" && !seen.sold && (seen.waiting !== undefined || paidIn(seen) > 0);
+/**
+ * Says whether a sale is in progress, so that a card tap must be ignored: it would abandon the inserted
+ * coins, or be mistaken for the card being dispensed.
+ */
+export const isSaleInProgress = (state: State): boolean => {
+  const current = state.name === "countdown" ? state.under : state;
+  return (
+    current.name === "card-sale" && !current.sold && (current.waiting !== undefined || paidIn(current) > 0)
+  );
 };
 
-/** Ends the sale without a card: all that was paid comes back. */
-export function givenUp(turn: Transition, sale: Sale, problem?: StateNamed<"change">["problem"]): State {
+/** Cancels the sale and returns all coins that were paid. */
+export function cancelSale(turn: Transition, sale: Sale, problem?: StateNamed<"change">["problem"]): State {
   const { coins, ...visit } = sale.visit;
   if (!coins || coins.amount <= 0) return turn.leave(sale);
   const waiting = turn.request({ name: "give-back", amount: coins.amount });
@@ -32,8 +41,8 @@ export const saleMoves: TransitionTable<"card-sale"> = {
     key: (turn, state, { key }) => {
       if (state.waiting !== undefined) return state;
       if (state.sold) return turn.leave(state);
-      if (key === "back") return givenUp(turn, state);
-      if (key !== "enter" || !isCovered(state)) return state;
+      if (key === "back") return cancelSale(turn, state);
+      if (key !== "enter" || !isSaleCovered(state)) return state;
       return {
         ...state,
         waiting: turn.request({ name: "sell-card", user: state.visit.person.id }),
@@ -51,6 +60,7 @@ export const saleMoves: TransitionTable<"card-sale"> = {
         since: turn.now,
       };
     },
-    failed: (turn, state, { id, problem }) => (id === state.waiting ? givenUp(turn, state, problem) : state),
+    failed: (turn, state, { id, problem }) =>
+      id === state.waiting ? cancelSale(turn, state, problem) : state,
   },
 };

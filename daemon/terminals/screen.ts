@@ -1,61 +1,62 @@
-// Screen of a terminal as data: text, two-line displays and the browser draw the same. PURE and JSON: no secret, no digit of a code.
+// A terminal's screen as data, from which text screens, two-line displays and the browser all draw. Pure
+// JSON, with no secret and no digit of a code.
 import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
 import type { Finishing } from "../domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
 import type { Lock } from "../domain/job.ts";
 import type { Message } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
-import type { RuledChange } from "../domain/price.ts";
-import type { RuleEffect } from "../domain/rule-effect.ts";
-import type { Refusal } from "../domain/refusal.ts";
 import type { OptionName } from "../domain/option-choices.ts";
+import type { RuledChange } from "../domain/price.ts";
 import type { OmittedOption } from "../domain/printing.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { RuleEffect } from "../domain/rule-effect.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
 import type { AwayBox } from "../words/away.ts";
 import type { Problem } from "./states.ts";
 import type { NearestPrinter } from "./visit.ts";
 
-/** Signed-in user. `credit` is absent for those who need none. */
+/** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {
   readonly person: string;
   readonly credit?: Money;
-  /** Coins that fell in during this visit. */
+  /** Coins inserted during this session. */
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
-  /** A card can pay what the credit lacks. */
+  /** Set if missing credit can be paid by bank card. */
   readonly cards?: true;
-  /** The copier beside the terminal is open: pages made there, and their price. */
+  /** Set while the copier beside the terminal is unlocked: the pages copied so far, and their price. */
   readonly copied?: { readonly pages: number; readonly amount: Money };
 }
 
 export interface RowView {
   readonly job: JobId;
   readonly title: string;
-  /** Owner of a document that is not the user's own: it can be printed, and neither changed nor deleted. */
+  /** Set if the document is someone else's: the user can print it, but not change or delete it. */
   readonly owner?: string;
   readonly chosen: boolean;
-  /** Sides of paper; the document's pages where there is no price to count them. */
+  /** Printed sides, or the document's page count if there is no quote. */
   readonly impressions?: number;
   readonly color: boolean;
   readonly copies: number;
   readonly printer?: PrinterName;
   readonly price?: Money;
   readonly refusal?: Refusal;
-  /** Reasons why its printer does not print now, in keywords. */
+  /** Keywords for why the job's printer cannot print now. */
   readonly stopped?: readonly string[];
-  /** Differences between the document and what its printer puts out. */
+  /** Options of the job that its printer will not apply. */
   readonly leavesOut?: readonly OmittedOption[];
-  /** Its document cannot be had now, at any printer. */
+  /** Set if the box that holds the document is unreachable, so that no printer can print it now. */
   readonly away?: AwayBox;
-  /** Changes by the rules of the place. */
+  /** Changes that the site's rules make to the job. */
   readonly ruled?: readonly RuledChange[];
-  /** Activity that a rule charges it to. */
+  /** The activity that a rule charges the job to. */
   readonly ruledActivity?: string;
-  /** Nearest printer that could take it instead; `here`: at this terminal. */
+  /** The nearest printer that could print the job instead; its `here` is set if it is at this terminal. */
   readonly nearest?: NearestPrinter;
-  /** Still being looked into. */
+  /** The document is still being inspected. */
   readonly checking: boolean;
   readonly sentTwice?: true;
-  /** Secret that must be typed before it is printed. */
+  /** The kind of secret that must be typed before the job is printed. */
   readonly lock?: Lock;
 }
 
@@ -66,11 +67,11 @@ export interface EndedView {
   readonly impressions?: number;
   readonly charged?: Money;
   readonly refunded?: Money;
-  /** The job waits as before: nothing came out, or it was not tried. */
+  /** The job is still held, because nothing was printed or it was not tried. */
   readonly waits: boolean;
-  /** Reasons why nothing came out, in keywords. */
+  /** Keywords for why nothing was printed. */
   readonly reasons?: readonly string[];
-  /** The reason a person should look at it, by its key in the words. */
+  /** Why a person should review the job, as a key of the translated texts. */
   readonly review?: string;
   readonly problem?: Problem;
 }
@@ -83,42 +84,42 @@ export interface ProgressView {
   readonly expected: number;
   readonly impressions?: number;
   readonly progress?: Progress["state"];
-  /** Jobs before this one, while it waits for them. */
+  /** Number of jobs ahead of this one, while it waits for them. */
   readonly ahead?: number;
   readonly reasons: readonly string[];
   readonly stopping: boolean;
-  /** Stopped, the printer may print the rest nevertheless. */
+  /** Set if the printer may print the rest even after the job is cancelled. */
   readonly keeps?: true;
 }
 
-/** Print of a user who left: neither its owner nor its title is shown. */
+/** A print that continues after its user has left. Neither its owner nor its title is shown. */
 export interface BackgroundPrint {
   readonly printer: PrinterName;
   readonly impressions: number;
   readonly expected: number;
-  /** Its printer has stopped. */
+  /** The printer has stopped. */
   readonly stopped: boolean;
 }
 
 interface TerminalPrinters {
   readonly printers: readonly PrinterName[];
-  /** Absent: nothing. */
+  /** Prints that continue in the background, if any. */
   readonly behind?: readonly BackgroundPrint[];
 }
 
 export type Screen =
-  /** `cutOff`: the box is, from those that decide. `sellsCards`: # buys one, for this price. */
+  /** `cutOff`: the box reaches no voter. `sellsCards`: # buys a card at this price. */
   | ({
       readonly state: "idle";
       readonly terminal: TerminalName;
       readonly cutOff?: true;
       readonly sellsCards?: Money;
     } & TerminalPrinters)
-  /** The same, and which queue prints beside it. */
+  /** Like "idle", but also names the queue that prints at this terminal. */
   | ({ readonly state: "identify"; readonly queue: QueueName } & TerminalPrinters)
   | { readonly state: "code"; readonly digits: number }
   | { readonly state: "checking" }
-  // Not whose: a found card does not tell its owner's name.
+  // Does not name the card's owner, so that someone who finds a card learns nothing.
   | { readonly state: "pin"; readonly digits: number; readonly problem?: Problem }
   | { readonly state: "message"; readonly problem: Problem }
   | ({ readonly state: "opening" } & Header)
@@ -127,7 +128,7 @@ export type Screen =
       readonly message: Message;
       readonly place: number;
       readonly of: number;
-      /** Always false: no key waits for a message. */
+      /** Always false, because keys never wait for a message to be confirmed. */
       readonly busy: boolean;
       /** Number of documents that the list's keys choose from. */
       readonly jobs: number;
@@ -138,33 +139,33 @@ export type Screen =
       readonly jobs: number;
       readonly unlisted: number;
       readonly chosen: number;
-      /** Number of documents that "all" would add. */
+      /** Number of documents that "select all" would add. */
       readonly choosable: number;
       readonly total: Money;
       readonly page: number;
       readonly pages: number;
-      /** Print was pressed with nothing chosen. */
+      /** Print was pressed with nothing selected. */
       readonly unchosen?: true;
     } & Header)
   | ({
       readonly state: "job";
       readonly row: RowView;
       readonly options: Options;
-      /** Further entries follow where there is no room for all. */
+      /** Set if there are further options that do not fit on the screen. */
       readonly more?: true;
       readonly missing?: Money;
       readonly repriced: boolean;
-      /** The same card again says yes, too. */
+      /** Set if a second tap of the same card also confirms. */
       readonly takesCard?: true;
     } & Header)
-  /** Field for the number of copies. `now`: the number that holds where nothing is typed. */
+  /** The field for the number of copies. `now` is the number that applies if nothing is typed. */
   | ({
       readonly state: "copies";
       readonly title: string;
       readonly now: number;
       readonly digits: string;
     } & Header)
-  /** The first page to be printed; with `from`, the last one. */
+  /** The field for the first page to print or, if `from` is set, for the last one. */
   | ({
       readonly state: "pages";
       readonly title: string;
@@ -172,7 +173,10 @@ export type Screen =
       readonly digits: string;
       readonly from?: number;
     } & Header)
-  /** A page of a job's print options; with `option`, of that option's values. The digits 1 to 4 choose an entry. */
+  /**
+   * A page of a job's print options; with `option`, of that option's values. The digits 1 to 4 choose an
+   * entry.
+   */
   | ({
       readonly state: "choices";
       readonly option?: OptionName;
@@ -200,17 +204,23 @@ export type Screen =
       readonly otherPrinter: boolean;
       readonly repriced: boolean;
       readonly takesCard?: true;
-      /** The card alone led here: digits choose as on the list, and delete or move nothing. */
+      /**
+       * Set if a card tap opened the basket. Digits then select as on the list, instead of deleting or
+       * changing the printer.
+       */
       readonly digitsChoose?: true;
     } & Header)
-  /** Without a code, change is coming. */
+  /** Without a `code`, coins are still being paid out. */
   | ({
       readonly state: "change";
       readonly code?: string;
       readonly amount?: Money;
       readonly problem?: Problem;
     } & Header)
-  /** `ready`: the coins cover it. `busy`: it is coming. `login`, `balance`: it is theirs. */
+  /**
+   * `ready`: the coins cover the price. `busy`: the card is being dispensed. `login` and `balance` are set
+   * once it is sold.
+   */
   | ({
       readonly state: "card-sale";
       readonly price: Money;
@@ -230,10 +240,13 @@ export type Screen =
       readonly printer: PrinterName;
       readonly before: Money;
       readonly total: Money;
-      /** Present where the rules do something else than was shown. */
+      /** Present if the rules now have a different effect than was shown. */
       readonly effect?: RuleEffect;
     } & Header)
-  /** `copies`: it is about those at the copier, not about a document. Without `choices` it is answered by yes. `total`: activities that were found, of which 0 shows the next ones. */
+  /**
+   * A yes/no question, or a list if `choices` is set. `copies`: it is about copies at the copier, not about a
+   * document. `total`: how many activities were found; 0 shows the next page.
+   */
   | ({
       readonly state: "question";
       readonly title: string;
@@ -250,26 +263,29 @@ export type Screen =
       readonly charged: Money;
       readonly refunded: Money;
       readonly waiting: number;
-      /** # asks for the activity of copies. */
+      /** Set if # leads to choosing the activity for copies. */
       readonly copies?: true;
-      /** Waiting documents are shown after the next card only. */
+      /** Set if the waiting documents stay hidden until the next card tap. */
       readonly sealed?: true;
     } & Header)
   | { readonly state: "countdown"; readonly seconds: number; readonly under: Screen };
 
-/** Options that can be changed; an absent one means nothing for this job. */
+/** The options that the user can change; an absent one does not apply to this job. */
 export interface Options {
   readonly copies: number;
-  /** Change of colours that is offered: those back that a rule took away, or black where only colour is refused. */
+  /**
+   * The colour change on offer: "color" to restore colour that a rule removed, or "black" if only colour is
+   * refused.
+   */
   readonly offers?: "color" | "black";
   readonly color?: ColorMode;
   readonly sides?: Sides;
   readonly otherPrinter: boolean;
   readonly finishing?: Finishing;
-  /** Page range as users write it; empty: all. */
+  /** The page range as users write it; empty means all pages. */
   readonly pages?: string;
   readonly layout?: PageLayout;
-  /** The print options that are set; absent: the printers here have none. */
+  /** The print options that are set; absent if this terminal's printers have none. */
   readonly printOptions?: readonly ChoiceEntry[];
 }
 
@@ -277,7 +293,7 @@ export interface Options {
 export interface ChoiceEntry {
   readonly option: OptionName;
   readonly value: string;
-  /** In a list of values: the one that the job has. */
+  /** In a list of values, marks the job's current value. */
   readonly chosen?: true;
 }
 

@@ -1,19 +1,19 @@
 // Turns the state of a session into a screen. PURE.
-import type { PrinterName } from "../domain/ids.ts";
+
 import { defined } from "../domain/defined.ts";
+import { layoutOf } from "../domain/document.ts";
+import type { PrinterName } from "../domain/ids.ts";
 import { lockOf } from "../domain/job.ts";
 import { money } from "../domain/money.ts";
-import { layoutOf } from "../domain/document.ts";
-import { isOnlyColor } from "../domain/refusal.ts";
-import { showRanges } from "../domain/ranges.ts";
+import { formatPageRanges } from "../domain/ranges.ts";
+import { lacksOnlyColorRight } from "../domain/refusal.ts";
 import { parseEffect } from "../domain/rule-effect.ts";
-import { isSentTwice } from "../domain/twice.ts";
-import { choicesHere, choicesPage, chosenOptions } from "./option-moves.ts";
-import { finishingsHere, hasBacks, hasColor, hasPages, pagesIn } from "./ticket-moves.ts";
-import { takesCard } from "./list-moves.ts";
-import { legible } from "./cell-text.ts";
-import { isCovered } from "./sale-moves.ts";
+import { isSentTwice } from "../domain/sent-twice.ts";
+import { sanitizeText } from "./cell-text.ts";
+import { confirmsByCard } from "./list-moves.ts";
+import { choicesPage, chosenOptions, listOptionChoices } from "./option-moves.ts";
 import { mayStop } from "./release-moves.ts";
+import { isSaleCovered } from "./sale-moves.ts";
 import type {
   BackgroundPrint,
   EndedView,
@@ -25,51 +25,65 @@ import type {
   ScreenOf,
 } from "./screen.ts";
 import {
-  type OrderEnd,
-  readingMs,
   type PrintRun,
-  type Session,
+  type RunJobOutcome,
+  readingMs,
   type SignedInState,
   type State,
   type StateNamed,
+  type TerminalSession,
 } from "./states.ts";
+import { hasColor, hasSeveralPages, listFinishings, mayPrintTwoSided, pageCountOf } from "./ticket-moves.ts";
 import {
-  choosable,
+  affordableRows,
   chosenRows,
-  covered,
+  findAlternativePrinter,
   isChecking,
-  limitOf,
-  missingFor,
-  nearestOf,
+  missingCreditFor,
   offerOf,
-  pageLength,
   type Person,
+  pageLength,
   priceOf,
-  refusalOf,
   type Row,
+  refusalOf,
   rowOf,
   rowsOnPage,
-  ruledOf,
+  ruledChangesOf,
+  selectableRows,
   shownRows,
-  stoppedOf,
-  sumOf,
-  type Visit,
+  spendableCreditOf,
+  stopReasonsOf,
+  totalPriceOf,
+  type UserSession,
 } from "./visit.ts";
 
-/** Title as this user wants it on a screen that others can see. */
+/**
+ * Returns a title for a screen that others can see: only its first letter, if the user hides their titles.
+ */
 function titleFor({ titlesHidden }: Person, title: string): string {
-  const [first] = Array.from(legible(title));
+  const [first] = Array.from(sanitizeText(title));
   return titlesHidden && first !== undefined ? `${first}•••` : title;
 }
 
-export const screenOf = (session: Session, now: number): Screen => shown(session, session.state, now);
+export const buildScreen = (session: TerminalSession, now: number): Screen =>
+  buildStateScreen(session, session.state, now);
 
-function shown(session: Session, state: State, now: number): Screen {
+function buildStateScreen(session: TerminalSession, state: State, now: number): Screen {
   switch (state.name) {
     case "idle":
-      return { state: "idle", terminal: session.terminal, printers: session.printers, ...behind(session) };
+      return {
+        state: "idle",
+        terminal: session.terminal,
+        printers: session.printers,
+        ...backgroundPrintsOf(session),
+      };
     case "identify":
-      return { state: "identify", queue: state.queue, printers: session.printers, ...behind(session) };
+      return {
+        state: "identify",
+        queue: state.queue,
+        printers: session.printers,
+        ...backgroundPrintsOf(session),
+      };
     case "code":
       return { state: "code", digits: state.digits.length };
     case "checking":
@@ -87,16 +101,18 @@ function shown(session: Session, state: State, now: number): Screen {
       return {
         state: "countdown",
         seconds: Math.max(0, Math.ceil((state.until - now) / 1000)),
-        under: shown(session, state.under, now),
+        under: buildStateScreen(session, state.under, now),
       };
     default:
-      return signedIn(session, state, now);
+      return buildSignedInScreen(session, state, now);
   }
 }
 
-/** Prints of users who left. */
-function behind({ background }: Session): { readonly behind?: readonly BackgroundPrint[] } {
-  const all = background.flatMap(({ current }): BackgroundPrint[] => {
+/** Lists the prints that continue after their users have left. */
+function backgroundPrintsOf({ background }: TerminalSession): {
+  readonly behind?: readonly BackgroundPrint[];
+} {
+  const prints = background.flatMap(({ current }): BackgroundPrint[] => {
     if (!current) return [];
     const { order, progress } = current;
     const stopped = progress?.state === "stopped";
@@ -109,10 +125,10 @@ function behind({ background }: Session): { readonly behind?: readonly Backgroun
       },
     ];
   });
-  return all.length === 0 ? {} : { behind: all };
+  return prints.length === 0 ? {} : { behind: prints };
 }
 
-function signedIn(session: Session, state: SignedInState, now: number): Screen {
+function buildSignedInScreen(session: TerminalSession, state: SignedInState, now: number): Screen {
   const { visit } = state;
   const row = "job" in state ? rowOf(visit, state.job) : undefined;
   const header = headerOf(visit, row ? [row] : chosenRows(visit));
@@ -126,7 +142,7 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
     case "secret":
       return (row && jobScreen(session, state, { row, header }, now)) ?? listView(visit, header);
     case "told":
-      return toldView(state, header);
+      return messageView(state, header);
     case "copy-activity":
       return { state: "question", title: "", text: "", copies: true, ...choicesIn(state), ...header };
     case "list":
@@ -150,7 +166,7 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
     case "releasing":
       return { state: "releasing", ...progressView(state.run), ...header };
     case "stopped":
-      // This screen may stay for minutes: it shows the printer and the reason, which help any passer-by, and neither owner nor title.
+      // This screen may stay for minutes, so show no credit. The printer and the reason help any passer-by.
       return {
         state: "stopped",
         mayStop: mayStop(state.run),
@@ -174,7 +190,7 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
 
 /** The screen about one job of the list; none where its secret is no longer needed. */
 function jobScreen(
-  session: Session,
+  session: TerminalSession,
   state: StateNamed<"job" | "copies" | "pages" | "choices" | "secret">,
   { row, header }: { readonly row: Row; readonly header: Header },
   now: number,
@@ -215,7 +231,7 @@ function priceChangeView({ visit, order, total, effect }: StateNamed<"price-chan
 
 function saleView(state: StateNamed<"card-sale">) {
   const { price, waiting, sold } = state;
-  const ready = !sold && waiting === undefined && isCovered(state);
+  const ready = !sold && waiting === undefined && isSaleCovered(state);
   return {
     price,
     ready,
@@ -257,11 +273,11 @@ const pagesView = (
   state: "pages",
   title: titleFor(visit.person, row.job.title),
   digits,
-  now: from === undefined ? 1 : pagesIn(row),
+  now: from === undefined ? 1 : pageCountOf(row),
   ...defined({ from }),
 });
 
-function toldView({ visit, of }: StateNamed<"told">, header: Header): Screen {
+function messageView({ visit, of }: StateNamed<"told">, header: Header): Screen {
   const [message, ...rest] = visit.messages ?? [];
   if (!message) return listView(visit, header);
   const title = message.title === undefined ? {} : { title: titleFor(visit.person, message.title) };
@@ -282,9 +298,12 @@ const secretView = ({ digits, waiting, problem }: StateNamed<"secret">) => ({
   ...(problem ? { problem } : {}),
 });
 
-/** `rows`: what is looked at. The credit of a user says nothing about documents that others pay for. */
-function headerOf(visit: Visit, rows: readonly Row[]): Header {
-  const credit = rows.some(({ job }) => job.owner) ? undefined : limitOf(visit);
+/**
+ * Builds the header for a screen that shows `rows`. The user's credit is left out if any of them is someone
+ * else's document, which that person pays for.
+ */
+function headerOf(visit: UserSession, rows: readonly Row[]): Header {
+  const credit = rows.some(({ job }) => job.owner) ? undefined : spendableCreditOf(visit);
   return {
     person: visit.person.name,
     ...defined({ credit, coins: visit.coins, cards: visit.cards, copied: visit.copied }),
@@ -296,18 +315,18 @@ const titleOf = (person: Person, { job: { owner, title } }: Row): string =>
   owner ? `${owner.name} · ${titleFor(person, title)}` : titleFor(person, title);
 
 const rowView =
-  ({ person }: Visit) =>
+  ({ person }: UserSession) =>
   (row: Row): RowView => ({ ...rowFacts(row), title: titleOf(person, row) });
 
 function rowFacts(row: Row): Omit<RowView, "title"> {
   const offer = offerOf(row);
   const price = priceOf(row);
   const refusal = refusalOf(row);
-  const stopped = stoppedOf(row);
-  const nearest = nearestOf(row);
+  const stopped = stopReasonsOf(row);
+  const nearest = findAlternativePrinter(row);
   const leavesOut = offer?.leavesOut;
   const lock = lockOf(row.job);
-  const ruled = ruledOf(row);
+  const ruled = ruledChangesOf(row);
   const impressions = price?.impressions ?? row.job.document?.facts?.pages.length;
   return {
     job: row.job.id,
@@ -331,7 +350,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
   };
 }
 
-function listView(visit: Visit, header: Header): ScreenOf<"list"> {
+function listView(visit: UserSession, header: Header): ScreenOf<"list"> {
   const chosen = chosenRows(visit);
   const length = pageLength(visit);
   const pages = visit.rows.length > rowsOnPage ? Math.ceil(visit.rows.length / length) : 1;
@@ -341,8 +360,8 @@ function listView(visit: Visit, header: Header): ScreenOf<"list"> {
     jobs: visit.rows.length,
     unlisted: visit.unlisted,
     chosen: chosen.length,
-    choosable: choosable(visit).length,
-    total: sumOf(chosen),
+    choosable: selectableRows(visit).length,
+    total: totalPriceOf(chosen),
     page: Math.floor(visit.from / length) + 1,
     pages,
     ...header,
@@ -350,73 +369,84 @@ function listView(visit: Visit, header: Header): ScreenOf<"list"> {
 }
 
 function jobView(
-  session: Session,
-  visit: Visit,
+  session: TerminalSession,
+  visit: UserSession,
   row: Row,
   now: number,
 ): Omit<ScreenOf<"job">, "state" | keyof Header> {
   const { ticket } = row;
   const price = priceOf(row);
-  const missing = price ? missingFor(visit, [row]) : 0;
+  const missing = price ? missingCreditFor(visit, [row]) : 0;
   return {
     row: rowView(visit)(row),
     options: {
       copies: ticket.copies,
       otherPrinter: session.printers.length > 1,
-      ...(row.job.owner ? {} : changeable(row)),
+      ...(row.job.owner ? {} : changeableOptions(row)),
     },
     ...(missing > 0 ? { missing: money(missing) } : {}),
-    ...(price && missing === 0 && takesCard(visit) ? { takesCard: true } : {}),
-    repriced: lately(visit, now),
+    ...(price && missing === 0 && confirmsByCard(visit) ? { takesCard: true } : {}),
+    repriced: wasRecentlyRepriced(visit, now),
   };
 }
 
-/** Colours that can be chosen: none where a rule prints in black for good. */
+/**
+ * Returns the colour choices for a row; there are none if a rule forces black and the user may not override
+ * it.
+ */
 function colorsOf(row: Row): Pick<Options, "color" | "offers"> {
   if (!hasColor(row)) return {};
-  if (ruledOf(row).includes("black"))
+  if (ruledChangesOf(row).includes("black"))
     return offerOf(row)?.keepsColor ? { color: "monochrome", offers: "color" } : {};
   const refusal = refusalOf(row);
-  return { color: row.ticket.color, ...(refusal && isOnlyColor(refusal) ? { offers: "black" } : {}) };
+  return { color: row.ticket.color, ...(refusal && lacksOnlyColorRight(refusal) ? { offers: "black" } : {}) };
 }
 
-const changeable = (row: Row): Partial<Options> => ({
+const changeableOptions = (row: Row): Partial<Options> => ({
   ...colorsOf(row),
-  ...(hasBacks(row) ? { sides: row.ticket.sides } : {}),
-  ...(finishingsHere(row).length > 1 ? { finishing: row.ticket.finishing ?? "none" } : {}),
-  ...(hasPages(row) ? { pages: showRanges(row.ticket.pageRanges), layout: layoutOf(row.ticket) } : {}),
-  ...(choicesHere(row).length > 0 ? { printOptions: chosenOptions(row) } : {}),
+  ...(mayPrintTwoSided(row) ? { sides: row.ticket.sides } : {}),
+  ...(listFinishings(row).length > 1 ? { finishing: row.ticket.finishing ?? "none" } : {}),
+  ...(hasSeveralPages(row)
+    ? { pages: formatPageRanges(row.ticket.pageRanges), layout: layoutOf(row.ticket) }
+    : {}),
+  ...(listOptionChoices(row).length > 0 ? { printOptions: chosenOptions(row) } : {}),
 });
 
 function basketView(
-  session: Session,
-  visit: Visit,
+  session: TerminalSession,
+  visit: UserSession,
   now: number,
 ): Omit<ScreenOf<"basket">, "state" | keyof Header> {
   const rows = chosenRows(visit);
-  const total = sumOf(rows);
-  const missing = missingFor(visit, rows);
-  const payable = covered(visit, rows);
+  const total = totalPriceOf(rows);
+  const missing = missingCreditFor(visit, rows);
+  const payable = affordableRows(visit, rows);
   return {
     rows: rows.map(rowView(visit)),
     total,
-    impressions: sides(rows),
-    otherPrinter: session.printers.length > 1 && !takesCard(visit),
-    ...(takesCard(visit) ? { digitsChoose: true } : {}),
-    repriced: lately(visit, now),
+    impressions: totalImpressions(rows),
+    otherPrinter: session.printers.length > 1 && !confirmsByCard(visit),
+    ...(confirmsByCard(visit) ? { digitsChoose: true } : {}),
+    repriced: wasRecentlyRepriced(visit, now),
     ...(missing > 0 ? { missing } : {}),
-    ...(payable.length > 0 && takesCard(visit) ? { takesCard: true } : {}),
+    ...(payable.length > 0 && confirmsByCard(visit) ? { takesCard: true } : {}),
     ...(missing > 0 && payable.length > 0
-      ? { covered: { count: payable.length, impressions: sides(payable), total: sumOf(payable) } }
+      ? {
+          covered: {
+            count: payable.length,
+            impressions: totalImpressions(payable),
+            total: totalPriceOf(payable),
+          },
+        }
       : {}),
   };
 }
 
-const sides = (rows: readonly Row[]): number =>
+const totalImpressions = (rows: readonly Row[]): number =>
   rows.reduce((sum, row) => sum + (priceOf(row)?.impressions ?? 0), 0);
 
-/** Said for a while longer than it is guarded. */
-const lately = (visit: Visit, now: number): boolean =>
+/** Says whether to show the "price changed" note. It is shown for longer than confirmation is blocked. */
+const wasRecentlyRepriced = (visit: UserSession, now: number): boolean =>
   visit.repricedAt !== undefined && now < visit.repricedAt + 10 * readingMs;
 
 function progressView(run: PrintRun): ProgressView {
@@ -439,7 +469,7 @@ function progressView(run: PrintRun): ProgressView {
 }
 
 function resultView({ run, visit }: StateNamed<"result">): Omit<ScreenOf<"result">, "state" | keyof Header> {
-  const ended = run.ended.map((one) => endedView(run.person, one));
+  const ended = run.ended.map((outcome) => endedView(run.person, outcome));
   const sum = (of: (view: EndedView) => number | undefined): number =>
     ended.reduce((total, view) => total + (of(view) ?? 0), 0);
   return {
@@ -453,12 +483,12 @@ function resultView({ run, visit }: StateNamed<"result">): Omit<ScreenOf<"result
   };
 }
 
-function endedView(person: Person, ended: OrderEnd): EndedView {
+function endedView(person: Person, ended: RunJobOutcome): EndedView {
   const { printer, impressions: expected } = ended.order;
   const title = titleFor(person, ended.order.title);
   if ("kept" in ended) return { title, printer, expected, waits: true };
   if ("problem" in ended) return { title, printer, expected, waits: true, problem: ended.problem };
   const { impressions, charged, refunded, heldAgain, review, reasons } = ended.settled;
-  const said = { ...defined({ review, reasons }) };
-  return { title, printer, expected, impressions, charged, refunded, waits: heldAgain, ...said };
+  const details = { ...defined({ review, reasons }) };
+  return { title, printer, expected, impressions, charged, refunded, waits: heldAgain, ...details };
 }

@@ -1,101 +1,101 @@
-// States, inputs and effects of a terminal. Types and time limits only. PURE.
+// The states, inputs and effects of a terminal's state machine, and its time limits. Pure.
 import type { Ticket } from "../domain/document.ts";
-import type { JobFieldValues } from "../domain/job-field.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
 import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
+import type { JobFieldValues } from "../domain/job-field.ts";
 import type { Message } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
 import type { OptionName } from "../domain/option-choices.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { ActivityChoice } from "../domain/unit.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
-import type { FaultCode } from "../domain/fault-code.ts";
 import type { SettlementAnswer } from "../state/decide/settle.ts";
 import type { CreditView } from "../state/queries/credit.ts";
-import type { Ask, ListedJob, OtherPrinter, Person, PricedOffer, Visit } from "./visit.ts";
+import type { ListedJob, OtherPrinter, Person, PricedOffer, PriceQuery, UserSession } from "./visit.ts";
 
-/** A digit, or one of the two keys that every pad has under one name or another. */
+/** A digit, or one of the two keys that every pad has, however they are labelled. */
 export type TerminalKey = "0" | "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "enter" | "back";
 
-/** Business said no, or the world failed. */
+/** A refusal by the business rules, or a technical fault. */
 export type Problem = Refusal | { readonly fault: FaultCode };
 
-/** One job as it was confirmed. */
-export interface Order {
+/** One job to release, with the printer, options and price that were confirmed for it. */
+export interface ConfirmedJob {
   readonly job: JobId;
   readonly title: string;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
-  /** The price the person saw and accepted; undefined: automatic release shows none. */
+  /** The price that the user saw and accepted; absent for an automatic release, which shows none. */
   readonly shown?: Money;
-  /** Effect of the rules that they saw with it. */
+  /** The effect of the rules that the user saw with that price. */
   readonly effect?: string;
   readonly impressions: number;
-  /** Answer to a question about this document. */
+  /** The user's answer to a question about this document. */
   readonly said?: JobAnswer;
-  /** Dearer printer that the user was about to use. */
+  /** The more expensive printer that the user was about to use before switching. */
   readonly instead?: PrinterName;
 }
 
-/** A yes to what a rule asks, the activity that a document is for, or its extra fields. */
+/** An answer about a document: agreement to a rule's question, its activity, or its custom fields. */
 export interface JobAnswer {
   readonly agreed?: true;
   readonly activity?: string;
   readonly fields?: JobFieldValues;
 }
 
-/** Activities that a digit chooses, a page of those that were found. */
+/** One page of the activities that a search found; a digit chooses one. */
 export interface ActivitySearch {
   readonly found: readonly ActivityChoice[];
   readonly total: number;
-  /** Place of the first one among all. */
+  /** Offset of this page among all results. */
   readonly from: number;
   readonly search: string;
-  /** The newest search: an older answer is too late. */
+  /** Effect id of the newest search; results of older ones are ignored. */
   readonly id: number;
 }
 
-/** User who chooses an activity: the owner of a job, or a user for their copies. */
+/** Whose activities are listed: those of a job's owner, or of a user who is copying. */
 export type ActivityOwner = { readonly job: JobId } | { readonly user: UserId };
 
-/** Result of an order. `kept`: not tried, the job waits as before. */
-export type OrderEnd = { readonly order: Order } & (
+/** The outcome of one job of a run. `kept` means that it was not tried and is still held. */
+export type RunJobOutcome = { readonly order: ConfirmedJob } & (
   | { readonly settled: SettlementAnswer }
   | { readonly problem: Problem }
   | { readonly kept: true }
 );
 
-/** Orders of one person, one after the other. It outlives the visit: printing goes on after sign-out. */
+/** One user's jobs, released one after another. A run continues after its user signs out. */
 export interface PrintRun {
   readonly person: Person;
-  readonly left: readonly Order[];
-  readonly current?: CurrentOrder;
-  readonly ended: readonly OrderEnd[];
-  /** Ordered by the card alone, without a key. */
+  readonly left: readonly ConfirmedJob[];
+  readonly current?: CurrentRelease;
+  readonly ended: readonly RunJobOutcome[];
+  /** Set if a card tap started the run, without any key. */
   readonly byCard?: true;
 }
 
-export interface CurrentOrder {
-  readonly order: Order;
+export interface CurrentRelease {
+  readonly order: ConfirmedJob;
   /** The release effect's id. */
   readonly id: number;
   readonly progress?: Progress;
-  /** The printer was asked to stop, once. */
+  /** Set once the printer has been asked to stop. */
   readonly stopping?: true;
 }
 
 export type State =
   // No user is signed in.
   | { readonly name: "idle" }
-  /** A client asked where its queue's printers are. */
+  /** A client has asked the terminals of its queue to identify themselves (IPP Identify-Printer). */
   | { readonly name: "identify"; readonly queue: QueueName; readonly until: number }
   | { readonly name: "code"; readonly digits: string; readonly touchedAt: number }
-  /** `whole`: what was shown proves the person, PIN or no PIN. */
+  /** A sign-in is being checked. `whole`: the credentials are sufficient, so no PIN is asked for. */
   | {
       readonly name: "checking";
       readonly id: number;
       readonly since: number;
       readonly whole?: true;
-      /** Price of the card that is wanted. */
+      /** Set if the person wants to buy a card: its price. */
       readonly price?: Money;
     }
   | {
@@ -111,52 +111,60 @@ export type State =
   | { readonly name: "countdown"; readonly under: SignedInState; readonly until: number };
 
 export type SignedInState =
-  | { readonly name: "opening"; readonly visit: Visit; readonly since: number; readonly automatic: boolean }
-  /** The first of the visit's messages, shown `since` then. */
-  | { readonly name: "told"; readonly visit: Visit; readonly of: number; readonly since: number }
-  /** The copier beside the terminal waits for the activity that copies are for. */
+  | {
+      readonly name: "opening";
+      readonly visit: UserSession;
+      readonly since: number;
+      readonly automatic: boolean;
+    }
+  /**
+   * Shows the first of the user's remaining messages. `since` is when it appeared, `of` the number of
+   * messages.
+   */
+  | { readonly name: "told"; readonly visit: UserSession; readonly of: number; readonly since: number }
+  /** Asks which activity the copies at the adjacent copier are for. */
   | {
       readonly name: "copy-activity";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly activities: ActivitySearch;
       readonly since: number;
     }
-  /** `unchosen`: print was pressed, and several documents were possible. */
-  | { readonly name: "list"; readonly visit: Visit; readonly unchosen?: true }
-  /** `more`: a screen without room for all that can be changed shows the rest. */
-  | { readonly name: "job"; readonly visit: Visit; readonly job: JobId; readonly more?: boolean }
-  | { readonly name: "copies"; readonly visit: Visit; readonly job: JobId; readonly digits: string }
-  /** The first page to be printed is typed; `from`: that is known, and the last one is. */
+  /** `unchosen`: print was pressed with nothing selected, and there are several documents. */
+  | { readonly name: "list"; readonly visit: UserSession; readonly unchosen?: true }
+  /** `more`: a screen that is too small for all options shows the rest of them. */
+  | { readonly name: "job"; readonly visit: UserSession; readonly job: JobId; readonly more?: boolean }
+  | { readonly name: "copies"; readonly visit: UserSession; readonly job: JobId; readonly digits: string }
+  /** The user types the first page to print or, once `from` is set, the last one. */
   | {
       readonly name: "pages";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly job: JobId;
       readonly digits: string;
       readonly from?: number;
     }
-  /** A page of the job's print options; `option`: a page of that option's values. */
+  /** A page of the job's print options or, if `option` is set, of that option's values. */
   | {
       readonly name: "choices";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly job: JobId;
       readonly option?: OptionName;
       readonly page: number;
     }
-  /** The secret of a locked job is typed; `waiting`: it is being checked. */
+  /** The user types the secret of a locked job. `waiting` is set while it is being checked. */
   | {
       readonly name: "secret";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly job: JobId;
       readonly digits: string;
       readonly waiting?: number;
       readonly since: number;
       readonly problem?: Problem;
     }
-  | { readonly name: "basket"; readonly visit: Visit }
-  /** Change is coming; then the code for the rest. */
+  | { readonly name: "basket"; readonly visit: UserSession }
+  /** Change is being paid out; afterwards the `code` for any remainder is shown. */
   | {
       readonly name: "change";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly waiting?: number;
       readonly code?: string;
       readonly amount?: Money;
@@ -164,66 +172,72 @@ export type SignedInState =
       readonly problem?: Problem;
       readonly since: number;
     }
-  /** A person without an account buys a card. `waiting`: it is coming; `sold`: it opens this account. */
+  /**
+   * A visitor buys a card. `waiting` is set while it is being dispensed; `sold` is the new account that it
+   * opens.
+   */
   | {
       readonly name: "card-sale";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly price: Money;
       readonly waiting?: number;
       readonly sold?: { readonly login: string; readonly credit: Money };
       readonly since: number;
     }
-  /** A card is asked for what these orders cost beyond the credit. */
+  /** Waits for a bank card to pay `amount`, the part of these jobs' price that the credit does not cover. */
   | {
       readonly name: "paying";
-      readonly visit: Visit;
-      readonly orders: readonly Order[];
+      readonly visit: UserSession;
+      readonly orders: readonly ConfirmedJob[];
       readonly amount: Money;
       readonly id: number;
       readonly since: number;
     }
   | {
       readonly name: "deleting";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly jobs: readonly JobId[];
       readonly waiting: readonly number[];
       readonly since: number;
       readonly problem?: Problem;
     }
-  | { readonly name: "notice"; readonly visit: Visit; readonly problem: Problem }
-  | { readonly name: "releasing"; readonly visit: Visit; readonly run: PrintRun }
-  | { readonly name: "stopped"; readonly visit: Visit; readonly run: PrintRun; readonly since: number }
+  | { readonly name: "notice"; readonly visit: UserSession; readonly problem: Problem }
+  | { readonly name: "releasing"; readonly visit: UserSession; readonly run: PrintRun }
+  | { readonly name: "stopped"; readonly visit: UserSession; readonly run: PrintRun; readonly since: number }
   | {
       readonly name: "price-changed";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly run: PrintRun;
-      readonly order: Order;
+      readonly order: ConfirmedJob;
       readonly total: Money;
-      /** Present where the rules do something else than was shown. */
+      /** Present if the rules now have a different effect than was shown. */
       readonly effect?: string;
       readonly since: number;
     }
-  /** `text`: the words of a rule, to which # is a yes. */
+  /**
+   * A question that must be answered before a job prints. For a rule's question `text` is its message, and #
+   * agrees.
+   */
   | {
       readonly name: "question";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly run: PrintRun;
-      readonly order: Order;
+      readonly order: ConfirmedJob;
       readonly text: string;
       readonly activities?: ActivitySearch;
-      /** Extra field that is asked for, by its name; `text` is its title. */
+      /** Name of the custom field that is asked for; `text` is then its title. */
       readonly field?: string;
       readonly since: number;
     }
   | {
       readonly name: "result";
-      readonly visit: Visit;
+      readonly visit: UserSession;
       readonly run: PrintRun;
       readonly since: number;
       readonly automatic: boolean;
     };
 
-/** Says whether a state belongs to a visit. */
+/** Says whether a user is signed in in this state. */
 export const isSignedIn = (state: State): state is SignedInState => "visit" in state;
 
 export type StateName = State["name"];
@@ -231,34 +245,34 @@ export type StateNamed<N extends StateName> = Extract<State, { readonly name: N 
 
 export type Input =
   | { readonly name: "card"; readonly number: string }
-  /** A phone or card without a lasting number was held to a reader. */
+  /** A phone or card without a stable number was held to a reader. */
   | { readonly name: "unusable-card"; readonly problem: Problem }
   | { readonly name: "key"; readonly key: TerminalKey }
-  /** Typed on a screen with letters. */
+  /** A login and its password or PIN, typed on a screen with a keyboard. */
   | { readonly name: "login"; readonly login: string; readonly secret: string }
-  /** The same, of a job that is locked. */
+  /** The secret of a locked job, typed on a screen with a keyboard. */
   | { readonly name: "secret"; readonly secret: string }
-  /** A word of an activity, typed on a screen with letters. */
+  /** A search text for activities, typed on a screen with a keyboard. */
   | { readonly name: "search"; readonly text: string }
-  /** This message was read, said on a screen with a button for it. */
+  /** The user pressed the "read" button for this message. */
   | { readonly name: "read"; readonly message: string }
   | { readonly name: "tick" }
-  /** A scan that the user waits for goes on: a quiet visit does not end before it. */
+  /** Counts as activity, so that a user who is waiting for a scan is not signed out. */
   | { readonly name: "stay" }
-  /** Fell in, and is on the disk. `returnable`: coins can be given back here. */
+  /** A coin was inserted and durably recorded. `returnable`: this terminal can return coins. */
   | { readonly name: "coin"; readonly amount: Money; readonly returnable: boolean }
-  /** The copier beside the terminal is open; `pages` were made in this visit, for `amount`. */
+  /** The adjacent copier is unlocked; `pages` were copied in this session, for `amount`. */
   | { readonly name: "copied"; readonly pages: number; readonly amount: Money }
-  /** The coins of this visit are asked back, by the lever of the device or on the screen. */
+  /** The user asks for this session's coins back, with the device's lever or on the screen. */
   | { readonly name: "give-back" }
   | { readonly name: "identify"; readonly queue: QueueName }
-  /** A person wants one of the cards that are sold here. */
+  /** Someone wants to buy one of the cards that this terminal sells. */
   | { readonly name: "buy-card"; readonly price: Money }
   /** A job or the credit of this user has changed. */
   | { readonly name: "changed"; readonly user: UserId }
-  // Answers, each with the id of what was asked.
+  // This and the following inputs are results of effects, each with its effect's id.
   | { readonly name: "known"; readonly id: number; readonly person: Person }
-  /** The visit of a buyer, and what is in it already. */
+  /** The visitor account for a card's buyer, and what was already paid into it. */
   | { readonly name: "buyer"; readonly id: number; readonly person: Person; readonly paid: Money }
   | { readonly name: "sold"; readonly id: number; readonly login: string; readonly credit: Money }
   | { readonly name: "pin-right"; readonly id: number }
@@ -266,12 +280,12 @@ export type Input =
       readonly name: "listed";
       readonly id: number;
       readonly jobs: readonly ListedJob[];
-      /** Queues whose documents the card prints, unless the user chose otherwise; absent: none. */
+      /** Queues whose documents a card tap prints automatically, unless the user's own setting differs. */
       readonly automatic?: readonly QueueName[];
       readonly userCredit?: CreditView;
-      /** Cards can pay here. */
+      /** Set if this terminal takes bank card payments. */
       readonly cards?: true;
-      /** The copier beside the terminal opens once an activity is chosen. */
+      /** Set if the adjacent copier unlocks only after an activity is chosen. */
       readonly asksCopies?: true;
       readonly messages?: readonly Message[];
     }
@@ -290,9 +304,9 @@ export type Input =
   | { readonly name: "deleted"; readonly id: number }
   | { readonly name: "unlocked"; readonly id: number }
   | { readonly name: "confirmed"; readonly id: number }
-  /** `code`: for what no coins could be given, of this `amount`. */
+  /** Change was given. `code` is a voucher for the `amount` that could not be paid in coins. */
   | { readonly name: "given-back"; readonly id: number; readonly code?: string; readonly amount?: Money }
-  /** The card approved the amount, and it is credited. */
+  /** The bank card payment was approved and credited. */
   | { readonly name: "paid"; readonly id: number }
   | { readonly name: "progress"; readonly id: number; readonly progress: Progress }
   | { readonly name: "ended"; readonly id: number; readonly settled: SettlementAnswer }
@@ -314,19 +328,21 @@ export type Effect =
   | { readonly name: "sell-card"; readonly id: number; readonly user: UserId }
   | { readonly name: "check-pin"; readonly id: number; readonly user: UserId; readonly pin: string }
   | { readonly name: "list"; readonly id: number; readonly user: UserId }
-  | { readonly name: "price"; readonly id: number; readonly asks: readonly Ask[] }
-  /** Activities that a user may choose, a page of them. */
+  | { readonly name: "price"; readonly id: number; readonly asks: readonly PriceQuery[] }
+  /** Fetches a page of the activities that a user may choose. */
   | {
       readonly name: "activities";
       readonly id: number;
       readonly of: ActivityOwner;
       readonly search: string;
       readonly from: number;
-      /** Values of this extra field instead. */
+      /** If set, fetches the values of this custom field instead. */
       readonly field?: string;
     }
-  | { readonly name: "release"; readonly id: number; readonly order: Order; readonly person: Person }
-  /** Reports a refusal without an attempt to release: the terminal knew the price and the credit. */
+  | { readonly name: "release"; readonly id: number; readonly order: ConfirmedJob; readonly person: Person }
+  /**
+   * Records a refusal that the terminal found from the price and the credit, without attempting a release.
+   */
   | {
       readonly name: "refused";
       readonly job: JobId;
@@ -349,68 +365,87 @@ export type Effect =
   | { readonly name: "give-back"; readonly id: number; readonly amount: Money }
   | { readonly name: "pay-by-card"; readonly id: number; readonly user: UserId; readonly amount: Money }
   | { readonly name: "cancel-card" }
-  /** Copies of this visit are for this activity. */
+  /** Charges this session's copies to this activity. */
   | { readonly name: "copy-for"; readonly activity: string }
   | { readonly name: "signed-in"; readonly user: UserId }
   | { readonly name: "signed-out"; readonly user: UserId }
-  /** Tick at this time, instead of any time named before; undefined: not at all. */
+  /** Sets the timer to tick at `at`, replacing any earlier one; without `at`, cancels it. */
   | { readonly name: "wake"; readonly at?: number };
 
-export interface Session {
+export interface TerminalSession {
   readonly terminal: TerminalName;
   readonly printers: readonly PrinterName[];
   readonly state: State;
-  /** Releases of people who left, still printing. */
+  /** Runs that are still printing after their users left. */
   readonly background: readonly PrintRun[];
-  /** The next effect's id: larger than any before, so an answer meant for an earlier visit fits nothing. */
+  /** The next effect's id. Ids only grow, so a late result for an earlier user matches nothing. */
   readonly next: number;
-  /** The card read last, when it was last read, and whether it was seen to lie on its reader: readers repeat themselves. */
+  /**
+   * The last card read, and when; `lies` is set if it is lying on the reader. Needed because readers report
+   * the same card repeatedly.
+   */
   readonly card?: { readonly number: string; readonly at: number; readonly lies: boolean };
-  /** A card was shown again where its owner was asked: to just what the screen showed. */
+  /** Set when a user confirms by tapping their card again; `to` summarises exactly what the screen showed. */
   readonly yes?: { readonly person: UserId; readonly to: string };
-  /** Keys pressed while the box looked something up: they belong to the screen that follows. */
+  /** Keys pressed during a look-up, to be replayed on the screen that follows. */
   readonly ahead?: readonly TerminalKey[];
   readonly wakeAt?: number;
 }
 
-/** Quiet time before the countdown to signing out. */
-export const quietMs = 30_000;
+/** Inactivity before the sign-out countdown starts. */
+export const inactivityMs = 30_000;
 export const countdownMs = 10_000;
-/** Factor for both, for users who asked for more time. */
-const moreTimes = 3;
-/** Longer where a copier is open: people turn the pages of a book on its glass, and touch no key. */
-export const quietFor = ({ person, copied }: Visit): number =>
-  (person.moreTime || copied ? moreTimes : 1) * quietMs;
-/** Returns the length of a visit's countdown in milliseconds: longer for a user who needs more time. */
-export const countdownFor = ({ person }: Visit): number => (person.moreTime ? moreTimes : 1) * countdownMs;
-/** A code or PIN begun and left lying is forgotten. */
+/** Multiplies the inactivity time and the countdown for users who asked for more time. */
+const extraTimeFactor = 3;
+/**
+ * Returns the inactivity time in ms. It is longer while a copier is unlocked, because people who copy a book
+ * press no keys.
+ */
+export const inactivityMsFor = ({ person, copied }: UserSession): number =>
+  (person.moreTime || copied ? extraTimeFactor : 1) * inactivityMs;
+/** Returns the length of the sign-out countdown in ms; longer for a user who asked for more time. */
+export const countdownMsFor = ({ person }: UserSession): number =>
+  (person.moreTime ? extraTimeFactor : 1) * countdownMs;
+/** A partly typed code or PIN is discarded after this long. */
 export const entryMs = 20_000;
-/** The accounts answer within a second, or cut off within 800 ms; past this something is broken, and the person is told. */
-export const answerMs = 10_000;
-/** A long document is looked into, once it is open: as long as that may take. */
+/**
+ * Timeout for requests to the box, which normally answers within a second (800 ms if cut off). After it, the
+ * user is shown an error.
+ */
+export const requestTimeoutMs = 10_000;
+/** Timeout for unlocking a document, which includes inspecting it. */
 export const unlockMs = 60_000;
-/** Long enough for a two-line display to show the longest sentence once. */
+/** How long an error is shown: enough for a two-line display to page through the longest sentence once. */
 export const messageMs = 20_000;
-/** Long enough to look up and around a corridor. */
+/** How long a terminal identifies itself: enough to look around a corridor. */
 export const identifyMs = 10_000;
-/** Automatic release lists nothing, so there is nothing to stay for but the sum. */
+/** How long the result of an automatic release is shown. Short, because there is only the total to read. */
 export const automaticResultMs = 8_000;
-/** Card readers give up sooner by themselves. */
+/** Timeout for a bank card payment; the card readers' own timeouts are shorter. */
 export const cardPayMs = 6 * 60_000;
-/** A reader that repeats a card does it within this; a second try by hand takes longer. */
+/** The same card within this time is a repeated read; a deliberate second tap takes longer. */
 export const sameCardMs = 1_500;
-/** A price that just changed under a falling finger is not accepted yet. */
+/**
+ * Confirmation is ignored for this long after a price or question appears, because the user cannot have read
+ * it yet.
+ */
 export const readingMs = 700;
-/** A key pressed sooner was meant for the list, and its message was not read: it comes again. */
+/**
+ * A key pressed sooner than this after a message appears was meant for the list, so the message stays unread
+ * and is shown again.
+ */
 export const messageReadMs = 1_500;
 /**
- * Time at a stopped printer after which the visit ends, and the job with it: paper in the printer may be confidential. Delivery says when
- * stopping may be offered.
+ * After this long at a stopped printer the user is signed out and the job is cancelled, because its pages may
+ * be confidential. Delivery decides when the user is offered to cancel.
  */
 export const stopGiveUpMs = 5 * 60_000;
 /** Longest code or PIN that can be typed. */
-export const mostDigits = 16;
-/** Runs left behind by people who signed out. Each is one person's confirmed jobs, so more than this is a queue, not a corridor. */
-export const mostBackground = 32;
-/** Activities that a digit can choose. */
+export const maxDigits = 16;
+/**
+ * Limit of runs that continue after their users signed out. Each is one person's jobs, so more than this
+ * means that the printers are not keeping up.
+ */
+export const maxBackgroundRuns = 32;
+/** Activities per page, one for each digit from 1 to 9. */
 export const choicesOnPage = 9;

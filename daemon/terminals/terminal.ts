@@ -1,43 +1,54 @@
-// The thin shell around a session: cards and keys in, effects out, one timer, one screen. It decides nothing.
+// The thin imperative shell around a terminal's state machine: feeds it cards and keys, runs its effects and
+// its timer, and publishes its screen. It makes no decisions itself.
+
+import type { CutOff } from "../domain/cut-off.ts";
 import { defined } from "../domain/defined.ts";
 import type { QueueName } from "../domain/ids.ts";
-import type { CutOff } from "../domain/cut-off.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
-import { type EffectRunnerParts, EffectRunner } from "./effect-runner.ts";
-import type { CoinSlot, OpenCopier } from "./terminal-service.ts";
+import { EffectRunner, type EffectRunnerParts } from "./effect-runner.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
-import { screenOf } from "./session-screen.ts";
-import { newSession, step } from "./session.ts";
-import type { Effect, Input, Session, TerminalKey } from "./states.ts";
+import { newSession, stepSession } from "./session.ts";
+import { buildScreen } from "./session-screen.ts";
+import type { Effect, Input, TerminalKey, TerminalSession } from "./states.ts";
+import type { CoinSlot, OpenCopier } from "./terminal-service.ts";
 
 export interface TerminalHandle {
-  /** A card was read. Resolves once the session has moved as far as it can without anybody: signed in or refused, list and prices there. */
+  /**
+   * Reports a card. Resolves once the session needs the user again: signed in with jobs and prices loaded, or
+   * refused.
+   */
   card(number: string): Promise<void>;
-  /** Shows why something that was held to a reader is no card, if the terminal is free. */
+  /** Shows why something that was held to a reader is not a usable card, if the terminal is idle. */
   refuseCard(problem: Refusal): void;
-  /** `cards`: as counted when the screen was drawn that the key was meant for. A card shown since then has opened another. */
+  /**
+   * Reports a key. `cards` is the value of `cards()` when the key's screen was drawn; the key is dropped if
+   * another card was tapped since.
+   */
   key(key: TerminalKey, cards?: number): Promise<void>;
-  /** Types a login on a screen with letters; as {@link card}. Ignored while a user is signed in. */
+  /**
+   * Signs in with a login typed on a screen with a keyboard; resolves like {@link card}. Ignored while a user
+   * is signed in.
+   */
   login(login: string, secret: string): Promise<void>;
-  /** Types the secret of the job that is asked about, as {@link login}. */
+  /** Submits the secret of the locked job on the screen; resolves like {@link login}. */
   secret(secret: string): Promise<void>;
-  /** Searches the activity that the screen asks for. */
+  /** Searches the activities that the screen offers. */
   search(text: string): Promise<void>;
-  /** The message that the screen shows was read. */
+  /** Marks the message on the screen as read. */
   read(message: string): Promise<void>;
-  /** Keeps a quiet visit from ending, while its user waits for something. */
+  /** Counts as activity, so that a user who is waiting for something is not signed out. */
   stay(): void;
-  /** Gives the coins of this visit back. */
+  /** Returns the coins inserted in this session. */
   giveBack(): void;
-  /** Shows for some seconds that this queue prints here, if the terminal is free. */
+  /** Shows for a few seconds that this queue prints here, if the terminal is idle. */
   identify(queue: QueueName): void;
   screen(): Screen;
-  /** Number of cards that were shown so far. */
+  /** Number of card taps so far. */
   cards(): number;
-  /** Number of the page that a two-line display shows since the screen changed. */
+  /** How many times a two-line display has turned its page since the screen changed. */
   page(): number;
-  /** Calls `changed` whenever the screen is another or its page turns. The answer ends it. */
+  /** Calls `changed` whenever the screen changes or its page turns. Returns a function that unsubscribes. */
   follow(changed: () => void): () => void;
   close(): void;
 }
@@ -47,14 +58,14 @@ export interface TerminalParts extends EffectRunnerParts {
   readonly cutOff: CutOff;
 }
 
-/** Two lines are read in this time, by someone who reads slowly. */
+/** How long a two-line display shows each page; enough for a slow reader. */
 export const pageMs = 2_500;
 
-/** Time in which changes are collected: they often come together, such as those of a whole run of jobs. */
-const togetherMs = 100;
+/** Changes are debounced for this long, because they often come in bursts, such as from a run of jobs. */
+const debounceMs = 100;
 
 /** States in which a payment by card may still be spent. */
-const prints: ReadonlySet<Session["state"]["name"]> = new Set([
+const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
   "releasing",
   "stopped",
   "price-changed",
@@ -63,26 +74,29 @@ const prints: ReadonlySet<Session["state"]["name"]> = new Set([
 ] as const);
 
 /** Creates a terminal: a session with its timer, its effects and its screen. */
-export const createTerminal = (parts: TerminalParts): TerminalHandle => new Shell(parts);
+export const createTerminal = (parts: TerminalParts): TerminalHandle => new TerminalShell(parts);
 
-/** Reads the name of a key: `0` to `9`, `#` or Enter, `*`, Backspace or Escape; undefined: no key of a terminal. */
-export function terminalKey(name: string): TerminalKey | undefined {
+/**
+ * Converts a key's name: `0` to `9`; `#` or Enter; `*`, Backspace or Escape. Returns undefined for any other
+ * key.
+ */
+export function toTerminalKey(name: string): TerminalKey | undefined {
   if (/^[0-9]$/.test(name)) return name as TerminalKey;
   if (name === "#" || name === "Enter") return "enter";
   return name === "*" || name === "Backspace" || name === "Escape" ? "back" : undefined;
 }
 
-class Shell implements TerminalHandle {
+class TerminalShell implements TerminalHandle {
   readonly #parts: TerminalParts;
   readonly #inbox: Input[] = [];
   readonly #followers = new Set<() => void>();
   readonly #effects: EffectRunner;
-  #session: Session;
-  #visit = Symbol("visit");
-  #hearing = false;
+  #session: TerminalSession;
+  #signInToken = Symbol("visit");
+  #isDispatching = false;
   #closed = false;
   #cards = 0;
-  #shown: string;
+  #lastScreen: string;
   #shownAt: number;
   #cancelWake: () => void = () => undefined;
   #cancelPage: () => void = () => undefined;
@@ -97,18 +111,18 @@ class Shell implements TerminalHandle {
     this.#parts = parts;
     this.#effects = new EffectRunner(
       parts,
-      (input) => this.#hear(input),
+      (input) => this.#dispatch(input),
       () => {
-        const visit = this.#visit;
-        return () => this.#visit === visit;
+        const token = this.#signInToken;
+        return () => this.#signInToken === token;
       },
     );
     this.#session = newSession(parts.terminal.name, parts.terminal.printers);
-    this.#shown = JSON.stringify(this.screen());
+    this.#lastScreen = JSON.stringify(this.screen());
     this.#shownAt = parts.clock.monotonic();
     const unfollow = [
-      parts.cutOff.follow(() => this.#show()),
-      parts.service.followSales?.(() => this.#show()),
+      parts.cutOff.follow(() => this.#publishScreen()),
+      parts.service.followSales?.(() => this.#publishScreen()),
     ];
     this.#unfollowOffers = () => {
       for (const end of unfollow) end?.();
@@ -116,60 +130,60 @@ class Shell implements TerminalHandle {
   }
 
   async card(number: string): Promise<void> {
-    this.#hear({ name: "card", number });
+    this.#dispatch({ name: "card", number });
     await this.#effects.settled();
   }
 
   refuseCard(problem: Refusal): void {
-    this.#hear({ name: "unusable-card", problem });
+    this.#dispatch({ name: "unusable-card", problem });
   }
 
   async key(key: TerminalKey, cards = this.#cards): Promise<void> {
     if (cards !== this.#cards) return;
     const { sellsCards: price } = this.#offers();
     const buys = key === "enter" && this.#session.state.name === "idle" && price !== undefined;
-    this.#hear(buys ? { name: "buy-card", price } : { name: "key", key });
+    this.#dispatch(buys ? { name: "buy-card", price } : { name: "key", key });
     await this.#effects.settled();
   }
 
   async login(login: string, secret: string): Promise<void> {
-    this.#hear({ name: "login", login, secret });
+    this.#dispatch({ name: "login", login, secret });
     await this.#effects.settled();
   }
 
   async secret(secret: string): Promise<void> {
-    this.#hear({ name: "secret", secret });
+    this.#dispatch({ name: "secret", secret });
     await this.#effects.settled();
   }
 
   async search(text: string): Promise<void> {
-    this.#hear({ name: "search", text });
+    this.#dispatch({ name: "search", text });
     await this.#effects.settled();
   }
 
   async read(message: string): Promise<void> {
-    this.#hear({ name: "read", message });
+    this.#dispatch({ name: "read", message });
     await this.#effects.settled();
   }
 
   stay(): void {
-    this.#hear({ name: "stay" });
+    this.#dispatch({ name: "stay" });
   }
 
   giveBack(): void {
-    this.#hear({ name: "give-back" });
+    this.#dispatch({ name: "give-back" });
   }
 
   identify(queue: QueueName): void {
-    this.#hear({ name: "identify", queue });
+    this.#dispatch({ name: "identify", queue });
   }
 
   screen(): Screen {
-    const screen = screenOf(this.#session, this.#parts.clock.monotonic());
+    const screen = buildScreen(this.#session, this.#parts.clock.monotonic());
     return screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
   }
 
-  /** A box that is cut off sells no cards: their accounts would not be known elsewhere. */
+  /** A box that is cut off sells no cards, because the other boxes would not know their accounts. */
   #offers(): Pick<ScreenOf<"idle">, "cutOff" | "sellsCards"> {
     const { cutOff, service, terminal } = this.#parts;
     return cutOff.since() === undefined
@@ -199,69 +213,73 @@ class Shell implements TerminalHandle {
     this.#unfollowOffers();
     this.#cancelWake();
     this.#cancelPage();
-    this.#forget();
+    this.#endSignIn();
     this.#followers.clear();
   }
 
-  /** Answers may come while an effect is being done: they wait their turn. */
-  #hear(input: Input): void {
+  /**
+   * Queues an input and processes the queue. Inputs that arrive while an effect runs are handled afterwards,
+   * in order.
+   */
+  #dispatch(input: Input): void {
     if (this.#closed) return;
     this.#inbox.push(input);
-    if (this.#hearing) return;
-    this.#hearing = true;
+    if (this.#isDispatching) return;
+    this.#isDispatching = true;
     try {
-      for (let next = this.#inbox.shift(); next; next = this.#inbox.shift()) this.#move(next);
+      for (let next = this.#inbox.shift(); next; next = this.#inbox.shift()) this.#process(next);
     } finally {
-      this.#hearing = false;
+      this.#isDispatching = false;
     }
     this.#endPayment();
-    this.#show();
+    this.#publishScreen();
   }
 
-  #move(input: Input): void {
+  #process(input: Input): void {
     for (const effect of this.#step(input)) this.#perform(effect);
   }
 
-  /** A bug ends the visit it met, never the terminal. */
+  /** Runs one step. If it throws, the user is signed out and the terminal keeps working. */
   #step(input: Input): readonly Effect[] {
     const { clock, log, terminal } = this.#parts;
     try {
-      const { session, effects } = step(this.#session, input, clock.monotonic());
+      const { session, effects } = stepSession(this.#session, input, clock.monotonic());
       this.#session = session;
       return effects;
     } catch (error) {
       log.error("the session broke", { error, terminal: terminal.name, state: this.#session.state.name });
       const { background, next } = this.#session;
       this.#session = { ...newSession(terminal.name, terminal.printers), background, next };
-      this.#forget();
+      this.#endSignIn();
       return [{ name: "wake" }];
     }
   }
 
   #perform(effect: Effect): void {
-    // A card that lies on its reader asks nothing.
+    // Count taps by their sign-in effect, which a card left lying on the reader does not trigger.
     if (effect.name === "sign-in-by-card") this.#cards++;
     switch (effect.name) {
       case "signed-in": {
         this.#slot = this.#parts.service.takeCoins?.(effect.user, this.#parts.terminal.name, {
-          coin: (amount) => this.#hear({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),
+          coin: (amount) =>
+            this.#dispatch({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),
           backAsked: () => this.giveBack(),
         });
         this.#copier = this.#parts.service.openCopier?.(
           effect.user,
           this.#parts.terminal.name,
-          (pages, amount) => this.#hear({ name: "copied", pages, amount }),
+          (pages, amount) => this.#dispatch({ name: "copied", pages, amount }),
         );
         this.#unfollow = this.#parts.service.follow(effect.user, () => {
-          this.#cancelChange ??= this.#parts.clock.after(togetherMs, () => {
+          this.#cancelChange ??= this.#parts.clock.after(debounceMs, () => {
             this.#cancelChange = undefined;
-            this.#hear({ name: "changed", user: effect.user });
+            this.#dispatch({ name: "changed", user: effect.user });
           });
         });
         return;
       }
       case "signed-out":
-        return this.#forget();
+        return this.#endSignIn();
       case "copy-for":
         return this.#copier?.copyFor(effect.activity);
       case "pay-by-card":
@@ -270,10 +288,10 @@ class Shell implements TerminalHandle {
         return this.#parts.service.cancelCard?.(this.#parts.terminal.name);
       case "give-back":
         return void this.#slot?.giveBack(effect.amount).then(
-          (rest) => this.#hear({ name: "given-back", id: effect.id, ...rest }),
+          (rest) => this.#dispatch({ name: "given-back", id: effect.id, ...rest }),
           (error: unknown) => {
             this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });
-            this.#hear({ name: "given-back", id: effect.id });
+            this.#dispatch({ name: "given-back", id: effect.id });
           },
         );
       case "wake": {
@@ -281,7 +299,7 @@ class Shell implements TerminalHandle {
         if (effect.at !== undefined) {
           this.#cancelWake = this.#parts.clock.after(
             Math.max(0, effect.at - this.#parts.clock.monotonic()),
-            () => this.#hear({ name: "tick" }),
+            () => this.#dispatch({ name: "tick" }),
           );
         }
         return;
@@ -295,25 +313,25 @@ class Shell implements TerminalHandle {
     const { service, terminal, log } = this.#parts;
     try {
       const paid = (await service.payByCard?.(user, amount, terminal.name)) ?? refuse("card-not-paid");
-      if (isRefusal(paid)) return this.#hear({ name: "failed", id, problem: paid });
+      if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
       this.#payment = paid;
-      this.#hear({ name: "paid", id });
+      this.#dispatch({ name: "paid", id });
     } catch (error) {
       log.warn("a card payment failed", { error, terminal: terminal.name });
-      this.#hear({ name: "failed", id, problem: refuse("card-not-paid") });
+      this.#dispatch({ name: "failed", id, problem: refuse("card-not-paid") });
     }
   }
 
-  /** Tells the card reader how it ended, once nothing is printed for its payment any more. */
+  /** Reports the outcome to the card reader, once nothing more can be printed with the payment. */
   #endPayment(): void {
     const payment = this.#payment;
-    if (!payment || prints.has(this.#session.state.name)) return;
+    if (!payment || printingStates.has(this.#session.state.name)) return;
     this.#payment = undefined;
     payment.done().catch((error: unknown) => this.#parts.log.warn("a card payment did not end", { error }));
   }
 
-  #forget(): void {
-    this.#visit = Symbol("visit");
+  #endSignIn(): void {
+    this.#signInToken = Symbol("visit");
     this.#unfollow();
     this.#unfollow = () => undefined;
     this.#slot?.end();
@@ -324,16 +342,19 @@ class Shell implements TerminalHandle {
     this.#cancelChange = undefined;
   }
 
-  #show(): void {
+  #publishScreen(): void {
     const shown = JSON.stringify(this.screen());
-    if (shown === this.#shown) return;
-    this.#shown = shown;
+    if (shown === this.#lastScreen) return;
+    this.#lastScreen = shown;
     this.#shownAt = this.#parts.clock.monotonic();
     this.#turnPages();
     for (const changed of this.#followers) changed();
   }
 
-  /** Pages turn only for someone who watches, and at rest only where there is more than one. */
+  /**
+   * Runs the page timer, but only while someone is watching and, when idle, only if there is more than one
+   * page.
+   */
   #turnPages(): void {
     this.#cancelPage();
     const { state, background } = this.#session;

@@ -1,248 +1,258 @@
-// Draws a screen as lines of text, at most eighty columns wide, for `quoin terminal`. Two lines of sixteen are in
-// `daemon/terminals/two-lines.ts`. PURE.
+// Draws a screen as lines of at most 80 columns, for `quoin terminal`. Displays with two lines of 16 use
+// `daemon/terminals/two-lines.ts`. Pure.
 import { unreachable } from "../domain/bug.ts";
 import type { ColorMode } from "../domain/document.ts";
 import { say } from "../words/index.ts";
 import { effectSentences } from "../words/rule-effect.ts";
-import { keysLine } from "./keys-line.ts";
-import { left, legible, plainSpaces, right, width, wrap } from "./cell-text.ts";
+import { alignLeft, alignRight, cellWidth, sanitizeText, toPlainSpaces, wrapToCells } from "./cell-text.ts";
+import { formatKeysLine } from "./keys-line.ts";
+import { choiceLines, summarizeOptions } from "./option-text.ts";
+import type { EndedView, Header, Options, RowView, Screen, ScreenOf } from "./screen.ts";
 import {
-  behindTexts,
+  backgroundPrintTexts,
+  costText,
+  countUnknownResults,
   dots,
-  isUnknown,
+  failureReasonText,
+  isResultUnknown,
   knownRefund,
   layoutText,
   messageText,
-  costText,
   outlookTexts,
-  price,
+  priceText,
   printerText,
   problemText,
-  type Viewer,
   reasonsText,
   reviewText,
   titleText,
-  unknownOf,
-  whyText,
+  type Viewer,
 } from "./viewer.ts";
-import type { EndedView, Header, Options, RowView, Screen, ScreenOf } from "./screen.ts";
-import { choiceLines, summarizeOptions } from "./option-text.ts";
 
-export const columns = 80;
+export const textColumns = 80;
 
-/** Lines of a screen: state, contents, and as the last line the meaning of the keys. */
-export function textLines(screen: Screen, reader: Viewer): string[] {
-  const keys = keysLine(screen, reader);
+/** Draws a screen as lines: the heading, the body, and last the meaning of the keys. */
+export function drawTextScreen(screen: Screen, viewer: Viewer): string[] {
+  const keys = formatKeysLine(screen, viewer);
   const lines = [
-    ...heading(screen, reader),
-    ...drawn(screen, reader),
-    ...(keys === "" ? [] : ["", ...wrap(keys.replaceAll("   ", "\u00a0\u00a0 "), columns)]),
+    ...headingLines(screen, viewer),
+    ...bodyLines(screen, viewer),
+    ...(keys === "" ? [] : ["", ...wrapToCells(keys.replaceAll("   ", "\u00a0\u00a0 "), textColumns)]),
   ];
-  return lines.map((line) => plainSpaces(line).trimEnd());
+  return lines.map((line) => toPlainSpaces(line).trimEnd());
 }
 
-function heading(screen: Screen, reader: Viewer): string[] {
-  if (screen.state === "countdown") return heading(screen.under, reader);
-  const name = "terminal" in screen ? `Quoin · ${legible(screen.terminal)}` : "Quoin";
-  const credit = "credit" in screen ? ` · ${creditText(screen, reader)}` : "";
+function headingLines(screen: Screen, viewer: Viewer): string[] {
+  if (screen.state === "countdown") return headingLines(screen.under, viewer);
+  const name = "terminal" in screen ? `Quoin · ${sanitizeText(screen.terminal)}` : "Quoin";
+  const credit = "credit" in screen ? ` · ${creditText(screen, viewer)}` : "";
   const coins =
     "coins" in screen && screen.coins
-      ? ` · ${say(reader.language, "screen.coins", { amount: price(reader, screen.coins.amount) })}`
+      ? ` · ${say(viewer.language, "screen.coins", { amount: priceText(viewer, screen.coins.amount) })}`
       : "";
-  const copied = "copied" in screen && screen.copied ? ` · ${copiedText(screen.copied, reader)}` : "";
-  const who = "person" in screen ? `${legible(screen.person)}${credit}${coins}${copied}` : "";
+  const copied = "copied" in screen && screen.copied ? ` · ${copiedText(screen.copied, viewer)}` : "";
+  const userText = "person" in screen ? `${sanitizeText(screen.person)}${credit}${coins}${copied}` : "";
   return [
-    left(name, columns - 1 - Math.min(width(who), 60)) + " " + right(who, Math.min(width(who), 60)),
-    "─".repeat(columns),
+    alignLeft(name, textColumns - 1 - Math.min(cellWidth(userText), 60)) +
+      " " +
+      alignRight(userText, Math.min(cellWidth(userText), 60)),
+    "─".repeat(textColumns),
     "",
   ];
 }
 
-const copiedText = ({ pages, amount }: NonNullable<Header["copied"]>, reader: Viewer): string =>
+const copiedText = ({ pages, amount }: NonNullable<Header["copied"]>, viewer: Viewer): string =>
   pages === 0
-    ? say(reader.language, "screen.copier-open")
-    : say(reader.language, "screen.copied", { n: pages, amount: price(reader, amount) });
+    ? say(viewer.language, "screen.copier-open")
+    : say(viewer.language, "screen.copied", { n: pages, amount: priceText(viewer, amount) });
 
-const creditText = ({ credit }: Header, reader: Viewer): string =>
-  credit === undefined ? "" : say(reader.language, "screen.credit", { credit: price(reader, credit) });
+const creditText = ({ credit }: Header, viewer: Viewer): string =>
+  credit === undefined ? "" : say(viewer.language, "screen.credit", { credit: priceText(viewer, credit) });
 
-const pinLines = ({ problem, digits }: ScreenOf<"pin">, reader: Viewer): string[] => [
-  ...(problem ? [...wrap(problemText(reader, problem), columns), ""] : []),
-  ...wrap(say(reader.language, "screen.pin", { dots: dots(digits) }), columns),
+const pinLines = ({ problem, digits }: ScreenOf<"pin">, viewer: Viewer): string[] => [
+  ...(problem ? [...wrapToCells(problemText(viewer, problem), textColumns), ""] : []),
+  ...wrapToCells(say(viewer.language, "screen.pin", { dots: dots(digits) }), textColumns),
 ];
 
-function deletingLines({ busy, titles }: ScreenOf<"deleting">, reader: Viewer): string[] {
-  const heading = busy
-    ? say(reader.language, "screen.deleting.busy")
-    : say(reader.language, "screen.deleting", { n: titles.length });
+function deletingLines({ busy, titles }: ScreenOf<"deleting">, viewer: Viewer): string[] {
+  const headingLines = busy
+    ? say(viewer.language, "screen.deleting.busy")
+    : say(viewer.language, "screen.deleting", { n: titles.length });
   return [
-    ...wrap(heading, columns),
-    ...titles.map((title) => `  ${left(titleText(reader, title), columns - 2)}`),
+    ...wrapToCells(headingLines, textColumns),
+    ...titles.map((title) => `  ${alignLeft(titleText(viewer, title), textColumns - 2)}`),
   ];
 }
 
-function drawn(screen: Screen, reader: Viewer): string[] {
-  const { language } = reader;
-  const text = (sentence: string): string[] => wrap(sentence, columns);
+function bodyLines(screen: Screen, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const text = (sentence: string): string[] => wrapToCells(sentence, textColumns);
   switch (screen.state) {
     case "idle":
-      return idleLines(screen, reader);
+      return idleLines(screen, viewer);
     case "identify":
       return [
-        ...text(say(language, "screen.identify", { queue: legible(screen.queue) })),
+        ...text(say(language, "screen.identify", { queue: sanitizeText(screen.queue) })),
         "",
-        ...idleLines(screen, reader),
+        ...idleLines(screen, viewer),
       ];
     case "code":
       return text(say(language, "screen.code", { dots: dots(screen.digits) }));
     case "checking":
       return text(say(language, "screen.checking"));
     case "pin":
-      return pinLines(screen, reader);
+      return pinLines(screen, viewer);
     case "message":
     case "notice":
-      return text(problemText(reader, screen.problem));
+      return text(problemText(viewer, screen.problem));
     case "opening":
-      return text(say(language, "screen.opening", { person: legible(screen.person) }));
+      return text(say(language, "screen.opening", { person: sanitizeText(screen.person) }));
     case "told":
       return [
         ...text(say(language, "told.of", { place: screen.place, of: screen.of })),
         "",
-        ...text(messageText(reader, screen.message)),
+        ...text(messageText(viewer, screen.message)),
       ];
     case "list":
-      return listLines(screen, reader);
+      return listLines(screen, viewer);
     case "job":
-      return jobLines(screen, reader);
+      return jobLines(screen, viewer);
     case "copies":
     case "pages":
-      return text(numberText(screen, reader));
+      return text(numberText(screen, viewer));
     case "choices":
       return choiceLines(screen, language);
     case "secret":
-      return secretLines(screen, reader);
+      return secretLines(screen, viewer);
     case "basket":
-      return basketLines(screen, reader);
+      return basketLines(screen, viewer);
     case "change":
-      return text(changeText(screen, reader));
+      return text(changeText(screen, viewer));
     case "card-sale":
-      return text(saleText(screen, reader));
+      return text(saleText(screen, viewer));
     case "paying":
-      return text(say(language, "screen.paying", { amount: price(reader, screen.amount) }));
+      return text(say(language, "screen.paying", { amount: priceText(viewer, screen.amount) }));
     case "deleting":
-      return deletingLines(screen, reader);
+      return deletingLines(screen, viewer);
     case "releasing":
     case "stopped":
-      return printingLines(screen, reader);
+      return printingLines(screen, viewer);
     case "price-changed":
-      return text(newPrice(screen, reader));
+      return text(newPriceText(screen, viewer));
     case "question":
-      return questionLines(screen, reader);
+      return questionLines(screen, viewer);
     case "result":
-      return resultLines(screen, reader);
+      return resultLines(screen, viewer);
     case "countdown":
       return [
         ...text(say(language, "screen.countdown", { n: screen.seconds })),
         "",
-        ...drawn(screen.under, reader),
+        ...bodyLines(screen.under, viewer),
       ];
     default:
       return unreachable(screen);
   }
 }
 
-/** Text of the screen for change, with the code for what could not be given in coins. */
-export const changeText = ({ code, amount, problem }: ScreenOf<"change">, reader: Viewer): string => {
+/** Text of the screen for change, with the voucher code for what could not be paid in coins. */
+export const changeText = ({ code, amount, problem }: ScreenOf<"change">, viewer: Viewer): string => {
   const change =
     code === undefined || amount === undefined
-      ? say(reader.language, "screen.change")
-      : say(reader.language, "screen.change.code", { code, amount: price(reader, amount) });
-  return problem ? `${problemText(reader, problem)} ${change}` : change;
+      ? say(viewer.language, "screen.change")
+      : say(viewer.language, "screen.change.code", { code, amount: priceText(viewer, amount) });
+  return problem ? `${problemText(viewer, problem)} ${change}` : change;
 };
 
 /** Text of the screen that sells a card. */
 export function saleText(
   { price: total, busy, ready, login, balance }: ScreenOf<"card-sale">,
-  reader: Viewer,
+  viewer: Viewer,
 ): string {
-  const { language } = reader;
+  const { language } = viewer;
   if (busy) return say(language, "screen.card-sale.busy");
   if (login !== undefined && balance !== undefined)
-    return say(language, "screen.card-sale.sold", { login, credit: price(reader, balance) });
+    return say(language, "screen.card-sale.sold", { login, credit: priceText(viewer, balance) });
   if (ready) return say(language, "screen.card-sale.ready");
   return total > 0
-    ? say(language, "screen.card-sale", { price: price(reader, total) })
+    ? say(language, "screen.card-sale", { price: priceText(viewer, total) })
     : say(language, "screen.card-sale.free");
 }
 
 const secretLines = (
   { problem, busy, lock, title, digits }: ScreenOf<"secret">,
-  reader: Viewer,
+  viewer: Viewer,
 ): string[] => [
-  ...(problem ? [...wrap(problemText(reader, problem), columns), ""] : []),
-  ...wrap(
-    say(reader.language, busy ? "screen.secret.busy" : `screen.secret.${lock}`, {
-      title: titleText(reader, title),
+  ...(problem ? [...wrapToCells(problemText(viewer, problem), textColumns), ""] : []),
+  ...wrapToCells(
+    say(viewer.language, busy ? "screen.secret.busy" : `screen.secret.${lock}`, {
+      title: titleText(viewer, title),
     }),
-    columns,
+    textColumns,
   ),
   ...(digits > 0 ? [dots(digits)] : []),
 ];
 
-function numberText(screen: ScreenOf<"copies" | "pages">, reader: Viewer): string {
-  const said = { title: titleText(reader, screen.title), digits: screen.digits || `[${screen.now}]` };
-  if (screen.state === "copies") return say(reader.language, "screen.copies", said);
+function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): string {
+  const params = { title: titleText(viewer, screen.title), digits: screen.digits || `[${screen.now}]` };
+  if (screen.state === "copies") return say(viewer.language, "screen.copies", params);
   const { from } = screen;
   return from === undefined
-    ? say(reader.language, "screen.pages.from", said)
-    : say(reader.language, "screen.pages.to", { ...said, from });
+    ? say(viewer.language, "screen.pages.from", params)
+    : say(viewer.language, "screen.pages.to", { ...params, from });
 }
 
 function idleLines(
   { printers, behind, cutOff }: Pick<ScreenOf<"idle">, "printers" | "behind" | "cutOff">,
-  reader: Viewer,
+  viewer: Viewer,
 ): string[] {
-  const names = printers.map((printer) => printerText(reader, printer)).join(", ");
+  const names = printers.map((printer) => printerText(viewer, printer)).join(", ");
   const beside =
-    names === "" ? [] : [say(reader.language, "screen.idle.printers", { n: printers.length, names })];
-  const alone = cutOff ? [say(reader.language, "screen.idle.cut-off")] : [];
-  return [say(reader.language, "screen.idle"), ...alone, ...beside, ...behindTexts(reader, behind)].flatMap(
-    (line) => wrap(line, columns),
-  );
+    names === "" ? [] : [say(viewer.language, "screen.idle.printers", { n: printers.length, names })];
+  const alone = cutOff ? [say(viewer.language, "screen.idle.cut-off")] : [];
+  return [
+    say(viewer.language, "screen.idle"),
+    ...alone,
+    ...beside,
+    ...backgroundPrintTexts(viewer, behind),
+  ].flatMap((line) => wrapToCells(line, textColumns));
 }
 
-const questionLines = (screen: ScreenOf<"question">, reader: Viewer): string[] => [
-  ...wrap(questionText(screen, reader), columns),
-  ...(screen.choices ?? []).map((choice, i) => `  ${i + 1}  ${left(choice, columns - 5)}`),
+const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] => [
+  ...wrapToCells(questionText(screen, viewer), textColumns),
+  ...(screen.choices ?? []).map((choice, i) => `  ${i + 1}  ${alignLeft(choice, textColumns - 5)}`),
 ];
 
-/** Question about a document: the words of a rule, for which activity it is, or an extra field. */
+/**
+ * Text of a question about a document: a rule's message, which activity it is for, or a custom field's title.
+ */
 export const questionText = (
   { title, text, choices, copies }: ScreenOf<"question">,
-  reader: Viewer,
+  viewer: Viewer,
 ): string =>
   choices && text === ""
     ? copies
-      ? say(reader.language, "screen.copy-activity")
-      : say(reader.language, "screen.activity", { title: titleText(reader, title) })
-    : text || say(reader.language, "refused.rule-asks");
+      ? say(viewer.language, "screen.copy-activity")
+      : say(viewer.language, "screen.activity", { title: titleText(viewer, title) })
+    : text || say(viewer.language, "refused.rule-asks");
 
-function newPrice(
+function newPriceText(
   { title, printer, before, total, effect }: ScreenOf<"price-changed">,
-  reader: Viewer,
+  viewer: Viewer,
 ): string {
-  const { language } = reader;
+  const { language } = viewer;
   const facts = {
-    title: titleText(reader, title),
-    printer: printerText(reader, printer),
-    total: price(reader, total),
+    title: titleText(viewer, title),
+    printer: printerText(viewer, printer),
+    total: priceText(viewer, total),
   };
   if (effect)
     return [say(language, "screen.rules-changed", facts), ...effectSentences(language, effect)].join(" ");
-  return say(language, "screen.price-changed", { ...facts, before: price(reader, before) });
+  return say(language, "screen.price-changed", { ...facts, before: priceText(viewer, before) });
 }
 
-/** `each`: the pages of one copy, where copies come out whole: "6 pages × 2" would read as twelve. */
+/**
+ * `each` is the pages of one copy, if that is a whole number. It is shown instead of the total, because "6
+ * pages × 2" would read as twelve.
+ */
 function pagesOf({ impressions, copies }: RowView): {
   impressions: number | undefined;
   each: number | undefined;
@@ -253,32 +263,32 @@ function pagesOf({ impressions, copies }: RowView): {
   };
 }
 
-function rowLine(row: RowView, mark: string, reader: Viewer): string {
-  const { language } = reader;
+function rowLine(row: RowView, mark: string, viewer: Viewer): string {
+  const { language } = viewer;
   const { impressions, each } = pagesOf(row);
   const pages = impressions === undefined ? "" : say(language, "screen.pages", { n: each ?? impressions });
   const copies =
     row.copies > 1 && (impressions === undefined || each !== undefined)
       ? say(language, "screen.copies-times", { n: row.copies })
       : "";
-  const cost = costText(reader, row);
-  const rest = `${right(pages, 12)}  ${left(copies, 6)}${left(say(language, row.color ? "screen.color" : "screen.mono"), 9)}${right(cost, Math.max(10, width(cost)))}`;
-  return `${mark}${left(titleText(reader, row.title), columns - width(mark) - width(rest))}${rest}`;
+  const cost = costText(viewer, row);
+  const rest = `${alignRight(pages, 12)}  ${alignLeft(copies, 6)}${alignLeft(say(language, row.color ? "screen.color" : "screen.mono"), 9)}${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
+  return `${mark}${alignLeft(titleText(viewer, row.title), textColumns - cellWidth(mark) - cellWidth(rest))}${rest}`;
 }
 
-function listLines(screen: ScreenOf<"list">, reader: Viewer): string[] {
-  const { language } = reader;
-  if (screen.jobs === 0) return wrap(say(language, "screen.list.none"), columns);
+function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  if (screen.jobs === 0) return wrapToCells(say(language, "screen.list.none"), textColumns);
   const { page, pages } = screen;
-  const where = pages > 1 ? ` · ${say(language, "screen.list.page", { page, pages })}` : "";
+  const pageText = pages > 1 ? ` · ${say(language, "screen.list.page", { page, pages })}` : "";
   return [
-    `${say(language, "screen.list", { n: screen.jobs })}${where}`,
-    ...(screen.unchosen ? wrap(say(language, "screen.unchosen"), columns) : []),
+    `${say(language, "screen.list", { n: screen.jobs })}${pageText}`,
+    ...(screen.unchosen ? wrapToCells(say(language, "screen.unchosen"), textColumns) : []),
     "",
-    ...screen.rows.map((row, index) => rowLine(row, `[${row.chosen ? "x" : " "}] ${index + 1}  `, reader)),
+    ...screen.rows.map((row, index) => rowLine(row, `[${row.chosen ? "x" : " "}] ${index + 1}  `, viewer)),
     ...(screen.unlisted > 0 ? [say(language, "screen.list.unlisted", { n: screen.unlisted })] : []),
     ...(screen.chosen > 0
-      ? ["", say(language, "screen.chosen", { n: screen.chosen, total: price(reader, screen.total) })]
+      ? ["", say(language, "screen.chosen", { n: screen.chosen, total: priceText(viewer, screen.total) })]
       : []),
   ];
 }
@@ -289,24 +299,24 @@ const colorText = ({ offers }: Options, color: ColorMode, { language }: Viewer):
     offers === "color" ? "rule.keep-color" : offers === "black" ? "rule.do.black" : `color.${color}`,
   );
 
-function jobLines(screen: ScreenOf<"job">, reader: Viewer): string[] {
-  const { language } = reader;
+function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
+  const { language } = viewer;
   const { row, options, missing, repriced } = screen;
   const option = (digit: number, name: string, value: string): string =>
-    `  ${digit}  ${left(name, 16)} ${left(value, 50)}`;
+    `  ${digit}  ${alignLeft(name, 16)} ${alignLeft(value, 50)}`;
   return [
-    rowLine(row, "", reader),
+    rowLine(row, "", viewer),
     "",
     ...(row.owner ? [] : [option(1, say(language, "screen.option.copies"), String(options.copies))]),
     ...(options.color
-      ? [option(2, say(language, "screen.option.color"), colorText(options, options.color, reader))]
+      ? [option(2, say(language, "screen.option.color"), colorText(options, options.color, viewer))]
       : []),
     ...(options.sides
       ? [option(3, say(language, "screen.option.sides"), say(language, `sides.${options.sides}`))]
       : []),
     ...(row.owner ? [] : [option(4, say(language, "screen.option.delete"), "")]),
     ...(options.otherPrinter
-      ? [option(5, say(language, "screen.option.printer"), printerText(reader, row.printer))]
+      ? [option(5, say(language, "screen.option.printer"), printerText(viewer, row.printer))]
       : []),
     ...(options.finishing
       ? [option(6, say(language, "ticket.finishing"), say(language, `ticket.finishing.${options.finishing}`))]
@@ -317,7 +327,7 @@ function jobLines(screen: ScreenOf<"job">, reader: Viewer): string[] {
           option(7, say(language, "screen.option.pages"), options.pages || say(language, "ticket.pages.all")),
         ]),
     ...(options.layout
-      ? [option(8, say(language, "ticket.layout"), layoutText(reader, options.layout))]
+      ? [option(8, say(language, "ticket.layout"), layoutText(viewer, options.layout))]
       : []),
     ...(options.printOptions
       ? [
@@ -328,67 +338,96 @@ function jobLines(screen: ScreenOf<"job">, reader: Viewer): string[] {
           ),
         ]
       : []),
-    ...(row.checking ? ["", ...wrap(say(language, "screen.examining.hint"), columns)] : []),
-    ...(row.refusal ? ["", ...wrap(problemText(reader, row.refusal), columns)] : []),
-    ...outlookTexts(reader, row).flatMap((line) => ["", ...wrap(line, columns)]),
+    ...(row.checking ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)] : []),
+    ...(row.refusal ? ["", ...wrapToCells(problemText(viewer, row.refusal), textColumns)] : []),
+    ...outlookTexts(viewer, row).flatMap((line) => ["", ...wrapToCells(line, textColumns)]),
     ...(missing === undefined
       ? []
-      : ["", ...wrap(say(language, "screen.missing", { missing: price(reader, missing) }), columns)]),
+      : [
+          "",
+          ...wrapToCells(
+            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
+            textColumns,
+          ),
+        ]),
     ...(repriced && row.price !== undefined
-      ? ["", ...wrap(say(language, "screen.repriced", { total: price(reader, row.price) }), columns)]
+      ? [
+          "",
+          ...wrapToCells(
+            say(language, "screen.repriced", { total: priceText(viewer, row.price) }),
+            textColumns,
+          ),
+        ]
       : []),
-    ...(screen.takesCard ? ["", ...wrap(say(language, "screen.card-again"), columns)] : []),
+    ...(screen.takesCard ? ["", ...wrapToCells(say(language, "screen.card-again"), textColumns)] : []),
   ];
 }
 
-function basketLines(screen: ScreenOf<"basket">, reader: Viewer): string[] {
-  const { language } = reader;
+function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[] {
+  const { language } = viewer;
   const { rows, covered, missing } = screen;
   const refused = rows.filter((row) => row.refusal);
   return [
-    say(language, "screen.chosen", { n: rows.length, total: price(reader, screen.total) }),
+    say(language, "screen.chosen", { n: rows.length, total: priceText(viewer, screen.total) }),
     "",
-    ...rows.map((row) => rowLine(row, "  ", reader)),
+    ...rows.map((row) => rowLine(row, "  ", viewer)),
     ...refused.flatMap((row) => [
       "",
-      ...wrap(say(language, "screen.not-printable", { title: titleText(reader, row.title) }), columns),
-      ...(row.refusal ? wrap(problemText(reader, row.refusal), columns) : []),
+      ...wrapToCells(
+        say(language, "screen.not-printable", { title: titleText(viewer, row.title) }),
+        textColumns,
+      ),
+      ...(row.refusal ? wrapToCells(problemText(viewer, row.refusal), textColumns) : []),
     ]),
-    ...new Set(rows.flatMap((row) => outlookTexts(reader, row)).flatMap((line) => wrap(line, columns))),
+    ...new Set(
+      rows.flatMap((row) => outlookTexts(viewer, row)).flatMap((line) => wrapToCells(line, textColumns)),
+    ),
     ...(rows.some((row) => row.checking)
-      ? ["", ...wrap(say(language, "screen.examining.hint"), columns)]
+      ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)]
       : []),
     ...(missing === undefined
       ? []
-      : ["", ...wrap(say(language, "screen.missing", { missing: price(reader, missing) }), columns)]),
+      : [
+          "",
+          ...wrapToCells(
+            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
+            textColumns,
+          ),
+        ]),
     ...(covered
-      ? wrap(
+      ? wrapToCells(
           say(language, "screen.covered", {
             n: covered.count,
             of: rows.length,
-            total: price(reader, covered.total),
+            total: priceText(viewer, covered.total),
           }),
-          columns,
+          textColumns,
         )
       : []),
     ...(screen.repriced
-      ? ["", ...wrap(say(language, "screen.repriced", { total: price(reader, screen.total) }), columns)]
+      ? [
+          "",
+          ...wrapToCells(
+            say(language, "screen.repriced", { total: priceText(viewer, screen.total) }),
+            textColumns,
+          ),
+        ]
       : []),
-    ...(screen.takesCard ? ["", ...wrap(say(language, "screen.card-again"), columns)] : []),
+    ...(screen.takesCard ? ["", ...wrapToCells(say(language, "screen.card-again"), textColumns)] : []),
   ];
 }
 
-function printingLines(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer): string[] {
-  const { language } = reader;
+function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): string[] {
+  const { language } = viewer;
   const { place, of, impressions, expected } = screen;
   const out =
     impressions === undefined
       ? []
-      : wrap(say(language, "screen.releasing.pages", { out: impressions, n: expected }), columns);
+      : wrapToCells(say(language, "screen.releasing.pages", { out: impressions, n: expected }), textColumns);
   const state = (): string => {
     if (screen.stopping) return say(language, "screen.releasing.stopping");
     if (screen.state === "stopped")
-      return say(language, "screen.stopped", { reasons: reasonsText(reader, screen.reasons) });
+      return say(language, "screen.stopped", { reasons: reasonsText(viewer, screen.reasons) });
     if (screen.progress === "printing") return "";
     if (screen.progress !== "waiting") return say(language, "screen.releasing.sending");
     const many = screen.ahead !== undefined && screen.ahead > 1;
@@ -397,69 +436,72 @@ function printingLines(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer
       : say(language, "screen.releasing.waiting");
   };
   return [
-    ...wrap(
-      say(language, "screen.releasing", { place, of, printer: printerText(reader, screen.printer) }),
-      columns,
+    ...wrapToCells(
+      say(language, "screen.releasing", { place, of, printer: printerText(viewer, screen.printer) }),
+      textColumns,
     ),
-    `  ${left(titleText(reader, screen.title), columns - 2)}`,
+    `  ${alignLeft(titleText(viewer, screen.title), textColumns - 2)}`,
     "",
     ...out,
-    ...(state() === "" ? [] : wrap(state(), columns)),
+    ...(state() === "" ? [] : wrapToCells(state(), textColumns)),
     ...(screen.state === "stopped"
-      ? wrap(say(language, screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint"), columns)
+      ? wrapToCells(say(language, screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint"), textColumns)
       : []),
     ...(screen.progress === "waiting" && screen.reasons.length > 0 && !screen.stopping
-      ? wrap(
-          say(language, "screen.releasing.standstill", { reasons: reasonsText(reader, screen.reasons) }),
-          columns,
+      ? wrapToCells(
+          say(language, "screen.releasing.standstill", { reasons: reasonsText(viewer, screen.reasons) }),
+          textColumns,
         )
       : []),
   ];
 }
 
-function resultLines(screen: ScreenOf<"result">, reader: Viewer): string[] {
-  const { language } = reader;
+function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
+  const { language } = viewer;
   const { impressions, charged, waiting, sealed } = screen;
   const refunded = knownRefund(screen.ended);
-  const unknown = unknownOf(screen.ended);
+  const unknown = countUnknownResults(screen.ended);
   const nothing =
     unknown > 0
       ? say(language, "screen.result.unknown", { n: unknown })
       : say(language, "screen.result.none");
   return [
     ...(impressions === 0 && charged === 0
-      ? wrap(nothing, columns)
-      : [say(language, "screen.result.printed", { n: impressions, charged: price(reader, charged) })]),
+      ? wrapToCells(nothing, textColumns)
+      : [say(language, "screen.result.printed", { n: impressions, charged: priceText(viewer, charged) })]),
     ...(refunded > 0
-      ? wrap(say(language, "screen.result.refunded", { refunded: price(reader, refunded) }), columns)
+      ? wrapToCells(
+          say(language, "screen.result.refunded", { refunded: priceText(viewer, refunded) }),
+          textColumns,
+        )
       : []),
     "",
-    ...screen.ended.flatMap((ended) => endedLines(ended, reader)),
-    ...(sealed ? ["", ...wrap(say(language, "screen.result.sealed"), columns)] : []),
+    ...screen.ended.flatMap((ended) => endedLines(ended, viewer)),
+    ...(sealed ? ["", ...wrapToCells(say(language, "screen.result.sealed"), textColumns)] : []),
     ...(waiting > 0 ? ["", say(language, "screen.result.waiting", { n: waiting })] : []),
   ];
 }
 
-function endedLines(ended: EndedView, reader: Viewer): string[] {
-  const { language } = reader;
-  const title = titleText(reader, ended.title);
+function endedLines(ended: EndedView, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const title = titleText(viewer, ended.title);
   if (ended.problem)
     return [
-      `  ${left(title, columns - 2)}`,
-      ...wrap(problemText(reader, ended.problem), columns - 4).map((line) => `    ${line}`),
+      `  ${alignLeft(title, textColumns - 2)}`,
+      ...wrapToCells(problemText(viewer, ended.problem), textColumns - 4).map((line) => `    ${line}`),
     ];
-  const cost = ended.charged === undefined ? "" : price(reader, ended.charged);
-  const came = ended.waits
+  const cost = ended.charged === undefined ? "" : priceText(viewer, ended.charged);
+  const outcomeText = ended.waits
     ? say(language, ended.impressions === undefined ? "screen.result.kept" : "screen.result.waits")
-    : isUnknown(ended)
+    : isResultUnknown(ended)
       ? say(language, "screen.result.unsure")
       : say(language, "screen.result.partly", { out: ended.impressions ?? 0, n: ended.expected });
   const review = ended.waits
-    ? whyText(reader, ended.printer, ended.reasons)
-    : reviewText(reader, ended.review);
-  const rest = `  ${came}  ${right(cost, Math.max(10, width(cost)))}`;
+    ? failureReasonText(viewer, ended.printer, ended.reasons)
+    : reviewText(viewer, ended.review);
+  const rest = `  ${outcomeText}  ${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
   return [
-    `  ${left(title, columns - 2 - width(rest))}${rest}`,
-    ...(review === "" ? [] : wrap(review, columns - 4).map((line) => `    ${line}`)),
+    `  ${alignLeft(title, textColumns - 2 - cellWidth(rest))}${rest}`,
+    ...(review === "" ? [] : wrapToCells(review, textColumns - 4).map((line) => `    ${line}`)),
   ];
 }

@@ -1,147 +1,175 @@
-// Moves of a user who changes how a document is printed: a key for each choice, numbers typed. Each choice is priced anew. PURE.
+// State transitions for changing how a document is printed: a key for each option, and typed numbers for
+// copies and pages. Each change is priced again. Pure.
 import {
-  laidOut,
   layoutOf,
-  mostCopies,
+  maxTicketCopies,
   type PageLayout,
   type Sides,
   type Ticket,
+  withLayout,
 } from "../domain/document.ts";
 import { type Finishing, finishings } from "../domain/finishes.ts";
 import { lockOf } from "../domain/job.ts";
-import { accept, askedFor, asking } from "./list-moves.ts";
-import { choicesHere } from "./option-moves.ts";
-import { follow } from "./refresh-moves.ts";
-import { listed } from "./list-keys.ts";
+import { toListState } from "./list-keys.ts";
+import { acceptSelection, toDeletingState, toSecretState } from "./list-moves.ts";
+import { listOptionChoices } from "./option-moves.ts";
+import { refreshMoves } from "./refresh-moves.ts";
 import { isDigit } from "./sign-in-moves.ts";
 import type { StateNamed, TerminalKey } from "./states.ts";
-import type { TransitionTable, Transition } from "./transition.ts";
-import { atNextPrinter, offerOf, type Row, rowOf, ruledOf, type Visit, withTicket } from "./visit.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+import {
+  atNextPrinter,
+  offerOf,
+  type Row,
+  rowOf,
+  ruledChangesOf,
+  type UserSession,
+  withTicket,
+} from "./visit.ts";
 
-export const changingMoves: TransitionTable<"job" | "copies" | "pages"> = {
+export const ticketMoves: TransitionTable<"job" | "copies" | "pages"> = {
   job: {
-    ...follow<StateNamed<"job">>(),
+    ...refreshMoves<StateNamed<"job">>(),
     key: (turn, state, { key }) => {
       const { visit, job } = state;
       const row = rowOf(visit, job);
-      if (!row || key === "back") return listed(visit);
+      if (!row || key === "back") return toListState(visit);
       if (key === "enter")
-        return lockOf(row.job) ? askedFor(visit, job, turn.now) : accept(turn, state, [row]);
+        return lockOf(row.job) ? toSecretState(visit, job, turn.now) : acceptSelection(turn, state, [row]);
       if (key === "5") return { ...state, visit: atNextPrinter(visit, [job], turn.session.printers) };
-      // Another's document is printed as its owner sent it.
+      // Someone else's document can only be printed as its owner sent it.
       if (row.job.owner) return state;
       if (key === "0") return { ...state, more: !state.more };
       if (key === "1") return { name: "copies", visit, job, digits: "" };
-      if (key === "4") return asking(turn, visit, [job]) ?? state;
-      if (key === "7") return hasPages(row) ? { name: "pages", visit, job, digits: "" } : state;
-      if (key === "9") return choicesHere(row).length > 0 ? { name: "choices", visit, job, page: 1 } : state;
-      const ticket = otherwise(row, key);
-      return ticket ? { ...state, visit: rewritten(turn, visit, row, ticket) } : state;
+      if (key === "4") return toDeletingState(turn, visit, [job]) ?? state;
+      if (key === "7") return hasSeveralPages(row) ? { name: "pages", visit, job, digits: "" } : state;
+      if (key === "9")
+        return listOptionChoices(row).length > 0 ? { name: "choices", visit, job, page: 1 } : state;
+      const ticket = cycleOption(row, key);
+      return ticket ? { ...state, visit: applyTicket(turn, visit, row, ticket) } : state;
     },
   },
   copies: {
-    ...follow<StateNamed<"copies">>(),
+    ...refreshMoves<StateNamed<"copies">>(),
     key: (turn, state, { key }) => {
       const { visit, job, digits } = state;
       const row = rowOf(visit, job);
-      const typed = typedOn(digits, key, mostCopies);
+      const typed = editDigits(digits, key, maxTicketCopies);
       if (typed !== undefined) return { ...state, digits: typed };
       const copies = Number(digits);
       if (key === "back" || !row || copies < 1) return { name: "job", visit, job };
-      return { name: "job", visit: rewritten(turn, visit, row, { ...row.ticket, copies }), job };
+      return { name: "job", visit: applyTicket(turn, visit, row, { ...row.ticket, copies }), job };
     },
   },
   pages: {
-    ...follow<StateNamed<"pages">>(),
+    ...refreshMoves<StateNamed<"pages">>(),
     key: (turn, state, { key }) => {
       const { visit, job, digits, from } = state;
       const row = rowOf(visit, job);
-      const last = row ? pagesIn(row) : 0;
-      const typed = typedOn(digits, key, last);
+      const last = row ? pageCountOf(row) : 0;
+      const typed = editDigits(digits, key, last);
       if (typed !== undefined) return { ...state, digits: typed };
       if (key === "back")
         return from === undefined ? { name: "job", visit, job } : { name: "pages", visit, job, digits: "" };
-      if (!row) return listed(visit);
-      // A number that is not typed stays as shown; one beyond the last page is the last page.
+      if (!row) return toListState(visit);
+      // If nothing is typed, use the number shown; a number beyond the last page means the last page.
       const page = Math.min(
         Math.max(1, Number(digits === "" ? (from === undefined ? 1 : last) : digits)),
         last,
       );
       if (from === undefined) return { name: "pages", visit, job, digits: "", from: page };
-      return { name: "job", visit: rewritten(turn, visit, row, only(row.ticket, from, page, last)), job };
+      return {
+        name: "job",
+        visit: applyTicket(turn, visit, row, withPageRange(row.ticket, from, page, last)),
+        job,
+      };
     },
   },
 };
 
-/** Digits after a digit or an erasing key; undefined: the key means something else. */
-function typedOn(digits: string, key: TerminalKey, most: number): string | undefined {
-  if (isDigit(key)) return `${digits}${key}`.slice(0, String(most).length);
+/** Returns the digits after a digit or an erase key, or undefined if the key means something else. */
+function editDigits(digits: string, key: TerminalKey, maxValue: number): string | undefined {
+  if (isDigit(key)) return `${digits}${key}`.slice(0, String(maxValue).length);
   return key === "back" && digits !== "" ? digits.slice(0, -1) : undefined;
 }
 
-/** Limits a ticket to the pages between two numbers, whichever was typed first. */
-function only({ pageRanges: _, ...ticket }: Ticket, one: number, other: number, last: number): Ticket {
-  const range = [Math.min(one, other), Math.max(one, other)] as const;
+/** Limits a ticket to the pages between two numbers, given in either order. */
+function withPageRange(
+  { pageRanges: _, ...ticket }: Ticket,
+  firstTyped: number,
+  secondTyped: number,
+  last: number,
+): Ticket {
+  const range = [Math.min(firstTyped, secondTyped), Math.max(firstTyped, secondTyped)] as const;
   return range[0] === 1 && range[1] === last ? ticket : { ...ticket, pageRanges: [range] };
 }
 
-/** The ticket after a key that turns to the next choice; undefined: it has none. */
-function otherwise(row: Row, key: TerminalKey): Ticket | undefined {
+/**
+ * Returns the ticket with the key's option cycled to its next value, or undefined if the key changes nothing.
+ */
+function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
   const { ticket } = row;
   switch (key) {
     case "2":
-      return hasColor(row) ? otherColors(row) : undefined;
+      return hasColor(row) ? toggleColor(row) : undefined;
     case "3":
-      return hasBacks(row) ? { ...ticket, sides: after(sidesInTurn, ticket.sides) } : undefined;
+      return mayPrintTwoSided(row) ? { ...ticket, sides: nextInCycle(sidesCycle, ticket.sides) } : undefined;
     case "6":
-      return { ...ticket, finishing: after(finishingsHere(row), ticket.finishing ?? "none") };
+      return { ...ticket, finishing: nextInCycle(listFinishings(row), ticket.finishing ?? "none") };
     case "8":
-      return hasPages(row) ? laidOut(ticket, after(layoutsInTurn, layoutOf(ticket))) : undefined;
+      return hasSeveralPages(row)
+        ? withLayout(ticket, nextInCycle(layoutCycle, layoutOf(ticket)))
+        : undefined;
     default:
       return undefined;
   }
 }
 
-/** Black or colours; of a document that a rule prints in black, the colours as it was sent, for those who may have them. */
-function otherColors(row: Row): Ticket | undefined {
+/**
+ * Toggles between black and colour. If a rule prints the document in black, toggles the override, for users
+ * who are allowed it.
+ */
+function toggleColor(row: Row): Ticket | undefined {
   const { asSent, ...ticket } = row.ticket;
   if (asSent) return ticket;
-  if (ruledOf(row).includes("black"))
+  if (ruledChangesOf(row).includes("black"))
     return offerOf(row)?.keepsColor ? { ...ticket, asSent: true } : undefined;
   return { ...ticket, color: ticket.color === "monochrome" ? "auto" : "monochrome" };
 }
 
-const sidesInTurn: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
-/** Layouts in the order of a key; sixteen pages on a side are chosen on the user's own page. */
-const layoutsInTurn: readonly PageLayout[] = ["1", "2", "4", "booklet"];
+const sidesCycle: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
+/** The layouts that the key cycles through. Sixteen pages a side can be chosen only in the portal. */
+const layoutCycle: readonly PageLayout[] = ["1", "2", "4", "booklet"];
 
-/** The next one; of what is not among them, the first. */
-const after = <Choice>(all: readonly Choice[], now: Choice): Choice =>
-  all[(all.indexOf(now) + 1) % all.length] ?? now;
+/** Returns the next choice in the cycle, or the first if `current` is not in it. */
+const nextInCycle = <Choice>(all: readonly Choice[], current: Choice): Choice =>
+  all[(all.indexOf(current) + 1) % all.length] ?? current;
 
 /** Counts the pages of a row's document; 0 while they are not known. */
-export const pagesIn = (row: Row): number => row.job.document?.facts?.pages.length ?? 0;
+export const pageCountOf = (row: Row): number => row.job.document?.facts?.pages.length ?? 0;
 
-/** Says whether there are pages to choose from, or to lay beside each other. */
-export const hasPages = (row: Row): boolean => pagesIn(row) > 1;
+/** Says whether the document has several pages, so that a range or a layout can be chosen. */
+export const hasSeveralPages = (row: Row): boolean => pageCountOf(row) > 1;
 
-/** Says whether there is any colour to leave out: packed pages are upper case where there is. */
+/** Says whether the document has any colour. In the packed page string, colour pages are upper case. */
 export const hasColor = (row: Row): boolean => /[A-Z]/.test(row.job.document?.facts?.pages ?? "");
 
 /**
- * Says whether there is a second side to print on, however the pages are laid: raster pages carry their own sides, a single page has none.
+ * Says whether two-sided printing can be chosen: not for a single page, nor for raster documents, which carry
+ * their own sides setting.
  */
-export const hasBacks = (row: Row): boolean =>
-  row.job.document?.facts?.sidesInside === undefined && hasPages(row);
+export const mayPrintTwoSided = (row: Row): boolean =>
+  row.job.document?.facts?.sidesInside === undefined && hasSeveralPages(row);
 
-/** Finishing that the printers here offer, and the one already chosen. */
-export const finishingsHere = ({
+/** Lists the finishings that this terminal's printers offer, plus the one already chosen. */
+export const listFinishings = ({
   offers,
-  ticket: { finishing: asked = "none" },
+  ticket: { finishing: selected = "none" },
 }: Row): readonly Finishing[] =>
   finishings.filter(
-    (each) => each === "none" || each === asked || offers.some((offer) => offer.finishings?.includes(each)),
+    (each) =>
+      each === "none" || each === selected || offers.some((offer) => offer.finishings?.includes(each)),
   );
 
-const rewritten = (turn: Transition, visit: Visit, row: Row, ticket: Ticket): Visit =>
+const applyTicket = (turn: Transition, visit: UserSession, row: Row, ticket: Ticket): UserSession =>
   turn.price(withTicket(visit, row.job.id, ticket));

@@ -1,43 +1,46 @@
-// One step of a session: collects its effects, numbers them, begins and ends visits. PURE.
+// One step of a terminal's state machine: collects and numbers its effects, and signs users in and out. Pure.
 import type { JobId } from "../domain/ids.ts";
 import type { Money } from "../domain/money.ts";
 import type {
-  CurrentOrder,
+  CurrentRelease,
   Effect,
   InputName,
   InputNamed,
   PrintRun,
-  Session,
   SignedInState,
   State,
   StateName,
   StateNamed,
   TerminalKey,
+  TerminalSession,
 } from "./states.ts";
-import { asks, newVisit, type Person, type Visit } from "./visit.ts";
+import { listPriceQueries, newUserSession, type Person, type UserSession } from "./visit.ts";
 
-/** Part of the table of moves: state × input → the next state. */
+/** Part of the transition table: state × input → next state. */
 export type TransitionTable<S extends StateName = StateName> = {
   readonly [N in S]: {
     readonly [I in InputName]?: (turn: Transition, state: StateNamed<N>, input: InputNamed<I>) => State;
   };
 };
 
-/** Effects that are answered, without the id they get here. */
+/** An effect that has a result, before it is given its id. */
 type EffectRequest<E = Effect> = E extends { readonly id: number } ? Omit<E, "id"> : never;
 
-export const idle: State = { name: "idle" };
+export const idleState: State = { name: "idle" };
 
-/** Collector of what one input causes: its effects with their numbers, the prints in the background, and keys typed ahead. */
+/**
+ * Collects what one input causes: its effects with their ids, the background prints, and the keys typed
+ * ahead.
+ */
 export class Transition {
   readonly now: number;
   readonly effects: Effect[] = [];
-  readonly session: Session;
+  readonly session: TerminalSession;
   background: readonly PrintRun[];
   ahead: readonly TerminalKey[];
   #next: number;
 
-  constructor(session: Session, now: number) {
+  constructor(session: TerminalSession, now: number) {
     this.session = session;
     this.now = now;
     this.background = session.background;
@@ -53,14 +56,17 @@ export class Transition {
     this.effects.push(effect);
   }
 
-  /** Asks the world something; the answer will carry the id. */
-  request(asking: EffectRequest): number {
+  /** Queues an effect that has a result, and returns the id that the result will carry. */
+  request(request: EffectRequest): number {
     const id = this.#next++;
-    this.effects.push({ ...asking, id } as Effect);
+    this.effects.push({ ...request, id } as Effect);
     return id;
   }
 
-  /** Jobs that a run is printing or about to: they are hidden, so that none is released twice. */
+  /**
+   * Returns the jobs that a run is printing or about to print. They are hidden from the list, so that none is
+   * released twice.
+   */
   busy(...runs: readonly PrintRun[]): ReadonlySet<JobId> {
     return new Set(
       [...this.background, ...runs].flatMap(({ current, left }) => [
@@ -70,26 +76,26 @@ export class Transition {
     );
   }
 
-  /** Begins a visit after a successful sign-in: the user's jobs are fetched. */
+  /** Starts a user's session after a successful sign-in, and fetches their jobs. */
   open(person: Person): State {
     this.tell({ name: "signed-in", user: person.id });
     return this.fetch({
       name: "opening",
-      visit: newVisit(person, this.now),
+      visit: newUserSession(person, this.now),
       since: this.now,
       automatic: person.release !== "manual",
     });
   }
 
-  /** Begins the visit of a card's buyer: there is nothing to list. */
+  /** Starts the session of a card's buyer, who has no jobs to list. */
   openSale(person: Person, price: Money, paid: Money): State {
     this.tell({ name: "signed-in", user: person.id });
-    const visit = newVisit(person, this.now);
+    const visit = newUserSession(person, this.now);
     const coins = paid > 0 ? { coins: { amount: paid, returnable: false } } : {};
     return { name: "card-sale", visit: { ...visit, ...coins }, price, since: this.now };
   }
 
-  /** The same state, its list asked for anew; a sealed visit has none. */
+  /** Returns the same state, after requesting its job list again. A sealed session has no list. */
   fetch<S extends SignedInState>(state: S): S {
     if (state.visit.sealed) return state;
     return {
@@ -98,43 +104,48 @@ export class Transition {
     };
   }
 
-  price(visit: Visit): Visit {
-    const wanted = asks(visit, this.session.printers);
-    return { ...visit, pricing: this.request({ name: "price", asks: wanted }) };
+  price(visit: UserSession): UserSession {
+    const queries = listPriceQueries(visit, this.session.printers);
+    return { ...visit, pricing: this.request({ name: "price", asks: queries }) };
   }
 
-  /** The next order of the run, its effect sent; undefined when none is left. */
-  advance(run: PrintRun): (PrintRun & { readonly current: CurrentOrder }) | undefined {
+  /** Releases the run's next job. Returns undefined if none is left. */
+  advance(run: PrintRun): (PrintRun & { readonly current: CurrentRelease }) | undefined {
     const [order, ...left] = run.left;
     if (!order) return undefined;
-    return { ...run, left, current: { order, id: this.request({ name: "release", order, person: run.person }) } };
+    return {
+      ...run,
+      left,
+      current: { order, id: this.request({ name: "release", order, person: run.person }) },
+    };
   }
 
-  /** The printer is asked to stop, once; what was not begun stays waiting. */
+  /** Asks the printer to stop, once. Jobs that were not started stay held. */
   stop(run: PrintRun): PrintRun {
     const { current } = run;
-    const kept = run.left.map((order) => ({ order, kept: true as const }));
-    if (!current || current.stopping) return { ...run, left: [], ended: [...run.ended, ...kept] };
+    const skipped = run.left.map((order) => ({ order, kept: true as const }));
+    if (!current || current.stopping) return { ...run, left: [], ended: [...run.ended, ...skipped] };
     this.tell({ name: "stop", release: current.id });
-    return { ...run, left: [], current: { ...current, stopping: true }, ended: [...run.ended, ...kept] };
+    return { ...run, left: [], current: { ...current, stopping: true }, ended: [...run.ended, ...skipped] };
   }
 
-  /** Signs out. Running prints go on; a print at a stopped printer is stopped and refunded. */
+  /** Signs the user out. Running prints continue; a print at a stopped printer is cancelled and refunded. */
   leave(state: SignedInState): State {
     this.tell({ name: "signed-out", user: state.visit.person.id });
     if (state.name === "paying") this.tell({ name: "cancel-card" });
     if (state.name === "stopped") this.keep(this.stop(state.run));
     if (state.name === "releasing") this.keep(state.run);
-    // The new price was not accepted, or the question not answered: that job waits, the others go on.
+    // The user did not accept the new price or answer the question, so that job stays held and the others are
+    // printed.
     if (state.name === "price-changed" || state.name === "question") this.keep(this.advance(state.run));
-    return idle;
+    return idleState;
   }
 
   keep(run: PrintRun | undefined): void {
     if (run?.current) this.background = [...this.background, this.unwatched(run)];
   }
 
-  /** Delivery waits less long for a stopped printer without a user. */
+  /** Tells delivery that the user has left, so that it waits less long for a stopped printer. */
   unwatched<R extends PrintRun>(run: R): R {
     if (run.current && !run.current.stopping) this.tell({ name: "leave", release: run.current.id });
     return run;

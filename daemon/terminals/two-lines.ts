@@ -1,123 +1,125 @@
-// Draws a screen as pages of two lines of sixteen cells, for a keypad with a small display: line 1 the state, line 2 the keys. Longer text
-// is turned page by page; nothing is left out. PURE.
+// Draws a screen as pages of two lines of 16 cells, for a keypad with a small display: the state on line 1,
+// the keys on line 2. Longer text is spread over several pages, so nothing is left out. Pure.
 import { unreachable } from "../domain/bug.ts";
-import { changeText, questionText, saleText } from "./text.ts";
 import { type Money, money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
 import { effectSentences } from "../words/rule-effect.ts";
-import { cut, plainSpaces, wrap } from "./cell-text.ts";
+import { toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
+import { choiceSentences, summarizeOptions } from "./option-text.ts";
+import type { BackgroundPrint, EndedView, Header, RowView, Screen, ScreenOf } from "./screen.ts";
+import { choicesOnPage } from "./states.ts";
+import { changeText, questionText, saleText } from "./text.ts";
 import {
-  awayBriefly,
+  countUnknownResults,
   dots,
-  layoutText,
-  isUnknown,
+  failureReasonText,
+  isResultUnknown,
   knownRefund,
+  layoutText,
   messageText,
-  price,
+  priceText,
   printerText,
   problemText,
-  type Viewer,
   reasonsText,
   reviewText,
+  shortAwayText,
   titleText,
-  unknownOf,
-  whyText,
+  type Viewer,
 } from "./viewer.ts";
-import type { BackgroundPrint, EndedView, Header, RowView, Screen, ScreenOf } from "./screen.ts";
-import { choiceSentences, summarizeOptions } from "./option-text.ts";
-import { choicesOnPage } from "./states.ts";
 
 export const padColumns = 16;
 
 export type TwoLines = readonly [string, string];
 
 /** Draws a screen as at least one page. The first says where the user is and what the keys do. */
-export function twoLinePages(screen: Screen, reader: Viewer): readonly TwoLines[] {
-  const pages = drawn(screen, reader).map(([first, second]): TwoLines => [fitted(first), fitted(second)]);
+export function drawTwoLinePages(screen: Screen, viewer: Viewer): readonly TwoLines[] {
+  const pages = bodyPages(screen, viewer).map(
+    ([first, second]): TwoLines => [fitLine(first), fitLine(second)],
+  );
   return pages.length > 0 ? pages : [["", ""]];
 }
 
-const fitted = (line: string): string => plainSpaces(cut(line, padColumns));
+const fitLine = (line: string): string => toPlainSpaces(truncateToCells(line, padColumns));
 
-/** A sentence, two lines at a time. */
-function pages(sentence: string): TwoLines[] {
-  const lines = wrap(sentence, padColumns);
+/** Wraps a sentence into pages of two lines. */
+function sentencePages(sentence: string): TwoLines[] {
+  const lines = wrapToCells(sentence, padColumns);
   return lines.flatMap((line, index): TwoLines[] =>
     index % 2 === 0 ? [[line, lines[index + 1] ?? ""]] : [],
   );
 }
 
-const idlePages = (screen: ScreenOf<"idle">, reader: Viewer): TwoLines[] => [
-  [say(reader.language, "pad.idle.1"), say(reader.language, "pad.idle.2")],
-  ...(screen.cutOff ? pages(say(reader.language, "pad.idle.cut-off")) : []),
+const idlePages = (screen: ScreenOf<"idle">, viewer: Viewer): TwoLines[] => [
+  [say(viewer.language, "pad.idle.1"), say(viewer.language, "pad.idle.2")],
+  ...(screen.cutOff ? sentencePages(say(viewer.language, "pad.idle.cut-off")) : []),
   ...(screen.sellsCards === undefined
     ? []
-    : [[say(reader.language, "pad.buy-card.1"), say(reader.language, "pad.buy-card.2")] as const]),
-  ...behindPages(screen.behind, reader),
+    : [[say(viewer.language, "pad.buy-card.1"), say(viewer.language, "pad.buy-card.2")] as const]),
+  ...backgroundPrintPages(screen.behind, viewer),
 ];
 
-function drawn(screen: Screen, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   switch (screen.state) {
     case "idle":
-      return idlePages(screen, reader);
+      return idlePages(screen, viewer);
     case "identify":
-      return [[say(language, "pad.identify"), screen.queue], ...behindPages(screen.behind, reader)];
+      return [[say(language, "pad.identify"), screen.queue], ...backgroundPrintPages(screen.behind, viewer)];
     case "code":
-      return [[say(language, "pad.code", { dots: typed(screen.digits) }), say(language, "pad.entry")]];
+      return [[say(language, "pad.code", { dots: digitDots(screen.digits) }), say(language, "pad.entry")]];
     case "checking":
       return [[say(language, "pad.checking.1"), say(language, "pad.checking.2")]];
     case "pin": {
       const prompt: TwoLines = [
-        say(language, "pad.pin", { dots: typed(screen.digits) }),
+        say(language, "pad.pin", { dots: digitDots(screen.digits) }),
         say(language, "pad.entry"),
       ];
       // The problem disappears when the user types again.
       return screen.problem && screen.digits === 0
-        ? [...pages(problemText(reader, screen.problem)), prompt]
+        ? [...sentencePages(problemText(viewer, screen.problem)), prompt]
         : [prompt];
     }
     case "message":
-      return pages(problemText(reader, screen.problem));
+      return sentencePages(problemText(viewer, screen.problem));
     case "notice":
-      return noticePages(screen, reader);
+      return noticePages(screen, viewer);
     case "opening":
       return [[say(language, "pad.opening.1"), screen.person]];
     case "told":
-      return [...pages(messageText(reader, screen.message)), ...toldKeys(screen, reader)];
+      return [...sentencePages(messageText(viewer, screen.message)), ...messageKeyPages(screen, viewer)];
     case "list":
-      return listPages(screen, reader);
+      return listPages(screen, viewer);
     case "job":
-      return jobPages(screen, reader);
+      return jobPages(screen, viewer);
     case "copies":
     case "pages":
-      return [numberPage(screen, reader)];
+      return [numberPage(screen, viewer)];
     case "choices":
-      return choicePages(screen, reader);
+      return choicePages(screen, viewer);
     case "secret":
-      return secretPages(screen, reader);
+      return secretPages(screen, viewer);
     case "basket":
-      return basketPages(screen, reader);
+      return basketPages(screen, viewer);
     case "change":
       return [
-        ...pages(changeText(screen, reader)),
+        ...sentencePages(changeText(screen, viewer)),
         ...(screen.code === undefined ? [] : [[screen.code, ""] as const]),
       ];
     case "card-sale":
-      return salePages(screen, reader);
+      return salePages(screen, viewer);
     case "paying":
-      return [amount(say(language, "pad.paying"), screen.amount, reader)];
+      return [amountPage(say(language, "pad.paying"), screen.amount, viewer)];
     case "deleting":
-      return [deletingPage(screen, reader)];
+      return [deletingPage(screen, viewer)];
     case "releasing":
     case "stopped":
-      return printingPages(screen, reader);
+      return printingPages(screen, viewer);
     case "price-changed":
-      return newPricePages(screen, reader);
+      return newPricePages(screen, viewer);
     case "question":
-      return questionPages(screen, reader);
+      return questionPages(screen, viewer);
     case "result":
-      return resultPages(screen, reader);
+      return resultPages(screen, viewer);
     case "countdown":
       return [[say(language, "pad.countdown.1", { n: screen.seconds }), say(language, "pad.countdown.2")]];
     default:
@@ -125,10 +127,10 @@ function drawn(screen: Screen, reader: Viewer): TwoLines[] {
   }
 }
 
-const salePages = (screen: ScreenOf<"card-sale">, reader: Viewer): TwoLines[] => [
-  ...pages(saleText(screen, reader)),
+const salePages = (screen: ScreenOf<"card-sale">, viewer: Viewer): TwoLines[] => [
+  ...sentencePages(saleText(screen, viewer)),
   ...(screen.ready
-    ? [[say(reader.language, "pad.card-sale.1"), say(reader.language, "pad.card-sale.2")] as const]
+    ? [[say(viewer.language, "pad.card-sale.1"), say(viewer.language, "pad.card-sale.2")] as const]
     : []),
 ];
 
@@ -139,188 +141,192 @@ const deletingPage = ({ busy, titles }: ScreenOf<"deleting">, { language }: View
 
 const newPricePages = (
   { total, title, printer, effect }: ScreenOf<"price-changed">,
-  reader: Viewer,
+  viewer: Viewer,
 ): TwoLines[] => [
-  amount(say(reader.language, effect ? "pad.rules-changed" : "pad.repriced"), total, reader),
-  ...(effect ? effectSentences(reader.language, effect) : []).flatMap((sentence) => pages(sentence)),
-  [titleText(reader, title), printerText(reader, printer)],
-  [say(reader.language, "pad.price-changed.1"), say(reader.language, "pad.price-changed.2")],
+  amountPage(say(viewer.language, effect ? "pad.rules-changed" : "pad.repriced"), total, viewer),
+  ...(effect ? effectSentences(viewer.language, effect) : []).flatMap((sentence) => sentencePages(sentence)),
+  [titleText(viewer, title), printerText(viewer, printer)],
+  [say(viewer.language, "pad.price-changed.1"), say(viewer.language, "pad.price-changed.2")],
 ];
 
-/** The question, then each activity with its digit, or the keys for yes and no. */
-function questionPages(screen: ScreenOf<"question">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
-  const more = (screen.total ?? 0) > choicesOnPage;
+/** Pages for a question: its text, then each activity with its digit, or the keys for yes and no. */
+function questionPages(screen: ScreenOf<"question">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
+  const hasMore = (screen.total ?? 0) > choicesOnPage;
   const keys = screen.copies ? "pad.copy-activity" : "pad.activity";
   const choices = screen.choices?.map(
-    (choice, i): TwoLines => [`${i + 1} ${choice}`, say(language, more ? `${keys}.more` : keys)],
+    (choice, i): TwoLines => [`${i + 1} ${choice}`, say(language, hasMore ? `${keys}.more` : keys)],
   );
   const yesOrNo: TwoLines = [say(language, "pad.price-changed.1"), say(language, "pad.price-changed.2")];
-  return [...pages(questionText(screen, reader)), ...(choices ?? [yesOrNo])];
+  return [...sentencePages(questionText(screen, viewer)), ...(choices ?? [yesOrNo])];
 }
 
-const noticePages = ({ problem, jobs }: ScreenOf<"notice">, reader: Viewer): TwoLines[] => [
-  ...pages(problemText(reader, problem)),
-  [say(reader.language, "pad.back"), jobs > 0 ? say(reader.language, "pad.list.2") : ""],
+const noticePages = ({ problem, jobs }: ScreenOf<"notice">, viewer: Viewer): TwoLines[] => [
+  ...sentencePages(problemText(viewer, problem)),
+  [say(viewer.language, "pad.back"), jobs > 0 ? say(viewer.language, "pad.list.2") : ""],
 ];
 
 function numberPage(screen: ScreenOf<"copies" | "pages">, { language }: Viewer): TwoLines {
-  const asked =
+  const labelKey =
     screen.state === "copies"
       ? "pad.copies.1"
       : screen.from === undefined
         ? "pad.pages.from"
         : "pad.pages.to";
   return [
-    say(language, asked, { digits: screen.digits || `[${screen.now}]` }),
+    say(language, labelKey, { digits: screen.digits || `[${screen.now}]` }),
     say(language, "pad.copies.2"),
   ];
 }
 
-function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   if (busy) return [[say(language, "pad.secret.busy"), ""]];
   const prompt: TwoLines = [
     say(language, `pad.secret.${lock}`),
-    digits === 0 ? say(language, "pad.entry") : typed(digits),
+    digits === 0 ? say(language, "pad.entry") : digitDots(digits),
   ];
-  return problem && digits === 0 ? [...pages(problemText(reader, problem)), prompt] : [prompt];
+  return problem && digits === 0 ? [...sentencePages(problemText(viewer, problem)), prompt] : [prompt];
 }
 
-/** Meaning of *, with a hint that the list's keys work already. */
-function toldKeys({ message, jobs }: ScreenOf<"told">, { language }: Viewer): TwoLines[] {
+/** The key pages after a message: what * does, and a hint that the list's keys already work. */
+function messageKeyPages({ message, jobs }: ScreenOf<"told">, { language }: Viewer): TwoLines[] {
   const choose = jobs > 0 ? say(language, "pad.list.2") : "";
   if (message.notice !== "confirm") return [[say(language, "pad.on"), choose]];
   const confirm: TwoLines = [say(language, "pad.told.1"), say(language, "pad.told.2")];
   return jobs > 0 ? [confirm, [say(language, "pad.list.1", { n: jobs }), choose]] : [confirm];
 }
 
-/** Note about prints of users who left: the next one can begin. */
-const behindPages = (behind: readonly BackgroundPrint[] = [], reader: Viewer): TwoLines[] =>
+/** Pages about prints whose users have left, so that the next user knows that they can start. */
+const backgroundPrintPages = (behind: readonly BackgroundPrint[] = [], viewer: Viewer): TwoLines[] =>
   behind.map(({ printer, impressions: out, expected: n, stopped }) => {
-    const { language } = reader;
-    const goesOn = say(language, "pad.behind", { out, n });
-    const prints = goesOn.length <= padColumns ? goesOn : say(language, "pad.releasing.pages", { out, n });
-    return [printerText(reader, printer), stopped ? say(language, "pad.standing") : prints];
+    const { language } = viewer;
+    const fullText = say(language, "pad.behind", { out, n });
+    const prints =
+      fullText.length <= padColumns ? fullText : say(language, "pad.releasing.pages", { out, n });
+    return [printerText(viewer, printer), stopped ? say(language, "pad.standing") : prints];
   });
 
-/** Warnings about a row's printer before a user confirms, and where the row could go instead. */
-function outlookPages(row: RowView, reader: Viewer): TwoLines[] {
+/** Pages that warn about a row's printer before the user confirms, and suggest another printer. */
+function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
   const { printer, stopped, leavesOut = [], ruled = [], ruledActivity, nearest, away, sentTwice } = row;
-  const { language } = reader;
-  const name = printerText(reader, printer);
+  const { language } = viewer;
+  const name = printerText(viewer, printer);
   const other = nearest?.here ? "pad.nearest" : "pad.nearest.elsewhere";
   return [
-    ...(sentTwice ? pages(say(language, "job.twice.why")) : []),
-    ...(away ? pages(say(language, "job.away.why", { box: away.box })) : []),
+    ...(sentTwice ? sentencePages(say(language, "job.twice.why")) : []),
+    ...(away ? sentencePages(say(language, "job.away.why", { box: away.box })) : []),
     ...(stopped
-      ? [[name, say(language, "pad.standing")] as const, ...pages(reasonsText(reader, stopped))]
+      ? [[name, say(language, "pad.standing")] as const, ...sentencePages(reasonsText(viewer, stopped))]
       : []),
-    ...leavesOut.map((what): TwoLines => [name, say(language, `pad.leaves-out.${what}`)]),
-    ...ruled.flatMap((change) => pages(say(language, `rule.becomes.${change}`))),
+    ...leavesOut.map((option): TwoLines => [name, say(language, `pad.leaves-out.${option}`)]),
+    ...ruled.flatMap((change) => sentencePages(say(language, `rule.becomes.${change}`))),
     ...(ruledActivity === undefined
       ? []
-      : pages(say(language, "rule.becomes.activity", { activity: ruledActivity }))),
+      : sentencePages(say(language, "rule.becomes.activity", { activity: ruledActivity }))),
     ...(nearest
       ? [
-          amount(
-            say(language, other, { printer: printerText(reader, nearest.printer) }),
+          amountPage(
+            say(language, other, { printer: printerText(viewer, nearest.printer) }),
             nearest.price,
-            reader,
+            viewer,
           ),
         ]
       : []),
   ];
 }
 
-/** Other way to confirm, and the credit that is left afterwards; empty for users who need none, or have too little. */
-const remains = (
+/**
+ * Pages for the hint to tap the card again, and for the credit that will remain. The credit is left out if it
+ * is unlimited or too low.
+ */
+const remainingCreditPages = (
   { credit, takesCard }: Header & { takesCard?: true },
   total: Money,
-  reader: Viewer,
+  viewer: Viewer,
 ): TwoLines[] => [
   ...(takesCard
-    ? [[say(reader.language, "pad.card-again.1"), say(reader.language, "pad.card-again.2")] as const]
+    ? [[say(viewer.language, "pad.card-again.1"), say(viewer.language, "pad.card-again.2")] as const]
     : []),
   ...(credit === undefined || total > credit
     ? []
-    : [amount(say(reader.language, "pad.remains"), money(credit - total), reader)]),
+    : [amountPage(say(viewer.language, "pad.remains"), money(credit - total), viewer)]),
 ];
 
 /** Dots for typed digits, as many as there is room for beside the label. */
-const typed = (digits: number): string => dots(Math.min(digits, 9));
+const digitDots = (digits: number): string => dots(Math.min(digits, 9));
 
-/** An amount is never cut: it has a line of its own. */
-const amount = (label: string, sum: Money, reader: Viewer): TwoLines => [label, price(reader, sum)];
+/** A page with an amount on its own line, so that it is never truncated. */
+const amountPage = (label: string, sum: Money, viewer: Viewer): TwoLines => [label, priceText(viewer, sum)];
 
-function rowPage(row: RowView, before: string, reader: Viewer): TwoLines {
-  const { language } = reader;
-  if (row.away) return [`${before}${titleText(reader, row.title)}`, awayBriefly(reader, row.away)];
-  if (row.lock) return [`${before}${titleText(reader, row.title)}`, say(language, `lock.${row.lock}.short`)];
-  if (row.sentTwice) return [`${before}${titleText(reader, row.title)}`, say(language, "job.twice")];
+function rowPage(row: RowView, before: string, viewer: Viewer): TwoLines {
+  const { language } = viewer;
+  if (row.away) return [`${before}${titleText(viewer, row.title)}`, shortAwayText(viewer, row.away)];
+  if (row.lock) return [`${before}${titleText(viewer, row.title)}`, say(language, `lock.${row.lock}.short`)];
+  if (row.sentTwice) return [`${before}${titleText(viewer, row.title)}`, say(language, "job.twice")];
   const cost =
     row.price !== undefined
-      ? price(reader, row.price)
+      ? priceText(viewer, row.price)
       : say(language, row.refusal ? "pad.impossible" : row.checking ? "pad.examining" : "pad.pricing");
   const counted =
     row.impressions === undefined ? cost : say(language, "pad.pages", { n: row.impressions, price: cost });
   return [
-    `${before}${titleText(reader, row.title)}`,
-    plainSpaces(counted).length <= padColumns ? counted : cost,
+    `${before}${titleText(viewer, row.title)}`,
+    toPlainSpaces(counted).length <= padColumns ? counted : cost,
   ];
 }
 
-function listPages(screen: ScreenOf<"list">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function listPages(screen: ScreenOf<"list">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const credit =
-    screen.credit === undefined ? [] : [amount(say(language, "pad.credit"), screen.credit, reader)];
+    screen.credit === undefined ? [] : [amountPage(say(language, "pad.credit"), screen.credit, viewer)];
   if (screen.jobs === 0) return [[say(language, "pad.list.none"), say(language, "pad.leave")], ...credit];
   return [
     ...(screen.unchosen ? [[say(language, "pad.unchosen.1"), say(language, "pad.unchosen.2")] as const] : []),
     [say(language, "pad.list.1", { n: screen.jobs }), say(language, "pad.list.2")],
     ...(screen.chosen > 0
       ? [
-          [say(language, "pad.chosen", { n: screen.chosen }), price(reader, screen.total)] as const,
-          ...remains(screen, screen.total, reader),
+          [say(language, "pad.chosen", { n: screen.chosen }), priceText(viewer, screen.total)] as const,
+          ...remainingCreditPages(screen, screen.total, viewer),
         ]
       : credit),
-    ...screen.rows.map((row, index) => rowPage(row, `${row.chosen ? ">" : ""}${index + 1} `, reader)),
+    ...screen.rows.map((row, index) => rowPage(row, `${row.chosen ? ">" : ""}${index + 1} `, viewer)),
     screen.pages > 1
       ? [`${screen.page}/${screen.pages}`, say(language, "pad.list.more")]
       : [say(language, "pad.print"), say(language, "pad.leave")],
   ];
 }
 
-/** A value below its name, on as many pages as it needs. */
+/** Pages that show a value below its name, as many as the value needs. */
 const namedPages = (name: string, value: string): TwoLines[] =>
-  wrap(value, padColumns).map((line): TwoLines => [name, line]);
+  wrapToCells(value, padColumns).map((line): TwoLines => [name, line]);
 
 const choicePages = (screen: ScreenOf<"choices">, { language }: Viewer): TwoLines[] => [
   ...choiceSentences(screen, language).flatMap(([name, value]) => namedPages(name, value)),
   [screen.pages > 1 ? say(language, "pad.choices.more") : "", say(language, "pad.back")],
 ];
 
-function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const { row, options, missing, repriced } = screen;
   const total = missing === undefined ? row.price : undefined;
   return [
     ...(repriced && row.price !== undefined
-      ? [amount(say(language, "pad.repriced"), row.price, reader)]
+      ? [amountPage(say(language, "pad.repriced"), row.price, viewer)]
       : []),
-    rowPage(row, "", reader),
-    ...outlookPages(row, reader),
+    rowPage(row, "", viewer),
+    ...outlookPages(row, viewer),
     ...(total === undefined
       ? []
       : [
-          [price(reader, total), say(language, "pad.print-back")] as const,
-          ...remains(screen, total, reader),
+          [priceText(viewer, total), say(language, "pad.print-back")] as const,
+          ...remainingCreditPages(screen, total, viewer),
         ]),
-    ...(row.refusal ? pages(problemText(reader, row.refusal)) : []),
+    ...(row.refusal ? sentencePages(problemText(viewer, row.refusal)) : []),
     ...(row.lock ? [[say(language, `pad.secret.${row.lock}`), say(language, "pad.locked")] as const] : []),
     ...(missing === undefined
       ? []
-      : [amount(say(language, screen.cards ? "pad.by-card" : "pad.missing"), missing, reader)]),
+      : [amountPage(say(language, screen.cards ? "pad.by-card" : "pad.missing"), missing, viewer)]),
     ...(row.owner ? [] : [[say(language, "pad.copies"), String(options.copies)] as const]),
     ...(options.color
       ? [[say(language, "pad.color"), say(language, `color.short.${options.color}`)] as const]
@@ -329,7 +335,7 @@ function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
       ? [[say(language, "pad.sides"), say(language, `sides.short.${options.sides}`)] as const]
       : []),
     ...(options.otherPrinter
-      ? [[say(language, "pad.printer"), printerText(reader, row.printer)] as const]
+      ? [[say(language, "pad.printer"), printerText(viewer, row.printer)] as const]
       : []),
     ...(options.finishing
       ? [[say(language, "pad.finishing"), say(language, `ticket.finishing.${options.finishing}`)] as const]
@@ -337,7 +343,7 @@ function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
     ...(options.pages === undefined
       ? []
       : [[say(language, "pad.pages.which"), options.pages || say(language, "ticket.pages.all")] as const]),
-    ...(options.layout ? [[say(language, "pad.layout"), layoutText(reader, options.layout)] as const] : []),
+    ...(options.layout ? [[say(language, "pad.layout"), layoutText(viewer, options.layout)] as const] : []),
     ...(options.printOptions
       ? namedPages(say(language, "pad.print-options"), summarizeOptions(language, options.printOptions))
       : []),
@@ -345,11 +351,11 @@ function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
   ];
 }
 
-function basketPages(screen: ScreenOf<"basket">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const { rows, covered, missing } = screen;
   const refused = rows.filter((row) => row.refusal);
-  const outlooks = rows.flatMap((row) => outlookPages(row, reader));
+  const outlooks = rows.flatMap((row) => outlookPages(row, viewer));
   const ready = screen.impressions > 0 && (missing === undefined || covered !== undefined);
   const remove = say(language, screen.digitsChoose ? "pad.choose" : "pad.delete");
   const paid = covered ?? {
@@ -357,26 +363,28 @@ function basketPages(screen: ScreenOf<"basket">, reader: Viewer): TwoLines[] {
     total: screen.total,
   };
   return [
-    ...(screen.repriced ? [amount(say(language, "pad.repriced"), screen.total, reader)] : []),
-    ...(missing === undefined ? [] : [amount(say(language, "pad.missing"), missing, reader)]),
-    ...outlooks.filter((page, place) => outlooks.findIndex((one) => one.join() === page.join()) === place),
+    ...(screen.repriced ? [amountPage(say(language, "pad.repriced"), screen.total, viewer)] : []),
+    ...(missing === undefined ? [] : [amountPage(say(language, "pad.missing"), missing, viewer)]),
+    ...outlooks.filter(
+      (page, place) => outlooks.findIndex((other) => other.join() === page.join()) === place,
+    ),
     ...(ready
       ? [
-          amount(say(language, "pad.covered", { n: paid.count, of: rows.length }), paid.total, reader),
-          ...remains(screen, paid.total, reader),
+          amountPage(say(language, "pad.covered", { n: paid.count, of: rows.length }), paid.total, viewer),
+          ...remainingCreditPages(screen, paid.total, viewer),
         ]
       : []),
     [ready ? say(language, "pad.print") : remove, say(language, "pad.back")],
     ...refused.flatMap((row) => [
-      rowPage(row, "", reader),
-      ...(row.refusal ? pages(problemText(reader, row.refusal)) : []),
+      rowPage(row, "", viewer),
+      ...(row.refusal ? sentencePages(problemText(viewer, row.refusal)) : []),
     ]),
     [remove, screen.otherPrinter ? say(language, "pad.printer") : ""],
   ];
 }
 
-function printingPages(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function printingPages(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const { place, of, impressions: out, expected: n } = screen;
   const first = say(language, "pad.releasing.1", { place, of });
   const count = out === undefined ? undefined : say(language, "pad.releasing.pages", { out, n });
@@ -387,8 +395,8 @@ function printingPages(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer
         say(language, "pad.stopped"),
         say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave"),
       ],
-      ...pages(reasonsText(reader, screen.reasons)),
-      ...(screen.keeps ? pages(say(language, "pad.stopped.keeps")) : []),
+      ...sentencePages(reasonsText(viewer, screen.reasons)),
+      ...(screen.keeps ? sentencePages(say(language, "pad.stopped.keeps")) : []),
       ...(count === undefined ? [] : [[first, count] as const]),
     ];
   }
@@ -404,46 +412,51 @@ function printingPages(screen: ScreenOf<"releasing" | "stopped">, reader: Viewer
     ],
     ...(reasons.length === 0
       ? []
-      : pages(say(language, "screen.releasing.standstill", { reasons: reasonsText(reader, reasons) }))),
+      : sentencePages(
+          say(language, "screen.releasing.standstill", { reasons: reasonsText(viewer, reasons) }),
+        )),
   ];
 }
 
-function resultPages(screen: ScreenOf<"result">, reader: Viewer): TwoLines[] {
-  const { language } = reader;
+function resultPages(screen: ScreenOf<"result">, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
   const { impressions: n, charged } = screen;
   const refunded = knownRefund(screen.ended);
   const none = n === 0 && charged === 0;
-  const unknown = unknownOf(screen.ended);
+  const unknown = countUnknownResults(screen.ended);
   return [
     ...(none && unknown > 0
-      ? pages(say(language, "screen.result.unknown", { n: unknown }))
+      ? sentencePages(say(language, "screen.result.unknown", { n: unknown }))
       : [
           [
             none ? say(language, "pad.result.none") : say(language, "pad.result.printed", { n }),
-            price(reader, charged),
+            priceText(viewer, charged),
           ] as const,
         ]),
-    ...(refunded > 0 ? [amount(say(language, "pad.result.refunded"), refunded, reader)] : []),
-    ...screen.ended.flatMap((ended) => endedPages(ended, reader)),
-    ...(screen.credit === undefined ? [] : [amount(say(language, "pad.credit"), screen.credit, reader)]),
+    ...(refunded > 0 ? [amountPage(say(language, "pad.result.refunded"), refunded, viewer)] : []),
+    ...screen.ended.flatMap((ended) => endedPages(ended, viewer)),
+    ...(screen.credit === undefined ? [] : [amountPage(say(language, "pad.credit"), screen.credit, viewer)]),
     screen.waiting > 0
       ? [say(language, "pad.list.1", { n: screen.waiting }), say(language, "pad.result.keys")]
       : [say(language, screen.sealed ? "pad.idle.1" : "pad.list.none"), say(language, "pad.leave")],
   ];
 }
 
-/** Pages about jobs that did not print as announced; the others are in the sum. */
-function endedPages(ended: EndedView, reader: Viewer): TwoLines[] {
-  const { language } = reader;
-  const title = titleText(reader, ended.title);
+/** Pages about a job that did not print as announced; other jobs appear only in the total. */
+function endedPages(ended: EndedView, viewer: Viewer): TwoLines[] {
+  const { language } = viewer;
+  const title = titleText(viewer, ended.title);
   if (ended.problem)
-    return [[title, say(language, "pad.result.kept")], ...pages(problemText(reader, ended.problem))];
+    return [[title, say(language, "pad.result.kept")], ...sentencePages(problemText(viewer, ended.problem))];
   if (ended.waits) {
-    const why = whyText(reader, ended.printer, ended.reasons);
-    return [[title, say(language, "pad.result.kept")], ...(why === "" ? [] : pages(why))];
+    const reasonText = failureReasonText(viewer, ended.printer, ended.reasons);
+    return [
+      [title, say(language, "pad.result.kept")],
+      ...(reasonText === "" ? [] : sentencePages(reasonText)),
+    ];
   }
-  if (isUnknown(ended))
-    return [[title, say(language, "pad.result.unsure")], ...pages(reviewText(reader, ended.review))];
+  if (isResultUnknown(ended))
+    return [[title, say(language, "pad.result.unsure")], ...sentencePages(reviewText(viewer, ended.review))];
   const short = (ended.impressions ?? 0) < ended.expected;
   return [
     ...(short
@@ -454,10 +467,10 @@ function endedPages(ended: EndedView, reader: Viewer): TwoLines[] {
           ] as const,
         ]
       : []),
-    ...(ended.review === undefined ? [] : pages(reviewText(reader, ended.review))),
+    ...(ended.review === undefined ? [] : sentencePages(reviewText(viewer, ended.review))),
   ];
 }
 
-/** The page a display shows that has turned `turned` times. */
-export const pageDue = (all: readonly TwoLines[], turned: number): TwoLines =>
+/** Returns the page to show after `turned` page turns, wrapping around. */
+export const currentPage = (all: readonly TwoLines[], turned: number): TwoLines =>
   all[turned % Math.max(1, all.length)] ?? ["", ""];

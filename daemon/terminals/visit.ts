@@ -1,16 +1,17 @@
-// Visit of one user at one terminal: waiting jobs, choices, prices. PURE: no clock, no chance, no Node, no packages.
+// One user's session at a terminal: their waiting jobs, selection and prices. Pure: no clock, no randomness,
+// no Node, no packages.
 import { defined } from "../domain/defined.ts";
 import type { Ticket } from "../domain/document.ts";
 import type { Finishing } from "../domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
 import { isHeld, type Job, lockOf } from "../domain/job.ts";
 import type { Message } from "../domain/message.ts";
-import type { OptionCapabilities } from "../domain/print-options.ts";
-import type { OmittedOption } from "../domain/printing.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Quote, RuledChange } from "../domain/price.ts";
+import type { OptionCapabilities } from "../domain/print-options.ts";
+import type { OmittedOption } from "../domain/printing.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
-import { isSentTwice } from "../domain/twice.ts";
+import { isSentTwice } from "../domain/sent-twice.ts";
 import type { ReleaseMode } from "../domain/user.ts";
 import type { CreditView } from "../state/queries/credit.ts";
 import type { AwayBox } from "../words/away.ts";
@@ -22,38 +23,38 @@ export interface Person {
   readonly name: string;
   readonly hasPin: boolean;
   readonly release: ReleaseMode;
-  /** Titles show their first letter only. */
+  /** Set if titles show only their first letter. */
   readonly titlesHidden?: true;
-  /** The visit ends later. */
+  /** Set if the user gets longer before being signed out for inactivity. */
   readonly moreTime?: true;
-  /** Prints without an account: what they paid here and did not print is given back. */
+  /** Set for a visitor, who prints without an account. What they paid here and did not spend is returned. */
   readonly guest?: true;
 }
 
-/** Price of one printer for one job printed one way, or the reason why it cannot. */
-export interface Ask {
+/** A request for the price of one job, with one ticket, at one printer. */
+export interface PriceQuery {
   readonly job: JobId;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
 }
-export type PricedOffer = Ask & PrinterOutlook & { readonly answer: Quote | Refusal };
+export type PricedOffer = PriceQuery & PrinterOutlook & { readonly answer: Quote | Refusal };
 
-/** Condition of a printer beside its price. */
+/** What is known about a printer for a job, besides the price. */
 export interface PrinterOutlook {
-  /** Reasons why it does not print now, in keywords; absent: it does. */
+  /** Keywords for why the printer cannot print now; absent if it can. */
   readonly stopped?: readonly string[];
   readonly leavesOut?: readonly OmittedOption[];
-  /** Finishing that it offers. */
+  /** The finishings that the printer offers. */
   readonly finishings?: readonly Finishing[];
-  /** Its trays, paper types, finishes and other options. */
+  /** The printer's trays, paper types, finishes and other options. */
   readonly options?: OptionCapabilities;
-  /** The box with the document does not answer. */
+  /** Set if the box that holds the document does not answer. */
   readonly away?: AwayBox;
-  /** A rule prints it in black, and its owner may have the colours back. */
+  /** Set if a rule prints the job in black, but its owner may override that. */
   readonly keepsColor?: true;
 }
 
-/** A printer at another place: the cheapest there that prints now. */
+/** The cheapest printer away from this terminal that could print the job now. */
 export interface OtherPrinter {
   readonly printer: PrinterName;
   readonly price: Money;
@@ -64,72 +65,77 @@ export type PrinterOffer = PrinterOutlook & {
   readonly answer: Quote | Refusal;
 };
 
-/** Owner of another's document that the user may release. */
+/** The owner of someone else's document that the user may release. */
 export interface JobOwner {
   readonly name: string;
-  /** Credit that the owner may still spend; absent: unlimited. */
+  /** Credit that the owner may still spend; absent if unlimited. */
   readonly limit?: Money;
 }
 
-/** A job as a terminal lists it; `owner`: of a job that is not the user's own. */
+/** A job as a terminal lists it. `owner` is set if it is not the user's own. */
 export type ListedJob = Job & { readonly owner?: JobOwner };
 
 export interface Row {
   readonly job: ListedJob;
-  /** Ticket as the user wants it now; the job's own until changed. */
+  /** The ticket with the user's changes; initially the job's own. */
   readonly ticket: Ticket;
-  /** Printer that the user chose; undefined: the first one here that takes the job. */
+  /** The printer that the user chose. If absent, the first one at this terminal that accepts the job. */
   readonly at?: PrinterName;
-  /** One per printer here, for this ticket; empty until the prices have come. */
+  /** One offer for each printer of this terminal, for this ticket; empty until the prices have arrived. */
   readonly offers: readonly PrinterOffer[];
-  /** Other place that would print it now. */
+  /** A printer away from this terminal that could print the job now. */
   readonly elsewhere?: OtherPrinter;
-  /** Dearer printer from which the user went to the one that was offered. */
+  /** The more expensive printer that the user switched away from when a cheaper one was offered. */
   readonly instead?: PrinterName;
   readonly chosen: boolean;
 }
 
-export interface Visit {
+export interface UserSession {
   readonly person: Person;
   /** Time of the user's last input. */
   readonly touchedAt: number;
   readonly rows: readonly Row[];
-  /** Jobs beyond the most a terminal lists. */
+  /** Number of jobs beyond `maxRows`, which are not listed. */
   readonly unlisted: number;
-  /** Queues whose documents the card prints, unless the user chose otherwise. */
+  /** Queues whose documents a card tap prints automatically, unless the user's own setting differs. */
   readonly automatic?: readonly QueueName[];
   readonly userCredit?: CreditView;
-  /** Cards can pay for prints here. */
+  /** Set if this terminal takes bank card payments. */
   readonly cards?: true;
-  /** Coins of this visit that were not given back. */
+  /** Coins inserted in this session and not returned. */
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
-  /** Pages made at the copier beside the terminal, and their price. Absent: none is open. */
+  /** Pages copied at the adjacent copier, and their price; absent if no copier is unlocked. */
   readonly copied?: { readonly pages: number; readonly amount: Money };
-  /** The copier beside the terminal waits for an activity, which the user was not asked yet. */
+  /** Set if the adjacent copier needs an activity that the user has not been asked for yet. */
   readonly asksCopies?: true;
-  /** Messages of the box, oldest first; as they were when the user came. */
+  /** The user's messages at sign-in, oldest first. */
   readonly messages?: readonly Message[];
-  /** First row shown. */
+  /** Index of the first row on the current page. */
   readonly from: number;
-  /** The newest list and prices asked for: an older answer is too late. */
+  /** Effect ids of the newest list and price requests; results of older ones are ignored. */
   readonly listing?: number;
   readonly pricing?: number;
-  /** Time at which a price changed by itself while the user looked at it. */
+  /** When a price last changed on its own while the user was looking at it. */
   readonly repricedAt?: number;
-  /** Another person may be there now: only the end of the job is shown, and no list is fetched. */
+  /**
+   * Set if someone else may be at the terminal now. Only the job's result is shown, and no list is fetched.
+   */
   readonly sealed?: true;
-  /** The card alone would have printed what is chosen, but for less elsewhere: since then it says yes when it is shown again. */
+  /** When the cheaper-printer prompt appeared. A second tap confirms it. */
   readonly asked?: number;
 }
 
-/** Limit of rows: a user with more waiting jobs finds the newest here and the rest in the portal; every row is priced while they wait. */
-export const mostRows = 100;
+/**
+ * Limit of listed jobs, because every row is priced while the user waits. The newest are listed; the rest are
+ * in the portal.
+ */
+export const maxRows = 100;
 
-/** A keypad has nine digits for rows; the ninth turns the page where they are too few. */
+/** A keypad has nine digits for rows. With more rows than that, the ninth turns the page. */
 export const rowsOnPage = 9;
 
-/** Creates the visit of a user who just signed in, without rows yet. */
-export const newVisit = (person: Person, now: number): Visit => ({
+/** Creates the session of a user who has just signed in, without rows yet. */
+export const newUserSession = (person: Person, now: number): UserSession => ({
   person,
   touchedAt: now,
   rows: [],
@@ -138,21 +144,26 @@ export const newVisit = (person: Person, now: number): Visit => ({
 });
 
 /**
- * Rows for these jobs: the user's own before those of others, only held, none that `busy` is already printing. Newest first, but rows already shown keep
- * their numbers, so that none slides under a finger.
+ * Updates the rows from these jobs: only held ones that are not `busy`, the user's own before other people's,
+ * newest first. Rows that are already shown keep their order, so that none moves just as the user presses its
+ * key.
  */
-export function withJobs(visit: Visit, jobs: readonly ListedJob[], busy: ReadonlySet<JobId>): Visit {
-  const theirs = new Map(
+export function withJobs(
+  visit: UserSession,
+  jobs: readonly ListedJob[],
+  busy: ReadonlySet<JobId>,
+): UserSession {
+  const jobsById = new Map(
     jobs
       .filter((job) => (job.owner || job.sender.user === visit.person.id) && isHeld(job) && !busy.has(job.id))
       .map((job) => [job.id, job]),
   );
-  const kept = visit.rows.flatMap((row) => {
-    const job = theirs.get(row.job.id);
-    theirs.delete(row.job.id);
+  const existingRows = visit.rows.flatMap((row) => {
+    const job = jobsById.get(row.job.id);
+    jobsById.delete(row.job.id);
     return job ? [{ ...row, job }] : [];
   });
-  const fresh = [...theirs.values()]
+  const newRows = [...jobsById.values()]
     .toSorted(
       (a, b) =>
         Number(a.owner !== undefined) - Number(b.owner !== undefined) ||
@@ -160,8 +171,8 @@ export function withJobs(visit: Visit, jobs: readonly ListedJob[], busy: Readonl
         b.number - a.number,
     )
     .map((job): Row => ({ job, ticket: job.ticket, offers: [], chosen: false }));
-  const all = [...kept, ...fresh];
-  const rows = all.slice(0, mostRows);
+  const all = [...existingRows, ...newRows];
+  const rows = all.slice(0, maxRows);
   return {
     ...visit,
     rows,
@@ -170,16 +181,16 @@ export function withJobs(visit: Visit, jobs: readonly ListedJob[], busy: Readonl
   };
 }
 
-/** Every price the rows need at the printers here. */
-export const asks = (visit: Visit, printers: readonly PrinterName[]): Ask[] =>
+/** Lists the price requests for every row at each of these printers. */
+export const listPriceQueries = (visit: UserSession, printers: readonly PrinterName[]): PriceQuery[] =>
   visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
 
 /** Replaces the offers of every row, and the printer elsewhere that is proposed for it. */
 export function withPrices(
-  visit: Visit,
+  visit: UserSession,
   priced: readonly PricedOffer[],
   elsewhere: ReadonlyMap<JobId, OtherPrinter> = new Map(),
-): Visit {
+): UserSession {
   const byJob = Map.groupBy(priced, ({ job }) => job);
   const withOffers = ({ elsewhere: _, ...row }: Row): Row => {
     const other = elsewhere.get(row.job.id);
@@ -188,50 +199,57 @@ export function withPrices(
   return { ...visit, rows: visit.rows.map(withOffers) };
 }
 
-/** Printer and price of a row; undefined until priced, or where there is no printer. */
+/** Returns the offer of the row's printer; undefined until it is priced, or if there is no printer. */
 export const offerOf = (row: Row): PrinterOffer | undefined =>
   row.at === undefined
     ? (row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
     : row.offers.find(({ printer }) => printer === row.at);
 
-/** Returns the quote of a row; undefined while there is none, or where it is refused. */
+/** Returns a row's quote; undefined until it is priced, or if it is refused. */
 export function priceOf(row: Row): Quote | undefined {
   const answer = offerOf(row)?.answer;
   return answer === undefined || isRefusal(answer) ? undefined : answer;
 }
 
-/** Changes by the rules of the place that the price holds. */
-export const ruledOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
+/** Returns the changes that the site's rules make to a row, which its price includes. */
+export const ruledChangesOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
 
-/** Another place is cheaper, and the user's own page says so. */
-export const isDearer = (row: Row): boolean =>
+/** Says whether a printer elsewhere is cheaper, as the user's portal page also shows. */
+export const isCheaperElsewhere = (row: Row): boolean =>
   row.elsewhere !== undefined && row.elsewhere.price < (priceOf(row)?.total ?? 0);
 
-/** The row as the card alone prints it: at the cheapest printer here that works and leaves nothing out. */
-export function atCheapest(row: Row): Row {
-  const able = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
+/**
+ * Sets the row's printer for automatic release: the cheapest one here that is working and supports all of the
+ * job's options.
+ */
+export function atCheapestPrinter(row: Row): Row {
+  const candidates = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
     isRefusal(answer) || stopped || leavesOut.length > 0 ? [] : [{ printer, price: answer.total }],
   );
-  const [cheapest] = able.toSorted((a, b) => a.price - b.price);
+  const [cheapest] = candidates.toSorted((a, b) => a.price - b.price);
   return cheapest ? { ...row, at: cheapest.printer } : row;
 }
 
-/** Reasons why the row's printer does not print now; undefined: it does, or never takes the job. */
-export const stoppedOf = (row: Row): readonly string[] | undefined =>
+/**
+ * Returns why the row's printer cannot print now; undefined if it can, or if it would not accept the job
+ * anyway.
+ */
+export const stopReasonsOf = (row: Row): readonly string[] | undefined =>
   priceOf(row) ? offerOf(row)?.stopped : undefined;
 
-/** `here`: beside this terminal, where the key for printers leads. */
+/** An alternative printer. `here` is set if it is at this terminal and the printer key would select it. */
 export type NearestPrinter = OtherPrinter & {
   readonly here: boolean;
-  /** Set where that printer leaves something out, such as colour: the user reads that first. */
+  /** Set if that printer omits an option, such as colour, which the user is told first. */
   readonly inPart?: true;
 };
 
 /**
- * Nearest alternative for a row: where its own printer has stopped or does not take it, beside this terminal first; else where it costs
- * less, so that no user pays more here than their page said without being told.
+ * Finds an alternative printer for a row. If its own printer has stopped or refuses the job, any working one,
+ * preferably at this terminal; otherwise a cheaper one, so that nobody pays more than their portal page
+ * showed without being told.
  */
-export function nearestOf(row: Row): NearestPrinter | undefined {
+export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
   const own = offerOf(row);
   if (!own || isChecking(row) || lockOf(row.job)) return undefined;
   const here = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
@@ -251,7 +269,8 @@ export function nearestOf(row: Row): NearestPrinter | undefined {
         ...(first.whole ? {} : { inPart: true }),
       }
     );
-  // The key goes on from one printer to the next: led back to the cheapest, a user would never reach the third.
+  // The printer key cycles in order. If it always jumped to the cheapest, the user could never reach a third
+  // printer.
   const next = row.offers[(row.offers.indexOf(own) + 1) % row.offers.length];
   // A printer that a rule suggests comes before cheaper ones.
   const suggested = answer.ruled?.suggested;
@@ -265,54 +284,60 @@ export function nearestOf(row: Row): NearestPrinter | undefined {
   );
 }
 
-/** Still being inspected: its price comes by itself. */
+/** Says whether a row's document is still being inspected; its price follows automatically. */
 export const isChecking = ({ job }: Row): boolean =>
   job.document?.facts === undefined && job.document?.problem === undefined;
 
-/** Reason why the row cannot be printed at its printer; undefined also while that is not known. */
+/** Returns why the row cannot be printed at its printer; undefined if it can, or if that is not known yet. */
 export function refusalOf(row: Row): Refusal | undefined {
   if (isChecking(row)) return undefined;
   const answer = offerOf(row)?.answer;
   return isRefusal(answer) ? answer : undefined;
 }
 
-/** Finds the row of a job in a visit. */
-export const rowOf = (visit: Visit, job: JobId): Row | undefined =>
+/** Finds the row of a job. */
+export const rowOf = (visit: UserSession, job: JobId): Row | undefined =>
   visit.rows.find((row) => row.job.id === job);
 /** Returns the rows that the user has chosen. */
-export const chosenRows = (visit: Visit): Row[] => visit.rows.filter((row) => row.chosen);
+export const chosenRows = (visit: UserSession): Row[] => visit.rows.filter((row) => row.chosen);
 
-/** Rows that "all" would still choose: without those sent twice, so that no user pays twice by accident. */
-export const choosable = (visit: Visit): Row[] =>
+/**
+ * Returns the rows that "select all" would add. Jobs that were sent twice are left out, so that nobody pays
+ * twice by accident.
+ */
+export const selectableRows = (visit: UserSession): Row[] =>
   visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
 
 /** Adds up the prices of rows; a row without a price counts as 0. */
-export const sumOf = (rows: readonly Row[]): Money =>
+export const totalPriceOf = (rows: readonly Row[]): Money =>
   money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
 
-/** Credit that the user may still spend; undefined: unlimited, or not known. */
-export const limitOf = (visit: Visit): Money | undefined =>
+/** Returns the credit that the user may still spend; undefined if it is unlimited or unknown. */
+export const spendableCreditOf = (visit: UserSession): Money | undefined =>
   visit.userCredit?.limited ? visit.userCredit.spendable : undefined;
 
-/** Credit that the payer of a row may still spend: its owner, else the signed-in user. */
-const payingLimit = (visit: Visit, { job: { owner } }: Row): Money | undefined =>
-  owner ? owner.limit : limitOf(visit);
+/** Returns the credit that a row's payer may still spend: the job's owner, or else the signed-in user. */
+const payingLimit = (visit: UserSession, { job: { owner } }: Row): Money | undefined =>
+  owner ? owner.limit : spendableCreditOf(visit);
 
-/** Amount that those who pay for these rows lack. */
-export function missingFor(visit: Visit, rows: readonly Row[]): Money {
+/** Returns how much credit the payers of these rows lack in total. */
+export function missingCreditFor(visit: UserSession, rows: readonly Row[]): Money {
   let missing = 0;
-  for (const theirs of Map.groupBy(rows, ({ job }) => job.sender.user).values()) {
-    const total = sumOf(theirs);
-    const limit = theirs[0] && payingLimit(visit, theirs[0]);
+  for (const payerRows of Map.groupBy(rows, ({ job }) => job.sender.user).values()) {
+    const total = totalPriceOf(payerRows);
+    const limit = payerRows[0] && payingLimit(visit, payerRows[0]);
     missing += Math.max(0, total - (limit ?? total));
   }
   return money(missing);
 }
 
-/** Rows that the credit covers, in the order they were sent; a job too dear is passed over for the next. */
-export function covered(visit: Visit, rows: readonly Row[]): Row[] {
+/**
+ * Returns the rows that the credit covers, in the order they were sent. A job that is too expensive is
+ * skipped, and later ones are still considered.
+ */
+export function affordableRows(visit: UserSession, rows: readonly Row[]): Row[] {
   const spent = new Map<UserId | undefined, number>();
-  return bySending(rows).filter((row) => {
+  return sortBySendTime(rows).filter((row) => {
     const price = priceOf(row);
     if (!price) return false;
     const payer = row.job.sender.user;
@@ -323,49 +348,56 @@ export function covered(visit: Visit, rows: readonly Row[]): Row[] {
   });
 }
 
-/** Paper comes out in the order the documents were sent. */
-export const bySending = (rows: readonly Row[]): Row[] =>
+/** Sorts rows in the order in which the documents were sent, which is the order in which they print. */
+export const sortBySendTime = (rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => a.job.createdAt - b.job.createdAt || a.job.number - b.job.number);
 
-const changed = (visit: Visit, job: JobId, change: (row: Row) => Row): Visit => ({
+const updateRow = (visit: UserSession, job: JobId, change: (row: Row) => Row): UserSession => ({
   ...visit,
   rows: visit.rows.map((row) => (row.job.id === job ? change(row) : row)),
 });
 
-/** Chooses a job's row, or takes the choice back. */
-export const toggled = (visit: Visit, job: JobId): Visit =>
-  changed(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
-/** Chooses exactly the rows for which `chosen` holds. */
-export const choosing = (visit: Visit, chosen: (row: Row) => boolean): Visit => ({
+/** Selects or deselects a job's row. */
+export const toggleRow = (visit: UserSession, job: JobId): UserSession =>
+  updateRow(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
+/** Selects exactly the rows for which `chosen` returns true. */
+export const selectRows = (visit: UserSession, chosen: (row: Row) => boolean): UserSession => ({
   ...visit,
   rows: visit.rows.map((row) => ({ ...row, chosen: chosen(row) })),
 });
 
-/** Another way of printing has no price until it is asked for. */
-export const withTicket = (visit: Visit, job: JobId, ticket: Ticket): Visit =>
-  changed(visit, job, (row) => ({ ...row, ticket, offers: [] }));
+/** Changes a row's ticket, and clears its offers until it is priced again. */
+export const withTicket = (visit: UserSession, job: JobId, ticket: Ticket): UserSession =>
+  updateRow(visit, job, (row) => ({ ...row, ticket, offers: [] }));
 
-/** The rows go to the nearest printer that prints them now, or to the one after theirs. */
-export function atNextPrinter(visit: Visit, jobs: readonly JobId[], printers: readonly PrinterName[]): Visit {
+/**
+ * Moves the rows to the suggested alternative printer if it is at this terminal, or else to the terminal's
+ * next printer.
+ */
+export function atNextPrinter(
+  visit: UserSession,
+  jobs: readonly JobId[],
+  printers: readonly PrinterName[],
+): UserSession {
   const first = visit.rows.find((row) => jobs.includes(row.job.id));
   const here = printers.indexOf((first && offerOf(first)?.printer) ?? (printers[0] as PrinterName));
-  const nearest = first && nearestOf(first);
+  const nearest = first && findAlternativePrinter(first);
   const next = nearest?.here ? nearest.printer : printers[(here + 1) % Math.max(1, printers.length)];
   if (next === undefined) return visit;
   const instead =
-    first && nearest?.here && !stoppedOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
-  const moved = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...defined({ instead }) });
-  return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? moved(row) : row)) };
+    first && nearest?.here && !stopReasonsOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
+  const withPrinter = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...defined({ instead }) });
+  return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? withPrinter(row) : row)) };
 }
 
-/** Number of rows on a page: with more than nine, the ninth key turns it. */
-export const pageLength = (visit: Visit): number =>
+/** Number of rows on a page. With more than nine rows it is eight, because the ninth key turns the page. */
+export const pageLength = (visit: UserSession): number =>
   visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage;
 /** Returns the rows of the list's current page. */
-export const shownRows = (visit: Visit): Row[] =>
+export const shownRows = (visit: UserSession): Row[] =>
   visit.rows.slice(visit.from, visit.from + pageLength(visit));
 /** Turns to the next page of the list; after the last comes the first. */
-export const nextPage = (visit: Visit): Visit => {
+export const nextPage = (visit: UserSession): UserSession => {
   const from = visit.from + pageLength(visit);
   return { ...visit, from: from < visit.rows.length ? from : 0 };
 };

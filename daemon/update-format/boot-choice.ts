@@ -1,18 +1,18 @@
-// Chooses the slot that the next start takes, in the loader's own file: GRUB's environment block. Pure.
+// Reads and edits GRUB's environment block, which selects the system slot for the next boot. Pure.
 
-/** The system lies in two slots: an update goes into the one that does not run. */
+/** The appliance has two system slots. An update is written to the one that is not running. */
 export type Slot = "a" | "b";
 /** Returns the other of the two slots. */
 export const otherSlot = (slot: Slot): Slot => (slot === "a" ? "b" : "a");
 
-/** GRUB takes no other size. */
+/** GRUB requires exactly this size. */
 const blockBytes = 1024;
 const head = "# GRUB Environment Block\n";
 
-export type Environment = ReadonlyMap<string, string>;
+export type GrubEnvironment = ReadonlyMap<string, string>;
 
-/** Empty where the file is none: the loader then starts slot a. */
-export function environmentIn(block: Uint8Array): Environment {
+/** Parses an environment block. An invalid one gives an empty map, with which GRUB boots slot a. */
+export function parseGrubEnvironment(block: Uint8Array): GrubEnvironment {
   const text = Buffer.from(block).toString("latin1");
   if (!text.startsWith(head)) return new Map();
   return new Map(
@@ -23,24 +23,29 @@ export function environmentIn(block: Uint8Array): Environment {
   );
 }
 
-/** Text fits into the first sector of the disk, which is written as a whole or not at all. */
-export function environmentBlock(environment: Environment): Buffer {
+/**
+ * Serialises an environment block. The text must fit in the first disk sector, so that the write is atomic.
+ */
+export function formatGrubEnvironment(environment: GrubEnvironment): Buffer {
   const lines = Array.from(environment, ([name, value]) => `${name}=${value}\n`).join("");
   if (/[\\"]/.test(lines) || head.length + lines.length > blockBytes / 2)
     throw new Error("the loader's environment takes short plain words");
   return Buffer.from((head + lines).padEnd(blockBytes, "#"), "latin1");
 }
 
-/** The next start tries `slot`, once. */
-export const trying = (environment: Environment, slot: Slot): Environment =>
+/** Makes the next boot try `slot` once. */
+export const withTrialSlot = (environment: GrubEnvironment, slot: Slot): GrubEnvironment =>
   new Map([...environment, ["trial", slot]]);
 
-/** Every start takes `slot` from now on. */
-export const proven = (environment: Environment, slot: Slot): Environment =>
+/** Makes `slot` the default for all future boots. */
+export const withDefaultSlot = (environment: GrubEnvironment, slot: Slot): GrubEnvironment =>
   new Map([...environment, ["slot", slot], ["trial", ""]]);
 
-/** Reads from the kernel's arguments which slot runs, and whether it is on trial; undefined: this machine has no slots. */
-export function runningSlot(
+/**
+ * Reads the running slot, and whether it is on trial, from the kernel command line. Undefined if this machine
+ * has no slots.
+ */
+export function parseRunningSlot(
   kernelArguments: string,
 ): { readonly slot: Slot; readonly onTrial: boolean } | undefined {
   const words = kernelArguments.trim().split(/\s+/);

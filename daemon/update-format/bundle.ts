@@ -1,13 +1,13 @@
-// Format of an update: two lines of text, a signature, and the system as it is written into a slot. The signature covers the lines, and they
-// hold the system's hash. Pure but for its hashes.
+// The update file format: two header lines, their signature, then the system image for a slot. The header
+// contains the image's hash. Pure.
 import { type KeyObject, sign, verify } from "node:crypto";
 
-/** State of the sources that a system was built from; the later one of a version is the newer. */
+/** Identifies a build of the system. Of two builds with the same version, the later is newer. */
 export interface Release {
   readonly version: string;
-  /** Seconds since 1970. */
+  /** The build time in seconds since 1970. */
   readonly built: number;
-  /** Programs beside those of every box, such as `office`: an update must not take them away. */
+  /** The optional extra software in this build, such as `office`. An update must have the same edition. */
   readonly edition?: string;
 }
 
@@ -18,65 +18,74 @@ export interface BundleHeader extends Release {
 }
 
 const magic = "quoin update 1\n";
-/** No header comes near. */
-export const longestHeader = 4096;
+/** A generous upper bound on the header's size. */
+export const maxUpdateHeaderBytes = 4096;
 
-/** Writes the head of an update: its two lines of text, and their signature. */
-export function headerOf(about: BundleHeader, key: KeyObject): Buffer {
+/** Builds an update's header: the two text lines and their signature. */
+export function signUpdateHeader(about: BundleHeader, key: KeyObject): Buffer {
   const { version, built, edition, architecture, bytes, sha256 } = about;
-  const told = Buffer.from(
+  const signedText = Buffer.from(
     `${magic}${JSON.stringify({ version, built, edition, architecture, bytes, sha256 })}\n`,
   );
-  return Buffer.concat([told, Buffer.from(`${sign(null, told, key).toString("base64")}\n`)]);
+  return Buffer.concat([signedText, Buffer.from(`${sign(null, signedText, key).toString("base64")}\n`)]);
 }
 
 export type BundleProblem = "no-bundle" | "unsigned" | "other-machine" | "other-edition" | "older";
 
 export interface OpenedBundle {
   readonly header: BundleHeader;
-  /** Offset at which the system begins. */
+  /** The offset at which the system image starts. */
   readonly start: number;
 }
 
-/** Reads the header without its signature; undefined: the file is no bundle. */
-export function headerIn(beginning: Uint8Array): BundleHeader | undefined {
-  const [first, told = ""] = Buffer.from(beginning).subarray(0, longestHeader).toString("latin1").split("\n");
+/** Parses the header without verifying its signature. Returns undefined if the file is not an update. */
+export function parseUnverifiedHeader(beginning: Uint8Array): BundleHeader | undefined {
+  const [first, signedText = ""] = Buffer.from(beginning)
+    .subarray(0, maxUpdateHeaderBytes)
+    .toString("latin1")
+    .split("\n");
   try {
-    return `${first}\n` === magic ? (JSON.parse(told) as BundleHeader) : undefined;
+    return `${first}\n` === magic ? (JSON.parse(signedText) as BundleHeader) : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Reads the beginning of a file. Nothing of the header is looked at before one of the keys has signed it. */
+/**
+ * Verifies and parses an update's header. The header is parsed only after one of the keys has verified its
+ * signature.
+ */
 export function openBundle(beginning: Uint8Array, keys: readonly KeyObject[]): OpenedBundle | BundleProblem {
-  const bytes = Buffer.from(beginning).subarray(0, longestHeader);
+  const bytes = Buffer.from(beginning).subarray(0, maxUpdateHeaderBytes);
   if (!bytes.subarray(0, magic.length).equals(Buffer.from(magic))) return "no-bundle";
-  const toldEnd = bytes.indexOf("\n", magic.length) + 1;
-  const start = bytes.indexOf("\n", toldEnd) + 1;
-  if (toldEnd === 0 || start === 0) return "no-bundle";
-  const told = bytes.subarray(0, toldEnd);
-  const signature = Buffer.from(bytes.subarray(toldEnd, start - 1).toString("latin1"), "base64");
-  if (!keys.some((key) => verify(null, told, key, signature))) return "unsigned";
-  return { header: JSON.parse(told.subarray(magic.length).toString()) as BundleHeader, start };
+  const signedEnd = bytes.indexOf("\n", magic.length) + 1;
+  const start = bytes.indexOf("\n", signedEnd) + 1;
+  if (signedEnd === 0 || start === 0) return "no-bundle";
+  const signedText = bytes.subarray(0, signedEnd);
+  const signature = Buffer.from(bytes.subarray(signedEnd, start - 1).toString("latin1"), "base64");
+  if (!keys.some((key) => verify(null, signedText, key, signature))) return "unsigned";
+  return { header: JSON.parse(signedText.subarray(magic.length).toString()) as BundleHeader, start };
 }
 
-/** Refuses what another kind of machine runs, and what is older than `running`. The same release again is welcome: it repairs a slot. */
-export function refusesRelease(
+/**
+ * Refuses an update for another architecture or edition, or one older than `running`. The same release is
+ * accepted, since it can repair a slot.
+ */
+export function findReleaseProblem(
   header: BundleHeader,
   running: Release & { readonly architecture: string },
 ): BundleProblem | undefined {
   if (header.architecture !== running.architecture) return "other-machine";
   if (header.edition !== running.edition) return "other-edition";
-  return isOlder(header, running) ? "older" : undefined;
+  return isOlderRelease(header, running) ? "older" : undefined;
 }
 
-/** Says whether `one` is older than `other`: by version, and by the time of the build where the versions are equal. */
-export function isOlder(one: Release, other: Release): boolean {
-  const [numbers, others] = [one, other].map(({ version }) => version.split(".").map(Number)) as [
+/** Says whether release `a` is older than `b`, by version and then by build time. */
+export function isOlderRelease(a: Release, b: Release): boolean {
+  const [numbers, others] = [a, b].map(({ version }) => version.split(".").map(Number)) as [
     number[],
     number[],
   ];
   const differs = others.findIndex((number, i) => number !== numbers[i]);
-  return differs < 0 ? one.built < other.built : (numbers[differs] ?? 0) < (others[differs] ?? 0);
+  return differs < 0 ? a.built < b.built : (numbers[differs] ?? 0) < (others[differs] ?? 0);
 }

@@ -1,15 +1,15 @@
-// Explains that a job's document is out of reach: in a list, and before a user confirms.
+// The text that tells a user that a job's document is on an unreachable box.
 import { formatMoment } from "./format.ts";
 import { type Language, say } from "./say.ts";
 
 export interface AwayBox {
-  /** The box that took it. */
+  /** The box that holds the document. */
   readonly box: string;
-  /** Time of the box's last answer, ms since 1970. */
+  /** When that box last responded, in ms since 1970. */
   readonly seenAt?: number;
 }
 
-export const awayText = (language: Language, { seenAt }: AwayBox, zone?: string): string =>
+export const unreachableBoxText = (language: Language, { seenAt }: AwayBox, zone?: string): string =>
   seenAt === undefined
     ? say(language, "job.away.never")
     : say(language, "job.away", { at: formatMoment(language, seenAt, zone) });

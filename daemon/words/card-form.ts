@@ -1,8 +1,8 @@
-// Says in words how a reader writes cards.
+// Describes in words how a card reader formats card numbers.
 import type { CardForm } from "../domain/reader-profile.ts";
 import { fill, type Language, say } from "./say.ts";
 
-/** "Hexadecimal, bytes reversed, turned into decimal, 10 digits". */
+/** Describes a card format, as in "Hexadecimal, bytes reversed, turned into decimal, 10 digits". */
 export function cardFormText(language: Language, form: CardForm): string {
   const { written = "hex", cutStart = 0, cutEnd = 0, reverse, dropParity, keepBits, write, digits } = form;
   return [

@@ -1,4 +1,5 @@
-// All catalogues. A page loads the one of its language: `webui/shared/catalogues.ts` replaces this file there.
+// All translation catalogues. In the browser, `webui/shared/catalogues.ts` replaces this file so that only
+// one language is loaded.
 import { en, type Key } from "./en.ts";
 import { fr } from "./fr.ts";
 import type { Text } from "./shape.ts";

@@ -2,7 +2,7 @@
 import type { Key } from "./en.ts";
 import type { Values } from "./say.ts";
 
-/** Parts of a trial that compare pages with counters, in their order. */
+/** The parts of a copier trial that compare pages made with counters, in order. */
 export const comparedParts = ["counted", "color", "scan", "a3"] as const;
 export type ComparedPart = (typeof comparedParts)[number];
 
@@ -15,7 +15,7 @@ interface PartResult {
 
 type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
 
-/** Says whether a part went right, and what to tell the operator. */
+/** Says whether a part of the trial passed, with the text to show the operator. */
 export function describeTrial(
   say: Say,
   part: ComparedPart,

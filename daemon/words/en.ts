@@ -1,38 +1,39 @@
-// English. The source of the keys: every other catalogue is typed by this one.
-import { words as system } from "../features/system/words.en.ts";
-import { words as people } from "../features/people/words.en.ts";
-import { words as jobs } from "../features/jobs/words.en.ts";
-import { words as printers } from "../features/printers/words.en.ts";
-import { admin } from "./en/admin.ts";
-import { words as integrations } from "../features/integrations/words.en.ts";
-import { words as cluster } from "../features/cluster/words.en.ts";
-import { words as network } from "../features/network/words.en.ts";
-import { cli } from "./en/cli.ts";
-import { vouchers } from "../features/vouchers/words.en.ts";
-import { words as tills } from "../features/tills/words.en.ts";
-import { events } from "./en/events.ts";
-import { help } from "./en/help.ts";
-import { find } from "./en/find.ts";
-import { words as directories } from "../features/directories/words.en.ts";
-import { words as terminals } from "../features/terminals/words.en.ts";
-import { labels } from "./en/labels.ts";
-import { words as credit } from "../features/credit/words.en.ts";
-import { limits } from "../features/limits/words.en.ts";
-import { lists } from "./en/lists.ts";
-import { words as notifications } from "../features/notifications/words.en.ts";
+// The English catalogue. It defines the keys, and every other catalogue is type-checked against it.
+
 import { words as backup } from "../features/backup/words.en.ts";
+import { words as cluster } from "../features/cluster/words.en.ts";
 import { copiers } from "../features/copiers/words.en.ts";
-import { orders } from "../features/print-room/words.en.ts";
-import { words as reports } from "../features/reports/words.en.ts";
-import { pages } from "./en/pages.ts";
+import { words as credit } from "../features/credit/words.en.ts";
+import { words as directories } from "../features/directories/words.en.ts";
+import { words as integrations } from "../features/integrations/words.en.ts";
+import { words as jobs } from "../features/jobs/words.en.ts";
+import { limits } from "../features/limits/words.en.ts";
+import { words as network } from "../features/network/words.en.ts";
+import { words as notifications } from "../features/notifications/words.en.ts";
 import { payments } from "../features/payments/words.en.ts";
-import { portal } from "./en/portal.ts";
+import { words as people } from "../features/people/words.en.ts";
+import { orders } from "../features/print-room/words.en.ts";
 import { printServers } from "../features/print-servers/words.en.ts";
+import { words as printers } from "../features/printers/words.en.ts";
 import { privacy } from "../features/privacy/words.en.ts";
-import { problems } from "./en/problems.ts";
-import { reasons } from "./en/reasons.ts";
+import { words as reports } from "../features/reports/words.en.ts";
 import { scans } from "../features/scans/words.en.ts";
 import { signIn } from "../features/sign-in/words.en.ts";
+import { words as system } from "../features/system/words.en.ts";
+import { words as terminals } from "../features/terminals/words.en.ts";
+import { words as tills } from "../features/tills/words.en.ts";
+import { vouchers } from "../features/vouchers/words.en.ts";
+import { admin } from "./en/admin.ts";
+import { cli } from "./en/cli.ts";
+import { events } from "./en/events.ts";
+import { find } from "./en/find.ts";
+import { help } from "./en/help.ts";
+import { labels } from "./en/labels.ts";
+import { lists } from "./en/lists.ts";
+import { pages } from "./en/pages.ts";
+import { portal } from "./en/portal.ts";
+import { problems } from "./en/problems.ts";
+import { reasons } from "./en/reasons.ts";
 
 export const en = {
   ...system,

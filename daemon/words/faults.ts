@@ -1,7 +1,8 @@
-// The registry of faults: the name of each over HTTP, over IPP and to people. To the shell every fault is exit code 3.
+// Maps each fault code to its HTTP status, IPP status and user-facing message. On the command line every
+// fault is exit code 3.
 import type { FaultCode } from "../domain/fault-code.ts";
-import { fill, type Language } from "./say.ts";
 import { type IppStatus, ippStatuses } from "./refusals.ts";
+import { fill, type Language } from "./say.ts";
 
 export interface FaultEntry {
   readonly http: number;
@@ -20,7 +21,7 @@ export const faults: Readonly<Record<FaultCode, FaultEntry>> = {
   "not-running": { http: 503, ipp: "server-error-service-unavailable" },
   overloaded: { http: 503, ipp: "server-error-busy" },
   "printer-failed": { http: 502, ipp: "server-error-device-error" },
-  // Committed or not: the same id may be asked again, and is never acted on twice.
+  // The command may or may not have been committed. Retrying with the same id is safe.
   "store-ambiguous": { http: 503, ipp: "server-error-temporary-error" },
   "store-unavailable": { http: 503, ipp: "server-error-temporary-error" },
   timeout: { http: 504, ipp: "server-error-temporary-error" },

@@ -1,27 +1,39 @@
-// Formats amounts, dates and counts as their reader writes them.
+// Formats and parses amounts, dates and counts in the reader's language.
 import { type Money, money, showMoney } from "../domain/money.ts";
 import { readTypedAmount } from "../domain/typed-amount.ts";
 import { type Language, locales } from "./say.ts";
 
-/** 0,15 € · €0.15 · ¥15. The currency's own decimals, more only when the amount has them (a price of 0.0195). */
+/**
+ * Formats money, as in 0,15 €, €0.15 or ¥15. It uses the currency's usual decimals, or more if the amount has
+ * them (a price of 0.0195).
+ */
 export function formatMoney(language: Language, amount: Money, currency: string): string {
   return moneyFormat(language, currency).format(showMoney(amount) as `${number}`);
 }
 
-/** Reads an amount typed into a field: 5 · 5,00 · ,50 · 1 234,50 €. Text that is no amount, or could be two: undefined. */
+/**
+ * Parses a typed amount such as "5", "5,00", ",50" or "1 234,50 €". Returns undefined if it is invalid or
+ * ambiguous.
+ */
 export function readAmount(text: string): Money | undefined {
   const typed = readTypedAmount(text);
   return typed && "amount" in typed ? typed.amount : undefined;
 }
 
-/** A number such as 0.5 or 1,125, in ten-thousandths. Factors are small: three decimals are no thousands. */
+/**
+ * Parses a factor such as 0.5 or 1,125 into ten-thousandths. Factors are small, so a separator always means
+ * decimals.
+ */
 export function readFactor(text: string): number | undefined {
   const typed = readTypedAmount(text);
   return typed && ("amount" in typed ? typed.amount : typed.either[0]);
 }
 
-/** Both ways to type an amount that could mean two, each clear: "1,000" → 1.00 and 1000. undefined: it could not. */
-export function clearAmounts(
+/**
+ * Returns both readings of an ambiguous amount, written unambiguously: "1,000" gives 1.00 and 1000. Undefined
+ * if it is not ambiguous.
+ */
+export function disambiguateAmount(
   language: Language,
   text: string,
 ): { readonly one: string; readonly other: string } | undefined {
@@ -34,21 +46,27 @@ export function clearAmounts(
   };
 }
 
-/** Amount for a field that can be typed over: 5,00 · 5.00. Three decimals get a fourth, for they look like thousands. */
+/**
+ * Formats an amount for an input field, as in 5,00 or 5.00. Three decimals are padded to four so that they do
+ * not look like thousands.
+ */
 export const formatAmount = (language: Language, amount: number): string => {
   const plain = showMoney(money(amount)).replace(/\.\d{3}$/, "$&0");
   return language === "fr" ? plain.replace(".", ",") : plain;
 };
 
-/** Day and time at the site: 15 déc. 2014, 18:57:59. `zone` is an IANA name; undefined: the box's own. */
+/**
+ * Formats date and time, as in "15 déc. 2014, 18:57:59". `zone` is an IANA name and defaults to the
+ * machine's.
+ */
 export const formatDate = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { dateStyle: "medium", timeStyle: "medium" }, zone).format(at);
 
-/** Time in a list, without seconds: 15 déc. 2014, 18:57. */
+/** Formats date and time without seconds, as in "15 déc. 2014, 18:57". */
 export const formatWhen = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { dateStyle: "medium", timeStyle: "short" }, zone).format(at);
 
-/** The day alone: 1er janvier 2027 · 2 janvier 2027. */
+/** Formats a date without the time, as in "1er janvier 2027" or "2 janvier 2027". */
 export const formatDay = (language: Language, at: number, zone?: string): string => {
   const day = dateFormat(language, { dateStyle: "long" }, zone).format(at);
   return language === "fr" ? day.replace(/^1(?=\s)/, "1er") : day;
@@ -60,29 +78,29 @@ const spans = {
   year: { year: "numeric" },
 } as const;
 
-/** A day, month or year by its beginning: 1 janvier 2027 · janvier 2027 · 2027. */
+/** Formats the day, month or year that starts at `at`, as in "1 janvier 2027", "janvier 2027" or "2027". */
 export const formatSpan = (language: Language, span: keyof typeof spans, at: number, zone?: string): string =>
   dateFormat(language, spans[span], zone).format(at);
 
-/** Time of day at the site: 18:57. */
+/** Formats the time of day, as in "18:57". */
 export const formatTime = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { timeStyle: "short" }, zone).format(at);
 
-/** Time within the last days or weeks: 15 déc., 18:57. */
+/** Formats a recent date and time without the year, as in "15 déc., 18:57". */
 export const formatMoment = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" }, zone).format(
     at,
   );
 
-/** 1,00 · 1.00 */
+/** Formats a number with a fixed count of decimals, as in 1,00 or 1.00. */
 export const formatDecimal = (language: Language, value: number, digits: number): string =>
   value.toLocaleString(locales[language], { minimumFractionDigits: digits, maximumFractionDigits: digits });
 
-/** A rate of VAT, without its sign: 200 → 20, 55 → 5,5. */
+/** Formats permille as a percentage without the % sign: 200 gives 20, and 55 gives 5,5. */
 export const formatPercent = (language: Language, permille: number): string =>
   (permille / 10).toLocaleString(locales[language]);
 
-/** 90 secondes · 3 minutes · 2 hours · 5 jours: one unit, rounded. */
+/** Formats a duration rounded to one unit, as in "90 secondes", "3 minutes" or "5 jours". */
 export function formatDuration(language: Language, ms: number): string {
   const [unit, size] =
     ms < 120_000
@@ -103,7 +121,7 @@ export function formatDuration(language: Language, ms: number): string {
 export const formatCount = (language: Language, count: number): string =>
   count.toLocaleString(locales[language]);
 
-/** 21.5 GB · 21,5 Go. */
+/** Formats a size, as in "21.5 GB" or "21,5 Go". */
 export function formatBytes(language: Language, count: number): string {
   const [unit, size] =
     count < 1e6
@@ -115,24 +133,27 @@ export function formatBytes(language: Language, count: number): string {
   return (count / size).toLocaleString(locales[language], { style: "unit", unit, maximumFractionDigits });
 }
 
-/** Kept, since making one costs a hundred times using it. Few: languages × currencies × zones of one installation. */
+/**
+ * Formatters are cached because creating one costs a hundred times as much as using it. A site needs only a
+ * few.
+ */
 const moneyFormats = new Map<string, Intl.NumberFormat>();
 export const dateFormats = new Map<string, Intl.DateTimeFormat>();
 
 function moneyFormat(language: Language, currency: string): Intl.NumberFormat {
   const key = `${language} ${currency}`;
-  const known = moneyFormats.get(key);
-  if (known) return known;
-  // Four decimals are all that Money holds; the least is the currency's own (2 for EUR, 0 for JPY).
-  // The narrow symbol (¥, $), since an installation has one currency to tell apart from none.
-  const made = new Intl.NumberFormat(locales[language], {
+  const cached = moneyFormats.get(key);
+  if (cached) return cached;
+  // Show at most four decimals, which is all that Money holds; the minimum is the currency's own. The narrow
+  // symbol (¥, $) is enough, since a site has only one currency.
+  const formatter = new Intl.NumberFormat(locales[language], {
     style: "currency",
     currency,
     currencyDisplay: "narrowSymbol",
     maximumFractionDigits: 4,
   });
-  moneyFormats.set(key, made);
-  return made;
+  moneyFormats.set(key, formatter);
+  return formatter;
 }
 
 /** Returns a cached formatter of dates; without `zone` it uses the time zone of the machine that runs it. */
@@ -142,12 +163,12 @@ export function dateFormat(
   zone: string | undefined,
 ): Intl.DateTimeFormat {
   const key = `${language} ${JSON.stringify(options)} ${zone ?? ""}`;
-  const known = dateFormats.get(key);
-  if (known) return known;
-  const made = new Intl.DateTimeFormat(
+  const cached = dateFormats.get(key);
+  if (cached) return cached;
+  const formatter = new Intl.DateTimeFormat(
     locales[language],
     zone === undefined ? options : { ...options, timeZone: zone },
   );
-  dateFormats.set(key, made);
-  return made;
+  dateFormats.set(key, formatter);
+  return formatter;
 }

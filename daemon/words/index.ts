@@ -1,4 +1,5 @@
-// Languages, and how to say something in one of them: what others may import of this folder.
-export { fill, isKey, type Language, languageOf, languages, say, type Values } from "./say.ts";
+// The public interface of the translation module: the languages and the functions that look up texts.
+
+export { foldForSearch } from "../domain/search-text.ts";
 export type { Key } from "./en.ts";
-export { plain } from "../domain/plain.ts";
+export { fill, isKey, type Language, languageOf, languages, say, type Values } from "./say.ts";

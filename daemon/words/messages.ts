@@ -1,15 +1,15 @@
-// Sentence of a message to a user. PURE.
+// Builds the text of a notification to a user. Pure.
 import { driverOptions } from "../domain/driver-file.ts";
 import type { Message } from "../domain/message.ts";
 import { money } from "../domain/money.ts";
 import { type RefusalCode, refuse } from "../domain/refusal.ts";
 import { formatMoney, formatTime } from "./format.ts";
-import { sentence } from "./refusals.ts";
 import { type Language, say } from "./index.ts";
+import { refusalSentence } from "./refusals.ts";
 
 /**
- * Writes the sentence of a notification.
- * `title`: of the document, as the caller writes names from strangers. `zone`: of the site; absent: of the device that says it.
+ * Returns a notification's text. `title` is the document's title, already escaped by the caller as needed.
+ * `zone` is the site's time zone and defaults to the device's.
  */
 export function messageSentence(
   language: Language,
@@ -20,8 +20,8 @@ export function messageSentence(
 ): string {
   const { event, impressions: n = 0, problem, job, credited, facts = {} } = message;
   const amounts = [message.amount, message.refunded, Number(facts["missing"] ?? 0)];
-  const [amount, refunded, missing = ""] = amounts.map((some = 0) =>
-    formatMoney(language, money(some), currency),
+  const [amount, refunded, missing = ""] = amounts.map((value = 0) =>
+    formatMoney(language, money(value), currency),
   );
   switch (event) {
     case "printed":
@@ -40,9 +40,12 @@ export function messageSentence(
       if (message.printer !== undefined)
         return (
           say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" }) +
-          lossOf(language, facts)
+          lostOptionsText(language, facts)
         );
-      return say(language, "message.printed", { title, n, amount: amount ?? "" }) + lossOf(language, facts);
+      return (
+        say(language, "message.printed", { title, n, amount: amount ?? "" }) +
+        lostOptionsText(language, facts)
+      );
     case "refunded":
       if (facts["pages"] !== undefined)
         return say(language, "message.refund-pages", {
@@ -71,7 +74,8 @@ export function messageSentence(
       if (problem === "card-unknown")
         return say(language, "message.card-unknown", { ends: String(facts["ends"]) });
       if (credited) return say(language, "message.credited", { title });
-      // Cut off, a box says more of it.
+      // The `here` fact means that the box was cut off from the cluster, which gets the fuller refusal text
+      // below.
       if (problem === "account-limit-reached" && job && facts["missing"] && !facts["here"])
         return say(language, "message.lacks-credit", { title, missing });
       if (problem === "strength-too-low" && job) return say(language, "message.named-only", { title });
@@ -81,7 +85,7 @@ export function messageSentence(
       }
       return say(language, "message.refused", {
         title,
-        sentence: sentence(language, refuse(problem as RefusalCode, message.facts), currency),
+        sentence: refusalSentence(language, refuse(problem as RefusalCode, message.facts), currency),
       });
   }
 }
@@ -105,8 +109,8 @@ function expirySentence(
   return say(language, "message.expired", { title });
 }
 
-/** A second sentence that names the driver's options which a conversion lost; empty where it lost none. */
-function lossOf(language: Language, { lost }: NonNullable<Message["facts"]>): string {
+/** Returns an extra sentence naming the driver options that were lost in conversion, or "" if none were. */
+function lostOptionsText(language: Language, { lost }: NonNullable<Message["facts"]>): string {
   const names = driverOptions.filter((option) => String(lost).split(" ").includes(option));
   const options = new Intl.ListFormat(language).format(
     names.map((option) => say(language, `driver.option.${option}`)),

@@ -1,4 +1,4 @@
-// Names for people of trays, paper types, bins, finishes and the other print options.
+// Display names for trays, paper types, output bins, finishings and other print options.
 import { fill, isKey, type Language, say } from "./say.ts";
 
 const counts: Readonly<Record<string, number>> = { dual: 2, triple: 3, quad: 4 };
@@ -9,7 +9,10 @@ export function optionLabel(language: Language, option: string): string {
   return isKey(key) ? fill(language, key, {}) : option;
 }
 
-/** Returns the name of an option's value. A maker's own keyword, which no catalogue has, is shown as words: `com.hp.matte-90` as "Matte 90". */
+/**
+ * Returns the display name of an option's value. An untranslated vendor keyword is turned into words:
+ * `com.hp.matte-90` becomes "Matte 90".
+ */
 export function optionValueLabel(language: Language, option: string, value: string): string {
   const key = [
     `option.${option}.${value}`,
@@ -27,7 +30,7 @@ export function optionValueLabel(language: Language, option: string, value: stri
 const isPaperOption = (option: string): boolean =>
   option === "tray" || option === "paperType" || option === "outputBin";
 
-/** `tray-2`, `stacker-1`, `mailbox-3`. */
+/** Labels a numbered value such as `tray-2`, `stacker-1` or `mailbox-3`. */
 function numberedLabel(language: Language, option: string, value: string): string | undefined {
   const [, kind, number = ""] = /^(tray|stacker|mailbox)-(\d+)$/.exec(value) ?? [];
   if (kind === "stacker" || kind === "mailbox") return say(language, `option.numbered.${kind}`, { number });
@@ -36,7 +39,7 @@ function numberedLabel(language: Language, option: string, value: string): strin
   );
 }
 
-/** `staple-top-left`, `punch-dual-left`, `bind-top`. */
+/** Labels a finishing with a position, such as `staple-top-left`, `punch-dual-left` or `bind-top`. */
 function placedLabel(language: Language, value: string): string | undefined {
   const [, kind, count = "", where] =
     /^(staple|punch-multiple|punch|edge-stitch|bind)-(?:(dual|triple|quad)-)?(.+)$/.exec(value) ?? [];

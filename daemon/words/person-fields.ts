@@ -1,4 +1,5 @@
-// The table of a person's fields, for the pages. It is not in `index.ts`, so that a page without these forms does not load it.
+// The table of a person's fields, for the pages. It is not in `index.ts`, so that a page without these forms
+// does not load it.
 export {
   directoryPresets,
   fieldsOfKind,

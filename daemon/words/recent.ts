@@ -1,18 +1,20 @@
-// Past times as people say them. Apart from the other formats: the first pages of the portal and the kiosk do without.
+// Formats past times in relative terms. It is separate from format.ts so that the portal's and kiosk's first
+// pages need not load it.
+
+import { dayMs } from "../domain/time-units.ts";
 import { dateFormat, formatDay, formatMoment, formatTime, formatWhen } from "./format.ts";
 import { type Language, locales } from "./say.ts";
-import { dayMs } from "../domain/time-units.ts";
 
 const agoFormats = new Map<Language, Intl.RelativeTimeFormat>();
 function agoFormat(language: Language): Intl.RelativeTimeFormat {
-  const made =
+  const formatter =
     agoFormats.get(language) ??
     new Intl.RelativeTimeFormat(locales[language], { numeric: "auto", style: "short" });
-  agoFormats.set(language, made);
-  return made;
+  agoFormats.set(language, formatter);
+  return formatter;
 }
 
-/** Past time as people say it: il y a 3 min · hier, 16:25 · lundi, 16:25 · 15 déc., 18:57. */
+/** Formats a past time, as in "il y a 3 min", "hier, 16:25", "lundi, 16:25" or "15 déc., 18:57". */
 export function formatRecent(language: Language, at: number, now: number, zone?: string): string {
   const minutes = Math.floor((now - at) / 60_000);
   if (minutes < 0 || now - at > 300 * dayMs) return formatWhen(language, at, zone);

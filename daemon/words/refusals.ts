@@ -1,4 +1,5 @@
-// The registry of refusals: the name of each code over IPP, over HTTP and to people. No other place maps codes.
+// Maps each refusal code to its IPP status, HTTP status and user-facing messages. No other place maps these
+// codes.
 import { defined } from "../domain/defined.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Refusal, RefusalCode } from "../domain/refusal.ts";
@@ -6,15 +7,23 @@ import type { Key } from "./en.ts";
 import { formatDate, formatMoney, formatTime } from "./format.ts";
 import { reasonSentence } from "./reasons.ts";
 import { effectText } from "./rule-effect.ts";
-import { type PlaceholderValue, fill, isKey, type Language } from "./say.ts";
+import { fill, isKey, type Language, type PlaceholderValue } from "./say.ts";
 
 export interface RefusalEntry {
-  /** Name and number in the IANA registry of IPP status codes (RFC 8011 appendix B, PWG 5100.16, PWG 5100.18). */
+  /**
+   * The status's name in the IANA registry of IPP status codes (RFC 8011 appendix B, PWG 5100.16, PWG
+   * 5100.18).
+   */
   readonly ipp: IppStatus;
-  /** job-state-reasons keyword of a job that waits because of it, where IANA has one that says it. */
+  /**
+   * The job-state-reasons keyword for a job that waits because of this refusal, if IANA has a fitting one.
+   */
   readonly reason?: string;
   readonly http: number;
-  /** First the sentences that tell most; the first whose facts are all there is said. The last needs none. */
+  /**
+   * The messages, most detailed first. The first whose `needs` are all among the refusal's facts is used; the
+   * last needs none.
+   */
   readonly sentences: readonly { readonly needs: readonly string[]; readonly key: Key }[];
 }
 
@@ -89,7 +98,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "approval-needed": entry("approval-needed", "client-error-not-possible", 409),
   "approval-own": entry("approval-own", "client-error-not-authorized", 403),
   "already-claimed": entry("already-claimed", "client-error-not-possible", 410),
-  // The client may come back: nothing is wrong with what it asked.
+  // A temporary error: the request itself is fine and can be retried.
   "box-cut-off": entry("box-cut-off", "server-error-service-unavailable", 503),
   "box-quarantined": entry("box-quarantined", "server-error-service-unavailable", 503),
   "box-needed": entry("box-needed", "client-error-not-possible", 409, { more: { named: ["name"] } }),
@@ -177,7 +186,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "document-unreadable": entry("document-unreadable", "client-error-document-unprintable-error", 422, {
     reason: "document-unprintable-error",
   }),
-  // The bytes exist, in a box that does not answer: the client may come back.
+  // The document is on a box that is not responding, so the client may retry.
   "job-not-here": entry("job-not-here", "client-error-document-access-error", 503, {
     reason: "resources-are-not-ready",
   }),
@@ -299,7 +308,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "not-at-printer": entry("not-at-printer", "client-error-not-authorized", 403, {
     more: { named: ["name"] },
   }),
-  // A person's own limit: the client should tell, not repeat for ever as on a temporary error.
+  // A full spool is temporary. A user's own spool quota is not, so clients should report it instead of
+  // retrying forever.
   "spool-full": entry("spool-full", "server-error-temporary-error", 507),
   "spool-quota-reached": entry("spool-quota-reached", "server-error-too-many-jobs", 507),
   "credit-left": entry("credit-left", "client-error-not-possible", 409, {
@@ -384,26 +394,33 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
 };
 
 /** Returns the IPP status code of a refusal. */
-export const ippStatus = (code: RefusalCode): number => ippStatuses[refusals[code].ipp];
+export const refusalIppStatus = (code: RefusalCode): number => ippStatuses[refusals[code].ipp];
 /** Returns the HTTP status of a refusal. */
-export const httpStatus = (code: RefusalCode): number => refusals[code].http;
+export const refusalHttpStatus = (code: RefusalCode): number => refusals[code].http;
 
-/** Sentence for people. `zone` is the site's time zone, for refusals that end at a time. */
-export function sentence(language: Language, refusal: Refusal, currency: string, zone?: string): string {
+/**
+ * Returns a refusal's user-facing message. `zone` is the site's time zone, for messages that contain a time.
+ */
+export function refusalSentence(
+  language: Language,
+  refusal: Refusal,
+  currency: string,
+  zone?: string,
+): string {
   const facts = refusal.with ?? {};
-  const said = refusals[refusal.refused].sentences.find(({ needs }) =>
+  const message = refusals[refusal.refused].sentences.find(({ needs }) =>
     needs.every((name) => (facts[name] ?? "") !== ""),
   );
   const values: Record<string, PlaceholderValue> = {};
   for (const [name, fact] of Object.entries(facts))
-    values[name] = shown(language, name, fact, currency, zone);
-  // The reason about a field is a sentence of its own, which holds the other facts.
+    values[name] = formatFact(language, name, fact, currency, zone);
+  // The facts `field` and `detail` name texts of their own, which are filled in from the other facts.
   for (const [name, label] of [
     ["field", `field.${values["field"]}`],
     ["detail", `detail.${values["detail"]}`],
   ] as const)
     if (isKey(label)) values[name] = fill(language, label, values);
-  return fill(language, said?.key ?? "fault.bug", values);
+  return fill(language, message?.key ?? "fault.bug", values);
 }
 
 const moneyFacts: ReadonlySet<string> = new Set([
@@ -419,7 +436,7 @@ const moneyFacts: ReadonlySet<string> = new Set([
   "total",
 ]);
 
-function shown(
+function formatFact(
   language: Language,
   name: string,
   fact: string | number,
@@ -442,21 +459,21 @@ function shown(
 
 const asMoney = (amount: number): Money => money(Math.round(amount));
 
-/** `more`: suffix of the key → facts that sentence needs, the fullest first. */
+/** Builds a registry entry. `more` maps message key suffixes to the facts they need, most detailed first. */
 function entry(
   code: RefusalCode,
   ipp: IppStatus,
   http: number,
   rest: { reason?: string; more?: Record<string, string[]> } = {},
 ): RefusalEntry {
-  const more = Object.entries(rest.more ?? {}).map(([suffix, needs]) => ({
+  const detailed = Object.entries(rest.more ?? {}).map(([suffix, needs]) => ({
     needs,
     key: `refused.${code}.${suffix}` as Key,
   }));
   return {
     ipp,
     http,
-    sentences: [...more, { needs: [], key: `refused.${code}` }],
+    sentences: [...detailed, { needs: [], key: `refused.${code}` }],
     ...defined({ reason: rest.reason }),
   };
 }

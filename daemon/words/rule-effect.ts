@@ -1,4 +1,4 @@
-// Sentences about what the print rules do to a job, for a person who is asked again.
+// Describes what the print rules will change in a job, for a user who is asked to confirm.
 import { parseEffect, type RuleEffect } from "../domain/rule-effect.ts";
 import { fill, type Language } from "./say.ts";
 
@@ -10,6 +10,6 @@ export function effectSentences(language: Language, { becomes, activity }: RuleE
   return sentences.length > 0 ? sentences : [fill(language, "rule.becomes.nothing", {})];
 }
 
-/** The same in one text, for an effect as the API and refusals carry it. */
+/** Describes an effect, given in the string form used by the API and refusals, as a single text. */
 export const effectText = (language: Language, effect: string): string =>
   effectSentences(language, parseEffect(effect)).join(" ");

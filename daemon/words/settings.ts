@@ -1,9 +1,10 @@
-// Settings in the reader's language: names, meaning, values. Only the box sends these, so no page loads them.
-import { sections as enSections, settings as en } from "./en/settings.ts";
-import { musts, sections as frSections, settings as fr } from "./fr/settings.ts";
+// Translates the settings' labels, descriptions and values. The box does this itself, so web pages need not
+// load these texts.
+import { settings as en, sections as enSections } from "./en/settings.ts";
+import { settings as fr, sections as frSections, musts } from "./fr/settings.ts";
 import { fill, type Language, typeset } from "./say.ts";
 
-/** Setting as `config/` describes it, in English. */
+/** A setting as `config/` describes it, in English. */
 export interface DescribedSetting {
   readonly name: string;
   readonly section: string;
@@ -14,8 +15,10 @@ export interface DescribedSetting {
 
 const frenchUnits: Readonly<Record<string, string>> = { d: "j", h: "h", min: "min", s: "s", ms: "ms" };
 
-/** "2 GiB" → "2 Gio", "2 d" → "2 j", 1.5 → 1,5. */
-export function valueText(language: Language, kind: string, text: string): string {
+/**
+ * Localises a size or duration. In French, "2 GiB" becomes "2 Gio", "2 d" becomes "2 j" and 1.5 becomes 1,5.
+ */
+export function settingValueText(language: Language, kind: string, text: string): string {
   if (language !== "fr") return text;
   if (kind === "size")
     return text.replace(
@@ -44,7 +47,7 @@ const mailEncryption = (none: string): Readonly<Record<string, Readonly<Record<s
     ]),
   );
 
-/** Options of choices, by the name or the section of their setting. */
+/** The labels of each setting's choices, keyed by the setting's name or section. */
 const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
   fr: {
     messages: notices.fr,
@@ -64,8 +67,10 @@ const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record
   },
 };
 
-/** Returns the label of one choice of a setting: the setting's own, else its group's, else the value itself. */
-export function optionText(language: Language, name: string, option: string): string {
+/**
+ * Returns the label of one choice of a setting: the setting's own, else its group's, else the value itself.
+ */
+export function settingOptionText(language: Language, name: string, option: string): string {
   const labels = options[language][name] ?? options[language][name.split(".")[0] ?? ""];
   return labels?.[option] ?? option;
 }
@@ -77,7 +82,7 @@ export interface SettingText {
   readonly mustBe: string;
 }
 
-/** Describes a setting in the reader's language. `bounds`: the least and the most, as a person writes them. */
+/** Describes a setting in the reader's language. `bounds` are its minimum and maximum as display text. */
 export function settingText(
   language: Language,
   setting: DescribedSetting,
@@ -85,27 +90,27 @@ export function settingText(
 ): SettingText {
   const { name, section, what, mustBe } = setting;
   if (language === "en") {
-    const named: { readonly label: string; readonly what?: string } | undefined = of(en, name);
+    const english: { readonly label: string; readonly what?: string } | undefined = lookUp(en, name);
     return {
-      label: named?.label ?? name,
+      label: english?.label ?? name,
       section: enSections[section] ?? section,
-      what: named?.what ?? what,
+      what: english?.what ?? what,
       mustBe,
     };
   }
-  const said = of(fr, name);
+  const translated = lookUp(fr, name);
   return {
-    label: said?.label ?? name,
+    label: translated?.label ?? name,
     section: frSections[section] ?? section,
-    what: typeset(language, said?.what ?? what),
-    mustBe: typeset(language, said?.mustBe ?? formOf(setting, bounds) ?? mustBe),
+    what: typeset(language, translated?.what ?? what),
+    mustBe: typeset(language, translated?.mustBe ?? requirementText(setting, bounds) ?? mustBe),
   };
 }
 
-const of = <T extends object>(words: T, name: string): T[keyof T] | undefined =>
+const lookUp = <T extends object>(words: T, name: string): T[keyof T] | undefined =>
   Object.hasOwn(words, name) ? words[name as keyof T] : undefined;
 
-function formOf(
+function requirementText(
   { entry }: DescribedSetting,
   bounds: { readonly least: string; readonly most: string },
 ): string | undefined {
@@ -113,7 +118,7 @@ function formOf(
   return musts[entry.kind]?.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? "");
 }
 
-/** Reason why a value was refused, where `config/` gives a code. */
+/** Explains why a value was refused, from the problem code that `config/` gives. */
 export const settingProblem = (
   language: Language,
   code: "value" | "unknown" | "at-least" | "twice" | "simulated" | "snmp-password" | "fixed" | "currency",

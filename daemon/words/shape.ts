@@ -1,9 +1,15 @@
-// Types of a catalogue: the keys of a translation, and the {placeholders} of a sentence. Types only.
+// The types that check a translation catalogue's keys and its texts' {placeholders}.
 
-/** One sentence, or the two forms a count `{n}` asks for. French and English need no more; another language may add CLDR's others. */
+/**
+ * A text, or its singular and plural forms for a count `{n}`. Other languages may need more of CLDR's plural
+ * forms.
+ */
 export type Text = string | { readonly one: string; readonly other: string };
 
-/** A translation of `Source`: the same keys, plural where it is plural. A missing or an extra key does not compile. */
+/**
+ * A translation of `Source`: the same keys, plural where it is plural. A missing or an extra key does not
+ * compile.
+ */
 export type Translation<Source> = {
   readonly [K in keyof Source]: Source[K] extends string
     ? string

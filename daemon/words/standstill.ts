@@ -1,7 +1,8 @@
-// Sentence about a stopped printer. Apart from the single reasons, which pages use: they carry no text they do not need.
+// Describes why a printer has stopped. It is separate from reasons.ts so that pages importing that file do
+// not load this text.
 import { reasonsSentence } from "./reasons.ts";
 import { fill, type Language } from "./say.ts";
 
-/** Sentence for these reasons; without any it says that the printer gives none. */
+/** Describes a stopped printer's reasons, or says that it gives none. */
 export const standstillSentence = (language: Language, reasons: readonly string[]): string =>
   reasonsSentence(language, reasons) || fill(language, "screen.stopped.unsaid", {});

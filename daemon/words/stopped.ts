@@ -1,10 +1,10 @@
-// Result of stopping a job, for paper and money, in a sentence or two.
+// Describes the result of stopping a job: how much was printed and charged.
 import type { StopResult } from "../state/decide/settle.ts";
 import { formatMoney } from "./format.ts";
 import { reviewSentence } from "./reasons.ts";
 import { fill, type Language } from "./say.ts";
 
-/** Says how the stopping of a job ended. `printer`: as people read its name. */
+/** Says how stopping a job ended. `printer` is the printer's display name. */
 export function stoppedSentence(
   language: Language,
   { printer, settled, deleted }: Omit<StopResult, "printer"> & { readonly printer: string },
@@ -17,10 +17,10 @@ export function stoppedSentence(
   );
   const review = settled.review === undefined ? undefined : reviewSentence(language, settled.review);
   if (heldAgain) return fill(language, deleted ? "job.stop.deleted" : "job.stop.waits", {});
-  // The number of pages is unknown, and the reason says so.
+  // The page count is unknown, which the review text explains.
   if (n === 0 && review !== undefined) return review;
   const isFree = settled.charged === 0 && settled.refunded === 0;
-  const came = fill(
+  const outcome = fill(
     language,
     isFree ? "job.stop.free" : settled.refunded === 0 ? "job.stop.late" : "job.stop.partly",
     {
@@ -29,5 +29,5 @@ export function stoppedSentence(
       refunded: refunded ?? "",
     },
   );
-  return review === undefined ? came : `${came} ${review}`;
+  return review === undefined ? outcome : `${outcome} ${review}`;
 }

@@ -1,12 +1,12 @@
-// Names of toner and ink. Printers name them in English, whatever their own screen speaks: a plain name is translated, any other stays as
-// the printer gives it, for it may be needed for an order.
+// Names toner and ink supplies. Printers report them in English; generic names are translated, and specific
+// ones are kept because they may be needed for reordering.
 import { fill, isKey, type Language } from "./say.ts";
 
 const colors = ["black", "cyan", "magenta", "yellow"];
 const kinds = ["toner", "ink", "cartridge"];
 const plainWords = new Set([...colors, ...kinds]);
 
-/** "40 %", or what the printer says instead of a level. */
+/** Describes a supply's level, as in "40 %", or its state if the printer measures none. */
 export const supplyLevelText = (
   language: Language,
   { level, some, waste }: { readonly level?: number; readonly some?: true; readonly waste?: true },
@@ -15,7 +15,10 @@ export const supplyLevelText = (
     ? fill(language, some ? (waste ? "supply.room" : "supply.some") : "supply.unknown", {})
     : fill(language, "supply.level", { level });
 
-/** "Black toner cartridge" → "toner noir"; "Canon GPR-55 Black" stays. */
+/**
+ * Translates a generic name: "Black toner cartridge" becomes "toner noir", while "Canon GPR-55 Black" is
+ * kept.
+ */
 export function supplyName(language: Language, name: string): string {
   if (name.trim() === "") return fill(language, "supply.unnamed", {});
   const words = name.toLowerCase().split(/[\s_-]+/);

@@ -1,6 +1,10 @@
-// Reasons why a device for payments cannot do its job. Each has a sentence and a remedy in `daemon/words/`, `doctor.device-CODE`.
+// Fault codes of payment devices. Each has a message and a remedy in `daemon/words/`, under
+// `doctor.device-CODE`.
 
-/** The detail of a ccTalk fault is the address on the line; that of an MDB fault is the adapter's own text, if any. */
+/**
+ * The detail of a ccTalk fault is the device's bus address; that of an MDB fault is the adapter's own
+ * message, if any.
+ */
 export const paymentFaultCodes = [
   "cctalk-silent",
   "cctalk-busy",

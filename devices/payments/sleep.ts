@@ -1,4 +1,4 @@
-// Pauses of the drivers for payments.
+// A sleep on the injected timers, for the payment drivers.
 import type { Timers } from "../contract.ts";
 
 export const sleep = (timers: Timers, ms: number): Promise<void> =>

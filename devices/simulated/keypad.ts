@@ -1,4 +1,4 @@
-// A number pad without hardware: a command presses its keys. An ordinary driver otherwise.
+// A simulated number pad, whose keys are pressed by commands. Otherwise an ordinary driver.
 import { z } from "zod";
 import { defineDriver } from "../define.ts";
 

@@ -1,4 +1,5 @@
-// A reader without hardware: a command swipes the card. An ordinary driver otherwise, with the options of every reader.
+// A simulated reader, at which commands swipe cards. Otherwise an ordinary driver, with the usual reader
+// options.
 import { readerOptions } from "../card-options.ts";
 import { defineDriver } from "../define.ts";
 

@@ -1,5 +1,7 @@
-// Addresses of the network that devices are never opened at.
+// Network addresses that device connections are not allowed to reach.
 import type { BlockList } from "node:net";
 
-/** Addresses that a connection to this port must not reach, whatever name led there. */
+/**
+ * Returns the addresses that a connection to this port must not reach, whatever host name resolved to them.
+ */
 export type ClosedAddresses = (port: number) => BlockList;

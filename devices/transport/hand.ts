@@ -1,14 +1,18 @@
-// Simulated hand of a person, moved by command: the hardware of the simulated drivers.
+// A simulated person's hand, which swipes cards, presses keys and inserts coins on command. It is the
+// "hardware" of the simulated drivers.
 import type { Ports, SimulatedActs } from "../contract.ts";
 import type { DropReason } from "../drop-reason.ts";
 import type { PadKey } from "../pad-key.ts";
 
 export interface SimulatedHand {
   readonly port: Ports["hand"];
-  /** Resolves when the box has dealt with it. Waits for the driver, which opens a moment after the box starts. */
+  /**
+   * Swipes a card, and resolves when the box has handled it. Waits for the driver, which opens shortly after
+   * the box starts.
+   */
   swipe(number: string): Promise<DropReason | undefined>;
   press(key: PadKey): Promise<void>;
-  /** Answers whether the device took the coin. */
+  /** Inserts a coin, and returns whether the device accepted it. */
   insert(cents: number): Promise<boolean>;
 }
 

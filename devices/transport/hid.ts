@@ -1,31 +1,32 @@
-// USB devices that speak in reports, through the kernel's hidraw. node-hid is native and optional: it is loaded when the first such device
-// is looked for, never before.
-//
-// hidraw does not keep keystrokes from the console: a udev rule silences the input device for everyone (`image/udev/`), and then hidraw
-// still has them. So nothing here grabs anything.
+// The transport for USB HID devices, through the kernel's hidraw. node-hid is native and optional, so it is
+// loaded only when the first HID device is looked for. Nothing here grabs the device: a udev rule
+// (`image/udev/`) keeps its keystrokes from the console, while hidraw still receives them.
 import type * as nodeHid from "node-hid";
 import type { HidDevice } from "../contract.ts";
 import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
-import { mustOpen } from "./port-path.ts";
+import { checkDeviceAccess } from "./port-path.ts";
 
 export interface FoundHidPort extends FoundPort {
-  /** The interface of a reader that types: of its two or three, the one with a keyboard's reports. */
+  /**
+   * Whether this interface sends keyboard reports. A reader has two or three interfaces and types on only
+   * one.
+   */
   readonly keyboard: boolean;
 }
 
-/** All that drivers need of HID; tests hand in their own. */
+/** The HID operations that drivers need; tests inject a fake. */
 export interface Hid {
   devices(): Promise<readonly FoundHidPort[]>;
-  /** `gone` is called once, when the device is lost; not after close(). Throws DeviceFault. */
+  /** `onLost` is called once if the device is lost, but not after close(). Throws DeviceFault. */
   open(
     path: string,
-    heard: (report: Uint8Array) => void,
-    gone: (fault: DeviceFault) => void,
+    onData: (report: Uint8Array) => void,
+    onLost: (fault: DeviceFault) => void,
   ): Promise<HidDevice>;
 }
 
-/** The prebuilt hidraw binding links both. */
+/** The Debian packages that the prebuilt hidraw binding links against. */
 const neededPackages = "libudev1 libusb-1.0-0";
 
 type Library = Pick<typeof nodeHid, "HIDAsync" | "devicesAsync" | "getHidapiVersion">;
@@ -36,28 +37,28 @@ export async function loadHid(load: () => Promise<Library> = () => import("node-
     throw new DeviceFault("library-missing", "node-hid", { cause });
   });
   try {
-    // The package loads its native part at the first call: let it fail here.
+    // node-hid loads its native part on the first call, so make one now to fail early.
     library.getHidapiVersion();
   } catch (cause) {
     throw new DeviceFault("library-missing", "node-hid", { debianPackage: neededPackages, cause });
   }
   return {
-    devices: async () => merged(await library.devicesAsync()),
-    open: (path, heard, gone) => open(library, path, heard, gone),
+    devices: async () => mergeByPath(await library.devicesAsync()),
+    open: (path, onData, onLost) => open(library, path, onData, onLost),
   };
 }
 
 /** HID 1.11 and usage tables: page 1 "generic desktop", usage 6 "keyboard", 7 "keypad". */
-const types = ({ usagePage, usage }: nodeHid.Device): boolean =>
+const isKeyboard = ({ usagePage, usage }: nodeHid.Device): boolean =>
   usagePage === 1 && (usage === 6 || usage === 7);
 
-/** An interface is listed once for each collection of reports it has. */
-function merged(listed: readonly nodeHid.Device[]): FoundHidPort[] {
+/** Merges entries by path: node-hid lists an interface once for each of its report collections. */
+function mergeByPath(listed: readonly nodeHid.Device[]): FoundHidPort[] {
   const found = new Map<string, FoundHidPort>();
   for (const device of listed) {
     const { path, vendorId, productId, serialNumber, manufacturer, product } = device;
     if (path === undefined) continue;
-    const keyboard = types(device) || found.get(path)?.keyboard === true;
+    const keyboard = isKeyboard(device) || found.get(path)?.keyboard === true;
     const name = [manufacturer, product].filter(Boolean).join(" ").trim();
     found.set(path, {
       path,
@@ -74,34 +75,34 @@ function merged(listed: readonly nodeHid.Device[]): FoundHidPort[] {
 async function open(
   { HIDAsync }: Library,
   path: string,
-  heard: (report: Uint8Array) => void,
-  gone: (fault: DeviceFault) => void,
+  onData: (report: Uint8Array) => void,
+  onLost: (fault: DeviceFault) => void,
 ): Promise<HidDevice> {
-  const device = await opened(HIDAsync, path);
-  let ours = false;
+  const device = await openDevice(HIDAsync, path);
+  let isClosed = false;
   device.on("error", (cause: unknown) => {
-    if (ours) return;
-    ours = true;
-    gone(new DeviceFault("gone", path, { cause }));
+    if (isClosed) return;
+    isClosed = true;
+    onLost(new DeviceFault("gone", path, { cause }));
     void device.close().catch(() => undefined);
   });
   device.on("data", (report: Uint8Array) => {
-    if (!ours) heard(report);
+    if (!isClosed) onData(report);
   });
   return {
-    // HIDAsync only: node-hid's other feature calls hold the whole process while a slow device thinks, up to five seconds. Report id 0 stands
-    // in front of the bytes in both directions.
+    // Use only HIDAsync: node-hid's other feature calls block the whole process for up to five seconds on a
+    // slow device. Report id 0 precedes the bytes in both directions.
     sendFeature: async (report) => void (await device.sendFeatureReport([0, ...report])),
     getFeature: async (length) => (await device.getFeatureReport(0, length + 1)).subarray(1),
     close: async () => {
-      ours = true;
+      isClosed = true;
       await device.close().catch(() => undefined);
     },
   };
 }
 
-async function opened(HIDAsync: Library["HIDAsync"], path: string) {
-  await mustOpen(path);
+async function openDevice(HIDAsync: Library["HIDAsync"], path: string) {
+  await checkDeviceAccess(path);
   return HIDAsync.open(path).catch((cause: unknown) => {
     throw new DeviceFault("broken", path, { cause });
   });

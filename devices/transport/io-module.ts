@@ -1,14 +1,14 @@
-// An isolated I/O module on the network that speaks Modbus TCP: its inputs count pulses by themselves, also while the box is down, and its
-// outputs are relays.
+// An isolated I/O module on the network that speaks Modbus TCP. Its inputs count pulses on their own, even
+// while the box is down, and its outputs are relays.
 import type modbus from "modbus-serial";
 import { DeviceFault } from "../faults.ts";
-import { modelOf } from "./io-models.ts";
 import type { ClosedAddresses } from "./closed-addresses.ts";
+import { findIoModel } from "./io-models.ts";
 
 export interface IoModule {
   /** Pulses that each of the first `inputs` inputs has counted. */
   counts(inputs: number): Promise<readonly number[]>;
-  /** Says of each of the first `inputs` inputs whether its contact is closed. */
+  /** Says for each of the first `inputs` inputs whether its contact is closed. */
   levels(inputs: number): Promise<readonly boolean[]>;
   set(output: number, isOn: boolean): Promise<void>;
   close(): void;
@@ -16,36 +16,39 @@ export interface IoModule {
 
 type ModbusClient = InstanceType<(typeof modbus)["default"]>;
 
-const answerMs = 2_000;
+const responseTimeoutMs = 2_000;
 
-/** Values of an answer. One that holds fewer than it was asked for is refused: a missing count is not 0. */
-function whole<T>(data: readonly T[], length: number): readonly T[] {
+/**
+ * Returns `length` values of a response, and throws if it has fewer, so that a missing count is never taken
+ * for 0.
+ */
+function requireLength<T>(data: readonly T[], length: number): readonly T[] {
   if (data.length < length) throw new Error(`${data.length} values instead of ${length}`);
   return data.slice(0, length);
 }
 
 /**
- * Opens the module at `address`: `host[:port][/model]`; the port is 502 unless given.
- * Connects with the first question, and anew after a fault.
+ * Opens the module at `address`, `host[:port][/model]`, with port 502 by default. Connects on the first
+ * request, and again after a fault.
  */
 export function openIoModule(address: string, closed: ClosedAddresses): IoModule {
-  const { host, port, model } = placeOf(address);
+  const { host, port, model } = parseAddress(address);
   let client: ModbusClient | undefined;
-  /** Rejected once the module closes the connection: it answers no question that is open then. */
+  /** Rejects when the module closes the connection, so that pending requests fail instead of hanging. */
   let lost = new Promise<never>(() => undefined);
-  const unlink = (): void => {
+  const disconnect = (): void => {
     client?.close(() => undefined);
     client = undefined;
   };
-  const linked = async (): Promise<ModbusClient> => {
+  const connect = async (): Promise<ModbusClient> => {
     if (client?.isOpen) return client;
-    unlink();
-    // Loaded with the first question: the library brings that of serial lines with it.
+    disconnect();
+    // Import lazily, because the library also loads the serial port library.
     const { default: library } = await import("modbus-serial");
     client = new library.default();
-    client.setTimeout(answerMs);
+    client.setTimeout(responseTimeoutMs);
     client.setID(model.unit);
-    // The library gives these on to the socket, whose connection must not reach a closed address.
+    // The library passes these options to the socket, which must not connect to a blocked address.
     const blockList = closed(port);
     await client.connectTCP(host, { port, socketOpts: { blockList }, blockList } as never);
     const { promise, reject } = Promise.withResolvers<never>();
@@ -54,37 +57,42 @@ export function openIoModule(address: string, closed: ClosedAddresses): IoModule
     lost.catch(() => undefined);
     return client;
   };
-  const asked = async <T>(ask: (client: ModbusClient) => Promise<T>): Promise<T> => {
+  const withConnection = async <T>(operation: (client: ModbusClient) => Promise<T>): Promise<T> => {
     try {
-      const module = await linked();
-      return await Promise.race([ask(module), lost]);
+      const module = await connect();
+      return await Promise.race([operation(module), lost]);
     } catch (cause) {
-      unlink();
+      disconnect();
       throw new DeviceFault("absent", address, { cause });
     }
   };
   return {
     counts: (inputs) =>
-      asked(async (module) => {
-        const data = whole((await module.readInputRegisters(model.counters, 2 * inputs)).data, 2 * inputs);
+      withConnection(async (module) => {
+        const data = requireLength(
+          (await module.readInputRegisters(model.counters, 2 * inputs)).data,
+          2 * inputs,
+        );
         return Array.from(
           { length: inputs },
           (_, input) => (data[2 * input] ?? 0) * 2 ** 16 + (data[2 * input + 1] ?? 0),
         );
       }),
     levels: (inputs) =>
-      asked(async (module) => whole((await module.readDiscreteInputs(model.inputs, inputs)).data, inputs)),
+      withConnection(async (module) =>
+        requireLength((await module.readDiscreteInputs(model.inputs, inputs)).data, inputs),
+      ),
     set: (output, isOn) =>
-      asked(async (module) => void (await module.writeCoil(model.outputs + output, isOn))),
-    close: unlink,
+      withConnection(async (module) => void (await module.writeCoil(model.outputs + output, isOn))),
+    close: disconnect,
   };
 }
 
-function placeOf(address: string) {
+function parseAddress(address: string) {
   const { hostname, port, pathname } = new URL(`tcp://${address}`);
   return {
     host: hostname.replace(/^\[|\]$/g, ""),
     port: Number(port || 502),
-    model: modelOf(pathname.slice(1)),
+    model: findIoModel(pathname.slice(1)),
   };
 }

@@ -1,5 +1,6 @@
-// Reads a keyboard's reports, as readers and number pads send them: which keys went down, with shift or without. PURE.
-// HID 1.11 appendix B.1 (boot keyboard): modifiers, reserved, six usages of keys that are down, in no promised order.
+// Decodes the keyboard reports that readers and number pads send into key presses, with or without shift.
+// Pure. The format is HID 1.11 appendix B.1 (boot keyboard): modifiers, a reserved byte, and six usages of
+// keys that are down, in no particular order.
 
 export interface KeyPress {
   /** HID usage tables 1.5, chapter 10 (keyboard/keypad page). */
@@ -12,35 +13,41 @@ export type PressedKeys = readonly number[];
 
 export const nothingDown: PressedKeys = [];
 
-/** 0: no key. 1 to 3: too many keys at once, and other errors; such a report tells nothing. */
+/**
+ * Usage 0 means no key. Usages 1 to 3 are errors, such as too many keys at once; a report with one is
+ * ignored.
+ */
 const firstKey = 4;
 const errorRollOver = 1;
 
-const shifts = 0x02 | 0x20;
+const shiftBits = 0x02 | 0x20;
 const reportBytes = 8;
 
 export interface KeyReportChange {
   readonly down: PressedKeys;
-  /** Keys that are down now and were not, in the order of the report. */
+  /** Keys that were newly pressed, in the order of the report. */
   readonly presses: readonly KeyPress[];
 }
 
-/** Finds the keys that a report presses anew. One that stays down is pressed again only after a report without it. */
-export function pressed(before: PressedKeys, report: Uint8Array): KeyReportChange {
+/**
+ * Finds the keys that a report newly presses. A key that stays down counts again only after a report without
+ * it.
+ */
+export function findKeyPresses(before: PressedKeys, report: Uint8Array): KeyReportChange {
   const boot = bootReport(report);
   if (boot === undefined) return { down: before, presses: [] };
   const usages = [...boot.subarray(2)];
   if (usages.some((usage) => usage >= errorRollOver && usage < firstKey))
     return { down: before, presses: [] };
   const down = [...new Set(usages.filter((usage) => usage >= firstKey))];
-  const shift = ((boot[0] ?? 0) & shifts) !== 0;
+  const shift = ((boot[0] ?? 0) & shiftBits) !== 0;
   return {
     down,
     presses: down.filter((usage) => !before.includes(usage)).map((usage) => ({ usage, shift })),
   };
 }
 
-/** Interfaces with several kinds of reports put the report's number in front. */
+/** Extracts the eight-byte boot report. Interfaces with several kinds of report put a report id in front. */
 function bootReport(report: Uint8Array): Uint8Array | undefined {
   if (report.length === reportBytes) return report;
   return report.length === reportBytes + 1 ? report.subarray(1) : undefined;

@@ -1,41 +1,45 @@
-// Readers on the network: a TCP connection that the box opens, and on which the reader writes as on a serial line.
+// The transport for network readers: the box opens a TCP connection, and the reader writes to it as to a
+// serial line.
 import { createConnection } from "node:net";
 import type { Closable } from "../contract.ts";
 import { DeviceFault } from "../faults.ts";
 import type { ClosedAddresses } from "./closed-addresses.ts";
 
 export interface Network {
-  /** `gone` is called once, when the connection is lost; not after close(). Throws DeviceFault. */
+  /** `onLost` is called once if the connection is lost, but not after close(). Throws DeviceFault. */
   open(
     address: string,
-    heard: (bytes: Uint8Array) => void,
-    gone: (fault: DeviceFault) => void,
+    onData: (bytes: Uint8Array) => void,
+    onLost: (fault: DeviceFault) => void,
   ): Promise<Closable>;
 }
 
-/** A reader whose power is cut says nothing: the kernel asks it after this long without a word. */
-const askAfterMs = 10_000;
+/**
+ * Idle time before TCP keepalive probes start. They detect a reader that lost power without closing the
+ * connection.
+ */
+const keepAliveDelayMs = 10_000;
 const connectMs = 4_000;
 
 /** Creates the transport for readers on the network; `closed` names the addresses that it must not reach. */
 export const openNetwork = (closed: ClosedAddresses): Network => ({
-  open: async (address, heard, gone) => {
-    const { host, port } = placeOf(address);
+  open: async (address, onData, onLost) => {
+    const { host, port } = parseAddress(address);
     const socket = createConnection({
       host,
       port,
       blockList: closed(port),
       keepAlive: true,
-      keepAliveInitialDelay: askAfterMs,
+      keepAliveInitialDelay: keepAliveDelayMs,
     });
     const opened = Promise.withResolvers<void>();
     let state: "opening" | "open" | "over" = "opening";
     const lost = (cause?: unknown): void => {
       socket.destroy();
-      const isClosed = (cause as NodeJS.ErrnoException | undefined)?.code === "ERR_IP_BLOCKED";
+      const isBlocked = (cause as NodeJS.ErrnoException | undefined)?.code === "ERR_IP_BLOCKED";
       if (state === "opening")
-        opened.reject(new DeviceFault(isClosed ? "not-allowed" : "absent", address, { cause }));
-      else if (state === "open") gone(new DeviceFault("gone", address, { cause }));
+        opened.reject(new DeviceFault(isBlocked ? "not-allowed" : "absent", address, { cause }));
+      else if (state === "open") onLost(new DeviceFault("gone", address, { cause }));
       state = "over";
     };
     socket.setTimeout(connectMs, () => {
@@ -44,7 +48,7 @@ export const openNetwork = (closed: ClosedAddresses): Network => ({
     socket.on("error", lost);
     socket.on("close", () => lost());
     socket.on("data", (bytes: Uint8Array) => {
-      if (state === "open") heard(bytes);
+      if (state === "open") onData(bytes);
     });
     socket.on("connect", () => {
       socket.setTimeout(0);
@@ -62,7 +66,7 @@ export const openNetwork = (closed: ClosedAddresses): Network => ({
 });
 
 /** Host and port of `host:port`; an IPv6 address is written in brackets. */
-function placeOf(address: string): { readonly host: string; readonly port: number } {
+function parseAddress(address: string): { readonly host: string; readonly port: number } {
   const { hostname, port } = new URL(`tcp://${address}`);
   return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) };
 }

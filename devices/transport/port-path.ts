@@ -1,43 +1,47 @@
-// Paths of devices: which names last, where a lasting name leads now, and whether we may open it.
+// Device paths: which names are stable, what a stable name currently resolves to, and whether we may open it.
 import { constants } from "node:fs";
 import { access, realpath, stat } from "node:fs/promises";
-import { DeviceFault, deviceFault } from "../faults.ts";
+import { DeviceFault, toDeviceFault } from "../faults.ts";
 
-/** Given out anew at every plugging in: the reader of one terminal becomes that of another. */
-const passing = /^\/dev\/(ttyUSB|ttyACM|hidraw)\d+$/;
+/** Names that are reassigned at every plugging in, so that one terminal's reader could become another's. */
+const unstableNamePattern = /^\/dev\/(ttyUSB|ttyACM|hidraw)\d+$/;
 
-/** Finds the folder with lasting names for a port whose own name changes; undefined: a name to keep. */
-export const lastingNames = (port: string): string | undefined => {
-  const found = passing.exec(port)?.[1];
+/**
+ * Returns the folder of stable names for a port whose own name is unstable, or undefined if its name is fine.
+ */
+export const stableNamesFolder = (port: string): string | undefined => {
+  const found = unstableNamePattern.exec(port)?.[1];
   return found === undefined ? undefined : found === "hidraw" ? "/dev/quoin/by-path" : "/dev/serial/by-id";
 };
 
-/** Current path behind a lasting name. Throws DeviceFault absent. */
-export const currentPath = (port: string): Promise<string> =>
-  realpath(port).catch((cause: unknown) => Promise.reject(notThere(port, cause)));
+/** Resolves a stable name to the device's current path. Throws DeviceFault "absent". */
+export const resolveDevicePath = (port: string): Promise<string> =>
+  realpath(port).catch((cause: unknown) => Promise.reject(toAccessFault(port, cause)));
 
 /**
- * Checks that a path may be read and written before a library opens it: libraries say what went wrong in words of their own only.
- * Throws DeviceFault.
+ * Checks that a path may be read and written before a library opens it, because the libraries' errors have no
+ * codes. Throws DeviceFault.
  */
-export async function mustOpen(path: string): Promise<void> {
+export async function checkDeviceAccess(path: string): Promise<void> {
   await access(path, constants.R_OK | constants.W_OK).catch((cause: unknown) =>
-    Promise.reject(notThere(path, cause)),
+    Promise.reject(toAccessFault(path, cause)),
   );
 }
 
-/** Identity that tells one plugging in from the next; undefined: nothing is there. */
-export const identityOf = (path: string): Promise<string | undefined> =>
+/**
+ * Returns a value that changes each time the device is plugged in, or undefined if nothing is at the path.
+ */
+export const deviceIdentityOf = (path: string): Promise<string | undefined> =>
   stat(path).then(
-    // A number may be given out again at once, with the same inode; the node is made anew all the same.
+    // Include the ctime, because the device number and inode may be reused at once.
     ({ rdev, ino, ctimeMs }) => `${rdev}.${ino}.${ctimeMs}`,
     () => undefined,
   );
 
-function notThere(path: string, cause: unknown): DeviceFault {
+function toAccessFault(path: string, cause: unknown): DeviceFault {
   const code = (cause as NodeJS.ErrnoException).code;
   if (code === "ENOENT" || code === "ENOTDIR" || code === "ENXIO" || code === "ENODEV")
     return new DeviceFault("absent", path, { cause });
   if (code === "EACCES" || code === "EPERM") return new DeviceFault("not-allowed", path, { cause });
-  return deviceFault(cause);
+  return toDeviceFault(cause);
 }

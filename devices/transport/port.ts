@@ -1,11 +1,11 @@
 // Devices that a transport finds.
 
 export interface FoundPort {
-  /** Path of the device now: good until it is unplugged. */
+  /** The device's current path, valid until it is unplugged. */
   readonly path: string;
   readonly vendorId?: number;
   readonly productId?: number;
   readonly serialNumber?: string;
-  /** Its maker's name for it. */
+  /** The product name that its maker gave it. */
   readonly name?: string;
 }

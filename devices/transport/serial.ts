@@ -1,26 +1,29 @@
-// Serial lines. serialport is native and optional: it is loaded when the first serial device is opened, never before. Its library does not
-// report every lost line, so the path of an open one is checked every 2 s.
+// The transport for serial lines. serialport is native and optional, so it is loaded only when the first
+// serial device is opened. It does not report every lost line, so the path of an open line is checked every 2
+// s.
 import type * as serialport from "serialport";
 import type { SerialLine, SerialSettings, Timers } from "../contract.ts";
 import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
-import { identityOf, mustOpen } from "./port-path.ts";
+import { checkDeviceAccess, deviceIdentityOf } from "./port-path.ts";
 
 export interface Serial {
-  /** USB serial adapters and readers. Throws DeviceFault library-missing where udev is not installed. */
+  /** Lists USB serial adapters and readers. Throws DeviceFault library-missing if udev is not installed. */
   devices(): Promise<readonly FoundPort[]>;
-  /** `gone` is called once, when the line is lost; not after close(). Throws DeviceFault. */
+  /** `onLost` is called once if the line is lost, but not after close(). Throws DeviceFault. */
   open(
     path: string,
     settings: SerialSettings,
-    heard: (bytes: Uint8Array) => void,
-    gone: (fault: DeviceFault) => void,
+    onData: (bytes: Uint8Array) => void,
+    onLost: (fault: DeviceFault) => void,
   ): Promise<SerialLine>;
 }
 
-/** A line whose adapter is pulled out while it is being read ends in a read that yields nothing, again and again, and serialport starts
- *  anew at each (2 of 60 unpluggings were not told). So each line is looked after: its path must lead to the same device. */
-const lookAfterMs = 2_000;
+/**
+ * How often to check that a line's path still leads to the same device. If an adapter is unplugged during a
+ * read, serialport may retry empty reads forever without an error (2 of 60 trials).
+ */
+const identityCheckMs = 2_000;
 
 type Library = Pick<typeof serialport, "SerialPort">;
 
@@ -33,14 +36,14 @@ export async function loadSerial(
     throw new DeviceFault("library-missing", "serialport", { cause });
   });
   return {
-    devices: () => list(library),
-    open: (path, settings, heard, gone) => open(library, timers, path, settings, heard, gone),
+    devices: () => listPorts(library),
+    open: (path, settings, onData, onLost) => open(library, timers, path, settings, onData, onLost),
   };
 }
 
-async function list({ SerialPort }: Library): Promise<readonly FoundPort[]> {
+async function listPorts({ SerialPort }: Library): Promise<readonly FoundPort[]> {
   const ports = await SerialPort.list().catch((cause: NodeJS.ErrnoException) => {
-    // The library asks udevadm.
+    // The library runs udevadm.
     if (cause.code === "ENOENT")
       throw new DeviceFault("library-missing", "udevadm", { debianPackage: "udev", cause });
     throw cause;
@@ -51,7 +54,7 @@ async function list({ SerialPort }: Library): Promise<readonly FoundPort[]> {
       productId: Number.parseInt(productId ?? "", 16),
     };
     if (Number.isNaN(ids.vendorId) || Number.isNaN(ids.productId)) return [];
-    const name = nameIn(pnpId, serialNumber);
+    const name = toReadableName(pnpId, serialNumber);
     return [
       {
         path,
@@ -63,8 +66,8 @@ async function list({ SerialPort }: Library): Promise<readonly FoundPort[]> {
   });
 }
 
-/** udev's `usb-FTDI_FT232R_USB_UART_A5069RR4-if00-port0` as people read it: FTDI FT232R USB UART. */
-const nameIn = (id = "", serialNumber = ""): string =>
+/** Turns udev's `usb-FTDI_FT232R_USB_UART_A5069RR4-if00-port0` into a readable name: FTDI FT232R USB UART. */
+const toReadableName = (id = "", serialNumber = ""): string =>
   id
     .replace(/^usb-/, "")
     .replace(/-if\d\d(-port\d+)?$/, "")
@@ -77,32 +80,32 @@ async function open(
   timers: Timers,
   path: string,
   settings: SerialSettings,
-  heard: (bytes: Uint8Array) => void,
-  gone: (fault: DeviceFault) => void,
+  onData: (bytes: Uint8Array) => void,
+  onLost: (fault: DeviceFault) => void,
 ): Promise<SerialLine> {
-  await mustOpen(path);
-  const identity = await identityOf(path);
+  await checkDeviceAccess(path);
+  const identity = await deviceIdentityOf(path);
   const port = new Port({ path, ...settings, autoOpen: false });
-  await opened(port, path);
-  let ours = false;
-  let stopLooking = (): void => undefined;
+  await openPort(port, path);
+  let isClosed = false;
+  let cancelCheck = (): void => undefined;
   const lost = (cause?: unknown): void => {
-    if (ours) return;
-    ours = true;
-    stopLooking();
-    gone(new DeviceFault("gone", path, { cause }));
+    if (isClosed) return;
+    isClosed = true;
+    cancelCheck();
+    onLost(new DeviceFault("gone", path, { cause }));
     if (port.isOpen) port.close(() => undefined);
   };
-  const look = async (): Promise<void> => {
-    if ((await identityOf(path)) !== identity) return lost();
-    if (!ours) stopLooking = timers.after(lookAfterMs, () => void look());
+  const checkIdentity = async (): Promise<void> => {
+    if ((await deviceIdentityOf(path)) !== identity) return lost();
+    if (!isClosed) cancelCheck = timers.after(identityCheckMs, () => void checkIdentity());
   };
   port.on("error", lost);
   port.on("close", lost);
   port.on("data", (bytes: Uint8Array) => {
-    if (!ours) heard(bytes);
+    if (!isClosed) onData(bytes);
   });
-  stopLooking = timers.after(lookAfterMs, () => void look());
+  cancelCheck = timers.after(identityCheckMs, () => void checkIdentity());
   return {
     write: (bytes) =>
       new Promise((resolve, reject) => {
@@ -110,17 +113,20 @@ async function open(
         port.write(bytes, (cause) => (cause ? reject(new DeviceFault("gone", path, { cause })) : resolve()));
       }),
     close: async () => {
-      ours = true;
-      stopLooking();
+      isClosed = true;
+      cancelCheck();
       if (port.isOpen) await new Promise<void>((resolve) => port.close(() => resolve()));
     },
   };
 }
 
-/** serialport's failures have no code; that we may open it was asked before, so what is left is another holder, or no line at all. */
-async function opened(port: serialport.SerialPort, path: string): Promise<void> {
+/**
+ * Opens the port. serialport's errors have no code; if access is not the problem, another program holds the
+ * port or it is not a serial line.
+ */
+async function openPort(port: serialport.SerialPort, path: string): Promise<void> {
   const error = await new Promise<Error | null>((resolve) => port.open(resolve));
   if (error === null) return;
-  await mustOpen(path);
+  await checkDeviceAccess(path);
   throw new DeviceFault("broken", error.message, { cause: error });
 }

@@ -1,12 +1,12 @@
-// Lists what an image consists of, each package with its version and its licences, as its authors name them.
+// Lists the packages in an image, each with its version and its licences as its authors name them.
 import { execFileSync } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import process from "node:process";
-import { packageFile } from "./packages.ts";
+import { findPackageFile } from "./packages.ts";
 
-/** `tree` holds the system, and the folder `kept` the packages of its loader. */
-export async function packageList(tree: string, kept: string): Promise<string> {
+/** `tree` holds the installed system, and `packageCache` the packages of its boot loader. */
+export async function buildPackageList(tree: string, packageCache: string): Promise<string> {
   const etcd = execFileSync(join(tree, "usr/lib/quoin/bin/etcd"), ["--version"], {
     encoding: "utf8",
     env: {},
@@ -16,31 +16,33 @@ export async function packageList(tree: string, kept: string): Promise<string> {
     `etcd\t${/^etcd Version: (\S+)/.exec(etcd)?.[1] ?? ""}\tApache-2.0`,
   ];
   const lines = [
-    ...(await debianPackages(tree)),
+    ...(await listDebianPackages(tree)),
     ...(await Promise.all(
       Object.entries(loaderLicences).map(
-        async ([name, licence]) => `${name}\t${await keptVersion(kept, name)}\t${licence}`,
+        async ([name, licence]) => `${name}\t${await cachedVersionOf(packageCache, name)}\t${licence}`,
       ),
     )),
     ...programs,
-    ...(await npmPackages(join(tree, "usr/lib/quoin/node_modules"))),
+    ...(await listNpmPackages(join(tree, "usr/lib/quoin/node_modules"))),
   ];
   return `${["Package\tVersion\tLicences", ...lines].join("\n")}\n`;
 }
 
-/** Licences of the programs in the boot partition: their packages' files tell those of the signatures alone. */
+/**
+ * Licences of the programs in the boot partition. Their packages' copyright files cover only the signatures.
+ */
 const loaderLicences = {
   "grub-efi-amd64-signed": "GPL-3+",
   "shim-helpers-amd64-signed": "BSD-2-Clause",
   "shim-signed": "BSD-2-Clause",
 };
 
-const keptVersion = async (kept: string, name: string): Promise<string> =>
-  execFileSync("dpkg-deb", ["--field", await packageFile(kept, name), "Version"], {
+const cachedVersionOf = async (packageCache: string, name: string): Promise<string> =>
+  execFileSync("dpkg-deb", ["--field", await findPackageFile(packageCache, name), "Version"], {
     encoding: "utf8",
   }).trim();
 
-async function debianPackages(tree: string): Promise<readonly string[]> {
+async function listDebianPackages(tree: string): Promise<readonly string[]> {
   const format = "$" + "{Package}\t$" + "{Version}\n";
   const installed = execFileSync(
     "dpkg-query",
@@ -49,15 +51,15 @@ async function debianPackages(tree: string): Promise<readonly string[]> {
       encoding: "utf8",
     },
   );
-  const told = async (line: string): Promise<string> => {
+  const describePackage = async (line: string): Promise<string> => {
     const [name = ""] = line.split("\t");
     const text = await readFile(join(tree, "usr/share/doc", name, "copyright"), "utf8").catch(() => "");
     return `${line}\t${licencesIn(text).join(", ") || "see its copyright file"}`;
   };
-  return Promise.all(installed.trim().split("\n").map(told));
+  return Promise.all(installed.trim().split("\n").map(describePackage));
 }
 
-/** Sentences by which licences are known that few authors name. */
+/** Phrases that identify licences which authors often quote without naming them. */
 const wordings = [
   ["MIT", /Permission is hereby granted, free of charge/],
   ["HPND", /Permission to use, copy, modify,( and)? distribute/],
@@ -66,7 +68,10 @@ const wordings = [
   ["public-domain", /in the public domain/i],
 ] as const;
 
-/** Debian's machine-readable form, and where it is not used, the common licences that the text refers to or quotes. */
+/**
+ * Finds the licences in a copyright file: from Debian's machine-readable format, or else the common licences
+ * that the text refers to or quotes.
+ */
 function licencesIn(text: string): readonly string[] {
   const named = Array.from(text.matchAll(/^License: *(\S.*)$/gm), ([, name = ""]) => name.trim());
   const common = Array.from(
@@ -78,12 +83,12 @@ function licencesIn(text: string): readonly string[] {
   return [...new Set(named.length > 0 ? named : [...common, ...quoted])].sort();
 }
 
-async function npmPackages(folder: string): Promise<readonly string[]> {
+async function listNpmPackages(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { recursive: true }).catch(() => []);
   const packages = entries
     .filter((path) => /(^|node_modules\/)(@[^/]+\/)?[^/@]+\/package\.json$/.test(path))
     .sort();
-  const told = async (path: string): Promise<string[]> => {
+  const describePackage = async (path: string): Promise<string[]> => {
     const { name, version, license } = JSON.parse(await readFile(join(folder, path), "utf8")) as Record<
       string,
       unknown
@@ -92,5 +97,5 @@ async function npmPackages(folder: string): Promise<readonly string[]> {
       ? [`npm:${name}\t${version}\t${String(license ?? "see its files")}`]
       : [];
   };
-  return (await Promise.all(packages.map(told))).flat();
+  return (await Promise.all(packages.map(describePackage))).flat();
 }

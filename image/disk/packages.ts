@@ -1,4 +1,5 @@
-// Keeps the Debian packages of an image in a folder: apt fetches and verifies them once, and every later build installs these very files.
+// Caches the Debian packages of an image in a folder: apt fetches and verifies them once, and every later
+// build installs exactly these files.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -11,7 +12,10 @@ const sources = [
   { uri: "http://deb.debian.org/debian-security", suites: "trixie-security" },
 ];
 
-/** Packages that a computer needs to start and to be a box; documents need more (debian-package.ts). */
+/**
+ * Packages that a computer needs to boot and run as a box. Those for handling documents are listed in
+ * debian-package.ts.
+ */
 export const systemPackages = [
   "linux-image-amd64",
   "initramfs-tools",
@@ -27,12 +31,13 @@ export const systemPackages = [
   "kmod",
   "netbase",
   "tzdata",
-  // Brings nightly backups and scans to file servers: an operator cannot mount a disk on an appliance.
+  // Copies nightly backups and scans to file servers, because an operator cannot mount a disk on an
+  // appliance.
   "smbclient",
-  // PC/SC readers. pcscd brings polkit and D-Bus along, which customize.sh keeps from running.
+  // For PC/SC readers. pcscd pulls in polkit and D-Bus, which customize.sh keeps from running.
   "libccid",
   "pcscd",
-  // The encrypted data partition, and the computer's TPM that keeps its key.
+  // For the encrypted data partition, and the TPM that holds its key.
   "cryptsetup-bin",
   "systemd-cryptsetup",
   "libtss2-esys-3.0.2-0t64",
@@ -40,12 +45,18 @@ export const systemPackages = [
   "libtss2-rc0t64",
   "libtss2-tcti-device0t64",
 ] as const;
-/** Show a terminal on a touch screen. */
+/** Packages for showing a terminal on a touch screen. */
 export const touchPackages = ["cage", "chromium", "libgl1-mesa-dri", "seatd"] as const;
-/** Start with Secure Boot: Debian's signed programs are copied to the boot partition, not installed. */
+/**
+ * Packages for Secure Boot. Debian's signed programs are copied from them to the boot partition; they are not
+ * installed.
+ */
 export const loaderPackages = ["shim-signed", "shim-helpers-amd64-signed", "grub-efi-amd64-signed"] as const;
 
-/** Fetches the packages with all that they need into `folder`, which is empty before. The machine's own apt stays as it is. */
+/**
+ * Fetches the packages and all their dependencies into `folder`, without touching the machine's own apt
+ * state.
+ */
 export async function fetchPackages(
   folder: string,
   names: readonly string[],
@@ -59,7 +70,7 @@ export async function fetchPackages(
     `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: main\nSigned-By: ${keyring}\n`;
   await writeFile(join(work, "debian.sources"), sources.map(stanza).join("\n"));
   await writeFile(join(work, "status"), "");
-  const own = {
+  const aptSettings = {
     "Dir::State": work,
     "Dir::State::lists": join(work, "lists"),
     "Dir::State::status": join(work, "status"),
@@ -76,7 +87,7 @@ export async function fetchPackages(
     "APT::Install-Recommends": "false",
   };
   const apt = (...args: readonly string[]): void => {
-    const options = Object.entries(own).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
+    const options = Object.entries(aptSettings).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
     execFileSync("apt-get", ["-qq", ...options, ...args], {
       stdio: ["ignore", 2, 2],
       cwd: join(work, "loader"),
@@ -104,7 +115,10 @@ export async function indexPackages(folder: string): Promise<void> {
   await writeFile(join(folder, "Release"), `Suite: kept\nSHA256:\n ${digest} ${index.length} Packages\n`);
 }
 
-/** Names of the packages that a package file depends on, without their versions; of alternatives the first. */
+/**
+ * Lists the names, without versions, of the packages that a package file depends on. Of alternatives, only
+ * the first is listed.
+ */
 export const dependenciesOf = (file: string, fields: readonly string[]): readonly string[] =>
   fields.flatMap((field) =>
     execFileSync("dpkg-deb", ["--field", file, field], { encoding: "utf8" })
@@ -114,7 +128,7 @@ export const dependenciesOf = (file: string, fields: readonly string[]): readonl
   );
 
 /** Finds the file of a package in the folder; throws where it is missing. */
-export const packageFile = async (folder: string, name: string): Promise<string> => {
+export const findPackageFile = async (folder: string, name: string): Promise<string> => {
   const file = (await readdir(folder)).find((each) => each.startsWith(`${name}_`));
   if (file === undefined) throw new Error(`${folder} holds no package ${name}`);
   return join(folder, file);

@@ -1,19 +1,20 @@
-// Writes the disk: partition table, boot partition with Debian's signed loader, and the system in its first slot. The second slot and the
-// data partition are made by the first start (systemd-repart), in the size of the real disk. Needs neither root nor loop devices.
+// Writes the disk image: the partition table, a boot partition with Debian's signed loader, and the system in
+// the first slot. systemd-repart creates the second slot and the data partition at first boot, to fit the
+// real disk. Needs neither root nor loop devices.
 import { execFileSync } from "node:child_process";
 import { copyFile, mkdir, mkdtemp, rm, truncate, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import process from "node:process";
-import { environmentBlock } from "../../daemon/update-format/boot-choice.ts";
-import { packageFile } from "./packages.ts";
+import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
+import { findPackageFile } from "./packages.ts";
 
 const sectorBytes = 512;
-const mebibyte = (1 << 20) / sectorBytes;
-const boot = { start: mebibyte, size: 64 * mebibyte };
+const sectorsPerMiB = (1 << 20) / sectorBytes;
+const boot = { start: sectorsPerMiB, size: 64 * sectorsPerMiB };
 export const slotBytes = 2 ** 31;
 const slot = { start: boot.start + boot.size, size: slotBytes / sectorBytes };
-const end = slot.start + slot.size + mebibyte;
+const totalSectors = slot.start + slot.size + sectorsPerMiB;
 
 const table = `label: gpt
 label-id: 5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c01
@@ -21,8 +22,11 @@ start=${boot.start}, size=${boot.size}, type=C12A7328-F81F-11D2-BA4B-00A0C93EC93
 start=${slot.start}, size=${slot.size}, type=4F68BCE3-E8CD-4DB1-96E7-FBCAF984B709, uuid=5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c03, name=quoin-a
 `;
 
-/** Signed by Debian, on whose shim firmware relies; \EFI\BOOT is where every firmware looks. */
-const loader = [
+/**
+ * The boot loader's files as [package, source, target]. Firmware trusts Debian's signed shim, and every
+ * firmware looks in \EFI\BOOT.
+ */
+const loaderFiles = [
   ["shim-signed", "usr/lib/shim/shimx64.efi.signed", "EFI/BOOT/BOOTX64.EFI"],
   ["shim-helpers-amd64-signed", "usr/lib/shim/mmx64.efi.signed", "EFI/BOOT/mmx64.efi"],
   ["grub-efi-amd64-signed", "usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed", "EFI/BOOT/grubx64.efi"],
@@ -31,7 +35,7 @@ const loader = [
 interface DiskParts {
   readonly packages: string;
   readonly system: string;
-  /** Seconds since 1970, for every file. */
+  /** The timestamp given to every file, in seconds since 1970. */
   readonly madeAt: number;
 }
 
@@ -42,17 +46,19 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
     await mkdir(dirname(path), { recursive: true });
     await write(path);
     await utimes(path, madeAt, madeAt);
-    // The copy keeps the times of folders, too.
+    // Set the folders' times too, because mcopy preserves them.
     for (let folder = dirname(path); folder !== work; folder = dirname(folder))
       await utimes(folder, madeAt, madeAt);
   };
   try {
-    for (const [name, from, to] of loader) {
-      execFileSync("dpkg-deb", ["--extract", await packageFile(packages, name), join(work, name)]);
+    for (const [name, from, to] of loaderFiles) {
+      execFileSync("dpkg-deb", ["--extract", await findPackageFile(packages, name), join(work, name)]);
       await put(to, (path) => copyFile(join(work, name, from), path));
     }
     await put("EFI/debian/grub.cfg", (path) => copyFile(join(import.meta.dirname, "grub.cfg"), path));
-    await put("EFI/debian/grubenv", (path) => writeFile(path, environmentBlock(new Map([["slot", "a"]]))));
+    await put("EFI/debian/grubenv", (path) =>
+      writeFile(path, formatGrubEnvironment(new Map([["slot", "a"]]))),
+    );
     const partition = join(work, "boot");
     await writeFile(partition, "");
     await truncate(partition, boot.size * sectorBytes);
@@ -68,7 +74,7 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
 
     await rm(file, { force: true });
     await writeFile(file, "");
-    await truncate(file, end * sectorBytes);
+    await truncate(file, totalSectors * sectorBytes);
     execFileSync("sfdisk", ["--quiet", file], { input: table, stdio: ["pipe", 2, 2] });
     for (const [from, { start }] of [
       [partition, boot],
@@ -78,7 +84,7 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
         `if=${from}`,
         `of=${file}`,
         "bs=1M",
-        `seek=${start / mebibyte}`,
+        `seek=${start / sectorsPerMiB}`,
         "conv=notrunc,sparse",
         "status=none",
       ]);

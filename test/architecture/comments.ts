@@ -1,17 +1,21 @@
-// Finds the comments of a file of code and the prose of a document, for the tidy rules about text.
+// Extracts the comments from source files and the prose from Markdown documents, for the tidy rules that
+// check text.
 import type { SourceText } from "./tidy-rule.ts";
 
 export interface Passage {
-  /** From 1. */
+  /** Line number, starting at 1. */
   readonly line: number;
   readonly text: string;
 }
 
-/** Whole comments: neighbouring `//` lines are one. Text in strings that looks like a comment is taken for one only after a space. */
+/**
+ * Returns a file's comments, with consecutive `//` lines joined. Comment-like text inside a string is
+ * mistaken for a comment only after a space.
+ */
 export function commentsOf({ text }: SourceText): Passage[] {
   const found: Passage[] = [];
-  let isOpen = false; // amid /* … */
-  let before = false; // the line above was a // comment of its own
+  let isOpen = false; // inside a block comment
+  let before = false; // the previous line held only a // comment
   for (const [index, line] of text.split("\n").entries()) {
     const own = /^\s*\/\/\s?(.*)$/.exec(line)?.[1];
     const start = isOpen ? undefined : /^\s*(?:\{\s*)?\/\*+\s?(.*)$/.exec(line)?.[1];
@@ -33,7 +37,7 @@ export function commentsOf({ text }: SourceText): Passage[] {
   return found.map(({ line, text: comment }) => ({ line, text: comment.replace(/\s*\*\/.*$/s, "").trim() }));
 }
 
-/** The lines of a document outside blocks of code. */
+/** Returns the lines of a Markdown document that are outside code blocks. */
 export function proseOf({ text }: SourceText): Passage[] {
   let isCode = false;
   return text.split("\n").flatMap((line, index) => {

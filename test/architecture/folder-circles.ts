@@ -30,7 +30,10 @@ export function findFolderCircles(imports: readonly Import[]): Import[][] {
   return [...circles.values()];
 }
 
-/** The lists import every feature, and clients take their types from the contract: both close circles by design. */
+/**
+ * The lists import every feature, and clients take their types from the contract: both close circles by
+ * design.
+ */
 function countsForCircles({ from, to }: Import): boolean {
   return !new RegExp(featureLists).test(from) && to !== "daemon/contract.ts";
 }

@@ -1,19 +1,19 @@
-// Restricts clock, chance, timers and the process as globals: biome names each where it is denied, with our sentence, and allows the named
-// places.
+// Tests that Biome rejects the globals for time, randomness, timers and the process with our message, except
+// in the places where they are allowed.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { type Files, scratchTree } from "./scratch.ts";
+import { createScratchTree, type Files } from "./scratch.ts";
 
 const root = join(import.meta.dirname, "../..");
 const biome = join(root, "node_modules/.bin/biome");
-const uses = (name: string): string => `// Planted.\nexport const used = ${name};\n`;
+const fileUsing = (name: string): string => `// Planted.\nexport const used = ${name};\n`;
 
-/** "file name" → for each use of a denied global. */
-function denied(t: Parameters<typeof scratchTree>[0], files: Files): string[] {
-  const scratch = scratchTree(t, { ".gitignore": "", ...files });
+/** Lints the files and returns one "file name" string for each use of a denied global. */
+function findDeniedGlobals(t: Parameters<typeof createScratchTree>[0], files: Files): string[] {
+  const scratch = createScratchTree(t, { ".gitignore": "", ...files });
   copyFileSync(join(root, "biome.jsonc"), join(scratch, "biome.jsonc"));
   const run = spawnSync(
     biome,
@@ -49,22 +49,22 @@ const names = [
 
 test("each denied global is named in product code", (t) => {
   const files = Object.fromEntries(
-    names.map((name) => [`daemon/printing/${name.toLowerCase()}.ts`, uses(name)]),
+    names.map((name) => [`daemon/printing/${name.toLowerCase()}.ts`, fileUsing(name)]),
   );
-  // globalThis and global would be one file name apart; each has its own.
+  // Each global is planted in its own file, so each must be reported once.
   assert.deepEqual(
-    denied(t, files),
+    findDeniedGlobals(t, files),
     names.map((name) => `daemon/printing/${name.toLowerCase()}.ts ${name}`).sort(),
   );
 });
 
 test("leaves have no clock of their own, helper processes no timers, tests no sleep", (t) => {
-  const found = denied(t, {
-    "cluster/feed.ts": uses("Date"),
-    "devices/readers/serial-line/driver.ts": uses("setTimeout"),
-    "config/schema.ts": uses("process"),
-    "daemon/printing/documents/inspect/pdf-child.ts": `${uses("process")}export const later = setTimeout;\n`,
-    "test/daemon/ipp/server.test.ts": `${uses("process")}export const later = setTimeout;\n`,
+  const found = findDeniedGlobals(t, {
+    "cluster/feed.ts": fileUsing("Date"),
+    "devices/readers/serial-line/driver.ts": fileUsing("setTimeout"),
+    "config/schema.ts": fileUsing("process"),
+    "daemon/printing/documents/inspect/pdf-child.ts": `${fileUsing("process")}export const later = setTimeout;\n`,
+    "test/daemon/ipp/server.test.ts": `${fileUsing("process")}export const later = setTimeout;\n`,
   });
   assert.deepEqual(found, [
     "cluster/feed.ts Date",
@@ -76,11 +76,11 @@ test("leaves have no clock of their own, helper processes no timers, tests no sl
 });
 
 test("the places that are meant for it are left alone", (t) => {
-  const found = denied(t, {
-    "daemon/runtime/clock.ts": `${uses("Date")}export const later = setTimeout;\n`,
-    "daemon/main.ts": uses("process"),
-    "config/environment.ts": uses("process"),
-    "test/fakes/printer.ts": uses("setTimeout"),
+  const found = findDeniedGlobals(t, {
+    "daemon/runtime/clock.ts": `${fileUsing("Date")}export const later = setTimeout;\n`,
+    "daemon/main.ts": fileUsing("process"),
+    "config/environment.ts": fileUsing("process"),
+    "test/fakes/printer.ts": fileUsing("setTimeout"),
   });
   assert.deepEqual(found, []);
 });

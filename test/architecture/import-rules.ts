@@ -1,11 +1,12 @@
-// The import rules. `npm run check` applies them to every file, and `test/architecture/imports.test.ts` plants a
-// violation of each. A rule's comment is shown to the developer who breaks it, so it says what to do instead.
+// The import rules. `npm run check` applies them to every file, and `test/architecture/imports.test.ts`
+// plants a violation of each. A rule's comment is shown to the developer who breaks it, so it says what to do
+// instead.
 import type { ICruiseOptions, IForbiddenRuleType } from "dependency-cruiser";
 
 const product = "^(daemon|cluster|devices|config)/";
 /** Makes a rule ignore `import type`. */
 const valuesOnly = { dependencyTypesNot: ["type-only" as const] };
-/** Node's own modules have no file extension. */
+/** Matches Node's built-in modules, whose names have no file extension. */
 const nodeCore = "^[^.]+$";
 
 /** These files are pure, and so is everything that they import. */

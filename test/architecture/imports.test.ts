@@ -2,13 +2,16 @@
 import assert from "node:assert/strict";
 import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
+import { isSweep } from "../runner/sweeps.ts";
 import { folderCircleRule } from "./folder-circles.ts";
 import { importRules } from "./import-rules.ts";
 import { cruiseTree } from "./imports.ts";
-import { type Files, scratchTree } from "./scratch.ts";
-import { isSweep } from "../runner/sweeps.ts";
+import { createScratchTree, type Files } from "./scratch.ts";
 
-/** Packages that the planted trees import: one declared, one dev, one undeclared, and the ones with a rule of their own. */
+/**
+ * Packages that the test trees import: a declared one, a dev dependency, an undeclared one, and those with
+ * their own rule.
+ */
 const packages: Files = {
   "package.json": JSON.stringify({
     name: "planted",
@@ -346,20 +349,20 @@ test("every import rule has a planted violation, and every planted violation a r
 for (const [rule, { forbidden, allowed }] of Object.entries(planted)) {
   test(`import rule ${rule} reports its violations and allows the nearest correct imports`, async (t) => {
     for (const files of forbidden) {
-      const { broken } = await cruiseTree(scratchTree(t, { ...packages, ...files }));
+      const { broken } = await cruiseTree(createScratchTree(t, { ...packages, ...files }));
       assert.ok(
         broken.some((found) => found.rule === rule),
         `expected ${rule} in ${Object.keys(files).join(", ")}, found ${JSON.stringify(broken)}`,
       );
       assert.ok(broken.every((found) => found.remedy.length > 20));
     }
-    const { modules, broken } = await cruiseTree(scratchTree(t, joinTrees(packages, ...allowed)));
+    const { modules, broken } = await cruiseTree(createScratchTree(t, joinTrees(packages, ...allowed)));
     assert.deepEqual(broken, []);
     assert.ok(modules > 0);
   });
 }
 
-// `npm run check` reads the same graph in every run, and fails if it sees no file.
+// Run only in sweeps, because `npm run check` reads the same graph in every run and fails if it sees no file.
 if (isSweep)
   test("the import graph of this tree is really read: its files, their types and their packages", async () => {
     const root = join(import.meta.dirname, "../..");

@@ -16,10 +16,13 @@ export interface BrokenRule {
 
 const roots = ["daemon", "cluster", "devices", "config", "webui", "image", "test", "setup.mjs"];
 
-/** Read once: reading it lists every file of the project. */
+/** Loaded once, because loading it lists every file of the project. */
 const tsConfig = extractTSConfig(join(import.meta.dirname, "../../tsconfig.json"));
 
-/** `modules` counts the files of ours that were read: 0 would mean that the reader no longer understands TypeScript. */
+/**
+ * Checks the imports under `root`. `modules` counts our files that were parsed; 0 would mean that the parser
+ * no longer understands TypeScript.
+ */
 export async function cruiseTree(root: string): Promise<{ modules: number; broken: BrokenRule[] }> {
   const ruleSet = { forbidden: importRules.map((rule) => ({ severity: "error" as const, ...rule })) };
   const present = roots.filter((name) => existsSync(join(root, name)));

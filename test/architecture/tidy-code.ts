@@ -1,16 +1,17 @@
-// Tidy rules about code: lengths, header lines, and clocks, chance and environment reached past daemon/runtime and config.
+// Tidy rules for code: file and function lengths, header comments, and uses of time, randomness or the
+// environment that bypass daemon/runtime and config.
 import ts from "typescript";
 import type { Finding, SourceText, TidyRule } from "./tidy-rule.ts";
 
-const fileLinesMax = 500; // a warning: a file has one job, and a longer one usually has a second
-const functionLinesMax = 75;
+const maxFileLines = 500; // only a warning: a longer file usually has more than one job
+const maxFunctionLines = 75;
 
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
-const inProduct = (path: string): boolean => /^(daemon|cluster|devices|config)\//.test(path);
-const inRuntime = (path: string): boolean => path.startsWith("daemon/runtime/");
+const isInProduct = (path: string): boolean => /^(daemon|cluster|devices|config)\//.test(path);
+const isInRuntime = (path: string): boolean => path.startsWith("daemon/runtime/");
 
-/** A rule that looks at each file of code alone. */
-function perFile(
+/** Builds a rule that checks each source file separately. */
+function createFileRule(
   name: string,
   remedy: string,
   applies: (path: string) => boolean,
@@ -24,19 +25,22 @@ function perFile(
   };
 }
 
-/** A rule that looks at each node of the syntax tree; `look` answers what is wrong with it. */
-function perNode(
+/**
+ * Builds a rule that checks each node of the syntax tree; `findProblem` returns what is wrong with the node,
+ * if anything.
+ */
+function createNodeRule(
   name: string,
   remedy: string,
   applies: (path: string) => boolean,
-  look: (node: ts.Node, source: ts.SourceFile) => string | undefined,
+  findProblem: (node: ts.Node, source: ts.SourceFile) => string | undefined,
 ): TidyRule {
-  return perFile(name, remedy, applies, (file) => {
-    const source = parsed(file);
+  return createFileRule(name, remedy, applies, (file) => {
+    const source = parseFile(file);
     const { path } = file;
     const findings: Finding[] = [];
     const visit = (node: ts.Node): void => {
-      const what = look(node, source);
+      const what = findProblem(node, source);
       if (what !== undefined) findings.push({ path, line: lineOf(source, node.getStart()), what });
       ts.forEachChild(node, visit);
     };
@@ -45,9 +49,9 @@ function perNode(
   });
 }
 
-/** Parsed once for all rules. */
+/** Cache of syntax trees, so that each file is parsed once for all rules. */
 const trees = new WeakMap<SourceText, ts.SourceFile>();
-function parsed(file: SourceText): ts.SourceFile {
+function parseFile(file: SourceText): ts.SourceFile {
   const tree = trees.get(file) ?? ts.createSourceFile(file.path, file.text, ts.ScriptTarget.Latest, true);
   trees.set(file, tree);
   return tree;
@@ -56,7 +60,7 @@ function parsed(file: SourceText): ts.SourceFile {
 const lineOf = (source: ts.SourceFile, position: number): number =>
   source.getLineAndCharacterOfPosition(position).line + 1;
 
-const headerLine = perFile(
+const headerLine = createFileRule(
   "header-line",
   "The first line of a file is a comment that says why the file exists.",
   () => true,
@@ -67,20 +71,20 @@ const headerLine = perFile(
 );
 
 const fileLength: TidyRule = {
-  ...perFile(
+  ...createFileRule(
     "file-length",
     "A file has one job: split it where its second subject begins, not to please a number.",
     () => true,
     function* ({ path, text }) {
       const lines = text.trimEnd().split("\n").length;
-      if (lines > fileLinesMax)
-        yield { path, line: 0, what: `has ${lines} lines, more than ${fileLinesMax}` };
+      if (lines > maxFileLines)
+        yield { path, line: 0, what: `has ${lines} lines, more than ${maxFileLines}` };
     },
   ),
   warns: true,
 };
 
-const noUnfinishedWork = perFile(
+const noUnfinishedWork = createFileRule(
   "no-unfinished-work",
   "Finish it, or write an issue: a note in the code is read by nobody.",
   () => true,
@@ -91,22 +95,25 @@ const noUnfinishedWork = perFile(
   },
 );
 
-/** Lines of its own: the functions inside it are measured themselves, so a factory of small functions counts like a class. */
-const functionLength = perNode(
+/**
+ * Limits a function's own lines. Nested functions are measured separately, so a factory of small functions
+ * counts like a class.
+ */
+const functionLength = createNodeRule(
   "function-length",
   "A function over 75 lines (without the functions inside it) does two things: name the second one.",
   (path) => !path.startsWith("test/"),
   (node, source) => {
     if (!ts.isFunctionLike(node) || !("body" in node) || node.body === undefined) return undefined;
-    const lines = ownLines(node, source);
+    const lines = countOwnLines(node, source);
     const name =
       node.name?.getText() ??
       (ts.isVariableDeclaration(node.parent) ? node.parent.name.getText() : "a function");
-    return lines > functionLinesMax ? `${name} has ${lines} lines, more than ${functionLinesMax}` : undefined;
+    return lines > maxFunctionLines ? `${name} has ${lines} lines, more than ${maxFunctionLines}` : undefined;
   },
 );
 
-function ownLines(node: ts.Node, source: ts.SourceFile): number {
+function countOwnLines(node: ts.Node, source: ts.SourceFile): number {
   const breaks = (inner: ts.Node): number => lineOf(source, inner.end) - lineOf(source, inner.getStart());
   let lines = breaks(node) + 1;
   const visit = (inner: ts.Node): void => {
@@ -117,8 +124,11 @@ function ownLines(node: ts.Node, source: ts.SourceFile): number {
   return lines;
 }
 
-/** `Math.random`, `process.env`, also as `Math["random"]` and `const { env } = process`. */
-function reads(node: ts.Node, object: string, property: string): boolean {
+/**
+ * Tells whether the node reads `object.property`, also in the forms `Math["random"]` and `const { env } =
+ * process`.
+ */
+function readsProperty(node: ts.Node, object: string, property: string): boolean {
   if (ts.isPropertyAccessExpression(node))
     return node.expression.getText() === object && node.name.text === property;
   if (ts.isElementAccessExpression(node)) {
@@ -137,8 +147,8 @@ function reads(node: ts.Node, object: string, property: string): boolean {
   return node.name.elements.some((element) => (element.propertyName ?? element.name).getText() === property);
 }
 
-/** The names a file takes from a module, in an import with braces. */
-function imported(node: ts.Node, module: RegExp): string[] {
+/** Returns the named imports that the node takes from a matching module. */
+function listNamedImports(node: ts.Node, module: RegExp): string[] {
   if (
     !ts.isImportDeclaration(node) ||
     !ts.isStringLiteral(node.moduleSpecifier) ||
@@ -151,31 +161,31 @@ function imported(node: ts.Node, module: RegExp): string[] {
     : ["*"];
 }
 
-const chanceFromRuntime = perNode(
+const randomnessFromRuntime = createNodeRule(
   "chance-from-runtime",
   "Chance comes from daemon/runtime/random.ts, passed as an argument; a test draws it from a seed that it prints.",
-  (path) => !inRuntime(path),
-  (node) => (reads(node, "Math", "random") ? "calls Math.random" : undefined),
+  (path) => !isInRuntime(path),
+  (node) => (readsProperty(node, "Math", "random") ? "calls Math.random" : undefined),
 );
 
-const keysFromRuntime = perNode(
+const keysFromRuntime = createNodeRule(
   "keys-from-runtime",
   "Random bytes and ids come from daemon/runtime/random.ts, passed as an argument, so that a seed replays them.",
-  (path) => inProduct(path) && !inRuntime(path),
+  (path) => isInProduct(path) && !isInRuntime(path),
   (node) => {
-    const drawn = imported(node, /^(node:)?crypto$/).filter((name) =>
+    const drawn = listNamedImports(node, /^(node:)?crypto$/).filter((name) =>
       /^(randomBytes|randomUUID|randomInt|randomFill(Sync)?|getRandomValues)$/.test(name),
     );
     return drawn.length > 0 ? `imports ${drawn.join(", ")} from node:crypto` : undefined;
   },
 );
 
-const timersFromRuntime = perNode(
+const timersFromRuntime = createNodeRule(
   "timers-from-runtime",
   "Waits go through the Clock of daemon/runtime/clock.ts, passed as an argument; a test waits for an event, or with a deadline for a condition.",
-  (path) => !inRuntime(path) && !path.startsWith("test/fakes/"),
+  (path) => !isInRuntime(path) && !path.startsWith("test/fakes/"),
   (node) => {
-    if (imported(node, /^(node:)?timers(\/promises)?$/).length > 0) return "imports Node's timers";
+    if (listNamedImports(node, /^(node:)?timers(\/promises)?$/).length > 0) return "imports Node's timers";
     const dynamic =
       ts.isCallExpression(node) &&
       node.expression.kind === ts.SyntaxKind.ImportKeyword &&
@@ -184,20 +194,20 @@ const timersFromRuntime = perNode(
   },
 );
 
-const deadlinesFromRuntime = perNode(
+const deadlinesFromRuntime = createNodeRule(
   "deadlines-from-runtime",
   "Ask the Clock of daemon/runtime/clock.ts for the signal (clock.timeout), so that a turned clock ends it.",
-  (path) => inProduct(path) && !inRuntime(path),
-  (node) => (reads(node, "AbortSignal", "timeout") ? "calls AbortSignal.timeout" : undefined),
+  (path) => isInProduct(path) && !isInRuntime(path),
+  (node) => (readsProperty(node, "AbortSignal", "timeout") ? "calls AbortSignal.timeout" : undefined),
 );
 
-const environmentFromConfig = perNode(
+const environmentFromConfig = createNodeRule(
   "environment-from-config",
   "Only config/environment.ts reads settings from the environment: give it a place there, or pass the value as an argument.",
-  // daemon/runtime reads what is no setting of ours: the PATH on which helper programs are found.
-  (path) => inProduct(path) && path !== "config/environment.ts" && !inRuntime(path),
+  // daemon/runtime is exempt: it reads PATH to find helper programs, which is not one of our settings.
+  (path) => isInProduct(path) && path !== "config/environment.ts" && !isInRuntime(path),
   (node) =>
-    reads(node, "process", "env") || imported(node, /^(node:)?process$/).includes("env")
+    readsProperty(node, "process", "env") || listNamedImports(node, /^(node:)?process$/).includes("env")
       ? "reads the environment"
       : undefined,
 );
@@ -207,7 +217,7 @@ export const codeRules: readonly TidyRule[] = [
   fileLength,
   noUnfinishedWork,
   functionLength,
-  chanceFromRuntime,
+  randomnessFromRuntime,
   keysFromRuntime,
   timersFromRuntime,
   deadlinesFromRuntime,

@@ -1,23 +1,24 @@
-// Interface of a tidy rule: it reads the text of a whole tree and reports what is wrong, and where.
+// Types of a tidy rule: a check that reads the text of a whole source tree and reports what is wrong, and
+// where.
 
 export interface SourceText {
-  /** From the root, with slashes. */
+  /** Relative to the root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
 
 export interface Finding {
   readonly path: string;
-  /** From 1; 0 where the file as a whole is meant. */
+  /** Line number, starting at 1; 0 if the finding concerns the whole file. */
   readonly line: number;
   readonly what: string;
 }
 
 export interface TidyRule {
   readonly name: string;
-  /** Reason of the rule, and its remedy. */
+  /** Explains why the rule exists and how to fix a violation. */
   readonly remedy: string;
-  /** Reported, without failing the check. */
+  /** Violations are reported but do not fail the check. */
   readonly warns?: true;
   find(tree: {
     readonly root: string;

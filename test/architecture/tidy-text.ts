@@ -5,16 +5,22 @@ import type { SourceText, TidyRule } from "./tidy-rule.ts";
 
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
 const isDocument = ({ path }: SourceText): boolean => path.endsWith(".md");
-/** The manual for users: its examples hold dates, and users find printers there by searching. */
+/**
+ * Matches the user manual, which is exempt from the no-history rule: it has dates in its examples, and
+ * describes how printers are found.
+ */
 const isManual = ({ path }: SourceText): boolean => path.startsWith("webui/help/");
-/** Documents and data of others, and the trees that this folder's tests plant. */
-const isOthers = ({ path }: SourceText): boolean =>
+/**
+ * Matches files that the rules skip: dot folders, third-party documents and data, and this folder's tests,
+ * which contain planted violations.
+ */
+const isExempt = ({ path }: SourceText): boolean =>
   /^(\.|test\/(fixtures|released)\/|test\/architecture\/.*\.test\.ts)/.test(path);
 
-const isOurs = (file: SourceText): boolean => (isCode(file) || isDocument(file)) && !isOthers(file);
+const isOurs = (file: SourceText): boolean => (isCode(file) || isDocument(file)) && !isExempt(file);
 
-/** Names of files that text mentions, with their line. */
-function* named(file: SourceText): Iterable<{ line: number; name: string }> {
+/** Yields the file names that a file's comments or prose mention, each with its line number. */
+function* findMentionedFiles(file: SourceText): Iterable<{ line: number; name: string }> {
   const find = function* (
     passages: Iterable<Passage>,
     pattern: RegExp,
@@ -42,7 +48,7 @@ const namedFilesExist: TidyRule = {
       for (let first = 0; first < parts.length; first++) known.add(parts.slice(first).join("/"));
     }
     for (const file of files.filter(isOurs)) {
-      for (const { line, name } of named(file)) {
+      for (const { line, name } of findMentionedFiles(file)) {
         const exists =
           known.has(join(dirname(file.path), name)) || known.has(name.replace(/^(\.{1,2}\/)+/, ""));
         if (!exists) yield { path: file.path, line, what: `names ${name}, which does not exist` };
@@ -51,8 +57,11 @@ const namedFilesExist: TidyRule = {
   },
 };
 
-/** Parts of files that a line names: after the file and a comma, or before it and "in". */
-function* partsIn(text: string): Iterable<{ path: string; part: string }> {
+/**
+ * Yields the identifiers that a line attributes to a file, written either after the file name and a comma or
+ * before "in" and the file name.
+ */
+function* findMentionedParts(text: string): Iterable<{ path: string; part: string }> {
   for (const [, path = "", parts = ""] of text.matchAll(/`([\w./-]+\.tsx?)`((?:, `\w+`)+)/g))
     for (const [, part = ""] of parts.matchAll(/`(\w+)`/g)) yield { path, part };
   for (const [, part = "", path = ""] of text.matchAll(/`(\w+)` in `([\w./-]+\.tsx?)`/g))
@@ -67,7 +76,7 @@ const namedPartsExist: TidyRule = {
     const texts = new Map(files.filter(isCode).map(({ path, text }) => [path, text]));
     for (const file of files.filter((one) => isDocument(one) && isOurs(one))) {
       for (const { line, text } of proseOf(file)) {
-        for (const { path, part } of partsIn(text)) {
+        for (const { path, part } of findMentionedParts(text)) {
           const code = texts.get(path);
           if (code !== undefined && !code.includes(part))
             yield { path: file.path, line, what: `names ${part}, which is not in ${path}` };

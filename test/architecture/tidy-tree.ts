@@ -1,14 +1,15 @@
-// Tidy rules about the tree: its folders, their pages, names, pins, paths of one machine, and catalogues.
+// Tidy rules for the source tree: top-level folders, their READMEs, file names, pinned versions,
+// machine-specific paths and message catalogues.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Finding, SourceText, TidyRule } from "./tidy-rule.ts";
 
 const folders = ["daemon", "cluster", "devices", "config", "webui", "image", "test"];
 const sections = ["Purpose", "Map", "Rules"];
-/** The manual for developers and operators: pages, no code. */
+/** Folder of the developer and operator documentation; it holds no code. */
 const manual = "docs";
 const isCode = (path: string): boolean => /\.(ts|tsx|mjs|js|cjs)$/.test(path);
-const whole = (path: string, what: string): Finding => ({ path, line: 0, what });
+const wholeFileFinding = (path: string, what: string): Finding => ({ path, line: 0, what });
 
 const sevenFolders: TidyRule = {
   name: "seven-folders",
@@ -19,8 +20,9 @@ const sevenFolders: TidyRule = {
     );
     for (const top of tops)
       if (!folders.includes(top) && top !== manual && !top.startsWith("."))
-        yield whole(top, `${top}/ is not one of the seven`);
-    for (const folder of folders) if (!tops.has(folder)) yield whole(folder, `${folder}/ is missing`);
+        yield wholeFileFinding(top, `${top}/ is not one of the seven`);
+    for (const folder of folders)
+      if (!tops.has(folder)) yield wholeFileFinding(folder, `${folder}/ is missing`);
   },
 };
 
@@ -33,8 +35,8 @@ const readmeSections: TidyRule = {
       const path = `${folder}/README.md`;
       const text = texts.get(path);
       const missing = sections.filter((name) => !text?.includes(`\n## ${name}\n`));
-      if (text === undefined) yield whole(path, "is missing");
-      else if (missing.length > 0) yield whole(path, `has no section ${missing.join(", ")}`);
+      if (text === undefined) yield wholeFileFinding(path, "is missing");
+      else if (missing.length > 0) yield wholeFileFinding(path, `has no section ${missing.join(", ")}`);
     }
   },
 };
@@ -45,7 +47,7 @@ const namesSaySomething: TidyRule = {
   *find({ files }) {
     for (const { path } of files) {
       const word = isCode(path) && /(?:^|[-./])(utils?|helpers?|managers?|common)(?=[-./])/i.exec(path)?.[1];
-      if (word) yield whole(path, `is named "${word}"`);
+      if (word) yield wholeFileFinding(path, `is named "${word}"`);
     }
   },
 };
@@ -65,7 +67,7 @@ const exactVersions: TidyRule = {
       ...devDependencies,
     })) {
       if (!/^(npm:.+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))
-        yield whole("package.json", `${name} is asked for as "${version}"`);
+        yield wholeFileFinding("package.json", `${name} is asked for as "${version}"`);
     }
   },
 };
@@ -75,7 +77,7 @@ const noPathOfOneMachine: TidyRule = {
   remedy:
     "The project runs anywhere: no package registry's host and no absolute working or temporary path (use node:os tmpdir, or a relative path).",
   *find({ files }) {
-    // Written with character classes, so that this file does not find itself.
+    // Written with character classes, so that this file does not match its own pattern.
     const banned =
       /registry[.](npmjs|yarnpkg)|[.]pkg[.]dev\/|npm[.]pkg[.]github|(?<![\w.~-])[/](tmp|work)[/]/;
     for (const { path, text } of files) {
@@ -96,16 +98,16 @@ const equalCatalogues: TidyRule = {
       const english = path.replace(/fr\.ts$/, "en.ts");
       const [fr, en] = await Promise.all([keysOf(root, path), keysOf(root, english)]);
       for (const key of fr)
-        if (!en.has(key)) findings.push(whole(english, `has no "${key}", which ${path} has`));
+        if (!en.has(key)) findings.push(wholeFileFinding(english, `has no "${key}", which ${path} has`));
       for (const key of en)
-        if (!fr.has(key)) findings.push(whole(path, `has no "${key}", which ${english} has`));
-      if (fr.size === 0) findings.push(whole(path, "exports no words"));
+        if (!fr.has(key)) findings.push(wholeFileFinding(path, `has no "${key}", which ${english} has`));
+      if (fr.size === 0) findings.push(wholeFileFinding(path, "exports no words"));
     }
     return findings;
   },
 };
 
-/** Every path to a leaf in what the file exports, without the export's own name (`fr`, `en`). */
+/** Returns the path of every leaf in the file's exports, without the export's own name (`fr`, `en`). */
 async function keysOf(root: string, path: SourceText["path"]): Promise<Set<string>> {
   const keys = new Set<string>();
   const walk = (value: unknown, at: string): void => {

@@ -1,28 +1,28 @@
-// Tests every tidy rule on a tree that breaks it, and on one beside it that does the same thing rightly.
+// Tests every tidy rule on one tree that violates it and a similar one that does not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Files, scratchTree } from "./scratch.ts";
+import { createScratchTree, type Files } from "./scratch.ts";
 import { tidyRules, tidyTree } from "./tidy.ts";
 
 const header = "// Why this file exists.\n";
 const lines = (count: number, line = "export {};\n"): string => line.repeat(count);
 const readme = "# Room\n\n## Purpose\n\n## Map\n\n## Rules\n";
 const folders = ["daemon", "cluster", "devices", "config", "webui", "image", "test"];
-const rooms = Object.fromEntries(folders.map((folder) => [`${folder}/README.md`, readme]));
-const { "image/README.md": _image, ...sixRooms } = rooms;
+const readmes = Object.fromEntries(folders.map((folder) => [`${folder}/README.md`, readme]));
+const { "image/README.md": _image, ...sixReadmes } = readmes;
 const functionOf = (count: number): string =>
   `${header}export function act(): void {\n${lines(count - 2, "  console;\n")}}\n`;
 
-/** rule → a tree that breaks it, and one that comes as near as is allowed. */
+/** Maps each rule to a tree that violates it and a nearly identical one that is allowed. */
 const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: string }>> = {
   "seven-folders": {
-    breaks: { ...rooms, "lib/a.ts": header },
-    keeps: { ...rooms, ".ci/run": "", "docs/api.md": "# API" },
+    breaks: { ...readmes, "lib/a.ts": header },
+    keeps: { ...readmes, ".ci/run": "", "docs/api.md": "# API" },
     at: "lib",
   },
   "readme-sections": {
-    breaks: { ...sixRooms, "image/README.md": "# Image\n\n## Purpose\n" },
-    keeps: rooms,
+    breaks: { ...sixReadmes, "image/README.md": "# Image\n\n## Purpose\n" },
+    keeps: readmes,
     at: "image/README.md",
   },
   "names-say-something": {
@@ -131,14 +131,16 @@ test("every tidy rule has a planted violation, and every planted violation a rul
 
 for (const [rule, { breaks, keeps, at }] of Object.entries(planted)) {
   test(`tidy rule ${rule} reports its violation and nothing beside it`, async (t) => {
-    const broken = (await tidyTree(scratchTree(t, breaks))).broken.filter((found) => found.rule === rule);
+    const broken = (await tidyTree(createScratchTree(t, breaks))).broken.filter(
+      (found) => found.rule === rule,
+    );
     assert.deepEqual(
       [...new Set(broken.map((found) => found.path))],
       [at ?? Object.keys(breaks)[0]],
       `expected one file to be named by ${rule}`,
     );
     assert.ok(broken.every((found) => found.what.length > 5 && found.remedy.length > 20));
-    const kept = await tidyTree(scratchTree(t, keeps));
+    const kept = await tidyTree(createScratchTree(t, keeps));
     assert.ok(kept.files > 0);
     assert.deepEqual(
       kept.broken.filter((found) => found.rule === rule),

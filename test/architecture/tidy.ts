@@ -1,4 +1,5 @@
-// Rules that an import graph cannot check: names, lengths, folders, clocks and chance, paths of one machine, catalogues, text.
+// Runs the tidy rules, which check what an import graph cannot: names, lengths, folders, use of time and
+// randomness, machine-specific paths, catalogues and text.
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +14,7 @@ export type BrokenRule = Finding & Pick<TidyRule, "remedy" | "warns"> & { readon
 
 /** Applies every tidy rule to the tree below `root`. */
 export async function tidyTree(root: string): Promise<{ files: number; broken: BrokenRule[] }> {
-  const files = listed(root).flatMap((path) => readText(root, path));
+  const files = listFiles(root).flatMap((path) => readText(root, path));
   const broken: BrokenRule[] = [];
   for (const { name, remedy, warns, find } of tidyRules) {
     for (const finding of await find({ root, files }))
@@ -22,8 +23,11 @@ export async function tidyTree(root: string): Promise<{ files: number; broken: B
   return { files: files.length, broken };
 }
 
-/** Files that git tracks or would add; in a tree without git, all but packages and built files. */
-function listed(root: string): string[] {
+/**
+ * Lists the files that git tracks or would add. Without git, lists all files except installed packages and
+ * build output.
+ */
+function listFiles(root: string): string[] {
   if (!existsSync(join(root, ".git"))) {
     const all = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     const paths = all.map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1));
@@ -37,7 +41,7 @@ function listed(root: string): string[] {
 }
 
 function readText(root: string, path: string): SourceText[] {
-  if (!existsSync(join(root, path))) return []; // deleted, not yet committed
+  if (!existsSync(join(root, path))) return []; // deleted, but the deletion is not committed yet
   const bytes = readFileSync(join(root, path));
   return bytes.subarray(0, 8000).includes(0) ? [] : [{ path, text: bytes.toString() }];
 }

@@ -1,58 +1,61 @@
-// Measures a cluster: three real boxes on this machine, each figure beside its bound.
+// Benchmarks a cluster of three real boxes on this machine, and reports each figure beside its bound.
 import { etcdBinary } from "../setup/etcd.ts";
-import { crowded } from "./cluster/crowd.ts";
-import { growing } from "./cluster/growing.ts";
-import { hotAccount } from "./cluster/hot-account.ts";
-import { drained } from "./cluster/journal.ts";
-import { localJob } from "./cluster/local-job.ts";
-import { answering, idle } from "./cluster/people.ts";
-import { releasedAnywhere } from "./cluster/releases.ts";
-import { openSite, type Site, spelled } from "./cluster/site.ts";
-import { people } from "./cluster/sizes.ts";
+import { measureClusterGrowth } from "./cluster/growing.ts";
+import { measureHotAccount } from "./cluster/hot-account.ts";
+import { measureJournalDrain } from "./cluster/journal.ts";
+import { measureLocalJobTraffic } from "./cluster/local-job.ts";
+import { measureManyObservers } from "./cluster/many-observers.ts";
+import { measureIdleMemory, measureResponseTimes } from "./cluster/people.ts";
+import { measureReleasesAtEachBox } from "./cluster/releases.ts";
+import { formatUserCount, openSite, type Site } from "./cluster/site.ts";
+import { userCounts } from "./cluster/sizes.ts";
 import type { Figure } from "./figure.ts";
 
 type Part = (site: Site) => Promise<readonly Figure[]>;
 
-/** In this order: each finds what the ones before have left. */
-const withFew: readonly Part[] = [
-  growing,
-  idle,
-  releasedAnywhere,
-  drained,
-  crowded,
-  hotAccount, // writes rows that no ledger would have
+/** The order matters: each part starts from the state that the earlier parts left. */
+const partsWithFewUsers: readonly Part[] = [
+  measureClusterGrowth,
+  measureIdleMemory,
+  measureReleasesAtEachBox,
+  measureJournalDrain,
+  measureManyObservers,
+  measureHotAccount, // writes rows that a real ledger would not contain
 ];
-const withMany: readonly Part[] = [growing, idle, answering];
+const partsWithManyUsers: readonly Part[] = [measureClusterGrowth, measureIdleMemory, measureResponseTimes];
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   if (etcdBinary() === undefined) return [];
   return [
-    ...(await localJob()),
-    ...(await together(people.few, withFew)),
-    ...(await together(people.many, withMany)),
+    ...(await measureLocalJobTraffic()),
+    ...(await runParts(userCounts.few, partsWithFewUsers)),
+    ...(await runParts(userCounts.many, partsWithManyUsers)),
   ];
 }
 
-async function together(known: number, parts: readonly Part[]): Promise<Figure[]> {
+async function runParts(known: number, parts: readonly Part[]): Promise<Figure[]> {
   await using site = await openSite(known);
   const figures: Figure[] = [];
   for (const part of parts) {
-    console.error(`  ${part.name}, ${spelled(known)} …`);
+    console.error(`  ${part.name}, ${formatUserCount(known)} …`);
     const measured = await part(site).catch((error: unknown) => {
-      tell(site, error);
-      // Without a figure there is no cluster to measure.
+      reportFailure(site, error);
+      // A failure before the first figure means that there is no cluster to measure.
       if (figures.length === 0) throw error;
       return [];
     });
-    // Minutes pass until the table: what is known is said.
+    // Print each result at once, because the final table takes minutes to appear.
     for (const { name, value, unit } of measured) console.error(`    ${name}: ${value} ${unit}`);
     figures.push(...measured);
   }
   return figures;
 }
 
-/** With what the boxes had to say. Its figures are missing from the table, and the others have their turn all the same. */
-function tell({ boxes }: Site, error: unknown): void {
+/**
+ * Prints the error and the end of each box's log. The failed part's figures are missing from the table, but
+ * the other parts still run.
+ */
+function reportFailure({ boxes }: Site, error: unknown): void {
   for (const { name, box } of boxes.all) console.error(`${name} wrote:\n${box.log().slice(-4_000)}`);
   console.error(error);
   process.exitCode = 1;

@@ -1,12 +1,12 @@
-// Measures conversions of a PDF into a printer's formats, sealed and ready to be sent, beside Ghostscript alone on the same file. Runs take
-// turns and the best of several counts: the machine has other work.
+// Benchmarks converting a PDF into printer formats, sealed and ready to send, against plain Ghostscript on
+// the same file. Runs alternate and the best one counts, because the machine has other load.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createReadStream } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ConversionOrder } from "../../daemon/domain/conversion.ts";
+import type { ConversionSpec } from "../../daemon/domain/conversion.ts";
 import { type Conversion, createConversion } from "../../daemon/printing/documents/convert/conversion.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
@@ -17,7 +17,7 @@ import type { Figure } from "./figure.ts";
 const pages = 100;
 const runs = 5;
 
-const making: ConversionOrder = {
+const conversionOrder: ConversionSpec = {
   target: "image/pwg-raster",
   gray: false,
   copies: 1,
@@ -28,7 +28,7 @@ const making: ConversionOrder = {
   impressions: pages,
 };
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const gs = await findProgram("gs");
   if (gs === undefined) return [];
   const { path } = await fixture("mixed-100.pdf");
@@ -43,8 +43,11 @@ export async function benches(): Promise<Figure[]> {
     let ours = Number.POSITIVE_INFINITY;
     let alone = Number.POSITIVE_INFINITY;
     for (let run = 0; run < runs; run++) {
-      alone = Math.min(alone, await timed(() => madeAlone(gs, path, join(directory, "alone.pwg"))));
-      ours = Math.min(ours, await timed(() => made(conversion, path)));
+      alone = Math.min(
+        alone,
+        await measureTime(() => convertWithGhostscript(gs, path, join(directory, "alone.pwg"))),
+      );
+      ours = Math.min(ours, await measureTime(() => convertFile(conversion, path)));
     }
     const value = (pages * 1000) / ours;
     const bound = (pages * 1000) / alone;
@@ -65,22 +68,22 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-async function made(conversion: Conversion, path: string): Promise<void> {
+async function convertFile(conversion: Conversion, path: string): Promise<void> {
   const raster = await conversion.make(
-    making,
+    conversionOrder,
     { document: () => createReadStream(path) },
     new AbortController().signal,
   );
   await raster.close();
 }
 
-async function timed(act: () => Promise<void>): Promise<number> {
+async function measureTime(act: () => Promise<void>): Promise<number> {
   const start = systemClock.monotonic();
   await act();
   return systemClock.monotonic() - start;
 }
 
-async function madeAlone(gs: string, path: string, into: string): Promise<void> {
+async function convertWithGhostscript(gs: string, path: string, into: string): Promise<void> {
   const colour = ["-dcupsColorSpace=19", "-dcupsBitsPerColor=8"];
   const args = [
     "-q",

@@ -1,30 +1,31 @@
-// Measures how soon seven pulses of a copier, made while somebody is signed in beside it, stand in that person's donut at the copy price.
+// Measures how soon seven copier pulses appear, at the copy price, in the usage chart of the user who is
+// signed in at the copier.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   hallConfig,
   removeDirectory,
   startBoxProcess,
   until,
 } from "../e2e/box-process.ts";
-import { ownPage } from "../e2e/own-page.ts";
+import { signInToOwnPage } from "../e2e/own-page.ts";
 import { startModule } from "../fakes/io-module.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const pages = 7;
-const mostS = 5;
-/** 0.04 in ten-thousandths. */
+const maxSeconds = 5;
+/** 0.04, in ten-thousandths of the currency unit. */
 const copyPrice = 400;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const module = await startModule();
   const printer = await startFakePrinter();
   const box = await startBoxProcess({ config: hallConfig });
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     await box.quoin("price", "set", "default", "--copier", "mono=0.04,color=0.15");
     const body = {
       address: "127.0.0.1",
@@ -48,13 +49,19 @@ export async function benches(): Promise<Figure[]> {
       body: { number: "C0FFEE" },
     });
     await until("the copier to open", async () => (module.isOpen() ? true : undefined));
-    const page = await ownPage(box, "amelie");
+    const page = await signInToOwnPage(box, "amelie");
     const start = systemClock.monotonic();
     module.pulse(pages);
     await until("the donut", async () => ((await page.use()).copy.impressions === pages ? true : undefined));
     const seconds = (systemClock.monotonic() - start) / 1000;
     return [
-      atMost(`${pages} pulses in the person's donut, ${await priceOf(box)}`, seconds, "s", mostS, "at most"),
+      figureAtMost(
+        `${pages} pulses in the person's donut, ${await priceOf(box)}`,
+        seconds,
+        "s",
+        maxSeconds,
+        "at most",
+      ),
     ];
   } finally {
     await box.stop();
@@ -65,7 +72,7 @@ export async function benches(): Promise<Figure[]> {
 }
 
 async function priceOf(box: BoxProcess): Promise<string> {
-  const [job] = await endedJobs(box);
+  const [job] = await fetchEndedJobs(box);
   if (job?.charged !== pages * copyPrice || job.login !== "amelie")
     throw new Error(`booked: ${JSON.stringify(job)}`);
   return `charged ${pages} × 0.04`;

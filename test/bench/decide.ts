@@ -1,7 +1,8 @@
-// Measures commands of the pure core: releases reserved and settled, one after the other, on one thread.
-import type { JobId } from "../../daemon/domain/ids.ts";
+// Benchmarks the pure core: releases are reserved and settled one after the other on one thread.
+
 import { plainTicket } from "../../daemon/domain/document.ts";
-import { money, unit } from "../../daemon/domain/money.ts";
+import type { JobId } from "../../daemon/domain/ids.ts";
+import { currencyUnit, money } from "../../daemon/domain/money.ts";
 import type { QuotaOwner } from "../../daemon/domain/quota.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../daemon/domain/reservation.ts";
@@ -11,25 +12,25 @@ import { View } from "../../daemon/state/view.ts";
 import {
   amelie,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
-  printed,
-  school,
+  printedEvidence,
 } from "../daemon/state/school.ts";
 import { box, type World } from "../daemon/state/world.ts";
 import type { Figure } from "./figure.ts";
 
 const releases = 60_000;
 
-export async function benches(): Promise<Figure[]> {
-  const world = school(money(1000 * unit), "pull", false);
-  const document = facts(3, 1);
-  for (let i = 0; i < 1000; i++) cycle(world, `warm${i}`, document);
+export async function runBenchmarks(): Promise<Figure[]> {
+  const world = createSchool(money(1000 * currencyUnit), "pull", false);
+  const document = buildDocumentFacts(3, 1);
+  for (let i = 0; i < 1000; i++) runJobCycle(world, `warm${i}`, document);
   const start = performance.now();
-  for (let i = 0; i < releases; i++) cycle(world, `j${i}`, document);
+  for (let i = 0; i < releases; i++) runJobCycle(world, `j${i}`, document);
   const seconds = (performance.now() - start) / 1000;
   const value = Math.round((releases * 3) / seconds);
   return [
@@ -41,7 +42,7 @@ export async function benches(): Promise<Figure[]> {
       ratio: value / 100_000,
       note: "accept, reserve and settle of a priced job; bound: the issue's figure",
     },
-    ruledRelease(),
+    measureReleaseWithRules(),
   ];
 }
 
@@ -49,12 +50,12 @@ const groups = 50;
 const rules = 30;
 const ruledReleases = 5_000;
 
-/** Times the reservation alone, in a place with everything that can be set for it. */
-function ruledRelease(): Figure {
-  const world = ruledSchool();
-  const document = facts(3, 1);
-  for (let i = 0; i < 500; i++) cycle(world, `warm${i}`, document);
-  const times = Array.from({ length: ruledReleases }, (_, i) => cycle(world, `j${i}`, document)).sort(
+/** Times only the reservation, in a school where every setting that affects a release is in use. */
+function measureReleaseWithRules(): Figure {
+  const world = createSchoolWithRules();
+  const document = buildDocumentFacts(3, 1);
+  for (let i = 0; i < 500; i++) runJobCycle(world, `warm${i}`, document);
+  const times = Array.from({ length: ruledReleases }, (_, i) => runJobCycle(world, `j${i}`, document)).sort(
     (a, b) => a - b,
   );
   const value = Math.round(1000 * (times[Math.floor(0.95 * times.length)] ?? 0)) / 1000;
@@ -68,8 +69,8 @@ function ruledRelease(): Figure {
   };
 }
 
-function ruledSchool(): World {
-  const world = school(money(1000 * unit), "pull", false);
+function createSchoolWithRules(): World {
+  const world = createSchool(money(1000 * currencyUnit), "pull", false);
   const capabilities = {
     makeModel: "x",
     formats: ["application/pdf"],
@@ -106,8 +107,11 @@ function ruledSchool(): World {
   return world;
 }
 
-/** accept, reserve, settle: three decisions with their writes applied to a plain map. Answers how many ms the reservation took. */
-function cycle(world: World, id: string, document: ReturnType<typeof facts>): number {
+/**
+ * Decides accept, reserve and settle for one job, applying the writes to a plain map. Returns how many ms the
+ * reservation took.
+ */
+function runJobCycle(world: World, id: string, document: ReturnType<typeof buildDocumentFacts>): number {
   const stamp = { at: world.now, box, order: 0 };
   const read = (key: string): { value: unknown; revision: number } => world.records.get(key) ?? absent;
   const job = jobOf(id, document);
@@ -126,7 +130,7 @@ function cycle(world: World, id: string, document: ReturnType<typeof facts>): nu
   apply(world, view);
   view = new View(read, stamp);
   const settled = decide(
-    { name: "settle", by: byBox, reservation: (reserved as Reservation).id, evidence: printed(4) },
+    { name: "settle", by: byBox, reservation: (reserved as Reservation).id, evidence: printedEvidence(4) },
     view,
     stamp,
   );

@@ -1,10 +1,10 @@
-// Measures reading people from a directory and from a workbook, in a box that prints for others meanwhile.
+// Benchmarks importing users from a directory and from a workbook while the box prints for other users.
 import { readFile } from "node:fs/promises";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   hallConfig,
   printJob,
   removeDirectory,
@@ -12,18 +12,21 @@ import {
   until,
 } from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { baseOf, readerOf, readerPassword, type Realm, startSlapd } from "../fakes/slapd.ts";
+import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { workbook } from "../fixtures/workbook.ts";
-import { atMost, type Figure, median, quantile } from "./figure.ts";
-import { releaseToFirstByte } from "./people.ts";
+import { type Figure, figureAtMost, median, quantile } from "./figure.ts";
+import { measureReleaseToFirstByte } from "./people.ts";
 
 const people = 20_000;
 const rows = 5_000;
 const ticksPerSecond = 100;
 const longestRunMs = 600_000;
 
-/** Seconds of processor time: what a run takes of a machine that does other things, too. */
-async function processorTime(pid: number): Promise<number> {
+/**
+ * Returns the process's CPU time in seconds, which unlike wall time does not depend on the machine's other
+ * load.
+ */
+async function readCpuSeconds(pid: number): Promise<number> {
   const [user = 0, system = 0] = (await readFile(`/proc/${pid}/stat`, "utf8"))
     .split(" ")
     .slice(13, 15)
@@ -46,9 +49,9 @@ interface Run {
   readonly busy: number;
 }
 
-async function ended(box: BoxProcess, source: string, begin: () => Promise<unknown>): Promise<Run> {
+async function measureRun(box: BoxProcess, source: string, begin: () => Promise<unknown>): Promise<Run> {
   const start = systemClock.monotonic();
-  const used = await processorTime(box.pid);
+  const used = await readCpuSeconds(box.pid);
   await begin();
   const params = { params: { source } };
   const isOver = async (): Promise<true | undefined> => {
@@ -59,13 +62,13 @@ async function ended(box: BoxProcess, source: string, begin: () => Promise<unkno
   await until(`the end of ${source}`, isOver, longestRunMs);
   return {
     seconds: (systemClock.monotonic() - start) / 1000,
-    busy: Math.round((await processorTime(box.pid)) - used),
+    busy: Math.round((await readCpuSeconds(box.pid)) - used),
   };
 }
 
 const jobs = 200;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   let firstByteAt = 0;
   const printer = await startFakePrinter({
     pages: 1,
@@ -77,16 +80,17 @@ export async function benches(): Promise<Figure[]> {
     config: `${hallConfig}spool:\n  maxJobsPerPerson: 1000\nlog:\n  level: warn\n`,
   });
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     const credit = {
       params: { login: "amelie" },
       body: { amount: 1_000_000, reason: "bench" },
       once: "bench-directory",
     };
     await box.client.call("POST /api/v1/users/{login}/top-ups", credit);
-    for (let i = 0; i < jobs; i++) await printJob(box.ready.ipp, testDocument("Bench"), "amelie", `Job ${i}`);
-    return await figuresOf(box, () =>
-      releaseToFirstByte(box, () => firstByteAt, { count: 5, cardOf: () => "C0FFEE" }),
+    for (let i = 0; i < jobs; i++)
+      await printJob(box.ready.ipp, buildCalibrationPdf("Bench"), "amelie", `Job ${i}`);
+    return await measureFigures(box, () =>
+      measureReleaseToFirstByte(box, () => firstByteAt, { count: 5, cardOf: () => "C0FFEE" }),
     );
   } finally {
     await box.stop();
@@ -95,7 +99,7 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-async function figuresOf(box: BoxProcess, release: () => Promise<readonly number[]>): Promise<Figure[]> {
+async function measureFigures(box: BoxProcess, release: () => Promise<readonly number[]>): Promise<Figure[]> {
   await using server = await startSlapd({ first: realmOf("first"), second: realmOf("second") });
   const { client } = box;
   const read = (source: string) => (): Promise<unknown> =>
@@ -113,11 +117,11 @@ async function figuresOf(box: BoxProcess, release: () => Promise<readonly number
       body: { directory, password: readerPassword },
     });
   }
-  const first = await ended(box, "first", read("first"));
-  const again = await ended(box, "first", read("first"));
+  const first = await measureRun(box, "first", read("first"));
+  const again = await measureRun(box, "first", read("first"));
   const idle = [...(await release()), ...(await release()), ...(await release()), ...(await release())];
   let isOver = false;
-  const run = ended(box, "second", read("second")).finally(() => {
+  const run = measureRun(box, "second", read("second")).finally(() => {
     isOver = true;
   });
   const waits: number[] = [];
@@ -131,30 +135,30 @@ async function figuresOf(box: BoxProcess, release: () => Promise<readonly number
   const document = await workbook([["Login", "Full name", "Card"], ...listed]);
   const bring = (): Promise<unknown> =>
     client.call("POST /api/v1/sources/{source}/file", { params: { source: "office" }, document });
-  const office = await ended(box, "office", bring);
+  const office = await measureRun(box, "office", bring);
   return [
-    atMost(
+    figureAtMost(
       "20 000 people from a directory",
       first.seconds,
       "s",
       60,
       `the issue's figure; ${first.busy} s of processor time`,
     ),
-    atMost(
+    figureAtMost(
       "the same, unchanged",
       again.seconds,
       "s",
       5,
       `the issue's figure; ${again.busy} s of processor time`,
     ),
-    atMost(
+    figureAtMost(
       "release → first byte meanwhile, p99",
       quantile(waits, 0.99),
       "ms",
       150,
       `at most; over ${waits.length}, median ${Math.round(median(waits))}; without a run ${Math.round(median(idle))}`,
     ),
-    atMost(
+    figureAtMost(
       "5 000 people from a workbook",
       office.seconds,
       "s",

@@ -1,6 +1,8 @@
-// Figures of a bench, and their printed form.
+// Benchmark results ("figures") and their output format.
 import { defined } from "../../daemon/domain/defined.ts";
-/** One measured line of the bench table. `bound` was measured in the same run, or is the figure the work was asked to reach. */
+/**
+ * One row of the benchmark table. `bound` is either a baseline measured in the same run or a fixed target.
+ */
 export interface Figure {
   readonly name: string;
   readonly value: number;
@@ -11,8 +13,14 @@ export interface Figure {
   readonly note?: string;
 }
 
-/** A figure of the issue: no more than this. */
-export const atMost = (name: string, value: number, unit: string, bound: number, note?: string): Figure => ({
+/** Builds a figure whose value must not exceed a fixed target. */
+export const figureAtMost = (
+  name: string,
+  value: number,
+  unit: string,
+  bound: number,
+  note?: string,
+): Figure => ({
   name,
   value: Math.round(value * 10) / 10,
   unit,
@@ -24,24 +32,24 @@ export const atMost = (name: string, value: number, unit: string, bound: number,
 export const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
-/** The share `p` of all are no more than this. */
+/** Returns the value that the share `p` of all values does not exceed. */
 export const quantile = (values: readonly number[], p: number): number =>
   values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * p))] ?? Number.NaN;
 
-/** A table, or one JSON object. */
-export function report(figures: readonly Figure[], asJson: boolean): void {
+/** Prints the figures as a table or as one JSON object. */
+export function printFigures(figures: readonly Figure[], asJson: boolean): void {
   if (asJson)
     console.log(
       JSON.stringify(Object.fromEntries(figures.map(({ name, note: _note, ...figure }) => [name, figure]))),
     );
-  else for (const line of table(figures)) console.log(line);
+  else for (const line of formatTable(figures)) console.log(line);
 }
 
-function table(lines: readonly Figure[]): string[] {
+function formatTable(lines: readonly Figure[]): string[] {
   const rows = lines.map(({ name, value, unit, bound, ratio, note }) => [
     name,
-    `${rounded(value)} ${unit}`,
-    `${rounded(bound)} ${unit}`,
+    `${formatRounded(value)} ${unit}`,
+    `${formatRounded(bound)} ${unit}`,
     ratio.toFixed(2),
     note ?? "",
   ]);
@@ -49,6 +57,6 @@ function table(lines: readonly Figure[]): string[] {
   return [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`);
 }
 
-function rounded(value: number): string {
+function formatRounded(value: number): string {
   return value >= 100 ? String(Math.round(value)) : String(Math.round(value * 100) / 100);
 }

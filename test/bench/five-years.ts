@@ -1,12 +1,18 @@
-// Measures a box after five school years of a university: people who come and leave, each with two cards, an alias and three quotas. Their records are
-// written straight into the store; what is over is removed by the box's own upkeep, with its clock moved.
+// Measures a university's box after five school years of users joining and leaving, each with two cards, an
+// alias and three quotas. The records are written straight into the store; the box's own upkeep, run with an
+// advanced clock, removes the expired ones.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createExecutor, type EmbeddedStore, followed, openEmbeddedStore } from "../../cluster/index.ts";
+import {
+  createExecutor,
+  type EmbeddedStore,
+  followProjection,
+  openEmbeddedStore,
+} from "../../cluster/index.ts";
 import { BoxAccounting } from "../../daemon/accounting.ts";
-import { Keeper, namelessAct, openBooks } from "../../daemon/books/index.ts";
+import { anonymizeActionId, Keeper, openBooks } from "../../daemon/books/index.ts";
 import { openAccount } from "../../daemon/domain/account.ts";
-import { type BoxId, userAccount, type UserId } from "../../daemon/domain/ids.ts";
+import { type BoxId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/quota.ts";
 import type { User } from "../../daemon/domain/user.ts";
 import { removeLeavers } from "../../daemon/features/privacy/leavers.ts";
@@ -19,21 +25,21 @@ import { type Key, keys, type Meta } from "../../daemon/state/keys.ts";
 import type { Stamp } from "../../daemon/state/view.ts";
 import { trimStore } from "../../daemon/trimming.ts";
 import { newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 20_000;
 const leavers = people / 5;
 const years = 5;
 const dayMs = 24 * 60 * 60_000;
 const settings = "version: 1\n";
-/** Operations of one transaction. */
+/** Number of operations per transaction. */
 const atOnce = 480;
 const log = createLog({ level: "error" });
-const secrecy = { salt: () => newSalt(systemRandom), namelessAct };
+const secrecy = { salt: () => newSalt(systemRandom), namelessAct: anonymizeActionId };
 
 type Write = readonly [key: Key, value: unknown];
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const data = await newDirectory();
   try {
     await (await startBoxProcess({ data, config: settings })).stop();
@@ -41,12 +47,12 @@ export async function benches(): Promise<Figure[]> {
     const memory: number[] = [];
     for (let year = 0; year < years; year++) {
       records.push(await passYear(data, year));
-      if (year === 0 || year === years - 1) memory.push(await idleMemory(data));
+      if (year === 0 || year === years - 1) memory.push(await measureIdleMemory(data));
     }
     const [first = 0, last = 0] = [records[0], records.at(-1)];
     return [
-      atMost("records after five years, 20,000 people", last, "records", first, "those after one year"),
-      atMost(
+      figureAtMost("records after five years, 20,000 people", last, "records", first, "those after one year"),
+      figureAtMost(
         "idle with them, resident",
         memory.at(-1) ?? 0,
         "MiB",
@@ -59,25 +65,28 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-/** People come in September, and a fifth of all leave in July. Answers the number of records at the end of August. */
+/**
+ * Simulates a year: users join in September and a fifth of all leave in July. Returns the number of records
+ * at the end of August.
+ */
 async function passYear(data: string, year: number): Promise<number> {
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   try {
     const begin = Date.UTC(2027 + year, 8, 1);
     const from = year === 0 ? 0 : people + (year - 1) * leavers;
     const to = people + year * leavers;
-    await write(store, numbers(from, to).flatMap(newcomer));
-    // People who are here print, and so have the three counters of this year.
+    await write(store, range(from, to).flatMap(newcomerWrites));
+    // Every current user prints, and so has three quota counters for this year.
     await write(
       store,
-      numbers(year * leavers, to).flatMap((n) => counters(n, year)),
+      range(year * leavers, to).flatMap((n) => counterWrites(n, year)),
     );
     await write(
       store,
-      numbers(year * leavers, (year + 1) * leavers).flatMap((n) => leaver(n, begin + 310 * dayMs)),
+      range(year * leavers, (year + 1) * leavers).flatMap((n) => leaverWrites(n, begin + 310 * dayMs)),
     );
     await write(store, [[keys.userCount, people - leavers]]);
-    await keepUp(data, store, begin + 364 * dayMs);
+    await runUpkeep(data, store, begin + 364 * dayMs);
     await store.rewrite();
     return (await store.range("/q/")).items.length;
   } finally {
@@ -85,7 +94,7 @@ async function passYear(data: string, year: number): Promise<number> {
   }
 }
 
-const numbers = (from: number, to: number): readonly number[] =>
+const range = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from }, (_, i) => from + i);
 
 async function write(store: EmbeddedStore, writes: readonly Write[]): Promise<void> {
@@ -122,7 +131,7 @@ const userOf = (n: number): User => ({
   closed: false,
 });
 
-function newcomer(n: number): Write[] {
+function newcomerWrites(n: number): Write[] {
   const id = idOf(n);
   const limits = { pages: 500, color: 50, amount: 100_000 };
   return [
@@ -138,21 +147,21 @@ function newcomer(n: number): Write[] {
   ];
 }
 
-const counters = (n: number, year: number): Write[] =>
+const counterWrites = (n: number, year: number): Write[] =>
   quotaUnits.map((unit) => {
     const id = quotaAccount({ kind: "user", name: idOf(n) }, unit, `${2027 + year}-09-01`);
     return [keys.account(id), openQuotaAccount(id, 500, `${2028 + year}-09-01`)];
   });
 
-/** Records as `close-user` leaves them. */
-const leaver = (n: number, closedAt: number): Write[] => [
+/** Returns a leaver's records as `close-user` writes them. */
+const leaverWrites = (n: number, closedAt: number): Write[] => [
   [keys.user(idOf(n)), { ...userOf(n), cards: [], closed: true, closedAt }],
   ...[loginOf(n), `alias${n}`].map((login): Write => [keys.login("local", login), undefined]),
   ...cardsOf(n).map((card): Write => [keys.card(card), undefined]),
 ];
 
-/** Upkeep of the box, as it is then. */
-async function keepUp(data: string, store: EmbeddedStore, now: number): Promise<void> {
+/** Runs the box's upkeep as of the time `now`. */
+async function runUpkeep(data: string, store: EmbeddedStore, now: number): Promise<void> {
   const books = openBooks(join(data, "books.sqlite"));
   const { incarnation } = JSON.parse((await store.get(keys.meta))?.value ?? "{}") as Meta;
   const box = (JSON.parse((await store.range("/q/box/")).items[0]?.value ?? "{}") as { id: BoxId }).id;
@@ -162,7 +171,7 @@ async function keepUp(data: string, store: EmbeddedStore, now: number): Promise<
     decide: (command, read, stamp) => decideOnKeys(command, read, { ...stamp, secrecy }, books.findCommand),
     stamp: (order) => ({ at: now, box, order }),
   });
-  const replica = followed({ store, projection: store.projection });
+  const replica = followProjection({ store, projection: store.projection });
   const accounting = new BoxAccounting({
     now: () => now,
     store,
@@ -180,7 +189,7 @@ async function keepUp(data: string, store: EmbeddedStore, now: number): Promise<
   books.close();
 }
 
-async function idleMemory(data: string): Promise<number> {
+async function measureIdleMemory(data: string): Promise<number> {
   const box = await startBoxProcess({ data, config: settings });
   try {
     await systemClock.sleep(10_000);

@@ -1,25 +1,26 @@
-// Measures a release while a document of four gigabytes arrives, which is refused where it outgrows the limit.
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+// Measures release latency while a 4 GB document is being uploaded; the box refuses the upload once it
+// exceeds the size limit.
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,
-  endedJobs,
-  furnish,
-  printJob,
+  fetchEndedJobs,
+  furnishBox,
   PrintRefused,
+  printJob,
   removeDirectory,
   startBoxProcess,
   until,
 } from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { atMost, type Figure, median } from "./figure.ts";
+import { type Figure, figureAtMost, median } from "./figure.ts";
 
 const floodBytes = 4 * 1024 ** 3;
 const piece = Buffer.alloc(1024 * 1024, "%PDF-1.7 and then nothing but noise ");
-/** Documents of another user, one after the other while it arrives; those before are for comparison. */
+/** Number of baseline releases before the upload begins. */
 const quietReleases = 5;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   let firstByteAt = 0;
   const printer = await startFakePrinter({
     pages: 1,
@@ -27,12 +28,12 @@ export async function benches(): Promise<Figure[]> {
   });
   const box = await startBoxProcess();
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     await box.client.call("POST /api/v1/users", { body: { login: "bruno", name: "Bruno", limited: false } });
     const release = async (n: number): Promise<number> => {
-      const start = await released(box, n);
+      const start = await releaseDocument(box, n);
       await until("the first byte", async () => (firstByteAt > start ? true : undefined));
-      await until("the end of it", async () => ((await endedJobs(box)).length > n ? true : undefined));
+      await until("the end of it", async () => ((await fetchEndedJobs(box)).length > n ? true : undefined));
       return firstByteAt - start;
     };
     const before: number[] = [];
@@ -49,7 +50,7 @@ export async function benches(): Promise<Figure[]> {
     await flooding;
     const note = `at most; the slowest of ${during.length}; ${Math.round(median(before))} ms before. After ${Math.round(flood.sent / 2 ** 20)} MiB: ${flood.refusal}`;
     return [
-      atMost(
+      figureAtMost(
         "a release while 4 GiB arrive → first byte at the printer",
         Math.max(...during),
         "ms",
@@ -68,10 +69,10 @@ async function* noise(flood: { sent: number }): AsyncGenerator<Uint8Array> {
   for (; flood.sent < floodBytes; flood.sent += piece.length) yield piece;
 }
 
-/** Time at which its release was requested. */
-async function released({ ready, client }: BoxProcess, n: number): Promise<number> {
+/** Releases document `n` and returns the time at which the release was requested. */
+async function releaseDocument({ ready, client }: BoxProcess, n: number): Promise<number> {
   const title = `Small ${n}`;
-  await printJob(ready.ipp, testDocument(title), "bruno", title);
+  await printJob(ready.ipp, buildCalibrationPdf(title), "bruno", title);
   const job = await until("a priced job", async () => {
     const { jobs } = await client.call("GET /api/v1/jobs", { query: { search: title } });
     return jobs.find((each) => each.title === title && each.price !== undefined)?.id;

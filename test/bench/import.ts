@@ -1,17 +1,21 @@
-// A school's list of 20 000 people, with a card and a print code each, taken in by one box as the console sends it; and taken back. Then
-// 5 000 people of Gespage in a workbook, whose credit has to be there to the cent.
+// Benchmarks importing a school's list of 20 000 users, each with a card and a print code, as the console
+// sends it, and undoing the import. Then imports 5 000 users from a Gespage workbook, whose credit must
+// arrive to the cent.
 import { readFile } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type BoxProcess, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { workbook } from "../fixtures/workbook.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 20_000;
-/** The issue's own figure. */
-const mostSeconds = 30;
+/** Target duration. */
+const maxSeconds = 30;
 
-/** Seconds of processor time: what the import takes of a machine that does other things, too. */
-async function processorTime(pid: number): Promise<number> {
+/**
+ * Returns the process's CPU time in seconds, which unlike wall time does not depend on the machine's other
+ * load.
+ */
+async function readCpuSeconds(pid: number): Promise<number> {
   const [user = 0, system = 0] = (await readFile(`/proc/${pid}/stat`, "utf8"))
     .split(" ")
     .slice(13, 15)
@@ -20,7 +24,7 @@ async function processorTime(pid: number): Promise<number> {
 }
 const ticksPerSecond = 100;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const box = await startBoxProcess({ config: "version: 1\nlog:\n  level: warn\n" });
   try {
     const rows = Array.from({ length: people }, (_, i) => {
@@ -29,30 +33,30 @@ export async function benches(): Promise<Figure[]> {
     });
     const document = Buffer.from(["Identifiant;Nom;Classe;Badge;Code", ...rows].join("\r\n"));
     const start = systemClock.monotonic();
-    const used = await processorTime(box.pid);
+    const used = await readCpuSeconds(box.pid);
     const { id, added, refused } = await box.client.call("POST /api/v1/imports", { document, query: {} });
     const seconds = (systemClock.monotonic() - start) / 1000;
-    const busy = Math.round((await processorTime(box.pid)) - used);
+    const busy = Math.round((await readCpuSeconds(box.pid)) - used);
     if (added !== people || refused.length > 0)
       throw new Error(`${added} were added, ${refused.length} refused: ${refused[0]?.why}`);
     const before = systemClock.monotonic();
     await box.client.call("DELETE /api/v1/imports/{import}", { params: { import: id } });
     return [
-      atMost(
+      figureAtMost(
         "20 000 people by a list, with card and code",
         seconds,
         "s",
-        mostSeconds,
+        maxSeconds,
         `the issue's figure; ${busy} s of processor time`,
       ),
-      atMost(
+      figureAtMost(
         "the same list taken back",
         (systemClock.monotonic() - before) / 1000,
         "s",
-        mostSeconds,
+        maxSeconds,
         "as long as taking it in",
       ),
-      await leavingGespage(box),
+      await measureGespageImport(box),
     ];
   } finally {
     await box.stop();
@@ -60,12 +64,12 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-const moved = 5_000;
-/** Cents of each person: none has what the next one has. */
+const gespageUsers = 5_000;
+/** Credit of user `i` in cents; consecutive users get different amounts. */
 const centsOf = (i: number): number => (i * 37) % 5_000;
 
-async function leavingGespage(box: BoxProcess): Promise<Figure> {
-  const rows = Array.from({ length: moved }, (_, i) => [
+async function measureGespageImport(box: BoxProcess): Promise<Figure> {
+  const rows = Array.from({ length: gespageUsers }, (_, i) => [
     `moved${i}`,
     `Person ${i}`,
     (centsOf(i) / 100).toFixed(2).replace(".", ","),
@@ -78,25 +82,25 @@ async function leavingGespage(box: BoxProcess): Promise<Figure> {
     query: { from: "gespage" },
   });
   const seconds = (systemClock.monotonic() - start) / 1000;
-  if (added !== moved || refused.length > 0)
+  if (added !== gespageUsers || refused.length > 0)
     throw new Error(`${added} were added, ${refused.length} refused: ${refused[0]?.why}`);
   const wrong: string[] = [];
-  for (let after: string | undefined, seen = 0; seen < moved; ) {
+  for (let after: string | undefined, seen = 0; seen < gespageUsers; ) {
     const { users, next } = await box.client.call("GET /api/v1/users", {
       query: { search: "moved", limit: 1000, ...(after ? { after } : {}) },
     });
     for (const { login, balance } of users)
       if (balance !== centsOf(Number(login.slice("moved".length))) * 100) wrong.push(login);
-    if (users.length === 0) throw new Error(`only ${seen} of ${moved} people are there`);
+    if (users.length === 0) throw new Error(`only ${seen} of ${gespageUsers} people are there`);
     after = next;
     seen = seen + users.length;
   }
   if (wrong.length > 0) throw new Error(`${wrong.length} people have another credit, first ${wrong[0]}`);
-  return atMost(
+  return figureAtMost(
     "5 000 people of Gespage from a workbook, with card and credit",
     seconds,
     "s",
-    mostSeconds,
+    maxSeconds,
     "the issue's figure; all credit compared",
   );
 }

@@ -1,5 +1,5 @@
-// Measures inspections: small documents by the dozen on both processors, large ones beside poppler alone on the same file, and two of those
-// at once beside one. Runs take turns and the middle of several counts.
+// Benchmarks document inspection: many small documents on both cores, large documents against plain poppler,
+// and two large ones at once against one. Runs alternate and the median counts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
@@ -15,20 +15,20 @@ import { type Figure, median } from "./figure.ts";
 const batch = 100;
 const runs = 7;
 
-/** The issue's own figure. */
+/** Target rate for one-page documents. */
 const onePageBound = 100;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const inspection = createInspection({ clock: systemClock, log: createLog({ level: "error" }) });
   try {
-    const results = [await onePageDocuments(inspection)];
+    const results = [await measureOnePageDocuments(inspection)];
     const pdftoppm = await findProgram("pdftoppm");
     if (pdftoppm === undefined) return results;
     for (const [name, title] of [
       ["mixed-100.pdf", "100 mixed pages"],
       ["scan-48mb.pdf", "a 48 MB scan of 20 pages"],
     ] as const) {
-      results.push(...(await besidePoppler(inspection, await fixture(name), title, pdftoppm)));
+      results.push(...(await compareWithPoppler(inspection, await fixture(name), title, pdftoppm)));
     }
     return results;
   } finally {
@@ -36,16 +36,16 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-async function onePageDocuments(inspection: Inspection): Promise<Figure> {
+async function measureOnePageDocuments(inspection: Inspection): Promise<Figure> {
   const documents = await Promise.all(
-    ["onepage-a4.pdf", "onepage-color.pdf", "onepage-letter.pdf"].map(loaded),
+    ["onepage-a4.pdf", "onepage-color.pdf", "onepage-letter.pdf"].map(loadFixture),
   );
   let best = 0;
   for (let run = 0; run < runs; run++) {
     const start = systemClock.monotonic();
     await Promise.all(
       Array.from({ length: batch }, (_, i) =>
-        look(inspection, documents[i % documents.length] as LoadedFixture),
+        inspectDocument(inspection, documents[i % documents.length] as LoadedFixture),
       ),
     );
     best = Math.max(best, (batch * 1000) / (systemClock.monotonic() - start));
@@ -61,22 +61,22 @@ async function onePageDocuments(inspection: Inspection): Promise<Figure> {
   };
 }
 
-/** In seconds: one document, poppler with the same, and two documents at once. */
-async function besidePoppler(
+/** Measures, in seconds, inspecting one document, running plain poppler on it, and inspecting two at once. */
+async function compareWithPoppler(
   inspection: Inspection,
   made: Fixture,
   title: string,
   pdftoppm: string,
 ): Promise<Figure[]> {
-  const document = await loaded(made.name);
-  const one = (): Promise<void> => look(inspection, document);
+  const document = await loadFixture(made.name);
+  const one = (): Promise<void> => inspectDocument(inspection, document);
   const took: [number[], number[], number[]] = [[], [], []];
-  // Both inspectors are there, and all code is compiled.
+  // Warm up: start both inspectors and let the JIT compile the code.
   await Promise.all([one(), one()]);
   for (let run = 0; run < runs; run++) {
-    took[0].push(await timed(one));
-    took[1].push(await timed(() => drawnByPoppler(pdftoppm, made.path)));
-    took[2].push(await timed(() => Promise.all([one(), one()])));
+    took[0].push(await measureTime(one));
+    took[1].push(await measureTime(() => renderWithPoppler(pdftoppm, made.path)));
+    took[2].push(await measureTime(() => Promise.all([one(), one()])));
   }
   const [ours, alone, two] = took.map((times) => median(times) / 1000) as [number, number, number];
   const figure = (name: string, value: number, bound: number, note: string): Figure => ({
@@ -98,14 +98,14 @@ interface LoadedFixture {
   readonly bytes: Buffer;
 }
 
-const loaded = async (name: string): Promise<LoadedFixture> => {
+const loadFixture = async (name: string): Promise<LoadedFixture> => {
   const made = await fixture(name);
   return { made, bytes: await readFile(made.path) };
 };
 
 const pieceBytes = 64 * 1024;
 
-async function look(inspection: Inspection, { made, bytes }: LoadedFixture): Promise<void> {
+async function inspectDocument(inspection: Inspection, { made, bytes }: LoadedFixture): Promise<void> {
   const open = async function* (): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes);
   };
@@ -114,14 +114,17 @@ async function look(inspection: Inspection, { made, bytes }: LoadedFixture): Pro
   if (isRefusal(found)) throw new Error(`${made.name} was refused: ${found.refused}`);
 }
 
-async function timed(act: () => Promise<unknown>): Promise<number> {
+async function measureTime(act: () => Promise<unknown>): Promise<number> {
   const start = systemClock.monotonic();
   await act();
   return systemClock.monotonic() - start;
 }
 
-/** Inspectors run at niceness 10; beside other work a peer at 0 would be compared with the scheduler, not with us. */
-async function drawnByPoppler(pdftoppm: string, path: string): Promise<void> {
+/**
+ * Runs poppler at niceness 10, as the inspectors run; on a loaded machine a different priority would distort
+ * the comparison.
+ */
+async function renderWithPoppler(pdftoppm: string, path: string): Promise<void> {
   const child = spawn(pdftoppm, ["-r", "50", path], { stdio: ["ignore", "pipe", "ignore"] });
   if (child.pid !== undefined) setPriority(child.pid, 10);
   child.stdout.resume();

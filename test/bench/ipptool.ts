@@ -1,19 +1,19 @@
-// Runs Debian's conformance suites against a whole box whose printer can do what good printers can: the number of each suite's tests it
-// passes. The bound is the most that CUPS's own printer, the reference ippserver or cupsd passed (measured once: each of them takes
-// minutes).
+// Runs Debian's IPP conformance suites against a box with a fully capable printer, and counts the passed
+// tests of each suite. The bound is the best result of CUPS's sample printer, the reference ippserver and
+// cupsd (measured once, because each takes minutes).
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { fixture } from "../fixtures/make.ts";
+import { furnishBox, hallConfig, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { furnish, hallConfig, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { mendedAttributesSuite, runSuite, type SuiteOptions } from "../setup/ipptool.ts";
+import { fixture } from "../fixtures/make.ts";
+import { runSuite, type SuiteOptions, writeCorrectedAttributesSuite } from "../setup/ipptool.ts";
 import type { Figure } from "./figure.ts";
 
 interface Suite {
   readonly name: string;
   readonly version: NonNullable<SuiteOptions["version"]>;
-  /** The most any peer passes. */
+  /** Highest number of tests that any of the other servers passes. */
   readonly peers: number;
 }
 
@@ -26,24 +26,26 @@ const suites: readonly Suite[] = [
   { name: "get-printer-attributes-suite", version: "2.0", peers: 6 },
 ];
 
-/** Some of its hundreds of jobs are printed while the next one comes. */
+/**
+ * Time limit for a suite. It is long because a suite sends hundreds of jobs, some while others still print.
+ */
 const withinMs = 10 * 60_000;
 const media = ["iso_a4_210x297mm", "na_letter_8.5x11in", "na_index-4x6_4x6in"] as const;
 
-export async function benches(): Promise<Figure[]> {
-  // Documents stay, so that they can be printed again, which ipp-2.1 asks for.
+export async function runBenchmarks(): Promise<Figure[]> {
+  // Keep printed documents, because ipp-2.1 requires that they can be printed again.
   const box = await startBoxProcess({ config: `${hallConfig}\nspool:\n  keepPrintedHours: 1\n` });
   const letter = await serveLetter();
   const printer = await startFakePrinter({ media, pageMs: 10 });
   try {
-    await furnish(box, printer.uri);
-    // Jobs go on by themselves, as at the peers: a held one would never end.
+    await furnishBox(box, printer.uri);
+    // Print jobs without holding them, as the other servers do: a held job would never end.
     await box.client.call("PUT /api/v1/queues/{queue}", {
       params: { queue: "school" as never },
       body: { mode: "tracked", printers: ["hall" as never], makeDefault: true },
     });
     const figures: Figure[] = [];
-    for (const suite of suites) figures.push(await figureOf(box.ready.ipp, suite, letter.uri));
+    for (const suite of suites) figures.push(await measureSuite(box.ready.ipp, suite, letter.uri));
     return figures;
   } finally {
     await box.kill();
@@ -53,7 +55,7 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-/** Serves the document that Print-URI and Send-URI name. */
+/** Serves the document that Print-URI and Send-URI refer to. */
 async function serveLetter(): Promise<{ readonly uri: string; close(): void }> {
   const bytes = await readFile((await fixture("onepage-a4.pdf")).path);
   const server = createServer((_request, response) => void response.end(bytes));
@@ -62,12 +64,17 @@ async function serveLetter(): Promise<{ readonly uri: string; close(): void }> {
   return { uri: `http://localhost:${port}/letter.pdf`, close: () => void server.close() };
 }
 
-/** Switched on by hand: ipp-1.1 looks for an attribute "print-quality" that no printer has, and never says what HIGH stands for. */
+/**
+ * Enables the quality tests explicitly: ipp-1.1 looks for a "print-quality" attribute that no printer has,
+ * and never defines HIGH.
+ */
 const qualities = { OPTIONAL_DRAFT_QUALITY: "1", OPTIONAL_NORMAL_QUALITY: "1", OPTIONAL_HIGH_QUALITY: "1" };
 
-async function figureOf(uri: string, { name, version, peers }: Suite, letter: string): Promise<Figure> {
-  // One of its tests cannot be passed as shipped (`test/setup/ipptool.ts`).
-  const file = name === "get-printer-attributes-suite" ? await mendedAttributesSuite() : `${name}.test`;
+async function measureSuite(uri: string, { name, version, peers }: Suite, letter: string): Promise<Figure> {
+  // Use a corrected copy of this suite, because one of its tests cannot pass as shipped
+  // (`test/setup/ipptool.ts`).
+  const file =
+    name === "get-printer-attributes-suite" ? await writeCorrectedAttributesSuite() : `${name}.test`;
   const { pass, failed, skip } = await runSuite(uri, file, {
     version,
     withinMs,

@@ -1,16 +1,16 @@
-// Writes a year of a university into the ledger of a box that is stopped: half of the rows are jobs, half their charges. They are written
-// as SQLite is quickest, without the indexes, which are made afterwards; the hash chain goes on.
+// Writes a university's year of rows into the ledger of a stopped box: half are jobs and half their charges.
+// The rows continue the hash chain. The indexes are built afterwards, which is fastest in SQLite.
 import { hash } from "node:crypto";
 import type { SQLInputValue } from "node:sqlite";
 import { BooksFile } from "../../daemon/books/books.ts";
-import { canonical } from "../../daemon/books/rows.ts";
-import { insertReport } from "../../daemon/books/schema.ts";
+import { toCanonicalJson } from "../../daemon/books/rows.ts";
+import { insertReportSql } from "../../daemon/books/schema.ts";
 
 export interface LargeLedger {
   readonly file: string;
   readonly rows: number;
   readonly people: number;
-  /** ms since 1970. */
+  /** Time of the first row, in ms since 1970. */
   readonly from: number;
   readonly to: number;
 }
@@ -20,7 +20,7 @@ const printers = 300;
 const activities = 40;
 const rowsAtOnce = 200_000;
 
-/** One release: its charge, its job, and the facts of the job. */
+/** The rows of one release: its charge, its job and the job's facts. */
 interface WrittenJob {
   readonly charge: string;
   readonly job: string;
@@ -29,8 +29,11 @@ interface WrittenJob {
   readonly amount: number;
 }
 
-/** Fields stand in the order of canonical rows: written by hand, since millions of objects would take minutes. */
-function written(n: number, at: number, people: number): WrittenJob {
+/**
+ * Builds the rows as text, with the fields in canonical order, because serialising millions of objects would
+ * take minutes.
+ */
+function buildJobRows(n: number, at: number, people: number): WrittenJob {
   const person = (n * 7919) % people;
   const mono = 1 + (n % 9);
   const color = n % 4 === 0 ? 2 : 0;
@@ -78,7 +81,7 @@ export function writeLedger({ file, rows, people, from, to }: LargeLedger): void
   const putRow = database.prepare(
     "INSERT INTO row (seq, id, hash, at, kind, reservation, json) VALUES (?, ?, ?, ?, ?, ?, ?)",
   );
-  const putFacts = database.prepare(insertReport);
+  const putFacts = database.prepare(insertReportSql);
   const putDebit = database.prepare("INSERT INTO temp.debit VALUES (?, ?, ?)");
   let seq = books.rows;
   let last = books.end;
@@ -86,12 +89,15 @@ export function writeLedger({ file, rows, people, from, to }: LargeLedger): void
     last = hash("sha256", Buffer.concat([last, Buffer.from(json)]), "buffer");
     putRow.run(++seq, id, last, at, kind, reservation, json);
   };
-  for (const text of Object.values(written(7, from, people)).filter((part) => String(part).startsWith("{")))
-    if (canonical(JSON.parse(String(text))) !== text) throw new Error(`not as the ledger writes it: ${text}`);
+  for (const text of Object.values(buildJobRows(7, from, people)).filter((part) =>
+    String(part).startsWith("{"),
+  ))
+    if (toCanonicalJson(JSON.parse(String(text))) !== text)
+      throw new Error(`not as the ledger writes it: ${text}`);
   database.exec("BEGIN");
   for (let n = 1; n <= rows / 2; n++) {
     const at = from + Math.floor(((n - 1) / (rows / 2)) * (to - from));
-    const { charge, job, facts, user, amount } = written(n, at, people);
+    const { charge, job, facts, user, amount } = buildJobRows(n, at, people);
     put(`settle.r${n}/0`, at, "charge", `r${n}`, charge);
     putDebit.run(`user.${user}`, seq, amount);
     put(`job.j${n}/0`, at, "job", `r${n}`, job);

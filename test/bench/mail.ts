@@ -1,48 +1,55 @@
-// Measures how long after a print its owner's mail is at the mail server.
+// Measures the time from a print until the notification to its owner reaches the mail server.
+
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { furnish, hallConfig, printJob, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { keys, pricedJobs, printed, release, says } from "../e2e/hall.ts";
+import { furnishBox, hallConfig, printJob, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import {
+  pressKeys,
+  releaseWithCard,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "../e2e/hall.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
-import { atMost, type Figure, median } from "./figure.ts";
+import { type Figure, figureAtMost, median } from "./figure.ts";
 
 const prints = 8;
-const mostS = 10;
+const maxSeconds = 10;
 const password = "a long enough secret";
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   await using server = await startSmtpServer();
   const printer = await startFakePrinter();
   const mail = `mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example, anomalies: [] }\n`;
   const box = await startBoxProcess({ config: hallConfig + mail });
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     const params = { login: "amelie" };
     await box.client.call("PATCH /api/v1/users/{login}", {
       params,
       body: { email: "amelie@school.example" },
     });
     await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
-    await wantMails(box.ready.http);
+    await enablePrintMails(box.ready.http);
     const times: number[] = [];
     for (let n = 1; n <= prints; n++) {
-      await printJob(box.ready.ipp, testDocument("Bench"), "amelie", `Print ${n}`);
-      await pricedJobs(box, 1);
-      await release(box);
-      await printed(box, n);
+      await printJob(box.ready.ipp, buildCalibrationPdf("Bench"), "amelie", `Print ${n}`);
+      await waitForPricedJobs(box, 1);
+      await releaseWithCard(box);
+      await waitForEndedJobs(box, n);
       const start = systemClock.monotonic();
       await server.mail(({ text }) => text.includes(`Print ${n}`));
       times.push((systemClock.monotonic() - start) / 1000);
-      await keys(box, "***");
-      await says(box, /Hold up your card/);
+      await pressKeys(box, "***");
+      await waitForScreen(box, /Hold up your card/);
     }
     return [
-      atMost(
+      figureAtMost(
         "a mail after its cause, the latest",
         Math.max(...times),
         "s",
-        mostS,
+        maxSeconds,
         `at most; the middle of ${prints}: ${median(times).toFixed(1)} s`,
       ),
     ];
@@ -53,8 +60,8 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-/** Amélie asks on her page for a mail after each print. */
-async function wantMails(http: string): Promise<void> {
+/** Turns on Amélie's portal setting for a mail after each print. */
+async function enablePrintMails(http: string): Promise<void> {
   const ask = (
     method: string,
     path: string,
@@ -69,11 +76,11 @@ async function wantMails(http: string): Promise<void> {
   const session = await ask("POST", "/api/v1/session", { login: "amelie", password });
   const { csrf } = (await session.json()) as { csrf: string };
   const cookie = session.headers.getSetCookie()[0]?.split(";")[0] ?? "";
-  const told = await ask(
+  const saved = await ask(
     "PUT",
     "/api/v1/me/notices",
     { event: "printed", notice: "info", mail: true },
     { cookie, "quoin-csrf": csrf },
   );
-  if (!told.ok) throw new Error(await told.text());
+  if (!saved.ok) throw new Error(await saved.text());
 }

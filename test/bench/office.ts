@@ -1,32 +1,32 @@
-// Measures documents of office programs, from sending to the price. LibreOffice makes them, from a few words, and the box reads them with
-// it.
+// Measures the time from sending an office document until it is priced. LibreOffice generates the documents,
+// and the box reads them with LibreOffice too.
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { findProgram, findSandbox } from "../../daemon/runtime/sandbox.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { findProgram, findSandbox } from "../../daemon/runtime/sandbox.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   newDirectory,
   printJob,
   removeDirectory,
   startBoxProcess,
 } from "../e2e/box-process.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 import { roomyConfig } from "./print-job.ts";
 
-/** Required time. */
-const askedSeconds = 10;
+/** Target duration. */
+const targetSeconds = 10;
 
 const page = `<draw:page><draw:frame svg:width="20cm" svg:height="5cm"><draw:text-box><text:p>A page</text:p></draw:text-box></draw:frame></draw:page>`;
-const of = (name: string): string => `urn:oasis:names:tc:opendocument:xmlns:${name}:1.0`;
-const slides = `<?xml version="1.0" encoding="UTF-8"?><office:document xmlns:office="${of("office")}" xmlns:draw="${of("drawing")}" xmlns:text="${of("text")}"
-  xmlns:svg="${of("svg-compatible")}" office:version="1.3" office:mimetype="application/vnd.oasis.opendocument.presentation">
+const namespaceOf = (name: string): string => `urn:oasis:names:tc:opendocument:xmlns:${name}:1.0`;
+const slides = `<?xml version="1.0" encoding="UTF-8"?><office:document xmlns:office="${namespaceOf("office")}" xmlns:draw="${namespaceOf("drawing")}" xmlns:text="${namespaceOf("text")}"
+  xmlns:svg="${namespaceOf("svg-compatible")}" office:version="1.3" office:mimetype="application/vnd.oasis.opendocument.presentation">
   <office:body><office:presentation>${page}${page}</office:presentation></office:body></office:document>`;
 
-/** Sources from which LibreOffice makes each format. */
+/** Source file (name and content) from which LibreOffice generates each format. */
 const sources = {
   docx: ["letter.txt", "A letter\n"],
   odt: ["letter.txt", "A letter\n"],
@@ -34,7 +34,7 @@ const sources = {
   pptx: ["slides.fodp", slides],
 } as const;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const soffice = await findProgram("soffice");
   if (soffice === undefined || (await findSandbox()).bubblewrap === undefined) {
     console.error("left out: no LibreOffice, or no bubblewrap, on this machine");
@@ -43,7 +43,7 @@ export async function benches(): Promise<Figure[]> {
   const folder = await newDirectory();
   const box = await startBoxProcess({ config: roomyConfig });
   try {
-    await furnish(box, `folder:${folder}`);
+    await furnishBox(box, `folder:${folder}`);
     const figures: Figure[] = [];
     for (const [kind, [name, text]] of Object.entries(sources)) {
       await writeFile(join(folder, name), text);
@@ -59,11 +59,11 @@ export async function benches(): Promise<Figure[]> {
       ]);
       const document = await readFile(join(folder, name.replace(/\w+$/, kind)));
       figures.push(
-        atMost(
+        figureAtMost(
           `a document in ${kind}, sent → priced`,
           await secondsToPrice(box, document),
           "s",
-          askedSeconds,
+          targetSeconds,
           "at most",
         ),
       );

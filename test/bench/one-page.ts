@@ -22,7 +22,7 @@ export function onePagePdf(): Buffer {
   ]);
 }
 
-/** One grey page of 8 × 8 pixels as PWG raster (PWG 5102.4): the smallest job there is. */
+/** Returns the smallest possible job: one grey page of 8 × 8 pixels as PWG raster (PWG 5102.4). */
 export function onePageRaster(): Buffer {
   const header = Buffer.alloc(1796);
   header.write("PwgRaster", 0, "latin1");
@@ -43,6 +43,6 @@ export function onePageRaster(): Buffer {
   ] as const) {
     header.writeUInt32BE(value, offset);
   }
-  // Every line the same (repeat 8), one run of 8 white pixels.
+  // One line repeated 8 times, made of one run of 8 white pixels.
   return Buffer.concat([Buffer.from("RaS2"), header, Buffer.from([7, 7, 0xff])]);
 }

@@ -1,11 +1,12 @@
-// Measures the waiting times of users at the terminal: card to list, and print to the first byte at the printer, in a box that knows ten
-// thousand users and holds a thousand jobs. Measured from outside, over the box's own socket, with a printer that speaks IPP.
+// Measures how long users wait at the terminal, from card to job list and from release to the first byte at
+// the printer. The box has ten thousand users and a thousand held jobs, and is measured from outside through
+// its socket, with an IPP printer.
 import { readFile } from "node:fs/promises";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   hallConfig,
   printJob,
   removeDirectory,
@@ -16,12 +17,12 @@ import { startFakePrinter } from "../fakes/printer.ts";
 import type { Figure } from "./figure.ts";
 
 const people = 10_000;
-const printing = 10;
+const printingUsers = 10;
 const jobsEach = 100;
-const visits = 200;
+const sessions = 200;
 const releases = 100;
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const figures = await idleFigures();
   let firstByteAt = 0;
   const printer = await startFakePrinter({
@@ -34,15 +35,17 @@ export async function benches(): Promise<Figure[]> {
     config: `${hallConfig}spool:\n  maxBytesPerPerson: 8 GiB\n  maxJobsPerPerson: 50000\nlog:\n  level: warn\n`,
   });
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     await populate(box);
-    figures.push(waited("card read → list, 10 000 users, 1 000 held jobs", await cardToList(box), 100));
     figures.push(
-      waited(
+      latencyFigure("card read → list, 10 000 users, 1 000 held jobs", await measureCardToList(box), 100),
+    );
+    figures.push(
+      latencyFigure(
         "release → first byte at the printer",
-        await releaseToFirstByte(box, () => firstByteAt, {
+        await measureReleaseToFirstByte(box, () => firstByteAt, {
           count: releases,
-          cardOf: (i) => card(i % printing),
+          cardOf: (i) => cardOf(i % printingUsers),
         }),
         150,
       ),
@@ -55,7 +58,7 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-/** A box that was just started, and the same thirty quiet seconds later. */
+/** Measures a box right after its start and again after thirty idle seconds. */
 async function idleFigures(): Promise<Figure[]> {
   const start = systemClock.monotonic();
   const box = await startBoxProcess({ config: "version: 1\n" });
@@ -88,7 +91,7 @@ async function idleFigures(): Promise<Figure[]> {
   }
 }
 
-const waited = (name: string, times: readonly number[], bound: number): Figure => {
+const latencyFigure = (name: string, times: readonly number[], bound: number): Figure => {
   const sorted = times.toSorted((a, b) => a - b);
   const at = (share: number): number =>
     sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
@@ -104,7 +107,7 @@ const waited = (name: string, times: readonly number[], bound: number): Figure =
 };
 
 const round = (ms: number): number => Math.round(ms * 10) / 10;
-const card = (i: number): string => `CAFE${String(i).padStart(4, "0")}`;
+const cardOf = (i: number): string => `CAFE${String(i).padStart(4, "0")}`;
 
 async function populate(box: BoxProcess): Promise<void> {
   const { client } = box;
@@ -114,10 +117,10 @@ async function populate(box: BoxProcess): Promise<void> {
       await client.call("POST /api/v1/users", {
         body: { login: `person${i}`, name: `Person ${i}`, limited: true },
       });
-      if (i < printing) {
+      if (i < printingUsers) {
         await client.call("POST /api/v1/users/{login}/cards", {
           params: { login: `person${i}` },
-          body: { number: card(i) },
+          body: { number: cardOf(i) },
         });
         const paid = {
           params: { login: `person${i}` },
@@ -129,57 +132,65 @@ async function populate(box: BoxProcess): Promise<void> {
     }
   };
   await Promise.all(Array.from({ length: 16 }, add));
-  const document = testDocument("Bench");
-  for (let i = 0; i < printing * jobsEach; i++)
-    await printJob(box.ready.ipp, document, `person${i % printing}`, `Job ${i}`);
+  const document = buildCalibrationPdf("Bench");
+  for (let i = 0; i < printingUsers * jobsEach; i++)
+    await printJob(box.ready.ipp, document, `person${i % printingUsers}`, `Job ${i}`);
   await until(
     "every job's price",
     async () => {
       const { jobs } = await client.call("GET /api/v1/jobs", { query: { held: "true", limit: "1000" } });
-      return jobs.filter((job) => job.price !== undefined).length === printing * jobsEach ? true : undefined;
+      return jobs.filter((job) => job.price !== undefined).length === printingUsers * jobsEach
+        ? true
+        : undefined;
     },
     300_000,
   );
 }
 
-const at = { params: { terminal: "hall" } };
+const hallTerminal = { params: { terminal: "hall" } };
 
-/** The screen answers once the list and its prices stand on it. */
-async function cardToList({ client }: BoxProcess): Promise<number[]> {
+/** Times card taps. The call returns once the screen shows the job list with its prices. */
+async function measureCardToList({ client }: BoxProcess): Promise<number[]> {
   const times: number[] = [];
-  for (let i = 0; i < visits; i++) {
+  for (let i = 0; i < sessions; i++) {
     const start = systemClock.monotonic();
     const screen = await client.call("POST /api/v1/terminals/{terminal}/card", {
-      ...at,
-      body: { number: card(i % printing) },
+      ...hallTerminal,
+      body: { number: cardOf(i % printingUsers) },
     });
     times.push(systemClock.monotonic() - start);
     if (screen.state !== "list") throw new Error(`the terminal shows ${screen.state}`);
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...at, body: { keys: "*" } });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "*" } });
   }
   return times;
 }
 
-/** One job each time: choose the first, look at it, print. */
-export async function releaseToFirstByte(
+/** Times releases of one job each: select the first job, open it, print it. */
+export async function measureReleaseToFirstByte(
   { client }: BoxProcess,
   firstByteAt: () => number,
   { count, cardOf }: { readonly count: number; readonly cardOf: (i: number) => string },
 ): Promise<number[]> {
   const times: number[] = [];
   for (let i = 0; i < count; i++) {
-    await client.call("POST /api/v1/terminals/{terminal}/card", { ...at, body: { number: cardOf(i) } });
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...at, body: { keys: "1#" } });
+    await client.call("POST /api/v1/terminals/{terminal}/card", {
+      ...hallTerminal,
+      body: { number: cardOf(i) },
+    });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "1#" } });
     const start = systemClock.monotonic();
-    const pressed = client.call("POST /api/v1/terminals/{terminal}/keys", { ...at, body: { keys: "#" } });
+    const pressed = client.call("POST /api/v1/terminals/{terminal}/keys", {
+      ...hallTerminal,
+      body: { keys: "#" },
+    });
     await until("the first byte", async () => (firstByteAt() > start ? true : undefined));
     times.push(firstByteAt() - start);
     await pressed;
     await until("the result", async () => {
-      const { state } = await client.call("GET /api/v1/terminals/{terminal}/screen", at);
+      const { state } = await client.call("GET /api/v1/terminals/{terminal}/screen", hallTerminal);
       return state === "result" ? true : undefined;
     });
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...at, body: { keys: "**" } });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "**" } });
   }
   return times;
 }

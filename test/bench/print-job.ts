@@ -1,10 +1,11 @@
-// The client of every bench of Print-Job: the same document by the same connections to each server in turn, a few hundred jobs at a time,
-// on an idle machine: a box that still inspects the documents of its last turn would weigh on the others.
+// Client for all Print-Job benchmarks. It sends the same document to each server in turn, a few hundred jobs
+// at a time. Before each turn it waits until all servers are idle, because a box that is still inspecting
+// documents would slow the others.
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { promisify } from "node:util";
-import { group, keyword, languageOf, mime, nameValue, uri } from "../../daemon/ipp-protocol/build.ts";
+import { charsetAndLanguage, group, keyword, mime, nameValue, uri } from "../../daemon/ipp-protocol/build.ts";
 import { encode } from "../../daemon/ipp-protocol/codec.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../daemon/ipp-protocol/message.ts";
@@ -14,29 +15,32 @@ import type { Cupsd } from "../fakes/cupsd.ts";
 import { type Figure, median } from "./figure.ts";
 import { onePagePdf, onePageRaster } from "./one-page.ts";
 
-/** All jobs of a bench come from one person. */
+/** Box settings with high spool limits, because all jobs of a benchmark come from one user. */
 export const roomyConfig =
   "version: 1\nspool:\n  maxBytesPerPerson: 8 GiB\n  maxJobsPerPerson: 100000\n  maxJobs: 100000\nlog:\n  level: warn\n";
 
-/** Server of a turn, and the process that must be idle before it. */
+/** A server under test, with the process that must be idle before each turn. */
 export interface Peer {
   readonly url: string;
   readonly pid: number;
   readonly job: Buffer;
-  /** The smallest there is, to fill it with. */
+  /** The smallest possible request, used to fill the server with jobs. */
   readonly small: Buffer;
-  /** With any PDF. */
+  /** Builds a Print-Job request for the given PDF. */
   jobOf(pdf: Uint8Array): Buffer;
 }
 
 const turns = 11;
-const jobsATurn = 400;
-/** V8 compiles a box's code for the last time after some ten thousand jobs, and only then is it as quick as for the rest of its life. */
+const jobsPerTurn = 400;
+/**
+ * V8 finishes optimising a box's code after some ten thousand jobs; only then does the box run at its steady
+ * speed.
+ */
 const warmUpJobs = 12_000;
 
 export const boxPeer = ({ ready, pid }: BoxProcess): Peer => peerOf(ready.ipp, pid, []);
 
-/** CUPS holds the jobs, as a box does. */
+/** Makes cupsd hold the jobs, as a box does. */
 export const cupsPeer = ({ uri, pid }: Cupsd): Peer =>
   peerOf(uri, pid, [keyword("job-hold-until", "indefinite")]);
 
@@ -48,24 +52,29 @@ function peerOf(printer: string, pid: number, template: readonly Attribute[]): P
   return { url: printer.replace(/^ipp:/, "http:"), pid, job, small, jobOf };
 }
 
-/** The last ones are what is measured: nothing counts before they have come once. */
-export async function fill({ url, small, job, pid }: Peer, jobs = warmUpJobs): Promise<void> {
-  await send(url, small, 16, jobs - warmUpJobs);
-  await send(url, job, 16, warmUpJobs);
-  await quiet(pid);
+/**
+ * Fills a server with `jobs` jobs. The last `warmUpJobs` of them use the measured document, to warm the
+ * server up.
+ */
+export async function fillServer({ url, small, job, pid }: Peer, jobs = warmUpJobs): Promise<void> {
+  await sendJobs(url, small, 16, jobs - warmUpJobs);
+  await sendJobs(url, job, 16, warmUpJobs);
+  await waitUntilProcessIdle(pid);
 }
 
-/** Jobs a second of each, which was filled before: the middle one of its turns. */
-export async function inTurns(peers: readonly Peer[], connections: number): Promise<number[]> {
+/**
+ * Returns each server's median rate over its turns, in jobs per second. Call `fillServer` for each one first.
+ */
+export async function measureInTurns(peers: readonly Peer[], connections: number): Promise<number[]> {
   const rates = peers.map((): number[] => []);
   for (let turn = 0; turn < turns; turn++) {
     for (const [i, { url, job }] of peers.entries()) {
-      for (const { pid } of peers) await quiet(pid);
-      // Writes of the turn before, as cupsd leaves them, would delay this one's first sync.
+      for (const { pid } of peers) await waitUntilProcessIdle(pid);
+      // Flush the writes that cupsd left unsynced, because they would delay this turn's first sync.
       await promisify(execFile)("sync");
       const start = systemClock.monotonic();
-      await send(url, job, connections, jobsATurn);
-      rates[i]?.push((jobsATurn * 1000) / (systemClock.monotonic() - start));
+      await sendJobs(url, job, connections, jobsPerTurn);
+      rates[i]?.push((jobsPerTurn * 1000) / (systemClock.monotonic() - start));
     }
   }
   return rates.map(median);
@@ -81,7 +90,7 @@ export const rateFigure = (name: string, value: number, bound: number, against: 
 });
 
 /** Resolves when a process and its children have used less than a tenth of a core for half a second. */
-export async function quiet(pid: number): Promise<void> {
+export async function waitUntilProcessIdle(pid: number): Promise<void> {
   for (let before = await cpuMs(pid); ; ) {
     await systemClock.sleep(500);
     const now = await cpuMs(pid);
@@ -90,7 +99,10 @@ export async function quiet(pid: number): Promise<void> {
   }
 }
 
-/** User and system time so far, its ended children's too; a running child's counts through its own entry. */
+/**
+ * Returns the user and system time of a process and its children. Ended children are in its own counters;
+ * running ones are read separately.
+ */
 async function cpuMs(pid: number): Promise<number> {
   const fields =
     (await readFile(`/proc/${pid}/stat`, "utf8").catch(() => "")).split(") ")[1]?.split(" ") ?? [];
@@ -104,42 +116,42 @@ async function cpuMs(pid: number): Promise<number> {
 }
 
 /**
- * Sends the same request so many times over kept connections: on plain sockets, for Node's client takes as much of the two cores as a
- * server does.
+ * Sends the same request `jobs` times over keep-alive connections. Uses plain sockets, because Node's HTTP
+ * client needs as much CPU as the server under test.
  */
-export async function send(url: string, body: Buffer, connections: number, jobs: number): Promise<void> {
+export async function sendJobs(url: string, body: Buffer, connections: number, jobs: number): Promise<void> {
   const { host, hostname, port, pathname } = new URL(url);
   const head = `POST ${pathname} HTTP/1.1\r\nHost: ${host}\r\nContent-Type: application/ipp\r\nContent-Length: ${body.length}\r\n\r\n`;
   const request = Buffer.concat([Buffer.from(head), body]);
   let left = jobs;
   const client = async (): Promise<void> => {
     const socket = connect({ host: hostname, port: Number(port), noDelay: true });
-    const answers = answersOn(socket);
+    const answers = readResponses(socket);
     while (left-- > 0) {
       socket.write(request);
-      const { value: said = "nothing" } = await answers.next();
-      // IPP's status stands in octets 2 and 3.
-      if (!said.startsWith("HTTP/1.1 200 ") || said.charCodeAt(bodyAt(said) + 2) >= 4)
-        throw new Error(`answered ${said.slice(0, 400)}`);
+      const { value: response = "nothing" } = await answers.next();
+      // The IPP status is in octets 2 and 3 of the body.
+      if (!response.startsWith("HTTP/1.1 200 ") || response.charCodeAt(bodyAt(response) + 2) >= 4)
+        throw new Error(`answered ${response.slice(0, 400)}`);
     }
     socket.destroy();
   };
   await Promise.all(Array.from({ length: connections }, client));
 }
 
-/** Each as it came, a character for a byte. */
-async function* answersOn(socket: Socket): AsyncGenerator<string, undefined> {
-  let said = "";
+/** Yields each complete HTTP response as a string with one character per byte. */
+async function* readResponses(socket: Socket): AsyncGenerator<string, undefined> {
+  let response = "";
   for await (const part of socket.setEncoding("latin1")) {
-    said += part;
-    const length = Number(/\r\ncontent-length: *(\d+)/i.exec(said)?.[1]);
-    if (bodyAt(said) < 4 || said.length < bodyAt(said) + length) continue;
-    yield said;
-    said = "";
+    response += part;
+    const length = Number(/\r\ncontent-length: *(\d+)/i.exec(response)?.[1]);
+    if (bodyAt(response) < 4 || response.length < bodyAt(response) + length) continue;
+    yield response;
+    response = "";
   }
 }
 
-const bodyAt = (said: string): number => said.indexOf("\r\n\r\n") + 4;
+const bodyAt = (response: string): number => response.indexOf("\r\n\r\n") + 4;
 
 const printJobHeader = (printer: string, format: string, template: readonly Attribute[]): Uint8Array =>
   encode({
@@ -148,7 +160,7 @@ const printJobHeader = (printer: string, format: string, template: readonly Attr
     requestId: 1,
     groups: [
       group(tags.operation, [
-        ...languageOf("en"),
+        ...charsetAndLanguage("en"),
         uri("printer-uri", printer),
         nameValue("requesting-user-name", "amelie"),
         nameValue("job-name", "bench"),

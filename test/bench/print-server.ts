@@ -1,18 +1,18 @@
-// Two hundred queues of a real CUPS server come under the control of a box, and are given back. Measured without the time that CUPS takes to
-// write its file.
+// Measures how long a box takes to take over two hundred queues of a real CUPS server and to give them back,
+// excluding the time that CUPS takes to write its file.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const queues = 200;
-/** Required of a whole print server. */
-const mostSeconds = 120;
+/** Target duration for a whole print server. */
+const maxSeconds = 120;
 const drivers = ["raw", "drv:///sample.drv/generic.ppd", "drv:///cupsfilters.drv/pwgrast.ppd"];
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const missing = noCupsd();
   if (missing !== false) throw new Error(missing);
   const [box, printer] = await Promise.all([
@@ -32,7 +32,7 @@ export async function benches(): Promise<Figure[]> {
   );
   try {
     const places = ["--all", "--cups", server.at("etc"), "--socket", server.at("socket")];
-    const before = await savedQueues(server);
+    const before = await readSavedQueues(server);
     const timed = async (verb: "redirect" | "undo"): Promise<number> => {
       const start = systemClock.monotonic();
       const outcomes = (await box.quoin("print-server", verb, ...places))["queues"] as readonly {
@@ -47,15 +47,15 @@ export async function benches(): Promise<Figure[]> {
     };
     const taken = await timed("redirect");
     const returned = await timed("undo");
-    if ((await savedQueues(server)) !== before)
+    if ((await readSavedQueues(server)) !== before)
       throw new Error("printers.conf differs by more than its times");
     return [
-      atMost("200 queues of a print server redirected", taken, "s", mostSeconds, "at most"),
-      atMost(
+      figureAtMost("200 queues of a print server redirected", taken, "s", maxSeconds, "at most"),
+      figureAtMost(
         "the same queues given back, printers.conf equal but for its times",
         returned,
         "s",
-        mostSeconds,
+        maxSeconds,
         "as long as redirecting",
       ),
     ];

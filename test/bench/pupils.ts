@@ -1,24 +1,25 @@
-// Writes up to a hundred thousand users straight into a store: as many commands would be another bench.
+// Writes up to a hundred thousand users straight into a store, which is much faster than adding them by
+// commands.
 import type { StateStore } from "../../cluster/index.ts";
 import { openAccount } from "../../daemon/domain/account.ts";
-import { userAccount, type UserId } from "../../daemon/domain/ids.ts";
+import { type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money.ts";
 import type { User } from "../../daemon/domain/user.ts";
 import { keys } from "../../daemon/state/keys.ts";
 
-export const mostPupils = 100_000;
-/** Three keys each; the engine takes 512 in one transaction. */
+export const maxPupils = 100_000;
+/** Users per transaction: each has three keys, and the store allows 512 per transaction. */
 const atOnce = 160;
 
-/** Adds the users from the first number to the one before the second. */
-export async function enrol(
+/** Adds the users numbered `from` up to, but not including, `to`. */
+export async function enrolPupils(
   store: Pick<StateStore, "commit" | "get">,
   from: number,
   to: number,
 ): Promise<void> {
   const before = Number((await store.get(keys.userCount))?.value ?? 0);
   for (let start = from; start < to; start += atOnce) {
-    const some = Array.from({ length: Math.min(atOnce, to - start) }, (_, i) => pupil(start + i));
+    const some = Array.from({ length: Math.min(atOnce, to - start) }, (_, i) => pupilRecords(start + i));
     await store.commit({
       compares: [],
       writes: some.flat().map(([key, value]) => ({ key, value: JSON.stringify(value) })),
@@ -33,9 +34,9 @@ export async function enrol(
 const firstNames = ["Amélie", "Karim", "Zoé", "Jean-Luc", "Inès", "Bob", "Chloé", "Øyvind"];
 const lastNames = ["Brunel", "Benali", "Öztürk", "Martin", "Dupont", "O'Neill", "Lefèvre"];
 
-/** In no order of any column. */
-function pupil(n: number): [key: string, value: unknown][] {
-  const id = `01900000-0000-7000-8000-${String((n * 7_919) % mostPupils).padStart(12, "0")}` as UserId;
+/** Returns the records of user `n`, with values chosen so that no column is in sorted order. */
+function pupilRecords(n: number): [key: string, value: unknown][] {
+  const id = `01900000-0000-7000-8000-${String((n * 7_919) % maxPupils).padStart(12, "0")}` as UserId;
   const login = `eleve${String(n).padStart(6, "0")}`;
   const limited = n % 20 !== 0;
   const user: User = {

@@ -1,5 +1,6 @@
-// Measures reports of a box whose ledger has millions of rows: the first one, which counts them all, any later one of a year, how long
-// others wait for their lists meanwhile, and the memory that large files take. QUOIN_BENCH_ROWS: another number of rows.
+// Benchmarks reports on a ledger with millions of rows: the first report, which counts all rows; later
+// reports over a year; other users' latency meanwhile; and the memory that large exports need.
+// QUOIN_BENCH_ROWS sets the number of rows.
 import { spawn } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";
@@ -8,16 +9,16 @@ import { text } from "node:stream/consumers";
 import type { ReportName } from "../../daemon/domain/report.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { addPerson, type BoxProcess, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { atMost, type Figure, quantile } from "./figure.ts";
+import { type Figure, figureAtMost, quantile } from "./figure.ts";
 import { writeLedger } from "./large-ledger.ts";
-import { quiet, roomyConfig } from "./print-job.ts";
+import { roomyConfig, waitUntilProcessIdle } from "./print-job.ts";
 
 const rows = Number(process.env["QUOIN_BENCH_ROWS"] ?? 5_000_000);
-/** Lines of the report of people. */
+/** Number of users, and so of lines in the report by user. */
 const people = 50_000;
 const dayMs = 24 * 60 * 60_000;
-/** Lines that the console asks for. */
-const shown = 1_000;
+/** Number of lines that the console requests. */
+const shownLines = 1_000;
 const names: readonly ReportName[] = [
   "departments",
   "users",
@@ -35,20 +36,20 @@ const names: readonly ReportName[] = [
   "operations",
 ];
 
-const taken = async (act: () => Promise<unknown>): Promise<number> => {
+const measureMs = async (act: () => Promise<unknown>): Promise<number> => {
   const start = systemClock.monotonic();
   await act();
   return systemClock.monotonic() - start;
 };
 
-/** Bytes of an answer, which is read as it comes and not kept. */
-const bytesOf = ({ data }: BoxProcess, path: string): Promise<number> =>
+/** Requests `path` and returns the size of the response, which is streamed and discarded. */
+const countResponseBytes = ({ data }: BoxProcess, path: string): Promise<number> =>
   new Promise((resolve, reject) => {
     request({ socketPath: join(data, "quoin.sock"), path: `/api/v1/${path}`, agent: false }, (response) => {
       let bytes = 0;
       if (response.statusCode !== 200)
         return void text(response).then(
-          (told) => reject(new Error(`${path}: ${response.statusCode} ${told}`)),
+          (errorBody) => reject(new Error(`${path}: ${response.statusCode} ${errorBody}`)),
           reject,
         );
       response.on("data", (chunk: Buffer) => (bytes += chunk.length));
@@ -58,15 +59,18 @@ const bytesOf = ({ data }: BoxProcess, path: string): Promise<number> =>
       .end();
   });
 
-/** Time that the box had a processor, in ms: on a busy machine an answer takes longer than that. */
-async function processorMs({ pid }: BoxProcess): Promise<number> {
+/** Returns the box's CPU time in ms. On a busy machine, wall time is longer. */
+async function readCpuMs({ pid }: BoxProcess): Promise<number> {
   const [, rest = ""] = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ");
   const [user, system] = rest.split(" ").slice(11, 13).map(Number);
   return 10 * ((user ?? 0) + (system ?? 0));
 }
 
-/** Waiting times of somebody who reads a person's history while `act` runs. */
-async function meanwhile({ data }: BoxProcess, act: () => Promise<unknown>): Promise<readonly number[]> {
+/** Returns the latencies of a client that keeps reading a user's history while `act` runs. */
+async function measureLatenciesDuring(
+  { data }: BoxProcess,
+  act: () => Promise<unknown>,
+): Promise<readonly number[]> {
   const program = join(import.meta.dirname, "visitor-main.ts");
   const visitor = spawn(
     process.execPath,
@@ -75,10 +79,10 @@ async function meanwhile({ data }: BoxProcess, act: () => Promise<unknown>): Pro
       stdio: ["pipe", "pipe", "inherit"],
     },
   );
-  const told = text(visitor.stdout);
+  const output = text(visitor.stdout);
   await act();
   visitor.stdin.end();
-  return JSON.parse(await told) as number[];
+  return JSON.parse(await output) as number[];
 }
 
 interface Memory {
@@ -86,79 +90,85 @@ interface Memory {
   readonly most: number;
 }
 
-/** Memory of the whole box, in MiB: before `act`, and the largest while it runs. */
-async function memoryOf({ pid }: BoxProcess, act: () => Promise<unknown>): Promise<Memory> {
+/** Returns the box's memory in MiB before `act` and its peak during `act`. */
+async function measureMemoryDuring({ pid }: BoxProcess, act: () => Promise<unknown>): Promise<Memory> {
   const read = async (field: string): Promise<number> =>
     Number(new RegExp(`${field}:\\s*(\\d+) kB`).exec(await readFile(`/proc/${pid}/status`, "utf8"))?.[1]) /
     1024;
-  // 5: forget the largest so far.
+  // Writing 5 resets the process's peak memory.
   await writeFile(`/proc/${pid}/clear_refs`, "5");
   const before = await read("VmRSS");
   await act();
   return { before, most: await read("VmHWM") };
 }
 
-/** A box with such a ledger behind the few rows of its beginning. */
-async function boxWithLedger(from: number, to: number): Promise<BoxProcess> {
+/** Starts a box whose ledger has the generated rows appended to its few initial ones. */
+async function startBoxWithLedger(from: number, to: number): Promise<BoxProcess> {
   const first = await startBoxProcess({ config: roomyConfig });
   await addPerson(first, { login: "amelie", name: "Amélie", card: "C0FFEE" });
-  await quiet(first.pid);
+  await waitUntilProcessIdle(first.pid);
   await first.stop();
-  const ms = await taken(async () =>
+  const ms = await measureMs(async () =>
     writeLedger({ file: join(first.data, "books.sqlite"), rows, people, from, to }),
   );
   console.error(`${rows} rows written in ${Math.round(ms / 1000)} s`);
   const box = await startBoxProcess({ data: first.data, config: roomyConfig });
-  await quiet(box.pid);
+  await waitUntilProcessIdle(box.pid);
   return box;
 }
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const to = Math.floor(systemClock.now() / dayMs) * dayMs;
   const from = to - 365 * dayMs;
   const day = (at: number): string => dateOf(at).toISOString().slice(0, 10);
-  // Not from the first to the last of a month: the rows at both ends are counted one by one.
+  // The range does not align with whole months, so the rows at both ends are counted one by one.
   const year = `from=${day(from + 12 * dayMs)}&to=${day(to)}`;
-  const box = await boxWithLedger(from, to);
+  const box = await startBoxWithLedger(from, to);
   try {
-    const firstMs = await taken(() => bytesOf(box, `reports/departments?${year}`));
-    await quiet(box.pid);
+    const firstMs = await measureMs(() => countResponseBytes(box, `reports/departments?${year}`));
+    await waitUntilProcessIdle(box.pid);
     const times: { readonly name: string; readonly ms: number; readonly worked: number }[] = [];
-    // The first question after some idle minutes starts the thread that answers them all, whether there are reports or not.
-    const wakingMs = await taken(() => bytesOf(box, "users/amelie/timeline"));
-    const waits = await meanwhile(box, async () => {
+    // The first query after some idle minutes starts the query thread. That cost is not specific to reports,
+    // so it is timed separately.
+    const wakingMs = await measureMs(() => countResponseBytes(box, "users/amelie/timeline"));
+    const waits = await measureLatenciesDuring(box, async () => {
       for (const name of names) {
-        const before = await processorMs(box);
-        const ms = await taken(() => bytesOf(box, `reports/${name}?${year}&limit=${shown}`));
-        times.push({ name, ms, worked: (await processorMs(box)) - before });
+        const before = await readCpuMs(box);
+        const ms = await measureMs(() =>
+          countResponseBytes(box, `reports/${name}?${year}&limit=${shownLines}`),
+        );
+        times.push({ name, ms, worked: (await readCpuMs(box)) - before });
       }
     });
     console.error(times.map(({ name, ms, worked }) => `${name} ${Math.round(ms)} (${worked}) ms`).join(", "));
     const slowest = times.toSorted((a, b) => b.ms - a.ms)[0] ?? { name: "", ms: Number.NaN, worked: 0 };
     const files = new Map<string, Memory>();
     for (const as of ["xlsx", "csv"]) {
-      await quiet(box.pid);
-      files.set(as, await memoryOf(box, () => bytesOf(box, `reports/users/file?${year}&as=${as}`)));
+      await waitUntilProcessIdle(box.pid);
+      files.set(
+        as,
+        await measureMemoryDuring(box, () => countResponseBytes(box, `reports/users/file?${year}&as=${as}`)),
+      );
     }
     let bytes = 0;
-    const dumpMs = await taken(async () => (bytes = await bytesOf(box, "ledger/rows")));
+    const dumpMs = await measureMs(async () => (bytes = await countResponseBytes(box, "ledger/rows")));
     const { longestMs } = (await box.client.call("GET /api/v1/status", {})).loop;
     return [
-      atMost(
+      figureAtMost(
         "any report of a year from the kept sums",
         slowest.ms,
         "ms",
         2_000,
         `at most; ${rows} rows; the slowest: ${slowest.name}, with ${slowest.worked} ms of a processor`,
       ),
-      atMost(
+      figureAtMost(
         "a person's history meanwhile, the latest",
         Math.max(...waits),
         "ms",
         50,
         `at most; p99 ${quantile(waits, 0.99).toFixed(1)} ms of ${waits.length}; the first one after idle minutes: ${Math.round(wakingMs)} ms`,
       ),
-      atMost(
+      figureAtMost(
         "the box answers nobody for",
         longestMs,
         "ms",
@@ -166,7 +176,7 @@ export async function benches(): Promise<Figure[]> {
         "at most, of all this; without what other programs took",
       ),
       ...[...files].map(([as, { before, most }]) =>
-        atMost(
+        figureAtMost(
           `memory for ${as} of ${people} lines`,
           most - before,
           "MiB",
@@ -174,14 +184,14 @@ export async function benches(): Promise<Figure[]> {
           `at most; the whole box: ${Math.round(most)} MiB`,
         ),
       ),
-      atMost(
+      figureAtMost(
         "the first report, which counts all rows",
         firstMs / 1000,
         "s",
         600,
         "at most; once for a ledger",
       ),
-      atMost(
+      figureAtMost(
         "the whole ledger as lines",
         dumpMs / 1000,
         "s",

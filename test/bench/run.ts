@@ -1,36 +1,36 @@
-// `npm run bench`: every figure beside its bound, measured in one run. A table, or one JSON object with `-- --json`; names after `--`
-// choose.
+// `npm run bench`: runs the benchmarks and prints each figure beside its bound, as a table or, with `--
+// --json`, as one JSON object. Names after `--` select benchmarks.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { joinedBoxes } from "../e2e/joined-boxes.ts";
-import { bringDebianPackages } from "../setup/debian.ts";
-import { bringEtcd } from "../setup/etcd.ts";
-import { benches as cluster } from "./cluster.ts";
-import { benches as convert } from "./convert.ts";
-import { benches as copier } from "./copier.ts";
-import { benches as decide } from "./decide.ts";
-import { benches as directories } from "./directory.ts";
-import { benches as door } from "./door.ts";
-import { type Figure, report } from "./figure.ts";
-import { benches as fiveYears } from "./five-years.ts";
-import { benches as held } from "./held.ts";
-import { benches as flood } from "./flood.ts";
-import { benches as importing } from "./import.ts";
-import { benches as inspect } from "./inspect.ts";
-import { benches as ipptool } from "./ipptool.ts";
-import { benches as loop } from "./loop.ts";
-import { benches as mail } from "./mail.ts";
-import { benches as office } from "./office.ts";
-import { benches as people } from "./people.ts";
-import { benches as printServer } from "./print-server.ts";
-import { benches as reports } from "./reports.ts";
-import { benches as scans } from "./scans.ts";
-import { benches as schoolYear } from "./school-year.ts";
-import { benches as spool } from "./spool.ts";
-import { benches as store } from "./store.ts";
-import { benches as written } from "./written.ts";
+import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";
+import { installDebianPackages } from "../setup/debian.ts";
+import { installEtcd } from "../setup/etcd.ts";
+import { runBenchmarks } from "./cluster.ts";
+import { runBenchmarks as convert } from "./convert.ts";
+import { runBenchmarks as copier } from "./copier.ts";
+import { runBenchmarks as decide } from "./decide.ts";
+import { runBenchmarks as directories } from "./directory.ts";
+import { runBenchmarks as written } from "./disk-writes.ts";
+import { type Figure, printFigures } from "./figure.ts";
+import { runBenchmarks as fiveYears } from "./five-years.ts";
+import { runBenchmarks as flood } from "./flood.ts";
+import { runBenchmarks as held } from "./held.ts";
+import { runBenchmarks as importing } from "./import.ts";
+import { runBenchmarks as inspect } from "./inspect.ts";
+import { runBenchmarks as ipptool } from "./ipptool.ts";
+import { runBenchmarks as loop } from "./loop.ts";
+import { runBenchmarks as mail } from "./mail.ts";
+import { runBenchmarks as office } from "./office.ts";
+import { runBenchmarks as people } from "./people.ts";
+import { runBenchmarks as door } from "./print-job-rate.ts";
+import { runBenchmarks as printServer } from "./print-server.ts";
+import { runBenchmarks as reports } from "./reports.ts";
+import { runBenchmarks as scans } from "./scans.ts";
+import { runBenchmarks as schoolYear } from "./school-year.ts";
+import { runBenchmarks as spool } from "./spool.ts";
+import { runBenchmarks as store } from "./store.ts";
 
-const all: Readonly<Record<string, () => Promise<Figure[]>>> = {
+const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   decide,
   inspect,
   convert,
@@ -51,29 +51,29 @@ const all: Readonly<Record<string, () => Promise<Figure[]>>> = {
   spool,
   store,
   written,
-  cluster,
+  cluster: runBenchmarks,
 };
 
 const { values, positionals } = parseArgs({
   options: { json: { type: "boolean", default: false } },
   allowPositionals: true,
 });
-const unknown = positionals.filter((name) => !Object.hasOwn(all, name));
+const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
 if (unknown.length > 0) {
-  console.error(`There is no bench ${unknown.join(", ")}. There are: ${Object.keys(all).join(", ")}.`);
+  console.error(`There is no bench ${unknown.join(", ")}. There are: ${Object.keys(benchmarks).join(", ")}.`);
   process.exit(2);
 }
 
-bringDebianPackages();
-bringEtcd((line) => console.error(line));
-// Boxes run as a package has them.
-Object.assign(process.env, await joinedBoxes(join(import.meta.dirname, "../..")));
+installDebianPackages();
+installEtcd((line) => console.error(line));
+// Run the boxes from the bundled program, as the Debian package does.
+Object.assign(process.env, await prepareBundledBoxes(join(import.meta.dirname, "../..")));
 const figures: Figure[] = [];
-for (const [name, benches] of Object.entries(all)) {
+for (const [name, benches] of Object.entries(benchmarks)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
   console.error(`measuring ${name} …`);
   figures.push(...(await benches()));
 }
 
-report(figures, values.json);
+printFigures(figures, values.json);
 process.exit();

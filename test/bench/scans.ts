@@ -2,18 +2,18 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { furnish, hallConfig, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
+import { furnishBox, hallConfig, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
 import { startEsclScanner } from "../fakes/escl-scanner.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { scannedPage } from "../fakes/scanned-page.ts";
 import { startFileServer } from "../fakes/smbd.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const pages = 100;
-const mostS = 30;
+const maxSeconds = 30;
 
-export async function benches(): Promise<Figure[]> {
-  // Drawn before: the simulated scanner takes no time of its own.
+export async function runBenchmarks(): Promise<Figure[]> {
+  // Render the page in advance, so that the simulated scanner adds no time.
   const page = scannedPage(40, 300);
   await using scanner = await startEsclScanner(() => page);
   await using server = await startFileServer({ password: "secret" });
@@ -21,7 +21,7 @@ export async function benches(): Promise<Figure[]> {
   const printer = await startFakePrinter();
   const box = await startBoxProcess({ config: hallConfig });
   try {
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
       params: { terminal: "hall" as never },
     });
@@ -42,11 +42,11 @@ export async function benches(): Promise<Figure[]> {
     const seconds = (systemClock.monotonic() - start) / 1000;
     const size = ((page.length * pages) / 1e6).toFixed(0);
     return [
-      atMost(
+      figureAtMost(
         `a scan of ${pages} pages in its folder`,
         seconds,
         "s",
-        mostS,
+        maxSeconds,
         `at most; ${size} MB, without the time of the scanner`,
       ),
     ];

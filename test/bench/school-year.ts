@@ -1,13 +1,14 @@
-// A new school year for 8 000 people in one act, as the console sends it: new classes, leavers, credit, a quota; and taken back.
+// Benchmarks the start of a new school year for 8 000 users as one action from the console (new classes,
+// leavers, credit, a quota), and undoing it.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
-import { atMost, type Figure } from "./figure.ts";
+import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 8_000;
-/** A fifth leave, and as many come. */
+/** A fifth of the users leave, and as many join. */
 const leavers = people / 5;
-/** The issue's own figure. */
-const mostSeconds = 60;
+/** Target duration. */
+const maxSeconds = 60;
 const dayMs = 24 * 60 * 60_000;
 
 const listOf = (first: number, shift: number): Buffer =>
@@ -20,7 +21,7 @@ const listOf = (first: number, shift: number): Buffer =>
     ].join("\r\n"),
   );
 
-export async function benches(): Promise<Figure[]> {
+export async function runBenchmarks(): Promise<Figure[]> {
   const box = await startBoxProcess({ config: "version: 1\nlog:\n  level: warn\n" });
   try {
     const { client } = box;
@@ -47,25 +48,25 @@ export async function benches(): Promise<Figure[]> {
     if (kept > 0) throw new Error(`${kept} were not taken back`);
     const seconds = (from: number, to: number): number => (to - from) / 1000;
     return [
-      atMost(
+      figureAtMost(
         "a new school year for 8 000 people, dry",
         seconds(start, dry),
         "s",
-        mostSeconds,
+        maxSeconds,
         "people and credit before and after",
       ),
-      atMost(
+      figureAtMost(
         "the same, begun",
         seconds(dry, done),
         "s",
-        mostSeconds,
+        maxSeconds,
         "1 600 leave, 1 600 come, all are given credit",
       ),
-      atMost(
+      figureAtMost(
         "the same, taken back",
         seconds(done, systemClock.monotonic()),
         "s",
-        mostSeconds,
+        maxSeconds,
         "as long as beginning it",
       ),
     ];

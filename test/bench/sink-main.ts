@@ -1,4 +1,5 @@
-// The bound for Print-Job: a Node HTTP server that writes each body to a file of its own and syncs it before it answers.
+// Baseline server for the Print-Job benchmark: it writes each HTTP body to its own file and syncs it before
+// responding.
 import { open } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,5 +1,5 @@
-// Measures durable jobs of the spool, beside the plainest program that writes the same bytes and syncs them. Both take turns in short
-// slices, in one run: changes of the disk's speed affect both alike.
+// Benchmarks durable writes to the spool against a minimal program that writes and syncs the same bytes. The
+// two alternate in short slices, so that changes in disk speed affect both alike.
 import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -27,11 +27,11 @@ export interface Bench {
 const documentBytes = 29_800;
 const heldJobs = 20_000;
 const slices = 60;
-/** Until the code is compiled. */
+/** Number of unmeasured slices that let the JIT compile the code. */
 const warmUp = 10;
 const log = createLog({ level: "error" });
 
-export async function benches(): Promise<Bench[]> {
+export async function runBenchmarks(): Promise<Bench[]> {
   const base = await mkdtemp(join(tmpdir(), "quoin-bench-spool-"));
   const stops: (() => Promise<void>)[] = [];
   const start = async (name: string): Promise<Intake> => {
@@ -41,13 +41,13 @@ export async function benches(): Promise<Bench[]> {
   };
   try {
     const document = randomBytes(documentBytes);
-    const sink = syncingSink(base, document);
-    const empty = submitting(await start("empty"), document);
+    const sink = createSinkAction(base, document);
+    const empty = createSubmitAction(await start("empty"), document);
     const results: Bench[] = [];
     for (const clients of [1, 8]) {
-      const [durable, plain] = await inTurns([empty, sink], clients);
+      const [durable, plain] = await measureInTurns([empty, sink], clients);
       results.push(
-        rates(
+        rateFigure(
           `spool: durable jobs, ${clients} at once`,
           durable,
           plain,
@@ -55,7 +55,7 @@ export async function benches(): Promise<Bench[]> {
         ),
       );
     }
-    await fill(join(base, "empty"), join(base, "full"));
+    await fillSpool(join(base, "empty"), join(base, "full"));
     const opening = systemClock.monotonic();
     const full = await start("full");
     const opened = systemClock.monotonic() - opening;
@@ -67,11 +67,11 @@ export async function benches(): Promise<Bench[]> {
       ratio: opened / 2000,
       note: "bound: ready ≤ 2 s",
     });
-    const [slow, fast] = await inTurns(
-      [submitting(full, document), submitting(await start("fresh"), document)],
+    const [slow, fast] = await measureInTurns(
+      [createSubmitAction(full, document), createSubmitAction(await start("fresh"), document)],
       8,
     );
-    results.push(rates(`spool: durable jobs, ${heldJobs} held`, slow, fast, "the same with none held"));
+    results.push(rateFigure(`spool: durable jobs, ${heldJobs} held`, slow, fast, "the same with none held"));
     return results;
   } finally {
     for (const stop of stops) await stop();
@@ -109,7 +109,7 @@ async function startIntake(directory: string): Promise<{ intake: Intake; stop: (
 
 type Act = () => Promise<void>;
 
-function submitting(intake: Intake, document: Buffer): Act {
+function createSubmitAction(intake: Intake, document: Buffer): Act {
   const submission: Submission = {
     queue: { name: "hall" as QueueName, mode: "pull", printers: [], leastStrength: "named", tell: "auto" },
     sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "127.0.0.1" },
@@ -118,18 +118,18 @@ function submitting(intake: Intake, document: Buffer): Act {
     heldByClient: false,
   };
   return async () => {
-    const job = await intake.submit(submission, "application/pdf", pieces(document));
+    const job = await intake.submit(submission, "application/pdf", toChunks(document));
     if (isRefusal(job)) throw new Error(job.refused);
   };
 }
 
-/** Document in the pieces of a socket. */
-async function* pieces(document: Buffer): AsyncGenerator<Uint8Array> {
+/** Yields the document in chunks, as a socket delivers it. */
+async function* toChunks(document: Buffer): AsyncGenerator<Uint8Array> {
   yield document.subarray(0, 16_384);
   yield document.subarray(16_384);
 }
 
-function syncingSink(directory: string, document: Buffer): Act {
+function createSinkAction(directory: string, document: Buffer): Act {
   let count = 0;
   return async () => {
     const file = await open(join(directory, `sink-${count++}`), "wx");
@@ -139,8 +139,11 @@ function syncingSink(directory: string, document: Buffer): Act {
   };
 }
 
-/** Acts of each of two, in alternating short slices of `clients` at once: the rate of the middle slice of each. */
-async function inTurns(acts: readonly [Act, Act], clients: number): Promise<[number, number]> {
+/**
+ * Runs the two actions in alternating short slices with `clients` concurrent callers, and returns the median
+ * rate of each.
+ */
+async function measureInTurns(acts: readonly [Act, Act], clients: number): Promise<[number, number]> {
   const took: [number[], number[]] = [[], []];
   const perSlice = clients * 6;
   for (let slice = -warmUp; slice < slices; slice++) {
@@ -159,7 +162,7 @@ async function inTurns(acts: readonly [Act, Act], clients: number): Promise<[num
   return [rate(took[0]), rate(took[1])];
 }
 
-const rates = (name: string, value: number, bound: number, note: string): Bench => ({
+const rateFigure = (name: string, value: number, bound: number, note: string): Bench => ({
   name,
   value,
   unit: "/s",
@@ -168,8 +171,11 @@ const rates = (name: string, value: number, bound: number, note: string): Bench 
   note: `bound: ${note}`,
 });
 
-/** Copies one job's file under many names: what a spool full of held jobs looks like to everything but a reader. */
-async function fill(from: string, to: string): Promise<void> {
+/**
+ * Fills a spool with copies of one job's file. It then behaves like a spool full of held jobs, as long as
+ * nothing reads them.
+ */
+async function fillSpool(from: string, to: string): Promise<void> {
   const [sample = ""] = (await readdir(from)).filter((name) => name.endsWith(".job"));
   const bytes = await readFile(join(from, sample));
   await mkdir(to, { mode: 0o700 });
@@ -184,4 +190,4 @@ async function fill(from: string, to: string): Promise<void> {
   await Promise.all(Array.from({ length: 8 }, writer));
 }
 
-if (import.meta.main) console.table(await benches());
+if (import.meta.main) console.table(await runBenchmarks());

@@ -1,4 +1,4 @@
-// Measures commits of the store beside the disk it is on, and the executor without a disk.
+// Benchmarks the store's commits against the raw disk, and the executor without any disk.
 import { closeSync, fdatasync, mkdtempSync, openSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,21 +12,21 @@ import {
   type Transaction,
 } from "../../cluster/index.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { during } from "./during.ts";
+import { measureCallRate } from "./call-rate.ts";
 import type { Figure } from "./figure.ts";
 
-/** Store and disk take turns, so that what else the machine does falls on both. */
+/** The store and the raw disk are measured in alternating rounds, so that other load affects both alike. */
 const rounds = 6;
 const roundMs = 400;
 /** A small record, such as an account. */
 const record = "x".repeat(300);
 const sync = promisify(fdatasync);
 
-export async function benches(): Promise<Figure[]> {
-  return [...(await commits()), await decisions()];
+export async function runBenchmarks(): Promise<Figure[]> {
+  return [...(await measureCommits()), await measureDecisions()];
 }
 
-async function commits(): Promise<Figure[]> {
+async function measureCommits(): Promise<Figure[]> {
   const directory = mkdtempSync(join(tmpdir(), "quoin-bench-"));
   const store = await openEmbeddedStore({ directory: join(directory, "store") });
   const fd = openSync(join(directory, "plain"), "a");
@@ -36,17 +36,17 @@ async function commits(): Promise<Figure[]> {
       let ours = 0;
       let plain = 0;
       for (let round = 0; round < rounds; round++) {
-        ours += await during(roundMs, inFlight, (n) =>
+        ours += await measureCallRate(roundMs, inFlight, (n) =>
           store.commit({ compares: [], writes: [{ key: `/q/account/${n % 1000}`, value: record }] }),
         );
-        plain += inFlight * (await during(roundMs, 1, () => append(fd, inFlight)));
+        plain += inFlight * (await measureCallRate(roundMs, 1, () => append(fd, inFlight)));
       }
       const note =
         inFlight === 1
           ? "bound: append + fdatasync of the same record"
           : "bound: 64 appends sharing one fdatasync";
       results.push({
-        ...rated(`store commits, ${inFlight} in flight`, ours / rounds, "commits/s", plain / rounds),
+        ...rateFigure(`store commits, ${inFlight} in flight`, ours / rounds, "commits/s", plain / rounds),
         note,
       });
     }
@@ -63,11 +63,11 @@ async function append(fd: number, records: number): Promise<void> {
   await sync(fd);
 }
 
-/** The issue's own figure. */
+/** Target number of decisions per second. */
 const decisionsBound = 100_000;
 
-async function decisions(): Promise<Figure> {
-  const { store, projection } = memory();
+async function measureDecisions(): Promise<Figure> {
+  const { store, projection } = createMemoryStore();
   const executor = createExecutor<string, number, number>({
     store,
     projection,
@@ -90,7 +90,7 @@ async function decisions(): Promise<Figure> {
     await Promise.all(wave);
   }
   return {
-    ...rated(
+    ...rateFigure(
       "commands through the executor, no disk",
       (n * 1000) / (systemClock.monotonic() - start),
       "commands/s",
@@ -100,8 +100,8 @@ async function decisions(): Promise<Figure> {
   };
 }
 
-/** Part of a store that deciding needs, in memory. */
-function memory(): { store: StateStore; projection: Projection } {
+/** Creates an in-memory store with only the parts that the executor needs. */
+function createMemoryStore(): { store: StateStore; projection: Projection } {
   const entries = new Map<string, { value: string; revision: number }>();
   let revision = 0;
   const commit = async ({ compares, writes }: Transaction): Promise<CommitResult> => {
@@ -122,7 +122,7 @@ function memory(): { store: StateStore; projection: Projection } {
   return { store: { commit } as unknown as StateStore, projection };
 }
 
-const rated = (name: string, value: number, unit: string, bound: number): Figure => ({
+const rateFigure = (name: string, value: number, unit: string, bound: number): Figure => ({
   name,
   value: Math.round(value),
   unit,

@@ -1,4 +1,4 @@
-// Asks a box for the same answer again and again, in a process of its own, and prints the waiting times in ms when its input ends.
+// Separate process that repeats one request to a box, and prints the latencies in ms when its stdin closes.
 import { request } from "node:http";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
@@ -8,7 +8,7 @@ const times: number[] = [];
 let isOver = false;
 process.stdin.once("end", () => (isOver = true)).resume();
 
-const answered = (): Promise<void> =>
+const sendRequest = (): Promise<void> =>
   new Promise((resolve, reject) =>
     request({ socketPath, path, agent: false }, (response) => response.resume().once("end", resolve))
       .once("error", reject)
@@ -17,7 +17,7 @@ const answered = (): Promise<void> =>
 
 while (!isOver) {
   const start = systemClock.monotonic();
-  await answered();
+  await sendRequest();
   times.push(systemClock.monotonic() - start);
   await systemClock.sleep(pauseMs);
 }

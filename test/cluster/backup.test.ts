@@ -1,10 +1,17 @@
-// Tests a store as lines and back: cut, altered, doubled and foreign lines are refused.
+// Tests exporting a store as lines and importing it again. Truncated, altered, duplicated and foreign lines
+// must be refused.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { StoreDamaged, dump, type EmbeddedStore, load, openEmbeddedStore } from "../../cluster/index.ts";
+import {
+  dumpStore,
+  type EmbeddedStore,
+  loadDump,
+  openEmbeddedStore,
+  StoreDamaged,
+} from "../../cluster/index.ts";
 
 async function collect(lines: AsyncIterable<string>): Promise<string[]> {
   const all: string[] = [];
@@ -25,7 +32,7 @@ describe("a backup", () => {
         compares: [],
         writes: Array.from({ length: 500 }, (_, j) => ({ key: `/q/user/${i}-${j}`, value: `é\n"${j}"` })),
       });
-    lines = await collect(dump(source));
+    lines = await collect(dumpStore(source));
   });
   after(async () => {
     await source.close();
@@ -35,18 +42,18 @@ describe("a backup", () => {
   test("holds every key, and brings them back in an empty store", async () => {
     assert.equal(lines.length, 1502);
     const store = await fresh();
-    assert.deepEqual(await load(store, lines), { keys: 1500, revision: 3 });
+    assert.deepEqual(await loadDump(store, lines), { keys: 1500, revision: 3 });
     const contents = async (of: EmbeddedStore) =>
       (await of.range("")).items.map(({ key, value }) => `${key}=${value}`);
     assert.deepEqual(await contents(store), await contents(source));
-    assert.deepEqual((await collect(dump(store))).slice(1, -1), lines.slice(1, -1));
+    assert.deepEqual((await collect(dumpStore(store))).slice(1, -1), lines.slice(1, -1));
     await store.close();
   });
 
   test("is one moment, whatever is written while it is made", async () => {
     const store = await fresh();
-    await load(store, lines);
-    const making = dump(store);
+    await loadDump(store, lines);
+    const making = dumpStore(store);
     const made = [(await making.next()).value as string, (await making.next()).value as string];
     await store.commit({
       compares: [],
@@ -62,7 +69,7 @@ describe("a backup", () => {
   });
 
   test("is refused by a store that holds something", async () => {
-    await assert.rejects(load(source, lines), TypeError);
+    await assert.rejects(loadDump(source, lines), TypeError);
   });
 
   const broken: [string, (lines: readonly string[]) => string[]][] = [
@@ -77,7 +84,7 @@ describe("a backup", () => {
   for (const [what, change] of broken) {
     test(`${what}, it is refused`, async () => {
       const store = await fresh();
-      await assert.rejects(load(store, change(lines)), StoreDamaged);
+      await assert.rejects(loadDump(store, change(lines)), StoreDamaged);
       await store.close();
     });
   }

@@ -1,5 +1,5 @@
-// Tests a damaged data file, which is reported and never served: flipped bytes, cuts, swaps, old copies. Random places, and the worst ones
-// on purpose.
+// Tests that a damaged data file is reported and never served: flipped bytes, truncation, swaps and stale
+// copies, at random and at worst-case positions.
 import assert from "node:assert/strict";
 import {
   copyFileSync,
@@ -16,12 +16,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import fc from "fast-check";
-import { StoreDamaged, openEmbeddedStore, type StateStore } from "../../cluster/index.ts";
+import { openEmbeddedStore, type StateStore, StoreDamaged } from "../../cluster/index.ts";
 
 const value = (key: number, round: number): string =>
   JSON.stringify({ key, round, text: "x".repeat((key * 37) % 700) });
 
-/** Several rounds of writes and deletes: the file holds old pages, a free list, overflow pages and history. */
+/**
+ * Runs several rounds of writes and deletes, so that the file has old pages, a free list, overflow pages and
+ * history.
+ */
 async function fill(store: StateStore, keys: number): Promise<void> {
   for (let round = 0; round < 4; round++) {
     for (let first = 0; first < keys; first += 100) {
@@ -53,13 +56,16 @@ describe("a damaged data file", () => {
   });
   after(() => rmSync(root, { recursive: true }));
 
-  /** Opens a copy that `harm` has changed. Answers whether it was named damaged; otherwise every key must be right and writable. */
+  /**
+   * Opens a copy that `harm` has changed. Returns "damaged" if that was detected; otherwise checks that every
+   * key is correct and writable.
+   */
   async function survives(
     name: string,
     harm: (file: string, directory: string) => void,
   ): Promise<"damaged" | "right"> {
     const directory = join(root, name);
-    const made = await openEmbeddedStore({ directory }); // makes the directory
+    const made = await openEmbeddedStore({ directory }); // only to create the directory
     await made.close();
     for (const file of ["store.lmdb", "store.witness"])
       copyFileSync(join(sound, file), join(directory, file));

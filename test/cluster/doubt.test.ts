@@ -1,10 +1,11 @@
-// Tests the executor when it is unknown whether a commit was written: asked again, found out, or handed on; never decided twice.
+// Tests the executor after an ambiguous commit: it retries, determines the outcome, or reports the ambiguity,
+// but never decides a command twice.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";
-import { add, addingStore } from "./adding.ts";
+import { addCommand, setUpCounterStore } from "./counter-executor.ts";
 
-const world = addingStore();
+const world = setUpCounterStore();
 
 describe("doubt", () => {
   test("applied but not heard: found out, answered once, applied once", async () => {
@@ -13,7 +14,7 @@ describe("doubt", () => {
       if (nth === 1) throw new AmbiguousOutcome("the line dropped");
       return answer;
     });
-    assert.deepEqual(await world.executorOn(on).propose(add("a", 5)), [5]);
+    assert.deepEqual(await world.executorOn(on).propose(addCommand("a", 5)), [5]);
     assert.equal(await world.value("a"), 5);
     assert.equal(on.commits.length, 2);
   });
@@ -22,7 +23,7 @@ describe("doubt", () => {
     const on = world.bent((commit, _, nth) =>
       nth === 1 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
-    assert.deepEqual(await world.executorOn(on).propose(add("a", 5)), [5]);
+    assert.deepEqual(await world.executorOn(on).propose(addCommand("a", 5)), [5]);
     assert.equal(await world.value("a"), 5);
     assert.deepEqual(on.commits[1]?.compares, on.commits[0]?.compares);
   });
@@ -33,7 +34,7 @@ describe("doubt", () => {
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "3" }] });
       throw new AmbiguousOutcome("the line dropped");
     });
-    await assert.rejects(world.executorOn(on).propose(add("a", 5)), AmbiguousOutcome);
+    await assert.rejects(world.executorOn(on).propose(addCommand("a", 5)), AmbiguousOutcome);
     assert.equal(await world.value("a"), 3);
   });
 
@@ -42,8 +43,8 @@ describe("doubt", () => {
       nth <= 3 ? Promise.reject(new AmbiguousOutcome("the line dropped")) : commit(),
     );
     const executor = world.executorOn(on);
-    await assert.rejects(executor.propose(add("a", 5)), AmbiguousOutcome);
-    assert.deepEqual(await executor.propose(add("a", 1)), [1]);
+    await assert.rejects(executor.propose(addCommand("a", 5)), AmbiguousOutcome);
+    assert.deepEqual(await executor.propose(addCommand("a", 1)), [1]);
   });
 
   test("while they elect, it is asked for again until somebody leads: found out, applied once", async () => {
@@ -57,7 +58,7 @@ describe("doubt", () => {
       return commit();
     });
     const executor = world.executorOn(on, undefined, { pause: async () => void pauses++ });
-    assert.deepEqual(await executor.propose(add("a", 5)), [5]);
+    assert.deepEqual(await executor.propose(addCommand("a", 5)), [5]);
     assert.equal(await world.value("a"), 5);
     assert.equal(pauses, 4);
   });
@@ -69,7 +70,7 @@ describe("doubt", () => {
       return commit();
     });
     await assert.rejects(
-      world.executorOn(on, undefined, { pause: async () => undefined }).propose(add("a", 5)),
+      world.executorOn(on, undefined, { pause: async () => undefined }).propose(addCommand("a", 5)),
       AmbiguousOutcome,
     );
     assert.equal(await world.value("a"), 0);
@@ -80,9 +81,12 @@ describe("doubt", () => {
       nth === 1 ? Promise.reject(new StoreUnavailable("away")) : commit(),
     );
     const executor = world.executorOn(on);
-    const answers = await Promise.allSettled([executor.propose(add("a")), executor.propose(add("b"))]);
+    const answers = await Promise.allSettled([
+      executor.propose(addCommand("a")),
+      executor.propose(addCommand("b")),
+    ]);
     for (const answer of answers)
       assert.ok(answer.status === "rejected" && answer.reason instanceof StoreUnavailable);
-    assert.deepEqual(await executor.propose(add("a")), [1]);
+    assert.deepEqual(await executor.propose(addCommand("a")), [1]);
   });
 });

@@ -1,13 +1,13 @@
-// The embedded engine against the contract.
+// Runs the store conformance suite on the embedded engine.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openEmbeddedStore, StoreUnavailable } from "../../cluster/index.ts";
-import { conformance } from "./store-conformance.ts";
+import { testStoreConformance } from "./store-conformance.ts";
 
-conformance("embedded store", async () => {
+testStoreConformance("embedded store", async () => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-store-"));
   let store = await openEmbeddedStore({ directory });
   return {

@@ -1,4 +1,5 @@
-// Tests promises of the embedded engine beyond the contract: acknowledged is durable, one opener, a full disk, bounded history.
+// Tests the embedded engine's guarantees beyond the store contract: durable acknowledgements, a single
+// opener, a full disk, and bounded history.
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -8,15 +9,15 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { openEmbeddedStore, StoreInUse, StoreUnavailable } from "../../cluster/index.ts";
 import { walkPages } from "../../cluster/lmdb-pages.ts";
-import { StoreInUse, openEmbeddedStore, StoreUnavailable } from "../../cluster/index.ts";
-import { watched, write } from "./conformance/engine.ts";
+import { collectWatch, commitWrites } from "./conformance/engine.ts";
 
 const writerScript = fileURLToPath(new URL("./writer-child.ts", import.meta.url));
 const root = mkdtempSync(join(tmpdir(), "quoin-engine-"));
 after(() => rmSync(root, { recursive: true }));
 
-/** A writer of its own process, and the lines it said. */
+/** Starts a writer in a child process and collects its output lines. */
 async function startWriter(
   directory: string,
 ): Promise<{ acknowledged: string[]; kill: () => Promise<void>; heard: (lines: number) => Promise<void> }> {
@@ -58,7 +59,8 @@ describe("killed with −9 while it writes", () => {
         const [revision, key = ""] = line.split(" ");
         assert.equal((await store.get(key))?.revision, Number(revision), `${key} was acknowledged`);
       }
-      // Both halves of each transaction, or none: the last key of each client names one that is there.
+      // Each transaction must be atomic: every client's "last" key points to a key written in the same
+      // revision.
       for (const { value, revision } of (await store.range("last/")).items)
         assert.equal((await store.get(value))?.revision, revision);
       await store.commit({
@@ -138,7 +140,7 @@ describe("one opener", () => {
     const directory = join(root, "twice");
     const first = await openEmbeddedStore({ directory });
     await assert.rejects(openEmbeddedStore({ directory }), StoreInUse);
-    await write(first, { key: "a", value: "1" });
+    await commitWrites(first, { key: "a", value: "1" });
     await first.close();
     const second = await openEmbeddedStore({ directory });
     assert.equal((await second.get("a"))?.value, "1");
@@ -151,7 +153,7 @@ describe("one opener", () => {
     writeFileSync(join(directory, "lock"), "rubbish".repeat(1000));
     writeFileSync(join(directory, "store.lmdb-lock"), "rubbish".repeat(1000));
     const store = await openEmbeddedStore({ directory });
-    assert.equal(await write(store, { key: "a", value: "1" }), 1);
+    assert.equal(await commitWrites(store, { key: "a", value: "1" }), 1);
     await store.close();
   });
 });
@@ -173,7 +175,7 @@ describe("a full disk", {
       let acknowledged = 0;
       const full = async (): Promise<void> => {
         for (;;) {
-          await write(
+          await commitWrites(
             store,
             ...Array.from({ length: 10 }, (_, i) => ({
               key: `k${acknowledged}/${i}`,
@@ -185,11 +187,11 @@ describe("a full disk", {
       };
       await assert.rejects(full(), StoreUnavailable);
       assert.ok(acknowledged > 3);
-      // Another program takes the remaining room.
+      // Fill the rest of the disk, as another program might.
       const rest = join(mount, "rest");
       assert.throws(() => writeFileSync(rest, Buffer.alloc(3_000_000)), { code: "ENOSPC" });
       await assert.rejects(
-        write(store, { key: "more", value: "x".repeat(60_000) }),
+        commitWrites(store, { key: "more", value: "x".repeat(60_000) }),
         StoreUnavailable,
         "and again",
       );
@@ -198,7 +200,7 @@ describe("a full disk", {
       assert.equal(await store.get("more"), undefined);
       rmSync(ballast);
       rmSync(rest);
-      assert.equal(await write(store, { key: "more", value: "there is room" }), acknowledged + 1);
+      assert.equal(await commitWrites(store, { key: "more", value: "there is room" }), acknowledged + 1);
       await store.close();
       const again = await openEmbeddedStore({ directory });
       assert.equal((await again.get("more"))?.value, "there is room");
@@ -216,7 +218,9 @@ describe("history", () => {
     const store = await openEmbeddedStore({ directory, keepRevisions: 50 });
     const round = () =>
       Promise.all(
-        Array.from({ length: 300 }, (_, i) => write(store, { key: `k${i % 20}`, value: "x".repeat(500) })),
+        Array.from({ length: 300 }, (_, i) =>
+          commitWrites(store, { key: `k${i % 20}`, value: "x".repeat(500) }),
+        ),
       );
     for (let i = 0; i < 10; i++) await round();
     const { revision, compacted, bytes } = await store.status();
@@ -224,11 +228,11 @@ describe("history", () => {
     assert.ok(revision - compacted <= 50 + 600, `${revision - compacted} revisions are kept`);
     for (let i = 0; i < 10; i++) await round();
     assert.ok((await store.status()).bytes <= bytes * 1.5, "pages are used again");
-    await write(store, { key: "a", value: "1" });
-    for (let i = 0; i < 20; i++) await write(store, { key: "a", value: `${i}` });
+    await commitWrites(store, { key: "a", value: "1" });
+    for (let i = 0; i < 20; i++) await commitWrites(store, { key: "a", value: `${i}` });
     const now = await store.status();
     assert.ok(now.revision - now.compacted < 60);
-    assert.equal((await watched(store, "", now.compacted, 5)).length, 5);
+    assert.equal((await collectWatch(store, "", now.compacted, 5)).length, 5);
     await store.close();
   });
 });
@@ -272,7 +276,7 @@ describe("the projection", () => {
     });
     assert.equal(store.projection.get("k/0000"), undefined, "nothing is seen before it is durable");
     await before;
-    await write(
+    await commitWrites(
       store,
       ...Array.from({ length: 300 }, (_, i) => ({
         key: `k/${String(512 + i).padStart(4, "0")}`,

@@ -1,4 +1,5 @@
-// Tests etcd beside the daemon: started again whatever ends it, failures of its disk reported, and never two of one directory.
+// Tests the supervision of etcd: it is restarted after any exit, its disk failures are reported, and two
+// never run on one directory.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,16 +7,16 @@ import { chmod, mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { isSupported, mirrorOf } from "../../cluster/etcd-binary.ts";
-import { StoreUnavailable } from "../../cluster/index.ts";
-import { flags } from "../../cluster/etcd-member.ts";
+import { findDebianMirror, isSupportedEtcdVersion } from "../../cluster/etcd-binary.ts";
+import { diagnoseEtcdExit, parseEtcdLogLine } from "../../cluster/etcd-log.ts";
+import { buildEtcdFlags } from "../../cluster/etcd-member.ts";
 import { runEtcd } from "../../cluster/etcd-process.ts";
-import { endOf, read } from "../../cluster/etcd-words.ts";
+import { StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { killed, startEtcd } from "../fakes/etcd.ts";
+import { killProcess, startEtcd } from "../fakes/etcd.ts";
 import { etcdBinary } from "../setup/etcd.ts";
 import { needs, toolPath } from "../setup/tools.ts";
-import { put, write } from "./conformance/engine.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
 import { until } from "./until.ts";
 
 const skip = needs("etcd");
@@ -31,7 +32,7 @@ test("killed, it is started again on the same data; its directory is closed to o
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   const store = await etcd.open();
-  await write(store, put("a", "1"));
+  await commitWrites(store, put("a", "1"));
   assert.equal((await stat(etcd.member.directory)).mode & 0o777, 0o700);
   process.kill(await pidOf(etcd.member.directory), "SIGKILL");
   await until("a second start", () => etcd.process.state().starts === 2);
@@ -46,12 +47,12 @@ test("one that outlived its daemon is ended before another starts", { skip, time
   t.after(() => etcd.stop());
   await (await etcd.open()).close();
   const orphan = await pidOf(etcd.member.directory);
-  // A second daemon on the same directory, as after a kill of the first.
+  // Start a second supervisor on the same directory, as happens after the daemon is killed.
   await assertEnds(orphan, async () => {
     const second = runEtcd({
       binary: `/proc/${orphan}/exe`,
       member: etcd.member,
-      kill: killed,
+      kill: killProcess,
       clock,
       log: quiet,
     });
@@ -74,7 +75,7 @@ test("a disk that does not keep what it was given ends it, and is told as the re
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   const store = await etcd.open();
-  await write(store, put("a", "1"));
+  await commitWrites(store, put("a", "1"));
   const pid = await pidOf(etcd.member.directory);
   const strace = spawn(
     toolPath("strace") ?? "strace",
@@ -83,7 +84,7 @@ test("a disk that does not keep what it was given ends it, and is told as the re
   );
   const gone = once(strace, "exit");
   await until("the disk's failure", async () => {
-    await write(store, put("b", "2")).catch(() => undefined);
+    await commitWrites(store, put("b", "2")).catch(() => undefined);
     return etcd.process.state().ended?.why === "disk";
   });
   await gone;
@@ -96,7 +97,7 @@ test("damaged, it is not started again and again, and says why", { skip, timeout
   const etcd = await startEtcd();
   t.after(() => etcd.stop());
   const store = await etcd.open();
-  await write(store, put("a", "1"));
+  await commitWrites(store, put("a", "1"));
   await store.close();
   for (const [file, at, words] of [
     ["snap/db", [0, 4096], /invalid database/],
@@ -112,7 +113,7 @@ test("damaged, it is not started again and again, and says why", { skip, timeout
     const damaged = runEtcd({
       binary: etcdBinary() ?? "",
       member: etcd.member,
-      kill: killed,
+      kill: killProcess,
       ended: (end) => ends.push(end.why),
       clock,
       log: quiet,
@@ -131,8 +132,8 @@ test("damaged, it is not started again and again, and says why", { skip, timeout
 });
 
 test("its last words are told by what they mean", () => {
-  const lines = (...said: string[]) => said.flatMap((line) => read(line) ?? []);
-  const why = (...said: string[]) => endOf(lines(...said), "exit 1").why;
+  const lines = (...logLines: string[]) => logLines.flatMap((line) => parseEtcdLogLine(line) ?? []);
+  const why = (...logLines: string[]) => diagnoseEtcdExit(lines(...logLines), "exit 1").why;
   assert.equal(why('{"level":"warn","msg":"slow fdatasync","took":"1.2s"}'), "other");
   assert.equal(
     why('{"level":"fatal","msg":"failed to save Raft hard state","error":"input/output error"}'),
@@ -148,9 +149,9 @@ test("its last words are told by what they mean", () => {
     why('{"level":"warn","msg":"failed to dial: the member has been permanently removed from the cluster"}'),
     "other",
   );
-  assert.deepEqual(endOf([], "exit SIGKILL"), { why: "other", said: "exit SIGKILL" });
+  assert.deepEqual(diagnoseEtcdExit([], "exit SIGKILL"), { why: "other", said: "exit SIGKILL" });
   assert.equal(
-    endOf(lines("panic: one", "", "goroutine 1 [running]:", "\tmain.go:1"), "").said,
+    diagnoseEtcdExit(lines("panic: one", "", "goroutine 1 [running]:", "\tmain.go:1"), "").said,
     "panic: one",
   );
   assert.deepEqual(
@@ -190,7 +191,7 @@ test("a program that is none, too old or too new is refused with a sentence", as
     [join(directory, "none"), /is not etcd, or does not run here/],
   ] as const)
     assert.throws(
-      () => runEtcd({ binary, member, kill: killed, clock, log: quiet }),
+      () => runEtcd({ binary, member, kill: killProcess, clock, log: quiet }),
       (error) => error instanceof StoreUnavailable && says.test(error.message),
     );
 });
@@ -209,7 +210,7 @@ test("versions are compared by their numbers: from the first that knows every fl
     "3.7.0",
     "4.0.0",
   ];
-  assert.deepEqual(versions.filter(isSupported), ["3.5.14", "3.5.16", "3.6.0", "3.6.17"]);
+  assert.deepEqual(versions.filter(isSupportedEtcdVersion), ["3.5.14", "3.5.16", "3.6.0", "3.6.17"]);
 });
 
 test("each version is started with the flags that it knows", () => {
@@ -223,8 +224,8 @@ test("each version is started with the flags that it knows", () => {
     joins: false,
     token: "t",
   };
-  const older = flags(member, "3.5.16");
-  const newer = flags(member, "3.6.0");
+  const older = buildEtcdFlags(member, "3.5.16");
+  const newer = buildEtcdFlags(member, "3.6.0");
   assert.deepEqual(
     older.filter((flag) => !newer.includes(flag)),
     [
@@ -246,6 +247,6 @@ test("each version is started with the flags that it knows", () => {
 test("the mirror is the one this machine's apt uses for its own Debian", () => {
   const targets =
     "http://one.example/debian bookworm-updates main\nhttp://two.example/debian bookworm contrib\nhttp://three.example/debian bookworm main\n";
-  assert.equal(mirrorOf(targets, "bookworm"), "http://three.example/debian");
-  assert.equal(mirrorOf(targets, "sid"), undefined);
+  assert.equal(findDebianMirror(targets, "bookworm"), "http://three.example/debian");
+  assert.equal(findDebianMirror(targets, "sid"), undefined);
 });

@@ -1,23 +1,23 @@
-// Tests the etcd engine against the contract, unchanged, on a real etcd; and its refusals of an unusable one.
+// Runs the store conformance suite on a real etcd, and tests that an unusable etcd is refused.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import { AmbiguousOutcome, RevisionCompacted, StoreUnavailable } from "../../cluster/index.ts";
 import { EtcdClient } from "../../cluster/etcd-client.ts";
 import { openEtcdStore } from "../../cluster/etcd-store.ts";
+import { AmbiguousOutcome, RevisionCompacted, StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { type Etcd, startEtcd } from "../fakes/etcd.ts";
 import { freePort } from "../fakes/free-port.ts";
-import { needs } from "../setup/tools.ts";
-import { write, put } from "./conformance/engine.ts";
-import { conformance } from "./store-conformance.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
+import { testStoreConformance } from "./store-conformance.ts";
 
 const skip = needs("etcd");
 
 if (!skip)
-  conformance(
+  testStoreConformance(
     "etcd store",
     async () => {
       const etcd = await startEtcd();
@@ -53,7 +53,7 @@ test(
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
-    await write(store, put("/q/a", "1"));
+    await commitWrites(store, put("/q/a", "1"));
     const { engine, revision, keys, compacted, bytes } = await store.status();
     assert.deepEqual(
       { engine, revision, keys, compacted },
@@ -76,11 +76,11 @@ test(
         if (seen.push(revision) === upTo) stop.abort();
     };
     const first = assert.rejects(follow(1, 60), StoreUnavailable);
-    for (let i = 1; i <= 20; i++) await write(store, put("a", `${i}`));
+    for (let i = 1; i <= 20; i++) await commitWrites(store, put("a", `${i}`));
     await etcd.restart();
     await first;
     const other = await etcd.open();
-    for (let i = 21; i <= 60; i++) await write(other, put("a", `${i}`));
+    for (let i = 21; i <= 60; i++) await commitWrites(other, put("a", `${i}`));
     await follow(seen.length + 1, 60);
     assert.deepEqual(
       seen,
@@ -95,9 +95,9 @@ test(
   { skip },
   withEtcd(async (etcd) => {
     const store = await etcd.open();
-    await write(store, put("a", "1"));
-    await write(store, put("a", undefined));
-    await write(store, put("b", "1"));
+    await commitWrites(store, put("a", "1"));
+    await commitWrites(store, put("a", undefined));
+    await commitWrites(store, put("b", "1"));
     await store.compact(2);
     const first = async (from: number) => {
       for await (const changes of store.watch("", from, new AbortController().signal)) return changes;
@@ -115,10 +115,10 @@ test(
   withEtcd(async (etcd) => {
     const store = await etcd.open();
     for (let part = 0; part < 5; part++)
-      await write(store, ...Array.from({ length: 500 }, (_, i) => put(`k${part}-${i}`, "first")));
+      await commitWrites(store, ...Array.from({ length: 500 }, (_, i) => put(`k${part}-${i}`, "first")));
     const [ranged] = await Promise.all([
       store.range("k"),
-      write(store, put("k0-0", "second"), put("k4-499", undefined)),
+      commitWrites(store, put("k0-0", "second"), put("k4-499", undefined)),
     ]);
     assert.equal(ranged.items.length, ranged.revision === 5 ? 2500 : 2499);
     assert.equal((await store.range("k", { at: 5 })).items.length, 2500);

@@ -1,26 +1,26 @@
-// The executor: order, atomicity, contention, limits.
+// Tests the executor: ordering, atomicity, contention and limits.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import fc from "fast-check";
 import {
   createExecutor,
-  mostWaitingCommands,
+  maxQueuedCommands,
   type Projection,
-  storeLimits,
   StoreUnavailable,
+  storeLimits,
 } from "../../cluster/index.ts";
-import { type Add, add, addingStore } from "./adding.ts";
+import { type Add, addCommand, setUpCounterStore } from "./counter-executor.ts";
 
-const world = addingStore();
+const world = setUpCounterStore();
 
 describe("a batch", () => {
   test("is decided in order, each command seeing those before it, and committed at once", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
     const answers = await Promise.all([
-      executor.propose(add("a", 5)),
+      executor.propose(addCommand("a", 5)),
       executor.propose({ keys: ["a", "b"], amount: 1 }),
-      executor.propose(add("a", -2)),
+      executor.propose(addCommand("a", -2)),
     ]);
     assert.deepEqual(answers, [[5], [6, 1], [4]]);
     assert.equal(on.commits.length, 1);
@@ -45,10 +45,10 @@ describe("a batch", () => {
   test("gathers what arrives while the one before is being committed", async () => {
     const on = world.bent();
     const executor = world.executorOn(on);
-    const first = executor.propose(add("a"));
+    const first = executor.propose(addCommand("a"));
     await Promise.resolve();
     await Promise.resolve();
-    await Promise.all([first, ...Array.from({ length: 50 }, () => executor.propose(add("a")))]);
+    await Promise.all([first, ...Array.from({ length: 50 }, () => executor.propose(addCommand("a")))]);
     assert.equal(on.commits.length, 2);
     assert.equal(await world.value("a"), 51);
   });
@@ -65,7 +65,7 @@ describe("a batch", () => {
     const executor = world.executorOn(on);
     let answered = 0;
     const all = [
-      executor.propose(add("a")),
+      executor.propose(addCommand("a")),
       executor.propose({ keys: ["poor"], amount: -1, floor: true }),
     ].map((answer) => answer.then(() => answered++));
     await world.store.get("a");
@@ -83,9 +83,9 @@ describe("a batch", () => {
   test("sets aside a command whose decide throws, and only that one, its writes with it", async () => {
     const executor = world.executorOn(world.bent());
     const answers = await Promise.allSettled([
-      executor.propose(add("a")),
+      executor.propose(addCommand("a")),
       executor.propose({ keys: ["a", "b"], amount: 9, fail: true }),
-      executor.propose(add("a")),
+      executor.propose(addCommand("a")),
     ]);
     assert.deepEqual(
       answers.map(({ status }) => status),
@@ -96,14 +96,14 @@ describe("a batch", () => {
   });
 
   test("tells its listener what was written before any answer leaves", async () => {
-    const told: [number, string[]][] = [];
+    const notifications: [number, string[]][] = [];
     const executor = world.executorOn(world.bent(), world.store.projection, {
       committed: (revision: number, writes: ReadonlyMap<string, string>) =>
-        told.push([revision, [...writes.keys()]]),
+        notifications.push([revision, [...writes.keys()]]),
     });
-    await executor.propose(add("a")).then(() => assert.equal(told.length, 1));
+    await executor.propose(addCommand("a")).then(() => assert.equal(notifications.length, 1));
     await executor.propose({ keys: ["poor"], amount: -1, floor: true });
-    assert.deepEqual(told, [[world.store.projection.revision, ["a"]]], "a refusal writes nothing");
+    assert.deepEqual(notifications, [[world.store.projection.revision, ["a"]]], "a refusal writes nothing");
   });
 
   test("is split between commands where it would outgrow a transaction; a command too large alone fails alone", async () => {
@@ -140,7 +140,7 @@ describe("someone else writes", () => {
     const executor = world.executorOn(on);
     const answers = await Promise.all([
       executor.propose({ keys: ["a"], amount: -50, floor: true }),
-      executor.propose(add("b")),
+      executor.propose(addCommand("b")),
     ]);
     assert.deepEqual(answers, [[50], [1]], "refused at first, but not told so");
     assert.equal(on.commits.length, 2);
@@ -151,7 +151,7 @@ describe("someone else writes", () => {
       await world.store.commit({ compares: [], writes: [{ key: "a", value: "7" }] });
       return commit();
     });
-    await assert.rejects(world.executorOn(on).propose(add("a")), StoreUnavailable);
+    await assert.rejects(world.executorOn(on).propose(addCommand("a")), StoreUnavailable);
     assert.equal(on.commits.length, 8);
     assert.equal(await world.value("a"), 7);
   });
@@ -165,7 +165,7 @@ describe("someone else writes", () => {
     let failed = 0;
     await Promise.all(
       Array.from({ length: 90 }, async (_, i) => {
-        await executors[i % 3]?.propose(add("a")).catch((error: unknown) => {
+        await executors[i % 3]?.propose(addCommand("a")).catch((error: unknown) => {
           assert.ok(error instanceof StoreUnavailable);
           failed++;
         });
@@ -179,17 +179,17 @@ describe("someone else writes", () => {
 describe("limits", () => {
   test("a waiting line that is full refuses at once", async () => {
     const executor = world.executorOn(world.bent());
-    const all = Array.from({ length: mostWaitingCommands + 5 }, () => executor.propose(add("a")));
+    const all = Array.from({ length: maxQueuedCommands + 5 }, () => executor.propose(addCommand("a")));
     const refused = (await Promise.allSettled(all)).filter(({ status }) => status === "rejected");
     assert.equal(refused.length, 5);
-    assert.equal(await world.value("a"), mostWaitingCommands);
+    assert.equal(await world.value("a"), maxQueuedCommands);
   });
 
   test("a projection that lags behind our own commits does not hold us up", async () => {
     const frozen: Projection = { get: () => undefined, scan: () => [], revision: 0 };
     const on = world.bent();
     const executor = world.executorOn(on, frozen);
-    for (let i = 1; i <= 10; i++) assert.deepEqual(await executor.propose(add("a")), [i]);
+    for (let i = 1; i <= 10; i++) assert.deepEqual(await executor.propose(addCommand("a")), [i]);
     assert.equal(on.commits.length, 10, "no commit was refused for what we wrote ourselves");
   });
 });

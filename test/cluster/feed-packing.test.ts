@@ -1,11 +1,12 @@
-// Tests compressed feeds: every text arrives at once, repetitions cost hardly anything, and older boxes get plain lines.
+// Tests compressed feeds: each message arrives without delay, repeated content costs almost nothing, and
+// older boxes get plain lines.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openEmbeddedStore } from "../../cluster/embedded-store.ts";
-import { packed, unpacked } from "../../cluster/feed-packing.ts";
+import { compressFeed, decompressFeed } from "../../cluster/feed-packing.ts";
 import { Relay } from "../../cluster/feed-relay.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { startNodes } from "../fakes/nodes.ts";
@@ -14,32 +15,32 @@ const text = (n: number): string =>
   `{"r":${n},"c":[["/q/job/01a28faa-a776-7827-aa7b-${n}","a job whose record says much, and the same of every job"]]}\n`;
 
 test("each text arrives before the next is said, and what repeats itself is not said again", async () => {
-  let heard = "";
+  let received = "";
   const steps = Array.from({ length: 50 }, () => Promise.withResolvers<void>());
   let bytes = 0;
-  const said = async function* (): AsyncGenerator<string> {
+  const produce = async function* (): AsyncGenerator<string> {
     for (const [n, { promise }] of steps.entries()) {
       yield text(n);
       await promise;
     }
   };
   const counted = async function* (): AsyncGenerator<Buffer> {
-    for await (const part of packed(said())) {
+    for await (const part of compressFeed(produce())) {
       bytes += part.length;
       yield part;
     }
   };
-  for await (const part of unpacked(counted())) {
-    heard += part.toString();
-    for (const { resolve } of steps.slice(0, heard.split("\n").length - 1)) resolve();
+  for await (const part of decompressFeed(counted())) {
+    received += part.toString();
+    for (const { resolve } of steps.slice(0, received.split("\n").length - 1)) resolve();
   }
-  assert.equal(heard, steps.map((_, n) => text(n)).join(""));
-  assert.ok(bytes < heard.length / 4, `${bytes} of ${heard.length}`);
+  assert.equal(received, steps.map((_, n) => text(n)).join(""));
+  assert.ok(bytes < received.length / 4, `${bytes} of ${received.length}`);
 });
 
 test("a feed that breaks off is not taken for one that ended", async () => {
   const cut = async function* (): AsyncGenerator<Buffer> {
-    for await (const part of packed(
+    for await (const part of compressFeed(
       (async function* () {
         yield text(1);
         yield text(2);
@@ -50,7 +51,7 @@ test("a feed that breaks off is not taken for one that ended", async () => {
     }
   };
   await assert.rejects(async () => {
-    for await (const _ of unpacked(cut()));
+    for await (const _ of decompressFeed(cut()));
   });
 });
 
@@ -78,7 +79,7 @@ test("a box that does not ask for it hears plain lines", async () => {
           .call("voter", "feed", { query: { incarnation: "i-1", after: "1", ...query } });
         for await (const part of body) return part.toString();
       } catch {
-        await systemClock.sleep(20); // it has not read the store's head yet
+        await systemClock.sleep(20); // the feed has not read the store's head yet
       }
     }
   };

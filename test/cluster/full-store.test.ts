@@ -1,18 +1,18 @@
-// Tests a store whose etcd has no room left, and its answers about transactions: several writers at once, so that some are applied and
-// refused.
+// Tests that a store whose etcd is full reports each transaction's outcome truthfully. Several writers run at
+// once, so that some transactions are applied although etcd refuses them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import { EtcdClient } from "../../cluster/etcd-client.ts";
+import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
-import { needs } from "../setup/tools.ts";
-import { put, write } from "./conformance/engine.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
 
 const skip = needs("etcd");
 
-/** Reached within a second. */
+/** Small enough to fill within a second. */
 const storeBytes = 4 * 1024 * 1024;
 const writers = 16;
 
@@ -22,10 +22,13 @@ interface WrittenKeys {
   readonly unknown: readonly string[];
 }
 
-/** Changes its own key until the store refuses it so often; answers which values were told as what. */
+/**
+ * Keeps writing one key until the store has refused it repeatedly. Returns the written values, grouped by
+ * reported outcome.
+ */
 async function fill(store: StateStore, key: string, life: number): Promise<WrittenKeys> {
-  const told = { committed: [] as string[], refused: [] as string[], unknown: [] as string[] };
-  for (let n = 0; told.refused.length + told.unknown.length < 3; n++) {
+  const outcomes = { committed: [] as string[], refused: [] as string[], unknown: [] as string[] };
+  for (let n = 0; outcomes.refused.length + outcomes.unknown.length < 3; n++) {
     const value = `${life}.${n}`.padEnd(8_000, ".");
     const revision = (await store.get(key))?.revision ?? 0;
     try {
@@ -37,13 +40,13 @@ async function fill(store: StateStore, key: string, life: number): Promise<Writt
         ],
       });
       assert.ok(committed);
-      told.committed.push(`${life}.${n}`);
+      outcomes.committed.push(`${life}.${n}`);
     } catch (error) {
       assert.ok(error instanceof StoreUnavailable || error instanceof AmbiguousOutcome, String(error));
-      (error instanceof StoreUnavailable ? told.refused : told.unknown).push(`${life}.${n}`);
+      (error instanceof StoreUnavailable ? outcomes.refused : outcomes.unknown).push(`${life}.${n}`);
     }
   }
-  return told;
+  return outcomes;
 }
 
 test("of a full store nothing is told as not written that stands in it, and nothing as written that does not", {
@@ -54,15 +57,15 @@ test("of a full store nothing is told as not written that stands in it, and noth
   const store = await etcd.open();
   const client = new EtcdClient({ address: new URL(etcd.member.client).host, clock });
   const keys = Array.from({ length: writers }, (_, i) => `writer${i}`);
-  for (const key of keys) await write(store, put(key, ""));
+  for (const key of keys) await commitWrites(store, put(key, ""));
   let refused = 0;
   for (let life = 0; life < (isSweep ? 5 : 2); life++) {
-    const told = await Promise.all(keys.map((key) => fill(store, key, life)));
+    const outcomes = await Promise.all(keys.map((key) => fill(store, key, life)));
     for (const [i, key] of keys.entries()) {
       const there = new Set(
         (await store.range(`${key}/${life}.`)).items.map((item) => item.key.slice(key.length + 1)),
       );
-      const { committed, refused: not, unknown } = told[i] as WrittenKeys;
+      const { committed, refused: not, unknown } = outcomes[i] as WrittenKeys;
       assert.deepEqual(
         not.filter((one) => there.has(one)),
         [],

@@ -1,4 +1,4 @@
-// Tests the voters of a cluster: added and removed while transactions are written, and acts that are repeated.
+// Tests adding and removing voters while transactions are written, and repeating those operations.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { mkdir, rm } from "node:fs/promises";
@@ -8,19 +8,22 @@ import { RequestDeclined } from "../../cluster/etcd-wire.ts";
 import type { StateStore } from "../../cluster/index.ts";
 import type { Membership } from "../../cluster/membership.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { type Etcd, freshMember, joining, runMember, startEtcd } from "../fakes/etcd.ts";
+import { type Etcd, freshMember, runMember, startEtcd, startJoiningMember } from "../fakes/etcd.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { put, write } from "./conformance/engine.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
 import { until } from "./until.ts";
 import { Writer } from "./writer.ts";
-import { isSweep } from "../runner/sweeps.ts";
 
 const skip = needs("etcd");
 
-const declined = (why: RequestDeclined["why"]) => (error: unknown) =>
+const isDeclinedFor = (why: RequestDeclined["why"]) => (error: unknown) =>
   error instanceof RequestDeclined && error.why === why;
 
-/** Each voter more takes five seconds, for which etcd wants to see the others connected. */
+/**
+ * Use few voters outside sweeps, because etcd requires five seconds of stable connections before each
+ * addition.
+ */
 const voters = Array.from({ length: isSweep ? 5 : 3 }, (_, i) => `box-${i}`);
 const last = voters.at(-1) as string;
 
@@ -44,7 +47,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
   async function grow(name: string): Promise<Etcd> {
     const member = await freshMember(name);
     const members = await membership.add(name, member.peer.advertised);
-    const etcd = joining(member, members);
+    const etcd = startJoiningMember(member, members);
     etcds.push(etcd);
     await membership.promote(name);
     return etcd;
@@ -82,7 +85,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
   test("each box says who leads; only the one that leads hands on the lead", {
     timeout: 60_000,
   }, async () => {
-    // On a busy machine the lead passes on by itself: any of them may have it.
+    // Look the leader up, because on a busy machine leadership can move by itself.
     await until("one to lead", async () => (await membership.leader()) !== undefined);
     const first = await membership.leader();
     const [leading, next, third] = etcds.toSorted(
@@ -91,9 +94,9 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     const leader = (leading as Etcd).membership();
     const other = (next as Etcd).membership();
     const target = (third as Etcd).member.name;
-    await assert.rejects(other.moveLeader(target), declined("not-leader"));
+    await assert.rejects(other.moveLeader(target), isDeclinedFor("not-leader"));
     await leader.moveLeader(target);
-    await leader.moveLeader(target).catch((error) => assert.ok(declined("not-leader")(error)));
+    await leader.moveLeader(target).catch((error) => assert.ok(isDeclinedFor("not-leader")(error)));
     await until(
       "both say so",
       async () => (await leader.leader()) === target && (await other.leader()) === target,
@@ -122,7 +125,7 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     const whole = Buffer.concat(parts);
     assert.deepEqual(createHash("sha256").update(whole.subarray(0, -32)).digest(), whole.subarray(-32));
     assert.deepEqual(await first.alarms(), []);
-    for (let i = 0; i < 20; i++) await write(store, put("large", `${i}`.repeat(30_000)));
+    for (let i = 0; i < 20; i++) await commitWrites(store, put("large", `${i}`.repeat(30_000)));
     await store.compact((await store.status()).revision);
     const { dbSize } = await first.status();
     await until("room", async () => {
@@ -139,9 +142,9 @@ describe(`one box becomes ${voters.length}`, { skip }, () => {
     await mkdir(gone.member.directory);
     const members = await membership.add(last, gone.member.peer.advertised, "anew");
     assert.deepEqual(Object.keys(members).sort(), voters);
-    // The answer was lost, and it is asked again.
+    // Repeat the request, as a caller would after a lost response.
     assert.deepEqual(await membership.add(last, gone.member.peer.advertised, "anew"), members);
-    const back = joining(gone.member, members);
+    const back = startJoiningMember(gone.member, members);
     etcds.push(back);
     await membership.promote(last);
     const there = await back.open();
@@ -173,40 +176,40 @@ describe("a learner that never comes", { skip }, () => {
       members,
       "asked again, it is the same",
     );
-    await write(store, put("a", "1"));
+    await commitWrites(store, put("a", "1"));
     await assert.rejects(membership.promote("ghost"), /ghost has not joined yet/);
-    await assert.rejects(membership.add("late", "http://127.0.0.1:2"), declined("crowded"));
+    await assert.rejects(membership.add("late", "http://127.0.0.1:2"), isDeclinedFor("crowded"));
     await membership.remove("ghost", "http://127.0.0.1:1");
     await membership.remove("ghost", "http://127.0.0.1:1");
     assert.deepEqual(await membership.members(), [
       { name: "box-0", peer: etcd.member.peer.advertised, learner: false },
     ]);
-    await assert.rejects(membership.remove("box-0"), declined("quorum"), "the last one stays");
+    await assert.rejects(membership.remove("box-0"), isDeclinedFor("quorum"), "the last one stays");
     await assert.rejects(membership.add("twin", etcd.member.peer.advertised), /is the address of box-0/);
-    await write(store, put("a", "2"));
+    await commitWrites(store, put("a", "2"));
     membership.close();
     await store.close();
   });
 });
 
 describe("a voter that goes on alone", { skip }, () => {
-  /** More than what etcd keeps of its log: it has made a snapshot since the learner came. */
+  /** More changes than etcd keeps in its log, so that it takes a snapshot after the learner was added. */
   const changes = 1_200;
-  /** A slow machine writes as many within etcd's deadline. */
-  const together = 100;
+  /** Number of concurrent writes that even a slow machine finishes within etcd's deadline. */
+  const concurrency = 100;
 
   test("forgets the one that only learnt, so that another box may join", { timeout: 120_000 }, async (t) => {
     const etcd = await startEtcd();
     const membership = etcd.membership();
     const store = await etcd.open();
     const learner = await freshMember("learner");
-    const gone = joining(learner, await membership.add("learner", learner.peer.advertised));
+    const gone = startJoiningMember(learner, await membership.add("learner", learner.peer.advertised));
     await until("the learner to have come", async () =>
       (await membership.members()).some(({ name }) => name === "learner"),
     );
-    for (let n = 0; n < changes; n += together)
+    for (let n = 0; n < changes; n += concurrency)
       await Promise.all(
-        Array.from({ length: together }, (_, i) => write(store, put(`k${i % 20}`, `${n + i}`))),
+        Array.from({ length: concurrency }, (_, i) => commitWrites(store, put(`k${i % 20}`, `${n + i}`))),
       );
     membership.close();
     await store.close();
@@ -235,7 +238,7 @@ describe("a learner whose address changes", { skip }, () => {
     await (await etcd.open()).close();
     const membership = etcd.membership();
     const learner = await freshMember("learner");
-    const came = joining(learner, await membership.add("learner", learner.peer.advertised));
+    const came = startJoiningMember(learner, await membership.add("learner", learner.peer.advertised));
     t.after(() => came.stop());
     await until("the learner to have come", async () =>
       (await membership.members()).some(({ name }) => name === "learner"),

@@ -1,9 +1,10 @@
-// A StateStore as simple as can be: every revision's whole state in an array. Engines are compared with it.
+// A minimal reference StateStore that keeps the whole state of every revision in an array. Tests compare the
+// real engines with it.
 import {
-  RevisionCompacted,
   type CommitResult,
   type KeyValue,
   type RevisionChanges,
+  RevisionCompacted,
   type StateStore,
   type StoreStatus,
   type Transaction,

@@ -1,4 +1,5 @@
-// Tests a voter whose connections come from another address than its certificate names, as behind NAT: it joins all the same.
+// Tests that a voter can join when it connects from an address that its certificate does not list, as behind
+// NAT.
 import "reflect-metadata";
 import { webcrypto, X509Certificate } from "node:crypto";
 import { mkdtemp, writeFile } from "node:fs/promises";
@@ -6,10 +7,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as x509 from "@peculiar/x509";
-import { crl, type KeyAndCertificate, makeCa, makeRequest, sign, votersName } from "../../cluster/index.ts";
 import type { EtcdMember } from "../../cluster/etcd-member.ts";
+import {
+  buildRevocationList,
+  type KeyAndCertificate,
+  makeCa,
+  makeCertificateRequest,
+  signCertificate,
+  votersDnsName,
+} from "../../cluster/index.ts";
 import { openMembership } from "../../cluster/membership.ts";
-import { nameOf } from "../../cluster/pki.ts";
+import { nodeDnsName } from "../../cluster/pki.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { runMember } from "../fakes/etcd.ts";
 import { freePort } from "../fakes/free-port.ts";
@@ -19,8 +27,8 @@ import { until } from "./until.ts";
 
 const skip = needs("etcd");
 
-/** Certificate of a voter that is known at ::1 only. */
-async function certifiedFor6(ca: KeyAndCertificate): Promise<KeyAndCertificate> {
+/** Issues a voter certificate that lists only ::1. */
+async function issueIpv6Certificate(ca: KeyAndCertificate): Promise<KeyAndCertificate> {
   const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const above = new X509Certificate(ca.certificate);
@@ -35,7 +43,7 @@ async function certifiedFor6(ca: KeyAndCertificate): Promise<KeyAndCertificate> 
     signingAlgorithm: algorithm,
     extensions: [
       new x509.SubjectAlternativeNameExtension([
-        { type: "dns", value: votersName },
+        { type: "dns", value: votersDnsName },
         { type: "ip", value: "::1" },
       ]),
       new x509.ExtendedKeyUsageExtension([
@@ -56,7 +64,7 @@ test("a voter is let in by its certificate, wherever its connections come from",
   timeout: 60_000,
 }, async (t) => {
   const ca = await makeCa("House", tools);
-  const list = await crl(ca, [], tools);
+  const list = await buildRevocationList(ca, [], tools);
   const member = async (
     name: string,
     host: string,
@@ -80,11 +88,11 @@ test("a voter is let in by its certificate, wherever its connections come from",
       members: { [name]: peer },
       peer: { listen: peer, advertised: peer },
       client: `https://127.0.0.1:${await freePort()}`,
-      tls: { ca: files.ca, certificate: files.own, key: files.own, peersName: votersName, crl: files.crl },
+      tls: { ca: files.ca, certificate: files.own, key: files.own, peersName: votersDnsName, crl: files.crl },
     };
   };
-  const { key, csr } = await makeRequest();
-  const certificate = await sign(ca, csr, { node: "home", addresses: [], voter: true }, tools);
+  const { key, csr } = await makeCertificateRequest();
+  const certificate = await signCertificate(ca, csr, { node: "home", addresses: [], voter: true }, tools);
   const home = await member("home", "127.0.0.1", { key, certificate });
   const first = runMember(home);
   t.after(() => first.stop());
@@ -92,12 +100,12 @@ test("a voter is let in by its certificate, wherever its connections come from",
     ca: Buffer.from(ca.certificate),
     certificate: Buffer.from(certificate),
     key: Buffer.from(key),
-    serverName: nameOf("home"),
+    serverName: nodeDnsName("home"),
   };
   const membership = openMembership({ address: new URL(home.client).host, tls, clock });
   t.after(() => membership.close());
 
-  const away = await member("away", "[::1]", await certifiedFor6(ca));
+  const away = await member("away", "[::1]", await issueIpv6Certificate(ca));
   const members = await membership.add("away", away.peer.advertised);
   const second = runMember({ ...away, members, joins: true });
   t.after(() => second.stop());

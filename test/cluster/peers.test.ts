@@ -1,10 +1,11 @@
-// Tests requests between boxes: who is heard, who is turned away, and what is known of a question that was not answered.
+// Tests requests between boxes: which peers are accepted or rejected, and what the caller knows about an
+// unanswered request.
 import assert from "node:assert/strict";
 import { connect as connectPlain } from "node:net";
 import { test } from "node:test";
 import { connect } from "node:tls";
-import { fingerprintOf, makeCa } from "../../cluster/pki.ts";
 import { readJson } from "../../cluster/peers.ts";
+import { fingerprintOf, makeCa } from "../../cluster/pki.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/store.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { identityOf, startNodes, tools } from "../fakes/nodes.ts";
@@ -72,11 +73,11 @@ for (const [who, make] of [
 ] as const) {
   test(`${who} reaches nothing but open doors`, async () => {
     await using nodes = await startNodes("a", "b");
-    let heard = 0;
-    nodes.peers("b").serve("money", async () => ({ body: { heard: ++heard } }));
+    let received = 0;
+    nodes.peers("b").serve("money", async () => ({ body: { heard: ++received } }));
     nodes.peers("b").serve("join", async ({ node }) => ({ body: { node } }), "open");
     const stranger = await make(nodes);
-    const answers = await over(nodes.peers("b").address, stranger, [
+    const answers = await sendRawRequests(nodes.peers("b").address, stranger, [
       "/money",
       "/join",
       "/../money",
@@ -88,7 +89,7 @@ for (const [who, make] of [
     );
     assert.match(answers[0]?.text ?? "", /no member of the cluster/);
     assert.equal(answers[1]?.text, '{"node":""}');
-    assert.equal(heard, 0);
+    assert.equal(received, 0);
     assert.ok(nodes.said.some(({ event }) => event === "a stranger was turned away"));
   });
 }
@@ -101,7 +102,7 @@ test("an expired certificate is nobody's", async () => {
     dateOf: (at) => new Date(at - 20 * 365 * 86_400_000),
   });
   nodes.ledger.set("a", { addresses: [], fingerprints: [fingerprintOf(old.certificate)] });
-  assert.equal((await over(nodes.peers("b").address, old, ["/money"]))[0]?.status, 403);
+  assert.equal((await sendRawRequests(nodes.peers("b").address, old, ["/money"]))[0]?.status, 403);
 });
 
 test("a removed node is cut amid a stream, and not let in again", async () => {
@@ -131,12 +132,12 @@ test("what answers in the place of a node is not taken for it", async () => {
   await using nodes = await startNodes("a", "b", "c");
   const c = nodes.ledger.get("c");
   assert.ok(c);
-  // c is a good node, but it is not b.
+  // Point b's address at c, which is a valid node but has the wrong identity.
   nodes.ledger.set("b", { addresses: c.addresses, fingerprints: nodes.ledger.get("b")?.fingerprints ?? [] });
-  let heard = 0;
-  nodes.peers("c").serve("money", async () => ({ body: { heard: ++heard } }));
+  let received = 0;
+  nodes.peers("c").serve("money", async () => ({ body: { heard: ++received } }));
   await assert.rejects(nodes.peers("a").call("b", "money", { body: {} }), StoreUnavailable);
-  assert.equal(heard, 0);
+  assert.equal(received, 0);
 });
 
 test("what surely did not arrive is told from what nobody knows", async () => {
@@ -174,11 +175,11 @@ test("a stranger's address that is none is answered like any other", async () =>
   await using nodes = await startNodes("b");
   nodes.peers("b").serve("money", async () => ({}));
   const stranger = await identityOf(await makeCa("Another", tools), "a");
-  const asked = ["//", "http://[", "*", "/%", "/?%ff&a=%", "/money?", "//money", "/money/", "/money#a"];
-  const answers = await over(nodes.peers("b").address, stranger, asked);
+  const paths = ["//", "http://[", "*", "/%", "/?%ff&a=%", "/money?", "//money", "/money/", "/money#a"];
+  const answers = await sendRawRequests(nodes.peers("b").address, stranger, paths);
   assert.deepEqual(
     answers.map(({ status }) => status),
-    asked.map(() => 403),
+    paths.map(() => 403),
   );
 });
 
@@ -198,8 +199,8 @@ test("nonsense, half requests and endless heads on the door harm nobody", async 
   assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
 });
 
-/** Raw requests of a client that is no node's daemon. */
-async function over(
+/** Sends raw HTTPS requests with the given certificate, bypassing the peer client. */
+async function sendRawRequests(
   address: string,
   { key, certificate, ca }: { key: string; certificate: string; ca: string },
   paths: readonly string[],
@@ -216,9 +217,9 @@ async function over(
         ca,
         rejectUnauthorized: false,
       });
-      let heard = "";
-      socket.on("data", (part) => (heard += part));
-      socket.on("end", () => resolve(heard));
+      let received = "";
+      socket.on("data", (part) => (received += part));
+      socket.on("end", () => resolve(received));
       socket.on("error", reject);
       socket.write(`GET ${path} HTTP/1.1\r\nHost: b\r\nConnection: close\r\n\r\n`);
     });

@@ -1,5 +1,5 @@
-// Tests the cluster's own authority with openssl: certificates for the right box, its addresses and its time, and nothing a box wrote
-// itself.
+// Tests the cluster's CA with openssl: certificates name the right box, addresses and validity, and contain
+// nothing that the requesting box chose.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { generateKeyPairSync, X509Certificate } from "node:crypto";
@@ -9,25 +9,25 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import {
-  crl,
-  isDue,
+  buildRevocationList,
+  isDueForRenewal,
   type KeyAndCertificate,
   makeCa,
-  makeRequest,
-  serialOf,
-  sign,
+  makeCertificateRequest,
   type SigningTools,
-  votersName,
+  serialOf,
+  signCertificate,
+  votersDnsName,
 } from "../../cluster/index.ts";
-import { needs } from "../setup/tools.ts";
 import { tools } from "../fakes/nodes.ts";
+import { needs } from "../setup/tools.ts";
 
 const skip = needs("openssl");
 const run = promisify(execFile);
 const day = 24 * 60 * 60_000;
 const node = "0193a5b2-1111-7222-8333-44445555ab12";
 
-const at = (ms: number): SigningTools => ({ ...tools, now: () => tools.now() + ms });
+const toolsWithOffset = (ms: number): SigningTools => ({ ...tools, now: () => tools.now() + ms });
 
 async function signed(
   ca: KeyAndCertificate,
@@ -35,11 +35,11 @@ async function signed(
   voter = false,
   at: SigningTools = tools,
 ): Promise<string> {
-  const { csr } = await makeRequest();
-  return sign(ca, csr, { node, addresses, voter }, at);
+  const { csr } = await makeCertificateRequest();
+  return signCertificate(ca, csr, { node, addresses, voter }, at);
 }
 
-/** Output of openssl, its exit code aside. */
+/** Runs openssl and returns its output, ignoring the exit code. */
 async function openssl(
   t: TestContext,
   files: Record<string, string>,
@@ -48,10 +48,10 @@ async function openssl(
   const directory = await mkdtemp(join(tmpdir(), "quoin-pki-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   for (const [name, text] of Object.entries(files)) await writeFile(join(directory, name), text);
-  const said = await run("openssl", [...args], { cwd: directory }).catch(
+  const output = await run("openssl", [...args], { cwd: directory }).catch(
     (error: { stdout: string; stderr: string }) => error,
   );
-  return said.stdout + said.stderr;
+  return output.stdout + output.stderr;
 }
 
 const namesOf = (certificate: string): string[] =>
@@ -64,14 +64,18 @@ test("openssl takes it in its strictest way, as server and as client, by each na
   const leaf = await signed(ca, ["192.168.7.9:7443", "[fd00::9]:7443", "corridor.school.example:7443"], true);
   const files = { "ca.pem": ca.certificate, "leaf.pem": leaf };
   for (const purpose of ["sslserver", "sslclient"]) {
-    const asked = ["verify", "-x509_strict", "-purpose", purpose, "-CAfile", "ca.pem"];
-    assert.match(await openssl(t, files, [...asked, "leaf.pem"]), /leaf\.pem: OK/);
-    for (const name of [`${node}.quoin.internal`, votersName, "corridor.school.example"])
-      assert.match(await openssl(t, files, [...asked, "-verify_hostname", name, "leaf.pem"]), /OK/, name);
+    const verifyArgs = ["verify", "-x509_strict", "-purpose", purpose, "-CAfile", "ca.pem"];
+    assert.match(await openssl(t, files, [...verifyArgs, "leaf.pem"]), /leaf\.pem: OK/);
+    for (const name of [`${node}.quoin.internal`, votersDnsName, "corridor.school.example"])
+      assert.match(
+        await openssl(t, files, [...verifyArgs, "-verify_hostname", name, "leaf.pem"]),
+        /OK/,
+        name,
+      );
     for (const ip of ["192.168.7.9", "fd00::9", "127.0.0.1", "::1"])
-      assert.match(await openssl(t, files, [...asked, "-verify_ip", ip, "leaf.pem"]), /OK/, ip);
+      assert.match(await openssl(t, files, [...verifyArgs, "-verify_ip", ip, "leaf.pem"]), /OK/, ip);
     assert.match(
-      await openssl(t, files, [...asked, "-verify_hostname", "other.quoin.internal", "leaf.pem"]),
+      await openssl(t, files, [...verifyArgs, "-verify_hostname", "other.quoin.internal", "leaf.pem"]),
       /mismatch/,
     );
   }
@@ -90,8 +94,8 @@ test("openssl takes it in its strictest way, as server and as client, by each na
 test("no box gets a name of the voters, of another box or a star by calling it its address", async () => {
   const ca = await makeCa("House", tools);
   const tried = [
-    votersName,
-    `${votersName}:7443`,
+    votersDnsName,
+    `${votersDnsName}:7443`,
     "VOTERS.Quoin.Internal",
     "another.quoin.internal:1",
     "quoin.internal",
@@ -101,7 +105,7 @@ test("no box gets a name of the voters, of another box or a star by calling it i
   for (const address of [
     ...tried,
     "*.example",
-    `a\0.${votersName}`,
+    `a\0.${votersDnsName}`,
     "",
     "a b",
     "x,DNS:voters.quoin.internal",
@@ -135,21 +139,24 @@ test("what it signs is good for a clock that is off, renewed at two thirds of it
   for (const days of [-4 * 365, -1, 0, 1, 364]) assert.ok(await good(leaf, days * day), `${days} days`);
   assert.ok(!(await good(leaf, 366 * day)));
   assert.deepEqual(
-    [0, 240, 245, 366].map((days) => isDue(leaf, tools.now() + days * day)),
+    [0, 240, 245, 366].map((days) => isDueForRenewal(leaf, tools.now() + days * day)),
     [false, false, true, true],
   );
-  // Its signer's battery is empty: it knows at least that the authority is there.
-  assert.ok(await good(await signed(ca, [], false, at(-50 * 365 * day)), 300 * day));
-  assert.ok(await good(await signed(ca, [], false, at(29 * 365 * day)), (29 * 365 + 300) * day));
-  // Signed by a box that is a year ahead, it is renewed all the same.
-  assert.ok(isDue(await signed(ca, [], false, at(365 * day)), tools.now() + (365 + 250) * day));
+  // A signer whose clock was reset to the distant past still issues a valid certificate, because it knows
+  // when the CA was created.
+  assert.ok(await good(await signed(ca, [], false, toolsWithOffset(-50 * 365 * day)), 300 * day));
+  assert.ok(await good(await signed(ca, [], false, toolsWithOffset(29 * 365 * day)), (29 * 365 + 300) * day));
+  // A certificate signed by a box whose clock is a year ahead still becomes due for renewal.
+  assert.ok(
+    isDueForRenewal(await signed(ca, [], false, toolsWithOffset(365 * day)), tools.now() + (365 + 250) * day),
+  );
 });
 
 test("of a request only the key counts: any other kind, and one that is not its sender's, is refused", {
   skip,
 }, async (t) => {
   const ca = await makeCa("House", tools);
-  const { csr, key } = await makeRequest();
+  const { csr, key } = await makeCertificateRequest();
   const asks = [
     "req",
     "-new",
@@ -158,16 +165,18 @@ test("of a request only the key counts: any other kind, and one that is not its 
     "-subj",
     "/O=Evil/CN=another",
     "-addext",
-    `subjectAltName=DNS:${votersName}`,
+    `subjectAltName=DNS:${votersDnsName}`,
   ];
   const evil = await openssl(t, { "key.pem": key }, [
     ...asks,
     "-addext",
     "basicConstraints=critical,CA:TRUE",
   ]);
-  const leaf = new X509Certificate(await sign(ca, evil, { node, addresses: [], voter: false }, tools));
+  const leaf = new X509Certificate(
+    await signCertificate(ca, evil, { node, addresses: [], voter: false }, tools),
+  );
   assert.deepEqual(
-    [leaf.subject, leaf.ca, namesOf(leaf.toString()).includes(`DNS:${votersName}`)],
+    [leaf.subject, leaf.ca, namesOf(leaf.toString()).includes(`DNS:${votersDnsName}`)],
     [`O=Quoin\nCN=${node}`, false, false],
   );
   const request = (pem: string): Promise<string> =>
@@ -192,7 +201,7 @@ test("of a request only the key counts: any other kind, and one that is not its 
   ];
   for (const one of bad)
     await assert.rejects(
-      sign(ca, one, { node, addresses: [], voter: false }, tools),
+      signCertificate(ca, one, { node, addresses: [], voter: false }, tools),
       TypeError,
       one.slice(0, 60),
     );
@@ -207,9 +216,9 @@ test("openssl turns away what the list of the removed names, and nobody else", {
     [[serialOf(gone)], /certificate revoked/],
     [[], /gone\.pem: OK/],
   ] as const) {
-    const asked = ["verify", "-crl_check", "-CAfile", "ca.pem", "-CRLfile", "crl.pem"];
-    const listed = { ...files, "crl.pem": await crl(ca, serials, tools) };
-    assert.match(await openssl(t, listed, [...asked, "gone.pem"]), says);
-    assert.match(await openssl(t, listed, [...asked, "there.pem"]), /there\.pem: OK/);
+    const verifyArgs = ["verify", "-crl_check", "-CAfile", "ca.pem", "-CRLfile", "crl.pem"];
+    const listed = { ...files, "crl.pem": await buildRevocationList(ca, serials, tools) };
+    assert.match(await openssl(t, listed, [...verifyArgs, "gone.pem"]), says);
+    assert.match(await openssl(t, listed, [...verifyArgs, "there.pem"]), /there\.pem: OK/);
   }
 });

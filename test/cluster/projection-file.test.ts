@@ -1,16 +1,16 @@
-// Tests the file under the copy of the state: its pages do not stay in memory, and no read or write notices.
+// Tests that the pages of the replica's file are released from memory without affecting reads or writes.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after as atEnd, test } from "node:test";
-import { ProjectionFile, type KeyWrite } from "../../cluster/projection-file.ts";
+import { type KeyWrite, ProjectionFile } from "../../cluster/projection-file.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quoin-projection-file-"));
 atEnd(() => rmSync(directory, { recursive: true, force: true }));
 
-/** MiB of the file in this process's memory. */
-function inMemory(): number {
+/** Returns how many MiB of the file are resident in this process. */
+function residentMib(): number {
   const areas = readFileSync("/proc/self/smaps", "utf8").split(/^(?=[0-9a-f]+-[0-9a-f]+ )/m);
   const ours = areas.filter((area) => area.includes(join(directory, "projection.mdb\n")));
   return ours.reduce((sum, area) => sum + Number(/^Rss:\s+(\d+)/m.exec(area)?.[1] ?? 0), 0) / 1024;
@@ -26,16 +26,16 @@ test("what was read leaves the memory, whatever is being written", async () => {
     for (const act of due.splice(0)) act();
   };
   const file = new ProjectionFile(directory, { after }, (why) => assert.fail(why));
-  const puts = (said: string): KeyWrite[] =>
+  const puts = (text: string): KeyWrite[] =>
     Array.from({ length: 30_000 }, (_, i) => ({
       key: `/q/user/${i}`,
-      value: said.repeat(300),
+      value: text.repeat(300),
       revision: i + 1,
     }));
   const position = { incarnation: "1", revision: 30_000 };
   await file.write(puts("a"), position);
   assert.equal([...file.scan("")].length, 30_000);
-  const full = inMemory();
+  const full = residentMib();
   assert.ok(full > 8, `${full} MiB`);
 
   const writing = file.write(puts("b"), position);
@@ -45,7 +45,7 @@ test("what was read leaves the memory, whatever is being written", async () => {
   pass();
   await new Promise(setImmediate);
   assert.equal(file.get("/q/user/7")?.value[0], "b");
-  assert.ok(inMemory() < full / 8, `${inMemory()} MiB of ${full}`);
+  assert.ok(residentMib() < full / 8, `${residentMib()} MiB of ${full}`);
 
   await file.write([{ key: "/q/user/7", value: "c", revision: 30_001 }], { ...position, revision: 30_001 });
   assert.equal(file.get("/q/user/7")?.value, "c");

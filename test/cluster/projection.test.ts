@@ -1,24 +1,25 @@
-// Tests the box's own copy of the keys: equal to the store whatever happened between them, by a voter's own watch and by its relay.
+// Tests that a box's replica ends up equal to the store after any disruption, both through a voter's own
+// watch and through its relay.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { type EmbeddedStore, openEmbeddedStore } from "../../cluster/embedded-store.ts";
 import { type Feed, storeFeed } from "../../cluster/feed.ts";
 import { Relay } from "../../cluster/feed-relay.ts";
 import { peerFeed } from "../../cluster/peer-feed.ts";
-import { type EmbeddedStore, openEmbeddedStore } from "../../cluster/embedded-store.ts";
 import { openProjection, type Replica } from "../../cluster/projection.ts";
 import { type RevisionChanges, type StateStore, StoreUnavailable } from "../../cluster/store.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type Etcd, startEtcds } from "../fakes/etcd.ts";
-import { needs } from "../setup/tools.ts";
 import { startNodes } from "../fakes/nodes.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
 
-const said: { event: string; facts?: object | undefined }[] = [];
-const tell = (event: string, facts?: object): void => void said.push({ event, facts });
-const log = { info: tell, warn: tell, error: tell };
+const logged: { event: string; facts?: object | undefined }[] = [];
+const recordLog = (event: string, facts?: object): void => void logged.push({ event, facts });
+const log = { info: recordLog, warn: recordLog, error: recordLog };
 
 const open: Replica[] = [];
 const folders: string[] = [];
@@ -27,7 +28,7 @@ const folder = (): string => {
   folders.push(made);
   return made;
 };
-const projected = (directory: string, ...feeds: Feed[]): Replica => {
+const openReplica = (directory: string, ...feeds: Feed[]): Replica => {
   const replica = openProjection({ directory, feeds, clock: systemClock, log });
   open.push(replica);
   return replica;
@@ -49,11 +50,11 @@ type Store = Pick<StateStore, "commit" | "range" | "watch" | "compact" | "status
 
 const put = (store: Store, writes: Record<string, string | undefined>) =>
   store.commit({ compares: [], writes: Object.entries(writes).map(([key, value]) => ({ key, value })) });
-const born = (store: Store, incarnation: string) =>
+const writeIncarnation = (store: Store, incarnation: string) =>
   put(store, { "/q/meta": JSON.stringify({ incarnation }) });
 
-/** Some keys changed, some removed, revision after revision. */
-async function busy(store: Store, revisions: number, seed = 1): Promise<void> {
+/** Commits `revisions` revisions that change some keys and remove others. */
+async function writeRevisions(store: Store, revisions: number, seed = 1): Promise<void> {
   let state = seed;
   const below = (n: number): number => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
@@ -69,7 +70,7 @@ async function busy(store: Store, revisions: number, seed = 1): Promise<void> {
   }
 }
 
-async function equals(
+async function waitUntilEqual(
   replica: Replica,
   store: Store,
   shows: (key: string) => boolean = () => true,
@@ -84,8 +85,8 @@ async function equals(
   assert.equal(replica.keys, items.filter(({ key }) => shows(key)).length);
 }
 
-/** State of a follower, from the changes alone. */
-function believed(replica: Replica): Map<string, string> {
+/** Returns a map that a follower keeps up to date from the change notifications alone. */
+function followChanges(replica: Replica): Map<string, string> {
   const keys = new Map([...replica.scan("")].map(({ key, value }) => [key, value]));
   replica.follow(({ changes }: RevisionChanges) => {
     for (const { key, value } of changes) {
@@ -96,7 +97,7 @@ function believed(replica: Replica): Map<string, string> {
   return keys;
 }
 
-const sameAs = (keys: Map<string, string>, replica: Replica): void =>
+const assertSameAs = (keys: Map<string, string>, replica: Replica): void =>
   assert.deepEqual(
     new Map([...keys].sort()),
     new Map([...replica.scan("")].map(({ key, value }) => [key, value] as const).sort()),
@@ -106,43 +107,43 @@ describe("on an embedded store", () => {
   let store: EmbeddedStore;
   before(async () => {
     store = await openEmbeddedStore({ directory: folder(), keepRevisions: 50 });
-    await born(store, "i-1");
+    await writeIncarnation(store, "i-1");
   });
   after(() => store.close());
 
   test("it follows what is written while it follows", async () => {
-    const replica = projected(folder(), storeFeed(store));
-    const keys = believed(replica);
-    await busy(store, 100);
-    await equals(replica, store);
-    sameAs(keys, replica);
+    const replica = openReplica(folder(), storeFeed(store));
+    const keys = followChanges(replica);
+    await writeRevisions(store, 100);
+    await waitUntilEqual(replica, store);
+    assertSameAs(keys, replica);
     assert.equal(replica.state().linked, true);
   });
 
   test("it goes on where it was, and reads anew where that is forgotten", async () => {
     const directory = folder();
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     await first.close();
-    await busy(store, 20, 2);
-    const second = projected(directory, storeFeed(store));
-    const keys = believed(second);
-    await equals(second, store);
-    sameAs(keys, second);
+    await writeRevisions(store, 20, 2);
+    const second = openReplica(directory, storeFeed(store));
+    const keys = followChanges(second);
+    await waitUntilEqual(second, store);
+    assertSameAs(keys, second);
     await second.close();
-    // A month off: far more than the store keeps.
-    await busy(store, isSweep ? 500 : 120, 3);
+    // Simulate a long outage, with far more revisions than the store keeps.
+    await writeRevisions(store, isSweep ? 500 : 120, 3);
     await store.compact((await store.status()).revision);
-    const third = projected(directory, storeFeed(store));
-    const later = believed(third);
-    await equals(third, store);
-    sameAs(later, third);
+    const third = openReplica(directory, storeFeed(store));
+    const later = followChanges(third);
+    await waitUntilEqual(third, store);
+    assertSameAs(later, third);
   });
 
   test("nobody else reached, it answers what it knew", async () => {
     const directory = folder();
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     const { revision } = first;
     await first.close();
     const away: Feed = {
@@ -154,7 +155,7 @@ describe("on an embedded store", () => {
         throw new StoreUnavailable("away");
       },
     };
-    const cutOff = projected(directory, away);
+    const cutOff = openReplica(directory, away);
     assert.equal(cutOff.revision, revision);
     assert.equal(cutOff.get("/q/meta")?.value, JSON.stringify({ incarnation: "i-1" }));
     await until(() => cutOff.state().problem === "away", "it says why");
@@ -163,25 +164,25 @@ describe("on an embedded store", () => {
 
   test("another life of the store is told as one change, and revisions may go back", async () => {
     const directory = folder();
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     await first.close();
     const other = await openEmbeddedStore({ directory: folder() });
     await put(other, { "/q/user/1": "restored", "/q/meta": JSON.stringify({ incarnation: "i-2" }) });
-    const replica = projected(directory, storeFeed(other));
-    const keys = believed(replica);
+    const replica = openReplica(directory, storeFeed(other));
+    const keys = followChanges(replica);
     await until(() => replica.position.incarnation === "i-2", "it is of the other life");
     assert.deepEqual(replica.position, { incarnation: "i-2", revision: 1 });
-    await equals(replica, other);
-    sameAs(keys, replica);
+    await waitUntilEqual(replica, other);
+    assertSameAs(keys, replica);
     await replica.close();
     await other.close();
   });
 
   test("a damaged copy is thrown away and read anew, and it is said", async () => {
     const directory = folder();
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     await first.close();
     const path = join(directory, "projection.mdb");
     const bytes = readFileSync(path);
@@ -190,23 +191,23 @@ describe("on an embedded store", () => {
     for (let place = at; place >= 0; place = bytes.indexOf("/q/account/hot", place + 1))
       bytes[place + 16] = (bytes[place + 16] ?? 0) ^ 0x20;
     writeFileSync(path, bytes);
-    said.length = 0;
-    const replica = projected(directory, storeFeed(store));
-    await equals(replica, store);
-    assert.ok(said.some(({ event }) => event.includes("thrown away")));
+    logged.length = 0;
+    const replica = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(replica, store);
+    assert.ok(logged.some(({ event }) => event.includes("thrown away")));
   });
 
   test("a copy whose last opening ended its process is not opened again", async () => {
     const directory = folder();
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     await first.close();
     writeFileSync(join(directory, "opening"), "");
-    said.length = 0;
-    const replica = projected(directory, storeFeed(store));
+    logged.length = 0;
+    const replica = openReplica(directory, storeFeed(store));
     assert.equal(replica.revision, 0);
-    assert.ok(said.some(({ event }) => event.includes("thrown away")));
-    await equals(replica, store);
+    assert.ok(logged.some(({ event }) => event.includes("thrown away")));
+    await waitUntilEqual(replica, store);
   });
 
   test("a comparison mends what differs and names it, and nothing where nothing does", async () => {
@@ -221,18 +222,18 @@ describe("on an embedded store", () => {
             : next;
       },
     };
-    const replica = projected(folder(), lying);
-    await equals(replica, store);
+    const replica = openReplica(folder(), lying);
+    await waitUntilEqual(replica, store);
     assert.deepEqual(await replica.compare(), []);
     wrong = true;
     await put(store, { "/q/lost": "1", "/q/kept": "1" });
     await until(() => replica.get("/q/kept") !== undefined, "the other change is there");
     assert.equal(replica.get("/q/lost"), undefined);
-    const writing = busy(store, 30, 4);
+    const writing = writeRevisions(store, 30, 4);
     assert.deepEqual(await replica.compare(), ["/q/lost"]);
     await writing;
     wrong = false;
-    await equals(replica, store);
+    await waitUntilEqual(replica, store);
     assert.deepEqual(await replica.compare(), []);
   });
 
@@ -249,24 +250,24 @@ describe("on an embedded store", () => {
     relay.serve(nodes.peers("voter"));
     const directory = folder();
     const feed = peerFeed(nodes.peers("observer"), () => "voter");
-    const replica = projected(directory, feed);
-    const keys = believed(replica);
-    await busy(store, 60, 5);
-    await equals(replica, store, shows);
-    sameAs(keys, replica);
+    const replica = openReplica(directory, feed);
+    const keys = followChanges(replica);
+    await writeRevisions(store, 60, 5);
+    await waitUntilEqual(replica, store, shows);
+    assertSameAs(keys, replica);
     await until(() => replica.state().executor === "voter", "it hears who decides");
     assert.equal([...replica.scan("/k/")].length, 0);
     assert.deepEqual(await replica.compare(), []);
     await replica.close();
-    await busy(store, 300, 6);
-    const again = projected(directory, feed);
-    await equals(again, store, shows);
-    // Removed: its line ends at once, and it does not come back.
+    await writeRevisions(store, 300, 6);
+    const again = openReplica(directory, feed);
+    await waitUntilEqual(again, store, shows);
+    // Remove the observer: its connection must end at once and not come back.
     nodes.ledger.delete("observer");
     nodes.peers("voter").cut("observer");
     await until(() => !again.state().linked, "the line is cut");
     const { revision } = again;
-    await busy(store, 5, 7);
+    await writeRevisions(store, 5, 7);
     await systemClock.sleep(300);
     assert.equal(again.revision, revision);
     relay.close();
@@ -280,7 +281,7 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
   before(async () => {
     etcds = await startEtcds(3);
     stores = await Promise.all(etcds.map((etcd) => etcd.open()));
-    await born(stores[0] as StateStore, "i-1");
+    await writeIncarnation(stores[0] as StateStore, "i-1");
   });
   after(async () => {
     for (const store of stores) await store.close();
@@ -288,30 +289,30 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
   });
 
   test("three copies of one random history are equal, also where one's server was gone meanwhile", async () => {
-    const replicas = stores.map((store) => projected(folder(), storeFeed(store)));
-    const beliefs = replicas.map(believed);
-    await busy(stores[0] as StateStore, revisions, 8);
+    const replicas = stores.map((store) => openReplica(folder(), storeFeed(store)));
+    const beliefs = replicas.map(followChanges);
+    await writeRevisions(stores[0] as StateStore, revisions, 8);
     const gone = etcds[2] as Etcd;
     await gone.process.stop();
-    await busy(stores[0] as StateStore, revisions, 9);
+    await writeRevisions(stores[0] as StateStore, revisions, 9);
     await gone.restart();
     for (const [i, replica] of replicas.entries()) {
-      await equals(replica, stores[0] as StateStore);
-      sameAs(beliefs[i] as Map<string, string>, replica);
+      await waitUntilEqual(replica, stores[0] as StateStore);
+      assertSameAs(beliefs[i] as Map<string, string>, replica);
     }
   });
 
   test("what was compacted meanwhile is read anew", async () => {
     const directory = folder();
     const [store] = stores as [StateStore];
-    const first = projected(directory, storeFeed(store));
-    await equals(first, store);
+    const first = openReplica(directory, storeFeed(store));
+    await waitUntilEqual(first, store);
     await first.close();
-    await busy(store, 2 * revisions, 10);
+    await writeRevisions(store, 2 * revisions, 10);
     await store.compact((await store.status()).revision);
-    const replica = projected(directory, storeFeed(store));
-    const keys = believed(replica);
-    await equals(replica, store);
-    sameAs(keys, replica);
+    const replica = openReplica(directory, storeFeed(store));
+    const keys = followChanges(replica);
+    await waitUntilEqual(replica, store);
+    assertSameAs(keys, replica);
   });
 });

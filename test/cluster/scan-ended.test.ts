@@ -1,13 +1,16 @@
-// Tests a check of the data file that is ended from outside while a box starts: that says nothing about the file.
+// Tests that killing the data file check during a box's start is not taken as damage to the file.
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
+import { openEmbeddedStore, StoreDamaged, StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { StoreDamaged, openEmbeddedStore, StoreUnavailable } from "../../cluster/index.ts";
 
-/** The fields of /proc/<pid>/stat after the program's name: state, parent, process group. */
+/**
+ * Reads a process's parent and process group from /proc/<pid>/stat, where they follow the program name and
+ * the state.
+ */
 function processStat(pid: string): { parent: number; group: number; line: string } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
@@ -18,11 +21,11 @@ function processStat(pid: string): { parent: number; group: number; line: string
       line: readFileSync(`/proc/${pid}/cmdline`, "utf8"),
     };
   } catch {
-    return undefined; // gone meanwhile
+    return undefined; // the process has exited meanwhile
   }
 }
 
-async function checking(file: string): Promise<{ pid: number; group: number }> {
+async function findCheckProcess(file: string): Promise<{ pid: number; group: number }> {
   for (;;) {
     for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {
       const found = processStat(pid);
@@ -49,7 +52,7 @@ describe("a check that is ended before it has seen the file", () => {
       (store) => store.close(),
       (error: unknown) => error,
     );
-    const { pid, group } = await checking(join(directory, "store.lmdb"));
+    const { pid, group } = await findCheckProcess(join(directory, "store.lmdb"));
     process.kill(pid, signal);
     return { directory, error: await opening, group };
   }

@@ -1,4 +1,5 @@
-// Tests a store copied into another: equal, whole, and not valid before its head is written.
+// Tests copying one store into another: the copy is complete and equal, and not valid until its head record
+// is written.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,27 +8,27 @@ import { after, before, describe, test } from "node:test";
 import { readDump } from "../../cluster/backup.ts";
 import {
   AmbiguousOutcome,
-  StoreDamaged,
-  dump,
+  dumpStore,
   type EmbeddedStore,
   openEmbeddedStore,
   type StateStore,
+  StoreDamaged,
 } from "../../cluster/index.ts";
-import { copyStore, fill, metaKey, moveToEtcd } from "../../cluster/store-move.ts";
+import { copyStore, fillStore, metaKey, moveToEtcd } from "../../cluster/store-move.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
-import { needs } from "../setup/tools.ts";
-import { put, write } from "./conformance/engine.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-move-"));
 after(() => rmSync(root, { recursive: true }));
 let opened = 0;
-const fresh = () => openEmbeddedStore({ directory: join(root, `${opened++}`) });
+const openFreshStore = () => openEmbeddedStore({ directory: join(root, `${opened++}`) });
 
 async function linesOf(store: StateStore): Promise<string[]> {
   const lines: string[] = [];
-  for await (const line of dump(store)) lines.push(line);
+  for await (const line of dumpStore(store)) lines.push(line);
   return lines;
 }
 
@@ -37,10 +38,13 @@ const contents = async (store: StateStore): Promise<string[]> =>
 const headOf = async (store: StateStore): Promise<unknown> =>
   JSON.parse((await store.get(metaKey))?.value ?? "null");
 
-/** With its head in the middle, values of several lengths and scripts, a key that was deleted, and a history. */
-async function filled(keys: number): Promise<EmbeddedStore> {
-  const store = await fresh();
-  await fill(
+/**
+ * Creates a store whose head key sorts in the middle, with values of several lengths and scripts, a deleted
+ * key, and some history.
+ */
+async function createFilledStore(keys: number): Promise<EmbeddedStore> {
+  const store = await openFreshStore();
+  await fillStore(
     store,
     (function* () {
       for (let i = 0; i < keys; i++)
@@ -50,12 +54,12 @@ async function filled(keys: number): Promise<EmbeddedStore> {
         };
     })(),
   );
-  await write(
+  await commitWrites(
     store,
     put(metaKey, JSON.stringify({ schema: 1, incarnation: "old", currency: "EUR" })),
     put("/q/gone", "1"),
   );
-  await write(store, put("/q/gone", undefined), put("/q/long", "x".repeat(65_536)));
+  await commitWrites(store, put("/q/gone", undefined), put("/q/long", "x".repeat(65_536)));
   return store;
 }
 
@@ -64,7 +68,7 @@ test("thousands of keys move into etcd and are the same there, under a new head"
   timeout: 120_000,
 }, async (t) => {
   const count = isSweep ? 50_000 : 3_000;
-  const from = await filled(count);
+  const from = await createFilledStore(count);
   const etcd = await startEtcd();
   const to = await etcd.open();
   t.after(async () => {
@@ -87,11 +91,11 @@ test("thousands of keys move into etcd and are the same there, under a new head"
 describe("a move that does not end well", () => {
   let from: EmbeddedStore;
   before(async () => {
-    from = await filled(2_000);
+    from = await createFilledStore(2_000);
   });
   after(() => from.close());
 
-  /** A store that does something before its nth commit. */
+  /** Wraps a store so that it runs a hook before its nth commit. */
   const bent = (to: StateStore, nth: number, bend: () => Promise<void>): StateStore => {
     let commits = 0;
     return Object.assign(Object.create(to) as StateStore, {
@@ -107,7 +111,7 @@ describe("a move that does not end well", () => {
 
   test("cut off at any transaction it leaves no head, and begun again into another store it ends", async () => {
     for (let nth = 1; ; nth++) {
-      const to = await fresh();
+      const to = await openFreshStore();
       const cut = bent(to, nth, async () => {
         throw new AmbiguousOutcome("the line dropped");
       });
@@ -129,8 +133,8 @@ describe("a move that does not end well", () => {
       put("/q/user/00000010", undefined),
       put("/z", "more"),
     ]) {
-      const to = await fresh();
-      const forgetful = bent(to, 8, async () => void (await write(to, wrong)));
+      const to = await openFreshStore();
+      const forgetful = bent(to, 8, async () => void (await commitWrites(to, wrong)));
       await assert.rejects(moveToEtcd({ from, to: forgetful, incarnation: "new" }), StoreDamaged);
       assert.equal(await headOf(to), null);
       await to.close();
@@ -138,8 +142,12 @@ describe("a move that does not end well", () => {
   });
 
   test("while somebody writes: told", async () => {
-    const to = await fresh();
-    const meanwhile = bent(to, 3, async () => void (await write(from, put("/q/user/00000001", "late"))));
+    const to = await openFreshStore();
+    const meanwhile = bent(
+      to,
+      3,
+      async () => void (await commitWrites(from, put("/q/user/00000001", "late"))),
+    );
     await assert.rejects(moveToEtcd({ from, to: meanwhile, incarnation: "new" }), TypeError);
     await to.close();
   });
@@ -153,7 +161,7 @@ describe("a move that does not end well", () => {
       [["/q/a", "/q/b"], StoreDamaged],
       [[], StoreDamaged],
     ] as const) {
-      const to = await fresh();
+      const to = await openFreshStore();
       await assert.rejects(copyStore(items(...keys), to, "new"), error);
       assert.equal(await to.get(metaKey), undefined);
       await to.close();
@@ -163,16 +171,16 @@ describe("a move that does not end well", () => {
 
 describe("from elsewhere", () => {
   test("a backup's lines, and the copy that a box kept, fill a store under a new head", async () => {
-    const from = await filled(3_000);
+    const from = await createFilledStore(3_000);
     const lines = await linesOf(from);
     for (const items of [readDump(lines), from.projection.scan("")]) {
-      const to = await fresh();
+      const to = await openFreshStore();
       await copyStore(items, to, "third");
       assert.deepEqual(await contents(to), await contents(from));
       assert.equal(((await headOf(to)) as { incarnation: string }).incarnation, "third");
       await to.close();
     }
-    const to = await fresh();
+    const to = await openFreshStore();
     await assert.rejects(copyStore(readDump(lines.slice(0, -1)), to, "fourth"), StoreDamaged);
     assert.equal(await to.get(metaKey), undefined, "a backup that was cut off makes no store");
     await Promise.all([to.close(), from.close()]);

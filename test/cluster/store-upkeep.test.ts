@@ -1,23 +1,24 @@
-// Tests the upkeep of a cluster's store: the history it forgets, and a full store that accepts writes again by itself.
+// Tests the upkeep of a cluster's store: compacting its history, and recovering automatically from a full
+// store.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  AmbiguousOutcome,
-  dump,
-  type OtherMember,
-  type StateStore,
-  StoreUpkeep,
-  StoreUnavailable,
-} from "../../cluster/index.ts";
 import { EtcdClient } from "../../cluster/etcd-client.ts";
 import { HistoryHorizon, type HistoryNeeds } from "../../cluster/history-horizon.ts";
-import { lateStore } from "../../cluster/late-store.ts";
+import {
+  AmbiguousOutcome,
+  dumpStore,
+  type OtherMember,
+  type StateStore,
+  StoreUnavailable,
+  StoreUpkeep,
+} from "../../cluster/index.ts";
+import { createLateStore } from "../../cluster/late-store.ts";
 import { ReadMarks } from "../../cluster/read-marks.ts";
-import { type StoreFile, storeFile } from "../../cluster/store-file.ts";
+import { createStoreFile, type StoreFile } from "../../cluster/store-file.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { type Etcd, startEtcd, startEtcds } from "../fakes/etcd.ts";
 import { needs } from "../setup/tools.ts";
-import { put, write } from "./conformance/engine.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
 import { until } from "./until.ts";
 
 const skip = needs("etcd");
@@ -126,7 +127,7 @@ test("a full store is also made smaller at a member whose size lags behind its l
   assert.deepEqual(defragmented, ["lagging", "own"]);
 });
 
-/** Reached within a second. */
+/** Small enough to fill within a second. */
 const storeBytes = 4 * 1024 * 1024;
 
 interface UpkeepStore {
@@ -136,13 +137,13 @@ interface UpkeepStore {
   close(): Promise<void>;
 }
 
-/** The store of the first, kept as the box keeps it beside which commands are decided. */
-async function kept(etcds: readonly Etcd[]): Promise<UpkeepStore> {
+/** Opens the first etcd's store with the upkeep that the executor's box runs. */
+async function openWithUpkeep(etcds: readonly Etcd[]): Promise<UpkeepStore> {
   const marks = new ReadMarks(clock);
-  const store = lateStore(() => (etcds[0] as Etcd).open(), clock, marks);
+  const store = createLateStore(() => (etcds[0] as Etcd).open(), clock, marks);
   await store.ready;
   const clients = etcds.map(({ member }) => new EtcdClient({ address: new URL(member.client).host, clock }));
-  const files = clients.map((client) => storeFile(client, storeBytes));
+  const files = clients.map((client) => createStoreFile(client, storeBytes));
   await Promise.all(files.map((file) => file.look()));
   const other = (file: StoreFile, i: number): OtherMember => ({
     name: `box-${i + 1}`,
@@ -181,11 +182,11 @@ async function kept(etcds: readonly Etcd[]): Promise<UpkeepStore> {
   };
 }
 
-/** Changes one key again and again until the store takes nothing more. */
+/** Rewrites one key until the store refuses further writes. */
 async function fill(store: StateStore): Promise<void> {
   for (let n = 0; ; n++) {
     try {
-      await write(store, put("busy", `${n}`.padEnd(60_000, ".")));
+      await commitWrites(store, put("busy", `${n}`.padEnd(60_000, ".")));
     } catch (error) {
       assert.ok(error instanceof StoreUnavailable || error instanceof AmbiguousOutcome, String(error));
       return;
@@ -199,8 +200,8 @@ test("a store that was filled by its history accepts writes again by itself, at 
 }, async (t) => {
   const etcds = await startEtcds(3, { storeBytes });
   t.after(() => Promise.all(etcds.map((etcd) => etcd.stop())));
-  const { store, upkeep, files, close } = await kept(etcds);
-  await write(store, put("quiet", "kept"));
+  const { store, upkeep, files, close } = await openWithUpkeep(etcds);
+  await commitWrites(store, put("quiet", "kept"));
   for (let life = 0; life < 2; life++) {
     await fill(store);
     assert.equal((await (files[0] as StoreFile).look()).full, true);
@@ -211,7 +212,7 @@ test("a store that was filled by its history accepts writes again by itself, at 
     for (const file of files) assert.ok((await file.look()).file < storeBytes / 2);
     for (const [i, etcd] of etcds.entries()) {
       const there = await etcd.open();
-      await write(there, put(`after ${life}`, `${i}`));
+      await commitWrites(there, put(`after ${life}`, `${i}`));
       await there.close();
     }
     assert.equal((await store.get("quiet"))?.value, "kept");
@@ -222,14 +223,14 @@ test("a store that was filled by its history accepts writes again by itself, at 
 test("a backup that is being written is not cut off by it", { skip, timeout: 60_000 }, async (t) => {
   const etcd = await startEtcd({ storeBytes });
   t.after(() => etcd.stop());
-  const { store, upkeep, close } = await kept([etcd]);
+  const { store, upkeep, close } = await openWithUpkeep([etcd]);
   for (let i = 0; i < 4; i++)
-    await write(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
+    await commitWrites(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
   const busy = (changes: number) =>
-    Promise.all(Array.from({ length: changes }, (_, n) => write(store, put(`0/${n % 300}`, `${n}`))));
+    Promise.all(Array.from({ length: changes }, (_, n) => commitWrites(store, put(`0/${n % 300}`, `${n}`))));
   await busy(1_100);
   const { revision } = await store.status();
-  const lines = dump(store, revision);
+  const lines = dumpStore(store, revision);
   for (let i = 0; i < 10; i++) await lines.next();
   await busy(1_100);
   await upkeep.look();

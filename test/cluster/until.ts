@@ -1,13 +1,13 @@
-// Waits for a condition, with a limit that only a broken thing reaches.
+// Waits for a condition, with a timeout so long that only a real failure reaches it.
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { DeadlineError } from "../runner/deadline.ts";
 
 const limitMs = 30_000;
 
-export async function until(what: string, look: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(description: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
   const endAt = clock.monotonic() + limitMs;
-  while (!(await look())) {
-    if (clock.monotonic() > endAt) throw new DeadlineError(`waited for ${what}`);
+  while (!(await isMet())) {
+    if (clock.monotonic() > endAt) throw new DeadlineError(`waited for ${description}`);
     await clock.sleep(20);
   }
 }

@@ -1,5 +1,6 @@
-// A process that writes until it is killed or its disk fails: argv = data directory. Each acknowledged commit is one line on stdout,
-// written at once. When a commit fails it says "failed <why>", tries once more, says "then <why>" and ends.
+// Child process that commits until it is killed or its disk fails; its argument is the data directory. It
+// prints one unbuffered line per acknowledged commit. After a failed commit it prints "failed <why>", retries
+// once, prints "then <why>" and exits.
 import { writeSync } from "node:fs";
 import { openEmbeddedStore } from "../../cluster/index.ts";
 
@@ -25,14 +26,14 @@ async function write(client: number): Promise<void> {
   }
 }
 
-const why = (error: unknown): string => (error as Error).name;
+const errorName = (error: unknown): string => (error as Error).name;
 
 try {
   await Promise.all(Array.from({ length: 8 }, (_, client) => write(client)));
 } catch (error) {
-  writeSync(1, `failed ${why(error)}\n`);
+  writeSync(1, `failed ${errorName(error)}\n`);
   await store
     .commit({ compares: [], writes: [{ key: "more", value: "1" }] })
-    .catch((second: unknown) => writeSync(1, `then ${why(second)}\n`));
+    .catch((second: unknown) => writeSync(1, `then ${errorName(second)}\n`));
   process.exit(0);
 }

@@ -1,4 +1,5 @@
-// Commits all the time, and keeps the answers: each number once, in a list whose head counts it.
+// A client that keeps committing consecutive numbers and counts the acknowledgements. Each number is appended
+// once to a list whose head key holds the count.
 import assert from "node:assert/strict";
 import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
@@ -6,7 +7,7 @@ import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 const pauseMs = 5;
 
 export class Writer {
-  /** Numbers acknowledged. */
+  /** Count of acknowledged numbers. */
   told = 0;
   /** The longest time without an acknowledgement, in ms. */
   outageMs = 0;
@@ -26,7 +27,7 @@ export class Writer {
     await this.#done;
   }
 
-  /** Each number that was told is there, once, and at most the one under way beside them. */
+  /** Asserts that every acknowledged number is stored exactly once, plus at most the one in flight. */
   async check(store: StateStore): Promise<void> {
     const { items } = await store.range("written/");
     assert.deepEqual(
@@ -52,7 +53,10 @@ export class Writer {
     }
   }
 
-  /** Reads the head and writes the next number under it; in doubt it reads again. */
+  /**
+   * Reads the head and commits the next number on condition that the head is unchanged. After an ambiguous
+   * outcome, the next call reads the head again.
+   */
   async #next(): Promise<void> {
     const store = this.#stores();
     const head = await store.get("head");
@@ -68,7 +72,7 @@ export class Writer {
         { key: next, value: `${count + 1}` },
       ],
     });
-    // A commit in doubt may arrive after the head was read.
+    // The compare can fail, because an earlier ambiguous commit may land after the head was read.
     if (committed) this.told = count + 1;
     await clock.sleep(this.#betweenMs);
   }

@@ -1,61 +1,61 @@
-// Tests that the documentation page is the schema, written out.
+// Tests that the settings documentation matches the schema.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { z } from "zod";
-import { example } from "../../config/documentation.ts";
+import { exampleSettings } from "../../config/documentation.ts";
 import {
-  documentation,
+  commonSettings,
+  generateSettingsDoc,
+  liveSettingNames,
   loadConfig,
   readEnvironment,
-  takenAtOnce,
-  usualSettings,
 } from "../../config/index.ts";
 import { configSchema } from "../../config/schema.ts";
-import { explained, fieldsOf, itemOf } from "../../config/walk.ts";
+import { fieldsOf, findDescription, itemOf } from "../../config/walk.ts";
 
 test("config/SETTINGS.md is what the schema says: npm run settings writes it", () => {
   const page = readFileSync(join(import.meta.dirname, "../../config/SETTINGS.md"), "utf8");
-  assert.equal(page, documentation());
+  assert.equal(page, generateSettingsDoc());
 });
 
 test("the page names each setting that takes effect at once, and no other", () => {
-  const [, section = ""] = /^## In effect at once$(.*?)^## /ms.exec(documentation()) ?? [];
-  assert.deepEqual(new Set(Array.from(section.matchAll(/`(.+?)`/g), ([, name]) => name)), takenAtOnce);
+  const [, section = ""] = /^## In effect at once$(.*?)^## /ms.exec(generateSettingsDoc()) ?? [];
+  assert.deepEqual(new Set(Array.from(section.matchAll(/`(.+?)`/g), ([, name]) => name)), liveSettingNames);
 });
 
 test("the usual settings are twelve that exist", () => {
-  const usual = settings(configSchema).filter(([name]) => usualSettings.includes(name));
-  assert.deepEqual([usual.length, usualSettings.length], [12, 12]);
+  const usual = listSettings(configSchema).filter(([name]) => commonSettings.includes(name));
+  assert.deepEqual([usual.length, commonSettings.length], [12, 12]);
 });
 
 test("the example of the page is a file that loads", () => {
-  const loaded = loadConfig(example, "example");
+  const loaded = loadConfig(exampleSettings, "example");
   assert.ok(!Array.isArray(loaded), JSON.stringify(loaded));
-  assert.ok(documentation().includes(example));
+  assert.ok(generateSettingsDoc().includes(exampleSettings));
 });
 
-/** Every setting, through sections and lists. */
-function settings(schema: z.ZodType, path = ""): [string, z.ZodType][] {
+/** Lists every setting with its path, descending into sections and lists. */
+function listSettings(schema: z.ZodType, path = ""): [string, z.ZodType][] {
   const inner = fieldsOf(schema) ?? (itemOf(schema) && fieldsOf(itemOf(schema) as z.ZodType)) ?? {};
   return Object.entries(inner).flatMap(([name, field]) => [
     [`${path}${name}`, field] as [string, z.ZodType],
-    ...settings(field, `${path}${name}.`),
+    ...listSettings(field, `${path}${name}.`),
   ]);
 }
 
 test("every setting says what it does and what it must be, and its example is a value it takes", () => {
-  const leaves = settings(configSchema).filter(([, schema]) => fieldsOf(schema) === undefined);
+  const leaves = listSettings(configSchema).filter(([, schema]) => fieldsOf(schema) === undefined);
   assert.ok(leaves.length > 20);
   for (const [path, schema] of leaves) {
-    const about = explained(schema);
+    const about = findDescription(schema);
     assert.ok(
       about !== undefined && about.what.length > 5 && about.mustBe.length > 5,
       `${path} explains itself`,
     );
-    assert.ok(documentation().includes(about.what), `${path} is in the documentation`);
-    // A certificate is too long for an example.
+    assert.ok(generateSettingsDoc().includes(about.what), `${path} is in the documentation`);
+    // Skip this setting, because a certificate is too long for an example.
     if (path === "network.authority") continue;
     const name = path.split(".").at(-1) ?? "";
     const text = path.startsWith("terminals.devices.")

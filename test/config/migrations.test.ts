@@ -1,4 +1,5 @@
-// Tests settings files of older forms: read as if they were written today, with problems that still name their own lines.
+// Tests that settings files of older versions are migrated on loading, and that problems still point to the
+// original lines.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseDocument } from "yaml";
@@ -16,7 +17,7 @@ const planted: readonly Migration[] = [
   },
 ];
 
-const migrated = (text: string, from: number): unknown => {
+const migrateText = (text: string, from: number): unknown => {
   const document = parseDocument(text);
   migrate(document, from, planted);
   return document.toJS();
@@ -25,7 +26,7 @@ const migrated = (text: string, from: number): unknown => {
 test("a file moves through every later version, in order, whatever the order of the list", () => {
   const old =
     "version: 1\nholdHours: 3\ncolour: blue\nterminals:\n  - name: a\n    reader: x\n  - name: b\n  - reader: z\n";
-  assert.deepEqual(migrated(old, 1), {
+  assert.deepEqual(migrateText(old, 1), {
     version: 3,
     spool: { holdHours: 3 },
     terminals: [{ name: "a", device: "x" }, { name: "b" }, { device: "z" }],
@@ -33,9 +34,9 @@ test("a file moves through every later version, in order, whatever the order of 
 });
 
 test("a newer file is left alone, and what is already written in the new form wins", () => {
-  assert.deepEqual(migrated("version: 2\nholdHours: 3\n", 2), { version: 3, holdHours: 3 });
-  assert.deepEqual(migrated("holdHours: 3\nspool:\n  holdHours: 5\n", 1), { spool: { holdHours: 5 } });
-  assert.deepEqual(migrated("", 1), null);
+  assert.deepEqual(migrateText("version: 2\nholdHours: 3\n", 2), { version: 3, holdHours: 3 });
+  assert.deepEqual(migrateText("holdHours: 3\nspool:\n  holdHours: 5\n", 1), { spool: { holdHours: 5 } });
+  assert.deepEqual(migrateText("", 1), null);
 });
 
 test("a moved value keeps the place where it stands in the file", () => {

@@ -1,19 +1,19 @@
-// Tests that a box's files are readable by its user alone, also in a directory that others may enter.
+// Tests that a box's files are readable only by its Unix user, even in a directory that others may enter.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { chmod, mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { once } from "node:events";
 import { test } from "node:test";
-import { boxProgram } from "../runner/joined-box.ts";
+import { boxProgram } from "../runner/box-program.ts";
 
 test("no file of a running box can be read or entered by others", async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-private-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   await chmod(data, 0o755);
   const anyPort = ["--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"];
-  // Under the umask of most distributions, whatever the one that runs this test has.
+  // Use the umask of most distributions, regardless of the test runner's.
   const command = [
     'umask 022; exec "$@"',
     "sh",
@@ -30,8 +30,8 @@ test("no file of a running box can be read or entered by others", async (t) => {
     box.kill();
     await ended;
   });
-  const [said] = await Promise.race([once(box.stdout, "data"), ended]);
-  assert.match(String(said), /"ready":true/);
+  const [output] = await Promise.race([once(box.stdout, "data"), ended]);
+  assert.match(String(output), /"ready":true/);
   const open: string[] = [];
   for (const entry of await readdir(data, { recursive: true })) {
     const { mode } = await stat(join(data, entry));

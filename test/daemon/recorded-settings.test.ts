@@ -1,4 +1,5 @@
-// Tests settings that the ledger holds: a change reaches it from a lone box and from a cluster, also when the ledger is out of reach at first.
+// Tests that changes to the settings that the ledger records reach it from a standalone box and from a
+// cluster, even if it is unreachable at first.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,11 +8,11 @@ import { after, test } from "node:test";
 import type { BoxId } from "../../daemon/domain/ids.ts";
 import type { NoticeDefaults } from "../../daemon/domain/message.ts";
 import { money } from "../../daemon/domain/money.ts";
-import { recordChanges, recordNotices, type SettingsRecord } from "../../daemon/recorded-settings.ts";
-import { readSettings } from "../../daemon/settings.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import { recordNotices, recordSettingsChanges, type SettingsRecord } from "../../daemon/recorded-settings.ts";
+import { readSettings } from "../../daemon/settings.ts";
 import { ManualClock } from "../fakes/clock.ts";
-import { quiet } from "./printing/spool-fixture.ts";
+import { discardingLog } from "./printing/spool-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-recorded-"));
 after(() => rmSync(root, { recursive: true }));
@@ -30,9 +31,9 @@ test("in a cluster a changed notification is written to what the boxes share, an
     },
   } as unknown as SettingsRecord["accounting"];
   const recorded = { accounting, box: "b-1" as BoxId, config: settings.config, keys: {}, newId: () => "id" };
-  recordChanges(settings, (changed) => recordNotices(recorded, changed), {
+  recordSettingsChanges(settings, (changed) => recordNotices(recorded, changed), {
     clock: new ManualClock(),
-    log: quiet,
+    log: discardingLog,
   });
   await settings.change({
     values: { "messages.refunded": "confirm", "messages.creditLow": "none", "box.name": "hall" },
@@ -58,7 +59,7 @@ test("a change in force is no error where the ledger cannot be written, and is r
     recorded.push(changed);
     second.resolve();
   };
-  recordChanges(settings, record, { clock, log: quiet });
+  recordSettingsChanges(settings, record, { clock, log: discardingLog });
   assert.equal(await settings.change({ values: { "box.name": "library" }, ...by }), undefined);
   assert.deepEqual([settings.config.box.name, recorded], ["library", []]);
   isReachable = true;
@@ -70,14 +71,14 @@ test("a change in force is no error where the ledger cannot be written, and is r
 test("a box that may not change what all share does not ask again and again", async () => {
   const settings = await open();
   const clock = new ManualClock();
-  let asked = 0;
+  let attempts = 0;
   const record = async () => {
-    asked += 1;
+    attempts += 1;
     return refuse("box-observes");
   };
-  recordChanges(settings, record, { clock, log: quiet });
+  recordSettingsChanges(settings, record, { clock, log: discardingLog });
   assert.equal(await settings.change({ values: { "messages.printed": "none" }, ...by }), undefined);
   clock.advance(60_000);
   await settings.change({ values: { "log.level": "debug" }, ...by });
-  assert.equal(asked, 2, "once for each change");
+  assert.equal(attempts, 2, "once for each change");
 });

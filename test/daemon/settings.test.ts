@@ -1,5 +1,5 @@
-// Tests settings changed in the console: durable in the box's own file, under the operator's file, never a lost edit, never a box that does
-// not start.
+// Tests changing settings in the console: they persist in the box's own file, the operator's file overrides
+// them, no edit is lost, and the box can always start.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,14 +8,14 @@ import { after, test } from "node:test";
 import { settings } from "../../config/index.ts";
 import { isFault } from "../../daemon/runtime/faults.ts";
 import { readSettings, type SettingsSources, undoSettings } from "../../daemon/settings.ts";
-import { sections as enSections, settings as en } from "../../daemon/words/en/settings.ts";
-import { musts, sections as frSections, settings as fr } from "../../daemon/words/fr/settings.ts";
+import { settings as en, sections as enSections } from "../../daemon/words/en/settings.ts";
+import { settings as fr, sections as frSections, musts } from "../../daemon/words/fr/settings.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-settings-"));
 after(() => rmSync(root, { recursive: true }));
 
 let places = 0;
-function place(more: Partial<SettingsSources> = {}, file?: string): SettingsSources {
+function createSources(more: Partial<SettingsSources> = {}, file?: string): SettingsSources {
   const data = mkdtempSync(join(root, `${places++}-`));
   if (file === undefined) return { data, flags: {}, judge: () => [], ...more };
   writeFileSync(join(data, "quoin.yaml"), file);
@@ -23,11 +23,11 @@ function place(more: Partial<SettingsSources> = {}, file?: string): SettingsSour
 }
 
 const by = { by: "odile", at: 1_764_180_000_000 };
-const own = ({ data }: SettingsSources): string => join(data, "settings.yaml");
+const ownSettingsPath = ({ data }: SettingsSources): string => join(data, "settings.yaml");
 
 test("what is changed counts at once or from the next start, says who changed it, and goes back to the default", async () => {
-  const asked = place();
-  const box = await readSettings(asked);
+  const inputs = createSources();
+  const box = await readSettings(inputs);
   assert.equal(
     await box.change({
       values: { "spool.holdHours": "2 d", "spool.maxBytes": "50 Go", "box.name": "library" },
@@ -44,8 +44,8 @@ test("what is changed counts at once or from the next start, says who changed it
     ["spool.maxBytes"],
   );
   assert.deepEqual([box.waits, box.revision], [true, 1]);
-  assert.equal(statSync(own(asked)).mode & 0o777, 0o600);
-  const next = await readSettings(asked);
+  assert.equal(statSync(ownSettingsPath(inputs)).mode & 0o777, 0o600);
+  const next = await readSettings(inputs);
   assert.deepEqual(
     [next.config.spool.holdHours, next.config.spool.maxBytes, next.config.box.name],
     [48, 50_000_000_000, "library"],
@@ -57,7 +57,7 @@ test("what is changed counts at once or from the next start, says who changed it
     ["box", "2 d", "24 h", { by: "odile", at: by.at }],
   );
   await next.change({ values: { "spool.holdHours": null }, ...by });
-  const last = await readSettings(asked);
+  const last = await readSettings(inputs);
   assert.deepEqual([last.config.spool.holdHours, last.config.box.name, last.revision], [24, "library", 2]);
 });
 
@@ -71,15 +71,15 @@ test("a settings file is read in the encodings that Windows saves, and with its 
     Buffer.from(`\ufeff${text}`),
     Buffer.from(text, "latin1"),
   ]) {
-    const asked = place({}, "");
-    writeFileSync(join(asked.data, "quoin.yaml"), bytes);
-    const { config } = await readSettings(asked);
+    const inputs = createSources({}, "");
+    writeFileSync(join(inputs.data, "quoin.yaml"), bytes);
+    const { config } = await readSettings(inputs);
     assert.deepEqual(
       [config.box.name, config.spool.holdHours, config.receipts.issuer],
       ["library", 48, "Lycée"],
     );
   }
-  const { spool, listen } = (await readSettings(place({}, quoted))).config;
+  const { spool, listen } = (await readSettings(createSources({}, quoted))).config;
   assert.deepEqual(
     [spool.maxJobs, spool.holdHours, spool.markSentTwice, listen.announce],
     [5000, 48, false, false],
@@ -88,8 +88,8 @@ test("a settings file is read in the encodings that Windows saves, and with its 
 
 test("an operator's file wins and is never written; the command line wins over both", async () => {
   const file = "spool:\n  holdHours: 72\n";
-  const asked = place({ flags: { http: { host: "127.0.0.1", port: 0 } } }, file);
-  const box = await readSettings(asked);
+  const inputs = createSources({ flags: { http: { host: "127.0.0.1", port: 0 } } }, file);
+  const box = await readSettings(inputs);
   const fixed = (
     await box.change({ values: { "spool.holdHours": "1 h", "listen.http": "0.0.0.0:80" }, ...by })
   )?.misfits;
@@ -102,12 +102,15 @@ test("an operator's file wins and is never written; the command line wins over b
   );
   await box.change({ values: { "spool.maxJobs": "2000" }, ...by });
   writeFileSync(
-    own(asked),
-    `${readFileSync(own(asked), "utf8")}\n`.replace("maxJobs: 2000", "maxJobs: 2000\n  holdHours: 5"),
+    ownSettingsPath(inputs),
+    `${readFileSync(ownSettingsPath(inputs), "utf8")}\n`.replace(
+      "maxJobs: 2000",
+      "maxJobs: 2000\n  holdHours: 5",
+    ),
   );
-  const next = await readSettings(asked);
+  const next = await readSettings(inputs);
   assert.deepEqual([next.config.spool.holdHours, next.config.spool.maxJobs], [72, 2000]);
-  assert.equal(readFileSync(asked.file ?? "", "utf8"), file);
+  assert.equal(readFileSync(inputs.file ?? "", "utf8"), file);
   const sources = new Map(next.list().map(({ name, source }) => [name, source]));
   assert.deepEqual(
     ["spool.holdHours", "listen.http", "spool.maxJobs", "box.name"].map((name) => sources.get(name)),
@@ -116,7 +119,7 @@ test("an operator's file wins and is never written; the command line wins over b
 });
 
 test("of two who change one setting at once the second is told; other settings are nobody's conflict", async () => {
-  const box = await readSettings(place());
+  const box = await readSettings(createSources());
   const [first, second, third] = await Promise.all([
     box.change({ values: { "box.name": "one" }, since: 0, ...by }),
     box.change({ values: { "box.name": "two", "spool.maxJobs": "3000" }, since: 0, by: "karim", at: by.at }),
@@ -135,10 +138,10 @@ test("of two who change one setting at once the second is told; other settings a
 });
 
 test("a change that does not fit, alone or beside others, changes nothing and names its fields", async () => {
-  const asked = place({
+  const inputs = createSources({
     judge: ({ currency }) => (currency === "EUR" ? [] : [{ setting: "currency", sentence: "money stays" }]),
   });
-  const box = await readSettings(asked);
+  const box = await readSettings(inputs);
   const codes = async (values: Record<string, string>): Promise<unknown[]> =>
     ((await box.change({ values, ...by }))?.misfits ?? []).map(({ setting, why }) => [setting, why?.code]);
   assert.deepEqual(
@@ -156,22 +159,22 @@ test("a change that does not fit, alone or beside others, changes nothing and na
     ["terminals[1].printer", "unknown"],
   ]);
   assert.deepEqual(await codes({ terminals: "&a [*a]" }), [["terminals", "value"]]);
-  assert.throws(() => statSync(own(asked)), "nothing was written");
+  assert.throws(() => statSync(ownSettingsPath(inputs)), "nothing was written");
 });
 
 test("a damaged file of its own is told by line with what to do; a spoilt note in it costs no setting", async () => {
-  const asked = place();
-  await (await readSettings(asked)).change({ values: { "box.name": "library" }, ...by });
-  const good = readFileSync(own(asked), "utf8");
-  writeFileSync(own(asked), good.replace(/revision: 1\n/, "revision: many\n"));
-  assert.equal((await readSettings(asked)).config.box.name, "library");
+  const inputs = createSources();
+  await (await readSettings(inputs)).change({ values: { "box.name": "library" }, ...by });
+  const good = readFileSync(ownSettingsPath(inputs), "utf8");
+  writeFileSync(ownSettingsPath(inputs), good.replace(/revision: 1\n/, "revision: many\n"));
+  assert.equal((await readSettings(inputs)).config.box.name, "library");
   for (const [damaged, line] of [
     [good.replace("name: library", "name: a: b"), 5],
     [good.replace("name: library", "name: ''"), 5],
     [`${good}spol: {}\n`, 12],
   ] as const) {
-    writeFileSync(own(asked), damaged);
-    await assert.rejects(readSettings(asked), (error) => {
+    writeFileSync(ownSettingsPath(inputs), damaged);
+    await assert.rejects(readSettings(inputs), (error) => {
       assert.ok(isFault(error, "config-invalid"));
       assert.match(error.message, new RegExp(`settings\\.yaml:${line}: `));
       assert.match(error.message, /mend it there, or move it away and the box has its defaults/);
@@ -181,31 +184,31 @@ test("a damaged file of its own is told by line with what to do; a spoilt note i
 });
 
 test("settings that do not let the box start are set aside for those it ran with", async () => {
-  const asked = place();
-  assert.equal(await undoSettings(asked.data, undefined), false);
-  const box = await readSettings(asked);
+  const inputs = createSources();
+  assert.equal(await undoSettings(inputs.data, undefined), false);
+  const box = await readSettings(inputs);
   await box.change({ values: { "box.name": "first" }, ...by });
-  const running = await readSettings(asked);
+  const running = await readSettings(inputs);
   await running.change({ values: { "listen.http": "0.0.0.0:1" }, ...by });
-  assert.equal(await undoSettings(asked.data, running.startedWith), true);
+  assert.equal(await undoSettings(inputs.data, running.startedWith), true);
   assert.equal(
-    (await readSettings(asked)).list().find(({ name }) => name === "listen.http")?.source,
+    (await readSettings(inputs)).list().find(({ name }) => name === "listen.http")?.source,
     "default",
   );
-  assert.match(readFileSync(join(asked.data, "settings.refused.yaml"), "utf8"), /0\.0\.0\.0:1/);
-  assert.equal(await undoSettings(asked.data, undefined), true, "there was none");
-  assert.equal((await readSettings(asked)).config.box.name, "quoin");
+  assert.match(readFileSync(join(inputs.data, "settings.refused.yaml"), "utf8"), /0\.0\.0\.0:1/);
+  assert.equal(await undoSettings(inputs.data, undefined), true, "there was none");
+  assert.equal((await readSettings(inputs)).config.box.name, "quoin");
 });
 
 test("a failed restart takes back only what waited for it, never what is in force", async () => {
-  const asked = place();
-  const running = await readSettings(asked);
+  const inputs = createSources();
+  const running = await readSettings(inputs);
   await running.change({ values: { "spool.holdHours": "7 d" }, ...by });
-  assert.equal(await undoSettings(asked.data, running.startedWith), false, "nothing waited");
+  assert.equal(await undoSettings(inputs.data, running.startedWith), false, "nothing waited");
   await running.change({ values: { "listen.http": "0.0.0.0:1", "box.name": "library" }, ...by });
   await running.change({ values: { "spool.keepPrintedHours": "3" }, ...by });
-  assert.equal(await undoSettings(asked.data, running.startedWith), true);
-  const next = await readSettings(asked);
+  assert.equal(await undoSettings(inputs.data, running.startedWith), true);
+  const next = await readSettings(inputs);
   const { spool, box, listen } = next.config;
   assert.deepEqual(
     [spool.holdHours, spool.keepPrintedHours, box.name, listen.http.port],

@@ -1,11 +1,12 @@
-// Tests trimming of the store: answers go after a day, and a command repeated after that is still done once only, by the ledger.
+// Tests trimming the store: idempotency records are deleted after a day, and the ledger still keeps a later
+// repeat from running twice.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
 import { Keeper } from "../../daemon/books/index.ts";
-import { pack, plainTicket } from "../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../daemon/domain/document.ts";
 import type { BoxId, CommandId, JobId, PrinterName, QueueName } from "../../daemon/domain/ids.ts";
 import { userAccount } from "../../daemon/domain/ids.ts";
 import type { Actor } from "../../daemon/domain/ledger.ts";
@@ -17,7 +18,7 @@ import type { Log } from "../../daemon/runtime/log.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { trimStore } from "../../daemon/trimming.ts";
 import { ManualClock } from "../fakes/clock.ts";
-import { ann, incarnation, openPlace, type BooksFixture } from "./books/keeping.ts";
+import { ann, type BooksFixture, incarnation, openBooksFixture } from "./books/books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-trimming-"));
 after(() => rmSync(root, { recursive: true }));
@@ -37,7 +38,7 @@ const topUp = (id: string, more: { amount?: number; reason?: string } = {}): Com
   reason: more.reason ?? "cash",
 });
 
-async function keep({ accounting, books }: BooksFixture): Promise<void> {
+async function runKeeper({ accounting, books }: BooksFixture): Promise<void> {
   const keeper = new Keeper({
     books: books.file,
     outbox: accounting,
@@ -49,7 +50,7 @@ async function keep({ accounting, books }: BooksFixture): Promise<void> {
   await keeper.close();
 }
 
-const receipts = async ({ store }: BooksFixture): Promise<number> =>
+const countIdempotencyRecords = async ({ store }: BooksFixture): Promise<number> =>
   (await store.range("/k/receipt/")).items.length;
 const balance = ({ accounting }: BooksFixture): number | undefined =>
   accounting.query({ name: "user-credit", user: ann })?.balance;
@@ -59,7 +60,7 @@ const trimAt = (place: BooksFixture, at: number) =>
 
 describe("a receipt", () => {
   test("is not needed for a payment whose reason was deleted, nor for one from before ids of rows held no login", async () => {
-    const place = await openPlace(join(root, "nameless"));
+    const place = await openBooksFixture(join(root, "nameless"));
     const { level: _level, ...meta } = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as {
       level: number;
     };
@@ -70,15 +71,15 @@ describe("a receipt", () => {
       });
     await atLevel(1);
     await place.accounting.execute(topUp("http.test.before"));
-    await keep(place);
+    await runKeeper(place);
     await atLevel(2);
     await place.accounting.execute(topUp("http.test.since"));
-    await keep(place);
+    await runKeeper(place);
     const ids = [...place.books.rowsAfter(0)].flatMap(({ id, kind }) => (kind === "top-up" ? [id] : []));
     assert.equal(ids[0], "http.test.before/0");
     assert.match(ids[1] ?? "", /^http\.[\w-]{43}\.since\/0$/);
     const named = await place.accounting.execute(topUp("http.test.cash-for-ann"));
-    await keep(place);
+    await runKeeper(place);
     assert.match(
       [...place.books.rowsAfter(0)].at(-1)?.id ?? "",
       /^http\.[\w-]{43}\/0$/,
@@ -97,16 +98,16 @@ describe("a receipt", () => {
   });
 
   test("goes after a day; the same id is then answered from the books, and paid once", async () => {
-    const place = await openPlace(join(root, "day"));
+    const place = await openBooksFixture(join(root, "day"));
     const first = await place.accounting.execute(topUp("http.test.a-key-of-ours"));
     await place.accounting.execute({
       ...topUp("http.test.another-key", { amount: -100, reason: "put right" }),
       name: "adjust",
     });
-    await keep(place);
+    await runKeeper(place);
     assert.deepEqual(await trimAt(place, start + 23 * hour), { receipts: 0, locks: 0, sessions: 0 });
     assert.deepEqual(await trimAt(place, start + 25 * hour), { receipts: 2, locks: 0, sessions: 0 });
-    assert.equal(await receipts(place), 0);
+    assert.equal(await countIdempotencyRecords(place), 0);
 
     assert.deepEqual(
       await place.accounting.execute(topUp("http.test.a-key-of-ours")),
@@ -121,7 +122,7 @@ describe("a receipt", () => {
       { balance: 400 },
     );
     assert.equal(balance(place), 400);
-    await keep(place);
+    await runKeeper(place);
     assert.equal(place.books.statement(userAccount(ann), { limit: 10 }).length, 2);
 
     for (const other of [{ amount: 600 }, { reason: "another" }])
@@ -139,7 +140,7 @@ describe("a receipt", () => {
   });
 
   test("stays while its row is on the way to the books, whatever the clock says", async () => {
-    const place = await openPlace(join(root, "behind"));
+    const place = await openBooksFixture(join(root, "behind"));
     await place.accounting.execute(topUp("http.test.waiting"));
     assert.deepEqual(await trimAt(place, start + 1_000 * hour), { receipts: 0, locks: 0, sessions: 0 });
     await place.accounting.execute(topUp("http.test.waiting"));
@@ -148,9 +149,9 @@ describe("a receipt", () => {
   });
 
   test("trimmed early by a clock that runs ahead, or kept by one that runs behind, changes nothing", async () => {
-    const place = await openPlace(join(root, "clock"));
+    const place = await openBooksFixture(join(root, "clock"));
     await place.accounting.execute(topUp("http.test.stepping"));
-    await keep(place);
+    await runKeeper(place);
     assert.equal((await trimAt(place, start - 23 * hour)).receipts, 0);
     assert.equal(
       (await trimAt(place, start - 30 * hour)).receipts,
@@ -163,9 +164,9 @@ describe("a receipt", () => {
   });
 
   test("an id that begins like another's is another act", async () => {
-    const place = await openPlace(join(root, "prefix"));
+    const place = await openBooksFixture(join(root, "prefix"));
     await place.accounting.execute(topUp("http.test.key/0", { amount: 100 }));
-    await keep(place);
+    await runKeeper(place);
     assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1);
     assert.deepEqual(await place.accounting.execute(topUp("http.test.key", { amount: 200 })), {
       balance: 300,
@@ -178,7 +179,7 @@ describe("a receipt", () => {
 });
 
 test("tries are forgotten two days after the last: a clock set forward by one and back again forgives nobody", async () => {
-  const place = await openPlace(join(root, "tries"));
+  const place = await openBooksFixture(join(root, "tries"));
   const subject = "place.hall";
   await place.accounting.execute({
     name: "count-wrong-try",
@@ -192,13 +193,16 @@ test("tries are forgotten two days after the last: a clock set forward by one an
   await place.close();
 });
 
-/** A letter of Ann's that waits for a card, at 5.00 a side. */
-async function letter({ accounting, topUp }: BooksFixture): Promise<{ job: JobId; printer: PrinterName }> {
+/** Sets up a held letter of Ann's, at 5.00 per side. */
+async function addHeldLetter({
+  accounting,
+  topUp,
+}: BooksFixture): Promise<{ job: JobId; printer: PrinterName }> {
   const job = "j-1" as JobId;
   const printer = "hall" as PrinterName;
   const name = "main" as QueueName;
   const document = { format: "application/pdf", bytes: 1, hash: "00" } as const;
-  const facts = pack({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" });
+  const facts = packFacts({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" });
   await topUp("http.test.userCredit", 2_000);
   for (const command of [
     {
@@ -236,9 +240,9 @@ async function letter({ accounting, topUp }: BooksFixture): Promise<{ job: JobId
 }
 
 test("a release's receipt stays while its job lives, and goes a day later; the same release then finds no job and starts nothing", async () => {
-  const place = await openPlace(join(root, "release"));
+  const place = await openBooksFixture(join(root, "release"));
   const { accounting } = place;
-  const request = { id: "http.test.release" as CommandId, by, ...(await letter(place)) };
+  const request = { id: "http.test.release" as CommandId, by, ...(await addHeldLetter(place)) };
   const releases = new Releases({
     accounting,
     spool: { read: () => assert.fail("nothing is read"), clearDelivery: async () => {} },
@@ -247,7 +251,7 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
     log,
     box: "box" as BoxId,
   });
-  await keep(place);
+  await runKeeper(place);
   const made = await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request });
   assert.ok(!isRefusal(made));
   assert.ok(
@@ -283,20 +287,20 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
   await settle(second.id, 1);
   assert.equal((await trimAt(place, start + 23 * hour)).receipts, 0);
   assert.equal((await trimAt(place, start + 25 * hour)).receipts, 2);
-  assert.equal(await receipts(place), 0);
+  assert.equal(await countIdempotencyRecords(place), 0);
   assert.deepEqual(await releases.releaseOnce(request), { refused: "job-not-found" });
   assert.deepEqual(await accounting.execute({ name: "reserve", settler: "box" as BoxId, ...request }), {
     refused: "job-not-found",
   });
   assert.deepEqual(
-    [balance(place), accounting.query({ name: "reservations" }), await receipts(place)],
+    [balance(place), accounting.query({ name: "reservations" }), await countIdempotencyRecords(place)],
     [1_500, [], 0],
   );
   await place.close();
 });
 
 test("others get their turn at every thousand records", async () => {
-  const place = await openPlace(join(root, "many"));
+  const place = await openBooksFixture(join(root, "many"));
   const receipt = (at: number) =>
     JSON.stringify({ fingerprint: JSON.stringify(topUp("x")), outcome: { balance: 1 }, at });
   for (let i = 0; i < 2_500; i += 250) {

@@ -1,8 +1,8 @@
-// Tests that a reader's way of writing one card is learnt from the number that the site knows.
+// Tests learning a reader's card number format from one card whose number the site already knows.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readCard } from "../../devices/card-number.ts";
-import { type CardForm, formsOf } from "../../devices/card-forms.ts";
+import { type CardForm, findCardForms } from "../../devices/card-forms.ts";
+import { parseCardNumber } from "../../devices/card-number.ts";
 
 const rules = {
   prefix: "",
@@ -15,10 +15,10 @@ const rules = {
   reverse: false,
   dropParity: false,
 };
-const learnt = (text: string, known: string): CardForm | undefined =>
-  formsOf(text, (number) => number === known)[0];
+const learnForm = (text: string, known: string): CardForm | undefined =>
+  findCardForms(text, (number) => number === known)[0];
 
-/** One card, 04A1B2C3, as makes of readers write it, and as sites know it. */
+/** The card 04A1B2C3 as different readers send it, and as sites store it. */
 const cases: readonly [what: string, text: string, known: string][] = [
   ["as it is", "04A1B2C3", "04A1B2C3"],
   ["last byte first", "C3B2A104", "04A1B2C3"],
@@ -36,26 +36,30 @@ const cases: readonly [what: string, text: string, known: string][] = [
 
 for (const [what, text, known] of cases)
   test(`${what}: ${text} is ${known}`, () => {
-    const form = learnt(text, known);
+    const form = learnForm(text, known);
     assert.ok(form, "no usual form fits");
-    assert.deepEqual(readCard(text, { ...rules, written: "hex", ...form }), { number: known });
+    assert.deepEqual(parseCardNumber(text, { ...rules, written: "hex", ...form }), { number: known });
   });
 
 test("the form that was learnt from one card reads another", () => {
-  const form = learnt("C3B2A104", "77705923");
-  assert.deepEqual(readCard("78563412", { ...rules, written: "hex", ...form }), { number: "305419896" });
+  const form = learnForm("C3B2A104", "77705923");
+  assert.deepEqual(parseCardNumber("78563412", { ...rules, written: "hex", ...form }), {
+    number: "305419896",
+  });
 });
 
 test("a number that is not this card's fits no form", () => {
   assert.deepEqual(
-    formsOf("04A1B2C3", (number) => number === "99887766"),
+    findCardForms("04A1B2C3", (number) => number === "99887766"),
     [],
   );
 });
 
 test("a facility code and number beyond their bits are no card", () => {
-  assert.deepEqual(readCard("300,00001", { ...rules, written: "facility" }), { dropped: "unreadable" });
-  assert.deepEqual(readCard("001,70000", { ...rules, written: "facility", write: "hex" }), {
+  assert.deepEqual(parseCardNumber("300,00001", { ...rules, written: "facility" }), {
+    dropped: "unreadable",
+  });
+  assert.deepEqual(parseCardNumber("001,70000", { ...rules, written: "facility", write: "hex" }), {
     dropped: "unreadable",
   });
 });

@@ -1,15 +1,15 @@
-// Tests that one card has one number, however the maker of the reader writes it.
+// Tests that a card always gets the same number, whatever format the reader sends.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type CardRules, readCard } from "../../devices/card-number.ts";
+import { type CardRules, parseCardNumber } from "../../devices/card-number.ts";
 import { readerOptions } from "../../devices/card-options.ts";
 
 const options = readerOptions({});
-const rules = (given: Partial<CardRules> = {}): CardRules => options.parse(given);
-const read = (text: string, given?: Partial<CardRules>) => readCard(text, rules(given));
-const number = (text: string, given?: Partial<CardRules>) =>
-  (read(text, given) as { number?: string }).number;
+const rules = (overrides: Partial<CardRules> = {}): CardRules => options.parse(overrides);
+const read = (text: string, overrides?: Partial<CardRules>) => parseCardNumber(text, rules(overrides));
+const number = (text: string, overrides?: Partial<CardRules>) =>
+  (read(text, overrides) as { number?: string }).number;
 
 test("one MIFARE card is one number at readers of five makes", () => {
   const chip = "04A1B2C3";
@@ -34,7 +34,7 @@ test("one MIFARE card is one number at readers of five makes", () => {
 });
 
 test("Wiegand parities go, whatever they are", () => {
-  // 26 bits: parity, 8 of facility 0x42, 16 of card 0x1234, parity.
+  // 26 bits: parity, 8 bits of facility 0x42, 16 bits of card 0x1234, parity.
   const inside = (0x42 << 16) | 0x1234;
   for (const parity of [0, 1, 2, 3]) {
     const wire = (BigInt(parity >> 1) << 25n) | (BigInt(inside) << 1n) | BigInt(parity & 1);
@@ -62,7 +62,7 @@ test("without rules a number stays as it came, zeros and all", () => {
 });
 
 test("what is not written as the rules say is no card", () => {
-  for (const [text, given] of [
+  for (const [text, overrides] of [
     ["", {}],
     ["123", {}],
     ["12G4", {}],
@@ -72,7 +72,7 @@ test("what is not written as the rules say is no card", () => {
     ["+1234", {}],
     ["0x12345", {}],
   ] as const)
-    assert.deepEqual(read(text, given), { dropped: "unreadable" }, text);
+    assert.deepEqual(read(text, overrides), { dropped: "unreadable" }, text);
 });
 
 test("any number in any writing comes back the same (property)", () => {
@@ -104,7 +104,7 @@ test("any number in any writing comes back the same (property)", () => {
 });
 
 test("a bank card is dropped, in every shape in which a stripe is read", () => {
-  // Numbers that the networks publish for tests.
+  // Test card numbers that the payment networks publish.
   const cards = [
     "4111111111111111",
     "5555555555554444",
@@ -122,14 +122,14 @@ test("a bank card is dropped, in every shape in which a stripe is read", () => {
       card.replace(/(.{4})(?=.)/g, "$1 "),
       card.replace(/(.{4})(?=.)/g, "$1-"),
     ]) {
-      for (const given of [
+      for (const overrides of [
         {},
         { written: "decimal" },
         { written: "text" },
         { prefix: ";", suffix: "?" },
         { written: "decimal", write: "hex", bits: 64 },
       ] as const)
-        assert.deepEqual(read(line, given), { dropped: "payment-card" }, line);
+        assert.deepEqual(read(line, overrides), { dropped: "payment-card" }, line);
     }
   }
 });
@@ -138,7 +138,7 @@ test("badges are not taken for bank cards", () => {
   const badge = { written: "decimal" } as const;
   assert.equal(number("4111111111111112", badge), "4111111111111112", "the last digit does not check");
   assert.equal(number("411111111111", badge), "411111111111", "twelve digits");
-  // NXP's seven-byte numbers begin with 04: in decimal with 1, which no payment network uses.
+  // NXP's seven-byte UIDs begin with 04, so in decimal with 1, which no payment network uses.
   fc.assert(
     fc.property(fc.bigInt({ min: 0x04000000000000n, max: 0x04ffffffffffffn }), (uid) => {
       assert.equal(number(uid.toString(), badge), uid.toString());
@@ -152,8 +152,9 @@ test("badges are not taken for bank cards", () => {
 });
 
 test("rules that contradict themselves are refused with what to write", () => {
-  const problems = (given: Record<string, unknown>) =>
-    options.safeParse(given).error?.issues.map(({ path, message }) => `${path.join(".")} ${message}`) ?? [];
+  const problems = (overrides: Record<string, unknown>) =>
+    options.safeParse(overrides).error?.issues.map(({ path, message }) => `${path.join(".")} ${message}`) ??
+    [];
   assert.match(problems({ written: "decimal", reverse: true })[0] ?? "", /^bits must say how many bits/);
   assert.match(problems({ bits: 26, reverse: true })[0] ?? "", /^bits must be whole bytes/);
   assert.match(problems({ written: "text", keepBits: 32 })[0] ?? "", /^written text is no number/);

@@ -1,21 +1,26 @@
-// Tests two-line displays: letters that each has, and a real serial line that shows the newest text.
+// Tests two-line displays: reducing text to the characters that they have, and showing the latest text over a
+// real serial line.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { beginning, plainLetters, written } from "../../devices/displays/two-lines/codec.ts";
+import {
+  displayInitBytes,
+  encodeDisplayLines,
+  toDisplayAscii,
+} from "../../devices/displays/two-lines/codec.ts";
 import { planDevices, startDevices } from "../../devices/index.ts";
-import { plugIn } from "../fakes/serial-line.ts";
+import { plugInSerialReader } from "../fakes/serial-line.ts";
 import { needs } from "../setup/tools.ts";
 
 test("accents and signs become letters that every display has", () => {
-  assert.equal(plainLetters("Élève : 0,35 € … œuf"), "Eleve : 0,35 E ... oeuf");
+  assert.equal(toDisplayAscii("Élève : 0,35 € … œuf"), "Eleve : 0,35 E ... oeuf");
 });
 
 test("both lines are written whole, each at its place", () => {
-  const bytes = written(["Bonjour", "0,35 €"], 16, "matrix-orbital");
+  const bytes = encodeDisplayLines(["Bonjour", "0,35 €"], 16, "matrix-orbital");
   assert.deepEqual([...bytes.subarray(0, 4)], [0xfe, 0x47, 1, 1]);
   assert.equal(Buffer.from(bytes.subarray(4, 20)).toString("latin1"), "Bonjour         ");
   assert.deepEqual([...bytes.subarray(20, 24)], [0xfe, 0x47, 1, 2]);
@@ -28,7 +33,7 @@ test("a display on a serial line shows what its terminal says, and each change",
   const directory = await mkdtemp(join(tmpdir(), "quoin-display-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const port = join(directory, "display");
-  const line = await plugIn(port);
+  const line = await plugInSerialReader(port);
   t.after(() => line.unplug());
   let show = (_lines: readonly [string, string]): void => undefined;
   const devices = startDevices({
@@ -50,12 +55,12 @@ test("a display on a serial line shows what its terminal says, and each change",
   });
   t.after(() => devices.close());
   const until = async (text: string): Promise<string> => {
-    let heard = "";
-    while (!heard.includes(text)) heard += Buffer.from(await line.written()).toString("latin1");
-    return heard;
+    let received = "";
+    while (!received.includes(text)) received += Buffer.from(await line.written()).toString("latin1");
+    return received;
   };
   const first = await until("ou votre code");
-  assert.ok(first.startsWith(Buffer.from(beginning["esc-pos"]).toString("latin1")));
+  assert.ok(first.startsWith(Buffer.from(displayInitBytes["esc-pos"]).toString("latin1")));
   assert.match(first, /Votre carte {9}/);
   show(["Amélie", "3 documents"]);
   assert.match(await until("3 documents"), /Amelie/);

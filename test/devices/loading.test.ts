@@ -1,4 +1,4 @@
-// Tests that a box loads nothing for devices it does not have: native libraries come with the first device that needs one.
+// Tests that native libraries are loaded only when the first device needs them.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
@@ -9,8 +9,8 @@ const run = promisify(execFile);
 const index = join(import.meta.dirname, "../../devices/index.ts");
 const clock = join(import.meta.dirname, "../../daemon/runtime/clock.ts");
 
-/** The native libraries in a process that runs these devices for a moment. */
-async function loaded(devices: readonly unknown[]): Promise<string[]> {
+/** Runs these devices briefly in a child process, and returns the native libraries that it loaded. */
+async function listLoadedLibraries(devices: readonly unknown[]): Promise<string[]> {
   const program = `
     import { planDevices, startDevices } from ${JSON.stringify(index)};
     import { systemClock } from ${JSON.stringify(clock)};
@@ -31,16 +31,19 @@ async function loaded(devices: readonly unknown[]): Promise<string[]> {
 }
 
 test("a box without devices, or with simulated ones, loads no native library", async () => {
-  assert.deepEqual(await loaded([]), []);
-  assert.deepEqual(await loaded([{ name: "a", settings: { driver: "simulated-reader", options: {} } }]), []);
+  assert.deepEqual(await listLoadedLibraries([]), []);
+  assert.deepEqual(
+    await listLoadedLibraries([{ name: "a", settings: { driver: "simulated-reader", options: {} } }]),
+    [],
+  );
 });
 
 test("a serial reader loads serialport alone, a keyboard reader node-hid alone", async () => {
-  const serial = await loaded([
+  const serial = await listLoadedLibraries([
     { name: "a", settings: { driver: "serial-line", port: "/dev/serial/by-id/none", options: {} } },
   ]);
   assert.deepEqual([serial.length, serial.some((path) => path.includes("serialport"))], [1, true]);
-  const hid = await loaded([{ name: "a", settings: { driver: "keyboard-wedge", options: {} } }]);
+  const hid = await listLoadedLibraries([{ name: "a", settings: { driver: "keyboard-wedge", options: {} } }]);
   assert.ok(
     hid.every((path) => path.includes("node-hid")),
     hid.join(),

@@ -1,7 +1,7 @@
-// Tests devices in the settings: mistakes are reported with their remedy, before any hardware is touched.
+// Tests that mistakes in the device settings are reported with a remedy before any hardware is opened.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type DeviceSettings, driversOf, planDevices } from "../../devices/index.ts";
+import { type DeviceSettings, listDrivers, planDevices } from "../../devices/index.ts";
 
 const sentences = (...settings: Partial<DeviceSettings>[]): string[] =>
   planDevices(
@@ -30,7 +30,7 @@ test("an unknown driver names those there are; simulated ones are not among them
   ]);
   assert.equal(sentences({ driver: "simulated-reader" }).length, 1);
   assert.deepEqual(
-    driversOf({ simulated: true }).map(({ name, kind }) => `${name} ${kind}`),
+    listDrivers({ simulated: true }).map(({ name, kind }) => `${name} ${kind}`),
     [
       "serial-line reader",
       "keyboard-wedge reader",

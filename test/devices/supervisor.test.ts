@@ -1,85 +1,87 @@
-// Tests devices kept open: plugged in late, pulled out, put back elsewhere, broken, doubled.
+// Tests that the supervisor keeps devices open when they are plugged in late, unplugged, moved to another
+// port, broken or duplicated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { maxRetryMs } from "../../devices/device-loop.ts";
 import { DeviceFault } from "../../devices/faults.ts";
-import { mostRetryMs } from "../../devices/device-loop.ts";
 import { planDevices } from "../../devices/index.ts";
-import { keyboards, typed } from "../fakes/keyboard.ts";
-import { goOn, onHid, watch } from "./watching.ts";
+import { keyboards, toKeyReports } from "../fakes/keyboard.ts";
+import { flushPromises, hidSettings, watchDevices } from "./device-fixture.ts";
 
-const reader = { "hall/reader": onHid("keyboard-wedge") };
+const reader = { "hall/reader": hidSettings("keyboard-wedge") };
 
 test("a reader types a card and the box hears its number once", async () => {
-  const { bus, told, pass, states, devices } = watch({ ...reader });
+  const { bus, told: reported, pass, states, devices } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw3");
   await pass(500);
   assert.deepEqual(states().at(-1), "ready");
   await pass(300);
-  bus.send("/dev/hidraw3", typed("0077705923\n"));
-  assert.deepEqual(told.cards, [["hall/reader", "0077705923"]]);
+  bus.send("/dev/hidraw3", toKeyReports("0077705923\n"));
+  assert.deepEqual(reported.cards, [["hall/reader", "0077705923"]]);
   await devices.close();
   assert.equal(bus.isOpen("/dev/hidraw3"), false);
 });
 
 test("a reader that ends with no key ends with silence, and a process that was busy does not cut its number", async () => {
-  const { bus, told, pass, clock } = watch({ ...reader });
+  const { bus, told: reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
-  bus.send("/dev/hidraw0", typed("04A1"));
-  // Half a second in which nothing ran: the silence timer is due before the reports that came meanwhile are read.
+  bus.send("/dev/hidraw0", toKeyReports("04A1"));
+  // Simulate a stalled event loop: the silence timer fires before the reports that arrived meanwhile are
+  // read.
   clock.advance(100);
-  bus.send("/dev/hidraw0", typed("B2C3"));
+  bus.send("/dev/hidraw0", toKeyReports("B2C3"));
   await pass(99);
-  assert.deepEqual(told.cards, []);
+  assert.deepEqual(reported.cards, []);
   await pass(50);
-  assert.deepEqual(told.cards, [["hall/reader", "04A1B2C3"]]);
+  assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
 test("what was typed while nobody listened does not stand in front of the next card", async () => {
-  const { bus, told, pass } = watch({ ...reader });
+  const { bus, told: reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
-  bus.send("/dev/hidraw0", typed("3456"));
+  bus.send("/dev/hidraw0", toKeyReports("3456"));
   await pass(2100);
   assert.equal(bus.isOpen("/dev/hidraw0"), true);
-  bus.send("/dev/hidraw0", typed("04A1B2C3\n"));
-  assert.deepEqual(told.cards, [["hall/reader", "04A1B2C3"]]);
+  bus.send("/dev/hidraw0", toKeyReports("04A1B2C3\n"));
+  assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
 test("a card that is being typed when listening begins is dropped to its end", async () => {
-  const { bus, told, pass, clock } = watch({ ...reader });
+  const { bus, told: reported, pass, clock } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(100);
   assert.equal(bus.isOpen("/dev/hidraw0"), true);
-  for (const report of typed("04A1B2C3D4E5F6\n")) {
+  for (const report of toKeyReports("04A1B2C3D4E5F6\n")) {
     bus.send("/dev/hidraw0", [report]);
     clock.advance(16);
   }
   await pass(1000);
-  assert.deepEqual(told.cards, [], "half a number would be another number");
-  bus.send("/dev/hidraw0", typed("04A1B2C3D4E5F6\n"));
-  assert.deepEqual(told.cards, [["hall/reader", "04A1B2C3D4E5F6"]]);
+  assert.deepEqual(reported.cards, [], "half a number would be another number");
+  bus.send("/dev/hidraw0", toKeyReports("04A1B2C3D4E5F6\n"));
+  assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3D4E5F6"]]);
 });
 
 test("a reader pulled out and put back under another path reads again within three seconds, and half a card is forgotten", async () => {
-  const { bus, told, pass, states } = watch({ ...reader });
+  const { bus, told: reported, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
-  bus.send("/dev/hidraw0", typed("99"));
+  bus.send("/dev/hidraw0", toKeyReports("99"));
   bus.unplug("/dev/hidraw0");
   await pass(60_000);
   assert.deepEqual(states().slice(-2), ["ready", "absent:gone"], "told once");
   const before = bus.looks;
   await pass(20_000);
-  assert.ok(bus.looks - before <= 20_000 / mostRetryMs + 1, "it looks every two seconds, not more often");
+  assert.ok(bus.looks - before <= 20_000 / maxRetryMs + 1, "it looks every two seconds, not more often");
   bus.plug("/dev/hidraw7");
   await pass(2500);
   assert.equal(states().at(-1), "ready");
-  bus.send("/dev/hidraw7", typed("04A1B2C3\n"));
-  assert.deepEqual(told.cards, [["hall/reader", "04A1B2C3"]]);
+  bus.send("/dev/hidraw7", toKeyReports("04A1B2C3\n"));
+  assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
 });
 
 test("nobody looks around while all devices are open", async () => {
-  const { bus, pass } = watch({ ...reader });
+  const { bus, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(1000);
   const looks = bus.looks;
@@ -88,45 +90,47 @@ test("nobody looks around while all devices are open", async () => {
 });
 
 test("of a reader's interfaces the one that types is opened; of two readers none until the settings say which", async () => {
-  const one = watch({ ...reader });
+  const one = watchDevices({ ...reader });
   one.bus.plug("/dev/hidraw0", { keyboard: false });
   one.bus.plug("/dev/hidraw1");
   await one.pass(500);
   assert.deepEqual([one.bus.isOpen("/dev/hidraw0"), one.bus.isOpen("/dev/hidraw1")], [false, true]);
 
-  const two = watch({ ...reader });
+  const two = watchDevices({ ...reader });
   two.bus.plug("/dev/hidraw0", { serialNumber: "A" });
   two.bus.plug("/dev/hidraw1", { serialNumber: "B" });
   await two.pass(500);
   assert.deepEqual(two.states(), ["failed:ambiguous"]);
   assert.equal(two.told.conditions[0]?.fault?.detail, "/dev/hidraw0, /dev/hidraw1");
 
-  const told = watch({
-    "hall/reader": onHid("keyboard-wedge", { serialNumber: "B" }),
-    "lobby/reader": onHid("keyboard-wedge", { serialNumber: "A" }),
+  const reported = watchDevices({
+    "hall/reader": hidSettings("keyboard-wedge", { serialNumber: "B" }),
+    "lobby/reader": hidSettings("keyboard-wedge", { serialNumber: "A" }),
   });
-  told.bus.plug("/dev/hidraw0", { serialNumber: "A" });
-  told.bus.plug("/dev/hidraw1", { serialNumber: "B" });
-  await told.pass(3000);
-  told.bus.send("/dev/hidraw0", typed("1111\n"));
-  told.bus.send("/dev/hidraw1", typed("2222\n"));
-  assert.deepEqual(told.told.cards, [
+  reported.bus.plug("/dev/hidraw0", { serialNumber: "A" });
+  reported.bus.plug("/dev/hidraw1", { serialNumber: "B" });
+  await reported.pass(3000);
+  reported.bus.send("/dev/hidraw0", toKeyReports("1111\n"));
+  reported.bus.send("/dev/hidraw1", toKeyReports("2222\n"));
+  assert.deepEqual(reported.told.cards, [
     ["lobby/reader", "1111"],
     ["hall/reader", "2222"],
   ]);
 });
 
 test("a keyboard that no driver knows is nobody's reader, until the settings name it", async () => {
-  const { bus, pass, states } = watch({ ...reader });
+  const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0", { vendorId: 0x046d, productId: 0xc31c });
   await pass(3000);
   assert.deepEqual(states(), ["absent:absent"]);
   assert.equal(bus.opens, 0);
 
-  const named = watch({ "hall/pad": onHid("number-pad", { vendorId: 0x046d, productId: 0xc31c }) });
+  const named = watchDevices({
+    "hall/pad": hidSettings("number-pad", { vendorId: 0x046d, productId: 0xc31c }),
+  });
   named.bus.plug("/dev/hidraw0", { vendorId: 0x046d, productId: 0xc31c });
   await named.pass(1000);
-  named.bus.send("/dev/hidraw0", typed("42\n", { keyboard: keyboards.pad }));
+  named.bus.send("/dev/hidraw0", toKeyReports("42\n", { keyboard: keyboards.pad }));
   assert.deepEqual(
     named.told.keys.map(([, key]) => key),
     ["4", "2", "enter"],
@@ -134,7 +138,7 @@ test("a keyboard that no driver knows is nobody's reader, until the settings nam
 });
 
 test("a device that may not be opened says why, and works as soon as it may", async () => {
-  const { bus, pass, states } = watch({ ...reader });
+  const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   bus.fails = new DeviceFault("not-allowed", "/dev/hidraw0");
   await pass(10_000);
@@ -146,7 +150,7 @@ test("a device that may not be opened says why, and works as soon as it may", as
 });
 
 test("a device that opens and fails at once is tried less and less often", async () => {
-  const { bus, pass } = watch({ ...reader });
+  const { bus, pass } = watchDevices({ ...reader });
   let opens = 0;
   for (let at = 0; at < 40; at++) {
     bus.plug("/dev/hidraw0");
@@ -159,7 +163,7 @@ test("a device that opens and fails at once is tried less and less often", async
 });
 
 test("opening that never ends is told, and what opens at last works", async () => {
-  const { bus, pass, states } = watch({ ...reader });
+  const { bus, pass, states } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   let open = (): void => undefined;
   bus.slow = new Promise((resolve) => {
@@ -174,31 +178,35 @@ test("opening that never ends is told, and what opens at last works", async () =
 });
 
 test("a box that stops while a device opens leaves nothing open", async () => {
-  const { bus, devices, told } = watch({ ...reader });
+  const { bus, devices, told: reported } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   let open = (): void => undefined;
   bus.slow = new Promise((resolve) => {
     open = resolve;
   });
-  await goOn();
+  await flushPromises();
   assert.equal(bus.opens, 1, "it was there when the box started");
   const closed = devices.close();
   open();
   await closed;
   assert.equal(bus.isOpen("/dev/hidraw0"), false);
-  assert.deepEqual(told.conditions, []);
+  assert.deepEqual(reported.conditions, []);
 });
 
 test("a bank card is dropped and only that is told", async () => {
-  const { bus, told, pass } = watch({ ...reader });
+  const { bus, told: reported, pass } = watchDevices({ ...reader });
   bus.plug("/dev/hidraw0");
   await pass(3000);
-  bus.send("/dev/hidraw0", typed(";4111111111111111=25121010000000000000?\n"));
-  assert.deepEqual([told.cards, told.dropped], [[], [["hall/reader", "payment-card"]]]);
+  bus.send("/dev/hidraw0", toKeyReports(";4111111111111111=25121010000000000000?\n"));
+  assert.deepEqual([reported.cards, reported.dropped], [[], [["hall/reader", "payment-card"]]]);
 });
 
 test("simulated devices are devices: found, ready, and heard through their drivers", async () => {
-  const { devices, told, pass } = watch({
+  const {
+    devices,
+    told: reported,
+    pass,
+  } = watchDevices({
     "hall/reader": { driver: "simulated-reader", options: { reverse: true } },
     "hall/pad": { driver: "simulated-keypad", options: {} },
   });
@@ -210,21 +218,26 @@ test("simulated devices are devices: found, ready, and heard through their drive
   assert.equal(await devices.hand("hall/reader")?.swipe("C3B2A104"), undefined);
   assert.equal(await devices.hand("hall/reader")?.swipe("4111111111111111"), "payment-card");
   await devices.hand("hall/pad")?.press("7");
-  assert.deepEqual(told.cards, [["hall/reader", "04A1B2C3"]]);
-  assert.deepEqual(told.keys, [["hall/pad", "7"]]);
+  assert.deepEqual(reported.cards, [["hall/reader", "04A1B2C3"]]);
+  assert.deepEqual(reported.keys, [["hall/pad", "7"]]);
   assert.equal(devices.hand("hall/nothing"), undefined);
 });
 
 test("another plan opens and closes what it changes, and leaves the others open", async () => {
-  const { bus, devices, told, pass } = watch({
-    "hall/keyboard-wedge": onHid("keyboard-wedge", { serialNumber: "A" }),
+  const {
+    bus,
+    devices,
+    told: reported,
+    pass,
+  } = watchDevices({
+    "hall/keyboard-wedge": hidSettings("keyboard-wedge", { serialNumber: "A" }),
   });
   bus.plug("/dev/hidraw0", { serialNumber: "A" });
   bus.plug("/dev/hidraw1", { serialNumber: "B" });
   await pass(3000);
   const both = [
-    { name: "hall/keyboard-wedge", settings: onHid("keyboard-wedge", { serialNumber: "A" }) },
-    { name: "annex/keyboard-wedge", settings: onHid("keyboard-wedge", { serialNumber: "B" }) },
+    { name: "hall/keyboard-wedge", settings: hidSettings("keyboard-wedge", { serialNumber: "A" }) },
+    { name: "annex/keyboard-wedge", settings: hidSettings("keyboard-wedge", { serialNumber: "B" }) },
   ];
   const opens = bus.opens;
   await devices.change(planDevices(both, { simulated: true }));
@@ -236,6 +249,8 @@ test("another plan opens and closes what it changes, and leaves the others open"
   await devices.change(planDevices(both.slice(1), { simulated: true }));
   await pass(100);
   assert.deepEqual([bus.isOpen("/dev/hidraw0"), bus.isOpen("/dev/hidraw1")], [false, true]);
-  assert.ok(told.conditions.some(({ name, state }) => name === "annex/keyboard-wedge" && state === "ready"));
+  assert.ok(
+    reported.conditions.some(({ name, state }) => name === "annex/keyboard-wedge" && state === "ready"),
+  );
   await devices.close();
 });

@@ -1,12 +1,12 @@
-// Tests that the udev rules know what the drivers know: a reader that types is silenced for all other programs from the moment it is
-// plugged in.
+// Tests that the udev rules cover the drivers' keyboard-style readers, so that no other program gets their
+// keystrokes.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { driversOf } from "../../devices/index.ts";
+import { listDrivers } from "../../devices/index.ts";
 
-const four = (id: number): string => id.toString(16).padStart(4, "0");
+const toHex4 = (id: number): string => id.toString(16).padStart(4, "0");
 
 test("each known reader has its rules, and each rule a known reader", async () => {
   const rules = (
@@ -22,9 +22,11 @@ test("each known reader has its rules, and each rule a known reader", async () =
       )
       .sort();
   const known = (over: string): string[] =>
-    driversOf({ simulated: false })
+    listDrivers({ simulated: false })
       .filter((driver) => driver.over === over)
-      .flatMap(({ fits }) => fits.map(({ vendorId, productId }) => `${four(vendorId)}:${four(productId)}`))
+      .flatMap(({ fits }) =>
+        fits.map(({ vendorId, productId }) => `${toHex4(vendorId)}:${toHex4(productId)}`),
+      )
       .sort();
   assert.ok(known("hid").length > 0 && known("serial").length > 0);
   assert.deepEqual(named("input", 'ATTR{inhibited}="1"'), known("hid"), "silenced");

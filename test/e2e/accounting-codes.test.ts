@@ -1,15 +1,16 @@
-// Printers that delete jobs without an accounting code: the code reaches them, and nobody else.
+// Tests printers that delete jobs without an accounting code: the code is sent to the printer and exposed
+// nowhere else.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../daemon/domain/ids.ts";
-import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { startLpdServer } from "../fakes/lpd-server.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { hallConfig, printJob, type TestBox } from "./box-process.ts";
-import { hall, ownHall, person, pricedJobs, printed } from "./hall.ts";
+import { fetchUser, startHall, startHallInOwnProcess, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
-const page = plainPdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET"]);
+const page = writeSimplePdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET"]);
 const configFor = (...ports: readonly number[]) => ({
   config: `${hallConfig}printers:\n  ports: [${ports.join(", ")}]\n`,
 });
@@ -20,14 +21,14 @@ async function printAt(box: TestBox, printer: string): Promise<void> {
 }
 
 test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or log has it", async (t) => {
-  const { box, printer } = await ownHall(t, { printer: { accountingCodes: ["Zq7code"] } });
+  const { box, printer } = await startHallInOwnProcess(t, { printer: { accountingCodes: ["Zq7code"] } });
   const params = { printer: "hall" };
   const testPage = () => box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
   await assert.rejects(testPage());
   const args = ["printer", "add", "hall", "--uri", printer.uri, "--accounting", "xerox", "--data", box.data];
-  assert.equal((await quoinHere(args, { input: "no code\n" })).code, 1);
-  assert.equal((await quoinHere(args, { input: "Zq7code\nZq7school\n" })).code, 0);
-  // Another change keeps it.
+  assert.equal((await runQuoinInProcess(args, { input: "no code\n" })).code, 1);
+  assert.equal((await runQuoinInProcess(args, { input: "Zq7code\nZq7school\n" })).code, 0);
+  // Changing another field keeps the code.
   const changed = await box.client.call("PUT /api/v1/printers/{printer}", {
     params,
     body: { uri: printer.uri, title: "Hall" },
@@ -35,7 +36,7 @@ test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or l
   assert.deepEqual(changed.printer.accounting, { make: "xerox" });
   await testPage();
   await printAt(box, "hall");
-  await printed(box);
+  await waitForEndedJobs(box);
   assert.deepEqual([printer.paper.length, printer.jobs.at(-1)?.account], [2, "Zq7school"]);
   assert.doesNotMatch(JSON.stringify([changed, await box.rows(), box.log()]), /Zq7/);
 });
@@ -43,7 +44,7 @@ test("a Xerox gets its code by IPP with jobs and test pages; no answer, row or l
 test("a Ricoh gets the payer's code by PJL; who has none is told first, and the copier's file charges no print again", async (t) => {
   const ricoh = await startPjlPrinter();
   t.after(() => ricoh.close());
-  const { box } = await hall(t, { box: configFor(ricoh.port) });
+  const { box } = await startHall(t, { box: configFor(ricoh.port) });
   const printer = "ricoh" as PrinterName;
   const accounting = { make: "ricoh", payers: true, code: "4711" } as const;
   await box.client.call("PUT /api/v1/printers/{printer}", {
@@ -51,7 +52,7 @@ test("a Ricoh gets the payer's code by PJL; who has none is told first, and the 
     body: { uri: `socket://127.0.0.1:${ricoh.port}`, accounting },
   });
   await printAt(box, printer);
-  const [job] = await pricedJobs(box, 1);
+  const [job] = await waitForPricedJobs(box, 1);
   const release = (once: string) =>
     box.client.call("POST /api/v1/jobs/{job}/release", {
       params: { job: job?.id ?? "" },
@@ -79,19 +80,19 @@ test("a Ricoh gets the payer's code by PJL; who has none is told first, and the 
     });
   await readCounters(0);
   await release("with-a-code");
-  await printed(box);
+  await waitForEndedJobs(box);
   await box.client.call("POST /api/v1/printers/{printer}/test-page", { params: { printer } });
   assert.deepEqual(
     ricoh.commands.filter((command) => command.includes("USERCODE")),
     [`SET USERCODE="${code}"`, 'SET USERCODE="4711"'],
   );
-  assert.deepEqual([(await readCounters(1)).pages, (await person(box)).balance], [0, 49_500]);
+  assert.deepEqual([(await readCounters(1)).pages, (await fetchUser(box)).balance], [0, 49_500]);
 });
 
 test("behind LPD without PJL, a Kyocera gets its code in PostScript and a Sharp in a header", async (t) => {
   const server = await startLpdServer();
   t.after(() => server.close());
-  const { box } = await hall(t, { box: configFor(server.port) });
+  const { box } = await startHall(t, { box: configFor(server.port) });
   for (const [i, make] of (["kyocera", "sharp"] as const).entries()) {
     const uri = `lpd://127.0.0.1:${server.port}/${make}${make === "kyocera" ? "?takes=POSTSCRIPT" : ""}`;
     await box.client.call("PUT /api/v1/printers/{printer}", {
@@ -99,7 +100,7 @@ test("behind LPD without PJL, a Kyocera gets its code in PostScript and a Sharp 
       body: { uri, accounting: { make, code: "00012" } },
     });
     await printAt(box, make);
-    await printed(box, i + 1);
+    await waitForEndedJobs(box, i + 1);
   }
   const [kyocera = "", sharp = ""] = server.jobs.map(({ document }) => document.toString("latin1", 0, 400));
   assert.match(kyocera, /^%!PS.*\n\(00012\) statusdict \/setmanagementnumber get exec\n/);

@@ -1,23 +1,28 @@
-// Tests adding the printer to a device: the page says how, CUPS does just that, and its prints belong to the user for certain.
+// Tests adding the printer to a device: CUPS follows the page's instructions, and its jobs are reliably
+// attributed to the user.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
 import { needs } from "../setup/tools.ts";
-import { browserTestMs as timeout, savedText, sizes } from "./browser.ts";
 import type { TestBox } from "./box-process.ts";
-import { heldJobs, ownHall, pricedJobs } from "./hall.ts";
-import { amelieAt } from "./portal-person.ts";
+import { readDownloadText, sizes, browserTestMs as timeout } from "./browser.ts";
+import { fetchHeldJobs, startHallInOwnProcess, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const run = promisify(execFile);
 
-/** Waits until so many held jobs have their price; else tells where CUPS has them. */
-const arrived = (box: TestBox, count: number, env: NodeJS.ProcessEnv): ReturnType<typeof pricedJobs> =>
-  pricedJobs(box, count).catch(async (error: Error) => {
+/** Waits until `count` held jobs are priced. On a timeout, adds CUPS's job list to the error. */
+const waitForJobsFromCups = (
+  box: TestBox,
+  count: number,
+  env: NodeJS.ProcessEnv,
+): ReturnType<typeof waitForPricedJobs> =>
+  waitForPricedJobs(box, count).catch(async (error: Error) => {
     throw new Error(`${error.message}; CUPS says: ${(await run("lpstat", ["-p", "-o"], { env })).stdout}`, {
       cause: error,
     });
@@ -27,8 +32,8 @@ test("the line for Linux, pasted as it stands, adds a printer whose jobs are pro
   skip: needs("chromium-headless-shell", "lp") || noCupsd(),
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("link", { name: "Imprimantes" }).click();
   await page.getByRole("button", { name: "Android" }).click();
   await page.getByRole("button", { name: "Obtenir l'adresse" }).click();
@@ -44,9 +49,9 @@ test("the line for Linux, pasted as it stands, adds a printer whose jobs are pro
   const env = { ...process.env, CUPS_SERVER: new URL(cups.uri.replace("ipp", "http")).host };
   await run("sh", ["-c", line], { env });
   const file = join(box.data, "essay.pdf");
-  await writeFile(file, testDocument("Essay"));
+  await writeFile(file, buildCalibrationPdf("Essay"));
   await run("lp", ["-d", "quoin", "-U", "somebody", "-t", "Essay", file], { env });
-  const [job] = await arrived(box, 1, env);
+  const [job] = await waitForJobsFromCups(box, 1, env);
   assert.deepEqual([job?.login, job?.strength, job?.title], ["amelie", "proven", "Essay"]);
 
   await page.getByRole("button", { name: "Retirer" }).last().click();
@@ -54,25 +59,25 @@ test("the line for Linux, pasted as it stands, adds a printer whose jobs are pro
   await run("lp", ["-d", "quoin", "-t", "Refused", file], { env });
   const { stdout } = await run("lpstat", ["-o", "quoin"], { env });
   assert.match(stdout, /quoin-2/);
-  assert.equal((await heldJobs(box)).length, 1);
+  assert.equal((await fetchHeldJobs(box)).length, 1);
 });
 
 test("the scripts add her own printer to her computer and the plain one to a shared computer, and take them away again", {
   skip: needs("chromium-headless-shell", "lp") || noCupsd(),
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const cups = await startCupsd();
   t.after(() => cups.close());
   const env = { ...process.env, CUPS_SERVER: new URL(cups.uri.replace("ipp", "http")).host };
   const essay = join(box.data, "essay.pdf");
-  await writeFile(essay, testDocument("Essay"));
+  await writeFile(essay, buildCalibrationPdf("Essay"));
   const install = async (...words: string[]): Promise<string> => {
     const arriving = page.waitForEvent("download");
     await page.getByRole("link", { name: "Télécharger le script" }).click();
     const script = join(box.data, "quoin.sh");
-    await writeFile(script, await savedText(await arriving));
+    await writeFile(script, await readDownloadText(await arriving));
     return (await run("sh", [script, ...words], { env })).stdout;
   };
 
@@ -82,7 +87,7 @@ test("the scripts add her own printer to her computer and the plain one to a sha
   const { stdout: own } = await run("lpstat", ["-e"], { env });
   const hers = own.split("\n").find((name) => name.endsWith("-amelie")) ?? "";
   await run("lp", ["-d", hers, "-U", "somebody", "-t", "Essay", essay], { env });
-  const [job] = await arrived(box, 1, env);
+  const [job] = await waitForJobsFromCups(box, 1, env);
   assert.deepEqual([job?.login, job?.strength], ["amelie", "proven"]);
 
   await page.getByRole("link", { name: "Ordinateurs partagés ou gérés" }).click();
@@ -95,10 +100,10 @@ test("the scripts add her own printer to her computer and the plain one to a sha
   const { stdout: both } = await run("lpstat", ["-e"], { env });
   const plain = both.split("\n").find((name) => name.startsWith("quoin-") && name !== hers) ?? "";
   await run("lp", ["-d", plain, "-U", "amelie", "-t", "Notes", essay], { env });
-  const jobs = await arrived(box, 2, env);
+  const jobs = await waitForJobsFromCups(box, 2, env);
   assert.deepEqual(jobs.map(({ title, strength }) => [title, strength]).toSorted(), [
     ["Essay", "proven"],
-    ["Notes", "bound"], // by her page, which is open on the same device
+    ["Notes", "bound"], // attributed through her portal page, which is open on the same device
   ]);
   await install("remove");
   const left = (await run("lpstat", ["-e"], { env })).stdout.split("\n");

@@ -1,22 +1,22 @@
-// Tests acts on several things at once in the console: jobs that change hands, users who move, two administrators at one form.
+// Tests bulk actions in the console: reassigning jobs, moving users, and two administrators editing one form.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
-import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
+import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "./hall.ts";
+import { moveTo, shareConsole, withPreparation } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = prepared(sharedHall(), ({ box }) =>
+const shared = withPreparation(shareHall(), ({ box }) =>
   addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" }),
 );
-const consoleOn = sharedConsole(shared);
+const consoleOn = shareConsole(shared);
 
-/** Each form of a page has one; only that of a changed form can be pressed. */
+/** Finds the enabled Save button. Each form has one, but only a changed form's is enabled. */
 const save = (page: Page) => page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false });
 
 test("jobs are given to another with a reason, moved and released together; what cannot be is named, and what can is undone", {
@@ -29,8 +29,8 @@ test("jobs are given to another with a reason, moved and released together; what
     body: { mode: "pull", printers: ["hall" as never] },
   });
   for (const title of ["Rapport", "Exposé", "Affiche"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 3);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 3);
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/jobs");
   await page.getByRole("link", { name: "Exposé" }).click();
   await page.getByRole("dialog").getByText("hall · 0,30 € · prête").waitFor();
@@ -45,7 +45,7 @@ test("jobs are given to another with a reason, moved and released together; what
   await page.getByText("Exposé est maintenant à karim.").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("Exposé est maintenant à karim.").waitFor({ state: "detached" });
-  assert.ok((await heldJobs(box)).every(({ login }) => login === "amelie"));
+  assert.ok((await fetchHeldJobs(box)).every(({ login }) => login === "amelie"));
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
   await page.getByLabel("Tout choisir").check();
@@ -57,9 +57,9 @@ test("jobs are given to another with a reason, moved and released together; what
   await page.getByRole("button", { name: "Déplacer vers classe" }).click();
   await page.getByText("3 impressions sont maintenant dans la file classe.").waitFor();
   await picture("acts-jobs-moved");
-  assert.ok((await heldJobs(box)).every(({ queue }) => queue === "classe"));
+  assert.ok((await fetchHeldJobs(box)).every(({ queue }) => queue === "classe"));
 
-  // Printer of another queue: not proposed, though it comes before the others.
+  // Add a printer that is not in the queue. It must not be proposed, although it sorts first.
   await box.client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" },
     body: { uri: "folder:/attic" },
@@ -94,10 +94,10 @@ test("several people get credit and a department together, and both are undone; 
   if (isSweep) await accessible();
   await page.getByRole("button", { name: /Ajouter du crédit à 2 personnes · 2,00/ }).click();
   await page.getByText("2 personnes ont reçu 2,00 € chacune.").waitFor();
-  assert.equal((await person(box, "karim")).balance, 70_000);
+  assert.equal((await fetchUser(box, "karim")).balance, 70_000);
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("2 personnes ont reçu").waitFor({ state: "detached" });
-  assert.equal((await person(box, "karim")).balance, 50_000);
+  assert.equal((await fetchUser(box, "karim")).balance, 50_000);
 
   await moveTo(page, "/admin/ledger");
   await page.getByLabel("Filtrer la liste").fill("dotation");

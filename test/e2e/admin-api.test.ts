@@ -1,11 +1,12 @@
-// Tests the API's page for a programmer: from the state of the box, by a word, down to a line for the shell.
+// Tests the console's API page: reaching it from the box's status, searching it, and getting a shell command
+// from it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { browserTestMs as timeout, sizes } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall } from "./hall.ts";
+import { sizes, browserTestMs as timeout } from "./browser.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -13,9 +14,9 @@ test("the API is read in French, found by a word, opened, and an example copied"
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
-  await open(page, "Boîtiers");
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
+  await openConsolePage(page, "Boîtiers");
   await page.getByRole("link", { name: "Lire l'API" }).click();
   await page.getByRole("heading", { level: 1, name: "API" }).waitFor();
   await page.getByRole("heading", { level: 2, name: "Les personnes et leur crédit" }).waitFor();

@@ -1,15 +1,15 @@
-// Tests backup and about in a real browser: the file that a page saves makes the box anew.
+// Tests the backup and about pages in a real browser: the downloaded backup must restore the box.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { runQuoin } from "../daemon/cli/quoin.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { again, hall, ownHall, person } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, restartBoxProcess, startHall, startHallInOwnProcess } from "./hall.ts";
 import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -18,8 +18,8 @@ test("a backup saved from the console is whole, and restored by the command the 
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { box } = await startHallInOwnProcess(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Télécharger une sauvegarde" }).click();
@@ -42,23 +42,23 @@ test("a backup saved from the console is whole, and restored by the command the 
   await page.getByRole("cell", { name: "fastify", exact: true }).waitFor();
   await picture("admin-about");
   await accessible();
-  const before = await person(box);
+  const before = await fetchUser(box);
   await box.stop();
   assert.equal(
-    (await quoin(["restore", file, "--data", data], { input: "une phrase assez longue\n" })).code,
+    (await runQuoin(["restore", file, "--data", data], { input: "une phrase assez longue\n" })).code,
     0,
   );
-  assert.deepEqual(await person(await again(t, data)), before);
+  assert.deepEqual(await fetchUser(await restartBoxProcess(t, data)), before);
 });
 
 test("nightly backups are set up on the page: the key is shown once, a folder that fails is told with the way out", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/backup");
   const typed = page.getByLabel("Dossier des sauvegardes");
   await typed.fill(join(folder, "nas"));
   await page.getByRole("button", { name: "Sauvegarder chaque nuit" }).click();
@@ -82,13 +82,12 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
 
 if (isSweep)
   test("on a phone, at night, in English", { skip, timeout }, async (t) => {
-    const { box } = await hall(t);
-    const { page, picture, assertAccessible: accessible } = await consoleAt(
-      t,
-      box,
-      { size: "phone", language: "en", scheme: "dark" },
-      "/admin/about",
-    );
+    const { box } = await startHall(t);
+    const {
+      page,
+      picture,
+      assertAccessible: accessible,
+    } = await openConsole(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/about");
     await page.getByText("Free space").waitFor();
     await picture("admin-phone-about", true);
     await accessible();

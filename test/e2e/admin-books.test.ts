@@ -1,20 +1,21 @@
-// Tests the ledger in the console: the progress of a verification, and days of the site, whatever zone the browser is in.
+// Tests the ledger in the console: the progress of a verification, and dates in the site's time zone
+// regardless of the browser's.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
-import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { open } from "./console.ts";
-import { sharedHall } from "./hall.ts";
-import { sharedConsole } from "./shared-console.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { openConsolePage } from "./console.ts";
+import { shareHall } from "./hall.ts";
+import { shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
-/** Never on the same day. */
-const there = "Pacific/Kiritimati";
-const here = "Pacific/Pago_Pago";
-const shared = sharedHall({ box: { config: `${hallConfig}timeZone: ${there}\n` } });
-const consoleOn = sharedConsole(shared, { zone: here });
+/** Two time zones that never share a date. */
+const siteZone = "Pacific/Kiritimati";
+const browserZone = "Pacific/Pago_Pago";
+const shared = shareHall({ box: { config: `${hallConfig}timeZone: ${siteZone}\n` } });
+const consoleOn = shareConsole(shared, { zone: browserZone });
 
 test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", {
   skip,
@@ -25,7 +26,7 @@ test("a verification says how far it is, goes on without its page, and leaves it
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
   await verdict.waitFor();
   await page.getByText(/^Vérifié le \d/).waitFor();
-  // Progress of a ledger with a million rows, as a box answers amid a verification; another test shows that it counts.
+  // Mock the progress of verifying a million rows. Another test checks that the box really reports it.
   const underWay = JSON.stringify({ running: { rows: 412_000, of: 1_000_000 } });
   const json = { contentType: "application/json", body: underWay };
   await page.route("**/ledger/verification/progress", (route) => route.fulfill(json));
@@ -34,9 +35,9 @@ test("a verification says how far it is, goes on without its page, and leaves it
   assert.equal(await page.getByRole("progressbar").getAttribute("aria-valuenow"), "41.2");
   await picture("admin-verifying");
   await accessible();
-  await open(page, "Personnes");
+  await openConsolePage(page, "Personnes");
   await page.unroute("**/ledger/verification/progress");
-  await open(page, "Argent", "Comptes");
+  await openConsolePage(page, "Argent", "Comptes");
   await verdict.waitFor();
   await picture("admin-verified");
 });
@@ -46,11 +47,11 @@ test("the ledger's days are the place's: what was paid in today there is found o
   timeout,
 }, async () => {
   const { page } = await consoleOn("/admin/ledger");
-  const today = new Date().toLocaleDateString("sv-SE", { timeZone: there });
+  const today = new Date().toLocaleDateString("sv-SE", { timeZone: siteZone });
   await page.getByLabel("Du", { exact: true }).fill(today);
   await page.getByLabel("Au", { exact: true }).fill(today);
   await page.getByRole("cell", { name: "+5,00 €" }).waitFor();
-  const before = new Date(Date.now() - 24 * 60 * 60_000).toLocaleDateString("sv-SE", { timeZone: there });
+  const before = new Date(Date.now() - 24 * 60 * 60_000).toLocaleDateString("sv-SE", { timeZone: siteZone });
   await page.getByLabel("Du", { exact: true }).fill(before);
   await page.getByLabel("Au", { exact: true }).fill(before);
   await page.getByText("Aucun résultat.").or(page.getByText("Aucun mouvement.")).first().waitFor();
@@ -84,7 +85,7 @@ test("the log's filter stands in the address, its minutes are the place's, and a
   timeout,
 }, async () => {
   const minute = (at: number): string =>
-    new Date(at).toLocaleString("sv-SE", { timeZone: there }).replace(" ", "T").slice(0, 16);
+    new Date(at).toLocaleString("sv-SE", { timeZone: siteZone }).replace(" ", "T").slice(0, 16);
   const from = minute(Date.now() - 60 * 60_000);
   const until = minute(Date.now() + 60 * 60_000);
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/log");
@@ -106,7 +107,7 @@ test("the log's filter stands in the address, its minutes are the place's, and a
       page.waitForEvent("download"),
       page.getByRole("button", { name }).click(),
     ]);
-    return savedText(given);
+    return readDownloadText(given);
   };
   const csv = await file("Tout en CSV");
   assert.match(csv, /^\uFEFFDate;Importance;Partie;Événement;Détails\r\n/);

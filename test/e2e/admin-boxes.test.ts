@@ -1,103 +1,120 @@
-// Tests the page of boxes, with three real boxes and real etcd in one browser: founded, let in, joined at the other's own console, made a
-// voter, removed, emptied, left alone; each act explained before it is done.
+// Tests the console's page of boxes with three real boxes and etcd: founding a cluster, joining from the new
+// box's console, promoting, removing, wiping, and continuing alone. Each action must be explained before it
+// runs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { type Boxes, startBoxes } from "./boxes.ts";
-import { type Look, openBrowser, openWindow, browserTestMs, signInDirectly, type Window } from "./browser.ts";
-import { administrator, consoleAt, enter, params } from "./console.ts";
-import { hall } from "./hall.ts";
-import { signedIn } from "./observer.ts";
+import {
+  browserTestMs,
+  openBrowser,
+  openWindow,
+  signInDirectly,
+  type Window,
+  type WindowOptions,
+} from "./browser.ts";
+import { addAdministrator, openConsole, params, submitSignIn } from "./console.ts";
+import { startHall } from "./hall.ts";
+import { signInAtBox } from "./observer.ts";
 
 const skip = needs("chromium-headless-shell") || needs("etcd");
-/** Boxes that start again, on a machine that does other things. */
-const patient = { timeout: 90_000 };
+/** Timeout that allows for boxes restarting on a busy machine. */
+const longTimeout = { timeout: 90_000 };
 
-const beside = (page: Page) => page.getByRole("dialog");
+const sidePanel = (page: Page) => page.getByRole("dialog");
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name }).click();
 const row = (page: Page, name: string) =>
   page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
 
-async function see(window: Window, name: string): Promise<void> {
+async function checkScreen(window: Window, name: string): Promise<void> {
   await window.picture(name, true);
   await window.assertAccessible();
 }
 
-/** A screen of a kind that `see` checks elsewhere in this file: axe looks at it in sweeps. */
-const seeAlike = (window: Window, name: string): Promise<void> =>
-  isSweep ? see(window, name) : window.picture(name, true);
+/**
+ * Takes a screenshot of a kind of screen that `checkScreen` covers elsewhere in this file; axe checks it only
+ * in sweeps.
+ */
+const checkSimilarScreen = (window: Window, name: string): Promise<void> =>
+  isSweep ? checkScreen(window, name) : window.picture(name, true);
 
-/** Token, as a person carries it from one console to the other. */
+/** Creates a join token in one console, for pasting into another. */
 async function tokenFrom(window: Window): Promise<string> {
   const { page } = window;
   await press(page, "Ajouter un boîtier");
-  await beside(page).getByText("Combien de temps").waitFor();
-  await seeAlike(window, "boxes-token-told");
+  await sidePanel(page).getByText("Combien de temps").waitFor();
+  await checkSimilarScreen(window, "boxes-token-told");
   await press(page, "Créer un jeton");
   await page.getByText(/Valable encore 1[45]\sminutes/).waitFor();
-  await see(window, "boxes-token");
+  await checkScreen(window, "boxes-token");
   return page.getByLabel(/Sur le nouveau boîtier/).inputValue();
 }
 
 async function joinAt(boxes: Boxes, i: number, token: string, window: Window): Promise<void> {
   const { page } = window;
-  await administrator(boxes.at(i));
+  await addAdministrator(boxes.at(i));
   await signInDirectly(window, boxes.at(i), params.login);
   await page.goto(new URL("/admin/boxes", boxes.at(i).ready.http).href);
   await page.getByText("Ce boîtier travaille seul").waitFor();
   await press(page, "Rejoindre un ensemble");
-  await seeAlike(window, "boxes-join");
+  await checkSimilarScreen(window, "boxes-join");
   await page.getByLabel("Jeton").fill(`npx quoin cluster join ${token.slice(0, 60)}\n${token.slice(60)}`);
   await press(page, "Rejoindre et redémarrer");
 }
 
-/** Boxes that are expected from a spreadsheet, and one that is not any more. */
+/** Invites boxes from a spreadsheet, and withdraws one invitation. */
 async function expectFromList(window: Window): Promise<void> {
   const { page } = window;
   await press(page, "Ajouter des boîtiers par liste");
   const buffer = Buffer.from("Nom;Lieu\r\nÉcole du Port;12 quai Nord\r\nmediatheque;Centre\r\n");
-  await beside(page)
+  await sidePanel(page)
     .locator('input[type="file"]')
     .setInputFiles({ name: "boitiers.csv", mimeType: "text/csv", buffer });
   await page.getByText(/2 boîtiers sont attendus/).waitFor();
   await page.getByText("ecole-du-port", { exact: true }).waitFor();
-  await see(window, "boxes-invited");
-  await beside(page).getByRole("button", { name: "Annuler le jeton" }).first().click();
+  await checkScreen(window, "boxes-invited");
+  await sidePanel(page).getByRole("button", { name: "Annuler le jeton" }).first().click();
   await page.getByText("ecole-du-port", { exact: true }).waitFor({ state: "detached" });
   await page.keyboard.press("Escape");
 }
 
-/** The third box was removed, and is emptied in its own console. */
+/** Wipes the removed third box from its own console. */
 async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
-  await boxes.waitForView(2, ({ sentence }) => sentence.includes("was removed from the cluster"), "it was removed");
+  await boxes.waitForView(
+    2,
+    ({ sentence }) => sentence.includes("was removed from the cluster"),
+    "it was removed",
+  );
   await page.context().clearCookies();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(new URL(`/admin/boxes?open=${boxes.at(2).ready.box}`, boxes.at(2).ready.http).href);
-  await enter(page, params.login);
+  await submitSignIn(page, params.login);
   await press(page, "Vider ce boîtier");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
-  await seeAlike(window, "boxes-forget");
+  await checkSimilarScreen(window, "boxes-forget");
   await press(page, "Vider ce boîtier");
   await boxes.waitForView(2, ({ role }) => role === "alone", "it is new");
 }
 
-/** One of two voters is lost; before that, the console's way of going on alone is refused. */
-async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
+/**
+ * Checks that continuing alone is refused while both voters run, and then continues alone after one is lost.
+ */
+async function continueAlone(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
-  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/takeover", {
+  const early = await (await signInAtBox(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/takeover", {
     name: "box1",
   });
   assert.match(early.text, /cluster-answers/);
   await boxes.cutPower(1);
-  await page.getByRole("button", { name: "Continuer sans eux" }).click(patient);
-  const goOn = beside(page).getByRole("button", { name: "Continuer sans eux" });
+  await page.getByRole("button", { name: "Continuer sans eux" }).click(longTimeout);
+  const goOn = sidePanel(page).getByRole("button", { name: "Continuer sans eux" });
   assert.ok(await goOn.isDisabled(), "its name is not typed");
   await page.getByLabel("Tapez box1 pour confirmer").fill("box1");
-  await seeAlike(window, "boxes-recover");
+  await checkSimilarScreen(window, "boxes-recover");
   await goOn.click();
   await boxes.waitForView(
     0,
@@ -107,7 +124,7 @@ async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
   );
   await page
     .getByText("Les autres boîtiers principaux sont perdus")
-    .waitFor({ state: "detached", ...patient });
+    .waitFor({ state: "detached", ...longTimeout });
 }
 
 test("begun, let in, joined, let decide, removed, emptied, recovered: each told first, in one browser", {
@@ -115,66 +132,66 @@ test("begun, let in, joined, let decide, removed, emptied, recovered: each told 
   timeout: 3 * browserTestMs,
 }, async (t) => {
   await using boxes = await startBoxes(["hosted", "own", "hosted"]);
-  const first = await consoleAt(t, boxes.at(0), {}, "/admin/boxes");
+  const first = await openConsole(t, boxes.at(0), {}, "/admin/boxes");
   const { page } = first;
   await page.getByText("Ce boîtier travaille seul").waitFor();
-  await seeAlike(first, "boxes-alone");
+  await checkSimilarScreen(first, "boxes-alone");
   await press(page, "Commencer un ensemble ici");
-  await beside(page).getByText("Ce qui va se passer").waitFor();
-  await see(first, "boxes-begin");
+  await sidePanel(page).getByText("Ce qui va se passer").waitFor();
+  await checkScreen(first, "boxes-begin");
   await press(page, "Commencer et redémarrer");
   await page.getByText("Le boîtier redémarre.").waitFor();
-  await page.getByText("L'ensemble est créé.").waitFor(patient);
-  await seeAlike(first, "boxes-begun");
+  await page.getByText("L'ensemble est créé.").waitFor(longTimeout);
+  await checkSimilarScreen(first, "boxes-begun");
 
   const token = await tokenFrom(first);
   const second = await openWindow(t, await openBrowser(t), {});
   await joinAt(boxes, 1, token, second);
-  await second.page.getByText("Ce boîtier fait partie de l'ensemble.").waitFor(patient);
-  await seeAlike(second, "boxes-joined");
-  // The former administrator of that box is unknown now; one of the cluster signs in.
-  await enter(second.page, params.login);
-  await row(second.page, "box1").waitFor(patient);
+  await second.page.getByText("Ce boîtier fait partie de l'ensemble.").waitFor(longTimeout);
+  await checkSimilarScreen(second, "boxes-joined");
+  // The box's former administrator no longer exists, so the cluster's administrator signs in.
+  await submitSignIn(second.page, params.login);
+  await row(second.page, "box1").waitFor(longTimeout);
   await row(second.page, "box2").getByRole("link").click();
   await second.page.getByText("ouvrez la console d'un boîtier principal").waitFor();
-  await seeAlike(second, "boxes-observer");
+  await checkSimilarScreen(second, "boxes-observer");
 
-  await page.getByText("box2 fait partie de l'ensemble.").waitFor(patient);
-  await seeAlike(first, "boxes-came");
+  await page.getByText("box2 fait partie de l'ensemble.").waitFor(longTimeout);
+  await checkSimilarScreen(first, "boxes-came");
   await press(page, "Voir box2");
   await press(page, "En faire un boîtier principal");
   await page.getByText("Il y aura 2 boîtiers principaux. Aucun ne pourra tomber en panne.").waitFor();
-  await seeAlike(first, "boxes-promote");
+  await checkSimilarScreen(first, "boxes-promote");
   await press(page, "Faire de box2 un boîtier principal");
-  await page.getByText("box2 redémarre et devient un boîtier principal.").waitFor(patient);
+  await page.getByText("box2 redémarre et devient un boîtier principal.").waitFor(longTimeout);
   await page.keyboard.press("Escape");
-  await row(page, "box2").getByText("boîtier principal").waitFor(patient);
+  await row(page, "box2").getByText("boîtier principal").waitFor(longTimeout);
 
   const { token: third } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };
   await boxes.at(2).quoin("cluster", "join", third);
-  await row(page, "box3").getByText("Répond").waitFor(patient);
-  await seeAlike(first, "boxes-three");
+  await row(page, "box3").getByText("Répond").waitFor(longTimeout);
+  await checkSimilarScreen(first, "boxes-three");
   await expectFromList(first);
   await row(page, "box3").getByRole("link").click();
-  await see(first, "boxes-record");
+  await checkScreen(first, "boxes-record");
   await press(page, "Retirer définitivement");
   await page.getByLabel("Motif").fill("volé");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box");
   const remove = page.getByRole("button", { name: "Retirer définitivement" });
   assert.ok(await remove.isDisabled(), "its name is not whole");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
-  await see(first, "boxes-remove");
+  await checkScreen(first, "boxes-remove");
   await remove.click();
-  await page.getByText("box3 est retiré.").waitFor(patient);
+  await page.getByText("box3 est retiré.").waitFor(longTimeout);
   await row(page, "box3").waitFor({ state: "detached" });
   await page.getByLabel("Montrer aussi celui qui est retiré").check();
   await row(page, "box3").getByText("Retiré", { exact: true }).waitFor();
-  await see(first, "boxes-removed");
+  await checkScreen(first, "boxes-removed");
   await emptyRemoved(boxes, second);
-  await goOnAlone(boxes, first);
+  await continueAlone(boxes, first);
 });
 
-const looks: readonly Look[] = [
+const looks: readonly WindowOptions[] = [
   { size: "phone", language: "en", scheme: "dark" },
   { size: "desk", language: "en", scheme: "dark" },
   { size: "phone", language: "fr", scheme: "light" },
@@ -184,8 +201,8 @@ test("what cannot be is refused in a sentence, and what is told fits a phone", {
   skip: needs("chromium-headless-shell"),
   timeout: browserTestMs,
 }, async (t) => {
-  const { box } = await hall(t);
-  await administrator(box);
+  const { box } = await startHall(t);
+  await addAdministrator(box);
   const browser = await openBrowser(t);
   for (const look of isSweep ? looks : looks.slice(0, 1)) {
     const { language = "fr", size, scheme } = look;
@@ -198,8 +215,8 @@ test("what cannot be is refused in a sentence, and what is told fits a phone", {
     await page.getByLabel(language === "fr" ? "Jeton" : "Token").fill("hello");
     await press(page, language === "fr" ? "Rejoindre et redémarrer" : "Join and restart");
     await page.getByRole("alert").waitFor();
-    await see(window, `${name}-refused`);
+    await checkScreen(window, `${name}-refused`);
     await press(page, language === "fr" ? "Retour" : "Back");
-    await see(window, `${name}-alone`);
+    await checkScreen(window, `${name}-alone`);
   }
 });

@@ -1,21 +1,22 @@
-// Tests two administrators at one form: the second keeps the first one's change, and goes on at the open form.
+// Tests two administrators editing one form: the second keeps the first one's change and continues in the
+// open form.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { needs } from "../setup/tools.ts";
 import { until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-/** Saves over another administrator's change; then keeps theirs. */
+/** Saves into a conflict with another administrator's change, and chooses to keep theirs. */
 async function keepTheirs(page: Page): Promise<void> {
   const save = page.getByRole("dialog").getByRole("button", { name: /^Enregistrer(?! le)/ });
   await save.click();
   await page.getByText("Quelqu'un d'autre vient de modifier cette fiche").waitFor();
-  // The current value of the box is shown beside the typed one.
+  // The box's current value is shown next to the typed one.
   await page.getByRole("columnheader", { name: "Le sien" }).waitFor();
   await page.getByRole("button", { name: "Garder le sien" }).click();
   await page.getByText("Quelqu'un d'autre vient de modifier cette fiche").waitFor({ state: "detached" });
@@ -26,12 +27,12 @@ test("keeping theirs leaves the form open with theirs, and the next change is sa
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   await box.client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "attic" as never },
     body: { uri: printer.uri },
   });
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/prices?open=default");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/prices?open=default");
   const dialog = page.getByRole("dialog");
   const field = (label: string) => dialog.getByLabel(label, { exact: true });
   const holds = (label: string, value: string): Promise<true> =>

@@ -1,4 +1,4 @@
-// Everyday tasks of a school's desk in the console, with the clicks that each takes from its first page on.
+// Counts the clicks that a school office's everyday tasks take, starting from the console's home page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -8,16 +8,16 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { person, sharedHall } from "./hall.ts";
-import { moveTo, sharedConsole } from "./shared-console.ts";
+import { fetchUser, shareHall } from "./hall.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
-/** The console's first page, and a hand that clicks and types like a person: a field that is not focused yet costs a click, too. */
-async function desk() {
+/** Opens the console's home page, with helpers that count clicks. Focusing a field also costs a click. */
+async function openDesk() {
   const window = await consoleOn();
   const { page } = window;
   await page.getByRole("heading", { level: 1 }).first().waitFor();
@@ -31,7 +31,7 @@ async function desk() {
     click,
     menu: (name: string) =>
       click(page.getByRole("navigation").getByRole("link", { name, exact: true }).first()),
-    /** Into a field that has the focus already. */
+    /** Types into a field that must already have the focus. */
     write: async (label: string, text: string) => {
       await page.getByLabel(label, { exact: true }).and(page.locator(":focus")).waitFor();
       await page.keyboard.press("Control+A");
@@ -45,7 +45,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   const { box } = await shared();
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  const { page, menu, click, clicks, picture, assertAccessible: accessible } = await desk();
+  const { page, menu, click, clicks, picture, assertAccessible: accessible } = await openDesk();
   await menu("Imprimantes");
   await click(page.getByRole("button", { name: words("admin.printers.add") }));
   const dialog = page.getByRole("dialog");
@@ -76,7 +76,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
 
 test("colour costs more from Monday on", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await desk();
+  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await openDesk();
   await menu("Imprimantes");
   await menu("Prix");
   await click(page.getByRole("link", { name: /^0,20\s€$/ }));
@@ -99,7 +99,7 @@ test("a class gets 2 € each", { skip, timeout }, async () => {
   for (const [login = "", name = "", department = ""] of lines.map((line) => line.split(";"))) {
     await box.client.call("POST /api/v1/users", { body: { login, name, department, limited: true } });
   }
-  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await desk();
+  const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await openDesk();
   await menu("Personnes");
   await click(page.getByLabel(words("table.filter")));
   await page.keyboard.type("3e B");
@@ -112,5 +112,8 @@ test("a class gets 2 € each", { skip, timeout }, async () => {
   await click(page.getByRole("dialog").getByRole("button", { name: /55 personnes · 2,00/ }));
   await page.getByText(/^55 personnes/).waitFor();
   assert.ok(clicks() <= 5, `${clicks()} clicks`);
-  assert.deepEqual([(await person(box, "eleve-55")).balance, (await person(box)).balance], [20_000, 50_000]);
+  assert.deepEqual(
+    [(await fetchUser(box, "eleve-55")).balance, (await fetchUser(box)).balance],
+    [20_000, 50_000],
+  );
 });

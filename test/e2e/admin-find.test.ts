@@ -1,31 +1,33 @@
-// Tests the console's search (Ctrl-K), with the keyboard alone: it finds records, and carries out commands after they were read.
+// Tests the console's search (Ctrl-K) by keyboard only: it finds records, and runs typed commands after
+// showing what they will do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob } from "./box-process.ts";
-import { browserTestMs as timeout, sizes } from "./browser.ts";
-import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
-import { sharedConsole, prepared } from "./shared-console.ts";
+import { sizes, browserTestMs as timeout } from "./browser.ts";
+import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "./hall.ts";
+import { shareConsole, withPreparation } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-// The stranger prints before anybody signs in, because an open page on the same device would claim the job.
-const shared = prepared(sharedHall(), ({ box }) =>
-  printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret"),
+// The unknown sender prints before anyone signs in, because an open page on the same device would claim the
+// job.
+const shared = withPreparation(shareHall(), ({ box }) =>
+  printJob(box.ready.ipp, buildCalibrationPdf("Secret"), "stranger", "Secret"),
 );
-const consoleOn = sharedConsole(shared);
+const consoleOn = shareConsole(shared);
 
 async function type(page: Page, text: string): Promise<void> {
   await page.keyboard.press("Control+k");
   await page.keyboard.type(text.slice(0, 1));
-  // The rest comes at once, because the box is searched for each letter that is typed.
+  // Insert the rest at once, because every typed letter triggers a search.
   await page.keyboard.insertText(text.slice(1));
 }
 
-/** Text for a screen reader while the hands stay in the field. */
-const told = (page: Page, text: string | RegExp): Promise<void> =>
+/** Waits for the status text that a screen reader announces while the focus stays in the field. */
+const waitForStatus = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor({ state: "attached" });
 
 test("credit is given by words: read whole before it is done, and taken back by an entry of its own", {
@@ -42,11 +44,11 @@ test("credit is given by words: read whole before it is done, and taken back by 
   await accessible();
   await page.keyboard.press("Enter");
   await page.locator('input[value="recharger "]').waitFor();
-  await told(page, "À qui, et combien ?");
+  await waitForStatus(page, "À qui, et combien ?");
   await page.keyboard.type("karim");
-  await told(page, "Il manque le montant.");
+  await waitForStatus(page, "Il manque le montant.");
   await page.keyboard.type(" 5,5x");
-  await told(page, "« 5,5x » n'est pas un montant.");
+  await waitForStatus(page, "« 5,5x » n'est pas un montant.");
   await picture("find-lacks");
   if (isSweep) await accessible();
   await page.keyboard.press("Backspace");
@@ -54,32 +56,32 @@ test("credit is given by words: read whole before it is done, and taken back by 
   await page.getByRole("option", { name: /Ajouter 5,50.*à Karim Benali/ }).waitFor();
   await picture("find-act");
   await page.keyboard.press("Enter");
-  await told(
+  await waitForStatus(
     page,
     /Ajouter 5,50.€ à Karim Benali \(karim\)\. Crédit.: 5,00.€ avant, 10,50.€ après\. Motif.: espèces\. Entrée confirme/,
   );
   await picture("find-sure");
   await accessible();
-  assert.equal((await person(box, "karim")).balance, 50_000, "the first Enter does nothing");
+  assert.equal((await fetchUser(box, "karim")).balance, 50_000, "the first Enter does nothing");
   await page.keyboard.press("Escape");
   await page.getByRole("option", { name: /Ajouter 5,50.*à Karim Benali/ }).waitFor();
-  assert.equal((await person(box, "karim")).balance, 50_000, "Escape goes back");
+  assert.equal((await fetchUser(box, "karim")).balance, 50_000, "Escape goes back");
   await page.keyboard.press("Enter");
-  await told(page, "Entrée confirme");
-  // A payment elsewhere changes the sentence while it is read.
+  await waitForStatus(page, "Entrée confirme");
+  // A payment from elsewhere must update the confirmation sentence while it is shown.
   await box.client.call("POST /api/v1/users/{login}/top-ups", {
     params: { login: "karim" },
     once: "paid-in-elsewhere",
     body: { amount: 10_000 as never, reason: "Guichet" },
   });
-  await told(page, /6,00.€ avant, 11,50.€ après/);
+  await waitForStatus(page, /6,00.€ avant, 11,50.€ après/);
   await page.keyboard.press("Enter");
-  await told(page, /5,50.€ ajoutés à Karim Benali/);
-  assert.equal((await person(box, "karim")).balance, 115_000);
+  await waitForStatus(page, /5,50.€ ajoutés à Karim Benali/);
+  assert.equal((await fetchUser(box, "karim")).balance, 115_000);
   await picture("find-done");
   await page.getByRole("button", { name: "Annuler" }).press("Enter");
   await page.getByText("ajoutés à Karim Benali").waitFor({ state: "detached" });
-  assert.equal((await person(box, "karim")).balance, 60_000);
+  assert.equal((await fetchUser(box, "karim")).balance, 60_000);
   const { entries } = await box.client.call("GET /api/v1/ledger/entries", { query: { search: "karim" } });
   assert.deepEqual(
     entries.slice(0, 2).map(({ kind, amount, reason }) => [kind, amount, reason]),
@@ -97,40 +99,40 @@ test("jobs are released and deleted by their number, and everything else is foun
   const { box } = await shared();
   await addPerson(box, { login: "samir", name: "Samir Haddad", card: "04C1D2" });
   for (const title of ["Rapport", "Exposé"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 2);
-  const [report, talk] = (await heldJobs(box)).toSorted((a, b) => a.number - b.number);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 2);
+  const [report, talk] = (await fetchHeldJobs(box)).toSorted((a, b) => a.number - b.number);
   const { page, picture, assertAccessible: accessible } = await consoleOn();
   await page.getByPlaceholder("Chercher une personne").waitFor();
 
   await type(page, `liberer ${report?.number} hall`);
   await page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }).waitFor();
   await page.keyboard.press("Enter");
-  await told(page, /de amelie, «.Rapport.», sort sur hall \(prête\)\. amelie paie 0,30/);
+  await waitForStatus(page, /de amelie, «.Rapport.», sort sur hall \(prête\)\. amelie paie 0,30/);
   await picture("find-release");
   if (isSweep) await accessible();
   await page.keyboard.press("Enter");
-  await told(page, /1 impression est libérée sur hall, pour 0,30/);
+  await waitForStatus(page, /1 impression est libérée sur hall, pour 0,30/);
   await type(page, `libérer ${report?.number}`);
-  await told(page, /n'est plus en attente/);
+  await waitForStatus(page, /n'est plus en attente/);
 
   await type(page, `supprimer ${talk?.number} en double`);
   await page.getByRole("option", { name: `Supprimer l'impression ${talk?.number}` }).waitFor();
   await page.keyboard.press("Enter");
-  await told(page, /de amelie, «.Exposé.»|«.Exposé.», de amelie est supprimée\. Motif.: en double/);
+  await waitForStatus(page, /de amelie, «.Exposé.»|«.Exposé.», de amelie est supprimée\. Motif.: en double/);
   await page.keyboard.press("Enter");
-  await told(page, "1 impression est supprimée.");
+  await waitForStatus(page, "1 impression est supprimée.");
   assert.deepEqual(
-    (await heldJobs(box)).filter(({ login, deleting }) => login === "amelie" && !deleting),
+    (await fetchHeldJobs(box)).filter(({ login, deleting }) => login === "amelie" && !deleting),
     [],
   );
   const stranger = (await box.client.call("GET /api/v1/jobs", { query: { unclaimed: true } })).jobs[0];
   await type(page, `libérer ${stranger?.number}`);
-  await told(page, "n'a pas de propriétaire");
+  await waitForStatus(page, "n'a pas de propriétaire");
   await type(page, "supprimer 999999 en double");
-  await told(page, /999999/);
+  await waitForStatus(page, /999999/);
   await type(page, "recharger personne-ici 5");
-  await told(page, "Personne ne s'appelle « personne-ici ».");
+  await waitForStatus(page, "Personne ne s'appelle « personne-ici ».");
 
   for (const [typed, option, at] of [
     ["hadda", /Samir Haddad/, /\/admin\/accounts\/samir$/],
@@ -167,8 +169,8 @@ test("jobs are released and deleted by their number, and everything else is foun
   await picture("find-phone");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Confirmer" }).click();
-  await told(page, /5,00.€ ajoutés à Samir Haddad/);
+  await waitForStatus(page, /5,00.€ ajoutés à Samir Haddad/);
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("ajoutés à Samir Haddad").first().waitFor({ state: "detached" });
-  assert.equal((await person(box, "samir")).balance, 50_000);
+  assert.equal((await fetchUser(box, "samir")).balance, 50_000);
 });

@@ -1,10 +1,10 @@
-// Tests open tasks on the home page: each leads to its page, or gives the command that solves it.
+// Tests the open tasks on the home page: each links to its page, or shows the command that solves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall } from "./hall.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -12,9 +12,9 @@ test("a missing program is named with its package; what is not encrypted leads t
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues");
-  // This machine has what the tests need: one that lacks it is another answer. That the box gives it is its own test's to show.
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/queues");
+  // Mock this finding, because the test machine has poppler. Another test checks that the box reports it.
   const missing = {
     level: "advice",
     code: "no-poppler",
@@ -27,7 +27,7 @@ test("a missing program is named with its package; what is not encrypted leads t
     const { findings } = (await answer.json()) as { findings: object[] };
     await route.fulfill({ response: answer, json: { findings: [missing, ...findings] } });
   });
-  await open(page, "Accueil");
+  await openConsolePage(page, "Accueil");
   await page.getByText("Poppler manque").waitFor();
   const commands = page.getByLabel("Sur la machine, en administrateur");
   const typed = await commands.evaluateAll((fields) =>

@@ -1,4 +1,5 @@
-// Tests the import of a class by one list: pasted, previewed, applied, undone; and by the command line.
+// Tests importing a class from one list: pasting, previewing, applying and undoing it, and the same on the
+// command line.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,14 +8,14 @@ import { workbook } from "../fixtures/workbook.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, sharedHall } from "./hall.ts";
+import { shareHall, startHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { draggedFile } from "./in-page.mjs";
-import { sharedConsole } from "./shared-console.ts";
+import { shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", {
   skip,
@@ -79,7 +80,7 @@ test("one panel adds a person with card, code and credit, and goes on where a ca
 });
 
 test("the command line takes the same list, and can only look", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const file = join(box.data, "people.xlsx");
   await writeFile(
     file,

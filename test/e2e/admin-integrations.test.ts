@@ -1,37 +1,38 @@
-// Tests keys, webhooks, extra fields, approvals and the new school year in the console, and a required field in the portal.
+// Tests API keys, webhooks, custom job fields, approvals and the new school year in the console, and a
+// required field in the portal.
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob } from "./box-process.ts";
 import type { TestBox } from "./box-process.ts";
+import { printJob } from "./box-process.ts";
 import {
   openBrowser,
   openWindow,
-  savedText,
+  readDownloadText,
+  signInDirectly,
   browserTestMs as timeout,
   type Window,
-  signInDirectly,
 } from "./browser.ts";
-import { open, password } from "./console.ts";
-import { pricedJobs, printed, sharedHall } from "./hall.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsolePage, password } from "./console.ts";
+import { shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 import { takesPictures } from "./shared-browser.ts";
-import { moveTo, sharedConsole } from "./shared-console.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 const phone = { width: 390, height: 844 };
 
-/** Outside a sweep, axe looks at one page of each test. */
+/** Pages that axe checks outside a sweep, one per test. */
 const checked = ["webhooks", "school-year"];
 
-/** Pictures of a page on a desk and on a phone, where axe finds nothing. */
+/** Takes desktop and phone screenshots of a page, and checks it with axe. */
 const picturesIn =
   ({ page, picture, assertAccessible: accessible }: Window) =>
   async (name: string): Promise<void> => {
@@ -44,8 +45,8 @@ const picturesIn =
     await page.setViewportSize(wide);
   };
 
-/** Address of a receiver of webhooks on loopback, until the test ends or `close` is called. */
-async function receiver(t: TestContext): Promise<{ readonly url: string; close(): void }> {
+/** Starts a webhook receiver on loopback, which runs until the test ends or `close` is called. */
+async function startReceiver(t: TestContext): Promise<{ readonly url: string; close(): void }> {
   const server = createServer(
     (request, response) => void request.resume().on("end", () => response.writeHead(204).end()),
   );
@@ -65,8 +66,8 @@ const pay = (box: TestBox, n: number) =>
     body: { amount: money(10_000), reason: "cash" },
   });
 
-/** Paul, a second administrator, in a browser of his own. */
-async function paulAt(t: TestContext, box: TestBox): Promise<Window> {
+/** Signs Paul, a second administrator, in to his own browser window. */
+async function openAsPaul(t: TestContext, box: TestBox): Promise<Window> {
   const params = { login: "paul" };
   await box.client.call("POST /api/v1/users", { body: { login: "paul", name: "Paul Girard" } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
@@ -96,14 +97,14 @@ test("an administrator gives a program a key and events, and an order number is 
   await page.getByRole("row", { name: /intranet/ }).waitFor();
   await pictures("api-keys");
 
-  await open(page, "Webhooks");
+  await openConsolePage(page, "Webhooks");
   await page.getByLabel("Adresse").fill(`${new URL(box.ready.http).origin}/events`);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
   await page.getByText(/c'est le boîtier lui-même/).waitFor();
   await page.getByLabel("Adresse").fill("http://127.0.0.1:9/events");
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
   await page.getByText(/donnez l'adresse d'un serveur web/).waitFor();
-  const intranet = await receiver(t);
+  const intranet = await startReceiver(t);
   await page.getByLabel("Adresse").fill(intranet.url);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
   await page.getByRole("button", { name: "Envoyer un essai" }).click();
@@ -124,21 +125,21 @@ test("an administrator gives a program a key and events, and an order number is 
   await page.getByLabel("Nom dans les fichiers").and(page.locator(":disabled")).waitFor();
   await pictures("job-fields");
 
-  await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  await pricedJobs(box, 1);
-  const portal = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  await waitForPricedJobs(box, 1);
+  const portal = await openPortalAsAmelie(t, box, { size: "phone" });
   await portal.page.getByLabel("N° de commande").fill("PO-4711");
   await portal.picture("portal-fields", true);
   await portal.page.getByRole("button", { name: "Enregistrer" }).click();
   await portal.page.getByRole("button", { name: /Imprimer .* à hall/ }).click();
-  await printed(box);
+  await waitForEndedJobs(box);
   await moveTo(page, "/admin/jobs/ended");
   await page.getByRole("row", { name: /PO-4711/ }).waitFor();
   const [file] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name: /CSV/ }).click(),
   ]);
-  assert.match(await savedText(file), /N° de commande[\s\S]*PO-4711/);
+  assert.match(await readDownloadText(file), /N° de commande[\s\S]*PO-4711/);
 });
 
 test("a school year waits for a second administrator, and can be taken back afterwards", {
@@ -169,7 +170,7 @@ test("a school year waits for a second administrator, and can be taken back afte
   await page.getByText("Faire la rentrée").waitFor();
   await pictures("approvals");
 
-  const paul = await paulAt(t, box);
+  const paul = await openAsPaul(t, box);
   await paul.page.getByRole("link", { name: "Voir la demande" }).click();
   await paul.picture("approval-asked", true);
   await paul.page.getByRole("button", { name: "Approuver" }).click();

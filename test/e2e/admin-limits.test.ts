@@ -1,13 +1,13 @@
-// Tests quotas, rights and rules as a school sets them in the console, and as a student meets them in the portal.
+// Tests setting quotas, rights and rules in the console, and their effect on a student in the portal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, pricedJobs, printed } from "./hall.ts";
-import { amelieAt, tab } from "./portal-person.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -15,8 +15,12 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const { box } = await startHall(t);
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/accounts/amelie");
   const quota = page
     .getByRole("region", { name: "Quota" })
     .or(page.locator("section", { hasText: "Fixer le quota" }));
@@ -24,13 +28,13 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
   await page.getByRole("button", { name: "Fixer le quota" }).click();
   await page.getByText("Reste 5 sur 5").waitFor();
   await picture("admin-quota");
-  await open(page, "Imprimantes", "Droits");
+  await openConsolePage(page, "Imprimantes", "Droits");
   await page.getByRole("button", { name: /^Tous les autres · Impression couleur/ }).click();
   await page.getByRole("button", { name: "Tous les autres · Impression couleur : Autorisé" }).click();
   await page.getByRole("button", { name: "Tous les autres · Impression couleur : Interdit" }).waitFor();
   await picture("admin-rights");
   await accessible();
-  await open(page, "Imprimantes", "Règles");
+  await openConsolePage(page, "Imprimantes", "Règles");
   await page.getByRole("button", { name: "Ajouter une règle" }).click();
   const form = page.getByRole("dialog");
   await form.getByLabel("Plus de pages que", { exact: true }).fill("1");
@@ -56,7 +60,7 @@ test("a student reads what is left, says what the document is for, and prints it
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const params = { kind: "user", name: "amelie" } as const;
   await box.client.call("PUT /api/v1/quotas/{kind}/{name}", { params, body: { pages: 10 } });
   await box.client.call("PUT /api/v1/rules", {
@@ -64,15 +68,15 @@ test("a student reads what is left, says what the document is for, and prints it
       rules: [{ id: "long", when: { pagesOver: 2 }, action: { do: "ask", message: "Trois pages ?" } }],
     },
   });
-  await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
-  await pricedJobs(box, 1);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Exposé"), "amelie", "Exposé");
+  await waitForPricedJobs(box, 1);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const card = page.getByRole("article", { name: "Exposé" });
   await card.getByText("Trois pages ?").waitFor();
   await picture("portal-asked");
   await card.getByRole("button", { name: "Oui, continuer" }).click();
   await card.getByRole("button", { name: /^Imprimer/ }).click();
-  await printed(box);
+  await waitForEndedJobs(box);
   await tab(page, "portal.account").click();
   await page.getByText("Reste 7 sur 10").waitFor();
   await picture("portal-quota");

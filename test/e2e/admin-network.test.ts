@@ -1,4 +1,5 @@
-// Tests an appliance's network form in a real browser. The box writes into a folder of the test, which no system reads.
+// Tests an appliance's network form in a real browser. The box writes to a test folder, so the real network
+// does not change.
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
@@ -9,8 +10,8 @@ import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { removeDirectory, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -20,7 +21,9 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
 }, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-network-"));
   t.after(() => removeDirectory(directory));
-  const { box } = await hall(t, { box: { config: `network:\n  directory: ${JSON.stringify(directory)}\n` } });
+  const { box } = await startHall(t, {
+    box: { config: `network:\n  directory: ${JSON.stringify(directory)}\n` },
+  });
   const shown = () => box.client.call("GET /api/v1/network", {});
   const fixed = { address: "192.0.2.20", prefix: 25, gateway: "192.0.2.1" };
   const nameServers = ["192.0.2.53"];
@@ -44,7 +47,7 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
   await assert.rejects(box.client.call("POST /api/v1/update", { document: Buffer.from("none") }));
   await logged(/^<28>1 .*an update was refused/);
 
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/network");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/network");
   await page.getByRole("button", { name: /Essayer.*Serveur syslog/ }).click();
   await page.getByText(/Ligne d'essai envoyée/).scrollIntoViewIfNeeded();
   await logged(/test from the console/);

@@ -1,19 +1,20 @@
-// Tests the console in unusual conditions: without the right, signed out elsewhere, in another language, on a phone, with many users.
+// Tests the console in unusual conditions: missing permissions, signed out elsewhere, another language, a
+// phone, and many users.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import type { Browser } from "playwright-core";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, printJob, priced } from "./box-process.ts";
-import { openBrowser, openWindow, browserTestMs as timeout, savedText } from "./browser.ts";
-import { administrator, consoleAt, enter, params, password } from "./console.ts";
-import { sharedHall } from "./hall.ts";
-import { sharedConsole } from "./shared-console.ts";
+import { addPerson, printJob, waitForPricedJob } from "./box-process.ts";
+import { openBrowser, openWindow, readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { addAdministrator, openConsole, params, password, submitSignIn } from "./console.ts";
+import { shareHall } from "./hall.ts";
+import { shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", {
   skip,
@@ -28,7 +29,7 @@ test("somebody signed out elsewhere is asked who they are; somebody whose right 
   await page.reload();
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.context().clearCookies();
-  // A page asks when something changed, and not before.
+  // The page must refetch only when something has changed.
   await addPerson(box, { login: "yann", name: "Yann", card: "04FFEE22" });
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
 });
@@ -53,7 +54,7 @@ test("the list of people is searched by the box, sorted, kept in the address and
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Télécharger en CSV" }).click(),
   ]);
-  const text = await savedText(file);
+  const text = await readDownloadText(file);
   assert.match(text, /^\uFEFFNom;Identifiant;/);
   assert.match(
     text,
@@ -69,14 +70,14 @@ test("somebody who does not run the service is told so, and shown the way to the
   timeout,
 }, async (t) => {
   const { box } = await shared();
-  await administrator(box);
+  await addAdministrator(box);
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password },
   });
   const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {});
   await page.goto(new URL("/admin/accounts", box.ready.http).href);
-  await enter(page, "amelie");
+  await submitSignIn(page, "amelie");
   await page.getByText("Amélie, cette page est réservée aux administrateurs.").waitFor();
   await picture("admin-not-yours");
   if (isSweep) await accessible();
@@ -86,7 +87,7 @@ test("somebody who does not run the service is told so, and shown the way to the
 
 test("a language that is chosen stays", { skip, timeout }, async (t) => {
   const { box } = await shared();
-  const { page } = await consoleAt(t, box, { language: "en" }, "/admin/accounts/amelie");
+  const { page } = await openConsole(t, box, { language: "en" }, "/admin/accounts/amelie");
   await page.getByRole("cell", { name: "+€5.00" }).waitFor();
   const choices = [
     ["Français", "Relevé"],
@@ -99,18 +100,18 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
     await page.reload();
     await page.getByRole("heading", { name: heading }).waitFor();
   }
-  // On another device, which is in English: the page, and what the box itself says on it.
+  // On another device set to English, both the page and the box's own messages must be in English.
   const other = await openWindow(t, page.context().browser() as Browser, { language: "en" });
   await other.page.goto(new URL("/admin", box.ready.http).href);
-  await enter(other.page, params.login, "en");
+  await submitSignIn(other.page, params.login, "en");
   await other.page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await other.page.getByText("Connexion non chiffrée").waitFor();
 });
 
 test("on a phone the heads are in a drawer, and each row is a card", { skip, timeout }, async () => {
   const { box } = await shared();
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
-  await priced(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport de stage");
+  await waitForPricedJob(box);
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin", "phone");
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.getByText("prête").waitFor();

@@ -1,10 +1,11 @@
-// Tests the price list of a school in its form: for a later day each change is kept, and one that replaces another says so.
+// Tests the price form: changes scheduled for a later day are kept, and the form warns when one replaces
+// another.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -12,8 +13,8 @@ test("two changes for one day hold both; another day takes the place of the firs
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/prices");
+  const { box } = await startHall(t);
+  const { page, picture } = await openConsole(t, box, {}, "/admin/prices");
   const year = new Date().getFullYear() + 1;
   const coming = async () => {
     const { prices } = await box.client.call("GET /api/v1/prices", {});

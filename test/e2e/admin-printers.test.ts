@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attribute, integer, keyword } from "../../daemon/ipp-protocol/build.ts";
 import { tags } from "../../daemon/ipp-protocol/message.ts";
+import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
+import { startPjlPrinter } from "../fakes/pjl-printer.ts";
+import { startFakePrinter } from "../fakes/printer.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
-import { startFakePrinter } from "../fakes/printer.ts";
-import { startPjlPrinter } from "../fakes/pjl-printer.ts";
-import { endedJobs, hallConfig, until } from "./box-process.ts";
+import { fetchEndedJobs, hallConfig, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, ownHall, sharedHall } from "./hall.ts";
-import { moveTo, sharedConsole } from "./shared-console.ts";
+import { openConsole } from "./console.ts";
+import { shareHall, startHall, startHallInOwnProcess } from "./hall.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -47,8 +47,8 @@ const supplies = [
     ...["level=-3;", "level=0;name=Bypass;", "level=-1;name=Roll;"].map((tray) => Buffer.from(tray)),
   ),
 ];
-const shared = sharedHall({ printer: { supplies } });
-const consoleOn = sharedConsole(shared);
+const shared = shareHall({ printer: { supplies } });
+const consoleOn = shareConsole(shared);
 
 test("toner, ink and paper are shown with their level, what ends is said in a word and on the first page", {
   skip,
@@ -64,7 +64,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   await picture("admin-home-supplies");
   await page.getByRole("link", { name: "Voir l'imprimante" }).first().click();
   const shown = page.getByRole("region", { name: "Consommables" });
-  const said = ((await shown.textContent()) ?? "").replaceAll(/\s/g, " ");
+  const displayed = ((await shown.textContent()) ?? "").replaceAll(/\s/g, " ");
   for (const words of [
     "TN-321K64 %",
     "cyanniveau inconnu",
@@ -73,7 +73,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
     "couleurs37 %",
     "bientôt plein95 %",
   ])
-    assert.ok(said.includes(words), `${words}: ${said}`);
+    assert.ok(displayed.includes(words), `${words}: ${displayed}`);
   const paper = ((await page.getByRole("region", { name: "Papier" }).textContent()) ?? "").replaceAll(
     /\s/g,
     " ",
@@ -93,9 +93,9 @@ test("a printer's record says that the box makes the copies, once calibration ha
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t, { printer: { ignoresCopies: true } });
+  const { box } = await startHall(t, { printer: { ignoresCopies: true } });
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall");
   await page.getByText("produits par le boîtier").waitFor();
   await picture("admin-printer-single-copies");
 });
@@ -104,10 +104,14 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const moved = await startFakePrinter();
   t.after(() => moved.close());
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/printers?open=hall");
   const button = page.getByRole("button", { name: "Imprimer une page de test" });
   await button.click();
   await page.getByText("Page de test imprimée sur hall.").waitFor();
@@ -119,8 +123,9 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   await page.getByText("La page de test n'est pas sortie de hall : elle ne répond pas.").waitFor();
   await picture("admin-test-page-refused");
   await page.getByRole("button", { name: "Retirer" }).click();
-  await page.getByText("Suppression impossible : file « school »").waitFor(); // not what the act before it was refused
-  assert.deepEqual(await endedJobs(box), []);
+  // must be the new refusal, not the previous action's
+  await page.getByText("Suppression impossible : file « school »").waitFor();
+  assert.deepEqual(await fetchEndedJobs(box), []);
   const { lines } = await box.client.call("GET /api/v1/log", { query: { text: "test page odile" } });
   assert.deepEqual(
     lines.map(({ event, facts }) => [event, facts["by"], facts["outcome"]]),
@@ -130,7 +135,7 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
     ],
   );
 
-  // The printer that does not answer has another address: it is found around the box, and stays the printer it was.
+  // The unreachable printer has a new address. Discovery finds it, and it keeps its identity.
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" } });
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri } });
   await moveTo(page, "/admin");
@@ -170,13 +175,19 @@ test("of a printer that never says a word somebody says what it can, and its pag
 }, async (t) => {
   const mute = await startPjlPrinter({ mute: true, pages: 1 });
   t.after(() => mute.close());
-  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` } });
+  const { box } = await startHall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` },
+  });
   const uri = `socket://127.0.0.1:${mute.port}`;
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "cave" }, body: { uri } });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=cave");
-  const said = page.getByRole("group", { name: "Options inconnues" });
-  await said.getByLabel("Formats acceptés").selectOption("PCL 5");
-  await said.getByLabel("en couleur").uncheck();
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/printers?open=cave");
+  const displayed = page.getByRole("group", { name: "Options inconnues" });
+  await displayed.getByLabel("Formats acceptés").selectOption("PCL 5");
+  await displayed.getByLabel("en couleur").uncheck();
   await picture("admin-printer-mute");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
@@ -190,7 +201,7 @@ test("a printer that is switched on while the search stays open is proposed with
   skip: skip || noIppeveprinter(),
   timeout,
 }, async (t) => {
-  // This box listens on loopback alone, and so it searches nowhere else.
+  // This box listens only on loopback, so it searches nowhere else.
   const { box } = await shared();
   const { page } = await consoleOn("/admin/printers");
   const added = async () =>
@@ -247,8 +258,8 @@ test("an administrator gives a printer its accounting code, and the test page ca
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t, { printer: { accountingCodes: ["4711"] } });
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const { box, printer } = await startHall(t, { printer: { accountingCodes: ["4711"] } });
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall");
   await page.getByRole("button", { name: "Avancé" }).click();
   await page.getByLabel("Code de comptabilité").selectOption("xerox");
   await page.getByLabel("Code de l'imprimante", { exact: true }).fill("4711");
@@ -268,8 +279,8 @@ test("other networks find the queues by lines for a name server, shown ready to 
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t, { box: { args: ["--ipp", "0.0.0.0:0"] } });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues");
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipp", "0.0.0.0:0"] } });
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/queues");
   await page.getByRole("button", { name: "Autres réseaux" }).click();
   const lines = await page.getByLabel("Lignes pour le fichier de zone").inputValue();
   assert.match(lines, /^_universal\._sub\._ipp\._tcp IN PTR school\._ipp\._tcp$/m);
@@ -278,7 +289,7 @@ test("other networks find the queues by lines for a name server, shown ready to 
     found: false,
     lines: [{ ok: false, sentence: "« lycee » (ipp) : il manque des lignes." }],
   };
-  // The machine's own name server is not a test's to ask.
+  // Mock the check, because a test must not query the machine's real DNS server.
   await page.route("**/zone/check", (route) => route.fulfill({ json: checked }));
   await page.getByLabel("Domaine où cherchent les appareils").fill("ecole.example");
   await page.getByRole("button", { name: "Vérifier le DNS" }).click();

@@ -1,16 +1,17 @@
-// Tests personal data in the browser: how long it is kept, one's own file, the erasure of a person, and credit from another product.
+// Tests personal data in the browser: retention periods, a user's own export, erasing a user, and importing
+// credit from another product.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { hall, person, sharedHall } from "./hall.ts";
-import { amelieAt, tab, unfold } from "./portal-person.ts";
-import { moveTo, sharedConsole } from "./shared-console.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { fetchUser, shareHall, startHall } from "./hall.ts";
+import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("an administrator shortens how long titles are kept, downloads a person's data, and erases them once they are paid out", {
   skip,
@@ -43,10 +44,10 @@ test("an administrator shortens how long titles are kept, downloads a person's d
     page.getByRole("link", { name: "Télécharger ses données" }).click(),
   ]);
   assert.equal(file.suggestedFilename(), "amelie.html");
-  assert.match(await savedText(file), /Données personnelles de Amélie|Personal data of Amélie/);
+  assert.match(await readDownloadText(file), /Données personnelles de Amélie|Personal data of Amélie/);
   await page.getByRole("button", { name: "Effacer cette personne" }).click();
   await page.getByText("Remboursez d'abord les 5,00 € restants.").waitFor();
-  const paidOut = { amount: -(await person(box)).balance as never, reason: "remboursé" };
+  const paidOut = { amount: -(await fetchUser(box)).balance as never, reason: "remboursé" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params: { login: "amelie" },
     once: "paid-out-1",
@@ -57,7 +58,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   await page.getByRole("button", { name: "Effacer amelie" }).click();
   await page.getByText("Effacement terminé.").waitFor();
   await picture("admin-erased");
-  await assert.rejects(person(box), /amelie/);
+  await assert.rejects(fetchUser(box), /amelie/);
 });
 
 test("credit from Gespage adds up before and after, and is given once", { skip, timeout }, async () => {
@@ -74,14 +75,14 @@ test("credit from Gespage adds up before and after, and is given once", { skip, 
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 2 personnes" }).click();
   await page.getByText("Crédit de ces personnes : 0,00 € avant, 20,00 € maintenant.").waitFor();
-  assert.equal((await person(box, "karim")).balance, 125_000);
+  assert.equal((await fetchUser(box, "karim")).balance, 125_000);
 });
 
 test("a person downloads their own data from the portal", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
-  await unfold(page, "portal.data");
+  await expandSections(page, "portal.data");
   await page.getByText("Les titres des documents sont supprimés après 30 jours.").waitFor();
   await picture("portal-data");
   await accessible();
@@ -89,7 +90,7 @@ test("a person downloads their own data from the portal", { skip, timeout }, asy
     page.waitForEvent("download"),
     page.getByRole("link", { name: "Télécharger mes données" }).click(),
   ]);
-  const text = await savedText(file);
+  const text = await readDownloadText(file);
   assert.ok(
     text.includes('"login":"amelie"') && !text.includes("$scrypt"),
     "data as JSON, without hashes of secrets",

@@ -1,29 +1,30 @@
-// Tests the volume by department in the console: after a print, for another period, and as a file that LibreOffice adds up.
+// Tests the department volume report in the console: after a print, for another period, and as a file that
+// LibreOffice can sum.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
-import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { pricedJobs, printed, release, sharedHall } from "./hall.ts";
-import { textOnPaper } from "./on-paper.ts";
-import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { readPrintedText } from "./on-paper.ts";
+import { moveTo, shareConsole, withPreparation } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell", "pdftoppm");
-/** Amélie, of Physique, has printed one document. */
-const shared = prepared(sharedHall(), async ({ box }) => {
+/** Shared box on which Amélie, of the Physique department, has printed one document. */
+const shared = withPreparation(shareHall(), async ({ box }) => {
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: "amelie" },
     body: { department: "Physique" },
   });
-  await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Exposé"), "amelie", "Exposé");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
 });
-const consoleOn = sharedConsole(shared);
+const consoleOn = shareConsole(shared);
 
 test("a department's pages stand in the report after a print, and in no other period", {
   skip,
@@ -38,8 +39,8 @@ test("a department's pages stand in the report after a print, and in no other pe
     page.waitForEvent("download"),
     page.getByRole("link", { name: "CSV" }).click(),
   ]);
-  assert.match(await savedText(file), /\r\nPhysique;2;1;3;0;0,3333;/);
-  const paper = await textOnPaper(page, "report-on-paper");
+  assert.match(await readDownloadText(file), /\r\nPhysique;2;1;3;0;0,3333;/);
+  const paper = await readPrintedText(page, "report-on-paper");
   assert.match(paper, /^Volume par département\s+.* · Du .* au .*/);
   assert.match(paper, /Physique\s+2\s+1\s+3\s+0\s+33,33\s%.*\s100,00\s%/, "the whole width of the table");
   assert.doesNotMatch(paper, /Imprimantes|Excel|Envoyer/, "nothing to press");
@@ -83,11 +84,12 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
   await page.getByText("Seulement : Physique").waitFor();
   await picture("report-jobs");
   await moveTo(page, "/admin/reports/formats");
-  // Pages in black and in colour: the figure itself is pressed.
+  // Click the figure itself, the total of black and colour pages.
   await page.getByRole("row", { name: /^PDF/ }).getByText("3", { exact: true }).first().click();
   await page.getByText("Seulement : PDF").waitFor();
   await page.getByText("Exposé").first().waitFor();
-  // Neighbours show different texts, so that the table of the report before does not pass for the next.
+  // Consecutive reports are recognised by different texts, so that the previous table is not mistaken for the
+  // next.
   const shown = {
     "rarely-used": "hall",
     savings: "Physique",
@@ -102,7 +104,7 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
     await picture(`report-${report}`);
     if (isSweep) await accessible();
   }
-  // People who printed at one printer.
+  // Filter to the users who printed at one printer.
   await page.getByRole("combobox", { name: "Seulement pour" }).click();
   await page.getByRole("option", { name: "hall" }).click();
   await page.getByText("Seulement : hall").waitFor();

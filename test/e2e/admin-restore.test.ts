@@ -1,13 +1,14 @@
-// Tests a restore in a real browser: backup made, credit changed, backup restored, and the old credit there; refusals give their reason.
+// Tests a restore in a real browser: after a backup, a credit change and a restore, the old credit is back.
+// Refusals must give their reason.
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, password } from "./console.ts";
-import { hall, person } from "./hall.ts";
+import { openConsole, password } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -21,15 +22,15 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/backup");
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/backup");
   await page.getByLabel("Phrase secrète de cette sauvegarde").fill("une phrase assez longue");
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Télécharger une sauvegarde" }).click();
   const file = join(await directory(t), "monday.backup");
   await (await coming).saveAs(file);
   await box.quoin("topup", "amelie", "100.00", "--reason", "two zeros too many");
-  assert.equal((await person(box)).balance, 1_050_000);
+  assert.equal((await fetchUser(box)).balance, 1_050_000);
 
   await page.locator('input[type="file"]').setInputFiles(file);
   await page.getByLabel("Phrase secrète ou clé").fill("une phrase assez longue");
@@ -50,17 +51,17 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
     .getByRole("alert")
     .getByText(/mot de passe incorrect/)
     .waitFor();
-  assert.equal((await person(box)).balance, 1_050_000);
+  assert.equal((await fetchUser(box)).balance, 1_050_000);
   await page.getByLabel("Votre mot de passe").fill(password);
   await act.click();
   await until(
     "the old credit",
-    async () => (await person(box).catch(() => undefined))?.balance === 50_000 || undefined,
+    async () => (await fetchUser(box).catch(() => undefined))?.balance === 50_000 || undefined,
   );
   await page.getByLabel("Mot de passe", { exact: true }).waitFor();
   await picture("admin-restore-signed-out");
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
-  // The page goes on asking who is signed in, and an answer from before the sign-in arrives just after it.
+  // Provoke a race: a session poll from before the sign-in is answered just after it.
   const answered = Promise.withResolvers<void>();
   const signedIn = Promise.withResolvers<void>();
   await page.route("**/api/v1/session", async (route) => {
@@ -85,17 +86,16 @@ test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also 
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const folder = await directory(t);
   const early = join(folder, "early.backup");
   await box.quoin("backup", early);
   await writeFile(join(folder, "essay.pdf"), "%PDF-1.7");
-  const { page, picture, assertAccessible: accessible } = await consoleAt(
-    t,
-    box,
-    { size: "phone", language: "en", scheme: "dark" },
-    "/admin/backup",
-  );
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/backup");
   const bring = async (name: string): Promise<void> => {
     await page.locator('input[type="file"]').setInputFiles(join(folder, name));
     await page

@@ -1,17 +1,17 @@
-// Tests the console's settings in a real browser: typed as people write them, refused beside the field, kept over a reload, in effect after
-// a restart.
+// Tests the console's settings in a real browser: natural input formats, errors next to the field,
+// persistence across a reload, and effect after a restart.
 import { test } from "node:test";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, sharedHall } from "./hall.ts";
-import { sharedConsole } from "./shared-console.ts";
+import { openConsole } from "./console.ts";
+import { shareHall, startHall } from "./hall.ts";
+import { shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("settings are found, typed, refused, kept over a reload, saved, and in effect after a restart", {
   skip,
@@ -34,7 +34,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   await picture("admin-settings-refused");
   await accessible();
   await page.getByLabel("Durée de garde", { exact: true }).fill("2 jours");
-  // Another administrator is faster.
+  // Another administrator saves first.
   await box.client.call("PATCH /api/v1/settings", {
     body: { values: { "spool.holdHours": "36 h", "spool.maxBytes": "30 GB" } },
   });
@@ -55,8 +55,12 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
 
 if (isSweep)
   test("on a phone, at night, in English", { skip, timeout }, async (t) => {
-    const { box } = await hall(t);
-    const { page, picture, assertAccessible: accessible } = await consoleAt(
+    const { box } = await startHall(t);
+    const {
+      page,
+      picture,
+      assertAccessible: accessible,
+    } = await openConsole(
       t,
       box,
       { size: "phone", language: "en", scheme: "dark" },

@@ -1,16 +1,17 @@
-// Tests a school's directory from the console: tried with real people, read, and the question that it asks when many are gone.
+// Tests setting up a school's directory in the console: a trial with real users, a sync, and the confirmation
+// when many users disappear.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { baseOf, readerOf, readerPassword, type Realm, startSlapd } from "../fakes/slapd.ts";
+import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, person } from "./hall.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
 
 const realm = "lycee";
-const school = (count: number): Record<string, Realm> => ({
+const buildRealms = (count: number): Record<string, Realm> => ({
   [realm]: {
     people: [
       {
@@ -34,10 +35,10 @@ test("a directory is connected, read and watched from its page", {
   skip: needs("chromium-headless-shell", "slapd", "openssl"),
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  await using server = await startSlapd(school(80));
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
-  await open(page, "Personnes", "Annuaires");
+  const { box } = await startHall(t);
+  await using server = await startSlapd(buildRealms(80));
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
+  await openConsolePage(page, "Personnes", "Annuaires");
   await page.getByText("Aucun annuaire").waitFor();
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();
   const form = page.getByRole("dialog");
@@ -66,7 +67,7 @@ test("a directory is connected, read and watched from its page", {
   await form.getByRole("button", { name: "Lire maintenant" }).click();
   await form.getByText("81 ajoutées").waitFor();
   await picture("admin-source-read");
-  await server.replace(school(10));
+  await server.replace(buildRealms(10));
   await form.getByRole("button", { name: "Lire maintenant" }).click();
   await form.getByText("70 personnes manquent dans l'annuaire").waitFor();
   await form.getByRole("button", { name: "Voir leurs noms" }).click();
@@ -81,7 +82,7 @@ test("a directory is connected, read and watched from its page", {
   await page.goto(`${box.ready.http}/admin/accounts/amelie.brunel`);
   await page.getByText("synchronisé par Lycée").first().waitFor();
   assert.ok(await page.getByRole("textbox", { name: "Nom", exact: true }).isDisabled());
-  assert.deepEqual((await person(box, "amelie.brunel")).activities, ["Terminale C"]);
+  assert.deepEqual((await fetchUser(box, "amelie.brunel")).activities, ["Terminale C"]);
   await picture("person-synced");
   await page.goBack();
   await page.getByText("À jour", { exact: true }).waitFor();
@@ -92,8 +93,8 @@ test("a directory is connected, read and watched from its page", {
 test("the command line connects a directory and keeps a list as a source", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
-  const { box } = await hall(t);
-  await using server = await startSlapd(school(3));
+  const { box } = await startHall(t);
+  await using server = await startSlapd(buildRealms(3));
   const password = join(box.data, "reader.txt");
   const authority = join(box.data, "authority.pem");
   await writeFile(password, `${readerPassword}\n`);

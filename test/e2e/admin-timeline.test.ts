@@ -1,20 +1,21 @@
-// Tests two daily tasks of a desk and counts their clicks: why could she not print, and delete a stuck job that was needed after all.
+// Counts the clicks of two daily help desk tasks: finding out why a user could not print, and deleting a
+// stuck job and undoing that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, heldJobs, pricedJobs, printed, release } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { fetchHeldJobs, releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
-/** Typing is free, as it is at a desk. */
-function counting() {
+/** Counts clicks; typing is not counted. */
+function createClickCounter() {
   let clicks = 0;
   return {
     click: async (at: Locator): Promise<void> => {
@@ -34,22 +35,26 @@ test("why somebody could not print is two clicks away: refused with what was mis
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
+  const { box } = await startHall(t);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Exposé"), "amelie", "Exposé");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
   const params = { login: "amelie" };
   const { balance } = await box.client.call("GET /api/v1/users/{login}", { params });
   const taken = { params, body: { amount: -balance as never, reason: "paid out" }, once: "timeline-test" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", taken);
-  await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  const [poster] = await pricedJobs(box, 1);
-  const asked = { params: { job: poster?.id ?? "" }, body: { printer: "hall" }, once: "refused-release" };
-  await assert.rejects(box.client.call("POST /api/v1/jobs/{job}/release", asked));
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  const [poster] = await waitForPricedJobs(box, 1);
+  const releaseRequest = {
+    params: { job: poster?.id ?? "" },
+    body: { printer: "hall" },
+    once: "refused-release",
+  };
+  await assert.rejects(box.client.call("POST /api/v1/jobs/{job}/release", releaseRequest));
 
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
-  const desk = counting();
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
+  const desk = createClickCounter();
   await desk.click(page.getByPlaceholder(/Chercher une personne/));
   await page.keyboard.insertText("pourquoi amelie");
   await page.getByRole("option", { name: /Pourquoi Am.lie/ }).waitFor();
@@ -83,7 +88,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("admin-timeline-phone");
 
-  // The history of all jobs has the same filters, in its address.
+  // The history of all jobs takes the same filters in its URL.
   await moveTo(page, "/admin/jobs/ended?state=printed&printer=hall");
   const printedJob = page.getByRole("link", { name: "Exposé" });
   await printedJob.waitFor();
@@ -97,11 +102,11 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  await pricedJobs(box, 1);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
-  const desk = counting();
+  const { box } = await startHall(t);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  await waitForPricedJobs(box, 1);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
+  const desk = createClickCounter();
   const remove = async (): Promise<void> => {
     await desk.click(page.getByRole("button", { name: "Supprimer Affiche" }));
     await page.getByLabel("Motif").waitFor();
@@ -120,23 +125,23 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   await desk.click(page.getByRole("button", { name: "Annuler" }));
   await page.getByRole("link", { name: "Affiche" }).waitFor();
   assert.ok(desk.clicks <= 3, `${desk.clicks} clicks`);
-  assert.equal((await heldJobs(box)).filter(({ deleting }) => !deleting).length, 1);
+  assert.equal((await fetchHeldJobs(box)).filter(({ deleting }) => !deleting).length, 1);
 
   await remove();
   await page.keyboard.press("Enter");
   await page.getByText("1 impression est supprimée.").waitFor();
-  await until("the job to be gone", async () => ((await heldJobs(box)).length === 0 ? true : undefined));
-  const [row] = await printed(box);
+  await until("the job to be gone", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.by, row?.reason, row?.title],
     [{ kind: "operator", name: "odile" }, "bloquée depuis lundi", ""],
   );
-  const told = await box.client.call("GET /api/v1/users/{login}/timeline", {
+  const timeline = await box.client.call("GET /api/v1/users/{login}/timeline", {
     params: { login: "amelie" },
     query: { state: "deleted" },
   });
   assert.deepEqual(
-    told.entries.map(({ by, sentence }) => [by, sentence]),
+    timeline.entries.map(({ by, sentence }) => [by, sentence]),
     [["odile", "bloquée depuis lundi"]],
   );
 });

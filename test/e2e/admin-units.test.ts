@@ -1,18 +1,18 @@
-// Tests groups, the sixteen fields of a person, lent cards and guests in the console, as the secretary uses them.
+// Tests groups, a user's sixteen fields, loaned cards and guests in the console, as a secretary uses them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { open } from "./console.ts";
-import { person, pricedJobs, printed, release, sharedHall } from "./hall.ts";
-import { sharedConsole, moveTo } from "./shared-console.ts";
+import { openConsolePage } from "./console.ts";
+import { fetchUser, releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("a group that stands on a person has its page: a title, members who come and go, its prices and its prints", {
   skip,
@@ -24,10 +24,10 @@ test("a group that stands on a person has its page: a title, members who come an
     params: { login: "karim" },
     body: { groups: ["staff"] },
   });
-  await printJob(box.ready.ipp, testDocument("Affiche du club"), "karim", "Affiche du club");
-  await pricedJobs(box, 1);
-  await release(box, "04A1B2");
-  await printed(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche du club"), "karim", "Affiche du club");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box, "04A1B2");
+  await waitForEndedJobs(box);
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/groups");
   await page.getByRole("link", { name: "staff" }).click();
   await page.getByRole("link", { name: "Affiche du club" }).waitFor();
@@ -41,7 +41,7 @@ test("a group that stands on a person has its page: a title, members who come an
   await page.getByRole("link", { name: "Amélie" }).waitFor();
   await picture("unit-group");
   await accessible();
-  assert.deepEqual((await person(box)).groups, ["staff"]);
+  assert.deepEqual((await fetchUser(box)).groups, ["staff"]);
   await page.getByLabel("Choisir Karim Benali").check();
   await page.getByRole("button", { name: "Retirer 1 personne de Personnel" }).click();
   await page.getByText("1 personne retirée de Personnel.").waitFor();
@@ -90,7 +90,7 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false }).click();
   await page.getByText("Enregistré.").waitFor();
-  const { homeFolder, comment, logins, activities } = await person(box);
+  const { homeFolder, comment, logins, activities } = await fetchUser(box);
   assert.deepEqual(
     [homeFolder, comment, logins, activities],
     ["\\\\10.0.0.3\\UserShares\\amelie", "Déléguée", ["a.martin"], ["P-2026"]],
@@ -102,7 +102,7 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
   await picture("person-fields");
   if (isSweep) await accessible();
 
-  await open(page, "Personnes");
+  await openConsolePage(page, "Personnes");
   await page.getByRole("button", { name: "Ajouter un invité" }).click();
   await page.getByLabel("Nom (facultatif)").fill("Ada King");
   await page.getByLabel("Crédit").fill("2");

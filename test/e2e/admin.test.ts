@@ -1,20 +1,20 @@
-// Tests the console in a real browser before a real box: setting up, users and their credit, jobs and the search.
+// Tests the console in a real browser against a real box: setup, users and their credit, jobs and search.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob, removeDirectory } from "./box-process.ts";
-import { consoleAt, open } from "./console.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
-import { sharedConsole } from "./shared-console.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { fetchHeldJobs, fetchUser, shareHall, startHall, waitForPricedJobs } from "./hall.ts";
 import { startHostedBox } from "./hosted-box.ts";
+import { shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
-const consoleOn = sharedConsole(shared);
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
 
 test("from an empty box to a printer, a queue, a terminal with its screen, all by the pages", {
   skip,
@@ -26,7 +26,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
     await printer.close();
     await removeDirectory(box.data);
   });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.getByText("Aucun prix").waitFor();
   await picture("admin-home-empty");
@@ -53,7 +53,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await picture("admin-prices");
   if (isSweep) await accessible();
 
-  await open(page, "Imprimantes");
+  await openConsolePage(page, "Imprimantes");
   await page.getByText("Aucune imprimante pour l'instant.").waitFor();
   await picture("admin-printers-empty");
   if (isSweep) await accessible();
@@ -68,7 +68,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
   await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
 
-  await open(page, "Files");
+  await openConsolePage(page, "Files");
   await page.getByRole("button", { name: "Ajouter une file" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("ecole");
   await page.getByRole("combobox", { name: "Imprimantes" }).click();
@@ -87,7 +87,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("/ipp/print/ecole").waitFor();
 
-  await open(page, "Imprimantes");
+  await openConsolePage(page, "Imprimantes");
   await page.getByRole("button", { name: "Ajouter une imprimante" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("cdi");
   await page.getByLabel("Adresse", { exact: true }).fill(printer.uri);
@@ -97,7 +97,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   assert.deepEqual(queue?.printers, ["hall", "cdi"], "a second printer is of use at once");
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await open(page, "Terminaux");
+  await openConsolePage(page, "Terminaux");
   await page.getByRole("link", { name: "hall" }).click();
   await page.getByRole("button", { name: "Lier un écran" }).click();
   assert.match(await page.getByLabel("Adresse de l'écran").inputValue(), /^http.*\/kiosk#.{20,}/);
@@ -107,7 +107,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByText("Aucun écran pour l'instant.").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await open(page, "Accueil");
+  await openConsolePage(page, "Accueil");
   await page.getByText("prête").first().waitFor();
   await picture("admin-home");
   if (isSweep) await accessible();
@@ -134,7 +134,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("button", { name: /Ajouter 5,00/ }).click();
   await page.getByText("5,00 € ajoutés à Karim Benali.").waitFor();
   await page.getByRole("cell", { name: "+5,00 €" }).waitFor();
-  assert.equal((await person(box, "karim")).balance, 50_000);
+  assert.equal((await fetchUser(box, "karim")).balance, 50_000);
   await page.getByText("Corriger", { exact: true }).click();
   await page.getByLabel("Montant").first().fill("-0,50");
   await page.getByLabel("Motif", { exact: true }).fill("Erreur de caisse");
@@ -157,7 +157,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByText("Ce compte est fermé").waitFor();
   await picture("admin-account-closed");
   await accessible();
-  await open(page, "Personnes");
+  await openConsolePage(page, "Personnes");
   await page.getByText("Partis").click();
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
 });
@@ -180,20 +180,20 @@ test("an answer that is lost on the way is asked for again, and the money is pai
   await page.getByText("Il redémarre peut-être.").waitFor();
   await picture("admin-account-lost");
   await page.getByText("2,50 € ajoutés à Amélie.").waitFor();
-  assert.deepEqual([lost, (await person(box)).balance], [2, 75_000]);
+  assert.deepEqual([lost, (await fetchUser(box)).balance], [2, 75_000]);
 });
 
 test("jobs that wait are seen, assigned with a reason, released and deleted", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
   for (const title of ["Rapport de stage", "Exposé", "Affiche"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret");
-  await pricedJobs(box, 3);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/jobs");
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Secret"), "stranger", "Secret");
+  await waitForPricedJobs(box, 3);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/jobs");
   await page.getByRole("link", { name: "Affiche" }).waitFor();
   await page.getByLabel("Choisir Affiche").check();
   await picture("admin-jobs");
@@ -202,7 +202,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
   await page.getByLabel("Motif").fill("en double");
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: "Affiche" }).waitFor({ state: "detached" });
-  assert.equal((await heldJobs(box)).filter(({ deleting }) => !deleting).length, 2);
+  assert.equal((await fetchHeldJobs(box)).filter(({ deleting }) => !deleting).length, 2);
 
   await page.getByRole("link", { name: "Exposé" }).click();
   await page.getByRole("button", { name: /Libérer sur hall · 0,30/ }).waitFor();
@@ -210,14 +210,14 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
   if (isSweep) await accessible();
   await page.getByRole("button", { name: /Libérer sur hall/ }).click();
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();
-  assert.equal((await person(box)).balance, 47_000);
+  assert.equal((await fetchUser(box)).balance, 47_000);
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await open(page, "Historique");
+  await openConsolePage(page, "Historique");
   await page.getByRole("link", { name: "Exposé" }).waitFor();
   await picture("admin-ended");
   if (isSweep) await accessible();
-  await open(page, "Sans propriétaire");
+  await openConsolePage(page, "Sans propriétaire");
   await page.getByText("titre masqué").waitFor();
   assert.equal(await page.getByText("Secret").count(), 0);
   await picture("admin-unclaimed");
@@ -231,13 +231,13 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
   await picture("admin-assigned");
   await page.getByRole("button", { name: /Libérer sur hall/ }).click();
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();
-  assert.equal((await person(box, "karim")).balance, 47_000, "its cost is its owner's");
+  assert.equal((await fetchUser(box, "karim")).balance, 47_000, "its cost is its owner's");
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await open(page, "À vérifier");
+  await openConsolePage(page, "À vérifier");
   await page.getByRole("heading", { name: "Impressions à vérifier" }).waitFor();
   if (isSweep) await accessible();
 
-  await open(page, "Argent", "Comptes");
+  await openConsolePage(page, "Argent", "Comptes");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
   await page.getByText("Comptes en ordre").waitFor();
   await page.getByRole("combobox", { name: "Utilisateur" }).fill("kar");
@@ -251,7 +251,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
     .getByText("imprimée", { exact: true })
     .waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await open(page, "Boîtiers");
+  await openConsolePage(page, "Boîtiers");
   await page.getByText("lecteur de cartes").waitFor();
   await picture("admin-system");
   if (isSweep) await accessible();

@@ -1,4 +1,5 @@
-// Tests a box on a network of its own with a neighbour that has Avahi, as Linux desktops do: listed under its name, and gone when it stops.
+// Tests DNS-SD on a private network: a neighbour running Avahi, like a Linux desktop, lists the box by name
+// until it stops.
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { test } from "node:test";
@@ -7,7 +8,7 @@ import { needs } from "../setup/tools.ts";
 import {
   type BoxProcess,
   type BoxProcessOptions,
-  furnish,
+  furnishBox,
   removeDirectory,
   startBoxProcess,
   until,
@@ -26,14 +27,14 @@ test("a neighbour resolves quoin-XXXX.local and sees the console in its list, un
     await box.kill();
     await removeDirectory(box.data);
   });
-  await furnish(box, "ipp://192.0.2.99/ipp/print");
+  await furnishBox(box, "ipp://192.0.2.99/ipp/print");
   const { local = "" } = await box.client.call("GET /api/v1/certificate", {});
   assert.match(local, /^quoin-[0-9a-f]{4}\.local$/);
   assert.match(box.log(), new RegExp(`https://${local}:18444/admin`), "said at the console");
   const browse = (): Promise<string> => ask("avahi-browse", "-rptk", "_https._tcp");
   const seen = await until("the service", async () => {
-    const told = await browse();
-    return told.split("\n").find((line) => line.startsWith("=") && line.includes(local));
+    const reported = await browse();
+    return reported.split("\n").find((line) => line.startsWith("=") && line.includes(local));
   });
   const [, , , name = "", type, , host, at, port, txt] = seen.split(";");
   assert.match(name.replace("\\032", " "), new RegExp(`^Quoin ${local.slice(6, 10).toUpperCase()}$`));
@@ -41,8 +42,8 @@ test("a neighbour resolves quoin-XXXX.local and sees the console in its list, un
   assert.match(await ask("avahi-resolve", "-4n", local), new RegExp(`${local}\\s+${address}`));
   const ipps = new URL((box.ready.ipps ?? "").replace("ipps", "https"));
   const printers = await until("its queue among AirPrint's printers", async () => {
-    const told = await ask("avahi-browse", "-rptk", "_universal._sub._ipps._tcp");
-    return told.split("\n").find((line) => line.startsWith("=") && line.includes("rp=ipp/print/school"));
+    const reported = await ask("avahi-browse", "-rptk", "_universal._sub._ipps._tcp");
+    return reported.split("\n").find((line) => line.startsWith("=") && line.includes("rp=ipp/print/school"));
   });
   assert.deepEqual(printers.split(";").slice(3, 5).concat(printers.split(";").slice(7, 9)), [
     "school",
@@ -74,7 +75,8 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
     for (const box of boxes) await box.kill();
     for (const data of new Set(boxes.map((box) => box.data))) await removeDirectory(data);
   });
-  // The mark is of the box's id: a copy of its data is another box with the same.
+  // The announced name derives from the box's id, so a copy of its data directory gives a second box with the
+  // same name.
   const model = await start({ under });
   await model.stop();
   const copy = `${model.data}-copy`;
@@ -89,10 +91,10 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
   const second = await start({ under: beside, data: copy });
   const other = local.replace(".local", "-2.local");
   await until("a name of its own", async () => {
-    const told = await second.client.call("GET /api/v1/certificate", {});
-    return told.local === other ? true : undefined;
+    const reported = await second.client.call("GET /api/v1/certificate", {});
+    return reported.local === other ? true : undefined;
   });
-  // Avahi shares the second box's machine, and does not hear what that one tells the network.
+  // Read the second box's log, because Avahi shares its machine and does not receive its announcements.
   await until("its announcement", async () => (second.log().includes(other) ? true : undefined));
   await leadsTo(local, address);
   assert.equal(

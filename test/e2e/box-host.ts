@@ -1,9 +1,10 @@
-// Runs several boxes in one process, for tests that only use them: the second box there starts in a tenth of the time of a process of its own.
+// Process that hosts several boxes, for tests that do not kill or inspect the process. An additional box
+// starts here in a tenth of the time of a new process.
 import process from "node:process";
 import { type Box, type BoxOptions, startBox } from "../../daemon/box.ts";
 
-/** Starts a box with these settings, or stops the one with this data. */
-export type HostAct = { readonly start: BoxOptions } | { readonly stop: string };
+/** Request to start a box with these options, or to stop the box with this data directory. */
+export type HostRequest = { readonly start: BoxOptions } | { readonly stop: string };
 export type HostAnswer = { readonly id: number } & (
   | { readonly ready?: Box["ready"] }
   | { readonly refused: string }
@@ -14,15 +15,15 @@ const boxes = new Map<string, Box>();
 
 process.on(
   "message",
-  (request: HostAct & { readonly id: number }) =>
-    void answer(request).then((answered) => process.send?.(answered)),
+  (request: HostRequest & { readonly id: number }) =>
+    void handleRequest(request).then((answered) => process.send?.(answered)),
 );
 process.on("disconnect", () => process.exit());
 
-async function answer(request: HostAct & { readonly id: number }): Promise<HostAnswer> {
+async function handleRequest(request: HostRequest & { readonly id: number }): Promise<HostAnswer> {
   const { id } = request;
   try {
-    if ("start" in request) return { id, ready: (await started(request.start)).ready };
+    if ("start" in request) return { id, ready: (await startAndSupervise(request.start)).ready };
     const box = boxes.get(request.stop);
     boxes.delete(request.stop);
     await box?.stop();
@@ -32,8 +33,8 @@ async function answer(request: HostAct & { readonly id: number }): Promise<HostA
   }
 }
 
-/** A box that is asked to restart does so here, as under `quoin run`. */
-async function started(options: BoxOptions, before?: Box["before"]): Promise<Box> {
+/** Starts a box, and restarts it whenever it requests a restart, as `quoin run` does. */
+async function startAndSupervise(options: BoxOptions, before?: Box["before"]): Promise<Box> {
   const box = await startBox(options, before);
   boxes.set(options.data, box);
   void box.failed.then((error) =>
@@ -41,7 +42,7 @@ async function started(options: BoxOptions, before?: Box["before"]): Promise<Box
   );
   void box.restartAsked.then(async () => {
     await box.stop();
-    if (boxes.has(options.data)) await started(options, box.before);
+    if (boxes.has(options.data)) await startAndSupervise(options, box.before);
   });
   return box;
 }

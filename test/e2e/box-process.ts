@@ -1,4 +1,5 @@
-// Runs a real box in a process of its own, as an operator does, with what tests ask of it through its public interfaces.
+// Starts a real box in its own process, as an operator does, and provides helpers that use its public
+// interfaces.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -9,28 +10,31 @@ import { Client } from "../../daemon/cli/client.ts";
 import type { JobRow, Row } from "../../daemon/domain/ledger.ts";
 import { money } from "../../daemon/domain/money.ts";
 import {
+  charsetAndLanguage,
   group,
   groupOf,
-  languageOf,
   mime,
   nameValue,
   numberOf,
   textOf,
   uri,
 } from "../../daemon/ipp-protocol/build.ts";
-import { ippCall } from "../../daemon/ipp-protocol/client.ts";
+import { sendIppRequest } from "../../daemon/ipp-protocol/client.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { boxProgram } from "../runner/joined-box.ts";
+import { boxProgram } from "../runner/box-program.ts";
 import { DeadlineError, watchForDeath } from "../runner/deadline.ts";
 
-/** A busy test machine starts a box in a few seconds; three at once, with their etcds, may take a minute. */
+/**
+ * Start-up timeout. One box starts in a few seconds on a busy machine, but three at once with their etcds may
+ * take a minute.
+ */
 const startMs = 90_000;
-/** Gigabytes, where everything else is measured meanwhile. */
+/** Timeout for sending a streamed document, which may be gigabytes long and compete with a benchmark. */
 const longMs = 900_000;
 
-/** One terminal named hall beside a printer named hall, with simulated devices. */
+/** Settings for one terminal named hall at a printer named hall, with simulated devices. */
 export const hallConfig = `version: 1
 devices:
   simulated: true
@@ -42,13 +46,13 @@ terminals:
       - driver: simulated-keypad
 `;
 
-/** The same, with ccTalk devices on a cable. */
-export const coinsAt = (port: string): string => `${hallConfig}      - driver: cctalk
+/** Returns `hallConfig` plus ccTalk devices on the given serial port. */
+export const configWithCoins = (port: string): string => `${hallConfig}      - driver: cctalk
         port: ${port}
         options: { validator: 40, hoppers: [3] }
 `;
 
-/** A running box, and what tests ask of it through its public interfaces. */
+/** A running box, with helpers that use its public interfaces. */
 export interface TestBox {
   readonly data: string;
   readonly ready: {
@@ -59,19 +63,22 @@ export interface TestBox {
     readonly ipps?: string;
   };
   readonly client: Client;
-  /** Runs `quoin …` against it, in the process of the test, and answers with what `--json` printed. Rejects where it was refused. */
+  /**
+   * Runs `quoin … --json` against the box, in the test's process, and returns the parsed output. Rejects if
+   * the command is refused.
+   */
   quoin(...args: string[]): Promise<Record<string, unknown>>;
-  /** Rows in the books, oldest first. */
+  /** Returns the ledger's rows, oldest first. */
   rows(): Promise<Row[]>;
 }
 
 export interface BoxProcess extends TestBox {
   readonly pid: number;
-  /** Everything it wrote to stderr so far. */
+  /** Returns everything that the box has written to stderr. */
   log(): string;
-  /** SIGTERM; answers the exit code. */
+  /** Sends SIGTERM and returns the exit code. */
   stop(): Promise<number | null>;
-  /** SIGKILL; resolves when it is gone. */
+  /** Sends SIGKILL and resolves when the process has exited. */
   kill(): Promise<void>;
   readonly exited: Promise<number | null>;
 }
@@ -80,30 +87,30 @@ export interface BoxProcessOptions {
   readonly data?: string;
   readonly config?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Command words before node, such as a wrapper that sets limits. */
+  /** Command prefix before `node`, such as a wrapper that sets resource limits. */
   readonly under?: readonly string[];
   readonly args?: readonly string[];
-  /** Another checkout's `daemon/main.ts`. */
+  /** Entry point to run instead of ours, such as another checkout's `daemon/main.ts`. */
   readonly program?: string;
-  /** Addresses to listen on; by default a free port of loopback. */
+  /** Addresses to listen on; free loopback ports by default. */
   readonly listen?: { readonly http: string; readonly ipp: string };
 }
 
 export const newDirectory = (): Promise<string> => mkdtemp(join(tmpdir(), "quoin-e2e-"));
-/** Tried again where a program that is just ending writes there once more. */
+/** Removes a directory, with retries because an exiting process may still write to it. */
 export const removeDirectory = (path: string): Promise<void> =>
   rm(path, { recursive: true, force: true, maxRetries: 5 });
 
-const living = new Set<ChildProcess>();
+const runningChildren = new Set<ChildProcess>();
 process.once("exit", () => {
-  for (const child of living) child.kill("SIGKILL");
+  for (const child of runningChildren) child.kill("SIGKILL");
 });
 
-/** No box outlives the test that was to end it, also when that test ran out of time. */
-export function endsWithTests(child: ChildProcess): void {
+/** Ensures that the child is killed when the tests end, even if its own test timed out. */
+export function killAfterTests(child: ChildProcess): void {
   watchForDeath("the process of a box", child);
-  living.add(child);
-  child.once("exit", () => living.delete(child));
+  runningChildren.add(child);
+  child.once("exit", () => runningChildren.delete(child));
 }
 
 export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<BoxProcess> {
@@ -122,31 +129,31 @@ export async function startBoxProcess(options: BoxProcessOptions = {}): Promise<
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, ...options.env },
   });
-  endsWithTests(child);
-  const heard: string[] = [];
-  child.stderr.setEncoding("utf8").on("data", (text: string) => heard.push(text));
+  killAfterTests(child);
+  const stderrChunks: string[] = [];
+  child.stderr.setEncoding("utf8").on("data", (text: string) => stderrChunks.push(text));
   const exited = once(child, "exit").then(([code]) => code as number | null);
-  const ready = await firstLine(child, exited, heard);
+  const ready = await readReadyLine(child, exited, stderrChunks);
   return {
-    ...boxAt(data, ready),
+    ...connectToBox(data, ready),
     exited,
     pid: child.pid as number,
-    log: () => heard.join(""),
-    stop: () => end(child, exited, "SIGTERM"),
-    kill: async () => void (await end(child, exited, "SIGKILL")),
+    log: () => stderrChunks.join(""),
+    stop: () => stopProcess(child, exited, "SIGTERM"),
+    kill: async () => void (await stopProcess(child, exited, "SIGKILL")),
   };
 }
 
-/** The public interfaces of a box that is ready. */
-export function boxAt(data: string, ready: TestBox["ready"]): TestBox {
+/** Returns the test helpers for a box that is already running. */
+export function connectToBox(data: string, ready: TestBox["ready"]): TestBox {
   const client = new Client({ socketPath: join(data, "quoin.sock") }, "en", systemClock);
   return {
     data,
     ready,
     client,
     quoin: async (...args) => {
-      const { quoinHere } = await import("../daemon/cli/quoin.ts");
-      const { code, stdout, stderr, json } = await quoinHere([...args, "--data", data, "--json"]);
+      const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
+      const { code, stdout, stderr, json } = await runQuoinInProcess([...args, "--data", data, "--json"]);
       if (code !== 0) throw new Error(`quoin ${args.join(" ")} ended with ${code}: ${stdout}${stderr}`);
       return json;
     },
@@ -158,8 +165,8 @@ export function boxAt(data: string, ready: TestBox["ready"]): TestBox {
   };
 }
 
-/** Starts a daemon that is not expected to live; answers what it said and its exit code. */
-export async function startInVain(
+/** Starts a daemon that is expected to fail, and returns its output and exit code. */
+export async function startExpectingFailure(
   data: string,
   settings = hallConfig,
 ): Promise<{ code: number | null; said: string }> {
@@ -182,27 +189,27 @@ export async function startInVain(
     timeout: 30_000,
     killSignal: "SIGKILL",
   });
-  const said: string[] = [];
-  child.stderr.setEncoding("utf8").on("data", (text: string) => said.push(text));
+  const stderrChunks: string[] = [];
+  child.stderr.setEncoding("utf8").on("data", (text: string) => stderrChunks.push(text));
   const [code] = await once(child, "close");
-  return { code: code as number | null, said: said.join("") };
+  return { code: code as number | null, said: stderrChunks.join("") };
 }
 
-async function firstLine(
+async function readReadyLine(
   child: ChildProcess,
   exited: Promise<unknown>,
-  heard: readonly string[],
+  stderrChunks: readonly string[],
 ): Promise<BoxProcess["ready"]> {
   const lines = createInterface({ input: child.stdout as NodeJS.ReadableStream });
   const first = once(lines, "line").then(([line]) => JSON.parse(line as string) as BoxProcess["ready"]);
   const late = systemClock.sleep(startMs).then(() => "late" as const);
   const ready = await Promise.race([first, exited.then(() => "exited" as const), late]);
-  if (ready === "late") throw new DeadlineError(`the box did not start in time: ${heard.join("")}`);
-  if (ready === "exited") throw new Error(`the box did not start (exited): ${heard.join("")}`);
+  if (ready === "late") throw new DeadlineError(`the box did not start in time: ${stderrChunks.join("")}`);
+  if (ready === "exited") throw new Error(`the box did not start (exited): ${stderrChunks.join("")}`);
   return ready;
 }
 
-async function end(
+async function stopProcess(
   child: ChildProcess,
   exited: Promise<number | null>,
   signal: NodeJS.Signals,
@@ -211,8 +218,11 @@ async function end(
   return exited;
 }
 
-/** A printer named hall at `printer`, a pull queue, prices of 0.05 and 0.20, and Amélie with five euros, card C0FFEE. */
-export async function furnish(box: TestBox, printer: string): Promise<void> {
+/**
+ * Sets a box up with a printer named hall at the URI `printer`, a pull queue, prices of 0.05 and 0.20, and
+ * Amélie with five euros and the card C0FFEE.
+ */
+export async function furnishBox(box: TestBox, printer: string): Promise<void> {
   const { client } = box;
   await client.call("PUT /api/v1/prices/{price}", {
     params: { price: "default" },
@@ -244,7 +254,7 @@ export async function addPerson(
   });
 }
 
-/** Refused over IPP, with the words the client was given. */
+/** The box refused a job over IPP; the message is the one that the client received. */
 export class PrintRefused extends Error {
   override readonly name = "PrintRefused";
   readonly status: number;
@@ -254,7 +264,7 @@ export class PrintRefused extends Error {
   }
 }
 
-/** Print-Job of a document, printed as `template` says; answers IPP's job-id. */
+/** Sends a document with Print-Job and the job attributes in `template`, and returns the IPP job-id. */
 export async function printJob(
   ipp: string,
   document: Uint8Array | AsyncIterable<Uint8Array>,
@@ -269,7 +279,7 @@ export async function printJob(
     requestId: 1,
     groups: [
       group(tags.operation, [
-        ...languageOf("en"),
+        ...charsetAndLanguage("en"),
         uri("printer-uri", ipp),
         nameValue("requesting-user-name", user),
         nameValue("job-name", title),
@@ -278,7 +288,7 @@ export async function printJob(
       ...(template.length > 0 ? [group(tags.job, template)] : []),
     ],
   };
-  const answer = await ippCall(ipp, message, {
+  const answer = await sendIppRequest(ipp, message, {
     clock: systemClock,
     signal: systemClock.timeout(document instanceof Uint8Array ? startMs : longMs),
     accept: async () => true,
@@ -293,29 +303,32 @@ export async function printJob(
   return number;
 }
 
-/** Pause before the next look: a twentieth of the time waited so far. Each look costs a box and its test some 6 ms of processor. */
+/**
+ * Returns the pause before the next poll: a twentieth of the time waited so far. Each poll costs the box and
+ * the test about 6 ms of CPU.
+ */
 export const pauseAfter = (waitedMs: number): number => Math.min(250, Math.max(50, waitedMs / 20));
 
-/** Looks until something is there; a test's only way to wait. */
+/** Polls until `poll` returns a value. Tests use this instead of sleeping. */
 export async function until<T>(
-  what: string,
-  look: () => Promise<T | undefined>,
+  description: string,
+  poll: () => Promise<T | undefined>,
   withinMs = startMs,
 ): Promise<T> {
   const start = systemClock.monotonic();
   for (let waited = 0; waited < withinMs; waited = systemClock.monotonic() - start) {
-    const found = await look();
+    const found = await poll();
     if (found !== undefined) return found;
     await systemClock.sleep(pauseAfter(waited));
   }
-  throw new DeadlineError(`waited ${withinMs / 1000} s for ${what}`);
+  throw new DeadlineError(`waited ${withinMs / 1000} s for ${description}`);
 }
 
-export const priced = (box: TestBox): Promise<number> =>
+export const waitForPricedJob = (box: TestBox): Promise<number> =>
   until("a priced job", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
     return jobs.find((job) => job.price !== undefined)?.number;
   });
 
-export const endedJobs = async (box: TestBox): Promise<JobRow[]> =>
+export const fetchEndedJobs = async (box: TestBox): Promise<JobRow[]> =>
   (await box.rows()).filter((row): row is JobRow => row.kind === "job");

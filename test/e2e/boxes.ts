@@ -1,73 +1,77 @@
-// Runs several real boxes on loopback, each with real etcd where it votes, joined to a cluster by the acts that people have.
+// Runs several real boxes on loopback, the voters with a real etcd, and joins them into a cluster with the
+// same commands that an operator uses.
 import { AssertionError } from "node:assert";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { startHostedBox } from "./hosted-box.ts";
-import { DeadlineError } from "../runner/deadline.ts";
 
-/** On a machine that runs three boxes, three etcds and other tests on two cores. */
-const patienceMs = 90_000;
+/** Timeout that allows for three boxes, three etcds and other tests sharing two cores. */
+const timeoutMs = 90_000;
 
 export interface BoxPlan {
   readonly name: string;
   readonly data: string;
   readonly config: string;
   readonly env: Readonly<Record<string, string>>;
-  /** Command words before it from its next start on, such as a wrapper that sets limits. */
+  /** Command prefix for the box's next start, such as a wrapper that sets resource limits. */
   under?: readonly string[];
-  /** The one that runs now. */
+  /** The box's current process. */
   box: BoxProcess;
 }
 
 export interface Boxes extends AsyncDisposable {
   readonly all: readonly BoxPlan[];
   at(i: number): BoxProcess;
-  /** Starts it again after it was stopped or killed. */
+  /** Restarts box `i` after it was stopped or killed. */
   restart(i: number): Promise<BoxProcess>;
-  /** Its etcd, too: what a power cut does. */
+  /** Kills box `i` and its etcd, as a power cut does. */
   cutPower(i: number): Promise<void>;
   view(i: number): Promise<ClusterView>;
-  /** Waits until this box sees the others so. */
-  waitForView(i: number, holds: (view: ClusterView) => boolean, what: string): Promise<ClusterView>;
+  /** Waits until box `i`'s view of the cluster satisfies `holds`. */
+  waitForView(i: number, holds: (view: ClusterView) => boolean, description: string): Promise<ClusterView>;
 }
 
-/** One that a test put to sleep does not hear that it is to end. */
-function awake(pid: number): void {
+/** Resumes a process that a test has suspended, because a suspended process does not handle SIGTERM. */
+function resumeProcess(pid: number): void {
   try {
     process.kill(pid, "SIGCONT");
   } catch {
-    // The process has ended, or the box has none.
+    // The process has already exited, or the box has no process of its own.
   }
 }
 
-/** Waits for a condition in a cluster. A box that refuses or does not answer is asked again: it may be electing or restarting. */
-export async function until<T>(look: () => Promise<T | undefined | false>, what: string): Promise<T> {
+/**
+ * Waits for a condition in a cluster. A box that refuses or does not answer is asked again: it may be
+ * electing or restarting.
+ */
+export async function until<T>(poll: () => Promise<T | undefined | false>, description: string): Promise<T> {
   const start = systemClock.monotonic();
   for (let last: unknown; ; ) {
     try {
-      const found = await look();
+      const found = await poll();
       if (found) return found;
     } catch (error) {
       if (error instanceof AssertionError) throw error;
       last = error;
     }
     const waited = systemClock.monotonic() - start;
-    if (waited > patienceMs) throw new DeadlineError(`never: ${what}`, { cause: last });
+    if (waited > timeoutMs) throw new DeadlineError(`never: ${description}`, { cause: last });
     await systemClock.sleep(Math.max(100, pauseAfter(waited)));
   }
 }
 
 /**
- * A hosted box shares its process with others, at a fraction of the cost. A box that a test kills, pauses, gives an environment or whose log
- * it reads needs its own. A box that is started again has its own from then on.
+ * A "hosted" box shares a process with others, which is much cheaper. Use "own" if the test kills or pauses
+ * the box, sets its environment or reads its log. A restarted box always gets its own process.
  */
 type Housing = "own" | "hosted";
 
-/** Adds the ends of the boxes' logs to a failure. */
+/** Appends the end of each box's log to an error. */
 function withLogs(error: unknown, all: readonly BoxPlan[], ...more: readonly string[]): Error {
   const logs = all.map(({ name, box }) => `${name}: ${box.log().slice(-4000)}`);
   return new Error([(error as Error).message, ...more, ...logs].join("\n"), { cause: error });
@@ -90,8 +94,8 @@ async function startHosted(config: string): Promise<BoxProcess> {
 }
 
 /**
- * Starts boxes that are no cluster yet; a number stands for so many with a process of their own. `settings`: those of each beside the usual
- * ones. `env`: environment of all that have a process.
+ * Starts boxes that are not yet a cluster; a number means that many boxes with their own processes.
+ * `settings` gives each box's extra settings, and `env` the environment of boxes with their own process.
  */
 export async function startBoxes(
   wanted: number | readonly Housing[],
@@ -129,25 +133,25 @@ ${settings[i - 1] ?? ""}
       await box.kill();
       if (pid > 1) process.kill(pid, "SIGKILL");
     },
-    waitForView: async (i, holds, what) => {
+    waitForView: async (i, holds, description) => {
       let seen: ClusterView | undefined;
       const look = async () => holds((seen = await view(i))) && seen;
       try {
-        return await until(look, `box ${i + 1} sees that ${what}`);
+        return await until(look, `box ${i + 1} sees that ${description}`);
       } catch (error) {
         throw withLogs(error, all, JSON.stringify(seen));
       }
     },
     [Symbol.asyncDispose]: async () => {
-      for (const { box } of all) awake(box.pid);
+      for (const { box } of all) resumeProcess(box.pid);
       await Promise.all(all.map(({ box }) => box.stop()));
       for (const { data } of all) await removeDirectory(data);
     },
   };
 }
 
-/** The first founds it, the others join, and `voters` of them decide. */
-export async function cluster(boxes: Boxes, voters: number): Promise<void> {
+/** Forms a cluster: the first box founds it, the others join, and `voters` of them become voters. */
+export async function formCluster(boxes: Boxes, voters: number): Promise<void> {
   await boxes.at(0).quoin("cluster", "init");
   for (let i = 1; i < boxes.all.length; i++) {
     const { token } = await boxes.at(0).quoin("cluster", "token");

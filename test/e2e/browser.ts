@@ -1,4 +1,4 @@
-// Runs Debian's Chromium before a real box: pages as people see them, with their screenshots and axe's findings.
+// Runs Debian's Chromium against a real box, with screenshots and axe accessibility checks.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
@@ -13,65 +13,76 @@ import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { isAtRest } from "./in-page.mjs";
-import { launchOptions, sharedBrowser, takesPictures } from "./shared-browser.ts";
+import { connectToSharedBrowser, launchOptions, takesPictures } from "./shared-browser.ts";
 
-/** Looked at one by one whenever a page changes, after `npm run e2e -- PATH`. */
-export const pictures = join(tmpdir(), "quoin-pictures");
+/** Folder for screenshots. After changing a page, run `npm run e2e -- PATH` and review them. */
+export const screenshotFolder = join(tmpdir(), "quoin-pictures");
 
-/** Half a minute of looking at every choice, on a machine that is ten times slower because it does much else. */
+/** Timeout of a browser test: half a minute of work, on a loaded machine that is ten times slower. */
 export const browserTestMs = 300_000;
-/** Time for one thing to happen on a page, on such a machine. */
-const patienceMs = 60_000;
+/** Timeout of a single action on a page, on a loaded machine. */
+const actionTimeoutMs = 60_000;
 
-/** A phone, the screen beside a printer, a desk. */
+/** Viewport sizes: a phone, the screen beside a printer, a desktop. */
 export const sizes = {
   phone: { width: 390, height: 844 },
   kiosk: { width: 800, height: 480 },
   desk: { width: 1280, height: 800 },
 } as const;
 
-export interface Look {
+export interface WindowOptions {
   readonly size?: keyof typeof sizes | { readonly width: number; readonly height: number };
   readonly language?: "fr" | "en";
   readonly scheme?: "light" | "dark";
-  /** Time zone of the device; the machine's own where it is not named. */
+  /** The browser's time zone; the machine's by default. */
   readonly zone?: string;
-  /** The box signs its own. */
+  /** Accepts the box's self-signed certificate. */
   readonly ignoreCertificate?: boolean;
-  /** The page's service worker runs, too, as on a phone that has the portal installed. It costs as much as the page. */
+  /**
+   * Also runs the service worker, as on a phone with the portal installed. This doubles the cost of the page.
+   */
   readonly worker?: boolean;
 }
 
 export interface Window {
   readonly page: Page;
-  /** A picture of the page as it stands, under this name, where somebody may look at it; `whole`: to its end, further than the window shows. */
+  /**
+   * Saves a screenshot under this name, if screenshots are enabled. With `whole`, it covers the full page
+   * instead of the viewport.
+   */
   picture(name: string, whole?: boolean): Promise<void>;
-  /** Fails where axe finds something that keeps a person out, or breaks one of these rules besides. */
+  /** Fails if axe finds an accessibility violation, or a violation of one of the additional `rules`. */
   assertAccessible(...rules: readonly string[]): Promise<void>;
 }
 
 const axeFile = join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js");
 let axe: string | undefined;
 
-/** Password of everybody who signs in at a page. */
+/** Password of every user who signs in on a page. */
 export const password = "a long enough secret";
 
-/** A test, or whatever else ends what it began. */
-export type Ending = Pick<TestContext, "after">;
+/** A test context, or anything else that can register clean-up callbacks. */
+export type CleanupContext = Pick<TestContext, "after">;
 
-/** The browser of the run, or one of its own: with `home`, that of a user who has installed authorities there. */
-export async function openBrowser(t: Ending, home?: string): Promise<Browser> {
+/**
+ * Returns the browser shared by the test run, or starts a separate one. With `home`, it trusts the CAs
+ * installed in that home directory.
+ */
+export async function openBrowser(t: CleanupContext, home?: string): Promise<Browser> {
   const env = home === undefined ? {} : { env: { ...process.env, HOME: home } as Record<string, string> };
   const browser =
-    (home === undefined ? await sharedBrowser() : undefined) ??
+    (home === undefined ? await connectToSharedBrowser() : undefined) ??
     (await chromium.launch({ ...launchOptions(), ...env }));
   t.after(() => browser.close());
   return browser;
 }
 
-/** A window of its own: no cookie of another. What the page's script throws, or its policy forbids, fails the test. */
+/**
+ * Opens a window with its own cookies. A script error or a content-security-policy violation in it fails the
+ * test.
+ */
 export async function openWindow(
-  t: Ending,
+  t: CleanupContext,
   browser: Browser,
   {
     size = "desk",
@@ -80,7 +91,7 @@ export async function openWindow(
     zone,
     ignoreCertificate = false,
     worker = false,
-  }: Look = {},
+  }: WindowOptions = {},
 ): Promise<Window> {
   const viewport = typeof size === "string" ? sizes[size] : size;
   const context = await browser.newContext({
@@ -93,30 +104,31 @@ export async function openWindow(
     serviceWorkers: worker ? "allow" : "block",
   });
   const page = await context.newPage();
-  page.setDefaultTimeout(patienceMs);
+  page.setDefaultTimeout(actionTimeoutMs);
   const wrong: string[] = [];
   page.on("pageerror", (error) => wrong.push(error.message));
-  page.on("console", (said) => {
-    // Errors that are expected: a refusal is a status of its own, which the browser notes as an error to load; so are a box that is off or
-    // just going, one with an untrusted certificate, one that ended the session a page listens with, and a page left while its worker was
-    // on its way.
+  page.on("console", (consoleMessage) => {
+    // Ignore the console errors that tests provoke: a refused request, a box that is down or stopping, an
+    // untrusted certificate, a live connection whose session has ended, and leaving a page while its service
+    // worker loads.
     if (
-      said.type() === "error" &&
+      consoleMessage.type() === "error" &&
       !/Failed to load resource|net::ERR_(CONNECTION|SOCKET|EMPTY)_|SSL certificate error|unknown error occurred when fetching the script|live' failed: HTTP Authentication failed/.test(
-        said.text(),
+        consoleMessage.text(),
       )
     )
-      wrong.push(said.text());
+      wrong.push(consoleMessage.text());
   });
-  // The browser closes its windows: one closed by itself afterwards waits for ever for its service worker.
+  // Leave closing the window to the browser: closing it separately afterwards waits forever for its service
+  // worker.
   t.after(() => assert.deepEqual(wrong, [], "the page's own errors"));
-  await mkdir(pictures, { recursive: true });
+  await mkdir(screenshotFolder, { recursive: true });
   return {
     page,
     picture: async (name, whole = false) => {
       if (takesPictures)
         await page.screenshot({
-          path: join(pictures, `${name}.png`),
+          path: join(screenshotFolder, `${name}.png`),
           animations: "disabled",
           fullPage: whole,
         });
@@ -133,21 +145,23 @@ export async function openWindow(
       if (!(await page.evaluate<boolean>("'axe' in globalThis")))
         await page.evaluate((axe ??= readFileSync(axeFile, "utf8")));
       const { violations } = await page.evaluate<AxeResults>(`axe.run(${JSON.stringify(options)})`);
-      const told = violations.map(
+      const descriptions = violations.map(
         ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(" | ")}`,
       );
-      assert.deepEqual(told, [], page.url());
+      assert.deepEqual(descriptions, [], page.url());
     },
   };
 }
 
-/** Signs a window in without the form, whose page costs as much as the one that a test looks at. */
+/**
+ * Signs a window in through the API, because loading the sign-in form costs as much as the page under test.
+ */
 export async function signInDirectly(
   { page }: Window,
   { ready }: Pick<TestBox, "ready">,
   login: string,
 ): Promise<void> {
-  // The box remembers from which browser somebody signed in.
+  // Send the browser's user agent, because the box records it with each sign-in.
   const headers = { "user-agent": await page.evaluate<string>("navigator.userAgent") };
   const answer = await page.request.post(new URL("/api/v1/session", ready.http).href, {
     data: { login, password },
@@ -156,6 +170,9 @@ export async function signInDirectly(
   assert.ok(answer.ok(), await answer.text());
 }
 
-/** Contents of a file that a page gave to save. The browser of the run may be another process's, whose files have no path here. */
-export const savedText = async (file: Download): Promise<string> =>
+/**
+ * Returns the text of a downloaded file. It is streamed, because the shared browser runs in another process
+ * and gives no local path.
+ */
+export const readDownloadText = async (file: Download): Promise<string> =>
   (await buffer(await file.createReadStream())).toString();

@@ -1,10 +1,11 @@
-// Tests a terminal that sells cards: coins, a dispenser behind an I/O module, a reader at its slot, and a box that is killed while a card comes.
+// Tests a terminal that sells cards: coins, a dispenser behind an I/O module, a reader at its slot, and
+// killing the box while a card is dispensed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Money, money } from "../../daemon/domain/money.ts";
 import { startDispenser } from "../fakes/card-dispenser.ts";
 import { until } from "./box-process.ts";
-import { again, keys, ownHall, says } from "./hall.ts";
+import { pressKeys, restartBoxProcess, startHallInOwnProcess, waitForScreen } from "./hall.ts";
 
 const params = { terminal: "hall" as never };
 
@@ -27,7 +28,7 @@ test("coins buy a card and its account; a box killed while the card comes sells 
   const dispenser = await startDispenser(["CAFE0001", "CAFE0002"], (card) => out(card));
   t.after(() => dispenser.close());
   const options = { config: configOf(dispenser.address) };
-  const { box } = await ownHall(t, { box: options });
+  const { box } = await startHallInOwnProcess(t, { box: options });
   const read = (at: typeof box, number: string) =>
     at.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number } });
   const insert = (amount: Money) =>
@@ -40,32 +41,32 @@ test("coins buy a card and its account; a box killed while the card comes sells 
   const cards = async (at: typeof box) =>
     (await at.client.call("GET /api/v1/users", {})).users.filter(({ login }) => login.startsWith("card-"));
 
-  await says(box, /# buy a card/);
-  await keys(box, "#");
-  await says(box, /A card costs €1\.50/);
+  await waitForScreen(box, /# buy a card/);
+  await pressKeys(box, "#");
+  await waitForScreen(box, /A card costs €1\.50/);
   await insert(money(20_000));
-  await says(box, /# buy the card/);
+  await waitForScreen(box, /# buy the card/);
   out = (card) => void read(box, card);
-  await keys(box, "#");
-  await says(box, /Take your card\. Credit: €0\.50/);
+  await pressKeys(box, "#");
+  await waitForScreen(box, /Take your card\. Credit: €0\.50/);
   assert.deepEqual(
     (await cards(box)).map(({ balance }) => balance),
     [money(5_000)],
   );
 
-  await keys(box, "*#");
+  await pressKeys(box, "*#");
   await insert(money(20_000));
-  await says(box, /# buy the card/);
+  await waitForScreen(box, /# buy the card/);
   const killed = Promise.withResolvers<void>();
   out = () => void box.kill().then(killed.resolve);
-  void keys(box, "#").catch(() => undefined);
+  void pressKeys(box, "#").catch(() => undefined);
   await killed.promise;
-  const next = await again(t, box.data, options);
+  const next = await restartBoxProcess(t, box.data, options);
   await until("the dispenser", async () => {
     const { devices } = await next.client.call("GET /api/v1/status", {});
     return devices.find(({ name, state }) => name === "hall/card-dispenser" && state !== "absent");
   });
-  // Readers tell of a card that lies there when they start.
+  // Present the card again, as a reader does for a card that lies on it at start-up.
   const sold = await until("its account", async () => {
     await read(next, "CAFE0002");
     const found = await cards(next);

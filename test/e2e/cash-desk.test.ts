@@ -1,4 +1,4 @@
-// Tests the cash desk in a real browser: a cashier with people waiting, the count in the evening, and vouchers.
+// Tests the cash desk in a real browser: serving a queue of customers, the evening count, and vouchers.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
@@ -6,18 +6,18 @@ import { fill, type Key } from "../../daemon/words/index.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow, type Window, signInDirectly } from "./browser.ts";
-import { administrator, consoleAt, password } from "./console.ts";
-import { sharedHall } from "./hall.ts";
-import { textOnPaper } from "./on-paper.ts";
+import { openBrowser, openWindow, signInDirectly, browserTestMs as timeout, type Window } from "./browser.ts";
+import { addAdministrator, openConsole, password } from "./console.ts";
+import { shareHall } from "./hall.ts";
+import { readPrintedText } from "./on-paper.ts";
 
 const skip = needs("chromium-headless-shell", "pdftoppm");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
-const waiting = isSweep ? 15 : 3;
-const shared = sharedHall();
+const customerCount = isSweep ? 15 : 3;
+const shared = shareHall();
 
-async function cashier(t: TestContext, box: TestBox): Promise<Window> {
-  await administrator(box);
+async function openAsCashier(t: TestContext, box: TestBox): Promise<Window> {
+  await addAdministrator(box);
   const params = { login: "carl" };
   await box.client.call("POST /api/v1/users", { body: { login: "carl", name: "Carl Petit" } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
@@ -32,7 +32,7 @@ async function cashier(t: TestContext, box: TestBox): Promise<Window> {
   return window;
 }
 
-/** Card, amount, Enter: nothing is clicked. */
+/** Serves a customer by keyboard only: card, amount, Enter. */
 async function serve(page: Page, card: string, amount: string): Promise<void> {
   await page.getByLabel(words("till.person")).waitFor();
   await page.keyboard.type(card);
@@ -47,14 +47,14 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   timeout,
 }, async (t) => {
   const { box } = await shared();
-  for (let i = 1; i <= waiting; i++) {
+  for (let i = 1; i <= customerCount; i++) {
     await box.client.call("POST /api/v1/users", { body: { login: `eleve${i}`, name: `Élève ${i}` } });
     await box.client.call("POST /api/v1/users/{login}/cards", {
       params: { login: `eleve${i}` },
       body: { number: `04AB00${10 + i}` },
     });
   }
-  const window = await cashier(t, box);
+  const window = await openAsCashier(t, box);
   const { page, picture, assertAccessible: accessible } = window;
   await page.getByRole("heading", { level: 1, name: "CDI" }).waitFor();
   const menu = await page.getByRole("navigation").first().locator("a").allTextContents();
@@ -65,7 +65,7 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   );
   await page.getByLabel(words("till.float")).fill("50");
   await page.keyboard.press("Enter");
-  for (let i = 1; i <= waiting; i++) {
+  for (let i = 1; i <= customerCount; i++) {
     await serve(page, `04AB00${10 + i}`, "5");
     await page
       .getByRole("status")
@@ -74,21 +74,23 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   }
   await picture("cash-desk-queue");
   await accessible();
-  await page.getByRole("button", { name: words("till.undo.receipt", { receipt: `cdi-${waiting}` }) }).click();
   await page
-    .getByText(`cdi-${waiting + 1}`)
+    .getByRole("button", { name: words("till.undo.receipt", { receipt: `cdi-${customerCount}` }) })
+    .click();
+  await page
+    .getByText(`cdi-${customerCount + 1}`)
     .first()
     .waitFor();
   await page
-    .getByRole("button", { name: words("till.receipt.print", { receipt: `cdi-${waiting - 1}` }) })
+    .getByRole("button", { name: words("till.receipt.print", { receipt: `cdi-${customerCount - 1}` }) })
     .click();
   await page
-    .getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${waiting - 1}` }) })
+    .getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${customerCount - 1}` }) })
     .waitFor();
   await picture("cash-desk-receipt");
-  const paper = await textOnPaper(page, "receipt-on-paper");
-  assert.match(paper, new RegExp(`cdi-${waiting - 1}.*Élève ${waiting - 1}.*5,00`, "s"));
-  assert.doesNotMatch(paper, new RegExp(`cdi-${waiting - 2}|Déconnexion`), "the receipt alone");
+  const paper = await readPrintedText(page, "receipt-on-paper");
+  assert.match(paper, new RegExp(`cdi-${customerCount - 1}.*Élève ${customerCount - 1}.*5,00`, "s"));
+  assert.doesNotMatch(paper, new RegExp(`cdi-${customerCount - 2}|Déconnexion`), "the receipt alone");
   await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 800, height: 480 });
   await page.getByLabel(words("till.person")).fill("Élève 2");
@@ -100,7 +102,7 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByRole("button", { name: words("till.count"), exact: true }).click();
   const count = page.getByRole("dialog");
-  await count.getByLabel(words("till.form.cash")).fill(`${50 + 5 * (waiting - 1) - 1},50`);
+  await count.getByLabel(words("till.form.cash")).fill(`${50 + 5 * (customerCount - 1) - 1},50`);
   await count.getByRole("button", { name: words("till.count.act") }).click();
   await count.getByText(/^Il manque 0,50/).waitFor();
   await picture("cash-desk-count");
@@ -109,7 +111,7 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   const { tills } = await box.client.call("GET /api/v1/tills", {});
   assert.deepEqual(
     [tills[0]?.held.cash, tills[0]?.ever],
-    [500_000, { receipts: waiting + 1, taken: waiting * 50_000, back: 50_000 }],
+    [500_000, { receipts: customerCount + 1, taken: customerCount * 50_000, back: 50_000 }],
   );
   await page.getByRole("link", { name: words("admin.page.closings") }).click();
   await page
@@ -124,7 +126,7 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   timeout,
 }, async (t) => {
   const { box } = await shared();
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/vouchers?add=1");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/vouchers?add=1");
   await page.getByLabel(words("voucher.purpose")).fill("Fête du lycée");
   await page.getByLabel(words("voucher.value")).fill("2");
   await page

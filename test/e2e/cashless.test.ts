@@ -1,13 +1,21 @@
-// Tests cards that pay for one print, and a vending machine that takes from a person's credit, over MDB adapters at the end of a cable.
+// Tests paying for one print by bank card, and a vending machine that charges a user's credit, through
+// simulated MDB adapters on a serial line.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { CardOnReader, type MdbAdapter, VendingMachine } from "../fakes/mdb-adapter.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, hallConfig, newDirectory, until } from "./box-process.ts";
-import { type Hall, keys, ownHall, person, pricedJobs, says } from "./hall.ts";
+import { hallConfig, newDirectory, type TestBox, until } from "./box-process.ts";
+import {
+  fetchUser,
+  type Hall,
+  pressKeys,
+  startHallInOwnProcess,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
 
 const skip = needs("socat");
 
@@ -16,7 +24,7 @@ async function hallWith(t: TestContext, driver: string, adapter: MdbAdapter): Pr
   const port = join(data, "mdb");
   const cable = await adapter.plugIn(port);
   const config = `${hallConfig}      - { driver: ${driver}, port: ${port} }\n`;
-  const here = await ownHall(t, { box: { data, config } });
+  const here = await startHallInOwnProcess(t, { box: { data, config } });
   t.after(() => cable.unplug());
   await until("the adapter", async () => {
     const { devices } = await here.box.client.call("GET /api/v1/status", {});
@@ -25,8 +33,8 @@ async function hallWith(t: TestContext, driver: string, adapter: MdbAdapter): Pr
   return here;
 }
 
-/** Sends a document without an account. Answers the six digits that print it. */
-async function visitor({ client, ready }: TestBox): Promise<string> {
+/** Sends a document without an account, and returns its six-digit release code. */
+async function sendAsVisitor({ client, ready }: TestBox): Promise<string> {
   await client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
   const at = (path: string): URL => new URL(path, ready.http);
   const begun = await fetch(at("/api/v1/visits"), { method: "POST" });
@@ -39,7 +47,7 @@ async function visitor({ client, ready }: TestBox): Promise<string> {
   const document = {
     method: "POST",
     headers: { ...headers, "content-type": "application/pdf" },
-    body: Buffer.from(testDocument("Exposé")),
+    body: Buffer.from(buildCalibrationPdf("Exposé")),
   };
   assert.equal((await fetch(at("/api/v1/me/documents?title=Expose.pdf"), document)).status, 200);
   return ((await (await fetch(at("/api/v1/me/visit"), { headers })).json()) as { code: string }).code;
@@ -56,16 +64,16 @@ const cash = async (box: TestBox) =>
 test("a card pays what a print without an account costs, whole or not at all", { skip }, async (t) => {
   const card = new CardOnReader(1_000);
   const { box, printer } = await hallWith(t, "mdb-card-terminal", card);
-  const code = await visitor(box);
-  await pricedJobs(box, 1);
-  await keys(box, `${code}#`);
-  await says(box, /to print/);
-  await keys(box, "#");
-  await says(box, /pay €0\.30 by card/);
-  await keys(box, "#");
-  await says(box, /Hold your card/);
+  const code = await sendAsVisitor(box);
+  await waitForPricedJobs(box, 1);
+  await pressKeys(box, `${code}#`);
+  await waitForScreen(box, /to print/);
+  await pressKeys(box, "#");
+  await waitForScreen(box, /pay €0\.30 by card/);
+  await pressKeys(box, "#");
+  await waitForScreen(box, /Hold your card/);
   await holdCard(card);
-  await says(box, /printed|came out|charged/);
+  await waitForScreen(box, /printed|came out|charged/);
   await until("the sale to end", async () => card.state === "IDLE" || undefined);
   assert.equal(card.balance, 970);
   assert.equal((await cash(box))?.card, 3_000);
@@ -88,39 +96,39 @@ test("after a jam the rest of a card payment without an account is a code, and a
   const { box, printer } = await hallWith(t, "mdb-card-terminal", card);
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
   const sides = printer.paper.length;
-  const code = await visitor(box);
-  const [job] = await pricedJobs(box, 1);
+  const code = await sendAsVisitor(box);
+  const [job] = await waitForPricedJobs(box, 1);
   printer.jam(1);
-  await keys(box, `${code}#`);
-  await says(box, /to print/);
-  await keys(box, "##");
-  await says(box, /Hold your card/);
+  await pressKeys(box, `${code}#`);
+  await waitForScreen(box, /to print/);
+  await pressKeys(box, "##");
+  await waitForScreen(box, /Hold your card/);
   await holdCard(card);
   await until("the first side", async () => printer.paper.length > sides || undefined);
   await box.quoin("job", "stop", String(job?.number));
-  await says(box, /refunded|given back|came out/);
+  await waitForScreen(box, /refunded|given back|came out/);
   await until("the sale to end", async () => card.state === "IDLE" || undefined);
   const charged = 1_000 - card.balance;
   assert.equal(charged, 30, "MDB knows no part of an amount");
-  await keys(box, "*");
-  const voucher = /Write down ([A-Z0-9-]{14})/.exec(await says(box, /Write down/))?.[1] ?? "";
-  const before = (await person(box)).balance;
+  await pressKeys(box, "*");
+  const voucher = /Write down ([A-Z0-9-]{14})/.exec(await waitForScreen(box, /Write down/))?.[1] ?? "";
+  const before = (await fetchUser(box)).balance;
   const body = { code: voucher };
   await box.client.call("POST /api/v1/users/{login}/vouchers", {
     params: { login: "amelie" },
     once: "the-rest-of-a-print",
     body,
   });
-  assert.equal((await person(box)).balance - before, money(2_500), "one page of five cents came out");
+  assert.equal((await fetchUser(box)).balance - before, money(2_500), "one page of five cents came out");
 
   printer.resume();
-  const next = await visitor(box);
-  await pricedJobs(box, 1);
-  await keys(box, "*");
-  await keys(box, `${next}#`);
-  await says(box, /to print/);
-  await keys(box, "##");
-  await says(box, /Hold your card/);
+  const next = await sendAsVisitor(box);
+  await waitForPricedJobs(box, 1);
+  await pressKeys(box, "*");
+  await pressKeys(box, `${next}#`);
+  await waitForScreen(box, /to print/);
+  await pressKeys(box, "##");
+  await waitForScreen(box, /Hold your card/);
   printer.vanish();
   await holdCard(card);
   await until("the whole back on the card", async () => card.heard.includes("D,END,-1") || undefined);
@@ -141,7 +149,7 @@ test("a vending machine takes from the credit of who is signed in, and gives it 
   await until("the credit on the machine", async () => (machine.credit === 500 ? true : undefined));
   machine.choose(80, 5);
   await until("the rest on the machine", async () => machine.credit === 420 || undefined);
-  assert.deepEqual([machine.sold, (await person(box)).balance], [1, money(42_000)]);
+  assert.deepEqual([machine.sold, (await fetchUser(box)).balance], [1, money(42_000)]);
   machine.outcome = "failure";
   machine.choose(80, 5);
   await until("the failure", async () =>
@@ -150,5 +158,5 @@ test("a vending machine takes from the credit of who is signed in, and gives it 
   await until("the money back", async () => machine.credit === 420 || undefined);
   machine.choose(9_900, 5);
   await until("a refusal", async () => (machine.denied > 1 ? true : undefined));
-  assert.equal((await person(box)).balance, money(42_000));
+  assert.equal((await fetchUser(box)).balance, money(42_000));
 });

@@ -1,21 +1,22 @@
-// Tests the page of the certificate at the console of a real box: imported, ordered at a real ACME server, and back, while the box serves.
+// Tests the certificate page of a real box while it keeps serving: importing a certificate, ordering one from
+// a real ACME server, and reverting.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import type { Page } from "playwright-core";
-import { school } from "../daemon/features/network/certificates/openssl.ts";
+import { createSchoolCa } from "../daemon/features/network/certificates/openssl.ts";
 import { startPebble } from "../fakes/pebble.ts";
 import { needs } from "../setup/tools.ts";
 import { removeDirectory, startBoxProcess, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
+import { openConsole } from "./console.ts";
 
 const run = promisify(execFile);
 const host = "print.school.example";
 
-async function box(t: TestContext, names: string) {
+async function startBoxWithNames(t: TestContext, names: string) {
   const it = await startBoxProcess({
     args: ["--https", "127.0.0.1:0"],
     config: `names: [${names}]\nlisten:\n  announce: false\n`,
@@ -25,7 +26,9 @@ async function box(t: TestContext, names: string) {
     await removeDirectory(it.data);
   });
   const port = new URL(it.ready.https ?? "").port;
-  /** Arguments of curl with only this authority, to see who vouches for the box at this name. */
+  /**
+   * Builds curl arguments that trust only this CA, to check who signed the box's certificate for this name.
+   */
   const curl = (ca: string, name = host, ...more: string[]) =>
     run("curl", [
       "-sSi",
@@ -41,7 +44,7 @@ async function box(t: TestContext, names: string) {
   return { it, curl };
 }
 
-const bring = async (page: Page, directory: string, files: readonly string[]): Promise<void> => {
+const uploadCertificate = async (page: Page, directory: string, files: readonly string[]): Promise<void> => {
   await page.locator("input[type=file]").setInputFiles(files.map((name) => join(directory, name)));
   await page.getByRole("button", { name: "Vérifier et utiliser" }).click();
 };
@@ -50,8 +53,8 @@ test("a certificate is brought: what is wrong is said, the right one is in force
   skip: needs("chromium-headless-shell", "openssl", "curl"),
   timeout,
 }, async (t) => {
-  const { it, curl } = await box(t, host);
-  const from = await school(t);
+  const { it, curl } = await startBoxWithNames(t, host);
+  const from = await createSchoolCa(t);
   await from.leaf(host, { names: [host] });
   await from.leaf("other", { names: [host] });
   await from.openssl(
@@ -64,16 +67,16 @@ test("a certificate is brought: what is wrong is said, the right one is in force
     "-passout",
     "pass:sesame",
   );
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, it, {}, "/admin/certificate");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, it, {}, "/admin/certificate");
   await page.getByText("Signé par ce boîtier").waitFor();
   await picture("certificate-own");
   await accessible();
   await page.locator("label", { hasText: "Votre certificat" }).click();
-  await bring(page, from.directory, [`${host}.pem`, "other.key"]);
+  await uploadCertificate(page, from.directory, [`${host}.pem`, "other.key"]);
   await page.getByText(/la clé privée n'est pas celle de/).waitFor();
   await picture("certificate-wrong");
   await accessible();
-  await bring(page, from.directory, ["locked.key", "middle.pem", `${host}.pem`]);
+  await uploadCertificate(page, from.directory, ["locked.key", "middle.pem", `${host}.pem`]);
   await page.getByText("tapez-la aussi").waitFor();
   await page.getByLabel("Phrase secrète de la clé").fill("sesame");
   await page.getByRole("button", { name: "Vérifier et utiliser" }).click();
@@ -98,14 +101,13 @@ test("a certificate is ordered: why it fails is said, then it arrives; a phone, 
   skip: needs("chromium-headless-shell", "openssl", "pebble", "curl"),
   timeout,
 }, async (t) => {
-  const { it, curl } = await box(t, host);
+  const { it, curl } = await startBoxWithNames(t, host);
   const pebble = await startPebble(t, { httpPort: Number(new URL(it.ready.http).port) });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(
-    t,
-    it,
-    { language: "en", scheme: "dark", size: "phone" },
-    "/admin/certificate",
-  );
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, it, { language: "en", scheme: "dark", size: "phone" }, "/admin/certificate");
   await page.locator("label", { hasText: "ACME server" }).click();
   await picture("certificate-order");
   await accessible();

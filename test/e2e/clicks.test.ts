@@ -1,18 +1,18 @@
-// Counts the touches of what people do most: two pages in black from a phone, and one document at the screen beside a printer; and of the four
-// things that they do with their money and their data.
+// Counts the taps of users' most common tasks: printing two pages in black from a phone, printing one
+// document at the terminal, and four tasks about their money and data.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, type Key, say } from "../../daemon/words/index.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
-import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { hall, pricedJobs, printed, release } from "./hall.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { countPresses, hasFirstPages, isTypedInto, pressesSoFar, smallTargets } from "./in-page.mjs";
-import { addressInCode, screenAt } from "./kiosk-screen.ts";
-import { amelieAt, tab, unfold } from "./portal-person.ts";
+import { openKioskScreen, readQrCodeUrl } from "./kiosk-screen.ts";
+import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -20,11 +20,11 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const upstairs = await startFakePrinter();
   t.after(() => upstairs.close());
   const { client, ready } = box;
-  // Cheaper by its name in the list, and the first that the box proposes.
+  // Add a cheaper printer whose name sorts first, so that the box proposes it first.
   await client.call("PUT /api/v1/prices/{price}", {
     params: { price: "cheap" as never },
     body: { mono: 100, color: 100 },
@@ -38,11 +38,11 @@ test("a phone that read the code at the hall printer: two pages in black come ou
     params: { queue: "school" },
     body: { mode: "pull", printers, makeDefault: true },
   });
-  await printJob(ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await pricedJobs(box, 1);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJobs(box, 1);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
-  await page.goto(await addressInCode(box));
+  await page.goto(await readQrCodeUrl(box));
   const button = (n: number) =>
     page.getByRole("button", { name: new RegExp(`^Imprimer ${n} pages? à hall · `) });
   await button(3).waitFor();
@@ -62,7 +62,7 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   const presses = await page.evaluate(pressesSoFar);
   assert.ok(presses <= 6, `${presses} touches`);
   await page.getByText(/2 pages en cours d'impression à hall · 0,10/).waitFor();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.printer, row?.impressions, row?.charged], ["hall", 2, 1_000]);
   assert.deepEqual([printer.paper.length, upstairs.paper.length], [2, 0]);
   for (const at of ["portal.history", "portal.printers", "portal.account"] as const) {
@@ -78,7 +78,7 @@ test("at the screen beside the printer: two touches after the card, though anoth
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const { client, ready } = box;
   await client.call("PUT /api/v1/prices/{price}", {
     params: { price: "cheap" as never },
@@ -96,9 +96,9 @@ test("at the screen beside the printer: two touches after the card, though anoth
     body: { mode: "pull", printers, makeDefault: true },
   });
   for (const title of ["Rapport", "Lettre"])
-    await printJob(ready.ipp, testDocument("Essay"), "amelie", title);
-  await pricedJobs(box, 2);
-  const { page, card, picture } = await screenAt(t, box, { size: { width: 800, height: 480 } });
+    await printJob(ready.ipp, buildCalibrationPdf("Essay"), "amelie", title);
+  await waitForPricedJobs(box, 2);
+  const { page, card, picture } = await openKioskScreen(t, box, { size: { width: 800, height: 480 } });
   await page.getByRole("heading", { name: say("fr", "kiosk.card") }).waitFor();
   await page.getByText(say("fr", "kiosk.portal")).waitFor();
   await card();
@@ -110,7 +110,7 @@ test("at the screen beside the printer: two touches after the card, though anoth
   await page.getByRole("button", { name: /Imprimer 1 document.*0,30/ }).click();
   assert.equal(await page.evaluate(pressesSoFar), 2);
   await picture("clicks-kiosk");
-  const [ended] = await printed(box);
+  const [ended] = await waitForEndedJobs(box);
   assert.deepEqual([ended?.printer, ended?.title], ["hall", "Rapport"]);
   assert.equal(printer.paper.length, 3);
 });
@@ -119,18 +119,18 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const { client, ready } = box;
   await client.call("POST /api/v1/users", { body: { login: "hugo", name: "Hugo" } });
   await client.call("PUT /api/v1/transfers", { body: { open: true } });
   const { codes } = await client.call("POST /api/v1/vouchers", {
     body: { title: "Prix", amount: 20_000 as never, count: 1 },
   });
-  await printJob(ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
-  const { page } = await amelieAt(t, box, { size: "phone" });
+  await printJob(ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
+  const { page } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
   await page.evaluate(countPresses);
   const press = (key: Key, values = {}) =>
@@ -151,7 +151,7 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   const all = {
     voucher: await touches(async () => {
       await tab(page, "portal.account").click();
-      await unfold(page, "voucher.use");
+      await expandSections(page, "voucher.use");
       await type("voucher.code", codes[0] ?? "");
       await press("voucher.redeem");
       await page.getByText(/^2,00\s€ ajoutés/).waitFor();
@@ -165,7 +165,7 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
     }),
     transfer: await touches(async () => {
       await tab(page, "portal.account").click();
-      await unfold(page, "pay.give");
+      await expandSections(page, "pay.give");
       await type("pay.give.to", "hugo", "1");
       await press("pay.give.act", { amount: "1,00 €" });
       await page.getByText(/^1,00\s€ donnés? à hugo/).waitFor();
@@ -175,12 +175,12 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   await tab(page, "portal.printers").click();
   const data = await touches(async () => {
     await tab(page, "portal.account").click();
-    await unfold(page, "portal.data");
+    await expandSections(page, "portal.data");
     const [file] = await Promise.all([
       page.waitForEvent("download"),
       page.getByRole("link", { name: say("fr", "portal.data.get") }).click(),
     ]);
-    assert.match(await savedText(file), /Amélie/);
+    assert.match(await readDownloadText(file), /Amélie/);
   });
   assert.equal(data, 3);
 });

@@ -1,15 +1,16 @@
-// Tests printing a file from Nextcloud in the browser: the permission is given on its own page, and taken back here.
+// Tests printing a Nextcloud file in the browser: access is granted on Nextcloud's page and revoked in the
+// portal.
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startNextcloud } from "../fakes/nextcloud.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, pricedJobs } from "./hall.ts";
-import { amelieAt } from "./portal-person.ts";
+import { startHall, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 test("a file of her Nextcloud is priced like any other, and no password of it is typed at the box", {
   skip: needs("apache2", "chromium-headless-shell"),
@@ -18,11 +19,11 @@ test("a file of her Nextcloud is priced like any other, and no password of it is
   const cloud = await startNextcloud();
   t.after(() => cloud[Symbol.asyncDispose]());
   await mkdir(join(cloud.files, "Cours"));
-  await writeFile(join(cloud.files, "Cours", "Mémoire.pdf"), testDocument("Essay"));
-  const { box } = await hall(t, {
+  await writeFile(join(cloud.files, "Cours", "Mémoire.pdf"), buildCalibrationPdf("Essay"));
+  const { box } = await startHall(t, {
     box: { config: `${hallConfig}\nclouds:\n  nextcloud: ${cloud.address}\n` },
   });
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("heading", { name: "Imprimer depuis Nextcloud" }).click();
   await page.getByRole("button", { name: "Se connecter" }).click();
   const [theirs] = await Promise.all([
@@ -36,7 +37,7 @@ test("a file of her Nextcloud is priced like any other, and no password of it is
   await picture("portal-cloud", true);
   await accessible();
   await page.getByRole("button", { name: "Mémoire.pdf" }).click();
-  const [job] = await pricedJobs(box, 1);
+  const [job] = await waitForPricedJobs(box, 1);
   assert.deepEqual(
     [job?.title, job?.login, job?.strength, job?.impressions],
     ["Mémoire", "amelie", "proven", 3],

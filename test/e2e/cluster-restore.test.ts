@@ -1,12 +1,12 @@
-// Tests the fire: the voter is gone, its backup is not. A new box restores the ledger from the backup, and one that survived, cut
-// off, returns with what it did alone.
+// Tests disaster recovery: the voter is destroyed, a new box restores its backup, and a surviving cut-off box
+// rejoins with its offline work.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { runQuoin } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, newDirectory, removeDirectory, type BoxProcess } from "./box-process.ts";
-import { type Boxes, cluster, startBoxes, until } from "./boxes.ts";
+import { addPerson, type BoxProcess, newDirectory, removeDirectory } from "./box-process.ts";
+import { type Boxes, formCluster, startBoxes, until } from "./boxes.ts";
 
 const skip = needs("etcd");
 
@@ -21,7 +21,7 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   const burnt = boxes.at(0);
   const survivor = boxes.at(1);
   await addPerson(burnt, { login: "amelie", name: "Amélie", card: "C0FFEE" });
-  await cluster({ ...boxes, all: boxes.all.slice(0, 2) } as Boxes, 1);
+  await formCluster({ ...boxes, all: boxes.all.slice(0, 2) } as Boxes, 1);
   const safe = await newDirectory();
   t.after(() => removeDirectory(safe));
   const file = join(safe, "monday.backup");
@@ -37,7 +37,7 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   const place = boxes.all[2];
   assert.ok(place);
   await place.box.stop();
-  const restored = await quoin(["restore", file, "--data", place.data, "--json"]);
+  const restored = await runQuoin(["restore", file, "--data", place.data, "--json"]);
   assert.equal(restored.code, 0, restored.stdout + restored.stderr);
   assert.deepEqual([restored.json.authority, restored.json.awaited], [authority, ["box1", "box2"]]);
   const anew = await boxes.restart(2);

@@ -1,21 +1,22 @@
-// Tests a cluster with real daemons and real etcd: founded, joined, voting; what one box does the others know; one of three dies.
+// Tests a cluster with real daemons and etcd: founding, joining, promoting, replication between boxes, and
+// losing one of three.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClusterBoxView } from "../../daemon/domain/cluster-view.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { quoin, quoinHere } from "../daemon/cli/quoin.ts";
+import { runQuoin, runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
-import { type Boxes, cluster, type BoxPlan, startBoxes, until } from "./boxes.ts";
+import { type Boxes, type BoxPlan, formCluster, startBoxes, until } from "./boxes.ts";
 import { browserTestMs } from "./browser.ts";
-import { administrator } from "./console.ts";
-import { openFaces } from "./every-face.ts";
-import { forgedTopUp, sayAs, signedIn } from "./observer.ts";
+import { addAdministrator } from "./console.ts";
+import { forgedTopUp, sendCommandAs, signInAtBox } from "./observer.ts";
+import { openWebApps } from "./web-apps.ts";
 
 const skip = needs("etcd");
-/** Three boxes and three etcds on two cores, beside another test. */
-const patienceMs = 240_000;
+/** Timeout that allows for three boxes and three etcds on two cores, next to another test. */
+const timeoutMs = 240_000;
 
 const credit = async (boxes: Boxes, i: number, login = "amelie"): Promise<number> =>
   (await boxes.at(i).client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
@@ -35,7 +36,7 @@ const topUp = (boxes: Boxes, i: number, once: string, amount = 10_000): Promise<
   });
 
 const books = async (boxes: Boxes, i: number): Promise<string> => {
-  const { stdout, code, stderr } = await quoinHere([
+  const { stdout, code, stderr } = await runQuoinInProcess([
     "ledger",
     "dump",
     "--data",
@@ -46,8 +47,8 @@ const books = async (boxes: Boxes, i: number): Promise<string> => {
   return stdout;
 };
 
-/** The books of these, once they are the same. */
-const sameBooks = (boxes: Boxes, of: readonly number[] = [...boxes.all.keys()]): Promise<string> =>
+/** Waits until these boxes have identical ledgers, and returns the ledger. */
+const waitForSameLedgers = (boxes: Boxes, of: readonly number[] = [...boxes.all.keys()]): Promise<string> =>
   until(async () => {
     const all = await Promise.all(of.map((i) => books(boxes, i)));
     return new Set(all).size === 1 && all[0];
@@ -55,18 +56,18 @@ const sameBooks = (boxes: Boxes, of: readonly number[] = [...boxes.all.keys()]):
 
 test("three boxes become one, know the same, keep the same books, and go on when the one that decides dies", {
   skip,
-  timeout: patienceMs,
+  timeout: timeoutMs,
 }, async () => {
   await using boxes = await startBoxes(3);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
-  await cluster(boxes, 3);
+  await formCluster(boxes, 3);
 
-  // Credit from before is everywhere, and verifies.
+  // The credit from before the cluster must be at every box, and verify.
   for (const i of [0, 1, 2]) assert.equal(await credit(boxes, i), 50_000);
   await topUp(boxes, 1, "at-the-second");
   await topUp(boxes, 2, "at-the-third");
   await until(async () => (await credit(boxes, 0)) === 70_000, "the first knows of both");
-  await sameBooks(boxes);
+  await waitForSameLedgers(boxes);
   const hasRoom = ({ storage }: ClusterBoxView): boolean =>
     storage !== undefined && storage.file > 0 && storage.file < storage.limit / 10;
   for (const i of [0, 1, 2])
@@ -74,7 +75,7 @@ test("three boxes become one, know the same, keep the same books, and go on when
   for (const i of [0, 1, 2])
     assert.equal((await boxes.at(i).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 
-  // A tick that is set at one box holds at the others.
+  // A permission that is changed at one box applies at the others.
   assert.ok(!(await refusedFunctions(boxes, 0)).includes("print-color"));
   await boxes.at(1).client.call("PUT /api/v1/rights/{group}", {
     params: { group: "*" },
@@ -86,7 +87,7 @@ test("three boxes become one, know the same, keep the same books, and go on when
       "the tick holds there",
     );
 
-  // The box beside the leader is pulled out of the wall.
+  // Cut the power of the leading voter.
   const view = await boxes.view(0);
   const dead = boxes.all.findIndex(({ name }) => view.boxes.some((box) => box.name === name && box.executor));
   const [a, b] = [0, 1, 2].filter((i) => i !== dead) as [number, number];
@@ -95,7 +96,7 @@ test("three boxes become one, know the same, keep the same books, and go on when
   await until(() => topUp(boxes, a, "while-one-is-dead").then(() => true), "money moves again");
   const tookMs = systemClock.monotonic() - from;
   assert.ok(tookMs < 60_000, `${tookMs}`);
-  // Asked again under its key, at another box, it is the same act.
+  // A retry with the same idempotency key at another box is the same command.
   await topUp(boxes, b, "while-one-is-dead");
   await until(async () => (await credit(boxes, b)) === 80_000, "it counts once");
   await boxes.waitForView(
@@ -106,37 +107,42 @@ test("three boxes become one, know the same, keep the same books, and go on when
 
   await boxes.restart(dead);
   await until(async () => (await credit(boxes, dead)) === 80_000, "who comes back knows");
-  const rows = (await sameBooks(boxes)).split("\n").filter((line) => line.includes('"kind":"top-up"'));
+  const rows = (await waitForSameLedgers(boxes))
+    .split("\n")
+    .filter((line) => line.includes('"kind":"top-up"'));
   assert.equal(rows.length, 4);
 });
 
 /**
- * Checks that a stolen observer's key is worth no money; its command line says what to do; an administrator who signs in there can do it.
+ * Checks that a stolen observer's key cannot move money, that its command line explains what to do, and that
+ * an administrator signed in there can.
  */
-async function takesNoWordForMoney(boxes: Boxes): Promise<void> {
+async function checkObserverAuthority(boxes: Boxes): Promise<void> {
   const [first, second] = boxes.all as [BoxPlan, BoxPlan];
   const { id } = await boxes.at(0).client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } });
   const address = (await boxes.view(0)).boxes.find(({ here }) => here)?.addresses[0] ?? "";
   const before = await books(boxes, 0);
-  assert.deepEqual((await sayAs(second, address, forgedTopUp(id))).outcome, { refused: "browser-needed" });
+  assert.deepEqual((await sendCommandAs(second, address, forgedTopUp(id))).outcome, {
+    refused: "browser-needed",
+  });
   await until(
     async () => /"command":"top-up","refused":"browser-needed"/.test(first.box.log()),
     "it stands in the log",
   );
-  const typed = await quoin(["topup", "amelie", "5.00", "--reason", "cash", "--data", second.data]);
+  const typed = await runQuoin(["topup", "amelie", "5.00", "--reason", "cash", "--data", second.data]);
   assert.equal(typed.code, 1);
   assert.match(typed.stderr, /use a main box/);
   assert.equal(await books(boxes, 0), before, "nothing was changed");
 
-  const browser = await signedIn(second);
+  const browser = await signInAtBox(second);
   const paid = await browser("POST", "/api/v1/users/amelie/top-ups", { amount: 10_000, reason: "cash" });
   assert.equal(paid.json?.balance, 60_000, paid.text);
   await until(async () => (await credit(boxes, 0)) === 60_000, "the first knows of it");
 }
 
-/** Checks that an observer answers for the whole history when all others are gone. */
-async function keepsTheBooks(boxes: Boxes): Promise<void> {
-  const whole = await sameBooks(boxes, [0, 1]);
+/** Checks that an observer still serves the whole history when all other boxes are down. */
+async function checkObserverHistory(boxes: Boxes): Promise<void> {
+  const whole = await waitForSameLedgers(boxes, [0, 1]);
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   assert.equal(await books(boxes, 1), whole);
@@ -155,9 +161,9 @@ async function keepsTheBooks(boxes: Boxes): Promise<void> {
   );
 }
 
-/** Checks that every page says by itself that the box is cut off. */
-async function saysItIsCutOff(faces: Awaited<ReturnType<typeof openFaces>>): Promise<void> {
-  for (const [face, { page, picture, assertAccessible: accessible }] of faces) {
+/** Checks that every open page shows, without a reload, that the box is cut off. */
+async function checkCutOffNotice(apps: Awaited<ReturnType<typeof openWebApps>>): Promise<void> {
+  for (const [face, { page, picture, assertAccessible: accessible }] of apps) {
     await page
       .getByText(/isolé|coupé/)
       .first()
@@ -169,27 +175,27 @@ async function saysItIsCutOff(faces: Awaited<ReturnType<typeof openFaces>>): Pro
 
 test("an observer makes no money; cut off, it says so on every face and has all the books", {
   skip: skip || needs("chromium-headless-shell"),
-  timeout: patienceMs,
+  timeout: timeoutMs,
 }, async (t) => {
   await using boxes = await startBoxes(["own", "hosted"]);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
-  await administrator(boxes.at(0));
-  await cluster(boxes, 1);
-  await takesNoWordForMoney(boxes);
-  const faces = await openFaces(t, boxes);
-  await keepsTheBooks(boxes);
-  await saysItIsCutOff(faces);
+  await addAdministrator(boxes.at(0));
+  await formCluster(boxes, 1);
+  await checkObserverAuthority(boxes);
+  const apps = await openWebApps(t, boxes);
+  await checkObserverHistory(boxes);
+  await checkCutOffNotice(apps);
 });
 
 test("a box with money on it joins nobody, and nothing of it is lost", {
   skip,
-  timeout: patienceMs,
+  timeout: timeoutMs,
 }, async () => {
   await using boxes = await startBoxes(["hosted", "hosted"]);
   await boxes.at(0).quoin("cluster", "init");
   await addPerson(boxes.at(1), { login: "amelie", name: "Amélie", card: "C0FFEE" });
   const { token } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };
-  const { stdout } = await quoinHere([
+  const { stdout } = await runQuoinInProcess([
     "cluster",
     "join",
     token,

@@ -1,5 +1,5 @@
-// Tests that no coin is lost or counted twice while its box is killed, its cable pulled, and the acceptor without power: what fell in is
-// credited to whoever put it in, or listed.
+// Tests that no coin is lost or counted twice when the box is killed, the cable is pulled or the acceptor
+// loses power. Each coin is credited to whoever inserted it, or listed for review.
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,8 +12,8 @@ import { needs } from "../setup/tools.ts";
 import {
   addPerson,
   type BoxProcess,
-  coinsAt,
-  furnish,
+  configWithCoins,
+  furnishBox,
   newDirectory,
   removeDirectory,
   startBoxProcess,
@@ -26,18 +26,21 @@ const people: readonly [Payer, Payer] = [
   { login: "amelie", name: "Amélie", card: "C0FFEE" },
   { login: "hugo", name: "Hugo", card: "BADCAFE5" },
 ];
-/** In each of the two tests. */
+/** Number of coins in each of the two tests. */
 const coinsInAll = isSweep ? 250 : 20;
-/** Two to three seconds a coin, with what goes wrong. */
+/** Each coin takes two to three seconds, including the injected failures. */
 const options = { skip: needs("socat"), timeout: 60_000 + coinsInAll * 6_000 };
 const coinsEach = 10;
-/** Outside sweeps the two mishaps take turns, so that two visits have both. */
-const kills = (chance: Chance, round: number): boolean => (isSweep ? chance.once(2) : round % 2 === 0);
+/**
+ * Decides whether this round kills the box. Outside sweeps the two kinds of failure alternate, so that two
+ * sessions cover both.
+ */
+const shouldKill = (chance: Chance, round: number): boolean => (isSweep ? chance.once(2) : round % 2 === 0);
 
-class Corridor {
+class CoinSite {
   readonly data: string;
   readonly machine = newMachine();
-  /** Cents by the login of the person who put them in. */
+  /** Cents inserted, by the user's login. */
   readonly given = new Map<string, number>();
   count = 0;
   box!: BoxProcess;
@@ -52,7 +55,7 @@ class Corridor {
   }
 
   async start(): Promise<void> {
-    this.box = await startBoxProcess({ data: this.data, config: coinsAt(this.port) });
+    this.box = await startBoxProcess({ data: this.data, config: configWithCoins(this.port) });
   }
 
   async plugIn(): Promise<void> {
@@ -70,7 +73,7 @@ class Corridor {
     });
   }
 
-  /** Coins of one person, while something goes wrong amid them. */
+  /** Inserts one user's coins while a failure is injected. */
   async visit(chance: Chance, mishap: () => Promise<void>): Promise<void> {
     const { login, card } = chance.pick(people);
     await this.ready();
@@ -85,7 +88,8 @@ class Corridor {
         if (n++ === amid) void (this.#mishap = mishap());
         await systemClock.sleep(350 + chance.below(150));
       } else {
-        // People who see a coin fall through wait for the screen: five events fill the acceptor's memory.
+        // After a rejected coin, wait for the screen as a user would, because five events fill the acceptor's
+        // buffer.
         await this.#mishap;
         await this.ready();
         await systemClock.sleep(1_500);
@@ -103,21 +107,21 @@ class Corridor {
     return balance / 100 - 500;
   }
 
-  /** Waits until every coin is credited to whoever gave it. */
+  /** Waits until every coin is credited to the user who inserted it. */
   async settled(): Promise<void> {
-    const told: string[] = [];
+    const mismatches: string[] = [];
     const isRight = async (): Promise<true | undefined> => {
-      told.length = 0;
+      mismatches.length = 0;
       for (const { login } of people) {
         const credited = await this.credited(login);
         const given = this.given.get(login) ?? 0;
-        if (credited !== given) told.push(`${login} has ${credited} of ${given} cents`);
+        if (credited !== given) mismatches.push(`${login} has ${credited} of ${given} cents`);
       }
-      return told.length === 0 ? true : undefined;
+      return mismatches.length === 0 ? true : undefined;
     };
     await until("every coin", isRight, 20_000).catch(async () => {
       assert.fail(
-        `after ${this.count} coins ${told.join(", ")}; listed: ${JSON.stringify(await this.unclaimed())}`,
+        `after ${this.count} coins ${mismatches.join(", ")}; listed: ${JSON.stringify(await this.unclaimed())}`,
       );
     });
   }
@@ -128,8 +132,8 @@ class Corridor {
   }
 }
 
-async function corridor(t: TestContext): Promise<Corridor> {
-  const corridor = new Corridor(await newDirectory());
+async function startCoinSite(t: TestContext): Promise<CoinSite> {
+  const corridor = new CoinSite(await newDirectory());
   await corridor.plugIn();
   await mkdir(join(corridor.data, "paper"));
   await corridor.start();
@@ -138,17 +142,17 @@ async function corridor(t: TestContext): Promise<Corridor> {
     await corridor.unplug();
     await removeDirectory(corridor.data);
   });
-  await furnish(corridor.box, `folder:${join(corridor.data, "paper")}`);
+  await furnishBox(corridor.box, `folder:${join(corridor.data, "paper")}`);
   await addPerson(corridor.box, people[1]);
   return corridor;
 }
 
 test("a box that is killed and a cable that is pulled lose no coin, and list none", options, async (t) => {
-  const hall = await corridor(t);
+  const hall = await startCoinSite(t);
   for (let round = 0; hall.count < coinsInAll; round++) {
     const chance = new Chance(7, round);
     await hall.visit(chance, async () => {
-      if (kills(chance, round)) {
+      if (shouldKill(chance, round)) {
         await hall.box.kill();
         await systemClock.sleep(chance.below(1_500));
         await hall.start();
@@ -166,12 +170,12 @@ test("a box that is killed and a cable that is pulled lose no coin, and list non
 });
 
 test("coins that an acceptor forgets with its power are listed by their number", options, async (t) => {
-  const hall = await corridor(t);
+  const hall = await startCoinSite(t);
   for (let round = 0; hall.count < coinsInAll; round++) {
     const chance = new Chance(11, round);
     await hall.visit(chance, async () => {
       hall.machine.power(false);
-      const dies = kills(chance, round);
+      const dies = shouldKill(chance, round);
       if (dies) await hall.box.kill();
       await systemClock.sleep(chance.below(1_000));
       hall.machine.power(true);

@@ -1,4 +1,5 @@
-// Tests coins in a real browser: the screen beside the printer shows what fell in, and an operator counts the acceptor at the console.
+// Tests coins in a real browser: the terminal's screen shows the inserted amount, and an operator counts the
+// acceptor in the console.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
@@ -6,9 +7,9 @@ import { fill, type Key } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, person } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
@@ -18,8 +19,10 @@ test("coins are shown at the screen, given back there, and counted at the consol
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t, { box: { config: `${hallConfig}      - driver: simulated-coins\n` } });
-  const { page, shows, press, card, picture } = await screenAt(t, box, { size: { width: 800, height: 480 } });
+  const { box } = await startHall(t, { box: { config: `${hallConfig}      - driver: simulated-coins\n` } });
+  const { page, shows, press, card, picture } = await openKioskScreen(t, box, {
+    size: { width: 800, height: 480 },
+  });
   await shows(/Présentez votre carte/, "coins-idle");
   await card();
   const drop = (amount: number): Promise<unknown> =>
@@ -41,9 +44,9 @@ test("coins are shown at the screen, given back there, and counted at the consol
   await page.getByText("Crédit 5,00 €").waitFor();
   await drop(5_000);
   await drop(1_000);
-  await until("the credit", async () => ((await person(box)).balance === 56_000 ? true : undefined));
+  await until("the credit", async () => ((await fetchUser(box)).balance === 56_000 ? true : undefined));
 
-  const console = await consoleAt(t, box, {}, "/admin/cash-desk");
+  const console = await openConsole(t, box, {}, "/admin/cash-desk");
   await console.page.getByText(/Monnayeur, hall/).waitFor();
   await console.picture("coin-acceptors", true);
   await console.assertAccessible();

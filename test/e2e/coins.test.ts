@@ -1,4 +1,5 @@
-// Tests a terminal that takes coins: ccTalk devices at the end of a cable, credit, change, and the count when they are emptied.
+// Tests a coin terminal with simulated ccTalk devices on a serial line: credit, change, and the count when
+// they are emptied.
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,15 +9,15 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
 import { needs } from "../setup/tools.ts";
 import {
-  type TestBox,
-  coinsAt,
-  furnish,
+  configWithCoins,
+  furnishBox,
   newDirectory,
   removeDirectory,
   startBoxProcess,
+  type TestBox,
   until,
 } from "./box-process.ts";
-import { keys, person, says } from "./hall.ts";
+import { fetchUser, pressKeys, waitForScreen } from "./hall.ts";
 
 const skip = needs("socat");
 const till = "coins-hall" as never;
@@ -28,23 +29,23 @@ async function hallWithCoins(t: TestContext) {
   const cable = await plugInMachine(port, machine);
   const paper = join(data, "paper");
   await mkdir(paper);
-  const box = await startBoxProcess({ data, config: coinsAt(port) });
+  const box = await startBoxProcess({ data, config: configWithCoins(port) });
   t.after(async () => {
     await box.kill();
     await cable.unplug();
     await removeDirectory(data);
   });
-  await furnish(box, `folder:${paper}`);
+  await furnishBox(box, `folder:${paper}`);
   return { box, machine };
 }
 
-const card = (box: TestBox): Promise<unknown> =>
+const tapCard = (box: TestBox): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
     params: { terminal: "hall" as never },
     body: { number: "C0FFEE" },
   });
 
-/** Drops it in as soon as the slot opens. */
+/** Inserts a coin as soon as the slot opens. */
 const drop = (machine: ReturnType<typeof newMachine>, cents: number): Promise<true> =>
   until(`the slot to take ${cents}`, async () => (machine.insert(cents) ? true : undefined), 15_000);
 
@@ -61,34 +62,34 @@ test("a coin becomes credit while its owner is signed in, is given back on deman
   });
   assert.equal(machine.insert(200), false, "nobody is signed in");
 
-  await card(box);
+  await tapCard(box);
   await drop(machine, 200);
-  await says(box, /Credit €7\.00 · €2\.00 inserted/);
+  await waitForScreen(box, /Credit €7\.00 · €2\.00 inserted/);
   await drop(machine, 1_000);
-  await says(box, /Credit €17\.00 · €12\.00 inserted/);
-  assert.equal((await person(box)).balance, money(170_000));
+  await waitForScreen(box, /Credit €17\.00 · €12\.00 inserted/);
+  assert.equal((await fetchUser(box)).balance, money(170_000));
 
-  // The hopper has coins of 50 cents.
+  // The hopper holds 50-cent coins.
   machine.pressLever();
   await until("24 coins", async () => (machine.hopper.given === 24 ? true : undefined));
   await until("the credit of before", async () =>
-    (await person(box)).balance === money(50_000) ? true : undefined,
+    (await fetchUser(box)).balance === money(50_000) ? true : undefined,
   );
 
   await drop(machine, 20);
   await until("the last coin", async () =>
-    (await person(box)).balance === money(52_000) ? true : undefined,
+    (await fetchUser(box)).balance === money(52_000) ? true : undefined,
   );
   machine.pressLever();
   await systemClock.sleep(1_000);
   assert.equal(
-    (await person(box)).balance,
+    (await fetchUser(box)).balance,
     money(52_000),
     "20 cents cannot be given in coins of 50: they stay credit",
   );
 
-  await keys(box, "*");
-  // The acceptor takes coins until the box has told it: those are in the till, too.
+  await pressKeys(box, "*");
+  // The acceptor takes coins until the box closes the slot, and those coins are in the till too.
   let held = 2_000;
   await until("the slot to close", async () => {
     if (!machine.insert(200)) return true;

@@ -1,25 +1,25 @@
-// Puts pictures of pages on sheets, side by side: hundreds are looked at in minutes.
+// Arranges screenshots side by side on contact sheets, so that hundreds can be reviewed in minutes.
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { pictures } from "./browser.ts";
+import { screenshotFolder } from "./browser.ts";
 
 interface Picture {
   readonly name: string;
   readonly png: Buffer;
 }
 
-/** Columns of one page: longer lists go on as they begin. */
-const mostColumns = 3;
+/** Maximum number of columns for one screenshot; the rest of a long list shows nothing new. */
+const maxColumns = 3;
 
-/** Part of a picture: a long page goes on in the next column. */
+/** A slice of a screenshot. A long page is split over several columns. */
 interface Strip {
   readonly height: number;
   readonly html: string;
 }
 
 const sheet = { width: 1_560, height: 1_600 };
-const folder = join(pictures, "sheets");
+const folder = join(screenshotFolder, "sheets");
 const captionPx = 18;
 const gapPx = 6;
 
@@ -29,10 +29,10 @@ function stripsOf({ name, png }: Picture, columnPx: number): Strip[] {
   const { width, height } = sizeOf(png);
   const shownPx = Math.min(width, columnPx);
   const wholePx = (height * shownPx) / width;
-  const mostPx = sheet.height - captionPx;
-  return Array.from({ length: Math.min(mostColumns, Math.ceil(wholePx / mostPx)) }, (_, part) => {
-    const px = Math.min(mostPx, wholePx - part * mostPx);
-    const picture = `url(data:image/png;base64,${png.toString("base64")}) 0 ${-part * mostPx}px/${shownPx}px auto no-repeat`;
+  const maxPx = sheet.height - captionPx;
+  return Array.from({ length: Math.min(maxColumns, Math.ceil(wholePx / maxPx)) }, (_, part) => {
+    const px = Math.min(maxPx, wholePx - part * maxPx);
+    const picture = `url(data:image/png;base64,${png.toString("base64")}) 0 ${-part * maxPx}px/${shownPx}px auto no-repeat`;
     const html = `<b>${name}${part > 0 ? ` (${part + 1})` : ""}</b><div style="width:${shownPx}px;height:${px}px;background:${picture}"></div>`;
     return { height: px + captionPx, html };
   });
@@ -43,7 +43,7 @@ interface Column {
   readonly html: string;
 }
 
-/** Columns, filled one after the other. */
+/** Adds a strip to the last column, or starts a new column if it does not fit. */
 const withStrip = (columns: readonly Column[], { height, html }: Strip): Column[] => {
   const last = columns.at(-1);
   return last && last.height + height <= sheet.height
@@ -53,7 +53,10 @@ const withStrip = (columns: readonly Column[], { height, html }: Strip): Column[
 
 const style = `body{margin:0;display:flex;gap:${gapPx}px;font:13px sans-serif}b{display:block;height:${captionPx}px;background:#fd5}`;
 
-/** Sheets of one kind of picture, written as soon as they are full: a phone's or a desk's, in one language. */
+/**
+ * Contact sheets for one kind of screenshot (one screen size and language). Each sheet is written as soon as
+ * it is full.
+ */
 export class ContactSheets {
   readonly #page: Page;
   readonly #name: string;
@@ -67,7 +70,7 @@ export class ContactSheets {
     this.#most = most;
   }
 
-  /** `columns`: pictures side by side. */
+  /** Starts a series of sheets with `columns` screenshots side by side. */
   static async open(browser: Browser, name: string, columns: number): Promise<ContactSheets> {
     await mkdir(folder, { recursive: true });
     for (const file of await readdir(folder)) if (file.startsWith(`${name}-`)) await rm(join(folder, file));
@@ -82,7 +85,7 @@ export class ContactSheets {
     while (this.#columns.length > this.#most) await this.#write();
   }
 
-  /** Writes what is left. */
+  /** Writes the last, partly filled sheet. */
   async close(): Promise<void> {
     while (this.#columns.length > 0) await this.#write();
     await this.#page.context().close();

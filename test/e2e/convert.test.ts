@@ -1,23 +1,32 @@
-// Tests a PDF on printers that do not take one: converted, and charged as it comes out.
+// Tests printing a PDF on printers that do not accept PDF: it is converted, and charged as printed.
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { enumeration, integer, keyword } from "../../daemon/ipp-protocol/build.ts";
 import type { Attribute } from "../../daemon/ipp-protocol/message.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { sniff } from "../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { grainyPdf } from "../fixtures/pdf-documents.ts";
 import { type RasterPageToWrite, urfFile } from "../fixtures/raster-bytes.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
-import { again, hall, heldJobs, ownHall, person, pricedJobs, printed, release } from "./hall.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  releaseWithCard,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
 
 test("a PDF is printed in grey by a printer of PWG raster that cannot be told so, and in colour by one of Apple raster", {
   skip: needs("gs"),
 }, async (t) => {
-  const { box, printer } = await hall(t, {
+  const { box, printer } = await startHall(t, {
     printer: { formats: ["image/pwg-raster"], omits: ["print-color-mode-supported"] },
   });
   const phones = await startFakePrinter({ formats: ["image/urf"] });
@@ -32,37 +41,37 @@ test("a PDF is printed in grey by a printer of PWG raster that cannot be told so
     body: { mode: "pull", printers: ["hall", "phones"] },
   });
 
-  await printJob(box.ready.ipp, testDocument("Grey"), "amelie", "Grey", [
+  await printJob(box.ready.ipp, buildCalibrationPdf("Grey"), "amelie", "Grey", [
     keyword("print-color-mode", "monochrome"),
   ]);
-  await pricedJobs(box, 1);
-  await release(box);
-  const [grey] = await printed(box);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  const [grey] = await waitForEndedJobs(box);
   assert.deepEqual([grey?.impressions, grey?.charged], [3, 1500]);
   const [raster = Buffer.alloc(0)] = printer.documents;
-  assert.deepEqual([sniff(raster), printer.paper.length], ["image/pwg-raster", 3]);
+  assert.deepEqual([sniffFormat(raster), printer.paper.length], ["image/pwg-raster", 3]);
   assert.equal(raster.readUInt32BE(4 + 388), 8, "bits a pixel: there is no colour in it");
 
-  const number = await printJob(box.ready.ipp, testDocument("Colour"), "amelie", "Colour");
-  await pricedJobs(box, 1);
+  const number = await printJob(box.ready.ipp, buildCalibrationPdf("Colour"), "amelie", "Colour");
+  await waitForPricedJobs(box, 1);
   await client.call("POST /api/v1/jobs/{job}/release", {
     params: { job: String(number) },
     body: { printer: "phones" },
     once: "colour-to-phones",
   });
-  const colour = (await printed(box, 2)).find(({ title }) => title === "Colour");
+  const colour = (await waitForEndedJobs(box, 2)).find(({ title }) => title === "Colour");
   assert.deepEqual(
-    [colour?.impressions, colour?.charged, phones.documents.map(sniff)],
+    [colour?.impressions, colour?.charged, phones.documents.map(sniffFormat)],
     [3, 3000, ["image/urf"]],
   );
-  assert.equal((await person(box)).balance, 50_000 - 1500 - 3000);
+  assert.equal((await fetchUser(box)).balance, 50_000 - 1500 - 3000);
 });
 
 test("an inkjet that prints a raster once puts out every copy that is charged", {
   skip: needs("gs"),
 }, async (t) => {
   const urf = ["CP1", "RS75", "W8", "SRGB24", "DM3"] as const;
-  const { box, printer } = await hall(t, {
+  const { box, printer } = await startHall(t, {
     printer: { formats: ["image/urf", "image/jpeg"], urf, finishings: [3, 4] },
   });
   const calibrated = await box.client.call("POST /api/v1/printers/{printer}/calibration", {
@@ -82,13 +91,13 @@ test("an inkjet that prints a raster once puts out every copy that is charged", 
       [integer("copies", 3), keyword("print-color-mode", "monochrome"), ...template],
       format,
     );
-    await pricedJobs(box, 1);
+    await waitForPricedJobs(box, 1);
     await box.client.call("POST /api/v1/jobs/{job}/release", {
       params: { job: String(number) },
       body: { printer: "hall" },
       once: `copies-${count}`,
     });
-    const row = (await printed(box, count)).find((each) => each.title === title);
+    const row = (await waitForEndedJobs(box, count)).find((each) => each.title === title);
     const sides = printer.jobs.slice(before).map(({ out }) => out);
     assert.deepEqual(
       [row?.charged, row?.verified, row?.review],
@@ -105,9 +114,9 @@ test("an inkjet that prints a raster once puts out every copy that is charged", 
     pixel: () => [gray],
   });
   const drawn = (...grays: number[]): Buffer => urfFile(grays.map(page));
-  assert.deepEqual(await print(testDocument("a"), "application/pdf"), [9]);
+  assert.deepEqual(await print(buildCalibrationPdf("a"), "application/pdf"), [9]);
   assert.deepEqual(
-    await print(testDocument("b"), "application/pdf", keyword("sides", "two-sided-long-edge")),
+    await print(buildCalibrationPdf("b"), "application/pdf", keyword("sides", "two-sided-long-edge")),
     [3, 3, 3],
     "each on its own sheets",
   );
@@ -124,7 +133,7 @@ test("an inkjet that prints a raster once puts out every copy that is charged", 
   );
 });
 
-/** The Ghostscript that works for a process, whatever confines it. */
+/** Finds the Ghostscript process under a box, through any sandbox wrappers. */
 async function ghostscriptOf(box: number): Promise<number | undefined> {
   const parents = new Map<number, number>();
   const engines: number[] = [];
@@ -142,32 +151,33 @@ async function ghostscriptOf(box: number): Promise<number | undefined> {
 test("a box killed while a document is made for its printer leaves nothing behind, charges nobody, and prints it when asked again", {
   skip: needs("gs"),
 }, async (t) => {
-  const { box, printer } = await ownHall(t, { printer: { formats: ["image/pwg-raster"] } });
+  const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });
   await printJob(box.ready.ipp, await grainyPdf(1));
-  await pricedJobs(box, 1);
-  await release(box);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   const engine = await until("Ghostscript", () => ghostscriptOf(box.pid));
-  process.kill(engine, "SIGSTOP"); // or it might be done before the box is gone
+  process.kill(engine, "SIGSTOP"); // pause it, or it might finish before the box is killed
   await box.kill();
   await until("its end", async () =>
     /\) [^Z]/.test(await readFile(`/proc/${engine}/stat`, "latin1").catch(() => "")) ? undefined : true,
   );
-  await writeFile(join(box.data, "made-0123456789abcdef"), ""); // as a kill leaves it within the call that takes its name away
+  // leftover of a kill between creating the file and unlinking it
+  await writeFile(join(box.data, "made-0123456789abcdef"), "");
 
-  const next = await again(t, box.data);
+  const next = await restartBoxProcess(t, box.data);
   assert.deepEqual(
     (await readdir(box.data)).filter((name) => name.startsWith("made-")),
     [],
   );
   await until("what was set aside to be free", async () =>
-    (await person(next)).reserved === 0 ? true : undefined,
+    (await fetchUser(next)).reserved === 0 ? true : undefined,
   );
   assert.deepEqual(
-    [(await person(next)).balance, (await heldJobs(next)).length, printer.documents.length],
+    [(await fetchUser(next)).balance, (await fetchHeldJobs(next)).length, printer.documents.length],
     [50_000, 1, 0],
   );
-  await release(next);
-  const [row] = await printed(next);
+  await releaseWithCard(next);
+  const [row] = await waitForEndedJobs(next);
   assert.deepEqual([row?.impressions, row?.charged, printer.paper.length], [1, 500, 1]);
-  assert.equal((await person(next)).balance, 49_500);
+  assert.equal((await fetchUser(next)).balance, 49_500);
 });

@@ -1,16 +1,17 @@
-// Tests a copier in a real browser: set up at the console with three trial copies, and played at its panel below the screen.
+// Tests a copier in a real browser: setting it up in the console with three trial copies, and using its
+// simulated panel below the screen.
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { startCopier } from "../fakes/copier.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, person } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
@@ -19,8 +20,8 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/copiers");
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/copiers");
   await page.getByText(words("admin.copiers.none")).waitFor();
   await page
     .getByRole("button", { name: words("admin.copiers.add") })
@@ -38,7 +39,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
     .getByRole("button", { name: words("admin.copiers.add") })
     .click();
 
-  const screen = await screenAt(t, box, { size: { width: 1280, height: 800 } });
+  const screen = await openKioskScreen(t, box, { size: { width: 1280, height: 800 } });
   await screen.press(words("kiosk.simulation"));
   const copy = () =>
     screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
@@ -78,11 +79,13 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await copy();
   await screen.page.getByRole("heading", { name: /^2 copies/ }).waitFor();
   await screen.picture("copied");
-  await until("the charge", async () => ((await person(box)).balance === money(49_000) ? true : undefined));
+  await until("the charge", async () =>
+    (await fetchUser(box)).balance === money(49_000) ? true : undefined,
+  );
 
-  // Beside a document that waits, the head tells the copies.
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  const small = await screenAt(t, box, { size: { width: 800, height: 480 } });
+  // With a held document on the screen, the copies are shown in the header.
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  const small = await openKioskScreen(t, box, { size: { width: 800, height: 480 } });
   for (const size of [
     { width: 800, height: 480 },
     { width: 390, height: 844 },
@@ -92,7 +95,8 @@ test("a copier is added, tried with three copies and locked; then a card opens i
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
 
-  // A copier with codes: a file is charged, an older one is an alarm, and the same file is taken once the reset is told.
+  // A copier with user codes: a counter file is charged, an older one raises an alarm, and that file is
+  // accepted once a reset is declared.
   const params = { copier: "canon" as never };
   await box.client.call("PUT /api/v1/copiers/{copier}", {
     params,
@@ -100,7 +104,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   });
   await page.goto(new URL("/admin/copiers?open=canon", box.ready.http).href);
   await page.request.get(new URL("/api/v1/copiers/canon/codes", box.ready.http).href);
-  const own = await amelieAt(t, box, { size: "phone" });
+  const own = await openPortalAsAmelie(t, box, { size: "phone" });
   await own.page.goto(new URL("/my/account", box.ready.http).href);
   const shown = own.page.getByText(words("portal.copier-code.id")).locator("..");
   const id = ((await shown.textContent()) ?? "").replaceAll(/\D/g, "");
@@ -130,7 +134,7 @@ test("the console shows what a machine counts and what is unknown, and why its t
 }, async (t) => {
   const machine = await startCopier("sharp");
   t.after(() => machine.close());
-  const { box } = await hall(t, { box: { config: `${hallConfig}snmp:\n  port: ${machine.port}\n` } });
+  const { box } = await startHall(t, { box: { config: `${hallConfig}snmp:\n  port: ${machine.port}\n` } });
   await box.quoin(
     "copier",
     "set",
@@ -142,7 +146,11 @@ test("the console shows what a machine counts and what is unknown, and why its t
     "--profile",
     "sharp",
   );
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/copiers?open=cdi");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/copiers?open=cdi");
   await page.getByText(words("admin.copier.counters.unknown.sizes")).waitFor();
   await page.getByText(words("admin.copier.counters.expected")).waitFor({ state: "hidden" });
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();

@@ -1,13 +1,21 @@
-// Tests a copier beside a terminal: seven copies of a person who is signed in cost seven times the copy price, and change their donut.
+// Tests a copier at a terminal: seven copies by a signed-in user cost seven times the copy price, and appear
+// in their usage chart.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
 import { startCopier } from "../fakes/copier.ts";
 import { startModule } from "../fakes/io-module.ts";
 import { needs } from "../setup/tools.ts";
-import { endedJobs, hallConfig, until } from "./box-process.ts";
-import { again, hall, keys, ownHall, person, says } from "./hall.ts";
-import { ownPage } from "./own-page.ts";
+import { fetchEndedJobs, hallConfig, until } from "./box-process.ts";
+import {
+  fetchUser,
+  pressKeys,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForScreen,
+} from "./hall.ts";
+import { signInToOwnPage } from "./own-page.ts";
 
 const params = { copier: "library" as never };
 
@@ -16,7 +24,7 @@ test("three trial copies are compared, seven copies are charged at the copy pric
 }, async (t) => {
   const copier = await startCopier("kyocera");
   t.after(() => copier.close());
-  const { box } = await hall(t, { box: { config: `${hallConfig}snmp:\n  port: ${copier.port}\n` } });
+  const { box } = await startHall(t, { box: { config: `${hallConfig}snmp:\n  port: ${copier.port}\n` } });
   await box.quoin("price", "set", "default", "--copier", "mono=0.04,color=0.15");
   const { profile } = await box.client.call("POST /api/v1/copiers/proposal", {
     body: { address: "127.0.0.1" },
@@ -43,25 +51,25 @@ test("three trial copies are compared, seven copies are charged at the copy pric
     params: { terminal: "hall" as never },
     body: { number: "C0FFEE" },
   });
-  await says(box, /copier open/);
+  await waitForScreen(box, /copier open/);
   await copier.press({ copy: 7 });
-  await says(box, /7 copies, €0\.28/);
+  await waitForScreen(box, /7 copies, €0\.28/);
   const [job] = await until("the copies in the ledger", async () => {
-    const rows = await endedJobs(box);
+    const rows = await fetchEndedJobs(box);
     return rows.length > 0 ? rows : undefined;
   });
   assert.deepEqual([job?.service, job?.impressions, job?.charged, job?.login], ["copy", 7, 2800, "amelie"]);
-  assert.equal((await person(box)).balance, money(50_000 - 2_800));
-  const services = await (await ownPage(box, "amelie")).use();
+  assert.equal((await fetchUser(box)).balance, money(50_000 - 2_800));
+  const services = await (await signInToOwnPage(box, "amelie")).use();
   assert.deepEqual([services.copy, services.print.percent], [{ impressions: 7, percent: 100 }, 0]);
 
-  await keys(box, "*");
+  await pressKeys(box, "*");
   await until(
     "copies without a card",
     async () => {
-      // A copy, and a pause: pages that follow each other at once are booked together.
+      // Make one copy after a pause, because pages in quick succession are booked together.
       await copier.press({ copy: 1 }, 4_000);
-      const rows = await endedJobs(box);
+      const rows = await fetchEndedJobs(box);
       return rows.find(({ user, review }) => user === undefined && review === "copied-by-nobody");
     },
     90_000,
@@ -71,7 +79,7 @@ test("three trial copies are compared, seven copies are charged at the copy pric
 
 test("a box is killed during a visit at a locked copier: pages before and after the kill are charged once, and it is closed again", async (t) => {
   const module = await startModule();
-  const { box } = await ownHall(t);
+  const { box } = await startHallInOwnProcess(t);
   const isOpen = (wanted: boolean) =>
     until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
   const body = {
@@ -99,21 +107,21 @@ test("a box is killed during a visit at a locked copier: pages before and after 
     });
     await isOpen(true);
     module.pulse(4);
-    await says(box, /4 copies/);
+    await waitForScreen(box, /4 copies/);
     await box.kill();
     module.pulse(3);
 
-    const next = await again(t, box.data);
+    const next = await restartBoxProcess(t, box.data);
     await isOpen(false);
     const rows = await until("seven pages", async () => {
-      const all = await endedJobs(next);
+      const all = await fetchEndedJobs(next);
       return all.reduce((sum, { impressions }) => sum + impressions, 0) >= 7 ? all : undefined;
     });
     assert.equal(
       rows.reduce((sum, { impressions, login }) => sum + (login === "amelie" ? impressions : 0), 0),
       7,
     );
-    assert.equal((await person(next)).balance, money(50_000 - 7 * 500));
+    assert.equal((await fetchUser(next)).balance, money(50_000 - 7 * 500));
     assert.equal((await next.quoin("ledger", "verify"))["ok"], true);
     await next.kill();
   } finally {

@@ -1,6 +1,6 @@
-// Enumerates the points at which a release can be cut short: every call with which the daemon writes, syncs, renames, removes or sends,
-// counted on a dry run under strace, and one run with a kill −9 on entering each. strace counts `when=N` per thread, so one thread is
-// watched at a time; with UV_THREADPOOL_SIZE=1 the pool that does the daemon's file work is one thread, too.
+// Finds and triggers every crash point of a release. A dry run under strace lists the daemon's write, sync,
+// rename, remove and send calls; each later run is killed on entering one of them. strace counts `when=N` per
+// thread, so one thread is traced at a time, and UV_THREADPOOL_SIZE=1 keeps all file work on one pool thread.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -11,18 +11,24 @@ import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until 
 
 export type ThreadName = "main" | "pool";
 
-/** The n-th such call of a thread, counted from the key press. */
+/** The n-th system call of one kind on a thread, counted from the key press that starts the release. */
 export interface CrashPoint {
   readonly thread: ThreadName;
   readonly call: string;
   readonly n: number;
-  /** File or peer of the call on the dry run; undefined: one past the last, where nothing need be. */
+  /**
+   * File or peer of the call in the dry run. Undefined for the extra point after the last call, which a run
+   * need not reach.
+   */
   readonly place?: string;
 }
 
 export const nameOf = ({ thread, call, n }: CrashPoint): string => `${thread} thread, ${call} ${n}`;
 
-/** Calls that make a step durable or visible elsewhere. Those that Node does not make here today are counted as well: it may tomorrow. */
+/**
+ * System calls that make a step durable or visible elsewhere, including ones that only a future Node version
+ * might use.
+ */
 const calls = [
   "fsync",
   "fdatasync",
@@ -54,8 +60,11 @@ export interface PreparedData {
 
 const env = { UV_THREADPOOL_SIZE: "1" };
 
-/** A box on a copy of the directory, its printer asked, its owner signed in and looking at the one job. */
-export async function signedIn(prepared: PreparedData): Promise<BoxProcess> {
+/**
+ * Starts a box on a copy of the prepared directory, waits for the printer's status, and signs the job's owner
+ * in at the terminal.
+ */
+export async function startSignedInBox(prepared: PreparedData): Promise<BoxProcess> {
   const data = await newDirectory();
   await cp(prepared.data, data, { recursive: true });
   const box = await startBoxProcess({ data, env });
@@ -72,8 +81,8 @@ export async function signedIn(prepared: PreparedData): Promise<BoxProcess> {
   return box;
 }
 
-/** Choose all, print. The box may die before it answers. */
-export const press = (box: BoxProcess): Promise<void> =>
+/** Presses "select all" and "print". The box may die before it responds. */
+export const pressPrintAll = (box: BoxProcess): Promise<void> =>
   box.client
     .call("POST /api/v1/terminals/{terminal}/keys", {
       params: { terminal: "hall" as never },
@@ -84,16 +93,18 @@ export const press = (box: BoxProcess): Promise<void> =>
       () => undefined,
     );
 
-/** Every call of a release that runs to its end, in order, and one past the last of each kind. */
-export async function enumerate(prepared: PreparedData): Promise<CrashPoint[]> {
-  const box = await signedIn(prepared);
+/**
+ * Lists every traced call of a complete release in order, plus one point after the last call of each kind.
+ */
+export async function listCrashPoints(prepared: PreparedData): Promise<CrashPoint[]> {
+  const box = await startSignedInBox(prepared);
   const trace = join(box.data, "trace");
   try {
     const strace = await attach(box.pid, ["-f", "-yy", "-o", trace, "-e", `trace=${calls.join(",")}`]);
-    await press(box);
-    await released(box, prepared, trace);
+    await pressPrintAll(box);
+    await waitForRelease(box, prepared, trace);
     await detach(strace);
-    return pointsIn(await readFile(trace, "utf8"), box, prepared);
+    return parseCrashPoints(await readFile(trace, "utf8"), box, prepared);
   } finally {
     await box.kill();
     await removeDirectory(box.data);
@@ -102,18 +113,22 @@ export async function enumerate(prepared: PreparedData): Promise<CrashPoint[]> {
 
 interface TracedPoint {
   readonly point: CrashPoint;
-  /** A frame of the books' log: none of them counts before the last one and the sync behind it. */
+  /**
+   * The call writes a frame of the ledger's write-ahead log. Frames take effect only with the last one and
+   * the following sync.
+   */
   readonly frame: boolean;
 }
 
-function pointsIn(trace: string, box: BoxProcess, prepared: PreparedData): CrashPoint[] {
+function parseCrashPoints(trace: string, box: BoxProcess, prepared: PreparedData): CrashPoint[] {
   const counts = new Map<string, number>();
   const traced: TracedPoint[] = [];
   for (const line of trace.split("\n")) {
     const [, tid, call = "", rest = ""] = /^(\d+) +(\w+)\((.*)$/.exec(line) ?? [];
     if (tid === undefined) continue;
     const thread = Number(tid) === box.pid ? "main" : "pool";
-    // A worker wakes the main thread through an eventfd: that neither lasts nor leaves the process.
+    // Skip the eventfd write with which a worker wakes the main thread: it is neither durable nor visible
+    // outside the process.
     if (call === "write" && thread === "pool" && /^\d+<anon_inode:\[eventfd/.test(rest)) continue;
     const n = (counts.get(`${thread} ${call}`) ?? 0) + 1;
     counts.set(`${thread} ${call}`, n);
@@ -131,7 +146,7 @@ function pointsIn(trace: string, box: BoxProcess, prepared: PreparedData): Crash
   return [...traced.filter((each, i) => !inner(each, i)).map(({ point }) => point), ...beyond];
 }
 
-/** File or peer of a call, by its first argument. */
+/** Returns the file or peer that a call's first argument refers to. */
 function placeOf(rest: string, { data }: BoxProcess, { job, printerPort }: PreparedData): string {
   const path = /^(?:\d+<|")(\/[^>"]*)/.exec(rest)?.[1];
   if (path !== undefined) return relative(data, path).replace(job.id, "JOB") || "data directory";
@@ -139,13 +154,16 @@ function placeOf(rest: string, { data }: BoxProcess, { job, printerPort }: Prepa
   return Number(sentTo) === printerPort ? "printer" : "client";
 }
 
-/** Runs a release that dies at `point`; answers where it died, or undefined: it came to its end first. The box is dead in both cases. */
+/**
+ * Runs a release and kills the box at the crash point. Returns the call's file or peer, or undefined if the
+ * release finished first. The box is dead in both cases.
+ */
 export async function killAt(
   box: BoxProcess,
   prepared: PreparedData,
   { thread, call, n }: CrashPoint,
 ): Promise<string | undefined> {
-  const tid = thread === "main" ? box.pid : await poolThread(box.pid);
+  const tid = thread === "main" ? box.pid : await findPoolThread(box.pid);
   const trace = join(box.data, "trace");
   const strace = await attach(tid, [
     "-yy",
@@ -158,8 +176,8 @@ export async function killAt(
   ]);
   let gone = false;
   void box.exited.then(() => (gone = true));
-  void press(box); // not waited for: a box that dies need not answer
-  await Promise.race([box.exited, released(box, prepared, trace)]);
+  void pressPrintAll(box); // not awaited, because a killed box never responds
+  await Promise.race([box.exited, waitForRelease(box, prepared, trace)]);
   await detach(strace);
   const killed = gone;
   await box.kill();
@@ -167,8 +185,11 @@ export async function killAt(
   return killed && last !== undefined ? placeOf(last.slice(call.length + 1), box, prepared) : undefined;
 }
 
-/** Until the job's document is destroyed, its row is in the books, and the watched thread is quiet. Asks nothing of the box. */
-async function released(box: BoxProcess, { job }: PreparedData, trace: string): Promise<void> {
+/**
+ * Waits, without sending the box any request, until the job's document is destroyed, its row is in the ledger
+ * and the traced thread is idle.
+ */
+async function waitForRelease(box: BoxProcess, { job }: PreparedData, trace: string): Promise<void> {
   const file = join(box.data, "spool", `${job.id}.job`);
   let last = -1;
   let quietSince = systemClock.monotonic();
@@ -183,10 +204,13 @@ async function released(box: BoxProcess, { job }: PreparedData, trace: string): 
   });
 }
 
-/** The keeper gathers rows for 50 ms, and lets the store forget them after; a busy machine needs several times as long. */
+/**
+ * Silence after which the release counts as finished. The keeper batches rows for 50 ms and then removes them
+ * from the store; a busy machine takes several times as long.
+ */
 const quietMs = 700;
 
-async function poolThread(pid: number): Promise<number> {
+async function findPoolThread(pid: number): Promise<number> {
   for (const tid of await readdir(`/proc/${pid}/task`)) {
     if ((await readFile(`/proc/${pid}/task/${tid}/comm`, "utf8")).trim() === "libuv-worker")
       return Number(tid);
@@ -194,16 +218,19 @@ async function poolThread(pid: number): Promise<number> {
   throw new Error("the daemon has no pool thread");
 }
 
-/** strace says on stderr that it is attached; from then on it counts. */
+/**
+ * Attaches strace to a thread and waits for its "attached" message on stderr, from which point it counts
+ * calls.
+ */
 async function attach(tid: number, args: readonly string[]): Promise<ChildProcess> {
   const strace = spawn("strace", [...args, "-p", String(tid)], { stdio: ["ignore", "ignore", "pipe"] });
-  const said: string[] = [];
+  const stderrChunks: string[] = [];
   await new Promise<void>((resolve, reject) => {
     strace.stderr.setEncoding("utf8").on("data", (text: string) => {
-      said.push(text);
-      if (said.join("").includes("attached")) resolve();
+      stderrChunks.push(text);
+      if (stderrChunks.join("").includes("attached")) resolve();
     });
-    strace.once("exit", () => reject(new Error(`strace did not attach: ${said.join("")}`)));
+    strace.once("exit", () => reject(new Error(`strace did not attach: ${stderrChunks.join("")}`)));
   });
   return strace;
 }

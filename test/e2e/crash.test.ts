@@ -1,18 +1,18 @@
-// Tests kill −9 at every write, sync, rename, unlink and send of a release, on the real daemon: charged once or not at all, and paper =
-// charged.
-// `npm run sweeps -- crash` takes every call, and printers that take a job in one request; everywhere else the calls that decide.
-// A printer that stays silent after the restart belongs to the simulator (`test/sim/`): here its quarter of an hour would have to pass.
+// Kills the real daemon at every write, sync, rename, unlink and send of a release. The job must be charged
+// at most once, for exactly the printed paper. `npm run sweeps -- crash` covers every call, and printers that
+// support only Print-Job; other runs cover the decisive calls. A printer that stays silent after the restart
+// is left to the simulator (`test/sim/`), because that takes a quarter of an hour.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { MoneyRow, Row } from "../../daemon/domain/ledger.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   printJob,
   removeDirectory,
   startBoxProcess,
@@ -20,23 +20,29 @@ import {
 } from "./box-process.ts";
 import {
   type CrashPoint,
-  enumerate,
   killAt,
+  listCrashPoints,
   nameOf,
   type PreparedData,
-  press,
-  signedIn,
+  pressPrintAll,
+  startSignedInBox,
 } from "./crash-points.ts";
 import { type PrinterProcess, type PrinterReport, startPrinterProcess } from "./printer-process.ts";
-import { contradictions } from "./stopped-box.ts";
+import { findContradictions } from "./stopped-box.ts";
 
-/** Price of the first k sides of the test document; the second is in colour. */
+/** Price of the test document's first k sides; the second side is in colour. */
 const priceOf = [0, 500, 2500, 3000];
-/** Time after the printer's answer until which a reservation may be open. */
+/** Maximum time for which a reservation may stay open after the printer has answered. */
 const promisedMs = 120_000;
-/** Least share of the enumerated points that must be reached. At the others the release came to its end, and that was checked, too. */
-const leastReached = 0.75;
-/** Runs at once: one waits for its printer while another starts its box. Outside sweeps each kind has too few points for two. */
+/**
+ * Minimum share of the crash points that must be reached. At the others the release finished first, which is
+ * checked too.
+ */
+const minReachedShare = 0.75;
+/**
+ * Number of concurrent runs, so that one starts its box while another waits for its printer. Outside sweeps
+ * there are too few points for two.
+ */
 const lanesAtOnce = isSweep ? 2 : 1;
 
 interface CrashSite {
@@ -44,16 +50,20 @@ interface CrashSite {
   readonly prepared: PreparedData;
 }
 
-/** Larger than a socket takes at once, so that a document leaves in several sends. */
-const document = Buffer.concat([testDocument("Essay"), Buffer.from(`%${"x".repeat(200_000)}\n%%EOF\n`)]);
+/** Larger than a socket buffer, so that sending the document takes several calls. */
+const document = Buffer.concat([
+  buildCalibrationPdf("Essay"),
+  Buffer.from(`%${"x".repeat(200_000)}\n%%EOF\n`),
+]);
 
 async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite> {
   const printer = await startPrinterProcess({ pageMs: 40, printJobOnly });
   t.after(() => printer.stop());
   const box = await startBoxProcess();
   t.after(() => removeDirectory(box.data));
-  await furnish(box, printer.uri);
-  // A calibrated printer's 0 is believed: its jobs wait again. The other kind's end, with nothing charged, for a person to look at.
+  await furnishBox(box, printer.uri);
+  // Calibrate the printer, so that its count of 0 is trusted and the job is held again. At the uncalibrated
+  // one, such a job ends uncharged, for review.
   if (!printJobOnly)
     await box.client.call("POST /api/v1/printers/{printer}/calibration", {
       params: { printer: "hall" as never },
@@ -81,8 +91,8 @@ interface FinalState {
   readonly ms: number;
 }
 
-/** Once nothing is reserved, nothing is being printed, and the books hold every row. */
-async function settled(box: BoxProcess): Promise<FinalState> {
+/** Waits until nothing is reserved or printing and the ledger has every row, and returns that state. */
+async function waitForFinalState(box: BoxProcess): Promise<FinalState> {
   const from = systemClock.monotonic();
   return until(
     "nothing to be reserved",
@@ -103,8 +113,15 @@ async function settled(box: BoxProcess): Promise<FinalState> {
   );
 }
 
-/** Charged at most once, for what lies in the tray and nothing else; answers how many sides that are. */
-function fair({ rows, held, balance }: FinalState, before: PrinterReport, now: PrinterReport): number {
+/**
+ * Asserts that the job was charged at most once and only for printed paper. Returns the number of printed
+ * sides.
+ */
+function assertFairCharge(
+  { rows, held, balance }: FinalState,
+  before: PrinterReport,
+  now: PrinterReport,
+): number {
   const sides = now.paper.length - before.paper.length;
   const charges = rows.filter((row): row is MoneyRow => row.kind === "charge");
   assert.ok(charges.length <= 1, `${charges.length} charges for one job`);
@@ -122,22 +139,22 @@ function fair({ rows, held, balance }: FinalState, before: PrinterReport, now: P
 
 interface Result {
   readonly point: CrashPoint;
-  /** Point of the kill; undefined: the release came to its end. */
+  /** Place of the kill; undefined if the release finished first. */
   readonly killed: string | undefined;
   readonly sides: number;
   readonly again: boolean;
   readonly ms: number;
 }
 
-async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Promise<Result> {
+async function crashAndRecover({ printer, prepared }: CrashSite, point: CrashPoint): Promise<Result> {
   await printer.tell("restart");
   const before = await printer.fetchReport();
-  const box = await signedIn(prepared);
+  const box = await startSignedInBox(prepared);
   const killed = await killAt(box, prepared, point);
   const life = await startBoxProcess({ data: box.data });
   try {
-    const ended = await settled(life);
-    const sides = fair(ended, before, await printer.fetchReport());
+    const ended = await waitForFinalState(life);
+    const sides = assertFairCharge(ended, before, await printer.fetchReport());
     if (ended.held) await printAfterAll(life, printer, before, ended);
     assert.deepEqual(
       await life.client.call("GET /api/v1/ledger/verification", {}).then(({ ok }) => ok),
@@ -154,7 +171,7 @@ async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Pro
       "nothing came out after it was settled",
     );
     await life.kill();
-    assert.deepEqual(await contradictions(life.data), []);
+    assert.deepEqual(await findContradictions(life.data), []);
     return { point, killed, sides, again: ended.held, ms: ended.ms };
   } catch (error) {
     throw new Error(`${nameOf(point)}: ${error instanceof Error ? error.message : error}\n${life.log()}`, {
@@ -166,7 +183,7 @@ async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Pro
   }
 }
 
-/** A job that is held again is whole: released once more, it prints and is charged like any other. */
+/** Checks that a job that is held again is intact: released once more, it prints and is charged normally. */
 async function printAfterAll(
   box: BoxProcess,
   printer: PrinterProcess,
@@ -178,17 +195,24 @@ async function printAfterAll(
     params: { terminal: "hall" as never },
     body: { number: "C0FFEE" },
   });
-  await press(box);
+  await pressPrintAll(box);
   const ended = await until("the second release", async () => {
-    const ended = await settled(box);
+    const ended = await waitForFinalState(box);
     return ended.held ? undefined : ended;
   });
   assert.equal(ended.rows.filter(({ kind }) => kind === "charge").length, 1);
-  assert.equal(fair({ ...ended, rows: ended.rows.slice(held.rows.length) }, now, await printer.fetchReport()), 3);
+  assert.equal(
+    assertFairCharge(
+      { ...ended, rows: ended.rows.slice(held.rows.length) },
+      now,
+      await printer.fetchReport(),
+    ),
+    3,
+  );
   assert.equal((await printer.fetchReport()).paper.length - before.paper.length, 3);
 }
 
-async function everyPoint(
+async function crashAtEachPoint(
   t: TestContext,
   lanes: readonly CrashSite[],
   points: readonly CrashPoint[],
@@ -196,7 +220,7 @@ async function everyPoint(
   const queue = points.values();
   const results: Result[] = [];
   const work = async (lane: CrashSite): Promise<void> => {
-    for (const point of queue) results.push(await survive(lane, point));
+    for (const point of queue) results.push(await crashAndRecover(lane, point));
   };
   await Promise.all(lanes.map(work));
   const killed = results.filter((result) => result.killed !== undefined);
@@ -210,7 +234,7 @@ async function everyPoint(
 
 const skip = needs("root", "strace");
 const timeout = 400_000;
-/** Time limit of all kinds together, on a machine that is slow or busy. */
+/** Time limit for all kinds of crash point together, on a slow or busy machine. */
 const wholeTimeout = 1_200_000;
 
 async function crashEverywhere(
@@ -219,17 +243,17 @@ async function crashEverywhere(
   wanted: (point: CrashPoint) => boolean,
 ): Promise<Set<string>> {
   const lanes = await Promise.all(Array.from({ length: lanesAtOnce }, () => prepare(t, printJobOnly)));
-  const all = (await enumerate(lanes[0]!.prepared)).filter(wanted);
+  const all = (await listCrashPoints(lanes[0]!.prepared)).filter(wanted);
   const points = all.filter((point) => isSweep || isDecisive(point));
   const kinds = Map.groupBy(points, ({ thread, call }) => `${thread} thread: ${call}`);
   const results: Result[] = [];
   for (const [kind, group] of kinds)
     await t.test(kind, { timeout }, async (t) => {
-      results.push(...(await everyPoint(t, lanes, isSweep ? group : oneOfEach(group))));
-      const again = missed(group, results);
-      if (again.length > 0) results.push(...(await everyPoint(t, lanes, again)));
+      results.push(...(await crashAtEachPoint(t, lanes, isSweep ? group : oneOfEach(group))));
+      const again = findMissedPoints(group, results);
+      if (again.length > 0) results.push(...(await crashAtEachPoint(t, lanes, again)));
     });
-  // Pages of the store that share a write, and the end of a body, vary from run to run.
+  // Not every point recurs, because the store's page writes and the last send of a body vary between runs.
   const expected = points.filter(({ place }) => place !== undefined);
   const killed = new Set(
     results.filter((result) => result.killed !== undefined).map(({ point }) => nameOf(point)),
@@ -237,7 +261,7 @@ async function crashEverywhere(
   t.diagnostic(`${points.length} points enumerated, killed at ${killed}`);
   if (isSweep)
     assert.ok(
-      killed >= expected.length * leastReached,
+      killed >= expected.length * minReachedShare,
       `${killed} of ${expected.length} points were reached`,
     );
   const reached = new Set(results.map(({ point, killed }) => kindOf(point, killed)));
@@ -259,8 +283,10 @@ const oneOfEach = (points: readonly CrashPoint[]): CrashPoint[] => [
   ...new Map(points.map((point) => [kindOf(point, point.place), point])).values(),
 ];
 
-/** Points a run did not come to, and those of a place where no run died: another run may. */
-function missed(points: readonly CrashPoint[], results: readonly Result[]): CrashPoint[] {
+/**
+ * Returns the points worth retrying: those that no run reached, and those at a place where no run was killed.
+ */
+function findMissedPoints(points: readonly CrashPoint[], results: readonly Result[]): CrashPoint[] {
   const died = results.filter(({ killed }) => killed !== undefined);
   const at = new Set(died.map(({ point }) => nameOf(point)));
   const kinds = new Set(died.map(({ point, killed }) => kindOf(point, killed)));
@@ -269,18 +295,20 @@ function missed(points: readonly CrashPoint[], results: readonly Result[]): Cras
   return points.filter((point) => point.place !== undefined && isMissed(point));
 }
 
-/** Calls that every release makes; were one missing, the enumeration would overlook its purpose. */
+/**
+ * Calls that every release makes. If the enumeration lacked one, it would be missing the calls that matter.
+ */
 const everyRelease = [
-  "pool thread: fdatasync store/store.lmdb", // the reservation, and the charge
-  "pool thread: fdatasync spool/JOB.delivery", // SENDING
+  "pool thread: fdatasync store/store.lmdb", // the reservation and the charge
+  "pool thread: fdatasync spool/JOB.delivery", // the SENDING record
   "main thread: writev printer",
   "main thread: fsync books.sqlite-wal",
   "pool thread: unlink spool/JOB.delivery",
-  "pool thread: fdatasync spool/JOB.job", // its key is overwritten
+  "pool thread: fdatasync spool/JOB.job", // overwrites the document's key
   "pool thread: unlink spool/JOB.job",
   "pool thread: fsync spool",
 ];
-/** Outside sweeps: what is decided there is money, paper, or that both are known. */
+/** The calls tested outside sweeps, at which money or paper is committed or recorded. */
 const decisive = everyRelease.slice(0, 4);
 const isDecisive = (point: CrashPoint): boolean => decisive.includes(kindOf(point, point.place));
 

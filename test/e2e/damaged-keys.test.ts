@@ -1,11 +1,12 @@
-// Tests flipped bytes in a key file of a stopped box: it starts, and reports what no longer works before users are refused.
+// Tests a box whose key file was corrupted while it was stopped: it starts, and reports what no longer works
+// before users are affected.
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { type TestBox, printJob, until } from "./box-process.ts";
-import { again, ownHall, pricedJobs } from "./hall.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { printJob, type TestBox, until } from "./box-process.ts";
+import { restartBoxProcess, startHallInOwnProcess, waitForPricedJobs } from "./hall.ts";
 
 const damage = async (box: TestBox): Promise<readonly string[]> =>
   (await box.client.call("GET /api/v1/findings", {})).findings
@@ -15,10 +16,10 @@ const damage = async (box: TestBox): Promise<readonly string[]> =>
 test("damaged keys of people and of documents are found at the next start, and no more once they are back", {
   timeout: 300_000,
 }, async (t) => {
-  const { box } = await ownHall(t);
+  const { box } = await startHallInOwnProcess(t);
   const { data } = box;
-  await printJob(box.ready.ipp, testDocument("Waits"));
-  await pricedJobs(box, 1);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Waits"));
+  await waitForPricedJobs(box, 1);
   assert.deepEqual(await damage(box), []);
   await box.stop();
   for (const [file, code] of [
@@ -32,11 +33,11 @@ test("damaged keys of people and of documents are found at the next start, and n
       path,
       whole.map((byte, i) => (i < 16 ? byte ^ 0xff : byte)),
     );
-    const hurt = await again(t, data);
+    const hurt = await restartBoxProcess(t, data);
     await until(`${file} to be found`, async () => (await damage(hurt)).join() === code || undefined);
     await hurt.stop();
     await writeFile(path, whole);
   }
-  const mended = await again(t, data);
+  const mended = await restartBoxProcess(t, data);
   assert.deepEqual(await damage(mended), []);
 });

@@ -1,19 +1,19 @@
-// Tests the page of debts in a real browser: from the person's page to the write-off.
+// Tests debts in a real browser, from the user's page to the write-off.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, person } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
 
 test("an administrator sees a debt beside a grant, finds it listed after the person left, and writes it off", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const params = { login: "amelie" };
-  const { balance } = await person(box, "amelie");
+  const { balance } = await fetchUser(box, "amelie");
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { overdraft: 20_000 } });
   const correction = { amount: -balance - 15_000, reason: "Carte perdue" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
@@ -24,7 +24,11 @@ test("an administrator sees a debt beside a grant, finds it listed after the per
   const grant = { amount: 50_000, until: "2099-08-31", reason: "Rentrée" };
   await box.client.call("POST /api/v1/users/{login}/grants", { params, body: grant, once: "the-new-term" });
 
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/accounts/amelie");
   await page.getByText(/Reste dû\s:\s1,50\s€, à déduire/).scrollIntoViewIfNeeded();
   await picture("debt-of-person");
   await box.client.call("DELETE /api/v1/users/{login}", { params, query: {} });
@@ -35,5 +39,5 @@ test("an administrator sees a debt beside a grant, finds it listed after the per
   await accessible();
   await page.getByRole("button", { name: /en perte/ }).click();
   await page.getByText(say("fr", "debts.none"), { exact: true }).waitFor();
-  assert.equal((await person(box, "amelie")).balance, 0);
+  assert.equal((await fetchUser(box, "amelie")).balance, 0);
 });

@@ -1,20 +1,30 @@
-// Tests an assistant who prints another's documents: at the terminal as text, at the screen beside the printer, and in the portal.
+// Tests an assistant printing another user's documents: at a text terminal, at the touch screen, and in the
+// portal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, hallConfig, printJob } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow } from "./browser.ts";
-import { enter, password } from "./console.ts";
-import { hall, heldJobs, keys, ownHall, person, pricedJobs, printed, says } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import { hallConfig, printJob, type TestBox } from "./box-process.ts";
+import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
+import { password, submitSignIn } from "./console.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  pressKeys,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
 const tomorrow = (): string => new Date(Date.now() + 24 * 60 * 60_000).toISOString().slice(0, 10);
 
-/** Last day of a delegation, and the seconds until noon of the day after it. */
+/** Returns next Friday, the delegation's last day, and the seconds until noon on Saturday. */
 function nextFriday(now: Date): { readonly friday: string; readonly toSaturdayS: number } {
   const noon = new Date(now);
   noon.setHours(12, 0, 0, 0);
@@ -27,40 +37,40 @@ function nextFriday(now: Date): { readonly friday: string; readonly toSaturdayS:
   };
 }
 
-/** Odile with a card and no credit. */
-async function withCard(box: TestBox): Promise<void> {
+/** Adds Odile, with a card and no credit. */
+async function addOdile(box: TestBox): Promise<void> {
   const params = { login: "odile" };
   await box.client.call("POST /api/v1/users", { body: { login: "odile", name: "Odile Marchand" } });
   await box.client.call("POST /api/v1/users/{login}/cards", { params, body: { number: "0D11E0" as never } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
 }
 
-/** Odile, whom Amélie lets print her documents. */
-async function assistant(box: TestBox): Promise<void> {
-  await withCard(box);
+/** Adds Odile, and lets her print Amélie's documents. */
+async function addAssistant(box: TestBox): Promise<void> {
+  await addOdile(box);
   await box.quoin("delegation", "add", "amelie", "odile", "--until", tomorrow());
 }
 
 test("the assistant's card shows the owner's documents, and the owner pays", async (t) => {
-  const { box } = await hall(t);
-  await assistant(box);
-  await printJob(box.ready.ipp, testDocument("Contract"), "amelie", "Contract");
-  await pricedJobs(box, 1);
+  const { box } = await startHall(t);
+  await addAssistant(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Contract"), "amelie", "Contract");
+  await waitForPricedJobs(box, 1);
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  await says(box, /Amélie.* · Contract.*0\.30/);
-  await keys(box, "1##");
-  const [row] = await printed(box);
+  await waitForScreen(box, /Amélie.* · Contract.*0\.30/);
+  await pressKeys(box, "1##");
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.login, row?.by, row?.charged], ["amelie", { kind: "user", name: "odile" }, 3_000]);
-  assert.deepEqual([(await person(box)).balance, (await person(box, "odile")).balance], [47_000, 0]);
+  assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box, "odile")).balance], [47_000, 0]);
   await box.quoin("delegation", "remove", "amelie", "odile");
-  await printJob(box.ready.ipp, testDocument("Contract"), "amelie", "Letter");
-  await pricedJobs(box, 1);
-  await keys(box, "***");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Contract"), "amelie", "Letter");
+  await waitForPricedJobs(box, 1);
+  await pressKeys(box, "***");
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  await says(box, /Nothing to print|No documents?/i);
+  await waitForScreen(box, /Nothing to print|No documents?/i);
 });
 
-/** Acts of a person on their own page. */
+/** Signs a user in, and returns helpers that act on their own page. */
 async function asThemselves(box: TestBox, login: string) {
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
   const headers = { "content-type": "application/json" };
@@ -86,15 +96,15 @@ async function asThemselves(box: TestBox, login: string) {
 test("the boss delegates until Friday: the assistant prints three of five, one is only the boss's, and Saturday's try is refused", {
   skip: needs("faketime"),
 }, async (t) => {
-  const clock = await jumpingClock(t);
+  const clock = await createJumpingClock(t);
   const config = `${hallConfig}spool:\n  holdHours: 500\n`;
-  const { box } = await ownHall(t, { box: { env: clock.env, config } });
-  await withCard(box);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env, config } });
+  await addOdile(box);
   for (const title of ["One", "Two", "Three", "Four", "Salary"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 5);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 5);
   const byTitle = async (title: string) =>
-    (await heldJobs(box)).find((job) => job.title === title) ?? assert.fail(title);
+    (await fetchHeldJobs(box)).find((job) => job.title === title) ?? assert.fail(title);
   const salary = await byTitle("Salary");
   const { friday, toSaturdayS } = nextFriday(new Date());
   const amelie = await asThemselves(box, "amelie");
@@ -102,19 +112,19 @@ test("the boss delegates until Friday: the assistant prints three of five, one i
   assert.equal(await amelie("PATCH", `/api/v1/me/jobs/${salary.id}`, { confidential: true }), 200);
 
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  const list = await says(box, /Four/);
+  const list = await waitForScreen(box, /Four/);
   assert.deepEqual(
     ["One", "Two", "Three", "Salary"].map((title) => list.includes(title)),
     [true, true, true, false],
   );
-  // The newest is the first in the list.
-  await keys(box, "123##");
-  const rows = await printed(box, 3);
+  // The newest job comes first in the list.
+  await pressKeys(box, "123##");
+  const rows = await waitForEndedJobs(box, 3);
   assert.deepEqual(
     new Set(rows.map(({ login, by }) => `${login} by ${by.name}`)),
     new Set(["amelie by odile"]),
   );
-  assert.deepEqual([(await person(box)).balance, (await person(box, "odile")).balance], [41_000, 0]);
+  assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box, "odile")).balance], [41_000, 0]);
   const release = async (title: string): Promise<number> => {
     const { id, price } = await byTitle(title);
     return (await asThemselves(box, "odile"))("POST", `/api/v1/me/jobs/${id}/release`, {
@@ -123,33 +133,33 @@ test("the boss delegates until Friday: the assistant prints three of five, one i
     });
   };
   assert.equal(await release("Salary"), 404, "nor on her own page");
-  await keys(box, "***");
+  await pressKeys(box, "***");
 
   await clock.forward(box, toSaturdayS);
   assert.equal(await release("One"), 404);
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  await says(box, /Nothing to print|No documents?/i);
-  assert.deepEqual((await heldJobs(box)).map(({ title }) => title).sort(), ["One", "Salary"]);
-  assert.equal((await person(box)).balance, 41_000);
+  await waitForScreen(box, /Nothing to print|No documents?/i);
+  assert.deepEqual((await fetchHeldJobs(box)).map(({ title }) => title).sort(), ["One", "Salary"]);
+  assert.equal((await fetchUser(box)).balance, 41_000);
 });
 
 test("an operator prints somebody's document at the terminal after their PIN, and sees none of it by the card alone", async (t) => {
-  const { box } = await hall(t);
-  await withCard(box);
+  const { box } = await startHall(t);
+  await addOdile(box);
   const params = { login: "odile" };
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["operator"] } });
-  await printJob(box.ready.ipp, testDocument("Contract"), "amelie", "Contract");
-  await pricedJobs(box, 1);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Contract"), "amelie", "Contract");
+  await waitForPricedJobs(box, 1);
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  await says(box, /Nothing to print|No documents?/i);
-  await keys(box, "***");
+  await waitForScreen(box, /Nothing to print|No documents?/i);
+  await pressKeys(box, "***");
   await box.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "4321" } });
   await box.quoin("sim", "card", "0D11E0", "--terminal", "hall");
-  await says(box, /PIN/);
-  await keys(box, "4321#");
-  await says(box, /Amélie.* · Contract/);
-  await keys(box, "1##");
-  const [row] = await printed(box);
+  await waitForScreen(box, /PIN/);
+  await pressKeys(box, "4321#");
+  await waitForScreen(box, /Amélie.* · Contract/);
+  await pressKeys(box, "1##");
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.login, row?.by], ["amelie", { kind: "user", name: "odile" }]);
 });
 
@@ -157,20 +167,24 @@ test("the screen beside the printer and the portal show them under the owner's n
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  await assistant(box);
+  const { box } = await startHall(t);
+  await addAssistant(box);
   for (const title of ["Contrat", "Lettre"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 2);
-  const kiosk = await screenAt(t, box, { size: { width: 1280, height: 800 } });
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 2);
+  const kiosk = await openKioskScreen(t, box, { size: { width: 1280, height: 800 } });
   await kiosk.card("0D11E0");
   await kiosk.shows("2 documents à imprimer", "delegation");
   await kiosk.page.getByText(/Amélie.* · Contrat/).waitFor();
-  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openWindow(t, await openBrowser(t), {
     size: { width: 390, height: 844 },
   });
   await page.goto(box.ready.http);
-  await enter(page, "odile");
+  await submitSignIn(page, "odile");
   await page.getByRole("heading", { name: /^Documents de Amélie/ }).waitFor();
   await picture("portal-delegation");
   await accessible();
@@ -178,7 +192,7 @@ test("the screen beside the printer and the portal show them under the owner's n
     .getByRole("article", { name: "Contrat" })
     .getByRole("button", { name: /^Imprimer/ })
     .click();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.title, row?.login, row?.by.name], ["Contrat", "amelie", "odile"]);
   await page
     .getByRole("navigation")

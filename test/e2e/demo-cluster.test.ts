@@ -1,11 +1,11 @@
-// Tests `npm run demo:cluster` where it cannot be finished: people who try the product read why, and no stack.
+// Tests that `npm run demo:cluster` explains why it cannot finish, without a stack trace.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { test } from "node:test";
 import { newDirectory, removeDirectory } from "./box-process.ts";
-import { leftBehind } from "./demo-run.ts";
+import { findLeftoverProcesses } from "./demo-run.ts";
 
 const demo = join(import.meta.dirname, "../../daemon/demo-cluster.ts");
 
@@ -18,14 +18,14 @@ test("a demonstration that cannot go on ends with a sentence and code 1, and lea
   const child = spawn(process.execPath, [demo], {
     env: { ...env, TMPDIR: directory, QUOIN_ETCD: "/bin/true" },
   });
-  let said = "";
+  let output = "";
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding("utf8").on("data", (text: string) => (said += text));
+    stream.setEncoding("utf8").on("data", (text: string) => (output += text));
   const [code] = (await once(child, "close")) as [number | null];
   assert.equal(code, 1);
   assert.match(
-    said,
+    output,
     /^\nThe demonstration stopped: \/bin\/true is not etcd, or does not run here\.\nThe boxes' data and logs are in .+\n$/,
   );
-  assert.deepEqual(await leftBehind(directory), []);
+  assert.deepEqual(await findLeftoverProcesses(directory), []);
 });

@@ -1,9 +1,10 @@
-// Runs `npm run -s demo -- --once --json` in a checkout, and searches for processes and files that it left behind.
+// Runs `npm run -s demo -- --once --json` in a checkout, and searches for processes and files that it left
+// behind.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
 
-/** The demo itself waits two minutes at most for each thing it waits for. */
+/** Longer than the two minutes that the demo itself waits for any one step. */
 export const demoTimeoutMs = 180_000;
 
 export interface DemoReport {
@@ -16,18 +17,21 @@ export interface DemoReport {
   readonly file: string;
 }
 
-/** Processes that the demonstration left behind: all inherit its TMPDIR in their environment. */
-export async function leftBehind(directory: string): Promise<string[]> {
+/** Lists the processes that the demo left running. They are recognised by the TMPDIR that they inherit. */
+export async function findLeftoverProcesses(directory: string): Promise<string[]> {
   const left: string[] = [];
   for (const pid of (await readdir("/proc")).filter((name) => /^\d+$/.test(name))) {
-    const environment = await readFile(`/proc/${pid}/environ`, "utf8").catch(() => ""); // ended meanwhile, or another user's
+    // the process has exited, or belongs to another user
+    const environment = await readFile(`/proc/${pid}/environ`, "utf8").catch(() => "");
     if (environment.split("\0").includes(`TMPDIR=${directory}`))
       left.push(await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => pid));
   }
   return left;
 }
 
-/** Runs the demonstration with its temporary files, and its prints, in `directory`. `under`: command words before npm. */
+/**
+ * Runs the demo with its temporary files and prints in `directory`. `under` is a command prefix before `npm`.
+ */
 export async function runDemo(
   checkout: string,
   directory: string,
@@ -40,9 +44,9 @@ export async function runDemo(
     env: { ...env, TMPDIR: directory },
     stdio: ["ignore", "pipe", "pipe"],
   });
-  const said = { stdout: "", stderr: "" };
-  child.stdout.setEncoding("utf8").on("data", (text: string) => (said.stdout += text));
-  child.stderr.setEncoding("utf8").on("data", (text: string) => (said.stderr += text));
+  const output = { stdout: "", stderr: "" };
+  child.stdout.setEncoding("utf8").on("data", (text: string) => (output.stdout += text));
+  child.stderr.setEncoding("utf8").on("data", (text: string) => (output.stderr += text));
   const [code] = (await once(child, "close")) as [number | null];
-  return { code, ...said };
+  return { code, ...output };
 }

@@ -1,4 +1,5 @@
-// Tests `npm run demo`: its school, its ledger, its three pages, and the strip that plays cards, keys and printers at its screen.
+// Tests `npm run demo`: its school, its ledger, its three web apps, and the simulation bar for cards, keys
+// and printers.
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,17 +8,17 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
 import type { Page } from "playwright-core";
+import type { Row } from "../../daemon/domain/ledger.ts";
+import { jobReports } from "../../daemon/domain/report.ts";
 import type { ReportView } from "../../daemon/features/reports/routes/reports.ts";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
-import { jobReports } from "../../daemon/domain/report.ts";
-import type { Row } from "../../daemon/domain/ledger.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { say } from "../../daemon/words/index.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, until } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow } from "./browser.ts";
-import { leftBehind } from "./demo-run.ts";
+import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
+import { findLeftoverProcesses } from "./demo-run.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { hasPictures } from "./in-page.mjs";
 
@@ -46,7 +47,7 @@ after(async () => {
   }
 });
 
-/** Started as npm does. */
+/** Starts the demo as npm does. */
 async function startSchool(): Promise<School> {
   const directory = await newDirectory();
   const { NODE_TEST_CONTEXT: _outer, ...env } = process.env;
@@ -56,23 +57,23 @@ async function startSchool(): Promise<School> {
     stdio: ["ignore", "pipe", "inherit"],
   });
   started.push({ directory, demo });
-  let said = "";
+  let output = "";
   for await (const line of createInterface({ input: demo.stdout as NodeJS.ReadableStream })) {
-    said += `${line}\n`;
+    output += `${line}\n`;
     if (line.startsWith("Its queue is")) break;
   }
-  const data = /--data (\S+)/.exec(said)?.[1] ?? assert.fail(said);
+  const data = /--data (\S+)/.exec(output)?.[1] ?? assert.fail(output);
   const quoin = async (...args: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await quoinHere([...args, "--data", data, "--json"]);
+    const { code, stdout, stderr } = await runQuoinInProcess([...args, "--data", data, "--json"]);
     assert.equal(code, 0, stderr);
     return stdout;
   };
-  return { demo, said, directory, data, quoin };
+  return { demo, said: output, directory, data, quoin };
 }
 
 let shared: Promise<School> | undefined;
-/** One school for all tests: it plays a whole year before it opens. */
-const school = (): Promise<School> => (shared ??= startSchool());
+/** Returns the demo that all tests share, because it generates a whole year before it starts. */
+const getSharedSchool = (): Promise<School> => (shared ??= startSchool());
 
 const linkOf = ({ said }: School, name: string): string =>
   new RegExp(`^ +${name} +(\\S+)`, "m").exec(said)?.[1] ?? assert.fail(said);
@@ -80,7 +81,7 @@ const linkOf = ({ said }: School, name: string): string =>
 test("a ready school: a year whose books add up, three printers, one jammed, and four documents that wait", {
   timeout,
 }, async () => {
-  const it = await school();
+  const it = await getSharedSchool();
   assert.match(it.said, /3 pages came out, 1 in colour/);
   for (const name of ["console", "portal", "kiosk"])
     assert.equal((await fetch(linkOf(it, name))).status, 200);
@@ -163,8 +164,8 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
 });
 
 /**
- * Holds back the strip's order to jam the hall's printer until the next side has come out. The whole job takes under two seconds, and a busy
- * browser needs longer to draw that side and take a click.
+ * Delays the simulation bar's jam request until the next side has printed. The whole job takes under two
+ * seconds, less than a busy browser needs to draw that side and take a click.
  */
 async function jamAfterNextSide(page: Page): Promise<void> {
   const sides = async (): Promise<number> => {
@@ -183,8 +184,12 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const it = await school();
-  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), { size: "desk" });
+  const it = await getSharedSchool();
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openWindow(t, await openBrowser(t), { size: "desk" });
   await page.goto(linkOf(it, "kiosk"));
   const strip = page.getByRole("region", { name: "Simulation" });
   await strip.getByRole("button", { name: "profs : Bourrage", pressed: true }).waitFor();
@@ -209,13 +214,13 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   await strip.getByRole("button", { name: "hall : En marche" }).click();
   await page.getByText("4 pages imprimées").waitFor();
   await picture("strip-done-1280");
-  // Real pictures: a browser knows the size of no other.
+  // Wait for real images, the only ones whose size the browser knows.
   await page.waitForFunction(hasPictures);
   await strip.getByRole("button", { name: /^Page imprimée 1 / }).click();
   await picture("strip-page-1280");
   assert.equal(await paper.count(), 0, "pictures are named by their buttons");
 
-  // The school's copier opens for another card, and its copy is charged.
+  // Another card enables the school's copier, and its copy is charged.
   await strip.getByRole("button", { name: "Retour" }).click();
   await strip.getByRole("button", { name: "Hugo", exact: true }).click();
   const balance = async (): Promise<number> =>
@@ -238,7 +243,7 @@ test("a guest pays on the simulated page, and gets a code", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const it = await school();
+  const it = await getSharedSchool();
   const { page } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(linkOf(it, "guest"));
   const [chooser] = await Promise.all([
@@ -246,7 +251,7 @@ test("a guest pays on the simulated page, and gets a code", {
     page.getByRole("button", { name: say("fr", "visit.choose") }).click(),
   ]);
   await chooser.setFiles([
-    { name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(testDocument("Lettre")) },
+    { name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(buildCalibrationPdf("Lettre")) },
   ]);
   await page.getByRole("button", { name: /^Payer/ }).click();
   await page.getByText("No money moves").waitFor();
@@ -255,8 +260,8 @@ test("a guest pays on the simulated page, and gets a code", {
 });
 
 test("Ctrl-C ends the school, and its data go with it", { timeout }, async () => {
-  const { demo, directory, data } = await school();
+  const { demo, directory, data } = await getSharedSchool();
   await end(demo);
   await assert.rejects(access(data));
-  assert.deepEqual(await leftBehind(directory), []);
+  assert.deepEqual(await findLeftoverProcesses(directory), []);
 });

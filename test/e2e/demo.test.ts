@@ -1,6 +1,6 @@
-// Tests `npm run demo` as an outside check calls it: one JSON line that is true, a page on disk, and nothing that stays behind. It runs in a
-// checkout that has its packages and no network but its own loopback. The checkout holds what `npm run demo` installs and no more, so a tool
-// that slipped into the product is missed there, too.
+// Tests `npm run demo` as an external check calls it: one accurate JSON line, a printed page on disk, and no
+// leftovers. It runs with only loopback, in a checkout that has just the packages that `npm run demo`
+// installs, so that an accidental use of a dev tool fails too.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -10,13 +10,13 @@ import { test } from "node:test";
 import { PDFDocument } from "@cantoo/pdf-lib";
 import { needsOwnNetwork, onLoopback } from "../setup/own-network.ts";
 import { newDirectory, removeDirectory } from "./box-process.ts";
-import { demoTimeoutMs as timeout, leftBehind, runDemo, type DemoReport } from "./demo-run.ts";
+import { type DemoReport, findLeftoverProcesses, runDemo, demoTimeoutMs as timeout } from "./demo-run.ts";
 
 const root = join(import.meta.dirname, "../..");
-/** The demo's own prices, from its command `quoin price set default --mono 0.05 --color 0.20`. */
+/** The demo's prices, from its command `quoin price set default --mono 0.05 --color 0.20`. */
 const prices = { mono: 500, color: 2000 };
 
-/** By links where the file system has them: packages are never written to. */
+/** Copies with hard links if the file system supports them, since packages are never modified. */
 function copy(from: string, to: string): void {
   const copied =
     spawnSync("cp", ["-al", from, to]).status === 0 || spawnSync("cp", ["-a", from, to]).status === 0;
@@ -35,7 +35,8 @@ async function copyOfTheCheckout(to: string): Promise<void> {
   ) as Lock;
   const product = Object.entries(packages).filter(([, { dev }]) => dev !== true);
   for (const [path] of product) {
-    if (existsSync(join(to, path)) || !existsSync(join(root, path))) continue; // inside another, or for another processor
+    // already copied as part of another package, or for another architecture
+    if (existsSync(join(to, path)) || !existsSync(join(root, path))) continue;
     await mkdir(dirname(join(to, path)), { recursive: true });
     copy(join(root, path), join(to, path));
   }
@@ -45,10 +46,10 @@ async function copyOfTheCheckout(to: string): Promise<void> {
   );
 }
 
-async function isOneJob(stdout: string): Promise<void> {
+async function assertOneJob(stdout: string): Promise<void> {
   assert.match(stdout, /^[^\n]+\n$/, "one line, and nothing else");
-  const told = JSON.parse(stdout) as DemoReport;
-  assert.deepEqual(Object.keys(told).sort(), [
+  const report = JSON.parse(stdout) as DemoReport;
+  assert.deepEqual(Object.keys(report).sort(), [
     "balanceAfter",
     "balanceBefore",
     "charged",
@@ -57,7 +58,7 @@ async function isOneJob(stdout: string): Promise<void> {
     "impressions",
     "job",
   ]);
-  const { job, impressions, color, charged, balanceBefore, balanceAfter, file } = told;
+  const { job, impressions, color, charged, balanceBefore, balanceAfter, file } = report;
   assert.ok(typeof job === "string" && job !== "");
   assert.ok(color > 0 && impressions > color, "pages of both kinds");
   assert.equal(charged, (impressions - color) * prices.mono + color * prices.color);
@@ -82,7 +83,7 @@ test("npm run -s demo -- --once --json prints one job without a network, tells i
   const installed = join(checkout, "node_modules/.package-lock.json");
   const record = await readFile(installed, "utf8");
 
-  // Without the right to make a network, this machine's own.
+  // Without permission to create a network namespace, use the machine's network.
   const { code, stdout, stderr } = await runDemo(
     checkout,
     temporary,
@@ -91,6 +92,6 @@ test("npm run -s demo -- --once --json prints one job without a network, tells i
   assert.equal(code, 0, stderr);
   assert.doesNotMatch(stderr, /installing/);
   assert.equal(await readFile(installed, "utf8"), record, "nothing was installed");
-  assert.deepEqual(await leftBehind(temporary), []);
-  await isOneJob(stdout);
+  assert.deepEqual(await findLeftoverProcesses(temporary), []);
+  await assertOneJob(stdout);
 });

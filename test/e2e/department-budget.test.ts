@@ -1,5 +1,5 @@
-// Tests the budget of a department at three real boxes: it is seen to move wherever somebody prints, and people who print at once never
-// get more pages than it has, also while a line is cut, and exactly as many once it is back.
+// Tests a department's quota at three real boxes. Every box shows each print, and concurrent users never
+// exceed it, even while a link is cut; once the link is back they can use all of it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { systemClock } from "../../daemon/runtime/clock.ts";
@@ -10,10 +10,10 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 
-/** Each box is lent ten at least, and some are left over. */
+/** The quota, large enough that each box is lent at least ten pages and some remain. */
 const pages = isSweep ? 100 : 32;
 const people = Array.from({ length: isSweep ? 30 : 12 }, (_, i) => `person${i + 1}`);
-/** Documents of one page for each person: together more than the department has. */
+/** One-page documents per user; together they exceed the quota. */
 const documents = isSweep ? 4 : 3;
 
 interface Line {
@@ -29,7 +29,7 @@ const budget = async (site: Site, i: number): Promise<Line> => {
   return lines[0] as Line;
 };
 
-/** Blocks a person's card at the first box; answers after how many milliseconds the third has forgotten it. */
+/** Blocks a user's card at the first box, and returns the ms until the third box no longer knows it. */
 async function blockCard(site: Site, login: string): Promise<number> {
   const path = `users/${login}/cards`;
   const isKnown = async (): Promise<boolean> =>
@@ -45,10 +45,19 @@ async function blockCard(site: Site, login: string): Promise<number> {
 async function furnish(site: Site): Promise<void> {
   await site.sendWithRetries(0, "PUT", "prices/default", { mono: 500, color: 2_000 });
   await site.sendWithRetries(0, "PUT", "printers/hall", { uri: site.printer.uri });
-  await site.sendWithRetries(0, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
+  await site.sendWithRetries(0, "PUT", "queues/school", {
+    mode: "pull",
+    printers: ["hall"],
+    makeDefault: true,
+  });
   await site.sendWithRetries(0, "PUT", "quotas/department/physics", { pages, span: "year" });
   for (const login of people)
-    await site.sendWithRetries(0, "POST", "users", { login, name: login, limited: false, department: "physics" });
+    await site.sendWithRetries(0, "POST", "users", {
+      login,
+      name: login,
+      limited: false,
+      department: "physics",
+    });
 }
 
 interface WaitingJob {
@@ -57,13 +66,13 @@ interface WaitingJob {
   readonly price?: number;
 }
 
-/** Jobs that wait at a box, whose documents it has. */
+/** Lists the held jobs whose documents are stored at box `i`. */
 async function waitingAt(site: Site, i: number): Promise<readonly WaitingJob[]> {
   const { body } = await site.sendRequest(i, "GET", "jobs?held=true&limit=500");
   return ((body?.["jobs"] ?? []) as readonly WaitingJob[]).filter(({ title }) => title.endsWith(`at ${i}`));
 }
 
-/** Each person sends their documents to the box beside them. */
+/** Has each user send their documents to their own box. */
 async function send(site: Site): Promise<void> {
   const document = await pagesPdf([{}], { packed: false });
   const boxes = [...site.stations.keys()];
@@ -83,9 +92,9 @@ async function send(site: Site): Promise<void> {
   }
 }
 
-/** Everybody prints all they have, at once: the first documents of all people, then the next. */
+/** Releases all documents concurrently: everyone's first document, then everyone's second, and so on. */
 async function printAll(site: Site, round: string): Promise<void> {
-  const asked = [...site.stations.keys()].map(async (i) => {
+  const releases = [...site.stations.keys()].map(async (i) => {
     const jobs = await waitingAt(site, i);
     const release = ({ id }: WaitingJob) =>
       site.sendRequest(i, "POST", `jobs/${id}/release`, {
@@ -94,7 +103,7 @@ async function printAll(site: Site, round: string): Promise<void> {
       });
     await Promise.all(jobs.map(release));
   });
-  await Promise.all(asked);
+  await Promise.all(releases);
 }
 
 test(`a department's pages are counted at every box, and ${people.length} people never print more than it has, with a line cut too`, {

@@ -1,4 +1,5 @@
-// A printer under a desk: what its computer prints is counted, and a long document comes out at the copier down the hall where its owner says so.
+// Tests a personal desk printer: its computer's prints are counted, and a long document is redirected to the
+// shared copier if its owner agrees.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -7,12 +8,18 @@ import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money.ts";
-import { linuxScript } from "../../daemon/features/print-servers/linux-script.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { buildLinuxCountingScript } from "../../daemon/features/print-servers/linux-script.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { until } from "./box-process.ts";
-import { hall, heldJobs, ownHall, pricedJobs, printed } from "./hall.ts";
+import {
+  fetchHeldJobs,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
 
 const run = promisify(execFile);
 
@@ -25,13 +32,13 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   );
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
-  const { box, printer } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const device = `socket://127.0.0.1:${(sink.address() as AddressInfo).port}/?waiteof=false&snmp=false`;
   const computer = await startPrintServer([
     { name: "bureau", device, model: "drv:///sample.drv/laserjet.ppd" },
   ]);
   t.after(() => computer.close());
-  const before = await savedQueues(computer);
+  const before = await readSavedQueues(computer);
 
   const { linux } = await box.client.call("POST /api/v1/print-logs/script", {
     body: { address: box.ready.https ?? "" },
@@ -39,7 +46,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   const script = computer.at("quoin-count.sh");
   const document = computer.at("essay.pdf");
   await writeFile(script, linux);
-  await writeFile(document, testDocument("Essay"));
+  await writeFile(document, buildCalibrationPdf("Essay"));
   const keyFor = async (scope: string): Promise<string> =>
     String((await box.quoin("api-key", "add", scope, "--scopes", scope))["token"]);
   const key = await keyFor("counting");
@@ -66,9 +73,9 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
       document,
     ]);
 
-  // Neither with another key, nor with a certificate that the script does not know, is anything installed.
+  // Nothing is installed with a wrong key, or with a certificate that the script does not trust.
   await assert.rejects(count(2, await keyFor("read"), "bureau"), /The box refuses this key/);
-  await writeFile(script, linuxScript(box.ready.https ?? ""));
+  await writeFile(script, buildLinuxCountingScript(box.ready.https ?? ""));
   await assert.rejects(count(2, key, "bureau"), /certificate.*No connection to https:/s);
   await assert.rejects(stat(computer.at("etc/quoin-count")), { code: "ENOENT" });
   await writeFile(script, linux);
@@ -76,7 +83,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   assert.match((await count(2, key, "bureau")).stdout, /bureau: counted/);
   assert.equal((await stat(computer.at("etc/quoin-count/key"))).mode & 0o077, 0);
   await print();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.printer, row?.login, row?.title, row?.impressions, row?.charged, row?.price, row?.verified],
     ["bureau", "amelie", "Cours n° 1", 3, 0, 1500, false],
@@ -84,7 +91,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   const printedHere = Buffer.concat(inkjet).length;
   assert.ok(printedHere > 0);
 
-  // Ink is dear, and the queue of the corridor has both printers.
+  // Make the inkjet expensive, and put both printers into the corridor's queue.
   await box.client.call("PUT /api/v1/prices/{price}", {
     params: { price: "ink" },
     body: { mono: 1500, color: 3000 },
@@ -103,7 +110,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   });
   await count(60, key, "bureau");
   await print("-P", "2-3", "-o", "media=A4", "-o", "print-color-mode=monochrome");
-  const [offered] = await pricedJobs(box, 1);
+  const [offered] = await waitForPricedJobs(box, 1);
   await until("the offer", async () => {
     const { entries } = await box.client.call("GET /api/v1/users/{login}/timeline", {
       params: { login: "amelie" },
@@ -116,20 +123,20 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
     body: { printer: "hall" as never },
     once: "accepted-offer",
   });
-  const taken = (await printed(box, 2)).find(({ printer: at }) => at === "hall");
+  const taken = (await waitForEndedJobs(box, 2)).find(({ printer: at }) => at === "hall");
   assert.deepEqual(
     [taken?.impressions, taken?.impressionsColor, taken?.report?.saved?.cheaper?.amount],
     [2, 0, money(2000)],
   );
   await until("the computer to know", async () =>
-    (await waiting(computer.at("socket"))) === "" ? true : undefined,
+    (await listQueuedJobs(computer.at("socket"))) === "" ? true : undefined,
   );
   assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [2, printedHere]);
 
-  // Without an answer it comes out under the desk, and waits nowhere else.
+  // Without an answer, the document prints at the desk and is not held anywhere else.
   await count(2, key, "bureau");
   await print();
-  const last = await printed(box, 4);
+  const last = await waitForEndedJobs(box, 4);
   assert.deepEqual(
     last
       .map(({ ended, impressions }) => [ended, impressions])
@@ -140,10 +147,10 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
       ["completed", 3],
     ],
   );
-  assert.deepEqual([(await heldJobs(box)).length, Buffer.concat(inkjet).length], [0, 2 * printedHere]);
+  assert.deepEqual([(await fetchHeldJobs(box)).length, Buffer.concat(inkjet).length], [0, 2 * printedHere]);
 
   await count(2, "--undo", "bureau");
-  assert.equal(await savedQueues(computer), before);
+  assert.equal(await readSavedQueues(computer), before);
 });
 
 test("the desk script counts sheets by the driver's option, by sides, and by the driver's default", {
@@ -152,7 +159,7 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
   const sink = createServer((socket) => void socket.resume().on("error", () => undefined));
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const device = `socket://127.0.0.1:${(sink.address() as AddressInfo).port}/?waiteof=false&snmp=false`;
   const model = "drv:///sample.drv/generic.ppd";
   const computer = await startPrintServer([
@@ -160,9 +167,9 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
     { name: "double", device, model, more: ["-o", "Option1=True", "-o", "Duplex=DuplexNoTumble"] },
   ]);
   t.after(() => computer.close());
-  await savedQueues(computer);
-  await writeFile(computer.at("count.sh"), linuxScript(box.ready.http ?? ""));
-  await writeFile(computer.at("essay.pdf"), testDocument("Essay"));
+  await readSavedQueues(computer);
+  await writeFile(computer.at("count.sh"), buildLinuxCountingScript(box.ready.http ?? ""));
+  await writeFile(computer.at("essay.pdf"), buildCalibrationPdf("Essay"));
   const key = String((await box.quoin("api-key", "add", "counting", "--scopes", "counting"))["token"]);
   const places = {
     CUPS: computer.at("etc"),
@@ -194,7 +201,7 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
       options,
       computer.at("essay.pdf"),
     ]);
-  const rows = await printed(box, jobs.length);
+  const rows = await waitForEndedJobs(box, jobs.length);
   assert.deepEqual(
     Object.fromEntries(
       rows.map(({ number, named, impressions, sheets }) => [number, [named, sheets < impressions]]),
@@ -203,4 +210,5 @@ test("the desk script counts sheets by the driver's option, by sides, and by the
   );
 });
 
-const waiting = async (socket: string): Promise<string> => (await run("lpstat", ["-h", socket, "-o"])).stdout;
+const listQueuedJobs = async (socket: string): Promise<string> =>
+  (await run("lpstat", ["-h", socket, "-o"])).stdout;

@@ -1,40 +1,46 @@
-// Tests that the bundle for support contains nothing personal: a known card, PIN, password, token and title are searched in the whole
-// bundle and log.
+// Tests that the support bundle and the log contain no personal data, by searching them for a known card,
+// PIN, password, token and title.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, priced } from "./box-process.ts";
+import { printJob, waitForPricedJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { administrator, consoleAt, password } from "./console.ts";
-import { again, hall, ownHall, printed, release } from "./hall.ts";
+import { addAdministrator, openConsole, password } from "./console.ts";
+import {
+  releaseWithCard,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+} from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
 test("the log is filtered and followed", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/log");
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/log");
   const lines = page.getByRole("list", { name: "Lignes" });
   await lines.getByText("ready", { exact: true }).waitFor();
   await picture("admin-log");
   await accessible();
   await page.getByLabel("Mots").fill("settings revision");
   await page.getByText("Aucun résultat.").waitFor();
-  // Comes by itself.
+  // A new log line must appear without a reload.
   await box.client.call("PATCH /api/v1/settings", { body: { values: { "box.name": "lycee" } } });
   await lines.getByText("settings changed").waitFor();
 });
 
 test("the diagnostics and the kept log hold no card, code, PIN, password, token, key or title, and outlive a restart", async (t) => {
-  const { box } = await ownHall(t);
-  await administrator(box);
-  await printJob(box.ready.ipp, testDocument("x"), "amelie", "Lettre de licenciement");
-  await priced(box);
-  await release(box);
-  await printed(box);
+  const { box } = await startHallInOwnProcess(t);
+  await addAdministrator(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("x"), "amelie", "Lettre de licenciement");
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "86420975" } });
   await box.client.call("PUT /api/v1/users/{login}/code", { params, body: { code: "48291375" } });
@@ -71,7 +77,7 @@ test("the diagnostics and the kept log hold no card, code, PIN, password, token,
     for (const text of texts)
       assert.equal(text.toLowerCase().includes(secret.toLowerCase()), false, `${secret} is in it`);
   await box.stop();
-  const next = await again(t, box.data);
+  const next = await restartBoxProcess(t, box.data);
   const { lines, from } = await next.client.call("GET /api/v1/log", {
     query: { level: "info", text: "ready" },
   });

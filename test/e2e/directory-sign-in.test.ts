@@ -1,12 +1,13 @@
-// Tests signing in by the password of a school's directory: on the screen beside a printer, at the portal, and while the directory is away.
+// Tests signing in with a directory password: at the terminal's screen, in the portal, and while the
+// directory is down.
 import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { needs } from "../setup/tools.ts";
 import { until } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout } from "./browser.ts";
-import { hall } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import { startHall } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 import { tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
@@ -16,7 +17,7 @@ test("zoe signs in with her school's password, also while the directory is away;
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const server = await startSlapd({
     [realm]: {
       people: [
@@ -51,7 +52,7 @@ test("zoe signs in with her school's password, also while the directory is away;
       : undefined;
   });
 
-  const kiosk = await screenAt(t, box, { size: sizes.kiosk });
+  const kiosk = await openKioskScreen(t, box, { size: sizes.kiosk });
   await kiosk.press(say("fr", "kiosk.login"));
   await kiosk.page.getByRole("textbox", { name: say("fr", "kiosk.login.name") }).waitFor();
   for (const typed of ["zoe", "zoe secret"]) {

@@ -1,14 +1,15 @@
-// Tests a terminal on a monitor: the address and code of a new box, then what the terminal says, also after the box started again.
+// Tests a terminal on a monitor: it shows a new box's address and setup code, then the terminal's screens,
+// also after a restart.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { type TestContext, test } from "node:test";
-import { boxProgram } from "../runner/joined-box.ts";
-import { type TestBox, startBoxProcess } from "./box-process.ts";
+import { boxProgram } from "../runner/box-program.ts";
+import { startBoxProcess, type TestBox } from "./box-process.ts";
 import { until } from "./boxes.ts";
-import { ownHall } from "./hall.ts";
+import { startHallInOwnProcess } from "./hall.ts";
 
-/** Text that the monitor shows now. */
-function monitor(t: TestContext, { data }: TestBox): () => string {
+/** Starts a monitor, and returns a function that reads its current text. */
+function startMonitor(t: TestContext, { data }: TestBox): () => string {
   const child = spawn(process.execPath, [boxProgram(), "display", "--data", data, "--language", "en"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -21,8 +22,10 @@ function monitor(t: TestContext, { data }: TestBox): () => string {
 }
 
 test("a new box shows its address and code, then its terminal, at each step of a visit", async (t) => {
-  const { box } = await ownHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
-  const shown = monitor(t, box);
+  const { box } = await startHallInOwnProcess(t, {
+    box: { config: "version: 1\ndevices: { simulated: true }\n" },
+  });
+  const shown = startMonitor(t, box);
   await until(
     async () => /\/admin/.test(shown()) && /[A-Z0-9]{5}-[A-Z0-9]{5}/.test(shown()),
     "address and code are shown",

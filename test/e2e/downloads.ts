@@ -1,8 +1,8 @@
-// Reads files from a box as a program does that saves them.
+// Downloads files from a box over its Unix socket.
 import { request } from "node:http";
 import { buffer } from "node:stream/consumers";
 
-export const bytesFrom = (socketPath: string, path: string): Promise<Buffer> =>
+export const downloadBytes = (socketPath: string, path: string): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     request({ socketPath, path, agent: false }, (response) => {
       if (response.statusCode === 200) return void buffer(response).then(resolve, reject);

@@ -1,13 +1,13 @@
-// Tests a new box, from the code of its console to the first charged page, by a user who reads nothing: each page in both languages, at a
-// desk and on a phone. Wrong codes, two browsers at once, a restart in the middle; and a restored box, which cannot be claimed a second
-// time.
+// Tests a new box from its setup code to the first charged page, as a user who reads no manual, in both
+// languages on desktop and phone. Also tests wrong codes, two browsers at once, a restart midway, and that a
+// restored box cannot be claimed again.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
+import { runQuoin } from "../daemon/cli/quoin.ts";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
@@ -17,8 +17,8 @@ import { takesPictures } from "./shared-browser.ts";
 const skip = needs("chromium-headless-shell");
 const secret = "a long enough secret";
 
-/** Counts the actions of a user: press, choose, type. Reading is not counted. */
-class Hand {
+/** Counts a user's actions (press, choose, type); reading is not counted. */
+class ActionCounter {
   acts = 0;
   readonly #page: Page;
   constructor(page: Page) {
@@ -34,11 +34,11 @@ class Hand {
   }
 }
 
-/** Outside a sweep, one page is seen in both languages and sizes, and two more by axe alone. */
+/** Outside a sweep, this page is checked in both languages and sizes, and two more pages only with axe. */
 const shownWhole = "1-code-wrong";
 const checked = ["4-printer", "8-ready"];
 
-/** The page as it stands, in French and English, on a desk and a phone; axe once. */
+/** Captures the current page in French and English, on desktop and phone, and runs axe once. */
 async function show({ page, picture, assertAccessible: accessible }: Window, name: string): Promise<void> {
   if (!(isSweep || takesPictures || name === shownWhole))
     return checked.includes(name) ? accessible() : undefined;
@@ -73,8 +73,13 @@ async function newBox(t: TestContext, args: readonly string[] = []): Promise<Box
   return box;
 }
 
-/** A printer that announces itself, where one can be had; else one whose address is typed. */
-async function aPrinter(t: TestContext): Promise<{ readonly found?: string; readonly address: string }> {
+/**
+ * Starts a printer that announces itself if this machine allows it, otherwise one whose address must be
+ * typed.
+ */
+async function startTestPrinter(
+  t: TestContext,
+): Promise<{ readonly found?: string; readonly address: string }> {
   if (noIppeveprinter() !== false) {
     const printer = await startFakePrinter();
     t.after(() => printer.close());
@@ -90,8 +95,8 @@ test("from the code to the first charged page", { skip, timeout }, async (t) => 
   const box = await newBox(t);
   const window = await openWindow(t, await openBrowser(t), { zone: "Europe/Paris" });
   const { page } = window;
-  const hand = new Hand(page);
-  const printer = await aPrinter(t);
+  const hand = new ActionCounter(page);
+  const printer = await startTestPrinter(t);
 
   await page.goto(`${box.ready.http}/admin`);
   await heading(page, /Bienvenue/);
@@ -152,7 +157,7 @@ test("from the code to the first charged page", { skip, timeout }, async (t) => 
 
   await heading(page, "La première personne");
   await hand.type("Nom", "Amélie Brunel");
-  hand.acts += 1; // a card held to the reader
+  hand.acts += 1; // tapping a card counts as an action
   await until("the card", async () => {
     await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
     return (await page.getByText("Carte lue.").isVisible()) || undefined;
@@ -164,7 +169,8 @@ test("from the code to the first charged page", { skip, timeout }, async (t) => 
   await heading(page, "Le boîtier est prêt");
   await page.getByText("Lecteur de cartes : hall").waitFor();
   await hand.press("Imprimer un essai");
-  await page.getByText(/C'est imprimé\s: 0,(15|30)/).waitFor(); // the printer may have no colour
+  // the price depends on whether the printer has colour
+  await page.getByText(/C'est imprimé\s: 0,(15|30)/).waitFor();
   await show(window, "8-ready");
   t.diagnostic(`${hand.acts} acts from the code to the first charged page`);
   assert.ok(hand.acts <= 20, `${hand.acts} acts`);
@@ -192,7 +198,7 @@ test("another currency before money moved; two browsers, and the box restarted, 
       body: JSON.stringify({ code, login: "mallory", name: "Mallory", password: secret }),
     });
   const one = await openWindow(t, browser, { language: "en" });
-  // The QR code on the box's screen brings the code along.
+  // The QR code on the box's screen includes the setup code.
   const { link = "" } = await box.client.call("GET /api/v1/setup/notice", {});
   await one.page.goto(link);
   assert.equal(await one.page.getByLabel("Code of this box").inputValue(), code);
@@ -221,7 +227,7 @@ test("another currency before money moved; two browsers, and the box restarted, 
   await two.page.getByRole("button", { name: "Continue" }).click();
   await two.page.getByRole("button", { name: "Continue without a printer" }).click();
   await heading(two.page, "What a page costs");
-  // A page goes on before the box has its step.
+  // Poll, because the page advances before the box has saved the step.
   await until("the step", async () =>
     (await box.client.call("GET /api/v1/first-run", {})).step === "prices" ? true : undefined,
   );
@@ -251,7 +257,7 @@ test("another currency before money moved; two browsers, and the box restarted, 
 
   const restored = await newDirectory();
   t.after(() => removeDirectory(restored));
-  assert.equal((await quoin(["restore", backup, "--data", restored])).code, 0);
+  assert.equal((await runQuoin(["restore", backup, "--data", restored])).code, 0);
   const again = await startBoxProcess({ data: restored });
   t.after(() => again.kill());
   assert.equal((await claim(again.ready.http)).status, 410, "a restored box is claimed already");

@@ -1,41 +1,41 @@
-// Tests a box whose disk is full: it says so, loses nothing it acknowledged, acknowledges nothing it loses, and works again once there is
-// room.
+// Tests a box whose disk is full: it reports that, keeps everything that it acknowledged, and recovers once
+// there is space.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { open, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { sniff } from "../../daemon/printing/documents/sniff.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { grainyPdf } from "../fixtures/pdf-documents.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import {
-  type TestBox,
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   hallConfig,
   newDirectory,
-  printJob,
   PrintRefused,
-  priced,
+  printJob,
   removeDirectory,
   startBoxProcess,
+  type TestBox,
   until,
+  waitForPricedJob,
 } from "./box-process.ts";
-import { keys, person, printed, release, says } from "./hall.ts";
-import { contradictions } from "./stopped-box.ts";
+import { fetchUser, pressKeys, releaseWithCard, waitForEndedJobs, waitForScreen } from "./hall.ts";
+import { findContradictions } from "./stopped-box.ts";
 
 const run = promisify(execFile);
-/** Documents may take all of this disk: what stops them is the disk, not the box's own reserve for accounts and books. */
+/** Disable the box's reserve of free space, so that documents really fill the disk. */
 const config = `${hallConfig}spool:\n  keepFreeBytes: 0\n`;
 
 interface SmallDisk {
   readonly mount: string;
-  /** Not a byte is left. */
+  /** Fills the disk completely. */
   fill(): Promise<void>;
   empty(): Promise<void>;
 }
@@ -76,7 +76,7 @@ async function smallDisk(t: TestContext, kind: "tmpfs" | "ext4", size = "24M"): 
   };
 }
 
-const held = async (box: TestBox): Promise<string[]> => {
+const heldTitles = async (box: TestBox): Promise<string[]> => {
   const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
   return jobs.map(({ title }) => title).sort();
 };
@@ -84,7 +84,7 @@ const held = async (box: TestBox): Promise<string[]> => {
 const balance = async (box: TestBox): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
 
-// The last test of this file fills an ext4 in every run.
+// Outside sweeps use only tmpfs, because the last test of this file always covers ext4.
 for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)) {
   test(`a full ${kind}: refused in a sentence, nothing acknowledged is lost, and work goes on once there is room`, {
     skip: needs("root"),
@@ -94,9 +94,10 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     t.after(() => printer.close());
     let box = await startBoxProcess({ data: disk.mount, config });
     t.after(() => box.kill());
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
     const acknowledged = ["Before 1", "Before 2"];
-    for (const title of acknowledged) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
+    for (const title of acknowledged)
+      await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
     await until("two priced jobs", async () => {
       const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
       return jobs.filter(({ price }) => price !== undefined).length === 2 || undefined;
@@ -106,7 +107,7 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     await disk.fill();
     for (const [i, bytes] of [0, 100_000, 3_000_000].entries()) {
       const title = `Full ${i}`;
-      const document = Buffer.concat([testDocument(title), Buffer.alloc(bytes, "%")]);
+      const document = Buffer.concat([buildCalibrationPdf(title), Buffer.alloc(bytes, "%")]);
       await printJob(box.ready.ipp, document, "amelie", title).then(
         () => acknowledged.push(title),
         (error: unknown) => {
@@ -115,7 +116,7 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
         },
       );
     }
-    const topUp = await quoinHere([
+    const topUp = await runQuoinInProcess([
       "topup",
       "amelie",
       "1.00",
@@ -126,23 +127,23 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
     ]);
     if (topUp.code === 0) money += 10_000;
     else assert.match(topUp.stderr, /room|full|can't be reached/i);
-    await release(box);
+    await releaseWithCard(box);
     t.diagnostic(
       `full: ${acknowledged.length - 2} of 3 jobs taken, top-up ended with ${topUp.code}, ${printer.paper.length} sides came out`,
     );
-    await says(box, /Nothing was printed or charged/);
+    await waitForScreen(box, /Nothing was printed or charged/);
     assert.equal(await balance(box), money, "no wrong balance is shown");
 
     await disk.empty();
     await until("a job to be taken again", () =>
-      printJob(box.ready.ipp, testDocument("After"), "amelie", "After").then(
+      printJob(box.ready.ipp, buildCalibrationPdf("After"), "amelie", "After").then(
         () => true as const,
         () => undefined,
       ),
     );
     acknowledged.push("After");
     const later = await until("a top-up to be taken again", async () => {
-      const { code } = await quoinHere([
+      const { code } = await runQuoinInProcess([
         "topup",
         "amelie",
         "1.00",
@@ -154,14 +155,14 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
       return code === 0 ? true : undefined;
     });
     if (later) money += 10_000;
-    await until("the job in the list", async () => (await held(box)).includes("After") || undefined);
-    assert.deepEqual(await held(box), acknowledged.toSorted());
+    await until("the job in the list", async () => (await heldTitles(box)).includes("After") || undefined);
+    assert.deepEqual(await heldTitles(box), acknowledged.toSorted());
 
     await box.kill();
-    assert.deepEqual(await contradictions(disk.mount), []);
+    assert.deepEqual(await findContradictions(disk.mount), []);
     box = await startBoxProcess({ data: disk.mount, config });
     assert.deepEqual(
-      await held(box),
+      await heldTitles(box),
       acknowledged.toSorted(),
       "killed and started again: the same jobs wait",
     );
@@ -171,9 +172,9 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
       return jobs.every(({ price }) => price !== undefined) || undefined;
     });
     const sides = printer.paper.length;
-    await release(box);
+    await releaseWithCard(box);
     const ended = await until("every job to be printed", async () => {
-      const rows = await endedJobs(box);
+      const rows = await fetchEndedJobs(box);
       return rows.length >= acknowledged.length ? rows : undefined;
     });
     assert.equal(printer.paper.length - sides, 3 * acknowledged.length);
@@ -190,25 +191,26 @@ test("the disk fills while a document is made for its printer: nobody pays, the 
   t.after(() => printer.close());
   const box = await startBoxProcess({ data: disk.mount, config });
   t.after(() => box.kill());
-  await furnish(box, printer.uri);
+  await furnishBox(box, printer.uri);
   await printJob(box.ready.ipp, await grainyPdf(2));
-  await priced(box);
-  await release(box);
-  await says(box, /Nothing was printed or charged.*the box's disk is full/);
-  const { balance, reserved } = await person(box);
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
+  await waitForScreen(box, /Nothing was printed or charged.*the box's disk is full/);
+  const { balance, reserved } = await fetchUser(box);
   assert.deepEqual(
-    [balance, reserved, printer.documents.length, await held(box)],
+    [balance, reserved, printer.documents.length, await heldTitles(box)],
     [50_000, 0, 0, ["Homework"]],
   );
   await run("mount", ["-o", "remount,size=256m", disk.mount]);
-  await keys(box, "*"); // a card that is read again within seconds still lies there
-  await release(box);
-  const [row] = await printed(box);
+  // sign out first, because a card read again within seconds counts as still lying on the reader
+  await pressKeys(box, "*");
+  await releaseWithCard(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
-    [row?.impressions, row?.charged, printer.documents.map(sniff)],
+    [row?.impressions, row?.charged, printer.documents.map(sniffFormat)],
     [2, 1000, ["image/pwg-raster"]],
   );
-  assert.equal((await person(box)).balance, 49_000);
+  assert.equal((await fetchUser(box)).balance, 49_000);
   t.diagnostic(`${printer.documents[0]?.length} bytes were made, on a disk of 16 MB`);
 });
 
@@ -220,14 +222,14 @@ test("the disk fills while a job prints: what came out is charged once there is 
   t.after(() => printer.close());
   const box = await startBoxProcess({ data: disk.mount, config });
   t.after(() => box.kill());
-  await furnish(box, printer.uri);
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await priced(box);
-  await release(box);
+  await furnishBox(box, printer.uri);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   await disk.fill();
   await until("the last side", async () => printer.paper.length === 3 || undefined);
-  // The store may have pages of its own left to write on; where it has not, the money stays set aside.
+  // The store may still have free pages to write the settlement; otherwise the money stays reserved.
   const at = await until(
     "the settlement",
     async () => {
@@ -245,7 +247,7 @@ test("the disk fills while a job prints: what came out is charged once there is 
   t.diagnostic(`settled ${at}`);
   await disk.empty();
   const [row] = await until("the end of the job", async () => {
-    const rows = await endedJobs(box);
+    const rows = await fetchEndedJobs(box);
     return rows.length > 0 ? rows : undefined;
   });
   assert.deepEqual([row?.impressions, row?.charged], [3, 3000]);

@@ -1,4 +1,5 @@
-// Tests a program of others: it has the box's address, its token and openapi.json, and generates its client from that.
+// Tests that a third party can generate a working API client from only the box's address, its token and
+// openapi.json.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
@@ -8,12 +9,15 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { createClient } from "@hey-api/openapi-ts";
-import { hall } from "./hall.ts";
+import { startHall } from "./hall.ts";
 
 const modules = fileURLToPath(new URL("../../node_modules", import.meta.url));
 const run = promisify(execFile);
 
-/** Its types hold only if the description says what is there, what may be absent, and which of several shapes an answer has. */
+/**
+ * A client program that type-checks only if the OpenAPI document correctly describes required fields,
+ * optional fields and unions.
+ */
 const program = `import { createClient } from "./client/client/index.ts";
 import { getLedgerRows, getUsersLogin, postUsers, postUsersLoginTopUps } from "./client/index.ts";
 import type { KioskScreen, Row, User } from "./client/index.ts";
@@ -60,14 +64,14 @@ const tsconfig = {
 };
 
 test("a client generated from openapi.json compiles, and calls the box with its types", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const home = await mkdtemp(join(tmpdir(), "quoin-client-"));
   t.after(() => rm(home, { recursive: true }));
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
-  const heard = await fetch(`${box.ready.http}/api/openapi.json`, {
+  const response = await fetch(`${box.ready.http}/api/openapi.json`, {
     headers: { authorization: `Bearer ${token}` },
   });
-  await writeFile(join(home, "openapi.json"), await heard.text());
+  await writeFile(join(home, "openapi.json"), await response.text());
   await createClient({
     input: join(home, "openapi.json"),
     output: { path: join(home, "client"), module: { extension: ".ts" } },

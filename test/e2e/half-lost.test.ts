@@ -1,5 +1,5 @@
-// Tests a data directory that lost a part, or got only half of a backup: the box keeps its identity, or says what is missing. It never
-// starts as an empty one.
+// Tests a data directory that lost a part or was only half restored: the box keeps its identity or reports
+// what is missing, and never starts empty.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -8,19 +8,19 @@ import { join } from "node:path";
 import { after, type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { openEmbeddedStore } from "../../cluster/index.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { runQuoin } from "../daemon/cli/quoin.ts";
+import { boxProgram } from "../runner/box-program.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { boxProgram } from "../runner/joined-box.ts";
 import {
-  furnish,
+  furnishBox,
   hallConfig,
   newDirectory,
   removeDirectory,
   startBoxProcess,
-  startInVain,
+  startExpectingFailure,
 } from "./box-process.ts";
-import { again, person } from "./hall.ts";
+import { fetchUser, restartBoxProcess } from "./hall.ts";
 
 interface StoppedBox {
   readonly data: string;
@@ -31,10 +31,10 @@ interface StoppedBox {
 const made: { box?: Promise<StoppedBox> } = {};
 after(async () => made.box && removeDirectory((await made.box).data));
 
-/** A stopped box with Amélie and her six euros, and a backup of it made when she had five. */
+/** Creates a stopped box on which Amélie has six euros, and a backup from when she had five. */
 async function makeStopped(): Promise<StoppedBox> {
   const box = await startBoxProcess();
-  await furnish(box, `folder:${await newDirectory()}`);
+  await furnishBox(box, `folder:${await newDirectory()}`);
   const backup = join(box.data, "monday.backup");
   await box.quoin("backup", backup);
   await box.quoin("topup", "amelie", "1.00", "--reason", "after the backup");
@@ -42,8 +42,8 @@ async function makeStopped(): Promise<StoppedBox> {
   return { data: box.data, id: box.ready.box, backup };
 }
 
-/** A copy of it for each test. */
-async function stopped(t: TestContext): Promise<StoppedBox> {
+/** Returns a fresh copy of that box's data. */
+async function copyStoppedBox(t: TestContext): Promise<StoppedBox> {
   const { data: from, id } = await (made.box ??= makeStopped());
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
@@ -52,60 +52,60 @@ async function stopped(t: TestContext): Promise<StoppedBox> {
 }
 
 test("box.json lost: the store knows who the box is", async (t) => {
-  const { data, id } = await stopped(t);
+  const { data, id } = await copyStoppedBox(t);
   await rm(join(data, "box.json"));
-  const box = await again(t, data);
+  const box = await restartBoxProcess(t, data);
   assert.equal(box.ready.box, id);
   assert.equal(JSON.parse(await readFile(join(data, "box.json"), "utf8")).id, id);
-  assert.equal((await person(box)).balance, 60_000);
+  assert.equal((await fetchUser(box)).balance, 60_000);
 });
 
 test("box.json of another box, or of nobody: told, and nothing is changed", async (t) => {
-  const { data, id } = await stopped(t);
+  const { data, id } = await copyStoppedBox(t);
   const file = join(data, "box.json");
   for (const [text, words] of [
     ['{"id":"00000000-0000-7000-8000-000000000000"}', /but the store is of the box/],
     ["{", /does not say who this box is/],
   ] as const) {
     await writeFile(file, text);
-    const { code, said } = await startInVain(data);
+    const { code, said } = await startExpectingFailure(data);
     assert.deepEqual([code, words.test(said), said.includes("quoin restore")], [3, true, true], said);
     assert.equal(await readFile(file, "utf8"), text);
   }
   await rm(file);
-  assert.equal((await again(t, data)).ready.box, id);
+  assert.equal((await restartBoxProcess(t, data)).ready.box, id);
 });
 
 test("secrets lost: no start makes new ones in silence; a backup brings the cards back", async (t) => {
-  const { data, backup } = await stopped(t);
+  const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "secrets"), { recursive: true });
   for (const start of [1, 2]) {
-    const { code, said } = await startInVain(data);
+    const { code, said } = await startExpectingFailure(data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of [join(data, "secrets"), "cards, codes and PINs", "quoin restore"])
       assert.ok(said.includes(word), said);
   }
-  assert.equal((await quoin(["restore", backup, "--data", data])).code, 0);
-  const box = await again(t, data);
+  assert.equal((await runQuoin(["restore", backup, "--data", data])).code, 0);
+  const box = await restartBoxProcess(t, data);
   assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list");
 });
 
 test("the store lost beside full books: no start makes an empty one of it; a backup brings the money back", async (t) => {
-  const { data, backup } = await stopped(t);
+  const { data, backup } = await copyStoppedBox(t);
   await rm(join(data, "store"), { recursive: true });
   for (const start of [1, 2]) {
-    const { code, said } = await startInVain(data);
+    const { code, said } = await startExpectingFailure(data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of [join(data, "store"), "the balances stand", "quoin restore"])
       assert.ok(said.includes(word), said);
   }
-  assert.equal((await quoin(["restore", backup, "--data", data])).code, 0);
-  assert.equal((await person(await again(t, data))).balance, 50_000);
+  assert.equal((await runQuoin(["restore", backup, "--data", data])).code, 0);
+  assert.equal((await fetchUser(await restartBoxProcess(t, data))).balance, 50_000);
 });
 
 test("another currency in the settings relabels nobody's money, and a newer version's state is not misread", async (t) => {
-  const { data } = await stopped(t);
-  const { code, said } = await startInVain(data, `${hallConfig}currency: CHF\n`);
+  const { data } = await copyStoppedBox(t);
+  const { code, said } = await startExpectingFailure(data, `${hallConfig}currency: CHF\n`);
   assert.deepEqual([code, /currency: CHF\b.*\bEUR\b/.test(said)], [3, true], said);
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   const meta = JSON.parse((await store.get("/q/meta"))?.value ?? "");
@@ -114,21 +114,21 @@ test("another currency in the settings relabels nobody's money, and a newer vers
     writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: meta.level + 1 }) }],
   });
   await store.close();
-  const newer = await startInVain(data);
+  const newer = await startExpectingFailure(data);
   assert.deepEqual([newer.code, /written by a newer version/.test(newer.said)], [3, true], newer.said);
 });
 
-/** A restore and a start for each of them, on a machine that does much else. */
+/** Timeout for a restore and a start at every interruption point, on a busy machine. */
 const manyStartsMs = 900_000;
 
 test("a restore killed at any of its renames: the next start has the old box or the new one, whole", {
   skip: needs("strace"),
   timeout: manyStartsMs,
 }, async (t) => {
-  const { data, backup } = await stopped(t);
+  const { data, backup } = await copyStoppedBox(t);
   const run = promisify(execFile);
-  const told = { old: 0, finished: 0, restored: 0 };
-  for (let nth = isSweep ? 1 : 3; told.restored === 0; nth += isSweep ? 1 : 8) {
+  const outcomes = { old: 0, finished: 0, restored: 0 };
+  for (let nth = isSweep ? 1 : 3; outcomes.restored === 0; nth += isSweep ? 1 : 8) {
     assert.ok(nth < 60, "it never ends by itself");
     const copy = await newDirectory();
     t.after(() => removeDirectory(copy));
@@ -155,16 +155,16 @@ test("a restore killed at any of its renames: the next start has the old box or 
     );
     const isDecided = existsSync(join(copy, "restore.unfinished"));
     const box = await startBoxProcess({ data: copy });
-    const { balance } = await person(box);
+    const { balance } = await fetchUser(box);
     await box.kill();
     assert.equal(balance, isDecided || !killed ? 50_000 : 60_000, `at rename ${nth}`);
     assert.ok(
       !existsSync(join(copy, "restore.unfinished")) && !existsSync(join(copy, "restoring")),
       `nothing is left at rename ${nth}`,
     );
-    if (!killed) told.restored++;
-    else if (isDecided) told.finished++;
-    else told.old++;
+    if (!killed) outcomes.restored++;
+    else if (isDecided) outcomes.finished++;
+    else outcomes.old++;
   }
-  assert.ok(told.old > 0 && told.finished > (isSweep ? 3 : 0), JSON.stringify(told));
+  assert.ok(outcomes.old > 0 && outcomes.finished > (isSweep ? 3 : 0), JSON.stringify(outcomes));
 });

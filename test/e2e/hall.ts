@@ -1,13 +1,14 @@
-// Furnished box with its fake printer and a user at its terminal, gone when the test ends.
+// The standard end-to-end fixture, a "hall": a box with a fake printer, a terminal and a user, stopped when
+// the test ends. Also has helpers that operate the terminal.
 import { after, type TestContext } from "node:test";
-import type { UserView } from "../../daemon/features/people/routes/users.ts";
 import type { JobRow } from "../../daemon/domain/ledger.ts";
+import type { UserView } from "../../daemon/features/people/routes/users.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";
 import {
   type BoxProcess,
   type BoxProcessOptions,
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   removeDirectory,
   startBoxProcess,
   type TestBox,
@@ -30,10 +31,10 @@ interface OwnHallOptions {
   readonly box?: BoxProcessOptions;
 }
 
-type Ending = { after(end: () => Promise<void>): void };
+type CleanupContext = { after(end: () => Promise<void>): void };
 
-/** The box shares its process with those of other tests. */
-export async function hall(t: Ending, options: HallOptions = {}): Promise<Hall> {
+/** Starts the fixture with a box that shares its process with other tests' boxes. */
+export async function startHall(t: CleanupContext, options: HallOptions = {}): Promise<Hall> {
   const [box, printer] = await Promise.all([
     startHostedBox(options.box?.config),
     startFakePrinter(options.printer),
@@ -43,37 +44,43 @@ export async function hall(t: Ending, options: HallOptions = {}): Promise<Hall> 
     await printer.close();
     await removeDirectory(box.data);
   });
-  await furnish(box, printer.uri);
+  await furnishBox(box, printer.uri);
   return { box, printer };
 }
 
-/** The box has a process of its own, which a test may kill, start again, limit or listen to. */
-export async function ownHall(t: Ending, options: OwnHallOptions = {}): Promise<Hall<BoxProcess>> {
+/**
+ * Starts the fixture with a box in its own process, so that the test can kill it, restart it, limit it or
+ * read its log.
+ */
+export async function startHallInOwnProcess(
+  t: CleanupContext,
+  options: OwnHallOptions = {},
+): Promise<Hall<BoxProcess>> {
   const [box, printer] = await Promise.all([startBoxProcess(options.box), startFakePrinter(options.printer)]);
   t.after(async () => {
     await box.kill();
     await printer.close();
     await removeDirectory(box.data);
   });
-  await furnish(box, printer.uri);
+  await furnishBox(box, printer.uri);
   return { box, printer };
 }
 
 /**
- * One furnished box for those tests of a file that leave alone what the others look at: a box costs as much as a short test. It ends with the
- * last of them.
+ * Shares one fixture among the tests of a file that do not disturb each other, because starting a box costs
+ * as much as a short test. The box stops after the last test.
  */
-export function sharedHall(options: HallOptions = {}): () => Promise<Hall> {
+export function shareHall(options: HallOptions = {}): () => Promise<Hall> {
   const ends: (() => Promise<void>)[] = [];
   let shared: Promise<Hall> | undefined;
   after(async () => {
     for (const end of ends) await end();
   });
-  return () => (shared ??= hall({ after: (end) => void ends.push(end) }, options));
+  return () => (shared ??= startHall({ after: (end) => void ends.push(end) }, options));
 }
 
-/** Starts a box again on the same data, and ends it with the test. */
-export async function again(
+/** Restarts a box on the same data directory, and stops it when the test ends. */
+export async function restartBoxProcess(
   t: TestContext,
   data: string,
   options: BoxProcessOptions = {},
@@ -83,70 +90,77 @@ export async function again(
   return box;
 }
 
-export const person = (box: TestBox, login = "amelie"): Promise<UserView> =>
+export const fetchUser = (box: TestBox, login = "amelie"): Promise<UserView> =>
   box.client.call("GET /api/v1/users/{login}", { params: { login } });
 
-/** The rows of ended jobs, once there are so many. */
-export const printed = (box: TestBox, jobs = 1): Promise<JobRow[]> =>
+/** Waits until `jobs` jobs have ended, and returns their ledger rows. */
+export const waitForEndedJobs = (box: TestBox, jobs = 1): Promise<JobRow[]> =>
   until("the end of a job", async () => {
-    const rows = await endedJobs(box);
+    const rows = await fetchEndedJobs(box);
     return rows.length >= jobs ? rows : undefined;
   });
 
-export const heldJobs = async (box: TestBox) =>
+export const fetchHeldJobs = async (box: TestBox) =>
   (await box.client.call("GET /api/v1/jobs", { query: { held: "true" } })).jobs;
 
-/** Waits until so many held jobs have their price. */
-export const pricedJobs = (box: TestBox, count: number) =>
+/** Waits until `count` held jobs are priced. */
+export const waitForPricedJobs = (box: TestBox, count: number) =>
   until("prices", async () => {
-    const jobs = (await heldJobs(box)).filter(({ price }) => price !== undefined);
+    const jobs = (await fetchHeldJobs(box)).filter(({ price }) => price !== undefined);
     return jobs.length >= count ? jobs : undefined;
   });
 
 const params = { terminal: "hall" as never };
 
-/** Text of the terminal, as one line. */
-export const screen = async (box: TestBox): Promise<string> => {
+/** Returns the text on the terminal's screen as one line. */
+export const readScreenText = async (box: TestBox): Promise<string> => {
   const { lines } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params });
   return lines.join(" ").replaceAll(/[ ─]+/g, " ");
 };
 
-export const keys = (box: TestBox, typed: string): Promise<unknown> =>
+export const pressKeys = (box: TestBox, typed: string): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/keys", { params, body: { keys: typed } });
 
-/** The screen, once it says this. */
-export async function says(box: TestBox, what: RegExp): Promise<string> {
+/** Waits until the terminal's screen matches the pattern, and returns its text. */
+export async function waitForScreen(box: TestBox, pattern: RegExp): Promise<string> {
   let now = "";
   const look = async () => {
-    now = await screen(box);
-    return what.test(now) ? now : undefined;
+    now = await readScreenText(box);
+    return pattern.test(now) ? now : undefined;
   };
-  return until(`the terminal to say ${what}`, look).catch((error: Error) => {
+  return until(`the terminal to say ${pattern}`, look).catch((error: Error) => {
     throw new Error(`${error.message}; it says: ${now}`, { cause: error });
   });
 }
 
-const hold = (box: TestBox, card: string): Promise<unknown> =>
+const tapCard = (box: TestBox, card: string): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: card } });
 
-export async function release(box: TestBox, card = "C0FFEE"): Promise<void> {
-  await hold(box, card);
+export async function releaseWithCard(box: TestBox, card = "C0FFEE"): Promise<void> {
+  await tapCard(box, card);
   await printAll(box);
 }
 
-/** Signs in repeatedly, as users do while the leading voter is replaced and the terminal asks to try again. */
-export async function insist(box: TestBox, card = "C0FFEE"): Promise<void> {
+/**
+ * Releases all jobs, repeating the sign-in as a user would while a new leading voter is elected and the
+ * terminal says to try again.
+ */
+export async function releaseWithRetries(box: TestBox, card = "C0FFEE"): Promise<void> {
   await until("the terminal to take the card", async () => {
-    if (/Hold up your card/.test(await screen(box))) await hold(box, card);
-    return /to print|Message/.test(await screen(box)) ? true : undefined;
+    if (/Hold up your card/.test(await readScreenText(box))) await tapCard(box, card);
+    return /to print|Message/.test(await readScreenText(box)) ? true : undefined;
   });
   await printAll(box);
 }
 
-/** Prints all jobs: messages are left for later, and every job on the list needs its price first. */
+/** Prints all jobs at the terminal: postpones any messages, and waits until every listed job has a price. */
 async function printAll(box: TestBox): Promise<void> {
-  const told = /Message \d+ of \d+/;
-  while (told.test(await says(box, new RegExp(`to print.*(0\\.\\d\\d|last seen)|${told.source}`))))
-    await keys(box, "*");
-  await keys(box, "0##");
+  const messagePattern = /Message \d+ of \d+/;
+  while (
+    messagePattern.test(
+      await waitForScreen(box, new RegExp(`to print.*(0\\.\\d\\d|last seen)|${messagePattern.source}`)),
+    )
+  )
+    await pressKeys(box, "*");
+  await pressKeys(box, "0##");
 }

@@ -1,21 +1,24 @@
-// Starts boxes that share one process, which ends with the process of the tests.
+// Starts boxes in one shared host process, which exits with the test process.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { hostProgram } from "../runner/joined-box.ts";
+import { hostProgram } from "../runner/box-program.ts";
 import { roomyHeap } from "../runner/test-process.ts";
-import type { HostAct, HostAnswer } from "./box-host.ts";
-import { boxAt, endsWithTests, hallConfig, newDirectory, type TestBox } from "./box-process.ts";
+import type { HostAnswer, HostRequest } from "./box-host.ts";
+import { connectToBox, hallConfig, killAfterTests, newDirectory, type TestBox } from "./box-process.ts";
 
 export interface HostedBox extends TestBox {
-  /** End of the log that it shares with the other boxes of its process. */
+  /** Returns the end of the log that all boxes in the host process share. */
   log(): string;
   stop(): Promise<void>;
 }
 
 const loopback = { host: "127.0.0.1", port: 0 };
-/** A hash at the usual cost takes longer than the start of a box here. Boxes in processes of their own have that cost. */
+/**
+ * A low password-hashing cost, because one hash at the normal cost takes longer than starting a hosted box.
+ * Boxes in their own process use the normal cost.
+ */
 const hashCost = { ln: 10, r: 8, p: 1 };
 
 let host: Host | undefined;
@@ -28,7 +31,7 @@ export async function startHostedBox(settings: string = hallConfig): Promise<Hos
   const { ask, log } = host;
   const { ready } = await ask({ start: { data, config, http: loopback, ipp: loopback, hashCost } });
   if (ready === undefined) throw new Error("the box started without saying where");
-  return { ...boxAt(data, ready), log, stop: async () => void (await ask({ stop: data })) };
+  return { ...connectToBox(data, ready), log, stop: async () => void (await ask({ stop: data })) };
 }
 
 class Host {
@@ -42,10 +45,10 @@ class Host {
     this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], {
       stdio: ["ignore", "ignore", "pipe", "ipc"],
     });
-    endsWithTests(this.#child);
+    killAfterTests(this.#child);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#heard = (this.#heard + text).slice(-mostHeard);
+      this.#heard = (this.#heard + text).slice(-maxLogLength);
     });
     this.#child.on("message", (answer: HostAnswer) => {
       this.#waiting.get(answer.id)?.(answer);
@@ -59,7 +62,7 @@ class Host {
 
   readonly log = (): string => this.#heard;
 
-  readonly ask = async (act: HostAct): Promise<{ readonly ready?: TestBox["ready"] }> => {
+  readonly ask = async (act: HostRequest): Promise<{ readonly ready?: TestBox["ready"] }> => {
     const id = ++this.#last;
     const answered = new Promise<HostAnswer>((resolve) => this.#waiting.set(id, resolve));
     this.#child.send({ ...act, id });
@@ -70,5 +73,5 @@ class Host {
   };
 }
 
-/** Letters of the boxes' log that a failure shows. */
-const mostHeard = 8_000;
+/** Number of log characters that are kept to show with a failure. */
+const maxLogLength = 8_000;

@@ -1,21 +1,22 @@
-// Runs in a page and reports text that is too small, beyond the edge, cut off or overlapped. It uses nothing from outside.
+// Runs inside a page and reports text that is too small, off screen, cut off or overlapped. It must be
+// self-contained.
 
-/** `text`, `touch`: the least size of letters and of what is pressed, in px. */
+/** Lists the problems. `text` and `touch` are the minimum font size and touch target size, in px. */
 export function illegible({ text, touch }) {
   /** @type {string[]} */
-  const told = [];
+  const problems = [];
   const { innerWidth, innerHeight } = window;
   const root = document.documentElement;
-  if (root.scrollHeight > innerHeight || root.scrollWidth > innerWidth) told.push("the page scrolls");
+  if (root.scrollHeight > innerHeight || root.scrollWidth > innerWidth) problems.push("the page scrolls");
   for (const each of document.querySelectorAll("button, input")) {
     if (each.getClientRects().length === 0) continue;
     const { width, height, left, top, right, bottom } = each.getBoundingClientRect();
     const name = each.getAttribute("aria-label") ?? each.textContent ?? "";
     if (Math.round(width) < touch || Math.round(height) < touch)
-      told.push(`too small to touch: ${name} ${width}×${height}`);
-    if (each.scrollHeight > each.clientHeight + 1) told.push(`does not fit its button: ${name}`);
+      problems.push(`too small to touch: ${name} ${width}×${height}`);
+    if (each.scrollHeight > each.clientHeight + 1) problems.push(`does not fit its button: ${name}`);
     if (left < 0 || top < 0 || right > innerWidth + 0.5 || bottom > innerHeight + 0.5)
-      told.push(`beyond the edge: ${name}`);
+      problems.push(`beyond the edge: ${name}`);
   }
   for (const each of document.querySelectorAll("#root *")) {
     const own = [...each.childNodes].some(
@@ -23,17 +24,17 @@ export function illegible({ text, touch }) {
     );
     const shown = own && each.getClientRects().length > 0 && each.offsetWidth > 1;
     if (shown && Number.parseFloat(getComputedStyle(each).fontSize) < text)
-      told.push(`too small to read: ${each.textContent}`);
+      problems.push(`too small to read: ${each.textContent}`);
     const { overflowY, webkitLineClamp } = getComputedStyle(each);
     if (
       overflowY === "hidden" &&
-      // A name ends in an ellipsis.
+      // Skip clamped text, which ends in an ellipsis on purpose.
       webkitLineClamp === "none" &&
       each.offsetHeight > 1 &&
       each.scrollHeight > each.clientHeight + 2 &&
       !/nowrap/.test(getComputedStyle(each).whiteSpace)
     )
-      told.push(`cut off: ${each.tagName}.${each.className}`);
+      problems.push(`cut off: ${each.tagName}.${each.className}`);
   }
   const texts = [...document.querySelectorAll("#root *")].flatMap((each) => {
     const own = [...each.childNodes].find(
@@ -45,7 +46,7 @@ export function illegible({ text, touch }) {
     const range = document.createRange();
     range.selectNodeContents(each);
     const { top, bottom, left, right } = range.getBoundingClientRect();
-    // Elements that a list has scrolled away do not overlap.
+    // Elements that are scrolled out of their list do not count as overlapping.
     const list = each.closest("ul, [class*=rows], [class*=told]")?.getBoundingClientRect();
     return [
       {
@@ -66,6 +67,6 @@ export function illegible({ text, touch }) {
         Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 4 &&
         getComputedStyle(one.each).overflowX !== "hidden"
       )
-        told.push(`one over the other: ${one.name} / ${other.name}`);
-  return told;
+        problems.push(`one over the other: ${one.name} / ${other.name}`);
+  return problems;
 }

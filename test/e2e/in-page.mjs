@@ -1,7 +1,7 @@
-// Checks within a page, for the walk through every page.
+// Functions that browser tests run inside a page.
 export const isSettled = () =>
   document.querySelector(".mantine-Skeleton-root, .mantine-Loader-root, [aria-busy=true]") === null;
-/** Follows a link without loading the page's script again. */
+/** Navigates within the app, without reloading the page's script. */
 export const goTo = async (path) => {
   history.pushState(null, "", path);
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
@@ -11,7 +11,7 @@ export const isStillIn = (scheme) => {
   getComputedStyle(document.body).color;
   return document.getAnimations().length === 0;
 };
-/** Movements that end are over: colours amid one are nobody's to judge. */
+/** Tells whether all finite animations have ended. Colour contrast cannot be judged during one. */
 export const isAtRest = () =>
   document
     .getAnimations()
@@ -23,7 +23,10 @@ export const widerThanWindow = () => document.documentElement.scrollWidth - inne
 export const linkedPaths = () => [...document.querySelectorAll("a[href]")].map(({ pathname }) => pathname);
 export const linkedPages = () =>
   [...document.querySelectorAll("a[href]")].map(({ pathname, search }) => pathname + search);
-/** Labels that end in the midst of a word: of buttons, tabs, heads of columns and chosen values. Titles and names may end in an ellipsis. */
+/**
+ * Lists the truncated labels of buttons, tabs, column headers and selected values. Titles and names may end
+ * in an ellipsis.
+ */
 export const cutLabels = () =>
   [
     ...document.querySelectorAll(
@@ -45,12 +48,15 @@ export const cutLabels = () =>
 export const hasWorker = () => navigator.serviceWorker.controller !== null;
 export const hasPictures = () =>
   [...document.querySelectorAll("section img")].every(({ naturalWidth }) => naturalWidth > 300);
-/** So many documents show their first page, drawn. */
+/** Tells whether `count` documents show a rendered preview of their first page. */
 export const hasFirstPages = (count) =>
   [...document.querySelectorAll("article img")].filter(
     ({ complete, naturalWidth }) => complete && naturalWidth > 100,
   ).length >= count;
-/** Controls smaller than a thumb: a box to tick has its label, too; a field its frame; a link within a sentence is as high as its line. */
+/**
+ * Lists the controls that are too small to touch. A checkbox includes its label and a field its frame; a link
+ * inside a sentence may be as low as its line.
+ */
 export const smallTargets = (least) => {
   const targetOf = (each) => {
     const boxes = [
@@ -82,22 +88,25 @@ export const smallTargets = (least) => {
         `${each.tagName} ${each.getAttribute("aria-label") ?? each.textContent} ${box.width}×${box.height}`,
     );
 };
-/** Counts what fingers and mice press from here on. */
+/** Starts counting taps and clicks. */
 export const countPresses = () => {
   globalThis.presses = 0;
   addEventListener("pointerdown", () => (globalThis.presses += 1), true);
 };
 export const pressesSoFar = () => globalThis.presses;
-/** The field of this label takes what is typed. */
+/** Tells whether the field with this label has the focus. */
 export const isTypedInto = (label) =>
   document.activeElement?.labels?.[0]?.textContent?.startsWith(label) ?? false;
-/** Paths that the browser would show without the box. */
+/** Lists the paths that the browser has cached for offline use. */
 export const keptPaths = async () => {
   const shelves = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
   const kept = await Promise.all(shelves.map((shelf) => shelf.keys()));
   return kept.flat().map(({ url }) => new URL(url).pathname);
 };
-/** Coverage of an icon's corner (0 to 255), and the distance from the middle, as a share of its side, at which its drawing ends. */
+/**
+ * Returns the opacity of an icon's corner (0 to 255), and how far its drawing extends from the centre, as a
+ * share of its side.
+ */
 export const drawnIcon = async (src) => {
   const bitmap = await createImageBitmap(await (await fetch(src)).blob());
   const { width, height } = bitmap;
@@ -116,10 +125,10 @@ export const headOf = () => ({
   touchIcon: document.querySelector("link[rel=apple-touch-icon]").href,
   language: document.documentElement.lang,
 });
-/** Messages that are on the device: asked of a service worker. */
+/** Lists the notifications that are being shown. Runs in a service worker. */
 export const shownMessages = async () =>
   (await registration.getNotifications()).map(({ title, body }) => `${title}: ${body}`);
-/** Data of a drag from the desktop: one text file. */
+/** Builds the drag data for one text file dragged from the desktop. */
 export const draggedFile = ({ name, text }) => {
   const transfer = new DataTransfer();
   transfer.items.add(new File([text], name));

@@ -1,15 +1,16 @@
-// Tests the portal as an app on a phone, against the requirements of browsers: manifest, icons, a page that opens without the box.
+// Tests that the portal meets browsers' requirements for an installable app: a manifest, icons, and a page
+// that opens offline.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { hall } from "./hall.ts";
+import { startHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { drawnIcon, hasWorker, headOf, keptPaths, widerThanWindow } from "./in-page.mjs";
 
 const skip = needs("chromium-headless-shell");
 
-/** Icons that a manifest needs for a home screen, a task list and a splash screen. */
+/** An icon in the manifest, for the home screen, the task list or the splash screen. */
 interface Icon {
   readonly src: string;
   readonly sizes: string;
@@ -17,14 +18,14 @@ interface Icon {
   readonly purpose: string;
 }
 
-/** A launcher may cut a maskable icon to a circle this wide. */
+/** A launcher may crop a maskable icon to a circle of this radius, as a share of its side. */
 const safeRadius = 0.4;
 
 test("nothing keeps a browser from installing the portal: its manifest, its icons, its page without a box", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const { page } = await openWindow(t, await openBrowser(t), { size: "phone", worker: true });
   await page.goto(box.ready.http);
   await page.waitForFunction(hasWorker);
@@ -61,7 +62,7 @@ test("nothing keeps a browser from installing the portal: its manifest, its icon
   assert.equal((await page.evaluate(drawnIcon, touchIcon)).sizes, "180x180");
   assert.deepEqual([language, await page.evaluate(widerThanWindow)], ["fr", 0]);
 
-  // Installed, it opens without a network and says so; the box is never asked from memory.
+  // Once installed, the app opens offline and says so. API responses are never served from the cache.
   await page.reload();
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
   await page.context().setOffline(true);

@@ -1,13 +1,13 @@
-// Tests many boxes that are expected from one list: 200 tokens, clients of the join protocol and a real box that takes its name from
-// the list.
+// Tests inviting many boxes from one list: 200 tokens, simulated joining clients, and a real box that takes
+// its name from the list.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join as path } from "node:path";
 import { test } from "node:test";
-import { type JoinRefusal, join, readToken, type Token } from "../../cluster/index.ts";
+import { decodeJoinToken, type JoinRefusal, joinCluster, type Token } from "../../cluster/index.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
-import { ownLevel } from "../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../daemon/state/levels.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
@@ -17,9 +17,9 @@ import { startHostedBox } from "./hosted-box.ts";
 
 const skip = needs("etcd");
 const count = 200;
-/** Clients that use their token; the others stay expected. */
+/** Number of simulated boxes that use their token; the others stay invited. */
 const arriving = isSweep ? count - 2 : 16;
-/** People plug boxes in side by side. */
+/** Number of boxes that join concurrently. */
 const atOnce = 8;
 
 interface InvitedBox {
@@ -28,11 +28,19 @@ interface InvitedBox {
   readonly token: string;
 }
 
-/** A box as the cluster meets it: it has a key signed, and is told what there is. */
-async function arrive(token: string): Promise<string> {
+/** Joins as a simulated box: has its key signed, and receives the cluster's details. */
+async function joinWithToken(token: string): Promise<string> {
   const node = uuidv7(systemClock.now(), systemRandom);
-  const applicant = { node, name: "quoin", version: "0.1.0", level: ownLevel, addresses: ["127.0.0.1:1"] };
-  const answer = await join<{ name?: string }>(readToken(token) as Token, applicant, { clock: systemClock });
+  const applicant = {
+    node,
+    name: "quoin",
+    version: "0.1.0",
+    level: ownFeatureLevel,
+    addresses: ["127.0.0.1:1"],
+  };
+  const answer = await joinCluster<{ name?: string }>(decodeJoinToken(token) as Token, applicant, {
+    clock: systemClock,
+  });
   return "refused" in answer ? (answer as JoinRefusal).refused : (answer.welcome.name ?? "");
 }
 
@@ -57,16 +65,17 @@ test("200 boxes are expected from one list, and each that comes does so once, un
   const absent = rest.slice(0, -arriving);
   const others = rest.slice(-arriving);
   await boxes.at(0).quoin("cluster", "uninvite", late.name);
-  assert.equal(await arrive(late.token), "join-token-unknown", "one that was taken back");
+  assert.equal(await joinWithToken(late.token), "join-token-unknown", "one that was taken back");
   const coming = [...others];
   const names: string[] = [];
   await Promise.all(
     Array.from({ length: atOnce }, async () => {
-      for (let next = coming.shift(); next; next = coming.shift()) names.push(await arrive(next.token));
+      for (let next = coming.shift(); next; next = coming.shift())
+        names.push(await joinWithToken(next.token));
     }),
   );
   assert.deepEqual(names.sort(), others.map(({ name }) => name).sort());
-  assert.equal(await arrive(others[0]?.token ?? ""), "join-token-unknown", "a second time");
+  assert.equal(await joinWithToken(others[0]?.token ?? ""), "join-token-unknown", "a second time");
 
   const box = await startHostedBox(
     `version: 1\ncluster: { listen: "127.0.0.1:${await freePort()}", address: 127.0.0.1 }\n`,

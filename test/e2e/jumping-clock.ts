@@ -1,5 +1,5 @@
-// Runs a box whose clocks can be moved on by minutes: libfaketime under the real daemon, controlled by a file, so that a test need not wait
-// as the box does.
+// Lets a test advance a real box's clocks by minutes instead of waiting, through libfaketime controlled by a
+// file.
 import { globSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,14 +7,17 @@ import type { TestContext } from "node:test";
 import { type BoxProcess, newDirectory, removeDirectory, until } from "./box-process.ts";
 
 export interface JumpingClock {
-  /** Environment of the box. */
+  /** Environment variables to start the box with. */
   readonly env: Readonly<Record<string, string>>;
-  /** Wall clock and monotonic clock go on by so much. Resolves once the box has seen it: what it was asked meanwhile may be cut off as late. */
+  /**
+   * Advances the wall and monotonic clocks, and resolves once the box reports the new time. Requests in
+   * flight may time out.
+   */
   forward(box: BoxProcess, seconds: number): Promise<void>;
 }
 
-/** `ahead`: seconds by which its clocks are ahead from the beginning. */
-export async function jumpingClock(t: TestContext, ahead = 0): Promise<JumpingClock> {
+/** Creates the clock; it starts `ahead` seconds ahead of real time. */
+export async function createJumpingClock(t: TestContext, ahead = 0): Promise<JumpingClock> {
   const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
@@ -25,16 +28,16 @@ export async function jumpingClock(t: TestContext, ahead = 0): Promise<JumpingCl
   return {
     env: { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: "1" },
     forward: async (box, seconds) => {
-      const from = await nowAt(box);
+      const from = await fetchBoxTime(box);
       offset += seconds;
       await write();
       await until(
         "the box to see its clock move",
-        async () => (await nowAt(box).catch(() => from)) >= from + seconds * 1000 || undefined,
+        async () => (await fetchBoxTime(box).catch(() => from)) >= from + seconds * 1000 || undefined,
       );
     },
   };
 }
 
-const nowAt = async (box: BoxProcess): Promise<number> =>
+const fetchBoxTime = async (box: BoxProcess): Promise<number> =>
   (await box.client.call("GET /api/v1/status", {})).now;

@@ -1,15 +1,16 @@
-// Tests automatic release beside a printer that is dearer than another: the screen asks first, and says that the card answers.
+// Tests automatic release at a printer that is more expensive than another: the screen asks first, and says
+// that a second tap confirms.
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { readingMs, sameCardMs } from "../../daemon/terminals/states.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, pricedJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt, tab } from "./portal-person.ts";
+import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -17,7 +18,7 @@ test("what costs less elsewhere is asked about, for one document and for several
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const { client, ready } = box;
   await client.call("PUT /api/v1/prices/{price}", {
     params: { price: "dear" as never },
@@ -37,28 +38,29 @@ test("what costs less elsewhere is asked about, for one document and for several
     params: { login: "amelie" },
     body: { release: "automatic" },
   });
-  // Signed in there, she is known by her address.
-  const portal = await amelieAt(t, box, { size: "phone" });
+  // Sign her in to the portal, so that her jobs are recognised by her address.
+  const portal = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(portal.page, "portal.to-print").waitFor();
-  // An open portal draws every document that comes and goes.
+  // Close the portal, because it would redraw for every document that comes and goes.
   await portal.page.close();
   const visits = [
     { size: { width: 480, height: 320 }, titles: ["Rapport"], all: 1 },
     { size: { width: 800, height: 480 }, titles: ["Annexe", "Plan"], all: 3 },
     { size: { width: 390, height: 844 }, titles: ["Lettre"], all: 4 },
   ] as const;
-  const { page, shows, resize, card } = await screenAt(t, box, { size: visits[0].size });
+  const { page, shows, resize, card } = await openKioskScreen(t, box, { size: visits[0].size });
   for (const { size, titles, all } of isSweep ? visits : visits.slice(0, 2)) {
     await resize(size);
-    for (const title of titles) await printJob(ready.ipp, testDocument(title), "amelie", title);
-    await pricedJobs(box, titles.length);
+    for (const title of titles) await printJob(ready.ipp, buildCalibrationPdf(title), "amelie", title);
+    await waitForPricedJobs(box, titles.length);
     await card();
     await page.getByText("Imprimer ? Repassez votre carte.").waitFor();
     await shows(titles.length > 1 ? "2 documents à imprimer" : titles[0], `dearer-${size.width}`);
-    // A card that comes back sooner is one that still lies on the reader, or says yes to what nobody has read.
+    // Wait, because an earlier tap would count as the card still lying there, or as confirming an unread
+    // prompt.
     await systemClock.sleep(Math.max(sameCardMs, readingMs));
     await card();
-    await printed(box, all);
+    await waitForEndedJobs(box, all);
     await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   }
 });

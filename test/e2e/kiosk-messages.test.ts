@@ -1,13 +1,14 @@
-// Tests a message at the screen beside a printer: it is read by its own button, and takes no key from the list.
+// Tests a message on the terminal's screen: it is confirmed with its own button, and does not swallow a key
+// meant for the job list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, keys, pricedJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import { pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -15,9 +16,9 @@ test("a refund is told before the list; its button leads on, # alone asks which 
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
-  const stopped = await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Essay");
-  await pricedJobs(box, 1);
+  const { box, printer } = await startHall(t);
+  const stopped = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
+  await waitForPricedJobs(box, 1);
   printer.jam(1);
   const job = { job: String(stopped) } as never;
   await box.client.call("POST /api/v1/jobs/{job}/release", {
@@ -27,15 +28,15 @@ test("a refund is told before the list; its button leads on, # alone asks which 
   });
   await until("the first side", async () => printer.paper.length === 1 || undefined);
   await box.client.call("POST /api/v1/jobs/{job}/stop", { params: job });
-  await printed(box, 1);
+  await waitForEndedJobs(box, 1);
   printer.resume();
   for (const title of ["Un", "Deux", "Trois"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 3);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 3);
 
   const wide = { width: 1280, height: 800 };
   const narrow = { width: 390, height: 844 };
-  const { shows, showsAgain, resize, press, card } = await screenAt(t, box, { size: wide });
+  const { shows, showsAgain, resize, press, card } = await openKioskScreen(t, box, { size: wide });
   const both = async (heading: string | RegExp, picture: string): Promise<void> => {
     await resize(narrow);
     await shows(heading, `${picture}-390`);
@@ -46,10 +47,10 @@ test("a refund is told before the list; its button leads on, # alone asks which 
   await both(/Essay.*s'est arrêté/, "message");
   await press("Continuer");
   await both("3 documents à imprimer", "message-read");
-  await keys(box, "##");
+  await pressKeys(box, "##");
   await both("Lequel ? Tapez son numéro, ou 0 pour tout.", "unchosen");
   assert.equal(printer.paper.length, 1, "of several documents # alone prints none");
-  await keys(box, "1##");
-  const [, first] = await printed(box, 2);
+  await pressKeys(box, "1##");
+  const [, first] = await waitForEndedJobs(box, 2);
   assert.deepEqual([first?.title, printer.paper.length], ["Trois", 4], "the newest document, and no other");
 });

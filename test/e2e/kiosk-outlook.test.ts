@@ -1,25 +1,25 @@
-// Tests the screen beside printers that jam or lack features: warnings before confirming, the printer beside it, pages of a user who left;
-// and a login typed on the screen.
+// Tests the terminal's screen with printers that jam or lack features: warnings before confirming, the other
+// printer, the prints of a user who left, and typing a login.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, type TestBox, printJob } from "./box-process.ts";
+import { addPerson, printJob, type TestBox } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, person, pricedJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 const small = { width: 480, height: 320 };
-const middle = { width: 800, height: 480 };
+const medium = { width: 800, height: 480 };
 const large = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
 
-/** Two printers that are played, at one terminal: one for colour and A3, one for black. */
+/** Starts a box with two simulated printers at one terminal: one with colour and A3, one black only. */
 async function twoPrinters(t: TestContext): Promise<TestBox> {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const { client, data } = box;
   const set = (printer: string, query = "") =>
     client.call("PUT /api/v1/printers/{printer}", {
@@ -43,17 +43,21 @@ test("a jam is said before yes, with the printer beside it; what that one cannot
 }, async (t) => {
   const box = await twoPrinters(t);
   for (const title of ["Exposé", "Affiche"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 2);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 2);
   const looks = [
     { size: small, language: "fr", scheme: "dark" },
     { size: large, language: "en", scheme: "dark" },
-    { size: middle, language: "fr", scheme: "light" },
+    { size: medium, language: "fr", scheme: "light" },
   ] as const;
   for (const { size, language, scheme } of isSweep ? looks : looks.slice(0, 1)) {
     const name = `${size.width}-${language}-${scheme}`;
     const en = language === "en";
-    const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size, language, scheme });
+    const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, {
+      size,
+      language,
+      scheme,
+    });
     await showsAgain(en ? /Present your card/ : /Présentez votre carte/, `two-printers-${name}`);
     const hinder = async (body: object): Promise<void> => {
       const url = `${box.ready.http}/api/v1/kiosk/simulation/printers/salle`;
@@ -99,9 +103,9 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   const box = await twoPrinters(t);
   await addPerson(box, { login: "hugo", name: "Hugo", card: "BADA55" });
   const titles = ["Dossier", "Exposé", "Fiche", "Plan", "Notes", "Lettre"];
-  for (const title of titles) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, titles.length);
-  const { page, shows, press, card } = await screenAt(t, box, { size: middle });
+  for (const title of titles) await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, titles.length);
+  const { page, shows, press, card } = await openKioskScreen(t, box, { size: medium });
   const hinder = (body: object) =>
     page.request.put(`${box.ready.http}/api/v1/kiosk/simulation/printers/salle`, {
       data: body,
@@ -115,7 +119,8 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   await press(/Tout imprimer/);
   await press(/Imprimer 18 pages/);
   await page.getByRole("heading", { name: "Impression en cours" }).waitFor();
-  // She leaves first: a printer that stood still before would be stopped, and her money given back.
+  // She leaves before the printer stops, because leaving at a stopped printer would cancel and refund the
+  // job.
   await press(/Quitter/);
   await page.getByText(/salle imprime encore.: \d \/ 3\. Vous pouvez commencer\./).waitFor();
   await hinder({ trouble: "empty" });
@@ -125,41 +130,41 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   await page.getByText("Hugo").waitFor();
   await hinder({});
   assert.deepEqual(
-    (await printed(box, titles.length)).map(({ impressions }) => impressions),
+    (await waitForEndedJobs(box, titles.length)).map(({ impressions }) => impressions),
     titles.map(() => 3),
   );
-  assert.equal((await person(box)).reserved, 0);
+  assert.equal((await fetchUser(box)).reserved, 0);
 });
 
 test("a login and a password by the keys on the screen, or by a keyboard alone; a wrong one is told", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: "Bonjour-42" } });
   await box.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "2580" } });
   const visits = [
-    { size: middle, language: "fr", scheme: "light" },
+    { size: medium, language: "fr", scheme: "light" },
     { size: small, language: "fr", scheme: "dark" },
     { size: phone, language: "fr", scheme: "dark" },
     { size: large, language: "en", scheme: "light" },
   ] as const;
-  const first = await screenAt(t, box, visits[0]);
+  const first = await openKioskScreen(t, box, visits[0]);
   for (const { size, language, scheme } of isSweep ? visits : visits.slice(0, 3)) {
     const en = language === "en";
     const { page, shows, showsAgain, resize, press } =
-      language === "fr" ? first : await screenAt(t, box, { size, language, scheme });
+      language === "fr" ? first : await openKioskScreen(t, box, { size, language, scheme });
     await page.emulateMedia({ colorScheme: scheme });
     await resize(size);
     await press(en ? "Login and password" : "Identifiant et mot de passe");
     await page.getByRole("textbox", { name: en ? "Login" : "Identifiant" }).waitFor();
-    await (size === middle ? shows : showsAgain)(
+    await (size === medium ? shows : showsAgain)(
       en ? "Login and password" : "Identifiant et mot de passe",
       `login-${size.width}-${language}-${scheme}`,
     );
     if (size === phone || size === large) {
-      // No touch: what Tab and Enter reach.
+      // Use only the keyboard: Tab and Enter.
       await page.keyboard.type("amelie");
       await page.keyboard.press("Enter");
       await page.keyboard.type(size === phone ? "2580" : "Bonjour-42");
@@ -186,7 +191,7 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
         continue;
       }
     }
-    await (size === middle ? shows : showsAgain)(
+    await (size === medium ? shows : showsAgain)(
       en ? "Nothing to print" : "Aucun document à imprimer",
       `signed-in-${size.width}`,
     );
@@ -198,8 +203,8 @@ test("a part that cannot be fetched does not blank the screen for good: it begin
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, press, showsAgain } = await screenAt(t, box, { size: middle, worker: false });
+  const { box } = await startHall(t);
+  const { page, press, showsAgain } = await openKioskScreen(t, box, { size: medium, worker: false });
   const parts = "**/assets/login-*.js";
   let refused = 0;
   await page.route(parts, (route) => {

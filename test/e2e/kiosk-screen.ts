@@ -1,34 +1,38 @@
-// Opens a screen bound to the terminal of a real box, and checks that its contents can be read, reached and pressed from one metre.
+// Opens a screen bound to a real box's terminal, and checks that its contents are legible from one metre and
+// large enough to press.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
-import { type Look, openBrowser, openWindow } from "./browser.ts";
+import { openBrowser, openWindow, type WindowOptions } from "./browser.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { illegible, type Least } from "./illegible.mjs";
 
 export interface Screen {
   readonly page: Page;
-  /** Waits for this heading, looks whether all of it can be read, reached and pressed, and takes a picture. */
+  /** Waits for the heading, checks the screen's legibility and accessibility, and takes a screenshot. */
   shows(heading: string | RegExp, picture: string): Promise<void>;
-  /** The same for a kind of screen that the file checks with `shows` elsewhere: axe looks at it in sweeps only. */
+  /**
+   * Like `shows`, for a kind of screen that the file already checks elsewhere. The axe check runs only in the
+   * sweeps.
+   */
   showsAgain(heading: string | RegExp, picture: string): Promise<void>;
-  /** Gives the open page another size, which costs a tenth of a second window. */
-  resize(size: ScreenLook["size"]): Promise<void>;
+  /** Resizes the open page, which is ten times cheaper than opening another window. */
+  resize(size: ScreenOptions["size"]): Promise<void>;
   picture(name: string): Promise<void>;
-  /** Waits for a part of the page. A failure tells what the terminal and the page show instead. */
+  /** Waits for an element. A failure reports what the terminal and the page show instead. */
   waitForElement(part: Locator): Promise<void>;
   press(name: string | RegExp): Promise<void>;
   card(number?: string): Promise<unknown>;
 }
 
-interface ScreenLook extends Look {
+interface ScreenOptions extends WindowOptions {
   readonly size: { width: number; height: number };
 }
 
-export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): Promise<Screen> {
-  // On a slow machine a screen is looked at for longer than half a minute.
+export async function openKioskScreen(t: TestContext, box: TestBox, look: ScreenOptions): Promise<Screen> {
+  // Give Amélie longer sessions, because checking a screen can take over half a minute on a slow machine.
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: "amelie" },
     body: { moreTime: true },
@@ -37,7 +41,7 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
     params: { terminal: "hall" as never },
   });
   const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), look);
-  // The demonstration's strip is looked at by its own test.
+  // Hide the demo's simulation bar, which has its own test.
   await page.addInitScript(
     "localStorage.getItem('quoin-simulation') ?? localStorage.setItem('quoin-simulation', 'no')",
   );
@@ -46,7 +50,7 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
     await page.getByRole("heading", { level: 1, name: heading }).waitFor();
     await page.locator("[data-settling=false]").waitFor();
     await picture(`kiosk-${name}`);
-    await legible(page, { text: 20, touch: 64 }); // Sizes that every screen needs
+    await assertLegible(page, { text: 20, touch: 64 }); // minimum sizes in px for every screen
   };
   const shows: Screen["shows"] = async (heading, name) => {
     await isLegible(heading, name);
@@ -86,8 +90,8 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
   };
 }
 
-/** Address in the QR code of the hall's screen. */
-export async function addressInCode(box: TestBox): Promise<string> {
+/** Returns the URL in the QR code on the hall terminal's screen. */
+export async function readQrCodeUrl(box: TestBox): Promise<string> {
   const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", {
     params: { terminal: "hall" as never },
   });
@@ -104,7 +108,10 @@ export async function addressInCode(box: TestBox): Promise<string> {
   return ((await view.json()) as { readonly portal: string }).portal;
 }
 
-/** From one metre, by a thumb: nothing small, nothing beyond the edge, nothing to scroll to. */
-async function legible(page: Page, least: Least): Promise<void> {
-  assert.deepEqual(await page.evaluate(illegible, least), [], "what cannot be read or pressed");
+/**
+ * Asserts that the screen is usable from one metre: no small text or targets, nothing off screen, and no
+ * scrolling.
+ */
+async function assertLegible(page: Page, minSizes: Least): Promise<void> {
+  assert.deepEqual(await page.evaluate(illegible, minSizes), [], "what cannot be read or pressed");
 }

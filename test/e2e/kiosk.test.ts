@@ -1,33 +1,41 @@
-// Tests the screen beside a printer in a real browser before a real box: card or code, choosing, printing, and interruptions.
+// Tests the terminal's screen in a real browser against a real box: signing in by card or code, choosing,
+// printing, and interruptions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, printJob } from "./box-process.ts";
+import { printJob, type TestBox } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout } from "./browser.ts";
-import { again, hall, ownHall, person, pricedJobs, printed } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
-import { screenAt } from "./kiosk-screen.ts";
+import {
+  fetchUser,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
 const small = { width: 480, height: 320 };
-const middle = { width: 800, height: 480 };
+const medium = { width: 800, height: 480 };
 const large = { width: 1280, height: 800 };
 
 const send = (box: TestBox, ...titles: string[]): Promise<unknown> =>
-  Promise.all(titles.map((title) => printJob(box.ready.ipp, testDocument("Essay"), "amelie", title))).then(
-    () => pricedJobs(box, titles.length),
-  );
+  Promise.all(
+    titles.map((title) => printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", title)),
+  ).then(() => waitForPricedJobs(box, titles.length));
 
 test("a card, the list with its price, one chosen, printed, the result, and the next person", {
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t, { printer: { pageMs: 400, finishings: [3, 4, 5] } });
+  const { box, printer } = await startHall(t, { printer: { pageMs: 400, finishings: [3, 4, 5] } });
   await send(box, "Rapport de stage");
-  const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
+  const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, { size: medium });
   await shows(/Présentez votre carte/, "idle-800");
   assert.equal(new URL(page.url()).hash, "");
   await card();
@@ -55,19 +63,19 @@ test("a card, the list with its price, one chosen, printed, the result, and the 
   await page.getByText("Crédit 4,70 €").waitFor();
   assert.equal(printer.paper.length, 3);
   assert.deepEqual(printer.jobs[0]?.ticket.finishings, [4]);
-  await printed(box);
+  await waitForEndedJobs(box);
   await press("English");
   await page.getByText("3 pages printed").waitFor();
   await press("Leave");
   await showsAgain(/Présentez votre carte/, "idle-again-800");
 });
 
-/** The smallest screen is the first; the others are for sweeps. */
+/** Screens to test. The first, smallest one always runs; the others run only in sweeps. */
 const looks = [
   { size: small, language: "fr", scheme: "dark" },
   { size: large, language: "en", scheme: "light" },
   { size: sizes.phone, language: "fr", scheme: "light" },
-  { size: middle, language: "fr", scheme: "dark" },
+  { size: medium, language: "fr", scheme: "dark" },
   { size: small, language: "en", scheme: "light" },
   { size: large, language: "fr", scheme: "dark" },
 ] as const;
@@ -80,7 +88,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     skip,
     timeout,
   }, async (t) => {
-    const { box } = await hall(t, { printer: { pageMs: 200, finishings: [3, 4, 5] } });
+    const { box } = await startHall(t, { printer: { pageMs: 200, finishings: [3, 4, 5] } });
     await send(
       box,
       "Rapport de stage sur la qualité de l'eau.pdf",
@@ -89,7 +97,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
       "",
       "Notes",
     );
-    const { page, shows, showsAgain, press, card } = await screenAt(t, box, look);
+    const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, look);
     await shows(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
     await press("1");
     await press("2");
@@ -107,7 +115,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await showsAgain(waiting, `chosen-${name}`);
     await press("Options");
     await showsAgain("Exposé", `job-${name}`);
-    if (size === small || size === middle) {
+    if (size === small || size === medium) {
       await press(en ? "More choices" : "Autres choix");
       await shows("Exposé", `more-${name}`);
     }
@@ -152,7 +160,7 @@ test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are t
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await box.client.call("PUT /api/v1/users/{login}/code", {
     params: { login: "amelie" },
     body: { code: "4829137" },
@@ -161,7 +169,7 @@ test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are t
     params: { login: "amelie" },
     body: { pin: "2580" },
   });
-  const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
+  const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, { size: medium });
   const type = async (digits: string): Promise<void> => {
     for (const digit of digits) await page.getByRole("button", { name: digit, exact: true }).click();
     await press("Valider");
@@ -187,13 +195,13 @@ test("a keypad alone: code, first row, print, leave; and Tab reaches what a fing
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   await box.client.call("PUT /api/v1/users/{login}/code", {
     params: { login: "amelie" },
     body: { code: "4829137" },
   });
   await send(box, "Essay", "Talk");
-  const { page } = await screenAt(t, box, { size: small, language: "en" });
+  const { page } = await openKioskScreen(t, box, { size: small, language: "en" });
   await page.getByRole("heading", { name: /Present your card/ }).waitFor();
   await page.keyboard.type("4829137");
   await page.keyboard.press("Enter");
@@ -216,7 +224,7 @@ test("a keypad alone: code, first row, print, leave; and Tab reaches what a fing
   await page.getByText("3 pages printed · €0.30").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("heading", { name: /Present your card/ }).waitFor();
-  assert.equal((await printed(box, 2)).length, 2);
+  assert.equal((await waitForEndedJobs(box, 2)).length, 2);
 });
 
 async function tabTo(page: Page, name: RegExp): Promise<void> {
@@ -228,11 +236,14 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 }
 
 test("a jam: what stopped, waiting or being refunded, and what came back", { skip, timeout }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env }, printer: { pageMs: 20 } });
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, {
+    box: { env: clock.env },
+    printer: { pageMs: 20 },
+  });
   await send(box, "Essay");
   printer.jam(1);
-  const { page, shows, showsAgain, resize, press, card } = await screenAt(t, box, { size: middle });
+  const { page, shows, showsAgain, resize, press, card } = await openKioskScreen(t, box, { size: medium });
   await card();
   await press(/Essay/);
   await press(/Imprimer 1 document/);
@@ -240,7 +251,7 @@ test("a jam: what stopped, waiting or being refunded, and what came back", { ski
   await clock.forward(box, 125);
   await page.getByRole("button", { name: "Attendre" }).waitFor();
   await showsAgain("L'imprimante s'est arrêtée", "stopped-offer-800");
-  // A page that is opened during the jam makes the same offer.
+  // A page that is opened during the jam shows the same offer.
   await resize(small);
   await page.reload();
   await page.getByRole("button", { name: "Attendre" }).waitFor();
@@ -250,27 +261,34 @@ test("a jam: what stopped, waiting or being refunded, and what came back", { ski
   await page.getByText(/remboursés? pour les pages/).waitFor();
   await shows("Tout n'a pas été imprimé", "refunded-480");
   await press("Quitter");
-  // The job took its jam along: what the printer says at its end is what the screen says.
+  // The jam ended with the job, so the screen shows the printer's final state: ready.
   await page.getByText("prête").waitFor();
   await showsAgain(/Présentez votre carte/, "idle-mended-480");
-  assert.equal((await printed(box))[0]?.charged, 500);
-  assert.equal((await person(box)).reserved, 0);
+  assert.equal((await waitForEndedJobs(box))[0]?.charged, 500);
+  assert.equal((await fetchUser(box)).reserved, 0);
 });
 
 test("more than a page of documents, credit for a part of them, and a quiet visit that ends", {
   skip,
   timeout,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   await send(box, ...Array.from({ length: 18 }, (_, place) => `Fiche de lecture ${place + 1}.pdf`));
   const all = [
-    [middle, "800"],
+    [medium, "800"],
     [small, "480"],
     [large, "1280"],
   ] as const;
   for (const [size, name] of isSweep ? all : all.slice(0, 1)) {
-    const { page, waitForElement: sees, shows, showsAgain, press, card } = await screenAt(t, box, {
+    const {
+      page,
+      waitForElement: sees,
+      shows,
+      showsAgain,
+      press,
+      card,
+    } = await openKioskScreen(t, box, {
       size,
       scheme: size === small ? "light" : "dark",
     });
@@ -292,7 +310,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     await press(/Continuer.*5,40/);
     await shows("18 documents à imprimer", `covered-${name}`);
     await page.getByRole("button", { name: /Imprimer 16 sur 18.*4,80 €/ }).waitFor();
-    if (size !== middle) {
+    if (size !== medium) {
       await press("Retour");
       await press("Quitter");
       continue;
@@ -304,7 +322,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     await page.getByRole("heading", { name: "18 documents to print" }).waitFor();
     await clock.forward(box, 91);
     await page.getByRole("button", { name: /Touch to stay/ }).waitFor();
-    // Looked at last: on a slow machine the half minute are over meanwhile.
+    // Check this screen last, because on a slow machine the half-minute countdown ends during the check.
     await shows(/./, "countdown-800");
     await clock.forward(box, 31);
     await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
@@ -315,13 +333,13 @@ test("a screen without a token says what to do; one whose box goes away says so,
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t);
-  const stranger = await openWindow(t, await openBrowser(t), { size: middle });
+  const { box } = await startHallInOwnProcess(t);
+  const stranger = await openWindow(t, await openBrowser(t), { size: medium });
   await stranger.page.goto(`${box.ready.http}/kiosk#not-a-token-of-this-box`);
   await stranger.page.getByRole("heading", { name: "Cet écran n'est lié à aucune imprimante" }).waitFor();
   await stranger.picture("kiosk-unbound-800");
   await stranger.assertAccessible();
-  const { page, picture } = await screenAt(t, box, { size: middle });
+  const { page, picture } = await openKioskScreen(t, box, { size: medium });
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await page.reload();
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
@@ -330,7 +348,7 @@ test("a screen without a token says what to do; one whose box goes away says so,
   await page.getByRole("alert").waitFor();
   await page.getByRole("alert").getByText("Reconnexion").waitFor();
   await picture("lost-800");
-  await again(t, box.data, { args: ["--http", host] });
+  await restartBoxProcess(t, box.data, { args: ["--http", host] });
   await page.getByRole("alert").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "1", exact: true }).click();
   await page.getByRole("heading", { name: "Votre code" }).waitFor();

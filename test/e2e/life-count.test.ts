@@ -1,17 +1,17 @@
-// Tests a printer that reports nothing over IPP, and everything by SNMP, to one user alone: its toner, the pages of a job, and those of
-// none.
+// Tests a printer that reports nothing over IPP and everything over SNMP, to one SNMP user only: its toner, a
+// job's pages, and pages that belong to no job.
 import assert from "node:assert/strict";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { keyword } from "../../daemon/ipp-protocol/build.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { startSnmpAgent } from "../fakes/snmp-agent.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
-import { hall, pricedJobs, printed, release } from "./hall.ts";
+import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
 test("toner at 9 % is told, a job is proven by the life count, and twenty pages past the box are told with their price", {
   skip: needs("snmpd"),
@@ -29,7 +29,7 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
     snmp,
   ]);
   t.after(() => agent.close());
-  const { box } = await hall(t, {
+  const { box } = await startHall(t, {
     printer: { paperFile, supplies: [], quirks: { counts: "none" } },
     box: { config: `${hallConfig}snmp:\n  port: ${agent.port}\n` },
   });
@@ -41,10 +41,10 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
   });
   assert.deepEqual(printer.supplies, [{ name: "Black", level: 9, low: true, colors: ["#000000"] }]);
 
-  await printJob(box.ready.ipp, testDocument("Hers"));
-  await pricedJobs(box, 1);
-  await release(box);
-  const [job] = await printed(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Hers"));
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  const [job] = await waitForEndedJobs(box);
   assert.deepEqual(
     [job?.evidence?.source, job?.evidence?.impressions, job?.impressions, job?.charged],
     ["snmp", 3, 3, 3000],
@@ -55,8 +55,8 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
   await appendFile(paperFile, "past the box\n".repeat(20));
   const days = await until("pages that no job explains", async () => {
     await look();
-    const told = await box.client.call("GET /api/v1/printers/{printer}/unexplained", { params });
-    return told.days.length > 0 ? told.days : undefined;
+    const response = await box.client.call("GET /api/v1/printers/{printer}/unexplained", { params });
+    return response.days.length > 0 ? response.days : undefined;
   });
   assert.deepEqual([days.length, days[0]?.pages, days[0]?.amount], [1, 20, 20 * 500]);
 });
@@ -73,7 +73,7 @@ test("a counter that names sheets and counts sides: a two-sided job, its cover s
     trays: [{ name: "Tray 1", unit: 8, capacity: 500, level: 125 }],
   });
   t.after(() => agent.close());
-  const { box } = await hall(t, {
+  const { box } = await startHall(t, {
     printer: { paperFile },
     box: { config: `${hallConfig}snmp:\n  port: ${agent.port}\n` },
   });
@@ -81,14 +81,14 @@ test("a counter that names sheets and counts sides: a two-sided job, its cover s
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params });
   const look = () => box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri } });
   await look();
-  const { stdout } = await quoinHere(["printer", "show", "hall", "--data", box.data]);
+  const { stdout } = await runQuoinInProcess(["printer", "show", "hall", "--data", box.data]);
   assert.match(stdout, /Tray 1 · 25\s%, \D+125/);
 
   const template = [keyword("sides", "two-sided-long-edge"), keyword("job-sheets", "standard")];
-  await printJob(box.ready.ipp, testDocument("Hers"), "amelie", "Homework", template);
-  await pricedJobs(box, 1);
-  await release(box);
-  const [job] = await printed(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Hers"), "amelie", "Homework", template);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  const [job] = await waitForEndedJobs(box);
   assert.deepEqual([job?.impressions, job?.sheets], [3, 2]);
   await look();
   await box.client.call("POST /api/v1/printers/{printer}/test-page", { params });

@@ -1,16 +1,16 @@
-// Tests rights, rules and activities where people meet them: a group of printers in the console, black where colour is refused in the portal,
-// and colours back, a suggested printer and a searched activity at the screen beside a printer.
+// Tests rights, rules and activities in the user interfaces: a printer group in the console, falling back to
+// black in the portal, and restoring colour, a suggested printer and searching activities at the terminal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { domainOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, printJob } from "./box-process.ts";
+import { printJob, type TestBox } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, pricedJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -23,9 +23,13 @@ test("a group of printers is named in a printer's record, and ticked in the matr
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await right(box, "élèves", { ticks: { "print-color": true } });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/printers?open=hall");
   await page.getByRole("tab", { name: "Droits" }).click();
   const groups = page.getByLabel("Groupes d'imprimantes").first();
   await groups.fill("Premier étage");
@@ -36,7 +40,7 @@ test("a group of printers is named in a printer's record, and ticked in the matr
   await picture("admin-printer-rights-phone");
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.keyboard.press("Escape");
-  await open(page, "Imprimantes", "Droits");
+  await openConsolePage(page, "Imprimantes", "Droits");
   await page.getByRole("button", { name: /^élèves · Impression couleur/ }).waitFor();
   await page.getByRole("combobox", { name: "Imprimante", exact: true }).click();
   await page.getByRole("option", { name: "Premier étage" }).click();
@@ -56,7 +60,7 @@ test("groups of a directory and those of the place are rows of the matrix, and w
   skip: skip || needs("slapd", "openssl"),
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const realm = "lycee";
   const users = [{ login: "hugo", name: "Hugo Petit", unit: "Élèves", groups: ["GG-Color"] }];
   await using server = await startSlapd({
@@ -80,7 +84,7 @@ test("groups of a directory and those of the place are rows of the matrix, and w
     body: { title: "Invités" },
   });
   await right(box, "*", { ticks: { "print-color": false } });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/rights");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/rights");
   await page.getByRole("button", { name: "Invités · Impression couleur : Interdit" }).waitFor();
   await page.getByRole("button", { name: "GG-Color · Impression couleur : Interdit" }).click();
   await page.getByRole("button", { name: "GG-Color · Impression couleur : Autorisé" }).waitFor();
@@ -97,18 +101,18 @@ test("groups of a directory and those of the place are rows of the matrix, and w
 });
 
 test("where colour is refused, the same document is offered in black", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await change(box, { groups: ["élèves"] });
   await right(box, "élèves", { ticks: { print: true, "print-color": false } });
-  await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const card = page.getByRole("article", { name: "Affiche" });
   await card.getByText(/pas ce droit.*Impression couleur/).waitFor();
   await picture("portal-in-black");
   await accessible();
   await card.getByRole("button", { name: /^Choisir le noir/ }).click();
   await card.getByRole("button", { name: /^Imprimer/ }).click();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.impressions, row?.impressionsColor], [3, 0]);
 });
 
@@ -116,7 +120,7 @@ test("at the printer the colours come back for who may, and an activity is found
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const { client } = box;
   for (let n = 1; n <= 30; n++)
     await client.call("PUT /api/v1/activities/{name}", {
@@ -128,9 +132,9 @@ test("at the printer the colours come back for who may, and an activity is found
   await client.call("PUT /api/v1/rules", {
     body: { rules: [{ id: "black", when: { color: true }, action: { do: "black" } }] },
   });
-  await printJob(box.ready.ipp, testDocument("Affiche"), "amelie", "Affiche");
-  await pricedJobs(box, 1);
-  const { page, shows, press, card } = await screenAt(t, box, {
+  await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
+  await waitForPricedJobs(box, 1);
+  const { page, shows, press, card } = await openKioskScreen(t, box, {
     size: { width: 800, height: 480 },
     language: "fr",
   });
@@ -150,6 +154,6 @@ test("at the printer the colours come back for who may, and an activity is found
   await page.getByRole("button", { name: /P-127/ }).waitFor();
   await shows(/Affiche/, "activity-found");
   await press(/P-127/);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.activity, (row?.impressionsColor ?? 0) > 0], ["P-127", true]);
 });

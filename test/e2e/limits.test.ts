@@ -1,9 +1,17 @@
-// Tests quotas, granted money and activities by command at a real box, as a school's office sets them and its printers keep them.
+// Tests setting quotas, grants and activities on the command line of a real box, and their enforcement at its
+// printers.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { documentOf } from "../../daemon/demo/documents.ts";
-import { quoinHere, type CommandResult } from "../daemon/cli/quoin.ts";
-import { furnish, newDirectory, priced, printJob, removeDirectory, until } from "./box-process.ts";
+import { buildDemoPdf } from "../../daemon/demo/documents.ts";
+import { type CommandResult, runQuoinInProcess } from "../daemon/cli/quoin.ts";
+import {
+  furnishBox,
+  newDirectory,
+  printJob,
+  removeDirectory,
+  until,
+  waitForPricedJob,
+} from "./box-process.ts";
 import { type HostedBox, startHostedBox } from "./hosted-box.ts";
 
 let box: HostedBox;
@@ -11,7 +19,7 @@ let paper: string;
 before(async () => {
   box = await startHostedBox();
   paper = await newDirectory();
-  await furnish(box, `folder:${paper}`);
+  await furnishBox(box, `folder:${paper}`);
 });
 after(async () => {
   await box.stop();
@@ -19,44 +27,58 @@ after(async () => {
   await removeDirectory(box.data);
 });
 
-const at = (...args: string[]): Promise<CommandResult> => quoinHere([...args, "--data", box.data]);
+const runCommand = (...args: string[]): Promise<CommandResult> =>
+  runQuoinInProcess([...args, "--data", box.data]);
 const send = async (title: string, pages: number): Promise<string> => {
   const leaves = Array.from({ length: pages }, (_, i) => ({ heading: `${title}, page ${i + 1}`, lines: [] }));
-  await printJob(box.ready.ipp, documentOf(leaves), "amelie", title);
-  return String(await priced(box));
+  await printJob(box.ready.ipp, buildDemoPdf(leaves), "amelie", title);
+  return String(await waitForPricedJob(box));
 };
-const used = async (who: string): Promise<number> =>
-  (await at("quota", "show", who, "--json")).json.pages.used;
+const usedPages = async (who: string): Promise<number> =>
+  (await runCommand("quota", "show", who, "--json")).json.pages.used;
 
 test("of three quotas the one that lacks pages is named and none moves; what fits is taken from all three", async () => {
   const owners = ["user:amelie", "department:Physics", "activity:P-2026"] as const;
   assert.equal(
-    (await at("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027")).code,
+    (await runCommand("user", "change", "amelie", "--department", "Physics", "--activities", "P-2026,P-2027"))
+      .code,
     0,
   );
   for (const [i, pages] of ["20", "50", "5"].entries())
     assert.equal(
-      (await at("quota", "set", owners[i] as string, "--pages", pages, "--period", "year")).code,
+      (await runCommand("quota", "set", owners[i] as string, "--pages", pages, "--period", "year")).code,
       0,
     );
   const six = await send("Six pages", 6);
-  const refused = await at("job", "release", six, "--printer", "hall", "--activity", "P-2026", "--json");
+  const refused = await runCommand(
+    "job",
+    "release",
+    six,
+    "--printer",
+    "hall",
+    "--activity",
+    "P-2026",
+    "--json",
+  );
   assert.equal(refused.code, 1);
   assert.match(refused.json.detail, /P-2026/);
-  assert.deepEqual(await Promise.all(owners.map(used)), [0, 0, 0]);
+  assert.deepEqual(await Promise.all(owners.map(usedPages)), [0, 0, 0]);
   assert.equal(
-    (await at("job", "release", six, "--printer", "hall", "--activity", "P-9")).code,
+    (await runCommand("job", "release", six, "--printer", "hall", "--activity", "P-9")).code,
     1,
     "no activity of hers",
   );
-  assert.equal((await at("job", "delete", six)).code, 0);
+  assert.equal((await runCommand("job", "delete", six)).code, 0);
   const five = await send("Five pages", 5);
-  assert.equal((await at("job", "release", five, "--printer", "hall", "--activity", "P-2026")).code, 0);
-  assert.deepEqual(await Promise.all(owners.map(used)), [5, 5, 5]);
+  assert.equal(
+    (await runCommand("job", "release", five, "--printer", "hall", "--activity", "P-2026")).code,
+    0,
+  );
+  assert.deepEqual(await Promise.all(owners.map(usedPages)), [5, 5, 5]);
 });
 
 test("free credit is spent first, shown apart from her own, and given back where it came from", async () => {
-  const given = await at(
+  const given = await runCommand(
     "grant",
     "add",
     "amelie",
@@ -68,36 +90,36 @@ test("free credit is spent first, shown apart from her own, and given back where
     "--json",
   );
   assert.equal(given.code, 0, given.stderr);
-  const shown = async () => (await at("user", "show", "amelie", "--json")).json;
+  const shown = async () => (await runCommand("user", "show", "amelie", "--json")).json;
   const before = await shown();
   assert.deepEqual(before.grants, [{ amount: 1_000, until: "2099-08-31" }]);
   const number = await send("Two pages", 2);
   const { charged } = (
-    await at("job", "release", number, "--printer", "hall", "--activity", "P-2027", "--json")
+    await runCommand("job", "release", number, "--printer", "hall", "--activity", "P-2027", "--json")
   ).json;
   const after = await shown();
   assert.deepEqual([after.grants, after.own], [[], before.own - (charged - 1_000)]);
-  assert.equal((await at("job", "refund", number, "--reason", "streaks")).code, 0);
+  assert.equal((await runCommand("job", "refund", number, "--reason", "streaks")).code, 0);
   const again = await until("the refund", async () => {
     const now = await shown();
     return now.grants.length > 0 ? now : undefined;
   });
   assert.deepEqual([again.own, again.grants], [before.own, before.grants]);
-  assert.equal((await at("ledger", "verify", "--json")).json.ok, true);
+  assert.equal((await runCommand("ledger", "verify", "--json")).json.ok, true);
 });
 
 test("a group's people are given credit at once and see when the next comes; it stops when the group's does", async () => {
-  assert.equal((await at("user", "change", "amelie", "--groups", "pupils")).code, 0);
-  assert.equal((await at("grant", "set", "pupils", "2.00", "--period", "month")).code, 0);
-  const user = (await at("user", "show", "amelie", "--json")).json;
+  assert.equal((await runCommand("user", "change", "amelie", "--groups", "pupils")).code, 0);
+  assert.equal((await runCommand("grant", "set", "pupils", "2.00", "--period", "month")).code, 0);
+  const user = (await runCommand("user", "show", "amelie", "--json")).json;
   assert.equal(user.nextGrant.amount, 20_000);
   assert.ok(user.grants.some(({ amount }: { amount: number }) => amount === 20_000));
-  assert.equal((await at("grant", "remove", "pupils")).code, 0);
-  assert.equal((await at("user", "show", "amelie", "--json")).json.nextGrant, undefined);
+  assert.equal((await runCommand("grant", "remove", "pupils")).code, 0);
+  assert.equal((await runCommand("user", "show", "amelie", "--json")).json.nextGrant, undefined);
 });
 
 test("an allowed debt lets her go below 0 by that much, and no further", async () => {
-  const { spendable } = (await at("user", "show", "amelie", "--json")).json;
-  assert.equal((await at("user", "change", "amelie", "--overdraft", "1.00")).code, 0);
-  assert.equal((await at("user", "show", "amelie", "--json")).json.spendable, spendable + 10_000);
+  const { spendable } = (await runCommand("user", "show", "amelie", "--json")).json;
+  assert.equal((await runCommand("user", "change", "amelie", "--overdraft", "1.00")).code, 0);
+  assert.equal((await runCommand("user", "show", "amelie", "--json")).json.spendable, spendable + 10_000);
 });

@@ -1,5 +1,5 @@
-// Tests a document that opens with a password, before a real box and in a real browser: asked for on its owner's page and beside the
-// printer.
+// Tests a password-protected document with a real box and browser: the password is requested in the portal
+// and at the terminal.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -7,18 +7,18 @@ import { fixture } from "../fixtures/make.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { heldJobs, ownHall, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { fetchHeldJobs, startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 test("typed on the owner's page, then at the screen beside the printer: counted, priced, printed, and the box remembers no word of it", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const { box, printer } = await ownHall(t);
+  const { box, printer } = await startHallInOwnProcess(t);
   const document = await readFile((await fixture("user-aes256.pdf")).path);
   await printJob(box.ready.ipp, document, "amelie", "Contrat");
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const field = page.getByLabel("Mot de passe du document");
   await field.fill("sesame");
   await page.getByRole("button", { name: "Ouvrir" }).click();
@@ -28,17 +28,17 @@ test("typed on the owner's page, then at the screen beside the printer: counted,
   await field.fill("secret");
   await page.getByRole("button", { name: "Ouvrir" }).click();
   await page.getByRole("button", { name: /Imprimer 3 pages.*0,30/ }).click();
-  await printed(box, 2);
+  await waitForEndedJobs(box, 2);
   assert.equal(printer.paper.length, 3);
 
   await printJob(box.ready.ipp, document, "amelie", "Avenant");
   await until(
     "the second one to be looked into",
-    async () => (await heldJobs(box)).some(({ problem }) => problem) || undefined,
+    async () => (await fetchHeldJobs(box)).some(({ problem }) => problem) || undefined,
   );
-  const screen = await screenAt(t, box, { size: { width: 800, height: 480 } });
+  const screen = await openKioskScreen(t, box, { size: { width: 800, height: 480 } });
   await screen.card();
-  // That each was locked is told before the list.
+  // A message about each locked document comes before the job list.
   for (const title of ["Contrat", "Avenant"]) {
     await screen.page.getByRole("heading", { name: new RegExp(`${title}.*a un mot de passe`) }).waitFor();
     await screen.press("Continuer");
@@ -57,7 +57,7 @@ test("typed on the owner's page, then at the screen beside the printer: counted,
   await screen.press("Ouvrir");
   await screen.press(/Avenant.*0,30/);
   await screen.press(/Imprimer 1 document/);
-  await printed(box, 4);
+  await waitForEndedJobs(box, 4);
   assert.equal(printer.paper.length, 6);
   assert.ok(!box.log().includes("secret"), "no log has it");
 });

@@ -1,18 +1,19 @@
-// Jobs that a maker's own driver wrote on a real CUPS server, and labels of a raw queue, on their way through a box.
+// Tests passing jobs through a box that a vendor's driver wrote on a real CUPS server, and labels from a raw
+// queue.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { startSocketSink } from "../fakes/socket-sink.ts";
 import { unpackMakerDrivers } from "../setup/maker-drivers.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, until } from "./box-process.ts";
-import { hall, person, pricedJobs, printed, release } from "./hall.ts";
+import { fetchUser, releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 
 const run = promisify(execFile);
 const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
@@ -22,7 +23,7 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
 }, async (t) => {
   const [copier, labels] = await Promise.all([startPjlPrinter({ pages: 3 }), startSocketSink(t)]);
   t.after(() => copier.close());
-  const { box } = await hall(t, {
+  const { box } = await startHall(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${copier.port}, ${labels.port}]\n` },
   });
   await box.client.call("PUT /api/v1/prices/{price}", {
@@ -53,7 +54,7 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
     ]);
   await addQueue("copier", "UserCode=1001");
   await addQueue("archive", "JobType=DocServer");
-  await savedQueues(server);
+  await readSavedQueues(server);
 
   const redirect = async (...args: readonly string[]) =>
     (
@@ -82,7 +83,7 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
   });
 
   const essay = server.at("essay.pdf");
-  await writeFile(essay, testDocument("Essay"));
+  await writeFile(essay, buildCalibrationPdf("Essay"));
   const options = [
     "StapleLocation=UpperLeft",
     "InputSlot=2Tray",
@@ -101,18 +102,18 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
     ...options.flatMap((option) => ["-o", option]),
     essay,
   ]);
-  const [held] = await pricedJobs(box, 1);
+  const [held] = await waitForPricedJobs(box, 1);
   // Two copies of three pages in grey, each with a staple.
   const price = 6 * 500 + 2 * 100;
   assert.deepEqual([held?.price, copier.documents.length], [price, 0]);
 
-  await release(box);
-  const [row] = await printed(box);
+  await releaseWithCard(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.impressions, row?.impressionsColor, row?.charged, row?.review],
     [6, 0, price, undefined],
   );
-  assert.equal((await person(box)).balance, 50_000 - price);
+  assert.equal((await fetchUser(box)).balance, 50_000 - price);
   assert.deepEqual([copier.paper.length, copier.paper.every(({ gray }) => gray)], [6, true]);
   for (const command of ["SET STAPLE=LEFTTOP", 'SET USERCODE="1001"', "SET TRAY=TRAY2", "SET QTY=2"])
     assert.ok(copier.commands.includes(command), command);
@@ -123,6 +124,6 @@ test("a job of Ricoh's driver is held, released by card, stapled under its user 
   await run("lp", [...host, "-U", "amelie", "-d", "labels", "-n", "2", server.at("label.zpl")]);
   await until("the labels", async () => labels.received.length === 2 || undefined);
   assert.deepEqual(labels.received, [label, label]);
-  const recorded = (await printed(box, 2)).find(({ queue }) => queue === "labels");
+  const recorded = (await waitForEndedJobs(box, 2)).find(({ queue }) => queue === "labels");
   assert.deepEqual([recorded?.impressions, recorded?.verified], [2, false]);
 });

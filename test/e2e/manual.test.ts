@@ -1,28 +1,29 @@
-// Tests the manual in a browser: its pages with axe, its search, the links from each page; and its pictures, which may not be outdated.
+// Tests the manual in a browser: accessibility, search, the help links from each page, and that its
+// screenshots are up to date.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { picturesOf } from "../../webui/help/book.ts";
+import { picturesFolderOf } from "../../webui/help/book.ts";
 import { portalShots } from "../manual/portal-shots.ts";
 import { shots } from "../manual/shots.ts";
-import { settleMs, walk } from "../manual/walk.ts";
+import { settleMs, visitShots } from "../manual/walk.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { until } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { sharedHall } from "./hall.ts";
+import { shareHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
+const shared = shareHall();
 
 test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual still shows what its page says, in both languages`, {
   skip,
   timeout,
 }, async (t) => {
   const aged: string[] = [];
-  const wrong = await walk(t, isSweep ? shots : portalShots, async ({ shot, language, read }) => {
-    const expected = await readFile(join(picturesOf(language), `${shot.name}.txt`), "utf8");
+  const wrong = await visitShots(t, isSweep ? shots : portalShots, async ({ shot, language, read }) => {
+    const expected = await readFile(join(picturesFolderOf(language), `${shot.name}.txt`), "utf8");
     let now = "";
     const same = await until(
       "the page to say it",
@@ -37,7 +38,7 @@ test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual 
   assert.deepEqual([...wrong, ...aged], []);
 });
 
-/** The first line that is not what it was. */
+/** Returns the first line that differs. */
 function firstChange(before: string, now: string): string {
   const was = before.split("\n");
   const is = now.split("\n");
@@ -93,7 +94,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1))
     for (const chapter of ["", "at-the-printer", "network", "commands", "glossary"]) {
       await page.goto(`${box.ready.http}/help/${look.language}/${chapter}`);
       await page.getByRole("heading", { level: 1 }).waitFor();
-      // One chapter with pictures and one with tables stand for the others.
+      // Outside sweeps, check only one chapter with pictures and one with tables.
       if (isSweep || chapter === "at-the-printer" || chapter === "network") await accessible();
       await picture(`help-${look.size}-${look.language}-${look.scheme}-${chapter || "contents"}`);
       assert.ok(

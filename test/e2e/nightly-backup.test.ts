@@ -1,16 +1,17 @@
-// Tests backups that a box makes by itself: nights pass, its disk is pulled out, filled and put back, and the last file makes another box.
+// Tests nightly backups over several nights: the backup disk is removed, filled and put back, and the last
+// file restores another box.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { NightlyBackupView } from "../../daemon/features/backup/routes/nightly-backup.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { runQuoin } from "../daemon/cli/quoin.ts";
 import { startFileServer } from "../fakes/smbd.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, newDirectory, removeDirectory, until } from "./box-process.ts";
-import { again, hall, ownHall, person } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import { newDirectory, removeDirectory, type TestBox, until } from "./box-process.ts";
+import { fetchUser, restartBoxProcess, startHall, startHallInOwnProcess } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 const passphrase = "twelve letters and more";
 const day = 24 * 60 * 60;
@@ -18,8 +19,8 @@ const day = 24 * 60 * 60;
 const planAt = (box: TestBox): Promise<NightlyBackupView> =>
   box.client.call("GET /api/v1/nightly-backup", {});
 
-/** Waits for the end of a backup, or of a try, that began after `after`. */
-const ended = (box: TestBox, after = 0): Promise<NightlyBackupView> =>
+/** Waits until a backup attempt that began after `after` has ended. */
+const waitForBackup = (box: TestBox, after = 0): Promise<NightlyBackupView> =>
   until("the end of a backup", async () => {
     const backup = await planAt(box);
     return !backup.running && Math.max(backup.last?.at ?? 0, backup.failure?.at ?? 0) > after
@@ -39,8 +40,8 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   skip: needs("faketime", "root"),
   timeout: 300_000,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   const disk = await newDirectory();
   const plugIn = (): void => mount("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", disk);
   plugIn();
@@ -51,21 +52,21 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   const backups = async (): Promise<string[]> =>
     (await readdir(disk)).filter((name) => name.endsWith(".backup"));
 
-  const set = await quoin(
+  const set = await runQuoin(
     ["nightly-backup", "set", disk, "--keep", "2", "--passphrase", "--data", box.data],
     { input: `${passphrase}\n` },
   );
   assert.equal(set.code, 0, set.stderr);
-  const first = await ended(box);
+  const first = await waitForBackup(box);
   assert.deepEqual([first.failure, first.last?.files, first.plan?.sameDisk], [undefined, 1, false]);
 
   await clock.forward(box, day);
-  const second = await ended(box, first.last?.at);
+  const second = await waitForBackup(box, first.last?.at);
   assert.equal((await backups()).length, 2);
 
   mount("umount", disk);
   await clock.forward(box, day);
-  const away = await ended(box, second.last?.at);
+  const away = await waitForBackup(box, second.last?.at);
   assert.deepEqual(
     [away.failure?.problem, await readdir(disk), await findingsAt(box)],
     ["disk-away", [], ["backup-failed"]],
@@ -74,7 +75,7 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   plugIn();
   await writeFile(join(disk, "photos"), Buffer.alloc(4 * 1024 * 1024 - 8 * 1024));
   await clock.forward(box, day);
-  const full = await ended(box, away.failure?.at);
+  const full = await waitForBackup(box, away.failure?.at);
   assert.deepEqual(
     [full.failure?.problem, await readdir(disk)],
     ["disk-full", ["photos"]],
@@ -84,18 +85,20 @@ test("a backup each night; a disk that is away or full is told, and the next nig
   await rm(join(disk, "photos"));
   await box.quoin("topup", "amelie", "2.50", "--reason", "before the fire");
   await clock.forward(box, day);
-  const healed = await ended(box, full.failure?.at);
+  const healed = await waitForBackup(box, full.failure?.at);
   assert.deepEqual([healed.failure, await findingsAt(box)], [undefined, []]);
   const [file = ""] = await backups();
   assert.equal(healed.last?.name, file);
 
-  const before = await person(box);
+  const before = await fetchUser(box);
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
-  const restored = await quoin(["restore", join(disk, file), "--data", data], { input: `${passphrase}\n` });
+  const restored = await runQuoin(["restore", join(disk, file), "--data", data], {
+    input: `${passphrase}\n`,
+  });
   assert.equal(restored.code, 0, restored.stderr);
-  const other = await again(t, data);
-  assert.deepEqual(await person(other), before);
+  const other = await restartBoxProcess(t, data);
+  assert.deepEqual(await fetchUser(other), before);
   assert.equal(
     (await planAt(other)).plan?.paused,
     true,
@@ -110,7 +113,7 @@ test("on a file server: sealed with a key that is shown once, read back, and onl
 }, async (t) => {
   await using server = await startFileServer({ password: "secret" });
   await mkdir(join(server.folder, "quoin"));
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const put = (body: object) => box.client.call("PUT /api/v1/nightly-backup", { body });
   const wrong = await put({
     folder: `${server.share}/quoin`.replaceAll("/", "\\"),
@@ -119,11 +122,11 @@ test("on a file server: sealed with a key that is shown once, read back, and onl
     keep: 1,
   });
   assert.match(wrong.key ?? "", /^([A-Z0-9]{6}-){4}[A-Z0-9]{6}$/);
-  assert.equal((await ended(box)).failure?.problem, "folder-password");
+  assert.equal((await waitForBackup(box)).failure?.problem, "folder-password");
 
   const mended = await put({ password: "secret" });
   assert.equal(mended.key, undefined, "the key stays");
-  assert.equal((await ended(box)).last?.files, 1);
+  assert.equal((await waitForBackup(box)).last?.files, 1);
   await box.client.call("POST /api/v1/nightly-backup/run", {});
   const [file = "", ...others] = (await readdir(join(server.folder, "quoin"))).filter(
     (name) => name !== "erased.json",
@@ -132,7 +135,7 @@ test("on a file server: sealed with a key that is shown once, read back, and onl
 
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
-  const restored = await quoin(["restore", join(server.folder, "quoin", file), "--data", data], {
+  const restored = await runQuoin(["restore", join(server.folder, "quoin", file), "--data", data], {
     input: `${wrong.key}\n`,
   });
   assert.equal(restored.code, 0, restored.stderr);

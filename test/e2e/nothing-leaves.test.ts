@@ -1,7 +1,8 @@
-// Tests the packets that a box sends beyond its own machine: none where only this machine reaches it, and a search only on request.
+// Tests the packets that a box sends off its machine: none if it listens only on loopback, and a printer
+// search only on request.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { needsOwnNetwork, onWatchedCable, packetsThatLeft } from "../setup/own-network.ts";
+import { countOutgoingPackets, needsOwnNetwork, onWatchedCable } from "../setup/own-network.ts";
 import { type BoxProcess, removeDirectory, startBoxProcess } from "./box-process.ts";
 
 const skip = needsOwnNetwork();
@@ -24,7 +25,7 @@ test("a box that only this machine reaches sends nothing beyond it, even while i
   const box = await watchedBox(t, "127.0.0.1:0");
   for (const query of [{}, { announced: true }, { pluggedIn: true }]) await search(box, query);
   await box.client.call("GET /api/v1/network", {});
-  assert.equal(packetsThatLeft(box.pid), 0);
+  assert.equal(countOutgoingPackets(box.pid), 0);
 });
 
 test("a box that others reach searches its network when it is asked to, and not for what is on its own cable", {
@@ -32,7 +33,7 @@ test("a box that others reach searches its network when it is asked to, and not 
 }, async (t) => {
   const box = await watchedBox(t, "0.0.0.0:0");
   await search(box, { pluggedIn: true });
-  assert.equal(packetsThatLeft(box.pid), 0);
+  assert.equal(countOutgoingPackets(box.pid), 0);
   await search(box, { announced: true });
-  assert.ok(packetsThatLeft(box.pid) > 0);
+  assert.ok(countOutgoingPackets(box.pid) > 0);
 });

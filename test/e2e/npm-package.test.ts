@@ -1,4 +1,5 @@
-// Tests the product as a package of another project: installed by npm from a packed file and from git, started with npx.
+// Tests installing the product into another project with npm, from a tarball and from git, and starting it
+// with npx.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { cp, mkdir, readdir } from "node:fs/promises";
@@ -10,11 +11,11 @@ import { newDirectory, removeDirectory, startBoxProcess, type TestBox } from "./
 import type { DemoReport } from "./demo-run.ts";
 
 const root = join(import.meta.dirname, "../..");
-/** Variables that npm gives the script of the tests are not meant for another project. */
+/** Drop the variables that npm sets for this test script, which must not leak into the other project. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^npm_|^NODE_TEST_CONTEXT$/i.test(name)),
 );
-/** A slow machine brings and builds some 500 packages in ten minutes. */
+/** A slow machine needs ten minutes to download and build some 500 packages. */
 const timeout = 20 * 60_000;
 const run = promisify(execFile);
 const runIn = async (cwd: string, program: string, ...args: string[]): Promise<string> =>
@@ -26,10 +27,13 @@ async function folder(t: TestContext): Promise<string> {
   return made;
 }
 
-const patience = ["--prefer-offline", "--fetch-retry-mintimeout=1000", "--fetch-retry-maxtimeout=5000"];
+const retryOptions = ["--prefer-offline", "--fetch-retry-mintimeout=1000", "--fetch-retry-maxtimeout=5000"];
 const unreachable = /EAI_AGAIN|ENOTFOUND|ENOTCACHED|ECONNREFUSED|ECONNRESET|ENETUNREACH|ETIMEDOUT/;
 
-/** An empty project with the package in it; undefined: the registry does not answer, and the test is skipped. */
+/**
+ * Installs the package into an empty project. Returns undefined, and the test is skipped, if the registry is
+ * unreachable.
+ */
 async function projectWith(
   t: TestContext,
   source: string,
@@ -37,7 +41,7 @@ async function projectWith(
 ): Promise<string | undefined> {
   const project = await folder(t);
   try {
-    await runIn(project, "npm", "install", ...patience, ...options, source);
+    await runIn(project, "npm", "install", ...retryOptions, ...options, source);
     return project;
   } catch (error) {
     if (!(error instanceof Error) || !unreachable.test(error.message)) throw error;
@@ -46,16 +50,19 @@ async function projectWith(
   }
 }
 
-async function printsItsJob(project: string): Promise<void> {
-  const told = JSON.parse(
+async function assertDemoPrints(project: string): Promise<void> {
+  const report = JSON.parse(
     await runIn(project, "npx", "quoin", "demo", "--", "--once", "--json"),
   ) as DemoReport;
-  assert.deepEqual([told.impressions, told.color, told.charged, told.balanceAfter], [3, 1, 3_000, 47_000]);
-  await removeDirectory(dirname(dirname(told.file)));
+  assert.deepEqual(
+    [report.impressions, report.color, report.charged, report.balanceAfter],
+    [3, 1, 3_000, 47_000],
+  );
+  await removeDirectory(dirname(dirname(report.file)));
 }
 
-/** Starts a box from this program, and asks for its pages. */
-async function servesPages(t: TestContext, program: string): Promise<TestBox> {
+/** Starts a box from this program and checks that it serves its pages. */
+async function assertServesPages(t: TestContext, program: string): Promise<TestBox> {
   const box = await startBoxProcess({ program });
   t.after(async () => {
     await box.kill();
@@ -87,10 +94,10 @@ test("the tree of the package holds no types and no tests, and starts a box with
     sources.filter((name) => name.endsWith(".ts")),
     [],
   );
-  await servesPages(t, join(built, "daemon/main.js"));
+  await assertServesPages(t, join(built, "daemon/main.js"));
 });
 
-// Each installs some 500 packages, which takes minutes.
+// Run only in sweeps, because each case installs some 500 packages, which takes minutes.
 if (isSweep)
   test("packed: it is installed elsewhere, prints the demonstration's job, and starts a box with its pages", {
     timeout,
@@ -108,13 +115,13 @@ if (isSweep)
       "package.json",
       "setup.mjs",
     ]);
-    await printsItsJob(project);
-    const { client } = await servesPages(t, join(project, "node_modules/.bin/quoin"));
+    await assertDemoPrints(project);
+    const { client } = await assertServesPages(t, join(project, "node_modules/.bin/quoin"));
     const { packages } = await client.call("GET /api/v1/about/packages", {});
     assert.ok(packages.some((each) => each.name === "fastify"));
   });
 
-/** Files of this checkout that git tracks or would add, as a repository of its own. */
+/** Creates a separate git repository from this checkout's tracked and unignored files. */
 async function repository(t: TestContext): Promise<string> {
   const copy = await folder(t);
   const files = (
@@ -152,5 +159,5 @@ for (const [how, options] of isSweep ? fromGit : [])
     timeout,
   }, async (t) => {
     const project = await projectWith(t, `git+file://${await repository(t)}`, ...options);
-    if (project !== undefined) await printsItsJob(project);
+    if (project !== undefined) await assertDemoPrints(project);
   });

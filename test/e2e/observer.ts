@@ -1,16 +1,20 @@
-// An observer: attempts of a thief, and acts of a user who signs in there.
+// Helpers for tests of an observer box: commands sent with its stolen key, and requests of a user who signs
+// in there.
 import assert from "node:assert/strict";
 import { request } from "node:https";
 import { readIdentity } from "../../daemon/boxes/identity-files.ts";
 import type { CommandId } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money.ts";
 import type { Command } from "../../daemon/state/commands.ts";
-import { ask, type ApiAnswer } from "../daemon/http/asking.ts";
+import { type ApiAnswer, requestApi } from "../daemon/http/api-fixture.ts";
 import type { BoxPlan } from "./boxes.ts";
 import { params, password } from "./console.ts";
 
-/** Sent to `address` with the key that stands on this box's disk, and no daemon between. */
-export async function sayAs(
+/**
+ * Sends a command straight to `address`, authenticated with the key from this box's disk and bypassing its
+ * daemon.
+ */
+export async function sendCommandAs(
   { data, box }: BoxPlan,
   address: string,
   command: Command,
@@ -43,17 +47,21 @@ export const forgedTopUp = (user: string): Command<"top-up"> => ({
   reason: "cash",
 });
 
-/** In a browser at this box: signs in, and answers how that browser asks from then on. */
-export async function signedIn({
+/** Signs in at this box as a browser does, and returns a function that sends requests in that session. */
+export async function signInAtBox({
   box,
 }: BoxPlan): Promise<(method: string, path: string, body: object) => Promise<ApiAnswer>> {
   const url = box.ready.http;
-  const opened = await ask({ url }, "POST", "/api/v1/session", { body: { ...params, password } });
+  const opened = await requestApi({ url }, "POST", "/api/v1/session", { body: { ...params, password } });
   assert.equal(opened.status, 200, opened.text);
   const cookie = String(opened.headers["set-cookie"]).split(";")[0] ?? "";
-  let asked = 0;
+  let requestCount = 0;
   return (method, path, body) => {
-    const headers = { cookie, "quoin-csrf": opened.json.csrf, "idempotency-key": `browser-${asked++}` };
-    return ask({ url }, method, path, { body, headers });
+    const headers = {
+      cookie,
+      "quoin-csrf": opened.json.csrf,
+      "idempotency-key": `browser-${requestCount++}`,
+    };
+    return requestApi({ url }, method, path, { body, headers });
   };
 }

@@ -1,19 +1,19 @@
-// Tests a box of a cluster whose disk was put back from an older copy: it prints nothing, says so everywhere, and goes on when an
-// administrator lets it.
+// Tests a cluster box whose disk was restored from an older copy: it prints nothing, says so everywhere, and
+// resumes when an administrator allows it.
 import assert from "node:assert/strict";
 import { cp, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, furnish, newDirectory, printJob, removeDirectory } from "./box-process.ts";
-import { cluster, startBoxes, until } from "./boxes.ts";
+import { furnishBox, newDirectory, printJob, removeDirectory, type TestBox } from "./box-process.ts";
+import { formCluster, startBoxes, until } from "./boxes.ts";
 import { openBrowser, openWindow } from "./browser.ts";
-import { administrator, enter, params } from "./console.ts";
-import { person, pricedJobs } from "./hall.ts";
+import { addAdministrator, params, submitSignIn } from "./console.ts";
+import { fetchUser, waitForPricedJobs } from "./hall.ts";
 
-const halted = async (box: TestBox): Promise<readonly string[]> =>
+const fetchHaltedBoxes = async (box: TestBox): Promise<readonly string[]> =>
   (await box.client.call("GET /api/v1/findings", {})).findings.flatMap(({ code, subject = "" }) =>
     code === "box-copy" ? [subject] : [],
   );
@@ -28,12 +28,12 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await using boxes = await startBoxes(2);
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  await furnish(boxes.at(0), printer.uri);
-  await administrator(boxes.at(0));
-  await cluster(boxes, 1);
+  await furnishBox(boxes.at(0), printer.uri);
+  await addAdministrator(boxes.at(0));
+  await formCluster(boxes, 1);
   for (const title of ["While it is cut off", "After that"])
-    await printJob(boxes.at(1).ready.ipp, testDocument(title), "amelie", title);
-  const [first, second] = await pricedJobs(boxes.at(1), 2);
+    await printJob(boxes.at(1).ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  const [first, second] = await waitForPricedJobs(boxes.at(1), 2);
   assert.ok(first && second);
   await boxes.waitForView(
     1,
@@ -53,21 +53,24 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await release(boxes.at(1), first.id, "while-cut-off");
   await until(async () => printer.paper.length === 3, "it prints alone");
   await boxes.restart(0);
-  await until(async () => (await person(boxes.at(0))).balance === 47_000, "what it did alone is booked");
+  await until(async () => (await fetchUser(boxes.at(0))).balance === 47_000, "what it did alone is booked");
 
   await boxes.at(1).stop();
   await rename(data, join(aside, "newer"));
   await cp(join(aside, "copy"), data, { recursive: true });
   await boxes.restart(1);
   for (const i of [0, 1])
-    await until(async () => (await halted(boxes.at(i))).join() === "box2", `box ${i + 1} has found it`);
+    await until(
+      async () => (await fetchHaltedBoxes(boxes.at(i))).join() === "box2",
+      `box ${i + 1} has found it`,
+    );
   assert.match((await boxes.view(1)).sentence, /^box2 has stopped printing: its data is an old copy/);
   await assert.rejects(release(boxes.at(1), second.id, "from-the-copy"), /has an old copy/);
 
   const window = await openWindow(t, await openBrowser(t), {});
   const { page } = window;
   await page.goto(new URL("/admin/boxes", boxes.at(1).ready.http).href);
-  await enter(page, params.login);
+  await submitSignIn(page, params.login);
   await page.getByRole("button", { name: "Remettre en service" }).click();
   await page.getByLabel("Motif").fill("disque remplacé");
   await page.getByLabel("Tapez box2 pour confirmer").fill("box2");
@@ -76,8 +79,11 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   await page.getByText("box2 imprime de nouveau.").waitFor();
   await boxes.at(1).quoin("cluster", "resume", "--reason", "a second time changes nothing");
   for (const i of [0, 1])
-    await until(async () => (await halted(boxes.at(i))).length === 0, `box ${i + 1} knows that it goes on`);
+    await until(
+      async () => (await fetchHaltedBoxes(boxes.at(i))).length === 0,
+      `box ${i + 1} knows that it goes on`,
+    );
   await until(() => release(boxes.at(1), second.id, "after-that").then(() => true), "it prints again");
-  await until(async () => (await person(boxes.at(0))).balance === 44_000, "each document was paid once");
+  await until(async () => (await fetchUser(boxes.at(0))).balance === 44_000, "each document was paid once");
   assert.equal(printer.paper.length, 6);
 });

@@ -1,23 +1,23 @@
-// Finds sentences of the other language on a page, by the catalogues themselves.
+// Finds untranslated text on a page by searching it for the other language's catalogue entries.
 import { en } from "../../daemon/words/en.ts";
 import { fr } from "../../daemon/words/fr.ts";
 
 type Language = "fr" | "en";
 
-/** Shorter ones may be a name, or a word of both. */
-const leastLetters = 9;
+/** Shorter texts are skipped, because they may be names or words of both languages. */
+const minLetters = 9;
 
-const plain = (catalogue: Readonly<Record<string, unknown>>): string[] =>
+const listPlainTexts = (catalogue: Readonly<Record<string, unknown>>): string[] =>
   Object.values(catalogue).filter(
-    (text): text is string => typeof text === "string" && !text.includes("{") && text.length >= leastLetters,
+    (text): text is string => typeof text === "string" && !text.includes("{") && text.length >= minLetters,
   );
 
-const spaced = (text: string): string => text.replaceAll(/[\s\u00a0\u202f]+/g, " ");
+const normalizeSpaces = (text: string): string => text.replaceAll(/[\s\u00a0\u202f]+/g, " ");
 
-/** Texts that only the other language has, word for word. */
-const only: Readonly<Record<Language, readonly string[]>> = (() => {
-  const french = plain(fr).map(spaced);
-  const english = plain(en).map(spaced);
+/** Catalogue texts that exist in only one of the two languages. */
+const exclusiveTexts: Readonly<Record<Language, readonly string[]>> = (() => {
+  const french = listPlainTexts(fr).map(normalizeSpaces);
+  const english = listPlainTexts(en).map(normalizeSpaces);
   const without = (these: readonly string[], those: readonly string[]): string[] => {
     const all = those.join("\n");
     return these.filter((text) => !all.includes(text));
@@ -25,7 +25,7 @@ const only: Readonly<Record<Language, readonly string[]>> = (() => {
   return { fr: without(french, english), en: without(english, french) };
 })();
 
-export function foreignWords(text: string, language: Language): string[] {
-  const shown = spaced(text);
-  return only[language === "fr" ? "en" : "fr"].filter((sentence) => shown.includes(sentence));
+export function findForeignTexts(text: string, language: Language): string[] {
+  const shown = normalizeSpaces(text);
+  return exclusiveTexts[language === "fr" ? "en" : "fr"].filter((sentence) => shown.includes(sentence));
 }

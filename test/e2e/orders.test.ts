@@ -1,21 +1,22 @@
-// Tests an order of the print room with a real box and two browsers: the wish, the quote, paper, and the price that was shown.
+// Tests a print room order with a real box and two browsers: the request, the quote, the print, and charging
+// the quoted price.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, priced } from "./box-process.ts";
+import { printJob, waitForPricedJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, person, printed } from "./hall.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, startHall, waitForEndedJobs } from "./hall.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed and charged as quoted", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
-  const desk = await consoleAt(t, box, {}, "/admin/orders");
+  const { box, printer } = await startHall(t);
+  const desk = await openConsole(t, box, {}, "/admin/orders");
   await desk.page.getByText(say("fr", "orders.none")).waitFor();
   await desk.page.getByRole("button", { name: say("fr", "orders.offer") }).click();
   const offer = desk.page.getByRole("dialog");
@@ -31,9 +32,9 @@ test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed 
   await offer.getByRole("button", { name: say("fr", "page.save") }).click();
   await offer.waitFor({ state: "detached" });
 
-  await printJob(box.ready.ipp, testDocument("Livret"), "amelie", "Livret");
-  await priced(box);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Livret"), "amelie", "Livret");
+  await waitForPricedJob(box);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "portal.change") }).click();
   await page.getByRole("button", { name: say("fr", "order.to-print-room") }).click();
   const wish = page.locator("form").filter({ hasText: say("fr", "order.place") });
@@ -57,9 +58,9 @@ test("two booklets with a spiral: ordered on a phone, quoted, accepted, printed 
   await accessible();
   await page.getByRole("button", { name: fill("fr", "order.accept", { amount: "3,00 €" }) }).click();
   await order.getByRole("button", { name: fill("fr", "orders.print", { printer: "hall" }) }).click();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.charged, row?.impressions, printer.paper.length], [30_000, 6, 6]);
-  assert.equal((await person(box)).balance, 20_000);
+  assert.equal((await fetchUser(box)).balance, 20_000);
   await order.getByRole("button", { name: say("fr", "orders.mark.collected") }).click();
   await desk.page.getByText(say("fr", "order.state.collected")).first().waitFor();
   await desk.picture("orders");

@@ -1,4 +1,5 @@
-// Originals at printers of each protocol: what arrives, a locked print, and a file that prints more than the box counted.
+// Tests passing driver files through to printers of each protocol: the bytes that arrive, a locked print, and
+// a file that prints more than the box counted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { startLpdServer } from "../fakes/lpd-server.ts";
@@ -7,10 +8,10 @@ import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, type TestBox } from "./box-process.ts";
 import { browserTestMs, sizes } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, pricedJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsole } from "./console.ts";
+import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("gs");
 const exit = "\x1b%-12345X";
@@ -18,12 +19,12 @@ const twoPages = `%!PS\n${"72 500 300 200 rectfill showpage\n".repeat(2)}`;
 const driverFile = (...lines: string[]): string =>
   `${exit}@PJL JOB\n${lines.map((line) => `@PJL ${line}\n`).join("")}@PJL ENTER LANGUAGE=POSTSCRIPT\n${twoPages}${exit}@PJL EOJ\n${exit}`;
 
-/** A box whose direct queue `copier` is tied to a PostScript driver and the printer at this address. */
+/** Starts a box whose direct queue `copier` is tied to a PostScript driver and to the printer at `uri`. */
 async function tiedBox(
   t: TestContext,
   uri: string,
 ): Promise<{ box: TestBox; send: (file: string) => Promise<number> }> {
-  const { box } = await hall(t, {
+  const { box } = await startHall(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${new URL(uri).port}]\n` },
   });
   await box.quoin("printer", "add", "copier", "--uri", uri);
@@ -57,7 +58,7 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, printer.uri);
   await send(driverFile('SET USERCODE="1001"'));
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.ended, row?.charged, row?.review], ["aborted", 1_000, "more-than-sent"]);
   assert.equal(printer.documents[0]?.toString("latin1"), driverFile('SET USERCODE="1001"'));
   assert.ok(printer.paper.length < 500, `${printer.paper.length} sides came out`);
@@ -68,7 +69,7 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   );
 
   await send(driverFile('SET USERCODE="1002"'));
-  await printed(box, 2);
+  await waitForEndedJobs(box, 2);
   assert.match(printer.documents[1]?.toString("latin1") ?? "", /^%PDF-/);
   await box.quoin("queue", "forgive", row?.job ?? "");
   assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
@@ -82,8 +83,8 @@ test("the console says what originals risk and clears an overrun; portal and ter
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, printer.uri);
   await send(driverFile());
-  await printed(box);
-  const admin = await consoleAt(t, box, { language: "en" }, "/admin/queues");
+  await waitForEndedJobs(box);
+  const admin = await openConsole(t, box, { language: "en" }, "/admin/queues");
   await admin.page.getByText(/pages for a file of amelie that had 2\./).waitFor();
   await admin.picture("originals-overrun");
   await admin.page.getByRole("button", { name: "Clear" }).click();
@@ -112,11 +113,11 @@ test("the console says what originals risk and clears an overrun; portal and ter
     [],
     "application/postscript",
   );
-  await pricedJobs(box, 1);
-  const portal = await amelieAt(t, box, { size: "phone" });
+  await waitForPricedJobs(box, 1);
+  const portal = await openPortalAsAmelie(t, box, { size: "phone" });
   await portal.page.getByText(/sans le code utilisateur du pilote/).waitFor();
   await portal.picture("originals-portal-390", true);
-  const screen = await screenAt(t, box, { size: sizes.kiosk });
+  const screen = await openKioskScreen(t, box, { size: sizes.kiosk });
   await screen.page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await screen.card();
   await screen.press(/^Imprimer/);
@@ -129,7 +130,7 @@ test("a locked print is charged as the box counted it, though nothing has come o
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, `socket://127.0.0.1:${printer.port}`);
   await send(driverFile("SECUREJOB", 'SET JOBPASSWORD2="4001"'));
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.ended, row?.charged, row?.verified, printer.paper.length],
     ["completed", 1_000, false, 0],
@@ -144,7 +145,7 @@ test("a locked print that an IPP printer holds for its PIN is charged, and is no
   t.after(() => printer.close());
   const { box, send } = await tiedBox(t, printer.uri);
   await send(driverFile("SECUREJOB", 'SET JOBPASSWORD2="4001"'));
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.ended, row?.charged, row?.verified], ["completed", 1_000, false]);
   assert.deepEqual(
     printer.jobs.map(({ state }) => state),
@@ -159,7 +160,7 @@ test("by LPD an original arrives without its harmful lines, and with the printer
   t.after(() => server.close());
   const { box, send } = await tiedBox(t, `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`);
   await send(driverFile("SET TRAY=TRAY2", ...Array.from({ length: 500 }, () => "DEFAULT PAPER=A3")));
-  assert.equal((await printed(box))[0]?.charged, 1_000);
+  assert.equal((await waitForEndedJobs(box))[0]?.charged, 1_000);
   assert.equal(server.jobs[0]?.document.toString("latin1"), driverFile("SET TRAY=TRAY2"));
 
   await box.client.call("PUT /api/v1/printers/{printer}", {
@@ -171,7 +172,7 @@ test("by LPD an original arrives without its harmful lines, and with the printer
   });
   await send(driverFile("SET TRAY=TRAY1"));
   await send(driverFile('SET USERCODE="1001"'));
-  await printed(box, 3);
+  await waitForEndedJobs(box, 3);
   const [, coded, own] = server.jobs.map(({ document }) => document.toString("latin1"));
   assert.match(coded ?? "", /TRAY1\n@PJL SET USERCODE="77"\r\n@PJL ENTER/);
   assert.equal(own, driverFile('SET USERCODE="1001"'));

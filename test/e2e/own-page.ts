@@ -1,4 +1,4 @@
-// Requests of a person's own page, signed in with a password that is set first.
+// Sets a user's password, signs in, and sends the requests of that user's portal page.
 import type { TestBox } from "./box-process.ts";
 
 interface Use {
@@ -9,11 +9,11 @@ interface Use {
 
 export interface OwnPage {
   get(path: string): Promise<Response>;
-  /** Donut of the person: copies, prints, scans and faxes. */
+  /** Returns the user's usage by service: copies, prints, scans and faxes. */
   use(): Promise<Use["services"]>;
 }
 
-export async function ownPage(box: TestBox, login: string): Promise<OwnPage> {
+export async function signInToOwnPage(box: TestBox, login: string): Promise<OwnPage> {
   const password = "a long enough secret";
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
   const session = await fetch(new URL("/api/v1/session", box.ready.http), {

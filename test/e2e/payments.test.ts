@@ -1,25 +1,25 @@
-// Tests payments on the web with real boxes, a real browser and a simulated provider: from the button on a phone to paper, and at three boxes of a
-// cluster of which one dies meanwhile.
+// Tests online payments with real boxes, a real browser and a simulated provider: from the button on a phone
+// to paper, and in a cluster of three that loses a box meanwhile.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { fill, say } from "../../daemon/words/index.ts";
-import { deliver } from "../../daemon/demo/payments/provider-server.ts";
+import { deliverNotification } from "../../daemon/demo/payments/provider-server.ts";
 import {
   type StripeServer,
   startStripe,
-  stripeEndpoint,
   stripeKey,
+  stripeWebhookSecret,
 } from "../../daemon/demo/payments/stripe-server.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { systemClock } from "../../daemon/runtime/clock.ts";
+import { fill, say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, printJob, priced, until } from "./box-process.ts";
-import { cluster, startBoxes } from "./boxes.ts";
+import { printJob, type TestBox, until, waitForPricedJob } from "./box-process.ts";
+import { formCluster, startBoxes } from "./boxes.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { administrator, consoleAt, open } from "./console.ts";
-import { hall, person, printed } from "./hall.ts";
-import { signedIn } from "./observer.ts";
-import { amelieAt, tab } from "./portal-person.ts";
+import { addAdministrator, openConsole, openConsolePage } from "./console.ts";
+import { fetchUser, startHall, waitForEndedJobs } from "./hall.ts";
+import { signInAtBox } from "./observer.ts";
+import { openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -36,38 +36,38 @@ const openContract = (box: TestBox, { address }: StripeServer): Promise<unknown>
       provider: "stripe",
       title: "Carte bancaire",
       offered: true,
-      fields: { key: stripeKey, endpoint: stripeEndpoint, address },
+      fields: { key: stripeKey, endpoint: stripeWebhookSecret, address },
     },
   });
 
-const adding = (amount: string): string => fill("fr", "pay.add", { amount });
+const addButtonLabel = (amount: string): string => fill("fr", "pay.add", { amount });
 
 test("on a phone: ten euros by card at a box that the provider cannot reach; they print at once", {
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const stripe = await stripeOf(t);
   await openContract(box, stripe);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
-  const { balance: before } = await person(box);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
+  const { balance: before } = await fetchUser(box);
   await tab(page, "portal.account").click();
-  await page.getByRole("button", { name: adding("10,00 €") }).waitFor();
+  await page.getByRole("button", { name: addButtonLabel("10,00 €") }).waitFor();
   await picture("pay-amounts");
   await accessible();
-  await page.getByRole("button", { name: adding("10,00 €") }).click();
+  await page.getByRole("button", { name: addButtonLabel("10,00 €") }).click();
   await page.getByRole("button", { name: "Pay" }).click();
   const paidAt = systemClock.monotonic();
   await page.getByText(/10,00\s€ ajoutés/).waitFor();
   t.diagnostic(`paid and on the page after ${Math.round(systemClock.monotonic() - paidAt)} ms`);
-  assert.equal((await person(box)).balance, before + 100_000);
+  assert.equal((await fetchUser(box)).balance, before + 100_000);
   await picture("pay-back");
   await accessible();
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await priced(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJob(box);
   await tab(page, "portal.to-print").click();
   await page.getByRole("button", { name: /Imprimer 3 pages à hall/ }).click();
-  await printed(box);
+  await waitForEndedJobs(box);
   assert.equal(printer.paper.length, 3);
 
   await tab(page, "portal.history").click();
@@ -79,7 +79,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   await page.getByRole("button", { name: say("fr", "pay.refund.send") }).click();
   await page.getByText("Remboursement demandé pour 2 pages.").waitFor();
 
-  const desk = await consoleAt(t, box, {}, "/admin/refunds");
+  const desk = await openConsole(t, box, {}, "/admin/refunds");
   await desk.page.getByRole("link", { name: "Amélie" }).click();
   const form = desk.page.getByRole("dialog");
   await form.getByLabel(say("fr", "admin.credit.reason")).fill("vu au guichet");
@@ -99,9 +99,13 @@ test("the console: a contract is added, tested and opened; its payments are list
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const stripe = await stripeOf(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/payments/contracts");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/payments/contracts");
   await page.getByText(say("fr", "contracts.none")).waitFor();
   await picture("contracts-none");
   await page.getByRole("button", { name: say("fr", "contracts.add") }).click();
@@ -110,7 +114,7 @@ test("the console: a contract is added, tested and opened; its payments are list
   await page.getByRole("option", { name: "Stripe" }).click();
   await form.getByLabel(say("fr", "admin.name"), { exact: true }).fill("Carte bancaire");
   await form.getByLabel("Clé secrète").fill(stripeKey);
-  await form.getByLabel("Secret de signature du webhook").fill(stripeEndpoint);
+  await form.getByLabel("Secret de signature du webhook").fill(stripeWebhookSecret);
   await form.getByLabel("Adresse de l'API").fill(stripe.address);
   await form.getByLabel(say("fr", "contracts.amounts")).fill("5 20");
   await picture("contract-new");
@@ -127,7 +131,7 @@ test("the console: a contract is added, tested and opened; its payments are list
   await page.getByText(say("fr", "contracts.mode.live"), { exact: true }).waitFor();
 
   await page.goto(new URL("/my/account", box.ready.http).href);
-  await page.getByRole("button", { name: adding("20,00 €") }).click();
+  await page.getByRole("button", { name: addButtonLabel("20,00 €") }).click();
   await page.getByRole("button", { name: "Pay" }).click();
   await page.getByText(/20,00\s€ ajoutés/).waitFor();
   await picture("pay-back-desk");
@@ -137,14 +141,14 @@ test("the console: a contract is added, tested and opened; its payments are list
   await accessible();
 
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "amelie" }, query: {} });
-  await open(page, say("fr", "menu.refunds"), say("fr", "menu.leavers"));
+  await openConsolePage(page, say("fr", "menu.refunds"), say("fr", "menu.leavers"));
   await page.getByRole("checkbox", { name: "Amélie" }).check();
   await page.getByLabel(say("fr", "payouts.reference")).fill("Virement 118");
   await picture("leavers");
   await accessible();
   await page.getByRole("button", { name: /Noter/ }).click();
   await page.getByText("1 personne remboursée").waitFor();
-  assert.equal((await person(box, "amelie")).balance, 0);
+  assert.equal((await fetchUser(box, "amelie")).balance, 0);
 });
 
 test("three boxes: a notification five times, two at once at two of them, one after the box that decides has died, one forged", {
@@ -152,12 +156,12 @@ test("three boxes: a notification five times, two at once at two of them, one af
   timeout: 240_000,
 }, async (t) => {
   await using boxes = await startBoxes(["own", "hosted", "hosted"]);
-  await administrator(boxes.at(0));
-  await cluster(boxes, 3);
+  await addAdministrator(boxes.at(0));
+  await formCluster(boxes, 3);
   const stripe = await stripeOf(t);
   await openContract(boxes.at(0), stripe);
-  const balance = async (i: number): Promise<number> => (await person(boxes.at(i), "odile")).balance;
-  const ask = await signedIn(boxes.all[1] ?? assert.fail("a second box"));
+  const balance = async (i: number): Promise<number> => (await fetchUser(boxes.at(i), "odile")).balance;
+  const ask = await signInAtBox(boxes.all[1] ?? assert.fail("a second box"));
   const begun = await until("the contract at the second box", async () => {
     const answer = await ask("POST", "/api/v1/me/payments", { contract: "cards", amount: 100_000 });
     return answer.status === 200 ? answer : undefined;
@@ -166,14 +170,20 @@ test("three boxes: a notification five times, two at once at two of them, one af
   const payment = stripe.payments[0] ?? assert.fail("nobody pays");
   payment.end = "paid";
   const at = (i: number): string => `${boxes.at(i).ready.http}/payments/cards/notification`;
-  assert.equal(await deliver(at(0), stripe.event(payment, { secret: "whsec_guessed", cents: 10_000 })), 400);
+  assert.equal(
+    await deliverNotification(at(0), stripe.event(payment, { secret: "whsec_guessed", cents: 10_000 })),
+    400,
+  );
   const event = stripe.event(payment);
-  assert.deepEqual(await Promise.all([deliver(at(1), event), deliver(at(2), event)]), [200, 200]);
-  for (const i of [0, 1]) assert.equal(await deliver(at(i), event), 200);
+  assert.deepEqual(
+    await Promise.all([deliverNotification(at(1), event), deliverNotification(at(2), event)]),
+    [200, 200],
+  );
+  for (const i of [0, 1]) assert.equal(await deliverNotification(at(i), event), 200);
   await until("the credit everywhere", async () => ((await balance(2)) === 100_000 ? true : undefined));
   await boxes.cutPower(0);
   await until("an answer after the death of one", async () =>
-    (await deliver(at(1), event)) === 200 ? true : undefined,
+    (await deliverNotification(at(1), event)) === 200 ? true : undefined,
   );
   await until("two boxes that decide again", async () => {
     await boxes.at(1).client.call("POST /api/v1/users/{login}/top-ups", {
@@ -192,27 +202,27 @@ test("from the home page, an administrator credits a payment that the box did no
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const stripe = await stripeOf(t);
   await openContract(box, stripe);
-  const { balance: before } = await person(box);
+  const { balance: before } = await fetchUser(box);
   const order = "QN019B000000007000800000000A";
-  const asked = { client_reference_id: order };
+  const reference = { client_reference_id: order };
   const event = stripe.event({
     reference: "cs_live_lost",
     order,
     cents: 1_000,
     currency: "eur",
     back: "",
-    asked,
+    asked: reference,
     end: "paid",
   });
-  assert.equal(await deliver(`${box.ready.http}/payments/cards/notification`, event), 200);
+  assert.equal(await deliverNotification(`${box.ready.http}/payments/cards/notification`, event), 200);
   await until(
     "the finding",
     async () => (await box.client.call("GET /api/v1/payment-findings", {})).total === 1,
   );
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await page.getByRole("link", { name: say("fr", "admin.fix.payments") }).click();
   const link = page.getByRole("link", { name: say("fr", "payments.findings.open"), exact: true });
   await link.waitFor();
@@ -226,5 +236,5 @@ test("from the home page, an administrator credits a payment that the box did no
   await form.getByRole("button", { name: say("fr", "payments.settle.credit") }).click();
   await page.getByRole("cell", { name: order }).waitFor();
   await picture("payment-settled");
-  assert.equal((await person(box)).balance, before + 100_000);
+  assert.equal((await fetchUser(box)).balance, before + 100_000);
 });

@@ -1,21 +1,32 @@
-// Tests real peers of a real box: ipptool's suites beside CUPS's own printer, CUPS's own client, and jobs released to CUPS's own printer.
+// Tests a real box with CUPS's programs: ipptool's suites compared with CUPS's sample printer, CUPS's client,
+// and releasing jobs to the sample printer.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
-import { fixtures } from "../fixtures/make.ts";
-import { mendedAttributesSuite, runSuite, type Score, wrongTest } from "../setup/ipptool.ts";
+import { generateFixtures } from "../fixtures/make.ts";
+import { runSuite, type Score, writeCorrectedAttributesSuite, wrongTest } from "../setup/ipptool.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, printJob } from "./box-process.ts";
-import { hall, person, pricedJobs, printed, release, says } from "./hall.ts";
+import { printJob, type TestBox } from "./box-process.ts";
+import {
+  fetchUser,
+  releaseWithCard,
+  startHall,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
 
 const run = promisify(execFile);
 
-/** Jobs go on by themselves, as on the printer it is compared with: a held one would never end. */
+/**
+ * Makes the queue print without holding, like the printer that it is compared with. A held job would never
+ * end.
+ */
 const printAtOnce = (box: TestBox): Promise<unknown> =>
   box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" as never },
@@ -28,9 +39,9 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   skip: needs("ipptool") || noIppeveprinter(),
   timeout,
 }, async (t) => {
-  // The same formats and papers on both sides: each of them switches tests on.
+  // Give both the same formats and paper sizes, because each of them enables further tests.
   const media = ["iso_a4_210x297mm", "na_letter_8.5x11in", "na_index-4x6_4x6in"] as const;
-  const { box } = await hall(t, { printer: { pageMs: 100, media } });
+  const { box } = await startHall(t, { printer: { pageMs: 100, media } });
   await printAtOnce(box);
   const peer = await startIppeveprinter({
     duplex: true,
@@ -50,22 +61,23 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   assert.deepEqual(ours.failed, []);
   assert.ok(ours.pass > theirs.pass, `${ours.pass} and ${theirs.pass}`);
 
-  const suite = await mendedAttributesSuite();
+  const suite = await writeCorrectedAttributesSuite();
   const attributes = await runSuite(box.ready.ipp, suite);
   tell("get-printer-attributes-suite, the box", attributes);
   const theirAttributes = await runSuite(peer.uri, "get-printer-attributes-suite.test");
   tell("get-printer-attributes-suite, ippeveprinter", theirAttributes);
   assert.deepEqual([attributes.failed, attributes.skip], [[], 0]);
   assert.ok(attributes.pass > theirAttributes.pass);
-  // One test asks, as shipped, for 'all' under the name of 'media-col-database': the very request that another wants answered otherwise.
+  // One test is wrong as shipped: it requests 'all' instead of 'media-col-database', and so contradicts
+  // another test that sends the same request.
   assert.deepEqual((await runSuite(box.ready.ipp, "get-printer-attributes-suite.test")).failed, [wrongTest]);
 });
 
 test("CUPS's lp, twice in a row: both jobs are held, then released by card and charged", {
   skip: needs("lp"),
 }, async (t) => {
-  const { box, printer } = await hall(t);
-  const cwd = await fixtures(["document-a4.pdf", "color.jpg"]);
+  const { box, printer } = await startHall(t);
+  const cwd = await generateFixtures(["document-a4.pdf", "color.jpg"]);
   const port = new URL(box.ready.ipp.replace("ipp:", "http:")).port;
   for (const [file, title] of [
     ["document-a4.pdf", "Minutes"],
@@ -75,7 +87,7 @@ test("CUPS's lp, twice in a row: both jobs are held, then released by card and c
     const args = ["-h", `localhost:${port}`, "-d", "school", ...options, file];
     assert.match((await run("lp", args, { cwd, timeout: 30_000 })).stdout, /request id is school-\d+/);
   }
-  const held = await pricedJobs(box, 2);
+  const held = await waitForPricedJobs(box, 2);
   assert.deepEqual(
     held.map(({ title, login, activity, copies, format }) => [title, login, activity, copies, format]),
     [
@@ -86,17 +98,17 @@ test("CUPS's lp, twice in a row: both jobs are held, then released by card and c
   // Four pages, one in colour, and one picture; two copies of each.
   const price = 2 * (3 * 500 + 2000) + 2 * 2000;
   assert.deepEqual([held.reduce((sum, { price = 0 }) => sum + price, 0), printer.paper.length], [price, 0]);
-  await release(box);
-  const rows = await printed(box, 2);
+  await releaseWithCard(box);
+  const rows = await waitForEndedJobs(box, 2);
   assert.deepEqual(rows.map(({ title, impressions, ended }) => [title, impressions, ended]).sort(), [
     ["Minutes", 8, "completed"],
     ["Picture", 2, "completed"],
   ]);
   assert.equal(printer.paper.length, 10);
-  assert.equal((await person(box)).balance, 50_000 - price);
+  assert.equal((await fetchUser(box)).balance, 50_000 - price);
 });
 
-/** Counts as a good printer does: pages × copies. */
+/** A print command that reports pages × copies, as a good printer does. */
 const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
 
 for (const { how, command, review } of [
@@ -108,18 +120,18 @@ for (const { how, command, review } of [
   },
 ] as const) {
   test(`released to CUPS's own printer ${how}`, { skip: noIppeveprinter() }, async (t) => {
-    const { box } = await hall(t);
+    const { box } = await startHall(t);
     const peer = await startIppeveprinter(command === undefined ? {} : { command });
     t.after(() => peer.close());
     await box.client.call("PUT /api/v1/printers/{printer}", {
       params: { printer: "hall" as never },
       body: { uri: peer.uri },
     });
-    await printJob(box.ready.ipp, testDocument("Essay"));
-    await pricedJobs(box, 1);
-    await release(box);
-    const [row] = await printed(box);
-    // The printer announces no colour: it prints, and is paid for, in black.
+    await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+    await waitForPricedJobs(box, 1);
+    await releaseWithCard(box);
+    const [row] = await waitForEndedJobs(box);
+    // The printer advertises no colour, so the job is printed and charged in black.
     assert.deepEqual(
       [row?.ended, row?.impressions, row?.charged, row?.review],
       ["completed", 3, 1500, review],
@@ -130,14 +142,14 @@ for (const { how, command, review } of [
     );
     assert.equal(row?.evidence?.impressions ?? 0, command === undefined ? 0 : 3);
     const [file = ""] = (await readdir(peer.spool)).filter((name) => name.endsWith(".pdf"));
-    // The printer has Letter loaded, so the A4 document is made to fit.
+    // The printer has Letter loaded, so the A4 document is scaled to fit.
     const sent = await readFile(join(peer.spool, file), "latin1");
     assert.deepEqual(
       [...sent.matchAll(/\/MediaBox ?\[([^\]]+)\]/g)].map(([, box]) => box?.trim()),
       Array(3).fill("0 0 612 792"),
     );
-    assert.equal((await person(box)).balance, 48_500);
-    await says(
+    assert.equal((await fetchUser(box)).balance, 48_500);
+    await waitForScreen(
       box,
       review === undefined
         ? /3 pages printed · €0.15 Homework 3 \/ 3 pages €0.15 \*/

@@ -1,4 +1,5 @@
-// Tests that personal data leaves a whole box: titles with their time, and a person with their erasure. The files of the data directory are searched.
+// Tests, by searching a box's data directory, that titles disappear after their retention period and a user
+// after their erasure.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,32 +7,32 @@ import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
 import { nameValue } from "../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { ask } from "../daemon/ipp/exchange.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { sendIpp } from "../daemon/ipp/ipp-client.ts";
 import { needs } from "../setup/tools.ts";
-import { newDirectory, priced, removeDirectory, until } from "./box-process.ts";
-import { keys, ownHall, person, printed, says } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import { newDirectory, removeDirectory, until, waitForPricedJob } from "./box-process.ts";
+import { fetchUser, pressKeys, startHallInOwnProcess, waitForEndedJobs, waitForScreen } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 const day = 24 * 60 * 60;
 const title = "Sanction-4711";
 
-async function holding(directory: string, text: string): Promise<string[]> {
+async function findFilesContaining(directory: string, text: string): Promise<string[]> {
   const found: string[] = [];
   for (const entry of await readdir(directory, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
-    // A file may be written anew, or be deleted, while others are read.
+    // A file may be replaced or deleted while this loop runs.
     const bytes = entry.isFile() ? await readFile(path).catch(() => undefined) : undefined;
     if (bytes?.includes(text)) found.push(path.slice(directory.length + 1));
   }
   return found;
 }
 
-/** Waits until no file holds the text; says which ones do. */
-async function gone(directory: string, text: string): Promise<void> {
+/** Waits until no file contains the text; on a timeout, names the files that do. */
+async function waitUntilErased(directory: string, text: string): Promise<void> {
   let left: readonly string[] = [];
   const found = async (): Promise<true | undefined> =>
-    (left = await holding(directory, text)).length === 0 || undefined;
+    (left = await findFilesContaining(directory, text)).length === 0 || undefined;
   await until(`${text} to be gone`, found).catch((error: unknown) =>
     assert.deepEqual(left, [], String(error)),
   );
@@ -40,33 +41,33 @@ async function gone(directory: string, text: string): Promise<void> {
 test("a title is gone from every file after its time; an erased person, too, and the totals stay", {
   skip: needs("faketime"),
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   await box.quoin("privacy", "keep", "titles", "30");
   const port = Number(new URL(box.ready.ipp.replace(/^ipp:/, "http:")).port);
-  const asked = {
+  const request = {
     code: operations.printJob,
     printer: "/ipp/print/school",
     user: "amelie",
-    document: testDocument("Letter"),
+    document: buildCalibrationPdf("Letter"),
   };
   assert.equal(
-    (await ask(port, { ...asked, operation: [nameValue("job-name", title)] })).status,
+    (await sendIpp(port, { ...request, operation: [nameValue("job-name", title)] })).status,
     statuses.ok,
   );
-  await priced(box);
+  await waitForPricedJob(box);
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
-  await says(box, /to print/);
-  await keys(box, "##");
-  const [row] = await printed(box);
+  await waitForScreen(box, /to print/);
+  await pressKeys(box, "##");
+  const [row] = await waitForEndedJobs(box);
   assert.equal(row?.title, title);
-  await keys(box, "*");
-  assert.deepEqual(await holding(box.data, title), [], "titles are sealed");
+  await pressKeys(box, "*");
+  assert.deepEqual(await findFilesContaining(box.data, title), [], "titles are sealed");
 
   await clock.forward(box, 31 * day);
-  await gone(box.data, title);
+  await waitUntilErased(box.data, title);
   const later = await until("the row to be without its title", async () =>
-    (await printed(box)).find((each) => each.title === ""),
+    (await waitForEndedJobs(box)).find((each) => each.title === ""),
   );
   assert.deepEqual([later.charged, later.impressions], [row?.charged, row?.impressions]);
 
@@ -88,7 +89,7 @@ test("a title is gone from every file after its time; an erased person, too, and
     box.client.call("DELETE /api/v1/users/{login}/data", { params }),
     /Pay back the remaining €4\.\d\d first/,
   );
-  const { balance } = await person(box);
+  const { balance } = await fetchUser(box);
   const paidOut = { amount: money(-balance), reason: "paid out" };
   await box.client.call("POST /api/v1/users/{login}/adjustments", {
     params,
@@ -96,13 +97,13 @@ test("a title is gone from every file after its time; an erased person, too, and
     body: paidOut,
   });
   await box.quoin("privacy", "erase", "amelie", "--yes");
-  // Answers of commands are kept for a day.
+  // Skip ahead, because idempotency records are kept for a day.
   await clock.forward(box, 3 * day);
-  for (const word of ["amelie", "Amélie", email, "C0FFEE"]) await gone(box.data, word);
+  for (const word of ["amelie", "Amélie", email, "C0FFEE"]) await waitUntilErased(box.data, word);
   await box.quoin("backup", join(backups, "after"));
   const verified = await box.quoin("ledger", "verify");
   assert.equal(verified["ok"], true);
-  const [last] = await printed(box);
+  const [last] = await waitForEndedJobs(box);
   assert.deepEqual([last?.login, last?.charged, last?.impressions], ["", row?.charged, row?.impressions]);
   await clock.forward(box, 91 * day);
   const left = async (): Promise<true | undefined> =>

@@ -1,10 +1,11 @@
-// Tests a plugged-in reader that no terminal uses: offered in the console, given to its terminal, in the settings from then on.
+// Tests a plugged-in reader that no terminal uses: the console offers it, assigns it to a terminal, and saves
+// it in the settings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall } from "./hall.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 const reader = {
@@ -22,7 +23,7 @@ const keyboard = {
   productId: "c31c",
   name: "Logitech USB Keyboard",
 };
-const could = [
+const candidates = [
   { driver: "keyboard-wedge", kind: "reader" },
   { driver: "number-pad", kind: "keypad" },
 ];
@@ -31,9 +32,9 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t, { box: { config: "version: 1\n" } });
+  const { box } = await startHall(t, { box: { config: "version: 1\n" } });
   const { devices } = await box.client.call("GET /api/v1/discovery/devices", {});
-  // The machine's own pcscd may offer the virtual reader that other tests need installed.
+  // Ignore the virtual reader that other tests need installed, which the machine's own pcscd may offer.
   assert.deepEqual(
     devices.filter(({ port }) => !port?.startsWith("Virtual PCD")),
     [],
@@ -44,11 +45,11 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
     params: { terminal: "hall" as never },
     body: { printers },
   });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   await page.route("**/api/v1/discovery/devices", (route) =>
-    route.fulfill({ json: { devices: [known, { ...keyboard, could }] } }),
+    route.fulfill({ json: { devices: [known, { ...keyboard, could: candidates }] } }),
   );
-  await open(page, "Imprimantes", "Terminaux");
+  await openConsolePage(page, "Imprimantes", "Terminaux");
   await page.getByText("Un lecteur de cartes est branché : ELATEC TWN4 (09d8:0410).").waitFor();
   await page.getByText("On dirait un lecteur de cartes : Logitech USB Keyboard (046d:c31c).").waitFor();
   await picture("plugged-in", true);
@@ -80,7 +81,7 @@ test("a reader is plugged in: one click gives it to its terminal, at once, where
 });
 
 test("where the operator's file says which terminals there are, the box says so", { skip }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const { kind: _kind, ...body } = reader;
   await assert.rejects(
     box.client.call("POST /api/v1/terminals/{terminal}/devices", {

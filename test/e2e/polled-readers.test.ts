@@ -1,16 +1,23 @@
-// Tests a whole box with readers that wait to be asked: an ACR122U behind Debian's pcscd, a WAVE ID in SDK mode, and a TWN4 with the Simple
-// Protocol.
+// Tests a real box with polled readers: an ACR122U behind Debian's pcscd, a WAVE ID in SDK mode, and a TWN4
+// with the Simple Protocol.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { plugInPcProx, withHidraw } from "../fakes/hidraw.ts";
 import { h10301, PcProx } from "../fakes/pcprox.ts";
 import { cards, createPcscd, needsPcscd } from "../fakes/pcscd.ts";
 import { Twn4, twn4OnLine } from "../fakes/twn4.ts";
 import { addPerson, newDirectory, printJob, removeDirectory, type TestBox, until } from "./box-process.ts";
-import { keys, ownHall, person, pricedJobs, printed, says } from "./hall.ts";
+import {
+  fetchUser,
+  pressKeys,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
 
 const params = { terminal: "hall" as never };
 const devicesOf = async (box: TestBox) =>
@@ -31,7 +38,9 @@ test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each 
   });
   await pcscd.start();
   const env = { ...withHidraw(usb), PCSCLITE_CSOCK_NAME: pcscd.socket };
-  const { box } = await ownHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n", env } });
+  const { box } = await startHallInOwnProcess(t, {
+    box: { config: "version: 1\ndevices: { simulated: true }\n", env },
+  });
   const own = [{ driver: "simulated-keypad" }, { driver: "serial-line", port: twn4Port }];
   const terminals = JSON.stringify([{ name: "hall", printers: ["hall"], devices: own }]);
   await box.client.call("PATCH /api/v1/settings", { body: { values: { terminals } } });
@@ -56,26 +65,26 @@ test("an ACR122U, a WAVE ID in SDK mode and a TWN4 are taken into use, and each 
   ];
   for (const { login, card } of holders) {
     await addPerson(box, { login, name: login, card });
-    await printJob(box.ready.ipp, testDocument(login), login);
+    await printJob(box.ready.ipp, buildCalibrationPdf(login), login);
   }
-  await pricedJobs(box, holders.length);
+  await waitForPricedJobs(box, holders.length);
   await until(
     "four devices",
     async () => (await devicesOf(box)).filter(({ state }) => state === "ready").length === 4 || undefined,
   );
 
   pcscd.present(cards.phone("A1B2C3"), 0, 1);
-  await says(box, /changes its number each time/);
+  await waitForScreen(box, /changes its number each time/);
   assert.equal((await devicesOf(box)).find(({ name }) => name === "hall/pcsc")?.droppedAs, "random-number");
 
-  // Each card stays on its reader: counted again, it would end the next person's session.
+  // Each card stays on its reader. If it were read again, it would end the next user's session.
   for (const [at, { login, show }] of holders.entries()) {
     show();
-    await says(box, new RegExp(`${login}.*to print.*0\\.\\d\\d`));
-    await keys(box, "0##");
-    await printed(box, at + 1);
+    await waitForScreen(box, new RegExp(`${login}.*to print.*0\\.\\d\\d`));
+    await pressKeys(box, "0##");
+    await waitForEndedJobs(box, at + 1);
   }
-  for (const { login } of holders) assert.equal((await person(box, login)).balance, 47_000);
+  for (const { login } of holders) assert.equal((await fetchUser(box, login)).balance, 47_000);
 
   await pcscd.stop();
   const sentence = "The reader hall/pcsc needs the service pcscd, which isn't running.";

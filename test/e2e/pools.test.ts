@@ -1,19 +1,19 @@
-// A direct queue over several printers: the box goes round those that stand still, and sends no document twice.
+// Tests a direct queue with several printers: the box skips stopped printers, and sends no document twice.
 import assert from "node:assert/strict";
 import { describe, type TestContext, test } from "node:test";
 import { keyword } from "../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";
 import { printJob, type TestBox, until } from "./box-process.ts";
-import { heldJobs, person, printed, sharedHall } from "./hall.ts";
+import { fetchHeldJobs, fetchUser, shareHall, waitForEndedJobs } from "./hall.ts";
 
-const shared = sharedHall();
-const page = plainPdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET", "BT /F 12 Tf 72 720 Td (More) Tj ET"]);
+const shared = shareHall();
+const page = writeSimplePdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET", "BT /F 12 Tf 72 720 Td (More) Tj ET"]);
 const withoutPaper = [keyword("printer-state-reasons", "media-empty-error")];
 
-/** A pool `name` over the printers `name-1` and `name-2`. */
+/** Creates the pool `name` with the printers `name-1` and `name-2`. */
 async function startPool(t: TestContext, name: string, options: FakePrinterOptions = {}) {
   const { box } = await shared();
   const [first, second] = await Promise.all([startFakePrinter(options), startFakePrinter()]);
@@ -39,18 +39,18 @@ async function startPool(t: TestContext, name: string, options: FakePrinterOptio
 const printerOf = (box: TestBox, title: string): Promise<string> =>
   until(
     `"${title}" to be printed`,
-    async () => (await printed(box, 0)).find((row) => row.title === title)?.printer,
+    async () => (await waitForEndedJobs(box, 0)).find((row) => row.title === title)?.printer,
   );
 
 describe("a pool", () => {
   test("sends nothing to a printer that ran out of paper a moment ago, and uses it again once it has some", async (t) => {
     const { box, first, second, print } = await startPool(t, "paper");
-    const before = (await person(box)).balance;
+    const before = (await fetchUser(box)).balance;
     first.say(withoutPaper, Number.POSITIVE_INFINITY);
     await print("round it");
     assert.equal(await printerOf(box, "round it"), "paper-2");
     assert.deepEqual(
-      [first.jobs.length, second.paper.length, before - (await person(box)).balance],
+      [first.jobs.length, second.paper.length, before - (await fetchUser(box)).balance],
       [0, 2, 1000],
     );
 
@@ -58,7 +58,7 @@ describe("a pool", () => {
     await print("waits");
     const [held] = await until(
       "a price",
-      async () => (await heldJobs(box)).filter(({ price }) => price).at(0) && heldJobs(box),
+      async () => (await fetchHeldJobs(box)).filter(({ price }) => price).at(0) && fetchHeldJobs(box),
     );
     assert.equal(held?.title, "waits");
     first.say([], 0);
@@ -90,7 +90,7 @@ describe("a pool", () => {
 
   test("sends a colour document to the printer that has colour", async (t) => {
     const { box, print } = await startPool(t, "mixed", { color: false });
-    await print("colour", testDocument("Colour"));
+    await print("colour", buildCalibrationPdf("Colour"));
     assert.equal(await printerOf(box, "colour"), "mixed-2");
     await print("black");
     assert.equal(await printerOf(box, "black"), "mixed-1");

@@ -1,15 +1,16 @@
-// Tests several jobs in the portal: chosen, priced and printed together, cut to some pages, refused with the missing amount.
+// Tests several jobs in the portal: selecting, pricing and printing them together, page ranges, and a refusal
+// that shows the missing amount.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, person, pricedJobs, printed } from "./hall.ts";
-import { amelieAt, sharedPortal, tab } from "./portal-person.ts";
+import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie, sharePortal, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedPortal({ size: "phone" }, { printer: { finishings: [3, 4, 5] } });
+const shared = sharePortal({ size: "phone" }, { printer: { finishings: [3, 4, 5] } });
 
 test("three documents: some pages of one, two together at one price, the one that is too dear says what is missing and becomes a booklet", {
   skip,
@@ -17,8 +18,8 @@ test("three documents: some pages of one, two together at one price, the one tha
 }, async () => {
   const { box, printer, page, picture, assertAccessible: accessible } = await shared();
   for (const title of ["Un", "Deux", "Trois"])
-    await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await pricedJobs(box, 3);
+    await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  await waitForPricedJobs(box, 3);
   const dear = page.getByRole("article", { name: "Trois" });
   const [explained] = await Promise.all([
     page.waitForRequest(/\/me\/quote/),
@@ -27,9 +28,12 @@ test("three documents: some pages of one, two together at one price, the one tha
   await dear.getByLabel("Exemplaires").fill("20");
   const missing = dear.getByText("Crédit insuffisant : il manque 1,00 €.");
   await missing.waitFor();
-  const said = await missing.boundingBox();
+  const noticeBox = await missing.boundingBox();
   const card = await dear.boundingBox();
-  assert.ok(said && card && said.x + said.width <= card.x + card.width, "all of it can be read on a phone");
+  assert.ok(
+    noticeBox && card && noticeBox.x + noticeBox.width <= card.x + card.width,
+    "all of it can be read on a phone",
+  );
   await dear.getByText("20 pages en couleur A4 à 0,20 € : 4,00 €").waitFor();
   let again = 0;
   page.on("request", (request) => void (again += Number(request.url() === explained.url())));
@@ -72,9 +76,9 @@ test("three documents: some pages of one, two together at one price, the one tha
     .waitFor();
   await picture("portal-one-refused");
   await page.getByRole("button", { name: /Imprimer 1 document à hall · / }).click();
-  await printed(box, 2);
+  await waitForEndedJobs(box, 2);
   assert.equal(printer.paper.length, 5, "two pages of one, three of the other");
-  assert.equal((await person(box)).balance, 50_000 - Number(price.replace(",", "")) * 100);
+  assert.equal((await fetchUser(box)).balance, 50_000 - Number(price.replace(",", "")) * 100);
   await page.getByRole("article", { name: "Deux" }).waitFor({ state: "detached" });
   assert.equal(again, 0, "whatever else changes, the price of the third is explained already");
   await dear.getByLabel("Exemplaires").fill("1");
@@ -85,7 +89,7 @@ test("three documents: some pages of one, two together at one price, the one tha
   await page.getByRole("option", { name: "agrafé", exact: true }).click();
   await picture("portal-booklet");
   await dear.getByRole("button", { name: /^Imprimer/ }).click();
-  await printed(box, 3);
+  await waitForEndedJobs(box, 3);
   assert.equal(printer.paper.length, 7, "one sheet for three pages");
   assert.deepEqual(
     printer.jobs.map(({ ticket }) => ticket.finishings),
@@ -117,22 +121,22 @@ test("a phone that calls itself mobile: its document is nobody's until its owner
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" as never },
     body: { mode: "pull", printers: ["hall" as never], least: "bound", makeDefault: true },
   });
-  await printJob(box.ready.ipp, testDocument("Secret"), "mobile", "Secret");
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Secret"), "mobile", "Secret");
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByText(/Un document de 3 pages a été envoyé depuis cet appareil/).waitFor();
   assert.equal(await page.getByText("Secret").count(), 0, "whoever else sits there reads no title");
   await picture("portal-from-here");
   await accessible();
   await page.getByRole("button", { name: "C'est le mien" }).click();
   await page.getByRole("article", { name: "Secret" }).waitFor();
-  await printJob(box.ready.ipp, testDocument("Second"), "mobile", "Second");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Second"), "mobile", "Second");
   await page.getByRole("article", { name: "Second" }).waitFor();
-  const jobs = await pricedJobs(box, 2);
+  const jobs = await waitForPricedJobs(box, 2);
   assert.deepEqual(
     jobs.map(({ login, strength }) => [login, strength]),
     [

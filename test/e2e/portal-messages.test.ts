@@ -1,14 +1,15 @@
-// Tests messages in the portal: live, and those to be confirmed on every device until they are.
+// Tests messages in the portal: they arrive live, and those that need confirming stay on every device until
+// confirmed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, priced } from "./box-process.ts";
-import { browserTestMs as timeout, sizes } from "./browser.ts";
-import { hall, pricedJobs } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt, tab, unfold } from "./portal-person.ts";
+import { printJob, waitForPricedJob } from "./box-process.ts";
+import { sizes, browserTestMs as timeout } from "./browser.ts";
+import { startHall, waitForPricedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -16,36 +17,36 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
-  await unfold(page, "portal.notices");
+  await expandSections(page, "portal.notices");
   await page.getByRole("combobox", { name: "Document imprimé" }).click();
   await page.getByRole("option", { name: "message à confirmer", exact: true }).click();
   await page.getByRole("heading", { name: "Notifications" }).scrollIntoViewIfNeeded();
   await picture("portal-notices");
   await accessible();
   await tab(page, "portal.to-print").click();
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await priced(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJob(box);
   await page.getByRole("button", { name: /Imprimer 3 pages/ }).click();
-  const told = page.getByText(/Rapport.*est imprimé à hall\s: 3 pages, 0,30\s€/);
-  await told.waitFor();
+  const notice = page.getByText(/Rapport.*est imprimé à hall\s: 3 pages, 0,30\s€/);
+  await notice.waitFor();
   await picture("portal-message");
   await accessible();
   await page.reload();
-  await told.waitFor();
+  await notice.waitFor();
   const other = await page.context().newPage();
   await other.goto(box.ready.http);
   await other.getByRole("button", { name: "J'ai lu" }).click();
-  await told.waitFor({ state: "detached" });
+  await notice.waitFor({ state: "detached" });
   await other.close();
 
-  // The next one is there at the printer, too; confirmed there, it leaves the portal.
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await priced(box);
+  // The next message also appears at the terminal, and confirming it there removes it from the portal.
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJob(box);
   await page.getByRole("button", { name: /Imprimer 3 pages/ }).click();
-  await told.waitFor();
+  await notice.waitFor();
   const {
     shows,
     showsAgain,
@@ -53,7 +54,7 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
     press,
     card,
     page: screen,
-  } = await screenAt(t, box, { size: sizes.kiosk });
+  } = await openKioskScreen(t, box, { size: sizes.kiosk });
   for (const [size, answer] of [
     [{ width: 480, height: 320 }, "Plus tard"],
     [sizes.kiosk, "J'ai lu"],
@@ -67,11 +68,11 @@ test("a print is told with its price as chosen: to be confirmed, after a reload,
     await check("Aucun document à imprimer", `message-over-${size.width}`);
     await press("Quitter");
   }
-  await told.waitFor({ state: "detached" });
+  await notice.waitFor({ state: "detached" });
 
-  // A message that asks for no answer is behind the bell.
-  const jobNumber = await printJob(box.ready.ipp, testDocument("Letter"), "amelie", "Lettre");
-  await pricedJobs(box, 1);
+  // A message that needs no confirmation is listed under the bell icon.
+  const jobNumber = await printJob(box.ready.ipp, buildCalibrationPdf("Letter"), "amelie", "Lettre");
+  await waitForPricedJobs(box, 1);
   await box.client.call("DELETE /api/v1/jobs/{job}", {
     params: { job: String(jobNumber) },
     query: { reason: "en double" },

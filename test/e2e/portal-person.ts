@@ -1,23 +1,27 @@
-// Amélie before the portal, in a browser of her own.
+// Helpers that open the portal as Amélie in her own browser window.
 import { after } from "node:test";
 import { fill, type Key, say } from "../../daemon/words/index.ts";
 import type { TestBox } from "./box-process.ts";
 import {
-  type Ending,
-  type Look,
+  type CleanupContext,
   openBrowser,
   openWindow,
   password,
   signInDirectly,
   type Window,
+  type WindowOptions,
 } from "./browser.ts";
-import { type Hall, sharedHall } from "./hall.ts";
+import { type Hall, shareHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { goTo } from "./in-page.mjs";
 
 export { password };
 
-export async function amelieAt(t: Ending, box: TestBox, look: Look): Promise<Window> {
+export async function openPortalAsAmelie(
+  t: CleanupContext,
+  box: TestBox,
+  look: WindowOptions,
+): Promise<Window> {
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password },
@@ -28,21 +32,24 @@ export async function amelieAt(t: Ending, box: TestBox, look: Look): Promise<Win
   return window;
 }
 
-/** One box and one window for those tests of a file that leave each other's documents alone. Each test begins at the portal's first page. */
-export function sharedPortal(
-  look: Look,
-  options?: Parameters<typeof sharedHall>[0],
+/**
+ * Shares one box and one window among the tests of a file that do not touch each other's documents. Each test
+ * starts on the portal's first page.
+ */
+export function sharePortal(
+  look: WindowOptions,
+  options?: Parameters<typeof shareHall>[0],
 ): () => Promise<Hall & Window> {
   const ends: (() => unknown)[] = [];
   after(async () => {
     for (const end of ends) await end();
   });
-  const place = sharedHall(options);
-  const ending: Ending = { after: (end) => void ends.push(end as () => unknown) };
+  const place = shareHall(options);
+  const ending: CleanupContext = { after: (end) => void ends.push(end as () => unknown) };
   let opened: Promise<Window> | undefined;
   return async () => {
     const here = await place();
-    const window = await (opened ??= amelieAt(ending, here.box, look));
+    const window = await (opened ??= openPortalAsAmelie(ending, here.box, look));
     await window.page.evaluate(goTo, "/");
     return { ...here, ...window };
   };
@@ -63,15 +70,15 @@ interface SentFile {
   readonly buffer: Buffer;
 }
 
-/** Files chosen as a person chooses them, without one on the disk. */
-export async function choose(page: Window["page"], ...files: readonly SentFile[]): Promise<void> {
+/** Picks files in the upload field, without creating them on disk. */
+export async function chooseFiles(page: Window["page"], ...files: readonly SentFile[]): Promise<void> {
   const button = page.getByRole("button", { name: say("fr", "portal.send.title") });
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button.click()]);
   await chooser.setFiles([...files]);
 }
 
-/** Opens parts of the account page. */
-export async function unfold(page: Window["page"], ...parts: readonly Key[]): Promise<void> {
+/** Expands sections of the account page. */
+export async function expandSections(page: Window["page"], ...parts: readonly Key[]): Promise<void> {
   for (const part of parts)
     await page.getByRole("heading", { name: fill("fr", part, {}), exact: true }).click();
 }

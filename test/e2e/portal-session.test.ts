@@ -1,12 +1,13 @@
-// Tests a session that ends under an open page: the page says so, keeps typed text, hidden, and goes on for the same user.
+// Tests a session that expires while its page is open: the page says so, hides but keeps typed text, and
+// resumes for the same user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, heldJobs, pricedJobs } from "./hall.ts";
-import { amelieAt, password, tab, unfold } from "./portal-person.ts";
+import { fetchHeldJobs, startHall, waitForPricedJobs } from "./hall.ts";
+import { expandSections, openPortalAsAmelie, password, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -14,10 +15,10 @@ test("signed out elsewhere: what was typed is still there after signing in again
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
-  await unfold(page, "portal.mine.password");
+  await expandSections(page, "portal.mine.password");
   await page.getByLabel("Nouveau mot de passe, 8 caractères au moins").fill("half of a new secr");
   const other = await page.context().newPage();
   await other.goto(new URL("/my/account", box.ready.http).href);
@@ -38,13 +39,13 @@ test("signed out elsewhere: what was typed is still there after signing in again
   );
   await page.getByRole("row", { name: /Impression 0 %/ }).waitFor();
 
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await pricedJobs(box, 1);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJobs(box, 1);
   await tab(page, "portal.to-print").click();
   await page.getByRole("article", { name: "Rapport" }).getByRole("button", { name: "Supprimer" }).click();
   await page.getByText("est supprimé").waitFor();
   await tab(page, "portal.account").click();
   await page.getByRole("button", { name: "Déconnexion" }).click();
   await page.getByRole("button", { name: "Se connecter" }).waitFor();
-  await until("the deletion", async () => ((await heldJobs(box)).length === 0 ? true : undefined));
+  await until("the deletion", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
 });

@@ -1,28 +1,28 @@
-// Tests uploads in the portal: several documents, with their price at once; and everything that can be wrong with a file, each in a
-// sentence.
+// Tests uploads in the portal: several documents with an immediate price, and a clear message for each kind
+// of bad file.
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { say } from "../../daemon/words/index.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall, pricedJobs } from "./hall.ts";
+import { startHall, waitForPricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { hasFirstPages } from "./in-page.mjs";
-import { amelieAt, choose, sharedPortal } from "./portal-person.ts";
+import { chooseFiles, openPortalAsAmelie, sharePortal } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedPortal(
+const shared = sharePortal(
   { size: "phone" },
   { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } },
 );
 const pdf = (name: string, text = "Talk") => ({
   name,
   mimeType: "application/pdf",
-  buffer: Buffer.from(testDocument(text)),
+  buffer: Buffer.from(buildCalibrationPdf(text)),
 });
-/** One black dot on nothing. */
+/** A PNG of a single pixel. */
 const png = Buffer.from(
   "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==",
   "base64",
@@ -32,18 +32,22 @@ test("several at once, a PNG among them: each waits with its pages and price, an
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone", scheme: "dark" });
+  const { box } = await startHall(t);
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openPortalAsAmelie(t, box, { size: "phone", scheme: "dark" });
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   const [chooser] = await Promise.all([
     page.waitForEvent("filechooser"),
     page.getByRole("button", { name: say("fr", "portal.send.title") }).click(),
   ]);
-  // A job arrives while she chooses, and takes the place of the button that she pressed.
-  await printJob(box.ready.ipp, testDocument("Notes"), "amelie", "Notes");
+  // A job arrives while the file chooser is open, and replaces the button that she pressed.
+  await printJob(box.ready.ipp, buildCalibrationPdf("Notes"), "amelie", "Notes");
   await page.getByRole("article", { name: "Notes" }).waitFor();
   await chooser.setFiles([pdf("Exposé.pdf"), { name: "photo.png", mimeType: "image/png", buffer: png }]);
-  await pricedJobs(box, 3);
+  await waitForPricedJobs(box, 3);
   await page
     .getByRole("article", { name: "Exposé.pdf" })
     .getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ })
@@ -76,7 +80,7 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
   const { page, picture, assertAccessible: accessible } = await shared();
   const lie = "\u202Efdp.exe";
   const thesis = pdf(`${"a".repeat(10_000)}.pdf`);
-  await choose(
+  await chooseFiles(
     page,
     { name: "rien.pdf", mimeType: "application/pdf", buffer: Buffer.alloc(0) },
     { name: "film.pdf", mimeType: "application/pdf", buffer: Buffer.alloc(1_100_000, "%PDF") },
@@ -89,7 +93,7 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
   await page.getByRole("article", { name: /^a{150}/ }).waitFor();
   await picture("portal-refused");
   await accessible();
-  await choose(page, thesis);
+  await chooseFiles(page, thesis);
   await page.getByText("Vous avez déjà envoyé").waitFor();
   await page.getByRole("button", { name: "Envoyer de nouveau" }).click();
   await page
@@ -103,7 +107,7 @@ test("cut in the middle, twice: the page says so, keeps the file, and sends it w
   timeout,
 }, async (t) => {
   const { page, picture } = await shared();
-  // Two uploads are cut, the third arrives, and the fourth is never answered.
+  // Two uploads are aborted, the third succeeds, and the fourth is never answered.
   let uploads = 0;
   await page.route("**/api/v1/me/documents*", async (route) => {
     uploads++;
@@ -111,7 +115,7 @@ test("cut in the middle, twice: the page says so, keeps the file, and sends it w
     else if (uploads === 3) await route.continue();
   });
   t.after(() => page.unrouteAll({ behavior: "ignoreErrors" }));
-  await choose(page, pdf("Thèse.pdf"));
+  await chooseFiles(page, pdf("Thèse.pdf"));
   for (const cut of [1, 2]) {
     await until("the upload to be cut", async () => uploads === cut || undefined);
     await page.getByText("a été interrompu").waitFor();
@@ -122,7 +126,7 @@ test("cut in the middle, twice: the page says so, keeps the file, and sends it w
     .getByRole("article", { name: "Thèse.pdf" })
     .getByRole("button", { name: /Imprimer 3 pages/ })
     .waitFor();
-  await choose(page, pdf("Lent.pdf"));
+  await chooseFiles(page, pdf("Lent.pdf"));
   await page.getByRole("button", { name: "Arrêter" }).click();
   await page
     .getByRole("alert")

@@ -1,19 +1,27 @@
-// Tests the portal in a real browser before a real box: signing in, waiting jobs, printing, uploading a document, the account.
+// Tests the portal in a real browser against a real box: signing in, held jobs, printing, uploading, and the
+// account page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { say } from "../../daemon/words/index.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, priced, until } from "./box-process.ts";
-import { openBrowser, openWindow, browserTestMs as timeout, savedText, sizes } from "./browser.ts";
-import { again, heldJobs, ownHall, person, printed, says } from "./hall.ts";
+import { printJob, until, waitForPricedJob } from "./box-process.ts";
+import { openBrowser, openWindow, readDownloadText, sizes, browserTestMs as timeout } from "./browser.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  restartBoxProcess,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForScreen,
+} from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { hasWorker } from "./in-page.mjs";
-import { amelieAt, password, sharedPortal, signIn, tab, unfold } from "./portal-person.ts";
+import { expandSections, openPortalAsAmelie, password, sharePortal, signIn, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedPortal({ size: "phone" });
+const shared = sharePortal({ size: "phone" });
 
 test("on a phone: what waits, with its price; changed to two copies; printed; in the history", {
   skip,
@@ -21,8 +29,8 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
 }, async () => {
   const { box, printer, page, picture, assertAccessible: accessible } = await shared();
   await page.setViewportSize(sizes.phone);
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
-  await priced(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport de stage");
+  await waitForPricedJob(box);
   await page.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
   await picture("portal-waiting");
   await accessible();
@@ -32,10 +40,10 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await picture("portal-change");
   await page.getByRole("button", { name: /Imprimer 6 pages/ }).click();
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
-  await printed(box);
+  await waitForEndedJobs(box);
   assert.equal(printer.paper.length, 6);
   await page.getByText("4,40 €").waitFor();
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Sent meanwhile");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Sent meanwhile");
   await page.getByText("Sent meanwhile").waitFor({ timeout: 5_000 });
   await page.getByRole("button", { name: "Supprimer" }).click();
   await page.getByText("est supprimé").waitFor();
@@ -44,7 +52,7 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await page.getByText("est supprimé").waitFor();
   await picture("portal-deleted");
   await page.reload();
-  await until("the deletion", async () => ((await heldJobs(box)).length === 0 ? true : undefined));
+  await until("the deletion", async () => ((await fetchHeldJobs(box)).length === 0 ? true : undefined));
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   await picture("portal-empty");
   await tab(page, "portal.history").click();
@@ -56,7 +64,7 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Télécharger en CSV" }).click(),
   ]);
-  const jobs = (await savedText(prints)).trim().split("\r\n");
+  const jobs = (await readDownloadText(prints)).trim().split("\r\n");
   assert.ok(
     jobs.some((line) => /;Rapport de stage;hall;\d+;;0,6;0$/.test(line)),
     jobs.join("\n"),
@@ -71,7 +79,7 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Télécharger en CSV" }).click(),
   ]);
-  const lines = (await savedText(file)).trim().split("\r\n");
+  const lines = (await readDownloadText(file)).trim().split("\r\n");
   assert.match(lines[1] ?? "", /;débit;Rapport de stage;hall;6;;-0,6;0;4,4$/);
   assert.equal(lines.length, 3, "a head, a charge, a top-up");
   await tab(page, "portal.account").click();
@@ -88,10 +96,10 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByText("Ce que vous avez imprimé").waitFor();
   await picture("portal-account", true);
   if (isSweep) await accessible();
-  await unfold(page, "portal.mine", "portal.secrets", "portal.cards");
+  await expandSections(page, "portal.mine", "portal.secrets", "portal.cards");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Nouveau code" }).click();
-  const told = (await page.getByText(/^Votre nouveau code\s: \d{5}$/).textContent()) ?? "";
+  const codeText = (await page.getByText(/^Votre nouveau code\s: \d{5}$/).textContent()) ?? "";
   await page.getByText("Vous avez déjà un code.").waitFor();
   await page.getByLabel("Adresse e-mail").fill("amelie@ecole.example");
   await page.getByRole("button", { name: "Enregistrer" }).click();
@@ -103,7 +111,7 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
     body: { number: "BADCAFE5" },
   });
   await page.getByText("Une carte se terminant par E5 vient d'être lue").waitFor();
-  await says(box, /Confirm it on your page/);
+  await waitForScreen(box, /Confirm it on your page/);
   await page.getByRole("heading", { name: "Mes cartes" }).scrollIntoViewIfNeeded();
   await picture("portal-card-read");
   await accessible();
@@ -112,13 +120,13 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByRole("button", { name: "Supprimer la carte" }).first().click();
   await page.getByRole("button", { name: "Oui, supprimer" }).click();
   await page.getByText("Carte se terminant par EE").waitFor({ state: "detached" });
-  assert.deepEqual([(await person(box)).cards, (await person(box)).code], [1, true]);
+  assert.deepEqual([(await fetchUser(box)).cards, (await fetchUser(box)).code], [1, true]);
   await page.getByRole("heading", { name: "Code et PIN" }).scrollIntoViewIfNeeded();
   await picture("portal-secrets");
   await page.reload();
-  await unfold(page, "portal.mine", "portal.secrets");
+  await expandSections(page, "portal.mine", "portal.secrets");
   await page.getByText("Vous avez déjà un code.").waitFor();
-  assert.equal(await page.getByText(told).count(), 0, "shown once");
+  assert.equal(await page.getByText(codeText).count(), 0, "shown once");
   await page.getByText("English").click();
   await page.getByRole("heading", { name: "What you printed" }).waitFor();
   await page.reload();
@@ -127,7 +135,7 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByRole("heading", { name: "Printers" }).waitFor();
   await picture("portal-printers");
   await accessible();
-  // The window and the account are shared with tests that read French.
+  // Switch back to French, because other tests share this window and account.
   await page
     .getByRole("navigation")
     .getByRole("link", { name: say("en", "portal.account") })
@@ -141,14 +149,18 @@ test("over TLS: a cookie of the safe name only, live news, no way in by the othe
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const url = box.ready.https ?? "";
   assert.match(url, /^https:/);
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password },
   });
-  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), {
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openWindow(t, await openBrowser(t), {
     size: "phone",
     ignoreCertificate: true,
   });
@@ -159,7 +171,7 @@ test("over TLS: a cookie of the safe name only, live news, no way in by the othe
     cookies.map(({ name, secure, httpOnly, sameSite }) => [name, secure, httpOnly, sameSite]),
     [["__Host-quoin-session", true, true, "Strict"]],
   );
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Heard at once");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Heard at once");
   await page.getByText("Heard at once").waitFor({ timeout: 5_000 });
   await page.goto(box.ready.http);
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
@@ -175,9 +187,9 @@ test("the box is switched off and on under an open page: the page says so, keeps
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await ownHall(t);
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Before");
-  const { page, picture } = await amelieAt(t, box, { size: "phone", worker: true });
+  const { box } = await startHallInOwnProcess(t);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Before");
+  const { page, picture } = await openPortalAsAmelie(t, box, { size: "phone", worker: true });
   await page.getByText("Before").waitFor();
   await page.waitForFunction(hasWorker);
   await page.reload();
@@ -189,8 +201,8 @@ test("the box is switched off and on under an open page: the page says so, keeps
   await page.reload();
   await page.getByText("Le boîtier ne répond pas").waitFor();
   await picture("portal-lost-reloaded");
-  const life = await again(t, box.data, { args: ["--http", new URL(box.ready.http).host] });
+  const life = await restartBoxProcess(t, box.data, { args: ["--http", new URL(box.ready.http).host] });
   await page.getByText("Before").waitFor();
-  await printJob(life.ready.ipp, testDocument("Essay"), "amelie", "After");
+  await printJob(life.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "After");
   await page.getByText("After").waitFor({ timeout: 10_000 });
 });

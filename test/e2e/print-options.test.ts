@@ -1,5 +1,5 @@
-// Tests trays, paper types and finishing from end to end: chosen by ipptool, in the portal and at the terminal, priced in the console, and read
-// back from CUPS's own printer.
+// Tests trays, paper types and finishing end to end: chosen through ipptool, the portal and the terminal,
+// priced in the console, and read back from CUPS's sample printer.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readdir, readFile, writeFile } from "node:fs/promises";
@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { startCupsServer, untilRuns } from "../fakes/cups-server.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { retryUntilSuccess, startCupsServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import {
   finisherAttributes,
@@ -18,19 +18,22 @@ import {
   startIppeveprinter,
 } from "../fakes/ippeveprinter.ts";
 import { needs } from "../setup/tools.ts";
-import { furnish, printJob, removeDirectory, type TestBox } from "./box-process.ts";
+import { furnishBox, printJob, removeDirectory, type TestBox } from "./box-process.ts";
 import { sizes, browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { person, pricedJobs, printed, release } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { fetchUser, releaseWithCard, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { startHostedBox } from "./hosted-box.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const run = promisify(execFile);
 const small = { width: 480, height: 320 };
 const skipPages = needs("chromium-headless-shell") || noIppeveprinter();
 
-/** A box whose printer has a finisher. ippeveprinter hands its command each attribute of a job as a variable. */
+/**
+ * Starts a box whose printer has a finisher. ippeveprinter passes each job attribute to its command as an
+ * environment variable.
+ */
 async function hallWithFinisher(t: TestContext): Promise<{ box: TestBox; printer: Ippeveprinter }> {
   const [box, printer] = await Promise.all([
     startHostedBox(),
@@ -41,7 +44,7 @@ async function hallWithFinisher(t: TestContext): Promise<{ box: TestBox; printer
     await printer.close();
     await removeDirectory(box.data);
   });
-  await furnish(box, printer.uri);
+  await furnishBox(box, printer.uri);
   return { box, printer };
 }
 
@@ -108,12 +111,12 @@ test("ipptool asks for letterhead from tray 2, two staples left, folded: the pri
   const folder = await mkdtemp(join(tmpdir(), "quoin-options-"));
   t.after(() => removeDirectory(folder));
   await writeFile(join(folder, "job.test"), ipptoolScript);
-  await writeFile(join(folder, "letter.pdf"), testDocument("Letter"));
+  await writeFile(join(folder, "letter.pdf"), buildCalibrationPdf("Letter"));
   const address = new URL("/ipp/print/school", box.ready.ipp).href;
   await run("ipptool", ["-tT", "30", "-f", join(folder, "letter.pdf"), address, join(folder, "job.test")]);
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
 
   const received = await receivedAttributes(printer);
   assert.deepEqual(
@@ -137,7 +140,7 @@ test("ipptool asks for letterhead from tray 2, two staples left, folded: the pri
     ],
   );
   // Six black sides on four sheets of letterhead, in two copies that are stapled and folded.
-  assert.equal((await person(box)).balance, money(50_000 - (6 * 500 + 4 * 400 + 2 * 200 + 2 * 300)));
+  assert.equal((await fetchUser(box)).balance, money(50_000 - (6 * 500 + 4 * 400 + 2 * 200 + 2 * 300)));
 });
 
 test("CUPS, set up by the box's script, starts from a queue's defaults, and what `lp` chooses reaches the printer", {
@@ -157,7 +160,7 @@ test("CUPS, set up by the box's script, starts from a queue's defaults, and what
   const cups = await startCupsServer();
   t.after(() => cups.close());
   const env = { ...process.env, CUPS_SERVER: `127.0.0.1:${cups.port}` };
-  await untilRuns("lpstat", ["-h", env.CUPS_SERVER, "-r"], /is running/);
+  await retryUntilSuccess("lpstat", ["-h", env.CUPS_SERVER, "-r"], /is running/);
   const script = await (await fetch(new URL("/add/school/quoin.sh", box.ready.http))).text();
   await run("sh", ["-c", script], { env });
   const { stdout: dialog } = await run("lpoptions", ["-p", "quoin-school", "-l"], { env });
@@ -165,15 +168,15 @@ test("CUPS, set up by the box's script, starts from a queue's defaults, and what
 
   const folder = await mkdtemp(join(tmpdir(), "quoin-options-"));
   t.after(() => removeDirectory(folder));
-  await writeFile(join(folder, "letter.pdf"), testDocument("Letter"));
+  await writeFile(join(folder, "letter.pdf"), buildCalibrationPdf("Letter"));
   const choices = ["InputSlot=Tray2", "StapleLocation=DualPortrait", "FoldType=Half"].flatMap((choice) => [
     "-o",
     choice,
   ]);
   await run("lp", ["-U", "amelie", "-d", "quoin-school", ...choices, join(folder, "letter.pdf")], { env });
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
   const received = await receivedAttributes(printer);
   assert.match(received["MEDIA_COL"] ?? "", /media-source=tray-2 media-type=stationery-letterhead/);
   assert.deepEqual(
@@ -187,7 +190,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
   timeout,
 }, async (t) => {
   const { box, printer } = await hallWithFinisher(t);
-  const admin = await consoleAt(t, box, { language: "en" }, "/admin/prices?open=default");
+  const admin = await openConsole(t, box, { language: "en" }, "/admin/prices?open=default");
   await admin.page.getByLabel("Fold", { exact: true }).fill("0.03");
   await admin.page.getByPlaceholder("Add a paper type").click();
   await admin.page.getByRole("option", { name: "Card" }).click();
@@ -208,9 +211,9 @@ test("an administrator prices card and folds and makes letterhead the default; A
   await admin.page.getByText("Tray 2 (A4, Letterhead)").scrollIntoViewIfNeeded();
   await admin.picture("options-printer");
 
-  await printJob(box.ready.ipp, testDocument("Menu"), "amelie", "Menu");
-  await pricedJobs(box, 1);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Menu"), "amelie", "Menu");
+  await waitForPricedJobs(box, 1);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("button", { name: "Options d'impression" }).click();
   const paperType = page.getByRole("combobox", { name: "Type de papier" });
   assert.equal(await paperType.inputValue(), "Papier à en-tête");
@@ -225,7 +228,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
   await page.setViewportSize(sizes.desk);
   await picture("options-portal-1280", true);
   await page.getByRole("button", { name: /^Imprimer.*0,63\s€/ }).click();
-  await printed(box);
+  await waitForEndedJobs(box);
   const received = await receivedAttributes(printer);
   assert.deepEqual([received["MEDIA_COL"], received["FINISHINGS"]], ["{media-type=cardstock}", "fold-half"]);
   await page.goto(new URL("/my/history", box.ready.http).href);
@@ -239,9 +242,9 @@ test("at the terminal Amélie chooses the tray with letterhead and two staples, 
 }, async (t) => {
   const { box, printer } = await hallWithFinisher(t);
   await setOptionPrices(box);
-  await printJob(box.ready.ipp, testDocument("Lettre"), "amelie", "Lettre");
-  await pricedJobs(box, 1);
-  const { page, shows, showsAgain, press, card, resize } = await screenAt(t, box, { size: small });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Lettre"), "amelie", "Lettre");
+  await waitForPricedJobs(box, 1);
+  const { page, shows, showsAgain, press, card, resize } = await openKioskScreen(t, box, { size: small });
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await card();
   await page.getByText("0,30 €").first().waitFor();
@@ -270,9 +273,9 @@ test("at the terminal Amélie chooses the tray with letterhead and two staples, 
   await resize(sizes.desk);
   await showsAgain("Lettre", "options-job-1280");
   await press(/Imprimer 3 pages.*0,44 €/);
-  await printed(box);
+  await waitForEndedJobs(box);
   const received = await receivedAttributes(printer);
   assert.match(received["MEDIA_COL"] ?? "", /media-source=tray-2 media-type=stationery-letterhead/);
   assert.equal(received["FINISHINGS"], "staple-dual-left");
-  assert.equal((await person(box)).balance, money(50_000 - 4400));
+  assert.equal((await fetchUser(box)).balance, money(50_000 - 4400));
 });

@@ -1,22 +1,26 @@
-// A class of a real CUPS server becomes a pool at the box under its own name, and gets its members back.
+// Tests that a class of a real CUPS server becomes a pool of the same name at the box, and gets its members
+// back on undo.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { keyword } from "../../daemon/ipp-protocol/build.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
-import { savedQueues, startPrintServer, withoutPrints, withoutTimes } from "../fakes/cups-server.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
+import { readSavedQueues, startPrintServer, withoutPrints, withoutTimes } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { type TestBox, until } from "./box-process.ts";
-import { type Hall, hall, ownHall, printed } from "./hall.ts";
+import { type Hall, startHall, startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
 
 const skip = noCupsd();
 const model = "lsb/usr/cupsfilters/Generic-PDF_Printer-PDF.ppd";
 
-/** The class `floor` of the queues `east` and `west`, and the class `mixed` of `east` and a printer on a cable. */
+/**
+ * Starts a CUPS server with the class `floor` (queues `east` and `west`) and the class `mixed` (`east` and a
+ * USB printer).
+ */
 async function startSite(t: TestContext, { box, printer: east }: Hall) {
   const west = await startFakePrinter();
   const server = await startPrintServer([
@@ -30,18 +34,18 @@ async function startSite(t: TestContext, { box, printer: east }: Hall) {
   for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
   for (const member of ["desk", "east"]) await cups("lpadmin", "-p", member, "-c", "mixed");
   await cups("lpadmin", "-p", "floor", "-E", "-D", "First floor", "-u", "allow:amelie");
-  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  await writeFile(server.at("essay.pdf"), buildCalibrationPdf("Essay"));
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
   return {
     west,
     server,
     cups,
-    quoin: (...args: string[]) => quoinHere(["print-server", ...args, ...places]),
+    quoin: (...args: string[]) => runQuoinInProcess(["print-server", ...args, ...places]),
     lp: (queue: string, title: string, user = "amelie") =>
       cups("lp", "-U", user, "-d", queue, "-t", title, server.at("essay.pdf")),
-    /** Its files, but for the number that the next queue would get. */
+    /** Returns the server's configuration files, without the next queue id. */
     saved: async () => {
-      const queues = (await savedQueues(server)).replace(/^NextPrinterId.*$/m, "");
+      const queues = (await readSavedQueues(server)).replace(/^NextPrinterId.*$/m, "");
       return withoutPrints(queues + withoutTimes(await readFile(server.at("etc/classes.conf"), "utf8")));
     },
   };
@@ -56,7 +60,7 @@ const namesAt = async (box: TestBox): Promise<readonly string[]> => {
 test("a class prints round a printer without paper, for the same people, and gets its members back", {
   skip,
 }, async (t) => {
-  const place = await hall(t);
+  const place = await startHall(t);
   const { box, printer: east } = place;
   const { west, server, cups, quoin, lp, saved } = await startSite(t, place);
   const before = await saved();
@@ -77,7 +81,7 @@ test("a class prints round a printer without paper, for the same people, and get
   assert.doesNotMatch((await quoin("list")).stdout, /floor-quoin/);
   east.say([keyword("printer-state-reasons", "media-empty-error")], Number.POSITIVE_INFINITY);
   await cups("lp", "-U", "amelie", "-i", "floor-1", "-H", "resume");
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.queue, row?.printer, row?.login, row?.charged, east.jobs.length],
     ["floor", "west", "amelie", 3000, 0],
@@ -90,15 +94,15 @@ test("a class prints round a printer without paper, for the same people, and get
     ["First floor", "direct", ["east", "west"]],
   );
 
-  // A jam at one printer does not keep the class from the other.
+  // A jam at one printer must not keep the class from using the other.
   west.jam(1);
   await lp("floor", "Jammed");
   await until("the jam", async () => west.paper.length === 4 || undefined);
   east.say([], 0);
   await lp("floor", "Beside the jam");
-  assert.equal((await printed(box, 2)).at(-1)?.printer, "east");
+  assert.equal((await waitForEndedJobs(box, 2)).at(-1)?.printer, "east");
   west.resume();
-  await printed(box, 3);
+  await waitForEndedJobs(box, 3);
 
   assert.match((await quoin("undo", "floor")).stdout, /^3 of 3/m);
   assert.equal(await saved(), before);
@@ -108,11 +112,11 @@ test("a class prints round a printer without paper, for the same people, and get
 test("a class that was stopped half-way is finished by a second run, and goes back with its job while the box is off", {
   skip,
 }, async (t) => {
-  const place = await ownHall(t);
+  const place = await startHallInOwnProcess(t);
   const { west, cups, quoin, lp, saved } = await startSite(t, place);
   const before = await saved();
   await quoin("redirect", "floor");
-  // Recreates the state after a stop between the new queue and the change of members.
+  // Recreate the state of a run that stopped after creating the new queue but before changing the members.
   for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
   await cups("lpadmin", "-p", "floor-quoin", "-r", "floor");
   await quoin("redirect", "floor");

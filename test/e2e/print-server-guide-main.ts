@@ -1,11 +1,12 @@
-// Follows the manual's chapter on print servers on a server that has CUPS and twenty queues, from the installation of Quoin's package to the
-// first charged page, and tells the time of each step. Runs as root on a machine made for it: see sweeps/print-server-guide.test.ts.
+// Follows the manual's chapter on print servers, from installing Quoin's package to the first charged page,
+// on a server with CUPS and twenty queues, and prints each step's duration. Runs as root on a disposable
+// machine: see sweeps/print-server-guide.test.ts.
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { chromium, type Page } from "playwright-core";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { withoutPrints, withoutTimes } from "../fakes/cups-server.ts";
@@ -15,22 +16,22 @@ import { launchOptions } from "./shared-browser.ts";
 
 const run = promisify(execFile);
 const text = (key: Key, values = {}): string => fill("en", key, values);
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 const folder = process.argv[2] ?? ".";
 
 const sh = async (line: string): Promise<string> =>
   (await run("sh", ["-c", line], { cwd: folder, maxBuffer: 1 << 24 })).stdout;
 
-const tell = (name: string, since: number): unknown =>
+const printDuration = (name: string, since: number): unknown =>
   process.stdout.write(`${name}: ${((clock.monotonic() - since) / 1000).toFixed(1)} s\n`);
 
 async function step(name: string, act: () => Promise<unknown>): Promise<void> {
   const since = clock.monotonic();
   await act();
-  tell(name, since);
+  printDuration(name, since);
 }
 
-/** A print server as its school left it: fourteen printers of the network, and six that no box reaches. */
+/** Sets up a school's existing print server: fourteen network printers, and six that a box cannot reach. */
 async function furnishServer(printer: string): Promise<void> {
   const driver = "drv:///sample.drv/generic.ppd";
   const queues: readonly (readonly [name: string, device: string, model: string])[] = [
@@ -47,12 +48,12 @@ async function furnishServer(printer: string): Promise<void> {
   ];
   for (const [name, device, model] of queues)
     await run("lpadmin", ["-p", name, "-E", "-v", device, "-m", model]);
-  await writeFile(join(folder, "essay.pdf"), testDocument("Essay"));
-  await keepQueues("before", (conf) => queues.every(([name]) => conf.includes(`Printer ${name}>`)));
+  await writeFile(join(folder, "essay.pdf"), buildCalibrationPdf("Essay"));
+  await saveQueues("before", (conf) => queues.every(([name]) => conf.includes(`Printer ${name}>`)));
 }
 
 /** Copies printers.conf once CUPS has written it, which takes half a minute. */
-async function keepQueues(name: string, isWritten: (conf: string) => boolean): Promise<void> {
+async function saveQueues(name: string, isWritten: (conf: string) => boolean): Promise<void> {
   const conf = await until("printers.conf", async () => {
     const now = await readFile("/etc/cups/printers.conf", "utf8").catch(() => "");
     return isWritten(now) ? now : undefined;
@@ -65,8 +66,8 @@ const press = (page: Page, key: Key, values = {}): Promise<void> =>
 const picture = (page: Page, name: string): Promise<unknown> =>
   page.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
 
-/** The assistant, without a printer: the server has them. */
-async function firstSteps(page: Page, address: string, code: string): Promise<void> {
+/** Completes the setup assistant without adding a printer, because the print server has the printers. */
+async function completeSetupAssistant(page: Page, address: string, code: string): Promise<void> {
   await page.goto(address);
   await page.getByLabel(text("setup.code")).fill(code);
   await page.getByLabel(text("setup.name")).fill("Bernard Petit");
@@ -98,7 +99,7 @@ const context = await browser.newContext({
   viewport: { width: 1280, height: 800 },
 });
 const page = await context.newPage();
-page.setDefaultTimeout(patienceMs);
+page.setDefaultTimeout(timeoutMs);
 try {
   const begun = clock.monotonic();
   let address = "";
@@ -109,11 +110,11 @@ try {
     const found = await until(
       "the code",
       async () => line.exec(await sh("journalctl -u quoin | grep /admin || true")) ?? undefined,
-      patienceMs,
+      timeoutMs,
     );
     [, address = "", code = ""] = found;
   });
-  await step("first steps in the console", () => firstSteps(page, address, code));
+  await step("first steps in the console", () => completeSetupAssistant(page, address, code));
   await step("list the queues", () => sh("quoin print-server list > list"));
   await step("redirect one queue", () =>
     sh("quoin print-server redirect salle-1 --mode direct --trust > one"),
@@ -126,13 +127,13 @@ try {
       .getByText(/€0\.[1-9]/)
       .waitFor();
   });
-  tell("first charged page, from the installation", begun);
+  printDuration("first charged page, from the installation", begun);
   await picture(page, "charged");
   await step("redirect the others", () =>
     sh("quoin print-server redirect --all --mode direct --trust > all"),
   );
   await step("give all back", () => sh("quoin print-server undo --all > undone"));
-  await keepQueues("after", (conf) => !conf.includes(":8631/"));
+  await saveQueues("after", (conf) => !conf.includes(":8631/"));
 } catch (error) {
   await picture(page, "failed");
   throw error;

@@ -1,33 +1,34 @@
-// The queues of a CUPS server get their printers back while their box is off, with the jobs that were waiting for it.
+// Tests giving a CUPS server's queues back their printers while the box is off, including the jobs that were
+// waiting for the box.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
-import { boxProgram } from "../runner/joined-box.ts";
+import { boxProgram } from "../runner/box-program.ts";
 import { until } from "./box-process.ts";
-import { ownHall } from "./hall.ts";
+import { startHallInOwnProcess } from "./hall.ts";
 
 const run = promisify(execFile);
 
 test("undo gives back queues that are trying to reach a box that is off, and their jobs print", {
   skip: noCupsd(),
 }, async (t) => {
-  const { box, printer } = await ownHall(t);
+  const { box, printer } = await startHallInOwnProcess(t);
   const server = await startPrintServer(
     ["near", "far"].map((name) => ({ name, device: `${printer.uri}/${name}` })),
   );
   t.after(() => server.close());
   const host = ["-h", server.at("socket")];
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
-  await savedQueues(server);
+  await readSavedQueues(server);
   await box.quoin("print-server", "redirect", "--all", ...places);
   await box.kill();
 
-  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  await writeFile(server.at("essay.pdf"), buildCalibrationPdf("Essay"));
   const ways = { near: ["--data", box.data], far: ["--box", box.ready.http ?? "", "--token", "any"] };
   for (const [queue, way] of Object.entries(ways)) {
     await run("lp", [...host, "-d", queue, server.at("essay.pdf")]);

@@ -1,24 +1,31 @@
-// A CUPS server with twenty queues comes under the control of a box, and gets its printers back.
+// Tests redirecting twenty queues of a CUPS server through a box, and undoing that.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import {
   type CupsServer,
   type QueueToMake,
-  savedQueues,
+  readSavedQueues,
   startPrintServer,
   withoutPrints,
 } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
-import { boxProgram } from "../runner/joined-box.ts";
+import { boxProgram } from "../runner/box-program.ts";
 import { isSweep } from "../runner/sweeps.ts";
-import { type TestBox, hallConfig, until } from "./box-process.ts";
-import { hall, heldJobs, ownHall, person, pricedJobs, printed } from "./hall.ts";
+import { hallConfig, type TestBox, until } from "./box-process.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
 
 const run = promisify(execFile);
 const skip = noCupsd();
@@ -40,7 +47,7 @@ interface Site {
   readonly quoin: (...args: readonly string[]) => Promise<readonly Outcome[]>;
 }
 
-/** Old printer that takes PCL and says nothing. */
+/** Starts a simulated old printer that accepts PCL and never responds. */
 async function startSink(t: TestContext): Promise<{ port: number; paper: () => Buffer }> {
   const parts: Buffer[] = [];
   const sink = createServer(
@@ -51,12 +58,14 @@ async function startSink(t: TestContext): Promise<{ port: number; paper: () => B
   return { port: (sink.address() as AddressInfo).port, paper: () => Buffer.concat(parts) };
 }
 
-async function site(
+async function startSite(
   t: TestContext,
   queuesOf: (printer: string, port: number) => readonly QueueToMake[],
 ): Promise<Site> {
   const { port, paper } = await startSink(t);
-  const { box, printer } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${port}]\n` } });
+  const { box, printer } = await startHall(t, {
+    box: { config: `${hallConfig}printers:\n  ports: [${port}]\n` },
+  });
   const server = await startPrintServer(queuesOf(printer.uri, port));
   t.after(() => server.close());
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
@@ -71,19 +80,19 @@ async function site(
 
 const lp = async ({ server }: Site, queue: string, user = "amelie"): Promise<void> => {
   const file = server.at("essay.pdf");
-  await writeFile(file, testDocument("Essay"));
+  await writeFile(file, buildCalibrationPdf("Essay"));
   await run("lp", ["-h", server.at("socket"), "-U", user, "-d", queue, "-t", "Essay", file]);
 };
 
 const cups = (name: "cupsenable" | "cupsdisable", { server }: Site, queue: string) =>
   run(name, ["-h", server.at("socket"), queue]);
 
-/** Writes a language of its maker. */
+/** A driver that writes a proprietary printer language. */
 const epson = "drv:///sample.drv/epson24.ppd";
 const laserjet = "drv:///sample.drv/laserjet.ppd";
 
-/** Fourteen that a box can print for, six that it cannot. */
-const twenty = (printer: string, port: number): readonly QueueToMake[] => [
+/** Twenty queues: fourteen that a box can print for, and six that it cannot. */
+const twentyQueues = (printer: string, port: number): readonly QueueToMake[] => [
   ...Array.from({ length: 9 }, (_, i) => ({
     name: `salle-${i + 1}`,
     device: `${printer}/${i + 1}`,
@@ -119,13 +128,13 @@ const twenty = (printer: string, port: number): readonly QueueToMake[] => [
 test("twenty queues print through the box under their names, and get their printers, options and passwords back", {
   skip,
 }, async (t) => {
-  const place = await site(t, twenty);
+  const place = await startSite(t, twentyQueues);
   const { box, server, quoin, paper } = place;
   for (const queue of ["salle-1", "Vie_scolaire", "secretariat"]) {
     await cups("cupsdisable", place, queue);
     await lp(place, queue);
   }
-  const before = await savedQueues(server);
+  const before = await readSavedQueues(server);
   assert.equal((await quoin("list")).length, 20);
 
   const outcomes = new Map(
@@ -147,10 +156,10 @@ test("twenty queues print through the box under their names, and get their print
     ["estimated", "estimated"],
   );
 
-  // Documents that waited go on under the name of their sender, who pays.
+  // Documents that were waiting in CUPS continue under their sender's name, and the sender pays.
   assert.equal((await endedTitles(box)).length, 0);
   for (const queue of ["salle-1", "Vie_scolaire"]) await cups("cupsenable", place, queue);
-  const rows = await printed(box, 2);
+  const rows = await waitForEndedJobs(box, 2);
   assert.deepEqual(
     rows
       .map(({ queue, login, strength, charged, title }) => [queue, login, strength, charged, title])
@@ -160,14 +169,14 @@ test("twenty queues print through the box under their names, and get their print
       ["salle-1", "amelie", "bound", 1500, "Essay"],
     ],
   );
-  // Output of a maker's driver reaches its printer as it was written.
+  // A vendor driver's output reaches its printer unchanged.
   await lp(place, "profs");
-  const driven = (await printed(box, 3)).find(({ queue }) => queue === "profs");
+  const driven = (await waitForEndedJobs(box, 3)).find(({ queue }) => queue === "profs");
   assert.deepEqual([driven?.impressions, driven?.verified, driven?.login], [3, false, "amelie"]);
   assert.match(paper().toString("latin1"), /\x1bE\x1b&l/);
-  assert.equal((await person(box)).balance, 50_000 - 3000 - 2 * 1500);
+  assert.equal((await fetchUser(box)).balance, 50_000 - 3000 - 2 * 1500);
 
-  // Passwords stay on the server, where root alone reads them.
+  // Device passwords stay on the server, where only root can read them.
   const records = JSON.stringify([
     await box.client.call("GET /api/v1/printers", {}),
     await box.client.call("GET /api/v1/queues", {}),
@@ -177,7 +186,7 @@ test("twenty queues print through the box under their names, and get their print
 
   const returned = await quoin("undo", "--all");
   assert.deepEqual([returned.length, returned.filter(({ emptied }) => emptied).length], [14, 14]);
-  assert.equal(withoutPrints(await savedQueues(server)), withoutPrints(before));
+  assert.equal(withoutPrints(await readSavedQueues(server)), withoutPrints(before));
   assert.deepEqual(
     (await box.client.call("GET /api/v1/queues", {})).queues.map(({ name }) => name),
     ["school"],
@@ -194,43 +203,43 @@ const endedTitles = async (box: TestBox): Promise<readonly string[]> =>
 test("a queue of the same name needs a prefix; a document that waits at the box outlives the way back", {
   skip,
 }, async (t) => {
-  const place = await site(t, (printer) => [{ name: "school", device: printer }]);
+  const place = await startSite(t, (printer) => [{ name: "school", device: printer }]);
   const { quoin, box, server } = place;
-  const before = await savedQueues(server);
+  const before = await readSavedQueues(server);
   assert.equal((await quoinRefused(box, server, "redirect", "school"))[0]?.why, "name-taken");
-  assert.equal(await savedQueues(server), before);
+  assert.equal(await readSavedQueues(server), before);
   const [school] = await quoin("redirect", "school", "--prefix", "lycee-", "--mode", "pull");
   assert.match(school?.to ?? "", /\/lycee-school$/);
 
   await lp(place, "school");
-  const [waiting] = await pricedJobs(box, 1);
+  const [waiting] = await waitForPricedJobs(box, 1);
   assert.equal((await quoin("undo", "--all"))[0]?.emptied, false);
   await box.client.call("POST /api/v1/jobs/{job}/release", {
     params: { job: waiting?.id ?? "" },
     body: { printer: "hall" as never },
     once: "after-the-way-back",
   });
-  assert.equal((await printed(box))[0]?.impressions, 3);
+  assert.equal((await waitForEndedJobs(box))[0]?.impressions, 3);
   assert.equal((await quoin("undo", "--all"))[0]?.emptied, true);
 });
 
-/** The same where nothing was done, which is exit code 1. */
+/** Runs a command that is expected to change nothing and exit with code 1, and returns its outcomes. */
 async function quoinRefused(
   box: TestBox,
   server: CupsServer,
   ...args: readonly string[]
 ): Promise<readonly Outcome[]> {
-  const { quoinHere } = await import("../daemon/cli/quoin.ts");
+  const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data, "--json"];
-  const { code, json } = await quoinHere(["print-server", ...args, ...places]);
+  const { code, json } = await runQuoinInProcess(["print-server", ...args, ...places]);
   assert.equal(code, 1, JSON.stringify(json));
   return json.queues;
 }
 
-/** Enough queues for a command to be still at work after its first two. */
-const many = isSweep ? 40 : 16;
+/** Enough queues that a command is still running after its first two. */
+const queueCount = isSweep ? 40 : 16;
 const classrooms = (printer: string): readonly QueueToMake[] =>
-  Array.from({ length: many }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` }));
+  Array.from({ length: queueCount }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` }));
 const firstQueues = (box: TestBox): Promise<true> =>
   until(
     "the first queues",
@@ -238,8 +247,8 @@ const firstQueues = (box: TestBox): Promise<true> =>
   );
 
 test("stopped half-way, the command is run again, or everything is given back", { skip }, async (t) => {
-  const { box, server, quoin } = await site(t, classrooms);
-  const before = await savedQueues(server);
+  const { box, server, quoin } = await startSite(t, classrooms);
+  const before = await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
   const stopped = async (): Promise<void> => {
     const child = spawn(process.execPath, [boxProgram(), "print-server", "redirect", "--all", ...places], {
@@ -250,20 +259,20 @@ test("stopped half-way, the command is run again, or everything is given back", 
     await once(child, "exit");
   };
   await stopped();
-  assert.equal((await quoin("undo", "--all")).length, many);
-  assert.equal(await savedQueues(server), before);
+  assert.equal((await quoin("undo", "--all")).length, queueCount);
+  assert.equal(await readSavedQueues(server), before);
   await stopped();
   const again = await quoin("redirect", "--all");
-  assert.deepEqual([again.length, again.filter(({ to }) => to === undefined)], [many, []]);
+  assert.deepEqual([again.length, again.filter(({ to }) => to === undefined)], [queueCount, []]);
   await quoin("undo", "--all");
-  assert.equal(await savedQueues(server), before);
-  assert.deepEqual((await heldJobs(box)).length, 0);
+  assert.equal(await readSavedQueues(server), before);
+  assert.deepEqual((await fetchHeldJobs(box)).length, 0);
 });
 
 test("without its driver a queue sends documents that the box reads, and gets the driver back", {
   skip,
 }, async (t) => {
-  const place = await site(t, (printer, port) => [
+  const place = await startSite(t, (printer, port) => [
     {
       name: "profs",
       device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`,
@@ -274,7 +283,7 @@ test("without its driver a queue sends documents that the box reads, and gets th
     { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
   ]);
   const { box, server, quoin, paper } = place;
-  const before = await savedQueues(server);
+  const before = await readSavedQueues(server);
   const driver = await readFile(server.at("etc/ppd/profs.ppd"), "utf8");
   assert.equal((await quoin("redirect", "profs", "--mode", "direct", "--trust"))[0]?.counts, "estimated");
   assert.deepEqual(await quoin("driverless", "profs"), [{ name: "profs", driverless: true }]);
@@ -288,13 +297,14 @@ test("without its driver a queue sends documents that the box reads, and gets th
     "CUPS uses the new driver",
   );
   await lp(place, "profs");
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);
   assert.match(paper().toString("latin1"), /\x1bE\x1b&l/);
 
-  // A maker's own language: the command names both ways on, and replaces the driver only where the printer takes another language.
-  const { quoinHere } = await import("../daemon/cli/quoin.ts");
-  const { stdout } = await quoinHere([
+  // With a proprietary language, the command names both options, and replaces the driver only if the printer
+  // accepts another language.
+  const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
+  const { stdout } = await runQuoinInProcess([
     "print-server",
     "list",
     "--cups",
@@ -314,12 +324,15 @@ test("without its driver a queue sends documents that the box reads, and gets th
   );
   assert.deepEqual([maker?.counts, matricielle?.why], ["pages", "language"]);
   await lp(place, "maker");
-  const read = (await printed(box, 2)).find(({ queue }) => queue === "maker");
+  const read = (await waitForEndedJobs(box, 2)).find(({ queue }) => queue === "maker");
   assert.deepEqual([read?.impressions, read?.login, read?.ended], [3, "amelie", "completed"]);
 
   await quoin("undo", "--all");
-  // CUPS writes down that the queue has no location.
-  assert.equal(withoutPrints(await savedQueues(server)).replaceAll("Location \n", ""), withoutPrints(before));
+  // Ignore the empty Location line that CUPS adds.
+  assert.equal(
+    withoutPrints(await readSavedQueues(server)).replaceAll("Location \n", ""),
+    withoutPrints(before),
+  );
   assert.ok(
     (await readFile(server.at("etc/ppd/profs.ppd"), "utf8")) === driver,
     "the driver is the former one, with its settings",
@@ -329,21 +342,21 @@ test("without its driver a queue sends documents that the box reads, and gets th
 test("CUPS stops half-way: a sentence for each queue, and all go back once it runs again", {
   skip,
 }, async (t) => {
-  const { box, server, quoin } = await site(t, classrooms);
-  const before = await savedQueues(server);
+  const { box, server, quoin } = await startSite(t, classrooms);
+  const before = await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
-  const { quoinHere } = await import("../daemon/cli/quoin.ts");
-  const running = quoinHere(["print-server", "redirect", "--all", ...places]);
+  const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
+  const running = runQuoinInProcess(["print-server", "redirect", "--all", ...places]);
   await firstQueues(box);
   await server.kill();
   const { stdout, stderr } = await running;
   assert.match(stdout, /CUPS stopped answering\. Start it, then run this again/, stderr);
   assert.doesNotMatch(stdout, /ECONN|ENOENT|socket/);
-  const silent = await quoinHere(["print-server", "list", ...places]);
+  const silent = await runQuoinInProcess(["print-server", "list", ...places]);
   assert.match(silent.stderr, /CUPS doesn't answer at/);
   await server.restart();
   await quoin("undo", "--all");
-  assert.equal(await savedQueues(server), before);
+  assert.equal(await readSavedQueues(server), before);
   assert.deepEqual(
     (await box.client.call("GET /api/v1/queues", {})).queues.map(({ name }) => name),
     ["school"],
@@ -353,16 +366,16 @@ test("CUPS stops half-way: a sentence for each queue, and all go back once it ru
 test("from another machine, with the box's own certificate: a second run changes nothing, and the way back needs no box", {
   skip,
 }, async (t) => {
-  const { box, printer } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const server = await startPrintServer([{ name: "profs", device: `${printer.uri}/2` }]);
   t.after(() => server.close());
-  const before = await savedQueues(server);
+  const before = await readSavedQueues(server);
   const token = String(
     (await box.quoin("api-key", "add", "print-server", "--scopes", "technician"))["token"],
   );
-  const { quoinHere } = await import("../daemon/cli/quoin.ts");
+  const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
   const at = (address: string, ...args: readonly string[]) =>
-    quoinHere([
+    runQuoinInProcess([
       "print-server",
       ...args,
       "--cups",
@@ -391,17 +404,17 @@ test("from another machine, with the box's own certificate: a second run changes
   await box.stop();
   const returned = await at(https, "undo", "--all", "--json");
   assert.deepEqual([returned.code, returned.json.queues?.[0]?.emptied], [0, false], returned.stdout);
-  assert.equal(await savedQueues(server), before);
+  assert.equal(await readSavedQueues(server), before);
 });
 
 test("a job that prints is left to end, or starts over where that is asked", { skip }, async (t) => {
-  // A printer that takes a connection and nothing else keeps its job.
-  const place = await site(t, (_, port) => [
+  // A printer that accepts a connection but nothing more keeps its job pending.
+  const place = await startSite(t, (_, port) => [
     { name: "busy", device: `lpd://127.0.0.1:${port}/lp?reserve=none` },
   ]);
   await lp(place, "busy");
   const { box, server, quoin } = place;
-  await savedQueues(server);
+  await readSavedQueues(server);
   assert.equal((await quoinRefused(box, server, "redirect", "busy"))[0]?.why, "busy");
   assert.match((await quoin("redirect", "busy", "--now"))[0]?.to ?? "", /busy$/);
 });

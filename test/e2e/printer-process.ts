@@ -1,5 +1,5 @@
-// Runs the fake printer in a process of its own: its paper log outlives whatever is killed around it, and counts across several runs of a
-// box.
+// Runs the fake printer in its own process, so that its paper log survives when boxes are killed and
+// restarted.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -11,13 +11,13 @@ const script = join(import.meta.dirname, "../fakes/printer-main.ts");
 export interface PrinterReport {
   readonly paper: readonly PaperEntry[];
   readonly jobs: FakePrinter["jobs"];
-  /** Operation ids in the order they came. */
+  /** IPP operation ids, in the order received. */
   readonly asked: readonly number[];
 }
 
 export interface PrinterProcess {
   readonly uri: string;
-  /** Pages that came out and requests, since it was started. */
+  /** Returns the pages printed and the requests received since the printer started. */
   fetchReport(): Promise<PrinterReport>;
   tell(act: "jam" | "resume" | "stall" | "forget" | "restart", ...args: readonly unknown[]): Promise<void>;
   stop(): Promise<void>;

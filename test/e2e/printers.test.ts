@@ -1,40 +1,54 @@
-// Tests difficult printers: they stall, vanish, lie, talk nonsense, jam with their owner gone, and forget. Checked are the charge, the
-// user's text, and the list for review.
+// Tests printers that stall, vanish, miscount, send garbage, jam after their user has left, or forget jobs.
+// Checks the charge, the text shown to the user, and the review list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import type { Quirks } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob, until } from "./box-process.ts";
-import { again, hall, keys, ownHall, person, pricedJobs, printed, release, says } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import {
+  fetchUser,
+  pressKeys,
+  releaseWithCard,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
-/** More than any socket holds: a printer that takes no more bytes is noticed. */
-const large = Buffer.concat([testDocument("Atlas"), Buffer.from(`%${"x".repeat(16_000_000)}\n%%EOF\n`)]);
+/** Larger than any socket buffer, so that a printer that stops reading is noticed. */
+const large = Buffer.concat([
+  buildCalibrationPdf("Atlas"),
+  Buffer.from(`%${"x".repeat(16_000_000)}\n%%EOF\n`),
+]);
 
 const skip = needs("faketime");
 
 test("a printer that stops taking bytes, never seen to count: after two minutes its owner may stop, nothing is charged, a person is told to look", {
   skip,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   printer.stall(1_000_000);
   await printJob(box.ready.ipp, large);
-  await pricedJobs(box, 1);
-  await release(box);
-  await says(box, /Sending to the printer|Printing/);
-  // The clock does not jump here: the kernel still takes bytes for a while, and a print that moves on ends a deserted visit.
-  const stopped = await says(box, /The printer has stopped: it stopped accepting the document/);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForScreen(box, /Sending to the printer|Printing/);
+  // Do not advance the clock yet: the kernel still accepts bytes for a while, and any progress would end an
+  // unattended session.
+  const stopped = await waitForScreen(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
   await clock.forward(box, 125);
-  await says(box, /1 wait 2 stop and get a refund/);
-  await keys(box, "2");
-  const result = await says(box, /The printer didn't confirm your document\. Nothing was charged/);
+  await waitForScreen(box, /1 wait 2 stop and get a refund/);
+  await pressKeys(box, "2");
+  const result = await waitForScreen(box, /The printer didn't confirm your document\. Nothing was charged/);
   assert.match(result, /An administrator will check/);
   assert.deepEqual(
-    [(await person(box)).balance, (await person(box)).reserved, printer.paper.length],
+    [(await fetchUser(box)).balance, (await fetchUser(box)).reserved, printer.paper.length],
     [50_000, 0, 0],
   );
 });
@@ -42,26 +56,36 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
 test("a jam while its owner leaves: after two minutes it is canceled, one side is charged, and who waits is told why, then printed", {
   skip,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env }, printer: { pageMs: 20 } });
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, {
+    box: { env: clock.env },
+    printer: { pageMs: 20 },
+  });
   await addPerson(box, { login: "bruno", name: "Bruno", card: "B0B0" });
   printer.jam(1);
-  await printJob(box.ready.ipp, testDocument("Hers"), "amelie", "Hers");
-  await printJob(box.ready.ipp, testDocument("His"), "bruno", "His");
-  await pricedJobs(box, 2);
-  await release(box);
-  assert.match(await says(box, /The printer has stopped: the paper is jammed/), /leave and stop/);
-  await keys(box, "*");
-  await release(box, "B0B0");
-  await says(box, /The printer is busy\. You're next\. The printer has stopped: the paper is jammed/);
-  assert.equal((await person(box)).reserved, 3000, "hers is set aside while the printer stands");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Hers"), "amelie", "Hers");
+  await printJob(box.ready.ipp, buildCalibrationPdf("His"), "bruno", "His");
+  await waitForPricedJobs(box, 2);
+  await releaseWithCard(box);
+  assert.match(await waitForScreen(box, /The printer has stopped: the paper is jammed/), /leave and stop/);
+  await pressKeys(box, "*");
+  await releaseWithCard(box, "B0B0");
+  await waitForScreen(
+    box,
+    /The printer is busy\. You're next\. The printer has stopped: the paper is jammed/,
+  );
+  assert.equal((await fetchUser(box)).reserved, 3000, "hers is set aside while the printer stands");
   await clock.forward(box, 125);
-  const [hers, his] = (await printed(box, 2)).sort((a, b) => a.title.localeCompare(b.title));
+  const [hers, his] = (await waitForEndedJobs(box, 2)).sort((a, b) => a.title.localeCompare(b.title));
   assert.deepEqual([hers?.title, hers?.ended, hers?.impressions, hers?.charged], ["Hers", "aborted", 1, 500]);
   assert.deepEqual([hers?.expected, hers?.reason?.split(", ")[0]], [3, "media-jam-error"], "1 of 3, and why");
   assert.deepEqual([his?.title, his?.ended, his?.impressions, his?.charged], ["His", "completed", 3, 3000]);
   assert.deepEqual(
-    [(await person(box)).balance, (await person(box)).reserved, (await person(box, "bruno")).balance],
+    [
+      (await fetchUser(box)).balance,
+      (await fetchUser(box)).reserved,
+      (await fetchUser(box, "bruno")).balance,
+    ],
     [49_500, 0, 47_000],
   );
   assert.deepEqual(
@@ -71,16 +95,16 @@ test("a jam while its owner leaves: after two minutes it is canceled, one side i
 });
 
 test("a printer that vanishes mid-job and comes back: everything that came out is charged, once", async (t) => {
-  const { box, printer } = await hall(t, { printer: { pageMs: 300 } });
+  const { box, printer } = await startHall(t, { printer: { pageMs: 300 } });
   printer.vanish({ impressions: 1 });
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
-  await release(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   await until("the last side", async () => printer.paper.length === 3 || undefined);
-  assert.equal((await person(box)).reserved, 3000);
+  assert.equal((await fetchUser(box)).reserved, 3000);
   await printer.comeBack();
-  assert.match(await says(box, /pages printed/), /3 pages printed · €0.30/);
-  const [row, ...more] = await printed(box);
+  assert.match(await waitForScreen(box, /pages printed/), /3 pages printed · €0.30/);
+  const [row, ...more] = await waitForEndedJobs(box);
   assert.deepEqual(
     [more.length, row?.impressions, row?.charged, row?.review, printer.documents.length],
     [0, 3, 3000, undefined, 1],
@@ -90,31 +114,34 @@ test("a printer that vanishes mid-job and comes back: everything that came out i
 test("a printer that vanishes for good: after five minutes its pages so far are charged, and a person is asked to look", {
   skip,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env }, printer: { pageMs: 400 } });
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
-  await release(box);
-  await says(box, /Pages printed: 1 of 3/);
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, {
+    box: { env: clock.env },
+    printer: { pageMs: 400 },
+  });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  await waitForScreen(box, /Pages printed: 1 of 3/);
   printer.vanish();
   await clock.forward(box, 15);
-  await says(box, /The printer has stopped: it does not answer/);
+  await waitForScreen(box, /The printer has stopped: it does not answer/);
   await clock.forward(box, 310);
   await until("the box to give up", async () => /asking the printer to cancel/.test(box.log()) || undefined);
   await clock.forward(box, 60);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.ok(row && row.impressions >= 1 && row.impressions < 3, `${row?.impressions} counted`);
   assert.deepEqual([row.ended, row.verified, row.review], ["aborted", false, "never-confirmed"]);
-  assert.equal((await person(box)).balance, 50_000 - row.charged);
-  assert.equal((await person(box)).reserved, 0);
+  assert.equal((await fetchUser(box)).balance, 50_000 - row.charged);
+  assert.equal((await fetchUser(box)).reserved, 0);
 });
 
 test("a printer that vanishes amid the document and comes back switched off and on: nothing printed, nothing charged, the job is told of", async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   printer.vanish({ bytes: 1_000_000 });
   await printJob(box.ready.ipp, large);
-  await pricedJobs(box, 1);
-  await release(box);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   await until("the printer to be gone", () =>
     fetch(`http://127.0.0.1:${printer.port}/control`).then(
       () => undefined,
@@ -123,13 +150,13 @@ test("a printer that vanishes amid the document and comes back switched off and 
   );
   printer.restart();
   await printer.comeBack();
-  const result = await says(box, /charged/);
+  const result = await waitForScreen(box, /charged/);
   t.diagnostic(result);
-  await until("money to be free", async () => (await person(box)).reserved === 0 || undefined);
-  assert.deepEqual([(await person(box)).balance, printer.paper.length], [50_000, 0]);
+  await until("money to be free", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  assert.deepEqual([(await fetchUser(box)).balance, printer.paper.length], [50_000, 0]);
 });
 
-const lies: readonly {
+const miscounts: readonly {
   readonly says: string;
   readonly quirks: Quirks;
   readonly impressions: number;
@@ -144,7 +171,7 @@ const lies: readonly {
     review: "more-than-sent",
   },
   { says: "nothing at all", quirks: { counts: "none" }, impressions: 3, charged: 3000, review: "no-count" },
-  // 0 at the end is no evidence; the sheets of a one-sided job are.
+  // A count of 0 at the end is no evidence, but the sheet count of a one-sided job is.
   { says: "0 at the end", quirks: { zeroAtEnd: true }, impressions: 3, charged: 3000, review: undefined },
   {
     says: "fewer than came out",
@@ -154,46 +181,46 @@ const lies: readonly {
     review: "fewer-than-sent",
   },
 ];
-for (const lie of lies) {
+for (const lie of miscounts) {
   test(`a printer that counts ${lie.says}: charged ${lie.charged}, ${lie.review === undefined ? "by its sheets" : "and a person is asked to look"}`, async (t) => {
-    const { box, printer } = await hall(t, { printer: { quirks: lie.quirks } });
-    await printJob(box.ready.ipp, testDocument("Essay"));
-    await pricedJobs(box, 1);
-    await release(box);
-    const [row] = await printed(box);
+    const { box, printer } = await startHall(t, { printer: { quirks: lie.quirks } });
+    await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+    await waitForPricedJobs(box, 1);
+    await releaseWithCard(box);
+    const [row] = await waitForEndedJobs(box);
     assert.deepEqual(
       [row?.impressions, row?.charged, row?.review, row?.verified],
       [lie.impressions, lie.charged, lie.review, false],
     );
     assert.equal(printer.paper.length, 3);
-    assert.equal((await person(box)).balance, 50_000 - lie.charged);
+    assert.equal((await fetchUser(box)).balance, 50_000 - lie.charged);
     const shown = await box.quoin("job", "show", String(row?.number));
     assert.equal(shown["review"], lie.review);
-    t.diagnostic(await says(box, /charged|printed/));
+    t.diagnostic(await waitForScreen(box, /charged|printed/));
   });
 }
 
 test("a printer that forgets the job it prints: its pages so far are charged, and a person is asked to look", async (t) => {
-  const { box, printer } = await hall(t, { printer: { quirks: { tellsJam: "nowhere" } } });
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
+  const { box, printer } = await startHall(t, { printer: { quirks: { tellsJam: "nowhere" } } });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
   // The printer halts after one page without saying so, however long the box takes to look.
   printer.jam(1);
-  await release(box);
-  await says(box, /Pages printed: 1 of 3/);
+  await releaseWithCard(box);
+  await waitForScreen(box, /Pages printed: 1 of 3/);
   printer.forget();
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.impressions, row?.charged, row?.review], [1, 500, "never-confirmed"]);
-  assert.equal((await person(box)).balance, 49_500);
-  t.diagnostic(await says(box, /charged|printed/));
+  assert.equal((await fetchUser(box)).balance, 49_500);
+  t.diagnostic(await waitForScreen(box, /charged|printed/));
 });
 
 test("a printer that answers nonsense before it has the document: nothing is printed or charged, the job waits, and it works later", async (t) => {
-  const { box, printer } = await hall(t);
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
+  const { box, printer } = await startHall(t);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
   printer.answer("html", [operations.createJob]);
-  await release(box);
+  await releaseWithCard(box);
   for (const kind of [
     "html",
     "garbage",
@@ -204,75 +231,75 @@ test("a printer that answers nonsense before it has the document: nothing is pri
     "endless",
   ] as const) {
     printer.answer(kind, [operations.createJob]);
-    if (kind !== "html") await keys(box, "##");
-    const said = await says(box, /Nothing was printed or charged|charged/);
-    assert.match(said, /still in your list/, `${kind}: ${said}`);
-    assert.deepEqual([(await person(box)).balance, (await person(box)).reserved], [50_000, 0], kind);
-    // Back to the list: one who is refused does not take the card up again.
-    await keys(box, "#");
-    await says(box, /to print.*0\.\d\d/);
+    if (kind !== "html") await pressKeys(box, "##");
+    const screenText = await waitForScreen(box, /Nothing was printed or charged|charged/);
+    assert.match(screenText, /still in your list/, `${kind}: ${screenText}`);
+    assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0], kind);
+    // Return to the list by key, because a refused user does not tap the card again.
+    await pressKeys(box, "#");
+    await waitForScreen(box, /to print.*0\.\d\d/);
   }
   assert.equal(printer.paper.length, 0);
   printer.answer(undefined);
-  await keys(box, "##");
-  await says(box, /3 pages printed · €0.30/);
+  await pressKeys(box, "##");
+  await waitForScreen(box, /3 pages printed · €0.30/);
   assert.equal(printer.paper.length, 3);
 });
 
 test("a printer that answers nonsense once it has the document: told as stopped, ended after five minutes, and a person is asked to look", {
   skip,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   printer.answer("garbage", [operations.getJobAttributes]);
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
-  await release(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   await until("the document to be there", async () => printer.documents.length > 0 || undefined);
   await clock.forward(box, 15);
-  await says(box, /The printer has stopped: it does not answer/);
+  await waitForScreen(box, /The printer has stopped: it does not answer/);
   await clock.forward(box, 310);
   await until("the box to give up", async () => /asking the printer to cancel/.test(box.log()) || undefined);
   await clock.forward(box, 60);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.impressions, row?.charged, row?.verified, row?.review],
     [0, 0, false, "printer-lost"],
   );
-  assert.deepEqual([(await person(box)).balance, (await person(box)).reserved], [50_000, 0]);
+  assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0]);
 });
 
 test("killed amid a print, the printer silent ever after: after fifteen minutes nothing is reserved, and a person is asked to look", {
   skip,
 }, async (t) => {
-  const { box, printer } = await ownHall(t, { printer: { pageMs: 2_000 } });
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await pricedJobs(box, 1);
-  await release(box);
+  const { box, printer } = await startHallInOwnProcess(t, { printer: { pageMs: 2_000 } });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   await box.kill();
   printer.vanish();
-  const clock = await jumpingClock(t);
-  const life = await again(t, box.data, { env: clock.env });
+  const clock = await createJumpingClock(t);
+  const life = await restartBoxProcess(t, box.data, { env: clock.env });
   await until(
     "a try in vain",
     async () => /printer silent, asked again shortly/.test(life.log()) || undefined,
   );
   await clock.forward(life, 14 * 60);
-  assert.equal((await person(life)).reserved, 3000, "it may yet answer");
+  assert.equal((await fetchUser(life)).reserved, 3000, "it may yet answer");
   await clock.forward(life, 90);
-  const [row] = await printed(life);
+  const [row] = await waitForEndedJobs(life);
   assert.deepEqual(
     [row?.impressions, row?.charged, row?.verified, row?.review],
     [0, 0, false, "printer-lost"],
   );
-  assert.deepEqual([(await person(life)).balance, (await person(life)).reserved], [50_000, 0]);
+  assert.deepEqual([(await fetchUser(life)).balance, (await fetchUser(life)).reserved], [50_000, 0]);
   await printer.comeBack();
   await clock.forward(life, 60);
   await until("the printer to be asked again", async () => {
     const { printers } = await life.client.call("GET /api/v1/printers", {});
     return printers[0]?.state === "idle" || undefined;
   });
-  assert.equal((await printed(life)).length, 1, "what was settled stays settled");
+  assert.equal((await waitForEndedJobs(life)).length, 1, "what was settled stays settled");
   assert.equal(printer.documents.length, 1);
 });

@@ -1,37 +1,45 @@
-// Tests that a box's files reveal nothing: no card, code, PIN, password or title of a document is in its data, its log or its backup.
+// Tests that no card number, code, PIN, password or document title appears in a box's data, log or backup.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { nameValue } from "../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { ask, integerValue, jobId } from "../daemon/ipp/exchange.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { integerValue, jobIdOf, sendIpp } from "../daemon/ipp/ipp-client.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { needs } from "../setup/tools.ts";
 import {
   addPerson,
   type BoxProcess,
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   hallConfig,
   newDirectory,
-  priced,
   printJob,
   removeDirectory,
   until,
+  waitForPricedJob,
 } from "./box-process.ts";
-import { cluster, startBoxes } from "./boxes.ts";
-import { again, heldJobs, keys, ownHall, printed, release, says } from "./hall.ts";
+import { formCluster, startBoxes } from "./boxes.ts";
+import {
+  fetchHeldJobs,
+  pressKeys,
+  releaseWithCard,
+  restartBoxProcess,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForScreen,
+} from "./hall.ts";
 
 const secrets = { card: "04A1B2C3D4E5F6", code: "90817263", pin: "73910482", password: "correct-horse-4711" };
 const title = { printed: "Report-4711", given: "Dismissal-4711", unclaimed: "Complaint-4711" };
 const portOf = (uri: string | undefined): number =>
   Number(new URL((uri ?? "").replace(/^ipps?:/, "http:")).port);
 
-/** Every file under a directory that holds these bytes. */
-async function holding(directory: string, text: string): Promise<string[]> {
+/** Lists the files under a directory that contain the text. */
+async function findFilesContaining(directory: string, text: string): Promise<string[]> {
   const found: string[] = [];
   for (const entry of await readdir(directory, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
@@ -41,7 +49,7 @@ async function holding(directory: string, text: string): Promise<string[]> {
 }
 
 test("after a visit with everything secret in it, neither data nor log nor backup holds a secret", async (t) => {
-  const { box, printer } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
+  const { box, printer } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
   const params = { login: "karim" };
   await addPerson(box, { login: "karim", name: "Karim", card: secrets.card });
   await box.quoin("code", "set", "karim", secrets.code);
@@ -58,41 +66,41 @@ test("after a visit with everything secret in it, neither data nor log nor backu
     code: operations.printJob,
     printer: "/ipp/print/safe",
     user: "karim",
-    document: testDocument("Essay"),
+    document: buildCalibrationPdf("Essay"),
   };
   const named = (name: string) => ({ operation: [nameValue("job-name", name)] });
   const proven = { secure: true, headers: { authorization } };
   const ipp = portOf(box.ready.ipp);
   const ipps = portOf(box.ready.ipps);
-  assert.equal((await ask(ipps, { ...asking, ...proven, ...named(title.printed) })).status, statuses.ok);
-  await priced(box);
+  assert.equal((await sendIpp(ipps, { ...asking, ...proven, ...named(title.printed) })).status, statuses.ok);
+  await waitForPricedJob(box);
   await box.quoin("sim", "card", secrets.card, "--terminal", "hall");
-  await says(box, /PIN/);
-  await keys(box, `${secrets.pin.split("").reverse().join("")}#`);
-  await keys(box, `${secrets.pin}#`);
-  await says(box, /to print.*0\.\d\d/);
-  await keys(box, "##");
-  const [row] = await printed(box);
+  await waitForScreen(box, /PIN/);
+  await pressKeys(box, `${secrets.pin.split("").reverse().join("")}#`);
+  await pressKeys(box, `${secrets.pin}#`);
+  await waitForScreen(box, /to print.*0\.\d\d/);
+  await pressKeys(box, "##");
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.title, printer.paper.length],
     [title.printed, 3],
     "its owner's history tells what it was",
   );
-  await keys(box, "*");
-  await keys(box, `${secrets.code}#`);
+  await pressKeys(box, "*");
+  await pressKeys(box, `${secrets.code}#`);
 
-  const given = jobId(await ask(ipps, { ...asking, ...proven, ...named(title.given) }));
-  const unclaimed = jobId(await ask(ipp, { ...asking, ...named(title.unclaimed) }));
+  const given = jobIdOf(await sendIpp(ipps, { ...asking, ...proven, ...named(title.given) }));
+  const unclaimed = jobIdOf(await sendIpp(ipp, { ...asking, ...named(title.unclaimed) }));
   const cancel = (id: number) => ({
     ...asking,
     document: [],
     code: operations.cancelJob,
     operation: [integerValue("job-id", id)],
   });
-  assert.equal((await ask(ipps, { ...cancel(given), ...proven })).status, statuses.ok);
-  assert.equal((await ask(ipp, cancel(unclaimed))).status, statuses.ok);
+  assert.equal((await sendIpp(ipps, { ...cancel(given), ...proven })).status, statuses.ok);
+  assert.equal((await sendIpp(ipp, cancel(unclaimed))).status, statuses.ok);
   const rows = await until("both ends", async () =>
-    (await endedJobs(box)).length === 3 ? endedJobs(box) : undefined,
+    (await fetchEndedJobs(box)).length === 3 ? fetchEndedJobs(box) : undefined,
   );
   assert.deepEqual(rows.map((each) => each.title).toSorted(), ["", "", title.printed]);
 
@@ -101,12 +109,20 @@ test("after a visit with everything secret in it, neither data nor log nor backu
   await box.quoin("backup", join(beside, "monday.backup"));
   assert.equal(await box.stop(), 0, box.log());
   for (const [what, secret] of Object.entries(secrets)) {
-    assert.deepEqual([...(await holding(box.data, secret)), ...(await holding(beside, secret))], [], what);
+    assert.deepEqual(
+      [...(await findFilesContaining(box.data, secret)), ...(await findFilesContaining(beside, secret))],
+      [],
+      what,
+    );
     assert.ok(!box.log().includes(secret), `${what} in the log`);
   }
   for (const name of Object.values(title)) {
     assert.ok(!box.log().includes(name), `${name} in the log`);
-    assert.deepEqual([...(await holding(box.data, name)), ...(await holding(beside, name))], [], name);
+    assert.deepEqual(
+      [...(await findFilesContaining(box.data, name)), ...(await findFilesContaining(beside, name))],
+      [],
+      name,
+    );
   }
 });
 
@@ -116,7 +132,7 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   await using server = await startSmtpServer();
   server.refusesRecipients = "451 4.3.0 later";
   const config = `${hallConfig}mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example }\n`;
-  const { box } = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"], config } });
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--ipps", "127.0.0.1:0"], config } });
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params,
@@ -124,15 +140,15 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   });
   const action = { do: "mail" as const, to: "office@school.example" };
   await box.client.call("PUT /api/v1/rules", { body: { rules: [{ id: "all", when: {}, action }] } });
-  await printJob(box.ready.ipp, testDocument("x"), "amelie", "Thesis-4712");
-  await priced(box);
-  await release(box);
-  await printed(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("x"), "amelie", "Thesis-4712");
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
   await until("the mail to wait", async () =>
     (await readdir(join(box.data, "mail"))).length > 0 ? true : undefined,
   );
-  await printJob(box.ready.ipp, testDocument("x"), "amelie", "Waiting-4713");
-  await priced(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("x"), "amelie", "Waiting-4713");
+  await waitForPricedJob(box);
   const headers = { authorization: `Basic ${Buffer.from(`amelie:${secrets.password}`).toString("base64")}` };
   const empty = {
     code: operations.printJob,
@@ -140,7 +156,7 @@ test("titles of documents that wait, were printed, refused and told by mail are 
     user: "amelie",
     document: new Uint8Array(),
   };
-  const refused = await ask(portOf(box.ready.ipps), {
+  const refused = await sendIpp(portOf(box.ready.ipps), {
     ...empty,
     secure: true,
     headers,
@@ -160,9 +176,9 @@ test("titles of documents that wait, were printed, refused and told by mail are 
   const all = ["Refused-4714", "Thesis-4712", "Waiting-4713", "Thesis-4712"];
   assert.deepEqual(await shown(box), all);
   assert.equal(await box.stop(), 0, box.log());
-  for (const name of all) assert.deepEqual(await holding(box.data, name), [], name);
+  for (const name of all) assert.deepEqual(await findFilesContaining(box.data, name), [], name);
 
-  const next = await again(t, box.data, { config });
+  const next = await restartBoxProcess(t, box.data, { config });
   assert.deepEqual(await shown(next), all);
   server.refusesRecipients = "";
   await next.client.call("POST /api/v1/mail/retry", {});
@@ -176,10 +192,11 @@ test("a box of a cluster shows the titles of the others' documents, and no disk 
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   await using boxes = await startBoxes(["hosted", "hosted"]);
-  await furnish(boxes.at(0), printer.uri);
-  await cluster(boxes, 1);
-  await printJob(boxes.at(0).ready.ipp, testDocument("x"), "amelie", "Shared-4716");
-  const shown = async () => (await heldJobs(boxes.at(1))).find(({ title: each }) => each === "Shared-4716");
+  await furnishBox(boxes.at(0), printer.uri);
+  await formCluster(boxes, 1);
+  await printJob(boxes.at(0).ready.ipp, buildCalibrationPdf("x"), "amelie", "Shared-4716");
+  const shown = async () =>
+    (await fetchHeldJobs(boxes.at(1))).find(({ title: each }) => each === "Shared-4716");
   await until("the other box to show it", shown);
-  for (const { data } of boxes.all) assert.deepEqual(await holding(data, "Shared-4716"), []);
+  for (const { data } of boxes.all) assert.deepEqual(await findFilesContaining(data, "Shared-4716"), []);
 });

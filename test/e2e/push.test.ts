@@ -1,5 +1,5 @@
-// Tests messages on a device while no page is open: a real Chromium subscribes in the portal, and its service worker shows what the box
-// sends through a push service on loopback.
+// Tests push notifications with no page open: a real Chromium subscribes in the portal, and its service
+// worker shows what the box sends through a push service on loopback.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { chromium } from "playwright-core";
-import { issue, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { issueCertificate, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { say } from "../../daemon/words/index.ts";
@@ -16,10 +16,10 @@ import { pushHost, startPushService } from "../fakes/push-service.ts";
 import { needs, toolPath } from "../setup/tools.ts";
 import { hallConfig, newDirectory, printJob, removeDirectory, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { ownHall, pricedJobs, release } from "./hall.ts";
+import { releaseWithCard, startHallInOwnProcess, waitForPricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { shownMessages } from "./in-page.mjs";
-import { password, signIn, tab, unfold } from "./portal-person.ts";
+import { expandSections, password, signIn, tab } from "./portal-person.ts";
 import { launchOptions } from "./shared-browser.ts";
 
 const skip = needs("chromium", "certutil");
@@ -28,7 +28,11 @@ const run = promisify(execFile);
 test("after a print the price is on the device, though no page is open", { skip, timeout }, async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("push services", making);
-  const { key, chain: cert } = await issue(authority, { dns: [pushHost], ip: ["127.0.0.1"] }, making);
+  const { key, chain: cert } = await issueCertificate(
+    authority,
+    { dns: [pushHost], ip: ["127.0.0.1"] },
+    making,
+  );
   await using service = await startPushService({ key, cert });
   const home = await newDirectory();
   t.after(() => removeDirectory(home));
@@ -40,12 +44,12 @@ test("after a print the price is on the device, though no page is open", { skip,
   await run("certutil", ["-A", "-d", `sql:${store}`, "-n", "push", "-t", "C,,", "-i", ca]);
 
   const config = `${hallConfig}network: { proxy: "${service.proxy}" }\n`;
-  const { box } = await ownHall(t, { box: { config, env: { NODE_EXTRA_CA_CERTS: ca } } });
+  const { box } = await startHallInOwnProcess(t, { box: { config, env: { NODE_EXTRA_CA_CERTS: ca } } });
   await box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password },
   });
-  // Subscriptions belong to a profile on the disk; the whole browser has them, its headless shell does not.
+  // Use the full browser with a profile on disk, because the headless shell has no push subscriptions.
   const context = await chromium.launchPersistentContext(join(home, "profile"), {
     ...launchOptions(),
     executablePath: toolPath("chromium") ?? "",
@@ -62,15 +66,15 @@ test("after a print the price is on the device, though no page is open", { skip,
   const page = await context.newPage();
   await signIn(page, box.ready.http);
   await tab(page, "portal.account").click();
-  await unfold(page, "portal.notices");
+  await expandSections(page, "portal.notices");
   await page.getByRole("switch", { name: say("fr", "portal.push") }).click();
   await page.getByRole("switch", { name: say("fr", "portal.push"), checked: true }).waitFor();
   const worker = context.serviceWorkers()[0] ?? (await context.waitForEvent("serviceworker"));
   await page.goto("about:blank");
 
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await pricedJobs(box, 1);
-  await release(box);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
   const shown = await until("the message", async () => {
     const all = await worker.evaluate(shownMessages);
     return all.length > 0 ? all : undefined;

@@ -1,18 +1,19 @@
-// Tests that a client reads back at once, at the same box, what it was answered as done. Nothing here may wait or ask twice.
+// Tests that a client reads back at once, at the same box, what it was answered as done. Nothing here may
+// wait or ask twice.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { printJob } from "./box-process.ts";
-import { sharedHall } from "./hall.ts";
+import { shareHall } from "./hall.ts";
 
-const hall = sharedHall();
+const hall = shareHall();
 const rounds = 5;
 
 test("a job that IPP has accepted is in the API", async () => {
   const { box } = await hall();
   for (let round = 0; round < rounds; round++) {
-    const number = await printJob(box.ready.ipp, testDocument(`Essay ${round}`));
+    const number = await printJob(box.ready.ipp, buildCalibrationPdf(`Essay ${round}`));
     const job = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
     assert.equal(job.number, number);
   }

@@ -1,17 +1,17 @@
-// Tests how a new make of reader is set up at a box that runs: connected, its way of writing cards learnt from one that is known, used by
-// another reader, and kept from being removed while it is used.
+// Tests setting up a new make of reader on a running box: its card format is learnt from a known card and
+// reused by another reader, and the profile cannot be removed while in use.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { test } from "node:test";
 import { addPerson } from "./box-process.ts";
 import { until } from "./boxes.ts";
-import { hall } from "./hall.ts";
+import { startHall } from "./hall.ts";
 
 const params = { terminal: "hall" as never };
 
 test("a reader on the network writes bytes the other way round: learnt from a known card, and its owner signs in", async (t) => {
-  const { box } = await hall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
+  const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   const { client } = box;
   await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall" as never] } });
   await addPerson(box, { login: "zoe", name: "Zoé", card: "04A1B2C3" });
@@ -36,7 +36,7 @@ test("a reader on the network writes bytes the other way round: learnt from a kn
     () => true,
     () => true,
   );
-  // The command says when to show it; here it is shown until the box has seen enough.
+  // The command prompts for the card; the test keeps presenting it until the box has enough readings.
   await until(async () => {
     show();
     return Promise.race([ended, false]);
@@ -55,7 +55,7 @@ test("a reader on the network writes bytes the other way round: learnt from a kn
     client.call("DELETE /api/v1/reader-profiles/{profile}", { params: { profile: "office" } }),
     /hall/,
   );
-  // A socket that nobody reads never notices its end.
+  // Resume the socket, because one that is not being read never emits "close".
   const closed = once(socket.resume(), "close");
   await client.call("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
     params: { ...params, device: "network-line" },

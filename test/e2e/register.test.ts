@@ -1,18 +1,23 @@
-// Tests that somebody makes their own account in a browser, with the code from a real mail, once an administrator has tried the mail settings.
+// Tests self-registration in a browser with the code from a real mail, after an administrator has tested the
+// mail settings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { needs } from "../setup/tools.ts";
-import { browserTestMs as timeout, openBrowser, openWindow } from "./browser.ts";
-import { consoleAt, password } from "./console.ts";
-import { hall, person } from "./hall.ts";
+import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
+import { openConsole, password } from "./console.ts";
+import { fetchUser, startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
 test("a student creates an account with a code sent by mail", { skip, timeout }, async (t) => {
   await using server = await startSmtpServer();
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/settings?q=mail");
+  const { box } = await startHall(t);
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/settings?q=mail");
   await page.getByLabel("Serveur de messagerie", { exact: true }).fill("127.0.0.1");
   await page.getByLabel("Port du serveur de messagerie").fill(String(server.port));
   await page.getByLabel("Adresse d'expéditeur").fill("print@school.example");
@@ -41,5 +46,5 @@ test("a student creates an account with a code sent by mail", { skip, timeout },
   await student.picture("register-code");
   await dialog.getByRole("button", { name: "Créer mon compte" }).click();
   await student.page.getByRole("link", { name: "Compte et crédit" }).waitFor();
-  assert.equal((await person(box, "zoe")).email, "zoe@school.example");
+  assert.equal((await fetchUser(box, "zoe")).email, "zoe@school.example");
 });

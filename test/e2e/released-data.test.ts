@@ -1,4 +1,5 @@
-// Tests data of a former release: users sign in, waiting jobs are printed, the ledger is the same, the backup restores.
+// Tests opening a previous release's data: users sign in, held jobs print, the ledger is unchanged, and the
+// backup restores.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
@@ -8,17 +9,20 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { type ReleasedData, releasedConfig } from "../released/held.ts";
+import { type ReleasedData, releasedConfig } from "../released/released-data.ts";
+import { boxProgram } from "../runner/box-program.ts";
 import { needs } from "../setup/tools.ts";
-import { boxProgram } from "../runner/joined-box.ts";
-import { type TestBox, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
-import { heldJobs, keys, says, screen } from "./hall.ts";
+import { newDirectory, removeDirectory, startBoxProcess, type TestBox, until } from "./box-process.ts";
+import { fetchHeldJobs, pressKeys, readScreenText, waitForScreen } from "./hall.ts";
 
 const folder = join(import.meta.dirname, "../released");
 const run = promisify(execFile);
 const timeout = 600_000;
 
-/** Documents that wait are deleted after a year: the box lives in the time of its data. */
+/**
+ * Returns an environment that sets the box's clock to the data's time, because held documents expire after a
+ * year.
+ */
 function timeOf({ madeAt }: ReleasedData): Readonly<Record<string, string>> {
   const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
   return { LD_PRELOAD: library, FAKETIME: `-${Math.floor((systemClock.now() - madeAt) / 1000)}s` };
@@ -33,15 +37,15 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
     skip: needs("faketime", "tar"),
     timeout,
   }, async (t) => {
-    const directory = await unpacked(t, archive);
-    const box = await started(t, { ...options, data: join(directory, "data") });
-    await holds(box, held);
+    const directory = await unpackArchive(t, archive);
+    const box = await startTestBox(t, { ...options, data: join(directory, "data") });
+    await assertHasData(box, held);
     for (const { login, card, pin, code, password } of held.people) {
       for (const show of [
         () => box.quoin("sim", "card", card, "--terminal", "hall"),
-        () => keys(box, `${code}#`),
+        () => pressKeys(box, `${code}#`),
       ])
-        await signsIn(box, show, pin);
+        await assertSignsIn(box, show, pin);
       const session = await fetch(new URL("/api/v1/session", box.ready.http), {
         method: "POST",
         headers: { "content-type": "application/json", origin: box.ready.http },
@@ -49,35 +53,38 @@ for (const archive of globSync(join(folder, "data-*.tar.gz")).sort()) {
       });
       assert.equal(session.status, 200, `${login} signs in with the password`);
     }
-    await printsWhatWaits(t, box, held);
+    await assertPrintsHeldJobs(t, box, held);
   });
 
   test(`${name}: its backup restores`, { skip: needs("faketime", "tar"), timeout }, async (t) => {
-    const directory = await unpacked(t, archive);
+    const directory = await unpackArchive(t, archive);
     const data = join(directory, "afresh");
     await mkdir(data);
     await run(process.execPath, [boxProgram(), "restore", join(directory, "box.backup"), "--data", data], {
       env: { ...process.env, ...options.env },
     });
-    await holds(await started(t, { ...options, data }), { ...held, rows: 0 });
+    await assertHasData(await startTestBox(t, { ...options, data }), { ...held, rows: 0 });
   });
 }
 
-async function unpacked(t: TestContext, archive: string): Promise<string> {
+async function unpackArchive(t: TestContext, archive: string): Promise<string> {
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
   await run("tar", ["-C", directory, "-xzf", archive]);
   return directory;
 }
 
-async function started(t: TestContext, options: Parameters<typeof startBoxProcess>[0]): Promise<TestBox> {
+async function startTestBox(
+  t: TestContext,
+  options: Parameters<typeof startBoxProcess>[0],
+): Promise<TestBox> {
   const box = await startBoxProcess(options);
   t.after(() => box.kill());
   return box;
 }
 
-/** `rows`: 0 where the ledger may be a shorter one. */
-async function holds(box: TestBox, { people, ended, rows, head }: ReleasedData): Promise<void> {
+/** Asserts that the box has the release's data. `rows` is 0 if the ledger may be shorter. */
+async function assertHasData(box: TestBox, { people, ended, rows, head }: ReleasedData): Promise<void> {
   for (const { login, balance } of people)
     assert.equal(
       (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance,
@@ -94,20 +101,20 @@ async function holds(box: TestBox, { people, ended, rows, head }: ReleasedData):
   assert.deepEqual(jobs.slice(0, ended.length), ended);
 }
 
-async function signsIn(box: TestBox, show: () => Promise<unknown>, pin: string): Promise<void> {
-  await says(box, /Hold up your card/);
+async function assertSignsIn(box: TestBox, show: () => Promise<unknown>, pin: string): Promise<void> {
+  await waitForScreen(box, /Hold up your card/);
   await show();
-  await says(box, /PIN/);
-  await keys(box, `${pin}#`);
-  await says(box, /to print|Message/);
+  await waitForScreen(box, /PIN/);
+  await pressKeys(box, `${pin}#`);
+  await waitForScreen(box, /to print|Message/);
   await until("the terminal to be free", async () => {
-    if (/Hold up your card/.test(await screen(box))) return true;
-    await keys(box, "*");
+    if (/Hold up your card/.test(await readScreenText(box))) return true;
+    await pressKeys(box, "*");
     return undefined;
   });
 }
 
-async function printsWhatWaits(
+async function assertPrintsHeldJobs(
   t: TestContext,
   box: TestBox,
   { people, waiting }: ReleasedData,
@@ -118,7 +125,7 @@ async function printsWhatWaits(
     params: { printer: "hall" },
     body: { uri: printer.uri },
   });
-  const jobs = await heldJobs(box);
+  const jobs = await fetchHeldJobs(box);
   assert.deepEqual(
     jobs.map(({ number, login, title, impressions, price }) => ({
       number,

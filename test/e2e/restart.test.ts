@@ -1,4 +1,4 @@
-// Tests a box whose settings are changed in its console, and that restarts by itself within its process.
+// Tests that a box restarts itself, within its process, after its settings are changed in the console.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -8,15 +8,15 @@ import { group, groupsOf, integer, keyword, numberOf, textOf } from "../../daemo
 import { decode, encode } from "../../daemon/ipp-protocol/codec.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../daemon/ipp-protocol/message.ts";
-import { ask, post, requestOf } from "../daemon/ipp/exchange.ts";
-import { type TestBox, printJob, until } from "./box-process.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { hall, ownHall } from "./hall.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { buildIppRequest, post, sendIpp } from "../daemon/ipp/ipp-client.ts";
+import { printJob, type TestBox, until } from "./box-process.ts";
+import { startHall, startHallInOwnProcess } from "./hall.ts";
 
 const set = (box: TestBox, values: Record<string, string | null>) =>
   box.client.call("PATCH /api/v1/settings", { body: { values } });
 
-/** Asks for a restart and waits for the next life. */
+/** Requests a restart and waits until the box is back. */
 async function restart(box: TestBox): Promise<void> {
   const { startedAt } = await box.client.call("POST /api/v1/box/restart", {});
   await until("the box to start anew", async () => {
@@ -26,9 +26,9 @@ async function restart(box: TestBox): Promise<void> {
 }
 
 test("a setting takes effect by a restart at the same addresses, and the box still prints and is stopped", async (t) => {
-  const { box } = await ownHall(t);
-  const told = await set(box, { "box.name": "library", "spool.maxJobs": "40000" });
-  assert.deepEqual([told.waits, told.revision], [true, 1]);
+  const { box } = await startHallInOwnProcess(t);
+  const changed = await set(box, { "box.name": "library", "spool.maxJobs": "40000" });
+  assert.deepEqual([changed.waits, changed.revision], [true, 1]);
   const { findings } = await box.client.call("GET /api/v1/findings", {});
   assert.ok(findings.some(({ code }) => code === "settings-wait"));
   const port = Number(new URL(box.ready.ipp.replace("ipp:", "http:")).port);
@@ -36,26 +36,26 @@ test("a setting takes effect by a restart at the same addresses, and the box sti
     keyword("notify-pull-method", "ippget"),
     keyword("notify-events", "printer-state-changed"),
   ]);
-  const asked = requestOf({ code: operations.createPrinterSubscriptions });
-  const { body } = await post(port, {}, [encode({ ...asked, groups: [...asked.groups, events] })]);
+  const request = buildIppRequest({ code: operations.createPrinterSubscriptions });
+  const { body } = await post(port, {}, [encode({ ...request, groups: [...request.groups, events] })]);
   const subscription =
     numberOf(groupsOf(decode(body).message, tags.subscription)[0], "notify-subscription-id") ?? 0;
   await restart(box);
   const operation = [integer("notify-subscription-ids", subscription)];
-  const heard = await ask(port, { code: operations.getNotifications, operation });
+  const response = await sendIpp(port, { code: operations.getNotifications, operation });
   assert.match(
-    textOf(groupsOf(heard.message, tags.eventNotification)[0], "notify-text") ?? "",
+    textOf(groupsOf(response.message, tags.eventNotification)[0], "notify-text") ?? "",
     /available again/,
   );
   const status = await box.client.call("GET /api/v1/status", {});
   assert.deepEqual([status.name, status.http, status.ipp], ["library", box.ready.http, box.ready.ipp]);
   assert.equal((await box.client.call("GET /api/v1/settings", {})).waits, false);
-  assert.ok((await printJob(box.ready.ipp, testDocument("After"), "amelie", "After")) > 0);
+  assert.ok((await printJob(box.ready.ipp, buildCalibrationPdf("After"), "amelie", "After")) > 0);
   assert.equal(await box.stop(), 0);
 });
 
 test("a setting that does not let the box start is undone, and the box says so", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const other = createServer().listen(0, "127.0.0.1");
   await once(other, "listening");
   t.after(() => other.close());

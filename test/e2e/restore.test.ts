@@ -1,22 +1,23 @@
-// Tests a restore over the API of a running box: the data in force afterwards, refused backups, and one that cannot start.
+// Tests restoring through a running box's API: the resulting data, refused backups, and a backup that cannot
+// start.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { readFile, readdir, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { RestoreView } from "../../daemon/features/backup/routes/restore.ts";
 import { defined } from "../../daemon/domain/defined.ts";
+import type { RestoreView } from "../../daemon/features/backup/routes/restore.ts";
 import {
-  type TestBox,
-  furnish,
+  furnishBox,
   hallConfig,
   newDirectory,
   removeDirectory,
   startBoxProcess,
+  type TestBox,
   until,
 } from "./box-process.ts";
-import { administrator, params, password } from "./console.ts";
-import { again, hall, ownHall, person } from "./hall.ts";
+import { addAdministrator, params, password } from "./console.ts";
+import { fetchUser, restartBoxProcess, startHall, startHallInOwnProcess } from "./hall.ts";
 
 interface Answer {
   readonly status: number;
@@ -28,7 +29,7 @@ interface Backup {
   readonly key: string;
 }
 
-async function bring(
+async function uploadBackup(
   box: TestBox,
   { bytes, key }: { readonly bytes: Uint8Array | string; readonly key?: string },
 ): Promise<Answer> {
@@ -56,26 +57,26 @@ async function backup(t: TestContext, box: TestBox): Promise<Backup> {
 const startedAt = async (box: TestBox): Promise<number> =>
   (await box.client.call("GET /api/v1/status", {})).startedAt;
 
-/** Asked for over the socket, which needs no password; answers once the box started again. */
+/** Starts the restore over the socket, which needs no password, and resolves once the box has restarted. */
 async function restore(box: TestBox, { id, confirm }: RestoreView): Promise<void> {
-  const asked = await box.client.call("POST /api/v1/restore/start", { body: { id, name: confirm } });
+  const response = await box.client.call("POST /api/v1/restore/start", { body: { id, name: confirm } });
   await until("the box to start again", async () => {
     const now = await startedAt(box).catch(() => undefined);
-    return (now !== undefined && now !== asked.startedAt) || undefined;
+    return (now !== undefined && now !== response.startedAt) || undefined;
   });
 }
 
 test("restored while the box runs: the credit, the people and the certificate of then, and the books say who did it", async (t) => {
-  const { box } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
-  await administrator(box);
+  const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
+  await addAdministrator(box);
   const authority = await readFile(join(box.data, "secrets/tls/authority.pem"), "utf8");
   const file = await backup(t, box);
-  const before = { person: await person(box), rows: await box.rows() };
+  const before = { person: await fetchUser(box), rows: await box.rows() };
   await box.quoin("topup", "amelie", "1.00", "--reason", "after the backup");
   await box.client.call("POST /api/v1/users", { body: { login: "late", name: "Came Later" } });
   await writeFile(join(box.data, "first-run.json"), '{"step":"printer"}');
 
-  const { status, said } = await bring(box, file);
+  const { status, said } = await uploadBackup(box, file);
   assert.equal(status, 200, JSON.stringify(said));
   assert.deepEqual(
     [said.box.same, said.users, said.credit, said.lost.paidIn, said.lost.goesOn, said.confirm, said.currency],
@@ -83,14 +84,14 @@ test("restored while the box runs: the credit, the people and the certificate of
   );
   assert.equal(said.lost.rows, 2, "the payment and the new person");
   assert.ok((said.madeAt ?? 0) > 1_700_000_000_000);
-  assert.equal((await person(box)).balance, 60_000, "nothing was touched");
+  assert.equal((await fetchUser(box)).balance, 60_000, "nothing was touched");
   const wrong = await box.client
     .call("POST /api/v1/restore/start", { body: { id: said.id, name: "another" } })
     .catch((error: { problem?: { detail: string } }) => String(error.problem?.detail ?? error));
   assert.match(String(wrong), /type quoin/);
 
   await restore(box, said);
-  assert.deepEqual(await person(box), before.person);
+  assert.deepEqual(await fetchUser(box), before.person);
   assert.deepEqual(await box.client.call("GET /api/v1/restore", {}), {});
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
   const rows = await box.rows();
@@ -122,9 +123,9 @@ test("restored while the box runs: the credit, the people and the certificate of
 });
 
 test("a file that is no whole backup of a box somebody runs: each fault has its sentence, and nothing is touched", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const unclaimed = await backup(t, box);
-  await administrator(box);
+  await addAdministrator(box);
   const whole = await backup(t, box);
   const { bytes, key } = whole;
   const half = bytes.length >> 1;
@@ -142,7 +143,7 @@ test("a file that is no whole backup of a box somebody runs: each fault has its 
     [{ bytes, key: unclaimed.key }, /wrong passphrase or key/],
     [unclaimed, /nobody could sign in/],
   ] as const) {
-    const { status, said } = await bring(box, file);
+    const { status, said } = await uploadBackup(box, file);
     assert.deepEqual(
       [status, said.code, sentence.test(said.detail ?? "")],
       [422, "backup-unusable", true],
@@ -151,7 +152,7 @@ test("a file that is no whole backup of a box somebody runs: each fault has its 
     assert.ok(!existsSync(join(box.data, "restoring")), "nothing of it stays");
   }
   assert.deepEqual(await box.client.call("GET /api/v1/restore", {}), {});
-  assert.equal((await person(box)).balance, 50_000);
+  assert.equal((await fetchUser(box)).balance, 50_000);
 });
 
 test("a backup the box cannot start with: the old data is in force again, and the page and the log say why", async (t) => {
@@ -160,18 +161,18 @@ test("a backup the box cannot start with: the old data is in force again, and th
     await other.kill();
     await removeDirectory(other.data);
   });
-  await furnish(other, `folder:${await newDirectory()}`);
-  await administrator(other);
+  await furnishBox(other, `folder:${await newDirectory()}`);
+  await addAdministrator(other);
   const file = await backup(t, other);
 
-  const { box } = await ownHall(t);
-  await administrator(box);
+  const { box } = await startHallInOwnProcess(t);
+  await addAdministrator(box);
   await box.quoin("topup", "amelie", "1.00", "--reason", "here");
-  const { said } = await bring(box, file);
+  const { said } = await uploadBackup(box, file);
   assert.deepEqual([said.box.same, said.currency, said.lost.goesOn], [false, "CHF", false]);
   const before = await box.rows();
   await restore(box, said);
-  assert.equal((await person(box)).balance, 60_000);
+  assert.equal((await fetchUser(box)).balance, 60_000);
   assert.deepEqual(await box.rows(), before);
   const { failure } = await box.client.call("GET /api/v1/restore", {});
   assert.match(failure ?? "", /currency: EUR.*CHF/);
@@ -186,9 +187,9 @@ test("a backup the box cannot start with: the old data is in force again, and th
 });
 
 test("over the pages, whoever is signed in shows their password once more", async (t) => {
-  const { box } = await hall(t);
-  await administrator(box);
-  const { said } = await bring(box, await backup(t, box));
+  const { box } = await startHall(t);
+  await addAdministrator(box);
+  const { said } = await uploadBackup(box, await backup(t, box));
   const page = new URL(box.ready.http);
   const headers = { "content-type": "application/json", origin: page.origin };
   const session = await fetch(new URL("/api/v1/session", page), {
@@ -217,14 +218,14 @@ test("over the pages, whoever is signed in shows their password once more", asyn
 });
 
 test("killed between the decision and the restart: the box starts with the one or the other, whole", async (t) => {
-  const { box } = await ownHall(t);
-  await administrator(box);
-  const { said } = await bring(box, await backup(t, box));
+  const { box } = await startHallInOwnProcess(t);
+  await addAdministrator(box);
+  const { said } = await uploadBackup(box, await backup(t, box));
   await box.quoin("topup", "amelie", "1.00", "--reason", "after the backup");
   await box.client.call("POST /api/v1/restore/start", { body: { id: said.id, name: said.confirm } });
   await box.kill();
-  const life = await again(t, box.data);
-  const { balance } = await person(life);
+  const life = await restartBoxProcess(t, box.data);
+  const { balance } = await fetchUser(life);
   assert.ok(balance === 60_000 || balance === 50_000, String(balance));
   assert.ok(!existsSync(join(box.data, "restore.unfinished")));
 });

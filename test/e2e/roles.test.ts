@@ -1,16 +1,16 @@
-// Tests the console as the manager of a site has it, in a real browser.
+// Tests the console as a site's manager sees it, in a real browser.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow, type Window, signInDirectly } from "./browser.ts";
+import { openBrowser, openWindow, signInDirectly, browserTestMs as timeout, type Window } from "./browser.ts";
 import { password } from "./console.ts";
-import { sharedHall } from "./hall.ts";
+import { shareHall } from "./hall.ts";
 import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
+const shared = shareHall();
 const words = (key: Key): string => fill("fr", key, {});
 
 interface Staff {

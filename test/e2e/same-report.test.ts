@@ -1,49 +1,49 @@
-// Tests reports of a cluster: the same file to the byte at each of three boxes, and one mail for a day that is over, though the box that
-// decides dies before.
+// Tests reports in a cluster: three boxes produce byte-identical files, and a finished day is mailed once
+// even if the leading voter dies first.
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { furnish, printJob, type TestBox } from "./box-process.ts";
-import { cluster, startBoxes, until } from "./boxes.ts";
-import { bytesFrom } from "./downloads.ts";
-import { pricedJobs, release } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import { furnishBox, printJob, type TestBox } from "./box-process.ts";
+import { formCluster, startBoxes, until } from "./boxes.ts";
+import { downloadBytes } from "./downloads.ts";
+import { releaseWithCard, waitForPricedJobs } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 const skip = needs("etcd", "faketime");
-/** Three boxes and three etcds on two cores, beside another test. */
-const patienceMs = 300_000;
+/** Timeout that allows for three boxes and three etcds on two cores, next to another test. */
+const timeoutMs = 300_000;
 const dayS = 24 * 60 * 60;
-/** Boxes look every ten minutes whether a report is due. */
+/** A little more than the ten minutes between the boxes' checks for due reports. */
 const lookS = 11 * 60;
-/** From the start of the boxes to the end of their day. */
+/** Seconds from the boxes' start until their midnight. */
 const leftS = 30 * 60;
-/** Each prints at another box. */
+/** Departments, each of which prints at a different box. */
 const departments = isSweep ? ["Physique", "Chimie", "=1+1"] : ["Physique", "=1+1"];
 
 const rowsAt = async (box: TestBox): Promise<number> => (await box.rows()).length;
 
 test("three boxes make the same files of a report, and mail it once though the one that decides dies", {
   skip,
-  timeout: patienceMs,
+  timeout: timeoutMs,
 }, async (t) => {
   await using server = await startSmtpServer();
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  // The day is over some minutes after the boxes have begun.
+  // Set the clock so that the day ends some minutes after the boxes start.
   const sinceMidnight = Math.floor(systemClock.now() / 1000) % dayS;
-  const clock = await jumpingClock(t, (2 * dayS - sinceMidnight - leftS) % dayS);
+  const clock = await createJumpingClock(t, (2 * dayS - sinceMidnight - leftS) % dayS);
   const mail = `mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example, anomalies: [] }`;
   await using boxes = await startBoxes(3, [mail, mail, mail], clock.env);
   const { client } = boxes.at(0);
-  await furnish(boxes.at(0), printer.uri);
-  await cluster(boxes, 3);
+  await furnishBox(boxes.at(0), printer.uri);
+  await formCluster(boxes, 3);
   await client.call("POST /api/v1/report-mails", {
     body: { report: "departments", span: "day", as: "csv", to: ["head@school.example"] },
   });
@@ -56,9 +56,9 @@ test("three boxes make the same files of a report, and mail it once though the o
         department,
       "the box knows the department",
     );
-    await printJob(box.ready.ipp, testDocument("Essay"), "amelie", `Essay ${i}`);
-    await pricedJobs(box, 1);
-    await release(box);
+    await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", `Essay ${i}`);
+    await waitForPricedJobs(box, 1);
+    await releaseWithCard(box);
     await until(
       async () => (await box.rows()).filter(({ kind }) => kind === "job").length === i + 1,
       "it is printed",
@@ -77,7 +77,7 @@ test("three boxes make the same files of a report, and mail it once though the o
     for (const as of isSweep || report === "departments" ? ["csv", "xlsx", "pdf"] : ["csv"]) {
       const path = `/api/v1/reports/${report}/file?${new URLSearchParams({ as, from: today, to: today, upTo: String(upTo) })}`;
       const files = await Promise.all(
-        [0, 1, 2].map((i) => bytesFrom(join(boxes.at(i).data, "quoin.sock"), path)),
+        [0, 1, 2].map((i) => downloadBytes(join(boxes.at(i).data, "quoin.sock"), path)),
       );
       assert.ok(
         files.every(({ length }) => length > 50),
@@ -93,7 +93,8 @@ test("three boxes make the same files of a report, and mail it once though the o
   assert.equal(server.mails.length, 0, "the day is not over");
   const nextLook = (): Promise<void> => clock.forward(boxes.at(living[0] ?? 0), lookS);
   for (let passed = 0; passed < leftS; passed += lookS) await nextLook();
-  // A jump in the middle of a sending lets its claim expire, and another box sends again. So the last one waits for a look in vain.
+  // Wait before the last clock jump. A jump during sending would expire the box's claim, and another box
+  // would send again.
   for (let waitedS = 0; waitedS < 20 && server.mails.length === 0; waitedS++) await systemClock.sleep(1_000);
   if (server.mails.length === 0) await nextLook();
   const { text } = await server.mail();

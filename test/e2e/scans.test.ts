@@ -1,5 +1,5 @@
-// Tests scans with a real box: started at the terminal's screen, sent by FTP and by mail, into a folder of a real file server. And
-// Internet faxes.
+// Tests scans with a real box: started at the terminal, received by FTP and by mail, and delivered to a real
+// file server. Also tests Internet faxes.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, readdir, readFile } from "node:fs/promises";
@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { createTransport } from "nodemailer";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { say } from "../../daemon/words/index.ts";
 import { startEsclScanner } from "../fakes/escl-scanner.ts";
 import { freePort } from "../fakes/free-port.ts";
@@ -16,16 +16,16 @@ import { startFileServer } from "../fakes/smbd.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { tiffFile } from "../fixtures/tiff-bytes.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, endedJobs, hallConfig, until } from "./box-process.ts";
-import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, heldJobs, printed } from "./hall.ts";
-import { screenAt } from "./kiosk-screen.ts";
-import { amelieAt } from "./portal-person.ts";
+import { fetchEndedJobs, hallConfig, type TestBox, until } from "./box-process.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { openConsole } from "./console.ts";
+import { fetchHeldJobs, startHall, waitForEndedJobs } from "./hall.ts";
+import { openKioskScreen } from "./kiosk-screen.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const scansIn = async (box: TestBox) => (await box.client.call("GET /api/v1/scans", {})).scans;
 
-const card = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
+const tapCard = (box: TestBox, number = "C0FFEE"): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", {
     params: { terminal: "hall" as never },
     body: { number },
@@ -40,7 +40,7 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
   const smtp = await freePort();
   const scans = `scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n`;
   const mail = `mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${smtp}" }\n`;
-  const { box } = await hall(t, { box: { config: hallConfig + scans + mail } });
+  const { box } = await startHall(t, { box: { config: hallConfig + scans + mail } });
   const scanner = { address: "127.0.0.1", terminal: "hall" as never, password: "scan-secret" };
   await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
     params: { scanner: "copier" },
@@ -52,8 +52,8 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
   assert.equal((await readdir(join(server.folder, "amelie"))).length, 1);
 
   await server.stop();
-  await card(box);
-  const document = Buffer.from(testDocument("Scan"));
+  await tapCard(box);
+  const document = Buffer.from(buildCalibrationPdf("Scan"));
   const send = promisify(execFile)("curl", [
     "-sS",
     "--user",
@@ -78,9 +78,9 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
       ["amelie", 3],
     ],
   );
-  assert.deepEqual(await heldJobs(box), [], "a scan is no document to print");
+  assert.deepEqual(await fetchHeldJobs(box), [], "a scan is no document to print");
   const booked = await until("both scans to be booked", async () => {
-    const rows = (await endedJobs(box)).filter(({ service }) => service === "scan");
+    const rows = (await fetchEndedJobs(box)).filter(({ service }) => service === "scan");
     return rows.length === 2 ? rows : undefined;
   });
   assert.deepEqual(
@@ -104,7 +104,7 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   const smtp = await freePort();
   const mail = `mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example, anomalies: [] }\n`;
   const listen = `mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${smtp}" }\n`;
-  const { box } = await hall(t, { box: { config: hallConfig + mail + listen } });
+  const { box } = await startHall(t, { box: { config: hallConfig + mail + listen } });
   await box.quoin("price", "set", "default", "--copier", "scan=0.01,fax=0.10");
   await box.quoin("scan", "scanner", "copier", "--address", "127.0.0.1", "--terminal", "hall");
   const page = { width: 172, height: 228, dpi: 20, kind: "gray", pixel: () => [255] } as const;
@@ -120,12 +120,12 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   await assert.rejects(fax(), /550 5.1.1/, "the scanner is not set up for it");
   await box.quoin("scan", "scanner", "copier", "--ifax");
   await assert.rejects(fax(), /550 .*sign in/);
-  await card(box);
+  await tapCard(box);
   await box.quoin("right", "set", "*", "ifax", "no");
   await assert.rejects(fax(), /550 .*may not send Internet faxes/);
   await box.quoin("right", "set", "*", "ifax", "yes");
   await box.quoin("right", "set", "*", "fax", "no");
-  await assert.rejects(fax(Buffer.from(testDocument("Scan"))), /554 .*TIFF/);
+  await assert.rejects(fax(Buffer.from(buildCalibrationPdf("Scan"))), /554 .*TIFF/);
   assert.deepEqual(await scansIn(box), []);
 
   const { rejected } = await fax(tiff, "fax@town-hall.example, second@town-hall.example");
@@ -134,7 +134,7 @@ test("an Internet fax of a person with the right is sent on and charged as a fax
   const [head = "", body = ""] = sent.text.split("\n\n");
   assert.match(head, /^Content-Type: image\/tiff/m);
   assert.deepEqual(Buffer.from(body, "base64"), tiff);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.service, row?.login, row?.impressions, row?.charged, row?.review],
     ["fax", "amelie", 2, 2_000, undefined],
@@ -156,8 +156,8 @@ test("a scan is started at the screen, set up in the console, and found on its o
   timeout,
 }, async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
-  const { box } = await hall(t);
-  const desk = await consoleAt(t, box, {}, "/admin/scans");
+  const { box } = await startHall(t);
+  const desk = await openConsole(t, box, {}, "/admin/scans");
   await desk.page
     .getByRole("button", { name: say("fr", "admin.scanner.add") })
     .first()
@@ -174,7 +174,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
 
   assert.equal((await box.client.call("GET /api/v1/scanning", {})).scanners[0]?.ifax, true);
   await box.quoin("price", "set", "default", "--copier", "scan=0.01");
-  const screen = await screenAt(t, box, { size: { width: 390, height: 844 } });
+  const screen = await openKioskScreen(t, box, { size: { width: 390, height: 844 } });
   await screen.card();
   await screen.press(say("fr", "kiosk.scan"));
   for (const size of [
@@ -201,16 +201,16 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await screen.page.setViewportSize({ width: 390, height: 844 });
   await screen.picture("scan-ready-390");
   await screen.page.setViewportSize({ width: 1280, height: 800 });
-  assert.deepEqual(await endedJobs(box), []);
+  assert.deepEqual(await fetchEndedJobs(box), []);
   await keep.click();
   await panel.getByText(say("fr", "kiosk.scan.done.portal")).waitFor();
   assert.deepEqual(
-    (await printed(box)).map(({ service, impressions, charged }) => [service, impressions, charged]),
+    (await waitForEndedJobs(box)).map(({ service, impressions, charged }) => [service, impressions, charged]),
     [["scan", 4, 400]],
   );
   await screen.picture("scan-done-1280");
 
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByRole("heading", { name: say("fr", "portal.scans") }).waitFor();
   await picture("scans-phone", true);
   await accessible();
@@ -218,7 +218,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
     page.waitForEvent("download"),
     page.getByRole("link", { name: say("fr", "portal.scans.download") }).click(),
   ]);
-  assert.match(await savedText(download), /^%PDF-1.7.*%%EOF\n$/s);
+  assert.match(await readDownloadText(download), /^%PDF-1.7.*%%EOF\n$/s);
   await page.getByRole("button", { name: say("fr", "portal.delete") }).click();
   await page.getByRole("button", { name: say("fr", "page.undo") }).click();
   await page.getByRole("link", { name: say("fr", "portal.scans.download") }).waitFor();
@@ -237,7 +237,7 @@ test("a jam in the feeder and half a file by FTP are told at the screen, on the 
 }, async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   const ftp = await freePort();
-  const { box } = await hall(t, {
+  const { box } = await startHall(t, {
     box: { config: `${hallConfig}scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n` },
   });
   const scanner = {
@@ -251,7 +251,7 @@ test("a jam in the feeder and half a file by FTP are told at the screen, on the 
     body: scanner,
   });
   await box.quoin("price", "set", "default", "--copier", "scan=0.01");
-  const screen = await screenAt(t, box, { size: { width: 1280, height: 800 } });
+  const screen = await openKioskScreen(t, box, { size: { width: 1280, height: 800 } });
   await screen.card();
   device.stopsAfter = { pages: 2, cause: "jam" };
   device.sheets = 5;
@@ -275,14 +275,14 @@ test("a jam in the feeder and half a file by FTP are told at the screen, on the 
     "-",
     `ftp://127.0.0.1:${ftp}/Devoir.pdf`,
   ]);
-  upload.child.stdin?.end(testDocument("Scan").slice(0, 500));
+  upload.child.stdin?.end(buildCalibrationPdf("Scan").slice(0, 500));
   await upload;
   await screen.page.getByRole("alertdialog").getByText(say("fr", "scan.cut.transfer")).waitFor();
   await screen.picture("scan-cut-upload-1280");
   await screen.page.getByRole("button", { name: say("fr", "kiosk.scan.close") }).click();
   await screen.page.getByRole("alertdialog").waitFor({ state: "detached" });
 
-  const { page, picture } = await amelieAt(t, box, { size: "phone" });
+  const { page, picture } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByText(say("fr", "scan.cut.jam")).waitFor();
   await page.getByText(say("fr", "scan.cut.transfer")).waitFor();
   await picture("scans-cut-phone", true);
@@ -290,7 +290,7 @@ test("a jam in the feeder and half a file by FTP are told at the screen, on the 
   const [partial] = await Promise.all([page.waitForEvent("download"), newest.click()]);
   assert.equal(partial.suggestedFilename(), "Devoir (incomplet).pdf");
   assert.deepEqual(
-    (await printed(box)).map(({ impressions, charged }) => [impressions, charged]),
+    (await waitForEndedJobs(box)).map(({ impressions, charged }) => [impressions, charged]),
     [[2, 200]],
   );
 });

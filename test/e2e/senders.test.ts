@@ -1,5 +1,5 @@
-// Tests senders on a real box: a password over TLS, a personal address, a mere name, none; and for each the jobs that may be printed, and
-// their payer.
+// Tests each way of identifying a sender at a real box (password over TLS, personal URL, plain name, none):
+// which jobs may print, and who pays.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { AuditRow } from "../../daemon/domain/ledger.ts";
@@ -16,12 +16,30 @@ import {
 } from "../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../daemon/ipp-protocol/message.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { type IppRequest, ask, type IppAnswer, integerValue, jobId, names } from "../daemon/ipp/exchange.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
+import {
+  attributeNames,
+  type IppAnswer,
+  type IppRequest,
+  integerValue,
+  jobIdOf,
+  sendIpp,
+} from "../daemon/ipp/ipp-client.ts";
 import { pwgFile, urfFile } from "../fixtures/raster-bytes.ts";
-import { type TestBox, endedJobs, hallConfig, until } from "./box-process.ts";
-import { hall, heldJobs, keys, ownHall, person, pricedJobs, printed, release, says, screen } from "./hall.ts";
+import { fetchEndedJobs, hallConfig, type TestBox, until } from "./box-process.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  pressKeys,
+  readScreenText,
+  releaseWithCard,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+  waitForScreen,
+} from "./hall.ts";
 
 type Queue = { readonly mode: "direct" | "pull" | "tracked"; readonly least?: "none" | "named" | "proven" };
 
@@ -37,16 +55,16 @@ const print = (queue: string, more: Partial<IppRequest> = {}): IppRequest => ({
   code: operations.printJob,
   printer: `/ipp/print/${queue}`,
   user: "amelie",
-  document: testDocument("Essay"),
+  document: buildCalibrationPdf("Essay"),
   ...more,
 });
 const basic = (login: string, password: string): Record<string, string> => ({
   authorization: `Basic ${Buffer.from(`${login}:${password}`).toString("base64")}`,
 });
 
-/** A box that listens on ipps, too, and where Amélie has a password. */
+/** Starts a box that also listens on ipps, and gives Amélie a password. */
 async function secureHall(t: TestContext) {
-  const all = await hall(t, { box: { config: `${hallConfig}listen: { ipps: "127.0.0.1:0" }\n` } });
+  const all = await startHall(t, { box: { config: `${hallConfig}listen: { ipps: "127.0.0.1:0" }\n` } });
   await all.box.client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password: "correct horse" },
@@ -57,26 +75,26 @@ async function secureHall(t: TestContext) {
 test("a password over TLS proves who sent it: a direct queue prints at once and charges; in the clear it is not taken", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "desk", { mode: "direct", least: "proven" });
-  const plain = await ask(ipp, print("desk", { headers: basic("amelie", "correct horse") }));
+  const plain = await sendIpp(ipp, print("desk", { headers: basic("amelie", "correct horse") }));
   assert.equal(plain.http, 426);
-  const wrong = await ask(ipps, print("desk", { headers: basic("amelie", "guessed it"), secure: true }));
+  const wrong = await sendIpp(ipps, print("desk", { headers: basic("amelie", "guessed it"), secure: true }));
   assert.equal(wrong.http, 401);
-  assert.deepEqual([await heldJobs(box), printer.paper.length], [[], 0]);
-  const right = await ask(
+  assert.deepEqual([await fetchHeldJobs(box), printer.paper.length], [[], 0]);
+  const right = await sendIpp(
     ipps,
     print("desk", { headers: basic("amelie", "correct horse"), secure: true, user: "phone" }),
   );
   assert.equal(right.status, statuses.ok);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.strength, row?.login, row?.named, row?.charged, row?.ended],
     ["proven", "amelie", "phone", 3000, "completed"],
   );
-  assert.deepEqual([printer.paper.length, (await person(box)).balance], [3, 47_000]);
+  assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 47_000]);
 });
 
 test("a personal address proves its owner and prints by itself on a direct queue; ended, it leads nowhere", async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   await addQueue(box, "desk", { mode: "direct" });
   const { uri, token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params: { login: "amelie" },
@@ -84,59 +102,59 @@ test("a personal address proves its owner and prints by itself on a direct queue
   });
   assert.match(uri, new RegExp(`/ipp/print/desk/${token}$`));
   const port = portOf(box.ready.ipp);
-  assert.equal((await ask(port, print(`desk/${token}`, { user: "unknown-phone" }))).status, statuses.ok);
-  const [row] = await printed(box);
+  assert.equal((await sendIpp(port, print(`desk/${token}`, { user: "unknown-phone" }))).status, statuses.ok);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.strength, row?.login, row?.named, row?.charged],
     ["proven", "amelie", "unknown-phone", 3000],
   );
   assert.equal(printer.paper.length, 3);
   await box.client.call("DELETE /api/v1/queue-tokens/{token}", { params: { token } });
-  assert.equal((await ask(port, print(`desk/${token}`))).status, statuses.notFound);
-  assert.equal((await person(box)).balance, 47_000);
+  assert.equal((await sendIpp(port, print(`desk/${token}`))).status, statuses.notFound);
+  assert.equal((await fetchUser(box)).balance, 47_000);
 });
 
 test("a mere name on a direct queue is held; Release-Job does not help; the card does", async (t) => {
-  const { box, printer } = await ownHall(t);
+  const { box, printer } = await startHallInOwnProcess(t);
   await addQueue(box, "desk", { mode: "direct" });
   const port = portOf(box.ready.ipp);
-  const sent = await ask(port, print("desk"));
-  const [job] = await pricedJobs(box, 1);
+  const sent = await sendIpp(port, print("desk"));
+  const [job] = await waitForPricedJobs(box, 1);
   assert.deepEqual(
     [job?.login, job?.strength, job?.price, job?.reasons],
     ["amelie", "named", 3000, ["job-release-wait"]],
   );
-  const id = integerValue("job-id", jobId(sent));
+  const id = integerValue("job-id", jobIdOf(sent));
   for (const code of [operations.holdJob, operations.releaseJob])
-    await ask(port, { code, printer: "/ipp/print/desk", user: "amelie", operation: [id] });
+    await sendIpp(port, { code, printer: "/ipp/print/desk", user: "amelie", operation: [id] });
   await until(
     "both tries to be refused",
     async () => box.log().split('"msg":"held"').length > 2 || undefined,
   );
-  assert.deepEqual([printer.paper.length, (await person(box)).reserved], [0, 0]);
-  await release(box);
-  await says(box, /3 pages printed/);
-  assert.deepEqual([printer.paper.length, (await person(box)).balance], [3, 47_000]);
+  assert.deepEqual([printer.paper.length, (await fetchUser(box)).reserved], [0, 0]);
+  await releaseWithCard(box);
+  await waitForScreen(box, /3 pages printed/);
+  assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 47_000]);
 });
 
 test("below a queue's least a job is nobody's: in no list, never released, until an operator assigns it and says why", async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   await addQueue(box, "safe", { mode: "pull", least: "proven" });
-  const sent = await ask(portOf(box.ready.ipp), print("safe"));
+  const sent = await sendIpp(portOf(box.ready.ipp), print("safe"));
   assert.equal(sent.status, statuses.ok, "never lost");
-  const number = String(jobId(sent));
+  const number = String(jobIdOf(sent));
   await until("its pages to be counted", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { unclaimed: "true" } });
     return jobs[0]?.impressions === 3 || undefined;
   });
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
-  assert.match(await screen(box), /Nothing to print/);
+  assert.match(await readScreenText(box), /Nothing to print/);
   await box.quoin("sim", "key", "*", "--terminal", "hall");
-  const forced = await quoinHere(["job", "release", number, "--printer", "hall", "--data", box.data]);
+  const forced = await runQuoinInProcess(["job", "release", number, "--printer", "hall", "--data", box.data]);
   assert.deepEqual([forced.code, /This job has no owner/.test(forced.stderr)], [1, true], forced.stderr);
-  const unexplained = await quoinHere(["job", "assign", number, "amelie", "--data", box.data]);
+  const unexplained = await runQuoinInProcess(["job", "assign", number, "amelie", "--data", box.data]);
   assert.equal(unexplained.code, 2, "a reason is asked for");
-  const assigned = await quoinHere([
+  const assigned = await runQuoinInProcess([
     "job",
     "assign",
     number,
@@ -157,42 +175,42 @@ test("below a queue's least a job is nobody's: in no list, never released, until
     [`${number} to amelie`, "she showed me the page", "operator"],
   );
   assert.equal(printer.paper.length, 0);
-  await release(box);
-  await says(box, /3 pages printed/);
-  assert.equal((await person(box)).balance, 47_000);
+  await releaseWithCard(box);
+  await waitForScreen(box, /3 pages printed/);
+  assert.equal((await fetchUser(box)).balance, 47_000);
 });
 
 test("a tracked queue prints at once: a mere name is recorded and charged to nobody, a proven person pays", async (t) => {
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "lab", { mode: "tracked" });
-  assert.equal((await ask(ipp, print("lab"))).status, statuses.ok);
-  const [named] = await printed(box);
+  assert.equal((await sendIpp(ipp, print("lab"))).status, statuses.ok);
+  const [named] = await waitForEndedJobs(box);
   assert.deepEqual(
     [named?.strength, named?.named, named?.charged, named?.impressions],
     ["named", "amelie", 0, 3],
   );
-  assert.deepEqual([named?.login, named?.price, (await person(box)).balance], ["amelie", 3000, 50_000]);
+  assert.deepEqual([named?.login, named?.price, (await fetchUser(box)).balance], ["amelie", 3000, 50_000]);
   assert.equal(
-    (await ask(ipps, print("lab", { headers: basic("amelie", "correct horse"), secure: true }))).status,
+    (await sendIpp(ipps, print("lab", { headers: basic("amelie", "correct horse"), secure: true }))).status,
     statuses.ok,
   );
-  const [, proven] = await printed(box, 2);
+  const [, proven] = await waitForEndedJobs(box, 2);
   assert.deepEqual(
-    [proven?.strength, proven?.charged, (await person(box)).balance],
+    [proven?.strength, proven?.charged, (await fetchUser(box)).balance],
     ["proven", 3000, 47_000],
   );
   assert.equal(printer.paper.length, 6);
 });
 
 test("another address sees that a job is there and nothing of it, and cannot cancel it; the sender can", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const port = portOf(box.ready.ipp);
-  const sent = await ask(port, print("school", { operation: [] }));
-  await pricedJobs(box, 1);
-  const id = integerValue("job-id", jobId(sent));
+  const sent = await sendIpp(port, print("school", { operation: [] }));
+  await waitForPricedJobs(box, 1);
+  const id = integerValue("job-id", jobIdOf(sent));
   const all = keyword("requested-attributes", "all");
   const list = (from: string) =>
-    ask(port, {
+    sendIpp(port, {
       code: operations.getJobs,
       printer: "/ipp/print/school",
       operation: [all],
@@ -200,10 +218,10 @@ test("another address sees that a job is there and nothing of it, and cannot can
       from,
     });
   const [seen] = (await list("127.0.0.2")).jobs;
-  assert.deepEqual(names(seen), ["job-id", "job-uri", "job-state"]);
+  assert.deepEqual(attributeNames(seen), ["job-id", "job-uri", "job-state"]);
   assert.equal(textOf((await list("127.0.0.1")).jobs[0], "job-originating-user-name"), "amelie");
   const cancel = (from: string) =>
-    ask(port, {
+    sendIpp(port, {
       code: operations.cancelJob,
       printer: "/ipp/print/school",
       operation: [id],
@@ -211,37 +229,40 @@ test("another address sees that a job is there and nothing of it, and cannot can
       from,
     });
   assert.equal((await cancel("127.0.0.2")).status, statuses.notAuthorized);
-  assert.equal((await heldJobs(box)).length, 1);
+  assert.equal((await fetchHeldJobs(box)).length, 1);
   assert.equal((await cancel("127.0.0.1")).status, statuses.ok);
-  assert.deepEqual(await heldJobs(box), []);
+  assert.deepEqual(await fetchHeldJobs(box), []);
   const [row] = await until("its row", async () =>
-    (await endedJobs(box)).length > 0 ? endedJobs(box) : undefined,
+    (await fetchEndedJobs(box)).length > 0 ? fetchEndedJobs(box) : undefined,
   );
   assert.deepEqual([row?.ended, row?.charged], ["canceled", 0]);
 });
 
 test("Identify-Printer shows at the terminals beside the queue's printers, and a card works there meanwhile", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const port = portOf(box.ready.ipp);
-  const rest = await screen(box);
+  const rest = await readScreenText(box);
   assert.equal(
-    (await ask(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" })).status,
+    (await sendIpp(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" })).status,
     statuses.ok,
   );
-  assert.match(await screen(box), /Documents sent to school print here/);
-  await until("the terminal to rest again", async () => (await screen(box)) === rest || undefined);
-  await ask(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" });
+  assert.match(await readScreenText(box), /Documents sent to school print here/);
+  await until("the terminal to rest again", async () => (await readScreenText(box)) === rest || undefined);
+  await sendIpp(port, { code: operations.identifyPrinter, printer: "/ipp/print/school" });
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
-  assert.match(await screen(box), /Nothing to print/);
+  assert.match(await readScreenText(box), /Nothing to print/);
 });
 
 test("with a PIN it comes out once that is typed, beside the card; the sheet with its owner's name before it costs nothing", async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const operation = [attribute("job-password", tags.octetString, Buffer.from("2468"))];
-  await ask(portOf(box.ready.ipp), print("school", { operation, job: [keyword("job-sheets", "standard")] }));
-  const [job] = await pricedJobs(box, 1);
+  await sendIpp(
+    portOf(box.ready.ipp),
+    print("school", { operation, job: [keyword("job-sheets", "standard")] }),
+  );
+  const [job] = await waitForPricedJobs(box, 1);
   assert.deepEqual(job?.reasons, ["job-release-wait", "job-password-wait"]);
-  const byCommand = await quoinHere([
+  const byCommand = await runQuoinInProcess([
     "job",
     "release",
     String(job?.number),
@@ -252,21 +273,21 @@ test("with a PIN it comes out once that is typed, beside the card; the sheet wit
   ]);
   assert.match(byCommand.stderr, /has a PIN/);
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
-  await says(box, /1 document to print.*PIN/);
-  await keys(box, "1##1357#");
-  await says(box, /isn't this document's PIN/);
-  await keys(box, "2468#");
-  await says(box, /3 pages.*€0\.30/);
-  await keys(box, "#");
-  const [row] = await printed(box);
+  await waitForScreen(box, /1 document to print.*PIN/);
+  await pressKeys(box, "1##1357#");
+  await waitForScreen(box, /isn't this document's PIN/);
+  await pressKeys(box, "2468#");
+  await waitForScreen(box, /3 pages.*€0\.30/);
+  await pressKeys(box, "#");
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.impressions, row?.charged, printer.paper.length, printer.documents.length],
     [3, 3000, 4, 2],
   );
 });
 
-/** Grey on white, on both sides of A4. */
-const drawn = {
+/** A two-sided A4 page of grey on white. */
+const greyPage = {
   width: 827,
   height: 1169,
   dpi: 100,
@@ -274,11 +295,11 @@ const drawn = {
   duplex: "long",
   pixel: (x: number) => (x % 9 ? [255, 255, 255] : [60, 60, 60]),
 } as const;
-const three = [drawn, drawn, drawn];
-const pwg = pwgFile(three);
+const threePages = [greyPage, greyPage, greyPage];
+const pwg = pwgFile(threePages);
 /**
- * Systems of clients: the name of the user, a question before the job, and the document's format. None of these systems is here: order and
- * formats follow their documentation.
+ * Client systems, each with its user name, its query before the job, and its document format. They follow the
+ * systems' documentation; none was available to test.
  */
 const systems = [
   {
@@ -286,9 +307,9 @@ const systems = [
     user: "amelie-brunel",
     validates: true,
     format: "application/pdf",
-    document: testDocument("Essay"),
+    document: buildCalibrationPdf("Essay"),
   },
-  { system: "iOS", user: "mobile", validates: true, format: "image/urf", document: urfFile(three) },
+  { system: "iOS", user: "mobile", validates: true, format: "image/urf", document: urfFile(threePages) },
   { system: "Android", user: "anonymous", validates: true, format: "image/pwg-raster", document: pwg },
   {
     system: "Windows",
@@ -302,12 +323,12 @@ const systems = [
     user: "chronos",
     validates: false,
     format: "application/pdf",
-    document: testDocument("Essay"),
+    document: buildCalibrationPdf("Essay"),
   },
 ] as const;
 
 test("whatever system it comes from, three pages on both sides are two sheets of the person whose address was added there", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const params = { login: "amelie" };
   const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
     params,
@@ -320,29 +341,32 @@ test("whatever system it comes from, three pages on both sides are two sheets of
     enumeration("print-quality", 4),
   ];
   for (const { system, user, validates, format, document } of systems) {
-    const told = async (code: number, more: Partial<IppRequest> = {}): Promise<IppAnswer> => {
-      const heard = await ask(port, { code, printer: `/ipp/print/school/${token}`, user, ...more });
-      assert.equal(heard.status, statuses.ok, `${system}: ${code.toString(16)}`);
-      return heard;
+    const request = async (code: number, more: Partial<IppRequest> = {}): Promise<IppAnswer> => {
+      const response = await sendIpp(port, { code, printer: `/ipp/print/school/${token}`, user, ...more });
+      assert.equal(response.status, statuses.ok, `${system}: ${code.toString(16)}`);
+      return response;
     };
     const operation = [nameValue("job-name", system)];
     const described = (
-      await told(operations.getPrinterAttributes, { operation: [keyword("requested-attributes", "all")] })
+      await request(operations.getPrinterAttributes, { operation: [keyword("requested-attributes", "all")] })
     ).message;
     assert.ok(
       textsOf(groupOf(described, tags.printer), "document-format-supported").includes(format),
       system,
     );
     if (validates)
-      await told(operations.validateJob, { operation: [...operation, mime("document-format", format)], job });
-    const id = integerValue("job-id", jobId(await told(operations.createJob, { operation, job })));
-    await told(operations.sendDocument, {
+      await request(operations.validateJob, {
+        operation: [...operation, mime("document-format", format)],
+        job,
+      });
+    const id = integerValue("job-id", jobIdOf(await request(operations.createJob, { operation, job })));
+    await request(operations.sendDocument, {
       operation: [id, mime("document-format", format), boolean("last-document", true)],
       document,
     });
-    await told(operations.getJobAttributes, { operation: [id] });
+    await request(operations.getJobAttributes, { operation: [id] });
   }
-  const jobs = await pricedJobs(box, systems.length);
+  const jobs = await waitForPricedJobs(box, systems.length);
   assert.deepEqual(
     jobs.map(({ title, login, strength, impressions, sheets }) => [
       title,
@@ -359,10 +383,10 @@ test("a computer's domain and a phone's capitals lead to the same person and que
   const { box, printer, ipp, ipps } = await secureHall(t);
   await addQueue(box, "desk", { mode: "pull" });
   for (const user of ["SCHOOL\\amelie", "Amelie@school.example"])
-    assert.equal((await ask(ipp, print("Desk", { user }))).status, statuses.ok);
+    assert.equal((await sendIpp(ipp, print("Desk", { user }))).status, statuses.ok);
   const signed = print("desk", { headers: basic("SCHOOL\\Amelie", "correct horse"), secure: true });
-  assert.equal((await ask(ipps, signed)).status, statuses.ok);
-  const jobs = await pricedJobs(box, 3);
+  assert.equal((await sendIpp(ipps, signed)).status, statuses.ok);
+  const jobs = await waitForPricedJobs(box, 3);
   assert.deepEqual(
     jobs.map(({ login, queue, strength }) => [login, queue, strength]),
     [
@@ -376,6 +400,6 @@ test("a computer's domain and a phone's capitals lead to the same person and que
     once: "to-the-hall",
     body: { printer: "hall" as never },
   });
-  await printed(box);
+  await waitForEndedJobs(box);
   assert.equal(printer.paper[0]?.user, "amelie");
 });

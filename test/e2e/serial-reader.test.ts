@@ -1,16 +1,16 @@
-// Tests a box with a card reader on a serial line: a card opens the session at the terminal, also after the reader was pulled out and put
-// back.
+// Tests a box with a serial card reader: a card opens a terminal session, also after the reader was unplugged
+// and plugged in again.
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Client } from "../../daemon/cli/client.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { plugIn } from "../fakes/serial-line.ts";
+import { plugInSerialReader } from "../fakes/serial-line.ts";
 import { needs } from "../setup/tools.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   newDirectory,
   removeDirectory,
   startBoxProcess,
@@ -42,17 +42,17 @@ const device = async (box: BoxProcess): Promise<string | undefined> =>
   (await box.client.call("GET /api/v1/status", {})).devices.find(({ name }) => name === "hall/serial-line")
     ?.state;
 
-const shows = (box: BoxProcess, state: string, withinMs: number): Promise<true> =>
+const waitForScreenState = (box: BoxProcess, state: string, withinMs: number): Promise<true> =>
   until(`the screen ${state}`, async () => ((await screen(box)) === state ? true : undefined), withinMs);
 
-const is = (box: BoxProcess, state: string, withinMs: number): Promise<true> =>
+const waitForDeviceState = (box: BoxProcess, state: string, withinMs: number): Promise<true> =>
   until(`the reader ${state}`, async () => ((await device(box)) === state ? true : undefined), withinMs);
 
 async function signedInAndOut(box: BoxProcess, present: () => Promise<void>): Promise<void> {
   await present();
-  await shows(box, "list", 2_000);
+  await waitForScreenState(box, "list", 2_000);
   await box.quoin("sim", "key", "*", "--terminal", terminal);
-  await shows(box, "idle", 2_000);
+  await waitForScreenState(box, "idle", 2_000);
 }
 
 test("a card at a reader on a line opens the session, before and after the reader is pulled out", {
@@ -65,16 +65,16 @@ test("a card at a reader on a line opens the session, before and after the reade
   await mkdir(paper);
   const box = await startBoxProcess({ data, config: config(port) });
   t.after(() => box.kill());
-  await furnish(box, `folder:${paper}`);
-  await is(box, "absent", 5_000);
+  await furnishBox(box, `folder:${paper}`);
+  await waitForDeviceState(box, "absent", 5_000);
   const absent = await box.client.call("GET /api/v1/findings", {});
   assert.ok(
     absent.findings.some(({ code, subject }) => code === "device-absent" && subject === "hall/serial-line"),
   );
 
-  // The reader of this make writes the number last byte first; the card was learnt as C0FFEE at another.
-  const first = await plugIn(port);
-  await is(box, "ready", 3_000);
+  // This make of reader sends the bytes in reverse order; the card was enrolled as C0FFEE on another reader.
+  const first = await plugInSerialReader(port);
+  await waitForDeviceState(box, "ready", 3_000);
   await signedInAndOut(box, () => first.send("EEFFC0\r\n"));
   const doctor = await box
     .quoin("doctor")
@@ -85,20 +85,21 @@ test("a card at a reader on a line opens the session, before and after the reade
   ]);
 
   await first.unplug();
-  await is(box, "absent", 4_000);
-  const second = await plugIn(port);
+  await waitForDeviceState(box, "absent", 4_000);
+  const second = await plugInSerialReader(port);
   const plugged = systemClock.monotonic();
   t.after(() => second.unplug());
-  await is(box, "ready", 3_000);
+  await waitForDeviceState(box, "ready", 3_000);
   await signedInAndOut(box, () => second.send("EEFFC0\r\n"));
   assert.ok(
     systemClock.monotonic() - plugged < 4_000,
     "a card is read less than three seconds after the plug is back in; signing out takes its time",
   );
 
-  // Nothing that was presented or typed is in the log, not even at its most talkative: a card, a stranger's, a bank's, a code.
+  // No card or code may appear in the log, even at its most verbose level: a known card, an unknown one, a
+  // bank card and a code.
   await second.send("0DF0AD0B\r\n;4111111111111111=2512?\r\n\xff12\r\n");
-  await shows(box, "message", 2_000);
+  await waitForScreenState(box, "message", 2_000);
   await until(
     "the end of the line",
     async () => (/is no card of ours.*\n.*is no card of ours/s.test(box.log()) ? true : undefined),
@@ -121,7 +122,7 @@ test("cards given by command go through the simulated reader, and are refused wh
   await mkdir(paper);
   const box = await startBoxProcess({ data, config: config(join(data, "reader")) });
   t.after(() => box.kill());
-  await furnish(box, `folder:${paper}`);
+  await furnishBox(box, `folder:${paper}`);
   const english = new Client({ socketPath: join(data, "quoin.sock") }, "en", systemClock);
   const card = (number: string, at = terminal) =>
     english.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: at }, body: { number } });

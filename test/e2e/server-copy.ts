@@ -1,4 +1,5 @@
-// Boots a copy of this machine with systemd, on a network of its own. It ends with what runs in it.
+// Boots a disposable copy of this machine with systemd and its own network. The copy shuts down when its
+// script ends.
 import { execFile } from "node:child_process";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -18,8 +19,9 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Boots a copy of this machine in memory. The variables leave /proc whole, and take the control groups as they are here. The clone is bound
- * into it, because the copy has an empty /tmp and sees no other file system than the root's.
+ * Boots a copy of this machine in memory. The variables leave /proc whole, and take the control groups as
+ * they are here. The clone is bound into it, because the copy has an empty /tmp and sees no other file system
+ * than the root's.
  */
 const boot = `set -e
 mount -t tmpfs tmpfs "$1/disk"
@@ -41,7 +43,7 @@ cp -r "$copy/root/asked" "$1/told"
 `;
 
 /** Writes Quoin's package into `folder/given/quoin.deb`. */
-export async function givePackage(folder: string, ...options: readonly string[]): Promise<void> {
+export async function writePackage(folder: string, ...options: readonly string[]): Promise<void> {
   for (const each of ["disk", "given"]) await mkdir(join(folder, each));
   const given = join(folder, "given");
   const made = await run(
@@ -55,7 +57,10 @@ export async function givePackage(folder: string, ...options: readonly string[])
   await copyFile(made.stdout.trim(), join(given, "quoin.deb"));
 }
 
-/** Runs the script in a copy of this machine, beside the files of `folder/given`. What it writes there is in `folder/told` afterwards. */
+/**
+ * Runs the script in a copy of this machine, next to the files of `folder/given`. The files that it writes
+ * there are in `folder/told` afterwards.
+ */
 export async function runOnCopy(folder: string, script: string): Promise<void> {
   await writeFile(join(folder, "given", "script"), script);
   await writeFile(join(folder, "asked.service"), unit);

@@ -1,22 +1,23 @@
-// Jobs of several files, and jobs with banner pages, from a real `lp`: through queues of a CUPS server, and straight to the box.
+// Tests multi-file jobs and banner pages from a real `lp`, through a CUPS server's queues and directly to the
+// box.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
-import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
-import { hall, printed } from "./hall.ts";
+import { startHall, waitForEndedJobs } from "./hall.ts";
 
 const run = promisify(execFile);
 const pdfOf = (pages: number): Uint8Array =>
-  plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 12 Tf 72 720 Td (Page ${i}) Tj ET`));
+  writeSimplePdf(Array.from({ length: pages }, (_, i) => `BT /F 12 Tf 72 720 Td (Page ${i}) Tj ET`));
 
 test("every file of a job prints in its order, and a banner page costs nothing", {
   skip: noCupsd(),
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const server = await startPrintServer([
     {
       name: "postscript",
@@ -30,7 +31,7 @@ test("every file of a job prints in its order, and a banner page costs nothing",
   const files = [server.at("long.pdf"), server.at("short.pdf"), server.at("short.pdf")];
   await writeFile(server.at("long.pdf"), pdfOf(6));
   await writeFile(server.at("short.pdf"), pdfOf(2));
-  await savedQueues(server);
+  await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
   await box.quoin("print-server", "redirect", "--all", "--mode", "direct", "--trust", ...places);
   const { uri } = await box.quoin("queue", "add", "straight", "--printer", "hall", "--trust", "127.0.0.1");
@@ -46,7 +47,7 @@ test("every file of a job prints in its order, and a banner page costs nothing",
   for (const [i, { to, sheets }] of ways.entries()) {
     const before = printer.jobs.length;
     await run("lp", ["-U", "amelie", ...to, "-t", `Way ${i}`, ...files]);
-    const rows = (await printed(box, 3 * (i + 1))).slice(-3);
+    const rows = (await waitForEndedJobs(box, 3 * (i + 1))).slice(-3);
     assert.deepEqual(
       printer.jobs.slice(before).map(({ out }) => out),
       sheets,

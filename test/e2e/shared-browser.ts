@@ -1,15 +1,22 @@
-// One Chromium for all test files of a run: each test gets a fresh context in it, which costs a tenth of a start.
+// Shares one Chromium among all test files of a run. Each test gets a fresh context, which costs a tenth of a
+// browser start.
 import { type Browser, type BrowserServer, chromium, type LaunchOptions } from "playwright-core";
 import { needs, toolPath } from "../setup/tools.ts";
 
 const variable = "QUOIN_TEST_BROWSER";
 const picturesVariable = "QUOIN_TEST_PICTURES";
 
-/** Pictures, and the contrast of every letter, cost as much as what is tested on a page: a run of all files leaves them to the sweeps. */
+/**
+ * False in a run of all test files, which leaves screenshots and contrast checks to the sweeps because they
+ * double the cost of a page.
+ */
 export const takesPictures = process.env[picturesVariable] !== "none";
 export const withoutPictures: Readonly<Record<string, string>> = { [picturesVariable]: "none" };
 
-/** Options for Chromium. Its path is looked up at each call: the first run installs it after this file was read. */
+/**
+ * Returns Chromium's launch options. The path is looked up on each call, because the first run installs
+ * Chromium after this module has loaded.
+ */
 export const launchOptions = (): LaunchOptions => ({
   executablePath: toolPath("chromium-headless-shell") ?? "chromium",
   args: [
@@ -29,15 +36,15 @@ export interface SharedBrowser extends AsyncDisposable {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Without Chromium there is nothing to share: its tests are skipped. */
+/** Starts the shared browser. Without Chromium it starts nothing, and the browser tests are skipped. */
 export async function shareBrowser(): Promise<SharedBrowser> {
   if (needs("chromium-headless-shell")) return { env: {}, [Symbol.asyncDispose]: async () => {} };
   const server: BrowserServer = await chromium.launchServer(launchOptions());
   return { env: { [variable]: server.wsEndpoint() }, [Symbol.asyncDispose]: () => server.close() };
 }
 
-/** The run's own browser; undefined where none is shared, or where it has crashed. */
-export async function sharedBrowser(): Promise<Browser | undefined> {
+/** Connects to the shared browser; returns undefined if there is none or it has crashed. */
+export async function connectToSharedBrowser(): Promise<Browser | undefined> {
   const endpoint = process.env[variable];
   return endpoint === undefined ? undefined : chromium.connect(endpoint).catch(() => undefined);
 }

@@ -1,16 +1,24 @@
-// One window of the console for the tests of a file: a new window and its sign-in cost twice as much as a page.
+// Shares one console window among the tests of a file, because a new window and its sign-in cost twice as
+// much as a page load.
 import { after } from "node:test";
 import type { Page } from "playwright-core";
-import { type Look, openBrowser, openWindow, signInDirectly, sizes, type Window } from "./browser.ts";
-import { administrator, params } from "./console.ts";
+import {
+  openBrowser,
+  openWindow,
+  signInDirectly,
+  sizes,
+  type Window,
+  type WindowOptions,
+} from "./browser.ts";
+import { addAdministrator, params } from "./console.ts";
 import type { Hall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { goTo } from "./in-page.mjs";
 
-type Shared = () => Promise<Hall>;
+type SharedHall = () => Promise<Hall>;
 
-/** The shared box, after a preparation that is done once for all its tests. */
-export function prepared(shared: Shared, prepare: (hall: Hall) => Promise<unknown>): Shared {
+/** Wraps a shared fixture so that `prepare` runs once before its first use. */
+export function withPreparation(shared: SharedHall, prepare: (hall: Hall) => Promise<unknown>): SharedHall {
   let ready: Promise<Hall> | undefined;
   return () =>
     (ready ??= shared().then(async (hall) => {
@@ -19,11 +27,14 @@ export function prepared(shared: Shared, prepare: (hall: Hall) => Promise<unknow
     }));
 }
 
-/** Each call loads a page anew for Odile, in light colours and without the routes of another test. The page's own errors fail the file. */
-export function sharedConsole(
-  shared: Shared,
-  look: Pick<Look, "zone"> = {},
-): (path?: string, size?: Look["size"]) => Promise<Window> {
+/**
+ * Returns a function that reloads the console as Odile, in the light theme and without earlier tests' request
+ * interceptions. Page errors fail the test file.
+ */
+export function shareConsole(
+  shared: SharedHall,
+  look: Pick<WindowOptions, "zone"> = {},
+): (path?: string, size?: WindowOptions["size"]) => Promise<Window> {
   const ends: (() => unknown)[] = [];
   const ending = { after: (end: () => unknown): void => void ends.push(end) };
   let opened: Promise<Window> | undefined;
@@ -32,7 +43,7 @@ export function sharedConsole(
   });
   return async (path = "/admin", size = "desk") => {
     const { box } = await shared();
-    await administrator(box);
+    await addAdministrator(box);
     const window = await (opened ??= openBrowser(ending).then((browser) =>
       openWindow(ending, browser, look),
     ));
@@ -46,5 +57,5 @@ export function sharedConsole(
   };
 }
 
-/** Moves within the page that is loaded, as a link does. */
+/** Navigates within the loaded app, as a link does. */
 export const moveTo = (page: Page, path: string): Promise<void> => page.evaluate(goTo, path);

@@ -1,9 +1,9 @@
-// Tests signing in at services outside the box in a real browser: a CAS server, an OpenID provider and a SAML identity provider, each with its own
-// page; and two-step sign-in.
+// Tests single sign-on in a real browser with a CAS server, an OpenID provider and a SAML provider, and
+// two-factor sign-in.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
-import { codeAt, fromBase32, periodAt } from "../../daemon/features/sign-in/totp.ts";
+import { fromBase32, totpCodeAt, totpPeriodAt } from "../../daemon/features/sign-in/totp.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { startCasServer } from "../fakes/cas-server.ts";
 import { startOidcProvider } from "../fakes/oidc-provider.ts";
@@ -11,15 +11,15 @@ import { startSamlProvider } from "../fakes/saml-provider.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, enter, params } from "./console.ts";
-import { type Hall, hall } from "./hall.ts";
-import { tab, unfold } from "./portal-person.ts";
+import { openConsole, params, submitSignIn } from "./console.ts";
+import { type Hall, startHall } from "./hall.ts";
+import { expandSections, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-/** A box with a public name: this machine's own, the only one that a test can reach. */
+/** Starts a box whose public name is localhost, the only name that a test can reach. */
 const namedHall = (t: TestContext): Promise<Hall> =>
-  hall(t, { box: { config: `${hallConfig}names: [localhost]\n` } });
+  startHall(t, { box: { config: `${hallConfig}names: [localhost]\n` } });
 const originOf = ({ box }: Hall): string => box.ready.http.replace("127.0.0.1", "localhost");
 
 async function signInAt(page: Page, service: string, user: string): Promise<void> {
@@ -35,7 +35,11 @@ test("CAS: an administrator adds the service, tries it and switches it on; a stu
   const here = await namedHall(t);
   const cas = await startCasServer({ amelie: { mail: "amelie@school.example" }, stranger: {} });
   t.after(() => cas.close());
-  const { page, picture, assertAccessible: accessible } = await consoleAt(
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(
     t,
     { ...here.box, ready: { ...here.box.ready, http: originOf(here) } },
     {},
@@ -118,26 +122,26 @@ test("two steps: an administrator sets up an app, and signs in with its code", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, { size: "phone" });
+  const { box } = await startHall(t);
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, { size: "phone" });
   await page.getByRole("button", { name: say("fr", "admin.menu") }).click();
   await page.getByRole("button", { name: "Mon compte : Odile Marchand" }).click();
   await page.getByRole("button", { name: say("fr", "factor.begin") }).waitFor();
   await picture("console-own-account");
   await page.goto(`${box.ready.http}/my/account`);
-  await unfold(page, "factor.title");
+  await expandSections(page, "factor.title");
   await page.getByRole("button", { name: say("fr", "factor.begin") }).click();
   await picture("two-steps", true);
   await accessible();
   const secret = await page.getByLabel(say("fr", "factor.typed")).inputValue();
   const codeIn = (periods: number): string =>
-    codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+    totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(Date.now()) + periods);
   await page.getByLabel(say("fr", "factor.code")).fill(codeIn(0));
   await page.getByRole("button", { name: say("fr", "factor.confirm") }).click();
   await page.getByText(say("fr", "factor.recovery")).waitFor();
   await picture("two-steps-recovery", true);
   await page.getByRole("button", { name: say("fr", "portal.leave") }).click();
-  await enter(page, params.login);
+  await submitSignIn(page, params.login);
   await page.getByLabel(say("fr", "sign-in.code")).waitFor();
   await picture("two-steps-code");
   await page.getByLabel(say("fr", "sign-in.code")).fill(codeIn(1));

@@ -1,19 +1,19 @@
-// Tests that one choice of the site's certificate authority holds for web servers, mail and directories.
+// Tests that one setting for the site's certificate authority applies to web servers, mail and directories.
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
-import { issue, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
+import { issueCertificate, makeAuthority } from "../../daemon/features/network/certificates/authority.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { ownHall } from "./hall.ts";
+import { openConsole } from "./console.ts";
+import { startHallInOwnProcess } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell", "slapd", "openssl");
 const file = (name: string, buffer: Buffer) => ({ name, buffer, mimeType: "application/octet-stream" });
@@ -24,14 +24,14 @@ test("a technician chooses the school's authority: webhook, mail and directory w
 }, async (t) => {
   const tools = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("Lycée", tools);
-  const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, tools);
+  const { key, chain } = await issueCertificate(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, tools);
   const receiver = createServer({ key, cert: chain }, (_, response) => void response.end());
   await once(receiver.listen(0, "127.0.0.1"), "listening");
   t.after(() => receiver.close());
   await using mail = await startSmtpServer({ tls: { key, chain } });
   await using ldap = await startSlapd({ lycee: { people: [{ uid: "zoe", name: "Zoé" }] } });
 
-  const { box } = await ownHall(t);
+  const { box } = await startHallInOwnProcess(t);
   const { client } = box;
   const values = {
     "mail.server": "127.0.0.1",
@@ -58,7 +58,7 @@ test("a technician chooses the school's authority: webhook, mail and directory w
   ];
   assert.deepEqual(await working(), [false, false, false]);
 
-  const { page, picture } = await consoleAt(t, box);
+  const { page, picture } = await openConsole(t, box);
   await page.goto(`${box.ready.http.replace(/\/$/, "")}/admin/network`);
   const part = page.getByRole("region", { name: "Votre autorité de certification" });
   const input = part.locator("input[type=file]");

@@ -1,29 +1,29 @@
-// Tests stopping a job that is printing, or in a jam: by its owner, at the console and from the command line; money and ledger follow at
-// once.
+// Tests stopping a printing or jammed job, by its owner, in the console and on the command line. The credit
+// and the ledger must follow at once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TimelineEntry } from "../../daemon/http/schemas/timeline.ts";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { quoinHere } from "../daemon/cli/quoin.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, person, pricedJobs, printed } from "./hall.ts";
-import { amelieAt } from "./portal-person.ts";
+import { openConsole, openConsolePage } from "./console.ts";
+import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { openPortalAsAmelie } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
 test("from the command line: a jammed job is stopped and says what it cost, a printing one is deleted, a refund and the books follow at once", {
   timeout: 120_000,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const params = { printer: "hall" };
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params });
   const before = printer.paper.length;
   const jammed = async (title: string): Promise<string> => {
-    const number = await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-    await pricedJobs(box, 1);
+    const number = await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+    await waitForPricedJobs(box, 1);
     printer.jam(1);
     const seen = printer.paper.length;
     const job = { job: String(number) };
@@ -40,18 +40,18 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   const sentence = String(stopped["sentence"]);
   if (stopped["charged"] === undefined) assert.match(sentence, /^hall was told to stop/);
   else assert.match(sentence, /^Stopped after 1 page: €0\.\d\d charged, €0\.\d\d refunded\.$/);
-  const [row] = await printed(box, 1);
-  assert.deepEqual([row?.impressions, row?.ended, (await person(box)).reserved], [1, "aborted", 0]);
-  assert.equal((await person(box)).balance, 50_000 - (row?.charged ?? 0));
+  const [row] = await waitForEndedJobs(box, 1);
+  assert.deepEqual([row?.impressions, row?.ended, (await fetchUser(box)).reserved], [1, "aborted", 0]);
+  assert.equal((await fetchUser(box)).balance, 50_000 - (row?.charged ?? 0));
 
   printer.resume();
   await box.quoin("job", "delete", await jammed("Letter"));
-  const [, other] = await printed(box, 2);
+  const [, other] = await waitForEndedJobs(box, 2);
   assert.ok(other);
   assert.equal(printer.paper.length, before + 2, "nothing more comes out of either");
   printer.resume();
 
-  // The rows are milliseconds old.
+  // Refund at once, while the job's rows are only milliseconds old.
   const last = (await box.client.call("GET /api/v1/jobs", { query: { ended: "true" } })).jobs[0];
   const refund = { params: { job: last?.id } as never, body: { reason: "smudged" } };
   assert.ok((await box.client.call("PUT /api/v1/jobs/{job}/refund", refund)).givenBack > 0);
@@ -68,11 +68,11 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
     );
   }
 
-  // A jam before the first side is in the timeline while it lasts, and on record afterwards.
+  // A jam before the first side shows in the timeline while it lasts, and stays on record afterwards.
   const why = async (...options: string[]): Promise<readonly TimelineEntry[]> =>
     (await box.quoin("user", "why", "amelie", ...options))["entries"] as TimelineEntry[];
-  const poster = String(await printJob(box.ready.ipp, testDocument("Poster"), "amelie", "Poster"));
-  await pricedJobs(box, 1);
+  const poster = String(await printJob(box.ready.ipp, buildCalibrationPdf("Poster"), "amelie", "Poster"));
+  await waitForPricedJobs(box, 1);
   printer.jam(0);
   await box.quoin("job", "release", poster, "--printer", "hall", "--no-wait");
   const jam = await until("the jam", async () => (await why("--state", "stopped"))[0]);
@@ -84,7 +84,7 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   const day = new Intl.DateTimeFormat("sv-SE").format(stop.at);
   assert.deepEqual(await why("--state", "stopped", "--printer", "hall", "--day", day), [stop]);
   assert.deepEqual([await why("--day", "2001-01-01"), await why("--printer", "attic")], [[], []]);
-  const { stdout } = await quoinHere(["user", "why", "amelie", "--data", box.data]);
+  const { stdout } = await runQuoinInProcess(["user", "why", "amelie", "--data", box.data]);
   assert.match(stdout, /stopped +\d+ +Poster +hall +.*jam/i);
 });
 
@@ -92,7 +92,7 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
   skip,
   timeout,
 }, async (t) => {
-  const { box, printer } = await hall(t);
+  const { box, printer } = await startHall(t);
   const { client } = box;
   const beside = { uri: `folder:${box.data}-paper` };
   await client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: beside });
@@ -100,16 +100,16 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
     params: { queue: "school" },
     body: { mode: "pull", printers: ["attic", "hall"] as never },
   });
-  await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
-  await printJob(box.ready.ipp, testDocument("Devoir"), "amelie", "Devoir");
-  await pricedJobs(box, 2);
-  const { page, picture, assertAccessible: accessible } = await amelieAt(t, box, { size: "phone" });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Exposé"), "amelie", "Exposé");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Devoir"), "amelie", "Devoir");
+  await waitForPricedJobs(box, 2);
+  const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await page.getByLabel("Imprimante", { exact: true }).selectOption("hall");
   const essay = page.getByRole("article", { name: "Exposé" });
   await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
   await picture("portal-printer");
 
-  // Another printer becomes the cheaper one: the box proposes it first now, and the choice stays.
+  // Make another printer cheaper. The box now proposes it first, but the user's choice stays.
   await client.call("PUT /api/v1/prices/{price}", {
     params: { price: "cheap" },
     body: { mono: 100, color: 100 },
@@ -121,7 +121,7 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
   await page.reload();
   await essay.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
 
-  // The page asks for another printer when the chosen one is gone.
+  // The page asks for another printer once the chosen one is removed.
   await client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "school" },
     body: { mode: "pull", printers: ["attic"] as never },
@@ -152,14 +152,14 @@ test("in the portal: the printer that was chosen prints, whatever the box says m
   await page.getByText(/^(Arrêté après 1 page|Arrêt demandé à hall)/).waitFor();
   await picture("portal-stopped");
   await accessible();
-  const [row] = await printed(box, 1);
+  const [row] = await waitForEndedJobs(box, 1);
   assert.deepEqual([row?.printer, printer.paper.length], ["hall", 1]);
 });
 
 test("at the console a printing job has its own button to stop it", { skip, timeout }, async (t) => {
-  const { box, printer } = await hall(t);
-  const number = await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Essay");
-  await pricedJobs(box, 1);
+  const { box, printer } = await startHall(t);
+  const number = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
+  await waitForPricedJobs(box, 1);
   printer.jam(1);
   const job = { job: String(number) } as never;
   await box.client.call("POST /api/v1/jobs/{job}/release", {
@@ -167,8 +167,8 @@ test("at the console a printing job has its own button to stop it", { skip, time
     body: { printer: "hall" } as never,
     once: "release-essay",
   });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box);
-  await open(page, "Impressions", "En cours");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
+  await openConsolePage(page, "Impressions", "En cours");
   await page.getByRole("link", { name: "Essay" }).click();
   const stop = page.getByRole("button", { name: "Arrêter l'impression" });
   await stop.waitFor();
@@ -177,6 +177,6 @@ test("at the console a printing job has its own button to stop it", { skip, time
   await stop.click();
   await page.getByText(/^(Arrêté après 1 page|Arrêt demandé à hall)/).waitFor();
   await picture("console-stopped");
-  const [row] = await printed(box, 1);
+  const [row] = await waitForEndedJobs(box, 1);
   assert.equal(row?.impressions, 1);
 });

@@ -1,27 +1,35 @@
-// Tests what a real box survives: flipped bytes, a backup put back elsewhere, a stop amid a release, a second daemon, a kill amid many
-// submissions.
+// Tests that a real box survives flipped bytes, a restore elsewhere, a stop during a release, a second
+// daemon, and a kill during many submissions.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { cp, mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, type TestContext, test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { quoin, quoinHere } from "../daemon/cli/quoin.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { runQuoin, runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import {
   type BoxProcess,
-  type TestBox,
-  furnish,
+  furnishBox,
   newDirectory,
-  priced,
   printJob,
   removeDirectory,
   startBoxProcess,
-  startInVain,
+  startExpectingFailure,
+  type TestBox,
   until,
+  waitForPricedJob,
 } from "./box-process.ts";
-import { again, hall, heldJobs, ownHall, person, printed, release } from "./hall.ts";
-import { contradictions } from "./stopped-box.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  releaseWithCard,
+  restartBoxProcess,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+} from "./hall.ts";
+import { findContradictions } from "./stopped-box.ts";
 
 async function flip(file: string, places: readonly number[]): Promise<void> {
   const bytes = await readFile(file);
@@ -31,7 +39,7 @@ async function flip(file: string, places: readonly number[]): Promise<void> {
   await handle.close();
 }
 
-/** Sixteen bytes in the middle of every place where the text stands. */
+/** Returns the offsets of sixteen bytes in the middle of each occurrence of the text. */
 function placesOf(bytes: Buffer, text: string): number[] {
   const places: number[] = [];
   for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1))
@@ -39,9 +47,9 @@ function placesOf(bytes: Buffer, text: string): number[] {
   return places;
 }
 
-async function backedUp(t: TestContext, box: TestBox): Promise<string> {
-  const file = join(await aside(t), "monday.backup");
-  const { code, stderr } = await quoinHere(["backup", file, "--data", box.data]);
+async function takeBackup(t: TestContext, box: TestBox): Promise<string> {
+  const file = join(await createTempDirectory(t), "monday.backup");
+  const { code, stderr } = await runQuoinInProcess(["backup", file, "--data", box.data]);
   assert.equal(code, 0, stderr);
   return file;
 }
@@ -49,15 +57,18 @@ async function backedUp(t: TestContext, box: TestBox): Promise<string> {
 interface StoppedBox {
   readonly data: string;
   readonly backup: string;
-  /** The books from before the last payment. */
+  /** A copy of the ledger from before the last payment. */
   readonly oldBooks: string;
-  readonly before: Awaited<ReturnType<typeof person>>;
+  readonly before: Awaited<ReturnType<typeof fetchUser>>;
 }
 
 const made: { directory?: string; box?: Promise<StoppedBox> } = {};
 after(async () => made.directory && removeDirectory(made.directory));
 
-/** A stopped box on which Amélie got five euros in one life and a sixth in the next, and a backup with all six. */
+/**
+ * Creates a stopped box on which Amélie got five euros in one run and a sixth in the next, and a backup with
+ * all six.
+ */
 async function makeStopped(): Promise<StoppedBox> {
   const directory = (made.directory = await newDirectory());
   const data = join(directory, "data");
@@ -65,65 +76,65 @@ async function makeStopped(): Promise<StoppedBox> {
   const oldBooks = join(directory, "books.sqlite");
   await mkdir(data, { mode: 0o700 });
   const first = await startBoxProcess({ data });
-  await furnish(first, `folder:${join(directory, "paper")}`);
-  await kept(first);
+  await furnishBox(first, `folder:${join(directory, "paper")}`);
+  await waitForLedger(first);
   assert.equal(await first.stop(), 0);
   await cp(join(data, "books.sqlite"), oldBooks);
   const second = await startBoxProcess({ data });
   await second.quoin("topup", "amelie", "1.00", "--reason", "later than the damage");
   await second.quoin("backup", backup);
-  const before = await person(second);
-  await kept(second);
+  const before = await fetchUser(second);
+  await waitForLedger(second);
   assert.equal(await second.stop(), 0);
   return { data, backup, oldBooks, before };
 }
 
-/** A copy of its data for each test. */
-async function stopped(t: TestContext): Promise<StoppedBox> {
+/** Returns a fresh copy of that box's data. */
+async function copyStoppedBox(t: TestContext): Promise<StoppedBox> {
   const box = await (made.box ??= makeStopped());
-  const data = await aside(t);
+  const data = await createTempDirectory(t);
   await cp(box.data, data, { recursive: true });
   return { ...box, data };
 }
 
 test("16 flipped bytes in the data file: named, kept aside, never served; a backup brings everything back", async (t) => {
-  const box = await stopped(t);
+  const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "store/store.lmdb");
   await flip(file, placesOf(await readFile(file), '"balance":60000'));
   for (const start of [1, 2]) {
-    const { code, said } = await startInVain(box.data);
+    const { code, said } = await startExpectingFailure(box.data);
     assert.equal(code, 3, `start ${start}`);
     for (const word of ["damaged", join(box.data, "store/quarantine-1"), "quoin restore"])
       assert.ok(said.includes(word), said);
   }
   assert.ok(existsSync(join(box.data, "store/quarantine-1/store.lmdb")), "the damaged file is kept");
-  const restored = await quoin(["restore", backup, "--data", box.data, "--json"]);
+  const restored = await runQuoin(["restore", backup, "--data", box.data, "--json"]);
   assert.equal(restored.code, 0, restored.stderr);
-  await isAsBefore(await again(t, box.data), before);
+  await assertUnchanged(await restartBoxProcess(t, box.data), before);
 });
 
 test("16 flipped bytes in the books: the box says so at its start, verify names the row, and a backup brings everything back", async (t) => {
-  const box = await stopped(t);
+  const box = await copyStoppedBox(t);
   const { backup, before } = box;
   const file = join(box.data, "books.sqlite");
   await flip(file, placesOf(await readFile(file), '"reason":"cash"'));
-  const damaged = await again(t, box.data);
+  const damaged = await restartBoxProcess(t, box.data);
   await until(
     "the log to say so",
     async () => /the books do not verify/.test(damaged.log()) || undefined,
     10_000,
   );
-  const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
+  const verified = await runQuoinInProcess(["ledger", "verify", "--data", box.data]);
   assert.deepEqual(
     [verified.code, /Row \d+ /.test(verified.stdout + verified.stderr)],
     [1, true],
     verified.stdout + verified.stderr,
   );
-  assert.equal((await person(damaged)).balance, before.balance, "balances do not stand on the books");
+  assert.equal((await fetchUser(damaged)).balance, before.balance, "balances do not stand on the books");
   assert.equal(await damaged.stop(), 0);
-  assert.equal((await quoin(["restore", backup, "--data", box.data])).code, 0);
-  await isAsBefore(await again(t, box.data), before);
+  assert.equal((await runQuoin(["restore", backup, "--data", box.data])).code, 0);
+  await assertUnchanged(await restartBoxProcess(t, box.data), before);
 });
 
 for (const { story, put } of [
@@ -131,51 +142,54 @@ for (const { story, put } of [
   { story: "lost", put: () => Promise.resolve() },
 ]) {
   test(`books ${story}: whole in themselves, and still told, for the accounts know better`, async (t) => {
-    const box = await stopped(t);
+    const box = await copyStoppedBox(t);
     for (const name of await readdir(box.data))
       if (name.startsWith("books.sqlite")) await rm(join(box.data, name));
     await put(box.oldBooks, join(box.data, "books.sqlite"));
-    const life = await again(t, box.data);
+    const life = await restartBoxProcess(t, box.data);
     await until(
       "the log to say so",
       async () => /the books do not verify/.test(life.log()) || undefined,
       10_000,
     );
-    const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
+    const verified = await runQuoinInProcess(["ledger", "verify", "--data", box.data]);
     assert.equal(verified.code, 1);
     assert.match(
       verified.stdout + verified.stderr,
       /Account user\.\S+ stands at 60000 after its row 2; the books end at/,
     );
-    assert.equal((await person(life)).balance, 60_000);
+    assert.equal((await fetchUser(life)).balance, 60_000);
   });
 }
 
-/** Every row is in the books. */
-const kept = (box: TestBox): Promise<true> =>
+/** Waits until every row is in the ledger. */
+const waitForLedger = (box: TestBox): Promise<true> =>
   until(
     "the keeper",
     async () => (await box.client.call("GET /api/v1/status", {})).books.behind === 0 || undefined,
   );
 
-async function aside(t: TestContext): Promise<string> {
+async function createTempDirectory(t: TestContext): Promise<string> {
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
   return directory;
 }
 
-async function isAsBefore(box: BoxProcess, before: Awaited<ReturnType<typeof person>>): Promise<void> {
-  assert.deepEqual(await person(box), before);
+async function assertUnchanged(
+  box: BoxProcess,
+  before: Awaited<ReturnType<typeof fetchUser>>,
+): Promise<void> {
+  assert.deepEqual(await fetchUser(box), before);
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
   assert.equal((await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list");
   await box.kill();
-  assert.deepEqual(await contradictions(box.data), []);
+  assert.deepEqual(await findContradictions(box.data), []);
 }
 
 test("flipped bytes in a waiting document: its owner is told, nothing is printed or charged, and others print", async (t) => {
-  const { box, printer } = await hall(t);
-  const number = await printJob(box.ready.ipp, testDocument("Spoiled"), "amelie", "Spoiled");
-  await priced(box);
+  const { box, printer } = await startHall(t);
+  const number = await printJob(box.ready.ipp, buildCalibrationPdf("Spoiled"), "amelie", "Spoiled");
+  await waitForPricedJob(box);
   const spool = join(box.data, "spool");
   const [name] = (await readdir(spool)).filter((name) => name.endsWith(".job"));
   const size = (await readFile(join(spool, name ?? ""))).length;
@@ -183,13 +197,13 @@ test("flipped bytes in a waiting document: its owner is told, nothing is printed
     join(spool, name ?? ""),
     Array.from({ length: 16 }, (_, i) => Math.floor(size / 2) + i),
   );
-  await printJob(box.ready.ipp, testDocument("Sound"), "amelie", "Sound");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Sound"), "amelie", "Sound");
   await until("both prices", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
     return jobs.filter(({ price }) => price !== undefined).length === 2 || undefined;
   });
-  await release(box);
-  const rows = await printed(box);
+  await releaseWithCard(box);
+  const rows = await waitForEndedJobs(box);
   assert.deepEqual(
     rows.map(({ title, impressions, charged }) => [title, impressions, charged]),
     [["Sound", 3, 3000]],
@@ -199,41 +213,41 @@ test("flipped bytes in a waiting document: its owner is told, nothing is printed
     new Set([true]),
     "only the sound one came out",
   );
-  await until("nothing to be reserved", async () => (await person(box)).reserved === 0 || undefined);
-  assert.equal((await person(box)).balance, 47_000);
+  await until("nothing to be reserved", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  assert.equal((await fetchUser(box)).balance, 47_000);
   const left = await box.client.call("GET /api/v1/jobs/{job}", { params: { job: String(number) as never } });
   assert.equal(left.held, true);
   assert.match(left.sentence ?? "", /damaged/, "from now on its owner reads why");
 });
 
 test("a backup put back into a new directory: balances, cards and codes as before; refused while a box runs there", async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   await box.quoin("code", "set", "amelie", "482913");
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Printed");
-  await priced(box);
-  await release(box);
-  await printed(box);
-  await until("money to be free", async () => (await person(box)).reserved === 0 || undefined);
-  const waiting = await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Left behind");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Printed");
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
+  await waitForEndedJobs(box);
+  await until("money to be free", async () => (await fetchUser(box)).reserved === 0 || undefined);
+  const waiting = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Left behind");
   await until("a priced job", async () => {
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
     return jobs.some(({ price }) => price !== undefined) || undefined;
   });
-  const backup = await backedUp(t, box);
-  const before = { person: await person(box), rows: await box.rows() };
-  const refused = await quoin(["restore", backup, "--data", box.data]);
+  const backup = await takeBackup(t, box);
+  const before = { person: await fetchUser(box), rows: await box.rows() };
+  const refused = await runQuoin(["restore", backup, "--data", box.data]);
   assert.deepEqual([refused.code, /already using/.test(refused.stderr)], [3, true], refused.stderr);
-  assert.deepEqual(await person(box), before.person, "and nothing was touched");
+  assert.deepEqual(await fetchUser(box), before.person, "and nothing was touched");
 
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
-  const restored = await quoin(["restore", backup, "--data", data, "--json"]);
+  const restored = await runQuoin(["restore", backup, "--data", data, "--json"]);
   assert.equal(restored.code, 0, restored.stderr);
-  const copy = await again(t, data);
+  const copy = await restartBoxProcess(t, data);
   assert.equal(copy.ready.box, box.ready.box, "it is the same box");
-  assert.deepEqual(await person(copy), before.person);
+  assert.deepEqual(await fetchUser(copy), before.person);
   assert.deepEqual(await copy.rows(), before.rows, "the same books, hashes included");
-  assert.equal((await quoinHere(["ledger", "verify", "--data", data])).code, 0);
+  assert.equal((await runQuoinInProcess(["ledger", "verify", "--data", data])).code, 0);
   assert.equal(
     (await copy.quoin("sim", "key", "482913#", "--terminal", "hall"))["state"],
     "list",
@@ -246,7 +260,7 @@ test("a backup put back into a new directory: balances, cards and codes as befor
     "the card opens",
   );
 
-  // Documents stay in the box that took them: the job is there, what it was is not.
+  // Documents are not in the backup, so the restored box has the job but not its document.
   await copy.quoin("sim", "key", "##", "--terminal", "hall");
   const left = await until("its owner to be told", async () => {
     const job = await copy.client.call("GET /api/v1/jobs/{job}", {
@@ -255,77 +269,80 @@ test("a backup put back into a new directory: balances, cards and codes as befor
     return job.sentence === undefined ? undefined : job;
   });
   assert.deepEqual(
-    [left.held, (await person(copy)).balance, (await person(copy)).reserved],
+    [left.held, (await fetchUser(copy)).balance, (await fetchUser(copy)).reserved],
     [true, before.person.balance, 0],
   );
-  await printJob(copy.ready.ipp, testDocument("After the restore"));
+  await printJob(copy.ready.ipp, buildCalibrationPdf("After the restore"));
   const taken = await until("the new job", async () =>
-    (await heldJobs(copy)).find(({ id }) => id !== left.id),
+    (await fetchHeldJobs(copy)).find(({ id }) => id !== left.id),
   );
   assert.ok(taken.number > left.number, `job-id ${taken.number} is another job's than ${left.number}`);
 });
 
 test("SIGTERM while a job prints: the box ends at once, and the next start charges what came out", async (t) => {
-  const { box, printer } = await ownHall(t, { printer: { pageMs: 700 } });
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await priced(box);
-  await release(box);
+  const { box, printer } = await startHallInOwnProcess(t, { printer: { pageMs: 700 } });
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJob(box);
+  await releaseWithCard(box);
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   assert.equal(await box.stop(), 0, box.log());
   assert.ok(printer.paper.length < 3, "it did not wait for the printer");
-  const life = await again(t, box.data);
-  const [row] = await printed(life);
+  const life = await restartBoxProcess(t, box.data);
+  const [row] = await waitForEndedJobs(life);
   assert.deepEqual(
     [row?.impressions, row?.charged, printer.paper.length, printer.documents.length],
     [3, 3000, 3, 1],
   );
-  await until("money to be free", async () => (await person(life)).reserved === 0 || undefined);
-  assert.equal((await person(life)).balance, 47_000);
+  await until("money to be free", async () => (await fetchUser(life)).reserved === 0 || undefined);
+  assert.equal((await fetchUser(life)).balance, 47_000);
 });
 
 test("a second daemon on the same data: it ends with 3 and a sentence, and the first works on", async (t) => {
-  const { box } = await hall(t);
-  const { code, said } = await startInVain(box.data);
+  const { box } = await startHall(t);
+  const { code, said } = await startExpectingFailure(box.data);
   assert.equal(code, 3);
   assert.match(said, /already running on this data directory/);
-  assert.equal((await person(box)).balance, 50_000);
-  await printJob(box.ready.ipp, testDocument("Essay"));
-  await priced(box);
+  assert.equal((await fetchUser(box)).balance, 50_000);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+  await waitForPricedJob(box);
 });
 
 const [submissions, killedAfter] = isSweep ? [200, 120] : [40, 20];
 
 test(`kill −9 amid ${submissions} submissions: every acknowledged job waits afterwards, once, and none comes twice`, async (t) => {
-  const { box } = await ownHall(t);
-  const told = new Map<string, number>();
+  const { box } = await startHallInOwnProcess(t);
+  const acknowledged = new Map<string, number>();
   const titles = Array.from({ length: submissions }, (_, i) => `Leaflet ${i}`);
   const queue = titles.values();
   let killed: Promise<void> | undefined;
   const client = async (): Promise<void> => {
     for (const title of queue) {
-      const number = await printJob(box.ready.ipp, testDocument(title), "amelie", title).catch(
+      const number = await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title).catch(
         () => undefined,
       );
-      if (number !== undefined) told.set(title, number);
-      if (told.size >= killedAfter) killed ??= box.kill();
+      if (number !== undefined) acknowledged.set(title, number);
+      if (acknowledged.size >= killedAfter) killed ??= box.kill();
     }
   };
   await Promise.all(Array.from({ length: 8 }, client));
   await killed;
   assert.ok(
-    told.size >= killedAfter && told.size < submissions,
-    `${told.size} were acknowledged before the kill`,
+    acknowledged.size >= killedAfter && acknowledged.size < submissions,
+    `${acknowledged.size} were acknowledged before the kill`,
   );
-  assert.equal(new Set(told.values()).size, told.size, "every number once");
-  const life = await again(t, box.data);
+  assert.equal(new Set(acknowledged.values()).size, acknowledged.size, "every number once");
+  const life = await restartBoxProcess(t, box.data);
   const listed = await until("every acknowledged job", async () => {
     const { jobs } = await life.client.call("GET /api/v1/jobs", { query: { held: "true", limit: 1000 } });
-    return [...told.keys()].every((title) => jobs.some((job) => job.title === title)) ? jobs : undefined;
+    return [...acknowledged.keys()].every((title) => jobs.some((job) => job.title === title))
+      ? jobs
+      : undefined;
   });
   for (const title of titles)
     assert.ok(listed.filter((job) => job.title === title).length <= 1, `${title} is there once at most`);
-  for (const [title, number] of told) assert.equal(listed.find((job) => job.title === title)?.number, number);
-  const next = await printJob(life.ready.ipp, testDocument("Next"), "amelie", "Next");
+  for (const [title, number] of acknowledged)
+    assert.equal(listed.find((job) => job.title === title)?.number, number);
+  const next = await printJob(life.ready.ipp, buildCalibrationPdf("Next"), "amelie", "Next");
   assert.ok(!listed.some(({ number }) => number === next), "no number comes again");
   await until("every job to be priced", async () => {
     const { jobs } = await life.client.call("GET /api/v1/jobs", { query: { held: "true", limit: 1000 } });

@@ -1,4 +1,5 @@
-// Tests a till whose box is killed while people pay: each payment counts once, however often it is sent, and receipts have no gap.
+// Tests killing a till's box during payments: each payment counts once however often it is sent, and receipt
+// numbers have no gap.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";

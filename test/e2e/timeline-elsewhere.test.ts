@@ -1,16 +1,16 @@
-// Tests that a refusal stands in its owner's timeline at every box, also one that was given while the box was cut off.
+// Tests that a refusal appears in the user's timeline at every box, even if its box was cut off at the time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, furnish, printJob } from "./box-process.ts";
-import { cluster, startBoxes, until } from "./boxes.ts";
-import { pricedJobs } from "./hall.ts";
+import { furnishBox, printJob, type TestBox } from "./box-process.ts";
+import { formCluster, startBoxes, until } from "./boxes.ts";
+import { waitForPricedJobs } from "./hall.ts";
 
 const params = { login: "amelie" };
 
-/** Titles of what was refused, and what lacked. */
+/** Returns the title and the missing amount of each refusal. */
 const refusals = async ({
   client,
 }: TestBox): Promise<readonly (readonly [string | undefined, string | undefined])[]> =>
@@ -18,10 +18,10 @@ const refusals = async ({
     await client.call("GET /api/v1/users/{login}/timeline", { params, query: { state: "refused" } })
   ).entries.map(({ title, sentence }) => [title, sentence]);
 
-/** Sends a document to this box and has its release refused there. */
-async function refusedAt(box: TestBox, title: string, waiting: number): Promise<void> {
-  await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  const job = (await pricedJobs(box, waiting)).find((each) => each.title === title)?.id ?? "";
+/** Sends a document to this box and attempts a release that is refused. */
+async function provokeRefusal(box: TestBox, title: string, waiting: number): Promise<void> {
+  await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
+  const job = (await waitForPricedJobs(box, waiting)).find((each) => each.title === title)?.id ?? "";
   const release = { params: { job }, body: { printer: "hall" }, once: `release-${title}` };
   await assert.rejects(box.client.call("POST /api/v1/jobs/{job}/release", release));
 }
@@ -33,21 +33,21 @@ test("refused at another box, and refused while it was cut off: the timeline say
   await using boxes = await startBoxes(["own", "hosted"]);
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  await furnish(boxes.at(0), printer.uri);
+  await furnishBox(boxes.at(0), printer.uri);
   const { balance } = await boxes.at(0).client.call("GET /api/v1/users/{login}", { params });
   await boxes.at(0).client.call("POST /api/v1/users/{login}/adjustments", {
     params,
     body: { amount: -balance as never, reason: "paid out" },
     once: "nothing-left",
   });
-  await cluster(boxes, 1);
-  await refusedAt(boxes.at(1), "Poster", 1);
+  await formCluster(boxes, 1);
+  await provokeRefusal(boxes.at(1), "Poster", 1);
   await until(async () => (await refusals(boxes.at(0))).length === 1, "the deciding box tells of it");
   assert.match(String(await refusals(boxes.at(0))), /^Poster,.*0[.,]30/);
 
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
-  await refusedAt(boxes.at(1), "Essay", 2);
+  await provokeRefusal(boxes.at(1), "Essay", 2);
   assert.equal(printer.jobs.length, 0);
   await boxes.restart(0);
   for (const i of [0, 1])

@@ -1,4 +1,5 @@
-// Tests a user whose browser warns: the page that helps, the authority in a real browser's store, and the portal as an app afterwards.
+// Tests a user whose browser shows a certificate warning: the help page, installing the CA in a real browser,
+// and using the portal as an app afterwards.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir } from "node:fs/promises";
@@ -11,7 +12,7 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { enter, password } from "./console.ts";
+import { password, submitSignIn } from "./console.ts";
 
 const skip = needs("chromium-headless-shell", "certutil");
 const run = promisify(execFile);
@@ -71,7 +72,7 @@ test("the browser warns, the page helps, the authority is installed, and the por
   await run("certutil", ["-A", "-d", `sql:${store}`, "-n", "Quoin", "-t", "C,,", "-i", ca]);
   const trusting = await openWindow(t, await openBrowser(t, home), { size: "phone", worker: true });
   await trusting.page.goto(https);
-  await enter(trusting.page, "amelie");
+  await submitSignIn(trusting.page, "amelie");
   await trusting.page.getByText(say("fr", "portal.to-print.none")).waitFor();
   assert.ok(await trusting.page.evaluate("window.isSecureContext"));
   await trusting.page.evaluate("navigator.serviceWorker.ready.then(({ scope }) => scope)");
@@ -97,15 +98,19 @@ test("at an address nobody vouches for the account says what is missing, and the
     params: { login: "amelie" },
     body: { password },
   });
-  const { page, picture, assertAccessible: accessible } = await openWindow(t, await openBrowser(t), { size: "phone" });
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(`${box.ready.http}/my/account`);
-  await enter(page, "amelie");
+  await submitSignIn(page, "amelie");
   await page
     .getByRole("heading", { name: "Mes réglages" })
     .or(page.getByRole("heading", { name: say("fr", "portal.mine.password") }))
     .first()
     .waitFor();
-  // Machines without a network have no address but their own, which browsers trust.
+  // Skip the rest on a machine that has only loopback, which browsers always trust.
   if (own === undefined) return;
   const line = page.getByText("Prendre une photo ou installer l'application");
   await line.scrollIntoViewIfNeeded();

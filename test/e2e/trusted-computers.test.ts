@@ -1,15 +1,22 @@
-// A computer room whose users have nothing to confirm: ipptool prints from a trusted address, CUPS by LPD with the same name from another one.
+// Tests trusted computers, whose users need not confirm their jobs: ipptool prints from a trusted address,
+// and CUPS by LPD under the same name from another.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
-import { heldJobs, ownHall, person, pricedJobs, printed } from "./hall.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
 
 const run = promisify(execFile);
 
@@ -31,10 +38,10 @@ const printJob = `{
 test("a trusted computer's user prints at once and pays; the same name from another address waits for the card", {
   skip: needs("ipptool") || needs("cupsd"),
 }, async (t) => {
-  // Two doors on two addresses of this machine: who comes to [::1] comes from there.
+  // Listen on two loopback addresses, so that the clients' source addresses differ.
   const listen = { http: "127.0.0.1:0", ipp: "[::1]:0" };
   const lpd = `127.0.0.1:${await freePort()}`;
-  const { box, printer } = await ownHall(t, {
+  const { box, printer } = await startHallInOwnProcess(t, {
     box: { listen, config: `${hallConfig}listen:\n  lpd: ${lpd}\n` },
   });
   const room = await box.quoin(
@@ -53,10 +60,10 @@ test("a trusted computer's user prints at once and pays; the same name from anot
   const script = join(box.data, "print-job.test");
   const document = join(box.data, "essay.pdf");
   await writeFile(script, printJob);
-  await writeFile(document, testDocument("Essay"));
+  await writeFile(document, buildCalibrationPdf("Essay"));
   const address = box.ready.ipp.replace(/\/ipp\/.*/, "/ipp/print/room");
   await run("ipptool", ["-tT", "30", "-d", "login=amelie", "-f", document, address, script]);
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual(
     [row?.login, row?.strength, row?.charged, row?.ended],
     ["amelie", "bound", 3000, "completed"],
@@ -65,10 +72,10 @@ test("a trusted computer's user prints at once and pays; the same name from anot
 
   const env = { ...process.env, DEVICE_URI: `lpd://${lpd}/room?reserve=none` };
   await run("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], { env });
-  const [waiting] = await pricedJobs(box, 1);
+  const [waiting] = await waitForPricedJobs(box, 1);
   assert.deepEqual([waiting?.login, waiting?.strength], ["amelie", "named"]);
   assert.deepEqual(
-    [(await heldJobs(box)).length, printer.paper.length, (await person(box)).balance],
+    [(await fetchHeldJobs(box)).length, printer.paper.length, (await fetchUser(box)).balance],
     [1, 3, 47_000],
   );
 });

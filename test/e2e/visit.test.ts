@@ -1,20 +1,21 @@
-// Tests whole visits at a real box: a document arrives over IPP, waits, is released by a card, and is charged as it came out.
+// Tests the whole path at a real box: a document arrives over IPP, is held, is released by card, and is
+// charged as printed.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
 import {
   type BoxProcess,
-  type TestBox,
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   printJob,
-  priced,
   removeDirectory,
   startBoxProcess,
+  type TestBox,
   until,
+  waitForPricedJob,
 } from "./box-process.ts";
-import { keys, release, says } from "./hall.ts";
+import { pressKeys, releaseWithCard, waitForScreen } from "./hall.ts";
 
 const balance = async (box: TestBox): Promise<unknown> =>
   (await box.quoin("user", "show", "amelie"))["balance"];
@@ -24,7 +25,7 @@ describe("a visit at the hall", () => {
   let printer: FakePrinter;
   before(async () => {
     [box, printer] = await Promise.all([startBoxProcess(), startFakePrinter()]);
-    await furnish(box, printer.uri);
+    await furnishBox(box, printer.uri);
   });
   after(async () => {
     assert.equal(await box.stop(), 0, box.log());
@@ -33,12 +34,12 @@ describe("a visit at the hall", () => {
   });
 
   test("three pages, one in colour, wait for the card and cost 0.30", async () => {
-    const number = await printJob(box.ready.ipp, testDocument("Essay"));
-    assert.equal(await priced(box), number);
+    const number = await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+    assert.equal(await waitForPricedJob(box), number);
     assert.equal(printer.documents.length, 0, "nothing leaves before the card");
-    await release(box);
+    await releaseWithCard(box);
     const [row] = await until("the end of the job", async () =>
-      (await endedJobs(box)).length > 0 ? endedJobs(box) : undefined,
+      (await fetchEndedJobs(box)).length > 0 ? fetchEndedJobs(box) : undefined,
     );
     assert.deepEqual(
       [row?.impressions, row?.impressionsColor, row?.charged, row?.ended],
@@ -46,21 +47,21 @@ describe("a visit at the hall", () => {
     );
     assert.equal(printer.paper.length, 3);
     assert.ok(
-      printer.documents[0]?.equals(Buffer.from(testDocument("Essay"))),
+      printer.documents[0]?.equals(Buffer.from(buildCalibrationPdf("Essay"))),
       "the printer got the very bytes",
     );
     assert.equal(await balance(box), 47_000);
   });
 
   test("a stranger's card is refused and prints nothing", async () => {
-    await printJob(box.ready.ipp, testDocument("Essay"));
-    await priced(box);
+    await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
+    await waitForPricedJob(box);
     await box.quoin("sim", "card", "DEADBEEF", "--terminal", "hall");
-    await says(box, /Unknown card/);
-    await keys(box, "##");
+    await waitForScreen(box, /Unknown card/);
+    await pressKeys(box, "##");
     const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: "true" } });
     assert.equal(jobs.length, 1);
-    assert.equal((await endedJobs(box)).length, 1);
+    assert.equal((await fetchEndedJobs(box)).length, 1);
   });
 });
 

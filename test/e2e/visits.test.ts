@@ -1,23 +1,25 @@
-// Tests printing without an account, from the code beside the printer to paper, before a real box, a real browser and a simulated provider; and
-// that nothing of it is left after an hour.
+// Tests printing without an account, from the QR code at the printer to paper, with a real box, a real
+// browser and a simulated provider. Nothing of the visit may remain after an hour.
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { test } from "node:test";
-import { startStripe, stripeEndpoint, stripeKey } from "../../daemon/demo/payments/stripe-server.ts";
-import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { startStripe, stripeKey, stripeWebhookSecret } from "../../daemon/demo/payments/stripe-server.ts";
+import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
 import { fill, say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { type TestBox, until } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout, type Window } from "./browser.ts";
-import { heldJobs, keys, ownHall, printed, screen } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import { fetchHeldJobs, pressKeys, readScreenText, startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 const minutes = 60;
 const pdf = (title: string, pages: number) => ({
   name: `${title}.pdf`,
   mimeType: "application/pdf",
   buffer: Buffer.from(
-    plainPdf(Array.from({ length: pages }, (_, i) => `BT /F 24 Tf 72 720 Td (${title} ${i + 1}) Tj ET`)),
+    writeSimplePdf(
+      Array.from({ length: pages }, (_, i) => `BT /F 24 Tf 72 720 Td (${title} ${i + 1}) Tj ET`),
+    ),
   ),
 });
 
@@ -41,8 +43,8 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
   skip: needs("chromium-headless-shell", "faketime"),
   timeout,
 }, async (t) => {
-  const clock = await jumpingClock(t);
-  const { box, printer } = await ownHall(t, { box: { env: clock.env } });
+  const clock = await createJumpingClock(t);
+  const { box, printer } = await startHallInOwnProcess(t, { box: { env: clock.env } });
   await box.client.call("PUT /api/v1/prices/{price}", {
     params: { price: "default" },
     body: { mono: 1_000, color: 2_000 },
@@ -53,13 +55,13 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
     body: {
       provider: "stripe",
       offered: true,
-      fields: { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address },
+      fields: { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address },
     },
   });
   await open(box);
   const browser = await openBrowser(t);
   const { page, picture, assertAccessible: accessible } = await openWindow(t, browser, { size: "phone" });
-  // The code on the screen beside the printer leads to the sign-in page.
+  // The QR code on the terminal's screen leads to the sign-in page.
   await page.goto(new URL("/?printer=hall", box.ready.http).href);
   await page.getByRole("link", { name: say("fr", "visit.title") }).click();
   await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
@@ -83,16 +85,16 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
   await accessible();
   const code = await codeOn(page);
   assert.notEqual(code, await codeOn(other.page));
-  // On a busy machine the terminal may give up a sign-in, and ask for the code again.
+  // Retry, because on a busy machine the terminal may time out and ask for the code again.
   const shown = await until("the terminal to take the code", async () => {
-    const now = await screen(box);
-    if (/type your code/.test(now)) await keys(box, `${code}#`);
+    const now = await readScreenText(box);
+    if (/type your code/.test(now)) await pressKeys(box, `${code}#`);
     return /0\.40/.test(now) ? now : undefined;
   });
   assert.match(shown, /Dossier/);
   assert.doesNotMatch(shown, /Secret/);
-  await keys(box, "0##");
-  const [row] = await printed(box);
+  await pressKeys(box, "0##");
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.charged, row?.impressions, row?.title], [4_000, 4, ""]);
   assert.equal(printer.paper.length, 4);
   const report = (await box.quoin("report", "users")) as {
@@ -110,12 +112,14 @@ test("scenario 12: four pages for 0.40, six digits, nobody else's documents, and
   await picture("visit-rest");
   await accessible();
 
-  const [secret] = await heldJobs(box);
+  const [secret] = await fetchHeldJobs(box);
   const files = async (): Promise<string[]> =>
     (await readdir(box.data, { recursive: true })).filter((name) => name.includes(secret?.id ?? "no job"));
   assert.notDeepEqual(await files(), []);
   await clock.forward(box, 58 * minutes);
-  await until("the visit to be closed", async () => ((await heldJobs(box)).length === 0 ? true : undefined));
+  await until("the visit to be closed", async () =>
+    (await fetchHeldJobs(box)).length === 0 ? true : undefined,
+  );
   await until("its document to be gone", async () => ((await files()).length === 0 ? true : undefined));
   await other.page.reload();
   await other.page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();

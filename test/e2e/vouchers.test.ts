@@ -1,12 +1,12 @@
-// Tests vouchers in a real cluster: the same card typed at two boxes at the same moment credits one person once.
+// Tests that a voucher redeemed at two boxes of a real cluster at once credits only one user, once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProblemAnswer } from "../../daemon/cli/client.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
-import { cluster, startBoxes, until } from "./boxes.ts";
-import { person } from "./hall.ts";
+import { formCluster, startBoxes, until } from "./boxes.ts";
+import { fetchUser } from "./hall.ts";
 
 test("ten cards, each typed at two boxes at once for two people: ten credits, and twice ten answers", {
   skip: needs("etcd"),
@@ -14,7 +14,7 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
 }, async () => {
   await using boxes = await startBoxes(isSweep ? 3 : ["hosted", "hosted"]);
   const last = boxes.all.length - 1;
-  await cluster(boxes, boxes.all.length);
+  await formCluster(boxes, boxes.all.length);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE01" });
   await addPerson(boxes.at(0), { login: "hugo", name: "Hugo", card: "C0FFEE02" });
   const amount = 20_000;
@@ -48,7 +48,9 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
     codes.map(() => 1),
   );
   const paid = async (i: number): Promise<number> =>
-    (await person(boxes.at(i), "amelie")).balance + (await person(boxes.at(i), "hugo")).balance - 2 * 50_000;
+    (await fetchUser(boxes.at(i), "amelie")).balance +
+    (await fetchUser(boxes.at(i), "hugo")).balance -
+    2 * 50_000;
   for (const i of boxes.all.keys())
     await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);

@@ -1,5 +1,5 @@
-// Tests the console's way from the list of a Windows print server to a charged page, and the log of its other printers. The LPR client of
-// CUPS stands in for the server.
+// Tests the console's steps from a Windows print server's queue list to a charged page, and importing the log
+// of its other printers. CUPS's LPR client stands in for the server.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -8,18 +8,18 @@ import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
-import { savedText, browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { ownHall, printed } from "./hall.ts";
+import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
+import { openConsole } from "./console.ts";
+import { startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
 
 type CmdletRows = readonly Readonly<Record<string, string | number>>[];
 
-/** The file that the page's command writes: of each list only the columns that it selects. */
-const exported = (command: string, lists: Readonly<Record<string, CmdletRows>>): string =>
+/** Builds the file that the page's PowerShell command would write, with only the columns that it selects. */
+const buildExport = (command: string, lists: Readonly<Record<string, CmdletRows>>): string =>
   [...command.matchAll(/(Get-\w+) \| Select-Object (\S+)/g)]
     .flatMap(([, list = "", selected = ""]) => {
       const columns = selected.split(",");
@@ -48,21 +48,25 @@ test("queues of a Windows server are set up in the console and charge their send
   t.after(() => void sink.close());
   const { port } = sink.address() as AddressInfo;
   const lpd = await freePort();
-  const { box } = await ownHall(t, {
+  const { box } = await startHallInOwnProcess(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` },
   });
-  const { page, picture, assertAccessible: accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
+  const {
+    page,
+    picture,
+    assertAccessible: accessible,
+  } = await openConsole(t, box, {}, "/admin/queues/servers");
   const bring = (name: string, text: string) =>
     page
       .locator("input[type=file]")
       .first()
       .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(`\ufeff${text}`) });
   const saved = async (name: string): Promise<string> =>
-    savedText(
+    readDownloadText(
       (await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0],
     );
 
-  const list = exported(await page.getByLabel("Commande PowerShell").inputValue(), {
+  const list = buildExport(await page.getByLabel("Commande PowerShell").inputValue(), {
     "Get-Printer": [
       { Name: "Salle des profs", DriverName: "Generic", PortName: "profs" },
       { Name: "Compta", DriverName: "Generic", PortName: "compta" },
@@ -104,12 +108,12 @@ test("queues of a Windows server are set up in the console and charge their send
   assert.match(await saved("Script d'annulation"), /Name = 'Salle des profs'; Port = 'profs'/);
 
   const document = join(box.data, "essay.pdf");
-  await writeFile(document, testDocument("Essay"));
+  await writeFile(document, buildCalibrationPdf("Essay"));
   const env = { ...process.env, DEVICE_URI: `lpd://127.0.0.1:${number}/${queue}?reserve=none` };
   await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], {
     env,
   });
-  const [row] = await printed(box);
+  const [row] = await waitForEndedJobs(box);
   assert.deepEqual([row?.login, row?.strength, row?.impressions, row?.charged], ["amelie", "bound", 3, 3000]);
   assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
 
@@ -119,7 +123,7 @@ test("queues of a Windows server are set up in the console and charge their send
   );
   await page.getByRole("region", { name: "Non compté" }).getByText("2: EventID 307").waitFor();
   await page.getByText(/Pages comptées\s:\s14/).waitFor();
-  const counted = (await printed(box, 2)).find(({ title }) => title === "Lettre");
+  const counted = (await waitForEndedJobs(box, 2)).find(({ title }) => title === "Lettre");
   assert.deepEqual(
     [counted?.login, counted?.impressions, counted?.charged, counted?.verified],
     ["amelie", 14, 0, false],

@@ -1,16 +1,16 @@
-// Tests a cluster that is left to itself: a locked PIN holds at every box, nothing expires in more than a year, and a reader on the network
-// still releases once its box is cut off.
+// Tests an unattended cluster: a PIN lock applies at every box, nothing expires in over a year, and a network
+// reader still releases jobs when its box is cut off.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { test } from "node:test";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
-import { furnish, printJob, type TestBox } from "./box-process.ts";
-import { type Boxes, cluster, startBoxes, until } from "./boxes.ts";
-import { keys, person, pricedJobs, says, screen } from "./hall.ts";
-import { jumpingClock } from "./jumping-clock.ts";
+import { furnishBox, printJob, type TestBox } from "./box-process.ts";
+import { type Boxes, formCluster, startBoxes, until } from "./boxes.ts";
+import { fetchUser, pressKeys, readScreenText, waitForPricedJobs, waitForScreen } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 const dayS = 24 * 60 * 60;
 const card = "C0FFEE";
@@ -24,14 +24,14 @@ const showCard = (box: TestBox): Promise<unknown> =>
 /** Five wrong PINs at the observer lock the card at the voter. */
 async function lockCard(boxes: Boxes): Promise<void> {
   await showCard(boxes.at(1));
-  await says(boxes.at(1), /Your PIN/);
+  await waitForScreen(boxes.at(1), /Your PIN/);
   for (let wrong = 1; wrong <= 5; wrong++) {
-    await keys(boxes.at(1), "0000#");
-    await says(boxes.at(1), /Not recognised|Too many wrong tries/);
+    await pressKeys(boxes.at(1), "0000#");
+    await waitForScreen(boxes.at(1), /Not recognised|Too many wrong tries/);
   }
   await until(async () => {
     await showCard(boxes.at(0));
-    return /Too many wrong tries/.test(await screen(boxes.at(0)));
+    return /Too many wrong tries/.test(await readScreenText(boxes.at(0)));
   }, "the other box refuses the card");
 }
 
@@ -39,28 +39,28 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   skip: needs("etcd", "faketime"),
   timeout: 600_000,
 }, async (t) => {
-  const clock = await jumpingClock(t);
+  const clock = await createJumpingClock(t);
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   await using boxes = await startBoxes(2, [], clock.env);
-  await furnish(boxes.at(0), printer.uri);
+  await furnishBox(boxes.at(0), printer.uri);
   const { client } = boxes.at(0);
   await client.call("PUT /api/v1/users/{login}/pin", { params: { login: "amelie" }, body: { pin: "7531" } });
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "hall" },
     body: { uri: printer.uri, pinNeeded: true },
   });
-  await cluster(boxes, 1);
+  await formCluster(boxes, 1);
   await lockCard(boxes);
 
-  // The first certificates of the boxes last 365 days, and are renewed from day 243 on. In two steps: the observer may see a step before the
-  // voter, which then signs by the date before it.
+  // The boxes' first certificates last 365 days and are renewed from day 243. Jump in two steps, because the
+  // observer may see a jump before the voter, which would then sign with the earlier date.
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all)
     await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
   await clock.forward(boxes.at(0), 150 * dayS);
 
-  // Started again, with a reader on the network, the observer has to show its certificate anew.
+  // Restart the observer with a network reader, so that it has to present its certificate again.
   const reader = createServer().listen(0, "127.0.0.1");
   t.after(() => reader.close());
   await once(reader, "listening");
@@ -73,9 +73,9 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   const [socket] = (await connected) as [Socket];
   t.after(() => socket.destroy());
   await boxes.waitForView(1, ({ linked }) => linked, "it is linked");
-  await printJob(box.ready.ipp, testDocument("A year later"));
-  await pricedJobs(boxes.at(0), 1);
-  await pricedJobs(box, 1);
+  await printJob(box.ready.ipp, buildCalibrationPdf("A year later"));
+  await waitForPricedJobs(boxes.at(0), 1);
+  await waitForPricedJobs(box, 1);
   await boxes.waitForView(
     1,
     ({ boxes: all }) => all.some(({ here, setAside = 0 }) => here && setAside > 0),
@@ -85,10 +85,10 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   await boxes.cutPower(0);
   await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
   socket.write(`${card}\r\n`);
-  await says(box, /Your PIN/);
-  await keys(box, "7531#");
-  await says(box, /to print.*0\.\d\d/);
-  await keys(box, "0##");
-  await until(async () => (await person(box)).balance === 47_000, "it is charged");
+  await waitForScreen(box, /Your PIN/);
+  await pressKeys(box, "7531#");
+  await waitForScreen(box, /to print.*0\.\d\d/);
+  await pressKeys(box, "0##");
+  await until(async () => (await fetchUser(box)).balance === 47_000, "it is charged");
   assert.equal(printer.paper.length, 3);
 });

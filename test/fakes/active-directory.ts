@@ -1,4 +1,5 @@
-// Entries as Active Directory has them, for OpenLDAP's server: binary ids, flags of accounts, ticks, and the count of a domain controller.
+// Builds Active Directory-style entries for an OpenLDAP server: binary ids, account flags, timestamps in
+// ticks, and a domain controller's update sequence number (USN).
 import { createHash } from "node:crypto";
 
 interface DomainUser {
@@ -8,28 +9,30 @@ interface DomainUser {
   /** Organisational unit. */
   readonly unit: string;
   readonly department?: string;
-  /** Names of the groups that hold them. */
+  /** Names of the groups that the user belongs to. */
   readonly groups?: readonly string[];
   readonly isDisabled?: true;
   /** `accountExpires`: ticks of 100 ns since 1601. */
   readonly expires?: string;
-  /** Count of changes at which they were changed last. */
+  /** USN of the user's last change. */
   readonly changedAt?: number;
-  /** Machines are users, too, of another category. */
+  /** The entry is a computer, which Active Directory stores as a user of another category. */
   readonly isComputer?: true;
 }
 
 export interface Domain {
   readonly users: readonly DomainUser[];
-  /** Group → groups that hold it. */
+  /** Maps each group to its parent groups. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Count of changes of the domain controller. */
+/** The domain controller's highest USN. */
 export const newestChange = 5_000;
 export const controller = "dc1.school.example";
 
-/** Attributes with their own ids and rules of comparison; OpenLDAP's copy of Microsoft's schema compares none of them. */
+/**
+ * Schema that defines the attributes with matching rules, which OpenLDAP's copy of Microsoft's schema lacks.
+ */
 export const domainSchema = `
 attributetype ( 1.2.840.113556.1.4.221 NAME 'sAMAccountName' EQUALITY caseIgnoreMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 SINGLE-VALUE )
 attributetype ( 1.2.840.113556.1.4.8 NAME 'userAccountControl' EQUALITY integerMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 SINGLE-VALUE )
@@ -47,30 +50,31 @@ objectclass ( 1.2.840.113556.1.5.8 NAME 'group' SUP top STRUCTURAL MUST cn MAY m
 
 export const domainRoot = `dn:\ndnsHostName: ${controller}\nhighestCommittedUSN: ${newestChange}\n`;
 
-const text = (name: string, value: string | undefined): string =>
+const ldifLine = (name: string, value: string | undefined): string =>
   value === undefined ? "" : `${name}:: ${Buffer.from(value).toString("base64")}\n`;
 
-/** Commas within a name belong to it. */
-const escaped = (name: string): string => name.replaceAll(",", "\\,");
+/** Escapes commas, which would otherwise separate the parts of a DN. */
+const escapeDnValue = (name: string): string => name.replaceAll(",", "\\,");
 
 const normalAccount = 512;
 const accountDisabled = 2;
 
-/** Sixteen bytes, the same for a login at each start. */
+/** Derives a stable 16-byte GUID from the login. */
 export const guidOf = (login: string): Buffer => createHash("sha256").update(login).digest().subarray(0, 16);
 
 export function domainLdif(base: string, { users, groups }: Domain): string {
-  const dnOfGroup = (name: string): string => `CN=${escaped(name)},OU=Groups,${base}`;
+  const dnOfGroup = (name: string): string => `CN=${escapeDnValue(name)},OU=Groups,${base}`;
   const heldBy = (names: readonly string[]): string =>
-    names.map((name) => text("memberOf", dnOfGroup(name))).join("");
+    names.map((name) => ldifLine("memberOf", dnOfGroup(name))).join("");
   const units = ["Groups", ...new Set(users.map(({ unit }) => unit))];
   return [
     ...units.map(
-      (unit) => `${text("dn", `OU=${unit},${base}`)}objectClass: organizationalUnit\n${text("ou", unit)}`,
+      (unit) =>
+        `${ldifLine("dn", `OU=${unit},${base}`)}objectClass: organizationalUnit\n${ldifLine("ou", unit)}`,
     ),
     ...Object.entries(groups).map(
       ([name, holders]) =>
-        `${text("dn", dnOfGroup(name))}objectClass: group\n${text("cn", name)}${heldBy(holders)}`,
+        `${ldifLine("dn", dnOfGroup(name))}objectClass: group\n${ldifLine("cn", name)}${heldBy(holders)}`,
     ),
     ...users.map((user) => {
       const {
@@ -84,15 +88,15 @@ export function domainLdif(base: string, { users, groups }: Domain): string {
         changedAt = 1,
       } = user;
       const facts = [
-        text("dn", `CN=${escaped(name)},OU=${unit},${base}`),
+        ldifLine("dn", `CN=${escapeDnValue(name)},OU=${unit},${base}`),
         "objectClass: user\n",
-        text("cn", name),
-        text("sn", name),
+        ldifLine("cn", name),
+        ldifLine("sn", name),
 
-        text("displayName", name),
-        text("sAMAccountName", login),
-        text("department", department),
-        text("userPassword", `${login} secret`),
+        ldifLine("displayName", name),
+        ldifLine("sAMAccountName", login),
+        ldifLine("department", department),
+        ldifLine("userPassword", `${login} secret`),
         `objectGUID:: ${guidOf(login).toString("base64")}\n`,
         `objectCategory: ${isComputer ? "computer" : "person"}\n`,
         `userAccountControl: ${normalAccount + (isDisabled ? accountDisabled : 0)}\n`,

@@ -1,13 +1,11 @@
-// Backups of a box of tests: empty, and unsigned.
-import { Readable } from "node:stream";
+// Stub backup services for API tests; their backups are empty and unsigned.
+
 import { tmpdir } from "node:os";
+import { Readable } from "node:stream";
 import { refuse } from "../../daemon/domain/refusal.ts";
 import type { BoxParts } from "./api-parts.ts";
 
-export const backupsOfNobody: Pick<
-  BoxParts,
-  "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"
-> = {
+export const stubBackups: Pick<BoxParts, "data" | "backup" | "takeBackup" | "nightlyBackups" | "restores"> = {
   data: tmpdir(),
   backup: async (file) => ({ bytes: file.length, authority: "AB:CD", journals: [] }),
   takeBackup: async (passphrase) =>

@@ -1,27 +1,36 @@
-// Ledger for tests of the API: read from the rows a state in memory left, without a file.
-import { approvalOf, type CommandId, isAllReversals, refundOf, rowId } from "../../daemon/domain/ids.ts";
+// A fake ledger for API tests, which reads the rows of an in-memory state instead of a file.
+
 import { BookReview } from "../../daemon/books/index.ts";
-import { listVat } from "../../daemon/domain/vat.ts";
-import { noSums } from "../../daemon/domain/report.ts";
 import {
+  type CommandId,
+  chargeApprovalId,
+  isReversalIdPrefix,
+  refundCommandId,
+  rowId,
+} from "../../daemon/domain/ids.ts";
+import {
+  findUnbalancedCurrency,
   isMoneyRow,
   isPosted,
   type JobRow,
   type MoneyRow,
   type Row,
-  unbalanced,
 } from "../../daemon/domain/ledger.ts";
+import { noSums } from "../../daemon/domain/report.ts";
 import { tryRule } from "../../daemon/domain/rule-trial.ts";
+import { toExplainedPaper } from "../../daemon/domain/unexplained-pages.ts";
+import { listVat } from "../../daemon/domain/vat.ts";
 import type { RecordParts } from "../../daemon/features/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
-import { explainedBy } from "../../daemon/domain/unexplained-pages.ts";
 import type { BoxParts } from "./api-parts.ts";
 
 export function fakeBooks(world: World, readers: Set<(revision: number) => void>): BoxParts["books"] {
   const jobRows = (): JobRow[] => world.rows.filter((row): row is JobRow => row.kind === "job");
   const isLookedAt: BoxParts["books"]["isLookedAt"] = (job, reservation) =>
     world.rows.some(
-      ({ id }) => id === rowId(approvalOf(job), 0) || (reservation && id === rowId(refundOf(reservation), 0)),
+      ({ id }) =>
+        id === rowId(chargeApprovalId(job), 0) ||
+        (reservation && id === rowId(refundCommandId(reservation), 0)),
     );
   const entry: BoxParts["books"]["entry"] = (id) => {
     const seq = world.rows.findIndex((row) => row.id === id);
@@ -47,7 +56,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       for (const row of world.rows) yield JSON.stringify(row);
     },
     verify: async () => {
-      const broken = world.rows.find((row: Row) => isMoneyRow(row) && unbalanced(row.legs) !== undefined);
+      const broken = world.rows.find(
+        (row: Row) => isMoneyRow(row) && findUnbalancedCurrency(row.legs) !== undefined,
+      );
       return broken
         ? { ok: false, sentence: `Row ${broken.id} does not sum to zero.` }
         : { ok: true, rows: world.rows.length };
@@ -125,9 +136,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     lastPrints: async () => ({}),
     lateJobs: async () => noSums,
     lateMovements: async () => noSums,
-    ruleTrial: async (asked, from) =>
+    ruleTrial: async (query, from) =>
       tryRule(
-        asked,
+        query,
         jobRows()
           .filter(({ at }) => at >= from)
           .toReversed(),
@@ -155,7 +166,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       jobRows()
         .filter(({ at, printer = "" }) => at > from && printers.includes(printer))
         .toSorted((a, b) => a.at - b.at)
-        .flatMap((row) => explainedBy(row) ?? []),
+        .flatMap((row) => toExplainedPaper(row) ?? []),
     use: async (user, since) => {
       const rows = jobRows().filter((row) => row.user === user && row.at >= since && row.impressions > 0);
       const sum = (of: (row: JobRow) => number): number => rows.reduce((total, row) => total + of(row), 0);
@@ -183,15 +194,15 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
   };
 }
 
-/** The rows of an act, as the ledger finds them. */
-export const rowsOfAct = (rows: readonly Row[], act: CommandId): Row[] =>
-  rows.filter(({ id }) => id.startsWith(isAllReversals(act) ? act : `${act}/`));
+/** Returns the rows that one command wrote, selected as the real ledger selects them. */
+export const rowsOfCommand = (rows: readonly Row[], act: CommandId): Row[] =>
+  rows.filter(({ id }) => id.startsWith(isReversalIdPrefix(act) ? act : `${act}/`));
 
 export function fakePaymentBooks(world: Pick<World, "rows">): RecordParts["books"] {
   const credits = (): MoneyRow[] =>
     world.rows.filter(isMoneyRow).filter(({ id }) => id.startsWith("payment."));
   return {
-    findCommand: (act) => rowsOfAct(world.rows, act),
+    findCommand: (act) => rowsOfCommand(world.rows, act),
     countPayments: () => credits().length,
     paymentIds: ({ from = "", before = "~", user, reference, limit }) =>
       credits()

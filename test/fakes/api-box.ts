@@ -1,97 +1,102 @@
-// A box for tests of the API and the CLI: the real decisions and answers over a Map; scripted printers, terminals and ledger.
-import { BackgroundFiles } from "../../daemon/features/reports/background-files.ts";
-import { Overview } from "../../daemon/features/reports/overview.ts";
+// A fake box for tests of the API and the CLI: real decisions and queries over a Map, with scripted printers,
+// terminals and ledger.
+
 import assert from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Clouds } from "../../daemon/features/jobs/clouds/clouds.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting, Fact } from "../../daemon/accounting.ts";
-import type { BoxStatus } from "../../daemon/features/system/status.ts";
-import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
-import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
-import { pack, plainTicket } from "../../daemon/domain/document.ts";
+import { neverCutOff } from "../../daemon/domain/cut-off.ts";
+import { packFacts, plainTicket } from "../../daemon/domain/document.ts";
 import { type CommandId, type JobId, type QueueName, rowId, type UserId } from "../../daemon/domain/ids.ts";
 import { type Job, lockOf } from "../../daemon/domain/job.ts";
 import type { JobRow } from "../../daemon/domain/ledger.ts";
-import { neverCutOff } from "../../daemon/domain/cut-off.ts";
 import { isRefusal, refuse } from "../../daemon/domain/refusal.ts";
+import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
 import { AccountImporter } from "../../daemon/features/directories/import/account-importer.ts";
-import { Guard } from "../../daemon/runtime/outgoing/guard.ts";
-import { refusesReceiver, webhookClient } from "../../daemon/features/integrations/webhooks/client.ts";
 import { ImportRecords } from "../../daemon/features/directories/import/import-records.ts";
 import { PeopleImporter } from "../../daemon/features/directories/import/importer.ts";
 import { SchoolYear } from "../../daemon/features/directories/import/school-year.ts";
 import { SourceRuns } from "../../daemon/features/directories/sources/runs.ts";
-import { SignedInPeople } from "../../daemon/features/sign-in/signed-in-people.ts";
-import { ProviderSignIn } from "../../daemon/features/sign-in/providers/provider-sign-in.ts";
+import {
+  createWebhookClient,
+  findReceiverProblem,
+} from "../../daemon/features/integrations/webhooks/client.ts";
+import { Clouds } from "../../daemon/features/jobs/clouds/clouds.ts";
 import { OnlinePayments } from "../../daemon/features/payments/online-payments.ts";
-import { RecentProofs } from "../../daemon/features/sign-in/recent-proofs.ts";
-import { SecondFactors } from "../../daemon/features/sign-in/second-factor.ts";
-import { erasePerson } from "../../daemon/features/privacy/erasing.ts";
-import { Deletions } from "../../daemon/printing/jobs/deletions.ts";
-import { Stops } from "../../daemon/printing/jobs/stops.ts";
 import { CardClaims } from "../../daemon/features/people/card-claims.ts";
 import { CardReading } from "../../daemon/features/people/card-reading.ts";
+import { eraseUser } from "../../daemon/features/privacy/erasing.ts";
+import { BackgroundFiles } from "../../daemon/features/reports/background-files.ts";
+import { Overview } from "../../daemon/features/reports/overview.ts";
+import { ProviderSignIn } from "../../daemon/features/sign-in/providers/provider-sign-in.ts";
+import { RecentProofs } from "../../daemon/features/sign-in/recent-proofs.ts";
+import { signInAtVoters } from "../../daemon/features/sign-in/remote-sign-in.ts";
+import { SecondFactors } from "../../daemon/features/sign-in/second-factor.ts";
+import { SignedInPeople } from "../../daemon/features/sign-in/signed-in-people.ts";
+import type { BoxStatus } from "../../daemon/features/system/status.ts";
+import { PendingJobDeletions } from "../../daemon/printing/jobs/deletions.ts";
+import { Stops } from "../../daemon/printing/jobs/stops.ts";
+import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
 import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
+import { Guard } from "../../daemon/runtime/outgoing/guard.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { JobIndex } from "../../daemon/state/job-index.ts";
 import { type Key, keys, type RecordOf } from "../../daemon/state/keys.ts";
-import { answer, type Query } from "../../daemon/state/queries.ts";
 import { People } from "../../daemon/state/people.ts";
+import { answerQuery, type Query } from "../../daemon/state/queries.ts";
 import type { StateReader } from "../../daemon/state/reader.ts";
-import { testHttpClient } from "./http-client.ts";
-import { standingStill } from "./site.ts";
-import { backupsOfNobody } from "./api-backups.ts";
-import { settingsOfNobody } from "./api-settings.ts";
 import { box, World } from "../daemon/state/world.ts";
+import { stubBackups } from "./api-backups.ts";
 import { fakeBooks, fakePaymentBooks } from "./api-books.ts";
-import { aloneCluster } from "./api-cluster.ts";
-import { mailOf } from "./api-mail.ts";
-import { noScans } from "./api-scans.ts";
-import { typedInto } from "./api-terminals.ts";
-import { noCertificates } from "./certificates.ts";
+import { standaloneCluster } from "./api-cluster.ts";
+import { createMailServices } from "./api-mail.ts";
 import type { BoxParts } from "./api-parts.ts";
-import { signInAtVoters } from "../../daemon/features/sign-in/remote-sign-in.ts";
+import { noScans } from "./api-scans.ts";
+import { settingsWithoutFile } from "./api-settings.ts";
+import { createFakeTerminals } from "./api-terminals.ts";
+import { noCertificates } from "./certificates.ts";
+import { testHttpClient } from "./http-client.ts";
+import { stubSiteServices } from "./site.ts";
 
-/** Condition of a printer that a test names by a plain text. */
-export type PlayedCondition = Omit<PrinterCondition, "name"> & { readonly name: string };
+/** A printer's condition, with its name as a plain string. */
+export type FakeCondition = Omit<PrinterCondition, "name"> & { readonly name: string };
 
 export interface FakeBox {
   readonly deps: BoxParts;
   readonly world: World;
-  readonly conditions: Map<string, PlayedCondition>;
-  /** By device. */
+  readonly conditions: Map<string, FakeCondition>;
+  /** Counted pages, by device name. */
   readonly counted: Map<string, CountedPages>;
-  /** Fault that the next proposal throws instead of deciding. */
+  /** Fault that the next command throws instead of being decided. */
   failNext: Fault | undefined;
-  /** Decides, then throws: committed without an answer. */
+  /** If true, the next command is committed and then throws, as if its response were lost. */
   loseNext: boolean;
   proposals: Command[];
   status: Partial<BoxStatus>;
-  /** A held job of two pages in black; `user` undefined: unclaimed. */
+  /** Adds a held job of two black pages. Without `user`, the job is unclaimed. */
   hold(title: string, user?: UserId, more?: Partial<Job>): Job;
-  /** Passes a fact to all followers. */
+  /** Publishes a fact to all subscribers. */
   tell(fact: Fact): void;
-  /** A printer is not as it was. */
+  /** Notifies subscribers that a printer's condition has changed. */
   notifyPrintersChanged(): void;
-  /** The books have what was told of by then. */
+  /** Notifies subscribers that the ledger has caught up to `revision`. */
   notifyBooked(revision: number): void;
   readonly typed: string[];
   readonly cardReading: CardReading;
-  /** Settings of mail and of registration. */
+  /** Mail and registration settings. */
   config: Config;
-  /** Releases end by themselves at once. */
+  /** If true, a released job finishes immediately. */
   printsAtOnce: boolean;
-  /** Pages that are out when a job is stopped. */
+  /** Number of pages reported as printed when a job is stopped. */
   cameOut: number;
 }
 
-/** Hash that the boxes of this site make. */
+/** Computes the keyed hash that this site's boxes use. */
 export const macOf = (text: string): string => createHmac("sha256", "site").update(text).digest("base64url");
 
 const hashOf = (text: string): string => `hashed:${createHash("sha256").update(text).digest("hex")}`;
@@ -119,7 +124,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       return new People(reader).index;
     },
   };
-  const told = new Set<(fact: Fact) => void>();
+  const factListeners = new Set<(fact: Fact) => void>();
   const moved = new Set<() => void>();
   const readers = new Set<(revision: number) => void>();
   const fake: FakeBox = {
@@ -134,7 +139,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     cardReading: new CardReading(clock),
     config: undefined as unknown as Config,
     tell: (fact) => {
-      for (const tell of told) tell(fact);
+      for (const tell of factListeners) tell(fact);
     },
     notifyBooked: (revision) => {
       for (const tell of readers) tell(revision);
@@ -170,7 +175,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
           format: "application/pdf",
           bytes: 4321,
           hash: "00",
-          facts: pack({
+          facts: packFacts({
             pages: [
               { color: false, size: "a4" },
               { color: false, size: "a4" },
@@ -211,10 +216,10 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
 
   const accounting: Accounting = {
     execute: propose,
-    query: (query) => answer(query as Query<"user"> as never, reader) as never,
+    query: (query) => answerQuery(query as Query<"user"> as never, reader) as never,
     follow: (tell) => {
-      told.add(tell);
-      return () => told.delete(tell);
+      factListeners.add(tell);
+      return () => factListeners.delete(tell);
     },
     rows: () => [],
     get revision() {
@@ -263,7 +268,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     newToken: () => Buffer.from(systemRandom.bytes(24)).toString("base64url"),
     tokenHash,
   };
-  const { config, ...mail } = mailOf({
+  const { config, ...mail } = createMailServices({
     accounting,
     secrets: { ...secrets, codeIndexes: numbers.codeIndexes },
     clock,
@@ -319,8 +324,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     secondFactors: new SecondFactors(signInParts),
     asksSecondFactor: false,
     http,
-    postWebhook: webhookClient({ clock, http }),
-    refusesReceiver: (url) => refusesReceiver(new Guard(), url),
+    postWebhook: createWebhookClient({ clock, http }),
+    refusesReceiver: (url) => findReceiverProblem(new Guard(), url),
     proofs: new RecentProofs(clock),
     providers: new ProviderSignIn(signInParts),
     payments: new OnlinePayments({
@@ -329,7 +334,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       data: join(tmpdir(), `quoin-payments-${newId()}`),
       config: { currency: "EUR" },
     }),
-    cluster: aloneCluster(accounting),
+    cluster: standaloneCluster(accounting),
     backgroundFiles: new BackgroundFiles({ clock, random: systemRandom, log }),
     overview: new Overview(),
     cutOff: neverCutOff,
@@ -381,12 +386,12 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       clearRows: async () => ({ rows: 0 }),
       applySoon: () => undefined,
       fileOf: async (user) => user.name,
-      erase: async (user, by, asked) => {
-        const erased = await erasePerson(asked, { user, by, formerLogins: [], salt: box, now: clock.now() });
+      erase: async (user, by, erasure) => {
+        const erased = await eraseUser(erasure, { user, by, formerLogins: [], salt: box, now: clock.now() });
         return isRefusal(erased) ? erased : { backupsEnd: clock.now() };
       },
     },
-    deletions: new Deletions(clock),
+    deletions: new PendingJobDeletions(clock),
     pictures: { has: () => false, read: async () => undefined },
     inspect: async () => refuse("document-unreadable"),
     present: new SignedInPeople(clock),
@@ -492,8 +497,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
         return evidence;
       },
     },
-    ...standingStill(clock),
-    terminals: typedInto(fake.typed, accounting),
+    ...stubSiteServices(clock),
+    terminals: createFakeTerminals(fake.typed, accounting),
     status: () => ({
       box,
       name: "corridor",
@@ -522,8 +527,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       ready: true,
       ...fake.status,
     }),
-    ...backupsOfNobody,
-    ...settingsOfNobody,
+    ...stubBackups,
+    ...settingsWithoutFile,
   };
   return Object.assign(fake, { deps });
 }

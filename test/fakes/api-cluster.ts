@@ -1,17 +1,17 @@
-// The cluster of a box that works alone, for tests of the API.
+// A stub cluster service for a standalone box, for API tests.
 import type { Accounting } from "../../daemon/accounting.ts";
 import type { Cluster } from "../../daemon/boxes/cluster.ts";
-import { clusterView } from "../../daemon/boxes/view.ts";
+import { buildClusterView } from "../../daemon/boxes/view.ts";
 import { zero } from "../../daemon/domain/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 import { box } from "../daemon/state/world.ts";
 
-export function aloneCluster(accounting: Pick<Accounting, "query">): Cluster {
+export function standaloneCluster(accounting: Pick<Accounting, "query">): Cluster {
   const none = async () => refuse("cluster-none");
   return {
     storage: () => [],
     view: async (language) =>
-      clusterView({
+      buildClusterView({
         here: box,
         role: "alone",
         version: "0.0.0",

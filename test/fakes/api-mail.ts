@@ -1,16 +1,16 @@
-// Mail, registration and visits of a box for tests of the API: the real ones, with settings that a test changes.
+// Builds the real mail, registration and visit services for API tests, with settings that a test can change.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Config, type LayeredConfig, loadLayers } from "../../config/index.ts";
 import type { Accounting } from "../../daemon/accounting.ts";
 import type { BoxId } from "../../daemon/domain/ids.ts";
-import { Mailer } from "../../daemon/runtime/mail/mailer.ts";
 import { Registration } from "../../daemon/features/people/registration.ts";
-import type { Secrets } from "../../daemon/runtime/secrets.ts";
 import { Visits } from "../../daemon/features/people/visits.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
+import { Mailer } from "../../daemon/runtime/mail/mailer.ts";
 import { systemRandom as random, uuidv7 } from "../../daemon/runtime/random.ts";
+import type { Secrets } from "../../daemon/runtime/secrets.ts";
 import type { BoxParts } from "./api-parts.ts";
 
 interface MailParts {
@@ -21,7 +21,7 @@ interface MailParts {
   readonly box: BoxId;
 }
 
-export function mailOf(
+export function createMailServices(
   parts: MailParts,
 ): Pick<BoxParts, "mailer" | "registration" | "visits"> & { readonly config: Config } {
   const { config } = loadLayers([]) as LayeredConfig;

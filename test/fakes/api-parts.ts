@@ -1,7 +1,8 @@
-// Gives the API of a fake box its features. A test may replace any one part, so all of them lie in one object.
+// Gives the API of a fake box its features. A test may replace any one part, so all of them lie in one
+// object.
 import type { Core } from "../../daemon/core.ts";
 import { createWebApp, joinHandlers, type Services } from "../../daemon/features.ts";
-import { carryOutDue } from "../../daemon/http/approvals/carry-out.ts";
+import { executeApprovedActs } from "../../daemon/http/approvals/carry-out.ts";
 import type { WebApp } from "../../daemon/http/web-app.ts";
 
 type Intersection<Union> = (Union extends unknown ? (part: Union) => void : never) extends (
@@ -18,4 +19,4 @@ const servicesOf = (parts: BoxParts): Services => new Proxy({} as Services, { ge
 export const webAppOf = (parts: BoxParts): WebApp => createWebApp(parts, servicesOf(parts));
 
 export const carryOutApprovedActs = (parts: BoxParts): Promise<void> =>
-  carryOutDue(parts, joinHandlers(servicesOf(parts)));
+  executeApprovedActs(parts, joinHandlers(servicesOf(parts)));

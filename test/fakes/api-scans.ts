@@ -1,19 +1,21 @@
-// Scans of a box that has none.
-import type { Scanning } from "../../daemon/features/scans/start-scans.ts";
+// A stub scan service that has no scans.
+
 import type { ScanId } from "../../daemon/domain/ids.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { Scanning } from "../../daemon/features/scans/start-scans.ts";
 
-const none = (id: ScanId) => Promise.resolve(refuse("no-such-thing", { kind: "scan", name: id }));
+const refuseUnknownScan = (id: ScanId) =>
+  Promise.resolve(refuse("no-such-thing", { kind: "scan", name: id }));
 
 export const noScans: Scanning = {
   all: () => [],
   targets: () => ["portal"],
-  assign: none,
+  assign: refuseUnknownScan,
   remove: async () => undefined,
   personal: {
     list: async () => ({ scans: [], unclaimed: [] }),
-    act: (_, id) => none(id),
-    read: (_, id) => none(id),
+    act: (_, id) => refuseUnknownScan(id),
+    read: (_, id) => refuseUnknownScan(id),
   },
   trial: async () => ({ problem: "folder-off", told: "" }),
   take: async () => refuse("spool-full"),

@@ -1,9 +1,9 @@
-// Settings of a box for tests of the API: the real ones, with no file behind them.
+// The real settings service for API tests, without a settings file.
 import { type LayeredConfig, loadLayers } from "../../config/index.ts";
 import { BoxSettings } from "../../daemon/settings.ts";
 import type { BoxParts } from "./api-parts.ts";
 
-export const settingsOfNobody: Pick<BoxParts, "settings" | "restart" | "kept"> = {
+export const settingsWithoutFile: Pick<BoxParts, "settings" | "restart" | "kept"> = {
   settings: new BoxSettings(
     { data: "nowhere", flags: {}, judge: () => [] },
     loadLayers([]) as LayeredConfig,

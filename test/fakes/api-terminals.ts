@@ -1,9 +1,9 @@
-// Terminals for tests of the API: every one shows what was typed, and remembers it.
+// Fake terminals for API tests. Each one displays and records the keys typed at it.
 import type { Accounting } from "../../daemon/accounting.ts";
-import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";
 
-export function typedInto(typed: string[], accounting: Pick<Accounting, "query">): Terminals {
+export function createFakeTerminals(typed: string[], accounting: Pick<Accounting, "query">): Terminals {
   const followers = new Set<() => void>();
   const screen = (): { state: string; lines: string[]; twoLines: [string, string] } => ({
     state: typed.length === 0 ? "idle" : "jobs",

@@ -1,28 +1,28 @@
-// A card dispenser wired to an isolated I/O module, which speaks Modbus TCP: relay 0 asks for a card, input 0 counts those given, and the contact
-// of input 1 closes when the last one is gone.
+// Simulates a card dispenser wired to an isolated Modbus TCP I/O module. Relay 0 requests a card, input 0
+// counts dispensed cards, and input 1 closes when the dispenser is empty.
 import { once } from "node:events";
 import { ServerTCP } from "modbus-serial";
 import { freePort } from "./free-port.ts";
 
-export interface PlayedDispenser {
+export interface FakeDispenser {
   readonly address: string;
-  /** Cards in it. */
+  /** Numbers of the cards left in the dispenser. */
   cards: string[];
-  /** Number of cards that it gave in its life. */
+  /** Total number of cards dispensed. */
   given: number;
-  /** A card is stuck: none comes out. */
+  /** If true, a card is stuck and none comes out. */
   jammed: boolean;
   close(): Promise<void>;
 }
 
-/** `out`: a card lies in the slot. */
+/** Starts the dispenser; `onDispensed` is called with each card that comes out. */
 export async function startDispenser(
   cards: string[],
-  out: (number: string) => void = () => undefined,
-): Promise<PlayedDispenser> {
+  onDispensed: (number: string) => void = () => undefined,
+): Promise<FakeDispenser> {
   const port = await freePort();
   let isClosed = false;
-  const played: PlayedDispenser = {
+  const dispenser: FakeDispenser = {
     address: `127.0.0.1:${port}`,
     cards,
     given: 0,
@@ -30,16 +30,16 @@ export async function startDispenser(
     close: () => new Promise((resolve) => server.close(() => resolve())),
   };
   const give = (): void => {
-    const card = played.jammed ? undefined : played.cards.shift();
+    const card = dispenser.jammed ? undefined : dispenser.cards.shift();
     if (card === undefined) return;
-    played.given++;
-    out(card);
+    dispenser.given++;
+    onDispensed(card);
   };
   const server = new ServerTCP(
     {
-      // Two words for each input, from 0x10 on, the high one first.
-      getInputRegister: (at: number) => (at === 0x11 ? played.given : 0),
-      getDiscreteInput: (at: number) => at === 1 && played.cards.length === 0,
+      // Each input's counter takes two registers, starting at 0x10, high word first.
+      getInputRegister: (at: number) => (at === 0x11 ? dispenser.given : 0),
+      getDiscreteInput: (at: number) => at === 1 && dispenser.cards.length === 0,
       getCoil: () => isClosed,
       setCoil: (at: number, isOn: boolean) => {
         if (at === 0 && isOn && !isClosed) give();
@@ -49,5 +49,5 @@ export async function startDispenser(
     { host: "127.0.0.1", port, unitID: 1 },
   );
   await once(server, "initialized");
-  return played;
+  return dispenser;
 }

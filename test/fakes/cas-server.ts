@@ -1,14 +1,19 @@
-// CAS 3.0 server on loopback: people sign in at its page, it gives tickets that count once, and ends its sessions by a POST to each service.
+// A fake CAS 3.0 server on loopback. It has a sign-in page, issues single-use tickets, and ends sessions with
+// a POST to each service.
+
+import { randomUUID } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { randomUUID } from "node:crypto";
 
 export interface CasServer {
   readonly address: string;
-  /** Requests to check a ticket. */
+  /** Ticket validation requests received. */
   readonly checks: URL[];
-  /** Sends a log-out request for every ticket of a person, as when they sign out there. Answers the status of each. */
+  /**
+   * Sends a logout request for each of the user's tickets, as when the user signs out of CAS. Returns the
+   * HTTP status of each.
+   */
   endSession(user: string): Promise<number[]>;
   close(): Promise<void>;
 }
@@ -20,10 +25,10 @@ interface Ticket {
 }
 
 const namespace = 'xmlns:cas="http://www.yale.edu/tp/cas"';
-const escaped = (value: string): string =>
+const escapeXml = (value: string): string =>
   value.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
-/** `people`: login → attributes. Any password fits. */
+/** Starts the server. `people` maps each login to its attributes; any password is accepted. */
 export async function startCasServer(
   people: Readonly<Record<string, Readonly<Record<string, string>>>>,
 ): Promise<CasServer> {
@@ -35,16 +40,16 @@ export async function startCasServer(
     const id = url.searchParams.get("ticket") ?? "";
     const ticket = tickets.get(id);
     const failure = (code: string): string =>
-      `<cas:serviceResponse ${namespace}><cas:authenticationFailure code="${code}">Ticket ${escaped(id)} not recognized</cas:authenticationFailure></cas:serviceResponse>`;
+      `<cas:serviceResponse ${namespace}><cas:authenticationFailure code="${code}">Ticket ${escapeXml(id)} not recognized</cas:authenticationFailure></cas:serviceResponse>`;
     if (!ticket || ticket.used) return failure("INVALID_TICKET");
     ticket.used = true;
     if (ticket.service !== url.searchParams.get("service")) return failure("INVALID_SERVICE");
     const attributes = Object.entries(people[ticket.user] ?? {}).map(
-      ([name, value]) => `<cas:${name}>${escaped(value)}</cas:${name}>`,
+      ([name, value]) => `<cas:${name}>${escapeXml(value)}</cas:${name}>`,
     );
     return `<cas:serviceResponse ${namespace}>
   <cas:authenticationSuccess>
-    <cas:user>${escaped(ticket.user)}</cas:user>
+    <cas:user>${escapeXml(ticket.user)}</cas:user>
     <cas:attributes>${attributes.join("")}</cas:attributes>
   </cas:authenticationSuccess>
 </cas:serviceResponse>`;

@@ -1,17 +1,17 @@
-// Simulated payment devices at the far end of a pair of pseudo-terminals: the box opens the near end as it opens a cable.
-// The models and their sources are in `cctalk/`.
+// Connects simulated payment devices to a pair of pseudo-terminals, whose other end the box opens as a serial
+// port. The device models and their sources are in `cctalk/`.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { access, open, rm } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 import { toolPath } from "../setup/tools.ts";
 import { type AcceptorProfile, acceptors, BillValidator, CoinAcceptor, nv11 } from "./cctalk/acceptors.ts";
 import { CoinHopper, type HopperProfile, hoppers } from "./cctalk/hoppers.ts";
 import { CctalkLine } from "./cctalk/line.ts";
-import { DeadlineError } from "../runner/deadline.ts";
 
 export interface PluggedMachine {
-  /** Pulls the cable; the devices keep their power. */
+  /** Unplugs the serial cable; the devices stay powered. */
   unplug(): Promise<void>;
 }
 
@@ -42,7 +42,7 @@ export class CashMachine extends CctalkLine {
     this.hopper = hopper;
   }
 
-  /** Drops a euro coin or note in. Returns whether it stays. */
+  /** Inserts a euro coin or note, and returns whether it was accepted. */
   insert(cents: number): boolean {
     if (!this.isPowered) return false;
     if (cents < 500) return this.acceptor.insert(`EU${String(cents).padStart(3, "0")}A`);
@@ -57,9 +57,9 @@ export class CashMachine extends CctalkLine {
 export const newMachine = (): CashMachine => new CashMachine(() => systemClock.monotonic());
 
 export const plugInMachine = (path: string, machine: CashMachine): Promise<PluggedMachine> =>
-  plugInDevice(path, (heard, say) => say(machine.hear(heard)));
+  plugInDevice(path, (received, say) => say(machine.hear(received)));
 
-/** Resolves when the line stands at `path`. */
+/** Resolves once the serial port exists at `path`. */
 export async function plugInDevice(
   path: string,
   hear: (bytes: Uint8Array, say: (answer: Uint8Array) => void) => void,
@@ -76,15 +76,16 @@ export async function plugInDevice(
   const ears = await open(far, "r");
   const mouth = await open(far, "w");
   const bytes = ears.createReadStream({ autoClose: false });
-  bytes.on("data", (heard) =>
-    hear(heard as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
+  bytes.on("data", (received) =>
+    hear(received as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
   );
   bytes.on("error", () => undefined);
   return {
     unplug: async () => {
       socat.kill("SIGKILL");
       await gone;
-      // Its links outlive it, and lead to whichever terminal gets the same number next.
+      // Remove the symlinks, which would otherwise point to the next pseudo-terminal that gets the same
+      // number.
       await Promise.all([path, far].map((link) => rm(link, { force: true })));
       bytes.destroy();
       await Promise.all([ears.close(), mouth.close()]).catch(() => undefined);

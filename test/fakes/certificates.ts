@@ -1,4 +1,4 @@
-// The certificates of a box that speaks no TLS; a test puts others in their place.
+// A stub certificate service for a box without TLS. Tests that need certificates replace it.
 import { refuse } from "../../daemon/domain/refusal.ts";
 import type { BoxParts } from "./api-parts.ts";
 

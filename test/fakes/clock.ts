@@ -51,12 +51,12 @@ export class ManualClock implements Clock {
     return controller.signal;
   }
 
-  /** Timers not yet due. */
+  /** Number of pending timers. */
   get waiting(): number {
     return this.#timers.size;
   }
 
-  /** Moves on, calling what falls due in the order it falls due. */
+  /** Advances the time, firing the timers that fall due in order. */
   advance(ms: number): void {
     const until = this.#now + ms;
     for (;;) {

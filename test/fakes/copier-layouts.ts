@@ -1,37 +1,37 @@
-// The counters of each make as its machines arrange them, with values of our own.
-//
-// From recordings of real devices: Kyocera CS 4053ci (mstrhakr/printmaster), Konica Minolta C250i, Sharp MX-3570N and MX-M266NV and HP
-// M130nw (librenms/librenms). From programs that poll such machines: Canon, Ricoh and Xerox (glpi-project/glpi-agent), Epson and Brother
-// (mstrhakr/printmaster), and the rest with the large sizes (docs/copiers.md, Makes). Lexmark and Samsung follow their MIBs.
+// SNMP counter layouts of each copier make, filled with our own values. Sources: recordings of real devices
+// for Kyocera CS 4053ci (mstrhakr/printmaster), Konica Minolta C250i, Sharp MX-3570N and MX-M266NV and HP
+// M130nw (librenms/librenms); polling programs for Canon, Ricoh and Xerox (glpi-project/glpi-agent), Epson
+// and Brother (mstrhakr/printmaster), and the rest with the large sizes (docs/printers.md, Makes). Lexmark
+// and Samsung follow their MIBs.
 import type { MibValue } from "./snmp-agent.ts";
 
-/** Pages of each kind so far. Those on A3 are not among the others. `print`: sides printed in black. */
-export type PlayedCounts = Readonly<
+/** Page counts by kind. A3 pages are counted only in their own kinds; `print` is sides printed in black. */
+export type CopierCounts = Readonly<
   Record<
     "copy" | "copy-color" | "copy-a3" | "copy-color-a3" | "scan" | "fax" | "fax-in" | "print" | "print-a3",
     number
   >
 >;
 
-/** Values by their identifier below the layout's subtree: a number is a counter, a text a name. */
+/** SNMP values by OID relative to the layout's subtree. Numbers are counters and strings are names. */
 type Values = Readonly<Record<string, number | string | MibValue>>;
 
-export interface PlayedLayout {
-  /** sysObjectID, and the subtree that holds its counters. */
+export interface CounterLayout {
+  /** The device's sysObjectID; `subtree` is the OID under which its counters are. */
   readonly objects: string;
   readonly subtree: string;
-  readonly values: (counts: PlayedCounts) => Values;
+  readonly values: (counts: CopierCounts) => Values;
 }
 
 const enterprises = "1.3.6.1.4.1";
 
-const layout = (objects: string, subtree: string, values: PlayedLayout["values"]): PlayedLayout => ({
+const layout = (objects: string, subtree: string, values: CounterLayout["values"]): CounterLayout => ({
   objects: `${enterprises}.${objects}`,
   subtree: `${enterprises}.${subtree}`,
   values,
 });
 
-/** A table: each row is its index, then one cell for each of `columns`. */
+/** Builds an SNMP table. Each row is its index followed by one cell for each of `columns`. */
 const table = (
   entry: string,
   columns: readonly number[],
@@ -43,26 +43,27 @@ const table = (
     ),
   );
 
-const black = (counts: PlayedCounts): number => counts.copy + counts["copy-a3"];
-const color = (counts: PlayedCounts): number => counts["copy-color"] + counts["copy-color-a3"];
-const copies = (counts: PlayedCounts): number => black(counts) + color(counts);
-const prints = (counts: PlayedCounts): number => counts.print + counts["print-a3"];
-const largeBlack = (counts: PlayedCounts): number => counts["copy-a3"] + counts["print-a3"];
-/** Every side that left the machine on paper. */
-export const sides = (counts: PlayedCounts): number => copies(counts) + counts["fax-in"] + prints(counts);
+const black = (counts: CopierCounts): number => counts.copy + counts["copy-a3"];
+const color = (counts: CopierCounts): number => counts["copy-color"] + counts["copy-color-a3"];
+const copies = (counts: CopierCounts): number => black(counts) + color(counts);
+const prints = (counts: CopierCounts): number => counts.print + counts["print-a3"];
+const largeBlack = (counts: CopierCounts): number => counts["copy-a3"] + counts["print-a3"];
+/** Total of all printed sides. */
+export const totalSides = (counts: CopierCounts): number =>
+  copies(counts) + counts["fax-in"] + prints(counts);
 
-const kyoceraTotals = (counts: PlayedCounts): Values => ({
+const kyoceraTotals = (counts: CopierCounts): Values => ({
   "42.3.1.1.1.1.1": prints(counts),
   "42.3.1.1.1.1.2": copies(counts),
   "42.3.1.1.1.1.4": counts["fax-in"],
   "42.3.1.3.1.1.2": copies(counts),
   "42.3.1.3.1.1.4": counts.fax,
   "42.3.1.4.1.1.1": counts.scan,
-  // Every original that the scanner has read.
+  // Total of all scanned originals.
   "46.10.1.1.5.3": copies(counts) + counts.fax + counts.scan,
 });
 
-const kyocera = (counts: PlayedCounts): Values => ({
+const kyocera = (counts: CopierCounts): Values => ({
   ...kyoceraTotals(counts),
   "42.3.1.2.1.1.1.1": prints(counts),
   "42.3.1.2.1.1.2.1": black(counts),
@@ -83,8 +84,8 @@ const kyocera = (counts: PlayedCounts): Values => ({
   ),
 });
 
-/** Set as most are delivered: an A3 side adds 2 to its total. */
-const konicaMinolta = (counts: PlayedCounts): Values => ({
+/** Konica Minolta with the usual factory setting, in which an A3 side adds 2 to the total. */
+const konicaMinolta = (counts: CopierCounts): Values => ({
   "1.1.1.5.7.2.1.5.0": counts.scan,
   ...table(
     "1.1.1.5.7.2.2.1",
@@ -98,13 +99,13 @@ const konicaMinolta = (counts: PlayedCounts): Values => ({
   "1.1.1.5.7.2.2.1.5.3.1": ["integer", -1],
 });
 
-/** Its panel is in French. */
-const ricoh = (counts: PlayedCounts): Values =>
+/** Ricoh with its panel, and so its counter names, in French. */
+const ricoh = (counts: CopierCounts): Values =>
   table(
     "3.2.1.2.19.5.1",
     [2, 5, 9],
     [
-      [1, 10, "Total", sides(counts)],
+      [1, 10, "Total", totalSides(counts)],
       [2, 200, "Copieur : total", copies(counts)],
       [3, 201, "Copieur : noir", black(counts)],
       [4, 202, "Copieur : deux couleurs", 0],
@@ -122,12 +123,12 @@ const ricoh = (counts: PlayedCounts): Values =>
   );
 
 /** Canon's counter tables. The shorter one has only the counters that the machine's panel shows. */
-const canon = (counts: PlayedCounts, scanned = counts.scan): Values => ({
+const canon = (counts: CopierCounts, scanned = counts.scan): Values => ({
   ...table(
     "1.11.1.3.1",
     [3, 4],
     [
-      [101, "Total 1", sides(counts)],
+      [101, "Total 1", totalSides(counts)],
       [501, "Scan (Total 1)", scanned],
     ],
   ),
@@ -135,7 +136,7 @@ const canon = (counts: PlayedCounts, scanned = counts.scan): Values => ({
     "1.11.1.4.1",
     [3, 4],
     [
-      [101, "Total 1", sides(counts)],
+      [101, "Total 1", totalSides(counts)],
       [201, "Copy (Total 1)", copies(counts)],
       [227, "Copy (Black/Large)", counts["copy-a3"]],
       [229, "Copy (Full Color + Single Color/Large)", counts["copy-color-a3"]],
@@ -148,12 +149,12 @@ const canon = (counts: PlayedCounts, scanned = counts.scan): Values => ({
   ),
 });
 
-const canonNamed = (counts: PlayedCounts): Values =>
+const canonNamed = (counts: CopierCounts): Values =>
   table(
     "1.11.2.1.1",
     [2, 3],
     [
-      [1, "Total 1", sides(counts)],
+      [1, "Total 1", totalSides(counts)],
       [2, "Total (Black/Large)", largeBlack(counts)],
       [17, "Copy (Total 1)", copies(counts)],
       [18, "Copy (Full Color + Single Color/Large)", counts["copy-color-a3"]],
@@ -163,7 +164,7 @@ const canonNamed = (counts: PlayedCounts): Values =>
     ],
   );
 
-const canonTotals = (counts: PlayedCounts): Values =>
+const canonTotals = (counts: CopierCounts): Values =>
   table(
     "1.11.1.3.1",
     [4],
@@ -175,17 +176,17 @@ const canonTotals = (counts: PlayedCounts): Values =>
     ],
   );
 
-const xeroxTotals = (counts: PlayedCounts): Values => ({
-  "8.53.13.2.1.6.1.20.1": sides(counts),
+const xeroxTotals = (counts: CopierCounts): Values => ({
+  "8.53.13.2.1.6.1.20.1": totalSides(counts),
   "8.53.13.2.1.6.1.20.33": color(counts),
-  "8.53.13.2.1.6.1.20.34": sides(counts) - color(counts),
+  "8.53.13.2.1.6.1.20.34": totalSides(counts) - color(counts),
   "8.53.13.2.1.6.1.20.43": counts["copy-color-a3"],
   "8.53.13.2.1.6.1.20.44": largeBlack(counts),
 });
 
 const xerox =
   (copier: number, scanner: number) =>
-  (counts: PlayedCounts): Values => ({
+  (counts: CopierCounts): Values => ({
     ...xeroxTotals(counts),
     [`8.53.13.2.1.6.${copier}.20.3`]: black(counts),
     [`8.53.13.2.1.6.${copier}.20.25`]: color(counts),
@@ -193,7 +194,7 @@ const xerox =
     [`8.53.13.2.1.6.${scanner}.20.12`]: 70,
   });
 
-const sharp = (counts: PlayedCounts): Values =>
+const sharp = (counts: CopierCounts): Values =>
   table(
     "1.1.19.2.1",
     [3, 4],
@@ -210,7 +211,7 @@ const sharp = (counts: PlayedCounts): Values =>
     ],
   );
 
-const sharpBlack = (counts: PlayedCounts): Values =>
+const sharpBlack = (counts: CopierCounts): Values =>
   table(
     "1.1.19.2.1",
     [3, 4],
@@ -221,8 +222,11 @@ const sharpBlack = (counts: PlayedCounts): Values =>
     ],
   );
 
-/** Columns: all, copies, faxes printed, scans to the network, originals of copies, originals of faxes, large copies. */
-const toshiba = (counts: PlayedCounts): Values =>
+/**
+ * Columns: all, copies, faxes printed, scans to the network, originals of copies, originals of faxes, large
+ * copies.
+ */
+const toshiba = (counts: CopierCounts): Values =>
   table(
     "2.3.50.1.3.21.6.1",
     [2, 4, 7, 8, 9, 10, 211],
@@ -231,7 +235,7 @@ const toshiba = (counts: PlayedCounts): Values =>
       ["1.2", 0, 0, 0, 0, 0, 0, 0],
       [
         "1.3",
-        sides(counts) - color(counts),
+        totalSides(counts) - color(counts),
         black(counts),
         counts["fax-in"],
         counts.scan,
@@ -242,7 +246,7 @@ const toshiba = (counts: PlayedCounts): Values =>
     ],
   );
 
-const oki = (counts: PlayedCounts): Values =>
+const oki = (counts: CopierCounts): Values =>
   table(
     "1.1.1.1.11.1.10.170.1",
     [14, 15, 16, 17, 21, 23, 24],
@@ -260,7 +264,7 @@ const oki = (counts: PlayedCounts): Values =>
     ],
   );
 
-const epson = (counts: PlayedCounts): Values => ({
+const epson = (counts: CopierCounts): Values => ({
   ...table(
     "1.2.2.27.6.1",
     [2, 4, 5],
@@ -285,14 +289,14 @@ const epson = (counts: PlayedCounts): Values => ({
   ),
 });
 
-/** The row of a size appears with its first page. */
-const lexmark = (counts: PlayedCounts): Values => ({
+/** Lexmark adds the row for a paper size only once a page of that size is printed. */
+const lexmark = (counts: CopierCounts): Values => ({
   ...table(
     "6.4.2.1.1",
     [2, 3, 4],
     [
-      ["1.1", 2, 5, Math.floor(sides(counts) / 2)],
-      ["1.2", 2, 4, sides(counts)],
+      ["1.1", 2, 5, Math.floor(totalSides(counts) / 2)],
+      ["1.2", 2, 4, totalSides(counts)],
       ["1.5", 32, 4, copies(counts)],
       ["1.6", 33, 5, Math.floor(black(counts) / 2)],
       ["1.7", 33, 4, black(counts)],
@@ -321,7 +325,7 @@ const lexmark = (counts: PlayedCounts): Values => ({
   ),
 });
 
-const brother = (counts: PlayedCounts): Values => ({
+const brother = (counts: CopierCounts): Values => ({
   ...table(
     "2.3.9.4.2.1.5.5.52.21.1",
     [2, 3],
@@ -337,8 +341,8 @@ const brother = (counts: PlayedCounts): Values => ({
   "2.3.9.4.2.1.5.5.54.2.2.1.3.2": counts.scan,
 });
 
-/** Cells: job, paper, unit, colour, count. The rows of copies come after many of prints. */
-const samsung = (counts: PlayedCounts): Values =>
+/** Samsung's columns are job, paper, unit, colour and count. The copy rows follow many print rows. */
+const samsung = (counts: CopierCounts): Values =>
   table(
     "11.5.11.53.11.2.1",
     [2, 3, 4, 6, 7],
@@ -359,15 +363,15 @@ export const layouts = {
   kyocera: layout("1347.41", "1347", kyocera),
   "kyocera-black": layout("1347.41", "1347", kyoceraTotals),
   "konica-minolta": layout("18334.1.1.1.2.1.148", "18334", konicaMinolta),
-  /** A Konica Minolta under a brand of its own. */
+  /** A Konica Minolta sold under another brand. */
   rebranded: layout("99999.1", "18334", konicaMinolta),
   ricoh: layout("367.1.1", "367", ricoh),
   "ricoh-black": layout("367.1.1", "367", (counts) => ({
-    "3.2.1.2.19.1.0": sides(counts),
+    "3.2.1.2.19.1.0": totalSides(counts),
     "3.2.1.2.19.4.0": copies(counts),
   })),
   canon: layout("1602.4.7", "1602", canon),
-  /** Its scan counter has the originals of copies, as glpi-agent's issue 574 reports. */
+  /** A Canon whose scan counter includes the originals of copies, as glpi-agent's issue 574 reports. */
   "canon-scanning-copies": layout("1602.4.7", "1602", (counts) =>
     canon(counts, counts.scan + copies(counts)),
   ),
@@ -377,7 +381,7 @@ export const layouts = {
   "xerox-totals": layout("253.8.62.1", "253", xeroxTotals),
   fujifilm: layout("297.1.11.93", "253", xerox(103, 102)),
   hp: layout("11.2.3.9.1", "11", (counts) => ({
-    "2.3.9.4.2.1.4.1.2.5.0": sides(counts),
+    "2.3.9.4.2.1.4.1.2.5.0": totalSides(counts),
     "2.3.9.4.2.1.4.1.2.7.0": color(counts),
   })),
   "hp-laser": layout("11.2.3.9.1", "236", samsung),
@@ -391,6 +395,6 @@ export const layouts = {
   lexmark: layout("641.1", "641", lexmark),
   dell: layout("674.10898.2.100", "641", lexmark),
   brother: layout("2435.2.3.9.1", "2435", brother),
-  /** A Samsung as it was recorded: nothing but the life counter. */
+  /** A recorded Samsung that has only the standard lifetime page counter. */
   standard: { objects: `${enterprises}.236.11.5.11.62.1`, subtree: "1.3.6.1.2.1.43", values: () => ({}) },
-} as const satisfies Record<string, PlayedLayout>;
+} as const satisfies Record<string, CounterLayout>;

@@ -1,31 +1,32 @@
-// A copier that speaks SNMP: Debian's own snmpd with the counters of a maker, in the layout of its machines. They may lag behind the paper.
+// Simulates an SNMP copier with Debian's snmpd, serving counters in a vendor's layout. The counters can lag
+// behind the printed pages.
 import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { SnmpLine } from "../../daemon/printing/printers/snmp/line.ts";
+import { SnmpConnection } from "../../daemon/printing/printers/snmp/connection.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
-import { layouts, type PlayedCounts, type PlayedLayout, sides } from "./copier-layouts.ts";
+import { type CopierCounts, type CounterLayout, layouts, totalSides } from "./copier-layouts.ts";
 import { freePort } from "./free-port.ts";
 import { type MibValue, startSnmpd } from "./snmp-agent.ts";
 
 const printerMib = "1.3.6.1.2.1.43";
 
-function mibOf({ subtree, values }: PlayedLayout, counts: PlayedCounts): Record<string, MibValue> {
+function mibOf({ subtree, values }: CounterLayout, counts: CopierCounts): Record<string, MibValue> {
   const typed = (value: number | string | MibValue): MibValue =>
     typeof value === "object" ? value : [typeof value === "number" ? "counter" : "string", value];
   const own = Object.entries(values(counts)).map(([oid, value]) => [`${subtree}.${oid}`, typed(value)]);
-  return { ...Object.fromEntries(own), [`${printerMib}.10.2.1.4.1.1`]: ["counter", sides(counts)] };
+  return { ...Object.fromEntries(own), [`${printerMib}.10.2.1.4.1.1`]: ["counter", totalSides(counts)] };
 }
 
-export interface PlayedCopier {
+export interface FakeCopier {
   readonly port: number;
-  /** Makes pages; they are counted after `lateMs`. */
-  press(made: Partial<PlayedCounts>, lateMs?: number): Promise<void>;
-  /** Sets counters, such as after a board was exchanged. */
-  set(counts: Partial<PlayedCounts>): Promise<void>;
-  /** Pulls its cable, and plugs it in again. */
+  /** Produces pages; the counters include them after `lateMs`. */
+  press(made: Partial<CopierCounts>, lateMs?: number): Promise<void>;
+  /** Overwrites counters, as happens when a controller board is replaced. */
+  set(counts: Partial<CopierCounts>): Promise<void>;
+  /** Disconnects the copier from the network; `plug` reconnects it. */
   pull(): Promise<void>;
   plug(): Promise<void>;
   close(): Promise<void>;
@@ -38,15 +39,16 @@ const system = { clock: systemClock, random: systemRandom };
 export async function startCopier(
   maker: keyof typeof layouts,
   { isVersion1 = false } = {},
-): Promise<PlayedCopier> {
+): Promise<FakeCopier> {
   const { objects, subtree } = layouts[maker];
-  // Each subtree costs a process: only Sharp is also read by the life counter.
+  // Each subtree costs a process, so only Sharp, which is also read through the lifetime counter, gets the
+  // Printer MIB.
   const subtrees = maker === "sharp" ? [subtree, printerMib] : [subtree];
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-"));
   const file = join(directory, "mib.json");
   const settings = join(directory, "agent.conf");
   const port = await freePort();
-  let counts: PlayedCounts = {
+  let counts: CopierCounts = {
     copy: 12_000,
     "copy-color": 800,
     "copy-a3": 0,
@@ -75,22 +77,23 @@ export async function startCopier(
   );
   const plug = async (): Promise<() => Promise<void>> => {
     const end = await startSnmpd(["-C", "-c", settings, `udp:${port}`], directory);
-    // Asks again and again: the agent starts the program with the first question, which takes longer than an answer may.
+    // Retry the first query: snmpd starts the counter program on demand, which takes longer than the SNMP
+    // timeout.
     const deps = { ...system, access: { community: "public", port } };
-    const asked = (tries: number): Promise<unknown> =>
-      SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), async (line) => {
+    const queryWithRetries = (tries: number): Promise<unknown> =>
+      SnmpConnection.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), async (line) => {
         const found = await line.rows(subtrees, 1);
         if ([...found.values()].flat().filter((value) => value !== undefined).length < subtrees.length)
           throw new Error("no counters yet");
-      }).catch((error) => (tries > 1 ? asked(tries - 1) : Promise.reject(error)));
-    await asked(20);
+      }).catch((error) => (tries > 1 ? queryWithRetries(tries - 1) : Promise.reject(error)));
+    await queryWithRetries(20);
     return end;
   };
   let end: (() => Promise<void>) | undefined = await plug();
-  const add = (made: Partial<PlayedCounts>): PlayedCounts =>
+  const add = (made: Partial<CopierCounts>): CopierCounts =>
     Object.fromEntries(
-      Object.entries(counts).map(([name, count]) => [name, count + (made[name as keyof PlayedCounts] ?? 0)]),
-    ) as PlayedCounts;
+      Object.entries(counts).map(([name, count]) => [name, count + (made[name as keyof CopierCounts] ?? 0)]),
+    ) as CopierCounts;
   return {
     port,
     press: async (made, lateMs = 0) => {

@@ -1,4 +1,5 @@
-// Runs a private CUPS server without queues: on loopback, in a directory of its own. Needs root and Debian's cups and cups-client.
+// Runs a private CUPS server without queues: on loopback, in a directory of its own. Needs root and Debian's
+// cups and cups-client.
 import { execFile, spawn } from "node:child_process";
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -8,21 +9,21 @@ import { promisify } from "node:util";
 import { freePort } from "./free-port.ts";
 
 export interface CupsServer {
-  /** Path of a file in its directory. */
+  /** Returns the path of a file in the server's directory. */
   readonly at: (name: string) => string;
   readonly port: number;
   readonly pid: number;
-  /** Ends as if its power was cut. */
+  /** Kills the server, as a power cut would. */
   kill(): Promise<void>;
   /** Starts again on the same files, with these variables added to its environment. */
   restart(variables?: Readonly<Record<string, string>>): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Everybody may do everything. */
+/** CUPS policy that allows everything to everyone. */
 export const openPolicy = ["<Policy default>", "<Limit All>", "Allow all", "</Limit>", "</Policy>"];
 
-/** Administration as Debian has it: for root, and members of lpadmin with a password. */
+/** Debian's CUPS policy: administration is limited to root, and to lpadmin members with a password. */
 export const debianPolicy = [
   "<Policy default>",
   "<Limit CUPS-Add-Modify-Printer CUPS-Delete-Printer CUPS-Set-Default CUPS-Get-Devices>",
@@ -38,7 +39,7 @@ export const debianPolicy = [
 export async function startCupsServer(policy: readonly string[] = openPolicy): Promise<CupsServer> {
   const directory = await mkdtemp(path.join(tmpdir(), "quoin-cupsd-"));
   const at = (name: string): string => path.join(directory, name);
-  // cupsd drops its filters to user lp, who must get through.
+  // cupsd runs its filters as user lp, who needs access to the directory.
   await chmod(directory, 0o755);
   for (const name of ["etc", "spool", "cache", "state", "tmp"]) await mkdir(at(name));
   await chmod(at("tmp"), 0o1777);
@@ -62,7 +63,7 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
     `Listen ${at("socket")}`,
     "Browsing No",
     policy === openPolicy ? "DefaultAuthType None" : "DefaultAuthType Basic",
-    "MaxJobs 0", // as many as come
+    "MaxJobs 0", // no limit
     "DirtyCleanInterval 1",
     "<Location />",
     "Allow all",
@@ -91,7 +92,7 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
   };
   const restart: CupsServer["restart"] = async (variables) => {
     running = start(variables);
-    await untilRuns("lpstat", ["-h", at("socket"), "-r"], /is running/);
+    await retryUntilSuccess("lpstat", ["-h", at("socket"), "-r"], /is running/);
   };
   const close = async (): Promise<void> => {
     running.child.kill("SIGTERM");
@@ -102,7 +103,7 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
   return { at, port, pid: running.child.pid ?? 0, kill, restart, close };
 }
 
-/** The programs of CUPS, in a directory to which a test can add a backend. */
+/** Links CUPS's programs into a directory to which a test can add a backend. */
 async function linkPrograms(to: string): Promise<void> {
   const from = "/usr/lib/cups";
   await mkdir(path.join(to, "backend"), { recursive: true });
@@ -111,14 +112,21 @@ async function linkPrograms(to: string): Promise<void> {
   for (const name of [...others, ...backends]) await symlink(path.join(from, name), path.join(to, name));
 }
 
-/** Waits until the program serves, which it does not report. */
-export async function untilRuns(program: string, args: readonly string[], says = /^/): Promise<void> {
+/**
+ * Reruns the program until it succeeds with matching output. Used to wait for servers that do not report when
+ * they are ready.
+ */
+export async function retryUntilSuccess(
+  program: string,
+  args: readonly string[],
+  expectedOutput = /^/,
+): Promise<void> {
   for (let tries = 0; ; tries++) {
     const { stdout, error } = await promisify(execFile)(program, args).then(
       (done) => ({ ...done, error: undefined }),
       (error: unknown) => ({ stdout: "", error }),
     );
-    if (error === undefined && says.test(stdout)) return;
+    if (error === undefined && expectedOutput.test(stdout)) return;
     if (tries > 100) throw error ?? new Error(`${program} said: ${stdout}`);
     await sleep(50);
   }
@@ -127,17 +135,17 @@ export async function untilRuns(program: string, args: readonly string[], says =
 export interface QueueToMake {
   readonly name: string;
   readonly device: string;
-  /** Driver, by the names of `lpadmin -m`; absent: raw. */
+  /** Driver name as `lpadmin -m` takes it; a raw queue by default. */
   readonly model?: string;
-  /** Arguments of lpadmin. */
+  /** Extra arguments for lpadmin. */
   readonly more?: readonly string[];
 }
 
-/** A print server as an administrator left it, with its queues. */
+/** Starts a CUPS server that already has the given queues. */
 export async function startPrintServer(queues: readonly QueueToMake[]): Promise<CupsServer> {
   const server = await startCupsServer(debianPolicy);
   try {
-    await untilRuns("lpstat", ["-h", server.at("socket"), "-r"], /is running/);
+    await retryUntilSuccess("lpstat", ["-h", server.at("socket"), "-r"], /is running/);
     for (const { name, device, model = "raw", more = [] } of queues)
       await promisify(execFile)("lpadmin", [
         "-h",
@@ -158,8 +166,8 @@ export async function startPrintServer(queues: readonly QueueToMake[]): Promise<
   }
 }
 
-/** Its printers.conf, once everything is written there, without the times in it. */
-export async function savedQueues({ at }: CupsServer): Promise<string> {
+/** Waits until the server has written its printers.conf, and returns the file without timestamps. */
+export async function readSavedQueues({ at }: CupsServer): Promise<string> {
   const read = (): Promise<string> => readFile(at("etc/printers.conf"), "utf8");
   for (let before = ""; ; ) {
     await sleep(2_500);
@@ -171,6 +179,6 @@ export async function savedQueues({ at }: CupsServer): Promise<string> {
 
 export const withoutTimes = (conf: string): string => conf.replaceAll(/^(StateTime|ConfigTime) .*$/gm, "$1");
 
-/** Leaves out what CUPS notes when a queue prints or is enabled. */
+/** Removes from a printers.conf the lines that CUPS changes when a queue prints or is enabled. */
 export const withoutPrints = (conf: string): string =>
   conf.replaceAll(/^(?:State|StateMessage|Reason|Attribute marker-\S+|AuthInfoRequired none).*\n/gm, "");

@@ -1,10 +1,10 @@
-// A private CUPS server with one raw queue before a printer that is only a socket, or any other device: the most common print server there is, as a printer. Needs
-// root and Debian's cups and cups-client.
+// Runs a private CUPS server to act as a printer: it has one raw queue that prints to a plain socket or to
+// another given device. Needs root and Debian's cups and cups-client.
 import { spawnSync } from "node:child_process";
 import { type AddressInfo, createServer } from "node:net";
-import { startCupsServer, untilRuns } from "./cups-server.ts";
+import { retryUntilSuccess, startCupsServer } from "./cups-server.ts";
 
-/** Reason why it cannot run here, for a test's `skip`; false when it can. */
+/** Returns why cupsd cannot run on this machine, for a test's `skip` option, or false if it can. */
 export function noCupsd(): string | false {
   const missing = ["cupsd", "lpadmin"].filter(
     (program) => spawnSync("sh", ["-c", `PATH=$PATH:/usr/sbin command -v ${program}`]).status !== 0,
@@ -16,14 +16,15 @@ export function noCupsd(): string | false {
 export interface Cupsd {
   readonly uri: string;
   readonly pid: number;
-  /** Bytes that reached the socket, a job after the other. */
+  /** Returns the bytes of all jobs that reached the socket, concatenated. */
   readonly paper: () => Buffer;
   close(): Promise<void>;
 }
 
 /**
- * `behind`: the device of its queue, such as a box's `ipp://…`, instead of the socket. `model`: `everywhere` is what its printer says of itself, and documents are
- * made for it; `raw` sends them on as they are; `drv:///…` is a driver that CUPS has.
+ * Starts the server. `behind` is a device URI for the queue, such as a box's `ipp://…`, to use instead of the
+ * socket. `model` is `raw` (pass documents through), `everywhere` (convert them for the printer's reported
+ * capabilities) or a CUPS driver (`drv:///…`).
  */
 export async function startCupsd(behind?: string, model = "raw"): Promise<Cupsd> {
   const server = await startCupsServer();
@@ -37,13 +38,23 @@ export async function startCupsd(behind?: string, model = "raw"): Promise<Cupsd>
     await server.close();
     device.close();
   };
-  // No SNMP, and no wait for a printer that closes: it is a sink.
+  // The socket is only a sink, so turn off SNMP and do not wait for it to close.
   const sink = `socket://127.0.0.1:${(device.address() as AddressInfo).port}/?snmp=false&waiteof=false`;
   try {
-    await untilRuns("lpadmin", ["-h", at("socket"), "-p", "queue", "-E", "-v", behind ?? sink, "-m", model]);
-    // The printer is asked in the background, and until then there are no options.
+    await retryUntilSuccess("lpadmin", [
+      "-h",
+      at("socket"),
+      "-p",
+      "queue",
+      "-E",
+      "-v",
+      behind ?? sink,
+      "-m",
+      model,
+    ]);
+    // CUPS queries the printer in the background, and the queue has no options until that is done.
     if (model === "everywhere")
-      await untilRuns("lpoptions", ["-h", `127.0.0.1:${port}`, "-p", "queue", "-l"], /PageSize/);
+      await retryUntilSuccess("lpoptions", ["-h", `127.0.0.1:${port}`, "-p", "queue", "-l"], /PageSize/);
     return { uri: `ipp://127.0.0.1:${port}/printers/queue`, pid, paper: () => Buffer.concat(parts), close };
   } catch (error) {
     await close();

@@ -1,4 +1,5 @@
-// A name server of the site: dnsmasq, which has the records of one domain and asks nobody else. Needs Debian's dnsmasq-base.
+// Runs dnsmasq as a site's DNS server, with the records of one domain and no upstream. Needs Debian's
+// dnsmasq-base.
 import { spawn } from "node:child_process";
 import { Resolver } from "node:dns/promises";
 import { once } from "node:events";
@@ -6,8 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
-/** Its address; it ends with the test. */
-export async function nameServer(
+/** Starts the server and returns its address. It stops when the test ends. */
+export async function startNameServer(
   t: { after(end: () => Promise<void>): void },
   domain: string,
   ...records: readonly string[]

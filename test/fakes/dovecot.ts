@@ -1,13 +1,13 @@
-// Dovecot's own IMAP server with one mailbox. It needs root to start.
+// Runs a real Dovecot IMAP server with one mailbox. Needs root.
 import { type ChildProcess, spawn } from "node:child_process";
 import { chmod, chown, mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
-import { DeadlineError } from "../runner/deadline.ts";
 
 export interface Dovecot extends AsyncDisposable {
   readonly port: number;
@@ -15,12 +15,14 @@ export interface Dovecot extends AsyncDisposable {
   readonly password: string;
   /** Puts a mail into the mailbox, as a mail server does. */
   deliver(mail: Uint8Array): Promise<void>;
-  /** Number of mails that nobody has read. */
+  /** Returns the number of unread mails. */
   unread(): Promise<number>;
 }
 
 const startMs = 30_000;
-/** Owner of the mails: dovecot reads none as root. The account is in each Debian. */
+/**
+ * User id that owns the mails, because Dovecot refuses to read mail as root. Every Debian has this account.
+ */
 const nobody = 65_534;
 
 export async function startDovecot(): Promise<Dovecot> {
@@ -31,7 +33,7 @@ export async function startDovecot(): Promise<Dovecot> {
   for (const folder of ["", "new", "cur", "tmp"]) await chown(join(mails, folder), nobody, nobody);
   const user = "documents";
   const password = "correct-horse";
-  // Its processes run as users of their own, who have to come here.
+  // Dovecot's processes run as other users, who need access to the directory.
   await chmod(directory, 0o755);
   await writeFile(
     join(directory, "dovecot.conf"),
@@ -73,7 +75,7 @@ service stats {
   const server = spawn(toolPath("dovecot") ?? "dovecot", ["-F", "-c", join(directory, "dovecot.conf")], {
     stdio: "ignore",
   });
-  await answers(port);
+  await waitForPort(port);
   let delivered = 0;
   return {
     port,
@@ -85,19 +87,19 @@ service stats {
       await chown(file, nobody, nobody);
       await rename(file, join(mails, "new", `${delivered}.test.here`));
     },
-    // A flag "S" at the end of its name: it was seen.
+    // In a maildir, the flag "S" at the end of a file name marks a mail as read.
     unread: async () => {
       const names = [...(await readdir(join(mails, "new"))), ...(await readdir(join(mails, "cur")))];
       return names.filter((name) => !/:2,.*S/.test(name)).length;
     },
     [Symbol.asyncDispose]: async () => {
-      await stopped(server);
+      await stopServer(server);
       await rm(directory, { recursive: true, force: true });
     },
   };
 }
 
-async function answers(port: number): Promise<void> {
+async function waitForPort(port: number): Promise<void> {
   const until = systemClock.monotonic() + startMs;
   while (!(await isOpen(port))) {
     if (systemClock.monotonic() > until) throw new DeadlineError("dovecot does not answer");
@@ -114,7 +116,7 @@ const isOpen = (port: number): Promise<boolean> =>
     socket.once("data", () => socket.destroy());
   });
 
-const stopped = (server: ChildProcess): Promise<void> =>
+const stopServer = (server: ChildProcess): Promise<void> =>
   new Promise((resolve) => {
     if (server.exitCode !== null || server.signalCode !== null) return resolve();
     server.once("exit", () => resolve());

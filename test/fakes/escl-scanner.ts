@@ -1,6 +1,6 @@
-// A scanner that speaks eSCL (Mopria Alliance) over HTTP, as sane-airscan and the box hear it: a glass, and a feeder with so many sheets.
-// Its habits are those that sane-airscan provides for (airscan-escl.c); its sizes those of recorded ScannerCapabilities: a glass for
-// Letter and A4, a feeder for Legal.
+// A fake eSCL (Mopria Alliance) scanner over HTTP, with a flatbed and a document feeder. Its quirks are the
+// ones that sane-airscan handles (airscan-escl.c). Its sizes come from recorded ScannerCapabilities: Letter
+// and A4 on the flatbed, Legal in the feeder.
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -9,42 +9,48 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 export interface EsclScannerFake extends AsyncDisposable {
   /** http://127.0.0.1:PORT/eSCL */
   readonly address: string;
-  /** Orders as they came, as XML. */
+  /** XML bodies of the scan requests received. */
   readonly orders: readonly string[];
-  /** Scans that were canceled. */
+  /** Number of canceled scans. */
   readonly canceled: number;
   /** Sheets in the feeder. */
   sheets: number;
-  /** `jam`: the feeder is stuck; `busy`: another user has it. */
+  /** Simulated problem: `jam` if the feeder is stuck, `busy` if another user is scanning. */
   trouble: "jam" | "busy" | undefined;
   /** Drops the connection after this many pages. */
   breaksAfter: number;
   /** Time that a page takes. */
   pageMs: number;
-  /** HTTP statuses with which it answers before the page of that number is ready. */
+  /** By page number, the HTTP statuses to return before that page is ready. */
   latePages: Record<number, number[]>;
-  /** After so many pages the paper jams, or someone cancels the job at the panel. */
+  /** Stops the scan after `pages` pages, by a paper jam or a cancel at the panel. */
   stopsAfter: { readonly pages: number; readonly cause: "jam" | "cancel" } | undefined;
 }
 
-/** In 300ths of an inch. */
+/** Width and height, in 300ths of an inch. */
 type Area = readonly [width: number, height: number];
 
 export interface ScannerModel {
   readonly name?: string;
   readonly glass?: Area;
   readonly feeder?: Area;
-  /** Its feeder's guides centre the paper, as those of Canon's MF620C and HP's ScanJet 4500. */
+  /** The feeder centres the paper, as on Canon's MF620C and HP's ScanJet 4500. */
   readonly centersPaper?: boolean;
-  /** While a page is late it reports to be idle with an empty feeder, as Brother's MFC-L2710DW reports its feeder. */
+  /**
+   * While a page is late, the scanner reports being idle with an empty feeder, as Brother's MFC-L2710DW
+   * reports its feeder.
+   */
   readonly hidesLatePages?: boolean;
-  /** Lists its jobs in ScannerStatus, as HP's do. */
+  /** Lists its jobs in ScannerStatus, as HP scanners do. */
   readonly listsJobs?: boolean;
-  /** Its feeder is ScannerAdfProcessing until the job is deleted, as Kyocera's are after the last page. */
+  /**
+   * The feeder stays ScannerAdfProcessing after the last page until the job is deleted, as on Kyocera
+   * scanners.
+   */
   readonly staysProcessing?: boolean;
-  /** Takes jobs with `Host: localhost` only, as HP's LaserJet MFP M630. */
+  /** Accepts jobs only with `Host: localhost`, as HP's LaserJet MFP M630 does. */
   readonly needsLocalhost?: boolean;
-  /** Start of the Location of a job. Xerox's B215 writes `http://[fe80`. */
+  /** Prefix of the Location header of a new job. Xerox's B215 sends `http://[fe80`. */
   readonly origin?: string;
 }
 
@@ -129,7 +135,7 @@ class SimulatedScanner {
       ? undefined
       : [...this.#jobs.values()].find(({ state }) => state === "Processing");
     const isStuck = staysProcessing && this.#jobs.size > 0;
-    // The last sheet has left the tray while it is scanned.
+    // The tray is already empty while the last sheet is being scanned.
     const tray = this.sheets > 0 || (running?.left ?? 0) > 1 ? "Loaded" : "Empty";
     const jobs = [...this.#jobs].map(
       ([id, { state }]) =>
@@ -173,7 +179,7 @@ ${listsJobs ? `<scan:Jobs>${jobs.join("")}</scan:Jobs>` : ""}
   }
 }
 
-/** `page`: the JPEG of each page. By default the scanner lists its jobs. */
+/** Starts the scanner. `page` is the JPEG returned for every page. By default the scanner lists its jobs. */
 export async function startEsclScanner(
   page: (number: number) => Uint8Array,
   model: ScannerModel = { listsJobs: true },

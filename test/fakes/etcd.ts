@@ -1,56 +1,56 @@
-// Runs real etcds on loopback, as boxes run them, for tests of the parts that use them.
+// Runs real etcd servers on loopback, configured as on a box, for tests of the code that uses etcd.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { StateStore } from "../../cluster/index.ts";
-import {
-  type Membership,
-  type Members,
-  type MembershipOptions,
-  openMembership,
-} from "../../cluster/membership.ts";
 import type { EtcdMember } from "../../cluster/etcd-member.ts";
 import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "../../cluster/etcd-process.ts";
 import { openEtcdStore } from "../../cluster/etcd-store.ts";
+import type { StateStore } from "../../cluster/index.ts";
+import {
+  type Members,
+  type Membership,
+  type MembershipOptions,
+  openMembership,
+} from "../../cluster/membership.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { etcdBinary } from "../setup/etcd.ts";
 import { freePort } from "./free-port.ts";
 
-/** On a machine that does three other things. */
+/** Start-up timeout that allows for a busy machine. */
 const startMs = 20_000;
 
 export interface Etcd {
   readonly member: EtcdMember;
   process: EtcdProcess;
-  /** A store on it, once it serves. */
+  /** Waits until this etcd serves, and opens a store on it. */
   open(): Promise<StateStore>;
   membership(options?: Partial<MembershipOptions>): Membership;
   restart(): Promise<void>;
   stop(): Promise<void>;
 }
 
-export const killed = (pid: number): void => void process.kill(pid, "SIGKILL");
+export const killProcess = (pid: number): void => void process.kill(pid, "SIGKILL");
 
-const quiet: EtcdProcessOptions["log"] = {
+const silentLog: EtcdProcessOptions["log"] = {
   info: () => undefined,
   warn: () => undefined,
   error: () => undefined,
 };
 
-/** One that decides alone, and elects itself soon. */
+/** Starts a single-member etcd that elects itself quickly. */
 export async function startEtcd(more: Partial<EtcdMember> = {}): Promise<Etcd> {
   const [etcd] = await startEtcds(1, { pace: { heartbeat: 10, election: 100 }, ...more });
   return etcd as Etcd;
 }
 
-/** Starts as many members of one cluster. */
+/** Starts `count` members of one cluster. */
 export async function startEtcds(count: number, more: Partial<EtcdMember> = {}): Promise<Etcd[]> {
   const fresh = await Promise.all(Array.from({ length: count }, (_, i) => freshMember(`box-${i}`)));
   const members = Object.fromEntries(fresh.map(({ name, peer }) => [name, peer.advertised]));
   return fresh.map((member) => runMember({ ...member, members, ...more }));
 }
 
-/** With ports and a directory of its own, alone. */
+/** Returns the settings of a single-member etcd with its own ports and directory. */
 export async function freshMember(name: string): Promise<EtcdMember> {
   const peer = `http://127.0.0.1:${await freePort()}`;
   return {
@@ -64,18 +64,24 @@ export async function freshMember(name: string): Promise<EtcdMember> {
   };
 }
 
-/** Member for an existing cluster, to which it was added. */
-export const joining = (member: EtcdMember, members: Members): Etcd =>
+/** Starts a member that has been added to an existing cluster. */
+export const startJoiningMember = (member: EtcdMember, members: Members): Etcd =>
   runMember({ ...member, members, joins: true });
 
 export function runMember(member: EtcdMember): Etcd {
   const run = (): EtcdProcess =>
-    runEtcd({ binary: etcdBinary() ?? "etcd", member, kill: killed, clock: systemClock, log: quiet });
+    runEtcd({
+      binary: etcdBinary() ?? "etcd",
+      member,
+      kill: killProcess,
+      clock: systemClock,
+      log: silentLog,
+    });
   const address = new URL(member.client).host;
   const etcd: Etcd = {
     member,
     process: run(),
-    open: () => opened(address),
+    open: () => openWhenReady(address),
     membership: (options = {}) => openMembership({ address, clock: systemClock, ...options }),
     restart: async () => {
       await etcd.process.stop();
@@ -89,7 +95,7 @@ export function runMember(member: EtcdMember): Etcd {
   return etcd;
 }
 
-async function opened(address: string): Promise<StateStore> {
+async function openWhenReady(address: string): Promise<StateStore> {
   const endAt = systemClock.monotonic() + startMs;
   for (;;) {
     try {

@@ -1,4 +1,4 @@
-// Tests that a port which is in use, or was given out before, is passed over.
+// Tests that `freePort` skips ports that are in use or were already handed out.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
@@ -6,7 +6,7 @@ import { test } from "node:test";
 import type { Random } from "../../daemon/runtime/random.ts";
 import { freePort } from "./free-port.ts";
 
-/** Draws this port and those after it. */
+/** Returns a random source that picks this port and then the following ones. */
 function drawingFrom(port: number): Random {
   let drawn = port - 10_000;
   return { bytes: () => Uint8Array.of(drawn >> 8, drawn++ & 255) };

@@ -1,8 +1,8 @@
-// A USB bus as node-hid shows it: devices are plugged in, pulled out and send reports; reports sent while nothing listens wait, as they do
-// in the kernel.
+// A fake USB bus with node-hid's interface. Devices can be plugged in, unplugged and send reports; reports
+// are buffered while nothing listens, as in the kernel.
 import type { HidDevice } from "../../devices/contract.ts";
 import { DeviceFault } from "../../devices/faults.ts";
-import type { Hid, FoundHidPort } from "../../devices/transport/hid.ts";
+import type { FoundHidPort, Hid } from "../../devices/transport/hid.ts";
 import type { PcProx } from "./pcprox.ts";
 
 interface PluggedDevice {
@@ -16,9 +16,9 @@ export class HidBus implements Hid {
   readonly #plugged = new Map<string, PluggedDevice>();
   #looks = 0;
   #opens = 0;
-  /** Error with which opening fails, when set. */
+  /** If set, opening a device fails with this error. */
   fails: DeviceFault | undefined;
-  /** Promise for which opening waits, when set. */
+  /** If set, opening a device waits for this promise. */
   slow: Promise<void> | undefined;
 
   plug(path: string, found: Partial<FoundHidPort> = {}, features?: PcProx): void {
@@ -47,7 +47,7 @@ export class HidBus implements Hid {
     return this.#plugged.get(path)?.open !== undefined;
   }
 
-  /** Number of searches and of openings. */
+  /** Number of device enumerations so far. */
   get looks(): number {
     return this.#looks;
   }
@@ -62,7 +62,7 @@ export class HidBus implements Hid {
 
   async open(
     path: string,
-    heard: (report: Uint8Array) => void,
+    onReport: (report: Uint8Array) => void,
     gone: (fault: DeviceFault) => void,
   ): Promise<HidDevice> {
     this.#opens++;
@@ -70,8 +70,8 @@ export class HidBus implements Hid {
     if (this.fails) throw this.fails;
     const plugged = this.#plugged.get(path);
     if (!plugged) throw new DeviceFault("absent", path);
-    plugged.open = { heard, gone };
-    for (const report of plugged.queued.splice(0)) heard(report);
+    plugged.open = { heard: onReport, gone };
+    for (const report of plugged.queued.splice(0)) onReport(report);
     const features = (): PcProx => {
       if (!plugged.features) throw new Error("this keyboard has no feature reports");
       return plugged.features;

@@ -1,18 +1,22 @@
-// Plugs a simulated rf IDEAS reader into a box in another process. Few test machines have /dev/uhid, so a Unix socket stands for hidraw, and
-// `node-hid-main.ts` for the native library. Report 0 keeps its leading zero in both directions, as with hidapi on Linux.
+// Plugs a simulated rf IDEAS reader into a box in another process. Few test machines have /dev/uhid, so a
+// Unix socket replaces hidraw and `node-hid-main.ts` replaces the native library. Report 0 keeps its leading
+// zero in both directions, as with hidapi on Linux.
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { PcProx } from "./pcprox.ts";
 
-/** Environment of a box that finds its USB devices in this folder. */
+/** Returns the environment that makes a box look for its USB devices in `folder`. */
 export const withHidraw = (folder: string): Readonly<Record<string, string>> => ({
   NODE_OPTIONS: `--import=${pathToFileURL(join(import.meta.dirname, "node-hid-main.ts")).href}`,
   QUOIN_TEST_HIDRAW: folder,
 });
 
-/** Nine bytes set the feature report, one byte gets it. The answer pulls the plug. */
+/**
+ * Serves the reader on a socket: a nine-byte message sets the feature report, and a one-byte message reads
+ * it. Returns a function that unplugs the reader.
+ */
 export async function plugInPcProx(reader: PcProx, folder: string): Promise<() => void> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {

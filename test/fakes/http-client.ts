@@ -1,11 +1,13 @@
-// The product's HTTP client for tests of its users: on the real clock, with a guard that knows no box.
+// Creates the product's HTTP client for tests, with the real clock and an address guard that has no box
+// addresses configured.
+
+import { systemClock } from "../../daemon/runtime/clock.ts";
+import { Guard } from "../../daemon/runtime/outgoing/guard.ts";
 import {
   createHttpClient,
   type HttpClient,
   type HttpClientParts,
 } from "../../daemon/runtime/outgoing/http-client.ts";
-import { Guard } from "../../daemon/runtime/outgoing/guard.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
 
 export const testHttpClient = (parts: Partial<HttpClientParts> = {}, guard = new Guard()): HttpClient =>
   createHttpClient({

@@ -1,24 +1,25 @@
-// An isolated I/O module that speaks Modbus TCP, and the copier wired to it: one sheet more comes out for each that it had in its path.
+// Simulates an isolated Modbus TCP I/O module that a copier is wired to: its relays enable copying, and its
+// inputs count the copier's pulses.
 import { once } from "node:events";
 import { ServerTCP } from "modbus-serial";
 import { freePort } from "./free-port.ts";
 
-export interface PlayedModule {
+export interface FakeIoModule {
   readonly address: string;
-  /** The relay is closed: the copier may copy. */
+  /** Tells whether copying is enabled, that is, whether the relay is closed. */
   isOpen(output?: number): boolean;
-  /** Pulses of an input, which the module counts by itself. */
+  /** Sends pulses to an input; the module counts them itself. */
   pulse(pulses: number, input?: number): void;
   close(): Promise<void>;
 }
 
-export async function startModule(): Promise<PlayedModule> {
+export async function startModule(): Promise<FakeIoModule> {
   const port = await freePort();
   const counts = new Map<number, number>();
   const outputs = new Map<number, boolean>();
   const server = new ServerTCP(
     {
-      // Two words for each input, from 0x10 on, the high one first.
+      // Each input's counter takes two registers, starting at 0x10, high word first.
       getInputRegister: (at: number) => {
         const count = counts.get((at - 0x10) >> 1) ?? 0;
         return at % 2 === 0 ? count >>> 16 : count & 0xffff;

@@ -1,6 +1,6 @@
-// Imitates what Debian's ipp-usb shows of a printer on a cable (ipp-usb(8), device.go): plain HTTP on a port of loopback, and an
-// announcement there, by a name of this machine that leads to its network. Printers on a cable may answer to the name localhost alone, and
-// this one does.
+// Imitates how Debian's ipp-usb exposes a USB printer (ipp-usb(8), device.go): plain HTTP on a loopback port,
+// announced on loopback under a host name that resolves to the machine's network address. Like some USB
+// printers, this one answers only to the host name localhost.
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -13,15 +13,18 @@ export interface IppUsb {
 }
 
 export async function startIppUsb(printer: Pick<FakePrinter, "port">, name: string): Promise<IppUsb> {
-  const proxy = createServer((asked, answer) => {
-    if (asked.headers.host !== `localhost:${port}`) return void answer.writeHead(400).end();
-    const { method, url, headers } = asked;
-    const passed = request({ port: printer.port, host: "127.0.0.1", method, path: url, headers }, (told) => {
-      answer.writeHead(told.statusCode ?? 500, told.headers);
-      told.pipe(answer);
-    });
+  const proxy = createServer((incoming, answer) => {
+    if (incoming.headers.host !== `localhost:${port}`) return void answer.writeHead(400).end();
+    const { method, url, headers } = incoming;
+    const passed = request(
+      { port: printer.port, host: "127.0.0.1", method, path: url, headers },
+      (upstream) => {
+        answer.writeHead(upstream.statusCode ?? 500, upstream.headers);
+        upstream.pipe(answer);
+      },
+    );
     passed.on("error", () => answer.destroy());
-    asked.pipe(passed);
+    incoming.pipe(passed);
   }).listen(0, "127.0.0.1");
   await once(proxy, "listening");
   const { port } = proxy.address() as AddressInfo;

@@ -1,15 +1,16 @@
-// Starts CUPS's own sample printer, ippeveprinter, which wants D-Bus and Avahi: a private pair of them on loopback, gone when the test ends.
-// Debian packages: cups-ipp-utils, dbus, avahi-daemon, util-linux (unshare, to hide Avahi's one pid file from other runs; needs root).
+// Starts CUPS's sample printer, ippeveprinter, with the private D-Bus and Avahi that it needs, on loopback
+// until the test ends. Needs root and the Debian packages cups-ipp-utils, dbus, avahi-daemon and util-linux
+// (unshare hides Avahi's fixed pid file from other runs).
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort } from "./free-port.ts";
 import { DeadlineError } from "../runner/deadline.ts";
+import { freePort } from "./free-port.ts";
 
-/** Reason why it cannot run here, for a test's `skip`; false when it can. */
+/** Returns why ippeveprinter cannot run on this machine, for a test's `skip` option, or false if it can. */
 export function noIppeveprinter(): string | false {
   const missing = ["ippeveprinter", "dbus-daemon", "avahi-daemon", "unshare"].filter(
     (program) => spawnSync("sh", ["-c", `command -v ${program}`]).status !== 0,
@@ -21,7 +22,7 @@ export function noIppeveprinter(): string | false {
 
 export interface Ippeveprinter {
   readonly uri: string;
-  /** Folder with the documents it got. */
+  /** Folder with the documents that the printer received. */
   readonly spool: string;
   close(): Promise<void>;
 }
@@ -33,7 +34,10 @@ export const busConfig = (
 <busconfig><type>system</type><listen>${address}</listen><auth>EXTERNAL</auth><policy context="default">
 <allow user="*"/><allow own="*"/><allow send_destination="*" eavesdrop="true"/><allow eavesdrop="true"/></policy></busconfig>`;
 
-/** Its own name and no addresses: Avahis on one loopback would argue for ever about whose host name and whose 127.0.0.1 it is. */
+/**
+ * Gives Avahi a unique host name and publishes no addresses, because several Avahis on one loopback would
+ * otherwise conflict forever.
+ */
 const avahiConfig = `[server]
 host-name=quoin-test-${process.pid}
 use-ipv4=yes
@@ -50,7 +54,10 @@ publish-addresses=no
 const a4In = (tray: string, paperType: string): string =>
   `{ MEMBER collection media-size { MEMBER integer x-dimension 21000 MEMBER integer y-dimension 29700 } MEMBER keyword media-source ${tray} MEMBER keyword media-type ${paperType} }`;
 
-/** Attributes of a colour printer with three trays, letterhead in the second, and a finisher that staples, punches and folds. */
+/**
+ * Attributes of a colour printer with three trays, letterhead in the second, and a finisher that staples,
+ * punches and folds.
+ */
 export const finisherAttributes = `ATTR text printer-make-and-model "Example Finisher"
 ATTR mimeMediaType document-format-supported application/pdf
 ATTR boolean color-supported true
@@ -73,9 +80,9 @@ ATTR keyword multiple-document-handling-supported separate-documents-collated-co
 `;
 
 /**
- * `command` is a shell script's text: it gets the document's path, and what it says on stderr as `ATTR: name=value` becomes the job's.
- * Without one, /bin/true prints at once and counts nothing. `attributes` describes the whole printer in the syntax of ipptoolfile(5), in
- * place of `formats` and `duplex`.
+ * Starts the printer. `command` is the text of a shell script that gets each document's path; its `ATTR:
+ * name=value` lines on stderr set job attributes. The default, /bin/true, prints at once and counts nothing.
+ * `attributes` describes the whole printer in ipptoolfile(5) syntax, instead of `formats` and `duplex`.
  */
 export async function startIppeveprinter(
   options: { command?: string; formats?: readonly string[]; duplex?: boolean; attributes?: string } = {},
@@ -88,15 +95,15 @@ export async function startIppeveprinter(
     const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "pipe"] });
     children.push(child);
     return new Promise((resolve, reject) => {
-      let said = "";
+      let output = "";
       const hear = (chunk: Buffer): void => {
-        said += String(chunk).slice(0, 10_000 - said.length);
-        if (said.includes(ready)) resolve();
+        output += String(chunk).slice(0, 10_000 - output.length);
+        if (output.includes(ready)) resolve();
       };
       child.stdout.on("data", hear);
       child.stderr.on("data", hear);
       child.once("error", reject);
-      child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${said}`)));
+      child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${output}`)));
       if (ready === "") resolve();
     });
   };
@@ -135,7 +142,7 @@ export async function startIppeveprinter(
       options.attributes === undefined
         ? ["-f", formats, ...(options.duplex ? ["-2"] : [])]
         : ["-a", await file("attributes.conf", options.attributes)];
-    // The name carries the port: two runs at once must not argue about it on the network.
+    // The printer's name includes the port, so that concurrent runs do not announce the same name.
     const started = run(
       "ippeveprinter",
       [
@@ -154,7 +161,7 @@ export async function startIppeveprinter(
       "",
     );
     await Promise.race([
-      started.then(() => listening(port)),
+      started.then(() => waitForPort(port)),
       new Promise((_, reject) =>
         children.at(-1)?.once("exit", () => reject(new Error("ippeveprinter ended"))),
       ),
@@ -166,8 +173,8 @@ export async function startIppeveprinter(
   }
 }
 
-/** Waits for its port: the program says nothing when it is ready. */
-async function listening(port: number): Promise<void> {
+/** Polls the port, because ippeveprinter does not report when it is ready. */
+async function waitForPort(port: number): Promise<void> {
   for (let tries = 0; tries < 200; tries++) {
     const open = await new Promise<boolean>((resolve) => {
       const socket = connect(port, "localhost", () => resolve(true)).on("error", () => resolve(false));

@@ -1,6 +1,7 @@
-// A USB keyboard that types: the reports a card reader or a number pad of that kind sends. Usages as the HID usage tables give them.
+// Generates the USB keyboard reports that a keyboard-style card reader or number pad sends. Key codes
+// ("usages") follow the HID usage tables.
 
-/** Usage, and whether shift is held: keys of an American keyboard. */
+/** US layout: the usage of each character, and whether it needs Shift. */
 const american: Readonly<Record<string, readonly [number, boolean]>> = {
   ...Object.fromEntries(
     [..."abcdefghijklmnopqrstuvwxyz"].map((letter, at) => [letter, [0x04 + at, false] as const]),
@@ -19,7 +20,7 @@ const american: Readonly<Record<string, readonly [number, boolean]>> = {
   "?": [0x38, true],
 };
 
-/** The same for a French one, as far as cards need it. */
+/** French layout, limited to the characters in card numbers. */
 const french: typeof american = {
   ...american,
   ...Object.fromEntries([..."1234567890"].map((digit, at) => [digit, [0x1e + at, true] as const])),
@@ -34,7 +35,7 @@ const french: typeof american = {
   ),
 };
 
-/** Keys of a number pad; Enter is its own. */
+/** Number pad layout; its Enter key has its own usage. */
 const pad: typeof american = {
   ...Object.fromEntries([..."1234567890"].map((digit, at) => [digit, [0x59 + at, false] as const])),
   "\n": [0x58, false],
@@ -46,13 +47,13 @@ export const keyboards = { american, french, pad };
 
 export interface Typist {
   readonly keyboard?: typeof american;
-  /** Says whether the key at this place is still down when the next one goes down. */
+  /** Tells whether the key at this index is still down when the next key goes down. */
   readonly overlaps?: (at: number) => boolean;
-  /** Further reports that tell nothing, after the report of the key at this place. */
+  /** Returns extra reports without a new key, to send after the key at this index. */
   readonly idle?: (at: number) => readonly Uint8Array[];
 }
 
-export function typed(
+export function toKeyReports(
   text: string,
   { keyboard = american, overlaps = () => false, idle = () => [] }: Typist = {},
 ): Uint8Array[] {
@@ -62,7 +63,7 @@ export function typed(
     const key = keyboard[character];
     if (!key) throw new Error(`this keyboard has no key ${JSON.stringify(character)}`);
     const [usage, shift] = key;
-    // A key goes up before it can go down again, and six at once is all a report can say.
+    // Release the held keys first if this key is among them, or if the report's six slots are full.
     if (held.includes(usage) || held.length >= 6) {
       held = [];
       reports.push(report(0, []));
@@ -80,5 +81,5 @@ export function typed(
 export const report = (modifiers: number, usages: readonly number[]): Uint8Array =>
   Uint8Array.of(modifiers, 0, ...[0, 1, 2, 3, 4, 5].map((at) => usages[at] ?? 0));
 
-/** Report of a keyboard with more keys down than it can tell apart. */
-export const phantom = report(0, [1, 1, 1, 1, 1, 1]);
+/** The rollover error report, which a keyboard sends when too many keys are down. */
+export const rolloverReport = report(0, [1, 1, 1, 1, 1, 1]);

@@ -1,21 +1,22 @@
-// Runs print servers that speak LPD: one of our own that records requests and misbehaves on command, and CUPS's before a real cupsd.
+// Runs LPD servers for tests: a fake one that records requests and can misbehave, and cups-lpd in front of a
+// real cupsd.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 
 export interface LpdServer {
   readonly port: number;
-  /** Control files and documents that arrived whole. */
+  /** Control files and documents that were received completely. */
   readonly jobs: readonly { readonly queue: string; readonly control: string; readonly document: Buffer }[];
-  /** Local ports of the callers. */
+  /** Source ports of the clients. */
   readonly callers: readonly number[];
   close(): void;
 }
 
 interface Behaviour {
-  /** Says no to this subcommand: 2 control file, 3 document; 0 to the job. */
+  /** Rejects this step: 0 the job, 2 the control file, 3 the document. */
   readonly refuses?: 0 | 2 | 3;
-  /** Closes once so many bytes of a document have come. */
+  /** Closes the connection after this many bytes of a document. */
   readonly hangsUpAfter?: number;
   readonly state?: string;
   readonly arrived?: (document: Buffer) => void;
@@ -40,12 +41,12 @@ export async function startLpdServer(behaviour: Behaviour = {}): Promise<LpdServ
   const callers: number[] = [];
   const server = await listen((socket) => {
     callers.push(socket.remotePort ?? 0);
-    void hear(socket, behaviour, jobs).catch(() => undefined);
+    void serveConnection(socket, behaviour, jobs).catch(() => undefined);
   });
   return { ...server, jobs, callers };
 }
 
-async function hear(
+async function serveConnection(
   socket: Socket,
   { refuses, hangsUpAfter, state, arrived }: Behaviour,
   jobs: LpdServer["jobs"][number][],
@@ -92,7 +93,7 @@ async function hear(
   socket.end();
 }
 
-/** Starts it as inetd does, for the cupsd at this port. */
+/** Starts cups-lpd as inetd would, for the cupsd on this port. */
 export const startCupsLpd = (cupsd: number): Promise<{ port: number; close(): void }> =>
   listen((socket) => {
     const server = spawn("/usr/lib/cups/daemon/cups-lpd", ["-n"], {

@@ -1,8 +1,9 @@
-// Simulated MDB-USB adapter of Qibixx, with a card reader on its bus, or on the bus of a vending machine. It keeps its state while the box's
-// program restarts. No real adapter was compared with it.
-// Sources: docs.qibixx.com ("Cashless Master", "Vending Sessions Examples", "Accept a Vend Request from VMC in Always Idle") and Qibixx's sample
-// script for the cashless master; the error lists of the clients py_mdb_terminal and avena_commons; Breeze Software, "MDB Modes and States";
-// MDB 4.2, 7.4.7, as quoted in a reader's firmware: a reset between the approval and the end of a sale counts as its success.
+// Simulated MDB-USB adapter of Qibixx, with a card reader on its bus, or on the bus of a vending machine. It
+// keeps its state while the box's program restarts. No real adapter was compared with it. Sources:
+// docs.qibixx.com ("Cashless Master", "Vending Sessions Examples", "Accept a Vend Request from VMC in Always
+// Idle") and Qibixx's sample script for the cashless master; the error lists of the clients py_mdb_terminal
+// and avena_commons; Breeze Software, "MDB Modes and States"; MDB 4.2, 7.4.7, as quoted in a reader's
+// firmware: a reset between the approval and the end of a sale counts as its success.
 import { type PluggedMachine, plugInDevice } from "./cash-machine.ts";
 
 const formatAmount = (cents: number): string => (cents / 100).toFixed(2);
@@ -10,7 +11,9 @@ const parseAmount = (text: string | undefined): number => Math.round(Number(text
 
 export abstract class MdbAdapter {
   readonly heard: string[] = [];
-  /** Runs before a line is carried out: something happens while the line is on its way. */
+  /**
+   * Hook that runs before each command line is executed, to simulate an event while the line is in transit.
+   */
   beforeLine: (line: string) => void = () => undefined;
   #rest = "";
   #write: (bytes: Uint8Array) => void = () => undefined;
@@ -19,7 +22,7 @@ export abstract class MdbAdapter {
     return plugInDevice(path, (bytes, say) => this.hear(bytes, say));
   }
 
-  /** Bytes that the box writes, and the line back to it. */
+  /** Takes the bytes that the box wrote; `write` sends the replies back to the box. */
   hear(bytes: Uint8Array, write: (bytes: Uint8Array) => void): void {
     this.#write = write;
     const lines = (this.#rest + Buffer.from(bytes).toString("latin1")).split(/\r?\n/);
@@ -39,11 +42,14 @@ export abstract class MdbAdapter {
 }
 
 export interface ReaderProfile {
-  /** Takes a request before it has seen a card ("always idle"). */
+  /** The reader accepts a vend request before a card is presented ("always idle"). */
   readonly isAmountFirst: boolean;
   /** Reports a card's balance instead of -1. */
   readonly showsFunds: boolean;
-  /** Stays at its result after a denial until the sale is ended, as the maker's sample script expects. */
+  /**
+   * After a denial, the reader stays in its result state until the sale is ended, as the maker's sample
+   * script expects.
+   */
   readonly awaitsEndOfDenial: boolean;
 }
 
@@ -59,13 +65,16 @@ export const readers = {
 
 type MasterState = "OFF" | "RESET" | "INIT" | "IDLE" | "CREDIT" | "VEND" | "RESULT";
 
-/** The adapter as cashless master. A card is debited at the approval; only `D,END,-1` gives the money back. */
+/**
+ * The adapter as cashless master, with a card reader. The card is debited on approval, and only `D,END,-1`
+ * refunds it.
+ */
 export class CardOnReader extends MdbAdapter {
-  /** In cents. */
+  /** The card's balance, in cents. */
   balance: number;
-  /** Amount that it reports instead of the one that was requested. */
+  /** If set, the reader reports this amount instead of the requested one. */
   reports: number | undefined;
-  /** 1 and the numeric code of ISO 4217. */
+  /** MDB currency code: 1 followed by the ISO 4217 number. */
   currency = 1978;
   state: MasterState = "OFF";
   readonly #profile: ReaderProfile;
@@ -81,7 +90,7 @@ export class CardOnReader extends MdbAdapter {
     this.#profile = profile;
   }
 
-  /** A card is held to the reader. */
+  /** Presents a card to the reader. */
   hold(): void {
     if (this.state === "VEND") this.#decide();
     else if (this.state === "IDLE" && !this.#profile.isAmountFirst) {
@@ -90,13 +99,13 @@ export class CardOnReader extends MdbAdapter {
     }
   }
 
-  /** The reader is plugged into the bus or pulled out. */
+  /** Plugs the reader into the bus, or unplugs it. */
   connect(isConnected: boolean): void {
     this.#isConnected = isConnected;
     if (this.state !== "OFF") this.#resetReader();
   }
 
-  /** The adapter loses its power, and says nothing when it is back. */
+  /** Power-cycles the adapter, which does not announce that it is back. */
   reboot(): void {
     this.state = "OFF";
     this.#approved = 0;
@@ -184,7 +193,7 @@ export class VendingMachine extends MdbAdapter {
   credit = 0;
   sold = 0;
   denied = 0;
-  /** Undefined: the machine dispenses until `finish` is called. */
+  /** Result of the next vend. If undefined, the machine keeps dispensing until `finish` is called. */
   outcome: VendOutcome | undefined = "success";
   state: SlaveState = "OFF";
   #isInService = true;

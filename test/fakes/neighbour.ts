@@ -1,4 +1,5 @@
-// Makes a network of its own: a cable, a box at one end, and at the other a neighbour with Avahi. Needs root; gone when the test ends.
+// Creates a private network for one test: a virtual cable with a box at one end and a neighbour that runs
+// Avahi at the other. Needs root.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -15,11 +16,14 @@ const neighbour = "192.0.2.78";
 
 export interface Neighbour {
   readonly address: string;
-  /** Words before a command that is to live on that network, at `address`. */
+  /** Command prefix that runs a program at the box's end of the network, at `address`. */
   readonly under: readonly string[];
-  /** The same, at the neighbour's end. */
+  /** Command prefix that runs a program at the neighbour's end. */
   readonly beside: readonly string[];
-  /** Output of Avahi's command; its exit code says nothing. */
+  /**
+   * Runs an Avahi command at the neighbour and returns its output. The exit code is ignored, because it is
+   * not meaningful.
+   */
   runAvahi(program: "avahi-browse" | "avahi-resolve", ...args: string[]): Promise<string>;
 }
 
@@ -45,16 +49,16 @@ export async function startNeighbour(t: TestContext): Promise<Neighbour> {
   const start = async (program: string, args: readonly string[], ready: RegExp): Promise<number> => {
     const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "pipe"] });
     children.push(child);
-    let said = "";
+    let output = "";
     await new Promise<void>((resolve, reject) => {
       const hear = (chunk: Buffer): void => {
-        said += String(chunk);
-        if (ready.test(said)) resolve();
+        output += String(chunk);
+        if (ready.test(output)) resolve();
       };
       child.stdout.on("data", hear);
       child.stderr.on("data", hear);
       child.once("error", reject);
-      child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${said}`)));
+      child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${output}`)));
     });
     return child.pid as number;
   };

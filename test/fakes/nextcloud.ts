@@ -1,5 +1,5 @@
-// A cloud as Nextcloud is one: files by WebDAV from Apache's own server, behind Login Flow v2 with a password for each device, as Nextcloud's
-// developer manual has them. Needs Debian's apache2-bin.
+// A fake Nextcloud: Apache serves the files over WebDAV, behind Login Flow v2 with per-device passwords as
+// described in Nextcloud's developer manual. Needs Debian's apache2-bin.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -17,15 +17,15 @@ export interface Nextcloud extends AsyncDisposable {
   readonly address: string;
   /** Folder of Amélie's files. */
   readonly files: string;
-  /** Passwords of devices that are worth something now. */
+  /** Device passwords that are currently valid. */
   readonly passwords: Set<string>;
-  /** Gives the permission, as she does at the page of a sign-in. */
+  /** Grants access, as Amélie would on the given sign-in page. */
   allow(page: string): void;
-  /** Requests for files, and the bytes that were sent for them. */
+  /** Number of file requests, and the bytes sent in response. */
   readonly sent: { requests: number; bytes: number };
 }
 
-/** People sign in by mail address there, and have another name in addresses of files. */
+/** Users sign in with their mail address, but file URLs contain a different account name. */
 export const cloudLogin = "amelie@school.example";
 export const cloudAccount = "amelie";
 
@@ -98,9 +98,9 @@ export async function startNextcloud(): Promise<Nextcloud> {
     return login === cloudLogin && passwords.has(password) ? password : undefined;
   };
 
-  const answer = async (asked: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const { pathname } = new URL(asked.url ?? "", "http://cloud");
-    const route = `${asked.method} ${pathname}`;
+  const answer = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const { pathname } = new URL(incoming.url ?? "", "http://cloud");
+    const route = `${incoming.method} ${pathname}`;
     if (route === "POST /index.php/login/v2") {
       const token = secret();
       flows.set(token, { allowed: false });
@@ -110,7 +110,7 @@ export async function startNextcloud(): Promise<Nextcloud> {
       });
     }
     if (route === "POST /login/v2/poll") {
-      const token = new URLSearchParams(await text(asked)).get("token") ?? "";
+      const token = new URLSearchParams(await text(incoming)).get("token") ?? "";
       if (!flows.get(token)?.allowed) return json(response, 404, []);
       flows.delete(token);
       const appPassword = secret();
@@ -123,7 +123,7 @@ export async function startNextcloud(): Promise<Nextcloud> {
         .writeHead(200, { "content-type": "text/html" })
         .end("<!doctype html><title>Nextcloud</title>Account connected");
     }
-    const password = mayCome(asked);
+    const password = mayCome(incoming);
     if (password === undefined) return json(response, 401, {});
     if (route === "GET /ocs/v2.php/cloud/user")
       return json(response, 200, { ocs: { meta: { status: "ok" }, data: { id: cloudAccount } } });
@@ -132,7 +132,7 @@ export async function startNextcloud(): Promise<Nextcloud> {
       return json(response, 200, { ocs: { meta: { status: "ok" }, data: [] } });
     }
     sent.requests++;
-    const { method, headers, url: path } = asked;
+    const { method, headers, url: path } = incoming;
     const passed = request(
       { host: "127.0.0.1", port: apache.port, path, method, headers, agent: false },
       (file) => {
@@ -142,9 +142,9 @@ export async function startNextcloud(): Promise<Nextcloud> {
       },
     );
     passed.on("error", () => response.destroy());
-    asked.pipe(passed);
+    incoming.pipe(passed);
   };
-  const server = createServer((asked, response) => void answer(asked, response)).listen(0, "127.0.0.1");
+  const server = createServer((incoming, response) => void answer(incoming, response)).listen(0, "127.0.0.1");
   await once(server, "listening");
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const allow = (page: string): void => {

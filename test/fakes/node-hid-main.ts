@@ -1,4 +1,5 @@
-// Takes the place of node-hid in a process that loads this file first; `hidraw.ts` has the devices. Follows the interface of node-hid's HIDAsync.
+// Replaces node-hid in a process that preloads this file, following the interface of HIDAsync. The simulated
+// devices are in `hidraw.ts`.
 import { EventEmitter, once } from "node:events";
 import { readdir } from "node:fs/promises";
 import { registerHooks } from "node:module";

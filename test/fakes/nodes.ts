@@ -1,13 +1,13 @@
-// Nodes of a cluster for the transport: an authority, a certificate each, and a listener on loopback each.
-import { openPeers, type KnownNode, type Peers } from "../../cluster/peers.ts";
+// Starts cluster nodes for transport tests: one CA, and a certificate and a loopback listener for each node.
+import { type KnownNode, openPeers, type Peers } from "../../cluster/peers.ts";
 import {
   fingerprintOf,
   type KeyAndCertificate,
   makeCa,
-  makeRequest,
+  makeCertificateRequest,
   type NodeIdentity,
-  sign,
   type SigningTools,
+  signCertificate,
 } from "../../cluster/pki.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
@@ -24,11 +24,11 @@ export async function identityOf(
   voter = false,
   at: SigningTools = tools,
 ): Promise<NodeIdentity> {
-  const { key, csr } = await makeRequest();
+  const { key, csr } = await makeCertificateRequest();
   return {
     node,
     key,
-    certificate: await sign(ca, csr, { node, addresses: ["127.0.0.1"], voter }, at),
+    certificate: await signCertificate(ca, csr, { node, addresses: ["127.0.0.1"], voter }, at),
     ca: ca.certificate,
   };
 }
@@ -39,21 +39,21 @@ export interface Nodes extends AsyncDisposable {
   readonly ledger: Map<string, KnownNode>;
   readonly said: { readonly event: string; readonly facts: object | undefined }[];
   peers(node: string): Peers;
-  /** Opens a door with another identity, or of a node that the ledger does not know. */
+  /** Opens a listener with any identity, such as that of a node that is not a member. */
   open(identity: NodeIdentity): Promise<Peers>;
 }
 
-/** Each knows all the others. */
+/** Starts one node per name; each knows all the others. */
 export async function startNodes(...names: string[]): Promise<Nodes> {
   const ca = await makeCa("Quoin test", tools);
   const identities = new Map<string, NodeIdentity>();
   const ledger = new Map<string, KnownNode>();
   const opened: Peers[] = [];
   const byName = new Map<string, Peers>();
-  const said: Nodes["said"] = [];
+  const logged: Nodes["said"] = [];
   const log = {
-    info: (event: string, facts?: object) => void said.push({ event, facts }),
-    warn: (event: string, facts?: object) => void said.push({ event, facts }),
+    info: (event: string, facts?: object) => void logged.push({ event, facts }),
+    warn: (event: string, facts?: object) => void logged.push({ event, facts }),
   };
   const open = async (identity: NodeIdentity): Promise<Peers> => {
     const peers = await openPeers({
@@ -77,7 +77,7 @@ export async function startNodes(...names: string[]): Promise<Nodes> {
     ca,
     identities,
     ledger,
-    said,
+    said: logged,
     open,
     peers: (node) => byName.get(node) as Peers,
     [Symbol.asyncDispose]: async () => void (await Promise.all(opened.map((peers) => peers.close()))),

@@ -1,4 +1,5 @@
-// OpenID Connect provider on loopback: signs its tokens with a key of its own, and checks codes, secrets and PKCE as the protocol asks.
+// A fake OpenID Connect provider on loopback. It signs tokens with its own key, and checks codes, client
+// secrets and PKCE as the protocol requires.
 import { createHash, generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -10,9 +11,9 @@ export interface OidcProvider {
   readonly secret: string;
   /** Changes the claims of the next ID token. */
   tamper: ((claims: Record<string, unknown>) => Record<string, unknown>) | undefined;
-  /** Signs the next ID tokens with a key that is not the provider's. */
+  /** If true, ID tokens are signed with a key that is not the provider's. */
   forge: boolean;
-  /** Token by which it tells a client that somebody's session has ended. */
+  /** Returns a back-channel logout token, which tells a client that the user's session has ended. */
   logoutToken(sub: string, changed?: Readonly<Record<string, unknown>>): string;
   close(): Promise<void>;
 }
@@ -24,9 +25,9 @@ interface Grant {
   readonly challenge: string;
 }
 
-const encoded = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
+const encodeJson = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 
-/** `people`: name typed at its page → claims. */
+/** Starts the provider. `people` maps each name typed on its sign-in page to that user's claims. */
 export async function startOidcProvider(
   people: Readonly<Record<string, Readonly<Record<string, unknown>>>>,
 ): Promise<OidcProvider> {
@@ -53,8 +54,8 @@ export async function startOidcProvider(
   };
 
   const signed = (claims: object): string => {
-    const head = encoded({ alg: "RS256", typ: "JWT", kid: "own" });
-    const body = encoded(claims);
+    const head = encodeJson({ alg: "RS256", typ: "JWT", kid: "own" });
+    const body = encodeJson(claims);
     const key = provider.forge ? foreign.privateKey : own.privateKey;
     return `${head}.${body}.${sign("sha256", Buffer.from(`${head}.${body}`), key).toString("base64url")}`;
   };
@@ -93,7 +94,7 @@ export async function startOidcProvider(
     const challenge = createHash("sha256")
       .update(form.get("code_verifier") ?? "")
       .digest("base64url");
-    // RFC 6749, 2.3.1: both parts are encoded as in a form.
+    // The client id and secret are both form-encoded (RFC 6749, 2.3.1).
     const shown = Buffer.from(
       (request.headers.authorization ?? "").replace("Basic ", ""),
       "base64",

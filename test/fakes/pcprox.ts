@@ -1,9 +1,10 @@
-// An rf IDEAS pcProx or WAVE ID, as far as its feature reports go. Follows the protocol notes and the client of micolous/pcprox (RDR-6081AKU), the client
-// lectorhid.c by Pedro Farías Lozano (WAVE ID Solo RDR-6082AKU), and rf IDEAS' descriptions of GetActiveID and of the hold and lock-out times.
-// No device was recorded.
+// Simulates the feature reports of an rf IDEAS pcProx or WAVE ID card reader. Follows the protocol notes and
+// the client of micolous/pcprox (RDR-6081AKU), the client lectorhid.c by Pedro Farías Lozano (WAVE ID Solo
+// RDR-6082AKU), and rf IDEAS' descriptions of GetActiveID and of the hold and lock-out times. No device was
+// recorded.
 
 export interface ProxCard {
-  /** All bits that the card sends, with parities. */
+  /** All bits that the card sends, including parity bits. */
   readonly value: bigint;
   readonly bits: number;
 }
@@ -21,17 +22,17 @@ export function h10301(facility: number, number: number): ProxCard {
 const tickMs = 50;
 
 export class PcProx {
-  /** `bHaltKBSnd`: the reader types nothing. */
+  /** The `bHaltKBSnd` setting: the reader does not type card numbers as a keyboard. */
   sdkMode = true;
   holdMs = 1_000;
   lockOutMs = 1_000;
   /** Parity bits that are stripped at each end. */
   parityBits = 1;
-  /** The reader stalls every request. */
+  /** If true, the reader answers every request with a USB stall. */
   stalls = false;
-  /** Requests that would change the reader's configuration. */
+  /** Number of requests that would change the reader's configuration. */
   changes = 0;
-  /** Number of times that the card buffer was asked for. */
+  /** Number of times that the card buffer was polled. */
   polls = 0;
   readonly #now: () => number;
   #inField: ProxCard | undefined;
@@ -44,14 +45,17 @@ export class PcProx {
     this.#now = now;
   }
 
-  /** Lays a card on the reader, or takes it away. */
+  /** Places a card on the reader; undefined removes it. */
   hold(card: ProxCard | undefined): void {
     this.#read();
     this.#inField = card;
     this.#read();
   }
 
-  /** SET_REPORT of eight bytes. A second one after a page was selected writes that page. */
+  /**
+   * Handles an eight-byte SET_REPORT. The report that follows the selection of a configuration page writes
+   * that page.
+   */
   setFeature(report: Uint8Array): void {
     if (this.stalls || report.length !== 8) throw new Error("ioctl (SFEATURE): Broken pipe");
     const [code = 0] = report;
@@ -61,7 +65,7 @@ export class PcProx {
     this.#response.set(this.#answer(code));
   }
 
-  /** GET_REPORT: the response to the last command. */
+  /** Handles GET_REPORT, which returns the response to the last command. */
   getFeature(): Uint8Array {
     if (this.stalls) throw new Error("ioctl (GFEATURE): Broken pipe");
     this.#pageSelected = false;
@@ -71,7 +75,7 @@ export class PcProx {
   #answer(code: number): ArrayLike<number> {
     if (code === 0x80) return [3, 5, this.parityBits * 0x11, 16, 26, 0xb3, 40, this.sdkMode ? 0x84 : 0x04];
     if (code === 0x81) return [0, 25, this.holdMs / tickMs, this.lockOutMs / tickMs, 5, 5, 0, 0];
-    // The bit count is set by the reading of the data only.
+    // The bit count (0x8e) changes only when the card data (0x8f) is read.
     if (code === 0x8e) return [this.#latchedBits, this.#latchedBits];
     return code === 0x8f ? this.#cardData() : [];
   }
@@ -90,7 +94,7 @@ export class PcProx {
     return data;
   }
 
-  /** A card in the field is read whenever the lock-out time is over. */
+  /** Reads the card on the reader, unless the lock-out time since the last read is still running. */
   #read(): void {
     const isLockedOut = this.#lastRead !== undefined && this.#now() - this.#lastRead.at < this.lockOutMs;
     if (this.#inField && !isLockedOut) this.#lastRead = { card: this.#inField, at: this.#now() };

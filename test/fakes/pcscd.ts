@@ -1,6 +1,7 @@
-// Debian's pcscd with virtual readers (vsmartcard-vpcd), in mount and network namespaces of its own. The cards answer as ACS's "ACR122T
-// Application Programming Interface" 2.02 (3.1 ATR, 4.1 Get Data) says for its readers, which is PC/SC part 3; the ATRs of Omnikey's proximity
-// readers follow smartcard_list.txt of pcsc-tools and RFIDIOt's hidprox.py; the frames on the socket follow vsmartcard's vpcd.c.
+// Runs Debian's pcscd with virtual readers (vsmartcard-vpcd), in its own mount and network namespaces.
+// Sources: the cards answer as in ACS's "ACR122T Application Programming Interface" 2.02 (3.1 ATR, 4.1 Get
+// Data), which follows PC/SC part 3; the ATRs of Omnikey's proximity readers follow smartcard_list.txt of
+// pcsc-tools and RFIDIOt's hidprox.py; the socket frames follow vsmartcard's vpcd.c.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -12,28 +13,31 @@ import { needs, toolPath } from "../setup/tools.ts";
 
 export interface VirtualCard {
   readonly atr: string;
-  /** Response to Get Data for the UID, with its status; absent: the class of that command is unknown to it. */
+  /**
+   * Response to Get Data for the UID, including the status word. If unset, the card rejects the command's
+   * class.
+   */
   readonly getUid?: string;
 }
 
-/** Adds the check byte: the exclusive or of all bytes but the first. */
-function checked(atr: string): string {
+/** Appends the ATR's check byte: the XOR of all bytes but the first. */
+function appendCheckByte(atr: string): string {
   const check = Buffer.from(atr.slice(2), "hex").reduce((sum, byte) => sum ^ byte, 0);
   return atr + check.toString(16).toUpperCase().padStart(2, "0");
 }
 
 const storageAtr = (standard: string, name: string): string =>
-  checked(`3B8F8001804F0CA000000306${standard}${name}00000000`);
+  appendCheckByte(`3B8F8001804F0CA000000306${standard}${name}00000000`);
 
 export const cards = {
   mifareClassic: (uid: string): VirtualCard => ({ atr: storageAtr("03", "0001"), getUid: `${uid}9000` }),
   iso15693: (uid: string): VirtualCard => ({ atr: storageAtr("0B", "0014"), getUid: `${uid}9000` }),
-  desfire: (uid: string): VirtualCard => ({ atr: checked("3B81800180"), getUid: `${uid}9000` }),
-  /** ISO 14443-4 without historical bytes, and a UID that begins with 08. */
-  phone: (random: string): VirtualCard => ({ atr: checked("3B808001"), getUid: `08${random}9000` }),
+  desfire: (uid: string): VirtualCard => ({ atr: appendCheckByte("3B81800180"), getUid: `${uid}9000` }),
+  /** A phone: an ISO 14443-4 card without historical bytes, with a random UID that begins with 08. */
+  phone: (random: string): VirtualCard => ({ atr: appendCheckByte("3B808001"), getUid: `08${random}9000` }),
   pulledAway: { atr: storageAtr("03", "0001"), getUid: "6300" },
   contact: { atr: "3B6500002063CB6A00" },
-  /** Omnikey writes facility code and number of H10301 into the ATR, as decimal digits. */
+  /** Omnikey readers put an H10301 card's facility code and number into the ATR, as decimal digits. */
   hidProx: (facility: number, number: number): VirtualCard => ({
     atr: `3B0601${`${facility}`.padStart(4, "0")}${`${number}`.padStart(6, "0")}`,
   }),
@@ -41,7 +45,7 @@ export const cards = {
 
 export interface Pcscd {
   readonly socket: string;
-  /** Lays a card on a slot of a reader. The answer takes it away, and resolves when the card is gone. */
+  /** Places a card on a reader's slot, and returns a handle that can remove it again. */
   present(card: VirtualCard, reader?: number, slot?: number): PresentedCard;
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -52,7 +56,7 @@ export interface Pcscd {
 export interface PresentedCard {
   /** Commands that reached the card. */
   readonly commands: readonly string[];
-  /** Number of times that pcscd looked whether the card is still there. */
+  /** Returns how many times pcscd has checked that the card is still present. */
   countPresenceChecks(): number;
   remove(): Promise<void>;
 }
@@ -63,16 +67,16 @@ const portOf = (reader: number, slot = 0): number => 35_963 + 10 * reader + slot
 export const needsPcscd = (): string | false =>
   needs("root", "pcscd", "vpcd-config", "unshare", "ip", "socat");
 
-/** Hides the machine's own readers and its own pcscd. */
+/** Shell commands that hide the machine's own readers and pcscd. */
 const confined = `ip link set lo up && mount -t tmpfs none /run && mkdir /run/pcscd && mount --bind "$0/run" /run/pcscd &&
   { [ ! -d /dev/bus/usb ] || mount -t tmpfs none /dev/bus/usb; } && exec "$@"`;
 
-/** Prepares a pcscd whose readers have these names, each with two slots. It runs after `start`. */
+/** Prepares a pcscd with the named readers, each with two slots. Call `start` to run it. */
 export async function createPcscd(readers: readonly string[]): Promise<Pcscd> {
   const folder = await mkdtemp(join(tmpdir(), "quoin-pcscd-"));
   for (const name of ["run", "readers"]) await mkdir(join(folder, name));
   for (const [at, name] of readers.entries()) {
-    // The driver keeps its sockets in global variables: each reader needs a copy.
+    // Each reader needs its own copy of the driver, which keeps its sockets in global variables.
     const copy = join(folder, `vpcd-${at}.so`);
     await copyFile(driver, copy);
     await writeFile(
@@ -108,7 +112,7 @@ export async function createPcscd(readers: readonly string[]): Promise<Pcscd> {
   return {
     socket,
     present: (card, reader = 0, slot = 0) => {
-      const playing = playCard(card, running?.child.pid ?? 0, portOf(reader, slot));
+      const playing = simulateCard(card, running?.child.pid ?? 0, portOf(reader, slot));
       presented.push(playing);
       return playing;
     },
@@ -129,8 +133,11 @@ export async function createPcscd(readers: readonly string[]): Promise<Pcscd> {
   };
 }
 
-/** A frame has two bytes of length. One of a single byte is 0 power off, 1 power on, 2 reset or 4 a request for the ATR; others are commands. */
-function playCard(card: VirtualCard, pcscd: number, port: number): PresentedCard {
+/**
+ * Simulates a card on vpcd's socket. Each frame starts with a two-byte length. One-byte frames mean 0 power
+ * off, 1 power on, 2 reset and 4 send the ATR; longer frames are commands.
+ */
+function simulateCard(card: VirtualCard, pcscd: number, port: number): PresentedCard {
   const relay = [`--net=/proc/${pcscd}/ns/net`, "socat", "stdio", `tcp:127.0.0.1:${port},nodelay`];
   const child = spawn("nsenter", relay, { stdio: ["pipe", "pipe", "ignore"] });
   const exited = once(child, "exit");

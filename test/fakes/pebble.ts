@@ -1,4 +1,5 @@
-// Let's Encrypt's own small ACME server, with the DNS it asks: every name leads to this machine. Debian package: pebble.
+// Runs Pebble, Let's Encrypt's test ACME server, with a DNS server that resolves every name to this machine.
+// Debian package: pebble.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -10,9 +11,9 @@ import { freePort } from "./free-port.ts";
 
 export interface Pebble {
   readonly directory: string;
-  /** PEM: who vouches for the server itself. */
+  /** PEM certificate of the CA that signed the ACME server's own certificate. */
   readonly root: string;
-  /** External account binding is asked for, with this. */
+  /** Key id for the external account binding that the server requires. */
   readonly keyId: string;
   readonly hmac: string;
   close(): Promise<void>;
@@ -21,7 +22,7 @@ export interface Pebble {
 const keyId = "school-1";
 const hmac = "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG44nMEtx3MUAsUDkMTQ12W";
 
-/** `httpPort`: where it looks for proofs, instead of port 80. */
+/** Starts Pebble. It validates HTTP challenges on `httpPort` instead of port 80. */
 export async function startPebble(
   t: TestContext,
   { httpPort, validDays = 60 }: { httpPort: number; validDays?: number },
@@ -86,14 +87,14 @@ export async function startPebble(
     "-defaultIPv4",
     "127.0.0.1",
   ];
-  await started(children, "pebble-challtestsrv", [
+  await startAndWait(children, "pebble-challtestsrv", [
     ...challenges,
     "-dns01",
     `127.0.0.1:${dns}`,
     "-management",
     `127.0.0.1:${dnsManagement}`,
   ]);
-  await started(children, "pebble", ["-config", file("config.json"), "-dnsserver", `127.0.0.1:${dns}`]);
+  await startAndWait(children, "pebble", ["-config", file("config.json"), "-dnsserver", `127.0.0.1:${dns}`]);
   return {
     directory: `https://localhost:${port}/dir`,
     root: await readFile(file("cert.pem"), "utf8"),
@@ -103,22 +104,26 @@ export async function startPebble(
   };
 }
 
-/** Once it says where it listens. */
-async function started(children: ChildProcess[], program: string, args: readonly string[]): Promise<void> {
+/** Starts a program and waits until it logs that it is listening. */
+async function startAndWait(
+  children: ChildProcess[],
+  program: string,
+  args: readonly string[],
+): Promise<void> {
   const child = spawn(program, args, {
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, PEBBLE_VA_NOSLEEP: "1" },
   });
   children.push(child);
-  let said = "";
+  let output = "";
   await new Promise<void>((resolve, reject) => {
     const hear = (chunk: Buffer): void => {
-      said += String(chunk);
-      if (/Starting management server|ACME directory available/i.test(said)) resolve();
+      output += String(chunk);
+      if (/Starting management server|ACME directory available/i.test(output)) resolve();
     };
     child.stdout.on("data", hear);
     child.stderr.on("data", hear);
     child.once("error", reject);
-    child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${said}`)));
+    child.once("exit", (code) => reject(new Error(`${program} ended with ${code}: ${output}`)));
   });
 }

@@ -1,12 +1,13 @@
-// A fake printer at the end of a raw TCP connection: real PJL, one connection at a time as most have it, a paper log that tells the truth,
-// and faults on command. Each JOB and EOJ resets its page numbers (HP, PJL Technical Reference Manual, "USTATUS"); a locked print stays in it.
+// A fake PJL printer on a raw TCP port. Like most printers it serves one connection at a time; it logs what
+// it really printed and can simulate faults. Each JOB and EOJ resets its page numbers (HP, PJL Technical
+// Reference Manual, "USTATUS"), and a PIN-locked job is stored, not printed.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { config, variables } from "./pjl-printer-info.ts";
+import { type Part, PjlStreamParser } from "./pjl-stream.ts";
 import { countPages } from "./printer-answers.ts";
-import { config, variables } from "./pjl-printer-words.ts";
-import { type Part, Stream } from "./pjl-stream.ts";
 
-/** One side that lies in the tray. */
+/** One printed side in the output tray. */
 export interface PjlPaper {
   readonly job: string;
   readonly copy: number;
@@ -16,20 +17,22 @@ export interface PjlPaper {
 }
 
 export interface PjlPrinterOptions {
-  /** Pages of every document; absent: those of a PDF. */
+  /** Page count to assume for every document; by default the pages of a PDF are counted. */
   readonly pages?: number;
   readonly pageMs?: number;
-  /** A side comes out for each so many bytes, before the document has ended. */
+  /** If set, one side prints for every `pageBytes` bytes received, before the document ends. */
   readonly pageBytes?: number;
-  /** Takes everything and never says a word. */
+  /** If true, the printer accepts everything and never responds. */
   readonly mute?: boolean;
-  /** Says nothing of these unasked. */
+  /** Kinds of unsolicited status (USTATUS) that the printer never sends. */
   readonly untold?: readonly ("DEVICE" | "JOB" | "PAGE")[];
-  /** PAGES at the end of a job: as it is, of one copy, always 0, or left out. */
+  /**
+   * The PAGES value reported at the end of a job: the true total, the pages of one copy, always 0, or none.
+   */
   readonly counts?: "total" | "copy" | "zero" | "none";
   readonly host?: string;
   readonly port?: number;
-  /** In place of its own, such as that of a model without colour. */
+  /** Replaces the response to INFO VARIABLES, for example to simulate a model without colour. */
   readonly variables?: string;
   readonly config?: string;
 }
@@ -37,31 +40,31 @@ export interface PjlPrinterOptions {
 export interface PjlPrinter {
   readonly port: number;
   readonly paper: readonly PjlPaper[];
-  /** Documents as they arrived, between ENTER LANGUAGE or the last command and the next. */
+  /** The documents received: the bytes between ENTER LANGUAGE, or the last command, and the next command. */
   readonly documents: readonly Buffer[];
-  /** Every command, without its prefix. */
+  /** Every command received, without the @PJL prefix. */
   readonly commands: readonly string[];
-  /** Its own counter; may be set. */
+  /** The printer's lifetime page counter; tests may set it. */
   counter: number;
-  /** Stands still once so many sides are out, with this status code. */
+  /** Jams with this status code after `after` sides. */
   jam(after: number, code?: number): void;
   resume(): void;
-  /** Reads no more after so many bytes of a document. */
+  /** Stops reading after `afterBytes` bytes of a document. */
   stall(afterBytes: number): void;
-  /** Closes the connection once so many bytes of a document have come. */
+  /** Closes the connection after `afterBytes` bytes of a document. */
   hangUp(afterBytes: number): void;
-  /** A job that comes another way. */
+  /** Prints a job that arrives from another source than the TCP port. */
   feed(bytes: Buffer): void;
-  /** Sends this to the connected client. */
+  /** Sends these bytes to the connected client. */
   say(bytes: string | Uint8Array): void;
-  /** Off the network; what it has goes on printing. */
+  /** Drops off the network, but keeps printing what it has received. */
   vanish(): void;
   comeBack(): Promise<void>;
   close(): Promise<void>;
 }
 
 export async function startPjlPrinter(options: PjlPrinterOptions = {}): Promise<PjlPrinter> {
-  const hall = new Hall(options);
+  const hall = new SimulatedPjlPrinter(options);
   await hall.listen(options.port ?? 0);
   return hall;
 }
@@ -71,13 +74,13 @@ interface Settings {
   copies: number;
   duplex: boolean;
   gray: boolean;
-  /** Sides that are out. */
+  /** Number of sides printed. */
   out: number;
   isLocked?: true;
 }
-const usual = (): Settings => ({ name: "", copies: 1, duplex: false, gray: false, out: 0 });
+const defaultSettings = (): Settings => ({ name: "", copies: 1, duplex: false, gray: false, out: 0 });
 
-class Hall implements PjlPrinter {
+class SimulatedPjlPrinter implements PjlPrinter {
   readonly #options: PjlPrinterOptions;
   readonly paper: PjlPaper[] = [];
   readonly documents: Buffer[] = [];
@@ -86,14 +89,14 @@ class Hall implements PjlPrinter {
   port = 0;
   #server: Server | undefined;
   readonly #sockets: Socket[] = [];
-  #settings = usual();
+  #settings = defaultSettings();
   #unasked = new Set<string>();
   #jamAfter: number | undefined;
   #code = 10_001;
   #mended: (() => void) | undefined;
   #stallAfter = Number.POSITIVE_INFINITY;
   #hangUpAfter = Number.POSITIVE_INFINITY;
-  /** Sides come out one after the other, while commands are read on. */
+  /** Promise chain that prints the sides in order while further commands are read. */
   #tray: Promise<void> = Promise.resolve();
   #waiting = 0;
 
@@ -102,14 +105,14 @@ class Hall implements PjlPrinter {
   }
 
   async listen(port: number): Promise<void> {
-    const server = createServer({ allowHalfOpen: true }, (socket) => this.#answer(socket));
+    const server = createServer({ allowHalfOpen: true }, (socket) => this.#acceptConnection(socket));
     this.#server = server;
     await new Promise<void>((resolve) => server.listen(port, this.#options.host ?? "127.0.0.1", resolve));
     this.port = (server.address() as AddressInfo).port;
   }
 
-  /** Others may connect, and are heard when their turn comes. */
-  #answer(socket: Socket): void {
+  /** Queues a connection; only the first in the queue is read. */
+  #acceptConnection(socket: Socket): void {
     socket.on("error", () => undefined);
     socket.pause();
     this.#sockets.push(socket);
@@ -125,7 +128,7 @@ class Hall implements PjlPrinter {
     const [socket] = this.#sockets;
     if (!socket) return;
     this.#unasked.clear();
-    const reader = new Stream(this.#options.pageBytes);
+    const reader = new PjlStreamParser(this.#options.pageBytes);
     socket.on("data", (bytes: Buffer) => {
       for (const part of reader.read(bytes)) this.#take(part);
       if (reader.documentBytes >= this.#hangUpAfter) {
@@ -138,7 +141,7 @@ class Hall implements PjlPrinter {
   }
 
   feed(bytes: Buffer): void {
-    for (const part of new Stream(this.#options.pageBytes).read(bytes)) this.#take(part);
+    for (const part of new PjlStreamParser(this.#options.pageBytes).read(bytes)) this.#take(part);
   }
 
   #take(part: Part): void {
@@ -182,15 +185,15 @@ class Hall implements PjlPrinter {
       const [kind = "", value] = rest.split("=");
       if (value === "ON" && !this.#options.untold?.includes(kind as "JOB")) this.#unasked.add(kind);
     } else if (word === "JOB") {
-      this.#settings = { ...usual(), name: nameIn(rest) };
-      this.#tell("JOB", `START\r\nNAME="${nameIn(rest)}"`);
+      this.#settings = { ...defaultSettings(), name: parseJobName(rest) };
+      this.#tell("JOB", `START\r\nNAME="${parseJobName(rest)}"`);
     } else if (word === "SET") this.#set(rest);
     else if (word === "SECUREJOB") this.#settings.isLocked = true;
     else if (word === "EOJ") {
       const job = this.#settings;
-      this.#settings = usual();
+      this.#settings = defaultSettings();
       this.#tray = this.#tray.then(() =>
-        this.#tell("JOB", `END\r\nNAME="${nameIn(rest)}"${this.#pages(job)}\r\nRESULT=OK`),
+        this.#tell("JOB", `END\r\nNAME="${parseJobName(rest)}"${this.#pages(job)}\r\nRESULT=OK`),
       );
     }
   }
@@ -211,14 +214,14 @@ class Hall implements PjlPrinter {
   }
 
   #inform(about: string): void {
-    const told: Readonly<Record<string, string>> = {
+    const responses: Readonly<Record<string, string>> = {
       ID: '"Example LaserPrinter 400"',
       CONFIG: this.#options.config ?? config,
       VARIABLES: this.#options.variables ?? variables,
       STATUS: this.#status(),
       PAGECOUNT: `PAGECOUNT=${this.counter}`,
     };
-    if (told[about] !== undefined) this.say(`@PJL INFO ${about}\r\n${told[about]}\r\n\f`);
+    if (responses[about] !== undefined) this.say(`@PJL INFO ${about}\r\n${responses[about]}\r\n\f`);
   }
 
   #status(): string {
@@ -268,4 +271,4 @@ class Hall implements PjlPrinter {
   }
 }
 
-const nameIn = (text: string): string => /NAME\s*=\s*"([^"]*)"/.exec(text)?.[1] ?? "";
+const parseJobName = (text: string): string => /NAME\s*=\s*"([^"]*)"/.exec(text)?.[1] ?? "";

@@ -1,4 +1,4 @@
-// Takes apart what arrives at a fake PJL printer, as a printer does.
+// Parses the byte stream that a fake PJL printer receives.
 
 const uel = "\x1b%-12345X";
 
@@ -7,8 +7,11 @@ export type Part =
   | { readonly kind: "document"; readonly bytes: Buffer }
   | { readonly kind: "side"; readonly page: number };
 
-/** Tells commands from documents, as a printer does: a line that is no command begins a document, which ends with the exit sequence. */
-export class Stream {
+/**
+ * Splits the stream into commands and documents. As on a real printer, a line that is not a command starts a
+ * document, which ends at the universal exit sequence.
+ */
+export class PjlStreamParser {
   #rest = Buffer.alloc(0);
   #document = false;
   #sides = 0;

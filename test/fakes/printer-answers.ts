@@ -1,12 +1,14 @@
-// Reads requests and writes answers of the fake printer, in the terms of RFC 8011.
+// Parses the fake printer's IPP requests and builds its responses (RFC 8011).
+
+import { isRefusal } from "../../daemon/domain/refusal.ts";
 import {
   attribute,
   boolean,
+  charsetAndLanguage,
   enumeration,
   group,
   integer,
   keyword,
-  languageOf,
   mime,
   nameValue,
   numberOf,
@@ -20,68 +22,80 @@ import {
 } from "../../daemon/ipp-protocol/build.ts";
 import { jobStates, operations } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
-import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { createPwgDecoder } from "../../daemon/printing/documents/inspect/pwg.ts";
 import { inspectDefaults } from "../../daemon/printing/documents/inspect/settings.ts";
 import { createUrfDecoder } from "../../daemon/printing/documents/inspect/urf.ts";
-import { sniff } from "../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { counterOf, type Engine, type FakeJob, type FakeTicket, type Quirks } from "./printer-engine.ts";
 
 export interface FakePrinterOptions {
   readonly port?: number;
-  /** Address to listen on; by default this machine's loopback. */
+  /** Address to listen on; loopback by default. */
   readonly host?: string;
   readonly tls?: { readonly key: string; readonly cert: string };
-  /** Every side that comes out, one fsynced line each; also kept in memory. */
+  /** File that logs each printed side as one fsynced line. The log is also kept in memory. */
   readonly paperFile?: string;
-  /** Pages of every document; else counted roughly in a PDF. */
+  /** Page count to assume for every document; by default it is estimated from the document. */
   readonly pages?: number;
   readonly pageMs?: number;
   readonly quirks?: Quirks;
-  /** false: Print-Job only, as printers before 2010 often are. */
+  /** If false, the printer supports only Print-Job, like many printers from before 2010. */
   readonly createsJobs?: boolean;
   readonly formats?: readonly [string, ...string[]];
   readonly color?: boolean;
   readonly duplex?: boolean;
   readonly media?: readonly [string, ...string[]];
-  /** Loaded paper; absent: not reported. */
+  /** Loaded paper sizes; not reported if unset. */
   readonly ready?: readonly [string, ...string[]];
   readonly mostCopies?: number;
   /**
-   * Values of `urf-supported`. Recorded answers of Brother, Canon, Epson and HP inkjets say `CP1` there and 1 to 99 in `copies-supported`.
-   * Without a higher `CP` a raster is printed once, whatever the ticket says (michaelrsweet/pappl 117, attah/ppm2pwg 30).
+   * Values of `urf-supported`. Recorded Brother, Canon, Epson and HP inkjets report `CP1` here but 1 to 99 in
+   * `copies-supported`. Without a higher `CP`, a raster prints once whatever the ticket says
+   * (michaelrsweet/pappl 117, attah/ppm2pwg 30).
    */
   readonly urf?: readonly [string, ...string[]];
-  /** Attributes that replace the usual ones in the answer about one `document-format` (RFC 8011 §4.2.5.1). Their `copies-supported` holds. */
+  /**
+   * Attributes that override the usual ones when a client asks about one `document-format` (RFC 8011
+   * §4.2.5.1). A `copies-supported` among them is enforced.
+   */
   readonly byFormat?: Readonly<Record<string, readonly Attribute[]>>;
-  /** Makes one copy of any document, and announces more. */
+  /** If true, the printer advertises copies but always prints one. */
   readonly ignoresCopies?: boolean;
-  /** By IPP's numbers; absent: it does not speak of them. */
+  /** Supported finishings, as IPP enum values; not reported if unset. */
   readonly finishings?: readonly [number, ...number[]];
-  /** Attributes of its own that it does not tell. */
+  /** Names of printer attributes to leave out of responses. */
   readonly omits?: readonly string[];
-  /** Job attributes it says it leaves aside when a job is created. */
+  /** Job attributes that the printer reports as ignored when a job is created. */
   readonly leavesAside?: readonly string[];
-  /** Deletes every job whose `job-accounting-user-id` is not among these, as a Xerox with accounting does (OpenPrinting/cups, issue 1361). */
+  /**
+   * Deletes every job whose `job-accounting-user-id` is not among these, as a Xerox with accounting does
+   * (OpenPrinting/cups, issue 1361).
+   */
   readonly accountingCodes?: readonly string[];
   /** Holds every job for its PIN, with the state and reason of PWG 5100.11. */
   readonly waitsForPin?: boolean;
-  /** Told when the first byte of a document is there. */
+  /** Called when the first byte of a document arrives. */
   readonly firstByte?: () => void;
-  /** Supplies, in its own words. */
+  /** Supply (`marker-*`) attributes to report instead of the default ones. */
   readonly supplies?: readonly Attribute[];
-  /** The only version of IPP that it speaks, and what it answers to another: a status, or success and nothing in it. */
+  /**
+   * The only IPP version that the printer supports. It answers other versions with `toOthers`: an error
+   * status, or an empty success.
+   */
   readonly speaks?: readonly [major: number, minor: number];
   readonly toOthers?: number;
   /** Answer to `Expect: 100-continue`. */
   readonly expect?: "continue" | "silence" | 417 | 426;
 }
 
-/** Number of pages: of a raster all; else roughly those of a page tree without object streams, and at least one. */
+/**
+ * Counts pages: exactly for a raster, otherwise roughly from a PDF page tree without object streams, and at
+ * least one.
+ */
 export function countPages(document: Buffer): number {
   const decoder = { "image/pwg-raster": createPwgDecoder, "image/urf": createUrfDecoder }[
-    sniff(document) as "image/urf"
+    sniffFormat(document) as "image/urf"
   ];
   if (!decoder)
     return Math.max(1, (document.toString("latin1").match(/\/Type\s*\/Page(?![a-zA-Z])/g) ?? []).length);
@@ -92,9 +106,9 @@ export function countPages(document: Buffer): number {
   return found.pages.length;
 }
 
-/** Copies that the printer really makes of a document at most. */
+/** Returns the maximum number of copies that the printer really makes of this document. */
 export function maxCopiesMade(options: FakePrinterOptions, document: Buffer): number {
-  const format = sniff(document) ?? "";
+  const format = sniffFormat(document) ?? "";
   if (options.ignoresCopies || format === "image/pwg-raster" || format === "application/PCLm") return 1;
   if (format === "image/urf")
     return Number(options.urf?.find((value) => value.startsWith("CP"))?.slice(2) ?? 1);
@@ -104,11 +118,11 @@ export function maxCopiesMade(options: FakePrinterOptions, document: Buffer): nu
   );
 }
 
-export const reply = (to: Message, code: number, groups: readonly Group[] = []): Message => ({
+export const buildReply = (to: Message, code: number, groups: readonly Group[] = []): Message => ({
   version: [2, 0],
   code,
   requestId: to.requestId,
-  groups: [group(tags.operation, languageOf("en")), ...groups],
+  groups: [group(tags.operation, charsetAndLanguage("en")), ...groups],
 });
 
 export function readTicket(from: Group | undefined): FakeTicket {
@@ -147,7 +161,12 @@ const blackAndWaste: readonly Attribute[] = [
   integer("marker-high-levels", 100, 90),
 ];
 
-export function describe(options: FakePrinterOptions, engine: Engine, quirks: Quirks, format = ""): Group {
+export function describeFakePrinter(
+  options: FakePrinterOptions,
+  engine: Engine,
+  quirks: Quirks,
+  format = "",
+): Group {
   const color = options.color ?? true;
   const stopped = engine.jammed && quirks.tellsJam !== "nowhere";
   const created = options.createsJobs === false ? [] : [operations.createJob, operations.sendDocument];
@@ -155,7 +174,7 @@ export function describe(options: FakePrinterOptions, engine: Engine, quirks: Qu
     options.duplex === false
       ? keyword("sides-supported", "one-sided")
       : keyword("sides-supported", "one-sided", "two-sided-long-edge", "two-sided-short-edge");
-  const told: readonly Attribute[] = [
+  const advertised: readonly Attribute[] = [
     enumeration(
       "operations-supported",
       operations.printJob,
@@ -199,7 +218,7 @@ export function describe(options: FakePrinterOptions, engine: Engine, quirks: Qu
     ...(options.supplies ?? blackAndWaste),
   ];
   const own = options.byFormat?.[format] ?? [];
-  const usual = told.filter(
+  const usual = advertised.filter(
     ({ name }) => !options.omits?.includes(name) && !own.some((each) => each.name === name),
   );
   return group(tags.printer, [...usual, ...own]);

@@ -1,10 +1,10 @@
-// The paper side of the fake printer: takes jobs one after another, puts sides on sheets, and records what really came out. What it
-// *reports* is another thing: see counterOf.
+// The fake printer's print engine: it prints jobs one after another and records what really came out. The
+// count that it reports can differ; see `counterOf`.
 import { closeSync, fsyncSync, openSync, writeSync } from "node:fs";
-import { systemClock } from "../../daemon/runtime/clock.ts";
 import type { JobState } from "../../daemon/domain/job.ts";
+import { systemClock } from "../../daemon/runtime/clock.ts";
 
-/** One side of one sheet that lies in the tray. */
+/** One printed side in the output tray. */
 export interface PaperEntry {
   readonly job: number;
   readonly name: string;
@@ -24,7 +24,7 @@ export interface FakeTicket {
   readonly numberUp: number;
   readonly ranges: readonly (readonly [number, number])[];
   readonly monochrome: boolean;
-  /** By IPP's numbers, as it was told. */
+  /** Requested finishings, as IPP enum values. */
   readonly finishings: readonly number[];
 }
 
@@ -33,40 +33,49 @@ export interface FakeJob {
   readonly name: string;
   readonly user: string;
   readonly ticket: FakeTicket;
-  /** Its `job-account-id`. */
+  /** The job's `job-account-id`. */
   readonly account?: string | undefined;
   state: JobState;
   reasons: string[];
   bytes: number;
   pages: number;
-  /** Copies that come out of its document at most. */
+  /** Maximum number of copies that are really printed. */
   maxCopies?: number;
   out: number;
   sheets: number;
-  /** Monotonic ms at which it ended. */
+  /** Monotonic time in ms at which the job ended. */
   endedAt?: number;
 }
 
-/** Ways in which this printer counts and reports. Every quirk was seen in a real device or follows from a protocol. */
+/**
+ * Ways in which this printer counts and reports. Every quirk was seen in a real device or follows from a
+ * protocol.
+ */
 export interface Quirks {
-  /** `copy`: one copy only; `sheets`: sheets where impressions were asked; `none`: no counter. */
+  /**
+   * Content of the job's counter: the `total`, one `copy` only, `sheets` instead of impressions, or `none` at
+   * all.
+   */
   counts?: "total" | "copy" | "sheets" | "none";
   countsBlankBacks?: boolean;
-  /** Says 0 when the job is over. */
+  /** Reports 0 once the job has ended. */
   zeroAtEnd?: boolean;
-  /** Says more than came out. */
+  /** Reports this many more than were printed. */
   overcount?: number;
-  /** The counter is this much late, at the end too. */
+  /** The counter lags by this many ms, even after the job has ended. */
   lagMs?: number;
-  /** Shows this much more while it prints than at the end. */
+  /** Reports this many more while printing than at the end. */
   goesBack?: number;
-  /** Place at which a jam shows: the job's state, the job's reasons, the printer's state only, or nowhere. */
+  /**
+   * Attribute in which a jam is reported: the job's state, the job's reasons, only the printer's state, or
+   * nowhere.
+   */
   tellsJam?: "job" | "reasons" | "printer" | "nowhere";
 }
 
-const perCopy = (job: FakeJob): number => Math.ceil(chosen(job).length / job.ticket.numberUp);
+const sidesPerCopy = (job: FakeJob): number => Math.ceil(selectedPages(job).length / job.ticket.numberUp);
 
-function chosen(job: FakeJob): number[] {
+function selectedPages(job: FakeJob): number[] {
   const all = Array.from({ length: job.pages }, (_, i) => i + 1);
   const { ranges } = job.ticket;
   return ranges.length === 0
@@ -77,14 +86,14 @@ function chosen(job: FakeJob): number[] {
 export const isOver = (job: FakeJob): boolean =>
   job.state === "completed" || job.state === "aborted" || job.state === "canceled";
 
-/** Count that the printer reports, which may be a lie. */
+/** Returns the count that the printer reports for a job, which its quirks may falsify. */
 export function counterOf(job: FakeJob, quirks: Quirks, now: number): number | undefined {
   const over = isOver(job);
   const late = quirks.lagMs !== undefined && !(over && now - (job.endedAt ?? now) >= quirks.lagMs);
   const out = late ? Math.max(0, job.out - 2) : job.out;
   if (quirks.counts === "none") return undefined;
   if (quirks.zeroAtEnd && over) return 0;
-  const copy = Math.max(1, perCopy(job));
+  const copy = Math.max(1, sidesPerCopy(job));
   const blanks = quirks.countsBlankBacks && job.ticket.duplex && copy % 2 === 1 ? 1 : 0;
   const extra = (over ? (quirks.overcount ?? 0) : (quirks.goesBack ?? 0)) + 0;
   if (quirks.counts === "sheets") return job.sheets + extra;
@@ -94,11 +103,11 @@ export function counterOf(job: FakeJob, quirks: Quirks, now: number): number | u
 
 export interface Engine {
   readonly paper: PaperEntry[];
-  /** Stops before the next side once a job has so many out. */
+  /** If set, the printer jams once a job has printed this many sides. */
   jamAfter: number | undefined;
   jammed: boolean;
   readonly jobs: Map<number, FakeJob>;
-  /** Called when a job has so many sides out. */
+  /** Called after each printed side. */
   onImpression: ((job: FakeJob) => void) | undefined;
   start(job: FakeJob): void;
   resume(): void;
@@ -151,8 +160,8 @@ export function createEngine(options: {
 
   const printOne = async (job: FakeJob): Promise<void> => {
     Object.assign(job, { state: "processing", reasons: ["job-printing"] });
-    const pages = chosen(job);
-    const copy = perCopy(job);
+    const pages = selectedPages(job);
+    const copy = sidesPerCopy(job);
     for (
       let i = 0;
       i < copy * Math.min(job.ticket.copies, job.maxCopies ?? job.ticket.copies) && !stopped;

@@ -1,5 +1,6 @@
-// The fake printer as a process of its own, so that its paper outlives whatever is killed around it:
-// node test/fakes/printer-main.ts --port 0 --paper FILE [--pages N] [--page-ms N] [--quirks JSON] [--print-job-only]
+// Runs the fake printer in its own process, so that its paper log survives when other processes are killed.
+// Usage: node test/fakes/printer-main.ts --port 0 --paper FILE [--pages N] [--page-ms N] [--quirks JSON]
+// [--print-job-only]
 import { parseArgs } from "node:util";
 import { type Quirks, startFakePrinter } from "./printer.ts";
 
@@ -24,6 +25,6 @@ const printer = await startFakePrinter({
 process.stdout.write(
   `${JSON.stringify({ ready: true, uri: printer.uri, port: printer.port, control: `http://127.0.0.1:${printer.port}/control` })}\n`,
 );
-// Ends with the test that started it, also when that test is killed.
+// Exit when stdin closes, so that this process ends even if the test that started it is killed.
 process.stdin.resume().on("end", () => process.exit(0));
 process.on("SIGTERM", () => process.exit(0));

@@ -1,5 +1,5 @@
-// Every kind of answer no printer should give, for the fake printer: not IPP, not for this request, not ending, or with values of the wrong
-// kind.
+// Malformed responses for the fake printer: not IPP, for another request, never ending, or with values of the
+// wrong type.
 import type { ServerResponse } from "node:http";
 import { attribute, enumeration, group, integer, text } from "../../daemon/ipp-protocol/build.ts";
 import { encode } from "../../daemon/ipp-protocol/codec.ts";
@@ -21,7 +21,7 @@ export const kindsOfNonsense = [
 ] as const;
 export type NonsenseKind = (typeof kindsOfNonsense)[number];
 
-export async function talkNonsense(
+export async function sendMalformedResponse(
   kind: NonsenseKind,
   answer: Message,
   response: ServerResponse,
@@ -48,7 +48,9 @@ export async function talkNonsense(
     case "no-attributes":
       return void response.writeHead(200, head).end(encode({ ...answer, groups: [] }));
     case "wild-values":
-      return void response.writeHead(200, head).end(encode({ ...answer, groups: answer.groups.map(wild) }));
+      return void response
+        .writeHead(200, head)
+        .end(encode({ ...answer, groups: answer.groups.map(withWrongValues) }));
     case "reset":
       return void response.socket?.resetAndDestroy();
     case "endless": {
@@ -72,8 +74,8 @@ export async function talkNonsense(
   }
 }
 
-/** The right names with values of the wrong kind, sign and size. */
-const wild = ({ tag, attributes }: Group): Group => ({
+/** Keeps the attribute names but gives them values of the wrong type, sign and size. */
+const withWrongValues = ({ tag, attributes }: Group): Group => ({
   tag,
   attributes: attributes.map((each) => {
     if (tag === tags.operation) return each;

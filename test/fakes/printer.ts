@@ -1,5 +1,5 @@
-// A fake printer: real HTTP, real IPP, a paper log that tells the truth, and faults on command. The codec is the daemon's, whose own tests
-// compare it with other implementations' bytes.
+// A fake IPP printer over real HTTP that logs what it really printed and can simulate faults. It uses the
+// daemon's IPP codec, which is itself tested against other implementations' bytes.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
@@ -8,16 +8,16 @@ import { encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
 import {
+  buildReply,
   countPages,
-  describe,
+  describeFakePrinter,
   type FakePrinterOptions,
   jobGroupOf,
   maxCopiesMade,
   readTicket,
-  reply,
 } from "./printer-answers.ts";
 import { createEngine, type FakeJob, isOver, type PaperEntry } from "./printer-engine.ts";
-import { type NonsenseKind, talkNonsense } from "./printer-nonsense.ts";
+import { type NonsenseKind, sendMalformedResponse } from "./printer-nonsense.ts";
 
 export { countPages, type FakePrinterOptions } from "./printer-answers.ts";
 export type { PaperEntry, Quirks } from "./printer-engine.ts";
@@ -27,28 +27,34 @@ export interface FakePrinter {
   readonly port: number;
   readonly paper: readonly PaperEntry[];
   readonly jobs: readonly FakeJob[];
-  /** Operation ids in the order they came. */
+  /** IPP operation ids, in the order received. */
   readonly asked: readonly number[];
   /** Documents received in full. */
   readonly documents: readonly Buffer[];
-  /** Stands still once a job has `after` sides out. */
+  /** Jams once a job has printed `after` sides. */
   jam(after: number): void;
   resume(): void;
-  /** Takes no more bytes of a document after so many. */
+  /** Stops reading after `afterBytes` bytes of a document. */
   stall(afterBytes: number): void;
-  /** Off the network at once, or once so many bytes of a document or sides of a job were seen. What it has goes on printing. */
+  /**
+   * Drops off the network, at once or after the given number of document bytes or printed sides. Keeps
+   * printing what it has received.
+   */
   vanish(when?: { bytes?: number; impressions?: number }): void;
   comeBack(): Promise<void>;
-  /** Knows none of its jobs any more. */
+  /** Forgets all its jobs. */
   forget(): void;
-  /** Switched off and on: jobs gone, ids from 1. */
+  /** Simulates a power cycle: the jobs are lost, and job ids restart at 1. */
   restart(): void;
   answer(nonsense: NonsenseKind | undefined, only?: readonly number[]): void;
-  /** Answers this IPP status to the next `times` requests of an operation. */
+  /** Responds to the next `times` requests of an operation with this IPP status. */
   refuse(operation: number, status: number, times: number): void;
-  /** Answers this HTTP status and no IPP to the next `times` requests. */
+  /** Responds to the next `times` requests with this HTTP status and no IPP body. */
   refuseHttp(status: number, times: number): void;
-  /** Says this of itself instead of the usual in the next `times` answers to Get-Printer-Attributes. */
+  /**
+   * Reports these attributes instead of the usual ones in the next `times` responses to
+   * Get-Printer-Attributes.
+   */
   say(attributes: readonly Attribute[], times: number): void;
   close(): Promise<void>;
 }
@@ -65,7 +71,7 @@ interface Faults {
 
 class ConnectionGone extends Error {}
 
-function saying(usual: Group, says: Faults["says"]): Group {
+function overrideAttributes(usual: Group, says: Faults["says"]): Group {
   if (says.times-- <= 0) return usual;
   const others = usual.attributes.filter(({ name }) => !says.attributes.some((each) => each.name === name));
   return { ...usual, attributes: [...others, ...says.attributes] };
@@ -87,7 +93,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     http: { status: 0, times: 0 },
     says: { attributes: [], times: 0 },
   };
-  const asked: number[] = [];
+  const operationIds: number[] = [];
   const documents: Buffer[] = [];
   const sockets = new Set<Socket>();
   let nextId = 1;
@@ -101,7 +107,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
       return port;
     },
     paper: engine.paper,
-    asked,
+    asked: operationIds,
     documents,
     get jobs() {
       return [...engine.jobs.values()];
@@ -147,29 +153,29 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
   };
 
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    if (request.url?.startsWith("/control")) return control(printer, request, response);
+    if (request.url?.startsWith("/control")) return handleControlRequest(printer, request, response);
     const { message, document } = await receive(
       request,
       faults,
       printer,
       options.firstByte ?? (() => undefined),
     );
-    asked.push(message.code);
+    operationIds.push(message.code);
     if (faults.http.times-- > 0) return void response.writeHead(faults.http.status).end();
     const { speaks, toOthers = statuses.versionNotSupported } = options;
     if (speaks && message.version.join(".") !== speaks.join("."))
       return void response
         .writeHead(200, { "content-type": "application/ipp" })
-        .end(encode(reply(message, toOthers)));
+        .end(encode(buildReply(message, toOthers)));
     const jobGroup = groupOf(message, tags.operation);
     const refusal = faults.refusals.get(message.code);
     const refused = refusal !== undefined && refusal.times > 0;
     if (refused) refusal.times -= 1;
-    const answer = refused ? reply(message, refusal.status) : perform(message, jobGroup, document);
+    const answer = refused ? buildReply(message, refusal.status) : perform(message, jobGroup, document);
     const nonsense = faults.nonsense;
     if (nonsense === undefined || (nonsense.only.length > 0 && !nonsense.only.includes(message.code))) {
       response.writeHead(200, { "content-type": "application/ipp" }).end(encode(answer));
-    } else await talkNonsense(nonsense.kind, answer, response);
+    } else await sendMalformedResponse(nonsense.kind, answer, response);
   };
 
   const perform = (message: Message, operation: Group | undefined, document: Buffer): Message => {
@@ -177,8 +183,11 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     const job = engine.jobs.get(numberOf(operation, "job-id") ?? 0);
     switch (message.code) {
       case operations.getPrinterAttributes:
-        return reply(message, statuses.ok, [
-          saying(describe(options, engine, quirks, textOf(operation, "document-format")), faults.says),
+        return buildReply(message, statuses.ok, [
+          overrideAttributes(
+            describeFakePrinter(options, engine, quirks, textOf(operation, "document-format")),
+            faults.says,
+          ),
         ]);
       case operations.createJob:
       case operations.printJob: {
@@ -202,36 +211,36 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
         const aside = (groupOf(message, tags.job)?.attributes ?? []).filter(({ name }) =>
           options.leavesAside?.includes(name),
         );
-        if (aside.length === 0) return reply(message, statuses.ok, [jobGroupOf(created, quirks)]);
-        return reply(message, statuses.okIgnoredOrSubstituted, [
+        if (aside.length === 0) return buildReply(message, statuses.ok, [jobGroupOf(created, quirks)]);
+        return buildReply(message, statuses.okIgnoredOrSubstituted, [
           group(tags.unsupported, aside),
           jobGroupOf(created, quirks),
         ]);
       }
       case operations.sendDocument:
-        if (job === undefined) return reply(message, statuses.notFound);
-        if (isOver(job)) return reply(message, statuses.notPossible);
+        if (job === undefined) return buildReply(message, statuses.notFound);
+        if (isOver(job)) return buildReply(message, statuses.notPossible);
         take(job, document);
-        return reply(message, statuses.ok, [jobGroupOf(job, quirks)]);
+        return buildReply(message, statuses.ok, [jobGroupOf(job, quirks)]);
       case operations.getJobAttributes:
         return job === undefined
-          ? reply(message, statuses.notFound)
-          : reply(message, statuses.ok, [jobGroupOf(job, quirks)]);
+          ? buildReply(message, statuses.notFound)
+          : buildReply(message, statuses.ok, [jobGroupOf(job, quirks)]);
       case operations.getJobs: {
         const over = textOf(operation, "which-jobs") === "completed";
-        return reply(
+        return buildReply(
           message,
           statuses.ok,
           printer.jobs.filter((each) => isOver(each) === over).map((each) => jobGroupOf(each, quirks)),
         );
       }
       case operations.cancelJob:
-        if (job === undefined) return reply(message, statuses.notFound);
-        if (isOver(job)) return reply(message, statuses.notPossible);
+        if (job === undefined) return buildReply(message, statuses.notFound);
+        if (isOver(job)) return buildReply(message, statuses.notPossible);
         engine.cancel(job);
-        return reply(message, statuses.ok);
+        return buildReply(message, statuses.ok);
       default:
-        return reply(message, statuses.operationNotSupported);
+        return buildReply(message, statuses.operationNotSupported);
     }
   };
 
@@ -306,8 +315,11 @@ async function receive(
   return { message, document: Buffer.concat(parts) };
 }
 
-/** The same commands for a printer in another process: `POST /control {"do":"jam","with":[2]}`, `GET /control` for what there is. */
-async function control(
+/**
+ * HTTP control API for a printer in another process: `POST /control {"do":"jam","with":[2]}` calls a method,
+ * and `GET /control` returns the printer's records.
+ */
+async function handleControlRequest(
   printer: FakePrinter,
   request: IncomingMessage,
   response: ServerResponse,

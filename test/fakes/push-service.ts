@@ -1,17 +1,18 @@
-// The push service of Chromium, on loopback: it registers a browser, takes messages for it (RFC 8030) and hands them on over the
-// connection that the browser keeps open. Chromium is told of it by its own switches; a box reaches it through its proxy.
+// A fake of Chromium's push service, on loopback. It registers browsers, accepts messages for them (RFC 8030)
+// and forwards them over each browser's open connection. Chromium is pointed to it by command-line switches,
+// and a box reaches it through a proxy.
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import { createServer as createSafeServer } from "node:https";
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from "node:net";
-import { createServer as createTlsServer } from "node:tls";
 import { buffer, text } from "node:stream/consumers";
+import { createServer as createTlsServer } from "node:tls";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 
 export interface PushService extends AsyncDisposable {
-  /** Switches of Chromium that lead to it. */
+  /** Chromium switches that point it to this service. */
   readonly switches: readonly string[];
-  /** HOST:PORT of the proxy through which a box finds it under its public name. */
+  /** HOST:PORT of the proxy through which a box reaches this service under its public name. */
   readonly proxy: string;
   readonly received: readonly { readonly headers: IncomingHttpHeaders; readonly body: Buffer }[];
 }
@@ -23,10 +24,10 @@ interface Registration {
   readonly sender: string;
 }
 
-/** Name that Debian's Chromium gives it. */
+/** Host name of the push service in Debian's Chromium. */
 export const pushHost = "jmt17.google.com";
 
-/** Kinds of messages on the browser's connection, and its version. */
+/** Message tags and protocol version of the browser's connection. */
 const heartbeatPing = 0;
 const heartbeatAck = 1;
 const loginRequest = 2;
@@ -42,7 +43,7 @@ function varint(value: number): Buffer {
   }
 }
 
-/** A field of a protocol buffer that holds text or bytes. */
+/** Encodes a string or bytes field of a protocol buffer. */
 function field(number: number, value: string | Uint8Array): Buffer {
   const bytes = Buffer.from(value as string);
   return Buffer.concat([varint((number << 3) | 2), varint(bytes.length), bytes]);
@@ -53,15 +54,15 @@ const packet = (tag: number, ...fields: readonly Buffer[]): Buffer => {
   return Buffer.concat([Buffer.from([tag]), varint(body.length), body]);
 };
 
-/** Answers a browser that makes itself known: an id and a secret, each of 64 bits. */
-function checkedIn(): Buffer {
+/** Builds the response to a browser's check-in: a 64-bit id and a 64-bit secret. */
+function buildCheckInResponse(): Buffer {
   const fixed = (number: number): Buffer =>
     Buffer.concat([varint((number << 3) | 1), Buffer.from(systemRandom.bytes(7)), Buffer.from([1])]);
   return Buffer.concat([Buffer.from([8, 1]), fixed(7), fixed(8)]);
 }
 
-/** Reads what a browser says on its connection, and calls with the kind of each message. */
-function readPackets(socket: Socket, heard: (tag: number) => void): void {
+/** Reads the packets on a browser's connection, and calls `onPacket` with the tag of each. */
+function readPackets(socket: Socket, onPacket: (tag: number) => void): void {
   let waiting = Buffer.alloc(0);
   let isGreeted = false;
   socket.on("data", (chunk: Buffer) => {
@@ -81,19 +82,22 @@ function readPackets(socket: Socket, heard: (tag: number) => void): void {
         if (byte < 128) break;
       }
       if (at < 2 || waiting.length < at + length) return;
-      heard(waiting[0] ?? 0);
+      onPacket(waiting[0] ?? 0);
       waiting = waiting.subarray(at + length);
     }
   });
 }
 
-async function listening<S extends Server | NetServer>(server: S): Promise<number> {
+async function listenOnFreePort<S extends Server | NetServer>(server: S): Promise<number> {
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   return (server.address() as AddressInfo).port;
 }
 
-/** `key`, `cert`: for {@link pushHost} and 127.0.0.1, from an authority that the browser and the box trust. */
+/**
+ * Starts the service. The certificate must cover {@link pushHost} and 127.0.0.1, and come from a CA that the
+ * browser and the box trust.
+ */
 export async function startPushService(tls: {
   readonly key: string;
   readonly cert: string;
@@ -126,11 +130,13 @@ export async function startPushService(tls: {
   const front = createServer(async (request, response) => {
     if (request.url === "/checkin") {
       await buffer(request);
-      return void response.writeHead(200, { "content-type": "application/x-protobuffer" }).end(checkedIn());
+      return void response
+        .writeHead(200, { "content-type": "application/x-protobuffer" })
+        .end(buildCheckInResponse());
     }
-    const asked = new URLSearchParams(await text(request));
+    const form = new URLSearchParams(await text(request));
     const token = Buffer.from(systemRandom.bytes(24)).toString("base64url");
-    const of = (name: string): string => asked.get(name) ?? "";
+    const of = (name: string): string => form.get(name) ?? "";
     registrations.set(token, { category: of("app"), subtype: of("X-subtype"), sender: of("sender") });
     response.writeHead(200, { "content-type": "text/plain" }).end(`token=${token}`);
   });
@@ -151,7 +157,7 @@ export async function startPushService(tls: {
     });
     socket.once("close", () => browsers.delete(socket));
   });
-  const messagePort = await listening(messages);
+  const messagePort = await listenOnFreePort(messages);
   const proxy = createServer().on("connect", (request, client: Socket) => {
     if (request.url !== `${pushHost}:443`) return void client.end("HTTP/1.1 403 Forbidden\r\n\r\n");
     const service = connect(messagePort, "127.0.0.1", () => {
@@ -160,9 +166,9 @@ export async function startPushService(tls: {
     });
     for (const one of [client, service]) one.on("error", () => undefined);
   });
-  const frontPort = await listening(front);
-  const connectionPort = await listening(connections);
-  const proxyPort = await listening(proxy);
+  const frontPort = await listenOnFreePort(front);
+  const connectionPort = await listenOnFreePort(connections);
+  const proxyPort = await listenOnFreePort(proxy);
   const servers = [front, messages, connections, proxy];
   for (const server of servers) server.on("connection", (socket: Socket) => sockets.add(socket));
   return {

@@ -1,5 +1,5 @@
-// SAML 2.0 identity provider on loopback: reads the request of a browser, and answers with a signed assertion by a form that posts itself.
-// Everything it signs is written in canonical form, so that the bytes are the ones that a reader's canonicalization gives.
+// A fake SAML 2.0 identity provider on loopback. It answers a browser's request with a signed assertion in a
+// self-posting form. It writes all signed XML in canonical form, so it needs no canonicalizer.
 import "reflect-metadata";
 import { createHash, KeyObject, sign, webcrypto, X509Certificate } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -8,12 +8,12 @@ import { text } from "node:stream/consumers";
 import { inflateRawSync } from "node:zlib";
 import { X509CertificateGenerator } from "@peculiar/x509";
 
-/** Changes to an answer, by which it becomes one that must not be believed. */
+/** Ways to corrupt a response so that the box must reject it. */
 export interface AnswerFlaws {
   /** Name written into the assertion after it was signed. */
   readonly renamed?: string;
   readonly unsigned?: boolean;
-  /** Milliseconds by which it is older. */
+  /** Backdates the assertion by this many ms. */
   readonly age?: number;
   readonly audience?: string;
   readonly inResponseTo?: string;
@@ -23,7 +23,7 @@ export interface SamlProvider {
   readonly address: string;
   readonly metadata: string;
   flaws: AnswerFlaws;
-  /** Answer to the request in this address, as the form would post it. */
+  /** Builds the response to the request in this URL, as the form would post it. */
   answer(
     url: URL,
     user: string,
@@ -31,7 +31,7 @@ export interface SamlProvider {
     readonly action: string;
     readonly form: { readonly SAMLResponse: string; readonly RelayState: string };
   };
-  /** Signed request to end somebody's session. */
+  /** Builds a signed request that ends the user's session. */
   logoutRequest(user: string): string;
   close(): Promise<void>;
 }
@@ -42,7 +42,7 @@ const assertionNamespace = 'xmlns:saml="urn:oasis:names:tc:SAML:2.0:assertion"';
 const canonical = "http://www.w3.org/2001/10/xml-exc-c14n#";
 const signatures = 'xmlns:ds="http://www.w3.org/2000/09/xmldsig#"';
 
-const instant = (at: number): string => new Date(at).toISOString();
+const toIsoTime = (at: number): string => new Date(at).toISOString();
 const attributeOf = (document: string, name: string): string =>
   new RegExp(`${name}="([^"]*)"`).exec(document)?.[1] ?? "";
 
@@ -55,8 +55,8 @@ function signatureOf(element: string, id: string, key: KeyObject): string {
   return `<ds:Signature ${signatures}>${info("")}<ds:SignatureValue>${value}</ds:SignatureValue></ds:Signature>`;
 }
 
-/** Key and certificate of the provider, made anew. */
-async function identity(): Promise<{ readonly key: KeyObject; readonly certificate: string }> {
+/** Generates a new key and certificate for the provider. */
+async function createIdentity(): Promise<{ readonly key: KeyObject; readonly certificate: string }> {
   const algorithm = {
     name: "RSASSA-PKCS1-v1_5",
     hash: "SHA-256",
@@ -76,11 +76,11 @@ async function identity(): Promise<{ readonly key: KeyObject; readonly certifica
   return { key: KeyObject.from(keys.privateKey), certificate: made.toString("pem") };
 }
 
-/** `people`: login → attributes. */
+/** Starts the provider. `people` maps each login to its attributes. */
 export async function startSamlProvider(
   people: Readonly<Record<string, Readonly<Record<string, string>>>>,
 ): Promise<SamlProvider> {
-  const { key, certificate } = await identity();
+  const { key, certificate } = await createIdentity();
   const answer: SamlProvider["answer"] = (url, user) => {
     const request = inflateRawSync(
       Buffer.from(url.searchParams.get("SAMLRequest") ?? "", "base64"),
@@ -91,16 +91,16 @@ export async function startSamlProvider(
     const action = attributeOf(request, "AssertionConsumerServiceURL");
     const audience = flaws.audience ?? /<saml:Issuer[^>]*>([^<]*)/.exec(request)?.[1] ?? "";
     const id = `_a${now}`;
-    const until = instant(now + 5 * 60_000);
+    const until = toIsoTime(now + 5 * 60_000);
     const attributes = Object.entries(people[user] ?? {}).map(
       ([name, value]) =>
         `<saml:Attribute Name="${name}"><saml:AttributeValue>${value}</saml:AttributeValue></saml:Attribute>`,
     );
-    const head = `<saml:Assertion ${assertionNamespace} ID="${id}" IssueInstant="${instant(now)}" Version="2.0"><saml:Issuer>${provider.address}</saml:Issuer>`;
-    const body = `<saml:Subject><saml:NameID>${user}</saml:NameID><saml:SubjectConfirmation Method="urn:oasis:names:tc:SAML:2.0:cm:bearer"><saml:SubjectConfirmationData InResponseTo="${inResponseTo}" NotOnOrAfter="${until}" Recipient="${action}"></saml:SubjectConfirmationData></saml:SubjectConfirmation></saml:Subject><saml:Conditions NotBefore="${instant(now - 1000)}" NotOnOrAfter="${until}"><saml:AudienceRestriction><saml:Audience>${audience}</saml:Audience></saml:AudienceRestriction></saml:Conditions><saml:AuthnStatement AuthnInstant="${instant(now)}" SessionIndex="s-${user}"><saml:AuthnContext><saml:AuthnContextClassRef>urn:oasis:names:tc:SAML:2.0:ac:classes:Password</saml:AuthnContextClassRef></saml:AuthnContext></saml:AuthnStatement>${attributes.length > 0 ? `<saml:AttributeStatement>${attributes.join("")}</saml:AttributeStatement>` : ""}</saml:Assertion>`;
+    const head = `<saml:Assertion ${assertionNamespace} ID="${id}" IssueInstant="${toIsoTime(now)}" Version="2.0"><saml:Issuer>${provider.address}</saml:Issuer>`;
+    const body = `<saml:Subject><saml:NameID>${user}</saml:NameID><saml:SubjectConfirmation Method="urn:oasis:names:tc:SAML:2.0:cm:bearer"><saml:SubjectConfirmationData InResponseTo="${inResponseTo}" NotOnOrAfter="${until}" Recipient="${action}"></saml:SubjectConfirmationData></saml:SubjectConfirmation></saml:Subject><saml:Conditions NotBefore="${toIsoTime(now - 1000)}" NotOnOrAfter="${until}"><saml:AudienceRestriction><saml:Audience>${audience}</saml:Audience></saml:AudienceRestriction></saml:Conditions><saml:AuthnStatement AuthnInstant="${toIsoTime(now)}" SessionIndex="s-${user}"><saml:AuthnContext><saml:AuthnContextClassRef>urn:oasis:names:tc:SAML:2.0:ac:classes:Password</saml:AuthnContextClassRef></saml:AuthnContext></saml:AuthnStatement>${attributes.length > 0 ? `<saml:AttributeStatement>${attributes.join("")}</saml:AttributeStatement>` : ""}</saml:Assertion>`;
     const signature = unsigned ? "" : signatureOf(head + body, id, key);
-    const said = renamed === undefined ? body : body.replaceAll(`>${user}<`, `>${renamed}<`);
-    const response = `<samlp:Response xmlns:samlp="${protocol}" Destination="${action}" ID="_r${now}" InResponseTo="${inResponseTo}" IssueInstant="${instant(now)}" Version="2.0"><saml:Issuer ${assertionNamespace}>${provider.address}</saml:Issuer><samlp:Status><samlp:StatusCode Value="urn:oasis:names:tc:SAML:2.0:status:Success"></samlp:StatusCode></samlp:Status>${head}${signature}${said}</samlp:Response>`;
+    const sentBody = renamed === undefined ? body : body.replaceAll(`>${user}<`, `>${renamed}<`);
+    const response = `<samlp:Response xmlns:samlp="${protocol}" Destination="${action}" ID="_r${now}" InResponseTo="${inResponseTo}" IssueInstant="${toIsoTime(now)}" Version="2.0"><saml:Issuer ${assertionNamespace}>${provider.address}</saml:Issuer><samlp:Status><samlp:StatusCode Value="urn:oasis:names:tc:SAML:2.0:status:Success"></samlp:StatusCode></samlp:Status>${head}${signature}${sentBody}</samlp:Response>`;
     return {
       action,
       form: {
@@ -142,7 +142,7 @@ export async function startSamlProvider(
     answer,
     logoutRequest: (user) => {
       const id = `_l${Date.now()}`;
-      const head = `<samlp:LogoutRequest xmlns:samlp="${protocol}" ID="${id}" IssueInstant="${instant(Date.now())}" Version="2.0"><saml:Issuer ${assertionNamespace}>${address}</saml:Issuer>`;
+      const head = `<samlp:LogoutRequest xmlns:samlp="${protocol}" ID="${id}" IssueInstant="${toIsoTime(Date.now())}" Version="2.0"><saml:Issuer ${assertionNamespace}>${address}</saml:Issuer>`;
       const body = `<saml:NameID ${assertionNamespace}>${user}</saml:NameID><samlp:SessionIndex>s-${user}</samlp:SessionIndex></samlp:LogoutRequest>`;
       return `${head}${signatureOf(head + body, id, key)}${body}`;
     },

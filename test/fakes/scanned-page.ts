@@ -1,7 +1,7 @@
-// Pages as scanners send them: a JPEG with its resolution, of white paper with some ink.
+// Generates a page as a scanner sends it: a JPEG of marked white paper that states its resolution.
 import jpeg from "jpeg-js";
 
-/** Upright A4 at 75 dpi unless `dpi` says more. `number`: how many bars stand on it. */
+/** Returns a portrait A4 page with `number` bars on it. */
 export function scannedPage(number: number, dpi = 75): Buffer {
   const width = Math.round(8.27 * dpi);
   const height = Math.round(11.69 * dpi);
@@ -11,7 +11,7 @@ export function scannedPage(number: number, dpi = 75): Buffer {
     for (let y = (2 * i + 2) * bar; y < Math.min(height, (2 * i + 3) * bar); y++)
       data.fill(40, (y * width + bar) * 4, (y * width + width - bar) * 4);
   const picture = Buffer.from(jpeg.encode({ data, width, height }, 80).data);
-  // JFIF: dots per inch, across and up.
+  // Set the JFIF density: the unit (dots per inch), then the horizontal and vertical resolution.
   picture.writeUInt8(1, 13);
   picture.writeUInt16BE(dpi, 14);
   picture.writeUInt16BE(dpi, 16);

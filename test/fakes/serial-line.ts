@@ -1,24 +1,25 @@
-// A card reader or display on a serial line: a pair of pseudo-terminals held by socat. The near end stands under a lasting name, as udev gives it.
+// Simulates a serial card reader or display with a pair of pseudo-terminals held by socat. The box's end has
+// a stable path, like a udev symlink.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { access, open } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { toolPath } from "../setup/tools.ts";
 import { DeadlineError } from "../runner/deadline.ts";
+import { toolPath } from "../setup/tools.ts";
 
 export interface SerialReader {
-  /** Writes as the reader would, all at once. */
+  /** Sends bytes to the box in one write, as the reader would. */
   send(bytes: string | Uint8Array): Promise<void>;
-  /** All that the box wrote since it was asked last, at least one byte. */
+  /** Waits for at least one byte, and returns everything that the box wrote since the last call. */
   written(): Promise<Uint8Array>;
-  /** Cuts the line at once, as a hand at the plug does: a reader sees it hang up, and the lasting name leads nowhere. */
+  /** Pulls the plug: the box sees a hang-up, and the stable path no longer leads to a device. */
   unplug(): Promise<void>;
 }
 
 const plugMs = 5_000;
 
-/** Resolves when the line stands at `path`. */
-export async function plugIn(path: string): Promise<SerialReader> {
+/** Creates the serial port, and resolves once it exists at `path`. */
+export async function plugInSerialReader(path: string): Promise<SerialReader> {
   const far = `${path}.far`;
   const end = (link: string): string => `pty,raw,echo=0,link=${link}`;
   const socat = spawn(toolPath("socat") ?? "socat", [end(path), end(far)], { stdio: "ignore" });

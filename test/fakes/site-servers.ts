@@ -1,5 +1,5 @@
-// Runs the services of a site, small and real, on loopback: a time server (SNTP), a name server (RFC 1035) that knows a few names, and a
-// proxy.
+// Runs small but real network services on loopback: a time server (SNTP), a DNS server (RFC 1035) with a few
+// names, and an HTTP proxy.
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -31,7 +31,9 @@ async function serve(answer: (packet: Buffer) => Buffer | undefined): Promise<Si
   };
 }
 
-/** RFC 4330 §6. `origin: false`: answers a question that was not asked. */
+/**
+ * Starts an SNTP server (RFC 4330 §6). With `origin: false`, its replies do not echo the request's timestamp.
+ */
 export const startTimeServer = ({ offsetMs = 0, stratum = 2, origin = true } = {}): Promise<SiteService> =>
   serve((request) => {
     const reply = Buffer.alloc(48);
@@ -43,7 +45,7 @@ export const startTimeServer = ({ offsetMs = 0, stratum = 2, origin = true } = {
     return reply;
   });
 
-/** A records only; any other name does not exist. */
+/** Starts a DNS server with only these A records; any other name does not exist. */
 export const startNameServer = (names: Readonly<Record<string, string>>): Promise<SiteService> =>
   serve((request) => {
     const labels: string[] = [];
@@ -69,20 +71,23 @@ export const startNameServer = (names: Readonly<Record<string, string>>): Promis
   });
 
 export interface Proxy extends SiteService {
-  /** host:port of each tunnel that was asked for. */
+  /** host:port of each requested tunnel. */
   readonly asked: string[];
-  /** Refuses all connections. */
+  /** If true, the proxy refuses all connections. */
   refuses: boolean;
 }
 
-/** An HTTP proxy that only tunnels (CONNECT, RFC 9110 §9.3.6), as schools have them. It finds every name on loopback. */
+/**
+ * Starts an HTTP proxy that only tunnels (CONNECT, RFC 9110 §9.3.6), as in schools. It resolves every name to
+ * loopback.
+ */
 export async function startProxy(): Promise<Proxy> {
-  const asked: string[] = [];
+  const tunnels: string[] = [];
   const sockets = new Set<{ destroy(): unknown }>();
   const server = createServer((_request, response) => void response.writeHead(405).end());
   server.on("connect", (request, client, head) => {
     const [, port = ""] = (request.url ?? "").split(":");
-    asked.push(request.url ?? "");
+    tunnels.push(request.url ?? "");
     if (proxy.refuses) return void client.end("HTTP/1.1 403 Forbidden\r\n\r\n");
     const tunnel = connect(Number(port), "127.0.0.1", () => {
       client.write("HTTP/1.1 200 Connection Established\r\n\r\n");
@@ -103,7 +108,7 @@ export async function startProxy(): Promise<Proxy> {
   await once(server, "listening");
   const proxy: Proxy = {
     at: `127.0.0.1:${(server.address() as { port: number }).port}`,
-    asked,
+    asked: tunnels,
     refuses: false,
     close: () => {
       server.close();

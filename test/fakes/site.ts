@@ -1,8 +1,9 @@
-// A site for boxes of tests: no printer announces itself, the network cannot be changed, and the clock is right.
+// Stub system services for test boxes: no printer is discovered, the network cannot be changed, and the clock
+// is correct.
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { BoxParts } from "./api-parts.ts";
 
-export const standingStill = (
+export const stubSiteServices = (
   clock: Clock,
 ): Pick<
   BoxParts,

@@ -1,4 +1,5 @@
-// OpenLDAP's own server with the people of a school: three realms, groups in groups, an ordinary account with a limit, and one without.
+// Runs a real OpenLDAP server with a school's users: three realms, nested groups, one reader account with a
+// size limit and one without.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -20,22 +21,22 @@ export interface DirectoryPerson {
   /** `yyyyMMddHHmmssZ` */
   readonly expires?: string;
   readonly affiliation?: string;
-  /** Code of an entity. */
+  /** Code of the entity that the person belongs to. */
   readonly entity?: string;
 }
 
 export interface DirectoryGroup {
   readonly cn: string;
-  /** Logins of people, or `group:` and the name of another group. */
+  /** Logins of users, or `group:` followed by the name of a nested group. */
   readonly members: readonly string[];
 }
 
 export interface Realm {
   readonly people: readonly DirectoryPerson[];
   readonly groups?: readonly DirectoryGroup[];
-  /** Code → name, beside the people. */
+  /** Entities by code, with their names; they are stored next to the users. */
   readonly entities?: Readonly<Record<string, string>>;
-  /** Entries as Active Directory has them. */
+  /** Additional entries in Active Directory's format. */
   readonly domain?: Domain;
 }
 
@@ -44,18 +45,18 @@ export interface Slapd extends AsyncDisposable {
   readonly plain: string;
   /** `ldaps://localhost:…`, with a certificate for that name. */
   readonly secure: string;
-  /** Certificate of the server, which signed itself. */
+  /** The server's self-signed certificate. */
   readonly certificate: string;
-  /** Stops, takes these realms in the place of those before, and starts again at the same ports. */
+  /** Restarts the server on the same ports with these realms instead of the previous ones. */
   replace(realms: Readonly<Record<string, Realm>>): Promise<void>;
 }
 
 export const baseOf = (realm: string): string => `dc=${realm},dc=example`;
-/** Place of the entries as Active Directory has them. */
+/** Base DN of the Active Directory-style entries. */
 export const domainOf = (realm: string): string => `ou=domain,${baseOf(realm)}`;
-/** Reads everybody. */
+/** DN of the account that can read all entries. */
 export const readerOf = (realm: string): string => `cn=reader,${baseOf(realm)}`;
-/** Ordinary account: the server gives it ten entries at most. */
+/** DN of an ordinary account, whose searches return at most ten entries. */
 export const limitedReaderOf = (realm: string): string => `cn=ordinary,${baseOf(realm)}`;
 export const readerPassword = "read only";
 
@@ -69,7 +70,7 @@ objectclass ( 1.3.6.1.4.1.7135.1.2.2.2 NAME 'supannEntite' SUP top AUXILIARY MAY
 objectclass ( 1.3.6.1.4.1.7135.1.2.2.1 NAME 'supannPerson' SUP top AUXILIARY MAY ( eduPersonPrimaryAffiliation $ supannEntiteAffectationPrincipale $ supannCMSIdEtiquette $ schacExpiryDate ) )
 `;
 
-/** The same person has the same id at each start. */
+/** Derives a stable UUID from the DN. */
 const uuidOf = (dn: string): string =>
   createHash("sha256")
     .update(dn)
@@ -152,7 +153,7 @@ const settingsOf = (directory: string, realms: readonly string[]): string =>
       "maxsize 268435456",
       "dbnosync",
       "index objectClass,uid,entryUUID,member,modifyTimestamp eq",
-      // Paging does not pass this limit.
+      // The size limit also applies to paged searches.
       `limits dn.exact="${readerOf(realm)}" size=unlimited`,
       `limits dn.exact="${limitedReaderOf(realm)}" size=10`,
       `access to attrs=userPassword by anonymous auth by * none`,
@@ -165,7 +166,7 @@ const run = (program: string, ...args: string[]): void => {
   if (status !== 0) throw new Error(`${program}: ${stderr}`);
 };
 
-const isThere = (port: number): Promise<boolean> =>
+const isListening = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
     const end = (found: boolean): void => {
@@ -176,7 +177,7 @@ const isThere = (port: number): Promise<boolean> =>
   });
 
 const patienceMs = 60_000;
-const lookEveryMs = 20;
+const pollMs = 20;
 
 export async function startSlapd(realms: Readonly<Record<string, Realm>>): Promise<Slapd> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-slapd-"));
@@ -226,9 +227,9 @@ export async function startSlapd(realms: Readonly<Record<string, Realm>>): Promi
     server = spawn(toolPath("slapd") ?? "slapd", ["-f", settings, "-h", places, "-d", "0"], {
       stdio: "ignore",
     });
-    for (let waited = 0; !(await isThere(securePort)); waited += lookEveryMs) {
+    for (let waited = 0; !(await isListening(securePort)); waited += pollMs) {
       if (waited > patienceMs || server.exitCode !== null) throw new Error("slapd does not start");
-      await systemClock.sleep(lookEveryMs);
+      await systemClock.sleep(pollMs);
     }
   };
   await replace(realms);

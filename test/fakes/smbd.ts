@@ -1,4 +1,5 @@
-// Samba's own file server with one share, which can be switched off, filled, and given another password. It needs root.
+// Runs a real Samba server with one share. Tests can stop it, fill its disk and change its password. Needs
+// root.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -6,9 +7,9 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { DeadlineError } from "../runner/deadline.ts";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
-import { DeadlineError } from "../runner/deadline.ts";
 
 export interface FileServer extends AsyncDisposable {
   /** `//127.0.0.1:PORT/people` */
@@ -17,14 +18,14 @@ export interface FileServer extends AsyncDisposable {
   readonly folder: string;
   readonly user: string;
   start(): Promise<void>;
-  /** Ends it and its connections, as a power cut does. */
+  /** Kills the server and its connections, as a power cut would. */
   stop(): Promise<void>;
   setPassword(password: string): void;
 }
 
 const startMs = 20_000;
 
-/** `mostKiB`: size of its disk. */
+/** Starts the server. `mostKiB` is the size of the share's disk. */
 export async function startFileServer({
   password,
   mostKiB,
@@ -38,7 +39,7 @@ export async function startFileServer({
   const folder = join(directory, "people");
   const config = join(directory, "smb.conf");
   await mkdir(folder);
-  if (mostKiB !== undefined) must("mount", ["-t", "tmpfs", "-o", `size=${mostKiB}k`, "tmpfs", folder]);
+  if (mostKiB !== undefined) runOrThrow("mount", ["-t", "tmpfs", "-o", `size=${mostKiB}k`, "tmpfs", folder]);
   const places = ["pid", "lock", "state", "cache", "private", "ncalrpc"];
   for (const place of places) await mkdir(join(directory, place));
   await writeFile(
@@ -62,11 +63,11 @@ force user = root
 `,
   );
   const setPassword = (text: string): void =>
-    must("smbpasswd", ["-c", config, "-s", "-a", user], `${text}\n${text}\n`);
+    runOrThrow("smbpasswd", ["-c", config, "-s", "-a", user], `${text}\n${text}\n`);
   setPassword(password);
   let running: ChildProcess | undefined;
   const start = async (): Promise<void> => {
-    // A group of its own: each connection has a process.
+    // Start smbd in its own process group, because it forks a process for each connection.
     running = spawn(
       toolPath("smbd") ?? "smbd",
       ["--foreground", "--no-process-group", `--configfile=${config}`],
@@ -76,7 +77,7 @@ force user = root
       },
     );
     const until = Date.now() + startMs;
-    while (!(await answers(port))) {
+    while (!(await isListening(port))) {
       if (Date.now() > until) throw new DeadlineError("smbd does not answer");
       await systemClock.sleep(50);
     }
@@ -99,13 +100,13 @@ force user = root
     setPassword,
     [Symbol.asyncDispose]: async () => {
       await stop();
-      if (mostKiB !== undefined) must("umount", ["-l", folder]);
+      if (mostKiB !== undefined) runOrThrow("umount", ["-l", folder]);
       await rm(directory, { recursive: true, force: true });
     },
   };
 }
 
-function must(program: string, args: readonly string[], input = ""): void {
+function runOrThrow(program: string, args: readonly string[], input = ""): void {
   const { status, stderr, error } = spawnSync(toolPath(program) ?? program, args, {
     input,
     encoding: "utf8",
@@ -113,7 +114,7 @@ function must(program: string, args: readonly string[], input = ""): void {
   if (status !== 0) throw new Error(`${program} failed: ${error?.message ?? stderr}`);
 }
 
-const answers = (port: number): Promise<boolean> =>
+const isListening = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
     socket.once("connect", () => resolve(true)).once("error", () => resolve(false));

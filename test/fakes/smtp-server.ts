@@ -1,4 +1,5 @@
-// A mail server that keeps what it gets (RFC 5321), with TLS and sign-in, and refuses, delays and drops on command.
+// A fake SMTP server (RFC 5321) with TLS and authentication. It records the mails that it receives, and can
+// refuse, delay or drop them.
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { createSecureContext, TLSSocket } from "node:tls";
@@ -7,7 +8,7 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 export interface ReceivedMail {
   readonly from: string;
   readonly to: readonly string[];
-  /** Headers and body as they came. */
+  /** Headers and body as received. */
   readonly text: string;
   readonly encrypted: boolean;
   readonly user?: string;
@@ -16,22 +17,22 @@ export interface ReceivedMail {
 export interface SmtpServer extends AsyncDisposable {
   readonly port: number;
   readonly mails: readonly ReceivedMail[];
-  /** Reply to the next recipients, such as `550 no such mailbox`; "": takes them. */
+  /** Reply that rejects recipients, such as `550 no such mailbox`; "" accepts them. */
   refusesRecipients: string;
-  /** Closes the connection once it has a whole mail, without an answer; it keeps the mail. */
+  /** If true, the server records each complete mail but closes the connection without replying. */
   dropsAnswers: boolean;
-  /** Time before each answer. */
+  /** Delay before each reply. */
   delayMs: number;
-  /** Resolves with the first mail that fits. */
+  /** Resolves with the first matching mail. */
   mail(fits?: (mail: ReceivedMail) => boolean): Promise<ReceivedMail>;
 }
 
 interface SmtpOptions {
   /** Key and certificate chain, as PEM. */
   readonly tls?: { readonly key: string; readonly chain: string };
-  /** Speaks TLS from the first byte on, as at port 465. */
+  /** Uses implicit TLS, as on port 465. */
   readonly isEncrypted?: boolean;
-  /** `user:password` */
+  /** Required credentials, as `user:password`. */
   readonly account?: string;
 }
 
@@ -41,7 +42,7 @@ interface Letter {
   text: string | undefined;
 }
 
-const encrypted = (socket: Socket, { key, chain }: NonNullable<SmtpOptions["tls"]>): TLSSocket =>
+const wrapInTls = (socket: Socket, { key, chain }: NonNullable<SmtpOptions["tls"]>): TLSSocket =>
   new TLSSocket(socket, { isServer: true, secureContext: createSecureContext({ key, cert: chain }) });
 
 export async function startSmtpServer({
@@ -92,7 +93,7 @@ export async function startSmtpServer({
           if (!tls) return say("502 5.5.1 not here");
           say("220 go on");
           socket.removeAllListeners("data");
-          return serve(encrypted(socket, tls), true);
+          return serve(wrapInTls(socket, tls), true);
         case "AUTH": {
           const [, name = "", password = ""] = Buffer.from(rest.split(" ")[1] ?? "", "base64")
             .toString()
@@ -129,7 +130,7 @@ export async function startSmtpServer({
 
   const server = createServer((socket) => {
     sockets.add(socket);
-    const client = tls && isEncrypted ? encrypted(socket, tls) : socket;
+    const client = tls && isEncrypted ? wrapInTls(socket, tls) : socket;
     serve(client, client !== socket);
     client.write("220 a mail server for tests\r\n");
   }).listen(0, "127.0.0.1");

@@ -1,5 +1,6 @@
-// Runs a printer's SNMP agent: Debian's own snmpd, which answers this machine alone, with the Printer MIB of a printer that a test makes
-// up. Trays follow RFC 3805 and the walks that LibreNMS keeps of real printers; Brother's records follow those of bieniu/brother.
+// Simulates a printer's SNMP agent with Debian's snmpd, reachable only from this machine, serving a Printer
+// MIB that the test defines. Trays follow RFC 3805 and LibreNMS's walks of real printers; Brother's records
+// follow bieniu/brother.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
@@ -7,23 +8,23 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { SnmpAuthentication } from "../../daemon/domain/printing.ts";
-import { SnmpLine } from "../../daemon/printing/printers/snmp/line.ts";
+import { SnmpConnection } from "../../daemon/printing/printers/snmp/connection.ts";
 import { readCounters } from "../../daemon/printing/printers/snmp/reader.ts";
 import { SnmpSession } from "../../daemon/printing/printers/snmp/session.ts";
-import { type SnmpPasswords, snmpUser } from "../../daemon/printing/printers/snmp/user.ts";
+import { deriveSnmpUser, type SnmpPasswords } from "../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { toolPath } from "../setup/tools.ts";
 import { freePort } from "./free-port.ts";
 
-/** Values as pass_persist writes them. */
+/** A MIB value in the form that snmpd's pass_persist expects. */
 export type MibValue = readonly [
   type: "integer" | "counter" | "string" | "octet",
   value: string | number,
   linesOf?: string,
 ];
 
-export interface PlayedSupply {
+export interface FakeSupply {
   readonly name: string;
   readonly level: number;
   readonly most?: number;
@@ -32,16 +33,16 @@ export interface PlayedSupply {
 }
 
 /** A row of prtInputTable. Real printers leave out any of its columns. */
-export interface PlayedTray {
+export interface FakeTray {
   readonly name?: string;
   readonly description?: string;
-  /** 8 sheets, 19 percent, 4 micrometres. */
+  /** Capacity unit: 8 sheets, 19 percent, 4 micrometres. */
   readonly unit?: number;
   readonly capacity?: number;
   readonly level?: number;
 }
 
-export interface PlayedPrinter {
+export interface FakePrinterMib {
   readonly model?: string;
   /** sysLocation */
   readonly place?: string;
@@ -51,27 +52,33 @@ export interface PlayedPrinter {
   readonly status?: number;
   /** hrPrinterDetectedErrorState, in hexadecimal. */
   readonly errors?: string;
-  readonly supplies?: readonly PlayedSupply[];
-  readonly trays?: readonly PlayedTray[];
-  /** Brother's maintenance records, in hexadecimal with spaces; served where the agent is started with some. */
+  readonly supplies?: readonly FakeSupply[];
+  readonly trays?: readonly FakeTray[];
+  /**
+   * Brother's maintenance records, in hexadecimal with spaces. Served only if the agent was started with
+   * some.
+   */
   readonly brotherRecords?: string;
   readonly count?: number;
-  /** Counted as HP does; only what it is started with counts. */
+  /** Colour page count, in HP's MIB. Served only if the agent was started with one. */
   readonly color?: number;
-  /** Paper log of the fake printer, a line for each side. */
+  /** Path of the fake printer's paper log, which has one line per printed side. */
   readonly paperFile?: string;
   /** prtMarkerCounterUnit: 7 impressions, 8 sheets. */
   readonly unit?: number;
-  /** Severity, code, description. */
+  /** Alerts, each as severity, code and description. */
   readonly alerts?: readonly (readonly [number, number, string])[];
 }
 
 export interface SnmpAgent {
   readonly port: number;
-  /** Changes the printer that it plays. */
-  play(printer: PlayedPrinter): Promise<void>;
-  /** Switched off and on: it counts that, and its clock begins anew. `who`: may read it from now on, beside the first of before. */
-  restart(who?: Parameters<typeof usersIn>[0]): Promise<void>;
+  /** Replaces the simulated printer's state. */
+  play(printer: FakePrinterMib): Promise<void>;
+  /**
+   * Simulates a power cycle: the boot count rises and the uptime restarts. `users` may read from then on, in
+   * addition to the first of the previous users.
+   */
+  restart(users?: Parameters<typeof toUserLines>[0]): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -81,7 +88,7 @@ const printer = "1.3.6.1.2.1.43";
 const hp = "1.3.6.1.4.1.11.2.3.9";
 const brother = "1.3.6.1.4.1.2435";
 
-export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
+export function mibOf(state: FakePrinterMib): Record<string, MibValue> {
   const {
     model = "Heidelberg Tiegel 400",
     device = 2,
@@ -92,7 +99,7 @@ export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
     unit = 7,
     alerts = [],
     paperFile,
-  } = played;
+  } = state;
   const mib: Record<string, MibValue> = {
     [`${host}.2.1.3.1`]: ["string", model],
     [`${host}.2.1.5.1`]: ["integer", device],
@@ -120,12 +127,12 @@ export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
     mib[row(7)] = ["integer", code];
     mib[row(8)] = ["string", description];
   });
-  if (played.brotherRecords !== undefined)
-    mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", played.brotherRecords];
-  return { ...mib, ...trayRows(played.trays ?? []) };
+  if (state.brotherRecords !== undefined)
+    mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", state.brotherRecords];
+  return { ...mib, ...trayRows(state.trays ?? []) };
 }
 
-function trayRows(trays: readonly PlayedTray[]): Record<string, MibValue> {
+function trayRows(trays: readonly FakeTray[]): Record<string, MibValue> {
   const mib: Record<string, MibValue> = {};
   trays.forEach(({ unit, capacity, level, name, description }, i) => {
     for (const [column, value] of Object.entries({
@@ -152,59 +159,69 @@ export const sortedOids = (oids: readonly string[]): string[] =>
     return differs < 0 ? left.length - right.length : (left[differs] ?? 0) - (right[differs] ?? -1);
   });
 
-/** Names of the algorithms in snmpd.conf(5). */
+/** The algorithms' names in snmpd.conf(5). */
 const authentications = { sha256: "SHA-256", sha1: "SHA", md5: "MD5" } as const satisfies Readonly<
   Record<SnmpAuthentication, string>
 >;
 
-/** Version 3 alone, for these; `blind`: one who may read nothing. */
-const usersIn = (users: readonly (SnmpPasswords & { readonly blind?: true })[]): string[] =>
+/**
+ * Returns snmpd.conf lines that allow only SNMPv3, for these users. A `blind` user exists but may read
+ * nothing.
+ */
+const toUserLines = (users: readonly (SnmpPasswords & { readonly blind?: true })[]): string[] =>
   users.flatMap(({ user, authentication, password, encryption, blind }) => {
     const made = `createUser ${user} ${password && `${authentications[authentication]} "${password}"`} ${encryption && `AES "${encryption}"`}`;
     return [made, ...(blind ? [] : [`rouser ${user} ${encryption ? "priv" : password ? "auth" : "noauth"}`])];
   });
 
-/** `who`: by which community it may be read, or by whom over version 3 alone. */
+/** Starts the agent. `access` is either the read community or a list of SNMPv3 users. */
 export async function startSnmpAgent(
-  first: PlayedPrinter = {},
-  who: string | Parameters<typeof usersIn>[0] = "public",
+  first: FakePrinterMib = {},
+  access: string | Parameters<typeof toUserLines>[0] = "public",
 ): Promise<SnmpAgent> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-snmpd-"));
   const file = join(directory, "mib.json");
   const port = await freePort();
-  const play = async (played: PlayedPrinter): Promise<void> => {
-    await writeFile(`${file}.new`, JSON.stringify(mibOf(played)));
+  const play = async (state: FakePrinterMib): Promise<void> => {
+    await writeFile(`${file}.new`, JSON.stringify(mibOf(state)));
     await rename(`${file}.new`, file);
   };
   await play(first);
   const program = `${process.execPath} ${fileURLToPath(new URL("./snmp-mib.ts", import.meta.url))} ${file}`;
-  // Not snmpd.conf: it keeps its own notes under that name.
+  // Not named snmpd.conf, because snmpd stores its persistent data under that name.
   const settings = join(directory, "agent.conf");
   const lines = [`sysLocation ${first.place ?? ""}`, `pass_persist -p 1 .1.3.6.1.2.1 ${program}`];
   if (first.color !== undefined)
     lines.push(`sysObjectID .${hp}.1`, `override .${hp}.4.2.1.4.1.2.7.0 counter ${first.color}`);
   if (first.brotherRecords !== undefined) lines.push(`pass_persist -p 1 .${brother} ${program}`);
-  const admit = (readers: typeof who): Promise<void> =>
+  const admit = (readers: typeof access): Promise<void> =>
     writeFile(
       settings,
       [
-        ...(typeof readers === "string" ? [`rocommunity ${readers} 127.0.0.1`] : usersIn(readers)),
+        ...(typeof readers === "string" ? [`rocommunity ${readers} 127.0.0.1`] : toUserLines(readers)),
         ...lines,
         "",
       ].join("\n"),
     );
-  await admit(who);
-  // The agent starts the program with the first question, which takes longer than an answer may; on a busy machine, longer than many do.
+  await admit(access);
+  // Warm up with retries: snmpd starts the MIB program on the first query, which can take several SNMP
+  // timeouts on a busy machine.
   const session =
-    typeof who === "string" || !who[0] ? {} : { session: new SnmpSession(snmpUser(who[0]), system) };
-  const deps = { ...system, access: { community: typeof who === "string" ? who : "", port }, ...session };
-  const asked = (): Promise<unknown> =>
-    SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
-  const heard = (tries: number): Promise<unknown> =>
-    asked().catch((error) => (tries > 1 ? heard(tries - 1) : Promise.reject(error)));
+    typeof access === "string" || !access[0]
+      ? {}
+      : { session: new SnmpSession(deriveSnmpUser(access[0]), system) };
+  const deps = {
+    ...system,
+    access: { community: typeof access === "string" ? access : "", port },
+    ...session,
+  };
+  const query = (): Promise<unknown> =>
+    SnmpConnection.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters);
+  const queryWithRetries = (tries: number): Promise<unknown> =>
+    query().catch((error) => (tries > 1 ? queryWithRetries(tries - 1) : Promise.reject(error)));
   const start = async (): Promise<() => Promise<void>> => {
     const end = await startSnmpd(["-C", "-c", settings, `udp:${port}`], directory);
-    await heard(mostTries);
+    await queryWithRetries(maxAttempts);
     return end;
   };
   let end = await start();
@@ -213,7 +230,7 @@ export async function startSnmpAgent(
     play,
     async restart(others = []) {
       await end();
-      await admit(typeof who === "string" ? who : [...who, ...others]);
+      await admit(typeof access === "string" ? access : [...access, ...others]);
       end = await start();
     },
     async close() {
@@ -223,11 +240,11 @@ export async function startSnmpAgent(
   };
 }
 
-const mostTries = 20;
+const maxAttempts = 20;
 
 const system = { clock: systemClock, random: systemRandom };
 
-/** Answers what ends it. */
+/** Starts snmpd and returns a function that stops it. */
 export async function startSnmpd(args: readonly string[], directory: string): Promise<() => Promise<void>> {
   const child = spawn(
     toolPath("snmpd") ?? "snmpd",
@@ -237,17 +254,17 @@ export async function startSnmpd(args: readonly string[], directory: string): Pr
       env: { ...process.env, SNMP_PERSISTENT_DIR: directory },
     },
   );
-  // Ends the agent with a test that ends before its time.
+  // Kill the agent if the test process exits early.
   const kill = (): boolean => child.kill();
   process.once("exit", kill);
   const gone = once(child, "exit");
   await new Promise<void>((resolve, reject) => {
-    let said = "";
+    let output = "";
     child.stdout.on("data", (chunk) => {
-      said += String(chunk);
-      if (said.includes("NET-SNMP version")) resolve();
+      output += String(chunk);
+      if (output.includes("NET-SNMP version")) resolve();
     });
-    void gone.then(() => reject(new Error(`snmpd ended: ${said}`)));
+    void gone.then(() => reject(new Error(`snmpd ended: ${output}`)));
   });
   return async () => {
     process.off("exit", kill);

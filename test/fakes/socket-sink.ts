@@ -1,4 +1,4 @@
-// A printer on a TCP port that never answers, and keeps what each connection brought.
+// A printer on a TCP port that never responds, and records the bytes of each connection.
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 

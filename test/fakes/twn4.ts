@@ -1,5 +1,6 @@
-// An ELATEC TWN4 with the firmware "Simple Protocol". Follows ELATEC's "TWN4 Simple Protocol" DocRev17 (1.1 to 1.3, GetVersionString, Beep,
-// API RF), the tag types of ELATEC's twn4.sys.h, and the clients c3rebro/Elatec.NET and thenewwazoo/elatec-twn4-simple. No device was recorded.
+// Simulates an ELATEC TWN4 card reader with the "Simple Protocol" firmware. Follows ELATEC's "TWN4 Simple
+// Protocol" DocRev17 (1.1 to 1.3, GetVersionString, Beep, API RF), the tag types of ELATEC's twn4.sys.h, and
+// the clients c3rebro/Elatec.NET and thenewwazoo/elatec-twn4-simple. No device was recorded.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Serial } from "../../devices/transport/serial.ts";
@@ -20,7 +21,7 @@ const errors = {
 } as const;
 const byte = (value: number): string => value.toString(16).toUpperCase().padStart(2, "0");
 
-/** CCITT with the reversed polynomial, from 0xFFFF, low byte first. */
+/** Computes CRC-CCITT with the reversed polynomial and initial value 0xFFFF, low byte first. */
 function crcOf(hex: string): string {
   let crc = 0xffff;
   for (const value of Buffer.from(hex, "hex")) {
@@ -31,15 +32,18 @@ function crcOf(hex: string): string {
 }
 
 export class Twn4 {
-  /** `silent`: binary mode, which waits for a length that text never completes; also firmware that writes lines and reads nothing. */
+  /**
+   * Protocol mode. `silent` never responds, like a reader in binary mode that is sent text, or firmware that
+   * only writes lines.
+   */
   mode: "ascii" | "ascii-crc" | "silent" = "ascii";
   version = "TWN4/B1.06/CCF4.51/PRS1.04/P";
-  /** Tags in the field. Of several, each search finds the next. */
+  /** Tags on the reader. With several, each search finds the next one. */
   tags: readonly Twn4Tag[] = [];
-  /** Masks of low and high frequency, low byte first. */
+  /** Bit masks of the supported low- and high-frequency tag types, low byte first. */
   supported = "2FFE0700F7000000";
   enabled = this.supported;
-  /** Characters of a command that has not ended. */
+  /** Characters received of an incomplete command. */
   pending = "";
   beeps = 0;
   searches = 0;
@@ -100,7 +104,10 @@ export class Twn4 {
   }
 }
 
-/** The reader as the only serial device of a machine, without a kernel between. `send` writes as firmware that writes lines does. */
+/**
+ * Exposes the reader as a machine's only serial device, in-process. `send` writes unsolicited text, as
+ * line-writing firmware does.
+ */
 export function twn4OnUsb(reader: Twn4): Serial & { send(text: string): void } {
   let toHost = (_bytes: Uint8Array): void => undefined;
   const send = (text: string): void => toHost(Buffer.from(text, "latin1"));
@@ -114,11 +121,11 @@ export function twn4OnUsb(reader: Twn4): Serial & { send(text: string): void } {
         name: `OEM ${reader.version.replaceAll("/", " ")}`,
       },
     ],
-    open: async (_path, _settings, heard) => {
-      toHost = heard;
+    open: async (_path, _settings, onData) => {
+      toHost = onData;
       return {
         write: async (bytes) => {
-          // USB hands an answer over in pieces.
+          // USB delivers a response in pieces.
           for (const piece of reader.receive(bytes).match(/.{1,5}/gs) ?? [])
             queueMicrotask(() => send(piece));
         },
@@ -128,7 +135,7 @@ export function twn4OnUsb(reader: Twn4): Serial & { send(text: string): void } {
   };
 }
 
-/** Puts the reader behind a pseudo-terminal that will stand at `path`. The answer pulls the plug. */
+/** Exposes the reader as a pseudo-terminal at `path`. Returns a function that unplugs it. */
 export function twn4OnLine(reader: Twn4, path: string): () => Promise<void> {
   const socat = spawn(toolPath("socat") ?? "socat", [`pty,raw,echo=0,link=${path}`, "stdio"], {
     stdio: ["pipe", "pipe", "ignore"],

@@ -1,20 +1,21 @@
-// A fake printer on a USB cable: the fake PJL printer behind a pseudo-terminal, under the names Linux gives a real one.
+// Simulates a USB printer: the fake PJL printer behind a pseudo-terminal, under the device paths that Linux
+// gives a real one.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { access, mkdir, open, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { UsbPlaces } from "../../daemon/printing/printers/drivers/usb.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { toolPath } from "../setup/tools.ts";
 import { DeadlineError } from "../runner/deadline.ts";
+import { toolPath } from "../setup/tools.ts";
 
 export const usbPlacesIn = (folder: string): UsbPlaces => ({
   devices: join(folder, "dev"),
   classes: join(folder, "class"),
 });
 
-/** Writes the device id where the kernel would keep it. */
-export async function tellDeviceId(
+/** Writes the device id to the sysfs path where the kernel would expose it. */
+export async function writeDeviceId(
   { classes }: UsbPlaces,
   name: string,
   id: string,
@@ -27,7 +28,10 @@ export async function tellDeviceId(
 
 const plugMs = 5_000;
 
-/** Resolves once the device stands there; the answer pulls the cable. `port`: the fake PJL printer's. */
+/**
+ * Connects the fake PJL printer on `port` as a USB device. Resolves, once the device exists, to a function
+ * that unplugs it.
+ */
 export async function plugInPrinter(
   places: UsbPlaces,
   name: string,
@@ -52,8 +56,8 @@ export async function plugInPrinter(
     if (systemClock.monotonic() > until) throw new DeadlineError("socat made no line");
     await systemClock.sleep(5);
   }
-  await tellDeviceId(places, name, id);
-  // The cable stays plugged in without a reader; a terminal's other end would see a hang-up.
+  await writeDeviceId(places, name, id);
+  // Keep the device open, so that the pseudo-terminal does not hang up while the box has it closed.
   const held = await open(device, "r+");
   let pulled = false;
   return async () => {

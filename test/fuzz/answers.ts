@@ -1,20 +1,19 @@
-// Generates printers' answers by IPP, by SNMP and by DNS-SD, with anything wrong in them, and reads each by the very code that hears
-// printers.
+// Fuzzes printers' IPP, SNMP and DNS-SD responses, and parses each with the product's own code.
 import type { Socket } from "node:dgram";
 import { EventEmitter } from "node:events";
-import { decode, BadMessage, encode } from "../../daemon/ipp-protocol/codec.ts";
+import { BadMessage, decode, encode } from "../../daemon/ipp-protocol/codec.ts";
 import type { Group, Message } from "../../daemon/ipp-protocol/message.ts";
-import { openLine } from "../../daemon/printing/printers/discovery/browse.ts";
+import { openMulticastDns } from "../../daemon/printing/printers/discovery/browse.ts";
 import { Announcements } from "../../daemon/printing/printers/discovery/records.ts";
 import {
-  findJob,
-  leftAside,
-  readAnnounced,
+  findJobByToken,
+  listIgnoredAttributes,
+  readAnnouncedCapabilities,
+  readFirstJob,
   readStatus,
-  readTheJob,
 } from "../../daemon/printing/printers/drivers/ipp-messages.ts";
-import type { Value } from "../../daemon/printing/printers/snmp/ber.ts";
-import { type Answer, decodeAnswer } from "../../daemon/printing/printers/snmp/codec.ts";
+import type { SnmpValue } from "../../daemon/printing/printers/snmp/ber.ts";
+import { decodeSnmpResponse, type SnmpResponse } from "../../daemon/printing/printers/snmp/codec.ts";
 import {
   readAlerts,
   readLifeCount,
@@ -22,20 +21,30 @@ import {
   readSupplies,
 } from "../../daemon/printing/printers/snmp/mib.ts";
 import { SnmpSession } from "../../daemon/printing/printers/snmp/session.ts";
-import { type Keys, keysAt, snmpUser } from "../../daemon/printing/printers/snmp/user.ts";
+import { deriveSnmpUser, localizeKeys, type SnmpKeys } from "../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
-import { describe, jobGroupOf, reply } from "../fakes/printer-answers.ts";
+import { buildReply, describeFakePrinter, jobGroupOf } from "../fakes/printer-answers.ts";
 import { createEngine, type FakeJob } from "../fakes/printer-engine.ts";
-import { agentEngine, answerTo, element, pduOf, reportOf, securely } from "../fakes/snmp-nonsense.ts";
+import {
+  agentEngine,
+  berElement,
+  buildSnmpResponse,
+  buildUsmReport,
+  pduOf,
+  wrapInSnmpV3,
+} from "../fakes/snmp-nonsense.ts";
 import { Chance } from "./chance.ts";
-import { any } from "./grammar.ts";
-import { spoilt } from "./mutate.ts";
+import { arbitraryAttribute } from "./grammar.ts";
+import { mutateBytes } from "./mutate.ts";
 
-interface Language {
-  /** Answer as a printer might give it: mostly spoilt, some sound. */
+interface Protocol {
+  /** Generates a printer's response: usually corrupted, sometimes valid. */
   answer(chance: Chance): Uint8Array;
-  /** Result of reading it; undefined: it is no answer. Throws errors that the product does not expect. */
+  /**
+   * Parses a response; returns undefined if it is rejected. Throws any error that the product would not
+   * handle.
+   */
   read(bytes: Uint8Array): unknown;
 }
 
@@ -54,28 +63,36 @@ const job: FakeJob = {
   ticket: { copies: 1, duplex: false, numberUp: 1, ranges: [], monochrome: false, finishings: [] },
 };
 
-/** Attributes with values of any kind where a printer's own would be. */
-const wild = ({ tag, attributes }: Group, chance: Chance): Group => ({
+/** Replaces some attribute values with arbitrary ones. */
+const withArbitraryValues = ({ tag, attributes }: Group, chance: Chance): Group => ({
   tag,
-  attributes: attributes.map((each) => (chance.once(8) ? any(chance, each.name) : each)),
+  attributes: attributes.map((each) => (chance.once(8) ? arbitraryAttribute(chance, each.name) : each)),
 });
 
-/** To this very request, unless that is what is wrong. */
+/** Generates a response that has the request's id, unless the corruption hits the id. */
 export function ippAnswer(request: Pick<Message, "requestId">, chance: Chance): Uint8Array {
-  const whole = reply({ ...request, version: [2, 0], code: 0, groups: [] }, 0, [
-    describe({}, engine, {}),
+  const whole = buildReply({ ...request, version: [2, 0], code: 0, groups: [] }, 0, [
+    describeFakePrinter({}, engine, {}),
     jobGroupOf(job, {}),
   ]);
-  return spoilt(encode({ ...whole, groups: whole.groups.map((group) => wild(group, chance)) }), chance, 2);
+  return mutateBytes(
+    encode({ ...whole, groups: whole.groups.map((group) => withArbitraryValues(group, chance)) }),
+    chance,
+    2,
+  );
 }
 
-const ipp: Language = {
+const ipp: Protocol = {
   answer: (chance) => ippAnswer({ requestId: 1 }, chance),
   read(bytes) {
     try {
       const { message } = decode(bytes, 1024 * 1024);
-      const job = [readTheJob(message), findJob(message, "Q0123456789abcdef"), leftAside(message)];
-      return [readAnnounced(message, 1), readStatus(message), job];
+      const job = [
+        readFirstJob(message),
+        findJobByToken(message, "Q0123456789abcdef"),
+        listIgnoredAttributes(message),
+      ];
+      return [readAnnouncedCapabilities(message, 1), readStatus(message), job];
     } catch (error) {
       if (error instanceof BadMessage) return undefined;
       throw error;
@@ -83,61 +100,61 @@ const ipp: Language = {
   },
 };
 
-/** Numbers, text, identifiers and nothing, where either belongs. */
+/** Generates an SNMP value of an arbitrary type: a number, text, an OID or null. */
 function snmpValue(chance: Chance): Uint8Array {
   const tag = chance.pick([2, 2, 4, 4, 5, 6, 0x41, 0x42, 0x46, 0x82]);
-  return element(tag, tag === 5 || tag === 0x82 ? [] : chance.bytes(chance.below(tag === 4 ? 60 : 6)));
+  return berElement(tag, tag === 5 || tag === 0x82 ? [] : chance.bytes(chance.below(tag === 4 ? 60 : 6)));
 }
 
-/** `oids`: as they were asked; the answer lies one row further on. */
+/** Generates a response for the row that follows each of the requested `oids`. */
 export function snmpAnswer(id: Uint8Array, oids: readonly Uint8Array[], chance: Chance): Uint8Array {
   const bindings = oids.map((oid) =>
-    element(0x30, element(6, oid, [1 + chance.below(3)]), snmpValue(chance)),
+    berElement(0x30, berElement(6, oid, [1 + chance.below(3)]), snmpValue(chance)),
   );
-  return spoilt(answerTo(id, bindings, chance.once(20) ? chance.below(9) : 0), chance, 2);
+  return mutateBytes(buildSnmpResponse(id, bindings, chance.once(20) ? chance.below(9) : 0), chance, 2);
 }
 
 const column = Uint8Array.of(0x2b, 6, 1, 2, 1, 43, 11, 1, 1, 6);
 
-const keeper = snmpUser({
+const snmpReader = deriveSnmpUser({
   user: "quoin",
   authentication: "sha256",
   password: "correct horse",
   encryption: "battery staple",
 });
-const keys = keysAt(keeper, agentEngine);
+const keys = localizeKeys(snmpReader, agentEngine);
 
-/** By version 3, spoilt before it was signed and encrypted, or after. */
+/** Generates an SNMPv3 response, corrupted before or after it is signed and encrypted. */
 function secureAnswer(chance: Chance): Uint8Array {
-  const bindings = [element(0x30, element(6, column, [1]), snmpValue(chance))];
+  const bindings = [berElement(0x30, berElement(6, column, [1]), snmpValue(chance))];
   const pdu = chance.once(3)
-    ? reportOf(chance.below(8))
+    ? buildUsmReport(chance.below(8))
     : pduOf(Uint8Array.of(1), bindings, chance.once(9) ? 16 : 0);
   const signed = chance.pick([keys, keys, { signs: keys.signs }, {}]);
-  return spoilt(securely(spoilt(pdu, chance, 2), 1, signed as Keys), chance, 6);
+  return mutateBytes(wrapInSnmpV3(mutateBytes(pdu, chance, 2), 1, signed as SnmpKeys), chance, 6);
 }
 
-const introduction = securely(reportOf(4), 1, {});
+const introduction = wrapInSnmpV3(buildUsmReport(4), 1, {});
 
-/** Reads an answer as a box that has met that engine. */
-function heardSecurely(bytes: Uint8Array): Answer | undefined {
-  const session = new SnmpSession(keeper, { clock: systemClock, random: systemRandom });
+/** Parses an SNMPv3 response in a session that has already discovered the agent's engine. */
+function parseSecureAnswer(bytes: Uint8Array): SnmpResponse | undefined {
+  const session = new SnmpSession(snmpReader, { clock: systemClock, random: systemRandom });
   session.hear(introduction, 1);
-  const heard = session.hear(bytes, 1);
-  // The next question must still be possible.
+  const response = session.hear(bytes, 1);
+  // The session must still be able to build the next request.
   session.buildRequest(2, ["1.3.6.1"]);
-  return typeof heard === "string" ? { requestId: 1, error: 0, bindings: [] } : heard;
+  return typeof response === "string" ? { requestId: 1, error: 0, bindings: [] } : response;
 }
 
-const snmp: Language = {
+const snmp: Protocol = {
   answer: (chance) =>
     chance.once(2)
       ? secureAnswer(chance)
       : snmpAnswer(Uint8Array.of(0, 0, 0, 1), Array<Uint8Array>(1 + chance.below(5)).fill(column), chance),
   read(bytes) {
-    const answer = decodeAnswer(bytes) ?? heardSecurely(bytes);
+    const answer = decodeSnmpResponse(bytes) ?? parseSecureAnswer(bytes);
     if (answer === undefined) return undefined;
-    const rows = new Map<string, readonly Value[]>([["1.1", answer.bindings.map(({ value }) => value)]]);
+    const rows = new Map<string, readonly SnmpValue[]>([["1.1", answer.bindings.map(({ value }) => value)]]);
     return [readState(rows), readLifeCount(rows), readAlerts(rows), readSupplies(rows, rows)];
   },
 };
@@ -146,7 +163,7 @@ const label = (text: string): Uint8Array => {
   const bytes = Buffer.from(text).subarray(0, 63);
   return Buffer.concat([Uint8Array.of(bytes.length), bytes]);
 };
-/** Name of a host or service, with what stands before it. */
+/** Encodes a DNS name: the labels in `before`, followed by `domain`. */
 const nameOf = (domain: string, ...before: readonly string[]): Uint8Array =>
   Buffer.concat([...before, ...domain.split(".")].map(label).concat(Uint8Array.of(0)));
 
@@ -163,7 +180,10 @@ const services = ["_ipp._tcp.local", "_ipps._tcp.local"] as const;
 const words = ["Hall", "Étage 2 (couleur)", "a.b", "", "x".repeat(63), "<script>", "\u0000\u202e"] as const;
 const paths = ["ipp/print", "", "//", "%00", "a b"] as const;
 
-/** A pointer, a server, its facts and its address (RFC 6763), any but the first missing at times. */
+/**
+ * Generates a DNS-SD announcement (RFC 6763): a PTR record, and SRV, TXT and address records that are
+ * sometimes missing.
+ */
 export function announcement(chance: Chance): Uint8Array {
   const service = chance.pick(services);
   const name = nameOf(service, chance.pick(words));
@@ -180,45 +200,46 @@ export function announcement(chance: Chance): Uint8Array {
     record(name, 16, 4500, ...facts.map(label)),
     record(host, 1, 120, Uint8Array.of(192, 0, 2, 20)),
   ].filter(() => !chance.once(5));
-  // At times as a question that brings answers it knows.
+  // Sometimes mark the packet as a query that carries known answers.
   const head = Uint8Array.of(0, 0, chance.once(8) ? 0 : 0x84, 0, 0, 0, 0, 1 + others.length, 0, 0, 0, 0);
   return Buffer.concat([head, record(nameOf(service), 12, chance.once(9) ? 0 : 4500, name), ...others]);
 }
 
-/** Packets come to the line as from a socket; questions go nowhere. */
+/** A fake socket: the test emits packets on it, and outgoing queries are dropped. */
 const wire = Object.assign(new EventEmitter(), {
   bind: (_port: number, _host: string, bound: () => void) => bound(),
   send: () => undefined,
 });
-const line = await openLine(wire as unknown as Socket, { multicast: false });
-let heard: Announcements | undefined;
+const line = await openMulticastDns(wire as unknown as Socket, { multicast: false });
+let announcements: Announcements | undefined;
 line.on("response", ({ answers = [], additionals = [] }) => {
-  heard = new Announcements();
-  heard.add([...answers, ...additionals], "192.0.2.20");
+  announcements = new Announcements();
+  announcements.add([...answers, ...additionals], "192.0.2.20");
 });
 
-const dnsSd: Language = {
-  answer: (chance) => spoilt(announcement(chance), chance, 4),
+const dnsSd: Protocol = {
+  answer: (chance) => mutateBytes(announcement(chance), chance, 4),
   read(bytes) {
-    heard = undefined;
+    announcements = undefined;
     wire.emit("message", Buffer.from(bytes), { address: "192.0.2.20" });
-    // Missing records are asked for by the names that came.
-    if (heard !== undefined) line.query({ questions: [...(heard as Announcements).missing()] });
-    return (heard as Announcements | undefined)?.printers();
+    // Also query the missing records, because that encodes the names that were received.
+    if (announcements !== undefined)
+      line.query({ questions: [...(announcements as Announcements).missing()] });
+    return (announcements as Announcements | undefined)?.printers();
   },
 };
 
-const languages = { ipp, snmp, "dns-sd": dnsSd } as const satisfies Readonly<Record<string, Language>>;
+const protocols = { ipp, snmp, "dns-sd": dnsSd } as const satisfies Readonly<Record<string, Protocol>>;
 
-/** Limit of one printer's record in the store: what is read must have been cut to less. */
-const mostRead = 64 * 1024;
+/** Size limit of one printer's record in the store. The parser must truncate its result to less. */
+const maxResultBytes = 64 * 1024;
 
-export const takesAnswer =
-  (language: keyof typeof languages) =>
+export const fuzzPrinterAnswer =
+  (protocol: keyof typeof protocols) =>
   (seed: number, index: number): boolean => {
-    const { answer, read } = languages[language];
-    const told = read(answer(new Chance(seed, index)));
-    if (told !== undefined && JSON.stringify(told).length > mostRead)
+    const { answer, read } = protocols[protocol];
+    const result = read(answer(new Chance(seed, index)));
+    if (result !== undefined && JSON.stringify(result).length > maxResultBytes)
       throw new Error("more is read than a record may hold");
-    return told !== undefined;
+    return result !== undefined;
   };

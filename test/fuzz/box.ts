@@ -1,27 +1,27 @@
-// Runs a whole box for the fuzzer: real intake, spool and inspection, in a process of its own. Watched from outside: its memory as the
-// kernel counts it, its log, its end.
+// Runs a whole box for the fuzzer in its own process, with real intake, spool and inspection, and monitors
+// its memory, log and exit from outside.
 import { readFile } from "node:fs/promises";
 import { newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 
 export interface FuzzedBox {
   readonly port: number;
-  /** Resident bytes; undefined when it is gone. */
+  /** Returns the resident memory in bytes, or undefined if the process has exited. */
   memory(): Promise<number | undefined>;
-  /** Longest event-loop stall, ms. */
+  /** Returns the longest event-loop stall, in ms. */
   longestStall(): Promise<number>;
-  /** Lines it logged as errors. */
+  /** Returns the lines that the box logged as errors. */
   loggedErrors(): readonly string[];
-  /** Jobs it took, those that wait and those that ended: how deep the inputs come. */
+  /** Returns the number of accepted jobs, held or ended. It shows how many inputs got past parsing. */
   jobs(): Promise<number>;
-  /** Sets a printer up, or at another address: it is asked all that it can. */
+  /** Adds a printer or changes its address, which makes the box query its capabilities. */
   setPrinter(printer: string, uri: string): Promise<void>;
   /** Searches for printers, as an administrator at the console does. */
   discoverPrinters(): Promise<void>;
-  /** Its exit code. */
+  /** Stops the box and returns its exit code. */
   stop(): Promise<number | null>;
 }
 
-/** All inputs come from one address, and a good part of them are jobs that are taken. */
+/** The per-user limits are high, because all inputs come from one address and many are accepted as jobs. */
 const config = `version: 1
 spool:
   maxBytesPerPerson: 8 GiB
@@ -32,7 +32,7 @@ log:
 
 export async function startFuzzedBox(): Promise<FuzzedBox> {
   const paper = await newDirectory();
-  // Open to its networks, so that it announces itself there and hears others.
+  // Listen on all interfaces, so that the box announces itself and receives announcements.
   const box = await startBoxProcess({ config, listen: { http: "0.0.0.0:0", ipp: "127.0.0.1:0" } });
   const { client } = box;
   await client.call("PUT /api/v1/prices/{price}", {

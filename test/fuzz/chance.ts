@@ -1,10 +1,11 @@
-// Seeded chance: input number i of seed s is the same for ever, on every machine, whatever was drawn before.
+// A seeded random generator. Input i of seed s is always the same, on every machine, regardless of earlier
+// inputs.
 
 export class Chance {
   #state: number;
 
   constructor(seed: number, index: number) {
-    // Two rounds of a 32-bit mix, so that neighbours share nothing.
+    // Mix twice, so that neighbouring seeds and indexes are uncorrelated.
     this.#state = mix(mix(seed >>> 0) ^ mix((index + 0x9e3779b9) >>> 0));
   }
 
@@ -20,7 +21,7 @@ export class Chance {
   below(below: number): number {
     return this.next() % below;
   }
-  /** True once in `times`. */
+  /** Returns true with a probability of 1 in `times`. */
   once(times: number): boolean {
     return this.below(times) === 0;
   }

@@ -1,23 +1,24 @@
-// The fuzzer's own rules, and a small share of its run with every test: the long one is `npm run fuzz`.
+// Tests the fuzzer itself, and runs a short fuzzing pass. `npm run fuzz` runs the long one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decode } from "../../daemon/ipp-protocol/codec.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { door, MemoryService } from "../daemon/ipp/exchange.ts";
+import { MemoryService, startIppServer } from "../daemon/ipp/ipp-client.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { printMeanwhile } from "./good-client.ts";
 import { type Kind, kinds, runMass } from "./mass.ts";
-import { input } from "./mutate.ts";
+import { generateInput } from "./mutate.ts";
 import { runSockets } from "./sockets.ts";
-import { isSweep } from "../runner/sweeps.ts";
 
 const seed = 11;
 
 test("an input is the same for ever, and another seed makes others", () => {
-  for (const index of [0, 1, 77, 12_345]) assert.deepEqual(input(seed, index), input(seed, index));
-  assert.notDeepEqual(input(seed, 5), input(seed + 1, 5));
+  for (const index of [0, 1, 77, 12_345])
+    assert.deepEqual(generateInput(seed, index), generateInput(seed, index));
+  assert.notDeepEqual(generateInput(seed, 5), generateInput(seed + 1, 5));
   const whole = Array.from({ length: 400 }, (_, index) => {
     try {
-      return decode(input(seed, index)).message.groups.length;
+      return decode(generateInput(seed, index)).message.groups.length;
     } catch {
       return 0;
     }
@@ -48,7 +49,7 @@ test("200 inputs over sockets in every framing: none stuck, no mistake of ours, 
     headMs: 500,
     keepAliveMs: 300,
   };
-  const port = await door(service, { limits }, context);
+  const port = await startIppServer(service, { limits }, context);
   const stop = { asked: false };
   const printing = printMeanwhile(port, stop, systemClock);
   const counts = await runSockets(

@@ -1,21 +1,25 @@
-// Prints as a good client beside the bad ones, which must not disturb it. In a long run it has a process of its own: what it waits for is
-// the listener, not the fuzzer's work.
-import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
+// A well-behaved client that prints during fuzzing and must not be disturbed by it. In long runs it has its
+// own process, so that it measures the box's latency and not the fuzzer's load.
+
 import { boolean, integer } from "../../daemon/ipp-protocol/build.ts";
+import { operations, statuses } from "../../daemon/ipp-protocol/codes.ts";
 import type { Attribute } from "../../daemon/ipp-protocol/message.ts";
-import { ask, type IppRequest, type IppAnswer, jobId, pdf } from "../daemon/ipp/exchange.ts";
+import { type Clock, systemClock } from "../../daemon/runtime/clock.ts";
+import { type IppAnswer, type IppRequest, jobIdOf, pdf, sendIpp } from "../daemon/ipp/ipp-client.ts";
 
 export interface GoodClient {
-  /** ms of each request, from connecting to the answer. */
+  /** Duration of each request in ms, from connecting to the response. */
   readonly tookMs: number[];
-  /** Anything but successful-ok: the request and the status, or what broke. */
+  /** Requests that did not end in successful-ok, each with its status or error. */
   readonly failed: string[];
 }
 
 const last = boolean("last-document", true);
 
-/** Prints in one request and in two, looks at its jobs and gives them up, from an address of its own, until told to stop. */
+/**
+ * Until `stop.asked` is set, keeps printing (in one request and in two), listing and canceling jobs from its
+ * own address.
+ */
 export async function printMeanwhile(
   port: number,
   stop: { readonly asked: boolean },
@@ -24,18 +28,20 @@ export async function printMeanwhile(
   const good: GoodClient = { tookMs: [], failed: [] };
   const timed = async (what: string, asking: IppRequest): Promise<IppAnswer | undefined> => {
     const started = clock.monotonic();
-    const heard = await ask(port, { ...asking, from: "127.0.0.77" }).catch((error: unknown) => String(error));
+    const response = await sendIpp(port, { ...asking, from: "127.0.0.77" }).catch((error: unknown) =>
+      String(error),
+    );
     good.tookMs.push(clock.monotonic() - started);
-    if (typeof heard !== "string" && heard.status === statuses.ok) return heard;
+    if (typeof response !== "string" && response.status === statuses.ok) return response;
     good.failed.push(
-      `${what}: ${typeof heard === "string" ? heard : `HTTP ${heard.http}, status ${heard.status}`}`,
+      `${what}: ${typeof response === "string" ? response : `HTTP ${response.http}, status ${response.status}`}`,
     );
     return undefined;
   };
   while (!stop.asked) {
     const printed = await timed("Print-Job", { code: operations.printJob, document: pdf });
     const created = await timed("Create-Job", { code: operations.createJob });
-    const id = (heard: IppAnswer): Attribute => integer("job-id", jobId(heard));
+    const id = (response: IppAnswer): Attribute => integer("job-id", jobIdOf(response));
     if (created)
       await timed("Send-Document", {
         code: operations.sendDocument,

@@ -1,5 +1,6 @@
-// Generates requests as clients make them, from the grammar: the right groups, names and tags, with values of every kind, sane and odd.
-import { attribute, languageOf } from "../../daemon/ipp-protocol/build.ts";
+// Generates well-formed IPP requests, with the right groups, names and tags, and both ordinary and unusual
+// values.
+import { attribute, charsetAndLanguage } from "../../daemon/ipp-protocol/build.ts";
 import { operations } from "../../daemon/ipp-protocol/codes.ts";
 import {
   type Attribute,
@@ -123,7 +124,7 @@ const textTags = [
   tags.mimeMediaType,
 ] as const;
 
-function value(chance: Chance, depth: number): Value {
+function arbitraryValue(chance: Chance, depth: number): Value {
   switch (chance.below(depth > 6 ? 9 : 11)) {
     case 0:
     case 1:
@@ -155,21 +156,23 @@ function value(chance: Chance, depth: number): Value {
       return {
         tag: tags.begCollection,
         value: Array.from({ length: chance.below(4) }, () =>
-          any(chance, chance.pick(memberNames), depth + 1),
+          arbitraryAttribute(chance, chance.pick(memberNames), depth + 1),
         ),
       };
   }
 }
 
-/** Any values at all. */
-export const any = (chance: Chance, name: string, depth = 0): Attribute => ({
+/** Generates an attribute with arbitrary values. */
+export const arbitraryAttribute = (chance: Chance, name: string, depth = 0): Attribute => ({
   name,
-  values: Array.from({ length: chance.once(4) ? 1 + chance.below(4) : 1 }, () => value(chance, depth)),
+  values: Array.from({ length: chance.once(4) ? 1 + chance.below(4) : 1 }, () =>
+    arbitraryValue(chance, depth),
+  ),
 });
 
-/** Values a real client would send there, most of the time. */
-function likely(chance: Chance, name: string): Attribute {
-  if (chance.once(4)) return any(chance, name);
+/** Generates an attribute that usually has the values that a real client would send. */
+function likelyAttribute(chance: Chance, name: string): Attribute {
+  if (chance.once(4)) return arbitraryAttribute(chance, name);
   switch (name) {
     case "copies":
     case "number-up":
@@ -189,7 +192,13 @@ function likely(chance: Chance, name: string): Attribute {
       return {
         name,
         values: [
-          { tag: tags.begCollection, value: [any(chance, "media-size", 1), any(chance, "media-source", 1)] },
+          {
+            tag: tags.begCollection,
+            value: [
+              arbitraryAttribute(chance, "media-size", 1),
+              arbitraryAttribute(chance, "media-source", 1),
+            ],
+          },
         ],
       };
     case "document-format":
@@ -211,24 +220,24 @@ function likely(chance: Chance, name: string): Attribute {
   }
 }
 
-/** Without repeats: what comes twice is the mutator's business. */
-function some(chance: Chance, names: readonly [string, ...string[]], most: number): Attribute[] {
-  const chosen = new Set(Array.from({ length: chance.below(most) }, () => chance.pick(names)));
-  return [...chosen].map((name) => likely(chance, name));
+/** Generates a random subset of the named attributes. Duplicates are left to the mutator. */
+function someAttributes(chance: Chance, names: readonly [string, ...string[]], max: number): Attribute[] {
+  const chosen = new Set(Array.from({ length: chance.below(max) }, () => chance.pick(names)));
+  return [...chosen].map((name) => likelyAttribute(chance, name));
 }
 
-export function message(chance: Chance): Message {
+export function generateRequest(chance: Chance): Message {
   const operation: Attribute[] = [
-    ...languageOf("en"),
+    ...charsetAndLanguage("en"),
     attribute("printer-uri", tags.uri, chance.once(3) ? chance.pick(uris) : "ipp://localhost/ipp/print"),
-    ...some(chance, operationNames, 7),
+    ...someAttributes(chance, operationNames, 7),
   ];
   const groups: Group[] = [{ tag: tags.operation, attributes: operation }];
-  if (chance.once(2)) groups.push({ tag: tags.job, attributes: some(chance, templateNames, 7) });
+  if (chance.once(2)) groups.push({ tag: tags.job, attributes: someAttributes(chance, templateNames, 7) });
   if (chance.once(20))
     groups.push({
       tag: chance.pick([tags.job, tags.printer, tags.unsupported, tags.subscription, 0x0f]),
-      attributes: some(chance, templateNames, 3),
+      attributes: someAttributes(chance, templateNames, 3),
     });
   return {
     version: chance.pick([
@@ -245,10 +254,13 @@ export function message(chance: Chance): Message {
   };
 }
 
-/** A job as a sound client sends it, options aside: what follows it meets intake, spool and inspection. */
-export function printing(chance: Chance): Message {
+/**
+ * Generates a valid print request with random options, so that its document reaches intake, spool and
+ * inspection.
+ */
+export function generatePrintRequest(chance: Chance): Message {
   const operation: Attribute[] = [
-    ...languageOf("en"),
+    ...charsetAndLanguage("en"),
     attribute("printer-uri", tags.uri, `ipp://localhost/ipp/print/${chance.pick(["main", "direct"])}`),
     attribute("requesting-user-name", tags.name, chance.pick(["ann", "nobody"])),
     attribute(
@@ -259,7 +271,7 @@ export function printing(chance: Chance): Message {
   ];
   const groups: Group[] = [
     { tag: tags.operation, attributes: operation },
-    { tag: tags.job, attributes: some(chance, templateNames, 7) },
+    { tag: tags.job, attributes: someAttributes(chance, templateNames, 7) },
   ];
   const code = chance.once(6) ? operations.createJob : operations.printJob;
   return { version: [2, 0], code, requestId: 1 + chance.below(1000), groups };

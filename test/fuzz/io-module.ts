@@ -1,18 +1,18 @@
-// Spoils what an I/O module answers by Modbus TCP, and has it read by the client that counts copies and gives cards out: no count may be made
-// up.
+// Fuzzes an I/O module's Modbus TCP responses against the client that counts copies and dispenses cards. The
+// client must never invent a count.
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer } from "node:net";
-import { openIoModule } from "../../devices/transport/io-module.ts";
 import { DeviceFault } from "../../devices/faults.ts";
+import { openIoModule } from "../../devices/transport/io-module.ts";
 import { Chance } from "./chance.ts";
-import { spoilt } from "./mutate.ts";
+import { mutateBytes } from "./mutate.ts";
 
 const inputs = 2;
 const bytes = 8;
-/** Bytes before the counters: transaction, protocol, length, unit, function and the number of bytes that follow. */
+/** Number of bytes before the counters: transaction, protocol, length, unit, function and byte count. */
 const headLength = 9;
 
-/** Counters of the module, which it sends as they are, or first spoilt by `change`. */
+/** The module's counters, and an optional `change` that corrupts the response. */
 interface ModuleState {
   readonly counters: Uint8Array;
   change?: ((answer: Uint8Array) => Uint8Array) | undefined;
@@ -20,8 +20,8 @@ interface ModuleState {
 
 let played: ModuleState = { counters: new Uint8Array(bytes) };
 
-/** Port of a module on loopback that restarts after each spoilt answer. */
-async function startedModule(): Promise<number> {
+/** Starts a module on loopback that restarts after each corrupted response, and returns its port. */
+async function startFuzzedModule(): Promise<number> {
   const server = createServer((socket) => {
     socket.on("error", () => undefined);
     socket.on("data", (question) => {
@@ -48,8 +48,8 @@ const countsIn = (counters: Uint8Array): string => {
   return String(Array.from({ length: inputs }, (_, input) => view.getUint32(4 * input)));
 };
 
-/** Places of the counters: behind the first head, and behind each further answer, since a spoilt one may hold several. */
-const answersIn = (sent: Uint8Array): number[] => {
+/** Returns the offsets at which counters can start. A corrupted response may contain several headers. */
+const findCounterOffsets = (sent: Uint8Array): number[] => {
   const head = Buffer.of(1, 4, bytes);
   const found = [headLength];
   for (let at = Buffer.from(sent).indexOf(head); at >= 0; at = Buffer.from(sent).indexOf(head, at + 1))
@@ -57,13 +57,16 @@ const answersIn = (sent: Uint8Array): number[] => {
   return found;
 };
 
-/** A count that is read stands in the answer, and whatever it was, the next answer is read as it is. */
-export async function takesModuleAnswers(seed: number, index: number): Promise<boolean> {
+/**
+ * Checks that any count that is read appears in the response, and that the next valid response is read
+ * correctly.
+ */
+export async function fuzzModuleAnswers(seed: number, index: number): Promise<boolean> {
   const chance = new Chance(seed, index);
   const counters = chance.bytes(bytes);
   let sent: Uint8Array = counters;
-  played = { counters, change: (answer) => (sent = spoilt(answer, chance, 4)) };
-  port ??= startedModule();
+  played = { counters, change: (answer) => (sent = mutateBytes(answer, chance, 4)) };
+  port ??= startFuzzedModule();
   const module = openIoModule(`127.0.0.1:${await port}`, () => new BlockList());
   const read = async (): Promise<string | undefined> => {
     try {
@@ -75,9 +78,12 @@ export async function takesModuleAnswers(seed: number, index: number): Promise<b
   };
   try {
     const first = await read();
-    if (first !== undefined && !answersIn(sent).some((at) => first === countsIn(sent.slice(at, at + bytes))))
+    if (
+      first !== undefined &&
+      !findCounterOffsets(sent).some((at) => first === countsIn(sent.slice(at, at + bytes)))
+    )
       throw new Error(`read ${first} in ${Buffer.from(sent).toString("hex")}`);
-    // The connection may end only now.
+    // Retry once, because the old connection may close only now.
     const next = (await read()) ?? (await read());
     if (next !== countsIn(counters)) throw new Error(`then read ${next} instead of ${countsIn(counters)}`);
     return first !== undefined;

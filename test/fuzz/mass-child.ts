@@ -1,19 +1,22 @@
-// Runs many inputs of one kind, in a process of its own, so that a hang or a crash is seen from outside.
+// Child process that runs many fuzz inputs of one kind, so that the parent can detect a hang or a crash.
 import { type Counts, type Kind, runMass } from "./mass.ts";
 
-/** Report of the process, now and then and at its end. */
+/** Progress report, sent periodically and at the end. */
 export interface MassReport extends Counts {
   readonly resident: number;
   readonly done: boolean;
 }
 
-// Most inputs are refused, and a stack costs more than everything else about a refusal.
+// Disable stack traces: most inputs are rejected, and capturing a stack is the largest cost of a rejection.
 Error.stackTraceLimit = 0;
 
 const [kind, seed, count] = process.argv.slice(2);
-const tell = (counts: Counts, done: boolean): void => {
-  const told: MassReport = { ...counts, resident: process.memoryUsage.rss(), done };
-  process.send?.(told);
+const sendReport = (counts: Counts, done: boolean): void => {
+  const report: MassReport = { ...counts, resident: process.memoryUsage.rss(), done };
+  process.send?.(report);
 };
-tell(await runMass(kind as Kind, Number(seed), Number(count), (counts) => tell(counts, false)), true);
+sendReport(
+  await runMass(kind as Kind, Number(seed), Number(count), (counts) => sendReport(counts, false)),
+  true,
+);
 process.disconnect();

@@ -1,56 +1,62 @@
-// Feeds many inputs straight into their readers.
+// Feeds many fuzz inputs directly into the product's parsers.
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { takesAnswer } from "./answers.ts";
-import { takesCardLines, takesKeyReports } from "./devices.ts";
-import { takesModuleAnswers } from "./io-module.ts";
-import { takesCoinEvents, takesHopperAnswers, takesMdbLines, takesNotifications } from "./payments.ts";
-import { takesPayfipAnswers, takesPayfipNotifications } from "./payfip.ts";
-import { takesPcProxReports, takesPcscResponses, takesTwn4Responses } from "./polled-readers.ts";
-import { takesRequest } from "./requests.ts";
+import { fuzzPrinterAnswer } from "./answers.ts";
+import { fuzzCardLines, fuzzKeyReports } from "./devices.ts";
+import { fuzzModuleAnswers } from "./io-module.ts";
+import { fuzzPayfipAnswers, fuzzPayfipNotifications } from "./payfip.ts";
+import { fuzzCoinEvents, fuzzHopperAnswers, fuzzMdbLines, fuzzNotifications } from "./payments.ts";
+import { fuzzPcProxReports, fuzzPcscResponses, fuzzTwn4Responses } from "./polled-readers.ts";
+import { fuzzRequest } from "./requests.ts";
 
 export interface Counts {
   inputs: number;
   taken: number;
-  /** The first that did what none may do. */
+  /** The first inputs that caused a failure. */
   readonly wrong: { readonly index: number; readonly what: string }[];
 }
 
-/** Says whether input number `index` was taken or refused; throws what is wrong with that. */
-type Take = (seed: number, index: number) => boolean | Promise<boolean>;
+/** Runs input number `index` and returns whether it was accepted. Throws if the product mishandled it. */
+type FuzzCase = (seed: number, index: number) => boolean | Promise<boolean>;
 
 export const kinds = {
-  requests: takesRequest,
-  "answers by IPP": takesAnswer("ipp"),
-  "answers by SNMP": takesAnswer("snmp"),
-  "answers by DNS-SD": takesAnswer("dns-sd"),
-  "coins by ccTalk": takesCoinEvents,
-  "hoppers by ccTalk": takesHopperAnswers,
-  "lines by MDB": takesMdbLines,
-  "notifications of payments": takesNotifications,
-  "answers of PayFiP": takesPayfipAnswers,
-  "notifications of PayFiP": takesPayfipNotifications,
-  "answers of I/O modules": takesModuleAnswers,
-  "lines of card readers": takesCardLines,
-  "reports of keyboards": takesKeyReports,
-  "responses by PC/SC": takesPcscResponses,
-  "responses of TWN4 readers": takesTwn4Responses,
-  "reports of rf IDEAS readers": takesPcProxReports,
-} as const satisfies Readonly<Record<string, Take>>;
+  requests: fuzzRequest,
+  "answers by IPP": fuzzPrinterAnswer("ipp"),
+  "answers by SNMP": fuzzPrinterAnswer("snmp"),
+  "answers by DNS-SD": fuzzPrinterAnswer("dns-sd"),
+  "coins by ccTalk": fuzzCoinEvents,
+  "hoppers by ccTalk": fuzzHopperAnswers,
+  "lines by MDB": fuzzMdbLines,
+  "notifications of payments": fuzzNotifications,
+  "answers of PayFiP": fuzzPayfipAnswers,
+  "notifications of PayFiP": fuzzPayfipNotifications,
+  "answers of I/O modules": fuzzModuleAnswers,
+  "lines of card readers": fuzzCardLines,
+  "reports of keyboards": fuzzKeyReports,
+  "responses by PC/SC": fuzzPcscResponses,
+  "responses of TWN4 readers": fuzzTwn4Responses,
+  "reports of rf IDEAS readers": fuzzPcProxReports,
+} as const satisfies Readonly<Record<string, FuzzCase>>;
 export type Kind = keyof typeof kinds;
 
-/** Kinds of which a tenth is run: printers' answers are long, and each answer of an I/O module takes connections. */
-const tenths: readonly Kind[] = [
+/**
+ * Kinds that get a tenth of the inputs, because printers' responses are long and each I/O module response
+ * needs connections.
+ */
+const slowKinds: readonly Kind[] = [
   "answers by IPP",
   "answers by SNMP",
   "answers by DNS-SD",
   "answers of I/O modules",
 ];
 
-/** Inputs of a kind in a run of `count`. */
+/** Returns how many inputs of a kind to run when `count` are requested. */
 export const countOf = (kind: Kind, count: number): number =>
-  tenths.includes(kind) ? Math.ceil(count / 10) : count;
+  slowKinds.includes(kind) ? Math.ceil(count / 10) : count;
 
-/** Parts that can be run alone. A wrong bit in what devices and providers of payments say could be money. */
+/**
+ * Groups of kinds that can be run separately. Payment devices and providers have their own group, because one
+ * wrong bit there could be money.
+ */
 export const parts = {
   requests: ["requests"],
   printers: ["answers by IPP", "answers by SNMP", "answers by DNS-SD"],
@@ -76,7 +82,7 @@ export async function runMass(
   count: number,
   progress: (counts: Counts) => void = () => undefined,
 ): Promise<Counts> {
-  const take: Take = kinds[kind];
+  const take: FuzzCase = kinds[kind];
   const counts: Counts = { inputs: 0, taken: 0, wrong: [] };
   const pause = countOf(kind, 5_000);
   for (; counts.inputs < count; counts.inputs++) {
@@ -87,7 +93,7 @@ export async function runMass(
     }
     if (counts.inputs % pause !== 0) continue;
     progress(counts);
-    // Work that an input started for later comes before the next.
+    // Yield, so that work that an input deferred runs before the next input.
     await systemClock.sleep(0);
   }
   return counts;

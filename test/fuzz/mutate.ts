@@ -1,9 +1,10 @@
-// Damages bytes: bits, lengths, pieces that are lost, doubled, moved or cut, and messages spliced together.
+// Mutates bytes: flips bits, corrupts lengths, drops, repeats, moves or truncates ranges, and splices
+// messages.
 import { encode } from "../../daemon/ipp-protocol/codec.ts";
 import { tags } from "../../daemon/ipp-protocol/message.ts";
-import { Chance } from "./chance.ts";
 import { flatTree, hiddenPages, pdfBytes, twoKids } from "../fixtures/pdf-bytes.ts";
-import { message, printing } from "./grammar.ts";
+import { Chance } from "./chance.ts";
+import { generatePrintRequest, generateRequest } from "./grammar.ts";
 
 const interesting = [
   0, 1, 2, 3, 4, 5, 0x0f, 0x10, 0x13, 0x21, 0x34, 0x37, 0x4a, 0x47, 0x7f, 0x80, 0xfe, 0xff,
@@ -12,7 +13,7 @@ const lengths = [0, 1, 2, 4, 8, 255, 256, 1023, 1024, 0x7fff, 0x8000, 0x8001, 0x
 
 type Mutation = (bytes: Uint8Array, chance: Chance) => Uint8Array;
 
-const joined = (...parts: readonly Uint8Array[]): Uint8Array => {
+const concatBytes = (...parts: readonly Uint8Array[]): Uint8Array => {
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of parts) {
@@ -22,13 +23,13 @@ const joined = (...parts: readonly Uint8Array[]): Uint8Array => {
   return whole;
 };
 
-/** Start and end of some stretch. */
-const stretch = (bytes: Uint8Array, chance: Chance): readonly [number, number] => {
+/** Picks a random range and returns its start and end. */
+const randomRange = (bytes: Uint8Array, chance: Chance): readonly [number, number] => {
   const from = chance.below(bytes.length + 1);
   return [from, Math.min(bytes.length, from + 1 + chance.below(40))];
 };
 
-/** Positions of length fields of attributes and values, as far as the message can still be walked. */
+/** Returns the offsets of the length fields of attributes and values, as far as the message can be parsed. */
 function lengthFields(bytes: Uint8Array): number[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const found: number[] = [];
@@ -61,27 +62,30 @@ const mutations: readonly [Mutation, ...Mutation[]] = [
     return bytes.with(at, length >> 8).with(at + 1, length & 0xff);
   },
   (bytes, chance) => {
-    const [from, to] = stretch(bytes, chance);
-    return joined(bytes.subarray(0, from), bytes.subarray(to));
+    const [from, to] = randomRange(bytes, chance);
+    return concatBytes(bytes.subarray(0, from), bytes.subarray(to));
   },
   (bytes, chance) => {
-    const [from, to] = stretch(bytes, chance);
-    return joined(bytes.subarray(0, to), bytes.subarray(from));
+    const [from, to] = randomRange(bytes, chance);
+    return concatBytes(bytes.subarray(0, to), bytes.subarray(from));
   },
   (bytes, chance) => {
     const at = chance.below(bytes.length + 1);
-    return joined(bytes.subarray(0, at), chance.bytes(1 + chance.below(20)), bytes.subarray(at));
+    return concatBytes(bytes.subarray(0, at), chance.bytes(1 + chance.below(20)), bytes.subarray(at));
   },
   (bytes, chance) => bytes.slice(0, chance.below(bytes.length + 1)),
   (bytes, chance) => {
-    const other = encode(message(chance));
-    return joined(bytes.subarray(0, chance.below(bytes.length)), other.subarray(chance.below(other.length)));
+    const other = encode(generateRequest(chance));
+    return concatBytes(
+      bytes.subarray(0, chance.below(bytes.length)),
+      other.subarray(chance.below(other.length)),
+    );
   },
   (bytes, chance) => {
-    // Collections without an end, as deep as the bytes go.
+    // Insert nested collections that are never closed.
     const open = Uint8Array.of(tags.begCollection, 0, 1, 0x63, 0, 0);
     const inner = Uint8Array.of(tags.memberName, 0, 0, 0, 1, 0x6d, tags.begCollection, 0, 0, 0, 0);
-    return joined(
+    return concatBytes(
       bytes.subarray(0, 9),
       open,
       ...Array.from({ length: chance.below(60) }, () => inner),
@@ -90,23 +94,23 @@ const mutations: readonly [Mutation, ...Mutation[]] = [
   },
 ];
 
-/** Input number `index` of `seed`: a request of the grammar, one in eight left whole. */
-export function input(seed: number, index: number): Uint8Array {
+/** Returns request number `index` of `seed`. One in eight is left unmutated. */
+export function generateInput(seed: number, index: number): Uint8Array {
   const chance = new Chance(seed, index);
-  return spoilt(encode(message(chance)), chance, 8);
+  return mutateBytes(encode(generateRequest(chance)), chance, 8);
 }
 
-/** A job that has a chance to be taken, with a document that has one to be read: half of either are whole. */
-export function job(
+/** Returns a print request and its document; each is left unmutated half of the time. */
+export function generateJob(
   seed: number,
   index: number,
 ): { readonly request: Uint8Array; readonly document: Uint8Array } {
   const chance = new Chance(seed ^ 0x10b, index);
-  const request = encode(printing(chance));
+  const request = encode(generatePrintRequest(chance));
   const document = chance.pick(documents);
   return {
     request: chance.once(2) ? request : chance.pick(mutations)(request, chance),
-    document: spoilt(document, chance, 2),
+    document: mutateBytes(document, chance, 2),
   };
 }
 
@@ -117,10 +121,10 @@ const documents: readonly [Uint8Array, ...Uint8Array[]] = [
   twoKids(),
 ];
 
-/** Mutated up to five times; one in `whole` left as it is. */
-export function spoilt(good: Uint8Array, chance: Chance, whole: number): Uint8Array {
+/** Mutates the bytes up to five times; one in `intactOneIn` is left unchanged. */
+export function mutateBytes(good: Uint8Array, chance: Chance, intactOneIn: number): Uint8Array {
   let bytes = good;
-  for (let times = chance.once(whole) ? 0 : 1 + chance.below(5); times > 0 && bytes.length > 0; times--)
+  for (let times = chance.once(intactOneIn) ? 0 : 1 + chance.below(5); times > 0 && bytes.length > 0; times--)
     bytes = chance.pick(mutations)(bytes, chance);
   return bytes;
 }

@@ -1,26 +1,32 @@
-// Spoils what payment devices and providers say, and reads it by the very code that credits coins, cards and payments: nothing may be credited
-// that was not paid.
+// Fuzzes messages from payment devices and providers against the product's code that credits coins, cards and
+// online payments. Nothing unpaid may be credited.
 import { createHmac } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { payzen } from "../../daemon/features/payments/providers/payzen.ts";
 import { stripe } from "../../daemon/features/payments/providers/stripe.ts";
 import {
-  type Check,
-  decode,
-  encode,
-  eventReply,
+  type ChecksumKind,
+  decodeFrame,
+  decodeLittleEndian,
+  encodeFrame,
   eventsSince,
   type MoneyEvent,
-  numberIn,
+  parseEventReply,
   parseMoneyName,
 } from "../../devices/payments/cctalk/codec.ts";
-import { hear, machineLine, noLine, readerLine, written } from "../../devices/payments/mdb/codec.ts";
+import {
+  emptyLineBuffer,
+  formatMdbAmount,
+  parseMachineLine,
+  parseReaderLine,
+  splitAdapterLines,
+} from "../../devices/payments/mdb/codec.ts";
 import { Chance } from "./chance.ts";
-import { spoilt } from "./mutate.ts";
+import { mutateBytes } from "./mutate.ts";
 
-/** Data of an answer, as the box reads it; undefined: it is asked for again. */
-function dataIn(frame: Uint8Array, check: Check): Uint8Array | undefined {
-  const answer = decode(frame, check);
+/** Returns a frame's data as the box parses it, or undefined if the box would repeat the request. */
+function dataIn(frame: Uint8Array, check: ChecksumKind): Uint8Array | undefined {
+  const answer = decodeFrame(frame, check);
   if (
     answer === undefined ||
     answer === "damaged" ||
@@ -32,22 +38,26 @@ function dataIn(frame: Uint8Array, check: Check): Uint8Array | undefined {
   return answer.data;
 }
 
-function heard(frame: Uint8Array, check: Check) {
+function parseEventFrame(frame: Uint8Array, check: ChecksumKind) {
   const data = dataIn(frame, check);
-  return data && eventReply(data);
+  return data && parseEventReply(data);
 }
 
-/** The box believes two equal answers, each of which came over a bad line. */
-export function takesCoinEvents(seed: number, index: number): boolean {
+/** Fuzzes coin events. The box trusts only two identical responses, so each is corrupted separately. */
+export function fuzzCoinEvents(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const check = chance.pick(["sum", "crc"] as const);
   const last = chance.below(256);
   const fresh = chance.below(3);
   const counter = fresh === 0 ? last : ((last + fresh - 1) % 255) + 1;
   const events = Array.from({ length: 5 }, (): MoneyEvent => [chance.below(17), chance.below(3)]);
-  const frame = encode({ to: 1, header: 0, data: Uint8Array.from([counter, ...events.flat()]) }, check, 2);
-  const first = heard(spoilt(frame, chance, 2), check);
-  const second = heard(spoilt(frame, chance, 2), check);
+  const frame = encodeFrame(
+    { to: 1, header: 0, data: Uint8Array.from([counter, ...events.flat()]) },
+    check,
+    2,
+  );
+  const first = parseEventFrame(mutateBytes(frame, chance, 2), check);
+  const second = parseEventFrame(mutateBytes(frame, chance, 2), check);
   if (!first || JSON.stringify(first) !== JSON.stringify(second)) return false;
   const credited = JSON.stringify(eventsSince(last, first) ?? []);
   const paid = JSON.stringify(eventsSince(last, { counter, events }) ?? []);
@@ -69,18 +79,20 @@ const lines = [
   "r,ACK",
 ] as const;
 
-/** A card pays the amount that was asked for, or nothing. */
-export function takesMdbLines(seed: number, index: number): boolean {
+/** Checks that a card is debited either the requested amount or nothing. */
+export function fuzzMdbLines(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const cents = 1 + chance.below(9_999);
-  const other = chance.once(2) ? `d,STATUS,RESULT,1,${written(1 + chance.below(9_999))}` : chance.pick(lines);
-  const bytes = spoilt(
-    Uint8Array.from(Buffer.from(`${other}\r\nc,STATUS,VEND,${written(cents)},5\r\n`)),
+  const other = chance.once(2)
+    ? `d,STATUS,RESULT,1,${formatMdbAmount(1 + chance.below(9_999))}`
+    : chance.pick(lines);
+  const bytes = mutateBytes(
+    Uint8Array.from(Buffer.from(`${other}\r\nc,STATUS,VEND,${formatMdbAmount(cents)},5\r\n`)),
     chance,
     2,
   );
-  const read = hear(noLine, bytes)
-    .lines.flatMap((line) => [readerLine(line), machineLine(line)])
+  const read = splitAdapterLines(emptyLineBuffer, bytes)
+    .lines.flatMap((line) => [parseReaderLine(line), parseMachineLine(line)])
     .filter((line) => line !== undefined);
   for (const line of read)
     if (
@@ -92,18 +104,21 @@ export function takesMdbLines(seed: number, index: number): boolean {
   return read.length > 0;
 }
 
-/** A hopper's coin and the count of its life decide what is booked as given back. The box believes two equal answers. */
-export function takesHopperAnswers(seed: number, index: number): boolean {
+/**
+ * Fuzzes a hopper's coin type and lifetime count, which determine the amount booked as paid out. The box
+ * trusts only two identical responses.
+ */
+export function fuzzHopperAnswers(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const name = `EU${String(chance.pick([5, 10, 20, 50, 100, 200])).padStart(3, "0")}A`;
   const isName = chance.once(2);
   const data = isName ? Uint8Array.from(Buffer.from(name)) : chance.bytes(3);
-  const frame = encode({ to: 1, header: 0, data }, "sum", 3);
-  const first = dataIn(spoilt(frame, chance, 2), "sum");
-  const second = dataIn(spoilt(frame, chance, 2), "sum");
+  const frame = encodeFrame({ to: 1, header: 0, data }, "sum", 3);
+  const first = dataIn(mutateBytes(frame, chance, 2), "sum");
+  const second = dataIn(mutateBytes(frame, chance, 2), "sum");
   if (!first || String(first) !== String(second)) return false;
   const read = (bytes: Uint8Array): number | undefined =>
-    isName ? parseMoneyName(bytes)?.value : numberIn(bytes);
+    isName ? parseMoneyName(bytes)?.value : decodeLittleEndian(bytes);
   const value = read(first);
   if (value !== undefined && value !== read(data)) throw new Error(`read ${value} instead of ${read(data)}`);
   return value !== undefined;
@@ -112,9 +127,9 @@ export function takesHopperAnswers(seed: number, index: number): boolean {
 const now = 1_800_000_000_000;
 const endpoint = "whsec_of0the0fuzzer";
 const password = "prodpassword_of0the0fuzzer";
-const signed = (text: string, key: string): string => createHmac("sha256", key).update(text).digest("hex");
+const hmacOf = (text: string, key: string): string => createHmac("sha256", key).update(text).digest("hex");
 
-/** Notification that a provider signed, with header and body apart. */
+/** Builds a signed Stripe notification, and returns its signature header and body. */
 function stripeEvent(payment: string, cents: number): readonly [signature: string, body: string] {
   const session = {
     amount_total: cents,
@@ -124,7 +139,7 @@ function stripeEvent(payment: string, cents: number): readonly [signature: strin
     payment_status: "paid",
   };
   const body = JSON.stringify({ type: "checkout.session.completed", data: { object: session } });
-  return [`t=${now / 1000},v1=${signed(`${now / 1000}.${body}`, endpoint)},v0=00`, body];
+  return [`t=${now / 1000},v1=${hmacOf(`${now / 1000}.${body}`, endpoint)},v0=00`, body];
 }
 
 function payzenForm(payment: string, cents: number): readonly [signature: string, body: string] {
@@ -135,17 +150,17 @@ function payzenForm(payment: string, cents: number): readonly [signature: string
     orderId: payment,
   };
   const answer = JSON.stringify({ orderStatus: "PAID", orderDetails, transactions: [] });
-  return ["", String(new URLSearchParams({ "kr-hash": signed(answer, password), "kr-answer": answer }))];
+  return ["", String(new URLSearchParams({ "kr-hash": hmacOf(answer, password), "kr-answer": answer }))];
 }
 
-/** A signed notification is believed as it was signed, or not at all. */
-export function takesNotifications(seed: number, index: number): boolean {
+/** Checks that a signed notification is accepted only with the content that was signed. */
+export function fuzzNotifications(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const [provider, notify] = chance.pick([[stripe, stripeEvent] as const, [payzen, payzenForm] as const]);
   const [signature, body] = notify(`QN${String(index).padStart(26, "0")}`, 1 + chance.below(9_999));
   const hear = (given: string, text: string) =>
     provider.hear({ now: () => now }, { endpoint, password }, { query: "", signature: given, body: text });
-  const change = (text: string): string => Buffer.from(spoilt(Buffer.from(text), chance, 2)).toString();
+  const change = (text: string): string => Buffer.from(mutateBytes(Buffer.from(text), chance, 2)).toString();
   const result = hear(change(signature), change(body));
   if (typeof result === "string") return false;
   const right = hear(signature, body);

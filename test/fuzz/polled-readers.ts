@@ -1,12 +1,13 @@
-// Spoils the responses of card readers that are polled. A number that is taken stands in the response, and a whole response gives the card.
+// Fuzzes the responses of polled card readers. An accepted card number must appear in the response, and an
+// intact response must yield the card.
 import type { Sighting } from "../../devices/card-field.ts";
 import { decodeCard, decodeTimes } from "../../devices/readers/keyboard-wedge/pcprox-codec.ts";
 import { decodeProximityAtr, decodeUid } from "../../devices/readers/pcsc/codec.ts";
 import { decodeResponse, decodeSearch } from "../../devices/readers/serial-line/twn4-codec.ts";
-import { emptyLine, hear } from "../../devices/transport/text-lines.ts";
+import { emptyLine, splitReaderLines } from "../../devices/transport/text-lines.ts";
 import { cards } from "../fakes/pcscd.ts";
 import { Chance } from "./chance.ts";
-import { spoilt } from "./mutate.ts";
+import { mutateBytes } from "./mutate.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex").toUpperCase();
 const uidOf = (chance: Chance): string => `04${hex(chance.bytes(chance.pick([3, 6])))}`;
@@ -23,12 +24,13 @@ function isCard(id: string | undefined, card: string, isWhole: boolean): boolean
   return id === card;
 }
 
-/** ATRs, and responses to Get Data. */
-export function takesPcscResponses(seed: number, index: number): boolean {
+/** Fuzzes PC/SC ATRs and responses to Get Data. */
+export function fuzzPcscResponses(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const uid = uidOf(chance);
   const isWhole = chance.once(3);
-  const sent = (text = ""): string => (isWhole ? text : hex(spoilt(Buffer.from(text, "hex"), chance, 4)));
+  const sent = (text = ""): string =>
+    isWhole ? text : hex(mutateBytes(Buffer.from(text, "hex"), chance, 4));
   const card = chance.pick([cards.mifareClassic(uid), cards.desfire(uid)]);
   const response = sent(card.getUid);
   const id = idOf(decodeUid(sent(card.atr), response));
@@ -38,27 +40,27 @@ export function takesPcscResponses(seed: number, index: number): boolean {
   return isCard(id, uid, isWhole);
 }
 
-/** Lines that answer SearchTag. */
-export function takesTwn4Responses(seed: number, index: number): boolean {
+/** Fuzzes a TWN4's responses to SearchTag. */
+export function fuzzTwn4Responses(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const uid = uidOf(chance);
   const isWhole = chance.once(3);
   const whole = Buffer.from(`000180${hex(Uint8Array.of(4 * uid.length, uid.length / 2))}${uid}\r`);
-  const [line] = hear(emptyLine, isWhole ? whole : spoilt(whole, chance, 4), 0).lines;
+  const [line] = splitReaderLines(emptyLine, isWhole ? whole : mutateBytes(whole, chance, 4), 0).lines;
   const id = idOf(decodeSearch(decodeResponse(line) ?? "")?.[0]);
   if (id !== undefined && /^000180/.test(line ?? "") && line?.toUpperCase().slice(10) !== id)
     throw new Error(`took ${id} from ${line}`);
   return isCard(id, uid, isWhole);
 }
 
-/** Feature reports with a card's data, its number of bits, and the reader's times. */
-export function takesPcProxReports(seed: number, index: number): boolean {
+/** Fuzzes a pcProx's feature reports: the card data, its bit count, and the reader's timing settings. */
+export function fuzzPcProxReports(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const uid = uidOf(chance);
   const isWhole = chance.once(3);
   const sent = (bytes: Uint8Array): Uint8Array => {
     const report = Buffer.concat([bytes], 8);
-    return isWhole ? report : spoilt(report, chance, 4);
+    return isWhole ? report : mutateBytes(report, chance, 4);
   };
   const { pauseMs, awayMs } = decodeTimes(sent(Uint8Array.of(0, 25, 20, 20)));
   if (!(pauseMs >= 50 && pauseMs <= 250 && awayMs > pauseMs))

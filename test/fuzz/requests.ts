@@ -1,12 +1,16 @@
-// Feeds requests straight into the codec: whole and in pieces, read back and written again.
+// Feeds fuzzed requests directly into the IPP codec, whole and in pieces, and checks that they survive a
+// round trip.
 import { BadMessage, decode, encode, MessageReader } from "../../daemon/ipp-protocol/codec.ts";
 import { Chance } from "./chance.ts";
-import { input } from "./mutate.ts";
+import { generateInput } from "./mutate.ts";
 
 type DecodedRequest = ReturnType<typeof decode>;
 
-/** undefined: refused as it should be. Throws what a caller of the codec would not expect. */
-function take(bytes: Uint8Array): DecodedRequest | undefined {
+/**
+ * Decodes the bytes; returns undefined if they are cleanly rejected. Throws any error that the codec's
+ * callers would not expect.
+ */
+function tryDecode(bytes: Uint8Array): DecodedRequest | undefined {
   try {
     return decode(bytes, 64 * 1024);
   } catch (error) {
@@ -15,7 +19,7 @@ function take(bytes: Uint8Array): DecodedRequest | undefined {
   }
 }
 
-function takeInPieces(bytes: Uint8Array, chance: Chance): DecodedRequest | undefined {
+function tryDecodeInPieces(bytes: Uint8Array, chance: Chance): DecodedRequest | undefined {
   const reader = new MessageReader();
   let at = 0;
   try {
@@ -36,28 +40,28 @@ function takeInPieces(bytes: Uint8Array, chance: Chance): DecodedRequest | undef
   }
 }
 
-const same = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) === 0;
+const isSame = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) === 0;
 
-/** Says whether the codec took the request. Throws what is wrong with that. */
-export function takesRequest(seed: number, index: number): boolean {
-  const bytes = input(seed, index);
-  const whole = take(bytes);
+/** Returns whether the codec accepted the request. Throws if the codec mishandled it. */
+export function fuzzRequest(seed: number, index: number): boolean {
+  const bytes = generateInput(seed, index);
+  const whole = tryDecode(bytes);
   if (whole) {
     const written = encode(whole.message);
     if (
-      !same(written, bytes.subarray(0, written.length)) ||
+      !isSame(written, bytes.subarray(0, written.length)) ||
       written.length + whole.rest.length !== bytes.length
     )
       throw new Error("written again, it is not what was read");
   }
   if (index % 8 !== 0) return whole !== undefined;
-  const pieces = takeInPieces(bytes, new Chance(seed, -index - 1));
+  const pieces = tryDecodeInPieces(bytes, new Chance(seed, -index - 1));
   if ((pieces === undefined) !== (whole === undefined))
     throw new Error("whole it is taken otherwise than in pieces");
   if (
     pieces &&
     whole &&
-    !(same(encode(pieces.message), encode(whole.message)) && same(pieces.rest, whole.rest))
+    !(isSame(encode(pieces.message), encode(whole.message)) && isSame(pieces.rest, whole.rest))
   )
     throw new Error("in pieces it reads otherwise");
   return whole !== undefined;

@@ -1,7 +1,8 @@
-// npm run fuzz -- [PART…] [--count N] [--seed S]: N mutated requests, as many messages of each payment device, provider and reader, and a tenth
-// of it of mutated answers of I/O modules and printers, all straight into their readers. One request in fifty goes over a socket to a whole
-// box, too, which is surrounded by lying printers, while a good client prints there. Ends with its counts; exits 1 when anything went wrong,
-// and says how to see it again. Parts: requests, printers, money, box.
+// npm run fuzz -- [PART…] [--count N] [--seed S]. Feeds the parsers N mutated IPP requests, N messages for
+// each payment device, provider and card reader, and N/10 responses of I/O modules and printers. One request
+// in fifty also goes over a socket to a real box, which faulty printers surround while a well-behaved client
+// prints. Prints the counts; on any failure, exits 1 and says how to reproduce it. Parts: requests, printers,
+// money, box.
 import { fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -11,19 +12,22 @@ import { systemRandom } from "../../daemon/runtime/random.ts";
 import { quantile } from "../bench/figure.ts";
 import { needsOwnNetwork, onWatchedCable } from "../setup/own-network.ts";
 import { type FuzzedBox, startFuzzedBox } from "./box.ts";
+import { type FuzzedAnswerCounts, runFaultyPrinters } from "./faulty-printers.ts";
 import type { GoodClient } from "./good-client.ts";
-import { type LieCounts, lieTo } from "./liars.ts";
 import { countOf, type Kind, parts } from "./mass.ts";
 import type { MassReport } from "./mass-child.ts";
 import { runSockets, type SocketCounts } from "./sockets.ts";
 
-/** One request in so many also goes over a socket: a connection costs what a hundred decodings cost. */
+/**
+ * Only one request in this many also goes over a socket, because a connection costs as much as a hundred
+ * decodings.
+ */
 const socketShare = 50;
-/** Without progress for so long it hangs. */
+/** A child that reports no progress for this long counts as hung. */
 const hangMs = 20_000;
-/** Limits: growth of the box's memory, and the good client's time. */
-const mostGrowth = 256 * 1024 ** 2;
-const mostGoodMs = 2_000;
+/** Limits for the growth of the box's memory, and for the well-behaved client's latency. */
+const maxGrowthBytes = 256 * 1024 ** 2;
+const maxGoodClientMs = 2_000;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -37,7 +41,7 @@ const count = Number(values.count);
 const seed =
   values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
 const partNames = [...Object.keys(parts), "box"];
-const isAsked = (part: string): boolean => positionals.length === 0 || positionals.includes(part);
+const isSelected = (part: string): boolean => positionals.length === 0 || positionals.includes(part);
 if (
   !Number.isSafeInteger(count) ||
   count < 1 ||
@@ -48,7 +52,10 @@ if (
   process.exit(2);
 }
 
-/** The box announces itself and hears others, and nothing of that may leave this machine. */
+/**
+ * Flag of a run inside a private network, which keeps the box's and the fuzzer's announcements on this
+ * machine.
+ */
 const confined = "--confined";
 if (!process.argv.includes(confined)) {
   const lacking = needsOwnNetwork();
@@ -64,14 +71,14 @@ if (!process.argv.includes(confined)) {
 const mib = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 const perSecond = (n: number, ms: number): string => `${Math.round(n / (ms / 1000))}/s`;
 
-/** All of one kind, in a process that is watched: what it last said, and how it ended. Answers what went wrong. */
-async function mass(kind: Kind, most: number): Promise<string[]> {
+/** Runs all inputs of one kind in a monitored child process, and returns the failures. */
+async function fuzzKind(kind: Kind, inputCount: number): Promise<string[]> {
   const started = systemClock.monotonic();
-  const child = fork(join(import.meta.dirname, "mass-child.ts"), [kind, String(seed), String(most)], {
+  const child = fork(join(import.meta.dirname, "mass-child.ts"), [kind, String(seed), String(inputCount)], {
     serialization: "advanced",
   });
   let last: MassReport = { inputs: 0, taken: 0, wrong: [], resident: 0, done: false };
-  /** Once it has seen thousands. */
+  /** Baseline memory, taken after the first few thousand inputs. */
   let before = 0;
   let hung = false;
   const watch = (): (() => void) =>
@@ -80,8 +87,8 @@ async function mass(kind: Kind, most: number): Promise<string[]> {
       child.kill("SIGKILL");
     });
   let cancel = watch();
-  child.on("message", (told) => {
-    last = told as MassReport;
+  child.on("message", (message) => {
+    last = message as MassReport;
     if (last.inputs > 0 && before === 0) before = last.resident;
     cancel();
     cancel = watch();
@@ -96,28 +103,28 @@ async function mass(kind: Kind, most: number): Promise<string[]> {
     `${inputs} ${kind} · ${taken} taken · wrong ${wrong.length} · ${fate} · memory grew by ${mib(grew)} · ${rate}`,
   );
   for (const { index, what } of wrong) console.log(`         input ${index}: ${what}`);
-  return [fate !== "done" || wrong.length > 0 ? kind : "", grew > mostGrowth ? `memory of ${kind}` : ""];
+  return [fate !== "done" || wrong.length > 0 ? kind : "", grew > maxGrowthBytes ? `memory of ${kind}` : ""];
 }
 
 interface FuzzTarget {
   readonly sockets: SocketCounts;
-  readonly lies: LieCounts;
+  readonly lies: FuzzedAnswerCounts;
   readonly good: GoodClient;
   readonly mistakes: readonly string[];
   readonly jobs: number;
   readonly longestMs: number;
-  /** Resident, in bytes. */
+  /** Resident memory, in bytes. */
   readonly memory: { readonly before: number; readonly peak: number; readonly after: number };
   readonly lived: boolean;
-  /** Exit code of the box, once it was told to stop. */
+  /** The box's exit code after it was stopped. */
   readonly exit: number | null;
   readonly ms: number;
 }
 
-async function box(): Promise<FuzzTarget> {
+async function fuzzBox(): Promise<FuzzTarget> {
   const fuzzed = await startFuzzedBox();
   const indexes = Array.from({ length: Math.ceil(count / socketShare) }, (_, i) => i * socketShare);
-  // Memory is compared from where the box has seen every kind of request, and has its inspectors.
+  // Warm up first, so that the memory baseline includes every kind of request and the running inspectors.
   const warm = indexes.splice(0, Math.min(1_000, Math.floor(indexes.length / 10)));
   await runSockets(fuzzed.port, seed, warm, systemClock);
   const before = (await fuzzed.memory()) ?? 0;
@@ -126,8 +133,8 @@ async function box(): Promise<FuzzTarget> {
     serialization: "advanced",
   });
   const stop = { asked: false };
-  const lying = lieTo(fuzzed, seed, stop, systemClock);
-  const { sockets, peak } = await throughSockets(fuzzed, indexes);
+  const lying = runFaultyPrinters(fuzzed, seed, stop, systemClock);
+  const { sockets, peak } = await sendThroughSockets(fuzzed, indexes);
   stop.asked = true;
   const lies = await lying;
   const printed = once(client, "message", { signal: systemClock.timeout(30_000) });
@@ -142,10 +149,10 @@ async function box(): Promise<FuzzTarget> {
   return { sockets, lies, good, mistakes: fuzzed.loggedErrors(), jobs, longestMs, memory, lived, exit, ms };
 }
 
-/** A part at a time, looking at the box's memory between. */
+/** Number of inputs between two checks of the box's memory. */
 const partSize = 500;
 
-async function throughSockets(
+async function sendThroughSockets(
   fuzzed: FuzzedBox,
   indexes: number[],
 ): Promise<{ sockets: SocketCounts; peak: number }> {
@@ -164,7 +171,7 @@ async function throughSockets(
   return { sockets, peak };
 }
 
-/** Tells how the box fared; answers what went wrong. */
+/** Prints the box's results and returns the failures. */
 function judge({
   sockets,
   lies,
@@ -202,25 +209,25 @@ function judge({
     sockets.stuck.length > 0 ? "stuck connections" : "",
     sockets.internal > 0 || mistakes.length > 0 ? "mistakes" : "",
     good.failed.length > 0 ? "the good client was refused" : "",
-    p99 > mostGoodMs ? "the good client waited" : "",
-    memory.peak - memory.before > mostGrowth ? "memory grew" : "",
+    p99 > maxGoodClientMs ? "the good client waited" : "",
+    memory.peak - memory.before > maxGrowthBytes ? "memory grew" : "",
   ];
 }
 
 console.log(
-  `seed ${seed} · ${count} inputs${isAsked("box") ? `, 1 request in ${socketShare} over sockets too` : ""}`,
+  `seed ${seed} · ${count} inputs${isSelected("box") ? `, 1 request in ${socketShare} over sockets too` : ""}`,
 );
 const failures: string[] = [];
 for (const [part, kinds] of Object.entries(parts)) {
-  if (!isAsked(part)) continue;
-  for (const kind of kinds) failures.push(...(await mass(kind, countOf(kind, count))));
+  if (!isSelected(part)) continue;
+  for (const kind of kinds) failures.push(...(await fuzzKind(kind, countOf(kind, count))));
 }
-if (isAsked("box")) failures.push(...judge(await box()));
+if (isSelected("box")) failures.push(...judge(await fuzzBox()));
 const failed = failures.filter((each) => each !== "");
-const again = [...positionals, `--seed ${seed} --count ${count}`].join(" ");
+const replayArguments = [...positionals, `--seed ${seed} --count ${count}`].join(" ");
 console.log(
   failed.length === 0
     ? `PASS fuzz · ${count} inputs · crashes 0 · seed ${seed}`
-    : `FAIL fuzz: ${failed.join(", ")} · again with ${again}`,
+    : `FAIL fuzz: ${failed.join(", ")} · again with ${replayArguments}`,
 );
 process.exit(failed.length === 0 ? 0 : 1);

@@ -1,27 +1,33 @@
-// Sends a share of the inputs through the real listener, over sockets, in every framing.
+// Sends some of the fuzz inputs to the real IPP listener over sockets, in valid and broken HTTP framings.
 import { connect } from "node:net";
-import type { Clock } from "../../daemon/runtime/clock.ts";
 import { statuses } from "../../daemon/ipp-protocol/codes.ts";
-import { pdf } from "../daemon/ipp/exchange.ts";
+import type { Clock } from "../../daemon/runtime/clock.ts";
+import { pdf } from "../daemon/ipp/ipp-client.ts";
 import { Chance } from "./chance.ts";
-import { input, job } from "./mutate.ts";
+import { generateInput, generateJob } from "./mutate.ts";
 
 export interface SocketCounts {
   sent: number;
-  /** Answered as IPP, by HTTP alone, or closed without a word. */
+  /**
+   * Number of inputs answered with IPP. The next fields count those answered only with HTTP, or closed
+   * without a response.
+   */
   ipp: number;
   http: number;
   closed: number;
-  /** server-error-internal-error: a mistake of ours. */
+  /** Number of server-error-internal-error responses, each of which is a bug. */
   internal: number;
-  /** Neither answered nor closed in time: the index of each. */
+  /** Indexes of the inputs that were neither answered nor closed in time. */
   readonly stuck: number[];
 }
 
-/** A box gives a silent client up after 30 s. */
+/** Longer than the 30 s after which a box drops a silent client. */
 const stuckAfterMs = 45_000;
-/** A client that announced more than it sends waits so long for an answer, then hangs up: waiting each out would take hours. */
-const patienceMs = 500;
+/**
+ * Time that a client with a truncated body waits before hanging up. Waiting for the box's timeout each time
+ * would take hours.
+ */
+const hangUpAfterMs = 500;
 
 type Framing = "length" | "chunked" | "too-long" | "too-short" | "cut" | "head-broken";
 const framings: readonly [Framing, ...Framing[]] = [
@@ -34,8 +40,11 @@ const framings: readonly [Framing, ...Framing[]] = [
   "head-broken",
 ];
 
-/** The bytes of one HTTP request around an input. */
-function framed(whole: Uint8Array, chance: Chance): { readonly bytes: Uint8Array; readonly cut: boolean } {
+/** Wraps an input in an HTTP request with a random framing. */
+function wrapInHttp(
+  whole: Uint8Array,
+  chance: Chance,
+): { readonly bytes: Uint8Array; readonly cut: boolean } {
   const framing = chance.pick(framings);
   const length =
     framing === "too-long"
@@ -59,10 +68,13 @@ function framed(whole: Uint8Array, chance: Chance): { readonly bytes: Uint8Array
     : { bytes, cut: false };
 }
 
-/** Any message before any document, or, every second time, a job that may well be taken. */
+/**
+ * Returns an arbitrary message followed by a document or, every second time, a job that is likely to be
+ * accepted.
+ */
 function bodyOf(seed: number, index: number, chance: Chance): Uint8Array {
   if (chance.once(2)) {
-    const { request, document } = job(seed, index);
+    const { request, document } = generateJob(seed, index);
     return Buffer.concat([request, document]);
   }
   const document = chance.once(3)
@@ -70,50 +82,50 @@ function bodyOf(seed: number, index: number, chance: Chance): Uint8Array {
     : chance.once(3)
       ? chance.bytes(chance.below(3000))
       : new Uint8Array(0);
-  return Buffer.concat([input(seed, index), document]);
+  return Buffer.concat([generateInput(seed, index), document]);
 }
 
-/** Answer of the listener to one input, up to the close of the connection. */
+/** Sends one input and returns everything received until the connection closes. */
 function send(port: number, seed: number, index: number, clock: Clock): Promise<string | undefined> {
   const chance = new Chance(seed ^ 0x5eed, index);
-  const { bytes, cut } = framed(bodyOf(seed, index, chance), chance);
+  const { bytes, cut } = wrapInHttp(bodyOf(seed, index, chance), chance);
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
-    let said = "";
+    let response = "";
     const giveUp = clock.after(stuckAfterMs, () => {
       resolve(undefined);
       socket.destroy();
     });
     socket.on("error", () => undefined);
-    socket.on("data", (chunk) => (said += chunk.toString("latin1")));
+    socket.on("data", (chunk) => (response += chunk.toString("latin1")));
     socket.on("connect", () => {
       socket.write(bytes);
       if (cut) socket.destroy();
     });
-    const hangUp = clock.after(patienceMs, () => socket.end());
+    const hangUp = clock.after(hangUpAfterMs, () => socket.end());
     socket.on("close", () => {
       giveUp();
       hangUp();
-      resolve(said);
+      resolve(response);
     });
   });
 }
 
-function count(counts: SocketCounts, index: number, said: string | undefined): void {
+function countResponse(counts: SocketCounts, index: number, response: string | undefined): void {
   counts.sent++;
-  if (said === undefined) counts.stuck.push(index);
-  else if (said === "") counts.closed++;
-  else if (!said.startsWith("HTTP/1.1 200")) counts.http++;
+  if (response === undefined) counts.stuck.push(index);
+  else if (response === "") counts.closed++;
+  else if (!response.startsWith("HTTP/1.1 200")) counts.http++;
   else {
     counts.ipp++;
-    const body = said.indexOf("\r\n\r\n") + 4;
-    if (((said.charCodeAt(body + 2) << 8) | said.charCodeAt(body + 3)) === statuses.internalError)
+    const body = response.indexOf("\r\n\r\n") + 4;
+    if (((response.charCodeAt(body + 2) << 8) | response.charCodeAt(body + 3)) === statuses.internalError)
       counts.internal++;
   }
 }
 
-/** Below the listener's own limit for one address. */
-const together = 48;
+/** Number of concurrent connections, kept below the listener's limit per address. */
+const concurrency = 48;
 
 export async function runSockets(
   port: number,
@@ -124,8 +136,8 @@ export async function runSockets(
   const counts: SocketCounts = { sent: 0, ipp: 0, http: 0, closed: 0, internal: 0, stuck: [] };
   const waiting = indexes.values();
   const worker = async (): Promise<void> => {
-    for (const index of waiting) count(counts, index, await send(port, seed, index, clock));
+    for (const index of waiting) countResponse(counts, index, await send(port, seed, index, clock));
   };
-  await Promise.all(Array.from({ length: together }, worker));
+  await Promise.all(Array.from({ length: concurrency }, worker));
   return counts;
 }

@@ -1,4 +1,4 @@
-// Tests the program that decides whether a start of the image may format its data partition.
+// Tests the program that decides whether the appliance may format its data partition at boot.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-// Tests the program that shows the touch screen: systemd hears from it only while the page holds a connection to the box.
+// Tests the touch screen launcher: it notifies systemd only while the page is connected to the box.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,10 +18,12 @@ const connection = (state: string, user: number): string =>
 test("a page without a connection to the box is not told to be alive", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-touch-"));
   const table = join(folder, "tcp");
-  const told = join(folder, "told");
+  const notifications = join(folder, "told");
   const shown = join(folder, "shown");
   await writeFile(join(folder, "cage"), `#!/bin/sh\necho "$@" > ${shown}\nexec sleep 60\n`, { mode: 0o755 });
-  await writeFile(join(folder, "systemd-notify"), `#!/bin/sh\necho "$@" >> ${told}\n`, { mode: 0o755 });
+  await writeFile(join(folder, "systemd-notify"), `#!/bin/sh\necho "$@" >> ${notifications}\n`, {
+    mode: 0o755,
+  });
   const others = heading + connection("01", 4_000) + connection("06", process.getuid?.() ?? 0);
   await writeFile(table, others + connection("01", process.getuid?.() ?? 0));
   const env = { PATH: `${folder}:${process.env["PATH"]}`, CONNECTIONS: table, EVERY: "0.05" };
@@ -32,7 +34,7 @@ test("a page without a connection to the box is not told to be alive", async (t)
     await rm(folder, { recursive: true });
   });
   const words = async (): Promise<number> =>
-    (await readFile(told, "utf8").catch(() => "")).split("WATCHDOG=1").length - 1;
+    (await readFile(notifications, "utf8").catch(() => "")).split("WATCHDOG=1").length - 1;
   await until("two words", async () => ((await words()) > 1 ? true : undefined));
   assert.match(await readFile(shown, "utf8"), /chromium --kiosk .*--app=http:\/\/localhost\/kiosk#token$/m);
 

@@ -1,7 +1,8 @@
-// Writes the reference of the command line, from the output of `quoin … --help`, so that the manual cannot differ from it.
+// Generates the manual's command reference from the output of `quoin … --help`, so that the two cannot
+// differ.
 import { Readable, Writable } from "node:stream";
-import { runCli } from "../../daemon/cli/index.ts";
 import type { Io } from "../../daemon/cli/context.ts";
+import { runCli } from "../../daemon/cli/index.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import type { Language } from "../../daemon/words/index.ts";
@@ -37,7 +38,7 @@ export async function commandReference(language: Language): Promise<string> {
   return `${parts.join("\n\n")}\n`;
 }
 
-/** `quoin user add <login>` → user, add. */
+/** Extracts the command words from a usage line: `quoin user add <login>` → user, add. */
 export const wordsOf = (usage: string): string[] =>
   usage
     .split(" ")
@@ -45,7 +46,7 @@ export const wordsOf = (usage: string): string[] =>
     .filter((word) => /^[a-z-]+$/.test(word));
 
 export async function helpPage(language: Language, words: readonly string[]): Promise<Page> {
-  const lines = (await said([...words, "--help", "--language", language])).split("\n");
+  const lines = (await captureHelp([...words, "--help", "--language", language])).split("\n");
   const page = { commands: [] as Entry[], options: [] as Entry[] };
   let entries: Entry[] | undefined;
   for (const line of lines) {
@@ -55,13 +56,13 @@ export async function helpPage(language: Language, words: readonly string[]): Pr
         : line.startsWith("Option")
           ? page.options
           : undefined;
-    else if (entries && line.trim() !== "") add(entries, line);
+    else if (entries && line.trim() !== "") addHelpLine(entries, line);
   }
   return page;
 }
 
-/** A line of a section: a new entry, or the rest of the one before. */
-function add(entries: Entry[], line: string): void {
+/** Parses one line of a help section, which either starts a new entry or continues the previous one. */
+function addHelpLine(entries: Entry[], line: string): void {
   const plain = (part: string): string => part.replace(/\s*\[.*\]\s*$/, "").trim();
   const [, name, text = ""] = /^ {2}(\S.*?)(?: {2,}(.*))?$/.exec(line) ?? [];
   if (name !== undefined) entries.push({ name, text: plain(text) });
@@ -71,17 +72,17 @@ function add(entries: Entry[], line: string): void {
   }
 }
 
-/** yargs tells its help to the console. */
-async function said(argv: readonly string[]): Promise<string> {
-  const heard: string[] = [];
+/** Runs the command line and captures the help that yargs prints to the console. */
+async function captureHelp(argv: readonly string[]): Promise<string> {
+  const lines: string[] = [];
   const before = console.log;
-  console.log = (text: string) => void heard.push(text);
+  console.log = (text: string) => void lines.push(text);
   try {
     await runCli(argv, io);
   } finally {
     console.log = before;
   }
-  return heard.join("\n");
+  return lines.join("\n");
 }
 
 const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() });

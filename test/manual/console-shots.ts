@@ -1,4 +1,4 @@
-// Pictures of the console, at an administrator's desk.
+// The manual's screenshots of the admin console, at desktop size.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
@@ -6,8 +6,8 @@ import type { Key } from "../../daemon/words/index.ts";
 import type { School } from "./school.ts";
 import type { Shot } from "./shot.ts";
 
-/** A page of the menu, once its heading and something of its list are there. */
-const listed = (name: string, at: string, key: Key, row: string | RegExp): Shot => ({
+/** Defines a screenshot of a list page, taken once its heading and a given row are visible. */
+const listShot = (name: string, at: string, key: Key, row: string | RegExp): Shot => ({
   name,
   as: "administrator",
   at,
@@ -17,8 +17,8 @@ const listed = (name: string, at: string, key: Key, row: string | RegExp): Shot 
   },
 });
 
-/** A record beside its list. */
-const beside = (name: string, at: string, see: Shot["see"]): Shot => ({
+/** Defines a screenshot of a record opened next to its list. */
+const recordShot = (name: string, at: string, see: Shot["see"]): Shot => ({
   name,
   as: "administrator",
   at,
@@ -28,8 +28,8 @@ const beside = (name: string, at: string, see: Shot["see"]): Shot => ({
   },
 });
 
-/** Its own, a moment old: both languages look at the same one. */
-async function bringBackup({ box }: School): Promise<void> {
+/** Takes a backup of the box and uploads it for restoring, once, so that both languages show the same one. */
+async function uploadBackup({ box }: School): Promise<void> {
   const token = await readFile(join(box.data, "secrets", "api-token"), "utf8");
   const headers = { authorization: `Bearer ${token.trim()}` };
   const passphrase = "kept in the safe";
@@ -67,19 +67,19 @@ export const consoleShots: readonly Shot[] = [
     },
     last: ({ page }) => page.keyboard.press("Escape").then(() => page.keyboard.press("Escape")),
   },
-  listed("console-printers", "/admin/printers", "admin.page.printers", "cdi"),
-  beside("console-printer", "/admin/printers?open=hall", ({ page, say }) =>
+  listShot("console-printers", "/admin/printers", "admin.page.printers", "cdi"),
+  recordShot("console-printer", "/admin/printers?open=hall", ({ page, say }) =>
     page.getByRole("dialog").getByText(say("admin.printer.counts")).waitFor(),
   ),
-  listed("console-queues", "/admin/queues", "admin.page.queues", "lycee"),
-  beside("console-queue", "/admin/queues?open=lycee", ({ page, say }) =>
+  listShot("console-queues", "/admin/queues", "admin.page.queues", "lycee"),
+  recordShot("console-queue", "/admin/queues?open=lycee", ({ page, say }) =>
     page.getByRole("dialog").getByText(say("queue.who")).waitFor(),
   ),
-  listed("console-prices", "/admin/prices", "admin.page.prices", "noir"),
-  beside("console-price", "/admin/prices?open=default", ({ page, say }) =>
+  listShot("console-prices", "/admin/prices", "admin.page.prices", "noir"),
+  recordShot("console-price", "/admin/prices?open=default", ({ page, say }) =>
     page.getByText(say("admin.price.example")).first().waitFor(),
   ),
-  listed("console-accounts", "/admin/accounts", "admin.page.accounts", "Inès Morel"),
+  listShot("console-accounts", "/admin/accounts", "admin.page.accounts", "Inès Morel"),
   {
     name: "console-account",
     as: "administrator",
@@ -92,10 +92,10 @@ export const consoleShots: readonly Shot[] = [
     at: "/admin/departments/Terminale%20C",
     see: ({ page, say }) => page.getByRole("heading", { name: say("unit.members") }).waitFor(),
   },
-  listed("console-jobs", "/admin/jobs", "admin.page.jobs", /TP chimie/),
-  listed("console-unclaimed", "/admin/jobs/unclaimed", "admin.page.unclaimed", /poste-12/),
-  listed("console-ended", "/admin/jobs/ended", "admin.page.ended", /pdf/),
-  listed("console-terminals", "/admin/terminals", "admin.page.terminals", "hall"),
+  listShot("console-jobs", "/admin/jobs", "admin.page.jobs", /TP chimie/),
+  listShot("console-unclaimed", "/admin/jobs/unclaimed", "admin.page.unclaimed", /poste-12/),
+  listShot("console-ended", "/admin/jobs/ended", "admin.page.ended", /pdf/),
+  listShot("console-terminals", "/admin/terminals", "admin.page.terminals", "hall"),
   {
     name: "console-report",
     as: "administrator",
@@ -116,8 +116,8 @@ export const consoleShots: readonly Shot[] = [
     },
     says: (page) => page.getByRole("main"),
   },
-  listed("console-ledger", "/admin/ledger", "admin.page.ledger", /./),
-  listed("console-system", "/admin/system", "admin.page.system", "lycee"),
+  listShot("console-ledger", "/admin/ledger", "admin.page.ledger", /./),
+  listShot("console-system", "/admin/system", "admin.page.system", "lycee"),
   {
     name: "console-settings",
     as: "administrator",
@@ -129,15 +129,15 @@ export const consoleShots: readonly Shot[] = [
     name: "console-restore",
     as: "administrator",
     at: "/admin/backup",
-    first: bringBackup,
+    first: uploadBackup,
     see: async ({ page, say }) => {
       await page.getByText(say("restore.lost")).waitFor();
-      // A picture begins at the top of its page: what stands above gives way.
+      // Hide the content above, because a screenshot starts at the top of the page.
       await page.evaluate("document.querySelector('main section').parentElement.style.display = 'none'");
     },
     last: ({ page }) =>
       page.evaluate("document.querySelector('main section').parentElement.style.display = ''"),
-    // Sums and sizes are another day's.
+    // Compare only the form, because the totals and sizes change from day to day.
     says: (page) => page.locator("form").last(),
   },
   {
@@ -161,7 +161,7 @@ export const consoleShots: readonly Shot[] = [
         ["network.proxy", "proxy.school.example:3128"],
       ] as const)
         await form.getByLabel(say(key), { exact: true }).fill(value);
-      // The facts above it are those of this machine's network.
+      // Scroll to the form, because the details above it describe this machine's network.
       await form.evaluate((element) => element.scrollIntoView({ block: "center" }));
     },
     says: networkForm,
@@ -170,7 +170,7 @@ export const consoleShots: readonly Shot[] = [
     name: "console-here",
     as: "administrator",
     at: "/admin/here",
-    // The picture needs no change of this machine's network.
+    // Mock the confirmation, so that this machine's network need not change.
     see: async ({ page, say }) => {
       const confirmation = "**/api/v1/network/confirmation";
       await page.route(confirmation, (route) => route.fulfill({ json: { done: true } }));

@@ -1,11 +1,11 @@
-// Pictures of the first run: a new box, from its code to the first charged page. The network differs from machine to machine: that step has
-// no picture.
+// The manual's screenshots of the first run, from a new box's setup code to the first charged page. The
+// network step has none, because it differs between machines.
 import type { PageView, Shot } from "./shot.ts";
 import { newBoxOf } from "./walk.ts";
 
-const next = ({ page, say }: PageView): Promise<void> =>
+const clickNext = ({ page, say }: PageView): Promise<void> =>
   page.getByRole("button", { name: say("first-run.next") }).click();
-const heading = ({ page }: PageView, name: string): Promise<void> =>
+const waitForHeading = ({ page }: PageView, name: string): Promise<void> =>
   page.getByRole("heading", { level: 1, name }).waitFor();
 
 export const firstRunShots: readonly Shot[] = [
@@ -26,13 +26,13 @@ export const firstRunShots: readonly Shot[] = [
     name: "first-run-place",
     as: "new-box",
     see: async (seen) => {
-      await heading(seen, seen.say("first-run.place"));
+      await waitForHeading(seen, seen.say("first-run.place"));
       await seen.page.getByRole("combobox", { name: seen.say("first-run.zone") }).waitFor();
     },
     last: async (seen) => {
-      await next(seen);
-      await heading(seen, seen.say("first-run.network"));
-      await next(seen);
+      await clickNext(seen);
+      await waitForHeading(seen, seen.say("first-run.network"));
+      await clickNext(seen);
     },
   },
   {
@@ -40,12 +40,12 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await heading(seen, say("first-run.printer"));
+      await waitForHeading(seen, say("first-run.printer"));
       await page.getByLabel(say("discovery.address")).fill(newBoxOf(page).printer);
       await page.getByRole("button", { name: say("discovery.ask"), exact: true }).click();
       await page.getByLabel(say("admin.name"), { exact: true }).fill("hall");
     },
-    // Other devices announce themselves on this machine's network.
+    // Compare only the form, because the list shows whatever devices are on this machine's network.
     says: (page) => page.locator("form").last(),
     last: ({ page, say }) => page.getByRole("button", { name: say("first-run.printer.add") }).click(),
   },
@@ -54,24 +54,24 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await heading(seen, say("first-run.calibration", { printer: "hall" }));
+      await waitForHeading(seen, say("first-run.calibration", { printer: "hall" }));
       await page.getByRole("button", { name: say("first-run.calibration.print") }).click();
       await page.getByText(say("first-run.calibration.done", { printer: "hall" })).waitFor();
     },
-    last: next,
+    last: clickNext,
   },
   {
     name: "first-run-prices",
     as: "new-box",
-    see: (seen) => heading(seen, seen.say("first-run.prices")),
-    last: next,
+    see: (seen) => waitForHeading(seen, seen.say("first-run.prices")),
+    last: clickNext,
   },
   {
     name: "first-run-person",
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await heading(seen, say("first-run.person"));
+      await waitForHeading(seen, say("first-run.person"));
       await page.getByLabel(say("first-run.person.name"), { exact: true }).fill("Amélie Brunel");
       await page.getByLabel(say("first-run.person.card")).fill("25F512BA");
     },
@@ -82,7 +82,7 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await heading(seen, say("first-run.ready"));
+      await waitForHeading(seen, say("first-run.ready"));
       await page.getByRole("button", { name: say("first-run.test.print") }).click();
       await page.getByText(say("first-run.test.printed", { amount: "" }).slice(0, 8)).waitFor();
     },

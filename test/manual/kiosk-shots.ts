@@ -1,10 +1,11 @@
-// Pictures of the screen beside a printer: from the card to the paper, and a printer that stops on the way.
-import { keys, says } from "../e2e/hall.ts";
+// The manual's screenshots of the screen beside a printer: from card to paper, including a printer that stops
+// during a job.
+import { pressKeys, waitForScreen } from "../e2e/hall.ts";
 import { cardOf, type School } from "./school.ts";
 import type { Shot } from "./shot.ts";
 
 const params = { terminal: "hall" as never };
-const card = ({ box }: School): Promise<unknown> =>
+const tapCard = ({ box }: School): Promise<unknown> =>
   box.client.call("POST /api/v1/terminals/{terminal}/card", { params, body: { number: cardOf("amelie") } });
 
 export const kioskShots: readonly Shot[] = [
@@ -25,24 +26,24 @@ export const kioskShots: readonly Shot[] = [
     name: "kiosk-list",
     as: "kiosk",
     first: async (school) => {
-      await card(school);
-      await says(school.box, /to print.*0\.\d\d.*0\.\d\d/);
-      await keys(school.box, "2");
+      await tapCard(school);
+      await waitForScreen(school.box, /to print.*0\.\d\d.*0\.\d\d/);
+      await pressKeys(school.box, "2");
     },
     see: ({ page, say }) => page.getByRole("button", { name: say("kiosk.print.jobs", { n: 1 }) }).waitFor(),
   },
   {
     name: "kiosk-options",
     as: "kiosk",
-    first: ({ box }) => keys(box, "#"),
+    first: ({ box }) => pressKeys(box, "#"),
     see: ({ page }) => page.getByRole("heading", { level: 1, name: /pdf/ }).waitFor(),
   },
   {
     name: "kiosk-stopped",
     as: "kiosk",
     first: async ({ box, setPrinterTrouble: hinder }) => {
-      await keys(box, "#");
-      await says(box, /[12] of/);
+      await pressKeys(box, "#");
+      await waitForScreen(box, /[12] of/);
       await hinder("hall", "jam");
     },
     see: ({ page, say }) => page.getByRole("heading", { name: say("kiosk.stopped") }).waitFor(),

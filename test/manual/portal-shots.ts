@@ -1,13 +1,13 @@
-// Pictures of the portal, on Amélie's phone.
+// The manual's screenshots of the portal, on Amélie's phone.
 import type { Shot } from "./shot.ts";
 
-const heading =
+const waitForHeading =
   (key: Parameters<Parameters<Shot["see"]>[0]["say"]>[0]): Shot["see"] =>
   ({ page, say }) =>
     page.getByRole("heading", { name: say(key) }).waitFor();
 
 export const portalShots: readonly Shot[] = [
-  { name: "sign-in", as: "nobody", see: heading("sign-in.title") },
+  { name: "sign-in", as: "nobody", see: waitForHeading("sign-in.title") },
   {
     name: "portal-waiting",
     as: "amelie",
@@ -41,5 +41,5 @@ export const portalShots: readonly Shot[] = [
     at: "/my/printers",
     see: ({ page, say }) => page.getByText(say("portal.addresses")).waitFor(),
   },
-  { name: "portal-account", as: "amelie", at: "/my/account", see: heading("portal.secrets") },
+  { name: "portal-account", as: "amelie", at: "/my/account", see: waitForHeading("portal.secrets") },
 ];

@@ -1,10 +1,16 @@
-// The demonstration's school on a real box, as the manual's pictures show it: the same past on every day, and today's waiting jobs.
+// Starts the demo school on a real box for the manual's screenshots. It has the same history on whatever day
+// it runs, plus today's held jobs.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { documentOf } from "../../daemon/demo/documents.ts";
-import { begunBefore, live } from "../../daemon/demo/history.ts";
-import { openPast } from "../../daemon/demo/past-box.ts";
-import { members, type SchoolPrinter, settings, waiting } from "../../daemon/demo/school.ts";
+import { buildDemoPdf } from "../../daemon/demo/documents.ts";
+import { historyStartOf, playSchoolYear } from "../../daemon/demo/history.ts";
+import { openPastBox } from "../../daemon/demo/past-box.ts";
+import {
+  heldDocuments,
+  type SchoolPrinter,
+  schoolMembers,
+  schoolSettings,
+} from "../../daemon/demo/school.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import {
@@ -15,70 +21,89 @@ import {
   startBoxProcess,
   until,
 } from "../e2e/box-process.ts";
-import type { Ending } from "../e2e/browser.ts";
-import { pricedJobs } from "../e2e/hall.ts";
+import type { CleanupContext } from "../e2e/browser.ts";
+import { waitForPricedJobs } from "../e2e/hall.ts";
 
 export const password = "un mot de passe assez long";
-/** Administrator of each language. */
-export const reader = { fr: "bernard", en: "c.martin" } as const;
-/** Tomorrow is always a Saturday for the school: a picture taken on any day shows the same days. */
+/** Login of the administrator for each language. */
+export const administratorLogins = { fr: "bernard", en: "c.martin" } as const;
+/**
+ * The simulated history treats tomorrow as a Saturday, so that screenshots taken on any day show the same
+ * weekdays.
+ */
 const saturday = 6;
-/** Its holidays are those before this day. */
+/** The simulated history uses the school holidays that precede this date. */
 const holidaysOf = Date.UTC(2026, 11, 19);
 
 export interface School {
   readonly box: BoxProcess;
-  /** Stops a printer by hand; undefined: repairs it. */
+  /** Simulates a problem at a printer; without `trouble`, repairs the printer. */
   setPrinterTrouble(printer: string, trouble?: "jam" | "empty" | "off"): Promise<void>;
 }
 
-/** A box of its own, ended with `t`. */
-export async function openSchool(t: Ending): Promise<School> {
+/** Starts the school's box, and stops it when `t` ends. */
+export async function openSchool(t: CleanupContext): Promise<School> {
   const data = await newDirectory();
   t.after(() => removeDirectory(data));
   const paper = join(data, "paper");
   await mkdir(paper);
-  await thirtyDays(data, paper);
-  // Directory as on an appliance, where the box may change its network.
+  await generateHistory(data, paper);
+  // Provide a network directory as on an appliance, so that the box offers to change its network.
   const network = join(data, "network");
   await mkdir(network);
-  const config = `${settings}network:\n  directory: ${JSON.stringify(network)}\n`;
+  const config = `${schoolSettings}network:\n  directory: ${JSON.stringify(network)}\n`;
   const box = await startBoxProcess({
     data,
     config,
     args: ["--https", "127.0.0.1:0", "--ipps", "127.0.0.1:0"],
   });
   t.after(() => box.kill());
-  // The reader has chosen no language: the secretary has, and reads French on every device.
+  // The English administrator is a user without a language preference, because the secretary's preference is
+  // French on every device.
   await box.client.call("PATCH /api/v1/users/{login}", {
-    params: { login: reader.en },
+    params: { login: administratorLogins.en },
     body: { roles: ["administrator"] },
   });
-  // The school's clock is confirmed, whatever keeps this machine's.
+  // Confirm the clock, so that the pages do not depend on whether this machine's clock is synchronised.
   await box.client.call("POST /api/v1/clock/confirmation", { body: { now: systemClock.now() } });
-  const hinder = await handsOn(box);
+  const hinder = await createTroubleControl(box);
   await hinder("profs", "jam");
-  for (const { login, title, leaves } of waiting)
-    await printJob(box.ready.ipp, documentOf(leaves), login, title);
-  await printJob(box.ready.ipp, documentOf([{ heading: "?", lines: [] }]), "poste-12", "Sans titre");
-  await pricedJobs(box, waiting.length);
+  for (const { login, title, leaves } of heldDocuments)
+    await printJob(box.ready.ipp, buildDemoPdf(leaves), login, title);
+  await printJob(box.ready.ipp, buildDemoPdf([{ heading: "?", lines: [] }]), "poste-12", "Sans titre");
+  await waitForPricedJobs(box, heldDocuments.length);
   return { box, setPrinterTrouble: hinder };
 }
 
-/** Its last day is yesterday, and its first no longer ago than lists of thirty days look back, at any hour. */
-async function thirtyDays(data: string, paper: string): Promise<void> {
+/**
+ * Generates the school's history. It ends yesterday and, at any time of day, fits into the lists that show
+ * the last thirty days.
+ */
+async function generateHistory(data: string, paper: string): Promise<void> {
   const now = dateOf(systemClock.now()).setHours(0, 0, 0, 0);
   const midnight = now + 24 * 60 * 60_000;
   const uriOf = ({ name, query }: SchoolPrinter): string => `simulated:${join(paper, name)}${query}`;
-  await using past = await openPast(data, begunBefore(midnight), {
+  await using past = await openPastBox(data, historyStartOf(midnight), {
     clock: systemClock,
     random: systemRandom,
   });
-  await live({ past, random: systemRandom, now, midnight, weekday: saturday, holidaysOf, password, uriOf });
+  await playSchoolYear({
+    past,
+    random: systemRandom,
+    now,
+    midnight,
+    weekday: saturday,
+    holidaysOf,
+    password,
+    uriOf,
+  });
 }
 
-/** The printers are moved as the demonstration's strip moves them: by a screen. */
-async function handsOn({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
+/**
+ * Returns a function that simulates printer problems through a bound screen, as the demo's simulation bar
+ * does.
+ */
+async function createTroubleControl({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
   const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
     params: { terminal: "hall" as never },
   });
@@ -105,4 +130,5 @@ async function handsOn({ client, ready }: BoxProcess): Promise<School["setPrinte
   };
 }
 
-export const cardOf = (login: string): string => members.find((member) => member.login === login)?.card ?? "";
+export const cardOf = (login: string): string =>
+  schoolMembers.find((member) => member.login === login)?.card ?? "";

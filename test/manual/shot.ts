@@ -1,14 +1,20 @@
-// Type of a picture of the manual: its page, place and size, and what must be seen before it is taken.
+// Types that define a screenshot of the manual: its viewer, its address, and the steps before it is taken.
 import type { Page } from "playwright-core";
 import { fill, type Key, type Language } from "../../daemon/words/index.ts";
 import type { School } from "./school.ts";
 
-/** Viewer of a page: a screen beside a printer, a user on a phone, an administrator at a desk, a stranger before signing in. */
+/**
+ * The viewer of a page: a screen beside a printer, a user on a phone, an administrator at a desk, a
+ * signed-out visitor, or the first visitor of a new box.
+ */
 export type Viewer = "kiosk" | "amelie" | "administrator" | "nobody" | "new-box";
 
 export interface PageView {
   readonly page: Page;
-  /** Text of the page for this key, in the language of the picture; `{n}` and the like from `values`. */
+  /**
+   * Returns the catalogue text for `key` in the screenshot's language, with its placeholders filled from
+   * `values`.
+   */
   readonly say: (key: Key, values?: Readonly<Record<string, string | number>>) => string;
   readonly language: Language;
 }
@@ -16,19 +22,19 @@ export interface PageView {
 export interface Shot {
   readonly name: string;
   readonly as: Viewer;
-  /** The address, where it is not the one of the shot before. */
+  /** Path to open; by default the page stays where the previous screenshot left it. */
   readonly at?: string;
-  /** Once, before either language is looked at: what happens in the school. */
+  /** Prepares the school's data. Runs once, before both languages. */
   readonly first?: (school: School) => Promise<unknown>;
-  /** Steps of the viewer before the picture. */
-  readonly see: (seen: PageView) => Promise<unknown>;
-  /** Steps of the viewer afterwards, so that the next picture shows nothing of it. */
-  readonly last?: (seen: PageView) => Promise<unknown>;
-  /** Compared part, where the rest depends on the machine. */
+  /** The viewer's steps before the screenshot. */
+  readonly see: (view: PageView) => Promise<unknown>;
+  /** The viewer's steps after the screenshot, which clean up for the next one. */
+  readonly last?: (view: PageView) => Promise<unknown>;
+  /** Selects the part of the page whose text is compared, if the rest depends on the machine. */
   readonly says?: (page: Page) => ReturnType<Page["locator"]>;
 }
 
-export const sayIn =
+export const createTranslator =
   (language: Language): PageView["say"] =>
   (key, values = {}) =>
     fill(language, key, values);

@@ -1,40 +1,41 @@
-// Walks the pages of the manual's pictures, in both languages at once, and hands each to the code that takes or compares it.
+// Visits the page of each screenshot of the manual, in both languages at once, and passes it to a callback
+// that takes or compares the screenshot.
 import type { Page } from "playwright-core";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type Language, languages } from "../../daemon/words/index.ts";
 import { newDirectory, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
-import { type Ending, type Look, openBrowser, openWindow } from "../e2e/browser.ts";
+import { type CleanupContext, openBrowser, openWindow, type WindowOptions } from "../e2e/browser.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { said } from "./said.ts";
-import { openSchool, password, reader, type School } from "./school.ts";
-import { type PageView, type Shot, sayIn, type Viewer } from "./shot.ts";
+import { normalizePageText } from "./page-text.ts";
+import { administratorLogins, openSchool, password, type School } from "./school.ts";
+import { createTranslator, type PageView, type Shot, type Viewer } from "./shot.ts";
 
 export interface TakenPicture {
   readonly shot: Shot;
   readonly language: Language;
   readonly page: Page;
-  /** Resolves when nothing moves any more. */
+  /** Resolves when the page has stopped changing. */
   settled(): Promise<void>;
-  /** Current text of the page. */
+  /** Returns the page's current text. */
   read(): Promise<string>;
-  /** WebP. */
+  /** Takes the screenshot, as WebP. */
   picture(): Promise<Buffer>;
 }
 
-const sizes: Readonly<Record<Viewer, Look["size"]>> = {
+const sizes: Readonly<Record<Viewer, WindowOptions["size"]>> = {
   kiosk: { width: 800, height: 480 },
   amelie: { width: 390, height: 760 },
   nobody: { width: 390, height: 760 },
   administrator: { width: 1120, height: 720 },
   "new-box": { width: 900, height: 880 },
 };
-/** Resolution of a picture: narrow ones are looked at closer. */
-const fineness = (as: Viewer): number => (as === "administrator" || as === "new-box" ? 1.15 : 1.4);
+/** Scale factor of a screenshot; narrow pages get a higher one. */
+const scaleFactorOf = (as: Viewer): number => (as === "administrator" || as === "new-box" ? 1.15 : 1.4);
 const quality = 76;
 
-/** Answers what went wrong on the way, a sentence for each picture: the others are walked all the same. */
-export async function walk(
-  t: Ending,
+/** Visits all screenshots, continuing after failures. Returns one sentence for each that failed. */
+export async function visitShots(
+  t: CleanupContext,
   shots: readonly Shot[],
   each: (taken: TakenPicture) => Promise<void>,
 ): Promise<readonly string[]> {
@@ -52,16 +53,16 @@ export async function walk(
       ignoreCertificate: true,
       ...(size ? { size } : {}),
     });
-    const seen: PageView = { page, language, say: sayIn(language) };
-    await arrive(t, school, viewer, seen);
+    const seen: PageView = { page, language, say: createTranslator(language) };
+    await openStartPage(t, school, viewer, seen);
     windows.set(key, seen);
     return seen;
   };
   const look = async (shot: Shot, language: Language): Promise<void> => {
     const seen = await windowOf(shot.as, language);
-    if (shot.at !== undefined) await go(seen.page, shot.at);
+    if (shot.at !== undefined) await navigate(seen.page, shot.at);
     await shot.see(seen);
-    await each(taken(shot, seen));
+    await each(createTakenPicture(shot, seen));
     await shot.last?.(seen);
   };
   for (const shot of shots) {
@@ -79,9 +80,9 @@ export async function walk(
   return wrong;
 }
 
-/** To where this viewer begins. */
-async function arrive(
-  t: Ending,
+/** Opens the viewer's starting page. */
+async function openStartPage(
+  t: CleanupContext,
   { box }: School,
   viewer: Viewer,
   { page, say, language }: PageView,
@@ -91,11 +92,13 @@ async function arrive(
       params: { terminal: "hall" as never },
     });
     await page.goto(address);
-  } else if (viewer === "new-box") await page.goto(`${await newBox(t, page)}/admin`);
+  } else if (viewer === "new-box") await page.goto(`${await startNewBox(t, page)}/admin`);
   else {
     await page.goto(`${box.ready.http}${viewer === "administrator" ? "/admin" : "/"}`);
     if (viewer === "nobody") return;
-    await page.getByLabel(say("sign-in.login")).fill(viewer === "administrator" ? reader[language] : viewer);
+    await page
+      .getByLabel(say("sign-in.login"))
+      .fill(viewer === "administrator" ? administratorLogins[language] : viewer);
     await page.getByLabel(say("sign-in.password"), { exact: true }).fill(password);
     await page.getByRole("button", { name: say("sign-in.enter") }).click();
     await page.getByRole("navigation").first().waitFor();
@@ -103,22 +106,22 @@ async function arrive(
 }
 
 export interface NewBox {
-  /** That its console shows. */
+  /** The setup code that the box's console shows. */
   readonly code: string;
-  /** The address of a printer beside it. */
+  /** Address of a printer for the box to use. */
   readonly printer: string;
 }
 
 const newBoxes = new WeakMap<Page, NewBox>();
-export const knowNewBox = (page: Page, box: NewBox): void => void newBoxes.set(page, box);
+export const registerNewBox = (page: Page, box: NewBox): void => void newBoxes.set(page, box);
 export function newBoxOf(page: Page): NewBox {
   const box = newBoxes.get(page);
   if (!box) throw new Error("this is not the page of a new box");
   return box;
 }
 
-/** Starts a box without an administrator. Answers the address of its pages. */
-async function newBox(t: Ending, page: Page): Promise<string> {
+/** Starts a box without an administrator, and returns the URL of its pages. */
+async function startNewBox(t: CleanupContext, page: Page): Promise<string> {
   const data = await newDirectory();
   const [box, printer] = await Promise.all([startBoxProcess({ data }), startFakePrinter()]);
   t.after(async () => {
@@ -127,14 +130,14 @@ async function newBox(t: Ending, page: Page): Promise<string> {
     await removeDirectory(data);
   });
   const code = await until("the code", async () => /: ([A-Z0-9]{5}-[A-Z0-9]{5})\n/.exec(box.log())?.[1]);
-  // The box's clock is confirmed, whatever keeps this machine's.
+  // Confirm the clock, so that the pages do not depend on whether this machine's clock is synchronised.
   await box.client.call("POST /api/v1/clock/confirmation", { body: { now: systemClock.now() } });
-  knowNewBox(page, { code, printer: printer.uri });
+  registerNewBox(page, { code, printer: printer.uri });
   return box.ready.http;
 }
 
-/** Within the page, as its own links do. */
-const go = (page: Page, address: string): Promise<void> =>
+/** Navigates within the app, as its own links do. */
+const navigate = (page: Page, address: string): Promise<void> =>
   page.evaluate(
     `history.pushState(null, "", ${JSON.stringify(address)}); dispatchEvent(new PopStateEvent("popstate"));`,
   );
@@ -142,21 +145,21 @@ const go = (page: Page, address: string): Promise<void> =>
 /** Time that a page may take to show its text. */
 export const settleMs = 8_000;
 
-function taken(shot: Shot, { page, language }: PageView): TakenPicture {
+function createTakenPicture(shot: Shot, { page, language }: PageView): TakenPicture {
   return {
     shot,
     language,
     page,
-    settled: () => still(page),
-    read: async () => said(await (shot.says?.(page) ?? page.locator("body")).ariaSnapshot()),
+    settled: () => waitUntilStable(page),
+    read: async () => normalizePageText(await (shot.says?.(page) ?? page.locator("body")).ariaSnapshot()),
     picture: async () => {
-      await page.evaluate(dressed);
+      await page.evaluate(disguiseScript);
       const size = page.viewportSize() ?? { width: 0, height: 0 };
       const session = await page.context().newCDPSession(page);
       const { data } = await session.send("Page.captureScreenshot", {
         format: "webp",
         quality,
-        clip: { x: 0, y: await page.evaluate<number>("scrollY"), ...size, scale: fineness(shot.as) },
+        clip: { x: 0, y: await page.evaluate<number>("scrollY"), ...size, scale: scaleFactorOf(shot.as) },
       });
       await session.detach();
       return Buffer.from(data, "base64");
@@ -164,8 +167,11 @@ function taken(shot: Shot, { page, language }: PageView): TakenPicture {
   };
 }
 
-/** In a picture, this machine's addresses stand as a school's would. What the page says is read before. */
-const dressed = `(() => {
+/**
+ * Page script that replaces this machine's addresses and paths with a school's, for the screenshot. The
+ * page's text is read before it runs.
+ */
+const disguiseScript = `(() => {
   const dress = (text) => text
     .replace(/simulated:[^ ?]*\\/(hall|cdi|profs)[^ ]*/g, (_, name) => "ipp://192.168.1.2" + (name.length - 2) + "/ipp/print")
     .replace(/(\\/[^ /]+)+\\/quoin\\.yaml/g, "/etc/quoin/quoin.yaml")
@@ -175,8 +181,8 @@ const dressed = `(() => {
   for (const input of document.querySelectorAll("input")) { const now = dress(input.value); if (now !== input.value) input.value = now; }
 })()`;
 
-/** Fonts are there, nothing moves, and the page said the same twice. */
-async function still(page: Page): Promise<void> {
+/** Waits until fonts are loaded, animations have ended, and the page's text is the same twice in a row. */
+async function waitUntilStable(page: Page): Promise<void> {
   await page.evaluate(
     "document.fonts.ready.then(() => Promise.all(document.getAnimations().map(({ finished }) => finished.catch(() => undefined)))).then(() => undefined)",
   );

@@ -1,18 +1,25 @@
-// Model of an allowance: three counters that only grow, for one account of three units and one box, with cuts, and with grants and reports
-// lost, late, doubled and out of order. Promised: the account is never overspent, however wrong the box is about its link.
+// Model of the allowance protocol: three monotonic counters for one box and one account of three units. Links
+// are cut, and messages are lost, delayed, duplicated and reordered. Invariant: the account is never
+// overspent, whatever the box believes about its link.
 import type { Model } from "./explore.ts";
 
 interface State {
-  /** The cluster's: what the account holds, what it set aside, what of that the box reported. */
+  /**
+   * The cluster's counters: the account's balance, the amount set aside for the box, and what the box has
+   * reported as spent and returned.
+   */
   readonly posted: number;
   readonly granted: number;
   readonly knownSpent: number;
   readonly knownReturned: number;
-  /** The box's: fsynced before it prints or answers; and the highest grant it last saw, possibly a stale one. */
+  /**
+   * The box's counters, fsynced before it prints or responds. `seen` is the allowance total that it last saw,
+   * which may be stale.
+   */
   readonly spent: number;
   readonly returned: number;
   readonly seen: number;
-  /** Grants on their way to the box, reports on their way back. */
+  /** Messages in flight: allowance totals to the box (`feed`), and its reports to the cluster. */
   readonly feed: readonly number[];
   readonly reports: readonly (readonly [spent: number, returned: number])[];
   readonly spentElsewhere: number;
@@ -25,9 +32,9 @@ export type Weakness =
   | "a recall takes what was seen unspent";
 
 const units = 3;
-const most = { cuts: 2, reports: 2 } as const;
+const bounds = { cuts: 2, reports: 2 } as const;
 
-export const allowance = (weakness?: Weakness): Model<State> => ({
+export const allowanceModel = (weakness?: Weakness): Model<State> => ({
   start: {
     posted: units,
     granted: 0,
@@ -48,19 +55,19 @@ export const allowance = (weakness?: Weakness): Model<State> => ({
   },
   wrong: (state) => {
     if (state.spent + state.spentElsewhere > units) return "more was spent than there was";
-    return free(state) < 0 ? "more was set aside than there was" : undefined;
+    return freeUnits(state) < 0 ? "more was set aside than there was" : undefined;
   },
 });
 
 const outstanding = ({ granted, knownSpent, knownReturned }: State): number =>
   granted - knownSpent - knownReturned;
-const free = (state: State): number => state.posted - outstanding(state);
+const freeUnits = (state: State): number => state.posted - outstanding(state);
 
 function* cluster(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { granted, knownSpent, knownReturned, posted, reports, linked } = state;
-  if (linked && free(state) > 0 && granted < units)
+  if (linked && freeUnits(state) > 0 && granted < units)
     yield ["one unit is granted", { ...state, granted: granted + 1, feed: [...state.feed, granted + 1] }];
-  if (free(state) > 0)
+  if (freeUnits(state) > 0)
     yield [
       "one unit is spent elsewhere",
       { ...state, posted: posted - 1, spentElsewhere: state.spentElsewhere + 1 },
@@ -82,22 +89,23 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
 
 function* box(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { seen, spent, returned, feed, reports, linked, cuts } = state;
-  // Out of order on purpose: a projection may be read anew from an older state.
+  // Deliver in any order, because a box may reload its replica from an older state.
   if (linked)
     for (const [i, grant] of feed.entries())
       yield [
         `the box sees ${grant} granted`,
         { ...state, seen: grant, feed: feed.filter((_, at) => at !== i) },
       ];
-  if (linked && cuts < most.cuts) yield ["the link is cut", { ...state, linked: false, cuts: cuts + 1 }];
+  if (linked && cuts < bounds.cuts) yield ["the link is cut", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the link heals", { ...state, linked: true }];
   const given =
     weakness === "what was returned is believed to the projection" ? state.knownReturned : returned;
-  // Also while it is linked: safety does not rest on knowing that it is not.
+  // The box may spend even while it is linked, so that safety does not depend on it knowing the state of its
+  // link.
   if (seen - spent - given > 0) {
     yield ["the box spends a unit", { ...state, spent: spent + 1 }];
     yield ["the box returns a unit", { ...state, returned: returned + 1 }];
   }
-  if (linked && reports.length < most.reports)
+  if (linked && reports.length < bounds.reports)
     yield ["the box reports", { ...state, reports: [...reports, [spent, returned]] }];
 }

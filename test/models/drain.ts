@@ -1,9 +1,10 @@
-// Model of booking a box's journal: messages lost, late and doubled, a box that crashes or whose disk was copied, a cluster restored from
-// its backup. Promised: every entry is booked once and in order, or its box is in quarantine and an operator knows.
+// Model of booking a box's journal. Messages are lost, delayed and duplicated, the box crashes or its disk is
+// copied, and the cluster is restored from a backup. Invariant: every entry is booked once and in order, or
+// the box is quarantined and an operator is told.
 import type { Model } from "./explore.ts";
 
 interface Entry {
-  /** Unlike any other; `after` is the one before it in its chain, "" for none. */
+  /** Unique id. `after` is the id of the previous entry in the chain, or "" for the first. */
   readonly id: string;
   readonly after: string;
   readonly sequence: number;
@@ -12,17 +13,17 @@ interface Entry {
 interface Cluster {
   readonly drained: number;
   readonly head: string;
-  /** Booked or in suspense, in the order of the commits. */
+  /** Entries that are booked or in suspense, in commit order. */
   readonly booked: readonly Entry[];
 }
 
 interface Box {
   readonly journal: readonly Entry[];
-  /** Entries before it are no longer kept. */
+  /** Position before which the journal's entries have been trimmed. */
   readonly kept: number;
-  /** Last entry that the box believes to be booked; forgotten in a crash. */
+  /** Last entry that the box believes to be booked; lost in a crash. */
   readonly believes: number;
-  /** The head of the chain as it last heard. */
+  /** The head of the chain, as the cluster last reported it. */
   readonly head: string;
 }
 
@@ -30,7 +31,7 @@ interface State {
   readonly cluster: Cluster;
   readonly backup: Cluster;
   readonly box: Box;
-  /** Another machine with a copy of the disk as it once was. */
+  /** Another machine, running on an earlier copy of the box's disk. */
   readonly copy: Box | null;
   readonly underWay: readonly Entry[];
   readonly quarantined: boolean;
@@ -45,8 +46,11 @@ export type Weakness =
 
 const empty: Cluster = { drained: 0, head: "", booked: [] };
 
-/** `entries`: that each machine writes. Three make thirty times as many states as two. */
-export const drain = (entries: number, weakness?: Weakness): Model<State> => ({
+/**
+ * Builds the model. `entries` is the number that each machine writes; three give thirty times as many states
+ * as two.
+ */
+export const drainModel = (entries: number, weakness?: Weakness): Model<State> => ({
   start: {
     cluster: empty,
     backup: empty,
@@ -75,7 +79,7 @@ export const drain = (entries: number, weakness?: Weakness): Model<State> => ({
       : "an entry was never booked",
 });
 
-/** Messages overtake each other: their order makes no other state. */
+/** Sorts messages in flight, so that states that differ only in message order count as one. */
 const byId = (one: Entry, other: Entry): number => (one.id < other.id ? -1 : 1);
 
 interface Limits {
@@ -105,7 +109,7 @@ function* boxMoves(
   )
     yield [`${name} sends ${next.id}`, { ...state, underWay: [...state.underWay, next].toSorted(byId) }];
   if (believes !== state.cluster.drained || box.head !== state.cluster.head)
-    yield [`${name} hears how far it is`, heard(state, name, weakness)];
+    yield [`${name} hears how far it is`, receiveResponse(state, name, weakness)];
   const safe =
     weakness === "entries are forgotten once drained" ? state.cluster.drained : state.backup.drained;
   if (kept <= safe) yield [`${name} forgets what is safe`, { ...state, [name]: { ...box, kept: safe + 1 } }];
@@ -117,8 +121,11 @@ function* boxMoves(
     ];
 }
 
-/** The answer has the head of the chain: another entry may have this number, and the box's own was never booked. */
-function heard(state: State, name: "box" | "copy", weakness: Weakness | undefined): State {
+/**
+ * The box receives the cluster's response. It compares the chain head, because a different entry may have
+ * been booked under its sequence number.
+ */
+function receiveResponse(state: State, name: "box" | "copy", weakness: Weakness | undefined): State {
   const box = state[name] as Box;
   const { drained, head } = state.cluster;
   const own = drained === 0 ? "" : box.journal[drained - 1]?.id;
@@ -126,20 +133,23 @@ function heard(state: State, name: "box" | "copy", weakness: Weakness | undefine
   return { ...state, [name]: { ...box, believes: drained, head } };
 }
 
-/** A message stays until it is lost: it may come late, and more than once. */
+/** Network steps. A message stays in flight until it is lost, so it can arrive late and more than once. */
 function* wireMoves(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   for (const entry of state.underWay) {
     yield [`${entry.id} is lost`, { ...state, underWay: state.underWay.filter(({ id }) => id !== entry.id) }];
-    const after = received(state, entry, weakness);
+    const after = bookEntry(state, entry, weakness);
     if (after) yield [`the executor takes ${entry.id}`, after];
   }
 }
 
-/** One transaction, which compares the key that holds sequence and head. What an epoch that is over books to suspense counts alike. */
-function received(state: State, entry: Entry, weakness: Weakness | undefined): State | undefined {
+/**
+ * The cluster books an entry in one transaction, conditional on the key that holds the sequence and head.
+ * Entries of an ended epoch, which go to suspense, count the same.
+ */
+function bookEntry(state: State, entry: Entry, weakness: Weakness | undefined): State | undefined {
   const { cluster } = state;
   const isNext = entry.sequence === cluster.drained + 1;
-  if (!isNext && weakness !== "the sequence is not compared") return known(state, entry);
+  if (!isNext && weakness !== "the sequence is not compared") return handleOutOfSequence(state, entry);
   const isBlind = weakness === "the chain is not compared" || weakness === "the sequence is not compared";
   if (entry.after !== cluster.head && !isBlind) return { ...state, quarantined: true };
   return {
@@ -148,8 +158,11 @@ function received(state: State, entry: Entry, weakness: Weakness | undefined): S
   };
 }
 
-/** An entry that is booked already is answered, unless another history stands in its place. */
-function known(state: State, { id, sequence }: Entry): State | undefined {
+/**
+ * Handles an entry whose sequence number is not the next one: quarantines the box if a different entry is
+ * booked under that number.
+ */
+function handleOutOfSequence(state: State, { id, sequence }: Entry): State | undefined {
   const other = state.cluster.booked[sequence - 1];
   return other !== undefined && other.id !== id ? { ...state, quarantined: true } : undefined;
 }

@@ -1,12 +1,13 @@
-// Explores every state of a small model, in the order of the fewest steps: the first wrong one is reported with the way there.
+// A breadth-first model checker: it explores every state of a small model, and reports the first invalid one
+// with the shortest path to it.
 
 export interface Model<State> {
   readonly start: State;
-  /** Possible next steps, each by a name people understand. */
+  /** Returns the possible next steps, each with a readable name. */
   moves(state: State): Iterable<readonly [string, State]>;
-  /** Reason why this state must never be. */
+  /** Returns why this state violates an invariant, or undefined. */
   wrong(state: State): string | undefined;
-  /** Reason why nothing may stop here; asked where nothing can happen any more. */
+  /** Called for states without further steps. Returns why the model must not end there, or undefined. */
   unfinished?(state: State): string | undefined;
 }
 
@@ -15,8 +16,8 @@ export interface Exploration {
   readonly violation?: { readonly what: string; readonly way: readonly string[] };
 }
 
-/** A model that does not end within so many states is too large to say anything. */
-const mostStates = 3_000_000;
+/** Exploration gives up beyond this many states, because the model is too large. */
+const maxStates = 3_000_000;
 
 export function explore<State>(model: Model<State>): Exploration {
   const seen = new Map<string, { readonly from: string; readonly by: string } | undefined>();
@@ -27,7 +28,7 @@ export function explore<State>(model: Model<State>): Exploration {
     const state = JSON.parse(key) as State;
     let count = 0;
     const wrong = model.wrong(state);
-    if (wrong !== undefined) return { states: seen.size, violation: { what: wrong, way: wayTo(key, seen) } };
+    if (wrong !== undefined) return { states: seen.size, violation: { what: wrong, way: pathTo(key, seen) } };
     for (const [by, after] of model.moves(state)) {
       count++;
       const reached = JSON.stringify(after);
@@ -37,13 +38,13 @@ export function explore<State>(model: Model<State>): Exploration {
     }
     const unfinished = count === 0 ? model.unfinished?.(state) : undefined;
     if (unfinished !== undefined)
-      return { states: seen.size, violation: { what: unfinished, way: wayTo(key, seen) } };
-    if (seen.size > mostStates) throw new Error(`more than ${mostStates} states: not exhaustive`);
+      return { states: seen.size, violation: { what: unfinished, way: pathTo(key, seen) } };
+    if (seen.size > maxStates) throw new Error(`more than ${maxStates} states: not exhaustive`);
   }
   return { states: seen.size };
 }
 
-function wayTo(
+function pathTo(
   key: string,
   seen: ReadonlyMap<string, { readonly from: string; readonly by: string } | undefined>,
 ): string[] {

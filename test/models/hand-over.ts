@@ -1,22 +1,26 @@
-// Model of the hand-over of a job's document: one job at its spool box, two other boxes that may release it, cuts, crashes, one box that is
-// declared dead. Promised: a job released once comes out once, and what came out is charged or in suspense.
-//
-// With a second copy at box c the executor is asked first, then the spool box; the copy is printed only where that one does not answer,
-// or where c itself is cut off. It is unknown then whether it came out elsewhere, too: so only a person may ask for that, and each print is
-// charged for itself. None undoes another.
+// Model of handing a job's document from its spool box to one of two other boxes that may release it, with
+// cut links, crashes and one box declared dead. Invariant: a job released once prints once, and every print
+// is charged or in suspense. Box c may hold a second copy, which it prints only if the spool box does not
+// answer (it asks the executor first) or if c is cut off. The job may then have printed elsewhere too, so
+// only a person may request this, each print is charged separately, and no print undoes another.
 import type { Model } from "./explore.ts";
 
 type OtherBox = "b" | "c";
 
 interface OtherBoxState {
-  /** The attempt this box reserved and has not resolved; 0: none. */
+  /** Number of the attempt that this box has reserved and not yet resolved; 0 if none. */
   readonly wants: number;
   readonly hasBytes: boolean;
-  /** A SENDING record is fsynced; then the paper is out; then that was told. */
+  /**
+   * Progress of the print: a SENDING record is fsynced, then the paper is out, then the result is reported.
+   */
   readonly stage: "before" | "sending" | "printed" | "told";
   readonly linked: boolean;
   readonly dead: boolean;
-  /** State of the copy: whether the job waited when the line was cut; releases there since. */
+  /**
+   * State of the second copy: whether the job was still held when the link was cut, and (`alone`) what the
+   * box has printed since.
+   */
   readonly waited: boolean;
   readonly alone: LonePrint;
 }
@@ -24,13 +28,16 @@ interface OtherBoxState {
 type LonePrint = "nothing" | "printed" | "drained";
 
 interface State {
-  /** The replicated truth. */
+  /** The replicated state starts here: the current attempt, its reservation and the resolutions. */
   readonly attempt: number;
   readonly reserved: { readonly by: OtherBox | "spool"; readonly attempt: number } | null;
-  /** By attempt, from 1. */
+  /** Resolution of each attempt, starting with attempt 1. */
   readonly resolved: readonly ("settled" | "voided" | null)[];
   readonly ended: boolean;
-  /** The spool box: what it fsynced, what it last saw of the truth, what it printed by itself. */
+  /**
+   * The spool box's state: the hand-over that it fsynced, its last view of the replicated state, and what it
+   * printed while cut off.
+   */
   readonly handed: { readonly to: OtherBox; readonly attempt: number } | null;
   readonly seen: { readonly resolved: readonly ("settled" | "voided" | null)[]; readonly ended: boolean };
   readonly linked: boolean;
@@ -41,7 +48,7 @@ interface State {
   readonly crashes: number;
   readonly deaths: number;
   readonly prints: number;
-  /** Releases out of the copy without the spool box's word. */
+  /** Number of prints from the second copy that the spool box did not confirm. */
   readonly blind: number;
   readonly charged: number;
   readonly suspense: number;
@@ -57,7 +64,7 @@ export interface ModelOptions {
   readonly copied?: boolean;
 }
 
-const most = { attempts: 2, cuts: 2, crashes: 1, deaths: 1 } as const;
+const bounds = { attempts: 2, cuts: 2, crashes: 1, deaths: 1 } as const;
 const idle: OtherBoxState = {
   wants: 0,
   hasBytes: false,
@@ -68,7 +75,7 @@ const idle: OtherBoxState = {
   alone: "nothing",
 };
 
-export const handOver = (place: ModelOptions = {}): Model<State> => ({
+export const handOverModel = (options: ModelOptions = {}): Model<State> => ({
   start: {
     attempt: 0,
     reserved: null,
@@ -89,15 +96,15 @@ export const handOver = (place: ModelOptions = {}): Model<State> => ({
     suspense: 0,
   },
   *moves(state) {
-    yield* spoolBox(state, place);
+    yield* spoolBox(state, options);
     for (const name of ["b", "c"] as const) {
-      yield* reserving(state, name, place);
+      yield* reserving(state, name, options);
       yield* printing(state, name);
     }
-    if (place.copied) yield* copy(state, place);
+    if (options.copied) yield* copyMoves(state, options);
   },
   wrong: ({ prints, deaths, blind, charged, suspense }) => {
-    // A box that was declared dead may have printed what another then released anew.
+    // A box that was declared dead may have printed a job that another box then released again.
     if (prints > 1 + deaths + blind) return `one job came out ${prints} times`;
     return charged + suspense > prints ? "what did not come out was charged" : undefined;
   },
@@ -105,25 +112,25 @@ export const handOver = (place: ModelOptions = {}): Model<State> => ({
     charged + suspense < prints ? "what came out was never told" : undefined,
 });
 
-const resolve = (
+const resolveAttempt = (
   resolved: State["resolved"],
   attempt: number,
   how: "settled" | "voided",
 ): State["resolved"] => Object.assign([...resolved], { [attempt - 1]: how });
 
-/** Says whether the document is free, as far as the spool box knows. */
+/** Tells whether the document is free to hand over, as far as the spool box knows. */
 const isFree = ({ handed, seen }: State): boolean =>
   handed === null || (seen.resolved[handed.attempt - 1] ?? null) !== null;
 
-function* spoolBox(state: State, place: ModelOptions): Generator<readonly [string, State]> {
+function* spoolBox(state: State, options: ModelOptions): Generator<readonly [string, State]> {
   const { linked, alone, seen, cuts, crashes, handed, resolved, ended } = state;
-  const { weakness } = place;
+  const { weakness } = options;
   if (linked && JSON.stringify(seen) !== JSON.stringify({ resolved, ended }))
     yield ["the spool box sees the truth", { ...state, seen: { resolved, ended } }];
-  if (linked && cuts < most.cuts)
+  if (linked && cuts < bounds.cuts)
     yield ["the spool box is cut off", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the spool box is back", { ...state, linked: true }];
-  if (crashes < most.crashes && handed !== null) {
+  if (crashes < bounds.crashes && handed !== null) {
     const kept = weakness === "hand-over not fsynced" ? null : handed;
     yield ["the spool box crashes and starts", { ...state, handed: kept, crashes: crashes + 1 }];
   }
@@ -134,23 +141,29 @@ function* spoolBox(state: State, place: ModelOptions): Generator<readonly [strin
       { ...state, alone: "printed", prints: state.prints + 1 },
     ];
   if (linked && alone === "printed")
-    yield ["its journal is drained", { ...drained(state, place), alone: "drained" }];
+    yield ["its journal is drained", { ...bookOfflinePrint(state, options), alone: "drained" }];
 }
 
-/** A copy may be printed elsewhere on a box that goes on, and ends the job itself. */
-function drained(state: State, { weakness, copied = false }: ModelOptions): State {
+/**
+ * Books the spool box's offline print. If a second copy is being printed elsewhere, the job stays open for
+ * that box to end.
+ */
+function bookOfflinePrint(state: State, { weakness, copied = false }: ModelOptions): State {
   const { reserved } = state;
   const after =
     weakness === "what is drained undoes what is printed elsewhere" && reserved
-      ? voided(state, reserved.attempt)
+      ? voidAttempt(state, reserved.attempt)
       : state;
   return { ...after, ended: state.ended || !copied || after.reserved === null, charged: state.charged + 1 };
 }
 
-/** Prints from the copy: because the spool box does not answer, or has printed its own; or because no box answers at all. */
-function* copy(state: State, place: ModelOptions): Generator<readonly [string, State]> {
+/**
+ * Steps that print from the second copy, because the spool box does not answer or has already printed, or
+ * because no box answers.
+ */
+function* copyMoves(state: State, options: ModelOptions): Generator<readonly [string, State]> {
   const { c, linked, alone, blind, cuts } = state;
-  const unasked = place.weakness === "the copy's box does not ask the spool box";
+  const unasked = options.weakness === "the copy's box does not ask the spool box";
   const silent = !linked || alone !== "nothing";
   for (const name of ["b", "c"] as const) {
     const box = state[name];
@@ -161,7 +174,7 @@ function* copy(state: State, place: ModelOptions): Generator<readonly [string, S
     ];
   }
   const waits = !state.ended && state.reserved === null;
-  if (c.linked && !c.dead && c.wants === 0 && cuts < most.cuts)
+  if (c.linked && !c.dead && c.wants === 0 && cuts < bounds.cuts)
     yield [
       "c is cut off with its copy",
       { ...state, cuts: cuts + 1, c: { ...c, linked: false, waited: waits } },
@@ -172,7 +185,10 @@ function* copy(state: State, place: ModelOptions): Generator<readonly [string, S
       { ...state, blind: blind + 1, prints: state.prints + 1, c: { ...c, alone: "printed" } },
     ];
   if (c.linked && c.alone === "printed")
-    yield ["the journal of c is drained", { ...drained(state, place), c: { ...c, alone: "drained" } }];
+    yield [
+      "the journal of c is drained",
+      { ...bookOfflinePrint(state, options), c: { ...c, alone: "drained" } },
+    ];
 }
 
 function* reserving(
@@ -187,7 +203,7 @@ function* reserving(
     !box.dead &&
     !state.ended &&
     reserved === null &&
-    attempt < most.attempts &&
+    attempt < bounds.attempts &&
     box.wants === 0 &&
     box.stage === "before"
   )
@@ -216,26 +232,26 @@ function* reserving(
   if (reserved?.by === name && box.linked && !box.dead && box.stage === "before")
     yield [
       `${name} voids its reservation`,
-      { ...voided(state, reserved.attempt), [name]: { ...box, wants: 0, hasBytes: false } },
+      { ...voidAttempt(state, reserved.attempt), [name]: { ...box, wants: 0, hasBytes: false } },
     ];
   if (weakness === "anybody voids" && reserved !== null && reserved.by !== name)
-    yield [`${name} voids what is not its own`, voided(state, reserved.attempt)];
-  if (reserved?.by === name && state.deaths < most.deaths)
+    yield [`${name} voids what is not its own`, voidAttempt(state, reserved.attempt)];
+  if (reserved?.by === name && state.deaths < bounds.deaths)
     yield [
       `${name} is declared dead`,
-      { ...voided(state, reserved.attempt), deaths: state.deaths + 1, [name]: { ...box, dead: true } },
+      { ...voidAttempt(state, reserved.attempt), deaths: state.deaths + 1, [name]: { ...box, dead: true } },
     ];
 }
 
-const voided = (state: State, attempt: number): State => ({
+const voidAttempt = (state: State, attempt: number): State => ({
   ...state,
   reserved: null,
-  resolved: resolve(state.resolved, attempt, "voided"),
+  resolved: resolveAttempt(state.resolved, attempt, "voided"),
 });
 
 function* printing(state: State, name: OtherBox): Generator<readonly [string, State]> {
   const box = state[name];
-  if (box.linked && box.wants > 0 && box.hasBytes && state.cuts < most.cuts)
+  if (box.linked && box.wants > 0 && box.hasBytes && state.cuts < bounds.cuts)
     yield [`${name} is cut off`, { ...state, cuts: state.cuts + 1, [name]: { ...box, linked: false } }];
   if (!box.linked) yield [`${name} is back`, { ...state, [name]: { ...box, linked: true } }];
   if (box.wants > 0 && box.hasBytes && box.stage === "before")
@@ -243,22 +259,25 @@ function* printing(state: State, name: OtherBox): Generator<readonly [string, St
   if (box.stage === "sending")
     yield [`${name} prints it`, { ...state, prints: state.prints + 1, [name]: { ...box, stage: "printed" } }];
   if (box.stage !== "printed" || !box.linked) return;
-  const told: OtherBoxState = { ...box, stage: "told", wants: 0 };
-  // Another box ended it: it is refused, and the paper stays unknown.
+  const reported: OtherBoxState = { ...box, stage: "told", wants: 0 };
+  // Another box has already ended the attempt, so this report is refused and the print stays unrecorded.
   if (!box.dead && state.reserved?.attempt !== box.wants)
-    yield [`${name} is not heard`, { ...state, [name]: told }];
+    yield [`${name} is not heard`, { ...state, [name]: reported }];
   else if (box.dead)
-    yield [`what ${name} printed goes to suspense`, { ...state, suspense: state.suspense + 1, [name]: told }];
+    yield [
+      `what ${name} printed goes to suspense`,
+      { ...state, suspense: state.suspense + 1, [name]: reported },
+    ];
   else
     yield [
       `${name} settles it`,
       {
         ...state,
         reserved: null,
-        resolved: resolve(state.resolved, box.wants, "settled"),
+        resolved: resolveAttempt(state.resolved, box.wants, "settled"),
         ended: true,
         charged: state.charged + 1,
-        [name]: told,
+        [name]: reported,
       },
     ];
 }

@@ -1,22 +1,22 @@
-// Tests the protocols that boxes speak while links break and machines die, each explored to its last state; and finds each weakness they
-// guard against.
+// Explores every state of the boxes' protocol models under cut links and crashes, and checks that each
+// planted weakness is found.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { allowance } from "./allowance.ts";
-import { drain } from "./drain.ts";
 import { isSweep } from "../runner/sweeps.ts";
+import { allowanceModel } from "./allowance.ts";
+import { drainModel } from "./drain.ts";
 import { explore } from "./explore.ts";
-import { handOver } from "./hand-over.ts";
-import { pockets, quota } from "./quota.ts";
+import { handOverModel } from "./hand-over.ts";
+import { pocketsModel, quotaModel } from "./quota.ts";
 
 test("a job handed over comes out once, and what came out is told", (t) => {
-  const { states, violation } = explore(handOver());
+  const { states, violation } = explore(handOverModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
 
 test("a job with a second copy comes out once where its box answers, and each print is paid for where that is cut off", (t) => {
-  const { states, violation } = explore(handOver({ copied: true }));
+  const { states, violation } = explore(handOverModel({ copied: true }));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
@@ -29,13 +29,13 @@ for (const [weakness, what, copied] of [
   ["what is drained undoes what is printed elsewhere", /never told/, true],
 ] as const)
   test(`hand-over: ${weakness} is found`, (t) => {
-    const { violation } = explore(handOver({ weakness, copied }));
+    const { violation } = explore(handOverModel({ weakness, copied }));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
 test("every entry of a journal is booked once and in order, or its box is in quarantine", (t) => {
-  const { states, violation } = explore(drain(isSweep ? 3 : 2));
+  const { states, violation } = explore(drainModel(isSweep ? 3 : 2));
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
@@ -47,13 +47,13 @@ for (const [weakness, what, entries] of [
   ["only the number is told", /never booked/, 2],
 ] as const)
   test(`drain: ${weakness} is found`, (t) => {
-    const { violation } = explore(drain(entries, weakness));
+    const { violation } = explore(drainModel(entries, weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
 test("what is set aside for a box that is cut off is never spent twice", (t) => {
-  const { states, violation } = explore(allowance());
+  const { states, violation } = explore(allowanceModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
@@ -63,13 +63,13 @@ for (const weakness of [
   "a recall takes what was seen unspent",
 ] as const)
   test(`allowance: ${weakness} is found`, (t) => {
-    const { violation } = explore(allowance(weakness));
+    const { violation } = explore(allowanceModel(weakness));
     assert.match(violation?.what ?? "nothing", /more was spent/);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
 test("three quotas give no more than their limits, and say the same", (t) => {
-  const { states, violation } = explore(quota());
+  const { states, violation } = explore(quotaModel());
   assert.equal(violation, undefined, JSON.stringify(violation));
   t.diagnostic(`${states} states`);
 });
@@ -80,15 +80,15 @@ for (const [weakness, what] of [
   ["a print counts where it ends", /more was printed/],
 ] as const)
   test(`quota: ${weakness} is found`, (t) => {
-    const { violation } = explore(quota(weakness));
+    const { violation } = explore(quotaModel(weakness));
     assert.match(violation?.what ?? "nothing", what);
     t.diagnostic((violation?.way ?? []).join("; "));
   });
 
 test("granted money stays granted: a refund of it is never one's own", () => {
-  assert.equal(explore(pockets()).violation, undefined);
+  assert.equal(explore(pocketsModel()).violation, undefined);
   assert.match(
-    explore(pockets("a refund is one's own money")).violation?.what ?? "nothing",
+    explore(pocketsModel("a refund is one's own money")).violation?.what ?? "nothing",
     /became one's own/,
   );
 });

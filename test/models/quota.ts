@@ -1,19 +1,20 @@
-// Model of quotas: a print counts in three accounts at once, one box may be cut off, and a period ends meanwhile. Promised: no account gives
-// more than one limit for each period, and the three always say the same. Beside it the two pockets that pay.
+// Model of quotas: each print counts against three accounts at once, one box may be cut off, and a period may
+// end meanwhile. Invariants: no account gives more than its limit per period, and the three always agree. A
+// second model covers own money and granted credit.
 import type { Model } from "./explore.ts";
 
-/** Pages of the person, of their department and of the activity. */
-type Three = readonly [number, number, number];
+/** Page counts of the user, their department and the activity. */
+type PageCounts = readonly [number, number, number];
 
 interface State {
   /** Pages left in the cluster, by period. */
-  readonly left: readonly [Three, Three];
-  /** Lent to the box, from which period, and what it has spent of that. */
-  readonly lent: readonly [Three, Three];
-  readonly spent: readonly [Three, Three];
+  readonly left: readonly [PageCounts, PageCounts];
+  /** Pages lent to the box, by period; `spent` is how many of them it has used. */
+  readonly lent: readonly [PageCounts, PageCounts];
+  readonly spent: readonly [PageCounts, PageCounts];
   /** Number of prints that count in each period. */
   readonly prints: readonly [number, number];
-  /** Between two debits of one print, where they are not made at once. */
+  /** Progress of a print whose three debits are made one by one instead of atomically. */
   readonly half: number;
   readonly period: 0 | 1;
   readonly linked: boolean;
@@ -23,7 +24,7 @@ interface State {
 interface Pockets {
   readonly own: number;
   readonly granted: number;
-  /** Taken from each pocket by the last print. */
+  /** Amounts that the last print took from own money and from granted credit. */
   readonly taken: readonly [own: number, granted: number];
   readonly ended: boolean;
   readonly refunds: number;
@@ -34,24 +35,24 @@ export type Weakness =
   | "a new period takes back what is lent"
   | "a print counts where it ends";
 
-const limits: Three = [2, 3, 2];
-const none: Three = [0, 0, 0];
-const one: Three = [1, 1, 1];
+const limits: PageCounts = [2, 3, 2];
+const noPages: PageCounts = [0, 0, 0];
+const onePage: PageCounts = [1, 1, 1];
 
-const plus = (a: Three, b: Three, sign: 1 | -1 = 1): Three => [
+const plus = (a: PageCounts, b: PageCounts, sign: 1 | -1 = 1): PageCounts => [
   a[0] + sign * b[0],
   a[1] + sign * b[1],
   a[2] + sign * b[2],
 ];
-const has = (rest: Three): boolean => rest.every((n) => n > 0);
-const at = <T>(pair: readonly [T, T], period: number, value: T): readonly [T, T] =>
+const hasPagesLeft = (rest: PageCounts): boolean => rest.every((n) => n > 0);
+const withPeriod = <T>(pair: readonly [T, T], period: number, value: T): readonly [T, T] =>
   period === 0 ? [value, pair[1]] : [pair[0], value];
 
-export const quota = (weakness?: Weakness): Model<State> => ({
+export const quotaModel = (weakness?: Weakness): Model<State> => ({
   start: {
     left: [limits, limits],
-    lent: [none, none],
-    spent: [none, none],
+    lent: [noPages, noPages],
+    spent: [noPages, noPages],
     prints: [0, 0],
     half: 0,
     period: 0,
@@ -60,7 +61,7 @@ export const quota = (weakness?: Weakness): Model<State> => ({
   },
   *moves(state) {
     yield* cluster(state, weakness);
-    yield* box(state, weakness);
+    yield* boxMoves(state, weakness);
   },
   wrong({ prints, left, lent, half }) {
     for (const period of [0, 1] as const) {
@@ -78,78 +79,92 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
   const { left, lent, spent, prints, period, linked, half } = state;
   const here = left[period];
   if (weakness === "the three are debited one by one") {
-    if (half === 0 && has(here))
+    if (half === 0 && hasPagesLeft(here))
       yield [
         "a print takes from the first quota",
-        { ...state, half: 1, left: at(left, period, plus(here, [1, 0, 0], -1)) },
+        { ...state, half: 1, left: withPeriod(left, period, plus(here, [1, 0, 0], -1)) },
       ];
     if (half === 1) {
       const done = {
         ...state,
         half: 0,
-        left: at(left, period, plus(here, [0, 1, 1], -1)),
-        prints: at(prints, period, prints[period] + 1),
+        left: withPeriod(left, period, plus(here, [0, 1, 1], -1)),
+        prints: withPeriod(prints, period, prints[period] + 1),
       };
       yield ["and from the others", done];
       yield ["the box dies between them", { ...state, half: 0 }];
     }
-  } else if (has(here))
+  } else if (hasPagesLeft(here))
     yield [
       "a print takes from all three",
       {
         ...state,
-        left: at(left, period, plus(here, one, -1)),
-        prints: at(prints, period, prints[period] + 1),
+        left: withPeriod(left, period, plus(here, onePage, -1)),
+        prints: withPeriod(prints, period, prints[period] + 1),
       },
     ];
-  if (linked && has(here) && lent[period].every((n) => n === 0))
+  if (linked && hasPagesLeft(here) && lent[period].every((n) => n === 0))
     yield [
       "a page of each is lent",
-      { ...state, left: at(left, period, plus(here, one, -1)), lent: at(lent, period, one) },
+      {
+        ...state,
+        left: withPeriod(left, period, plus(here, onePage, -1)),
+        lent: withPeriod(lent, period, onePage),
+      },
     ];
   if (period === 0) {
-    // Lent pages count to the period it was taken from.
+    // Lent pages keep counting in the period that they were taken from.
     const free =
       weakness === "a new period takes back what is lent"
-        ? { left: at(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) }
+        ? { left: withPeriod(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) }
         : {};
     yield ["a new period begins", { ...state, ...free, period: 1 }];
   }
 }
 
-/** The box spends what it was lent, also after the period has ended, and tells so once it is linked. */
-function* box(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
+/**
+ * The box's steps: it spends lent pages, even after their period has ended, and reports that once it is
+ * linked.
+ */
+function* boxMoves(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { lent, spent, prints, linked, cuts, period, left } = state;
   if (linked && cuts < 2) yield ["the line is cut", { ...state, linked: false, cuts: cuts + 1 }];
   if (!linked) yield ["the line is back", { ...state, linked: true }];
   for (const from of [0, 1] as const) {
-    if (has(plus(lent[from], spent[from], -1))) {
+    if (hasPagesLeft(plus(lent[from], spent[from], -1))) {
       const counts = weakness === "a print counts where it ends" ? period : from;
       const after = {
         ...state,
-        spent: at(spent, from, plus(spent[from], one)),
-        prints: at(prints, counts, prints[counts] + 1),
+        spent: withPeriod(spent, from, plus(spent[from], onePage)),
+        prints: withPeriod(prints, counts, prints[counts] + 1),
       };
       yield ["the box prints a page", after];
     }
     if (linked && spent[from].some((n) => n > 0)) {
-      const told = {
+      const reported = {
         ...state,
-        lent: at(lent, from, plus(lent[from], spent[from], -1)),
-        spent: at(spent, from, none),
+        lent: withPeriod(lent, from, plus(lent[from], spent[from], -1)),
+        spent: withPeriod(spent, from, noPages),
       };
-      yield ["the box tells what it printed", told];
+      yield ["the box tells what it printed", reported];
     }
-    if (linked && has(lent[from]) && spent[from].every((n) => n === 0))
+    if (linked && hasPagesLeft(lent[from]) && spent[from].every((n) => n === 0))
       yield [
         "the box gives it back",
-        { ...state, left: at(left, from, plus(left[from], lent[from])), lent: at(lent, from, none) },
+        {
+          ...state,
+          left: withPeriod(left, from, plus(left[from], lent[from])),
+          lent: withPeriod(lent, from, noPages),
+        },
       ];
   }
 }
 
-/** Granted money is spent first; what is given back goes where it came from, and lapses where its grant has ended. */
-export const pockets = (weakness?: "a refund is one's own money"): Model<Pockets> => ({
+/**
+ * Model of own and granted money: granted credit is spent first, and a refund returns to its source, where it
+ * lapses if the grant has ended.
+ */
+export const pocketsModel = (weakness?: "a refund is one's own money"): Model<Pockets> => ({
   start: { own: 2, granted: 2, taken: [0, 0], ended: false, refunds: 0 },
   *moves(state) {
     const { own, granted, taken, ended, refunds } = state;

@@ -1,12 +1,13 @@
-// Tests that a released interface stays: programs, scripts and settings written for it go on working.
+// Tests that released interfaces stay compatible, so that existing programs, scripts and settings keep
+// working.
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import type { Operation, Schema } from "../../daemon/http/openapi-document.ts";
+import { findBreakingChanges } from "./breaking-changes.ts";
 import { currentInterface, type Interface } from "./interface.ts";
-import { takenAway } from "./taken-away.ts";
 
 for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname }))
   test(`${file}: every route, field, command, option and setting is there`, async () => {
@@ -14,7 +15,7 @@ for (const file of globSync("interface-*.json.gz", { cwd: import.meta.dirname })
       gunzipSync(readFileSync(join(import.meta.dirname, file))).toString(),
     ) as Interface;
     assert.ok(Object.keys(released.api.paths).length > 100 && Object.keys(released.commands).length > 50);
-    assert.deepEqual(takenAway(released, await currentInterface()), []);
+    assert.deepEqual(findBreakingChanges(released, await currentInterface()), []);
   });
 
 const user: Schema = {
@@ -41,7 +42,7 @@ interface PlantedChange {
   readonly settings?: Schema;
 }
 
-/** One route, one command and one setting, with what is planted in their place. */
+/** Builds an interface with one route, one command and one setting, with the given changes. */
 function sample({
   answer = user,
   asked = body,
@@ -71,7 +72,7 @@ function sample({
   };
 }
 
-const changed = (schema: Schema, field: string, into: Schema): Schema => ({
+const withField = (schema: Schema, field: string, into: Schema): Schema => ({
   ...schema,
   properties: { ...schema.properties, [field]: into },
 });
@@ -82,43 +83,50 @@ const without = (schema: Schema, field: string): Schema => {
 
 test("whatever only grows is no loss", () => {
   const grown = sample({
-    answer: changed(user, "name", { type: "string" }),
-    asked: changed(changed(body, "way", { type: "string", enum: ["cash", "card", "voucher"] }), "amount", {
-      type: "integer",
-      maximum: 200,
-    }),
+    answer: withField(user, "name", { type: "string" }),
+    asked: withField(
+      withField(body, "way", { type: "string", enum: ["cash", "card", "voucher"] }),
+      "amount",
+      {
+        type: "integer",
+        maximum: 200,
+      },
+    ),
     operation: { "x-quoin-who": "anyone" },
     commands: { "user add": ["--name", "--group"], "user merge": [] },
   });
-  assert.deepEqual(takenAway(sample(), grown), []);
-  assert.equal(takenAway(grown, sample()).length, 6, "the other way round each of them is one");
+  assert.deepEqual(findBreakingChanges(sample(), grown), []);
+  assert.equal(findBreakingChanges(grown, sample()).length, 6, "the other way round each of them is one");
 });
 
-const losses: readonly (readonly [string, PlantedChange])[] = [
+const breakingChanges: readonly (readonly [string, PlantedChange])[] = [
   ["POST /users answer.login is gone", { answer: without(user, "login") }],
   ["POST /users answer.login may be absent", { answer: { ...user, required: [] } }],
   [
     "POST /users answer.login was string and is integer",
-    { answer: changed(user, "login", { type: "integer" }) },
+    { answer: withField(user, "login", { type: "integer" }) },
   ],
   [
     "POST /users answer.login is another choice of shapes",
-    { answer: changed(user, "login", { anyOf: [{ type: "string" }, { type: "null" }] }) },
+    { answer: withField(user, "login", { anyOf: [{ type: "string" }, { type: "null" }] }) },
   ],
   ["POST /users body.note is gone", { asked: without(body, "note") }],
   ["POST /users body.note is required", { asked: { ...body, required: ["amount", "note"] } }],
-  ["POST /users body.way takes no card", { asked: changed(body, "way", { type: "string", enum: ["cash"] }) }],
+  [
+    "POST /users body.way takes no card",
+    { asked: withField(body, "way", { type: "string", enum: ["cash"] }) },
+  ],
   [
     "POST /users body.note takes only none",
-    { asked: changed(body, "note", { type: "string", enum: ["none"] }) },
+    { asked: withField(body, "note", { type: "string", enum: ["none"] }) },
   ],
   [
     "POST /users body.amount has a lower maximum",
-    { asked: changed(body, "amount", { type: "integer", maximum: 50 }) },
+    { asked: withField(body, "amount", { type: "integer", maximum: 50 }) },
   ],
   [
     "POST /users body.note has a higher minLength",
-    { asked: changed(body, "note", { type: "string", minLength: 1 }) },
+    { asked: withField(body, "note", { type: "string", minLength: 1 }) },
   ],
   ["POST /users was for person and is for operator", { operation: { "x-quoin-who": "operator" } }],
   ["POST /users takes no limit", { operation: { parameters: [] } }],
@@ -131,5 +139,5 @@ const losses: readonly (readonly [string, PlantedChange])[] = [
   ["settings.name is gone", { settings: { type: "object", properties: {}, additionalProperties: false } }],
 ];
 
-for (const [loss, planted] of losses)
-  test(`found: ${loss}`, () => assert.deepEqual(takenAway(sample(), sample(planted)), [loss]));
+for (const [loss, planted] of breakingChanges)
+  test(`found: ${loss}`, () => assert.deepEqual(findBreakingChanges(sample(), sample(planted)), [loss]));

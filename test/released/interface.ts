@@ -1,23 +1,25 @@
-// Collects the interface of this code for programs and scripts: the API, the commands with their options, the settings.
+// Collects the public interface that programs and scripts rely on: the API, the commands with their options,
+// and the settings.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { z } from "zod";
 import { configSchema } from "../../config/schema.ts";
-import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
-import { openapi } from "../../daemon/http/openapi.ts";
-import { helpPage, wordsOf } from "../manual/commands.ts";
 import { contract } from "../../daemon/contract.ts";
+import { buildOpenApiDocument } from "../../daemon/http/openapi.ts";
+import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
+import { helpPage, wordsOf } from "../manual/commands.ts";
 
 export interface Interface {
   readonly api: Pick<ApiDocument, "paths" | "components">;
-  /** `queue add` → its options. */
+  /** Maps each command, such as `queue add`, to its options. */
   readonly commands: Readonly<Record<string, readonly string[]>>;
   readonly settings: Schema;
 }
 
 export async function currentInterface(): Promise<Interface> {
-  const { paths, components } = openapi(contract, "");
-  // A section that is left out has its defaults, and is listed as required all the same.
+  const { paths, components } = buildOpenApiDocument(contract, "");
+  // Drop `required`: the schema lists every section there, although an omitted section just gets its
+  // defaults.
   const { required: _sections, ...settings } = z.toJSONSchema(configSchema, {
     io: "input",
     unrepresentable: "any",
@@ -29,8 +31,8 @@ export async function currentInterface(): Promise<Interface> {
   });
 }
 
-/** Sentences may change. */
-const texts = new Set([
+/** Schema keys that hold descriptive text, which may change between releases. */
+const textKeys = new Set([
   "description",
   "summary",
   "what",
@@ -45,14 +47,14 @@ const texts = new Set([
 
 const withoutText = (whole: Interface): Interface =>
   JSON.parse(
-    JSON.stringify(whole, (name, value) => (texts.has(name) && !isSchema(value) ? undefined : value)),
+    JSON.stringify(whole, (name, value) => (textKeys.has(name) && !isSchema(value) ? undefined : value)),
   );
 
-/** A field of that name, and no text beside a field. */
+/** Tells a field that is merely named like a text key (it holds a schema) from real descriptive text. */
 const isSchema = (value: unknown): boolean =>
   typeof value === "object" && value !== null && ("type" in value || "$ref" in value || "anyOf" in value);
 
-/** `run` is no command of the command line's own parser. */
+/** Reads the options of `run` from its help, because the main command parser does not handle `run`. */
 function runOptions(): string[] {
   const usage = execFileSync(
     process.execPath,

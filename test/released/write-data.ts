@@ -1,22 +1,23 @@
-// Writes the data of this code, for later versions to open: `node test/released/write-data.ts data-1` makes data-1.tar.gz, a data directory
-// and a backup, and data-1.json, which lists their contents. Its box has the folder's whole name in no file: it may be moved.
+// Writes sample data for later versions to open. `node test/released/write-data.ts data-1` creates
+// data-1.tar.gz (a data directory and a backup) and data-1.json, which lists their contents. No file contains
+// the directory's absolute path, so it can be moved.
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { money } from "../../daemon/domain/money.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import {
-  endedJobs,
-  furnish,
+  fetchEndedJobs,
+  furnishBox,
   newDirectory,
   printJob,
   removeDirectory,
   startBoxProcess,
   until,
 } from "../e2e/box-process.ts";
-import { heldJobs, pricedJobs } from "../e2e/hall.ts";
+import { fetchHeldJobs, waitForPricedJobs } from "../e2e/hall.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { type ReleasedData, releasedConfig } from "./held.ts";
+import { type ReleasedData, releasedConfig } from "./released-data.ts";
 
 const target = process.argv[2] ?? "data";
 const people = [
@@ -30,7 +31,7 @@ execFileSync("mkdir", [data]);
 const printer = await startFakePrinter();
 let box = await startBoxProcess({ data, config: releasedConfig });
 const { client } = box;
-await furnish(box, printer.uri);
+await furnishBox(box, printer.uri);
 await client.call("POST /api/v1/users", {
   body: { login: "bruno", name: "Bruno Échard", limited: false, department: "Sciences" },
 });
@@ -52,32 +53,32 @@ await client.call("PATCH /api/v1/users/{login}", {
 });
 
 const send = async (login: string, title: string): Promise<void> =>
-  void (await printJob(box.ready.ipp, testDocument(title), login, title));
+  void (await printJob(box.ready.ipp, buildCalibrationPdf(title), login, title));
 await send("amelie", "Printed");
-const [first] = await pricedJobs(box, 1);
+const [first] = await waitForPricedJobs(box, 1);
 await client.call("POST /api/v1/jobs/{job}/release", {
   params: { job: first?.id ?? "" },
   once: "release-1",
   body: { printer: "hall" },
 });
-await until("the end of the first job", async () => (await endedJobs(box)).length > 0 || undefined);
+await until("the end of the first job", async () => (await fetchEndedJobs(box)).length > 0 || undefined);
 await send("amelie", "Waits for Amélie");
 await send("bruno", "Waits for Bruno");
-await pricedJobs(box, 2);
+await waitForPricedJobs(box, 2);
 await box.quoin("backup", join(directory, "box.backup"));
 await box.stop();
-// Once more: a start may add rows.
+// Start the box once more, because a start may add rows.
 box = await startBoxProcess({ data, config: releasedConfig });
 const rows = await box.rows();
-const balance = async (login: string): Promise<number> =>
+const fetchBalance = async (login: string): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
-const held: ReleasedData = {
+const releasedData: ReleasedData = {
   madeAt: rows.at(-1)?.at ?? 0,
   people: await Promise.all(
-    people.map(async (person) => ({ ...person, balance: await balance(person.login) })),
+    people.map(async (person) => ({ ...person, balance: await fetchBalance(person.login) })),
   ),
-  ended: (await endedJobs(box)).map(({ number, ended, charged }) => ({ number, ended, charged })),
-  waiting: (await heldJobs(box)).map(({ number, login = "", title, impressions = 0, price = 0 }) => ({
+  ended: (await fetchEndedJobs(box)).map(({ number, ended, charged }) => ({ number, ended, charged })),
+  waiting: (await fetchHeldJobs(box)).map(({ number, login = "", title, impressions = 0, price = 0 }) => ({
     number,
     login,
     title,
@@ -91,6 +92,6 @@ await box.stop();
 await printer.close();
 for (const name of ["quoin.sock", "quoin.yaml"]) rmSync(join(data, name), { force: true });
 execFileSync("tar", ["-C", directory, "-czf", `${target}.tar.gz`, "data", "box.backup", "box.backup.key"]);
-writeFileSync(`${target}.json`, `${JSON.stringify(held, null, 2)}\n`);
-console.log(`${target}.tar.gz: ${readFileSync(`${target}.tar.gz`).length} bytes`, held);
+writeFileSync(`${target}.json`, `${JSON.stringify(releasedData, null, 2)}\n`);
+console.log(`${target}.tar.gz: ${readFileSync(`${target}.tar.gz`).length} bytes`, releasedData);
 await removeDirectory(directory);

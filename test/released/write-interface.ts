@@ -1,4 +1,5 @@
-// Writes the interface of the checkout that it stands in, for the next release to be compared with: node test/released/write-interface.ts FILE
+// Writes this checkout's interface to a file, for comparison with the next release. Usage: node
+// test/released/write-interface.ts FILE
 import { writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { currentInterface } from "./interface.ts";

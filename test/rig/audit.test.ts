@@ -1,15 +1,15 @@
-// Tests the auditor: a true history passes, and each thing that can be wrong is reported in a sentence.
+// Tests the soak audit: a correct history passes, and each kind of violation is reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { violations } from "./audit.ts";
-import type { SiteFacts, BoxFacts } from "./found.ts";
+import { findViolations } from "./audit.ts";
+import type { BoxFacts, SiteFacts } from "./final-state.ts";
 import { History, type Movement, type Submission } from "./history.ts";
 
 type Leg = { account: string; currency: "money"; amount: number; n?: number; balance?: number };
 type AnyRow = Record<string, unknown> & { id: string; legs?: Leg[] };
 
 const ann = "user.ann";
-const moved = (reason: string, n: number, amount: number, balance: number): AnyRow => ({
+const movementRow = (reason: string, n: number, amount: number, balance: number): AnyRow => ({
   id: `http.${reason}/0`,
   kind: amount < 0 ? "adjustment" : "top-up",
   at: n,
@@ -24,7 +24,7 @@ const moved = (reason: string, n: number, amount: number, balance: number): AnyR
   ],
 });
 const charge: AnyRow = {
-  ...moved("", 3, -1_000, 500),
+  ...movementRow("", 3, -1_000, 500),
   id: "settle.r1/0",
   kind: "charge",
   reason: undefined,
@@ -43,12 +43,12 @@ const end: AnyRow = {
   impressions: 0,
 };
 
-/** 20.00 paid in, 5.00 taken, a document of two sides printed for 10.00. */
-class Truth {
+/** A correct run to mutate: 20.00 paid in, 5.00 deducted, and a two-sided document printed for 10.00. */
+class SampleRun {
   readonly history = new History();
   rows: AnyRow[] = [
-    moved("act-1-of-rig", 1, 2_000, 2_000),
-    moved("act-2-of-rig", 2, -500, 1_500),
+    movementRow("act-1-of-rig", 1, 2_000, 2_000),
+    movementRow("act-2-of-rig", 2, -500, 1_500),
     charge,
     end,
   ];
@@ -126,20 +126,23 @@ class Truth {
   }
 
   audit(): string[] {
-    return [...violations(this.history, this.found)];
+    return [...findViolations(this.history, this.found)];
   }
 }
 
 test("a true history passes", () => {
-  assert.deepEqual(new Truth().audit(), []);
+  assert.deepEqual(new SampleRun().audit(), []);
 });
 
-/** 5.00 are taken at the second box while the first one charges a document from what was set aside for it, and shows that before it is booked. */
-function charging(shownAt: string): string[] {
-  const truth = new Truth();
-  truth.rows = truth.rows.map((row) => (row["reason"] === "act-2-of-rig" ? { ...row, box: "id-2" } : row));
-  truth.movements[1].told.splice(0, 1, { box: "box2", balance: 1_500, at: 30 });
-  truth.history.looks.push({
+/**
+ * Audits a run in which box 2 deducts 5.00 while box 1 charges a print to its allowance; `shownAt` shows that
+ * charge before it is booked.
+ */
+function auditUnbookedCharge(shownAt: string): string[] {
+  const sample = new SampleRun();
+  sample.rows = sample.rows.map((row) => (row["reason"] === "act-2-of-rig" ? { ...row, box: "id-2" } : row));
+  sample.movements[1].told.splice(0, 1, { box: "box2", balance: 1_500, at: 30 });
+  sample.history.looks.push({
     kind: "look",
     login: "ann",
     balance: 1_000,
@@ -148,19 +151,21 @@ function charging(shownAt: string): string[] {
     endedAt: 66,
     fate: "done",
   });
-  return truth.audit();
+  return sample.audit();
 }
 
 test("a box shows what it charges itself before that is booked behind what others did", () =>
-  assert.deepEqual(charging("box1"), []));
+  assert.deepEqual(auditUnbookedCharge("box1"), []));
 test("found: another box shows a charge before it is booked", () =>
-  assert.match(charging("box2").join(), /ann was shown 1000 at box2/));
+  assert.match(auditUnbookedCharge("box2").join(), /ann was shown 1000 at box2/));
 
-const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; readonly says: RegExp }>> = {
+const violationCases: Readonly<
+  Record<string, { readonly make: (sample: SampleRun) => void; readonly says: RegExp }>
+> = {
   "an acknowledged payment is lost": {
-    make: (truth) =>
-      void truth.history.movements.push({
-        ...truth.movements[0],
+    make: (sample) =>
+      void sample.history.movements.push({
+        ...sample.movements[0],
         id: "act-9-of-rig",
         beganAt: 100,
         endedAt: 110,
@@ -168,26 +173,27 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
     says: /act-9-of-rig .*should stand in the books once; it stands there 0 times/,
   },
   "a payment is booked twice": {
-    make: (truth) => void truth.rows.push({ ...moved("act-1-of-rig", 4, 2_000, 2_500), id: "again/0" }),
+    make: (sample) =>
+      void sample.rows.push({ ...movementRow("act-1-of-rig", 4, 2_000, 2_500), id: "again/0" }),
     says: /act-1-of-rig .*once; it stands there 2 times/,
   },
   "a refused payment is booked": {
-    make: (truth) => void (truth.movements[0].fate = "refused"),
+    make: (sample) => void (sample.movements[0].fate = "refused"),
     says: /act-1-of-rig .*never; it stands there 1 times/,
   },
   "an unknown payment is booked twice": {
-    make: (truth) => {
-      truth.movements[0].fate = "unknown";
-      truth.rows.push({ ...moved("act-1-of-rig", 4, 2_000, 2_500), id: "again/0" });
+    make: (sample) => {
+      sample.movements[0].fate = "unknown";
+      sample.rows.push({ ...movementRow("act-1-of-rig", 4, 2_000, 2_500), id: "again/0" });
     },
     says: /at most once; it stands there 2 times/,
   },
   "another balance was told than was left": {
-    make: (truth) => void truth.movements[0].told.push({ box: "box2", balance: 7, at: 10 }),
+    make: (sample) => void sample.movements[0].told.push({ box: "box2", balance: 7, at: 10 }),
     says: /told to leave 2000; box2 told 7/,
   },
   "a row nobody asked for": {
-    make: (truth) => void truth.rows.push(moved("a gift", 4, 500, 1_000)),
+    make: (sample) => void sample.rows.push(movementRow("a gift", 4, 500, 1_000)),
     says: /a gift.*should be something that was asked for/,
   },
   "a row does not sum to zero": {
@@ -195,99 +201,103 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
     says: /should sum to 0 in money; it sums to 1/,
   },
   "an account's numbers have a hole": {
-    make: (truth) =>
-      void (truth.rows[2] = {
+    make: (sample) =>
+      void (sample.rows[2] = {
         ...charge,
         legs: charge.legs?.map((leg) => (leg.n ? { ...leg, n: 4 } : leg)) as Leg[],
       }),
     says: /should have number 3; it has 4/,
   },
   "a balance is not the sum of its rows": {
-    make: (truth) =>
-      void (truth.rows[2] = {
+    make: (sample) =>
+      void (sample.rows[2] = {
         ...charge,
         legs: charge.legs?.map((leg) => (leg.n ? { ...leg, balance: 501 } : leg)) as Leg[],
       }),
     says: /should leave 500; it says 501/,
   },
   "somebody is below nothing": {
-    make: (truth) => {
+    make: (sample) => {
       const amount = -2_600;
-      Object.assign(truth.movements[1], { amount, told: [{ box: "box1", balance: -600 }] });
-      truth.rows = [truth.rows[0] as AnyRow, moved("act-2-of-rig", 2, amount, -600)];
+      Object.assign(sample.movements[1], { amount, told: [{ box: "box1", balance: -600 }] });
+      sample.rows = [sample.rows[0] as AnyRow, movementRow("act-2-of-rig", 2, amount, -600)];
     },
     says: /should leave nothing below 0; it leaves -600/,
   },
   "another balance is shown than the books say": {
-    make: (truth) => void (truth.boxes = truth.boxes.map((box) => ({ ...box, balance: 400 }))),
+    make: (sample) => void (sample.boxes = sample.boxes.map((box) => ({ ...box, balance: 400 }))),
     says: /should stand at the sum of their rows, 500; shown is 400/,
   },
   "the books of one box lack a row": {
-    make: (truth) => void ((truth.boxes[1] as { rows?: AnyRow[] }).rows = truth.rows.slice(0, -1)),
+    make: (sample) => void ((sample.boxes[1] as { rows?: AnyRow[] }).rows = sample.rows.slice(0, -1)),
     says: /box2: its books should be those of box1 to the byte; 4 and 3 rows, row 4 is .* there and missing here/,
   },
   "the boxes show different credit": {
-    make: (truth) => void ((truth.boxes[1] as { balance?: number }).balance = 1),
+    make: (sample) => void ((sample.boxes[1] as { balance?: number }).balance = 1),
     says: /everybody's credit should be as at box1/,
   },
   "a quota missed a page": {
-    make: (truth) => void (truth.boxes = truth.boxes.map((box) => ({ ...box, counted: 1 }))),
+    make: (sample) => void (sample.boxes = sample.boxes.map((box) => ({ ...box, counted: 1 }))),
     says: /box1: the quota should have counted 0 sides; it counted 1/,
   },
   "something stays reserved": {
-    make: (truth) => void (truth.boxes = truth.boxes.map((box) => ({ ...box, reserved: 5 }))),
+    make: (sample) => void (sample.boxes = sample.boxes.map((box) => ({ ...box, reserved: 5 }))),
     says: /nothing of ann should be reserved once all has ended; 5 is/,
   },
   "a box says of itself that its books are wrong": {
-    make: (truth) => void ((truth.boxes[0] as { ok?: boolean }).ok = false),
+    make: (sample) => void ((sample.boxes[0] as { ok?: boolean }).ok = false),
     says: /box1: its own verification should hold/,
   },
   "a job never ends": {
-    make: (truth) => {
+    make: (sample) => {
       const jobs = [{ number: 2, title: "act-4-of-rig", state: "processing" }];
-      truth.boxes = truth.boxes.map((box) => ({ ...box, jobs }));
+      sample.boxes = sample.boxes.map((box) => ({ ...box, jobs }));
     },
     says: /job act-4-of-rig should wait or have ended; it is processing/,
   },
   "an acknowledged document is lost": {
-    make: (truth) =>
-      void truth.history.submissions.push({ ...truth.submission, id: "act-5-of-rig", number: 5 }),
+    make: (sample) =>
+      void sample.history.submissions.push({ ...sample.submission, id: "act-5-of-rig", number: 5 }),
     says: /document act-5-of-rig .*should wait or have ended; nobody knows it/,
   },
   "a job that ended waits again": {
-    make: (truth) => {
+    make: (sample) => {
       const jobs = [{ number: 1, title: "act-3-of-rig", state: "pending-held" }];
-      truth.boxes = truth.boxes.map((box) => ({ ...box, jobs }));
+      sample.boxes = sample.boxes.map((box) => ({ ...box, jobs }));
     },
     says: /should end once; it ended 1 times and still waits/,
   },
   "a document is printed twice": {
-    make: (truth) => void truth.paper.push({ job: 2, name: "f00d act-3-of-rig", impression: 1 }),
+    make: (sample) => void sample.paper.push({ job: 2, name: "f00d act-3-of-rig", impression: 1 }),
     says: /was released 1 times; the printer printed it 2 times/,
   },
   "more came out than was paid": {
-    make: (truth) => void truth.paper.push({ job: 1, name: "f00d act-3-of-rig", impression: 3 }),
+    make: (sample) => void sample.paper.push({ job: 1, name: "f00d act-3-of-rig", impression: 3 }),
     says: /3 sides of document act-3-of-rig came out and 1500 should be paid; 1000 was/,
   },
   "paper that nobody sent": {
-    make: (truth) => void truth.paper.push({ job: 3, name: "f00d act-77-of-rig", impression: 1 }),
+    make: (sample) => void sample.paper.push({ job: 3, name: "f00d act-77-of-rig", impression: 1 }),
     says: /1 sides of act-77-of-rig came out; nobody sent it/,
   },
   "nothing is ever printed": {
-    make: (truth) => {
-      truth.paper = [];
+    make: (sample) => {
+      sample.paper = [];
       for (let i = 0; i < 50; i++)
-        truth.history.submissions.push({ ...truth.submission, id: `act-${100 + i}-of-rig`, number: 100 + i });
+        sample.history.submissions.push({
+          ...sample.submission,
+          id: `act-${100 + i}-of-rig`,
+          number: 100 + i,
+        });
     },
     says: /of 51 documents some should have been printed; there is no paper/,
   },
   "who had an answer before the other asked comes behind": {
-    make: (truth) => void Object.assign(truth.movements[0], { beganAt: 100, endedAt: 110 }),
+    make: (sample) => void Object.assign(sample.movements[0], { beganAt: 100, endedAt: 110 }),
     says: /act-1-of-rig began 70 ms after act-2-of-rig was answered and should come after it/,
   },
   "an old balance is shown where a newer one was answered": {
-    make: (truth) =>
-      void truth.history.looks.push({
+    make: (sample) =>
+      void sample.history.looks.push({
         kind: "look",
         login: "ann",
         balance: 2_000,
@@ -300,14 +310,14 @@ const wrong: Readonly<Record<string, { readonly make: (truth: Truth) => void; re
   },
 };
 
-for (const [what, { make, says }] of Object.entries(wrong)) {
+for (const [what, { make, says }] of Object.entries(violationCases)) {
   test(`found: ${what}`, () => {
-    const truth = new Truth();
-    make(truth);
-    const told = truth.audit();
+    const sample = new SampleRun();
+    make(sample);
+    const found = sample.audit();
     assert.ok(
-      told.some((violation) => says.test(violation)),
-      `told was: ${told.join("; ")}`,
+      found.some((violation) => says.test(violation)),
+      `told was: ${found.join("; ")}`,
     );
   });
 }

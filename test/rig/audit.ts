@@ -1,26 +1,26 @@
-// Compares the boxes after healing with the requests and the paper. It has its own sums and believes none of the product's. Each violation
-// says what was expected and what was seen; none when all is well.
+// Audits the healed boxes against the recorded requests and the printed paper, using its own sums instead of
+// the product's. Each violation states what was expected and what was found.
 import type { Leg, MoneyRow, Row } from "../../daemon/domain/ledger.ts";
 import { isMoneyRow } from "../../daemon/domain/ledger.ts";
-import type { SiteFacts, BoxFacts } from "./found.ts";
-import { rowsOf } from "./found.ts";
+import type { BoxFacts, SiteFacts } from "./final-state.ts";
+import { rowsOf } from "./final-state.ts";
 import type { History, Movement } from "./history.ts";
 import { orderViolations } from "./order.ts";
 import { printViolations } from "./prints.ts";
 
-export function* violations(history: History, found: SiteFacts): Generator<string> {
+export function* findViolations(history: History, found: SiteFacts): Generator<string> {
   const [first] = found.boxes;
   if (!first) return;
-  yield* sameEverywhere(found.boxes);
-  for (const box of found.boxes) yield* sums(box);
+  yield* replicaViolations(found.boxes);
+  for (const box of found.boxes) yield* sumViolations(box);
   const rows = rowsOf(first);
   yield* quotaViolations(found, rows);
-  yield* fates(history.movements, rows);
+  yield* movementViolations(history.movements, rows);
   yield* orderViolations(history, found, rows);
   yield* printViolations(history, found, rows);
 }
 
-/** The department's quota counts each printed side once, at whichever box it came out. */
+/** Checks that the department's quota counts each printed side once, whichever box printed it. */
 function* quotaViolations({ boxes }: SiteFacts, rows: readonly Row[]): Generator<string> {
   const printed = rows.reduce((sum, row) => sum + (row.kind === "job" ? row.impressions : 0), 0);
   for (const { name, counted } of boxes)
@@ -28,8 +28,11 @@ function* quotaViolations({ boxes }: SiteFacts, rows: readonly Row[]): Generator
       yield `${name}: the quota should have counted ${printed} sides; it counted ${counted}`;
 }
 
-/** All books equal to the byte, all boxes the same people and jobs, every box's own verification content. */
-function* sameEverywhere([first, ...others]: readonly BoxFacts[]): Generator<string> {
+/**
+ * Checks that all boxes have byte-identical ledgers and the same users and jobs, and that each passes its own
+ * verification.
+ */
+function* replicaViolations([first, ...others]: readonly BoxFacts[]): Generator<string> {
   if (!first) return;
   for (const box of [first, ...others]) {
     const { ok, sentence } = box.verification;
@@ -59,8 +62,11 @@ function firstDifference(a: string, b: string): string {
   return `${left.length} and ${right.length} rows, row ${row + 1} is ${left[row] ?? "missing"} there and ${right[row] ?? "missing"} here`;
 }
 
-/** Checks sums: zero in each currency, row by row; each account one row after the other, every balance the sum so far, none below 0. */
-function* sums(box: BoxFacts): Generator<string> {
+/**
+ * Checks that each row sums to zero per currency, and that each account's rows are consecutive, with correct
+ * running balances that are never negative.
+ */
+function* sumViolations(box: BoxFacts): Generator<string> {
   const places = new Map<string, { n: number; balance: number; login: string }>();
   const ids = new Set<string>();
   for (const row of rowsOf(box)) {
@@ -104,14 +110,14 @@ function* follows(
   if ((leg.balance ?? 0) < 0) yield `${where} should leave nothing below 0; it leaves ${leg.balance}`;
 }
 
-/** The money moved by hand that was acknowledged, held against the books. */
+/** Comparison of the acknowledged manual movements of money with the ledger. */
 export interface MoneyAudit {
   readonly acknowledged: number;
   readonly lost: number;
   readonly twice: number;
 }
 
-export function standing({ movements }: History, { boxes: [first] }: SiteFacts): MoneyAudit {
+export function auditMovements({ movements }: History, { boxes: [first] }: SiteFacts): MoneyAudit {
   const byReason = reasonsIn(first ? rowsOf(first) : []);
   const times = movements
     .filter(({ fate }) => fate === "done")
@@ -132,8 +138,11 @@ function reasonsIn(rows: readonly Row[]): Map<string, MoneyRow[]> {
   return byReason;
 }
 
-/** Every acknowledged movement stands in the books once, as it was told; no refused one does; of the others each at most once. */
-function* fates(movements: readonly Movement[], rows: readonly Row[]): Generator<string> {
+/**
+ * Checks that each acknowledged movement is in the ledger exactly once and as reported, each refused one
+ * never, and each unknown one at most once.
+ */
+function* movementViolations(movements: readonly Movement[], rows: readonly Row[]): Generator<string> {
   const byReason = reasonsIn(rows);
   for (const movement of movements) {
     const { id, kind, login, amount, fate, told } = movement;

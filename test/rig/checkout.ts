@@ -1,29 +1,30 @@
-// Makes a second checkout of this code in which some lines are changed.
+// Creates a copy of this checkout with some lines replaced.
 import { execFile } from "node:child_process";
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
 export interface Checkout extends AsyncDisposable {
-  /** Its `daemon/main.ts`. */
+  /** Path of the copy's `daemon/main.ts`. */
   readonly program: string;
 }
 
-/** File, a place that is in it once, and what stands there instead. */
+/** A file, a text that occurs in it exactly once, and its replacement. */
 export type Replacement = readonly [file: string, from: string, to: string];
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
 
-/** Throws where a place is not in its file once. */
-export async function checkoutWith(replaced: readonly Replacement[]): Promise<Checkout> {
+/** Creates the copy. Throws if a text to replace does not occur exactly once. */
+export async function createPatchedCheckout(replaced: readonly Replacement[]): Promise<Checkout> {
   const planted = join(root, ".planted");
   await mkdir(planted, { recursive: true });
   const into = await mkdtemp(join(planted, "copy-"));
   for (const name of ["daemon", "cluster", "devices", "config", "package.json"])
     await cp(join(root, name), join(into, name), { recursive: true });
   await symlink(join(root, "webui"), join(into, "webui"));
-  // The same files under another name: who looks into documents may read its own checkout only.
+  // Hard-link node_modules instead of symlinking it, because the sandboxed inspectors can read only their own
+  // checkout.
   await run("cp", ["-al", join(root, "node_modules"), into]);
   for (const [name, from, to] of replaced) {
     const text = await readFile(join(into, name), "utf8");

@@ -1,22 +1,25 @@
-// History of requests and answers: all that the auditor believes, beside the paper.
-import type { Fate } from "./asking.ts";
+// Records all requests and responses of a run. The audit trusts only this history and the printed paper.
+import type { RequestOutcome } from "./request.ts";
 
 interface HistoryAct {
-  /** Time by the rig's own clock, ms. An act of unknown result has not ended. */
+  /** Time in ms on the rig's clock. A request with an unknown outcome has no end time. */
   readonly beganAt: number;
   endedAt: number;
-  fate: Fate;
-  /** Boxes that were asked, in this order. */
+  fate: RequestOutcome;
+  /** Boxes that the request was sent to, in order. */
   readonly boxes: string[];
 }
 
-/** Money moved by hand. Its id stands in the row as the reason. */
+/** A manual movement of money. Its id appears in the ledger row as the reason. */
 export interface Movement extends HistoryAct {
   readonly kind: "top-up" | "adjustment";
   readonly id: string;
   readonly login: string;
   readonly amount: number;
-  /** The balances that were answered, by whom and when. `alone`: by a box that was cut off, as far as it knew. */
+  /**
+   * The balances reported in responses, each with its box and time. `alone` marks a cut-off box, which
+   * reports only what it knows.
+   */
   readonly told: {
     readonly box: string;
     readonly balance: number;
@@ -25,28 +28,28 @@ export interface Movement extends HistoryAct {
   }[];
 }
 
-/** A document sent to a box. Its id stands on the paper as the title. */
+/** A document sent to a box. Its id is its title in the paper log. */
 export interface Submission extends HistoryAct {
   readonly kind: "submission";
   readonly id: string;
   readonly login: string;
   readonly pages: number;
-  /** IPP's job-id at that box. */
+  /** The IPP job-id at that box. */
   number?: number;
 }
 
 export interface Release extends HistoryAct {
   readonly kind: "release";
-  /** The submission's. */
+  /** Id of the submission that was released. */
   readonly id: string;
 }
 
-/** A balance that was shown. */
-export interface Look extends HistoryAct {
+/** A balance that a box showed. */
+export interface BalanceReading extends HistoryAct {
   readonly kind: "look";
   readonly login: string;
   readonly balance: number;
-  /** By a box that was cut off, or had more in its journal than is booked. */
+  /** The box was cut off, or had journal entries that were not booked yet. */
   readonly alone?: boolean;
 }
 
@@ -54,19 +57,22 @@ export class History {
   readonly movements: Movement[] = [];
   readonly submissions: Submission[] = [];
   readonly releases: Release[] = [];
-  readonly looks: Look[] = [];
+  readonly looks: BalanceReading[] = [];
 
   get operations(): number {
     return this.movements.length + this.submissions.length + this.releases.length + this.looks.length;
   }
 
-  /** Answered as done: money moved by hand, and releases, each of which sets money aside and settles it. */
+  /**
+   * Number of acknowledged money operations: manual movements, and releases with their reservation and
+   * settlement.
+   */
   get moneyOperations(): number {
     return [...this.movements, ...this.releases].filter(({ fate }) => fate === "done").length;
   }
 
-  /** Acts on money or jobs, by what became of them. */
-  fates(): Readonly<Record<Fate, number>> {
+  /** Counts the requests about money or jobs by outcome. */
+  fates(): Readonly<Record<RequestOutcome, number>> {
     const counted = { done: 0, refused: 0, unknown: 0 };
     for (const deeds of [this.movements, this.submissions, this.releases])
       for (const { fate } of deeds) counted[fate]++;
@@ -74,6 +80,9 @@ export class History {
   }
 }
 
-/** Result of the same act requested several times under one key: done once is done; otherwise one unknown makes it unknown. */
-export const together = (fates: readonly Fate[]): Fate =>
+/**
+ * Combines the outcomes of attempts with the same idempotency key: done if any was done, else unknown if any
+ * was unknown.
+ */
+export const combineOutcomes = (fates: readonly RequestOutcome[]): RequestOutcome =>
   fates.includes("done") ? "done" : fates.includes("unknown") ? "unknown" : "refused";

@@ -1,16 +1,20 @@
-// npm run soak -- --kills N: kills the leading voter again and again, and measures each time how long no money moves at the others.
+// npm run soak -- --kills N: repeatedly kills the leading voter, and measures each time how long the other
+// boxes cannot move money.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import type { Chance } from "../sim/random.ts";
 import type { Movement } from "./history.ts";
 import { type Site, until } from "./site.ts";
-import type { Trouble } from "./soak.ts";
-import { move, people } from "./workload.ts";
+import type { FaultInjector } from "./soak.ts";
+import { moveMoney, people } from "./workload.ts";
 
-/** Working time between two kills: at least, and so much more at most. */
-const between = [1_000, 2_000] as const;
+/** Time between two kills in ms: a minimum, and a maximum random addition. */
+const killIntervalMs = [1_000, 2_000] as const;
 
-/** Time from the kill to the first answer of another box to a request from after it. Acts of a box that is cut off do not count. */
-export function movesAgainAfter(
+/**
+ * Returns the time from the kill until another box first answers a request sent after it. Responses of
+ * cut-off boxes do not count.
+ */
+export function measureOutage(
   movements: readonly Movement[],
   killed: string,
   killedAt: number,
@@ -22,43 +26,46 @@ export function movesAgainAfter(
   return answers.length === 0 ? undefined : Math.min(...answers.map(({ at }) => at)) - killedAt;
 }
 
-/** Kills so many times; `took` gets each duration, in ms. */
-export const killing =
-  (times: number, chance: Chance, took: (ms: number, box: string) => void): Trouble =>
+/** Kills the leading voter the given number of times; `took` receives each outage's duration in ms. */
+export const killLeaderRepeatedly =
+  (times: number, chance: Chance, took: (ms: number, box: string) => void): FaultInjector =>
   async (site, history, happened) => {
     for (let n = 1; n <= times; n++) {
-      await systemClock.sleep(between[0] + chance.below(between[1]));
-      const { decides } = await until(async () => agreed(site), "all boxes name the same one that decides");
+      await systemClock.sleep(killIntervalMs[0] + chance.below(killIntervalMs[1]));
+      const { decides } = await until(
+        async () => findAgreedLeader(site),
+        "all boxes name the same one that decides",
+      );
       const others = [...site.stations.keys()].filter((i) => i !== decides);
       const { name } = site.at(decides);
       const before = history.movements.length;
       const killedAt = systemClock.monotonic();
       happened("the box that decides is killed, its daemon and its etcd");
       const gone = site.kill(decides, "etcd");
-      const asked: Promise<Movement>[] = [];
+      const requests: Promise<Movement>[] = [];
       const moves = async (): Promise<number | undefined> => {
-        // Users come to each box with every look, whether or not those before were answered.
+        // Send new top-ups to each box on every poll, even if the earlier ones are unanswered.
         const login = chance.pick(people);
         for (const i of others)
-          asked.push(
-            move(
+          requests.push(
+            moveMoney(
               site,
               history,
-              { kind: "top-up", login, amount: 100, id: `kill-${n}-${asked.length + 1}-of-rig` },
+              { kind: "top-up", login, amount: 100, id: `kill-${n}-${requests.length + 1}-of-rig` },
               [[i]],
             ),
           );
-        return movesAgainAfter(history.movements.slice(before), name, killedAt);
+        return measureOutage(history.movements.slice(before), name, killedAt);
       };
       took(await until(moves, "money moves again"), name);
       await gone;
       await site.restart(decides);
       await site.waitUntilConnected();
-      await Promise.all(asked);
+      await Promise.all(requests);
     }
   };
 
-async function agreed(site: Site): Promise<{ readonly decides: number } | undefined> {
+async function findAgreedLeader(site: Site): Promise<{ readonly decides: number } | undefined> {
   const views = await Promise.all(site.stations.map((_, i) => site.view(i)));
   const [first, ...others] = views.map((view) => view?.boxes.find(({ executor }) => executor)?.id);
   const decides = site.stations.findIndex(({ id }) => id === first);

@@ -1,23 +1,24 @@
-// Interface of the lines between the boxes, which can be cut. Each box gets its address to listen on and the command under which it runs.
+// Interface of the rig's network links between boxes, which can be cut. It gives each box its listening
+// address and a command prefix.
 export interface LinkSettings {
-  /** Lines of its settings: where the others reach it. */
+  /** Settings text that tells the box at which address the others reach it. */
   readonly config: string;
   readonly listen: { readonly http: string; readonly ipp: string };
-  /** Command words before node. */
+  /** Command prefix before `node`. */
   readonly under: readonly string[];
 }
 
 export interface Links {
-  /** Kind of the lines, for the report. */
+  /** Name of the link implementation, for the report. */
   readonly kind: string;
   /** Address on which this process listens for the boxes. */
   readonly outside: string;
   place(i: number): Promise<LinkSettings>;
-  /** The processes of box `i`, as they are when asked. */
+  /** Registers a function that returns the current process ids of box `i`. */
   trackProcesses(i: number, processes: () => readonly (number | undefined)[]): void;
-  /** Nothing of what `from` sends arrives at `to` any more. */
+  /** Drops all traffic from box `from` to box `to`. */
   cut(from: number, to: number): Promise<void>;
-  /** Everything arrives again. */
+  /** Restores all links. */
   heal(): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,5 +1,5 @@
-// Lines between the boxes as a network: each box in a network namespace with an address of its own, all on one bridge. A line that is cut
-// drops everything silently, because the sender believes its peer to be at a hardware address that nobody has. Needs root.
+// Implements the links with one network namespace per box, all on one bridge. Cutting a link gives the sender
+// a wrong MAC address for its peer, so packets are dropped silently. Needs root.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { systemRandom } from "../../daemon/runtime/random.ts";
@@ -8,15 +8,16 @@ import type { Links } from "./links.ts";
 
 const run = promisify(execFile);
 const ip = async (...args: string[]): Promise<string> => (await run(toolPath("ip") ?? "ip", args)).stdout;
-const nobody = "02:00:00:00:00:fe";
-/** Every box has an address of its own, so all may have the same ports. */
+const unusedMacAddress = "02:00:00:00:00:fe";
+/** Each box has its own IP address, so all can use the same ports. */
 const ports = { peers: 7620, etcdPeers: 7622, etcdClient: 7623, http: 7680, ipp: 7631 };
 
-/** undefined: this machine or this user cannot. */
+/** Creates the links; returns undefined if this machine or user cannot create namespaces. */
 export async function namespaceLinks(): Promise<Links | undefined> {
   if (process.getuid?.() !== 0 || toolPath("ip") === undefined) return undefined;
   const [a = 0, b = 0] = systemRandom.bytes(2);
-  // Addresses reserved for measurements between networks (RFC 2544), which are not in use at home. Several sites may be on one machine.
+  // Use a random subnet of the benchmarking range (RFC 2544), which local networks do not use, because
+  // several rigs may share a machine.
   const net = `198.${18 + (a % 2)}.${b}`;
   const tag = `q${a.toString(16)}${b.toString(16)}`;
   const links = new NamespaceLinks(net, tag);
@@ -75,7 +76,7 @@ class NamespaceLinks implements Links {
   async cut(from: number, to: number): Promise<void> {
     const neighbour = [this.#host(to), "dev", `${this.#tag}b${from}`] as const;
     const name = this.#name(from);
-    await ip("-n", name, "neigh", "replace", ...neighbour, "lladdr", nobody, "nud", "permanent");
+    await ip("-n", name, "neigh", "replace", ...neighbour, "lladdr", unusedMacAddress, "nud", "permanent");
     this.#cuts.set(`${from} ${to}`, () => ip("-n", name, "neigh", "del", ...neighbour));
   }
 

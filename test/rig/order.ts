@@ -1,16 +1,16 @@
-// Checks the order of events: a movement that was answered before another was requested comes first in the account; and a balance is never
-// older than what was answered at that same box before.
+// Checks ordering: a movement acknowledged before another was requested comes first in the account, and a box
+// never shows a balance older than one that it has already acknowledged.
 import { isMoneyRow, type Row } from "../../daemon/domain/ledger.ts";
-import type { SiteFacts } from "./found.ts";
-import type { History, Look, Movement } from "./history.ts";
+import type { SiteFacts } from "./final-state.ts";
+import type { BalanceReading, History, Movement } from "./history.ts";
 
 interface OrderedRow {
   readonly n: number;
   readonly amount: number;
   readonly balance: number;
-  /** The name of the box where it was done. */
+  /** Name of the box that made the row. */
   readonly box: string | undefined;
-  /** Beginning of the movement, or of the charged release; −∞ where it is unknown. */
+  /** Start time of the movement or of the charged release; −∞ if unknown. */
   readonly beganAt: number;
   readonly movement: Movement | undefined;
 }
@@ -29,7 +29,7 @@ export function* orderViolations(
   }
 }
 
-/** Each person's rows in the account's own order. */
+/** Returns each user's rows in their account's order. */
 function accountsOf(
   history: History,
   nameOf: ReadonlyMap<string, string>,
@@ -67,8 +67,8 @@ function* inOrder(placed: readonly OrderedRow[]): Generator<string> {
   for (const { movement } of placed.toReversed()) {
     if (!movement) continue;
     if (earliestEnd && earliestEnd.endedAt < movement.beganAt)
-      yield `${movement.id} began ${ms(movement.beganAt - earliestEnd.endedAt)} after ${earliestEnd.id} was answered and should come after it in ${movement.login}'s account; it comes before`;
-    // Acts of a box alone are booked when it is back.
+      yield `${movement.id} began ${formatMs(movement.beganAt - earliestEnd.endedAt)} after ${earliestEnd.id} was answered and should come after it in ${movement.login}'s account; it comes before`;
+    // Movements that a cut-off box accepted are booked only after it reconnects.
     const isLate = movement.told.length > 0 && movement.told.every(({ alone }) => alone);
     if (!isLate && movement.endedAt < (earliestEnd?.endedAt ?? Number.POSITIVE_INFINITY))
       earliestEnd = movement;
@@ -76,7 +76,7 @@ function* inOrder(placed: readonly OrderedRow[]): Generator<string> {
 }
 
 function* current(
-  { login, balance, boxes, beganAt, endedAt, alone }: Look,
+  { login, balance, boxes, beganAt, endedAt, alone }: BalanceReading,
   placed: readonly OrderedRow[],
   answered: AnsweredRows,
 ): Generator<string> {
@@ -87,15 +87,20 @@ function* current(
     .slice(Math.max(0, least - 1))
     .filter((one) => one.n >= least && one.beganAt <= endedAt);
   const seen = [...(least === 0 ? [0] : []), ...begun.map((one) => one.balance)];
-  if (seen.includes(balance) || withItsOwn(at, seen, begun).has(balance)) return;
+  if (seen.includes(balance) || possibleBalances(at, seen, begun).has(balance)) return;
   yield `${login} was shown ${balance} at ${at}; after row ${least} of the account, answered there before, it should be one of ${seen.slice(-5).join(", ")}`;
 }
 
 /**
- * Charges and payments of a box's own allowance go through its journal, connected or not: until its copy has them, perhaps behind what
- * others did, the box alone shows them. Which of its charges went that way cannot be seen from outside: any of them may have.
+ * Returns the balances that a box may show. Charges and payments on its own allowance go through its journal,
+ * even while it is connected, so it shows them before they are booked, possibly after other boxes' rows. The
+ * rig cannot see which charges took that path, so any of them may have.
  */
-function withItsOwn(box: string, seen: readonly number[], begun: readonly OrderedRow[]): ReadonlySet<number> {
+function possibleBalances(
+  box: string,
+  seen: readonly number[],
+  begun: readonly OrderedRow[],
+): ReadonlySet<number> {
   const shown = new Set<number>();
   for (const [i, balance] of seen.entries()) {
     const behind = begun.slice(i + begun.length - seen.length + 1);
@@ -109,10 +114,10 @@ function withItsOwn(box: string, seen: readonly number[], begun: readonly Ordere
   return shown;
 }
 
-/** Time by which a box's copy may lag behind an answer (`daemon/accounting.ts`). */
+/** Maximum time by which a box's replica may lag behind its response (`daemon/accounting.ts`). */
 const copyLagsMs = 2_000;
 
-/** Rows of one account: the newest that each box had answered at each time. */
+/** Tracks, for one account, the newest row that each box had acknowledged at any time. */
 class AnsweredRows {
   readonly #byBox = new Map<string, { readonly endedAt: number; readonly n: number }[]>();
 
@@ -131,7 +136,7 @@ class AnsweredRows {
     }
   }
 
-  /** 0: none. */
+  /** Returns the number of the newest row that the box acknowledged before `time`, or 0. */
   before(box: string, time: number): number {
     const answers = this.#byBox.get(box) ?? [];
     let from = 0;
@@ -145,4 +150,4 @@ class AnsweredRows {
   }
 }
 
-const ms = (duration: number): string => `${Math.round(duration)} ms`;
+const formatMs = (duration: number): string => `${Math.round(duration)} ms`;

@@ -1,7 +1,7 @@
-// Plans all faults and their times from the seed, before anything begins.
+// Derives all faults and their timing from the seed, before the run begins.
 import type { Chance } from "../sim/random.ts";
 
-/** Faults of a box, of the lines, and of all at once. */
+/** Kinds of fault: of one box, of the links, and of all boxes at once. */
 export const faultKinds = [
   "the daemon of the box that decides is killed",
   "a daemon is killed",
@@ -22,17 +22,19 @@ export type FaultKind = (typeof faultKinds)[number];
 
 export interface PlannedFault {
   readonly kind: FaultKind;
-  /** Box by its place; some kinds choose another when they happen. */
+  /** Index of the box. Some kinds pick another box when they happen. */
   readonly box: number;
-  /** The other end of a line. */
+  /** Index of the box at the other end of the link. */
   readonly other: number;
-  /** After the one before was over. */
+  /** Delay after the end of the previous fault. */
   readonly afterMs: number;
   readonly lastsMs: number;
 }
 
-/** Duration in ms: at least, and so much more at most. Daemons need seconds to start, elections too. */
-const lasting: Readonly<Record<FaultKind, readonly [number, number]>> = {
+/**
+ * Duration of each kind in ms: a minimum, and a maximum random addition. Restarts and elections take seconds.
+ */
+const durationsMs: Readonly<Record<FaultKind, readonly [number, number]>> = {
   "the daemon of the box that decides is killed": [0, 6_000],
   "a daemon is killed": [0, 6_000],
   "a box loses power": [0, 8_000],
@@ -49,31 +51,31 @@ const lasting: Readonly<Record<FaultKind, readonly [number, number]>> = {
   "the lead moves": [0, 0],
 };
 
-/** Work goes on between two of them. */
-const between = [500, 3_000] as const;
+/** Fault-free time between two faults in ms: a minimum, and a maximum random addition. */
+const gapMs = [500, 3_000] as const;
 
-/** Endless faults: take as many as there is time for. Among as many in a row as there are kinds, each comes once. */
-export function* planned(
+/** Yields faults forever, in shuffled rounds that contain each kind once. */
+export function* planFaults(
   chance: Chance,
   boxes: number,
   kinds: readonly FaultKind[] = faultKinds,
 ): Generator<PlannedFault> {
   for (;;) {
-    for (const kind of shuffled(chance, kinds)) {
+    for (const kind of shuffle(chance, kinds)) {
       const box = chance.below(boxes);
-      const [least, more] = lasting[kind];
+      const [least, more] = durationsMs[kind];
       yield {
         kind,
         box,
         other: (box + 1 + chance.below(boxes - 1)) % boxes,
-        afterMs: between[0] + chance.below(between[1]),
+        afterMs: gapMs[0] + chance.below(gapMs[1]),
         lastsMs: least + chance.below(more + 1),
       };
     }
   }
 }
 
-function shuffled<T>(chance: Chance, items: readonly T[]): T[] {
+function shuffle<T>(chance: Chance, items: readonly T[]): T[] {
   const left = [...items];
   return items.map(() => left.splice(chance.below(left.length), 1)[0] as T);
 }

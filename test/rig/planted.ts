@@ -1,15 +1,15 @@
-// npm run soak -- --planted: each mistake of `test/rig/plants.ts` is built into a copy of the product, which is soaked until the auditor
-// finds it.
+// npm run soak -- --planted: builds each bug of `test/rig/plants.ts` into a copy of the product, and soaks
+// the copy until the audit finds the bug.
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { checkoutWith } from "./checkout.ts";
-import { byPlan } from "./faults.ts";
+import { createPatchedCheckout } from "./checkout.ts";
+import { injectPlannedFaults } from "./faults.ts";
 import type { Links } from "./links.ts";
 import { plants } from "./plants.ts";
-import { soak } from "./soak.ts";
+import { runSoak } from "./soak.ts";
 
-/** Time limit for each. */
+/** Time limit for finding one bug. */
 const withinMs = 10 * 60_000;
-/** Duration of one soak: most are found in the first. */
+/** Duration of one soak round. Most bugs are found in the first round. */
 const roundMs = 40_000;
 
 export interface PlantedOptions {
@@ -17,11 +17,11 @@ export interface PlantedOptions {
   readonly boxes: number;
   readonly links: () => Promise<Links>;
   readonly say: (line: string) => void;
-  /** Only those whose name contains it. */
+  /** Runs only the bugs whose name contains this text. */
   readonly only?: string;
 }
 
-/** Answers the names of those that were not found. */
+/** Runs the planted bugs, and returns the names of the ones that were not found. */
 export async function findPlanted({
   seed,
   boxes,
@@ -33,14 +33,14 @@ export async function findPlanted({
   for (const [name, { file, line, instead, by }] of Object.entries(plants).filter(([name]) =>
     name.includes(only),
   )) {
-    await using checkout = await checkoutWith([[file, line, instead]]);
+    await using checkout = await createPatchedCheckout([[file, line, instead]]);
     const { program } = checkout;
     const beganAt = systemClock.monotonic();
     const spentMs = (): number => systemClock.monotonic() - beganAt;
     let found: string | undefined;
     for (let round = 0; found === undefined && spentMs() < withinMs; round++) {
       const options = { seed: seed + round, boxes, links: await links(), say: () => undefined, program };
-      [found] = (await soak(options, byPlan(seed + round, roundMs, by))).violations;
+      [found] = (await runSoak(options, injectPlannedFaults(seed + round, roundMs, by))).violations;
     }
     if (found === undefined) missed.push(name);
     const after = `after ${Math.round(spentMs() / 1_000)} s: ${name}`;

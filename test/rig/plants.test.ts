@@ -1,4 +1,4 @@
-// Tests that each planted mistake still replaces a line of the product.
+// Tests that the line that each planted bug replaces still exists in the product.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,12 +1,12 @@
-// Mistakes that the rig must find: each a wrong version of one line of the product.
+// Planted bugs that the rig must find. Each replaces one line of the product with a wrong version.
 import type { FaultKind } from "./plan.ts";
 
 export interface Plant {
   readonly file: string;
-  /** Stands there once. */
+  /** The original line, which must occur exactly once in the file. */
   readonly line: string;
   readonly instead: string;
-  /** Faults that reveal it; absent: any. */
+  /** Kinds of fault that reveal the bug; all kinds by default. */
   readonly by?: readonly FaultKind[];
 }
 
@@ -49,17 +49,17 @@ export const plants: Readonly<Record<string, Plant>> = {
   },
   "an answer does not wait until the box shows what it says": {
     file: "daemon/accounting.ts",
-    line: "if (!isRefusal(outcome)) await this.#reached(revision);",
-    instead: "if (revision < 0) await this.#reached(revision);",
+    line: "if (!isRefusal(outcome)) await this.#waitForRevision(revision);",
+    instead: "if (revision < 0) await this.#waitForRevision(revision);",
   },
   "a price is off by a fraction of a cent": {
     file: "daemon/state/decide/settle.ts",
-    line: "contraLeg(revenue, money(-amount)),",
-    instead: "contraLeg(revenue, money(1 - amount)),",
+    line: "contraLeg(revenueAccount, money(-amount)),",
+    instead: "contraLeg(revenueAccount, money(1 - amount)),",
   },
   "a quota is freed and not charged": {
     file: "daemon/state/decide/quota-counts.ts",
-    line: "view.put(keys.account(id), used === 0 ? freed : post(freed, money(-used)));",
+    line: "view.put(keys.account(id), used === 0 ? freed : postAmount(freed, money(-used)));",
     instead: "view.put(keys.account(id), freed);",
   },
   "a payment that was also made elsewhere is booked again": {
@@ -70,19 +70,19 @@ export const plants: Readonly<Record<string, Plant>> = {
   },
   "a document is forgotten by a restart": {
     file: "daemon/printing/jobs/leftovers.ts",
-    line: 'if (accounting.ask({ name: "job", id })) return "live";',
-    instead: 'if (accounting.ask({ name: "job", id })) return "ended";',
+    line: 'if (accounting.query({ name: "job", id })) return "live";',
+    instead: 'if (accounting.query({ name: "job", id })) return "ended";',
     by: ["a box is restarted", ...crashes],
   },
   "a copy of the ledger leaves out every twentieth revision": {
     file: "cluster/projection.ts",
     line: "this.#waiting.push(changes);",
-    // The boxes join first.
+    // Spare the first 500 revisions, so that the boxes can join.
     instead: "if (changes.revision < 500 || changes.revision % 20 !== 0) this.#waiting.push(changes);",
   },
   "a journal is booked from wherever it is sent": {
     file: "daemon/state/decide/drain.ts",
-    line: "if (entry.sequence > drained + 1) break; // one between was lost on its way",
+    line: "if (entry.sequence > drained + 1) break;",
     instead: "if (entry.sequence % 3 === 0) { [drained, head] = [entry.sequence, entry.hash]; continue; }",
     by: cuts,
   },

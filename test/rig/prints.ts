@@ -1,12 +1,14 @@
-// Checks documents and paper: nothing that was taken is lost, nothing comes out without a release or more often, and the charge is what
-// lies in the tray.
+// Audits documents and paper: no accepted document is lost, nothing prints without a release or more often
+// than released, and the charge matches the paper.
 import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "../../daemon/domain/ledger.ts";
 import type { PaperEntry } from "../fakes/printer.ts";
-import type { SiteFacts } from "./found.ts";
+import type { SiteFacts } from "./final-state.ts";
 import type { History, Submission } from "./history.ts";
 import { sidePrice } from "./workload.ts";
 
-/** Number of documents of which some must have been released; otherwise the run taught nothing about prints. */
+/**
+ * With at least this many documents, some must have been released; otherwise the run did not test printing.
+ */
 const manyDocuments = 50;
 
 export function* printViolations(
@@ -16,9 +18,9 @@ export function* printViolations(
 ): Generator<string> {
   const ends = rows.filter((row): row is JobRow => row.kind === "job");
   const byTitle = Map.groupBy(ends, ({ title }) => title);
-  const byNumber = Map.groupBy(ends, numbered);
+  const byNumber = Map.groupBy(ends, toJobKey);
   const paidFor = Map.groupBy(rows.filter(isMoneyRow), ({ job }) => job ?? "");
-  const asked = Map.groupBy(
+  const releasesById = Map.groupBy(
     history.releases.filter(({ fate }) => fate !== "refused"),
     ({ id }) => id,
   );
@@ -28,14 +30,14 @@ export function* printViolations(
   for (const submission of history.submissions) {
     const { id, boxes, number } = submission;
     const here =
-      byNumber.get(numbered({ box: idOfBox.get(boxes[0] ?? "") ?? "", number: number ?? 0 })) ?? [];
+      byNumber.get(toJobKey({ box: idOfBox.get(boxes[0] ?? "") ?? "", number: number ?? 0 })) ?? [];
     const ended = [...new Set([...(byTitle.get(id) ?? []), ...here])];
     const paper = sides.get(id) ?? [];
     sides.delete(id);
     yield* keptOnce(submission, ended, waiting.has(id));
-    yield* released(asked.get(id)?.length ?? 0, submission, paper);
+    yield* releaseViolations(releasesById.get(id)?.length ?? 0, submission, paper);
     const jobs = new Set(ended.map(({ job }) => job));
-    yield* charged(
+    yield* chargeViolations(
       submission,
       ended,
       paper,
@@ -48,10 +50,12 @@ export function* printViolations(
   for (const [title, paper] of sides) yield `${paper.length} sides of ${title} came out; nobody sent it`;
 }
 
-const numbered = ({ box, number }: { readonly box: string; readonly number: number }): string =>
+const toJobKey = ({ box, number }: { readonly box: string; readonly number: number }): string =>
   `${box} ${number}`;
 
-/** The printer is given more before the title: ids are found in it. */
+/**
+ * Groups the paper log by submission id, which is searched for because the printer's job name has a prefix.
+ */
 function bySubmission(paper: readonly PaperEntry[]): Map<string, PaperEntry[]> {
   return Map.groupBy(paper, ({ name }) => /act-\d+-of-rig/.exec(name)?.[0] ?? name);
 }
@@ -70,20 +74,20 @@ function* keptOnce(
     yield `${where} should be nowhere; it ${waits ? "waits" : "ended"}`;
 }
 
-function* released(
-  asked: number,
+function* releaseViolations(
+  releaseCount: number,
   { id, pages }: Submission,
   paper: readonly PaperEntry[],
 ): Generator<string> {
   const times = new Set(paper.map(({ job }) => job)).size;
-  if (times > asked)
-    yield `document ${id} was released ${asked} times; the printer printed it ${times} times`;
-  if (paper.length > pages * asked)
-    yield `document ${id} of ${pages} sides was released ${asked} times; ${paper.length} sides came out`;
+  if (times > releaseCount)
+    yield `document ${id} was released ${releaseCount} times; the printer printed it ${times} times`;
+  if (paper.length > pages * releaseCount)
+    yield `document ${id} of ${pages} sides was released ${releaseCount} times; ${paper.length} sides came out`;
 }
 
-/** `rows`: of these jobs. */
-function* charged(
+/** Checks the charges; `rows` are the ledger rows of these jobs. */
+function* chargeViolations(
   { id }: Submission,
   ended: readonly JobRow[],
   paper: readonly PaperEntry[],
@@ -92,9 +96,10 @@ function* charged(
   const paid = rows
     .flatMap(({ legs }) => legs.filter(({ n }) => n !== undefined))
     .reduce((sum, { amount }) => sum - amount, 0);
-  const said = ended.reduce((sum, row) => sum + row.charged, 0);
+  const chargedAmount = ended.reduce((sum, row) => sum + row.charged, 0);
   const due = paper.length * sidePrice;
   if (paid !== due)
     yield `${paper.length} sides of document ${id} came out and ${due} should be paid; ${paid} was`;
-  if (said !== paid) yield `document ${id}: its end should say what was paid, ${paid}; it says ${said}`;
+  if (chargedAmount !== paid)
+    yield `document ${id}: its end should say what was paid, ${paid}; it says ${chargedAmount}`;
 }

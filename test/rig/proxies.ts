@@ -1,5 +1,5 @@
-// Lines between the boxes as proxies on loopback, without root: each box is known to the others by an address where a proxy stands before
-// its ports. The process at the other end of a connection shows which box it is, so that one line can be cut and not the next.
+// Implements the links with loopback proxies, without root. The boxes reach each other through a proxy, which
+// identifies the calling box by its process and so can cut each link separately.
 import { once } from "node:events";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { connect, createServer, type Server, type Socket } from "node:net";
@@ -10,7 +10,7 @@ import type { Links } from "./links.ts";
 const loopback = "127.0.0.1";
 
 export interface CountingLinks extends Links {
-  /** Bytes of all lines between the two boxes so far, both ways. */
+  /** Returns the total bytes exchanged between two boxes, in both directions. */
   crossed(one: number, other: number): number;
 }
 
@@ -20,7 +20,10 @@ interface Line {
   readonly from: number;
   readonly to: number;
   readonly asking: Socket;
-  /** Absent: a line was cut when it was asked for, and nothing ever came back. */
+  /**
+   * Socket to the target box. Unset if the link was cut when the connection arrived, so that it never got a
+   * response.
+   */
   readonly answering?: Socket;
 }
 
@@ -30,8 +33,8 @@ interface Arrival {
   readonly asking: Socket;
 }
 
-/** Time for which arrivals are gathered. Reading the table of connections takes 10 ms. */
-const togetherMs = 20;
+/** Time for which new connections are batched, because reading the kernel's connection table takes 10 ms. */
+const batchMs = 20;
 
 class ProxyLinks implements CountingLinks {
   readonly kind = "proxies on loopback";
@@ -41,9 +44,9 @@ class ProxyLinks implements CountingLinks {
   readonly #processes = new Map<number, () => readonly (number | undefined)[]>();
   readonly #lines = new Set<Line>();
   readonly #cuts = new Set<string>();
-  /** Bytes of lines that are over, by the two boxes. */
+  /** Byte counts of closed connections, by pair of boxes. */
   readonly #crossed = new Map<string, number>();
-  /** Several sites may stand on one machine. */
+  /** The subnet depends on the process id, because several rigs may share a machine. */
   readonly #net = `127.77.${process.pid % 250}`;
 
   async place(i: number): ReturnType<Links["place"]> {
@@ -64,21 +67,21 @@ class ProxyLinks implements CountingLinks {
 
   async cut(from: number, to: number): Promise<void> {
     this.#cuts.add(`${from} ${to}`);
-    for (const line of this.#lines) this.#hold(line);
+    for (const line of this.#lines) this.#pauseCutDirections(line);
   }
 
   crossed(one: number, other: number): number {
-    const between = [...this.#lines].filter(({ from, to }) => pair(from, to) === pair(one, other));
+    const between = [...this.#lines].filter(({ from, to }) => toPairKey(from, to) === toPairKey(one, other));
     return between.reduce(
       (sum, { asking }) => sum + bytesOf(asking),
-      this.#crossed.get(pair(one, other)) ?? 0,
+      this.#crossed.get(toPairKey(one, other)) ?? 0,
     );
   }
 
   async heal(): Promise<void> {
     this.#cuts.clear();
     for (const { asking, answering } of this.#lines) {
-      if (answering) join(asking, answering);
+      if (answering) pipeBothWays(asking, answering);
       else asking.destroy();
     }
   }
@@ -92,17 +95,22 @@ class ProxyLinks implements CountingLinks {
   readonly #isCut = (from: number, to: number): boolean => this.#cuts.has(`${from} ${to}`);
 
   async #stand(to: number, port: number): Promise<void> {
-    const server = createServer({ pauseOnConnect: true }, (asking) => this.#arrived({ to, port, asking }));
+    const server = createServer({ pauseOnConnect: true }, (asking) =>
+      this.#queueArrival({ to, port, asking }),
+    );
     server.listen(port, this.#host(to));
     await once(server, "listening");
     this.#servers.push(server);
   }
 
-  /** One reading of the table serves all that arrive together: etcds dial one that is not there yet faster than the table is read. */
-  #arrived(arrival: Arrival): void {
+  /**
+   * Queues a new connection, so that one read of the table serves a batch. Etcds retry an absent peer faster
+   * than the table can be read.
+   */
+  #queueArrival(arrival: Arrival): void {
     arrival.asking.on("error", () => undefined);
     if (this.#arrivals.push(arrival) > 1) return;
-    systemClock.after(togetherMs, () => {
+    systemClock.after(batchMs, () => {
       const table = readFileSync("/proc/net/tcp", "latin1");
       for (const each of this.#arrivals.splice(0)) this.#connected(each, table);
     });
@@ -110,15 +118,15 @@ class ProxyLinks implements CountingLinks {
 
   #connected({ to, port, asking }: Arrival, table: string): void {
     const from = this.#whoHolds(inodeOf(asking.remotePort ?? 0, table));
-    // Another process of this machine, such as a test that knocks.
+    // The caller is not a box, but another process such as a test probing the port.
     if (from === undefined) return void asking.destroy();
     if (this.#isCut(from, to) || this.#isCut(to, from)) return this.#keep({ from, to, asking });
-    // From its own address: etcd looks whether a certificate is for where it comes from.
+    // Connect from the calling box's address, because etcd checks the certificate against the source address.
     const answering = connect({ host: loopback, port, localAddress: this.#host(from) });
     answering.once("connect", () => {
-      join(asking, answering);
+      pipeBothWays(asking, answering);
       for (const socket of [asking, answering]) socket.setNoDelay(true);
-      this.#hold(line);
+      this.#pauseCutDirections(line);
     });
     const line: Line = { from, to, asking, answering };
     this.#keep(line);
@@ -127,9 +135,9 @@ class ProxyLinks implements CountingLinks {
   #keep(line: Line): void {
     this.#lines.add(line);
     const { asking, answering } = line;
-    const between = pair(line.from, line.to);
+    const between = toPairKey(line.from, line.to);
     const over = (): void => {
-      // A box that is cut off does not hear that the other end is gone.
+      // Across a cut link, a box must not learn that the other end has closed.
       if (this.#isCut(line.from, line.to) || this.#isCut(line.to, line.from)) return;
       if (this.#lines.delete(line))
         this.#crossed.set(between, (this.#crossed.get(between) ?? 0) + bytesOf(asking));
@@ -139,8 +147,8 @@ class ProxyLinks implements CountingLinks {
     for (const socket of [asking, answering]) socket?.on("error", () => undefined).on("close", over);
   }
 
-  /** Takes no more of what may not arrive. */
-  #hold({ from, to, asking, answering }: Line): void {
+  /** Pauses each direction of the connection that is cut. */
+  #pauseCutDirections({ from, to, asking, answering }: Line): void {
     if (!answering) return;
     if (this.#isCut(from, to)) asking.unpipe(answering).pause();
     if (this.#isCut(to, from)) answering.unpipe(asking).pause();
@@ -149,34 +157,37 @@ class ProxyLinks implements CountingLinks {
   #whoHolds(socket: string | undefined): number | undefined {
     if (socket === undefined) return undefined;
     for (const [i, processes] of this.#processes)
-      if (processes().some((pid) => pid !== undefined && holds(pid, socket))) return i;
+      if (processes().some((pid) => pid !== undefined && ownsSocket(pid, socket))) return i;
     return undefined;
   }
 }
 
-const pair = (one: number, other: number): string => [one, other].sort().join(" ");
+const toPairKey = (one: number, other: number): string => [one, other].sort().join(" ");
 const bytesOf = ({ bytesRead, bytesWritten }: Socket): number => bytesRead + bytesWritten;
 
-/** Also where they are joined already: a pipe laid twice would say everything twice. */
-function join(one: Socket, other: Socket): void {
+/** Pipes two sockets to each other. Unpipes first, because piping twice would duplicate all data. */
+function pipeBothWays(one: Socket, other: Socket): void {
   one.unpipe(other).pipe(other);
   other.unpipe(one).pipe(one);
 }
 
-/** Inode of the connection whose own end on this machine has that port. `table`: the text of /proc/net/tcp, as proxies listen on IPv4 only. */
+/**
+ * Returns the inode of the connection with this local port. `table` is the text of /proc/net/tcp, since the
+ * proxies listen only on IPv4.
+ */
 function inodeOf(port: number, table: string): string | undefined {
   const end = port.toString(16).toUpperCase().padStart(4, "0");
   const established = new RegExp(`^ *\\d+: \\w+:${end} \\S+ 01(?: +\\S+){5} +(\\d+)`, "m");
   return established.exec(table)?.[1];
 }
 
-function holds(pid: number, inode: string): boolean {
+function ownsSocket(pid: number, inode: string): boolean {
   try {
     return readdirSync(`/proc/${pid}/fd`).some(
       (fd) => linkOf(`/proc/${pid}/fd/${fd}`) === `socket:[${inode}]`,
     );
   } catch {
-    return false; // it ended
+    return false; // the process has exited
   }
 }
 

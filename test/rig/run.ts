@@ -1,23 +1,24 @@
-// npm run soak -- [--minutes N] [--seed S] [--boxes N] [--links namespaces|proxies] [--logs DIR]: real boxes, users and faults; exits 1
-// when anything was violated. The seed draws the same plan again. `--planted [NAME]`: mistakes are built in, and each must be found.
-// `--kills N`: instead of all faults, the leading voter is killed so often, and it is measured how long no money moves. `--store N`: the
-// changes of so many jobs are written to an etcd, whose file must not grow (`test/rig/store-soak.ts`).
+// npm run soak -- [--minutes N] [--seed S] [--boxes N] [--links namespaces|proxies] [--logs DIR]: runs real
+// boxes with simulated users and faults, and exits 1 on any violation. The same seed gives the same fault
+// plan. `--planted [NAME]` builds in bugs, each of which must be found. `--kills N` only kills the leading
+// voter N times, and measures how long no money moves. `--store N` writes the changes of N jobs to an etcd,
+// whose file must not keep growing (`test/rig/store-soak.ts`).
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { Chance } from "../sim/random.ts";
-import { byPlan } from "./faults.ts";
-import { killing } from "./kills.ts";
+import { injectPlannedFaults } from "./faults.ts";
+import { killLeaderRepeatedly } from "./kills.ts";
 import type { Links } from "./links.ts";
 import { namespaceLinks } from "./namespaces.ts";
 import { findPlanted } from "./planted.ts";
 import { proxyLinks } from "./proxies.ts";
-import { type SoakResult, soak } from "./soak.ts";
+import { runSoak, type SoakResult } from "./soak.ts";
 import { soakStore } from "./store-soak.ts";
 
-/** The first ones tell what happened. */
-const mostTold = 40;
+/** Number of violations to print; the first ones show what happened. */
+const maxReportedViolations = 40;
 /** Longest time until money moves again after the leading voter was killed. */
 const boundMs = 5_000;
 
@@ -66,13 +67,13 @@ if (values.planted) {
   process.exit(missed.length > 0 ? 1 : 0);
 }
 
-const stoodStill: number[] = [];
+const outagesMs: number[] = [];
 const trouble =
   kills === undefined
-    ? byPlan(seed, minutes * 60_000)
-    : killing(kills, new Chance(seed), (ms, box) => {
-        stoodStill.push(ms);
-        say(`kill ${stoodStill.length}: ${box}, money moves again after ${seconds(ms)}`);
+    ? injectPlannedFaults(seed, minutes * 60_000)
+    : killLeaderRepeatedly(kills, new Chance(seed), (ms, box) => {
+        outagesMs.push(ms);
+        say(`kill ${outagesMs.length}: ${box}, money moves again after ${formatSeconds(ms)}`);
       });
 const options = {
   seed,
@@ -81,11 +82,11 @@ const options = {
   say,
   ...(values.program ? { program: values.program } : {}),
 };
-// The duration of an election is measured, not that of the waiting line behind it.
-const soaked = await soak(kills === undefined ? options : { ...options, places: 8 }, trouble);
-report(soaked);
-if (values.logs !== undefined) await keepLogs(values.logs, soaked);
-process.exit(soaked.violations.length > 0 ? 1 : 0);
+// Use fewer users with `--kills`, to measure the election and not the backlog behind it.
+const result = await runSoak(kills === undefined ? options : { ...options, places: 8 }, trouble);
+report(result);
+if (values.logs !== undefined) await saveLogs(values.logs, result);
+process.exit(result.violations.length > 0 ? 1 : 0);
 
 function report({ history, faults, violations, standing }: SoakResult): void {
   const { done, refused, unknown } = history.fates();
@@ -101,30 +102,30 @@ function report({ history, faults, violations, standing }: SoakResult): void {
     );
   console.log(`faults ${[...faults.values()].reduce((sum, n) => sum + n, 0)}`);
   for (const [kind, n] of faults) console.log(`  ${n} × ${kind}`);
-  if (stoodStill.length > 0) {
-    const [p50, p99, worst] = [0.5, 0.99, 1].map((share) => seconds(quantile(stoodStill, share)));
+  if (outagesMs.length > 0) {
+    const [p50, p99, worst] = [0.5, 0.99, 1].map((share) => formatSeconds(quantile(outagesMs, share)));
     console.log(
-      `money moves again after a kill: p50 ${p50}, p99 ${p99}, worst ${worst}; asked: ${seconds(boundMs)} at most`,
+      `money moves again after a kill: p50 ${p50}, p99 ${p99}, worst ${worst}; asked: ${formatSeconds(boundMs)} at most`,
     );
   }
   console.log(`violations ${violations.length}`);
-  for (const violation of violations.slice(0, mostTold)) console.log(`  ${violation}`);
+  for (const violation of violations.slice(0, maxReportedViolations)) console.log(`  ${violation}`);
   if (violations.length > 0)
     console.log(
       `the same plan again: npm run soak -- ${kills === undefined ? `--minutes ${minutes}` : `--kills ${kills}`} --seed ${seed} --boxes ${boxes}`,
     );
 }
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(2)} s`;
 }
 
-/** The smallest that so large a share does not exceed. */
+/** Returns the smallest time that the given share of all times does not exceed. */
 function quantile(times: readonly number[], share: number): number {
   return times.toSorted((a, b) => a - b)[Math.ceil(times.length * share) - 1] ?? Number.NaN;
 }
 
-async function keepLogs(directory: string, { kept }: SoakResult): Promise<void> {
+async function saveLogs(directory: string, { kept }: SoakResult): Promise<void> {
   await mkdir(directory, { recursive: true });
   for (const { name, log, dump } of kept) {
     await writeFile(join(directory, `${name}.log`), log);

@@ -1,4 +1,5 @@
-// Real boxes with real etcd, each of which can be killed, paused and cut off; and one printer, whose paper log tells the truth.
+// The rig's site: real boxes with real etcd that can be killed, paused and cut off, and one printer that logs
+// what it really printed.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
@@ -7,47 +8,47 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
 import { etcdBinary } from "../setup/etcd.ts";
-import { ask, type Answer } from "./asking.ts";
 import type { Links } from "./links.ts";
+import { type Answer, sendRigRequest } from "./request.ts";
 
-/** On a machine that runs three boxes, three etcds and other tests on two cores. */
-const patienceMs = 120_000;
-/** A side of paper takes this long, so that a box can be killed amid a job. */
+/** Timeout that allows for three boxes, three etcds and other tests sharing two cores. */
+const timeoutMs = 120_000;
+/** Time to print one side, long enough that a box can be killed during a job. */
 const pageMs = 60;
-const lookEveryMs = 100;
+const pollMs = 100;
 
 export interface Station {
   readonly name: string;
   readonly data: string;
   readonly ipp: string;
-  /** The one that runs now; undefined: it is down. */
+  /** The box's current process; undefined while it is down. */
   box: BoxProcess | undefined;
-  /** Its id in the ledger. */
+  /** The box's id in the ledger. */
   readonly id: string;
 }
 
 export interface SiteOptions {
   readonly boxes: number;
   readonly links: Links;
-  /** Another checkout's `daemon/main.ts`. */
+  /** Entry point to run instead of ours, such as another checkout's `daemon/main.ts`. */
   readonly program?: string;
 }
 
 export async function until<T>(
-  look: () => Promise<T | undefined | false>,
-  what: string,
-  withinMs = patienceMs,
+  poll: () => Promise<T | undefined | false>,
+  description: string,
+  withinMs = timeoutMs,
 ): Promise<T> {
   const end = systemClock.monotonic() + withinMs;
   for (let last: unknown; ; ) {
     try {
-      const found = await look();
+      const found = await poll();
       if (found) return found;
     } catch (error) {
       last = error;
     }
-    if (systemClock.monotonic() > end) throw new Error(`never: ${what}`, { cause: last });
-    await systemClock.sleep(lookEveryMs);
+    if (systemClock.monotonic() > end) throw new Error(`never: ${description}`, { cause: last });
+    await systemClock.sleep(pollMs);
   }
 }
 
@@ -56,7 +57,7 @@ export class Site implements AsyncDisposable {
   readonly links: Links;
   readonly printer: FakePrinter;
   readonly #starts = new Map<string, (program?: string) => Promise<BoxProcess>>();
-  /** Logs of every box that ever ran here, by its name. */
+  /** All processes that each box has had, by box name, kept for their logs. */
   readonly #logs = new Map<string, BoxProcess[]>();
 
   constructor(links: Links, printer: FakePrinter) {
@@ -64,7 +65,7 @@ export class Site implements AsyncDisposable {
     this.printer = printer;
   }
 
-  /** Starts every box alone, with one printer and no users. */
+  /** Starts each box standalone, with one printer and no users. */
   static async start({ boxes, links, program }: SiteOptions): Promise<Site> {
     const site = new Site(links, await startFakePrinter({ pageMs, host: links.outside }));
     const etcd = etcdBinary();
@@ -95,17 +96,22 @@ export class Site implements AsyncDisposable {
     return this.stations[i] as Station;
   }
 
-  /** Sends a request once, as a user of this box would. */
+  /** Sends one request to box `i`, without retries. */
   sendRequest(
     i: number,
     method: string,
     path: string,
     more: { body?: object; once?: string; timeoutMs?: number } = {},
   ): Promise<Answer> {
-    return ask({ socket: join(this.at(i).data, "quoin.sock"), method, path: `/api/v1/${path}`, ...more });
+    return sendRigRequest({
+      socket: join(this.at(i).data, "quoin.sock"),
+      method,
+      path: `/api/v1/${path}`,
+      ...more,
+    });
   }
 
-  /** Again until it is done; throws when it is refused for good. */
+  /** Retries a request until it succeeds; throws if it is definitely refused. */
   async sendWithRetries(
     i: number,
     method: string,
@@ -131,7 +137,10 @@ export class Site implements AsyncDisposable {
     return (await this.sendRequest(i, "GET", "cluster")).body as ClusterView | undefined;
   }
 
-  /** Says whether the box is cut off, or not done with booking its journal: it shows what it knows. */
+  /**
+   * Tells whether the box is cut off or still has unbooked journal entries, so that it shows only its local
+   * view.
+   */
   async isAlone(i: number): Promise<boolean> {
     const view = await this.view(i);
     return view?.linked !== true || (view.boxes.find(({ here }) => here)?.undrained ?? 0) > 0;
@@ -149,7 +158,7 @@ export class Site implements AsyncDisposable {
     return undefined;
   }
 
-  /** All of them one ledger, and the first so many decide. */
+  /** Joins all boxes into one cluster, and makes the first `voters` of them voters. */
   async formCluster(voters: number): Promise<void> {
     await this.sendWithRetries(0, "POST", "cluster");
     await until(async () => (await this.view(0))?.role === "voter", "the first box founds a cluster");
@@ -170,8 +179,8 @@ export class Site implements AsyncDisposable {
     await this.waitUntilConnected();
   }
 
-  /** Every box runs and reaches every other. */
-  async waitUntilConnected(withinMs = patienceMs): Promise<void> {
+  /** Waits until every box runs and reaches every other. */
+  async waitUntilConnected(withinMs = timeoutMs): Promise<void> {
     for (const [i, { name }] of this.stations.entries()) {
       const reaches = async (): Promise<boolean> => {
         const seen = await this.view(i);
@@ -187,7 +196,7 @@ export class Site implements AsyncDisposable {
     }
   }
 
-  /** kill −9 of the daemon; `etcd`: of its etcd too, as a power cut does. */
+  /** Kills the daemon with SIGKILL. With "etcd", also kills its etcd, as a power cut does. */
   async kill(i: number, etcd?: "etcd"): Promise<void> {
     const station = this.at(i);
     const pid = etcdOf(station.data);
@@ -205,7 +214,7 @@ export class Site implements AsyncDisposable {
     await box?.stop();
   }
 
-  /** `program`: of another version from now on, until it starts again. */
+  /** Restarts a box. `program` selects another version for this start only. */
   async restart(i: number, program?: string): Promise<void> {
     const station = this.at(i);
     if (station.box) return;
@@ -215,7 +224,7 @@ export class Site implements AsyncDisposable {
     this.links.trackProcesses(i, () => [box.pid, etcdOf(station.data)]);
   }
 
-  /** A signal to this box's daemon, its etcd, or both. */
+  /** Sends a signal to the box's daemon, its etcd, or both. */
   signal(i: number, to: "daemon" | "etcd" | "both", name: "SIGSTOP" | "SIGCONT" | "SIGKILL"): void {
     const { box, data } = this.at(i);
     const etcd = etcdOf(data);
@@ -239,7 +248,9 @@ export class Site implements AsyncDisposable {
   }
 }
 
-/** The etcd that serves this very directory: a number alone may be another process's by now. */
+/**
+ * Returns the pid of the etcd that serves this directory, after checking that the pid has not been reused.
+ */
 function etcdOf(data: string): number | undefined {
   try {
     const pid = Number(readFileSync(join(data, "etcd/etcd.pid"), "utf8"));
@@ -255,6 +266,6 @@ function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {
-    // it ended by itself
+    // the process has already exited
   }
 }

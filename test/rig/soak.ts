@@ -1,52 +1,56 @@
-// Runs one soak: boxes joined to a cluster, users at all of them during the faults, then everything is healed and audited.
+// Runs one soak test: forms a cluster, runs users at all boxes while faults are injected, then heals
+// everything and audits the result.
 import { defined } from "../../daemon/domain/defined.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { Chance } from "../sim/random.ts";
-import { type MoneyAudit, standing, violations } from "./audit.ts";
-import { type SiteFacts, settled } from "./found.ts";
+import { auditMovements, findViolations, type MoneyAudit } from "./audit.ts";
+import { type SiteFacts, waitForFinalState } from "./final-state.ts";
 import { History } from "./history.ts";
 import type { Links } from "./links.ts";
 import { Site } from "./site.ts";
-import { furnish, Workload } from "./workload.ts";
+import { furnishSite, Workload } from "./workload.ts";
 
 export interface SoakOptions {
   readonly seed: number;
   readonly boxes: number;
   readonly links: Links;
   readonly say: (line: string) => void;
-  /** Program of another checkout, with a bug in it. */
+  /** Entry point of another checkout, which contains a planted bug. */
   readonly program?: string;
-  /** Number of places with a user at all times. */
+  /** Number of concurrent simulated users. */
   readonly places?: number;
 }
 
-/** Faults while users work; they go home when it is over. `happened`: told of each fault. */
-export type Trouble = (site: Site, history: History, happened: (kind: string) => void) => Promise<void>;
+/** Injects faults while users work; the users stop when it resolves. It calls `happened` for each fault. */
+export type FaultInjector = (site: Site, history: History, happened: (kind: string) => void) => Promise<void>;
 
 export interface SoakResult {
   readonly history: History;
   readonly faults: ReadonlyMap<string, number>;
   readonly violations: readonly string[];
-  /** Result for the acknowledged movements of money; absent where the boxes did not work again. */
+  /** Audit of the acknowledged money movements; unset if the boxes did not recover. */
   readonly standing?: MoneyAudit;
   /** Log and ledger of each box. */
   readonly kept: readonly { readonly name: string; readonly log: string; readonly dump: string }[];
 }
 
-/** Each with a pause of that length on average between two people: so many that work goes on while some of them wait out an election. */
-const usualPlaces = 40;
+/**
+ * Default number of concurrent users, each pausing `pauseMs` on average. There are enough that work continues
+ * while some wait for an election.
+ */
+const defaultUserCount = 40;
 const pauseMs = 1_000;
-const tellEveryMs = 10_000;
+const progressEveryMs = 10_000;
 
-export async function soak(
-  { seed, boxes, links, say, program, places = usualPlaces }: SoakOptions,
-  trouble: Trouble,
+export async function runSoak(
+  { seed, boxes, links, say, program, places = defaultUserCount }: SoakOptions,
+  trouble: FaultInjector,
 ): Promise<SoakResult> {
   const history = new History();
   const faults = new Map<string, number>();
   await using site = await Site.start({ boxes, links, ...defined({ program }) });
   await site.formCluster(boxes);
-  await furnish(site, history);
+  await furnishSite(site, history);
   say(`${boxes} boxes are one ledger, joined by ${links.kind}; seed ${seed}`);
 
   const day = new AbortController();
@@ -56,16 +60,16 @@ export async function soak(
     const { done, refused, unknown } = history.fates();
     const count = [...faults.values()].reduce((sum, n) => sum + n, 0);
     say(
-      `${timeOf(systemClock.monotonic() - beganAt)}  ${history.operations} operations (${done} done, ${refused} refused, ${unknown} unknown), ${count} faults`,
+      `${formatElapsed(systemClock.monotonic() - beganAt)}  ${history.operations} operations (${done} done, ${refused} refused, ${unknown} unknown), ${count} faults`,
     );
   };
   const workload = await Workload.prepare(site, history);
   const people = Array.from({ length: places }, (_, i) =>
     workload.live(new Chance(seed * 1_000 + i + 1), pauseMs, over),
   );
-  const told = (async () => {
+  const progress = (async () => {
     while (!over.aborted) {
-      await systemClock.sleep(tellEveryMs, over).catch(() => undefined);
+      await systemClock.sleep(progressEveryMs, over).catch(() => undefined);
       tell();
     }
   })();
@@ -76,11 +80,11 @@ export async function soak(
       day.abort(),
     );
     await Promise.all(people);
-    await told;
+    await progress;
     await site.links.heal();
     await site.waitUntilConnected();
-    found = await settled(site);
-    wrong.push(...violations(history, found));
+    found = await waitForFinalState(site);
+    wrong.push(...findViolations(history, found));
   } catch (error) {
     const cause = error instanceof Error && error.cause !== undefined ? `: ${error.cause}` : "";
     wrong.push(`everything should work again once all is healed; ${error}${cause}`);
@@ -95,9 +99,9 @@ export async function soak(
     faults,
     violations: wrong,
     kept,
-    ...(found ? { standing: standing(history, found) } : {}),
+    ...(found ? { standing: auditMovements(history, found) } : {}),
   };
 }
 
-const timeOf = (ms: number): string =>
+const formatElapsed = (ms: number): string =>
   `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;

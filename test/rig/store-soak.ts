@@ -1,26 +1,33 @@
-// Simulates years of a cluster's store in minutes: the changes of many jobs are written to an etcd that is kept as boxes keep theirs. Its
-// file grows to what the current keys need and stays there.
-import { StoreUpkeep, type StateStore } from "../../cluster/index.ts";
+// Simulates years of store activity in minutes: it writes the changes of many jobs to an etcd with the boxes'
+// usual upkeep. The file must grow only to the size that the live keys need.
+
 import { EtcdClient } from "../../cluster/etcd-client.ts";
-import { usualStoreBytes } from "../../cluster/etcd-member.ts";
-import { storeFile } from "../../cluster/store-file.ts";
+import { defaultStoreBytes } from "../../cluster/etcd-member.ts";
+import { type StateStore, StoreUpkeep } from "../../cluster/index.ts";
+import { createStoreFile } from "../../cluster/store-file.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
 
-/** Written at once, as by people at so many printers. */
-const places = 32;
+/** Number of concurrent writers, like users at that many printers. */
+const writerCount = 32;
 const people = 500;
-const lookEveryMs = 1_000;
+const pollMs = 1_000;
 const lines = 10;
-/** Largest growth from the first half of the jobs to the second: a file that keeps all history doubles. */
-const mostGrowth = 1.25;
+/**
+ * Maximum growth factor from the first half of the jobs to the second. A file that kept all history would
+ * double.
+ */
+const maxGrowth = 1.25;
 const quiet = { info: () => undefined, warn: () => undefined, error: () => undefined };
 
-/** Record as large as that of a job, an account or a row, with its index. */
+/** Builds a value as large as a job, account or row record with its index. */
 const record = (what: string): string => what.padEnd(450, ".");
 
-/** Five changes of three keys each: taken, priced, reserved, settled, and its row kept by the ledgers and let go. */
-async function oneJob(store: StateStore, n: number): Promise<void> {
+/**
+ * Writes a job's five transactions of three keys each: accepted, priced, reserved, settled, and its row
+ * removed from the outbox.
+ */
+async function writeJob(store: StateStore, n: number): Promise<void> {
   const job = `/q/job/${n}`;
   const account = `/q/account/${n % people}`;
   const row = `/k/row/${n}`;
@@ -38,14 +45,14 @@ async function oneJob(store: StateStore, n: number): Promise<void> {
   await change([row, undefined], [`/k/trimmed`, record(`${n}`)], [`/k/ack/${n % 3}`, record(`${n}`)]);
 }
 
-const inMegabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(1)} MB`;
+const formatMegabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(1)} MB`;
 
-/** Says whether the file kept its size. */
+/** Runs the soak, and returns whether the file's size stayed bounded. */
 export async function soakStore(jobs: number, say: (line: string) => void): Promise<boolean> {
   const etcd = await startEtcd();
   const store = await etcd.open();
   const client = new EtcdClient({ address: new URL(etcd.member.client).host, clock });
-  const file = storeFile(client, usualStoreBytes);
+  const file = createStoreFile(client, defaultStoreBytes);
   let head = 0;
   const none = () => [];
   const upkeep = new StoreUpkeep({
@@ -61,23 +68,23 @@ export async function soakStore(jobs: number, say: (line: string) => void): Prom
   });
   let written = 0;
   const write = async (): Promise<void> => {
-    while (written < jobs) await oneJob(store, written++);
+    while (written < jobs) await writeJob(store, written++);
   };
   const sizes: { readonly written: number; readonly bytes: number }[] = [];
   const measure = async (): Promise<void> => {
-    for (let told = 0; written < jobs; await clock.sleep(lookEveryMs)) {
+    for (let reported = 0; written < jobs; await clock.sleep(pollMs)) {
       head = (await store.status()).revision;
       await upkeep.look();
       const bytes = file.size()?.file ?? 0;
       sizes.push({ written, bytes });
-      if (written < (jobs / lines) * told) continue;
-      told = Math.floor((written * lines) / jobs) + 1;
+      if (written < (jobs / lines) * reported) continue;
+      reported = Math.floor((written * lines) / jobs) + 1;
       say(
-        `${String(written).padStart(8)} jobs  revision ${String(head).padStart(8)}  file ${inMegabytes(bytes)}`,
+        `${String(written).padStart(8)} jobs  revision ${String(head).padStart(8)}  file ${formatMegabytes(bytes)}`,
       );
     }
   };
-  await Promise.all([measure(), ...Array.from({ length: places }, write)]);
+  await Promise.all([measure(), ...Array.from({ length: writerCount }, write)]);
   const { file: bytes, used } = await file.look();
   client.close();
   await store.close();
@@ -86,10 +93,10 @@ export async function soakStore(jobs: number, say: (line: string) => void): Prom
     Math.max(...sizes.filter((one) => one.written >= from && one.written <= to).map((one) => one.bytes));
   const first = largest(0, jobs / 2);
   const second = Math.max(bytes, largest(jobs / 2, jobs));
-  const isFlat = second <= first * mostGrowth;
-  say(`${jobs} jobs written; the file holds ${inMegabytes(used)} in ${inMegabytes(bytes)}`);
+  const isFlat = second <= first * maxGrowth;
+  say(`${jobs} jobs written; the file holds ${formatMegabytes(used)} in ${formatMegabytes(bytes)}`);
   say(
-    `largest in the first half ${inMegabytes(first)}, in the second ${inMegabytes(second)}: ${isFlat ? "it stays flat" : "IT GROWS"}`,
+    `largest in the first half ${formatMegabytes(first)}, in the second ${formatMegabytes(second)}: ${isFlat ? "it stays flat" : "IT GROWS"}`,
   );
   return isFlat;
 }

@@ -1,53 +1,69 @@
-// Users at several boxes at once: they pay in, spend the same credit here and there, print, release, and repeat requests without an answer.
+// Simulates users at several boxes at once: they top up, spend the same credit at different boxes, print,
+// release, and retry unanswered requests.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { PrintRefused, printJob } from "../e2e/box-process.ts";
 import { pagesPdf } from "../fixtures/pdf-documents.ts";
 import { Chance } from "../sim/random.ts";
-import type { Answer, Fate } from "./asking.ts";
-import { type History, type Movement, together } from "./history.ts";
+import { combineOutcomes, type History, type Movement } from "./history.ts";
+import type { Answer, RequestOutcome } from "./request.ts";
 import type { Site } from "./site.ts";
 
 export const people = Array.from({ length: 8 }, (_, i) => `person${i + 1}`);
-/** Price of one side in black; nothing else is printed here. */
+/** Price of one black side; the workload prints nothing else. */
 export const sidePrice = 500;
 export const printerName = "hall";
 /** Department whose quota counts every page. */
 export const department = "rig";
 const firstCredit = 50_000;
-const mostPages = 4;
-/** The same act is asked for so often at most. */
-const mostTries = 3;
-/** While one box hangs, people go on at the others. */
-const passesMs = 2_000;
-/** At one place; without an end to it, boxes on a busy machine would work for people who are gone. */
-const mostWaiting = 2;
-/** All are down: people come back later. */
-const nobodyMs = 200;
+const maxPages = 4;
+/** Maximum number of attempts for one request. */
+const maxAttempts = 3;
+/**
+ * Time after which the next user goes ahead of one who waits, so that one hanging box does not stall the
+ * workload.
+ */
+const overtakeAfterMs = 2_000;
+/**
+ * Maximum number of waiting users per simulated place. Without a limit, a backlog would build up on a busy
+ * machine.
+ */
+const maxWaitingUsers = 2;
+/** Pause before users try again when all boxes are down. */
+const allDownPauseMs = 200;
 
-/** People, a price, a printer and a queue: at any box, it is everywhere. */
-export async function furnish(site: Site, history: History): Promise<void> {
+/** Creates the users, a price, a printer and a queue through one box; the cluster replicates them. */
+export async function furnishSite(site: Site, history: History): Promise<void> {
   await site.sendWithRetries(0, "PUT", "prices/default", { mono: sidePrice, color: 2_000 });
   await site.sendWithRetries(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
-  await site.sendWithRetries(0, "PUT", "queues/school", { mode: "pull", printers: [printerName], makeDefault: true });
+  await site.sendWithRetries(0, "PUT", "queues/school", {
+    mode: "pull",
+    printers: [printerName],
+    makeDefault: true,
+  });
   await site.sendWithRetries(0, "PUT", `quotas/department/${department}`, { pages: 1_000_000, span: "year" });
   for (const login of people) {
     await site.sendWithRetries(0, "POST", "users", { login, name: login, limited: true, department });
-    await move(site, history, { kind: "top-up", login, amount: firstCredit, id: `first-of-${login}` }, [[0]]);
+    await moveMoney(site, history, { kind: "top-up", login, amount: firstCredit, id: `first-of-${login}` }, [
+      [0],
+    ]);
   }
 }
 
-interface Order {
+interface MovementRequest {
   readonly kind: "top-up" | "adjustment";
   readonly login: string;
   readonly amount: number;
   readonly id: string;
 }
 
-/** Sends a request to one box after the other until its result is known; boxes of one turn are asked at once, all under the same key. */
-export async function move(
+/**
+ * Sends a request, in rounds, until its outcome is known. The boxes of one round are asked at once, and all
+ * attempts share one idempotency key.
+ */
+export async function moveMoney(
   site: Site,
   history: History,
-  order: Order,
+  order: MovementRequest,
   turns: readonly (readonly number[])[],
 ): Promise<Movement> {
   const { kind, login, amount, id } = order;
@@ -61,9 +77,9 @@ export async function move(
     told: [],
   };
   history.movements.push(movement);
-  const fates: Fate[] = [];
+  const fates: RequestOutcome[] = [];
   for (const turn of turns) {
-    const asked = turn.map(async (i) => {
+    const attempts = turn.map(async (i) => {
       const { name: box } = site.at(i);
       movement.boxes.push(box);
       const { fate, body } = await site.sendRequest(i, "POST", `users/${login}/${kind}s`, {
@@ -79,10 +95,10 @@ export async function move(
           alone: body?.["alone"] === true,
         });
     });
-    await Promise.all(asked);
+    await Promise.all(attempts);
     if (fates.includes("done")) break;
   }
-  movement.fate = together(fates);
+  movement.fate = combineOutcomes(fates);
   if (movement.fate !== "unknown") movement.endedAt = systemClock.monotonic();
   return movement;
 }
@@ -91,7 +107,7 @@ export class Workload {
   readonly #site: Site;
   readonly #history: History;
   readonly #documents: readonly Uint8Array[];
-  /** Box of each document, by its title. */
+  /** Name of the box that stores each document, by title. */
   readonly #sentTo = new Map<string, string>();
   #next = 0;
 
@@ -102,7 +118,7 @@ export class Workload {
   }
 
   static async prepare(site: Site, history: History): Promise<Workload> {
-    const documents = Array.from({ length: mostPages }, (_, i) =>
+    const documents = Array.from({ length: maxPages }, (_, i) =>
       pagesPdf(
         Array.from({ length: i + 1 }, () => ({})),
         { packed: false },
@@ -112,16 +128,16 @@ export class Workload {
   }
 
   /**
-   * One place with a user at all times, until it is over; one who waits long there lets the next one pass. The acts, their users and boxes
-   * are drawn from the seed; their order on the machine is not.
+   * Simulates one place that always has a user, until `over` is aborted; a user who waits too long lets the
+   * next one go ahead. The actions, users and boxes come from the seed, but their interleaving does not.
    */
   async live(chance: Chance, pauseMs: number, over: AbortSignal): Promise<void> {
     const under = new Set<Promise<void>>();
     while (!over.aborted) {
       const act = this.#act(new Chance(chance.below(1_000_000_000))).finally(() => under.delete(act));
       under.add(act);
-      await (under.size < mostWaiting
-        ? Promise.race([act, systemClock.sleep(passesMs)])
+      await (under.size < maxWaitingUsers
+        ? Promise.race([act, systemClock.sleep(overtakeAfterMs)])
         : Promise.race(under));
       await systemClock.sleep(chance.below(pauseMs * 2));
     }
@@ -132,48 +148,49 @@ export class Workload {
     const dice = chance.below(100);
     const login = chance.pick(people);
     const nearest = chance.below(this.#site.stations.length);
-    const at = this.#openFrom(nearest);
-    if (at === undefined) return systemClock.sleep(nobodyMs);
-    const others = this.#turns(chance, at);
+    const at = this.#findRunningBox(nearest);
+    if (at === undefined) return systemClock.sleep(allDownPauseMs);
+    const others = this.#pickAttempts(chance, at);
     const cents = (most: number): number => (1 + chance.below(most)) * 100;
     if (dice < 42) await this.#move({ kind: "top-up", login, amount: cents(40) }, others);
     else if (dice < 68) await this.#move({ kind: "adjustment", login, amount: -cents(40) }, others);
     else if (dice < 72) await this.#everywhereAtOnce({ kind: "top-up", login, amount: cents(40) });
-    else if (dice < 76) await this.#drain(login, at, chance.is(0.5) ? 0.6 : 1);
+    else if (dice < 76) await this.#overspend(login, at, chance.is(0.5) ? 0.6 : 1);
     else if (dice < 84) await this.#look(login, at);
-    else if (dice < 91) await this.#submit(login, at, 1 + chance.below(mostPages));
+    else if (dice < 91) await this.#submit(login, at, 1 + chance.below(maxPages));
     else await this.#release(chance, at);
   }
 
-  /** Nearest box that is up: users pass on from one that is down. */
-  #openFrom(nearest: number): number | undefined {
+  /** Returns the nearest running box, since users skip one that is down. */
+  #findRunningBox(nearest: number): number | undefined {
     const { length } = this.#site.stations;
     return [...this.#site.stations.keys()]
       .map((i) => (nearest + i) % length)
       .find((i) => this.#site.at(i).box);
   }
 
-  /** Boxes to ask, again and again while the result is unknown. */
-  #turns(chance: Chance, at: number): readonly (readonly number[])[] {
+  /** Picks the boxes for the first attempt and for the retries after an unknown outcome. */
+  #pickAttempts(chance: Chance, at: number): readonly (readonly number[])[] {
     const turns = [[at]];
-    while (turns.length < mostTries && chance.is(0.7)) turns.push([chance.below(this.#site.stations.length)]);
+    while (turns.length < maxAttempts && chance.is(0.7))
+      turns.push([chance.below(this.#site.stations.length)]);
     return turns;
   }
 
   readonly #id = (): string => `act-${++this.#next}-of-rig`;
   readonly #everywhere = (): readonly number[] => [...this.#site.stations.keys()];
 
-  #move(order: Omit<Order, "id">, turns: readonly (readonly number[])[]): Promise<Movement> {
-    return move(this.#site, this.#history, { ...order, id: this.#id() }, turns);
+  #move(order: Omit<MovementRequest, "id">, turns: readonly (readonly number[])[]): Promise<Movement> {
+    return moveMoney(this.#site, this.#history, { ...order, id: this.#id() }, turns);
   }
 
-  /** One act under one key, at all boxes at the same moment: it may happen once. */
-  #everywhereAtOnce(order: Omit<Order, "id">): Promise<Movement> {
+  /** Sends one request with one idempotency key to all boxes at once; it may take effect only once. */
+  #everywhereAtOnce(order: Omit<MovementRequest, "id">): Promise<Movement> {
     return this.#move(order, [this.#everywhere()]);
   }
 
-  /** The same wallet at all boxes at the same moment: each takes this share of it, more than half. */
-  async #drain(login: string, at: number, share: number): Promise<void> {
+  /** Debits one account at all boxes at once, each by `share` of its balance, which is more than half. */
+  async #overspend(login: string, at: number, share: number): Promise<void> {
     const balance = await this.#look(login, at);
     const amount = -Math.max(100, Math.ceil(((balance ?? 0) * share) / 100) * 100);
     await Promise.all(
@@ -231,11 +248,13 @@ export class Workload {
     }
   }
 
-  /** Some job that waits at this box is asked for twice at the same moment, under two keys: one print may come of it. */
+  /**
+   * Releases a job held at this box twice at once, with different idempotency keys; it may print only once.
+   */
   async #release(chance: Chance, at: number): Promise<void> {
     const { body } = await this.#site.sendRequest(at, "GET", "jobs?held=true");
     const jobs = ((body?.["jobs"] ?? []) as readonly WaitingJob[]).filter(
-      // Its bytes are here.
+      // Consider only jobs whose document is stored at this box.
       ({ price, title }) => price !== undefined && this.#sentTo.get(title) === this.#site.at(at).name,
     );
     if (jobs.length === 0) return;

@@ -1,10 +1,10 @@
-// Limits for the weight of pages: a phone in a corridor has to fetch and read their script.
+// Size budgets for the web apps' scripts, which a phone on a weak connection has to download and parse.
 import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Weight } from "../../webui/weights.ts";
 
-/** Compressed script of a face's first page, in kilobytes of 1000 bytes (the issue's figures). */
+/** Limit for the compressed script of each app's first page, in kilobytes of 1000 bytes. */
 export const budgets: Readonly<Record<string, number>> = { portal: 150, kiosk: 150, admin: 300 };
 
 export async function weightsOf(root: string): Promise<readonly Weight[]> {
@@ -14,8 +14,8 @@ export async function weightsOf(root: string): Promise<readonly Weight[]> {
   );
 }
 
-/** Report of pages over their limits; empty when there is none. */
-export function overBudget(weights: readonly Weight[]): string {
+/** Returns a report of the pages that exceed their budget, or "" if there are none. */
+export function reportOverBudget(weights: readonly Weight[]): string {
   const missing = Object.keys(budgets).filter((face) => !weights.some((weight) => weight.face === face));
   const heavy = weights.filter(({ face, bytes }) => bytes > (budgets[face] ?? 0) * 1_000);
   return [

@@ -1,26 +1,30 @@
-// `npm run check`: types, lint, format, unused code, import rules, tidiness, what the pages weigh; in seconds, side by side.
+// `npm run check`: checks types, lint, format, unused code, import rules, tidy rules and page sizes,
+// concurrently and within seconds.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { cruiseTree } from "../architecture/imports.ts";
 import { tidyTree } from "../architecture/tidy.ts";
-import { overBudget, weightsOf } from "./budgets.ts";
-import { run } from "./child.ts";
+import { reportOverBudget, weightsOf } from "./budgets.ts";
+import { runProgram } from "./child.ts";
 
 export interface CheckResult {
   readonly name: string;
-  /** Empty when all is well. */
+  /** Empty if the check passed. */
   readonly problems: string;
   /** Printed, without failing the check. */
   readonly warnings: string;
   readonly ms: number;
 }
 
-/** The native compiler checks in a fifth of the time; what reads our sources by the compiler's interface needs the one before it. */
+/**
+ * Type checks use the native compiler, which is five times faster. Tools that need the compiler API use the
+ * previous TypeScript version.
+ */
 const programs: Readonly<Record<string, string>> = { tsc: "node_modules/typescript-7/bin/tsc" };
 
-export async function check(root: string): Promise<readonly CheckResult[]> {
+export async function runChecks(root: string): Promise<readonly CheckResult[]> {
   const tool = async (program: string, ...args: string[]): Promise<string> => {
-    const { code, output } = await run(
+    const { code, output } = await runProgram(
       join(root, programs[program] ?? `node_modules/.bin/${program}`),
       args,
       { cwd: root },
@@ -28,28 +32,30 @@ export async function check(root: string): Promise<readonly CheckResult[]> {
     return code === 0 ? "" : output.trim() || `${program} ended with code ${code}`;
   };
   return Promise.all([
-    timed("types", () => types(root, tool)),
-    timed("lint", () => tool("biome", "lint", "--error-on-warnings", "--colors=off", "--max-diagnostics=50")),
-    timed("format", () => tool("biome", "format", "--colors=off", "--reporter=summary")),
-    timed("unused", () => tool("knip", "--no-progress")),
-    timed("imports", () => imports(root)),
-    timed("tidy", () => tidy(root)),
-    timed("budgets", async () => overBudget(await weightsOf(root))),
+    runTimed("types", () => checkTypes(root, tool)),
+    runTimed("lint", () =>
+      tool("biome", "lint", "--error-on-warnings", "--colors=off", "--max-diagnostics=50"),
+    ),
+    runTimed("format", () => tool("biome", "format", "--colors=off", "--reporter=summary")),
+    runTimed("unused", () => tool("knip", "--no-progress")),
+    runTimed("imports", () => checkImports(root)),
+    runTimed("tidy", () => checkTidyRules(root)),
+    runTimed("budgets", async () => reportOverBudget(await weightsOf(root))),
   ]);
 }
 
-async function timed(
+async function runTimed(
   name: string,
   find: () => Promise<string | Pick<CheckResult, "problems" | "warnings">>,
 ): Promise<CheckResult> {
   const start = performance.now();
   const found = await find();
-  const told = typeof found === "string" ? { problems: found, warnings: "" } : found;
-  return { name, ...told, ms: performance.now() - start };
+  const findings = typeof found === "string" ? { problems: found, warnings: "" } : found;
+  return { name, ...findings, ms: performance.now() - start };
 }
 
-/** Checks types. Unchanged files are not checked again: a few seconds instead of many. */
-async function types(
+/** Checks types incrementally, so that unchanged files are skipped. */
+async function checkTypes(
   root: string,
   tool: (program: string, ...args: string[]) => Promise<string>,
 ): Promise<string> {
@@ -66,17 +72,19 @@ async function types(
   return found !== "" || !existsSync(join(root, "webui/tsconfig.json")) ? found : tsc("webui");
 }
 
-async function imports(root: string): Promise<string> {
+async function checkImports(root: string): Promise<string> {
   const { modules, broken } = await cruiseTree(root);
   if (modules === 0) return "no file was read: the reader no longer understands this TypeScript";
-  return byRule(broken.map(({ rule, from, to, remedy }) => ({ rule, remedy, what: `${from} → ${to}` })));
+  return formatByRule(
+    broken.map(({ rule, from, to, remedy }) => ({ rule, remedy, what: `${from} → ${to}` })),
+  );
 }
 
-async function tidy(root: string): Promise<string | Pick<CheckResult, "problems" | "warnings">> {
+async function checkTidyRules(root: string): Promise<string | Pick<CheckResult, "problems" | "warnings">> {
   const { files, broken } = await tidyTree(root);
   if (files === 0) return "no file was read";
-  const told = (some: typeof broken): string =>
-    byRule(
+  const format = (some: typeof broken): string =>
+    formatByRule(
       some.map(({ rule, path, line, what, remedy }) => ({
         rule,
         remedy,
@@ -84,13 +92,13 @@ async function tidy(root: string): Promise<string | Pick<CheckResult, "problems"
       })),
     );
   return {
-    problems: told(broken.filter(({ warns }) => !warns)),
-    warnings: told(broken.filter(({ warns }) => warns)),
+    problems: format(broken.filter(({ warns }) => !warns)),
+    warnings: format(broken.filter(({ warns }) => warns)),
   };
 }
 
-/** Each rule once, with what breaks it below. */
-function byRule(
+/** Formats violations grouped by rule. */
+function formatByRule(
   broken: readonly { readonly rule: string; readonly remedy: string; readonly what: string }[],
 ): string {
   const rules = Map.groupBy(broken, ({ rule }) => rule);

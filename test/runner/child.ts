@@ -1,44 +1,50 @@
-// Runs a program with a time limit in a process group of its own, so that nothing it started outlives it.
+// Runs a program with a time limit in its own process group, so that nothing that it starts outlives it.
 import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
 export interface ProcessEnd {
   readonly code: number;
   readonly output: string;
-  /** The limit was reached and the whole group killed. */
+  /** The time limit was reached, and the whole group was killed. */
   readonly late: boolean;
 }
 
-/** No step of the tests takes longer on a slow machine; past it, something hangs. */
+/** Default time limit. No step takes this long even on a slow machine, unless it hangs. */
 const stepTimeoutMs = 60 * 60_000;
 
-/** A `node --test` inside a test would take itself for a part of the outer one and run nothing. */
+/**
+ * Drop NODE_TEST_CONTEXT, or a `node --test` started inside a test would act as part of the outer run and run
+ * nothing.
+ */
 const { NODE_TEST_CONTEXT: _outer, ...environment } = process.env;
 
 export interface RunOptions {
   readonly cwd: string;
   readonly timeoutMs?: number;
-  /** Besides ours. */
+  /** Environment variables to add to this process's. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Receives all output while it runs; absent: it is dropped. */
+  /** Receives all output while the program runs. */
   readonly show?: (chunk: Buffer) => void;
 }
 
 export interface StartedProcess {
   readonly child: ChildProcess;
-  /** Sets the time limit anew, from now on. */
+  /** Restarts the time limit with `ms` from now. */
   allow(ms: number): void;
-  /** Takes what it has written since the last call. */
+  /** Returns the output written since the last call. */
   takeOutput(): string;
-  /** Its `output` is what nobody has taken. */
+  /** Resolves when the process ends; its `output` is whatever `takeOutput` has not returned. */
   readonly ended: Promise<ProcessEnd>;
 }
 
-export const run = (program: string, args: readonly string[], options: RunOptions): Promise<ProcessEnd> =>
-  start(program, args, options).ended;
+export const runProgram = (
+  program: string,
+  args: readonly string[],
+  options: RunOptions,
+): Promise<ProcessEnd> => startProgram(program, args, options).ended;
 
-/** `messages`: the program is Node, and gets a channel for them. */
-export function start(
+/** Starts the program. With `messages`, it must be Node, and gets an IPC channel. */
+export function startProgram(
   program: string,
   args: readonly string[],
   options: RunOptions & { readonly messages?: boolean },
@@ -51,7 +57,7 @@ export function start(
     try {
       process.kill(-child.pid, "SIGKILL");
     } catch {
-      // already gone
+      // the group has already exited
     }
   };
   let late = false;
@@ -74,7 +80,7 @@ export function start(
       show?.(chunk);
     });
   }
-  // Programs that it left behind may hold its output open.
+  // Kill the group on exit, because leftover children could keep the output pipes open.
   child.on("exit", killGroup);
   const ended = new Promise<number>((resolve) => {
     child.on("error", (error) => {

@@ -1,4 +1,4 @@
-// Writes the last lines of a test run: scripts read them, so their form is fixed (`test/README.md`).
+// Formats the last lines of a test run. Scripts parse them, so their form is fixed (`test/README.md`).
 import type { FileResult } from "./results.ts";
 
 export interface Step {
@@ -7,18 +7,18 @@ export interface Step {
   readonly failed: number;
   readonly skipped: number;
   readonly failures: readonly string[];
-  /** By file, where the step runs test files. */
+  /** Results by file, for steps that run test files. */
   readonly results?: readonly FileResult[];
   /** The deadlines after which tests got a second try. */
   readonly secondTries?: readonly string[];
 }
 
-/** Further failures are read higher up in the log. */
-const mostTold = 12;
+/** Maximum number of failures to repeat at the end; the rest appear earlier in the log. */
+const maxReportedFailures = 12;
 
 /**
- * Each second try, numbered, in a line; each failure with its whole message; "quoin: N passed, N failed, N skipped"; then PASS with
- * a count per step, or FAIL with the first failure. Seeds are no tests.
+ * Each second try, numbered, in a line; each failure with its whole message; "quoin: N passed, N failed, N
+ * skipped"; then PASS with a count per step, or FAIL with the first failure. Seeds are no tests.
  */
 export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
   const tests = steps.filter(({ name }) => name !== "check" && name !== "seeds");
@@ -34,12 +34,17 @@ export function closingLines(steps: readonly Step[], ms: number): readonly strin
       (failure, i, all) => `↻ second try ${i + 1} of ${all.length}, after a deadline: ${oneLine(failure)}`,
     );
   if (broken !== undefined) {
-    const told = steps.flatMap(({ failures }) => failures);
-    const further = told.length > mostTold ? [`✖ and ${told.length - mostTold} more, further up`] : [];
+    const allFailures = steps.flatMap(({ failures }) => failures);
+    const further =
+      allFailures.length > maxReportedFailures
+        ? [`✖ and ${allFailures.length - maxReportedFailures} more, further up`]
+        : [];
     return [
       ...secondTries,
       ...further,
-      ...told.slice(0, mostTold).map((failure) => `✖ ${failure.trim().replaceAll("\n", "\n    ")}`),
+      ...allFailures
+        .slice(0, maxReportedFailures)
+        .map((failure) => `✖ ${failure.trim().replaceAll("\n", "\n    ")}`),
       counts,
       `FAIL ${broken.name}: ${oneLine(broken.failures[0] ?? "no test ran")}`,
     ];

@@ -1,4 +1,5 @@
-// Tells a test that ran into a deadline, which a busy machine can explain, from one that failed for any other reason.
+// Tells a test that ran into a deadline, which a busy machine can explain, from one that failed for any other
+// reason.
 import { AssertionError } from "node:assert";
 import type { ChildProcess } from "node:child_process";
 
@@ -7,7 +8,10 @@ export class DeadlineError extends Error {
   override readonly name = "DeadlineError";
 }
 
-/** Follows `cause`, because helpers wrap an error to add a log or a screen's text. A failed assertion is never a deadline. */
+/**
+ * Follows `cause`, because helpers wrap an error to add a log or a screen's text. A failed assertion is never
+ * a deadline.
+ */
 export function isDeadline(error: unknown): boolean {
   if (!(error instanceof Error) || error instanceof AssertionError) return false;
   const isTestTimeout = "failureType" in error && error.failureType === "testTimeoutFailure";
@@ -18,7 +22,10 @@ export function isDeadline(error: unknown): boolean {
 
 const deaths: string[] = [];
 
-/** Notes when `child` fails without having been killed through it: a test that then waits in vain is not merely slow. */
+/**
+ * Notes when `child` fails without having been killed through it: a test that then waits in vain is not
+ * merely slow.
+ */
 export function watchForDeath(name: string, child: ChildProcess): void {
   child.once("exit", (code, signal) => {
     if (code !== 0 && !child.killed) deaths.push(`${name} died with ${signal ?? `code ${code}`}`);

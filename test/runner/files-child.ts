@@ -1,17 +1,23 @@
-// Runs the test files that its parent names one after the other in this process, each as a suite, so that hooks of one do not reach another.
+// Child process that runs the test files that its parent sends, one after the other. Each file is its own
+// suite, so that its hooks do not affect the others.
 import { on } from "node:events";
 import { resolve } from "node:path";
 import { suite } from "node:test";
 import { pathToFileURL } from "node:url";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 
-/** Long enough to notice what a test did after its end; only a process with something left open waits for it. */
+/**
+ * Time to wait for errors that a test causes after it has ended. Only a process with open handles waits that
+ * long.
+ */
 const graceMs = 500;
 
-// This process leads its session, so that a pseudo-terminal opened by a test becomes its terminal and hangs it up when it closes.
+// Ignore SIGHUP: this process leads its session, so a pseudo-terminal that a test opens becomes its
+// controlling terminal and hangs it up on closing.
 process.on("SIGHUP", () => {});
 
-// The channel keeps the process alive, also while a test waits for a timer of the product. An empty name ends the run.
+// The IPC channel keeps the process alive, even while a test waits only for one of the product's timers. An
+// empty file name ends the run.
 for await (const [file] of on(process, "message", { close: ["disconnect"] }) as AsyncIterable<[string]>) {
   if (file === "") break;
   await suite(file, async () => void (await import(pathToFileURL(resolve(file)).href)));

@@ -1,4 +1,5 @@
-// Runs files of node:test in a few processes and counts honestly: a file that holds no test, or ends before its tests do, has failed.
+// Runs node:test files in a few processes. A file that has no test, or whose process ends before its tests
+// do, counts as failed.
 import { globSync } from "node:fs";
 import { sep } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
@@ -8,23 +9,23 @@ import { type FileRun, TestProcess } from "./test-process.ts";
 import { heavyFirst } from "./weights.ts";
 
 export interface TestOptions {
-  /** Processes at a time; two where none is named. */
+  /** Number of concurrent processes; 2 by default. */
   readonly concurrency?: number;
-  /** One more process begins when this resolves. */
+  /** One more process starts when this promise resolves. */
   readonly oneMoreAfter?: Promise<unknown>;
-  /** Files that share a process, at most; none where none is named. */
+  /** Maximum number of files per process; by default each file has its own. */
   readonly filesTogether?: number;
-  /** Time at which all of it has to be over, by the monotonic clock. */
+  /** Deadline for the whole run, on the monotonic clock. */
   readonly endAt?: number;
   readonly env?: Readonly<Record<string, string>>;
-  /** Time limit for one file; absent: half an hour. */
+  /** Time limit for one file; half an hour by default. */
   readonly longestMs?: number;
-  /** Given a report on each file. */
+  /** Receives the report on each file. */
   readonly show?: (text: string) => void;
 }
 
-/** Some files wait for minutes, test after test. */
-const usuallyLongestMs = 30 * 60_000;
+/** Default time limit for one file, long because some files have many tests that wait for minutes. */
+const defaultFileTimeoutMs = 30 * 60_000;
 
 export function testFiles(
   root: string,
@@ -50,7 +51,7 @@ export async function runTests(
     concurrency = 2,
     filesTogether = 1,
     endAt = Number.POSITIVE_INFINITY,
-    longestMs = usuallyLongestMs,
+    longestMs = defaultFileTimeoutMs,
     env = {},
     show,
   } = options;

@@ -1,4 +1,5 @@
-// A test reporter: sends the parent process a record of each test that ended, at once, so that nothing is lost when the process dies.
+// A node:test reporter that sends the parent process a record as soon as each test ends, so that no result is
+// lost if the process dies.
 import { readFileSync } from "node:fs";
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
@@ -18,7 +19,10 @@ export type TestRecord =
       /** Of a failure. "related": it failed only because its parent or one of its subtests did. */
       readonly reason?: "deadline" | "related" | "other";
     }
-  /** A file whose tests have all ended. `processorMs`: of the process and of what it started. `code`: the process would end with it. */
+  /**
+   * Sent when all of a file's tests have ended. `processorMs` includes child processes; `code` is the exit
+   * code that the process would have now.
+   */
   | {
       readonly kind: "file";
       readonly file: string;
@@ -29,12 +33,12 @@ export type TestRecord =
       readonly deaths: readonly string[];
     };
 
-/** Ticks of Linux's accounting a second, on every processor that Quoin runs on. */
+/** Linux's clock ticks per second, the same on every architecture that Quoin supports. */
 const ticksPerSecond = 100;
 
-/** Processor time of this process and of its children that have ended. */
+/** Returns the CPU time of this process and its ended children. */
 function processorMs(): number {
-  // The name of the program, in parentheses, may hold spaces.
+  // Skip past the program name in parentheses, which may contain spaces.
   const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
   const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
   return (ticks * 1000) / ticksPerSecond;
@@ -42,16 +46,16 @@ function processorMs(): number {
 
 export default async function* record(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   const write = (line: TestRecord): void => void process.send?.(line);
-  /** By number of the test or suite. */
+  /** Maps the number of each test or suite to its file. */
   const fileOf = new Map<number, string>();
   let last = { ms: 0, processorMs: 0 };
   for await (const { type, data } of events) {
     const event = data as Event;
     const file = fileOf.get(event.testId) ?? event.name;
     if (type === "test:start") fileOf.set(event.testId, fileOf.get(event.parentId ?? 0) ?? event.name);
-    // An error after the end of its test is told only so, when the process ends.
+    // An error thrown after its test has ended is reported only as a diagnostic, when the process exits.
     if (type === "test:diagnostic" && data.message.startsWith("Error")) yield `${data.message}\n`;
-    const line = recorded(type, event, file);
+    const line = toTestRecord(type, event, file);
     if (line !== undefined) write(line);
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {
       const now = { ms: systemClock.monotonic(), processorMs: processorMs() };
@@ -69,12 +73,12 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
   }
 }
 
-/** A difference between two long objects begins with what matters. */
-const longestWhy = 3_000;
+/** Maximum length of a failure message. The start of a long diff shows what matters. */
+const maxMessageLength = 3_000;
 
 interface Event {
   readonly name: string;
-  /** 0: a file. */
+  /** Nesting depth; 0 is a file. */
   readonly nesting: number;
   readonly testId: number;
   readonly parentId?: number;
@@ -90,15 +94,20 @@ function classifyFailure(failure: TestFailure | undefined): "deadline" | "relate
   return ["subtestsFailed", "cancelledByParent"].includes(failure?.failureType ?? "") ? "related" : "other";
 }
 
-/** Each file is a suite of its own; its tests are told by name. */
-function recorded(type: string, { name, skip, todo, details }: Event, file: string): TestRecord | undefined {
+/** Converts an event into a record. Each file is a suite, and its tests are reported by name. */
+function toTestRecord(
+  type: string,
+  { name, skip, todo, details }: Event,
+  file: string,
+): TestRecord | undefined {
   if (type !== "test:pass" && type !== "test:fail") return undefined;
   const isSkipped = skip !== undefined && skip !== false;
   const isSuite = details?.type === "suite";
-  // A suite that is skipped hides an unknown number of tests, and counts as one; it fails by itself when it cannot be read, or its hooks fail.
+  // Record a suite only if it is skipped (it counts as one test) or fails by itself, because it cannot be
+  // loaded or a hook fails.
   if (isSuite && !isSkipped && (type === "test:pass" || details.error?.failureType === "subtestsFailed"))
     return undefined;
-  // A test that is only planned is not done.
+  // A todo test counts as failed.
   const failed = type === "test:fail" || (todo !== undefined && todo !== false);
   const error = failed ? (details?.error?.cause ?? details?.error) : undefined;
   const why = error instanceof Error ? error.message : typeof error === "string" ? error : undefined;
@@ -108,7 +117,7 @@ function recorded(type: string, { name, skip, todo, details }: Event, file: stri
     name,
     end: failed ? "failed" : isSkipped ? "skipped" : "passed",
     ...(failed ? { reason: classifyFailure(details?.error) } : {}),
-    ...(why === undefined ? {} : { why: why.slice(0, longestWhy) }),
+    ...(why === undefined ? {} : { why: why.slice(0, maxMessageLength) }),
     ...(error === undefined ? {} : { error: inspect(error, { depth: 4 }) }),
   };
 }

@@ -1,8 +1,10 @@
-// Report for people on a test file: a line of counts and times, each failure in full, and what a failing process or a sweep wrote.
-import type { FileResult } from "./results.ts";
-import type { TestRecord } from "./record.ts";
+// Formats the human-readable report on a test file: counts and times, each failure in full, and the output of
+// a failed process or a sweep.
 
-/** The end of what a failing process wrote is enough to see why. */
+import type { TestRecord } from "./record.ts";
+import type { FileResult } from "./results.ts";
+
+/** Only this many characters from the end of a failed process's output are shown. */
 const shownCharacters = 8_000;
 
 export function fileReport(
@@ -12,11 +14,11 @@ export function fileReport(
 ): string {
   const errors = records.flatMap((line) =>
     line.kind === "test" && line.end === "failed"
-      ? [`✖ ${file}: ${line.name}\n${indented(line.error ?? "")}`]
+      ? [`✖ ${file}: ${line.name}\n${indent(line.error ?? "")}`]
       : [],
   );
   const times = records.flatMap((line) =>
-    line.kind === "file" ? [seconds(line.ms), `${seconds(line.processorMs)} of processor`] : [],
+    line.kind === "file" ? [formatSeconds(line.ms), `${formatSeconds(line.processorMs)} of processor`] : [],
   );
   const counts = [
     `${passed} passed`,
@@ -27,10 +29,10 @@ export function fileReport(
   const summary = `${failures.length === 0 ? "✔" : "✖"} ${file} (${[...counts, ...times].join(", ")})`;
   const isShown = failures.length > 0 || file.includes("/sweeps/");
   const wrote =
-    isShown && output.trim() !== "" ? ["  its process wrote:", indented(output.slice(-shownCharacters))] : [];
+    isShown && output.trim() !== "" ? ["  its process wrote:", indent(output.slice(-shownCharacters))] : [];
   return `${[...untold, summary, ...wrote].join("\n")}\n`;
 }
 
-const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
-const indented = (text: string): string => text.trimEnd().replaceAll(/^/gm, "    ");
+const indent = (text: string): string => text.trimEnd().replaceAll(/^/gm, "    ");

@@ -1,4 +1,4 @@
-// Results of test files, counted from what their tests recorded and how their process ended.
+// Computes the results of test files from their test records and from how their process ended.
 import type { ProcessEnd } from "./child.ts";
 import type { TestRecord } from "./record.ts";
 
@@ -7,7 +7,7 @@ export interface FileResult {
   readonly file: string;
   readonly passed: number;
   readonly skipped: number;
-  /** "file: test: why" */
+  /** Each in the form "file: test: message". */
   readonly failures: readonly string[];
   /** A test ran into a deadline, and nothing else went wrong: no other failure, and no process died. */
   readonly failedOnlyByDeadline: boolean;
@@ -28,7 +28,7 @@ export function totals(results: readonly FileResult[]): Totals {
   return { passed: sum("passed"), failed: failures.length, skipped: sum("skipped"), failures };
 }
 
-/** Result of a file, from its records and the state in which it left its process. */
+/** Computes a file's result from its records and its process's exit code or timeout. */
 export function fileResult(
   file: string,
   records: readonly TestRecord[],

@@ -1,16 +1,16 @@
-// Tests the runner on small files that pass, fail, skip, hold nothing and leave early.
+// Tests the test runner on small files that pass, fail, skip, are empty, or exit early.
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { scratchTree } from "../architecture/scratch.ts";
-import { run } from "./child.ts";
+import { createScratchTree } from "../architecture/scratch.ts";
+import { runProgram } from "./child.ts";
 import { closingLines } from "./closing.ts";
 import { runTests, testFiles } from "./node-tests.ts";
 import { fileResult, totals } from "./results.ts";
 import { heavyFirst } from "./weights.ts";
 
-const outcome = async (...args: Parameters<typeof runTests>) => totals(await runTests(...args));
+const runAndTotal = async (...args: Parameters<typeof runTests>) => totals(await runTests(...args));
 
 const begin = 'import { describe, test } from "node:test";\n';
 const tellsProcess = `import { writeFileSync } from "node:fs";\n${begin}test("one", () => writeFileSync("process-" + process.pid, ""));\n`;
@@ -27,8 +27,8 @@ const files = {
 };
 
 test("what passes and what is skipped is counted, suites are not", async (t) => {
-  const root = scratchTree(t, files);
-  assert.deepEqual(await outcome(root, ["test/passes.test.ts", "test/skips.test.ts"]), {
+  const root = createScratchTree(t, files);
+  assert.deepEqual(await runAndTotal(root, ["test/passes.test.ts", "test/skips.test.ts"]), {
     passed: 2,
     failed: 0,
     skipped: 2,
@@ -36,8 +36,8 @@ test("what passes and what is skipped is counted, suites are not", async (t) => 
   });
 });
 
-/** Without the folder's own name, which is another each time. */
-const steady = (failures: readonly string[]) => failures.map((failure) => failure.replace(/'.*/s, "…"));
+/** Masks the temporary folder's name, which differs on each run. */
+const maskPaths = (failures: readonly string[]) => failures.map((failure) => failure.replace(/'.*/s, "…"));
 
 for (const [name, expected] of Object.entries({
   fails: { passed: 1, failed: 1, skipped: 0, failures: ["test/fails.test.ts: bad: boom"] },
@@ -51,19 +51,19 @@ for (const [name, expected] of Object.entries({
   broken: { passed: 0, failed: 1, skipped: 0, failures: ["test/broken.test.ts: Cannot find module …"] },
 })) {
   test(`a file that ${name} fails the run, and says why`, async (t) => {
-    const result = await outcome(scratchTree(t, files), [`test/${name}.test.ts`]);
-    assert.deepEqual({ ...result, failures: steady(result.failures) }, expected);
+    const result = await runAndTotal(createScratchTree(t, files), [`test/${name}.test.ts`]);
+    assert.deepEqual({ ...result, failures: maskPaths(result.failures) }, expected);
   });
 }
 
 test("a file that leaves with code 0 before its tests are over fails the run", async (t) => {
-  const result = await outcome(scratchTree(t, files), ["test/leaves.test.ts"]);
+  const result = await runAndTotal(createScratchTree(t, files), ["test/leaves.test.ts"]);
   assert.equal(result.failed, 1);
   assert.match(result.failures[0] ?? "", /^test\/leaves\.test\.ts: it /);
 });
 
 test("a file that leaves something open neither hangs the run nor fails it", async (t) => {
-  assert.deepEqual(await outcome(scratchTree(t, files), ["test/lingers.test.ts"]), {
+  assert.deepEqual(await runAndTotal(createScratchTree(t, files), ["test/lingers.test.ts"]), {
     passed: 1,
     failed: 0,
     skipped: 0,
@@ -72,7 +72,7 @@ test("a file that leaves something open neither hangs the run nor fails it", asy
 });
 
 test("when the time is over nothing begins, and says so", async (t) => {
-  const { passed, failures } = await outcome(scratchTree(t, files), ["test/passes.test.ts"], {
+  const { passed, failures } = await runAndTotal(createScratchTree(t, files), ["test/passes.test.ts"], {
     endAt: systemClock.monotonic() - 1,
   });
   assert.deepEqual([passed, failures], [0, ["test/passes.test.ts: the time was over before its tests were"]]);
@@ -82,7 +82,7 @@ test("files share a process and each is counted by itself; where one ends it, th
   const many = Object.fromEntries(
     Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, tellsProcess]),
   );
-  const root = scratchTree(t, {
+  const root = createScratchTree(t, {
     ...many,
     "test/many/15.test.ts": `${begin}test("leaves", () => process.exit(0));\n`,
   });
@@ -98,8 +98,12 @@ test("files share a process and each is counted by itself; where one ends it, th
 
 test("a file that fails leaves its process to no other file", async (t) => {
   const fails = `${tellsProcess}test("bad", () => { throw new Error("boom"); });\n`;
-  const root = scratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": fails, "c.test.ts": tellsProcess });
-  const { passed, failures } = await outcome(root, ["a.test.ts", "b.test.ts", "c.test.ts"], {
+  const root = createScratchTree(t, {
+    "a.test.ts": tellsProcess,
+    "b.test.ts": fails,
+    "c.test.ts": tellsProcess,
+  });
+  const { passed, failures } = await runAndTotal(root, ["a.test.ts", "b.test.ts", "c.test.ts"], {
     filesTogether: 3,
     concurrency: 1,
   });
@@ -108,12 +112,12 @@ test("a file that fails leaves its process to no other file", async (t) => {
 });
 
 test("an error after the end of a test fails the run, and the report names the file that threw it", async (t) => {
-  const root = scratchTree(t, {
+  const root = createScratchTree(t, {
     "late.test.ts": `${begin}test("one", () => void setTimeout(() => { throw new Error("thrown late"); }, 100));\n`,
     "next.test.ts": `${begin}test("one", () => new Promise((resolve) => setTimeout(resolve, 200)));\n`,
   });
   const reports: string[] = [];
-  const { failed } = await outcome(root, ["late.test.ts", "next.test.ts"], {
+  const { failed } = await runAndTotal(root, ["late.test.ts", "next.test.ts"], {
     filesTogether: 2,
     concurrency: 1,
     show: (text) => void reports.push(text),
@@ -138,14 +142,14 @@ test("heavy files begin first, and the others keep their order", () => {
 });
 
 test("files are chosen by part of their path; unit leaves out e2e; no file at all is a failure", async (t) => {
-  const root = scratchTree(t, files);
+  const root = createScratchTree(t, files);
   assert.equal(testFiles(root, "test/**/*.test.ts", "test/e2e/", []).length, 8);
   assert.deepEqual(testFiles(root, "test/**/*.test.ts", "test/e2e/", ["pass", "skips"]), [
     "test/passes.test.ts",
     "test/skips.test.ts",
   ]);
   assert.deepEqual(testFiles(root, "test/e2e/**/*.test.ts", undefined, []), ["test/e2e/far.test.ts"]);
-  assert.equal((await outcome(root, [])).failed, 1);
+  assert.equal((await runAndTotal(root, [])).failed, 1);
 });
 
 test("the closing lines have their fixed form", () => {
@@ -193,8 +197,8 @@ test("the closing lines have their fixed form", () => {
 });
 
 test("a program past its time is ended, with everything it started", async (t) => {
-  const root = scratchTree(t, { "a.sh": "sleep 300 & echo $!; wait\n" });
-  const { late, output } = await run("sh", ["a.sh"], { cwd: root, timeoutMs: 300 });
+  const root = createScratchTree(t, { "a.sh": "sleep 300 & echo $!; wait\n" });
+  const { late, output } = await runProgram("sh", ["a.sh"], { cwd: root, timeoutMs: 300 });
   assert.equal(late, true);
   const grandchild = Number(output.trim());
   assert.ok(grandchild > 1);
@@ -211,10 +215,10 @@ test("a program past its time is ended, with everything it started", async (t) =
 });
 
 test("a process that begins later takes the files that wait", async (t) => {
-  const root = scratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": tellsProcess });
+  const root = createScratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": tellsProcess });
   const leave = Promise.withResolvers<void>();
   const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };
-  const ran = outcome(root, ["a.test.ts", "b.test.ts"], options);
+  const ran = runAndTotal(root, ["a.test.ts", "b.test.ts"], options);
   leave.resolve();
   assert.equal((await ran).passed, 2);
 });

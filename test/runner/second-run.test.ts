@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { errors } from "playwright-core";
-import { scratchTree } from "../architecture/scratch.ts";
+import { createScratchTree } from "../architecture/scratch.ts";
 import { isDeadline } from "./deadline.ts";
 import { runTests } from "./node-tests.ts";
 import { totals } from "./results.ts";
@@ -25,7 +25,7 @@ const hang = () => new Promise(() => {});
 
 /** Runs a file as `npm test` does: in a process for several files, then alone if it may be repeated. */
 async function runFile(t: TestContext, source: string) {
-  const root = scratchTree(t, { "a.test.ts": preamble + source });
+  const root = createScratchTree(t, { "a.test.ts": preamble + source });
   const first = await runTests(root, ["a.test.ts"], { filesTogether: 2 });
   const { results, secondTries } = await repeatAfterDeadlines(first, (file) => runTests(root, [file]));
   const runs = readFileSync(join(root, "runs"), "utf8").length;

@@ -1,7 +1,11 @@
-// Gives tests that ran into a deadline one more try. Their file runs again as a whole, because its tests may share a box.
+// Gives tests that ran into a deadline one more try. Their file runs again as a whole, because its tests may
+// share a box.
 import type { FileResult } from "./results.ts";
 
-/** A busy moment does not explain more files than this, and repeating them would take as long as the run itself. */
+/**
+ * A busy moment does not explain more files than this, and repeating them would take as long as the run
+ * itself.
+ */
 const maxRepeatedFiles = 20;
 
 export interface SecondRun {
@@ -10,7 +14,7 @@ export interface SecondRun {
   readonly secondTries: readonly string[];
 }
 
-/** `runAlone` runs one file while nothing else runs. */
+/** Reruns the failed files. `runAlone` must run one file while nothing else runs. */
 export async function repeatAfterDeadlines(
   first: readonly FileResult[],
   runAlone: (file: string) => Promise<readonly FileResult[]>,

@@ -1,8 +1,8 @@
-// Sweeps: tests that go through all of something (every page in every language, every point at which a box can crash). `npm run sweeps` runs them
-// whole; everywhere else each of them takes a small part.
+// Sweeps are exhaustive tests, such as every page in every language or every crash point. `npm run sweeps`
+// runs them in full; other runs take a small sample.
 const variable = "QUOIN_TEST_SWEEPS";
 
 export const isSweep = process.env[variable] !== undefined;
 
 /** Environment for the processes of `npm run sweeps`. */
-export const sweeping: Readonly<Record<string, string>> = { [variable]: "whole" };
+export const sweepEnv: Readonly<Record<string, string>> = { [variable]: "whole" };

@@ -1,22 +1,26 @@
-// A process that runs one test file after the other: it reads the daemon's modules once, and its compiled code gets faster with each file.
+// A process that runs test files one after the other, so that the daemon's modules are loaded and
+// JIT-compiled only once.
 import { join } from "node:path";
-import { type ProcessEnd, type StartedProcess, start } from "./child.ts";
+import { type ProcessEnd, type StartedProcess, startProgram } from "./child.ts";
 import type { TestRecord } from "./record.ts";
 
 export interface FileRun {
   readonly file: string;
   readonly records: readonly TestRecord[];
-  /** End of the process; where it lives on, the code with which it would end. */
+  /** The end of the process or, if it is still running, the exit code that it would have now. */
   readonly end: ProcessEnd;
 }
 
-/** Time limit for one test. The same machine is three times slower on some days, and a test that hangs hangs for ever. */
+/**
+ * Time limit for one test. It is generous, because the same machine can be three times slower and only hangs
+ * need to be caught.
+ */
 const testTimeoutMs = 180_000;
 
-/** Time limit for the end of a process whose tests are over. */
+/** Time limit for a process to exit after its tests have ended. */
 const endMs = 60_000;
 
-/** A roomy heap: collecting garbage in one of the usual size takes a tenth of the tests' time. */
+/** V8 flags for a larger heap. With the default size, garbage collection takes a tenth of the test time. */
 export const roomyHeap = [
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
@@ -38,13 +42,13 @@ export class TestProcess {
       ...reporter,
       join(import.meta.dirname, "files-child.ts"),
     ];
-    this.#running = start(process.execPath, args, { cwd: root, env, messages: true });
+    this.#running = startProgram(process.execPath, args, { cwd: root, env, messages: true });
     void this.#running.ended.then(() => {
       this.#hasEnded = true;
     });
   }
 
-  /** Resolves when the tests of the file are over, or the process is. */
+  /** Runs a file, and resolves when its tests or the process have ended. */
   async run(file: string, timeoutMs: number): Promise<FileRun> {
     const { child, ended, takeOutput } = this.#running;
     const records: TestRecord[] = [];
@@ -69,7 +73,7 @@ export class TestProcess {
   #send(file: string, timeoutMs: number): void {
     if (this.#hasEnded) return;
     this.#running.allow(timeoutMs);
-    // A process that is gone says so by its end.
+    // Ignore send errors, because the exit of a dead process is reported anyway.
     this.#running.child.send(file, () => {});
   }
 }

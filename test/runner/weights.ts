@@ -1,6 +1,6 @@
-// Order of test files: heavy ones begin first, so that the processors end together.
+// Orders test files so that the slow ones start first and all processes finish at about the same time.
 
-/** Seconds that heavy files take beside others. The output of a run has the time of each file. */
+/** Duration in seconds of the slow files in a concurrent run, taken from a run's output. */
 const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/print-server.test.ts": 145,
   "test/e2e/coin-crash.test.ts": 105,
@@ -37,6 +37,6 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/daemon/ipp/suites.test.ts": 20,
 };
 
-/** The light files keep their order. */
+/** Sorts the slow files to the front; the others keep their order. */
 export const heavyFirst = (files: readonly string[], seconds = heavyFiles): string[] =>
   files.toSorted((one, other) => (seconds[other] ?? 0) - (seconds[one] ?? 0));

@@ -1,5 +1,5 @@
-// `npm run etcd`: brings the etcd that a cluster needs, and says where it is. One that is here already stays.
-// `-- ARCHITECTURE FOLDER` unpacks that of another processor, for a package.
+// `npm run etcd`: downloads the etcd that a cluster needs, unless it is already installed, and prints its
+// path. `-- ARCHITECTURE FOLDER` unpacks the one for another architecture, for packaging.
 import { join } from "node:path";
 import { fetchEtcd, findEtcd, unpackEtcd } from "../../cluster/etcd-binary.ts";
 

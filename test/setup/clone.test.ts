@@ -1,4 +1,5 @@
-// setup.mjs on a clone: it installs exactly when something is missing, runs the script under the pinned Node, and says what it cannot do.
+// Tests setup.mjs on a clone: it installs only if something is missing, runs the script under the pinned
+// Node, and reports what it cannot do.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {
@@ -13,7 +14,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { scratchTree } from "../architecture/scratch.ts";
+import { createScratchTree } from "../architecture/scratch.ts";
 
 const root = join(import.meta.dirname, "../..");
 const nodePackage = `node-linux-${process.arch}`;
@@ -22,22 +23,24 @@ interface Packages {
   readonly [path: string]: { readonly version: string; readonly dev?: true; readonly optional?: true };
 }
 
-const wanted: Packages = {
+const required: Packages = {
   "node_modules/zod": { version: "4.0.0" },
   "node_modules/typescript": { version: "6.0.0", dev: true },
   "node_modules/node-hid": { version: "3.0.0", optional: true },
   [`node_modules/${nodePackage}`]: { version: "24.0.0", optional: true },
 };
-const { "node_modules/typescript": _tool, ...product } = wanted;
+const { "node_modules/typescript": _tool, ...product } = required;
 
-/** A clone whose npm is a script that writes down how it was called, then "installs" what `arrives`. */
+/**
+ * Creates a clone with a fake npm that records its arguments and then "installs" the packages in `arrives`.
+ */
 function clone(
   t: TestContext,
   { has, arrives, code = 0 }: { has?: Packages; arrives?: Packages; code?: number },
 ) {
-  const directory = scratchTree(t, {
+  const directory = createScratchTree(t, {
     "package-lock.json": JSON.stringify({
-      packages: { "": { optionalDependencies: { "node-hid": "3.0.0" } }, ...wanted },
+      packages: { "": { optionalDependencies: { "node-hid": "3.0.0" } }, ...required },
     }),
     "daemon/main.ts":
       'const told: string[] = process.argv.slice(2);\nconsole.log(JSON.stringify({ told, node: process.execPath }));\nif (told[0] === "fail") process.exit(7);\n',
@@ -83,12 +86,12 @@ test("a fresh clone: the product is installed without the tools, and standard ou
 
 test("tools are brought when they are asked for, and kept when only the product changed", (t) => {
   assert.match(
-    clone(t, { has: product, arrives: wanted }).setup("--tools", "--", "daemon/main.ts").called ?? "",
+    clone(t, { has: product, arrives: required }).setup("--tools", "--", "daemon/main.ts").called ?? "",
     /--include=dev$/,
   );
-  const older = { ...wanted, "node_modules/zod": { version: "3.0.0" } };
+  const older = { ...required, "node_modules/zod": { version: "3.0.0" } };
   assert.match(
-    clone(t, { has: older, arrives: wanted }).setup("--", "daemon/main.ts").called ?? "",
+    clone(t, { has: older, arrives: required }).setup("--", "daemon/main.ts").called ?? "",
     /--include=dev$/,
   );
 });

@@ -1,12 +1,12 @@
-// Tests that Debian's packages for the tests are installed by root, named otherwise, and never silently missing.
+// Tests that the tests' Debian packages are installed when running as root, and otherwise listed as missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bringDebianPackages, type Machine, missingPackages } from "./debian.ts";
+import { installDebianPackages, type Machine, missingPackages } from "./debian.ts";
 import { debianPackages, needs, toolPath } from "./tools.ts";
 
 function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; brings?: string[] }) {
   let missing = options.missing;
-  const said: string[] = [];
+  const printed: string[] = [];
   const ran: string[] = [];
   const made: Machine = {
     root: options.root,
@@ -18,39 +18,39 @@ function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; 
         missing = missing.filter((name) => !(options.brings ?? options.missing).includes(name));
       return 0;
     },
-    say: (line) => said.push(line),
+    say: (line) => printed.push(line),
   };
-  return { made, said, ran };
+  return { made, said: printed, ran };
 }
 
 test("nothing is missing: nothing is run, nothing is said", () => {
-  const { made, said, ran } = machine({ root: true, missing: [] });
-  assert.deepEqual(bringDebianPackages(made), []);
-  assert.deepEqual([said, ran], [[], []]);
+  const { made, said: printed, ran } = machine({ root: true, missing: [] });
+  assert.deepEqual(installDebianPackages(made), []);
+  assert.deepEqual([printed, ran], [[], []]);
 });
 
 test("root: the lists are renewed, what is missing is installed, and its names are said", () => {
-  const { made, said, ran } = machine({ root: true, missing: ["socat", "strace"] });
-  assert.deepEqual(bringDebianPackages(made), []);
+  const { made, said: printed, ran } = machine({ root: true, missing: ["socat", "strace"] });
+  assert.deepEqual(installDebianPackages(made), []);
   assert.deepEqual(ran, ["update", "install -y --no-install-recommends socat strace"]);
-  assert.match(said.join("\n"), /socat strace/);
+  assert.match(printed.join("\n"), /socat strace/);
 });
 
 test("root without a network: what stays missing is said, with the command that brings it", () => {
-  const { made, said } = machine({ root: true, missing: ["socat", "strace"], brings: ["socat"] });
-  assert.deepEqual(bringDebianPackages(made), ["strace"]);
+  const { made, said: printed } = machine({ root: true, missing: ["socat", "strace"], brings: ["socat"] });
+  assert.deepEqual(installDebianPackages(made), ["strace"]);
   assert.match(
-    said.join("\n"),
+    printed.join("\n"),
     /counted as skipped: the tests that need strace\n.*apt-get install -y --no-install-recommends strace$/,
   );
 });
 
 test("not root: nothing is installed; one command that would bring it is said", () => {
-  const { made, said, ran } = machine({ root: false, missing: ["socat"] });
-  assert.deepEqual(bringDebianPackages(made), ["socat"]);
+  const { made, said: printed, ran } = machine({ root: false, missing: ["socat"] });
+  assert.deepEqual(installDebianPackages(made), ["socat"]);
   assert.deepEqual(ran, []);
   assert.equal(
-    said.at(-1),
+    printed.at(-1),
     "this brings them: sudo apt-get update && sudo apt-get install -y --no-install-recommends socat",
   );
 });

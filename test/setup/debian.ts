@@ -1,9 +1,9 @@
-// Installs the packages of `test/setup/tools.ts` that this machine lacks, as root; otherwise names the missing ones and the one command
-// that installs them.
+// Installs the missing Debian packages of `test/setup/tools.ts` when run as root; otherwise lists them with
+// the command that installs them.
 import { spawnSync } from "node:child_process";
 import { debianPackages, toolPath } from "./tools.ts";
 
-/** A slow mirror, or another apt that holds the lock. */
+/** Generous, because a mirror may be slow or another apt may hold the lock. */
 const installTimeoutMs = 10 * 60_000;
 
 export function missingPackages(
@@ -17,7 +17,7 @@ export interface Machine {
   readonly root: boolean;
   readonly hasApt: boolean;
   readonly missing: () => string[];
-  /** Exit code of `apt-get` with these arguments. */
+  /** Runs `apt-get` with these arguments and returns its exit code. */
   readonly apt: (...args: string[]) => number;
   readonly say: (line: string) => void;
 }
@@ -30,19 +30,19 @@ const thisMachine: Machine = {
     spawnSync("apt-get", ["-qq", "-o", "DPkg::Lock::Timeout=120", "-o", "Dpkg::Use-Pty=0", ...args], {
       stdio: ["ignore", 2, 2],
       timeout: installTimeoutMs,
-      // A server that a package brings is started by the test that needs it, not by the installation.
+      // RUNLEVEL=1 keeps the installation from starting servers; each test starts the ones that it needs.
       env: { ...process.env, DEBIAN_FRONTEND: "noninteractive", RUNLEVEL: "1" },
     }).status ?? 1,
   say: (line) => console.log(line),
 };
 
-/** Installs the packages. The tests of those that stay missing are skipped and counted. */
-export function bringDebianPackages({ root, hasApt, missing, apt, say }: Machine = thisMachine): string[] {
+/** Installs the packages. Tests that need a package that stays missing are skipped and counted. */
+export function installDebianPackages({ root, hasApt, missing, apt, say }: Machine = thisMachine): string[] {
   const wanted = missing();
   if (wanted.length === 0) return [];
   if (root && hasApt) {
     say(`installing Debian packages for the tests' real peers: ${wanted.join(" ")}`);
-    apt("update"); // without a network the lists that are there may still do
+    apt("update"); // may fail without a network; the existing package lists may be enough
     apt("install", "-y", "--no-install-recommends", ...wanted);
   }
   const left = missing();

@@ -1,4 +1,4 @@
-// The etcd of the tests: the one a box would run, fetched once for this checkout.
+// Provides the etcd for tests: the same one that a box runs, downloaded once per checkout.
 import { join } from "node:path";
 import { fetchEtcd, findEtcd } from "../../cluster/etcd-binary.ts";
 
@@ -6,12 +6,12 @@ const folder = join(import.meta.dirname, "../..", ".etcd");
 
 let found: string | undefined;
 
-/** undefined: none is here that is new enough. */
+/** Returns the path of a recent enough etcd, or undefined. */
 export const etcdBinary = (): string | undefined =>
   (found ??= findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? ""));
 
-/** Answers why there is none, where there is none. */
-export function bringEtcd(say: (line: string) => void): string | undefined {
+/** Downloads etcd if needed. Returns the reason if it is still unavailable. */
+export function installEtcd(say: (line: string) => void): string | undefined {
   if (etcdBinary() !== undefined) return undefined;
   say("fetching etcd for the tests of the cluster");
   try {

@@ -1,11 +1,12 @@
-// Runs Debian's conformance suites for IPP servers with ipptool, and counts. Their documents are made here: none come with them.
+// Runs Debian's IPP conformance suites with ipptool and counts the results. The suites come without
+// documents, so these are generated here.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { fixture, generated } from "../fixtures/make.ts";
+import { fixture, generatedFolder } from "../fixtures/make.ts";
 
 const run = promisify(execFile);
 const suites = "/usr/share/cups/ipptool";
@@ -21,21 +22,24 @@ const documents = [
   "gray.jpg",
 ];
 
-/** The folder a suite runs in. Of raster there is one document under the 144 names that ipp-everywhere has for it: each must be there, or the suite ends. */
-async function folder(): Promise<string> {
+/**
+ * Prepares the folder that a suite runs in. One raster document is linked under all 144 names that
+ * ipp-everywhere uses, because a missing file ends the suite.
+ */
+async function prepareSuiteFolder(): Promise<string> {
   for (const name of documents) await fixture(name);
   const { path } = await fixture("gray.pwg");
   const text = await readFile(join(suites, "ipp-everywhere.test"), "utf8");
   for (const [, name = ""] of text.matchAll(/^\s*FILE (pwg-raster-\S+)/gm)) {
-    const link = join(generated, name);
+    const link = join(generatedFolder, name);
     if (existsSync(link)) continue;
     await mkdir(dirname(link), { recursive: true });
-    // Another run may be quicker.
+    // A concurrent run may have created the link already.
     await symlink(path, link).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== "EEXIST") throw error;
     });
   }
-  return generated;
+  return generatedFolder;
 }
 
 export interface Score {
@@ -46,12 +50,15 @@ export interface Score {
 
 export interface SuiteOptions {
   readonly version?: "1.1" | "2.0" | "2.1" | "2.2";
-  /** Variables that switch tests on: some of ipp-1.1 look for attributes that no printer has. */
+  /** Variables that enable tests; some tests of ipp-1.1 otherwise look for attributes that no printer has. */
   readonly define?: Readonly<Record<string, string>>;
   readonly withinMs?: number;
 }
 
-/** `suite`: a name of Debian's, or a path. Where a suite includes others ipptool prints no summary, so its marks are counted. */
+/**
+ * Runs a suite, given by its Debian name or its path. Results are counted line by line, because ipptool
+ * prints no summary for a suite that includes others.
+ */
 export async function runSuite(uri: string, suite: string, options: SuiteOptions = {}): Promise<Score> {
   const { version = "2.0", define = {}, withinMs = 60_000 } = options;
   const defined = Object.entries(define).flatMap(([name, value]) => ["-d", `${name}=${value}`]);
@@ -59,13 +66,13 @@ export async function runSuite(uri: string, suite: string, options: SuiteOptions
     "ipptool",
     ["-V", version, "-tI", "-T", "30", ...defined, "-f", "document-a4.pdf", uri, suite],
     {
-      cwd: await folder(),
+      cwd: await prepareSuiteFolder(),
       timeout: withinMs,
     },
   ).catch((error: { stdout?: string; killed?: boolean }) => {
     if (error.killed)
       throw new Error(`${suite} was not through within ${withinMs / 1000} s`, { cause: error });
-    // Some of it failed: that is an answer.
+    // A non-zero exit only means that some tests failed, which is a valid result.
     return { stdout: error.stdout ?? "" };
   });
   const marked = (mark: string): readonly string[] =>
@@ -76,17 +83,20 @@ export async function runSuite(uri: string, suite: string, options: SuiteOptions
   return { pass: marked("PASS").length, skip: marked("SKIP").length, failed: marked("FAIL") };
 }
 
-/** Test that asks, as shipped, for 'all' under the name of 'media-col-database': the very request that another wants answered otherwise. */
+/**
+ * Name of a test that is wrong as shipped: it requests 'all' instead of 'media-col-database', and so
+ * contradicts another test that sends the same request.
+ */
 export const wrongTest = "Get-Printer-Attributes (requested-attributes='media-col-database')";
 
-/** get-printer-attributes-suite with its one wrong request asking what its name says; the path of a file. */
-export async function mendedAttributesSuite(): Promise<string> {
+/** Writes a copy of get-printer-attributes-suite with that test corrected, and returns its path. */
+export async function writeCorrectedAttributesSuite(): Promise<string> {
   const text = await readFile(join(suites, "get-printer-attributes-suite.test"), "utf8");
-  const asked = "requested-attributes 'all'";
+  const shipped = "requested-attributes 'all'";
   const meant = "requested-attributes 'media-col-database'";
-  const at = text.indexOf(asked, text.indexOf(`NAME "${wrongTest}"`));
+  const at = text.indexOf(shipped, text.indexOf(`NAME "${wrongTest}"`));
   assert.ok(text.includes(wrongTest) && at > 0, "the suite is another than the one that is mended here");
-  const file = join(await folder(), `mended-${process.pid}.test`);
-  await writeFile(file, text.slice(0, at) + meant + text.slice(at + asked.length));
+  const file = join(await prepareSuiteFolder(), `mended-${process.pid}.test`);
+  await writeFile(file, text.slice(0, at) + meant + text.slice(at + shipped.length));
   return file;
 }

@@ -1,4 +1,5 @@
-// Tests the root service that gives picked keyboard readers to the box: only USB ids get into its rules, whatever the box's user writes.
+// Tests the root service that assigns chosen keyboard-style readers to the box: only USB ids get into its
+// rules, whatever the box's Unix user writes.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";

@@ -1,10 +1,14 @@
-// The makers' own PPD files, out of Debian's openprinting-ppds. That package is one Python program with all of them in one archive.
+// Extracts vendors' PPD files from Debian's openprinting-ppds, which is a single Python program with all of
+// them in one archive.
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { toolPath } from "./tools.ts";
 
-/** The program's own `cat` unpacks the archive anew for each file, which takes seconds. */
+/**
+ * Script that unpacks the archive once. The program's own `cat` unpacks it again for each file, which takes
+ * seconds.
+ */
 const unpack = `
 import base64, lzma, runpy, sys
 index = runpy.run_path(sys.argv[1])["load"]()
@@ -22,13 +26,13 @@ const run = (...args: readonly string[]) =>
     maxBuffer: 16 * 1024 * 1024,
   });
 
-/** Names of all drivers, such as `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`: the make comes first. */
+/** Lists the names of all drivers, which start with the make, such as `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`. */
 export async function listMakerDrivers(): Promise<readonly string[]> {
   const lines = (await run()).stdout.trim().split("\n");
   return lines.map((line) => line.slice(prefix.length)).toSorted();
 }
 
-/** Writes the drivers into a directory, and answers their paths. */
+/** Writes the drivers into a directory and returns their paths. */
 export async function unpackMakerDrivers(
   names: readonly string[],
   directory: string,

@@ -1,10 +1,14 @@
-// Runs a program in a network of its own: loopback, and a cable that leads nowhere, whose counters show what would have left this machine.
+// Runs a program in its own network namespace, with loopback and a dead-end interface whose counters show
+// what would have left this machine.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { needs } from "./tools.ts";
 
 const cable = "quoin0";
-/** Addresses for documentation (RFC 5737). IPv6 stays off: the kernel itself sends packets there. */
+/**
+ * Commands that create the interface, with documentation addresses (RFC 5737). IPv6 stays off, because the
+ * kernel would send packets on its own.
+ */
 const plug = [
   "ip link set lo up",
   "echo 1 > /proc/sys/net/ipv6/conf/default/disable_ipv6",
@@ -15,12 +19,12 @@ const plug = [
   `ip route add default dev ${cable}`,
 ].join(" && ");
 
-/** Words before a command that is to live on loopback alone. */
+/** Command prefix that runs a program with only loopback. */
 export const onLoopback = ["unshare", "-n", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"] as const;
-/** Words before a command that is to live on loopback and a watched cable. */
+/** Command prefix that runs a program with loopback and the dead-end interface. */
 export const onWatchedCable = ["unshare", "-n", "sh", "-c", `${plug} && exec "$@"`, "sh"] as const;
 
-/** Reason for node:test's `skip`. */
+/** Returns why no network namespace is available, for node:test's `skip`, or false. */
 export function needsOwnNetwork(): string | false {
   const lacking = needs("root", "unshare", "ip");
   if (lacking !== false) return lacking;
@@ -30,8 +34,8 @@ export function needsOwnNetwork(): string | false {
     : "needs network namespaces, which are not permitted here";
 }
 
-/** Packets that a process begun `onWatchedCable` sent beyond its machine. */
-export function packetsThatLeft(pid: number): number {
+/** Counts the packets that a process started with `onWatchedCable` tried to send off the machine. */
+export function countOutgoingPackets(pid: number): number {
   const line = readFileSync(`/proc/${pid}/net/dev`, "utf8")
     .split("\n")
     .find((each) => each.trim().startsWith(`${cable}:`));

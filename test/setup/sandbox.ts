@@ -1,9 +1,9 @@
-// Tells a test file, before it declares its tests, which means of confinement this machine has.
+// Lets a test file find out which sandboxing this machine supports before it declares its tests.
 import { findSandbox, type Sandbox } from "../../daemon/runtime/sandbox.ts";
 
 /**
- * A promise of the caller's own: `findSandbox` keeps one for the whole process, and node:test gives the tests that are declared after awaiting
- * it to the file that asked first.
+ * Wraps the cached promise of `findSandbox` in a new one. Otherwise node:test attributes the tests declared
+ * after the await to the file that called it first.
  */
 export const machineSandbox = (): Promise<Sandbox> =>
   new Promise((resolve, reject) => void findSandbox().then(resolve, reject));

@@ -1,64 +1,69 @@
-// Programs that tests use as real peers, and the Debian packages that bring them.
+// Lists the real third-party programs that tests run against, with their Debian packages.
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import { etcdBinary } from "./etcd.ts";
 
-/** Program → Debian package. A test asks for a program by needs(); `npm test` as root installs what is missing. */
+/**
+ * Maps each program to its Debian package. A test declares a program with `needs`; `npm test` installs
+ * missing ones when run as root.
+ */
 export const debianPackages = {
-  "airscan-discover": "sane-airscan", // how computers reach scanners on the network
-  apache2: "apache2-bin", // files by WebDAV; without the service that would start by itself
+  "airscan-discover": "sane-airscan", // a client that discovers network scanners
+  apache2: "apache2-bin", // a WebDAV server; this package does not start a service
   "avahi-daemon": "avahi-daemon", // ippeveprinter announces itself through it
-  "avahi-browse": "avahi-utils", // what a neighbour finds on the network
-  bwrap: "bubblewrap", // what helper programs are confined with, as on the appliance
-  certutil: "libnss3-tools", // an authority that Chromium is to trust
-  chromium: "chromium", // the whole browser, for messages on devices: its shell takes none
-  "chromium-headless-shell": "chromium-headless-shell", // the pages, as people see them; the same engine as chromium, a fifth cheaper
-  cupsd: "cups", // the most common print server, as a printer; its socket backend comes with the whole package
-  curl: "curl", // TLS as other programs see it
-  dnsmasq: "dnsmasq-base", // a name server of the site; without the service
+  "avahi-browse": "avahi-utils", // a DNS-SD client
+  bwrap: "bubblewrap", // the sandbox for helper programs, as on the appliance
+  certutil: "libnss3-tools", // installs a CA for Chromium to trust
+  chromium: "chromium", // the full browser, because the headless shell does not support push notifications
+  // renders the pages; the same engine as chromium, and a fifth cheaper
+  "chromium-headless-shell": "chromium-headless-shell",
+  cupsd: "cups", // a print server that acts as a printer; only the full package has the socket backend
+  curl: "curl", // an independent TLS client
+  dnsmasq: "dnsmasq-base", // a DNS server; this package does not start a service
   "dbus-daemon": "dbus", // Avahi's bus
-  faketime: "faketime", // a daemon whose clocks are moved on
-  "heif-convert": "libheif-examples", // phones' pictures
-  gs: "ghostscript", // the peer that measures ink
-  ip: "iproute2", // the loopback of a network namespace
-  dovecot: "dovecot-imapd", // a mailbox
+  faketime: "faketime", // advances a daemon's clocks
+  "heif-convert": "libheif-examples", // converts HEIC photos
+  gs: "ghostscript", // the reference for measuring ink coverage
+  ip: "iproute2", // configures network namespaces
+  dovecot: "dovecot-imapd", // an IMAP server
   ippeveprinter: "cups-ipp-utils", // a printer that speaks IPP Everywhere
   ipptool: "cups-ipp-utils", // the conformance suites for our own server
-  localc: "libreoffice-calc", // spreadsheets
-  loimpress: "libreoffice-impress", // slides
-  lp: "cups-client", // what people print with
+  localc: "libreoffice-calc", // converts spreadsheets
+  loimpress: "libreoffice-impress", // converts slides
+  lp: "cups-client", // a standard print client
   lpadmin: "cups-client",
-  "mkfs.xfs": "xfsprogs", // a file system whose power can be cut
-  "named-checkzone": "bind9-utils", // a name server's opinion of our records
-  openssl: "openssl", // certificates that are not made by us
-  "openprinting-ppds": "openprinting-ppds", // the makers' own drivers
-  pcscd: "pcscd", // serves card readers
-  pdftoppm: "poppler-utils", // the large-document engine
+  "mkfs.xfs": "xfsprogs", // a file system that can simulate a power cut
+  "named-checkzone": "bind9-utils", // validates our DNS records
+  openssl: "openssl", // creates third-party certificates
+  "openprinting-ppds": "openprinting-ppds", // vendors' printer drivers
+  pcscd: "pcscd", // the PC/SC card reader service
+  pdftoppm: "poppler-utils", // renders large PDFs
   pebble: "pebble", // an ACME server
-  "pebble-challtestsrv": "pebble", // the DNS it asks
-  prlimit: "util-linux", // limits on helper programs
-  rsyslogd: "rsyslog", // the site's log server
-  scanimage: "sane-utils", // what scans on a computer
-  python3: "python3", // its reader of Apple's property lists, and its FTP client
+  "pebble-challtestsrv": "pebble", // the DNS server that pebble queries
+  prlimit: "util-linux", // sets resource limits on helper programs
+  rsyslogd: "rsyslog", // a syslog server
+  scanimage: "sane-utils", // a desktop scanning client
+  python3: "python3", // provides a reader for Apple's property lists, and an FTP client
   setpriv: "util-linux",
-  slapd: "slapd", // a directory of people
-  smbclient: "smbclient", // what puts scans into people's folders
-  smbd: "samba", // a file server
+  slapd: "slapd", // an LDAP server
+  smbclient: "smbclient", // writes scans to users' folders
+  smbd: "samba", // an SMB file server
   snmpd: "snmpd", // a printer's SNMP agent
-  soffice: "libreoffice-writer", // letters; not its -nogui kind, for this one has a starter that wants more of its sandbox
+  // converts text documents; not the -nogui variant, because this one's launcher demands more of the sandbox
+  soffice: "libreoffice-writer",
   socat: "socat", // pseudo-terminals for serial readers
-  strace: "strace", // system calls that are made to fail
-  tiff2pdf: "libtiff-tools", // scans of several pages
-  tinyproxy: "tinyproxy-bin", // a site's proxy; without the service
-  tar: "tar", // what unpacks the diagnostics
-  unshare: "util-linux", // a network of their own for helpers
+  strace: "strace", // injects failures into system calls
+  tiff2pdf: "libtiff-tools", // converts multi-page scans
+  tinyproxy: "tinyproxy-bin", // an HTTP proxy; this package does not start a service
+  tar: "tar", // unpacks the diagnostics archive
+  unshare: "util-linux", // gives helper programs their own network namespace
   "vpcd-config": "vsmartcard-vpcd", // a virtual card reader for pcscd
   xfs_io: "xfsprogs",
 } as const;
 
 export type Tool = keyof typeof debianPackages;
 
-/** Path of the program, if it is here. /usr/sbin and the drivers of CUPS are searched as well. */
+/** Returns the program's path if it is installed. Also searches /usr/sbin and CUPS's driver folder. */
 export function toolPath(name: string): string | undefined {
   const directories = [
     ...(process.env["PATH"] ?? "").split(delimiter),
@@ -81,9 +86,12 @@ function isProgram(path: string): boolean {
   }
 }
 
-/** Reason for node:test's `skip`, or false. Every such skip is counted in the closing line. */
-export function needs(...wanted: readonly (Tool | "root" | "etcd")[]): string | false {
-  for (const want of wanted) {
+/**
+ * Returns a reason for node:test's `skip` if something is missing, or false. The run's closing line counts
+ * these skips.
+ */
+export function needs(...requirements: readonly (Tool | "root" | "etcd")[]): string | false {
+  for (const want of requirements) {
     if (want === "root") {
       if (process.getuid?.() !== 0) return "needs root";
     } else if (want === "etcd") {

@@ -1,33 +1,34 @@
-// Keeps its own accounts from acknowledged answers and from the paper, and never looks into the state to decide what is right.
-import { type Account, spendable } from "../../daemon/domain/account.ts";
+// The simulator's auditor. It derives what is correct only from acknowledged responses and printed paper,
+// never from the state.
+import { type Account, spendableCredit } from "../../daemon/domain/account.ts";
 import { type JobId, type ReservationId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import type { Job } from "../../daemon/domain/job.ts";
 import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/ledger.ts";
 import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/quota.ts";
 import type { Refusal } from "../../daemon/domain/refusal.ts";
-import { breaches } from "../../daemon/state/invariants.ts";
+import { findViolations } from "../../daemon/state/invariants.ts";
 import { keys } from "../../daemon/state/keys.ts";
 import type { SimPrinter } from "./printer.ts";
-import { quotas, uncounted } from "./quotas.ts";
-import { costOf, printsAlone, queueName, type SentDocument } from "./sent.ts";
+import { findQuotaMismatches, quotas } from "./quotas.ts";
+import { costOf, printsAutomatically, queueName, type SentDocument } from "./sent.ts";
 import type { DurableKeys } from "./store.ts";
 
 export interface PromisedPayment {
   readonly user: UserId;
   readonly amount: number;
-  /** unknown: the box crashed or lost its store before it answered. */
+  /** "unknown": the box crashed or lost its store before it responded. */
   fate: "unknown" | "paid" | "refused";
 }
 
-/** Knowledge of a user who requested a release. */
+/** Facts that were known when a user requested a release. */
 export interface RequestedRelease {
-  /** No other request, and nothing automatic, concerned this job. */
+  /** No other request, and no automatic print, involved this job. */
   readonly alone: boolean;
-  /** Amount that its owner had surely paid in by then. */
+  /** Amount that the job's owner had certainly paid in by then. */
   readonly paid: number;
 }
 
-/** Evidence for the auditor: the durable state, every row there ever was, and the paper. */
+/** The auditor's input: the durable state, every row ever written, and the printed paper. */
 export interface Evidence {
   readonly durable: DurableKeys;
   readonly rows: readonly Row[];
@@ -37,59 +38,63 @@ export interface Evidence {
 export class Auditor {
   readonly payments = new Map<string, PromisedPayment>();
   readonly sent = new Map<string, SentDocument>();
-  /** People print within quotas (`test/sim/quotas.ts`). */
+  /** Users print under the quotas of `test/sim/quotas.ts`. */
   hasQuotas = false;
-  /** Titles of the jobs: the ledger keeps none of what came to nothing. */
+  /** Job titles, kept here because the ledger has none for jobs that were never printed. */
   readonly #titles = new Map<JobId, string>();
-  /** Answers that should not have been given. */
+  /** Responses that were wrong. */
   readonly #wrongAnswers: string[] = [];
 
-  /** Records that a user saw the job, with its title. */
+  /** Records a job's title when a user sees the job. */
   recordTitle(job: JobId, title: string): void {
     this.#titles.set(job, title);
   }
 
-  /** Amount that was surely paid in, because it was acknowledged. */
+  /** Returns the sum of the user's acknowledged payments. */
   surelyPaid(user: UserId): number {
     return [...this.payments.values()]
       .filter((payment) => payment.user === user && payment.fate === "paid")
       .reduce((sum, { amount }) => sum + amount, 0);
   }
 
-  /** Checks a refused release: right only where another request concerned the job, or its owner may have been short of money. */
+  /**
+   * Checks a refused release. A refusal is correct only if another request involved the job, or its owner may
+   * have lacked credit.
+   */
   checkRefusal(sent: SentDocument, { refused }: Refusal, { alone, paid }: RequestedRelease): void {
     const otherwiseBusy = !alone || sent.canceled !== "no";
     if ((refused === "job-not-possible" || refused === "job-not-found") && otherwiseBusy) return;
-    const mayBeShort = sent.given || paid < this.#atMost(sent.user);
+    const mayBeShort = sent.given || paid < this.#maxCostOf(sent.user);
     if (refused === "quota-reached" && sent.mode !== "tracked" && this.#mayLackPages(sent)) return;
     if (refused === "account-limit-reached" && sent.mode !== "tracked" && mayBeShort) return;
     this.#wrongAnswers.push(`job ${sent.title} was refused: ${refused}`);
   }
 
-  /** True at every moment, crashed or not. */
+  /** Checks the invariants that hold at every moment, even during a crash. */
   *checkInvariants({ durable, rows, printer }: Evidence): Generator<string> {
-    for (const job of printer.jobs.values()) this.recordTitle(job.reference.split(".")[0] as JobId, job.title);
+    for (const job of printer.jobs.values())
+      this.recordTitle(job.reference.split(".")[0] as JobId, job.title);
     for (const { value } of recordsUnder(durable, "/q/job/"))
       this.recordTitle((value as Job).id, (value as Job).title);
     yield* this.#wrongAnswers;
-    yield* breaches(wholeOf(durable));
-    yield* this.#books(rows, printer);
-    yield* this.#paper(printer);
+    yield* findViolations(wholeOf(durable));
+    yield* this.#checkCharges(rows, printer);
+    yield* this.#checkPaper(printer);
     for (const { value } of recordsUnder(durable, "/q/account/")) {
       const account = value as Account;
-      // A tracked queue refuses nothing: a quota counts its sides, too, below 0.
+      // A tracked queue never refuses, so its sides can take a quota below 0.
       const below = isQuotaAccount(account.id) ? -this.#trackedSides() : 0;
-      if (account.limited && (account.balance < below || spendable(account) < below))
+      if (account.limited && (account.balance < below || spendableCredit(account) < below))
         yield `account ${account.id} is overspent`;
     }
   }
 
-  /** True once the printer answers again and time has passed. */
+  /** Checks the invariants that hold once the printer responds again and everything has settled. */
   *atRest(evidence: Evidence, users: readonly UserId[]): Generator<string> {
     const { durable, rows, printer } = evidence;
     yield* this.checkInvariants(evidence);
     yield* this.nothingReserved(durable);
-    if (this.hasQuotas) yield* uncounted(durable, (owner) => sidesIn(rows, owner));
+    if (this.hasQuotas) yield* findQuotaMismatches(durable, (owner) => sidesIn(rows, owner));
     const settled = new Set(
       rows.flatMap((row) => (row.kind === "job" && row.reservation !== undefined ? [row.reservation] : [])),
     );
@@ -97,7 +102,7 @@ export class Auditor {
       if (job.out > 0 && !settled.has(job.reference))
         yield `reservation ${job.reference}: ${job.out} sides came out and no line of the log says so`;
     }
-    yield* this.#fates(durable, rows);
+    yield* this.#checkJobs(durable, rows);
     for (const user of users) yield* this.#balance(durable, rows, user);
     for (const [id, payment] of this.payments) {
       const there = rows.filter((row) => row.id === `${id}/0`).length;
@@ -114,20 +119,23 @@ export class Auditor {
     for (const { key } of recordsUnder(durable, "/q/reservation/")) yield `${key} is still open`;
   }
 
-  /** Checks jobs after all paid, with a working printer and every held job released: they came out whole, and were charged. */
+  /**
+   * Checks that the jobs printed completely and were charged, after all users have paid, the printer works
+   * and every held job was released.
+   */
   *checkPrinted(titles: readonly string[], rows: readonly Row[]): Generator<string> {
     for (const title of titles) {
       const sent = this.sent.get(title) as SentDocument;
       const row = jobRows(rows).find((row) => this.#titleOf(row) === title);
       const sides = row?.impressions ?? 0;
       const charged = row?.charged ?? 0;
-      if (sides !== sent.pages.length || (charged !== costOf(sent.pages) && !this.#free(sent, charged)))
+      if (sides !== sent.pages.length || (charged !== costOf(sent.pages) && !this.#mayBeFree(sent, charged)))
         yield `job ${title}, paid and released, came to ${sides} of ${sent.pages.length} sides for ${charged}`;
     }
   }
 
-  /** Checks that every acknowledged job waits or has ended, once. */
-  *#fates(durable: DurableKeys, rows: readonly Row[]): Generator<string> {
+  /** Checks that every acknowledged job is either held or has ended, exactly once. */
+  *#checkJobs(durable: DurableKeys, rows: readonly Row[]): Generator<string> {
     const waiting = Map.groupBy(recordsUnder(durable, "/q/job/"), ({ value }) => (value as Job).title);
     const ended = Map.groupBy(jobRows(rows), (row) => this.#titleOf(row));
     for (const [title, sent] of this.sent) {
@@ -137,7 +145,7 @@ export class Auditor {
       if (waits + ends.length > 1 || (fate === "taken" && waits + ends.length === 0))
         yield `job ${title} was ${fate}, waits ${waits} times and ended ${ends.length} times`;
       if (
-        printsAlone(sent) &&
+        printsAutomatically(sent) &&
         !sent.given &&
         (sent.mode === "tracked" || this.#mustPay(sent)) &&
         waiting.get(title)?.some(({ value }) => (value as Job).attempt === 0)
@@ -148,8 +156,11 @@ export class Auditor {
     }
   }
 
-  /** Checks charges: at most what came out, exactly that where the printer counts honestly and was asked in time. */
-  *#books(rows: readonly Row[], printer: SimPrinter): Generator<string> {
+  /**
+   * Checks that no charge exceeds the printed paper, and that it matches exactly if the printer counts
+   * correctly and was queried in time.
+   */
+  *#checkCharges(rows: readonly Row[], printer: SimPrinter): Generator<string> {
     const ended = new Set<string>();
     for (const row of jobRows(rows)) {
       const title = this.#titleOf(row);
@@ -170,7 +181,7 @@ export class Auditor {
     const nobodyPays = sent.mode === "tracked" && sent.strength === "named";
     if (paid > due || (nobodyPays && paid > 0))
       yield `job ${sent.title}: ${paid} charged for ${sides} sides, ${due} by the list`;
-    if (this.#free(sent, paid) || row.review !== undefined) return;
+    if (this.#mayBeFree(sent, paid) || row.review !== undefined) return;
     if (paid < due) yield `job ${sent.title}: ${paid} charged for ${sides} sides and nobody is told to look`;
     if (printer.quirk === "honest" && paid !== due)
       yield `job ${sent.title}: honest printer, ${sides} sides, ${paid} charged`;
@@ -180,14 +191,20 @@ export class Auditor {
     return this.#titles.get(row.job) ?? row.title;
   }
 
-  /** A tracked queue prints for whom it cannot charge: those it does not know, and those who may have been short of money. */
-  #free(sent: SentDocument, paid: number): boolean {
+  /**
+   * Tells whether a job may have printed for free. A tracked queue prints without charging for unproven
+   * senders and for users who may lack credit.
+   */
+  #mayBeFree(sent: SentDocument, paid: number): boolean {
     return paid === 0 && sent.mode === "tracked" && (sent.strength === "named" || !this.#mustPay(sent));
   }
 
-  /** Had the money before it was sent, whatever else was charged since. */
+  /**
+   * Tells whether the user certainly had enough credit and quota when the job was sent, whatever else was
+   * charged.
+   */
   #mustPay(sent: SentDocument): boolean {
-    return !sent.given && sent.paidBefore >= this.#atMost(sent.user) && !this.#mayLackPages(sent);
+    return !sent.given && sent.paidBefore >= this.#maxCostOf(sent.user) && !this.#mayLackPages(sent);
   }
 
   #trackedSides(): number {
@@ -196,7 +213,7 @@ export class Auditor {
       .reduce((sum, { pages }) => sum + pages.length, 0);
   }
 
-  /** All that was ever sent is more than some quota. */
+  /** Tells whether all documents sent so far together exceed a quota that applies to this one. */
   #mayLackPages({ user, given }: SentDocument): boolean {
     const sides = (counts: (sent: SentDocument) => boolean): number =>
       [...this.sent.values()].filter(counts).reduce((sum, { pages }) => sum + pages.length, 0);
@@ -210,24 +227,30 @@ export class Auditor {
     );
   }
 
-  /** All that may ever be charged or set aside: who paid that much before is never short. */
-  #atMost(user: UserId): number {
+  /**
+   * Returns the most that could ever be charged or reserved for the user. A user who has paid that much never
+   * lacks credit.
+   */
+  #maxCostOf(user: UserId): number {
     return [...this.sent.values()]
       .filter((sent) => sent.user === user || sent.given)
       .reduce((sum, { pages }) => sum + costOf(pages), 0);
   }
 
-  /** Checks the paper: printed once a release, and the document no oftener at the printer than requested. */
-  *#paper(printer: SimPrinter): Generator<string> {
+  /**
+   * Checks that each release printed at most once, and that no document reached the printer more often than
+   * requested.
+   */
+  *#checkPaper(printer: SimPrinter): Generator<string> {
     const attempts = new Map<string, Set<ReservationId>>();
     for (const job of printer.jobs.values()) {
       if (job.bytes > 0) attempts.set(job.title, (attempts.get(job.title) ?? new Set()).add(job.reference));
       if (job.out > job.wanted) yield `reservation ${job.reference}: ${job.out} sides of ${job.wanted}`;
     }
-    if (this.hasQuotas) yield* this.#withinQuotas(printer);
+    if (this.hasQuotas) yield* this.#checkQuotas(printer);
     for (const [title, references] of attempts) {
       const sent = this.sent.get(title);
-      const most = sent ? sent.asked + (printsAlone(sent) ? 1 : 0) : 0;
+      const most = sent ? sent.asked + (printsAutomatically(sent) ? 1 : 0) : 0;
       if (references.size > most)
         yield `job ${title}: sent to the printer ${references.size} times, asked for ${most} times`;
     }
@@ -236,8 +259,11 @@ export class Auditor {
       if (jobs.filter((job) => job.out > 0).length > 1) yield `reservation ${reference} was printed twice`;
   }
 
-  /** Checks that no card or direct queue printed more than the department and the activity have. A tracked queue refuses nothing. */
-  *#withinQuotas(printer: SimPrinter): Generator<string> {
+  /**
+   * Checks that card releases and direct queues stayed within the department's and the activity's quotas.
+   * Tracked queues never refuse.
+   */
+  *#checkQuotas(printer: SimPrinter): Generator<string> {
     const out = [...printer.jobs.values()]
       .filter(({ title }) => this.sent.get(title)?.mode !== "tracked")
       .reduce((sum, job) => sum + job.out, 0);
@@ -261,7 +287,7 @@ export class Auditor {
   }
 }
 
-/** Sides that count in a quota: those of a known person, on any queue. */
+/** Counts the sides that apply to a quota: all that known users printed, on any queue. */
 const sidesIn = (rows: readonly Row[], owner: QuotaOwner): number =>
   jobRows(rows)
     .filter(
@@ -279,21 +305,22 @@ export function* recordsUnder(
   durable: DurableKeys,
   prefix: string,
 ): Generator<{ key: string; value: unknown }, undefined> {
-  for (const [key, entry] of durable.keys) if (key.startsWith(prefix)) yield { key, value: parsed(entry) };
+  for (const [key, entry] of durable.keys)
+    if (key.startsWith(prefix)) yield { key, value: parseEntry(entry) };
   return undefined;
 }
 
-/** Each entry is parsed once: every life looks at all of them after every deed. */
-const known = new WeakMap<{ readonly value: string }, unknown>();
-function parsed(entry: { readonly value: string }): unknown {
-  if (!known.has(entry)) known.set(entry, JSON.parse(entry.value));
-  return known.get(entry);
+/** Cache of parsed entries, because every simulation reads all entries after every action. */
+const parsedEntries = new WeakMap<{ readonly value: string }, unknown>();
+function parseEntry(entry: { readonly value: string }): unknown {
+  if (!parsedEntries.has(entry)) parsedEntries.set(entry, JSON.parse(entry.value));
+  return parsedEntries.get(entry);
 }
 
 const wholeOf = (durable: DurableKeys) => ({
   get: (key: string): unknown => {
     const found = durable.keys.get(key);
-    return found && parsed(found);
+    return found && parseEntry(found);
   },
   *scan(prefix: string): Generator<never> {
     for (const { value } of recordsUnder(durable, prefix)) yield value as never;

@@ -1,22 +1,23 @@
-// One run of a box in the simulator: the production accounting, intake, arrivals, releases, delivery and recovery on simulated time, disk,
-// store and printer. When it crashes every step it was at never ends, and a new run starts on what was durable.
-import { createExecutor, followed, type StateStore } from "../../cluster/index.ts";
+// One run of a simulated box: the production accounting, intake, arrivals, releases, delivery and recovery on
+// a simulated clock, disk, store and printer. A crash freezes all its pending steps, and a new run starts
+// from the durable data.
+import { createExecutor, followProjection, type StateStore } from "../../cluster/index.ts";
 import { BoxAccounting } from "../../daemon/accounting.ts";
 import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts";
 import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
 import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
 import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";
-import { createIntake, type LeftoverState, type Intake } from "../../daemon/printing/jobs/intake.ts";
-import type { Submission } from "../../daemon/printing/jobs/submission.ts";
-import type { PrinterDevice } from "../../daemon/printing/printers/drivers/contract.ts";
+import { createIntake, type Intake, type LeftoverState } from "../../daemon/printing/jobs/intake.ts";
 import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/recovery.ts";
 import { Releases } from "../../daemon/printing/jobs/release.ts";
+import type { Submission } from "../../daemon/printing/jobs/submission.ts";
+import type { PrinterDevice } from "../../daemon/printing/printers/drivers/contract.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
 import { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
 import { recordsUnder } from "./auditor.ts";
-import { clockOf, type Life, type SimTime } from "./clock.ts";
-import { bugOf, type Pay, type Plant, type Soil } from "./plants.ts";
+import { type BoxLifetime, clockOf, type SimTime } from "./clock.ts";
+import { type BugContext, bugOf, type Pay, type Plant } from "./plants.ts";
 import type { SimPrinter } from "./printer.ts";
 import type { Chance } from "./random.ts";
 import { type Disk, simSpool } from "./spool.ts";
@@ -32,14 +33,14 @@ export interface SimBoxParts {
   readonly disk: Disk;
   readonly time: SimTime;
   readonly printer: SimPrinter;
-  /** Draws the ids of jobs. */
+  /** Random source for job ids. */
   readonly chance: Chance;
   readonly step: Step;
   readonly plant?: Plant | undefined;
 }
 
 export class SimBox {
-  readonly life: Life = { alive: true };
+  readonly life: BoxLifetime = { alive: true };
   readonly accounting: BoxAccounting;
   readonly releases: Releases;
   readonly release: Releases["release"];
@@ -59,8 +60,8 @@ export class SimBox {
     this.#disk = disk;
     this.#clock = clock;
     const device = printer.device(this.life, async (name) => void (await step(name)));
-    const soil: Soil = { disk, clock, sendAgain: again(device, disk) };
-    const bend = <T>(bent: ((part: T, soil: Soil) => T) | undefined, part: T): T =>
+    const soil: BugContext = { disk, clock, sendAgain: createResend(device, disk) };
+    const bend = <T>(bent: ((part: T, soil: BugContext) => T) | undefined, part: T): T =>
       bent?.(part, soil) ?? part;
     const store = new SimStore(disk.keys, (when) => step(`commit-${when}`));
     const commit = bend(bug.commit, store.commit.bind(store));
@@ -70,10 +71,11 @@ export class SimBox {
     this.accounting = new BoxAccounting({
       store,
       now: () => clock.now(),
-      replica: followed({ store, projection: store.projection }),
+      replica: followProjection({ store, projection: store.projection }),
       propose: own.decided.bind(own),
     });
-    // The cash desk has an executor of its own: two at once must cost nothing but time.
+    // Give the cash desk a second executor: two concurrent executors may cause retries, but never wrong
+    // results.
     const desk = executor();
     this.pay = bend(bug.pay, (command) => desk.propose(command));
     this.#fate = bend(bug.fate, (id) => this.#fateOf(id));
@@ -125,7 +127,7 @@ export class SimBox {
     accounting.follow((fact) => void (fact.kind === "job" && fact.ended && spool.destroy(fact.job.id)));
   }
 
-  /** Starts the parts that `daemon/box.ts` starts, and its schedule. */
+  /** Starts the same components and timers as `daemon/box.ts`. */
   async start(): Promise<void> {
     await this.#intake.recover(this.#fate);
     this.#resume();
@@ -171,15 +173,15 @@ const executorOn = (
 ) =>
   createExecutor({ store, projection, decide, stamp: (order) => ({ at: clock.now(), box: simBox, order }) });
 
-/** A byte a page. */
+/** Simulated inspection, in which each byte of the document is one page. */
 async function inspect(document: AsyncIterable<Uint8Array>): Promise<DocumentFacts> {
   const pages: { color: boolean; size: "a4" }[] = [];
   for await (const [color] of document) pages.push({ color: color === 1, size: "a4" });
   return { pages, copiesInside: 1, engine: "sim" };
 }
 
-/** Repeats a delivery, which recovery must never do. */
-const again =
+/** Sends a document to the printer again. Planted bugs use this; real recovery must never do it. */
+const createResend =
   (device: PrinterDevice, { spool }: Disk): RecoveryDeps["recall"] =>
   ({ id, job, quote }) => {
     const expected = { impressions: quote.impressions, copies: 1, duplex: false };

@@ -1,4 +1,4 @@
-// Time that moves only when everything waits. Timers of a box that crashed never ring.
+// Simulated time, which advances only when all code is waiting. Timers of a crashed box never fire.
 import type { Clock } from "../../daemon/runtime/clock.ts";
 
 interface Timer {
@@ -27,11 +27,11 @@ export class SimTime {
     return next;
   }
 
-  /** Lets everything that can run do so, then rings timers in order until `ms` have passed. */
+  /** Runs all pending callbacks, then fires the timers in order until `ms` have passed. */
   async pass(ms: number): Promise<void> {
     const end = this.now + ms;
     for (;;) {
-      await settled();
+      await flushPromises();
       const next = this.#next();
       if (!next || next.at > end) break;
       this.#timers = this.#timers.filter((timer) => timer !== next);
@@ -41,24 +41,27 @@ export class SimTime {
     this.now = end;
   }
 
-  /** Skips days or months, as if every machine had slept: each timer that is overdue rings once, at the next `pass`. */
+  /**
+   * Jumps ahead by days or months, as if every machine had been suspended. Each overdue timer fires once, at
+   * the next `pass`.
+   */
   skip(ms: number): void {
     this.now += ms;
   }
 }
 
-/** Every promise that can go on has gone on: nothing in the simulated world waits for anything but its timers. */
-const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** Resolves after all pending promise callbacks have run. Simulated code then waits only for timers. */
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Says whether the run that asked still goes on. */
-export interface Life {
+/** One run of a box, from its start to its crash; `alive` tells whether it is still running. */
+export interface BoxLifetime {
   alive: boolean;
 }
 
-/** Time at which every life begins, ms since 1970. */
+/** Wall-clock time at which every simulation begins, in ms since 1970. */
 export const wallStart = Date.UTC(2026, 0, 5, 7);
 
-export const clockOf = (time: SimTime, life: Life): Clock => ({
+export const clockOf = (time: SimTime, life: BoxLifetime): Clock => ({
   now: () => wallStart + time.now,
   monotonic: () => time.now,
   sleep: (ms, signal) =>

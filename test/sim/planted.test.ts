@@ -1,13 +1,15 @@
 // Tests the simulator: each planted bug must be found.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SimLife } from "./life.ts";
 import { type Plant, plants } from "./plants.ts";
+import { BoxSimulation } from "./simulation.ts";
 import { stepNames } from "./steps.ts";
 import { Tally } from "./tally.ts";
 
 const enoughSeeds = 300;
-/** The search for a rare one begins at a life that shows it, and goes on from there if the lives change. */
+/**
+ * Starting seeds known to reveal the rare bugs. The search continues from there if the simulation changes.
+ */
 const firstSeeds: Partial<Record<Plant, number>> = {
   "the end of a job is forgotten": 38,
   "an account is not compared": 21,
@@ -17,7 +19,7 @@ const firstSeeds: Partial<Record<Plant, number>> = {
 for (const plant of Object.keys(plants) as Plant[]) {
   test(`the auditor finds: ${plant}`, async (t) => {
     for (let seed = firstSeeds[plant] ?? 1; seed <= enoughSeeds; seed++) {
-      const [violation] = (await new SimLife({ seed, quirk: "honest", plant }).run()).violations;
+      const [violation] = (await new BoxSimulation({ seed, quirk: "honest", plant }).run()).violations;
       if (violation === undefined) continue;
       t.diagnostic(`life ${seed}: ${violation}`);
       return;

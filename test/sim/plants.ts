@@ -1,9 +1,9 @@
-// Planted bugs, each at the place of the box where the product has its guard. The auditor must find every one of them.
+// Planted bugs, each of which disables one safeguard of the product. The auditor must find every one.
 import {
   AmbiguousOutcome,
   type CommitResult,
-  type Transaction,
   StoreUnavailable,
+  type Transaction,
 } from "../../cluster/index.ts";
 import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
 import type { Money } from "../../daemon/domain/money.ts";
@@ -19,24 +19,24 @@ import type { Disk, SimSpool } from "./spool.ts";
 
 type Decide = typeof decideOnKeys;
 type Commit = (transaction: Transaction) => Promise<CommitResult>;
-/** Payment of the workload: answered, or thrown while its result is unknown. */
+/** Executes a payment of the workload. Throws if the outcome is unknown. */
 export type Pay = (command: Command<"top-up">) => Promise<Outcome>;
 
-/** The world a bug lives in. */
-export interface Soil {
+/** The simulated parts that a planted bug can use. */
+export interface BugContext {
   readonly disk: Disk;
   readonly clock: Clock;
   /** Sends a reservation's document to the printer, as if it were new. */
   readonly sendAgain: RecoveryDeps["recall"];
 }
 
-/** Replacements by which a bug changes the box. */
+/** The parts of the box that a bug replaces. */
 interface Bug {
-  readonly spool?: (spool: SimSpool, soil: Soil) => SimSpool;
+  readonly spool?: (spool: SimSpool, soil: BugContext) => SimSpool;
   readonly decide?: (decide: Decide) => Decide;
-  readonly commit?: (commit: Commit, soil: Soil) => Commit;
+  readonly commit?: (commit: Commit, soil: BugContext) => Commit;
   readonly fate?: (fate: (id: JobId) => LeftoverState) => (id: JobId) => LeftoverState;
-  readonly recall?: (recall: RecoveryDeps["recall"], soil: Soil) => RecoveryDeps["recall"];
+  readonly recall?: (recall: RecoveryDeps["recall"], soil: BugContext) => RecoveryDeps["recall"];
   readonly resume?: (resume: () => void) => () => void;
   readonly release?: (release: Releases["release"]) => Releases["release"];
   readonly pay?: (pay: Pay) => Pay;
@@ -45,8 +45,8 @@ interface Bug {
 /** Time after which unsynced data reaches the disk by itself. */
 const writeBackMs = 5_000;
 
-/** Taken back by a crash, until the disk has written it after all. */
-function notYetDurable({ disk, clock }: Soil, takeBack: () => void): void {
+/** Registers a change that a crash undoes, until the disk's write-back has made it durable. */
+function markUnsynced({ disk, clock }: BugContext, takeBack: () => void): void {
   disk.unsynced.push(takeBack);
   clock.after(writeBackMs, () => {
     const at = disk.unsynced.indexOf(takeBack);
@@ -69,7 +69,7 @@ export const plants = {
         const file = await spool.create(job);
         const finish: typeof file.finish = async (end) => {
           const whole = await file.finish(end);
-          notYetDurable(soil, () => soil.disk.spool.delete(job.id));
+          markUnsynced(soil, () => soil.disk.spool.delete(job.id));
           return whole;
         };
         return { ...file, finish };
@@ -81,7 +81,7 @@ export const plants = {
       const { keys } = soil.disk.keys;
       const before = transaction.writes.map(({ key }) => [key, keys.get(key)] as const);
       const answer = await commit(transaction);
-      notYetDurable(soil, () => {
+      markUnsynced(soil, () => {
         for (const [key, value] of before)
           if (value) keys.set(key, value);
           else keys.delete(key);
@@ -92,7 +92,7 @@ export const plants = {
   "SENDING is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
   "the end of a job is forgotten": {
     fate: (fate) => (id) => (fate(id) === "ended" ? "unknown" : fate(id)),
-    // And again where the job is told of once more: the log says that it has ended.
+    // Also hide the outbox from accept-job, where a job's row would show that the job has already ended.
     decide: (decide) => (command, read, stamp) => {
       const log = (key: string): boolean => command.name === "accept-job" && key.startsWith("/k/row/");
       const decision = decide(command, (key) => (log(key) ? undefined : read(key)), stamp);
@@ -166,7 +166,8 @@ export const plants = {
       }),
     pay: (pay) => (command) =>
       pay(command).catch((error: unknown) => {
-        if (error instanceof StoreUnavailable) return refuse("job-not-possible"); // true of a store that wrote nothing
+        // correct, because this store wrote nothing
+        if (error instanceof StoreUnavailable) return refuse("job-not-possible");
         throw error;
       }),
   },

@@ -1,22 +1,22 @@
-// A printer that outlives the box: it goes on printing what it has while the box is down, and its paper log is the truth.
+// A simulated printer that keeps printing while the box is down, and logs what it really printed.
 import type { Evidence } from "../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../daemon/domain/ids.ts";
 import type { PrinterDevice, PrintOrder, Progress } from "../../daemon/printing/printers/drivers/contract.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";
-import type { Life, SimTime } from "./clock.ts";
+import type { BoxLifetime, SimTime } from "./clock.ts";
 import type { Chance } from "./random.ts";
 import type { StepName } from "./steps.ts";
 
-/** Way of counting. Only an honest printer's paper must equal the charge. */
+/** The printer's counting behaviour. Only with "honest" must the charge equal the paper. */
 export type Quirk = "honest" | "silent" | "zero-at-completed" | "forgets";
 
 interface PrinterJob {
   readonly reference: ReservationId;
-  /** Title on its banner, for the person who takes the paper. */
+  /** The job's title, by which a user recognises the paper. */
   readonly title: string;
   readonly wanted: number;
   out: number;
-  /** Bytes of its document; before the first of them the box may try again by itself. */
+  /** Document bytes received. Until the first one, the box may retry on its own. */
   bytes: number;
   state: "receiving" | "printing" | "stopped" | "completed" | "aborted" | "canceled";
   jamAt: number | undefined;
@@ -24,14 +24,14 @@ interface PrinterJob {
 
 const pageMs = 500;
 const pollMs = 250;
-/** A job whose bytes stopped coming is given up (IPP's multiple-operation-time-out). */
+/** Time after which a job whose bytes have stopped is aborted (IPP's multiple-operation-time-out). */
 const receiveMs = 60_000;
 
 export class SimPrinter {
   readonly jobs = new Map<string, PrinterJob>();
   readonly quirk: Quirk;
   online = true;
-  /** Jams no more. */
+  /** If true, the printer no longer jams. */
   sound = false;
   readonly #time: SimTime;
   readonly #chance: Chance;
@@ -42,14 +42,14 @@ export class SimPrinter {
     this.quirk = quirk;
   }
 
-  /** Sides that really came out for a reservation. */
+  /** Returns the number of sides really printed for a reservation. */
   paper(reference: ReservationId): number {
     return [...this.jobs.values()]
       .filter((job) => job.reference === reference)
       .reduce((sum, job) => sum + job.out, 0);
   }
 
-  /** A person clears the jam: half the time the job goes on, half the time it is gone. */
+  /** Clears all jams. Each jammed job resumes or is aborted, with equal chance. */
   clearJams(): void {
     for (const job of this.jobs.values()) {
       if (job.state !== "stopped") continue;
@@ -59,8 +59,10 @@ export class SimPrinter {
     }
   }
 
-  /** The device as one life of the box sees it. `step` stands at each exchange with the printer. */
-  device(life: Life, step: (name: StepName) => Promise<void>): PrinterDevice {
+  /**
+   * Returns the printer driver for one run of the box. `step` is called at each exchange with the printer.
+   */
+  device(life: BoxLifetime, step: (name: StepName) => Promise<void>): PrinterDevice {
     return {
       capabilities: async () => {
         throw new Error("not asked in the simulator");
@@ -136,22 +138,22 @@ export class SimPrinter {
     });
   }
 
-  /** Asks until the job is at its end; a canceled one stops where it is. A printer that goes silent is asked on. */
+  /** Polls until the job ends, also while the printer is silent. A canceled job stops at once. */
   async #watch(
-    life: Life,
+    life: BoxLifetime,
     job: PrinterJob,
     following: { progress: (progress: Progress) => void; signal: AbortSignal },
   ): Promise<Evidence> {
-    let told = "";
+    let lastReported = "";
     while (job.state === "printing" || job.state === "stopped" || job.state === "receiving") {
       if (following.signal.aborted && this.online) {
         job.state = "canceled";
         break;
       }
       const now = `${job.state}${job.out}`;
-      if (now !== told)
+      if (now !== lastReported)
         following.progress({ state: job.state === "stopped" ? "stopped" : "printing", impressions: job.out });
-      told = now;
+      lastReported = now;
       await new Promise<void>((resolve) => this.#time.at(pollMs, () => life.alive && resolve()));
     }
     return this.#evidence(job);

@@ -1,7 +1,8 @@
-// Three quotas of simulated people: of one person, of their department, and of the activity that they all print for.
+// The simulation's three quotas: one user's, their department's, and that of the activity that all users
+// print for.
 import type { UserId } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money.ts";
-import { quotaAccount, type QuotaAccount, type QuotaOwner } from "../../daemon/domain/quota.ts";
+import { type QuotaAccount, type QuotaOwner, quotaAccount } from "../../daemon/domain/quota.ts";
 import type { Command } from "../../daemon/state/commands.ts";
 import { keys } from "../../daemon/state/keys.ts";
 import type { DurableKeys } from "./store.ts";
@@ -20,8 +21,8 @@ export const quotas: readonly SimQuota[] = [
   { owner: { kind: "activity", name: "P-1" }, pages: 18 },
 ];
 
-/** Commands that give people their department and activity, and set the quotas. */
-export const limiting = (users: readonly UserId[]): Command[] => [
+/** Returns the commands that assign the users' department and activity, and set the quotas. */
+export const setQuotaCommands = (users: readonly UserId[]): Command[] => [
   ...users.map(
     (user): Command => ({
       name: "change-user",
@@ -39,8 +40,8 @@ export const limiting = (users: readonly UserId[]): Command[] => [
   ),
 ];
 
-/** Commands that take the quotas away. */
-export const unlimiting = (): Command[] =>
+/** Returns the commands that remove the quotas. */
+export const removeQuotaCommands = (): Command[] =>
   quotas.map(
     ({ owner }): Command => ({
       name: "set-quota",
@@ -49,8 +50,8 @@ export const unlimiting = (): Command[] =>
     }),
   );
 
-/** Compares each quota with the sides that its people printed, as the auditor counted them. */
-export function* uncounted(
+/** Compares each quota's usage with the sides that the auditor counted for its users. */
+export function* findQuotaMismatches(
   { keys: records }: DurableKeys,
   printedOf: (owner: QuotaOwner) => number,
 ): Generator<string> {
@@ -66,7 +67,7 @@ export function* uncounted(
 
 type Writes = ReadonlyMap<string, string | undefined>;
 
-/** Planted bug: the department's quota is freed, and not charged. */
+/** Planted bug: the department's quota reservation is released without being charged. */
 export function withoutDepartment(
   read: (key: string) => { readonly value: string } | undefined,
   writes: Writes,

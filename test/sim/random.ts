@@ -1,4 +1,4 @@
-// Random numbers from a seed: the same seed is the same life.
+// A seeded random generator: the same seed gives the same simulation.
 
 export class Chance {
   #state: number;
@@ -7,7 +7,7 @@ export class Chance {
     this.#state = (seed * 2_654_435_761 + 1) >>> 0;
   }
 
-  /** In [0, 1). mulberry32. */
+  /** Returns a number in [0, 1), using mulberry32. */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let t = this.#state;

@@ -1,18 +1,21 @@
-// `node test/sim/run.ts [--seeds N] [--from S]`: as many seeded lives of a box, every step of one release crashed at once each, half as
-// many lives of a few boxes on one ledger, and a fifth as many of a school's money. `--money N`: only those, N of them.
-// The first violation ends the run with the seed that replays it.
+// `node test/sim/run.ts [--seeds N] [--from S]` runs N single-box simulations, one crash at each step of a
+// release, N/2 cluster simulations and N/5 money simulations. `--money N` runs only N money simulations. The
+// first violation ends the run and prints the seed that replays it.
 import { parseArgs } from "node:util";
-import { TownLife } from "./boxes/life.ts";
-import { type Outcome, SimLife } from "./life.ts";
+import { ClusterSimulation } from "./boxes/simulation.ts";
 import { EventCounts } from "./money/events.ts";
-import { MoneyLife } from "./money/life.ts";
+import { MoneySimulation } from "./money/simulation.ts";
 import type { Quirk } from "./printer.ts";
+import { BoxSimulation, type Outcome } from "./simulation.ts";
 import { Tally } from "./tally.ts";
 
-/** From so many lives on every kind of step has its crash, or something keeps lives from getting there. */
-const enoughForAll = 2000;
-/** From so many lives of a school's money on, each kind of event has happened. */
-const enoughForAllEvents = 40;
+/**
+ * With at least this many seeds, every kind of step must have had a crash; otherwise the simulation is not
+ * reaching it.
+ */
+const seedsForAllSteps = 2000;
+/** With at least this many money simulations, every kind of event must have occurred. */
+const seedsForAllEvents = 40;
 
 const { values } = parseArgs({
   options: {
@@ -38,41 +41,41 @@ function report(violations: readonly string[], replay: string): void {
   process.exit(1);
 }
 
-async function liveMoney(lives: number): Promise<void> {
+async function runMoneySimulations(lives: number): Promise<void> {
   const events = new EventCounts();
   for (let seed = from; seed < from + lives; seed++) {
-    const outcome = await new MoneyLife({ seed }).run();
+    const outcome = await new MoneySimulation({ seed }).run();
     report(outcome.violations, `node test/sim/run.ts --from ${seed} --money 1`);
     events.add(outcome.events);
   }
   console.log(`${lives} lives of a school's money: ${events}`);
-  const missing = lives < enoughForAllEvents ? [] : events.missing();
+  const missing = lives < seedsForAllEvents ? [] : events.missing();
   report(
     missing.map((event) => `never happened: ${event}`),
     `node test/sim/run.ts --from ${from} --money ${lives}`,
   );
 }
 
-const moneyLives = values.money === undefined ? Math.ceil(seeds / 5) : Number(values.money);
-await liveMoney(moneyLives);
+const moneySimulationCount = values.money === undefined ? Math.ceil(seeds / 5) : Number(values.money);
+await runMoneySimulations(moneySimulationCount);
 if (values.money !== undefined) {
   console.log("no violation");
   process.exit(0);
 }
 
 for (let seed = from; seed < from + seeds; seed++)
-  count(await new SimLife({ seed }).run(), `node test/sim/run.ts --from ${seed} --seeds 1`);
+  count(await new BoxSimulation({ seed }).run(), `node test/sim/run.ts --from ${seed} --seeds 1`);
 
 const quirks: readonly Quirk[] = ["honest", "silent", "zero-at-completed", "forgets"];
-const releasesOfEach = seeds < enoughForAll ? 1 : 3;
+const releasesOfEach = seeds < seedsForAllSteps ? 1 : 3;
 let enumerated = 0;
 for (const quirk of quirks) {
   for (let seed = 1; seed <= releasesOfEach; seed++) {
-    const calm = new SimLife({ seed, quirk, deeds: 12, crashAtStep: 0 });
+    const calm = new BoxSimulation({ seed, quirk, deeds: 12, crashAtStep: 0 });
     await calm.run();
     for (let step = 1; step <= calm.steps; step++) {
       count(
-        await new SimLife({ seed, quirk, deeds: 12, crashAtStep: step }).run(),
+        await new BoxSimulation({ seed, quirk, deeds: 12, crashAtStep: step }).run(),
         `SimLife({ seed: ${seed}, quirk: "${quirk}", deeds: 12, crashAtStep: ${step} })`,
       );
       enumerated += 1;
@@ -80,13 +83,20 @@ for (const quirk of quirks) {
   }
 }
 
-const towns = { lives: Math.ceil(seeds / 2), crashes: 0, cuts: 0, sides: 0, drained: 0, quarantined: 0 };
-for (let seed = from; seed < from + towns.lives; seed++) {
-  // A disk is copied in some of them: then a wallet may be spent twice, and the copy must be found.
-  const outcome = await new TownLife({ seed, copies: seed % 5 === 0 }).run();
+const clusterTotals = {
+  lives: Math.ceil(seeds / 2),
+  crashes: 0,
+  cuts: 0,
+  sides: 0,
+  drained: 0,
+  quarantined: 0,
+};
+for (let seed = from; seed < from + clusterTotals.lives; seed++) {
+  // Every fifth simulation copies a disk. Credit may then be spent twice, and the copy must be detected.
+  const outcome = await new ClusterSimulation({ seed, copies: seed % 5 === 0 }).run();
   report(outcome.violations, `new TownLife({ seed: ${seed}, copies: ${seed % 5 === 0} })`);
   for (const count of ["crashes", "cuts", "sides", "drained", "quarantined"] as const)
-    towns[count] += outcome[count];
+    clusterTotals[count] += outcome[count];
 }
 
 const { crashes, releases, sides } = tally;
@@ -95,14 +105,14 @@ console.log(
 );
 console.log(`crashed at: ${[...tally.crashedAt()].join(", ")}`);
 console.log(
-  `${towns.lives} lives of a few boxes: ${towns.cuts} cuts, ${towns.crashes} crashes, ${towns.drained} entries booked later, ${towns.sides} sides, ${towns.quarantined} copies in quarantine`,
+  `${clusterTotals.lives} lives of a few boxes: ${clusterTotals.cuts} cuts, ${clusterTotals.crashes} crashes, ${clusterTotals.drained} entries booked later, ${clusterTotals.sides} sides, ${clusterTotals.quarantined} copies in quarantine`,
 );
-const never = Object.entries(towns).flatMap(([what, times]) =>
+const missingClusterEvents = Object.entries(clusterTotals).flatMap(([what, times]) =>
   times === 0 ? [`${what} of several boxes: none`] : [],
 );
-const missing = seeds < enoughForAll ? [] : [...tally.missing(), ...never];
+const missing = seeds < seedsForAllSteps ? [] : [...tally.missing(), ...missingClusterEvents];
 for (const nothing of missing) console.log(`VIOLATION in ${seeds} seeds together: ${nothing}`);
 if (missing.length > 0) process.exit(1);
 console.log("no violation");
-console.log(JSON.stringify({ seeds: seeds + enumerated + towns.lives + moneyLives }));
-process.exit(0); // simulated boxes that crashed wait for ever
+console.log(JSON.stringify({ seeds: seeds + enumerated + clusterTotals.lives + moneySimulationCount }));
+process.exit(0); // exit explicitly, because crashed simulated boxes wait forever

@@ -1,36 +1,36 @@
-// Job as its sender knows it, with the price of its sides by the price list: the auditor's arithmetic, not the product's.
+// A job as its sender knows it, with a price that the auditor calculates independently of the product.
 import type { QueueName, UserId } from "../../daemon/domain/ids.ts";
 import type { QueueMode } from "../../daemon/domain/printing.ts";
 
 export const priceList = { mono: 500, color: 2000 };
 
-/** One queue of each kind, named after it. */
+/** One queue of each mode, named after the mode. */
 export const queues = ["pull", "direct", "tracked"] as const satisfies readonly QueueMode[];
 export const queueName = (mode: QueueMode): QueueName => mode as string as QueueName;
 
 export interface SentDocument {
-  /** Names it on paper and in the books; each is given once. */
+  /** Unique title, which identifies the job on paper and in the ledger. */
   readonly title: string;
   readonly user: UserId;
   readonly mode: QueueMode;
   readonly strength: "named" | "proven";
-  /** Page by page: has it colour? */
+  /** One entry per page, true for colour. */
   readonly pages: readonly boolean[];
-  /** Amount that the user had surely paid in by then. */
+  /** Amount that the user had certainly paid in when the job was sent. */
   readonly paidBefore: number;
-  /** unknown: the box died before it answered. */
+  /** "unknown": the box crashed before it responded. */
   fate: "unknown" | "taken";
-  /** Releases that people asked for. */
+  /** Number of releases that users requested. */
   asked: number;
-  /** asked: without an answer. */
+  /** "asked": a cancel was requested but got no response. */
   canceled: "no" | "asked" | "yes";
-  /** The job may belong to another user by now, who pays. */
+  /** The job may have been given to another user, who then pays. */
   given?: true;
 }
 
 export const costOf = (pages: readonly boolean[], sides = pages.length): number =>
   pages.slice(0, sides).reduce((sum, color) => sum + (color ? priceList.color : priceList.mono), 0);
 
-/** Goes to the printer without a card, once. */
-export const printsAlone = ({ mode, strength }: SentDocument): boolean =>
+/** Tells whether the job prints automatically, once, without a card. */
+export const printsAutomatically = ({ mode, strength }: SentDocument): boolean =>
   mode === "tracked" || (mode === "direct" && strength === "proven");

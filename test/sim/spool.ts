@@ -1,4 +1,5 @@
-// The disk that survives the box, and the spool on it: a document and a delivery record are there whole or not at all.
+// A simulated disk that survives crashes, and the spool on it. Documents and delivery records are written
+// atomically.
 import type { DocumentFormat } from "../../daemon/domain/document.ts";
 import type { JobId, ReservationId } from "../../daemon/domain/ids.ts";
 import type { Job, JobDocument } from "../../daemon/domain/job.ts";
@@ -15,7 +16,10 @@ export interface Disk {
   >;
   readonly deliveries: Map<JobId, { reservation: ReservationId; handle?: string }>;
   lastNumber: number;
-  /** Changes that a crash takes back, newest last: of the product none, of a bug those it took for durable. */
+  /**
+   * Undo functions that a crash runs, newest last. Only planted bugs add any, for writes that they wrongly
+   * treat as durable.
+   */
   readonly unsynced: (() => void)[];
 }
 
@@ -69,7 +73,10 @@ function fileOf(disk: Disk, step: Step, job: Job): SpoolFile {
   };
 }
 
-/** The simulator's clients send a document with their job. */
+/**
+ * Stub for spool methods that are never called, because simulated clients send the document together with the
+ * job.
+ */
 const unused = (): never => {
   throw new Error("not asked in the simulator");
 };

@@ -20,5 +20,8 @@ export const stepNames = [
 
 export type StepName = (typeof stepNames)[number];
 
-/** Stands at every step: may name a fault of the store, or never return. */
+/**
+ * Hook that runs at every crash point. It may return a store fault to inject or, after a crash, never
+ * resolve.
+ */
 export type Step = (name: StepName) => Promise<"go" | "unavailable" | "ambiguous">;

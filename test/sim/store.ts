@@ -1,4 +1,5 @@
-// A store in memory that survives the box, with the faults a disk has: refused, lost, or applied without an answer.
+// An in-memory store that survives crashes and injects faults: a commit may be refused, lost, or applied
+// without a response.
 import {
   AmbiguousOutcome,
   type CommitResult,
@@ -6,8 +7,8 @@ import {
   type Projection,
   type RevisionChanges,
   type StateStore,
-  type Transaction,
   StoreUnavailable,
+  type Transaction,
 } from "../../cluster/index.ts";
 
 export interface DurableKeys {
@@ -17,7 +18,10 @@ export interface DurableKeys {
 
 export const emptyKeys = (): DurableKeys => ({ keys: new Map(), revision: 0 });
 
-/** Called before and after each commit; may never return (the box crashed) or name a fault. */
+/**
+ * Hook that runs before and after each commit. It may return a fault to inject or, after a crash, never
+ * resolve.
+ */
 export type CommitStep = (when: "before" | "after") => Promise<"go" | "unavailable" | "ambiguous">;
 
 export class SimStore implements Pick<StateStore, "commit" | "watch"> {

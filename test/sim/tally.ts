@@ -1,5 +1,6 @@
-// Sums up many lives, and checks that they were worth running: a bug that keeps everything from happening breaks no rule.
-import type { Outcome } from "./life.ts";
+// Totals many simulations and checks their coverage, because a bug that stops all activity would violate no
+// invariant.
+import type { Outcome } from "./simulation.ts";
 import { type StepName, stepNames } from "./steps.ts";
 
 export class Tally {
@@ -21,7 +22,7 @@ export class Tally {
       this.#crashedAt.set(step, (this.#crashedAt.get(step) ?? 0) + times);
   }
 
-  /** Events that never happened in all these lives, each as a sentence. */
+  /** Yields a sentence for each event that never occurred in any simulation. */
   *missing(): Generator<string> {
     if (this.releases === 0) yield "no release was asked for";
     if (this.sides === 0) yield "no side was printed";

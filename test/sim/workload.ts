@@ -1,4 +1,5 @@
-// Users in the simulator, and their knowledge: they pay, send, release, cancel and stop, and keep each answer for the auditor.
+// The simulator's users: they pay, send, release, cancel and stop jobs, and record each response for the
+// auditor.
 import { plainTicket } from "../../daemon/domain/document.ts";
 import type { CommandId, PrinterName, UserId } from "../../daemon/domain/ids.ts";
 import type { Job } from "../../daemon/domain/job.ts";
@@ -10,7 +11,7 @@ import type { SimBox } from "./box.ts";
 import type { SimTime } from "./clock.ts";
 import type { SimPrinter } from "./printer.ts";
 import type { Chance } from "./random.ts";
-import { costOf, printsAlone, queueName, queues, type SentDocument } from "./sent.ts";
+import { costOf, printsAutomatically, queueName, queues, type SentDocument } from "./sent.ts";
 
 export const hall = "hall" as PrinterName;
 export const users = ["u-ann", "u-bob"] as UserId[];
@@ -21,7 +22,7 @@ export interface World {
   readonly time: SimTime;
   readonly printer: SimPrinter;
   readonly auditor: Auditor;
-  /** The box that runs, or the one that crashed last. */
+  /** Returns the running box, or the one that crashed last. */
   readonly box: () => SimBox;
 }
 
@@ -34,7 +35,7 @@ export class Workload {
     this.#world = world;
   }
 
-  /** One deed of chance. */
+  /** Performs one random action. */
   runRandomAction(): void {
     const { chance, printer } = this.#world;
     const which = chance.next();
@@ -63,7 +64,7 @@ export class Workload {
       );
     };
     once();
-    // An impatient cashier presses twice: the same id, perhaps after a crash.
+    // Sometimes repeat the payment with the same id, possibly after a crash.
     if (chance.is(0.5)) time.at(chance.below(90_000), once);
   }
 
@@ -109,7 +110,7 @@ export class Workload {
     return this.#world.box().accounting.query({ name: "jobs", held: true });
   }
 
-  /** Jobs that a terminal offers. */
+  /** Returns the priced jobs, which a terminal would offer. */
   priced(): readonly Job[] {
     return this.waiting().filter(({ document }) => document?.facts);
   }
@@ -119,22 +120,22 @@ export class Workload {
     const sent = auditor.sent.get(job.title) as SentDocument;
     sent.asked += 1;
     this.releases += 1;
-    const asked = {
-      alone: sent.asked === 1 && cards === 1 && !printsAlone(sent),
+    const request = {
+      alone: sent.asked === 1 && cards === 1 && !printsAutomatically(sent),
       paid: auditor.surelyPaid(sent.user),
     };
     const box = this.#world.box();
     for (let card = 0; card < cards; card++) {
       box.release({ job: job.id, printer: hall, ticket: plainTicket, by }).then(
         (answer) => {
-          if (box.life.alive && isRefusal(answer)) auditor.checkRefusal(sent, answer, asked);
+          if (box.life.alive && isRefusal(answer)) auditor.checkRefusal(sent, answer, request);
         },
         () => {},
       );
     }
   }
 
-  /** Pays for everything that was ever sent, so that no user can be short of money. */
+  /** Pays in enough for every job ever sent, so that no user lacks credit. */
   payForAll(): void {
     const all = [...this.#world.auditor.sent.values()].reduce((sum, { pages }) => sum + costOf(pages), 0);
     for (const user of users) this.pay(user, all + 1_000_000);
@@ -146,7 +147,7 @@ export class Workload {
     if (held.length === 0) return;
     const job = chance.pick(held);
     this.release(job, chance.is(0.2) ? 2 : 1);
-    // Their parents pay at the desk at the same moment.
+    // Sometimes top up the same user's account at the same moment.
     if (chance.is(0.2)) this.pay(auditor.sent.get(job.title)?.user ?? chance.pick(users), 500);
   }
 
@@ -166,7 +167,10 @@ export class Workload {
     );
   }
 
-  /** Gives a waiting job to another user, who pays for it from then on; the exact time is not known here. */
+  /**
+   * Gives a held job to another user, who pays from then on. The workload does not know exactly when that
+   * takes effect.
+   */
   #giveOne(): void {
     const held = this.priced().filter(({ sender }) => sender.user !== undefined);
     const { chance, auditor } = this.#world;

@@ -1,7 +1,7 @@
-// A box in a virtual machine, as its administrator's browser sees it.
+// An API client for a box in a virtual machine, acting as its administrator's browser.
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 
-/** Time that an emulated machine may take for an answer, and for an update that it is sent. */
+/** Timeouts for a response from the emulated machine, and for uploading an update to it. */
 const answerMs = 60_000;
 const documentMs = 900_000;
 
@@ -14,7 +14,7 @@ export class RemoteBox {
     this.#origin = `http://127.0.0.1:${port}`;
   }
 
-  /** Resolves when it answers. */
+  /** Waits until the box responds. */
   async waitUntilUp(withinMs: number): Promise<void> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
@@ -30,7 +30,10 @@ export class RemoteBox {
     }
   }
 
-  /** Throws with the sentence of the box where it refuses. A restart of the machine leaves questions without an answer or an end. */
+  /**
+   * Sends a request, and throws the box's message if it is refused. If the machine restarts, a request hangs
+   * until its timeout.
+   */
   async sendRequest<Answer = Record<string, unknown>>(
     route: string,
     body?: unknown,
@@ -56,8 +59,8 @@ export class RemoteBox {
     if (!answer.ok) throw new Error(`${route}: ${answer.status} ${text.slice(0, 500)}`);
     const cookies = answer.headers.getSetCookie().map((each) => each.split(";")[0] ?? "");
     if (cookies.length > 0) this.#cookie = cookies.join("; ");
-    const told = JSON.parse(text) as { csrf?: string };
-    if (typeof told.csrf === "string") this.#csrf = told.csrf;
-    return told as Answer;
+    const parsed = JSON.parse(text) as { csrf?: string };
+    if (typeof parsed.csrf === "string") this.#csrf = parsed.csrf;
+    return parsed as Answer;
   }
 }

@@ -1,4 +1,5 @@
-// Coins for a box in a virtual machine: the tests' ccTalk devices at the far end of a USB serial adapter that QEMU emulates.
+// Connects the simulated ccTalk coin devices to a box in a virtual machine, through a USB serial adapter that
+// QEMU emulates.
 import { once } from "node:events";
 import { rm } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -7,22 +8,25 @@ import { newMachine } from "../fakes/cash-machine.ts";
 
 export interface CoinLine {
   readonly machine: ReturnType<typeof newMachine>;
-  /** Options of QEMU that plug it in. */
+  /** QEMU options that attach the adapter. */
   readonly devices: readonly string[];
   stop(): void;
 }
 
 const serialNumber = "COINS-1";
-/** Lasting name that udev gives the adapter. */
+/** Stable path that udev gives the adapter. */
 export const coinPort = `/dev/serial/by-id/usb-QEMU_QEMU_USB_SERIAL_${serialNumber}-if00-port0`;
 
-/** Keeps its coins while the virtual machine restarts, as devices with their own power do. */
+/**
+ * Starts the devices. They keep their state while the virtual machine restarts, as separately powered devices
+ * do.
+ */
 export async function openCoinLine(folder: string): Promise<CoinLine> {
   const machine = newMachine();
   const path = join(folder, "coins");
   await rm(path, { force: true });
   const server = createServer((line) => {
-    line.on("data", (heard) => void line.write(machine.hear(heard as Buffer)));
+    line.on("data", (received) => void line.write(machine.hear(received as Buffer)));
     line.on("error", () => line.destroy());
   });
   server.listen(path);

@@ -1,21 +1,21 @@
-// Moves the disk of a box into another computer: nobody reads it there, and its recovery key opens it.
+// Moves a box's disk into another computer, where it must be unreadable until the recovery key is entered.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { slotBytes } from "../../image/disk/partitions.ts";
-import { makeStick, plugged } from "./machine.ts";
 import { cutUnderLoad } from "./cuts.ts";
+import { makeStick, stickPluggedOptions } from "./machine.ts";
 import type { Site } from "./site.ts";
 
-/** Login of a person of the box: it stands in every part of the data. */
+/** A user's login, which appears in every part of the data and so reveals unencrypted content. */
 const secret = Buffer.from("amelie");
 
-/** Key of another box, which is on the stick before the first start. */
+/** Another box's key, which is on the USB stick before the first start. */
 export const otherKey = "AAAAA-CCCCC-DDDDD-EEEEE-FFFFF-GGGGG";
 
-/** Searches what lies behind the two slots. */
+/** Searches the disk, beyond its two system slots, for the login in plain text. */
 async function isReadable(disk: string): Promise<boolean> {
   let before = Buffer.alloc(0);
   for await (const chunk of createReadStream(disk, { start: 2 * slotBytes, highWaterMark: 1 << 24 })) {
@@ -26,10 +26,15 @@ async function isReadable(disk: string): Promise<boolean> {
   return false;
 }
 
-/** Starts a computer without a TPM again after a cut: its key is where the console says, and another box's key on the stick is kept. */
-export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
+/**
+ * Tests a computer without a TPM: it restarts after a power cut, its key is where the console says, and
+ * another box's key on the stick is preserved.
+ */
+export async function testWithoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
   const { box, folder, say } = site;
-  const { key, recoveryKey } = await box.sendRequest<{ key?: string; recoveryKey?: string }>("GET /api/v1/box/disk");
+  const { key, recoveryKey } = await box.sendRequest<{ key?: string; recoveryKey?: string }>(
+    "GET /api/v1/box/disk",
+  );
   assert.equal(key, place);
   await cutUnderLoad(site, 1, async () => {
     assert.equal(await isReadable(join(folder, "disk.img")), false, "the data is not encrypted");
@@ -45,7 +50,7 @@ export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<v
   say(`without a TPM the key is on the ${place}, and the box starts with it`);
 }
 
-/** Pulls the cable and the disk while people print. `cut`: its number. */
+/** Cuts the power while users print, and moves the disk. `cut` is the number of this power cut. */
 export async function moveDisk(site: Site, cut: number): Promise<void> {
   const { box, folder, say } = site;
   const { key, recoveryKey = "" } = await box.sendRequest<{ key?: string; recoveryKey?: string }>(
@@ -61,7 +66,7 @@ export async function moveDisk(site: Site, cut: number): Promise<void> {
       name: "quoin.key.txt",
       text: `${recoveryKey.toLowerCase()}\r\n`,
     });
-    return site.start([...stick, ...plugged("QUOIN-KEY")]);
+    return site.start([...stick, ...stickPluggedOptions("QUOIN-KEY")]);
   });
   assert.equal(
     (await box.sendRequest<{ key?: string }>("GET /api/v1/box/disk")).key,
@@ -69,6 +74,9 @@ export async function moveDisk(site: Site, cut: number): Promise<void> {
     "the new computer's own",
   );
   await box.sendRequest("DELETE /api/v1/box/disk/recovery-key");
-  assert.equal((await box.sendRequest<{ recoveryKey?: string }>("GET /api/v1/box/disk")).recoveryKey, undefined);
+  assert.equal(
+    (await box.sendRequest<{ recoveryKey?: string }>("GET /api/v1/box/disk")).recoveryKey,
+    undefined,
+  );
   say("its disk tells nothing in another computer, and the recovery key opens it there");
 }

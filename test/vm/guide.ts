@@ -1,17 +1,18 @@
-// Follows the manual's quick guide with a browser, from the power button to the first charged page, and tells how long each step took.
+// Follows the manual's quick guide in a browser, from power-on to the first charged page, and reports each
+// step's duration.
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { pictures } from "../e2e/browser.ts";
+import { screenshotFolder } from "../e2e/browser.ts";
 import { launchOptions } from "../e2e/shared-browser.ts";
 import { firstRunShots } from "../manual/first-run-shots.ts";
-import { sayIn } from "../manual/shot.ts";
-import { knowNewBox } from "../manual/walk.ts";
+import { createTranslator } from "../manual/shot.ts";
+import { registerNewBox } from "../manual/walk.ts";
 import { hostAddress } from "./machine.ts";
-import { patienceMs, type Site } from "./site.ts";
+import { type Site, vmTimeoutMs } from "./site.ts";
 
 const language = "en";
-const text = sayIn(language);
+const text = createTranslator(language);
 
 export async function followGuide(site: Site): Promise<void> {
   const { machine, box, ports, printerPort, say } = site;
@@ -22,12 +23,12 @@ export async function followGuide(site: Site): Promise<void> {
   };
   let code = "";
   await step("from power on to the code on the screen", async () => {
-    code = (await machine.waitForConsole(/code\s?:\s([A-Z0-9]{5}-[A-Z0-9]{5})/, patienceMs))[1] ?? "";
-    await box.waitUntilUp(patienceMs);
+    code = (await machine.waitForConsole(/code\s?:\s([A-Z0-9]{5}-[A-Z0-9]{5})/, vmTimeoutMs))[1] ?? "";
+    await box.waitUntilUp(vmTimeoutMs);
   });
-  // The screen is drawn anew every five seconds.
+  // Wait for the screen, which is redrawn every five seconds.
   await clock.sleep(15_000);
-  await machine.picture(join(pictures, "vm-first-start.png"));
+  await machine.picture(join(screenshotFolder, "vm-first-start.png"));
 
   const browser = await chromium.launch(launchOptions());
   try {
@@ -36,14 +37,14 @@ export async function followGuide(site: Site): Promise<void> {
       locale: "en-GB",
       reducedMotion: "reduce",
     });
-    page.setDefaultTimeout(patienceMs);
-    knowNewBox(page, { code, printer: `ipp://${hostAddress}:${printerPort}/ipp/print` });
+    page.setDefaultTimeout(vmTimeoutMs);
+    registerNewBox(page, { code, printer: `ipp://${hostAddress}:${printerPort}/ipp/print` });
     await page.goto(`http://127.0.0.1:${ports.http}/admin`);
     for (const shot of firstRunShots)
       await step(shot.name, async () => {
         const seen = { page, language, say: text } as const;
         await shot.see(seen);
-        await page.screenshot({ path: join(pictures, `vm-${shot.name}.png`) });
+        await page.screenshot({ path: join(screenshotFolder, `vm-${shot.name}.png`) });
         await shot.last?.(seen);
         if (shot === firstRunShots[0]) await noteRecoveryKey(page);
       });
@@ -54,6 +55,6 @@ export async function followGuide(site: Site): Promise<void> {
 
 async function noteRecoveryKey(page: Page): Promise<void> {
   await page.getByRole("heading", { name: text("disk.recovery") }).waitFor();
-  await page.screenshot({ path: join(pictures, "vm-recovery-key.png") });
+  await page.screenshot({ path: join(screenshotFolder, "vm-recovery-key.png") });
   await page.getByRole("button", { name: text("disk.recovery.noted") }).click();
 }

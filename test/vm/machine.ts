@@ -1,4 +1,5 @@
-// Starts an image in QEMU without KVM, with Secure Boot on. Its network ends at the loopback of the test (private-network.ts).
+// Boots an image in QEMU, without KVM and with Secure Boot. Its network reaches only the test's loopback
+// (private-network.ts).
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
@@ -6,28 +7,30 @@ import { copyFile, mkdir, readFile, rm, truncate, writeFile } from "node:fs/prom
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { environmentBlock } from "../../daemon/update-format/boot-choice.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
 
-/** Firmware that has Microsoft's keys, as machines are sold. */
+/** Firmware with Microsoft's keys enrolled, as on retail machines. */
 const firmware = "/usr/share/OVMF/OVMF_CODE_4M.ms.fd";
 const variables = "/usr/share/OVMF/OVMF_VARS_4M.ms.fd";
-/** Offset of the boot partition in the image, in the words of mtools. */
+/** Offset of the boot partition in the image, in mtools syntax. */
 const bootPartition = "@@1M";
-/** Address at which the machine finds what listens on this host's loopback. */
+/** Address at which the virtual machine reaches this host's loopback. */
 export const hostAddress = "10.0.2.2";
 
 export interface MachineParts {
-  /** Its disk, firmware variables and logs. */
+  /** Folder for the machine's disk, firmware variables and logs. */
   readonly folder: string;
-  /** More of QEMU's options: devices that are plugged in. */
+  /** Extra QEMU options that attach devices. */
   readonly devices?: readonly string[];
   readonly hasTpm: boolean;
 }
 
 const diskBytes = 12 * 2 ** 30;
 
-/** A disk of 12 GB from an image of 2: what is new on it is made by the first start, as on a real one. */
+/**
+ * Creates a 12 GB disk from the 2 GB image. The first boot sets up the remaining space, as on a real disk.
+ */
 export async function makeDisk({
   folder,
   image,
@@ -43,7 +46,7 @@ export async function makeDisk({
     ["slot", "a"],
     ["arguments", "console=ttyS0 systemd.journald.forward_to_console=1 mitigations=off"],
   ]);
-  await writeFile(join(folder, "grubenv"), environmentBlock(words));
+  await writeFile(join(folder, "grubenv"), formatGrubEnvironment(words));
   execFileSync("mcopy", [
     "-o",
     "-i",
@@ -57,12 +60,12 @@ export async function makeDisk({
 interface Stick {
   readonly folder: string;
   readonly label: string;
-  /** Its only file. */
+  /** Name of the stick's only file. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Makes a USB stick, to be plugged in. */
+/** Creates a USB stick image, and returns the QEMU options that make it available for plugging in. */
 export async function makeStick({ folder, label, name, text }: Stick): Promise<readonly string[]> {
   const stick = join(folder, `${label}.img`);
   const file = join(folder, name);
@@ -74,29 +77,33 @@ export async function makeStick({ folder, label, name, text }: Stick): Promise<r
   return ["-drive", `if=none,id=${label},format=raw,file=${stick}`];
 }
 
-/** Has a stick in the machine from the start. */
-export const plugged = (label: string): readonly string[] => [
+/** Returns the QEMU options that have a stick plugged in from power-on. */
+export const stickPluggedOptions = (label: string): readonly string[] => [
   "-device",
   `usb-storage,drive=${label},bus=xhci.0`,
 ];
 
-const living = new Set<ChildProcess>();
+const runningChildren = new Set<ChildProcess>();
 process.once("exit", () => {
-  for (const child of living) child.kill("SIGKILL");
+  for (const child of runningChildren) child.kill("SIGKILL");
 });
 
 function endWithTest(child: ChildProcess): void {
-  living.add(child);
-  child.once("exit", () => living.delete(child));
+  runningChildren.add(child);
+  child.once("exit", () => runningChildren.delete(child));
 }
 
-/** The computer's TPM. It ends with the machine, and keeps its secrets. Answers its socket. */
+/**
+ * Starts the machine's software TPM and returns its socket. The TPM stops with the machine, but its secrets
+ * persist.
+ */
 async function startTpm(folder: string): Promise<string> {
   const state = join(folder, "tpm");
   const socket = join(folder, "tpm-socket");
   if (!existsSync(state)) {
     await mkdir(state);
-    // Computers are sold with this bank alone. Every other one has the emulated firmware hash the whole system once more.
+    // Enable only the SHA-256 bank, as on retail computers. Each further bank makes the emulated firmware
+    // hash the whole system again.
     execFileSync("swtpm_setup", ["--tpm2", "--tpm-state", state, "--pcr-banks", "sha256"], {
       stdio: ["ignore", "ignore", 2],
     });
@@ -148,7 +155,7 @@ export class Machine {
   #child: ChildProcess;
   #monitor: Monitor;
   readonly startedAt = clock.monotonic();
-  /** `before`: of former starts; `now`: of this one when it was last asked. */
+  /** CPU seconds of earlier boots (`before`), and of this boot at the last reading (`now`). */
   #processorSeconds = { before: 0, now: 0 };
 
   private constructor(parts: PoweredOn, on: { readonly child: ChildProcess; readonly monitor: Monitor }) {
@@ -164,7 +171,8 @@ export class Machine {
     ports: { readonly http: number; readonly ipp: number },
   ): Promise<Machine> {
     const options = [
-      // This emulated processor starts the system quickest. Without the empty drive for discs, which the system would wait for.
+      // Nehalem is the emulated CPU that boots fastest. -nodefaults omits the empty CD drive, which the
+      // system would wait for.
       "-nodefaults",
       "-machine",
       "q35,smm=on,i8042=off",
@@ -205,7 +213,10 @@ export class Machine {
     return new Machine({ folder, options, hasTpm }, await powerOn({ folder, options, hasTpm }));
   }
 
-  /** Switches it off and on where its system restarts: in memory that was used before, the emulated firmware takes a minute longer. */
+  /**
+   * Power-cycles the machine when its system reboots, because the emulated firmware takes a minute longer on
+   * a warm reboot.
+   */
   async #restart(): Promise<void> {
     while ((await once(this.#child, "exit"))[0] === 0) {
       this.#processorSeconds = { before: this.#processorSeconds.before + this.#processorSeconds.now, now: 0 };
@@ -215,7 +226,7 @@ export class Machine {
     }
   }
 
-  /** Processor time of this host that the machine took: it is the same however busy the host is. */
+  /** Returns the host CPU time that the machine has used, which does not depend on the host's load. */
   processorSeconds(): number {
     if (this.#child.exitCode === null && this.#child.signalCode === null) {
       const [, words = ""] = readFileSync(`/proc/${this.#child.pid}/stat`, "latin1").split(") ");
@@ -225,12 +236,12 @@ export class Machine {
     return this.#processorSeconds.before + this.#processorSeconds.now;
   }
 
-  /** Text on its serial line since it was started. */
+  /** Returns the serial console's output since the machine started. */
   console(): Promise<string> {
     return readFile(join(this.#folder, "console.log"), "utf8").catch(() => "");
   }
 
-  /** Resolves with the match once its console shows it. */
+  /** Waits until the console output matches, and returns the match. */
   async waitForConsole(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
     const until = clock.monotonic() + withinMs;
     for (;;) {
@@ -242,7 +253,7 @@ export class Machine {
     }
   }
 
-  /** Types on the keyboard that is plugged in. */
+  /** Types on the attached USB keyboard. */
   async type(text: string): Promise<void> {
     for (const key of text) {
       await this.#monitor.ask("send-key", {
@@ -253,7 +264,7 @@ export class Machine {
     }
   }
 
-  /** Touches its screen; both places are parts of its size. */
+  /** Touches the screen; x and y are fractions of its width and height. */
   async touch(x: number, y: number): Promise<void> {
     const at = (axis: "x" | "y", part: number) => ({
       type: "abs",
@@ -272,14 +283,14 @@ export class Machine {
     await this.#monitor.ask("screendump", { filename: file, format: "png" });
   }
 
-  /** Returns a picture of its monitor, to compare with another. */
+  /** Returns a screenshot of the monitor. */
   async screen(): Promise<Buffer> {
     const file = join(this.#folder, "screen.png");
     await this.picture(file);
     return readFile(file);
   }
 
-  /** Writes every frame on its network cable into a file from now on, as pcap. */
+  /** Starts recording all network frames into a pcap file. */
   async recordCable(file: string): Promise<void> {
     await this.#monitor.ask("object-add", { "qom-type": "filter-dump", id: "cable", netdev: "net", file });
   }
@@ -297,7 +308,7 @@ export class Machine {
     await this.#monitor.ask("device_del", { id: "stick-in" });
   }
 
-  /** Plugs in a USB CCID reader, whose card is played at this socket. */
+  /** Plugs in a USB CCID reader, whose card is simulated through this socket. */
   async plugCardReader(path: string): Promise<void> {
     const backend = {
       type: "socket",
@@ -312,7 +323,7 @@ export class Machine {
     await this.#monitor.ask("device_del", { id: "ccid" });
   }
 
-  /** Ends the machine at once, like a pulled cable. */
+  /** Kills the machine, as a power cut would. */
   async cutPower(): Promise<void> {
     const gone = this.#child.exitCode === null ? once(this.#child, "exit") : undefined;
     this.processorSeconds();
@@ -326,7 +337,7 @@ interface Answer {
   readonly error?: { readonly desc: string };
 }
 
-/** QEMU's own protocol: lines of JSON. */
+/** Client for QMP, QEMU's JSON-lines control protocol. */
 class Monitor {
   readonly #socket: Socket;
   readonly #answers: ((answer: Answer) => void)[] = [];
@@ -335,10 +346,10 @@ class Monitor {
     this.#socket = socket;
     const lines = createInterface({ input: socket });
     lines.on("line", (line) => {
-      const said = JSON.parse(line) as Answer;
-      if ("return" in said || "error" in said) this.#answers.shift()?.(said);
+      const message = JSON.parse(line) as Answer;
+      if ("return" in message || "error" in message) this.#answers.shift()?.(message);
     });
-    // A machine whose cable is pulled ends it in the middle.
+    // Ignore errors, because a power cut ends the connection abruptly.
     lines.on("error", () => undefined);
   }
 

@@ -1,11 +1,12 @@
-// Tries a PC/SC reader at the image: QEMU's USB CCID reader, through the image's own libccid and pcscd. The card speaks libcacard's
-// protocol (vscard_common.h): a type, a reader and a length of four bytes each, then the data.
+// Tests a PC/SC reader on the image: QEMU's USB CCID reader, through the image's libccid and pcscd. The
+// simulated card speaks libcacard's protocol (vscard_common.h): type, reader and length, four bytes each,
+// then the data.
 import { once } from "node:events";
 import { rm } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { cards, type VirtualCard } from "../fakes/pcscd.ts";
-import { card, patiently, type Site, terminals } from "./site.ts";
+import { card, pollSlowly, type Site, terminals } from "./site.ts";
 
 const messages = { readerAdd: 3, atr: 5, apdu: 7 } as const;
 const headerBytes = 12;
@@ -17,8 +18,8 @@ function send(socket: Socket, type: number, data: Buffer): void {
   socket.write(Buffer.concat([header, data]));
 }
 
-/** Lays a card on the reader, which answers each command with its serial number. */
-async function present(path: string, { atr, getUid = "6A81" }: VirtualCard): Promise<Socket> {
+/** Presents a card that answers every command with its UID. */
+async function presentCard(path: string, { atr, getUid = "6A81" }: VirtualCard): Promise<Socket> {
   const socket = connect(path).on("error", () => undefined);
   await once(socket, "connect");
   let rest = Buffer.alloc(0);
@@ -41,30 +42,34 @@ interface ListedDevice {
   readonly port?: string;
 }
 
-/** A reader that is plugged in is offered, signs a person in, and is missed when it is pulled. */
+/**
+ * Checks that a plugged-in reader is offered, signs a user in, and is reported missing once it is unplugged.
+ */
 export async function tryPcscReader({ machine, box, folder, say }: Site): Promise<void> {
   const path = join(folder, "card");
   await rm(path, { force: true });
   await box.sendRequest("PATCH /api/v1/settings", { values: { terminals } });
   await machine.plugCardReader(path);
-  const { driver, vendorId, productId, port } = await patiently("the PC/SC reader", async () => {
+  const { driver, vendorId, productId, port } = await pollSlowly("the PC/SC reader", async () => {
     const { devices } = await box.sendRequest<{ devices: ListedDevice[] }>("GET /api/v1/discovery/devices");
     return devices.find((device) => device.driver === "pcsc");
   });
   await box.sendRequest("POST /api/v1/terminals/hall/devices", { driver, vendorId, productId, port });
   const becomes = (wanted: string) => async (): Promise<true | undefined> => {
-    const { devices } = await box.sendRequest<{ devices: { name: string; state: string }[] }>("GET /api/v1/status");
+    const { devices } = await box.sendRequest<{ devices: { name: string; state: string }[] }>(
+      "GET /api/v1/status",
+    );
     return devices.some(({ name, state }) => name === "hall/pcsc" && state === wanted) || undefined;
   };
-  await patiently("its driver", becomes("ready"));
-  const presented = await present(path, cards.mifareClassic(card));
-  await patiently("Amélie at the terminal", async () => {
+  await pollSlowly("its driver", becomes("ready"));
+  const presented = await presentCard(path, cards.mifareClassic(card));
+  await pollSlowly("Amélie at the terminal", async () => {
     const { lines } = await box.sendRequest<{ lines: string[] }>("GET /api/v1/terminals/hall/screen");
     return lines.some((line) => line.includes("Amélie")) || undefined;
   });
   presented.destroy();
   await machine.pullCardReader();
-  await patiently("its absence", becomes("absent"));
+  await pollSlowly("its absence", becomes("absent"));
   await box.sendRequest("PATCH /api/v1/settings", { values: { terminals } });
   say("a PC/SC reader is found through pcscd, reads a card, and is missed when it is pulled");
 }

@@ -1,32 +1,37 @@
-// Pictures of the console of a box in a virtual machine: its first page, and its updates.
+// Takes screenshots of a box in a virtual machine: its first page and its updates page.
 import { type Browser, chromium, type Page } from "playwright-core";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { pictures, sizes } from "../e2e/browser.ts";
+import { screenshotFolder, sizes } from "../e2e/browser.ts";
 import { launchOptions } from "../e2e/shared-browser.ts";
-import { patienceMs, password, type Site } from "./site.ts";
+import { password, type Site, vmTimeoutMs } from "./site.ts";
 
-async function at(browser: Browser, { ports }: Site, size: "desk" | "phone", path: string): Promise<Page> {
+async function openPage(
+  browser: Browser,
+  { ports }: Site,
+  size: "desk" | "phone",
+  path: string,
+): Promise<Page> {
   const page = await browser.newPage({
     viewport: sizes[size],
     locale: "en-GB",
     reducedMotion: "reduce",
     serviceWorkers: "block",
   });
-  page.setDefaultTimeout(patienceMs);
+  page.setDefaultTimeout(vmTimeoutMs);
   await page.goto(`http://127.0.0.1:${ports.http}${path}`);
   return page;
 }
 
-/** Takes the box's own screen, and the page that the first visitor finds. */
+/** Captures the box's own screen, and the page that its first visitor sees. */
 export async function takeFirstPage(site: Site): Promise<void> {
-  // The screen is drawn anew every five seconds, and slowly.
+  // Wait for the screen, which is redrawn slowly and only every five seconds.
   await clock.sleep(15_000);
-  await site.machine.picture(`${pictures}/vm-first-start.png`);
+  await site.machine.picture(`${screenshotFolder}/vm-first-start.png`);
   const browser = await chromium.launch(launchOptions());
   for (const size of ["desk", "phone"] as const) {
-    const page = await at(browser, site, size, "/admin");
+    const page = await openPage(browser, site, size, "/admin");
     await page.getByRole("button").first().waitFor();
-    await page.screenshot({ path: `${pictures}/vm-first-page-${size}.png` });
+    await page.screenshot({ path: `${screenshotFolder}/vm-first-page-${size}.png` });
   }
   await browser.close();
 }
@@ -34,12 +39,12 @@ export async function takeFirstPage(site: Site): Promise<void> {
 export async function takeUpdates(site: Site): Promise<void> {
   const browser = await chromium.launch(launchOptions());
   for (const size of ["desk", "phone"] as const) {
-    const page = await at(browser, site, size, "/admin/system");
+    const page = await openPage(browser, site, size, "/admin/system");
     await page.getByLabel("Login").fill("ada");
     await page.getByLabel("Password", { exact: true }).fill(password);
     await page.getByRole("button", { name: "Sign in" }).click();
     await page.getByRole("heading", { name: "Update" }).scrollIntoViewIfNeeded();
-    await page.screenshot({ path: `${pictures}/vm-updates-${size}.png` });
+    await page.screenshot({ path: `${screenshotFolder}/vm-updates-${size}.png` });
   }
   await browser.close();
 }

@@ -1,4 +1,5 @@
-// Gives the test a network of its own, in which there is nothing but loopback: the machine may call whom it likes, and reaches nobody.
+// Runs the test in a network namespace with only loopback, so that the virtual machine cannot reach anything
+// outside.
 import { spawnSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { mkdtempSync, writeFileSync } from "node:fs";
@@ -8,8 +9,8 @@ import { join } from "node:path";
 const inside = "QUOIN_VM_NETWORK";
 const names = { address: "127.0.0.1", port: 53 };
 
-/** Runs this program once more in such a network, and ends with it. */
-export function inPrivateNetwork(): void {
+/** Re-executes this program in such a namespace, and exits when it does. */
+export function rerunInPrivateNetwork(): void {
   if (process.env[inside] !== undefined) return;
   const file = join(mkdtempSync(join(tmpdir(), "quoin-vm-names-")), "resolv.conf");
   writeFileSync(file, `nameserver ${names.address}\n`);
@@ -25,7 +26,10 @@ export function inPrivateNetwork(): void {
   process.exit(status ?? 1);
 }
 
-/** Knows no name. Without any answer the machine asks without a pause, which takes a whole emulated processor. */
+/**
+ * Runs a DNS server that knows no names. Without any response, the machine would retry constantly and use a
+ * whole emulated CPU.
+ */
 export function serveNames(): void {
   const socket = createSocket("udp4");
   socket.on("message", (question, from) => {

@@ -1,8 +1,9 @@
-// `npm run test:vm [-- --cuts 20 --pictures --guide] [IMAGE]`: starts the image in a virtual machine, and uses it as its first administrator does:
-// claims it, shows a card, prints, drops a coin in, updates it well and badly, and pulls its cable while people print. `--guide`
-// follows the manual's quick guide instead, step by step with its times. `--keep` leaves the machine's folder, and
-// `--kept FOLDER --steps card,coin` tries single steps on the machine in it. `--key stick` and `--key disk` try a computer without a TPM.
-// The step `vlan` waits for the way back, and runs only where `--steps` names it.
+// `npm run test:vm [-- --cuts 20 --pictures --guide] [IMAGE]`: boots the image in a virtual machine and acts
+// as its first administrator: claims it, taps a card, prints, inserts a coin, installs good and bad updates,
+// and cuts the power while users print. `--guide` follows the manual's quick guide instead, timing each step.
+// `--keep` keeps the machine's folder, and `--kept FOLDER --steps card,coin` runs single steps on it. `--key
+// stick` and `--key disk` test a computer without a TPM. The step `vlan` waits for a network rollback, and
+// runs only if `--steps` names it.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -10,38 +11,38 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
-import about from "../../package.json" with { type: "json" };
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import { pictures } from "../e2e/browser.ts";
+import about from "../../package.json" with { type: "json" };
+import { screenshotFolder } from "../e2e/browser.ts";
+import { RemoteBox } from "./box.ts";
 import { openCoinLine } from "./coins.ts";
 import { cutPower } from "./cuts.ts";
-import { moveDisk, otherKey, withoutTpm } from "./disk.ts";
+import { moveDisk, otherKey, testWithoutTpm } from "./disk.ts";
 import { followGuide } from "./guide.ts";
-import { Machine, makeDisk, makeStick, plugged } from "./machine.ts";
-import { RemoteBox } from "./box.ts";
+import { Machine, makeDisk, makeStick, stickPluggedOptions } from "./machine.ts";
 import { tryPcscReader } from "./pcsc-reader.ts";
-import { inPrivateNetwork, serveNames } from "./private-network.ts";
 import { takeFirstPage, takeUpdates } from "./pictures.ts";
+import { rerunInPrivateNetwork, serveNames } from "./private-network.ts";
 import {
+  checkKeysAreHidden,
+  checkVlanRollback,
   claim,
-  comeBack,
-  furnish,
+  completeFirstBoot,
+  furnishVmBox,
   insertCoin,
-  loseInVlan,
-  meet,
   printWithCard,
+  type Site,
   sendWord,
   setNetwork,
-  type Site,
+  signInToKeptMachine,
   stickCode,
   stickLabel,
   touchScreen,
-  typeUnheard,
 } from "./site.ts";
 import { tryUpdates } from "./updates.ts";
 
 const root = join(import.meta.dirname, "../..");
-inPrivateNetwork();
+rerunInPrivateNetwork();
 serveNames();
 const { values, positionals } = parseArgs({
   options: {
@@ -57,19 +58,21 @@ const { values, positionals } = parseArgs({
 });
 const image = resolve(positionals[0] ?? join(root, `quoin-${about.version}.img`));
 const folder = values.kept ?? (await mkdtemp(join(tmpdir(), "quoin-vm-")));
-const begun = clock.monotonic();
-const seconds = (since: number): string => ((clock.monotonic() - since) / 1000).toFixed(0);
+const startedAt = clock.monotonic();
+const formatSecondsSince = (since: number): string => ((clock.monotonic() - since) / 1000).toFixed(0);
 const machines: Machine[] = [];
 const processorSeconds = (): string =>
   machines.reduce((sum, each) => sum + each.processorSeconds(), 0).toFixed(0);
-/** Tells the time since the beginning, and how much of a processor all machines took. */
+/** Logs a line with the elapsed time and the CPU time of all machines. */
 const say = (text: string): void =>
-  console.log(`${seconds(begun).padStart(4)} s, ${processorSeconds().padStart(4)} s of processor: ${text}`);
+  console.log(
+    `${formatSecondsSince(startedAt).padStart(4)} s, ${processorSeconds().padStart(4)} s of processor: ${text}`,
+  );
 
-/** The network is the test's own. */
+/** Fixed ports are safe, because the test has its own network namespace. */
 const ports = { http: 8080, ipp: 8631, printer: 8632 };
 
-/** A printer on this host, whose paper outlives the machine's cuts. */
+/** Starts a fake printer on this host, so that its paper log survives the machine's power cuts. */
 async function startPrinter(): Promise<{ readonly paper: string; stop(): void }> {
   const paper = join(folder, "paper");
   const options = ["--paper", paper, "--port", String(ports.printer)];
@@ -80,7 +83,7 @@ async function startPrinter(): Promise<{ readonly paper: string; stop(): void }>
   return { paper, stop: () => void child.kill() };
 }
 
-await mkdir(pictures, { recursive: true });
+await mkdir(screenshotFolder, { recursive: true });
 if (values.kept === undefined) await makeDisk({ folder, image });
 const printer = await startPrinter();
 const stick = await makeStick({
@@ -96,7 +99,7 @@ const keyStick =
   keyPlace === "stick"
     ? [
         ...(await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key", text: otherKey })),
-        ...plugged("QUOIN-KEY"),
+        ...stickPluggedOptions("QUOIN-KEY"),
       ]
     : [];
 const devices = [
@@ -133,10 +136,10 @@ const site: Site = {
 type Steps = Readonly<Record<string, (on: Site) => Promise<void>>>;
 
 const usualSteps: Steps = {
-  first: meet,
+  first: completeFirstBoot,
   claim,
-  keys: typeUnheard,
-  furnish,
+  keys: checkKeysAreHidden,
+  furnish: furnishVmBox,
   ...(image.endsWith("-touch.img") ? { touch: touchScreen } : {}),
   ...(image.endsWith("-office.img") ? { office: sendWord } : {}),
   card: printWithCard,
@@ -146,18 +149,18 @@ const usualSteps: Steps = {
   cuts: (on: Site) => cutPower(on, Number(values.cuts)),
   disk: (on: Site) => moveDisk(on, Number(values.cuts)),
   network: setNetwork,
-  vlan: loseInVlan,
+  vlan: checkVlanRollback,
 };
 
 const steps: Steps =
-  keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => withoutTpm(on, keyPlace) };
+  keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => testWithoutTpm(on, keyPlace) };
 const usualNames =
   keyPlace === undefined
     ? Object.keys(steps).filter((name) => name !== "vlan")
     : ["first", "claim", "furnish", "disk"];
 
 async function useBox(): Promise<void> {
-  if (values.kept !== undefined) await comeBack(site);
+  if (values.kept !== undefined) await signInToKeptMachine(site);
   const names = values.steps?.split(",") ?? usualNames;
   for (const name of names) {
     const step = steps[name];

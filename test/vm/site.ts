@@ -1,44 +1,50 @@
-// The first hour of a box in a virtual machine: its administrator claims it and sets it up, and somebody prints with a card.
+// Steps of a box's first hour in a virtual machine: its administrator claims it and sets it up, and a user
+// prints with a card.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { printJob, until } from "../e2e/box-process.ts";
-import { pictures } from "../e2e/browser.ts";
-import { fixtures } from "../fixtures/make.ts";
+import { screenshotFolder } from "../e2e/browser.ts";
+import { generateFixtures } from "../fixtures/make.ts";
 import type { RemoteBox } from "./box.ts";
 import { type CoinLine, coinPort } from "./coins.ts";
-import { type Machine, hostAddress } from "./machine.ts";
+import { hostAddress, type Machine } from "./machine.ts";
 
 export interface Site {
-  /** Another one after each cut. */
+  /** The running machine, replaced after each power cut. */
   machine: Machine;
-  /** `devices`: more of QEMU's options. */
+  /** Boots a new machine; `devices` are extra QEMU options. */
   readonly start: (devices?: readonly string[]) => Promise<Machine>;
   readonly box: RemoteBox;
   readonly ports: { readonly http: number; readonly ipp: number };
   readonly coins: CoinLine["machine"];
   readonly printerPort: number;
-  /** File of the printer: what came out. */
+  /** Path of the printer's paper log. */
   readonly paper: string;
   readonly image: string;
   readonly folder: string;
   readonly say: (text: string) => void;
 }
 
-/** An emulated machine needs minutes where a box needs seconds, and on a busy computer many. */
-export const patienceMs = 1_800_000;
+/**
+ * Timeout for slow steps. An emulated machine needs minutes where a real box needs seconds, and longer on a
+ * busy host.
+ */
+export const vmTimeoutMs = 1_800_000;
 
-/** Looks once a second until something is there: each question takes the emulated machine some of its time. */
-export const patiently = <Found>(
-  what: string,
-  look: () => Promise<Found | undefined>,
-  withinMs = patienceMs,
+/**
+ * Polls for a value only once per second, because each request costs the emulated machine noticeable time.
+ */
+export const pollSlowly = <Found>(
+  description: string,
+  poll: () => Promise<Found | undefined>,
+  withinMs = vmTimeoutMs,
 ): Promise<Found> =>
   until(
-    what,
+    description,
     async () => {
-      const found = await look();
+      const found = await poll();
       if (found === undefined) await clock.sleep(1000);
       return found;
     },
@@ -46,22 +52,22 @@ export const patiently = <Found>(
   );
 
 export const card = "04A1B2C3";
-/** The site's own, for boxes without a screen. */
+/** Setup code that the site supplies on a USB stick, for boxes without a screen. */
 export const stickCode = "QUACK-73946";
 export const stickLabel = "SITE";
 export const password = "a long password";
 
-export const papers = async (site: Site): Promise<number> =>
+export const countPrintedSides = async (site: Site): Promise<number> =>
   (await readFile(site.paper, "utf8").catch(() => "")).split("\n").filter((line) => line !== "").length;
 
-/** Starts the box for the first time, and sets it up with a stick. */
-export async function meet({ machine, box, say }: Site): Promise<void> {
-  await box.waitUntilUp(patienceMs);
+/** Waits for the box's first boot, and configures it with a USB stick. */
+export async function completeFirstBoot({ machine, box, say }: Site): Promise<void> {
+  await box.waitUntilUp(vmTimeoutMs);
   say(
     `first start: the box answers ${((clock.monotonic() - machine.startedAt) / 1000).toFixed(0)} s after power on`,
   );
   await machine.plugStick(stickLabel);
-  await machine.waitForConsole(new RegExp(`type this code: ${stickCode}`), patienceMs);
+  await machine.waitForConsole(new RegExp(`type this code: ${stickCode}`), vmTimeoutMs);
   say("a stick that is plugged in sets its language and its code");
   await machine.pullStick();
 }
@@ -75,23 +81,26 @@ export async function claim({ box, say }: Site): Promise<void> {
   );
 }
 
-/** Types a card's number while no program reads the keyboard: the text console would show every key that reached it. */
-export async function typeUnheard({ machine, say }: Site): Promise<void> {
-  const still = await patiently("a still screen", async () => {
+/**
+ * Types a card number while no program reads the keyboard, to check that the keys do not reach the text
+ * console, which would display them.
+ */
+export async function checkKeysAreHidden({ machine, say }: Site): Promise<void> {
+  const still = await pollSlowly("a still screen", async () => {
     const before = await machine.screen();
     await clock.sleep(8_000);
     return before.equals(await machine.screen()) ? before : undefined;
   });
   await machine.type(`${card.toLowerCase()}\n`);
   await clock.sleep(1_000);
-  await machine.picture(join(pictures, "vm-no-terminal.png"));
+  await machine.picture(join(screenshotFolder, "vm-no-terminal.png"));
   assert.ok(still.equals(await machine.screen()), "keys of the reader are on the screen");
   say("keys of a reader do not reach the console");
 }
 
-/** Signs in to a machine that was kept. */
-export async function comeBack({ box }: Site): Promise<void> {
-  await box.waitUntilUp(patienceMs);
+/** Signs in to a machine that was kept from an earlier run. */
+export async function signInToKeptMachine({ box }: Site): Promise<void> {
+  await box.waitUntilUp(vmTimeoutMs);
   await box.sendRequest("POST /api/v1/session", { login: "ada", password });
 }
 
@@ -103,7 +112,10 @@ export const terminals = `
     - { driver: cctalk, port: "${coinPort}" }
 `;
 
-/** This host is a computer whose users are believed: only their documents come out by the card alone. */
+/**
+ * Opens the queue with this host as a trusted sender, because only trusted users' documents print with a card
+ * tap alone.
+ */
 const openQueue = (box: RemoteBox): Promise<unknown> =>
   box.sendRequest("PUT /api/v1/queues/school", {
     mode: "pull",
@@ -113,10 +125,15 @@ const openQueue = (box: RemoteBox): Promise<unknown> =>
     trustedComputers: [hostAddress],
   });
 
-/** A printer, a price, a queue, and Amélie with a card and five euros; a reader that types like a keyboard, and a coin acceptor. */
-export async function furnish({ machine, box, say, printerPort }: Site): Promise<void> {
+/**
+ * Sets up a printer, a price, a queue, Amélie with a card and five euros, a keyboard-style card reader and a
+ * coin acceptor.
+ */
+export async function furnishVmBox({ machine, box, say, printerPort }: Site): Promise<void> {
   await box.sendRequest("PUT /api/v1/prices/default", { mono: 500, color: 2000 });
-  await box.sendRequest("PUT /api/v1/printers/hall", { uri: `ipp://${hostAddress}:${printerPort}/ipp/print` });
+  await box.sendRequest("PUT /api/v1/printers/hall", {
+    uri: `ipp://${hostAddress}:${printerPort}/ipp/print`,
+  });
   await openQueue(box);
   await box.sendRequest("POST /api/v1/users", { login: "amelie", name: "Amélie", limited: true });
   await box.sendRequest("POST /api/v1/users/amelie/cards", { number: card });
@@ -133,14 +150,18 @@ export async function furnish({ machine, box, say, printerPort }: Site): Promise
       .catch(() => ({ devices: [] }));
     return devices.length === 2 && devices.every(({ state }) => state === "ready") ? true : undefined;
   };
-  await patiently("the reader and the coin acceptor", ready);
-  await machine.picture(join(pictures, "vm-claimed.png"));
+  await pollSlowly("the reader and the coin acceptor", ready);
+  await machine.picture(join(screenshotFolder, "vm-claimed.png"));
   say("a printer, a price, a person, a reader that types like a keyboard, and a coin acceptor");
 }
 
-export async function send({ ports }: Site, title = "Homework", name = "document-a4.pdf"): Promise<number> {
-  const document = await readFile(`${await fixtures([name])}/${name}`);
-  // A document that comes in pieces may take longer.
+export async function sendDocument(
+  { ports }: Site,
+  title = "Homework",
+  name = "document-a4.pdf",
+): Promise<number> {
+  const document = await readFile(`${await generateFixtures([name])}/${name}`);
+  // Send the document as a stream, because `printJob` gives streams a longer timeout.
   const pieces = (async function* () {
     yield document;
   })();
@@ -154,11 +175,11 @@ export async function send({ ports }: Site, title = "Homework", name = "document
   );
 }
 
-/** Sends a Word document, whose page LibreOffice counts. */
+/** Sends a Word document, whose pages LibreOffice counts. */
 export async function sendWord(site: Site): Promise<void> {
   const title = "Letter";
-  await send(site, title, "preview.docx");
-  await patiently("its page", async () => {
+  await sendDocument(site, title, "preview.docx");
+  await pollSlowly("its page", async () => {
     const { jobs } = await site.box.sendRequest<{ jobs: { title: string; impressions?: number }[] }>(
       "GET /api/v1/jobs?held=true",
     );
@@ -167,83 +188,96 @@ export async function sendWord(site: Site): Promise<void> {
   site.say("a Word document is counted");
 }
 
-/** Time after which people hold their card up once more. */
+/** Time after which the card is presented again. */
 const showAgainMs = 30_000;
 
-/** Types the card's number until something comes of it: on a busy computer a key may be too late for its number. */
+/**
+ * Types the card's number until it has an effect. On a busy host, a key may arrive too late to count as part
+ * of the number.
+ */
 async function showCard(
   machine: Machine,
-  what: string,
-  look: () => Promise<true | undefined>,
+  description: string,
+  poll: () => Promise<true | undefined>,
 ): Promise<void> {
   let shownAt = Number.NEGATIVE_INFINITY;
-  await patiently(what, async () => {
+  await pollSlowly(description, async () => {
     if (clock.monotonic() > shownAt + showAgainMs) {
       shownAt = clock.monotonic();
       await machine.type(`${card.toLowerCase()}\n`);
     }
-    return look();
+    return poll();
   });
 }
 
-/** Prints with a card, whose number is in no log. The monitor shows the terminal. */
+/** Prints with a card, and checks that its number is in no log and that the monitor shows the terminal. */
 export async function printWithCard(site: Site): Promise<void> {
   const { machine, box, say } = site;
-  const before = await papers(site);
-  await send(site);
-  await patiently("its price", async () => {
+  const before = await countPrintedSides(site);
+  await sendDocument(site);
+  await pollSlowly("its price", async () => {
     const { jobs } = await box.sendRequest<{ jobs: { price?: unknown }[] }>("GET /api/v1/jobs?held=true");
     return jobs.every(({ price }) => price !== undefined) ? true : undefined;
   });
   const idle = await machine.screen();
-  await showCard(machine, "paper", async () => ((await papers(site)) > before ? true : undefined));
+  await showCard(machine, "paper", async () => ((await countPrintedSides(site)) > before ? true : undefined));
   assert.doesNotMatch(await machine.console(), new RegExp(card, "i"));
-  await patiently(
+  await pollSlowly(
     "the visit on the monitor",
     async () => (idle.equals(await machine.screen()) ? undefined : true),
     60_000,
   );
-  await machine.picture(join(pictures, "vm-terminal.png"));
+  await machine.picture(join(screenshotFolder, "vm-terminal.png"));
   say("a card at the reader prints the document, the monitor tells it, and no log has its number");
 }
 
-/** The slot opens for whoever shows a card, and the coin becomes credit. */
+/** Checks that the coin slot opens after a card tap, and that the coin becomes credit. */
 export async function insertCoin({ machine, box, coins, say }: Site): Promise<void> {
-  const state = async () => (await box.sendRequest<{ state: string }>("GET /api/v1/terminals/hall/screen")).state;
-  const balance = async () => (await box.sendRequest<{ balance: number }>("GET /api/v1/users/amelie")).balance;
+  const state = async () =>
+    (await box.sendRequest<{ state: string }>("GET /api/v1/terminals/hall/screen")).state;
+  const balance = async () =>
+    (await box.sendRequest<{ balance: number }>("GET /api/v1/users/amelie")).balance;
   let taken = 0;
   const insert = (): boolean => {
     const isTaken = coins.insert(200);
     if (isTaken) taken++;
     return isTaken;
   };
-  await patiently("the end of the visit before", async () => ((await state()) === "idle" ? true : undefined));
+  await pollSlowly("the end of the visit before", async () =>
+    (await state()) === "idle" ? true : undefined,
+  );
   const before = await balance();
-  await patiently("the slot to close", async () => (insert() ? undefined : true));
+  await pollSlowly("the slot to close", async () => (insert() ? undefined : true));
   await showCard(machine, "the slot to take 2 euros", async () => (insert() ? true : undefined));
-  await patiently("credit for it", async () =>
+  await pollSlowly("credit for it", async () =>
     (await balance()) === before + taken * 20_000 ? true : undefined,
   );
   say("a coin of 2 euros in the acceptor is 2 euros of credit");
 }
 
-/** The screen of an image made with `--touch` shows the first terminal by itself: a digit that is touched reaches the box. */
+/**
+ * Checks that an image built with `--touch` shows the first terminal automatically, and that a touched digit
+ * reaches the box.
+ */
 export async function touchScreen({ machine, box, say }: Site): Promise<void> {
   const five = { x: 0.79, y: 0.47 } as const;
-  await patiently("the touch screen", async () => {
+  await pollSlowly("the touch screen", async () => {
     await clock.sleep(10_000);
-    await machine.picture(join(pictures, "vm-touch.png"));
+    await machine.picture(join(screenshotFolder, "vm-touch.png"));
     await machine.touch(five.x, five.y);
     await clock.sleep(2_000);
     return (await box.sendRequest<{ state: string }>("GET /api/v1/terminals/hall/screen")).state === "idle"
       ? undefined
       : true;
   });
-  await machine.picture(join(pictures, "vm-touched.png"));
+  await machine.picture(join(screenshotFolder, "vm-touched.png"));
   say("the touch screen shows the terminal, and takes a digit");
 }
 
-/** Fixes the address that the box has, as the console does: a browser that finds it there confirms it. */
+/**
+ * Makes the box's current address static, as the console does, and confirms the change from a browser at that
+ * address.
+ */
 export async function setNetwork({ box, say }: Site): Promise<void> {
   const fixed = { address: "10.0.2.15", prefix: 24, gateway: hostAddress };
   const { confirm } = await box.sendRequest<{ confirm: { page: string } }>("PUT /api/v1/network", {
@@ -257,19 +291,24 @@ export async function setNetwork({ box, say }: Site): Promise<void> {
       () => true as const,
       () => undefined,
     );
-  await patiently("the box at its fixed address", confirmed);
+  await pollSlowly("the box at its fixed address", confirmed);
   say("a fixed address, confirmed from there");
 }
 
-/** Puts the box into a VLAN that the switch does not have: its frames are tagged, and without a confirmation it comes back. */
-export async function loseInVlan({ machine, box, folder, say }: Site): Promise<void> {
+/**
+ * Moves the box into a VLAN that the switch does not have. Checks that its frames are tagged, and that it
+ * rolls back without a confirmation.
+ */
+export async function checkVlanRollback({ machine, box, folder, say }: Site): Promise<void> {
   const file = join(folder, "cable.pcap");
   await machine.recordCable(file);
   const fixed = { address: "10.0.42.15", prefix: 24, gateway: "10.0.42.1" };
   await box.sendRequest("PUT /api/v1/network", { fixed, vlan: 42, nameServers: [], timeServers: [] });
-  // QEMU's address for the network card as the sender, then the tag of 802.1Q.
+  // The MAC address of QEMU's network card as the source, followed by the 802.1Q tag.
   const tagged = Buffer.from("5254001234568100002a", "hex");
-  await patiently("a tagged frame", async () => ((await readFile(file)).includes(tagged) ? true : undefined));
-  await box.waitUntilUp(patienceMs);
+  await pollSlowly("a tagged frame", async () =>
+    (await readFile(file)).includes(tagged) ? true : undefined,
+  );
+  await box.waitUntilUp(vmTimeoutMs);
   say("a VLAN tags its frames, and the former address comes back where no browser confirms the new one");
 }

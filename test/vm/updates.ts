@@ -1,13 +1,19 @@
-// Updates of a box in a virtual machine: one that works stays, one that is broken gives way to the former system, and a foreign one is refused.
+// Tests updates of a box in a virtual machine: a working one stays, a broken one rolls back, and one signed
+// by a foreign key is refused.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash, createPrivateKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import about from "../../package.json" with { type: "json" };
 import { defined } from "../../daemon/domain/defined.ts";
-import { headerIn, headerOf, openBundle, type Release } from "../../daemon/update-format/bundle.ts";
-import { patienceMs, patiently, type Site } from "./site.ts";
+import {
+  openBundle,
+  parseUnverifiedHeader,
+  type Release,
+  signUpdateHeader,
+} from "../../daemon/update-format/bundle.ts";
+import about from "../../package.json" with { type: "json" };
+import { pollSlowly, type Site, vmTimeoutMs } from "./site.ts";
 
 const work = join(import.meta.dirname, "../../.image");
 
@@ -19,11 +25,11 @@ interface UpdateAnswer {
   };
 }
 
-/** A system, signed as a release of the image's own edition. */
-function signed(system: Buffer, release: Release, key: KeyObject): Buffer {
+/** Signs a system image as a release of the image's own edition. */
+function signSystem(system: Buffer, release: Release, key: KeyObject): Buffer {
   const sha256 = createHash("sha256").update(system).digest("hex");
   return Buffer.concat([
-    headerOf({ ...release, architecture: "x64", bytes: system.length, sha256 }, key),
+    signUpdateHeader({ ...release, architecture: "x64", bytes: system.length, sha256 }, key),
     system,
   ]);
 }
@@ -32,8 +38,8 @@ export async function tryUpdates(site: Site): Promise<void> {
   const { image, box, say, folder } = site;
   const key = createPrivateKey(await readFile(join(work, "update-key.pem")));
   const bundle = await readFile(image.replace(/\.img$/, ".update"));
-  const { built = 0, edition } = headerIn(bundle) ?? {};
-  /** Some seconds newer than the image, or older. */
+  const { built = 0, edition } = parseUnverifiedHeader(bundle) ?? {};
+  /** Builds a release that is `seconds` newer than the image, or older if negative. */
   const later = (seconds: number): Release => ({
     version: about.version,
     built: built + seconds,
@@ -46,28 +52,28 @@ export async function tryUpdates(site: Site): Promise<void> {
   await assert.rejects(
     box.sendRequest(
       "POST /api/v1/update",
-      signed(system.subarray(0, 5000), later(1), generateKeyPairSync("ed25519").privateKey),
+      signSystem(system.subarray(0, 5000), later(1), generateKeyPairSync("ed25519").privateKey),
     ),
     /signature/,
   );
   await assert.rejects(
-    box.sendRequest("POST /api/v1/update", signed(system.subarray(0, 5000), later(-1), key)),
+    box.sendRequest("POST /api/v1/update", signSystem(system.subarray(0, 5000), later(-1), key)),
     /older/,
   );
   say("an unsigned update and an older one are refused");
 
   const trialMinutes = (minutes: string) =>
     box.sendRequest("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
-  // Under emulation a box starts in a minute, and on a busy computer in five.
+  // Extend the trial period, because an emulated box takes a minute to start, or five on a busy host.
   await trialMinutes("8");
-  await box.sendRequest("POST /api/v1/update", signed(system, later(1), key));
-  await result(site, built + 1, "installed");
+  await box.sendRequest("POST /api/v1/update", signSystem(system, later(1), key));
+  await waitForUpdateResult(site, built + 1, "installed");
   say("an update runs in the other slot, and stays");
 
   await trialMinutes("1");
   const broken = join(folder, "broken.squashfs");
   const packing = ["-comp", "gzip", "-Xcompression-level", "1", "-no-xattrs", "-quiet", "-no-progress"];
-  // This system starts, and its box does not. The rest is left out to be quicker.
+  // Build a system that boots but whose box does not start. The other paths are left out for speed.
   const lacking = [
     "lib/quoin/daemon/main.js",
     "lib/quoin/node_modules",
@@ -87,19 +93,21 @@ export async function tryUpdates(site: Site): Promise<void> {
     "-e",
     ...lacking.map((each) => `usr/${each}`),
   ]);
-  await box.sendRequest("POST /api/v1/update", signed(await readFile(broken), later(2), key));
+  await box.sendRequest("POST /api/v1/update", signSystem(await readFile(broken), later(2), key));
   await rm(broken);
-  say(`a broken one gives way: ${await result(site, built + 2, "went-back")}`);
+  say(`a broken one gives way: ${await waitForUpdateResult(site, built + 2, "went-back")}`);
 }
 
-/** Waits through the restarts of the machine. */
-function result({ box }: Site, built: number, state: string): Promise<string> {
+/** Waits, across the machine's reboots, until the update has ended in `state`. */
+function waitForUpdateResult({ box }: Site, built: number, state: string): Promise<string> {
   const look = async (): Promise<string | undefined> => {
-    const { last } = await box.sendRequest<UpdateAnswer>("GET /api/v1/update").catch((): UpdateAnswer => ({}));
+    const { last } = await box
+      .sendRequest<UpdateAnswer>("GET /api/v1/update")
+      .catch((): UpdateAnswer => ({}));
     if (last?.release?.built !== built * 1000 || last.state === "writing" || last.state === "trying")
       return undefined;
     assert.equal(last.state, state, last.sentence);
     return last.sentence;
   };
-  return patiently(`the update to be ${state}`, look, 2 * patienceMs);
+  return pollSlowly(`the update to be ${state}`, look, 2 * vmTimeoutMs);
 }

@@ -1,20 +1,25 @@
-// Tests the console's page of the API: French wherever the contract is English, examples that a shell runs, a search by every word.
+// Tests the console's API page: the contract's English texts have French translations, the examples run in a
+// shell, and every word is searchable.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import type { ApiDocument } from "../../daemon/http/openapi-document.ts";
-import { openapi } from "../../daemon/http/openapi.ts";
-import { exampleOf } from "../../webui/admin/integrations/api-reference/example.ts";
-import { type Call, callsBySubject, range } from "../../webui/admin/integrations/api-reference/reading.ts";
-import { browser, furnished } from "../daemon/http/asking.ts";
-import { needs } from "../setup/tools.ts";
 import { contract } from "../../daemon/contract.ts";
+import { buildOpenApiDocument } from "../../daemon/http/openapi.ts";
+import type { ApiDocument } from "../../daemon/http/openapi-document.ts";
+import { buildCurlExample } from "../../webui/admin/integrations/api-reference/example.ts";
+import {
+  type Call,
+  findCallsBySubject,
+  formatRange,
+} from "../../webui/admin/integrations/api-reference/openapi.ts";
+import { signInBrowser, startFurnishedApi } from "../daemon/http/api-fixture.ts";
+import { needs } from "../setup/tools.ts";
 
-const document = JSON.parse(JSON.stringify(openapi(contract, "0.1.0"))) as ApiDocument;
-const all = callsBySubject(document, "", () => "").flatMap(({ calls }) => calls);
+const document = JSON.parse(JSON.stringify(buildOpenApiDocument(contract, "0.1.0"))) as ApiDocument;
+const all = findCallsBySubject(document, "", () => "").flatMap(({ calls }) => calls);
 
 function callOf(name: string): Call {
   const found = all.find((call) => call.name === name);
@@ -22,11 +27,11 @@ function callOf(name: string): Call {
   return found;
 }
 
-const french = openapi(contract, "0.1.0", "fr");
+const french = buildOpenApiDocument(contract, "0.1.0", "fr");
 
 /** Notes on the fields of all requests and answers, in the order of the description. */
 function listNotes(description: ApiDocument): string[] {
-  const calls = callsBySubject(description, "", () => "").flatMap(({ calls }) => calls);
+  const calls = findCallsBySubject(description, "", () => "").flatMap(({ calls }) => calls);
   const notes: string[] = [];
   const gather = (part: unknown): void => {
     if (typeof part !== "object" || part === null) return;
@@ -50,13 +55,13 @@ test("every note on a field, and every summary, has its French", () => {
     listNotes(french).filter((note) => english.has(note)),
     [],
   );
-  for (const { name, summary } of callsBySubject(french, "", () => "").flatMap(({ calls }) => calls))
+  for (const { name, summary } of findCallsBySubject(french, "", () => "").flatMap(({ calls }) => calls))
     assert.doesNotMatch(summary, /\.$|^\p{Ll}/u, name);
 });
 
 test("calls are found by any of their words, in any order, without accents", () => {
   const found = (search: string): string[] =>
-    callsBySubject(french, search, ({ summary }) => summary).flatMap(({ calls }) =>
+    findCallsBySubject(french, search, ({ summary }) => summary).flatMap(({ calls }) =>
       calls.map(({ name }) => name),
     );
   assert.deepEqual(found("recrediter"), ["POST /api/v1/users/{login}/top-ups"]);
@@ -67,13 +72,13 @@ test("calls are found by any of their words, in any order, without accents", () 
 test("bounds are told where they bound something", () => {
   assert.deepEqual(
     [
-      range(1, 200),
-      range(0, 9),
-      range(undefined, 5),
-      range(2, undefined),
-      range(4, 4),
-      range(0, undefined),
-      range(-1e13, 1e13),
+      formatRange(1, 200),
+      formatRange(0, 9),
+      formatRange(undefined, 5),
+      formatRange(2, undefined),
+      formatRange(4, 4),
+      formatRange(0, undefined),
+      formatRange(-1e13, 1e13),
     ],
     ["1–200", "0–9", "≤ 5", "≥ 2", "4", undefined, undefined],
   );
@@ -82,7 +87,7 @@ test("bounds are told where they bound something", () => {
 test("every example names all that must be shown, in the way the page itself came", () => {
   for (const call of all) {
     for (const origin of ["http://box:8080", "https://box.example:8443"]) {
-      const text = exampleOf(document, call, origin);
+      const text = buildCurlExample(document, call, origin);
       assert.doesNotMatch(text, /[{]\w+[}]'|undefined|\[object/, text);
       const who = call["x-quoin-who"];
       assert.equal(text.includes("QUOIN_TOKEN"), who === "operator", text);
@@ -102,14 +107,14 @@ test("every example names all that must be shown, in the way the page itself cam
 });
 
 test("a shell runs the examples as they stand", { skip: needs("curl") }, async () => {
-  await using it = await furnished();
-  const amelie = await browser(it, "amelie");
+  await using it = await startFurnishedApi();
+  const amelie = await signInBrowser(it, "amelie");
   const { headers = {} } = amelie as { headers?: Record<string, string> };
   await writeFile(join(it.data, "document.pdf"), "%PDF-1.4\n");
   const run = async (name: string): Promise<unknown> => {
     const { stdout } = await promisify(execFile)(
       "sh",
-      ["-c", exampleOf(document, callOf(name), it.api.addresses.http)],
+      ["-c", buildCurlExample(document, callOf(name), it.api.addresses.http)],
       {
         cwd: it.data,
         env: {
@@ -124,9 +129,9 @@ test("a shell runs the examples as they stand", { skip: needs("curl") }, async (
     return JSON.parse(stdout.split("\n")[0] ?? "");
   };
   const answer = async (name: string, path: string): Promise<unknown> => {
-    const said = (await run(name)) as Record<string, unknown>;
-    assert.ok(path in said, `${name}: ${JSON.stringify(said)}`);
-    return said[path];
+    const response = (await run(name)) as Record<string, unknown>;
+    assert.ok(path in response, `${name}: ${JSON.stringify(response)}`);
+    return response[path];
   };
   assert.equal(await answer("GET /api/v1/users/{login}", "login"), "amelie");
   assert.equal(await answer("POST /api/v1/users/{login}/top-ups", "balance"), 50_000);

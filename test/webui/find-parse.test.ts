@@ -1,7 +1,8 @@
-// Tests typed commands of the console: the act, whom, how much, why; and the missing part of incomplete ones.
+// Tests parsing commands typed into the console's search: action, user, amount and reason, and the missing
+// part of an incomplete one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readWish, type Verbs, type ParsedCommand } from "../../webui/admin/find/parse.ts";
+import { type ParsedCommand, parseCommand, type Verbs } from "../../webui/admin/find/parse.ts";
 
 const french: Verbs = {
   why: ["pourquoi"],
@@ -24,7 +25,7 @@ const topUp = (who: string, amount: number, reason = ""): ParsedCommand => ({
 });
 
 test("an amount is read as people type it, and what follows is the reason", () => {
-  const said: Record<string, ParsedCommand> = {
+  const cases: Record<string, ParsedCommand> = {
     "recharger amelie 5": topUp("amelie", 50_000),
     "recharger amelie 5,50": topUp("amelie", 55_000),
     "recharger amelie 5.50": topUp("amelie", 55_000),
@@ -35,30 +36,31 @@ test("an amount is read as people type it, and what follows is the reason", () =
     "recharger 1042 5": topUp("1042", 50_000),
     "  recharger   amelie   5  ": topUp("amelie", 50_000),
   };
-  for (const [typed, wish] of Object.entries(said)) assert.deepEqual(readWish(french, typed), wish, typed);
-  assert.deepEqual(readWish(english, "top up amelie 5 cash desk"), topUp("amelie", 50_000, "cash desk"));
+  for (const [typed, wish] of Object.entries(cases))
+    assert.deepEqual(parseCommand(french, typed), wish, typed);
+  assert.deepEqual(parseCommand(english, "top up amelie 5 cash desk"), topUp("amelie", 50_000, "cash desk"));
 });
 
 test("a job is released by its number, where somebody wants it, or deleted", () => {
-  assert.deepEqual(readWish(french, "libérer 1042"), { act: "release", number: "1042", printer: "" });
-  assert.deepEqual(readWish(french, "liberer 1042 hall"), {
+  assert.deepEqual(parseCommand(french, "libérer 1042"), { act: "release", number: "1042", printer: "" });
+  assert.deepEqual(parseCommand(french, "liberer 1042 hall"), {
     act: "release",
     number: "1042",
     printer: "hall",
   });
-  assert.deepEqual(readWish(french, "supprimer 7 en double"), {
+  assert.deepEqual(parseCommand(french, "supprimer 7 en double"), {
     act: "delete",
     number: "7",
     reason: "en double",
   });
-  assert.deepEqual(readWish(french, "supprimer 7"), { act: "delete", lacks: "reason", typed: "" });
-  assert.deepEqual(readWish(french, "pourquoi amelie"), { act: "why", who: "amelie" });
+  assert.deepEqual(parseCommand(french, "supprimer 7"), { act: "delete", lacks: "reason", typed: "" });
+  assert.deepEqual(parseCommand(french, "pourquoi amelie"), { act: "why", who: "amelie" });
   assert.deepEqual(
-    readWish(french, "supprimer 7@Nord double"),
+    parseCommand(french, "supprimer 7@Nord double"),
     { act: "delete", number: "7@Nord", reason: "double" },
     "as the list names another box's",
   );
-  assert.deepEqual(readWish(english, "release 1042"), { act: "release", number: "1042", printer: "" });
+  assert.deepEqual(parseCommand(english, "release 1042"), { act: "release", number: "1042", printer: "" });
 });
 
 test("what is missing, or is no amount or number, is named", () => {
@@ -76,12 +78,12 @@ test("what is missing, or is no amount or number, is named", () => {
     "supprimer 10 42": "number-wrong",
   };
   for (const [typed, what] of Object.entries(lacks)) {
-    const wish = readWish(french, typed);
+    const wish = parseCommand(french, typed);
     assert.equal(wish && "lacks" in wish && wish.lacks, what, typed);
   }
 });
 
 test("a name that begins like an act is no act", () => {
   for (const typed of ["", "recharger", "rechargerie 5", "libérateur 3", "amelie 5", "5"])
-    assert.equal(readWish(french, typed), undefined, typed);
+    assert.equal(parseCommand(french, typed), undefined, typed);
 });

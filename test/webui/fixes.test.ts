@@ -1,16 +1,18 @@
-// Tests that the console leads from every finding of a running box to a page that exists, or a command to copy.
+// Tests that every finding in the console links to an existing page or offers a command to copy.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { ask, served } from "../daemon/http/asking.ts";
+import { requestApi, startTestApi } from "../daemon/http/api-fixture.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
 const { pages, findFix } = await loadConsolePages();
 const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
-/** Codes as the files in `daemon/features/system/findings/` yield them; the clock's by why it is not trusted. */
+/**
+ * Codes as the files in `daemon/features/system/findings/` yield them; the clock's by why it is not trusted.
+ */
 async function codes(): Promise<string[]> {
   const folder = "daemon/features/system/findings";
   const files = (await readdir(join(root, folder))).map((name) => join(folder, name));
@@ -26,7 +28,7 @@ async function codes(): Promise<string[]> {
 }
 
 test("every finding has a page of the console or a command", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     const device = {
       name: "hall/reader",
       kind: "reader",
@@ -36,7 +38,7 @@ test("every finding has a page of the console or a command", async () => {
     } as const;
     box.status = { engines: [], sandbox: "none", devices: [device] };
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings");
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/findings");
   const commands = new Map<string, string>(
     json.findings.flatMap(({ code, command }: { code: string; command?: string }) =>
       command === undefined ? [] : [[code, command]],
@@ -47,7 +49,7 @@ test("every finding has a page of the console or a command", async () => {
     "no-engine": "apt install poppler-utils",
     "sandbox-none": "apt install util-linux",
   });
-  // Codes of the same kind that never occur together.
+  // Add the codes that cannot appear here, because they never occur together with others of their kind.
   for (const code of ["no-poppler", "sandbox-limits"]) commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);
@@ -58,7 +60,7 @@ test("every finding has a page of the console or a command", async () => {
 test("each of those pages is one of the console's", async () => {
   for (const code of await codes()) {
     const path = findFix(code, "hall")?.at.split("?")[0];
-    // A person's page is below the list of people.
+    // Map a user's page to the user list, which is its parent route.
     const listed = path?.replace(/^(\/admin\/accounts)\/.*/, "$1");
     assert.ok(listed === undefined || pages.some(({ at }) => at === listed), `${code} leads to ${listed}`);
   }

@@ -1,26 +1,27 @@
-// Tests the manual: one book in two languages, every place that a page opens, every picture there and small, nothing that runs.
+// Tests the manual: both languages have the same structure, every help link has a target, every picture
+// exists and is small, and there is no executable content.
 import assert from "node:assert/strict";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { languages } from "../../daemon/words/index.ts";
-import { helpOfStep } from "../../webui/admin/system/first-run/help.ts";
-import { picturesOf, readBook } from "../../webui/help/book.ts";
+import { helpByStep } from "../../webui/admin/system/first-run/help.ts";
+import { picturesFolderOf, readManual } from "../../webui/help/book.ts";
 import { chapters } from "../../webui/help/chapters.ts";
-import { best, plain } from "../../webui/help/find.ts";
+import { findBestHeadings, toSearchWords } from "../../webui/help/find.ts";
 import { renderChapter } from "../../webui/help/render.ts";
 import { typeset } from "../../webui/help/typography.ts";
-import { kioskHelp } from "../../webui/kiosk/help-of.ts";
-import { helpOf as portalHelp, trustHelp } from "../../webui/portal/help.ts";
-import { made, withReference } from "../manual/made.ts";
+import { kioskHelp } from "../../webui/kiosk/screen-help.ts";
+import { helpByTab, trustHelp } from "../../webui/portal/help.ts";
+import { referenceGenerators, withReference } from "../manual/references.ts";
 import { shots } from "../manual/shots.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
 const help = join(import.meta.dirname, "../../webui/help");
-const [fr, en] = await Promise.all([readBook("fr"), readBook("en")]);
+const [fr, en] = await Promise.all([readManual("fr"), readManual("en")]);
 const { pages, records, findHelp } = await loadConsolePages();
-/** Beyond it a box's image and a clone grow for no reader's good. */
-const mostPictureBytes = 4_000_000;
+/** Size limit for the pictures, which every clone and appliance image has to carry. */
+const maxPictureBytes = 4_000_000;
 
 test("both languages have the same chapters, headings, pictures and links, and no file that is no chapter", async () => {
   for (const id of chapters) {
@@ -46,19 +47,19 @@ test("every page of the console, tab of the portal and screen of the kiosk opens
       ...headings.map((heading) => `${id}#${heading.id}`),
     ]),
   );
-  const asked = [
+  const linked = [
     ...[...pages, ...records].map((page) => page.help),
     "roles#administrators",
     "first-run",
-    ...helpOfStep,
-    ...Object.values(portalHelp),
+    ...helpByStep,
+    ...Object.values(helpByTab),
     trustHelp,
     "portal#sign-in",
     ...Object.values(kioskHelp).map(({ place }) => place),
     ...[...fr.chapters.values()].flatMap(({ links }) => links),
   ];
   assert.deepEqual(
-    asked.filter((place) => !places.has(place)),
+    linked.filter((place) => !places.has(place)),
     [],
   );
 });
@@ -81,15 +82,15 @@ test("each picture that a chapter shows is taken in both languages with what its
   );
   let bytes = 0;
   for (const language of languages) {
-    const files = await readdir(picturesOf(language));
+    const files = await readdir(picturesFolderOf(language));
     assert.deepEqual(
       files.toSorted(),
       shots.flatMap(({ name }) => [`${name}.txt`, `${name}.webp`]).toSorted(),
       "npm run manual",
     );
-    for (const file of files) bytes += (await stat(join(picturesOf(language), file))).size;
+    for (const file of files) bytes += (await stat(join(picturesFolderOf(language), file))).size;
   }
-  assert.ok(bytes <= mostPictureBytes, `${bytes} bytes of pictures`);
+  assert.ok(bytes <= maxPictureBytes, `${bytes} bytes of pictures`);
   for (const book of [fr, en])
     for (const { url, width, height } of book.pictures) {
       assert.match(url, /^\/help\/pictures\/(fr|en)\/[\w-]+\.[0-9a-f]{10}\.webp$/);
@@ -102,7 +103,7 @@ test("each picture that a chapter shows is taken in both languages with what its
 
 test("the references of commands and settings are what the product says of itself", async () => {
   for (const language of languages)
-    for (const [chapter, make] of Object.entries(made)) {
+    for (const [chapter, make] of Object.entries(referenceGenerators)) {
       const text = await readFile(join(help, language, `${chapter}.md`), "utf8");
       assert.match(text, /\{#reference\}/);
       assert.equal(
@@ -143,9 +144,10 @@ test("a search finds headings before texts, without accents, in every chapter, a
       words: heading.words,
     })),
   );
-  const find = (text: string) => best(entries, plain(text).split(" ").filter(Boolean)).map(({ at }) => at);
+  const find = (text: string) =>
+    findBestHeadings(entries, toSearchWords(text).split(" ").filter(Boolean)).map(({ at }) => at);
   assert.equal(find("etalonner")[0], "printers#calibrate");
   assert.ok(find("carte perdue").includes("what-to-do#lost-card"));
   assert.deepEqual(find("zzzz"), []);
-  assert.deepEqual(best(entries, []), []);
+  assert.deepEqual(findBestHeadings(entries, []), []);
 });

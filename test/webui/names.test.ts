@@ -1,7 +1,7 @@
-// Tests names of printers and queues, typed as people write them.
+// Tests converting typed printer and queue names into URL-safe ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inOrder, nameFor, printerAddress } from "../../webui/shared/names.ts";
+import { sortByName, toPrinterUri, toUrlName } from "../../webui/shared/names.ts";
 
 test("a name becomes one that can stand in an address, and one that can stays", () => {
   for (const [typed, name] of [
@@ -11,12 +11,12 @@ test("a name becomes one that can stand in an address, and one that can stays", 
     ["hp-2.b_c", "hp-2.b_c"],
     ["教室", ""],
   ] as const)
-    assert.equal(nameFor(typed), name);
+    assert.equal(toUrlName(typed), name);
 });
 
 test("where a printer is, is enough of an address; what says more stays", () => {
-  assert.equal(printerAddress(" 192.0.2.20 "), "ipp://192.0.2.20/ipp/print");
-  assert.equal(printerAddress("hp-hall.local:631"), "ipp://hp-hall.local:631/ipp/print");
+  assert.equal(toPrinterUri(" 192.0.2.20 "), "ipp://192.0.2.20/ipp/print");
+  assert.equal(toPrinterUri("hp-hall.local:631"), "ipp://hp-hall.local:631/ipp/print");
   for (const whole of [
     "",
     "ipps://hall/ipp/print",
@@ -25,10 +25,10 @@ test("where a printer is, is enough of an address; what says more stays", () => 
     "socket://192.0.2.20",
     "192.0.2.20:9100",
   ])
-    assert.equal(printerAddress(whole), whole);
+    assert.equal(toPrinterUri(whole), whole);
 });
 
 test("printers stand in the order of their rooms", () => {
-  const names = inOrder(["salle-10", "salle-9", "hall"].map((name) => ({ name }))).map(({ name }) => name);
+  const names = sortByName(["salle-10", "salle-9", "hall"].map((name) => ({ name }))).map(({ name }) => name);
   assert.deepEqual(names, ["hall", "salle-9", "salle-10"]);
 });

@@ -1,15 +1,17 @@
-// Tests the sentence about an undo that came too late.
+// Tests the message for an undo that came too late.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { notUndone } from "../../webui/admin/parts/outcome.ts";
 import { say } from "../../daemon/words/index.ts";
+import { describeUndoFailures } from "../../webui/admin/parts/outcome.ts";
 
 test("an undo that was refused for one job names it; one that brought back everything says nothing", () => {
-  const words: Parameters<typeof notUndone>[0] = { say: (key, ...values) => say("en", key, ...values) };
+  const words: Parameters<typeof describeUndoFailures>[0] = {
+    say: (key, ...values) => say("en", key, ...values),
+  };
   const lost = { id: "2", name: "Essay", sentence: "This job is no longer waiting." };
-  assert.equal(notUndone(words, [{ done: ["1"], failed: [] }]), undefined);
+  assert.equal(describeUndoFailures(words, [{ done: ["1"], failed: [] }]), undefined);
   assert.match(
-    notUndone(words, [
+    describeUndoFailures(words, [
       { done: ["1"], failed: [] },
       { done: [], failed: [lost] },
     ]) ?? "",

@@ -1,7 +1,7 @@
-// Pages that are tapped become what people write, and back.
+// Tests converting between tapped pages and typed page ranges.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pagesIn, written } from "../../webui/portal/page-ranges.ts";
+import { formatPageRanges, parsePageRanges } from "../../webui/portal/page-ranges.ts";
 
 test("what is written is what is chosen", () => {
   for (const [text, pages] of [
@@ -13,11 +13,11 @@ test("what is written is what is chosen", () => {
     ["5-99", [5, 6]],
     ["six", []],
   ] as const)
-    assert.deepEqual([...pagesIn(text, 6)], pages, text);
+    assert.deepEqual([...parsePageRanges(text, 6)], pages, text);
 });
 
 test("tapped pages are written as short as can be; all of them are no choice", () => {
-  assert.equal(written(new Set([5, 1, 2, 3]), 6), "1-3, 5");
-  assert.equal(written(new Set([2]), 6), "2");
-  assert.equal(written(new Set([1, 2, 3]), 3), "");
+  assert.equal(formatPageRanges(new Set([5, 1, 2, 3]), 6), "1-3, 5");
+  assert.equal(formatPageRanges(new Set([2]), 6), "2");
+  assert.equal(formatPageRanges(new Set([1, 2, 3]), 3), "");
 });

@@ -1,7 +1,7 @@
-// Tests that the page that adds a printer opens at the steps of the device it is read on.
+// Tests that the add-a-printer page opens with the instructions for the reader's device.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { systemOf } from "../../webui/portal/systems.ts";
+import { detectSystem } from "../../webui/portal/systems.ts";
 
 test("a device is told by what its browser says of itself; an iPad says that it is a Mac", () => {
   const mac =
@@ -15,7 +15,7 @@ test("a device is told by what its browser says of itself; an iPad says that it 
     ["Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36", 10],
   ] as const;
   assert.deepEqual(
-    devices.map(([userAgent, maxTouchPoints]) => systemOf({ userAgent, maxTouchPoints })),
+    devices.map(([userAgent, maxTouchPoints]) => detectSystem({ userAgent, maxTouchPoints })),
     ["mac", "ios", "android", "windows"],
   );
 });

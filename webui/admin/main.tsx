@@ -1,49 +1,53 @@
-// Entry point of the console: the page for administrators; on a new box the first run comes before it.
-import { show } from "../shared/root.tsx";
+// Entry point of the admin console. A new box shows the setup wizard first.
+
 import type { ReactNode } from "react";
 import { Route, Switch, useSearchParams } from "wouter";
 import { lazySection } from "../shared/lazy-section.tsx";
+import { renderApp } from "../shared/root.tsx";
+import { SignedIn, sessionQuery } from "../shared/session.tsx";
+import { ToastProvider } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
-import { sessionAsked, SignedIn } from "../shared/session.tsx";
-import { Undoing } from "../shared/undo.tsx";
-import { catalogues } from "./sentences.ts";
 import { Console } from "./frame/console.tsx";
-import { Here } from "./network/address-confirmation.tsx";
-import { SetUp, setupAsked } from "./system/first-run/set-up.tsx";
+import { AddressConfirmation } from "./network/address-confirmation.tsx";
+import { catalogues } from "./sentences.ts";
+import { SetupGate, setupQuery } from "./system/first-run/set-up.tsx";
 import "../shared/thumbs.css";
 
-/** Walked once in a box's life. */
-const Wizard = lazySection(() => import("./system/first-run/wizard.tsx").then((file) => file.Wizard), 640);
+/** Loaded lazily, because the wizard runs only once per box. */
+const SetupWizard = lazySection(
+  () => import("./system/first-run/wizard.tsx").then((file) => file.SetupWizard),
+  640,
+);
 
-/** A box that has just joined a cluster has lost its former sessions. */
-function Entered({ children }: { readonly children: ReactNode }) {
+/** Requires sign-in. Joining a cluster ends all sessions, so after a join the sign-in page says why. */
+function ConsoleSignIn({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   const [search] = useSearchParams();
   return <SignedIn why={search.has("joined") ? say("boxes.join.done") : undefined}>{children}</SignedIn>;
 }
 
-void show(
+void renderApp(
   <Switch>
     <Route path="/admin/here">
-      <Here />
+      <AddressConfirmation />
     </Route>
     <Route>
-      <SetUp>
-        <Entered>
-          <Undoing>
+      <SetupGate>
+        <ConsoleSignIn>
+          <ToastProvider>
             <Switch>
               <Route path="/admin/first-run/*?">
-                <Wizard />
+                <SetupWizard />
               </Route>
               <Route>
                 <Console />
               </Route>
             </Switch>
-          </Undoing>
-        </Entered>
-      </SetUp>
+          </ToastProvider>
+        </ConsoleSignIn>
+      </SetupGate>
     </Route>
   </Switch>,
   catalogues,
-  [setupAsked, sessionAsked],
+  [setupQuery, sessionQuery],
 );

@@ -1,4 +1,5 @@
-// Arranges the pages that each folder declares into the console's menu. The router and the search read it too.
+// Arranges the pages that each folder declares into the console's menu. The router and the search read it
+// too.
 import {
   IconChartBar,
   IconCoins,
@@ -20,6 +21,8 @@ import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
 import { limitPages } from "./limits/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
+import type { ConsolePage, FixLink, MenuEntry, MenuKey, RecordPage } from "./parts/console-page.ts";
+import type { Permission } from "./parts/permissions.tsx";
 import { paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
@@ -33,11 +36,9 @@ import { aboutPages, logPages, settingsPages, statusPages } from "./system/pages
 import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
-import type { ConsolePage, FixLink, MenuEntry, MenuKey, RecordPage } from "./parts/console-page.ts";
-import type { Permission } from "./parts/permissions.tsx";
 
-/** A head of the menu; unfolded while one of its pages is open. */
-export interface MenuHead {
+/** A top-level section of the menu, expanded while one of its pages is open. */
+export interface MenuSectionSpec {
   readonly key: MenuKey;
   readonly Icon: typeof IconHome;
   readonly entries: readonly MenuEntry[];
@@ -45,7 +46,7 @@ export interface MenuHead {
 
 /** Gives each page a menu entry of its own. */
 const asEntries = (...lists: (readonly ConsolePage[])[]): MenuEntry[] =>
-  lists.flat().map((page) => ({ key: page.label, pages: [page] }));
+  lists.flat().map((singlePageEntry) => ({ key: singlePageEntry.label, pages: [singlePageEntry] }));
 
 /** Makes the pages the tabs of one menu entry. */
 const asTabs = (key: MenuEntry["key"], ...lists: (readonly ConsolePage[])[]): MenuEntry => ({
@@ -53,7 +54,7 @@ const asTabs = (key: MenuEntry["key"], ...lists: (readonly ConsolePage[])[]): Me
   pages: lists.flat(),
 });
 
-export const menu: readonly MenuHead[] = [
+export const menu: readonly MenuSectionSpec[] = [
   { key: "menu.home", Icon: IconHome, entries: asEntries(homePages) },
   { key: "menu.jobs", Icon: IconFileText, entries: [asTabs("menu.jobs", jobPages, printRoomPages)] },
   {
@@ -95,51 +96,57 @@ export const menu: readonly MenuHead[] = [
   },
 ];
 
-export const pages: readonly ConsolePage[] = menu
+export const consolePages: readonly ConsolePage[] = menu
   .flatMap((head) => head.entries)
   .flatMap((entry) => entry.pages);
 
-export const records: readonly RecordPage[] = peopleRecords;
+export const recordPages: readonly RecordPage[] = peopleRecords;
 
 type HasPermission = (permission: Permission) => boolean;
 
 /** Says whether a user may open a page: one of its permissions is enough. */
-export const isOpen = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean =>
+export const mayOpenPage = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean =>
   permissions.some(may);
 
 /** Returns the menu without the pages that a user with these permissions may not open. */
-export const menuFor = (may: HasPermission): readonly MenuHead[] =>
+export const filterMenu = (may: HasPermission): readonly MenuSectionSpec[] =>
   menu
     .map((head) => ({
       ...head,
       entries: head.entries
-        .map((entry) => ({ ...entry, pages: entry.pages.filter((page) => isOpen(page, may)) }))
+        .map((entry) => ({
+          ...entry,
+          pages: entry.pages.filter((singlePageEntry) => mayOpenPage(singlePageEntry, may)),
+        }))
         .filter((entry) => entry.pages.length > 0),
     }))
     .filter((head) => head.entries.length > 0);
 
-/** Finds the menu entry of a page, with the pages shown as tabs beside it; undefined where the menu does not have the page. */
-export const entryOf = (at: string, may: HasPermission): MenuEntry | undefined =>
-  menuFor(may)
+/**
+ * Finds the menu entry that contains the page at this path. Returns undefined if the user's menu has no such
+ * page.
+ */
+export const findMenuEntry = (path: string, may: HasPermission): MenuEntry | undefined =>
+  filterMenu(may)
     .flatMap((head) => head.entries)
-    .find((entry) => entry.pages.some((each) => each.at === at));
+    .find((entry) => entry.pages.some((each) => each.at === path));
 
 /** Finds the place in the manual for an address: a record's, a page's, or that of the page above it. */
 export function findHelp(address: string): HelpAddress {
-  const page =
-    records.find(({ at }) => address.startsWith(at.replace(/:\w+$/, ""))) ??
-    pages.find(({ at }) => at === address) ??
-    pages.find(({ at }) => at !== "/admin" && address.startsWith(`${at}/`));
-  return page?.help ?? "console";
+  const singlePageEntry =
+    recordPages.find(({ at }) => address.startsWith(at.replace(/:\w+$/, ""))) ??
+    consolePages.find(({ at }) => at === address) ??
+    consolePages.find(({ at }) => at !== "/admin" && address.startsWith(`${at}/`));
+  return singlePageEntry?.help ?? "console";
 }
 
 /** Finds the page on which a finding is fixed. One that needs work on the machine itself has none. */
 export function findFix(code: string, subject = ""): FixLink | undefined {
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
-  for (const page of pages) {
-    const fix = page.fixes.find(({ codes }) => codes.some(matches));
-    if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label };
+  for (const singlePageEntry of consolePages) {
+    const fix = singlePageEntry.fixes.find(({ codes }) => codes.some(matches));
+    if (fix) return { at: fix.at?.(subject) ?? singlePageEntry.at, label: fix.label };
   }
   return undefined;
 }

@@ -5,23 +5,24 @@ import { join } from "node:path";
 import type { Language } from "../../daemon/words/index.ts";
 import { type ChapterId, chapters } from "./chapters.ts";
 import { type Chapter, type Picture, renderChapter } from "./render.ts";
-import { sizeOf } from "./webp.ts";
+import { readWebpSize } from "./webp.ts";
 
 export interface PictureFile extends Picture {
   readonly name: string;
   readonly bytes: Buffer;
 }
 
-export interface Book {
+export interface Manual {
   readonly language: Language;
   readonly chapters: ReadonlyMap<ChapterId, Chapter>;
-  /** Pictures that its chapters show. */
+  /** The pictures that the chapters refer to. */
   readonly pictures: readonly PictureFile[];
 }
 
-export const picturesOf = (language: Language): string => join(import.meta.dirname, "pictures", language);
+export const picturesFolderOf = (language: Language): string =>
+  join(import.meta.dirname, "pictures", language);
 
-export async function readBook(language: Language): Promise<Book> {
+export async function readManual(language: Language): Promise<Manual> {
   const texts = await Promise.all(
     chapters.map((id) => readFile(join(import.meta.dirname, language, `${id}.md`), "utf8")),
   );
@@ -30,11 +31,11 @@ export async function readBook(language: Language): Promise<Book> {
   );
   const pictures = new Map<string, PictureFile>();
   for (const name of names) {
-    const bytes = await readFile(join(picturesOf(language), `${name}.webp`)).catch(() => undefined);
-    if (bytes) pictures.set(name, picture(language, name, bytes));
+    const bytes = await readFile(join(picturesFolderOf(language), `${name}.webp`)).catch(() => undefined);
+    if (bytes) pictures.set(name, describePicture(language, name, bytes));
   }
-  const rendered = chapters.map((id, at) =>
-    renderChapter(id, language, texts[at] as string, (name) => pictures.get(name)),
+  const rendered = chapters.map((id, index) =>
+    renderChapter(id, language, texts[index] as string, (name) => pictures.get(name)),
   );
   return {
     language,
@@ -43,8 +44,8 @@ export async function readBook(language: Language): Promise<Book> {
   };
 }
 
-/** Its address holds a hash of it: a browser keeps it for ever. */
-function picture(language: Language, name: string, bytes: Buffer): PictureFile {
+/** Describes a picture. Its URL contains a content hash, so browsers can cache it forever. */
+function describePicture(language: Language, name: string, bytes: Buffer): PictureFile {
   const hash = createHash("sha256").update(bytes).digest("hex").slice(0, 10);
-  return { name, bytes, url: `/help/pictures/${language}/${name}.${hash}.webp`, ...sizeOf(bytes) };
+  return { name, bytes, url: `/help/pictures/${language}/${name}.${hash}.webp`, ...readWebpSize(bytes) };
 }

@@ -1,35 +1,41 @@
-// Writes the manual's pages beside the built ones: one file for each chapter and language, the search index, the pictures.
+// Writes the manual into the build output: one HTML file per chapter and language, the search index and the
+// pictures.
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { languages } from "../../daemon/words/index.ts";
-import { type Book, readBook } from "./book.ts";
-import { chapterPage, contentsPage, nowherePage } from "./page.ts";
+import { type Manual, readManual } from "./book.ts";
+import { renderChapterPage, renderContentsPage, renderNotFoundPage } from "./page.ts";
 
 export async function buildHelp(dist: string): Promise<void> {
   const shellFile = join(dist, "help", "shell.html");
   const html = await readFile(shellFile, "utf8");
   await rm(shellFile);
-  for (const language of languages) await write(join(dist, "help"), { html }, await readBook(language));
+  for (const language of languages)
+    await writeManual(join(dist, "help"), { html }, await readManual(language));
 }
 
-async function write(help: string, shell: { readonly html: string }, book: Book): Promise<void> {
-  const folder = join(help, book.language);
-  const pictures = join(help, "pictures", book.language);
+async function writeManual(
+  helpFolder: string,
+  shell: { readonly html: string },
+  book: Manual,
+): Promise<void> {
+  const folder = join(helpFolder, book.language);
+  const pictures = join(helpFolder, "pictures", book.language);
   await Promise.all([mkdir(folder, { recursive: true }), mkdir(pictures, { recursive: true })]);
   const pages = [
     ...[...book.chapters.values()].map(
-      (chapter) => [`${chapter.id}.html`, chapterPage(shell, book, chapter)] as const,
+      (chapter) => [`${chapter.id}.html`, renderChapterPage(shell, book, chapter)] as const,
     ),
-    ["index.html", contentsPage(shell, book)] as const,
-    ["nowhere.html", nowherePage(shell, book)] as const,
-    ["words.json", JSON.stringify(wordsOf(book))] as const,
+    ["index.html", renderContentsPage(shell, book)] as const,
+    ["nowhere.html", renderNotFoundPage(shell, book)] as const,
+    ["words.json", JSON.stringify(buildSearchIndex(book))] as const,
   ];
   for (const [name, text] of pages) await writeFile(join(folder, name), text);
   for (const { url, bytes } of book.pictures) await writeFile(join(pictures, basename(url)), bytes);
 }
 
 /** Search index: each heading with the text below it. */
-const wordsOf = (book: Book): readonly object[] =>
+const buildSearchIndex = (book: Manual): readonly object[] =>
   [...book.chapters.values()].flatMap(({ id, title, headings }) =>
     headings.map((heading) => ({
       at: `${id}#${heading.id}`,

@@ -1,6 +1,7 @@
-// Parts and chapters of the manual, in reading order: the contents, the addresses and the next page are read from here.
+// The manual's parts and chapters in reading order, from which the table of contents, the URLs and the
+// next-page links are built.
 
-export const parts = [
+export const manualParts = [
   { id: "users", chapters: ["print", "at-the-printer", "portal", "credit", "trouble", "privacy"] },
   {
     id: "administrators",
@@ -46,10 +47,12 @@ export const parts = [
   { id: "reference", chapters: ["glossary"] },
 ] as const;
 
-export type PartId = (typeof parts)[number]["id"];
-export type ChapterId = (typeof parts)[number]["chapters"][number];
+export type PartId = (typeof manualParts)[number]["id"];
+export type ChapterId = (typeof manualParts)[number]["chapters"][number];
 
-export const chapters: readonly ChapterId[] = parts.flatMap((part): readonly ChapterId[] => part.chapters);
+export const chapters: readonly ChapterId[] = manualParts.flatMap(
+  (part): readonly ChapterId[] => part.chapters,
+);
 
-/** Place at which help opens: a chapter, or one of its headings. */
+/** Target of a help link: a chapter, or one of its headings. */
 export type HelpAddress = ChapterId | `${ChapterId}#${string}`;

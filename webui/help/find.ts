@@ -1,47 +1,53 @@
-// Finds headings of the manual for a typed text.
+// Searches the manual's headings for a typed text.
 
-export interface Entry {
-  /** chapter#heading */
+export interface SearchIndexEntry {
+  /** Link target, in the form `chapter#heading`. */
   readonly at: string;
   readonly chapter: string;
   readonly heading: string;
   readonly words: string;
 }
 
-/** Limit of results: longer lists are not read. */
-const mostFound = 8;
+/** Maximum number of results, because nobody reads a longer list. */
+const maxResults = 8;
 
-/** A heading that says it comes before one whose text does. */
-export function best(entries: readonly Entry[], wanted: readonly string[]): readonly Entry[] {
-  if (wanted.length === 0) return [];
+/**
+ * Returns the entries that match all search words, best first. A match in a heading ranks above one in the
+ * text.
+ */
+export function findBestHeadings(
+  entries: readonly SearchIndexEntry[],
+  searchWords: readonly string[],
+): readonly SearchIndexEntry[] {
+  if (searchWords.length === 0) return [];
   const scored = entries.map((entry) => {
-    const heading = plain(entry.heading);
-    const chapter = plain(entry.chapter);
-    const words = plain(entry.words);
-    const each = wanted.map((word) =>
-      begins(heading, word)
+    const heading = toSearchWords(entry.heading);
+    const chapter = toSearchWords(entry.chapter);
+    const words = toSearchWords(entry.words);
+    const scores = searchWords.map((word) =>
+      hasWordStartingWith(heading, word)
         ? 8
-        : begins(chapter, word)
+        : hasWordStartingWith(chapter, word)
           ? 3
-          : begins(words, word)
+          : hasWordStartingWith(words, word)
             ? 2
             : words.includes(word)
               ? 1
               : 0,
     );
-    return { entry, score: each.includes(0) ? 0 : each.reduce((sum: number, one) => sum + one, 0) };
+    return { entry, score: scores.includes(0) ? 0 : scores.reduce((sum: number, score) => sum + score, 0) };
   });
   return scored
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
-    .slice(0, mostFound)
+    .slice(0, maxResults)
     .map(({ entry }) => entry);
 }
 
-const begins = (text: string, word: string): boolean => ` ${text}`.includes(` ${word}`);
+const hasWordStartingWith = (text: string, word: string): boolean => ` ${text}`.includes(` ${word}`);
 
-/** Text without accents, capitals and signs, which are not typed in a search. */
-export const plain = (text: string): string =>
+/** Normalises text for searching: removes accents, capitals and punctuation. */
+export const toSearchWords = (text: string): string =>
   text
     .normalize("NFD")
     .replaceAll(/\p{M}/gu, "")

@@ -1,5 +1,5 @@
-// Renders a chapter from Markdown to HTML. No HTML passes; texts of the pages are inserted from the catalogues, so that the manual says
-// what the page says.
+// Renders a chapter from Markdown to HTML. Raw HTML is not allowed, and UI labels are inserted from the
+// translation catalogues so that the manual matches the pages.
 import MarkdownIt, { type Token } from "markdown-it";
 import { fill, isKey, type Language } from "../../daemon/words/index.ts";
 import type { ChapterId } from "./chapters.ts";
@@ -9,7 +9,7 @@ export interface Heading {
   readonly id: string;
   readonly text: string;
   readonly level: number;
-  /** Text below it, as words to search in. */
+  /** The plain text under the heading, for the search index. */
   readonly words: string;
 }
 
@@ -24,13 +24,13 @@ export interface Chapter {
   readonly title: string;
   readonly html: string;
   readonly headings: readonly Heading[];
-  /** Names of the pictures it shows. */
+  /** Names of the pictures in the chapter. */
   readonly pictures: readonly string[];
-  /** Places it points to. */
+  /** Targets of the chapter's links within the manual. */
   readonly links: readonly string[];
 }
 
-/** Error for a missing target of the manual; the build and the tests stop at it. */
+/** A mistake in the manual's source, such as an unknown key. It fails the build and the tests. */
 export class ManualError extends Error {
   override readonly name = "ManualError";
 }
@@ -41,77 +41,81 @@ export function renderChapter(
   markdown: string,
   picture: (name: string) => Picture | undefined,
 ): Chapter {
-  const wrong = (what: string): never => {
-    throw new ManualError(`webui/help/${language}/${id}.md: ${what}`);
+  const fail = (message: string): never => {
+    throw new ManualError(`webui/help/${language}/${id}.md: ${message}`);
   };
   const md = new MarkdownIt({ html: false, linkify: false, typographer: false });
   const pictures: string[] = [];
   const links: string[] = [];
-  const tokens = md.parse(withWords(markdown, language, wrong), {});
-  const headings = readHeadings(tokens, language, wrong);
+  const tokens = md.parse(insertUiTexts(markdown, language, fail), {});
+  const headings = readHeadings(tokens, language, fail);
   for (const token of tokens)
     for (const child of token.children ?? [])
       if (child.type === "text") child.content = typeset(language, child.content);
-  md.renderer.rules.image = (all, index) => {
-    const token = all[index] as Token;
+  md.renderer.rules.image = (allTokens, index) => {
+    const token = allTokens[index] as Token;
     const name = String(token.attrGet("src"));
     pictures.push(name);
     const found = picture(name);
-    if (token.content === "") return wrong(`the picture ${name} has no words for whoever cannot see it`);
+    if (token.content === "") return fail(`the picture ${name} has no words for whoever cannot see it`);
     const alt = md.utils.escapeHtml(typeset(language, token.content));
-    // Not taken yet: `npm run manual` needs the pages built before it can. A test asks for each.
+    // Tolerate a missing screenshot, because `npm run manual` needs the pages built before it can take them.
+    // A test checks that all exist.
     if (!found) return `<em>${alt}</em>`;
     const { url, width, height } = found;
     const shape = width < height ? "tall" : "wide";
     return `<span class="picture ${shape}"><img src="${url}" alt="${alt}" width="${width}" height="${height}" loading="lazy" decoding="async"></span>`;
   };
-  md.renderer.rules.link_open = (all, index, options, _env, self) => {
-    const token = all[index] as Token;
+  md.renderer.rules.link_open = (allTokens, index, options, _env, self) => {
+    const token = allTokens[index] as Token;
     const href = String(token.attrGet("href"));
     if (!/^https?:|^\//.test(href)) links.push(href.startsWith("#") ? `${id}${href}` : href);
-    return self.renderToken([...all], index, options);
+    return self.renderToken([...allTokens], index, options);
   };
-  // Scrolling parts can be reached by the keyboard.
-  md.renderer.rules.fence = (all, index) =>
-    `<pre tabindex="0"><code>${md.utils.escapeHtml(all[index]?.content ?? "")}</code></pre>\n`;
+  // Make scrollable code blocks and tables focusable by keyboard.
+  md.renderer.rules.fence = (allTokens, index) =>
+    `<pre tabindex="0"><code>${md.utils.escapeHtml(allTokens[index]?.content ?? "")}</code></pre>\n`;
   md.renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>\n';
   md.renderer.rules.table_close = () => "</table></div>\n";
   const html = md.renderer.render(tokens, md.options, {});
   const [first] = headings;
-  if (first?.level !== 1) return wrong("it does not begin with its title");
+  if (first?.level !== 1) return fail("it does not begin with its title");
   return { id, title: first.text, html, headings, pictures, links };
 }
 
-type Complain = (what: string) => never;
+type Fail = (message: string) => never;
 
-/** `[[key]]` is what the pages themselves say; a placeholder in it becomes an ellipsis. */
-function withWords(markdown: string, language: Language, wrong: Complain): string {
+/** Replaces each `[[key]]` with that UI text in bold. Placeholders in the text become an ellipsis. */
+function insertUiTexts(markdown: string, language: Language, fail: Fail): string {
   return markdown.replaceAll(/\[\[([\w.-]+)\]\]/g, (_whole, key: string) => {
-    if (!isKey(key)) return wrong(`no page says ${key}`);
+    if (!isKey(key)) return fail(`no page says ${key}`);
     const text = fill(language, key, { n: "…" }).replaceAll(/\{\w+\}/g, "…");
     return `**${text.replaceAll(/[\\*_`[\]<|]/g, "\\$&")}**`;
   });
 }
 
-/** `## Words {#id}`: the id is the same in each language, so that a page finds its place in both. */
-function readHeadings(tokens: readonly Token[], language: Language, wrong: Complain): readonly Heading[] {
+/**
+ * Reads headings of the form `## Words {#id}`. The id is the same in every language, so one help link works
+ * for all.
+ */
+function readHeadings(tokens: readonly Token[], language: Language, fail: Fail): readonly Heading[] {
   const headings: (Heading & { words: string })[] = [];
-  const seen = new Set<string>();
-  for (const [at, token] of tokens.entries()) {
-    const inline = tokens[at + 1];
+  const usedIds = new Set<string>();
+  for (const [position, token] of tokens.entries()) {
+    const inline = tokens[position + 1];
     if (token.type === "heading_open" && inline?.children) {
       const level = Number(token.tag.slice(1));
       const last = inline.children.at(-1);
       const id = level === 1 ? "top" : /\s*\{#([a-z0-9-]+)\}$/.exec(last?.content ?? "")?.[1];
-      if (id === undefined || last === undefined) return wrong(`"${inline.content}" has no {#id}`);
-      if (seen.has(id)) return wrong(`two headings are called ${id}`);
-      seen.add(id);
+      if (id === undefined || last === undefined) return fail(`"${inline.content}" has no {#id}`);
+      if (usedIds.has(id)) return fail(`two headings are called ${id}`);
+      usedIds.add(id);
       last.content = last.content.replace(/\s*\{#[a-z0-9-]+\}$/, "");
       token.attrSet("id", id);
-      headings.push({ id, level, text: typeset(language, plainOf(inline)), words: "" });
-    } else if (token.type === "inline" && tokens[at - 1]?.type !== "heading_open") {
+      headings.push({ id, level, text: typeset(language, plainTextOf(inline)), words: "" });
+    } else if (token.type === "inline" && tokens[position - 1]?.type !== "heading_open") {
       const heading = headings.at(-1);
-      if (heading) heading.words += ` ${plainOf(token)}`;
+      if (heading) heading.words += ` ${plainTextOf(token)}`;
     } else if (token.type === "fence") {
       const heading = headings.at(-1);
       if (heading) heading.words += ` ${token.content}`;
@@ -120,7 +124,7 @@ function readHeadings(tokens: readonly Token[], language: Language, wrong: Compl
   return headings;
 }
 
-const plainOf = (token: Token): string =>
+const plainTextOf = (token: Token): string =>
   (token.children ?? [])
     .map((child) =>
       child.type === "softbreak"

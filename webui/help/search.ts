@@ -1,38 +1,43 @@
-// Search of the manual: every heading with the words below it, found as they are typed. Without it the page is complete.
-import { best, type Entry, plain } from "./find.ts";
+// Search-as-you-type over the manual's headings and their text. The pages also work without this script.
+import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "./find.ts";
 
 const box = document.querySelector<HTMLElement>(".search");
 const input = box?.querySelector("input");
 const list = box?.querySelector("ol");
-const none = box?.querySelector<HTMLElement>(".none");
-if (box && input && list && none) open(box, input, list, none);
-stayOnTheHeading();
+const noResults = box?.querySelector<HTMLElement>(".none");
+if (box && input && list && noResults) enableSearch(box, input, list, noResults);
+syncLanguageLinks();
 
-function open(box: HTMLElement, input: HTMLInputElement, list: HTMLOListElement, none: HTMLElement): void {
-  let entries: Promise<readonly Entry[]> | undefined;
+function enableSearch(
+  box: HTMLElement,
+  input: HTMLInputElement,
+  list: HTMLOListElement,
+  noResults: HTMLElement,
+): void {
+  let entries: Promise<readonly SearchIndexEntry[]> | undefined;
   box.hidden = false;
   const show = async (): Promise<void> => {
-    const wanted = plain(input.value).split(/\s+/).filter(Boolean);
-    entries ??= fetch(box.dataset["words"] ?? "").then((answer) => answer.json());
-    const found = best(await entries.catch(() => []), wanted);
-    if (plain(input.value).split(/\s+/).filter(Boolean).join(" ") !== wanted.join(" ")) return;
-    list.replaceChildren(...found.map(lineOf));
+    const searchWords = toSearchWords(input.value).split(/\s+/).filter(Boolean);
+    entries ??= fetch(box.dataset["words"] ?? "").then((response) => response.json());
+    const found = findBestHeadings(await entries.catch(() => []), searchWords);
+    if (toSearchWords(input.value).split(/\s+/).filter(Boolean).join(" ") !== searchWords.join(" ")) return;
+    list.replaceChildren(...found.map(renderResult));
     list.hidden = found.length === 0;
-    none.hidden = wanted.length === 0 || found.length > 0;
+    noResults.hidden = searchWords.length === 0 || found.length > 0;
   };
   input.addEventListener("input", () => void show());
   const close = (): void => {
-    list.hidden = none.hidden = true;
+    list.hidden = noResults.hidden = true;
   };
   box.addEventListener("keydown", (event) => {
     const links = [...list.querySelectorAll("a")];
-    const at = links.indexOf(document.activeElement as HTMLAnchorElement);
+    const focusedIndex = links.indexOf(document.activeElement as HTMLAnchorElement);
     if (event.key === "Escape") {
       close();
       input.focus();
-    } else if (event.key === "Enter" && at < 0) links[0]?.click();
-    else if (event.key === "ArrowDown") links[Math.min(at + 1, links.length - 1)]?.focus();
-    else if (event.key === "ArrowUp") (links[at - 1] ?? input).focus();
+    } else if (event.key === "Enter" && focusedIndex < 0) links[0]?.click();
+    else if (event.key === "ArrowDown") links[Math.min(focusedIndex + 1, links.length - 1)]?.focus();
+    else if (event.key === "ArrowUp") (links[focusedIndex - 1] ?? input).focus();
     else return;
     event.preventDefault();
   });
@@ -43,7 +48,7 @@ function open(box: HTMLElement, input: HTMLInputElement, list: HTMLOListElement,
   input.addEventListener("focus", () => void show());
 }
 
-function lineOf({ at, chapter, heading }: Entry): HTMLLIElement {
+function renderResult({ at, chapter, heading }: SearchIndexEntry): HTMLLIElement {
   const line = document.createElement("li");
   const link = document.createElement("a");
   link.href = at.replace(/#top$/, "");
@@ -54,12 +59,12 @@ function lineOf({ at, chapter, heading }: Entry): HTMLLIElement {
   return line;
 }
 
-/** The other language opens at the heading that is read now. */
-function stayOnTheHeading(): void {
+/** Keeps the language links pointing at the current heading. */
+function syncLanguageLinks(): void {
   const links = document.querySelectorAll<HTMLAnchorElement>(".languages a");
-  const follow = (): void => {
+  const update = (): void => {
     for (const link of links) link.hash = location.hash;
   };
-  addEventListener("hashchange", follow);
-  follow();
+  addEventListener("hashchange", update);
+  update();
 }

@@ -1,14 +1,15 @@
-// Adds the spaces and quotes that print asks for, so that the chapters can be typed on any keyboard.
+// Adds typographic apostrophes and French non-breaking spaces, so that chapters can be written on any
+// keyboard.
 import type { Language } from "../../daemon/words/index.ts";
 
-const narrow = "\u202f";
-const hard = "\u00a0";
+const narrowNoBreakSpace = "\u202f";
+const noBreakSpace = "\u00a0";
 
 export function typeset(language: Language, text: string): string {
-  const quoted = text.replaceAll(/(?<=[\p{L}\d])'(?=\p{L})/gu, "’");
-  if (language !== "fr") return quoted;
-  return quoted
-    .replaceAll(/[ \u00a0\u202f]([;?!])/g, `${narrow}$1`)
-    .replaceAll(/[ \u00a0\u202f](:|»|%|€)/g, `${hard}$1`)
-    .replaceAll(/«[ \u00a0\u202f]/g, `«${hard}`);
+  const withApostrophes = text.replaceAll(/(?<=[\p{L}\d])'(?=\p{L})/gu, "’");
+  if (language !== "fr") return withApostrophes;
+  return withApostrophes
+    .replaceAll(/[ \u00a0\u202f]([;?!])/g, `${narrowNoBreakSpace}$1`)
+    .replaceAll(/[ \u00a0\u202f](:|»|%|€)/g, `${noBreakSpace}$1`)
+    .replaceAll(/«[ \u00a0\u202f]/g, `«${noBreakSpace}`);
 }

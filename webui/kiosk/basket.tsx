@@ -1,50 +1,54 @@
-// Screen for several documents at once: their price together, deleting them, and a price that changed on the way.
-import { IconArrowLeft, IconPrinter, IconSwitchHorizontal, IconTrash } from "@tabler/icons-react";
+// Screens for several selected documents: their total price, deleting them, and confirming a price that
+// changed.
+
 import { Loader } from "@mantine/core";
+import { IconArrowLeft, IconPrinter, IconSwitchHorizontal, IconTrash } from "@tabler/icons-react";
 import { effectSentences } from "../../daemon/words/rule-effect.ts";
-import { PayByCard } from "./paying.tsx";
-import { Act, Body, Heading, Rail } from "./act.tsx";
+import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
+import { PayByCardButton } from "./paying.tsx";
 import { PrinterStates } from "./printers.tsx";
-import type { Row, ScreenOf } from "./screens.ts";
-import { useJobWording } from "./job-wording.ts";
+import type { ListRow, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
-type BasketScreen = ScreenOf<"basket">;
+type BasketState = ScreenOf<"basket">;
 
 /** Screen that lists the chosen documents, with the button that prints them all. */
-export function Basket({ screen }: { readonly screen: BasketScreen }) {
+export function BasketScreen({ screen }: { readonly screen: BasketState }) {
   const { say } = useWording();
   const { rows, otherPrinter } = screen;
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>{say("kiosk.basket", { n: rows.length })}</Heading>
-        <Said screen={screen} />
+        <BasketNotices screen={screen} />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
         <ul className={parts.list} tabIndex={0} aria-label={say("kiosk.list")}>
           {rows.map((row) => (
-            <Line key={row.job} row={row} />
+            <BasketRow key={row.job} row={row} />
           ))}
         </ul>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-        {!screen.digitsChoose && <Act keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
-        {otherPrinter && <Act keys="5" icon={IconSwitchHorizontal} label={say("kiosk.job.next-printer")} />}
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        {!screen.digitsChoose && <KeyButton keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
+        {otherPrinter && (
+          <KeyButton keys="5" icon={IconSwitchHorizontal} label={say("kiosk.job.next-printer")} />
+        )}
         <PrinterStates
           only={rows.flatMap(({ printer, nearest }) =>
             [printer, nearest?.printer].flatMap((name) => name ?? []),
           )}
         />
-        <Print screen={screen} />
-      </Rail>
+        <PrintButton screen={screen} />
+      </ButtonBar>
     </>
   );
 }
 
-function Line({ row }: { readonly row: Row }) {
+function BasketRow({ row }: { readonly row: ListRow }) {
   const { title, facts, price, problem, listWarnings: outlook } = useJobWording();
   return (
     <li className={parts.line}>
@@ -61,7 +65,7 @@ function Line({ row }: { readonly row: Row }) {
   );
 }
 
-function Said({ screen }: { readonly screen: BasketScreen }) {
+function BasketNotices({ screen }: { readonly screen: BasketState }) {
   const { say, money } = useWording();
   const { rows, missing, covered, repriced, total } = screen;
   return (
@@ -83,7 +87,7 @@ function Said({ screen }: { readonly screen: BasketScreen }) {
   );
 }
 
-function Print({ screen }: { readonly screen: BasketScreen }) {
+function PrintButton({ screen }: { readonly screen: BasketState }) {
   const { say, money } = useWording();
   const { covered, missing, rows } = screen;
   const { impressions, total } = covered ?? screen;
@@ -91,17 +95,21 @@ function Print({ screen }: { readonly screen: BasketScreen }) {
     ? say("kiosk.print.covered", { n: covered.count, of: rows.length })
     : say("kiosk.print.pages", { n: impressions });
   const ready = impressions > 0 && (missing === undefined || covered !== undefined);
-  if (missing !== undefined && !covered && screen.cards) return <PayByCard missing={missing} />;
-  return <Act keys="#" kind="main" icon={IconPrinter} label={label} sum={money(total)} disabled={!ready} />;
+  if (missing !== undefined && !covered && screen.cards) return <PayByCardButton missing={missing} />;
+  return (
+    <KeyButton keys="#" kind="main" icon={IconPrinter} label={label} sum={money(total)} disabled={!ready} />
+  );
 }
 
-/** Screen that asks before documents are deleted, and waits while they are. */
-export function Deleting({ screen }: { readonly screen: ScreenOf<"deleting"> }) {
+/**
+ * Screen that asks for confirmation before deleting documents, then shows a spinner while they are deleted.
+ */
+export function DeletionScreen({ screen }: { readonly screen: ScreenOf<"deleting"> }) {
   const { say, title } = useWording();
   const { titles, busy } = screen;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         {busy ? (
           <Loader aria-hidden color="var(--k-strong)" size="xl" />
         ) : (
@@ -113,29 +121,29 @@ export function Deleting({ screen }: { readonly screen: ScreenOf<"deleting"> }) 
         {!busy && <p className={css.text}>{say("kiosk.delete.hint", { n: titles.length })}</p>}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard */}
         <ul className={parts.titles} tabIndex={0} aria-label={say("kiosk.list")}>
-          {titles.map((each, place) => (
+          {titles.map((each, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two documents may have one title
-            <li key={place} dir="auto">
+            <li key={index} dir="auto">
               {title(each)}
             </li>
           ))}
         </ul>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.delete.keep")} disabled={busy} />
-        <Act keys="#" kind="danger" icon={IconTrash} label={say("kiosk.delete")} disabled={busy} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.delete.keep")} disabled={busy} />
+        <KeyButton keys="#" kind="danger" icon={IconTrash} label={say("kiosk.delete")} disabled={busy} />
+      </ButtonBar>
     </>
   );
 }
 
 /** Screen with the old and the new price: # accepts, * leaves the document waiting. */
-export function PriceChanged({ screen }: { readonly screen: ScreenOf<"price-changed"> }) {
+export function PriceChangedScreen({ screen }: { readonly screen: ScreenOf<"price-changed"> }) {
   const { say, title, money, printerName, language } = useWording();
   const { printer, before, total, effect } = screen;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <Heading>{say(effect ? "kiosk.rules-changed" : "kiosk.price")}</Heading>
         <p className={css.figure}>
           {before !== total && <s>{money(before)}</s>} {money(total)}
@@ -149,12 +157,18 @@ export function PriceChanged({ screen }: { readonly screen: ScreenOf<"price-chan
           })}
         </p>
         {effect && <p className={css.text}>{effectSentences(language, effect).join(" ")}</p>}
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.price.keep")} />
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.price.keep")} />
         <PrinterStates only={[printer]} />
-        <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.price.accept")} sum={money(total)} />
-      </Rail>
+        <KeyButton
+          keys="#"
+          kind="main"
+          icon={IconPrinter}
+          label={say("kiosk.price.accept")}
+          sum={money(total)}
+        />
+      </ButtonBar>
     </>
   );
 }

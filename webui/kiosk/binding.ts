@@ -1,36 +1,38 @@
-// Binds this screen to its terminal: by the token in its address once, by a cookie no script reads from then on.
+// Pairs this screen with its terminal: once with the token in the URL, and afterwards with an HttpOnly
+// cookie.
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
-import { ask, keepWord, Problem } from "../shared/api.ts";
+import { callApi, Problem, setCsrfToken } from "../shared/api.ts";
 import type { KioskView } from "./screens.ts";
 
-/** The token is taken out of the address bar before anything is drawn, so that it cannot be read off the screen. */
+/** Remove the token from the address bar before rendering, so that nobody can read it off the screen. */
 let token = location.hash.slice(1);
 if (token !== "") history.replaceState(null, "", location.pathname);
-// Any word will do here: a page from elsewhere cannot send the header.
-keepWord("kiosk");
+// Any CSRF value works here, because a page from another origin cannot send the header at all.
+setCsrfToken("kiosk");
 
-/** Refresh interval for changes of the terminal; the state of its printers is reported as it changes. */
+/** Polling interval for the terminal's settings. Printer states arrive on the live stream instead. */
 const refreshMs = 5_000;
-/** A screen that was unbound may be bound again. */
-const unboundMs = 10_000;
+/** Keep polling slowly when unpaired, because the screen may be paired again. */
+const unboundPollMs = 10_000;
 
-/** No such token, no cookie, no such terminal any more. */
-const shut: ReadonlySet<number> = new Set([401, 403, 404]);
-/** Says whether an error means that this screen is bound to no terminal. */
-export const isUnbound = (error: unknown): boolean => error instanceof Problem && shut.has(error.status);
+/** HTTP statuses that mean unpaired: an unknown token, no cookie, or a deleted terminal. */
+const unboundStatuses: ReadonlySet<number> = new Set([401, 403, 404]);
+/** Says whether an error means that this screen is not paired with a terminal. */
+export const isUnbound = (error: unknown): boolean =>
+  error instanceof Problem && unboundStatuses.has(error.status);
 
-/** Queries the terminal of this screen again and again; the first request spends the token of the address, where there is one. */
+/** Polls this screen's terminal. The first request redeems the token from the URL, if there is one. */
 export const useBinding = (): UseQueryResult<KioskView> =>
   useQuery({
     queryKey: ["kiosk"],
     queryFn: async () => {
-      if (token === "") return ask("GET /api/v1/kiosk");
-      const view = await ask("POST /api/v1/kiosk", { body: { token } });
+      if (token === "") return callApi("GET /api/v1/kiosk");
+      const view = await callApi("POST /api/v1/kiosk", { body: { token } });
       token = "";
       return view;
     },
-    refetchInterval: ({ state }) => (isUnbound(state.error) ? unboundMs : refreshMs),
+    refetchInterval: ({ state }) => (isUnbound(state.error) ? unboundPollMs : refreshMs),
     refetchIntervalInBackground: true,
-    // On the box itself there may be no network at all.
+    // Ignore the browser's offline state: a screen attached to the box needs no network.
     networkMode: "always",
   });

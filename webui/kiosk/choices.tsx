@@ -1,4 +1,4 @@
-// Screens for a document's paper and finishing: its options, and the values of one of them.
+// Screens for a document's paper and finishing: the list of options, and the values of one option.
 import {
   IconArrowLeft,
   IconCheck,
@@ -8,23 +8,23 @@ import {
   IconDots,
 } from "@tabler/icons-react";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
-import { Act, Body, Heading, Rail } from "./act.tsx";
-import { Way } from "./job.tsx";
+import { useWords } from "../shared/words.tsx";
+import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
+import { OptionButton } from "./job.tsx";
 import parts from "./parts.module.css";
 import type { ScreenOf } from "./screens.ts";
-import { useWords } from "../shared/words.tsx";
 
-/** One page of options or of values, with the document's price as it is now. */
-export function Choices({ screen }: { readonly screen: ScreenOf<"choices"> }) {
+/** Shows one page of options or values, with the document's current price. */
+export function OptionsScreen({ screen }: { readonly screen: ScreenOf<"choices"> }) {
   const { say, money, language } = useWords();
   const { option, entries, page, pages, price } = screen;
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>{option === undefined ? say("option.title") : optionLabel(language, option)}</Heading>
         <div className={parts.choices}>
           {entries.map((entry, index) => (
-            <Way
+            <OptionButton
               key={`${entry.option} ${entry.value}`}
               keys={String(index + 1)}
               icon={option === undefined ? IconChevronRight : entry.chosen ? IconCircleCheck : IconCircle}
@@ -34,18 +34,20 @@ export function Choices({ screen }: { readonly screen: ScreenOf<"choices"> }) {
             />
           ))}
         </div>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-        {pages > 1 && <Act keys="0" icon={IconDots} label={say("kiosk.choices.more", { page, pages })} />}
-        <Act
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        {pages > 1 && (
+          <KeyButton keys="0" icon={IconDots} label={say("kiosk.choices.more", { page, pages })} />
+        )}
+        <KeyButton
           keys="#"
           kind="main"
           icon={IconCheck}
           label={say("kiosk.choices.done")}
           {...(price === undefined ? {} : { sum: money(price) })}
         />
-      </Rail>
+      </ButtonBar>
     </>
   );
 }

@@ -1,9 +1,9 @@
-// Warning before a quiet visit ends. Any touch stays.
+// Countdown shown before an idle session ends. Any touch keeps the session open.
 import { UnstyledButton } from "@mantine/core";
 import { useRef, useState } from "react";
-import { still } from "./act.tsx";
-import { usePress } from "./keys.ts";
+import { keepFocusProps } from "./controls.tsx";
 import cover from "./cover.module.css";
+import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import { useWording } from "./wording.ts";
 
@@ -11,19 +11,19 @@ export function Countdown({ seconds }: { readonly seconds: number }) {
   const { say } = useWording();
   const press = usePress();
   const touched = useRef(false);
-  // Read out once, not each second.
-  const [first] = useState(seconds);
+  // Screen readers announce only the initial value, not every second.
+  const [initialSeconds] = useState(seconds);
   const stay = (): void => {
-    // A second touch would already be for the screen below.
+    // Ignore a second touch, because its key would reach the screen underneath.
     if (touched.current) return;
     touched.current = true;
     press("*");
   };
   return (
-    <UnstyledButton {...still} className={`${css.base} ${cover.countdown}`} onClick={stay}>
+    <UnstyledButton {...keepFocusProps} className={`${css.base} ${cover.countdown}`} onClick={stay}>
       <span className={cover.there}>{say("kiosk.countdown.there")}</span>
       <span role="alert" className={css.unseen}>
-        {say("kiosk.countdown", { n: first })}
+        {say("kiosk.countdown", { n: initialSeconds })}
       </span>
       <span className={css.figure} aria-hidden>
         {say("kiosk.countdown", { n: seconds })}

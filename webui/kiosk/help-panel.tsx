@@ -1,13 +1,13 @@
-// Help over a screen, in a few sentences. The whole manual is for the phone that scans its address.
+// Overlay with a few sentences of help, and a QR code that opens the full manual on a phone.
 import { UnstyledButton } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
-import { still } from "./act.tsx";
-import Code from "../shared/code.tsx";
+import Code from "../shared/qr-code.tsx";
 import phone from "./code.module.css";
+import { keepFocusProps } from "./controls.tsx";
+import help from "./help.module.css";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
-import help from "./help.module.css";
-import { helpOf } from "./help-of.ts";
+import { screenHelpOf } from "./screen-help.ts";
 import type { KioskScreen } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
@@ -19,7 +19,7 @@ export default function HelpPanel({
   readonly close: () => void;
 }) {
   const { say, language } = useWording();
-  const { sentences, place } = helpOf(screen.state);
+  const { sentences, place } = screenHelpOf(screen.state);
   const address = `${location.origin}/help/${language}/${place}`;
   return (
     <div className={`${css.base} ${help.panel}`} role="dialog" aria-modal="true" aria-labelledby="help-title">
@@ -32,13 +32,13 @@ export default function HelpPanel({
         ))}
       </ul>
       <footer className={help.foot}>
-        {isReached(location.hostname) && (
+        {isReachableByPhone(location.hostname) && (
           <>
             <Code className={phone.code} text={address} label={say("kiosk.help.code", { address })} />
             <p className={help.phone}>{say("kiosk.help.phone")}</p>
           </>
         )}
-        <UnstyledButton {...still} className={`${rail.act} ${help.close}`} onClick={close} autoFocus>
+        <UnstyledButton {...keepFocusProps} className={`${rail.act} ${help.close}`} onClick={close} autoFocus>
           <IconX aria-hidden />
           {say("kiosk.help.close")}
         </UnstyledButton>
@@ -47,5 +47,7 @@ export default function HelpPanel({
   );
 }
 
-/** A screen of the box itself knows it by a name that no phone does. */
-const isReached = (host: string): boolean => !/^(localhost|127\.|\[::1\])/.test(host);
+/**
+ * Says whether a phone could reach this host. A screen attached to the box uses localhost, which it cannot.
+ */
+const isReachableByPhone = (host: string): boolean => !/^(localhost|127\.|\[::1\])/.test(host);

@@ -1,8 +1,8 @@
-// Help at the printer: its key, and when it closes. The texts are loaded on request.
+// The kiosk's help button and the open state of its panel. The panel itself is loaded on demand.
 import { UnstyledButton } from "@mantine/core";
 import { IconHelp } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { still } from "./act.tsx";
+import { keepFocusProps } from "./controls.tsx";
 import head from "./head.module.css";
 import { useWording } from "./wording.ts";
 
@@ -11,31 +11,35 @@ export interface HelpState {
   readonly toggle: () => void;
 }
 
-/** Closed by whatever comes next: a card, the printer's answer, a key. */
+/**
+ * State of the help panel. It closes on a key press or when the screen changes, such as after a card or a
+ * printer event.
+ */
 export function useHelp(stage: string): HelpState {
-  const [openAt, setOpenAt] = useState<string | undefined>();
-  const open = openAt === stage;
+  const [openStage, setOpenStage] = useState<string | undefined>();
+  const open = openStage === stage;
   useEffect(() => {
     if (!open) return;
     const close = (event: KeyboardEvent): void => {
-      // Tab and Enter are for the panel's own button; any other key is not meant for what lies below it.
+      // Tab and Enter operate the panel's button. Any other key closes the panel and must not reach the
+      // screen underneath.
       if (event.key === "Tab" || event.key === "Shift" || event.key === "Enter") return;
       event.preventDefault();
       event.stopPropagation();
-      setOpenAt(undefined);
+      setOpenStage(undefined);
     };
     window.addEventListener("keydown", close, true);
     return () => window.removeEventListener("keydown", close, true);
   }, [open]);
-  return { open, toggle: () => setOpenAt(open ? undefined : stage) };
+  return { open, toggle: () => setOpenStage(open ? undefined : stage) };
 }
 
 /** Button that opens and closes the help. */
-export function HelpKey({ state: { open, toggle } }: { readonly state: HelpState }) {
+export function HelpToggle({ state: { open, toggle } }: { readonly state: HelpState }) {
   const { say } = useWording();
   return (
     <UnstyledButton
-      {...still}
+      {...keepFocusProps}
       className={head.tool}
       aria-label={say("help.open")}
       aria-expanded={open}

@@ -1,52 +1,57 @@
-// Phrases of the screens that show documents: pages, prices, outlooks and refusals.
+// Text for the kiosk screens that show documents: page counts, prices, warnings and refusals.
 import { useContext, useMemo } from "react";
 import { faultSentence } from "../../daemon/words/faults.ts";
 import { messageSentence } from "../../daemon/words/messages.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
-import { sentence } from "../../daemon/words/refusals.ts";
-import { Currency, useWords, type Words } from "../shared/words.tsx";
-import type { EndedJob, Problem, Row, ScreenOf } from "./screens.ts";
-import { inWords, legible, type Wording, wordingOf } from "./wording.ts";
+import { refusalSentence } from "../../daemon/words/refusals.ts";
+import { CurrencyContext, useWords, type Words } from "../shared/words.tsx";
+import type { EndedJob, ListRow, Problem, ScreenOf } from "./screens.ts";
+import { buildWording, sanitizeText, translateReasons, type Wording } from "./wording.ts";
 
 export interface JobWording extends Wording {
   readonly problem: (problem: Problem) => string;
   readonly told: (message: ScreenOf<"told">["message"]) => string;
-  /** Number of pages and copies; empty while that is not known. */
-  readonly amount: (row: Row) => string;
-  readonly ink: (row: Row) => string;
-  readonly facts: (row: Row) => string;
-  /** Warnings about its printer before the user confirms. */
-  readonly listWarnings: (row: Row) => readonly string[];
-  /** The price, or why there is none yet. */
-  readonly price: (row: Row) => string;
+  /** Formats the number of pages and copies. Empty while they are unknown. */
+  readonly amount: (row: ListRow) => string;
+  readonly ink: (row: ListRow) => string;
+  readonly facts: (row: ListRow) => string;
+  /** Lists the warnings to show before the user confirms printing. */
+  readonly listWarnings: (row: ListRow) => readonly string[];
+  /** Formats the price, or says why there is none yet. */
+  readonly price: (row: ListRow) => string;
   readonly review: (ended: EndedJob) => string;
 }
 
-/** Says whether the result is unknown: a printer was lost, or stopped without a count. */
-export const isUnknown = ({ review, waits, impressions = 0 }: EndedJob): boolean =>
+/**
+ * Says whether it is unknown what was printed, because the printer became unreachable or stopped without a
+ * count.
+ */
+export const isOutcomeUnknown = ({ review, waits, impressions = 0 }: EndedJob): boolean =>
   !waits &&
   (review === "printer-lost" ||
     review === "stopped-without-count" ||
     (review === "may-come-out" && impressions === 0));
 
-/** Returns the phrases about documents in the page's language and currency. */
+/** Returns the document formatters for the page's language and currency. */
 export function useJobWording(): JobWording {
   const words = useWords();
-  const currency = useContext(Currency);
-  return useMemo(() => jobWordingOf(words, currency), [words, currency]);
+  const currency = useContext(CurrencyContext);
+  return useMemo(() => buildJobWording(words, currency), [words, currency]);
 }
 
-function jobWordingOf(words: Words, currency: string): JobWording {
+function buildJobWording(words: Words, currency: string): JobWording {
   const { language, say, money } = words;
-  const wording = wordingOf(words);
-  const ink = ({ color, impressions }: Row): string =>
+  const wording = buildWording(words);
+  const ink = ({ color, impressions }: ListRow): string =>
     impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono");
-  const amount = ({ impressions, copies }: Row): string => {
-    // Pages of one copy, where copies come out whole: "6 pages × 2" would read as twelve.
-    const each = impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined;
-    const pages = impressions === undefined ? "" : say("screen.pages", { n: each ?? impressions });
+  const amount = ({ impressions, copies }: ListRow): string => {
+    // Show the pages of one copy if they divide evenly: a total of 6 shown as "6 pages × 2" would read as
+    // twelve.
+    const pagesPerCopy =
+      impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined;
+    const pages = impressions === undefined ? "" : say("screen.pages", { n: pagesPerCopy ?? impressions });
     const times =
-      copies > 1 && (impressions === undefined || each !== undefined)
+      copies > 1 && (impressions === undefined || pagesPerCopy !== undefined)
         ? say("screen.copies-times", { n: copies })
         : "";
     return `${pages} ${times}`.trim();
@@ -54,13 +59,20 @@ function jobWordingOf(words: Words, currency: string): JobWording {
   return {
     ...wording,
     problem: (problem) =>
-      "fault" in problem ? faultSentence(language, problem.fault) : sentence(language, problem, currency),
+      "fault" in problem
+        ? faultSentence(language, problem.fault)
+        : refusalSentence(language, problem, currency),
     told: (message) =>
-      messageSentence(language, message, currency, legible(message.title ?? "") || say("screen.untitled")),
+      messageSentence(
+        language,
+        message,
+        currency,
+        sanitizeText(message.title ?? "") || say("screen.untitled"),
+      ),
     listWarnings: (row) => {
       const {
-        printer: own,
-        price: here,
+        printer: printerId,
+        price: localPrice,
         stopped,
         leavesOut = [],
         ruled = [],
@@ -69,19 +81,19 @@ function jobWordingOf(words: Words, currency: string): JobWording {
         away,
         sentTwice,
       } = row;
-      const printer = words.printerName(own ?? "");
+      const printer = words.printerName(printerId ?? "");
       return [
         ...(sentTwice ? [say("job.twice.why")] : []),
         ...(away ? [say("job.away.why", { box: away.box })] : []),
         ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),
-        ...leavesOut.map((what) => say(`screen.leaves-out.${what}`, { printer })),
+        ...leavesOut.map((feature) => say(`screen.leaves-out.${feature}`, { printer })),
         ...ruled.map((change) => say(`rule.becomes.${change}`)),
         ...(ruledActivity === undefined ? [] : [say("rule.becomes.activity", { activity: ruledActivity })]),
         ...(nearest
           ? [
-              here !== undefined && !stopped
+              localPrice !== undefined && !stopped
                 ? say("screen.cheaper", {
-                    here: money(here),
+                    here: money(localPrice),
                     printer: words.printerName(nearest.printer),
                     total: money(nearest.price),
                   })
@@ -106,10 +118,10 @@ function jobWordingOf(words: Words, currency: string): JobWording {
             : money(price),
     review: ({ waits, printer, reasons = [], review }) => {
       if (!waits) return review === undefined ? "" : (reviewSentence(language, review) ?? "");
-      const told = [...new Set(inWords(language, reasons))];
-      return told.length === 0
+      const reasonTexts = [...new Set(translateReasons(language, reasons))];
+      return reasonTexts.length === 0
         ? ""
-        : say("screen.result.why", { printer: words.printerName(printer), reasons: told.join(", ") });
+        : say("screen.result.why", { printer: words.printerName(printer), reasons: reasonTexts.join(", ") });
     },
   };
 }

@@ -1,4 +1,4 @@
-// Screen of one document: its options, with the price that follows.
+// Screen for one document: its print options and the resulting price.
 import { UnstyledButton } from "@mantine/core";
 import {
   type Icon,
@@ -16,76 +16,76 @@ import {
   IconSwitchHorizontal,
   IconTrash,
 } from "@tabler/icons-react";
-import { PayByCard } from "./paying.tsx";
-import { Act, Body, Heading, Key, Rail, still } from "./act.tsx";
+import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
+import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
+import { Keypad } from "./pad.tsx";
 import parts from "./parts.module.css";
-import door from "./start-screen.module.css";
-import { Pad } from "./pad.tsx";
-import rail from "./rail.module.css";
+import { PayByCardButton } from "./paying.tsx";
 import { PrinterStates } from "./printers.tsx";
+import rail from "./rail.module.css";
 import type { ScreenOf } from "./screens.ts";
-import { useJobWording } from "./job-wording.ts";
+import door from "./start-screen.module.css";
 import { useWording, type Wording } from "./wording.ts";
 
-type JobScreen = ScreenOf<"job">;
+type JobState = ScreenOf<"job">;
 
 /** Screen of one document, with the buttons to go back, delete, pay by card or print. */
-export function Job({ screen }: { readonly screen: JobScreen }) {
+export function JobScreen({ screen }: { readonly screen: JobState }) {
   const wording = useJobWording();
   const { say, title, facts, money, printerName } = wording;
   const { row, missing, more = false } = screen;
-  const ways = waysOf(screen, wording);
-  const several = ways.length > mostWays;
+  const optionButtons = listOptionButtons(screen, wording);
+  const hasOverflow = optionButtons.length > maxOptions;
   const { price, impressions } = row;
   const ready = price !== undefined && impressions !== undefined && missing === undefined;
-  // This printer is stopped: the one beside it has the button.
-  const instead = row.stopped && row.nearest?.here ? row.nearest : undefined;
+  // If this printer is stopped, the print button uses the other printer at this terminal.
+  const fallbackPrinter = row.stopped && row.nearest?.here ? row.nearest : undefined;
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>
           <span className={parts.clamped} dir="auto">
             {title(row.title)}
           </span>
         </Heading>
         <p className={`${css.text} ${parts.amount}`}>{facts(row)}</p>
-        <Said screen={screen} />
-        <div className={parts.ways} data-part={several ? (more ? "more" : "usual") : "all"}>
-          {ways.map((way) => (
-            <Way key={way.keys} {...way} />
+        <JobNotices screen={screen} />
+        <div className={parts.ways} data-part={hasOverflow ? (more ? "more" : "usual") : "all"}>
+          {optionButtons.map((option) => (
+            <OptionButton key={option.keys} {...option} />
           ))}
         </div>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-        {several && (
-          <Act
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+        {hasOverflow && (
+          <KeyButton
             keys="0"
             tight
             icon={IconAdjustments}
             label={say(more ? "kiosk.job.usual" : "kiosk.job.more")}
           />
         )}
-        {!row.owner && <Act keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
+        {!row.owner && <KeyButton keys="4" icon={IconTrash} label={say("kiosk.delete")} />}
         <PrinterStates only={[row.printer, row.nearest?.printer].flatMap((name) => name ?? [])} />
         {row.lock ? (
-          <Act keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${row.lock}.type`)} />
+          <KeyButton keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${row.lock}.type`)} />
         ) : missing !== undefined && screen.cards ? (
-          <PayByCard missing={missing} />
-        ) : instead ? (
-          <Act
-            keys={instead.inPart ? "5" : "5#"}
+          <PayByCardButton missing={missing} />
+        ) : fallbackPrinter ? (
+          <KeyButton
+            keys={fallbackPrinter.inPart ? "5" : "5#"}
             kind="main"
             icon={IconPrinter}
-            label={say(instead.inPart ? "kiosk.job.nearest" : "kiosk.print.at", {
-              printer: printerName(instead.printer),
+            label={say(fallbackPrinter.inPart ? "kiosk.job.nearest" : "kiosk.print.at", {
+              printer: printerName(fallbackPrinter.printer),
             })}
-            sum={money(instead.price)}
+            sum={money(fallbackPrinter.price)}
           />
         ) : (
-          <Act
+          <KeyButton
             keys="#"
             kind="main"
             icon={IconPrinter}
@@ -102,12 +102,12 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
             disabled={!ready}
           />
         )}
-      </Rail>
+      </ButtonBar>
     </>
   );
 }
 
-function Said({ screen }: { readonly screen: JobScreen }) {
+function JobNotices({ screen }: { readonly screen: JobState }) {
   const { say, problem, money, listWarnings: outlook } = useJobWording();
   const { row, missing, repriced } = screen;
   return (
@@ -115,7 +115,7 @@ function Said({ screen }: { readonly screen: JobScreen }) {
     <div role="status" className={parts.told} tabIndex={0}>
       {row.checking && <p className={css.text}>{say("screen.examining.hint")}</p>}
       {row.refusal && <p className={css.warning}>{problem(row.refusal)}</p>}
-      {/* Warning that disables the button: on the smallest screen the rest is one move further. */}
+      {/* Show first the warning that disables the button, because the smallest screen must scroll for the rest. */}
       {missing !== undefined && (
         <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>
       )}
@@ -132,11 +132,14 @@ function Said({ screen }: { readonly screen: JobScreen }) {
   );
 }
 
-/** More than these, the ones most often changed, have no room on small screens: they are one touch further. */
-const mostWays = 4;
+/** Small screens fit only this many options, the most used ones. The rest are behind a "more" button. */
+const maxOptions = 4;
 
-/** Options without a meaning for this document are left out. */
-function waysOf({ row, options }: JobScreen, { say, count, money, printerName }: Wording): WayProps[] {
+/** Lists the option buttons, leaving out those that do not apply to this document. */
+function listOptionButtons(
+  { row, options }: JobState,
+  { say, count, money, printerName }: Wording,
+): OptionButtonProps[] {
   const { copies, color, offers, sides, otherPrinter } = options;
   const nearest = row.nearest?.here ? row.nearest : undefined;
   const printer = nearest
@@ -187,9 +190,9 @@ function waysOf({ row, options }: JobScreen, { say, count, money, printerName }:
 
 /** Lists the options that users change less often: finishing, page ranges, layout and the printer's own. */
 function listAdvancedWays(
-  { finishing, pages, layout, printOptions }: JobScreen["options"],
+  { finishing, pages, layout, printOptions }: JobState["options"],
   say: Wording["say"],
-): WayProps[] {
+): OptionButtonProps[] {
   const optionsSet = printOptions?.length
     ? say("kiosk.choices.set", { n: printOptions.length })
     : say("option.auto");
@@ -228,21 +231,26 @@ function listAdvancedWays(
   ];
 }
 
-interface WayProps {
+interface OptionButtonProps {
   readonly keys: string;
   readonly icon: Icon;
   readonly label: string;
   readonly value: string;
-  /** In a list of values: whether this is the current one. */
+  /** In a list of values, marks the selected one. */
   readonly isChosen?: boolean;
 }
 
-/** A button for one choice, with its key and its current value. */
-export function Way({ keys, icon: Icon, label, value, isChosen }: WayProps) {
+/** Button for one option, with its keypad key and its current value. */
+export function OptionButton({ keys, icon: Icon, label, value, isChosen }: OptionButtonProps) {
   const press = usePress();
   return (
-    <UnstyledButton {...still} className={parts.way} aria-pressed={isChosen} onClick={() => press(keys)}>
-      <Key of={keys} />
+    <UnstyledButton
+      {...keepFocusProps}
+      className={parts.way}
+      aria-pressed={isChosen}
+      onClick={() => press(keys)}
+    >
+      <KeyBadge of={keys} />
       <span className={rail.lines}>
         <span className={rail.note}>{label}</span>
         <b>{value}</b>
@@ -252,15 +260,17 @@ export function Way({ keys, icon: Icon, label, value, isChosen }: WayProps) {
   );
 }
 
-/** A number is typed: of copies, or of a page. */
-export function HowMany({ screen }: { readonly screen: ScreenOf<"copies" | "pages"> }) {
+/** Screen for typing a number: of copies, or of a page in a range. */
+export function NumberEntryScreen({ screen }: { readonly screen: ScreenOf<"copies" | "pages"> }) {
   const { say, title, count } = useWording();
   const { digits } = screen;
   return (
     <div className={door.door}>
       <div className={door.aside}>
         <div className={door.said}>
-          <Heading>{screen.state === "copies" ? say("kiosk.job.copies") : pagesText(screen, say)}</Heading>
+          <Heading>
+            {screen.state === "copies" ? say("kiosk.job.copies") : formatPagesPrompt(screen, say)}
+          </Heading>
           <p className={css.text} dir="auto">
             {title(screen.title)}
           </p>
@@ -268,12 +278,12 @@ export function HowMany({ screen }: { readonly screen: ScreenOf<"copies" | "page
             {digits || count(screen.now)}
           </p>
         </div>
-        <Act keys={"*".repeat(digits.length + 1)} icon={IconArrowLeft} label={say("kiosk.back")} />
+        <KeyButton keys={"*".repeat(digits.length + 1)} icon={IconArrowLeft} label={say("kiosk.back")} />
       </div>
-      <Pad begun />
+      <Keypad begun />
     </div>
   );
 }
 
-const pagesText = ({ from }: ScreenOf<"pages">, say: Wording["say"]): string =>
+const formatPagesPrompt = ({ from }: ScreenOf<"pages">, say: Wording["say"]): string =>
   from === undefined ? say("kiosk.job.pages.from") : say("kiosk.job.pages.to", { from });

@@ -1,47 +1,48 @@
-// Sends every touch as a key, in the order of pressing; the box decides its meaning.
+// Sends every touch to the box as a key press, in order. The box decides what each key means.
 import { createContext, useContext, useEffect } from "react";
-import { ask } from "../shared/api.ts";
-import { defined } from "../shared/defined.ts";
+import { callApi } from "../shared/api.ts";
+import { omitUndefined } from "../shared/omit-undefined.ts";
 
 export type Press = (keys: string) => void;
 
-const Context = createContext<Press>(() => undefined);
-export const PressProvider = Context.Provider;
+const PressContext = createContext<Press>(() => undefined);
+export const PressProvider = PressContext.Provider;
 /** Returns the function that sends keys to the terminal. */
-export const usePress = (): Press => useContext(Context);
+export const usePress = (): Press => useContext(PressContext);
 
-/** The most that one request takes. */
-const mostKeys = 64;
+/** The API's limit on keys per request. */
+const maxKeys = 64;
 
 /**
- * Creates the sender of keys. It sends one request at a time, so that none overtakes another; keys pressed during one go with the next.
- * `cards`: number of cards before the screen that is touched. A card overtakes a key on a slow network, and the key must not act on what
- * the card opened.
+ * Creates the key sender. It sends one request at a time to keep the order; keys pressed meanwhile go in the
+ * next. `cards` returns the number of card taps seen so far and is sent along, so that on a slow network a
+ * late key cannot act on the screen that a newer card opened.
  */
 export function createPress(cards: () => number | undefined): Press {
-  let waiting = "";
-  let before: number | undefined;
+  let queued = "";
+  let cardsAtPress: number | undefined;
   let sending = false;
   const send = async (): Promise<void> => {
     sending = true;
-    while (waiting !== "") {
-      const keys = waiting.slice(0, mostKeys);
-      waiting = waiting.slice(mostKeys);
-      // A key that did not arrive must not act later, on another screen: the page shows that the link is cut.
-      await ask("POST /api/v1/kiosk/keys", { body: { keys, ...defined({ cards: before }) } }).catch(
-        () => void (waiting = ""),
-      );
+    while (queued !== "") {
+      const keys = queued.slice(0, maxKeys);
+      queued = queued.slice(maxKeys);
+      // Drop the queued keys on failure, so that they cannot act later on another screen. The page shows that
+      // the connection is lost.
+      await callApi("POST /api/v1/kiosk/keys", {
+        body: { keys, ...omitUndefined({ cards: cardsAtPress }) },
+      }).catch(() => void (queued = ""));
     }
     sending = false;
   };
   return (keys) => {
-    waiting = cards() === before ? waiting + keys : keys;
-    before = cards();
+    queued = cards() === cardsAtPress ? queued + keys : keys;
+    cardsAtPress = cards();
     if (!sending) void send();
   };
 }
 
-const named: Readonly<Record<string, string>> = {
+const keypadKeys: Readonly<Record<string, string>> = {
   Enter: "#",
   Backspace: "*",
   Escape: "*",
@@ -50,19 +51,19 @@ const named: Readonly<Record<string, string>> = {
   "*": "*",
 };
 
-/** A keypad or keyboard does what it does at a terminal without a page. */
+/** Forwards a physical keypad or keyboard to the terminal, as if it had no screen. */
 export function useKeyboard(press: Press): void {
   useEffect(() => {
-    const hear = (event: KeyboardEvent): void => {
+    const handleKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.altKey || event.metaKey || event.target instanceof HTMLInputElement) return;
-      const key = /^\d$/.test(event.key) ? event.key : named[event.key];
-      // Enter on a button that Tab led to presses that button.
+      const key = /^\d$/.test(event.key) ? event.key : keypadKeys[event.key];
+      // Leave Enter alone when a button has the focus, so that it presses that button.
       if (key === undefined || (event.key === "Enter" && event.target instanceof HTMLButtonElement)) return;
       event.preventDefault();
-      // A key held down is one key; only erasing repeats.
+      // Ignore auto-repeat, except for Backspace.
       if (!event.repeat || event.key === "Backspace") press(key);
     };
-    window.addEventListener("keydown", hear);
-    return () => window.removeEventListener("keydown", hear);
+    window.addEventListener("keydown", handleKey);
+    return () => window.removeEventListener("keydown", handleKey);
   }, [press]);
 }

@@ -1,59 +1,62 @@
-// The page beside a printer: bound to its terminal, it draws the terminal's screen and reports touched keys.
+// Root of the kiosk, the touch screen beside a printer. It renders its terminal's current screen and sends
+// key presses to the box.
 import { IconCloudOff } from "@tabler/icons-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
-import { Currency, PrinterTitles, useWords, Zone } from "../shared/words.tsx";
+import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../shared/words.tsx";
 import { isUnbound, useBinding } from "./binding.ts";
 import { Countdown } from "./countdown.tsx";
-import { Drawn } from "./screen.tsx";
-import { Head } from "./head.tsx";
+import cover from "./cover.module.css";
+import { KioskHeader } from "./header.tsx";
 import { useHelp } from "./help.tsx";
 import { createPress, PressProvider, useKeyboard } from "./keys.ts";
-import cover from "./cover.module.css";
 import css from "./kiosk.module.css";
-import { useLive } from "./live.ts";
-import { Here } from "./printers.tsx";
+import { useLiveScreen } from "./live.ts";
+import { TerminalPrintersProvider } from "./printers.tsx";
+import { CurrentScreen } from "./screen.tsx";
 import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
 import { Simulation, useSimulation } from "./simulation.tsx";
-import { Waiting } from "./waiting.tsx";
+import { ConnectionNotice } from "./waiting.tsx";
 
 const HelpPanel = lazyComponent(() => import("./help-panel.tsx").then((file) => file.default));
 
 export function Kiosk() {
   const { say } = useWords();
   const { data, error } = useBinding();
-  if (isUnbound(error)) return <Waiting title={say("kiosk.unbound")} hint={say("kiosk.unbound.hint")} />;
-  if (data) return <Bound view={data} />;
-  if (error) return <Waiting title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
-  return <Waiting title={say("kiosk.connecting")} busy />;
+  if (isUnbound(error))
+    return <ConnectionNotice title={say("kiosk.unbound")} hint={say("kiosk.unbound.hint")} />;
+  if (data) return <PairedKiosk view={data} />;
+  if (error) return <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
+  return <ConnectionNotice title={say("kiosk.connecting")} busy />;
 }
 
-function Bound({ view }: { readonly view: KioskView }) {
+function PairedKiosk({ view }: { readonly view: KioskView }) {
   const { say } = useWords();
-  const { screen, printers = view.printers, cards, lost } = useLive(true);
-  const seen = useRef(cards);
-  seen.current = cards;
-  const press = useMemo(() => createPress(() => seen.current), []);
+  const { screen, printers = view.printers, cards, lost } = useLiveScreen(true);
+  const cardsRef = useRef(cards);
+  cardsRef.current = cards;
+  const press = useMemo(() => createPress(() => cardsRef.current), []);
   useKeyboard(press);
-  useOwnLanguageAgain(screen);
-  if (!screen && lost) return <Waiting title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
-  if (!screen) return <Waiting title={say("kiosk.connecting")} busy />;
+  useLanguageReset(screen);
+  if (!screen && lost)
+    return <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
+  if (!screen) return <ConnectionNotice title={say("kiosk.connecting")} busy />;
   return (
-    <Currency value={view.currency}>
-      <Zone value={view.zone}>
-        <PrinterTitles value={view.printerTitles}>
+    <CurrencyContext value={view.currency}>
+      <TimeZoneContext value={view.zone}>
+        <PrinterTitlesContext value={view.printerTitles}>
           <PressProvider value={press}>
-            <Here value={printers}>
-              <Shown screen={screen} view={view} lost={lost} />
-            </Here>
+            <TerminalPrintersProvider value={printers}>
+              <KioskLayout screen={screen} view={view} lost={lost} />
+            </TerminalPrintersProvider>
           </PressProvider>
-        </PrinterTitles>
-      </Zone>
-    </Currency>
+        </PrinterTitlesContext>
+      </TimeZoneContext>
+    </CurrencyContext>
   );
 }
 
-function Shown({
+function KioskLayout({
   screen,
   view,
   lost,
@@ -64,25 +67,30 @@ function Shown({
 }) {
   const { say } = useWords();
   const simulation = useSimulation();
-  const counting = screen.state === "countdown";
-  const under = counting ? screen.under : screen;
+  const isCountingDown = screen.state === "countdown";
+  const baseScreen = isCountingDown ? screen.under : screen;
   const settling = useSettling(stageOf(screen));
-  const help = useHelp(stageOf(under));
+  const help = useHelp(stageOf(baseScreen));
   return (
     <>
       <div
         className={`${css.base} ${css.page}`}
         data-settling={settling}
-        inert={counting || lost || help.open}
+        inert={isCountingDown || lost || help.open}
       >
-        <Head screen={under} view={view} simulation={view.simulated ? simulation : undefined} help={help} />
+        <KioskHeader
+          screen={baseScreen}
+          view={view}
+          simulation={view.simulated ? simulation : undefined}
+          help={help}
+        />
         <main className={css.main}>
-          <Drawn screen={under} view={view} />
+          <CurrentScreen screen={baseScreen} view={view} />
         </main>
         {view.simulated && simulation.open && <Simulation acted={simulation.toggle} />}
       </div>
-      {help.open && !counting && <HelpPanel screen={under} close={help.toggle} />}
-      {counting && <Countdown seconds={screen.seconds} />}
+      {help.open && !isCountingDown && <HelpPanel screen={baseScreen} close={help.toggle} />}
+      {isCountingDown && <Countdown seconds={screen.seconds} />}
       {lost && (
         <div className={`${css.base} ${cover.lost}`} role="alert">
           <IconCloudOff aria-hidden />
@@ -95,7 +103,7 @@ function Shown({
   );
 }
 
-/** Time for which a new screen ignores touches that were meant for the one before. */
+/** A new screen ignores touches for this long, because they were probably meant for the previous one. */
 const settlingMs = 350;
 
 function useSettling(stage: string): boolean {
@@ -107,24 +115,24 @@ function useSettling(stage: string): boolean {
   return settled !== stage;
 }
 
-/** Time after which a language chosen without a card ends. */
-const lentMs = 30_000;
+/** A language chosen on the idle screen is reset after this time. */
+const languageTimeoutMs = 30_000;
 
-/** The language chosen for a visit ends with it. */
-function useOwnLanguageAgain(screen: KioskScreen | undefined): void {
+/** Resets the language when a session ends. */
+function useLanguageReset(screen: KioskScreen | undefined): void {
   const { language, lend } = useWords();
   const state = screen?.state;
-  const before = useRef(state);
+  const previousStateRef = useRef(state);
   useEffect(() => {
-    const came = before.current;
-    before.current = state;
-    // A code erased again is still the same person.
-    if (state === "idle" && came !== "idle" && came !== "code") lend(undefined);
+    const previousState = previousStateRef.current;
+    previousStateRef.current = state;
+    // Returning to idle after erasing a code does not count, because the same person is still there.
+    if (state === "idle" && previousState !== "idle" && previousState !== "code") lend(undefined);
   }, [state, lend]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a language chosen again starts its time anew
   useEffect(() => {
     if (state !== "idle") return;
-    const timer = window.setTimeout(() => lend(undefined), lentMs);
+    const timer = window.setTimeout(() => lend(undefined), languageTimeoutMs);
     return () => window.clearTimeout(timer);
   }, [state, language, lend]);
 }

@@ -1,4 +1,5 @@
-// List of waiting documents: each row has its number, a touch chooses it, the sum is on the big button.
+// List of the user's waiting documents. Touching a numbered row selects it, and the main button shows the
+// total.
 import { UnstyledButton } from "@mantine/core";
 import {
   IconAdjustments,
@@ -10,45 +11,45 @@ import {
   IconPrinter,
   IconX,
 } from "@tabler/icons-react";
-import { Act, Body, Heading, Key, Rail, still } from "./act.tsx";
+import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
+import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
-import tiles from "./rows.module.css";
 import { PrinterStates } from "./printers.tsx";
-import { ScanAct } from "./scan-act.tsx";
-import type { Row, ScreenOf } from "./screens.ts";
-import { useJobWording } from "./job-wording.ts";
+import tiles from "./rows.module.css";
+import { ScanButton } from "./scan-button.tsx";
+import type { ListRow, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
-type ListScreen = ScreenOf<"list">;
+type ListState = ScreenOf<"list">;
 
-/** Screen with the current page of the list, or the notice that nothing waits. */
-export function List({ screen }: { readonly screen: ListScreen }) {
+/** Screen with the current page of the list, or a notice that no document is waiting. */
+export function JobListScreen({ screen }: { readonly screen: ListState }) {
   const { say } = useWording();
   const { jobs, page, pages, unlisted, unchosen } = screen;
-  if (jobs === 0) return <Nothing copied={screen.copied} />;
-  const where = pages > 1 ? ` · ${say("screen.list.page", { page, pages })}` : "";
+  if (jobs === 0) return <EmptyList copied={screen.copied} />;
+  const pageLabel = pages > 1 ? ` · ${say("screen.list.page", { page, pages })}` : "";
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>
-          {unchosen ? say("screen.unchosen") : `${say("screen.list", { n: jobs })}${where}`}
+          {unchosen ? say("screen.unchosen") : `${say("screen.list", { n: jobs })}${pageLabel}`}
         </Heading>
-        <Rows screen={screen} />
+        <JobRows screen={screen} />
         {unlisted > 0 && <p className={css.text}>{say("screen.list.unlisted", { n: unlisted })}</p>}
-      </Body>
-      <Acts screen={screen} />
+      </ScreenBody>
+      <ListButtons screen={screen} />
     </>
   );
 }
 
-/** List without documents. Beside an open copier it tells the copies of this visit. */
-function Nothing({ copied }: { readonly copied: ListScreen["copied"] | undefined }) {
+/** Shown when no document is waiting. If a copier is unlocked, it shows this session's copies. */
+function EmptyList({ copied }: { readonly copied: ListState["copied"] | undefined }) {
   const { say, money } = useWording();
   const Emblem = copied ? IconCopy : IconPrinter;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <Emblem aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
         <Heading>
           {copied === undefined
@@ -58,55 +59,55 @@ function Nothing({ copied }: { readonly copied: ListScreen["copied"] | undefined
               : say("screen.copied", { n: copied.pages, amount: money(copied.amount) })}
         </Heading>
         <p className={css.text}>{say(copied ? "kiosk.copier.hint" : "kiosk.list.none.hint")}</p>
-      </Body>
-      <Rail>
+      </ScreenBody>
+      <ButtonBar>
         <PrinterStates />
-        <ScanAct />
-        <Act keys="*" kind="main" icon={IconLogout} label={say("kiosk.leave")} />
-      </Rail>
+        <ScanButton />
+        <KeyButton keys="*" kind="main" icon={IconLogout} label={say("kiosk.leave")} />
+      </ButtonBar>
     </>
   );
 }
 
-/** More than one column holds: at the smaller screens, and at the largest. */
-export const few = 4;
-export const fewAtLarge = 6;
+/** How many rows fit in one column, on smaller screens and on the largest. */
+export const rowsPerColumn = 4;
+export const rowsPerLargeColumn = 6;
 
-function Rows({ screen }: { readonly screen: ListScreen }) {
+function JobRows({ screen }: { readonly screen: ListState }) {
   const { say } = useWording();
   const { rows, pages } = screen;
   const cells = rows.length + (pages > 1 ? 1 : 0);
   return (
-    <div className={tiles.rows} data-many={cells > few} data-full={cells > fewAtLarge}>
-      {rows.map((row, place) => (
-        <Choice key={row.job} row={row} number={place + 1} />
+    <div className={tiles.rows} data-many={cells > rowsPerColumn} data-full={cells > rowsPerLargeColumn}>
+      {rows.map((row, index) => (
+        <JobRow key={row.job} row={row} number={index + 1} />
       ))}
-      {pages > 1 && <PageTurn label={say("kiosk.list.next")} />}
+      {pages > 1 && <NextPageButton label={say("kiosk.list.next")} />}
     </div>
   );
 }
 
-function Choice({ row, number }: { readonly row: Row; readonly number: number }) {
+function JobRow({ row, number }: { readonly row: ListRow; readonly number: number }) {
   const { say, title, amount, ink, price, money, printerName } = useJobWording();
   const press = usePress();
   return (
     <UnstyledButton
-      {...still}
+      {...keepFocusProps}
       className={tiles.row}
       aria-pressed={row.chosen}
       data-away={row.away !== undefined}
       onClick={() => press(String(number))}
     >
-      <Key of={String(number)} />
+      <KeyBadge of={String(number)} />
       <span className={tiles.name} dir="auto">
-        <Title text={title(row.title)} />
+        <RowTitle text={title(row.title)} />
       </span>
       <span className={tiles.facts}>
         {row.sentTwice && `${say("job.twice")} · `}
         {amount(row)}
         {row.impressions !== undefined && <span className={tiles.ink}> · {ink(row)}</span>}
         {row.nearest &&
-          isHere(row) &&
+          printsHere(row) &&
           ` · ${say("kiosk.cheaper", { price: money(row.nearest.price), printer: printerName(row.nearest.printer) })}`}
         {row.stopped &&
           ` · ${say("kiosk.printer.state", { printer: printerName(row.printer ?? ""), state: say("printer.stopped") })}`}
@@ -119,8 +120,11 @@ function Choice({ row, number }: { readonly row: Row; readonly number: number })
   );
 }
 
-/** Title of a row. A number at its end is set apart, to stay in sight: it tells "Sheet 12.pdf" from "Sheet 13.pdf". */
-function Title({ text }: { readonly text: string }) {
+/**
+ * Title of a row. A trailing number is kept visible when the title is cut, to tell "Sheet 12.pdf" from "Sheet
+ * 13.pdf".
+ */
+function RowTitle({ text }: { readonly text: string }) {
   const numberAt = text.search(/ \(?\d{1,4}\)?(\.\w{2,4})?$/);
   if (numberAt < 1) return text;
   return (
@@ -131,40 +135,44 @@ function Title({ text }: { readonly text: string }) {
   );
 }
 
-function PageTurn({ label }: { readonly label: string }) {
+function NextPageButton({ label }: { readonly label: string }) {
   const press = usePress();
   return (
-    <UnstyledButton {...still} className={tiles.row} data-turn onClick={() => press("9")}>
-      <Key of="9" />
+    <UnstyledButton {...keepFocusProps} className={tiles.row} data-turn onClick={() => press("9")}>
+      <KeyBadge of="9" />
       <span className={tiles.name}>{label}</span>
       <IconChevronRight aria-hidden className={tiles.check} />
     </UnstyledButton>
   );
 }
 
-function Acts({ screen }: { readonly screen: ListScreen }) {
+function ListButtons({ screen }: { readonly screen: ListState }) {
   const { say } = useWording();
   const { chosen, choosable, rows } = screen;
-  const where = rows.filter((row) => row.chosen).flatMap(({ printer }) => printer ?? []);
+  const selectedPrinters = rows.filter((row) => row.chosen).flatMap(({ printer }) => printer ?? []);
   return (
-    <Rail>
-      {/* Once to choose nothing, once to leave. */}
-      <Act keys={chosen > 0 ? "**" : "*"} icon={IconLogout} label={say("kiosk.leave")} />
-      {choosable > 0 && <Act keys="0" icon={IconChecks} label={say("kiosk.list.all")} />}
-      {choosable === 0 && chosen > 0 && <Act keys="*" icon={IconX} label={say("kiosk.list.clear")} />}
-      {mayPrintAtOnce(screen) && <Act keys="#" icon={IconAdjustments} label={say("kiosk.options")} />}
-      {chosen === 0 && <ScanAct />}
-      <PrinterStates only={where} />
-      <Print screen={screen} />
-    </Rail>
+    <ButtonBar>
+      {/* With a selection, send * twice: once to clear it and once to sign out. */}
+      <KeyButton keys={chosen > 0 ? "**" : "*"} icon={IconLogout} label={say("kiosk.leave")} />
+      {choosable > 0 && <KeyButton keys="0" icon={IconChecks} label={say("kiosk.list.all")} />}
+      {choosable === 0 && chosen > 0 && <KeyButton keys="*" icon={IconX} label={say("kiosk.list.clear")} />}
+      {mayPrintAtOnce(screen) && <KeyButton keys="#" icon={IconAdjustments} label={say("kiosk.options")} />}
+      {chosen === 0 && <ScanButton />}
+      <PrinterStates only={selectedPrinters} />
+      <PrintButton screen={screen} />
+    </ButtonBar>
   );
 }
 
-/** True where the document prints here now: a cheaper printer elsewhere is no more than a line. */
-const isHere = ({ price, stopped, refusal }: Row): boolean => price !== undefined && !stopped && !refusal;
+/** Says whether the document can print here now. If so, a cheaper printer elsewhere is only mentioned. */
+const printsHere = ({ price, stopped, refusal }: ListRow): boolean =>
+  price !== undefined && !stopped && !refusal;
 
-/** Everything chosen is in sight, has its price here, is covered, and comes out now and as it is: there is nothing to look at before. */
-function mayPrintAtOnce({ rows, chosen, total, credit }: ListScreen): boolean {
+/**
+ * Says whether the review screen can be skipped: every selected document is visible, priced, affordable, and
+ * prints here now without changes.
+ */
+function mayPrintAtOnce({ rows, chosen, total, credit }: ListState): boolean {
   const ready = rows.filter(
     (row) =>
       row.chosen &&
@@ -179,42 +187,43 @@ function mayPrintAtOnce({ rows, chosen, total, credit }: ListScreen): boolean {
   return chosen > 0 && ready.length === chosen && (credit === undefined || total <= credit);
 }
 
-function Print({ screen }: { readonly screen: ListScreen }) {
+function PrintButton({ screen }: { readonly screen: ListState }) {
   const { say, money, printerName } = useWording();
   const { chosen, total, jobs, rows } = screen;
   if (chosen === 0)
     return jobs === 1 ? (
-      <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} />
+      <KeyButton keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} />
     ) : (
-      <PrintAll screen={screen} />
+      <PrintAllButton screen={screen} />
     );
-  // This printer is stopped, and the one beside it prints the document as it is.
+  // If this printer is stopped, offer the other printer at this terminal, provided that it can print the
+  // document unchanged.
   const [only, ...others] = rows.filter((row) => row.chosen);
-  const instead = chosen === 1 && others.length === 0 && only?.stopped ? only.nearest : undefined;
-  if (instead?.here && !instead.inPart)
+  const fallbackPrinter = chosen === 1 && others.length === 0 && only?.stopped ? only.nearest : undefined;
+  if (fallbackPrinter?.here && !fallbackPrinter.inPart)
     return (
-      <Act
+      <KeyButton
         keys="#5#"
         kind="main"
         icon={IconPrinter}
-        label={say("kiosk.print.at", { printer: printerName(instead.printer) })}
-        sum={money(instead.price)}
+        label={say("kiosk.print.at", { printer: printerName(fallbackPrinter.printer) })}
+        sum={money(fallbackPrinter.price)}
       />
     );
-  // Locked documents have no price yet, and are not free.
-  const priced = rows.every((row) => !row.chosen || row.price !== undefined);
+  // Locked documents have no price yet, so do not show a total of 0 as if they were free.
+  const areAllPriced = rows.every((row) => !row.chosen || row.price !== undefined);
   if (!mayPrintAtOnce(screen))
     return (
-      <Act
+      <KeyButton
         keys="#"
         kind="main"
         icon={IconPrinter}
         label={say("kiosk.on")}
-        {...(priced || total > 0 ? { sum: money(total) } : {})}
+        {...(areAllPriced || total > 0 ? { sum: money(total) } : {})}
       />
     );
   return (
-    <Act
+    <KeyButton
       keys="##"
       kind="main"
       icon={IconPrinter}
@@ -224,21 +233,24 @@ function Print({ screen }: { readonly screen: ListScreen }) {
   );
 }
 
-/** Chooses everything and goes on to its price; the sum is on the button where the page has all of it. */
-function PrintAll({ screen: { rows, jobs } }: { readonly screen: ListScreen }) {
+/**
+ * Button that selects all documents and opens their price screen. It shows the total if all prices are on
+ * this page.
+ */
+function PrintAllButton({ screen: { rows, jobs } }: { readonly screen: ListState }) {
   const { say, money } = useWording();
   const sum = rows.reduce<number | undefined>(
     (total, { price }) => (total === undefined || price === undefined ? undefined : total + price),
     0,
   );
-  const isWhole = rows.length === jobs && sum !== undefined && rows.every(({ sentTwice }) => !sentTwice);
+  const isTotalKnown = rows.length === jobs && sum !== undefined && rows.every(({ sentTwice }) => !sentTwice);
   return (
-    <Act
+    <KeyButton
       keys="0#"
       kind="main"
       icon={IconPrinter}
       label={say("kiosk.go.all")}
-      {...(isWhole ? { sum: money(sum) } : {})}
+      {...(isTotalKnown ? { sum: money(sum) } : {})}
     />
   );
 }

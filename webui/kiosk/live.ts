@@ -1,88 +1,89 @@
-// Receives the terminal's screen from the box, a line each time it changes; connects again whenever the link breaks.
+// Streams the terminal's screen from the box, one JSON line per change, and reconnects when the connection
+// breaks.
 import { useEffect, useState } from "react";
-import { address, headers } from "../shared/api.ts";
+import { apiHeaders, apiUrl } from "../shared/api.ts";
 import type { KioskScreen, KioskView } from "./screens.ts";
 
-/** The box says something every fifteen seconds, if only an empty line. */
+/** Reconnect after this much silence. The box sends at least an empty line every 15 seconds. */
 const silenceMs = 25_000;
-/** Soon after the first break, then less often: a box restarts in seconds. */
-const againMs = [250, 500, 1_000, 2_000, 4_000] as const;
-/** Time after which a disconnected screen hides what it shows of a user. */
+/** Reconnect delays. They start short because a box restarts within seconds. */
+const backoffMs = [250, 500, 1_000, 2_000, 4_000] as const;
+/** After this long without a connection, the screen hides the user's data. */
 const forgetMs = 30_000;
 
-export interface Live {
+export interface LiveScreen {
   readonly screen?: KioskScreen;
   readonly printers?: KioskView["printers"];
-  /** Number of cards that were shown before this screen. */
+  /** Number of card taps at this terminal before this screen. */
   readonly cards?: number;
-  /** The screen is what it was before the link broke. */
+  /** The connection is lost, and `screen` is the last one received. */
   readonly lost: boolean;
 }
 
-type LiveData = Required<Pick<Live, "screen" | "printers" | "cards">>;
+type LiveData = Required<Pick<LiveScreen, "screen" | "printers" | "cards">>;
 
-/** Follows the screen once this page is bound to a terminal. */
-export function useLive(bound: boolean): Live {
-  const [live, setLive] = useState<Live>({ lost: false });
+/** Follows the terminal's screen while `bound` is true. */
+export function useLiveScreen(bound: boolean): LiveScreen {
+  const [live, setLive] = useState<LiveScreen>({ lost: false });
   useEffect(() => {
     if (!bound) return;
-    const leaving = new AbortController();
-    void followForEver(leaving.signal, setLive);
-    return () => leaving.abort();
+    const controller = new AbortController();
+    void followWithReconnect(controller.signal, setLive);
+    return () => controller.abort();
   }, [bound]);
   const { lost } = live;
   useEffect(() => {
     if (!lost) return;
-    const forget = window.setTimeout(() => setLive({ lost: true }), forgetMs);
-    return () => window.clearTimeout(forget);
+    const timer = window.setTimeout(() => setLive({ lost: true }), forgetMs);
+    return () => window.clearTimeout(timer);
   }, [lost]);
   return live;
 }
 
-async function followForEver(
+async function followWithReconnect(
   signal: AbortSignal,
-  tell: (change: (before: Live) => Live) => void,
+  update: (change: (previous: LiveScreen) => LiveScreen) => void,
 ): Promise<void> {
   let failures = 0;
   while (!signal.aborted) {
-    const heard = (line: LiveData): void => {
+    const onLine = (line: LiveData): void => {
       failures = 0;
-      tell(() => ({ ...line, lost: false }));
+      update(() => ({ ...line, lost: false }));
     };
-    await followOnce(signal, heard).catch(() => undefined);
+    await followOnce(signal, onLine).catch(() => undefined);
     if (signal.aborted) return;
-    tell((before) => ({ ...before, lost: true }));
-    await pause(againMs[Math.min(failures, againMs.length - 1)] as number);
+    update((previous) => ({ ...previous, lost: true }));
+    await pause(backoffMs[Math.min(failures, backoffMs.length - 1)] as number);
     failures += 1;
   }
 }
 
-/** Ends, or throws, when the link does. */
-async function followOnce(leaving: AbortSignal, heard: (line: LiveData) => void): Promise<void> {
-  const cut = new AbortController();
+/** Reads one connection's stream. Returns or throws when the connection ends. */
+async function followOnce(unmountSignal: AbortSignal, onLine: (line: LiveData) => void): Promise<void> {
+  const timeoutController = new AbortController();
   const silence = { timer: 0 };
-  const listen = (): void => {
+  const resetSilenceTimer = (): void => {
     window.clearTimeout(silence.timer);
-    silence.timer = window.setTimeout(() => cut.abort(), silenceMs);
+    silence.timer = window.setTimeout(() => timeoutController.abort(), silenceMs);
   };
   try {
-    listen();
-    const signal = AbortSignal.any([leaving, cut.signal]);
-    const answer = await fetch(address("GET /api/v1/kiosk/live"), {
-      headers: headers(),
+    resetSilenceTimer();
+    const signal = AbortSignal.any([unmountSignal, timeoutController.signal]);
+    const response = await fetch(apiUrl("GET /api/v1/kiosk/live"), {
+      headers: apiHeaders(),
       credentials: "same-origin",
       signal,
     });
-    if (!answer.ok || !answer.body) return;
+    if (!response.ok || !response.body) return;
     let rest = "";
-    const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-      listen();
+      resetSilenceTimer();
       const lines = (rest + piece.value).split("\n");
       rest = lines.pop() ?? "";
-      // Only the newest is worth drawing.
+      // Each line is a complete screen, so only the newest is needed.
       const newest = lines.findLast((line) => line !== "");
-      if (newest !== undefined) heard(JSON.parse(newest) as LiveData);
+      if (newest !== undefined) onLine(JSON.parse(newest) as LiveData);
     }
   } finally {
     window.clearTimeout(silence.timer);

@@ -1,23 +1,23 @@
-// Screen for login and password, or PIN, without card or code.
+// Screen for signing in with a login and a password or PIN, without a card or code.
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { ask } from "../shared/api.ts";
-import { Typing } from "./typing.tsx";
+import { callApi } from "../shared/api.ts";
+import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
 
-/** Time after which an unfinished entry is dropped, as a code is. */
-const quietMs = 30_000;
+/** An unfinished entry is discarded after this idle time, as an unfinished code is. */
+const idleMs = 30_000;
 
-export default function Login({ done }: { readonly done: () => void }) {
+export default function LoginScreen({ done }: { readonly done: () => void }) {
   const { say } = useWording();
   const [texts, setTexts] = useState({ login: "", secret: "" });
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/kiosk/sign-in", { body: texts }),
+    mutationFn: () => callApi("POST /api/v1/kiosk/sign-in", { body: texts }),
     onSuccess: done,
   });
-  useQuiet(texts, done);
+  useIdleTimeout(texts, done);
   return (
-    <Typing
+    <TextEntry
       title={say("kiosk.login")}
       fields={[
         { name: "login", label: say("kiosk.login.name"), hidden: false, most: 64 },
@@ -34,13 +34,13 @@ export default function Login({ done }: { readonly done: () => void }) {
   );
 }
 
-/** `done` once nothing was typed for a while. */
-function useQuiet(typed: unknown, done: () => void): void {
-  const end = useRef(done);
-  end.current = done;
+/** Calls `done` when nothing has been typed for a while. */
+function useIdleTimeout(typed: unknown, done: () => void): void {
+  const doneRef = useRef(done);
+  doneRef.current = done;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each key begins the wait anew
   useEffect(() => {
-    const timer = window.setTimeout(() => end.current(), quietMs);
+    const timer = window.setTimeout(() => doneRef.current(), idleMs);
     return () => window.clearTimeout(timer);
   }, [typed]);
 }

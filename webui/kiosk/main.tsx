@@ -1,7 +1,7 @@
-// Entry point of the screen beside a printer.
-import { show } from "../shared/root.tsx";
+// Entry point of the kiosk, the touch screen beside a printer.
+import { renderApp } from "../shared/root.tsx";
 import "./tokens.css";
-import { catalogues } from "./sentences.ts";
 import { Kiosk } from "./kiosk.tsx";
+import { catalogues } from "./sentences.ts";
 
-void show(<Kiosk />, catalogues);
+void renderApp(<Kiosk />, catalogues);

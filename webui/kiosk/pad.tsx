@@ -1,7 +1,7 @@
-// Keypad of twelve keys for a finger.
+// On-screen keypad with twelve keys.
 import { UnstyledButton } from "@mantine/core";
 import { IconBackspace, IconCheck } from "@tabler/icons-react";
-import { still } from "./act.tsx";
+import { keepFocusProps } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import door from "./start-screen.module.css";
@@ -9,14 +9,14 @@ import { useWording } from "./wording.ts";
 
 const digits = ["1", "2", "3", "4", "5", "6", "7", "8", "9"] as const;
 
-interface PadProps {
+interface KeypadProps {
   readonly disabled?: boolean;
-  /** Typed digits can be confirmed or erased. */
+  /** At least one digit is typed, so the confirm and erase keys are enabled. */
   readonly begun: boolean;
 }
 
 /** Keypad with digits, * and #; the last two are disabled until `begun`. */
-export function Pad({ disabled = false, begun }: PadProps) {
+export function Keypad({ disabled = false, begun }: KeypadProps) {
   const { say } = useWording();
   return (
     <fieldset className={door.pad} disabled={disabled} aria-label={say("kiosk.pad")}>
@@ -42,7 +42,7 @@ function PadKey({
   const press = usePress();
   return (
     <UnstyledButton
-      {...still}
+      {...keepFocusProps}
       className={door.padKey}
       data-key={of}
       aria-label={label}
@@ -54,15 +54,15 @@ function PadKey({
   );
 }
 
-/** Dots for typed digits, which are never shown. */
-export function Dots({ count }: { readonly count: number }) {
+/** Shows one dot per typed digit, to keep the digits secret. */
+export function MaskedDigits({ count }: { readonly count: number }) {
   const { say } = useWording();
   return (
     <p className={door.dots} role="status">
       <span className={css.unseen}>{say("kiosk.typed", { n: count })}</span>
-      {Array.from({ length: count }, (_, place) => (
+      {Array.from({ length: count }, (_, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a dot is nothing but its place
-        <i key={place} />
+        <i key={index} />
       ))}
     </p>
   );

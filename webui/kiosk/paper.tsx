@@ -1,11 +1,11 @@
-// Tray of the simulated printers: each page slides out as the printer puts it there, and is shown large when it is touched.
+// Output tray of the simulated printers. Each page slides in as it is printed, and a touch enlarges it.
 import { UnstyledButton } from "@mantine/core";
 import { IconFile } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
-import { ask } from "../shared/api.ts";
-import { still } from "./act.tsx";
+import { callApi } from "../shared/api.ts";
+import { keepFocusProps } from "./controls.tsx";
 import css from "./strip.module.css";
 import { useWording } from "./wording.ts";
 
@@ -15,53 +15,55 @@ interface Side {
   readonly at: number;
 }
 
-/** Number of pages that a wide screen has room for. */
-const mostShown = 12;
+/** Number of pages that fit on a wide screen. */
+const maxShown = 12;
 
-export function Paper({ printers }: { readonly printers: SimulationView["printers"] }) {
+export function OutputTray({ printers }: { readonly printers: SimulationView["printers"] }) {
   const { say } = useWording();
-  const [large, setLarge] = useState<Side>();
+  const [enlarged, setEnlarged] = useState<Side>();
   const sides = printers
-    .flatMap(({ name, sides: all }): Side[] => all.map((side) => ({ ...side, printer: name })))
+    .flatMap(({ name, sides: printerSides }): Side[] =>
+      printerSides.map((side) => ({ ...side, printer: name })),
+    )
     .sort((a, b) => b.at - a.at)
-    .slice(0, mostShown);
+    .slice(0, maxShown);
   return (
     <fieldset className={`${css.part} ${css.tray}`}>
       <legend>{say("kiosk.simulation.paper")}</legend>
       {sides.length === 0 && <p className={css.none}>{say("kiosk.simulation.paper.none")}</p>}
       <div className={css.sides}>
-        {sides.map((side, place) => (
+        {sides.map((side, index) => (
           <UnstyledButton
-            {...still}
+            {...keepFocusProps}
             key={side.id}
             className={css.side}
-            aria-label={say("kiosk.simulation.side", { n: sides.length - place, printer: side.printer })}
-            onClick={() => setLarge(side)}
+            aria-label={say("kiosk.simulation.side", { n: sides.length - index, printer: side.printer })}
+            onClick={() => setEnlarged(side)}
           >
-            <Picture side={side} />
+            <PageImage side={side} />
           </UnstyledButton>
         ))}
       </div>
-      {large && (
+      {enlarged && (
         <UnstyledButton
-          {...still}
+          {...keepFocusProps}
           className={css.large}
           aria-label={say("kiosk.back")}
-          onClick={() => setLarge(undefined)}
+          onClick={() => setEnlarged(undefined)}
         >
-          <Picture side={large} />
+          <PageImage side={enlarged} />
         </UnstyledButton>
       )}
     </fieldset>
   );
 }
 
-function Picture({ side }: { readonly side: Side }) {
+function PageImage({ side }: { readonly side: Side }) {
   const { say } = useWording();
   const { data, isError } = useQuery({
     queryKey: ["side", side.id],
-    queryFn: () => ask("GET /api/v1/kiosk/simulation/sides/{side}", { params: { side: side.id } }),
-    // Paper does not change.
+    queryFn: () => callApi("GET /api/v1/kiosk/simulation/sides/{side}", { params: { side: side.id } }),
+    // A printed page never changes.
     staleTime: Number.POSITIVE_INFINITY,
     retry: false,
   });

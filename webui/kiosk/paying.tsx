@@ -1,63 +1,66 @@
-// Paying what the credit lacks by card: the button beside a document, and the screen while the card terminal waits. Change for guests.
+// Paying by bank card when credit is short: the button, and the screen shown while the card terminal waits.
+// Also the screen that gives guests their change.
 import { Loader } from "@mantine/core";
 import { IconArrowLeft, IconArrowRight, IconCreditCard } from "@tabler/icons-react";
-import { Act, Body, Heading, Rail } from "./act.tsx";
+import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import ProblemText from "./problem-text.tsx";
 import type { Problem, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
 /** Button that pays the missing amount by card. */
-export function PayByCard({ missing }: { readonly missing: number }) {
+export function PayByCardButton({ missing }: { readonly missing: number }) {
   const { say, money } = useWording();
-  return <Act keys="#" kind="main" icon={IconCreditCard} label={say("kiosk.by-card")} sum={money(missing)} />;
+  return (
+    <KeyButton keys="#" kind="main" icon={IconCreditCard} label={say("kiosk.by-card")} sum={money(missing)} />
+  );
 }
 
-/** Change of a guest: coins, and a code for the rest. */
-export function Change({ screen: { code, amount, problem } }: { readonly screen: ScreenOf<"change"> }) {
+/** Screen that gives a guest their change: in coins, with a code for any remainder. */
+export function ChangeScreen({ screen: { code, amount, problem } }: { readonly screen: ScreenOf<"change"> }) {
   const { say, money } = useWording();
   if (code === undefined || amount === undefined)
     return (
-      <Body center>
+      <ScreenBody center>
         <Loader aria-hidden color="var(--k-strong)" size="xl" />
-        {problem && <Why problem={problem} />}
+        {problem && <ProblemWarning problem={problem} />}
         <Heading>{say("screen.change")}</Heading>
-      </Body>
+      </ScreenBody>
     );
   return (
     <>
-      <Body center>
-        {problem && <Why problem={problem} />}
+      <ScreenBody center>
+        {problem && <ProblemWarning problem={problem} />}
         <Heading>{say("kiosk.change", { amount: money(amount) })}</Heading>
         <p className={css.figure}>{code}</p>
         <p className={css.text}>{say("kiosk.change.hint")}</p>
-      </Body>
-      <Rail>
-        <Act keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" kind="main" icon={IconArrowRight} label={say("kiosk.on")} />
+      </ButtonBar>
     </>
   );
 }
 
-const Why = ({ problem }: { readonly problem: Problem }) => (
+const ProblemWarning = ({ problem }: { readonly problem: Problem }) => (
   <p className={css.warning} role="alert">
     <ProblemText problem={problem} />
   </p>
 );
 
 /** Screen with the amount while the card terminal waits. */
-export function Paying({ screen }: { readonly screen: ScreenOf<"paying"> }) {
+export function CardPaymentScreen({ screen }: { readonly screen: ScreenOf<"paying"> }) {
   const { say, money } = useWording();
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <IconCreditCard aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
         <Heading>{say("kiosk.paying")}</Heading>
         <p className={css.figure}>{money(screen.amount)}</p>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+      </ButtonBar>
     </>
   );
 }

@@ -1,4 +1,4 @@
-// State of the printers beside this screen, each in a colour, an icon and a word.
+// Shows the state of this terminal's printers, each with a colour, an icon and a label.
 import { createContext, useContext } from "react";
 import { isKey } from "../../daemon/words/index.ts";
 import { toneIcons, toneOfPrinter } from "../shared/states.tsx";
@@ -9,26 +9,28 @@ import { useWording } from "./wording.ts";
 
 type Printer = KioskView["printers"][number];
 
-const Context = createContext<readonly Printer[]>([]);
-export const Here = Context.Provider;
+const PrintersContext = createContext<readonly Printer[]>([]);
+export const TerminalPrintersProvider = PrintersContext.Provider;
 
 interface PrinterStatesProps {
-  /** Printers of the documents in question. */
+  /** Show only these printers, such as those of the selected documents. */
   readonly only?: readonly string[] | undefined;
   readonly named?: boolean;
-  /** Known better than from the printer's last answer. */
+  /** Overrides the reported state, if the caller has fresher information. */
   readonly state?: string;
 }
 
-/** Lists the printers beside this screen, or those in `only`. `state` replaces the state that they report. */
+/** Lists this terminal's printers, or only those in `only`, with their states. */
 export function PrinterStates({ only, named = true, state }: PrinterStatesProps) {
   const { say } = useWording();
-  const here = useContext(Context);
-  const shown = here.filter(({ name }) => only === undefined || only.length === 0 || only.includes(name));
-  if (here.length === 0) return <span className={css.state}>{say("kiosk.printer.none")}</span>;
+  const terminalPrinters = useContext(PrintersContext);
+  const visible = terminalPrinters.filter(
+    ({ name }) => only === undefined || only.length === 0 || only.includes(name),
+  );
+  if (terminalPrinters.length === 0) return <span className={css.state}>{say("kiosk.printer.none")}</span>;
   return (
     <ul className={css.states} aria-label={say("kiosk.printers")}>
-      {shown.map((printer) => (
+      {visible.map((printer) => (
         <PrinterState
           key={printer.name}
           printer={state === undefined ? printer : { ...printer, state }}
@@ -60,10 +62,10 @@ function PrinterState({ printer, named }: { readonly printer: Printer; readonly 
   );
 }
 
-/** Reason why a printer here has stopped, before a user shows a card in vain. */
+/** Shows why any of this terminal's printers has stopped, so that users know before they present a card. */
 export function StoppedPrinters() {
   const { say, reasons, printerName } = useWording();
-  return useContext(Context)
+  return useContext(PrintersContext)
     .filter(({ state }) => state === "stopped")
     .map((printer) => (
       <p key={printer.name} className={css.warning}>

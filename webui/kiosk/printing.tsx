@@ -1,47 +1,50 @@
-// Screen while sheets come out, and for a printer that stopped, with the choices.
+// Screens shown while a job prints and when the printer stops.
 import { Loader } from "@mantine/core";
 import { IconAlertTriangle, IconHourglass, IconLogout, IconReceiptRefund } from "@tabler/icons-react";
-import { Act, Body, Heading, Rail } from "./act.tsx";
+import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
 import { PrinterStates } from "./printers.tsx";
 import type { ScreenOf } from "./screens.ts";
 import { useWording, type Wording } from "./wording.ts";
 
-type PrintingScreen = ScreenOf<"releasing" | "stopped">;
+type PrintingState = ScreenOf<"releasing" | "stopped">;
 
-/** Screen with the progress of a print, and the button to leave. */
-export function Printing({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
+/** Screen with a job's progress, and a button to sign out. */
+export function PrintingScreen({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
   const { say } = useWording();
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <Heading>{say("kiosk.printing")}</Heading>
-        <Which screen={screen} />
-        <Sheets screen={screen} />
-        <Now screen={screen} />
-      </Body>
-      <Rail>
+        <CurrentDocument screen={screen} />
+        <SheetProgress screen={screen} />
+        <ProgressStatus screen={screen} />
+      </ScreenBody>
+      <ButtonBar>
         <PrinterStates only={[screen.printer]} />
-        <Act
+        <KeyButton
           keys="*"
           kind="main"
           icon={IconLogout}
           label={say("kiosk.leave")}
           note={say("kiosk.printing.leave")}
         />
-      </Rail>
+      </ButtonBar>
     </>
   );
 }
 
-/** Screen for a stopped printer: its reasons, and buttons to leave, to wait or, once allowed, to stop. */
-export function Stopped({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
+/**
+ * Screen for a stopped printer: shows why, with buttons to sign out and, once allowed, to wait or cancel the
+ * job.
+ */
+export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, stopping } = screen;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <IconAlertTriangle aria-hidden className={css.emblem} data-tone="needs" />
         <Heading>{say("kiosk.stopped")}</Heading>
         <div role="status">
@@ -54,25 +57,27 @@ export function Stopped({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
         <p className={`${css.text} ${css.hint}`}>
           {say(screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint")}
         </p>
-        <Which screen={screen} />
+        <CurrentDocument screen={screen} />
         {impressions !== undefined && (
           <p className={css.figure}>
             {say("screen.result.partly", { out: count(impressions), n: expected })}
           </p>
         )}
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconLogout} label={say("kiosk.stopped.leave")} />
-        {mayStop && <Act keys="1" icon={IconHourglass} label={say("kiosk.stopped.wait")} />}
-        {/* The box asks a printer how it is less often than it asks about the job in it. */}
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconLogout} label={say("kiosk.stopped.leave")} />
+        {mayStop && <KeyButton keys="1" icon={IconHourglass} label={say("kiosk.stopped.wait")} />}
+        {/* Force the state to "stopped", because the box polls a printer's state less often than its current job. */}
         <PrinterStates only={[printer]} state="stopped" />
-        {mayStop && <Act keys="2" kind="main" icon={IconReceiptRefund} label={say("kiosk.stopped.stop")} />}
-      </Rail>
+        {mayStop && (
+          <KeyButton keys="2" kind="main" icon={IconReceiptRefund} label={say("kiosk.stopped.stop")} />
+        )}
+      </ButtonBar>
     </>
   );
 }
 
-function Which({ screen: { title: name, place, of } }: { readonly screen: PrintingScreen }) {
+function CurrentDocument({ screen: { title: name, place, of } }: { readonly screen: PrintingState }) {
   const { say, title } = useWording();
   return (
     <p className={parts.which}>
@@ -82,25 +87,25 @@ function Which({ screen: { title: name, place, of } }: { readonly screen: Printi
   );
 }
 
-/** More than these are a number and a bar. */
-const mostSheets = 10;
+/** Above this many pages, show only a count and a bar instead of one icon per page. */
+const maxSheetIcons = 10;
 
-function Sheets({ screen }: { readonly screen: PrintingScreen }) {
+function SheetProgress({ screen }: { readonly screen: PrintingState }) {
   const { say, count } = useWording();
   const { expected, impressions } = screen;
-  const out = impressions ?? 0;
-  // Some printers never say, and 0 would be taken for their word.
+  const printed = impressions ?? 0;
+  // Some printers report no progress. Show only the expected pages then, because "0 printed" would mislead.
   const figure =
     impressions === undefined
       ? say("screen.pages", { n: expected })
-      : say("screen.result.partly", { out: count(out), n: expected });
+      : say("screen.result.partly", { out: count(printed), n: expected });
   return (
     <div className={parts.output}>
-      {expected <= mostSheets && (
+      {expected <= maxSheetIcons && (
         <div className={parts.sheets} aria-hidden>
-          {Array.from({ length: expected }, (_, place) => (
+          {Array.from({ length: expected }, (_, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a sheet is nothing but its place
-            <i key={place} data-out={place < out} />
+            <i key={index} data-out={index < printed} />
           ))}
         </div>
       )}
@@ -108,24 +113,24 @@ function Sheets({ screen }: { readonly screen: PrintingScreen }) {
       <progress
         className={parts.bar}
         max={Math.max(1, expected)}
-        value={out}
+        value={printed}
         aria-label={say("kiosk.printing.sheets")}
       />
     </div>
   );
 }
 
-function Now({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
+function ProgressStatus({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
   const wording = useWording();
   const { say, reasons } = wording;
   const { progress, stopping } = screen;
-  const held = progress === "waiting" && screen.reasons.length > 0 && !stopping;
-  const now = nowText(screen, wording);
+  const isStalled = progress === "waiting" && screen.reasons.length > 0 && !stopping;
+  const statusText = describeProgress(screen, wording);
   return (
     <div className={parts.now} role="status">
-      {now !== "" && <Loader aria-hidden color="var(--k-strong)" size="sm" />}
-      <p className={css.text}>{now}</p>
-      {held && (
+      {statusText !== "" && <Loader aria-hidden color="var(--k-strong)" size="sm" />}
+      <p className={css.text}>{statusText}</p>
+      {isStalled && (
         <p className={css.warning}>
           {say("screen.releasing.standstill", { reasons: reasons(screen.reasons) })}
         </p>
@@ -134,7 +139,10 @@ function Now({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
   );
 }
 
-function nowText({ stopping, progress, ahead = 0 }: ScreenOf<"releasing">, { say }: Wording): string {
+function describeProgress(
+  { stopping, progress, ahead = 0 }: ScreenOf<"releasing">,
+  { say }: Wording,
+): string {
   if (stopping) return say("screen.releasing.stopping");
   if (progress === "printing") return "";
   if (progress !== "waiting") return say("screen.releasing.sending");

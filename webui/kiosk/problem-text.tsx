@@ -1,4 +1,4 @@
-// Text of a refusal, for the page before a card: it is loaded only when a user types.
+// Text of a refusal on the sign-in screen. It is in its own file so that it loads after the first view.
 import { useWords } from "../shared/words.tsx";
 import { useJobWording } from "./job-wording.ts";
 import type { Problem } from "./screens.ts";
@@ -6,6 +6,6 @@ import type { Problem } from "./screens.ts";
 export default function ProblemText({ problem }: { readonly problem: Problem }) {
   const { say } = useWords();
   const wording = useJobWording();
-  const isUnknown = "refused" in problem && problem.refused === "sign-in-failed";
-  return isUnknown ? say("screen.not-recognised") : wording.problem(problem);
+  const isUnrecognised = "refused" in problem && problem.refused === "sign-in-failed";
+  return isUnrecognised ? say("screen.not-recognised") : wording.problem(problem);
 }

@@ -1,80 +1,81 @@
-// Question about a document before it prints: a yes to what a rule asks, or its activity, which a search finds among thousands.
+// Asks the user something before a document prints: to confirm a print rule's question, or to pick an
+// activity, with a search for long lists.
 import { UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../shared/api.ts";
-import { Act, Body, Heading, Key, Rail, still } from "./act.tsx";
+import { callApi } from "../shared/api.ts";
+import { ButtonBar, Heading, KeyBadge, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
-import { few, fewAtLarge } from "./list.tsx";
+import { rowsPerColumn, rowsPerLargeColumn } from "./list.tsx";
 import tiles from "./rows.module.css";
 import type { ScreenOf } from "./screens.ts";
-import { Typing } from "./typing.tsx";
+import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
 
-type QuestionScreen = ScreenOf<"question">;
+type QuestionState = ScreenOf<"question">;
 
-export function Question({ screen }: { readonly screen: QuestionScreen }) {
+export function QuestionScreen({ screen }: { readonly screen: QuestionState }) {
   const { say } = useWording();
-  if (screen.choices) return <Activities screen={screen} choices={screen.choices} />;
+  if (screen.choices) return <ActivityPicker screen={screen} choices={screen.choices} />;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <Heading>{screen.text || say("refused.rule-asks")}</Heading>
-      </Body>
-      <Rail>
-        <Act keys="*" icon={IconArrowLeft} label={say("kiosk.price.keep")} />
-        <Act keys="#" kind="main" icon={IconPrinter} label={say("job.agree")} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.price.keep")} />
+        <KeyButton keys="#" kind="main" icon={IconPrinter} label={say("job.agree")} />
+      </ButtonBar>
     </>
   );
 }
 
-function Choice({ keys, label }: { readonly keys: string; readonly label: string }) {
+function ChoiceRow({ keys, label }: { readonly keys: string; readonly label: string }) {
   const press = usePress();
   return (
-    <UnstyledButton {...still} className={tiles.row} onClick={() => press(keys)}>
-      <Key of={keys} />
+    <UnstyledButton {...keepFocusProps} className={tiles.row} onClick={() => press(keys)}>
+      <KeyBadge of={keys} />
       <span className={tiles.name} dir="auto">
         {label}
       </span>
-      {/* The grid gives a name beside one more cell the whole height. */}
+      {/* Empty cell, so that the grid gives the name the row's full height. */}
       <span />
     </UnstyledButton>
   );
 }
 
-function Activities({
+function ActivityPicker({
   screen,
   choices,
 }: {
-  readonly screen: QuestionScreen;
+  readonly screen: QuestionState;
   readonly choices: readonly string[];
 }) {
   const { say, title } = useWording();
   const { total = 0, search } = screen;
   const [texts, setTexts] = useState<{ readonly search: string }>();
   const { mutate, error, isPending } = useMutation({
-    mutationFn: (typed: string) => ask("POST /api/v1/kiosk/activity", { body: { search: typed } }),
+    mutationFn: (typed: string) => callApi("POST /api/v1/kiosk/activity", { body: { search: typed } }),
     onSuccess: () => setTexts(undefined),
   });
-  // An extra field is asked for by its title, and may be typed.
+  // If the screen has a text, it is the title of a custom job field, whose value may be typed freely.
   const isField = screen.text !== "";
   const question = isField
     ? screen.text
     : screen.copies
       ? say("screen.copy-activity")
       : say("screen.activity", { title: title(screen.title) });
-  const find = isField ? say("kiosk.field.type") : say("kiosk.activity.search");
+  const searchLabel = isField ? say("kiosk.field.type") : say("kiosk.activity.search");
   if (texts)
     return (
-      <Typing
+      <TextEntry
         title={question}
-        fields={[{ name: "search", label: find, hidden: false, most: 100 }]}
+        fields={[{ name: "search", label: searchLabel, hidden: false, most: 100 }]}
         texts={texts}
         set={setTexts}
-        sure={find}
+        sure={searchLabel}
         busy={isPending}
         error={error}
         send={() => mutate(texts.search)}
@@ -84,30 +85,40 @@ function Activities({
   const isLong = total > choices.length || search !== undefined;
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>{question}</Heading>
         {search !== undefined && choices.length === 0 && (
           <p className={css.text}>{say("kiosk.activity.none", { search })}</p>
         )}
-        <div className={tiles.rows} data-many={choices.length > few} data-full={choices.length > fewAtLarge}>
+        <div
+          className={tiles.rows}
+          data-many={choices.length > rowsPerColumn}
+          data-full={choices.length > rowsPerLargeColumn}
+        >
           {choices.map((choice, i) => (
-            <Choice key={choice} keys={String(i + 1)} label={choice} />
+            <ChoiceRow key={choice} keys={String(i + 1)} label={choice} />
           ))}
         </div>
-      </Body>
-      <Rail>
-        <Act
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton
           keys="*"
           icon={IconArrowLeft}
           label={say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep")}
         />
         {total > choices.length && choices.length > 0 && (
-          <Act keys="0" icon={IconDots} label={say("kiosk.activity.more")} />
+          <KeyButton keys="0" icon={IconDots} label={say("kiosk.activity.more")} />
         )}
         {isLong && (
-          <Act keys="" kind="main" icon={IconSearch} label={find} act={() => setTexts({ search: "" })} />
+          <KeyButton
+            keys=""
+            kind="main"
+            icon={IconSearch}
+            label={searchLabel}
+            act={() => setTexts({ search: "" })}
+          />
         )}
-      </Rail>
+      </ButtonBar>
     </>
   );
 }

@@ -1,4 +1,5 @@
-// Scans at the terminal: how, and where to; then the pages as they come, their size and price before they are sent, and what became of them.
+// Scanning from the terminal, in four steps: options and destination, progress, size and price before
+// sending, and the result.
 import { UnstyledButton } from "@mantine/core";
 import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
@@ -6,9 +7,9 @@ import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
-import { Act, Body, Heading, Rail, still } from "./act.tsx";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
+import { ButtonBar, Heading, KeyButton, keepFocusProps, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import panel from "./scan-panel.module.css";
 import { useWording } from "./wording.ts";
@@ -23,25 +24,25 @@ interface Props {
 export default function ScanPanel({ scan, close }: Props) {
   // A scan that ended before the panel was opened is not shown again.
   const [isFresh, setFresh] = useState(scan.state !== "scanning" && scan.state !== "ready");
-  useOwnKeys(close);
+  useKeyCapture(close);
   const stage = isFresh || scan.state === undefined ? undefined : scan.state;
   return createPortal(
     <div className={`${css.base} ${panel.panel}`} role="dialog" aria-modal="true">
-      {stage === undefined && <Choices scan={scan} close={close} begun={() => setFresh(false)} />}
-      {stage === "scanning" && <Running scan={scan} />}
-      {stage === "ready" && <Ready scan={scan} />}
+      {stage === undefined && <ScanOptions scan={scan} close={close} begun={() => setFresh(false)} />}
+      {stage === "scanning" && <ScanProgress scan={scan} />}
+      {stage === "ready" && <ScanReview scan={scan} />}
       {(stage === "done" || stage === "failed") && (
-        <Ended scan={scan} close={close} again={() => setFresh(true)} />
+        <ScanResult scan={scan} close={close} again={() => setFresh(true)} />
       )}
     </div>,
     document.body,
   );
 }
 
-/** Tells that only a part has come of a scan that was started at the scanner's own panel. */
+/** Warns that a scan started at the scanner's own panel arrived only in part. */
 export function CutUploadPanel({ close }: Pick<Props, "close">) {
   const { say } = useWording();
-  useOwnKeys(close);
+  useKeyCapture(close);
   return createPortal(
     <div
       className={`${css.base} ${panel.panel}`}
@@ -49,29 +50,29 @@ export function CutUploadPanel({ close }: Pick<Props, "close">) {
       aria-modal="true"
       aria-label={say("kiosk.scan.cut")}
     >
-      <Body center>
+      <ScreenBody center>
         <Heading>{say("kiosk.scan.cut")}</Heading>
         <p className={css.warning}>{say("scan.cut.transfer")}</p>
-      </Body>
-      <Rail>
-        <Act keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+      </ButtonBar>
     </div>,
     document.body,
   );
 }
 
-/** Keys of the pad are not meant for the list that lies below. */
-function useOwnKeys(close: () => void): void {
+/** Captures keypad keys while a panel is open, so that they do not reach the job list underneath. */
+function useKeyCapture(close: () => void): void {
   useEffect(() => {
-    const take = (event: KeyboardEvent): void => {
+    const captureKey = (event: KeyboardEvent): void => {
       if (["Tab", "Shift", "Enter", " "].includes(event.key)) return;
       event.preventDefault();
       event.stopPropagation();
       if (event.key === "*" || event.key === "Escape" || event.key === "Backspace") close();
     };
-    window.addEventListener("keydown", take, true);
-    return () => window.removeEventListener("keydown", take, true);
+    window.addEventListener("keydown", captureKey, true);
+    return () => window.removeEventListener("keydown", captureKey, true);
   }, [close]);
 }
 
@@ -85,7 +86,7 @@ const papers = [
 ] as const;
 type Size = "any" | (typeof papers)[number]["value"];
 
-function Choices({ scan, close, begun }: Props & { readonly begun: () => void }) {
+function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => void }) {
   const { say, language } = useWording();
   const { scanners, targets, mailBytes } = scan;
   const [scanner, setScanner] = useState(scanners[0]?.name ?? "");
@@ -94,43 +95,45 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
   const [size, setSize] = useState<Size>("any");
   const [to, setTo] = useState<Target>(scan.to ?? targets[0] ?? "portal");
   const client = useQueryClient();
-  const starting = useAct(
+  const start = useAction(
     () =>
-      ask("POST /api/v1/kiosk/scan", { body: { scanner, color, duplex: side === "two-sided", size, to } }),
-    (now) => {
-      client.setQueryData(["kiosk", "scan"], now);
+      callApi("POST /api/v1/kiosk/scan", {
+        body: { scanner, color, duplex: side === "two-sided", size, to },
+      }),
+    (updated) => {
+      client.setQueryData(["kiosk", "scan"], updated);
       begun();
     },
   );
   return (
     <>
-      <Body>
+      <ScreenBody>
         <Heading quiet>{say("kiosk.scan.title")}</Heading>
         <p className={css.text}>{say("kiosk.scan.hint")}</p>
         {scanners.length > 1 && (
-          <Choice
+          <OptionGroup
             options={scanners.map(({ name, title }) => ({ value: name, label: title ?? name }))}
             value={scanner}
             choose={setScanner}
           />
         )}
-        <Choice
+        <OptionGroup
           options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
           value={color}
           choose={setColor}
         />
-        <Choice
+        <OptionGroup
           options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
           value={side}
           choose={setSide}
         />
-        <Choice<Size>
+        <OptionGroup<Size>
           narrow
           options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]}
           value={size}
           choose={setSize}
         />
-        <Choice
+        <OptionGroup
           options={targets.map((target) => ({
             value: target,
             label: say(`scan.to.${target}`),
@@ -141,37 +144,37 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
           value={to}
           choose={setTo}
         />
-        {starting.error && <p className={css.warning}>{starting.error.message}</p>}
-      </Body>
-      <Rail>
-        <Act keys="" icon={IconX} label={say("kiosk.scan.close")} act={close} />
-        <Act
+        {start.error && <p className={css.warning}>{start.error.message}</p>}
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+        <KeyButton
           keys=""
           kind="main"
           icon={IconScan}
           label={say("kiosk.scan.start")}
-          disabled={starting.isPending}
-          act={() => starting.mutate()}
+          disabled={start.isPending}
+          act={() => start.mutate()}
         />
-      </Rail>
+      </ButtonBar>
     </>
   );
 }
 
-interface ChoiceProps<Value extends string> {
+interface OptionGroupProps<Value extends string> {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly note?: string }[];
   readonly value: Value;
   readonly choose: (value: Value) => void;
-  /** Its labels are short: all fit on one line. */
+  /** The labels are short enough to fit on one line. */
   readonly narrow?: true;
 }
 
-function Choice<Value extends string>({ options, value, choose, narrow }: ChoiceProps<Value>) {
+function OptionGroup<Value extends string>({ options, value, choose, narrow }: OptionGroupProps<Value>) {
   return (
     <div className={panel.choice} data-narrow={narrow}>
       {options.map((option) => (
         <UnstyledButton
-          {...still}
+          {...keepFocusProps}
           key={option.value}
           className={panel.option}
           aria-pressed={option.value === value}
@@ -185,79 +188,79 @@ function Choice<Value extends string>({ options, value, choose, narrow }: Choice
   );
 }
 
-function Running({ scan: { pages = 0 } }: Pick<Props, "scan">) {
+function ScanProgress({ scan: { pages = 0 } }: Pick<Props, "scan">) {
   const { say } = useWording();
-  const stopping = useAct(() => ask("DELETE /api/v1/kiosk/scan"));
+  const stop = useAction(() => callApi("DELETE /api/v1/kiosk/scan"));
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <IconScan aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
         <Heading>{say("kiosk.scan.running", { n: pages })}</Heading>
-      </Body>
-      <Rail>
-        <Act
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton
           keys=""
           icon={IconPlayerStop}
           label={say("kiosk.scan.stop")}
-          disabled={stopping.isPending}
-          act={() => stopping.mutate()}
+          disabled={stop.isPending}
+          act={() => stop.mutate()}
         />
-      </Rail>
+      </ButtonBar>
     </>
   );
 }
 
-/** Pages, size and price of a scan, before it is sent or deleted. */
-function Ready({ scan }: Pick<Props, "scan">) {
+/** Shows a finished scan's pages, size and price, with buttons to send or discard it. */
+function ScanReview({ scan }: Pick<Props, "scan">) {
   const { say, language, money } = useWording();
   const { pages = 0, bytes = 0, price = 0, counted, cutReason: cut, to = "portal", mailBytes } = scan;
   const client = useQueryClient();
-  const answering = useAct(
-    (act: "send" | "discard") => ask("PUT /api/v1/kiosk/scan", { body: { act } }),
-    (now) => client.setQueryData(["kiosk", "scan"], now),
+  const decision = useAction(
+    (act: "send" | "discard") => callApi("PUT /api/v1/kiosk/scan", { body: { act } }),
+    (updated) => client.setQueryData(["kiosk", "scan"], updated),
   );
   const isTooLarge = to === "mail" && bytes > mailBytes;
-  const goesTo = cut || isTooLarge ? "portal" : to;
+  const destination = cut || isTooLarge ? "portal" : to;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
         {(cut || isTooLarge) && (
           <p className={css.warning}>{say(cut ? `scan.cut.${cut}` : "kiosk.scan.ready.large")}</p>
         )}
-        <p className={css.text}>{say(`kiosk.scan.ready.${goesTo}`)}</p>
+        <p className={css.text}>{say(`kiosk.scan.ready.${destination}`)}</p>
         {counted && price > 0 && <p className={css.text}>{say("kiosk.scan.ready.counted")}</p>}
-        {answering.error && <p className={css.warning}>{answering.error.message}</p>}
-      </Body>
-      <Rail>
-        <Act
+        {decision.error && <p className={css.warning}>{decision.error.message}</p>}
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton
           keys=""
           icon={IconTrash}
           label={say("kiosk.scan.discard")}
-          disabled={answering.isPending}
-          act={() => answering.mutate("discard")}
+          disabled={decision.isPending}
+          act={() => decision.mutate("discard")}
         />
-        <Act
+        <KeyButton
           keys=""
           kind="main"
           icon={IconSend}
-          label={say(goesTo === "portal" ? "kiosk.scan.keep" : "kiosk.scan.send")}
+          label={say(destination === "portal" ? "kiosk.scan.keep" : "kiosk.scan.send")}
           sum={money(price)}
-          disabled={answering.isPending}
-          act={() => answering.mutate("send")}
+          disabled={decision.isPending}
+          act={() => decision.mutate("send")}
         />
-      </Rail>
+      </ButtonBar>
     </>
   );
 }
 
-function Ended({ scan, close, again }: Props & { readonly again: () => void }) {
+function ScanResult({ scan, close, again }: Props & { readonly again: () => void }) {
   const { say, language } = useWording();
   const { state, pages = 0, bytes = 0, cutReason: cut, sentence = "", to = "portal", mailBytes } = scan;
   const isTooLarge = to === "mail" && bytes > mailBytes;
   return (
     <>
-      <Body center>
+      <ScreenBody center>
         {state === "done" ? (
           <>
             <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
@@ -272,11 +275,11 @@ function Ended({ scan, close, again }: Props & { readonly again: () => void }) {
         ) : (
           <Heading>{sentence}</Heading>
         )}
-      </Body>
-      <Rail>
-        <Act keys="" icon={IconScan} label={say("kiosk.scan.again")} act={again} />
-        <Act keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
-      </Rail>
+      </ScreenBody>
+      <ButtonBar>
+        <KeyButton keys="" icon={IconScan} label={say("kiosk.scan.again")} act={again} />
+        <KeyButton keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+      </ButtonBar>
     </>
   );
 }

@@ -1,12 +1,18 @@
-// Draws the terminal's screen: the page before a card, and the visit that begins with it.
+// Renders the terminal's current screen: the sign-in screen, or a screen of the user's session.
 import { lazyComponent } from "../shared/lazy-component.tsx";
-import { Door } from "./start-screen.tsx";
-import { isDoor, type KioskScreen, type KioskView } from "./screens.ts";
+import { isSignInState, type KioskScreen, type KioskView } from "./screens.ts";
+import { SignInScreen } from "./start-screen.tsx";
 
-/** Loaded before a user has found their card. */
-const Visit = lazyComponent(() => import("./visit.tsx").then((file) => file.default), { early: true });
+/** Preloaded right after the first view, so that it is ready before anyone presents a card. */
+const SessionScreen = lazyComponent(() => import("./session-screen.tsx").then((file) => file.default), {
+  early: true,
+});
 
-export function Drawn({ screen, view }: { readonly screen: KioskScreen; readonly view: KioskView }) {
-  if (screen.state === "countdown") return <Drawn screen={screen.under} view={view} />;
-  return isDoor(screen) ? <Door screen={screen} portal={view.portal} /> : <Visit screen={screen} />;
+export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; readonly view: KioskView }) {
+  if (screen.state === "countdown") return <CurrentScreen screen={screen.under} view={view} />;
+  return isSignInState(screen) ? (
+    <SignInScreen screen={screen} portal={view.portal} />
+  ) : (
+    <SessionScreen screen={screen} />
+  );
 }

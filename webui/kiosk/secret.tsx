@@ -1,43 +1,43 @@
-// Screen for the secret of a locked document, typed where it is printed.
+// Screen on which the user types the password or PIN of a locked document.
 import { Loader } from "@mantine/core";
 import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../shared/api.ts";
-import { Act, Body, Heading, Rail, Trouble } from "./act.tsx";
+import { callApi } from "../shared/api.ts";
+import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
+import { useJobWording } from "./job-wording.ts";
 import { usePress } from "./keys.ts";
 import type { ScreenOf } from "./screens.ts";
-import { Typing } from "./typing.tsx";
-import { useJobWording } from "./job-wording.ts";
+import { TextEntry } from "./text-entry.tsx";
 
-export default function Secret({ screen }: { readonly screen: ScreenOf<"secret"> }) {
+export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"secret"> }) {
   const { say, title, problem } = useJobWording();
   const press = usePress();
   const [texts, setTexts] = useState({ secret: "" });
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/kiosk/unlock", { body: texts }),
+    mutationFn: () => callApi("POST /api/v1/kiosk/unlock", { body: texts }),
     onSettled: () => setTexts({ secret: "" }),
   });
   if (isPending || screen.busy)
     return (
-      <Body center>
+      <ScreenBody center>
         <Loader aria-hidden color="var(--k-strong)" size="xl" />
         <Heading>{say("screen.secret.busy", { title: title(screen.title) })}</Heading>
-      </Body>
+      </ScreenBody>
     );
-  // The keyboard leaves no room beside it.
+  // Show the problem on a screen of its own, because the keyboard leaves no room for it.
   if (screen.problem)
     return (
       <>
-        <Trouble>{problem(screen.problem)}</Trouble>
-        <Rail>
-          <Act keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
-          <Act keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${screen.lock}.type`)} />
-        </Rail>
+        <ProblemBody>{problem(screen.problem)}</ProblemBody>
+        <ButtonBar>
+          <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+          <KeyButton keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${screen.lock}.type`)} />
+        </ButtonBar>
       </>
     );
   return (
-    <Typing
+    <TextEntry
       title={title(screen.title)}
       fields={[{ name: "secret", label: say(`lock.${screen.lock}`), hidden: true, most: 128 }]}
       texts={texts}

@@ -1,4 +1,5 @@
-// Sentences of this face, in the two parts that webui/catalogue-parts.ts makes of the daemon's catalogues.
+// Loaders for the kiosk's translations. webui/catalogue-parts.ts splits each language into the texts for the
+// first view and the rest.
 import type { Catalogues } from "../shared/words.tsx";
 
 export const catalogues: Catalogues = {

@@ -1,31 +1,35 @@
-// Opens the demonstration's strip. Its contents are loaded only then: no screen beside a real printer pays for it.
+// Opens the demo's simulation panel. It is loaded lazily, so that screens at real printers never download it.
 import { useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 
-const Strip = lazyComponent(() => import("./strip.tsx").then((file) => file.default));
+const SimulationPanel = lazyComponent(() => import("./simulation-panel.tsx").then((file) => file.default));
 
-const keptOpen = "quoin-simulation";
-/** Below this the strip would cover what it shows. */
-const roomy = "(min-width: 1100px) and (min-height: 640px)";
+const storageKey = "quoin-simulation";
+/** In a smaller window the panel would cover the kiosk screen. */
+const largeWindowQuery = "(min-width: 1100px) and (min-height: 640px)";
 
 export interface SimulationState {
   readonly open: boolean;
   readonly toggle: () => void;
 }
 
-/** Keeps whether the strip is open, also over a reload; at first it is open where the window has room. */
+/** Remembers across reloads whether the panel is open. It starts open if the window is large enough. */
 export function useSimulation(): SimulationState {
   const [open, setOpen] = useState(
-    () => (localStorage.getItem(keptOpen) ?? (matchMedia(roomy).matches ? "yes" : "no")) === "yes",
+    () =>
+      (localStorage.getItem(storageKey) ?? (matchMedia(largeWindowQuery).matches ? "yes" : "no")) === "yes",
   );
   const toggle = (): void => {
-    localStorage.setItem(keptOpen, open ? "no" : "yes");
+    localStorage.setItem(storageKey, open ? "no" : "yes");
     setOpen(!open);
   };
   return { open, toggle };
 }
 
-/** Shows the strip. `acted`: a card was held up, and a strip that covers the screen makes way for what it shows. */
+/**
+ * Shows the simulation panel. In a small window it calls `acted` after a card is presented, so that the panel
+ * closes and reveals the screen.
+ */
 export function Simulation({ acted }: { readonly acted: () => void }) {
-  return <Strip acted={() => (matchMedia(roomy).matches ? undefined : acted())} />;
+  return <SimulationPanel acted={() => (matchMedia(largeWindowQuery).matches ? undefined : acted())} />;
 }

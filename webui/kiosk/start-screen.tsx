@@ -1,48 +1,49 @@
-// Screen before signing in: how to print here, and a card or a code. The pad stays where it is from the first digit to the PIN.
+// Sign-in screen: explains how to print here and takes a card or a code. The keypad stays in place from the
+// first digit to the PIN.
 import { Loader, UnstyledButton } from "@mantine/core";
 import { IconAlertTriangle, IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
-import { Act, still } from "./act.tsx";
 import phone from "./code.module.css";
+import { KeyButton, keepFocusProps } from "./controls.tsx";
 import css from "./kiosk.module.css";
-import rail from "./rail.module.css";
-import door from "./start-screen.module.css";
-import { Dots, Pad } from "./pad.tsx";
+import { Keypad, MaskedDigits } from "./pad.tsx";
 import { StoppedPrinters } from "./printers.tsx";
-import type { DoorScreen, Problem, ScreenOf } from "./screens.ts";
-import { legible, useWording } from "./wording.ts";
+import rail from "./rail.module.css";
+import type { Problem, ScreenOf, SignInState } from "./screens.ts";
+import door from "./start-screen.module.css";
+import { sanitizeText, useWording } from "./wording.ts";
 
-/** QR code for phones, loaded later: the page is shown without waiting for it, and most users have a card. */
-const Code = lazyComponent(() => import("../shared/code.tsx").then((file) => file.default), {
+/** The QR code for phones loads lazily, so that the page need not wait for it. Most users have a card. */
+const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
   coming: <svg className={phone.code} aria-hidden />,
 });
 const ProblemText = lazyComponent(() => import("./problem-text.tsx").then((file) => file.default), {
   early: true,
 });
-const Login = lazyComponent(() => import("./login.tsx").then((file) => file.default));
+const LoginScreen = lazyComponent(() => import("./login.tsx").then((file) => file.default));
 
-export function Door({ screen, portal }: { readonly screen: DoorScreen; readonly portal: string }) {
+export function SignInScreen({ screen, portal }: { readonly screen: SignInState; readonly portal: string }) {
   const { state } = screen;
   const { say } = useWording();
-  const [typing, setTyping] = useState(false);
-  const open = state === "idle" || state === "identify";
-  // A card or a code came first.
+  const [isTypingLogin, setTypingLogin] = useState(false);
+  const isWaitingForUser = state === "idle" || state === "identify";
+  // Close the login form if a card or a code is entered meanwhile.
   useEffect(() => {
-    if (!open) setTyping(false);
-  }, [open]);
-  if (open && typing) return <Login done={() => setTyping(false)} />;
+    if (!isWaitingForUser) setTypingLogin(false);
+  }, [isWaitingForUser]);
+  if (isWaitingForUser && isTypingLogin) return <LoginScreen done={() => setTypingLogin(false)} />;
   return (
     <div className={door.door}>
       <div className={door.aside}>
-        <Said screen={screen} />
+        <SignInPrompt screen={screen} />
         {state === "idle" && screen.sellsCards !== undefined && (
-          <Act keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />
+          <KeyButton keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />
         )}
-        {open && <WithLogin act={() => setTyping(true)} />}
-        {open && <Send portal={portal} />}
+        {isWaitingForUser && <LoginButton act={() => setTypingLogin(true)} />}
+        {isWaitingForUser && <PortalLink portal={portal} />}
       </div>
-      <Pad
+      <Keypad
         disabled={state === "checking"}
         begun={(state === "code" || state === "pin") && screen.digits > 0}
       />
@@ -50,17 +51,19 @@ export function Door({ screen, portal }: { readonly screen: DoorScreen; readonly
   );
 }
 
-function Said({ screen }: { readonly screen: DoorScreen }) {
+function SignInPrompt({ screen }: { readonly screen: SignInState }) {
   const { say } = useWording();
   switch (screen.state) {
     case "idle":
       return <Invitation screen={screen} />;
     case "identify":
-      return <Invitation screen={screen} notice={say("kiosk.queue", { queue: legible(screen.queue) })} />;
+      return (
+        <Invitation screen={screen} notice={say("kiosk.queue", { queue: sanitizeText(screen.queue) })} />
+      );
     case "code":
-      return <Typing title={say("kiosk.code")} digits={screen.digits} />;
+      return <DigitEntry title={say("kiosk.code")} digits={screen.digits} />;
     case "pin":
-      return <Typing title={say("kiosk.pin")} digits={screen.digits} problem={screen.problem} />;
+      return <DigitEntry title={say("kiosk.pin")} digits={screen.digits} problem={screen.problem} />;
     case "checking":
       return (
         <div className={door.said} role="status">
@@ -77,7 +80,7 @@ function Said({ screen }: { readonly screen: DoorScreen }) {
               <ProblemText problem={screen.problem} />
             </h1>
           </div>
-          <Act keys="*" icon={IconArrowRight} label={say("kiosk.on")} />
+          <KeyButton keys="*" icon={IconArrowRight} label={say("kiosk.on")} />
         </div>
       );
     default:
@@ -85,10 +88,10 @@ function Said({ screen }: { readonly screen: DoorScreen }) {
   }
 }
 
-function WithLogin({ act }: { readonly act: () => void }) {
+function LoginButton({ act }: { readonly act: () => void }) {
   const { say } = useWording();
   return (
-    <UnstyledButton {...still} className={`${rail.act} ${door.login}`} onClick={act}>
+    <UnstyledButton {...keepFocusProps} className={`${rail.act} ${door.login}`} onClick={act}>
       <IconKeyboard aria-hidden /> {say("kiosk.login")}
     </UnstyledButton>
   );
@@ -110,36 +113,36 @@ function Invitation({
       </h1>
       {notice !== undefined && <p className={css.text}>{notice}</p>}
       {screen.state === "idle" && screen.cutOff && <p className={css.text}>{say("screen.idle.cut-off")}</p>}
-      <Behind behind={screen.behind} />
+      <BackgroundJobs behind={screen.behind} />
       <StoppedPrinters />
     </div>
   );
 }
 
-/** Notice about pages that still come out for a user who left: the next one can begin. */
-function Behind({ behind = [] }: { readonly behind: ScreenOf<"idle">["behind"] }) {
+/** Notice that a previous user's pages are still printing. The next user can already sign in. */
+function BackgroundJobs({ behind = [] }: { readonly behind: ScreenOf<"idle">["behind"] }) {
   const { say, count, printerName } = useWording();
   return (
     <div role="status">
-      {behind.map(({ printer, impressions: out, expected: n, stopped }, place) => (
+      {behind.map(({ printer, impressions: printed, expected: n, stopped }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two may print at one printer, one after the other
-        <p key={place} className={css.text}>
+        <p key={index} className={css.text}>
           {stopped
             ? say("screen.behind.stopped", { printer: printerName(printer) })
-            : say("screen.behind", { printer: printerName(printer), out: count(out), n })}
+            : say("screen.behind", { printer: printerName(printer), out: count(printed), n })}
         </p>
       ))}
     </div>
   );
 }
 
-interface TypingProps {
+interface DigitEntryProps {
   readonly title: string;
   readonly digits: number;
   readonly problem?: Problem | undefined;
 }
 
-function Typing({ title, digits, problem }: TypingProps) {
+function DigitEntry({ title, digits, problem }: DigitEntryProps) {
   const { say } = useWording();
   return (
     <div className={door.said}>
@@ -149,19 +152,19 @@ function Typing({ title, digits, problem }: TypingProps) {
         </p>
       )}
       <h1 className={css.title}>{title}</h1>
-      <Dots count={digits} />
+      <MaskedDigits count={digits} />
       <p className={css.text}>{say("kiosk.typed.hint")}</p>
     </div>
   );
 }
 
-/** The portal's address, for phones' cameras and for eyes; by camera this printer is chosen there. */
-function Send({ portal }: { readonly portal: string }) {
+/** Shows the portal's URL as text and as a QR code. The QR code also preselects this printer. */
+function PortalLink({ portal }: { readonly portal: string }) {
   const { say } = useWording();
   const address = new URL(portal).origin;
   return (
     <section className={door.send}>
-      <Code className={phone.code} text={portal} label={say("kiosk.portal.code", { address })} />
+      <QrCode className={phone.code} text={portal} label={say("kiosk.portal.code", { address })} />
       <div>
         <h2 className={door.sendTitle}>{say("kiosk.portal")}</h2>
         <p className={door.sendHint}>{say("kiosk.portal.hint")}</p>

@@ -1,11 +1,11 @@
-// Screen without a terminal: it is being connected, or is bound to none.
+// Full-page notice shown while the kiosk is connecting or is not paired with a terminal.
 import { Loader } from "@mantine/core";
-import { Mark } from "../shared/mark.tsx";
+import { Logo } from "../shared/logo.tsx";
 import cover from "./cover.module.css";
-import css from "./kiosk.module.css";
 import head from "./head.module.css";
+import css from "./kiosk.module.css";
 
-export function Waiting({
+export function ConnectionNotice({
   title,
   hint,
   busy = false,
@@ -17,7 +17,7 @@ export function Waiting({
   return (
     <main className={`${css.base} ${cover.alone}`} role={busy ? "status" : undefined}>
       <span className={head.mark}>
-        <Mark size={64} />
+        <Logo size={64} />
       </span>
       <h1 className={css.title}>{title}</h1>
       {hint !== undefined && <p className={css.text}>{hint}</p>}

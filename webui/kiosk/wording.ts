@@ -1,4 +1,4 @@
-// Phrases that all screens share, made of the same sentences as the terminals in text.
+// Text helpers shared by all kiosk screens. They use the same translations as the text-only terminals.
 import { useMemo } from "react";
 import { reasonSentence } from "../../daemon/words/reasons.ts";
 import { useWords, type Words } from "../shared/words.tsx";
@@ -8,30 +8,31 @@ export interface Wording extends Words {
   readonly reasons: (reasons: readonly string[]) => string;
 }
 
-/** Titles come from strangers: no control character and no direction override reaches the screen. */
-export const legible = (text: string): string =>
+/** Removes control characters and direction overrides from untrusted text, such as a job's title. */
+export const sanitizeText = (text: string): string =>
   text.replaceAll(/[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Cn}]+/gu, " ").trim();
 
-/** Translates a printer's reasons, and leaves out those without a text. */
-export const inWords = (language: Words["language"], reasons: readonly string[]): string[] =>
+/** Translates a printer's state reasons, dropping those that have no translation. */
+export const translateReasons = (language: Words["language"], reasons: readonly string[]): string[] =>
   reasons.flatMap((reason) => reasonSentence(language, reason) ?? []);
 
-/** Returns the shared phrases of the screens in the page's language. */
+/** Returns the kiosk's text helpers for the page's language. */
 export function useWording(): Wording {
   const words = useWords();
-  return useMemo(() => wordingOf(words), [words]);
+  return useMemo(() => buildWording(words), [words]);
 }
 
-/** Adds the phrases for titles and for a printer's reasons to the words of a page. */
-export const wordingOf = (words: Words): Wording => ({
+/** Extends the page's words with formatters for job titles and printer state reasons. */
+export const buildWording = (words: Words): Wording => ({
   ...words,
-  title: (title) => legible(title) || words.say("screen.untitled"),
-  reasons: (given) => {
-    // A printer adds keywords for programs to the one that tells: they are shown only where no reason has a text.
-    const said = given.filter((reason) => reason !== "none");
-    const told = inWords(words.language, said);
+  title: (title) => sanitizeText(title) || words.say("screen.untitled"),
+  reasons: (keywords) => {
+    // Printers add technical keywords to the meaningful reason, so show raw keywords only if no reason has a
+    // translation.
+    const meaningful = keywords.filter((reason) => reason !== "none");
+    const translated = translateReasons(words.language, meaningful);
     return (
-      [...new Set(told.length > 0 ? told : said.map(legible))].join(", ") ||
+      [...new Set(translated.length > 0 ? translated : meaningful.map(sanitizeText))].join(", ") ||
       words.say("screen.stopped.unsaid")
     );
   },

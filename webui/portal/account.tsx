@@ -1,30 +1,34 @@
-// Account and credit: what is left to print for, what was used, and what a person may change of their own; folded, so that all fits a phone.
+// The portal's account page: credit, usage and the user's own settings, in collapsed sections that fit a
+// phone.
 import { Button, Skeleton, Stack, Title } from "@mantine/core";
 import { IconLogout } from "@tabler/icons-react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
+import { lazySection } from "../shared/lazy-section.tsx";
 import { useSession, useSignOut } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Browsers } from "./browsers.tsx";
-import { lazySection } from "../shared/lazy-section.tsx";
-import { Cards } from "./cards.tsx";
-import { Credit } from "./credit.tsx";
-import { Folded } from "./folded.tsx";
-import { Profile } from "./profile.tsx";
+import { SignedInBrowsers } from "./browsers.tsx";
+import { MyCards } from "./cards.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
+import { CreditSummary } from "./credit.tsx";
 import { MyData } from "./my-data.tsx";
-import { Notices } from "./notices.tsx";
-import { Password } from "./password.tsx";
+import { NotificationSettings } from "./notices.tsx";
+import { PasswordForm } from "./password.tsx";
+import { Profile } from "./profile.tsx";
 import { CodeAndPin } from "./secrets.tsx";
-import { TwoSteps } from "./two-steps.tsx";
-import { Untrusted } from "./untrusted.tsx";
+import { SecondFactorSection } from "./two-steps.tsx";
+import { InsecureContextHint } from "./untrusted.tsx";
 import { Usage } from "./usage.tsx";
 
-const AddCredit = lazySection(() => import("./add-credit.tsx").then((file) => file.AddCredit), 0);
+const AddCreditSection = lazySection(
+  () => import("./add-credit.tsx").then((file) => file.AddCreditSection),
+  0,
+);
 const CopierCode = lazySection(() => import("./copier-code.tsx").then((file) => file.CopierCode), 0);
-const Quotas = lazySection(() => import("./quotas.tsx").then((file) => file.Quotas), 0);
-const Voucher = lazySection(() => import("./voucher.tsx").then((file) => file.Voucher), 160);
+const MyQuotas = lazySection(() => import("./quotas.tsx").then((file) => file.MyQuotas), 0);
+const VoucherForm = lazySection(() => import("./voucher.tsx").then((file) => file.VoucherForm), 160);
 const MyDelegations = lazySection(() => import("./delegations.tsx").then((file) => file.MyDelegations), 160);
 
-export function Account({ me }: { readonly me: MeView | undefined }) {
+export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const { name } = useSession();
   const signOut = useSignOut();
@@ -33,12 +37,12 @@ export function Account({ me }: { readonly me: MeView | undefined }) {
       <Title order={1} size="h3" dir="auto" lineClamp={2} style={{ overflowWrap: "anywhere" }}>
         {name}
       </Title>
-      <Credit me={me} />
-      <AddCredit />
-      <Quotas />
-      <Folded title={say("voucher.use")}>
-        <Voucher />
-      </Folded>
+      <CreditSummary me={me} />
+      <AddCreditSection />
+      <MyQuotas />
+      <CollapsibleSection title={say("voucher.use")}>
+        <VoucherForm />
+      </CollapsibleSection>
       <Usage />
       {me ? (
         <>
@@ -49,14 +53,14 @@ export function Account({ me }: { readonly me: MeView | undefined }) {
         <Skeleton h={124} />
       )}
       <CopierCode />
-      <Cards />
-      <Folded title={say("delegation.title")}>
+      <MyCards />
+      <CollapsibleSection title={say("delegation.title")}>
         <MyDelegations />
-      </Folded>
-      <Notices />
-      <Password />
-      <TwoSteps />
-      <Browsers />
+      </CollapsibleSection>
+      <NotificationSettings />
+      <PasswordForm />
+      <SecondFactorSection />
+      <SignedInBrowsers />
       <MyData />
       <Button
         variant="default"
@@ -66,7 +70,7 @@ export function Account({ me }: { readonly me: MeView | undefined }) {
       >
         {say("portal.leave")}
       </Button>
-      <Untrusted />
+      <InsecureContextHint />
     </Stack>
   );
 }

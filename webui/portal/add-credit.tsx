@@ -1,26 +1,29 @@
-// Adds credit in the portal: amounts as buttons, the way to the provider's page, and what was paid lately.
+// Online top-up in the portal: amount buttons that lead to the provider's page, and the latest payments.
 import { Alert, Anchor, Button, Card, Group, SegmentedControl, Stack, Text, Title } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { MyPaymentView } from "../../daemon/features/payments/routes/payments.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { GiveCredit } from "./give-credit.tsx";
+import { TransferForm } from "./transfer-form.tsx";
 
-const paymentsAsked = {
+const paymentsQuery = {
   queryKey: ["me", "payments"],
-  queryFn: () => ask("GET /api/v1/me/payments"),
+  queryFn: () => callApi("GET /api/v1/me/payments"),
 } as const;
-/** The box hears of a payment within seconds. */
-const lookEveryMs = 2_000;
-const shownPayments = 5;
+/** Polling interval after a payment. The provider notifies the box within seconds. */
+const pollMs = 2_000;
+const maxPayments = 5;
 
-/** Says whether the browser has just come back from a provider, and takes that out of the address: a reload is not another return. */
-function takeReturn(): boolean {
+/**
+ * Says whether the browser has just returned from a payment provider, and removes that marker from the URL so
+ * that a reload does not count again.
+ */
+function consumeReturnMarker(): boolean {
   const search = new URLSearchParams(location.search);
   const paid = search.get("paid");
   if (paid === null) return false;
@@ -28,44 +31,50 @@ function takeReturn(): boolean {
   return paid === "back";
 }
 
-export function AddCredit() {
+export function AddCreditSection() {
   const { say } = useWords();
-  const [isBack] = useState(takeReturn);
+  const [hasReturned] = useState(consumeReturnMarker);
   const isAwaited = (payment: MyPaymentView | undefined): boolean =>
-    isBack && (payment?.state === "open" || payment?.state === "pending");
+    hasReturned && (payment?.state === "open" || payment?.state === "pending");
   const { data } = useQuery({
-    ...paymentsAsked,
-    refetchInterval: ({ state }) => (isAwaited(state.data?.payments[0]) ? lookEveryMs : false),
+    ...paymentsQuery,
+    refetchInterval: ({ state }) => (isAwaited(state.data?.payments[0]) ? pollMs : false),
   });
   if (!data) return null;
   const { ways, payments, coins, transfers } = data;
   const [last] = payments;
   return (
     <>
-      {isBack && last && <Back payment={last} isAwaited={isAwaited(last)} />}
+      {hasReturned && last && <PaymentReturnNotice payment={last} isAwaited={isAwaited(last)} />}
       {ways.length > 0 && (
         <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" aria-label={say("pay.title")}>
           <Stack gap="sm">
             <Title order={2} size="h4">
               {say("pay.title")}
             </Title>
-            <Ways ways={ways} coins={coins} />
-            <Lately payments={payments.slice(0, shownPayments)} />
+            <TopUpForm ways={ways} coins={coins} />
+            <RecentPayments payments={payments.slice(0, maxPayments)} />
           </Stack>
         </Card>
       )}
-      {transfers && <GiveCredit />}
+      {transfers && <TransferForm />}
     </>
   );
 }
 
-/** Thanks for a payment. What it says of the credit comes from the box, not from the address. */
-function Back({ payment, isAwaited }: { readonly payment: MyPaymentView; readonly isAwaited: boolean }) {
+/** Thanks the user after a payment. Whether it was paid is read from the box, never from the URL. */
+function PaymentReturnNotice({
+  payment,
+  isAwaited,
+}: {
+  readonly payment: MyPaymentView;
+  readonly isAwaited: boolean;
+}) {
   const { say, money } = useWords();
   const client = useQueryClient();
   const isPaid = payment.state === "paid";
   useEffect(() => {
-    void ask("POST /api/v1/me/payments/return").catch(() => undefined);
+    void callApi("POST /api/v1/me/payments/return").catch(() => undefined);
   }, []);
   useEffect(() => {
     if (isPaid) void client.invalidateQueries({ queryKey: ["me"], exact: true });
@@ -78,7 +87,7 @@ function Back({ payment, isAwaited }: { readonly payment: MyPaymentView; readonl
   );
 }
 
-interface Way {
+interface PaymentMethod {
   readonly contract: string;
   readonly title: string;
   readonly least: number;
@@ -86,31 +95,33 @@ interface Way {
   readonly trial: boolean;
 }
 
-function Ways({ ways, coins }: { readonly ways: readonly Way[]; readonly coins: boolean }) {
+function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; readonly coins: boolean }) {
   const { say, money } = useWords();
-  const [chosen, choose] = useState(ways[0]?.contract);
+  const [selectedContract, setSelectedContract] = useState(ways[0]?.contract);
   const [isOther, setOther] = useState(false);
   const [amount, setAmount] = useState<number>();
-  const way = ways.find(({ contract }) => contract === chosen) ?? ways[0];
+  const method = ways.find(({ contract }) => contract === selectedContract) ?? ways[0];
   const pay = useMutation({
-    mutationFn: (cents: number) =>
-      ask("POST /api/v1/me/payments", { body: { contract: way?.contract ?? "", amount: cents } }),
+    mutationFn: (topUpAmount: number) =>
+      callApi("POST /api/v1/me/payments", {
+        body: { contract: method?.contract ?? "", amount: topUpAmount },
+      }),
     onSuccess: ({ page }) => location.assign(page),
   });
-  if (!way) return null;
-  const isReady = amount !== undefined && amount >= way.least;
+  if (!method) return null;
+  const isReady = amount !== undefined && amount >= method.least;
   return (
     <>
       {ways.length > 1 && (
         <SegmentedControl
           aria-label={say("pay.title")}
-          value={way.contract}
-          onChange={choose}
+          value={method.contract}
+          onChange={setSelectedContract}
           data={ways.map(({ contract, title }) => ({ value: contract, label: title }))}
         />
       )}
       <Group gap="xs">
-        {way.amounts.map((each) => (
+        {method.amounts.map((each) => (
           <Button
             key={each}
             className="figures"
@@ -143,16 +154,16 @@ function Ways({ ways, coins }: { readonly ways: readonly Way[]; readonly coins: 
         </form>
       )}
       <Text size="sm" c="dimmed" className="figures">
-        {way.trial
+        {method.trial
           ? say("pay.trial")
-          : say(coins ? "pay.less.coins" : "pay.less", { amount: money(way.least) })}
+          : say(coins ? "pay.less.coins" : "pay.less", { amount: money(method.least) })}
       </Text>
       <ProblemNotice error={pay.error} />
     </>
   );
 }
 
-function Lately({ payments }: { readonly payments: readonly MyPaymentView[] }) {
+function RecentPayments({ payments }: { readonly payments: readonly MyPaymentView[] }) {
   const { say, money, when } = useWords();
   if (payments.length === 0) return null;
   return (

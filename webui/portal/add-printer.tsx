@@ -1,4 +1,5 @@
-// Page that adds a printer, for everybody: to one's own device, to a shared computer, to managed ones.
+// Public page that explains how to add a printer: to a personal device, a shared computer, or managed
+// devices.
 import {
   Accordion,
   Anchor,
@@ -17,28 +18,28 @@ import {
 import { IconArrowLeft } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Mark } from "../shared/mark.tsx";
-import { Lost } from "../shared/states.tsx";
+import { Logo } from "../shared/logo.tsx";
+import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { type DeviceFiles, DeviceSteps } from "./device-steps.tsx";
-import { addingHelp } from "./help.ts";
-import { reachedBy, systemOf, systems } from "./systems.ts";
+import { addPrinterHelp } from "./help.ts";
+import { detectSystem, deviceSystems, withHostname } from "./systems.ts";
 
-export function AddPrinter() {
+export function AddPrinterPage() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["queue-addresses"],
-    queryFn: () => ask("GET /api/v1/queues/addresses"),
+    queryFn: () => callApi("GET /api/v1/queues/addresses"),
   });
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">
         <Group c="teal" gap="sm" wrap="nowrap">
-          <Mark size={36} />
+          <Logo size={36} />
           <Title order={1} size="h2" c="var(--mantine-color-text)">
             {say("adding.page")}
           </Title>
@@ -52,8 +53,8 @@ export function AddPrinter() {
           </Group>
         </Part>
         {!data && <Skeleton h={480} />}
-        {data && data.queues.length > 0 && <ForEverybody queues={data.queues} />}
-        <Ways />
+        {data && data.queues.length > 0 && <SharedDeviceInstructions queues={data.queues} />}
+        <SupportedSystems />
         <Group justify="space-between">
           <Anchor href="/">
             <Group gap={4} wrap="nowrap">
@@ -61,7 +62,7 @@ export function AddPrinter() {
               {say("trust.back")}
             </Group>
           </Anchor>
-          <HelpLink place={addingHelp} />
+          <HelpLink place={addPrinterHelp} />
           <LanguageChoice />
         </Group>
       </Stack>
@@ -95,10 +96,11 @@ interface Queue {
   readonly default: boolean;
 }
 
-function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
+function SharedDeviceInstructions({ queues }: { readonly queues: readonly Queue[] }) {
   const { say } = useWords();
-  const [chosen, setChosen] = useState<string>();
-  const queue = queues.find(({ name }) => name === chosen) ?? queues.find((one) => one.default) ?? queues[0];
+  const [selectedName, setSelectedName] = useState<string>();
+  const queue =
+    queues.find(({ name }) => name === selectedName) ?? queues.find((each) => each.default) ?? queues[0];
   if (!queue) return null;
   const folder = `/add/${encodeURIComponent(queue.name)}`;
   const files: DeviceFiles = {
@@ -112,19 +114,19 @@ function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
           label={say("adding.queue")}
           data={queues.map(({ name }) => name)}
           value={queue.name}
-          onChange={(name) => setChosen(name ?? undefined)}
+          onChange={(name) => setSelectedName(name ?? undefined)}
           allowDeselect={false}
         />
       )}
       <Part title={say("adding.shared")} what={say("adding.shared.what")}>
-        <Accordion variant="separated" order={3} defaultValue={systemOf(navigator) ?? null}>
-          {systems.map((system) => (
+        <Accordion variant="separated" order={3} defaultValue={detectSystem(navigator) ?? null}>
+          {deviceSystems.map((system) => (
             <Accordion.Item key={system} value={system}>
               <Accordion.Control>{say(`trust.${system}`)}</Accordion.Control>
               <Accordion.Panel>
                 <DeviceSteps
                   system={system}
-                  uri={reachedBy(location.hostname, queue.uri)}
+                  uri={withHostname(location.hostname, queue.uri)}
                   name={queue.name}
                   files={files}
                 />
@@ -135,7 +137,7 @@ function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
       </Part>
       <Part title={say("adding.fleet")} what={say("adding.fleet.what")}>
         <List spacing="sm">
-          {fleet.map(({ key, file }) => (
+          {managedDeviceFiles.map(({ key, file }) => (
             <List.Item key={key}>
               <Anchor
                 href={`${folder}/${file}`}
@@ -158,13 +160,13 @@ function ForEverybody({ queues }: { readonly queues: readonly Queue[] }) {
   );
 }
 
-const fleet = [
+const managedDeviceFiles = [
   { key: "adding.fleet.apple", file: "quoin.mobileconfig" },
   { key: "adding.fleet.chromeos", file: "chromeos.json" },
   { key: "adding.fleet.windows", file: "group-policy.ps1" },
 ] as const;
 
-const ways = [
+const systemKeys = [
   "windows",
   "windows-10",
   "windows-old",
@@ -175,7 +177,7 @@ const ways = [
   "other",
 ] as const;
 
-function Ways() {
+function SupportedSystems() {
   const { say } = useWords();
   return (
     <Part title={say("adding.ways")}>
@@ -187,7 +189,7 @@ function Ways() {
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
-          {ways.map((key) => (
+          {systemKeys.map((key) => (
             <Table.Tr key={key}>
               {say(`adding.way.${key}`)
                 .split("|")

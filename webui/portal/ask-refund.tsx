@@ -1,23 +1,23 @@
-// Asks for a refund of a print, and says what became of it.
+// Lets a user request a refund for a printed job, and shows the decision.
 import { Anchor, Button, Group, NumberInput, Stack, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-export function AskRefund({ job, printed }: { readonly job: string; readonly printed: number }) {
+export function RefundRequest({ job, printed }: { readonly job: string; readonly printed: number }) {
   const { say, money } = useWords();
   const [isOpen, setOpen] = useState(false);
   const { data } = useQuery({
     queryKey: ["me", "refund-requests"],
-    queryFn: () => ask("GET /api/v1/me/refund-requests"),
+    queryFn: () => callApi("GET /api/v1/me/refund-requests"),
   });
   const request = data?.requests.find((each) => each.job === job);
   if (request) {
     const { decision, pages } = request;
-    const told = !decision
+    const statusText = !decision
       ? say("pay.refund.asked", { n: pages })
       : decision.amount > 0
         ? say("pay.refund.given", { amount: money(decision.amount), reason: decision.reason })
@@ -27,11 +27,11 @@ export function AskRefund({ job, printed }: { readonly job: string; readonly pri
           });
     return (
       <Text size="sm" className="figures">
-        {told}
+        {statusText}
       </Text>
     );
   }
-  if (isOpen) return <Form job={job} printed={printed} />;
+  if (isOpen) return <RefundRequestForm job={job} printed={printed} />;
   return (
     <Anchor component="button" type="button" size="sm" onClick={() => setOpen(true)}>
       {say("pay.refund")}
@@ -39,12 +39,12 @@ export function AskRefund({ job, printed }: { readonly job: string; readonly pri
   );
 }
 
-function Form({ job, printed }: { readonly job: string; readonly printed: number }) {
+function RefundRequestForm({ job, printed }: { readonly job: string; readonly printed: number }) {
   const { say } = useWords();
   const [pages, setPages] = useState<number | string>(printed);
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useAct(() =>
-    ask("POST /api/v1/me/refund-requests", {
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/me/refund-requests", {
       body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
     }),
   );

@@ -1,25 +1,28 @@
-// Browsers in which a user is signed in, with the way out of each.
+// Lists the browsers in which the user is signed in, with a sign-out button for each.
 import { Button, Group, Text } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
-export function Browsers() {
+export function SignedInBrowsers() {
   const { say, when } = useWords();
   const client = useQueryClient();
-  const { data } = useQuery({ queryKey: ["me", "browsers"], queryFn: () => ask("GET /api/v1/me/browsers") });
+  const { data } = useQuery({
+    queryKey: ["me", "browsers"],
+    queryFn: () => callApi("GET /api/v1/me/browsers"),
+  });
   const { mutate, error } = useMutation({
-    mutationFn: (browser: string) => ask("DELETE /api/v1/me/browsers/{browser}", { params: { browser } }),
+    mutationFn: (browser: string) => callApi("DELETE /api/v1/me/browsers/{browser}", { params: { browser } }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "browsers"] }),
   });
   return (
-    <Folded title={say("portal.mine.browsers")}>
+    <CollapsibleSection title={say("portal.mine.browsers")}>
       {data?.browsers.map(({ id, address, agent, createdAt, current }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
           <div style={{ minWidth: 0 }}>
-            <Text lineClamp={1}>{nameOf(agent) || address}</Text>
+            <Text lineClamp={1}>{describeUserAgent(agent) || address}</Text>
             <Text size="sm" c="dimmed">
               {`${address} · ${when(createdAt)}`}
             </Text>
@@ -36,12 +39,12 @@ export function Browsers() {
         </Group>
       ))}
       <ProblemNotice error={error} />
-    </Folded>
+    </CollapsibleSection>
   );
 }
 
-/** Name of a browser as people know it, from its User-Agent. */
-function nameOf(agent: string): string {
+/** Derives a readable browser and system name from a User-Agent. */
+function describeUserAgent(agent: string): string {
   const program = /(Firefox|Edg|OPR|Chrome|Safari)\//.exec(agent)?.[1] ?? "";
   const system = /(Android|iPhone|iPad|Windows|Mac OS X|CrOS|Linux)/.exec(agent)?.[1] ?? "";
   return [

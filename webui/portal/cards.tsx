@@ -1,15 +1,16 @@
-// Cards of a user: removed when lost, added by number, or read at a terminal and confirmed here.
+// The user's cards: remove a lost one, add one by its number, or present one at a terminal and confirm it
+// here.
 import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
-/** Refresh interval while a user waits at a reader: an unknown card sends no news. */
-const readEveryMs = 1_000;
+/** Polling interval while the user is at a reader, because an unknown card triggers no live event. */
+const pollMs = 1_000;
 
 type CardChange =
   | { readonly add: string }
@@ -17,36 +18,37 @@ type CardChange =
   | { readonly wait: string }
   | { readonly is: "mine" | "not-mine" };
 
-const act = (change: CardChange): Promise<unknown> => {
-  if ("add" in change) return ask("POST /api/v1/me/cards", { body: { number: change.add } });
-  if ("remove" in change) return ask("DELETE /api/v1/me/cards/{card}", { params: { card: change.remove } });
-  if ("wait" in change) return ask("POST /api/v1/me/cards/reading", { body: { terminal: change.wait } });
+const sendCardChange = (change: CardChange): Promise<unknown> => {
+  if ("add" in change) return callApi("POST /api/v1/me/cards", { body: { number: change.add } });
+  if ("remove" in change)
+    return callApi("DELETE /api/v1/me/cards/{card}", { params: { card: change.remove } });
+  if ("wait" in change) return callApi("POST /api/v1/me/cards/reading", { body: { terminal: change.wait } });
   return change.is === "mine"
-    ? ask("POST /api/v1/me/cards", { body: {} })
-    : ask("DELETE /api/v1/me/cards/reading");
+    ? callApi("POST /api/v1/me/cards", { body: {} })
+    : callApi("DELETE /api/v1/me/cards/reading");
 };
 
-export function Cards() {
+export function MyCards() {
   const { say } = useWords();
   const client = useQueryClient();
   const { data } = useQuery({
     queryKey: ["me", "cards"],
-    queryFn: () => ask("GET /api/v1/me/cards"),
-    refetchInterval: ({ state }) => (state.data?.reading ? readEveryMs : false),
+    queryFn: () => callApi("GET /api/v1/me/cards"),
+    refetchInterval: ({ state }) => (state.data?.reading ? pollMs : false),
   });
   const [number, setNumber] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: act,
+    mutationFn: sendCardChange,
     onSuccess: () => setNumber(""),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "cards"] }),
   });
   return (
-    <Folded title={say("portal.cards")}>
+    <CollapsibleSection title={say("portal.cards")}>
       <Text size="sm" c="dimmed">
         {say(data?.cards.length === 0 ? "portal.cards.none" : "portal.cards.hint")}
       </Text>
       {data?.cards.map((card) => (
-        <One key={card.id} card={card} remove={() => mutate({ remove: card.id })} />
+        <CardRow key={card.id} card={card} remove={() => mutate({ remove: card.id })} />
       ))}
       <form
         onSubmit={(event) => {
@@ -71,21 +73,24 @@ export function Cards() {
           </Button>
         </Group>
       </form>
-      {data && data.terminals.length > 0 && <Reader data={data} act={mutate} />}
+      {data && data.terminals.length > 0 && <CardEnrolment data={data} act={mutate} />}
       <ProblemNotice error={error} />
-    </Folded>
+    </CollapsibleSection>
   );
 }
 
-interface OneProps {
+interface CardRowProps {
   readonly card: { readonly ends?: string; readonly addedAt?: number };
   readonly remove: () => void;
 }
 
-/** Removal of a card, which cannot be undone without it, so it is confirmed. */
-function One({ card: { ends, addedAt }, remove }: OneProps) {
+/**
+ * One card with its remove button. Removing asks for confirmation, because it cannot be undone without the
+ * card.
+ */
+function CardRow({ card: { ends, addedAt }, remove }: CardRowProps) {
   const { say, when } = useWords();
-  const [asked, setAsked] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <Group justify="space-between">
       <Group gap="sm" wrap="nowrap">
@@ -101,9 +106,9 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
           )}
         </div>
       </Group>
-      {asked ? (
+      {isConfirming ? (
         <Group gap="xs">
-          <Button variant="default" onClick={() => setAsked(false)}>
+          <Button variant="default" onClick={() => setConfirming(false)}>
             {say("portal.card.keep")}
           </Button>
           <Button color="red" onClick={remove}>
@@ -111,7 +116,7 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
           </Button>
         </Group>
       ) : (
-        <Button variant="default" onClick={() => setAsked(true)}>
+        <Button variant="default" onClick={() => setConfirming(true)}>
           {say("portal.card.remove")}
         </Button>
       )}
@@ -119,7 +124,7 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
   );
 }
 
-interface ReaderProps {
+interface CardEnrolmentProps {
   readonly data: {
     readonly terminals: readonly string[];
     readonly reading?: { readonly terminal: string; readonly ends?: string };
@@ -127,10 +132,10 @@ interface ReaderProps {
   readonly act: (change: CardChange) => void;
 }
 
-function Reader({ data: { terminals, reading }, act: go }: ReaderProps) {
+function CardEnrolment({ data: { terminals, reading }, act: applyChange }: CardEnrolmentProps) {
   const { say } = useWords();
-  const [chosen, setChosen] = useState<string | null>(null);
-  const terminal = chosen ?? terminals[0] ?? "";
+  const [selectedTerminal, setSelectedTerminal] = useState<string | null>(null);
+  const terminal = selectedTerminal ?? terminals[0] ?? "";
   if (!reading)
     return (
       <Group align="flex-end">
@@ -140,10 +145,10 @@ function Reader({ data: { terminals, reading }, act: go }: ReaderProps) {
           aria-label={say("portal.card.reader")}
           value={terminal}
           allowDeselect={false}
-          onChange={setChosen}
+          onChange={setSelectedTerminal}
           data={[...terminals]}
         />
-        <Button variant="default" onClick={() => go({ wait: terminal })}>
+        <Button variant="default" onClick={() => applyChange({ wait: terminal })}>
           {say("portal.card.show")}
         </Button>
       </Group>
@@ -157,9 +162,9 @@ function Reader({ data: { terminals, reading }, act: go }: ReaderProps) {
           : say("portal.card.read", { terminal: reading.terminal, ends })}
         <Group gap="xs">
           {ends !== undefined && (
-            <Button onClick={() => go({ is: "mine" })}>{say("portal.card.mine")}</Button>
+            <Button onClick={() => applyChange({ is: "mine" })}>{say("portal.card.mine")}</Button>
           )}
-          <Button variant="default" onClick={() => go({ is: "not-mine" })}>
+          <Button variant="default" onClick={() => applyChange({ is: "not-mine" })}>
             {say(ends === undefined ? "portal.card.stop" : "portal.card.not-mine")}
           </Button>
         </Group>

@@ -1,59 +1,62 @@
-// Files of the site's clouds: the person signs in at the cloud's own page, opens folders, and sends a file to print.
+// Printing from the site's cloud storage: the user signs in on the cloud's own page, browses folders and
+// picks a file.
 import { Button, Group, Loader, Skeleton, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCloud, IconFile, IconFolder } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatBytes } from "../../daemon/words/format.ts";
-import { ask } from "../shared/api.ts";
-import { namedInside } from "../shared/names.ts";
+import { callApi } from "../shared/api.ts";
+import { isolateName } from "../shared/names.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
-type Kind = "nextcloud";
-const names = { nextcloud: "Nextcloud" } as const;
+type CloudKind = "nextcloud";
+const cloudNames = { nextcloud: "Nextcloud" } as const;
 
-/** Refresh interval while the person signs in at the cloud. */
-const askEveryMs = 2_000;
+/** Polling interval while the user signs in at the cloud. */
+const pollMs = 2_000;
 
 const queryKey = ["me", "clouds"];
 
 export function CloudFiles() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey, queryFn: () => ask("GET /api/v1/me/clouds") });
+  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/clouds") });
   return data?.clouds.map(({ kind, login }) => (
-    <Folded key={kind} title={say("cloud.title", { cloud: names[kind] })}>
-      {login === undefined ? <Permission kind={kind} /> : <Files kind={kind} login={login} />}
-    </Folded>
+    <CollapsibleSection key={kind} title={say("cloud.title", { cloud: cloudNames[kind] })}>
+      {login === undefined ? <CloudSignIn kind={kind} /> : <CloudBrowser kind={kind} login={login} />}
+    </CollapsibleSection>
   ));
 }
 
-function Permission({ kind }: { readonly kind: Kind }) {
+function CloudSignIn({ kind }: { readonly kind: CloudKind }) {
   const { say } = useWords();
   const client = useQueryClient();
   const params = { cloud: kind };
-  const begin = useMutation({ mutationFn: () => ask("POST /api/v1/me/clouds/{cloud}/sign-in", { params }) });
+  const begin = useMutation({
+    mutationFn: () => callApi("POST /api/v1/me/clouds/{cloud}/sign-in", { params }),
+  });
   const ticket = begin.data?.ticket;
-  const asked = useQuery({
+  const permission = useQuery({
     queryKey: ["cloud-permission", ticket],
     queryFn: async () => {
-      const answer = await ask("POST /api/v1/me/clouds/{cloud}/permission", {
+      const response = await callApi("POST /api/v1/me/clouds/{cloud}/permission", {
         params,
         body: { ticket: ticket ?? "" },
       });
-      if (answer.given) await client.invalidateQueries({ queryKey });
-      return answer;
+      if (response.given) await client.invalidateQueries({ queryKey });
+      return response;
     },
     enabled: ticket !== undefined,
-    refetchInterval: ({ state }) => (state.error || state.data?.given ? false : askEveryMs),
+    refetchInterval: ({ state }) => (state.error || state.data?.given ? false : pollMs),
     retry: false,
   });
   return (
     <>
-      <Text>{say("cloud.permission", { cloud: names[kind] })}</Text>
-      <ProblemNotice error={begin.error ?? asked.error} />
+      <Text>{say("cloud.permission", { cloud: cloudNames[kind] })}</Text>
+      <ProblemNotice error={begin.error ?? permission.error} />
       <Group>
-        {begin.data && !asked.error ? (
+        {begin.data && !permission.error ? (
           <Button
             component="a"
             href={begin.data.page}
@@ -61,7 +64,7 @@ function Permission({ kind }: { readonly kind: Kind }) {
             rel="noreferrer"
             leftSection={<IconCloud size={18} aria-hidden />}
           >
-            {say("cloud.open", { cloud: names[kind] })}
+            {say("cloud.open", { cloud: cloudNames[kind] })}
           </Button>
         ) : (
           <Button loading={begin.isPending} onClick={() => begin.mutate()}>
@@ -70,29 +73,31 @@ function Permission({ kind }: { readonly kind: Kind }) {
         )}
       </Group>
       <div role="status">
-        {begin.data && !asked.error && <Text size="sm">{say("cloud.waits", { cloud: names[kind] })}</Text>}
+        {begin.data && !permission.error && (
+          <Text size="sm">{say("cloud.waits", { cloud: cloudNames[kind] })}</Text>
+        )}
       </div>
     </>
   );
 }
 
-function Files({ kind, login }: { readonly kind: Kind; readonly login: string }) {
+function CloudBrowser({ kind, login }: { readonly kind: CloudKind; readonly login: string }) {
   const { say, language } = useWords();
   const client = useQueryClient();
   const params = { cloud: kind };
   const [path, setPath] = useState<readonly string[]>([]);
   const { data, error } = useQuery({
     queryKey: ["cloud-folder", kind, path],
-    queryFn: () => ask("POST /api/v1/me/clouds/{cloud}/folder", { params, body: { path: [...path] } }),
+    queryFn: () => callApi("POST /api/v1/me/clouds/{cloud}/folder", { params, body: { path: [...path] } }),
     retry: false,
   });
   const send = useMutation({
     mutationFn: (name: string) =>
-      ask("POST /api/v1/me/clouds/{cloud}/documents", { params, body: { path: [...path, name] } }),
+      callApi("POST /api/v1/me/clouds/{cloud}/documents", { params, body: { path: [...path, name] } }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
   });
-  const end = useMutation({
-    mutationFn: () => ask("DELETE /api/v1/me/clouds/{cloud}/permission", { params }),
+  const disconnect = useMutation({
+    mutationFn: () => callApi("DELETE /api/v1/me/clouds/{cloud}/permission", { params }),
     onSuccess: () => client.invalidateQueries({ queryKey }),
   });
   return (
@@ -109,9 +114,9 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
           <Text lineClamp={1}>{path.at(-1)}</Text>
         </Group>
       )}
-      <ProblemNotice error={error ?? send.error ?? end.error} />
+      <ProblemNotice error={error ?? send.error ?? disconnect.error} />
       <div role="status">
-        {send.data && <Text>{say("cloud.sent", { name: namedInside(send.variables ?? "") })}</Text>}
+        {send.data && <Text>{say("cloud.sent", { name: isolateName(send.variables ?? "") })}</Text>}
       </div>
       {!data && !error && <Skeleton h={120} />}
       {data?.files.length === 0 && <Text c="dimmed">{say("cloud.empty")}</Text>}
@@ -121,7 +126,7 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
         style={{ overflowY: "auto" }}
         tabIndex={0}
         role="group"
-        aria-label={path.at(-1) ?? names[kind]}
+        aria-label={path.at(-1) ?? cloudNames[kind]}
       >
         {data?.files.map(({ name, folder, bytes }) => (
           <UnstyledButton
@@ -154,7 +159,7 @@ function Files({ kind, login }: { readonly kind: Kind; readonly login: string })
         <Text size="sm" c="dimmed">
           {say("cloud.account", { login })}
         </Text>
-        <Button variant="default" loading={end.isPending} onClick={() => end.mutate()}>
+        <Button variant="default" loading={disconnect.isPending} onClick={() => disconnect.mutate()}>
           {say("cloud.end")}
         </Button>
       </Group>

@@ -1,7 +1,8 @@
-// Code that a person types at copiers with codes of their own. Shown only where there are such copiers.
+// Shows the user's code for copiers that manage their own codes. It appears only if the site has such
+// copiers.
 import { Group, Paper, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { useWords } from "../shared/words.tsx";
 
 /** Shows the digits that the site's copiers ask for: a code, or an id with its PIN. */
@@ -9,7 +10,7 @@ export function CopierCode() {
   const { say } = useWords();
   const { data: { code, department } = {} } = useQuery({
     queryKey: ["copier-code"],
-    queryFn: () => ask("GET /api/v1/me/copier-code"),
+    queryFn: () => callApi("GET /api/v1/me/copier-code"),
   });
   if (code === undefined && department === undefined) return null;
   return (

@@ -1,11 +1,11 @@
-// Credit that a user can still spend.
+// Shows the credit that the user can still spend.
 import { Card, Group, Skeleton, Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { CreditParts } from "../shared/credit-parts.tsx";
 import { useWords } from "../shared/words.tsx";
 
-/** Credit, large and first: it is what people came to know. */
-export function Credit({ me }: { readonly me: MeView | undefined }) {
+/** The credit is shown first and large, because it is what most users come to check. */
+export function CreditSummary({ me }: { readonly me: MeView | undefined }) {
   const { say, money } = useWords();
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md">

@@ -1,15 +1,15 @@
-// Steps by which a device of one system gets a queue: its values to copy, its profile, its script.
+// Instructions for adding a queue on one operating system: the values to copy, a profile, or a script.
 import { Anchor, Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "../shared/api.ts";
-import { Copied } from "../shared/copied.tsx";
+import { callApi } from "../shared/api.ts";
+import { CopyField } from "../shared/copy-field.tsx";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useWords } from "../shared/words.tsx";
 import classes from "./devices.module.css";
-import { type System, systemOf, toldTo } from "./systems.ts";
+import { type DeviceSystem, detectSystem, listSetupValues } from "./systems.ts";
 
-const Code = lazyComponent(() => import("../shared/code.tsx").then((file) => file.default), {
+const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
   coming: <svg className={classes.code} aria-hidden />,
 });
 
@@ -20,7 +20,7 @@ export interface DeviceFiles {
 }
 
 interface StepsProps {
-  readonly system: System;
+  readonly system: DeviceSystem;
   readonly uri: string;
   /** Name of the printer in the device's list. */
   readonly name: string;
@@ -29,24 +29,24 @@ interface StepsProps {
 
 export function DeviceSteps({ system, uri, name, files }: StepsProps) {
   const { say } = useWords();
-  const byProfile = system === "ios" || system === "mac";
-  const isHere = systemOf(navigator) === system;
+  const usesProfile = system === "ios" || system === "mac";
+  const isThisDevice = detectSystem(navigator) === system;
   const steps = say(`adding.${system}.steps`, {
     name,
     scheme: uri.startsWith("ipps") ? "IPPS" : "IPP",
   }).split("\n");
   return (
     <Stack gap="md">
-      <Trust system={system} uri={uri} />
+      <CertificateHint system={system} uri={uri} />
       <List type="ordered" spacing={4}>
         {steps.map((step) => (
           <List.Item key={step}>{step}</List.Item>
         ))}
       </List>
-      {toldTo(system, uri).map(({ label, value }) => (
-        <Copied key={label} label={say(label)} value={value} />
+      {listSetupValues(system, uri).map(({ label, value }) => (
+        <CopyField key={label} label={say(label)} value={value} />
       ))}
-      {byProfile && (
+      {usesProfile && (
         <Group>
           <Button
             component="a"
@@ -71,13 +71,13 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
           </Anchor>
         </div>
       )}
-      {!isHere && (system === "ios" || system === "android") && (
+      {!isThisDevice && (system === "ios" || system === "android") && (
         <div>
           <Text size="sm">{say("adding.scan")}</Text>
-          <Code
+          <QrCode
             className={classes.code}
-            text={byProfile ? `${window.location.origin}${files.profile}` : uri}
-            label={say(byProfile ? "adding.profile" : "adding.address")}
+            text={usesProfile ? `${window.location.origin}${files.profile}` : uri}
+            label={say(usesProfile ? "adding.profile" : "adding.address")}
           />
         </div>
       )}
@@ -85,13 +85,13 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
   );
 }
 
-/** The systems that refuse a certificate they do not know; the others ask, or keep the first. */
-const strict: readonly System[] = ["windows", "chromeos"];
+/** Systems that reject an unknown certificate. The others ask the user or trust it on first use. */
+const strictSystems: readonly DeviceSystem[] = ["windows", "chromeos"];
 
-function Trust({ system, uri }: Pick<StepsProps, "system" | "uri">) {
+function CertificateHint({ system, uri }: Pick<StepsProps, "system" | "uri">) {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["trust"], queryFn: () => ask("GET /api/v1/trust") });
-  if (data?.source !== "own" || !uri.startsWith("ipps") || !strict.includes(system)) return null;
+  const { data } = useQuery({ queryKey: ["trust"], queryFn: () => callApi("GET /api/v1/trust") });
+  if (data?.source !== "own" || !uri.startsWith("ipps") || !strictSystems.includes(system)) return null;
   return (
     <Text size="sm">
       {`${say("adding.trust")} `}

@@ -1,22 +1,22 @@
-// Devices of a user: an address for each, with the steps of its system, and the way to end it.
+// The user's devices: creates a personal print URI for each, with setup steps for its system, and revokes it.
 import { Accordion, Alert, Anchor, Button, Card, Group, Select, Stack, Text, Title } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { DeviceSteps } from "./device-steps.tsx";
-import { reachedBy, type System, systemOf, systems } from "./systems.ts";
+import { type DeviceSystem, detectSystem, deviceSystems, withHostname } from "./systems.ts";
 
 interface Queue {
   readonly name: string;
   readonly default: boolean;
 }
 
-export function Devices({ queues }: { readonly queues: readonly Queue[] }) {
+export function MyDevices({ queues }: { readonly queues: readonly Queue[] }) {
   const { say } = useWords();
-  const [queue, setQueue] = useState(queues.find((one) => one.default)?.name ?? queues[0]?.name ?? "");
+  const [queue, setQueue] = useState(queues.find((each) => each.default)?.name ?? queues[0]?.name ?? "");
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section">
       <Stack gap="md">
@@ -33,12 +33,12 @@ export function Devices({ queues }: { readonly queues: readonly Queue[] }) {
             allowDeselect={false}
           />
         )}
-        <Accordion variant="separated" defaultValue={systemOf(navigator) ?? null}>
-          {systems.map((system) => (
+        <Accordion variant="separated" defaultValue={detectSystem(navigator) ?? null}>
+          {deviceSystems.map((system) => (
             <Accordion.Item key={system} value={system}>
               <Accordion.Control>{say(`trust.${system}`)}</Accordion.Control>
               <Accordion.Panel>
-                <OneSystem key={queue} system={system} queue={queue} />
+                <SystemSetup key={queue} system={system} queue={queue} />
               </Accordion.Panel>
             </Accordion.Item>
           ))}
@@ -46,18 +46,20 @@ export function Devices({ queues }: { readonly queues: readonly Queue[] }) {
         <Anchor href="/add" size="sm" py={10} display="inline-block">
           {say("adding.others")}
         </Anchor>
-        <Known />
+        <RegisteredDevices />
       </Stack>
     </Card>
   );
 }
 
-function OneSystem({ system, queue }: { readonly system: System; readonly queue: string }) {
+function SystemSetup({ system, queue }: { readonly system: DeviceSystem; readonly queue: string }) {
   const { say } = useWords();
   const client = useQueryClient();
   const { mutate, data, error, isPending } = useMutation({
     mutationFn: () =>
-      ask("POST /api/v1/me/addresses", { body: { queue: queue as never, device: say(`trust.${system}`) } }),
+      callApi("POST /api/v1/me/addresses", {
+        body: { queue: queue as never, device: say(`trust.${system}`) },
+      }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["me", "addresses"] }),
   });
   if (!data)
@@ -73,7 +75,7 @@ function OneSystem({ system, queue }: { readonly system: System; readonly queue:
     <>
       <DeviceSteps
         system={system}
-        uri={reachedBy(window.location.hostname, data.uri)}
+        uri={withHostname(window.location.hostname, data.uri)}
         name={data.name}
         files={data}
       />
@@ -84,13 +86,14 @@ function OneSystem({ system, queue }: { readonly system: System; readonly queue:
   );
 }
 
-function Known() {
+function RegisteredDevices() {
   const { say, when } = useWords();
   const client = useQueryClient();
   const queryKey = ["me", "addresses"];
-  const { data } = useQuery({ queryKey, queryFn: () => ask("GET /api/v1/me/addresses") });
+  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/addresses") });
   const { mutate, error } = useMutation({
-    mutationFn: (address: string) => ask("DELETE /api/v1/me/addresses/{address}", { params: { address } }),
+    mutationFn: (address: string) =>
+      callApi("DELETE /api/v1/me/addresses/{address}", { params: { address } }),
     onSettled: () => client.invalidateQueries({ queryKey }),
   });
   if (!data || data.addresses.length === 0) return null;

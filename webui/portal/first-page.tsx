@@ -1,13 +1,13 @@
-// The first page of a document as a small sheet of paper: people find theirs by its looks.
+// Thumbnail of a document's first page, which helps users recognise their jobs.
 import { IconFileText } from "@tabler/icons-react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { address } from "../shared/api.ts";
+import { apiUrl } from "../shared/api.ts";
 import classes from "./waiting.module.css";
 
-export const FirstPage = ({ job }: { readonly job: MyJobView }) => (
+export const JobThumbnail = ({ job }: { readonly job: MyJobView }) => (
   <span className={classes.paper} data-black={job.color === "monochrome"}>
     {job.picture ? (
-      <img src={address("GET /api/v1/me/jobs/{job}/picture", { job: job.id })} alt="" loading="lazy" />
+      <img src={apiUrl("GET /api/v1/me/jobs/{job}/picture", { job: job.id })} alt="" loading="lazy" />
     ) : (
       <IconFileText aria-hidden stroke={1.3} size={32} />
     )}

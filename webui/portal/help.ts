@@ -1,15 +1,15 @@
-// Places in the manual for each tab of the portal.
+// Maps each portal tab to its section of the manual.
 import type { HelpAddress } from "../help/chapters.ts";
 
-export const helpOf = {
+export const helpByTab = {
   "/my/account": "portal#account",
   "/my/history": "portal#history",
   "/": "portal#waiting",
   "/my/printers": "portal#printers",
 } as const satisfies Record<string, HelpAddress>;
 
-/** Place for the page that helps a device to trust the box. */
+/** Help section for the page that installs the box's certificate on a device. */
 export const trustHelp: HelpAddress = "certificates#own";
 
-/** Place for the page that adds a printer to a computer. */
-export const addingHelp: HelpAddress = "print#adding";
+/** Help section for the page that adds a printer to a computer. */
+export const addPrinterHelp: HelpAddress = "print#adding";

@@ -1,4 +1,5 @@
-// History of a user: prints, and every row of their account, with a link for each state and a file to download.
+// The user's history, in two views with their own URLs: ended jobs, and ledger entries. Both can be
+// downloaded as CSV.
 import {
   Anchor,
   Button,
@@ -19,32 +20,32 @@ import { type ReactNode, useState } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
-import { ask } from "../shared/api.ts";
-import { download } from "../shared/download.ts";
-import { Empty } from "../shared/empty.tsx";
-import { Lost, ProblemNotice } from "../shared/states.tsx";
+import { callApi } from "../shared/api.ts";
+import { downloadCsv } from "../shared/download.ts";
+import { EmptyState } from "../shared/empty.tsx";
+import { PriceLines } from "../shared/price-lines.tsx";
+import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Lines } from "../shared/lines.tsx";
-import { AskRefund } from "./ask-refund.tsx";
+import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
 import {
-  endedKey,
-  historyFile,
-  movementOf,
-  statementFile,
-  stoppedBy,
-  wholeHistory,
-  wholeStatement,
+  describeStopReason,
+  fetchWholeHistory,
+  fetchWholeStatement,
+  movementKindOf,
+  toHistoryCsv,
+  toStatementCsv,
+  unprintedTextKeyOf,
 } from "./statement-file.ts";
 
-const atOnce = 25;
-/** Pause in typing before the box is asked. */
-const pauseMs = 250;
+const pageSize = 25;
+/** Debounce delay for the search field. */
+const debounceMs = 250;
 
-export function History() {
+export function HistoryPage() {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
-  const shown = search.get("show") === "account" ? "account" : "jobs";
+  const view = search.get("show") === "account" ? "account" : "jobs";
   return (
     <Stack component="section" gap="sm">
       <Title order={1} size="h3">
@@ -52,39 +53,39 @@ export function History() {
       </Title>
       <SegmentedControl
         aria-label={say("portal.history")}
-        value={shown}
+        value={view}
         onChange={(show) => setSearch(show === "jobs" ? {} : { show })}
         data={[
           { value: "jobs", label: say("portal.history.jobs") },
           { value: "account", label: say("portal.history.account") },
         ]}
       />
-      {shown === "jobs" ? <Printed /> : <Statement />}
+      {view === "jobs" ? <JobHistory /> : <Statement />}
     </Stack>
   );
 }
 
-function Printed() {
+function JobHistory() {
   const words = useWords();
   const { say } = words;
   const [typed, setTyped] = useState("");
-  const [search] = useDebouncedValue(typed.trim().slice(0, 100), pauseMs);
-  const [which, setWhich] = useState<"all" | "printed" | "not">("all");
-  const asked = {
+  const [search] = useDebouncedValue(typed.trim().slice(0, 100), debounceMs);
+  const [outcome, setOutcome] = useState<"all" | "printed" | "not">("all");
+  const filter = {
     ...(search === "" ? {} : { search }),
-    ...(which === "all" ? {} : { printed: which === "printed" }),
+    ...(outcome === "all" ? {} : { printed: outcome === "printed" }),
   };
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
-    queryKey: ["me", "history", asked],
+    queryKey: ["me", "history", filter],
     queryFn: ({ pageParam }) =>
-      ask("GET /api/v1/me/history", {
-        query: { ...asked, ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce },
+      callApi("GET /api/v1/me/history", {
+        query: { ...filter, ...(pageParam === "" ? {} : { before: pageParam }), limit: pageSize },
       }),
     initialPageParam: "",
-    getNextPageParam: ({ jobs }) => (jobs.length < atOnce ? undefined : jobs.at(-1)?.id),
+    getNextPageParam: ({ jobs }) => (jobs.length < pageSize ? undefined : jobs.at(-1)?.id),
     placeholderData: keepPreviousData,
   });
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   const jobs = data?.pages.flatMap((page) => page.jobs);
   return (
     <>
@@ -100,9 +101,9 @@ function Printed() {
         <Select
           w={136}
           aria-label={say("portal.history.which")}
-          value={which}
+          value={outcome}
           allowDeselect={false}
-          onChange={(chosen) => setWhich(chosen as typeof which)}
+          onChange={(chosen) => setOutcome(chosen as typeof outcome)}
           data={(["all", "printed", "not"] as const).map((value) => ({
             value,
             label: say(`portal.history.which.${value}`),
@@ -111,26 +112,26 @@ function Printed() {
       </Group>
       {!jobs && <Skeleton h={200} />}
       {jobs?.length === 0 &&
-        (search === "" && which === "all" ? (
-          <Empty title={say("portal.history.none")}>{say("portal.waiting.none.hint")}</Empty>
+        (search === "" && outcome === "all" ? (
+          <EmptyState title={say("portal.history.none")}>{say("portal.waiting.none.hint")}</EmptyState>
         ) : (
-          <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>
+          <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>
         ))}
       {jobs && jobs.length > 0 && (
-        <TakeAlong
+        <CsvDownloadButton
           name={say("portal.history.file.jobs")}
-          file={async (loaded) => historyFile(words, await wholeHistory(asked, loaded))}
+          file={async (loaded) => toHistoryCsv(words, await fetchWholeHistory(filter, loaded))}
         />
       )}
       {jobs?.map((job) => (
-        <EndedJob key={job.id} job={job} />
+        <EndedJobCard key={job.id} job={job} />
       ))}
-      {hasNextPage && <More more={fetchNextPage} isPending={isFetchingNextPage} />}
+      {hasNextPage && <LoadMoreButton more={fetchNextPage} isPending={isFetchingNextPage} />}
     </>
   );
 }
 
-function EndedJob({ job }: { readonly job: MyEndedJobView }) {
+function EndedJobCard({ job }: { readonly job: MyEndedJobView }) {
   const { say, money, when, language, printerName } = useWords();
   const { title, endedAt, impressions = 0, expected, charged = 0, printer, review, receipt } = job;
   const facts = [
@@ -141,26 +142,26 @@ function EndedJob({ job }: { readonly job: MyEndedJobView }) {
       : expected
         ? say("portal.pages-of", { n: impressions, of: expected })
         : say("portal.pages", { n: impressions }),
-    // Extra fields.
+    // Values of the custom job fields.
     ...Object.values(job.fields ?? {}),
   ];
-  const why = stoppedBy(language, job);
+  const stopReasons = describeStopReason(language, job);
   return (
-    <Entry
-      head={title || say(impressions > 0 ? "portal.untitled" : endedKey(job))}
+    <HistoryCard
+      head={title || say(impressions > 0 ? "portal.untitled" : unprintedTextKeyOf(job))}
       facts={facts.filter((fact) => fact !== undefined).join(" · ")}
       amount={money(charged)}
     >
-      <Lines lines={job.lines} refunded={job.refunded} />
-      {why !== "" && <Text size="sm">{say("portal.history.stopped", { reasons: why })}</Text>}
+      <PriceLines lines={job.lines} refunded={job.refunded} />
+      {stopReasons !== "" && <Text size="sm">{say("portal.history.stopped", { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}
       {(receipt !== undefined || impressions > 0) && (
         <Group gap="md" align="baseline">
-          {receipt !== undefined && <ToReceipt of={receipt} />}
-          <AskRefund job={job.id} printed={job.refundablePages ?? impressions} />
+          {receipt !== undefined && <ReceiptLink of={receipt} />}
+          <RefundRequest job={job.id} printed={job.refundablePages ?? impressions} />
         </Group>
       )}
-    </Entry>
+    </HistoryCard>
   );
 }
 
@@ -170,47 +171,47 @@ function Statement() {
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetchingNextPage } = useInfiniteQuery({
     queryKey: ["me", "statement"],
     queryFn: ({ pageParam }) =>
-      ask("GET /api/v1/me/statement", {
-        query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: atOnce },
+      callApi("GET /api/v1/me/statement", {
+        query: { ...(pageParam === "" ? {} : { before: pageParam }), limit: pageSize },
       }),
     initialPageParam: "",
-    getNextPageParam: ({ rows }) => (rows.length < atOnce ? undefined : rows.at(-1)?.id),
+    getNextPageParam: ({ rows }) => (rows.length < pageSize ? undefined : rows.at(-1)?.id),
   });
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   const rows = data?.pages.flatMap((page) => page.rows);
   return (
     <>
       {!rows && <Skeleton h={200} />}
       {rows?.length === 0 && (
-        <Empty title={say("portal.statement.none")}>{say("portal.statement.none.hint")}</Empty>
+        <EmptyState title={say("portal.statement.none")}>{say("portal.statement.none.hint")}</EmptyState>
       )}
       {rows && rows.length > 0 && (
-        <TakeAlong
+        <CsvDownloadButton
           name={say("portal.history.file")}
-          file={async (loaded) => statementFile(words, await wholeStatement(loaded))}
+          file={async (loaded) => toStatementCsv(words, await fetchWholeStatement(loaded))}
         />
       )}
       {rows?.map((row) => (
-        <Movement key={row.id} row={row} />
+        <StatementEntry key={row.id} row={row} />
       ))}
-      {hasNextPage && <More more={fetchNextPage} isPending={isFetchingNextPage} />}
+      {hasNextPage && <LoadMoreButton more={fetchNextPage} isPending={isFetchingNextPage} />}
     </>
   );
 }
 
-interface TakeAlongProps {
+interface CsvDownloadButtonProps {
   readonly name: string;
-  /** The file's text; it says how much is read so far. */
+  /** Builds the file's text, reporting the number of rows loaded so far. */
   readonly file: (loaded: (rows: number) => void) => Promise<string>;
 }
 
-/** All of it as a file, however long it is: the page says how far it is. */
-function TakeAlong({ name, file }: TakeAlongProps) {
+/** Button that downloads the whole history as CSV, however long, and shows its progress. */
+function CsvDownloadButton({ name, file }: CsvDownloadButtonProps) {
   const { say } = useWords();
   const [loaded, setLoaded] = useState(0);
   const { mutate, error, isPending } = useMutation({
     mutationFn: () => file(setLoaded),
-    onSuccess: (text) => download(`${name}.csv`, text),
+    onSuccess: (text) => downloadCsv(`${name}.csv`, text),
   });
   return (
     <>
@@ -230,7 +231,7 @@ function TakeAlong({ name, file }: TakeAlongProps) {
   );
 }
 
-function Movement({ row }: { readonly row: MyStatementRow }) {
+function StatementEntry({ row }: { readonly row: MyStatementRow }) {
   const { say, money, when, printerName } = useWords();
   const { at, kind, amount, balance, reason, title, printer } = row;
   const facts = [
@@ -240,19 +241,19 @@ function Movement({ row }: { readonly row: MyStatementRow }) {
     reason,
   ];
   return (
-    <Entry
-      head={say(`money.${movementOf(row)}`)}
+    <HistoryCard
+      head={say(`money.${movementKindOf(row)}`)}
       facts={facts.filter((fact) => fact !== undefined).join(" · ")}
       amount={amount > 0 ? `+${money(amount)}` : money(amount)}
       after={say("portal.history.balance", { amount: money(balance) })}
     >
-      <Lines lines={row.lines} refunded={row.refunded} />
-      {(kind === "charge" || kind === "top-up") && <ToReceipt of={row.id} />}
-    </Entry>
+      <PriceLines lines={row.lines} refunded={row.refunded} />
+      {(kind === "charge" || kind === "top-up") && <ReceiptLink of={row.id} />}
+    </HistoryCard>
   );
 }
 
-const ToReceipt = ({ of }: { readonly of: string }) => (
+const ReceiptLink = ({ of }: { readonly of: string }) => (
   <Anchor
     component={Link}
     href={`/my/receipt/${encodeURIComponent(of)}`}
@@ -265,7 +266,7 @@ const ToReceipt = ({ of }: { readonly of: string }) => (
   </Anchor>
 );
 
-interface EntryProps {
+interface HistoryCardProps {
   readonly head: string;
   readonly facts: string;
   readonly amount: string;
@@ -273,7 +274,7 @@ interface EntryProps {
   readonly children: ReactNode;
 }
 
-function Entry({ head, facts, amount, after, children }: EntryProps) {
+function HistoryCard({ head, facts, amount, after, children }: HistoryCardProps) {
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder component="article">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
@@ -307,7 +308,13 @@ function Entry({ head, facts, amount, after, children }: EntryProps) {
   );
 }
 
-function More({ more, isPending }: { readonly more: () => Promise<unknown>; readonly isPending: boolean }) {
+function LoadMoreButton({
+  more,
+  isPending,
+}: {
+  readonly more: () => Promise<unknown>;
+  readonly isPending: boolean;
+}) {
   const { say } = useWords();
   return (
     <Button variant="default" loading={isPending} onClick={() => void more()}>

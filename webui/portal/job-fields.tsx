@@ -1,25 +1,25 @@
-// Extra fields of a waiting job, as the administrator asks for them.
+// Form for a waiting job's custom fields, as defined by the administrator.
 import { Button, Select, Stack, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function JobFields({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const [typed, type] = useState<Readonly<Record<string, string>>>({});
+  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
-      ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
-    onSuccess: () => type({}),
+      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
+    onSuccess: () => setTyped({}),
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
   const { extras = [] } = job;
   const textOf = (name: string): string => typed[name] ?? job.fields?.[name] ?? "";
-  const set = (name: string, value: string): void => type({ ...typed, [name]: value });
+  const setField = (name: string, value: string): void => setTyped({ ...typed, [name]: value });
   const isMissing = extras.some(({ name, required }) => required && textOf(name).trim() === "");
   return (
     <form
@@ -39,7 +39,7 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
               data={choices}
               value={textOf(name) || null}
               allowDeselect={!required}
-              onChange={(value) => set(name, value ?? "")}
+              onChange={(value) => setField(name, value ?? "")}
             />
           ) : (
             <TextInput
@@ -49,7 +49,7 @@ export function JobFields({ job }: { readonly job: MyJobView }) {
               required={required}
               maxLength={100}
               value={textOf(name)}
-              onChange={(event) => set(name, event.currentTarget.value)}
+              onChange={(event) => setField(name, event.currentTarget.value)}
             />
           ),
         )}

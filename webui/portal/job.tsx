@@ -1,53 +1,62 @@
-// Card of one waiting job: its options, printers and price, one button.
+// Card of one waiting job, with its options, printer, price and print button.
 import { ActionIcon, Box, Button, Card, Checkbox, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { useAct } from "../shared/act.ts";
-import { ask, newKey, Problem } from "../shared/api.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { plainName } from "../shared/names.ts";
-import { Needs, State, ProblemNotice, toneOfPrinter } from "../shared/states.tsx";
-import { useUndo } from "../shared/undo.tsx";
+import { sanitizeName } from "../shared/names.ts";
+import { ErrorAlert, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
+import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
-import { FirstPage } from "./first-page.tsx";
+import { JobThumbnail } from "./first-page.tsx";
 import {
-  codeOf,
-  labelOf,
+  formatPrinterLabel,
   type PrinterPlace,
+  scannedCodeOf,
+  toKnownPrinterState,
   useChosenPrinter,
-  wordOfPrinter,
-  wrapped,
+  wrappingButtonProps,
 } from "./printer-choice.tsx";
 import classes from "./waiting.module.css";
 
-/** Its fields weigh as much as the rest of the page. */
-const Change = lazySection(() => import("./change.tsx").then((file) => file.Change), 61);
+/** Loaded lazily, because the option fields are as large a download as the rest of the page. */
+const JobOptions = lazySection(() => import("./job-options.tsx").then((file) => file.JobOptions), 61);
 
-/** Height for as many lines as most prices have. */
-const Why = lazySection(() => import("./why.tsx").then((file) => file.Why), 44);
+/** The placeholder's height fits a typical price breakdown. */
+const PriceBreakdown = lazySection(
+  () => import("./price-breakdown.tsx").then((file) => file.PriceBreakdown),
+  44,
+);
 
-const OrderOf = lazySection(() => import("./order.tsx").then((file) => file.OrderOf), 110);
-const ToPrintRoom = lazySection(() => import("./order.tsx").then((file) => file.ToPrintRoom), 0);
-const Ruled = lazySection(() => import("./ruled.tsx").then((file) => file.Ruled), 24);
-const InBlack = lazySection(() => import("./ruled.tsx").then((file) => file.InBlack), 92);
-const Asked = lazySection(() => import("./print-questions.tsx").then((file) => file.PrintQuestions), 74);
-const Unlock = lazySection(() => import("./unlock.tsx").then((file) => file.Unlock), 120);
+const JobOrder = lazySection(() => import("./order.tsx").then((file) => file.JobOrder), 110);
+const PrintRoomLink = lazySection(() => import("./order.tsx").then((file) => file.PrintRoomLink), 0);
+const RuleNotices = lazySection(() => import("./rule-notices.tsx").then((file) => file.RuleNotices), 24);
+const PrintInBlackOffer = lazySection(
+  () => import("./rule-notices.tsx").then((file) => file.PrintInBlackOffer),
+  92,
+);
+const PrintQuestions = lazySection(
+  () => import("./print-questions.tsx").then((file) => file.PrintQuestions),
+  74,
+);
+const UnlockForm = lazySection(() => import("./unlock.tsx").then((file) => file.UnlockForm), 120);
 
-export interface Props {
+export interface JobCardProps {
   readonly job: MyJobView;
   readonly remove?: () => void;
-  /** Another's document: its options are its owner's. */
+  /** The job belongs to another user, so its options cannot be changed. */
   readonly fixed?: boolean;
-  /** Selection, where several can be chosen. */
+  /** State of the job's checkbox, if the list allows selecting several jobs. */
   readonly chosen?: { readonly is: boolean; readonly set: (is: boolean) => void };
 }
 
-export function Job({ job, remove, chosen, fixed = false }: Props) {
+export function JobCard({ job, remove, chosen, fixed = false }: JobCardProps) {
   const { say } = useWords();
-  const [changing, setChanging] = useState(false);
-  const title = plainName(job.title) || say("portal.untitled");
+  const [isEditing, setEditing] = useState(false);
+  const title = sanitizeName(job.title) || say("portal.untitled");
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" component="article" aria-label={title}>
       <Stack gap="sm">
@@ -56,7 +65,7 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
             {chosen ? (
               // biome-ignore lint/a11y/noLabelWithoutControl: the checkbox names itself, and the picture is a part of its target
               <label className={classes.choice} data-chosen={chosen.is}>
-                <FirstPage job={job} />
+                <JobThumbnail job={job} />
                 <Checkbox
                   className={classes.check}
                   aria-label={say("portal.together.choose", { title })}
@@ -66,7 +75,7 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
                 />
               </label>
             ) : (
-              <FirstPage job={job} />
+              <JobThumbnail job={job} />
             )}
             <Box miw={0}>
               <Text
@@ -78,13 +87,13 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
               >
                 {title}
               </Text>
-              <Facts job={job} />
+              <JobSummary job={job} />
             </Box>
           </Group>
           {job.held && (
             <Group gap={4} wrap="nowrap">
               {job.impressions !== undefined && !fixed && job.order === undefined && (
-                <Changing is={changing} set={setChanging} />
+                <OptionsToggle is={isEditing} set={setEditing} />
               )}
               {remove && (
                 <ActionIcon
@@ -101,41 +110,41 @@ export function Job({ job, remove, chosen, fixed = false }: Props) {
             </Group>
           )}
         </Group>
-        <Noted job={job} />
-        {changing && job.order === undefined && <Change job={job} />}
+        <JobWarnings job={job} />
+        {isEditing && job.order === undefined && <JobOptions job={job} />}
         {!job.held ? (
-          <Printing job={job} />
+          <PrintingStatus job={job} />
         ) : job.order === undefined ? (
-          <Release job={job} explained={changing} />
+          <ReleaseButton job={job} explained={isEditing} />
         ) : (
-          <OrderOf job={job} />
+          <JobOrder job={job} />
         )}
-        {changing && job.order === undefined && <ToPrintRoom job={job} />}
+        {isEditing && job.order === undefined && <PrintRoomLink job={job} />}
       </Stack>
     </Card>
   );
 }
 
-/** Notes about the job before it is printed. */
-function Noted({ job }: { readonly job: MyJobView }) {
+/** Warnings about a job: it is on an unreachable box, postponed, or a duplicate. */
+function JobWarnings({ job }: { readonly job: MyJobView }) {
   const { say, away } = useWords();
   return (
     <>
       {job.away && (
         <div>
-          <State tone="unknown">{away(job.away)}</State>
+          <StatusBadge tone="unknown">{away(job.away)}</StatusBadge>
           <Text size="sm">{say("job.away.why", { box: job.away.box })}</Text>
         </div>
       )}
       {job.later && (
         <div>
-          <State tone="waiting">{say(`job.later.${job.later}`)}</State>
+          <StatusBadge tone="waiting">{say(`job.later.${job.later}`)}</StatusBadge>
           <Text size="sm">{say("job.later.why")}</Text>
         </div>
       )}
       {job.sentTwice && (
         <div>
-          <State tone="needs">{say("job.twice")}</State>
+          <StatusBadge tone="needs">{say("job.twice")}</StatusBadge>
           <Text size="sm">{say("job.twice.why")}</Text>
         </div>
       )}
@@ -143,7 +152,7 @@ function Noted({ job }: { readonly job: MyJobView }) {
   );
 }
 
-function Changing({ is, set }: { readonly is: boolean; readonly set: (is: boolean) => void }) {
+function OptionsToggle({ is, set }: { readonly is: boolean; readonly set: (is: boolean) => void }) {
   const { say } = useWords();
   return (
     <ActionIcon
@@ -160,7 +169,7 @@ function Changing({ is, set }: { readonly is: boolean; readonly set: (is: boolea
   );
 }
 
-function Facts({ job }: { readonly job: MyJobView }) {
+function JobSummary({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   const { impressions: pages, copies = 1 } = job;
   const facts =
@@ -179,45 +188,51 @@ function Facts({ job }: { readonly job: MyJobView }) {
   );
 }
 
-/** Printer for this document: the page's, the only one of its queue, or the one its owner chooses here. */
-function usePlace({ places }: MyJobView): {
+/**
+ * Picks the printer for this job: the one selected on the page, the only one that the job can use, or one
+ * that the user picks on this card.
+ */
+function useJobPrinter({ places }: MyJobView): {
   readonly place: PrinterPlace | undefined;
   readonly wanted: string | null;
   choose(printer: string): void;
 } {
-  const page = useChosenPrinter();
-  const [own, setOwn] = useState<{ readonly page: string; readonly printer: string }>();
-  // Decided once for each choice of a person: what the box answers later asks them anew.
-  if (page !== null && places.length > 0 && own?.page !== page) {
+  const pagePrinter = useChosenPrinter();
+  const [choice, setChoice] = useState<{ readonly page: string; readonly printer: string }>();
+  // Decide only when the user's selection changes, so that later data from the box never switches the printer
+  // without asking.
+  if (pagePrinter !== null && places.length > 0 && choice?.page !== pagePrinter) {
     const [only, ...others] = places;
-    const isElsewhere = only !== undefined && others.length === 0 && only.printer !== page;
-    setOwn({ page, printer: isElsewhere ? only.printer : page });
+    const isElsewhere = only !== undefined && others.length === 0 && only.printer !== pagePrinter;
+    setChoice({ page: pagePrinter, printer: isElsewhere ? only.printer : pagePrinter });
   }
-  const wanted = own?.printer ?? page;
+  const selectedPrinter = choice?.printer ?? pagePrinter;
   return {
-    place: places.find(({ printer }) => printer === wanted),
-    wanted,
-    choose: (printer) => page !== null && setOwn({ page, printer }),
+    place: places.find(({ printer }) => printer === selectedPrinter),
+    wanted: selectedPrinter,
+    choose: (printer) => pagePrinter !== null && setChoice({ page: pagePrinter, printer }),
   };
 }
 
-/** Button that releases a job. The pages, printer and price on it are what is printed and charged. */
-function Release({ job, explained }: { readonly job: MyJobView; readonly explained: boolean }) {
+/**
+ * Button that releases a job. It shows exactly the pages, printer and price that will be printed and charged.
+ */
+function ReleaseButton({ job, explained }: { readonly job: MyJobView; readonly explained: boolean }) {
   const { say, money, printerName } = useWords();
   const client = useQueryClient();
-  const tell = useUndo();
-  const { place, wanted, choose } = usePlace(job);
-  // One key for one press: sent again after a lost answer it is the same release.
-  const key = useRef(newKey());
+  const showToast = useToast();
+  const { place, wanted: selectedPrinter, choose } = useJobPrinter(job);
+  // One idempotency key per click, so that a retry after a lost response does not print twice.
+  const key = useRef(newIdempotencyKey());
   const { mutate, error, isPending } = useMutation({
-    mutationFn: (at: { printer: string; shown: number; effect: string; instead?: string }) =>
-      ask("POST /api/v1/me/jobs/{job}/release", {
+    mutationFn: (request: { printer: string; shown: number; effect: string; instead?: string }) =>
+      callApi("POST /api/v1/me/jobs/{job}/release", {
         params: { job: job.id },
-        body: { ...at, ...codeOf(at.printer) } as never,
+        body: { ...request, ...scannedCodeOf(request.printer) } as never,
         key: key.current,
       }),
     onSuccess: ({ impressions, reserved }, { printer }) =>
-      tell({
+      showToast({
         sentence: say("portal.printing", {
           n: impressions,
           printer: printerName(printer),
@@ -225,27 +240,30 @@ function Release({ job, explained }: { readonly job: MyJobView; readonly explain
         }),
       }),
     onError: (error) => {
-      if (error instanceof Problem) key.current = newKey();
+      if (error instanceof Problem) key.current = newIdempotencyKey();
     },
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
-  if (job.lock) return <Unlock job={{ ...job, lock: job.lock }} />;
+  if (job.lock) return <UnlockForm job={{ ...job, lock: job.lock }} />;
   if (place?.inBlack !== undefined)
-    return <InBlack job={job} sentence={place.sentence} price={place.inBlack} />;
+    return <PrintInBlackOffer job={job} sentence={place.sentence} price={place.inBlack} />;
   if (job.sentence !== undefined && job.places.every(({ price }) => price === undefined))
     return (
       <ProblemNotice error={new Problem({ code: job.problem ?? "", status: 0, detail: job.sentence })} />
     );
-  if (job.asked) return <Asked job={job} />;
-  if (job.places.length === 0 || wanted === null) return <State tone="waiting">{say("job.checking")}</State>;
+  if (job.asked) return <PrintQuestions job={job} />;
+  if (job.places.length === 0 || selectedPrinter === null)
+    return <StatusBadge tone="waiting">{say("job.checking")}</StatusBadge>;
   if (place?.price === undefined)
-    return <Elsewhere job={job} wanted={wanted} place={place} choose={choose} />;
+    return <OtherPrinterChoice job={job} wanted={selectedPrinter} place={place} choose={choose} />;
   const { printer, price, effect = "none", missing, state } = place;
   const name = printerName(printer);
   return (
     <Stack gap="sm">
       {state !== "idle" && (
-        <State tone={toneOfPrinter(state)}>{`${name} · ${say(`printer.${wordOfPrinter(state)}`)}`}</State>
+        <StatusBadge
+          tone={toneOfPrinter(state)}
+        >{`${name} · ${say(`printer.${toKnownPrinterState(state)}`)}`}</StatusBadge>
       )}
       {place.otherwise?.map((sentence) => (
         <Text key={sentence} size="sm">
@@ -253,17 +271,19 @@ function Release({ job, explained }: { readonly job: MyJobView; readonly explain
         </Text>
       ))}
       {(place.ruled || place.ruledActivity !== undefined || place.cheaper) && (
-        <Ruled
+        <RuleNotices
           job={job}
           place={place}
-          move={({ price: shown, ...there }) => mutate({ effect: "none", ...there, shown, instead: printer })}
+          move={({ price: shown, ...cheaperPrinter }) =>
+            mutate({ effect: "none", ...cheaperPrinter, shown, instead: printer })
+          }
         />
       )}
       <ProblemNotice error={error} />
-      {(explained || missing !== undefined) && <Why job={job} printer={printer} price={price} />}
+      {(explained || missing !== undefined) && <PriceBreakdown job={job} printer={printer} price={price} />}
       {missing === undefined ? (
         <Button
-          {...wrapped}
+          {...wrappingButtonProps}
           size="lg"
           loading={isPending}
           className="figures"
@@ -272,21 +292,21 @@ function Release({ job, explained }: { readonly job: MyJobView; readonly explain
           {say("portal.print", { n: job.impressions ?? 0, printer: name, price: money(price) })}
         </Button>
       ) : (
-        <Needs>{say("portal.missing", { missing: money(missing) })}</Needs>
+        <ErrorAlert>{say("portal.missing", { missing: money(missing) })}</ErrorAlert>
       )}
     </Stack>
   );
 }
 
-interface ElsewhereProps {
+interface OtherPrinterChoiceProps {
   readonly job: MyJobView;
   readonly wanted: string;
   readonly place: PrinterPlace | undefined;
   readonly choose: (printer: string) => void;
 }
 
-/** The chosen printer does not print this one: why, and where else it can go, if its owner says so. */
-function Elsewhere({ job, wanted, place, choose }: ElsewhereProps) {
+/** Explains why the selected printer cannot print this job, and lets the user pick another. */
+function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoiceProps) {
   const { say, money, printerName } = useWords();
   const others = job.places.filter(({ price }) => price !== undefined);
   return (
@@ -303,7 +323,7 @@ function Elsewhere({ job, wanted, place, choose }: ElsewhereProps) {
           { value: "", label: say("portal.printer.choose"), disabled: true },
           ...others.map(({ printer, price = 0, state }) => ({
             value: printer,
-            label: `${labelOf(printerName(printer), state, say)} · ${money(price)}`,
+            label: `${formatPrinterLabel(printerName(printer), state, say)} · ${money(price)}`,
           })),
         ]}
       />
@@ -311,23 +331,23 @@ function Elsewhere({ job, wanted, place, choose }: ElsewhereProps) {
   );
 }
 
-/** Job at a printer, with the way to stop it. */
-function Printing({ job }: { readonly job: MyJobView }) {
+/** Status of a job that is printing, with a button to stop it. */
+function PrintingStatus({ job }: { readonly job: MyJobView }) {
   const { say, printerName } = useWords();
-  const tell = useUndo();
-  // The job leaves the list with its end: what became of it is said beside.
-  const { mutate, error, isPending } = useAct(
-    () => ask("POST /api/v1/me/jobs/{job}/stop", { params: { job: job.id } }),
-    ({ sentence = "" }) => tell({ sentence }),
+  const showToast = useToast();
+  // Report the outcome in a toast, because the job disappears from the list when it ends.
+  const { mutate, error, isPending } = useAction(
+    () => callApi("POST /api/v1/me/jobs/{job}/stop", { params: { job: job.id } }),
+    ({ sentence = "" }) => showToast({ sentence }),
   );
   const isStopped = job.state === "processing-stopped";
   return (
     <Stack gap="sm">
-      <State tone={isStopped ? "needs" : "ready"}>
+      <StatusBadge tone={isStopped ? "needs" : "ready"}>
         {job.printer === undefined
           ? say("job.printing")
           : say(isStopped ? "job.stopped-at" : "job.printing-at", { printer: printerName(job.printer) })}
-      </State>
+      </StatusBadge>
       {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
       <ProblemNotice error={error} />
       <Button

@@ -1,22 +1,29 @@
-// Entry point of the portal; three of its pages are for visitors who are not signed in.
-import { show } from "../shared/root.tsx";
-import { lazySection } from "../shared/lazy-section.tsx";
-import { sessionAsked, SignedIn } from "../shared/session.tsx";
-import "../shared/thumbs.css";
-import { catalogues } from "./sentences.ts";
-import { Portal } from "./portal.tsx";
+// Entry point of the portal. Three of its pages (add, trust and guest) need no account.
 
-const Visit = lazySection(() => import("./visit.tsx").then((file) => file.Visit), 640);
-const VisitStart = lazySection(() => import("./visit-start.tsx").then((file) => file.VisitStart), 640);
-const Trust = lazySection(() => import("./trust.tsx").then((file) => file.Trust), 640);
-const AddPrinter = lazySection(() => import("./add-printer.tsx").then((file) => file.AddPrinter), 640);
+import { lazySection } from "../shared/lazy-section.tsx";
+import { renderApp } from "../shared/root.tsx";
+import { SignedIn, sessionQuery } from "../shared/session.tsx";
+import "../shared/thumbs.css";
+import { Portal } from "./portal.tsx";
+import { catalogues } from "./sentences.ts";
+
+const VisitPage = lazySection(() => import("./visit.tsx").then((file) => file.VisitPage), 640);
+const VisitStartPage = lazySection(
+  () => import("./visit-start.tsx").then((file) => file.VisitStartPage),
+  640,
+);
+const TrustPage = lazySection(() => import("./trust.tsx").then((file) => file.TrustPage), 640);
+const AddPrinterPage = lazySection(
+  () => import("./add-printer.tsx").then((file) => file.AddPrinterPage),
+  640,
+);
 
 const pages = {
-  add: <AddPrinter />,
-  trust: <Trust />,
+  add: <AddPrinterPage />,
+  trust: <TrustPage />,
   guest: (
-    <SignedIn start={VisitStart}>
-      <Visit />
+    <SignedIn start={VisitStartPage}>
+      <VisitPage />
     </SignedIn>
   ),
   my: (
@@ -26,6 +33,7 @@ const pages = {
   ),
 };
 
-const [, at = ""] = location.pathname.split("/");
-const page = at === "trust" || at === "guest" || at === "add" ? at : "my";
-void show(pages[page], catalogues, page === "my" || page === "guest" ? [sessionAsked] : []);
+const [, firstSegment = ""] = location.pathname.split("/");
+const page =
+  firstSegment === "trust" || firstSegment === "guest" || firstSegment === "add" ? firstSegment : "my";
+void renderApp(pages[page], catalogues, page === "my" || page === "guest" ? [sessionQuery] : []);

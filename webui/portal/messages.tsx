@@ -1,15 +1,19 @@
-// Messages of the box to its reader, behind the bell. Those that ask to be confirmed stay on the page until they are.
+// The user's notifications, opened with the bell. Those that need confirming stay on the page until they are
+// confirmed.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconInfoCircle } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
-import { ToAddCredit } from "./to-add-credit.tsx";
 import { useWords } from "../shared/words.tsx";
+import { AddCreditLink } from "./to-add-credit.tsx";
 
-/** Newest first. */
+/** Returns the user's notifications, newest first. */
 export const useMessages = () => {
-  const { data } = useQuery({ queryKey: ["me", "messages"], queryFn: () => ask("GET /api/v1/me/messages") });
+  const { data } = useQuery({
+    queryKey: ["me", "messages"],
+    queryFn: () => callApi("GET /api/v1/me/messages"),
+  });
   return data?.messages.toReversed() ?? [];
 };
 
@@ -19,15 +23,15 @@ export function Messages({ all }: { readonly all: boolean }) {
   const client = useQueryClient();
   const messages = useMessages();
   const { mutate, error } = useMutation({
-    mutationFn: (message: string) => ask("DELETE /api/v1/me/messages/{message}", { params: { message } }),
+    mutationFn: (message: string) => callApi("DELETE /api/v1/me/messages/{message}", { params: { message } }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "messages"] }),
   });
-  const shown = messages.filter(({ notice }) => all || notice === "confirm");
+  const visible = messages.filter(({ notice }) => all || notice === "confirm");
   return (
     <section role="status" aria-label={say("portal.messages")}>
       <Stack gap="sm">
         {all && messages.length === 0 && <Text c="dimmed">{say("portal.messages.none")}</Text>}
-        {shown.map(({ id, event, notice, sentence }) => (
+        {visible.map(({ id, event, notice, sentence }) => (
           <Alert
             key={id}
             color={notice === "confirm" ? "yellow" : "teal"}
@@ -38,7 +42,7 @@ export function Messages({ all }: { readonly all: boolean }) {
           >
             <Group justify="space-between">
               <span style={{ overflowWrap: "anywhere", flex: "1 1 220px" }}>{sentence}</span>
-              {event === "credit-low" && <ToAddCredit />}
+              {event === "credit-low" && <AddCreditLink />}
               {notice === "confirm" && <Button onClick={() => mutate(id)}>{say("told.confirm")}</Button>}
             </Group>
           </Alert>

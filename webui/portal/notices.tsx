@@ -1,25 +1,28 @@
-// Notification preferences: events, and how insistent each is.
+// Notification preferences: for each event, whether it is ignored, shown, or must be confirmed.
 import { Checkbox, Select, Text } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
-import { DeviceMessages } from "./push.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
+import { PushNotifications } from "./push.tsx";
 
-const choices = ["none", "info", "confirm"] as const;
-type NoticeChoices = Parameters<typeof ask<"PUT /api/v1/me/notices">>[1]["body"];
+const noticeLevels = ["none", "info", "confirm"] as const;
+type NoticeChoices = Parameters<typeof callApi<"PUT /api/v1/me/notices">>[1]["body"];
 
-export function Notices() {
+export function NotificationSettings() {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data } = useQuery({ queryKey: ["me", "notices"], queryFn: () => ask("GET /api/v1/me/notices") });
+  const { data } = useQuery({
+    queryKey: ["me", "notices"],
+    queryFn: () => callApi("GET /api/v1/me/notices"),
+  });
   const { mutate, error } = useMutation({
-    mutationFn: (body: NoticeChoices) => ask("PUT /api/v1/me/notices", { body }),
-    onSuccess: (now) => client.setQueryData(["me", "notices"], now),
+    mutationFn: (body: NoticeChoices) => callApi("PUT /api/v1/me/notices", { body }),
+    onSuccess: (updated) => client.setQueryData(["me", "notices"], updated),
   });
   return (
-    <Folded title={say("portal.notices")}>
+    <CollapsibleSection title={say("portal.notices")}>
       <Text size="sm" c="dimmed">
         {say("portal.notices.hint")}
       </Text>
@@ -34,7 +37,7 @@ export function Notices() {
                 value: "usual",
                 label: say("portal.notice.usual", { notice: say(`portal.notice.is.${usual}`) }),
               },
-              ...choices.map((value) => ({ value, label: say(`portal.notice.is.${value}`) })),
+              ...noticeLevels.map((value) => ({ value, label: say(`portal.notice.is.${value}`) })),
             ]}
             onChange={(chosen) =>
               chosen !== null && mutate({ event, notice: chosen as NoticeChoices["notice"] })
@@ -58,8 +61,8 @@ export function Notices() {
           {say("portal.notice.mail.to", { email: data.mailTo })}
         </Text>
       )}
-      <DeviceMessages />
+      <PushNotifications />
       <ProblemNotice error={error} />
-    </Folded>
+    </CollapsibleSection>
   );
 }

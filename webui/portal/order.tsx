@@ -1,4 +1,4 @@
-// Order of the print room for one waiting document: the wish, the quote, and what became of it.
+// Print room order for one waiting job: the request form, the quote and the order's state.
 import {
   Anchor,
   Button,
@@ -14,22 +14,27 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { MyOrderView } from "../../daemon/features/print-room/routes.ts";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
-import { State, ProblemNotice } from "../shared/states.tsx";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-const ordersAsked = { queryKey: ["me", "orders"], queryFn: () => ask("GET /api/v1/me/orders") } as const;
+const ordersQuery = { queryKey: ["me", "orders"], queryFn: () => callApi("GET /api/v1/me/orders") } as const;
 
-/** Way to the print room, where it takes orders. */
-export function ToPrintRoom({ job }: { readonly job: MyJobView }) {
+/** Link that opens the order form, shown only if the print room accepts orders. */
+export function PrintRoomLink({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const { data } = useQuery(ordersAsked);
+  const { data } = useQuery(ordersQuery);
   const [isOpen, setOpen] = useState(false);
   if (!data?.room.open) return null;
   if (isOpen)
     return (
-      <Wish job={job} papers={data.room.papers} bindings={data.room.bindings} cancel={() => setOpen(false)} />
+      <OrderForm
+        job={job}
+        papers={data.room.papers}
+        bindings={data.room.bindings}
+        cancel={() => setOpen(false)}
+      />
     );
   return (
     <Anchor component="button" type="button" size="sm" mih={32} onClick={() => setOpen(true)}>
@@ -38,24 +43,24 @@ export function ToPrintRoom({ job }: { readonly job: MyJobView }) {
   );
 }
 
-interface WishProps {
+interface OrderFormProps {
   readonly job: MyJobView;
   readonly papers: readonly string[];
   readonly bindings: readonly string[];
   readonly cancel: () => void;
 }
 
-function Wish({ job, papers, bindings, cancel }: WishProps) {
+function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   const { say } = useWords();
   const [copies, setCopies] = useState<number | string>(job.copies ?? 1);
-  const [{ paper, binding, due, note }, set] = useState({ paper: "", binding: "", due: "", note: "" });
+  const [{ paper, binding, due, note }, setFields] = useState({ paper: "", binding: "", due: "", note: "" });
   const change = (part: Partial<{ paper: string; binding: string; due: string; note: string }>): void =>
-    set((before) => ({ ...before, ...part }));
-  const given = Object.fromEntries(
+    setFields((previous) => ({ ...previous, ...part }));
+  const filledFields = Object.fromEntries(
     Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
   );
-  const { mutate, error, isPending } = useAct(() =>
-    ask("POST /api/v1/me/orders", { body: { job: job.id, copies: Number(copies), ...given } }),
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/me/orders", { body: { job: job.id, copies: Number(copies), ...filledFields } }),
   );
   return (
     <form
@@ -119,22 +124,22 @@ function Wish({ job, papers, bindings, cancel }: WishProps) {
   );
 }
 
-/** Order of a document, in place of its button to print. */
-export function OrderOf({ job }: { readonly job: MyJobView }) {
-  const { data } = useQuery(ordersAsked);
+/** Shows a job's print room order in place of its print button. */
+export function JobOrder({ job }: { readonly job: MyJobView }) {
+  const { data } = useQuery(ordersQuery);
   const order = data?.orders.find(({ id }) => id === job.order);
-  return order ? <Standing order={order} /> : null;
+  return order ? <OrderStatus order={order} /> : null;
 }
 
-function Standing({ order }: { readonly order: MyOrderView }) {
+function OrderStatus({ order }: { readonly order: MyOrderView }) {
   const { say, money } = useWords();
   const { id, state, price, answer } = order;
-  const { mutate, error, isPending } = useAct((given: { readonly price?: number }) =>
-    ask("PUT /api/v1/me/orders/{order}", { params: { order: id }, body: given }),
+  const { mutate, error, isPending } = useAction((body: { readonly price?: number }) =>
+    callApi("PUT /api/v1/me/orders/{order}", { params: { order: id }, body }),
   );
   return (
     <Stack gap="xs">
-      <State tone={state === "quoted" ? "needs" : "waiting"}>{say(`order.mine.${state}`)}</State>
+      <StatusBadge tone={state === "quoted" ? "needs" : "waiting"}>{say(`order.mine.${state}`)}</StatusBadge>
       {answer !== undefined && <Text size="sm">{answer}</Text>}
       <ProblemNotice error={error} />
       {state === "quoted" && price !== undefined && (

@@ -1,8 +1,8 @@
-// Pages as people write them, "1-3, 5", and as they tap them.
+// Converts between typed page ranges, such as "1-3, 5", and sets of page numbers.
 
-/** Pages of `total` that are written; an open range goes to the end of the document. */
-export function pagesIn(written: string, total: number): ReadonlySet<number> {
-  const pages = written.split(",").flatMap((part) => {
+/** Parses page ranges for a document of `total` pages. An open range runs to the last page. */
+export function parsePageRanges(text: string, total: number): ReadonlySet<number> {
+  const pages = text.split(",").flatMap((part) => {
     const [, first = "", dash, last = ""] = /^\s*(\d*)\s*(-?)\s*(\d*)\s*$/.exec(part) ?? [];
     if (first === "" && last === "") return [];
     const from = first === "" ? 1 : Number(first);
@@ -12,8 +12,8 @@ export function pagesIn(written: string, total: number): ReadonlySet<number> {
   return new Set(pages);
 }
 
-/** The shortest way to write them; all of them are "". */
-export function written(pages: ReadonlySet<number>, total: number): string {
+/** Formats pages as the shortest list of ranges. Returns "" for all pages. */
+export function formatPageRanges(pages: ReadonlySet<number>, total: number): string {
   if (pages.size >= total) return "";
   const ranges: [number, number][] = [];
   for (const page of [...pages].sort((a, b) => a - b)) {

@@ -1,27 +1,27 @@
-// Changes a password, proven with the one before.
+// Form that changes the user's password. It requires the current one.
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
-export function Password() {
+export function PasswordForm() {
   const { say } = useWords();
   const client = useQueryClient();
-  const [before, setBefore] = useState("");
+  const [currentPassword, setCurrentPassword] = useState("");
   const [password, setPassword] = useState("");
   const { mutate, error, isPending, isSuccess } = useMutation({
-    mutationFn: () => ask("PUT /api/v1/me/password", { body: { before, password } }),
+    mutationFn: () => callApi("PUT /api/v1/me/password", { body: { before: currentPassword, password } }),
     onSuccess: () => {
       setPassword("");
       void client.invalidateQueries({ queryKey: ["me", "browsers"] });
     },
-    onSettled: () => setBefore(""),
+    onSettled: () => setCurrentPassword(""),
   });
   return (
-    <Folded title={say("portal.mine.password")}>
+    <CollapsibleSection title={say("portal.mine.password")}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -31,8 +31,8 @@ export function Password() {
         <Stack>
           <PasswordInput
             label={say("portal.mine.password.before")}
-            value={before}
-            onChange={(event) => setBefore(event.currentTarget.value)}
+            value={currentPassword}
+            onChange={(event) => setCurrentPassword(event.currentTarget.value)}
             autoComplete="current-password"
             required
             withAsterisk={false}
@@ -55,6 +55,6 @@ export function Password() {
           </Group>
         </Stack>
       </form>
-    </Folded>
+    </CollapsibleSection>
   );
 }

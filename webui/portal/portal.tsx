@@ -1,27 +1,27 @@
-// The portal: credit and messages in its head, four tabs below. A phone first.
+// Layout of the portal, designed for phones: credit and notifications in the header, four tabs at the bottom.
 import { Box, Indicator, MantineThemeProvider, Text, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { HelpButton } from "../shared/help.tsx";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { Mark } from "../shared/mark.tsx";
+import { Logo } from "../shared/logo.tsx";
 import { useSession } from "../shared/session.tsx";
-import { Opening } from "../shared/states.tsx";
-import { Undoing } from "../shared/undo.tsx";
+import { PageSpinner } from "../shared/states.tsx";
+import { ToastProvider } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
-import { helpOf } from "./help.ts";
+import { helpByTab } from "./help.ts";
 import { Messages, useMessages } from "./messages.tsx";
 import classes from "./portal.module.css";
-import { Waiting } from "./waiting.tsx";
+import { WaitingJobs } from "./waiting.tsx";
 
-const Account = lazySection(() => import("./account.tsx").then((file) => file.Account));
-const History = lazySection(() => import("./history.tsx").then((file) => file.History));
-const Printers = lazySection(() => import("./printers.tsx").then((file) => file.Printers));
-const Receipt = lazySection(() => import("./receipt.tsx").then((file) => file.Receipt));
+const MyAccountPage = lazySection(() => import("./account.tsx").then((file) => file.MyAccountPage));
+const HistoryPage = lazySection(() => import("./history.tsx").then((file) => file.HistoryPage));
+const MyPrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.MyPrintersPage));
+const ReceiptPage = lazySection(() => import("./receipt.tsx").then((file) => file.ReceiptPage));
 
 const tabs = [
   { at: "/", key: "portal.to-print", Icon: IconStack2 },
@@ -30,8 +30,8 @@ const tabs = [
   { at: "/my/account", key: "portal.account", Icon: IconCreditCard },
 ] as const;
 
-/** Control sizes for thumbs: nothing to press below 40 px. */
-const sized = [
+/** Controls that get a larger default size, so that no touch target is under 40 px. */
+const sizedControls = [
   "Button",
   "NativeSelect",
   "NumberInput",
@@ -40,49 +40,50 @@ const sized = [
   "Select",
   "TextInput",
 ];
-const forThumbs = {
-  components: Object.fromEntries(sized.map((name) => [name, { defaultProps: { size: "md" } }])),
+const touchTheme = {
+  components: Object.fromEntries(sizedControls.map((name) => [name, { defaultProps: { size: "md" } }])),
 };
 
 export function Portal() {
   const { visit } = useSession();
-  // A provider's page leads everybody to their account.
-  if (!visit) return <Tabs />;
+  // Payment providers send everyone back to the account page, so redirect a visitor without an account to the
+  // guest page.
+  if (!visit) return <PortalLayout />;
   location.replace(`/guest${location.search}`);
-  return <Opening />;
+  return <PageSpinner />;
 }
 
-function Tabs() {
+function PortalLayout() {
   const { say } = useWords();
-  const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => ask("GET /api/v1/me") });
-  const [isReading, setReading] = useState(false);
+  const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => callApi("GET /api/v1/me") });
+  const [showsMessages, setShowsMessages] = useState(false);
   return (
     <Box className={classes.page}>
-      <Head me={me} isReading={isReading} read={() => setReading(!isReading)} />
+      <PortalHeader me={me} isReading={showsMessages} read={() => setShowsMessages(!showsMessages)} />
       <main className={classes.main}>
-        <MantineThemeProvider theme={forThumbs} inherit>
-          <Undoing>
+        <MantineThemeProvider theme={touchTheme} inherit>
+          <ToastProvider>
             <Switch>
-              <Route path="/my/receipt/:of">{({ of }) => <Receipt of={decodeURIComponent(of)} />}</Route>
+              <Route path="/my/receipt/:of">{({ of }) => <ReceiptPage of={decodeURIComponent(of)} />}</Route>
               <Route>
-                <Messages all={isReading} />
+                <Messages all={showsMessages} />
                 <Switch>
                   <Route path="/my/account">
-                    <Account me={me} />
+                    <MyAccountPage me={me} />
                   </Route>
                   <Route path="/my/history">
-                    <History />
+                    <HistoryPage />
                   </Route>
                   <Route path="/my/printers">
-                    <Printers />
+                    <MyPrintersPage />
                   </Route>
                   <Route>
-                    <Waiting me={me} />
+                    <WaitingJobs me={me} />
                   </Route>
                 </Switch>
               </Route>
             </Switch>
-          </Undoing>
+          </ToastProvider>
         </MantineThemeProvider>
       </main>
       <nav className={classes.tabs} aria-label={say("portal.tabs")}>
@@ -94,19 +95,19 @@ function Tabs() {
   );
 }
 
-interface HeadProps {
+interface PortalHeaderProps {
   readonly me: MeView | undefined;
   readonly isReading: boolean;
   readonly read: () => void;
 }
 
-function Head({ me, isReading, read }: HeadProps) {
+function PortalHeader({ me, isReading, read }: PortalHeaderProps) {
   const { say, money } = useWords();
-  const [here] = useLocation();
+  const [path] = useLocation();
   return (
     <header className={classes.head}>
       <span className={classes.mark}>
-        <Mark />
+        <Logo />
         <Text fw={650} size="lg" c="var(--mantine-color-text)">
           Quoin
         </Text>
@@ -119,13 +120,13 @@ function Head({ me, isReading, read }: HeadProps) {
       )}
       <Bell isOpen={isReading} toggle={read} />
       <HelpButton
-        place={tabs.some(({ at }) => at === here) ? helpOf[here as keyof typeof helpOf] : "portal"}
+        place={tabs.some(({ at }) => at === path) ? helpByTab[path as keyof typeof helpByTab] : "portal"}
       />
     </header>
   );
 }
 
-/** Rings for what came and was not closed yet. */
+/** Bell button with the number of notifications not yet dismissed. */
 function Bell({ isOpen, toggle }: { readonly isOpen: boolean; readonly toggle: () => void }) {
   const { say } = useWords();
   const n = useMessages().length;
@@ -152,17 +153,17 @@ function Tab({
   readonly label: string;
   readonly Icon: typeof IconPrinter;
 }) {
-  const [here] = useLocation();
-  const isHere = here === at;
+  const [path] = useLocation();
+  const isCurrent = path === at;
   return (
     <UnstyledButton
       component={Link}
       href={at}
       className={classes.tab}
-      data-here={isHere}
-      aria-current={isHere ? "page" : undefined}
+      data-here={isCurrent}
+      aria-current={isCurrent ? "page" : undefined}
     >
-      <Icon aria-hidden size={24} stroke={isHere ? 2.2 : 1.6} />
+      <Icon aria-hidden size={24} stroke={isCurrent ? 2.2 : 1.6} />
       <span>{label}</span>
     </UnstyledButton>
   );

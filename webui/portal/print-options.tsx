@@ -1,4 +1,5 @@
-// Paper and finishing of a waiting job: the trays, paper types, finishes and other options that its printers have.
+// Paper and finishing of a waiting job: the trays, paper types, finishes and other options that its printers
+// have.
 import { Button, SimpleGrid } from "@mantine/core";
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useState } from "react";
@@ -11,8 +12,11 @@ export type OptionValues = Partial<Record<OptionChoiceView["name"], string>>;
 
 const isStapleOrPunch = ({ name }: OptionChoiceView): boolean => name === "staple" || name === "punch";
 
-/** Says whether staples or holes have places to choose from. Otherwise one short list serves for both. */
-export const hasFinishPlaces = (job: MyJobView): boolean =>
+/**
+ * Says whether the user can choose positions for staples or holes. If not, a single finishing list covers
+ * both.
+ */
+export const hasFinishPositions = (job: MyJobView): boolean =>
   job.options.some((choice) => isStapleOrPunch(choice) && choice.values.some((value) => value.includes("-")));
 
 interface Props {
@@ -20,10 +24,13 @@ interface Props {
   readonly onChange: (values: OptionValues) => void;
 }
 
-/** Folded until it is needed; open where an option is set, so that none is paid for unseen. */
+/**
+ * Collapsible list of print options. It starts open if an option is set, so that the user never pays for one
+ * unawares.
+ */
 export function PrintOptions({ job, onChange }: Props) {
   const { say } = useWords();
-  const choices = job.options.filter((choice) => hasFinishPlaces(job) || !isStapleOrPunch(choice));
+  const choices = job.options.filter((choice) => hasFinishPositions(job) || !isStapleOrPunch(choice));
   const [isOpen, setOpen] = useState(choices.some(({ value, values }) => value !== values[0]));
   if (choices.length === 0) return null;
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;

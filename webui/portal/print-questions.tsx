@@ -1,13 +1,14 @@
-// Questions before a document is printed: what it is for, required fields, and a yes to what a rule asks.
+// Questions that the user must answer before a job prints: its activity, required fields, or a print rule's
+// confirmation.
 import { Button, Select, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { ask } from "../shared/api.ts";
-import { JobFields } from "./job-fields.tsx";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
+import { JobFields } from "./job-fields.tsx";
 
 export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
@@ -15,13 +16,13 @@ export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   const { activities, agree, fields } = job.asked ?? {};
   const { mutate, error, isPending } = useMutation({
     mutationFn: (body: { activity: string } | { agreed: true }) =>
-      ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
+      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
   return (
     <Stack gap="sm">
       {activities ? (
-        <Activity choose={(activity) => mutate({ activity })} isChoosing={isPending} />
+        <ActivitySelect choose={(activity) => mutate({ activity })} isChoosing={isPending} />
       ) : fields ? (
         <JobFields job={job} />
       ) : (
@@ -37,19 +38,22 @@ export function PrintQuestions({ job }: { readonly job: MyJobView }) {
   );
 }
 
-interface ActivityProps {
+interface ActivitySelectProps {
   readonly choose: (activity: string) => void;
   readonly isChoosing: boolean;
 }
 
-/** The box searches: a place may have thousands. The one chosen last comes first. */
-function Activity({ choose, isChoosing }: ActivityProps) {
+/**
+ * Activity picker. The box does the searching, because a site may have thousands; the last one used comes
+ * first.
+ */
+function ActivitySelect({ choose, isChoosing }: ActivitySelectProps) {
   const { say } = useWords();
-  const [typed, type] = useState("");
+  const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(typed, 150);
   const { data } = useQuery({
     queryKey: ["me", "activities", search],
-    queryFn: () => ask("GET /api/v1/me/activities", { query: search === "" ? {} : { search } }),
+    queryFn: () => callApi("GET /api/v1/me/activities", { query: search === "" ? {} : { search } }),
     placeholderData: keepPreviousData,
   });
   return (
@@ -66,7 +70,7 @@ function Activity({ choose, isChoosing }: ActivityProps) {
       filter={({ options }) => options}
       searchable
       searchValue={typed}
-      onSearchChange={type}
+      onSearchChange={setTyped}
       nothingFoundMessage={say("job.activity.none")}
       disabled={isChoosing}
       value={null}

@@ -1,75 +1,78 @@
-// Printer of the page: the one its reader chose last on this device. Answers of the box never change it: a button under a falling thumb
-// would print somewhere else.
+// The printer selected on this device. Only the user changes it, never data from the box, or a tap could
+// print on the wrong printer.
 import { NativeSelect } from "@mantine/core";
 import { useEffect, useSyncExternalStore } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useWords } from "../shared/words.tsx";
 
-const kept = "quoin-printer";
-const keptCode = "quoin-printer-code";
-const followers = new Set<() => void>();
+const printerStorageKey = "quoin-printer";
+const codeStorageKey = "quoin-printer-code";
+const listeners = new Set<() => void>();
 
-/** Chooses the printer whose QR code opened the portal. A code on the printer's screen also shows that the user is there. */
-function scanned(): void {
-  const asked = new URLSearchParams(location.search);
-  const printer = asked.get("printer");
+/**
+ * Selects the printer whose QR code opened the portal. A code from the printer's screen also proves that the
+ * user is standing there.
+ */
+function adoptScannedPrinter(): void {
+  const params = new URLSearchParams(location.search);
+  const printer = params.get("printer");
   if (printer === null) return;
-  localStorage.setItem(kept, printer);
-  sessionStorage.setItem(keptCode, JSON.stringify({ printer, code: asked.get("code") ?? "" }));
+  localStorage.setItem(printerStorageKey, printer);
+  sessionStorage.setItem(codeStorageKey, JSON.stringify({ printer, code: params.get("code") ?? "" }));
   history.replaceState(null, "", location.pathname);
 }
-scanned();
+adoptScannedPrinter();
 
-let chosen: string | null = localStorage.getItem(kept);
+let selected: string | null = localStorage.getItem(printerStorageKey);
 
-/** Sent along with a release at the printer whose code was read. */
-export function codeOf(printer: string): { readonly code?: string } {
-  const { printer: read, code } = JSON.parse(sessionStorage.getItem(keptCode) ?? "{}") as {
+/** Returns the scanned code to send with a release, if it belongs to this printer. */
+export function scannedCodeOf(printer: string): { readonly code?: string } {
+  const { printer: scannedPrinter, code } = JSON.parse(sessionStorage.getItem(codeStorageKey) ?? "{}") as {
     printer?: string;
     code?: string;
   };
-  return read === printer && code !== undefined ? { code } : {};
+  return scannedPrinter === printer && code !== undefined ? { code } : {};
 }
 
-function set(printer: string): void {
-  chosen = printer;
-  for (const changed of followers) changed();
+function setSelected(printer: string): void {
+  selected = printer;
+  for (const listener of listeners) listener();
 }
 
-/** Chooses a printer, and remembers it on this device. */
+/** Selects a printer and remembers it on this device. */
 export function choosePrinter(printer: string): void {
-  localStorage.setItem(kept, printer);
-  set(printer);
+  localStorage.setItem(printerStorageKey, printer);
+  setSelected(printer);
 }
 
-/** Returns the printer that was chosen on this device; null before the first choice. */
+/** Returns the printer selected on this device, or null before the first selection. */
 export const useChosenPrinter = (): string | null =>
   useSyncExternalStore(
-    (changed) => {
-      followers.add(changed);
-      return () => followers.delete(changed);
+    (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
-    () => chosen,
+    () => selected,
   );
 
 export type PrinterPlace = MyJobView["places"][number];
 
-/** Printers for these documents, by name. */
-const printersOf = (jobs: readonly MyJobView[]): PrinterPlace[] =>
+/** Lists the printers available for these jobs, sorted by name. */
+const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [
     ...new Map(
       jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),
     ).values(),
   ].sort((a, b) => a.printer.localeCompare(b.printer, undefined, { numeric: true }));
 
-/** Printer at the top of the page. Without a choice it is the box's first proposal, which stays. */
+/** Printer select at the top of the page. It defaults to the box's first suggestion and then keeps it. */
 export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const { say, printerName } = useWords();
   const printer = useChosenPrinter();
-  const printers = printersOf(jobs);
+  const printers = listPrinters(jobs);
   const proposed = jobs.find(({ held, places }) => held && places.length > 0)?.places[0]?.printer;
   useEffect(() => {
-    if (chosen === null && proposed !== undefined) set(proposed);
+    if (selected === null && proposed !== undefined) setSelected(proposed);
   }, [proposed]);
   if (
     printer === null ||
@@ -77,26 +80,26 @@ export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] })
     (printers.length === 1 && printers[0]?.printer === printer)
   )
     return null;
-  const isThere = printers.some((place) => place.printer === printer);
+  const isListed = printers.some((place) => place.printer === printer);
   return (
     <NativeSelect
       label={say("portal.printer")}
       size="md"
-      value={isThere ? printer : ""}
+      value={isListed ? printer : ""}
       onChange={(event) => choosePrinter(event.currentTarget.value)}
       data={[
-        ...(isThere ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
+        ...(isListed ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
         ...printers.map(({ printer: name, state }) => ({
           value: name,
-          label: labelOf(printerName(name), state, say),
+          label: formatPrinterLabel(printerName(name), state, say),
         })),
       ]}
     />
   );
 }
 
-/** A button with a printer's name on it: a long one takes a second line, and never hides the price. */
-export const wrapped = {
+/** Props for a button that contains a printer's name: a long name wraps instead of hiding the price. */
+export const wrappingButtonProps = {
   h: "auto",
   mih: 50,
   px: "md",
@@ -105,12 +108,16 @@ export const wrapped = {
 } as const;
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
-/** Returns a printer's state where the portal has a word for it, else "unknown". */
-export const wordOfPrinter = (state: string): (typeof states)[number] | "unknown" =>
+/** Returns the printer's state if the portal has a label for it, else "unknown". */
+export const toKnownPrinterState = (state: string): (typeof states)[number] | "unknown" =>
   states.find((each) => each === state) ?? "unknown";
 
-/** Name of a printer, with its state where that matters. */
-export const labelOf = (printer: string, state: string, say: ReturnType<typeof useWords>["say"]): string =>
+/** Formats a printer's name, adding its state unless it is idle or printing. */
+export const formatPrinterLabel = (
+  printer: string,
+  state: string,
+  say: ReturnType<typeof useWords>["say"],
+): string =>
   state === "idle" || state === "processing"
     ? printer
-    : `${printer} · ${say(`printer.${wordOfPrinter(state)}`)}`;
+    : `${printer} · ${say(`printer.${toKnownPrinterState(state)}`)}`;

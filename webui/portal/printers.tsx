@@ -1,22 +1,22 @@
-// Printers with their prices, and the addresses to print to.
+// Portal page that lists the printers with their prices, and the URIs to print to.
 import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { reasonSentence } from "../../daemon/words/reasons.ts";
-import { ask } from "../shared/api.ts";
-import { Copied } from "../shared/copied.tsx";
-import { Empty } from "../shared/empty.tsx";
-import { Lost, State, toneOfPrinter } from "../shared/states.tsx";
+import { callApi } from "../shared/api.ts";
+import { CopyField } from "../shared/copy-field.tsx";
+import { EmptyState } from "../shared/empty.tsx";
+import { StatusBadge, toneOfPrinter, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Devices } from "./devices.tsx";
-import { wordOfPrinter } from "./printer-choice.tsx";
+import { MyDevices } from "./devices.tsx";
+import { toKnownPrinterState } from "./printer-choice.tsx";
 
-export function Printers() {
+export function MyPrintersPage() {
   const { say, money, language } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["me", "printers"],
-    queryFn: () => ask("GET /api/v1/me/printers"),
+    queryFn: () => callApi("GET /api/v1/me/printers"),
   });
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   return (
     <Stack component="section" gap="sm">
       <Title order={1} size="h3">
@@ -24,7 +24,7 @@ export function Printers() {
       </Title>
       {!data && <Skeleton h={100} />}
       {data?.printers.length === 0 && (
-        <Empty title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</Empty>
+        <EmptyState title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</EmptyState>
       )}
       {data?.printers.map(
         ({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
@@ -49,14 +49,16 @@ export function Printers() {
                   </Text>
                 )}
               </div>
-              <State tone={toneOfPrinter(state)}>{say(`printer.${wordOfPrinter(state)}`)}</State>
+              <StatusBadge tone={toneOfPrinter(state)}>
+                {say(`printer.${toKnownPrinterState(state)}`)}
+              </StatusBadge>
             </Group>
           </Card>
         ),
       )}
       {data && data.queues.length > 0 && (
         <>
-          <Devices queues={data.queues} />
+          <MyDevices queues={data.queues} />
           <Title order={2} size="h4" mt="md">
             {say("portal.addresses")}
           </Title>
@@ -65,7 +67,7 @@ export function Printers() {
           </Text>
           {data.queues.map(({ name, uri }) => (
             <Card key={name} bg="var(--quoin-card)" p="sm" withBorder>
-              <Copied label={name} value={uri} />
+              <CopyField label={name} value={uri} />
             </Card>
           ))}
         </>

@@ -1,14 +1,14 @@
-// Profile of a user: name, mail address, language, and what their card does.
+// The user's profile: name, email address, language, and whether a card releases jobs automatically.
 import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
 export function Profile({ me }: { readonly me: MeView }) {
   const { say } = useWords();
@@ -18,11 +18,11 @@ export function Profile({ me }: { readonly me: MeView }) {
       body: Partial<Pick<MeView, "release" | "titlesHidden" | "moreTime" | OwnField>> & {
         language?: "fr" | "en";
       },
-    ) => ask("PATCH /api/v1/me", { body }),
-    onSuccess: (now: MeView) => client.setQueryData(["me"], now),
+    ) => callApi("PATCH /api/v1/me", { body }),
+    onSuccess: (updated: MeView) => client.setQueryData(["me"], updated),
   });
   return (
-    <Folded title={say("portal.mine")}>
+    <CollapsibleSection title={say("portal.mine")}>
       <Text c="dimmed" size="sm" dir="auto">
         {[me.name, me.login, me.department].filter((part) => part !== undefined).join(" · ")}
       </Text>
@@ -58,7 +58,7 @@ export function Profile({ me }: { readonly me: MeView }) {
         onChange={(event) => change.mutate({ moreTime: event.currentTarget.checked })}
       />
       <ProblemNotice error={change.error} />
-    </Folded>
+    </CollapsibleSection>
   );
 }
 

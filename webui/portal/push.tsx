@@ -1,28 +1,28 @@
-// Switch for messages on this device while no page is open. Browsers offer that over a trusted connection only.
+// Switch for push notifications on this device. Browsers allow them only in a secure context.
 import { Switch } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 const canPush = (): boolean =>
   window.isSecureContext && "serviceWorker" in navigator && "PushManager" in window;
 
-export function DeviceMessages() {
+export function PushNotifications() {
   return canPush() ? <PushSwitch /> : null;
 }
 
 function PushSwitch() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["me", "push"], queryFn: () => ask("GET /api/v1/me/push") });
+  const { data } = useQuery({ queryKey: ["me", "push"], queryFn: () => callApi("GET /api/v1/me/push") });
   const [endpoint, setEndpoint] = useState<string>();
   useEffect(() => {
-    void subscriptionHere().then((found) => setEndpoint(found?.endpoint));
+    void getSubscription().then((found) => setEndpoint(found?.endpoint));
   }, []);
-  const { mutate, error, isPending } = useAct(async (isOn: boolean) =>
-    setEndpoint(await (isOn ? begin(data?.key ?? "") : end())),
+  const { mutate, error, isPending } = useAction(async (isOn: boolean) =>
+    setEndpoint(await (isOn ? subscribe(data?.key ?? "") : unsubscribe())),
   );
   return (
     <>
@@ -37,20 +37,20 @@ function PushSwitch() {
   );
 }
 
-const subscriptionHere = async (): Promise<PushSubscription | null> =>
+const getSubscription = async (): Promise<PushSubscription | null> =>
   (await navigator.serviceWorker.ready).pushManager.getSubscription();
 
-async function begin(applicationServerKey: string): Promise<string> {
+async function subscribe(applicationServerKey: string): Promise<string> {
   const { pushManager } = await navigator.serviceWorker.ready;
-  const made = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });
-  const { p256dh = "", auth = "" } = made.toJSON().keys ?? {};
-  await ask("PUT /api/v1/me/push", { body: { endpoint: made.endpoint, key: p256dh, auth } });
-  return made.endpoint;
+  const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });
+  const { p256dh = "", auth = "" } = subscription.toJSON().keys ?? {};
+  await callApi("PUT /api/v1/me/push", { body: { endpoint: subscription.endpoint, key: p256dh, auth } });
+  return subscription.endpoint;
 }
 
-async function end(): Promise<undefined> {
-  const made = await subscriptionHere();
-  if (!made) return;
-  await ask("DELETE /api/v1/me/push", { query: { endpoint: made.endpoint } });
-  await made.unsubscribe();
+async function unsubscribe(): Promise<undefined> {
+  const subscription = await getSubscription();
+  if (!subscription) return;
+  await callApi("DELETE /api/v1/me/push", { query: { endpoint: subscription.endpoint } });
+  await subscription.unsubscribe();
 }

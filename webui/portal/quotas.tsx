@@ -1,29 +1,29 @@
-// Rest of one's quotas in the portal.
+// Shows how much is left of each of the user's quotas.
 import { Card, Group, Progress, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { formatDay } from "../../daemon/words/format.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { useWords } from "../shared/words.tsx";
 
-export function Quotas() {
+export function MyQuotas() {
   const { say, money, count, language } = useWords();
   const { data } = useQuery({
     queryKey: ["me", "quotas"],
-    queryFn: () => ask("GET /api/v1/me/quotas", { query: {} }),
+    queryFn: () => callApi("GET /api/v1/me/quotas", { query: {} }),
   });
   if (!data || data.lines.length === 0) return null;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md">
       <Stack gap="sm">
         {data.lines.map(({ kind, name, unit, limit, left, next }) => {
-          const amount = (n: number): string => (unit === "amount" ? money(n) : count(n));
+          const format = (n: number): string => (unit === "amount" ? money(n) : count(n));
           const label = say(`quota.unit.${unit}`);
           return (
             <div key={`${kind} ${name} ${unit}`}>
               <Group justify="space-between" gap="xs">
                 <Text size="sm">{kind === "user" ? label : `${name} · ${label}`}</Text>
                 <Text size="sm" className="figures">
-                  {say("quota.left", { left: amount(left), limit: amount(limit) })}
+                  {say("quota.left", { left: format(left), limit: format(limit) })}
                 </Text>
               </Group>
               <Progress

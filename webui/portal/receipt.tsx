@@ -1,21 +1,21 @@
-// Receipt of a payment: one sheet of paper, without the rest of the page.
+// Printable receipt for a charge or a top-up. The rest of the page is hidden when it is printed.
 import { Button, Card, Group, Skeleton, Stack, Table, Text, Title } from "@mantine/core";
 import { IconArrowLeft, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { ReceiptView } from "../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../daemon/words/format.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
+import { PriceLines } from "../shared/price-lines.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Lines } from "../shared/lines.tsx";
 import classes from "./portal.module.css";
 
-export function Receipt({ of }: { readonly of: string }) {
+export function ReceiptPage({ of }: { readonly of: string }) {
   const { say } = useWords();
   const { data, error } = useQuery({
     queryKey: ["me", "receipt", of],
-    queryFn: () => ask("GET /api/v1/me/receipt", { query: { of } }),
+    queryFn: () => callApi("GET /api/v1/me/receipt", { query: { of } }),
   });
   return (
     <Stack component="section" gap="sm">
@@ -37,12 +37,12 @@ export function Receipt({ of }: { readonly of: string }) {
         </Button>
       </Group>
       <ProblemNotice error={error} />
-      {data ? <Sheet receipt={data} /> : !error && <Skeleton h={320} />}
+      {data ? <ReceiptSheet receipt={data} /> : !error && <Skeleton h={320} />}
     </Stack>
   );
 }
 
-function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
+function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
   const { say, money, date, language, printerName } = useWords();
   const {
     number,
@@ -63,14 +63,14 @@ function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
     vat,
     lines,
   } = receipt;
-  const what =
+  const description =
     kind === "charge"
       ? [title || say("portal.untitled"), printer && printerName(printer)]
       : [say("money.top-up"), reason];
   const facts: [string, string][] = [
     [say("portal.receipt.at"), date(at)],
     [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
-    [say("portal.receipt.what"), what.filter((part) => part !== undefined).join(" · ")],
+    [say("portal.receipt.what"), description.filter((part) => part !== undefined).join(" · ")],
     ...(kind === "top-up" ? [[say("portal.receipt.by"), by] as [string, string]] : []),
   ];
   const sums: [string, number][] = [
@@ -105,7 +105,7 @@ function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
           </Table.Tbody>
         </Table>
         <div>
-          <Lines lines={lines} refunded={undefined} />
+          <PriceLines lines={lines} refunded={undefined} />
           {uncovered !== undefined && (
             <Text size="sm">{say("portal.receipt.uncovered", { amount: money(uncovered) })}</Text>
           )}

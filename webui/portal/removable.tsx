@@ -1,46 +1,52 @@
-// Waiting job that its owner deletes with one press and restores with another. The box deletes for good, so it is told ten seconds later.
+// A waiting job that its owner can delete with one tap and restore with another. The box carries out the
+// deletion after ten seconds.
 import { Button, Card, Group, Text } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
-import { namedInside } from "../shared/names.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
+import { isolateName } from "../shared/names.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Job, type Props } from "./job.tsx";
+import { JobCard, type JobCardProps } from "./job.tsx";
 
-/** Long enough to read the line and press; a job deleted for good is sent again in a moment. */
+/**
+ * Seconds in which a deletion can be undone: long enough to read and tap. After that the user can simply
+ * resend the document.
+ */
 const undoWithinS = 10;
 
-/** Returns the act that deletes the user's jobs one after the other, each with time for an undo. */
-export const useRemove = () =>
-  useAct(async (ids: readonly string[]) => {
+/** Returns a mutation that deletes the user's jobs one by one, each with time for an undo. */
+export const useDeleteJobs = () =>
+  useAction(async (ids: readonly string[]) => {
     for (const job of ids)
-      await ask("DELETE /api/v1/me/jobs/{job}", { params: { job }, query: { undo: undoWithinS } });
+      await callApi("DELETE /api/v1/me/jobs/{job}", { params: { job }, query: { undo: undoWithinS } });
   });
 
-/** Shows a waiting job, or the undo in its place while it is being deleted. */
-export function Removable({ job, chosen }: Pick<Props, "job" | "chosen">) {
-  const removing = useRemove();
-  const keeping = useAct(() => ask("POST /api/v1/me/jobs/{job}/keep", { params: { job: job.id } }));
+/** Shows a waiting job, or an undo button in its place while its deletion is pending. */
+export function DeletableJob({ job, chosen }: Pick<JobCardProps, "job" | "chosen">) {
+  const deletion = useDeleteJobs();
+  const restoration = useAction(() =>
+    callApi("POST /api/v1/me/jobs/{job}/keep", { params: { job: job.id } }),
+  );
   return (
     <>
-      <ProblemNotice error={removing.error ?? keeping.error} />
+      <ProblemNotice error={deletion.error ?? restoration.error} />
       {job.deleting ? (
-        <Deleted title={job.title} undo={() => keeping.mutate()} />
+        <DeletedNotice title={job.title} undo={() => restoration.mutate()} />
       ) : (
-        <Job job={job} remove={() => removing.mutate([job.id])} {...(chosen ? { chosen } : {})} />
+        <JobCard job={job} remove={() => deletion.mutate([job.id])} {...(chosen ? { chosen } : {})} />
       )}
     </>
   );
 }
 
-function Deleted({ title, undo }: { readonly title: string; readonly undo: () => void }) {
+function DeletedNotice({ title, undo }: { readonly title: string; readonly undo: () => void }) {
   const { say } = useWords();
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder role="status">
       <Group justify="space-between" wrap="nowrap">
         <Text lineClamp={2} style={{ overflowWrap: "anywhere" }}>
-          {say("portal.deleted", { title: namedInside(title) || say("portal.untitled") })}
+          {say("portal.deleted", { title: isolateName(title) || say("portal.untitled") })}
         </Text>
         <Button
           variant="light"

@@ -1,30 +1,30 @@
-// Scans of the user: downloaded, mailed or saved in their folder; and unclaimed ones that may be theirs.
+// Lists the user's scans, to download, mail or save to their folder, and unclaimed scans that may be theirs.
 import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload, IconFolder, IconMail, IconScan } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { Contract } from "../../daemon/contract.ts";
-import type { ClientAnswer } from "../../daemon/http/route.ts";
 import type { ScanView } from "../../daemon/features/scans/routes.ts";
+import type { ClientAnswer } from "../../daemon/http/route.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
-import { useAct } from "../shared/act.ts";
-import { address, ask } from "../shared/api.ts";
-import { State, ProblemNotice } from "../shared/states.tsx";
-import { useUndo } from "../shared/undo.tsx";
+import { useAction } from "../shared/actions.ts";
+import { apiUrl, callApi } from "../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../shared/states.tsx";
+import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 
-/** Refresh interval: the box tells a page of documents only. */
+/** Polling interval, because the box sends live events for jobs but not for scans. */
 const refreshMs = 10_000;
 
-/** A deleted scan can be had back for this long. */
+/** A deleted scan can be restored for this long. */
 const undoMs = 10_000;
 
 type MyScans = ClientAnswer<Contract["GET /api/v1/me/scans"]>;
 
-export function Scans() {
+export function MyScansSection() {
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["me", "scans"],
-    queryFn: () => ask("GET /api/v1/me/scans"),
+    queryFn: () => callApi("GET /api/v1/me/scans"),
     refetchInterval: refreshMs,
   });
   if (!data || data.scans.length + data.unclaimed.length === 0) return null;
@@ -34,32 +34,32 @@ export function Scans() {
         {say("portal.scans")}
       </Title>
       {data.unclaimed.map((scan) => (
-        <Unclaimed key={scan.id} scan={scan} />
+        <UnclaimedScan key={scan.id} scan={scan} />
       ))}
       {data.scans.map((scan) => (
-        <Scan key={scan.id} scan={scan} mine={data} />
+        <ScanCard key={scan.id} scan={scan} mine={data} />
       ))}
     </Stack>
   );
 }
 
-function Unclaimed({ scan: { id, scanner, at } }: { readonly scan: ScanView }) {
+function UnclaimedScan({ scan: { id, scanner, at } }: { readonly scan: ScanView }) {
   const { say, when } = useWords();
-  const claiming = useAct(() => ask("POST /api/v1/me/scans/{scan}/claim", { params: { scan: id } }));
+  const claim = useAction(() => callApi("POST /api/v1/me/scans/{scan}/claim", { params: { scan: id } }));
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder>
       <Group justify="space-between" wrap="nowrap">
         <Text>{say("portal.scans.unclaimed", { scanner, at: when(at) })}</Text>
-        <Button flex="none" loading={claiming.isPending} onClick={() => claiming.mutate()}>
+        <Button flex="none" loading={claim.isPending} onClick={() => claim.mutate()}>
           {say("portal.scans.claim")}
         </Button>
       </Group>
-      <ProblemNotice error={claiming.error} />
+      <ProblemNotice error={claim.error} />
     </Card>
   );
 }
 
-function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
+function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
   const { say, when, language } = useWords();
   const { id, name, at, bytes, pages, cut, cutReason, problem, arrivedAt } = scan;
   const size = formatBytes(language, bytes);
@@ -77,17 +77,17 @@ function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans 
             </Text>
           </div>
         </Group>
-        <Whereabouts scan={scan} />
-        {cut && <State tone="needs">{say("portal.scans.incomplete")}</State>}
+        <DeliveryStatus scan={scan} />
+        {cut && <StatusBadge tone="needs">{say("portal.scans.incomplete")}</StatusBadge>}
         {cut && <Text size="sm">{say(cutReason ? `scan.cut.${cutReason}` : "portal.scans.cut")}</Text>}
         {problem !== undefined && <Text size="sm">{say(`scan.problem.${problem}`)}</Text>}
-        {arrivedAt === undefined && <Acts key={id} scan={scan} mine={mine} />}
+        {arrivedAt === undefined && <ScanActions key={id} scan={scan} mine={mine} />}
       </Stack>
     </Card>
   );
 }
 
-function Whereabouts({
+function DeliveryStatus({
   scan: { to: target, faxTo, problem, nextAt, arrivedAt },
 }: {
   readonly scan: ScanView;
@@ -96,13 +96,14 @@ function Whereabouts({
   const to = faxTo === undefined ? target : "fax";
   if (to === undefined || to === "portal") return null;
   const values = { address: faxTo ?? "" };
-  if (arrivedAt !== undefined) return <State tone="ready">{say(`portal.scans.arrived.${to}`, values)}</State>;
+  if (arrivedAt !== undefined)
+    return <StatusBadge tone="ready">{say(`portal.scans.arrived.${to}`, values)}</StatusBadge>;
   return nextAt === undefined || problem !== undefined ? null : (
-    <State tone="waiting">{say(`portal.scans.sending.${to}`, values)}</State>
+    <StatusBadge tone="waiting">{say(`portal.scans.sending.${to}`, values)}</StatusBadge>
   );
 }
 
-function Acts({
+function ScanActions({
   scan: { id, name, bytes, to, nextAt },
   mine: { targets, mailBytes },
 }: {
@@ -111,10 +112,10 @@ function Acts({
 }) {
   const { say, language } = useWords();
   const params = { scan: id };
-  const sending = useAct((target: "mail" | "folder") =>
-    ask("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }),
+  const send = useAction((target: "mail" | "folder") =>
+    callApi("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }),
   );
-  const isOnWay = (target: string): boolean => nextAt !== undefined && to === target;
+  const isBeingSent = (target: string): boolean => nextAt !== undefined && to === target;
   const isTooLarge = bytes > mailBytes;
   return (
     <>
@@ -122,56 +123,56 @@ function Acts({
         {targets.includes("portal") && (
           <Button
             component="a"
-            href={address("GET /api/v1/me/scans/{scan}/document", params)}
+            href={apiUrl("GET /api/v1/me/scans/{scan}/document", params)}
             download={name}
             leftSection={<IconDownload size={18} aria-hidden />}
           >
             {say("portal.scans.download")}
           </Button>
         )}
-        {targets.includes("mail") && !isOnWay("mail") && (
+        {targets.includes("mail") && !isBeingSent("mail") && (
           <Button
             variant="default"
             disabled={isTooLarge}
-            loading={sending.isPending}
+            loading={send.isPending}
             leftSection={<IconMail size={18} aria-hidden />}
-            onClick={() => sending.mutate("mail")}
+            onClick={() => send.mutate("mail")}
           >
             {say("portal.scans.mail")}
           </Button>
         )}
-        {targets.includes("folder") && !isOnWay("folder") && (
+        {targets.includes("folder") && !isBeingSent("folder") && (
           <Button
             variant="default"
-            loading={sending.isPending}
+            loading={send.isPending}
             leftSection={<IconFolder size={18} aria-hidden />}
-            onClick={() => sending.mutate("folder")}
+            onClick={() => send.mutate("folder")}
           >
             {say("portal.scans.folder")}
           </Button>
         )}
-        <Delete id={id} name={name} />
+        <DeleteScanButton id={id} name={name} />
       </Group>
       {isTooLarge && targets.includes("mail") && (
         <Text size="sm" c="dimmed">
           {say("portal.scans.mail.most", { size: formatBytes(language, mailBytes) })}
         </Text>
       )}
-      <ProblemNotice error={sending.error} />
+      <ProblemNotice error={send.error} />
     </>
   );
 }
 
-function Delete({ id, name }: Pick<ScanView, "id" | "name">) {
+function DeleteScanButton({ id, name }: Pick<ScanView, "id" | "name">) {
   const { say } = useWords();
   const params = { scan: id };
-  const undo = useUndo();
-  const { mutate, isPending } = useAct(
-    () => ask("DELETE /api/v1/me/scans/{scan}", { params }),
+  const showToast = useToast();
+  const { mutate, isPending } = useAction(
+    () => callApi("DELETE /api/v1/me/scans/{scan}", { params }),
     () =>
-      undo({
+      showToast({
         sentence: say("portal.deleted", { title: name }),
-        undo: () => ask("POST /api/v1/me/scans/{scan}/keep", { params }),
+        undo: () => callApi("POST /api/v1/me/scans/{scan}/keep", { params }),
         withinMs: undoMs,
       }),
   );

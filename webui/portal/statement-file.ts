@@ -1,56 +1,65 @@
-// Writes a user's whole account, or all their prints, to a file.
+// Exports a user's full statement or print history as CSV.
 import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
-import { reviewSentence, stoppedSentence } from "../../daemon/words/reasons.ts";
-import { ask } from "../shared/api.ts";
-import { type Cell, csvOf } from "../shared/csv.ts";
-import { defined } from "../shared/defined.ts";
+import { reviewSentence, stopReasonsSentence } from "../../daemon/words/reasons.ts";
+import { callApi } from "../shared/api.ts";
+import { type Cell, toCsv } from "../shared/csv.ts";
+import { omitUndefined } from "../shared/omit-undefined.ts";
 import type { Words } from "../shared/words.tsx";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
-/** Returns the kind of a statement's row; an unknown one counts as an adjustment. */
+/** Returns the kind of a statement row. An unknown kind counts as an adjustment. */
 const kindOf = (kind: string): (typeof kinds)[number] => kinds.find((each) => each === kind) ?? "adjustment";
 
 interface Movement extends Pick<MyStatementRow, "kind" | "amount"> {
   readonly means?: MyStatementRow["means"] | undefined;
 }
 
-/** Names a movement. A reversal that adds credit undoes an earlier one. */
-export const movementOf = ({ kind, amount, means }: Movement) =>
+/**
+ * Returns the label key of a ledger entry. A reversal that adds credit undoes an earlier reversal, so it is
+ * "reinstated".
+ */
+export const movementKindOf = ({ kind, amount, means }: Movement) =>
   means === "reversal" && amount > 0 ? "reinstated" : (means ?? kindOf(kind));
 
 type StatementQuery = { readonly search?: string; readonly printed?: boolean };
 
-/** Limit of rows in one answer. */
-const atOnce = 200;
+/** The API's limit on rows per response. */
+const pageSize = 200;
 
-/** All of a list that is asked for piece by piece, newest first; `loaded` hears how many are there so far. */
-async function whole<R extends { readonly id: string }>(
-  piece: (page: { readonly before?: string; readonly limit: number }) => Promise<readonly R[]>,
-  loaded: (rows: number) => void,
+/** Fetches every page of a list, newest first, and reports the number of rows so far to `onProgress`. */
+async function fetchAllPages<R extends { readonly id: string }>(
+  fetchPage: (page: { readonly before?: string; readonly limit: number }) => Promise<readonly R[]>,
+  onProgress: (rows: number) => void,
 ): Promise<readonly R[]> {
   const all: R[] = [];
   for (let before: string | undefined; ; ) {
-    const rows = await piece({ ...defined({ before }), limit: atOnce });
+    const rows = await fetchPage({ ...omitUndefined({ before }), limit: pageSize });
     all.push(...rows);
-    loaded(all.length);
+    onProgress(all.length);
     before = rows.at(-1)?.id;
-    if (rows.length < atOnce || before === undefined) return all;
+    if (rows.length < pageSize || before === undefined) return all;
   }
 }
 
-/** Fetches all pages of the user's statement; `loaded` hears how many rows have come. */
-export const wholeStatement = (loaded: (rows: number) => void): Promise<readonly MyStatementRow[]> =>
-  whole(async (page) => (await ask("GET /api/v1/me/statement", { query: page })).rows, loaded);
+/** Fetches the user's whole statement, reporting the number of rows so far to `onProgress`. */
+export const fetchWholeStatement = (onProgress: (rows: number) => void): Promise<readonly MyStatementRow[]> =>
+  fetchAllPages(
+    async (page) => (await callApi("GET /api/v1/me/statement", { query: page })).rows,
+    onProgress,
+  );
 
-/** Fetches all pages of the user's history. `asked`: what the page searches for. */
-export const wholeHistory = (
-  asked: StatementQuery,
-  loaded: (rows: number) => void,
+/** Fetches all of the user's ended jobs that match `filter`. */
+export const fetchWholeHistory = (
+  filter: StatementQuery,
+  onProgress: (rows: number) => void,
 ): Promise<readonly MyEndedJobView[]> =>
-  whole(async (page) => (await ask("GET /api/v1/me/history", { query: { ...asked, ...page } })).jobs, loaded);
+  fetchAllPages(
+    async (page) => (await callApi("GET /api/v1/me/history", { query: { ...filter, ...page } })).jobs,
+    onProgress,
+  );
 
 /** Writes the rows of a statement as CSV, with amounts in whole units of the currency. */
-export function statementFile(
+export function toStatementCsv(
   { say, date, language, printerName }: Words,
   rows: readonly MyStatementRow[],
 ): string {
@@ -65,7 +74,7 @@ export function statementFile(
     "refunded",
     "balance",
   ] as const;
-  const cells = ({
+  const toCells = ({
     at,
     kind,
     title = "",
@@ -78,7 +87,7 @@ export function statementFile(
     means,
   }: MyStatementRow): Cell[] => [
     date(at),
-    say(`money.${movementOf({ kind, amount, means })}`),
+    say(`money.${movementKindOf({ kind, amount, means })}`),
     title,
     printerName(printer),
     lines.reduce((sum, line) => sum + line.impressions, 0),
@@ -87,48 +96,48 @@ export function statementFile(
     refunded / 10_000,
     balance / 10_000,
   ];
-  return csvOf(language, [heads.map((head) => say(`portal.file.${head}`)), ...rows.map(cells)]);
+  return toCsv(language, [heads.map((head) => say(`portal.file.${head}`)), ...rows.map(toCells)]);
 }
 
-/** Writes ended jobs as CSV, with a column for each extra field that any of them has. */
-export function historyFile(words: Words, jobs: readonly MyEndedJobView[]): string {
+/** Writes ended jobs as CSV, with a column for each custom field that any of them has. */
+export function toHistoryCsv(words: Words, jobs: readonly MyEndedJobView[]): string {
   const { say, date, language, printerName } = words;
   const heads = ["at", "document", "printer", "pages", "reason", "amount", "refunded"] as const;
   const fields = [...new Set(jobs.flatMap(({ fields: all = {} }) => Object.keys(all)))];
-  const cells = (job: MyEndedJobView): Cell[] => [
+  const toCells = (job: MyEndedJobView): Cell[] => [
     job.endedAt === undefined ? "" : date(job.endedAt),
     job.title,
     printerName(job.printer ?? ""),
     job.impressions ?? 0,
-    howEnded(words, job),
+    describeEnding(words, job),
     (job.charged ?? 0) / 10_000,
     (job.refunded ?? 0) / 10_000,
     ...fields.map((name) => job.fields?.[name] ?? ""),
   ];
-  return csvOf(language, [
+  return toCsv(language, [
     [...heads.map((head) => say(`portal.file.${head}`)), ...fields],
-    ...jobs.map(cells),
+    ...jobs.map(toCells),
   ]);
 }
 
-/** Text for documents that did not come out, of which the ledger keeps no title. */
-export const endedKey = ({ state, reason }: MyEndedJobView) =>
+/** Returns the text key for a job that was not printed, whose title the ledger does not keep. */
+export const unprintedTextKeyOf = ({ state, reason }: MyEndedJobView) =>
   reason === "retention"
     ? "portal.history.too-late"
     : state === "canceled"
       ? "job.deleted"
       : "job.not-printed";
 
-/** Reason why a print stopped on the way. */
-export const stoppedBy = (
+/** Says why a job stopped part-way. Returns "" if nothing was printed. */
+export const describeStopReason = (
   language: Words["language"],
   { reason, impressions = 0 }: MyEndedJobView,
-): string => (impressions === 0 ? "" : stoppedSentence(language, reason));
+): string => (impressions === 0 ? "" : stopReasonsSentence(language, reason));
 
-function howEnded({ say, language }: Words, job: MyEndedJobView): string {
-  if ((job.impressions ?? 0) === 0) return say(endedKey(job));
+function describeEnding({ say, language }: Words, job: MyEndedJobView): string {
+  if ((job.impressions ?? 0) === 0) return say(unprintedTextKeyOf(job));
   return [
-    stoppedBy(language, job),
+    describeStopReason(language, job),
     job.review === undefined ? "" : (reviewSentence(language, job.review) ?? ""),
   ]
     .filter((text) => text !== "")

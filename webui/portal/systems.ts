@@ -1,6 +1,6 @@
-// Systems of users' devices, with the printer's address in the form of each.
-/** Patterns of user agents, tried in this order: Android calls itself Linux, too. */
-const agents = {
+// Detects a device's operating system, and formats a queue's address as each system needs it.
+/** User-Agent patterns, tried in this order because Android's also contains "Linux". */
+const userAgentPatterns = {
   windows: /Windows/,
   ios: /iPhone|iPad/,
   mac: /Mac OS X/,
@@ -9,18 +9,18 @@ const agents = {
   linux: /Linux/,
 } as const;
 
-export type System = keyof typeof agents;
-export const systems = Object.keys(agents) as readonly System[];
+export type DeviceSystem = keyof typeof userAgentPatterns;
+export const deviceSystems = Object.keys(userAgentPatterns) as readonly DeviceSystem[];
 
-/** The one this page is read on. An iPad calls itself a Mac; no Mac has a screen to touch. */
-export function systemOf({
+/** Detects this browser's system. An iPad claims to be a Mac, but no Mac has a touch screen. */
+export function detectSystem({
   userAgent,
   maxTouchPoints,
 }: {
   readonly userAgent: string;
   readonly maxTouchPoints: number;
-}): System | undefined {
-  const system = systems.find((each) => agents[each].test(userAgent));
+}): DeviceSystem | undefined {
+  const system = deviceSystems.find((each) => userAgentPatterns[each].test(userAgent));
   return system === "mac" && maxTouchPoints > 1 ? "ios" : system;
 }
 
@@ -29,18 +29,18 @@ export interface AddressField {
   readonly value: string;
 }
 
-/** Values to copy there. `uri`: of a queue, over IPP. */
-export function toldTo(system: System, uri: string): readonly AddressField[] {
-  const [, scheme = "", place = "", path = ""] = /^(ipps?):\/\/([^/]+)\/(.*)$/.exec(uri) ?? [];
-  const web = `${scheme.replace("ipp", "http")}://${place}/${path}`;
+/** Returns the values that the user must copy to add a queue on this system. `uri` is the queue's IPP URI. */
+export function listSetupValues(system: DeviceSystem, uri: string): readonly AddressField[] {
+  const [, scheme = "", host = "", path = ""] = /^(ipps?):\/\/([^/]+)\/(.*)$/.exec(uri) ?? [];
+  const httpUrl = `${scheme.replace("ipp", "http")}://${host}/${path}`;
   switch (system) {
     case "windows":
-      return [{ label: "adding.line", value: `Add-Printer -IppURL "${web}"` }];
+      return [{ label: "adding.line", value: `Add-Printer -IppURL "${httpUrl}"` }];
     case "linux":
       return [{ label: "adding.line", value: `lpadmin -p quoin -E -v "${uri}" -m everywhere` }];
     case "chromeos":
       return [
-        { label: "adding.address", value: place },
+        { label: "adding.address", value: host },
         { label: "adding.path", value: path },
       ];
     case "android":
@@ -51,6 +51,8 @@ export function toldTo(system: System, uri: string): readonly AddressField[] {
   }
 }
 
-/** The box by the name that brought this page: it works from here. */
-export const reachedBy = (hostname: string, uri: string): string =>
+/**
+ * Replaces a URI's host with the one that served this page, which is known to be reachable from this device.
+ */
+export const withHostname = (hostname: string, uri: string): string =>
   uri.replace(/^(ipps?:\/\/)(\[[^\]]*\]|[^:/]+)/, `$1${hostname}`);

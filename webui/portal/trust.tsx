@@ -1,4 +1,5 @@
-// Helps a device to trust a box that signs its own certificate: compare, install, open again. For all visitors, signed in or not.
+// Public page that helps a device trust the box's self-issued certificate: compare the fingerprint, install
+// it, and reopen the portal.
 import {
   Accordion,
   Anchor,
@@ -16,19 +17,19 @@ import {
 import { IconArrowLeft, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { Fingerprint } from "../shared/fingerprint.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Mark } from "../shared/mark.tsx";
-import { Lost } from "../shared/states.tsx";
+import { Logo } from "../shared/logo.tsx";
+import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { trustHelp } from "./help.ts";
-import { systemOf } from "./systems.ts";
+import { detectSystem } from "./systems.ts";
 
-const kinds = { pem: "quoin.pem", crt: "quoin.crt", profile: "quoin.mobileconfig" } as const;
+const fileNames = { pem: "quoin.pem", crt: "quoin.crt", profile: "quoin.mobileconfig" } as const;
 
-/** Each system with the file it takes. */
+/** The certificate file format that each system needs. */
 const systems = [
   { key: "windows", file: "crt" },
   { key: "ios", file: "profile" },
@@ -39,18 +40,21 @@ const systems = [
   { key: "firefox", file: "pem" },
 ] as const;
 
-/** Firefox has its own list of trusted authorities. */
-const asksItself = /^(?!.*Android).*Firefox\//;
+/** Matches desktop Firefox, which has its own list of trusted authorities. */
+const desktopFirefoxPattern = /^(?!.*Android).*Firefox\//;
 
-export function Trust() {
+export function TrustPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["trust"], queryFn: () => ask("GET /api/v1/trust") });
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["trust"],
+    queryFn: () => callApi("GET /api/v1/trust"),
+  });
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">
         <Group c="teal" gap="sm" wrap="nowrap">
-          <Mark size={36} />
+          <Logo size={36} />
           <Title order={1} size="h2" c="var(--mantine-color-text)">
             {say("trust.title")}
           </Title>
@@ -92,7 +96,7 @@ function TrustSteps({ trust: { box, source, https, authority } }: { readonly tru
         </Text>
       </Step>
       <Step title={say("trust.second")}>
-        <Systems />
+        <InstallInstructions />
         <Text size="sm" c="dimmed">
           {say("trust.only")}
         </Text>
@@ -121,12 +125,14 @@ function Step({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Systems() {
+function InstallInstructions() {
   const { say } = useWords();
-  const own = asksItself.test(navigator.userAgent) ? "firefox" : systemOf(navigator);
-  const ordered = systems.toSorted((a, b) => Number(b.key === own) - Number(a.key === own));
+  const currentSystem = desktopFirefoxPattern.test(navigator.userAgent) ? "firefox" : detectSystem(navigator);
+  const ordered = systems.toSorted(
+    (a, b) => Number(b.key === currentSystem) - Number(a.key === currentSystem),
+  );
   return (
-    <Accordion defaultValue={own ?? null} variant="separated" order={3}>
+    <Accordion defaultValue={currentSystem ?? null} variant="separated" order={3}>
       {ordered.map(({ key, file }) => (
         <Accordion.Item key={key} value={key}>
           <Accordion.Control>{say(`trust.${key}`)}</Accordion.Control>
@@ -135,7 +141,7 @@ function Systems() {
               <Group>
                 <Button
                   component="a"
-                  href={`/trust/${kinds[file]}`}
+                  href={`/trust/${fileNames[file]}`}
                   download
                   variant="default"
                   leftSection={<IconDownload size={18} aria-hidden />}

@@ -1,19 +1,19 @@
-// Two-step sign-in on the account page of a user with a role.
+// Two-factor section of the account page, shown to users who have a role or are required to use it.
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useSession } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 
 const SecondFactor = lazyComponent(() =>
   import("../shared/own-second-factor.tsx").then((file) => file.OwnSecondFactor),
 );
 
-export function TwoSteps() {
+export function SecondFactorSection() {
   const { say } = useWords();
   const { roles, needsSecondFactor } = useSession();
   return roles.length === 0 && !needsSecondFactor ? null : (
-    <Folded title={say("factor.title")} open={needsSecondFactor ?? false}>
+    <CollapsibleSection title={say("factor.title")} open={needsSecondFactor ?? false}>
       <SecondFactor />
-    </Folded>
+    </CollapsibleSection>
   );
 }

@@ -1,18 +1,19 @@
-// Field for the secret of a locked document, which is not kept.
+// Form for the password or PIN of a locked document. The secret is not stored.
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-export function Unlock({ job }: { readonly job: MyJobView & Required<Pick<MyJobView, "lock">> }) {
+export function UnlockForm({ job }: { readonly job: MyJobView & Required<Pick<MyJobView, "lock">> }) {
   const { say } = useWords();
   const client = useQueryClient();
   const [secret, setSecret] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/me/jobs/{job}/unlock", { params: { job: job.id }, body: { secret } }),
+    mutationFn: () =>
+      callApi("POST /api/v1/me/jobs/{job}/unlock", { params: { job: job.id }, body: { secret } }),
     onSettled: () => {
       setSecret("");
       void client.invalidateQueries({ queryKey: ["me"] });

@@ -1,8 +1,8 @@
-// Notice about features that are missing at an address the browser does not trust: one quiet line.
+// One-line hint that some features are unavailable because the page is not in a secure context.
 import { Anchor, Text } from "@mantine/core";
 import { useWords } from "../shared/words.tsx";
 
-export function Untrusted() {
+export function InsecureContextHint() {
   const { say } = useWords();
   if (window.isSecureContext) return null;
   return (

@@ -1,12 +1,13 @@
-// Prints of a user in a period: a ring with its numbers, and the paper used.
+// The user's usage in a period: a ring chart of prints, copies, scans and faxes with its figures, and the
+// paper used.
 import { Group, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconLeaf } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatDecimal } from "../../daemon/words/format.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { useWords } from "../shared/words.tsx";
-import { Folded } from "./folded.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
 import classes from "./use.module.css";
 
 const periods = ["month", "days", "year"] as const;
@@ -21,11 +22,11 @@ export function Usage() {
   const [period, setPeriod] = useState<Period>("days");
   const { data } = useQuery({
     queryKey: ["me", "use", period],
-    queryFn: () => ask("GET /api/v1/me/use", { query: { period } }),
+    queryFn: () => callApi("GET /api/v1/me/use", { query: { period } }),
     placeholderData: keepPreviousData,
   });
   return (
-    <Folded title={say("portal.use.title")} open>
+    <CollapsibleSection title={say("portal.use.title")} open>
       <SegmentedControl
         aria-label={say("portal.use.period")}
         value={period}
@@ -35,8 +36,8 @@ export function Usage() {
       {data ? (
         <>
           <Group gap="lg" wrap="nowrap" align="center">
-            <Ring of={data.services} />
-            <Numbers of={data.services} />
+            <RingChart of={data.services} />
+            <UsageTable of={data.services} />
           </Group>
           <Text size="sm" className="figures">
             {[
@@ -45,25 +46,25 @@ export function Usage() {
               say("portal.use.charged", { amount: money(data.charged) }),
             ].join(" · ")}
           </Text>
-          <Paper {...data.paper} sheets={data.sheets} spared={data.spared} />
+          <PaperUse {...data.paper} sheets={data.sheets} spared={data.spared} />
         </>
       ) : (
         <Skeleton h={252} />
       )}
-    </Folded>
+    </CollapsibleSection>
   );
 }
 
-/** Ring that pictures the numbers beside it, and says no more than they do. */
-function Ring({ of }: { readonly of: Services }) {
-  let before = 0;
+/** Ring chart of the figures beside it. It adds no information, so it is hidden from screen readers. */
+function RingChart({ of }: { readonly of: Services }) {
+  let cumulativePercent = 0;
   return (
     <svg className={classes.ring} viewBox="0 0 42 42" aria-hidden="true">
       <circle className={classes.none} cx="21" cy="21" r="16" pathLength="100" />
       {services.map((service) => {
         const { percent } = of[service];
-        const offset = -before;
-        before += percent;
+        const offset = -cumulativePercent;
+        cumulativePercent += percent;
         return percent === 0 ? null : (
           <circle
             key={service}
@@ -82,7 +83,7 @@ function Ring({ of }: { readonly of: Services }) {
   );
 }
 
-function Numbers({ of }: { readonly of: Services }) {
+function UsageTable({ of }: { readonly of: Services }) {
   const { say } = useWords();
   return (
     <table className={`${classes.numbers} figures`}>
@@ -104,7 +105,7 @@ function Numbers({ of }: { readonly of: Services }) {
   );
 }
 
-interface PaperProps {
+interface PaperUseProps {
   readonly trees: number;
   readonly sheetsPerTree: number;
   readonly source: string;
@@ -112,7 +113,7 @@ interface PaperProps {
   readonly spared: number;
 }
 
-function Paper({ trees, sheetsPerTree, source, sheets, spared }: PaperProps) {
+function PaperUse({ trees, sheetsPerTree, source, sheets, spared }: PaperUseProps) {
   const { say, language } = useWords();
   return (
     <Group gap="sm" wrap="nowrap" align="flex-start">

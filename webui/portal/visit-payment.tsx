@@ -1,37 +1,38 @@
-// Ways to pay for documents without an account: by card on a provider's page, with a voucher, or at the desk.
+// Payment options for a visitor without an account: by card on a provider's page, with a voucher, or at the
+// desk.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { Voucher } from "./voucher.tsx";
+import { VoucherForm } from "./voucher.tsx";
 
-/** The box hears of a payment within seconds. */
-const lookEveryMs = 2_000;
+/** Polling interval after a payment. The provider notifies the box within seconds. */
+const pollMs = 2_000;
 
 export function VisitPayment({ missing }: { readonly missing: number }) {
   const { say, money } = useWords();
-  const [isBack] = useState(() => new URLSearchParams(location.search).get("paid") === "back");
+  const [hasReturned] = useState(() => new URLSearchParams(location.search).get("paid") === "back");
   const [hasVoucher, setVoucher] = useState(false);
   const { data } = useQuery({
     queryKey: ["me", "payments"],
-    queryFn: () => ask("GET /api/v1/me/payments"),
-    refetchInterval: isBack ? lookEveryMs : false,
+    queryFn: () => callApi("GET /api/v1/me/payments"),
+    refetchInterval: hasReturned ? pollMs : false,
   });
   const pay = useMutation({
     mutationFn: (way: { readonly contract: string; readonly amount: number }) =>
-      ask("POST /api/v1/me/payments", { body: way as never }),
+      callApi("POST /api/v1/me/payments", { body: way as never }),
     onSuccess: ({ page }) => location.assign(page),
   });
   useEffect(() => {
-    if (isBack) void ask("POST /api/v1/me/payments/return").catch(() => undefined);
-  }, [isBack]);
+    if (hasReturned) void callApi("POST /api/v1/me/payments/return").catch(() => undefined);
+  }, [hasReturned]);
   const [last] = data?.payments ?? [];
-  const isAwaited = isBack && (last?.state === "open" || last?.state === "pending");
+  const isAwaited = hasReturned && (last?.state === "open" || last?.state === "pending");
   const ways = data?.ways ?? [];
-  const least = Math.max(missing, Math.min(...ways.map((way) => way.least)));
+  const minPayment = Math.max(missing, Math.min(...ways.map((way) => way.least)));
   return (
     <Stack gap="sm">
       {isAwaited && (
@@ -40,8 +41,8 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
         </Alert>
       )}
       {!isAwaited &&
-        ways.map(({ contract, title, least: most }) => {
-          const amount = Math.max(missing, most);
+        ways.map(({ contract, title, least: providerMinimum }) => {
+          const amount = Math.max(missing, providerMinimum);
           return (
             <Button
               key={contract}
@@ -53,15 +54,15 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
             </Button>
           );
         })}
-      {ways.length > 0 && least > missing && (
-        <Text size="sm">{say("visit.pay.least", { amount: money(least) })}</Text>
+      {ways.length > 0 && minPayment > missing && (
+        <Text size="sm">{say("visit.pay.least", { amount: money(minPayment) })}</Text>
       )}
       <ProblemNotice error={pay.error} />
       <Text size="sm">{say("visit.pay.desk")}</Text>
       <Button variant="subtle" aria-expanded={hasVoucher} onClick={() => setVoucher(!hasVoucher)}>
         {say("visit.voucher")}
       </Button>
-      {hasVoucher && <Voucher />}
+      {hasVoucher && <VoucherForm />}
     </Stack>
   );
 }

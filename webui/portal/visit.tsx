@@ -1,64 +1,65 @@
-// Page of a visitor without an account: documents with their price, the payment, and the code with which they print.
+// Page of a visitor without an account: their documents with prices, the payment, and the code that releases
+// them.
 import { ActionIcon, Box, Card, Group, NumberInput, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { formatTime } from "../../daemon/words/format.ts";
-import { useAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Mark } from "../shared/mark.tsx";
+import { Logo } from "../shared/logo.tsx";
 import { useSession } from "../shared/session.tsx";
-import { Lost, Opening, ProblemNotice } from "../shared/states.tsx";
+import { PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
-import { FirstPage } from "./first-page.tsx";
+import { JobThumbnail } from "./first-page.tsx";
 import { PrinterChoice, useChosenPrinter } from "./printer-choice.tsx";
-import { SendButton, useFileChoice } from "./send-button.tsx";
-import { Sendings } from "./sendings.tsx";
+import { UploadButton, useFilePicker } from "./upload-button.tsx";
+import { UploadCards } from "./upload-cards.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
-import { VisitRest } from "./visit-rest.tsx";
+import { LeftoverCredit } from "./visit-rest.tsx";
 
-export function Visit() {
+export function VisitPage() {
   const { visit } = useSession();
-  if (visit) return <Documents />;
-  // People with an account have a portal.
+  if (visit) return <VisitDocuments />;
+  // Users with an account are sent to the portal.
   location.replace("/");
-  return <Opening />;
+  return <PageSpinner />;
 }
 
-const mostCopies = 99;
+const maxCopies = 99;
 
-function Documents() {
+function VisitDocuments() {
   const { say } = useWords();
-  const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => ask("GET /api/v1/me") });
+  const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => callApi("GET /api/v1/me") });
   const { data, error, refetch } = useQuery({
     queryKey: ["me", "jobs"],
-    queryFn: () => ask("GET /api/v1/me/jobs"),
+    queryFn: () => callApi("GET /api/v1/me/jobs"),
   });
-  const choice = useFileChoice(me);
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  const picker = useFilePicker(me);
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   return (
     <Box component="main" maw={480} mx="auto" p="md">
       <Stack gap="md">
         <Group c="teal" gap="xs" wrap="nowrap">
-          <Mark />
+          <Logo />
           <Title order={1} size="h4" c="var(--mantine-color-text)">
             {say("visit.documents")}
           </Title>
         </Group>
-        <Sendings />
+        <UploadCards />
         {!data && <Skeleton h={96} />}
         {waiting.map((job) => (
-          <Document key={job.id} job={job} />
+          <DocumentCard key={job.id} job={job} />
         ))}
         <Group>
-          <SendButton choice={choice} />
-          {choice.field}
+          <UploadButton choice={picker} />
+          {picker.field}
         </Group>
         {waiting.length > 0 && <PrinterChoice jobs={waiting} />}
-        {waiting.length > 0 && <Due jobs={waiting} />}
-        {data && waiting.length === 0 && <VisitRest spendable={me?.spendable ?? 0} />}
+        {waiting.length > 0 && <AmountDue jobs={waiting} />}
+        {data && waiting.length === 0 && <LeftoverCredit spendable={me?.spendable ?? 0} />}
         <Group justify="flex-end">
           <LanguageChoice />
         </Group>
@@ -67,24 +68,24 @@ function Documents() {
   );
 }
 
-function Document({ job }: { readonly job: MyJobView }) {
+function DocumentCard({ job }: { readonly job: MyJobView }) {
   const { say, money } = useWords();
   const printer = useChosenPrinter();
   const place = job.places.find((each) => each.printer === printer) ?? job.places[0];
-  const change = useAct((copies: number) =>
-    ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { copies } }),
+  const change = useAction((copies: number) =>
+    callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { copies } }),
   );
-  const remove = useAct(() => ask("DELETE /api/v1/me/jobs/{job}", { params: { job: job.id } }));
-  const isRead = job.impressions !== undefined || job.sentence !== undefined;
+  const remove = useAction(() => callApi("DELETE /api/v1/me/jobs/{job}", { params: { job: job.id } }));
+  const isInspected = job.impressions !== undefined || job.sentence !== undefined;
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder component="article">
       <Group wrap="nowrap" align="flex-start">
-        <FirstPage job={job} />
+        <JobThumbnail job={job} />
         <Stack gap={4} flex={1} miw={0}>
           <Text fw={600} lineClamp={2} style={{ overflowWrap: "anywhere" }}>
             {job.title}
           </Text>
-          {isRead ? (
+          {isInspected ? (
             <Text size="sm" className="figures">
               {[
                 job.impressions === undefined ? "" : say("portal.pages", { n: job.impressions }),
@@ -106,7 +107,7 @@ function Document({ job }: { readonly job: MyJobView }) {
               size="sm"
               w={96}
               min={1}
-              max={mostCopies}
+              max={maxCopies}
               clampBehavior="strict"
               allowDecimal={false}
               value={job.copies ?? 1}
@@ -132,21 +133,24 @@ function Document({ job }: { readonly job: MyJobView }) {
   );
 }
 
-/** Total at the chosen printer, with what is still to be paid; then the code. */
-function Due({ jobs }: { readonly jobs: readonly MyJobView[] }) {
+/** Shows the total at the selected printer, the amount still to pay, and the release code. */
+function AmountDue({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const { say, money, printerName, language } = useWords();
   const zone = useZone();
-  const chosen = useChosenPrinter();
+  const selectedPrinter = useChosenPrinter();
   const ids = jobs.flatMap(({ id, impressions }) => (impressions === undefined ? [] : [id])).join(",");
   const prices = jobs.map(({ places }) => places.map(({ price }) => price).join("/")).join(",");
   const { data } = useQuery({
     queryKey: ["me", "jobs", "quote", ids, prices],
-    queryFn: () => ask("GET /api/v1/me/quote", { query: { jobs: ids } }),
+    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: ids } }),
     placeholderData: keepPreviousData,
     enabled: ids !== "",
   });
-  const { data: visit } = useQuery({ queryKey: ["me", "visit"], queryFn: () => ask("GET /api/v1/me/visit") });
-  const place = data?.places.find(({ printer }) => printer === chosen) ?? data?.places[0];
+  const { data: visit } = useQuery({
+    queryKey: ["me", "visit"],
+    queryFn: () => callApi("GET /api/v1/me/visit"),
+  });
+  const place = data?.places.find(({ printer }) => printer === selectedPrinter) ?? data?.places[0];
   if (!place || !visit) return null;
   const missing = place.missing ?? 0;
   return (

@@ -1,17 +1,17 @@
-// Adds a voucher to one's credit.
+// Form that redeems a voucher for the signed-in user.
 import { Alert, Button, TextInput } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
-import { useMoneyAct } from "../shared/act.ts";
-import { ask } from "../shared/api.ts";
+import { useIdempotentAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-export function Voucher() {
+export function VoucherForm() {
   const { say, money } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, data, error, isPending } = useMoneyAct(
-    (typed: string, key) => ask("POST /api/v1/me/vouchers", { body: { code: typed }, key }),
+  const { mutate, data, error, isPending } = useIdempotentAction(
+    (typed: string, key) => callApi("POST /api/v1/me/vouchers", { body: { code: typed }, key }),
     () => setCode(""),
   );
   return (

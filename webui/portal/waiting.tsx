@@ -1,108 +1,111 @@
-// Documents to print: sent with the "+", printed one by one or several at once, all at the printer that is chosen on top.
+// The portal's list of waiting jobs. Users upload documents here and print them, singly or together, on the
+// printer selected at the top.
 import { Card, Checkbox, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
-import { ask } from "../shared/api.ts";
+import { callApi } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { Lost, ProblemNotice } from "../shared/states.tsx";
+import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { FromHere } from "./from-here.tsx";
+import { BulkPrintBar } from "./bulk-print-bar.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
-import { Removable, useRemove } from "./removable.tsx";
-import { type FileChoice, SendButton, useFileChoice } from "./send-button.tsx";
-import { add, useSendings } from "./sending.ts";
-import { Together } from "./together.tsx";
+import { DeletableJob, useDeleteJobs } from "./removable.tsx";
+import { UnclaimedJobs } from "./unclaimed-jobs.tsx";
+import { type FilePicker, UploadButton, useFilePicker } from "./upload-button.tsx";
+import { queueUploads, useUploads } from "./upload-queue.ts";
 import classes from "./waiting.module.css";
 
-const Sendings = lazySection(() => import("./sendings.tsx").then((file) => file.Sendings), 64);
+const UploadCards = lazySection(() => import("./upload-cards.tsx").then((file) => file.UploadCards), 64);
 
-const Scans = lazySection(() => import("./scans.tsx").then((file) => file.Scans), 0);
+const MyScansSection = lazySection(() => import("./scans.tsx").then((file) => file.MyScansSection), 0);
 const CloudFiles = lazySection(() => import("./cloud-files.tsx").then((file) => file.CloudFiles), 0);
 
 const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => file.SharedJobs), 0);
 
-export function Waiting({ me }: { readonly me: MeView | undefined }) {
+export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["me", "jobs"],
-    queryFn: () => ask("GET /api/v1/me/jobs"),
+    queryFn: () => callApi("GET /api/v1/me/jobs"),
   });
-  const dropped = useDrop(me);
-  const choice = useFileChoice(me);
-  const sendings = useSendings();
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const removing = useRemove();
-  if (error && !data) return <Lost again={() => void refetch()} />;
+  const dropProps = useFileDrop(me);
+  const picker = useFilePicker(me);
+  const uploads = useUploads();
+  const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
+  const deletion = useDeleteJobs();
+  if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
   const choosable =
     data?.jobs.filter(
       ({ held, impressions, deleting, lock }) => held && impressions !== undefined && !deleting && !lock,
     ) ?? [];
-  const together = choosable.filter(({ id }) => chosen.has(id));
-  // Jobs sent twice are chosen singly only, so that no user pays twice by accident.
-  const all = choosable.filter(({ sentTwice }) => !sentTwice);
+  const selectedJobs = choosable.filter(({ id }) => selectedIds.has(id));
+  // "Select all" skips duplicates, so that nobody pays twice by accident.
+  const nonDuplicates = choosable.filter(({ sentTwice }) => !sentTwice);
   const choose = (id: string, isChosen: boolean): void => {
-    const next = new Set(chosen);
+    const next = new Set(selectedIds);
     if (isChosen) next.add(id);
     else next.delete(id);
-    setChosen(next);
+    setSelectedIds(next);
   };
   return (
-    <Stack component="section" gap="sm" className={classes.target} {...dropped}>
+    <Stack component="section" gap="sm" className={classes.target} {...dropProps}>
       <Group justify="space-between" wrap="nowrap" gap="xs" mih={42}>
         <Title order={1} size="h3">
           {say("portal.to-print")}
         </Title>
-        {data?.jobs.length !== 0 && <SendButton choice={choice} />}
+        {data?.jobs.length !== 0 && <UploadButton choice={picker} />}
       </Group>
-      {choice.field}
-      {(sendings.refused > 0 || sendings.all.some(({ state }) => state.is !== "done")) && <Sendings />}
+      {picker.field}
+      {(uploads.refused > 0 || uploads.all.some(({ state }) => state.is !== "done")) && <UploadCards />}
       {!data && <Skeleton h={118} />}
       {data && <PrinterChoice jobs={data.jobs} />}
-      {data?.jobs.length === 0 && <Nothing me={me} choice={choice} />}
-      {choosable.length > 1 && all.length > 0 && (
+      {data?.jobs.length === 0 && <EmptyJobList me={me} choice={picker} />}
+      {choosable.length > 1 && nonDuplicates.length > 0 && (
         <Checkbox
-          label={say("portal.together.all", { n: all.length })}
-          checked={all.every(({ id }) => chosen.has(id))}
-          indeterminate={together.length > 0 && !all.every(({ id }) => chosen.has(id))}
-          onChange={(event) => setChosen(new Set(event.currentTarget.checked ? all.map(({ id }) => id) : []))}
+          label={say("portal.together.all", { n: nonDuplicates.length })}
+          checked={nonDuplicates.every(({ id }) => selectedIds.has(id))}
+          indeterminate={selectedJobs.length > 0 && !nonDuplicates.every(({ id }) => selectedIds.has(id))}
+          onChange={(event) =>
+            setSelectedIds(new Set(event.currentTarget.checked ? nonDuplicates.map(({ id }) => id) : []))
+          }
           styles={{ body: { minHeight: 44, alignItems: "center" } }}
         />
       )}
-      <ProblemNotice error={removing.error} />
+      <ProblemNotice error={deletion.error} />
       {data?.jobs.map((job) => (
-        <Removable
+        <DeletableJob
           key={job.id}
           job={job}
           {...(choosable.length > 1 && choosable.includes(job)
-            ? { chosen: { is: chosen.has(job.id), set: (is: boolean) => choose(job.id, is) } }
+            ? { chosen: { is: selectedIds.has(job.id), set: (is: boolean) => choose(job.id, is) } }
             : {})}
         />
       ))}
       <SharedJobs alone={data?.jobs.length === 0} />
-      <Scans />
+      <MyScansSection />
       <CloudFiles />
-      {/* Usually another user's, where several share a computer. */}
-      <FromHere />
-      {together.length > 0 && (
-        <Together
-          jobs={together}
+      {/* Unclaimed jobs come last, because on a shared computer they usually belong to someone else. */}
+      <UnclaimedJobs />
+      {selectedJobs.length > 0 && (
+        <BulkPrintBar
+          jobs={selectedJobs}
           remove={() => {
-            setChosen(new Set());
-            removing.mutate(together.map(({ id }) => id));
+            setSelectedIds(new Set());
+            deletion.mutate(selectedJobs.map(({ id }) => id));
           }}
-          done={() => setChosen(new Set())}
+          done={() => setSelectedIds(new Set())}
         />
       )}
     </Stack>
   );
 }
 
-/** One sentence and one button, with what the box takes. */
-function Nothing({ me, choice }: { readonly me: MeView | undefined; readonly choice: FileChoice }) {
+/** Empty state, with the upload button and the accepted formats. */
+function EmptyJobList({ me, choice }: { readonly me: MeView | undefined; readonly choice: FilePicker }) {
   const { say } = useWords();
   const formats = me?.documentFormats ?? [];
-  const taken = formats.includes("application/msword")
+  const formatGroup = formats.includes("application/msword")
     ? "office"
     : formats.includes("text/plain")
       ? "text"
@@ -111,30 +114,30 @@ function Nothing({ me, choice }: { readonly me: MeView | undefined; readonly cho
     <Card bg="var(--quoin-card)" p="xl" withBorder>
       <Stack gap="sm" align="center" ta="center">
         <Text fw={600}>{say("portal.to-print.none")}</Text>
-        <SendButton choice={choice} size="lg" />
+        <UploadButton choice={choice} size="lg" />
         <Text size="sm" c="dimmed">
-          {say(`portal.to-print.taken.${taken}`)}
+          {say(`portal.to-print.taken.${formatGroup}`)}
         </Text>
       </Stack>
     </Card>
   );
 }
 
-/** Files dropped anywhere on the page are sent like chosen ones. */
-function useDrop(me: MeView | undefined) {
+/** Returns props that upload files dropped anywhere on the page. */
+function useFileDrop(me: MeView | undefined) {
   const client = useQueryClient();
-  const [isOver, setOver] = useState(false);
+  const [isDraggingOver, setDraggingOver] = useState(false);
   return {
-    "data-over": isOver,
+    "data-over": isDraggingOver,
     onDragOver: (event: DragEvent) => {
       event.preventDefault();
-      setOver(true);
+      setDraggingOver(true);
     },
-    onDragLeave: () => setOver(false),
+    onDragLeave: () => setDraggingOver(false),
     onDrop: (event: DragEvent) => {
       event.preventDefault();
-      setOver(false);
-      add([...event.dataTransfer.files], me?.documentBytes, client);
+      setDraggingOver(false);
+      queueUploads([...event.dataTransfer.files], me?.documentBytes, client);
     },
   };
 }

@@ -1,14 +1,15 @@
-// Client of the API. The contract's types are all it has: a wrong address, body or answer does not compile.
+// Typed client for the box's API. It uses only the contract's types, so a wrong route, body or response fails
+// to compile.
 import type { Contract, RouteName } from "../../daemon/contract.ts";
-import type { ClientInput, ClientAnswer } from "../../daemon/http/route.ts";
-import { defined } from "./defined.ts";
+import type { ClientAnswer, ClientInput } from "../../daemon/http/route.ts";
+import { omitUndefined } from "./omit-undefined.ts";
 
-/** Refusal of the box: RFC 9457, with a sentence for people. */
+/** An error response from the box (RFC 9457), with a message meant for users. */
 export class Problem extends Error {
   readonly code: string;
   readonly status: number;
   readonly with: Readonly<Record<string, string | number>>;
-  /** Problems of single fields. */
+  /** Validation errors of individual fields. */
   readonly errors: readonly { readonly field: string; readonly detail: string }[];
 
   constructor({
@@ -26,34 +27,37 @@ export class Problem extends Error {
   }
 }
 
-/** The box did not answer: switched off, restarting, or out of reach. */
-export class OutOfReach extends Error {}
+/** The box did not respond: it is switched off, restarting, or unreachable. */
+export class UnreachableError extends Error {}
 
 let csrf = "";
 let language = "";
-let firstSeen: number | undefined;
+let initialRevision: number | undefined;
 
-/** The page's own word, told at sign-in: the box changes nothing without it. */
-export const keepWord = (word: string): void => void (csrf = word);
-/** Sets the language in which the box is asked to answer. */
-export const askIn = (tag: string): void => void (language = tag);
+/** Stores the CSRF token received at sign-in. The box refuses any change without it. */
+export const setCsrfToken = (token: string): void => void (csrf = token);
+/** Sets the language of the box's responses. */
+export const setRequestLanguage = (tag: string): void => void (language = tag);
 
 /** Returns the headers of every request: the CSRF token and the language, where they are known. */
-export const headers = (): Record<string, string> => ({
+export const apiHeaders = (): Record<string, string> => ({
   ...(csrf === "" ? {} : { "quoin-csrf": csrf }),
   ...(language === "" ? {} : { "accept-language": language }),
 });
 
-/** Revision of the box when this page first asked it: later changes may be missing from the page. */
-export const firstRevision = (): number | undefined => firstSeen;
+/** Returns the box's state revision at this page's first request. The page may not reflect later changes. */
+export const firstRevision = (): number | undefined => initialRevision;
 
 type Options<N extends RouteName> = ClientInput<Contract[N]> & {
   readonly key?: string;
   readonly signal?: AbortSignal;
 };
 
-/** Calls a route of the API. Throws {@link Problem} where the box refuses, {@link OutOfReach} where it does not answer. */
-export async function ask<N extends RouteName>(
+/**
+ * Calls an API route. Throws {@link Problem} if the box refuses, and {@link UnreachableError} if it does not
+ * respond.
+ */
+export async function callApi<N extends RouteName>(
   name: N,
   ...[options]: object extends Options<N> ? [options?: Options<N>] : [options: Options<N>]
 ): Promise<ClientAnswer<Contract[N]>> {
@@ -65,50 +69,55 @@ export async function ask<N extends RouteName>(
     signal?: AbortSignal;
   };
   const [method = "GET"] = name.split(" ");
-  const answer = await fetch(address(name, params, query), {
+  const response = await fetch(apiUrl(name, params, query), {
     method,
     credentials: "same-origin",
     headers: {
-      ...headers(),
+      ...apiHeaders(),
       ...(body === undefined ? {} : { "content-type": "application/json" }),
-      ...defined({ "idempotency-key": key }),
+      ...omitUndefined({ "idempotency-key": key }),
     },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     ...(signal ? { signal } : {}),
   }).catch((cause: unknown) => {
-    throw new OutOfReach("no answer", { cause });
+    throw new UnreachableError("no answer", { cause });
   });
-  firstSeen ??= Number(answer.headers.get("quoin-revision") ?? Number.NaN);
-  return (await heard(answer)) as ClientAnswer<Contract[N]>;
+  initialRevision ??= Number(response.headers.get("quoin-revision") ?? Number.NaN);
+  return (await readApiResponse(response)) as ClientAnswer<Contract[N]>;
 }
 
-/** Reads the JSON of an answer. Throws {@link Problem} for a status of failure, {@link OutOfReach} where it is no JSON. */
-export async function heard(answer: Response): Promise<unknown> {
-  const said: unknown = await answer.json().catch((cause: unknown) => {
-    throw new OutOfReach(`answered ${answer.status} without words`, { cause });
+/**
+ * Reads a response's JSON. Throws {@link Problem} for an error status, and {@link UnreachableError} if the
+ * body is not JSON.
+ */
+export async function readApiResponse(response: Response): Promise<unknown> {
+  const body: unknown = await response.json().catch((cause: unknown) => {
+    throw new UnreachableError(`answered ${response.status} without words`, { cause });
   });
-  if (!answer.ok) throw new Problem(said as ConstructorParameters<typeof Problem>[0]);
-  return said;
+  if (!response.ok) throw new Problem(body as ConstructorParameters<typeof Problem>[0]);
+  return body;
 }
 
 /** Builds the URL of a route from its parameters and its query; undefined values are left out. */
-export function address(
+export function apiUrl(
   name: RouteName,
   params: Readonly<Record<string, string>> = {},
   query: Readonly<Record<string, string | number | boolean | undefined>> = {},
 ): string {
-  const path = (name.split(" ")[1] ?? "").replaceAll(/\{(\w+)\}/g, (_, of: string) =>
-    encodeURIComponent(params[of] ?? ""),
+  const path = (name.split(" ")[1] ?? "").replaceAll(/\{(\w+)\}/g, (_, paramName: string) =>
+    encodeURIComponent(params[paramName] ?? ""),
   );
   const search = new URLSearchParams(
-    Object.entries(query).flatMap(([of, value]) => (value === undefined ? [] : [[of, String(value)]])),
+    Object.entries(query).flatMap(([paramName, value]) =>
+      value === undefined ? [] : [[paramName, String(value)]],
+    ),
   );
   return search.size === 0 ? path : `${path}?${search}`;
 }
 
-/** Key for one act: pressed twice or sent again, it is done once. */
-export const newKey = (): string =>
-  // Not randomUUID: a browser gives that only to pages of a trusted name.
+/** Creates an idempotency key, so that a double click or a retry performs an action only once. */
+export const newIdempotencyKey = (): string =>
+  // Not crypto.randomUUID, which browsers provide only in a secure context.
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(
     "",
   );

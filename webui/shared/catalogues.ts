@@ -1,15 +1,16 @@
-// Catalogues that a page has loaded. Replaces `daemon/words/catalogues.ts` wherever pages are built (`webui/vite.config.ts`).
+// The translations that the page has loaded so far. In the web build this file replaces
+// `daemon/words/catalogues.ts` (see `webui/vite.config.ts`).
 export const catalogues: Record<string, object> = {};
 
-/** Adds sentences to the catalogue of a language. */
-export function learn(language: string, words: object): true {
+/** Adds translations to a language's catalogue. */
+export function extendCatalogue(language: string, words: object): true {
   catalogues[language] = { ...catalogues[language], ...words };
   return true;
 }
 
-const whole = Promise.withResolvers<unknown>();
+const fullyLoaded = Promise.withResolvers<unknown>();
 
-/** Settled once the page has all it can say, beyond its first view too. */
-export const allSentences = (): Promise<unknown> => whole.promise;
-/** Makes {@link allSentences} wait for the loading of the remaining sentences. */
-export const follow = (sentences: Promise<unknown>): void => whole.resolve(sentences);
+/** Resolves once all translations are loaded, not only those of the first view. */
+export const whenCatalogueLoaded = (): Promise<unknown> => fullyLoaded.promise;
+/** Makes {@link whenCatalogueLoaded} wait for this promise, which loads the remaining translations. */
+export const trackCatalogueLoading = (loading: Promise<unknown>): void => fullyLoaded.resolve(loading);

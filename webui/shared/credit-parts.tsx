@@ -1,4 +1,5 @@
-// Parts of a person's credit: their own money or their debt, and free credit with its last day. Nothing is shown where all of it is their own.
+// Breaks a user's credit down into their own money or debt, and grants with their expiry. Renders nothing if
+// it is all their own money.
 import { Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { formatDay } from "../../daemon/words/format.ts";
@@ -11,14 +12,14 @@ export function CreditParts({
 }) {
   const { say, money, language } = useWords();
   const { own, grants, nextGrant } = credit;
-  // The balance of an unlimited user shows what they owe, unless a grant hides it.
+  // An unlimited user's balance already shows their debt, so show it separately only if a grant hides it.
   const debt = credit.limited || grants.length > 0 ? credit.debt : undefined;
   if (grants.length === 0 && !nextGrant && debt === undefined) return null;
-  const day = (date: string): string => formatDay(language, Date.parse(date), "UTC");
+  const formatDate = (date: string): string => formatDay(language, Date.parse(date), "UTC");
   return (
     <Text component="div" size="sm" c="dimmed" className="figures">
       {grants.map(({ amount, until }) => (
-        <div key={until}>{say("grant.until", { amount: money(amount), day: day(until) })}</div>
+        <div key={until}>{say("grant.until", { amount: money(amount), day: formatDate(until) })}</div>
       ))}
       {debt === undefined ? (
         <div>{say("grant.own", { amount: money(own) })}</div>
@@ -28,7 +29,7 @@ export function CreditParts({
         </Text>
       )}
       {nextGrant && (
-        <div>{say("grant.coming", { amount: money(nextGrant.amount), day: day(nextGrant.day) })}</div>
+        <div>{say("grant.coming", { amount: money(nextGrant.amount), day: formatDate(nextGrant.day) })}</div>
       )}
     </Text>
   );

@@ -1,9 +1,9 @@
-// Delegations of one user: the people who may print their documents, whose they may print, and a form for another one.
+// A user's delegations: who may print their jobs, whose jobs they may print, and a form that adds one.
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { DelegationsView } from "../../daemon/features/jobs/routes/delegations.ts";
 import { formatDay } from "../../daemon/words/format.ts";
-import { useAct } from "./act.ts";
+import { useAction } from "./actions.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords, useZone } from "./words.tsx";
 
@@ -16,15 +16,15 @@ interface Props {
 export function Delegations({ delegations, give, end }: Props) {
   const { say, language } = useWords();
   const zone = useZone();
-  /** Last day before an end. */
-  const lastDay = (end: number): string => formatDay(language, end - 1, zone);
+  /** A delegation's end is exclusive, so its last day is the one just before it. */
+  const formatLastDay = (end: number): string => formatDay(language, end - 1, zone);
   const [to, setTo] = useState("");
   const [until, setUntil] = useState("");
-  const giving = useAct(
+  const add = useAction(
     () => give(to.trim(), until),
     () => setTo(""),
   );
-  const ending = useAct((login: string) => end(login));
+  const revoke = useAction((login: string) => end(login));
   const isReady = to.trim() !== "" && until !== "";
   return (
     <Stack gap="sm">
@@ -36,10 +36,10 @@ export function Delegations({ delegations, give, end }: Props) {
           <div>
             <Text dir="auto">{name}</Text>
             <Text size="sm" c="dimmed">
-              {say("delegation.until.day", { day: lastDay(at) })}
+              {say("delegation.until.day", { day: formatLastDay(at) })}
             </Text>
           </div>
-          <Button variant="default" loading={ending.isPending} onClick={() => ending.mutate(login)}>
+          <Button variant="default" loading={revoke.isPending} onClick={() => revoke.mutate(login)}>
             {say("delegation.end")}
           </Button>
         </Group>
@@ -47,7 +47,7 @@ export function Delegations({ delegations, give, end }: Props) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (isReady) giving.mutate();
+          if (isReady) add.mutate();
         }}
       >
         <Group align="flex-end" gap="sm">
@@ -67,15 +67,15 @@ export function Delegations({ delegations, give, end }: Props) {
             value={until}
             onChange={(event) => setUntil(event.currentTarget.value)}
           />
-          <Button type="submit" variant="default" loading={giving.isPending} disabled={!isReady}>
+          <Button type="submit" variant="default" loading={add.isPending} disabled={!isReady}>
             {say("delegation.give")}
           </Button>
         </Group>
       </form>
-      <ProblemNotice error={giving.error ?? ending.error} />
+      <ProblemNotice error={add.error ?? revoke.error} />
       {delegations?.received.map(({ login, name, until: at }) => (
         <Text key={login} size="sm">
-          {say("delegation.received.of", { name, day: lastDay(at) })}
+          {say("delegation.received.of", { name, day: formatLastDay(at) })}
         </Text>
       ))}
     </Stack>

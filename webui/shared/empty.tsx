@@ -2,8 +2,8 @@
 import { Card, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 
-/** Title of the empty list, and what to do about it. */
-export function Empty({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+/** Shows a title, and a hint on what to do about the empty list. */
+export function EmptyState({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
     <Card bg="var(--quoin-card)" p="xl" withBorder>
       <Stack gap={4} align="center" ta="center">

@@ -1,4 +1,4 @@
-// A fingerprint to compare: eight at a time are read without losing one's place.
+// Shows a certificate fingerprint in lines of eight bytes, which are easier to compare.
 import { Code } from "@mantine/core";
 
 export function Fingerprint({ of }: { readonly of: string }) {

@@ -1,14 +1,14 @@
-// Link from a page to its place in the manual: in a tab of its own, so that nothing typed is lost.
+// Links from a page to its section of the manual. They open in another tab, so that typed input is not lost.
 import { Anchor } from "@mantine/core";
 import { IconHelp } from "@tabler/icons-react";
 import type { HelpAddress } from "../help/chapters.ts";
 import classes from "./help.module.css";
 import { useWords } from "./words.tsx";
 
-/** One tab for the manual, however often help is asked for. */
+/** Name of the browser tab that all help links reuse. */
 export const helpTab = "quoin-help";
 
-/** Icon that opens a place of the manual in the reader's language. */
+/** Icon button that opens a section of the manual in the user's language. */
 export function HelpButton({ place }: { readonly place: HelpAddress }) {
   const { say, language } = useWords();
   return (
@@ -24,7 +24,7 @@ export function HelpButton({ place }: { readonly place: HelpAddress }) {
   );
 }
 
-/** Help link for a page without a head. */
+/** Text link to the manual, for pages without a header. */
 export function HelpLink({ place }: { readonly place: HelpAddress }) {
   const { say, language } = useWords();
   return (

@@ -1,4 +1,4 @@
-// Choice of French or English, each in its own name.
+// Switch between French and English, each labelled in its own language.
 import { SegmentedControl } from "@mantine/core";
 import { languageNames } from "./language-names.ts";
 import { languages, useWords } from "./words.tsx";
@@ -13,9 +13,9 @@ export function LanguageChoice({
     <SegmentedControl
       aria-label={say("page.language")}
       value={language}
-      onChange={(wanted) => {
-        choose(wanted);
-        chosen?.(wanted);
+      onChange={(selected) => {
+        choose(selected);
+        chosen?.(selected);
       }}
       data={languages.map((each) => ({ value: each, label: languageNames[each] }))}
     />

@@ -1,2 +1,2 @@
-// Names of the languages, each in itself.
+// The name of each language in that language.
 export const languageNames = { fr: "Français", en: "English" } as const;

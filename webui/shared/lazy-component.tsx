@@ -1,17 +1,22 @@
-// A component that is fetched when it is first shown, with the sentences it says. One that does not come leaves the rest of the page as it is.
+// Loads a component when it is first shown, once its translations are there. If loading fails, the rest of
+// the page keeps working.
 import { type ComponentType, type ReactNode, useEffect, useEffectEvent, useState } from "react";
-import { beginAnew } from "./anew.ts";
-import { allSentences } from "./catalogues.ts";
+import { whenCatalogueLoaded } from "./catalogues.ts";
+import { reloadIfReachable } from "./reload.ts";
 
 export interface LazyFallback {
   readonly coming: ReactNode;
-  /** `again` begins the page anew, once the box answers. */
+  /** Renders the fallback for a failed load. `again` reloads the page if the box is reachable. */
   readonly lost: (again: () => void) => ReactNode;
-  /** Fetched right after the first view, before anybody asks for it. */
+  /** Preload the component right after the first view, before it is needed. */
   readonly early: boolean;
 }
 
-const quiet: LazyFallback = { coming: null, lost: (again) => <Again again={again} />, early: false };
+const defaultFallback: LazyFallback = {
+  coming: null,
+  lost: (again) => <AutoRetry again={again} />,
+  early: false,
+};
 
 interface Source<Props> extends LazyFallback {
   readonly load: () => Promise<ComponentType<Props>>;
@@ -20,19 +25,19 @@ interface Source<Props> extends LazyFallback {
 
 export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
-  instead: Partial<LazyFallback> = {},
+  fallback: Partial<LazyFallback> = {},
 ): ComponentType<Props> {
-  const source: Source<Props> = { load, ...quiet, ...instead };
-  // One that does not come now is asked for again when it is to be shown.
-  if (instead.early)
-    void allSentences().then(
+  const source: Source<Props> = { load, ...defaultFallback, ...fallback };
+  // Ignore a failed preload: the component is requested again when it is shown.
+  if (fallback.early)
+    void whenCatalogueLoaded().then(
       async () => (source.Part = await load()),
       () => undefined,
     );
-  return (props) => <Later source={source} props={props} />;
+  return (props) => <LazyLoader source={source} props={props} />;
 }
 
-function Later<Props extends object>({
+function LazyLoader<Props extends object>({
   source,
   props,
 }: {
@@ -41,10 +46,11 @@ function Later<Props extends object>({
 }) {
   const [state, setState] = useState<"coming" | "here" | "lost">(source.Part ? "here" : "coming");
   useEffect(() => {
-    // An early part may arrive between the render and this effect, and still needs another render.
+    // A preloaded component may arrive between the render and this effect. It still needs another render, so
+    // check the state rather than `source.Part`.
     if (state !== "coming") return;
-    // Its sentences come after the first paint, and so does what says them.
-    void allSentences()
+    // Wait for the remaining translations first, because the component may use them.
+    void whenCatalogueLoaded()
       .then(source.load)
       .then(
         (loaded) => {
@@ -55,16 +61,16 @@ function Later<Props extends object>({
       );
   }, [source, state]);
   if (source.Part) return <source.Part {...props} />;
-  return state === "lost" ? source.lost(() => void beginAnew()) : source.coming;
+  return state === "lost" ? source.lost(() => void reloadIfReachable()) : source.coming;
 }
 
-const againMs = 3_000;
+const retryMs = 3_000;
 
-/** A screen in a corridor has no user to press a button. */
-function Again({ again }: { readonly again: () => void }) {
-  const ask = useEffectEvent(again);
+/** Retries automatically, because an unattended screen has nobody to press a button. */
+function AutoRetry({ again }: { readonly again: () => void }) {
+  const retry = useEffectEvent(again);
   useEffect(() => {
-    const timer = setInterval(() => ask(), againMs);
+    const timer = setInterval(() => retry(), retryMs);
     return () => clearInterval(timer);
   }, []);
   return null;

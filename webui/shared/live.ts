@@ -1,64 +1,66 @@
-// Fetches data again when the box reports a change, and after every interruption of the connection.
+// Refetches all queries when the box reports a change on the live socket, and after every reconnection.
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { firstRevision } from "./api.ts";
 
-/** A busy box changes ten times a second; a page asks it once. */
-const togetherMs = 800;
-const againMs = [500, 1_000, 2_000, 5_000] as const;
+/** Throttle for refetches, because a busy box changes ten times a second. */
+const throttleMs = 800;
+const backoffMs = [500, 1_000, 2_000, 5_000] as const;
 
-/** Says whether the box can be reached now. */
-export function useLive(): boolean {
+/** Keeps the page's data up to date, and returns whether the box is reachable. */
+export function useLiveUpdates(): boolean {
   const client = useQueryClient();
-  const [isHeard, setHeard] = useState(true);
+  const [isConnected, setConnected] = useState(true);
   useEffect(() => {
-    // Revision that this page saw, or may have seen.
-    let seen = firstRevision();
-    let isFirst = true;
+    // The latest state revision that the page is known to reflect.
+    let knownRevision = firstRevision();
+    let isFirstMessage = true;
     let failures = 0;
     let socket: WebSocket | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let quiet: ReturnType<typeof setTimeout> | undefined;
-    let isWaiting = false;
-    /** Fetches all data anew: at once for the first of a run of changes, and once for the rest together. */
-    const again = (): void => {
-      isWaiting = quiet !== undefined;
-      if (isWaiting) return;
+    let throttleTimer: ReturnType<typeof setTimeout> | undefined;
+    let hasPendingChange = false;
+    /** Refetches all queries: immediately for the first change of a burst, then once more for the rest. */
+    const refetchAll = (): void => {
+      hasPendingChange = throttleTimer !== undefined;
+      if (hasPendingChange) return;
       void client.invalidateQueries();
-      quiet = setTimeout(() => {
-        quiet = undefined;
-        if (isWaiting) again();
-      }, togetherMs);
+      throttleTimer = setTimeout(() => {
+        throttleTimer = undefined;
+        if (hasPendingChange) refetchAll();
+      }, throttleMs);
     };
-    const open = (): void => {
-      isFirst = true;
+    const connect = (): void => {
+      isFirstMessage = true;
       socket = new WebSocket(`${location.protocol.replace("http", "ws")}//${location.host}/api/v1/live`);
       socket.onmessage = ({ data }) => {
         const { revision } = JSON.parse(String(data)) as { revision: number };
-        // A box that started anew may say other things at the same revision.
-        const isBack = failures > 0;
+        // Always refetch after a reconnect, because a restarted box may return different data at the same
+        // revision.
+        const isReconnect = failures > 0;
         failures = 0;
-        setHeard(true);
-        // The first message tells whether something was missed; each later one is a change.
-        if (isBack || !isFirst || seen !== revision) again();
-        isFirst = false;
-        seen = revision;
+        setConnected(true);
+        // The first message only reports the current revision, so refetch if it differs. Every later message
+        // is a change.
+        if (isReconnect || !isFirstMessage || knownRevision !== revision) refetchAll();
+        isFirstMessage = false;
+        knownRevision = revision;
       };
       socket.onclose = () => {
         failures += 1;
-        if (failures > 1) setHeard(false);
-        timer = setTimeout(open, againMs[Math.min(failures, againMs.length) - 1]);
-        // Signed out elsewhere, or the box restarts: asking tells which.
+        if (failures > 1) setConnected(false);
+        timer = setTimeout(connect, backoffMs[Math.min(failures, backoffMs.length) - 1]);
+        // Check the session, to tell a sign-out elsewhere from a restarting box.
         if (failures === 2) void client.invalidateQueries({ queryKey: ["session"] });
       };
     };
-    open();
+    connect();
     return () => {
       clearTimeout(timer);
-      clearTimeout(quiet);
+      clearTimeout(throttleTimer);
       if (socket) socket.onclose = null;
       socket?.close();
     };
   }, [client]);
-  return isHeard;
+  return isConnected;
 }

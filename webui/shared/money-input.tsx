@@ -1,13 +1,14 @@
-// Field for an amount as people type it, "5" or "5,00"; the value is whole ten-thousandths, or undefined where it is no amount.
+// Field for an amount typed as "5" or "5,00". It reports ten-thousandths of the currency unit, or undefined
+// if the text is not an amount.
 import { TextInput, type TextInputProps } from "@mantine/core";
 import { useState } from "react";
-import { clearAmounts, formatAmount, readAmount } from "../../daemon/words/format.ts";
+import { disambiguateAmount, formatAmount, readAmount } from "../../daemon/words/format.ts";
 import { useWords } from "./words.tsx";
 
 type Props = Omit<TextInputProps, "value" | "onChange" | "defaultValue"> & {
-  /** First value. */
+  /** Initial value. */
   readonly first?: number;
-  /** Shown in place of what the field holds, for a form that calculates the amount until somebody types one. */
+  /** Overrides the field's text, for a form that calculates the amount until the user types one. */
   readonly suggested?: number;
   readonly onAmount: (amount: number | undefined) => void;
 };
@@ -15,9 +16,9 @@ type Props = Omit<TextInputProps, "value" | "onChange" | "defaultValue"> & {
 export function MoneyInput({ first, suggested, onAmount, ...rest }: Props) {
   const { say, language, currency } = useWords();
   const [typed, setTyped] = useState(first === undefined ? "" : formatAmount(language, first));
-  const [left, setLeft] = useState(false);
-  const wrong = left && typed !== "" && readAmount(typed) === undefined;
-  const clear = clearAmounts(language, typed);
+  const [wasBlurred, setBlurred] = useState(false);
+  const isInvalid = wasBlurred && typed !== "" && readAmount(typed) === undefined;
+  const readings = disambiguateAmount(language, typed);
   return (
     <TextInput
       {...rest}
@@ -26,11 +27,11 @@ export function MoneyInput({ first, suggested, onAmount, ...rest }: Props) {
         setTyped(event.currentTarget.value);
         onAmount(readAmount(event.currentTarget.value));
       }}
-      onBlur={() => setLeft(true)}
+      onBlur={() => setBlurred(true)}
       error={
-        wrong
-          ? clear
-            ? say("page.amount.unclear", { typed, ...clear })
+        isInvalid
+          ? readings
+            ? say("page.amount.unclear", { typed, ...readings })
             : say("page.amount.wrong")
           : undefined
       }

@@ -1,26 +1,30 @@
-// Cleans names and titles, which anyone can choose: nothing in them can turn or hide the text around them.
+// Sanitises untrusted names and titles, so that they cannot reverse or hide the text around them.
 
-/** Control characters and marks of direction; joiners stay, which some scripts and pictures are written with. */
-const unseen = /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff]+/g;
+/** Control characters and direction marks. Joiners are kept, because some scripts and emoji need them. */
+const invisibleCharacters =
+  /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff]+/g;
 
-/** Replaces invisible characters by blanks, and runs of blanks by one. */
-export const plainName = (name: string): string => name.replace(unseen, " ").replace(/\s+/g, " ").trim();
+/** Replaces invisible characters with spaces, and collapses runs of spaces. */
+export const sanitizeName = (name: string): string =>
+  name.replace(invisibleCharacters, " ").replace(/\s+/g, " ").trim();
 
-/** Within a sentence, a name keeps its own direction and the sentence its. */
-export const namedInside = (name: string): string => `\u2068${shortened(plainName(name), 80)}\u2069`;
+/**
+ * Sanitises and shortens a name for use inside a sentence, isolating its text direction from the sentence's.
+ */
+export const isolateName = (name: string): string => `\u2068${truncateText(sanitizeName(name), 80)}\u2069`;
 
-/** Shortens a text by whole characters to `most`, with an ellipsis where it is cut. */
-export function shortened(text: string, most: number): string {
-  const letters = Array.from(text.slice(0, 4 * most));
-  return letters.length > most ? `${letters.slice(0, most - 1).join("")}…` : letters.join("");
+/** Shortens a text to `maxLength` code points, ending in an ellipsis if it was cut. */
+export function truncateText(text: string, maxLength: number): string {
+  const letters = Array.from(text.slice(0, 4 * maxLength));
+  return letters.length > maxLength ? `${letters.slice(0, maxLength - 1).join("")}…` : letters.join("");
 }
 
-/** Address of a printer, from its host alone: 192.168.1.20 → ipp://192.168.1.20/ipp/print. */
-export const printerAddress = (typed: string): string =>
+/** Expands a bare host to a printer URI: 192.168.1.20 → ipp://192.168.1.20/ipp/print. */
+export const toPrinterUri = (typed: string): string =>
   /^[\w.-]+(:631)?$/.test(typed.trim()) ? `ipp://${typed.trim()}/ipp/print` : typed;
 
-/** Name for an address, from one as people write it: Salle des profs → Salle-des-profs. */
-export const nameFor = (typed: string): string =>
+/** Converts a title to a name that is safe in URLs: Salle des profs → Salle-des-profs. */
+export const toUrlName = (typed: string): string =>
   typed
     .normalize("NFD")
     .replace(/\p{M}+/gu, "")
@@ -29,6 +33,6 @@ export const nameFor = (typed: string): string =>
 
 const { compare } = new Intl.Collator("en", { numeric: true });
 
-/** salle-9 before salle-10. */
-export const inOrder = <A extends { readonly name: string }>(things: readonly A[]): A[] =>
-  things.toSorted((one, other) => compare(one.name, other.name));
+/** Sorts by name with numbers in numeric order: salle-9 before salle-10. */
+export const sortByName = <A extends { readonly name: string }>(items: readonly A[]): A[] =>
+  items.toSorted((a, b) => compare(a.name, b.name));

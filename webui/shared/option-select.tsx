@@ -1,4 +1,4 @@
-// A list to choose the value of one print option from.
+// Select for the value of one print option.
 import { Select } from "@mantine/core";
 import type { OptionChoiceView } from "../../daemon/features/printers/routes/print-options.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";

@@ -1,12 +1,13 @@
-// Second factor on pages that ask for no other proof: the dialog that asks for the password comes with it.
+// Second-factor settings bundled with the password dialog that they need, for pages that do not already have
+// that dialog.
 import type { ComponentProps } from "react";
-import { Proof } from "./proof-dialog.tsx";
+import { ProofDialog } from "./proof-dialog.tsx";
 import { SecondFactor } from "./second-factor.tsx";
 
 export function OwnSecondFactor(props: ComponentProps<typeof SecondFactor>) {
   return (
     <>
-      <Proof />
+      <ProofDialog />
       <SecondFactor {...props} />
     </>
   );

@@ -1,27 +1,33 @@
-// Dialog that asks a user for their password again, before a large amount or their second factor is changed.
+// Dialog that asks for the user's password again, before a large amount is moved or their second factor is
+// changed.
 import { Button, Group, Modal, PasswordInput, Stack, Text } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { ask } from "./api.ts";
-import { proveWith } from "./proof.ts";
+import { callApi } from "./api.ts";
+import { setProver } from "./proof.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
-const aboveAsides = 300;
+const zIndexAboveDrawers = 300;
 
-export function Proof() {
+export function ProofDialog() {
   const { say } = useWords();
-  const [answer, setAnswer] = useState<(isProven: boolean) => void>();
+  const [resolveProof, setResolveProof] = useState<(isProven: boolean) => void>();
   useEffect(() => {
-    proveWith(() => new Promise((resolve) => setAnswer(() => resolve)));
-    return () => proveWith(undefined);
+    setProver(() => new Promise((resolve) => setResolveProof(() => resolve)));
+    return () => setProver(undefined);
   }, []);
-  const end = (isProven: boolean): void => {
-    answer?.(isProven);
-    setAnswer(undefined);
+  const finish = (isProven: boolean): void => {
+    resolveProof?.(isProven);
+    setResolveProof(undefined);
   };
   return (
-    <Modal.Root opened={answer !== undefined} onClose={() => end(false)} size={400} zIndex={aboveAsides}>
+    <Modal.Root
+      opened={resolveProof !== undefined}
+      onClose={() => finish(false)}
+      size={400}
+      zIndex={zIndexAboveDrawers}
+    >
       <Modal.Overlay />
       <Modal.Content bg="var(--quoin-card)">
         <Group justify="space-between" wrap="nowrap" px="md" py="sm">
@@ -30,17 +36,17 @@ export function Proof() {
           </Modal.Title>
           <Modal.CloseButton aria-label={say("page.close")} />
         </Group>
-        <Modal.Body>{answer && <Form proven={() => end(true)} />}</Modal.Body>
+        <Modal.Body>{resolveProof && <PasswordForm proven={() => finish(true)} />}</Modal.Body>
       </Modal.Content>
     </Modal.Root>
   );
 }
 
-function Form({ proven }: { readonly proven: () => void }) {
+function PasswordForm({ proven }: { readonly proven: () => void }) {
   const { say } = useWords();
   const [secret, setSecret] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/session/proof", { body: { secret } }),
+    mutationFn: () => callApi("POST /api/v1/session/proof", { body: { secret } }),
     onSuccess: proven,
     onError: () => setSecret(""),
   });

@@ -1,21 +1,24 @@
-// Acts for which the box asks once more who sits at the page: asked by a dialog of the page, then done again.
+// Handles actions that need re-authentication: a dialog asks for the password, then the action is retried.
 import { Problem } from "./api.ts";
 
-/** Resolves with false where the person does not want to. */
+/** Asks the user to re-authenticate. Resolves to false if they cancel. */
 type Prover = () => Promise<boolean>;
 
 let prover: Prover | undefined;
 
-/** Dialog of this page; undefined: it is gone. */
-export const proveWith = (next: Prover | undefined): void => void (prover = next);
+/** Registers the page's re-authentication dialog. Pass undefined when it unmounts. */
+export const setProver = (next: Prover | undefined): void => void (prover = next);
 
-/** Runs an act; where the box answers `proof-needed`, asks the user for the proof and runs it once more. */
-export async function withProof<Answer>(act: () => Promise<Answer>): Promise<Answer> {
+/**
+ * Runs an action. If the box responds with `proof-needed`, asks the user to re-authenticate and runs it once
+ * more.
+ */
+export async function withProof<Result>(run: () => Promise<Result>): Promise<Result> {
   try {
-    return await act();
+    return await run();
   } catch (error) {
-    const isAsked = error instanceof Problem && error.code === "proof-needed";
-    if (!isAsked || !prover || !(await prover())) throw error;
-    return act();
+    const needsProof = error instanceof Problem && error.code === "proof-needed";
+    if (!needsProof || !prover || !(await prover())) throw error;
+    return run();
   }
 }

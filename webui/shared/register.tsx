@@ -1,9 +1,10 @@
-// Form by which people make their own account, where the settings allow it: first their address, then the code from the mail.
+// Self-registration, if the settings allow it: users enter their email address, then the code that is mailed
+// to them.
 import { Anchor, Button, Center, Group, Modal, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { ask } from "./api.ts";
+import { callApi } from "./api.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
@@ -11,10 +12,13 @@ interface Props {
   readonly entered: (session: SessionView) => void;
 }
 
-export function Register({ entered }: Props) {
+export function Registration({ entered }: Props) {
   const { say } = useWords();
   const [opened, setOpened] = useState(false);
-  const { data } = useQuery({ queryKey: ["registration"], queryFn: () => ask("GET /api/v1/registration") });
+  const { data } = useQuery({
+    queryKey: ["registration"],
+    queryFn: () => callApi("GET /api/v1/registration"),
+  });
   if (!data?.open) return null;
   return (
     <Center>
@@ -31,7 +35,7 @@ export function Register({ entered }: Props) {
             <Modal.CloseButton aria-label={say("page.close")} />
           </Group>
           <Modal.Body>
-            <Steps domains={data.domains} entered={entered} />
+            <RegistrationSteps domains={data.domains} entered={entered} />
           </Modal.Body>
         </Modal.Content>
       </Modal.Root>
@@ -45,16 +49,16 @@ interface PendingAccount {
   readonly login: string;
 }
 
-function Steps({ domains, entered }: Props & { readonly domains: readonly string[] }) {
-  const [sent, setSent] = useState<PendingAccount>();
-  return sent ? (
-    <Proof sent={sent} entered={entered} back={() => setSent(undefined)} />
+function RegistrationSteps({ domains, entered }: Props & { readonly domains: readonly string[] }) {
+  const [pending, setPending] = useState<PendingAccount>();
+  return pending ? (
+    <ConfirmationForm sent={pending} entered={entered} back={() => setPending(undefined)} />
   ) : (
-    <Wish domains={domains} sent={setSent} />
+    <DetailsForm domains={domains} sent={setPending} />
   );
 }
 
-function Wish({
+function DetailsForm({
   domains,
   sent,
 }: {
@@ -62,15 +66,15 @@ function Wish({
   readonly sent: (sent: PendingAccount) => void;
 }) {
   const { say } = useWords();
-  const [wish, setWish] = useState({ name: "", email: "", login: "" });
+  const [details, setDetails] = useState({ name: "", email: "", login: "" });
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/registration", { body: wish }),
-    onSuccess: ({ token }) => sent({ token, ...wish }),
+    mutationFn: () => callApi("POST /api/v1/registration", { body: details }),
+    onSuccess: ({ token }) => sent({ token, ...details }),
   });
-  const field = (key: keyof typeof wish) => ({
-    value: wish[key],
+  const bindField = (key: keyof typeof details) => ({
+    value: details[key],
     onChange: (event: { currentTarget: HTMLInputElement }) =>
-      setWish({ ...wish, [key]: event.currentTarget.value }),
+      setDetails({ ...details, [key]: event.currentTarget.value }),
     size: "md" as const,
     required: true,
     withAsterisk: false,
@@ -85,7 +89,7 @@ function Wish({
       <Stack>
         <TextInput
           label={say("register.name")}
-          {...field("name")}
+          {...bindField("name")}
           autoComplete="name"
           maxLength={200}
           data-autofocus
@@ -96,14 +100,14 @@ function Wish({
           {...(domains.length > 0
             ? { description: say("register.domains", { domains: domains.join(", ") }) }
             : {})}
-          {...field("email")}
+          {...bindField("email")}
           autoComplete="email"
           maxLength={254}
         />
         <TextInput
           label={say("sign-in.login")}
           description={say("register.login.hint")}
-          {...field("login")}
+          {...bindField("login")}
           autoComplete="username"
           autoCapitalize="none"
           spellCheck={false}
@@ -118,7 +122,7 @@ function Wish({
   );
 }
 
-function Proof({
+function ConfirmationForm({
   sent,
   entered,
   back,
@@ -128,7 +132,7 @@ function Proof({
   const [password, setPassword] = useState("");
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
-      ask("POST /api/v1/registration/confirmation", {
+      callApi("POST /api/v1/registration/confirmation", {
         body: { token: sent.token, code: code.trim(), password },
       }),
     onSuccess: entered,
@@ -156,7 +160,7 @@ function Proof({
           withAsterisk={false}
           data-autofocus
         />
-        {/* Password managers learn both together. */}
+        {/* Hidden login field, so that password managers save it with the password. */}
         <input type="text" name="username" autoComplete="username" value={sent.login} readOnly hidden />
         <PasswordInput
           label={say("register.password")}

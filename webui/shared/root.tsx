@@ -1,4 +1,4 @@
-// Root of every page: theme, texts, and the cache of the box's answers.
+// Root of every page: sets up the theme, the translations and the query cache.
 import "@fontsource-variable/inter/index.css";
 import "@mantine/core/styles.css";
 import "./page.css";
@@ -12,24 +12,27 @@ import {
 } from "@tanstack/react-query";
 import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { askIn, OutOfReach, Problem } from "./api.ts";
-import { follow } from "./catalogues.ts";
+import { Problem, setRequestLanguage, UnreachableError } from "./api.ts";
+import { trackCatalogueLoading } from "./catalogues.ts";
 import { theme } from "./theme.ts";
-import { type Catalogues, firstLanguage, learnPart, WordsProvider } from "./words.tsx";
+import { type Catalogues, getInitialLanguage, loadCataloguePart, WordsProvider } from "./words.tsx";
 
-/** Signed out, or with fewer rights, by another browser: who is here is asked anew, and the page shows what is left. */
-const askWho = (error: unknown): void => {
+/**
+ * On a 401 or 403, refetch the session: the user may have been signed out or lost rights from another
+ * browser.
+ */
+const recheckSession = (error: unknown): void => {
   if (error instanceof Problem && (error.status === 401 || error.status === 403))
     void client.invalidateQueries({ queryKey: ["session"] });
 };
 
 const client: QueryClient = new QueryClient({
-  queryCache: new QueryCache({ onError: askWho }),
-  mutationCache: new MutationCache({ onError: askWho }),
+  queryCache: new QueryCache({ onError: recheckSession }),
+  mutationCache: new MutationCache({ onError: recheckSession }),
   defaultOptions: {
     queries: {
-      // A refusal is an answer; only a box that does not answer is asked again.
-      retry: (failures, error) => error instanceof OutOfReach && failures < 3,
+      // Retry only when the box is unreachable, never after a refusal.
+      retry: (failures, error) => error instanceof UnreachableError && failures < 3,
       staleTime: 2_000,
       refetchOnWindowFocus: true,
     },
@@ -37,12 +40,15 @@ const client: QueryClient = new QueryClient({
   },
 });
 
-/** Nothing can be said before the first sentences are here; a box that restarts is back soon. */
-const againMs = 1_000;
+/**
+ * Retry interval for loading translations. The page cannot render without them, and a restarting box is back
+ * soon.
+ */
+const retryMs = 1_000;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-/** Resolves once the page shows a text or a picture. What comes later takes nothing from it. */
-const painted = (): Promise<void> =>
+/** Resolves at the first contentful paint, so that later downloads do not delay it. */
+const waitForFirstPaint = (): Promise<void> =>
   new Promise((resolve) => {
     const observer = new PerformanceObserver((list) => {
       if (list.getEntriesByName("first-contentful-paint").length === 0) return;
@@ -51,31 +57,34 @@ const painted = (): Promise<void> =>
     });
     observer.observe({ type: "paint", buffered: true });
   });
-/** A page in the background is not painted. */
-const unpaintedMs = 3_000;
+/** Stop waiting for the paint after this long, because a background tab is never painted. */
+const paintTimeoutMs = 3_000;
 
-/** A box that answers sooner saves the page from being drawn twice. */
-const answerMs = 400;
+/** Wait this long for the first queries, so that the page usually renders only once. */
+const prefetchWaitMs = 400;
 
-/** Renders a page. `asked`: what the first view needs to know. The box is asked while the sentences come. */
-export async function show(
+/**
+ * Renders a page. `queries` are those that the first view needs; they are prefetched while the translations
+ * load.
+ */
+export async function renderApp(
   page: ReactNode,
   catalogues: Catalogues,
-  asked: readonly FetchQueryOptions[] = [],
+  queries: readonly FetchQueryOptions[] = [],
 ): Promise<void> {
-  const language = firstLanguage();
-  askIn(language);
-  const answers = Promise.all(asked.map((each) => client.prefetchQuery(each)));
+  const language = getInitialLanguage();
+  setRequestLanguage(language);
+  const prefetches = Promise.all(queries.map((each) => client.prefetchQuery(each)));
   const { first, rest } = catalogues[language];
-  while (!(await learnPart(language, first))) await pause(againMs);
-  await Promise.race([answers, pause(answerMs)]);
-  // Only where the browser trusts the box's name; elsewhere the page is a page.
+  while (!(await loadCataloguePart(language, first))) await pause(retryMs);
+  await Promise.race([prefetches, pause(prefetchWaitMs)]);
+  // Service workers exist only in a secure context. Elsewhere the page works without one.
   navigator.serviceWorker?.register("/worker.js").catch(() => undefined);
-  const others = async (): Promise<void> => {
-    await Promise.race([painted(), pause(unpaintedMs)]);
-    while (!(await learnPart(language, rest))) await pause(againMs);
+  const loadRemainingTexts = async (): Promise<void> => {
+    await Promise.race([waitForFirstPaint(), pause(paintTimeoutMs)]);
+    while (!(await loadCataloguePart(language, rest))) await pause(retryMs);
   };
-  follow(others());
+  trackCatalogueLoading(loadRemainingTexts());
   createRoot(document.getElementById("root") as HTMLElement).render(
     <StrictMode>
       <MantineProvider theme={theme} defaultColorScheme="auto">

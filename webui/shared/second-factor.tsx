@@ -1,40 +1,46 @@
-// Second factor of the signed-in user: a code of their authenticator app after the password.
+// The signed-in user's second factor: a code from an authenticator app, entered after the password.
 import { Alert, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { ask } from "./api.ts";
-import Code from "./code.tsx";
-import { Copied } from "./copied.tsx";
+import { callApi } from "./api.ts";
+import { CopyField } from "./copy-field.tsx";
 import { withProof } from "./proof.ts";
+import Code from "./qr-code.tsx";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
-const key = ["me", "second-factor"];
+const secondFactorKey = ["me", "second-factor"];
 
-/** Sets up and manages the user's second factor. `done`: shown once the factor is on, below the recovery codes. */
+/**
+ * Sets up and manages the user's second factor. `done`: shown once the factor is on, below the recovery
+ * codes.
+ */
 export function SecondFactor({ done }: { readonly done?: ReactNode }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const { data } = useQuery({ queryKey: key, queryFn: () => ask("GET /api/v1/me/second-factor") });
+  const { data } = useQuery({
+    queryKey: secondFactorKey,
+    queryFn: () => callApi("GET /api/v1/me/second-factor"),
+  });
   const [recovery, setRecovery] = useState<readonly string[]>();
   const {
     mutate: begin,
-    data: drawn,
+    data: newSecret,
     isPending,
     error,
     reset,
   } = useMutation({
-    mutationFn: () => withProof(() => ask("POST /api/v1/me/second-factor", { body: {} } as never)),
+    mutationFn: () => withProof(() => callApi("POST /api/v1/me/second-factor", { body: {} } as never)),
   });
   if (!data) return null;
-  const set = (codes: readonly string[]): void => {
+  const showRecoveryCodes = (codes: readonly string[]): void => {
     setRecovery(codes);
     reset();
-    void client.invalidateQueries({ queryKey: key });
+    void client.invalidateQueries({ queryKey: secondFactorKey });
   };
-  if (recovery) return <Recovery codes={recovery}>{done}</Recovery>;
-  if (drawn) return <NewApp {...drawn} isOn={data.on} done={set} />;
+  if (recovery) return <RecoveryCodes codes={recovery}>{done}</RecoveryCodes>;
+  if (newSecret) return <AuthenticatorSetup {...newSecret} isOn={data.on} done={showRecoveryCodes} />;
   return (
     <Stack gap="xs">
       <Group justify="space-between" wrap="nowrap">
@@ -44,26 +50,28 @@ export function SecondFactor({ done }: { readonly done?: ReactNode }) {
         </Button>
       </Group>
       <ProblemNotice error={error} />
-      {data.on && !data.needed && <End />}
+      {data.on && !data.needed && <DisableForm />}
     </Stack>
   );
 }
 
-interface NewAppProps {
+interface AuthenticatorSetupProps {
   readonly secret: string;
   readonly address: string;
-  /** Another app is in use until then. */
+  /** A second factor is already active, so replacing it requires a code from the old app. */
   readonly isOn: boolean;
   readonly done: (recovery: readonly string[]) => void;
 }
 
-function NewApp({ secret, address, isOn, done }: NewAppProps) {
+function AuthenticatorSetup({ secret, address, isOn, done }: AuthenticatorSetupProps) {
   const { say } = useWords();
   const [code, setCode] = useState("");
-  const [before, setBefore] = useState("");
+  const [oldCode, setOldCode] = useState("");
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
-      ask("PUT /api/v1/me/second-factor", { body: { secret, code, ...(isOn ? { before } : {}) } }),
+      callApi("PUT /api/v1/me/second-factor", {
+        body: { secret, code, ...(isOn ? { before: oldCode } : {}) },
+      }),
     onSuccess: ({ recovery }) => done(recovery),
     onError: () => setCode(""),
   });
@@ -79,8 +87,8 @@ function NewApp({ secret, address, isOn, done }: NewAppProps) {
         <div style={{ maxWidth: 220, background: "white", borderRadius: 8 }}>
           <Code text={address} label={say("factor.picture")} className={undefined} />
         </div>
-        <Copied label={say("factor.typed")} value={secret} />
-        {isOn && <CodeInput label={say("factor.before")} value={before} change={setBefore} />}
+        <CopyField label={say("factor.typed")} value={secret} />
+        {isOn && <CodeInput label={say("factor.before")} value={oldCode} change={setOldCode} />}
         <CodeInput label={say("factor.code")} value={code} change={setCode} />
         <ProblemNotice error={error} />
         <Group>
@@ -113,7 +121,13 @@ const CodeInput = ({ label, value, change }: CodeInputProps) => (
   />
 );
 
-function Recovery({ codes, children }: { readonly codes: readonly string[]; readonly children: ReactNode }) {
+function RecoveryCodes({
+  codes,
+  children,
+}: {
+  readonly codes: readonly string[];
+  readonly children: ReactNode;
+}) {
   const { say } = useWords();
   return (
     <Alert color="teal" icon={<IconKey aria-hidden />} title={say("factor.recovery")} role="status">
@@ -128,14 +142,14 @@ function Recovery({ codes, children }: { readonly codes: readonly string[]; read
   );
 }
 
-/** Switches the factor off, with one of its codes. */
-function End() {
+/** Form that turns the second factor off. It requires a valid code. */
+function DisableForm() {
   const { say } = useWords();
   const client = useQueryClient();
   const [code, setCode] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/me/second-factor/remove", { body: { code } }),
-    onSuccess: () => client.invalidateQueries({ queryKey: key }),
+    mutationFn: () => callApi("POST /api/v1/me/second-factor/remove", { body: { code } }),
+    onSuccess: () => client.invalidateQueries({ queryKey: secondFactorKey }),
     onError: () => setCode(""),
   });
   return (

@@ -1,29 +1,29 @@
-// Uploads a file with its progress, which fetch does not report.
-import { headers, OutOfReach, Problem } from "./api.ts";
+// Uploads a file with XMLHttpRequest, because fetch does not report upload progress.
+import { apiHeaders, Problem, UnreachableError } from "./api.ts";
 
 /**
- * Uploads a file; `told` hears whole percents.
- * Throws {@link Problem} with the box's own words, {@link OutOfReach} where the line was cut or `request` aborted.
+ * Uploads a file, calling `onProgress` with whole percents. Throws {@link Problem} if the box refuses, and
+ * {@link UnreachableError} if the connection breaks or `request` is aborted.
  */
 export function sendFile(
   request: XMLHttpRequest,
-  to: string,
+  url: string,
   body: Blob,
-  told: (percent: number) => void,
-  more: Readonly<Record<string, string>> = {},
+  onProgress: (percent: number) => void,
+  extraHeaders: Readonly<Record<string, string>> = {},
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    request.open("POST", to);
-    for (const [header, value] of Object.entries({ ...headers(), ...more }))
+    request.open("POST", url);
+    for (const [header, value] of Object.entries({ ...apiHeaders(), ...extraHeaders }))
       request.setRequestHeader(header, value);
     request.upload.onprogress = ({ loaded, total }) =>
-      told(total === 0 ? 0 : Math.floor((100 * loaded) / total));
-    request.onerror = request.onabort = () => reject(new OutOfReach("cut"));
+      onProgress(total === 0 ? 0 : Math.floor((100 * loaded) / total));
+    request.onerror = request.onabort = () => reject(new UnreachableError("cut"));
     request.onload = () => {
       try {
-        const said = JSON.parse(request.responseText);
-        if (request.status === 200) resolve(said);
-        else reject(new Problem(said));
+        const response = JSON.parse(request.responseText);
+        if (request.status === 200) resolve(response);
+        else reject(new Problem(response));
       } catch (error) {
         reject(error);
       }

@@ -1,4 +1,4 @@
-// Parts of the daemon's catalogues, by the pages that use them (`webui/catalogue-parts.ts`).
+// Types for the per-app parts of the translation catalogues, which `webui/catalogue-parts.ts` generates.
 declare module "*=portal" {
   export const words: object;
 }

@@ -1,5 +1,5 @@
-// The signed-in user of this page; the sign-in form without one. A session that ends by itself hides the page and keeps it for the same
-// user.
+// Provides the signed-in user's session, or shows the sign-in form. When a session expires, the page is
+// hidden but kept, so that the same user can continue.
 import { Alert } from "@mantine/core";
 import { IconCloudOff } from "@tabler/icons-react";
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query";
@@ -13,27 +13,27 @@ import {
   useState,
 } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { ask, Problem, keepWord } from "./api.ts";
-import { useLive } from "./live.ts";
+import { callApi, Problem, setCsrfToken } from "./api.ts";
 import { CutOffNotice } from "./cut-off-notice.tsx";
-import { SignIn } from "./sign-in.tsx";
-import { Lost, Opening } from "./states.tsx";
-import { Currency, languages, PrinterTitles, useWords, Zone } from "./words.tsx";
+import { useLiveUpdates } from "./live.ts";
+import { SignInPage } from "./sign-in.tsx";
+import { PageSpinner, UnreachableNotice } from "./states.tsx";
+import { CurrencyContext, languages, PrinterTitlesContext, TimeZoneContext, useWords } from "./words.tsx";
 
-const Context = createContext<SessionView | undefined>(undefined);
+const SessionContext = createContext<SessionView | undefined>(undefined);
 const sessionKey = ["session"];
-/** All that was asked for but who is signed in. */
-const others = {
+/** Filter that matches every query except those of the session. */
+const nonSessionQueries = {
   predicate: ({ queryKey }: { queryKey: readonly unknown[] }) => queryKey[0] !== sessionKey[0],
 };
 
-/** Question who is signed in; null without anybody. */
-export const sessionAsked = {
+/** Query for the current session. Its data is null if nobody is signed in. */
+export const sessionQuery = {
   queryKey: sessionKey,
   queryFn: async (): Promise<SessionView | null> => {
     try {
-      const session = await ask("GET /api/v1/session");
-      keepWord(session.csrf);
+      const session = await callApi("GET /api/v1/session");
+      setCsrfToken(session.csrf);
       return session;
     } catch (error) {
       if (error instanceof Problem && error.status === 401) return null;
@@ -50,47 +50,47 @@ interface SignedInProps {
 }
 
 /**
- * Shows its children to a signed-in user, and the form to others. Where a session ended by itself the page stays as it is behind the form,
- * hidden, and goes on for the same user. `why`: the reason for the form. `start`: takes the place of the form.
+ * Shows its children to a signed-in user, and the sign-in form otherwise. After a session expires, the
+ * children stay mounted but hidden. `why` is a notice above the form; `start` replaces the form.
  */
 export function SignedIn({ why, start: Start, children }: SignedInProps) {
   const client = useQueryClient();
-  const { data, error, isPending, refetch } = useQuery(sessionAsked);
-  const [before, setBefore] = useState<SessionView>();
-  if (data && data !== before) setBefore(data);
-  if (isPending) return <Opening />;
-  if (error && !before) return <Lost again={() => void refetch()} />;
-  const here = data ?? before;
+  const { data, error, isPending, refetch } = useQuery(sessionQuery);
+  const [lastSession, setLastSession] = useState<SessionView>();
+  if (data && data !== lastSession) setLastSession(data);
+  if (isPending) return <PageSpinner />;
+  if (error && !lastSession) return <UnreachableNotice again={() => void refetch()} />;
+  const current = data ?? lastSession;
   const enter = (session: SessionView): void => {
-    keepWord(session.csrf);
-    void become(client, session, session.login === here?.login);
+    setCsrfToken(session.csrf);
+    void switchSession(client, session, session.login === current?.login);
   };
-  if (!here) return Start ? <Start entered={enter} /> : <SignIn entered={enter} why={why} />;
+  if (!current) return Start ? <Start entered={enter} /> : <SignInPage entered={enter} why={why} />;
   if (Start && !data) return <Start entered={enter} />;
   return (
     <>
-      {data === null && <SignIn entered={enter} ended={{ login: here.login, leave }} />}
-      <Currency value={here.currency}>
-        <div key={here.login} style={{ display: data === null ? "none" : "contents" }}>
-          <Zone value={here.zone}>
-            <Reads language={here.language} />
-            <PrinterTitles value={here.printerTitles}>
-              {data && <Live />}
+      {data === null && <SignInPage entered={enter} ended={{ login: current.login, leave: reloadPage }} />}
+      <CurrencyContext value={current.currency}>
+        <div key={current.login} style={{ display: data === null ? "none" : "contents" }}>
+          <TimeZoneContext value={current.zone}>
+            <LanguageSync language={current.language} />
+            <PrinterTitlesContext value={current.printerTitles}>
+              {data && <LiveUpdates />}
               <CutOffNotice />
-              <Context value={here}>{children}</Context>
-            </PrinterTitles>
-          </Zone>
+              <SessionContext value={current}>{children}</SessionContext>
+            </PrinterTitlesContext>
+          </TimeZoneContext>
         </div>
-      </Currency>
+      </CurrencyContext>
     </>
   );
 }
 
-/** Keeps the page up to date; says so where it cannot. */
-function Live() {
+/** Keeps the page's data up to date, and shows a notice while the connection is lost. */
+function LiveUpdates() {
   const { say } = useWords();
-  const isHeard = useLive();
-  return isHeard ? null : (
+  const isConnected = useLiveUpdates();
+  return isConnected ? null : (
     <Alert
       role="status"
       color="violet"
@@ -102,51 +102,51 @@ function Live() {
   );
 }
 
-/** A language that was chosen once is used on every device. */
-function Reads({ language }: { readonly language: string | undefined }) {
-  const { choose, language: read } = useWords();
+/** Applies the language saved in the user's profile, so that it follows them to every device. */
+function LanguageSync({ language }: { readonly language: string | undefined }) {
+  const { choose, language: uiLanguage } = useWords();
   const client = useQueryClient();
-  const asked = useRef(read);
+  const fetchedLanguage = useRef(uiLanguage);
   useEffect(() => {
-    const known = languages.find((each) => each === language);
-    if (known) choose(known);
+    const savedLanguage = languages.find((each) => each === language);
+    if (savedLanguage) choose(savedLanguage);
   }, [language, choose]);
-  // The box's own sentences came in the language that was read when they were asked for.
+  // Refetch after a language change, because cached responses contain text in the previous language.
   useEffect(() => {
-    // Also those on their way: a first answer is waited for otherwise, in the language it was asked in.
-    if (asked.current !== read)
-      void client.cancelQueries(others).then(() => client.invalidateQueries(others));
-    asked.current = read;
-  }, [read, client]);
+    // Cancel running requests first, or a first fetch would still complete in the old language.
+    if (fetchedLanguage.current !== uiLanguage)
+      void client.cancelQueries(nonSessionQueries).then(() => client.invalidateQueries(nonSessionQueries));
+    fetchedLanguage.current = uiLanguage;
+  }, [uiLanguage, client]);
   return null;
 }
 
-/** Returns the session of the signed-in user; throws outside a signed-in page. */
+/** Returns the signed-in user's session. Throws if used outside `SignedIn`. */
 export function useSession(): SessionView {
-  const session = useContext(Context);
+  const session = useContext(SessionContext);
   if (!session) throw new Error("nobody is signed in here");
   return session;
 }
 
-/** Nothing one person saw is left for the next; who comes back to their own page finds what is new. */
-async function become(client: QueryClient, session: SessionView, isSame: boolean): Promise<void> {
-  // A question from before the sign-in may still be on its way, and its answer would sign the user out again.
+/** Switches to a new session. The same user's cached data is refreshed; another user's is discarded. */
+async function switchSession(client: QueryClient, session: SessionView, isSameUser: boolean): Promise<void> {
+  // Cancel any session request from before the sign-in, because its response would sign the user out again.
   await client.cancelQueries({ queryKey: sessionKey, exact: true });
-  if (isSame) void client.invalidateQueries(others);
-  else client.removeQueries(others);
+  if (isSameUser) void client.invalidateQueries(nonSessionQueries);
+  else client.removeQueries(nonSessionQueries);
   client.setQueryData(sessionKey, session);
 }
 
-/** A new page: all that this one knew, running uploads included, is dropped. */
-const leave = (): void => location.reload();
+/** Reloads the page, which discards all of its state, including running uploads. */
+const reloadPage = (): void => location.reload();
 
-/** Returns the function that ends the session, and goes on to the address that the box names, if any. */
+/** Returns a function that signs out, then goes to the URL that the box returns, or reloads the page. */
 export const useSignOut = (): (() => Promise<void>) => async () => {
   // If the box did not get the request, the user is still signed in, and the page must show that.
-  const out = await ask("DELETE /api/v1/session").catch((error: unknown) => {
+  const result = await callApi("DELETE /api/v1/session").catch((error: unknown) => {
     if (error instanceof Problem && error.status === 401) return { next: undefined };
     return undefined;
   });
-  if (out?.next !== undefined) location.assign(out.next);
-  else if (out) leave();
+  if (result?.next !== undefined) location.assign(result.next);
+  else if (result) reloadPage();
 };

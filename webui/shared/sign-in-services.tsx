@@ -1,16 +1,16 @@
-// Buttons of the services at which people sign in.
+// Buttons for signing in through each single sign-on service.
 import { Button, Divider, Stack } from "@mantine/core";
 import { IconLogin2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "./api.ts";
-import { keepWanted } from "./arrival.ts";
+import { callApi } from "./api.ts";
+import { saveReturnUrl } from "./sign-in-return.ts";
 import { useWords } from "./words.tsx";
 
-export function SignInServices() {
+export function SignInServiceButtons() {
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["session", "services"],
-    queryFn: () => ask("GET /api/v1/session/services"),
+    queryFn: () => callApi("GET /api/v1/session/services"),
   });
   if (!data || data.services.length === 0) return null;
   const purpose = location.pathname.startsWith("/admin") ? "admin" : "portal";
@@ -22,7 +22,7 @@ export function SignInServices() {
           key={name}
           component="a"
           href={`/sign-in/${encodeURIComponent(name)}?for=${purpose}`}
-          onClick={keepWanted}
+          onClick={saveReturnUrl}
           size="md"
           variant="default"
           h="auto"

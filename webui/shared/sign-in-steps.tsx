@@ -1,38 +1,38 @@
-// Further steps of signing in: after a service has sent the browser back, and for the code of a second factor.
+// Later steps of signing in: the return from a single sign-on service, and the second-factor code.
 import { Anchor, Button, Center, Loader, Stack, TextInput, Title } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { ask, Problem } from "./api.ts";
-import { restoreWanted, takeArrival } from "./arrival.ts";
-import { defined } from "./defined.ts";
-import { Needs, ProblemNotice } from "./states.tsx";
+import { callApi, Problem } from "./api.ts";
+import { omitUndefined } from "./omit-undefined.ts";
+import { consumeSignInResult, restoreReturnUrl } from "./sign-in-return.ts";
+import { ErrorAlert, ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
-interface ArrivalProps {
+interface SignInReturnStepProps {
   readonly entered: (session: SessionView) => void;
-  /** Content for the case that the service signed no user in. */
+  /** Shown if the service did not sign anyone in. */
   readonly children: ReactNode;
 }
 
-/** Asks for the session that a service has proven. */
-export function ArrivalStep({ entered, children }: ArrivalProps) {
+/** Exchanges the proof from a single sign-on service for a session. */
+export function SignInReturnStep({ entered, children }: SignInReturnStepProps) {
   const { say } = useWords();
-  const [arrival] = useState(() => {
-    const arrived = takeArrival();
-    restoreWanted();
-    return arrived;
+  const [result] = useState(() => {
+    const consumed = consumeSignInResult();
+    restoreReturnUrl();
+    return consumed;
   });
-  const proof = arrival?.proof;
-  const enter = (code?: string) =>
-    ask("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...defined({ code }) } });
-  const { mutate, error } = useMutation({ mutationFn: () => enter(), onSuccess: entered });
+  const proof = result?.proof;
+  const openSession = (code?: string) =>
+    callApi("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...omitUndefined({ code }) } });
+  const { mutate, error } = useMutation({ mutationFn: () => openSession(), onSuccess: entered });
   const begin = useEffectEvent(() => {
     if (proof !== undefined) mutate();
   });
   useEffect(() => begin(), []);
   if (error instanceof Problem && error.code === "second-factor-needed")
-    return <CodeStep send={enter} entered={entered} />;
+    return <CodeStep send={openSession} entered={entered} />;
   if (proof !== undefined && !error)
     return (
       <Center mih={240}>
@@ -41,7 +41,9 @@ export function ArrivalStep({ entered, children }: ArrivalProps) {
     );
   return (
     <Stack>
-      {arrival?.refusal && <Needs role="alert">{say(arrival.refusal as "refused.sign-in-over")}</Needs>}
+      {result?.refusal && (
+        <ErrorAlert role="alert">{say(result.refusal as "refused.sign-in-over")}</ErrorAlert>
+      )}
       <ProblemNotice error={error} />
       {children}
     </Stack>
@@ -53,7 +55,7 @@ interface CodeProps {
   readonly entered: (session: SessionView) => void;
 }
 
-/** Form for the code of a second factor; a refused code is cleared. */
+/** Form for the second-factor code. A refused code is cleared. */
 export function CodeStep({ send, entered }: CodeProps) {
   const { say } = useWords();
   const [code, setCode] = useState("");

@@ -1,4 +1,4 @@
-// The form that opens a page.
+// The sign-in page of the portal and the console.
 import {
   Alert,
   Button,
@@ -15,42 +15,44 @@ import { IconCircleCheck, IconDoorExit } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { ask, Problem } from "./api.ts";
+import { callApi, Problem } from "./api.ts";
 import { HelpLink } from "./help.tsx";
-import { lazyComponent } from "./lazy-component.tsx";
 import { LanguageChoice } from "./language-choice.tsx";
-import { Mark } from "./mark.tsx";
+import { lazyComponent } from "./lazy-component.tsx";
+import { Logo } from "./logo.tsx";
 import { ProblemNotice } from "./states.tsx";
 import { TrustLink } from "./trust-link.tsx";
 import { useWords } from "./words.tsx";
 
-const ArrivalStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) => file.ArrivalStep));
+const SignInReturnStep = lazyComponent(() =>
+  import("./sign-in-steps.tsx").then((file) => file.SignInReturnStep),
+);
 const CodeStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) => file.CodeStep));
-const SignInServices = lazyComponent(() =>
-  import("./sign-in-services.tsx").then((file) => file.SignInServices),
+const SignInServiceButtons = lazyComponent(() =>
+  import("./sign-in-services.tsx").then((file) => file.SignInServiceButtons),
 );
-const WithoutAccount = lazyComponent(() =>
-  import("./without-account.tsx").then((file) => file.WithoutAccount),
-);
-const Register = lazyComponent(() => import("./register.tsx").then((file) => file.Register));
+const PublicLinks = lazyComponent(() => import("./without-account.tsx").then((file) => file.PublicLinks));
+const Registration = lazyComponent(() => import("./register.tsx").then((file) => file.Registration));
 
 interface Props {
   readonly entered: (session: SessionView) => void;
-  /** Reason for the form. */
+  /** Notice that explains why the user must sign in. */
   readonly why?: string | undefined;
-  /** Page that waits behind the form, and its user. */
+  /**
+   * Set when a session has expired: the login of its user, and a function that discards their hidden page.
+   */
   readonly ended?: { readonly login: string; readonly leave: () => void };
 }
 
-export function SignIn({ entered, why, ended }: Props) {
+export function SignInPage({ entered, why, ended }: Props) {
   const { say } = useWords();
-  const [isArrival] = useState(() => location.hash.startsWith("#sign-in="));
-  const form = <Form entered={entered} login={ended?.login ?? ""} />;
+  const [isReturning] = useState(() => location.hash.startsWith("#sign-in="));
+  const form = <SignInForm entered={entered} login={ended?.login ?? ""} />;
   return (
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
         <Group c="teal" gap="sm" justify="center">
-          <Mark size={40} />
+          <Logo size={40} />
           <Title order={1} c="var(--mantine-color-text)">
             Quoin
           </Title>
@@ -67,10 +69,10 @@ export function SignIn({ entered, why, ended }: Props) {
           </Alert>
         )}
         <Card bg="var(--quoin-card)" shadow="sm" p="lg">
-          {isArrival ? <ArrivalStep entered={entered}>{form}</ArrivalStep> : form}
+          {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
         </Card>
-        {!ended && <Register entered={entered} />}
-        {!ended && !location.pathname.startsWith("/admin") && <WithoutAccount />}
+        {!ended && <Registration entered={entered} />}
+        {!ended && !location.pathname.startsWith("/admin") && <PublicLinks />}
         {ended && (
           <Button variant="subtle" color="gray" onClick={ended.leave}>
             {say("sign-in.other")}
@@ -89,27 +91,27 @@ export function SignIn({ entered, why, ended }: Props) {
 const needsCode = (error: unknown): boolean =>
   error instanceof Problem && error.code === "second-factor-needed";
 
-function Form({
+function SignInForm({
   entered,
-  login: known,
+  login: initialLogin,
 }: {
   readonly entered: (session: SessionView) => void;
   readonly login: string;
 }) {
   const { say } = useWords();
-  const [login, setLogin] = useState(known);
+  const [login, setLogin] = useState(initialLogin);
   const [password, setPassword] = useState("");
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/session", { body: { login, password } }),
+    mutationFn: () => callApi("POST /api/v1/session", { body: { login, password } }),
     onSuccess: entered,
-    onError: (refused) => {
-      if (!needsCode(refused)) setPassword("");
+    onError: (signInError) => {
+      if (!needsCode(signInError)) setPassword("");
     },
   });
   if (needsCode(error))
     return (
       <CodeStep
-        send={(code) => ask("POST /api/v1/session", { body: { login, password, code } })}
+        send={(code) => callApi("POST /api/v1/session", { body: { login, password, code } })}
         entered={entered}
       />
     );
@@ -134,7 +136,7 @@ function Form({
           size="md"
           required
           withAsterisk={false}
-          autoFocus={known === ""}
+          autoFocus={initialLogin === ""}
         />
         <PasswordInput
           label={say("sign-in.password")}
@@ -152,7 +154,7 @@ function Form({
         <Text size="sm" c="dimmed">
           {say("sign-in.hint")}
         </Text>
-        <SignInServices />
+        <SignInServiceButtons />
       </Stack>
     </form>
   );

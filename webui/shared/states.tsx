@@ -1,4 +1,4 @@
-// States of a page while it waits for the box, and when the box does not answer.
+// Shared status components: loading spinner, unreachable notice, error alerts and status badges.
 import { Alert, Badge, Button, Center, Loader, Stack } from "@mantine/core";
 import {
   IconAlertTriangle,
@@ -9,12 +9,12 @@ import {
   IconPlugConnectedX,
 } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
-import { OutOfReach, Problem } from "./api.ts";
+import { Problem, UnreachableError } from "./api.ts";
 import { type Tone, toneColor } from "./theme.ts";
 import { useWords } from "./words.tsx";
 
-/** Spinner for a page that waits for its first answer. */
-export function Opening() {
+/** Spinner for a page that is waiting for its first data. */
+export function PageSpinner() {
   const { say } = useWords();
   return (
     <Center mih="60dvh">
@@ -23,14 +23,16 @@ export function Opening() {
   );
 }
 
-const againMs = 3_000;
+const retryMs = 3_000;
 
-/** The box does not answer: what was typed stays, and the page asks again by itself. */
-export function Lost({ again }: { readonly again: () => void }) {
+/**
+ * Notice that the box is unreachable. It retries automatically, without a reload that would lose typed input.
+ */
+export function UnreachableNotice({ again }: { readonly again: () => void }) {
   const { say } = useWords();
-  const ask = useEffectEvent(again);
+  const retry = useEffectEvent(again);
   useEffect(() => {
-    const timer = setInterval(() => ask(), againMs);
+    const timer = setInterval(() => retry(), retryMs);
     return () => clearInterval(timer);
   }, []);
   return (
@@ -47,21 +49,21 @@ export function Lost({ again }: { readonly again: () => void }) {
   );
 }
 
-/** Refusal of the box, in its own words. */
+/** Shows an error: the box's own message for a refusal, or a generic one otherwise. */
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
   if (error === null || error === undefined) return null;
   const sentence =
     error instanceof Problem
       ? error.message
-      : error instanceof OutOfReach
+      : error instanceof UnreachableError
         ? say("page.lost.hint")
         : say("page.bug");
-  return <Needs role="alert">{sentence}</Needs>;
+  return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
 }
 
-/** Sentence about what keeps a user from going on: a state has room for a word or two. */
-export function Needs({ role, children }: { readonly role?: "alert"; readonly children: ReactNode }) {
+/** Red alert for a problem that blocks the user and is too long for a status badge. */
+export function ErrorAlert({ role, children }: { readonly role?: "alert"; readonly children: ReactNode }) {
   return (
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role={role ?? "note"}>
       {children}
@@ -78,8 +80,8 @@ export const toneIcons: Readonly<Record<Tone, typeof IconHelpCircle>> = {
   unknown: IconHelpCircle,
 };
 
-/** A state: colour, icon and word, never colour alone. */
-export function State({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
+/** Status badge. It always has an icon and a label, so it never relies on colour alone. */
+export function StatusBadge({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
   const Icon = toneIcons[tone];
   return (
     <Badge
@@ -104,8 +106,8 @@ const printerTones: Readonly<Record<string, Tone>> = {
   unreachable: "cutoff",
 };
 /**
- * Returns the tone of a printer's state.
- * `uri`: its address, where it is at hand: the state of a printer that is only counted says nothing.
+ * Returns the colour tone of a printer's state. Pass the `uri` if known, because the state of a printer that
+ * is only counted is meaningless.
  */
 export const toneOfPrinter = (state: string, uri?: string): Tone =>
   (uri?.startsWith("counted:") ? undefined : printerTones[state]) ?? "unknown";

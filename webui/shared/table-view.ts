@@ -1,63 +1,68 @@
-// View of a list, kept in the address: filter, order, hidden columns.
-import type { Language } from "../../daemon/words/index.ts";
+// Keeps a table's filter, sort order and hidden columns in the URL.
+
 import { useSearchParams } from "wouter";
+import type { Language } from "../../daemon/words/index.ts";
 
 export interface Sort {
   readonly key: string;
   readonly down: boolean;
 }
 
-export interface View {
+export interface TableView {
   readonly filter: string;
   readonly sort: Sort | undefined;
-  /** Keys of the hidden columns; undefined: the user has not chosen any. */
+  /** Keys of the hidden columns, or undefined if the user has not chosen, so the defaults apply. */
   readonly hidden: readonly string[] | undefined;
   readonly setFilter: (filter: string) => void;
   readonly sortBy: (key: string) => void;
   readonly hide: (keys: readonly string[]) => void;
 }
 
-/** Once down, once up, then as the box gave it. */
-const next = (now: Sort | undefined, key: string): Sort | undefined =>
-  now?.key !== key ? { key, down: false } : now.down ? undefined : { key, down: true };
+/** Cycles a column's sort: ascending, descending, then the box's original order. */
+const nextSort = (current: Sort | undefined, key: string): Sort | undefined =>
+  current?.key !== key ? { key, down: false } : current.down ? undefined : { key, down: true };
 
-/** Value in the address for "no column is hidden". */
-const nothing = "-";
+/** URL value that means "no column is hidden". */
+const noneHidden = "-";
 
-/** Reads a list's filter, order and hidden columns from the address, and returns them with their setters. */
-export function useView(): View {
+/**
+ * Reads a table's filter, sort order and hidden columns from the URL, and returns them with their setters.
+ */
+export function useTableView(): TableView {
   const [search, setSearch] = useSearchParams();
-  const set = (name: string, value: string): void =>
+  const setParam = (name: string, value: string): void =>
     setSearch(
-      (before) => {
-        const after = new URLSearchParams(before);
-        if (value === "") after.delete(name);
-        else after.set(name, value);
-        return after;
+      (previous) => {
+        const params = new URLSearchParams(previous);
+        if (value === "") params.delete(name);
+        else params.set(name, value);
+        return params;
       },
       { replace: true },
     );
   const hidden = search.get("hide");
-  const sorted = search.get("sort") ?? "";
-  const sort = sorted === "" ? undefined : { key: sorted.replace(/^-/, ""), down: sorted.startsWith("-") };
+  const sortParam = search.get("sort") ?? "";
+  const sort =
+    sortParam === "" ? undefined : { key: sortParam.replace(/^-/, ""), down: sortParam.startsWith("-") };
   return {
     filter: search.get("q") ?? "",
     sort,
     hidden: hidden === null ? undefined : hidden.split(","),
-    setFilter: (filter) => set("q", filter),
+    setFilter: (filter) => setParam("q", filter),
     sortBy: (key) => {
-      const wanted = next(sort, key);
-      set("sort", wanted ? `${wanted.down ? "-" : ""}${wanted.key}` : "");
+      const newSort = nextSort(sort, key);
+      setParam("sort", newSort ? `${newSort.down ? "-" : ""}${newSort.key}` : "");
     },
-    hide: (keys) => set("hide", keys.join(",") || nothing),
+    hide: (keys) => setParam("hide", keys.join(",") || noneHidden),
   };
 }
 
-/** "Salle 9" before "Salle 10", é beside e. */
+/** Cached collators, which sort "Salle 9" before "Salle 10" and é next to e. */
 const collators = new Map<Language, Intl.Collator>();
-/** Returns the cached collator of a language: numbers sort by value, case and accents do not count. */
+/** Returns a language's collator, which sorts numbers by value and ignores case and accents. */
 export function collatorOf(language: Language): Intl.Collator {
-  const made = collators.get(language) ?? new Intl.Collator(language, { numeric: true, sensitivity: "base" });
-  collators.set(language, made);
-  return made;
+  const collator =
+    collators.get(language) ?? new Intl.Collator(language, { numeric: true, sensitivity: "base" });
+  collators.set(language, collator);
+  return collator;
 }

@@ -1,4 +1,5 @@
-// Table of every list in the console: filter, sort, columns to choose, CSV, and on a phone a card for each row. Its view is in the address.
+// The table behind every console list, with filter, sorting, column choice, CSV export and a card layout on
+// phones. Its view state is in the URL.
 import {
   ActionIcon,
   Button,
@@ -18,29 +19,34 @@ import { useMediaQuery } from "@mantine/hooks";
 import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
-import { type Cell, csvOf } from "./csv.ts";
-import { download } from "./download.ts";
-import { Empty } from "./empty.tsx";
+import { foldForSearch } from "../../daemon/words/index.ts";
+import { type Cell, toCsv } from "./csv.ts";
+import { downloadCsv } from "./download.ts";
+import { EmptyState } from "./empty.tsx";
 import classes from "./table.module.css";
-import { plain } from "../../daemon/words/index.ts";
-import { collatorOf, useView, type View } from "./table-view.ts";
+import { collatorOf, type TableView, useTableView } from "./table-view.ts";
 import { useWords } from "./words.tsx";
 
 export interface Column<Row> {
   readonly key: string;
   readonly head: string;
-  /** Text of the cell: filtered by, sorted by and written to the file unless the others say otherwise. */
+  /**
+   * The cell's text. It is used for filtering, and for display, sorting and export unless `show`, `sort` or
+   * `cell` is given.
+   */
   readonly text: (row: Row) => string;
   readonly show?: (row: Row) => ReactNode;
   readonly sort?: (row: Row) => string | number;
   readonly cell?: (row: Row) => Cell;
   readonly figures?: true;
   readonly strong?: true;
-  /** Holds a button for each row: its head is read to people who cannot see it, and no file has it. */
+  /** Marks a column of buttons. Its header is for screen readers only, and it is left out of the CSV. */
   readonly act?: true;
-  /** Marks a column that is hidden until the user chooses it; files have it. */
+  /** Marks a column that is hidden until the user enables it. The CSV still includes it. */
   readonly seldom?: true;
-  /** Marks a column that is `seldom` on a small screen, where it would push others beyond the edge. */
+  /**
+   * Marks a column that is hidden by default on small screens only, where it would push others out of view.
+   */
   readonly spare?: true;
 }
 
@@ -52,10 +58,10 @@ export interface Selection {
 }
 
 export interface TableProps<Row> {
-  /** Name of the list, for screen readers and for its file. */
+  /** Name of the table, for screen readers and as the CSV's file name. */
   readonly name: string;
   readonly columns: readonly Column<Row>[];
-  /** Absent while they are not known yet. */
+  /** Undefined while the rows are loading. */
   readonly rows: readonly Row[] | undefined;
   readonly keyOf: (row: Row) => string;
   /** Says whether a row needs attention: such rows come first on a phone. */
@@ -63,45 +69,51 @@ export interface TableProps<Row> {
   readonly empty: { readonly title: string; readonly hint: ReactNode };
   readonly tools?: ReactNode;
   readonly selection?: Selection;
-  /** The box filters and sorts, and there may be more rows than are here. `total`: how many fit. */
+  /**
+   * Set this if the box filters, sorts and pages the rows. `all` fetches every row, `more` the next page, and
+   * `total` counts the matches.
+   */
   readonly partial?: {
     readonly all: () => Promise<readonly Row[]>;
     readonly more?: (() => void) | undefined;
     readonly total?: number | undefined;
   };
-  /** Total number, where the box hands out only a part: the rest is reached by searching. */
+  /** Total number of rows, if the box returned only some. The user finds the rest by searching. */
   readonly total?: number | undefined;
 }
 
-/** Drawn at once; the rest when asked. */
-const atOnce = 200;
+/** Number of rows rendered at first, and added by each "more" click. */
+const pageSize = 200;
 
-/** Table with its tools. It filters and sorts the rows itself, unless they are `partial`: then it shows them as given. */
+/** Table with its toolbar. It filters and sorts the rows itself unless `partial` is set. */
 export function DataTable<Row>(props: TableProps<Row>) {
   const { name, rows, keyOf, isUrgent, empty, selection, partial } = props;
-  const columns = useFitted(props.columns);
+  const columns = useResponsiveColumns(props.columns);
   const { say, language } = useWords();
-  const view = useView();
-  const [most, setMost] = useState(atOnce);
-  const shownColumns = useMemo(() => columnsShown(columns, rows, view.hidden), [columns, rows, view.hidden]);
+  const view = useTableView();
+  const [limit, setLimit] = useState(pageSize);
+  const shownColumns = useMemo(
+    () => listVisibleColumns(columns, rows, view.hidden),
+    [columns, rows, view.hidden],
+  );
   const found = useMemo(
-    () => (partial ? rows : arranged(rows, columns, view, language)),
+    () => (partial ? rows : filterAndSort(rows, columns, view, language)),
     [partial, rows, columns, view, language],
   );
-  const more = partial
+  const showMore = partial
     ? partial.more
-    : found && found.length > most
-      ? () => setMost(most + atOnce)
+    : found && found.length > limit
+      ? () => setLimit(limit + pageSize)
       : undefined;
   return (
     <Stack gap="sm">
-      <Tools {...props} columns={columns} view={view} found={found ?? []} />
+      <Toolbar {...props} columns={columns} view={view} found={found ?? []} />
       {found === undefined && <Skeleton h={220} />}
       {found?.length === 0 &&
         (view.filter === "" ? (
-          <Empty title={empty.title}>{empty.hint}</Empty>
+          <EmptyState title={empty.title}>{empty.hint}</EmptyState>
         ) : (
-          <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>
+          <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>
         ))}
       {found !== undefined && found.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
@@ -112,10 +124,10 @@ export function DataTable<Row>(props: TableProps<Row>) {
             verticalSpacing={8}
             horizontalSpacing="clamp(6px, 0.7vw, 12px)"
           >
-            <Heads columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
+            <HeaderRow columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
             <Table.Tbody>
-              {(partial ? found : found.slice(0, most)).map((row) => (
-                <Line
+              {(partial ? found : found.slice(0, limit)).map((row) => (
+                <TableRow
                   key={keyOf(row)}
                   row={row}
                   selection={selection}
@@ -128,15 +140,15 @@ export function DataTable<Row>(props: TableProps<Row>) {
           </Table>
         </section>
       )}
-      <Count
-        shown={partial ? found?.length : Math.min(found?.length ?? 0, most)}
+      <RowCount
+        shown={partial ? found?.length : Math.min(found?.length ?? 0, limit)}
         found={partial ? partial.total : found?.length}
       />
       {!partial && rows !== undefined && (props.total ?? 0) > rows.length && (
         <Text role="status">{say("table.capped", { n: rows.length, total: props.total ?? 0 })}</Text>
       )}
-      {more && (
-        <Button variant="default" onClick={more} style={{ alignSelf: "center" }}>
+      {showMore && (
+        <Button variant="default" onClick={showMore} style={{ alignSelf: "center" }}>
           {say("page.more")}
         </Button>
       )}
@@ -144,11 +156,11 @@ export function DataTable<Row>(props: TableProps<Row>) {
   );
 }
 
-/** Too wide for a phone's cards, too narrow for all columns. */
+/** Screens too wide for the phone's card layout but too narrow for all columns. */
 const smallScreen = "(min-width: 701px) and (max-width: 900px)";
 
-/** Returns the columns, the spare ones as seldom on a small screen. */
-function useFitted<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
+/** Marks the `spare` columns as `seldom` (hidden by default) on a small screen. */
+function useResponsiveColumns<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
   const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
   return useMemo(
     () => columns.map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)),
@@ -156,23 +168,31 @@ function useFitted<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[]
   );
 }
 
-const hiddenOf = <Row,>(columns: readonly Column<Row>[], hidden: View["hidden"]): readonly string[] =>
-  hidden ?? columns.flatMap(({ key, seldom }) => (seldom ? [key] : []));
+const hiddenKeysOf = <Row,>(
+  columns: readonly Column<Row>[],
+  hidden: TableView["hidden"],
+): readonly string[] => hidden ?? columns.flatMap(({ key, seldom }) => (seldom ? [key] : []));
 
-/** Chosen columns that say something of any row. */
-function columnsShown<Row>(
+/** Returns the columns that are not hidden and have a value in at least one row. */
+function listVisibleColumns<Row>(
   columns: readonly Column<Row>[],
   rows: readonly Row[] | undefined,
-  hidden: View["hidden"],
+  hidden: TableView["hidden"],
 ): Column<Row>[] {
-  const without = hiddenOf(columns, hidden);
-  const isTold = ({ act, text }: Column<Row>, place: number): boolean =>
-    place === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
-  return columns.filter((column, place) => !without.includes(column.key) && isTold(column, place));
+  const hiddenKeys = hiddenKeysOf(columns, hidden);
+  const hasContent = ({ act, text }: Column<Row>, index: number): boolean =>
+    index === 0 || act === true || !rows?.length || rows.some((row) => text(row) !== "");
+  return columns.filter((column, index) => !hiddenKeys.includes(column.key) && hasContent(column, index));
 }
 
-/** Number of rows on the page, where that is not all. */
-function Count({ shown, found }: { readonly shown: number | undefined; readonly found: number | undefined }) {
+/** Shows "n of total" if not all rows are on the page. */
+function RowCount({
+  shown,
+  found,
+}: {
+  readonly shown: number | undefined;
+  readonly found: number | undefined;
+}) {
   const { say } = useWords();
   if (shown === undefined || found === undefined || found <= shown) return null;
   return (
@@ -182,33 +202,35 @@ function Count({ shown, found }: { readonly shown: number | undefined; readonly 
   );
 }
 
-function arranged<Row>(
+function filterAndSort<Row>(
   rows: readonly Row[] | undefined,
   columns: readonly Column<Row>[],
-  { filter, sort }: View,
+  { filter, sort }: TableView,
   language: Parameters<typeof collatorOf>[0],
 ): readonly Row[] | undefined {
-  const words = plain(filter)
+  const words = foldForSearch(filter)
     .split(" ")
     .filter((word) => word !== "");
-  const kept = rows?.filter((row) => {
+  const matching = rows?.filter((row) => {
     if (words.length === 0) return true;
-    const line = plain(columns.map(({ text }) => text(row)).join(" "));
+    const line = foldForSearch(columns.map(({ text }) => text(row)).join(" "));
     return words.every((word) => line.includes(word));
   });
-  const by = columns.find(({ key }) => key === sort?.key);
-  if (!by || !sort || !kept) return kept;
-  const value = by.sort ?? by.text;
+  const sortColumn = columns.find(({ key }) => key === sort?.key);
+  if (!sortColumn || !sort || !matching) return matching;
+  const value = sortColumn.sort ?? sortColumn.text;
   const { compare } = collatorOf(language);
-  const way = sort.down ? -1 : 1;
-  return kept.toSorted((a, b) => {
+  const direction = sort.down ? -1 : 1;
+  return matching.toSorted((a, b) => {
     const x = value(a);
     const y = value(b);
-    return way * (typeof x === "number" && typeof y === "number" ? x - y : compare(String(x), String(y)));
+    return (
+      direction * (typeof x === "number" && typeof y === "number" ? x - y : compare(String(x), String(y)))
+    );
   });
 }
 
-function Tools<Row>({
+function Toolbar<Row>({
   name,
   columns,
   rows,
@@ -216,13 +238,13 @@ function Tools<Row>({
   tools,
   partial,
   view,
-}: TableProps<Row> & { readonly view: View; readonly found: readonly Row[] }) {
+}: TableProps<Row> & { readonly view: TableView; readonly found: readonly Row[] }) {
   const { say, language } = useWords();
-  const write = async (): Promise<void> => {
+  const exportCsv = async (): Promise<void> => {
     const all = partial ? await partial.all() : found;
-    const written = columns.filter(({ act, key }) => !act && !view.hidden?.includes(key));
-    const lines = all.map((row) => written.map(({ cell, text }) => (cell ?? text)(row)));
-    download(`${name}.csv`, csvOf(language, [written.map(({ head }) => head), ...lines]));
+    const exportedColumns = columns.filter(({ act, key }) => !act && !view.hidden?.includes(key));
+    const lines = all.map((row) => exportedColumns.map(({ cell, text }) => (cell ?? text)(row)));
+    downloadCsv(`${name}.csv`, toCsv(language, [exportedColumns.map(({ head }) => head), ...lines]));
   };
   return (
     <Group gap="xs" className={classes.tools}>
@@ -235,14 +257,14 @@ function Tools<Row>({
         onChange={(event) => view.setFilter(event.currentTarget.value)}
         type="search"
       />
-      <Columns columns={columns} view={view} />
+      <ColumnMenu columns={columns} view={view} />
       <Tooltip label={say("table.csv")}>
         <ActionIcon
           variant="default"
           size={36}
           aria-label={say("table.csv")}
           disabled={!rows?.length}
-          onClick={() => void write()}
+          onClick={() => void exportCsv()}
         >
           <IconDownload size={18} aria-hidden />
         </ActionIcon>
@@ -252,10 +274,16 @@ function Tools<Row>({
   );
 }
 
-function Columns<Row>({ columns, view }: { readonly columns: readonly Column<Row>[]; readonly view: View }) {
+function ColumnMenu<Row>({
+  columns,
+  view,
+}: {
+  readonly columns: readonly Column<Row>[];
+  readonly view: TableView;
+}) {
   const { say } = useWords();
   const [first] = columns;
-  const without = hiddenOf(columns, view.hidden);
+  const hiddenKeys = hiddenKeysOf(columns, view.hidden);
   return (
     <Menu closeOnItemClick={false} position="bottom-end">
       <Menu.Target>
@@ -269,7 +297,7 @@ function Columns<Row>({ columns, view }: { readonly columns: readonly Column<Row
         {columns
           .filter(({ key }) => key !== first?.key)
           .map(({ key, head }) => {
-            const hidden = without.includes(key);
+            const hidden = hiddenKeys.includes(key);
             return (
               <Menu.Item
                 key={key}
@@ -277,7 +305,7 @@ function Columns<Row>({ columns, view }: { readonly columns: readonly Column<Row
                 aria-checked={!hidden}
                 leftSection={<Checkbox.Indicator checked={!hidden} size="xs" />}
                 onClick={() =>
-                  view.hide(hidden ? without.filter((other) => other !== key) : [...without, key])
+                  view.hide(hidden ? hiddenKeys.filter((other) => other !== key) : [...hiddenKeys, key])
                 }
               >
                 {head}
@@ -289,16 +317,16 @@ function Columns<Row>({ columns, view }: { readonly columns: readonly Column<Row
   );
 }
 
-interface HeadsProps<Row> {
+interface HeaderRowProps<Row> {
   readonly columns: readonly Column<Row>[];
-  readonly view: View;
+  readonly view: TableView;
   readonly keys: readonly string[];
   readonly selection: Selection | undefined;
 }
 
-function Heads<Row>({ columns, view, keys, selection }: HeadsProps<Row>) {
+function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>) {
   const { say } = useWords();
-  const all = selection !== undefined && keys.every((key) => selection.selected.has(key));
+  const areAllSelected = selection !== undefined && keys.every((key) => selection.selected.has(key));
   return (
     <Table.Thead>
       <Table.Tr>
@@ -306,9 +334,9 @@ function Heads<Row>({ columns, view, keys, selection }: HeadsProps<Row>) {
           <Table.Th w={40}>
             <Checkbox
               aria-label={say("table.all")}
-              checked={all}
-              indeterminate={!all && selection.selected.size > 0}
-              onChange={() => selection.select(new Set(all ? [] : keys))}
+              checked={areAllSelected}
+              indeterminate={!areAllSelected && selection.selected.size > 0}
+              onChange={() => selection.select(new Set(areAllSelected ? [] : keys))}
             />
           </Table.Th>
         )}
@@ -335,7 +363,7 @@ function Heads<Row>({ columns, view, keys, selection }: HeadsProps<Row>) {
   );
 }
 
-interface LineProps<Row> {
+interface TableRowProps<Row> {
   readonly row: Row;
   readonly of: string;
   readonly columns: readonly Column<Row>[];
@@ -343,15 +371,16 @@ interface LineProps<Row> {
   readonly isUrgent: boolean;
 }
 
-function Line<Row>({ row, of, columns, selection, isUrgent }: LineProps<Row>) {
+function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<Row>) {
   const selected = selection?.selected.has(of) ?? false;
   const toggle = (): void => {
-    const after = new Set(selection?.selected);
-    if (!after.delete(of)) after.add(of);
-    selection?.select(after);
+    const nextSelection = new Set(selection?.selected);
+    if (!nextSelection.delete(of)) nextSelection.add(of);
+    selection?.select(nextSelection);
   };
-  const changed = useChanged(row, columns);
-  // Elements of their own: fifty rows of the library's components take as long to draw as the rest of the page.
+  const changed = useChangeHighlight(row, columns);
+  // Use plain elements, because fifty rows of Mantine components take as long to render as the rest of the
+  // page.
   return (
     <tr
       className={classes.row}
@@ -372,7 +401,7 @@ function Line<Row>({ row, of, columns, selection, isUrgent }: LineProps<Row>) {
           </label>
         </td>
       )}
-      {columns.map(({ key, head, text, show, figures, strong, act }, place) => (
+      {columns.map(({ key, head, text, show, figures, strong, act }, index) => (
         <td
           key={key}
           data-head={act ? undefined : head}
@@ -380,27 +409,30 @@ function Line<Row>({ row, of, columns, selection, isUrgent }: LineProps<Row>) {
             figures ? classes.figures : "",
             strong ? classes.strong : "",
             act ? classes.act : "",
-            place === 0 ? classes.first : "",
+            index === 0 ? classes.first : "",
           ].join(" ")}
         >
-          {show ? show(row) : <Said>{text(row)}</Said>}
+          {show ? show(row) : <CellText>{text(row)}</CellText>}
         </td>
       ))}
     </tr>
   );
 }
 
-/** Turns each time what the row says is another thing: the style shows it for a moment. Another language or column is no change. */
-function useChanged<Row>(row: Row, columns: readonly Column<Row>[]): "once" | "again" | undefined {
-  const [seen, see] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
-  if (seen.row === row) return seen.turn;
-  const saysOther = columns.some(({ text }) => text(row) !== text(seen.row));
-  const turn = saysOther ? (seen.turn === "once" ? "again" : "once") : seen.turn;
-  see({ row, ...(turn ? { turn } : {}) });
+/**
+ * Returns a value that alternates whenever the row's text changes, which restarts its CSS highlight. Changing
+ * the language or columns does not count.
+ */
+function useChangeHighlight<Row>(row: Row, columns: readonly Column<Row>[]): "once" | "again" | undefined {
+  const [previous, setPrevious] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
+  if (previous.row === row) return previous.turn;
+  const hasChanged = columns.some(({ text }) => text(row) !== text(previous.row));
+  const turn = hasChanged ? (previous.turn === "once" ? "again" : "once") : previous.turn;
+  setPrevious({ row, ...(turn ? { turn } : {}) });
   return turn;
 }
 
-/** Link to the page of what a row tells of. */
+/** Link from a row to its record's page. */
 export function RowLink({
   to,
   quiet,
@@ -417,8 +449,8 @@ export function RowLink({
   );
 }
 
-/** Nothing is nothing, not an empty line. Two lines of a long one are enough to know it by. */
-function Said({ children }: { readonly children: string }) {
+/** Text of a cell, clamped to two lines. An empty text renders nothing rather than a blank line. */
+function CellText({ children }: { readonly children: string }) {
   return children === "" ? null : (
     <p className={classes.said} dir="auto">
       {children}

@@ -1,4 +1,4 @@
-// Theme of every page, light and dark: ink on paper, one accent, five states.
+// Mantine theme for all pages, light and dark, with one accent colour and the status colours.
 import { createTheme, type MantineColorsTuple } from "@mantine/core";
 
 const teal: MantineColorsTuple = [
@@ -14,7 +14,7 @@ const teal: MantineColorsTuple = [
   "#074843",
 ];
 
-/** Blue-black on warm white; the dark page is the same at night. */
+/** Blue-black shades: the text colour of the light theme and the backgrounds of the dark one. */
 const ink: MantineColorsTuple = [
   "#e6e9ee",
   "#c3c9d3",
@@ -43,7 +43,10 @@ export const theme = createTheme({
   shadows: { xs: "none", sm: "0 1px 3px rgb(21 27 39 / 12%)", md: "0 1px 3px rgb(21 27 39 / 12%)" },
 });
 
-/** Printers, boxes, devices, jobs: the same everywhere, each with its icon and its word. `held` is the usual wait of a job: no warning. */
+/**
+ * Status tones for printers, boxes, devices and jobs, each with its own icon. `held` is a job's normal wait,
+ * so it is not a warning.
+ */
 export type Tone = "ready" | "held" | "waiting" | "needs" | "cutoff" | "unknown";
 export const toneColor: Readonly<Record<Tone, string>> = {
   ready: "green",

@@ -1,13 +1,14 @@
-// Link for users whose browser warned: shown where the box signs for itself.
+// Link to the certificate instructions for users whose browser showed a warning. It appears only if the box's
+// certificate is self-issued.
 import { Anchor, Center } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "./api.ts";
+import { callApi } from "./api.ts";
 import { useWords } from "./words.tsx";
 
 export function TrustLink() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["trust"], queryFn: () => ask("GET /api/v1/trust") });
-  // Its place is kept: what is around it does not move when the answer comes.
+  const { data } = useQuery({ queryKey: ["trust"], queryFn: () => callApi("GET /api/v1/trust") });
+  // Reserve the link's height, so that the layout does not shift when the response arrives.
   return (
     <Center mih={24}>
       {data?.source === "own" && data.https !== undefined && (

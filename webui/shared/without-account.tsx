@@ -1,12 +1,13 @@
-// Ways to the pages that need no account: adding a printer, and printing as a visitor, where the settings open that.
+// Links to the pages that need no account: adding a printer and, if the settings allow it, printing as a
+// visitor.
 import { Anchor, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "./api.ts";
+import { callApi } from "./api.ts";
 import { useWords } from "./words.tsx";
 
-export function WithoutAccount() {
+export function PublicLinks() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["visits"], queryFn: () => ask("GET /api/v1/visits") });
+  const { data } = useQuery({ queryKey: ["visits"], queryFn: () => callApi("GET /api/v1/visits") });
   return (
     <Stack align="center" gap="xs">
       {data?.open && <Anchor href="/guest">{say("visit.title")}</Anchor>}

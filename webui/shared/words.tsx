@@ -1,4 +1,5 @@
-// Language of a page: the daemon's own catalogues, so that a page and the box never say one thing in two ways.
+// Translations and formatters for the pages. They use the daemon's own catalogues, so a page and the box
+// always use the same wording.
 import {
   createContext,
   type ReactNode,
@@ -9,8 +10,8 @@ import {
   useRef,
   useState,
 } from "react";
-import { type AwayBox, awayText } from "../../daemon/words/away.ts";
-import { formatCount, formatDate, formatWhen, formatMoment, formatMoney } from "../../daemon/words/format.ts";
+import { type AwayBox, unreachableBoxText } from "../../daemon/words/away.ts";
+import { formatCount, formatDate, formatMoment, formatMoney, formatWhen } from "../../daemon/words/format.ts";
 import {
   type Key,
   type Language,
@@ -19,58 +20,69 @@ import {
   say,
   type Values,
 } from "../../daemon/words/index.ts";
-import { askIn } from "./api.ts";
-import { learn } from "./catalogues.ts";
-import { beginAnew } from "./anew.ts";
+import { setRequestLanguage } from "./api.ts";
+import { extendCatalogue } from "./catalogues.ts";
+import { reloadIfReachable } from "./reload.ts";
 
 export interface Words {
   readonly language: Language;
   readonly choose: (language: Language) => void;
-  /** Lends a language for one visit, on a page that many people use; undefined: the page's own again. Not kept. */
+  /**
+   * Switches the language temporarily, without saving it, for one session on a shared screen. Pass undefined
+   * to switch back.
+   */
   readonly lend: (language: Language | undefined) => void;
   readonly say: <K extends Key>(key: K, ...values: Values<K>) => string;
-  /** Ten-thousandths of the unit, as the reader writes money. */
+  /** Formats an amount given in ten-thousandths of the currency unit. */
   readonly money: (amount: number) => string;
-  /** The code of the currency of every amount. */
+  /** The site's currency code, such as EUR. */
   readonly currency: string;
   readonly count: (n: number) => string;
   readonly date: (at: number) => string;
-  /** Without its seconds. */
+  /** Formats a date and time without seconds. */
   readonly when: (at: number) => string;
-  /** Without its year and seconds. */
+  /** Formats a date and time without the year and seconds. */
   readonly moment: (at: number) => string;
-  /** Text about a job whose document is out of reach. */
+  /** Describes a job whose document is on an unreachable box. */
   readonly away: (away: AwayBox) => string;
-  /** Name of a printer that people read. */
+  /** Returns a printer's display title, or its name if it has none. */
   readonly printerName: (printer: string) => string;
 }
 
-type FromSite = "money" | "currency" | "date" | "when" | "moment" | "away" | "printerName";
+type SiteDependentKeys = "money" | "currency" | "date" | "when" | "moment" | "away" | "printerName";
 
-const Context = createContext<Omit<Words, FromSite> | undefined>(undefined);
+const WordsContext = createContext<Omit<Words, SiteDependentKeys> | undefined>(undefined);
 /** Currency of every amount on the page. */
-export const Currency = createContext("EUR");
-/** Time zone of every time on the page: the site's own; undefined before the box has sent it. */
-export const Zone = createContext<string | undefined>(undefined);
-/** Names of printers that people read, by those of their addresses. */
-export const PrinterTitles = createContext<Readonly<Record<string, string>>>({});
-const kept = "quoin-language";
+export const CurrencyContext = createContext("EUR");
+/** The site's time zone, used for every time on the page. It is undefined until the box has sent it. */
+export const TimeZoneContext = createContext<string | undefined>(undefined);
+/** Display titles of the printers, by printer name. */
+export const PrinterTitlesContext = createContext<Readonly<Record<string, string>>>({});
+const storageKey = "quoin-language";
 
-type Part = () => Promise<{ readonly words: object }>;
-/** Sentences of a face's first view, and its other ones (webui/catalogue-parts.ts). */
-export type Catalogues = Readonly<Record<Language, { readonly first: Part; readonly rest: Part }>>;
+type CatalogueLoader = () => Promise<{ readonly words: object }>;
+/**
+ * Loaders per language: `first` for the texts of an app's first view, `rest` for the others (see
+ * webui/catalogue-parts.ts).
+ */
+export type Catalogues = Readonly<
+  Record<Language, { readonly first: CatalogueLoader; readonly rest: CatalogueLoader }>
+>;
 
-/** Fetches a part of a catalogue; false: it could not be had now. */
-export const learnPart = (language: Language, part: Part): Promise<boolean> =>
+/** Loads one part of a catalogue. Returns false if the download failed. */
+export const loadCataloguePart = (language: Language, part: CatalogueLoader): Promise<boolean> =>
   part().then(
-    ({ words }) => learn(language, words),
+    ({ words }) => extendCatalogue(language, words),
     () => false,
   );
 
-/** Returns the language that a page begins with: the one chosen on this device, else the browser's. */
-export const firstLanguage = (): Language => languageOf(localStorage.getItem(kept) ?? navigator.language);
+/** Returns the initial language: the one saved on this device, else the browser's. */
+export const getInitialLanguage = (): Language =>
+  languageOf(localStorage.getItem(storageKey) ?? navigator.language);
 
-/** Provider for {@link useWords}: keeps the page's language, and loads a catalogue before it switches to it. */
+/**
+ * Provider for {@link useWords}: keeps the page's language, and loads a catalogue before it switches to it.
+ */
 export function WordsProvider({
   catalogues,
   children,
@@ -78,44 +90,44 @@ export function WordsProvider({
   readonly catalogues: Catalogues;
   readonly children: ReactNode;
 }) {
-  const [own, setOwn] = useState(firstLanguage);
-  const [lent, setLent] = useState<Language | undefined>();
-  const language = lent ?? own;
-  askIn(language);
+  const [savedLanguage, setSavedLanguage] = useState(getInitialLanguage);
+  const [temporaryLanguage, setTemporaryLanguage] = useState<Language | undefined>();
+  const language = temporaryLanguage ?? savedLanguage;
+  setRequestLanguage(language);
   useEffect(() => {
     document.documentElement.lang = language;
   }, [language]);
-  // Number of the last choice of a language: of two in quick succession the later one counts, whichever loads first.
-  const turn = useRef(0);
-  const once = useCallback(
-    async (wanted: Language, speak: () => void): Promise<void> => {
-      turn.current += 1;
-      const mine = turn.current;
-      const { first, rest } = catalogues[wanted];
-      const known = await Promise.all([learnPart(wanted, first), learnPart(wanted, rest)]);
-      if (known.includes(false)) await beginAnew();
-      else if (mine === turn.current) speak();
+  // Counts language changes, so that the latest of two quick changes wins whichever catalogue loads first.
+  const latestRequest = useRef(0);
+  const loadThenApply = useCallback(
+    async (target: Language, apply: () => void): Promise<void> => {
+      latestRequest.current += 1;
+      const thisRequest = latestRequest.current;
+      const { first, rest } = catalogues[target];
+      const results = await Promise.all([loadCataloguePart(target, first), loadCataloguePart(target, rest)]);
+      if (results.includes(false)) await reloadIfReachable();
+      else if (thisRequest === latestRequest.current) apply();
     },
     [catalogues],
   );
-  // Stable for the life of the page: components need not follow every change of language.
+  // This callback is stable, so effects that use it do not rerun when the language changes.
   const choose = useCallback(
-    (wanted: Language) => {
-      localStorage.setItem(kept, wanted);
-      void once(wanted, () => setOwn(wanted));
+    (target: Language) => {
+      localStorage.setItem(storageKey, target);
+      void loadThenApply(target, () => setSavedLanguage(target));
     },
-    [once],
+    [loadThenApply],
   );
   const lend = useCallback(
-    (wanted: Language | undefined) => {
-      if (wanted !== undefined) return void once(wanted, () => setLent(wanted));
-      turn.current += 1;
-      setLent(undefined);
+    (target: Language | undefined) => {
+      if (target !== undefined) return void loadThenApply(target, () => setTemporaryLanguage(target));
+      latestRequest.current += 1;
+      setTemporaryLanguage(undefined);
     },
-    [once],
+    [loadThenApply],
   );
   const words = useMemo(
-    (): Omit<Words, FromSite> => ({
+    (): Omit<Words, SiteDependentKeys> => ({
       language,
       choose,
       lend,
@@ -124,18 +136,21 @@ export function WordsProvider({
     }),
     [language, choose, lend],
   );
-  return <Context value={words}>{children}</Context>;
+  return <WordsContext value={words}>{children}</WordsContext>;
 }
 
-/** The place's own zone; undefined before the box has said it. */
-export const useZone = (): string | undefined => useContext(Zone);
+/** Returns the site's time zone, or undefined until the box has sent it. */
+export const useZone = (): string | undefined => useContext(TimeZoneContext);
 
-/** Returns the sentences and formats of the page's language, with the box's currency, time zone and printer titles. */
+/**
+ * Returns the translations and formatters for the page's language, using the site's currency, time zone and
+ * printer titles.
+ */
 export function useWords(): Words {
-  const words = useContext(Context);
-  const currency = useContext(Currency);
-  const zone = useContext(Zone);
-  const titles = useContext(PrinterTitles);
+  const words = useContext(WordsContext);
+  const currency = useContext(CurrencyContext);
+  const zone = useContext(TimeZoneContext);
+  const titles = useContext(PrinterTitlesContext);
   if (!words) throw new Error("no words around");
   return useMemo(
     () => ({
@@ -145,7 +160,7 @@ export function useWords(): Words {
       date: (at) => formatDate(words.language, at, zone),
       when: (at) => formatWhen(words.language, at, zone),
       moment: (at) => formatMoment(words.language, at, zone),
-      away: (away) => awayText(words.language, away, zone),
+      away: (away) => unreachableBoxText(words.language, away, zone),
       printerName: (printer) => titles[printer] ?? printer,
     }),
     [words, currency, zone, titles],

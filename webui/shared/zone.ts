@@ -1,36 +1,39 @@
-// Days and minutes by the clock of the site, whatever zone the browser is in.
-import { defined } from "./defined.ts";
+// Date and time helpers that work in the site's time zone, whatever the browser's is.
+import { omitUndefined } from "./omit-undefined.ts";
 import { dayMs } from "./time-units.ts";
 
 /**
- * Time in ms since 1970 of `2026-11-26` (its beginning) or `2026-11-26T14:30` by the clock of a zone (IANA; undefined: the browser's own).
- * A time that comes twice is the first; one that the clock leaves out is as long after the change. undefined: it is no time.
+ * Converts a local `2026-11-26` (midnight) or `2026-11-26T14:30` in an IANA zone (default: the browser's) to
+ * ms since 1970; undefined if it is invalid. At a clock change, a repeated time gives its first occurrence
+ * and a skipped time is moved forward by the gap.
  */
-export function momentIn(zone: string | undefined, local: string): number | undefined {
+export function parseLocalTime(zone: string | undefined, local: string): number | undefined {
   const wall = Date.parse(`${local.includes("T") ? local : `${local}T00:00`}Z`);
   if (Number.isNaN(wall)) return undefined;
-  const [before = 0, after = 0] = [wall - dayMs, wall + dayMs].map((at) => aheadOf(zone, at));
-  const found = [wall - before, wall - after].filter((at) => at + aheadOf(zone, at) === wall);
-  return found.length > 0 ? Math.min(...found) : wall - before;
+  const [offsetBefore = 0, offsetAfter = 0] = [wall - dayMs, wall + dayMs].map((at) => utcOffsetOf(zone, at));
+  const candidates = [wall - offsetBefore, wall - offsetAfter].filter(
+    (at) => at + utcOffsetOf(zone, at) === wall,
+  );
+  return candidates.length > 0 ? Math.min(...candidates) : wall - offsetBefore;
 }
 
-/** Beginning of the following day there. */
-export function dayAfter(zone: string | undefined, day: string): number | undefined {
+/** Returns the start of the day after `day` in the zone, in ms since 1970. */
+export function startOfNextDay(zone: string | undefined, day: string): number | undefined {
   const at = Date.parse(`${day}T00:00Z`);
-  return Number.isNaN(at) ? undefined : momentIn(zone, new Date(at + dayMs).toISOString().slice(0, 10));
+  return Number.isNaN(at) ? undefined : parseLocalTime(zone, new Date(at + dayMs).toISOString().slice(0, 10));
 }
 
-/** Next Monday there, as `2026-11-30`; on a Monday the one a week later. */
+/** Returns the next Monday in the zone, as `2026-11-30`. On a Monday it is the one a week later. */
 export function nextMonday(zone: string | undefined, now: number): string {
-  const today = new Date(now + aheadOf(zone, now));
+  const today = new Date(now + utcOffsetOf(zone, now));
   const days = (8 - today.getUTCDay()) % 7 || 7;
   return new Date(today.getTime() + days * dayMs).toISOString().slice(0, 10);
 }
 
-/** ms by which the zone's clock is ahead of UTC. */
-function aheadOf(timeZone: string | undefined, at: number): number {
+/** Returns the zone's offset from UTC at a given time, in ms. */
+function utcOffsetOf(timeZone: string | undefined, at: number): number {
   const format = new Intl.DateTimeFormat("en-CA", {
-    ...defined({ timeZone }),
+    ...omitUndefined({ timeZone }),
     hourCycle: "h23",
     year: "numeric",
     month: "2-digit",
@@ -44,6 +47,6 @@ function aheadOf(timeZone: string | undefined, at: number): number {
   return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(at / 1000) * 1000;
 }
 
-/** Wall clock of a zone as a `datetime-local` field has it: `2026-11-26T14:30`. */
-export const wallClock = (zone: string | undefined, at: number): string =>
-  new Date(at + aheadOf(zone, at)).toISOString().slice(0, 16);
+/** Formats a time in the zone as the value of a `datetime-local` field: `2026-11-26T14:30`. */
+export const formatLocalTime = (zone: string | undefined, at: number): string =>
+  new Date(at + utcOffsetOf(zone, at)).toISOString().slice(0, 16);

@@ -1,27 +1,29 @@
-// Base of the simulated payment providers, for the demonstration and for tests: a server, a page with a button for each end, and notifications
-// that a test sends as often, as late and as wrong as it likes.
+// The shared base of the simulated payment providers used by the demo and tests: an HTTP server, a checkout
+// page, and notifications that tests can repeat, delay or corrupt.
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { defined } from "../../domain/defined.ts";
 
-/** `pending`: a debit that the bank has yet to confirm. `purged`: the provider has forgotten the payment. */
+/**
+ * "pending" is a debit that the bank has yet to confirm. "purged" means the provider has deleted the payment.
+ */
 export type PaymentEnd = "paid" | "refused" | "canceled" | "pending" | "expired" | "purged";
 
 export interface SimulatedRefund {
   readonly cents: number;
-  /** In the provider's own words. */
+  /** The status, in the provider's own vocabulary. */
   status: string;
 }
 
 export interface SimulatedDispute extends SimulatedRefund {
-  /** Part of a lost dispute that came back. */
+  /** The part of a lost dispute's amount that was returned to the merchant. */
   reinstated?: number;
 }
 
 export interface ProviderPayment {
   readonly reference: string;
-  /** The shop's own id of it. */
+  /** The merchant's own id for the payment. */
   readonly order: string;
   /** Amount in the provider's unit of the currency; a test may change it. */
   cents: number;
@@ -31,21 +33,21 @@ export interface ProviderPayment {
   readonly asked: Readonly<Record<string, string>>;
   end?: PaymentEnd;
   mode?: "test" | "live";
-  /** Cards that were refused before the end. */
+  /** How many card attempts were declined before the final outcome. */
   refusedAttempts?: number;
-  /** Short for one refund that succeeded. */
+  /** Shorthand for a single successful refund of this amount. */
   refunded?: number;
   refunds?: SimulatedRefund[];
   disputes?: SimulatedDispute[];
 }
 
-/** All refunds of a payment. `succeeded`: the provider's word for the one in `refunded`. */
+/** All refunds of a payment. `succeeded` is the provider's status name, used for the `refunded` shorthand. */
 export const refundsOf = (
   { refunded, refunds = [] }: ProviderPayment,
   succeeded: string,
 ): readonly SimulatedRefund[] => (refunded ? [{ cents: refunded, status: succeeded }, ...refunds] : refunds);
 
-/** Request with which the provider tells of a payment. */
+/** The HTTP request with which the provider notifies the merchant about a payment. */
 export interface SentNotification {
   readonly method: "POST" | "GET";
   readonly query?: string;
@@ -53,7 +55,7 @@ export interface SentNotification {
   readonly body?: string;
 }
 
-export interface Answer {
+export interface ProviderResponse {
   readonly status?: number;
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -63,13 +65,15 @@ export interface Answer {
 export interface ProviderServer extends AsyncDisposable {
   readonly address: string;
   readonly payments: ProviderPayment[];
-  /** Requests that came, with their bodies. */
+  /** The requests received so far. */
   readonly requests: { readonly path: string; readonly body: string }[];
-  /** Answers nothing but 503 while it is set. */
+  /** While true, every request gets a 503. */
   away: boolean;
-  /** Changes each answer of the API, for faults and for words that the provider may add one day. */
-  alter?: (answer: Answer, path: string) => Answer;
-  /** The provider's clock, ms since 1970. Absent: ends of pages are not checked. */
+  /** Rewrites each API response, to simulate faults or values that the provider may add in future. */
+  alter?: (handle: ProviderResponse, path: string) => ProviderResponse;
+  /**
+   * The provider's clock in ms since 1970. If absent, the expiry times of checkout pages are not validated.
+   */
   now?: () => number;
 }
 
@@ -78,37 +82,37 @@ export type ProviderHandler = (
   url: URL,
   body: string,
   server: ProviderServer,
-) => Answer | undefined;
+) => ProviderResponse | undefined;
 
 /** Reads the whole body of a request as text. */
-export const textOf = async (request: IncomingMessage): Promise<string> => {
+export const readBodyText = async (request: IncomingMessage): Promise<string> => {
   const chunks: Buffer[] = [];
   for await (const chunk of request) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks).toString();
 };
 
 /**
- * Starts a simulated provider. `ended`: hears of each payment that a payer ended at its page.
- * `host`: where it listens; absent: for this machine alone.
+ * Starts a simulated provider on `host` (localhost by default). `onEnded` is called whenever a payer pays or
+ * cancels on the checkout page.
  */
 export async function startProvider(
-  answer: ProviderHandler,
-  ended: (payment: ProviderPayment) => Promise<void>,
+  handle: ProviderHandler,
+  onEnded: (payment: ProviderPayment) => Promise<void>,
   host = "127.0.0.1",
 ): Promise<ProviderServer> {
   const http = createServer(async (request, response) => {
-    const body = await textOf(request);
+    const body = await readBodyText(request);
     const url = new URL(request.url ?? "/", "http://provider");
     server.requests.push({ path: url.pathname, body });
-    const paid = server.payments.find(
+    const payment = server.payments.find(
       ({ reference }) => url.pathname === `/pay/${reference}` || url.searchParams.get("idop") === reference,
     );
     if (server.away) return void response.writeHead(503).end();
-    if (paid && request.method === "GET")
-      return void response.writeHead(200, { "content-type": "text/html" }).end(pageOf(paid));
-    if (paid && url.searchParams.get("idop") !== null) return void (await finish(paid, body, response));
-    if (paid && url.pathname.startsWith("/pay/")) return void (await finish(paid, body, response));
-    const plain = answer(request, url, body, server) ?? { status: 404, body: "" };
+    if (payment && request.method === "GET")
+      return void response.writeHead(200, { "content-type": "text/html" }).end(renderCheckoutPage(payment));
+    if (payment && url.searchParams.get("idop") !== null) return void (await finish(payment, body, response));
+    if (payment && url.pathname.startsWith("/pay/")) return void (await finish(payment, body, response));
+    const plain = handle(request, url, body, server) ?? { status: 404, body: "" };
     const {
       status = 200,
       type = "application/json",
@@ -118,13 +122,13 @@ export async function startProvider(
     response.writeHead(status, { "content-type": type, ...headers }).end(text);
   });
   const finish = async (
-    paid: ProviderPayment,
+    payment: ProviderPayment,
     body: string,
     response: import("node:http").ServerResponse,
   ): Promise<void> => {
-    paid.end = (new URLSearchParams(body).get("end") ?? "paid") as PaymentEnd;
-    await ended(paid);
-    response.writeHead(303, { location: paid.back }).end();
+    payment.end = (new URLSearchParams(body).get("end") ?? "paid") as PaymentEnd;
+    await onEnded(payment);
+    response.writeHead(303, { location: payment.back }).end();
   };
   http.listen(0, host);
   await once(http, "listening");
@@ -142,7 +146,10 @@ export async function startProvider(
   return server;
 }
 
-const pageOf = ({ cents, order }: ProviderPayment): string => `<!doctype html><title>Payment page</title>
+const renderCheckoutPage = ({
+  cents,
+  order,
+}: ProviderPayment): string => `<!doctype html><title>Payment page</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <style>body{font:18px system-ui;max-width:22em;margin:3em auto;padding:0 1em;text-align:center}
 button{font:inherit;padding:.7em 1.5em;margin:.3em;min-height:48px}</style>
@@ -150,8 +157,8 @@ button{font:inherit;padding:.7em 1.5em;margin:.3em;min-height:48px}</style>
 <h1>${(cents / 100).toFixed(2)} €</h1><p>${order.replaceAll(/[^\w-]/g, "")}</p>
 <form method="post"><button name="end" value="paid">Pay</button><button name="end" value="canceled">Cancel</button></form>`;
 
-/** Sends a notification to an address, and answers the status. */
-export async function deliver(
+/** Sends a notification to a URL and returns the HTTP status. */
+export async function deliverNotification(
   to: string,
   { method, query = "", headers, body }: SentNotification,
 ): Promise<number> {

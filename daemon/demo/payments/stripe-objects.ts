@@ -1,5 +1,6 @@
-// Objects of the simulated Stripe. Fields and their values follow the types of Stripe's library (npm `stripe` 23.4.0, generated from
-// stripe/openapi for the API version `2026-12-16.endive`), and support.stripe.com on disputes that are partly won.
+// Objects of the simulated Stripe. Fields and their values follow the types of Stripe's library (npm `stripe`
+// 23.4.0, generated from stripe/openapi for the API version `2026-12-16.endive`), and support.stripe.com on
+// disputes that are partly won.
 import { type ProviderPayment, refundsOf, type SimulatedDispute } from "./provider-server.ts";
 
 export type StripeObject = Readonly<Record<string, unknown>>;
@@ -30,13 +31,16 @@ const commonFields = ({ currency, mode }: ProviderPayment): StripeObject => ({
   livemode: mode !== "test",
 });
 
-/** Paths of `expand` below one field; undefined: the field stays an id. */
+/** Returns the `expand` paths below a field, or undefined if the field is not expanded and stays an id. */
 function expansionsBelow(expand: readonly string[], field: string): readonly string[] | undefined {
   const paths = expand.filter((path) => path === field || path.startsWith(`${field}.`));
   return paths.length > 0 ? paths.map((path) => path.slice(field.length + 1)) : undefined;
 }
 
-/** A debit completes the session before the bank has answered, so `complete` and `unpaid` go together, also after its failure. */
+/**
+ * Builds a Checkout Session. A bank debit completes the session before the bank responds, so it can be both
+ * `complete` and `unpaid`, even after the debit fails.
+ */
 export function sessionObject(
   payment: ProviderPayment,
   address: string,
@@ -44,7 +48,7 @@ export function sessionObject(
 ): StripeObject {
   const { end, reference, asked } = payment;
   const isComplete = end === "paid" || end === "pending" || end === "refused";
-  // A payer who leaves by the page's arrow does not end the session.
+  // A payer who leaves with the page's back arrow does not end the session.
   const status = isComplete ? "complete" : end === "expired" ? "expired" : "open";
   const below = expansionsBelow(expand, "payment_intent");
   const intent = below ? intentObject(payment, below) : stripeId("pi", payment);
@@ -83,7 +87,10 @@ export function intentObject(payment: ProviderPayment, expand: readonly string[]
   };
 }
 
-/** A dispute leaves `amount_refunded` as it is, and `disputed` stays after it is won. */
+/**
+ * Builds a Charge. A dispute does not change `amount_refunded`, and `disputed` stays true after the dispute
+ * is won.
+ */
 export function chargeObject(payment: ProviderPayment, expand: readonly string[] = []): StripeObject {
   const { end, cents, disputes = [] } = payment;
   const refunded = refundsOf(payment, "succeeded")
@@ -112,7 +119,7 @@ const partOfCharge = (payment: ProviderPayment): StripeObject => ({
   payment_intent: stripeId("pi", payment),
 });
 
-/** Newest first, as all of Stripe's lists. */
+/** A payment's refunds, newest first like all Stripe lists. */
 export const refundObjects = (payment: ProviderPayment): readonly StripeObject[] =>
   refundsOf(payment, "succeeded")
     .map(({ cents, status }, i) => ({
@@ -132,7 +139,7 @@ export const disputeObjects = (payment: ProviderPayment): readonly StripeObject[
       ...commonFields(payment),
       ...partOfCharge(payment),
       amount: dispute.cents,
-      balance_transactions: movementsOf(dispute, payment.currency),
+      balance_transactions: balanceTransactionsOf(dispute, payment.currency),
       reason: "fraudulent",
       status: dispute.status,
     }))
@@ -140,13 +147,15 @@ export const disputeObjects = (payment: ProviderPayment): readonly StripeObject[
 
 const disputeFee = 2_000;
 
-/** An inquiry moves no money. The fee stands beside the amount, not in it. */
-function movementsOf(
+/**
+ * The balance transactions of a dispute. An inquiry moves no money, and the fee is separate from the amount.
+ */
+function balanceTransactionsOf(
   { cents, status, reinstated = 0 }: SimulatedDispute,
   currency: string,
 ): readonly StripeObject[] {
   if (status.startsWith("warning_") || status === "prevented") return [];
-  const back = status === "won" ? cents : reinstated;
+  const returnedCents = status === "won" ? cents : reinstated;
   const movement = (amount: number, fee: number): StripeObject => ({
     object: "balance_transaction",
     amount,
@@ -154,5 +163,5 @@ function movementsOf(
     fee,
     net: amount - fee,
   });
-  return [movement(-cents, disputeFee), ...(back > 0 ? [movement(back, 0)] : [])];
+  return [movement(-cents, disputeFee), ...(returnedCents > 0 ? [movement(returnedCents, 0)] : [])];
 }

@@ -1,11 +1,12 @@
-// Simulated Stripe Checkout, for the demonstration and for tests. Routes, parameters, errors and signatures follow Stripe's library (npm
-// `stripe` 23.4.0, generated from stripe/openapi); units and least amounts follow docs.stripe.com/currencies. Its objects: stripe-objects.ts.
+// A simulated Stripe Checkout for the demo and tests. Routes, parameters, errors and signatures follow
+// Stripe's library (npm `stripe` 23.4.0, generated from stripe/openapi); units and minimum amounts follow
+// docs.stripe.com/currencies. Its objects are in stripe-objects.ts.
 import { createHmac } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { systemClock } from "../../runtime/clock.ts";
 import {
-  type Answer,
   type ProviderPayment,
+  type ProviderResponse,
   type ProviderServer,
   type SentNotification,
   startProvider,
@@ -16,17 +17,17 @@ import {
   hasIntent,
   intentObject,
   refundObjects,
-  sessionObject,
   type StripeObject,
+  sessionObject,
   stripeId,
   stripeList,
 } from "./stripe-objects.ts";
 
 export const stripeKey = "sk_live_simulated0for0the0demonstration";
-export const stripeEndpoint = "whsec_simulated0for0the0demonstration";
+export const stripeWebhookSecret = "whsec_simulated0for0the0demonstration";
 
 interface EventOptions {
-  /** Absent: the event of the payment's end. */
+  /** The event type. Defaults to the one that matches the payment's outcome. */
   readonly type?: string;
   readonly cents?: number;
   readonly secret?: string;
@@ -35,7 +36,7 @@ interface EventOptions {
 }
 
 interface StripeAccount {
-  /** Webhook endpoints of the dashboard. */
+  /** The webhook endpoints configured in the Stripe dashboard. */
   readonly endpoints: {
     readonly url: string;
     readonly enabled_events: readonly string[];
@@ -43,25 +44,31 @@ interface StripeAccount {
   }[];
   /** Paths that a restricted key may not read. */
   readonly forbidden: string[];
-  /** Header `Stripe-Version` of each request. */
+  /** The `Stripe-Version` header of each request received. */
   readonly versions: (string | undefined)[];
 }
 
 export interface StripeServer extends ProviderServer, StripeAccount {
-  /** Signed event about a payment as it is now; one about a refund or a dispute holds the newest. */
+  /**
+   * Builds a signed event for the payment's current state. A refund or dispute event contains the newest one.
+   */
   event(payment: ProviderPayment, options?: EventOptions): SentNotification;
 }
 
-const json = (value: StripeObject, status = 200): Answer => ({ status, body: JSON.stringify(value) });
-const failure = (status: number, message: string, code?: string): Answer =>
+const json = (value: StripeObject, status = 200): ProviderResponse => ({
+  status,
+  body: JSON.stringify(value),
+});
+const failure = (status: number, message: string, code?: string): ProviderResponse =>
   json({ error: { type: "invalid_request_error", message, code } }, status);
-const missing = (id: string): Answer => failure(404, `No such object: '${id}'`, "resource_missing");
+const notFound = (id: string): ProviderResponse =>
+  failure(404, `No such object: '${id}'`, "resource_missing");
 
 const price = "line_items[0][price_data]";
 const sessionParameters =
   /^(adaptive_pricing\[enabled\]|cancel_url|client_reference_id|customer_email|expires_at|locale|mode|submit_type|success_url|metadata\[\w+\]|payment_intent_data\[(description\]|metadata\]\[\w+\])|line_items\[0\]\[(quantity\]|price_data\]\[(currency|unit_amount|product_data\]\[name)\]))$/;
-/** In the unit of the API. */
-const leastAmounts: Readonly<Record<string, number>> = {
+/** The minimum charge per currency, in the API's smallest unit. */
+const minAmounts: Readonly<Record<string, number>> = {
   eur: 50,
   usd: 50,
   chf: 50,
@@ -71,8 +78,8 @@ const leastAmounts: Readonly<Record<string, number>> = {
   jpy: 50,
   sek: 300,
 };
-/** Amounts of these currencies end in zeros. */
-const steps: Readonly<Record<string, number>> = {
+/** Amounts in these currencies must be a multiple of the given number. */
+const amountMultiples: Readonly<Record<string, number>> = {
   isk: 100,
   ugx: 100,
   bhd: 10,
@@ -82,7 +89,10 @@ const steps: Readonly<Record<string, number>> = {
   tnd: 10,
 };
 
-function checkSession(form: Readonly<Record<string, string>>, now: number | undefined): Answer | undefined {
+function checkSession(
+  form: Readonly<Record<string, string>>,
+  now: number | undefined,
+): ProviderResponse | undefined {
   const unknown = Object.keys(form).find((name) => !sessionParameters.test(name));
   if (unknown) return failure(400, `Received unknown parameter: ${unknown}`, "parameter_unknown");
   const absent = ["mode", "success_url", `${price}[currency]`, `${price}[product_data][name]`].find(
@@ -91,9 +101,9 @@ function checkSession(form: Readonly<Record<string, string>>, now: number | unde
   if (absent) return failure(400, `Missing required param: ${absent}.`, "parameter_missing");
   const currency = form[`${price}[currency]`] ?? "";
   const amount = Number(form[`${price}[unit_amount]`]);
-  if (!Number.isInteger(amount / (steps[currency] ?? 1)))
+  if (!Number.isInteger(amount / (amountMultiples[currency] ?? 1)))
     return failure(400, "Invalid amount", "parameter_invalid_integer");
-  if (amount < (leastAmounts[currency] ?? 1))
+  if (amount < (minAmounts[currency] ?? 1))
     return failure(400, "The total amount is too small.", "amount_too_small");
   if (!/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(form["customer_email"] ?? "a@b.c"))
     return failure(400, "Invalid email address", "email_invalid");
@@ -104,12 +114,12 @@ function checkSession(form: Readonly<Record<string, string>>, now: number | unde
     : undefined;
 }
 
-/** Answers the requests of the API, without a socket. */
+/** Handles Stripe API requests in memory, without a socket. */
 export class StripeApi implements StripeAccount {
   readonly endpoints: StripeAccount["endpoints"] = [];
   readonly forbidden: string[] = [];
   readonly versions: (string | undefined)[] = [];
-  readonly #answersByKey = new Map<string, Answer>();
+  readonly #answersByKey = new Map<string, ProviderResponse>();
   #sessions = 0;
 
   answer(
@@ -117,7 +127,7 @@ export class StripeApi implements StripeAccount {
     url: URL,
     body: string,
     server: ProviderServer,
-  ): Answer {
+  ): ProviderResponse {
     const key = request.headers.authorization?.replace(/^Bearer /, "") ?? "";
     if (key !== stripeKey)
       return failure(401, `Invalid API Key provided: ${key.slice(0, 8)}****${key.slice(-4)}`);
@@ -131,20 +141,20 @@ export class StripeApi implements StripeAccount {
     return answer;
   }
 
-  #write(path: string, body: string, server: ProviderServer): Answer {
+  #write(path: string, body: string, server: ProviderServer): ProviderResponse {
     if (path === "/v1/checkout/sessions")
       return this.#createSession(Object.fromEntries(new URLSearchParams(body)), server);
     const payment = server.payments.find(
       ({ reference }) => path === `/v1/checkout/sessions/${reference}/expire`,
     );
-    if (!payment) return missing(path);
+    if (!payment) return notFound(path);
     if (sessionObject(payment, server.address)["status"] !== "open")
       return failure(400, "Only open Checkout Sessions can be expired.");
     payment.end = "expired";
     return json(sessionObject(payment, server.address));
   }
 
-  #createSession(form: Readonly<Record<string, string>>, server: ProviderServer): Answer {
+  #createSession(form: Readonly<Record<string, string>>, server: ProviderServer): ProviderResponse {
     const refused = checkSession(form, server.now?.());
     if (refused) return refused;
     this.#sessions += 1;
@@ -160,9 +170,9 @@ export class StripeApi implements StripeAccount {
     return json(sessionObject(payment, server.address));
   }
 
-  #read({ pathname, searchParams }: URL, { payments, address }: ProviderServer): Answer {
+  #read({ pathname, searchParams }: URL, { payments, address }: ProviderServer): ProviderResponse {
     const expand = [...searchParams].filter(([name]) => /^expand\[\d*\]$/.test(name)).map(([, path]) => path);
-    const list = (data: readonly StripeObject[]): Answer =>
+    const list = (data: readonly StripeObject[]): ProviderResponse =>
       json(stripeList(data, Number(searchParams.get("limit") ?? 10)));
     const matches = (name: string, id: string): boolean => (searchParams.get(name) ?? id) === id;
     const chosen = payments.filter(
@@ -195,11 +205,11 @@ export class StripeApi implements StripeAccount {
         return json(intentObject(payment, expand));
       if (pathname === `/v1/charges/${stripeId("ch", payment)}`) return json(chargeObject(payment, expand));
     }
-    return missing(pathname.split("/").at(-1) ?? "");
+    return notFound(pathname.split("/").at(-1) ?? "");
   }
 }
 
-const eventsOfEnds: Readonly<Record<string, string>> = {
+const eventTypeByOutcome: Readonly<Record<string, string>> = {
   paid: "checkout.session.completed",
   pending: "checkout.session.completed",
   refused: "checkout.session.async_payment_failed",
@@ -218,16 +228,16 @@ function objectOfEvent(type: string, payment: ProviderPayment, address: string):
   );
 }
 
-/** Makes the signed event about a payment as it is now. */
+/** Builds a signed event for the payment's current state. */
 export function signEvent(
   payment: ProviderPayment,
   server: ProviderServer,
   options: EventOptions,
 ): SentNotification {
   const {
-    type = eventsOfEnds[payment.end ?? ""] ?? "checkout.session.completed",
+    type = eventTypeByOutcome[payment.end ?? ""] ?? "checkout.session.completed",
     cents = payment.cents,
-    secret = stripeEndpoint,
+    secret = stripeWebhookSecret,
   } = options;
   const created = Math.floor((options.at ?? server.now?.() ?? systemClock.now()) / 1_000);
   const data = { object: objectOfEvent(type, { ...payment, cents }, server.address) };
@@ -251,7 +261,10 @@ export function signEvent(
   };
 }
 
-/** Starts a simulated Stripe. `notify` gets the event of each payment that a payer ends at its page; `host`: where it listens. */
+/**
+ * Starts a simulated Stripe on `host`. `notify` receives the event whenever a payer completes the checkout
+ * page.
+ */
 export async function startStripe(
   notify?: (event: SentNotification) => Promise<unknown>,
   host?: string,
@@ -260,7 +273,7 @@ export async function startStripe(
   const server: ProviderServer = await startProvider(
     (...request) => api.answer(...request),
     async (payment) => {
-      if (eventsOfEnds[payment.end ?? ""]) await notify?.(signEvent(payment, server, {}));
+      if (eventTypeByOutcome[payment.end ?? ""]) await notify?.(signEvent(payment, server, {}));
     },
     host,
   );

@@ -1,25 +1,29 @@
-// Writes a box, or a whole cluster, to one file: every key as of one revision, the ledger, and the keys that give cards and codes their
-// meaning; signed by their authority and sealed under a passphrase. Documents are not in it: they stay in the boxes that took them.
+// Backs up a box or a whole cluster to one signed, passphrase-encrypted file: the state at one revision, the
+// ledger, and the secret keys needed to recognise cards and codes. Documents are not included; they stay on
+// the boxes that received them.
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Books } from "../../books/index.ts";
-import { authorityOfCluster } from "../../boxes/identity-files.ts";
-import { isKept } from "../network/index.ts";
+import type { BackupSnapshot, JournalPosition } from "../../boxes/backup-moment.ts";
+import { clusterCaFiles } from "../../boxes/identity-files.ts";
+import { recoveryKeyPath } from "../../domain/backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
-import { ownName as settingsName } from "../../settings.ts";
-import { type Authority, fingerprintOf, signatureOf } from "./authority.ts";
-import { saltBytes, seal } from "./seal.ts";
-import type { JournalPosition, Moment } from "../../boxes/backup-moment.ts";
-import { keyBeside } from "../../domain/backup.ts";
+import { ownSettingsFileName } from "../../settings.ts";
+import { isCertificateFile } from "../network/index.ts";
+import { type Authority, fingerprintOf, signBackupHash } from "./authority.ts";
+import { saltBytes, sealBackup } from "./seal.ts";
 
-/** Raised when older versions would misread the lines. 1: neither signed nor sealed. */
+/**
+ * The file format version. Increase it when older versions would misread the file. Format 1 was neither
+ * signed nor encrypted.
+ */
 export const backupFormat = 2;
 
-/** The first line: the box of the backup. Absent in the first format. */
+/** The first line of a backup, which says which box made it and when. The oldest backups lack it. */
 export interface BackupHead {
   readonly quoin: "backup";
   readonly format: number;
@@ -28,13 +32,13 @@ export interface BackupHead {
   readonly box: string;
   readonly name: string;
   readonly version: string;
-  /** Certificate of its signer, in PEM. Absent in format 1. */
+  /** The signer's certificate in PEM. Absent in format 1. */
   readonly authority?: string;
 }
 
 export interface BackupParts {
   readonly data: string;
-  readonly moment: () => Promise<Moment | Refusal>;
+  readonly moment: () => Promise<BackupSnapshot | Refusal>;
   readonly books: Pick<Books, "dump">;
   readonly made: () => Omit<BackupHead, "quoin" | "format" | "authority">;
   readonly authority: () => Promise<Authority>;
@@ -43,16 +47,20 @@ export interface BackupParts {
 
 export interface BackupResult {
   readonly bytes: number;
-  /** Fingerprint of its signer. */
+  /** Fingerprint of the certificate that signed the backup. */
   readonly authority: string;
-  /** The file that holds its recovery key, where no passphrase was chosen. */
+  /** Path of the recovery key file, if no passphrase was given. */
   readonly key?: string;
   readonly journals: readonly JournalPosition[];
 }
 
 /** The line that begins a section of a backup. */
-export const sectionHead = (section: "identity" | "state" | "books"): string => JSON.stringify({ section });
-/** The last line says that nothing was cut off; `sha256` is of every line before it, each with its newline. */
+export const formatSectionHeader = (section: "identity" | "state" | "books"): string =>
+  JSON.stringify({ section });
+/**
+ * The last line of a backup, which shows that the file is not truncated. `sha256` covers all earlier lines
+ * including their newlines.
+ */
 export interface BackupEnd {
   readonly section: "end";
   readonly rows: number;
@@ -63,53 +71,61 @@ export interface BackupEnd {
 export const isEndOfBackup = (line: string): boolean => line.startsWith('{"section":"end"');
 
 /**
- * Names of the files that make up a box's identity: its id, its console's settings, the keys for cards, codes and PINs, and its authorities
- * and certificates, so that devices go on trusting it. The key of the spool is not among them: a backup opens no document.
+ * Says whether a file is part of a box's identity: its id, console settings, keys for cards, codes and PINs,
+ * and the authorities and certificates that devices trust. The spool key is excluded so that a backup cannot
+ * decrypt documents.
  */
-export const isIdentity = (name: string): boolean =>
+export const isIdentityFile = (name: string): boolean =>
   name === "box.json" ||
-  name === settingsName ||
+  name === ownSettingsFileName ||
   /^secrets\/((card|code)-index-\d+|pepper)\.key$/.test(name) ||
-  isKept(name) ||
-  authorityOfCluster.includes(name);
+  isCertificateFile(name) ||
+  clusterCaFiles.includes(name);
 
 /**
- * Writes a new file, readable by its owner only, complete or not at all. Without a passphrase a recovery key is drawn, and written to a
- * file beside it.
+ * Writes a backup atomically to a new file that only its owner can read. Without a passphrase, it generates a
+ * recovery key and saves it next to the backup.
  */
 export async function backupBox(
   file: string,
   parts: BackupParts,
   passphrase?: string,
 ): Promise<BackupResult | Refusal> {
-  // A file of this name from a crash is half a backup, and replaced. Of two backups at once to one name the second is refused.
-  if (underWay.has(file)) return refuse("bad-input", { field: "file", detail: "under-way" });
-  underWay.add(file);
+  // Refuse a second concurrent backup to the same path. A partial file left by a crash is simply replaced.
+  if (pathsInProgress.has(file)) return refuse("bad-input", { field: "file", detail: "under-way" });
+  pathsInProgress.add(file);
   try {
-    const moment = await parts.moment();
-    if (isRefusal(moment)) return moment;
+    const snapshot = await parts.moment();
+    if (isRefusal(snapshot)) return snapshot;
     const authority = await parts.authority();
-    const drawn = passphrase === undefined ? recoveryKey(parts.random) : undefined;
-    const secret = { text: passphrase ?? drawn ?? "", drawn: drawn !== undefined };
-    const text = inLines(sections(parts, moment, authority));
-    const written = await write(file, seal(text, secret, parts.random.bytes(saltBytes)), drawn);
+    const generatedKey = passphrase === undefined ? generateRecoveryKey(parts.random) : undefined;
+    const secret = { text: passphrase ?? generatedKey ?? "", drawn: generatedKey !== undefined };
+    const text = appendNewlines(generateBackupLines(parts, snapshot, authority));
+    const written = await writeBackupFile(
+      file,
+      sealBackup(text, secret, parts.random.bytes(saltBytes)),
+      generatedKey,
+    );
     return "refused" in written
       ? written
-      : { ...written, authority: fingerprintOf(authority.certificate), journals: moment.journals };
+      : { ...written, authority: fingerprintOf(authority.certificate), journals: snapshot.journals };
   } finally {
-    underWay.delete(file);
+    pathsInProgress.delete(file);
   }
 }
 
-/** Draws a key of letters and digits that are not mistaken for one another; 150 bits. */
-export function recoveryKey(random: Random): string {
+/** Generates a 150-bit key from letters and digits that are hard to confuse. */
+export function generateRecoveryKey(random: Random): string {
   const letters = "ABCDEFGHJKMNPQRSTVWXYZ0123456789";
-  const drawn = Array.from(random.bytes(30), (byte) => letters[byte % letters.length]).join("");
-  return drawn.replaceAll(/(.{6})(?=.)/g, "$1-");
+  const characters = Array.from(random.bytes(30), (byte) => letters[byte % letters.length]).join("");
+  return characters.replaceAll(/(.{6})(?=.)/g, "$1-");
 }
 
-/** Lines of a backup's text. Node's readline would also end a line at U+2028 in a user's name. */
-export async function* linesIn(text: AsyncIterable<string>): AsyncGenerator<string> {
+/**
+ * Splits a backup's text into lines. Node's readline is unsuitable because it also splits at U+2028, which a
+ * user's name may contain.
+ */
+export async function* splitBackupLines(text: AsyncIterable<string>): AsyncGenerator<string> {
   let rest = "";
   for await (const chunk of text) {
     const lines = (rest + chunk).split("\n");
@@ -119,19 +135,20 @@ export async function* linesIn(text: AsyncIterable<string>): AsyncGenerator<stri
   if (rest !== "") yield rest;
 }
 
-async function* inLines(lines: AsyncIterable<string>): AsyncGenerator<string> {
+async function* appendNewlines(lines: AsyncIterable<string>): AsyncGenerator<string> {
   for await (const line of lines) yield `${line}\n`;
 }
 
-const underWay = new Set<string>();
+const pathsInProgress = new Set<string>();
 
-async function write(
+async function writeBackupFile(
   file: string,
   pieces: AsyncIterable<Buffer>,
   key?: string,
 ): Promise<Pick<BackupResult, "bytes" | "key"> | Refusal> {
   const partial = `${file}.partial`;
-  // Made anew: a link put there would be followed, and an older file keeps the rights it had.
+  // Delete and recreate the file: an existing symlink would be followed, and an existing file would keep its
+  // permissions.
   await rm(partial, { force: true }).catch(() => undefined);
   const out = await open(partial, "wx", 0o600).catch((error: NodeJS.ErrnoException) => error);
   if (out instanceof Error) {
@@ -149,10 +166,10 @@ async function write(
     await out.sync();
     await out.close();
     // The key is written first: without it the backup would be useless.
-    if (key !== undefined) await replaceFile(keyBeside(file), `${key}\n`);
+    if (key !== undefined) await replaceFile(recoveryKeyPath(file), `${key}\n`);
     await rename(partial, file);
     await syncDirectory(dirname(file));
-    return { bytes, ...(key === undefined ? {} : { key: keyBeside(file) }) };
+    return { bytes, ...(key === undefined ? {} : { key: recoveryKeyPath(file) }) };
   } catch (error) {
     await out.close().catch(() => undefined);
     await rm(partial, { force: true });
@@ -160,13 +177,13 @@ async function write(
   }
 }
 
-async function* sections(
+async function* generateBackupLines(
   { data, books, made }: BackupParts,
-  { rows, state }: Moment,
+  { rows, state }: BackupSnapshot,
   authority: Authority,
 ): AsyncGenerator<string> {
   const hash = createHash("sha256");
-  const told = (line: string): string => {
+  const hashLine = (line: string): string => {
     hash.update(`${line}\n`);
     return line;
   };
@@ -176,25 +193,25 @@ async function* sections(
     ...made(),
     authority: authority.certificate,
   };
-  yield told(JSON.stringify(head));
-  yield told(sectionHead("identity"));
-  for (const name of await identityIn(data))
-    yield told(JSON.stringify({ name, base64: await readFile(join(data, name), "base64") }));
-  yield told(sectionHead("state"));
-  for await (const line of state) yield told(line);
-  yield told(sectionHead("books"));
-  for (const line of books.dump(rows)) yield told(line);
+  yield hashLine(JSON.stringify(head));
+  yield hashLine(formatSectionHeader("identity"));
+  for (const name of await listIdentityFiles(data))
+    yield hashLine(JSON.stringify({ name, base64: await readFile(join(data, name), "base64") }));
+  yield hashLine(formatSectionHeader("state"));
+  for await (const line of state) yield hashLine(line);
+  yield hashLine(formatSectionHeader("books"));
+  for (const line of books.dump(rows)) yield hashLine(line);
   const sha256 = hash.digest("hex");
-  const end: BackupEnd = { section: "end", rows, sha256, signature: signatureOf(sha256, authority) };
+  const end: BackupEnd = { section: "end", rows, sha256, signature: signBackupHash(sha256, authority) };
   yield JSON.stringify(end);
 }
 
-const identityIn = async (data: string): Promise<string[]> =>
+const listIdentityFiles = async (data: string): Promise<string[]> =>
   [
     "box.json",
-    settingsName,
-    ...authorityOfCluster,
+    ownSettingsFileName,
+    ...clusterCaFiles,
     ...(await readdir(join(data, "secrets"), { recursive: true })).map((name) => `secrets/${name}`),
   ]
-    .filter((name) => isIdentity(name) && existsSync(join(data, name)))
+    .filter((name) => isIdentityFile(name) && existsSync(join(data, name)))
     .sort();

@@ -1,25 +1,25 @@
-// Makes backups for the API: into a file of this machine, to download, or every night.
+// Makes backups for the API: to a local file, as a download, or every night.
 import { once } from "node:events";
 import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import type { Accounting } from "../../accounting.ts";
-import { backupBox, type BackupResult } from "./backup-file.ts";
-import { momentOf } from "../../boxes/backup-moment.ts";
-import { NightlyBackups, type NightlyBackupsParts } from "./nightly-backups.ts";
-import { rememberBackup } from "../privacy/index.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { BackupContext } from "./service.ts";
-import { authorityOf } from "./authority.ts";
 import type { Books } from "../../books/index.ts";
+import { takeSnapshot } from "../../boxes/backup-moment.ts";
+import type { Engine } from "../../boxes/engine.ts";
 import type { BoxId } from "../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Random } from "../../runtime/random.ts";
-import type { Engine } from "../../boxes/engine.ts";
+import { rememberBackup } from "../privacy/index.ts";
+import { loadBackupAuthority } from "./authority.ts";
+import { type BackupResult, backupBox } from "./backup-file.ts";
+import { NightlyBackups, type NightlyBackupsParts } from "./nightly-backups.ts";
+import type { BackupContext } from "./service.ts";
 
-/** File of a download in the data directory, while it is made; a crash leaves at most one. */
-const takenName = "taken.backup";
+/** Temporary file for a download, in the data directory. The name is fixed, so a crash leaves at most one. */
+const downloadFileName = "taken.backup";
 
 interface Parts extends Pick<BackupContext, "data" | "log"> {
   readonly clock: Pick<BackupContext["clock"], "now">;
@@ -27,11 +27,11 @@ interface Parts extends Pick<BackupContext, "data" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
 }
 
-/** Boxes named in one command: each writes a key, of 512 that a transaction takes. */
-const boxesAtOnce = 200;
+/** Boxes per command. Each box writes one key, and a transaction takes at most 512. */
+const boxesPerCommand = 200;
 
-/** Backups for the API: into a file, which is recorded, or to download, one at a time. */
-export function backupsOf({
+/** Creates the API's backup operations: to a file, which is recorded, and as a download, one at a time. */
+export function createBackups({
   data,
   backup,
   ...parts
@@ -41,9 +41,9 @@ export function backupsOf({
     if (isUnderWay) return refuse("backup-under-way");
     isUnderWay = true;
     try {
-      const file = join(data, takenName);
-      const made = await backup(file, passphrase);
-      return isRefusal(made) ? made : await taken(file, signal);
+      const file = join(data, downloadFileName);
+      const outcome = await backup(file, passphrase);
+      return isRefusal(outcome) ? outcome : await openAndUnlink(file, signal);
     } finally {
       isUnderWay = false;
     }
@@ -53,7 +53,7 @@ export function backupsOf({
     backup: async (file, passphrase) => {
       const written = await backup(file, passphrase);
       if (isRefusal(written)) return written;
-      await record({ data, ...parts }, written, file);
+      await recordStoredBackup({ data, ...parts }, written, file);
       return written;
     },
     takeBackup,
@@ -66,20 +66,20 @@ interface NightlyParts extends Omit<Parts, "clock">, Pick<NightlyBackupsParts, "
 }
 
 /** Connects the nightly backups with this box's name, clock, log and record of backups. */
-export const nightlyBackupsOf = (parts: NightlyParts): NightlyBackups =>
+export const createNightlyBackups = (parts: NightlyParts): NightlyBackups =>
   new NightlyBackups({
     ...parts,
     boxName: () => parts.config.box.name,
-    record: (backup, file) => record(parts, backup, file),
+    record: (backup, file) => recordStoredBackup(parts, backup, file),
     trust: () => parts.time.trust(),
     log: parts.log.child("backup"),
   });
 
 /**
- * Records a backup that is safe: boxes may forget journal entries after it, and one on a disk of this machine is deleted when its time is
- * over. A download does not count: it may never have arrived.
+ * Records a stored backup, so that boxes may drop the journal entries it covers and a local file is deleted
+ * when its retention ends. Downloads are not recorded, because they may never have arrived.
  */
-async function record(
+async function recordStoredBackup(
   { data, accounting, log, clock }: Omit<Parts, "backup">,
   { journals }: BackupResult,
   file: string | undefined,
@@ -88,32 +88,32 @@ async function record(
     await rememberBackup(data, { file, madeAt: clock.now() }, accounting.query({ name: "erasures" })).catch(
       (error: unknown) => log.warn("a backup is not in the list of those to be deleted", { error }),
     );
-  await forgettable(accounting, journals).catch((error: unknown) =>
+  await recordBackedUpJournals(accounting, journals).catch((error: unknown) =>
     log.warn("journals are kept until the next backup", { error }),
   );
 }
 
-async function forgettable(
+async function recordBackedUpJournals(
   accounting: Parts["accounting"],
   journals: BackupResult["journals"],
 ): Promise<void> {
-  for (let from = 0; from < journals.length; from += boxesAtOnce) {
-    const boxes = journals.slice(from, from + boxesAtOnce);
+  for (let from = 0; from < journals.length; from += boxesPerCommand) {
+    const boxes = journals.slice(from, from + boxesPerCommand);
     await accounting.execute({ name: "record-backup", by: { kind: "operator", name: "backup" }, boxes });
   }
 }
 
 /**
- * Made whole first: a slow reader would hold the store's pages for as long as it reads. Then read from a file that has no name any more, so that
- * nothing of it stays, however its reader ends.
+ * Opens the finished backup file and unlinks it, so that nothing remains however the download ends. Streaming
+ * straight from the store would let a slow client pin its pages.
  */
-async function taken(file: string, signal: AbortSignal): Promise<Readable> {
+async function openAndUnlink(file: string, signal: AbortSignal): Promise<Readable> {
   const input = createReadStream(file);
   await once(input, "open");
   await rm(file);
-  const leave = (): void => void input.destroy();
-  if (signal.aborted) leave();
-  else signal.addEventListener("abort", leave, { once: true });
+  const close = (): void => void input.destroy();
+  if (signal.aborted) close();
+  else signal.addEventListener("abort", close, { once: true });
   return input;
 }
 
@@ -128,17 +128,17 @@ interface FileBackupParts {
   readonly random: Random;
 }
 
-/** Into a new file of this machine. */
-export const backupsTo =
+/** Creates the function that writes a backup to a new local file. */
+export const createBackupWriter =
   ({ engine, config, version, ...parts }: FileBackupParts) =>
   (file: string, passphrase?: string): Promise<BackupResult | Refusal> => {
     const { data, box, books, clock } = parts;
     const boxName = config.box.name;
-    const made = () => ({ madeAt: clock.now(), box, name: boxName, version });
-    const authority = () => authorityOf(data, { ...parts, boxName });
+    const describeBackup = () => ({ madeAt: clock.now(), box, name: boxName, version });
+    const authority = () => loadBackupAuthority(data, { ...parts, boxName });
     return backupBox(
       file,
-      { ...parts, made, authority, moment: () => momentOf(engine, books, clock) },
+      { ...parts, made: describeBackup, authority, moment: () => takeSnapshot(engine, books, clock) },
       passphrase,
     );
   };

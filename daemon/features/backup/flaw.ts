@@ -1,25 +1,25 @@
-// Flaws of a backup that a person brings.
+// The reasons why a backup file supplied by a user cannot be used.
 import { Fault } from "../../runtime/faults.ts";
 
-/** Flaws, each with its sentence under `detail.<flaw>` in `daemon/words/`. */
+/** Each flaw has a user-facing message under `detail.<flaw>` in `daemon/words/`. */
 export type BackupFlaw =
   | "no-backup"
   | "backup-newer"
   | "backup-cut"
   | "backup-damaged"
-  /** Its passphrase is needed, or is another one. */
+  /** The passphrase is missing or wrong. */
   | "backup-sealed"
   | "backup-passphrase"
-  /** Another authority than the one known here vouches for it. */
+  /** The backup was signed by a certificate authority other than this box's. */
   | "backup-foreign";
 
-/** A backup that cannot be used, with its flaw and its file; trying again does not help. */
+/** Thrown when a backup file cannot be used. Retrying does not help. */
 export class UnusableBackup extends Fault {
   readonly flaw: BackupFlaw;
   readonly file: string;
 
-  constructor(flaw: BackupFlaw, file: string, what: string, cause?: unknown) {
-    super("data-damaged", `The backup ${file} cannot be used: ${what}.`, { retry: "never", cause });
+  constructor(flaw: BackupFlaw, file: string, reason: string, cause?: unknown) {
+    super("data-damaged", `The backup ${file} cannot be used: ${reason}.`, { retry: "never", cause });
     this.flaw = flaw;
     this.file = file;
   }

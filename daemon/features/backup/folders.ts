@@ -1,21 +1,21 @@
-// Folders for nightly backups: one of this machine, or one on a file server.
+// Destinations for nightly backups: a local folder or a folder on a file server.
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { access, constants, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
-import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/nightly-backup.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { folderOf } from "../../domain/scan.ts";
-import { erasedName, type ErasedList } from "../privacy/index.ts";
+import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/nightly-backup.ts";
+import { resolveScanFolder } from "../../domain/scan.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { syncDirectory } from "../../runtime/files.ts";
 import {
   deleteFromFolder,
   deliverToFolder,
-  type FolderAccount,
   replaceInFolder,
+  type SharedFolderAccess,
 } from "../../runtime/outgoing/smb-client.ts";
-import { errorMessage } from "../../domain/error-message.ts";
+import { type ErasedList, erasedListFileName } from "../privacy/index.ts";
 
 export interface FolderFailure {
   readonly problem: BackupProblem;
@@ -31,18 +31,21 @@ export interface FinishedBackup {
 }
 
 export interface BackupFolder {
-  /** Reason why nothing can be written there now, as far as a look tells. */
+  /** Does a quick check and returns the reason why the folder is not writable, if it finds one. */
   problem(): Promise<FolderFailure | undefined>;
-  /** Answers the name there, once what was written has been read back. A file that is there already is never replaced. */
+  /**
+   * Copies the backup into the folder, verifies it by reading it back, and returns the file name used. Never
+   * overwrites an existing file.
+   */
   save(backup: FinishedBackup): Promise<{ readonly name: string } | FolderFailure>;
-  /** Says whether the file is gone. */
+  /** Deletes a backup file and returns whether it no longer exists. */
   remove(file: BackupFile): Promise<boolean>;
-  /** Puts the list of erased people beside the backups. */
+  /** Stores the list of erased users next to the backups. */
   keepErased(erased: ErasedList): Promise<void>;
 }
 
 /** SHA-256 of a file, in hexadecimal digits. */
-export async function hashOfFile(file: string): Promise<string> {
+export async function hashFile(file: string): Promise<string> {
   const hash = createHash("sha256");
   for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
   return hash.digest("hex");
@@ -55,15 +58,21 @@ interface LocalParts {
   readonly box: BoxId;
 }
 
-/** Says whether a folder is on another disk than the data. Throws where there is none. */
+/**
+ * Says whether a folder is on a different disk than the data directory. Throws if the folder does not exist.
+ */
 export const isOnOtherDisk = async (folder: string, data: string): Promise<boolean> =>
   (await stat(folder)).dev !== (await stat(data)).dev;
 
-/** Files of one name in one folder. */
-const mostAlike = 99;
+/** The most backups with the same base name that one folder may hold. */
+const maxSameNameFiles = 99;
 
-/** A folder of this machine. A backup gets its name there only after its copy has the right hash. */
-export function localFolder({ plan: { folder, otherDisk }, data, box }: LocalParts): BackupFolder {
+/** A backup folder on this machine. A copy gets its final name only after its hash has been verified. */
+export function createLocalBackupFolder({
+  plan: { folder, otherDisk },
+  data,
+  box,
+}: LocalParts): BackupFolder {
   return {
     async problem() {
       try {
@@ -72,40 +81,41 @@ export function localFolder({ plan: { folder, otherDisk }, data, box }: LocalPar
         await access(folder, constants.W_OK);
         return undefined;
       } catch (error) {
-        return failureOf(error);
+        return toFolderFailure(error);
       }
     },
     async save({ file, name, sha256 }) {
-      // Each box has one name for it: the next try replaces what a crash left.
+      // Each box uses a fixed temporary name, so the next attempt replaces a file left by a crash.
       const partial = join(folder, `.quoin-${box}.part`);
       try {
-        await copy(file, partial);
-        if ((await hashOfFile(partial)) !== sha256) throw new AlteredFile("it differs from what was written");
-        const free = await freeName(folder, name);
+        await copyAndSync(file, partial);
+        if ((await hashFile(partial)) !== sha256) throw new AlteredFile("it differs from what was written");
+        const free = await findFreeName(folder, name);
         await rename(partial, join(folder, free));
-        // Some network file systems cannot do this; the file itself is on the disk.
+        // Some network file systems cannot sync a directory. The file itself is already synced.
         await syncDirectory(folder).catch(() => undefined);
         return { name: free };
       } catch (error) {
         await rm(partial, { force: true }).catch(() => undefined);
-        return failureOf(error);
+        return toFolderFailure(error);
       }
     },
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
-        // A missing file counts as deleted only at the box that made it: in a cluster the same path may be another disk at each box.
+        // A missing file counts as deleted only at the box that made it: in a cluster the same path may be
+        // another disk at each box.
         (error: NodeJS.ErrnoException) => error.code === "ENOENT" && maker === box,
       ),
-    // Kept beside all backups on disks of this machine (`daemon/features/privacy/backup-files.ts`).
+    // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains this list for all local backups.
     keepErased: async () => undefined,
   };
 }
 
 class AlteredFile extends Error {}
 
-async function copy(from: string, to: string): Promise<void> {
-  // Made anew: a link put there would be followed.
+async function copyAndSync(from: string, to: string): Promise<void> {
+  // Delete and recreate the file, because opening an existing symlink would follow it.
   await rm(to, { force: true });
   const out: FileHandle = await open(to, "wx", 0o600);
   try {
@@ -116,20 +126,20 @@ async function copy(from: string, to: string): Promise<void> {
   }
 }
 
-async function freeName(folder: string, name: string): Promise<string> {
-  const end = extname(name);
-  for (let n = 1; n <= mostAlike; n++) {
-    const tried = n === 1 ? name : `${name.slice(0, -end.length)} (${n})${end}`;
-    const isTaken = await stat(join(folder, tried)).then(
+async function findFreeName(folder: string, name: string): Promise<string> {
+  const extension = extname(name);
+  for (let n = 1; n <= maxSameNameFiles; n++) {
+    const candidate = n === 1 ? name : `${name.slice(0, -extension.length)} (${n})${extension}`;
+    const isTaken = await stat(join(folder, candidate)).then(
       () => true,
       () => false,
     );
-    if (!isTaken) return tried;
+    if (!isTaken) return candidate;
   }
-  throw new Error(`${mostAlike} files are called ${name}`);
+  throw new Error(`${maxSameNameFiles} files are called ${name}`);
 }
 
-const problems: Readonly<Record<string, BackupProblem>> = {
+const problemsByErrorCode: Readonly<Record<string, BackupProblem>> = {
   ENOENT: "disk-missing",
   ENOTDIR: "disk-missing",
   EACCES: "disk-denied",
@@ -139,10 +149,13 @@ const problems: Readonly<Record<string, BackupProblem>> = {
   EDQUOT: "disk-full",
 };
 
-function failureOf(error: unknown): FolderFailure {
-  const told = errorMessage(error);
-  if (error instanceof AlteredFile) return { problem: "file-altered", told };
-  return { problem: problems[(error as NodeJS.ErrnoException).code ?? ""] ?? "disk-failed", told };
+function toFolderFailure(error: unknown): FolderFailure {
+  const message = errorMessage(error);
+  if (error instanceof AlteredFile) return { problem: "file-altered", told: message };
+  return {
+    problem: problemsByErrorCode[(error as NodeJS.ErrnoException).code ?? ""] ?? "disk-failed",
+    told: message,
+  };
 }
 
 interface ShareParts {
@@ -152,15 +165,15 @@ interface ShareParts {
   readonly clock: Clock;
 }
 
-/** A folder on a file server, reached with Samba's smbclient as scans are. */
-export function sharedFolder({
+/** A backup folder on a file server, accessed with Samba's smbclient like scan destinations. */
+export function createSharedBackupFolder({
   plan: { folder, user = "" },
   password,
   box,
   clock,
 }: ShareParts): BackupFolder {
-  const place = folderOf({ path: folder }, "");
-  const account: FolderAccount | undefined = place && { ...place, user, password };
+  const place = resolveScanFolder({ path: folder }, "");
+  const account: SharedFolderAccess | undefined = place && { ...place, user, password };
   return {
     problem: async () => (account ? undefined : { problem: "folder-missing" }),
     async save({ file, name, bytes, sha256 }) {
@@ -172,7 +185,7 @@ export function sharedFolder({
     remove: async ({ name }) => account !== undefined && deleteFromFolder(account, name, clock),
     async keepErased(erased) {
       if (account && erased.length > 0)
-        await replaceInFolder(account, { name: erasedName, text: JSON.stringify(erased) }, clock);
+        await replaceInFolder(account, { name: erasedListFileName, text: JSON.stringify(erased) }, clock);
     },
   };
 }

@@ -1,21 +1,23 @@
 // Backups, by hand and every night, and restores.
-import type { BackupService } from "./service.ts";
+
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
-import { backupsOf, backupsTo, nightlyBackupsOf } from "./backups.ts";
-import { type RestoreParts, restoresOf } from "./restores.ts";
+import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
+import { createRestores, type RestoreParts } from "./restores.ts";
+import type { BackupService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";
-export type { BackupService } from "./service.ts";
 export {
-  giveUp,
-  prepareIn,
+  abortRestore,
+  completeRestore,
+  prepareRestore,
+  type RestoreState,
   recordRestore,
   restoreBox,
-  type RestoreState,
-  restoreStateOf,
-  settle,
+  runPendingRestore,
 } from "./restore/restore.ts";
+export type { BackupService } from "./service.ts";
+
 import type { Engine } from "../../boxes/engine.ts";
 
 export interface BackupNeeds
@@ -30,15 +32,15 @@ export function start(
   { ledger, engine, signIn, ...restoring }: BackupNeeds,
 ): BackupService {
   const { books, keeper } = ledger;
-  const parts = { ...core, backup: backupsTo({ ...core, engine, books }) };
-  const { backup, takeBackup } = backupsOf(parts);
-  const nightlyBackups = nightlyBackupsOf(parts);
+  const parts = { ...core, backup: createBackupWriter({ ...core, engine, books }) };
+  const { backup, takeBackup } = createBackups(parts);
+  const nightlyBackups = createNightlyBackups(parts);
   if (core.role !== "observer") core.shutdown.add("nightly backup", nightlyBackups.start().stop);
   return {
     signIn,
     backup,
     takeBackup,
     nightlyBackups,
-    ...restoresOf({ ...core, ...restoring, books, keeper }),
+    ...createRestores({ ...core, ...restoring, books, keeper }),
   };
 }

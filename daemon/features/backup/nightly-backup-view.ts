@@ -1,12 +1,12 @@
 // Presents the plan of the nightly backup, and how the last one went.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { type BackupFailure, isRunning } from "../../domain/nightly-backup.ts";
+import { type BackupFailure, isBackupRunning } from "../../domain/nightly-backup.ts";
 import { backupFailureFacts } from "../../words/backup-failure.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { NightlyBackupView } from "./routes/nightly-backup.ts";
 
-export function viewOf({ accounting, clock }: Core, language: Language): NightlyBackupView {
+export function buildNightlyBackupView({ accounting, clock }: Core, language: Language): NightlyBackupView {
   const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return { version: 0, running: false };
   const { at, folder, user, keep, otherDisk = false, paused = false, version = 1, files, failure } = backup;
@@ -21,15 +21,15 @@ export function viewOf({ accounting, clock }: Core, language: Language): Nightly
       ...defined({ user }),
     },
     version,
-    running: isRunning(backup, clock.now()),
+    running: isBackupRunning(backup, clock.now()),
     ...defined({
       last: last && { at: last.at, name: last.name, bytes: last.bytes, files: files.length },
-      failure: failure && failureView(failure, language),
+      failure: failure && toFailureView(failure, language),
     }),
   };
 }
 
-function failureView(
+function toFailureView(
   { at, problem }: BackupFailure,
   language: Language,
 ): NonNullable<NightlyBackupView["failure"]> {

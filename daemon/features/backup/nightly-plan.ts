@@ -1,38 +1,39 @@
 // Checks and saves the plan of the nightly backup: its time, its folder and its secrets.
+
+import { resolve, sep } from "node:path";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
-import { resolve, sep } from "node:path";
-import { recoveryKey } from "./backup-file.ts";
-import { isOnOtherDisk, localFolder } from "./folders.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BackupPlan, BackupSecrets, NightlyBackup } from "../../domain/nightly-backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { serverOf, typedFolder } from "../../domain/scan.ts";
+import { normalizeFolderPath, serverOf } from "../../domain/scan.ts";
+import { generateRecoveryKey } from "./backup-file.ts";
+import { createLocalBackupFolder, isOnOtherDisk } from "./folders.ts";
 import type { BackupContext } from "./service.ts";
 
-const usual = { at: "02:00", keep: 14 };
+const defaults = { at: "02:00", keep: 14 };
 
-interface TypedPlan extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | "keep">> {
+interface PlanInput extends Partial<Pick<BackupPlan, "at" | "folder" | "user" | "keep">> {
   readonly password?: string;
 }
 
-interface PlanChange extends TypedPlan {
+interface PlanChange extends PlanInput {
   readonly passphrase?: string;
   readonly version?: number;
 }
 
 /** Saves the plan of the nightly backup. Returns the recovery key if one was generated. */
 export async function saveBackupPlan(
-  deps: BackupContext,
+  context: BackupContext,
   change: PlanChange,
   by: Actor,
 ): Promise<{ readonly key?: string } | Refusal> {
-  const { accounting, secrets, nightlyBackups, log } = deps;
+  const { accounting, secrets, nightlyBackups, log } = context;
   const before = accounting.query({ name: "nightly-backup" });
-  const plan = await planOf(deps, before, change);
+  const plan = await buildPlan(context, before, change);
   if (isRefusal(plan)) return plan;
-  // Only the first time: a backup of yesterday stays readable with the key that was written down.
-  const key = change.passphrase === undefined && !before ? recoveryKey(deps.random) : undefined;
+  // Generate a recovery key only the first time, so that the key that was written down opens every backup.
+  const key = change.passphrase === undefined && !before ? generateRecoveryKey(context.random) : undefined;
   const passphrase = change.passphrase ?? key;
   const sealed: Partial<BackupSecrets> = defined({
     passphrase: passphrase && secrets.seal(passphrase),
@@ -46,43 +47,47 @@ export async function saveBackupPlan(
     ...defined({ version: change.version }),
   });
   if (isRefusal(set)) return set;
-  // A first backup is due at once: a mistake shows while its author is there.
+  // Run the first backup at once, so that a mistake shows while the administrator is still there.
   void nightlyBackups
     .runDue()
     .catch((error: unknown) => log.error("the nightly backup did not begin", { error }));
   return defined({ key });
 }
 
-/** Refused where nothing could be written, or where the password of one server would go to another. */
-async function planOf(
-  deps: Core,
+/**
+ * Builds the backup plan. Refuses a folder that cannot be written, and a change of file server without a new
+ * password.
+ */
+async function buildPlan(
+  core: Core,
   before: NightlyBackup | undefined,
-  typed: TypedPlan,
+  input: PlanInput,
 ): Promise<BackupPlan | Refusal> {
-  const folder = typed.folder === undefined ? before?.folder : folderTyped(typed.folder);
+  const folder = input.folder === undefined ? before?.folder : normalizeFolder(input.folder);
   if (folder === undefined) return refuse("bad-input", { field: "folder", detail: "missing" });
-  const { at = before?.at ?? usual.at, keep = before?.keep ?? usual.keep } = typed;
-  const plan = { at, keep, folder, zone: deps.zone };
+  const { at = before?.at ?? defaults.at, keep = before?.keep ?? defaults.keep } = input;
+  const plan = { at, keep, folder, zone: core.zone };
   if (folder.startsWith("//")) {
     const isElsewhere = before?.folder.startsWith("//") && serverOf(before.folder) !== serverOf(folder);
-    if (isElsewhere && typed.password === undefined)
+    if (isElsewhere && input.password === undefined)
       return refuse("bad-input", { field: "password", detail: "missing" });
-    return { ...plan, ...defined({ user: typed.user ?? before?.user }) };
+    return { ...plan, ...defined({ user: input.user ?? before?.user }) };
   }
   if (!folder.startsWith("/")) return refuse("bad-input", { field: "folder", detail: "backup-folder" });
-  if (`${folder}${sep}`.startsWith(`${resolve(deps.data)}${sep}`))
+  if (`${folder}${sep}`.startsWith(`${resolve(core.data)}${sep}`))
     return refuse("bad-input", { field: "folder", detail: "own-data" });
-  // An observer makes none: what its own disks hold says nothing.
-  if (deps.accounting.query({ name: "box", id: deps.box })?.role === "observer") return refuse("box-observes");
+  // Observers make no backups, so checking a local folder on one would prove nothing.
+  if (core.accounting.query({ name: "box", id: core.box })?.role === "observer")
+    return refuse("box-observes");
   if (folder === before?.folder) return { ...plan, ...defined({ otherDisk: before.otherDisk }) };
-  const failure = await localFolder({ plan, data: deps.data, box: deps.box }).problem();
+  const failure = await createLocalBackupFolder({ plan, data: core.data, box: core.box }).problem();
   if (failure) return refuse("backup-not-made", { detail: failure.problem });
-  return (await isOnOtherDisk(folder, deps.data)) ? { ...plan, otherDisk: true } : plan;
+  return (await isOnOtherDisk(folder, core.data)) ? { ...plan, otherDisk: true } : plan;
 }
 
-/** A path of this machine, or one of a file server, which people also copy from Windows. */
-function folderTyped(typed: string): string {
-  const path = typedFolder(typed);
+/** Normalises a typed folder: a local path, or a file server's path, possibly in Windows notation. */
+function normalizeFolder(input: string): string {
+  const path = normalizeFolderPath(input);
   if (path.startsWith("//")) return path;
   return path.startsWith("/") ? resolve(path) : path;
 }

@@ -1,22 +1,26 @@
-// Restores a backup that was uploaded to the console: into a file, verified beside the data, compared with the current data, and put in
-// force by a restart.
+// Restores a backup that was uploaded to the console: into a file, verified beside the data, compared with
+// the current data, and put in force by a restart.
 import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
-
-import type { RestoreView } from "./routes/restore.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Books, Keeper } from "../../books/index.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { keepErased } from "../privacy/index.ts";
-import { makeDirectory } from "../../runtime/files.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { besideOf, type PreparedBackup, type RestoreState, UnusableBackup } from "./restore/restore.ts";
-import type { Decision } from "../../restart-state.ts";
 import type { Actor } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { RestoreDecision } from "../../restart-state.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { makeDirectory } from "../../runtime/files.ts";
+import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { saveErasedList } from "../privacy/index.ts";
+import {
+  type PreparedBackup,
+  type RestoreState,
+  restoreFolderOf,
+  UnusableBackup,
+} from "./restore/restore.ts";
+import type { RestoreView } from "./routes/restore.ts";
 
 export interface RestoreParts {
   readonly data: string;
@@ -30,16 +34,22 @@ export interface RestoreParts {
   /** Result of the last restore. */
   readonly restored: RestoreState;
   readonly prepareRestore: (file: string, passphrase: string | undefined) => Promise<PreparedBackup>;
-  readonly restore: (decision: Decision) => void;
+  readonly restore: (decision: RestoreDecision) => void;
 }
 
-/** Eight million rows; more are restored by the command, which needs no browser that sends them for an hour. */
-const mostBytes = 4 * 1024 ** 3;
-/** A store and books are made of it, while people go on printing here. */
-const timesItsSize = 3;
-const leftFree = 256 * 1024 ** 2;
-/** Rows compared before others have their turn. */
-const rowsAtOnce = 1_000;
+/**
+ * Largest upload, about eight million rows. Larger backups are restored from the command line, since a
+ * browser would upload for an hour.
+ */
+const maxUploadBytes = 4 * 1024 ** 3;
+/**
+ * Free space needed, as a multiple of the upload: a store and a ledger are unpacked from it while printing
+ * continues.
+ */
+const diskSpaceFactor = 3;
+const minFreeBytes = 256 * 1024 ** 2;
+/** Rows compared before yielding to the event loop. */
+const rowsPerBatch = 1_000;
 
 interface UploadedBackup {
   readonly id: string;
@@ -47,43 +57,43 @@ interface UploadedBackup {
   readonly prepared: PreparedBackup;
 }
 
-export function restoresOf(parts: RestoreParts): { readonly restores: Restores } {
+export function createRestores(parts: RestoreParts): { readonly restores: Restores } {
   const { data, restored } = parts;
-  let brought: UploadedBackup | undefined;
+  let uploaded: UploadedBackup | undefined;
   let isUnderWay = false;
 
   const discard = async (): Promise<void> => {
-    brought = undefined;
-    await rm(besideOf(data), { recursive: true, force: true });
+    uploaded = undefined;
+    await rm(restoreFolderOf(data), { recursive: true, force: true });
   };
 
-  const take = async (
+  const receiveUpload = async (
     document: AsyncIterable<Uint8Array>,
     passphrase: string | undefined,
   ): Promise<RestoreView | Refusal> => {
     await discard();
-    const file = join(besideOf(data), "upload");
-    const bytes = await write(file, data, document);
+    const file = join(restoreFolderOf(data), "upload");
+    const bytes = await writeUpload(file, data, document);
     if (isRefusal(bytes)) return bytes;
-    const prepared = await parts.prepareRestore(file, passphrase).catch(flaw);
+    const prepared = await parts.prepareRestore(file, passphrase).catch(toBackupRefusal);
     await rm(file, { force: true });
     if (isRefusal(prepared)) return prepared;
     if (!prepared.hasAdministrator) return refuse("backup-unusable", { detail: "backup-unclaimed" });
-    brought = { id: uuidv7(parts.clock.now(), parts.random), bytes, prepared };
-    return viewOf(parts, brought);
+    uploaded = { id: uuidv7(parts.clock.now(), parts.random), bytes, prepared };
+    return buildRestoreView(parts, uploaded);
   };
 
   return {
     restores: {
       failure: restored.is === "undone" ? restored.why : undefined,
-      findUploaded: async () => brought && viewOf(parts, brought),
+      findUploaded: async () => uploaded && buildRestoreView(parts, uploaded),
       upload: async (document, passphrase) => {
         if (isUnderWay) return refuse("restore-under-way");
         isUnderWay = true;
         try {
-          const taken = await take(document, passphrase);
-          if (isRefusal(taken)) await discard();
-          return taken;
+          const view = await receiveUpload(document, passphrase);
+          if (isRefusal(view)) await discard();
+          return view;
         } finally {
           isUnderWay = false;
         }
@@ -94,70 +104,73 @@ export function restoresOf(parts: RestoreParts): { readonly restores: Restores }
         return undefined;
       },
       begin: async ({ id, name, by }) => {
-        if (brought === undefined || brought.id !== id || isUnderWay)
+        if (uploaded === undefined || uploaded.id !== id || isUnderWay)
           return refuse("backup-unusable", { detail: "backup-gone" });
         if (name.trim().toLowerCase() !== parts.config.box.name.toLowerCase())
           return refuse("bad-input", { field: "name", detail: "box-name", box: parts.config.box.name });
-        isUnderWay = true; // nothing takes its place until the box starts with it
-        const { prepared } = brought;
-        const lost = await lostOf(parts, prepared);
+        isUnderWay = true; // never reset, so no upload can replace this one before the restart
+        const { prepared } = uploaded;
+        const lost = await summarizeLostRows(parts, prepared);
         const { about, places } = prepared;
         // The restored state may be older than these erasures: the box repeats them when it starts.
-        await keepErased(parts.data, parts.accounting.query({ name: "erasures" }));
-        const asked = {
+        await saveErasedList(parts.data, parts.accounting.query({ name: "erasures" }));
+        const request = {
           id,
           by,
           ...(about === undefined ? {} : { madeAt: about.madeAt }),
           rowsLost: lost.rows,
         };
-        parts.restore({ places, ofAnother: prepared.box !== parts.box, asked });
+        parts.restore({ places, ofAnother: prepared.box !== parts.box, asked: request });
         return undefined;
       },
     },
   };
 }
 
-function flaw(error: unknown): Refusal {
+function toBackupRefusal(error: unknown): Refusal {
   if (error instanceof UnusableBackup) return refuse("backup-unusable", { detail: error.flaw });
   throw error;
 }
 
-/** Answers how many bytes came. */
-async function write(
+/** Writes the upload to a file and returns its size in bytes. */
+async function writeUpload(
   file: string,
   data: string,
   document: AsyncIterable<Uint8Array>,
 ): Promise<number | Refusal> {
-  await makeDirectory(besideOf(data));
+  await makeDirectory(restoreFolderOf(data));
   const { bavail, bsize } = await statfs(data);
-  const room = Math.floor((bavail * bsize - leftFree) / timesItsSize);
+  const room = Math.floor((bavail * bsize - minFreeBytes) / diskSpaceFactor);
   const out = await open(file, "wx", 0o600);
   let bytes = 0;
   try {
     for await (const chunk of document) {
       bytes += chunk.length;
-      // The rest is read all the same: an earlier answer would not arrive.
-      if (bytes <= mostBytes && bytes <= room) await out.write(chunk);
+      // Past the limit, keep reading without writing: the client would not receive an early response.
+      if (bytes <= maxUploadBytes && bytes <= room) await out.write(chunk);
     }
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (code === "ENOSPC" || code === "EDQUOT")
       return refuse("backup-unusable", { detail: "backup-no-room" });
     if (syscall === "write") throw error;
-    return refuse("backup-unusable", { detail: "backup-cut" }); // its sender went
+    return refuse("backup-unusable", { detail: "backup-cut" }); // the client disconnected
   } finally {
     await out.close();
   }
   if (bytes === 0) return refuse("backup-unusable", { detail: "backup-empty" });
-  if (bytes > mostBytes) return refuse("backup-unusable", { detail: "backup-too-large" });
+  if (bytes > maxUploadBytes) return refuse("backup-unusable", { detail: "backup-too-large" });
   return bytes > room ? refuse("backup-unusable", { detail: "backup-no-room" }) : bytes;
 }
 
-async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBackup): Promise<RestoreView> {
+async function buildRestoreView(
+  parts: RestoreParts,
+  { id, bytes, prepared }: UploadedBackup,
+): Promise<RestoreView> {
   const { about, authority, awaited, box, boxName, currency, rows, outbox, users, held, credit, lastAt } =
     prepared;
   const jobs = parts.accounting.query({ name: "jobs" });
-  const here = new Set(jobs.map((job) => job.id));
+  const currentJobIds = new Set(jobs.map((job) => job.id));
   const isSame = box === parts.box;
   return {
     id,
@@ -172,30 +185,35 @@ async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBack
     rows: rows + outbox.size,
     ...defined({ lastAt }),
     credit,
-    lost: await lostOf(parts, prepared),
+    lost: await summarizeLostRows(parts, prepared),
     documents: {
       here: jobs.filter(isHeld).length,
-      // Waiting documents that stay: this box can open them, and their files name the owners.
+      // Held documents survive a restore onto the same box: it can decrypt them, and their files name the
+      // owners.
       kept: isSame ? jobs.filter(isHeld).length : 0,
-      missing: [...held].filter((job) => !isSame || !here.has(job)).length,
+      missing: [...held].filter((job) => !isSame || !currentJobIds.has(job)).length,
     },
     printing: jobs.filter((job) => job.reservation !== undefined).length,
     confirm: parts.config.box.name,
   };
 }
 
-/** Rows that the ledger has now and the backup lacks. If the ledger does not continue the backup's last row, all of them. */
-async function lostOf(
+/**
+ * Sums up the ledger rows that a restore would lose. If the ledger does not continue from the backup's last
+ * row, all its rows are lost.
+ */
+async function summarizeLostRows(
   parts: RestoreParts,
   { rows, hash, outbox }: PreparedBackup,
 ): Promise<RestoreView["lost"]> {
   await parts.keeper.settled();
-  const goesOn = rows === 0 ? parts.books.rows === 0 || outbox.size > 0 : parts.books.hashOf(rows) === hash;
-  const lost = { rows: 0, jobs: 0, paidIn: 0, charged: 0, goesOn };
+  const continuesBackup =
+    rows === 0 ? parts.books.rows === 0 || outbox.size > 0 : parts.books.hashOf(rows) === hash;
+  const lost = { rows: 0, jobs: 0, paidIn: 0, charged: 0, goesOn: continuesBackup };
   let since: number | undefined;
-  let seen = 0;
-  for (const row of parts.books.rowsAfter(goesOn ? rows : 0)) {
-    if (++seen % rowsAtOnce === 0) await parts.clock.sleep(0);
+  let rowCount = 0;
+  for (const row of parts.books.rowsAfter(continuesBackup ? rows : 0)) {
+    if (++rowCount % rowsPerBatch === 0) await parts.clock.sleep(0);
     if (outbox.has(row.id)) continue;
     since ??= row.at;
     lost.rows++;
@@ -208,16 +226,19 @@ async function lostOf(
   return { ...lost, ...defined({ since }) };
 }
 
-/** A backup that is to take the place of the box's data (adapters/restores.ts). */
+/** Uploads, verifies and applies a backup that is to replace the box's data. */
 export interface Restores {
-  /** Reason why the last restore failed, in the system's own words: the former data is in force. */
+  /** The technical reason why the last restore failed and was rolled back. */
   readonly failure: string | undefined;
   findUploaded(): Promise<RestoreView | undefined>;
-  /** Verified beside the data, which is not touched. Another one takes its place. */
+  /** Receives and verifies a backup without touching the live data. It replaces any earlier upload. */
   upload(document: AsyncIterable<Uint8Array>, passphrase?: string): Promise<RestoreView | Refusal>;
   discard(): Promise<Refusal | undefined>;
-  /** `name`: what was typed for that of this box. The box starts with it a moment after the answer. */
-  begin(asked: {
+  /**
+   * Restarts the box with the uploaded backup, just after answering. `name` is the box's name, typed as a
+   * confirmation.
+   */
+  begin(request: {
     readonly id: string;
     readonly name: string;
     readonly by: Actor;

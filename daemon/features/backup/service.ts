@@ -1,11 +1,12 @@
 // What the handlers of backups and restores need besides the core.
+
+import type { Readable } from "node:stream";
+import type { Core } from "../../core.ts";
+import type { Refusal } from "../../domain/refusal.ts";
 import type { SignInService } from "../sign-in/index.ts";
 import type { BackupResult } from "./backup-file.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { Readable } from "node:stream";
 import type { NightlyBackups } from "./nightly-backups.ts";
 import type { Restores } from "./restores.ts";
-import type { Core } from "../../core.ts";
 
 export interface BackupService extends Pick<SignInService, "signIn"> {
   /** Writes a backup into a new file. Without a passphrase, its key is written beside it. */

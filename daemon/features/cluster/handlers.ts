@@ -1,8 +1,9 @@
 // All handlers of cluster.
+
+import type { Handlers } from "../../http/handler.ts";
 import { clusterHandlers } from "./handlers/cluster.ts";
 import { invitationHandlers } from "./handlers/invitations.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { ClusterContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, ClusterContext> = {

@@ -1,18 +1,24 @@
 // Reads the names and places of expected boxes from the rows of a sheet.
-import { defined } from "../../domain/defined.ts";
+
 import type { InvitedBox } from "../../domain/box.ts";
+import { defined } from "../../domain/defined.ts";
+import { suggestUnusedName } from "../../domain/free-name.ts";
 import { isName } from "../../domain/ids.ts";
-import { freeName } from "../../domain/free-name.ts";
 
-const heads: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
-const longestPlace = 100;
+const headerWords: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
+const maxPlaceLength = 100;
 
-/** Name and place in each row; a first row may say so. A name is written as addresses need it: Salle des profs is salle-des-profs. */
-export function boxesIn(rows: readonly (readonly string[])[]): InvitedBox[] {
-  const hasHead = heads.has((rows[0]?.[0] ?? "").toLowerCase());
+/**
+ * Reads a name and a place from each row, skipping a header row. Names are made fit for addresses: "Salle des
+ * profs" becomes salle-des-profs.
+ */
+export function parseInvitedBoxes(rows: readonly (readonly string[])[]): InvitedBox[] {
+  const hasHead = headerWords.has((rows[0]?.[0] ?? "").toLowerCase());
   return rows.slice(hasHead ? 1 : 0).flatMap(([name = "", place = ""]) => {
     if (name === "") return [];
-    const known = isName(name) ? name : freeName(name, new Set());
-    return [{ name: known, ...defined({ place: place === "" ? undefined : place.slice(0, longestPlace) }) }];
+    const validName = isName(name) ? name : suggestUnusedName(name, new Set());
+    return [
+      { name: validName, ...defined({ place: place === "" ? undefined : place.slice(0, maxPlaceLength) }) },
+    ];
   });
 }

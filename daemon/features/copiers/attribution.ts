@@ -1,4 +1,5 @@
-// Gives the pages between two looks at a copier's counters to the only visitor who can have made them, and lists the others. PURE.
+// Attributes the pages made between two readings of a copier's counters to the only user who can have made
+// them, and lists all other pages for review. Pure.
 import {
   type CopierControl,
   type CopierReview,
@@ -7,22 +8,22 @@ import {
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
-import { addSides, madeBetween, type MadePages, type SizeRule } from "./made-pages.ts";
-import { layoutNamed } from "./makers/registry.ts";
-import type { CopierRecord, CounterLook, UnbookedPages } from "./record.ts";
-import { makerOf, stillLate } from "./visits.ts";
+import { addSides, type MadePages, pagesMadeBetween, type SizeRule } from "./made-pages.ts";
+import { findLayoutByName } from "./makers/registry.ts";
+import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./record.ts";
+import { filterUnsettledSessions, findSessionForPages } from "./sessions.ts";
 
-/** A look at the counters, with what is known of the copier. */
-export interface LookAt extends CounterLook {
+/** A reading of a copier's counters, with what is known about that copier. */
+export interface CounterReading extends CounterSnapshot {
   readonly lateMs: number;
   readonly control: CopierControl;
-  /** A print was under way, and moved the same counters: the pages are none of a copier's. */
+  /** True if a print job moved the same counters, so the pages must not be charged as copies. */
   readonly hasPrinted: boolean;
-  /** Result of its A3 trial, where there was one. */
+  /** The result of the copier's A3 trial, if one was run. */
   readonly a3?: TrialResult;
 }
 
-/** User who pays for pages, or the reason why they are listed. */
+/** The user who pays for some pages, or the reason why they need review. */
 type PageOwner = Pick<UnbookedPages, "user" | "activity" | "review">;
 
 const unchecked: PageOwner = { review: "copied-unchecked" };
@@ -31,39 +32,47 @@ const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const sa
   CopierReview
 >;
 
-/** Record after a look. Counters that went down or jumped are not counted from: they may come back. */
-export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
+/**
+ * Returns the copier's record updated with a counter reading. A reading that went down or jumped does not
+ * become the baseline, because the counters may recover.
+ */
+export function applyCounterReading(record: CopierRecord, look: CounterReading): CopierRecord {
   const { at, counts, lateMs, control } = look;
-  const { doubt, alarm: _cleared, ...kept } = record;
+  const { doubt, alarm: _cleared, ...rest } = record;
   const before = doubt?.believed ?? record.look;
-  const next = { ...kept, look: { at, counts }, visits: stillLate(record.visits, at, lateMs) };
+  const next = { ...rest, look: { at, counts }, visits: filterUnsettledSessions(record.visits, at, lateMs) };
   if (!before) return next;
-  const made = madeBetween(comparable(before.counts, counts), counts, sizeRuleOf(look));
-  // Without a good trial no look was believed: it may have been of another machine.
+  const made = pagesMadeBetween(toComparableCounts(before.counts, counts), counts, sizeRuleOf(look));
+  // Without a successful trial the earlier reading is not trusted (it may be from another machine), so no
+  // alarm is raised.
   if (typeof made === "string")
-    return control === "none" ? next : { ...next, ...doubted(record, { before, look, why: made }) };
+    return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
-  return { ...next, unbooked: withPages(record.unbooked, made, ownerOf(record, before, look), at) };
+  return { ...next, unbooked: addUnbookedPages(record.unbooked, made, ownerOf(record, before, look), at) };
 }
 
-/** Returns the record after the operator's trial has shown that the counters are right. Pages counted while in doubt are listed. */
-export function afterTrial(
+/**
+ * Returns the record after the operator's trial has confirmed the counters. Pages counted while the counters
+ * were in doubt are listed for review.
+ */
+export function applyCounterTrial(
   { doubt, alarm: _cleared, ...record }: CopierRecord,
-  before: CounterLook | undefined,
+  before: CounterSnapshot | undefined,
 ): CopierRecord {
-  const made = doubt && before && madeBetween(doubt.first, before.counts);
+  const made = doubt && before && pagesMadeBetween(doubt.first, before.counts);
   return before && Array.isArray(made)
-    ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) }
+    ? { ...record, unbooked: addUnbookedPages(record.unbooked, made, unchecked, before.at) }
     : record;
 }
 
 /**
- * The second release stored looks without a layout, partly of other counters. Only those that are still read from the same place are
- * compared; the others begin with their present values.
+ * Makes an old reading comparable. Quoin's second release stored readings without a layout, partly from other
+ * counters; only counters still read from the same place are compared, and the rest start at their current
+ * values.
  */
-function comparable(before: Counts, counts: Counts): Counts {
+function toComparableCounts(before: Counts, counts: Counts): Counts {
   if (before.layout !== undefined || counts.layout === undefined) return before;
-  const { unchanged = [] } = layoutNamed(counts.layout) ?? {};
+  const { unchanged = [] } = findLayoutByName(counts.layout) ?? {};
   return {
     ...counts,
     ...defined(
@@ -72,18 +81,24 @@ function comparable(before: Counts, counts: Counts): Counts {
   };
 }
 
-function sizeRuleOf({ a3, counts }: LookAt): SizeRule | undefined {
+function sizeRuleOf({ a3, counts }: CounterReading): SizeRule | undefined {
   if (a3) return largeStepsOf(a3) ?? "unused";
-  const steps = layoutNamed(counts.layout)?.assumedSteps;
+  const steps = findLayoutByName(counts.layout)?.assumedSteps;
   return steps && { ...steps, isAssumed: true };
 }
 
-function doubted(
+function raiseCounterAlarm(
   { doubt, alarm, visits }: CopierRecord,
-  { before, look, why }: { readonly before: CounterLook; readonly look: LookAt; readonly why: CounterAlarm },
+  {
+    before,
+    look,
+    why,
+  }: { readonly before: CounterSnapshot; readonly look: CounterReading; readonly why: CounterAlarm },
 ): Pick<CopierRecord, "doubt" | "alarm"> {
   const isMixed =
-    look.hasPrinted || stillLate(visits, look.at, look.lateMs).length < visits.length || undefined;
+    look.hasPrinted ||
+    filterUnsettledSessions(visits, look.at, look.lateMs).length < visits.length ||
+    undefined;
   return {
     alarm: { at: alarm?.at ?? look.at, why },
     doubt: { believed: before, first: look.counts, ...doubt, ...defined({ isMixed }) },
@@ -92,32 +107,42 @@ function doubted(
 
 function ownerOf(
   { visits, doubt }: CopierRecord,
-  before: CounterLook,
-  { at, lateMs, control }: LookAt,
+  before: CounterSnapshot,
+  { at, lateMs, control }: CounterReading,
 ): PageOwner {
   if (control === "none" || doubt?.isMixed) return unchecked;
-  const maker = makerOf(visits, { since: before.at, until: at, lateMs, isLocked: control === "locked" });
+  const maker = findSessionForPages(visits, {
+    since: before.at,
+    until: at,
+    lateMs,
+    isLocked: control === "locked",
+  });
   return typeof maker === "string"
     ? { review: reviews[maker] }
     : defined({ user: maker.user, activity: maker.activity });
 }
 
-/** Adds pages to those that wait. Pages of one owner that follow each other are one job, until they are being booked. */
-export const withPages = (
+/**
+ * Adds pages to the unbooked list. Pages with the same owner are merged into one job until booking of that
+ * job starts.
+ */
+export const addUnbookedPages = (
   all: readonly UnbookedPages[],
   made: readonly MadePages[],
   owner: PageOwner,
   at: number,
 ): readonly UnbookedPages[] =>
-  made.reduce((sum, pages) => added(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
+  made.reduce((sum, pages) => mergePages(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
 
-function added(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
-  const isSame = (one: UnbookedPages): boolean =>
-    one.job === undefined &&
+function mergePages(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
+  const isSame = (entry: UnbookedPages): boolean =>
+    entry.job === undefined &&
     (["service", "received", "user", "activity", "review"] as const).every(
-      (field) => one[field] === pages[field],
+      (field) => entry[field] === pages[field],
     );
   const last = all.findLastIndex(isSame);
   if (last < 0) return [...all, pages];
-  return all.map((one, place) => (place === last ? { ...one, ...addSides(one, pages), at: pages.at } : one));
+  return all.map((entry, place) =>
+    place === last ? { ...entry, ...addSides(entry, pages), at: pages.at } : entry,
+  );
 }

@@ -1,30 +1,30 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import { readFile } from "node:fs/promises";
-import type { CopierView } from "./routes.ts";
-import { defined } from "../../domain/defined.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
+import { formatTable } from "../../cli/table.ts";
 import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { comparedParts, describeTrial } from "../../words/copier-trial.ts";
 import { type Language, say } from "../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../cli/context.ts";
-import { table } from "../../cli/table.ts";
+import type { CopierView } from "./routes.ts";
 
 export const copierCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("copier", say(language, "cli.help.copier"), (copier) => copierVerbs(copier, run, language));
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
-async function boxNamed({ client, language }: Context, name: string): Promise<BoxId> {
+async function findBoxId({ client, language }: Context, name: string): Promise<BoxId> {
   const { boxes } = await client.call("GET /api/v1/copiers", {});
   const box = boxes.find((each) => each.name === name);
   if (!box)
-    throw new Usage(
+    throw new UsageError(
       say(language, "cli.usage.copier-box", { boxes: boxes.map((each) => each.name).join(", ") }),
     );
   return box.id as BoxId;
 }
 
-/** Evidence for a profile, and what it leaves unknown. */
+/** Returns two table cells: the evidence for a profile, and the counters that it does not know. */
 const supportCells = (
   language: Language,
   { proof, counters }: Pick<CopierView, "proof" | "counters">,
@@ -46,17 +46,17 @@ async function listProfiles({ client, language }: Context): Promise<Output> {
     [each.title, ...each.brands].join(", "),
     ...supportCells(language, each),
   ]);
-  return { value: { profiles }, lines: table(head, rows) };
+  return { value: { profiles }, lines: formatTable(head, rows) };
 }
 
-/** Runs one part of the trial, and names the parts that were never run. */
+/** Runs one part of a copier's trial, and lists the parts that have not been run yet. */
 async function runTrial(context: Context, name: string, part: TrialPart): Promise<Output> {
   const { client, language } = context;
   context.print(say(language, part === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${part}`));
-  const made = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 }[part];
+  const pageCount = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 }[part];
   const value = await client.call("POST /api/v1/copiers/{copier}/trial", {
     params: { copier: name },
-    body: { part, made },
+    body: { part, made: pageCount },
   });
   const { trial, counters } = value;
   const compared = part === "stopped" ? "counted" : part;
@@ -99,7 +99,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-copiers")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-copiers")] : formatTable(head, rows),
         };
       }),
     )
@@ -116,7 +116,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
             requiresArg: true,
             describe: say(language, `cli.option.copier.${key}`),
           }) as const;
-        return named(y)
+        return withName(y)
           .option("address", text("address"))
           .option("terminal", text("terminal"))
           .option("printer", text("printer"))
@@ -136,14 +136,24 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
           .option("counted-by", text("box"));
       },
       run(async (context, options) => {
-        const { name, address, terminal, printer, interface: way, profile, module, price, title } = options;
+        const {
+          name,
+          address,
+          terminal,
+          printer,
+          interface: copierInterface,
+          profile,
+          module,
+          price,
+          title,
+        } = options;
         const { "counted-by": box, "ignore-scans": ignoreScans } = options;
-        const id = box === undefined ? undefined : await boxNamed(context, box);
+        const id = box === undefined ? undefined : await findBoxId(context, box);
         const body = defined({
           address,
           terminal,
           printer,
-          interface: way,
+          interface: copierInterface,
           profile,
           module,
           price,
@@ -170,7 +180,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       "try <name>",
       say(language, "cli.help.copier.try"),
       (y) =>
-        named(y)
+        withName(y)
           .option("part", {
             choices: comparedParts,
             requiresArg: true,
@@ -187,7 +197,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       "codes <name> <file>",
       say(language, "cli.help.copier.codes"),
       (y) =>
-        named(y)
+        withName(y)
           .positional("file", { type: "string", demandOption: true })
           .option("read", {
             type: "boolean",
@@ -206,7 +216,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
           return { value: { file }, lines: [say(context.language, "cli.voucher.written", { file })] };
         }
         const document = await readFile(file).catch(() => {
-          throw new Usage(say(context.language, "cli.usage.file", { file }));
+          throw new UsageError(say(context.language, "cli.usage.file", { file }));
         });
         const value = await context.client.call("POST /api/v1/copiers/{copier}/codes", {
           params,
@@ -214,7 +224,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
           document,
         });
         const { pages: n, unknown } = value;
-        const others = say(context.language, "admin.copier.codes.unknown", {
+        const unknownCodesLine = say(context.language, "admin.copier.codes.unknown", {
           n: unknown.length,
           codes: unknown.join(", "),
         });
@@ -226,13 +236,13 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
             ? [say(context.language, `admin.copier.codes.${kind}`, { list: value[kind].join(", ") })]
             : [],
         );
-        return { value, lines: [done, ...(unknown.length > 0 ? [others] : []), ...unread] };
+        return { value, lines: [done, ...(unknown.length > 0 ? [unknownCodesLine] : []), ...unread] };
       }),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.copier.remove"),
-      named,
+      withName,
       run(async (context, { name }) => {
         const value = await context.client.call("DELETE /api/v1/copiers/{copier}", {
           params: { copier: name },

@@ -1,11 +1,12 @@
-// One copier beside a terminal of this box: looks at its counters, opens it for the user who is signed in, and books what came out.
+// Runs one copier next to a terminal of this box: polls its counters, unlocks it for the signed-in user, and
+// books the pages made.
 import type { Accounting } from "../../accounting.ts";
 import {
-  controlOf,
   type Copier,
   type CopierFunction,
   type CopierService,
   type CopierTerms,
+  controlOf,
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
@@ -15,38 +16,38 @@ import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { allowedNow, costOf } from "./allowed.ts";
-import { afterLook, afterTrial } from "./attribution.ts";
-import { afterCodes, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
+import { listAffordableFunctions, priceUnbookedPages } from "./allowed.ts";
+import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
+import { applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
 import type { Counts } from "./counts.ts";
-import { addSides, type Sides, tallyOf } from "./made-pages.ts";
+import { addSides, type Sides, tallySides } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/contract.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./record.ts";
-import { stillLate } from "./visits.ts";
+import { filterUnsettledSessions } from "./sessions.ts";
 
-/** Copies of a visit so far, and the price of all that it made. */
-export interface CopiedSoFar {
+/** The copies made so far in a session, and the price of everything made in it. */
+export interface CopierSessionTotals {
   readonly pages: number;
   readonly amount: Money;
 }
 
-export interface CopierVisitor {
+export interface CopierUser {
   readonly user: UserId;
-  copied(soFar: CopiedSoFar): void;
+  copied(soFar: CopierSessionTotals): void;
 }
 
-/** A visit that lasts. */
-export interface CopierVisitHandle {
-  /** Copies from now on are for this activity. */
+/** Controls a user's running session at a copier. */
+export interface CopierSessionHandle {
+  /** Charges all further copies to this activity. */
   copyFor(activity: string): void;
   end(): void;
 }
 
-interface PresentVisitor extends CopierVisitor {
-  /** ms since 1970. */
+interface ActiveSession extends CopierUser {
+  /** When the session began, in ms since 1970. */
   readonly since: number;
   activity?: string;
-  /** Price of what is booked. */
+  /** The amount booked so far in this session. */
   charged: Money;
   /** Booked copies. */
   copies: Sides;
@@ -58,43 +59,54 @@ export interface CopierPointParts {
   readonly file: CopierFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
-  /** Word for its pages in lists. */
+  /** Returns the title under which a service's pages appear in job lists. */
   readonly titleOf: (service: CopierService | "fax-in") => string;
   readonly nextNumber: () => Promise<number>;
-  /** A print is under way at the same machine. */
+  /** Says whether the same machine is printing a job now. */
   readonly isPrinting: () => boolean;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
 }
 
-/** Interval of looks while no user is there: pages that are copied without signing in are found, and no copier is kept awake. */
-const idleMs = 30_000;
-/** Pages that follow each other sooner are one job. */
-const togetherMs = 1_500;
-const answerMs = 3_000;
-/** Time for which counters may move before they are believed: a long run of copies keeps its maker signed in. */
-const mostMovingMs = 5_000;
-/** Interval of writing down that a visit goes on. */
-const aliveMs = 10_000;
-/** Time after which a terminal without a box counts as left: as long as it waits for a key, and counts down. */
-const leftMs = 40_000;
-/** Interval of tries to book, while the box is cut off. */
-const againMs = 10_000;
+/**
+ * Polling interval while nobody is signed in: often enough to notice copies made without signing in, yet rare
+ * enough to let the copier sleep.
+ */
+const idlePollMs = 30_000;
+/** Pages less than this far apart are booked as one job. */
+const jobGapMs = 1_500;
+const responseTimeoutMs = 3_000;
+/**
+ * Counters that keep moving are processed after this long anyway, so that a long copy run keeps its user
+ * signed in.
+ */
+const maxSettleMs = 5_000;
+/** How often an ongoing session is recorded on disk. */
+const heartbeatMs = 10_000;
+/**
+ * How long a terminal keeps a user signed in without its box: the idle timeout plus the sign-out countdown.
+ */
+const terminalSignOutMs = 40_000;
+/** Delay before retrying a failed booking, for example while the box is cut off from the cluster. */
+const bookingRetryMs = 10_000;
 
 export class CopierPoint {
   readonly #parts: CopierPointParts;
-  #visitor: PresentVisitor | undefined;
-  /** Counters at the last look, which may still be moving, and when they first stood there. */
-  #seen: Counts | undefined;
-  #seenAt = 0;
-  /** Last look, also where nothing had moved. */
-  #lookedAt: number;
+  #session: ActiveSession | undefined;
+  /** The counters at the last reading (possibly still moving), and when they first had these values. */
+  #lastCounts: Counts | undefined;
+  #lastCountsAt = 0;
+  /** When a reading was last processed, even if no counter had moved. */
+  #processedAt: number;
   #printedAt: number;
   #silentSince: number | undefined;
-  /** Functions that the copier was opened for. undefined: unknown, as after a start; the copier is closed first. */
-  #opened: string | undefined;
-  #turn: Promise<unknown> = Promise.resolve();
+  /**
+   * The functions currently unlocked. Undefined means unknown, as after a restart, and forces the next lock
+   * command to be sent.
+   */
+  #unlockedFunctions: string | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
   #cancel: () => void = () => undefined;
   #isClosed = false;
   #triedAt = Number.NEGATIVE_INFINITY;
@@ -102,19 +114,22 @@ export class CopierPoint {
   constructor(parts: CopierPointParts) {
     this.#parts = parts;
     const { movedAt } = parts.copier;
-    // Another box has counted since this file was written: its pages would be booked again.
+    // Another box has counted this copier since the file was written. Drop the old counters, or that box's
+    // pages would be booked twice.
     if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
       void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
     const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
     this.#printedAt = printedAt;
-    this.#lookedAt = look?.at ?? parts.clock.now();
-    // The box stopped while a user was signed in: the terminal would have signed them out since.
-    const until = Math.min(parts.clock.now(), this.#lookedAt + aliveMs + leftMs);
-    if (visits.some(({ to }) => to === undefined)) void this.#write((record) => ended(record, until));
-    this.#later(0);
+    this.#processedAt = look?.at ?? parts.clock.now();
+    // If the box stopped during a session, end that session at the time when the terminal would have signed
+    // the user out.
+    const until = Math.min(parts.clock.now(), this.#processedAt + heartbeatMs + terminalSignOutMs);
+    if (visits.some(({ to }) => to === undefined))
+      void this.#write((record) => endOpenSessions(record, until));
+    this.#schedulePoll(0);
   }
 
-  /** undefined: it answers. ms since 1970. */
+  /** When the copier stopped responding, in ms since 1970; undefined while it responds. */
   get silentSince(): number | undefined {
     return this.#silentSince;
   }
@@ -123,65 +138,74 @@ export class CopierPoint {
     return this.#parts.file.record;
   }
 
-  /** Opens the copier for a user who signed in beside it. */
-  visit(visitor: CopierVisitor): CopierVisitHandle {
+  /** Starts a session and unlocks the copier for a user who signed in at its terminal. */
+  visit(visitor: CopierUser): CopierSessionHandle {
     const since = this.#parts.clock.now();
-    const here: PresentVisitor = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
-    this.#visitor = here;
-    void this.#next(() => this.#begin(here));
+    const session: ActiveSession = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
+    this.#session = session;
+    void this.#enqueue(() => this.#begin(session));
     return {
       copyFor: (activity) => {
-        here.activity = activity;
-        void this.#next(() => this.#chosen(here));
+        session.activity = activity;
+        void this.#enqueue(() => this.#applyActivity(session));
       },
       end: () => {
-        if (this.#visitor === here) this.#visitor = undefined;
-        void this.#next(() => this.#end());
+        if (this.#session === session) this.#session = undefined;
+        void this.#enqueue(() => this.#end());
       },
     };
   }
 
-  /** Notes that a print begins or ends at the same machine, which may be between two looks. */
+  /**
+   * Records that a print job started or ended on the same machine, since a whole job can fall between two
+   * readings.
+   */
   notePrint(): void {
     if (!this.#parts.meter.countsPrints) return;
     const printedAt = this.#parts.clock.now();
     this.#printedAt = printedAt;
-    void this.#next(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
+    void this.#enqueue(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
   }
 
-  /** Runs trial copies, of which nothing is booked. Once some were counted, the counters' present values are believed. */
-  trial<T extends object>(act: (meter: CopierMeter) => Promise<T | undefined>): Promise<T | undefined> {
-    return this.#next(async () => {
+  /**
+   * Runs a trial whose copies are not booked. If the trial counts any, the current counter values are trusted
+   * from then on.
+   */
+  trial<T extends object>(action: (meter: CopierMeter) => Promise<T | undefined>): Promise<T | undefined> {
+    return this.#enqueue(async () => {
       const first = await this.#read();
-      if (first) await this.#account(first);
+      if (first) await this.#processCounts(first);
       const { look } = this.record;
       try {
-        const trial = await act(this.#parts.meter);
-        if (trial && !isRefusal(trial)) await this.#write((record) => afterTrial(record, look));
+        const trial = await action(this.#parts.meter);
+        if (trial && !isRefusal(trial)) await this.#write((record) => applyCounterTrial(record, look));
         return trial;
       } finally {
         const counts = await this.#read();
-        this.#lookedAt = this.#parts.clock.now();
-        if (counts) await this.#write((record) => ({ ...record, look: { at: this.#lookedAt, counts } }));
-        this.#opened = undefined;
+        this.#processedAt = this.#parts.clock.now();
+        if (counts) await this.#write((record) => ({ ...record, look: { at: this.#processedAt, counts } }));
+        this.#unlockedFunctions = undefined;
       }
     });
   }
 
-  /** Takes the counters by code of a file, and books what is new. */
+  /** Imports a file of per-user counters and books the new pages. */
   readCodes(reading: CodeReading): Promise<ReadingOutcome> {
-    return this.#next(async () => {
-      const { record, outcome } = afterCodes(this.record, reading, this.#parts.clock.now());
+    return this.#enqueue(async () => {
+      const { record, outcome } = applyCodeReading(this.record, reading, this.#parts.clock.now());
       await this.#write(() => record);
-      this.#later(togetherMs);
+      this.#schedulePoll(jobGapMs);
       return outcome;
     });
   }
 
-  /** Notes that a list with the codes of these people was made: those who were on none begin at 0. */
+  /**
+   * Records that these users' codes were exported for the copier. Users exported for the first time start at
+   * 0 pages.
+   */
   listCodes(people: readonly UserId[]): Promise<void> {
-    return this.#next(async () => {
-      // Files were read at another box: only the next one tells the counters' values.
+    return this.#enqueue(async () => {
+      // Earlier files were imported at another box, so the counter values are unknown until the next import.
       if (this.#parts.copier.trial && !this.record.files) return;
       await this.#write((record) => ({
         ...record,
@@ -190,25 +214,25 @@ export class CopierPoint {
     });
   }
 
-  /** Closes the copier, too: while nothing counts it, copies would be free. */
+  /** Stops polling and locks the copier, because copies would be free while nothing counts them. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#cancel();
-    this.#visitor = undefined;
-    await this.#next(() => this.#end()).catch(() => undefined);
+    this.#session = undefined;
+    await this.#enqueue(() => this.#end()).catch(() => undefined);
   }
 
-  /** Books what still waits, after `close`: this box counts the copier no longer. */
+  /** Books the remaining pages. Call it after `close` when this box no longer counts the copier. */
   bookRest(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       for (const pages of this.record.unbooked) if (!(await this.#bookOne(pages))) return;
     });
   }
 
-  /** Acts follow each other: each reads and writes what the one before left. */
-  #next<T>(act: () => Promise<T>): Promise<T> {
-    const done = this.#turn.then(act);
-    this.#turn = done.catch((error: unknown) =>
+  /** Runs operations one at a time, because each reads and updates the same record. */
+  #enqueue<T>(action: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(action);
+    this.#queue = done.catch((error: unknown) =>
       this.#parts.log.warn("a copier was not followed", { copier: this.#name, error }),
     );
     return done;
@@ -218,52 +242,52 @@ export class CopierPoint {
     return this.#parts.copier.name;
   }
 
-  #later(ms: number): void {
+  #schedulePoll(ms: number): void {
     this.#cancel();
     if (this.#isClosed) return;
     this.#cancel = this.#parts.clock.after(ms, () => {
-      void this.#next(() => this.#round())
+      void this.#enqueue(() => this.#poll())
         .catch(() => undefined)
-        .then(() => this.#later(this.#isBusy ? this.#parts.meter.lookMs : idleMs));
+        .then(() => this.#schedulePoll(this.#isBusy ? this.#parts.meter.lookMs : idlePollMs));
     });
   }
 
   get #isBusy(): boolean {
     const { file, clock, meter } = this.#parts;
-    // The last look comes after the time in which pages may be late: from then on they belong to no visit.
-    const last = this.#silentSince === undefined ? this.#lookedAt : clock.now();
+    // Keep polling until a reading falls after the counters' lag; later pages belong to no session.
+    const last = this.#silentSince === undefined ? this.#processedAt : clock.now();
     return (
-      this.#visitor !== undefined ||
-      !isSame(this.#seen, file.record.look?.counts) ||
+      this.#session !== undefined ||
+      !areCountsEqual(this.#lastCounts, file.record.look?.counts) ||
       file.record.unbooked.length > 0 ||
-      stillLate(file.record.visits, last, meter.lateMs).length > 0
+      filterUnsettledSessions(file.record.visits, last, meter.lateMs).length > 0
     );
   }
 
-  async #round(): Promise<void> {
-    const before = this.#seen;
+  async #poll(): Promise<void> {
+    const before = this.#lastCounts;
     const counts = await this.#read();
     if (counts) {
-      const isStill = isSame(before, counts);
-      // A counter that still moves may show a side in black that is one in colour.
-      const isLong = this.#parts.clock.now() - this.#lookedAt >= mostMovingMs;
-      if (isStill || isLong || this.#parts.meter.open) await this.#account(counts);
-      await this.#allow();
+      const isStill = areCountsEqual(before, counts);
+      // Prefer settled counters: while they move, a colour side may briefly be counted as black.
+      const isLong = this.#parts.clock.now() - this.#processedAt >= maxSettleMs;
+      if (isStill || isLong || this.#parts.meter.open) await this.#processCounts(counts);
+      await this.#updateLock();
     }
     await this.#book();
   }
 
-  /** undefined: it does not answer. */
+  /** Reads the counters. Returns undefined if the copier does not respond. */
   async #read(): Promise<Counts | undefined> {
     const { meter, clock, log, isPrinting } = this.#parts;
     if (meter.countsPrints && isPrinting()) this.#printedAt = clock.now();
     try {
-      const counts = await meter.read(clock.timeout(answerMs));
-      if (!isSame(counts, this.#seen)) this.#seenAt = clock.now();
-      this.#seen = counts;
+      const counts = await meter.read(clock.timeout(responseTimeoutMs));
+      if (!areCountsEqual(counts, this.#lastCounts)) this.#lastCountsAt = clock.now();
+      this.#lastCounts = counts;
       if (this.#silentSince !== undefined) log.info("a copier answers again", { copier: this.#name });
       this.#silentSince = undefined;
-      return this.#seen;
+      return this.#lastCounts;
     } catch (error) {
       if (this.#silentSince === undefined)
         log.info("a copier does not answer", { copier: this.#name, error });
@@ -272,20 +296,20 @@ export class CopierPoint {
     }
   }
 
-  async #account(counts: Counts): Promise<void> {
+  async #processCounts(counts: Counts): Promise<void> {
     const { file, clock, meter, copier } = this.#parts;
     const at = clock.now();
     const { look } = file.record;
-    const hasMoved = !isSame(look?.counts, counts);
-    if (hasMoved || (this.#visitor !== undefined && at - (look?.at ?? 0) >= aliveMs)) {
-      const hasPrinted = meter.countsPrints === true && this.#printedAt + meter.lateMs > this.#lookedAt;
-      const since = look && { ...look, at: this.#lookedAt };
+    const hasMoved = !areCountsEqual(look?.counts, counts);
+    if (hasMoved || (this.#session !== undefined && at - (look?.at ?? 0) >= heartbeatMs)) {
+      const hasPrinted = meter.countsPrints === true && this.#printedAt + meter.lateMs > this.#processedAt;
+      const since = look && { ...look, at: this.#processedAt };
       const printedAt = hasPrinted ? this.#printedAt : undefined;
       await this.#write((record) =>
-        afterLook(
+        applyCounterReading(
           { ...record, ...defined({ look: since, printedAt }) },
           {
-            at: hasMoved ? this.#seenAt : at,
+            at: hasMoved ? this.#lastCountsAt : at,
             counts,
             lateMs: meter.lateMs,
             control: controlOf(copier),
@@ -295,48 +319,49 @@ export class CopierPoint {
         ),
       );
     }
-    this.#lookedAt = at;
-    if (hasMoved) this.#tell();
+    this.#processedAt = at;
+    if (hasMoved) this.#reportTotals();
   }
 
-  async #begin(visitor: PresentVisitor): Promise<void> {
+  async #begin(visitor: ActiveSession): Promise<void> {
     const { meter, clock } = this.#parts;
-    // Waits until all pages of the visit before are counted; no longer where the clock was set back during the wait.
+    // Wait until all pages of the previous session are counted. The monotonic deadline bounds the wait in
+    // case the clock is set back.
     const until = clock.monotonic() + meter.lateMs;
     while (
       meter.open &&
       clock.monotonic() < until &&
-      stillLate(this.record.visits, clock.now(), meter.lateMs).length > 0
+      filterUnsettledSessions(this.record.visits, clock.now(), meter.lateMs).length > 0
     ) {
       await clock.sleep(meter.lookMs);
       const late = await this.#read();
-      if (late) await this.#account(late);
+      if (late) await this.#processCounts(late);
     }
-    if (this.#visitor !== visitor) return;
+    if (this.#session !== visitor) return;
     const from = clock.now();
     const counts = await this.#read();
-    if (counts) await this.#account(counts);
+    if (counts) await this.#processCounts(counts);
     await this.#write((record) => ({
       ...record,
       visits: [
         ...record.visits,
         {
           user: visitor.user,
-          from: counts ? this.#lookedAt : from,
+          from: counts ? this.#processedAt : from,
           ...defined({ activity: visitor.activity }),
         },
       ],
     }));
-    await this.#allow();
-    if (!this.#termsOf(visitor)?.asksActivity) this.#tell();
-    this.#later(meter.lookMs);
+    await this.#updateLock();
+    if (!this.#termsOf(visitor)?.asksActivity) this.#reportTotals();
+    this.#schedulePoll(meter.lookMs);
   }
 
-  /** The visitor has chosen an activity: it is that of the pages that come from now on. */
-  async #chosen(visitor: PresentVisitor): Promise<void> {
-    if (this.#visitor !== visitor) return;
+  /** Applies the activity that the user just chose to all further pages. */
+  async #applyActivity(visitor: ActiveSession): Promise<void> {
+    if (this.#session !== visitor) return;
     const counts = await this.#read();
-    if (counts) await this.#account(counts);
+    if (counts) await this.#processCounts(counts);
     await this.#write((record) => ({
       ...record,
       visits: record.visits.map((visit) =>
@@ -345,48 +370,48 @@ export class CopierPoint {
           : visit,
       ),
     }));
-    await this.#allow();
-    this.#tell();
+    await this.#updateLock();
+    this.#reportTotals();
   }
 
   async #end(): Promise<void> {
-    await this.#allow();
+    await this.#updateLock();
     if (this.record.visits.some(({ to }) => to === undefined))
-      await this.#write((record) => ended(record, this.#parts.clock.now()));
+      await this.#write((record) => endOpenSessions(record, this.#parts.clock.now()));
   }
 
-  /** Opens what the visitor may use and can pay, and closes the rest. */
-  async #allow(): Promise<void> {
+  /** Unlocks the functions that the user may use and can afford, and locks the rest. */
+  async #updateLock(): Promise<void> {
     const { meter, clock, log } = this.#parts;
     if (!meter.open) return;
-    const functions = this.#functions();
-    const wanted = functions.join(" ");
-    if (wanted === this.#opened) return;
+    const functions = this.#allowedFunctions();
+    const functionsKey = functions.join(" ");
+    if (functionsKey === this.#unlockedFunctions) return;
     try {
-      await meter.open(new Set(functions), clock.timeout(answerMs));
-      this.#opened = wanted;
+      await meter.open(new Set(functions), clock.timeout(responseTimeoutMs));
+      this.#unlockedFunctions = functionsKey;
     } catch (error) {
       log.warn("a copier was neither opened nor closed", { copier: this.#name, error });
     }
   }
 
-  #functions(): readonly CopierFunction[] {
-    const visitor = this.#visitor;
+  #allowedFunctions(): readonly CopierFunction[] {
+    const visitor = this.#session;
     const terms = visitor && this.#termsOf(visitor);
-    // Copies would be free while its counters are in doubt.
+    // Stay locked while the counters are in doubt, because copies would be free.
     if (!terms || terms.asksActivity || this.record.doubt) return [];
-    return allowedNow(
+    return listAffordableFunctions(
       terms,
       this.record.unbooked.filter((each) => each.user === visitor.user),
       this.#parts.copier.trial?.runsOn,
     );
   }
 
-  /** Terms of the visitor now, after what they have copied in this visit. */
-  #termsOf(visitor: PresentVisitor): CopierTerms | undefined {
+  /** The user's current prices and limits, given what they have copied in this session. */
+  #termsOf(visitor: ActiveSession): CopierTerms | undefined {
     const { accounting, copier } = this.#parts;
     const { user, activity } = visitor;
-    const made = tallyOf(this.#copiesOf(visitor));
+    const made = tallySides(this.#copiesOf(visitor));
     return accounting.query({
       name: "copier-terms",
       copier: copier.name,
@@ -396,37 +421,40 @@ export class CopierPoint {
     });
   }
 
-  /** Copies of this visit, also those that are not booked yet. */
-  #copiesOf(visitor: PresentVisitor): Sides {
-    const waiting = this.#waitingOf(visitor).filter(({ service }) => service === "copy");
+  /** All copies of this session, booked or not. */
+  #copiesOf(visitor: ActiveSession): Sides {
+    const waiting = this.#unbookedPagesOf(visitor).filter(({ service }) => service === "copy");
     return waiting.reduce(addSides, visitor.copies);
   }
 
-  /** Pages of this visit that are not booked yet. */
-  #waitingOf({ user, since }: PresentVisitor): readonly UnbookedPages[] {
+  /** The pages of this session that are not booked yet. */
+  #unbookedPagesOf({ user, since }: ActiveSession): readonly UnbookedPages[] {
     return this.record.unbooked.filter((each) => each.user === user && each.at >= since);
   }
 
-  /** Tells the terminal what its visitor has made. */
-  #tell(): void {
-    const visitor = this.#visitor;
+  /** Sends the session's running page count and price to the terminal. */
+  #reportTotals(): void {
+    const visitor = this.#session;
     const terms = visitor && this.#termsOf(visitor);
     if (!terms) return;
     const { mono, color } = this.#copiesOf(visitor);
-    const amount = this.#waitingOf(visitor).reduce(
-      (sum, each) => sum + costOf(each, terms),
+    const amount = this.#unbookedPagesOf(visitor).reduce(
+      (sum, each) => sum + priceUnbookedPages(each, terms),
       visitor.charged as number,
     );
     visitor.copied({ pages: mono + color, amount: money(amount) });
   }
 
-  /** Books pages that no others followed, in their order. What the box cannot book now waits. */
+  /**
+   * Books pending pages in order, once no more are following them. Pages that cannot be booked now are
+   * retried later.
+   */
   async #book(): Promise<void> {
     const { file, clock } = this.#parts;
     const now = clock.now();
-    if (now - this.#triedAt < againMs) return;
+    if (now - this.#triedAt < bookingRetryMs) return;
     for (const pages of file.record.unbooked) {
-      if (pages.job === undefined && now - pages.at < togetherMs) continue;
+      if (pages.job === undefined && now - pages.at < jobGapMs) continue;
       if (!(await this.#bookOne(pages))) {
         this.#triedAt = now;
         return;
@@ -437,10 +465,11 @@ export class CopierPoint {
   async #bookOne(pages: UnbookedPages): Promise<boolean> {
     const { accounting, copier, by, clock, random, nextNumber, titleOf, log } = this.#parts;
     const job = pages.job ?? { id: uuidv7(clock.now(), random) as JobId, number: await nextNumber() };
-    // Durable before it is sent: after a crash the same job is booked again, which is once.
-    if (!pages.job) await this.#write((record) => replaced(record, pages, { ...pages, job }));
+    // Save the job id before sending, so that a retry after a crash reuses it and the pages are charged only
+    // once.
+    if (!pages.job) await this.#write((record) => replaceUnbookedPages(record, pages, { ...pages, job }));
     const { service, user, activity, review, received } = pages;
-    const sides = tallyOf(pages);
+    const sides = tallySides(pages);
     const booked = await accounting
       .execute({
         name: "book-copies" as const,
@@ -463,7 +492,7 @@ export class CopierPoint {
       log.warn("copies were not booked yet", { copier: this.#name, refused: booked.refused });
       return false;
     }
-    const visitor = this.#visitor;
+    const visitor = this.#session;
     if (visitor && visitor.user === user && pages.at >= visitor.since) {
       visitor.charged = money(visitor.charged + booked.charged);
       if (service === "copy") visitor.copies = addSides(visitor.copies, pages);
@@ -480,17 +509,21 @@ export class CopierPoint {
   }
 }
 
-const isSame = (a: Counts | undefined, b: Counts | undefined): boolean =>
+const areCountsEqual = (a: Counts | undefined, b: Counts | undefined): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-const ended = (record: CopierRecord, to: number): CopierRecord => ({
+const endOpenSessions = (record: CopierRecord, to: number): CopierRecord => ({
   ...record,
   visits: record.visits.map((visit) =>
     visit.to === undefined ? { ...visit, to: Math.max(visit.from, to) } : visit,
   ),
 });
 
-const replaced = (record: CopierRecord, before: UnbookedPages, after: UnbookedPages): CopierRecord => ({
+const replaceUnbookedPages = (
+  record: CopierRecord,
+  before: UnbookedPages,
+  after: UnbookedPages,
+): CopierRecord => ({
   ...record,
   unbooked: record.unbooked.map((each) => (each === before ? after : each)),
 });

@@ -1,4 +1,5 @@
-// Copiers that this box counts: one point for each, set up anew where its record changes.
+// Runs a CopierPoint for each copier that this box counts, and restarts it when the copier's configuration
+// changes.
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
@@ -6,24 +7,24 @@ import type { Copier } from "../../domain/copier.ts";
 import type { BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { deviceOf } from "../../domain/printing.ts";
-import type { Guard } from "../../runtime/outgoing/guard.ts";
-import type { SnmpDeps } from "../../printing/printers/snmp/line.ts";
+import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
+import type { Guard } from "../../runtime/outgoing/guard.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
   CopierPoint,
   type CopierPointParts,
-  type CopierVisitHandle,
-  type CopierVisitor,
+  type CopierSessionHandle,
+  type CopierUser,
 } from "./copier-point.ts";
-import type { Maker } from "./makers/contract.ts";
-import { makerNamed } from "./makers/registry.ts";
-import { coinBoxMeter } from "./meters/coin-box.ts";
+import type { CopierMaker } from "./makers/contract.ts";
+import { findMakerByName } from "./makers/registry.ts";
+import { createCoinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/contract.ts";
-import { reportingMeter } from "./meters/reporting.ts";
-import { type CopierPanel, simulatedMeter } from "./meters/simulated.ts";
-import { proposeMaker, snmpMeter } from "./meters/snmp.ts";
+import { withCounterReports } from "./meters/reporting.ts";
+import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
+import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
 import { CopierFile } from "./record.ts";
 
 export interface CopiersParts {
@@ -34,7 +35,7 @@ export interface CopiersParts {
   readonly nextNumber: () => Promise<number>;
   readonly snmp: SnmpDeps;
   readonly guard: Guard;
-  /** Addresses that begin with `simulated:` are copiers of the demonstration. */
+  /** If true, addresses that begin with `simulated:` are simulated copiers for the demo. */
   readonly simulated: boolean;
   readonly clock: Clock;
   readonly random: Random;
@@ -42,7 +43,7 @@ export interface CopiersParts {
 }
 
 interface RunningCopier {
-  /** Record that it was set up for. */
+  /** The serialised configuration that the copier was started with. */
   readonly set: string;
   readonly copier: Copier;
   readonly point: CopierPoint;
@@ -50,11 +51,11 @@ interface RunningCopier {
   readonly module?: IoModule;
 }
 
-/** A user who is signed in at a terminal, with their visit at each copier beside it. */
-interface TerminalVisit {
+/** A user signed in at a terminal, with their session at each of its copiers. */
+interface TerminalSession {
   readonly terminal: TerminalName;
-  readonly visitor: CopierVisitor;
-  readonly handles: Map<CopierName, CopierVisitHandle>;
+  readonly visitor: CopierUser;
+  readonly handles: Map<CopierName, CopierSessionHandle>;
   activity?: string;
 }
 
@@ -62,14 +63,14 @@ interface TerminalVisit {
 export class Copiers {
   readonly #parts: CopiersParts;
   readonly #running = new Map<CopierName, RunningCopier>();
-  /** Copiers that end what they are at: until then nothing else reads or writes their files. */
+  /** Copiers that are shutting down. Nothing else may touch their files until the promise resolves. */
   readonly #stopping = new Map<CopierName, Promise<void>>();
   /** Printers of the jobs that are being printed. */
   readonly #printing = new Map<JobId, PrinterName>();
-  /** Copiers of other boxes, beside whose terminals a user signed in at this one. */
+  /** Copiers counted by another box at whose terminal a user signed in through this box. */
   readonly #missed = new Set<CopierName>();
-  /** Visits go on at a copier that is set up anew. */
-  readonly #visits = new Set<TerminalVisit>();
+  /** The open terminal sessions, kept so that they resume when a copier is restarted. */
+  readonly #sessions = new Set<TerminalSession>();
   #isClosed = false;
   readonly #unfollow: () => void;
 
@@ -82,50 +83,54 @@ export class Copiers {
     });
   }
 
-  /** Opens the copier beside a terminal for who signed in there. undefined: there is none that this box counts. */
-  visit(terminal: TerminalName, visitor: CopierVisitor): CopierVisitHandle | undefined {
-    for (const copier of this.#elsewhere()) if (copier.terminal === terminal) this.#missed.add(copier.name);
+  /**
+   * Unlocks a terminal's copiers for the user who signed in. Returns undefined if this box counts no copier
+   * there.
+   */
+  visit(terminal: TerminalName, visitor: CopierUser): CopierSessionHandle | undefined {
+    for (const copier of this.#copiersOfOtherBoxes())
+      if (copier.terminal === terminal) this.#missed.add(copier.name);
     const { accounting, box } = this.#parts;
     const isCounted = accounting
       .query({ name: "copiers" })
       .some((copier) => copier.box === box && isOpenedAt(copier, terminal));
     if (!isCounted) return undefined;
-    const visit: TerminalVisit = { terminal, visitor, handles: new Map() };
-    this.#visits.add(visit);
-    for (const running of this.#running.values()) open(running, visit);
+    const visit: TerminalSession = { terminal, visitor, handles: new Map() };
+    this.#sessions.add(visit);
+    for (const running of this.#running.values()) startSessionAt(running, visit);
     return {
       copyFor: (activity) => {
         visit.activity = activity;
         for (const handle of visit.handles.values()) handle.copyFor(activity);
       },
       end: () => {
-        this.#visits.delete(visit);
+        this.#sessions.delete(visit);
         for (const handle of visit.handles.values()) handle.end();
       },
     };
   }
 
-  /** Says whether a copier beside a terminal opens only once this person has chosen an activity. */
+  /** Says whether the user must choose an activity before a copier at this terminal unlocks. */
   asksActivity(terminal: TerminalName, user: UserId): boolean {
     const { accounting } = this.#parts;
-    return this.#beside(terminal).some(
+    return this.#copiersAt(terminal).some(
       ({ copier }) => accounting.query({ name: "copier-terms", copier: copier.name, user })?.asksActivity,
     );
   }
 
   /** Copiers that a sign-in at this box did not reach, because another box counts them. */
   missed(): readonly Copier[] {
-    return this.#elsewhere().filter(({ name }) => this.#missed.has(name));
+    return this.#copiersOfOtherBoxes().filter(({ name }) => this.#missed.has(name));
   }
 
-  #elsewhere(): readonly Copier[] {
+  #copiersOfOtherBoxes(): readonly Copier[] {
     const { accounting, box } = this.#parts;
     return accounting
       .query({ name: "copiers" })
       .filter((copier) => copier.box !== box && ["counters", "coin-box"].includes(copier.interface));
   }
 
-  /** Tells each copier of a print that begins or ends at the same machine. */
+  /** Notifies copiers when a print job starts or ends on the same machine. */
   #jobChanged(job: Job, hasEnded: boolean): void {
     const now = job.reservation === undefined ? undefined : job.printer;
     const printer = now ?? this.#printing.get(job.id);
@@ -136,16 +141,16 @@ export class Copiers {
       if (isSameMachine(this.#parts.accounting, copier, printer)) point.notePrint();
   }
 
-  #beside(terminal: TerminalName): readonly RunningCopier[] {
+  #copiersAt(terminal: TerminalName): readonly RunningCopier[] {
     return [...this.#running.values()].filter(({ copier }) => isOpenedAt(copier, terminal));
   }
 
-  /** undefined: this box does not count it. */
+  /** Returns a copier's point, or undefined if this box does not count that copier. */
   point(name: CopierName): CopierPoint | undefined {
     return this.#running.get(name)?.point;
   }
 
-  /** The same, once it runs as it is set up now. */
+  /** Like `point`, but first waits for a pending restart of the copier. */
   async running(name: CopierName): Promise<CopierPoint | undefined> {
     await this.#stopping.get(name);
     return this.point(name);
@@ -157,39 +162,42 @@ export class Copiers {
       ?.panel;
   }
 
-  /** Profile for the machine at an address. Rejects with a Fault where it does not answer. */
-  propose(address: string, signal: AbortSignal): Promise<Maker> {
+  /**
+   * Detects the manufacturer profile that fits the machine at an address. Rejects with a Fault if it does not
+   * respond.
+   */
+  propose(address: string, signal: AbortSignal): Promise<CopierMaker> {
     return proposeMaker(address, this.#parts.snmp, signal);
   }
 
   async close(): Promise<void> {
     this.#unfollow();
     this.#isClosed = true;
-    await Promise.all([...this.#stopping.values(), ...[...this.#running.values()].map(stop)]);
+    await Promise.all([...this.#stopping.values(), ...[...this.#running.values()].map(stopCopier)]);
   }
 
   #sync(): void {
     const { accounting, box } = this.#parts;
-    const wanted = new Map(
+    const configured = new Map(
       accounting
         .query({ name: "copiers" })
         .filter((copier) => copier.box === box && copier.interface !== "none")
         .map((copier) => [copier.name, copier]),
     );
     for (const [name, running] of this.#running) {
-      if (setupOf(wanted.get(name)) === running.set) continue;
+      if (serializeSetup(configured.get(name)) === running.set) continue;
       this.#running.delete(name);
-      for (const { handles } of this.#visits) handles.delete(name);
-      this.#stopping.set(name, this.#end(name, running, wanted.has(name)));
+      for (const { handles } of this.#sessions) handles.delete(name);
+      this.#stopping.set(name, this.#restart(name, running, configured.has(name)));
     }
-    for (const copier of wanted.values())
+    for (const copier of configured.values())
       if (!this.#running.has(copier.name) && !this.#stopping.has(copier.name)) this.#start(copier);
   }
 
-  /** Stops a copier, and starts it again as it is set up by then. */
-  async #end(name: CopierName, running: RunningCopier, stays: boolean): Promise<void> {
-    await stop(running);
-    if (!stays) await running.point.bookRest().catch(() => undefined);
+  /** Stops a copier, then restarts it with its latest configuration if it still has one. */
+  async #restart(name: CopierName, running: RunningCopier, isStillCounted: boolean): Promise<void> {
+    await stopCopier(running);
+    if (!isStillCounted) await running.point.bookRest().catch(() => undefined);
     this.#stopping.delete(name);
     if (!this.#isClosed) this.#sync();
   }
@@ -197,7 +205,7 @@ export class Copiers {
   #start(copier: Copier): void {
     const { data, accounting, box, log } = this.#parts;
     const file = CopierFile.open(join(data, "copiers", `${copier.name}.json`));
-    const { meter, ...devices } = this.#meterOf(copier, file);
+    const { meter, ...devices } = this.#createMeter(copier, file);
     const point = new CopierPoint({
       ...this.#parts,
       copier,
@@ -210,49 +218,56 @@ export class Copiers {
           .query({ name: "reservations" })
           .some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
-    const running = { set: setupOf(copier), copier, point, ...devices };
+    const running = { set: serializeSetup(copier), copier, point, ...devices };
     this.#running.set(copier.name, running);
-    for (const visit of this.#visits) open(running, visit);
+    for (const visit of this.#sessions) startSessionAt(running, visit);
   }
 
-  #meterOf(
+  #createMeter(
     copier: Copier,
     file: CopierFile,
   ): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
     const { guard, simulated } = this.#parts;
     if (simulated && copier.address.startsWith("simulated:")) {
-      const meter = simulatedMeter(file.record.look?.counts);
+      const meter = createSimulatedMeter(file.record.look?.counts);
       return { meter, panel: meter };
     }
     // This copier's counters are read from files.
     if (copier.interface === "codes") return { meter: { lateMs: 0, lookMs: 1_000, read: async () => ({}) } };
-    if (copier.interface !== "coin-box") return { meter: this.#snmpMeterOf(copier) };
+    if (copier.interface !== "coin-box") return { meter: this.#createSnmpMeter(copier) };
     const module = openIoModule(copier.module ?? copier.address, (port) => guard.at(port));
-    return { meter: coinBoxMeter(module, copier.profile), module };
+    return { meter: createCoinBoxMeter(module, copier.profile), module };
   }
 
-  #snmpMeterOf(copier: Copier): CopierMeter {
+  #createSnmpMeter(copier: Copier): CopierMeter {
     const { snmp, accounting, box, clock, log } = this.#parts;
-    return reportingMeter(snmpMeter(copier.address, makerNamed(copier.profile), snmp, copier.ignoreScans), {
-      copier,
-      accounting,
-      by: { kind: "box", name: box },
-      proposeMaker: (signal) => this.propose(copier.address, signal),
-      clock,
-      log: log.child("copiers"),
-    });
+    return withCounterReports(
+      createSnmpMeter(copier.address, findMakerByName(copier.profile), snmp, copier.ignoreScans),
+      {
+        copier,
+        accounting,
+        by: { kind: "box", name: box },
+        proposeMaker: (signal) => this.propose(copier.address, signal),
+        clock,
+        log: log.child("copiers"),
+      },
+    );
   }
 }
 
-/** Describes what the operator has set up. A report of its counters does not start a copier anew. */
-const setupOf = (copier: Copier | undefined): string => JSON.stringify({ ...copier, found: undefined });
+/**
+ * Serialises a copier's configuration. `found` is left out so that a counter report does not restart the
+ * copier.
+ */
+const serializeSetup = (copier: Copier | undefined): string =>
+  JSON.stringify({ ...copier, found: undefined });
 
 const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>
   copier.terminal === terminal && (copier.interface === "counters" || copier.interface === "coin-box");
 
-function open(
+function startSessionAt(
   { copier, point }: RunningCopier,
-  { terminal, visitor, handles, activity }: TerminalVisit,
+  { terminal, visitor, handles, activity }: TerminalSession,
 ): void {
   if (!isOpenedAt(copier, terminal)) return;
   const handle = point.visit(visitor);
@@ -260,12 +275,15 @@ function open(
   if (activity !== undefined) handle.copyFor(activity);
 }
 
-async function stop({ point, module }: RunningCopier): Promise<void> {
+async function stopCopier({ point, module }: RunningCopier): Promise<void> {
   await point.close();
   module?.close();
 }
 
-/** Says whether a printer is the copier's machine: the one that it names, or any other at its address. */
+/**
+ * Says whether a printer is the same machine as the copier: either the copier names it, or they share an
+ * address.
+ */
 function isSameMachine(accounting: Pick<Accounting, "query">, copier: Copier, name: PrinterName): boolean {
   if (name === copier.printer) return true;
   const printer = accounting.query({ name: "printer", printer: name });

@@ -1,51 +1,68 @@
-// Counters of a copier, and how far each has moved between two looks. PURE.
+// A copier's counters, and the difference between two readings of them. Pure.
 import type { CountedSize, CounterFeature } from "../../domain/copier.ts";
 
-/** Sides copied in black and in colour, scanned pages, pages of faxes that were sent and of those that came in. */
+/** The basic counters: black copies, colour copies, scanned pages, sent fax pages and received fax pages. */
 export const counterNames = ["copy", "copy-color", "scan", "fax", "fax-in"] as const;
 export type CounterName = (typeof counterNames)[number];
 
 /**
- * Sides of one paper size, which are part of the counters above: copies in black, in colour and in either; then the same three for all
- * that the machine puts on paper, prints included.
+ * Counters for one paper size: black, colour and all copies (subsets of the basic counters), and the same
+ * three for everything the machine outputs, prints included.
  */
 export type SizeCounter =
   `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;
 
-/** `machine`: all sides on paper, of any function and size. */
+/** "machine" counts every printed side, whatever the function or size. */
 export type AnyCounter = CounterName | SizeCounter | "machine";
 
-/** A counter that the copier does not have is absent, which is not 0. */
+/** Counter values. A counter that the copier lacks is absent rather than 0. */
 export type Counts = Readonly<Partial<Record<AnyCounter, number>>> & {
-  /** Name of the maker's table that they were read from by SNMP. Looks of the second release have none. */
+  /**
+   * The name of the SNMP counter layout that the values were read with. Readings stored by Quoin's second
+   * release have none.
+   */
   readonly layout?: string;
 };
 
-/** `backwards`: a counter went down. `other`: another machine answers, or its counters were exchanged. */
+/**
+ * "backwards" means a counter went down. "other" means a different machine is responding or its counters were
+ * replaced.
+ */
 export type CounterAlarm = "backwards" | "other";
 
-/** Counters have 32 bits. */
+/** Counters are 32-bit and wrap around at this value. */
 const wrapsAt = 2 ** 32;
-/** No copier makes more between two looks, also after a long outage of the box. */
-export const maxPagesBetween = 100_000;
+/** No copier can make more pages than this between two readings, even after a long outage of the box. */
+export const maxPagesBetweenReadings = 100_000;
 
-/** Difference of one counter, across its wrap. 0 where either look lacks it. */
-export function movement(before: Counts, after: Counts, name: AnyCounter): number {
-  const was = before[name];
-  const is = after[name];
-  if (was === undefined || is === undefined) return 0;
-  return is < was && was > wrapsAt - maxPagesBetween && is < maxPagesBetween ? is + wrapsAt - was : is - was;
+/**
+ * How far a counter advanced between two readings, allowing for wrap-around. Returns 0 if either reading
+ * lacks it.
+ */
+export function counterDelta(before: Counts, after: Counts, name: AnyCounter): number {
+  const oldValue = before[name];
+  const newValue = after[name];
+  if (oldValue === undefined || newValue === undefined) return 0;
+  return newValue < oldValue &&
+    oldValue > wrapsAt - maxPagesBetweenReadings &&
+    newValue < maxPagesBetweenReadings
+    ? newValue + wrapsAt - oldValue
+    : newValue - oldValue;
 }
 
-/** Says whether any counter is of a paper size. */
-export const hasSizes = (counts: Counts): boolean => Object.keys(counts).some((name) => name.includes(":"));
+/** Says whether the counts include any counter for a paper size. */
+export const hasSizeCounters = (counts: Counts): boolean =>
+  Object.keys(counts).some((name) => name.includes(":"));
 
-/** Lists what these counters tell apart. `countsPrints`: their copies include prints. */
-export function featuresOf(counts: Counts, countsPrints = false): readonly CounterFeature[] {
+/**
+ * Lists the features that these counters can distinguish. `countsPrints` means that the copy counter also
+ * includes prints.
+ */
+export function counterFeaturesOf(counts: Counts, countsPrints = false): readonly CounterFeature[] {
   const isKnown: Record<CounterFeature, boolean> = {
     copies: counts.copy !== undefined && !countsPrints,
     color: counts["copy-color"] !== undefined,
-    sizes: hasSizes(counts),
+    sizes: hasSizeCounters(counts),
     scans: counts.scan !== undefined,
     faxesSent: counts.fax !== undefined,
     faxesReceived: counts["fax-in"] !== undefined,

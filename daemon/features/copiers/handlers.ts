@@ -1,46 +1,52 @@
-// Copiers beside terminals.
-import type { CopierPoint } from "./copier-point.ts";
-import { wirings } from "./meters/coin-box.ts";
-import { copierProfiles } from "./profiles.ts";
+// Handlers that set up copiers, run their trials and import their counter files.
+
 import type { Copier } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
-import { say } from "../../words/index.ts";
-import type { routes } from "./routes.ts";
 import type { Handlers } from "../../http/handler.ts";
-import type { CopiersContext } from "./service.ts";
-import { runTrial } from "./run-trial.ts";
+import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { say } from "../../words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
-import { copierView, ownCodeView } from "./views.ts";
-import { chosenProfile } from "./profile-choice.ts";
+import type { CopierPoint } from "./copier-point.ts";
+import { coinBoxWirings } from "./meters/coin-box.ts";
+import { resolveProfile } from "./profile-choice.ts";
+import { copierProfiles } from "./profiles.ts";
+import type { routes } from "./routes.ts";
+import { runTrial } from "./run-trial.ts";
+import type { CopiersContext } from "./service.ts";
+import { buildCopierView, ownCodeView } from "./views.ts";
 
-/** Time limit for a machine to say who made it, and which counters it has. */
-const answerMs = 15_000;
+/** Time limit for a copier to report its manufacturer and its counters. */
+const probeTimeoutMs = 15_000;
 
 export const handlers: Handlers<typeof routes, CopiersContext> = {
-  "GET /api/v1/copiers": (deps, { language }) => ({
-    copiers: deps.accounting.query({ name: "copiers" }).map((copier) => copierView(deps, copier)),
+  "GET /api/v1/copiers": (context, { language }) => ({
+    copiers: context.accounting.query({ name: "copiers" }).map((copier) => buildCopierView(context, copier)),
     profiles: copierProfiles.map(({ title, ...profile }) => {
-      const wiring = wirings.find(({ name }) => name === profile.name);
+      const wiring = coinBoxWirings.find(({ name }) => name === profile.name);
       return {
         ...profile,
         title: wiring ? say(language, `copier.wiring.${wiring.name}`) : (title ?? profile.name),
       };
     }),
-    boxes: deps.accounting
+    boxes: context.accounting
       .query({ name: "boxes" })
-      .flatMap(({ id, name, removed }) => (removed ? [] : [{ id, name, here: id === deps.box }])),
+      .flatMap(({ id, name, removed }) => (removed ? [] : [{ id, name, here: id === context.box }])),
   }),
 
-  "PUT /api/v1/copiers/{copier}": async (deps, { params, body: { version, ...change }, by }) => {
-    const profile = chosenProfile(deps, params.copier, change);
+  "PUT /api/v1/copiers/{copier}": async (context, { params, body: { version, ...change }, by }) => {
+    const profile = resolveProfile(context, params.copier, change);
     if (typeof profile === "object") return profile;
     const copier = { name: params.copier, ...change, ...defined({ profile }) } as Copier;
-    const set = await deps.accounting.execute({ name: "set-copier", by, copier, ...defined({ version }) });
-    return isRefusal(set) ? set : copierView(deps, set);
+    const saved = await context.accounting.execute({
+      name: "set-copier",
+      by,
+      copier,
+      ...defined({ version }),
+    });
+    return isRefusal(saved) ? saved : buildCopierView(context, saved);
   },
 
   "DELETE /api/v1/copiers/{copier}": ({ accounting }, { params: { copier }, by }) =>
@@ -48,22 +54,22 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
 
   "POST /api/v1/copiers/proposal": async ({ copiers, clock }, { body }) => {
     try {
-      const { name, title } = await copiers.propose(body.address, clock.timeout(answerMs));
+      const { name, title } = await copiers.propose(body.address, clock.timeout(probeTimeoutMs));
       return { profile: name, title };
     } catch {
       return refuse("copier-silent", { name: body.address });
     }
   },
 
-  "POST /api/v1/copiers/{copier}/trial": (deps, { params, body, by, signal }) =>
-    withPoint(deps, params.copier, async (copier, point) => {
-      const saved = await runTrial(deps, copier, point, { ...body, by, signal });
-      return isRefusal(saved) ? saved : copierView(deps, saved);
+  "POST /api/v1/copiers/{copier}/trial": (context, { params, body, by, signal }) =>
+    withLocalCopier(context, params.copier, async (copier, point) => {
+      const saved = await runTrial(context, copier, point, { ...body, by, signal });
+      return isRefusal(saved) ? saved : buildCopierView(context, saved);
     }),
 
-  "GET /api/v1/copiers/{copier}/codes": (deps, { params, by }) =>
-    withPoint(deps, params.copier, async (copier, point) => {
-      const csv = await exportCodes(deps, copier, point, by);
+  "GET /api/v1/copiers/{copier}/codes": (context, { params, by }) =>
+    withLocalCopier(context, params.copier, async (copier, point) => {
+      const csv = await exportCodes(context, copier, point, by);
       if (isRefusal(csv)) return csv;
       return {
         name: `${copier.name}-codes.csv`,
@@ -72,18 +78,18 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
       };
     }),
 
-  "POST /api/v1/copiers/{copier}/codes": (deps, { params, query, document, by }) =>
-    withPoint(deps, params.copier, async (copier, point) => {
-      const rows = await readSheetApart(document, deps.clock);
+  "POST /api/v1/copiers/{copier}/codes": (context, { params, query, document, by }) =>
+    withLocalCopier(context, params.copier, async (copier, point) => {
+      const rows = await readSheetInWorker(document, context.clock);
       if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-      return importCounters(deps, copier, point, {
+      return importCounters(context, copier, point, {
         rows: rows.map(({ cells }) => cells),
         reset: query.reset,
         by,
       });
     }),
 
-  "GET /api/v1/me/copier-code": (deps, { me }) => ownCodeView(deps, me.id),
+  "GET /api/v1/me/copier-code": (context, { me }) => ownCodeView(context, me.id),
 
   "POST /api/v1/kiosk/copies": ({ copiers }, { terminal, body }) => {
     const panel = copiers.panel(terminal);
@@ -92,8 +98,8 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
   },
 };
 
-/** Only the box beside a copier has its counters. */
-async function withPoint<T>(
+/** Runs `act` on a copier and its counting process. Refuses if another box counts that copier. */
+async function withLocalCopier<T>(
   { accounting, copiers }: CopiersContext,
   name: CopierName,
   act: (copier: Copier, point: CopierPoint) => Promise<T | Refusal>,

@@ -1,54 +1,58 @@
-// Turns the movement of a copier's counters into pages by function, colour and paper size. PURE.
+// Converts the change in a copier's counters into pages by function, colour and paper size. Pure.
 import { type CopierService, type CountedSize, countedSizes, type LargeSteps } from "../../domain/copier.ts";
-import { type Tally, tally } from "../../domain/document.ts";
+import { addToTally, type Tally } from "../../domain/document.ts";
 import { isLarge } from "../../domain/paper.ts";
 import {
   type AnyCounter,
   type CounterAlarm,
-  counterNames,
   type Counts,
-  maxPagesBetween,
-  movement,
+  counterDelta,
+  counterNames,
+  maxPagesBetweenReadings,
 } from "./counts.ts";
 
 /** Sides in black and in colour. */
 export interface Sides {
   readonly mono: number;
   readonly color: number;
-  /** Sides among them that are known not to be A4. */
+  /** Those of the sides that are known to be a size other than A4. */
   readonly sizes?: Tally;
 }
 
-/** Pages of one function. */
+/** Pages made with one copier function (copy, scan or fax). */
 export interface MadePages extends Sides {
   readonly service: CopierService;
-  /** Faxes that came in: no user made them. */
+  /** Set for incoming faxes, which no user made. */
   readonly received?: true;
 }
 
-/** Steps by which large paper moves the counters. `isAssumed`: no trial has measured it. `unused`: a trial showed that its sizes are wrong. */
+/**
+ * How many counts one large side adds to the counters. `isAssumed` means no trial has measured this; "unused"
+ * means a trial showed that the size counters are wrong.
+ */
 export type SizeRule = (LargeSteps & { readonly isAssumed?: true }) | "unused";
 
 const singleSteps: LargeSteps = { total: 1, size: 1 };
 
-/** Pages made between two looks, or the reason why the counters do not tell. */
-export function madeBetween(
+/** Returns the pages made between two readings, or an alarm if the counters are implausible. */
+export function pagesMadeBetween(
   before: Counts,
   after: Counts,
   rule: SizeRule = singleSteps,
 ): readonly MadePages[] | CounterAlarm {
-  const moved = (name: AnyCounter): number => movement(before, after, name);
+  const moved = (name: AnyCounter): number => counterDelta(before, after, name);
   const isOther = (name: AnyCounter): boolean =>
-    (before[name] === undefined) !== (after[name] === undefined) || moved(name) > maxPagesBetween;
+    (before[name] === undefined) !== (after[name] === undefined) || moved(name) > maxPagesBetweenReadings;
   if (before.layout !== after.layout || counterNames.some(isOther)) return "other";
   const black = moved("copy");
   const color = moved("copy-color");
   if (black + color < 0 || counterNames.some((name) => name !== "copy" && moved(name) < 0))
     return "backwards";
-  // A side is counted before its colour is: then one in black turns into one in colour.
+  // A copier counts a side before it counts its colour, so the black count can drop as the colour count
+  // rises.
   const copies = { mono: Math.max(0, black), color: color + Math.min(0, black) };
   const made: readonly MadePages[] = [
-    { service: "copy", ...withSizes(copies, sizeMovements(before, after), rule) },
+    { service: "copy", ...applySizeRule(copies, sizeCounterDeltas(before, after), rule) },
     { service: "scan", mono: moved("scan"), color: 0 },
     { service: "fax", mono: moved("fax"), color: 0 },
     { service: "fax", mono: moved("fax-in"), color: 0, received: true },
@@ -56,17 +60,20 @@ export function madeBetween(
   return made.filter((each) => each.mono + each.color > 0);
 }
 
-/** Movement of the counters of one size, as far as copies caused it. `either`: further sides, whose colour is not counted. */
-interface SizeMovement {
+/** How many copies of one paper size were counted. `either` counts additional sides of unknown colour. */
+interface SizeDelta {
   readonly size: CountedSize;
   readonly mono: number;
   readonly color: number;
   readonly either: number;
 }
 
-/** Lists the sizes whose counters moved. Of a counter that includes prints, only what no print can explain is a copy. */
-export function sizeMovements(before: Counts, after: Counts): readonly SizeMovement[] {
-  const moved = (name: AnyCounter): number => movement(before, after, name);
+/**
+ * Lists the paper sizes whose counters moved. For counters that include prints, only the part that prints
+ * cannot explain counts as copies.
+ */
+export function sizeCounterDeltas(before: Counts, after: Counts): readonly SizeDelta[] {
+  const moved = (name: AnyCounter): number => counterDelta(before, after, name);
   const hasTotal = before.machine !== undefined && after.machine !== undefined;
   const printed = hasTotal
     ? Math.max(0, moved("machine") - moved("copy") - moved("copy-color"))
@@ -81,17 +88,23 @@ export function sizeMovements(before: Counts, after: Counts): readonly SizeMovem
     .filter(({ mono, color, either }) => mono + color + either > 0);
 }
 
-/** Assumed steps hold where they explain the counters exactly: these are the fewest sides that can have been made. */
-function withSizes(copies: Sides, movements: readonly SizeMovement[], rule: SizeRule): Sides {
+/**
+ * Adds paper sizes to the copies. Assumed steps are used only if they explain the counters exactly, since
+ * they give the lowest possible side count.
+ */
+function applySizeRule(copies: Sides, movements: readonly SizeDelta[], rule: SizeRule): Sides {
   if (rule === "unused" || movements.length === 0) return copies;
   const { sides, isExact } = assignSizes(copies, movements, rule);
   return rule.isAssumed && !isExact ? assignSizes(copies, movements, singleSteps).sides : sides;
 }
 
-/** Takes the sides of each size out of the counted copies. Sizes never add a side; those of unknown colour are black first. */
+/**
+ * Assigns paper sizes to the counted copies without ever increasing the total. Sides of unknown colour are
+ * taken from the black ones first.
+ */
 function assignSizes(
   copies: Sides,
-  movements: readonly SizeMovement[],
+  movements: readonly SizeDelta[],
   largeSteps: LargeSteps,
 ): { readonly sides: Sides; readonly isExact: boolean } {
   const left = { mono: copies.mono, color: copies.color };
@@ -112,22 +125,23 @@ function assignSizes(
   return { sides: sizes.length === 0 ? sides : { ...sides, sizes }, isExact: unexplained === 0 };
 }
 
-const addTallies = (a: Tally, b: Tally): Tally => b.reduce((sum, each) => tally(sum, [each], each.count), a);
+const addTallies = (a: Tally, b: Tally): Tally =>
+  b.reduce((sum, each) => addToTally(sum, [each], each.count), a);
 
-/** Adds two amounts of sides. */
+/** Adds two side counts. */
 export function addSides(a: Sides, b: Sides): Sides {
   const sum = { mono: a.mono + b.mono, color: a.color + b.color };
   const sizes = addTallies(a.sizes ?? [], b.sizes ?? []);
   return sizes.length === 0 ? sum : { ...sum, sizes };
 }
 
-/** Lists sides by colour and size. What has no known size is A4. */
-export function tallyOf({ mono, color, sizes = [] }: Sides): Tally {
-  const sized = (isColor: boolean): number =>
+/** Lists sides by colour and size. Sides of unknown size count as A4. */
+export function tallySides({ mono, color, sizes = [] }: Sides): Tally {
+  const countSized = (isColor: boolean): number =>
     sizes.reduce((sum, each) => sum + (each.color === isColor ? each.count : 0), 0);
   const a4: Tally = [
-    { color: false, size: "a4", count: mono - sized(false) },
-    { color: true, size: "a4", count: color - sized(true) },
+    { color: false, size: "a4", count: mono - countSized(false) },
+    { color: true, size: "a4", count: color - countSized(true) },
   ];
   return [...a4, ...sizes].filter(({ count }) => count > 0);
 }

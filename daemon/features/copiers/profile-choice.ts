@@ -1,21 +1,27 @@
 // Finds the profile that an administrator chooses for a copier.
 import type { Core } from "../../core.ts";
-import { copierProfiles, findProfile } from "./profiles.ts";
 import type { Copier } from "../../domain/copier.ts";
 import type { CopierName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { copierProfiles, findCopierProfile } from "./profiles.ts";
 
-/** Name of the profile that a change chooses, also by a brand that shares it. undefined: the change leaves it as it is given. */
-export function chosenProfile(
+/**
+ * Resolves the profile that a change selects, by its name or by a brand that uses it. Returns undefined if
+ * there is nothing to resolve.
+ */
+export function resolveProfile(
   { accounting }: Core,
   name: CopierName,
   change: Partial<Pick<Copier, "interface" | "profile">>,
 ): string | Refusal | undefined {
   const before = accounting.query({ name: "copiers" }).find((each) => each.name === name);
-  const way = change.interface ?? before?.interface ?? "none";
-  if (!change.profile || change.profile === before?.profile || way === "none") return undefined;
-  const names = copierProfiles.flatMap((profile) => (profile.interface === way ? [profile.name] : []));
+  const copierInterface = change.interface ?? before?.interface ?? "none";
+  if (!change.profile || change.profile === before?.profile || copierInterface === "none") return undefined;
+  const names = copierProfiles.flatMap((profile) =>
+    profile.interface === copierInterface ? [profile.name] : [],
+  );
   return (
-    findProfile(way, change.profile)?.name ?? refuse("copier-profile-unknown", { profiles: names.join(", ") })
+    findCopierProfile(copierInterface, change.profile)?.name ??
+    refuse("copier-profile-unknown", { profiles: names.join(", ") })
   );
 }

@@ -1,27 +1,28 @@
-// Profiles of all interfaces, with what each counts and what proves it; and the same for one copier.
+// Lists the profiles of all copier interfaces with what each can count and how well that is verified, and
+// computes the same for one copier.
 import {
   type Copier,
   type CopierInterface,
   type CounterFeature,
   counterFeatures,
   largeStepsOf,
-  type Proof,
+  type ProfileProof,
 } from "../../domain/copier.ts";
-import { codeMakerNamed, codeMakers } from "./codes/registry.ts";
+import { codeMakers, findCodeMaker } from "./codes/registry.ts";
 import type { CounterLayout } from "./makers/contract.ts";
-import { layoutNamed, makerNamed, makers } from "./makers/registry.ts";
-import { wirings } from "./meters/coin-box.ts";
+import { copierMakers, findLayoutByName, findMakerByName } from "./makers/registry.ts";
+import { coinBoxWirings } from "./meters/coin-box.ts";
 
-/** Evidence for a way of counting as a whole, and for each thing that it counts. */
+/** How well a counting method is verified, overall and per feature. */
 export interface CounterSupport {
-  readonly proof: Proof;
-  readonly counters: Readonly<Record<CounterFeature, Proof | "unknown">>;
+  readonly proof: ProfileProof;
+  readonly counters: Readonly<Record<CounterFeature, ProfileProof | "unknown">>;
 }
 
 export interface CopierProfile extends CounterSupport {
   readonly interface: CopierInterface;
   readonly name: string;
-  /** Absent for a wiring, which has its words. */
+  /** The display name. Absent for coin-box wirings, whose names are translated instead. */
   readonly title?: string;
   readonly brands: readonly string[];
 }
@@ -29,22 +30,25 @@ export interface CopierProfile extends CounterSupport {
 type Evidence = Pick<CounterLayout, "proof" | "proofs">;
 type Setup = Pick<Copier, "interface" | "profile" | "found" | "trial" | "ignoreScans">;
 
-function evidenceOf({ interface: way, profile, found }: Setup): Evidence {
-  if (way === "codes") return codeMakerNamed(profile);
-  if (way === "none") return { proof: "none", proofs: {} };
-  if (way === "coin-box") {
-    const hasColor = wirings.find(({ name }) => name === profile)?.inputs.includes("copy-color");
+function evidenceOf({ interface: interfaceKind, profile, found }: Setup): Evidence {
+  if (interfaceKind === "codes") return findCodeMaker(profile);
+  if (interfaceKind === "none") return { proof: "none", proofs: {} };
+  if (interfaceKind === "coin-box") {
+    const hasColor = coinBoxWirings.find(({ name }) => name === profile)?.inputs.includes("copy-color");
     return { proof: "none", proofs: hasColor ? { copies: "none", color: "none" } : { copies: "none" } };
   }
-  const { layouts, usual = layouts[0] } = makerNamed(profile);
-  return layoutNamed(found?.layout) ?? usual;
+  const { layouts, usual = layouts[0] } = findMakerByName(profile);
+  return findLayoutByName(found?.layout) ?? usual;
 }
 
-/** Tells what a copier counts: as it was found in the machine, or until then what its profile counts on most models. */
-export function supportOf(copier: Setup): CounterSupport {
+/**
+ * Returns what a copier can count: as detected on the machine, or before detection what its profile counts on
+ * most models.
+ */
+export function counterSupportOf(copier: Setup): CounterSupport {
   const { proof, proofs } = evidenceOf(copier);
   const { found, trial, ignoreScans } = copier;
-  const stateOf = (feature: CounterFeature): Proof | "unknown" => {
+  const stateOf = (feature: CounterFeature): ProfileProof | "unknown" => {
     if (feature === "sizes" && trial?.a3 && !largeStepsOf(trial.a3)) return "unknown";
     if (feature === "scans" && ignoreScans && copier.interface === "counters") return "unknown";
     if (!found) return proofs[feature] ?? "unknown";
@@ -59,32 +63,34 @@ export function supportOf(copier: Setup): CounterSupport {
 }
 
 const listProfiles = (
-  way: CopierInterface,
+  interfaceKind: CopierInterface,
   all: readonly { readonly name: string; readonly title?: string; readonly brands?: readonly string[] }[],
 ): readonly CopierProfile[] =>
   all.map(({ name, title, brands = [] }) => ({
-    interface: way,
+    interface: interfaceKind,
     name,
     ...(title === undefined ? {} : { title }),
     brands,
-    ...supportOf({ interface: way, profile: name }),
+    ...counterSupportOf({ interface: interfaceKind, profile: name }),
   }));
 
 export const copierProfiles: readonly CopierProfile[] = [
   ...listProfiles(
     "counters",
-    makers.toSorted(
+    copierMakers.toSorted(
       (a, b) => Number(a.name === "standard") - Number(b.name === "standard") || a.name.localeCompare(b.name),
     ),
   ),
   ...listProfiles("codes", codeMakers),
-  ...listProfiles("coin-box", wirings),
+  ...listProfiles("coin-box", coinBoxWirings),
 ];
 
 /** Finds a profile by its name, or by a brand that shares it, in any capitals. */
-export function findProfile(way: CopierInterface, text: string): CopierProfile | undefined {
+export function findCopierProfile(interfaceKind: CopierInterface, text: string): CopierProfile | undefined {
   const slug = (name: string): string => name.toLowerCase().replaceAll(" ", "-");
   return copierProfiles.find(
-    (each) => each.interface === way && [each.name, ...each.brands].some((name) => slug(name) === slug(text)),
+    (each) =>
+      each.interface === interfaceKind &&
+      [each.name, ...each.brands].some((name) => slug(name) === slug(text)),
   );
 }

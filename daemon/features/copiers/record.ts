@@ -1,5 +1,5 @@
-// File of a copier: its counters as they were accounted last, who was there, and pages that are not in the state yet. One small file,
-// replaced as a whole, so that a box that is killed finds all of it or what was before.
+// The on-disk state of a copier: the last processed counters, recent sessions, and pages not yet booked. The
+// file is replaced atomically, so a crash leaves either the old or the new version.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { CopierReview } from "../../domain/copier.ts";
@@ -8,56 +8,60 @@ import type { JobId, UserId } from "../../domain/ids.ts";
 import { makeDirectory, replaceFile } from "../../runtime/files.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages } from "./made-pages.ts";
-import type { CopierVisit } from "./visits.ts";
+import type { CopierSession } from "./sessions.ts";
 
-/** Pages on their way to the state. */
+/** Pages that are counted but not yet booked in the replicated state. */
 export interface UnbookedPages extends MadePages {
   readonly user?: UserId;
   readonly activity?: string;
   readonly review?: CopierReview;
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
-  /** Given once they are about to be booked: then none is added. */
+  /** Assigned just before booking. From then on no more pages are added to this entry. */
   readonly job?: { readonly id: JobId; readonly number: number };
 }
 
-/** Counters at a time, ms since 1970. */
-export interface CounterLook {
+/** A reading of the counters. `at` is in ms since 1970. */
+export interface CounterSnapshot {
   readonly at: number;
   readonly counts: Counts;
 }
 
-/** Counters that are not believed, since they went down or jumped. */
+/** Records that the counters are not trusted because they went down or jumped. */
 export interface CounterDoubt {
-  /** Last look that was believed: counting goes on from it when they are back. */
-  readonly believed: CounterLook;
-  /** Counters when the doubt began. */
+  /** The last trusted reading. Counting resumes from it if the counters recover. */
+  readonly believed: CounterSnapshot;
+  /** The first implausible counter values. */
   readonly first: Counts;
-  /** Since then a visit has ended or a print ran: pages cannot be given to a visitor. */
+  /** Set if a session ended or a job printed while in doubt, so the pages cannot be attributed to a user. */
   readonly isMixed?: true;
 }
 
 /** Content of a copier's file. */
 export interface CopierRecord {
-  readonly look?: CounterLook;
+  readonly look?: CounterSnapshot;
   readonly doubt?: CounterDoubt;
-  /** Last time at which the same machine printed, ms since 1970; only where prints move its counters. */
+  /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
-  /** `movedAt` of the copier for which the counters here were read. */
+  /**
+   * The copier's `movedAt` when these counters were read. A different value means that another box has
+   * counted since.
+   */
   readonly movedAt?: number;
-  readonly visits: readonly CopierVisit[];
-  /** Oldest first. */
+  readonly visits: readonly CopierSession[];
+  /** Pages not yet booked, oldest first. */
   readonly unbooked: readonly UnbookedPages[];
-  /** Counters by person, as the copier's own codes had them when they were read last. */
+  /** Each user's counters from the last imported user-code export. */
   readonly codes?: Readonly<Record<UserId, Counts>>;
-  /** Hashes of the last files with such counters. */
+  /** Hashes of the most recently imported exports, used to detect repeats. */
   readonly files?: readonly string[];
   readonly alarm?: { readonly at: number; readonly why: CounterAlarm };
 }
 
 /**
- * The record on disk. Counters with a layout stand under `current`, where the second release does not look: after a roll-back it would
- * compare them with its own, which are others, and charge the difference.
+ * The record as stored. Readings with a layout go under `current`, which Quoin's second release ignores;
+ * otherwise, after a rollback, it would compare them with its own different counters and charge the
+ * difference.
  */
 interface StoredRecord extends CopierRecord {
   readonly current?: Pick<CopierRecord, "look" | "doubt">;
@@ -68,7 +72,10 @@ function toStored(record: CopierRecord): StoredRecord {
   return look?.counts.layout === undefined ? record : { ...rest, current: defined({ look, doubt }) };
 }
 
-/** A look beside `current` was written after it, by the second release. */
+/**
+ * A top-level `look` takes precedence over `current`, because the second release wrote it later, after a
+ * rollback.
+ */
 const fromStored = ({ current, ...record }: StoredRecord): CopierRecord =>
   record.look ? record : { ...record, ...current };
 
@@ -82,7 +89,10 @@ export class CopierFile {
     this.#record = record;
   }
 
-  /** A file that is damaged stops the box: it may hold pages that people made. */
+  /**
+   * Loads the file or starts a new one. A damaged file stops the box, because it may hold pages not yet
+   * charged.
+   */
   static open(path: string): CopierFile {
     const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
     return new CopierFile(
@@ -95,7 +105,10 @@ export class CopierFile {
     return this.#record;
   }
 
-  /** Resolves once the change is durable. Should the disk refuse it, the next change takes it along. */
+  /**
+   * Updates the record and resolves once it is on disk. If the write fails, the next write includes this
+   * change.
+   */
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
     const text = JSON.stringify(toStored(this.#record));

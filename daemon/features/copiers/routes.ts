@@ -1,4 +1,4 @@
-// Routes of copiers beside terminals: set up, tried, and played in the demonstration.
+// API routes for copiers: setup, trials, user codes and the demo's simulated panel.
 import { z } from "zod";
 import {
   codeResets,
@@ -6,17 +6,17 @@ import {
   copierFunctions,
   copierInterfaces,
   counterFeatures,
-  proofs,
+  profileProofs,
   trialParts,
   trialPrices,
 } from "../../domain/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
-import { note, defineRoutes } from "../../http/route.ts";
+import { defineRoutes, note } from "../../http/route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "../../http/schemas/shapes.ts";
 
 const support = {
   proof: z
-    .enum(proofs)
+    .enum(profileProofs)
     .meta(
       note(
         "evidence for the profile: a recording of a real device, other programs, or none",
@@ -24,7 +24,7 @@ const support = {
       ),
     ),
   counters: z
-    .record(z.enum(counterFeatures), z.enum([...proofs, "unknown"]))
+    .record(z.enum(counterFeatures), z.enum([...profileProofs, "unknown"]))
     .meta(
       note(
         "what is counted apart, each with its evidence; unknown: it is not",
@@ -37,9 +37,9 @@ const trialResult = z.object({
   at: time,
   made: z.int(),
   counted: z.int(),
-  /** Other prices that the same pages moved: the trial has failed. */
+  /** Other price categories whose counters the same pages advanced, which fails the trial. */
   alsoMoved: z.array(z.enum(trialPrices)).readonly().exactOptional(),
-  /** A3 only: by how much the counter of all copies moved. */
+  /** For the A3 trial only: how far the total copy counter advanced. */
   total: z.int().exactOptional(),
 });
 
@@ -47,9 +47,9 @@ const trial = trialResult.extend({
   color: trialResult.exactOptional(),
   scan: trialResult.exactOptional(),
   a3: trialResult.exactOptional(),
-  /** True where it stopped early when it was closed. */
+  /** True if the copier stopped in mid-job when it was locked. */
   locked: z.literal(true).exactOptional(),
-  /** Number of sheets that it still put out after it was closed. */
+  /** Number of sheets that the copier still printed after it was locked. */
   runsOn: z.int().exactOptional(),
 });
 
@@ -59,13 +59,13 @@ export const copierView = z
     title: z.string().exactOptional(),
     address: z.string(),
     terminal: z.string().exactOptional(),
-    /** Printer that is the same machine. */
+    /** The printer that is the same machine as this copier. */
     printer: z.string().exactOptional(),
     interface: z.enum(copierInterfaces),
     profile: z.string().exactOptional(),
     module: z.string().exactOptional(),
     price: z.string().exactOptional(),
-    /** Box that counts it. */
+    /** The box that reads this copier's counters. */
     box: z.string().exactOptional(),
     control: z
       .enum(copierControls)
@@ -77,14 +77,17 @@ export const copierView = z
       ),
     ignoreScans: z.boolean().exactOptional(),
     ...support,
-    /** True once `counters` come from the machine or its file; until then they are those of most models. */
+    /**
+     * True once `counters` was read from the copier or its counter file. Until then it holds what most models
+     * support.
+     */
     countersFound: z.boolean(),
-    /** Profile that would count more at this machine. */
+    /** A profile that would read more of this copier's counters. */
     betterProfile: z.string().exactOptional(),
     trial: trial.exactOptional(),
-    /** Since when it does not answer the box that was asked. */
+    /** When the copier stopped answering the box that served this request. */
     silentSince: time.exactOptional(),
-    /** Reason why its counters were not believed, and when. */
+    /** When and why the copier's counter readings were rejected. */
     alarm: z.object({ at: time, why: z.enum(["backwards", "other"]) }).exactOptional(),
     version,
   })
@@ -97,7 +100,7 @@ const params = z.object({
     .regex(namePattern)
     .transform((value) => value as CopierName),
 });
-/** Empty: none. */
+/** Makes a name optional; the empty string clears it. */
 const orNone = <T extends z.ZodType>(name: T) => z.union([z.literal(""), name]).exactOptional();
 const address = z
   .string()
@@ -130,7 +133,7 @@ export const routes = defineRoutes({
           ...support,
         }),
       ),
-      /** Boxes that can count a copier; `here`: the one that answers. */
+      /** Boxes that can read a copier's counters. `here` marks the box that served this request. */
       boxes: z.array(z.object({ id: z.string(), name: z.string(), here: z.boolean() })),
     }),
   },
@@ -266,10 +269,10 @@ export const routes = defineRoutes({
       people: z.int(),
       pages: z.int(),
       unknown: z.array(z.string()),
-      /** Heads that were not understood, and codes whose row has no numbers: neither is charged. */
+      /** Column headings that were not recognised, and codes whose row has no numbers. Neither is charged. */
       unreadColumns: z.array(z.string()).readonly().exactOptional(),
       unreadCodes: z.array(z.string()).readonly().exactOptional(),
-      /** True where the file was read before, and others since: nothing is charged. */
+      /** True if this file was already imported before a later one. Nothing is charged. */
       repeat: z.literal(true).exactOptional(),
     }),
   },

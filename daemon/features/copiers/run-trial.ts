@@ -1,11 +1,11 @@
 // Runs a part of a copier's trial at the box beside it, and saves the result.
 import type { Core } from "../../core.ts";
-import type { CopierPoint } from "./copier-point.ts";
-import { type TrialRequest, tryCopier, withPart } from "./trial.ts";
 import type { Copier } from "../../domain/copier.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { fullCopierTrialFrom } from "../../state/levels.ts";
+import type { CopierPoint } from "./copier-point.ts";
+import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./trial.ts";
 
 interface TrialOptions extends Omit<TrialRequest, "clock"> {
   readonly by: Actor;
@@ -13,23 +13,23 @@ interface TrialOptions extends Omit<TrialRequest, "clock"> {
 
 /** Runs one part of a copier's trial, and saves the result in the copier's record. */
 export async function runTrial(
-  deps: Core,
+  core: Core,
   copier: Copier,
   point: CopierPoint,
   { part, made, signal, by }: TrialOptions,
 ): Promise<Copier | Refusal> {
   const title = copier.title ?? copier.name;
   if (part !== "counted" && part !== "stopped") {
-    if (deps.accounting.query({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
+    if (core.accounting.query({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
     if (!copier.trial) return refuse("copier-trial-first");
   }
   const trial = await point
-    .trial((meter) => tryCopier(meter, { part, made, clock: deps.clock, signal }))
+    .trial((meter) => runCopierTrial(meter, { part, made, clock: core.clock, signal }))
     .catch(() => refuse("copier-silent", { name: title }));
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
-  const kept = withPart(copier.trial, part, trial);
-  return deps.accounting.execute({
+  const kept = mergeTrialPart(copier.trial, part, trial);
+  return core.accounting.execute({
     name: "set-copier",
     by,
     copier: { name: copier.name, trial: kept },

@@ -1,6 +1,7 @@
 // What the handlers of copiers need besides the core.
-import type { Copiers } from "./copiers.ts";
+
 import type { Core } from "../../core.ts";
+import type { Copiers } from "./copiers.ts";
 
 export interface CopiersService {
   readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;

@@ -1,42 +1,43 @@
-// Trial of a copier, like the calibration of a printer: the operator makes a few pages, and every price that they move is compared.
+// Calibrates a copier: the operator makes a few trial pages, and the box checks that they advance the right
+// counters and no others.
 import {
   type CopierFunction,
-  copierFunctions,
   type CopierTrial,
   type CounterFeature,
+  copierFunctions,
   type TrialPart,
   type TrialPrice,
-  trialPrices,
   type TrialResult,
+  trialPrices,
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import { isLarge } from "../../domain/paper.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { type Counts, featuresOf, movement } from "./counts.ts";
-import { sizeMovements } from "./made-pages.ts";
+import { type Counts, counterDelta, counterFeaturesOf } from "./counts.ts";
+import { sizeCounterDeltas } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/contract.ts";
 
 export interface TrialRequest {
   readonly part: TrialPart;
-  /** Pages that the operator makes. */
+  /** How many pages the operator makes. */
   readonly made: number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
 
-/** Time for the operator to walk to the glass, and to make the copies. */
-const firstWithinMs = 90_000;
-const stillMs = 4_000;
+/** How long to wait for the first page, allowing the operator to walk to the copier. */
+const firstPageTimeoutMs = 90_000;
+const settleMs = 4_000;
 
-/** Counters without which a part can show nothing. */
+/** The counter feature that each part of the trial requires. */
 const neededFeatures: Readonly<Partial<Record<TrialPart, CounterFeature>>> = {
   color: "color",
   scan: "scans",
   a3: "sizes",
 };
 
-/** Prices that the pages of each part have to move. No other may. */
+/** The price categories that each part's pages must advance. No other category may move. */
 const expectedPrices: Readonly<Record<TrialPart, readonly TrialPrice[]>> = {
   counted: ["copy"],
   stopped: ["copy"],
@@ -48,20 +49,20 @@ const expectedPrices: Readonly<Record<TrialPart, readonly TrialPrice[]>> = {
 type PriceMovements = Readonly<Record<TrialPrice, number>>;
 
 function priceMovements(before: Counts, after: Counts): PriceMovements {
-  const large = sizeMovements(before, after).filter(({ size }) => isLarge(size));
+  const large = sizeCounterDeltas(before, after).filter(({ size }) => isLarge(size));
   return {
-    copy: movement(before, after, "copy"),
-    "copy-color": movement(before, after, "copy-color"),
+    copy: counterDelta(before, after, "copy"),
+    "copy-color": counterDelta(before, after, "copy-color"),
     a3: large.reduce((sum, { mono, color, either }) => sum + mono + color + either, 0),
-    scan: movement(before, after, "scan"),
-    fax: movement(before, after, "fax"),
+    scan: counterDelta(before, after, "scan"),
+    fax: counterDelta(before, after, "fax"),
   };
 }
 
 const copiesIn = (moved: PriceMovements): number => moved.copy + moved["copy-color"];
 
-/** Runs one part of the trial. undefined: nothing was counted. */
-export async function tryCopier(
+/** Runs one part of the trial. Returns undefined if nothing was counted. */
+export async function runCopierTrial(
   meter: CopierMeter,
   request: TrialRequest,
 ): Promise<CopierTrial | Refusal | undefined> {
@@ -70,28 +71,28 @@ export async function tryCopier(
     meter.open?.(new Set(functions), signal);
   const first = await meter.read(signal);
   const needed = neededFeatures[part];
-  if (needed && !featuresOf(first).includes(needed)) return refuse("copier-counter-unknown");
-  const look = async (): Promise<PriceMovements> => {
+  if (needed && !counterFeaturesOf(first).includes(needed)) return refuse("copier-counter-unknown");
+  const poll = async (): Promise<PriceMovements> => {
     await clock.sleep(meter.lookMs, signal);
     return priceMovements(first, await meter.read(signal));
   };
   await open(copierFunctions);
   try {
-    const until = clock.monotonic() + firstWithinMs;
-    let moved = await look();
+    const until = clock.monotonic() + firstPageTimeoutMs;
+    let moved = await poll();
     // A scan counter can move long before the first copy of a cold machine comes out.
     while (copiesIn(moved) === 0 && !(part === "scan" && moved.scan !== 0) && clock.monotonic() < until)
-      moved = await look();
+      moved = await poll();
     if (trialPrices.every((price) => moved[price] === 0)) return undefined;
     if (part === "stopped") await open([]);
     const atStop = copiesIn(moved);
-    for (let stillSince = clock.monotonic(); clock.monotonic() - stillSince < stillMs + meter.lateMs; ) {
-      const now = await look();
+    for (let stillSince = clock.monotonic(); clock.monotonic() - stillSince < settleMs + meter.lateMs; ) {
+      const now = await poll();
       if (trialPrices.some((price) => now[price] !== moved[price])) stillSince = clock.monotonic();
       moved = now;
     }
     const result = { at: clock.now(), made, ...judgePart(part, moved) };
-    // Fewer copies than were started prove that closing it stops it.
+    // If fewer copies came out than were started, locking really stops the copier.
     const isLocked = part === "stopped" && result.counted > 0 && result.counted < made;
     return isLocked ? { ...result, locked: true, runsOn: result.counted - atStop + 1 } : result;
   } finally {
@@ -118,12 +119,19 @@ function judgePart(part: TrialPart, moved: PriceMovements): Omit<TrialResult, "a
   };
 }
 
-/** The trial after one of its parts was run. Only new black copies forget another part: the test of the lock. */
-export function withPart(before: CopierTrial | undefined, part: TrialPart, result: CopierTrial): CopierTrial {
+/**
+ * Merges one part's result into the trial. Other parts are kept, except that a new black-copy result discards
+ * the lock test.
+ */
+export function mergeTrialPart(
+  before: CopierTrial | undefined,
+  part: TrialPart,
+  result: CopierTrial,
+): CopierTrial {
   if (before === undefined) return result;
   if (part === "counted")
     return { ...result, ...defined({ color: before.color, scan: before.scan, a3: before.a3 }) };
   if (part !== "stopped") return { ...before, [part]: result };
-  const { locked: _locked, runsOn: _runsOn, ...kept } = before;
-  return { ...kept, ...defined({ locked: result.locked, runsOn: result.runsOn }) };
+  const { locked: _locked, runsOn: _runsOn, ...rest } = before;
+  return { ...rest, ...defined({ locked: result.locked, runsOn: result.runsOn }) };
 }

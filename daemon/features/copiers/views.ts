@@ -1,20 +1,20 @@
 // Presents copiers, and a person's own copier code.
 import type { Core } from "../../core.ts";
-import { copierCodeOf } from "../../printing/printers/copier-codes.ts";
-import { codeMakerNamed } from "./codes/registry.ts";
-import { supportOf } from "./profiles.ts";
-import { controlOf, type Copier } from "../../domain/copier.ts";
+import { type Copier, controlOf } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
+import { copierCodeOf } from "../../printing/printers/copier-codes.ts";
+import { findCodeMaker } from "./codes/registry.ts";
+import { counterSupportOf } from "./profiles.ts";
 import type { CopierView } from "./routes.ts";
 import type { CopiersContext } from "./service.ts";
 
-export function copierView({ copiers }: Pick<CopiersContext, "copiers">, record: Copier): CopierView {
+export function buildCopierView({ copiers }: Pick<CopiersContext, "copiers">, record: Copier): CopierView {
   const { version = 1, movedAt: _own, found, ...copier } = record;
   const point = copiers.point(copier.name);
   return {
     ...copier,
-    ...supportOf(record),
+    ...counterSupportOf(record),
     countersFound: found !== undefined,
     control: controlOf(copier),
     ...defined({
@@ -27,13 +27,13 @@ export function copierView({ copiers }: Pick<CopiersContext, "copiers">, record:
 }
 
 /** A person's code, in the forms that the site's copiers ask for. */
-export function ownCodeView(deps: Core, user: UserId) {
-  const own = copierCodeOf(deps, user);
+export function ownCodeView(core: Core, user: UserId) {
+  const own = copierCodeOf(core, user);
   if (!own) return {};
   const { code, id, pin } = own;
-  const there = deps.accounting
+  const there = core.accounting
     .query({ name: "copiers" })
-    .flatMap((copier) => (copier.interface === "codes" ? [codeMakerNamed(copier.profile)] : []));
+    .flatMap((copier) => (copier.interface === "codes" ? [findCodeMaker(copier.profile)] : []));
   return defined({
     code: there.some(({ asksPin }) => !asksPin) ? code : undefined,
     department: there.some(({ asksPin }) => asksPin) ? { id, pin } : undefined,

@@ -1,4 +1,4 @@
-// Copiers beside terminals.
+// English texts for copiers at terminals.
 
 export const copiers = {
   "thing.copier": "copier",

@@ -1,6 +1,7 @@
-// Copieurs à côté des terminaux.
-import type { copiers as source } from "./words.en.ts";
+// French texts for copiers at terminals.
+
 import type { Translation } from "../../words/shape.ts";
+import type { copiers as source } from "./words.en.ts";
 
 export const copiers: Translation<typeof source> = {
   "thing.copier": "copieur",

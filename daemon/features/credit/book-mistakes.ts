@@ -1,19 +1,20 @@
 // Presents and corrects rows of the ledger that were written wrongly.
-import { type BookMistake, correctionFor, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";
+
+import type { Core } from "../../core.ts";
+import { type BookMistake, buildBookCorrection, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";
+import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { defined } from "../../domain/defined.ts";
 import type { MistakeView } from "./routes/book-mistakes.ts";
-import type { Core } from "../../core.ts";
 
-export function mistakeView({ books }: Core, mistake: BookMistake): MistakeView {
+export function toMistakeView({ books }: Core, mistake: BookMistake): MistakeView {
   const { seq: number, vat, ...rest } = mistake;
   const login = books.entry(mistake.row)?.row.login || undefined;
   return {
     ...rest,
     number,
     ...defined({ login, vat: vat && [...vat] }),
-    correctable: correctionFor(mistake) !== undefined,
+    correctable: buildBookCorrection(mistake) !== undefined,
   };
 }
 
@@ -29,7 +30,7 @@ export async function correctMistakes(
   const chosen = (await books.mistakes()).filter((mistake) => row === undefined || mistake.row === row);
   if (row !== undefined && !books.entry(row as BookMistake["row"]))
     return refuse("no-such-thing", { kind: "receipt", name: row });
-  const all = chosen.flatMap((mistake) => correctionFor(mistake) ?? []);
+  const all = chosen.flatMap((mistake) => buildBookCorrection(mistake) ?? []);
   let corrected = 0;
   for (let first = 0; first < all.length; first += maxCorrectionsAtOnce) {
     const outcome = await accounting.execute({

@@ -5,7 +5,7 @@ import type { Money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import type { Language } from "../../words/index.ts";
-import { sentence } from "../../words/refusals.ts";
+import { refusalSentence } from "../../words/refusals.ts";
 
 interface BulkRequest {
   /** The request's key. Each person's command gets a key derived from it, so a retry books nothing twice. */
@@ -39,7 +39,7 @@ export async function bookForEach(
     const outcome =
       name === undefined ? noSuchUser(user) : await book({ id: `${id}.${user}` as CommandId, user, amount });
     if (isRefusal(outcome))
-      failed.push({ name: name ?? user, sentence: sentence(language, outcome, currency) });
+      failed.push({ name: name ?? user, sentence: refusalSentence(language, outcome, currency) });
     else total += amount;
   }
   return { count: people.length - failed.length, amount: total, failed };

@@ -1,11 +1,14 @@
-// Parts of a person's credit, and the words for granted money in their statement.
-import { firstBefore } from "../../domain/calendar.ts";
+// Breaks a user's credit down into own money, debt and grants, and words the reasons in their statement.
+import { firstDayOfPreviousSpan } from "../../domain/calendar.ts";
 import { type MoneyRow, movementOfRow } from "../../domain/ledger.ts";
 import type { PersonCredit } from "../../state/queries/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 
-/** Reason of a movement, or the document of an order. Regular grants, and ends of grants, have none of a person's. */
-export function reasonOf(language: Language, row: MoneyRow): string | undefined {
+/**
+ * Returns the reason to show for a movement: the typed reason or the document's title, or a standard text for
+ * write-offs, regular grants and expired grants.
+ */
+export function describeMovementReason(language: Language, row: MoneyRow): string | undefined {
   const { title, reason = title, kind, grants, legs } = row;
   const [own] = legs;
   if (movementOfRow(row) === "write-off")
@@ -16,13 +19,13 @@ export function reasonOf(language: Language, row: MoneyRow): string | undefined 
   return say(language, (own?.amount ?? 0) < 0 ? "entry.grant-ended" : "entry.grant");
 }
 
-/** Parts of a person's credit, for their own page and the console. */
-export function creditParts(credit: PersonCredit | undefined): CreditPartsView {
+/** Breaks a user's credit down into own money, debt and grants, for their own page and the console. */
+export function buildCreditBreakdown(credit: PersonCredit | undefined): CreditPartsView {
   const { own = 0, debt = 0, grants = [], coming } = credit ?? {};
   return {
     own,
     ...(debt > 0 ? { debt } : {}),
-    grants: grants.map(({ amount, next }) => ({ amount, until: firstBefore("day", next) })),
+    grants: grants.map(({ amount, next }) => ({ amount, until: firstDayOfPreviousSpan("day", next) })),
     ...(coming ? { nextGrant: coming } : {}),
   };
 }

@@ -1,10 +1,11 @@
-// Books regular grants and ends of grants for everybody who has not printed or paid since they were due, so that the ledger has them.
+// Books recurring grants and grant expiries for users who have not printed or paid since these fell due, so
+// that the ledger is up to date.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Log } from "../../runtime/log.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 
 interface DueGrantsParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -13,22 +14,28 @@ interface DueGrantsParts {
   readonly log: Log;
 }
 
-const lookEveryMs = 10 * 60_000;
-/** People looked at without a pause. */
-const atOnce = 100;
-/** Pause between two pages, in which others work. */
+const checkIntervalMs = 10 * 60_000;
+/** Users processed per batch. */
+const batchSize = 100;
+/** The pause between batches, which lets other work run. */
 const pauseMs = 20;
 
 /** Starts the task that regularly books the grants that are due. */
-export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
-  every(lookEveryMs, "book regular grants", () => bookGrants(parts), parts);
+export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>
+  runEvery(checkIntervalMs, "book regular grants", () => bookGrants(parts), parts);
 
-/** Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once, whichever box books it. */
+/**
+ * Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once,
+ * whichever box books it.
+ */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
-  if (accounting.query({ name: "box", id: box })?.role === "observer" || accounting.query({ name: "level" }) < 2)
+  if (
+    accounting.query({ name: "box", id: box })?.role === "observer" ||
+    accounting.query({ name: "level" }) < 2
+  )
     return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
-    const { users, next } = accounting.query({ name: "due-grants", limit: atOnce, ...defined({ after }) });
+    const { users, next } = accounting.query({ name: "due-grants", limit: batchSize, ...defined({ after }) });
     if (users.length > 0)
       await accounting.execute({ name: "book-grants", by: { kind: "box", name: box }, users });
     if (next === undefined) return;

@@ -1,18 +1,19 @@
 // Searches the ledger for movements of money.
+
+import type { Entry } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import type { Call } from "../../http/handler.ts";
-import type { entryRoutes, EntryView } from "./routes/entries.ts";
-import { actorName } from "./statement.ts";
 import { defined } from "../../domain/defined.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
-import { type Language, plain } from "../../words/index.ts";
-import { reasonOf } from "./credit-parts.ts";
-import type { Entry } from "../../books/index.ts";
+import type { Call } from "../../http/handler.ts";
+import { foldForSearch, type Language } from "../../words/index.ts";
+import { describeMovementReason } from "./credit-parts.ts";
+import type { EntryView, entryRoutes } from "./routes/entries.ts";
+import { actorName } from "./statement.ts";
 
-const textOf = ({ login, title = "", reason = title, by }: MoneyRow): string =>
-  plain(`${login} ${reason} ${by.name}`);
+const searchableTextOf = ({ login, title = "", reason = title, by }: MoneyRow): string =>
+  foldForSearch(`${login} ${reason} ${by.name}`);
 
-function entryView(language: Language, { seq, row }: Entry): EntryView {
+function toEntryView(language: Language, { seq, row }: Entry): EntryView {
   const [own] = row.legs;
   return {
     seq,
@@ -23,28 +24,31 @@ function entryView(language: Language, { seq, row }: Entry): EntryView {
     amount: own?.amount ?? 0,
     balance: own?.balance ?? 0,
     by: row.by.name,
-    ...defined({ reason: reasonOf(language, row), job: row.job }),
+    ...defined({ reason: describeMovementReason(language, row), job: row.job }),
   };
 }
 
 type EntrySearch = Call<(typeof entryRoutes)["GET /api/v1/ledger/entries"]>;
 
-/** Finds one page of matching entries. It yields to the event loop while it reads, and stops if the caller is gone. */
+/**
+ * Finds one page of matching entries. It yields to the event loop while it reads, and stops if the caller is
+ * gone.
+ */
 export async function searchEntries(
-  deps: Core,
+  core: Core,
   { query, signal, language }: EntrySearch,
 ): Promise<{ entries: EntryView[]; next?: number }> {
   const { search = "", least = 0, most = Number.MAX_SAFE_INTEGER, limit, ...asked } = query;
-  const wanted = plain(search.trim());
+  const wanted = foldForSearch(search.trim());
   const found: EntryView[] = [];
-  for (const entry of deps.books.entries(asked)) {
+  for (const entry of core.books.entries(asked)) {
     if (signal.aborted) break;
-    if (entry === undefined) await deps.clock.sleep(0);
+    if (entry === undefined) await core.clock.sleep(0);
     else {
       const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
-      if (moved < least || moved > most || !textOf(entry.row).includes(wanted)) continue;
+      if (moved < least || moved > most || !searchableTextOf(entry.row).includes(wanted)) continue;
       if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
-      found.push({ ...entryView(language, entry), by: actorName(deps, entry.row.by.name) });
+      found.push({ ...toEntryView(language, entry), by: actorName(core, entry.row.by.name) });
     }
   }
   return { entries: found };

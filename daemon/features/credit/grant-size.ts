@@ -1,40 +1,45 @@
 // Measures requests that raise regular grants, for the approval rule.
-import { type GrantPlan, planFor, yearlyAmount } from "../../domain/grant-plan.ts";
+
+import type { Core } from "../../core.ts";
+import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
-import { plain } from "../../domain/plain.ts";
-import { type ActSize, sumOf } from "../../http/approvals/act-size.ts";
-import type { Core } from "../../core.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import { type ActSize, sumMoney } from "../../http/approvals/act-size.ts";
 
-/** A regular grant for a group, by what it gives in a year. One that gives no more than before is never held back. */
-export function raising(
+/**
+ * Measures a group's new regular grant by its yearly total. Returns undefined, so that no approval is needed,
+ * if it gives no more than before.
+ */
+export function measureGrantRaise(
   { accounting }: Core,
   group: string,
   plan: Pick<GrantPlan, "amount" | "span">,
 ): ActSize | undefined {
-  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.query({ name: "grant-plans" }), [group])))
+  if (yearlyAmount(plan) <= yearlyAmount(findGrantPlan(accounting.query({ name: "grant-plans" }), [group])))
     return undefined;
-  const named = accounting
+  const matchingGroups = accounting
     .query({ name: "units", kind: "group" })
-    .filter(({ unit }) => plain(unit.name) === plain(group));
-  const people = named.reduce((sum, { members }) => sum + members, 0);
-  // A group without members is filled later, perhaps one by one.
+    .filter(({ unit }) => foldForSearch(unit.name) === foldForSearch(group));
+  const people = matchingGroups.reduce((sum, { members }) => sum + members, 0);
+  // Count an empty group as one member, because members may be added later.
   return { kind: "grant", people, amount: money(yearlyAmount(plan) * Math.max(1, people)) };
 }
 
-/** People who join groups, by how much more their regular grants give in a year. */
-export function joining(
+/** Measures how much more regular grant money the users would receive in a year by joining the groups. */
+export function measureGroupJoin(
   { accounting }: Core,
   users: readonly string[],
   groups: readonly string[],
 ): ActSize | undefined {
   const plans = accounting.query({ name: "grant-plans" });
-  const after = yearlyAmount(planFor(plans, groups));
+  const after = yearlyAmount(findGrantPlan(plans, groups));
   const raises = users
     .map(
       (id) =>
-        after - yearlyAmount(planFor(plans, accounting.query({ name: "user", id: id as UserId })?.groups)),
+        after -
+        yearlyAmount(findGrantPlan(plans, accounting.query({ name: "user", id: id as UserId })?.groups)),
     )
     .filter((raise) => raise > 0);
-  return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumOf(raises) };
+  return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumMoney(raises) };
 }

@@ -1,16 +1,17 @@
 // All handlers of credit.
+
+import type { Handlers } from "../../http/handler.ts";
 import { bookMistakeHandlers } from "./handlers/book-mistakes.ts";
 import { debtHandlers } from "./handlers/debts.ts";
 import { entryHandlers } from "./handlers/entries.ts";
-import { refundRequestHandlers } from "./handlers/refund-requests.ts";
 import { grantHandlers } from "./handlers/grants.ts";
 import { ledgerHandlers } from "./handlers/ledger.ts";
-import { receiptHandlers } from "./handlers/receipts.ts";
-import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
-import { topUpHandlers } from "./handlers/top-ups.ts";
 import { payOutHandlers } from "./handlers/pay-outs.ts";
+import { receiptHandlers } from "./handlers/receipts.ts";
+import { refundRequestHandlers } from "./handlers/refund-requests.ts";
+import { topUpHandlers } from "./handlers/top-ups.ts";
 import { transferHandlers } from "./handlers/transfers.ts";
+import type { routes } from "./routes.ts";
 
 export const handlers: Handlers<typeof routes> = {
   ...bookMistakeHandlers,

@@ -1,10 +1,11 @@
 // Reports wrong rows of the ledger as findings of the doctor.
-import { type BookMistake, correctionFor } from "../../domain/book-mistakes.ts";
+
+import type { Core } from "../../core.ts";
+import { type BookMistake, buildBookCorrection } from "../../domain/book-mistakes.ts";
 import { money } from "../../domain/money.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { formatMoney } from "../../words/format.ts";
 import type { Language } from "../../words/say.ts";
-import type { Core } from "../../core.ts";
 import { sumVat } from "./book-mistakes.ts";
 
 interface MistakeFinding {
@@ -14,33 +15,39 @@ interface MistakeFinding {
   readonly command?: string;
 }
 
-/** The first review of a large ledger takes longer than a page should wait: it goes on, and a later request has its result. */
-const patienceMs = 1_000;
+/**
+ * How long a request waits for the ledger review. The first review of a large ledger continues in the
+ * background, and a later request gets its result.
+ */
+const reviewWaitMs = 1_000;
 const maxNamed = 5;
 
-/** Findings about wrong VAT, and about tills whose lines keep the archive from verifying. */
-export async function mistakeFindings(deps: Core, language: Language): Promise<readonly MistakeFinding[]> {
-  const all = await reviewWithin(deps, patienceMs);
+/** Returns findings about wrong VAT, and about till rows that make the archive fail verification. */
+export async function mistakeFindings(core: Core, language: Language): Promise<readonly MistakeFinding[]> {
+  const all = await reviewWithin(core, reviewWaitMs);
   if (!all) return [{ level: "advice", code: "books-in-review" }];
-  const named = (names: readonly string[]): string =>
+  const formatNames = (names: readonly string[]): string =>
     [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ["…"] : [])].join(", ");
   const taxed = all.filter(({ vat }) => vat);
   const receipts = all.flatMap(({ receipt }) => receipt ?? []);
-  const rows = all.filter((mistake) => !correctionFor(mistake)).map(({ seq }) => String(seq));
+  const rows = all.filter((mistake) => !buildBookCorrection(mistake)).map(({ seq }) => String(seq));
   const found = [
     {
       code: "books-vat",
-      facts: { n: taxed.length, amount: formatMoney(language, money(sumVat(taxed)), deps.currency) },
+      facts: { n: taxed.length, amount: formatMoney(language, money(sumVat(taxed)), core.currency) },
     },
-    { code: "archive-receipts", facts: { n: receipts.length, receipts: named(receipts) } },
-    { code: "archive-lines", facts: { n: rows.length, rows: named(rows) } },
+    { code: "archive-receipts", facts: { n: receipts.length, receipts: formatNames(receipts) } },
+    { code: "archive-lines", facts: { n: rows.length, rows: formatNames(rows) } },
   ];
   return found
     .filter(({ facts }) => facts.n > 0)
     .map((finding) => ({ ...finding, level: "needs", command: "quoin ledger mistakes" }));
 }
 
-/** undefined: the review has not ended yet. A damaged ledger is a finding of its own. */
+/**
+ * Returns the ledger's mistakes, or undefined if the review takes longer than `ms`. A damaged ledger yields
+ * none, because it is reported separately.
+ */
 function reviewWithin({ books, clock }: Core, ms: number): Promise<readonly BookMistake[] | undefined> {
   return new Promise((resolve, reject) => {
     const cancel = clock.after(ms, () => resolve(undefined));

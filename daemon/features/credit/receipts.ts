@@ -1,26 +1,27 @@
 // Presents a charge or a top-up as a receipt for its user.
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { type RowId, suspense, userAccount } from "../../domain/ids.ts";
+import { type RowId, suspenseAccount, userAccount } from "../../domain/ids.ts";
 import { chargeIdOf } from "../../domain/refund.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { ReceiptView } from "./routes/receipts.ts";
-import { ofJob } from "./statement.ts";
-import { refundRowOf } from "./refunds.ts";
 import type { User } from "../../domain/user.ts";
-import type { Core } from "../../core.ts";
+import { refundRowOf } from "./refunds.ts";
+import type { ReceiptView } from "./routes/receipts.ts";
+import { jobDetailsOf } from "./statement.ts";
 
 /** Refuses a row that does not concern the user's own account. */
-export function findReceipt(deps: Core, me: User, id: RowId): ReceiptView | Refusal {
-  const found = deps.books.entry(id);
+export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refusal {
+  const found = core.books.entry(id);
   const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));
   if (!found || !own || (found.row.kind !== "charge" && found.row.kind !== "top-up"))
     return refuse("no-such-thing", { kind: "receipt", name: id });
   const { at, by, title, reason = title, lines, login, legs, box, job } = found.row;
-  const vat = found.row.vat ?? deps.books.correctedVat(found.row.id)[0];
-  const refund = job && refundRowOf(deps, chargeIdOf({ ...found.row, job }));
-  const issuer = deps.accounting.query({ name: "issuer", box, at });
+  const vat = found.row.vat ?? core.books.correctedVat(found.row.id)[0];
+  const refund = job && refundRowOf(core, chargeIdOf({ ...found.row, job }));
+  const issuer = core.accounting.query({ name: "issuer", box, at });
   const owed = own.amount < 0 ? Math.min(-own.amount, -(own.balance ?? 0)) : 0;
-  const uncovered = -(legs.find(({ account }) => account === suspense)?.amount ?? 0);
+  const uncovered = -(legs.find(({ account }) => account === suspenseAccount)?.amount ?? 0);
   return {
     number: found.seq,
     ...defined({ till: found.row.till?.receipt }),
@@ -30,7 +31,7 @@ export function findReceipt(deps: Core, me: User, id: RowId): ReceiptView | Refu
     name: me.name,
     login,
     ...defined({ issuer, reason }),
-    ...ofJob(deps, found.row),
+    ...jobDetailsOf(core, found.row),
     total: Math.abs(own.amount),
     ...(owed > 0 ? { owed } : {}),
     ...(uncovered > 0 ? { uncovered } : {}),

@@ -1,11 +1,13 @@
 // Finds the charges of an ended job with their refunds, and refunds one of them.
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, refundOf, type ReservationId, rowId } from "../../domain/ids.ts";
+import { type JobId, type ReservationId, refundCommandId, rowId } from "../../domain/ids.ts";
 import type { Actor, JobRow, MoneyRow } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import {
-  chargeIdOf,
   type ChargeRows,
+  chargeIdOf,
   orderOfCharge,
   priceOfPages,
   type Refundable,
@@ -14,7 +16,6 @@ import {
 } from "../../domain/refund.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { JobMoney } from "./routes/refunds.ts";
-import type { Core } from "../../core.ts";
 
 export interface JobCharge extends ChargeRows {
   readonly id: ReservationId;
@@ -22,16 +23,19 @@ export interface JobCharge extends ChargeRows {
   readonly refund?: MoneyRow;
 }
 
-/** Row of the refund of a charge. */
+/** Finds the ledger row that refunded a charge. */
 export function refundRowOf({ books }: Pick<Core, "books">, id: ReservationId): MoneyRow | undefined {
-  const row = books.entry(rowId(refundOf(id), 0))?.row;
+  const row = books.entry(rowId(refundCommandId(id), 0))?.row;
   return row?.kind === "refund" ? row : undefined;
 }
 
-/** Charges of a job, that of its own row first. It has several where a cut-off box printed it, too; one without money where it was free. */
-export function chargesOfJob(deps: Pick<Core, "books">, ending: JobRow): readonly JobCharge[] {
+/**
+ * Returns a job's charges, starting with the one that its own row names. A job has several if a cut-off box
+ * also printed it; a free job has one without a money row.
+ */
+export function chargesOfJob(context: Pick<Core, "books">, ending: JobRow): readonly JobCharge[] {
   const own = chargeIdOf(ending);
-  const charges = deps.books
+  const charges = context.books
     .chargesOfJob(ending.job)
     .map((charge) => ({ id: chargeIdOf({ ...charge, job: ending.job }), charge }));
   const all: readonly { id: ReservationId; charge?: MoneyRow }[] =
@@ -41,7 +45,7 @@ export function chargesOfJob(deps: Pick<Core, "books">, ending: JobRow): readonl
     .flatMap(({ id, charge }) => {
       const rows = defined({ charge, ending: id === own ? ending : undefined });
       const whole = refundableOf(rows);
-      return whole ? [{ id, ...rows, whole, ...defined({ refund: refundRowOf(deps, id) }) }] : [];
+      return whole ? [{ id, ...rows, whole, ...defined({ refund: refundRowOf(context, id) }) }] : [];
     });
 }
 
@@ -55,9 +59,9 @@ function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundableP
   };
 }
 
-/** Charge of a job, with what was refunded and what can be. */
-export function moneyOf(deps: Pick<Core, "books">, ending: JobRow | undefined): JobMoney {
-  const charges = ending ? chargesOfJob(deps, ending) : [];
+/** Summarises a job's money: its price lines, what was refunded and what still can be. */
+export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow | undefined): JobMoney {
+  const charges = ending ? chargesOfJob(context, ending) : [];
   const lines = charges[0]?.charge?.lines;
   const refunds = charges.flatMap(({ refund }) => refund ?? []);
   const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
@@ -83,10 +87,13 @@ interface RefundBody {
   readonly reason: string;
 }
 
-/** Finds the charge of an ended job that an operator wants to refund, and how much of it. undefined: there is none. */
-export function planRefund(deps: Core, id: JobId, body: RefundBody) {
-  const ending = deps.books.endedJob(id);
-  const found = (ending ? chargesOfJob(deps, ending) : []).find(
+/**
+ * Finds the charge that an operator wants to refund and computes the amount. Returns undefined if the job has
+ * no such charge.
+ */
+export function planRefund(core: Core, id: JobId, body: RefundBody) {
+  const ending = core.books.endedJob(id);
+  const found = (ending ? chargesOfJob(core, ending) : []).find(
     (each) => (body.charge ?? each.id) === each.id,
   );
   if (!found) return undefined;
@@ -96,14 +103,16 @@ export function planRefund(deps: Core, id: JobId, body: RefundBody) {
   return { found, pages, amount: money(body.amount ?? price) };
 }
 
-/** Refunds a job for an operator. `name`: the job as the request named it. */
+/**
+ * Refunds a job for an operator. `name` is the job's id or number as the request gave it, for the refusal.
+ */
 export async function refundJob(
-  deps: Core,
+  core: Core,
   id: JobId,
   name: string | number,
   { body, by }: { readonly body: RefundBody; readonly by: Actor },
 ) {
-  const plan = planRefund(deps, id, body);
+  const plan = planRefund(core, id, body);
   if (!plan) return refuse("job-not-possible", { uncharged: name });
   const { found, pages, amount } = plan;
   const { whole, charge } = found;
@@ -112,14 +121,14 @@ export async function refundJob(
   const command = {
     name: "refund",
     by,
-    id: refundOf(found.id),
+    id: refundCommandId(found.id),
     user: whole.user,
     reservation: found.id,
     amount,
     reason,
     ...size,
   } as const;
-  const outcome = await deps.accounting.execute(command);
+  const outcome = await core.accounting.execute(command);
   if (isRefusal(outcome))
     return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
   return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };

@@ -2,17 +2,17 @@
 import { bookMistakeRoutes } from "./routes/book-mistakes.ts";
 import { debtRoutes } from "./routes/debts.ts";
 import { entryRoutes } from "./routes/entries.ts";
-import { refundRequestRoutes } from "./routes/refund-requests.ts";
 import { grantRoutes } from "./routes/grants.ts";
 import { ledgerRoutes } from "./routes/ledger.ts";
-import { receiptRoutes } from "./routes/receipts.ts";
-import { topUpRoutes } from "./routes/top-ups.ts";
 import { payOutRoutes } from "./routes/pay-outs.ts";
+import { receiptRoutes } from "./routes/receipts.ts";
+import { refundRequestRoutes } from "./routes/refund-requests.ts";
+import { topUpRoutes } from "./routes/top-ups.ts";
 import { transferRoutes } from "./routes/transfers.ts";
 
-export { jobMoney } from "./routes/refunds.ts";
-export { statementRow, verification } from "./routes/ledger.ts";
 export { creditParts } from "./routes/grants.ts";
+export { statementRow, verification } from "./routes/ledger.ts";
+export { jobMoney } from "./routes/refunds.ts";
 
 export const routes = {
   ...bookMistakeRoutes,

@@ -1,14 +1,15 @@
 // Presents rows of the ledger as the statement of one account.
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import type { Language } from "../../words/index.ts";
+import { describeMovementReason } from "./credit-parts.ts";
 import type { StatementRow } from "./routes/ledger.ts";
-import { reasonOf } from "./credit-parts.ts";
-import type { Core } from "../../core.ts";
 
-/** Movements of one account, from whole rows. */
-export const statementRows = (
+/** Extracts one account's movements from ledger rows. */
+export const toStatementRows = (
   language: Language,
   rows: readonly MoneyRow[],
   account: AccountId,
@@ -19,26 +20,29 @@ export const statementRows = (
       .map((leg) => ({
         id: row.id,
         at: row.at,
-        // A payment that was taken back.
+        // A negative top-up is a reversed payment, shown as an adjustment.
         kind: row.kind === "top-up" && leg.amount < 0 ? "adjustment" : row.kind,
         amount: leg.amount,
         balance: leg.balance ?? 0,
         n: leg.n ?? 0,
         by: row.by.name,
-        ...defined({ reason: reasonOf(language, row), means: row.means, job: row.job }),
+        ...defined({ reason: describeMovementReason(language, row), means: row.means, job: row.job }),
       })),
   );
 
-/** Name of an actor as people read it: a box has one beside its id. */
+/** Returns an actor's display name, replacing a box's id with its name. */
 export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>
   accounting.query({ name: "box", id: by as BoxId })?.name ?? by;
 
-/** A charge, and what was given back of it, are known by what was printed; what never came out went back with the charge alone. */
-export function ofJob(
-  deps: Core,
+/**
+ * Returns the job's title and printer for a charge or refund row. Only a charge also gets `refunded`, the
+ * amount returned for unprinted pages.
+ */
+export function jobDetailsOf(
+  core: Core,
   { job: id, kind }: { readonly job?: string; readonly kind: string },
 ): Pick<StatementRow, "title" | "printer" | "refunded"> {
-  const job = id === undefined ? undefined : deps.books.endedJob(id as JobId);
+  const job = id === undefined ? undefined : core.books.endedJob(id as JobId);
   if (!job) return {};
   return {
     title: job.title,

@@ -1,13 +1,16 @@
 // Sums the VAT of a year by month and rate.
-import { beginningOf } from "../../runtime/days.ts";
-import type { VatMonthView } from "./routes/receipts.ts";
+
+import type { Core } from "../../core.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { addVat, listVat, type VatTotal } from "../../domain/vat.ts";
-import type { Core } from "../../core.ts";
+import { beginningOf } from "../../runtime/days.ts";
+import type { VatMonthView } from "./routes/receipts.ts";
 
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
 
-/** A correcting entry counts in the month of the row that it names. */
+/**
+ * Adds a row's VAT to the totals, including any correction, which counts in the month of the corrected row.
+ */
 function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Core["books"]): void {
   for (const vat of listVat(row)) addVat(totals, vat);
   if (row.means !== undefined || row.till !== undefined || row.kind === "top-up")

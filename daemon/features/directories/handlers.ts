@@ -1,9 +1,10 @@
 // All handlers of directories.
+
+import type { Handlers } from "../../http/handler.ts";
 import { importHandlers } from "./handlers/imports.ts";
 import { schoolYearHandlers } from "./handlers/school-year.ts";
 import { sourceHandlers } from "./handlers/sources.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { DirectoriesContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, DirectoriesContext> = {

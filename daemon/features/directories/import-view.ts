@@ -1,13 +1,14 @@
 // The preview and the refused rows of an import as the API shows them.
-import type { Preview } from "./import/importer.ts";
-import type { RefusedRow } from "./import/plan.ts";
+
 import { type Language, say } from "../../words/index.ts";
+import type { ImportPreview as Preview } from "./import/importer.ts";
+import type { RefusedRow } from "./import/plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 
-export const mostShown = 1000;
+export const maxShownRows = 1000;
 
 /** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
-export const previewOf = (
+export const buildImportPreview = (
   { columns, ignored, plan, credit }: Preview,
   language: Language,
 ): ImportPreview => ({
@@ -16,13 +17,13 @@ export const previewOf = (
   added: plan.added.length,
   changed: plan.changed.length,
   unchanged: plan.unchanged,
-  refused: plan.refused.slice(0, mostShown).map((row) => told(language, row)),
+  refused: plan.refused.slice(0, maxShownRows).map((row) => describeRefusedRow(language, row)),
   refusedInAll: plan.refused.length,
   ...(credit ? { credit } : {}),
 });
 
-/** A refused row of a list, with its reason as a sentence. */
-export const told = (language: Language, { row, why, what }: RefusedRow) => ({
+/** Converts a refused row for the API, with its reason as a sentence. */
+export const describeRefusedRow = (language: Language, { row, why, what }: RefusedRow) => ({
   row,
   why: say(language, `import.why.${why}`, { what }),
 });

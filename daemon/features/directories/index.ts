@@ -1,22 +1,23 @@
 // People from lists and directories: imports, a new school year, and sources that are read on a schedule.
+
+import { join } from "node:path";
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
-import type { DirectoriesService } from "./service.ts";
-import { ListPins } from "./list-pins.ts";
-import { ImportRecords } from "./import/import-records.ts";
-import { join } from "node:path";
 import type { CommandId } from "../../domain/ids.ts";
-import { PeopleImporter } from "./import/importer.ts";
-import { SourceRuns } from "./sources/runs.ts";
 import { AccountImporter } from "./import/account-importer.ts";
+import { ImportRecords } from "./import/import-records.ts";
+import { PeopleImporter } from "./import/importer.ts";
 import { SchoolYear } from "./import/school-year.ts";
+import { ImportedPins } from "./imported-pins.ts";
+import type { DirectoriesService } from "./service.ts";
+import { SourceRuns } from "./sources/runs.ts";
 
 export { handlers } from "./handlers.ts";
+export { forEachConcurrently } from "./import/concurrency.ts";
 export type { DirectoriesService } from "./service.ts";
-export { sourceDirectories } from "./source-directories.ts";
-export { userIdOf } from "./sources/person-id.ts";
-export { together } from "./import/together.ts";
-export { problemSentence } from "./source-view.ts";
+export { createPasswordDirectories } from "./source-directories.ts";
+export { describeSourceProblem } from "./source-view.ts";
+export { deriveUserId } from "./sources/person-id.ts";
 
 interface DirectoriesNeeds {
   readonly ledger: OpenLedger;
@@ -24,7 +25,7 @@ interface DirectoriesNeeds {
 
 export function start(core: StartupCore, { ledger }: DirectoriesNeeds): DirectoriesService {
   const { data, config, clock, log, shutdown } = core;
-  const pins = new ListPins({ ...core, log: log.child("people") });
+  const pins = new ImportedPins({ ...core, log: log.child("people") });
   shutdown.add("PINs of lists", pins.start());
   const parts = {
     ...core,

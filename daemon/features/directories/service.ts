@@ -1,17 +1,18 @@
 // What the handlers of imports and directories need besides the core.
+
+import type { Core } from "../../core.ts";
+import type { AccountImporter } from "./import/account-importer.ts";
 import type { PeopleImporter } from "./import/importer.ts";
 import type { SchoolYear } from "./import/school-year.ts";
-import type { AccountImporter } from "./import/account-importer.ts";
-import type { ListPins } from "./list-pins.ts";
+import type { ImportedPins } from "./imported-pins.ts";
 import type { SourceRuns } from "./sources/runs.ts";
-import type { Core } from "../../core.ts";
 
 export interface DirectoriesService {
   readonly importer: Pick<PeopleImporter, "preview" | "run" | "past" | "undo">;
   readonly schoolYear: Pick<SchoolYear, "preview" | "run" | "undo">;
   readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
   /** PINs from imported lists that have not been hashed yet. */
-  readonly pins: Pick<ListPins, "waiting">;
+  readonly pins: Pick<ImportedPins, "waiting">;
   /** Directories and lists that are read on a schedule. */
   readonly sources: Pick<
     SourceRuns,

@@ -1,26 +1,27 @@
 // Sources of people, their runs and their problems as the API shows them.
+
+import { defined } from "../../domain/defined.ts";
+import type { Source, SourceRun } from "../../domain/source.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
+import type { DirectoriesContext } from "./service.ts";
+import { directoryOptions } from "./sources/directory-options.ts";
+import { listOptions } from "./sources/list-options.ts";
+import type { RunPreview } from "./sources/runs.ts";
+import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
 import {
   isSourceProblem,
   type SourceProblem,
   type SourceProblemCode,
   sourceProblems,
 } from "./sources/source-problem.ts";
-import type { RunPreview } from "./sources/runs.ts";
-import type { SourceProblemView, sourceRoutes, SourceView } from "./routes/sources.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import { defined } from "../../domain/defined.ts";
-import type { Source, SourceRun } from "../../domain/source.ts";
-import { directoryOptions } from "./sources/directory-options.ts";
-import { listOptions } from "./sources/list-options.ts";
-import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
-import { type Language, say } from "../../words/index.ts";
-import type { DirectoriesContext } from "./service.ts";
 
-const mostNames = 100;
-const mostRefused = 1_000;
+const maxNames = 100;
+const maxRefusedRows = 1_000;
 
-export function sourceView(deps: DirectoriesContext, source: Source, language: Language): SourceView {
-  const run = deps.accounting.query({ name: "run", source: source.name });
+export function buildSourceView(context: DirectoriesContext, source: Source, language: Language): SourceView {
+  const run = context.accounting.query({ name: "run", source: source.name });
   const { name, title, kind, order, domains = [], paused = false, secret, options, version = 1 } = source;
   const directory = kind === "directory" ? directoryOptions.safeParse(options).data : undefined;
   const list = kind === "list" ? listOptions.safeParse(options).data : undefined;
@@ -35,17 +36,17 @@ export function sourceView(deps: DirectoriesContext, source: Source, language: L
     ...defined({ title }),
     ...(directory ? { directory } : {}),
     ...(list ? { list } : {}),
-    ...(run ? { run: runView(deps, run, language) } : {}),
+    ...(run ? { run: buildRunView(context, run, language) } : {}),
   };
 }
 
-function runView(
-  deps: DirectoriesContext,
+function buildRunView(
+  context: DirectoriesContext,
   run: SourceRun,
   language: Language,
 ): NonNullable<SourceView["run"]> {
   const { endedAt, counts, problem, awaits } = run;
-  const progress = endedAt === undefined ? deps.sources.progress(run.source) : undefined;
+  const progress = endedAt === undefined ? context.sources.progress(run.source) : undefined;
   const code = codeOf(problem);
   return {
     run: run.run,
@@ -55,7 +56,7 @@ function runView(
     ...(progress ? { progress } : {}),
     ...(counts ? { counts: { ...counts } } : {}),
     ...(code
-      ? { problem: problemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
+      ? { problem: toProblemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
       : {}),
     ...defined({ awaits }),
   };
@@ -64,11 +65,14 @@ function runView(
 const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
   sourceProblems.find((each) => each === problem);
 
-/** Sentence for the problem of a run; a newer box may have one that this box does not know. */
-export const problemSentence = (language: Language, problem: string, detail = ""): string =>
+/**
+ * Returns the sentence for a run's problem, or a generic one if a newer box reported a code that this box
+ * does not know.
+ */
+export const describeSourceProblem = (language: Language, problem: string, detail = ""): string =>
   say(language, `source.problem.${codeOf(problem) ?? "broken-off"}`, { detail });
 
-export function problemView(
+export function toProblemView(
   language: Language,
   { problem: code, detail = "" }: SourceProblem,
 ): SourceProblemView {
@@ -81,12 +85,12 @@ export function problemView(
   };
 }
 
-export const told = (language: Language, problems: readonly PersonProblem[]) =>
+export const describeProblems = (language: Language, problems: readonly PersonProblem[]) =>
   problems
-    .slice(0, mostRefused)
+    .slice(0, maxRefusedRows)
     .map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) }));
 
-export function triedPerson(language: Language, { person, problems }: CheckedPerson) {
+export function toTrialPerson(language: Language, { person, problems }: CheckedPerson) {
   const { id = "", login = problems[0]?.row ?? "", fields = {}, cards = [], disabled = false } = person ?? {};
   const { name = "", email, department, site, groups = [], activities = [] } = fields;
   return {
@@ -98,7 +102,7 @@ export function triedPerson(language: Language, { person, problems }: CheckedPer
     cards: [...cards],
     disabled,
     ...defined({ email, department, site }),
-    problems: told(language, problems).map(({ why }) => why),
+    problems: describeProblems(language, problems).map(({ why }) => why),
   };
 }
 
@@ -107,11 +111,11 @@ export function runPreviewView(
   read: RunPreview | SourceProblem,
   language: Language,
 ): HandlerAnswer<(typeof sourceRoutes)["POST /api/v1/sources/{source}/preview"]> {
-  const some = (names: readonly string[]) => ({ n: names.length, names: names.slice(0, mostNames) });
+  const some = (names: readonly string[]) => ({ n: names.length, names: names.slice(0, maxNames) });
   const none = some([]);
   if (isSourceProblem(read))
     return {
-      problem: problemView(language, read),
+      problem: toProblemView(language, read),
       read: 0,
       added: none,
       changed: none,
@@ -125,6 +129,6 @@ export function runPreviewView(
     changed: some(read.changed),
     left: some(read.left.map(({ name }) => name)),
     asks: read.asks,
-    refused: told(language, read.problems),
+    refused: describeProblems(language, read.problems),
   };
 }

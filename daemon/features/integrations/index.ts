@@ -1,7 +1,7 @@
 // Integrations with other programs: API keys and webhooks; and the rule for approvals.
 import type { StartupCore } from "../../core.ts";
 import type { IntegrationsService } from "./service.ts";
-import { refusesReceiver, webhookClient } from "./webhooks/client.ts";
+import { createWebhookClient, findReceiverProblem } from "./webhooks/client.ts";
 import { WebhookDeliveries } from "./webhooks/deliveries.ts";
 
 export { handlers } from "./handlers.ts";
@@ -9,8 +9,8 @@ export type { IntegrationsService } from "./service.ts";
 
 export function start(core: StartupCore): IntegrationsService {
   const service: IntegrationsService = {
-    postWebhook: webhookClient(core),
-    refusesReceiver: (url) => refusesReceiver(core.guard, url),
+    postWebhook: createWebhookClient(core),
+    refusesReceiver: (url) => findReceiverProblem(core.guard, url),
   };
   if (core.role !== "observer")
     core.shutdown.add("webhooks", new WebhookDeliveries({ ...core, ...service }).start().stop);

@@ -1,6 +1,7 @@
 // What the handlers of API keys, webhooks and approvals need besides the core.
-import type { PostWebhook } from "./webhooks/client.ts";
+
 import type { Core } from "../../core.ts";
+import type { PostWebhook } from "./webhooks/client.ts";
 
 export interface IntegrationsService {
   readonly postWebhook: PostWebhook;

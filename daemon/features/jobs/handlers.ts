@@ -1,4 +1,6 @@
 // All handlers of jobs.
+
+import type { Handlers } from "../../http/handler.ts";
 import { actHandlers } from "./handlers/acts.ts";
 import { delegationHandlers } from "./handlers/delegations.ts";
 import { jobFieldHandlers } from "./handlers/job-fields.ts";
@@ -7,7 +9,6 @@ import { myCloudHandlers } from "./handlers/my-clouds.ts";
 import { myHistoryHandlers } from "./handlers/my-history.ts";
 import { myJobHandlers } from "./handlers/my-jobs.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { JobsContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, JobsContext> = {

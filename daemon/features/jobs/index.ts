@@ -1,22 +1,24 @@
-// Jobs: the listeners that take them (IPP, LPD, raw TCP, mail), and their lists, release and deletion in the API.
-import type { JobsService } from "./service.ts";
-import type { Certificates } from "../network/index.ts";
-import type { Printing } from "../../printing/start.ts";
-import type { SignedInPeople, SignIn } from "../sign-in/index.ts";
+// Jobs: the listeners that take them (IPP, LPD, raw TCP, mail), and their lists, release and deletion in the
+// API.
+
+import type { StartupCore } from "../../core.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { ListenAddresses } from "../../listen-addresses.ts";
+import type { Printing } from "../../printing/start.ts";
 import type { Addresses } from "../../runtime/addresses.ts";
-import type { StartupCore } from "../../core.ts";
-import { jobListeners } from "./listeners/ipp-listeners.ts";
-import { uploadsTo } from "./listeners/uploads.ts";
+import type { Certificates } from "../network/index.ts";
+import type { SignedInPeople, SignIn } from "../sign-in/index.ts";
 import { Clouds } from "./clouds/clouds.ts";
+import { createJobListeners } from "./listeners/ipp-listeners.ts";
 import { receiveMail } from "./listeners/mail-listener.ts";
+import { createUploader } from "./listeners/uploads.ts";
+import type { JobsService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";
-export type { JobsService } from "./service.ts";
-export { liveJob, unknownJob, boxOf } from "./job-refs.ts";
-export { jobView } from "./job-view.ts";
+export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
 export { isToBeDeleted } from "./job-stop.ts";
+export { buildJobView } from "./job-view.ts";
+export type { JobsService } from "./service.ts";
 
 interface JobsNeeds extends Pick<JobsService, "addresses" | "printers" | "visits" | "scans"> {
   readonly certificates: Certificates;
@@ -33,7 +35,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
   const { accounting, secrets, http, config, log } = core;
   const { certificates, addresses, printers, visits, scans, printing, listen, listening } = needs;
   const { tls } = certificates;
-  const listeners = await jobListeners({ ...core, ...needs });
+  const listeners = await createJobListeners({ ...core, ...needs });
   await listeners.open("ipp", listen.ipp, listening);
   if (listen.ipps && tls) await listeners.open("ipps", listen.ipps, listening, tls);
   await listeners.openLegacy();
@@ -49,7 +51,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     locks: printing.locks,
     pictures: printing.spool.pictures,
     deletions: printing.deletions,
-    upload: uploadsTo(printing),
+    upload: createUploader(printing),
     clouds: new Clouds({
       accounting,
       secrets,

@@ -1,16 +1,17 @@
 // Changes to a waiting job: its queue, its ticket and its owner's answers.
-import type { Actor } from "../../domain/ledger.ts";
-import type { Call } from "../../http/handler.ts";
-import type { myJobRoutes } from "./routes/my-jobs.ts";
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type PageLayout, type Ticket, withLayout } from "../../domain/document.ts";
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Core } from "../../core.ts";
-import { laidOut, type PageLayout, type Ticket } from "../../domain/document.ts";
-import { type ChosenPaper, chosenPapers } from "../../domain/paper.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { type ChosenPaper, selectablePapers } from "../../domain/paper.ts";
 import { parseRanges } from "../../domain/ranges.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Call } from "../../http/handler.ts";
 import { changeJobOptions } from "./print-options.ts";
-import { defined } from "../../domain/defined.ts";
+import type { myJobRoutes } from "./routes/my-jobs.ts";
 
 type JobChanges = Call<(typeof myJobRoutes)["PATCH /api/v1/me/jobs/{job}"]>["body"];
 
@@ -23,7 +24,9 @@ export async function changeOwnJob(
 ): Promise<Job | Refusal> {
   const { activity, agreed, confidential, asSent, fields, options = {}, ...choices } = changes;
   const withOptions = changeJobOptions(core, job, options);
-  const changed = isRefusal(withOptions) ? withOptions : ticketOf({ ...job, ticket: withOptions }, choices);
+  const changed = isRefusal(withOptions)
+    ? withOptions
+    : applyTicketChanges({ ...job, ticket: withOptions }, choices);
   if (isRefusal(changed)) return changed;
   const { asSent: before, ...plain } = changed;
   const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
@@ -37,8 +40,11 @@ export async function changeOwnJob(
   });
 }
 
-/** Finds the queue for a printer: the current one if it has it, else the first that holds jobs. */
-export function queueOf({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
+/**
+ * Picks a queue that serves a printer: the job's current queue if it does, else a pull queue, else any
+ * untracked one.
+ */
+export function chooseQueue({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
   if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });
   const queues = accounting
     .query({ name: "queues" })
@@ -48,8 +54,8 @@ export function queueOf({ accounting }: Core, job: Job, printer?: PrinterName): 
   return queue?.name ?? refuse("no-such-thing", { kind: "printer", name: printer });
 }
 
-/** Ticket with the user's changes; page ranges are typed, and some of the pages must exist. */
-function ticketOf(
+/** Applies the user's changes to a ticket. Refuses typed page ranges that are malformed or match no page. */
+function applyTicketChanges(
   { ticket, document }: Job,
   {
     pages,
@@ -62,8 +68,8 @@ function ticketOf(
     paper?: "own" | ChosenPaper;
   },
 ): Ticket | Refusal {
-  const changed = { ...onPaper(ticket, paper), ...change };
-  const { pageRanges, ...rest } = layout === undefined ? changed : laidOut(changed, layout);
+  const changed = { ...withPaper(ticket, paper), ...change };
+  const { pageRanges, ...rest } = layout === undefined ? changed : withLayout(changed, layout);
   if (pages === undefined) return pageRanges ? { ...rest, pageRanges } : rest;
   const ranges = parseRanges(pages);
   if (!ranges) return refuse("bad-input", { field: "pages", detail: "page-list" });
@@ -74,8 +80,8 @@ function ticketOf(
     : refuse("bad-input", { field: "pages", detail: "too-big", n: last });
 }
 
-function onPaper(ticket: Ticket, paper: "own" | ChosenPaper | undefined): Ticket {
+function withPaper(ticket: Ticket, paper: "own" | ChosenPaper | undefined): Ticket {
   if (paper === undefined) return ticket;
   const { media: _, ...rest } = ticket;
-  return paper === "own" ? rest : { ...rest, media: chosenPapers[paper] };
+  return paper === "own" ? rest : { ...rest, media: selectablePapers[paper] };
 }

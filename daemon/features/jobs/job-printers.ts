@@ -1,68 +1,72 @@
-// Printers for a waiting job, with their prices, and the reasons against the others.
+// Lists the printers for a held job, each with its price or the reason why it cannot print the job.
+
+import type { Core } from "../../core.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Money } from "../../domain/money.ts";
-import { omissionsOf } from "../../domain/original.ts";
+import { listOmissions } from "../../domain/original.ts";
 import type { Quote } from "../../domain/price.ts";
-import { leftOut } from "../../domain/printing.ts";
-import { isOnlyColor, isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { effectField } from "../../domain/rule-effect.ts";
-import { type Language, say } from "../../words/index.ts";
-import { sentence } from "../../words/refusals.ts";
+import { listOmittedOptions } from "../../domain/printing.ts";
+import { isRefusal, lacksOnlyColorRight, type Refusal } from "../../domain/refusal.ts";
+import { toEffectField } from "../../domain/rule-effect.ts";
+import { printerDisplayName, printerTitleOf } from "../../http/printer-titles.ts";
 import { mayKeepColor } from "../../printing/jobs/colors.ts";
-import type { JobPlace } from "./routes/jobs.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
-import type { Core } from "../../core.ts";
-import { printerName, titleOf } from "../../http/printer-titles.ts";
+import { type Language, say } from "../../words/index.ts";
+import { refusalSentence } from "../../words/refusals.ts";
+import type { JobPlace } from "./routes/jobs.ts";
 
-/** The cheapest first, of those that print it now and as it is; where it cannot come out last, each with why. */
+/**
+ * Lists a job's printers, best first: those that can print it now and unchanged, by price. Printers that
+ * cannot print it come last, with the reason.
+ */
 export function printersForJob(
-  deps: Core,
+  core: Core,
   job: Job,
   language: Language,
   conditions: readonly PrinterCondition[],
 ): JobPlace[] {
-  const printers = deps.accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
+  const printers = core.accounting.query({ name: "queue", queue: job.queue })?.printers ?? [];
   return printers
     .map((printer): JobPlace => {
-      const quote = deps.accounting.query({ name: "quote", job: job.id, printer });
-      const state = stateOf(conditions, printer);
-      const named = { printer, ...titleOf(deps, printer) };
+      const quote = core.accounting.query({ name: "quote", job: job.id, printer });
+      const state = printerStateOf(conditions, printer);
+      const named = { printer, ...printerTitleOf(core, printer) };
       return isRefusal(quote)
         ? {
             ...named,
             state,
-            sentence: sentence(language, quote, deps.currency),
-            ...inBlack(deps, job, printer, quote),
+            sentence: refusalSentence(language, quote, core.currency),
+            ...monochromePriceOf(core, job, printer, quote),
           }
         : {
             ...named,
             state,
             price: quote.total,
-            ...effectField(quote),
-            ...missingOf(deps, job.sender.user, quote.total),
-            ...otherwise(deps, job, printer, quote, language),
-            ...ruledAt(deps, job, printer, quote),
+            ...toEffectField(quote),
+            ...creditShortfallOf(core, job.sender.user, quote.total),
+            ...describeOmissions(core, job, printer, quote, language),
+            ...describeRuleEffects(core, job, printer, quote),
           };
     })
-    .sort((a, b) => hindrance(a) - hindrance(b) || (a.price ?? 0) - (b.price ?? 0));
+    .sort((a, b) => rankOf(a) - rankOf(b) || (a.price ?? 0) - (b.price ?? 0));
 }
 
-/** Price in black at a printer that refuses only the colours. */
-function inBlack(
+/** Returns the black-and-white price, if the printer refuses the job only because of its colour. */
+function monochromePriceOf(
   { accounting }: Core,
   job: Job,
   printer: PrinterName,
   refusal: Refusal,
 ): Pick<JobPlace, "inBlack"> {
   const black =
-    isOnlyColor(refusal) &&
+    lacksOnlyColorRight(refusal) &&
     accounting.query({ name: "quote", job: job.id, printer, ticket: { ...job.ticket, color: "monochrome" } });
   return !black || isRefusal(black) ? {} : { inBlack: black.total };
 }
 
-/** Effect of the place's rules there: what they change, and the cheaper printer that they suggest. */
-function ruledAt(
+/** Returns what the print rules change at this printer, and any cheaper printer that they suggest. */
+function describeRuleEffects(
   { accounting }: Core,
   job: Job,
   printer: PrinterName,
@@ -70,30 +74,33 @@ function ruledAt(
 ): Pick<JobPlace, "ruled" | "ruledActivity" | "keepsColor" | "cheaper"> {
   if (!ruled) return {};
   const { becomes, suggested, activity } = ruled;
-  const there = suggested && accounting.query({ name: "quote", job: job.id, printer: suggested });
+  const suggestedQuote = suggested && accounting.query({ name: "quote", job: job.id, printer: suggested });
   return {
     ...(becomes.length === 0 ? {} : { ruled: [...becomes] }),
     ...(activity === undefined ? {} : { ruledActivity: activity }),
     ...(becomes.includes("black") && mayKeepColor(accounting, job, printer)
       ? { keepsColor: true as const }
       : {}),
-    ...(there && !isRefusal(there) && there.total < total
-      ? { cheaper: { printer: suggested, price: there.total, ...effectField(there) } }
+    ...(suggestedQuote && !isRefusal(suggestedQuote) && suggestedQuote.total < total
+      ? { cheaper: { printer: suggested, price: suggestedQuote.total, ...toEffectField(suggestedQuote) } }
       : {}),
   };
 }
 
-/** Order of the printers: a user who only presses the button gets the document's colours and paper. */
-function hindrance({ price, state, missing, otherwise }: JobPlace): number {
+/**
+ * Sort rank of a printer, lowest first, so that accepting the default gives the document's own colours and
+ * paper.
+ */
+function rankOf({ price, state, missing, otherwise }: JobPlace): number {
   if (price === undefined) return 8;
-  return (standsStill(state) ? 4 : 0) + (missing === undefined ? 0 : 2) + (otherwise ? 1 : 0);
+  return (isPrinterDown(state) ? 4 : 0) + (missing === undefined ? 0 : 2) + (otherwise ? 1 : 0);
 }
 
-/** Says whether a printer in this state prints nothing now: it is stopped or unreachable. */
-export const standsStill = (state: string): boolean => state === "stopped" || state === "unreachable";
+/** Says whether a printer in this state cannot print now: it is stopped or unreachable. */
+export const isPrinterDown = (state: string): boolean => state === "stopped" || state === "unreachable";
 
-/** Differences in the print, with the words of the screen beside that printer. */
-function otherwise(
+/** Lists the job's options that this printer would leave out, in the words that its terminal uses. */
+function describeOmissions(
   { accounting }: Core,
   job: Job,
   printer: PrinterName,
@@ -101,23 +108,27 @@ function otherwise(
   language: Language,
 ): Pick<JobPlace, "otherwise"> {
   const facts = job.document?.facts;
-  const able = accounting.query({ name: "printer", printer })?.capabilities;
-  const left = facts ? omissionsOf(quote, facts, leftOut(job.ticket, facts, able, job.document?.format)) : [];
-  return left.length === 0
+  const capabilities = accounting.query({ name: "printer", printer })?.capabilities;
+  const omissions = facts
+    ? listOmissions(quote, facts, listOmittedOptions(job.ticket, facts, capabilities, job.document?.format))
+    : [];
+  return omissions.length === 0
     ? {}
     : {
-        otherwise: left.map((what) =>
-          say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) }),
+        otherwise: omissions.map((omission) =>
+          say(language, `screen.leaves-out.${omission}`, {
+            printer: printerDisplayName({ accounting }, printer),
+          }),
         ),
       };
 }
 
-/** State of one printer among the conditions; `unknown` where it has none. */
-export const stateOf = (conditions: readonly PrinterCondition[], printer: PrinterName): string =>
+/** Returns a printer's state from a list of conditions, or `unknown` if it is not listed. */
+export const printerStateOf = (conditions: readonly PrinterCondition[], printer: PrinterName): string =>
   conditions.find(({ name }) => name === printer)?.state ?? "unknown";
 
-/** Amount that a user's credit lacks of a price, if any. */
-export function missingOf(deps: Core, user: UserId | undefined, total: Money): { missing?: number } {
-  const userCredit = user === undefined ? undefined : deps.accounting.query({ name: "user-credit", user });
+/** Returns by how much a user's credit falls short of a price, if it does. */
+export function creditShortfallOf(core: Core, user: UserId | undefined, total: Money): { missing?: number } {
+  const userCredit = user === undefined ? undefined : core.accounting.query({ name: "user-credit", user });
   return userCredit?.limited && total > userCredit.spendable ? { missing: total - userCredit.spendable } : {};
 }

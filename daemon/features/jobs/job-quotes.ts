@@ -4,31 +4,31 @@ import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { effectField } from "../../domain/rule-effect.ts";
-import { missingOf, standsStill, stateOf } from "./job-printers.ts";
-import { type JobRef, liveJob } from "./job-refs.ts";
+import { toEffectField } from "../../domain/rule-effect.ts";
+import { creditShortfallOf, isPrinterDown, printerStateOf } from "./job-printers.ts";
+import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
 
 /** Sorts the printers by how many of the jobs they take, then running before stopped, then by price. */
-export function quoteJobs(deps: JobsContext, user: UserId, refs: readonly JobRef[]) {
+export function quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[]) {
   const jobs = refs
-    .flatMap((ref) => liveJob(deps, ref) ?? [])
-    .filter((job) => job.sender.user === user && isHeld(job) && !deps.locks.of(job))
+    .flatMap((ref) => findLiveJob(context, ref) ?? [])
+    .filter((job) => job.sender.user === user && isHeld(job) && !context.locks.of(job))
     // Jobs print in the order in which they were sent.
     .sort((a, b) => (a.id < b.id ? -1 : 1));
-  const conditions = deps.printers.conditions();
+  const conditions = context.printers.conditions();
   const printers = new Set(
-    jobs.flatMap((job) => deps.accounting.query({ name: "queue", queue: job.queue })?.printers ?? []),
+    jobs.flatMap((job) => context.accounting.query({ name: "queue", queue: job.queue })?.printers ?? []),
   );
   return [...printers]
     .map((printer) => {
-      const quotes = quoteAtPrinter(deps, jobs, printer);
+      const quotes = quoteAtPrinter(context, jobs, printer);
       const total = money(quotes.reduce((sum, { price }) => sum + price, 0));
       return {
         printer,
-        state: stateOf(conditions, printer),
+        state: printerStateOf(conditions, printer),
         total,
-        ...missingOf(deps, user, total),
+        ...creditShortfallOf(context, user, total),
         jobs: quotes,
       };
     })
@@ -36,7 +36,7 @@ export function quoteJobs(deps: JobsContext, user: UserId, refs: readonly JobRef
     .sort(
       (a, b) =>
         b.jobs.length - a.jobs.length ||
-        Number(standsStill(a.state)) - Number(standsStill(b.state)) ||
+        Number(isPrinterDown(a.state)) - Number(isPrinterDown(b.state)) ||
         a.total - b.total,
     );
 }
@@ -50,7 +50,7 @@ function quoteAtPrinter({ accounting }: Core, jobs: readonly Job[], printer: Pri
       id: job.id,
       number: job.number,
       price: quote.total,
-      ...effectField(quote),
+      ...toEffectField(quote),
       ...(jobs.length === 1 ? { lines: [...quote.lines] } : {}),
     };
   });

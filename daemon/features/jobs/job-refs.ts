@@ -1,89 +1,102 @@
-// Finds the job that is meant: programs give its id, people its number. Each box counts its own, so a number is one of this box unless
-// another is named.
-import { type BoxRecord, endOf } from "../../domain/box.ts";
+// Resolves references to jobs: programs give an id, people a number. Each box numbers its own jobs, so a
+// number means this box unless another is named.
+
+import type { Core } from "../../core.ts";
+import { type BoxRecord, shortenBoxId } from "../../domain/box.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { JobRow } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Core } from "../../core.ts";
 
 import type { User } from "../../domain/user.ts";
 
-/** `box`: as `boxOf` names it. */
+/** A job's id, or its number. `box` is the label that `boxLabelOf` returns. */
 export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
 
-/** Refusal for a job that neither waits nor is in the ledger: a slip of the keyboard. */
+/** Refusal for a job that is neither live nor in the ledger, usually because of a typing error. */
 export const unknownJob = (ref: JobRef): Refusal =>
   refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
 
 const nameOf = (ref: JobRef): string =>
   "id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@");
 
-/** Name of another box, beside a number that is that box's. */
-export function boxOf({ accounting, box }: Core, spoolBox: BoxId): { box?: string } {
+/** Returns the label of the box that numbered a job, unless it is this box. */
+export function boxLabelOf({ accounting, box }: Core, spoolBox: BoxId): { box?: string } {
   if (spoolBox === box) return {};
   const boxes = accounting.query({ name: "boxes" });
   const other = boxes.find(({ id }) => id === spoolBox);
-  return { box: other ? labelOf(other, boxes) : endOf(spoolBox) };
+  return { box: other ? labelOf(other, boxes) : shortenBoxId(spoolBox) };
 }
 
-/** Name of a box; where others share it, with the end of its id. A removed box leaves its name to the next. */
+/**
+ * Returns a box's name, or the end of its id if the name is empty or ambiguous. A removed box yields its name
+ * to a current one.
+ */
 function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]): string {
   const isShared = boxes.some(
     (other) => other.id !== id && other.name === name && (removed || !other.removed),
   );
-  return isShared || name === "" ? endOf(id) : name;
+  return isShared || name === "" ? shortenBoxId(id) : name;
 }
 
 /** Finds a job that has not ended, by its id or by its number at a box. */
-export function liveJob(deps: Core, ref: JobRef): Job | undefined {
-  const { accounting } = deps;
+export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
+  const { accounting } = core;
   if ("id" in ref) return accounting.query({ name: "job", id: ref.id });
-  const box = countingBox(deps, ref.box);
-  if (box === deps.box) return accounting.query({ name: "job-by-number", number: ref.number });
+  const box = findBoxByLabel(core, ref.box);
+  if (box === core.box) return accounting.query({ name: "job-by-number", number: ref.number });
   return accounting
     .query({ name: "jobs" })
     .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
 }
 
-function countingBox({ accounting, box }: Core, label: string | undefined): BoxId | undefined {
+function findBoxByLabel({ accounting, box }: Core, label: string | undefined): BoxId | undefined {
   if (label === undefined) return box;
   const boxes = accounting.query({ name: "boxes" });
   return boxes.find((each) => labelOf(each, boxes) === label)?.id;
 }
 
-/** Finds ended jobs of a number in the ledger, the last first: several, where the box began to count anew. */
-export function endedByNumber(deps: Core, ref: JobRef): readonly JobRow[] {
-  const box = "id" in ref ? undefined : countingBox(deps, ref.box);
-  return "id" in ref || box === undefined ? [] : deps.books.jobsByNumber(box, ref.number);
+/**
+ * Finds the ended jobs with a number in the ledger, newest first. There are several if the box's numbering
+ * has restarted.
+ */
+export function findEndedByNumber(core: Core, ref: JobRef): readonly JobRow[] {
+  const box = "id" in ref ? undefined : findBoxByLabel(core, ref.box);
+  return "id" in ref || box === undefined ? [] : core.books.jobsByNumber(box, ref.number);
 }
 
-/** Also finds jobs that ended: a client that lost the answer to a release asks again. */
-export function jobId(deps: Core, ref: JobRef): JobId | undefined {
+/**
+ * Resolves a reference to a job's id. Ended jobs are included, because a client may retry a release whose
+ * answer it lost.
+ */
+export function resolveJobId(core: Core, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
-  const just =
-    countingBox(deps, ref.box) === deps.box
-      ? deps.accounting.query({ name: "ended-job", number: ref.number })
+  const justEnded =
+    findBoxByLabel(core, ref.box) === core.box
+      ? core.accounting.query({ name: "ended-job", number: ref.number })
       : undefined;
-  return liveJob(deps, ref)?.id ?? just?.job.id ?? endedByNumber(deps, ref)[0]?.job;
+  return findLiveJob(core, ref)?.id ?? justEnded?.job.id ?? findEndedByNumber(core, ref)[0]?.job;
 }
 
-/** Finds exactly one ended job: with a number that several jobs had, another user would be paid. */
-export function endedId(deps: Core, ref: JobRef): JobId | Refusal {
-  if ("number" in ref && endedByNumber(deps, ref).length > 1)
+/**
+ * Resolves a reference to one ended job. An ambiguous number is refused, because the wrong user could be
+ * refunded.
+ */
+export function resolveEndedJobId(core: Core, ref: JobRef): JobId | Refusal {
+  if ("number" in ref && findEndedByNumber(core, ref).length > 1)
     return refuse("job-not-possible", { number: ref.number });
-  return jobId(deps, ref) ?? unknownJob(ref);
+  return resolveJobId(core, ref) ?? unknownJob(ref);
 }
 
-export function withJob<A>(deps: Core, ref: JobRef, act: (job: Job) => A): A | Refusal {
-  const job = liveJob(deps, ref);
+export function withJob<A>(core: Core, ref: JobRef, act: (job: Job) => A): A | Refusal {
+  const job = findLiveJob(core, ref);
   if (job) return act(job);
-  const id = jobId(deps, ref);
-  return id && deps.books.endedJob(id) ? refuse("job-not-found") : unknownJob(ref);
+  const id = resolveJobId(core, ref);
+  return id && core.books.endedJob(id) ? refuse("job-not-found") : unknownJob(ref);
 }
 
-/** Hides jobs of other users as if they did not exist. */
-export function withMine<A>(deps: Core, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
-  const job = liveJob(deps, ref);
+/** Runs `act` on one of the user's own jobs. Other users' jobs are reported as unknown. */
+export function withOwnJob<A>(core: Core, me: User, ref: JobRef, act: (job: Job) => A): A | Refusal {
+  const job = findLiveJob(core, ref);
   return job?.sender.user === me.id ? act(job) : unknownJob(ref);
 }

@@ -1,32 +1,36 @@
-// Stops and deletes jobs, for operators and for their owners: one that is being printed is stopped before it is deleted.
-import type { CommandId, JobId } from "../../domain/ids.ts";
+// Stops and deletes jobs for operators and owners. A job that is printing is stopped before it is deleted.
+
 import { mayUndo } from "../../domain/actor.ts";
-import { isHeld, isLeaving, type Job } from "../../domain/job.ts";
+import type { CommandId, JobId } from "../../domain/ids.ts";
+import { isHeld, isPendingDeletion, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
+import { printerDisplayName } from "../../http/printer-titles.ts";
+import type { StoppedView } from "../../http/schemas/shapes.ts";
 import type { StopRequest } from "../../printing/jobs/stops.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Language } from "../../words/index.ts";
 import { stoppedSentence } from "../../words/stopped.ts";
-import type { StoppedView } from "../../http/schemas/shapes.ts";
-import { printerName } from "../../http/printer-titles.ts";
 import type { JobsContext } from "./service.ts";
 
-/** Stops a job that is being printed, and answers what came out, what was charged, and a sentence about it. */
+/**
+ * Stops a job that is printing, and returns the pages printed, the amount charged and a sentence for the
+ * user.
+ */
 export async function stopJob(
-  deps: JobsContext,
+  context: JobsContext,
   request: StopRequest,
   language: Language,
 ): Promise<StoppedView | Refusal> {
-  // Outside the scope of who asks.
-  if (!deps.accounting.query({ name: "job", id: request.job })) return refuse("job-not-found");
-  const stopped = await deps.stops.stop(request);
+  // The query also hides jobs outside the caller's scope.
+  if (!context.accounting.query({ name: "job", id: request.job })) return refuse("job-not-found");
+  const stopped = await context.stops.stop(request);
   if (isRefusal(stopped)) return stopped;
   const { printer, settled, deleted = false } = stopped;
   const sentence = stoppedSentence(
     language,
-    { ...stopped, printer: printerName(deps, printer) },
-    deps.currency,
+    { ...stopped, printer: printerDisplayName(context, printer) },
+    context.currency,
   );
   if (!settled) return { done: true, printer, sentence };
   const { impressions, charged, refunded, heldAgain } = settled;
@@ -41,46 +45,47 @@ interface Deletion {
 }
 
 /**
- * Deletes a waiting job some seconds later, so that it can be undone. One at a printer would be on paper by then, and one whose box is silent
- * may be out of reach: both are decided at once, so that the answer is true.
+ * Deletes a held job after `undoS` seconds, so that the deletion can be undone. A job that is printing, or
+ * whose box is unreachable, is handled at once, because a delayed deletion might fail.
  */
 export async function deleteSoon(
-  deps: JobsContext,
+  context: JobsContext,
   deletion: Deletion,
   undoS: number | undefined,
   language: Language,
 ): Promise<StoppedView | Refusal> {
   const { job: id, by } = deletion;
-  const job = deps.accounting.query({ name: "job", id });
-  // Deleting an unclaimed job may be refused, and the caller must hear that at once.
+  const job = context.accounting.query({ name: "job", id });
+  // Deleting an unclaimed job may be refused, so it is not delayed either: the caller needs the refusal now.
   const isAtOnce =
     undoS === undefined ||
     job?.sender.user === undefined ||
-    deps.stops.isPrinting(id) ||
-    deps.away(job) !== undefined;
-  if (isAtOnce) return deleteJob(deps, deletion, language);
+    context.stops.isPrinting(id) ||
+    context.away(job) !== undefined;
+  if (isAtOnce) return deleteJob(context, deletion, language);
   const ms = undoS * 1000;
-  const marking = markDeletion(deps, { job: id, by }, ms + decidingMs);
-  deps.deletions.begin(id, {
+  const marking = markDeletion(context, { job: id, by }, ms + deletionGraceMs);
+  context.deletions.begin(id, {
     by,
     ms,
-    act: async () => (isMarked(await marking) && isKept(deps, id)) || deleteNow(deps, deletion, language),
+    act: async () =>
+      (isMarked(await marking) && wasUndoneElsewhere(context, id)) || deleteNow(context, deletion, language),
   });
   const marked = await marking;
-  // Another box was faster: it is stopped there.
-  if (marked && isRefusal(marked) && deps.stops.isPrinting(id) && deps.deletions.undo(id, by))
-    return deleteJob(deps, deletion, language);
+  // Another box began printing the job first, so stop and delete it now.
+  if (marked && isRefusal(marked) && context.stops.isPrinting(id) && context.deletions.undo(id, by))
+    return deleteJob(context, deletion, language);
   return { done: true, pending: true };
 }
 
-/** Time for the deletion itself, once it cannot be undone any more. */
-const decidingMs = 10_000;
+/** Time allowed for the deletion itself after the undo period. */
+const deletionGraceMs = 10_000;
 
 const isMarked = (marked: Job | Refusal | undefined): boolean => marked !== undefined && !isRefusal(marked);
 
 /**
- * Tells the other boxes of a deletion that can be undone for `ms`, or of its end. A box that is cut off cannot: the job is deleted, or kept, all the
- * same.
+ * Tells the other boxes of a deletion that can be undone for `ms`, or cancels it if `ms` is 0. If this box is
+ * cut off, the deletion or undo proceeds without them.
  */
 async function markDeletion(
   { accounting, log }: JobsContext,
@@ -96,7 +101,7 @@ async function markDeletion(
 }
 
 /** Says whether the deletion was undone at another box. */
-function isKept({ accounting }: JobsContext, id: JobId): boolean {
+function wasUndoneElsewhere({ accounting }: JobsContext, id: JobId): boolean {
   const job = accounting.query({ name: "job", id });
   return job !== undefined && isHeld(job) && job.leaving === undefined;
 }
@@ -105,53 +110,56 @@ function isKept({ accounting }: JobsContext, id: JobId): boolean {
 export const isToBeDeleted = (
   { deletions, clock }: Pick<JobsContext, "deletions" | "clock">,
   job: Job,
-): boolean => isHeld(job) && (deletions.has(job.id) || isLeaving(job, clock.now()));
+): boolean => isHeld(job) && (deletions.has(job.id) || isPendingDeletion(job, clock.now()));
 
 /** Says whether `by` can undo the deletion of a job. */
-export const canKeep = ({ deletions }: JobsContext, { id, leaving }: Job, by: Actor): boolean =>
+export const canUndoDeletion = ({ deletions }: JobsContext, { id, leaving }: Job, by: Actor): boolean =>
   deletions.has(id) ? deletions.canUndo(id, by) : leaving !== undefined && mayUndo(leaving.by, by);
 
-/** Refusals that end when boxes answer again. */
-const passing: ReadonlySet<RefusalCode> = new Set(["box-cut-off", "job-prints-elsewhere"]);
+/** Temporary refusals, which end when the boxes can reach each other again. */
+const temporaryRefusals: ReadonlySet<RefusalCode> = new Set(["box-cut-off", "job-prints-elsewhere"]);
 
-/** Answers whether the deletion is decided. Another box may print the job by now: it is stopped there. */
-async function deleteNow(deps: JobsContext, deletion: Deletion, language: Language): Promise<boolean> {
+/**
+ * Carries out a delayed deletion, stopping the job if a box is printing it by now. Returns false if the
+ * deletion should be retried.
+ */
+async function deleteNow(context: JobsContext, deletion: Deletion, language: Language): Promise<boolean> {
   const { job } = deletion;
   try {
-    const outcome = await deleteJob(deps, deletion, language);
+    const outcome = await deleteJob(context, deletion, language);
     if (!isRefusal(outcome)) return true;
-    deps.log.info("a deleted job stays", { job, refusal: outcome.refused });
-    return !passing.has(outcome.refused);
+    context.log.info("a deleted job stays", { job, refusal: outcome.refused });
+    return !temporaryRefusals.has(outcome.refused);
   } catch (error) {
-    deps.log.warn("a deleted job stays", { job, error });
+    context.log.warn("a deleted job stays", { job, error });
     return !isFault(error) || error.retry === "never";
   }
 }
 
-/** Takes back a deletion that has not begun. A waiting job without one is kept already. */
-export async function keepJob(deps: JobsContext, id: JobId, by: Actor): Promise<Job | Refusal> {
-  const { accounting, deletions, clock } = deps;
+/** Undoes a pending deletion. Also succeeds for a held job that has none. */
+export async function keepJob(context: JobsContext, id: JobId, by: Actor): Promise<Job | Refusal> {
+  const { accounting, deletions, clock } = context;
   const job = accounting.query({ name: "job", id });
   if (!job) return refuse("job-not-found");
   const isUndone = deletions.undo(id, by);
   if (!isUndone && (!isHeld(job) || deletions.has(id))) return refuse("job-not-possible");
-  if (!isLeaving(job, clock.now())) return job;
-  const kept = await markDeletion(deps, { job: id, by }, 0);
+  if (!isPendingDeletion(job, clock.now())) return job;
+  const unmarked = await markDeletion(context, { job: id, by }, 0);
   const { leaving: _, ...waiting } = job;
-  return kept && (!isUndone || !isRefusal(kept)) ? kept : waiting;
+  return unmarked && (!isUndone || !isRefusal(unmarked)) ? unmarked : waiting;
 }
 
 /** Deletes a job; one that is being printed is stopped first. */
 export async function deleteJob(
-  deps: JobsContext,
+  context: JobsContext,
   { reason, ...request }: Deletion,
   language: Language,
 ): Promise<StoppedView | Refusal> {
   const { job, by } = request;
-  if (deps.stops.isPrinting(job)) {
-    const stopped = await stopJob(deps, { job, by, delete: reason }, language);
+  if (context.stops.isPrinting(job)) {
+    const stopped = await stopJob(context, { job, by, delete: reason }, language);
     // The job may have ended, or been held again, before the stop reached it.
     if (!isRefusal(stopped) || stopped.refused !== "job-not-printing") return stopped;
   }
-  return deps.accounting.execute({ name: "cancel-job", ...request, reason });
+  return context.accounting.execute({ name: "cancel-job", ...request, reason });
 }

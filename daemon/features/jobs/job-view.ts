@@ -4,29 +4,34 @@ import { defined } from "../../domain/defined.ts";
 import { copiesOf, impressionsInCopy, tallyOfCopy } from "../../domain/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import { isHeld, isUnowned, type Job } from "../../domain/job.ts";
+import type { JobField } from "../../domain/job-field.ts";
 import { type JobRow, stopperOf } from "../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/saving.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";
-import { sentence } from "../../words/refusals.ts";
+import { refusalSentence } from "../../words/refusals.ts";
 import { standstillSentence } from "../../words/standstill.ts";
-import type { JobView } from "./routes/jobs.ts";
+import { boxLabelOf } from "./job-refs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
-import { boxOf } from "./job-refs.ts";
-import type { JobsContext } from "./service.ts";
-import type { JobField } from "../../domain/job-field.ts";
 import type { JobFieldView } from "./routes/job-fields.ts";
+import type { JobView } from "./routes/jobs.ts";
+import type { JobsContext } from "./service.ts";
 
-/** Names the box that prints a job in place of the one that has its document: only that box knows how it goes. */
-function atSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
+/**
+ * Returns the job as if it were stored on the box that prints it, because only that box knows its progress.
+ */
+function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
   const settler = job.reservation && accounting.query({ name: "reservation", id: job.reservation })?.settler;
   return settler ? { ...job, spoolBox: settler } : job;
 }
 
-/** A live job as the API shows it, with its price at `printer`, or at the cheapest of its queue. */
-export function jobView(
-  deps: Core & Pick<JobsContext, "away" | "deletions" | "printers">,
+/**
+ * Builds the API's view of a live job, with its price at `printer` or else at the cheapest printer of its
+ * queue.
+ */
+export function buildJobView(
+  context: Core & Pick<JobsContext, "away" | "deletions" | "printers">,
   job: Job,
   language: Language,
   printer?: PrinterName,
@@ -34,14 +39,14 @@ export function jobView(
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
   const quote =
-    held && job.document?.facts ? deps.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
-  const away = deps.away(held ? job : atSettler(deps, job));
+    held && job.document?.facts ? context.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
+  const away = context.away(held ? job : locateAtSettler(context, job));
   const refusal = job.document?.problem ? refuse(job.document.problem) : isRefusal(quote) ? quote : undefined;
   return {
-    ...described(deps, job),
+    ...buildCommonJobFields(context, job),
     held,
-    ...(isToBeDeleted(deps, job) ? { deleting: true as const } : {}),
-    ...counted(job),
+    ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
+    ...countImpressions(job),
     ...(away ? { away } : {}),
     ...(quote && !isRefusal(quote)
       ? {
@@ -51,25 +56,30 @@ export function jobView(
           sheets: quote.sheets,
         }
       : {}),
-    ...(refusal ? { problem: refusal.refused, sentence: sentence(language, refusal, deps.currency) } : {}),
-    ...standstill(deps, job, language),
+    ...(refusal
+      ? { problem: refusal.refused, sentence: refusalSentence(language, refusal, context.currency) }
+      : {}),
+    ...describeStoppedPrinter(context, job, language),
   };
 }
 
-/** Reasons of a stopped printer: they explain why its job does not print. */
-function standstill(
+/** If the job's printer is stopped, returns the stopped state and a sentence with the printer's reasons. */
+function describeStoppedPrinter(
   { printers }: Pick<JobsContext, "printers">,
   { state, printer }: Job,
   language: Language,
 ): Pick<JobView, "state" | "sentence"> | undefined {
-  const seen = state === "processing" && printer !== undefined ? printers.condition(printer) : undefined;
-  if (seen?.state !== "stopped") return undefined;
-  const reasons = standstillSentence(language, seen.reasons);
+  const condition = state === "processing" && printer !== undefined ? printers.condition(printer) : undefined;
+  if (condition?.state !== "stopped") return undefined;
+  const reasons = standstillSentence(language, condition.reasons);
   return { state: "processing-stopped", sentence: say(language, "screen.stopped", { reasons }) };
 }
 
-/** Facts that are known without a price: an unclaimed job has none, but has pages. */
-function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impressionsColor"> | undefined {
+/** Counts a job's impressions without a quote, since an unclaimed job has pages but no price. */
+function countImpressions({
+  document,
+  ticket,
+}: Job): Pick<JobView, "impressions" | "impressionsColor"> | undefined {
   if (!document?.facts) return undefined;
   const facts = document.facts;
   const copies = copiesOf(facts, ticket);
@@ -77,32 +87,35 @@ function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impr
   return { impressions: impressionsInCopy(facts, ticket) * copies, impressionsColor: colored * copies };
 }
 
-/** A job that has just ended, before the ledger has it. Only its row knows the activity that was charged. */
-export const justEndedView = (
-  deps: Core,
-  { job: { activity: _named, ...job }, review, ...how }: EndedJob,
+/**
+ * Builds the view of a job that has ended but is not in the ledger yet. The activity is omitted, because only
+ * the ledger row says which one was charged.
+ */
+export const buildJustEndedView = (
+  core: Core,
+  { job: { activity: _named, ...job }, review, ...outcome }: EndedJob,
 ): JobView => ({
-  ...described(deps, job),
+  ...buildCommonJobFields(core, job),
   held: false,
-  ...how,
-  ...toReview(deps, job.id, job.reservation, review),
+  ...outcome,
+  ...pendingReviewOf(core, job.id, job.reservation, review),
 });
 
-const toReview = (
+const pendingReviewOf = (
   { books }: Core,
   job: JobId,
   reservation?: ReservationId,
   review?: string,
 ): Pick<JobView, "review"> => (review === undefined || books.isLookedAt(job, reservation) ? {} : { review });
 
-/** An ended job as the API shows it, from its row in the ledger. */
-export const endedView = (
-  deps: Core,
+/** Builds the API's view of an ended job from its ledger row. */
+export const buildEndedJobView = (
+  core: Core,
   { job, ended, at, queue, title, named, strength, ...row }: JobRow,
 ): JobView => ({
   id: job,
   number: row.number,
-  ...boxOf(deps, row.spoolBox),
+  ...boxLabelOf(core, row.spoolBox),
   queue,
   title,
   state: ended,
@@ -129,31 +142,31 @@ export const endedView = (
   }),
   ...endedBy({ ...row, ended }),
   ...(row.verified === false ? { unproven: true } : {}),
-  ...toReview(deps, job, row.reservation, row.review),
+  ...pendingReviewOf(core, job, row.reservation, row.review),
 });
 
 const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
   Object.fromEntries(Object.entries(saved).map(([cause, { amount }]) => [cause, amount]));
 
-/** Name of the actor who deleted or stopped it, or who printed it for its owner. */
+/** Returns who deleted or stopped the job, or who released it on the owner's behalf. */
 function endedBy(
   row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login">,
 ): Pick<JobView, "by"> {
   const { ended, impressions, by, login } = row;
   const releaser = by.kind === "user" && by.name !== login ? by : undefined;
-  const who = ended === "canceled" && impressions === 0 ? by : (stopperOf(row) ?? releaser);
-  return who === undefined || who.kind === "box" ? {} : { by: who.name };
+  const actor = ended === "canceled" && impressions === 0 ? by : (stopperOf(row) ?? releaser);
+  return actor === undefined || actor.kind === "box" ? {} : { by: actor.name };
 }
 
-function described(deps: Core, job: Job): Omit<JobView, "held"> {
+function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {
   const owner =
-    job.sender.user === undefined ? undefined : deps.accounting.query({ name: "user", id: job.sender.user });
+    job.sender.user === undefined ? undefined : core.accounting.query({ name: "user", id: job.sender.user });
   const { document } = job;
-  const copyOn = job.copy && deps.accounting.query({ name: "box", id: job.copy })?.name;
+  const copyOn = job.copy && core.accounting.query({ name: "box", id: job.copy })?.name;
   return {
     id: job.id,
     number: job.number,
-    ...boxOf(deps, job.spoolBox),
+    ...boxLabelOf(core, job.spoolBox),
     queue: job.queue,
     title: isUnowned(job) ? "" : job.title,
     state: job.state,
@@ -171,7 +184,7 @@ function described(deps: Core, job: Job): Omit<JobView, "held"> {
 }
 
 /** An extra field of jobs as the API shows it. */
-export const fieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
+export const toJobFieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
   name,
   title,
   required,

@@ -1,78 +1,88 @@
-// Prints documents that people mail: judges the sender, takes each attachment as a job, and answers with the prices and places, or with what
-// was wrong with which document.
+// Mail-to-print: verifies the sender, submits each attachment as a job, and replies with each document's
+// price and printer, or why it was refused.
+
+import { errorMessage } from "../../domain/error-message.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { atLeast, type IdentityStrength } from "../../domain/job.ts";
+import { hasStrength, type IdentityStrength } from "../../domain/job.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
+import { isFault } from "../../runtime/faults.ts";
 import { fetchMail } from "../../runtime/mail/received/mailbox.ts";
 import {
   type MailOrigin,
-  readMail,
+  parseReceivedMail,
   type ReceivedDocument,
   type ReceivedMail,
 } from "../../runtime/mail/received/received-mail.ts";
-import { type MailResolver, proofOf } from "../../runtime/mail/received/sender-proof.ts";
+import { type MailResolver, verifyMailSender } from "../../runtime/mail/received/sender-proof.ts";
 import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
-import { isFault } from "../../runtime/faults.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
-import { sentence } from "../../words/refusals.ts";
-import { printersForJob } from "./job-printers.ts";
-import { scannerOf, takeMailedScans } from "../scans/index.ts";
+import { refusalSentence } from "../../words/refusals.ts";
 import { publicOrigin } from "../network/index.ts";
+import { findSendingScanner, takeMailedScans } from "../scans/index.ts";
+import { printersForJob } from "./job-printers.ts";
 import type { JobsContext } from "./service.ts";
-import { errorMessage } from "../../domain/error-message.ts";
 
-/** Attachments of one mail: more is a mistake, and would fill a user's list. */
-const mostDocuments = 20;
+/**
+ * Maximum attachments taken from one mail. More is probably a mistake, and would flood the user's job list.
+ */
+const maxDocuments = 20;
 const fetchEveryMs = 30_000;
-/** Time for counting pages before the answer goes without a price. */
-const countedMs = 60_000;
-const lookEveryMs = 250;
+/** How long to wait for a page count before replying without a price. */
+const pageCountWaitMs = 60_000;
+const pollIntervalMs = 250;
 
-interface TakenDocument {
+interface SubmittedDocument {
   readonly title: string;
   readonly outcome: JobId | Refusal;
 }
 
-/** Resolves once its documents are durable; the answer to the sender follows. `done` also for a mail that another box has. */
+/**
+ * Processes one mail. Resolves once its documents are stored durably, and replies to the sender afterwards.
+ * Also returns `done` if another box has already processed the mail.
+ */
 export async function printMail(
-  deps: JobsContext,
+  context: JobsContext,
   raw: Buffer,
   origin: MailOrigin | undefined,
   resolver: MailResolver,
 ): Promise<MailOutcome> {
-  const mail = await readMail(raw);
-  const proved = () => proofOf(raw, mail, origin, { resolver, clock: deps.clock });
-  const scanner = await scannerOf(deps, mail, origin, proved);
+  const mail = await parseReceivedMail(raw);
+  const verifySender = () => verifyMailSender(raw, mail, origin, { resolver, clock: context.clock });
+  const scanner = await findSendingScanner(context, mail, origin, verifySender);
   if (scanner === "unknown") return "later";
   if (scanner === "forged") return "done";
-  // A scanner's own connection brings it once: no other box is asked, and it works while this one is cut off.
-  if (scanner && origin) return takeMailedScans(deps, mail, scanner);
+  // A mail that a scanner delivers directly reaches only this box, so it needs no claim and works while the
+  // box is cut off.
+  if (scanner && origin) return takeMailedScans(context, mail, scanner);
   if ((mail.isAutomatic && !scanner) || mail.from === undefined) return "done";
-  const proof = scanner ? "proven" : await proved();
+  const proof = scanner ? "proven" : await verifySender();
   if (proof === "unknown") return "later";
-  const by = { kind: "box", name: deps.box } as const;
-  const claimed = await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id });
+  const by = { kind: "box", name: context.box } as const;
+  const claimed = await context.accounting.execute({ name: "claim-received-mail", by, mail: mail.id });
   if (!("state" in claimed)) return "later";
   if (claimed.state !== "mine") return claimed.state === "over" ? "done" : "later";
   if (scanner) {
-    const outcome = await takeMailedScans(deps, mail, scanner);
+    const outcome = await takeMailedScans(context, mail, scanner);
     if (outcome === "done")
-      await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
+      await context.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
     return outcome;
   }
-  const user = deps.accounting.query({ name: "user-by-email", email: mail.from });
+  const user = context.accounting.query({ name: "user-by-email", email: mail.from });
   const strength = proof === "proven" ? "proven" : "named";
-  const taken =
-    user && !user.closed ? await take(deps, mail, { user, strength, address: origin?.address ?? "" }) : [];
-  await deps.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
-  // An answer to a forged address would reach a person who sent nothing.
+  const submitted =
+    user && !user.closed
+      ? await submitAttachments(context, mail, { user, strength, address: origin?.address ?? "" })
+      : [];
+  await context.accounting.execute({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
+  // Reply only to a known user or a verified sender, because a reply to a forged address would reach somebody
+  // who sent nothing.
   if (user || strength === "proven")
-    void answer(deps, mail, { user, strength, taken }).catch((error: unknown) =>
-      deps.log.error("a mail was not answered", { error }),
+    void sendReply(context, mail, { user, strength, taken: submitted }).catch((error: unknown) =>
+      context.log.error("a mail was not answered", { error }),
     );
   return "done";
 }
@@ -83,68 +93,71 @@ interface MailSender {
   readonly address: string;
 }
 
-async function take(
-  deps: JobsContext,
+async function submitAttachments(
+  context: JobsContext,
   { documents, subject }: ReceivedMail,
   { user, strength, address }: MailSender,
-): Promise<TakenDocument[]> {
-  const queue = deps.accounting.query({ name: "default-queue" });
-  const taken: TakenDocument[] = [];
-  for (const { title: named, declared, content } of documents.slice(0, mostDocuments)) {
-    const title = named || subject || say(deps.config.language, "portal.untitled");
+): Promise<SubmittedDocument[]> {
+  const queue = context.accounting.query({ name: "default-queue" });
+  const submitted: SubmittedDocument[] = [];
+  for (const { title: named, declared, content } of documents.slice(0, maxDocuments)) {
+    const title = named || subject || say(context.config.language, "portal.untitled");
     const submit = async (): Promise<JobId | Refusal> => {
       if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
-      if (!atLeast(strength, queue.leastStrength)) return refuse("strength-too-low");
-      const job = await deps.upload({
+      if (!hasStrength(strength, queue.leastStrength)) return refuse("strength-too-low");
+      const job = await context.upload({
         user,
         queue,
         title,
         address,
-        document: once(content),
+        document: toStream(content),
         declared,
         mailed: strength,
       });
       return isRefusal(job) ? job : job.id;
     };
-    taken.push({ title, outcome: await submit().catch(faultAsRefusal) });
+    submitted.push({ title, outcome: await submit().catch(faultAsRefusal) });
   }
-  return taken;
+  return submitted;
 }
 
-/** The other documents of the mail are taken all the same, and its sender hears of this one. */
+/**
+ * Converts a fault to a refusal, so that the mail's other documents are still submitted and the reply
+ * mentions this one.
+ */
 function faultAsRefusal(error: unknown): Refusal {
   if (!isFault(error)) throw error;
   return refuse("document-unreadable");
 }
 
-async function* once(content: ReceivedDocument["content"]): AsyncGenerator<Uint8Array> {
+async function* toStream(content: ReceivedDocument["content"]): AsyncGenerator<Uint8Array> {
   yield content;
 }
 
-async function answer(
-  deps: JobsContext,
+async function sendReply(
+  context: JobsContext,
   { from = "", subject, documents }: ReceivedMail,
   {
     user,
     strength,
-    taken,
+    taken: submitted,
   }: {
     readonly user: User | undefined;
     readonly strength: IdentityStrength;
-    readonly taken: readonly TakenDocument[];
+    readonly taken: readonly SubmittedDocument[];
   },
 ): Promise<void> {
-  const language = user?.language === undefined ? deps.config.language : languageOf(user.language);
+  const language = user?.language === undefined ? context.config.language : languageOf(user.language);
   const lines: string[] = [];
-  for (const { title, outcome } of taken) lines.push(await lineOf(deps, language, title, outcome));
+  for (const { title, outcome } of submitted)
+    lines.push(await describeOutcome(context, language, title, outcome));
   if (user === undefined || user.closed) lines.push(say(language, "mail.print.unknown"));
   else if (documents.length === 0) lines.push(say(language, "mail.print.nothing"));
-  if (documents.length > mostDocuments)
-    lines.push(say(language, "mail.print.too-many", { n: mostDocuments }));
-  if (strength === "named" && taken.some(({ outcome }) => !isRefusal(outcome)))
+  if (documents.length > maxDocuments) lines.push(say(language, "mail.print.too-many", { n: maxDocuments }));
+  if (strength === "named" && submitted.some(({ outcome }) => !isRefusal(outcome)))
     lines.push(say(language, "mail.print.confirm"));
-  const address = publicOrigin(deps);
-  await deps.mailer.send({
+  const address = publicOrigin(context);
+  await context.mailer.send({
     to: from,
     language,
     subject: subject === "" ? say(language, "mail.print.subject") : `Re: ${subject.slice(0, 200)}`,
@@ -152,8 +165,8 @@ async function answer(
   });
 }
 
-async function lineOf(
-  deps: JobsContext,
+async function describeOutcome(
+  context: JobsContext,
   language: Language,
   title: string,
   outcome: JobId | Refusal,
@@ -161,21 +174,21 @@ async function lineOf(
   if (isRefusal(outcome))
     return say(language, "mail.print.refused", {
       title,
-      sentence: sentence(language, outcome, deps.currency),
+      sentence: refusalSentence(language, outcome, context.currency),
     });
-  const until = deps.clock.monotonic() + countedMs;
-  const jobNow = () => deps.accounting.query({ name: "job", id: outcome });
-  for (let job = jobNow(); job; job = jobNow()) {
+  const until = context.clock.monotonic() + pageCountWaitMs;
+  const findJob = () => context.accounting.query({ name: "job", id: outcome });
+  for (let job = findJob(); job; job = findJob()) {
     const { facts, problem } = job.document ?? {};
     if (problem !== undefined)
       return say(language, "mail.print.refused", {
         title,
-        sentence: sentence(language, refuse(problem), deps.currency),
+        sentence: refusalSentence(language, refuse(problem), context.currency),
       });
     if (facts) {
-      const [place] = printersForJob(deps, job, language, deps.printers.conditions());
+      const [place] = printersForJob(context, job, language, context.printers.conditions());
       if (place?.price === undefined) break;
-      const price = formatMoney(language, money(place.price), deps.currency);
+      const price = formatMoney(language, money(place.price), context.currency);
       return say(language, "mail.print.ready", {
         title,
         n: facts.pages.length,
@@ -183,26 +196,26 @@ async function lineOf(
         printer: place.title ?? place.printer,
       });
     }
-    if (deps.clock.monotonic() > until) break;
-    await deps.clock.sleep(lookEveryMs);
+    if (context.clock.monotonic() > until) break;
+    await context.clock.sleep(pollIntervalMs);
   }
-  return say(language, jobNow() ? "mail.print.taken" : "mail.print.printed", { title });
+  return say(language, findJob() ? "mail.print.taken" : "mail.print.printed", { title });
 }
 
-/** Looks into the mailbox of the settings. Several boxes may: a mail is one box's. */
-export function fetchMailToPrint(deps: JobsContext, resolver: MailResolver): ScheduledTask {
+/** Polls the configured mailbox. Several boxes may poll it, because only one can claim each mail. */
+export function fetchMailToPrint(context: JobsContext, resolver: MailResolver): ScheduledTask {
   let problem = "";
-  const look = async (): Promise<void> => {
-    const { address, ...settings } = deps.settings.config.mailToPrint;
+  const pollMailbox = async (): Promise<void> => {
+    const { address, ...settings } = context.settings.config.mailToPrint;
     if (address === undefined || settings.server === undefined) return;
     try {
-      await fetchMail(settings, (raw) => printMail(deps, raw, undefined, resolver));
+      await fetchMail(settings, (raw) => printMail(context, raw, undefined, resolver));
       problem = "";
     } catch (error) {
-      const now = errorMessage(error);
-      if (now !== problem) deps.log.warn("the mailbox for documents cannot be read", { error });
-      problem = now;
+      const message = errorMessage(error);
+      if (message !== problem) context.log.warn("the mailbox for documents cannot be read", { error });
+      problem = message;
     }
   };
-  return every(fetchEveryMs, "mail to print", look, deps);
+  return runEvery(fetchEveryMs, "mail to print", pollMailbox, context);
 }

@@ -3,11 +3,14 @@ import type { Core } from "../../core.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
+import { maxVisitDocuments } from "../../domain/visit.ts";
 import type { JobsContext } from "./service.ts";
-import { mostVisitDocuments } from "../../domain/visit.ts";
 
-/** Queue that the sender names, or else the usual one. People without an account have one of their own. */
-export function queueFor(
+/**
+ * Returns the named queue, or else the default queue. Visitors without an account always get the visitors'
+ * queue.
+ */
+export function chooseUploadQueue(
   { accounting, visits }: JobsContext,
   me: User,
   name: QueueName | undefined,
@@ -18,4 +21,4 @@ export function queueFor(
 
 /** A person without an account may have only a few documents waiting. */
 export const hasReachedVisitLimit = ({ accounting }: Core, me: User): boolean =>
-  me.visit !== undefined && accounting.query({ name: "jobs", user: me.id }).length >= mostVisitDocuments;
+  me.visit !== undefined && accounting.query({ name: "jobs", user: me.id }).length >= maxVisitDocuments;

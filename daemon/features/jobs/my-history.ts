@@ -1,21 +1,22 @@
 // A user's history in the ledger: what each job cost, and their use over a period.
-import { defined } from "../../domain/defined.ts";
-import type { JobRow, Service } from "../../domain/ledger.ts";
-import { dateOf } from "../../runtime/clock.ts";
-import type { MyEndedJobView } from "./routes/my-history.ts";
-import { chargesOfJob } from "../credit/index.ts";
+
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { percentages } from "../../domain/shares.ts";
+import type { JobRow, Service } from "../../domain/ledger.ts";
+import { toPercentages } from "../../domain/percentages.ts";
+import { dateOf } from "../../runtime/clock.ts";
+import { chargesOfJob } from "../credit/index.ts";
+import type { MyEndedJobView } from "./routes/my-history.ts";
 
 const services: readonly Service[] = ["copy", "print", "scan", "fax"];
 
 export function chargeOf(
-  deps: Core,
+  core: Core,
   job: JobRow,
 ): Pick<MyEndedJobView, "lines" | "receipt" | "refundablePages"> {
-  const { charge, whole } = chargesOfJob(deps, job).find((each) => each.whole.user === job.user) ?? {};
-  // No leg belongs to a user where none could be charged.
+  const { charge, whole } = chargesOfJob(core, job).find((each) => each.whole.user === job.user) ?? {};
+  // If the user could not be charged, no leg of the row belongs to a user's account.
   const isPaid = charge?.legs.some(({ n }) => n !== undefined) ?? false;
   return {
     lines: [...(charge?.lines ?? [])],
@@ -24,8 +25,8 @@ export function chargeOf(
   };
 }
 
-/** The first moment of a period, ms since 1970: days and months begin as the box's own zone has them. */
-function begin(period: "month" | "days" | "year", now: number): number {
+/** Returns the start of a period in ms since 1970, using the box's local time zone. */
+function startOfPeriod(period: "month" | "days" | "year", now: number): number {
   const first = dateOf(now);
   first.setHours(0, 0, 0, 0);
   return first.setDate(period === "month" ? 1 : first.getDate() - (period === "days" ? 30 : 365));
@@ -33,9 +34,9 @@ function begin(period: "month" | "days" | "year", now: number): number {
 
 /** Sums what a user printed, copied, scanned and faxed in a period, and the paper that it took. */
 export async function summarizeUse(core: Core, user: UserId, period: "month" | "days" | "year") {
-  const since = begin(period, core.clock.now());
+  const since = startOfPeriod(period, core.clock.now());
   const { services: used, ...use } = await core.books.use(user, since);
-  const percents = percentages(services.map((service) => used[service]));
+  const percents = toPercentages(services.map((service) => used[service]));
   const share = (service: Service) => ({
     impressions: used[service],
     percent: percents[services.indexOf(service)] ?? 0,

@@ -1,15 +1,16 @@
 // The rules around a release through the API: who may release which job, from where, and what it reserves.
-import { type JobRef, jobId, liveJob } from "./job-refs.ts";
-import type { ReservationAnswer } from "../../domain/reservation.ts";
+
+import type { Core } from "../../core.ts";
+import { isShareable } from "../../domain/delegation.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Core } from "../../core.ts";
-import { isShareable } from "../../domain/delegation.ts";
+import type { ReservationAnswer } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
 import { isOnSite } from "../../http/on-site.ts";
-import { isShownNow } from "../terminals/index.ts";
+import { isValidPresenceCode } from "../terminals/index.ts";
+import { findLiveJob, type JobRef, resolveJobId } from "./job-refs.ts";
 
 /** The sum that a release set aside, over all accounts that pay. */
 export const reservedAmount = ({ holds }: ReservationAnswer): number =>
@@ -21,7 +22,10 @@ export const releaseView = (reservation: ReservationAnswer) => ({
   impressions: reservation.quote.impressions,
 });
 
-/** Notes what a job is for. One that is printing or over keeps what it has: a repeated request finds it so. */
+/**
+ * Sets the activity that a held job is charged to. A job that is printing or has ended is left unchanged, so
+ * that a retried release succeeds.
+ */
 export async function chooseActivity(
   { accounting }: Core,
   id: JobId,
@@ -44,27 +48,33 @@ export async function chooseActivity(
   return undefined;
 }
 
-/** Says whether a release comes from the site's network, or from someone who sees the printer's screen. */
-export const isNear = (
-  deps: Core,
+/**
+ * Says whether a release is allowed from here: from the site's network, with the code on the printer's
+ * screen, or from anywhere if the settings allow it.
+ */
+export const mayReleaseFrom = (
+  core: Core,
   address: string,
   { printer, code }: { readonly printer: PrinterName; readonly code?: string },
 ): boolean =>
   isOnSite(address) ||
-  deps.settings.config.people.printFromAnywhere ||
-  (code !== undefined && isShownNow(deps, printer, code));
+  core.settings.config.people.printFromAnywhere ||
+  (code !== undefined && isValidPresenceCode(core, printer, code));
 
-/** Says whether its owner lets this user release the job. */
-const isShared = ({ accounting }: Core, me: User, job: Job): boolean =>
+/** Says whether the job's owner has delegated its release to this user. */
+const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean =>
   isShareable(job) &&
   accounting
     .query({ name: "delegations", user: me.id })
     .some(({ from, to }) => from === job.sender.user && to === me.id);
 
-/** Finds a job that the user owns or may release for its owner. It may have ended since, if the request is a repeat. */
+/**
+ * Finds a job that the user owns or may release for its owner. It may have ended since, if the request is a
+ * repeat.
+ */
 export function findReleasableJob(core: Core, me: User, ref: JobRef): Job | undefined {
-  const live = liveJob(core, ref);
-  const endedId = live ? undefined : jobId(core, ref);
+  const live = findLiveJob(core, ref);
+  const endedId = live ? undefined : resolveJobId(core, ref);
   const job = live ?? (endedId && core.accounting.query({ name: "ended-job", id: endedId })?.job);
-  return job && (job.sender.user === me.id || isShared(core, me, job)) ? job : undefined;
+  return job && (job.sender.user === me.id || isDelegatedTo(core, me, job)) ? job : undefined;
 }

@@ -1,21 +1,22 @@
 // What the handlers of jobs need besides the core.
-import type { NetworkService } from "../network/index.ts";
-import type { PrintersService } from "../printers/index.ts";
-import type { PeopleService } from "../people/index.ts";
-import type { ScansService } from "../scans/index.ts";
-import type { Job, Lock } from "../../domain/job.ts";
-import type { JobId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/actor.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { OnceRequest } from "../../printing/jobs/release.ts";
-import type { ReservationAnswer } from "../../domain/reservation.ts";
-import type { Stops } from "../../printing/jobs/stops.ts";
-import type { AwayBox } from "../../words/away.ts";
-import type { Pictures } from "../../printing/spool/pictures.ts";
-import type { Deletions } from "../../printing/jobs/deletions.ts";
-import type { Upload } from "./listeners/uploads.ts";
-import type { Clouds } from "./clouds/clouds.ts";
+
 import type { Core } from "../../core.ts";
+import type { Actor } from "../../domain/actor.ts";
+import type { JobId } from "../../domain/ids.ts";
+import type { Job, Lock } from "../../domain/job.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import type { ReservationAnswer } from "../../domain/reservation.ts";
+import type { PendingJobDeletions } from "../../printing/jobs/deletions.ts";
+import type { IdempotentReleaseRequest } from "../../printing/jobs/release.ts";
+import type { Stops } from "../../printing/jobs/stops.ts";
+import type { Pictures } from "../../printing/spool/pictures.ts";
+import type { AwayBox } from "../../words/away.ts";
+import type { NetworkService } from "../network/index.ts";
+import type { PeopleService } from "../people/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { ScansService } from "../scans/index.ts";
+import type { Clouds } from "./clouds/clouds.ts";
+import type { Upload } from "./listeners/uploads.ts";
 
 /** Passwords that must be typed before a job is printed. Wrong tries are counted. */
 interface JobLocks {
@@ -35,7 +36,7 @@ export interface JobsService
     Pick<PeopleService, "visits">,
     Pick<ScansService, "scans"> {
   /** Resolves once the price is reserved. Delivery and charging continue in the background. */
-  readonly release: (request: OnceRequest) => Promise<ReservationAnswer | Refusal>;
+  readonly release: (request: IdempotentReleaseRequest) => Promise<ReservationAnswer | Refusal>;
   /** Stops jobs that are being printed. */
   readonly stops: Pick<Stops, "stop" | "isPrinting">;
   /** Tells why a job's document cannot be fetched now; undefined if it can. */
@@ -44,7 +45,7 @@ export interface JobsService
   /** Previews of the first page of the documents in this box's spool. */
   readonly pictures: Pick<Pictures, "has" | "read">;
   /** Deletions that are delayed for a few seconds, so that they can be undone. */
-  readonly deletions: Pick<Deletions, "begin" | "has" | "canUndo" | "undo">;
+  readonly deletions: Pick<PendingJobDeletions, "begin" | "has" | "canUndo" | "undo">;
   /** Makes a job of a document. The document is on disk when this resolves. */
   readonly upload: (upload: Upload) => Promise<Job | Refusal>;
   readonly clouds: Pick<Clouds, "of" | "begin" | "finish" | "list" | "read" | "end">;

@@ -1,15 +1,18 @@
 // Lists the budgets that a manager may see.
 import type { Core } from "../../core.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { budgetRoutes } from "./routes/budgets.ts";
-import { linesOf } from "./views.ts";
 import { reachOf } from "../../domain/permissions.ts";
 import type { User } from "../../domain/user.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import type { budgetRoutes } from "./routes/budgets.ts";
+import { toQuotaLineViews } from "./views.ts";
 
-const mostLines = 20;
+const maxLines = 20;
 
-/** A head sees the budgets of their departments; activities belong to no department. */
-function seenBy({ accounting }: Core, me: User | undefined) {
+/**
+ * Returns a filter for the budgets that a user may see. A department head sees only their departments, and no
+ * activities.
+ */
+function budgetFilterFor({ accounting }: Core, me: User | undefined) {
   const headed = accounting
     .query({ name: "units", kind: "department" })
     .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
@@ -22,20 +25,20 @@ function seenBy({ accounting }: Core, me: User | undefined) {
 
 /** Lists the budgets of which the smallest share is left. */
 export function listBudgets(
-  deps: Core,
+  core: Core,
   me: User | undefined,
 ): HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> {
-  const { accounting } = deps;
-  const isSeen = seenBy(deps, me);
+  const { accounting } = core;
+  const isSeen = budgetFilterFor(core, me);
   const owners = accounting.query({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
   const lines = owners.flatMap((owner) => {
     const kind = owner.kind as "department" | "activity";
     const title = accounting.query({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
-    return linesOf(deps, accounting.query({ name: "quota-lines", owner })).map((line) => ({
+    return toQuotaLineViews(core, accounting.query({ name: "quota-lines", owner })).map((line) => ({
       ...line,
       title,
     }));
   });
   const part = ({ left, limit }: (typeof lines)[number]): number => (limit === 0 ? 0 : left / limit);
-  return { lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, mostLines) };
+  return { lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, maxLines) };
 }

@@ -1,11 +1,12 @@
 // All handlers of limits.
+
+import type { Handlers } from "../../http/handler.ts";
 import { budgetHandlers } from "./handlers/budgets.ts";
 import { quotaHandlers } from "./handlers/quotas.ts";
-import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
-import type { LimitsContext } from "./service.ts";
 import { rightHandlers } from "./handlers/rights.ts";
 import { ruleHandlers } from "./handlers/rules.ts";
+import type { routes } from "./routes.ts";
+import type { LimitsContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, LimitsContext> = {
   ...budgetHandlers,

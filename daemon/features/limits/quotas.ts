@@ -5,16 +5,18 @@ import type { QuotaOwner } from "../../domain/quota.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 
-/** People are named by their login here, and known by their id in the state. */
+/**
+ * Runs `act` on a quota's owner, converting a user's login (used by the API) to their id (used by the state).
+ */
 export function withOwner<A>(
-  deps: Core,
+  core: Core,
   { kind, name }: QuotaOwner,
   act: (owner: QuotaOwner) => A,
 ): A | Refusal {
-  return kind === "user" ? withUser(deps, name, ({ id }) => act({ kind, name: id })) : act({ kind, name });
+  return kind === "user" ? withUser(core, name, ({ id }) => act({ kind, name: id })) : act({ kind, name });
 }
 
-/** A site's own midnight counts for its people. */
+/** Returns the time zone in which a quota resets: that of the user's site, or else the box's. */
 export function zoneOf({ accounting, zone }: Core, { kind, name }: QuotaOwner): string {
   const site = kind === "user" ? accounting.query({ name: "user", id: name as UserId })?.site : undefined;
   return (

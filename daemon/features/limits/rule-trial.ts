@@ -5,8 +5,8 @@ import type { Rule } from "../../domain/rule.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { ruleRoutes } from "./routes/rules.ts";
 
-/** Time whose prints a rule is tried on: thirty days. */
-const triedMs = 30 * 24 * 60 * 60_000;
+/** A rule is tested against the prints of the last thirty days. */
+const trialPeriodMs = 30 * 24 * 60 * 60_000;
 
 type TrialAnswer = HandlerAnswer<(typeof ruleRoutes)["POST /api/v1/rules/trial"]>;
 
@@ -18,7 +18,7 @@ export async function tryRule({ accounting, books, zone, clock }: Core, rule: Ru
   });
   const trial = await books.ruleTrial(
     { rule, zone, prices: Object.fromEntries(prices) },
-    clock.now() - triedMs,
+    clock.now() - trialPeriodMs,
   );
   const jobs = trial.jobs.map(({ number, title, at, login }) => ({
     number,

@@ -10,32 +10,32 @@ import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
 import type { RulesView } from "./routes/rules.ts";
 import type { LimitsContext } from "./service.ts";
 
-const shownOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
+const toDisplayOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
   kind,
   name: kind === "user" ? (accounting.query({ name: "user", id: name as UserId })?.login ?? name) : name,
 });
 
-export const quotaView = (deps: Core, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
-  ...shownOwner(deps, owner),
+export const toQuotaView = (core: Core, { owner, limits, sheets, span, version = 1 }: Quota): QuotaView => ({
+  ...toDisplayOwner(core, owner),
   ...limits,
   sheets: sheets ?? false,
   span,
   version,
 });
 
-/** Rests of quotas as the API shows them, with the names of their owners and of the boxes that hold a part. */
-export const linesOf = (deps: Core, lines: readonly QuotaLine[]): QuotaLineView[] =>
+/** Converts quota balances for the API, replacing the ids of owners and boxes with names. */
+export const toQuotaLineViews = (core: Core, lines: readonly QuotaLine[]): QuotaLineView[] =>
   lines.map(({ owner, aside, ...line }) => ({
-    ...shownOwner(deps, owner),
+    ...toDisplayOwner(core, owner),
     ...line,
     aside: aside.map(({ box, amount }) => ({
-      box: deps.accounting.query({ name: "box", id: box })?.name ?? box,
+      box: core.accounting.query({ name: "box", id: box })?.name ?? box,
       amount,
     })),
   }));
 
-/** Names the boxes that are cut off: what is set aside there may be printed already. */
-export async function withSilentBoxes(
+/** Flags amounts set aside for unreachable boxes, which may already have used them. */
+export async function flagCutOffBoxes(
   { cluster }: LimitsContext,
   lines: readonly QuotaLineView[],
   language: Language,
@@ -49,14 +49,14 @@ export async function withSilentBoxes(
   }));
 }
 
-export const rightsRow = (group: string, { all, printers = {}, printerGroups }: GroupRights) => ({
+export const toRightsRow = (group: string, { all, printers = {}, printerGroups }: GroupRights) => ({
   group,
   all: { ...all },
   printers: { ...printers },
   ...(printerGroups ? { printerGroups: { ...printerGroups } } : {}),
 });
 
-export const rulesView = (
+export const toRulesView = (
   { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
 ): RulesView => ({
   rules: structuredClone(rules) as unknown as RulesView["rules"],

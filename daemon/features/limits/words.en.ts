@@ -1,4 +1,4 @@
-// Quotas, access rights and print rules.
+// English texts for quotas, access rights and print rules.
 
 export const limits = {
   "cli.help.quota": "Quotas",

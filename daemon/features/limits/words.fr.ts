@@ -1,6 +1,7 @@
-// Quotas, droits d'accès et règles d'impression.
-import type { limits as english } from "./words.en.ts";
+// French texts for quotas, access rights and print rules.
+
 import type { Translation } from "../../words/shape.ts";
+import type { limits as english } from "./words.en.ts";
 
 export const limits: Translation<typeof english> = {
   "cli.help.quota": "Les quotas",

@@ -1,10 +1,11 @@
 // The certificate of the box as the API shows it.
-import type { AcmeProblem } from "./certificates/acme.ts";
+
 import { type Language, say } from "../../words/index.ts";
+import type { AcmeProblem } from "./certificates/acme.ts";
 import type { CertificateView } from "./routes/certificate.ts";
 import type { NetworkContext } from "./service.ts";
 
-export function view({ certificates }: NetworkContext, language: Language): CertificateView {
+export function buildCertificateView({ certificates }: NetworkContext, language: Language): CertificateView {
   const { lost: _lost, acme, inForce, authority, ...state } = certificates.state();
   return {
     ...state,
@@ -16,7 +17,7 @@ export function view({ certificates }: NetworkContext, language: Language): Cert
           acme: {
             ...acme,
             names: [...acme.names],
-            ...(acme.problem ? { problem: acmeSentence(language, acme.problem) } : {}),
+            ...(acme.problem ? { problem: describeAcmeProblem(language, acme.problem) } : {}),
           },
         }
       : {}),
@@ -24,5 +25,5 @@ export function view({ certificates }: NetworkContext, language: Language): Cert
 }
 
 /** Sentence that says why an ACME order failed. */
-export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem): string =>
+export const describeAcmeProblem = (language: Language, { kind, detail }: AcmeProblem): string =>
   say(language, `acme.failed.${kind}`, { detail });

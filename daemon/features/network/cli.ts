@@ -1,8 +1,10 @@
-// Command `certificate`: the certificate that browsers see, and the fingerprint to compare on the page that helps to trust it.
+// Command `certificate`: shows the box's TLS certificate, and the fingerprint that users compare before they
+// trust it.
+
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { formatPairs } from "../../cli/table.ts";
 import { formatDate } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Cli, RunCommand } from "../../cli/context.ts";
-import { facts } from "../../cli/table.ts";
 
 export const certificateCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -10,9 +12,9 @@ export const certificateCommand = (cli: Cli, run: RunCommand, language: Language
     say(language, "cli.help.certificate"),
     (y) => y,
     run(async ({ client, language }) => {
-      const it = await client.call("GET /api/v1/certificate", {});
-      const { inForce, authority, source, names, local } = it;
-      const lines = facts([
+      const certificate = await client.call("GET /api/v1/certificate", {});
+      const { inForce, authority, source, names, local } = certificate;
+      const lines = formatPairs([
         [
           say(language, "certificate.source"),
           say(language, `certificate.source.${inForce ? source : "none"}`),
@@ -25,6 +27,6 @@ export const certificateCommand = (cli: Cli, run: RunCommand, language: Language
         [say(language, "certificate.names"), names.join(", ") || say(language, "certificate.names.none")],
         local === undefined ? undefined : [say(language, "certificate.local"), local],
       ]);
-      return { value: it, lines };
+      return { value: certificate, lines };
     }),
   );

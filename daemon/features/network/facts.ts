@@ -1,5 +1,5 @@
-// Reads the state of this machine's network, from files that every Linux has; changes nothing.
-import { readFile, readdir } from "node:fs/promises";
+// Reads this machine's network configuration from standard Linux files, without changing anything.
+import { readdir, readFile } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import { defined } from "../../domain/defined.ts";
 
@@ -18,35 +18,42 @@ export interface NetworkInterface {
   readonly addresses: readonly string[];
 }
 
-/** Reads this machine's name, interfaces, gateway, name servers and time servers. A missing file counts as empty. */
-export async function networkFacts(): Promise<NetworkFacts> {
-  const text = (path: string): Promise<string> => readFile(path, "utf8").catch(() => "");
-  const within = async (directory: string): Promise<string[]> =>
+/**
+ * Reads this machine's name, interfaces, gateway, name servers and time servers. A missing file counts as
+ * empty.
+ */
+export async function readNetworkFacts(): Promise<NetworkFacts> {
+  const readOrEmpty = (path: string): Promise<string> => readFile(path, "utf8").catch(() => "");
+  const listFiles = async (directory: string): Promise<string[]> =>
     (await readdir(directory).catch(() => [])).sort().map((name) => `${directory}/${name}`);
-  const resolved = nameServersIn(await text("/run/systemd/resolve/resolv.conf"));
-  const times = [
+  const resolved = parseNameServers(await readOrEmpty("/run/systemd/resolve/resolv.conf"));
+  const timeConfigFiles = [
     "/etc/systemd/timesyncd.conf",
     "/etc/chrony/chrony.conf",
     "/etc/ntp.conf",
     "/etc/ntpsec/ntp.conf",
   ];
-  const more = (
+  const dropInFiles = (
     await Promise.all(
-      ["/etc/systemd/timesyncd.conf.d", "/run/systemd/timesyncd.conf.d", "/etc/chrony/sources.d"].map(within),
+      ["/etc/systemd/timesyncd.conf.d", "/run/systemd/timesyncd.conf.d", "/etc/chrony/sources.d"].map(
+        listFiles,
+      ),
     )
   ).flat();
-  const gateway = gatewayIn(await text("/proc/net/route"));
+  const gateway = parseDefaultGateway(await readOrEmpty("/proc/net/route"));
   return {
     name: hostname(),
-    interfaces: interfacesOf(networkInterfaces()),
+    interfaces: listExternalInterfaces(networkInterfaces()),
     ...defined({ gateway }),
-    nameServers: resolved.length > 0 ? resolved : nameServersIn(await text("/etc/resolv.conf")),
-    timeServers: unique((await Promise.all([...times, ...more].map(text))).flatMap(timeServersIn)),
+    nameServers: resolved.length > 0 ? resolved : parseNameServers(await readOrEmpty("/etc/resolv.conf")),
+    timeServers: unique(
+      (await Promise.all([...timeConfigFiles, ...dropInFiles].map(readOrEmpty))).flatMap(parseTimeServers),
+    ),
   };
 }
 
-/** Interfaces that lead out of the machine; without link-local IPv6 addresses, which people cannot use. */
-export const interfacesOf = (all: ReturnType<typeof networkInterfaces>): NetworkInterface[] =>
+/** Lists the external interfaces, leaving out link-local IPv6 addresses, which are of no use to users. */
+export const listExternalInterfaces = (all: ReturnType<typeof networkInterfaces>): NetworkInterface[] =>
   Object.entries(all).flatMap(([name, addresses = []]) => {
     const outside = addresses.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
     const [first] = outside;
@@ -55,8 +62,8 @@ export const interfacesOf = (all: ReturnType<typeof networkInterfaces>): Network
       : [];
   });
 
-/** /proc/net/route: the route to 0.0.0.0, its gateway in hexadecimal, least significant byte first. */
-export function gatewayIn(routes: string): string | undefined {
+/** Finds the default gateway in /proc/net/route, which stores it as little-endian hex. */
+export function parseDefaultGateway(routes: string): string | undefined {
   for (const line of routes.split("\n").slice(1)) {
     const [, to, gateway = ""] = line.split(/\s+/);
     if (to === "00000000" && /^[0-9A-F]{8}$/i.test(gateway) && gateway !== "00000000")
@@ -65,16 +72,19 @@ export function gatewayIn(routes: string): string | undefined {
   return undefined;
 }
 
-/** resolv.conf(5). 127.0.0.53 is systemd-resolved itself, which has others behind it. */
-export const nameServersIn = (text: string): string[] =>
+/** Parses the name servers in resolv.conf(5), skipping 127.0.0.53, the systemd-resolved stub. */
+export const parseNameServers = (text: string): string[] =>
   unique(
     Array.from(text.matchAll(/^\s*nameserver\s+(\S+)/gm), ([, server = ""]) => server).filter(
       (server) => server !== "127.0.0.53",
     ),
   );
 
-/** timesyncd.conf(5) `NTP=`, chrony.conf(5) and ntp.conf(5) `server`, `pool`, `peer`. */
-export const timeServersIn = (text: string): string[] =>
+/**
+ * Parses time servers: `NTP=` in timesyncd.conf(5), and `server`, `pool` or `peer` in chrony.conf(5) and
+ * ntp.conf(5).
+ */
+export const parseTimeServers = (text: string): string[] =>
   unique([
     ...Array.from(text.matchAll(/^\s*(?:NTP|FallbackNTP)\s*=\s*(.*)$/gm), ([, servers = ""]) =>
       servers.trim().split(/\s+/),

@@ -1,25 +1,26 @@
 // The site's network and the certificate of the box.
-import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
-import { type Addresses, isOpen } from "../../runtime/addresses.ts";
+
 import type { StartupCore } from "../../core.ts";
-import type { NetworkService } from "./service.ts";
+import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
+import { type Addresses, isExternalHost } from "../../runtime/addresses.ts";
 import { Certificates } from "./certificates/certificates.ts";
 import { openNetwork } from "./network.ts";
-import { siteNetwork } from "./site-network.ts";
 import { publicAddresses } from "./public-addresses.ts";
+import type { NetworkService } from "./service.ts";
+import { createSiteNetwork } from "./site-network.ts";
 
-export { handlers } from "./handlers.ts";
-export type { NetworkService } from "./service.ts";
-export { addStrictness, addTrust } from "./trust.ts";
+export { describeAcmeProblem } from "./certificate-view.ts";
+export { loadOrCreateAuthority, type ServerCertificateParts } from "./certificates/authority.ts";
+export { CertificateFiles, isCertificateFile } from "./certificates/certificate-files.ts";
 export type { Certificates } from "./certificates/certificates.ts";
-export { CertificateFiles, isKept } from "./certificates/kept.ts";
-export { type ServerCertificateParts, ownAuthority } from "./certificates/authority.ts";
+export { coversHost, replaceUrlHost } from "./certificates/names.ts";
+export { type Authority, buildPrinterProfile } from "./certificates/profile.ts";
+export { handlers } from "./handlers.ts";
+export { toClockView } from "./network-view.ts";
 export { publicOrigin } from "./public-origin.ts";
-export { checkZone, type ExpectedService, type ZoneFinding } from "./zone-check.ts";
-export { type Authority, printerProfile } from "./certificates/profile.ts";
-export { covers, atName } from "./certificates/names.ts";
-export { acmeSentence } from "./certificate-view.ts";
-export { clockView } from "./network-view.ts";
+export type { NetworkService } from "./service.ts";
+export { addHstsHeader, addTrustRoutes } from "./trust.ts";
+export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./zone-check.ts";
 
 interface NetworkNeeds {
   readonly listen: ListenAddresses;
@@ -43,14 +44,14 @@ export async function start(
     ...core,
     boxName: config.box.name,
     tls: [listen.https, listen.ipps, config.mailToPrint.listen].some((address) => address !== undefined),
-    announced: config.listen.announce && isOpen(announcedEndpoint(config, listen).host),
+    announced: config.listen.announce && isExternalHost(announcedEndpoint(config, listen).host),
     names: () => config.names,
     log: log.child("certificates"),
   });
   shutdown.add("certificates", () => certificates.close());
   return {
     certificates,
-    network: siteNetwork(network, () => settings.wanted, clock),
+    network: createSiteNetwork(network, () => settings.wanted, clock),
     addresses: () => publicAddresses(listening, listen, certificates.publicName),
   };
 }

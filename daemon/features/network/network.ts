@@ -1,5 +1,6 @@
-// Changes the site's network: files in a directory that only an appliance has, whose own units put them into effect. A new address that
-// is not confirmed from there goes back by itself, also after a restart: a mistake must not lose the box.
+// Changes an appliance's network settings by writing files that its systemd units apply. A new address is
+// rolled back unless it is confirmed from that address, even across a restart, so that a mistake cannot make
+// the box unreachable.
 import { timingSafeEqual } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,24 +11,24 @@ import { replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
+  formatLinkFile,
+  formatTimeFile,
   isSameAddress,
   linkFile,
-  linkText,
   type NetworkPlan,
-  planIn,
-  refusesPlan,
+  parseNetworkPlan,
   timeFile,
-  timeText,
+  validateNetworkPlan,
 } from "./plan.ts";
 
-/** Time for a person to follow a link, and for a browser to find the new address. */
-export const confirmMs = 90_000;
-/** Time to confirm an address of DHCP, which a person may have to look up first. */
-export const confirmAutomaticMs = 5 * 60_000;
+/** Time to confirm a fixed address: enough to follow a link and for the browser to reach the new address. */
+export const confirmFixedAddressMs = 90_000;
+/** Time to confirm a DHCP address, which the administrator may have to look up first. */
+export const confirmDhcpAddressMs = 5 * 60_000;
 
 const pendingFile = "quoin-pending.json";
 
-/** A change that waits to be confirmed; `before`: the file it took the place of. */
+/** A change awaiting confirmation. `before` is the previous file content, for the rollback. */
 interface PendingChange {
   readonly token: string;
   readonly before: string | undefined;
@@ -35,25 +36,28 @@ interface PendingChange {
 
 /** Result of a change. */
 export interface AppliedNetwork {
-  /** New address of the box, unless DHCP gives it, and the confirmation that it expects there; absent: nothing to confirm. */
+  /**
+   * Present if the change must be confirmed: the new address (unknown with DHCP), the token to send there,
+   * and the deadline.
+   */
   readonly confirm?: { readonly address?: string; readonly token: string; readonly withinMs: number };
 }
 
 /** Network settings of this machine. */
 export interface Network {
-  /** This machine lets the box change its network. */
+  /** Whether the box is allowed to change this machine's network settings. */
   readonly mayChange: boolean;
   /** Token of the change that waits to be confirmed. */
   pending(): string | undefined;
-  /** Settings in effect; undefined: the machine's own system has them. */
+  /** Returns the current settings, or undefined if the operating system manages them. */
   plan(): Promise<NetworkPlan | undefined>;
   apply(plan: NetworkPlan): Promise<AppliedNetwork | Refusal>;
   confirm(token: string): Promise<Refusal | undefined>;
   stop(): void;
 }
 
-interface Parts {
-  /** Absent: the machine's own system sets its network. */
+interface NetworkParts {
+  /** The directory for the network files. Undefined if the operating system manages the network. */
   readonly directory: string | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -61,63 +65,65 @@ interface Parts {
 }
 
 /** Opens the settings, and undoes a change that the last run left unconfirmed. */
-export async function openNetwork({ directory, clock, random, log }: Parts): Promise<Network> {
+export async function openNetwork({ directory, clock, random, log }: NetworkParts): Promise<Network> {
   if (directory === undefined) return fixedNetwork;
   const path = (name: string): string => join(directory, name);
-  const textOf = (name: string): Promise<string | undefined> =>
+  const readOptional = (name: string): Promise<string | undefined> =>
     readFile(path(name), "utf8").catch(() => undefined);
   let pending = await readPending(path(pendingFile));
   let cancel = (): void => {};
 
-  const goBack = async (): Promise<void> => {
+  const rollBack = async (): Promise<void> => {
     if (pending === undefined) return;
     log.warn("nobody confirmed the new address: the network is as it was");
     if (pending.before === undefined) await rm(path(linkFile), { force: true });
     else await replaceFile(path(linkFile), pending.before);
-    await settle();
+    await clearPending();
   };
-  const settle = async (): Promise<void> => {
+  const clearPending = async (): Promise<void> => {
     pending = undefined;
     cancel();
     await rm(path(pendingFile), { force: true });
   };
-  // After a restart the rest of the time is not known for sure, since the clock may have been set: the change goes back at once.
-  await goBack();
+  // Roll back at once after a restart: the remaining time is unknown, since the clock may have changed.
+  await rollBack();
 
   return {
     mayChange: true,
     pending: () => pending?.token,
-    plan: async () => planIn((await textOf(linkFile)) ?? "", (await textOf(timeFile)) ?? ""),
+    plan: async () =>
+      parseNetworkPlan((await readOptional(linkFile)) ?? "", (await readOptional(timeFile)) ?? ""),
     apply: async (plan) => {
-      const wrong = refusesPlan(plan);
-      if (wrong) return wrong;
-      const before = await textOf(linkFile);
-      await replaceFile(path(timeFile), timeText(plan));
-      const after = linkText(plan);
-      if (pending === undefined && isSameAddress(plan, planIn(before ?? "", ""))) {
-        // A new file restarts the machine's network.
-        if (after !== (before ?? linkText(planIn("", "")))) await replaceFile(path(linkFile), after);
+      const refusal = validateNetworkPlan(plan);
+      if (refusal) return refusal;
+      const before = await readOptional(linkFile);
+      await replaceFile(path(timeFile), formatTimeFile(plan));
+      const after = formatLinkFile(plan);
+      if (pending === undefined && isSameAddress(plan, parseNetworkPlan(before ?? "", ""))) {
+        // Write only on a real change, because replacing the file restarts the machine's network.
+        if (after !== (before ?? formatLinkFile(parseNetworkPlan("", ""))))
+          await replaceFile(path(linkFile), after);
         return {};
       }
       const token = Buffer.from(random.bytes(18)).toString("base64url");
-      // After several tries the settings from before the first one come back.
+      // After several unconfirmed attempts, roll back to the settings from before the first.
       pending = { token, before: pending ? pending.before : before };
       await replaceFile(path(pendingFile), JSON.stringify(pending));
       await replaceFile(path(linkFile), after);
       cancel();
-      const withinMs = plan.fixed ? confirmMs : confirmAutomaticMs;
+      const withinMs = plan.fixed ? confirmFixedAddressMs : confirmDhcpAddressMs;
       cancel = clock.after(
         withinMs,
-        () => void goBack().catch((error: unknown) => log.error("the network did not go back", { error })),
+        () => void rollBack().catch((error: unknown) => log.error("the network did not go back", { error })),
       );
       return { confirm: { ...defined({ address: plan.fixed?.address }), token, withinMs } };
     },
     confirm: async (token) => {
-      const given = Buffer.from(token);
-      const wanted = Buffer.from(pending?.token ?? "");
-      if (pending === undefined || given.length !== wanted.length || !timingSafeEqual(given, wanted))
+      const actual = Buffer.from(token);
+      const expected = Buffer.from(pending?.token ?? "");
+      if (pending === undefined || actual.length !== expected.length || !timingSafeEqual(actual, expected))
         return refuse("network-not-pending");
-      await settle();
+      await clearPending();
       return undefined;
     },
     stop: () => cancel(),

@@ -1,12 +1,13 @@
-// Turns the addresses on which a box listens into those that people are told.
-import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
-import type { ListenAddresses } from "../../listen-addresses.ts";
+// Converts the addresses on which a box listens to those shown to users.
+
 import { defined } from "../../domain/defined.ts";
-import { atName } from "./certificates/names.ts";
+import type { ListenAddresses } from "../../listen-addresses.ts";
+import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
+import { replaceUrlHost } from "./certificates/names.ts";
 
 /**
- * Pages that listen on every interface get the machine's present address, because DHCP may answer after the
- * start, or with another address. `publicName`, which all boxes share, replaces every host.
+ * Returns the addresses to show. A wildcard web listener gets the machine's current address, which DHCP may
+ * assign or change after startup. The cluster's `publicName`, if set, replaces every host.
  */
 export function publicAddresses(
   listening: Readonly<Addresses>,
@@ -19,6 +20,9 @@ export function publicAddresses(
     ...defined({ https: listening.https && https && pageAddress(listening.https, https.host) }),
   };
   if (publicName === undefined) return addresses;
-  const named = Object.entries(addresses).map(([scheme, address]) => [scheme, atName(address, publicName)]);
-  return Object.fromEntries(named) as Addresses;
+  const renamed = Object.entries(addresses).map(([scheme, address]) => [
+    scheme,
+    replaceUrlHost(address, publicName),
+  ]);
+  return Object.fromEntries(renamed) as Addresses;
 }

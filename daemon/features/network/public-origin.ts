@@ -1,7 +1,8 @@
-// Public address of the boxes, as other services know it: by the configured name, never by that of a request.
+// The boxes' public address for other services. It comes from the configured name, never from a request's
+// Host header.
 import type { NetworkContext } from "./service.ts";
 
-/** `https://print.school.example`; undefined: the settings name none. */
+/** Returns an origin such as `https://print.school.example`, or undefined if no public name is configured. */
 export function publicOrigin({
   certificates,
   addresses,

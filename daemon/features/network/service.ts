@@ -1,8 +1,9 @@
 // What the handlers of the network and the certificate need besides the core.
+
+import type { Core } from "../../core.ts";
+import type { Addresses } from "../../runtime/addresses.ts";
 import type { Certificates } from "./certificates/certificates.ts";
 import type { SiteNetwork } from "./site-network.ts";
-import type { Addresses } from "../../runtime/addresses.ts";
-import type { Core } from "../../core.ts";
 
 export interface NetworkService {
   readonly certificates: Pick<

@@ -1,31 +1,35 @@
-// The network of the site, as the API shows, tests and changes it.
-import { networkFacts, type NetworkFacts } from "./facts.ts";
-import type { Network } from "./network.ts";
-import { tryBoxName, tryName, tryProxy, tryTime } from "./tests.ts";
-import { hostAndPort, type NetworkTestResult } from "../../runtime/network-test.ts";
+// Adapts the network module for the API, which shows, tests and changes the site's network.
+
 import type { Config } from "../../../config/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { type NetworkTestResult, parseHostAndPort } from "../../runtime/network-test.ts";
+import { testBoxName, testNameLookup, testProxy, testTimeServer } from "./connectivity-tests.ts";
+import { type NetworkFacts, readNetworkFacts } from "./facts.ts";
+import type { Network } from "./network.ts";
 
-/** The network of the site (network/). */
+/** The site's network settings and connectivity tests. */
 export interface SiteNetwork extends Pick<Network, "mayChange" | "plan" | "pending" | "apply" | "confirm"> {
   facts(): Promise<NetworkFacts>;
-  /** Proxy of the settings; absent: none. */
+  /** The configured proxy, if any. */
   proxy(): string | undefined;
   tryName(name: string, server: string | undefined): Promise<NetworkTestResult>;
-  /** `others`: `host:port` of the boxes of its cluster. */
+  /** Tests whether a name resolves to the boxes. `others` lists the `host:port` of the cluster's boxes. */
   tryBoxName(name: string, others: readonly string[]): Promise<NetworkTestResult>;
   trySyslog(address: string): Promise<NetworkTestResult>;
   tryTime(server: string): Promise<NetworkTestResult>;
   tryProxy(proxy: string): Promise<NetworkTestResult>;
 }
 
-/** Reserved for such uses (RFC 2606), and known to every proxy that reaches the internet. */
-const target = "example.org";
+/**
+ * Host for testing a proxy: reserved for examples (RFC 2606), and reachable through any proxy with internet
+ * access.
+ */
+const proxyTestHost = "example.org";
 
-/** `wanted`: what the settings say now. */
-export const siteNetwork = (
+/** Creates the network service. `currentConfig` returns the latest settings. */
+export const createSiteNetwork = (
   network: Network,
-  wanted: () => Pick<Config, "network" | "box">,
+  currentConfig: () => Pick<Config, "network" | "box">,
   clock: Clock,
 ): SiteNetwork => ({
   mayChange: network.mayChange,
@@ -33,17 +37,21 @@ export const siteNetwork = (
   pending: () => network.pending(),
   apply: (plan) => network.apply(plan),
   confirm: (token) => network.confirm(token),
-  facts: networkFacts,
-  proxy: () => wanted().network.proxy,
-  tryName,
+  facts: readNetworkFacts,
+  proxy: () => currentConfig().network.proxy,
+  tryName: testNameLookup,
   tryBoxName: async (name, others) => {
-    const own = (await networkFacts()).interfaces.flatMap(({ addresses }) =>
+    const own = (await readNetworkFacts()).interfaces.flatMap(({ addresses }) =>
       addresses.map((address) => address.replace(/\/.*/, "")),
     );
-    return tryBoxName(name, [...own, ...others.map((address) => hostAndPort(address, 0).host)]);
+    return testBoxName(name, [...own, ...others.map((address) => parseHostAndPort(address, 0).host)]);
   },
   trySyslog: async (address) =>
-    (await import("../../runtime/syslog.ts")).trySyslog({ address, boxName: () => wanted().box.name, clock }),
-  tryTime: (server) => tryTime(server, clock),
-  tryProxy: (asked) => tryProxy(asked, target, clock),
+    (await import("../../runtime/syslog.ts")).testSyslog({
+      address,
+      boxName: () => currentConfig().box.name,
+      clock,
+    }),
+  tryTime: (server) => testTimeServer(server, clock),
+  tryProxy: (proxyUrl) => testProxy(proxyUrl, proxyTestHost, clock),
 });

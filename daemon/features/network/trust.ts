@@ -1,11 +1,11 @@
-// Serves what devices need to trust this box, at fixed addresses: the certificate of its own authority, the answer for an ACME server, and
-// the promise of TLS.
+// Serves what clients need to trust this box: its authority's certificate, ACME challenge responses and the
+// HSTS header.
 import type { FastifyInstance } from "fastify";
 import type { NetworkContext } from "./service.ts";
 
 type Authority = NonNullable<ReturnType<NetworkContext["certificates"]["authority"]>>;
 
-/** Each as the devices it is for know it. */
+/** The authority's certificate in the formats that different devices expect. */
 const files: readonly {
   readonly name: string;
   readonly type: string;
@@ -17,7 +17,7 @@ const files: readonly {
 ];
 
 /** Adds the routes for the certificate of the box's authority, and for the challenges of ACME. */
-export function addTrust(app: FastifyInstance, { certificates }: NetworkContext): void {
+export function addTrustRoutes(app: FastifyInstance, { certificates }: NetworkContext): void {
   for (const { name, type, of } of files) {
     app.get(`/trust/${name}`, async (_request, reply) => {
       const authority = certificates.authority();
@@ -35,17 +35,20 @@ export function addTrust(app: FastifyInstance, { certificates }: NetworkContext)
 }
 
 /**
- * Strict transport for thirty days, where others vouch for the box: not longer, because a return to the box's own certificate would shut
- * users out. Never for the box's own certificate, and only at the usual port: a browser applies it to any other one, too, and would speak
- * TLS to the listener without it.
+ * HSTS lasts only thirty days and is never sent with the box's own certificate, because returning to that
+ * certificate would lock users out. It is sent only on the default port, since a browser would otherwise use
+ * TLS on the plain listener's port too.
  */
-const strictly = "max-age=2592000";
+const hstsValue = "max-age=2592000";
 
-/** Adds Strict-Transport-Security to HTTPS answers on the usual port, for host names that the certificate vouches for. */
-export function addStrictness(app: FastifyInstance, { certificates }: NetworkContext): void {
+/**
+ * Adds Strict-Transport-Security to HTTPS answers on the usual port, for host names that the certificate
+ * vouches for.
+ */
+export function addHstsHeader(app: FastifyInstance, { certificates }: NetworkContext): void {
   app.addHook("onRequest", async (request, reply) => {
     const host = request.headers.host ?? "";
     if (request.protocol === "https" && !host.includes(":") && certificates.hasExternalCertificate(host))
-      reply.header("strict-transport-security", strictly);
+      reply.header("strict-transport-security", hstsValue);
   });
 }

@@ -1,7 +1,8 @@
-// Compares what the site's name server answers with the records by which other networks find the queues (RFC 6763).
+// Checks that the site's name server has the DNS-SD records (RFC 6763) with which devices on other networks
+// discover the print queues.
 import { Resolver } from "node:dns/promises";
 
-/** A queue as it should be found. */
+/** A queue whose DNS-SD records should exist. */
 export interface ExpectedService {
   readonly name: string;
   readonly type: "ipp" | "ipps";
@@ -10,21 +11,24 @@ export interface ExpectedService {
   readonly path: string;
 }
 
-/** `browse`: devices are not told that this domain has printers. The others are about one queue. */
+/**
+ * "browse" means that the domain's browse record is missing, and "silent" that the name server does not
+ * respond. The rest concern a single queue.
+ */
 export type ZoneProblem = "silent" | "browse" | "missing" | "port" | "path" | "host";
 
 export interface ZoneFinding {
   readonly service?: ExpectedService;
-  /** Absent: found as it should be. */
+  /** Absent if the records are correct. */
   readonly problem?: ZoneProblem;
   readonly host?: string;
 }
 
-/** A person waits for the answer. */
+/** Short DNS timeouts, because an administrator is waiting. */
 const limits = { timeout: 2_500, tries: 2 };
 
-/** `servers`: of a test; else those that this machine uses. */
-export async function checkZone(
+/** Checks the records of all queues. `servers` overrides the machine's name servers, for tests. */
+export async function checkDiscoveryZone(
   domain: string,
   services: readonly ExpectedService[],
   servers?: readonly string[],
@@ -34,7 +38,8 @@ export async function checkZone(
   const pointers = new Map<string, Promise<readonly string[]>>();
   const pointersOf = (name: string): Promise<readonly string[]> => {
     const known =
-      pointers.get(name) ?? resolver.resolvePtr(name).then((all) => all.map(plainName), noRecords);
+      pointers.get(name) ??
+      resolver.resolvePtr(name).then((all) => all.map(normalizeDnsName), emptyIfNotFound);
     pointers.set(name, known);
     return known;
   };
@@ -43,7 +48,7 @@ export async function checkZone(
     const found = await Promise.all(
       services.map((service) => checkService(resolver, domain, service, pointersOf)),
     );
-    return [browse.includes(plainName(domain)) ? {} : { problem: "browse" }, ...found];
+    return [browse.includes(normalizeDnsName(domain)) ? {} : { problem: "browse" }, ...found];
   } catch {
     return [{ problem: "silent" }];
   }
@@ -57,32 +62,32 @@ async function checkService(
 ): Promise<ZoneFinding> {
   const type = `_${service.type}._tcp.${domain}`;
   const instance = `${service.name.replaceAll(".", String.raw`\.`)}.${type}`;
-  // AirPrint asks for the subtype only.
+  // AirPrint clients query only the `_universal` subtype, so check both lists.
   const lists = await Promise.all([pointersOf(type), pointersOf(`_universal._sub.${type}`)]);
-  const [server] = await resolver.resolveSrv(instance).catch(noRecords);
-  if (!server || lists.some((list) => !list.includes(plainName(instance))))
+  const [server] = await resolver.resolveSrv(instance).catch(emptyIfNotFound);
+  if (!server || lists.some((list) => !list.includes(normalizeDnsName(instance))))
     return { service, problem: "missing" };
   const host = server.name;
   if (server.port !== service.port) return { service, problem: "port", host };
-  const text = (await resolver.resolveTxt(instance).catch(noRecords)).flat();
+  const text = (await resolver.resolveTxt(instance).catch(emptyIfNotFound)).flat();
   if (!text.includes(`rp=${service.path}`)) return { service, problem: "path", host };
   const addresses = await resolver
     .resolve4(host)
-    .catch((error) => noRecords(error) && resolver.resolve6(host).catch(noRecords));
+    .catch((error) => emptyIfNotFound(error) && resolver.resolve6(host).catch(emptyIfNotFound));
   return addresses.length > 0 ? { service, host } : { service, problem: "host", host };
 }
 
-/** The server answered that there is nothing; anything else is no answer. */
-function noRecords(error: NodeJS.ErrnoException): [] {
+/** Turns a "no such record" error into an empty list and rethrows any other error. */
+function emptyIfNotFound(error: NodeJS.ErrnoException): [] {
   if (error.code === "ENOTFOUND" || error.code === "ENODATA") return [];
   throw error;
 }
 
-/** Without the escapes of DNS, which servers write differently. */
-const plainName = (name: string): string =>
+/** Normalises a DNS name by removing escapes, which servers write differently. */
+const normalizeDnsName = (name: string): string =>
   name
     .replace(/\.$/, "")
-    .replaceAll(/\\(\d{3}|.)/g, (_, sign: string) =>
-      sign.length === 3 ? String.fromCharCode(Number(sign)) : sign,
+    .replaceAll(/\\(\d{3}|.)/g, (_, escaped: string) =>
+      escaped.length === 3 ? String.fromCharCode(Number(escaped)) : escaped,
     )
     .toLowerCase();

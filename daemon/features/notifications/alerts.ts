@@ -1,31 +1,40 @@
-// Watches this box's printers and the other boxes, and records in the ledger when one has stopped, needs a supply or does not answer.
+// Watches this box's printers and the other boxes, and records in the ledger when one has stopped, needs a
+// supply or does not answer.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Alert, type AlertDevice, type AlertFacts, alertsIn, isSameAlert } from "../../domain/alert.ts";
+import {
+  type Alert,
+  type AlertDevice,
+  type AlertFacts,
+  derivePrinterAlerts,
+  isSameAlert,
+} from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import { every } from "../../runtime/schedule.ts";
+import { runEvery } from "../../runtime/schedule.ts";
 import { type Command, levelOfCommand } from "../../state/commands.ts";
 import type { NotificationsContext } from "./service.ts";
 
-/** Interval of looks. An alert is recorded when two of them saw it. */
-const lookEveryMs = 10_000;
-/** Time for which it is over before its end is recorded: a printer that comes and goes leaves few rows. */
-const calmMs = 5 * 60_000;
-/** Reports that wait while the box is cut off. */
-const mostWaiting = 1_000;
-/** Interval at which the box writes down that it runs, and the shortest time off that counts. */
-const aliveEveryMs = 10 * 60_000;
-const shortestOffMs = 15 * 60_000;
+/** Polling interval. An alert is recorded once two polls have seen it. */
+const pollIntervalMs = 10_000;
+/**
+ * An alert must stay clear this long before its end is recorded, so that a flapping printer leaves few rows.
+ */
+const clearAfterMs = 5 * 60_000;
+/** Maximum number of reports queued while the box is cut off. */
+const maxQueuedReports = 1_000;
+/** How often the box writes its heartbeat file and, below, the shortest downtime that is reported. */
+const heartbeatIntervalMs = 10 * 60_000;
+const minDowntimeMs = 15 * 60_000;
 
 interface SeenAlert {
   readonly facts: AlertFacts;
-  /** First seen, by the monotonic clock, which cannot be set. */
+  /** When the alert was first seen, by the monotonic clock. */
   readonly from: number;
-  /** ms since 1970, where that is known from elsewhere. */
+  /** When the alert began in ms since 1970, if another source knows that. */
   readonly since?: number;
   isReported: boolean;
   goneAt?: number | undefined;
@@ -41,11 +50,11 @@ const keyOf = ({ kind, name }: AlertDevice): string => `${kind} ${name}`;
 /** Remembers the alerts that this box sees, and reports their beginnings and ends to the state. */
 export class AlertWatch {
   readonly #deps: NotificationsContext;
-  readonly #seen = new Map<string, SeenAlert[]>();
+  readonly #tracked = new Map<string, SeenAlert[]>();
   readonly #waiting: Command<"report-alert">[] = [];
 
-  constructor(deps: NotificationsContext) {
-    this.#deps = deps;
+  constructor(context: NotificationsContext) {
+    this.#deps = context;
   }
 
   async poll(): Promise<void> {
@@ -56,7 +65,7 @@ export class AlertWatch {
     await this.#send();
   }
 
-  /** Reports a time in which this box was off, unless another one saw it. */
+  /** Reports a period in which this box was off, unless another box already recorded it. */
   async reportOff(since: number, until: number): Promise<void> {
     const { box, books } = this.#deps;
     const device = { kind: "box", name: box } as const;
@@ -64,11 +73,13 @@ export class AlertWatch {
     if (devices.length === 0) this.#report(device, { cause: "offline" }, { since, until });
   }
 
-  /** Devices whose condition is known here. A box that is cut off knows nothing of the others. */
+  /**
+   * Returns the devices whose condition this box knows. While it is cut off, that excludes the other boxes.
+   */
   async #devices(): Promise<readonly DeviceState[]> {
     const { accounting, printers, cluster, cutOff, config } = this.#deps;
     const own = accounting.query({ name: "printers" }).flatMap(({ name }) => {
-      const alerts = alertsIn(printers.condition(name));
+      const alerts = derivePrinterAlerts(printers.condition(name));
       return alerts ? [{ device: { kind: "printer", name } as const, alerts }] : [];
     });
     if (cutOff.since() !== undefined) return own;
@@ -87,13 +98,13 @@ export class AlertWatch {
     const { clock } = this.#deps;
     const now = clock.monotonic();
     const wallTime = (at: number): number => Math.round(clock.now() - (now - at));
-    const seen = this.#seen.get(keyOf(device)) ?? this.#recorded(device);
+    const tracked = this.#tracked.get(keyOf(device)) ?? this.#recorded(device);
     for (const { since, ...facts } of alerts) {
-      const known = seen.find((each) => isSameAlert(each.facts, facts));
+      const known = tracked.find((each) => isSameAlert(each.facts, facts));
       if (known) known.goneAt = undefined;
-      else seen.push({ facts, from: now, isReported: false, ...defined({ since }) });
+      else tracked.push({ facts, from: now, isReported: false, ...defined({ since }) });
     }
-    const left = seen.filter((each) => {
+    const remaining = tracked.filter((each) => {
       const { facts, from, since = wallTime(from) } = each;
       if (alerts.some((alert) => isSameAlert(alert, facts))) {
         if (!each.isReported && now > from) each.isReported = this.#report(device, facts, { since });
@@ -102,13 +113,14 @@ export class AlertWatch {
       if (!each.isReported) return false;
       each.goneAt ??= now;
       return (
-        now - each.goneAt < calmMs || !this.#report(device, facts, { since, until: wallTime(each.goneAt) })
+        now - each.goneAt < clearAfterMs ||
+        !this.#report(device, facts, { since, until: wallTime(each.goneAt) })
       );
     });
-    this.#seen.set(keyOf(device), left);
+    this.#tracked.set(keyOf(device), remaining);
   }
 
-  /** Alerts that this box reported before it was started again. */
+  /** Returns the open alerts that this box reported before its restart. */
   #recorded(device: AlertDevice): SeenAlert[] {
     const { accounting, box, clock } = this.#deps;
     return accounting
@@ -122,10 +134,10 @@ export class AlertWatch {
       }));
   }
 
-  /** Answers whether there was room. */
+  /** Queues a report. Returns false if the queue is full. */
   #report(device: AlertDevice, facts: AlertFacts, times: Pick<Alert, "since" | "until">): boolean {
     const { box, clock, random } = this.#deps;
-    if (this.#waiting.length >= mostWaiting) return false;
+    if (this.#waiting.length >= maxQueuedReports) return false;
     const id = `alert.${uuidv7(clock.now(), random)}` as CommandId;
     this.#waiting.push({
       name: "report-alert",
@@ -139,7 +151,7 @@ export class AlertWatch {
     return true;
   }
 
-  /** Sends the waiting reports in their order. While the box is cut off they wait. */
+  /** Sends the queued reports in order. They stay queued while the box is cut off. */
   async #send(): Promise<void> {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       try {
@@ -153,29 +165,29 @@ export class AlertWatch {
   }
 }
 
-/** Looks for alerts regularly. A file with this box's last sign of life shows at the start how long it was off. */
-export function watchAlerts(deps: NotificationsContext): { stop(): Promise<void> } {
-  const { data, clock } = deps;
-  const watch = new AlertWatch(deps);
+/** Polls for alerts. At startup, the heartbeat file shows how long this box was off. */
+export function watchAlerts(context: NotificationsContext): { stop(): Promise<void> } {
+  const { data, clock } = context;
+  const watch = new AlertWatch(context);
   const file = join(data, "alive");
   const startedAt = clock.now();
-  const alive = (): Promise<void> => replaceFile(file, String(clock.now()));
-  const first = async (): Promise<void> => {
+  const writeHeartbeat = (): Promise<void> => replaceFile(file, String(clock.now()));
+  const reportDowntime = async (): Promise<void> => {
     const before = Number(await readFile(file, "utf8").catch(() => ""));
-    if (before > 0 && startedAt - before >= shortestOffMs) await watch.reportOff(before, startedAt);
-    await alive();
+    if (before > 0 && startedAt - before >= minDowntimeMs) await watch.reportOff(before, startedAt);
+    await writeHeartbeat();
   };
-  let begun: Promise<void> | undefined;
-  const look = async (): Promise<void> => {
-    await (begun ??= first());
+  let startup: Promise<void> | undefined;
+  const poll = async (): Promise<void> => {
+    await (startup ??= reportDowntime());
     await watch.poll();
   };
-  const looks = every(lookEveryMs, "alerts", look, deps);
-  const beats = every(aliveEveryMs, "alive", alive, deps);
+  const polling = runEvery(pollIntervalMs, "alerts", poll, context);
+  const heartbeats = runEvery(heartbeatIntervalMs, "alive", writeHeartbeat, context);
   return {
     stop: async () => {
-      await Promise.all([looks.stop(), beats.stop()]);
-      await alive();
+      await Promise.all([polling.stop(), heartbeats.stop()]);
+      await writeHeartbeat();
     },
   };
 }

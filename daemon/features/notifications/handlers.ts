@@ -1,9 +1,10 @@
 // All handlers of notifications.
+
+import type { Handlers } from "../../http/handler.ts";
 import { mailHandlers } from "./handlers/mail.ts";
 import { myMessageHandlers } from "./handlers/messages.ts";
 import { pushHandlers } from "./handlers/push.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 
 export const handlers: Handlers<typeof routes> = {
   ...mailHandlers,

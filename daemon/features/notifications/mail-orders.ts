@@ -1,82 +1,96 @@
-// Mails about incidents, and messages to people by mail: each is sent by the one box that claims it.
+// Sends queued incident mails, and users' notifications by mail or push. Each is sent by the one box that
+// claims it.
 import { hash } from "node:crypto";
-import { isWaiting, type MailOrder } from "../../domain/mail-order.ts";
+import { isMailClaimable, type MailOrder } from "../../domain/mail-order.ts";
 import type { Message } from "../../domain/message.ts";
 import { roles } from "../../domain/user.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import { formatWhen } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
-import { languageFor, peopleWith } from "./mail-recipients.ts";
-import { push, type PushSender, senderWith } from "./push/sender.ts";
 import { publicOrigin } from "../network/index.ts";
+import { findRecipientsByRole, mailLanguageOf } from "./mail-recipients.ts";
+import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
 
-/** A mail leaves within ten seconds of its cause: it is seen, seen again after a moment, and claimed. */
+/**
+ * Short enough for a mail to leave within ten seconds of its cause, which must be seen twice before the mail
+ * is claimed.
+ */
 const claimEveryMs = 2_000;
 
 /** Starts the task that regularly sends waiting mails and push messages. */
-export const sendMailOrders = (deps: NotificationsContext): ScheduledTask =>
-  every(claimEveryMs, "mail orders", () => sendOrdered(deps), deps);
+export const startMailSender = (context: NotificationsContext): ScheduledTask =>
+  runEvery(claimEveryMs, "mail orders", () => sendQueuedMessages(context), context);
 
-/** Claims the waiting orders and sends those that this box got. Without a mail server it claims push messages only. */
-export async function sendOrdered(deps: NotificationsContext, send = senderWith(deps)): Promise<void> {
-  const { accounting, mailer, log } = deps;
-  const now = deps.clock.now();
+/**
+ * Claims the queued messages and sends those that this box won. Without a mail server it claims only push
+ * messages.
+ */
+export async function sendQueuedMessages(
+  context: NotificationsContext,
+  send = createPushSender(context),
+): Promise<void> {
+  const { accounting, mailer, log } = context;
+  const now = context.clock.now();
   const waiting = accounting
     .query({ name: "mail-orders" })
-    .filter((order) => isWaiting(order, now) && (order.kind === "push" || mailer.isSetUp));
+    .filter((order) => isMailClaimable(order, now) && (order.kind === "push" || mailer.isSetUp));
   if (waiting.length === 0) return;
-  const claim = { name: "claim-mail-orders", by: { kind: "box", name: deps.box } } as const;
+  const claim = { name: "claim-mail-orders", by: { kind: "box", name: context.box } } as const;
   const claimed = await accounting.execute({ ...claim, ids: waiting.map(({ id }) => id) });
   const ids = "mine" in claimed ? claimed.mine : [];
   const mine = waiting.filter(({ id }) => ids.includes(id));
   for (const order of mine) {
     if (order.kind === "push") continue;
-    for (const mail of await mailsOf(deps, order))
+    for (const mail of await buildMails(context, order))
       if (!(await mailer.send(mail, hash("sha256", `${order.id}\n${mail.to}`, "base64url"))))
         log.error("a mail was not sent: too many wait", { order: order.id });
   }
   if (mine.length > 0) await accounting.execute({ ...claim, ids, isOver: true });
-  // A message on a device is sent at once or not at all: it is on the page.
-  for (const order of mine) if (order.kind === "push") await pushOrdered(deps, order, send);
+  // Push messages are never retried, because the message is in the portal anyway.
+  for (const order of mine) if (order.kind === "push") await pushToBrowsers(context, order, send);
 }
 
 type MessageOrder = MailOrder & { readonly kind: "message" | "push" };
 
-/** To every browser of the person; those that want no more are forgotten. */
-async function pushOrdered(
-  deps: NotificationsContext,
+/** Pushes a message to all of a user's browsers, and removes subscriptions that have ended. */
+async function pushToBrowsers(
+  context: NotificationsContext,
   { user: id, message }: MessageOrder,
   send: PushSender,
 ): Promise<void> {
-  const language = languageFor(deps, deps.accounting.query({ name: "user", id }));
+  const language = mailLanguageOf(context, context.accounting.query({ name: "user", id }));
   const page = pageOf(message);
-  const shown = {
+  const notification = {
     title: say(language, `portal.notice.${message.event}`),
-    text: sentenceOf(deps, language, message),
+    text: formatMessage(context, language, message),
     page,
   };
-  const by = { kind: "box", name: deps.box } as const;
-  for (const address of deps.accounting.query({ name: "push-addresses", user: id }))
-    if ((await push(deps, address, shown, send)) === "gone")
-      await deps.accounting.execute({ name: "remove-push", by, user: id, endpoint: address.endpoint });
+  const by = { kind: "box", name: context.box } as const;
+  for (const address of context.accounting.query({ name: "push-addresses", user: id }))
+    if ((await sendPush(context, address, notification, send)) === "gone")
+      await context.accounting.execute({ name: "remove-push", by, user: id, endpoint: address.endpoint });
 }
 
 /** Page of the portal where a person acts on a message. */
 const pageOf = ({ event }: Message): string => (event === "credit-low" ? "/my/account" : "/");
 
-const sentenceOf = ({ currency, zone }: NotificationsContext, language: Language, message: Message): string =>
+const formatMessage = (
+  { currency, zone }: NotificationsContext,
+  language: Language,
+  message: Message,
+): string =>
   messageSentence(language, message, currency, message.title || say(language, "portal.untitled"), zone);
 
-async function mailsOf(deps: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
-  if (order.kind === "incident") return incidentMails(deps, order);
-  const user = deps.accounting.query({ name: "user", id: order.user });
+async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
+  if (order.kind === "incident") return buildIncidentMails(context, order);
+  const user = context.accounting.query({ name: "user", id: order.user });
   if (!user?.email || user.closed) return [];
-  const language = languageFor(deps, user);
-  const text = sentenceOf(deps, language, order.message);
-  const origin = publicOrigin(deps);
+  const language = mailLanguageOf(context, user);
+  const text = formatMessage(context, language, order.message);
+  const origin = publicOrigin(context);
   return [
     {
       to: user.email,
@@ -91,16 +105,16 @@ async function mailsOf(deps: NotificationsContext, order: MailOrder): Promise<re
   ];
 }
 
-async function incidentMails(
-  deps: NotificationsContext,
+async function buildIncidentMails(
+  context: NotificationsContext,
   { texts, since, isOver }: MailOrder & { readonly kind: "incident" },
 ): Promise<readonly Mail[]> {
-  const site = deps.config.box.name;
-  const origin = publicOrigin(deps);
-  return (await watchers(deps)).flatMap(({ to, language }) => {
+  const site = context.config.box.name;
+  const origin = publicOrigin(context);
+  return (await findIncidentRecipients(context)).flatMap(({ to, language }) => {
     const found = texts[language];
     if (!found) return [];
-    const at = formatWhen(language, since, deps.zone);
+    const at = formatWhen(language, since, context.zone);
     const subject = isOver
       ? say(language, "mail.incident.over", { sentence: found.sentence })
       : found.sentence;
@@ -118,18 +132,21 @@ async function incidentMails(
   });
 }
 
-/** Addresses of the setting, and people with the roles that it names. */
-async function watchers(
-  deps: NotificationsContext,
+/**
+ * Returns the recipients of incident mails: the addresses in the setting, and the users with the roles that
+ * it names.
+ */
+async function findIncidentRecipients(
+  context: NotificationsContext,
 ): Promise<readonly { readonly to: string; readonly language: Language }[]> {
-  const wanted = deps.settings.config.mail.anomalies;
+  const configured = context.settings.config.mail.anomalies;
   const found = new Map(
-    wanted.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), deps.config.language]),
+    configured.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), context.config.language]),
   );
-  const people = await peopleWith(
-    deps,
-    roles.filter((role) => wanted.includes(role)),
+  const people = await findRecipientsByRole(
+    context,
+    roles.filter((role) => configured.includes(role)),
   );
-  for (const user of people) found.set(user.email.toLowerCase(), languageFor(deps, user));
+  for (const user of people) found.set(user.email.toLowerCase(), mailLanguageOf(context, user));
   return [...found].map(([to, language]) => ({ to, language }));
 }

@@ -1,8 +1,9 @@
 // What the alerts and the senders of messages need besides the core. The handlers need only the core.
-import type { NetworkService } from "../network/index.ts";
-import type { PrintersService } from "../printers/index.ts";
+
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
+import type { NetworkService } from "../network/index.ts";
+import type { PrintersService } from "../printers/index.ts";
 
 export interface NotificationsNeeds
   extends Pick<NetworkService, "certificates" | "addresses">,

@@ -1,11 +1,11 @@
-// Amounts as providers write them: whole numbers with so many decimals implied. Each provider has its own table of currencies, which
-// differs from ISO 4217 and from the way a currency is displayed.
+// Converts amounts to and from the integer minor units that payment providers use. Each provider has its own
+// table of decimals per currency, which can differ from ISO 4217 and from the display format.
 import { assert } from "../../domain/bug.ts";
-import { type Money, money, unit } from "../../domain/money.ts";
-import { UnreadableAnswer } from "./provider.ts";
+import { currencyUnit, type Money, money } from "../../domain/money.ts";
+import { UnreadableResponse } from "./provider.ts";
 
-/** Value of 1 in an amount with so many decimals: a cent for 2. */
-export const minorUnit = (decimals: number): Money => money(unit / 10 ** decimals);
+/** The value of one minor unit, such as a cent for 2 decimals. */
+export const minorUnit = (decimals: number): Money => money(currencyUnit / 10 ** decimals);
 
 export function toMinorUnits(amount: Money, decimals: number): number {
   const count = amount / minorUnit(decimals);
@@ -13,9 +13,12 @@ export function toMinorUnits(amount: Money, decimals: number): number {
   return count;
 }
 
-/** Reads an amount of a provider's answer. Throws `UnreadableAnswer` unless it is a whole number of at most eleven digits. */
+/**
+ * Parses an amount from a provider's response. Throws `UnreadableResponse` unless it is an integer of at most
+ * eleven digits.
+ */
 export function fromMinorUnits(value: unknown, decimals: number): Money {
   const digits = typeof value === "number" || typeof value === "string" ? String(value) : "";
-  if (!/^\d{1,11}$/.test(digits)) throw new UnreadableAnswer("amount", value);
+  if (!/^\d{1,11}$/.test(digits)) throw new UnreadableResponse("amount", value);
   return money(Number(digits) * minorUnit(decimals));
 }

@@ -1,4 +1,5 @@
-// Turns a provider's report into credit, a reversal, a new state or a finding. Every step can be repeated, also by another box.
+// Turns a provider's report on a payment into credit, a reversal, a state change, or a finding for an
+// administrator to review. Every step is idempotent, also across boxes.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import { reversalRound } from "../../domain/booked-payment.ts";
@@ -6,14 +7,14 @@ import { defined } from "../../domain/defined.ts";
 import {
   type BoxId,
   type ContractName,
-  creditOf,
   type PaymentId,
+  paymentCreditCommandId,
   paymentPrefixAt,
   paymentTime,
-  reversalOf,
+  reversalCommandId,
 } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { type Money, money, unit } from "../../domain/money.ts";
+import { currencyUnit, type Money, money } from "../../domain/money.ts";
 import {
   isPaymentOver,
   isPaymentUndone,
@@ -27,29 +28,29 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { PaymentRecords } from "./payment-records.ts";
-import { providerNamed } from "./registry.ts";
-import type { ReportLog } from "./report-log.ts";
+import { findPaymentProvider } from "./registry.ts";
+import type { PaymentReportLog } from "./report-log.ts";
 
 /**
- * `question`: the provider's answer just now. `prompted`: the same, asked for because of a signed notification. `notification`: signed,
- * and perhaps older than what is booked.
+ * Where a report came from: "question" is a poll of the provider, "prompted" a poll triggered by a signed
+ * notification, and "notification" the signed message itself, which may be outdated.
  */
 export type ReportSource = "question" | "prompted" | "notification";
 
-/** undefined: recorded. A refusal says why that is not possible now. */
+/** Resolves to undefined once recorded, or to a refusal that says why recording is not possible now. */
 export type RecordResult = Promise<Refusal | undefined>;
 
 export interface ReportOrigin {
   readonly contract: ContractName;
   readonly source: ReportSource;
-  /** Stands for a payment that has no id at all. */
+  /** Used as the payment's id if the report has none. */
   readonly subject: string;
 }
 
 interface BookkeeperParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly records: PaymentRecords;
-  readonly reportLog: Pick<ReportLog, "append">;
+  readonly reportLog: Pick<PaymentReportLog, "append">;
   readonly fetchReport: (
     payment: Pick<Payment, "id" | "contract" | "reference">,
   ) => Promise<PaymentReport | Refusal>;
@@ -61,14 +62,17 @@ interface BookkeeperParts {
 
 type FindingAmounts = Pick<NewPaymentFinding, "amount" | "reversed" | "detail">;
 
-/** Returns our id for what a provider calls a payment. Another program's order gets one that is the same at every box, for ever. */
+/**
+ * Maps a provider's order id to our payment id. An order created by other software gets a derived id that is
+ * stable across boxes.
+ */
 export const paymentIdFor = (contract: ContractName, order: string): PaymentId =>
   (paymentTime(order) > 0
     ? order
     : paymentPrefixAt(0) + hash("sha256", `${contract}/${order}`).slice(0, 14).toUpperCase()) as PaymentId;
 
-const isMoney = ({ state, mode }: PaymentReport): boolean => state === "paid" && mode === "live";
-const isPayerGone = (refusal: Refusal): boolean =>
+const isLivePaid = ({ state, mode }: PaymentReport): boolean => state === "paid" && mode === "live";
+const isPayerDeleted = (refusal: Refusal): boolean =>
   refusal.refused === "no-such-thing" && refusal.with?.["kind"] === "user";
 const maxReferenceLength = 255;
 
@@ -81,19 +85,23 @@ export class Bookkeeper {
     this.#by = { kind: "box", name: parts.box };
   }
 
-  /** Asks the provider for a payment, and records the answer. */
-  async refreshPayment(payment: Payment, source: Exclude<ReportSource, "notification"> = "question"): RecordResult {
+  /** Fetches a payment's status from its provider and records it. */
+  async refreshPayment(
+    payment: Payment,
+    source: Exclude<ReportSource, "notification"> = "question",
+  ): RecordResult {
     const report = await this.#parts.fetchReport(payment);
     return isRefusal(report) ? report : this.#record(payment, report, source);
   }
 
-  /** Records a report that came by itself, whether or not its payment is known. */
+  /** Records a report that we did not request, whether or not its payment is known. */
   async recordReport(report: PaymentReport, { contract, source, subject }: ReportOrigin): RecordResult {
     const { accounting, records, reportLog } = this.#parts;
     const order = report.payment || subject;
     const id = paymentIdFor(contract, order);
     const payment = records.find(id);
-    // Two contracts can share an account at the provider. Only a payment's own contract is believed.
+    // Two contracts can share a provider account. Trust only the payment's own contract, so fetch the status
+    // through that one.
     if (
       payment &&
       payment.contract !== contract &&
@@ -101,7 +109,7 @@ export class Bookkeeper {
     )
       return this.refreshPayment(payment, "prompted");
     if (payment) return this.#record({ ...payment, contract }, { ...report, payment: id }, source);
-    if (!isMoney(report)) return undefined;
+    if (!isLivePaid(report)) return undefined;
     const reference = order === id ? {} : { reference: order.slice(0, maxReferenceLength) };
     const finding = {
       id: findingId(id, "unknown"),
@@ -110,12 +118,15 @@ export class Bookkeeper {
       payment: id,
       ...reference,
     } as const;
-    const refused = await this.recordFinding({ ...finding, ...this.#amountsOf(report) }, source);
-    if (!refused) await reportLog.append({ contract, report: { ...report, payment: order } });
-    return refused;
+    const refusal = await this.recordFinding({ ...finding, ...this.#amountsOf(report) }, source);
+    if (!refusal) await reportLog.append({ contract, report: { ...report, payment: order } });
+    return refusal;
   }
 
-  /** Records a payment again that a restore has lost. Without its contract it stays unknown. */
+  /**
+   * Recreates a payment that was lost in a restore. If its contract no longer exists, the payment stays
+   * unknown.
+   */
   async restorePayment({
     id,
     contract,
@@ -163,7 +174,7 @@ export class Bookkeeper {
     await accounting.execute({ name: "withdraw-payment-finding", by: this.#by, finding: id });
   }
 
-  /** Records a finding for a payment that an earlier version left in doubt. */
+  /** Records a finding for a payment that an earlier version only marked as "doubt". */
   async adoptDoubt(payment: Payment): Promise<void> {
     const { id, doubt, reported, amount, settledAt, mode } = payment;
     const kind = doubt === "account" ? "account" : "mismatch";
@@ -174,15 +185,20 @@ export class Bookkeeper {
     )
       return;
     await this.recordFinding(
-      findingOf(payment, kind, defined({ doubt, amount: doubt === "account" ? amount : reported })),
+      buildFinding(payment, kind, defined({ doubt, amount: doubt === "account" ? amount : reported })),
     );
   }
 
-  /** Ends an open payment for which its provider has never answered. It may have been paid, so an administrator has to look. */
+  /**
+   * Expires an open payment whose provider never responded. It may have been paid, so a finding is recorded
+   * for an administrator.
+   */
   async giveUp(payment: Payment): Promise<void> {
-    const refused =
-      payment.mode === "live" ? await this.recordFinding(findingOf(payment, "unconfirmed", {})) : undefined;
-    if (!refused) await this.change(payment, { state: "expired" });
+    const refusal =
+      payment.mode === "live"
+        ? await this.recordFinding(buildFinding(payment, "unconfirmed", {}))
+        : undefined;
+    if (!refusal) await this.change(payment, { state: "expired" });
   }
 
   async change(
@@ -196,49 +212,51 @@ export class Bookkeeper {
       payment: payment.id,
       change,
     });
-    // Another box may have credited it first.
+    // The open payment may be gone because another box credited it first.
     return isRefusal(changed) && changed.refused !== "no-such-thing" ? changed : undefined;
   }
 
   async #record(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
-    const refused = await this.#apply(payment, report, source);
-    const isNews =
+    const refusal = await this.#apply(payment, report, source);
+    const hasChanged =
       source !== "question" || payment.state !== "paid" || (report.reversed ?? 0) !== (payment.reversed ?? 0);
     const { page: _page, ...logged } = payment;
-    if (!refused && isNews && (isMoney(report) || isPaymentUndone(payment, report)))
+    if (!refusal && hasChanged && (isLivePaid(report) || isPaymentUndone(payment, report)))
       await this.#parts.reportLog.append({ contract: payment.contract, report, payment: logged });
-    return refused;
+    return refusal;
   }
 
   async #apply(payment: Payment, report: PaymentReport, source: ReportSource): RecordResult {
     const { config, clock } = this.#parts;
     const verdict = judgePayment(payment, report, config.currency);
     if (verdict.state === "paid" && payment.mode === "live") return this.#credit(payment, report, source);
-    if (verdict.doubt) return this.#doubt(payment, report, { ...verdict, doubt: verdict.doubt }, source);
+    if (verdict.doubt)
+      return this.#markDoubtful(payment, report, { ...verdict, doubt: verdict.doubt }, source);
     if (isPaymentUndone(payment, report)) return this.#reverse(payment, payment.amount, source);
-    // Only credit ends a doubt, and nothing ends a credit but its reversal.
+    // A "doubt" payment changes only by being credited, and a paid one only by a reversal.
     if (payment.state === "paid" || payment.state === "doubt") return undefined;
     if (verdict.state !== "open" && verdict.state !== "pending") return this.change(payment, verdict);
     if (payment.endedAt !== undefined) return undefined;
     return this.change(payment, isPaymentOver(payment, clock.now()) ? { state: "expired" } : verdict);
   }
 
-  async #doubt(
+  async #markDoubtful(
     payment: Payment,
     report: PaymentReport,
     change: { doubt: PaymentDoubt; reported?: Money },
     source: ReportSource,
   ): RecordResult {
-    const refused =
+    const refusal =
       payment.state === "paid" ? undefined : await this.change(payment, { ...change, state: "doubt" });
-    if (refused || (payment.mode !== "live" && report.mode !== "live")) return refused;
+    if (refusal || (payment.mode !== "live" && report.mode !== "live")) return refusal;
     const { doubt } = change;
     const amounts = doubt === "payment" ? {} : this.#amountsOf(report);
     const unrecorded = await this.recordFinding(
-      findingOf(payment, doubt === "account" ? "account" : "mismatch", { doubt, ...amounts }),
+      buildFinding(payment, doubt === "account" ? "account" : "mismatch", { doubt, ...amounts }),
       source,
     );
-    // The payment is listed in doubt, and gets its finding once every box knows findings.
+    // During an upgrade the payment is already marked as "doubt"; its finding is recorded once every box
+    // supports findings.
     return source === "question" && unrecorded?.refused === "upgrade-under-way" ? undefined : unrecorded;
   }
 
@@ -250,14 +268,16 @@ export class Bookkeeper {
       const credited = await accounting.execute({
         name: "credit-payment",
         by: this.#by,
-        id: creditOf(id),
+        id: paymentCreditCommandId(id),
         payment: id,
         user,
         amount,
         reason,
       });
       if (isRefusal(credited))
-        return isPayerGone(credited) ? this.#doubt(payment, report, { doubt: "account" }, source) : credited;
+        return isPayerDeleted(credited)
+          ? this.#markDoubtful(payment, report, { doubt: "account" }, source)
+          : credited;
       log.info("a payment is credited", { payment: id });
     }
     if (report.reversed === undefined) return undefined;
@@ -266,7 +286,10 @@ export class Bookkeeper {
     return isRefusal(reversed) ? reversed : this.#reverse(payment, reversed, source);
   }
 
-  /** Notifications overtake each other: the provider is asked for the total of now. Without an answer, only a first rise is believed. */
+  /**
+   * Notifications can arrive out of order, so fetch the current reversed total. If that fails, accept the
+   * notified total only if it is higher and no reversal was ever undone.
+   */
   async #confirmReversed(payment: Payment, notified: Money): Promise<Money | Refusal> {
     const booked = payment.reversed ?? 0;
     if (notified === booked) return notified;
@@ -280,42 +303,46 @@ export class Bookkeeper {
   async #reverse(payment: Payment, reversed: Money, source: ReportSource): RecordResult {
     const { id, user, amount, reversedByHand = money(0) } = payment;
     const total = money(Math.max(Math.min(reversed, amount), reversedByHand));
-    let isGone = false;
+    let isPayerMissing = false;
     if (total !== (payment.reversed ?? 0)) {
-      const act = reversalOf(id, total, reversalRound(payment, total));
+      const commandId = reversalCommandId(id, total, reversalRound(payment, total));
       const reason = this.#reasonFor(payment);
       const booked = await this.#parts.accounting.execute({
         name: "reverse-payment",
         by: this.#by,
-        id: act,
+        id: commandId,
         payment: id,
         user,
         total,
         reason,
         after: payment.confirmations ?? 0,
       });
-      if (isRefusal(booked) && !isPayerGone(booked)) return booked;
-      isGone = isRefusal(booked);
+      if (isRefusal(booked) && !isPayerDeleted(booked)) return booked;
+      isPayerMissing = isRefusal(booked);
     }
     const unconfirmed =
-      isGone || source === "question" ? undefined : await this.#confirmBooked(payment, total);
+      isPayerMissing || source === "question" ? undefined : await this.#confirmBooked(payment, total);
     if (unconfirmed) return unconfirmed;
     const causes = [
-      ["reversal", isGone],
+      ["reversal", isPayerMissing],
       ["excess", reversed > amount],
       ["reinstated", reversed < reversedByHand],
     ] as const;
-    for (const [kind, holds] of causes) {
-      if (!holds) await this.withdrawFinding(findingId(id, kind));
-      // A reversal by hand is often one that the provider never reports: only its own word casts doubt on it.
-      if (!holds || (kind === "reinstated" && source === "question")) continue;
-      const refused = await this.recordFinding(findingOf(payment, kind, { amount, reversed }));
-      if (refused) return refused;
+    for (const [kind, applies] of causes) {
+      if (!applies) await this.withdrawFinding(findingId(id, kind));
+      // Providers often never report a manual reversal, so flag one only after a notification, not after a
+      // routine poll.
+      if (!applies || (kind === "reinstated" && source === "question")) continue;
+      const refusal = await this.recordFinding(buildFinding(payment, kind, { amount, reversed }));
+      if (refusal) return refusal;
     }
     return undefined;
   }
 
-  /** This box's copy of the state may lag or be cut off: a notification is done only once the voters have the same total. */
+  /**
+   * Confirms that the voters have the same reversed total before a notification counts as handled, because
+   * this box's copy of the state may lag.
+   */
   async #confirmBooked({ id, user }: Payment, total: Money): RecordResult {
     const outcome = await this.#parts.accounting.execute({
       name: "reverse-payment",
@@ -325,27 +352,31 @@ export class Bookkeeper {
       total,
       reason: "",
     });
-    // A voter of an earlier version knows no such question.
+    // A voter running an earlier version does not support this check.
     return isRefusal(outcome) && outcome.refused !== "no-such-thing" ? outcome : undefined;
   }
 
-  /** The same words at every box: they are part of the act that happens once. */
+  /**
+   * The reason shown on statements. It must be identical on every box because it is part of the idempotent
+   * command.
+   */
   #reasonFor({ contract }: Payment): string {
     return (
-      providerNamed(this.#parts.accounting.query({ name: "payment-contract", contract })?.provider ?? "")
-        ?.title ?? contract
+      findPaymentProvider(
+        this.#parts.accounting.query({ name: "payment-contract", contract })?.provider ?? "",
+      )?.title ?? contract
     );
   }
 
   #amountsOf({ amount, currency, mode, reversed }: PaymentReport): FindingAmounts {
     if (mode !== "live") return {};
     if (currency.toUpperCase() === this.#parts.config.currency) return { amount, ...defined({ reversed }) };
-    const foreign = (sum: Money): string => `${sum / unit} ${currency.toUpperCase().slice(0, 3)}`;
+    const foreign = (sum: Money): string => `${sum / currencyUnit} ${currency.toUpperCase().slice(0, 3)}`;
     return { detail: reversed ? `${foreign(amount)} − ${foreign(reversed)}` : foreign(amount) };
   }
 }
 
-const findingOf = (
+const buildFinding = (
   { id, contract, user, reference }: Payment,
   kind: PaymentFindingKind,
   facts: Partial<NewPaymentFinding>,

@@ -1,28 +1,28 @@
-// Runs the trial of a payment contract, and puts its notes into the caller's language.
+// Tests a payment contract against its provider, and translates the results into the caller's language.
 import { resultsOfTrialNotes, trialResults } from "../../domain/contract-trial.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { type Language, say } from "../../words/index.ts";
+import { publicOrigin } from "../network/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
 import type { TrialNote } from "./provider.ts";
-import { providerNamed } from "./registry.ts";
-import { type Language, say } from "../../words/index.ts";
+import { findPaymentProvider } from "./registry.ts";
 import type { ContractTrialView } from "./routes/contracts.ts";
-import { publicOrigin } from "../network/index.ts";
 import type { PaymentsContext } from "./service.ts";
 
 const notesOfOlderBox: readonly TrialNote[] = [{ name: "page-untried" }, { name: "payment" }];
 
 export async function runContractTrial(
-  deps: PaymentsContext,
+  context: PaymentsContext,
   request: TrialRequest & { readonly language: Language },
 ): Promise<ContractTrialView | Refusal> {
-  const contract = deps.accounting.query({ name: "payment-contract", contract: request.contract });
-  const currencies = providerNamed(contract?.provider ?? "")?.currencies;
-  if (currencies && !currencies.includes(deps.currency))
+  const contract = context.accounting.query({ name: "payment-contract", contract: request.contract });
+  const currencies = findPaymentProvider(contract?.provider ?? "")?.currencies;
+  if (currencies && !currencies.includes(context.currency))
     return refuse("bad-input", { field: "currency", detail: "options", options: currencies.join(", ") });
-  const outcome = await deps.payments.act("test", {
+  const outcome = await context.payments.act("test", {
     ...request,
-    ...defined({ notified: publicOrigin(deps) }),
+    ...defined({ notified: publicOrigin(context) }),
   });
   if (isRefusal(outcome)) return outcome;
   const { known, notes = notesOfOlderBox } = outcome;

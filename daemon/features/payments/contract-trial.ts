@@ -1,70 +1,73 @@
-// Trial of a contract: goes the way of a payment as far as that is possible without paying, and notes what stays unproven. Its page is shown to
-// nobody and is in no record.
+// Tests a payment contract by going through a payment as far as possible without paying, and notes what
+// remains untested. The checkout page is never shown or recorded.
 import type { ContractName, PaymentId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
 import type { PaymentReport } from "../../domain/payment.ts";
 import { type Language, say } from "../../words/index.ts";
 import type {
-  Account,
-  BegunPayment,
-  PaymentOrder,
+  CheckoutRequest,
   PaymentProvider,
+  ProviderCredentials,
   ProviderTools,
+  StartedPayment,
   TrialNote,
 } from "./provider.ts";
 
-/** All but the contract are absent in the request of an older box. */
+/** A request from an older box has only `contract`. */
 export interface TrialRequest {
   readonly contract: ContractName;
-  /** Address of the boxes as the browser knows it. */
+  /** The boxes' origin as seen by the browser. */
   readonly origin?: string;
-  /** Public address of the boxes, where they have one. */
+  /** The boxes' public origin for notifications, if they have one. */
   readonly notified?: string;
   readonly language?: Language;
 }
 
 export interface TrialOutcome {
   readonly known: string;
-  /** Absent in the answer of an older box, which only asks whether the contract is known. */
+  /** Absent in a response from an older box, which only checks that the provider knows the contract. */
   readonly notes?: readonly TrialNote[];
 }
 
 interface Trial {
   readonly tools: ProviderTools;
   readonly provider: PaymentProvider;
-  readonly account: Account;
+  readonly account: ProviderCredentials;
   readonly payment: PaymentId;
   readonly currency: string;
 }
 
-/** Providers want a return address, to which no browser comes in a trial. */
+/** Providers require a return URL, although no browser follows it in a trial. */
 const fallbackOrigin = "https://quoin.local";
-/** Five units of the currency: a usual amount, unless the provider's least is more. */
+/** The trial amount: five currency units, unless the provider's minimum is higher. */
 const usualAmount = 50_000;
 
-/** Throws like a provider where nobody could pay or be credited: the contract is unknown, or a page cannot be ordered or asked for. */
-export async function tryContract(trial: Trial, request: TrialRequest): Promise<TrialOutcome> {
+/**
+ * Runs the trial. Throws the provider's error if payments could not work: the credentials are rejected, or a
+ * checkout cannot be created or queried.
+ */
+export async function testContract(trial: Trial, request: TrialRequest): Promise<TrialOutcome> {
   const { tools, provider, account } = trial;
-  const known = await provider.test(tools, account);
+  const accountName = await provider.test(tools, account);
   const order = trialOrder(trial, request);
   const { reference } = await provider.createCheckout(tools, account, order);
-  const begun = { id: order.payment, reference };
-  const report = await provider.fetchStatus(tools, account, begun).catch(async (error: unknown) => {
-    await endPage(trial, begun);
+  const checkout = { id: order.payment, reference };
+  const report = await provider.fetchStatus(tools, account, checkout).catch(async (error: unknown) => {
+    await cancelCheckout(trial, checkout);
     throw error;
   });
   const address = request.notified === undefined ? undefined : order.notification;
   const notes = [
     { name: "page-ordered" } as const,
-    judgeFreshPage(report, order),
-    await endPage(trial, begun),
+    checkNewCheckout(report, order),
+    await cancelCheckout(trial, checkout),
     ...(await provider.checkSetup(tools, account, address)),
     ...unprovenNotes(trial, address),
   ];
-  return { known, notes };
+  return { known: accountName, notes };
 }
 
-function trialOrder({ tools, provider, payment, currency }: Trial, request: TrialRequest): PaymentOrder {
+function trialOrder({ tools, provider, payment, currency }: Trial, request: TrialRequest): CheckoutRequest {
   const { contract, notified, origin = notified ?? fallbackOrigin, language = "en" } = request;
   return {
     payment,
@@ -78,8 +81,11 @@ function trialOrder({ tools, provider, payment, currency }: Trial, request: Tria
   };
 }
 
-/** A provider without a transaction names no amount. */
-function judgeFreshPage({ state, payment, amount }: PaymentReport, order: PaymentOrder): TrialNote {
+/**
+ * Checks the status of a newly created checkout. An amount of 0 is fine, since the provider may have no
+ * transaction yet.
+ */
+function checkNewCheckout({ state, payment, amount }: PaymentReport, order: CheckoutRequest): TrialNote {
   if (state !== "open") return { name: "page-misread", detail: state };
   if (payment !== order.payment) return { name: "page-misread", detail: "id" };
   return amount === 0 || amount === order.amount
@@ -87,14 +93,17 @@ function judgeFreshPage({ state, payment, amount }: PaymentReport, order: Paymen
     : { name: "page-misread", detail: "amount" };
 }
 
-async function endPage({ tools, provider, account }: Trial, begun: BegunPayment): Promise<TrialNote> {
+async function cancelCheckout(
+  { tools, provider, account }: Trial,
+  checkout: StartedPayment,
+): Promise<TrialNote> {
   if (!provider.cancel) return { name: "page-left-open" };
   try {
-    await provider.cancel(tools, account, begun);
-    const { state } = await provider.fetchStatus(tools, account, begun);
+    await provider.cancel(tools, account, checkout);
+    const { state } = await provider.fetchStatus(tools, account, checkout);
     return { name: state === "expired" || state === "canceled" ? "page-ended" : "page-not-ended" };
   } catch {
-    // The provider's words are left out, as they may repeat a secret.
+    // Omit the provider's error message, which could contain a secret.
     return { name: "page-not-ended" };
   }
 }

@@ -1,49 +1,51 @@
 // Checks, saves and removes the contracts with payment providers.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
+import type { ContractName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { PaymentContract } from "../../domain/payment.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";
 import type { Outcome } from "../../state/commands.ts";
-import { paymentProviders, providerNamed } from "./registry.ts";
-import type { contractRoutes } from "./routes/contracts.ts";
-import type { ContractName } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isSafeAddress } from "../sign-in/index.ts";
-import type { Account, PaymentProvider } from "./provider.ts";
+import type { PaymentProvider, ProviderCredentials } from "./provider.ts";
+import { findPaymentProvider, paymentProviders } from "./registry.ts";
+import type { contractRoutes } from "./routes/contracts.ts";
 
-/** Contract as its provider needs it; secrets that were not typed come from the store, where this box has them. */
-function accountOf(
+/**
+ * Builds the provider's credentials from the typed fields, adding the stored secrets if this box has them.
+ */
+function buildCredentials(
   { accounting, secrets }: Core,
   contract: ContractName,
   { fields }: PaymentProvider,
-  typed: Account,
-): Account {
+  typed: ProviderCredentials,
+): ProviderCredentials {
   const sealed = accounting.query({ name: "payment-secrets", contract });
   return Object.fromEntries(
     fields.map(({ name, secret, options }) => {
-      const kept = secret && sealed[name] !== undefined ? secrets.unseal(sealed[name]) : undefined;
-      return [name, typed[name] || kept || options?.[0]?.value];
+      const stored = secret && sealed[name] !== undefined ? secrets.unseal(sealed[name]) : undefined;
+      return [name, typed[name] || stored || options?.[0]?.value];
     }),
   );
 }
 
-const isKnown = ({ fields }: PaymentProvider, account: Account): boolean =>
-  fields.every(({ name, secret, optional }) => !secret || optional || account[name] !== undefined);
+const hasAllSecrets = ({ fields }: PaymentProvider, credentials: ProviderCredentials): boolean =>
+  fields.every(({ name, secret, optional }) => !secret || optional || credentials[name] !== undefined);
 
-/** Reason why a provider would not know such a contract. */
-function misfit(
+/** Checks the credentials against the provider's fields, and refuses an unknown, missing or malformed one. */
+function validateCredentials(
   { fields }: PaymentProvider,
-  account: Account,
-  typed: Account,
-  isKept: boolean,
+  credentials: ProviderCredentials,
+  typed: ProviderCredentials,
+  contractExists: boolean,
 ): Refusal | undefined {
   const unknown = Object.keys(typed).find((name) => !fields.some((field) => field.name === name));
   if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
   for (const { name, pattern, optional, secret } of fields) {
-    const value = account[name];
-    // An observer cannot see a secret that is there.
-    if (value === undefined && !optional && !(secret && isKept))
+    const value = credentials[name];
+    // An existing contract may seem to lack a secret, because an observer cannot read secrets.
+    if (value === undefined && !optional && !(secret && contractExists))
       return refuse("bad-input", { field: name, detail: "missing" });
     if (value !== undefined && !pattern.test(value))
       return refuse("bad-input", { field: name, detail: "characters" });
@@ -53,12 +55,16 @@ function misfit(
   return undefined;
 }
 
-const plainFields = ({ fields }: PaymentProvider, account: Account): Record<string, string> =>
+const plainFields = ({ fields }: PaymentProvider, credentials: ProviderCredentials): Record<string, string> =>
   Object.fromEntries(
-    fields.flatMap(({ name, secret }) => (secret || !account[name] ? [] : [[name, account[name]]])),
+    fields.flatMap(({ name, secret }) => (secret || !credentials[name] ? [] : [[name, credentials[name]]])),
   );
 
-const secretsIn = ({ secrets }: Core, { fields }: PaymentProvider, typed: Account): Record<string, string> =>
+const sealSecrets = (
+  { secrets }: Core,
+  { fields }: PaymentProvider,
+  typed: ProviderCredentials,
+): Record<string, string> =>
   Object.fromEntries(
     fields.flatMap(({ name, secret }) => (secret && typed[name] ? [[name, secrets.seal(typed[name])]] : [])),
   );
@@ -69,26 +75,26 @@ type ContractChange = HandlerInput<
 
 /** Adds or changes a contract. Fields and secrets that the change leaves out keep their values. */
 export async function saveContract(
-  deps: Core,
+  core: Core,
   name: ContractName,
   body: ContractChange,
   by: Actor,
 ): Promise<PaymentContract | Refusal> {
   const { fields: typed = {}, provider: chosen, version, ...rest } = body;
-  const before = deps.accounting.query({ name: "payment-contract", contract: name });
+  const before = core.accounting.query({ name: "payment-contract", contract: name });
   const of = chosen ?? before?.provider ?? "";
-  const provider = providerNamed(of);
+  const provider = findPaymentProvider(of);
   if (!provider)
     return refuse("bad-input", {
       field: "provider",
       detail: "options",
       options: Object.keys(paymentProviders).join(", "),
     });
-  const account = accountOf(deps, name, provider, { ...before?.fields, ...typed });
-  const refused = misfit(provider, account, typed, before !== undefined);
+  const account = buildCredentials(core, name, provider, { ...before?.fields, ...typed });
+  const refused = validateCredentials(provider, account, typed, before !== undefined);
   if (refused) return refused;
-  const secrets = secretsIn(deps, provider, typed);
-  return deps.accounting.execute({
+  const secrets = sealSecrets(core, provider, typed);
+  return core.accounting.execute({
     name: "set-payment-contract",
     by,
     contract: {
@@ -96,8 +102,8 @@ export async function saveContract(
       name,
       provider: of,
       fields: plainFields(provider, account),
-      // A secret that only voters know says nothing here: the mode stays.
-      mode: isKnown(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
+      // An observer lacks the secrets from which the mode is derived, so it keeps the previous mode.
+      mode: hasAllSecrets(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
     },
     ...(Object.keys(secrets).length > 0 ? { secrets } : {}),
     ...defined({ version }),
@@ -112,7 +118,7 @@ export async function removeContract(
 ): Promise<Outcome<"remove-payment-contract"> | Refusal> {
   if (!accounting.query({ name: "payment-contract", contract }))
     return refuse("no-such-thing", { kind: "contract", name: contract });
-  // Payments that are open there are asked for with its secrets.
+  // Refuse while payments are open, because checking their status needs the contract's secrets.
   const isUsed = accounting
     .query({ name: "payments-open" })
     .some(

@@ -1,11 +1,11 @@
-// Folder of small private files that survive a loss of power. It is made when the first file is written.
+// A folder of small private files that survive a power cut. It is created on the first write.
 import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 
 /** `replace` and `append` resolve once the text is durable. */
-export interface Folder {
-  /** Sorted. */
+export interface DurableFolder {
+  /** Lists the file names, sorted. */
   names(): Promise<readonly string[]>;
   read(name: string): Promise<string>;
   replace(name: string, text: string): Promise<void>;
@@ -15,26 +15,26 @@ export interface Folder {
 
 export interface FolderParts {
   readonly directory: string;
-  /** Absent: the folder is on this machine's disk. */
-  readonly openFolder?: (directory: string) => Folder;
+  /** Replaces the folder implementation. Defaults to a folder on this machine's disk. */
+  readonly openFolder?: (directory: string) => DurableFolder;
 }
 
-export const folderOf = ({ directory, openFolder = openOnDisk }: FolderParts): Folder =>
+export const openDurableFolder = ({ directory, openFolder = openOnDisk }: FolderParts): DurableFolder =>
   openFolder(directory);
 
-function openOnDisk(directory: string): Folder {
-  const make = (): Promise<unknown> => mkdir(directory, { recursive: true, mode: 0o700 });
-  /** The last file that was appended to: its name is durable. */
+function openOnDisk(directory: string): DurableFolder {
+  const ensureDirectory = (): Promise<unknown> => mkdir(directory, { recursive: true, mode: 0o700 });
+  /** The last file appended to, whose directory entry is already synced. */
   let syncedName: string | undefined;
   return {
     names: async () => (await readdir(directory).catch(() => [])).toSorted(),
     read: (name) => readFile(join(directory, name), "utf8"),
     replace: async (name, text) => {
-      await make();
+      await ensureDirectory();
       await replaceFile(join(directory, name), text);
     },
     append: async (name, text) => {
-      await make();
+      await ensureDirectory();
       const file = await open(join(directory, name), "a", 0o600);
       try {
         await file.write(text);

@@ -1,14 +1,15 @@
 // Payments on the web: contracts with providers, their notifications, and their statements.
-import type { PaymentsService } from "./service.ts";
+
 import type { OpenLedger } from "../../books/ledger-reader.ts";
+import type { Engine } from "../../boxes/engine.ts";
 import type { StartupCore } from "../../core.ts";
 import { OnlinePayments } from "./online-payments.ts";
-import { paymentsThrough, servePayments } from "./remote-payments.ts";
-import type { Engine } from "../../boxes/engine.ts";
+import { forwardPaymentsToVoters, servePayments } from "./remote-payments.ts";
+import type { PaymentsService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";
+export { addPaymentCallbacks, isPaymentCallback } from "./provider-endpoints.ts";
 export type { PaymentsService } from "./service.ts";
-export { addPayments, bringsPayment } from "./provider-endpoints.ts";
 
 interface PaymentsNeeds extends Pick<PaymentsService, "certificates" | "addresses"> {
   readonly ledger: OpenLedger;
@@ -22,7 +23,7 @@ export function start(
 ): PaymentsService {
   const payments = new OnlinePayments({ ...core, books: ledger.books, log: core.log.child("sign-in") });
   if (clustered?.voter) servePayments(clustered.peers, payments);
-  const task = payments.start(clustered ? paymentsThrough(clustered) : async () => undefined);
+  const task = payments.start(clustered ? forwardPaymentsToVoters(clustered) : async () => undefined);
   core.shutdown.add("payments", () => task.stop());
   return { payments, certificates, addresses };
 }

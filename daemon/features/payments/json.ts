@@ -1,23 +1,23 @@
-// Reads JSON of providers without trusting its shape.
+// Helpers for reading payment providers' JSON without trusting its shape.
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** The value if it is an object, else an empty one; an array is none. */
-export const objectIn = (value: unknown): JsonObject =>
+/** Returns the value if it is a non-array object, otherwise an empty object. */
+export const asJsonObject = (value: unknown): JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
 
 /** The value if it is a string, else an empty one. */
-export const textIn = (value: unknown): string => (typeof value === "string" ? value : "");
+export const asJsonString = (value: unknown): string => (typeof value === "string" ? value : "");
 
-/** {}: no JSON object. */
+/** Parses a JSON object. Returns an empty object for any other text. */
 export function readJsonObject(text: string): JsonObject {
   try {
-    return objectIn(JSON.parse(text));
+    return asJsonObject(JSON.parse(text));
   } catch {
     return {};
   }
 }
 
 /** The objects of an array; none if the value is no array. */
-export const objectsIn = (value: unknown): readonly JsonObject[] =>
-  Array.isArray(value) ? value.map(objectIn) : [];
+export const asJsonObjects = (value: unknown): readonly JsonObject[] =>
+  Array.isArray(value) ? value.map(asJsonObject) : [];

@@ -1,4 +1,5 @@
-// Handles one notification at a box that votes: it ends as a booking or a finding, or waits with a refusal.
+// Handles one payment notification on a voting box. The result is a booking, a finding for an administrator,
+// or a refusal that means "retry later".
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
@@ -10,12 +11,12 @@ import type { Clock } from "../../runtime/clock.ts";
 import { type Bookkeeper, paymentIdFor, type RecordResult } from "./bookkeeper.ts";
 import type { CheckedContent } from "./notification-inbox.ts";
 import type { PaymentRecords } from "./payment-records.ts";
-import type { Notification, NotificationResult } from "./provider.ts";
-import type { ReportLog } from "./report-log.ts";
+import type { NotificationResult, PaymentNotification } from "./provider.ts";
+import type { PaymentReportLog } from "./report-log.ts";
 
-/** Arrival of a notification at the box that acknowledged it. */
-export interface Arrival {
-  /** By that box's clock, ms since 1970. */
+/** Describes when a notification arrived at the box that acknowledged it. */
+export interface NotificationArrival {
+  /** The arrival time by that box's clock, in ms since 1970. */
   readonly at: number;
   readonly waitedMs: number;
   readonly contractStamp?: string;
@@ -23,15 +24,21 @@ export interface Arrival {
 
 export interface ForwardedNotification {
   readonly contract: ContractName;
-  readonly notification: Notification;
-  /** Absent: from a box of an earlier version. */
-  readonly arrival?: Arrival;
+  readonly notification: PaymentNotification;
+  /** Absent if the forwarding box runs an earlier version. */
+  readonly arrival?: NotificationArrival;
 }
 
-/** Calls to a contract's provider. A refusal: the contract is gone, or the provider failed. */
+/**
+ * Calls to a contract's provider. A refusal means that the contract no longer exists or the provider failed.
+ */
 export interface ProviderAccess {
-  /** Checks the signature as of a time, ms since 1970. */
-  readonly check: (contract: ContractName, notification: Notification, at: number) => NotificationResult;
+  /** Verifies a notification's signature as of time `at` (ms since 1970). */
+  readonly check: (
+    contract: ContractName,
+    notification: PaymentNotification,
+    at: number,
+  ) => NotificationResult;
   readonly fetchSubject: (
     contract: ContractName,
     subject: string,
@@ -47,20 +54,21 @@ interface HandlerParts extends ProviderAccess {
   readonly accounting: Pick<Accounting, "query">;
   readonly records: PaymentRecords;
   readonly bookkeeper: Bookkeeper;
-  readonly reportLog: Pick<ReportLog, "append">;
+  readonly reportLog: Pick<PaymentReportLog, "append">;
   readonly clock: Pick<Clock, "now">;
 }
 
-/** Changes whenever a contract is saved or removed. */
-export const contractStamp = (contract: PaymentContract | undefined): string =>
+/** A version stamp that changes whenever a contract is saved or removed. */
+export const contractStampOf = (contract: PaymentContract | undefined): string =>
   contract ? `${contract.version}.${contract.changedAt}` : "";
 
 /** Says whether a refusal is the provider's failure, and not the box's. */
-export const isProviderFailure = ({ refused }: Refusal): boolean =>
-  refused === "payment-silent" || refused === "payment-refused";
+export const isProviderFailure = ({ refused: refusal }: Refusal): boolean =>
+  refusal === "payment-silent" || refusal === "payment-refused";
 
-const digestOf = ({ query, body }: Notification): string => hash("sha256", `${query}\n${body}`).slice(0, 32);
-const paymentNamedIn = ({ query, body }: Notification): PaymentId | undefined =>
+const digestOf = ({ query, body }: PaymentNotification): string =>
+  hash("sha256", `${query}\n${body}`).slice(0, 32);
+const findPaymentIdIn = ({ query, body }: PaymentNotification): PaymentId | undefined =>
   /QN[\dA-F]{26}/.exec(`${query} ${body}`)?.[0] as PaymentId;
 const maxTextLength = 255;
 
@@ -71,47 +79,55 @@ export class NotificationHandler {
     this.#parts = parts;
   }
 
-  /** Checks and handles a notification that was acknowledged unchecked, as an observer has to. */
+  /**
+   * Verifies and handles a notification that was acknowledged without verification. Observer boxes do that
+   * because they lack the secrets.
+   */
   async handleUnchecked({
     contract,
     notification,
     arrival,
   }: ForwardedNotification): Promise<"heard" | "forged" | Refusal> {
     const { accounting, records, bookkeeper, check, clock } = this.#parts;
-    // A signature has to be fresh on arrival. The second time holds where the receiving box's clock is wrong.
+    // The signature must have been fresh on arrival. The second timestamp covers a wrong clock on the
+    // receiving box.
     for (const at of arrival ? [arrival.at, clock.now() - arrival.waitedMs] : [clock.now()]) {
       const result = check(contract, notification, at);
       if (result === "nothing") return "heard";
       if (result !== "forged") return (await this.handleChecked(contract, result, notification)) ?? "heard";
     }
-    // The secret may have been replaced since. Asking is safe, whoever sent it.
-    const named = paymentNamedIn(notification);
-    const payment = named && records.find(named);
+    // The secret may have changed since arrival. Fetching the payment's status is safe whoever sent the
+    // notification.
+    const mentionedId = findPaymentIdIn(notification);
+    const payment = mentionedId && records.find(mentionedId);
     if (payment && !(await bookkeeper.refreshPayment(payment))) return "heard";
     if (
       !arrival ||
-      arrival.contractStamp === contractStamp(accounting.query({ name: "payment-contract", contract }))
+      arrival.contractStamp === contractStampOf(accounting.query({ name: "payment-contract", contract }))
     )
       return "forged";
     return (await this.#recordFinding("unverified", contract, notification)) ?? "heard";
   }
 
-  /** A failure of the provider is returned for another try, and stands as a finding until a try succeeds. */
+  /**
+   * Handles a verified notification. If the provider fails, the refusal is returned for a retry and a finding
+   * stays open until one succeeds.
+   */
   async handleChecked(
     contract: ContractName,
     content: CheckedContent,
-    notification: Notification,
+    notification: PaymentNotification,
   ): RecordResult {
     const { bookkeeper } = this.#parts;
     if ("finding" in content) return bookkeeper.recordFinding(content.finding);
     if ("unreadable" in content)
       return this.#recordFinding("unreadable", contract, notification, { detail: content.unreadable });
     if ("reference" in content) return this.#handleUnsigned(contract, content.reference);
-    const refused = await this.#handleSigned(contract, content, digestOf(notification));
-    if (!refused)
+    const refusal = await this.#handleSigned(contract, content, digestOf(notification));
+    if (!refusal)
       return void (await bookkeeper.withdrawFinding(findingId(digestOf(notification), "unconfirmed")));
-    const isContractGone = refused.refused === "payment-off";
-    if (!isContractGone && !isProviderFailure(refused)) return refused;
+    const isContractGone = refusal.refused === "payment-off";
+    if (!isContractGone && !isProviderFailure(refusal)) return refusal;
     const reference = "subject" in content ? content.subject : undefined;
     const unrecorded = await this.#recordFinding(
       "unconfirmed",
@@ -119,7 +135,7 @@ export class NotificationHandler {
       notification,
       defined({ reference }),
     );
-    return unrecorded ?? (isContractGone ? undefined : refused);
+    return unrecorded ?? (isContractGone ? undefined : refusal);
   }
 
   async #handleSigned(
@@ -138,13 +154,16 @@ export class NotificationHandler {
     return bookkeeper.recordReport(report, { contract, source: "prompted", subject });
   }
 
-  /** Anybody can send these, so only the provider's answer about one of our ids can become a finding. */
+  /**
+   * Anyone can send an unsigned notification, so only the provider's own response about one of our ids can
+   * create a finding.
+   */
   async #handleUnsigned(contract: ContractName, reference: string): RecordResult {
     const { records, bookkeeper, fetchReport } = this.#parts;
     const known = records.find(reference as PaymentId) ?? records.findByReference(reference);
     if (known?.contract === contract) {
-      const refused = await bookkeeper.refreshPayment(known);
-      return refused?.refused === "payment-off" ? undefined : refused;
+      const refusal = await bookkeeper.refreshPayment(known);
+      return refusal?.refused === "payment-off" ? undefined : refusal;
     }
     const report = await fetchReport({ id: reference as PaymentId, contract, reference });
     if (isRefusal(report)) return report.refused === "payment-silent" ? report : undefined;
@@ -152,16 +171,16 @@ export class NotificationHandler {
     return bookkeeper.recordReport(report, { contract, source: "question", subject: reference });
   }
 
-  /** Records a finding about a notification of which no report could be made. */
+  /** Records a finding for a notification that could not be turned into a report. */
   async #recordFinding(
     kind: PaymentFindingKind,
     contract: ContractName,
-    notification: Notification,
+    notification: PaymentNotification,
     { reference, detail }: { readonly reference?: string; readonly detail?: string } = {},
   ): RecordResult {
     const { accounting, records, bookkeeper, reportLog } = this.#parts;
     const digest = digestOf(notification);
-    const payment = paymentNamedIn(notification) ?? paymentIdFor(contract, digest);
+    const payment = findPaymentIdIn(notification) ?? paymentIdFor(contract, digest);
     const texts = { reference: reference?.slice(0, maxTextLength), detail: detail?.slice(0, maxTextLength) };
     const finding = {
       id: findingId(digest, kind),
@@ -171,8 +190,8 @@ export class NotificationHandler {
       ...defined({ ...texts, user: records.find(payment)?.user }),
     };
     const isNew = !accounting.query({ name: "payment-finding", id: finding.id });
-    const refused = await bookkeeper.recordFinding(finding);
-    if (!refused && isNew) await reportLog.append({ contract, finding });
-    return refused;
+    const refusal = await bookkeeper.recordFinding(finding);
+    if (!refusal && isNew) await reportLog.append({ contract, finding });
+    return refusal;
   }
 }

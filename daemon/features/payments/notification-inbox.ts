@@ -1,35 +1,41 @@
-// Notifications of providers on disk, from the moment they are acknowledged until they are booked or are a finding: some are never sent
-// again. Their text names the payer, and is sealed.
+// Keeps payment notifications on disk from acknowledgement until they are booked or become a finding, because
+// some are never resent. They are encrypted, since they name the payer.
 import type { ContractName } from "../../domain/ids.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { type Folder, folderOf, type FolderParts } from "./folder.ts";
-import type { Notification, NotificationResult } from "./provider.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
+import type { NotificationResult, PaymentNotification } from "./provider.ts";
 import type { LoggedReport } from "./report-log.ts";
 
-/** Content of a notification that was not forged, or an entry of the box's own log. */
+/** The content of a verified notification, or an entry replayed from the box's own report log. */
 export type CheckedContent = Exclude<NotificationResult, string> | LoggedReport;
 
 export interface InboxEntry {
   readonly contract: ContractName;
-  /** State of the contract as this box knew it on arrival. Absent in entries of earlier versions. */
+  /**
+   * The contract's version stamp when the notification arrived. Absent in entries written by earlier
+   * versions.
+   */
   readonly contractStamp?: string;
-  /** Present where this box has checked the signature itself, which a later change of the secret cannot undo. */
+  /**
+   * Set if this box verified the signature itself, so that a later change of the secret does not invalidate
+   * the entry.
+   */
   readonly checked?: CheckedContent;
 }
 
-export interface KeptNotification extends InboxEntry, Partial<Notification> {
+export interface StoredNotification extends InboxEntry, Partial<PaymentNotification> {
   readonly id: string;
   /** Time of arrival, ms since 1970. */
   readonly at: number;
-  /** The notification as it came. Earlier versions wrote its fields in clear instead. */
+  /** The original notification, encrypted. Earlier versions stored its fields unencrypted instead. */
   readonly sealed?: string;
 }
 
 export interface InboxBacklog {
-  /** Notifications that have waited for long, or cannot be read. */
+  /** How many notifications are overdue or unreadable. */
   readonly overdue: number;
   readonly isFull: boolean;
 }
@@ -41,79 +47,94 @@ interface InboxParts extends FolderParts {
   readonly log: Pick<Log, "error">;
 }
 
-/** Weeks of a large site's notifications. Beyond it they are answered with 503, and the provider repeats them or is asked. */
+/**
+ * Enough for weeks of a large site's notifications. Further ones get a 503, and are later resent by the
+ * provider or caught up by polling.
+ */
 const defaultLimits = { count: 10_000, bytes: 64 * 1024 * 1024 };
 const overdueMs = 2 * 60_000;
 
-const sizeOf = ({ sealed, body }: KeptNotification): number => (sealed ?? body ?? "").length;
+const sizeOf = ({ sealed, body }: StoredNotification): number => (sealed ?? body ?? "").length;
 
 export class NotificationInbox {
   readonly #parts: InboxParts;
-  readonly #folder: Folder;
+  readonly #folder: DurableFolder;
   readonly #limits: typeof defaultLimits;
-  readonly #kept = new Map<string, KeptNotification>();
+  readonly #entries = new Map<string, StoredNotification>();
   readonly #ready: Promise<void>;
   #bytes = 0;
   #damaged = 0;
 
   constructor(parts: InboxParts, limits = defaultLimits) {
     this.#parts = parts;
-    this.#folder = folderOf(parts);
+    this.#folder = openDurableFolder(parts);
     this.#limits = limits;
     this.#ready = this.#read();
   }
 
-  /** Resolves once it is durable. false: the inbox is full. `share`: the part of the inbox that this kind of entry may fill. */
-  async keep(entry: InboxEntry, notification: Notification, share = 1): Promise<boolean> {
+  /**
+   * Stores a notification and resolves once it is on disk. Returns false if the inbox is full. `share` is the
+   * fraction of the inbox that this kind of entry may fill.
+   */
+  async keep(entry: InboxEntry, notification: PaymentNotification, share = 1): Promise<boolean> {
     await this.#ready;
-    if (this.#fill() >= share) return false;
+    if (this.#fillRatio() >= share) return false;
     const { clock, random, secrets } = this.#parts;
     const at = clock.now();
-    const kept = { ...entry, id: uuidv7(at, random), at, sealed: secrets.seal(JSON.stringify(notification)) };
-    await this.#folder.replace(`${kept.id}.json`, JSON.stringify(kept));
-    this.#add(kept);
+    const stored = {
+      ...entry,
+      id: uuidv7(at, random),
+      at,
+      sealed: secrets.seal(JSON.stringify(notification)),
+    };
+    await this.#folder.replace(`${stored.id}.json`, JSON.stringify(stored));
+    this.#add(stored);
     return true;
   }
 
-  /** Oldest first. */
-  async waiting(): Promise<readonly KeptNotification[]> {
+  /** Lists the stored notifications, oldest first. */
+  async waiting(): Promise<readonly StoredNotification[]> {
     await this.#ready;
-    return [...this.#kept.values()];
+    return [...this.#entries.values()];
   }
 
   has(id: string): boolean {
-    return this.#kept.has(id);
+    return this.#entries.has(id);
   }
 
-  /** Returns the notification as it came. One that was sealed with another site's key is empty, and so fails every check. */
-  open({ sealed, query = "", body = "", signature = "" }: KeptNotification): Notification {
+  /**
+   * Decrypts a stored notification. One encrypted with another site's key comes back empty and so fails
+   * verification.
+   */
+  open({ sealed, query = "", body = "", signature = "" }: StoredNotification): PaymentNotification {
     const text = sealed === undefined ? undefined : this.#parts.secrets.unseal(sealed);
-    return text === undefined ? { query, body, signature } : (JSON.parse(text) as Notification);
+    return text === undefined ? { query, body, signature } : (JSON.parse(text) as PaymentNotification);
   }
 
-  async forget(kept: KeptNotification): Promise<void> {
-    if (this.#kept.delete(kept.id)) this.#bytes -= sizeOf(kept);
-    await this.#folder.remove(`${kept.id}.json`);
+  async forget(stored: StoredNotification): Promise<void> {
+    if (this.#entries.delete(stored.id)) this.#bytes -= sizeOf(stored);
+    await this.#folder.remove(`${stored.id}.json`);
   }
 
   backlog(): InboxBacklog {
     const now = this.#parts.clock.now();
-    const late = [...this.#kept.values()].filter(({ at }) => Math.abs(now - at) >= overdueMs);
-    return { overdue: late.length + this.#damaged, isFull: this.#fill() >= 1 };
+    const late = [...this.#entries.values()].filter(({ at }) => Math.abs(now - at) >= overdueMs);
+    return { overdue: late.length + this.#damaged, isFull: this.#fillRatio() >= 1 };
   }
 
-  #fill = (): number => Math.max(this.#kept.size / this.#limits.count, this.#bytes / this.#limits.bytes);
+  #fillRatio = (): number =>
+    Math.max(this.#entries.size / this.#limits.count, this.#bytes / this.#limits.bytes);
 
-  #add(kept: KeptNotification): void {
-    this.#kept.set(kept.id, kept);
-    this.#bytes += sizeOf(kept);
+  #add(stored: StoredNotification): void {
+    this.#entries.set(stored.id, stored);
+    this.#bytes += sizeOf(stored);
   }
 
   async #read(): Promise<void> {
     const { log } = this.#parts;
     for (const name of (await this.#folder.names()).filter((each) => each.endsWith(".json")))
       try {
-        this.#add(JSON.parse(await this.#folder.read(name)) as KeptNotification);
+        this.#add(JSON.parse(await this.#folder.read(name)) as StoredNotification);
       } catch (error) {
         this.#damaged += 1;
         log.error("a payment notification cannot be read", { file: name, error });

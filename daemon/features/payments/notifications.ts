@@ -1,5 +1,5 @@
-// Receives notifications and works them off, here or through a voter. One that was acknowledged leaves the inbox only when it is booked,
-// is a finding, or is proven forged.
+// Receives payment notifications and processes them, locally or through a voting box. An acknowledged
+// notification leaves the inbox only once it is booked, recorded as a finding or proven forged.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ContractName } from "../../domain/ids.ts";
@@ -9,25 +9,25 @@ import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { paymentIdFor } from "./bookkeeper.ts";
 import {
-  contractStamp,
+  contractStampOf,
   type ForwardedNotification,
   isProviderFailure,
   type NotificationHandler,
   type ProviderAccess,
 } from "./notification-handler.ts";
-import type { KeptNotification, NotificationInbox } from "./notification-inbox.ts";
+import type { NotificationInbox, StoredNotification } from "./notification-inbox.ts";
 import type { PaymentRecords } from "./payment-records.ts";
-import type { Notification } from "./provider.ts";
-import type { LoggedReport, ReportLog } from "./report-log.ts";
+import type { PaymentNotification } from "./provider.ts";
+import type { LoggedReport, PaymentReportLog } from "./report-log.ts";
 
 interface NotificationParts extends Pick<ProviderAccess, "check"> {
   readonly accounting: Pick<Accounting, "query">;
   readonly inbox: NotificationInbox;
   readonly handler: NotificationHandler;
   readonly records: PaymentRecords;
-  readonly reportLog: ReportLog;
+  readonly reportLog: PaymentReportLog;
   readonly observes: () => boolean;
-  /** Has a notification checked: here, or at a voter where this box is none. */
+  /** Verifies and handles a notification: locally on a voter, otherwise by forwarding it to one. */
   readonly forward: (notification: ForwardedNotification) => Promise<"heard" | "forged" | Refusal>;
   readonly clock: Pick<Clock, "now">;
   readonly log: Log;
@@ -39,27 +39,32 @@ interface Retry {
   readonly pauseMs: number;
 }
 
-const firstPauseMs = 1_000;
-const maxPauseMs = 10 * 60_000;
-/** A provider that fails for so long is no longer asked for a notification, whose finding stays. */
-const retriedForMs = 7 * 24 * 60 * 60_000;
-/** Part of the inbox for notifications that anybody can send, and for the log after a restore. */
+const initialRetryMs = 1_000;
+const maxRetryMs = 10 * 60_000;
+/** Stop retrying a notification after its provider has failed for this long. Its finding remains. */
+const giveUpAfterMs = 7 * 24 * 60 * 60_000;
+/**
+ * The fraction of the inbox available to unsigned notifications and to log entries replayed after a restore.
+ */
 const secondaryShare = 0.5;
 
-export class Notifications {
+export class PaymentNotifications {
   readonly #parts: NotificationParts;
-  readonly #working = new Set<string>();
+  readonly #inProgress = new Set<string>();
   readonly #retries = new Map<string, Retry>();
   #replayed: string | undefined;
-  /** Entries of the log that wait for room in the inbox. */
-  #lost: LoggedReport[] | undefined;
+  /** Log entries to replay that are waiting for room in the inbox. */
+  #entriesToReplay: LoggedReport[] | undefined;
 
   constructor(parts: NotificationParts) {
     this.#parts = parts;
   }
 
-  /** Resolves once a notification is durable: it is worked off after the answer. */
-  async receive(contract: ContractName, notification: Notification): Promise<"heard" | "forged" | "full"> {
+  /** Stores a notification and resolves once it is on disk. It is processed in the background. */
+  async receive(
+    contract: ContractName,
+    notification: PaymentNotification,
+  ): Promise<"heard" | "forged" | "full"> {
     const { accounting, inbox, check, observes, clock, log } = this.#parts;
     const checked = observes() ? undefined : check(contract, notification, clock.now());
     if (checked === "forged") {
@@ -69,7 +74,7 @@ export class Notifications {
     if (checked === "nothing") return "heard";
     const entry = {
       contract,
-      contractStamp: contractStamp(accounting.query({ name: "payment-contract", contract })),
+      contractStamp: contractStampOf(accounting.query({ name: "payment-contract", contract })),
       ...defined({ checked }),
     };
     if (!(await inbox.keep(entry, notification, checked && "reference" in checked ? secondaryShare : 1)))
@@ -80,35 +85,38 @@ export class Notifications {
     return "heard";
   }
 
-  /** Works off all notifications that wait. Those that cannot be recorded now are tried again, less and less often. */
+  /**
+   * Processes all waiting notifications. Those that cannot be recorded now are retried with exponential
+   * backoff.
+   */
   async workOff(): Promise<void> {
     const { inbox, clock } = this.#parts;
-    for (const kept of await inbox.waiting()) {
-      const retry = this.#retries.get(kept.id);
+    for (const stored of await inbox.waiting()) {
+      const retry = this.#retries.get(stored.id);
       const isPaused = retry !== undefined && Math.abs(clock.now() - retry.lastAt) < retry.pauseMs;
-      if (isPaused || this.#working.has(kept.id) || !inbox.has(kept.id)) continue;
-      this.#working.add(kept.id);
+      if (isPaused || this.#inProgress.has(stored.id) || !inbox.has(stored.id)) continue;
+      this.#inProgress.add(stored.id);
       try {
-        const refused = await this.#handle(kept);
-        // No voter decides now, for the others either.
-        if (refused?.refused === "box-cut-off") return;
-        await this.#finish(kept, refused);
+        const refusal = await this.#handle(stored);
+        // No voter is reachable, so the remaining notifications would fail too.
+        if (refusal?.refused === "box-cut-off") return;
+        await this.#finish(stored, refusal);
       } finally {
-        this.#working.delete(kept.id);
+        this.#inProgress.delete(stored.id);
       }
     }
   }
 
-  /** After a restore, puts into the inbox again what this box once recorded and the state now lacks. */
+  /** After a restore, requeues the reports from this box's log that the restored state lacks. */
   async replayLog(): Promise<void> {
     const { accounting, inbox, reportLog } = this.#parts;
     const incarnation = accounting.query({ name: "incarnation" });
     this.#replayed ??= (await reportLog.readNote<string>("incarnation")) ?? "";
     if (this.#replayed === incarnation) return;
-    this.#lost ??= await this.#findLost();
-    for (let entry = this.#lost.at(-1); entry; entry = this.#lost.at(-1)) {
+    this.#entriesToReplay ??= await this.#findLost();
+    for (let entry = this.#entriesToReplay.at(-1); entry; entry = this.#entriesToReplay.at(-1)) {
       const body = "report" in entry ? entry.report.payment : entry.finding.payment;
-      // Without a stamp, a voter that is sent the entry cannot call it forged.
+      // Leave out the contract stamp, so that a voter receiving this entry cannot reject it as forged.
       if (
         !(await inbox.keep(
           { contract: entry.contract, checked: entry },
@@ -117,14 +125,16 @@ export class Notifications {
         ))
       )
         return;
-      this.#lost.pop();
+      this.#entriesToReplay.pop();
     }
     await reportLog.writeNote("incarnation", incarnation);
     this.#replayed = incarnation;
-    this.#lost = undefined;
+    this.#entriesToReplay = undefined;
   }
 
-  /** Returns the last word on each payment, where the state lacks it. Totals that a later report has replaced are passed over. */
+  /**
+   * Returns the latest logged report of each payment, if the state lacks it. Superseded totals are skipped.
+   */
   async #findLost(): Promise<LoggedReport[]> {
     const lost = new Map<string, LoggedReport>();
     for await (const entry of this.#parts.reportLog.entries()) {
@@ -141,7 +151,8 @@ export class Notifications {
 
   #isRecorded(entry: LoggedReport): boolean {
     const { accounting, records, observes } = this.#parts;
-    // An observer's word is not believed: it can only name payments that the voters should ask for.
+    // Voters do not trust an observer's log; it can only point them to payments whose status they should
+    // fetch.
     if (!("report" in entry))
       return observes() || accounting.query({ name: "payment-finding", id: entry.finding.id }) !== undefined;
     const payment = records.find(paymentIdFor(entry.contract, entry.report.payment), entry.payment?.user);
@@ -151,19 +162,19 @@ export class Notifications {
     );
   }
 
-  async #handle(kept: KeptNotification): Promise<Refusal | undefined> {
+  async #handle(stored: StoredNotification): Promise<Refusal | undefined> {
     const { inbox, handler, observes, forward, clock, log } = this.#parts;
-    const { contract, checked, at } = kept;
+    const { contract, checked, at } = stored;
     try {
-      const notification = inbox.open(kept);
+      const notification = inbox.open(stored);
       if (checked && !observes()) return await handler.handleChecked(contract, checked, notification);
-      const arrival = { at, waitedMs: clock.now() - at, ...defined({ contractStamp: kept.contractStamp }) };
+      const arrival = { at, waitedMs: clock.now() - at, ...defined({ contractStamp: stored.contractStamp }) };
       const outcome = await forward({ contract, notification, arrival });
       if (outcome === "forged") log.warn("a payment notification is not from the provider", { contract });
       return isRefusal(outcome) ? outcome : undefined;
     } catch (error) {
       log.debug("a payment notification waits", { contract, error });
-      // Any other error concerns this notification alone, which must not hold up those behind it.
+      // Any other error affects only this notification and must not block the rest of the queue.
       return refuse(
         isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")
           ? "box-cut-off"
@@ -172,17 +183,17 @@ export class Notifications {
     }
   }
 
-  async #finish(kept: KeptNotification, refused: Refusal | undefined): Promise<void> {
+  async #finish(stored: StoredNotification, refusal: Refusal | undefined): Promise<void> {
     const now = this.#parts.clock.now();
-    const { firstAt = now, pauseMs = firstPauseMs / 2 } = this.#retries.get(kept.id) ?? {};
-    const isGivenUp = refused !== undefined && isProviderFailure(refused) && now - firstAt >= retriedForMs;
-    if (refused && !isGivenUp)
-      return void this.#retries.set(kept.id, {
+    const { firstAt = now, pauseMs = initialRetryMs / 2 } = this.#retries.get(stored.id) ?? {};
+    const isGivenUp = refusal !== undefined && isProviderFailure(refusal) && now - firstAt >= giveUpAfterMs;
+    if (refusal && !isGivenUp)
+      return void this.#retries.set(stored.id, {
         firstAt,
         lastAt: now,
-        pauseMs: Math.min(2 * pauseMs, maxPauseMs),
+        pauseMs: Math.min(2 * pauseMs, maxRetryMs),
       });
-    this.#retries.delete(kept.id);
-    await this.#parts.inbox.forget(kept);
+    this.#retries.delete(stored.id);
+    await this.#parts.inbox.forget(stored);
   }
 }

@@ -1,71 +1,79 @@
-// Collects the payments that a provider's statement is compared with. They come from the ledger, so the statement can be of any age.
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { money } from "../../domain/money.ts";
-import { rowSentences } from "../../http/refused-rows.ts";
-import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
-import type { Language } from "../../words/index.ts";
-import { readStatement } from "./statement-file.ts";
-import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
+// Collects the payments that a provider's statement is compared with. They come from the ledger, so the
+// statement can be of any age.
+
 import { noContract } from "../../domain/booked-payment.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
+import { money } from "../../domain/money.ts";
 import type { Payment } from "../../domain/payment.ts";
-import { compareStatement, type StatementLine } from "./statement.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { describeRefusedRows } from "../../http/refused-rows.ts";
+import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import type { Language } from "../../words/index.ts";
+import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
+import { compareStatement, type StatementLine } from "./statement.ts";
+import { readStatement } from "./statement-file.ts";
 
-/** Questions of one comparison: the others are asked for in their turn. */
-const maxQuestions = 200;
-/** Lines that are looked up before other work gets its turn. */
-const linesAtOnce = 200;
-/** No day is longer, also where the clocks change. */
+/**
+ * Maximum status requests to the provider in one comparison. Remaining payments are left to the regular
+ * polling.
+ */
+const maxStatusRequests = 200;
+/** Lines looked up before yielding to the event loop. */
+const linesPerBatch = 200;
+/** The longest possible day, when the clocks go back. */
 const longestDayMs = 25 * 60 * 60_000;
 
 const isCredited = ({ state, mode }: Payment): boolean => state === "paid" && mode === "live";
 
 /** Lists the differences between the lines of a statement and the payments of its contract. */
 async function compareWithPayments(
-  deps: PaymentsContext,
+  context: PaymentsContext,
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<PaymentDifferenceView[]> {
-  const named = await findNamed(deps, contract, lines);
-  const credited = [...named.values()].filter(isCredited);
-  const others = (await creditedOnSameDays(deps, credited)).filter(
-    (payment) => payment.contract === contract && !named.has(payment.id),
+  const listed = await findListedPayments(context, contract, lines);
+  const credited = [...listed.values()].filter(isCredited);
+  const others = (await creditedOnSameDays(context, credited)).filter(
+    (payment) => payment.contract === contract && !listed.has(payment.id),
   );
-  const users = new Map([...named.values(), ...others].map(({ id, user }) => [id as string, user]));
-  return compareStatement(lines, [...credited, ...others], deps.zone).map((difference) => {
+  const users = new Map([...listed.values(), ...others].map(({ id, user }) => [id as string, user]));
+  return compareStatement(lines, [...credited, ...others], context.zone).map((difference) => {
     const user = users.get(difference.payment);
-    const login = user && deps.accounting.query({ name: "user", id: user })?.login;
+    const login = user && context.accounting.query({ name: "user", id: user })?.login;
     return { ...difference, ...(login ? { login } : {}) };
   });
 }
 
-/** Finds the payments that the lines name. For one that is paid there and not here, the provider is asked first. */
-async function findNamed(
-  deps: PaymentsContext,
+/**
+ * Finds the payments that the statement's lines name, first refreshing the status of any that is not paid in
+ * the box's records.
+ */
+async function findListedPayments(
+  context: PaymentsContext,
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<ReadonlyMap<string, Payment>> {
-  const { accounting, payments, clock } = deps;
+  const { accounting, payments, clock } = context;
   // Older rows name no contract, and a contract may have been entered again under another name.
   const isOurs = ({ contract: own }: Payment): boolean =>
     own === contract || own === noContract || !accounting.query({ name: "payment-contract", contract: own });
-  const named = new Map<string, Payment>();
-  let questions = 0;
+  const listed = new Map<string, Payment>();
+  let statusRequests = 0;
   for (const [place, line] of lines.entries()) {
-    if (place % linesAtOnce === linesAtOnce - 1) await clock.sleep(0);
+    if (place % linesPerBatch === linesPerBatch - 1) await clock.sleep(0);
     const payment = payments.records.find(line.payment as PaymentId);
     if (!payment || !isOurs(payment)) continue;
     const { id, user, state } = payment;
-    const isAsked = state !== "paid" && questions++ < maxQuestions;
-    if (isAsked) await payments.act("ask", { payment: id, user });
-    named.set(id, (isAsked && payments.records.find(id, user)) || payment);
+    const needsRefresh = state !== "paid" && statusRequests++ < maxStatusRequests;
+    if (needsRefresh) await payments.act("ask", { payment: id, user });
+    listed.set(id, (needsRefresh && payments.records.find(id, user)) || payment);
   }
-  return named;
+  return listed;
 }
 
-/** Returns all credited payments that began on a day on which one of these did. */
+/** Returns all credited payments that began on the same day as any payment in `credited`. */
 async function creditedOnSameDays(
   { payments, clock, zone }: PaymentsContext,
   credited: readonly Payment[],
@@ -86,15 +94,15 @@ async function creditedOnSameDays(
 
 /** Reads a provider's statement from a file, and compares it with the payments of the contract. */
 export async function compareStatementFile(
-  deps: PaymentsContext,
+  context: PaymentsContext,
   contract: ContractName,
   document: AsyncIterable<Uint8Array>,
   language: Language,
 ): Promise<StatementComparison | Refusal> {
-  const { accounting, clock, currency, payments } = deps;
+  const { accounting, clock, currency, payments } = context;
   if (!accounting.query({ name: "payment-contract", contract }))
     return refuse("no-such-thing", { kind: "contract", name: contract });
-  const rows = await readSheetApart(document, clock);
+  const rows = await readSheetInWorker(document, clock);
   if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
   const file = readStatement(rows, {
     currency,
@@ -105,8 +113,8 @@ export async function compareStatementFile(
   return {
     lines: lines.length,
     total: money(lines.reduce((sum, { amount = 0, refunded = 0 }) => sum + amount - refunded, 0)),
-    differences: await compareWithPayments(deps, contract, lines),
-    refused: rowSentences(language, "import.statement", refused),
+    differences: await compareWithPayments(context, contract, lines),
+    refused: describeRefusedRows(language, "import.statement", refused),
     others,
     inCents,
   };

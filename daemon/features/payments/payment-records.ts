@@ -6,13 +6,13 @@ import { defined } from "../../domain/defined.ts";
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type PaymentId,
+  paymentCreditCommandId,
   type UserId,
 } from "../../domain/ids.ts";
 import { isMoneyRow, type Row } from "../../domain/ledger.ts";
 import type { Payment, PaymentState } from "../../domain/payment.ts";
-import { providerNamed } from "./registry.ts";
+import { findPaymentProvider } from "./registry.ts";
 
 export interface RecordParts {
   readonly accounting: Pick<Accounting, "query">;
@@ -43,10 +43,10 @@ export class PaymentRecords {
     this.#parts = parts;
   }
 
-  /** With `user`, a credit is also found in the moment before its row reaches the ledger. */
+  /** Finds a payment by id. Passing `user` also finds a credit whose row has not reached the ledger yet. */
   find(id: PaymentId, user?: UserId): Payment | undefined {
     const { accounting, books } = this.#parts;
-    const readRows = (act: CommandId): readonly Row[] => books.findCommand(act);
+    const readRows = (commandId: CommandId): readonly Row[] => books.findCommand(commandId);
     const booked = readBookedPayment(id, readRows);
     const stored = accounting.query({ name: "payment", id, ...defined({ user: booked?.user ?? user }) });
     const payment = stored ? completePayment(id, stored, readRows) : booked;
@@ -62,7 +62,10 @@ export class PaymentRecords {
       : accounting.query({ name: "payments-open" }).find((payment) => payment.reference === reference);
   }
 
-  /** Finds a payment by either id, as a person typed it. Older rows hold no reference: it is searched for in the whole store last. */
+  /**
+   * Finds a payment by our id or the provider's, as typed by a user. Older ledger rows lack the provider's
+   * id, so the last resort is a scan of the store.
+   */
   search(text: string): Payment | undefined {
     const found = this.find(text.toUpperCase() as PaymentId) ?? this.findByReference(text);
     return (
@@ -99,7 +102,9 @@ export class PaymentRecords {
     );
   }
 
-  /** Yields the credited payments between two prefixes of ids, a page at a time, newest first. */
+  /**
+   * Yields the credited payments whose ids lie between `from` and `before`, one page at a time, newest first.
+   */
   *credited(from: string, before: string): Generator<readonly Payment[]> {
     for (let end: string | undefined = before; end !== undefined; ) {
       const ids: readonly PaymentId[] = this.#parts.books.paymentIds({
@@ -119,14 +124,18 @@ export class PaymentRecords {
     );
   }
 
-  /** An older row names its provider as its reason, until that is deleted. The contract is known if only one fits. */
+  /**
+   * Infers the contract of an older row from its reason, which names the provider until it is erased. This
+   * works only if exactly one contract matches.
+   */
   #inferContract(id: PaymentId): ContractName {
     const { accounting, books } = this.#parts;
-    const reason = books.findCommand(creditOf(id)).find(isMoneyRow)?.reason;
+    const reason = books.findCommand(paymentCreditCommandId(id)).find(isMoneyRow)?.reason;
     const [only, other] = accounting
       .query({ name: "payment-contracts" })
       .filter(
-        ({ provider, mode }) => mode === "live" && (!reason || providerNamed(provider)?.title === reason),
+        ({ provider, mode }) =>
+          mode === "live" && (!reason || findPaymentProvider(provider)?.title === reason),
       );
     return only && !other ? only.name : noContract;
   }

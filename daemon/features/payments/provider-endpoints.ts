@@ -3,32 +3,39 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ContractName } from "../../domain/ids.ts";
 import type { PaymentsContext } from "./service.ts";
 
-/** Says whether a request comes from a provider, or from its page: those that pages of others may send. */
-export const bringsPayment = ({ method, url }: Pick<FastifyRequest, "method" | "url">): boolean =>
+/**
+ * Says whether a request is a provider's notification or a return from its page. Both may be posted
+ * cross-site.
+ */
+export const isPaymentCallback = ({ method, url }: Pick<FastifyRequest, "method" | "url">): boolean =>
   method === "POST" && /^\/payments\/[\w.-]+\/(notification|return)(\?|$)/.test(url);
 
-/** A notification holds one payment. */
-const longestNotification = 256 * 1024;
+/** Size limit of a notification, which describes a single payment. */
+const maxNotificationBytes = 256 * 1024;
 
 type ContractRequest = FastifyRequest<{ Params: { contract: ContractName } }>;
 
-/** Addresses for providers, and for browsers that return from them, outside the contract: no other program has a use for them. */
-export function addPayments(app: FastifyInstance, deps: PaymentsContext): void {
+/**
+ * Adds the endpoints for providers' notifications and returning browsers. They are not in the API contract,
+ * since no other client uses them.
+ */
+export function addPaymentCallbacks(app: FastifyInstance, context: PaymentsContext): void {
   app.register(async (scope) => {
     scope.removeAllContentTypeParsers();
-    // Signatures cover the text as it came.
+    // Keep the body as raw text, because the signature covers it exactly as sent.
     scope.addContentTypeParser(
       "*",
-      { parseAs: "string", bodyLimit: longestNotification },
+      { parseAs: "string", bodyLimit: maxNotificationBytes },
       async (_request: unknown, body: string | Buffer) => String(body),
     );
     for (const method of ["GET", "POST"]) {
       scope.route({
         method,
         url: "/payments/:contract/notification",
-        handler: (request, reply) => hear(deps, request as ContractRequest, reply),
+        handler: (request, reply) => handleNotification(context, request as ContractRequest, reply),
       });
-      // The browser's return proves nothing: the page asks.
+      // A returning browser proves no payment, so only redirect it; the account page then has the provider
+      // queried.
       scope.route({
         method,
         url: "/payments/:contract/return",
@@ -39,19 +46,19 @@ export function addPayments(app: FastifyInstance, deps: PaymentsContext): void {
   });
 }
 
-async function hear(
+async function handleNotification(
   { payments }: PaymentsContext,
   request: ContractRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
   const signature = request.headers["stripe-signature"];
-  const heard = await payments.receive(request.params.contract, {
+  const outcome = await payments.receive(request.params.contract, {
     query: request.url.split("?").slice(1).join("?"),
     body: typeof request.body === "string" ? request.body : "",
     signature: typeof signature === "string" ? signature : "",
   });
   return reply
-    .code(heard === "heard" ? 200 : heard === "forged" ? 400 : 503)
+    .code(outcome === "heard" ? 200 : outcome === "forged" ? 400 : 503)
     .type("text/plain")
     .send("");
 }

@@ -1,8 +1,8 @@
-// Interface of payment providers: the way to their page, and what they say of a payment. A provider is one file in `providers/` and one line
-// in `registry.ts`.
+// The interface of a payment provider: creating a checkout page and reporting a payment's status. Each
+// provider is one file in `providers/` plus one line in `registry.ts`.
 import type { TrialNoteName } from "../../domain/contract-trial.ts";
-import { type Money, zero } from "../../domain/money.ts";
 import type { PaymentId } from "../../domain/ids.ts";
+import { type Money, zero } from "../../domain/money.ts";
 import type { PaymentMode, PaymentReport } from "../../domain/payment.ts";
 import type { HttpRequest, HttpResponse } from "../../runtime/outgoing/http-client.ts";
 import type { Language } from "../../words/index.ts";
@@ -12,27 +12,27 @@ export interface ContractField {
   readonly name: string;
   readonly label: Readonly<Record<Language, string>>;
   readonly pattern: RegExp;
-  /** Sealed, and never told again. */
+  /** A secret field is stored encrypted and never shown again. */
   readonly secret?: true;
   readonly optional?: true;
-  /** Only these, the first unless another is chosen. */
+  /** The allowed values. The first is the default. */
   readonly options?: readonly {
     readonly value: string;
     readonly label: Readonly<Record<Language, string>>;
   }[];
 }
 
-/** Contract with its secrets opened: all fields by their names. */
-export type Account = Readonly<Record<string, string | undefined>>;
+/** A contract's fields by name, with its secrets decrypted. */
+export type ProviderCredentials = Readonly<Record<string, string | undefined>>;
 
-/** Payment that a person is to make at the provider. */
-export interface PaymentOrder {
+/** The details of a payment that a user is about to make at the provider. */
+export interface CheckoutRequest {
   readonly payment: PaymentId;
   readonly amount: Money;
   readonly currency: string;
-  /** Text beside the amount. */
+  /** The description shown next to the amount. */
   readonly purpose: string;
-  /** Mail address of who pays, where it is known. */
+  /** The payer's email address, if known. */
   readonly email?: string;
   readonly language: Language;
   /** Address to which the browser returns. */
@@ -50,20 +50,20 @@ export interface PaymentPage {
   readonly reference: string;
 }
 
-export interface BegunPayment {
+export interface StartedPayment {
   readonly id: PaymentId;
   readonly reference: string;
 }
 
-/** One thing that a contract's trial proved, could not prove, or found wrong. */
+/** One thing that a contract test verified, could not verify, or found wrong. */
 export interface TrialNote {
   readonly name: TrialNoteName;
   readonly detail?: string;
 }
 
-/** Request with which a provider tells of a payment, as it came. */
-export interface Notification {
-  /** Without its question mark. */
+/** A provider's raw notification request. */
+export interface PaymentNotification {
+  /** The query string, without the question mark. */
   readonly query: string;
   readonly body: string;
   /** Header with the signature, where the provider sends one. */
@@ -71,12 +71,10 @@ export interface Notification {
 }
 
 /**
- * - `report`: signed, and to be believed.
- * - `reference`: a payment to ask for, by the provider's id or ours, since nothing is signed.
- * - `subject`: signed, and only a part of the story, such as one refund or dispute: `fetchSubject` gets the whole.
- * - `unreadable`: signed, and not understood; says what.
- * - `nothing`: signed, and of no interest.
- * - `forged`: not from the provider.
+ * The result of parsing a notification. `report` is a signed, trusted status. `reference` is an unsigned
+ * payment id (the provider's or ours) whose status must be fetched. `subject` is a signed partial event, such
+ * as a refund or dispute, to pass to `fetchSubject`. `unreadable` says which part of a signed message was not
+ * understood. "nothing" is signed but irrelevant, and "forged" is not from the provider.
  */
 export type NotificationResult =
   | { readonly report: PaymentReport }
@@ -88,50 +86,84 @@ export type NotificationResult =
 
 export interface ProviderTools {
   readonly http: (address: string, request: HttpRequest) => Promise<Pick<HttpResponse, "status" | "text">>;
-  /** ms since 1970. */
+  /** The current time in ms since 1970. */
   readonly now: () => number;
 }
 
 export interface PaymentProvider {
-  /** Name as people know it. */
+  /** The provider's display name. */
   readonly title: string;
   readonly fields: readonly ContractField[];
-  /** Least amount that it takes. */
+  /** The minimum amount that the provider accepts. */
   readonly minAmount: (currency: string) => Money;
   /** Amounts have to be multiples of this. */
   readonly step: (currency: string, mode: PaymentMode) => Money;
-  /** Currencies; absent: any. */
+  /** The supported currencies. If absent, all are supported. */
   readonly currencies?: readonly string[];
-  /** Time for which its page can be used. */
+  /** How long a checkout page stays valid. */
   readonly openMs: number;
-  /** Says how its notifications are proven. */
+  /**
+   * How notifications are verified: by their signature, or by fetching the status from the provider
+   * ("question").
+   */
   readonly proof: "signature" | "question";
-  /** Says that the address for notifications has to be entered at the provider. */
+  /** True if the notification URL must be registered in the provider's dashboard. */
   readonly registersAddress: boolean;
-  readonly modeOf: (account: Account) => PaymentMode;
-  /** Throws `ProviderRefused` with the provider's words, or a network's error. So do the others. */
-  createCheckout(tools: ProviderTools, account: Account, order: PaymentOrder): Promise<PaymentPage>;
-  fetchStatus(tools: ProviderTools, account: Account, payment: BegunPayment): Promise<PaymentReport>;
-  /** Checks the signature with the secret of this door, whatever the message says of itself. */
-  hear(tools: Pick<ProviderTools, "now">, account: Account, notification: Notification): NotificationResult;
-  /** Fetches the current report of the payment that a notification's `subject` belongs to. undefined: another program's payment. */
-  fetchSubject?(tools: ProviderTools, account: Account, subject: string): Promise<PaymentReport | undefined>;
-  /** Asks for something that only this contract may: its name there, or any text that shows it. */
-  test(tools: ProviderTools, account: Account): Promise<string>;
-  /** Ends a page that nobody has paid. Absent: the provider has no way to. */
-  cancel?(tools: ProviderTools, account: Account, payment: BegunPayment): Promise<void>;
-  /** Checks the settings at the provider that can be read. `address`: of notifications, where the boxes have a public one. */
+  readonly modeOf: (credentials: ProviderCredentials) => PaymentMode;
+  /**
+   * Creates a checkout page. Like the other calls, it throws `ProviderRefused` with the provider's message,
+   * or a network error.
+   */
+  createCheckout(
+    tools: ProviderTools,
+    credentials: ProviderCredentials,
+    checkout: CheckoutRequest,
+  ): Promise<PaymentPage>;
+  fetchStatus(
+    tools: ProviderTools,
+    credentials: ProviderCredentials,
+    payment: StartedPayment,
+  ): Promise<PaymentReport>;
+  /**
+   * Verifies and parses a notification, always with this contract's secret, whatever the message claims about
+   * itself.
+   */
+  hear(
+    tools: Pick<ProviderTools, "now">,
+    credentials: ProviderCredentials,
+    notification: PaymentNotification,
+  ): NotificationResult;
+  /**
+   * Fetches the current report of the payment that a notification's `subject` belongs to. Returns undefined
+   * for a payment created by other software.
+   */
+  fetchSubject?(
+    tools: ProviderTools,
+    credentials: ProviderCredentials,
+    subject: string,
+  ): Promise<PaymentReport | undefined>;
+  /**
+   * Makes an authenticated request to check the credentials, and returns the merchant's name or another
+   * identifying text.
+   */
+  test(tools: ProviderTools, credentials: ProviderCredentials): Promise<string>;
+  /** Cancels an unpaid checkout. Absent if the provider does not support that. */
+  cancel?(tools: ProviderTools, credentials: ProviderCredentials, payment: StartedPayment): Promise<void>;
+  /**
+   * Checks whichever settings can be read from the provider. `address` is the notification URL, if the boxes
+   * have a public one.
+   */
   checkSetup(
     tools: ProviderTools,
-    account: Account,
+    credentials: ProviderCredentials,
     address: string | undefined,
   ): Promise<readonly TrialNote[]>;
 }
 
-/** The provider answered, and does not do it. */
+/** Thrown when the provider responds but rejects the request. */
 export class ProviderRefused extends Error {
   override readonly name = "ProviderRefused";
-  /** The provider's own code; empty where it gave none. */
+  /** The provider's error code, or "" if it gave none. */
   readonly code: string;
 
   constructor(message: string, code = "") {
@@ -140,39 +172,47 @@ export class ProviderRefused extends Error {
   }
 }
 
-/** The provider's answer is not understood: the payment stays as it is, and the contract shows the message. */
-export class UnreadableAnswer extends ProviderRefused {
+/**
+ * Thrown when a provider's response is not understood. The payment is left unchanged, and the message is
+ * shown on the contract.
+ */
+export class UnreadableResponse extends ProviderRefused {
   readonly what: string;
 
-  /** `value`: what stood in the field; absent where `field` says it all. */
+  /** `value` is the field's unexpected content. Omit it if `field` already describes the problem. */
   constructor(field: string, value?: unknown) {
-    const what = value === undefined ? field : `${field} ${JSON.stringify(value).slice(0, 80)}`;
-    super(`answer not understood: ${what}`);
-    this.what = what;
+    const description = value === undefined ? field : `${field} ${JSON.stringify(value).slice(0, 80)}`;
+    super(`answer not understood: ${description}`);
+    this.what = description;
   }
 }
 
-/** Looks up a provider's word. Throws `UnreadableAnswer` for one that is not in the table: no word has a meaning by default. */
-export function meaningOf<T>(field: string, word: unknown, table: Readonly<Record<string, T>>): T {
+/**
+ * Maps a provider's status value through a table. Throws `UnreadableResponse` for an unknown value instead of
+ * guessing a default.
+ */
+export function lookUpProviderValue<T>(field: string, word: unknown, table: Readonly<Record<string, T>>): T {
   const meaning = typeof word === "string" && Object.hasOwn(table, word) ? table[word] : undefined;
-  if (meaning === undefined) throw new UnreadableAnswer(field, word);
+  if (meaning === undefined) throw new UnreadableResponse(field, word);
   return meaning;
 }
 
-/** Reads a notification whose signature holds, and names what is not understood. */
-export function readSigned(read: () => NotificationResult): NotificationResult {
+/**
+ * Runs the parser of a verified notification, turning an `UnreadableResponse` into an `unreadable` result.
+ */
+export function parseSignedNotification(read: () => NotificationResult): NotificationResult {
   try {
     return read();
   } catch (error) {
-    if (error instanceof UnreadableAnswer) return { unreadable: error.what };
+    if (error instanceof UnreadableResponse) return { unreadable: error.what };
     throw error;
   }
 }
 
 /** Says whether an HTTP status means "try again later" rather than a refusal. */
-export const isProviderAway = (status: number): boolean => status === 429 || status >= 500;
+export const isRetryableStatus = (status: number): boolean => status === 429 || status >= 500;
 
-/** Report of a payment of which the provider has no transaction. */
+/** Builds the report of a payment for which the provider has no transaction yet. */
 export const reportWithoutMoney = (payment: string, mode: PaymentMode): PaymentReport => ({
   payment,
   state: "open",

@@ -1,4 +1,4 @@
-// All payment providers, by the name that contracts have for them.
+// All payment providers, keyed by the name stored in contracts.
 import type { PaymentProvider } from "./provider.ts";
 import { payfip } from "./providers/payfip.ts";
 import { payzen } from "./providers/payzen.ts";
@@ -11,5 +11,5 @@ export const paymentProviders: Readonly<Record<string, PaymentProvider>> = {
 };
 
 /** Finds a payment provider by the name in a contract. */
-export const providerNamed = (name: string): PaymentProvider | undefined =>
+export const findPaymentProvider = (name: string): PaymentProvider | undefined =>
   Object.hasOwn(paymentProviders, name) ? paymentProviders[name] : undefined;

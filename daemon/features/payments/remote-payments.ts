@@ -1,34 +1,43 @@
-// Lets a voter speak to payment providers for a box that does not vote: only voters have the secrets of contracts.
+// Lets a voter call payment providers on behalf of an observer, because only voters have the providers'
+// credentials.
 import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
 import { refuse } from "../../domain/refusal.ts";
-import type { ActThere, OnlinePayments, PaymentAct, PaymentActs } from "./online-payments.ts";
+import type { CallVoter, OnlinePayments, PaymentOperation, PaymentOperations } from "./online-payments.ts";
 
 const path = "payments";
-/** A provider answers within ten seconds. */
-const lookMs = 25_000;
+/** Leaves room for the provider, which answers within ten seconds. */
+const requestTimeoutMs = 25_000;
 
-const acts: readonly PaymentAct[] = ["begin", "hear", "await", "ask", "test"];
+const paymentOperations: readonly PaymentOperation[] = ["begin", "hear", "await", "ask", "test"];
 
 interface RemoteAct {
-  readonly act: PaymentAct;
-  readonly given: PaymentActs[PaymentAct][0];
+  readonly act: PaymentOperation;
+  readonly given: PaymentOperations[PaymentOperation][0];
 }
 
-/** Serves the requests of observers that need a payment provider. An act that this version does not know is refused. */
+/**
+ * Serves observers' requests to payment providers. An operation that this version does not know is refused.
+ */
 export function servePayments(peers: CallServer, payments: Pick<OnlinePayments, "actHere">): void {
   peers.serve(path, async ({ body }) => {
-    const { act, given } = await readJson<RemoteAct>(body);
-    if (!acts.includes(act)) return { body: refuse("upgrade-under-way") };
-    return { body: { answer: await payments.actHere(act, given) } };
+    const { act, given: input } = await readJson<RemoteAct>(body);
+    if (!paymentOperations.includes(act)) return { body: refuse("upgrade-under-way") };
+    return { body: { answer: await payments.actHere(act, input) } };
   });
 }
 
-/** Asks one voter after the other. Acts may be repeated: a payment is credited once. */
-export const paymentsThrough =
-  (voters: Voters): ActThere =>
-  async <N extends PaymentAct>(act: N, given: PaymentActs[N][0]): Promise<PaymentActs[N][1] | undefined> => {
-    const request = { body: { act, given }, timeoutMs: lookMs };
-    for await (const { answer } of callVoters<{ answer?: PaymentActs[N][1] }>(voters, path, request))
+/**
+ * Forwards a payment operation to each voter in turn until one answers. Retrying is safe because a payment is
+ * credited only once.
+ */
+export const forwardPaymentsToVoters =
+  (voters: Voters): CallVoter =>
+  async <N extends PaymentOperation>(
+    act: N,
+    input: PaymentOperations[N][0],
+  ): Promise<PaymentOperations[N][1] | undefined> => {
+    const request = { body: { act, given: input }, timeoutMs: requestTimeoutMs };
+    for await (const { answer } of callVoters<{ answer?: PaymentOperations[N][1] }>(voters, path, request))
       if (answer !== undefined) return answer;
     return undefined;
   };

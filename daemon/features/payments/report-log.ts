@@ -1,18 +1,18 @@
-// Log of what providers reported to this box. A restore replaces the ledger and leaves this log, from which lost payments are booked again.
-// It holds ids and amounts, no names.
+// A log of what payment providers reported to this box. It survives a restore, so that lost payments can be
+// booked again. It holds ids and amounts but no names.
 import type { ContractName } from "../../domain/ids.ts";
-import { type Payment, type PaymentReport, reviewedForMs } from "../../domain/payment.ts";
+import { type Payment, type PaymentReport, reversalWindowMs } from "../../domain/payment.ts";
 import type { NewPaymentFinding } from "../../domain/payment-finding.ts";
 import { type Clock, dateOf } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { type Folder, folderOf, type FolderParts } from "./folder.ts";
+import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
 
-/** A report with the payment that it was booked for, if that was known; or a finding that came of no report. */
+/** A log entry: either a report with its payment (if known), or a finding for which there was no report. */
 export type LoggedReport =
   | { readonly contract: ContractName; readonly report: PaymentReport; readonly payment?: Payment }
   | { readonly contract: ContractName; readonly finding: NewPaymentFinding };
 
-/** Ends the entries of a finding whose cause has gone. */
+/** Cancels the earlier entries of a finding that has been resolved. */
 interface Withdrawal {
   readonly withdrawn: string;
 }
@@ -24,18 +24,18 @@ interface LogParts extends FolderParts {
 
 const fileOfDay = (at: number): string => `${dateOf(at).toISOString().slice(0, 10)}.jsonl`;
 
-export class ReportLog {
+export class PaymentReportLog {
   readonly #parts: LogParts;
-  readonly #folder: Folder;
+  readonly #folder: DurableFolder;
 
   constructor(parts: LogParts) {
     this.#parts = parts;
-    this.#folder = folderOf(parts);
+    this.#folder = openDurableFolder(parts);
   }
 
   /** Resolves once the entry is durable. */
   async append(entry: LoggedReport | Withdrawal): Promise<void> {
-    // The leading break ends a line that a loss of power has cut short.
+    // The leading newline terminates a previous line that a power cut may have truncated.
     await this.#folder.append(fileOfDay(this.#parts.clock.now()), `\n${JSON.stringify(entry)}`);
   }
 
@@ -52,7 +52,7 @@ export class ReportLog {
 
   async *#lines(): AsyncGenerator<LoggedReport | Withdrawal> {
     const { log } = this.#parts;
-    for (const name of await this.#days())
+    for (const name of await this.#listDailyFiles())
       for (const line of (await this.#folder.read(name)).split("\n")) {
         const entry = line === "" ? undefined : parseLine(line);
         if (entry) yield entry;
@@ -60,14 +60,14 @@ export class ReportLog {
       }
   }
 
-  /** Deletes the days that no backup is old enough to need. */
+  /** Deletes daily files older than any backup that could still be restored. */
   async trim(): Promise<void> {
     const { clock } = this.#parts;
-    const oldest = fileOfDay(clock.now() - reviewedForMs);
-    for (const name of await this.#days()) if (name < oldest) await this.#folder.remove(name);
+    const oldest = fileOfDay(clock.now() - reversalWindowMs);
+    for (const name of await this.#listDailyFiles()) if (name < oldest) await this.#folder.remove(name);
   }
 
-  /** Reads a small note that is kept beside the log. undefined: there is none, or it is damaged. */
+  /** Reads a small JSON note stored next to the log. Returns undefined if it is missing or damaged. */
   async readNote<T>(name: string): Promise<T | undefined> {
     return parseLine<T>(await this.#folder.read(`${name}.json`).catch(() => ""));
   }
@@ -76,7 +76,7 @@ export class ReportLog {
     await this.#folder.replace(`${name}.json`, JSON.stringify(note));
   }
 
-  async #days(): Promise<readonly string[]> {
+  async #listDailyFiles(): Promise<readonly string[]> {
     return (await this.#folder.names()).filter((name) => name.endsWith(".jsonl"));
   }
 }

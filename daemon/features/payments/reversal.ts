@@ -1,6 +1,6 @@
 // Takes back the credit of a payment whose refund or chargeback an operator enters by hand.
 import type { Core } from "../../core.ts";
-import { reversalOf } from "../../domain/ids.ts";
+import { reversalCommandId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
 import type { Payment } from "../../domain/payment.ts";
@@ -8,16 +8,17 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /** `total` includes earlier reversals, so entering the same total again changes nothing. */
 export async function reversePayment(
-  deps: Core,
+  core: Core,
   payment: Payment,
   { total, reason }: { readonly total: Money; readonly reason: string },
   by: Actor,
 ): Promise<{ readonly balance: number } | Refusal> {
   const { id, user, state, reversed = 0, reinstatements } = payment;
   if (state !== "paid") return refuse("no-such-thing", { kind: "payment", name: id });
-  if (total <= reversed) return { balance: deps.accounting.query({ name: "user-credit", user })?.balance ?? 0 };
-  const act = reversalOf(id, total, reinstatements);
-  return deps.accounting.execute({
+  if (total <= reversed)
+    return { balance: core.accounting.query({ name: "user-credit", user })?.balance ?? 0 };
+  const act = reversalCommandId(id, total, reinstatements);
+  return core.accounting.execute({
     name: "reverse-payment",
     by,
     id: act,

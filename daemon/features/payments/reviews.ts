@@ -1,46 +1,56 @@
-// Asks providers, for 13 months after a payment, whether they took money back: a box that the internet cannot reach hears no notification.
+// Polls providers for refunds and chargebacks for 13 months after each payment, because a box that is not
+// reachable from the internet gets no notifications.
 import { type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
-import { type Payment, reviewedForMs } from "../../domain/payment.ts";
+import { type Payment, reversalWindowMs } from "../../domain/payment.ts";
+import { dayMs, weekMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
 import type { PaymentRecords } from "./payment-records.ts";
-import type { ReportLog } from "./report-log.ts";
-import { dayMs, weekMs } from "../../domain/time-units.ts";
+import type { PaymentReportLog } from "./report-log.ts";
 
 interface ReviewParts {
   readonly records: PaymentRecords;
   readonly bookkeeper: Pick<Bookkeeper, "refreshPayment">;
-  readonly reportLog: Pick<ReportLog, "readNote" | "writeNote">;
-  /** Says whether a payment's provider can tell of reversals. */
+  readonly reportLog: Pick<PaymentReportLog, "readNote" | "writeNote">;
+  /** Says whether a payment's provider can report reversals. */
   readonly isReviewable: (payment: Payment) => boolean;
   readonly isStopped: () => boolean;
   readonly clock: Pick<Clock, "now">;
 }
 
-/** Kept on disk, so that days on which the box was off are made up for. */
+/** Saved to disk, so that checks missed while the box was off are made up later. */
 interface ReviewProgress {
-  /** Time up to which all questions that were due have been asked, ms since 1970. */
+  /** All checks due up to this time (ms since 1970) have been made. */
   readonly until: number;
-  /** Payments for which no answer was recorded. */
+  /** Payments whose check failed and is to be retried. */
   readonly again: readonly PaymentId[];
 }
 
 const weeklyForMs = 27 * weekMs;
-/** Questions under way at once. */
-const atOnce = 8;
-/** Payments that are asked for again within the hour; the others wait for their next turn. */
-const maxAgain = 1_000;
+/** The most concurrent status requests. */
+const maxConcurrentRequests = 8;
+/** The most failed checks to retry in the next hourly run. The rest wait for their next scheduled check. */
+const maxRetries = 1_000;
 
-/** Ages at which a payment is asked for, highest first: a day, then every week for half a year, then every four weeks. */
+/**
+ * The ages at which a payment is checked, in descending order: after a day, then weekly for half a year, then
+ * every four weeks.
+ */
 const reviewAges: readonly number[] = Array.from(
-  { length: Math.ceil(reviewedForMs / weekMs) },
+  { length: Math.ceil(reversalWindowMs / weekMs) },
   (_, week) => dayMs + week * weekMs,
 )
   .filter((age, week) => age < weeklyForMs || week % 4 === 1)
   .toReversed();
 
-/** Returns the spans of beginnings whose payments have reached one of these ages between two times. Spans that overlap are joined. */
-export function dueSpans(since: number, now: number): readonly (readonly [from: number, before: number])[] {
+/**
+ * Returns the ranges of start times of the payments that reached a review age between `since` and `now`.
+ * Overlapping ranges are merged.
+ */
+export function dueReviewRanges(
+  since: number,
+  now: number,
+): readonly (readonly [from: number, before: number])[] {
   const spans: [number, number][] = [];
   for (const age of reviewAges) {
     const last = spans.at(-1);
@@ -50,38 +60,41 @@ export function dueSpans(since: number, now: number): readonly (readonly [from: 
   return spans;
 }
 
-/** Asks for each credited payment whose turn has come since the last review. */
+/** Checks each credited payment that has become due since the last review. */
 export async function reviewPayments(parts: ReviewParts): Promise<void> {
   const { records, reportLog, clock, isStopped } = parts;
   const now = clock.now();
   const before = await reportLog.readNote<ReviewProgress>("review");
   const since = before && before.until <= now ? before.until : now - weekMs;
-  const earlier = new Set(before?.again);
-  const again = await askEach(
+  const retried = new Set(before?.again);
+  const retryIds = await checkPayments(
     parts,
-    [...earlier].flatMap((id) => records.find(id) ?? []).filter(({ at }) => now - at < reviewedForMs),
+    [...retried].flatMap((id) => records.find(id) ?? []).filter(({ at }) => now - at < reversalWindowMs),
   );
-  for (const [from, to] of dueSpans(since, now))
+  for (const [from, to] of dueReviewRanges(since, now))
     for (const page of records.credited(paymentPrefixAt(from), paymentPrefixAt(to))) {
-      const due = page.filter(({ id }) => !earlier.has(id));
-      again.push(...(await askEach(parts, due)));
+      const due = page.filter(({ id }) => !retried.has(id));
+      retryIds.push(...(await checkPayments(parts, due)));
       if (isStopped()) return;
     }
-  await reportLog.writeNote("review", { until: now, again: again.slice(-maxAgain) } satisfies ReviewProgress);
+  await reportLog.writeNote("review", {
+    until: now,
+    again: retryIds.slice(-maxRetries),
+  } satisfies ReviewProgress);
 }
 
-/** Returns the payments for which no answer was recorded, and might be in an hour. */
-async function askEach(
+/** Checks the payments and returns the ids of those that failed and are worth retrying. */
+async function checkPayments(
   { bookkeeper, isReviewable, isStopped }: ReviewParts,
   payments: readonly Payment[],
 ): Promise<PaymentId[]> {
   const due = payments.filter(isReviewable);
   const failed: PaymentId[] = [];
-  for (let i = 0; i < due.length && !isStopped(); i += atOnce)
+  for (let i = 0; i < due.length && !isStopped(); i += maxConcurrentRequests)
     await Promise.all(
-      due.slice(i, i + atOnce).map(async (payment) => {
-        const refused = await bookkeeper.refreshPayment(payment);
-        if (refused && refused.refused !== "payment-refused") failed.push(payment.id);
+      due.slice(i, i + maxConcurrentRequests).map(async (payment) => {
+        const refusal = await bookkeeper.refreshPayment(payment);
+        if (refusal && refusal.refused !== "payment-refused") failed.push(payment.id);
       }),
     );
   return failed;

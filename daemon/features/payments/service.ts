@@ -1,7 +1,8 @@
 // What the handlers of payments on the web need besides the core.
+
+import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";
 import type { OnlinePayments } from "./online-payments.ts";
-import type { Core } from "../../core.ts";
 
 export interface PaymentsService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly payments: Pick<OnlinePayments, "offers" | "failure" | "act" | "receive" | "records" | "backlog">;

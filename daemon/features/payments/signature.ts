@@ -1,10 +1,10 @@
-// HMACs of notifications, compared in constant time.
+// Verifies the HMAC signatures of payment notifications in constant time.
 import { createHmac, timingSafeEqual } from "node:crypto";
 
-/** Says whether `given` is the HMAC-SHA256 of `text` in hexadecimal. An empty key signs nothing. */
-export function isSigned(text: string, key: string, given: string): boolean {
+/** Says whether `signature` is the hex HMAC-SHA256 of `text`. Always false for an empty key. */
+export function isValidHmac(text: string, key: string, signature: string): boolean {
   if (key === "") return false;
-  const wanted = createHmac("sha256", key).update(text).digest();
-  const got = /^[\da-f]{64}$/i.test(given) ? Buffer.from(given, "hex") : Buffer.alloc(0);
-  return got.length === wanted.length && timingSafeEqual(wanted, got);
+  const expected = createHmac("sha256", key).update(text).digest();
+  const actual = /^[\da-f]{64}$/i.test(signature) ? Buffer.from(signature, "hex") : Buffer.alloc(0);
+  return actual.length === expected.length && timingSafeEqual(expected, actual);
 }

@@ -1,10 +1,16 @@
-// Reads a provider's statement by its heads. Each line is known by our id of the payment, which every provider repeats. Heads and words
-// follow Stripe's export of payments, Lyra's "Description of reporting" and PayFiP's names of fields. Pure.
+// Parses a payment provider's statement by its column headers, matching rows by our payment id, which every
+// provider includes. Headers and values follow Stripe's payments export, Lyra's "Description of reporting"
+// and PayFiP's field names. Pure.
 import { defined } from "../../domain/defined.ts";
 import { type Money, money } from "../../domain/money.ts";
-import { amountHead, listedAmount, plainHead, withoutCurrency } from "../../runtime/sheets/cells.ts";
+import {
+  normalizeAmountHeader,
+  normalizeHeader,
+  parseAmountCell,
+  withoutCurrency,
+} from "../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
-import { type RefusedCell, shortened } from "../../runtime/sheets/table.ts";
+import { type RefusedCell, truncateCell } from "../../runtime/sheets/table.ts";
 import { minorUnit } from "./amounts.ts";
 import { payzenCurrencies, payzenDecimals } from "./providers/payzen-reports.ts";
 import type { StatementLine } from "./statement.ts";
@@ -12,11 +18,11 @@ import type { StatementLine } from "./statement.ts";
 type StatementProblem = "bad-credit" | "bad-state" | "currency" | "extra-cells";
 
 export interface StatementFile {
-  /** One for each payment that was paid. */
+  /** One line per paid payment. */
   readonly lines: readonly StatementLine[];
-  /** Rows of our payments that are not understood; their lines have no amount. */
+  /** Rows for our payments that could not be parsed. Their lines have no amount. */
   readonly refused: readonly RefusedCell<StatementProblem>[];
-  /** Rows with an amount that name no payment of ours. */
+  /** How many rows have an amount but none of our payment ids. */
   readonly others: number;
   /** The amounts were read as cents. */
   readonly inCents: boolean;
@@ -24,12 +30,12 @@ export interface StatementFile {
 
 export interface StatementContext {
   readonly currency: string;
-  /** Amount of a payment here. */
+  /** Returns the amount that we have recorded for a payment. */
   readonly amountHere: (payment: string) => Money | undefined;
 }
 
-const ourId = /QN[\dA-F]{26}/;
-/** The clearest first. Fees, net and converted amounts are none. */
+const paymentIdPattern = /QN[\dA-F]{26}/;
+/** Patterns for the amount column, most specific first. Fee, net and converted amounts are excluded. */
 const amountHeads = [
   /^(amount|montant)(in|en)?(cents|centimes)?$/,
   /^(gross|brut|(gross|transaction|operation|origin)amount)$/,
@@ -44,12 +50,12 @@ const directionHead =
   /^(type|operationtype|operationdirection|operationname|typedoperation|reportingcategory)$/;
 const currencyHead = /^(currency|currencycode|operationcurrency|devise)$/;
 
-const paid =
+const paidStatuses =
   /^(p|v|ok|paid|succeeded|success|successful|completed?|captured|tocapture|authori[sz]ed|accepted|available|(partially)?refunded|partialrefund|disputed|payee?|reussie?|acceptee?|remisee?|presentee?|enattentederemise|autorisee?|remboursee?)$/;
-const unpaid =
+const unpaidStatuses =
   /^([arz]$|fail|refus|declin|block|cancel|annul|echou|echec|expir|abandon|unpaid|incomplete|requires|uncaptured|pending|processing|waiting|enattente|impaye|nonpaye|capturefailed)/;
-const moneyBack = /^(ct|credit|refund|remboursement|dispute|chargeback)$/;
-/** Lyra writes currencies by their numbers of ISO 4217. */
+const reversalTypes = /^(ct|credit|refund|remboursement|dispute|chargeback)$/;
+/** Lyra's exports give currencies as ISO 4217 numeric codes. */
 const currencyNumbers: Readonly<Record<string, string>> = {
   EUR: "978",
   CHF: "756",
@@ -59,10 +65,10 @@ const currencyNumbers: Readonly<Record<string, string>> = {
   XPF: "953",
 };
 
-/** Payments that are looked up to tell the unit of a file. */
+/** How many payments are compared to decide whether a file's amounts are in cents. */
 const maxSample = 200;
 
-/** Places of the columns; -1: there is none. */
+/** The index of each column, or -1 if it is missing. */
 interface StatementLayout {
   readonly width: number;
   readonly amount: number;
@@ -72,44 +78,48 @@ interface StatementLayout {
   readonly currency: number;
 }
 
-/** undefined: the file is no such statement. */
+/** Parses a statement. Returns undefined if no header row is found. */
 export function readStatement(
-  all: readonly SheetRow[],
+  sheetRows: readonly SheetRow[],
   context: StatementContext,
 ): StatementFile | undefined {
   const { currency } = context;
-  const firstPayment = all.findIndex((row) => paymentIn(row) !== undefined);
-  const above = all.slice(0, firstPayment < 0 ? 50 : firstPayment);
-  const headAt = above.findLastIndex(({ cells }) => isHead(cells, currency));
-  const heads = all[headAt]?.cells;
+  const firstPayment = sheetRows.findIndex((row) => findPaymentId(row) !== undefined);
+  const above = sheetRows.slice(0, firstPayment < 0 ? 50 : firstPayment);
+  const headAt = above.findLastIndex(({ cells }) => isHeaderRow(cells, currency));
+  const heads = sheetRows[headAt]?.cells;
   if (!heads) return undefined;
   const layout = layoutOf(heads, currency);
-  const rows = all
+  const rows = sheetRows
     .slice(headAt + 1)
-    .filter(({ cells }) => cells[layout.amount] || cells.some((cell) => ourId.test(cell)));
-  const ours = rows.filter((row) => paymentIn(row) !== undefined);
+    .filter(({ cells }) => cells[layout.amount] || cells.some((cell) => paymentIdPattern.test(cell)));
+  const ours = rows.filter((row) => findPaymentId(row) !== undefined);
   const inCents = isInCents(ours, heads, layout, context);
   const lines = new Map<string, StatementLine>();
   const refused: RefusedCell<StatementProblem>[] = [];
   for (const row of ours) {
-    const payment = paymentIn(row) ?? "";
-    const read = readRow(row, layout, currency, inCents);
-    if (read === "unpaid") continue;
-    if ("why" in read) refused.push(read);
-    lines.set(payment, addRow(lines.get(payment) ?? { payment }, "why" in read ? { isUnclear: true } : read));
+    const payment = findPaymentId(row) ?? "";
+    const parsed = readRow(row, layout, currency, inCents);
+    if (parsed === "unpaid") continue;
+    if ("why" in parsed) refused.push(parsed);
+    lines.set(
+      payment,
+      addRow(lines.get(payment) ?? { payment }, "why" in parsed ? { isUnclear: true } : parsed),
+    );
   }
   return { lines: [...lines.values()], refused, others: rows.length - ours.length, inCents };
 }
 
-const paymentIn = ({ cells }: SheetRow): string | undefined =>
-  cells.map((cell) => ourId.exec(cell)?.[0]).find((id) => id !== undefined);
+const findPaymentId = ({ cells }: SheetRow): string | undefined =>
+  cells.map((cell) => paymentIdPattern.exec(cell)?.[0]).find((id) => id !== undefined);
 
-/** A line such as "Montant total: 35,00" above the heads is none. */
-const isHead = (cells: readonly string[], currency: string): boolean =>
-  layoutOf(cells, currency).amount >= 0 && !cells.some((cell) => listedAmount(cell, currency) !== undefined);
+/** Says whether a row is the header. A summary line such as "Montant total: 35,00" is not. */
+const isHeaderRow = (cells: readonly string[], currency: string): boolean =>
+  layoutOf(cells, currency).amount >= 0 &&
+  !cells.some((cell) => parseAmountCell(cell, currency) !== undefined);
 
 function layoutOf(heads: readonly string[], currency: string): StatementLayout {
-  const names = heads.map((head) => amountHead(head, currency));
+  const names = heads.map((head) => normalizeAmountHeader(head, currency));
   const place = (...forms: readonly RegExp[]): number =>
     forms.map((form) => names.findIndex((name) => form.test(name))).find((found) => found >= 0) ?? -1;
   return {
@@ -123,8 +133,8 @@ function layoutOf(heads: readonly string[], currency: string): StatementLayout {
 }
 
 /**
- * A file has one unit. It is cents only where no amount has decimals, and the heads say so, or else most of the payments here are exactly
- * those amounts in cents.
+ * Decides whether a file's amounts are in cents. They are only if none has decimals, and either the headers
+ * say so or reading them as cents matches more of our payments.
  */
 function isInCents(
   rows: readonly SheetRow[],
@@ -136,15 +146,17 @@ function isInCents(
   const head = heads[layout.amount] ?? "";
   if (amounts.some((cell) => /[.,]\d/.test(cell) || withoutCurrency(cell, currency) !== cell)) return false;
   if (/cent/i.test(head) || heads.includes("ENTETE")) return true;
-  const sample = rows.slice(0, maxSample).map((row) => amountHere(paymentIn(row) ?? ""));
+  const sample = rows.slice(0, maxSample).map((row) => amountHere(findPaymentId(row) ?? ""));
   const matches = (isCents: boolean): number =>
-    sample.filter((here, i) => here !== undefined && amountIn(amounts[i] ?? "", currency, isCents) === here)
-      .length;
+    sample.filter(
+      (recorded, i) =>
+        recorded !== undefined && parseAmount(amounts[i] ?? "", currency, isCents) === recorded,
+    ).length;
   return withoutCurrency(head, currency) === head && matches(true) > matches(false);
 }
 
-function amountIn(cell: string, currency: string, inCents: boolean): Money | undefined {
-  if (!inCents) return listedAmount(cell, currency);
+function parseAmount(cell: string, currency: string, inCents: boolean): Money | undefined {
+  if (!inCents) return parseAmountCell(cell, currency);
   return /^-?\d{1,11}$/.test(cell)
     ? money(Number(cell) * minorUnit(payzenCurrencies.includes(currency) ? payzenDecimals(currency) : 2))
     : undefined;
@@ -158,32 +170,33 @@ function readRow(
   currency: string,
   inCents: boolean,
 ): RowAmounts | RefusedCell<StatementProblem> | "unpaid" {
-  const refuse = (why: StatementProblem, what: string): RefusedCell<StatementProblem> => ({
+  const refuse = (problem: StatementProblem, cellText: string): RefusedCell<StatementProblem> => ({
     row,
-    why,
-    what: shortened(what),
+    why: problem,
+    what: truncateCell(cellText),
   });
   const cell = (place: number): string => cells[place] ?? "";
   const extra = cells.slice(layout.width).find((each) => each !== "");
   if (extra !== undefined) return refuse("extra-cells", extra);
-  const state = plainHead(cell(layout.state));
-  if (layout.state >= 0 && !paid.test(state))
-    return unpaid.test(state) ? "unpaid" : refuse("bad-state", cell(layout.state));
-  const named = cell(layout.currency);
-  if (withoutCurrency(named, currency) !== "" && named !== currencyNumbers[currency])
-    return refuse("currency", named);
-  const amount = amountIn(cell(layout.amount), currency, inCents);
+  const state = normalizeHeader(cell(layout.state));
+  if (layout.state >= 0 && !paidStatuses.test(state))
+    return unpaidStatuses.test(state) ? "unpaid" : refuse("bad-state", cell(layout.state));
+  const currencyCell = cell(layout.currency);
+  if (withoutCurrency(currencyCell, currency) !== "" && currencyCell !== currencyNumbers[currency])
+    return refuse("currency", currencyCell);
+  const amount = parseAmount(cell(layout.amount), currency, inCents);
   if (amount === undefined) return refuse("bad-credit", cell(layout.amount));
-  if (amount < 0 || layout.directions.some((place) => moneyBack.test(plainHead(cell(place)))))
+  if (amount < 0 || layout.directions.some((place) => reversalTypes.test(normalizeHeader(cell(place)))))
     return { refunded: money(Math.abs(amount)) };
   const whole = /^(refunded|remboursee?)$/.test(state) ? amount : money(0);
-  const refunded = cell(layout.refunded) === "" ? whole : amountIn(cell(layout.refunded), currency, inCents);
+  const refunded =
+    cell(layout.refunded) === "" ? whole : parseAmount(cell(layout.refunded), currency, inCents);
   return refunded === undefined
     ? refuse("bad-credit", cell(layout.refunded))
     : { amount, ...(refunded > 0 ? { refunded } : {}) };
 }
 
-/** Rows of one payment add up: a payment that was taken twice has twice its amount. */
+/** Adds a row to its payment's line, so a payment collected twice shows twice its amount. */
 function addRow(line: StatementLine, row: RowAmounts): StatementLine {
   const sum = (a: Money | undefined, b: Money | undefined): Money | undefined =>
     a === undefined || b === undefined ? (a ?? b) : money(a + b);

@@ -13,35 +13,38 @@ export interface StatementDifference {
 
 export interface StatementLine {
   readonly payment: string;
-  /** Absent: the statement has only a refund of it. */
+  /** The amount paid. Absent if the statement lists only a refund for this payment. */
   readonly amount?: Money;
   readonly refunded?: Money;
-  /** A row of it was not understood. */
+  /** Set if one of this payment's rows could not be parsed. */
   readonly isUnclear?: true;
 }
 
 type CreditedPayment = Pick<Payment, "id" | "amount" | "at" | "reversed">;
 
-/** `credited`: of the statement's contract. */
+/**
+ * Lists the differences between a statement and `credited`, the payments credited under the same contract.
+ */
 export function compareStatement(
   lines: readonly StatementLine[],
   credited: readonly CreditedPayment[],
   zone: string,
 ): readonly StatementDifference[] {
-  const here = new Map(credited.map((payment) => [payment.id as string, payment]));
-  const there = new Map(lines.map((line) => [line.payment, line]));
-  // A refund stands in the statement of a later day than its payment.
+  const creditedById = new Map(credited.map((payment) => [payment.id as string, payment]));
+  const linesById = new Map(lines.map((line) => [line.payment, line]));
+  // Work out the days covered from payments only, since a refund can appear in a later statement than its
+  // payment.
   const days = new Set(
-    credited.filter(({ id }) => there.get(id)?.amount !== undefined).map(({ at }) => dateAt(at, zone)),
+    credited.filter(({ id }) => linesById.get(id)?.amount !== undefined).map(({ at }) => dateAt(at, zone)),
   );
-  const found = lines.flatMap((line) => differenceOf(line, here.get(line.payment)) ?? []);
+  const found = lines.flatMap((line) => differenceOf(line, creditedById.get(line.payment)) ?? []);
   const missing = credited
-    .filter(({ id, at }) => !there.has(id) && days.has(dateAt(at, zone)))
+    .filter(({ id, at }) => !linesById.has(id) && days.has(dateAt(at, zone)))
     .map(({ id, amount }): StatementDifference => ({ kind: "not-there", payment: id, here: amount }));
   return [...found, ...missing];
 }
 
-/** Money that went back after the statement was made is no difference. */
+/** Compares one line with our record. A reversal booked after the statement was made is not a difference. */
 function differenceOf(
   line: StatementLine,
   known: CreditedPayment | undefined,

@@ -1,32 +1,32 @@
 // Presents contracts, providers, payments and findings.
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { paymentCreditCommandId, rowId } from "../../domain/ids.ts";
+import type { Payment, PaymentContract } from "../../domain/payment.ts";
+import type { PaymentFinding } from "../../domain/payment-finding.ts";
 import { hasPermission } from "../../domain/permissions.ts";
 import type { User } from "../../domain/user.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
-import type { MyPaymentView, paymentRoutes, PaymentView } from "./routes/payments.ts";
-import type { PaymentFindingView } from "./routes/payment-findings.ts";
-import { defined } from "../../domain/defined.ts";
-import { creditOf, rowId } from "../../domain/ids.ts";
-import type { Payment, PaymentContract } from "../../domain/payment.ts";
-import type { ContractField, PaymentProvider } from "./provider.ts";
-import { providerNamed } from "./registry.ts";
 import type { Language } from "../../words/index.ts";
+import type { ContractField, PaymentProvider } from "./provider.ts";
+import { findPaymentProvider } from "./registry.ts";
 import type { PaymentContractView, PaymentProviderView } from "./routes/contracts.ts";
+import type { PaymentFindingView } from "./routes/payment-findings.ts";
+import type { MyPaymentView, PaymentView, paymentRoutes } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
-import type { PaymentFinding } from "../../domain/payment-finding.ts";
 
-/** Amounts on the buttons where the contract names none. */
-const usualAmounts: readonly number[] = [50_000, 100_000, 200_000];
-const offeredAmounts = (amounts: readonly number[], least: number): number[] =>
-  (amounts.length > 0 ? amounts : usualAmounts).filter((amount) => amount >= least);
+/** Default top-up amounts, for a contract that names none. */
+const defaultAmounts: readonly number[] = [50_000, 100_000, 200_000];
+const offeredAmounts = (amounts: readonly number[], minAmount: number): number[] =>
+  (amounts.length > 0 ? amounts : defaultAmounts).filter((amount) => amount >= minAmount);
 
-export function contractView(
-  deps: PaymentsContext,
+export function toContractView(
+  context: PaymentsContext,
   contract: PaymentContract,
   origin: string | undefined,
 ): PaymentContractView {
   const { name, offered = false, version = 1, fields, amounts, ...rest } = contract;
-  const problem = deps.payments.failure(name);
+  const problem = context.payments.failure(name);
   return {
     ...rest,
     name,
@@ -34,7 +34,7 @@ export function contractView(
     version,
     fields: { ...fields },
     amounts: [...amounts],
-    secrets: Object.keys(deps.accounting.query({ name: "payment-secrets", contract: name })),
+    secrets: Object.keys(context.accounting.query({ name: "payment-secrets", contract: name })),
     ...(origin === undefined
       ? {}
       : {
@@ -45,7 +45,7 @@ export function contractView(
   };
 }
 
-export const providerView = (
+export const toProviderView = (
   { currency }: Core,
   name: string,
   provider: PaymentProvider,
@@ -64,23 +64,27 @@ export const providerView = (
   })),
 });
 
-const briefOf = ({ accounting }: Core, { id, at, amount, state, mode, reversed, contract }: Payment) => ({
+const commonPaymentFields = (
+  { accounting }: Core,
+  { id, at, amount, state, mode, reversed, contract }: Payment,
+) => ({
   id,
   at,
   amount,
   state,
   trial: mode !== "live",
   provider:
-    providerNamed(accounting.query({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
+    findPaymentProvider(accounting.query({ name: "payment-contract", contract })?.provider ?? "")?.title ??
+    contract,
   ...defined({ reversed }),
 });
 
-export function paymentView(deps: Core, payment: Payment): PaymentView {
-  const { accounting } = deps;
+export function toPaymentView(core: Core, payment: Payment): PaymentView {
+  const { accounting } = core;
   const { contract, user: id, reference, doubt, reported } = payment;
   const user = accounting.query({ name: "user", id });
   return {
-    ...briefOf(deps, payment),
+    ...commonPaymentFields(core, payment),
     contract,
     login: user?.login ?? "",
     name: user?.name ?? "",
@@ -88,15 +92,17 @@ export function paymentView(deps: Core, payment: Payment): PaymentView {
   };
 }
 
-export const myPaymentView = (deps: Core, payment: Payment, now: number): MyPaymentView => ({
-  ...briefOf(deps, payment),
+export const toMyPaymentView = (core: Core, payment: Payment, now: number): MyPaymentView => ({
+  ...commonPaymentFields(core, payment),
   ...(payment.state === "open" && payment.page !== undefined && now < payment.until
     ? { page: payment.page }
     : {}),
-  ...(payment.state === "paid" && payment.mode === "live" ? { receipt: rowId(creditOf(payment.id), 0) } : {}),
+  ...(payment.state === "paid" && payment.mode === "live"
+    ? { receipt: rowId(paymentCreditCommandId(payment.id), 0) }
+    : {}),
 });
 
-export function findingView(
+export function toFindingView(
   { accounting, payments }: PaymentsContext,
   { user, ...finding }: PaymentFinding,
 ): PaymentFindingView {
@@ -112,14 +118,14 @@ export function findingView(
 
 /** The contracts that a user can pay with, and the amounts on their buttons. */
 export const offerViews = (
-  deps: PaymentsContext,
+  context: PaymentsContext,
   me: User,
 ): HandlerAnswer<(typeof paymentRoutes)["GET /api/v1/me/payments"]>["ways"] =>
-  deps.payments
+  context.payments
     .offers(me, hasPermission(me, "settings.change"))
     .flatMap(({ name, title, provider, amounts, mode }) => {
-      const known = providerNamed(provider);
-      const least = known?.minAmount(deps.currency) ?? 0;
+      const known = findPaymentProvider(provider);
+      const least = known?.minAmount(context.currency) ?? 0;
       return known
         ? [
             {

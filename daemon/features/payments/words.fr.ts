@@ -1,6 +1,7 @@
 // Paiements en ligne, et contrats avec leurs prestataires.
-import type { payments as source } from "./words.en.ts";
+
 import type { Translation } from "../../words/shape.ts";
+import type { payments as source } from "./words.en.ts";
 
 export const payments: Translation<typeof source> = {
   "payment.purpose": "Crédit d'impression",

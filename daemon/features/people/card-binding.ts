@@ -1,15 +1,19 @@
-// Offers an unknown card to the person who signs in right after it was shown: once they confirm, it is theirs everywhere.
+// Offers an unknown card to the user who signs in right after it was tapped. Once they confirm, the card is
+// theirs on all boxes.
 import type { Accounting } from "../../accounting.ts";
 import type { TerminalName, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Message } from "../../domain/message.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { CardClaims } from "./card-claims.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
+import type { CardClaims } from "./card-claims.ts";
 
-/** Time from the card to the last digit of a code; another user's forgotten card is not offered. */
-const signInMs = 60_000;
-const answerMs = 120_000;
+/**
+ * The sign-in must finish within this time of the tap, so that a card tapped earlier by someone else is not
+ * offered.
+ */
+const signInWindowMs = 60_000;
+const confirmWindowMs = 120_000;
 const idPrefix = "card.";
 
 interface BindingParts {
@@ -19,42 +23,44 @@ interface BindingParts {
   readonly claims: CardClaims;
 }
 
-interface ShownCard {
+interface TappedCard {
   readonly number: string;
   readonly until: number;
 }
 
-/** Kept in memory only: a number that is not confirmed belongs to no user. */
+/**
+ * Tracks unknown cards and offers. They are kept in memory only, since an unconfirmed card belongs to nobody.
+ */
 export class CardBinding {
   readonly #parts: BindingParts;
-  readonly #shown = new Map<TerminalName, ShownCard>();
-  readonly #offered = new Map<UserId, ShownCard & { readonly at: number }>();
+  readonly #tapped = new Map<TerminalName, TappedCard>();
+  readonly #offered = new Map<UserId, TappedCard & { readonly at: number }>();
 
   constructor(parts: BindingParts) {
     this.#parts = parts;
   }
 
-  /** An unknown card was shown. The last one counts. */
+  /** Records that an unknown card was tapped at a terminal, replacing any earlier one. */
   seen(terminal: TerminalName, number: string): void {
-    this.#shown.set(terminal, { number, until: this.#parts.clock.monotonic() + signInMs });
+    this.#tapped.set(terminal, { number, until: this.#parts.clock.monotonic() + signInWindowMs });
   }
 
-  /** Forgets the unknown card of a terminal: the next person there is known by their own card, so it stays without an owner. */
+  /** Forgets a terminal's unknown card, because the next user signed in with a card of their own. */
   forget(terminal: TerminalName): void {
-    this.#shown.delete(terminal);
+    this.#tapped.delete(terminal);
   }
 
-  /** A person proved who they are, by more than a card. */
+  /** Offers the terminal's unknown card to a user who has signed in with more than just a card. */
   signedIn(terminal: TerminalName, user: UserId): void {
     const { clock } = this.#parts;
-    const card = this.#shown.get(terminal);
-    this.#shown.delete(terminal);
+    const card = this.#tapped.get(terminal);
+    this.#tapped.delete(terminal);
     this.#offered.delete(user);
     if (card && card.until > clock.monotonic())
-      this.#offered.set(user, { ...card, until: clock.monotonic() + answerMs, at: clock.now() });
+      this.#offered.set(user, { ...card, until: clock.monotonic() + confirmWindowMs, at: clock.now() });
   }
 
-  /** Question to the person, among their messages. */
+  /** Returns the pending "is this your card?" prompt, as a message for the user. */
   question(user: UserId): readonly Message[] {
     const card = this.#offered.get(user);
     if (!card || card.until <= this.#parts.clock.monotonic()) return [];
@@ -71,7 +77,7 @@ export class CardBinding {
     ];
   }
 
-  /** The person's yes. undefined: the message is no question about a card. */
+  /** Adds the offered card to the user. Returns undefined if `message` is not the id of a card prompt. */
   async confirm(user: UserId, message: string, by: Actor): Promise<unknown> {
     if (!message.startsWith(idPrefix)) return undefined;
     const card = this.#offered.get(user);

@@ -1,4 +1,4 @@
-// Cards that a user wanted to add and that belong to another person: an administrator is told.
+// Tracks attempts to add a card that belongs to another user, so that an administrator can be told.
 import type { UserId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
@@ -7,15 +7,15 @@ import type { Log } from "../../runtime/log.ts";
 export interface CardClaim {
   readonly user: UserId;
   readonly index: string;
-  /** Last characters of its number. */
+  /** The last characters of the card's number. */
   readonly ends: string;
 }
 
-/** Time for which a claim is shown. */
-const shownMs = 7 * 24 * 60 * 60_000;
-const mostClaims = 100;
+/** How long a claim is shown to administrators. */
+const claimLifetimeMs = 7 * 24 * 60 * 60_000;
+const maxClaims = 100;
 
-/** Kept in memory: the log has them for longer. */
+/** Recent claims, kept in memory only; the log keeps them longer. */
 export class CardClaims {
   readonly #clock: Pick<Clock, "now">;
   readonly #log: Pick<Log, "warn">;
@@ -26,7 +26,7 @@ export class CardClaims {
     this.#log = log;
   }
 
-  /** Looks at the answer to the wish to add a card. */
+  /** Records a claim if an add-card command was refused because the card is taken. */
   heard(outcome: unknown, claim: CardClaim): void {
     if (!isRefusal(outcome) || outcome.refused !== "card-taken") return;
     this.#log.warn("a card is claimed that belongs to another person", {
@@ -34,12 +34,12 @@ export class CardClaims {
       ends: claim.ends,
     });
     const others = this.#claims.filter(({ user, index }) => user !== claim.user || index !== claim.index);
-    this.#claims = [...others, { ...claim, at: this.#clock.now() }].slice(-mostClaims);
+    this.#claims = [...others, { ...claim, at: this.#clock.now() }].slice(-maxClaims);
   }
 
   /** Claims of the last days, newest first. */
   recent(): readonly CardClaim[] {
     const now = this.#clock.now();
-    return this.#claims.filter(({ at }) => Math.abs(now - at) < shownMs).toReversed();
+    return this.#claims.filter(({ at }) => Math.abs(now - at) < claimLifetimeMs).toReversed();
   }
 }

@@ -1,12 +1,13 @@
-// Reads an unknown card for a user who asked for it on a page: it becomes theirs once they confirm.
+// Lets a user register a card from a web page: the next unknown card tapped at the chosen reader becomes
+// theirs once they confirm.
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName, UserId } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
-/** Time to walk from the page to the reader. */
-const waitMs = 90_000;
-/** Time to walk back to the page. */
-const keepMs = 120_000;
+/** Time for the user to walk to the reader and tap the card. */
+const tapWindowMs = 90_000;
+/** Time for the user to walk back and confirm on the web page. */
+const confirmWindowMs = 120_000;
 
 interface WaitingUser {
   readonly user: UserId;
@@ -14,7 +15,7 @@ interface WaitingUser {
   readonly number?: string;
 }
 
-/** Kept in memory only: a number that is not confirmed belongs to no user. */
+/** Tracks users waiting at readers. This is in memory only, since an unconfirmed card belongs to nobody. */
 export class CardReading {
   readonly #clock: Pick<Clock, "monotonic">;
   readonly #waiting = new Map<TerminalName, WaitingUser>();
@@ -23,27 +24,30 @@ export class CardReading {
     this.#clock = clock;
   }
 
-  /** Begins to wait for a card. false: another user waits at that reader. */
+  /** Starts waiting for a card. Returns false if another user is already waiting at that reader. */
   begin(user: UserId, terminal: TerminalName): boolean {
-    const before = this.#at(terminal);
+    const before = this.#waiterAt(terminal);
     if (before && before.user !== user) return false;
     this.end(user);
-    this.#waiting.set(terminal, { user, until: this.#clock.monotonic() + waitMs });
+    this.#waiting.set(terminal, { user, until: this.#clock.monotonic() + tapWindowMs });
     return true;
   }
 
-  /** Takes an unknown card; says whether a user waits for it. The first one counts: later cards are not taken for it. */
+  /**
+   * Handles an unknown card and returns whether a user was waiting for it. Only the first card tapped is
+   * accepted.
+   */
   seen(terminal: TerminalName, number: string): boolean {
-    const waiting = this.#at(terminal);
+    const waiting = this.#waiterAt(terminal);
     if (!waiting || (waiting.number ?? number) !== number) return false;
-    this.#waiting.set(terminal, { ...waiting, number, until: this.#clock.monotonic() + keepMs });
+    this.#waiting.set(terminal, { ...waiting, number, until: this.#clock.monotonic() + confirmWindowMs });
     return true;
   }
 
   /** Terminal at which this user waits, and the card that was read there. */
   of(user: UserId): { readonly terminal: TerminalName; readonly number?: string } | undefined {
     for (const terminal of [...this.#waiting.keys()]) {
-      const waiting = this.#at(terminal);
+      const waiting = this.#waiterAt(terminal);
       if (waiting?.user === user) return { terminal, ...defined({ number: waiting.number }) };
     }
     return undefined;
@@ -54,7 +58,7 @@ export class CardReading {
       if (waiting.user === user) this.#waiting.delete(terminal);
   }
 
-  #at(terminal: TerminalName): WaitingUser | undefined {
+  #waiterAt(terminal: TerminalName): WaitingUser | undefined {
     const waiting = this.#waiting.get(terminal);
     if (waiting && waiting.until > this.#clock.monotonic()) return waiting;
     this.#waiting.delete(terminal);

@@ -5,22 +5,26 @@ import type { User } from "../../domain/user.ts";
 import type { Outcome } from "../../state/commands.ts";
 import type { PeopleContext } from "./service.ts";
 
-/** Adds a card; one that belongs to another person is refused, and administrators are told. */
+/**
+ * Adds a card to a user. A card that belongs to somebody else is refused, and administrators are notified.
+ */
 export async function addCard(
-  deps: PeopleContext,
+  context: PeopleContext,
   { id: user }: User,
   by: Actor,
   { number, endsAt }: { readonly number: string; readonly endsAt?: number },
 ): Promise<Outcome<"add-card">> {
-  const card = cardOf(deps, number);
+  const card = toStoredCard(context, number);
   const end = endsAt === undefined ? {} : { endsAt };
-  const outcome = await deps.accounting.execute({ name: "add-card", by, user, ...card, ...end });
-  deps.cardClaims.heard(outcome, { user, ...card });
+  const outcome = await context.accounting.execute({ name: "add-card", by, user, ...card, ...end });
+  context.cardClaims.heard(outcome, { user, ...card });
   return outcome;
 }
 
-/** Index of a card, and its last characters, by which its owner knows it. */
-export const cardOf = (deps: Core, number: string): { index: string; ends: string } => ({
-  index: deps.secrets.cardIndex(number),
+/**
+ * Returns a card number's lookup hash, and its last two characters, by which the owner recognises the card.
+ */
+export const toStoredCard = (core: Core, number: string): { index: string; ends: string } => ({
+  index: core.secrets.cardIndex(number),
   ends: number.slice(-2).toUpperCase(),
 });

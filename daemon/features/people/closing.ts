@@ -1,4 +1,4 @@
-// Closes accounts: one that an administrator closes, and those whose owners left or whose time has ended.
+// Closes users' accounts, on an administrator's request or when the user has left or expired.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
@@ -7,16 +7,19 @@ import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Outcome } from "../../state/commands.ts";
 
 type Store = Pick<Accounting, "query" | "execute">;
 
-/** Jobs that go in the transaction that closes their owner, which takes 512 operations; the others go one by one before it. */
-const mostClosedWith = 20;
+/**
+ * The most jobs cancelled in the transaction that closes their owner, which is limited to 512 operations. Any
+ * others are cancelled one by one first.
+ */
+const maxJobsPerClose = 20;
 
-/** Closes a user and cancels their waiting jobs; one that is printing prevents it. */
-export async function closePerson(
+/** Closes a user and cancels their held jobs. Refused while one of their jobs is printing. */
+export async function closeUser(
   accounting: Store,
   user: User,
   by: Actor,
@@ -25,29 +28,32 @@ export async function closePerson(
   const live = accounting.query({ name: "jobs", user: user.id });
   if (!live.every(isHeld)) return refuse("still-in-use", { kind: "user", name: user.login });
   const jobs = live.map((job) => job.id);
-  for (const job of jobs.slice(mostClosedWith))
+  for (const job of jobs.slice(maxJobsPerClose))
     await accounting.execute({ name: "cancel-job", by, job, reason });
   return accounting.execute({
     name: "close-user",
     by,
     user: user.id,
-    jobs: jobs.slice(0, mostClosedWith),
+    jobs: jobs.slice(0, maxJobsPerClose),
     reason,
   });
 }
 
 const closeEveryMs = 60_000;
 
-/** Closes who left or ended as soon as nothing of theirs is being printed. Their money stays and is listed. */
-export const closeEndedUsers = (parts: {
+/**
+ * Starts the task that closes users who left or expired, once nothing of theirs is printing. Their remaining
+ * money is kept and listed.
+ */
+export const startClosingEndedUsers = (parts: {
   accounting: Store;
   box: BoxId;
   clock: Clock;
   log: Log;
-}): ScheduledTask => every(closeEveryMs, "close ended accounts", () => closeEnded(parts), parts);
+}): ScheduledTask => runEvery(closeEveryMs, "close ended accounts", () => closeEndedUsersOnce(parts), parts);
 
 /** Closes the users who left or whose time has ended. One with reserved money waits until it is settled. */
-export async function closeEnded({
+export async function closeEndedUsersOnce({
   accounting,
   box,
   log,
@@ -56,12 +62,12 @@ export async function closeEnded({
   box: BoxId;
   log: Pick<Log, "info">;
 }): Promise<void> {
-  // An observer may close no user by itself.
+  // Observer boxes may not close users on their own.
   if (accounting.query({ name: "box", id: box })?.role === "observer") return;
   const by: Actor = { kind: "box", name: box };
   for (const user of accounting.query({ name: "ended-users" })) {
     if ((accounting.query({ name: "user-credit", user: user.id })?.reserved ?? 0) > 0) continue;
-    const outcome = await closePerson(
+    const outcome = await closeUser(
       accounting,
       user,
       by,

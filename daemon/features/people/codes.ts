@@ -1,20 +1,23 @@
-// Draws codes for people: trying one out reveals no other.
+// Generates random sign-in codes for users, so that knowing one code reveals nothing about another.
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { codeDigitsToSet } from "../../domain/user.ts";
+import { newCodeDigits } from "../../domain/user.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
-/** Most draws for a free code. With a digit to spare one code in ten at most is taken: so many draws in vain are a bug. */
-const mostDraws = 20;
+/**
+ * The most attempts to find a free code. At most one code in ten is taken, so this many misses indicate a
+ * bug.
+ */
+const maxAttempts = 20;
 
-/** Digits of which each is as likely. */
-export function drawDigits(random: Random, digits: number): string {
+/** Generates uniformly random decimal digits. */
+export function randomDigits(random: Random, digits: number): string {
   let code = "";
-  // 250 is the last multiple of ten below 256: beyond it the first digits would come more often.
+  // Discard bytes of 250 and above to avoid modulo bias.
   while (code.length < digits)
     code += [...random.bytes(digits)].flatMap((byte) => (byte < 250 ? byte % 10 : [])).join("");
   return code.slice(0, digits);
@@ -26,16 +29,16 @@ interface CodeParts {
   readonly random: Random;
 }
 
-/** Gives a user a new code that no other user has. `least`: digits. */
-export async function giveCode(
+/** Assigns a user a new unique code of at least `minDigits` digits. */
+export async function assignUserCode(
   { accounting, secrets, random }: CodeParts,
   user: UserId,
   by: Actor,
-  least = 0,
+  minDigits = 0,
 ): Promise<string | Refusal> {
-  const digits = Math.max(least, codeDigitsToSet(accounting.query({ name: "user-count" })));
-  for (let tries = 0; tries < mostDraws; tries++) {
-    const code = drawDigits(random, digits);
+  const digits = Math.max(minDigits, newCodeDigits(accounting.query({ name: "user-count" })));
+  for (let tries = 0; tries < maxAttempts; tries++) {
+    const code = randomDigits(random, digits);
     const outcome = await accounting.execute({
       name: "set-code",
       by,

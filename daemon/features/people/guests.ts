@@ -1,4 +1,5 @@
-// Makes accounts for guests: a drawn login, a code that serves at printers and as a password, an end, and credit.
+// Creates guest accounts with a random login, an expiry date, credit, and one code that works both at
+// printers and as the password.
 import type { Accounting } from "../../accounting.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
@@ -7,8 +8,8 @@ import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { drawDigits, giveCode } from "./codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
+import { assignUserCode, randomDigits } from "./codes.ts";
 
 interface GuestParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -17,8 +18,8 @@ interface GuestParts {
   readonly random: Random;
 }
 
-export interface GuestWish {
-  /** Word before the digits of the login: `guest`. */
+export interface GuestRequest {
+  /** The login's prefix, such as `guest`. */
   readonly word: string;
   readonly displayName?: string;
   readonly endsAt: number;
@@ -29,8 +30,11 @@ export interface GuestWish {
   readonly site?: string;
 }
 
-/** The code opens the guest's page, too: long enough for a password that is locked after five wrong tries. */
-const leastDigits = 8;
+/**
+ * The code is also the guest's web password. Eight digits are enough, since five wrong attempts lock the
+ * account.
+ */
+const minCodeDigits = 8;
 const loginDigits = 5;
 
 export interface Guest {
@@ -38,12 +42,16 @@ export interface Guest {
   readonly code: string;
 }
 
-export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): Promise<Guest | Refusal> {
+export async function addGuest(
+  parts: GuestParts,
+  request: GuestRequest,
+  by: Actor,
+): Promise<Guest | Refusal> {
   const { accounting, secrets, clock, random } = parts;
-  const { word, displayName, credit, reason, ...profile } = wish;
+  const { word, displayName, credit, reason, ...profile } = request;
   const id = uuidv7(clock.now(), random) as UserId;
-  const login = freeLogin(parts, word);
-  const made = await accounting.execute({
+  const login = generateFreeLogin(parts, word);
+  const created = await accounting.execute({
     name: "add-user",
     by,
     user: id,
@@ -53,8 +61,8 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
     kind: "guest",
     ...profile,
   });
-  if (isRefusal(made)) return made;
-  const code = await giveCode(parts, id, by, leastDigits);
+  if (isRefusal(created)) return created;
+  const code = await assignUserCode(parts, id, by, minCodeDigits);
   if (isRefusal(code)) return code;
   const password = await secrets.hashSecret(code);
   const user = await accounting.execute({ name: "change-user", by, user: id, change: { password } });
@@ -73,10 +81,10 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   return { user, code };
 }
 
-/** Draws a login that is free. That of a user who left stays theirs as long as their money is here. */
-function freeLogin({ accounting, random }: GuestParts, word: string): string {
+/** Generates an unused login. A closed user's login stays reserved while they still have money here. */
+function generateFreeLogin({ accounting, random }: GuestParts, word: string): string {
   for (;;) {
-    const login = `${word}-${drawDigits(random, loginDigits)}`;
+    const login = `${word}-${randomDigits(random, loginDigits)}`;
     if (
       !accounting.query({ name: "user-by-login", login }) &&
       accounting.query({ name: "closed-users", login }).length === 0

@@ -1,15 +1,16 @@
 // All handlers of people.
+
+import type { Handlers } from "../../http/handler.ts";
 import { guestHandlers } from "./handlers/guests.ts";
 import { myHandlers } from "./handlers/me.ts";
 import { myCardHandlers } from "./handlers/my-cards.ts";
 import { registrationHandlers } from "./handlers/registration.ts";
 import { unitHandlers } from "./handlers/units.ts";
+import { userActHandlers } from "./handlers/user-acts.ts";
 import { userHandlers } from "./handlers/users.ts";
 import { visitHandlers } from "./handlers/visits.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { PeopleContext } from "./service.ts";
-import { userActHandlers } from "./handlers/user-acts.ts";
 
 export const handlers: Handlers<typeof routes, PeopleContext> = {
   ...guestHandlers,

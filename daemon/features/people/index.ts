@@ -1,20 +1,21 @@
 // People: users, their cards, groups, departments, guests and visits.
-import type { PeopleService } from "./service.ts";
-import type { SignInService } from "../sign-in/index.ts";
-import { CardReading } from "./card-reading.ts";
-import { CardClaims } from "./card-claims.ts";
-import { Visits } from "./visits.ts";
-import { CardBinding } from "./card-binding.ts";
-import type { StartupCore } from "../../core.ts";
-import { closeEndedUsers } from "./closing.ts";
-import { Registration } from "./registration.ts";
 
-export { handlers } from "./handlers.ts";
-export type { PeopleService } from "./service.ts";
-export { closePerson } from "./closing.ts";
+import type { StartupCore } from "../../core.ts";
+import type { SignInService } from "../sign-in/index.ts";
+import { CardBinding } from "./card-binding.ts";
+import { CardClaims } from "./card-claims.ts";
+import { CardReading } from "./card-reading.ts";
+import { startClosingEndedUsers } from "./closing.ts";
+import { Registration } from "./registration.ts";
+import type { PeopleService } from "./service.ts";
+import { Visits } from "./visits.ts";
+
 export type { CardBinding } from "./card-binding.ts";
 export type { CardReading } from "./card-reading.ts";
-export { drawDigits } from "./codes.ts";
+export { closeUser } from "./closing.ts";
+export { randomDigits } from "./codes.ts";
+export { handlers } from "./handlers.ts";
+export type { PeopleService } from "./service.ts";
 export type { Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {
@@ -31,7 +32,7 @@ export interface StartedPeople extends PeopleService {
 
 export function start(core: StartupCore, { signIn, printers, documentFormats }: PeopleNeeds): StartedPeople {
   const { accounting, secrets, clock, log, shutdown } = core;
-  shutdown.add("ended accounts", closeEndedUsers(core).stop);
+  shutdown.add("ended accounts", startClosingEndedUsers(core).stop);
   const cardClaims = new CardClaims(clock, log.child("people"));
   return {
     ...signIn,

@@ -1,17 +1,17 @@
 // A user's own account and printers as the portal shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
+import { ownFields, pickFields } from "../../domain/person-fields.ts";
 import { pricesFor, sidePrices } from "../../domain/price.ts";
 import type { Printer, Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
-import { ownFields, pickFields } from "../../domain/person-fields.ts";
-import type { MeView, MyPrinterView } from "./routes/me.ts";
-import { creditParts } from "../credit/index.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import { buildCreditBreakdown } from "../credit/index.ts";
+import type { MeView, MyPrinterView } from "./routes/me.ts";
 import type { PeopleContext } from "./service.ts";
 
-export function meView(deps: PeopleContext, user: User): MeView {
-  const userCredit = deps.accounting.query({ name: "user-credit", user: user.id });
+export function buildMeView(context: PeopleContext, user: User): MeView {
+  const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
   const { login, name, limited, release, department, language } = user;
   return {
     login,
@@ -26,12 +26,12 @@ export function meView(deps: PeopleContext, user: User): MeView {
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,
-    documentBytes: deps.config.spool.maxDocumentBytes,
-    documentFormats: [...deps.documentFormats],
+    documentBytes: context.config.spool.maxDocumentBytes,
+    documentFormats: [...context.documentFormats],
     balance: userCredit?.balance ?? 0,
     reserved: userCredit?.reserved ?? 0,
     spendable: userCredit?.spendable ?? 0,
-    ...creditParts(userCredit),
+    ...buildCreditBreakdown(userCredit),
   };
 }
 
@@ -46,13 +46,13 @@ export function ownPrices(
   return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };
 }
 
-export function myPrinterView(
+export function toMyPrinterView(
   printer: Printer,
   queues: readonly Queue[],
   conditions: readonly PrinterCondition[],
 ): MyPrinterView {
   const { name, title, capabilities } = printer;
-  const condition = conditions.find((one) => one.name === name);
+  const condition = conditions.find((each) => each.name === name);
   return {
     name,
     ...defined({ title }),

@@ -1,19 +1,18 @@
-// People who make their own account: a code sent to their mail address proves that it is theirs.
-//
-// Nothing is stored before the proof. What was typed goes back to the browser sealed, together with the code, so that any box can go on.
+// Self-registration: users prove their email address with a code sent to it. Until then nothing is stored;
+// the form data and the code go to the browser encrypted, so any box can finish the registration.
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
-import { emailOf, isLogin, loginOf } from "../../domain/login.ts";
+import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { triesPerAccount, triesPerReader, type User } from "../../domain/user.ts";
-import type { Mailer } from "../../runtime/mail/mailer.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import type { Mailer } from "../../runtime/mail/mailer.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { type Language, say } from "../../words/index.ts";
-import { drawDigits } from "./codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { SignInAttempts } from "../../sign-in-attempts.ts";
+import { type Language, say } from "../../words/index.ts";
+import { randomDigits } from "./codes.ts";
 
 interface RegistrationParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -26,7 +25,7 @@ interface RegistrationParts {
   readonly box: BoxId;
 }
 
-export interface RegistrationWish {
+export interface RegistrationRequest {
   readonly login: string;
   readonly name: string;
   readonly email: string;
@@ -34,20 +33,20 @@ export interface RegistrationWish {
 
 export interface RegistrationProof {
   readonly token: string;
-  /** Typed from the mail. */
+  /** The code from the email, as the user typed it. */
   readonly code: string;
   readonly password: string;
 }
 
-interface SealedWish extends RegistrationWish {
+interface SealedRequest extends RegistrationRequest {
   readonly code: string;
-  /** ms since 1970. */
+  /** When the code expires, in ms since 1970. */
   readonly until: number;
 }
 
 const codeDigits = 6;
-/** Time to find the mail, also in another folder. */
-const codeMs = 30 * 60_000;
+/** How long a code is valid: enough to find the email even in a spam folder. */
+const codeValidityMs = 30 * 60_000;
 
 export class Registration {
   readonly #parts: RegistrationParts;
@@ -64,48 +63,48 @@ export class Registration {
     return config.registration.open && mailer.isSetUp;
   }
 
-  /** Mail domains that are accepted; none: all. */
+  /** The accepted email domains. An empty list accepts all. */
   get domains(): readonly string[] {
     return this.#parts.config.registration.domains;
   }
 
-  /** Sends a code to the address. Answers what the browser brings back with it. */
+  /** Emails a code to the address, and returns the token that the browser must send back with that code. */
   async begin(
-    wish: RegistrationWish,
+    request: RegistrationRequest,
     place: string,
     language: Language,
   ): Promise<{ readonly token: string } | Refusal> {
     const { accounting, secrets, mailer, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
-    const login = loginOf(wish.login);
+    const login = normalizeLogin(request.login);
     if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
-    const email = emailOf(wish.email);
+    const email = normalizeEmail(request.email);
     if (!this.#isAccepted(email)) return refuse("registration-domain", { domains: this.domains.join(", ") });
-    // Each mail counts, whatever comes of it: others' mailboxes cannot be filled from here.
-    const counted = [{ subject: `register.${encodeURIComponent(place)}`, limit: triesPerReader }];
-    const mayGoOn: Refusal = await this.#tries.attempt<never>(counted, () => undefined);
-    if (mayGoOn.refused === "locked") return mayGoOn;
-    // The login is no secret: it is refused to everybody who wants it.
+    // Count every email against the rate limit, so that this form cannot be used to flood someone's mailbox.
+    const subjects = [{ subject: `register.${encodeURIComponent(place)}`, limit: triesPerReader }];
+    const rateLimit: Refusal = await this.#tries.attempt<never>(subjects, () => undefined);
+    if (rateLimit.refused === "locked") return rateLimit;
+    // Logins are not secret, so it is fine to reveal that one is taken.
     if (
       accounting.query({ name: "user-by-login", login }) ||
       accounting.query({ name: "closed-users", login }).length > 0
     )
       return refuse("already-exists", { kind: "user", name: login });
-    const code = drawDigits(random, codeDigits);
-    const known = accounting.query({ name: "user-by-name", typed: email });
+    const code = randomDigits(random, codeDigits);
+    const existingUser = accounting.query({ name: "user-by-name", typed: email });
     const subject = say(language, "mail.register.subject");
-    // The owner of an address alone is told that it has an account.
-    const text = known
-      ? say(language, "mail.register.known", { login: known.login })
+    // Only the email itself reveals that the address already has an account.
+    const text = existingUser
+      ? say(language, "mail.register.known", { login: existingUser.login })
       : say(language, "mail.register.text", { code, login });
     if (!(await mailer.send({ to: email, subject, text, language })))
-      return refuse("locked", { until: clock.now() + codeMs });
-    const sealed: SealedWish = {
+      return refuse("locked", { until: clock.now() + codeValidityMs });
+    const sealed: SealedRequest = {
       login,
-      name: wish.name,
+      name: request.name,
       email,
-      code: known ? "" : code,
-      until: clock.now() + codeMs,
+      code: existingUser ? "" : code,
+      until: clock.now() + codeValidityMs,
     };
     return { token: secrets.seal(JSON.stringify(sealed)) };
   }
@@ -118,25 +117,25 @@ export class Registration {
   ): Promise<User | Refusal> {
     const { accounting, secrets, config, clock, random } = this.#parts;
     if (!this.isOpen) return refuse("registration-closed");
-    const wish = this.#opened(token);
-    if (!wish) return refuse("registration-over");
+    const request = this.#unsealRequest(token);
+    if (!request) return refuse("registration-over");
     const subjects = [
       {
-        subject: `register.${secrets.bucket(wish.email)}.${secrets.bucket(wish.login)}`,
+        subject: `register.${secrets.bucket(request.email)}.${secrets.bucket(request.login)}`,
         limit: triesPerAccount,
       },
       { subject: `place.${encodeURIComponent(place)}`, limit: triesPerReader },
     ];
     const right = await this.#tries.attempt(subjects, () =>
-      wish.code !== "" && code === wish.code ? true : undefined,
+      request.code !== "" && code === request.code ? true : undefined,
     );
     if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("registration-code") : right;
-    const { login, name, email } = wish;
+    const { login, name, email } = request;
     const user = uuidv7(clock.now(), random) as UserId;
     const by = { kind: "user", name: login } as const;
     const { group } = config.registration;
     const groups = group === "" ? {} : { groups: [group] };
-    const made = await accounting.execute({
+    const created = await accounting.execute({
       name: "add-user",
       by,
       user,
@@ -146,7 +145,7 @@ export class Registration {
       email,
       ...groups,
     });
-    if (isRefusal(made)) return made;
+    if (isRefusal(created)) return created;
     const hash = await secrets.hashSecret(password);
     return accounting.execute({ name: "change-user", by, user, change: { password: hash, language } });
   }
@@ -157,11 +156,11 @@ export class Registration {
     return domains.length === 0 || domains.some((each) => each.toLowerCase() === domain);
   }
 
-  #opened(token: string): SealedWish | undefined {
+  #unsealRequest(token: string): SealedRequest | undefined {
     const text = this.#parts.secrets.unseal(token);
     try {
-      const wish = text === undefined ? undefined : (JSON.parse(text) as SealedWish);
-      return wish && this.#parts.clock.now() < wish.until ? wish : undefined;
+      const request = text === undefined ? undefined : (JSON.parse(text) as SealedRequest);
+      return request && this.#parts.clock.now() < request.until ? request : undefined;
     } catch {
       return undefined;
     }

@@ -4,9 +4,9 @@ import { myRoutes } from "./routes/me.ts";
 import { myCardRoutes } from "./routes/my-cards.ts";
 import { registrationRoutes } from "./routes/registration.ts";
 import { unitRoutes } from "./routes/units.ts";
+import { userActRoutes } from "./routes/user-acts.ts";
 import { userRoutes } from "./routes/users.ts";
 import { visitRoutes } from "./routes/visits.ts";
-import { userActRoutes } from "./routes/user-acts.ts";
 
 export const routes = {
   ...guestRoutes,

@@ -1,11 +1,12 @@
 // What the handlers of people need besides the core.
-import type { SessionService, SignInService } from "../sign-in/index.ts";
+
+import type { Core } from "../../core.ts";
 import type { PrintersService } from "../printers/index.ts";
-import type { CardReading } from "./card-reading.ts";
+import type { SessionService, SignInService } from "../sign-in/index.ts";
 import type { CardClaims } from "./card-claims.ts";
+import type { CardReading } from "./card-reading.ts";
 import type { Registration } from "./registration.ts";
 import type { Visits } from "./visits.ts";
-import type { Core } from "../../core.ts";
 
 export interface PeopleService
   extends SessionService,
@@ -16,7 +17,7 @@ export interface PeopleService
   /** Recent attempts to bind a card that belongs to another user. */
   readonly cardClaims: Pick<CardClaims, "heard" | "recent">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
-  /** Printing without an account. */
+  /** English texts for printing without an account. */
   readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
   /** The formats that the box accepts, as media types. */
   readonly documentFormats: readonly string[];

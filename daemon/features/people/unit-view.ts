@@ -1,24 +1,25 @@
 // Units as the API shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { plain } from "../../domain/plain.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
 import type { UnitView as Found } from "../../domain/unit.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
 
-export function details(deps: Core, found: Found): UnitDetails {
-  const prices = deps.accounting.query({ name: "prices" }).flatMap(({ name, groups = {} }) => {
-    // Prices know groups without regard to accents and capitals.
+export function buildUnitDetails(core: Core, found: Found): UnitDetails {
+  const prices = core.accounting.query({ name: "prices" }).flatMap(({ name, groups = {} }) => {
+    // Prices match group names regardless of case and accents.
     const share = Object.entries(groups).find(
-      ([group]) => found.unit.kind === "group" && plain(group) === plain(found.unit.name),
+      ([group]) => found.unit.kind === "group" && foldForSearch(group) === foldForSearch(found.unit.name),
     );
     return share ? [{ price: name, permille: share[1] }] : [];
   });
-  return { ...unitView(deps, found), prices };
+  return { ...toUnitView(core, found), prices };
 }
 
-export function unitView({ accounting }: Core, { unit, members }: Found): UnitView {
+export function toUnitView({ accounting }: Core, { unit, members }: Found): UnitView {
   const { kind, name, title, comment, source, zone, boxes, closed = false, version = 0 } = unit;
-  const manager = unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });
+  const manager =
+    unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });
   return {
     kind,
     name,

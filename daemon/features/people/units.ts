@@ -1,25 +1,29 @@
 // Lists, changes and removes sites, groups, departments and activities.
-import { withUser } from "../../http/find-user.ts";
-import { displayName } from "../../domain/printing.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Outcome } from "../../state/commands.ts";
+
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
+import { defined } from "../../domain/defined.ts";
 import type { BoxId, SourceName } from "../../domain/ids.ts";
-import type { Unit, UnitKind, UnitView as Found } from "../../domain/unit.ts";
+import { displayName } from "../../domain/printing.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import type { UnitView as Found, Unit, UnitKind } from "../../domain/unit.ts";
+import { withUser } from "../../http/find-user.ts";
+import type { Outcome } from "../../state/commands.ts";
 import type { UnitChange } from "./routes/units.ts";
-import { plain } from "../../domain/plain.ts";
 
-/** Values of fields that a unit does not have. */
-const absent = { title: "", closed: false } as const;
+/** The values to assume for a unit that lacks these fields. */
+const fieldDefaults = { title: "", closed: false } as const;
 
-/** Units that were set up, that people belong to, or that a price (of groups) or a printer (of sites) names. */
-export function unitsOf({ accounting }: Core, kind: UnitKind): readonly Found[] {
+/**
+ * Lists the units that were created, that have members, or that a price (for groups) or a printer (for sites)
+ * refers to.
+ */
+export function listUnits({ accounting }: Core, kind: UnitKind): readonly Found[] {
   const found = accounting.query({ name: "units", kind });
   if (kind !== "group" && kind !== "site") return found;
-  const known = new Set(found.map(({ unit }) => plain(unit.name)));
-  const named =
+  const known = new Set(found.map(({ unit }) => foldForSearch(unit.name)));
+  const referenced =
     kind === "site"
       ? accounting.query({ name: "printers" }).flatMap(({ site = [] }) => site)
       : accounting
@@ -27,13 +31,13 @@ export function unitsOf({ accounting }: Core, kind: UnitKind): readonly Found[] 
           .flatMap(({ groups = {}, next }) => Object.keys({ ...groups, ...next?.groups }));
   return [
     ...found,
-    ...[...new Set(named)].flatMap((name) =>
-      known.has(plain(name)) ? [] : [{ unit: { kind, name }, members: 0 }],
+    ...[...new Set(referenced)].flatMap((name) =>
+      known.has(foldForSearch(name)) ? [] : [{ unit: { kind, name }, members: 0 }],
     ),
   ];
 }
 
-function wrongZone(zone: string | undefined): Refusal | undefined {
+function validateZone(zone: string | undefined): Refusal | undefined {
   if (zone === undefined || zone === "") return undefined;
   try {
     new Intl.DateTimeFormat("en", { timeZone: zone });
@@ -47,15 +51,15 @@ type UnitKey = Pick<Unit, "kind" | "name">;
 
 /** Adds or changes a unit. Its manager is given by login. */
 export async function setUnit(
-  deps: Core,
+  core: Core,
   { kind, name }: UnitKey,
   change: UnitChange,
   by: Actor,
 ): Promise<Found | Refusal> {
   const { version, manager: typed, boxes, zone, ...rest } = change;
-  const manager = typed === undefined || typed === "" ? typed : withUser(deps, typed, ({ id }) => id);
+  const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;
-  const wrong = wrongZone(zone);
+  const wrong = validateZone(zone);
   if (wrong) return wrong;
   const unit = {
     kind,
@@ -66,34 +70,37 @@ export async function setUnit(
     ...(boxes === undefined ? {} : { boxes: boxes as BoxId[] }),
   };
   const seen = version === undefined ? {} : { version };
-  const before = deps.accounting.query({ name: "unit", kind, unit: name })?.unit;
-  // A directory names, closes and opens its units again and again, but for those that were changed here.
+  const before = core.accounting.query({ name: "unit", kind, unit: name })?.unit;
+  // Changing the title or closed state detaches the unit from its directory, whose next sync would otherwise
+  // overwrite the change.
   const isOwn = (["title", "closed"] as const).some(
-    (field) => rest[field] !== undefined && rest[field] !== (before?.[field] ?? absent[field]),
+    (field) => rest[field] !== undefined && rest[field] !== (before?.[field] ?? fieldDefaults[field]),
   );
   const own = before?.source !== undefined && isOwn ? { source: "" as SourceName } : {};
-  const outcome = await deps.accounting.execute({
+  const outcome = await core.accounting.execute({
     name: "set-unit",
     by,
     unit: { ...unit, ...own },
     ...seen,
   });
   if (isRefusal(outcome)) return outcome;
-  const members = deps.accounting.query({ name: "unit", kind, unit: name })?.members ?? 0;
+  const members = core.accounting.query({ name: "unit", kind, unit: name })?.members ?? 0;
   return { unit: outcome, members };
 }
 
 /** Removes a unit, unless it has members or printers. */
 export async function removeUnit(
-  deps: Core,
+  core: Core,
   { kind, name }: UnitKey,
   by: Actor,
 ): Promise<Outcome<"remove-unit">> {
-  const found = deps.accounting.query({ name: "unit", kind, unit: name });
+  const found = core.accounting.query({ name: "unit", kind, unit: name });
   if (!found) return refuse("no-such-thing", { kind, name });
   const printer =
-    kind === "site" ? deps.accounting.query({ name: "printers" }).find(({ site }) => site === name) : undefined;
+    kind === "site"
+      ? core.accounting.query({ name: "printers" }).find(({ site }) => site === name)
+      : undefined;
   if (printer) return refuse("still-in-use", { kind: "printer", name: displayName(printer) });
   if (found.members > 0) return refuse("still-in-use", { kind, name: found.unit.title ?? found.unit.name });
-  return deps.accounting.execute({ name: "remove-unit", by, kind, unit: name });
+  return core.accounting.execute({ name: "remove-unit", by, kind, unit: name });
 }

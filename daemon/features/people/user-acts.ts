@@ -1,18 +1,19 @@
 // Carries out a bulk act on users.
+
+import type { Core } from "../../core.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { UnitKind } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
-import type { Command } from "../../state/commands.ts";
-import { closePerson } from "./closing.ts";
-import type { UserAct } from "./routes/user-acts.ts";
-import type { Core } from "../../core.ts";
 import { type ActRequest, applyToEach } from "../../http/acts.ts";
-import type { DoneView } from "../../http/schemas/acts.ts";
-import { noSuchUser } from "../../http/find-user.ts";
 import { type ActSize, creditSize } from "../../http/approvals/act-size.ts";
-import { joining } from "../credit/index.ts";
+import { noSuchUser } from "../../http/find-user.ts";
+import type { BulkResultView } from "../../http/schemas/acts.ts";
+import type { Command } from "../../state/commands.ts";
+import { measureGroupJoin } from "../credit/index.ts";
+import { closeUser } from "./closing.ts";
+import type { UserAct } from "./routes/user-acts.ts";
 
 /** Each user gets a command id of their own, so that a repeated request does nothing twice. */
 export function actOnUsers(
@@ -20,7 +21,7 @@ export function actOnUsers(
   users: readonly UserId[],
   what: UserAct,
   { by, id, language }: ActRequest,
-): Promise<DoneView> {
+): Promise<BulkResultView> {
   const find = (user: UserId): User | undefined => core.accounting.query({ name: "user", id: user });
   const act = async (userId: UserId): Promise<Refusal | undefined> => {
     const user = find(userId);
@@ -34,8 +35,8 @@ export function actOnUsers(
 /** Measures an act for the approval rule. Returns undefined for acts that never need approval. */
 export function measureUserAct(core: Core, users: readonly string[], what: UserAct): ActSize | undefined {
   if ("amount" in what) return creditSize(what.amount, users.length);
-  if (what.act === "groups") return joining(core, users, what.groups);
-  if (what.act === "join" && what.kind === "group") return joining(core, users, [what.unit]);
+  if (what.act === "groups") return measureGroupJoin(core, users, what.groups);
+  if (what.act === "join" && what.kind === "group") return measureGroupJoin(core, users, [what.unit]);
   if (what.act === "limit" && !what.limited) return { kind: "unlimited", people: users.length };
   return what.act === "close" ? { kind: "close", people: users.length } : undefined;
 }
@@ -45,25 +46,25 @@ export const amountOfUserAct = (users: readonly string[], what: UserAct): number
   "amount" in what ? what.amount * users.length : 0;
 
 async function actOnUser(
-  deps: Core,
+  core: Core,
   user: User,
-  what: UserAct,
+  action: UserAct,
   by: Actor,
   id: CommandId,
 ): Promise<object | Refusal> {
-  const { accounting } = deps;
-  // Closing their own account would shut an administrator out.
-  if (what.act === "close" && by.name === user.login) return refuse("account-authorization-failed");
-  if (what.act === "close") return user.closed ? user : closePerson(deps.accounting, user, by, what.reason);
+  const { accounting } = core;
+  // Administrators may not close their own account, which would lock them out.
+  if (action.act === "close" && by.name === user.login) return refuse("account-authorization-failed");
+  if (action.act === "close") return user.closed ? user : closeUser(core.accounting, user, by, action.reason);
   if (user.closed) return refuse("account-closed");
-  switch (what.act) {
+  switch (action.act) {
     case "department":
       return accounting.execute({
         name: "change-user",
         by,
         id,
         user: user.id,
-        change: { department: what.department },
+        change: { department: action.department },
       });
     case "groups":
       return accounting.execute({
@@ -71,11 +72,11 @@ async function actOnUser(
         by,
         id,
         user: user.id,
-        change: { groups: what.groups },
+        change: { groups: action.groups },
       });
     case "join":
     case "leave": {
-      const change = unitChange(user, what.kind, what.unit, what.act === "join");
+      const change = unitChange(user, action.kind, action.unit, action.act === "join");
       return change ? accounting.execute({ name: "change-user", by, id, user: user.id, change }) : user;
     }
     case "limit":
@@ -84,22 +85,25 @@ async function actOnUser(
         by,
         id,
         user: user.id,
-        change: { limited: what.limited },
+        change: { limited: action.limited },
       });
     case "top-up":
     case "adjust":
       return accounting.execute({
-        name: what.act,
+        name: action.act,
         by,
         id,
         user: user.id,
-        amount: what.amount,
-        reason: what.reason,
+        amount: action.amount,
+        reason: action.reason,
       });
   }
 }
 
-/** Change by which a user joins or leaves a unit; undefined: nothing changes. */
+/**
+ * Returns the change that adds a user to a unit or removes them from it, or undefined if nothing would
+ * change.
+ */
 function unitChange(
   user: User,
   kind: UnitKind,
@@ -113,5 +117,5 @@ function unitChange(
   const field = kind === "group" ? "groups" : "activities";
   const before = user[field] ?? [];
   if (joins === before.includes(unit)) return undefined;
-  return { [field]: joins ? [...before, unit] : before.filter((each) => each !== unit) };
+  return { [field]: joins ? [...before, unit] : before.filter((applyToOne) => applyToOne !== unit) };
 }

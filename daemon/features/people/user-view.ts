@@ -1,13 +1,13 @@
 // A user as the API shows them to an operator.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { PersonSource, RoleScope, User } from "../../domain/user.ts";
 import { personFieldNames, pickFields } from "../../domain/person-fields.ts";
+import type { PersonSource, RoleScope, User } from "../../domain/user.ts";
+import { buildCreditBreakdown } from "../credit/index.ts";
 import type { UserView } from "./routes/users.ts";
-import { creditParts } from "../credit/index.ts";
 import type { PeopleContext } from "./service.ts";
 
-const scopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
+const toScopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["scope"]> => ({
   ...(sites ? { sites: [...sites] } : {}),
   ...(departments ? { departments: [...departments] } : {}),
 });
@@ -27,9 +27,9 @@ function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView>
   };
 }
 
-/** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
-export function userView(deps: PeopleContext, user: User): UserView {
-  const userCredit = deps.accounting.query({ name: "user-credit", user: user.id });
+/** Builds the API's view of a user, with their credit. For secrets it shows only whether they are set. */
+export function buildUserView(context: PeopleContext, user: User): UserView {
+  const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
   return {
     id: user.id,
     login: user.login,
@@ -41,19 +41,19 @@ export function userView(deps: PeopleContext, user: User): UserView {
     roles: [...(user.roles ?? [])],
     ...pickFields(user, personFieldNames),
     groups: [...(user.groups ?? [])],
-    ...(user.scope === undefined ? {} : { scope: scopeView(user.scope) }),
-    ...optionalFieldsView(deps, user),
+    ...(user.scope === undefined ? {} : { scope: toScopeView(user.scope) }),
+    ...optionalFieldsView(context, user),
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,
     password: user.password !== undefined,
-    ...(deps.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
+    ...(context.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
     closed: user.closed,
     version: user.version ?? 1,
     balance: userCredit?.balance ?? 0,
     reserved: userCredit?.reserved ?? 0,
     spendable: userCredit?.spendable ?? 0,
-    ...creditParts(userCredit),
+    ...buildCreditBreakdown(userCredit),
     overdraft: user.overdraft ?? 0,
   };
 }

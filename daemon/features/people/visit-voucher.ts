@@ -1,13 +1,14 @@
 // Turns the credit that is left at the end of a visit into a voucher.
-import { say } from "../../words/index.ts";
-import { shownCode } from "../../domain/voucher.ts";
-import { dateAt } from "../../domain/calendar.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Money } from "../../domain/money.ts";
-import type { Actor } from "../../domain/actor.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
-import { restCode, voucherIndex } from "../vouchers/index.ts";
+
 import type { Core } from "../../core.ts";
+import type { Actor } from "../../domain/actor.ts";
+import { dateAt } from "../../domain/calendar.ts";
+import type { CommandId, UserId } from "../../domain/ids.ts";
+import type { Money } from "../../domain/money.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { formatVoucherCode } from "../../domain/voucher.ts";
+import { say } from "../../words/index.ts";
+import { deriveLeftoverVoucherCode, voucherIndex } from "../vouchers/index.ts";
 
 /** The vouchers of one month form one batch. */
 export async function giveRestAsVoucher(
@@ -20,7 +21,7 @@ export async function giveRestAsVoucher(
   const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
   const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
   // A repeated request under the same key gets the same code.
-  const code = restCode(secrets, id);
+  const code = deriveLeftoverVoucherCode(secrets, id);
   const given = await accounting.execute({
     name: "give-voucher",
     by,
@@ -29,5 +30,5 @@ export async function giveRestAsVoucher(
     batch,
     voucher: voucherIndex(secrets, code),
   });
-  return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };
+  return isRefusal(given) ? given : { code: formatVoucherCode(code), amount: given.amount };
 }

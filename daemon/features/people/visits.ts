@@ -1,4 +1,5 @@
-// Visits of people without an account: anybody may begin one where the settings allow it, so their number is limited by address and by box.
+// Visits let people print without an account. Anyone may start one if the settings allow it, so they are
+// rate-limited per address and per box.
 import { createHash } from "node:crypto";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
@@ -7,14 +8,14 @@ import type { BoxId, QueueName, UserId } from "../../domain/ids.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { triesPerBox, triesPerReader, type User } from "../../domain/user.ts";
-import { mostVisits, visitDigits } from "../../domain/visit.ts";
+import { maxVisits, visitDigits } from "../../domain/visit.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { newSalt, type Random, uuidv7 } from "../../runtime/random.ts";
-import { type Language, say } from "../../words/index.ts";
-import { drawDigits } from "./codes.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { SignInAttempts } from "../../sign-in-attempts.ts";
+import { type Language, say } from "../../words/index.ts";
+import { randomDigits } from "./codes.ts";
 
 interface VisitsParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -26,7 +27,7 @@ interface VisitsParts {
   readonly box: BoxId;
 }
 
-/** Browser that begins a visit; `hash`: of the token that it shows from now on. */
+/** The browser that starts a visit. `hash` is the hash of its new session token. */
 export interface Visitor {
   readonly hash: string;
   readonly address: string;
@@ -34,9 +35,12 @@ export interface Visitor {
   readonly language: Language;
 }
 
-/** Nine codes in ten thousand are taken at most: so many in vain are a bug. */
-const mostDraws = 20;
-const longestCode = visitDigits(mostVisits);
+/**
+ * The most attempts to find a free code. At most 9 codes in 10,000 are taken, so this many misses indicate a
+ * bug.
+ */
+const maxAttempts = 20;
+const maxCodeDigits = visitDigits(maxVisits);
 const loginDigits = 8;
 
 export class Visits {
@@ -53,7 +57,7 @@ export class Visits {
     return this.#parts.config.visits.open;
   }
 
-  /** Queue of their documents. */
+  /** The queue that visitors' documents go to. */
   get queue(): Queue | undefined {
     const { accounting, config } = this.#parts;
     const name = config.visits.queue;
@@ -65,17 +69,17 @@ export class Visits {
   async begin(visitor: Visitor): Promise<User | Refusal> {
     const { config, box } = this.#parts;
     if (!this.isOpen) return refuse("visits-off");
-    // Each counts, whatever comes of it.
-    const counted = [
+    // Every request counts against the rate limit, whether or not it succeeds.
+    const subjects = [
       { subject: `visit.${encodeURIComponent(visitor.address)}`, limit: triesPerReader },
       { subject: `visits.${box}`, limit: triesPerBox },
     ];
-    const mayGoOn: Refusal = await this.#tries.attempt<never>(counted, () => undefined);
-    if (mayGoOn.refused === "locked") return mayGoOn;
+    const rateLimit: Refusal = await this.#tries.attempt<never>(subjects, () => undefined);
+    if (rateLimit.refused === "locked") return rateLimit;
     return this.#open(visitor, config.visits.group || undefined);
   }
 
-  /** Begins a visit at a terminal, for the buyer of a card there. No browser has its session. */
+  /** Starts a visit for someone buying a card at a terminal. No browser holds its session. */
   beginAtTerminal(language: Language): Promise<User | Refusal> {
     return this.#open({ hash: newSalt(this.#parts.random), address: "", agent: "", language });
   }
@@ -83,48 +87,51 @@ export class Visits {
   async #open({ hash, address, agent, language }: Visitor, group?: string): Promise<User | Refusal> {
     const { accounting, secrets, clock, random } = this.#parts;
     const user = uuidv7(clock.now(), random) as UserId;
-    const login = `visit-${drawDigits(random, loginDigits)}`;
-    const who = {
+    const login = `visit-${randomDigits(random, loginDigits)}`;
+    const identity = {
       by: { kind: "user", name: login },
       user,
       login,
       displayName: say(language, "visit.name"),
       language,
     } as const;
-    for (let draw = 0, digits = visitDigits(0); draw < mostDraws; draw++) {
-      const index = secrets.codeIndex(this.#draw(user, draw).slice(0, digits));
-      const session = { hash, address, agent: agent.slice(0, longestAgent) };
-      const begun = await accounting.execute({
+    for (let attempt = 0, digits = visitDigits(0); attempt < maxAttempts; attempt++) {
+      const index = secrets.codeIndex(this.#deriveCode(user, attempt).slice(0, digits));
+      const session = { hash, address, agent: agent.slice(0, maxUserAgentLength) };
+      const outcome = await accounting.execute({
         name: "begin-visit",
-        ...who,
+        ...identity,
         ...defined({ group }),
         index,
         digits,
         session,
       });
-      if (!isRefusal(begun) || begun.refused !== "code-refused") return begun;
-      digits = Number(begun.with?.["digits"] ?? digits);
+      if (!isRefusal(outcome) || outcome.refused !== "code-refused") return outcome;
+      digits = Number(outcome.with?.["digits"] ?? digits);
     }
     throw new Fault("overloaded", "no free code was drawn", { retry: "now" });
   }
 
-  /** Code of a visit. No box keeps it: it follows from the site's secret, and the state knows which draw it was. */
+  /**
+   * Recovers a visit's code. It is not stored, so this rederives the candidates from the site's secret and
+   * matches them against the stored index.
+   */
   codeOf({ id, code }: Pick<User, "id" | "code">): string | undefined {
     if (code === undefined) return undefined;
-    for (let draw = 0; draw < mostDraws; draw++)
-      for (let digits = visitDigits(0); digits <= longestCode; digits++) {
-        const drawn = this.#draw(id, draw).slice(0, digits);
-        if (this.#parts.secrets.codeIndexes(drawn).includes(code)) return drawn;
+    for (let attempt = 0; attempt < maxAttempts; attempt++)
+      for (let digits = visitDigits(0); digits <= maxCodeDigits; digits++) {
+        const candidate = this.#deriveCode(id, attempt).slice(0, digits);
+        if (this.#parts.secrets.codeIndexes(candidate).includes(code)) return candidate;
       }
     return undefined;
   }
 
-  #draw(user: UserId, draw: number): string {
+  #deriveCode(user: UserId, attempt: number): string {
     const hash = createHash("sha256")
-      .update(this.#parts.secrets.mac(`visit ${user} ${draw}`))
+      .update(this.#parts.secrets.mac(`visit ${user} ${attempt}`))
       .digest();
-    return String(hash.readBigUInt64BE() % 10n ** BigInt(longestCode)).padStart(longestCode, "0");
+    return String(hash.readBigUInt64BE() % 10n ** BigInt(maxCodeDigits)).padStart(maxCodeDigits, "0");
   }
 }
 
-const longestAgent = 200;
+const maxUserAgentLength = 200;

@@ -1,17 +1,18 @@
 // Command `order`: quotes, prints and hands over the orders of the print room.
+
+import { parseAmountArgument } from "../../cli/amounts.ts";
+import { type Cli, type Context, type RunCommand, UsageError } from "../../cli/context.ts";
+import { formatTable } from "../../cli/table.ts";
 import { defined } from "../../domain/defined.ts";
 import type { OrderState } from "../../domain/order.ts";
 import { type Language, say } from "../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../cli/context.ts";
-import { amountOf } from "../../cli/amounts.ts";
-import { table } from "../../cli/table.ts";
 
 export const orderCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("order", say(language, "cli.help.order"), (order) =>
     roomVerb(orderVerbs(order, run, language), run, language),
   );
 
-const ofOrder = (y: Cli) => y.positional("order", { type: "string", demandOption: true });
+const withOrderId = (y: Cli) => y.positional("order", { type: "string", demandOption: true });
 
 const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
   order
@@ -41,7 +42,7 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-orders")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-orders")] : formatTable(head, rows),
         };
       }),
     )
@@ -49,7 +50,7 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
       "quote <order> [price]",
       say(language, "cli.help.order.quote"),
       (y) =>
-        ofOrder(y)
+        withOrderId(y)
           .positional("price", { type: "string" })
           .option("answer", {
             type: "string",
@@ -58,21 +59,21 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
           }),
       run(async (context, { order: id, price, answer }) => {
         const body = {
-          ...(price === undefined ? {} : { price: amountOf(context, price) }),
+          ...(price === undefined ? {} : { price: parseAmountArgument(context, price) }),
           ...defined({ answer }),
         };
         const value = await context.client.call("PUT /api/v1/orders/{order}/quote", {
           params: { order: id },
           body,
         });
-        return { value, lines: [nowOf(context, value)] };
+        return { value, lines: [describeOrderState(context, value)] };
       }),
     )
     .command(
       "mark <order> <state>",
       say(language, "cli.help.order.mark"),
       (y) =>
-        ofOrder(y).positional("state", {
+        withOrderId(y).positional("state", {
           type: "string",
           choices: ["printed", "collected"] as const,
           demandOption: true,
@@ -82,11 +83,11 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
           params: { order: id },
           body: { state },
         });
-        return { value, lines: [nowOf(context, value)] };
+        return { value, lines: [describeOrderState(context, value)] };
       }),
     );
 
-const nowOf = (
+const describeOrderState = (
   { language }: Context,
   { title, state }: { readonly title: string; readonly state: OrderState },
 ): string => say(language, "cli.order-now", { title, state: say(language, `order.state.${state}`) });
@@ -113,11 +114,12 @@ const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
           }),
       run(async (context, { state, papers, bindings }) => {
         const { version: _version, ...before } = await context.client.call("GET /api/v1/print-room", {});
-        const given = (typed: readonly string[] | undefined) => typed?.map((text) => optionOf(context, text));
+        const parseOptions = (typed: readonly string[] | undefined) =>
+          typed?.map((text) => parsePricedOption(context, text));
         const body = {
           open: state === "on",
-          papers: given(papers) ?? before.papers,
-          bindings: given(bindings) ?? before.bindings,
+          papers: parseOptions(papers) ?? before.papers,
+          bindings: parseOptions(bindings) ?? before.bindings,
         };
         const value = await context.client.call("PUT /api/v1/print-room", { body });
         return {
@@ -128,10 +130,13 @@ const roomVerb = (order: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-/** `Spiral=1.50`. */
-function optionOf(context: Context, text: string): { readonly name: string; readonly price: number } {
+/** Parses a paper or binding with its price, such as `Spiral=1.50`. */
+function parsePricedOption(
+  context: Context,
+  text: string,
+): { readonly name: string; readonly price: number } {
   const [, name, price] = /^(.+)=([^=]+)$/.exec(text) ?? [];
   if (name === undefined || price === undefined)
-    throw new Usage(say(context.language, "cli.usage.field", { text }));
-  return { name: name.trim(), price: amountOf(context, price) };
+    throw new UsageError(say(context.language, "cli.usage.field", { text }));
+  return { name: name.trim(), price: parseAmountArgument(context, price) };
 }

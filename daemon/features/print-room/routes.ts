@@ -12,12 +12,12 @@ const roomView = z
   .object({ open: z.boolean(), papers: z.array(optionView), bindings: z.array(optionView), version })
   .meta({ id: "PrintRoom" });
 
-const wish = {
+const orderFields = {
   copies: z.int().min(1).max(9_999),
-  /** One of the print room's papers; absent: as the document is. */
+  /** One of the print room's papers. If omitted, the document's own paper is used. */
   paper: text.exactOptional(),
   binding: text.exactOptional(),
-  /** Day on which it is needed. */
+  /** The day on which the order is needed. */
   due: z.iso.date().exactOptional(),
   note: z.string().trim().max(1_000).exactOptional(),
 };
@@ -27,11 +27,11 @@ const myOrderView = z
     id: z.string(),
     job: z.string(),
     title: z.string(),
-    ...wish,
+    ...orderFields,
     state: z.enum(orderStates),
-    /** The quote, which is what it costs in the end. */
+    /** The quoted price, which is also the final charge. */
     price: moneyOut.exactOptional(),
-    /** Words of the print room. */
+    /** The print room's reply to the user. */
     answer: z.string().exactOptional(),
     at: time,
     changedAt: time,
@@ -43,11 +43,11 @@ const orderView = myOrderView
   .extend({
     login: z.string(),
     name: z.string(),
-    /** Price by the lists, at the cheapest printer; absent: the document cannot be priced. */
+    /** The list price at the cheapest printer; absent if the document cannot be priced. */
     estimate: moneyOut.exactOptional(),
-    /** Sides of all copies. */
+    /** Printed sides over all copies. */
     impressions: z.int().exactOptional(),
-    /** Printers that can print it now. */
+    /** Printers that can print the order now. */
     printers: z.array(z.string()),
   })
   .meta({ id: "Order" });
@@ -156,7 +156,7 @@ export const routes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    body: z.strictObject({ job: jobRef, ...wish }),
+    body: z.strictObject({ job: jobRef, ...orderFields }),
     answer: myOrderView,
   },
   "PUT /api/v1/me/orders/{order}": {

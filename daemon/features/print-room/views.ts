@@ -1,18 +1,19 @@
 // Presents the print room and its orders.
+
+import type { Core } from "../../core.ts";
 import { isHeld } from "../../domain/job.ts";
-import { estimateOf, isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
+import { estimateOrderPrice, isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { MyOrderView, OrderView } from "./routes.ts";
-import type { Core } from "../../core.ts";
 
-export const roomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
+export const toRoomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
   open,
   version,
   papers: [...papers],
   bindings: [...bindings],
 });
 
-export const myView = ({
+export const toMyOrderView = ({
   user: _user,
   attribution: _attribution,
   pages: _pages,
@@ -20,20 +21,23 @@ export const myView = ({
   ...order
 }: PrintRoomOrder): MyOrderView => order;
 
-export function orderView({ accounting }: Core, order: PrintRoomOrder): OrderView | undefined {
+export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): OrderView | undefined {
   const user = accounting.query({ name: "user", id: order.user });
   if (!user) return undefined;
   const job = isOpenOrder(order) ? accounting.query({ name: "job", id: order.job }) : undefined;
   const quote = job && accounting.query({ name: "quote", job: job.id });
-  const known = quote && !isRefusal(quote) ? quote : undefined;
-  const able = (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
+  const validQuote = quote && !isRefusal(quote) ? quote : undefined;
+  const queuePrinters =
+    (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
   const room = accounting.query({ name: "print-room" }) ?? noPrintRoom;
   return {
-    ...myView(order),
+    ...toMyOrderView(order),
     login: user.login,
     name: user.name,
-    ...(known ? { estimate: estimateOf(known, order, room), impressions: known.impressions } : {}),
-    printers: able.filter(
+    ...(validQuote
+      ? { estimate: estimateOrderPrice(validQuote, order, room), impressions: validQuote.impressions }
+      : {}),
+    printers: queuePrinters.filter(
       (printer) => !isRefusal(accounting.query({ name: "quote", job: order.job, printer })),
     ),
   };

@@ -1,4 +1,4 @@
-// The print room: orders with a quote.
+// English texts for the print room's orders and quotes.
 
 export const orders = {
   "thing.order": "order",

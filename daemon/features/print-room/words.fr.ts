@@ -1,6 +1,7 @@
-// La reprographie : commandes avec devis.
-import type { orders as source } from "./words.en.ts";
+// French texts for the print room's orders and quotes.
+
 import type { Translation } from "../../words/shape.ts";
+import type { orders as source } from "./words.en.ts";
 
 export const orders: Translation<typeof source> = {
   "thing.order": "commande",

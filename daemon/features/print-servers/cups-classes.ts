@@ -1,4 +1,5 @@
-// Reads and changes the classes of a CUPS server. A class has no device and no driver: it hands each job to one of its member queues.
+// Reads and changes the classes of a CUPS server. A class has no device and no driver: it hands each job to
+// one of its member queues.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { keyword, numberOf, setOf, textOf, textsOf, uri } from "../../ipp-protocol/build.ts";
@@ -14,12 +15,12 @@ export interface CupsClass {
   readonly jobs: number;
 }
 
-/** Operations of CUPS that no box answers. */
+/** CUPS operation codes that Quoin sends but does not serve. */
 const deletePrinter = 0x4004;
 const addModifyClass = 0x4006;
 const lpadminTimeoutMs = 30_000;
 
-export async function cupsClasses(cups: CupsCall): Promise<readonly CupsClass[]> {
+export async function listCupsClasses(cups: CupsCall): Promise<readonly CupsClass[]> {
   const requested = keyword(
     "requested-attributes",
     "printer-name",
@@ -39,8 +40,15 @@ export async function cupsClasses(cups: CupsCall): Promise<readonly CupsClass[]>
     }));
 }
 
-/** Replaces all members in one step, so that the class is never empty. Its options, access and waiting jobs stay. */
-export async function setMembers(cups: CupsCall, name: string, members: readonly string[]): Promise<void> {
+/**
+ * Replaces all members in one step, so that the class is never empty. Its options, access and waiting jobs
+ * stay.
+ */
+export async function setClassMembers(
+  cups: CupsCall,
+  name: string,
+  members: readonly string[],
+): Promise<void> {
   const uris = members.map((member) => `ipp://localhost/printers/${encodeURIComponent(member)}`);
   const attribute = setOf("member-uris", tags.uri, uris);
   if (!attribute) return;
@@ -55,15 +63,18 @@ export async function deleteQueue(cups: CupsCall, name: string): Promise<void> {
 /** A queue that hands the jobs of a class to a pool. */
 export interface Forwarder {
   readonly name: string;
-  /** Address of the pool. */
+  /** The URI of the Quoin pool. */
   readonly address: string;
-  /** File of its driver; absent: raw. */
+  /** The driver's PPD file. If absent, the queue is raw. */
   readonly ppd?: string;
 }
 
-/** Adds such a queue, or sets it up again. Only root can print to it directly: the class decides who may print. */
+/**
+ * Adds or reconfigures a forwarding queue. Only root may print to it directly, so the class controls access.
+ */
 export async function addForwarder(socket: string, { name, address, ppd }: Forwarder): Promise<void> {
-  // A queue has one job at a time. If it waited for the end of each, one jam would stop the whole pool.
+  // Do not wait for jobs to finish: a CUPS queue sends one job at a time, so one jam would block the whole
+  // pool.
   const device = `${address}?waitjob=false&waitprinter=false`;
   const driver = ppd === undefined ? ["-m", "raw"] : ["-P", ppd];
   const args = [

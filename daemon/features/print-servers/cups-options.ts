@@ -1,17 +1,23 @@
-// Reads the options that CUPS hands a backend as a ticket: by the names of IPP, and by those that drivers commonly have. Pure.
+// Converts the options that CUPS passes to a backend into a job ticket, understanding both IPP names and
+// common driver names. Pure.
 import { defined } from "../../domain/defined.ts";
 import type { Sides, Ticket } from "../../domain/document.ts";
-import { chosenPapers, sizeOfMedia } from "../../domain/paper.ts";
+import { selectablePapers, sizeOfMedia } from "../../domain/paper.ts";
 import { parseRanges } from "../../domain/ranges.ts";
 
-/** Values by name, both in small letters. The desk script adds the defaults of the driver as its PPD names them: `DefaultDuplex`. */
+/**
+ * Option values by name, both in lower case. The desktop backend script adds the driver's defaults under
+ * their PPD names, such as `DefaultDuplex`.
+ */
 type CupsOptions = ReadonlyMap<string, string>;
 
-/** `ticket` with these options; undefined where they ask for paper, pages or sides that a ticket cannot name. */
+/**
+ * Applies CUPS options to `ticket`. Returns undefined if they ask for something that a ticket cannot express.
+ */
 export function withCupsOptions(ticket: Ticket, text: string): Ticket | undefined {
-  const options = optionsIn(text);
+  const options = parseOptions(text);
   if (
-    Object.entries(harmless).some(
+    Object.entries(neutralValues).some(
       ([name, value]) => options.has(name) && !value.test(options.get(name) ?? ""),
     )
   )
@@ -21,9 +27,9 @@ export function withCupsOptions(ticket: Ticket, text: string): Ticket | undefine
   const ranges = parseRanges((options.get("page-ranges") ?? "").replaceAll(/-\d{7,}/g, "-"));
   const paper = options.get("pagesize") ?? options.get("media");
   const media = paper === undefined ? undefined : mediaOf(paper);
-  const sides = sidesIn(options, ticket.sides);
+  const sides = parseSides(options, ticket.sides);
   if (!ranges || !sides || (paper !== undefined && media === undefined)) return undefined;
-  // The ranges of CUPS count printed sides, those of a ticket the document's pages.
+  // CUPS page ranges count printed sides, whereas a ticket's count document pages.
   const pages = ranges.map(([from, to]) => [(from - 1) * numberUp + 1, to * numberUp] as const);
   return {
     ...ticket,
@@ -34,8 +40,8 @@ export function withCupsOptions(ticket: Ticket, text: string): Ticket | undefine
   };
 }
 
-/** Options that a ticket lacks, with the values at which they change nothing. */
-const harmless: Readonly<Record<string, RegExp>> = {
+/** Options that a ticket cannot express, with the values at which they have no effect. */
+const neutralValues: Readonly<Record<string, RegExp>> = {
   "page-set": /^all$/,
   "number-up-layout": /^lrtb$/,
   booklet: /^(?:false|off)$/,
@@ -44,14 +50,17 @@ const harmless: Readonly<Record<string, RegExp>> = {
   "natural-scaling": /^100$/,
 };
 
-/** Names that drivers give their option for sides: the five that CUPS knows, and those of Sharp, Konica Minolta, Canon, Xerox and Brother. */
+/**
+ * The names that drivers use for their duplex option: the five that CUPS knows, and those of Sharp, Konica
+ * Minolta, Canon, Xerox and Brother.
+ */
 export const duplexOptions = [
   "duplex",
   "efduplexing",
   ...["jcl", "ef", "kd03", "ar", "km", "cn", "xrx", "br"].map((maker) => `${maker}duplex`),
 ];
 
-/** Values of these options and of `sides`. */
+/** The values of the duplex options and of `sides`, grouped by meaning. */
 export const sidesValues: Readonly<Record<Sides, readonly string[]>> = {
   "one-sided": ["one-sided", "none", "false", "off", "simplex", "single", "1sided"],
   "two-sided-long-edge": [
@@ -71,17 +80,23 @@ export const sidesValues: Readonly<Record<Sides, readonly string[]>> = {
 /** Values that leave the choice to the printer's panel. */
 const printersChoice = /^(?:default|printerdefault|printers|unknown)?$/;
 
-/** Reads the driver's option, else `sides`, else the driver's default, as CUPS does. undefined: another value, such as a booklet. */
-function sidesIn(options: CupsOptions, otherwise: Sides): Sides | undefined {
+/**
+ * Determines the sides as CUPS does: from the driver's option, then `sides`, then the driver's default.
+ * Returns undefined for an unknown value, such as a booklet.
+ */
+function parseSides(options: CupsOptions, fallback: Sides): Sides | undefined {
   const names = [...duplexOptions, "sides", ...duplexOptions.map((name) => `default${name}`)];
   const value = names.map((name) => options.get(name) ?? "").find((each) => !printersChoice.test(each));
   return value === undefined
-    ? otherwise
+    ? fallback
     : (Object.keys(sidesValues) as Sides[]).find((sides) => sidesValues[sides].includes(value));
 }
 
-/** Spaces in a value have a backslash before them. A name alone is true, and false after "no". */
-function optionsIn(text: string): CupsOptions {
+/**
+ * Parses a CUPS option string. Spaces in values are backslash-escaped; a bare name means true, and a "no"
+ * prefix means false.
+ */
+function parseOptions(text: string): CupsOptions {
   const words = text.toLowerCase().match(/(?:\\.|[^\s\\])+/g) ?? [];
   return new Map(
     words.map((word): [string, string] => {
@@ -93,8 +108,9 @@ function optionsIn(text: string): CupsOptions {
 }
 
 /**
- * Names of options that choose between colour and grey, as a pattern for `grep -E` too: ColorModel=KGray, BRMonoColor=Mono, ARCMode=CMBW,
- * HPColorAsGray=True. Many others have "gray" or "color" in their names and only tune a colour print, or colour a watermark.
+ * A pattern (also valid for `grep -E`) for the options that choose between colour and grey, such as
+ * ColorModel=KGray, BRMonoColor=Mono, ARCMode=CMBW or HPColorAsGray=True. Many other options with "gray" or
+ * "color" in their names only tune colours or watermarks.
  */
 export const colorOptions = [
   "[a-z]*colou?r(model?|type|restype|correction|choice|asgray)",
@@ -112,11 +128,14 @@ const switchedOff = /^(?:falsem?|off|no|0)$/;
 function choosesGray([name, value]: readonly [string, string]): boolean {
   if (/(?:asgray|gr[ae]yscale|^blw)$/.test(name)) return switchedOn.test(value);
   if (name === "eprendering") return value === "none";
-  // Lexmark's ColorMode and Konica Minolta's KMSelectColor are switches for colour; Brother's BRColorMode is one for colour matching.
+  // Lexmark's ColorMode and Konica Minolta's KMSelectColor turn colour on or off, whereas Brother's
+  // BRColorMode only controls colour matching.
   return grayValue.test(value) || (/^(?:colormode|kmselectcolor)$/.test(name) && switchedOff.test(value));
 }
 
-/** The driver's options win over `print-color-mode`, which CUPS adds to every job from the queue's default. */
+/**
+ * The driver's options win over `print-color-mode`, which CUPS adds to every job from the queue's default.
+ */
 function isGray(options: CupsOptions): boolean {
   const chosen = [...options].filter(([name]) => !name.startsWith("default") && colorOption.test(name));
   const defaults = [...options]
@@ -130,11 +149,14 @@ function isGray(options: CupsOptions): boolean {
 }
 
 const papers: ReadonlyMap<string, string> = new Map([
-  ...Object.entries(chosenPapers),
-  ["tabloid", chosenPapers.ledger],
+  ...Object.entries(selectablePapers),
+  ["tabloid", selectablePapers.ledger],
 ]);
 
-/** `a4`, `a4.fullbleed` or `iso_a4_210x297mm`, perhaps in a list with its tray. */
+/**
+ * Parses a paper option such as `a4`, `a4.fullbleed` or `iso_a4_210x297mm`, which may be listed together with
+ * a tray.
+ */
 const mediaOf = (paper: string): string | undefined =>
   paper
     .split(",")

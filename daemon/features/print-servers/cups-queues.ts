@@ -1,4 +1,5 @@
-// Reads the queues of a CUPS server. What it answers lacks passwords; these are in its printers.conf alone, which root can read.
+// Reads the queues of a CUPS server. CUPS omits passwords from device URIs, so those are read from
+// printers.conf, which needs root.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { keyword, numberOf, textOf, uri } from "../../ipp-protocol/build.ts";
@@ -9,9 +10,9 @@ import { withoutPassword } from "./device-address.ts";
 
 export interface CupsQueue {
   readonly name: string;
-  /** Device as CUPS shows it: without its password. */
+  /** The device URI as CUPS reports it, without the password. */
   readonly shown: string;
-  /** Device with its password. Absent where CUPS has not written it to its file yet. */
+  /** The full device URI including the password. Absent if CUPS has not written it to printers.conf yet. */
   readonly device?: string;
   readonly title: string;
   readonly location: string;
@@ -21,10 +22,10 @@ export interface CupsQueue {
 /** printer-state of a queue that is printing, or trying to. */
 const processing = 4;
 const stopped = 5;
-/** CUPS-Add-Modify-Printer. No box answers it, so that it is not among the operations of the protocol's table. */
+/** CUPS-Add-Modify-Printer. Quoin does not serve it, so it is not in our table of IPP operations. */
 const addModifyPrinter = 0x4003;
 
-const asked = keyword(
+const requestedAttributes = keyword(
   "requested-attributes",
   "printer-name",
   "printer-type",
@@ -35,30 +36,33 @@ const asked = keyword(
   "printer-state",
 );
 
-/** Says whether these attributes are a class's. CUPS lists classes among its queues, with the device `file:///dev/null`. */
+/**
+ * Says whether these attributes are a class's. CUPS lists classes among its queues, with the device
+ * `file:///dev/null`.
+ */
 export const isClass = (group: Group): boolean => ((numberOf(group, "printer-type") ?? 0) & 1) === 1;
 
 /** Lists the server's queues by name, without its classes. */
-export async function cupsQueues(cups: CupsCall, directory: string): Promise<readonly CupsQueue[]> {
-  const groups = await cups(operations.cupsGetPrinters, [asked]);
+export async function listCupsQueues(cups: CupsCall, directory: string): Promise<readonly CupsQueue[]> {
+  const groups = await cups(operations.cupsGetPrinters, [requestedAttributes]);
   const text = await readFile(join(directory, "printers.conf"), "utf8");
-  const devices = devicesIn(text);
+  const devices = parseDeviceUris(text);
   return groups
     .filter((group) => group.tag === tags.printer && !isClass(group))
-    .flatMap((group) => queueIn(group, devices))
+    .flatMap((group) => toCupsQueue(group, devices))
     .toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
 }
 
-function queueIn(group: Group, devices: ReadonlyMap<string, string>): readonly CupsQueue[] {
+function toCupsQueue(group: Group, devices: ReadonlyMap<string, string>): readonly CupsQueue[] {
   const name = textOf(group, "printer-name");
-  const shown = textOf(group, "device-uri");
-  if (name === undefined || shown === undefined) return [];
+  const reportedUri = textOf(group, "device-uri");
+  if (name === undefined || reportedUri === undefined) return [];
   const device = devices.get(name);
   return [
     {
       name,
-      shown,
-      ...(device !== undefined && withoutPassword(device) === withoutPassword(shown) ? { device } : {}),
+      shown: reportedUri,
+      ...(device !== undefined && withoutPassword(device) === withoutPassword(reportedUri) ? { device } : {}),
       title: textOf(group, "printer-info") ?? "",
       location: textOf(group, "printer-location") ?? "",
       jobs: numberOf(group, "queued-job-count") ?? 0,
@@ -66,14 +70,14 @@ function queueIn(group: Group, devices: ReadonlyMap<string, string>): readonly C
   ];
 }
 
-/** Device of each queue in printers.conf. CUPS writes # as \#. */
-export function devicesIn(text: string): ReadonlyMap<string, string> {
+/** Parses each queue's device URI from printers.conf, where CUPS escapes # as \#. */
+export function parseDeviceUris(text: string): ReadonlyMap<string, string> {
   const devices = new Map<string, string>();
   let queue = "";
   for (const line of text.split("\n")) {
-    const [, begins] = /^<(?:Default)?Printer (.+)>$/.exec(line) ?? [];
+    const [, sectionName] = /^<(?:Default)?Printer (.+)>$/.exec(line) ?? [];
     const [, device] = /^DeviceURI (.+)$/.exec(line) ?? [];
-    if (begins !== undefined) queue = begins;
+    if (sectionName !== undefined) queue = sectionName;
     if (device !== undefined) devices.set(queue, device.replaceAll("\\#", "#"));
   }
   return devices;
@@ -82,13 +86,13 @@ export function devicesIn(text: string): ReadonlyMap<string, string> {
 export const queueUri = (name: string) =>
   uri("printer-uri", `ipp://localhost/printers/${encodeURIComponent(name)}`);
 
-/** Changes the device of a queue and nothing else. A job that is printing begins again at the new one. */
+/** Changes only a queue's device URI. A job that is printing restarts on the new device. */
 export async function setDevice(cups: CupsCall, name: string, device: string): Promise<void> {
   const attributes = [uri("device-uri", device)];
   await cups(addModifyPrinter, [queueUri(name)], { tag: tags.printer, attributes });
 }
 
-/** Has a queue keep its jobs back, or print them again. */
+/** Pauses or resumes a queue. */
 export async function setPaused(cups: CupsCall, name: string, paused: boolean): Promise<void> {
   await cups(paused ? operations.pausePrinter : operations.resumePrinter, [queueUri(name)]);
 }
@@ -97,7 +101,7 @@ export async function setPaused(cups: CupsCall, name: string, paused: boolean): 
 export const isPrinting = async (cups: CupsCall, name: string): Promise<boolean> =>
   (await stateOf(cups, name)) === processing;
 
-/** Says whether a queue keeps its jobs back. */
+/** Says whether a queue is paused. */
 export const isPaused = async (cups: CupsCall, name: string): Promise<boolean> =>
   (await stateOf(cups, name)) === stopped;
 

@@ -1,18 +1,22 @@
-// Asks a CUPS server on this machine over its socket, as root: `lpadmin` would show passwords to every process of the machine.
+// Sends IPP requests to the local CUPS server over its Unix socket, as root. Using `lpadmin` would expose
+// passwords in the process list.
 import { type IncomingMessage, request } from "node:http";
-import { group, languageOf, textOf } from "../../ipp-protocol/build.ts";
+import { charsetAndLanguage, group, textOf } from "../../ipp-protocol/build.ts";
 import { encode, MessageReader } from "../../ipp-protocol/codec.ts";
 import { isSuccess } from "../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 
-/** Lists of some thousand queues stay far below. */
-const longestAnswer = 64 * 1024 * 1024;
-const answerTimeoutMs = 30_000;
+/** The response size limit, far above a list of several thousand queues. */
+const maxResponseBytes = 64 * 1024 * 1024;
+const responseTimeoutMs = 30_000;
 
-/** The server refused, or none answers. */
+/** Thrown when the CUPS server rejects a request or does not respond. */
 export class CupsRefused extends Error {
   override readonly name = "CupsRefused";
-  /** False where it may have done what was asked, and stopped before it answered. */
+  /**
+   * True if the server explicitly refused. If false, it may have carried out the request before the
+   * connection failed.
+   */
   readonly isAnswer: boolean;
   constructor(
     message: string,
@@ -23,22 +27,25 @@ export class CupsRefused extends Error {
   }
 }
 
-/** Answers the groups of a successful answer. Throws {@link CupsRefused}. Every request may be sent twice: a server that loads its settings drops connections. */
+/**
+ * Sends a request and returns the response's attribute groups, or throws {@link CupsRefused}. Requests must
+ * be idempotent: they are retried once, because CUPS drops connections while reloading.
+ */
 export type CupsCall = (
   operation: number,
   attributes: readonly Attribute[],
-  ...more: readonly Group[]
+  ...extraGroups: readonly Group[]
 ) => Promise<readonly Group[]>;
 
-export const cupsAt =
+export const createCupsCall =
   (socketPath: string): CupsCall =>
-  async (operation, attributes, ...more) => {
-    const operationGroup = group(tags.operation, [...languageOf("en"), ...attributes]);
+  async (operation, attributes, ...extraGroups) => {
+    const operationGroup = group(tags.operation, [...charsetAndLanguage("en"), ...attributes]);
     const message: Message = {
       version: [2, 0],
       code: operation,
       requestId: 1,
-      groups: [operationGroup, ...more],
+      groups: [operationGroup, ...extraGroups],
     };
     const { code, groups } = await send(socketPath, message).catch(() => send(socketPath, message));
     if (isSuccess(code)) return groups;
@@ -56,18 +63,18 @@ function send(socketPath: string, message: Message): Promise<Message> {
         method: "POST",
         path: "/admin/",
         agent: false,
-        timeout: answerTimeoutMs,
+        timeout: responseTimeoutMs,
         headers: {
           host: "localhost",
           "content-type": "application/ipp",
           "content-length": body.length,
-          // The kernel tells cupsd who asks; this names the same user.
+          // The kernel tells cupsd the caller's identity; this header must name the same user.
           authorization: "PeerCred root",
-          // A server that closes first may take its answer back with the connection.
+          // Keep the connection open, because a server that closes first can discard its response.
           connection: "keep-alive",
         },
       },
-      (response) => void answerOf(response).then(resolve, reject),
+      (response) => void readResponse(response).then(resolve, reject),
     );
     sent.on("timeout", () => sent.destroy(new CupsRefused("no answer")));
     sent.on("error", (error) =>
@@ -77,9 +84,9 @@ function send(socketPath: string, message: Message): Promise<Message> {
   });
 }
 
-async function answerOf(response: IncomingMessage): Promise<Message> {
+async function readResponse(response: IncomingMessage): Promise<Message> {
   if (response.statusCode !== 200) throw new CupsRefused(`HTTP ${response.statusCode}`);
-  const reader = new MessageReader(longestAnswer, "empty");
+  const reader = new MessageReader(maxResponseBytes, "empty");
   for await (const chunk of response) {
     const decoded = reader.push(chunk as Uint8Array);
     if (decoded) return decoded.message;

@@ -1,23 +1,23 @@
-// Translates the device of a CUPS queue into the address by which a box prints to the same printer. Pure.
+// Translates a CUPS device URI into the address that a box uses for the same printer. Pure.
 
-/** Reasons why a box cannot print there; each has its sentence. */
-export type NoAddress =
-  /** Plugged into the print server. */
+/** The reasons why a box cannot print to a CUPS device. Each has a translated message. */
+export type NoAddressReason =
+  /** The printer is connected to the print server by cable. */
   | "cable"
-  /** The printer asks for a name or a password, and a box's records hold none. */
+  /** The printer needs a user name or password, which a box does not store. */
   | "password"
-  /** Behind another print server, or a device that only its own program knows. */
+  /** The printer is behind another print server or needs a vendor's backend. */
   | "device"
-  /** Announced by a name that has to be looked up. */
+  /** The device is a DNS-SD name that must be resolved first. */
   | "announced"
-  /** Behind the backend of linux-script.ts. */
+  /** The queue already uses Quoin's counting backend (linux-script.ts). */
   | "counted";
 
-export type DeviceAddress = { readonly uri: string } | { readonly why: NoAddress };
+export type DeviceAddress = { readonly uri: string } | { readonly why: NoAddressReason };
 
-const cables: readonly string[] = ["usb:", "parallel:", "serial:", "scsi:", "usblp:", "ippusb:"];
-/** Languages that a printer's address can name; see uri-capabilities.ts. */
-const takes: Readonly<Record<string, string>> = {
+const cableProtocols: readonly string[] = ["usb:", "parallel:", "serial:", "scsi:", "usblp:", "ippusb:"];
+/** Maps media types to the printer languages that an address can name; see uri-capabilities.ts. */
+const languagesByFormat: Readonly<Record<string, string>> = {
   "application/postscript": "POSTSCRIPT",
   "application/vnd.hp-PCL": "PCL",
   "application/vnd.hp-PCLXL": "PCLXL",
@@ -27,20 +27,23 @@ const takes: Readonly<Record<string, string>> = {
   none: "RAW",
 };
 
-/** `writes`: format that the queue's driver makes, which proves what a printer takes that reports nothing; `none` for a raw queue. */
+/**
+ * `writes` is the format that the queue's driver produces (`none` for a raw queue). It shows which language a
+ * printer accepts if the printer cannot report that itself.
+ */
 export function addressOfDevice(device: string, writes?: string): DeviceAddress {
   const uri = URL.parse(device);
   if (!uri) return { why: "device" };
-  if (cables.includes(uri.protocol) || /^hp:\/(?:usb|par)\//i.test(device)) return { why: "cable" };
+  if (cableProtocols.includes(uri.protocol) || /^hp:\/(?:usb|par)\//i.test(device)) return { why: "cable" };
   if (uri.protocol === "quoin:") return { why: "counted" };
   if (uri.protocol === "dnssd:") return { why: "announced" };
-  const language = takes[writes ?? ""];
+  const language = languagesByFormat[writes ?? ""];
   const query = language === undefined ? "" : `?takes=${language}`;
   if (uri.protocol === "hp:") return addressOfHp(uri, query);
   if (uri.hostname === "") return { why: "device" };
   const host = uri.port === "" ? uri.hostname : `${uri.hostname}:${uri.port}`;
   switch (uri.protocol) {
-    // A user alone is the name that CUPS gives the printer, and no sign-in.
+    // In an LPD URI, a user name is only the name that CUPS sends to the printer, not a login.
     case "lpd:":
       return { uri: `lpd://${host}${uri.pathname}${query}` };
     case "socket:":
@@ -55,16 +58,19 @@ export function addressOfDevice(device: string, writes?: string): DeviceAddress 
   }
 }
 
-/** CUPS takes http: and https: for IPP, too, with their own ports. */
+/** CUPS also accepts http: and https: for IPP, with their own default ports. */
 function ippAddress({ protocol, hostname, port, pathname }: URL): string {
-  const [scheme, usual] = { "http:": ["ipp", "80"], "https:": ["ipps", "443"], "ipps:": ["ipps", ""] }[
+  const [scheme, defaultPort] = { "http:": ["ipp", "80"], "https:": ["ipps", "443"], "ipps:": ["ipps", ""] }[
     protocol
   ] ?? ["ipp", ""];
-  const at = port === "" ? usual : port;
-  return `${scheme}://${hostname}${at === "" ? "" : `:${at}`}${pathname}`;
+  const effectivePort = port === "" ? defaultPort : port;
+  return `${scheme}://${hostname}${effectivePort === "" ? "" : `:${effectivePort}`}${pathname}`;
 }
 
-/** hp:/net/LaserJet_400?ip=192.168.1.20&port=2 is the second socket of that address. */
+/**
+ * Converts an HPLIP URI. In hp:/net/LaserJet_400?ip=192.168.1.20&port=2, `port` 2 means the second raw port
+ * (9101).
+ */
 function addressOfHp({ searchParams }: URL, query: string): DeviceAddress {
   const host = searchParams.get("ip") ?? searchParams.get("hostname");
   const port = Number(searchParams.get("port") ?? "1");
@@ -72,5 +78,5 @@ function addressOfHp({ searchParams }: URL, query: string): DeviceAddress {
   return { uri: `socket://${host}${port > 1 ? `:${9099 + port}` : ""}${query}` };
 }
 
-/** The device as it may be shown: without its name and password. */
+/** Removes the user name and password from a device URI, for display. */
 export const withoutPassword = (device: string): string => device.replace(/^([\w+.-]+:\/\/)[^/?#]*@/, "$1");

@@ -1,4 +1,5 @@
-// Finds out what a queue's driver writes, by having it print a page into a file. Drivers run as CUPS runs them: without root's rights.
+// Detects the output format of a CUPS queue's driver by printing a test document to a file. Drivers run
+// unprivileged, as they do under CUPS.
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chown, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -6,54 +7,62 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { QueueDriver } from "../../domain/queue-driver.ts";
-import { testDocument } from "../../printing/printers/calibration.ts";
-import { sniff } from "../../printing/documents/sniff.ts";
+import { sniffFormat } from "../../printing/documents/sniff.ts";
+import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
 
-/** `none`: the queue has no driver, and documents pass as they came. `unknown`: a language of the maker's own. */
+/**
+ * "none" means a raw queue, which passes documents unchanged. "unknown" means a proprietary printer language.
+ */
 export type DriverOutput = DocumentFormat | "none" | "unknown";
 
 export interface DriverTrial {
   readonly writes: DriverOutput;
-  /** The trial document as the driver wrote it, with the queue's default options. Absent where it wrote none. */
+  /**
+   * The driver's output for the test document with the queue's default options. Absent if there was no
+   * recognisable output.
+   */
   readonly file?: Uint8Array;
   readonly driver?: Pick<QueueDriver, "name" | "colors">;
 }
 
-/** Pages of the trial document. */
+/** The number of pages in the test document. */
 export const trialPages = 3;
 
-/** A large colour driver takes seconds, and many are tried at once. */
-const patienceMs = 120_000;
-const longestPage = 64 * 1024 * 1024;
-const programs = "/usr/sbin:/usr/bin:/sbin:/bin";
+/** A generous timeout, since a large colour driver takes seconds and many run at once. */
+const timeoutMs = 120_000;
+const maxOutputBytes = 64 * 1024 * 1024;
+const systemPath = "/usr/sbin:/usr/bin:/sbin:/bin";
 
 export interface DriverTrials {
-  /** `ppd`: the queue's description of its printer. */
+  /** Runs the driver described by the PPD file at path `ppd`. */
   tryOut(ppd: string): Promise<DriverTrial>;
   close(): Promise<void>;
 }
 
-/** Two hundred queues have some ten drivers: each is tried once for each set of default options. */
-export async function driverTrials(cups: string): Promise<DriverTrials> {
+/**
+ * Creates the driver tester. Results are cached by PPD content, since 200 queues typically share about ten
+ * drivers.
+ */
+export async function createDriverTrials(cups: string): Promise<DriverTrials> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-driver-"));
   const page = join(directory, "page.pdf");
-  await writeFile(page, testDocument("Quoin"));
+  await writeFile(page, buildCalibrationPdf("Quoin"));
   const user = await userOfFilters();
   for (const path of [directory, page]) await chown(path, user.uid, user.gid);
-  const known = new Map<string, Promise<DriverTrial>>();
+  const trialsByPpdHash = new Map<string, Promise<DriverTrial>>();
   const print = (ppd: string, text: string): Promise<DriverTrial> =>
     new Promise((resolve) => {
       const args = ["-c", join(cups, "cups-files.conf"), "-p", ppd, "-e", "-m", "printer/trial", page];
       const options = {
         encoding: "buffer",
-        timeout: patienceMs,
-        maxBuffer: longestPage,
-        env: { PATH: programs },
+        timeout: timeoutMs,
+        maxBuffer: maxOutputBytes,
+        env: { PATH: systemPath },
         cwd: directory,
       } as const;
       execFile("cupsfilter", args, { ...options, ...user }, (error, file) => {
-        const writes = error === null && file.length > 0 ? sniff(file) : undefined;
-        // Text from a driver is the commands of its printer.
+        const writes = error === null && file.length > 0 ? sniffFormat(file) : undefined;
+        // Plain text from a driver is really printer commands, so it counts as unknown.
         resolve(
           writes === undefined || writes === "text/plain"
             ? { writes: "unknown" }
@@ -66,15 +75,18 @@ export async function driverTrials(cups: string): Promise<DriverTrials> {
       const text = await readFile(ppd, "latin1").catch(() => undefined);
       if (text === undefined) return { writes: "none" };
       const driver = createHash("sha256").update(text).digest("hex");
-      const trial = known.get(driver) ?? print(ppd, text);
-      known.set(driver, trial);
+      const trial = trialsByPpdHash.get(driver) ?? print(ppd, text);
+      trialsByPpdHash.set(driver, trial);
       return trial;
     },
     close: () => rm(directory, { recursive: true, force: true }),
   };
 }
 
-/** Reads a PPD's name, and whether its printers have colour and take one of the two orders for grey that a box gives. */
+/**
+ * Reads a PPD's name and colour support, including whether it accepts one of the two greyscale commands that
+ * a box can send.
+ */
 function describeDriver(ppd: string): Pick<QueueDriver, "name" | "colors"> {
   const [, name = ""] = /^\*NickName:\s*"([^"]*)"/m.exec(ppd) ?? [];
   const hasGray = /ProcessColorModel\s*[/(]DeviceGray|RENDERMODE\s*=\s*GRAYSCALE/.test(ppd);
@@ -82,7 +94,7 @@ function describeDriver(ppd: string): Pick<QueueDriver, "name" | "colors"> {
   return { name: name.trim().slice(0, 200) || "PPD", colors };
 }
 
-/** User and group of CUPS's filters: lp, unless its files say otherwise. */
+/** The uid and gid of the `lp` user, under which CUPS runs filters by default. */
 async function userOfFilters(): Promise<{ uid: number; gid: number }> {
   const row = (await readFile("/etc/passwd", "utf8")).split("\n").find((line) => line.startsWith("lp:"));
   const [, , uid, gid] = (row ?? "lp:x:7:7").split(":");

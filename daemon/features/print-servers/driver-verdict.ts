@@ -1,4 +1,5 @@
-// Decides from the box's inspection of a driver's trial document whether its queue would print as before, and how the box has to pass it on.
+// Decides, from the box's inspection of a driver's test output, whether a redirected queue would print as
+// before and how the box must pass its jobs on.
 import type { RemovedCommand } from "../../domain/driver-file.ts";
 import { driverLanguages, type QueueDriver } from "../../domain/queue-driver.ts";
 import { type DriverTrial, trialPages } from "./driver-output.ts";
@@ -10,7 +11,10 @@ export interface TrialInspection {
   readonly original: boolean;
 }
 
-/** Settings of the queue at the box. Without either, its documents are read and converted like any client's. */
+/**
+ * How the box's queue passes jobs on. If neither field is set, documents are parsed and converted like any
+ * client's.
+ */
 export interface QueuePassing {
   readonly driver?: Omit<QueueDriver, "printers">;
   readonly raw?: true;
@@ -18,7 +22,10 @@ export interface QueuePassing {
 
 export type DriverProblem = "not-counted" | "stores" | "extra-pages";
 
-/** `inspect` answers undefined for a document that the box cannot count. */
+/**
+ * Returns the settings for the box's queue, or why the driver is unsuitable. `inspect` returns undefined if
+ * the box cannot count a file's pages.
+ */
 export async function judgeDriver(
   { writes, file, driver }: DriverTrial,
   inspect: (file: Uint8Array) => Promise<TrialInspection | undefined>,
@@ -26,13 +33,13 @@ export async function judgeDriver(
   if (writes === "none") return { raw: true };
   if (file === undefined || driver === undefined) return {};
   const found = await inspect(file);
-  // A driver that prints on both sides may add a blank back, which only a drawn page shows as one.
+  // Allow one extra page: a duplex driver may add a blank back, which only rendering would reveal as blank.
   if (found === undefined || (found.impressions !== trialPages && found.impressions !== trialPages + 1))
     return { why: "not-counted" };
   if (found.removed.includes("storing")) return { why: "stores" };
   if (found.removed.includes("extra-pages")) return { why: "extra-pages" };
   const language = driverLanguages.find((each) => each === writes);
   if (language !== undefined && found.original) return { driver: { ...driver, language } };
-  // A converted PostScript file would lose its driver's options.
+  // Converting a PostScript file would lose the driver's options, so such a queue is refused.
   return writes === "application/postscript" ? { why: "not-counted" } : {};
 }

@@ -1,30 +1,33 @@
-// Reads event 307 of Windows, "Document printed", from events saved as XML. Pure.
-import { momentOf } from "../../runtime/clock.ts";
+// Parses Windows event 307 ("Document printed") from events saved as XML. Pure.
+import { parseTimestamp } from "../../runtime/clock.ts";
 import { elementsNamed, readXml, type XmlElement } from "../../runtime/xml.ts";
 import { isPageCount, type LoggedPrint, type PrintLog, type SkippedLine } from "./logged-print.ts";
 
-/** Ports that the redirecting script makes: what goes there is counted by the box that prints it. */
-const ownPort = /^Quoin_/;
+/** Matches the ports created by the redirect script. Jobs sent there are already counted by the box. */
+const quoinPortPattern = /^Quoin_/;
 
-/** Reads a print from each event 307; the other events are skipped. Each is read alone, so that a damaged one costs no other. */
+/**
+ * Returns one print per event 307 and skips other events. Each event is parsed separately, so a damaged one
+ * does not affect the rest.
+ */
 export function readEventLog(text: string): PrintLog {
   const events = text
     .split(/(?=<Event[\s>])/)
     .filter((part) => /^<Event[\s>]/.test(part))
-    .map((part, i) => readEvent(elementIn(part), i + 1));
+    .map((part, i) => readEvent(parseEventXml(part), i + 1));
   return {
     prints: events.filter((each) => "printer" in each),
     skipped: events.filter((each) => "reason" in each),
   };
 }
 
-/** undefined: the event is cut short. */
-function elementIn(part: string): XmlElement | undefined {
+/** Parses one event's XML. Returns undefined if it is truncated. */
+function parseEventXml(part: string): XmlElement | undefined {
   const end = part.indexOf("</Event>");
   return end < 0 ? undefined : readXml(`${part.slice(0, end)}</Event>`, { lenient: true });
 }
 
-/** Its fields are numbered: job, title, user, computer, printer, port, bytes, pages. */
+/** Reads an event's Param1 to Param8: job, title, user, computer, printer, port, bytes, pages. */
 function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | SkippedLine {
   const id = fieldOf(event, "EventID");
   const time = firstNamed(event, "TimeCreated")?.attributes["SystemTime"]?.slice(0, 40) ?? "";
@@ -37,17 +40,17 @@ function readEvent(event: XmlElement | undefined, line: number): LoggedPrint | S
     text: [`EventID ${id}`, time, printer, user].filter((part) => part !== "").join(" · "),
   };
   if (id !== "307") return { ...source, reason: id === "" ? "not-understood" : "other-event" };
-  const at = momentOf(time);
+  const at = parseTimestamp(time);
   const impressions = Number(pages);
   if (printer === "" || pages === "" || !isPageCount(impressions) || Number.isNaN(at))
     return { ...source, reason: "not-understood" };
-  if (ownPort.test(port)) return { ...source, reason: "through-box" };
+  if (quoinPortPattern.test(port)) return { ...source, reason: "through-box" };
   if (impressions === 0) return { ...source, reason: "no-pages" };
   const computer = fieldOf(event, "Computer");
   return {
     ...(computer === "" ? {} : { computer }),
     printer,
-    // DOMAIN\amelie signs in as amelie.
+    // Strip the domain: DOMAIN\amelie becomes amelie.
     user: user.slice(user.lastIndexOf("\\") + 1),
     title,
     at,

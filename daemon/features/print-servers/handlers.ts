@@ -1,8 +1,9 @@
 // All handlers of print servers.
+
+import type { Handlers } from "../../http/handler.ts";
 import { printOfferHandlers } from "./handlers/print-offers.ts";
 import { printServerHandlers } from "./handlers/print-servers.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { PrintServersContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrintServersContext> = {

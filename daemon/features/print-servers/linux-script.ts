@@ -1,9 +1,12 @@
-// Writes the shell script that counts the queues of a Linux computer or CUPS server: it puts a backend before their own, which tells the box
-// what came out, and offers long documents to a cheaper printer. Needs curl.
+// Builds the shell script that makes a Linux computer or CUPS server report its prints. It installs a wrapper
+// backend that tells the box what was printed and can offer long documents to a cheaper printer. Needs curl.
 import { colorOptions, duplexOptions, sidesValues } from "./cups-options.ts";
 
-/** Encodes IPP requests to the CUPS of the computer: `lpadmin` would show passwords to every process, and has no count of a job's pages. */
-const ipp = String.raw`octal() { printf "\\$(printf %03o "$1")"; }
+/**
+ * Shell functions that send raw IPP requests to the local CUPS. `lpadmin` would expose passwords in the
+ * process list and cannot report a job's page count.
+ */
+const ippFunctions = String.raw`octal() { printf "\\$(printf %03o "$1")"; }
 attribute() { # tag name value
   octal "$1"; octal 0; octal \${#2}; printf %s "$2"; octal $((\${#3} / 256)); octal $((\${#3} % 256)); printf %s "$3"
 }
@@ -24,7 +27,10 @@ const twoSided = [
   ".*pamphlet.*",
 ].join("|");
 
-/** Sets `defaults` to the driver's defaults for sides and colour, and `sides` as `withCupsOptions` would. */
+/**
+ * A shell fragment that sets `defaults` to the driver's duplex and colour defaults, and `sides` as
+ * `withCupsOptions` would.
+ */
 const sidesAndDefaults = String.raw`defaults=$(sed -n 's/^\*\(Default[A-Za-z0-9]*\): *\([A-Za-z0-9&]*\).*/\1=\2/p' "$PPD" 2> /dev/null |
   grep -iE '^default(${duplex}|${colorOptions})=' | tr '\n' ' ')
 option() { # names
@@ -34,14 +40,16 @@ option() { # names
 sides=one-sided
 { option '${duplex}' || option sides || option 'default(${duplex})'; } | grep -qE '=(${twoSided})$' && sides=two-sided-long-edge`;
 
-/** Runs as root for each document. Its answer is that of the printer's own backend. */
-const backend = String.raw`#!/bin/sh
+/**
+ * The wrapper backend. CUPS runs it as root for each document, and it exits with the real backend's status.
+ */
+const backendScript = String.raw`#!/bin/sh
 # Quoin: hands documents on to the printer that the queue had before, and tells the box what came out.
 LC_ALL=C; export LC_ALL; umask 077
 [ $# -eq 0 ] && { echo 'direct quoin "Unknown" "Quoin"'; exit 0; }
 settings=$CUPS_SERVERROOT/quoin-count socket=$CUPS_SERVER
 . "$settings/box"
-${ipp}
+${ippFunctions}
 pages() {
   count=$({ request 9; attribute 69 job-uri "ipp://localhost/jobs/$job"; attribute 68 requested-attributes job-impressions-completed; octal 3; } |
     cups / | od -An -v -tx1 | tr -d ' \n' | sed -n "s/.*$(printf job-impressions-completed | od -An -v -tx1 | tr -d ' \n')0004\(.\{8\}\).*/\1/p")
@@ -106,8 +114,11 @@ if [ $code -eq 0 ]; then
 fi
 exit $code`.replaceAll("\\${", "${");
 
-/** The script that installs the backend, once the box has answered. `authority`: in PEM, where the box vouches for itself. */
-export const linuxScript = (address: string, authority = ""): string =>
+/**
+ * Builds the install script, which first checks that the box responds. `authority` is the box's CA
+ * certificate in PEM, if it uses its own.
+ */
+export const buildLinuxCountingScript = (address: string, authority = ""): string =>
   `#!/bin/sh
 # Quoin: counts what queues of this computer print by themselves. Run as root:
 #   sh quoin-count.sh KEY QUEUE...         KEY is an API key with the scope counting
@@ -117,7 +128,7 @@ set -eu
 LC_ALL=C; export LC_ALL; umask 077
 cups=\${CUPS:-/etc/cups} socket=\${SOCKET:-/run/cups/cups.sock} backends=\${BACKENDS:-/usr/lib/cups/backend}
 settings=$cups/quoin-count
-${ipp}
+${ippFunctions}
 point() { # queue device
   { request 16387; attribute 69 printer-uri "ipp://localhost/printers/$1"; octal 4; attribute 69 device-uri "$2"; octal 3; } | cups /admin/ | od -An -N4 -tx1 | grep -q '02 00 00 0[0-7]' ||
     { echo "$1: CUPS refused" >&2; exit 1; }
@@ -143,7 +154,7 @@ mkdir -p "$settings/devices"
 cp "$trial/key" "$trial/authority.pem" "$settings"
 printf "box='%s' server='%s' long=%d patience=%d\\n" '${address}' "$(uname -n)" "\${LONG:-0}" "\${PATIENCE:-60}" > "$settings/box"
 cat > "$backends/quoin" <<'BACKEND'
-${backend}
+${backendScript}
 BACKEND
 chmod 700 "$backends/quoin"
 for queue; do

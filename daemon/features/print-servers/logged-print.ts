@@ -1,26 +1,29 @@
-// Results of reading a print log: documents that came out, and lines that are not counted.
+// The result types of parsing a print log: the printed documents and the skipped lines.
 import type { SkipReason } from "../../domain/counted-print.ts";
 
-/** Place in a log, for the person who sent it. */
+/** A line of the log, for showing to whoever uploaded it. */
 export interface LogLine {
   /** Number of the line, or of the event, from 1. */
   readonly line: number;
   readonly text: string;
 }
 
-/** Document that came out, as the log tells of it. */
+/** A printed document as recorded in the log. */
 export interface LoggedPrint {
-  /** Computer or server that wrote the log; CUPS does not name itself. */
+  /** The computer that wrote the log. CUPS logs do not include it. */
   readonly computer?: string;
   readonly printer: string;
   readonly user: string;
   readonly title: string;
-  /** ms since 1970. */
+  /** When the document was printed, in ms since 1970. */
   readonly at: number;
   readonly number: number;
   readonly impressions: number;
   readonly twoSided?: true;
-  /** Times of the job's earlier lines: a shorter log that ended with one of them may have been counted. */
+  /**
+   * The times of the job's earlier log lines. An earlier upload that ended at one of them may already have
+   * counted the job.
+   */
   readonly earlierAt?: readonly number[];
   /** The job's last line. */
   readonly source: LogLine;
@@ -35,6 +38,6 @@ export interface PrintLog {
   readonly skipped: readonly SkippedLine[];
 }
 
-/** Says whether a number can be the pages of one document. */
+/** Says whether a number is a plausible page count for one document. */
 export const isPageCount = (pages: number): boolean =>
   Number.isSafeInteger(pages) && pages >= 0 && pages <= 100_000;

@@ -1,7 +1,7 @@
-// Reads the page_log of CUPS, as `cupsdLogPage` writes it. Pure. CUPS quotes nothing: user, billing code, title and paper may contain
-// spaces, be empty, or be "-" where the job has none.
+// Parses CUPS's page_log, as written by `cupsdLogPage`. CUPS quotes nothing, so user, billing code, title and
+// paper may contain spaces, be empty, or be "-". Pure.
 import { maxEarlierLines } from "../../domain/counted-print.ts";
-import { momentOf } from "../../runtime/clock.ts";
+import { parseTimestamp } from "../../runtime/clock.ts";
 import {
   isPageCount,
   type LoggedPrint,
@@ -10,15 +10,15 @@ import {
   type SkippedLine,
 } from "./logged-print.ts";
 
-/** CUPS cuts its lines at 2048 bytes; a system log puts its own header before them. */
+/** CUPS truncates lines at 2048 bytes; this leaves room for a syslog header. */
 const maxLineLength = 4096;
-/** Line breaks that are looked for in one title. */
+/** The most line breaks tolerated inside one job title. */
 const maxTitleBreaks = 4;
 
-/** `%p %u %j %T %P %C`, then the fields that a format may leave out. */
+/** Matches `%p %u %j %T %P %C`, followed by the optional fields. */
 const pageLine =
   /^(?<printer>\S+) (?<user>.*?) (?<number>\d{1,10}) \[(?<time>\d\d\/\w{3}\/\d{4}:[^\]]{14,30})\] (?<page>total|\d+) (?<count>\d+)(?: (?<rest>.*))?$/s;
-/** `PageLog syslog`, as journalctl or a file of rsyslog shows it. */
+/** Matches the header that journalctl or rsyslog adds with `PageLog syslog`. */
 const syslogHeader = /^[^[]{0,120}? cupsd(?:\[\d+\])?: /;
 /** `%{media} %{sides}` at the end of the default format. */
 const mediaAndSides = / \S* (?<sides>-|one-sided|two-sided\S*)$/;
@@ -29,20 +29,20 @@ interface PageLine extends LoggedPrint {
 }
 
 /**
- * Reads a print for each job. CUPS writes a total after each try, which includes the tries before it; older versions write a line for each
- * page. The last total holds, or else the sum of the pages.
+ * Returns one print per job. CUPS logs a cumulative total after each attempt, and older versions log one line
+ * per page; the last total is used, or else the sum of the pages.
  */
 export function readPageLog(text: string): PrintLog {
   const jobs = new Map<string, PageLine[]>();
   const all: PageLine[][] = [];
   const skipped: SkippedLine[] = [];
-  for (const source of entriesIn(text)) {
+  for (const source of splitEntries(text)) {
     const line = parseLine(source);
     if (!line) {
       skipped.push({ ...source, reason: "not-understood" });
       continue;
     }
-    // Job numbers begin anew when a server's spool is emptied.
+    // The job number alone is not unique, because numbers restart when the spool is cleared.
     const key = JSON.stringify([line.printer, line.number, line.user, line.title]);
     const known = jobs.get(key);
     const last = known?.at(-1);
@@ -71,8 +71,8 @@ function printOf(lines: readonly PageLine[]): LoggedPrint[] {
   return [{ ...print, impressions, ...(earlierAt.length > 0 ? { earlierAt } : {}) }];
 }
 
-/** Splits the log into its entries: one line each, but for a title with line breaks. */
-function* entriesIn(text: string): Iterable<LogLine> {
+/** Splits the log into entries: one per line, except that a title with line breaks spans several. */
+function* splitEntries(text: string): Iterable<LogLine> {
   const lines = text.split("\n").map(withoutWrapping);
   for (let i = 0; i < lines.length; i++) {
     const first = lines[i] ?? "";
@@ -86,7 +86,7 @@ function* entriesIn(text: string): Iterable<LogLine> {
   }
 }
 
-/** Removes what surrounds a line: zeros that a power cut left, a system log's header, and the quotes of a quoted `PageLogFormat`. */
+/** Strips NUL bytes left by a power cut, a syslog header, and the quotes of a quoted `PageLogFormat`. */
 const withoutWrapping = (line: string): string =>
   line
     .replaceAll(/[\0\r]/g, "")
@@ -104,13 +104,13 @@ function parseLine(source: LogLine): PageLine | undefined {
     count,
     rest = "",
   } = pageLine.exec(source.text)?.groups ?? {};
-  const at = timeOf(time);
+  const at = parseLogTime(time);
   if (at === undefined) return undefined;
   const ending = mediaAndSides.exec(rest);
   return {
     printer,
     user: user === "-" ? "" : user,
-    title: titleIn(rest.slice(0, ending?.index)),
+    title: extractTitle(rest.slice(0, ending?.index)),
     at,
     number: Number(number),
     impressions: Number(count),
@@ -120,8 +120,11 @@ function parseLine(source: LogLine): PageLine | undefined {
   };
 }
 
-/** Reads the title from `%{job-billing} %{job-originating-host-name} %{job-name}`. Only the host tells where a billing code ends. */
-function titleIn(fields: string): string {
+/**
+ * Extracts the title from `%{job-billing} %{job-originating-host-name} %{job-name}`. Only the host name shows
+ * where a billing code with spaces ends.
+ */
+function extractTitle(fields: string): string {
   const words = fields.split(" ");
   const host = words[0] === "-" ? 1 : words.findIndex((word, i) => i > 0 && evidentHost.test(word));
   const title = words.slice(Math.max(1, host) + 1).join(" ");
@@ -130,12 +133,17 @@ function titleIn(fields: string): string {
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** `21/Dec/2026:02:19:14 +0000`. `LogTimeFormat usecs` adds a fraction, and half hours west of Greenwich are written `-03-30`. */
-function timeOf(text: string): number | undefined {
+/**
+ * Parses a time such as `21/Dec/2026:02:19:14 +0000`. `LogTimeFormat usecs` adds a fraction, and CUPS writes
+ * negative half-hour offsets as `-03-30`.
+ */
+function parseLogTime(text: string): number | undefined {
   const [, day, month = "", year, time, fraction = "", hours, minutes] =
     /^(\d\d)\/(\w{3})\/(\d{4}):([\d:]{8})(\.\d{6})? ([+-]\d\d)-?(\d\d)$/.exec(text) ?? [];
   const date = `${year}-${String(months.indexOf(month) + 1).padStart(2, "0")}-${day}`;
   const at =
-    day === undefined ? Number.NaN : momentOf(`${date}T${time}${fraction.slice(0, 4)}${hours}:${minutes}`);
+    day === undefined
+      ? Number.NaN
+      : parseTimestamp(`${date}T${time}${fraction.slice(0, 4)}${hours}:${minutes}`);
   return Number.isNaN(at) ? undefined : at;
 }

@@ -1,20 +1,27 @@
-// Reads the log of what a print server or a computer printed: event 307 of Windows as XML, and the page_log of CUPS. Pure.
+// Parses the print log of a server or computer: Windows event 307 as XML, or CUPS's page_log. Pure.
 import { isUtf8 } from "node:buffer";
 import { decodeText } from "../../runtime/text.ts";
 import { readEventLog } from "./event-log.ts";
 import type { PrintLog } from "./logged-print.ts";
 import { readPageLog } from "./page-log.ts";
 
-/** Reads either kind, by its content. Each line or event ends up in a print, or among the skipped ones. */
+/**
+ * Detects the log's format from its content and parses it. Every line or event ends up as a print or as
+ * skipped.
+ */
 export function readPrintLog(bytes: Uint8Array): PrintLog {
   const text = decodeLog(bytes);
   if (/^\s*</.test(text) && /<Events?[\s/>]/.test(text)) return readEventLog(text);
   const log = readPageLog(text);
-  // The Event Viewer copies an event with a text before it; a title in a page_log may look like an event.
+  // Event Viewer puts text before a copied event. Try page_log first, because a job title could look like an
+  // event.
   return log.prints.length === 0 && text.includes("</Event>") ? readEventLog(text) : log;
 }
 
-/** CUPS writes titles as clients sent them: one in Latin-1 must not spoil the names in the other lines. */
+/**
+ * Decodes line by line if needed: CUPS logs titles as clients sent them, and one in Latin-1 must not garble
+ * the other lines.
+ */
 function decodeLog(bytes: Uint8Array): string {
   const text = decodeText(bytes);
   const isUtf16 = bytes.subarray(0, 4).includes(0);

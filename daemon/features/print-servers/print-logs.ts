@@ -3,41 +3,41 @@ import { createHash } from "node:crypto";
 import {
   type CountedPrint,
   maxAheadMs,
-  mostCountedAtOnce,
-  oldestCountedMs,
+  maxCountedAgeMs,
+  maxCountedPerCommand,
   type SkipReason,
   skipReasons,
 } from "../../domain/counted-print.ts";
+import { suggestUnusedName } from "../../domain/free-name.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { LoggedPrint, PrintLog, SkippedLine } from "./logged-print.ts";
 import { type Language, say } from "../../words/index.ts";
+import type { LoggedPrint, PrintLog, SkippedLine } from "./logged-print.ts";
 import type { PrintLogAnswer } from "./routes/print-servers.ts";
-import { freeName } from "../../domain/free-name.ts";
 import type { PrintServersContext } from "./service.ts";
 
-/** Lines that the answer quotes for each reason. */
+/** Maximum number of skipped lines quoted in the response for each reason. */
 const maxQuotedLines = 20;
 const maxTextLength = 255;
 
 interface LogSender {
   readonly by: Actor;
   readonly language: Language;
-  /** Name of the server, for a log that does not say it. */
+  /** Name of the server, for a log that does not contain it. */
   readonly server: string | undefined;
 }
 
 /** Records the prints of a log. After a refusal the same log can be sent again: nothing counts twice. */
 export async function countLog(
-  deps: PrintServersContext,
+  context: PrintServersContext,
   log: PrintLog,
   { by, language, server }: LogSender,
 ): Promise<PrintLogAnswer | Refusal> {
   const prints: LoggedPrint[] = [];
   const skipped = [...log.skipped];
   for (const print of log.prints) {
-    const reason = skipReasonOf(deps, print, server);
+    const reason = skipReasonOf(context, print, server);
     if (reason) skipped.push({ ...print.source, reason });
     else prints.push(print);
   }
@@ -45,16 +45,18 @@ export async function countLog(
   for (const [uri, logged] of Map.groupBy(prints, ({ computer = server ?? "cups", printer }) =>
     countedUri(computer, printer),
   )) {
-    const printer = await printerFor(deps, by, uri, logged[0]?.printer ?? "");
+    const printer = await findOrAddPrinter(context, by, uri, logged[0]?.printer ?? "");
     if (isRefusal(printer)) return printer;
     if (printer.isNew) outcome.printers.push(printer.name);
-    for (let i = 0; i < logged.length; i += mostCountedAtOnce) {
-      const some = logged.slice(i, i + mostCountedAtOnce).map((print) => countedPrint(deps, uri, print));
-      const counted = await deps.accounting.execute({
+    for (let i = 0; i < logged.length; i += maxCountedPerCommand) {
+      const batch = logged
+        .slice(i, i + maxCountedPerCommand)
+        .map((print) => toCountedPrint(context, uri, print));
+      const counted = await context.accounting.execute({
         name: "count-prints",
         by,
         printer: printer.name,
-        prints: some,
+        prints: batch,
       });
       if (isRefusal(counted)) return counted;
       outcome.counted += counted.counted;
@@ -69,7 +71,7 @@ function skipReasonOf(
   { at, computer, printer }: LoggedPrint,
   server?: string,
 ): SkipReason | undefined {
-  if (at <= clock.now() - oldestCountedMs) return "too-old";
+  if (at <= clock.now() - maxCountedAgeMs) return "too-old";
   if (at > clock.now() + maxAheadMs) return "in-the-future";
   // The whole page_log of a server also has the queues that print through the box, which counts them itself.
   const isWholeLog = computer === undefined && server === undefined;
@@ -98,8 +100,8 @@ function describeSkipped(skipped: readonly SkippedLine[], language: Language): P
 export const countedUri = (computer: string, printer: string): string =>
   `counted:/${encodeURIComponent(computer)}/${encodeURIComponent(printer)}`;
 
-/** Finds the box's printer for one that a log names; adds it with the first print that is counted there. */
-async function printerFor(
+/** Finds the box's printer for one that a log names, adding it on first use. */
+async function findOrAddPrinter(
   { accounting }: PrintServersContext,
   by: Actor,
   uri: string,
@@ -108,8 +110,9 @@ async function printerFor(
   const printers = accounting.query({ name: "printers" });
   const known = printers.find((printer) => printer.uri === uri);
   if (known) return { name: known.name, isNew: false };
-  const name = freeName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
-  // Version 0: never in the place of a printer that another log has just added under this name.
+  const name = suggestUnusedName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
+  // Version 0 means create only, so a printer that another log has just added under this name is not
+  // overwritten.
   const added = await accounting.execute({
     name: "set-printer",
     by,
@@ -121,7 +124,7 @@ async function printerFor(
   return isRefusal(added) ? added : { name, isNew: true };
 }
 
-function countedPrint(
+function toCountedPrint(
   { accounting, clock }: PrintServersContext,
   uri: string,
   print: LoggedPrint,
@@ -130,7 +133,7 @@ function countedPrint(
   const named = print.user.slice(0, maxTextLength);
   const user =
     named === "" ? undefined : accounting.query({ name: "user-by-name", typed: named, present: true });
-  const jobAt = (time: number): JobId => jobFor(`${uri} ${number} ${time}`);
+  const jobAt = (time: number): JobId => deriveJobId(`${uri} ${number} ${time}`);
   return {
     job: jobAt(at),
     number,
@@ -144,8 +147,8 @@ function countedPrint(
   };
 }
 
-/** Derives the job's id from a line of a log (UUID version 8): the same line is the same job, from any sender. */
-function jobFor(line: string): JobId {
+/** Derives a job's id (UUID version 8) from a log line, so that resending the line yields the same job. */
+function deriveJobId(line: string): JobId {
   const hash = createHash("sha256").update(line).digest("hex");
   return [
     hash.slice(0, 8),

@@ -1,36 +1,43 @@
-// Offers a cheaper printer for a long document that a computer is about to print by itself. Its owner takes the offer by printing the document there; until then the computer waits.
-import type { PrintServersContext } from "./service.ts";
-import type { Call } from "../../http/handler.ts";
-import type { printOfferRoutes } from "./routes/print-offers.ts";
+// Offers a cheaper printer for a long document that a computer is about to print directly. The owner accepts
+// by releasing the job there; the computer waits meanwhile.
+
+import type { Core } from "../../core.ts";
 import { plainTicket, type Ticket } from "../../domain/document.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
-import { money, type Money } from "../../domain/money.ts";
-import { pricesFor, quote } from "../../domain/price.ts";
+import { type Money, money } from "../../domain/money.ts";
+import { pricesFor, quoteDocument } from "../../domain/price.ts";
 import { displayName, type Printer } from "../../domain/printing.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import type { Core } from "../../core.ts";
-import { countedUri } from "./print-logs.ts";
+import type { Call } from "../../http/handler.ts";
 import { withCupsOptions } from "./cups-options.ts";
+import { countedUri } from "./print-logs.ts";
+import type { printOfferRoutes } from "./routes/print-offers.ts";
+import type { PrintServersContext } from "./service.ts";
 
-/** Longest wait for a document to be read. A long one takes seconds, and its owner is waiting for paper. */
-const readWithinMs = 20_000;
-const lookEveryMs = 200;
+/** Time limit for analysing the document. A long one takes seconds, and its owner is waiting. */
+const analysisTimeoutMs = 20_000;
+const pollIntervalMs = 200;
 
 type OfferRequest = Call<(typeof printOfferRoutes)["POST /api/v1/print-offers"]>;
 
-/** Holds the document at a cheaper printer and tells its owner. The answer is empty if there is nothing to offer. */
+/**
+ * Holds the document at a cheaper printer and tells its owner. The answer is empty if there is nothing to
+ * offer.
+ */
 export async function offerCheaperPrinter(
-  deps: PrintServersContext,
+  context: PrintServersContext,
   { query, document, declared, browser }: OfferRequest,
 ): Promise<{ job?: JobId; printer?: string; saved?: Money }> {
-  const { accounting } = deps;
+  const { accounting } = context;
   const printers = accounting.query({ name: "printers" });
   const desk = printers.find(({ uri }) => uri === countedUri(query.server, query.printer));
   const queue =
     desk &&
-    accounting.query({ name: "queues" }).find((one) => one.mode === "pull" && one.printers.includes(desk.name));
+    accounting
+      .query({ name: "queues" })
+      .find((one) => one.mode === "pull" && one.printers.includes(desk.name));
   const other = printers.find(
     ({ name, uri }) => queue?.printers.includes(name) && !uri.startsWith("counted:"),
   );
@@ -38,7 +45,7 @@ export async function offerCheaperPrinter(
   const ticket = withCupsOptions({ ...plainTicket, copies: query.copies, sides: query.sides }, query.options);
   if (!desk || !queue || !other || !user || !ticket) return {};
   const source = { mailed: "named", source: "ipp" } as const;
-  const sent = await deps.upload({
+  const sent = await context.upload({
     user,
     queue,
     title: query.title,
@@ -48,20 +55,25 @@ export async function offerCheaperPrinter(
     ...source,
   });
   if (isRefusal(sent)) return {};
-  const saved = await savedAt(deps, { sent, desk, other, user, ticket }).catch(async (error: unknown) => {
-    await withdraw(deps, sent.id);
-    throw error;
-  });
+  const saved = await computeSaving(context, { sent, desk, other, user, ticket }).catch(
+    async (error: unknown) => {
+      await withdrawOffer(context, sent.id);
+      throw error;
+    },
+  );
   if (saved === undefined || saved <= 0) {
-    await withdraw(deps, sent.id);
+    await withdrawOffer(context, sent.id);
     return {};
   }
-  await offer(deps, { job: sent, desk, other, user, saved });
+  await sendOffer(context, { job: sent, desk, other, user, saved });
   return { job: sent.id, printer: displayName(other), saved };
 }
 
-/** Says whether a job that waits is none of these offers: the key of a print server may not delete what people sent. */
-export function isOther({ accounting }: Core, id: JobId): boolean {
+/**
+ * Says whether a live job is not a print offer. A print server's API key must not be able to delete users'
+ * own jobs.
+ */
+export function isOrdinaryJob({ accounting }: Core, id: JobId): boolean {
   const job = accounting.query({ name: "job", id });
   const desk = job?.turnedAway && accounting.query({ name: "printer", printer: job.turnedAway });
   return job !== undefined && !desk?.uri.startsWith("counted:");
@@ -75,14 +87,14 @@ interface OfferedPrint {
   readonly ticket: Ticket;
 }
 
-/** Difference of the prices; undefined where the document cannot be printed there. */
-async function savedAt(
+/** Returns how much cheaper the other printer is, or undefined if it cannot print the document. */
+async function computeSaving(
   { accounting, clock, box }: Core,
   { sent, desk, other, user, ticket }: OfferedPrint,
 ): Promise<Money | undefined> {
-  const document = await described({ accounting, clock }, sent.id);
+  const document = await waitForAnalysis({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
-  // The box is the author of the change: the key of a print server changes no jobs.
+  // Act as the box, because a print server's API key may not change jobs.
   const changed = await accounting.execute({
     name: "change-job",
     by: { kind: "box", name: box },
@@ -90,22 +102,23 @@ async function savedAt(
     ticket,
   });
   if (isRefusal(changed)) return undefined;
-  const there = accounting.query({ name: "quote", job: sent.id, printer: other.name });
+  const otherQuote = accounting.query({ name: "quote", job: sent.id, printer: other.name });
   const profile = accounting.query({ name: "price", price: desk.price });
-  if (isRefusal(there) || !profile) return undefined;
+  if (isRefusal(otherQuote) || !profile) return undefined;
   return money(
-    quote(document.facts, ticket, pricesFor(profile, clock.now(), user.groups)).total - there.total,
+    quoteDocument(document.facts, ticket, pricesFor(profile, clock.now(), user.groups)).total -
+      otherQuote.total,
   );
 }
 
-async function described(
+async function waitForAnalysis(
   { accounting, clock }: Pick<Core, "accounting" | "clock">,
   id: JobId,
 ): Promise<Job["document"]> {
   for (
-    const until = clock.monotonic() + readWithinMs;
+    const until = clock.monotonic() + analysisTimeoutMs;
     clock.monotonic() < until;
-    await clock.sleep(lookEveryMs)
+    await clock.sleep(pollIntervalMs)
   ) {
     const document = accounting.query({ name: "job", id })?.document;
     if (document?.facts || document?.problem) return document;
@@ -121,8 +134,11 @@ interface Offer {
   readonly saved: Money;
 }
 
-/** Notifies the owner. What they save counts as saved by a cheaper printer once it came out there. */
-async function offer({ accounting, box }: Core, { job, desk, other, user, saved }: Offer): Promise<void> {
+/**
+ * Notifies the owner of the offer. Once the job prints on the cheaper printer, the difference is reported as
+ * a saving.
+ */
+async function sendOffer({ accounting, box }: Core, { job, desk, other, user, saved }: Offer): Promise<void> {
   const by = { kind: "box", name: box } as const;
   const refusal = refuse("rule-redirects", { name: displayName(other), saved });
   await accounting.execute({
@@ -143,9 +159,9 @@ async function offer({ accounting, box }: Core, { job, desk, other, user, saved 
   });
 }
 
-export async function withdraw({ accounting, box }: Core, job: JobId): Promise<void> {
-  const waits = accounting.query({ name: "job", id: job });
-  if (waits && isHeld(waits))
+export async function withdrawOffer({ accounting, box }: Core, job: JobId): Promise<void> {
+  const liveJob = accounting.query({ name: "job", id: job });
+  if (liveJob && isHeld(liveJob))
     await accounting.execute({
       name: "cancel-job",
       by: { kind: "box", name: box },
@@ -154,8 +170,8 @@ export async function withdraw({ accounting, box }: Core, job: JobId): Promise<v
     });
 }
 
-/** `taken`: it prints, or printed, at the other printer. */
-export function stateOf({ accounting, books }: Core, id: JobId): "waiting" | "taken" | "declined" {
+/** Returns an offer's state. `taken` means that the job is printing or has printed on the cheaper printer. */
+export function offerStateOf({ accounting, books }: Core, id: JobId): "waiting" | "taken" | "declined" {
   const job = accounting.query({ name: "job", id });
   if (job) return isHeld(job) ? "waiting" : "taken";
   const ended = accounting.query({ name: "ended-job", id }) ?? books.endedJob(id);

@@ -1,32 +1,42 @@
-// Makes a class of a CUPS server a pool at a box, and gives it back. The class stays, with its name, options, access and waiting jobs; its
-// members are replaced by one queue that forwards to the pool. The former members print through the box under their own names.
+// Turns a CUPS class into a pool at a box, and back. The class keeps its name, options, access rules and
+// jobs, but its members are replaced by one queue that forwards to the pool. The former members are
+// redirected under their own names.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { addForwarder, type CupsClass, cupsClasses, deleteQueue, setMembers } from "./cups-classes.ts";
-import { type CupsQueue, cupsQueues } from "./cups-queues.ts";
-import type { RedirectedClass, RedirectRecord } from "./redirect-record.ts";
+import {
+  addForwarder,
+  type CupsClass,
+  deleteQueue,
+  listCupsClasses,
+  setClassMembers,
+} from "./cups-classes.ts";
+import { type CupsQueue, listCupsQueues } from "./cups-queues.ts";
 import {
   type BoxQueues,
   type BoxRemovals,
   isHandingOver,
-  nameFor,
   printsAtBox,
-  problemOf,
   type RedirectDeps,
   type RedirectOptions,
   type RedirectOutcome,
+  type RestoreOutcome,
   redirectQueues,
-  type ReturnOutcome,
-  returnQueues,
+  restoreQueues,
+  toBoxQueueName,
+  toRedirectProblem,
 } from "./redirect.ts";
+import type { RedirectedClass, RedirectRecord } from "./redirect-record.ts";
 
 export interface ClassDeps extends RedirectDeps {
-  /** The server's socket. */
+  /** The path of the CUPS server's socket. */
   readonly socket: string;
 }
 
 export interface BoxPools extends BoxQueues {
-  /** Adds a queue over the printers of these queues of the box. `driverOf`: the one whose driver writes its jobs. Answers its address. */
+  /**
+   * Adds a pool over the printers of the box's queues `members` and returns its URI. `driverOf` is the member
+   * whose driver produces the pool's jobs.
+   */
   addPool(
     name: string,
     about: { readonly members: readonly string[]; readonly driverOf: string; readonly title: string },
@@ -34,10 +44,13 @@ export interface BoxPools extends BoxQueues {
 }
 
 export type ClassOutcome = Pick<CupsClass, "name" | "members"> &
-  /** `driverOf`: where the drivers of the members differ, the member whose driver now serves the class. */
+  /** `driverOf` names the member whose driver now serves the class, if the members' drivers differ. */
   (
     | { readonly to: string; readonly driverOf?: string }
-    /** `member`: one of them cannot print through the box. `drivers`: no one driver prints as all of theirs did. */
+    /**
+     * "member" means that a member cannot print through the box; "drivers" that no single driver suits all
+     * members.
+     */
     | {
         readonly why:
           | "member"
@@ -51,24 +64,27 @@ export type ClassOutcome = Pick<CupsClass, "name" | "members"> &
     | { readonly refused: string }
   );
 
-/** Queues and classes that a command names. */
-export interface Selection {
+/** The queues and classes that a command applies to. */
+export interface CupsSelection {
   readonly queues: readonly CupsQueue[];
   readonly classes: readonly CupsClass[];
 }
 
 /** Reads the server's queues and classes, without the queues that only forward for a class. */
-export async function readServer({ cups, directory, record }: RedirectDeps): Promise<Selection> {
+export async function readCupsServer({ cups, directory, record }: RedirectDeps): Promise<CupsSelection> {
   const forwarders = new Set([...record.classes.values()].map(({ forwarder }) => forwarder));
-  const queues = await cupsQueues(cups, directory);
-  return { queues: queues.filter(({ name }) => !forwarders.has(name)), classes: await cupsClasses(cups) };
+  const queues = await listCupsQueues(cups, directory);
+  return { queues: queues.filter(({ name }) => !forwarders.has(name)), classes: await listCupsClasses(cups) };
 }
 
 export const isPooled = (record: RedirectRecord, { name, members }: CupsClass): boolean =>
   members.some((member) => member === record.classes.get(name)?.forwarder);
 
-/** Members of a class as its administrator chose them. */
-export const ownMembers = (record: RedirectRecord, { name, members }: CupsClass): readonly string[] => {
+/** Returns a class's original members, from before it was redirected. */
+export const originalMembersOf = (
+  record: RedirectRecord,
+  { name, members }: CupsClass,
+): readonly string[] => {
   const before = record.classes.get(name);
   return [
     ...new Set(members.flatMap((member) => (member === before?.forwarder ? before.members : [member]))),
@@ -77,21 +93,27 @@ export const ownMembers = (record: RedirectRecord, { name, members }: CupsClass)
 
 /** Redirects queues, and classes with their members. */
 export async function redirectSelection(
-  deps: ClassDeps,
+  context: ClassDeps,
   box: BoxPools,
-  { queues, classes }: Selection,
+  { queues, classes }: CupsSelection,
   options: RedirectOptions,
 ): Promise<{ readonly queues: readonly RedirectOutcome[]; readonly classes: readonly ClassOutcome[] }> {
-  if (classes.length === 0) return { queues: await redirectQueues(deps, box, queues, options), classes: [] };
-  const { record } = deps;
+  if (classes.length === 0)
+    return { queues: await redirectQueues(context, box, queues, options), classes: [] };
+  const { record } = context;
   const named = new Set(queues.map(({ name }) => name));
-  const there = await cupsQueues(deps.cups, deps.directory);
-  const cupsNames = [...there, ...(await cupsClasses(deps.cups))].map(({ name }) => name.toLowerCase());
-  const boxNames = new Set([...box.queues, ...there.map(({ name }) => nameFor(`${options.prefix}${name}`))]);
+  const existing = await listCupsQueues(context.cups, context.directory);
+  const cupsNames = [...existing, ...(await listCupsClasses(context.cups))].map(({ name }) =>
+    name.toLowerCase(),
+  );
+  const boxNames = new Set([
+    ...box.queues,
+    ...existing.map(({ name }) => toBoxQueueName(`${options.prefix}${name}`)),
+  ]);
   for (const cupsClass of classes) {
     const before = record.classes.get(cupsClass.name);
-    const members = ownMembers(record, cupsClass);
-    const queue = before?.queue ?? nameFor(`${options.prefix}${cupsClass.name}`);
+    const members = originalMembersOf(record, cupsClass);
+    const queue = before?.queue ?? toBoxQueueName(`${options.prefix}${cupsClass.name}`);
     const forwarder = before?.forwarder ?? `${cupsClass.name}-quoin`;
     if (!before && (boxNames.has(queue) || cupsNames.includes(forwarder.toLowerCase()))) continue;
     boxNames.add(queue);
@@ -101,41 +123,47 @@ export async function redirectSelection(
     await record.setClass(cupsClass.name, { members, forwarder, queue, brought });
   }
   const members = new Set(classes.flatMap(({ name }) => record.classes.get(name)?.members ?? []));
-  const unnamed = there.filter(({ name }) => members.has(name) && !named.has(name));
-  const redirected = await redirectQueues(deps, box, [...queues, ...unnamed], options);
+  const unnamed = existing.filter(({ name }) => members.has(name) && !named.has(name));
+  const redirected = await redirectQueues(context, box, [...queues, ...unnamed], options);
   const estimated = redirected.flatMap((queue) =>
     "counts" in queue && queue.counts === "estimated" ? [queue.name] : [],
   );
   const outcomes: ClassOutcome[] = [];
-  for (const cupsClass of classes) outcomes.push(await redirectClass(deps, box, cupsClass, estimated));
-  // A member that only came along has gone back with a class that stays as it is.
-  const kept = redirected.filter((queue) => !("to" in queue) || record.queues.has(queue.name));
-  return { queues: kept, classes: outcomes };
+  for (const cupsClass of classes) outcomes.push(await redirectClass(context, box, cupsClass, estimated));
+  // Leave out members that were redirected only for a class and then restored because that class could not be
+  // redirected.
+  const stillRedirected = redirected.filter((queue) => !("to" in queue) || record.queues.has(queue.name));
+  return { queues: stillRedirected, classes: outcomes };
 }
 
-/** `estimated`: queues whose pages only their own model can print. */
+/**
+ * Redirects one class. `estimated` lists the queues whose driver output only their own printer model can
+ * print.
+ */
 async function redirectClass(
-  deps: ClassDeps,
+  context: ClassDeps,
   box: BoxPools,
   cupsClass: CupsClass,
   estimated: readonly string[],
 ): Promise<ClassOutcome> {
   const { name } = cupsClass;
-  const plan = deps.record.classes.get(name);
-  const about = { name, members: ownMembers(deps.record, cupsClass) };
+  const plan = context.record.classes.get(name);
+  const about = { name, members: originalMembersOf(context.record, cupsClass) };
   if (!plan) return { ...about, why: "name-taken" };
   try {
-    const queues = new Map((await cupsQueues(deps.cups, deps.directory)).map((queue) => [queue.name, queue]));
-    if (isPooled(deps.record, cupsClass)) {
+    const queues = new Map(
+      (await listCupsQueues(context.cups, context.directory)).map((queue) => [queue.name, queue]),
+    );
+    if (isPooled(context.record, cupsClass)) {
       const [to = ""] = (queues.get(plan.forwarder)?.shown ?? "").split("?");
       return box.queues.includes(plan.queue) ? { ...about, to } : { ...about, why: "lost" };
     }
-    const outcome = await poolClass(deps, box, cupsClass, { plan, queues, estimated });
-    if ("why" in outcome) await returnSelection(deps, box, [name], { now: true });
+    const outcome = await poolClass(context, box, cupsClass, { plan, queues, estimated });
+    if ("why" in outcome) await restoreSelection(context, box, [name], { now: true });
     return { ...about, ...outcome };
   } catch (error) {
-    // The record stays: the same command goes on, and `undo` removes what was made.
-    return { ...about, ...problemOf(error) };
+    // Keep the record, so that rerunning the command continues and `undo` can clean up.
+    return { ...about, ...toRedirectProblem(error) };
   }
 }
 
@@ -146,7 +174,7 @@ interface PoolPlan {
 }
 
 async function poolClass(
-  deps: ClassDeps,
+  context: ClassDeps,
   box: BoxPools,
   { name, title }: CupsClass,
   { plan, queues, estimated }: PoolPlan,
@@ -156,40 +184,41 @@ async function poolClass(
 > {
   const members = plan.members.flatMap((member) => {
     const queue = queues.get(member);
-    const redirected = deps.record.queues.get(member);
+    const redirected = context.record.queues.get(member);
     return queue && redirected?.queue !== undefined && printsAtBox(queue, redirected)
       ? [redirected.queue]
       : [];
   });
   if (members.length === 0 || members.length < plan.members.length) return { why: "member" };
-  const driver = await chooseDriver(deps.directory, plan.members, estimated);
+  const driver = await chooseDriver(context.directory, plan.members, estimated);
   if (!driver) return { why: "drivers" };
-  const driverOf = deps.record.queues.get(driver.member)?.queue ?? "";
+  const driverOf = context.record.queues.get(driver.member)?.queue ?? "";
   const to = await box.addPool(plan.queue, { members, driverOf, title: title === "" ? name : title });
   if ((await box.formatsAt(to)) === undefined) return { why: "box-unreachable" };
-  await addForwarder(deps.socket, {
+  await addForwarder(context.socket, {
     name: plan.forwarder,
     address: to,
     ...(driver.ppd === undefined ? {} : { ppd: driver.ppd }),
   });
-  await setMembers(deps.cups, name, [plan.forwarder]);
+  await setClassMembers(context.cups, name, [plan.forwarder]);
   return driver.isShared ? { to } : { to, driverOf: driver.member };
 }
 
-/** A driver's option for a user code or a department, set to one. */
+/** Matches a PPD default that sets a user code or department code. */
 const codeSetting =
   /^\*Default(?:UserCode|KmManage?ment|DeptCode|JCL\w*Account\w*):[ \t]*(?!None|Default|False|Off|XSADisabled)\S/im;
 
 interface ChosenDriver {
   readonly member: string;
-  /** Absent: it has none. */
+  /** The path of the member's PPD. Absent for a raw queue. */
   readonly ppd?: string;
   readonly isShared: boolean;
 }
 
 /**
- * The driver for all jobs of a class. Where those of its members differ, it is the first whose pages the box can convert for the other
- * printers. undefined: there is no such driver, or a member would lose its code.
+ * Chooses one driver for all jobs of a class. If the members' drivers differ, it takes the first whose output
+ * the box can convert for the others. Returns undefined if there is none or a member would lose its user
+ * code.
  */
 async function chooseDriver(
   directory: string,
@@ -211,52 +240,55 @@ async function chooseDriver(
   return chosen && { member: chosen.member, ppd: chosen.ppd, isShared: false };
 }
 
-/** Gives classes and queues back, whether the box answers or not. A class takes along the members that were redirected for it alone. */
-export async function returnSelection(
-  deps: RedirectDeps,
+/**
+ * Restores classes and queues, even if the box is unreachable. Members that were redirected only for a class
+ * are restored with it.
+ */
+export async function restoreSelection(
+  context: RedirectDeps,
   box: BoxRemovals,
   names: readonly string[],
   options: Pick<RedirectOptions, "now">,
-): Promise<readonly ReturnOutcome[]> {
-  const { record } = deps;
+): Promise<readonly RestoreOutcome[]> {
+  const { record } = context;
   const classes = [...record.classes].filter(([name]) => names.includes(name));
   const needed = new Set(
     [...record.classes].flatMap(([name, { members }]) => (names.includes(name) ? [] : members)),
   );
   const queues = new Set(names.filter((name) => !record.classes.has(name)));
-  const outcomes: ReturnOutcome[] = [];
+  const outcomes: RestoreOutcome[] = [];
   for (const [name, before] of classes) {
-    const outcome = await returnClass(deps, box, { name, before }, options).catch((error: unknown) => ({
+    const outcome = await restoreClass(context, box, { name, before }, options).catch((error: unknown) => ({
       name,
-      ...problemOf(error),
+      ...toRedirectProblem(error),
     }));
     outcomes.push(outcome);
     const brought = "device" in outcome ? before.brought : [];
     for (const member of brought) if (record.queues.has(member) && !needed.has(member)) queues.add(member);
   }
-  // The classes come first: the box removes no printer that a pool still has.
-  return [...outcomes, ...(await returnQueues(deps, box, [...queues], options))];
+  // Restore classes before queues, because the box refuses to remove a printer that a pool still uses.
+  return [...outcomes, ...(await restoreQueues(context, box, [...queues], options))];
 }
 
-async function returnClass(
-  deps: RedirectDeps,
+async function restoreClass(
+  context: RedirectDeps,
   box: BoxRemovals,
   { name, before }: { readonly name: string; readonly before: RedirectedClass },
   { now }: Pick<RedirectOptions, "now">,
-): Promise<ReturnOutcome> {
-  const { cups, record } = deps;
-  const queues = await cupsQueues(cups, deps.directory);
-  const cupsClass = (await cupsClasses(cups)).find((each) => each.name === name);
+): Promise<RestoreOutcome> {
+  const { cups, record } = context;
+  const queues = await listCupsQueues(cups, context.directory);
+  const cupsClass = (await listCupsClasses(cups)).find((each) => each.name === name);
   if (cupsClass && isPooled(record, cupsClass)) {
-    const remaining = ownMembers(record, cupsClass).filter((member) =>
+    const remaining = originalMembersOf(record, cupsClass).filter((member) =>
       queues.some((queue) => queue.name === member),
     );
-    await setMembers(cups, name, remaining);
+    await setClassMembers(cups, name, remaining);
   }
   const forwarder = queues.find((queue) => queue.name === before.forwarder);
   if (forwarder) {
     const [shown = ""] = forwarder.shown.split("?");
-    if (!now && (await isHandingOver(deps, box, { name: forwarder.name, shown })))
+    if (!now && (await isHandingOver(context, box, { name: forwarder.name, shown })))
       return { name, why: "busy" };
     await deleteQueue(cups, forwarder.name);
   }

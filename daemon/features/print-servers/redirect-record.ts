@@ -1,32 +1,36 @@
-// Keeps beside a CUPS server's settings what its queues were before, for the way back. Readable by root only: devices may hold passwords.
+// Records the original settings of redirected CUPS queues next to the CUPS configuration, so that they can be
+// restored. Only root can read it, since device URIs may contain passwords.
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../../runtime/files.ts";
 
 /** Queue that prints through a box, or is about to. */
 export interface RedirectedQueue {
-  /** Former device of the queue, with its password. */
+  /** The queue's original device URI, including any password. */
   readonly device: string;
-  /** Queue and printer of the box. Absent: its pages are only counted. */
+  /** The queue and printer at the box. Absent if the queue's pages are only counted. */
   readonly queue?: string;
   readonly printer?: string;
-  /** The printer was added for this queue. */
+  /** Set if the box's printer was created for this queue. */
   readonly ownPrinter?: true;
-  /** Set where the driver was replaced. `kept`: the former one is beside this record; `none`: the queue had no driver. */
+  /**
+   * Set if the driver was replaced: "kept" if the original is saved next to this record, "none" if the queue
+   * had no driver.
+   */
   readonly driver?: "kept" | "none";
-  /** Paused while its device and its driver change. */
+  /** Set while the queue is paused for changing its device and driver. */
   readonly paused?: true;
 }
 
 /** Class that is a pool at a box, or is about to be. */
 export interface RedirectedClass {
-  /** Its former members, in their order. */
+  /** The class's original members, in order. */
   readonly members: readonly string[];
-  /** The queue of this server that took their place. */
+  /** The CUPS queue that replaced the members and forwards to the pool. */
   readonly forwarder: string;
   /** The pool at the box. */
   readonly queue: string;
-  /** Members that were redirected only for this class, and go back with it. */
+  /** Members that were redirected only because of this class, and are restored with it. */
   readonly brought: readonly string[];
 }
 
@@ -56,7 +60,7 @@ export class RedirectRecord {
     this.#classes = classes;
   }
 
-  /** `cups`: directory of its settings, such as /etc/cups. */
+  /** Loads the record. `cups` is the CUPS configuration directory, such as /etc/cups. */
   static async open(cups: string): Promise<RedirectRecord> {
     const queues = await readEntries<RedirectedQueue>(join(cups, "quoin/queues.json"));
     return new RedirectRecord(
@@ -70,10 +74,14 @@ export class RedirectRecord {
     return this.#queues;
   }
 
-  /** Durable when it resolves, so that the way back is known before a queue changes. */
+  /**
+   * Records queues and resolves once that is on disk. Call it before changing them, so that they can always
+   * be restored.
+   */
   async add(queues: ReadonlyMap<string, RedirectedQueue>): Promise<void> {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
-    // The whole file is for people, should this record be lost. Later ones have devices of the box in them.
+    // On the first redirect, back up printers.conf for manual recovery. Later copies would already contain
+    // the box's URIs.
     if (this.#queues.size === 0)
       await replaceFile(
         join(this.#directory, "printers.conf"),
@@ -92,7 +100,7 @@ export class RedirectRecord {
     return this.#classes;
   }
 
-  /** Durable when it resolves. undefined forgets the class. */
+  /** Records a class, or removes it if `redirected` is undefined. Resolves once that is on disk. */
   async setClass(name: string, redirected: RedirectedClass | undefined): Promise<void> {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     if (redirected) this.#classes.set(name, redirected);

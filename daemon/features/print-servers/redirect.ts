@@ -1,14 +1,15 @@
-// Has queues of a CUPS server print through a box, and gives them back. Only their device changes: names, drivers, options and waiting jobs
-// stay. What a box cannot print is left as it is, with the reason.
+// Redirects a CUPS server's queues through a box, and restores them. Only the device URI changes; names,
+// drivers, options and jobs stay. A queue that the box cannot serve is left alone, with a reason.
 import { join } from "node:path";
-import { makeable } from "../../domain/conversion.ts";
+import { producibleFormats } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
-import { drawnByPrinters } from "../../domain/document.ts";
+import { passThroughFormats } from "../../domain/document.ts";
+import { errorMessage } from "../../domain/error-message.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
-import { type CupsQueue, cupsQueues, isPaused, isPrinting, setDevice, setPaused } from "./cups-queues.ts";
+import { type CupsQueue, isPaused, isPrinting, listCupsQueues, setDevice, setPaused } from "./cups-queues.ts";
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
-import { addressOfDevice, type NoAddress, withoutPassword } from "./device-address.ts";
+import { addressOfDevice, type NoAddressReason, withoutPassword } from "./device-address.ts";
 import type { DriverOutput, DriverTrials } from "./driver-output.ts";
 import {
   type DriverProblem,
@@ -18,27 +19,29 @@ import {
 } from "./driver-verdict.ts";
 import type { DriverChanges } from "./driverless.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
-import { errorMessage } from "../../domain/error-message.ts";
 
-/** Reasons why a queue stays as it is; each has its sentence. */
+/** The reasons why a queue is not redirected. Each has a translated message. */
 export type KeepReason =
-  | NoAddress
+  | NoAddressReason
   | DriverProblem
-  /** Only its printer understands what its driver writes, and the pages cannot be counted. */
+  /** The driver's output is proprietary, so its pages cannot be counted. */
   | "driver"
-  /** The same, and its printer names no language that a box can write instead. */
+  /**
+   * The driver's output is proprietary, and the printer reports no language that the box could produce
+   * instead.
+   */
   | "language"
   /** The queue's driver was being replaced when the command stopped. */
   | "half-way"
   | "name-taken"
   | "busy"
-  /** CUPS has not written its device yet. */
+  /** CUPS has not saved the queue's device URI to printers.conf yet. */
   | "unsaved"
   /** This server cannot print to the box. */
   | "box-unreachable"
-  /** The box that it prints to has removed its queue. */
+  /** The queue was redirected earlier, but its queue at the box has been removed. */
   | "lost"
-  /** Stopped half-way: the same command goes on. */
+  /** CUPS or the box stopped responding midway. Rerunning the command continues. */
   | "cups-silent"
   | "box-silent";
 
@@ -51,45 +54,45 @@ export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
         readonly passes?: "original" | "raw";
       }
     | { readonly why: KeepReason }
-    /** Reason, in the words of the box or of CUPS. */
+    /** The error message from the box or CUPS. */
     | { readonly refused: string }
   );
 
-/** Requests to the box that undo needs. */
+/** The box operations needed to undo a redirect. */
 export interface BoxRemovals {
-  /** Throws while documents wait there: without their queue they could not be released. */
+  /** Removes a queue. Throws if it still has held jobs, which could not be released without it. */
   removeQueue(name: string): Promise<void>;
   removePrinter(name: string): Promise<void>;
-  /** Formats that can be sent there from this machine; undefined where it cannot be reached. */
+  /** Returns the formats that a box queue accepts from this machine, or undefined if it is unreachable. */
   formatsAt(address: string): Promise<readonly string[] | undefined>;
 }
 
-/** The box, as this needs it. Throws what its API refuses. */
+/** The box operations needed to redirect queues. They throw if the box's API refuses. */
 export interface BoxQueues extends BoxRemovals {
-  /** `formats`: absent where the printer never answered. */
+  /** The box's printers. `formats` is absent if a printer has never responded. */
   readonly printers: readonly {
     readonly name: string;
     readonly uri: string;
     readonly formats?: readonly string[];
   }[];
   readonly queues: readonly string[];
-  /** Formats that the printer takes; undefined where it does not answer. */
+  /** Adds a printer and returns the formats it accepts, or undefined if it does not respond. */
   addPrinter(
     name: string,
     about: { readonly uri: string; readonly title: string; readonly comment: string },
   ): Promise<readonly string[] | undefined>;
-  /** Answers its address for this server. */
+  /** Adds a queue and returns the URI that this server should print to. */
   addQueue(
     name: string,
     about: { readonly printer: string; readonly title: string } & QueuePassing,
   ): Promise<string>;
-  /** Inspects what a driver wrote; undefined where its pages cannot be counted. */
+  /** Inspects a driver's output. Returns undefined if its pages cannot be counted. */
   inspect(file: Uint8Array): Promise<TrialInspection | undefined>;
 }
 
 export interface RedirectDeps {
   readonly cups: CupsCall;
-  /** Directory of its settings. */
+  /** The CUPS configuration directory. */
   readonly directory: string;
   readonly record: RedirectRecord;
   readonly drivers: DriverTrials;
@@ -98,15 +101,15 @@ export interface RedirectDeps {
 }
 
 export interface RedirectOptions {
-  /** Before each name at the box: two servers may have queues of one name. */
+  /** A prefix for queue names at the box, since two servers may have queues with the same name. */
   readonly prefix: string;
-  /** Does not wait for jobs that are printing: they begin again at the box. */
+  /** If true, do not wait for jobs that are printing; they restart through the box. */
   readonly now: boolean;
-  /** Replaces drivers that write their maker's own language, where the printer takes another one. */
+  /** If true, replace drivers with proprietary output when the printer accepts another language. */
   readonly driverless?: boolean;
 }
 
-interface Plan extends RedirectedQueue {
+interface RedirectPlan extends RedirectedQueue {
   readonly from: CupsQueue;
   readonly uri: string;
   readonly queue: string;
@@ -115,51 +118,51 @@ interface Plan extends RedirectedQueue {
   readonly passing: QueuePassing;
 }
 
-/** Queues that change at the same time: each waits for its printer's first answer. */
-const atOnce = 16;
-/** A job that prints is left to end. */
-const patienceMs = 20_000;
+/** How many queues are changed concurrently. Each waits for its printer's first response. */
+const concurrency = 16;
+/** How long to wait for a job that is printing to finish. */
+const idleTimeoutMs = 20_000;
 
-/** Says whether the pages of what the driver writes are only counted, and never drawn. */
+/** Says whether pages in this format can only be estimated, because the box cannot render it. */
 export const isEstimated = (writes: DriverOutput): boolean =>
-  (drawnByPrinters as readonly string[]).includes(writes);
+  (passThroughFormats as readonly string[]).includes(writes);
 
-/** Points the queues at the box. Records their former devices before any is changed, for the way back. */
+/** Points the queues at the box. Their original devices are recorded before anything changes. */
 export async function redirectQueues(
-  deps: RedirectDeps,
+  context: RedirectDeps,
   box: BoxQueues,
   queues: readonly CupsQueue[],
   options: RedirectOptions,
 ): Promise<readonly RedirectOutcome[]> {
-  const plans = await planned(deps, box, queues, options);
+  const plans = await planRedirects(context, box, queues, options);
   const ready = plans.filter((plan) => "uri" in plan);
-  await deps.record.add(new Map(ready.map((plan) => [plan.from.name, recordOf(plan)])));
+  await context.record.add(new Map(ready.map((plan) => [plan.from.name, recordOf(plan)])));
   return inParallel(plans, (plan) =>
-    "uri" in plan ? redirect(deps, box, plan, options) : Promise.resolve(plan),
+    "uri" in plan ? redirectQueue(context, box, plan, options) : Promise.resolve(plan),
   );
 }
 
 const countsOf = (writes: DriverOutput): "estimated" | "pages" =>
   isEstimated(writes) ? "estimated" : "pages";
 
-/** Says whether the queue's device is the one that a box gave it. */
+/** Says whether a queue currently points at its queue on the box. */
 export const printsAtBox = ({ shown }: Pick<CupsQueue, "shown">, { queue }: RedirectedQueue): boolean =>
   /^ipps?:/.test(shown) && shown.endsWith(`/ipp/print/${queue}`);
 
-const recordOf = ({ device, queue, printer, ownPrinter }: Omit<Plan, "from">): RedirectedQueue => ({
+const recordOf = ({ device, queue, printer, ownPrinter }: Omit<RedirectPlan, "from">): RedirectedQueue => ({
   device,
   queue,
   printer,
   ...defined({ ownPrinter }),
 });
 
-/** Decides names and addresses for all before anything changes. */
-async function planned(
+/** Plans the names and addresses of all queues before anything changes. */
+async function planRedirects(
   { directory, drivers, record }: RedirectDeps,
   box: BoxQueues,
   queues: readonly CupsQueue[],
   { prefix, driverless }: RedirectOptions,
-): Promise<readonly (Plan | RedirectOutcome)[]> {
+): Promise<readonly (RedirectPlan | RedirectOutcome)[]> {
   const inspections = new Map<Uint8Array, Promise<TrialInspection | undefined>>();
   const inspect = (file: Uint8Array): Promise<TrialInspection | undefined> => {
     const inspection = inspections.get(file) ?? box.inspect(file);
@@ -168,7 +171,7 @@ async function planned(
   };
   const trials = await inParallel(queues, async ({ name }) => {
     const trial = await drivers.tryOut(join(directory, "ppd", `${name}.ppd`));
-    return { writes: trial.writes, passing: await judgeDriver(trial, inspect).catch(problemOf) };
+    return { writes: trial.writes, passing: await judgeDriver(trial, inspect).catch(toRedirectProblem) };
   });
   const takenQueues = new Set(box.queues);
   const takenPrinters = new Set(box.printers.map(({ name }) => name));
@@ -178,7 +181,7 @@ async function planned(
     const about = { name: from.name, shown: from.shown };
     const before = record.queues.get(from.name);
     if (before?.paused) return { ...about, why: "half-way" };
-    // A second run leaves the queue, and what was changed in the console since.
+    // On a rerun, leave an already redirected queue alone, including changes made in the console since.
     if (before?.queue !== undefined && printsAtBox(from, before))
       return takenQueues.has(before.queue)
         ? { ...about, to: from.shown, counts: countsOf(writes) }
@@ -188,11 +191,11 @@ async function planned(
     if ("why" in address) return { ...about, why: address.why };
     if (writes === "unknown" && !driverless) return { ...about, why: "driver" };
     if ("why" in passing || "refused" in passing) return { ...about, ...passing };
-    const queue = before?.queue ?? nameFor(`${prefix}${from.name}`);
+    const queue = before?.queue ?? toBoxQueueName(`${prefix}${from.name}`);
     if (before === undefined && takenQueues.has(queue)) return { ...about, why: "name-taken" };
     takenQueues.add(queue);
-    const known = printerAt.get(address.uri) ?? knownWithoutLanguage(box, address.uri, writes);
-    const printer = known ?? before?.printer ?? freeName(queue, takenPrinters);
+    const known = printerAt.get(address.uri) ?? findPrinterAccepting(box, address.uri, writes);
+    const printer = known ?? before?.printer ?? findFreeName(queue, takenPrinters);
     takenPrinters.add(printer);
     printerAt.set(address.uri, printer);
     const own = known === undefined || before?.ownPrinter ? { ownPrinter: true as const } : {};
@@ -200,8 +203,10 @@ async function planned(
   });
 }
 
-/** A printer of the box at the same address, which has said itself that it takes what the driver writes. */
-const knownWithoutLanguage = (
+/**
+ * Finds a printer of the box that has the same address and itself reports support for the driver's format.
+ */
+const findPrinterAccepting = (
   { printers }: BoxQueues,
   uri: string,
   writes: DriverOutput,
@@ -213,10 +218,10 @@ const knownWithoutLanguage = (
 const passesOf = ({ driver, raw }: QueuePassing): { readonly passes?: "original" | "raw" } =>
   driver ? { passes: "original" } : raw ? { passes: "raw" } : {};
 
-async function redirect(
-  deps: RedirectDeps,
+async function redirectQueue(
+  context: RedirectDeps,
   box: BoxQueues,
-  plan: Plan,
+  plan: RedirectPlan,
   options: RedirectOptions,
 ): Promise<RedirectOutcome> {
   const { from, printer, queue, writes } = plan;
@@ -228,35 +233,35 @@ async function redirect(
       ? await box.addPrinter(printer, { uri: plan.uri, title, comment: from.location })
       : box.printers.find(({ name }) => name === printer)?.formats;
     const to = await box.addQueue(queue, { printer, title, ...plan.passing });
-    const taken = await box.formatsAt(to);
-    const why = whyNot({ ...plan, formats, taken });
-    const isFree = why === undefined && (options.now || (await isIdle(deps, from.name)));
-    if (why !== undefined || !isFree) {
-      await takeBack(deps, box, from.name);
-      return { ...about, why: why ?? "busy" };
+    const acceptedFormats = await box.formatsAt(to);
+    const keepReason = findKeepReason({ ...plan, formats, taken: acceptedFormats });
+    const isFree = keepReason === undefined && (options.now || (await isIdle(context, from.name)));
+    if (keepReason !== undefined || !isFree) {
+      await removeFromBox(context, box, from.name);
+      return { ...about, why: keepReason ?? "busy" };
     }
     isSent = true;
     if (writes === "unknown") {
-      if (await redirectDriverless(deps, plan, to))
+      if (await redirectDriverless(context, plan, to))
         return { ...about, to, counts: "pages", driverless: true };
-      await takeBack(deps, box, from.name);
+      await removeFromBox(context, box, from.name);
       return { ...about, why: "box-unreachable" };
     }
-    await setDevice(deps.cups, from.name, to);
+    await setDevice(context.cups, from.name, to);
     return { ...about, to, counts: countsOf(writes), ...passesOf(plan.passing) };
   } catch (error) {
-    // CUPS may have changed the device before it stopped.
-    if (!isSent || (!isSilent(error) && writes !== "unknown")) await takeBack(deps, box, from.name);
-    return { ...about, ...problemOf(error) };
+    // Roll back, unless CUPS may already have changed the queue's device or driver.
+    if (!isSent || (!isSilent(error) && writes !== "unknown")) await removeFromBox(context, box, from.name);
+    return { ...about, ...toRedirectProblem(error) };
   }
 }
 
 /**
- * Changes the device and the driver while the queue is paused: the box would refuse, and CUPS give up, what the former driver writes in
- * between. False: CUPS made no driver, and the queue is as before.
+ * Changes device and driver while the queue is paused; otherwise the box would reject the old driver's output
+ * and CUPS would drop the job. Returns false, with the queue unchanged, if CUPS generated no driver.
  */
-async function redirectDriverless(deps: RedirectDeps, plan: Plan, to: string): Promise<boolean> {
-  const { cups, record, driverChanges } = deps;
+async function redirectDriverless(context: RedirectDeps, plan: RedirectPlan, to: string): Promise<boolean> {
+  const { cups, record, driverChanges } = context;
   const { name } = plan.from;
   if (!(await isPaused(cups, name))) {
     await record.add(new Map([[name, { ...recordOf(plan), paused: true }]]));
@@ -264,22 +269,22 @@ async function redirectDriverless(deps: RedirectDeps, plan: Plan, to: string): P
   }
   const isReplaced = await driverChanges.replace(name, to);
   if (!isReplaced) await setDevice(cups, name, plan.device);
-  await resume(deps, name);
+  await resume(context, name);
   return isReplaced;
 }
 
-/** Has a queue print again that was paused here, and no other. */
+/** Resumes a queue, but only if this program paused it. */
 async function resume({ cups, record }: RedirectDeps, name: string): Promise<void> {
-  const kept = record.queues.get(name);
-  if (!kept?.paused) return;
+  const entry = record.queues.get(name);
+  if (!entry?.paused) return;
   await setPaused(cups, name, false);
-  const { paused: _, ...rest } = kept;
+  const { paused: _, ...rest } = entry;
   await record.add(new Map([[name, rest]]));
 }
 
 const isSilent = (error: unknown): boolean => error instanceof CupsRefused && !error.isAnswer;
 
-export function problemOf(
+export function toRedirectProblem(
   error: unknown,
 ): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
   if (isSilent(error)) return { why: "cups-silent" };
@@ -287,53 +292,62 @@ export function problemOf(
   return { refused: errorMessage(error) };
 }
 
-interface RedirectOffer extends Pick<Plan, "writes" | "passing" | "uri"> {
+interface RedirectOffer extends Pick<RedirectPlan, "writes" | "passing" | "uri"> {
   readonly formats: readonly string[] | undefined;
   readonly taken: readonly string[] | undefined;
 }
 
-/** A document that the box refuses is lost to its sender, so this is known before the first one. */
-function whyNot({ writes, passing, formats, taken, uri }: RedirectOffer): KeepReason | undefined {
+/**
+ * Returns why a queue cannot be redirected. This is checked beforehand, because a job that the box rejects is
+ * lost.
+ */
+function findKeepReason({ writes, passing, formats, taken, uri }: RedirectOffer): KeepReason | undefined {
   if (taken === undefined) return "box-unreachable";
-  // The driver has printed there all along, whatever the printer says of itself.
+  // The driver's output is passed through and already works on this printer, whatever formats it reports.
   if (passing.raw || passing.driver) return undefined;
-  if (writes === "unknown") return takesConverted(uri, formats ?? []) ? undefined : "language";
+  if (writes === "unknown") return acceptsConvertedFormat(uri, formats ?? []) ? undefined : "language";
   return taken.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
 }
 
-/** Says whether a printer named a format that a box makes. PDF counts by IPP only: elsewhere it is assumed of printers that name none. */
-const takesConverted = (uri: string, formats: readonly string[]): boolean =>
-  makeable.some(
-    (made) =>
-      (made !== "application/pdf" || /^ipps?:/.test(uri)) &&
-      formats.some((each) => each.toLowerCase() === made.toLowerCase()),
+/**
+ * Says whether a printer reports a format that the box can produce. PDF counts only over IPP, because with
+ * other protocols it is merely the default assumption.
+ */
+const acceptsConvertedFormat = (uri: string, formats: readonly string[]): boolean =>
+  producibleFormats.some(
+    (format) =>
+      (format !== "application/pdf" || /^ipps?:/.test(uri)) &&
+      formats.some((each) => each.toLowerCase() === format.toLowerCase()),
   );
 
 async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<boolean> {
-  for (const until = clock.monotonic() + patienceMs; clock.monotonic() < until; await clock.sleep(200))
+  for (const until = clock.monotonic() + idleTimeoutMs; clock.monotonic() < until; await clock.sleep(200))
     if (!(await isPrinting(cups, name))) return true;
   return false;
 }
 
-/** Says whether a queue stays busy with a job that the box is taking. CUPS also calls a queue busy that waits for a box that is off. */
+/**
+ * Says whether a queue is still sending a job to the box after a wait. CUPS also reports a queue as busy when
+ * the box is off; that does not count.
+ */
 export async function isHandingOver(
-  deps: RedirectDeps,
+  context: RedirectDeps,
   box: BoxRemovals,
   queue: Pick<CupsQueue, "name" | "shown">,
 ): Promise<boolean> {
-  if (!(await isPrinting(deps.cups, queue.name))) return false;
-  return (await box.formatsAt(queue.shown)) !== undefined && !(await isIdle(deps, queue.name));
+  if (!(await isPrinting(context.cups, queue.name))) return false;
+  return (await box.formatsAt(queue.shown)) !== undefined && !(await isIdle(context, queue.name));
 }
 
 /**
- * Removes what was made at the box for a queue. Documents that still wait there keep it, and so does a box that is off: then the record
- * stays, too, and the next run tries again.
+ * Removes a queue's objects from the box. If held jobs or an unreachable box prevent that, the record is kept
+ * so that the next run retries.
  */
-async function takeBack({ record }: RedirectDeps, box: BoxRemovals, name: string): Promise<boolean> {
-  const kept = record.queues.get(name);
+async function removeFromBox({ record }: RedirectDeps, box: BoxRemovals, name: string): Promise<boolean> {
+  const entry = record.queues.get(name);
   try {
-    if (kept?.queue !== undefined) await box.removeQueue(kept.queue);
-    if (kept?.printer !== undefined && kept.ownPrinter) await box.removePrinter(kept.printer);
+    if (entry?.queue !== undefined) await box.removeQueue(entry.queue);
+    if (entry?.printer !== undefined && entry.ownPrinter) await box.removePrinter(entry.printer);
     await record.remove(name);
     return true;
   } catch {
@@ -341,64 +355,74 @@ async function takeBack({ record }: RedirectDeps, box: BoxRemovals, name: string
   }
 }
 
-export type ReturnOutcome = Pick<CupsQueue, "name"> &
+export type RestoreOutcome = Pick<CupsQueue, "name"> &
   (
     | { readonly device: string; readonly emptied: boolean }
-    /** `changed`: the queue was given another device after it was redirected. */
+    /** "changed" means that the queue got another device after it was redirected. */
     | { readonly why: "busy" | "changed" | "not-redirected" | "cups-silent" | "box-silent" }
     | { readonly refused: string }
   );
 
-/** Gives queues their former devices back, whether the box answers or not. */
-export async function returnQueues(
-  deps: RedirectDeps,
+/** Restores the queues' original devices, even if the box is unreachable. */
+export async function restoreQueues(
+  context: RedirectDeps,
   box: BoxRemovals,
   names: readonly string[],
   { now }: Pick<RedirectOptions, "now">,
-): Promise<readonly ReturnOutcome[]> {
-  const there = new Map((await cupsQueues(deps.cups, deps.directory)).map((queue) => [queue.name, queue]));
-  return inParallel(names, async (name): Promise<ReturnOutcome> => {
-    const before = deps.record.queues.get(name);
-    const queue = there.get(name);
+): Promise<readonly RestoreOutcome[]> {
+  const existing = new Map(
+    (await listCupsQueues(context.cups, context.directory)).map((queue) => [queue.name, queue]),
+  );
+  return inParallel(names, async (name): Promise<RestoreOutcome> => {
+    const before = context.record.queues.get(name);
+    const queue = existing.get(name);
     if (before === undefined) return { name, why: "not-redirected" };
     try {
-      // A run that ended half-way left some as they were; one that is gone from the server has nothing to get back.
+      // Skip queues that an interrupted run never changed, and queues that no longer exist.
       if (queue !== undefined && withoutPassword(queue.shown) !== withoutPassword(before.device)) {
         if (!printsAtBox(queue, before)) return { name, why: "changed" };
-        if (!now && (await isHandingOver(deps, box, queue))) return { name, why: "busy" };
-        await setDevice(deps.cups, name, before.device);
+        if (!now && (await isHandingOver(context, box, queue))) return { name, why: "busy" };
+        await setDevice(context.cups, name, before.device);
       }
       if (queue !== undefined) {
-        await deps.driverChanges.restore(name);
-        await resume(deps, name);
+        await context.driverChanges.restore(name);
+        await resume(context, name);
       }
-      return { name, device: withoutPassword(before.device), emptied: await takeBack(deps, box, name) };
+      return {
+        name,
+        device: withoutPassword(before.device),
+        emptied: await removeFromBox(context, box, name),
+      };
     } catch (error) {
-      return { name, ...problemOf(error) };
+      return { name, ...toRedirectProblem(error) };
     }
   });
 }
 
 export type DriverOutcome = Pick<CupsQueue, "name"> & { readonly driverless: boolean };
 
-/** Has CUPS make the drivers of queues that print through a box. `endRawMode` has the box read the documents of a raw one. */
+/**
+ * Switches redirected queues to driverless PPDs. For a raw queue, `endRawMode` first makes the box parse its
+ * documents.
+ */
 export async function replaceDrivers(
-  deps: RedirectDeps,
+  context: RedirectDeps,
   queues: readonly CupsQueue[],
   endRawMode: (queue: string) => Promise<void>,
 ): Promise<readonly DriverOutcome[]> {
   return inParallel(queues, async ({ name, shown }) => {
-    const before = deps.record.queues.get(name);
-    const isHere = before !== undefined && printsAtBox({ shown }, before);
+    const before = context.record.queues.get(name);
+    const isRedirected = before !== undefined && printsAtBox({ shown }, before);
     const isRaw =
-      isHere && (await deps.drivers.tryOut(join(deps.directory, "ppd", `${name}.ppd`))).writes === "none";
+      isRedirected &&
+      (await context.drivers.tryOut(join(context.directory, "ppd", `${name}.ppd`))).writes === "none";
     if (isRaw && before.queue !== undefined) await endRawMode(before.queue);
-    return { name, driverless: isHere && (await deps.driverChanges.replace(name, shown)) };
+    return { name, driverless: isRedirected && (await context.driverChanges.replace(name, shown)) };
   });
 }
 
-/** Names at a box have letters, digits, dots, dashes and underscores. */
-export const nameFor = (name: string): string =>
+/** Converts a name to one that is valid at a box: letters, digits, dots, dashes and underscores. */
+export const toBoxQueueName = (name: string): string =>
   name
     .normalize("NFD")
     .replaceAll(/\p{M}+/gu, "")
@@ -406,19 +430,19 @@ export const nameFor = (name: string): string =>
     .replace(/^[^A-Za-z0-9]+/, "")
     .slice(0, 60) || "queue";
 
-function freeName(name: string, taken: ReadonlySet<string>): string {
+function findFreeName(name: string, taken: ReadonlySet<string>): string {
   for (let n = 1; ; n++) {
     const free = n === 1 ? name : `${name}-${n}`;
     if (!taken.has(free)) return free;
   }
 }
 
-async function inParallel<T, R>(items: readonly T[], act: (item: T) => Promise<R>): Promise<readonly R[]> {
+async function inParallel<T, R>(items: readonly T[], action: (item: T) => Promise<R>): Promise<readonly R[]> {
   const results = new Array<R>(items.length);
   const next = items.entries();
   const work = async (): Promise<void> => {
-    for (const [i, item] of next) results[i] = await act(item);
+    for (const [i, item] of next) results[i] = await action(item);
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
   return results;
 }

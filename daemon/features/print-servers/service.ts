@@ -1,7 +1,8 @@
 // What the handlers of print servers need besides the core.
-import type { NetworkService } from "../network/index.ts";
-import type { JobsService } from "../jobs/index.ts";
+
 import type { Core } from "../../core.ts";
+import type { JobsService } from "../jobs/index.ts";
+import type { NetworkService } from "../network/index.ts";
 
 export type PrintServersService = Pick<NetworkService, "certificates"> & Pick<JobsService, "upload">;
 

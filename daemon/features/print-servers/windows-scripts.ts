@@ -1,12 +1,13 @@
-// Writes the PowerShell scripts that point printers of a Windows print server at a box, and back. Pure.
-import { trust } from "../printers/index.ts";
+// Builds the PowerShell scripts that redirect a Windows print server's printers to a box, undo that, or
+// report its prints. Pure.
+import { buildTrustCommands } from "../printers/index.ts";
 
 export interface RedirectedPrinter {
-  /** Name on the server. */
+  /** The printer's name on the Windows server. */
   readonly name: string;
-  /** Port before the redirection. */
+  /** The printer's port before the redirect. */
   readonly port: string;
-  /** Queue of the box. */
+  /** The name of the queue at the box. */
   readonly queue: string;
 }
 
@@ -15,42 +16,47 @@ interface LpdAddress {
   readonly port: number;
 }
 
-/** PowerShell ends a text at any of these quotes, and takes two for one of them. */
-const quoted = (text: string): string =>
+/** Quotes a PowerShell string. Any of these quote characters would end it, so each is doubled. */
+const quotePowershell = (text: string): string =>
   `'${text.replaceAll(/['\u2018-\u201b]/g, "$&$&").replaceAll(/\p{Cc}/gu, "")}'`;
 
 const tableOf = (printers: readonly RedirectedPrinter[]): readonly string[] => [
   "$printers = @(",
   ...printers.map(
     ({ name, port, queue }) =>
-      `  @{ Name = ${quoted(name)}; Port = ${quoted(port)}; New = ${quoted(`Quoin_${queue}`)}; Queue = ${quoted(queue)} }`,
+      `  @{ Name = ${quotePowershell(name)}; Port = ${quotePowershell(port)}; New = ${quotePowershell(`Quoin_${queue}`)}; Queue = ${quotePowershell(queue)} }`,
   ),
   ")",
 ];
 
-/** Stops at the first error of a printer and goes on with the next: those that were changed are listed. */
-const forEach = (acts: readonly string[]): readonly string[] => [
+/**
+ * Wraps commands in a loop over the printers. An error skips to the next printer, and each success is listed.
+ */
+const forEachPrinter = (commands: readonly string[]): readonly string[] => [
   "$ErrorActionPreference = 'Stop'",
   "foreach ($printer in $printers) {",
   "  try {",
-  ...acts.map((act) => `    ${act}`),
+  ...commands.map((command) => `    ${command}`),
   '    Write-Output "OK  $($printer.Name)"',
   '  } catch { Write-Warning "$($printer.Name): $_" }',
   "}",
 ];
 
-/** Windows PowerShell reads accents only after a byte-order mark. */
-const script = (lines: readonly string[]): string => `\ufeff${lines.join("\r\n")}\r\n`;
+/** Joins script lines, with the byte-order mark that Windows PowerShell needs to read accents. */
+const toScript = (lines: readonly string[]): string => `\ufeff${lines.join("\r\n")}\r\n`;
 
-/** Writes the script that gives each printer an LPR port of the box. */
-export function redirectScript(printers: readonly RedirectedPrinter[], { host, port }: LpdAddress): string {
-  return script([
+/** Builds the script that points each printer at an LPR port of the box. */
+export function buildRedirectScript(
+  printers: readonly RedirectedPrinter[],
+  { host, port }: LpdAddress,
+): string {
+  return toScript([
     "# Quoin: run as administrator on the print server. quoin-undo.ps1 takes it back.",
     ...tableOf(printers),
-    ...forEach([
+    ...forEachPrinter([
       "if (-not (Get-PrinterPort -Name $printer.New -ErrorAction SilentlyContinue)) {",
       "  $port = @{",
-      `    Name = $printer.New; HostAddress = ${quoted(host)}; Protocol = [uint32]2; PortNumber = [uint32]${port}`,
+      `    Name = $printer.New; HostAddress = ${quotePowershell(host)}; Protocol = [uint32]2; PortNumber = [uint32]${port}`,
       "    Queue = $printer.Queue; ByteCount = $true; SNMPEnabled = $false",
       "  }",
       "  New-CimInstance -ClassName Win32_TCPIPPrinterPort -Property $port | Out-Null",
@@ -60,19 +66,22 @@ export function redirectScript(printers: readonly RedirectedPrinter[], { host, p
   ]);
 }
 
-/** Writes the script that gives the printers their former ports back, and removes those of the box. */
-export function undoScript(printers: readonly RedirectedPrinter[]): string {
-  return script([
+/** Builds the script that restores the printers' original ports and removes the box's ports. */
+export function buildUndoScript(printers: readonly RedirectedPrinter[]): string {
+  return toScript([
     "# Quoin: run as administrator on the print server. Gives the printers their former ports back.",
     ...tableOf(printers),
-    ...forEach([
+    ...forEachPrinter([
       "Set-Printer -Name $printer.Name -PortName $printer.Port",
       "Remove-PrinterPort -Name $printer.New -ErrorAction SilentlyContinue",
     ]),
   ]);
 }
 
-/** Windows gives the log 1 MB, and then overwrites its oldest events. A log that is set to keep them drops the new ones instead. */
+/**
+ * Enables and enlarges the print log. By default it holds 1 MB and overwrites the oldest events; if set to
+ * retain them, it drops new ones instead.
+ */
 const prepareLog = `$log = 'Microsoft-Windows-PrintService/Operational'
 wevtutil set-log $log /enabled:true /quiet:true
 $archives = @()
@@ -86,8 +95,8 @@ try {
 } catch { Write-Warning "The print log could not be set up, and may lose events when it is full: $_" }`;
 
 /**
- * Sets `$prints` to the events after the last one that was sent. Record numbers begin anew in a log that was cleared, so that event is known
- * by its time as well. Where it is gone, all are sent: the box counts each once.
+ * Sets `$prints` to the events after the last one sent, identified by record number and time because numbers
+ * restart when the log is cleared. If that event is gone, all are sent; the box ignores duplicates.
  */
 const findNewPrints = `function Get-Prints([hashtable]$filter) {
   try { Get-WinEvent -FilterHashtable ($filter + @{ Id = 307 }) -Oldest }
@@ -112,7 +121,7 @@ if ($last -and $sent -lt 0) {
 }
 $prints = @($prints | Select-Object -Skip ($sent + 1))`;
 
-/** Sends at least once, and notes each part that the box took. */
+/** Sends the events in batches, saving the position after each. It always sends at least one request. */
 const sendPrints = `$headers = @{ Authorization = "Bearer $Key" }
 $counted = 0
 $next = 0
@@ -135,16 +144,17 @@ do {
 Write-Output "OK  $counted documents counted"`;
 
 /**
- * Sends what the computer printed since the last time, also where that is nothing: a first run by hand tries the box and the key. Group
- * policy runs it as a scheduled task. `authority`: in DER, where the box vouches for itself.
+ * Builds the script that sends a computer's new prints to the box; Group Policy runs it as a scheduled task.
+ * It sends even if there are none, so a manual run tests the box and the key. `authority` is the box's CA
+ * certificate in DER, if it uses its own.
  */
-export const countingScript = (address: string, authority?: Buffer): string =>
-  script([
+export const buildWindowsCountingScript = (address: string, authority?: Buffer): string =>
+  toScript([
     "# Quoin: sends this computer's print log (event 307) to the box. Run it every hour as SYSTEM: quoin-count.ps1 -Key KEY",
     "# KEY is an API key with the scope counting. Run it once as administrator first: it says whether the box answers.",
-    `param([Parameter(Mandatory = $true)][string]$Key, [string]$Box = ${quoted(address)})`,
+    `param([Parameter(Mandatory = $true)][string]$Key, [string]$Box = ${quotePowershell(address)})`,
     "$ErrorActionPreference = 'Stop'",
-    ...(authority ? trust(authority).trimEnd().split("\n") : []),
+    ...(authority ? buildTrustCommands(authority).trimEnd().split("\n") : []),
     "[Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12",
     ...[prepareLog, findNewPrints, sendPrints].flatMap((part) => part.split("\n")),
   ]);

@@ -1,4 +1,4 @@
-// Print servers that are there already: their queues print through a box, or are counted.
+// English texts for existing print servers, whose queues either print through a box or are only counted.
 
 export const printServers = {
   "cli.help.print-server": "The CUPS print server on this machine",

@@ -1,4 +1,4 @@
-// Les serveurs d'impression déjà en place : leurs files passent par un boîtier, ou sont comptées.
+// French texts for existing print servers, whose queues either print through a box or are only counted.
 import type { Translation } from "../../words/shape.ts";
 import type { printServers as english } from "./words.en.ts";
 

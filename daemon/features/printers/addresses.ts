@@ -1,26 +1,33 @@
 // The addresses at which computers reach the queues, shared and personal.
-import type { Actor } from "../../domain/ledger.ts";
+
 import type { QueueName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { personalQueueName } from "../../domain/printing.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/user.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { PrintersContext } from "./service.ts";
-import type { User } from "../../domain/user.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { personalName } from "../../domain/printing.ts";
 
-/** More devices than anybody prints from; each is a key to the account. */
-const mostAddresses = 20;
+/**
+ * More than the devices that anyone prints from. There is a limit because each address lets its holder print
+ * on the user's account.
+ */
+const maxAddresses = 20;
 
-/** Over TLS where the box has it: the token is all there is to it. */
-export async function personalUri(
-  deps: Pick<PrintersContext, "addresses">,
+/**
+ * Builds a user's personal queue address. Uses TLS if available, because the token in the address is the only
+ * credential.
+ */
+export async function buildPersonalUri(
+  context: Pick<PrintersContext, "addresses">,
   queue: QueueName,
   token: string,
 ): Promise<string> {
-  const { ipp, ipps } = deps.addresses();
+  const { ipp, ipps } = context.addresses();
   return printAddress(ipps ?? ipp, queue, token);
 }
 
-function filesAt(
+function buildInstallerPaths(
   queue: string,
   token: string,
 ): { profile: string; scripts: { shell: string; powershell: string } } {
@@ -31,28 +38,28 @@ function filesAt(
   };
 }
 
-/** Over TLS where the box has it. */
-export async function queueAddresses({
+/** Lists the address of each queue, using TLS if the box has it. */
+export async function listQueueAddresses({
   accounting,
   addresses,
 }: Pick<PrintersContext, "accounting" | "addresses">) {
   const { ipp, ipps } = addresses();
-  const usual = accounting.query({ name: "default-queue" })?.name;
+  const defaultName = accounting.query({ name: "default-queue" })?.name;
   return accounting
     .query({ name: "queues" })
-    .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === usual }));
+    .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === defaultName }));
 }
 
 /** Gives one of a user's devices its own address of a queue. Only the hash of its token is stored. */
 export async function addPersonalAddress(
-  deps: PrintersContext,
+  context: PrintersContext,
   me: User,
   { queue, device }: { readonly queue: QueueName; readonly device: string },
   by: Actor,
 ) {
-  const { accounting, secrets } = deps;
-  if (accounting.query({ name: "queue-tokens", user: me.id }).length >= mostAddresses)
-    return refuse("too-many-addresses", { most: mostAddresses });
+  const { accounting, secrets } = context;
+  if (accounting.query({ name: "queue-tokens", user: me.id }).length >= maxAddresses)
+    return refuse("too-many-addresses", { most: maxAddresses });
   const token = secrets.newToken();
   const id = secrets.tokenHash(token);
   const made = await accounting.execute({
@@ -66,8 +73,8 @@ export async function addPersonalAddress(
   if (isRefusal(made)) return made;
   return {
     id,
-    uri: await personalUri(deps, queue, token),
-    name: personalName(queue, me.login),
-    ...filesAt(queue, token),
+    uri: await buildPersonalUri(context, queue, token),
+    name: personalQueueName(queue, me.login),
+    ...buildInstallerPaths(queue, token),
   };
 }

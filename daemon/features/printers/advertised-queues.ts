@@ -1,32 +1,33 @@
-// Announces the queues of this box: to lists of printers on its network, and as lines for a name server.
+// Describes this box's queues for DNS-SD: for multicast on the local network, and as records for a DNS
+// server.
 import { hostname } from "node:os";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { type AdvertisedQueue, advertised, zoneLines } from "../../ipp/server/advertise.ts";
-import { offerOf } from "../../ipp/server/queue-offer.ts";
-import { checkZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";
+import { type AdvertisedQueue, buildAdvertisement, formatZoneLines } from "../../ipp/server/advertise.ts";
+import { getQueueOffer } from "../../ipp/server/queue-offer.ts";
 import type { Printing } from "../../printing/start.ts";
-import { type Addresses, isOpen, portOf } from "../../runtime/addresses.ts";
+import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
+import { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";
 
 interface Parts {
   readonly accounting: Accounting;
   readonly box: BoxId;
   readonly printing: Pick<Printing, "reads">;
   readonly addresses: Addresses;
-  /** The name all boxes have, where there is one. */
+  /** The public host name shared by all boxes, if configured. */
   readonly publicName: () => string | undefined;
 }
 
 export interface AdvertisedQueues {
   list(): readonly AdvertisedQueue[];
   follow(changed: () => void): () => void;
-  /** Records for name servers of networks that multicast does not reach. */
+  /** Returns DNS zone records, for networks that multicast does not reach. */
   zone(): string;
-  /** Looks for these records at the name server of this machine. */
+  /** Checks that this machine's DNS server returns the zone records. */
   check(domain: string): Promise<readonly ZoneFinding[]>;
 }
 
-export function advertisedQueues({
+export function createAdvertisedQueues({
   accounting,
   box,
   printing,
@@ -37,23 +38,27 @@ export function advertisedQueues({
   const list = (): readonly AdvertisedQueue[] => {
     const endpoints = (["ipp", "ipps"] as const).flatMap((type) => {
       const at = addresses[type];
-      return at && isOpen(new URL(at.replace(/^ipp/, "http")).hostname) ? [{ type, port: portOf(at) }] : [];
+      return at && isExternalHost(new URL(at.replace(/^ipp/, "http")).hostname)
+        ? [{ type, port: portOf(at) }]
+        : [];
     });
     return accounting
       .query({ name: "queues" })
       .flatMap((queue) =>
-        endpoints.map((endpoint) => advertised(offerOf(queue, service), box, endpoint, undefined)),
+        endpoints.map((endpoint) =>
+          buildAdvertisement(getQueueOffer(queue, service), box, endpoint, undefined),
+        ),
       );
   };
   return {
     list,
     follow: (changed) => accounting.follow(({ kind }) => kind === "config" && changed()),
-    zone: () => zoneLines(list(), publicName() ?? hostname()),
-    check: (domain) => checkZone(domain, list().map(expected)),
+    zone: () => formatZoneLines(list(), publicName() ?? hostname()),
+    check: (domain) => checkDiscoveryZone(domain, list().map(toExpectedService)),
   };
 }
 
-const expected = ({ name, type, port, txt }: AdvertisedQueue): ExpectedService => ({
+const toExpectedService = ({ name, type, port, txt }: AdvertisedQueue): ExpectedService => ({
   name,
   type,
   port,

@@ -1,18 +1,18 @@
-// Announces the box on its own network: quoin-XXXX.local leads to it, and its pages and queues appear in lists of devices. Interfaces are
-// named to the library, which does not know a VLAN by itself. Each queue has a host name of its own, since the library keeps one service
-// for each name.
-import type { CiaoService, Responder } from "@homebridge/ciao";
+// Announces the box over mDNS: its name quoin-XXXX.local, its web pages and its queues. Each queue gets its
+// own host name, because the mDNS library allows one service per host name.
+
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
-import { type AdvertisedQueue, subtypes } from "../../ipp/server/advertise.ts";
+import type { CiaoService, Responder } from "@homebridge/ciao";
+import { type AdvertisedQueue, dnsSdSubtypes } from "../../ipp/server/advertise.ts";
 import type { Log } from "../../runtime/log.ts";
 
 export interface AnnouncementParts {
-  /** "quoin-ab12" */
+  /** The host name without `.local`, such as "quoin-ab12". */
   readonly local: string;
-  /** One alone: the library holds a host name for one service, and a second would find it taken. */
+  /** The one web endpoint to announce. The mDNS library allows only one service per host name. */
   readonly endpoint: { readonly scheme: "http" | "https"; readonly host: string; readonly port: number };
-  /** The name it got, where another box had this one. */
+  /** Called with the new host name if another box already had the preferred one. */
   readonly renamed: (local: string) => void;
   readonly queues: Queues;
   readonly log: Log;
@@ -21,66 +21,76 @@ export interface AnnouncementParts {
 interface Queues {
   /** Queues to announce now. */
   list(): readonly AdvertisedQueue[];
-  /** Calls when one may be another. The answer ends it. */
+  /** Calls `changed` whenever the queues may have changed. Returns a function that unsubscribes. */
   follow(changed: () => void): () => void;
 }
 
 /** Path of the console. */
-const path = "/admin";
-/** Two boxes of one mark are rare, ten are a fault. */
-const mostNames = 9;
+const consolePath = "/admin";
+/** Host names to try. Two boxes rarely share a name; ten mean that something is broken. */
+const maxNameAttempts = 9;
 
-/** Announces, and answers how to end that. Problems are logged only: a box without its name is still reached by its address. */
-export async function announce(announcing: AnnouncementParts): Promise<() => Promise<void>> {
-  const { host } = announcing.endpoint;
+/**
+ * Starts the announcements and returns a function that stops them. Failures are only logged, since the box
+ * stays reachable by its address.
+ */
+export async function announceBox(parts: AnnouncementParts): Promise<() => Promise<void>> {
+  const { host } = parts.endpoint;
   const { getResponder } = await import("@homebridge/ciao");
-  // The library has each stack of this process looked up in source maps, which takes a millisecond for every broken packet on the network.
+  // Remove the library's stack trace hook, which looks up source maps and so costs a millisecond for every
+  // malformed packet.
   Reflect.deleteProperty(Error, "prepareStackTrace");
-  const isOne = isIP(host) !== 0 && host !== "0.0.0.0" && host !== "::";
-  const found = isOne ? [host] : interfaces();
+  const isSingleAddress = isIP(host) !== 0 && host !== "0.0.0.0" && host !== "::";
+  const found = isSingleAddress ? [host] : listInterfaceNames();
   const responder = getResponder(found.length === 0 ? {} : { interface: found });
   let unfollow = (): void => undefined;
-  const named = findName(responder, announcing).then(
-    (hostname) =>
-      (unfollow = hostname === undefined ? unfollow : showQueues(responder, hostname, announcing)),
-    (error: unknown) => void announcing.log.warn("not announced on this network", { error }),
+  const announced = claimHostname(responder, parts).then(
+    (hostname) => (unfollow = hostname === undefined ? unfollow : announceQueues(responder, hostname, parts)),
+    (error: unknown) => void parts.log.warn("not announced on this network", { error }),
   );
   return async () => {
     unfollow();
     await responder.shutdown();
-    await named;
+    await announced;
   };
 }
 
-/** Lists of printers show what the box has, and no more. A queue that another box shows under its name gets a number. */
-function showQueues(responder: Responder, hostname: string, { queues, log }: AnnouncementParts): () => void {
-  const shown = new Map<string, { readonly service: CiaoService; txt: string }>();
-  const show = (): void => {
-    const now = new Map(queues.list().map((queue) => [queue.mark, queue]));
-    for (const [mark, { service }] of shown) {
-      if (now.has(mark)) continue;
-      shown.delete(mark);
+/**
+ * Keeps the announced services in step with the box's queues. A queue whose name another box already
+ * announces gets a number appended.
+ */
+function announceQueues(
+  responder: Responder,
+  hostname: string,
+  { queues, log }: AnnouncementParts,
+): () => void {
+  const services = new Map<string, { readonly service: CiaoService; txt: string }>();
+  const sync = (): void => {
+    const current = new Map(queues.list().map((queue) => [queue.mark, queue]));
+    for (const [mark, { service }] of services) {
+      if (current.has(mark)) continue;
+      services.delete(mark);
       void service.destroy();
     }
-    for (const [mark, { name, type, port, txt }] of now) {
-      const said = JSON.stringify(txt);
-      const known = shown.get(mark);
-      if (known?.txt === said) continue;
+    for (const [mark, { name, type, port, txt }] of current) {
+      const serializedTxt = JSON.stringify(txt);
+      const known = services.get(mark);
+      if (known?.txt === serializedTxt) continue;
       if (known) {
-        known.txt = said;
+        known.txt = serializedTxt;
         known.service.updateTxt(txt);
         continue;
       }
-      // The library holds a host name for one service: each has its own.
+      // Give each queue its own host name, because the library allows one service per host name.
       const service = responder.createService({
         name,
         type,
-        subtypes: [...subtypes],
+        subtypes: [...dnsSdSubtypes],
         port,
         txt,
         hostname: `${hostname}-${mark}`,
       });
-      shown.set(mark, { service, txt: said });
+      services.set(mark, { service, txt: serializedTxt });
       service
         .advertise()
         .catch((error: unknown) =>
@@ -88,23 +98,26 @@ function showQueues(responder: Responder, hostname: string, { queues, log }: Ann
         );
     }
   };
-  show();
-  return queues.follow(show);
+  sync();
+  return queues.follow(sync);
 }
 
-/** Lists the interfaces by name: left to itself the library does not know a VLAN, which the system lists as eth0.10@eth0. */
-const interfaces = (): string[] =>
+/**
+ * Lists the interfaces by name, because the library's own detection misses VLANs, which the system lists as
+ * eth0.10@eth0.
+ */
+const listInterfaceNames = (): string[] =>
   Object.entries(networkInterfaces()).flatMap(([name, all]) =>
     all?.some(({ internal }) => !internal) ? [name] : [],
   );
 
-/** The host name it got; undefined: none. */
-async function findName(
+/** Announces the box under the first free host name and returns it, or undefined if all are taken. */
+async function claimHostname(
   responder: Responder,
   { local, endpoint, renamed, log }: AnnouncementParts,
 ): Promise<string | undefined> {
   const mark = local.replace(/^quoin-/, "").toUpperCase();
-  for (let n = 1; n <= mostNames; n++) {
+  for (let n = 1; n <= maxNameAttempts; n++) {
     const hostname = n === 1 ? local : `${local}-${n}`;
     const name = n === 1 ? `Quoin ${mark}` : `Quoin ${mark} (${n})`;
     const service = responder.createService({
@@ -112,9 +125,9 @@ async function findName(
       hostname,
       type: endpoint.scheme,
       port: endpoint.port,
-      txt: { path },
+      txt: { path: consolePath },
     });
-    if (await isFree(service)) {
+    if (await tryAdvertise(service)) {
       if (n > 1) renamed(hostname);
       log.info("announced", { host: `${hostname}.local`, service: name });
       return hostname;
@@ -125,8 +138,11 @@ async function findName(
   return undefined;
 }
 
-/** The library would go on with brackets in the name, which no certificate may hold. */
-async function isFree(service: CiaoService): Promise<boolean> {
+/**
+ * Advertises a service and says whether it kept its name. On a conflict the library would add brackets, which
+ * a certificate cannot contain.
+ */
+async function tryAdvertise(service: CiaoService): Promise<boolean> {
   let free = true;
   service.on("hostname-change", () => (free = false));
   service.on("name-change", () => (free = false));

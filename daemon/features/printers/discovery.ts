@@ -1,18 +1,19 @@
 // Finds printers that are not set up yet, and suggests a name for each.
+
+import { suggestUnusedName } from "../../domain/free-name.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { FoundPrinter } from "./routes/discovery.ts";
-import type { PrintersContext } from "./service.ts";
-import { freeName } from "../../domain/free-name.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reasonSentence } from "../../words/reasons.ts";
+import type { FoundPrinter } from "./routes/discovery.ts";
+import type { PrintersContext } from "./service.ts";
 
 /** Looks for printers at an address that a person typed. If there is none, the answer says why. */
 export async function probeAddress(
-  deps: PrintersContext,
+  context: PrintersContext,
   address: string,
   language: Language,
 ): Promise<{ printers: FoundPrinter[]; sentence?: string } | Refusal> {
-  const answers = await deps.discovery.at(address);
+  const answers = await context.discovery.at(address);
   if (answers === undefined) return refuse("bad-input", { field: "address", detail: "network-address" });
   const printers = answers.flatMap(({ uri, printer }) =>
     printer
@@ -27,14 +28,14 @@ export async function probeAddress(
         ]
       : [],
   );
-  const usable = found(deps, printers);
+  const usable = suggestNames(context, printers);
   if (usable.length > 0) return { printers: usable };
-  // A whole address that no printer can have, and one of this box itself.
+  // Refuse a complete URI that is not allowed for a printer, or an address of this box itself.
   const [own] = answers.length === 1 ? answers : printers;
-  const refused = own && deps.printers.refuses(own.uri);
+  const refused = own && context.printers.refuses(own.uri);
   if (refused) return refused;
   if (printers.length > 0) return { printers: [] };
-  // An address that answered tells more than a silent one.
+  // Prefer the error of an address that answered, because it is more informative than "unreachable".
   const failure = answers.find(({ trouble }) => trouble !== "printer-unreachable")?.trouble;
   const why = failure === undefined ? undefined : reasonSentence(language, failure);
   return {
@@ -44,30 +45,39 @@ export async function probeAddress(
   };
 }
 
-export const searched = (
+export const searchPrinters = (
   discovery: PrintersContext["discovery"],
-  how: { readonly pluggedIn?: boolean; readonly announced?: boolean },
-) => (how.pluggedIn ? discovery.pluggedIn() : how.announced ? discovery.announced() : discovery.around());
+  scope: { readonly pluggedIn?: boolean; readonly announced?: boolean },
+) => (scope.pluggedIn ? discovery.pluggedIn() : scope.announced ? discovery.announced() : discovery.around());
 
-/** Announcement of a printer before it is set up. */
+/** A discovered printer, before a name is suggested for it. */
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
 
-/** This box announces queues itself; those are no printers to it. */
-export function found(deps: PrintersContext, heard: readonly DiscoveredPrinter[]): FoundPrinter[] {
-  const known = deps.accounting.query({ name: "printers" });
+/**
+ * Adds a name to each discovered printer. Drops addresses that are not allowed, such as the queues that this
+ * box announces itself.
+ */
+export function suggestNames(
+  context: PrintersContext,
+  candidates: readonly DiscoveredPrinter[],
+): FoundPrinter[] {
+  const known = context.accounting.query({ name: "printers" });
   const taken = new Set<string>(known.map(({ name }) => name));
-  return heard.flatMap((printer): FoundPrinter[] => {
-    if (isRefusal(deps.printers.refuses(printer.uri))) return [];
-    const same = known.find(({ uri }) => placeOf(uri) === placeOf(printer.uri));
-    if (same) return [{ ...printer, suggested: same.name, added: same.name }];
-    const suggested = freeName(printer.place ?? printer.model ?? printer.name, taken);
+  return candidates.flatMap((printer): FoundPrinter[] => {
+    if (isRefusal(context.printers.refuses(printer.uri))) return [];
+    const existing = known.find(({ uri }) => toDeviceKey(uri) === toDeviceKey(printer.uri));
+    if (existing) return [{ ...printer, suggested: existing.name, added: existing.name }];
+    const suggested = suggestUnusedName(printer.place ?? printer.model ?? printer.name, taken);
     taken.add(suggested);
     return [{ ...printer, suggested }];
   });
 }
 
-/** Host, port and path: the same printer with and without TLS. A serial number says more than where its cable is. */
-const placeOf = (uri: string): string => {
+/**
+ * Reduces a URI to host, port and path, so that a printer compares equal with and without TLS. For a USB
+ * printer, the serial number replaces the path.
+ */
+const toDeviceKey = (uri: string): string => {
   const { hostname, port, pathname, search } = new URL(uri.replace(/^ipps?:/i, "http:"));
   return `${hostname}:${port === "" ? "631" : port}${search.startsWith("?serial=") ? search : pathname}`;
 };

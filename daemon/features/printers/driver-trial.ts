@@ -1,14 +1,20 @@
 // Inspects a trial page from a maker's driver, to show what the box would count.
-import { billedFacts } from "../../domain/blank-backs.ts";
-import { impressionsInCopy, asAsked, copiesOf, pack, plainTicket } from "../../domain/document.ts";
+import { toBilledFacts } from "../../domain/blank-backs.ts";
+import {
+  copiesOf,
+  impressionsInCopy,
+  mergeDocumentSettings,
+  packFacts,
+  plainTicket,
+} from "../../domain/document.ts";
 import { mayPassAsOriginal } from "../../domain/original.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { piecesOf } from "../../printing/documents/convert/printable.ts";
+import { streamHeldDocument } from "../../printing/documents/convert/printable.ts";
 import { holdDocument } from "../../printing/documents/inspect/held-document.ts";
-import { recognize } from "../../printing/documents/sniff.ts";
+import { recognizeDocument } from "../../printing/documents/sniff.ts";
 import type { PrintersService } from "./service.ts";
 
-/** Limit of a trial file. Three pages as a colour raster have some MB. */
+/** Size limit of a driver's trial file. Three pages of colour raster take a few MB. */
 const maxTrialBytes = 64 * 1024 * 1024;
 
 export async function inspectTrialPage(
@@ -18,13 +24,13 @@ export async function inspectTrialPage(
   const file = await holdDocument(document, { mostBytes: maxTrialBytes, directory: undefined });
   if (isRefusal(file)) return file;
   try {
-    const { format, isEmpty } = await recognize(piecesOf(file));
+    const { format, isEmpty } = await recognizeDocument(streamHeldDocument(file));
     if (isEmpty) return refuse("document-empty");
     if (isRefusal(format)) return format;
-    const found = await inspect(format, () => piecesOf(file), file.length);
+    const found = await inspect(format, () => streamHeldDocument(file), file.length);
     if (isRefusal(found)) return found;
-    const { ticket, facts } = asAsked(plainTicket, format, pack(found));
-    const billed = billedFacts(facts, ticket);
+    const { ticket, facts } = mergeDocumentSettings(plainTicket, format, packFacts(found));
+    const billed = toBilledFacts(facts, ticket);
     return {
       format,
       impressions: impressionsInCopy(billed, ticket) * copiesOf(billed, ticket),

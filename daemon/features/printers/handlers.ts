@@ -1,4 +1,6 @@
 // All handlers of printers.
+
+import type { Handlers } from "../../http/handler.ts";
 import { discoveryHandlers } from "./handlers/discovery.ts";
 import { driverHandlers } from "./handlers/drivers.ts";
 import { myAddressHandlers } from "./handlers/my-addresses.ts";
@@ -6,7 +8,6 @@ import { priceHandlers } from "./handlers/prices.ts";
 import { printerHandlers } from "./handlers/printers.ts";
 import { queueHandlers } from "./handlers/queues.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { PrintersContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrintersContext> = {

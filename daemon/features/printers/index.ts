@@ -1,25 +1,25 @@
 // Printers, queues and prices, and the ways in which computers find a queue.
-import type { PrintersService } from "./service.ts";
-import type { Certificates } from "../network/index.ts";
-import type { Printing } from "../../printing/start.ts";
-import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
-import { type Addresses, portOf } from "../../runtime/addresses.ts";
-import type { StartupCore } from "../../core.ts";
-import { advertisedQueues } from "./advertised-queues.ts";
-import { printersOf, searchedBy } from "./printer-access.ts";
-import { createDiscovery } from "../../printing/printers/discovery/index.ts";
-import { announce } from "./announcement.ts";
 
+import type { StartupCore } from "../../core.ts";
+import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
+import { createDiscovery } from "../../printing/printers/discovery/index.ts";
+import type { Printing } from "../../printing/start.ts";
+import { type Addresses, portOf } from "../../runtime/addresses.ts";
+import type { Certificates } from "../network/index.ts";
+import { createAdvertisedQueues } from "./advertised-queues.ts";
+import { announceBox } from "./announcement.ts";
+import { chooseSearchInterfaces, createPrinterAccess } from "./printer-access.ts";
+import type { PrintersService } from "./service.ts";
+
+export { buildPersonalUri, listQueueAddresses } from "./addresses.ts";
 export { handlers } from "./handlers.ts";
-export type { PrintersService } from "./service.ts";
-export { addInstallers } from "./installers.ts";
-export { priceListOf } from "./price-list.ts";
-export { knownPrinterGroup } from "./printer-groups.ts";
-export { queueAddresses, personalUri } from "./addresses.ts";
-export { authorityOf } from "./installers.ts";
-export { trust } from "./installers/powershell-script.ts";
-export { unexplainedAnywhere } from "./unexplained.ts";
+export { buildTrustCommands } from "./installers/powershell-script.ts";
+export { addInstallers, findOwnAuthority } from "./installers.ts";
 export { listOverruns } from "./overruns.ts";
+export { parsePriceList } from "./price-list.ts";
+export { findPrinterGroup } from "./printer-groups.ts";
+export type { PrintersService } from "./service.ts";
+export { listUnexplainedTotals } from "./unexplained.ts";
 
 interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
   readonly certificates: Certificates;
@@ -37,7 +37,7 @@ export interface StartedPrinters extends PrintersService {
 export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters {
   const { config, clock, random, guard, log, shutdown } = core;
   const { certificates, addresses, printing, listen, listening } = needs;
-  const queues = advertisedQueues({
+  const queues = createAdvertisedQueues({
     ...core,
     printing,
     addresses: listening,
@@ -46,13 +46,13 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
   return {
     certificates,
     addresses,
-    printers: printersOf(core, printing),
+    printers: createPrinterAccess(core, printing),
     discovery: createDiscovery({
       clock,
       random,
       access: config.snmp,
       guard,
-      interfaces: searchedBy({ listen, config }),
+      interfaces: chooseSearchInterfaces({ listen, config }),
       readers: () => printing.monitor.readers(),
       log: log.child("discovery"),
     }),
@@ -63,7 +63,7 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
       const { local } = certificates.state();
       if (local === undefined) return;
       const { scheme, host } = announcedEndpoint(config, listen);
-      const stop = await announce({
+      const stop = await announceBox({
         local: local.replace(/\.local$/, ""),
         endpoint: { scheme, host, port: portOf(listening[scheme] ?? "") },
         renamed: (name) => certificates.renamed(name),

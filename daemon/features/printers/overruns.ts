@@ -1,7 +1,8 @@
 // Jobs of which a printer printed more pages than the box had counted.
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { OverrunView } from "./routes/drivers.ts";
-import type { Core } from "../../core.ts";
 
 /** Lists the overruns, the newest first. */
 export const listOverruns = ({ accounting }: Pick<Core, "accounting">): OverrunView[] =>

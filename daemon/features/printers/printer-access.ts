@@ -1,48 +1,55 @@
 // The printers of this box, as the API uses them: their condition, probes, calibration and test pages.
-import type { PrinterName } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/ledger.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import type { PageCounts } from "../../printing/printers/page-counts.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import type { Capabilities, Printer } from "../../domain/printing.ts";
-import {
-  allInterfaces,
-  loopback,
-  type SearchedInterfaces,
-} from "../../printing/printers/discovery/interfaces.ts";
-import { isReachable, type ListenAddresses } from "../../listen-addresses.ts";
-import { printTestPage } from "../../printing/documents/test-page.ts";
-import { refusesFolder } from "../../runtime/outgoing/guard.ts";
+
 import type { Config } from "../../../config/index.ts";
 import type { Core } from "../../core.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Capabilities, Printer } from "../../domain/printing.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import { isReachable, type ListenAddresses } from "../../listen-addresses.ts";
+import { printTestPage } from "../../printing/documents/test-page.ts";
+import {
+  allInterfaces,
+  loopbackInterfaces,
+  type SearchedInterfaces,
+} from "../../printing/printers/discovery/interfaces.ts";
+import { findOtherOpenPorts, type OpenPort } from "../../printing/printers/open-ports.ts";
+import type { PageCounts } from "../../printing/printers/page-counts.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Printing } from "../../printing/start.ts";
-import { type OpenPort, otherWaysIn } from "../../printing/printers/open-ports.ts";
+import { checkFolderAddress } from "../../runtime/outgoing/guard.ts";
 
 export interface Printers extends Pick<PrinterMonitor, "condition" | "conditions" | "refuses"> {
-  /** Other ports at which the printer takes documents from anyone. */
+  /** Finds other ports on which the printer accepts documents from anyone, bypassing the box. */
   openPorts(printer: Pick<Printer, "uri">): Promise<readonly OpenPort[]>;
-  /** Counter of a device in the last days; undefined: it has none. */
+  /** Returns a device's page counter readings of the last days, or undefined if it reports no counter. */
   readonly counted: PageCounts["of"];
-  /** Asks the device that was just set up, trusting the certificate it shows now, and records the answer. Throws Fault printer-failed. */
+  /**
+   * Queries a newly set up printer, trusting the certificate that it presents now, and records its
+   * capabilities. Throws Fault printer-failed.
+   */
   readonly probe: PrinterMonitor["probeAnew"];
   /** Prints the calibration pages and records how the device counts. */
   calibrate(printer: PrinterName): ReturnType<PrinterMonitor["calibrate"]>;
-  /** Prints one free page; answers when the printer has reported its end. */
+  /** Prints a free test page, and resolves when the printer reports that the job has ended. */
   testPage(printer: PrinterName, by: Actor): Promise<{ readonly done: true } | Refusal>;
-  /** Calls `changed` whenever one of them is not as it was: stopped, out of reach, ready again. The answer stops it. */
+  /**
+   * Calls `changed` whenever a printer's condition changes (stopped, unreachable, ready again). Returns a
+   * function that unsubscribes.
+   */
   follow(changed: () => void): () => void;
 }
 
-/** Printers that are not set up yet (printing/discovery). */
+/** Searches for printers that are not set up yet. Implemented in printing/discovery. */
 export interface Discovery {
-  /** Printers on a cable; sends nothing beyond this machine. */
+  /** Lists the printers attached by cable, without sending anything over the network. */
   pluggedIn(): Promise<readonly AnsweringPrinterView[]>;
-  /** Printers on a cable and those that announce themselves. */
+  /** Lists the printers attached by cable and those that announce themselves on the network. */
   announced(): Promise<readonly AnsweringPrinterView[]>;
-  /** Also printers that answer SNMP only. */
+  /** Like `announced`, but also finds printers that answer only SNMP. */
   around(): Promise<readonly AnsweringPrinterView[]>;
-  /** Probes an address that a person typed; undefined: it is no address. */
-  at(typed: string): Promise<
+  /** Probes an address that a person typed. Resolves to undefined if the text is not an address. */
+  at(address: string): Promise<
     | readonly {
         readonly uri: string;
         readonly printer?: Pick<Capabilities, "makeModel" | "color" | "duplex">;
@@ -61,22 +68,25 @@ export interface AnsweringPrinterView {
   readonly duplex?: boolean;
 }
 
-/** Interfaces on which a box looks for printers: one that only its own machine reaches never searches the network. */
-export const searchedBy = ({
+/**
+ * Chooses the network interfaces on which to search for printers. A box that listens only on loopback never
+ * searches the network.
+ */
+export const chooseSearchInterfaces = ({
   listen,
   config,
 }: {
   readonly listen: ListenAddresses;
   readonly config: Config;
-}): SearchedInterfaces => (isReachable(listen, config) ? allInterfaces : loopback);
+}): SearchedInterfaces => (isReachable(listen, config) ? allInterfaces : loopbackInterfaces);
 
-export function printersOf({ data, clock, random, log }: Core, printing: Printing): Printers {
+export function createPrinterAccess({ data, clock, random, log }: Core, printing: Printing): Printers {
   const { monitor, delivery, pages, follow } = printing;
   return {
-    refuses: (uri) => monitor.refuses(uri) ?? refusesFolder(uri, data),
+    refuses: (uri) => monitor.refuses(uri) ?? checkFolderAddress(uri, data),
     condition: (name) => monitor.condition(name),
     conditions: () => monitor.conditions(),
-    openPorts: (printer) => otherWaysIn(printer, printing.guard, clock),
+    openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
     counted: (device) => pages.of(device),
     probe: (name) => monitor.probeAnew(name),
     calibrate: (name) => monitor.calibrate(name, delivery),

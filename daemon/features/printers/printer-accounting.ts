@@ -1,13 +1,14 @@
-// The accounting code of a printer, between the API and its record. No answer tells a code.
+// Converts a printer's accounting code from its API form to its stored, sealed form. The API never returns a
+// code.
 import {
   type CodeMake,
   type CodeSecret,
-  fitsMake,
+  isValidCodeForMake,
   type PrinterAccounting,
 } from "../../domain/accounting-code.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
 import { unsealCode } from "../../printing/printers/accounting-codes.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 
 interface AccountingInput {
   readonly make: CodeMake | "none";
@@ -16,8 +17,11 @@ interface AccountingInput {
   readonly account?: string;
 }
 
-/** The setting to store. What the request leaves out stays as it is in `before`. */
-export function readAccounting(
+/**
+ * Validates the request and returns the accounting setting to store. Fields that the request omits keep their
+ * values from `before`.
+ */
+export function parsePrinterAccounting(
   secrets: Pick<Secrets, "seal" | "unseal">,
   input: AccountingInput,
   { uri, before }: { readonly uri: string; readonly before: PrinterAccounting | undefined },
@@ -26,13 +30,13 @@ export function readAccounting(
   if (make === "none") return "none";
   if (make === "other" && !/^ipps?:/.test(uri))
     return refuse("bad-input", { field: "accounting.make", detail: "code-needs-ipp" });
-  const kept = before && unsealCode(secrets, before);
-  const code = input.code ?? kept?.code ?? "";
-  const account = input.account ?? kept?.account ?? "";
-  if (!fitsMake(make, code))
+  const stored = before && unsealCode(secrets, before);
+  const code = input.code ?? stored?.code ?? "";
+  const account = input.account ?? stored?.account ?? "";
+  if (!isValidCodeForMake(make, code))
     return refuse("bad-input", { field: "accounting.code", detail: "accounting-code" });
   const secret: CodeSecret = account === "" ? { code } : { code, account };
-  const isSame = before !== undefined && JSON.stringify(kept) === JSON.stringify(secret);
+  const isSame = before !== undefined && JSON.stringify(stored) === JSON.stringify(secret);
   const payers = input.payers ?? before?.payers;
   return {
     make,

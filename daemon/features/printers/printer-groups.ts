@@ -1,13 +1,14 @@
 // Groups of printers.
-import { plain } from "../../domain/plain.ts";
-import type { Core } from "../../core.ts";
 
-/** Group of printers with this name, as it was written first: without regard to capitals and accents. */
-export const knownPrinterGroup = (
+import type { Core } from "../../core.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+
+/** Finds an existing printer group by name, ignoring case and accents, and returns its stored spelling. */
+export const findPrinterGroup = (
   { accounting }: Pick<Core, "accounting">,
   name: string,
 ): string | undefined =>
   accounting
     .query({ name: "printers" })
     .flatMap(({ groups = [] }) => groups)
-    .find((group) => plain(group) === plain(name));
+    .find((group) => foldForSearch(group) === foldForSearch(name));

@@ -1,66 +1,66 @@
 // Adds, changes and removes printers.
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { PrinterName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { sentence } from "../../words/refusals.ts";
-import { addressFrom } from "../../printing/printers/drivers/registry.ts";
-import { readerOf, snmpUser } from "../../printing/printers/snmp/user.ts";
-import type { Call } from "../../http/handler.ts";
-import type { printerRoutes } from "./routes/printers.ts";
 import type { Printer, SnmpReader } from "../../domain/printing.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
+import type { Call } from "../../http/handler.ts";
+import { toClusterUri } from "../../printing/printers/drivers/registry.ts";
+import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import { deriveSnmpUser, sealSnmpUser } from "../../printing/printers/snmp/user.ts";
+import { isFault } from "../../runtime/faults.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reasonSentence } from "../../words/reasons.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
+import { refusalSentence } from "../../words/refusals.ts";
+import { parsePrinterAccounting } from "./printer-accounting.ts";
+import { findPrinterGroup } from "./printer-groups.ts";
+import type { printerRoutes } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
-import type { PrinterName } from "../../domain/ids.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { knownPrinterGroup } from "./printer-groups.ts";
-import { readAccounting } from "./printer-accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { isFault } from "../../runtime/faults.ts";
 
 type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 
 /** Adds a printer or changes it. Its passwords are sealed before they reach the state. */
 export async function savePrinter(
-  deps: PrintersContext,
+  context: PrintersContext,
   name: PrinterName,
   settings: PrinterSettings,
   by: Actor,
 ) {
-  const refused = deps.printers.refuses(settings.uri);
+  const refused = context.printers.refuses(settings.uri);
   if (refused) return refused;
-  const uri = addressFrom(deps.box, settings.uri);
+  const uri = toClusterUri(context.box, settings.uri);
   const { snmp: who, kept, hours, groups: typed, accounting: coded, ...rest } = settings;
-  // SNMP knows no privacy without authentication.
+  // SNMP version 3 does not allow encryption without authentication.
   if (who?.encryption && who.password === "")
     return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
   const snmp: SnmpReader | "none" | undefined =
-    who && (who.user === "" ? "none" : readerOf(snmpUser(who), deps.secrets.seal));
-  const open = hours === undefined ? {} : { open: { hours, zone: deps.zone } };
-  const groups = typed && [...new Set(typed.map((group) => knownPrinterGroup(deps, group) ?? group))];
-  const before = deps.accounting.query({ name: "printer", printer: name })?.accounting;
-  const accounting = coded && readAccounting(deps.secrets, coded, { uri, before });
+    who && (who.user === "" ? "none" : sealSnmpUser(deriveSnmpUser(who), context.secrets.seal));
+  const open = hours === undefined ? {} : { open: { hours, zone: context.zone } };
+  const groups = typed && [...new Set(typed.map((group) => findPrinterGroup(context, group) ?? group))];
+  const before = context.accounting.query({ name: "printer", printer: name })?.accounting;
+  const accounting = coded && parsePrinterAccounting(context.secrets, coded, { uri, before });
   if (isRefusal(accounting)) return accounting;
   const changed = {
     ...rest,
     ...open,
     uri,
-    ...hadBefore(deps, uri, kept),
+    ...restoreRemovedSettings(context, uri, kept),
     ...defined({ groups, accounting }),
   };
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
-  return deps.accounting.execute(snmp ? { ...set, snmp } : set);
+  return context.accounting.execute(snmp ? { ...set, snmp } : set);
 }
 
 /** Asks a printer for its capabilities. Returns a sentence about the problem, or undefined if it answered. */
 export function probePrinter(
-  deps: PrintersContext,
+  context: PrintersContext,
   name: PrinterName,
   uri: string,
   language: Language,
 ): Promise<string | undefined> {
-  return deps.printers.probe(name).then(
-    (answer) => (isRefusal(answer) ? sentence(language, answer, deps.currency) : undefined),
+  return context.printers.probe(name).then(
+    (answer) => (isRefusal(answer) ? refusalSentence(language, answer, context.currency) : undefined),
     (error: unknown) => {
       if (!isFault(error)) throw error;
       return say(language, "doctor.printer-silent", { uri });
@@ -68,7 +68,9 @@ export function probePrinter(
   );
 }
 
-/** Removes a printer. `kept` holds its passwords and calibration, sealed, so that the removal can be undone. */
+/**
+ * Removes a printer. `kept` holds its passwords and calibration, sealed, so that the removal can be undone.
+ */
 export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
   const { uri, snmp, accounting, evidence, countsNothing } =
     core.accounting.query({ name: "printer", printer: name }) ?? {};
@@ -82,19 +84,22 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
   return { ...outcome, kept };
 }
 
-export const unreadable = (language: Language, { name, snmp }: PrinterCondition): string | undefined =>
+export const describeSnmpProblem = (
+  language: Language,
+  { name, snmp }: PrinterCondition,
+): string | undefined =>
   snmp && say(language, "doctor.printer-snmp", { name, reason: reasonSentence(language, snmp) ?? snmp });
 
 /**
- * Restores the measurements of a printer that was removed and comes back to the same address: neither its passwords nor its calibration are
- * needed again.
+ * Restores the passwords and calibration of a removed printer from the sealed value that the removal
+ * returned, if the printer is added again at the same address.
  */
-function hadBefore(
+function restoreRemovedSettings(
   { secrets }: Core,
   uri: string,
-  kept = "",
+  sealed = "",
 ): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {
-  const text = secrets.unseal(kept) ?? "";
-  const { uri: at, ...had }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
-  return at === uri ? had : {};
+  const text = secrets.unseal(sealed) ?? "";
+  const { uri: previousUri, ...settings }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
+  return previousUri === uri ? settings : {};
 }

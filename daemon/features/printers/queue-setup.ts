@@ -1,13 +1,14 @@
 // Adds and changes queues.
-import type { Actor } from "../../domain/ledger.ts";
+
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { PrinterName, QueueName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Queue } from "../../domain/printing.ts";
+import type { QueueDriver } from "../../domain/queue-driver.ts";
+import type { Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
 import type { queueRoutes } from "./routes/queues.ts";
-import type { PrinterName, QueueName } from "../../domain/ids.ts";
-import type { QueueDriver } from "../../domain/queue-driver.ts";
-import type { Queue } from "../../domain/printing.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { defined } from "../../domain/defined.ts";
 
 type QueueSettings = Call<(typeof queueRoutes)["PUT /api/v1/queues/{queue}"]>["body"];
 
@@ -24,21 +25,26 @@ export function saveQueue(
     mode,
     printers,
     ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed, defaults }),
-    ...defined({ driver: driver && driverOfRequest(driver, printers), raw }),
-    ...(paused === undefined ? {} : pausing(paused, accounting.query({ name: "queue", queue: name }))),
+    ...defined({ driver: driver && toStoredDriver(driver, printers), raw }),
+    ...(paused === undefined
+      ? {}
+      : buildPauseField(paused, accounting.query({ name: "queue", queue: name }))),
   };
   return accounting.execute({ name: "set-queue", by, queue, makeDefault, ...defined({ version }) });
 }
 
-/** The driver of a request as the state keeps it; `setQueue` adds the printers' models. */
-function driverOfRequest(
+/** Converts the driver in a request to its stored form. `setQueue` fills in the printers' models later. */
+function toStoredDriver(
   { printers, ...driver }: Omit<QueueDriver, "printers"> & { readonly printers?: readonly PrinterName[] },
-  all: readonly PrinterName[],
+  queuePrinters: readonly PrinterName[],
 ): QueueDriver {
-  return { ...driver, printers: (printers ?? all).map((name) => ({ name, makeModel: "" })) };
+  return { ...driver, printers: (printers ?? queuePrinters).map((name) => ({ name, makeModel: "" })) };
 }
 
-/** One that holds only what is new stays so when the rest of it is changed. */
-const pausing = (paused: boolean, before: Queue | undefined): Pick<Queue, "pausedSince"> => ({
+/**
+ * Builds the `pausedSince` field. An already paused queue keeps its time, so a queue that holds back only
+ * newer jobs still does after an edit.
+ */
+const buildPauseField = (paused: boolean, before: Queue | undefined): Pick<Queue, "pausedSince"> => ({
   pausedSince: paused ? before?.pausedSince || 0 : false,
 });

@@ -1,8 +1,9 @@
 // What the handlers of printers, queues and prices need besides the core.
+
+import type { Core } from "../../core.ts";
+import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
 import type { NetworkService, ZoneFinding } from "../network/index.ts";
 import type { Discovery, Printers } from "./printer-access.ts";
-import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
-import type { Core } from "../../core.ts";
 
 export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly printers: Printers;

@@ -1,52 +1,70 @@
-// Finds pages that a printer counted and no job explains: copied at its glass, sent past the box, printed from a stick.
+// Finds pages that a printer's counter shows but no job explains, such as photocopies, jobs that bypassed the
+// box, and prints from a USB stick.
+
+import type { Core } from "../../core.ts";
 import { maxCounterLagMs } from "../../domain/life-count.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { pricesAt } from "../../domain/price.ts";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
-import { unexplainedByDay } from "../../domain/unexplained-pages.ts";
+import { findUnexplainedPagesByDay } from "../../domain/unexplained-pages.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { PrintersContext } from "./service.ts";
-import type { Core } from "../../core.ts";
 
 export interface UnexplainedDay {
   /** Day at the site, such as `2026-12-20`. */
   readonly day: string;
   readonly pages: number;
-  /** Least value of the pages: what its price list takes for one side of A4, in colour where the printer counts that. */
+  /**
+   * The least that the pages are worth, at the price of one A4 side. Pages that the printer counted as colour
+   * use the colour price.
+   */
   readonly amount: Money;
 }
 
 const shownDays = 7;
 
-/** Newest first. undefined: the printer does not tell its count. */
-export async function unexplained(
-  deps: Core & Pick<PrintersContext, "printers">,
+/**
+ * Lists a printer's unexplained pages by day, newest first. Returns undefined if the printer reports no page
+ * counter.
+ */
+export async function findUnexplainedPages(
+  context: Core & Pick<PrintersContext, "printers">,
   printer: Printer,
 ): Promise<readonly UnexplainedDay[] | undefined> {
   const device = deviceOf(printer);
-  const counted = deps.printers.counted(device);
+  const counted = context.printers.counted(device);
   if (counted === undefined) return undefined;
   const [first] = counted.stretches;
   if (first === undefined) return [];
-  const days = lastDays(deps.clock.now(), shownDays, deps.zone);
-  // A locked print may have been sent days before the first page came out.
-  const papers = await deps.books.printed(
-    namesAt(deps, device),
+  const days = lastDays(context.clock.now(), shownDays, context.zone);
+  // Look further back in the ledger, because a job locked at the printer may have been sent days before it
+  // was printed.
+  const printedJobs = await context.books.printed(
+    listLedgerNames(context, device),
     Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,
   );
-  const found = unexplainedByDay(counted, papers, { days: days.map(({ from }) => from), box: deps.box });
-  const profile = deps.accounting.query({ name: "price", price: printer.price });
+  const countsByDay = findUnexplainedPagesByDay(counted, printedJobs, {
+    days: days.map(({ from }) => from),
+    box: context.box,
+  });
+  const profile = context.accounting.query({ name: "price", price: printer.price });
   return days
     .flatMap(({ day, from }, i) => {
-      const { pages = 0, color: inColor = 0 } = found[i] ?? {};
+      const { pages = 0, color: inColor = 0 } = countsByDay[i] ?? {};
       const { mono = 0, color = 0 } = profile ? pricesAt(profile, from) : {};
       return pages > 0 ? { day, pages, amount: money((pages - inColor) * mono + inColor * color) } : [];
     })
     .toReversed();
 }
 
-/** Names under which the ledger has a machine's pages: a copier that is tied to no printer has its own. */
-const namesAt = ({ accounting }: Core & Pick<PrintersContext, "printers">, device: string): string[] => [
+/**
+ * Lists the names under which the ledger records a device's pages. A copier that is not tied to a printer is
+ * recorded under its own name.
+ */
+const listLedgerNames = (
+  { accounting }: Core & Pick<PrintersContext, "printers">,
+  device: string,
+): string[] => [
   ...accounting
     .query({ name: "printers" })
     .flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
@@ -55,43 +73,48 @@ const namesAt = ({ accounting }: Core & Pick<PrintersContext, "printers">, devic
     .flatMap(({ name, address, printer }) => (address.toLowerCase() === device ? (printer ?? name) : [])),
 ];
 
-export interface UnexplainedAt extends Omit<UnexplainedDay, "day"> {
+export interface UnexplainedTotal extends Omit<UnexplainedDay, "day"> {
   readonly printer: string;
 }
 
-/** Each open console asks twice a minute, and of three hundred printers the answer is a second's work. */
-const keptMs = 5 * 60_000;
+/**
+ * The result is cached because every open console polls twice a minute, and computing it for 300 printers
+ * takes a second.
+ */
+const cacheTtlMs = 5 * 60_000;
 
-const kept = new WeakMap<
+const cache = new WeakMap<
   PrintersContext["books"],
-  { readonly at: number; readonly found: readonly UnexplainedAt[] }
+  { readonly at: number; readonly found: readonly UnexplainedTotal[] }
 >();
 
-/** Unexplained pages of all printers in the same days, most pages first. */
-export async function unexplainedAnywhere(
-  deps: Core & Pick<PrintersContext, "printers">,
-): Promise<readonly UnexplainedAt[]> {
-  const before = kept.get(deps.books);
-  if (before && deps.clock.monotonic() - before.at < keptMs) return before.found;
-  const found = await lookedFor(deps);
-  kept.set(deps.books, { at: deps.clock.monotonic(), found });
-  return found;
+/** Lists each printer's total of unexplained pages over the last `shownDays` days, most pages first. */
+export async function listUnexplainedTotals(
+  context: Core & Pick<PrintersContext, "printers">,
+): Promise<readonly UnexplainedTotal[]> {
+  const cached = cache.get(context.books);
+  if (cached && context.clock.monotonic() - cached.at < cacheTtlMs) return cached.found;
+  const totals = await computeUnexplainedTotals(context);
+  cache.set(context.books, { at: context.clock.monotonic(), found: totals });
+  return totals;
 }
 
-async function lookedFor(deps: Core & Pick<PrintersContext, "printers">): Promise<readonly UnexplainedAt[]> {
+async function computeUnexplainedTotals(
+  context: Core & Pick<PrintersContext, "printers">,
+): Promise<readonly UnexplainedTotal[]> {
   const devices = new Map(
-    deps.accounting.query({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
+    context.accounting.query({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
   );
-  const found: UnexplainedAt[] = [];
+  const totals: UnexplainedTotal[] = [];
   for (const printer of devices.values()) {
-    const days = (await unexplained(deps, printer)) ?? [];
+    const days = (await findUnexplainedPages(context, printer)) ?? [];
     const pages = days.reduce((sum, day) => sum + day.pages, 0);
     if (pages > 0)
-      found.push({
+      totals.push({
         printer: printer.name,
         pages,
         amount: money(days.reduce((sum, day) => sum + day.amount, 0)),
       });
   }
-  return found.sort((a, b) => b.pages - a.pages);
+  return totals.sort((a, b) => b.pages - a.pages);
 }

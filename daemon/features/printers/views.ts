@@ -1,25 +1,26 @@
 // Printers, queues and prices as the API shows them.
-import { fill, type Language } from "../../words/index.ts";
-import { optionNames, valuesOffered } from "../../domain/option-choices.ts";
-import type { Capabilities, Printer, Queue, SnmpReader } from "../../domain/printing.ts";
-import type { PrinterView } from "./routes/printers.ts";
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { trustedCapabilities } from "../../domain/format-support.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import { zero } from "../../domain/money.ts";
+import { listOfferedValues, optionNames } from "../../domain/option-choices.ts";
 import { type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
-import type { PriceView } from "./routes/prices.ts";
-import { dayAt } from "../../runtime/days.ts";
-import type { Core } from "../../core.ts";
-import type { QueueDriverView } from "./routes/drivers.ts";
+import type { Capabilities, Printer, Queue, SnmpReader } from "../../domain/printing.ts";
+import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import { printAddress } from "../../runtime/addresses.ts";
-import type { QueueView } from "./routes/queues.ts";
+import { dayAt } from "../../runtime/days.ts";
+import { fill, type Language } from "../../words/index.ts";
 import type { ZoneFinding } from "../network/index.ts";
+import type { QueueDriverView } from "./routes/drivers.ts";
+import type { PriceView } from "./routes/prices.ts";
+import type { PrinterView } from "./routes/printers.ts";
+import type { QueueView } from "./routes/queues.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
 function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {
   const entries = optionNames
-    .map((name) => [name, [...valuesOffered([printer], name)]] as const)
+    .map((name) => [name, [...listOfferedValues([printer], name)]] as const)
     .filter(([, values]) => values.length > 0);
   const options: PrinterView["options"] = Object.fromEntries(entries);
   return {
@@ -29,11 +30,11 @@ function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes"
   };
 }
 
-const shown = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
+const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
 
-export function printerView(printer: Printer, conditions: readonly PrinterCondition[]): PrinterView {
+export function buildPrinterView(printer: Printer, conditions: readonly PrinterCondition[]): PrinterView {
   const { capabilities, evidence, countsNothing, snmp } = printer;
-  const condition = conditions.find((one) => one.name === printer.name);
+  const condition = conditions.find((each) => each.name === printer.name);
   return {
     name: printer.name,
     uri: printer.uri,
@@ -68,7 +69,7 @@ export function printerView(printer: Printer, conditions: readonly PrinterCondit
     ...(evidence ? { evidence } : {}),
     ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
     ...(countsNothing ? { countsNothing } : {}),
-    ...(snmp ? { snmp: shown(snmp) } : {}),
+    ...(snmp ? { snmp: omitSnmpKeys(snmp) } : {}),
     state: condition?.state ?? "unknown",
     reasons: [...(condition?.reasons ?? []), ...(condition?.snmp ? [condition.snmp] : [])],
     supplies: (condition?.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
@@ -76,16 +77,19 @@ export function printerView(printer: Printer, conditions: readonly PrinterCondit
   };
 }
 
-export function priceView({ clock, zone }: Pick<Core, "clock" | "zone">, profile: PriceProfile): PriceView {
+export function buildPriceView(
+  { clock, zone }: Pick<Core, "clock" | "zone">,
+  profile: PriceProfile,
+): PriceView {
   const now = clock.now();
   const { name, version = 1, ...prices } = pricesAt(profile, now);
   const { next } = profile;
-  const coming =
-    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...pricesView(next) } } : {};
-  return { name, version, ...pricesView(prices), ...coming };
+  const upcoming =
+    next && next.from > now ? { next: { day: dayAt(next.from, zone), ...toPriceFields(next) } } : {};
+  return { name, version, ...toPriceFields(prices), ...upcoming };
 }
 
-const pricesView = ({
+const toPriceFields = ({
   mono,
   color,
   sizes,
@@ -111,8 +115,8 @@ const pricesView = ({
   vat,
 });
 
-/** The fields of a queue's view that say whether it passes originals. */
-function originalsView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
+/** Builds the fields of a queue's view that say whether drivers' files reach the printer unconverted. */
+function buildPassThroughView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
   if (!driver) return raw ? { raw } : {};
   return {
     driver: {
@@ -122,7 +126,7 @@ function originalsView({ driver, raw, printers }: Queue): { driver?: QueueDriver
   };
 }
 
-export function queueView(deps: Core, queue: Queue, ipp: string): QueueView {
+export function buildQueueView(core: Core, queue: Queue, ipp: string): QueueView {
   return {
     name: queue.name,
     mode: queue.mode,
@@ -134,8 +138,8 @@ export function queueView(deps: Core, queue: Queue, ipp: string): QueueView {
     tell: queue.tell,
     closed: queue.closed ?? false,
     paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
-    ...originalsView(queue),
-    default: deps.accounting.query({ name: "default-queue" })?.name === queue.name,
+    ...buildPassThroughView(queue),
+    default: core.accounting.query({ name: "default-queue" })?.name === queue.name,
     defaults: queue.defaults ?? {},
     uri: printAddress(ipp, queue.name),
     version: queue.version ?? 1,

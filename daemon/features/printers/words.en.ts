@@ -3,7 +3,7 @@ import { adding } from "./words/adding.en.ts";
 import { discovery } from "./words/discovery.en.ts";
 import { drivers } from "./words/drivers.en.ts";
 import { places } from "./words/places.en.ts";
-import { printer } from "./words/printers.en.ts";
 import { printOptions } from "./words/print-options.en.ts";
+import { printer } from "./words/printers.en.ts";
 
 export const words = { ...adding, ...discovery, ...drivers, ...places, ...printer, ...printOptions } as const;

@@ -3,7 +3,7 @@ import { adding } from "./words/adding.fr.ts";
 import { discovery } from "./words/discovery.fr.ts";
 import { drivers } from "./words/drivers.fr.ts";
 import { places } from "./words/places.fr.ts";
-import { printer } from "./words/printers.fr.ts";
 import { printOptions } from "./words/print-options.fr.ts";
+import { printer } from "./words/printers.fr.ts";
 
 export const words = { ...adding, ...discovery, ...drivers, ...places, ...printer, ...printOptions };

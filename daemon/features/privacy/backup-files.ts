@@ -1,62 +1,75 @@
-// Remembers the backups that this box wrote: the list of erased people is kept beside them, and old ones are deleted.
+// Tracks the backup files that this box wrote, in order to keep the list of erased users next to them and to
+// delete old ones.
 import { readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { keyBeside } from "../../domain/backup.ts";
+import { recoveryKeyPath } from "../../domain/backup.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import { type ErasedList, keepErased } from "./erasing.ts";
+import { type ErasedList, saveErasedList } from "./erasing.ts";
 
 interface WrittenBackup {
   readonly file: string;
-  /** ms since 1970. */
+  /** When the backup was made, in ms since 1970. */
   readonly madeAt: number;
 }
 
-const listIn = (data: string): string => join(data, "backups.json");
+const listFileIn = (data: string): string => join(data, "backups.json");
 
-async function written(data: string): Promise<readonly WrittenBackup[]> {
+async function readBackupList(data: string): Promise<readonly WrittenBackup[]> {
   try {
-    return JSON.parse(await readFile(listIn(data), "utf8")) as readonly WrittenBackup[];
+    return JSON.parse(await readFile(listFileIn(data), "utf8")) as readonly WrittenBackup[];
   } catch {
     return [];
   }
 }
 
-/** Replaces the entry of an earlier backup in the same file. */
+/**
+ * Records a backup, replacing any earlier entry for the same file, and writes the list of erased users next
+ * to it.
+ */
 export async function rememberBackup(data: string, backup: WrittenBackup, erased: ErasedList): Promise<void> {
   const file = resolve(backup.file);
-  const others = (await written(data)).filter((each) => each.file !== file);
-  await replaceFile(listIn(data), JSON.stringify([...others, { ...backup, file }]));
-  await keepErased(dirname(file), erased);
+  const others = (await readBackupList(data)).filter((each) => each.file !== file);
+  await replaceFile(listFileIn(data), JSON.stringify([...others, { ...backup, file }]));
+  await saveErasedList(dirname(file), erased);
 }
 
 /** Forgets a backup that was deleted. */
 export async function forgetBackup(data: string, file: string): Promise<void> {
-  const backups = await written(data);
+  const backups = await readBackupList(data);
   const others = backups.filter((each) => each.file !== resolve(file));
-  if (others.length < backups.length) await replaceFile(listIn(data), JSON.stringify(others));
+  if (others.length < backups.length) await replaceFile(listFileIn(data), JSON.stringify(others));
 }
 
-/** Deletes backups made before `until`, but never the newest. Those on a disk that is away are deleted when it is back. Answers their names. */
+/**
+ * Deletes backups made before `until`, except the newest, and returns their paths. Files on an unavailable
+ * disk are deleted on a later call.
+ */
 export async function expireBackups(data: string, until: number): Promise<readonly string[]> {
-  const backups = (await written(data)).toSorted((a, b) => a.madeAt - b.madeAt);
-  const over = backups.slice(0, -1).filter(({ madeAt }) => madeAt < until);
+  const backups = (await readBackupList(data)).toSorted((a, b) => a.madeAt - b.madeAt);
+  const expired = backups.slice(0, -1).filter(({ madeAt }) => madeAt < until);
   const deleted: string[] = [];
-  for (const { file } of over) {
+  for (const { file } of expired) {
     const isGone = await rm(file).then(
       () => true,
       () => false,
     );
     if (!isGone) continue;
-    await rm(keyBeside(file), { force: true });
+    await rm(recoveryKeyPath(file), { force: true });
     deleted.push(file);
   }
   if (deleted.length > 0)
-    await replaceFile(listIn(data), JSON.stringify(backups.filter(({ file }) => !deleted.includes(file))));
+    await replaceFile(
+      listFileIn(data),
+      JSON.stringify(backups.filter(({ file }) => !deleted.includes(file))),
+    );
   return deleted;
 }
 
-/** Beside every backup: a restore on another machine finds it there. A disk that is away gets it when it is back. */
-export async function keepErasedBeside(data: string, erased: ErasedList): Promise<void> {
-  const places = new Set((await written(data)).map(({ file }) => dirname(file)));
-  for (const place of places) await keepErased(place, erased).catch(() => undefined);
+/**
+ * Writes the list of erased users next to every backup, so that a restore on another machine finds it. An
+ * unavailable disk gets it on a later call.
+ */
+export async function saveErasedListBesideBackups(data: string, erased: ErasedList): Promise<void> {
+  const places = new Set((await readBackupList(data)).map(({ file }) => dirname(file)));
+  for (const place of places) await saveErasedList(place, erased).catch(() => undefined);
 }

@@ -1,22 +1,26 @@
-// Commands `privacy`: how long personal data is kept; a person's own data, and its end.
+// The `privacy` commands: set retention periods, and export or erase a person's data.
 import { writeFile } from "node:fs/promises";
+import { withLogin } from "../../cli/arguments.ts";
+import { type Cli, type Context, type RunCommand, UsageError } from "../../cli/context.ts";
+import { formatPairs } from "../../cli/table.ts";
 import { retentionKinds } from "../../domain/retention.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { PrivacyView } from "./routes/privacy.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../cli/context.ts";
-import { facts } from "../../cli/table.ts";
-import { login } from "../../cli/arguments.ts";
 
 export const privacyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("privacy", say(language, "cli.help.privacy"), (privacy) => verbs(privacy, run, language));
+  cli.command("privacy", say(language, "cli.help.privacy"), (privacy) =>
+    addPrivacySubcommands(privacy, run, language),
+  );
 
-const verbs = (privacy: Cli, run: RunCommand, language: Language): Cli =>
+const addPrivacySubcommands = (privacy: Cli, run: RunCommand, language: Language): Cli =>
   privacy
     .command(
       "show",
       say(language, "cli.help.privacy.show"),
       (y) => y,
-      run(async (context) => shown(context, await context.client.call("GET /api/v1/privacy", {}))),
+      run(async (context) =>
+        formatPrivacySettings(context, await context.client.call("GET /api/v1/privacy", {})),
+      ),
     )
     .command(
       "keep <kind> <days>",
@@ -26,7 +30,7 @@ const verbs = (privacy: Cli, run: RunCommand, language: Language): Cli =>
           .positional("kind", { choices: retentionKinds, demandOption: true })
           .positional("days", { type: "string", demandOption: true }),
       run(async (context, { kind, days }) =>
-        shown(
+        formatPrivacySettings(
           context,
           await context.client.call("PATCH /api/v1/privacy", { body: { [kind]: Number(days) } }),
         ),
@@ -35,17 +39,17 @@ const verbs = (privacy: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "export <login> <file>",
       say(language, "cli.help.privacy.export"),
-      (y) => login(y).positional("file", { type: "string", demandOption: true }),
-      run(async (context, { login: who, file }) => {
+      (y) => withLogin(y).positional("file", { type: "string", demandOption: true }),
+      run(async (context, { login: userLogin, file }) => {
         const lines: string[] = [];
         for await (const line of context.client.rawLines("GET /api/v1/users/{login}/data", {
-          params: { login: who },
+          params: { login: userLogin },
         }))
           lines.push(line);
-        await writeNew(context, file, lines);
+        await writeNewFile(context, file, lines);
         return {
-          value: { login: who, file },
-          lines: [say(context.language, "cli.privacy.exported", { login: who, file })],
+          value: { login: userLogin, file },
+          lines: [say(context.language, "cli.privacy.exported", { login: userLogin, file })],
         };
       }),
     )
@@ -63,18 +67,18 @@ const verbs = (privacy: Cli, run: RunCommand, language: Language): Cli =>
         const lines: string[] = [];
         for await (const line of context.client.rawLines("GET /api/v1/papers/{paper}", { params: { paper } }))
           lines.push(line);
-        await writeNew(context, file, lines);
+        await writeNewFile(context, file, lines);
         return { value: { paper, file }, lines: [file] };
       }),
     )
     .command(
       "erase <login>",
       say(language, "cli.help.privacy.erase"),
-      (y) => login(y).option("yes", { type: "boolean", describe: say(language, "cli.option.yes") }),
-      run(async (context, { login: who, yes }) => {
-        if (!yes) throw new Usage(say(context.language, "cli.usage.erase", { login: who }));
+      (y) => withLogin(y).option("yes", { type: "boolean", describe: say(language, "cli.option.yes") }),
+      run(async (context, { login: userLogin, yes }) => {
+        if (!yes) throw new UsageError(say(context.language, "cli.usage.erase", { login: userLogin }));
         const erased = await context.client.call("DELETE /api/v1/users/{login}/data", {
-          params: { login: who },
+          params: { login: userLogin },
         });
         return {
           value: erased,
@@ -84,18 +88,20 @@ const verbs = (privacy: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-/** Overwrites nothing. */
-const writeNew = (context: Context, file: string, lines: readonly string[]): Promise<void> =>
+/** Writes the lines to a new file. Fails if the file exists. */
+const writeNewFile = (context: Context, file: string, lines: readonly string[]): Promise<void> =>
   writeFile(file, `${lines.join("\n")}\n`, { mode: 0o600, flag: "wx" }).catch(
     (error: NodeJS.ErrnoException) => {
-      throw error.code === "EEXIST" ? new Usage(say(context.language, "cli.usage.exists", { file })) : error;
+      throw error.code === "EEXIST"
+        ? new UsageError(say(context.language, "cli.usage.exists", { file }))
+        : error;
     },
   );
 
-function shown(context: Context, privacy: PrivacyView) {
+function formatPrivacySettings(context: Context, privacy: PrivacyView) {
   const { language } = context;
   const { rows, last } = privacy.clear;
-  const kept = retentionKinds.map((kind): [string, string] => [
+  const retentionRows = retentionKinds.map((kind): [string, string] => [
     `${kind}  ${say(language, `privacy.${kind}`)}`,
     say(language, "privacy.for-days", { n: privacy[kind] }),
   ]);
@@ -107,5 +113,5 @@ function shown(context: Context, privacy: PrivacyView) {
           say(language, "privacy.clear.hint", { day: context.date(last) }),
           say(language, "privacy.clear.way"),
         ];
-  return { value: privacy, lines: [...facts(kept), ...(rows > 0 ? clear : [])] };
+  return { value: privacy, lines: [...formatPairs(retentionRows), ...(rows > 0 ? clear : [])] };
 }

@@ -4,7 +4,10 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 
-/** An erasure cannot be undone, so the caller must type the exact login or id. Returns undefined if it may go ahead. */
+/**
+ * An erasure cannot be undone, so the caller must type the exact login or id. Returns undefined if it may go
+ * ahead.
+ */
 export function checkErasure(user: User, login: string, by: Actor): Refusal | undefined {
   const typed = login.normalize("NFC").toLowerCase();
   if (user.login !== typed && user.id !== typed) return noSuchUser(login);

@@ -1,8 +1,9 @@
 // All handlers of privacy.
+
+import type { Handlers } from "../../http/handler.ts";
 import { paperHandlers } from "./handlers/papers.ts";
 import { privacyHandlers } from "./handlers/privacy.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { PrivacyContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, PrivacyContext> = {

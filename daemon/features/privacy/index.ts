@@ -1,18 +1,19 @@
 // Personal data: its deletion when its time is over, a person's export and erasure, and the legal papers.
-import type { PrivacyService } from "./service.ts";
-import { keepPrivacy, type PrivacyUpkeepParts } from "./upkeep.ts";
+
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { EngineAccess } from "../../boxes/cut-off.ts";
-import type { ScansService } from "../scans/index.ts";
+import type { Engine } from "../../boxes/engine.ts";
 import type { StartupCore } from "../../core.ts";
+import type { ScansService } from "../scans/index.ts";
 import { repeatErasures } from "./erasing.ts";
 import { Privacy } from "./privacy.ts";
-import type { Engine } from "../../boxes/engine.ts";
+import type { PrivacyService } from "./service.ts";
+import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./upkeep.ts";
 
+export { forgetBackup, rememberBackup } from "./backup-files.ts";
+export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";
 export { handlers } from "./handlers.ts";
 export type { PrivacyService } from "./service.ts";
-export { rememberBackup, forgetBackup } from "./backup-files.ts";
-export { erasedName, type ErasedList, keepErased, readErased } from "./erasing.ts";
 
 interface PrivacyNeeds
   extends Pick<PrivacyService, "certificates" | "addresses">,
@@ -31,7 +32,7 @@ export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchU
 
 export function start(core: StartupCore, needs: PrivacyNeeds): PrivacyService {
   const { ledger, engine, offline, scans, certificates, addresses } = needs;
-  const upkeep = keepPrivacy({
+  const upkeep = startPrivacyUpkeep({
     ...core,
     ...needs,
     books: ledger.books,

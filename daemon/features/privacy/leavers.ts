@@ -1,16 +1,21 @@
-// Removes people without money from the state who left long ago, with what is known by their id alone.
+// Removes long-closed users without money from the state, together with the records keyed by their id.
 import type { BoxAccounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
-import { type Allowance, outstanding } from "../../domain/allowance.ts";
+import { type Allowance, outstandingAllowance } from "../../domain/allowance.ts";
 import { defined } from "../../domain/defined.ts";
-import { type BoxId, ownerOf, userAccount, type UserId } from "../../domain/ids.ts";
+import { type BoxId, ownerOf, type UserId, userAccount } from "../../domain/ids.ts";
 import { isOpenOrder } from "../../domain/order.ts";
 import { isQuotaAccount } from "../../domain/quota.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { daysAfter, daysAgo, daysOfLeavers, shortestStay } from "../../domain/retention.ts";
+import {
+  closedUserRetentionDays,
+  daysAfter,
+  daysAgo,
+  minClosedUserRetentionDays,
+} from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
-import { together, userIdOf } from "../directories/index.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { deriveUserId, forEachConcurrently } from "../directories/index.ts";
 
 interface LeaverParts {
   readonly accounting: Pick<BoxAccounting, "query" | "execute" | "outbox" | "trim">;
@@ -19,16 +24,16 @@ interface LeaverParts {
   readonly clock: Pick<Clock, "now" | "sleep">;
 }
 
-/** People, or rows, looked at before others get their turn: some 10 ms. */
-const lookedAtAtOnce = 1_000;
+/** Users or rows scanned before yielding to the event loop (about 10 ms). */
+const scanBatchSize = 1_000;
 
-/** Answers how many were removed. */
+/** Removes the users who are due and returns how many were removed. */
 export async function removeLeavers(parts: LeaverParts): Promise<number> {
   const { accounting, box, clock } = parts;
   const breathe = (): Promise<void> => clock.sleep(0);
   let removed = 0;
-  await together(await findLeavers(parts), async ({ id, sources = [] }) => {
-    const linked = sources.map((source) => userIdOf(source.name, source.id));
+  await forEachConcurrently(await findLeavers(parts), async ({ id, sources = [] }) => {
+    const linked = sources.map((source) => deriveUserId(source.name, source.id));
     const outcome = await accounting.execute({
       name: "remove-user",
       by: { kind: "box", name: box },
@@ -42,41 +47,44 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
   await accounting.trim("/q/linked/", isGone, breathe);
   await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), breathe);
   const isSpent = (lent: Allowance): boolean =>
-    !isQuotaAccount(lent.account) && outstanding(lent) === 0 && isGone(ownerOf(lent.account));
+    !isQuotaAccount(lent.account) && outstandingAllowance(lent) === 0 && isGone(ownerOf(lent.account));
   await accounting.trim("/q/allowance/", isSpent, breathe);
   return removed;
 }
 
-/** Closed people whose time is over, or is still to be written down. */
+/** Finds closed users whose retention period is over, or whose closing time has yet to be recorded. */
 async function findLeavers({ accounting, books, box, clock }: LeaverParts): Promise<readonly User[]> {
   const now = clock.now();
-  const days = daysOfLeavers(accounting.query({ name: "retention" }));
-  const heardAt = lastHeard(accounting, box);
+  const days = closedUserRetentionDays(accounting.query({ name: "retention" }));
+  const lastContactAt = oldestContactTime(accounting, box);
   const isDue = ({ closed, visit, closedAt = Number.POSITIVE_INFINITY }: User): boolean =>
     closed &&
     visit === undefined &&
-    (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
+    (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < lastContactAt));
   const found: User[] = [];
   for (let after: UserId | undefined; ; ) {
-    const users = accounting.query({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
+    const users = accounting.query({ name: "users-after", limit: scanBatchSize, ...defined({ after }) });
     found.push(...users.filter(isDue));
     after = users.at(-1)?.id;
-    if (users.length < lookedAtAtOnce || after === undefined) break;
+    if (users.length < scanBatchSize || after === undefined) break;
     await clock.sleep(0);
   }
   if (found.length === 0) return found;
-  const busy = await busyPeople(accounting, () => clock.sleep(0));
+  const busy = await findBusyUsers(accounting, () => clock.sleep(0));
   const isFree = ({ id }: User): boolean =>
     !busy.has(id) && accounting.query({ name: "jobs", user: id }).length === 0;
   const hasNothing = ({ id }: User): boolean =>
     (accounting.query({ name: "user-credit", user: id })?.balance ?? 0) === 0;
-  const hasRested = ({ id }: User): boolean =>
-    (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
-  return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
+  const isInactive = ({ id }: User): boolean =>
+    (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, minClosedUserRetentionDays);
+  return found.filter((user) => isFree(user) && hasNothing(user) && isInactive(user));
 }
 
-/** Time at which the box that is away for the longest was heard last: it may print for users who were closed since. */
-const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
+/**
+ * The oldest last-contact time among the other boxes. A box out of contact may still print for users closed
+ * since then.
+ */
+const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   Math.min(
     ...accounting
       .query({ name: "boxes" })
@@ -85,16 +93,18 @@ const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   );
 
 /** People with an open order, payment or refund, or with a row that some ledger does not have yet. */
-async function busyPeople(
+async function findBusyUsers(
   accounting: LeaverParts["accounting"],
   breathe: () => Promise<void>,
 ): Promise<ReadonlySet<UserId>> {
   const busy = new Set<UserId>([
     ...accounting.query({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
     ...accounting.query({ name: "payments" }).map(({ user }) => user),
-    ...accounting.query({ name: "refund-requests" }).flatMap(({ decision, user }) => (decision ? [] : [user])),
+    ...accounting
+      .query({ name: "refund-requests" })
+      .flatMap(({ decision, user }) => (decision ? [] : [user])),
   ]);
-  for await (const rows of accounting.outbox(lookedAtAtOnce, breathe))
+  for await (const rows of accounting.outbox(scanBatchSize, breathe))
     for (const { row } of rows) if ("user" in row && row.user !== undefined) busy.add(row.user);
   return busy;
 }

@@ -2,17 +2,17 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 
-/** Former data of the box: a restore or a quarantine put it aside. */
+/** Matches old copies of the box's data that a restore or a quarantine set aside. */
 const formerData = /^(replaced-\d+|quarantine-.+|books-before\.sqlite(-wal|-shm)?)$/;
 
 export interface LeftoverDeadlines {
-  /** ms since 1970: what was put aside before is deleted. */
+  /** Data set aside before this time (ms since 1970) is deleted. */
   readonly formerData: number;
-  /** The same of lists that were imported. */
+  /** Import records written before this time are deleted. */
   readonly imports: number;
 }
 
-/** Answers the names of what was deleted. */
+/** Deletes the expired leftovers and returns their names. */
 export async function deleteLeftovers(data: string, before: LeftoverDeadlines): Promise<readonly string[]> {
   const former = (await namesIn(data)).filter((name) => formerData.test(name));
   const journals = (await namesIn(join(data, "journal")))

@@ -1,46 +1,47 @@
-// One person's data as one page that people can read; programs find the same in it as JSON.
-import type { Scan } from "../scans/index.ts";
-import type { QueueToken } from "../../state/keys.ts";
-import type { Job } from "../../domain/job.ts";
-import { userAccount } from "../../domain/ids.ts";
-import { endOfJob, isMoneyRow, type JobRow, type Row } from "../../domain/ledger.ts";
+// Exports all of one user's personal data as an HTML page, with the same data embedded as JSON.
+
 import type { CloudAccess } from "../../domain/cloud.ts";
+import { userAccount } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { endOfJob, isMoneyRow, type JobRow, type Row } from "../../domain/ledger.ts";
 import type { Message } from "../../domain/message.ts";
-import type { Payment, RefundRequest } from "../../domain/payment.ts";
 import { money } from "../../domain/money.ts";
-import type { BrowserSession, CardOf, User } from "../../domain/user.ts";
+import type { Payment, RefundRequest } from "../../domain/payment.ts";
+import type { BrowserSession, User, UserCard } from "../../domain/user.ts";
+import type { QueueToken } from "../../state/keys.ts";
 import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
+import type { Scan } from "../scans/index.ts";
 
 export interface PersonData {
   readonly user: User;
-  readonly cards: readonly CardOf[];
+  readonly cards: readonly UserCard[];
   readonly devices: readonly QueueToken[];
   readonly browsers: readonly BrowserSession[];
-  /** Permissions to read files in clouds. */
+  /** The cloud storage access that the user has granted. */
   readonly clouds: readonly CloudAccess[];
   readonly messages: readonly Message[];
   readonly waiting: readonly Job[];
   readonly refunds: readonly RefundRequest[];
   readonly payments: readonly Payment[];
-  /** Scans of the person that a box still holds. */
+  /** The user's scans that are still stored on a box. */
   readonly scans: readonly Scan[];
   /** Rows of the ledger, oldest first. */
   readonly rows: readonly Row[];
 }
 
-export interface FileSettings {
+export interface PersonalDataSettings {
   readonly language: Language;
   readonly currency: string;
   readonly zone: string;
-  /** ms since 1970. */
+  /** The time of the export, in ms since 1970. */
   readonly now: number;
 }
 
 type Cells = readonly (string | number | undefined)[];
 
-/** Fields that are left out: hashes of secrets serve only the box. */
+/** Fields left out of the export: secrets and their hashes are of use only to the box. */
 const secretFields: ReadonlySet<string> = new Set([
   "password",
   "pin",
@@ -53,13 +54,13 @@ const secretFields: ReadonlySet<string> = new Set([
   "deleted",
 ]);
 
-/** The same for programs, without secrets, and safe inside a page. */
-const jsonOf = (data: PersonData): string =>
+/** Serialises the data as JSON without secrets, escaped for embedding in HTML. */
+const toEmbeddedJson = (data: PersonData): string =>
   JSON.stringify(data, (name, value: unknown) =>
     secretFields.has(name) && name !== "" ? undefined : value,
   ).replaceAll("<", "\\u003c");
 
-export function personFile(data: PersonData, settings: FileSettings): string {
+export function renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): string {
   const { language, now } = settings;
   const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
   const date = (at: number | undefined): string =>
@@ -68,27 +69,27 @@ export function personFile(data: PersonData, settings: FileSettings): string {
   const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
     names.map((name) => say(language, `privacy.file.${name}`));
   const sections = [
-    table(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
-    table(
+    renderTable(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
+    renderTable(
       settings,
       say(language, "privacy.file.cards"),
       head("date", "what"),
       cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
     ),
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.devices"),
       head("date", "what"),
       devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
     ),
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.browsers"),
       head("date", "what"),
       browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
     ),
     cloudTable(clouds, settings, date),
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.messages"),
       head("date", "what"),
@@ -97,14 +98,14 @@ export function personFile(data: PersonData, settings: FileSettings): string {
         messageSentence(language, message, settings.currency, message.title ?? ""),
       ]),
     ),
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.waiting"),
       head("date", "title"),
       waiting.map((job) => [date(job.createdAt), job.title]),
     ),
     scanTable(data, settings, date),
-    table(
+    renderTable(
       settings,
       say(language, "admin.page.refunds"),
       head("date", "what"),
@@ -113,7 +114,7 @@ export function personFile(data: PersonData, settings: FileSettings): string {
         [reason, decision?.reason].filter(Boolean).join(" · "),
       ]),
     ),
-    table(
+    renderTable(
       settings,
       say(language, "admin.page.payments"),
       head("date", "what"),
@@ -124,14 +125,18 @@ export function personFile(data: PersonData, settings: FileSettings): string {
     ),
     ...ledgerTables(data, settings, date),
   ];
-  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${safe(title)}</title>
-<style>${style}</style><h1>${safe(title)}</h1><p>${safe(say(language, "privacy.file.made", { at: date(now) }))}</p>
+  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
+<style>${style}</style><h1>${escapeHtml(title)}</h1><p>${escapeHtml(say(language, "privacy.file.made", { at: date(now) }))}</p>
 ${sections.join("\n")}
-<script type="application/json" id="data">${jsonOf(data)}</script></html>
+<script type="application/json" id="data">${toEmbeddedJson(data)}</script></html>
 `;
 }
 
-const scanTable = ({ scans }: PersonData, settings: FileSettings, date: (at: number) => string): string => {
+const scanTable = (
+  { scans }: PersonData,
+  settings: PersonalDataSettings,
+  date: (at: number) => string,
+): string => {
   const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
     say(settings.language, `privacy.file.${name}`),
   );
@@ -141,20 +146,20 @@ const scanTable = ({ scans }: PersonData, settings: FileSettings, date: (at: num
     scanner,
     pages,
   ]);
-  return table(settings, say(settings.language, "privacy.file.scans"), heads, rows);
+  return renderTable(settings, say(settings.language, "privacy.file.scans"), heads, rows);
 };
 
 const cloudTable = (
   clouds: PersonData["clouds"],
-  settings: FileSettings,
+  settings: PersonalDataSettings,
   date: (at: number) => string,
 ): string => {
   const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
   const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
-  return table(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
+  return renderTable(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
 };
 
-/** Fields of the profile as they are named in the store, with their plain values. */
+/** Lists the profile's simple fields under their stored names. */
 const profileOf = (user: User): Cells[] =>
   Object.entries(user).flatMap(([name, value]) => {
     if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
@@ -171,7 +176,7 @@ const profileOf = (user: User): Cells[] =>
 
 function ledgerTables(
   { user, rows }: PersonData,
-  settings: FileSettings,
+  settings: PersonalDataSettings,
   date: (at: number) => string,
 ): string[] {
   const { language, currency } = settings;
@@ -192,7 +197,7 @@ function ledgerTables(
         ? [[date(row.at), say(language, "timeline.state.refused"), "", row.printer, 0, ""]]
         : [],
   );
-  const moved = rows
+  const moneyRows = rows
     .filter(isMoneyRow)
     .flatMap((row): Cells[] =>
       row.legs
@@ -208,25 +213,30 @@ function ledgerTables(
           amountOf(balance),
         ]),
     );
-  const acts = rows.flatMap((row): Cells[] =>
+  const auditRows = rows.flatMap((row): Cells[] =>
     row.kind === "audit"
       ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
       : [],
   );
   return [
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.jobs"),
       heads("date", "state", "title", "printer", "pages", "amount"),
       jobs,
     ),
-    table(
+    renderTable(
       settings,
       say(language, "privacy.file.money"),
       heads("date", "what", "reason", "by", "amount", "balance"),
-      moved,
+      moneyRows,
     ),
-    table(settings, say(language, "privacy.file.acts"), heads("date", "what", "reason", "by"), acts),
+    renderTable(
+      settings,
+      say(language, "privacy.file.acts"),
+      heads("date", "what", "reason", "by"),
+      auditRows,
+    ),
   ];
 }
 
@@ -243,24 +253,24 @@ const headKeys = {
   by: "privacy.file.by",
 } as const;
 
-function table(
-  { language }: FileSettings,
+function renderTable(
+  { language }: PersonalDataSettings,
   title: string,
   heads: readonly string[],
   rows: readonly Cells[],
 ): string {
   const cells = (row: Cells, tag: "td" | "th"): string =>
-    row.map((cell = "") => `<${tag}>${safe(String(cell))}</${tag}>`).join("");
+    row.map((cell = "") => `<${tag}>${escapeHtml(String(cell))}</${tag}>`).join("");
   const body = rows.map((row) => `<tr>${cells(row, "td")}</tr>`).join("\n");
   const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
   const content =
     rows.length === 0
-      ? `<p>${safe(say(language, "privacy.file.none"))}</p>`
+      ? `<p>${escapeHtml(say(language, "privacy.file.none"))}</p>`
       : `<table>${head}<tbody>${body}</tbody></table>`;
-  return `<h2>${safe(title)}</h2>\n${content}`;
+  return `<h2>${escapeHtml(title)}</h2>\n${content}`;
 }
 
-const safe = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")

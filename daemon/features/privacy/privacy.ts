@@ -1,6 +1,6 @@
-// Personal data for the API: how long it is kept, one person's own, and their erasure.
+// The privacy operations behind the API: retention, exporting a user's data, and erasing a user.
 import type { Accounting } from "../../accounting.ts";
-import type { Reading } from "../../books/index.ts";
+import type { LedgerReader } from "../../books/index.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor, Row } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -10,17 +10,17 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { ScheduledTask } from "../../runtime/schedule.ts";
 import type { Language } from "../../words/index.ts";
 import type { Scan } from "../scans/index.ts";
-import { erasePerson, keepErased, refundsOf } from "./erasing.ts";
-import { personFile } from "./person-file.ts";
+import { eraseUser, refundRequestsOf, saveErasedList } from "./erasing.ts";
+import { renderPersonalDataPage } from "./person-file.ts";
 
 export interface PrivacyParts {
   readonly data: string;
   readonly box: string;
   readonly accounting: Pick<Accounting, "query">;
-  readonly reading: Pick<Reading, "query">;
+  readonly reading: Pick<LedgerReader, "query">;
   readonly upkeep: Pick<ScheduledTask, "runNow">;
   readonly clock: Pick<Clock, "now">;
-  /** Scans of a person on all boxes that answer. */
+  /** Collects a user's scans from all reachable boxes. */
   readonly scansOf: (user: UserId) => Promise<readonly Scan[]>;
   readonly currency: string;
   readonly zone: string;
@@ -33,23 +33,23 @@ export class Privacy {
     this.#parts = parts;
   }
 
-  /** Rows of the ledger from which no name can be deleted. */
+  /** Counts the ledger rows whose names are stored in a form that cannot be erased. */
   clearRows(): Promise<{ readonly rows: number; readonly last?: number }> {
     return this.#parts.reading.query("clearRows");
   }
 
-  /** Deletes now what is over, without waiting for the next time. */
+  /** Deletes expired personal data now instead of at the next scheduled run. */
   applySoon(): void {
     void this.#parts.upkeep.runNow();
   }
 
-  /** End of the last backup that may hold a person who is erased now, ms since 1970. */
+  /** When the last backup that could contain a user erased now will expire, in ms since 1970. */
   backupsEnd(): number {
     const { accounting, clock } = this.#parts;
     return daysAfter(clock.now(), accounting.query({ name: "retention" }).backups);
   }
 
-  /** `accounting`: as the caller may use it. */
+  /** Erases a user. `accounting` is the caller's own handle, so that the caller's permissions apply. */
   async erase(
     user: User,
     by: Actor,
@@ -60,15 +60,16 @@ export class Privacy {
     const formerLogins = [
       ...new Set(rows.flatMap((row) => ("login" in row && row.login !== undefined ? [row.login] : []))),
     ];
-    const erased = await erasePerson(accounting, { user, by, formerLogins, salt: box, now: clock.now() });
+    const erased = await eraseUser(accounting, { user, by, formerLogins, salt: box, now: clock.now() });
     if (isRefusal(erased)) return erased;
-    // A backup may be restored before the upkeep has written it.
-    await keepErased(data, accounting.query({ name: "erasures" }));
+    // Save the list of erased users now, because a backup could be restored before the background task does
+    // it.
+    await saveErasedList(data, accounting.query({ name: "erasures" }));
     this.applySoon();
     return { backupsEnd: this.backupsEnd() };
   }
 
-  /** Everything that names the person, as an HTML page. */
+  /** Exports all data about a user as an HTML page. */
   async fileOf(user: User, language: Language): Promise<string> {
     const { accounting, clock, currency, zone } = this.#parts;
     const { id } = user;
@@ -80,12 +81,12 @@ export class Privacy {
       clouds: Object.values(accounting.query({ name: "clouds", user: id })),
       messages: accounting.query({ name: "messages", user: id }),
       waiting: accounting.query({ name: "jobs", user: id }),
-      refunds: refundsOf(accounting, id),
+      refunds: refundRequestsOf(accounting, id),
       payments: accounting.query({ name: "payments", user: id }),
       scans: await this.#parts.scansOf(id),
       rows: await this.#rowsOf(user),
     };
-    return personFile(data, { language, currency, zone, now: clock.now() });
+    return renderPersonalDataPage(data, { language, currency, zone, now: clock.now() });
   }
 
   #rowsOf({ id, login, logins = [] }: User): Promise<readonly Row[]> {

@@ -1,7 +1,8 @@
 // What the handlers of personal data need besides the core.
+
+import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";
 import type { Privacy } from "./privacy.ts";
-import type { Core } from "../../core.ts";
 
 export interface PrivacyService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly privacy: Pick<Privacy, "clearRows" | "applySoon" | "erase" | "fileOf">;

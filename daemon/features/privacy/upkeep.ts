@@ -1,22 +1,23 @@
-// Deletes personal data whose time is over, at each box: from its ledger, its memory, its log and its files. One box does it for the shared state.
+// Deletes expired personal data. Every box cleans its own ledger, memory, log and files; one box also cleans
+// the replicated state.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { BoxAccounting } from "../../accounting.ts";
-import { type Books, dueWords, ErasedPeople } from "../../books/index.ts";
+import { type Books, ErasedPeople, findFieldsDueForDeletion } from "../../books/index.ts";
 import type { Erasure } from "../../domain/erasure.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
-import { daysAgo, daysAfter } from "../../domain/retention.ts";
+import { daysAfter, daysAgo } from "../../domain/retention.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
-import type { LogFiles } from "../../runtime/log-files.ts";
-import { writtenLine } from "../../runtime/log-line.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import type { LogFiles } from "../../runtime/log-files.ts";
+import { parseLogLine } from "../../runtime/log-line.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
-import { expireBackups, keepErasedBeside } from "./backup-files.ts";
-import { forgetInImports } from "./erased-files.ts";
-import { keepErased } from "./erasing.ts";
+import { expireBackups, saveErasedListBesideBackups } from "./backup-files.ts";
+import { eraseFromImportRecords } from "./erased-files.ts";
+import { saveErasedList } from "./erasing.ts";
 import { removeLeavers } from "./leavers.ts";
 import { deleteLeftovers } from "./leftovers.ts";
 
@@ -29,42 +30,51 @@ export interface PrivacyUpkeepParts {
   >;
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   readonly kept: Pick<LogFiles, "forget">;
-  /** Answers false where the clock was set wrong: by a year too much, everything would be over. */
+  /** Returns false if the clock is wrong. A clock set a year ahead would make everything look expired. */
   readonly isClockRight: () => boolean;
-  /** This box deletes from the state that all share: one at a time does. */
+  /** Says whether this box is the one that currently cleans the replicated state. */
   readonly mayTrim: () => boolean;
-  /** Forgets the journal of outages that were over before this time, ms since 1970. */
+  /** Deletes the journals of outages that ended before this time (ms since 1970). */
   readonly forgetJournal: (before: number) => Promise<void>;
-  /** Erases again whom a restored backup brought back, where it was not possible before. */
+  /** Retries erasing the users that a restored backup brought back. */
   readonly repeatErasures: () => Promise<void>;
   /** Forgets the directory passwords of erased people. */
   readonly forgetPasswords: (isErased: (user: UserId) => boolean) => void;
-  /** Rewrites the files of the state, in which deleted records leave traces. */
+  /** Compacts the store's files, which otherwise keep traces of deleted records. */
   readonly rewriteState: () => Promise<void>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** A title goes within a quarter of a day after its time. */
-const everyMs = 6 * 60 * 60_000;
-/** People who wait at a box that starts come first. */
-const firstAfterMs = 5 * 60_000;
-/** Deleted records leave traces in the files of the state. Rewriting them holds up commands for a second for each 100 000 records. */
+/** The run interval, so data is deleted at most six hours after it expires. */
+const runIntervalMs = 6 * 60 * 60_000;
+/** The first run is delayed so that users waiting at a freshly started box come first. */
+const firstRunDelayMs = 5 * 60_000;
+/**
+ * How often the store's files are compacted to remove traces of deleted records. This blocks commands for a
+ * second per 100,000 records.
+ */
 const rewriteEveryMs = 7 * 24 * 60 * 60_000;
-/** Answers of commands may name an erased person, and are kept for a day. */
-const answersKeptMs = 2 * 24 * 60 * 60_000;
-/** A reader of the ledger keeps its former text for moments. */
-const againMs = 60_000;
-/** Rows read before others get their turn: some 5 ms. */
-const slice = 1_000;
+/**
+ * Stored command outcomes may name an erased user. They are kept for a day, so they are gone after this long.
+ */
+const outcomeRetentionMs = 2 * 24 * 60 * 60_000;
+/** How long to keep retrying while an open ledger reader still holds the deleted text. */
+const readerWaitMs = 60_000;
+/** Rows processed before yielding to the event loop (about 5 ms). */
+const rowsPerBatch = 1_000;
 
-/** Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure. */
-export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown }): ScheduledTask {
+/**
+ * Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure.
+ */
+export function startPrivacyUpkeep(
+  parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown },
+): ScheduledTask {
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
-  const task = every(everyMs, "delete personal data", () => upkeep.run(), { clock, log });
-  const stopFirst = clock.after(firstAfterMs, () => void task.runNow());
-  // Each box deletes its own copies at once, whichever of them erases a person.
+  const task = runEvery(runIntervalMs, "delete personal data", () => upkeep.run(), { clock, log });
+  const stopFirst = clock.after(firstRunDelayMs, () => void task.runNow());
+  // Run at once when any box erases a user, so that each box deletes its own copies.
   const lastErasure = (): number =>
     Math.max(0, ...parts.accounting.query({ name: "erasures" }).map(({ at }) => at));
   let known = lastErasure();
@@ -81,7 +91,7 @@ export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shu
   return task;
 }
 
-/** Deletes the personal data that is due at this box, each time it is run. */
+/** One pass of deleting the personal data that has expired on this box. */
 export class PrivacyUpkeep {
   readonly #parts: PrivacyUpkeepParts;
 
@@ -97,14 +107,14 @@ export class PrivacyUpkeep {
     const retention = accounting.query({ name: "retention" });
     const erasures = accounting.query({ name: "erasures" });
     const erased = new ErasedPeople(erasures);
-    // First the list: a backup may be restored before the rest is done.
-    await keepErased(data, erasures);
-    await keepErasedBeside(data, erasures);
+    // Save the list of erased users first, in case a backup is restored before this run finishes.
+    await saveErasedList(data, erasures);
+    await saveErasedListBesideBackups(data, erasures);
     const isErased = (id: UserId): boolean => {
       const user = accounting.query({ name: "user", id });
       return user?.erasedAt !== undefined && user.closed;
     };
-    await forgetInImports(data, isErased);
+    await eraseFromImportRecords(data, isErased);
     this.#parts.forgetPasswords(isErased);
     const rows = await this.#deleteWords({ retention, erased, now });
     accounting.forgetTitles(
@@ -112,7 +122,7 @@ export class PrivacyUpkeep {
     );
     await this.#parts.kept.forget(
       (raw) => {
-        const line = writtenLine(raw);
+        const line = parseLogLine(raw);
         if (line === undefined) return false;
         return (
           line.at < daysAgo(now, retention.log) ||
@@ -131,7 +141,7 @@ export class PrivacyUpkeep {
         const fresh = messages.filter(({ at }) => at >= daysAgo(now, retention.titles));
         return fresh.length === 0 ? undefined : fresh;
       });
-      // No backup holds them any more, and no ledger.
+      // Drop an erasure's record once no backup and no box's ledger can contain the user any more.
       const confirmed = Math.min(
         ...accounting.query({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])),
       );
@@ -140,12 +150,12 @@ export class PrivacyUpkeep {
       const people = await removeLeavers(this.#parts);
       if (people > 0) log.info("people who left long ago were removed", { people });
     }
-    await this.#rewrite(now, Math.max(0, ...erasures.map(({ at }) => at)));
+    await this.#compactIfDue(now, Math.max(0, ...erasures.map(({ at }) => at)));
     if (rows + leftovers.length + backups.length > 0)
       log.info("personal data was deleted", { rows, leftovers, backups });
   }
 
-  /** Tells the others that this ledger no longer names any user who was erased until then. */
+  /** Reports to the cluster that this box's ledger no longer names any user erased up to this time. */
   async #confirm(erasedUpTo: number): Promise<void> {
     const { accounting, box } = this.#parts;
     const before = accounting.query({ name: "box", id: box })?.erasedUpTo ?? 0;
@@ -153,11 +163,13 @@ export class PrivacyUpkeep {
       await accounting.execute({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
   }
 
-  async #deleteWords(due: Parameters<typeof dueWords>[1]): Promise<number> {
+  async #deleteWords(due: Parameters<typeof findFieldsDueForDeletion>[1]): Promise<number> {
     const { books, clock } = this.#parts;
     let changed = 0;
-    for (let first = 1; first <= books.rows; first += slice) {
-      changed += books.file.deleteDue(first, first + slice - 1, (row) => dueWords(row, due));
+    for (let first = 1; first <= books.rows; first += rowsPerBatch) {
+      changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) =>
+        findFieldsDueForDeletion(row, due),
+      );
       await clock.sleep(0);
     }
     for (let tries = 0; ; tries++) {
@@ -166,20 +178,23 @@ export class PrivacyUpkeep {
         return changed;
       } catch (error) {
         if (!isFault(error, "data-in-use") || tries === 10) throw error;
-        await clock.sleep(againMs / 10);
+        await clock.sleep(readerWaitMs / 10);
       }
     }
   }
 
-  /** Once a week, after an erasure, and again once the answers of that time are gone. */
-  async #rewrite(now: number, erasedAt: number): Promise<void> {
+  /**
+   * Compacts the store weekly, after an erasure, and again once the command outcomes from that time have
+   * expired.
+   */
+  async #compactIfDue(now: number, erasedAt: number): Promise<void> {
     const file = join(this.#parts.data, "privacy.json");
     const text = await readFile(file, "utf8").catch(() => "{}");
     const { rewrittenAt = erasedAt === 0 ? now : 0 } = JSON.parse(text) as { rewrittenAt?: number };
     const isSince = (at: number): boolean => rewrittenAt <= at && at <= now;
     const isDue =
       Math.abs(now - rewrittenAt) >= rewriteEveryMs ||
-      (erasedAt > 0 && (isSince(erasedAt) || isSince(erasedAt + answersKeptMs)));
+      (erasedAt > 0 && (isSince(erasedAt) || isSince(erasedAt + outcomeRetentionMs)));
     if (isDue && rewrittenAt !== now) await this.#parts.rewriteState();
     if (isDue || text === "{}") await replaceFile(file, JSON.stringify({ rewrittenAt: now }));
   }

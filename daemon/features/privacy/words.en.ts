@@ -1,4 +1,4 @@
-// Personal data: how long it is kept, a person's own file, and the end of it.
+// English texts for personal data: retention periods, a user's data export, and erasure.
 
 export const privacy = {
   "admin.page.privacy": "Personal data",

@@ -1,10 +1,10 @@
-// Makes files of reports in the background, and keeps them for a day for the user who asked.
+// Generates report files in the background, and keeps each for a day for the user who requested it.
 import type { Core } from "../../core.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import { say } from "../../words/index.ts";
-import { mediaTypes, reportFile } from "./files.ts";
+import { generateReportFile, reportMediaTypes } from "./files.ts";
 import type { PreparedReportFile } from "./long-report.ts";
 import type { ReportFileView } from "./routes/report-files.ts";
 
@@ -55,8 +55,8 @@ export class BackgroundFiles {
     this.#deleteExpired();
     this.#files.set(id, started);
     for (const oldest of [...this.#files.keys()].slice(0, -maxFiles)) this.#files.delete(oldest);
-    reportFile(order, { more, tell: (part) => update({ part }) }).then(
-      (body) => update({ part: 1, isReady: true, file: { name, type: mediaTypes[order.as], body } }),
+    generateReportFile(order, { more, tell: (part) => update({ part }) }).then(
+      (body) => update({ part: 1, isReady: true, file: { name, type: reportMediaTypes[order.as], body } }),
       (error: unknown) => {
         log.error("the file of a report was not made", { error });
         update({ sentence: say(order.language, "report.file.failed") });

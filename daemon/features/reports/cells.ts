@@ -1,12 +1,12 @@
-// Figures of a report as people read them.
+// Formats a report's numbers for display.
 import { money } from "../../domain/money.ts";
 import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
 import { type Language, locales } from "../../words/say.ts";
 import type { ColumnKind } from "./definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
-/** Writes one figure by the kind of its column, in the reader's language; null is an empty cell. */
-export function cellText(
+/** Formats a value according to its column's kind and the reader's language. `null` gives an empty cell. */
+export function formatReportCell(
   language: Language,
   value: number | null,
   kind: ColumnKind | undefined,
@@ -26,13 +26,16 @@ export function cellText(
   return kind === "decimal" ? formatDecimal(language, value, 2) : formatCount(language, value);
 }
 
-/** Name and figures of a line. */
-export const cellsOf = (
+/** Formats a row's name and values. */
+export const formatReportRow = (
   language: Language,
   { columns, currency }: ReportTable,
   { name, values }: ReportTableRow,
-): string[] => [name, ...values.map((value, i) => cellText(language, value, columns[i + 1]?.kind, currency))];
+): string[] => [
+  name,
+  ...values.map((value, i) => formatReportCell(language, value, columns[i + 1]?.kind, currency)),
+];
 
-/** Height of a line's bar. */
-export const barOf = ({ bars }: ReportTable, { values }: ReportTableRow): number =>
+/** The length of a row's bar: the sum of its bar columns. */
+export const barLengthOf = ({ bars }: ReportTable, { values }: ReportTableRow): number =>
   bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);

@@ -1,7 +1,10 @@
-// Commands `report`: a report as a table or a file, and the reports that go out by mail.
+// The `report` commands: show a report as a table, save it as a file, and manage the reports that are sent by
+// mail.
 import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
-import type { ReportMailView } from "./routes/report-mails.ts";
+import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
+import { splitList } from "../../cli/input.ts";
+import { formatTable } from "../../cli/table.ts";
 import {
   mailedReports,
   type ReportFormat,
@@ -10,13 +13,11 @@ import {
   reportNames,
 } from "../../domain/report.ts";
 import { mailSpans } from "../../domain/report-mail.ts";
-import { cellsOf } from "./cells.ts";
-import { reportFile } from "./files.ts";
-import type { ReportTable } from "./table.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
-import { listed } from "../../cli/input.ts";
-import { table } from "../../cli/table.ts";
+import { formatReportRow } from "./cells.ts";
+import { generateReportFile } from "./files.ts";
+import type { ReportMailView } from "./routes/report-mails.ts";
+import type { ReportTable } from "./table.ts";
 
 export const reportCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("report", say(language, "cli.help.reports"), (report) =>
@@ -50,10 +51,10 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         })
         .option("as", { choices: reportFormats, describe: say(language, "cli.option.as") })
         .option("out", { type: "string", requiresArg: true, describe: say(language, "cli.option.out") }),
-    run(async (context, { name, as, out, ...asked }) => {
+    run(async (context, { name, as, out, ...filters }) => {
       const query = Object.fromEntries(
         (["from", "to", "by", "user", "department", "below"] as const).flatMap((key) =>
-          asked[key] === undefined ? [] : [[key, asked[key]]],
+          filters[key] === undefined ? [] : [[key, filters[key]]],
         ),
       );
       const value = await context.client.call("GET /api/v1/reports/{report}", {
@@ -61,13 +62,18 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         query,
       });
       const report = value as ReportTable;
-      if (as === undefined && out === undefined) return { value, lines: linesOf(context, report) };
-      const format = as ?? formatOf(out ?? "");
-      const body = await reportFile({ table: report, as: format, language: context.language, site: "" });
+      if (as === undefined && out === undefined) return { value, lines: formatReport(context, report) };
+      const format = as ?? formatForFile(out ?? "");
+      const body = await generateReportFile({
+        table: report,
+        as: format,
+        language: context.language,
+        site: "",
+      });
       if (out === undefined)
         return {
           value,
-          lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : linesOf(context, report),
+          lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : formatReport(context, report),
         };
       await writeFile(out, body);
       return {
@@ -85,7 +91,7 @@ const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { mails } = await context.client.call("GET /api/v1/report-mails", {});
-        return { value: { mails }, lines: mailLines(context, mails) };
+        return { value: { mails }, lines: formatMailTable(context, mails) };
       }),
     )
     .command(
@@ -116,31 +122,32 @@ const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.as"),
           }),
       run(async (context, { name, to, heads, every, as }) => {
-        const body = { report: name, to: listed(to), heads, span: every, as };
+        const body = { report: name, to: splitList(to), heads, span: every, as };
         const mail = await context.client.call("POST /api/v1/report-mails", { body });
-        return { value: mail, lines: mailLines(context, [mail]) };
+        return { value: mail, lines: formatMailTable(context, [mail]) };
       }),
     )
-    .command("send <mail>", say(language, "cli.help.report.send"), ofMail, run(sendNow))
+    .command("send <mail>", say(language, "cli.help.report.send"), withMailArgument, run(sendNow))
     .command(
       "stop <mail>",
       say(language, "cli.help.report.stop"),
-      ofMail,
+      withMailArgument,
       run(async (context, { mail }) => {
         const value = await context.client.call("DELETE /api/v1/report-mails/{mail}", { params: { mail } });
         return { value, lines: [say(context.language, "cli.report.stopped")] };
       }),
     );
 
-const ofMail = (y: Cli) => y.positional("mail", { type: "string", demandOption: true, describe: "ID" });
+const withMailArgument = (y: Cli) =>
+  y.positional("mail", { type: "string", demandOption: true, describe: "ID" });
 
 async function sendNow({ client, language }: Context, { mail }: { readonly mail: string }): Promise<Output> {
   const value = await client.call("POST /api/v1/report-mails/{mail}/send", { params: { mail } });
   return { value, lines: [say(language, "report.mail.sent", { n: value.mails })] };
 }
 
-const mailLines = ({ language }: Context, mails: readonly ReportMailView[]): string[] =>
-  table(
+const formatMailTable = ({ language }: Context, mails: readonly ReportMailView[]): string[] =>
+  formatTable(
     [
       "ID",
       say(language, "menu.reports"),
@@ -157,16 +164,16 @@ const mailLines = ({ language }: Context, mails: readonly ReportMailView[]): str
     ]),
   );
 
-/** Picks the format of a report by the ending of the file's name; CSV where none fits. */
-const formatOf = (file: string): ReportFormat =>
+/** Picks a report's format from the file extension, defaulting to CSV. */
+const formatForFile = (file: string): ReportFormat =>
   reportFormats.find((format) => extname(file).toLowerCase() === `.${format}`) ?? "csv";
 
-function linesOf(context: Context, report: ReportTable): string[] {
+function formatReport(context: Context, report: ReportTable): string[] {
   const { columns, rows, total, notes } = report;
-  const shown = table(
+  const lines = formatTable(
     columns.map(({ head }) => head),
-    [...rows, total].map((row) => cellsOf(context.language, report, row)),
+    [...rows, total].map((row) => formatReportRow(context.language, report, row)),
     columns.map(({ kind }) => (kind === "text" ? "left" : "right")),
   );
-  return [...shown, ...notes];
+  return [...lines, ...notes];
 }

@@ -1,33 +1,35 @@
-// A report as a file for spreadsheets: the reader's own separator and decimal sign, and nothing that a spreadsheet would run.
-import { type Language, locales } from "../../words/say.ts";
+// Writes a report as CSV, with the separator and decimal sign of the reader's language and with formulas
+// neutralised.
+
 import { dateOf } from "../../runtime/clock.ts";
+import { escapeCsvCell } from "../../runtime/sheets/csv-cell.ts";
+import { type Language, locales } from "../../words/say.ts";
 import type { ColumnKind } from "./definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
-import { csvCell } from "../../runtime/sheets/csv-cell.ts";
 
 const separators: Readonly<Record<Language, string>> = { fr: ";", en: "," };
-/** Without it a spreadsheet takes UTF-8 for something older. */
+/** Without this mark, spreadsheets read UTF-8 as a legacy encoding. */
 const byteOrderMark = "\uFEFF";
 
-/** Writes a whole report as CSV: its heads, its rows and its total. */
-export const csvOf = (table: ReportTable, language: Language): string =>
+/** Writes a whole report as CSV: header, rows and total. */
+export const reportToCsv = (table: ReportTable, language: Language): string =>
   Buffer.concat([
-    csvHead(table, language),
-    csvRows(table, [...table.rows, table.total], language),
+    formatCsvHeader(table, language),
+    formatCsvRows(table, [...table.rows, table.total], language),
   ]).toString();
 
-/** First line of the file: a byte order mark and the heads of the columns. */
-export const csvHead = ({ columns }: ReportTable, language: Language): Uint8Array =>
+/** The start of the file: a byte-order mark and the header row. */
+export const formatCsvHeader = ({ columns }: ReportTable, language: Language): Uint8Array =>
   Buffer.from(
     byteOrderMark +
       line(
-        columns.map(({ head }) => csvCell(head)),
+        columns.map(({ head }) => escapeCsvCell(head)),
         language,
       ),
   );
 
-/** Lines of the file for some rows, so that a long report is written in parts. */
-export const csvRows = (
+/** Formats a batch of rows, so that a long report can be streamed. */
+export const formatCsvRows = (
   { columns }: ReportTable,
   rows: readonly ReportTableRow[],
   language: Language,
@@ -36,7 +38,10 @@ export const csvRows = (
     rows
       .map(({ name, values }) =>
         line(
-          [csvCell(name), ...values.map((value, i) => figure(value, columns[i + 1]?.kind, language))],
+          [
+            escapeCsvCell(name),
+            ...values.map((value, i) => formatNumber(value, columns[i + 1]?.kind, language)),
+          ],
           language,
         ),
       )
@@ -56,13 +61,13 @@ const decimals: Readonly<Record<ColumnKind, number>> = {
   percent: 4,
 };
 
-function figure(value: number | null, kind: ColumnKind = "count", language: Language): string {
+function formatNumber(value: number | null, kind: ColumnKind = "count", language: Language): string {
   if (value === null) return "";
   if (kind === "date") return dateOf(value).toISOString().slice(0, 10);
   if (kind === "time") return dateOf(value).toISOString().slice(0, 16).replace("T", " ");
   const digits = decimals[kind];
-  const shown = kind === "money" ? value / 10_000 : value;
-  return shown.toLocaleString(locales[language], {
+  const scaled = kind === "money" ? value / 10_000 : value;
+  return scaled.toLocaleString(locales[language], {
     useGrouping: false,
     minimumFractionDigits: digits,
     maximumFractionDigits: digits,

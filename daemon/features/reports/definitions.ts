@@ -1,4 +1,4 @@
-// Reports about jobs: each is one declaration of what its lines are, which columns it has, and what its bars show.
+// Defines the job reports. Each declares how jobs are grouped into lines, its columns and what its bars show.
 import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/paper-footprint.ts";
 import {
   type JobReportName,
@@ -6,18 +6,18 @@ import {
   type ReportKey,
   type ReportLine,
   type ReportSums,
-  savedBy,
+  totalSavingsOf,
 } from "../../domain/report.ts";
-import type { SavedBy } from "../../domain/saving.ts";
+import type { SavingFilter } from "../../domain/saving.ts";
 import type { Key } from "../../words/index.ts";
 
 export type ColumnKind = "text" | "count" | "decimal" | "percent" | "money" | "date" | "time";
 
-/** Sums that a line is compared with. */
+/** The totals that a report line can be compared with. */
 export interface LineContext {
-  /** Sums of the whole report. */
+  /** The totals of the whole report. */
   readonly all: ReportSums;
-  /** Sums of the same line in the period before. */
+  /** The same line's totals in the previous period. */
   readonly before: ReportSums;
   readonly paper: PaperFactors;
 }
@@ -25,29 +25,32 @@ export interface LineContext {
 export interface ReportColumn {
   readonly head: Extract<Key, `report.column.${string}`>;
   readonly kind: Exclude<ColumnKind, "text">;
-  /** Cause by which the jobs behind its figures saved something. Absent: the figure is about all jobs of the line. */
-  readonly saved?: SavedBy;
-  /** undefined: there is none, and its cell stays empty. */
+  /**
+   * Restricts the jobs behind this column to those that saved something in this way. If absent, the column
+   * covers all jobs of the line.
+   */
+  readonly saved?: SavingFilter;
+  /** Computes the cell's value, or undefined for an empty cell. */
   readonly value: (line: Omit<ReportLine, "key">, context: LineContext) => number | undefined;
 }
 
 export interface ReportDefinition {
-  /** Fact by which jobs are put together in lines. */
+  /** The job attribute that lines are grouped by. */
   readonly by: ReportKey;
-  /** The reader may choose another fact. */
+  /** Set if the reader may choose a different grouping. */
   readonly byAny?: true;
   readonly columns: readonly ReportColumn[];
-  /** Columns that its bars stack. */
+  /** The columns that are stacked in the bar chart. */
   readonly bars: readonly ReportColumn[];
-  /** Last days that it covers where no period is given; absent: this month. */
+  /** The default period, as the last so many days. If absent, the default is the current month. */
   readonly days?: number;
-  /** Reads the period before, too. */
+  /** Set if the report also needs the previous period. */
   readonly compares?: true;
-  /** Lines; the others are summed up in one. */
+  /** The most lines to show. The rest are summed into one line. */
   readonly most?: number;
-  /** Shows printers with fewer pages than this, also those without any. */
+  /** Show only printers with fewer pages than this, including unused ones. */
   readonly fewerThan?: number;
-  /** Sentences below the table. */
+  /** The notes printed below the table. */
   readonly notes?: readonly Extract<Key, `report.note.${string}`>[];
 }
 
@@ -155,7 +158,12 @@ const declined: ReportColumn = {
   saved: "declined",
   value: (line) => line.declined,
 };
-const saved: ReportColumn = { head: "report.column.saved", kind: "money", saved: "any", value: savedBy };
+const saved: ReportColumn = {
+  head: "report.column.saved",
+  kind: "money",
+  saved: "any",
+  value: totalSavingsOf,
+};
 const savedSheets: ReportColumn = {
   head: "report.column.saved-sheets",
   kind: "count",
@@ -189,7 +197,7 @@ const volume = {
   bars: [mono, color],
 } as const;
 
-export const reports: Readonly<Record<JobReportName, ReportDefinition>> = {
+export const jobReportDefinitions: Readonly<Record<JobReportName, ReportDefinition>> = {
   departments: {
     by: "department",
     columns: [mono, color, total, scans, colorShare, twoSidedShare, a4Share, copyShare, scanShare, ofTotal],

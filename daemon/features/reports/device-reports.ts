@@ -1,22 +1,23 @@
 // Reports about printers and boxes, from the alerts in the ledger.
+
+import type { Core } from "../../core.ts";
 import {
   type AlertCause,
+  type AlertCoverage,
   type AlertDevice,
   type AlertQuery,
-  type AlertCoverage,
   noAlerts,
 } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { alertsTable, type DeviceLine, operationsTable } from "./devices.ts";
-import type { ReportTable, TableParts } from "./table.ts";
+import { wallTimeOf } from "../../runtime/days.ts";
 import { formatDay } from "../../words/format.ts";
 import { say } from "../../words/index.ts";
-import { wallTimeOf } from "../../runtime/days.ts";
-import type { Core } from "../../core.ts";
+import { alertsTable, type DeviceLine, operationsTable } from "./devices.ts";
+import type { ReportTable, TableParts } from "./table.ts";
 
-/** Alerts in one list: as many as a statement has movements. */
-const mostAlerts = 15_000;
+/** Limit on the alerts in one report, the same as the limit on the entries of an account statement. */
+const maxAlerts = 15_000;
 
 export interface DeviceReportQuery {
   readonly printer?: string;
@@ -25,26 +26,26 @@ export interface DeviceReportQuery {
   readonly cause?: AlertCause;
 }
 
-/** `period`: ms since 1970. */
-export async function deviceReport(
-  deps: Core,
+/** Builds a report about printers and boxes. The bounds of `period` are in ms since 1970. */
+export async function buildDeviceReport(
+  core: Core,
   parts: TableParts,
   query: DeviceReportQuery,
   period: Pick<AlertQuery, "from" | "to" | "upTo">,
 ): Promise<ReportTable | Refusal> {
-  const device = deviceOf(deps, query);
+  const device = resolveDevice(core, query);
   if (isRefusal(device)) return device;
-  const now = deps.clock.now();
-  const asked = { ...period, ...defined({ device, cause: query.cause }) };
+  const now = core.clock.now();
+  const alertQuery = { ...period, ...defined({ device, cause: query.cause }) };
   if (parts.name === "alerts") {
-    const found = await deps.books.alerts(asked, mostAlerts + 1);
-    if (found.count > mostAlerts)
-      return refuse("bad-input", { field: "from", detail: "too-big", n: mostAlerts });
-    const known = knownDevices(deps);
+    const found = await core.books.alerts(alertQuery, maxAlerts + 1);
+    if (found.count > maxAlerts)
+      return refuse("bad-input", { field: "from", detail: "too-big", n: maxAlerts });
+    const known = listKnownDevices(core);
     const end = period.upTo === undefined ? now : found.at;
-    const timeOf = (at: number): number => wallTimeOf(at, deps.zone);
+    const timeOf = (at: number): number => wallTimeOf(at, core.zone);
     return alertsTable({
-      ...withNote(deps, parts, asked, found),
+      ...withCoverageNote(core, parts, alertQuery, found),
       alerts: found.alerts,
       timeOf,
       titleOf: known.titleOf,
@@ -53,10 +54,10 @@ export async function deviceReport(
     });
   }
   if (query.cause !== undefined) return refuse("bad-input", { field: "cause" });
-  const found = await deps.books.deviceAlerts(asked, now);
-  const known = knownDevices(deps);
+  const found = await core.books.deviceAlerts(alertQuery, now);
+  const known = listKnownDevices(core);
   const lines = new Map<string, DeviceLine>();
-  const put = (line: Omit<DeviceLine, "key" | "title">): void => {
+  const addLine = (line: Omit<DeviceLine, "key" | "title">): void => {
     const { kind, name } = line.device;
     lines.set(`${kind} ${name}`, {
       ...line,
@@ -64,19 +65,19 @@ export async function deviceReport(
       title: known.titleOf(line.device),
     });
   };
-  for (const each of device ? [device] : known.devices) put({ device: each, ...noAlerts });
-  for (const line of found.devices) put(line);
+  for (const each of device ? [device] : known.devices) addLine({ device: each, ...noAlerts });
+  for (const line of found.devices) addLine(line);
   const end = Math.min(period.to, period.upTo === undefined ? now : found.at);
   const ms = end - Math.max(period.from, found.knownSince ?? end);
   return operationsTable({
-    ...withNote(deps, parts, asked, found),
+    ...withCoverageNote(core, parts, alertQuery, found),
     lines: [...lines.values()],
     ms,
     upTo: found.upTo,
   });
 }
 
-function deviceOf(
+function resolveDevice(
   { accounting }: Core,
   { printer, box }: DeviceReportQuery,
 ): AlertDevice | Refusal | undefined {
@@ -86,8 +87,8 @@ function deviceOf(
   return found ? { kind: "box", name: found.id } : refuse("no-such-thing", { kind: "box", name: box });
 }
 
-/** Says from when on alerts are known, where the period begins before. */
-function withNote(
+/** Adds a note with the date from which alerts are recorded, if the period starts before that date. */
+function withCoverageNote(
   { zone }: Core,
   parts: TableParts,
   { from }: AlertQuery,
@@ -100,8 +101,8 @@ function withNote(
   };
 }
 
-/** Printers and boxes of today, and the names that people know. */
-function knownDevices({ accounting }: Core) {
+/** Lists the current printers and boxes, with functions that look up their keys and display names. */
+function listKnownDevices({ accounting }: Core) {
   const printers = new Map(
     accounting.query({ name: "printers" }).map(({ name, title }) => [name as string, title ?? name]),
   );

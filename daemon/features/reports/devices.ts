@@ -1,23 +1,23 @@
-// Reports about printers and boxes: how often each was stopped and for how long, and the alerts behind it.
+// Reports on printers and boxes: how often and how long each was out of order, and the underlying alerts.
 import { type Alert, type AlertCause, alertCauses, type DeviceAlerts, noAlerts } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
+import { hourMs } from "../../domain/time-units.ts";
 import { type Language, say } from "../../words/index.ts";
 import { standstillSentence } from "../../words/standstill.ts";
 import { supplyName } from "../../words/supplies.ts";
 import type { ReportColumn } from "./definitions.ts";
 import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
-import { hourMs } from "../../domain/time-units.ts";
 
 type DeviceSums = Omit<DeviceAlerts, "device">;
 
 interface DeviceColumn extends Pick<ReportColumn, "head" | "kind"> {
-  /** Cause of the alerts behind its figures. Absent: any. */
+  /** Restricts the alerts behind this column to one cause. */
   readonly cause?: AlertCause;
-  /** `ms`: time that was looked at, of all devices of the line. */
+  /** Computes the cell's value. `ms` is the observed time, summed over the line's devices. */
   readonly value: (line: DeviceSums, ms: number) => number | undefined;
 }
 
-const numberOf = (cause: AlertCause): DeviceColumn => ({
+const alertCountColumn = (cause: AlertCause): DeviceColumn => ({
   head: `report.column.alert-${cause}`,
   kind: "count",
   cause,
@@ -40,29 +40,29 @@ const exposure: DeviceColumn = {
   value: ({ charged }) => charged,
 };
 
-/** Columns of the report, and those that its bars stack. */
-export const operations: {
+/** The columns of the operations report, and those stacked in its bar chart. */
+export const operationsReport: {
   readonly columns: readonly DeviceColumn[];
   readonly bars: readonly DeviceColumn[];
 } = {
-  columns: [...alertCauses.map(numberOf), hoursOut, uptime, exposure],
+  columns: [...alertCauses.map(alertCountColumn), hoursOut, uptime, exposure],
   bars: [hoursOut],
 };
 
 export interface DeviceLine extends DeviceAlerts {
-  /** Key by which its alerts are found. */
+  /** The key for looking up this device's alerts. */
   readonly key: string;
   readonly title: string;
 }
 
 interface DeviceTableParts extends TableParts {
   readonly lines: readonly DeviceLine[];
-  /** Time that was looked at, ms. */
+  /** The length of the observed period in ms. */
   readonly ms: number;
   readonly upTo: number;
 }
 
-/** Longest out of order first. */
+/** Builds the operations report, with the longest downtime first. */
 export function operationsTable({
   name,
   language,
@@ -73,9 +73,9 @@ export function operationsTable({
   ms,
   upTo,
 }: DeviceTableParts): ReportTable {
-  const { columns, bars } = operations;
-  const valuesOf = (line: DeviceSums, of: number): ReportTableRow["values"] =>
-    columns.map(({ value }) => value(line, of) ?? null);
+  const { columns, bars } = operationsReport;
+  const valuesOf = (line: DeviceSums, observedMs: number): ReportTableRow["values"] =>
+    columns.map(({ value }) => value(line, observedMs) ?? null);
   const alertsOf = ({ counts }: DeviceSums): number =>
     Object.values(counts).reduce((sum, count) => sum + count, 0);
   const sorted = lines.toSorted(
@@ -96,31 +96,31 @@ export function operationsTable({
     total: {
       key: "",
       name: say(language, "report.total"),
-      values: valuesOf(lines.reduce(sum, noAlerts), ms * lines.length),
+      values: valuesOf(lines.reduce(addSums, noAlerts), ms * lines.length),
     },
     bars: bars.map((column) => columns.indexOf(column)),
   };
 }
 
-const sum = (one: DeviceSums, other: DeviceSums): DeviceSums => ({
+const addSums = (a: DeviceSums, b: DeviceSums): DeviceSums => ({
   counts: Object.fromEntries(
-    alertCauses.map((cause) => [cause, one.counts[cause] + other.counts[cause]]),
+    alertCauses.map((cause) => [cause, a.counts[cause] + b.counts[cause]]),
   ) as DeviceSums["counts"],
-  outMs: one.outMs + other.outMs,
-  charged: (one.charged ?? 0) + (other.charged ?? 0),
+  outMs: a.outMs + b.outMs,
+  charged: (a.charged ?? 0) + (b.charged ?? 0),
 });
 
 interface AlertsTableParts extends TableParts {
-  /** Newest first. */
+  /** The alerts, newest first. */
   readonly alerts: readonly Alert[];
   readonly titleOf: (device: Alert["device"]) => string;
-  /** A moment by the clock of the site, as the table has it. */
+  /** Converts a timestamp to the site's local time, in the form used in report tables. */
   readonly timeOf: (at: number) => number;
   readonly now: number;
   readonly upTo: number;
 }
 
-/** Table of alerts, each with its beginning, its end and its hours. One that is still open counts until now. */
+/** Builds the table of alerts with start, end and duration. An open alert counts until now. */
 export function alertsTable(parts: AlertsTableParts): ReportTable {
   const { name, language, currency, period, missing = [], alerts, titleOf, timeOf, now, upTo } = parts;
   const hours = alerts.map(({ since, until = now }) => Math.max(0, until - since) / hourMs);
@@ -151,7 +151,7 @@ export function alertsTable(parts: AlertsTableParts): ReportTable {
   };
 }
 
-/** The printer's own reasons, where they say more than the cause. */
+/** Describes an alert, using the printer's own reasons if they say more than the cause. */
 function alertText(language: Language, { cause, supply, keywords = "" }: Alert): string {
   if (supply !== undefined)
     return say(language, "report.alert.supply", { name: supplyName(language, supply) });

@@ -1,40 +1,48 @@
-// Makes the file of a report in a worker thread: a large one takes seconds, and the box goes on answering.
-import { makeFileInThread, streamFileFromThread } from "../../runtime/file-threads/runner.ts";
+// Generates report files in a worker thread, because a large one takes seconds and the box must stay
+// responsive.
+
 import type { Readable } from "node:stream";
 import type { ReportFormat } from "../../domain/report.ts";
+import { makeFileInThread, streamFileFromThread } from "../../runtime/file-threads/runner.ts";
 import type { Language } from "../../words/index.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
-export const mediaTypes: Readonly<Record<ReportFormat, string>> = {
+export const reportMediaTypes: Readonly<Record<ReportFormat, string>> = {
   csv: "text/csv; charset=utf-8",
   xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
   pdf: "application/pdf",
 };
 
-export interface ReportFileOrder {
-  /** The report with its first rows. */
+export interface ReportFileRequest {
+  /** The report, with only its first page of rows. */
   readonly table: ReportTable;
   readonly as: ReportFormat;
   readonly language: Language;
-  /** Name of the site, for the head of a PDF. */
+  /** The site's name, for the PDF's heading. */
   readonly site: string;
 }
 
-/** Rows after those of the table, in pages. */
+/** The remaining rows of a report, in pages. */
 export type MoreRows = AsyncIterable<readonly ReportTableRow[]>;
 
 const script = new URL("./report-thread.ts", import.meta.url);
 
-/** The file as it is made, so that a large one is never whole in memory. Resolves when it has begun. */
-export const reportStream = (order: ReportFileOrder, more?: MoreRows): Promise<Readable> =>
-  streamFileFromThread(script, order, { batches: more });
+/**
+ * Streams a report file, so that a large one is never fully in memory. Resolves once the first chunk is
+ * ready.
+ */
+export const streamReportFile = (request: ReportFileRequest, moreRows?: MoreRows): Promise<Readable> =>
+  streamFileFromThread(script, request, { batches: moreRows });
 
 interface FileSources {
   readonly more?: MoreRows | undefined;
-  /** Part that is done, from 0 to 1. */
+  /** Called with the progress, from 0 to 1. */
   readonly tell?: (part: number) => void;
 }
 
-/** Makes the file of a report in a worker thread, and answers all of its bytes. */
-export const reportFile = (order: ReportFileOrder, sources: FileSources = {}): Promise<Uint8Array> =>
-  makeFileInThread(script, order, { batches: sources.more, onProgress: sources.tell });
+/** Generates a report file in a worker thread and returns its bytes. */
+export const generateReportFile = (
+  request: ReportFileRequest,
+  sources: FileSources = {},
+): Promise<Uint8Array> =>
+  makeFileInThread(script, request, { batches: sources.more, onProgress: sources.tell });

@@ -2,8 +2,8 @@
 import type { StartupCore } from "../../core.ts";
 import { BackgroundFiles } from "./background-files.ts";
 import { Overview } from "./overview.ts";
+import { scheduleReportMails } from "./report-mails.ts";
 import type { ReportsNeeds, ReportsService } from "./service.ts";
-import { mailReports } from "./report-mails.ts";
 
 export { handlers } from "./handlers.ts";
 export type { ReportsService } from "./service.ts";
@@ -12,7 +12,8 @@ export function start(
   core: StartupCore,
   { cluster, away, deletions, printers }: ReportsNeeds,
 ): ReportsService {
-  if (core.role !== "observer") core.shutdown.add("report mails", mailReports({ ...core, cluster }).stop);
+  if (core.role !== "observer")
+    core.shutdown.add("report mails", scheduleReportMails({ ...core, cluster }).stop);
   return {
     cluster,
     away,

@@ -2,80 +2,87 @@
 import { assert } from "../../domain/bug.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { ReportName } from "../../domain/report.ts";
-import type { MoreRows, ReportFileOrder } from "./files.ts";
-import type { ReportTable, ReportTableRow } from "./table.ts";
 import type { Language } from "../../words/index.ts";
-import { siteName } from "./site-name.ts";
+import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
+import type { MoreRows, ReportFileRequest } from "./files.ts";
 import type { ReportSources } from "./report-sources.ts";
-import { isPaged, type ReportQuery, reportTable } from "./build-report.ts";
+import { getReportSiteName } from "./site-name.ts";
+import type { ReportTable, ReportTableRow } from "./table.ts";
 
-/** Most lines of a PDF: more take minutes to lay out, and are not read on paper. */
-export const mostPdfRows = 2_000;
+/** Row limit of a PDF. A longer one takes minutes to lay out, and nobody would read it on paper. */
+export const maxPdfRows = 2_000;
 
-/** Lines that the box has in hand at once while it makes a file. */
-const rowsAtOnce = 1_000;
+/** Number of rows held in memory at a time while a file is generated. */
+const rowsPerBatch = 1_000;
 
-/** A report for a file. `more`: rows after those of the table, since fifty thousand at once would hold up everybody else. */
+/**
+ * A report to be written to a file. `more` yields the remaining rows in batches, because loading 50,000 at
+ * once would block other requests.
+ */
 interface LongReport {
   readonly table: ReportTable;
   readonly more?: MoreRows;
 }
 
-/** Number of lines of a whole report: those in the table, and those that were left out. */
-export const rowsOf = ({ rows, left = 0 }: ReportTable): number => rows.length + left;
+/** Counts all rows of a report, including those left out of the table. */
+export const countReportRows = ({ rows, left = 0 }: ReportTable): number => rows.length + left;
 
-/** Makes a report for a file: its first rows, and the others in parts that all end at the same row of the ledger. */
-export async function longReport(
-  deps: ReportSources,
+/**
+ * Builds a report for a file: a table with the first rows, and the rest in batches. All batches cover the
+ * ledger up to the same row.
+ */
+export async function buildLongReport(
+  context: ReportSources,
   name: ReportName,
   query: ReportQuery,
   language: Language,
   after?: number,
 ): Promise<LongReport | Refusal> {
   const isCut = isPaged(name) && query.limit === undefined;
-  const table = await reportTable(
-    deps,
+  const table = await buildReportTable(
+    context,
     name,
-    isCut ? { ...query, limit: rowsAtOnce } : query,
+    isCut ? { ...query, limit: rowsPerBatch } : query,
     language,
     after,
   );
   if (isRefusal(table)) return table;
   const { left } = table;
   if (!isCut || left === undefined) return { table };
-  const page = { ...query, limit: rowsAtOnce, upTo: table.upTo };
-  // After the lines come the sum of the others, which a file lists, and what belongs to no line.
-  const last = table.rows.slice(rowsAtOnce + 1);
-  async function* more(): AsyncGenerator<readonly ReportTableRow[]> {
-    for (let skip = rowsAtOnce; skip < rowsAtOnce + (left ?? 0); skip += rowsAtOnce) {
-      const next = await reportTable(deps, name, { ...page, skip }, language);
+  const page = { ...query, limit: rowsPerBatch, upTo: table.upTo };
+  // The table ends with a row that sums up the remaining rows, then rows that belong to no key. A file lists
+  // everything, so it drops only the sum.
+  const last = table.rows.slice(rowsPerBatch + 1);
+  async function* readRemainingRows(): AsyncGenerator<readonly ReportTableRow[]> {
+    for (let skip = rowsPerBatch; skip < rowsPerBatch + (left ?? 0); skip += rowsPerBatch) {
+      const next = await buildReportTable(context, name, { ...page, skip }, language);
       assert(!isRefusal(next), "a report that was answered is refused");
-      yield next.rows.slice(0, Math.min(rowsAtOnce, rowsAtOnce + (left ?? 0) - skip));
+      yield next.rows.slice(0, Math.min(rowsPerBatch, rowsPerBatch + (left ?? 0) - skip));
     }
     if (last.length > 0) yield last;
   }
-  return { table: { ...table, rows: table.rows.slice(0, rowsAtOnce) }, more: more() };
+  return { table: { ...table, rows: table.rows.slice(0, rowsPerBatch) }, more: readRemainingRows() };
 }
 
 /** A report that is ready to be written as a file. */
 export interface PreparedReportFile {
   readonly name: string;
-  readonly order: ReportFileOrder;
+  readonly order: ReportFileRequest;
   readonly more: MoreRows | undefined;
 }
 
 /** Reads a report for a download. Refuses a PDF that would have too many rows. */
 export async function prepareReportFile(
-  deps: ReportSources,
+  context: ReportSources,
   report: ReportName,
   query: ReportQuery,
-  { as, language }: Pick<ReportFileOrder, "as" | "language">,
+  { as, language }: Pick<ReportFileRequest, "as" | "language">,
 ): Promise<PreparedReportFile | Refusal> {
-  const found = await longReport(deps, report, query, language);
+  const found = await buildLongReport(context, report, query, language);
   if (isRefusal(found)) return found;
   const { table, more } = found;
-  if (as === "pdf" && rowsOf(table) > mostPdfRows)
-    return refuse("bad-input", { field: "file", detail: "report-too-long", n: mostPdfRows });
-  const order = { table, as, language, site: await siteName(deps) };
+  if (as === "pdf" && countReportRows(table) > maxPdfRows)
+    return refuse("bad-input", { field: "file", detail: "report-too-long", n: maxPdfRows });
+  const order = { table, as, language, site: await getReportSiteName(context) };
   return { name: `${report}-${table.from}-${table.to}.${as}`, order, more };
 }

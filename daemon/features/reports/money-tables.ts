@@ -1,10 +1,13 @@
-// Reports about money: movements by kind, and the statement of one person.
+// Reports about money: transactions by kind, and one user's account statement.
 import { findMovement, movements } from "../../domain/movement.ts";
 import { noSums, type ReportResult, type ReportSums } from "../../domain/report.ts";
 import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
-/** Kinds as in the ledger's own lists; the account on the other side tells where credit came from, and is left out where it says nothing new. */
+/**
+ * Builds the table of transactions by kind. The counter-account is added to the name when it shows where the
+ * credit came from.
+ */
 export function transactionsTable(
   { name, language, currency, period, missing = [] }: TableParts,
   { lines, total, upTo }: ReportResult,
@@ -58,11 +61,11 @@ export interface StatementLine {
   readonly kind: string;
   readonly amount: number;
   readonly balance: number;
-  /** Document, or reason. */
+  /** The document's title, or the transaction's reason. */
   readonly about: string;
 }
 
-/** Newest first. `lines`: of one account. */
+/** Builds a user's statement from their account's `lines`, newest first. */
 export function statementTable(
   {
     name,

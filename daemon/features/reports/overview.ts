@@ -16,7 +16,9 @@ interface CachedDay {
 type OverviewSources = Pick<Core, "books" | "clock" | "zone">;
 
 export class Overview {
-  /** Cached by reader of the ledger, because an operator with a scope must not see the sums of the whole site. */
+  /**
+   * Cached by reader of the ledger, because an operator with a scope must not see the sums of the whole site.
+   */
   readonly #caches = new WeakMap<Core["books"], Map<number, CachedDay>>();
 
   /** Returns the sums of the last `count` days, today included. */

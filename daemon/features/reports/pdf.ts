@@ -1,32 +1,36 @@
-// A report as a PDF: the site's name, a bar for each of the largest lines, and the whole table.
+// Renders a report as a PDF: the site's name, a bar chart of the largest lines, and the full table.
 import type { Content } from "pdfmake";
-import { dateOf, momentOf } from "../../runtime/clock.ts";
+import { dateOf, parseTimestamp } from "../../runtime/clock.ts";
+import { accent, faint, ink, renderPdf, toPdfText } from "../../runtime/pdf.ts";
 import { formatDay } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import { barOf, cellsOf, cellText } from "./cells.ts";
+import { barLengthOf, formatReportCell, formatReportRow } from "./cells.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
-import { accent, drawn, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 
-const mostBars = 12;
+const maxBars = 12;
 const barWidth = 360;
 
 /** Lays a report out as a PDF, under the name of the site. */
-export async function pdfOf(table: ReportTable, language: Language, site: string): Promise<Uint8Array> {
+export async function renderReportPdf(
+  table: ReportTable,
+  language: Language,
+  site: string,
+): Promise<Uint8Array> {
   const line = (row: ReportTableRow, bold = false): Content[] =>
-    cellsOf(language, table, row).map((text, i) => ({
-      text: drawn(text),
+    formatReportRow(language, table, row).map((text, i) => ({
+      text: toPdfText(text),
       bold,
       ...(i === 0 ? {} : { alignment: "right" as const }),
     }));
-  const day = (date: string): string => formatDay(language, momentOf(date), "UTC");
+  const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
   const content: Content[] = [
-    { text: drawn(site), color: faint, margin: [0, 0, 0, 4] },
+    { text: toPdfText(site), color: faint, margin: [0, 0, 0, 4] },
     { text: table.title, fontSize: 18, bold: true },
     {
       text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
       margin: [0, 2, 0, 14],
     },
-    ...bars(table, language),
+    ...renderBars(table, language),
     {
       table: {
         headerRows: 1,
@@ -43,14 +47,14 @@ export async function pdfOf(table: ReportTable, language: Language, site: string
       },
       layout: "lightHorizontalLines",
     },
-    ...table.notes.map((note) => ({ text: drawn(note), color: faint, margin: [0, 8, 0, 0] })),
+    ...table.notes.map((note) => ({ text: toPdfText(note), color: faint, margin: [0, 8, 0, 0] })),
   ];
   return renderPdf({
     pageSize: "A4",
     pageOrientation: "landscape",
     pageMargins: [36, 36, 36, 40],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
-    info: { title: table.title, creationDate: dateOf(momentOf(table.to)) },
+    info: { title: table.title, creationDate: dateOf(parseTimestamp(table.to)) },
     footer: (page: number, pages: number) => ({
       text: `${page} / ${pages}`,
       alignment: "center",
@@ -62,7 +66,7 @@ export async function pdfOf(table: ReportTable, language: Language, site: string
 }
 
 /** Bars of the largest lines. */
-function bars(table: ReportTable, language: Language): Content[] {
+function renderBars(table: ReportTable, language: Language): Content[] {
   const {
     rows,
     columns,
@@ -70,10 +74,10 @@ function bars(table: ReportTable, language: Language): Content[] {
     bars: [first],
   } = table;
   if (first === undefined) return [];
-  const most = Math.max(1, ...rows.map((row) => barOf(table, row)));
-  return rows.slice(0, mostBars).map((row) => ({
+  const longest = Math.max(1, ...rows.map((row) => barLengthOf(table, row)));
+  return rows.slice(0, maxBars).map((row) => ({
     columns: [
-      { width: 150, text: drawn(row.name), noWrap: true },
+      { width: 150, text: toPdfText(row.name), noWrap: true },
       {
         width: barWidth + 8,
         canvas: [
@@ -81,13 +85,18 @@ function bars(table: ReportTable, language: Language): Content[] {
             type: "rect",
             x: 0,
             y: 2,
-            w: Math.max(1, (barWidth * barOf(table, row)) / most),
+            w: Math.max(1, (barWidth * barLengthOf(table, row)) / longest),
             h: 9,
             color: accent,
           },
         ],
       },
-      { width: "*", text: drawn(cellText(language, barOf(table, row), columns[first + 1]?.kind, currency)) },
+      {
+        width: "*",
+        text: toPdfText(
+          formatReportCell(language, barLengthOf(table, row), columns[first + 1]?.kind, currency),
+        ),
+      },
     ],
     margin: [0, 0, 0, 3],
   }));

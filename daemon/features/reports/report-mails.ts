@@ -1,39 +1,51 @@
 // Mails reports to their recipients once a period is over.
-import type { Core } from "../../core.ts";
+
 import { hash } from "node:crypto";
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { isToSend, lastDay, lastEnded, type ReportMail } from "../../domain/report-mail.ts";
+import {
+  firstDayOfLastEndedSpan,
+  isReportMailDue,
+  lastDayOfSpan,
+  type ReportMail,
+} from "../../domain/report-mail.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
-import { mediaTypes, reportFile } from "./files.ts";
-import { reportTexts } from "./mail-texts.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import { type Language, languageOf } from "../../words/index.ts";
-import { languageFor, peopleWith } from "../notifications/index.ts";
-import { longReport, mostPdfRows, rowsOf } from "./long-report.ts";
-import { siteName } from "./site-name.ts";
+import { findRecipientsByRole, mailLanguageOf } from "../notifications/index.ts";
+import { generateReportFile, reportMediaTypes } from "./files.ts";
+import { buildLongReport, countReportRows, maxPdfRows } from "./long-report.ts";
+import { buildReportMail } from "./mail-texts.ts";
 import type { ReportSources } from "./report-sources.ts";
+import { getReportSiteName } from "./site-name.ts";
 
-/** A report may be late by this. */
-const lookEveryMs = 10 * 60_000;
+/** How often to check for due reports, and so how late a report can be. */
+const checkIntervalMs = 10 * 60_000;
 
-/** Mails reports whose period has ended: one box of a cluster does, whichever comes first. */
-export const mailReports = (deps: ReportSources): ScheduledTask =>
-  every(lookEveryMs, "mail reports", () => mailDue(deps), deps);
+/**
+ * Starts the periodic task that mails due reports. In a cluster, the first box to claim a report sends it.
+ */
+export const scheduleReportMails = (context: ReportSources): ScheduledTask =>
+  runEvery(checkIntervalMs, "mail reports", () => sendDueReports(context), context);
 
-/** Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that has not jumped. */
-export async function mailDue(deps: ReportSources): Promise<void> {
-  const { accounting, mailer, clock, box, time, log } = deps;
+/**
+ * Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that
+ * has not jumped.
+ */
+export async function sendDueReports(context: ReportSources): Promise<void> {
+  const { accounting, mailer, clock, box, time, log } = context;
   const trust = time.trust();
-  // A clock that was set forward would end a period that has not begun.
+  // A clock that jumped forward would make a future period look finished.
   if (!mailer.isSetUp || (!trust.trusted && trust.byMs !== undefined)) return;
   for (const mail of accounting.query({ name: "report-mails" })) {
-    const first = lastEnded(mail.span, clock.now(), mail.zone);
-    if (!isToSend(mail, first, clock.now())) continue;
-    await deps.catchUp();
+    const first = firstDayOfLastEndedSpan(mail.span, clock.now(), mail.zone);
+    if (!isReportMailDue(mail, first, clock.now())) continue;
+    await context.catchUp();
     try {
-      // Made before it is claimed: a box that ends while making it leaves it to the others.
-      const { mails, upTo } = await mailsOf(deps, mail, {
+      // Build the mails before claiming the report, so that another box can still send it if this one crashes
+      // while building.
+      const { mails, upTo } = await buildMails(context, mail, {
         first,
         isOnce: true,
         after: mail.sending ? mail.sending.after : mail.upTo,
@@ -46,31 +58,36 @@ export async function mailDue(deps: ReportSources): Promise<void> {
       } as const;
       const claimed = await accounting.execute({ ...claim, ...defined({ upTo }) });
       if (isRefusal(claimed) || !claimed.mine) continue;
-      await sendAll(deps, mails);
+      await sendAll(context, mails);
       await accounting.execute({ ...claim, isOver: true });
     } catch (error) {
-      // The others are due all the same; this one is tried again.
+      // Continue with the other reports. This one is retried at the next check.
       log.error("a report was not mailed", { mail: mail.id, error });
     }
   }
 }
 
-/** Mails the report of the last period that has ended, whether it is due or not. Returns how many mails were queued. */
+/**
+ * Mails the report of the last period that has ended, whether it is due or not. Returns how many mails were
+ * queued.
+ */
 export async function sendReportNow(
-  deps: ReportSources,
+  context: ReportSources,
   mail: ReportMail,
 ): Promise<{ readonly mails: number } | Refusal> {
-  if (!deps.mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
-  const { mails } = await mailsOf(deps, mail, { first: lastEnded(mail.span, deps.clock.now(), deps.zone) });
-  return { mails: await sendAll(deps, mails) };
+  if (!context.mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
+  const { mails } = await buildMails(context, mail, {
+    first: firstDayOfLastEndedSpan(mail.span, context.clock.now(), context.zone),
+  });
+  return { mails: await sendAll(context, mails) };
 }
 
-/** A mail with its id, which is the same at each box. */
+/** A mail ready to send. Every box computes the same `id` for it. */
 interface ReadyMail extends Mail {
   readonly id?: string;
 }
 
-/** Answers how many are on their way. */
+/** Queues the mails and returns how many the mailer accepted. */
 async function sendAll({ mailer, log }: Core, mails: readonly ReadyMail[]): Promise<number> {
   let sent = 0;
   for (const { id, ...mail } of mails) if (await mailer.send(mail, id)) sent++;
@@ -82,37 +99,44 @@ async function sendAll({ mailer, log }: Core, mails: readonly ReadyMail[]): Prom
 interface Recipient {
   readonly to: string;
   readonly language: Language;
-  /** "": all departments. */
+  /** The department that the report covers, or "" for all departments. */
   readonly department: string;
 }
 
 interface MailedPeriod {
-  /** Its first day. */
+  /** The first day of the period. */
   readonly first: string;
-  /** Another box may send the same: both give it the same id. */
+  /** Gives each mail a deterministic id, because another box may send the same mail. */
   readonly isOnce?: true;
-  /** Last row of the ledger that the mail about the period before covered. Absent: what came late is not looked for. */
+  /**
+   * The last ledger row that the previous period's mail covered. If absent, the report does not look for late
+   * rows.
+   */
   readonly after?: number | undefined;
 }
 
-/** `upTo`: last row of the ledger that these mails cover. */
-async function mailsOf(
-  deps: ReportSources,
+/**
+ * Builds the mail for each recipient. The returned `upTo` is the last ledger row that all of these mails
+ * cover.
+ */
+async function buildMails(
+  context: ReportSources,
   mail: ReportMail,
   period: MailedPeriod,
 ): Promise<{ readonly mails: ReadyMail[]; readonly upTo?: number }> {
   const mails: ReadyMail[] = [];
-  const site = await siteName(deps);
-  const made = new Map<string, ReturnType<typeof contentOf>>();
+  const site = await getReportSiteName(context);
+  const contentCache = new Map<string, ReturnType<typeof buildMailContent>>();
   let upTo: number | undefined;
-  for (const { to, department, language } of await recipientsOf(deps, mail)) {
+  for (const { to, department, language } of await listRecipients(context, mail)) {
     const content =
-      made.get(`${language} ${department}`) ??
-      contentOf(deps, mail, { ...period, department, language, site });
-    made.set(`${language} ${department}`, content);
+      contentCache.get(`${language} ${department}`) ??
+      buildMailContent(context, mail, { ...period, department, language, site });
+    contentCache.set(`${language} ${department}`, content);
     const ready = await content;
     if (isRefusal(ready)) continue;
-    // Rows that came while the first of them was made are late in the next mail, and in none twice.
+    // Keep the lowest `upTo`, so that rows added while the mails were being built count as late rows in the
+    // next mail.
     upTo = Math.min(upTo ?? ready.upTo, ready.upTo);
     const id =
       period.isOnce && hash("sha256", [mail.id, period.first, department, to].join("\n"), "base64url");
@@ -122,29 +146,30 @@ async function mailsOf(
 }
 
 /**
- * Addresses, people with the roles, and heads of departments, each once and in their language. Whose role holds in some departments gets
- * these alone, like a head; whose role holds at some sites gets none, since a report covers all of them.
+ * Lists each recipient once, with their language: plain addresses, holders of the chosen roles, and
+ * department heads. A role limited to departments gets only those departments' reports. A role limited to
+ * sites gets none, because a report covers all sites.
  */
-async function recipientsOf(deps: Core, mail: ReportMail): Promise<readonly Recipient[]> {
-  const people = (await peopleWith(deps, mail.roles ?? [])).flatMap((user) => {
+async function listRecipients(core: Core, mail: ReportMail): Promise<readonly Recipient[]> {
+  const people = (await findRecipientsByRole(core, mail.roles ?? [])).flatMap((user) => {
     const departments = user.scope === undefined ? [""] : (user.scope.departments ?? []);
     return departments.map((department) => ({
       to: user.email,
-      language: languageFor(deps, user),
+      language: mailLanguageOf(core, user),
       department,
     }));
   });
   const addresses = mail.to.map((to) => ({ to, language: languageOf(mail.language), department: "" }));
-  const all = [...addresses, ...people, ...(mail.heads ? headsOf(deps) : [])];
+  const all = [...addresses, ...people, ...(mail.heads ? listDepartmentHeads(core) : [])];
   return [...new Map(all.map((each) => [`${each.to.toLowerCase()} ${each.department}`, each])).values()];
 }
 
-function headsOf(deps: Core): Recipient[] {
-  return deps.accounting.query({ name: "units", kind: "department" }).flatMap(({ unit }) => {
+function listDepartmentHeads(core: Core): Recipient[] {
+  return core.accounting.query({ name: "units", kind: "department" }).flatMap(({ unit }) => {
     const head =
-      unit.manager === undefined ? undefined : deps.accounting.query({ name: "user", id: unit.manager });
+      unit.manager === undefined ? undefined : core.accounting.query({ name: "user", id: unit.manager });
     if (head?.email === undefined || head.closed) return [];
-    return [{ to: head.email, language: languageFor(deps, head), department: unit.name }];
+    return [{ to: head.email, language: mailLanguageOf(core, head), department: unit.name }];
   });
 }
 
@@ -154,14 +179,14 @@ interface ContentQuery extends MailedPeriod {
   readonly site: string;
 }
 
-async function contentOf(
-  deps: ReportSources,
+async function buildMailContent(
+  context: ReportSources,
   { report, span, as }: ReportMail,
   { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {
-  const period = { from: first, to: lastDay(span, first) };
-  const found = await longReport(
-    deps,
+  const period = { from: first, to: lastDayOfSpan(span, first) };
+  const found = await buildLongReport(
+    context,
     report,
     { ...period, ...(department === "" ? {} : { department }) },
     language,
@@ -169,17 +194,17 @@ async function contentOf(
   );
   if (isRefusal(found)) return found;
   const { table, more } = found;
-  // A PDF of so many lines would be refused on the page, too.
-  const format = as === "pdf" && rowsOf(table) > mostPdfRows ? "xlsx" : as;
-  const data = Buffer.from(await reportFile({ table, as: format, language, site }, { more })).toString(
-    "base64",
-  );
+  // Fall back to a spreadsheet if the report has too many rows for a PDF.
+  const format = as === "pdf" && countReportRows(table) > maxPdfRows ? "xlsx" : as;
+  const data = Buffer.from(
+    await generateReportFile({ table, as: format, language, site }, { more }),
+  ).toString("base64");
   const name = `${report}-${period.from}-${period.to}.${format}`;
   return {
     content: {
-      ...reportTexts(table, language, site),
+      ...buildReportMail(table, language, site),
       language,
-      attachments: [{ name, type: mediaTypes[format], data }],
+      attachments: [{ name, type: reportMediaTypes[format], data }],
     },
     upTo: table.upTo,
   };

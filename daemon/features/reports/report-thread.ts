@@ -1,44 +1,46 @@
-// The worker thread of `daemon/features/reports/files.ts`.
-import { reportProgress, requestBatch, sendFile } from "../../runtime/file-threads/worker.ts";
+// Worker thread that renders report files, voucher sheets and compliance PDFs for
+// `daemon/features/reports/files.ts`.
+
 import { workerData } from "node:worker_threads";
-import { csvHead, csvRows } from "./csv.ts";
-import type { ReportFileOrder } from "./files.ts";
+import { reportProgress, requestBatch, sendFile } from "../../runtime/file-threads/worker.ts";
+import { formatCsvHeader, formatCsvRows } from "./csv.ts";
+import type { ReportFileRequest } from "./files.ts";
 import type { ReportTableRow } from "./table.ts";
 import { XlsxFile } from "./xlsx.ts";
 
-/** Rows of the table, in pages: those after the first are asked for. */
-async function* pagesOf({ table }: ReportFileOrder): AsyncGenerator<readonly ReportTableRow[]> {
+/** Yields the table's rows in batches. Each batch after the first is requested from the main thread. */
+async function* readRowBatches({ table }: ReportFileRequest): AsyncGenerator<readonly ReportTableRow[]> {
   for (let rows: readonly ReportTableRow[] | undefined = table.rows; rows; ) {
     yield rows;
     rows = await requestBatch<readonly ReportTableRow[]>();
   }
 }
 
-async function* partsOf(order: ReportFileOrder): AsyncGenerator<Uint8Array> {
-  const { table, as, language, site } = order;
+async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Array> {
+  const { table, as, language, site } = request;
   const count = table.rows.length + (table.left ?? 0);
   let done = 0;
   const told = (rows: readonly ReportTableRow[]): void =>
     reportProgress(Math.min(1, (done += rows.length) / Math.max(1, count)));
   if (as === "csv") {
-    yield csvHead(table, language);
-    for await (const rows of pagesOf(order)) {
-      yield csvRows(table, rows, language);
+    yield formatCsvHeader(table, language);
+    for await (const rows of readRowBatches(request)) {
+      yield formatCsvRows(table, rows, language);
       told(rows);
     }
-    yield csvRows(table, [table.total], language);
+    yield formatCsvRows(table, [table.total], language);
   } else if (as === "xlsx") {
     const file = new XlsxFile(table);
-    for await (const rows of pagesOf(order)) {
+    for await (const rows of readRowBatches(request)) {
       yield file.add(rows);
       told(rows);
     }
     yield file.end();
   } else {
     const all: ReportTableRow[] = [];
-    for await (const rows of pagesOf(order)) all.push(...rows);
-    yield await (await import("./pdf.ts")).pdfOf({ ...table, rows: all }, language, site);
+    for await (const rows of readRowBatches(request)) all.push(...rows);
+    yield await (await import("./pdf.ts")).renderReportPdf({ ...table, rows: all }, language, site);
   }
 }
 
-await sendFile(partsOf(workerData));
+await sendFile(renderChunks(workerData));

@@ -1,15 +1,22 @@
-// Name at the head of reports: the same at every box, so that a report is the same file wherever it is made.
+// Computes the name in the heading of reports. Every box computes the same name, so a report is identical
+// wherever it is generated.
 import type { Core } from "../../core.ts";
 
-/** More would fill the line. */
-const mostSites = 3;
+/** More site names would not fit in the heading. */
+const maxSites = 3;
 
-/** The sites' own names; without any, that of the only box. "": there is none. */
-export async function siteName({ accounting, config }: Pick<Core, "accounting" | "config">): Promise<string> {
+/**
+ * Returns the names of the open sites or, without sites, the name of the only box. Returns "" if there are
+ * too many sites, or several boxes and no site.
+ */
+export async function getReportSiteName({
+  accounting,
+  config,
+}: Pick<Core, "accounting" | "config">): Promise<string> {
   const sites = accounting
     .query({ name: "units", kind: "site" })
     .flatMap(({ unit }) => (unit.closed ? [] : [unit.title ?? unit.name]));
-  if (sites.length > 0) return sites.length > mostSites ? "" : sites.join(", ");
+  if (sites.length > 0) return sites.length > maxSites ? "" : sites.join(", ");
   const boxes = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
   return boxes.length > 1 ? "" : config.box.name;
 }

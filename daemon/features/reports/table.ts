@@ -1,10 +1,10 @@
-// A report as a table of figures: the same for pages, files and mails.
+// A report as a table of numbers, shared by web pages, files and emails.
 import type { AlertCause } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/paper-footprint.ts";
 import {
-  byPages,
-  isShown,
+  compareByPages,
+  isReportLineShown,
   noSums,
   pagesOf,
   type ReportKey,
@@ -13,49 +13,52 @@ import {
   type ReportResult,
   type ReportSums,
 } from "../../domain/report.ts";
-import type { SavedBy } from "../../domain/saving.ts";
+import type { SavingFilter } from "../../domain/saving.ts";
 import { formatDecimal } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { ColumnKind, LineContext, ReportDefinition } from "./definitions.ts";
 
 export interface ReportTable {
   readonly title: string;
-  /** Days, both included: `2026-12-01`. */
+  /** The first and last day, inclusive, such as `2026-12-01`. */
   readonly from: string;
   readonly to: string;
-  /** Subject of each line. */
+  /** What each line stands for. */
   readonly by: ReportKey | "device" | "alert" | "transaction" | "entry";
   readonly columns: readonly ReportTableColumn[];
-  /** Money in ten-thousandths of the unit, percentages as parts of 1, dates in ms since 1970 of their midnight in Greenwich, times as if read there. */
+  /**
+   * Money is in ten-thousandths of the currency unit and percentages are fractions of 1. Dates and times are
+   * the site's local time, encoded as if it were UTC, in ms since 1970.
+   */
   readonly rows: readonly ReportTableRow[];
-  /** Lines that its reader did not ask for, summed up in one. Absent: none. */
+  /** How many lines beyond the requested ones were summed into a single row, if any. */
   readonly left?: number;
   readonly total: ReportTableRow;
-  /** Places of the values that the bars of a line stack. */
+  /** The indexes of the values that are stacked in a row's bar. */
   readonly bars: readonly number[];
-  /** Sentences below the table. */
+  /** The notes printed below the table. */
   readonly notes: readonly string[];
   readonly currency: string;
-  /** Last row of the ledger that it covers. */
+  /** The number of the last ledger row that the report covers. */
   readonly upTo: number;
 }
 
 export interface ReportTableColumn {
   readonly head: string;
   readonly kind: ColumnKind;
-  /** Cause by which the jobs behind its figures saved something. */
-  readonly saved?: SavedBy;
-  /** Cause of the alerts behind its figures. */
+  /** Restricts the jobs behind this column to those that saved something in this way. */
+  readonly saved?: SavingFilter;
+  /** Restricts the alerts behind this column to one cause. */
   readonly cause?: AlertCause;
 }
 
 export interface ReportTableRow {
-  /** Key by which its jobs are found; "": those without such a fact. */
+  /** The key for listing this row's jobs. "" stands for jobs that lack the grouping attribute. */
   readonly key: string;
-  /** Sum of what has no line of its own: no list has exactly its jobs. */
+  /** Set on a row that sums up the remainder, whose jobs cannot be listed. */
   readonly isRest?: true;
   readonly name: string;
-  /** null: an empty cell. */
+  /** The row's values. `null` is an empty cell. */
   readonly values: readonly (number | null)[];
 }
 
@@ -64,7 +67,7 @@ export interface TableParts {
   readonly language: Language;
   readonly currency: string;
   readonly period: Pick<ReportTable, "from" | "to">;
-  /** Sentences about boxes whose jobs may be missing. */
+  /** Warnings about boxes whose jobs may be missing from the report. */
   readonly missing?: readonly string[];
 }
 
@@ -72,52 +75,58 @@ interface JobTableParts extends TableParts {
   readonly definition: ReportDefinition;
   readonly by: ReportKey;
   readonly result: ReportResult;
-  /** The same of the period before. */
+  /** The result for the previous period. */
   readonly before?: ReportResult;
-  /** Lines that are listed without a job, too. */
+  /** Lines to list even if they have no jobs. */
   readonly complete?: readonly ReportLine[];
   readonly paper: PaperFactors;
   readonly nameOf: (key: string) => string;
-  /** Key by which readers find what a line is about, where the ledger has another. */
+  /** Maps a ledger key to the key that clients use, where they differ. */
   readonly keyOf?: (key: string) => string;
-  /** Jobs of earlier periods that came after the mail about these: a line of its own. */
+  /**
+   * Jobs from earlier periods that were booked after those periods' reports were mailed. They get their own
+   * row.
+   */
   readonly late?: ReportSums;
-  /** Day of a moment, as the table has it. */
+  /** Converts a timestamp to its local day, in the form used in report tables. */
   readonly dayOf: (at: number) => number;
 }
 
-/** Makes the table of a report of jobs, most pages first. Jobs from before the facts were kept have a line of their own. */
-export function tableOf(parts: JobTableParts): ReportTable {
+/**
+ * Builds the table of a job report, most pages first. Old jobs recorded without the grouping attributes get
+ * their own row.
+ */
+export function buildJobReportTable(parts: JobTableParts): ReportTable {
   const { definition, by, result, before, language, nameOf, keyOf = (key) => key } = parts;
   const lines = linesOf(parts);
   const unknown = definition.fewerThan === undefined ? result.unknown : noSums;
   const { late = noSums } = parts;
   const all = (definition.fewerThan === undefined ? [result.total, unknown, late] : lines).reduce<ReportSums>(
-    sum,
+    addSums,
     noSums,
   );
   const earlier = new Map(before?.lines.map((line) => [line.key, line]));
-  const beforeAll = before ? sum(before.total, before.unknown) : noSums;
+  const beforeAll = before ? addSums(before.total, before.unknown) : noSums;
   const row = (
     key: string,
     name: string,
     sums: Omit<ReportLine, "key">,
-    was: ReportSums = noSums,
+    previous: ReportSums = noSums,
   ): ReportTableRow => ({
     key: key === "" ? "" : keyOf(key),
     name,
     values: definition.columns.map(({ kind, value }) => {
-      const found = value(sums, { all, before: was, paper: parts.paper } satisfies LineContext);
+      const found = value(sums, { all, before: previous, paper: parts.paper } satisfies LineContext);
       return found === undefined ? null : kind === "date" ? parts.dayOf(found) : found;
     }),
   });
-  const rest = (name: string, sums: ReportSums, was?: ReportSums): ReportTableRow => ({
-    ...row("", name, sums, was),
+  const restRow = (name: string, sums: ReportSums, previous?: ReportSums): ReportTableRow => ({
+    ...row("", name, sums, previous),
     isRest: true,
   });
   const { most = lines.length } = definition;
   const left = lines.slice(most);
-  const others = result.others ?? { n: left.length, sums: left.reduce<ReportSums>(sum, noSums) };
+  const others = result.others ?? { n: left.length, sums: left.reduce<ReportSums>(addSums, noSums) };
   return {
     title: say(language, `report.${parts.name}`),
     ...parts.period,
@@ -143,11 +152,11 @@ export function tableOf(parts: JobTableParts): ReportTable {
             earlier.get(line.key),
           ),
         ),
-      ...(others.n > 0 ? [rest(say(language, "report.others", { n: others.n }), others.sums)] : []),
-      ...(isShown(unknown) || isShown(before?.unknown ?? noSums)
-        ? [rest(say(language, "report.unknown"), unknown, before?.unknown)]
+      ...(others.n > 0 ? [restRow(say(language, "report.others", { n: others.n }), others.sums)] : []),
+      ...(isReportLineShown(unknown) || isReportLineShown(before?.unknown ?? noSums)
+        ? [restRow(say(language, "report.unknown"), unknown, before?.unknown)]
         : []),
-      ...(isShown(late) ? [rest(say(language, "report.late"), late)] : []),
+      ...(isReportLineShown(late) ? [restRow(say(language, "report.late"), late)] : []),
     ],
     ...(result.others && definition.most === undefined ? { left: result.others.n } : {}),
     total: row("", say(language, "report.total"), all, beforeAll),
@@ -160,20 +169,23 @@ function linesOf({ definition, result, before, complete = [] }: JobTableParts): 
   const known = new Set(result.lines.map(({ key }) => key));
   const added = [
     ...complete,
-    ...(before?.lines ?? []).filter(isShown).map(({ key }) => ({ ...noSums, key })),
+    ...(before?.lines ?? []).filter(isReportLineShown).map(({ key }) => ({ ...noSums, key })),
   ];
   const last = new Map(complete.map((line) => [line.key, line.last]));
   const { fewerThan } = definition;
   if (fewerThan === undefined)
-    return [...result.lines.filter(isShown), ...added.filter(({ key }) => !known.has(key))].toSorted(byPages);
-  // Printers that were removed need no decision.
+    return [
+      ...result.lines.filter(isReportLineShown),
+      ...added.filter(({ key }) => !known.has(key)),
+    ].toSorted(compareByPages);
+  // Leave out printers that have been removed.
   return [...result.lines.filter(({ key }) => last.has(key)), ...added.filter(({ key }) => !known.has(key))]
     .filter((line) => pagesOf(line) < fewerThan)
     .map((line) => {
       const at = last.get(line.key);
       return at === undefined ? line : { ...line, last: at };
     })
-    .toSorted((a, b) => pagesOf(a) - pagesOf(b) || compared(a, b));
+    .toSorted((a, b) => pagesOf(a) - pagesOf(b) || byKey(a, b));
 }
 
 function noteOf(
@@ -190,12 +202,9 @@ function noteOf(
   });
 }
 
-const compared = (a: ReportLine, b: ReportLine): number => (a.key < b.key ? -1 : 1);
+const byKey = (a: ReportLine, b: ReportLine): number => (a.key < b.key ? -1 : 1);
 
-const sum = (one: ReportSums, other: ReportSums): ReportSums =>
+const addSums = (a: ReportSums, b: ReportSums): ReportSums =>
   Object.fromEntries(
-    Object.keys(noSums).map((field) => [
-      field,
-      one[field as keyof ReportSums] + other[field as keyof ReportSums],
-    ]),
+    Object.keys(noSums).map((field) => [field, a[field as keyof ReportSums] + b[field as keyof ReportSums]]),
   ) as unknown as ReportSums;

@@ -1,11 +1,12 @@
-// A report as an XLSX file with real numbers, percentages and amounts. Rows are packed as they are written, so that large ones need little memory.
+// Writes a report as XLSX with real numbers, percentages and amounts. Rows are compressed as they are
+// written, so large reports need little memory.
 import { strToU8, Zip, ZipDeflate } from "fflate";
-import type { ReportTable, ReportTableRow } from "./table.ts";
 import { dayMs } from "../../domain/time-units.ts";
+import type { ReportTable, ReportTableRow } from "./table.ts";
 
-/** The same report gives the same bytes on every box. */
-const anyDate = "1980-01-01T00:00:00Z";
-const packedAtOnce = 64 * 1024;
+/** A fixed file date, so that the same report gives the same bytes on every box. */
+const fixedFileDate = "1980-01-01T00:00:00Z";
+const compressChunkLength = 64 * 1024;
 
 const sheetName = "xl/worksheets/sheet1.xml";
 const namespace = "http://schemas.openxmlformats.org";
@@ -15,7 +16,7 @@ const main = `${namespace}/spreadsheetml/2006/main`;
 const part = "application/vnd.openxmlformats-officedocument.spreadsheetml";
 const head = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 
-/** Styles by their place in `xl/styles.xml`. */
+/** The index of each cell style in `xl/styles.xml`. */
 const styles = { text: 0, count: 1, percent: 2, money: 3, head: 4, date: 5, decimal: 3, time: 6 } as const;
 
 const parts: Readonly<Record<string, string>> = {
@@ -27,19 +28,21 @@ const parts: Readonly<Record<string, string>> = {
 };
 
 /** Writes a whole report as an XLSX file, at once. */
-export function xlsxOf(table: ReportTable): Uint8Array {
+export function reportToXlsx(table: ReportTable): Uint8Array {
   const file = new XlsxFile(table);
   return Buffer.concat([file.add(table.rows), file.end()]);
 }
 
-/** Writes the file row by row. Each act answers the bytes that are packed since the last. */
+/**
+ * Writes an XLSX file incrementally. Each method returns the compressed bytes produced since the last call.
+ */
 export class XlsxFile {
   readonly #table: ReportTable;
   readonly #zip: Zip;
   readonly #sheet: ZipDeflate;
   #packed: Uint8Array[] = [];
-  #waiting = "";
-  /** Rows so far. */
+  #pendingXml = "";
+  /** The number of rows written so far. */
   #rows = 0;
 
   constructor(table: ReportTable) {
@@ -50,64 +53,64 @@ export class XlsxFile {
     });
     for (const [name, text] of Object.entries(parts)) this.#open(name).push(strToU8(text), true);
     this.#sheet = this.#open(sheetName);
-    this.#waiting = `${head}<worksheet xmlns="${main}"><sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" state="frozen"/></sheetView></sheetViews><cols><col min="1" max="1" width="32" customWidth="1"/><col min="2" max="${table.columns.length}" width="16" customWidth="1"/></cols><sheetData>`;
-    this.#write((number) => table.columns.map(({ head: text }, i) => inline(i, number, text, styles.head)));
+    this.#pendingXml = `${head}<worksheet xmlns="${main}"><sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" state="frozen"/></sheetView></sheetViews><cols><col min="1" max="1" width="32" customWidth="1"/><col min="2" max="${table.columns.length}" width="16" customWidth="1"/></cols><sheetData>`;
+    this.#write((number) => table.columns.map(({ head: text }, i) => textCell(i, number, text, styles.head)));
   }
 
   add(rows: readonly ReportTableRow[]): Uint8Array {
     for (const { name, values } of rows)
       this.#write((number) => [
-        inline(0, number, name, styles.text),
-        ...values.map((value, i) => figure(this.#table, i + 1, number, value)),
+        textCell(0, number, name, styles.text),
+        ...values.map((value, i) => numberCell(this.#table, i + 1, number, value)),
       ]);
-    return this.#taken();
+    return this.#takeOutput();
   }
 
-  /** Ends the file with the total and the notes, and answers its last bytes. */
+  /** Adds the total and the notes, closes the file and returns its remaining bytes. */
   end(): Uint8Array {
     const { total, notes } = this.#table;
     const before = this.add([total]);
     // Notes come after two empty rows, so that they are not added up.
     this.#rows += 2;
-    for (const note of notes) this.#write((number) => [inline(0, number, note, styles.text)]);
-    this.#sheet.push(strToU8(`${this.#waiting}</sheetData></worksheet>`), true);
+    for (const note of notes) this.#write((number) => [textCell(0, number, note, styles.text)]);
+    this.#sheet.push(strToU8(`${this.#pendingXml}</sheetData></worksheet>`), true);
     this.#zip.end();
-    return Buffer.concat([before, this.#taken()]);
+    return Buffer.concat([before, this.#takeOutput()]);
   }
 
   #open(name: string): ZipDeflate {
     const file = new ZipDeflate(name, { level: 6 });
-    file.mtime = anyDate;
+    file.mtime = fixedFileDate;
     this.#zip.add(file);
     return file;
   }
 
   #write(cells: (number: number) => readonly string[]): void {
     const number = ++this.#rows;
-    this.#waiting += `<row r="${number}">${cells(number).join("")}</row>`;
-    if (this.#waiting.length < packedAtOnce) return;
-    this.#sheet.push(strToU8(this.#waiting));
-    this.#waiting = "";
+    this.#pendingXml += `<row r="${number}">${cells(number).join("")}</row>`;
+    if (this.#pendingXml.length < compressChunkLength) return;
+    this.#sheet.push(strToU8(this.#pendingXml));
+    this.#pendingXml = "";
   }
 
-  #taken(): Uint8Array {
+  #takeOutput(): Uint8Array {
     const packed = Buffer.concat(this.#packed);
     this.#packed = [];
     return packed;
   }
 }
 
-/** "A" of 0, "AB" of 27. */
-const letters = (column: number): string =>
+/** Converts a column index to letters: 0 is "A" and 27 is "AB". */
+const columnLetters = (column: number): string =>
   column < 26
     ? String.fromCharCode(65 + column)
-    : letters(Math.floor(column / 26) - 1) + letters(column % 26);
+    : columnLetters(Math.floor(column / 26) - 1) + columnLetters(column % 26);
 
-/** Text is never a formula, whatever it begins with. */
-const inline = (column: number, number: number, text: string, style: number): string =>
-  `<c r="${letters(column)}${number}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escaped(text)}</t></is></c>`;
+/** Builds an inline string cell, which is never interpreted as a formula. */
+const textCell = (column: number, number: number, text: string, style: number): string =>
+  `<c r="${columnLetters(column)}${number}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeXml(text)}</t></is></c>`;
 
-function figure({ columns }: ReportTable, column: number, number: number, value: number | null): string {
+function numberCell({ columns }: ReportTable, column: number, number: number, value: number | null): string {
   if (value === null) return "";
   const kind = columns[column]?.kind ?? "count";
   const written =
@@ -116,13 +119,13 @@ function figure({ columns }: ReportTable, column: number, number: number, value:
       : kind === "date" || kind === "time"
         ? value / dayMs + daysBefore1970
         : value;
-  return `<c r="${letters(column)}${number}" s="${styles[kind]}"><v>${written}</v></c>`;
+  return `<c r="${columnLetters(column)}${number}" s="${styles[kind]}"><v>${written}</v></c>`;
 }
 
 /** Spreadsheets count days from the end of 1899. */
 const daysBefore1970 = 25_569;
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text
     .toWellFormed()
     .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, "")

@@ -1,20 +1,21 @@
-// Command `scan`: scanners, where scans go, and the latest of them.
+// The `scan` commands: set up scanners and scan destinations, and list recent scans.
+
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { promptLine } from "../../cli/input.ts";
+import { formatTable } from "../../cli/table.ts";
 import { scanTargets } from "../../domain/scan.ts";
 import { formatBytes } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Cli, RunCommand } from "../../cli/context.ts";
-import { firstLineOfInput } from "../../cli/input.ts";
-import { table } from "../../cli/table.ts";
 
 export const scanCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("scan", say(language, "cli.help.scan"), (scan) =>
-    scannerVerbs(targetVerbs(scan, run, language), run, language).demandCommand(
+    addScannerSubcommands(addTargetSubcommands(scan, run, language), run, language).demandCommand(
       1,
       say(language, "cli.usage.verb"),
     ),
   );
 
-const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
+const addTargetSubcommands = (scan: Cli, run: RunCommand, language: Language): Cli =>
   scan
     .command(
       "list",
@@ -36,7 +37,7 @@ const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-scans")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-scans")] : formatTable(head, rows),
         };
       }),
     )
@@ -73,18 +74,15 @@ const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
           describe: say(language, "cli.option.scan-user"),
         }),
       run(async (context, { path, user }) => {
-        const account =
+        const credentials =
           user === undefined
             ? {}
             : {
                 user,
-                password: await firstLineOfInput(
-                  context,
-                  `${say(context.language, "admin.scans.password")}: `,
-                ),
+                password: await promptLine(context, `${say(context.language, "admin.scans.password")}: `),
               };
         const value = await context.client.call("PUT /api/v1/scanning", {
-          body: { folder: { path, ...account } },
+          body: { folder: { path, ...credentials } },
         });
         return {
           value,
@@ -102,13 +100,13 @@ const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
       }),
     );
 
-const scannerVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
+const addScannerSubcommands = (scan: Cli, run: RunCommand, language: Language): Cli =>
   scan
     .command(
       "scanner <name>",
       say(language, "cli.help.scan.scanner"),
       (y) => {
-        const word = (name: "address" | "terminal" | "escl" | "mail") =>
+        const stringOption = (name: "address" | "terminal" | "escl" | "mail") =>
           ({
             type: "string",
             requiresArg: true,
@@ -116,23 +114,23 @@ const scannerVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
           }) as const;
         return y
           .positional("name", { type: "string", demandOption: true })
-          .option("address", word("address"))
-          .option("terminal", word("terminal"))
-          .option("escl", word("escl"))
-          .option("mail", word("mail"))
+          .option("address", stringOption("address"))
+          .option("terminal", stringOption("terminal"))
+          .option("escl", stringOption("escl"))
+          .option("mail", stringOption("mail"))
           .option("ftp", { type: "boolean", describe: say(language, "cli.option.scan-ftp") })
           .option("ifax", { type: "boolean", describe: say(language, "cli.option.scan-ifax") });
       },
       run(async (context, { name, address, terminal, escl, mail, ftp, ifax }) => {
         const password = ftp
-          ? await firstLineOfInput(context, `${say(context.language, "admin.scanner.password")}: `)
+          ? await promptLine(context, `${say(context.language, "admin.scanner.password")}: `)
           : undefined;
-        const given = Object.entries({ address, terminal, escl, mail, password, ifax }).filter(
+        const fields = Object.entries({ address, terminal, escl, mail, password, ifax }).filter(
           ([, value]) => value !== undefined,
         );
         const value = await context.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
           params: { scanner: name },
-          body: Object.fromEntries(given),
+          body: Object.fromEntries(fields),
         });
         return { value, lines: [say(context.language, "cli.scanner-set", { name })] };
       }),

@@ -1,47 +1,47 @@
-// Scans with a scanner that speaks eSCL over HTTP: asks what it can, orders a scan, and fetches page after page.
-import { type IncomingHttpHeaders, type IncomingMessage, request as httpRequest } from "node:http";
+// An eSCL (HTTP) scanner client: reads the scanner's capabilities, starts a scan job and fetches its pages.
+import { request as httpRequest, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { judgeMissingPage } from "./escl-feeder.ts";
-import { findQuirks, type ScannerQuirks } from "./escl-quirks.ts";
-import { ScanCutOff } from "./scan-cut-off.ts";
 import {
+  buildScanTicket,
   jobIdOf,
-  orderOf,
-  readAbilities,
-  readStatus,
+  parseScannerCapabilities,
+  parseScannerStatus,
   type ScannerAbilities,
   type ScannerStatus,
-  type ScanWish,
+  type ScanOptions,
 } from "./escl-messages.ts";
+import { findQuirks, type ScannerQuirks } from "./escl-quirks.ts";
+import { ScanCutOff } from "./scan-cut-off.ts";
 
 export interface EsclParts {
   readonly clock: Clock;
-  /** Addresses that a connection to a port must not reach. */
+  /** Returns the addresses that are blocked for connections to a given port. */
   readonly closed: (port: number) => BlockList;
-  /** Says whether a certificate may speak for host:port: scanners sign their own. */
+  /** Says whether to trust a certificate for host:port. Scanners use self-signed ones. */
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
   /** Default: `defaultMaxPages`. */
   readonly maxPages?: number;
 }
 
-/** Scanners asleep need up to 20 s; a page in colour at 300 dpi takes 10 s on the slowest. */
-const answerMs = 30_000;
-const pageMs = 90_000;
-const busyAgainMs = 1_000;
-const mostTextBytes = 1024 * 1024;
-/** A3 in colour at 300 dpi, hardly compressed. */
-const mostPageBytes = 64 * 1024 * 1024;
-/** A feeder that never ends is broken. */
+/** A sleeping scanner needs up to 20 s to respond, and the slowest take 10 s per colour page at 300 dpi. */
+const requestTimeoutMs = 30_000;
+const pageTimeoutMs = 90_000;
+const busyRetryMs = 1_000;
+const maxXmlBytes = 1024 * 1024;
+/** Enough for a barely compressed colour A3 page at 300 dpi. */
+const maxPageBytes = 64 * 1024 * 1024;
+/** The page limit, which stops a broken feeder that never reports its end. */
 const defaultMaxPages = 2_000;
 
 interface EsclRequest {
   readonly method?: "GET" | "POST" | "DELETE";
   readonly body?: string;
   readonly signal: AbortSignal;
-  /** The Host header, where it is not that of the address. */
+  /** Overrides the Host header. */
   readonly host?: string | undefined;
 }
 
@@ -64,8 +64,8 @@ interface ScanJob {
   readonly signal: AbortSignal;
 }
 
-const notMade = (why: "busy" | "jam" | "silent" | "size"): Refusal =>
-  refuse("scan-not-made", { detail: `scan-${why}` });
+const refuseScan = (reason: "busy" | "jam" | "silent" | "size"): Refusal =>
+  refuse("scan-not-made", { detail: `scan-${reason}` });
 
 const portOf = ({ protocol, port }: URL): number =>
   port === "" ? (protocol === "https:" ? 443 : 80) : Number(port);
@@ -76,47 +76,49 @@ export class EsclScanner {
   /** Value of the Host header. */
   #host: string;
 
-  /** `address` as in the settings of the scanner: http://192.0.2.9/eSCL */
+  /** `address` is the scanner's eSCL URL, such as http://192.0.2.9/eSCL */
   constructor(address: string, parts: EsclParts) {
     this.#base = new URL(`${address.replace(/\/+$/, "")}/`);
     this.#host = this.#base.host;
     this.#parts = parts;
   }
 
-  /** Begins a scan and answers its pages, each a JPEG, as they come. The pages throw where it breaks off. */
-  async scan(wish: ScanWish, signal: AbortSignal): Promise<AsyncIterable<Uint8Array> | Refusal> {
+  /** Starts a scan and returns its pages as a stream of JPEGs. The stream throws if the scan is cut off. */
+  async scan(options: ScanOptions, signal: AbortSignal): Promise<AsyncIterable<Uint8Array> | Refusal> {
     try {
       const state = await this.#readState(signal);
       if (!state) return refuse("scan-not-made");
       const { abilities, status, quirks } = state;
-      if (status.isJammed) return notMade("jam");
-      if (status.isBusy) return notMade("busy");
-      const ticket = orderOf(wish, abilities, status);
+      if (status.isJammed) return refuseScan("jam");
+      if (status.isBusy) return refuseScan("busy");
+      const ticket = buildScanTicket(options, abilities, status);
       if (typeof ticket === "string")
-        return ticket === "too-large" ? notMade("size") : refuse("scan-not-made");
+        return ticket === "too-large" ? refuseScan("size") : refuse("scan-not-made");
       if (quirks.needsPortInHost) this.#host = `${this.#base.hostname}:${portOf(this.#base)}`;
       const host = quirks.needsLocalhost ? "localhost" : undefined;
-      const begun = await this.#ask(
+      const created = await this.#request(
         new URL("ScanJobs", this.#base),
         { method: "POST", body: ticket.xml, host, signal },
         0,
       );
-      if (begun.status === 503 || begun.status === 409) return notMade("busy");
-      // Only the path counts: scanners name another host than the one that they were asked at, or half an IPv6 address.
-      const path = (begun.headers.location ?? "").replace(/^(https?:)?\/\/[^/]*/i, "");
-      if (begun.status !== 201 || path === "") return refuse("scan-not-made");
+      if (created.status === 503 || created.status === 409) return refuseScan("busy");
+      // Use only the path of the Location header, since scanners may report a different host or a truncated
+      // IPv6 address.
+      const path = (created.headers.location ?? "").replace(/^(https?:)?\/\/[^/]*/i, "");
+      if (created.status !== 201 || path === "") return refuse("scan-not-made");
       const url = new URL(this.#base);
       url.pathname = new URL(path, this.#base).pathname.replace(/\/*$/, "/");
       return this.#readPages({ url, isFromFeeder: ticket.isFromFeeder, quirks, signal });
     } catch {
-      return notMade("silent");
+      return refuseScan("silent");
     }
   }
 
-  /** undefined: something answers there, but no scanner. */
+  /** Reads capabilities and status. Returns undefined if the server responds but is not a scanner. */
   async #readState(signal: AbortSignal): Promise<ScannerState | undefined> {
-    const response = await this.#ask(new URL("ScannerCapabilities", this.#base), { signal }, mostTextBytes);
-    const abilities = response.status === 200 ? readAbilities(response.body.toString()) : undefined;
+    const response = await this.#request(new URL("ScannerCapabilities", this.#base), { signal }, maxXmlBytes);
+    const abilities =
+      response.status === 200 ? parseScannerCapabilities(response.body.toString()) : undefined;
     const status = abilities && (await this.#readStatus(signal));
     return (
       abilities &&
@@ -125,8 +127,12 @@ export class EsclScanner {
   }
 
   async #readStatus(signal: AbortSignal): Promise<ScannerStatus | undefined> {
-    const { status, body } = await this.#ask(new URL("ScannerStatus", this.#base), { signal }, mostTextBytes);
-    return status === 200 ? readStatus(body.toString()) : undefined;
+    const { status, body } = await this.#request(
+      new URL("ScannerStatus", this.#base),
+      { signal },
+      maxXmlBytes,
+    );
+    return status === 200 ? parseScannerStatus(body.toString()) : undefined;
   }
 
   async *#readPages(job: ScanJob): AsyncGenerator<Uint8Array> {
@@ -140,58 +146,61 @@ export class EsclScanner {
         isComplete = page === undefined;
         if (page === undefined) return;
         if (pages === maxPages) throw new ScanCutOff("limit", `the scan has more than ${maxPages} pages`);
-        const pauseMs = Math.min(busyAgainMs, (clock.monotonic() - start) / 2);
+        const pauseMs = Math.min(busyRetryMs, (clock.monotonic() - start) / 2);
         yield page;
         if (job.isFromFeeder && job.quirks.needsPause) await clock.sleep(pauseMs, job.signal);
       }
     } finally {
-      // Without this, the scanner would stay busy, and hold the rest for a user who left.
+      // Delete the job, or the scanner would stay busy holding the remaining pages.
       if (!isComplete || !job.quirks.keepsEndedJobs)
-        await this.#ask(job.url, { method: "DELETE", signal: clock.timeout(answerMs) }, 0).catch(
+        await this.#request(job.url, { method: "DELETE", signal: clock.timeout(requestTimeoutMs) }, 0).catch(
           () => undefined,
         );
     }
   }
 
-  /** A glass has one page, so no answer to the request for another one is a failure. */
+  /** Ends a flatbed scan by requesting one more page. There is only one page, so errors are ignored. */
   async #endGlassScan({ url, signal }: ScanJob): Promise<undefined> {
-    await this.#ask(new URL("NextDocument", url), { signal }, 0).catch(() => undefined);
+    await this.#request(new URL("NextDocument", url), { signal }, 0).catch(() => undefined);
     return undefined;
   }
 
-  /** The next page, however late it is; undefined: there is none. */
+  /** Fetches the next page, waiting for it if necessary. Returns undefined at the end of the scan. */
   async #readPage({ url, quirks, signal }: ScanJob): Promise<Uint8Array | undefined> {
     for (let tries = 1; ; tries++) {
-      const response = await this.#ask(new URL("NextDocument", url), { signal }, mostPageBytes);
+      const response = await this.#request(new URL("NextDocument", url), { signal }, maxPageBytes);
       if (response.status === 200 && response.body.length > 0) return response.body;
-      // A scanner at work may be too busy for its status.
+      // A busy scanner may not respond to the status request.
       const status = await this.#readStatus(signal).catch(() => undefined);
       const job = status?.jobs.find(({ id }) => id === jobIdOf(url.pathname));
       const verdict = judgeMissingPage({ httpStatus: response.status, status, job, tries, quirks });
       if (verdict === "end") return undefined;
       if (verdict !== "wait")
         throw new ScanCutOff(verdict, `the scanner answered with HTTP status ${response.status} for a page`);
-      await this.#parts.clock.sleep(busyAgainMs, signal);
+      await this.#parts.clock.sleep(busyRetryMs, signal);
     }
   }
 
-  /** `maxBytes` 0: the body is not waited for. Kyocera's drop a TLS connection before they have sent that of a new job. */
-  async #ask(
+  /**
+   * Sends a request. With `maxBytes` 0 the body is not read, since Kyocera scanners drop TLS connections
+   * before sending a new job's body.
+   */
+  async #request(
     url: URL,
     { method = "GET", body, host = this.#host, signal }: EsclRequest,
     maxBytes: number,
   ): Promise<EsclResponse> {
-    // The scan may have been stopped between two pages: a listener added after this would miss that.
+    // Check first: if the scan was aborted between pages, the listener added below would never fire.
     signal.throwIfAborted();
-    const late = AbortSignal.any([
+    const deadline = AbortSignal.any([
       signal,
-      this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageMs : answerMs),
+      this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageTimeoutMs : requestTimeoutMs),
     ]);
-    const socket = await this.#connect(url, late);
+    const socket = await this.#connect(url, deadline);
     const abort = (): void => void socket.destroy(new Error("the scanner did not answer in time"));
-    late.addEventListener("abort", abort, { once: true });
+    deadline.addEventListener("abort", abort, { once: true });
     try {
-      const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
         const headers = {
           host,
           connection: "close",
@@ -207,19 +216,19 @@ export class EsclScanner {
       });
       const chunks: Buffer[] = [];
       let bytes = 0;
-      for await (const chunk of maxBytes === 0 ? [] : (answer as AsyncIterable<Buffer>)) {
+      for await (const chunk of maxBytes === 0 ? [] : (response as AsyncIterable<Buffer>)) {
         bytes += chunk.length;
         if (bytes > maxBytes) throw new Error("the scanner's answer is too long");
         chunks.push(chunk);
       }
-      return { status: answer.statusCode ?? 0, headers: answer.headers, body: Buffer.concat(chunks) };
+      return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) };
     } finally {
-      late.removeEventListener("abort", abort);
+      deadline.removeEventListener("abort", abort);
       socket.destroy();
     }
   }
 
-  /** Connects, and with TLS checks that it is the scanner of before. */
+  /** Connects, and with TLS checks that the certificate is the one accepted before. */
   async #connect(url: URL, signal: AbortSignal): Promise<Socket> {
     const { protocol, hostname } = url;
     const isSecure = protocol === "https:";

@@ -1,33 +1,33 @@
-// Decides what it means when a scanner has no page to give. By the specification 404 is the end and 503 "not yet", but feeders also answer
-// 404 and 410 for a page that is late, and after a jam. So their status is asked before the end is believed.
+// Interprets an eSCL scanner's failure to deliver a page. By the specification 404 means the end and 503 "not
+// yet", but feeders also return 404 or 410 for a late page or a jam, so the scanner's status is checked too.
 import type { ScanJobStatus, ScannerStatus } from "./escl-messages.ts";
 import type { ScannerQuirks } from "./escl-quirks.ts";
 
 export interface MissingPage {
-  /** The answer to NextDocument. */
+  /** The HTTP status of the NextDocument response. */
   readonly httpStatus: number;
-  /** undefined: the scanner gave none. */
+  /** The scanner's status, or undefined if it did not report one. */
   readonly status: ScannerStatus | undefined;
-  /** This job, where the status lists it. */
+  /** This job's entry in the status, if listed. */
   readonly job: ScanJobStatus | undefined;
-  /** Requests for this page so far, a second apart. */
+  /** How many times this page has been requested, at one-second intervals. */
   readonly tries: number;
   readonly quirks: Pick<ScannerQuirks, "hidesLatePages">;
 }
 
-/** Requests for one page, by what the scanner reports meanwhile. */
+/** How often to request a page before giving up, depending on what the scanner reports. */
 const maxTries = {
   /** The scanner announces a page. */
   pending: 90,
-  /** The scanner is at work. Where its feeder is empty, the last sheet may still be inside. */
+  /** The scanner is busy. Even with an empty feeder, the last sheet may still be inside. */
   busy: 30,
-  /** Its status means little: see `isFeeding` and `hidesLatePages`. */
+  /** The scanner's status is unreliable; see `isFeeding` and `hidesLatePages`. */
   unreliable: 10,
-  /** The scanner reports nothing left to do. Brother's do so for a moment between two sheets. */
+  /** The scanner reports that it is idle, which Brother models briefly do between sheets. */
   idle: 3,
 } as const;
 
-/** `wait`: ask again; `end`: the scan is whole; else the reason why it is cut off. */
+/** Returns "wait" to ask again, "end" if the scan is complete, or else why it was cut off. */
 export function judgeMissingPage({
   httpStatus,
   status,

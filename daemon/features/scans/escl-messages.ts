@@ -1,14 +1,15 @@
-// Messages of eSCL (Mopria Alliance, eSCL Technical Specification): what a scanner can, what it does now, and the order for a scan.
+// Parses and builds eSCL messages (Mopria Alliance, eSCL Technical Specification): scanner capabilities,
+// scanner status and scan settings.
 import { defined } from "../../domain/defined.ts";
 import type { ScanSize } from "../../domain/scan.ts";
 import { readXml, type XmlElement } from "../../runtime/xml.ts";
 
 export type ScanColor = "color" | "grey";
 
-/** Wishes of the user at the terminal. */
-export interface ScanWish {
+/** The scan options that the user chose at the terminal. */
+export interface ScanOptions {
   readonly color: ScanColor;
-  /** Both sides of each sheet, where the feeder can. */
+  /** Whether to scan both sides, if the feeder supports it. */
   readonly duplex: boolean;
   /** Default: `any`. */
   readonly size?: ScanSize | undefined;
@@ -28,61 +29,61 @@ export interface ScannerAbilities {
   readonly platen?: ScanSource;
   readonly feeder?: ScanSource;
   readonly duplex?: ScanSource;
-  /** Position of paper that is narrower than the feeder: Left, Center or Right. */
+  /** How the feeder aligns narrow paper: Left, Center or Right. */
   readonly feederPosition?: string;
 }
 
 export interface ScannerStatus {
   readonly isBusy: boolean;
-  /** Paper lies in the feeder; undefined: the scanner has none, or does not say. */
+  /** Whether there is paper in the feeder. Absent if there is no feeder or it does not say. */
   readonly isLoaded?: boolean;
   readonly isJammed: boolean;
-  /** The feeder reports to be at work, which Kyocera's do after their last page, too. */
+  /** The feeder reports that it is running. Kyocera models do so even after the last page. */
   readonly isFeeding: boolean;
-  /** Its last jobs, where it lists them. */
+  /** The scanner's recent jobs, if it lists them. */
   readonly jobs: readonly ScanJobStatus[];
 }
 
 export interface ScanJobStatus {
-  /** Last part of the job's address. */
+  /** The last segment of the job's URI. */
   readonly id: string;
   /** Pending, Processing, Completed, Canceled or Aborted. */
   readonly state: string;
   readonly pagesToTransfer: number;
 }
 
-/** A scan as it is ordered. */
+/** The settings sent to start a scan. */
 export interface ScanTicket {
   readonly xml: string;
   readonly isFromFeeder: boolean;
 }
 
-/** The document's element, if it has this name. */
-function parse(text: string, name: string): XmlElement | undefined {
+/** Parses XML and returns the root element if it has this name. */
+function parseRoot(text: string, name: string): XmlElement | undefined {
   const root = readXml(text, { lenient: true });
   return root?.name === name ? root : undefined;
 }
 
-/** All elements at this path, each step a name. */
-const at = (element: XmlElement, ...path: readonly string[]): readonly XmlElement[] =>
+/** Returns all descendants at a path of element names. */
+const elementsAt = (element: XmlElement, ...path: readonly string[]): readonly XmlElement[] =>
   path.reduce(
     (found, step) => found.flatMap(({ children }) => children.filter(({ name }) => name === step)),
     [element],
   );
 
 const textAt = (element: XmlElement, ...path: readonly string[]): string | undefined =>
-  at(element, ...path)[0]?.text.trim() || undefined;
+  elementsAt(element, ...path)[0]?.text.trim() || undefined;
 
 const colorModes = { RGB24: "color", Grayscale8: "grey" } as const;
-/** A4, where a scanner does not say how large its glass is. */
-const usualWidth = 2480;
-const usualHeight = 3508;
+/** Defaults to A4 if a scanner does not report its scan area. */
+const defaultWidth = 2480;
+const defaultHeight = 3508;
 
 function sourceOf(caps: XmlElement | undefined): ScanSource | undefined {
   if (caps === undefined) return undefined;
   const profile = ["SettingProfiles", "SettingProfile"] as const;
-  const modes = at(caps, ...profile, "ColorModes", "ColorMode");
-  const discrete = at(
+  const modes = elementsAt(caps, ...profile, "ColorModes", "ColorMode");
+  const discrete = elementsAt(
     caps,
     ...profile,
     "SupportedResolutions",
@@ -92,39 +93,42 @@ function sourceOf(caps: XmlElement | undefined): ScanSource | undefined {
   );
   const colors = modes.flatMap(({ text }) => colorModes[text.trim() as keyof typeof colorModes] ?? []);
   return {
-    width: Number(textAt(caps, "MaxWidth") ?? usualWidth),
-    height: Number(textAt(caps, "MaxHeight") ?? usualHeight),
+    width: Number(textAt(caps, "MaxWidth") ?? defaultWidth),
+    height: Number(textAt(caps, "MaxHeight") ?? defaultHeight),
     colors: [...new Set(colors)],
     resolutions: discrete.map(({ text }) => Number(text)).filter((dpi) => dpi > 0),
   };
 }
 
-/** Reads ScannerCapabilities: the model, and what glass, feeder and duplex feeder can do. undefined: the text is something else. */
-export function readAbilities(text: string): ScannerAbilities | undefined {
-  const caps = parse(text, "ScannerCapabilities");
+/**
+ * Parses ScannerCapabilities: the model, and what the glass, feeder and duplex feeder support. Returns
+ * undefined for any other document.
+ */
+export function parseScannerCapabilities(text: string): ScannerAbilities | undefined {
+  const caps = parseRoot(text, "ScannerCapabilities");
   if (caps === undefined) return undefined;
-  const platen = sourceOf(at(caps, "Platen", "PlatenInputCaps")[0]);
-  const feeder = sourceOf(at(caps, "Adf", "AdfSimplexInputCaps")[0]);
-  const duplex = sourceOf(at(caps, "Adf", "AdfDuplexInputCaps")[0]);
+  const platen = sourceOf(elementsAt(caps, "Platen", "PlatenInputCaps")[0]);
+  const feeder = sourceOf(elementsAt(caps, "Adf", "AdfSimplexInputCaps")[0]);
+  const duplex = sourceOf(elementsAt(caps, "Adf", "AdfDuplexInputCaps")[0]);
   const model = textAt(caps, "MakeAndModel");
   const feederPosition = textAt(caps, "Adf", "Justification", "XImagePosition");
   return defined({ model, platen, feeder, duplex, feederPosition });
 }
 
-/** Reads ScannerStatus: busy, jammed, and paper in the feeder. undefined: the text is something else. */
-export function readStatus(text: string): ScannerStatus | undefined {
-  const status = parse(text, "ScannerStatus");
+/** Parses ScannerStatus: busy, jammed, and paper in the feeder. Returns undefined for any other document. */
+export function parseScannerStatus(text: string): ScannerStatus | undefined {
+  const status = parseRoot(text, "ScannerStatus");
   if (status === undefined) return undefined;
   const feeder = textAt(status, "AdfState");
   const isLoaded = feeder === "ScannerAdfLoaded" ? true : feeder === "ScannerAdfEmpty" ? false : undefined;
   return {
-    // Testing: HP's warm up.
+    // HP scanners report "Testing" while warming up.
     isBusy: /^(Processing|Testing)$/.test(textAt(status, "State") ?? ""),
     isJammed: /Jam|Mispick|HatchOpen|DoorOpen|MultipickDetected|InputTrayFailed|DuplexPageToo/.test(
       feeder ?? "",
     ),
     isFeeding: feeder === "ScannerAdfProcessing",
-    jobs: at(status, "Jobs", "JobInfo").map((job) => ({
+    jobs: elementsAt(status, "Jobs", "JobInfo").map((job) => ({
       id: jobIdOf(textAt(job, "JobUri") ?? ""),
       state: textAt(job, "JobState") ?? "",
       pagesToTransfer: Number(textAt(job, "ImagesToTransfer")) || 0,
@@ -133,11 +137,11 @@ export function readStatus(text: string): ScannerStatus | undefined {
   };
 }
 
-/** The last part of a job's address. */
+/** Extracts a job's id, the last segment of its URI. */
 export const jobIdOf = (uri: string): string => uri.replace(/\/+$/, "").split("/").at(-1) ?? "";
 
-/** Text is read well at 300 dpi, and a page has under 1 MB. */
-const wantedDpi = 300;
+/** At 300 dpi text is legible and a page stays under 1 MB. */
+const preferredDpi = 300;
 
 /** In 300ths of an inch. */
 type Area = readonly [width: number, height: number];
@@ -148,12 +152,15 @@ const paperAreas: Readonly<Record<Exclude<ScanSize, "any">, Area>> = {
   letter: [2550, 3300],
   legal: [2550, 4200],
 };
-/** Ledger, the longest sheet. Some feeders take strips of three metres, and would fill them with white. */
+/**
+ * The length of Ledger, the longest sheet. Some feeders accept three-metre strips and would pad each page to
+ * that length.
+ */
 const maxLength = 5100;
-/** Scanners round their sizes down: A4 is 3507 high on Brother's. */
+/** Tolerance for scanners that round sizes down: Brother reports A4 as 3507 high. */
 const roundingSlack = 24;
 
-/** The area to scan; undefined: the paper fits neither upright nor across. */
+/** Returns the area to scan, or undefined if the paper fits in neither orientation. */
 function chooseArea(size: ScanSize, { width, height }: ScanSource): Area | undefined {
   if (size === "any") return [Math.min(width, maxLength), Math.min(height, maxLength)];
   const [short, long] = paperAreas[size];
@@ -163,19 +170,22 @@ function chooseArea(size: ScanSize, { width, height }: ScanSource): Area | undef
   return fits(long, short) ? [Math.min(long, width), Math.min(short, height)] : undefined;
 }
 
-/** Paper in the feeder goes first; else the glass is scanned. Answers why not, where the scanner has neither or the paper is too large. */
-export function orderOf(
-  wish: ScanWish,
+/**
+ * Builds the scan settings, using the feeder if it is loaded and otherwise the glass. Returns a reason if
+ * there is no source or the paper is too large.
+ */
+export function buildScanTicket(
+  options: ScanOptions,
   abilities: ScannerAbilities,
   { isLoaded }: Pick<ScannerStatus, "isLoaded">,
 ): ScanTicket | "no-source" | "too-large" {
   const fromFeeder =
     (isLoaded ?? abilities.platen === undefined)
-      ? (wish.duplex && abilities.duplex) || abilities.feeder
+      ? (options.duplex && abilities.duplex) || abilities.feeder
       : undefined;
   const source = fromFeeder ?? abilities.platen;
   if (source === undefined) return "no-source";
-  const area = chooseArea(wish.size ?? "any", source);
+  const area = chooseArea(options.size ?? "any", source);
   if (area === undefined) return "too-large";
   const [width, height] = area;
   const position = fromFeeder && abilities.feederPosition;
@@ -183,9 +193,10 @@ export function orderOf(
     (source.width - width) * (position === "Center" ? 0.5 : position === "Right" ? 1 : 0),
   );
   const dpi =
-    source.resolutions.toSorted((a, b) => Math.abs(a - wantedDpi) - Math.abs(b - wantedDpi))[0] ?? wantedDpi;
+    source.resolutions.toSorted((a, b) => Math.abs(a - preferredDpi) - Math.abs(b - preferredDpi))[0] ??
+    preferredDpi;
   const color =
-    wish.color === "grey" && source.colors.includes("grey")
+    options.color === "grey" && source.colors.includes("grey")
       ? "Grayscale8"
       : source.colors.includes("color")
         ? "RGB24"

@@ -1,11 +1,12 @@
-// Lists where eSCL scanners depart from the specification, by model. The models are those that sane-airscan names (airscan-escl.c).
+// Lists where eSCL scanners depart from the specification, by model. The models are those that sane-airscan
+// names (airscan-escl.c).
 
 export interface ScannerQuirks {
-  /** Takes jobs only with `Host: localhost`. */
+  /** Accepts jobs only with `Host: localhost`. */
   readonly needsLocalhost: boolean;
-  /** Needs the port in the Host header, also the default one. */
+  /** Needs the port in the Host header, even the default port. */
   readonly needsPortInHost: boolean;
-  /** Its feeder reports its end when it is asked right after a page. */
+  /** The feeder wrongly reports the end if the next page is requested immediately. */
   readonly needsPause: boolean;
   /** Answers 404 or 410 for a page that is not ready, whatever its status says. */
   readonly hidesLatePages: boolean;
@@ -13,7 +14,7 @@ export interface ScannerQuirks {
   readonly keepsEndedJobs: boolean;
 }
 
-/** `model`: MakeAndModel of its capabilities; `server`: the Server header that came with them. */
+/** Looks up a scanner's quirks by its MakeAndModel and the Server header of its capabilities response. */
 export function findQuirks(model = "", server: string | readonly string[] = ""): ScannerQuirks {
   const isSmallXerox = model === "B205" || model === "B215";
   return {

@@ -1,12 +1,12 @@
-// Data connections of one FTP session (RFC 959 §3.2, RFC 2428). They come from, or go to, the address of the control connection only, and
-// never to one of its system ports: a client cannot have the box talk to a third party (RFC 2577 §3).
+// The data connections of one FTP session (RFC 959 §3.2, RFC 2428). They are limited to the client's own
+// address and to unprivileged ports, which prevents FTP bounce attacks (RFC 2577 §3).
 import { type AddressInfo, BlockList, connect, createServer, isIP, type Server, type Socket } from "node:net";
 import type { Clock } from "../../runtime/clock.ts";
 
 export interface FtpDataParts {
-  /** First and last port for passive connections; 0: any free one. */
+  /** The port range for passive connections. 0 means any free port. */
   readonly passivePorts: readonly [first: number, last: number];
-  /** Addresses that a connection to a port must not reach. */
+  /** Returns the addresses that are blocked for connections to a given port. */
   readonly closed: (port: number) => BlockList;
   readonly clock: Clock;
 }
@@ -20,8 +20,9 @@ const connectMs = 30_000;
 const earlyConnectMs = 500;
 const firstUserPort = 1024;
 
-/** An address without the prefix under which an IPv6 socket sees IPv4. */
-export const bareAddress = (address: string | undefined): string => (address ?? "").replace(/^::ffff:/, "");
+/** Strips the `::ffff:` prefix with which an IPv6 socket reports an IPv4 address. */
+export const stripIpv4Prefix = (address: string | undefined): string =>
+  (address ?? "").replace(/^::ffff:/, "");
 
 /** Parses the argument of PORT: `h1,h2,h3,h4,p1,p2`. */
 export function parsePort(argument: string): DataAddress | undefined {
@@ -33,18 +34,18 @@ export function parsePort(argument: string): DataAddress | undefined {
     : undefined;
 }
 
-/** Parses the argument of EPRT: `|1|192.0.2.9|50000|`, with any character for the bar. */
+/** Parses the argument of EPRT, such as `|1|192.0.2.9|50000|`. Any character may be the delimiter. */
 export function parseExtendedPort(argument: string): DataAddress | undefined {
   const [, family, host = "", port = ""] = argument.split(argument.charAt(0));
   const isValid = isIP(host) === (family === "2" ? 6 : 4) && /^\d{1,5}$/.test(port) && Number(port) < 65_536;
-  return isValid ? { host: bareAddress(host), port: Number(port) } : undefined;
+  return isValid ? { host: stripIpv4Prefix(host), port: Number(port) } : undefined;
 }
 
-/** Says whether the box may connect there for the client at `clientAddress`. */
-export function isClientsOwn({ host, port }: DataAddress, clientAddress: string): boolean {
+/** Says whether an active-mode target is the client's own address and an unprivileged port. */
+export function isAllowedDataAddress({ host, port }: DataAddress, clientAddress: string): boolean {
   const family = isIP(clientAddress) === 6 ? "ipv6" : "ipv4";
   if (port < firstUserPort || isIP(host) !== isIP(clientAddress)) return false;
-  // An IPv6 address has many spellings.
+  // Compare through a BlockList, because one IPv6 address has many spellings.
   const client = new BlockList();
   client.addAddress(clientAddress, family);
   return client.check(host, family);
@@ -59,8 +60,8 @@ export class FtpData {
 
   constructor(control: Socket, parts: FtpDataParts) {
     this.#parts = parts;
-    this.#clientAddress = bareAddress(control.remoteAddress);
-    this.ownAddress = bareAddress(control.localAddress);
+    this.#clientAddress = stripIpv4Prefix(control.remoteAddress);
+    this.ownAddress = stripIpv4Prefix(control.localAddress);
   }
 
   /** Says whether the client has chosen active or passive mode for the next transfer. */
@@ -68,14 +69,14 @@ export class FtpData {
     return this.#activePort !== undefined || this.#passive !== undefined;
   }
 
-  /** Active mode; false where the address is refused. */
+  /** Selects active mode. Returns false if the address is not allowed. */
   prepareActive(address: DataAddress): boolean {
     this.reset();
-    if (isClientsOwn(address, this.#clientAddress)) this.#activePort = address.port;
+    if (isAllowedDataAddress(address, this.#clientAddress)) this.#activePort = address.port;
     return this.isPrepared;
   }
 
-  /** Passive mode: answers the port at which the box waits; undefined where none is free. */
+  /** Selects passive mode and returns the listening port, or undefined if none is free. */
   async preparePassive(): Promise<number | undefined> {
     this.reset();
     const [first, last] = this.#parts.passivePorts;
@@ -92,8 +93,8 @@ export class FtpData {
   }
 
   /**
-   * The connection for one transfer; undefined where it does not come about. `announce` tells the client to go on: once a passive one has
-   * connected, or after a moment, since some connect only then.
+   * Returns the connection for one transfer, or undefined if it fails. `announce` sends the go-ahead reply
+   * once a passive client has connected, or after a short wait, since some connect only after that reply.
    */
   async open(announce: () => void): Promise<Socket | undefined> {
     if (this.#passive) await Promise.race([this.#passive.connected, this.#parts.clock.sleep(earlyConnectMs)]);
@@ -105,7 +106,10 @@ export class FtpData {
     return data;
   }
 
-  /** Forgets the mode, and ends a connection that no command came for: nothing reads it, so its end would never be seen. */
+  /**
+   * Clears the mode and destroys any unused data connection; nothing reads it, so its closing would go
+   * unnoticed.
+   */
   reset(): void {
     this.#passive?.server.close();
     void this.#passive?.connected.then((data) => data?.destroy());
@@ -137,7 +141,7 @@ export class FtpData {
       const cancel = this.#parts.clock.after(connectMs, () => server.close());
       server.on("connection", (data) => {
         data.on("error", () => undefined);
-        if (bareAddress(data.remoteAddress) !== this.#clientAddress) return void data.destroy();
+        if (stripIpv4Prefix(data.remoteAddress) !== this.#clientAddress) return void data.destroy();
         resolve(data);
         server.close();
       });

@@ -1,12 +1,19 @@
-// Keeps what a scanner sees by FTP: the files and folders that it has sent in the last minutes, also in an earlier connection. A scan is in the
-// store at once, but stays provisional for a moment, in which its scanner may rename, extend or delete it. Test and lock files live here only.
+// The virtual folder that a scanner sees over FTP: what it sent in the last few minutes, across connections.
+// A scan is stored at once but stays provisional briefly, so that the scanner can rename, extend or delete
+// it. Test and lock files are kept in memory only.
 import { posix } from "node:path";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { isSmallScan, isTemporary, maxServiceFileBytes, scanNameOf, startsLikeScan } from "./ftp-names.ts";
+import {
+  isSmallScan,
+  isTemporaryName,
+  maxServiceFileBytes,
+  scanNameOf,
+  startsLikeScan,
+} from "./ftp-names.ts";
 import { hasEndMark } from "./scan-receiving.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
@@ -23,7 +30,7 @@ export type FtpEntry = { readonly at: number; readonly bytes: number } & (
   | { readonly kind: "scan"; readonly id: ScanId }
 );
 
-/** `too-late`: the scan that was to be extended is no longer provisional. */
+/** "too-late" means that the scan to append to is no longer provisional. */
 export type StoreOutcome = "stored" | "too-late" | Refusal;
 
 /** Time for which a scan stays provisional after its scanner last touched it. */
@@ -32,23 +39,23 @@ const provisionalMs = {
   /** A TIFF may get further pages. */
   openEnded: 15_000,
   temporary: 60_000,
-  /** A broken file may be resumed or sent again, and goes nowhere by itself anyway. */
+  /** A truncated file may be resumed or resent, and is never delivered automatically anyway. */
   cut: 5 * 60_000,
 } as const;
 
-/** After this an entry is forgotten, and with it a lock that a copier has left behind. */
-const entryMs = 10 * 60_000;
+/** Entries expire after this long, which also clears lock files that a copier left behind. */
+const entryLifetimeMs = 10 * 60_000;
 const maxEntries = 500;
-/** Bytes of one scanner's test and lock files. */
+/** The total size limit for one scanner's test and lock files. */
 const maxServiceBytes = 128 * 1024;
 
 /** The FTP folder of one scanner. */
 export class FtpFolder {
   readonly #scanner: ScannerName;
   readonly #parts: FtpFolderParts;
-  /** By absolute path, oldest first. */
+  /** The entries by absolute path, oldest first. */
   readonly #entries = new Map<string, FtpEntry>();
-  /** Cancels the timer that confirms a scan. */
+  /** For each provisional scan, the function that cancels its confirmation timer. */
   readonly #timers = new Map<ScanId, () => void>();
 
   constructor(scanner: ScannerName, parts: FtpFolderParts) {
@@ -56,7 +63,7 @@ export class FtpFolder {
     this.#parts = parts;
   }
 
-  /** Scans that are still provisional are confirmed at the next start. */
+  /** Cancels the timers. Scans that are still provisional are confirmed at the next start. */
   close(): void {
     for (const cancel of this.#timers.values()) cancel();
     this.#timers.clear();
@@ -80,13 +87,13 @@ export class FtpFolder {
       this.#set(path, { kind: "folder", at: this.#parts.clock.now(), bytes: 0 });
   }
 
-  /** Scans in it stay. */
+  /** Removes a folder and its test and lock files, but not its scans. */
   removeFolder(path: string): void {
     for (const [each, { kind }] of this.#entries)
       if (kind !== "scan" && `${each}/`.startsWith(`${path}/`)) this.#entries.delete(each);
   }
 
-  /** A scan that is no longer provisional stays its owner's. */
+  /** Deletes a file. A scan is discarded only while provisional; after that its owner keeps it. */
   async removeFile(path: string): Promise<void> {
     const entry = this.find(path);
     if (entry === undefined || entry.kind === "folder") return;
@@ -97,7 +104,7 @@ export class FtpFolder {
   async rename(from: string, to: string): Promise<StoreOutcome> {
     const entry = this.find(from);
     if (entry === undefined || from === to) return "stored";
-    // The new name may show that a short text is a scan.
+    // Classify a small file again, because its new name may show that it is a scan.
     const outcome = entry.kind === "service-file" ? await this.store(to, [entry.content], false) : "stored";
     if (outcome !== "stored") return outcome;
     this.#entries.delete(from);
@@ -109,7 +116,10 @@ export class FtpFolder {
     return outcome;
   }
 
-  /** Stores a file, or with `isAppended` extends one. Where `data` throws amid a scan, what came is kept; else this throws, too. */
+  /**
+   * Stores a file, or appends to it if `isAppended`. If `data` throws during a scan, the received part is
+   * kept; otherwise the error is rethrown.
+   */
   async store(
     path: string,
     data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
@@ -123,12 +133,12 @@ export class FtpFolder {
     const stored = await this.#storeNew(path, concatenate(start, data));
     if (stored === undefined) return "stored";
     if (isRefusal(stored)) return stored;
-    // Only the remains of a broken transfer are replaced: copiers give different scans the same name.
+    // Replace an earlier scan only if it was truncated, because copiers reuse names for different scans.
     if (earlier?.isCut && earlier.owner === stored.owner) await this.#discard(earlier.id);
     return "stored";
   }
 
-  /** Sealed documents do not grow: the earlier part and the new one become a new scan. */
+  /** Appends by storing both parts as a new scan, because an encrypted document cannot grow. */
   async #extend(
     path: string,
     earlier: Scan,
@@ -151,7 +161,10 @@ export class FtpFolder {
     }
   }
 
-  /** Reads the start of a file, to tell a scan from a test or lock file. undefined: it is one of those. */
+  /**
+   * Stores a new file, using its first bytes to tell a scan from a test or lock file. Returns undefined if it
+   * is not a scan.
+   */
   async #storeNew(path: string, data: AsyncGenerator<Uint8Array>): Promise<Scan | Refusal | undefined> {
     const { scans, clock, log } = this.#parts;
     const near = scans.usersAt(this.#scanner);
@@ -196,7 +209,7 @@ export class FtpFolder {
     if (!scan) return;
     const kind = scan.isCut
       ? "cut"
-      : isTemporary(path)
+      : isTemporaryName(path)
         ? "temporary"
         : hasEndMark(scan.format)
           ? "whole"
@@ -233,9 +246,9 @@ export class FtpFolder {
     this.#forgetOld();
   }
 
-  /** Forgetting the entry of a scan does not touch the scan. */
+  /** Drops old and excess entries. The scans themselves are not affected. */
   #forgetOld(): void {
-    const oldest = this.#parts.clock.now() - entryMs;
+    const oldest = this.#parts.clock.now() - entryLifetimeMs;
     let count = 0;
     let serviceBytes = 0;
     for (const [path, { kind, at, bytes }] of [...this.#entries].toReversed()) {

@@ -1,4 +1,4 @@
-// Receives scans by FTP (RFC 959) from scanners that are set up: accepts their connections, and gives each scanner its own folder.
+// An FTP server (RFC 959) that receives scans from configured scanners, each in its own virtual folder.
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import type { Listen } from "../../../config/index.ts";

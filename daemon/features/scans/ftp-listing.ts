@@ -1,16 +1,19 @@
-// Writes what LIST, NLST and MDTM answer.
+// Formats the responses to the FTP commands LIST, NLST and MDTM.
 import { posix } from "node:path";
 import type { FtpEntry, FtpFolder } from "./ftp-folder.ts";
-import { matchesPattern, resolvePath } from "./ftp-names.ts";
+import { matchesPattern, resolveFtpPath } from "./ftp-names.ts";
 
-/** Lists what the argument names: the current folder, another one, a file, or a pattern. `isLong`: as `ls -l` does, which clients parse. */
-export function writeListing(
+/**
+ * Lists the current folder, or the folder, file or pattern named by `argument`. `isLong` selects the `ls -l`
+ * format that clients parse.
+ */
+export function formatFtpListing(
   folder: FtpFolder,
   currentPath: string,
   argument: string,
   isLong: boolean,
 ): Buffer {
-  const path = resolvePath(currentPath, argument.replace(/^-[a-zA-Z]+( |$)/, ""));
+  const path = resolveFtpPath(currentPath, argument.replace(/^-[a-zA-Z]+( |$)/, ""));
   const name = posix.basename(path);
   const entry = folder.find(path);
   let entries = folder.list(path);
@@ -18,7 +21,7 @@ export function writeListing(
   else if (name.includes("*"))
     entries = folder.list(posix.dirname(path)).filter(([each]) => matchesPattern(each, name));
   return Buffer.from(
-    entries.map(([each, about]) => `${isLong ? describeEntry(about) : ""}${each}\r\n`).join(""),
+    entries.map(([each, listed]) => `${isLong ? describeEntry(listed) : ""}${each}\r\n`).join(""),
     "latin1",
   );
 }
@@ -36,5 +39,5 @@ function describeEntry({ kind, bytes, at }: FtpEntry): string {
   return `${mode} 1 scan scan ${String(bytes).padStart(10)} ${monthName.format(at)} ${dayAndMinute} `;
 }
 
-/** YYYYMMDDHHMMSS in UTC (RFC 3659 §2.3). */
-export const writeTime = (at: number): string => isoTime.format(at).replace(/\D/g, "");
+/** Formats a time as YYYYMMDDHHMMSS in UTC (RFC 3659 §2.3). */
+export const formatFtpTime = (at: number): string => isoTime.format(at).replace(/\D/g, "");

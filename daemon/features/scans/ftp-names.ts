@@ -1,40 +1,43 @@
-// Paths and names in a scanner's FTP folder, and what tells a scan from the files with which copiers test and lock a folder.
-// A path is kept as its client wrote it, one character for each byte, so that listings answer in the client's own charset.
+// Handles paths in a scanner's FTP folder, and tells scans from the test and lock files that copiers write.
+// Paths are kept byte for byte (as Latin-1), so listings use the client's own charset.
 import { posix } from "node:path";
 import { decodeClientText } from "../../domain/client-text.ts";
 
-/** Copiers' own files are some lines of text. A larger file is kept as a scan, whatever it holds. */
+/** Copiers' test and lock files are a few lines of text. Any larger file is kept as a scan. */
 export const maxServiceFileBytes = 16 * 1024;
-/** A text file of this size can be what a copier has recognised on a page. */
+/** A text file of at least this size may be a page's OCR output. */
 const minTextScanBytes = 200;
 
-/** PDF, JPEG, PNG, TIFF in both byte orders, and the archives that XPS and office documents are. */
-const scanStarts = ["%PDF", "\xff\xd8\xff", "\x89PNG", "II*\0", "MM\0*", "PK\x03\x04"];
+/** The magic numbers of PDF, JPEG, PNG, TIFF (both byte orders) and ZIP (XPS and office documents). */
+const scanMagicNumbers = ["%PDF", "\xff\xd8\xff", "\x89PNG", "II*\0", "MM\0*", "PK\x03\x04"];
 const temporaryEnding = /(\.(te?mp|part|partial|filepart|upload)|~)$/i;
 
 /** Decodes an argument of a command. */
 export const decodeArgument = (argument: string): string => decodeClientText(Buffer.from(argument, "latin1"));
 
-/** The absolute path that `argument` names in `folder`. Copiers write backslashes, too. */
-export const resolvePath = (folder: string, argument: string): string =>
+/** Resolves `argument` against `folder`. Backslashes, which some copiers send, count as slashes. */
+export const resolveFtpPath = (folder: string, argument: string): string =>
   posix.resolve("/", folder, argument.replaceAll("\\", "/"));
 
-/** Says whether a file is still to be renamed, by its name. */
-export const isTemporary = (path: string): boolean =>
+/** Says whether a path looks like a temporary name that the scanner will rename. */
+export const isTemporaryName = (path: string): boolean =>
   temporaryEnding.test(path) || /^[.~]/.test(posix.basename(path));
 
-/** The name of the scan that was stored at a path. */
+/** Derives a scan's name from its upload path. */
 export const scanNameOf = (path: string): string =>
   decodeArgument(posix.basename(path)).replace(temporaryEnding, "");
 
-/** Says whether a copier would take a folder of this name for another machine's lock, or for a document that is in its way. */
+/**
+ * Says whether a folder must not appear to exist until it is created, because a copier would mistake it for
+ * another machine's lock or an existing document.
+ */
 export const mustBeCreated = (path: string): boolean =>
   /(^|\.)(lck|lock)$|\.(pdf|tiff?|jpe?g|xps|xsm)$/i.test(posix.basename(path));
 
-/** Says whether a file begins as a scan does. */
+/** Says whether a file starts with the magic number of a scan format. */
 export function startsLikeScan(start: Buffer): boolean {
   const head = start.toString("latin1", 0, 4);
-  return scanStarts.some((magic) => head.startsWith(magic));
+  return scanMagicNumbers.some((magic) => head.startsWith(magic));
 }
 
 /** Says whether a whole small file is a scan, and not a test file, a lock or a job log. */

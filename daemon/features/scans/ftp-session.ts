@@ -1,24 +1,24 @@
-// One FTP connection of a scanner (RFC 959, 2428, 3659): signs it in, and carries out its commands. A scanner sees the names and sizes of its
-// own last files, and can read no scan.
+// One scanner's FTP control connection (RFC 959, 2428, 3659): authenticates it and executes its commands. A
+// scanner can list its own recent files but cannot download any scan.
 import { isIPv4, type Socket } from "node:net";
 import type { ScannerName } from "../../domain/ids.ts";
 import type { Log } from "../../runtime/log.ts";
 import {
-  bareAddress,
   type DataAddress,
   FtpData,
   type FtpDataParts,
   parseExtendedPort,
   parsePort,
+  stripIpv4Prefix,
 } from "./ftp-data.ts";
 import type { FtpEntry, FtpFolder, StoreOutcome } from "./ftp-folder.ts";
-import { writeListing, writeTime } from "./ftp-listing.ts";
-import { decodeArgument, mustBeCreated, resolvePath } from "./ftp-names.ts";
+import { formatFtpListing, formatFtpTime } from "./ftp-listing.ts";
+import { decodeArgument, mustBeCreated, resolveFtpPath } from "./ftp-names.ts";
 
 export interface FtpSessionParts extends FtpDataParts {
   /** Says whether a scanner has this address. */
   readonly isKnown: (address: string) => Promise<boolean>;
-  /** undefined: no scanner of that name there, or another password. */
+  /** Returns the scanner with this name, password and address, or undefined if there is none. */
   readonly signIn: (name: string, password: string, address: string) => Promise<ScannerName | undefined>;
   readonly folderOf: (scanner: ScannerName) => FtpFolder;
   readonly log: Log;
@@ -27,9 +27,12 @@ export interface FtpSessionParts extends FtpDataParts {
 type Reply = readonly [code: number, text: string];
 type Command = (argument: string, folder: FtpFolder) => Reply | Promise<Reply>;
 
-/** Longest silence of a scanner. One that feeds a long stack says nothing until it is done. */
+/** The idle timeout. A scanner feeding a long stack sends nothing until it is done. */
 const idleMs = 5 * 60_000;
-/** Longest silence of a transfer whose control connection has ended. Some clients leave without waiting for the answer. */
+/**
+ * The idle timeout for a transfer whose control connection has closed. Some clients disconnect without
+ * waiting for the reply.
+ */
 const orphanIdleMs = 3_000;
 const maxLineBytes = 1024;
 const maxWaitingCommands = 100;
@@ -72,7 +75,7 @@ export class FtpSession {
   readonly #address: string;
   readonly #data: FtpData;
   #unfinishedLine = "";
-  /** Commands are carried out one after the other. */
+  /** The tail of the command queue. Commands run one at a time. */
   #lastCommand: Promise<void> = Promise.resolve();
   #waitingCommands = 0;
   #isAborted = false;
@@ -87,7 +90,7 @@ export class FtpSession {
   constructor(socket: Socket, parts: FtpSessionParts) {
     this.#socket = socket;
     this.#parts = parts;
-    this.#address = bareAddress(socket.remoteAddress);
+    this.#address = stripIpv4Prefix(socket.remoteAddress);
     this.#data = new FtpData(socket, parts);
     socket.on("error", () => undefined);
     socket.setTimeout(idleMs, () => socket.destroy());
@@ -122,7 +125,7 @@ export class FtpSession {
   }
 
   #receive(text: string): void {
-    // Clients send the last byte of ABOR as urgent data, which does not come here.
+    // Clients send the last byte of ABOR as TCP urgent data, which never arrives here, so a bare CR ends it.
     const parts = (this.#unfinishedLine + text).split(/\n|(?<=ABOR)\r/);
     this.#unfinishedLine = parts.pop() ?? "";
     const lines = parts.filter((line) => line !== "");
@@ -130,16 +133,16 @@ export class FtpSession {
     const isTooLong = [this.#unfinishedLine, ...lines].some((line) => line.length > maxLineBytes);
     if (isTooLong || this.#waitingCommands > maxWaitingCommands) return this.abort();
     for (const line of lines) {
-      // Telnet signs may come before ABOR.
+      // Skip any Telnet control bytes, which may precede ABOR.
       const [, word = "", argument = ""] =
         /^[^A-Za-z]*([A-Za-z]+) ?(.*)$/.exec(line.replace(/[\0\r]/g, "")) ?? [];
       const verb = word.toUpperCase();
       if (verb === "ABOR") this.#transfer?.destroy();
-      this.#lastCommand = this.#lastCommand.then(() => this.#answer(aliases[verb] ?? verb, argument));
+      this.#lastCommand = this.#lastCommand.then(() => this.#handleCommand(aliases[verb] ?? verb, argument));
     }
   }
 
-  async #answer(verb: string, argument: string): Promise<void> {
+  async #handleCommand(verb: string, argument: string): Promise<void> {
     this.#waitingCommands--;
     if (this.#isAborted || this.#signInTries >= maxSignInTries) return;
     try {
@@ -169,8 +172,8 @@ export class FtpSession {
   readonly #commands: Readonly<Record<string, Command>> = {
     TYPE: (kind) => [/^[IAL]/i.test(kind) ? 200 : 504, "Bytes are taken as they come"],
     PWD: () => [257, quotePath(this.#currentPath)],
-    CWD: (argument, folder) => this.#enter(this.#resolve(argument), folder),
-    CDUP: (_, folder) => this.#enter(this.#resolve(".."), folder),
+    CWD: (argument, folder) => this.#changeDirectory(this.#resolve(argument), folder),
+    CDUP: (_, folder) => this.#changeDirectory(this.#resolve(".."), folder),
     MKD: (argument, folder) => {
       folder.makeFolder(this.#resolve(argument));
       return [257, `${quotePath(this.#resolve(argument))} is there`];
@@ -179,13 +182,13 @@ export class FtpSession {
       folder.removeFolder(this.#resolve(argument));
       return [250, "Removed"];
     },
-    // Copiers delete a name before they use it, and some give up where that fails.
+    // DELE always succeeds: copiers delete a name before using it, and some abort if that fails.
     DELE: async (argument, folder) => {
       await folder.removeFile(this.#resolve(argument));
       return [250, "Deleted"];
     },
     SIZE: (argument, folder) => this.#describeFile(argument, folder, ({ bytes }) => String(bytes)),
-    MDTM: (argument, folder) => this.#describeFile(argument, folder, ({ at }) => writeTime(at)),
+    MDTM: (argument, folder) => this.#describeFile(argument, folder, ({ at }) => formatFtpTime(at)),
     RNFR: (argument, folder) => {
       this.#renamedPath = folder.find(this.#resolve(argument)) && this.#resolve(argument);
       return this.#renamedPath === undefined ? noSuchFile : [350, "To which name?"];
@@ -195,8 +198,8 @@ export class FtpSession {
     EPRT: (argument) => this.#prepareActive(parseExtendedPort(argument)),
     PASV: () => (isIPv4(this.#data.ownAddress) ? this.#preparePassive(false) : [425, "Use EPSV over IPv6"]),
     EPSV: (argument) => (argument.toUpperCase() === "ALL" ? [200, "Yes"] : this.#preparePassive(true)),
-    LIST: (argument, folder) => this.#send(writeListing(folder, this.#currentPath, argument, true)),
-    NLST: (argument, folder) => this.#send(writeListing(folder, this.#currentPath, argument, false)),
+    LIST: (argument, folder) => this.#send(formatFtpListing(folder, this.#currentPath, argument, true)),
+    NLST: (argument, folder) => this.#send(formatFtpListing(folder, this.#currentPath, argument, false)),
     // Copiers read their own lock and counter files back.
     RETR: (argument, folder) => {
       const entry = folder.find(this.#resolve(argument));
@@ -212,7 +215,7 @@ export class FtpSession {
   };
 
   #resolve(argument: string): string {
-    return resolvePath(this.#currentPath, argument);
+    return resolveFtpPath(this.#currentPath, argument);
   }
 
   async #signIn(password: string): Promise<Reply> {
@@ -224,8 +227,11 @@ export class FtpSession {
     return [530, "Wrong name or password"];
   }
 
-  /** Any folder that a scanner was told to use is there. */
-  #enter(path: string, folder: FtpFolder): Reply {
+  /**
+   * Changes directory. Almost any folder is treated as existing, so that any path configured on a scanner
+   * works.
+   */
+  #changeDirectory(path: string, folder: FtpFolder): Reply {
     const entry = folder.find(path);
     if (path.length > maxLineBytes || (entry ? entry.kind !== "folder" : mustBeCreated(path)))
       return [550, "No such folder"];
@@ -264,14 +270,14 @@ export class FtpSession {
     ];
   }
 
-  /** Opens the data connection, and has `use` carry out the transfer. */
+  /** Opens the data connection and calls `use` to perform the transfer. */
   async #runTransfer(use: (data: Socket) => Promise<Reply>): Promise<Reply> {
     if (!this.#data.isPrepared) return [425, "Use PORT or PASV first"];
     const data = await this.#data.open(() => this.#reply([150, "Go on"]));
     if (!data) return [425, "No data connection"];
     this.#transfer = data;
     data.setTimeout(this.#socket.destroyed ? orphanIdleMs : idleMs, () => data.destroy());
-    // Nothing is read from the control connection meanwhile, and that is no reason to close it.
+    // The control connection is idle during a transfer, so suspend its timeout.
     this.#socket.setTimeout(0);
     try {
       return this.#isAborted ? transferBroken : await use(data);

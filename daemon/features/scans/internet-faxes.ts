@@ -1,43 +1,55 @@
-// Takes Internet faxes (ITU-T T.37): TIFF files that a scanner mails through this box to other addresses than that for documents.
+// Accepts Internet faxes (ITU-T T.37): TIFF files that a scanner mails through this box to any address other
+// than the mail-to-print address.
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Scanner } from "../../domain/scan.ts";
-import { readMail } from "../../runtime/mail/received/received-mail.ts";
+import { sniffFormat } from "../../printing/documents/sniff.ts";
+import { parseReceivedMail } from "../../runtime/mail/received/received-mail.ts";
 import type { FaxGateway, FaxOutcome } from "../../runtime/mail/received/smtp-listener.ts";
-import { sniff } from "../../printing/documents/sniff.ts";
 import { maySendFaxes } from "./scanners.ts";
 import type { ScansContext } from "./service.ts";
 
 /** Gateway for the scanners that are set up for Internet faxes. */
-export const faxGateway = (deps: ScansContext): FaxGateway => ({
-  serves: async (address) => (await faxScannerAt(deps, address)) !== undefined,
-  take: (raw, address, to) => takeFax(deps, raw, address, to),
+export const createFaxGateway = (context: ScansContext): FaxGateway => ({
+  serves: async (address) => (await findFaxScanner(context, address)) !== undefined,
+  take: (raw, address, to) => acceptFax(context, raw, address, to),
 });
 
-async function faxScannerAt({ scans, mailer }: ScansContext, address: string): Promise<Scanner | undefined> {
+async function findFaxScanner(
+  { scans, mailer }: ScansContext,
+  address: string,
+): Promise<Scanner | undefined> {
   const scanner = await scans.scannerAt(address.replace(/^::ffff:/, ""));
   return scanner?.ifax && mailer.isSetUp ? scanner : undefined;
 }
 
-/** Takes one fax. A refusal reaches the scanner while its user is still there: nothing is kept or charged. */
-async function takeFax(deps: ScansContext, raw: Buffer, address: string, faxTo: string): Promise<FaxOutcome> {
-  const { accounting, scans } = deps;
-  const scanner = await faxScannerAt(deps, address);
+/**
+ * Accepts one fax. A refusal is returned to the scanner at once, while the user is still there, and nothing
+ * is stored or charged.
+ */
+async function acceptFax(
+  context: ScansContext,
+  raw: Buffer,
+  address: string,
+  faxTo: string,
+): Promise<FaxOutcome> {
+  const { accounting, scans } = context;
+  const scanner = await findFaxScanner(context, address);
   if (!scanner) return "later";
-  const [owner, another] = scans.usersAt(scanner.name);
-  if (owner === undefined || another !== undefined) return "no-sender";
+  const [owner, otherUser] = scans.usersAt(scanner.name);
+  if (owner === undefined || otherUser !== undefined) return "no-sender";
   if (!maySendFaxes(accounting, owner, scanner.name)) return "no-right";
-  const [fax, more] = (await readMail(raw)).documents;
-  if (!fax || more || sniff(fax.content) !== "image/tiff") return "no-tiff";
+  const [fax, extraDocument] = (await parseReceivedMail(raw)).documents;
+  if (!fax || extraDocument || sniffFormat(fax.content) !== "image/tiff") return "no-tiff";
   if (fax.content.length > accounting.query({ name: "scanning" }).mailBytes) return "too-large";
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield fax.content;
   };
-  const taken = await scans.take({
+  const outcome = await scans.take({
     scanner: scanner.name,
     name: fax.title || "Fax",
     document: document(),
     owner,
     faxTo,
   });
-  return !isRefusal(taken) ? "done" : taken.refused === "document-too-large" ? "too-large" : "later";
+  return !isRefusal(outcome) ? "done" : outcome.refused === "document-too-large" ? "too-large" : "later";
 }

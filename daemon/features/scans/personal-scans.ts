@@ -1,24 +1,25 @@
-// Scans of one person on all boxes: a scan stays on the box that took it in, and its owner reaches it from any page.
+// Gives a user access to their scans on all boxes. A scan stays on the box that received it but is reachable
+// through any box's web pages.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, ScanId, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { isOfNow, isOver, isPresent } from "../../domain/user.ts";
-import { tokenHash } from "../../runtime/secrets.ts";
 import type { ScanTarget } from "../../domain/scan.ts";
-import { type DocumentPeers, textOf } from "../../printing/jobs/remote-documents.ts";
+import { isSessionExpired, isSessionOfCurrentStay, isUserActive } from "../../domain/user.ts";
+import { type DocumentPeers, readBodyText } from "../../printing/jobs/remote-documents.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
+import { tokenHash } from "../../runtime/secrets.ts";
 import type { Scan } from "./scan-store.ts";
 import { type Scans, unknownScan } from "./scans.ts";
 
-export type ScanAct =
+export type ScanAction =
   | { readonly act: "claim" | "keep" | "remove" }
   | { readonly act: "send"; readonly to: ScanTarget };
 
-export interface ScansOfPerson {
+export interface UserScans {
   readonly scans: readonly Scan[];
-  /** Unclaimed scans that may be theirs. */
+  /** Unclaimed scans that may belong to this user. */
   readonly unclaimed: readonly Scan[];
 }
 
@@ -26,7 +27,7 @@ export interface PersonalScansParts {
   readonly scans: Pick<Scans, "of" | "claimable" | "assign" | "keep" | "removeSoon" | "send" | "read">;
   readonly box: BoxId;
   readonly accounting: Pick<Accounting, "query">;
-  /** Absent: this box works alone. */
+  /** Access to the other boxes. Absent if this box is not in a cluster. */
   readonly others?:
     | {
         readonly peers: DocumentPeers;
@@ -42,8 +43,8 @@ type PeerCall = Parameters<Parameters<DocumentPeers["serve"]>[1]>[0];
 const listPath = "scans";
 const actPath = "scan-act";
 const documentPath = "scan-document";
-/** A page waits for the slowest box no longer than this. */
-const patienceMs = 2_000;
+/** How long a web request waits for another box. */
+const peerTimeoutMs = 2_000;
 
 export class PersonalScans {
   readonly #parts: PersonalScansParts;
@@ -51,15 +52,15 @@ export class PersonalScans {
   constructor(parts: PersonalScansParts) {
     this.#parts = parts;
     parts.others?.peers.serve(listPath, async (call) => ({
-      body: this.#listHere((await this.#asked(call)).user),
+      body: this.#listHere((await this.#parsePeerRequest(call)).user),
     }));
     parts.others?.peers.serve(actPath, async (call) => {
-      const { user, scan, act } = await this.#asked(call);
+      const { user, scan, act } = await this.#parsePeerRequest(call);
       return { body: act ? await this.#actHere(user, scan, act) : unknownScan(scan) };
     });
     parts.others?.peers.serve(documentPath, async (call) => {
-      const { user, scan } = await this.#asked(call);
-      const found = this.#own(user, scan);
+      const { user, scan } = await this.#parsePeerRequest(call);
+      const found = this.#findOwnScan(user, scan);
       return found
         ? { body: parts.scans.read(found.id) }
         : { status: 404, body: { code: "no-scan", problem: "this box has no such scan" } };
@@ -67,40 +68,44 @@ export class PersonalScans {
   }
 
   /**
-   * Finds the user for whom another box asks. An observer's disk can be stolen, so an observer must show the user's browser, in a session
-   * that a voter opened; without it, the request is for no user.
+   * Parses a request from another box and authenticates its user. An observer box could be stolen, so it must
+   * present the user's browser token for a session opened by a voter; otherwise the user is left empty.
    */
-  async #asked({
+  async #parsePeerRequest({
     node,
     query,
     body,
-  }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAct }> {
+  }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAction }> {
     const { accounting, clock } = this.#parts;
-    const { shown, act } = JSON.parse(await textOf(body)) as {
+    const { shown, act } = JSON.parse(await readBodyText(body)) as {
       readonly shown: string;
-      readonly act?: ScanAct;
+      readonly act?: ScanAction;
     };
-    const asked = { scan: query.get("scan") as ScanId, ...defined({ act }) };
+    const request = { scan: query.get("scan") as ScanId, ...defined({ act }) };
     const user = query.get("user") as UserId;
-    if (accounting.query({ name: "box", id: node as BoxId })?.role !== "observer") return { user, ...asked };
+    if (accounting.query({ name: "box", id: node as BoxId })?.role !== "observer")
+      return { user, ...request };
     const person = accounting.query({ name: "user", id: user });
     const session = accounting.query({ name: "session", id: tokenHash(shown) });
-    const isShown =
+    const hasValidSession =
       person !== undefined &&
       session?.user === user &&
       session.onlyAt === undefined &&
-      !isOver(session, clock.now()) &&
-      isPresent(person, clock.now()) &&
-      isOfNow(session, person);
-    return { user: isShown ? user : ("" as UserId), ...asked };
+      !isSessionExpired(session, clock.now()) &&
+      isUserActive(person, clock.now()) &&
+      isSessionOfCurrentStay(session, person);
+    return { user: hasValidSession ? user : ("" as UserId), ...request };
   }
 
-  /** Newest first. Those of a box that does not answer are missing until it does. `shown`: the token of the person's browser. */
-  async list(user: UserId, shown = ""): Promise<ScansOfPerson> {
+  /**
+   * Lists a user's scans, newest first, omitting those on unreachable boxes. `browserToken` is the user's
+   * session token.
+   */
+  async list(user: UserId, browserToken = ""): Promise<UserScans> {
     const answers = await Promise.all(
-      this.#boxes().map((box) =>
-        this.#ask<ScansOfPerson>(box, listPath, { user }, { shown }).catch(
-          (error: unknown): ScansOfPerson => {
+      this.#reachableBoxes().map((box) =>
+        this.#callPeer<UserScans>(box, listPath, { user }, { shown: browserToken }).catch(
+          (error: unknown): UserScans => {
             this.#parts.log.warn("a box did not tell its scans", { box, error });
             return { scans: [], unclaimed: [] };
           },
@@ -108,41 +113,46 @@ export class PersonalScans {
       ),
     );
     const all = [this.#listHere(user), ...answers];
-    const merged = (which: keyof ScansOfPerson): readonly Scan[] =>
-      all.flatMap((each) => each[which]).sort((a, b) => b.at - a.at);
+    const merged = (field: keyof UserScans): readonly Scan[] =>
+      all.flatMap((each) => each[field]).sort((a, b) => b.at - a.at);
     return { scans: merged("scans"), unclaimed: merged("unclaimed") };
   }
 
-  async act(user: UserId, id: ScanId, act: ScanAct, shown = ""): Promise<Scan | Refusal> {
-    const here = await this.#actHere(user, id, act);
-    if (!isRefusal(here) || here.refused !== "no-such-thing") return here;
-    for (const box of this.#boxes()) {
-      const there = await this.#ask<Scan | Refusal>(box, actPath, { user, scan: id }, { shown, act }).catch(
-        () => here,
-      );
-      if (!isRefusal(there) || there.refused !== "no-such-thing") return there;
+  async act(user: UserId, id: ScanId, act: ScanAction, browserToken = ""): Promise<Scan | Refusal> {
+    const localResult = await this.#actHere(user, id, act);
+    if (!isRefusal(localResult) || localResult.refused !== "no-such-thing") return localResult;
+    for (const box of this.#reachableBoxes()) {
+      const remoteResult = await this.#callPeer<Scan | Refusal>(
+        box,
+        actPath,
+        { user, scan: id },
+        { shown: browserToken, act },
+      ).catch(() => localResult);
+      if (!isRefusal(remoteResult) || remoteResult.refused !== "no-such-thing") return remoteResult;
     }
-    return here;
+    return localResult;
   }
 
   async read(
     user: UserId,
     id: ScanId,
-    shown = "",
+    browserToken = "",
   ): Promise<{ readonly scan: Scan; readonly document: AsyncIterable<Uint8Array> } | Refusal> {
-    const scan = (await this.list(user, shown)).scans.find((each) => each.id === id);
+    const scan = (await this.list(user, browserToken)).scans.find((each) => each.id === id);
     if (!scan || scan.arrived) return unknownScan(id);
-    if (this.#own(user, id)) return { scan, document: this.#parts.scans.read(id) };
-    for (const box of this.#boxes()) {
-      const asked = { query: { user, scan: id }, body: { shown }, timeoutMs: patienceMs };
-      const answer = await this.#parts.others?.peers.call(box, documentPath, asked).catch(() => undefined);
-      if (answer) return { scan, document: answer.body };
+    if (this.#findOwnScan(user, id)) return { scan, document: this.#parts.scans.read(id) };
+    for (const box of this.#reachableBoxes()) {
+      const request = { query: { user, scan: id }, body: { shown: browserToken }, timeoutMs: peerTimeoutMs };
+      const response = await this.#parts.others?.peers
+        .call(box, documentPath, request)
+        .catch(() => undefined);
+      if (response) return { scan, document: response.body };
     }
     return unknownScan(id);
   }
 
-  /** Other boxes that answered when they were last asked. */
-  #boxes(): readonly BoxId[] {
+  /** The other boxes that responded when last contacted. */
+  #reachableBoxes(): readonly BoxId[] {
     const { accounting, box: own, others } = this.#parts;
     if (!others) return [];
     return accounting
@@ -150,17 +160,17 @@ export class PersonalScans {
       .flatMap(({ id, removed }) => (id === own || removed || others.neighbours.of(id)?.silent ? [] : [id]));
   }
 
-  async #ask<T>(box: BoxId, path: string, query: Record<string, string>, body: object): Promise<T> {
+  async #callPeer<T>(box: BoxId, path: string, query: Record<string, string>, body: object): Promise<T> {
     const { others, clock } = this.#parts;
-    const asked = { query, timeoutMs: patienceMs, signal: clock.timeout(patienceMs), body };
-    const answer = await others?.peers.call(box, path, asked);
-    return JSON.parse(await textOf(answer?.body ?? (async function* () {})())) as T;
+    const request = { query, timeoutMs: peerTimeoutMs, signal: clock.timeout(peerTimeoutMs), body };
+    const response = await others?.peers.call(box, path, request);
+    return JSON.parse(await readBodyText(response?.body ?? (async function* () {})())) as T;
   }
 
-  #own = (user: UserId, id: ScanId): Scan | undefined =>
+  #findOwnScan = (user: UserId, id: ScanId): Scan | undefined =>
     this.#parts.scans.of(user).find((scan) => scan.id === id);
 
-  #listHere(user: UserId): ScansOfPerson {
+  #listHere(user: UserId): UserScans {
     const { scans } = this.#parts;
     return {
       scans: scans.of(user).filter(({ leavingSince }) => leavingSince === undefined),
@@ -168,14 +178,14 @@ export class PersonalScans {
     };
   }
 
-  async #actHere(user: UserId, id: ScanId, asked: ScanAct): Promise<Scan | Refusal> {
+  async #actHere(user: UserId, id: ScanId, request: ScanAction): Promise<Scan | Refusal> {
     const { scans } = this.#parts;
-    if (asked.act === "claim")
+    if (request.act === "claim")
       return scans.claimable(user).some((scan) => scan.id === id) ? scans.assign(id, user) : unknownScan(id);
-    const scan = this.#own(user, id);
+    const scan = this.#findOwnScan(user, id);
     if (!scan) return unknownScan(id);
-    if (asked.act === "send") return scans.send(id, asked.to);
-    if (asked.act === "keep") return scans.keep(id);
+    if (request.act === "send") return scans.send(id, request.to);
+    if (request.act === "keep") return scans.keep(id);
     await scans.removeSoon(id);
     return scan;
   }

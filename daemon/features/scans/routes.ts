@@ -1,8 +1,9 @@
-// Scans: where they come from and go, set up by operators; fetched and sent by their owners; started at a terminal's screen.
+// Routes for scanning: operators set up scanners and destinations, users fetch and send their scans, and
+// terminals start scans.
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
 import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
-import { note, defineRoutes } from "../../http/route.ts";
+import { defineRoutes, note } from "../../http/route.ts";
 import {
   done,
   email,
@@ -24,9 +25,9 @@ const scannerView = z
     terminal: z.string().exactOptional(),
     escl: z.string().exactOptional(),
     mail: z.string().exactOptional(),
-    /** Has a password for FTP. */
+    /** Whether the scanner has an FTP password. */
     ftp: z.boolean(),
-    /** Sends Internet faxes through this box. */
+    /** The scanner sends Internet faxes through this box. */
     ifax: z.literal(true).exactOptional(),
   })
   .meta({ id: "Scanner" });
@@ -39,7 +40,7 @@ const scanningView = z
     groups: z.record(z.string(), target),
     folder: z.object({ path: z.string(), user: z.string(), password: z.boolean() }).exactOptional(),
     mailBytes: z.int(),
-    /** Address at which scanners reach this box by FTP; absent: the settings name none. */
+    /** The address at which scanners reach this box by FTP. Absent if FTP is not configured. */
     ftp: z.string().exactOptional(),
     version,
   })
@@ -54,16 +55,16 @@ const scanView = z
     at: time,
     bytes: z.int(),
     pages: z.int().exactOptional(),
-    /** The scan's end is missing. */
+    /** The scan is incomplete: its end is missing. */
     cut: z.literal(true).exactOptional(),
     cutReason: z.enum(cutReasons).exactOptional(),
     to: target.exactOptional(),
-    /** Recipient, where it is sent as an Internet fax. */
+    /** The recipient, if the scan is sent as an Internet fax. */
     faxTo: z.string().exactOptional(),
-    /** Reason why it has not arrived, and when it is sent again. */
+    /** Why the delivery failed. `nextAt` is the time of the next attempt. */
     problem: z.enum(scanProblems).exactOptional(),
     nextAt: time.exactOptional(),
-    /** Time at which it arrived: its document is no longer here. */
+    /** When the scan was delivered. The box no longer has the document after that. */
     arrivedAt: time.exactOptional(),
   })
   .meta({ id: "Scan" });
@@ -76,7 +77,7 @@ const scannerParams = z.object({
     .regex(namePattern)
     .transform((value) => value as ScannerName),
 });
-const word = z.string().trim().max(253).exactOptional();
+const optionalText = z.string().trim().max(253).exactOptional();
 
 const kioskScanView = z
   .object({
@@ -84,16 +85,16 @@ const kioskScanView = z
     targets: z.array(target),
     to: target.exactOptional(),
     mailBytes: z.int(),
-    /** `ready`: scanned, and neither sent nor discarded yet. */
+    /** `ready` means that the scan is complete, and waits for the user to send or discard it. */
     state: z.enum(["scanning", "ready", "done", "failed"]).exactOptional(),
     price: moneyOut.exactOptional(),
-    /** The machine's own counters book the pages, also those of a discarded scan. */
+    /** The pages are charged from the machine's own counters, even if the scan is discarded. */
     counted: z.literal(true).exactOptional(),
     pages: z.int().exactOptional(),
     bytes: z.int().exactOptional(),
     cut: z.literal(true).exactOptional(),
     cutReason: z.enum(cutReasons).exactOptional(),
-    /** Id of the last scan that this person started at the scanner's own panel, where only a part of it has come. */
+    /** Id of the user's last scan from the scanner's own panel, if its upload was interrupted. */
     cutUpload: z.string().exactOptional(),
     /** A scanner beside this screen sends scans from its own panel. */
     uploads: z.literal(true).exactOptional(),
@@ -166,8 +167,10 @@ export const routes = defineRoutes({
     repeat: "runs-again",
     params: scannerParams,
     body: z.strictObject({
-      title: word,
-      address: word.meta(note("name or address from which it sends", "nom ou adresse d'où il envoie")),
+      title: optionalText,
+      address: optionalText.meta(
+        note("name or address from which it sends", "nom ou adresse d'où il envoie"),
+      ),
       terminal: z.union([z.literal(""), terminalName]).exactOptional(),
       escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
       mail: email.exactOptional(),
@@ -258,7 +261,7 @@ export const routes = defineRoutes({
     answer: z.object({
       scans: z.array(scanView),
       unclaimed: z.array(scanView),
-      /** Destinations that I may choose. */
+      /** The destinations that the signed-in user may choose. */
       targets: z.array(target),
       mailBytes: z.int(),
     }),
@@ -360,7 +363,7 @@ export const routes = defineRoutes({
       scanner: scannerParams.shape.scanner,
       color: z.enum(["color", "grey"]),
       duplex: z.boolean(),
-      /** Default: `any`, all of the glass or the feeder. */
+      /** The size to scan. The default, `any`, scans the whole glass or feeder area. */
       size: z.enum(scanSizes).exactOptional(),
       to: target,
     }),

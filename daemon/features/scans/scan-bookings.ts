@@ -1,13 +1,14 @@
-// Books the pages of scans and Internet faxes for their owners, each scan once, where the machine's own counters do not.
+// Charges scans and Internet faxes to their owners, once each, unless the machine's own counters already
+// count them.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, CopierName, JobId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { ScanStore } from "./scan-store.ts";
-import { countsScans } from "./scanners.ts";
+import { isCountedByCopier } from "./scanners.ts";
 import type { Scans } from "./scans.ts";
 
 export interface ScanBookingsParts {
@@ -16,14 +17,14 @@ export interface ScanBookingsParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly nextNumber: () => Promise<number>;
-  /** Word for scans or faxes in lists. */
+  /** Returns the title under which scans or faxes appear in job lists. */
   readonly title: (service: "scan" | "fax") => string;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Interval of tries while the box is cut off. */
-const againMs = 30_000;
+/** The retry interval, for when the box is cut off from the cluster. */
+const retryIntervalMs = 30_000;
 
 export class ScanBookings {
   readonly #parts: ScanBookingsParts;
@@ -32,7 +33,7 @@ export class ScanBookings {
 
   constructor(parts: ScanBookingsParts) {
     this.#parts = parts;
-    this.#task = every(againMs, "book scans", () => this.#book(), parts);
+    this.#task = runEvery(retryIntervalMs, "book scans", () => this.#book(), parts);
     this.#unfollow = parts.scans.follow(() => void this.#task.runNow());
   }
 
@@ -53,7 +54,7 @@ export class ScanBookings {
       isFromTerminal = false,
     } of store.unbooked()) {
       if (user === undefined) continue;
-      if (!countsScans(accounting, scanner, isFromTerminal)) {
+      if (!isCountedByCopier(accounting, scanner, isFromTerminal)) {
         const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
         const booked = await accounting
           .execute({
@@ -61,7 +62,7 @@ export class ScanBookings {
             by: { kind: "box" as const, name: box },
             copier: scanner as string as CopierName,
             user,
-            // The id of the scan: told twice, it is booked once.
+            // The scan's id serves as the job id, which makes booking idempotent.
             job: id as string as JobId,
             number: await nextNumber(),
             service,
@@ -75,7 +76,7 @@ export class ScanBookings {
           .catch((error: unknown) => void log.info("scans wait to be booked", { error }));
         if (booked === undefined) return;
         if (isRefusal(booked)) log.warn("a scan was not booked", { scan: id, refused: booked.refused });
-        // Any other reason passes, as an upgrade of the cluster does.
+        // Any other refusal is temporary, as during a cluster upgrade, so retry later.
         if (isRefusal(booked) && booked.refused !== "bad-input") continue;
       }
       await store.booked(id);

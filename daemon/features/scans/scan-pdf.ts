@@ -1,28 +1,31 @@
-// Makes one PDF of scanned pages while they arrive. Two of them are in memory at most.
-import { jpegPicture } from "../../printing/documents/convert/jpeg-pdf.ts";
-import { placement } from "../../printing/documents/convert/orientation.ts";
-import { type PicturePage, picturesPdf } from "../../printing/documents/convert/pictures-pdf.ts";
+// Streams scanned pages into one PDF as they arrive, holding at most two pages in memory.
+import { readJpegPicture } from "../../printing/documents/convert/jpeg-pdf.ts";
+import { buildPlacementMatrix } from "../../printing/documents/convert/orientation.ts";
+import { type PicturePage, writePicturesPdf } from "../../printing/documents/convert/pictures-pdf.ts";
 import { ScanCutOff } from "./scan-cut-off.ts";
 
 /** Points in an inch. */
-const inch = 72;
-/** Resolution of a picture that does not say its own. */
-const usualDpi = 300;
+const pointsPerInch = 72;
+/** The resolution assumed for an image that does not state its own. */
+const defaultDpi = 300;
 
 /** Dots per inch that a JPEG's JFIF header gives (JFIF 1.02). */
 function dpiOf(jpeg: Uint8Array): number {
   const head = Buffer.from(jpeg.buffer, jpeg.byteOffset, Math.min(jpeg.length, 20));
   const density = head.toString("latin1", 6, 10) === "JFIF" ? head.readUInt16BE(14) : 0;
   const unit = head[13];
-  return density < 50 ? usualDpi : unit === 2 ? density * 2.54 : density;
+  return density < 50 ? defaultDpi : unit === 2 ? density * 2.54 : density;
 }
 
-/** Markers of ITU T.81, table B.1. Inside a scan's data, 0xff is followed by none of them. */
+/** JPEG markers (ITU T.81, table B.1). These byte pairs never occur inside compressed image data. */
 const startOfScan = Buffer.from([0xff, 0xda]);
 const endOfImage = Buffer.from([0xff, 0xd9]);
 const numberOfLines = Buffer.from([0xff, 0xdc, 0, 4]);
 
-/** A feeder may learn a sheet's length only at its end, and give it there (T.81 §B.2.5). PDF readers need it in the frame header. */
+/**
+ * Copies the image height into the frame header, where PDF readers need it. A feeder may report it only at
+ * the end of the sheet (T.81 §B.2.5).
+ */
 function moveHeightToHeader(jpeg: Buffer): void {
   const linesAt = jpeg.indexOf(numberOfLines, jpeg.lastIndexOf(startOfScan));
   if (linesAt < 0) return;
@@ -33,15 +36,15 @@ function moveHeightToHeader(jpeg: Buffer): void {
   }
 }
 
-function pageOf(bytes: Uint8Array): PicturePage {
+function toPicturePage(bytes: Uint8Array): PicturePage {
   const jpeg = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   if (jpeg.lastIndexOf(endOfImage) <= jpeg.lastIndexOf(startOfScan))
     throw new Error("a scanned page has no end");
   moveHeightToHeader(jpeg);
-  const picture = jpegPicture(jpeg);
+  const picture = readJpegPicture(jpeg);
   if (!picture) throw new Error("a scanned page is no JPEG");
   const { width, height, stream, orientation = 1 } = picture;
-  const scale = inch / dpiOf(jpeg);
+  const scale = pointsPerInch / dpiOf(jpeg);
   const wide = width * scale;
   const high = height * scale;
   const about = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
@@ -51,24 +54,24 @@ function pageOf(bytes: Uint8Array): PicturePage {
     height: high,
     ...(orientation === 1
       ? {}
-      : { matrix: placement(orientation, { left: 0, bottom: 0, width: wide, height: high }) }),
+      : { matrix: buildPlacementMatrix(orientation, { left: 0, bottom: 0, width: wide, height: high }) }),
   };
 }
 
 export interface ScanPdfOptions {
   /** Called for each page. */
   readonly counted: () => void;
-  /** Called where the pages break off. */
+  /** Called if the page stream fails. */
   readonly broken: (error: unknown) => void;
-  /** Says whether a document of `totalBytes` can be kept, of which `moreBytes` are still to be written. */
+  /** Says whether there is room for a document of `totalBytes`, of which `moreBytes` are not written yet. */
   readonly hasRoom: (totalBytes: number, moreBytes: number) => Promise<boolean>;
 }
 
-/** More than the PDF needs for a page beside its picture. */
+/** An upper bound on a page's PDF overhead, apart from its image. */
 const pageOverheadBytes = 1024;
 
-/** Writes the PDF. Where the pages break off, or there is no room for the next one, those that came are a whole PDF. */
-export async function* scanPdf(
+/** Streams the PDF. If the scan fails or space runs out, the pages received so far still form a valid PDF. */
+export async function* streamScanPdf(
   pages: AsyncIterable<Uint8Array>,
   options: ScanPdfOptions,
 ): AsyncGenerator<Uint8Array> {
@@ -76,7 +79,7 @@ export async function* scanPdf(
   try {
     yield* writePages(iterator, options);
   } finally {
-    // Cancels the job of a scanner that has pages left.
+    // This cancels the scanner's job if it still has pages.
     await iterator.return?.();
   }
 }
@@ -88,11 +91,11 @@ async function* writePages(
   let pictureBytes = 0;
   let overheadBytes = pageOverheadBytes;
   let writtenBytes = 0;
-  const fetch = async (): Promise<PicturePage | "end"> => {
+  const fetchPage = async (): Promise<PicturePage | "end"> => {
     try {
       const next = await pages.next();
       if (next.done) return "end";
-      const page = pageOf(next.value);
+      const page = toPicturePage(next.value);
       pictureBytes += next.value.length;
       overheadBytes += pageOverheadBytes;
       const totalBytes = pictureBytes + overheadBytes;
@@ -105,19 +108,19 @@ async function* writePages(
       return "end";
     }
   };
-  let next: PicturePage | "end" | undefined = await fetch();
+  let next: PicturePage | "end" | undefined = await fetchPage();
   if (next === "end") return;
-  const given = function* (): Generator<PicturePage> {
+  const fetchedPages = function* (): Generator<PicturePage> {
     while (next !== undefined && next !== "end") {
       const page: PicturePage = next;
       next = undefined;
       yield page;
     }
   };
-  // The PDF writer asks for the next page only after the pieces of the one before: until then that page has come.
-  for (const piece of picturesPdf(given())) {
+  // The PDF writer is synchronous, so fetch the next page while it is still emitting the current one.
+  for (const piece of writePicturesPdf(fetchedPages())) {
     yield piece;
     writtenBytes += piece.length;
-    next ??= await fetch();
+    next ??= await fetchPage();
   }
 }

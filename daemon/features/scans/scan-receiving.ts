@@ -1,29 +1,30 @@
-// Writes an arriving document into the store, and tells its format and whether it is whole from its two ends.
+// Writes an incoming document to the scan store, detecting its format from the first bytes and its
+// completeness from the last.
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { sniff } from "../../printing/documents/sniff.ts";
+import { sniffFormat } from "../../printing/documents/sniff.ts";
 import type { ArrivingScan } from "./scan-store.ts";
 
 export interface ReceivedScan {
   readonly format: DocumentFormat;
-  /** The document's end is there. */
+  /** True if the document arrived complete. */
   readonly isWhole: boolean;
 }
 
 const startBytes = 4096;
 const endBytes = 2048;
 
-/** Marks that a file of each format has in its last bytes. */
+/** The marker that a complete file of each format has near its end. */
 const endMarks: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "application/pdf": "%%EOF",
   "image/jpeg": "\xff\xd9",
   "image/png": "IEND",
 };
 
-/** Says whether a file of this format shows by its last bytes that it is whole. */
+/** Says whether a format has an end marker that shows a file to be complete. */
 export const hasEndMark = (format: DocumentFormat): boolean => endMarks[format] !== undefined;
 
-/** Stores a document. Where the connection breaks, what came is kept. */
+/** Stores a document. If the connection breaks, the part received is kept. */
 export async function receiveScan(
   document: AsyncIterable<Uint8Array>,
   arriving: ArrivingScan,
@@ -42,10 +43,10 @@ export async function receiveScan(
     if (start.length < startBytes)
       start = Buffer.concat([start, piece.subarray(0, startBytes - start.length)]);
     end = Buffer.concat([end, piece.subarray(-endBytes)]).subarray(-endBytes);
-    const refused = await arriving.write(piece);
-    if (refused) return refused;
+    const refusal = await arriving.write(piece);
+    if (refusal) return refusal;
   }
   if (start.length === 0) return refuse("document-empty");
-  const format = sniff(start) ?? "application/octet-stream";
+  const format = sniffFormat(start) ?? "application/octet-stream";
   return { format, isWhole: !isBroken && end.includes(endMarks[format] ?? "", 0, "latin1") };
 }

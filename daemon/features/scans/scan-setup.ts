@@ -1,12 +1,13 @@
 // Changes the settings of scanning: the network folder and the scanners.
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { ScannerName } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { normalizeFolderPath, type Scanner, type Scanning, serverOf } from "../../domain/scan.ts";
 import type { Call } from "../../http/handler.ts";
 import type { routes } from "./routes.ts";
-import { defined } from "../../domain/defined.ts";
-import { type Scanner, type Scanning, serverOf, typedFolder } from "../../domain/scan.ts";
-import type { Core } from "../../core.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { ScannerName } from "../../domain/ids.ts";
 
 type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
 type ScannerSettings = Call<(typeof routes)["PUT /api/v1/scanning/scanners/{scanner}"]>["body"];
@@ -18,9 +19,9 @@ export async function saveScanning(
   by: Actor,
 ): Promise<Scanning | Refusal> {
   const { version: _version, folder: before, ...kept } = core.accounting.query({ name: "scanning" });
-  if (folder && isElsewhere(before, folder))
+  if (folder && wouldLeakPassword(before, folder))
     return refuse("bad-input", { field: "password", detail: "missing" });
-  const folderNow = folder ? folderOf(core, before, folder) : before;
+  const folderNow = folder ? mergeFolderSettings(core, before, folder) : before;
   const scanning = { ...kept, ...changes, ...defined({ folder: folderNow }) };
   return core.accounting.execute({
     name: "set-scanning",
@@ -74,17 +75,20 @@ export async function removeScanner(
   return isRefusal(set) ? set : { done: true };
 }
 
-/** Says whether the saved password would go to another server. It must never: the owner of that server would learn it. */
-const isElsewhere = (
+/**
+ * Checks whether the saved password would be sent to a different server. That must be refused, because that
+ * server's owner would learn the password.
+ */
+const wouldLeakPassword = (
   before: Scanning["folder"],
   { path, password }: { readonly path: string; readonly password?: string },
 ): boolean =>
   before?.secret !== undefined &&
   path !== "" &&
   password === undefined &&
-  serverOf(before.path) !== serverOf(typedFolder(path));
+  serverOf(before.path) !== serverOf(normalizeFolderPath(path));
 
-function folderOf(
+function mergeFolderSettings(
   { secrets }: Core,
   before: Scanning["folder"],
   { path, user, password }: { readonly path: string; readonly user?: string; readonly password?: string },
@@ -92,5 +96,5 @@ function folderOf(
   if (path === "") return undefined;
   const secret =
     password === undefined ? before?.secret : password === "" ? undefined : secrets.seal(password);
-  return { path: typedFolder(path), user: user ?? before?.user ?? "", ...defined({ secret }) };
+  return { path: normalizeFolderPath(path), user: user ?? before?.user ?? "", ...defined({ secret }) };
 }

@@ -1,4 +1,5 @@
-// Scans on this box's disk: the document in the format of the spool, beside it a small record of what became of it. Both are sealed.
+// Stores scans on this box's disk, each as a document in the spool format plus a small status record. Both
+// are encrypted.
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { type FileHandle, open, readdir, readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,9 +9,9 @@ import type { JobId, ScanId, ScannerName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { CutReason, ScanProblem, ScanTarget } from "../../domain/scan.ts";
 import { destroyFile } from "../../printing/spool/disk.ts";
-import { sealed, type SpoolKeys, spoolKeys, unseal } from "../../printing/spool/format.ts";
+import { deriveSpoolKeys, type SpoolKeys, sealRecord, unseal } from "../../printing/spool/format.ts";
 import { readDocument } from "../../printing/spool/reader.ts";
-import { Sealing } from "../../printing/spool/sealing.ts";
+import { SpoolFileSealer } from "../../printing/spool/sealing.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -19,54 +20,57 @@ import { type Random, uuidv7 } from "../../runtime/random.ts";
 export interface Scan {
   readonly id: ScanId;
   readonly scanner: ScannerName;
-  /** ms since 1970. */
+  /** When the scan arrived, in ms since 1970. */
   readonly at: number;
   /** File name. */
   readonly name: string;
   readonly format: DocumentFormat;
   readonly bytes: number;
-  /** Absent: not counted yet, or no pages can be counted in this format. */
+  /** The page count. Absent if not counted yet or not countable in this format. */
   readonly pages?: number;
-  /** The scan's end is missing: the scanner stopped, or the connection broke. */
+  /** Set if the scan is incomplete because the scanner stopped or the connection broke. */
   readonly isCut?: true;
-  /** Absent in records of earlier versions. */
+  /** Why the scan is incomplete. Absent in records written by earlier versions. */
   readonly cutReason?: CutReason;
-  /** Absent: claimed by no user yet. */
+  /** The scan's owner. Absent until a user claims it. */
   readonly owner?: UserId;
-  /** Users who were at the scanner's terminal at that time. */
+  /** The users who were signed in at the scanner's terminal at the time. */
   readonly near?: readonly UserId[];
   readonly to?: ScanTarget | "fax";
-  /** Address to which its scanner sent it as an Internet fax. */
+  /** The recipient, if the scanner sent this as an Internet fax. */
   readonly faxTo?: string;
-  /** Says that it was started at a terminal, not at the machine's own panel. */
+  /** Set if the scan was started at a terminal rather than at the scanner's own panel. */
   readonly isFromTerminal?: true;
-  /** The scan's owner has not yet said at the terminal whether it is sent or deleted: it is neither booked nor on their page. */
+  /**
+   * Set until the owner chooses at the terminal to send or discard the scan. Until then it is neither charged
+   * nor listed.
+   */
   readonly isHeld?: true;
-  /** The scan's pages are booked for its owner, or by the machine's own counters. */
+  /** Set once the pages have been charged, by Quoin or through the machine's own counters. */
   readonly isBooked?: true;
-  /** Tries to deliver it so far, and the time of the next one. */
+  /** The number of delivery attempts so far, and the time of the next. */
   readonly tries?: number;
   readonly nextAt?: number;
   readonly problem?: ScanProblem;
-  /** Deleted by its owner at this time: a moment later for good. */
+  /** When the owner deleted the scan. It is destroyed after a short undo period. */
   readonly leavingSince?: number;
-  /** Deleted before its pages were booked: the record stays until they are. */
+  /** Set if the scan was deleted before being charged. The record stays until it is charged. */
   readonly isGone?: true;
-  /** Time and name under which it arrived: its document is destroyed here. */
+  /** When and under what name the scan was delivered. The box's copy is then destroyed. */
   readonly arrived?: { readonly at: number; readonly name: string };
 }
 
 /** A scan that is being received. */
 export interface ArrivingScan {
-  /** Answers a refusal where there is no room; the rest is the caller's to drop. */
+  /** Appends data. Returns a refusal if there is no room, in which case the caller must abort. */
   write(piece: Uint8Array): Promise<Refusal | undefined>;
-  /** Durable when it resolves. */
+  /** Completes the scan and resolves once it is on disk. */
   end(format: DocumentFormat, about: Omit<Scan, "id" | "at" | "format" | "bytes">): Promise<Scan>;
   abort(): Promise<void>;
 }
 
 export interface ScanStoreParts {
-  /** Folder of its own, below the data. */
+  /** The store's own folder inside the data directory. */
   readonly directory: string;
   readonly boxKey: Uint8Array;
   readonly limits: {
@@ -79,10 +83,10 @@ export interface ScanStoreParts {
   readonly log: Log;
 }
 
-const documentEnd = ".scan";
-const recordEnd = ".about";
-/** Sealed bytes that are collected before they are written. */
-const writtenAtOnce = 1024 * 1024;
+const documentSuffix = ".scan";
+const recordSuffix = ".about";
+/** Encrypted data is buffered up to this size before being written. */
+const writeBufferBytes = 1024 * 1024;
 const nonceBytes = 12;
 
 export class ScanStore {
@@ -90,26 +94,26 @@ export class ScanStore {
   readonly #keys: SpoolKeys;
   readonly #recordKey: KeyObject;
   readonly #scans = new Map<ScanId, Scan>();
-  /** Bytes of documents that are arriving. */
+  /** The total size of the documents currently being received. */
   #arriving = 0;
-  #last: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(parts: ScanStoreParts) {
     this.#parts = parts;
     const derive = (use: string): Buffer =>
       Buffer.from(hkdfSync("sha256", parts.boxKey, "", `quoin scans ${use}`, 32));
-    this.#keys = spoolKeys(derive("documents"));
+    this.#keys = deriveSpoolKeys(derive("documents"));
     this.#recordKey = createSecretKey(derive("records"));
   }
 
   static async open(parts: ScanStoreParts): Promise<ScanStore> {
     const store = new ScanStore(parts);
     await makeDirectory(parts.directory);
-    await store.#read();
+    await store.#load();
     return store;
   }
 
-  /** Newest first. */
+  /** Lists the scans, newest first. */
   list(): readonly Scan[] {
     return [...this.#scans.values()]
       .filter(({ isGone }) => !isGone)
@@ -121,48 +125,52 @@ export class ScanStore {
     return scan?.isGone ? undefined : scan;
   }
 
-  /** Scans whose pages are still to be booked, deleted ones too. */
+  /** Lists the scans that still have to be charged, including deleted ones. */
   unbooked(): readonly Scan[] {
     return [...this.#scans.values()].filter(isUnbooked);
   }
 
   booked(id: ScanId): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const scan = this.#scans.get(id);
       if (!scan) return;
-      if (scan.isGone) await this.#forget(id);
-      else await this.#keep({ ...scan, isBooked: true });
+      if (scan.isGone) await this.#deleteFiles(id);
+      else await this.#saveRecord({ ...scan, isBooked: true });
     });
   }
 
-  /** The document. Throws Fault data-damaged where it is not what was taken in. */
+  /** Streams a scan's document. Throws a data-damaged Fault if it is corrupt. */
   read(id: ScanId): AsyncIterable<Uint8Array> {
-    return readDocument(this.#path(id, documentEnd), asJob(id), this.#keys);
+    return readDocument(this.#path(id, documentSuffix), asJob(id), this.#keys);
   }
 
   async begin(): Promise<ArrivingScan> {
     const { clock, random } = this.#parts;
     const at = clock.now();
     const id = uuidv7(at, random) as ScanId;
-    const path = this.#path(id, documentEnd);
-    const sealing = new Sealing(this.#keys, random, { id: asJob(id), person: "0".repeat(16), job: "{}" });
+    const path = this.#path(id, documentSuffix);
+    const sealing = new SpoolFileSealer(this.#keys, random, {
+      id: asJob(id),
+      person: "0".repeat(16),
+      job: "{}",
+    });
     const file = await open(path, "wx", 0o600);
     let bytes = 0;
     const flush = async (): Promise<void> => {
       for (const piece of sealing.take()) await writeWhole(file, piece);
     };
-    const left = (): void => {
+    const releaseBytes = (): void => {
       this.#arriving -= bytes;
       bytes = 0;
     };
     return {
       write: async (piece) => {
-        const refused = await this.refuses(bytes + piece.length, piece.length);
-        if (refused) return refused;
+        const refusal = await this.refuses(bytes + piece.length, piece.length);
+        if (refusal) return refusal;
         sealing.add(piece);
         bytes += piece.length;
         this.#arriving += piece.length;
-        if (sealing.waitingBytes >= writtenAtOnce) await flush();
+        if (sealing.waitingBytes >= writeBufferBytes) await flush();
         return undefined;
       },
       end: async (format, about) => {
@@ -171,13 +179,13 @@ export class ScanStore {
         await file.sync();
         await file.close();
         const scan: Scan = { ...about, id, at, format, bytes: document.bytes };
-        left();
-        // The record makes it whole: a document without one is deleted at the next start.
-        await this.#keep(scan);
+        releaseBytes();
+        // Writing the record commits the scan; a document without one is deleted at the next start.
+        await this.#saveRecord(scan);
         return scan;
       },
       abort: async () => {
-        left();
+        releaseBytes();
         await file.close().catch(() => undefined);
         await destroyFile(path);
       },
@@ -189,36 +197,36 @@ export class ScanStore {
     id: ScanId,
     changed: { readonly [Field in keyof Scan]?: Scan[Field] | undefined },
   ): Promise<Scan | undefined> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const before = this.get(id);
       if (!before) return undefined;
       const after = defined({ ...before, ...changed }) as Scan;
-      await this.#keep(after);
+      await this.#saveRecord(after);
       return after;
     });
   }
 
-  /** Destroys the document; the record tells that it arrived. */
+  /** Marks a scan as delivered and destroys its document. */
   async arrived(id: ScanId, name: string): Promise<void> {
     await this.change(id, {
       arrived: { at: this.#parts.clock.now(), name },
       nextAt: undefined,
       problem: undefined,
     });
-    await destroyFile(this.#path(id, documentEnd));
+    await destroyFile(this.#path(id, documentSuffix));
   }
 
   destroy(id: ScanId): Promise<void> {
-    return this.#inTurn(() => this.#forget(id));
+    return this.#enqueue(() => this.#deleteFiles(id));
   }
 
-  /** Destroys a scan that its owner no longer wants. Where its pages are not booked yet, the record keeps what the booking needs. */
+  /** Deletes a scan for its owner. If it has not been charged yet, a minimal record is kept for that. */
   remove(id: ScanId): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const scan = this.#scans.get(id);
-      if (!scan || !isUnbooked(scan)) return this.#forget(id);
+      if (!scan || !isUnbooked(scan)) return this.#deleteFiles(id);
       const { scanner, at, format, bytes, pages, owner, faxTo, isFromTerminal, problem } = scan;
-      await this.#keep({
+      await this.#saveRecord({
         id,
         scanner,
         at,
@@ -228,67 +236,73 @@ export class ScanStore {
         ...defined({ pages, owner, faxTo, isFromTerminal, problem }),
         isGone: true,
       });
-      await destroyFile(this.#path(id, documentEnd));
+      await destroyFile(this.#path(id, documentSuffix));
     });
   }
 
-  async #forget(id: ScanId): Promise<void> {
+  async #deleteFiles(id: ScanId): Promise<void> {
     this.#scans.delete(id);
-    await destroyFile(this.#path(id, documentEnd));
-    await destroyFile(this.#path(id, recordEnd));
+    await destroyFile(this.#path(id, documentSuffix));
+    await destroyFile(this.#path(id, recordSuffix));
   }
 
-  /** Changes follow each other, so that none is written over by an older one. */
-  #inTurn<T>(act: () => Promise<T>): Promise<T> {
-    const done = this.#last.then(act);
-    this.#last = done.catch(() => undefined);
+  /** Runs changes one at a time, so that an older write cannot overwrite a newer one. */
+  #enqueue<T>(action: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(action);
+    this.#queue = done.catch(() => undefined);
     return done;
   }
 
   #path = (id: ScanId, end: string): string => join(this.#parts.directory, `${id}${end}`);
 
-  /** Refuses a document that grows by `more` bytes to `whole`, where it is too large or there is no room. */
-  async refuses(whole: number, more: number): Promise<Refusal | undefined> {
+  /**
+   * Returns a refusal if a document growing by `addedBytes` to `totalBytes` would be too large or there is no
+   * room.
+   */
+  async refuses(totalBytes: number, addedBytes: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;
-    if (whole > limits.documentBytes) return refuse("document-too-large", { bytes: whole });
+    if (totalBytes > limits.documentBytes) return refuse("document-too-large", { bytes: totalBytes });
     const stored = [...this.#scans.values()].reduce(
       (sum, { bytes, arrived, isGone }) => sum + (arrived || isGone ? 0 : bytes),
       0,
     );
-    if (stored + this.#arriving + more > limits.totalBytes) return refuse("spool-full");
+    if (stored + this.#arriving + addedBytes > limits.totalBytes) return refuse("spool-full");
     const { bavail, bsize } = await statfs(directory);
-    return bavail * bsize - more < limits.keepFreeBytes ? refuse("spool-full") : undefined;
+    return bavail * bsize - addedBytes < limits.keepFreeBytes ? refuse("spool-full") : undefined;
   }
 
-  async #keep(scan: Scan): Promise<void> {
+  async #saveRecord(scan: Scan): Promise<void> {
     const nonce = this.#parts.random.bytes(nonceBytes);
     await replaceFile(
-      this.#path(scan.id, recordEnd),
-      Buffer.concat([nonce, sealed(this.#recordKey, nonce, Buffer.from(JSON.stringify(scan)))]),
+      this.#path(scan.id, recordSuffix),
+      Buffer.concat([nonce, sealRecord(this.#recordKey, nonce, Buffer.from(JSON.stringify(scan)))]),
     );
     this.#scans.set(scan.id, scan);
   }
 
-  /** Takes up what the last run left. Documents that never became whole were never acknowledged, and deleted ones have no owner. */
-  async #read(): Promise<void> {
+  /**
+   * Loads the records at startup and destroys leftover documents: unfinished ones, which were never
+   * acknowledged, and deleted ones.
+   */
+  async #load(): Promise<void> {
     const { directory, log } = this.#parts;
     const names = await readdir(directory);
-    /** Their documents stay: another key may open them. */
+    /** Keep the documents of unreadable records, since the right key may yet be restored. */
     const unopened = new Set<string>();
-    for (const name of names.filter((each) => each.endsWith(recordEnd))) {
+    for (const name of names.filter((each) => each.endsWith(recordSuffix))) {
       const text = await readFile(join(directory, name));
       const plain = unseal(this.#recordKey, text.subarray(0, nonceBytes), text.subarray(nonceBytes));
       const scan = plain && (JSON.parse(plain.toString()) as Scan);
-      if (scan && `${scan.id}${recordEnd}` === name) this.#scans.set(scan.id, scan);
+      if (scan && `${scan.id}${recordSuffix}` === name) this.#scans.set(scan.id, scan);
       else {
         unopened.add(name);
         log.error("a scan cannot be opened", { file: name });
       }
     }
-    for (const name of names.filter((each) => each.endsWith(documentEnd)))
+    for (const name of names.filter((each) => each.endsWith(documentSuffix)))
       if (
-        !this.get(name.slice(0, -documentEnd.length)) &&
-        !unopened.has(name.replace(documentEnd, recordEnd))
+        !this.get(name.slice(0, -documentSuffix.length)) &&
+        !unopened.has(name.replace(documentSuffix, recordSuffix))
       )
         await destroyFile(join(directory, name));
     await syncDirectory(directory);
@@ -298,7 +312,7 @@ export class ScanStore {
 const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean =>
   !isBooked && !isHeld && owner !== undefined && pages > 0;
 
-/** The format of the spool binds a document to an id. */
+/** The spool format binds a document to a job id, so the scan's id is used as one. */
 const asJob = (id: ScanId): JobId => id as unknown as JobId;
 
 async function writeWhole(file: FileHandle, piece: Uint8Array): Promise<void> {

@@ -1,26 +1,27 @@
-// Scans of this box: taken in, given to their owners, counted, and kept sealed until they are delivered, fetched or too old.
+// Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
+// are delivered, downloaded or expire.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFacts, DocumentFormat } from "../../domain/document.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type CutReason, functionOf, type Scanner, type ScanTarget } from "../../domain/scan.ts";
+import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/scan.ts";
+import { dayMs, minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
-import { fileName } from "../../runtime/outgoing/smb-client.ts";
+import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
-import { scannersOf, targetAt, targetsAt } from "./scanners.ts";
-import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
-import { dayMs, minuteMs } from "../../domain/time-units.ts";
+import { allowedScanTargets, defaultScanTarget, listScanners } from "./scanners.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
-  readonly visits: Pick<TerminalVisits, "lately" | "follow">;
-  /** Looks into a document, for the number of its pages. */
+  readonly visits: Pick<TerminalSessionLog, "lately" | "follow">;
+  /** Inspects a document to count its pages. */
   readonly inspect: (
     format: DocumentFormat,
     open: () => AsyncIterable<Uint8Array>,
@@ -28,51 +29,63 @@ export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
     signal: AbortSignal,
   ) => Promise<DocumentFacts | Refusal>;
   readonly keepDays: () => number;
-  /** The place's time zone, for names of files. */
+  /** The site's time zone, used in file names. */
   readonly zone: string;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** A document on its way in. */
+/** A scan that is about to be received. */
 export interface IncomingScan {
   readonly scanner: ScannerName;
-  /** Absent: made of the time. */
+  /** The file name. Defaults to one made from the current time. */
   readonly name?: string | undefined;
   readonly document: AsyncIterable<Uint8Array>;
-  /** Known where the scan was started at a terminal; else the user who is signed in there. */
+  /**
+   * The owner, if the scan was started at a terminal. Otherwise it is the user signed in at the scanner's
+   * terminal.
+   */
   readonly owner?: UserId;
   readonly to?: ScanTarget;
   /** Recipient of an Internet fax. */
   readonly faxTo?: string;
-  /** Waits for `confirm` or `discard`. */
+  /** If set, the scan waits for `confirm` or `discard`. */
   readonly isHeld?: true;
-  /** Its scanner may still rename, extend or delete it. It is on its owner's page, and neither booked nor delivered before `confirm`. */
+  /**
+   * If set, the scanner may still rename, extend or delete the scan. Its owner can see it, but it is not
+   * charged or delivered before `confirm`.
+   */
   readonly isProvisional?: true;
-  /** Users who were beside the scanner when it began to send. Default: those who are now. */
+  /** The users signed in at the scanner when it began sending. Defaults to those signed in now. */
   readonly near?: readonly UserId[];
-  /** Pages that were counted by the end of the document, and why it broke off, if it did. */
+  /** Called after the document ends. Returns its page count and, if it was cut off, the reason. */
   readonly told?: () => { readonly pages: number; readonly cutReason: CutReason | undefined };
 }
 
-/** A scanner sends some seconds after its user has pressed the button, and perhaps gone. */
-const lateMs = minuteMs;
-/** Time after a scan in which a user who signs in beside its scanner may say that it is theirs. */
-const claimMs = 10 * minuteMs;
-/** Scans on their way to a server that is gone for good. */
-const mostWaitingDays = 90;
-const countMs = minuteMs;
-/** Time for an undo, as long as its notice is shown. */
+/**
+ * A scan is attributed to users signed in up to this long before it arrives, since they may have left after
+ * pressing the button.
+ */
+const attributionWindowMs = minuteMs;
+/** A user who signs in at the scanner within this time after a scan may claim it. */
+const claimWindowMs = 10 * minuteMs;
+/** How long undelivered scans are kept, in case their server never comes back. */
+const maxUndeliveredDays = 90;
+const countTimeoutMs = minuteMs;
+/** How long a deletion can be undone, matching how long its notice is shown. */
 const undoMs = 10_000;
 
-/** Service for the scans of this box: takes them in, finds their owners, has them delivered, and deletes old ones. */
+/**
+ * Service for the scans of this box: takes them in, finds their owners, has them delivered, and deletes old
+ * ones.
+ */
 export class Scans {
   readonly #parts: ScansParts;
   readonly #deliveries: ScanDeliveries;
   readonly #upkeep: ScheduledTask;
   readonly #unfollow: () => void;
   readonly #followers = new Set<() => void>();
-  /** A restart confirms them. */
+  /** The provisional scans. This set is not persisted, so a restart confirms them. */
   readonly #provisional = new Set<ScanId>();
   readonly #closing = new AbortController();
   readonly #resumed: Promise<void>;
@@ -80,8 +93,8 @@ export class Scans {
   constructor(parts: ScansParts) {
     this.#parts = parts;
     this.#deliveries = new ScanDeliveries(parts);
-    this.#upkeep = every(10 * minuteMs, "old scans", () => this.#forgetOld(), parts);
-    this.#unfollow = parts.visits.follow((terminal, user) => void this.#near(terminal, user));
+    this.#upkeep = runEvery(10 * minuteMs, "old scans", () => this.#deleteExpired(), parts);
+    this.#unfollow = parts.visits.follow((terminal, user) => void this.#offerRecentScans(terminal, user));
     void this.#upkeep.runNow();
     this.#resumed = this.#resume();
   }
@@ -93,16 +106,18 @@ export class Scans {
   }
 
   scanner(name: string): Scanner | undefined {
-    return scannersOf(this.#parts.accounting).find((each) => each.name === name);
+    return listScanners(this.#parts.accounting).find((each) => each.name === name);
   }
 
-  /** Users who can have made what a scanner sends now: those signed in beside it in the last minute. */
+  /**
+   * The users who could have made a scan arriving now: those signed in at the scanner within the last minute.
+   */
   usersAt(scanner: ScannerName): readonly UserId[] {
     const terminal = this.scanner(scanner)?.terminal;
-    return terminal === undefined ? [] : this.#parts.visits.lately(terminal, lateMs);
+    return terminal === undefined ? [] : this.#parts.visits.lately(terminal, attributionWindowMs);
   }
 
-  /** Durable when it resolves; pages are counted and the scan is delivered afterwards. */
+  /** Receives a scan and resolves once it is on disk. Counting and delivery follow in the background. */
   async take({
     scanner,
     name,
@@ -132,41 +147,41 @@ export class Scans {
       pages: undefined,
       cutReason: isWhole ? undefined : ("transfer" as const),
     };
-    // A scan that two people could have made is given to neither.
-    const theirs = owner ?? (near.length === 1 ? near[0] : undefined);
+    // A scan that two users could have made is assigned to neither.
+    const assignedOwner = owner ?? (near.length === 1 ? near[0] : undefined);
     const about = { scanner, name: this.#nameOf(name, format), near, ...cutFields(cutReason) };
     const to = faxTo === undefined ? incoming.to : ("fax" as const);
     const scan = await arriving
       .end(format, {
         ...about,
-        ...defined({ pages, owner: theirs, to, faxTo, isHeld, isFromTerminal: isHeld }),
+        ...defined({ pages, owner: assignedOwner, to, faxTo, isHeld, isFromTerminal: isHeld }),
       })
       .catch(async (error: unknown) => {
         await arriving.abort();
         throw error;
       });
     if (incoming.isProvisional) this.#provisional.add(scan.id);
-    else if (!isHeld) void this.#settle(scan);
+    else if (!isHeld) void this.#countAndPlan(scan);
     return scan;
   }
 
-  /** Says whether a document of `totalBytes` can be kept, of which `moreBytes` have not been written yet. */
+  /** Says whether there is room for a document of `totalBytes`, of which `moreBytes` are not written yet. */
   async hasRoom(totalBytes: number, moreBytes: number): Promise<boolean> {
     return (await this.#parts.store.refuses(totalBytes, moreBytes)) === undefined;
   }
 
-  /** The scan, as long as its scanner may change it. */
+  /** Returns a scan only if it is still provisional. */
   provisional(id: ScanId): Scan | undefined {
     return this.#provisional.has(id) ? this.#parts.store.get(id) : undefined;
   }
 
-  /** Lets a held or provisional scan go to its destination, and be booked. */
+  /** Releases a held or provisional scan for delivery and charging. */
   async confirm(id: ScanId): Promise<void> {
     const scan = this.#parts.store.get(id);
-    if ((this.#provisional.delete(id) || scan?.isHeld) && scan) await this.#settle(scan);
+    if ((this.#provisional.delete(id) || scan?.isHeld) && scan) await this.#countAndPlan(scan);
   }
 
-  /** Destroys a held or provisional scan: nothing of it is booked. */
+  /** Destroys a held or provisional scan without charging it. */
   async discard(id: ScanId): Promise<void> {
     if (this.#provisional.delete(id) || this.#parts.store.get(id)?.isHeld)
       await this.#parts.store.destroy(id);
@@ -195,7 +210,7 @@ export class Scans {
 
   /** Destinations that the user may choose; `scanner`: for scans from there. */
   targets(user: UserId, scanner?: ScannerName): readonly ScanTarget[] {
-    return targetsAt(this.#parts.accounting, user, scanner);
+    return allowedScanTargets(this.#parts.accounting, user, scanner);
   }
 
   /** Gives an unclaimed scan to a user. */
@@ -203,18 +218,18 @@ export class Scans {
     const scan = this.#parts.store.get(id);
     if (!scan || scan.owner !== undefined) return unknownScan(id);
     const owned = await this.#parts.store.change(id, { owner: user });
-    if (owned && !this.#provisional.has(id)) await this.#plan(owned);
-    this.#tell();
+    if (owned && !this.#provisional.has(id)) await this.#planDelivery(owned);
+    this.#notify();
     return this.#parts.store.get(id) ?? unknownScan(id);
   }
 
-  /** Sends a scan to another destination, or once more. */
+  /** Sends a scan again, or to another destination. */
   async send(id: ScanId, to: ScanTarget): Promise<Scan | Refusal> {
     const { store, clock } = this.#parts;
     const scan = store.get(id);
     if (!scan?.owner || scan.arrived) return unknownScan(id);
     if (!this.targets(scan.owner, scan.scanner).includes(to))
-      return refuse("right-missing", { function: functionOf[to], name: scan.scanner });
+      return refuse("right-missing", { function: rightByScanTarget[to], name: scan.scanner });
     if (this.#provisional.has(id)) await this.#confirmForOwner(id);
     const sent = await store.change(id, {
       to,
@@ -222,12 +237,12 @@ export class Scans {
       tries: 0,
       nextAt: to === "portal" ? undefined : clock.now(),
     });
-    this.#tell();
+    this.#notify();
     this.#deliveries.soon();
     return sent ?? unknownScan(id);
   }
 
-  /** Deletes a scan a moment later: until then `keep` has it back. */
+  /** Deletes a scan after a short delay, during which `keep` can undo that. */
   async removeSoon(id: ScanId): Promise<void> {
     const { store, clock, log } = this.#parts;
     if (this.#provisional.has(id)) await this.#confirmForOwner(id);
@@ -247,7 +262,7 @@ export class Scans {
 
   async remove(id: ScanId): Promise<void> {
     await this.#parts.store.remove(id);
-    this.#tell();
+    this.#notify();
   }
 
   read(id: ScanId): AsyncIterable<Uint8Array> {
@@ -255,7 +270,7 @@ export class Scans {
   }
 
   get trial(): ScanDeliveries["trial"] {
-    return (...asked) => this.#deliveries.trial(...asked);
+    return (...args) => this.#deliveries.trial(...args);
   }
 
   follow(changed: () => void): () => void {
@@ -263,39 +278,51 @@ export class Scans {
     return () => this.#followers.delete(changed);
   }
 
-  /** Has a provisional scan counted before its owner sends or deletes it, without a delivery to the usual destination. */
+  /**
+   * Confirms a provisional scan that its owner is about to send or delete, so that it is charged but not
+   * delivered to the default destination.
+   */
   async #confirmForOwner(id: ScanId): Promise<void> {
     await this.#parts.store.change(id, { to: "portal" });
     await this.confirm(id);
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const changed of this.#followers) changed();
   }
 
-  /** Takes up the scans that the last run left halfway, oldest first. Held ones go on: a restart has ended their owners' visits. */
+  /**
+   * Resumes the scans left unfinished by the last run, oldest first. Held ones are sent, since the restart
+   * ended their owners' sessions.
+   */
   async #resume(): Promise<void> {
     for (const scan of this.#parts.store.list().toReversed()) {
       if (this.#closing.signal.aborted) return;
       if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan)))
-        await this.#settle(scan);
+        await this.#countAndPlan(scan);
     }
   }
 
-  /** Counts the pages and plans the delivery. What fails or is cut short here is done again at the next start. */
-  async #settle(scan: Scan): Promise<void> {
+  /**
+   * Counts the pages and schedules the delivery. If this fails or is interrupted, it is redone at the next
+   * start.
+   */
+  async #countAndPlan(scan: Scan): Promise<void> {
     try {
       const found = scan.pages === undefined ? await this.#count(scan) : {};
       if (this.#closing.signal.aborted) return;
       const counted = await this.#parts.store.change(scan.id, { ...found, isHeld: undefined });
-      if (counted && isUnplanned(counted)) await this.#plan(counted);
-      this.#tell();
+      if (counted && isUnplanned(counted)) await this.#planDelivery(counted);
+      this.#notify();
     } catch (error) {
       this.#parts.log.error("a scan was not looked at", { error, scan: scan.id });
     }
   }
 
-  /** A file that came in part has no pages, and costs nothing: its scanner sends it again, or its owner scans again. */
+  /**
+   * Counts a scan's pages. A partly transferred file gets none and is free, since it will be resent or
+   * rescanned.
+   */
   async #count({
     id,
     format,
@@ -305,35 +332,35 @@ export class Scans {
   }: Scan): Promise<Pick<Scan, "pages" | "isCut" | "cutReason">> {
     if (format === "application/octet-stream" || cutReason === "transfer") return {};
     const { inspect, store, clock } = this.#parts;
-    const signal = AbortSignal.any([clock.timeout(countMs), this.#closing.signal]);
+    const signal = AbortSignal.any([clock.timeout(countTimeoutMs), this.#closing.signal]);
     const facts = await inspect(format, () => store.read(id), bytes, signal).catch(() => undefined);
     if (facts === undefined) return {};
     if (!isRefusal(facts)) return { pages: facts.pages.length };
-    // A TIFF has no mark at its end: only reading it shows that a part is missing.
+    // TIFF has no end marker, so truncation shows only when the file is parsed.
     return format === "image/tiff" && facts.refused === "document-damaged" && faxTo === undefined
       ? cutFields("transfer")
       : {};
   }
 
-  /** Chooses the destination. What broke off goes nowhere by itself. */
-  async #plan({ id, owner, scanner, to: wanted, isCut }: Scan): Promise<void> {
+  /** Chooses the destination and schedules the delivery. Incomplete scans are not delivered automatically. */
+  async #planDelivery({ id, owner, scanner, to: chosenTarget, isCut }: Scan): Promise<void> {
     const { accounting, store, clock } = this.#parts;
-    const to = wanted ?? (owner && targetAt(accounting, owner, scanner));
+    const to = chosenTarget ?? (owner && defaultScanTarget(accounting, owner, scanner));
     if (!to) await store.change(id, { to: "portal", problem: "right-missing" });
     else await store.change(id, { to, ...(to === "portal" || isCut ? {} : { nextAt: clock.now() }) });
     this.#deliveries.soon();
   }
 
-  /** Handles a sign-in beside a scanner: the scanner's last unclaimed scans may be that user's. */
-  async #near(terminal: TerminalName, user: UserId): Promise<void> {
+  /** Lets a user who signs in at a scanner claim its recent unclaimed scans. */
+  async #offerRecentScans(terminal: TerminalName, user: UserId): Promise<void> {
     const { accounting, store, clock, log } = this.#parts;
-    const here = scannersOf(accounting).filter((each) => each.terminal === terminal);
+    const localScanners = listScanners(accounting).filter((each) => each.terminal === terminal);
     for (const { id, scanner, owner, at, near = [] } of store.list()) {
       if (
         owner !== undefined ||
-        clock.now() - at > claimMs ||
+        clock.now() - at > claimWindowMs ||
         near.includes(user) ||
-        !here.some(({ name }) => name === scanner)
+        !localScanners.some(({ name }) => name === scanner)
       )
         continue;
       await store
@@ -342,10 +369,10 @@ export class Scans {
     }
   }
 
-  async #forgetOld(): Promise<void> {
+  async #deleteExpired(): Promise<void> {
     const { accounting, store, clock, keepDays } = this.#parts;
     for (const { id, at, owner, arrived, nextAt, leavingSince } of store.list()) {
-      const days = nextAt !== undefined && !arrived ? Math.max(mostWaitingDays, keepDays()) : keepDays();
+      const days = nextAt !== undefined && !arrived ? Math.max(maxUndeliveredDays, keepDays()) : keepDays();
       const user = owner && accounting.query({ name: "user", id: owner });
       const isGone = owner !== undefined && (!user || user.erasedAt !== undefined);
       const isLeft = leavingSince !== undefined && clock.now() - leavingSince > undoMs;
@@ -354,20 +381,20 @@ export class Scans {
     }
   }
 
-  #nameOf(given: string | undefined, format: DocumentFormat): string {
+  #nameOf(providedName: string | undefined, format: DocumentFormat): string {
     const { clock, zone } = this.#parts;
     const time = new Intl.DateTimeFormat("sv-SE", {
       dateStyle: "short",
       timeStyle: "short",
       timeZone: zone,
     }).format(clock.now());
-    const name = fileName(given ?? `Scan ${time.replace(":", ".")}`);
-    const ending = endings[format];
+    const name = toSafeFileName(providedName ?? `Scan ${time.replace(":", ".")}`);
+    const ending = extensionsByFormat[format];
     return ending === undefined || /\.[A-Za-z]\w{2,4}$/.test(name) ? name : `${name}.${ending}`;
   }
 }
 
-/** Says whether a scan has an owner, and neither a destination with a time nor a reason to stay. */
+/** Says whether a scan has an owner but no delivery has been scheduled or ruled out yet. */
 const isUnplanned = ({ owner, to, isCut, nextAt, problem, arrived }: Scan): boolean =>
   owner !== undefined &&
   !arrived &&
@@ -379,7 +406,7 @@ const cutFields = (cutReason: CutReason | undefined): Pick<Scan, "isCut" | "cutR
 /** Builds the refusal for a scan that does not exist. */
 export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
 
-const endings: Readonly<Partial<Record<DocumentFormat, string>>> = {
+const extensionsByFormat: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "application/pdf": "pdf",
   "image/jpeg": "jpg",
   "image/png": "png",

@@ -1,4 +1,4 @@
-// Starts what takes scans in, keeps and delivers them.
+// Starts the services that receive, store and deliver scans.
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
@@ -7,24 +7,24 @@ import type { Accounting } from "../../accounting.ts";
 
 import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/scan.ts";
-import type { Mailer } from "../../runtime/mail/mailer.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
 import { openTrust } from "../../printing/printers/drivers/trust.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
+import type { Mailer } from "../../runtime/mail/mailer.ts";
 import type { Random } from "../../runtime/random.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
+import { zoneOf } from "../../settings.ts";
+import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import { say } from "../../words/index.ts";
 import { startFtpListener } from "./ftp-listener.ts";
 import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
-import { ScanStore } from "./scan-store.ts";
 import { ScanBookings } from "./scan-bookings.ts";
-import { scannersOf } from "./scanners.ts";
+import { ScanStore } from "./scan-store.ts";
+import { listScanners } from "./scanners.ts";
 import { Scans } from "./scans.ts";
-import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import { TerminalScans } from "./terminal-scans.ts";
-import { say } from "../../words/index.ts";
-import { zoneOf } from "../../settings.ts";
 
 export interface ScansStart {
   readonly data: string;
@@ -33,7 +33,7 @@ export interface ScansStart {
   readonly secrets: Pick<Secrets, "boxKey" | "unseal" | "verifySecret">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
   readonly printing: Pick<Printing, "inspect" | "guard" | "spool">;
-  readonly visits: TerminalVisits;
+  readonly visits: TerminalSessionLog;
   readonly stay: (terminal: TerminalName) => void;
   readonly box: BoxId;
   readonly others?: PersonalScansParts["others"];
@@ -43,8 +43,8 @@ export interface ScansStart {
   readonly shutdown: Shutdown;
 }
 
-/** Ports for data connections, from the first of the settings on. */
-const dataPorts = 100;
+/** Number of ports for passive FTP data connections, starting at the configured `ftpDataPort`. */
+const dataPortCount = 100;
 
 export async function startScans(parts: ScansStart): Promise<Scanning> {
   const { data, config, secrets, printing, visits, clock, random, shutdown } = parts;
@@ -92,7 +92,7 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
   });
   shutdown.add("scans at terminals", async () => terminal.close());
   const scannerAt = (address: string): Promise<Scanner | undefined> => findScanner(parts, address);
-  const port = await listenByFtp(parts, scans, log);
+  const port = await startFtpIfConfigured(parts, scans, log);
   return Object.assign(scans, {
     terminal,
     personal: new PersonalScans({ ...parts, scans, log }),
@@ -102,17 +102,17 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
   });
 }
 
-async function listenByFtp(parts: ScansStart, scans: Scans, log: Log): Promise<number | undefined> {
+async function startFtpIfConfigured(parts: ScansStart, scans: Scans, log: Log): Promise<number | undefined> {
   const { config, accounting, secrets, clock, shutdown } = parts;
   const { ftp, ftpDataPort: first } = config.scans;
   if (!ftp) return undefined;
   const listener = await startFtpListener(ftp, {
-    passivePorts: first === 0 ? [0, 0] : [first, first + dataPorts - 1],
+    passivePorts: first === 0 ? [0, 0] : [first, first + dataPortCount - 1],
     isKnown: async (address) => (await findScanner(parts, address)) !== undefined,
     signIn: async (name, password, address) => {
-      const scanner = scannersOf(accounting).find((each) => each.name === name);
-      const isRight = await secrets.verifySecret(password, scanner?.ftpHash);
-      return isRight && scanner && (await hasAddress(scanner, address)) ? scanner.name : undefined;
+      const scanner = listScanners(accounting).find((each) => each.name === name);
+      const isPasswordValid = await secrets.verifySecret(password, scanner?.ftpHash);
+      return isPasswordValid && scanner && (await hasAddress(scanner, address)) ? scanner.name : undefined;
     },
     closed: (port) => parts.printing.guard.at(port),
     scans,
@@ -127,26 +127,26 @@ async function findScanner(
   { accounting }: Pick<ScansStart, "accounting">,
   address: string,
 ): Promise<Scanner | undefined> {
-  for (const scanner of scannersOf(accounting)) if (await hasAddress(scanner, address)) return scanner;
+  for (const scanner of listScanners(accounting)) if (await hasAddress(scanner, address)) return scanner;
   return undefined;
 }
 
-async function hasAddress({ address: named }: Scanner, address: string): Promise<boolean> {
-  if (named === undefined) return false;
-  if (isIP(named) !== 0) return named === address;
-  const found = await lookup(named, { all: true }).catch(() => []);
+async function hasAddress({ address: configuredHost }: Scanner, address: string): Promise<boolean> {
+  if (configuredHost === undefined) return false;
+  if (isIP(configuredHost) !== 0) return configuredHost === address;
+  const found = await lookup(configuredHost, { all: true }).catch(() => []);
   return found.some((each) => each.address === address);
 }
 
 export interface Scanning
   extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
-  /** A person's own scans, on all boxes. */
+  /** Access to a user's own scans, across all boxes. */
   readonly personal: Pick<PersonalScans, "list" | "act" | "read">;
   /** Scans that were started at terminals. */
   readonly terminal: Pick<TerminalScans, "of" | "start" | "stop" | "answer">;
   /** User who is signed in at a terminal now. */
   signedIn(terminal: TerminalName): UserId | undefined;
-  /** Scanner that has this network address. */
+  /** Finds the scanner with this network address. */
   scannerAt(address: string): Promise<Scanner | undefined>;
   /** Address at which scanners reach this box by FTP. */
   ftpAddress(): string | undefined;

@@ -1,5 +1,6 @@
-// Scans that are started at a terminal: one at a time for each, with what its screen shows of it. A scan is held until its owner has seen
-// its pages, size and price, and sends or discards it; the scan of a user who leaves is sent.
+// Runs scans started at a terminal, one at a time per terminal, and tracks their progress for its screen. A
+// scan is held until its owner has seen the pages, size and price and sends or discards it; if they leave, it
+// is sent.
 import type { BlockList } from "node:net";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
@@ -7,20 +8,20 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { CutReason, Scanner, ScanTarget } from "../../domain/scan.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
+import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { EsclScanner } from "./escl-client.ts";
-import type { ScanWish } from "./escl-messages.ts";
+import type { ScanOptions } from "./escl-messages.ts";
 import { ScanCutOff } from "./scan-cut-off.ts";
-import { scanPdf } from "./scan-pdf.ts";
+import { streamScanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
-import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 
 export interface TerminalScansParts {
   readonly scans: Pick<Scans, "take" | "confirm" | "discard" | "hasRoom">;
-  readonly visits: Pick<TerminalVisits, "now" | "followEnds">;
+  readonly visits: Pick<TerminalSessionLog, "now" | "followEnds">;
   readonly closed: (port: number) => BlockList;
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
-  /** Keeps a visit from ending while its scan runs. */
+  /** Keeps the terminal's session alive while a scan runs. */
   readonly stay: (terminal: TerminalName) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -30,7 +31,7 @@ export interface TerminalScan {
   readonly user: UserId;
   readonly scanner: ScannerName;
   readonly to: ScanTarget;
-  /** `ready`: scanned, and held for its owner's answer. */
+  /** "ready" means that the scan is finished and waiting for its owner to send or discard it. */
   readonly state: "scanning" | "ready" | "done" | "failed";
   readonly pages: number;
   readonly scan?: ScanId;
@@ -39,13 +40,13 @@ export interface TerminalScan {
   readonly refusal?: Refusal;
 }
 
-export interface ScanOrder extends ScanWish {
+export interface TerminalScanRequest extends ScanOptions {
   readonly user: UserId;
   readonly scanner: Scanner;
   readonly to: ScanTarget;
 }
 
-const stayEveryMs = 5_000;
+const keepAliveIntervalMs = 5_000;
 
 export class TerminalScans {
   readonly #parts: TerminalScansParts;
@@ -57,46 +58,46 @@ export class TerminalScans {
     this.#unfollow = parts.visits.followEnds((terminal) => this.#sendIfLeft(terminal));
   }
 
-  /** The last scan of this user's at the terminal. */
+  /** Returns the terminal's latest scan if it belongs to this user. */
   of(terminal: TerminalName, user: UserId): TerminalScan | undefined {
     const scan = this.#scans.get(terminal);
     return scan?.user === user ? scan : undefined;
   }
 
-  /** Answers at once; `of` tells how it goes on. */
-  start(terminal: TerminalName, order: ScanOrder): Refusal | undefined {
-    if (order.scanner.escl === undefined)
-      return refuse("no-such-thing", { kind: "scanner", name: order.scanner.name });
+  /** Starts a scan and returns immediately. Use `of` to follow its progress. */
+  start(terminal: TerminalName, request: TerminalScanRequest): Refusal | undefined {
+    if (request.scanner.escl === undefined)
+      return refuse("no-such-thing", { kind: "scanner", name: request.scanner.name });
     if (this.#scans.get(terminal)?.state === "scanning")
       return refuse("scan-not-made", { detail: "scan-busy" });
     void this.#send(terminal);
     const stop = new AbortController();
     this.#scans.set(terminal, {
-      user: order.user,
-      scanner: order.scanner.name,
-      to: order.to,
+      user: request.user,
+      scanner: request.scanner.name,
+      to: request.to,
       state: "scanning",
       pages: 0,
       stop,
     });
-    void this.#run(terminal, order, stop.signal).catch((error: unknown) => {
+    void this.#run(terminal, request, stop.signal).catch((error: unknown) => {
       this.#parts.log.error("a scan at a terminal failed", { error, terminal });
       this.#change(terminal, { state: "failed", refusal: refuse("scan-not-made") });
     });
     return undefined;
   }
 
-  /** Pages that came already are kept. */
+  /** Stops a running scan, keeping the pages received so far. */
   stop(terminal: TerminalName, user: UserId): void {
     const scan = this.#scans.get(terminal);
     if (scan?.user === user) scan.stop.abort();
   }
 
-  /** Sends or discards the scan that is ready for this user. A second answer changes nothing. */
-  async answer(terminal: TerminalName, user: UserId, act: "send" | "discard"): Promise<void> {
+  /** Sends or discards the user's finished scan. Repeated calls have no effect. */
+  async answer(terminal: TerminalName, user: UserId, action: "send" | "discard"): Promise<void> {
     const { state, scan } = this.of(terminal, user) ?? {};
     if (state !== "ready" || scan === undefined) return;
-    if (act === "send") return this.#send(terminal);
+    if (action === "send") return this.#send(terminal);
     this.#scans.delete(terminal);
     await this.#parts.scans.discard(scan);
   }
@@ -122,21 +123,21 @@ export class TerminalScans {
     if (scan) this.#scans.set(terminal, { ...scan, ...changed });
   }
 
-  async #run(terminal: TerminalName, order: ScanOrder, signal: AbortSignal): Promise<void> {
+  async #run(terminal: TerminalName, request: TerminalScanRequest, signal: AbortSignal): Promise<void> {
     const { clock, closed, accept, stay, log } = this.#parts;
     let isRunning = true;
-    const remain = (): void => {
+    const keepAlive = (): void => {
       if (!isRunning) return;
       stay(terminal);
-      clock.after(stayEveryMs, remain);
+      clock.after(keepAliveIntervalMs, keepAlive);
     };
-    remain();
+    keepAlive();
     try {
       const outcome = await this.#scan(
         terminal,
-        order,
+        request,
         signal,
-        new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }),
+        new EsclScanner(request.scanner.escl ?? "", { clock, closed, accept }),
       );
       if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
       else
@@ -150,22 +151,22 @@ export class TerminalScans {
     } finally {
       isRunning = false;
       stay(terminal);
-      log.info("a scan at a terminal ended", { terminal, scanner: order.scanner.name });
+      log.info("a scan at a terminal ended", { terminal, scanner: request.scanner.name });
     }
   }
 
   async #scan(
     terminal: TerminalName,
-    order: ScanOrder,
+    request: TerminalScanRequest,
     signal: AbortSignal,
     device: EsclScanner,
   ): Promise<Scan | Refusal> {
-    const { scanner, user, to, color, duplex, size } = order;
-    const found = await device.scan({ color, duplex, size }, signal);
-    if (isRefusal(found)) return found;
+    const { scanner, user, to, color, duplex, size } = request;
+    const pageStream = await device.scan({ color, duplex, size }, signal);
+    if (isRefusal(pageStream)) return pageStream;
     let pages = 0;
     let cutReason: CutReason | undefined;
-    const document = scanPdf(found, {
+    const document = streamScanPdf(pageStream, {
       counted: () => this.#change(terminal, { pages: ++pages }),
       hasRoom: (totalBytes, moreBytes) => this.#parts.scans.hasRoom(totalBytes, moreBytes),
       broken: (error) => {
@@ -173,7 +174,7 @@ export class TerminalScans {
         this.#parts.log.warn("a scan broke off", { error, scanner: scanner.name });
       },
     });
-    const taken = await this.#parts.scans.take({
+    const stored = await this.#parts.scans.take({
       scanner: scanner.name,
       document,
       owner: user,
@@ -181,11 +182,14 @@ export class TerminalScans {
       isHeld: true,
       told: () => ({ pages, cutReason }),
     });
-    return isRefusal(taken) && taken.refused === "document-empty" ? explainEmptyScan(cutReason) : taken;
+    return isRefusal(stored) && stored.refused === "document-empty" ? explainEmptyScan(cutReason) : stored;
   }
 }
 
-/** Without a reason, nothing lay in the feeder or on the glass that could be scanned. */
+/**
+ * Builds the refusal for a scan without pages. No `reason` means that there was nothing in the feeder or on
+ * the glass.
+ */
 function explainEmptyScan(reason: CutReason | undefined): Refusal {
   if (reason === "limit") return refuse("spool-full");
   if (reason === "jam") return refuse("scan-not-made", { detail: "scan-jam" });

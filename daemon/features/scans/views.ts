@@ -1,12 +1,12 @@
 // Scans and their settings as the API shows them.
 import { defined } from "../../domain/defined.ts";
 import type { Scanner, Scanning } from "../../domain/scan.ts";
-import type { Scan } from "./scan-store.ts";
 import type { ScannerView, ScanningView, ScanView } from "./routes.ts";
+import type { Scan } from "./scan-store.ts";
 import type { ScansContext } from "./service.ts";
 
 /** Lists the scans of the users whom the caller may see, and unclaimed ones. */
-export const seenScans = ({
+export const listVisibleScans = ({
   scans,
   accounting,
 }: ScansContext): readonly { readonly scan: Scan; readonly login: string | undefined }[] =>
@@ -15,17 +15,17 @@ export const seenScans = ({
     return scan.owner === undefined || login ? [{ scan, login }] : [];
   });
 
-export const scannerView = ({ ftpHash, ...scanner }: Scanner): ScannerView => ({
+export const toScannerView = ({ ftpHash, ...scanner }: Scanner): ScannerView => ({
   ...scanner,
   ftp: ftpHash !== undefined,
 });
 
-export function scanningView(
+export function buildScanningView(
   { scans }: ScansContext,
   { scanners, to, groups = {}, folder, mailBytes, version = 0 }: Scanning,
 ): ScanningView {
   return {
-    scanners: scanners.map(scannerView),
+    scanners: scanners.map(toScannerView),
     to,
     groups,
     mailBytes,
@@ -37,7 +37,7 @@ export function scanningView(
   };
 }
 
-export function scanView({
+export function toScanView({
   id,
   name,
   scanner,

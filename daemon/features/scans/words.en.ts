@@ -1,4 +1,4 @@
-// Scans: on their owner's page, at the terminal, and set up in the console.
+// English texts for scanning: in the portal, at the terminal, and its setup in the console.
 
 export const scans = {
   "thing.scan": "scan",

@@ -1,6 +1,7 @@
-// Les numérisations : sur la page de chacun, au terminal, et leur réglage dans la console.
-import type { scans as source } from "./words.en.ts";
+// French texts for scanning: in the portal, at the terminal, and its setup in the console.
+
 import type { Translation } from "../../words/shape.ts";
+import type { scans as source } from "./words.en.ts";
 
 export const scans: Translation<typeof source> = {
   "thing.scan": "numérisation",

@@ -1,21 +1,24 @@
-// Commands `sign-in` and `second-factor`: services where people sign in, and two-step sign-in.
+// The `sign-in` and `second-factor` commands: manage external sign-in services, and remove a user's second
+// factor.
 import { readFile } from "node:fs/promises";
+import { withLogin } from "../../cli/arguments.ts";
+import type { Cli, RunCommand } from "../../cli/context.ts";
+import { promptLine } from "../../cli/input.ts";
+import { formatTable } from "../../cli/table.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Cli, RunCommand } from "../../cli/context.ts";
-import { firstLineOfInput } from "../../cli/input.ts";
-import { table } from "../../cli/table.ts";
-import { login } from "../../cli/arguments.ts";
 
 export const signInCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
-    .command("sign-in", say(language, "cli.help.sign-in"), (signIn) => serviceVerbs(signIn, run, language))
+    .command("sign-in", say(language, "cli.help.sign-in"), (signIn) =>
+      addServiceSubcommands(signIn, run, language),
+    )
     .command("second-factor", say(language, "cli.help.second-factor"), (factor) =>
       factor
         .command(
           "remove <login>",
           say(language, "cli.help.second-factor.remove"),
-          login,
+          withLogin,
           run(async (context, { login }) => {
             const value = await context.client.call("DELETE /api/v1/users/{login}/second-factor", {
               params: { login },
@@ -26,25 +29,25 @@ export const signInCommands = (cli: Cli, run: RunCommand, language: Language): C
         .demandCommand(1, say(language, "cli.usage.verb")),
     );
 
-const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
+const addServiceSubcommands = (signIn: Cli, run: RunCommand, language: Language): Cli =>
   signIn
     .command(
       "set <service>",
       say(language, "cli.help.sign-in.set"),
-      (y) => withSettings(named(y), language),
-      run(async (context, given) => {
-        const { service, kind, address, client, title, attribute, finds, domain, adds, on } = given;
+      (y) => withSettings(withServiceArgument(y), language),
+      run(async (context, args) => {
+        const { service, kind, address, client, title, attribute, finds, domain, adds, on } = args;
         const text = { address, client, title, attribute, domain };
         const value = await context.client.call("PUT /api/v1/sign-in-services/{service}", {
           params: { service },
           body: {
-            ...Object.fromEntries(Object.entries(text).filter(([, typed]) => typed !== undefined)),
+            ...Object.fromEntries(Object.entries(text).filter(([, field]) => field !== undefined)),
             ...(kind === undefined ? {} : { kind: kind as "cas" }),
             ...(finds === undefined ? {} : { finds: finds as "login" }),
             ...defined({ addsPeople: adds, offered: on }),
-            ...(given.metadata === undefined ? {} : { metadata: await readFile(given.metadata, "utf8") }),
-            ...(given["secret-stdin"]
-              ? { secret: await firstLineOfInput(context, say(context.language, "services.secret")) }
+            ...(args.metadata === undefined ? {} : { metadata: await readFile(args.metadata, "utf8") }),
+            ...(args["secret-stdin"]
+              ? { secret: await promptLine(context, say(context.language, "services.secret")) }
               : {}),
           },
         });
@@ -77,14 +80,14 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value: { services },
-          lines: rows.length === 0 ? [say(context.language, "cli.no-sign-in")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-sign-in")] : formatTable(head, rows),
         };
       }),
     )
     .command(
       "remove <service>",
       say(language, "cli.help.sign-in.remove"),
-      named,
+      withServiceArgument,
       run(async (context, { service }) => {
         const value = await context.client.call("DELETE /api/v1/sign-in-services/{service}", {
           params: { service },
@@ -94,9 +97,9 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-const named = (y: Cli) => y.positional("service", { type: "string", demandOption: true });
+const withServiceArgument = (y: Cli) => y.positional("service", { type: "string", demandOption: true });
 
-const withSettings = (y: ReturnType<typeof named>, language: Language) =>
+const withSettings = (y: ReturnType<typeof withServiceArgument>, language: Language) =>
   y
     .option("kind", {
       type: "string",

@@ -1,5 +1,5 @@
-// Checks passwords of people whose directory knows them. The last right one is remembered by this box alone, for days on which the directory
-// does not answer; never for people with a role, and never in the store or a backup.
+// Checks the passwords of directory users. This box alone caches a hash of the last correct password for when
+// the directory is down; never for users with a role, and never in the store or a backup.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { UserId } from "../../domain/ids.ts";
@@ -13,11 +13,11 @@ import type { Secrets } from "../../runtime/secrets.ts";
 
 /** Directories that can check a password. */
 export interface PasswordDirectories {
-  /** "none": no directory knows the person. */
+  /** Returns "away" if the directory is unreachable, and "none" if no directory knows the user. */
   check(user: User, password: string): Promise<"right" | "wrong" | "away" | "none">;
 }
 
-interface Parts {
+interface DirectoryPasswordsParts {
   readonly directories: PasswordDirectories;
   readonly secrets: Pick<Secrets, "hashSecret" | "verifySecret" | "tokenHash">;
   readonly clock: Clock;
@@ -28,52 +28,60 @@ interface Parts {
 
 interface RememberedPassword {
   readonly hash: string;
-  /** Time at which the directory last confirmed it. */
+  /** When the directory last confirmed the password. */
   readonly at: number;
 }
 
-export const rememberedMs = 7 * 24 * 60 * 60_000;
-/** Within this time a computer that sends its password with each job costs no further hash. */
+export const passwordCacheMs = 7 * 24 * 60 * 60_000;
+/**
+ * A password confirmed again within this time is not rehashed, since some computers send it with every job.
+ */
 const freshMs = 60 * 60_000;
-/** People of one site who type their password at one box in a week. */
-const mostRemembered = 5_000;
+/** The cache's size limit: enough for a site's users who sign in at one box within a week. */
+const maxCachedPasswords = 5_000;
 
-/** Checks a password at the user's directory, or against the remembered one while the directory does not answer. */
+/**
+ * Checks a password at the user's directory, or against the remembered one while the directory does not
+ * answer.
+ */
 export class DirectoryPasswords {
-  readonly #parts: Parts;
+  readonly #parts: DirectoryPasswordsParts;
   readonly #remembered: Map<UserId, RememberedPassword>;
   /** Passwords confirmed within the hour, hashed under a key of this process. */
   readonly #fresh = new Map<UserId, string>();
   readonly #key: string;
   #written = Promise.resolve();
 
-  private constructor(parts: Parts, remembered: Map<UserId, RememberedPassword>) {
+  private constructor(parts: DirectoryPasswordsParts, remembered: Map<UserId, RememberedPassword>) {
     this.#parts = parts;
     this.#remembered = remembered;
     this.#key = Buffer.from(parts.random.bytes(32)).toString("hex");
   }
 
-  static async open(parts: Parts): Promise<DirectoryPasswords> {
+  static async open(parts: DirectoryPasswordsParts): Promise<DirectoryPasswords> {
     return new DirectoryPasswords(
       parts,
-      readRemembered(await readFile(fileIn(parts.data), "utf8").catch(() => "")),
+      readRemembered(await readFile(cacheFileIn(parts.data), "utf8").catch(() => "")),
     );
   }
 
-  /** undefined: wrong, or no directory knows the person. */
+  /**
+   * Returns the user if the password is right, and undefined if it is wrong or no directory knows them.
+   * Refuses if the directory is down and nothing is cached.
+   */
   async check(user: User, password: string): Promise<User | Refusal | undefined> {
-    const found = await this.#parts.directories.check(user, password);
-    if (found === "right") {
+    const verdict = await this.#parts.directories.check(user, password);
+    if (verdict === "right") {
       await this.#remember(user, password);
       return user;
     }
-    if (found === "wrong") this.#forget(user.id);
-    return found === "away" ? this.#withoutDirectory(user, password) : undefined;
+    if (verdict === "wrong") this.#forget(user.id);
+    return verdict === "away" ? this.#checkAgainstCache(user, password) : undefined;
   }
 
-  async #withoutDirectory(user: User, password: string): Promise<User | Refusal | undefined> {
+  async #checkAgainstCache(user: User, password: string): Promise<User | Refusal | undefined> {
     const known = hasRole(user) ? undefined : this.#remembered.get(user.id);
-    if (!known || Math.abs(this.#parts.clock.now() - known.at) >= rememberedMs)
+    if (!known || Math.abs(this.#parts.clock.now() - known.at) >= passwordCacheMs)
       return refuse("directory-away");
     return (await this.#parts.secrets.verifySecret(password, known.hash)) ? user : undefined;
   }
@@ -90,11 +98,11 @@ export class DirectoryPasswords {
       this.#remembered.set(user.id, { hash: await secrets.hashSecret(password), at: now });
       this.#fresh.set(user.id, fingerprint);
     } catch (error) {
-      // Too many sign-ins at once: this one is remembered next time.
+      // If the hasher is overloaded, skip caching; the next sign-in will do it.
       if (!isFault(error, "overloaded")) throw error;
     }
     for (const [id, { at }] of this.#remembered)
-      if (Math.abs(now - at) >= rememberedMs || this.#remembered.size > mostRemembered)
+      if (Math.abs(now - at) >= passwordCacheMs || this.#remembered.size > maxCachedPasswords)
         this.#remembered.delete(id);
     this.#write();
   }
@@ -109,21 +117,21 @@ export class DirectoryPasswords {
     if (this.#remembered.delete(user)) this.#write();
   }
 
-  /** One write after the other; without room on the disk nothing is remembered over a restart. */
+  /** Saves the cache, one write at a time. If the write fails, the cache just does not survive a restart. */
   #write(): void {
     const text = (): string => JSON.stringify(Object.fromEntries(this.#remembered));
     this.#written = this.#written
-      .then(() => replaceFile(fileIn(this.#parts.data), text()))
+      .then(() => replaceFile(cacheFileIn(this.#parts.data), text()))
       .catch(() => undefined);
   }
 
-  /** Settled once all is on the disk. */
+  /** Resolves when all pending writes have finished. */
   get written(): Promise<void> {
     return this.#written;
   }
 }
 
-const fileIn = (data: string): string => join(data, "remembered-passwords.json");
+const cacheFileIn = (data: string): string => join(data, "remembered-passwords.json");
 
 const hasRole = ({ roles = [] }: User): boolean => roles.length > 0;
 

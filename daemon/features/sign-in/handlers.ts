@@ -1,9 +1,10 @@
 // All handlers of sign-in.
+
+import type { Handlers } from "../../http/handler.ts";
 import { secondFactorHandlers } from "./handlers/second-factor.ts";
 import { sessionHandlers } from "./handlers/session.ts";
 import { signInServiceHandlers } from "./handlers/sign-in-services.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { SignInContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, SignInContext> = {

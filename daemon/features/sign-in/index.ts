@@ -1,24 +1,25 @@
 // Sign-in: passwords, second factors, sign-in services and sessions of browsers.
-import type { SignInService } from "./service.ts";
+
+import type { Engine } from "../../boxes/engine.ts";
+import type { StartupCore } from "../../core.ts";
 import { DirectoryPasswords } from "./directory-passwords.ts";
+import { ProviderSignIn } from "./providers/provider-sign-in.ts";
+import { RecentProofs } from "./recent-proofs.ts";
+import { serveSignIn, signInAtVoters } from "./remote-sign-in.ts";
+import { SecondFactors } from "./second-factor.ts";
+import type { SignInService } from "./service.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { SignedInPeople } from "./signed-in-people.ts";
-import type { StartupCore } from "../../core.ts";
-import { SecondFactors } from "./second-factor.ts";
-import { ProviderSignIn } from "./providers/provider-sign-in.ts";
-import { serveSignIn, signInAtVoters } from "./remote-sign-in.ts";
-import { RecentProofs } from "./recent-proofs.ts";
-import type { Engine } from "../../boxes/engine.ts";
 
-export { handlers } from "./handlers.ts";
-export type { SessionService, SignInService } from "./service.ts";
-export { addSignInServices, bringsAnswer } from "./sign-in-service-pages.ts";
 export type { PasswordDirectories } from "./directory-passwords.ts";
-export type { SignedInPeople } from "./signed-in-people.ts";
-export type { SignIn } from "./sign-in.ts";
-export { byPasswordAlone } from "./second-factor.ts";
+export { handlers } from "./handlers.ts";
 export { isSafeAddress } from "./providers/protocol.ts";
-export { endSessions, openSession, sessionView } from "./sessions.ts";
+export { withoutProtectedRoles } from "./second-factor.ts";
+export type { SessionService, SignInService } from "./service.ts";
+export { buildSessionView, endSessions, openSession } from "./sessions.ts";
+export type { SignIn } from "./sign-in.ts";
+export { addSignInServices, isSignInServiceMessage } from "./sign-in-service-pages.ts";
+export type { SignedInPeople } from "./signed-in-people.ts";
 
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
   /** The LDAP directories that check the passwords of their people. */

@@ -1,30 +1,31 @@
-// Remembers which signed-in browsers have lately proven again who uses them. Kept by this box alone: after a restart they prove it once more.
+// Remembers which browser sessions have recently re-authenticated. This is per box and in memory, so users
+// re-authenticate after a restart.
 import type { BrowserSession } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
-/** A cashier with several large payments in a row is asked once. */
-export const provenMs = 15 * 60_000;
-/** More people than work at one box at once. */
-const mostKnown = 1_000;
+/** How long a re-authentication lasts, so that a cashier taking several large payments is asked only once. */
+export const reauthenticationValidMs = 15 * 60_000;
+/** The size limit, more than the number of staff signed in at one box. */
+const maxSessions = 1_000;
 
-/** Times of the last proof of each browser session, in memory. */
+/** The time of each browser session's last re-authentication. */
 export class RecentProofs {
   readonly #clock: Pick<Clock, "now">;
-  readonly #at = new Map<string, number>();
+  readonly #provenAt = new Map<string, number>();
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
   }
 
   prove({ id }: Pick<BrowserSession, "id">): void {
-    this.#at.delete(id);
-    this.#at.set(id, this.#clock.now());
-    const [oldest] = this.#at.keys();
-    if (this.#at.size > mostKnown && oldest !== undefined) this.#at.delete(oldest);
+    this.#provenAt.delete(id);
+    this.#provenAt.set(id, this.#clock.now());
+    const [oldest] = this.#provenAt.keys();
+    if (this.#provenAt.size > maxSessions && oldest !== undefined) this.#provenAt.delete(oldest);
   }
 
-  /** Signing in is a proof, too. */
+  /** Says whether the session re-authenticated recently. The original sign-in counts too. */
   isRecent({ id, createdAt }: Pick<BrowserSession, "id" | "createdAt">): boolean {
-    return Math.abs(this.#clock.now() - (this.#at.get(id) ?? createdAt)) < provenMs;
+    return Math.abs(this.#clock.now() - (this.#provenAt.get(id) ?? createdAt)) < reauthenticationValidMs;
   }
 }

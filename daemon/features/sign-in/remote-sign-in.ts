@@ -1,15 +1,20 @@
-// Lets a voter verify sign-ins at an observer: it checks the password, the second factor and the answers of providers, too, and opens the
-// session itself. Other boxes do not believe a session that the observer opened alone, since an intruder at that box could open any.
-import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
+// Lets a voter verify a sign-in made at an observer (password, second factor or identity provider) and open
+// the session. Sessions opened by an observer alone are not trusted elsewhere, since an intruder on that box
+// could forge them.
+
 import type { Accounting } from "../../accounting.ts";
+import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Command } from "../../state/commands.ts";
 import type { ProviderSignIn, ReceivedAnswer } from "./providers/provider-sign-in.ts";
 import type { SecondFactors } from "./second-factor.ts";
 import type { SignIn } from "./sign-in.ts";
-import type { Command } from "../../state/commands.ts";
 
-/** Proof of a person who signs in: a password, or the token under which a provider's answer was recorded and the proof of the browser that brought it. */
+/**
+ * Sign-in credentials: a password, or the token of a recorded identity-provider response together with the
+ * browser's proof.
+ */
 export interface SignInProof {
   readonly password?: string;
   readonly token?: string;
@@ -32,13 +37,16 @@ export interface RemoteSignInParts {
 
 const path = "sign-in";
 const answerPath = "sign-in-answer";
-/** A password takes a fifth of a second to look at; some may be before it, and a directory may be slow. */
-const lookMs = 15_000;
-const longestText = 1_024;
-/** A signed answer with its certificates and attributes. */
-const longestAnswer = 64 * 1_024;
+/** A password hash takes 0.2 s, but other checks may be queued and a directory server may be slow. */
+const requestTimeoutMs = 15_000;
+const maxTextLength = 1_024;
+/** Room for an identity provider's signed response with its certificates and attributes. */
+const maxAnswerLength = 64 * 1_024;
 
-/** Serves the sign-ins of observers. Wrong passwords are counted under the box that brings them, as under a reader. */
+/**
+ * Serves sign-ins forwarded by observers. Wrong passwords are counted per forwarding box, as they are per
+ * card reader.
+ */
 export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
   const { accounting, signIn, secondFactors, providers } = parts;
   peers.serve(path, async ({ node, body }) => {
@@ -46,17 +54,27 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
       login,
       password = "",
       token,
-      proof: brought = "",
+      proof: browserProof = "",
       code,
       session,
     } = await readJson<SignInRequest>(body);
     const { hash, address, agent, oldest } = session;
-    const texts = [login, password, token ?? "", brought, code ?? "", hash, address, agent, oldest ?? ""];
-    if (texts.some((text) => typeof text !== "string" || text.length > longestText))
+    const texts = [
+      login,
+      password,
+      token ?? "",
+      browserProof,
+      code ?? "",
+      hash,
+      address,
+      agent,
+      oldest ?? "",
+    ];
+    if (texts.some((text) => typeof text !== "string" || text.length > maxTextLength))
       return { body: refuse("sign-in-failed") };
     const proven = await (token === undefined
       ? signIn.byPassword(login, password, node)
-      : providers.entryOf(token, brought));
+      : providers.entryOf(token, browserProof));
     if (isRefusal(proven)) return { body: proven };
     const { user, ...proof } = "user" in proven ? proven : { user: proven };
     const refused = await secondFactors.check(user, code);
@@ -68,7 +86,7 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
   peers.serve(answerPath, async ({ body }) => {
     const { provider, origin, proof, query, form } = await readJson<ReceivedAnswer>(body);
     const texts = [provider, origin, proof, query, ...Object.values(form)];
-    if (texts.some((text) => typeof text !== "string" || text.length > longestAnswer))
+    if (texts.some((text) => typeof text !== "string" || text.length > maxAnswerLength))
       return { body: refuse("sign-in-over") };
     return { body: await providers.check({ provider, origin, proof, query, form }) };
   });
@@ -76,16 +94,17 @@ export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
 
 type Verdict = { done: true } | Refusal;
 
-/** Has a voter check a sign-in; undefined: no voter answers. */
-export const signInThere = (voters: Voters, asked: SignInRequest): Promise<Verdict | undefined> =>
-  askVoter(voters, path, asked);
+/** Has a voter check a sign-in. Returns undefined if no voter answers. */
+export const signInAtVoter = (voters: Voters, request: SignInRequest): Promise<Verdict | undefined> =>
+  callAnyVoter(voters, path, request);
 
-/** Has a voter check the answer of a sign-in provider; undefined: no voter answers. */
-export const checkAnswerThere = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>
-  askVoter(voters, answerPath, answer);
+/** Has a voter check an identity provider's response. Returns undefined if no voter answers. */
+export const checkAnswerAtVoter = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>
+  callAnyVoter(voters, answerPath, answer);
 
-async function askVoter(voters: Voters, at: string, body: object): Promise<Verdict | undefined> {
-  for await (const verdict of callVoters<Verdict>(voters, at, { body, timeoutMs: lookMs })) return verdict;
+async function callAnyVoter(voters: Voters, route: string, body: object): Promise<Verdict | undefined> {
+  for await (const verdict of callVoters<Verdict>(voters, route, { body, timeoutMs: requestTimeoutMs }))
+    return verdict;
   return undefined;
 }
 
@@ -99,6 +118,6 @@ export interface VoterSignIn {
 
 /** `voters` is undefined unless this box is an observer. */
 export const signInAtVoters = (voters: Voters | undefined): VoterSignIn => ({
-  signIn: async (request) => voters && signInThere(voters, request),
-  checkAnswer: async (answer) => voters && checkAnswerThere(voters, answer),
+  signIn: async (request) => voters && signInAtVoter(voters, request),
+  checkAnswer: async (answer) => voters && checkAnswerAtVoter(voters, answer),
 });

@@ -1,12 +1,13 @@
 // What the handlers of sign-in need besides the core.
+
+import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";
-import type { SignIn } from "./sign-in.ts";
 import type { ProviderSignIn } from "./providers/provider-sign-in.ts";
+import type { RecentProofs } from "./recent-proofs.ts";
 import type { VoterSignIn } from "./remote-sign-in.ts";
 import type { SecondFactors } from "./second-factor.ts";
-import type { RecentProofs } from "./recent-proofs.ts";
+import type { SignIn } from "./sign-in.ts";
 import type { SignedInPeople } from "./signed-in-people.ts";
-import type { Core } from "../../core.ts";
 
 export interface SignInService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly signIn: Pick<SignIn, "byPassword">;

@@ -2,41 +2,51 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { isOver, type User } from "../../domain/user.ts";
 import { permissionsOf } from "../../domain/permissions.ts";
-import type { SessionView } from "./routes/session.ts";
-import { type Browser, csrfOf, needsSecondFactor } from "../../http/browsers.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { isSessionExpired, type User } from "../../domain/user.ts";
+import { type Browser, deriveCsrfToken, needsSecondFactor } from "../../http/browsers.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
+import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";
 
-/** A phone, a laptop, a library's machines forgotten over a year: beyond it the oldest is signed out. */
-const mostBrowsers = 20;
+/**
+ * Limit on a user's open sessions: enough for a phone, a laptop and a year of forgotten library computers.
+ * Beyond it, the oldest is signed out.
+ */
+const maxSessionsPerUser = 20;
 
-/** Proof of a user: their password, or a provider's answer; and the code of their second factor. */
-interface Proof {
+/**
+ * The credentials of a sign-in: a password or an identity provider's response, and the code of the second
+ * factor.
+ */
+interface SignInCredentials {
   readonly password?: string;
   readonly token?: string;
-  /** Shows that this browser brought the provider's answer. */
+  /** Secret that shows that this is the browser that delivered the provider's response. */
   readonly proof?: string;
-  /** Record of the provider's answer. */
+  /** Identifies the stored record of the provider's response. */
   readonly signIn?: string;
   readonly code?: string;
 }
 
-/** Opens a session for a user. `proof` absent: they have just been made, and proved to be the box's owner. */
+/**
+ * Opens a session for a user. `proof` is absent only for the first administrator, who was just created and
+ * has proved that they own the box.
+ */
 export async function openSession(
-  deps: Core & SessionService,
+  context: Core & SessionService,
   user: User,
   browser: Browser,
-  proof?: Proof,
+  proof?: SignInCredentials,
 ): Promise<SessionView | Refusal> {
-  const token = deps.secrets.newToken();
-  const id = deps.secrets.tokenHash(token);
-  const now = deps.clock.now();
-  const open = deps.accounting.query({ name: "sessions", user: user.id });
+  const token = context.secrets.newToken();
+  const id = context.secrets.tokenHash(token);
+  const now = context.clock.now();
+  const sessions = context.accounting.query({ name: "sessions", user: user.id });
   const oldest =
-    open.find((session) => isOver(session, now)) ?? (open.length >= mostBrowsers ? open[0] : undefined);
+    sessions.find((session) => isSessionExpired(session, now)) ??
+    (sessions.length >= maxSessionsPerUser ? sessions[0] : undefined);
   const by: Actor = { kind: "user", name: user.login };
   const session = {
     hash: id,
@@ -44,47 +54,56 @@ export async function openSession(
     agent: browser.agent,
     ...(oldest ? { oldest: oldest.id } : {}),
   };
-  const { signIn, ...shown } = proof ?? {};
-  const there = proof && (await deps.voterSignIn.signIn({ login: user.login, ...shown, session }));
-  // The box that opens the session checks the code: it counts once.
-  const refused = there ? undefined : await deps.secondFactors.check(user, proof?.code);
+  const { signIn, ...credentials } = proof ?? {};
+  const voterResult =
+    proof && (await context.voterSignIn.signIn({ login: user.login, ...credentials, session }));
+  // A code is valid only once, so only the box that opens the session checks it.
+  const refused = voterResult ? undefined : await context.secondFactors.check(user, proof?.code);
   if (refused) return refused;
-  // Opened elsewhere it is looked at here once more: the next request is to find it.
-  const outcome = isRefusal(there)
-    ? there
-    : await deps.accounting.execute(
-        there
+  // If a voter opened the session, touch it from this box, so that the local state has it before the next
+  // request arrives.
+  const outcome = isRefusal(voterResult)
+    ? voterResult
+    : await context.accounting.execute(
+        voterResult
           ? { name: "see-session", by, hash: id }
           : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
       );
   if (isRefusal(outcome)) return outcome;
   browser.remember("session", token);
-  return sessionView(deps, user, id);
+  return buildSessionView(context, user, id);
 }
 
-/** Ends the sessions of a user, except for the browser that asks. */
-export async function endSessions(deps: Core, user: User, by: Actor, except?: string): Promise<void> {
-  for (const { id } of deps.accounting.query({ name: "sessions", user: user.id }))
-    if (id !== except) await deps.accounting.execute({ name: "end-session", by, hash: id });
+/** Ends all of a user's sessions except `except`, the session that made the request. */
+export async function endSessions(core: Core, user: User, by: Actor, except?: string): Promise<void> {
+  for (const { id } of core.accounting.query({ name: "sessions", user: user.id }))
+    if (id !== except) await core.accounting.execute({ name: "end-session", by, hash: id });
 }
 
-/** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
-export const sessionView = (deps: Core & SessionService, user: User, session: string): SessionView => {
+/**
+ * Builds the session data for the web page. A user who lacks a required second factor gets no roles or
+ * permissions in it.
+ */
+export const buildSessionView = (
+  context: Core & SessionService,
+  user: User,
+  session: string,
+): SessionView => {
   const { login, name, language } = user;
-  // A user who comes from a request has lost the roles that lack their second factor.
-  const known = deps.accounting.query({ name: "user", id: user.id }) ?? user;
-  const isMissing = needsSecondFactor(deps, known);
+  // Re-read the user, because a request's user has already lost the roles that require a second factor.
+  const storedUser = context.accounting.query({ name: "user", id: user.id }) ?? user;
+  const lacksSecondFactor = needsSecondFactor(context, storedUser);
   return {
     login,
     name,
-    roles: isMissing ? [] : [...(user.roles ?? [])],
-    permissions: isMissing ? [] : permissionsOf(user),
-    ...(isMissing ? { needsSecondFactor: true } : {}),
+    roles: lacksSecondFactor ? [] : [...(user.roles ?? [])],
+    permissions: lacksSecondFactor ? [] : permissionsOf(user),
+    ...(lacksSecondFactor ? { needsSecondFactor: true } : {}),
     ...(user.visit === undefined ? {} : { visit: true }),
     ...defined({ language }),
-    csrf: csrfOf(deps, session),
-    currency: deps.currency,
-    zone: deps.zone,
-    printerTitles: printerTitles(deps),
+    csrf: deriveCsrfToken(context, session),
+    currency: context.currency,
+    zone: context.zone,
+    printerTitles: printerTitles(context),
   };
 };

@@ -2,141 +2,165 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { isName, type ProviderName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { ownAddresses, type ReceivedAnswer } from "./providers/provider-sign-in.ts";
-import { describeBox } from "./providers/saml.ts";
-import type { SignInPurpose } from "./providers/state.ts";
-import { browserOf, type BrowserRequest, whoShows } from "../../http/browsers.ts";
-import { may } from "../../http/principal.ts";
+import { type BrowserRequest, createBrowser, identifyByCookie } from "../../http/browsers.ts";
+import { mayUseRoute } from "../../http/principal.ts";
 import { publicOrigin } from "../network/index.ts";
+import { type ReceivedAnswer, serviceProviderUrls } from "./providers/provider-sign-in.ts";
+import { buildSamlMetadata } from "./providers/saml.ts";
+import type { SignInPurpose } from "./providers/state.ts";
 import type { SignInContext } from "./service.ts";
 
-/** Says whether a request brings a message of a sign-in service: the only ones that pages of others may send. */
-export const bringsAnswer = ({ method, url }: Pick<FastifyRequest, "method" | "url">): boolean =>
+/**
+ * Checks whether a request carries a sign-in service's response or sign-out message. These are the only
+ * cross-site requests allowed.
+ */
+export const isSignInServiceMessage = ({ method, url }: Pick<FastifyRequest, "method" | "url">): boolean =>
   method === "POST" && /^\/sign-in\/[\w.-]+\/(answer|sign-out)(\?|$)/.test(url);
 
-/** A signed answer with its certificates and attributes. */
-const longestAnswer = 256 * 1024;
+/** Size limit of a service's response, with room for its signature, certificates and attributes. */
+const maxResponseBytes = 256 * 1024;
 
 type ServiceRequest = FastifyRequest<{
   Params: { service: ProviderName };
   Querystring: Record<string, string | undefined>;
 }>;
 
-/** Pages to which browsers are led, outside the contract: no program has a use for them. */
-export function addSignInServices(app: FastifyInstance, deps: SignInContext): void {
+/**
+ * Adds the browser redirect routes under `/sign-in/`. They are not part of the API contract, because only
+ * browsers use them.
+ */
+export function addSignInServices(app: FastifyInstance, context: SignInContext): void {
   app.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser(
       "application/x-www-form-urlencoded",
-      { parseAs: "string", bodyLimit: longestAnswer },
+      { parseAs: "string", bodyLimit: maxResponseBytes },
       async (_request: unknown, body: string | Buffer) =>
         Object.fromEntries(new URLSearchParams(String(body))),
     );
-    // Messages between servers, as SAML sends them.
+    // SAML sends its server-to-server messages as XML or SOAP.
     scope.addContentTypeParser(
       ["text/xml", "application/soap+xml"],
-      { parseAs: "string", bodyLimit: longestAnswer },
+      { parseAs: "string", bodyLimit: maxResponseBytes },
       async (_request: unknown, body: string | Buffer) => String(body),
     );
-    scope.get("/sign-in/:service", (request, reply) => leadThere(deps, request as ServiceRequest, reply));
+    scope.get("/sign-in/:service", (request, reply) =>
+      redirectToService(context, request as ServiceRequest, reply),
+    );
     for (const method of ["GET", "POST"])
       scope.route({
         method,
         url: "/sign-in/:service/answer",
-        handler: (request, reply) => takeAnswer(deps, request as ServiceRequest, reply),
+        handler: (request, reply) => handleServiceResponse(context, request as ServiceRequest, reply),
       });
     for (const method of ["GET", "POST"])
       scope.route({
         method,
         url: "/sign-in/:service/sign-out",
-        handler: (request, reply) => endSessions(deps, request as ServiceRequest, reply),
+        handler: (request, reply) => handleServiceSignOut(context, request as ServiceRequest, reply),
       });
     scope.get("/sign-in/:service/metadata", async (request, reply) => {
       const { service } = (request as ServiceRequest).params;
-      const origin = publicOrigin(deps);
+      const origin = publicOrigin(context);
       if (!isName(service) || origin === undefined) return reply.callNotFound();
       return reply
         .type("application/samlmetadata+xml")
-        .send(await describeBox(ownAddresses(origin, service)));
+        .send(await buildSamlMetadata(serviceProviderUrls(origin, service)));
     });
   });
 }
 
-const purposeOf = (typed: string | undefined): SignInPurpose =>
-  typed === "admin" || typed === "trial" ? typed : "portal";
+const parsePurpose = (value: string | undefined): SignInPurpose =>
+  value === "admin" || value === "trial" ? value : "portal";
 
-async function leadThere(
-  deps: SignInContext,
+async function redirectToService(
+  context: SignInContext,
   request: ServiceRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
   const { service } = request.params;
-  const purpose = purposeOf(request.query["for"]);
-  const origin = publicOrigin(deps);
-  if (origin === undefined) return back(reply, purpose, service, refuse("public-name-needed"));
-  const browser = browserOf(request, reply);
-  // The browser comes back to the public name, and has to show there what it keeps from here.
+  const purpose = parsePurpose(request.query["for"]);
+  const origin = publicOrigin(context);
+  if (origin === undefined) return redirectBack(reply, purpose, service, refuse("public-name-needed"));
+  const browser = createBrowser(request, reply);
+  // The service sends the browser back to the public host name, so move there first to set the sign-in cookie
+  // on that name.
   if (browser.origin !== origin && request.query["at"] === undefined)
     return reply.redirect(`${origin}/sign-in/${service}?for=${purpose}&at=name`);
-  if (purpose === "trial" && !may(whoShows(deps, request as BrowserRequest, "person"), "operator"))
-    return back(reply, purpose, service, refuse("sign-in-over"));
-  const token = deps.secrets.newToken();
-  const address = await deps.providers.begin(service, { purpose, token, origin });
-  if (isRefusal(address)) return back(reply, purpose, service, address);
+  if (
+    purpose === "trial" &&
+    !mayUseRoute(identifyByCookie(context, request as BrowserRequest, "person"), "operator")
+  )
+    return redirectBack(reply, purpose, service, refuse("sign-in-over"));
+  const token = context.secrets.newToken();
+  const address = await context.providers.begin(service, { purpose, token, origin });
+  if (isRefusal(address)) return redirectBack(reply, purpose, service, address);
   browser.remember("sign-in", token);
   return reply.redirect(address);
 }
 
-/** Ends the sessions of a person who signed out at the service: in their browser, or as one server tells another. */
-async function endSessions(
-  deps: SignInContext,
+/**
+ * Ends the sessions of a user who signed out at the service. The message arrives through the browser or
+ * directly from the service's server.
+ */
+async function handleServiceSignOut(
+  context: SignInContext,
   request: ServiceRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
   const { body } = request;
   const message = {
-    query: queryOf(request),
-    at: deps.clock.now(),
+    query: rawQueryOf(request),
+    at: context.clock.now(),
     ...(typeof body === "string"
       ? { form: {}, document: body }
       : { form: (body ?? {}) as Record<string, string> }),
   };
-  const ended = await deps.providers.endByProvider(request.params.service, message, publicOrigin(deps) ?? "");
+  const ended = await context.providers.endByProvider(
+    request.params.service,
+    message,
+    publicOrigin(context) ?? "",
+  );
   reply.header("cache-control", "no-store");
   if (ended && isRefusal(ended)) return reply.code(400).type("text/plain").send("");
   if (ended?.back !== undefined) return reply.redirect(ended.back, 303);
   return reply.type(ended?.document === undefined ? "text/plain" : "text/xml").send(ended?.document ?? "");
 }
 
-const queryOf = ({ url }: FastifyRequest): string => url.split("?").slice(1).join("?");
+const rawQueryOf = ({ url }: FastifyRequest): string => url.split("?").slice(1).join("?");
 
-async function takeAnswer(
-  deps: SignInContext,
+async function handleServiceResponse(
+  context: SignInContext,
   request: ServiceRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
   const { service } = request.params;
-  const origin = publicOrigin(deps);
+  const origin = publicOrigin(context);
   const form = (request.body ?? {}) as Record<string, string>;
-  // A CAS server knows this address alone.
-  if (form["logoutRequest"] !== undefined) return endSessions(deps, request, reply);
-  const query = queryOf(request);
-  // The service's page may have been sent to another person by the one who asked: only the browser that brings the answer gets the proof.
-  const proof = deps.secrets.newToken();
+  // A CAS server sends its sign-out requests here too, because this is the only address of the box that it
+  // knows.
+  if (form["logoutRequest"] !== undefined) return handleServiceSignOut(context, request, reply);
+  const query = rawQueryOf(request);
+  // Someone could start a sign-in and send the service's page to a victim. So only the browser that delivers
+  // the response gets the proof.
+  const proof = context.secrets.newToken();
   const answer: ReceivedAnswer = {
     provider: service,
     origin: origin ?? "",
-    proof: deps.secrets.tokenHash(proof),
+    proof: context.secrets.tokenHash(proof),
     query,
     form,
   };
-  const purpose = deps.providers.stateOf(answer)?.purpose ?? "portal";
-  const outcome = (await deps.voterSignIn.checkAnswer(answer)) ?? (await deps.providers.check(answer));
-  return back(reply, purpose, service, isRefusal(outcome) ? outcome : { proof });
+  const purpose = context.providers.stateOf(answer)?.purpose ?? "portal";
+  const outcome = (await context.voterSignIn.checkAnswer(answer)) ?? (await context.providers.check(answer));
+  return redirectBack(reply, purpose, service, isRefusal(outcome) ? outcome : { proof });
 }
 
-/** Leads to the page that asked. The fragment says what it has to do: sign in, or say why not. */
-function back(
+/**
+ * Redirects to the page where the sign-in started. The URL fragment carries the proof to sign in with, or the
+ * reason for the refusal.
+ */
+function redirectBack(
   reply: FastifyReply,
   purpose: SignInPurpose,
   service: string,

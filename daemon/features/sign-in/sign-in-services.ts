@@ -1,20 +1,21 @@
 // Sets up and removes sign-in services.
-import { publicOrigin } from "../network/index.ts";
-import { certificatesIn, readMetadata } from "./providers/saml.ts";
-import { defined } from "../../domain/defined.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Outcome } from "../../state/commands.ts";
+
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
-import type { ProviderName } from "../../domain/ids.ts";
-import type { SignInContext } from "./service.ts";
-import type { signInServiceRoutes } from "./routes/sign-in-services.ts";
-import type { HandlerInput } from "../../http/route.ts";
+import { defined } from "../../domain/defined.ts";
 import type { IdentityProvider } from "../../domain/identity-provider.ts";
+import type { ProviderName } from "../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { HandlerInput } from "../../http/route.ts";
+import type { Outcome } from "../../state/commands.ts";
+import { publicOrigin } from "../network/index.ts";
 import { isSafeAddress } from "./providers/protocol.ts";
+import { extractSamlCertificates, parseSamlMetadata } from "./providers/saml.ts";
+import type { signInServiceRoutes } from "./routes/sign-in-services.ts";
+import type { SignInContext } from "./service.ts";
 
-/** Reason why people cannot sign in with these settings. */
-function misfit({
+/** Validates a service's settings, and returns a refusal if nobody could sign in with them. */
+function validateProvider({
   kind,
   address,
   client = "",
@@ -22,7 +23,7 @@ function misfit({
 }: Omit<IdentityProvider, "finds" | "addsPeople" | "offered">): Refusal | undefined {
   if (!isSafeAddress(address)) return refuse("bad-input", { field: "address", detail: "https" });
   if (kind === "oidc" && client === "") return refuse("bad-input", { field: "client", detail: "missing" });
-  const isCertificate = certificatesIn(certificate).some((text) => /^[\w+/]{100,}=*$/.test(text));
+  const isCertificate = extractSamlCertificates(certificate).some((text) => /^[\w+/]{100,}=*$/.test(text));
   return kind === "saml" && !isCertificate
     ? refuse("bad-input", { field: "certificate", detail: "certificate" })
     : undefined;
@@ -34,19 +35,19 @@ type ProviderChange = HandlerInput<
 
 /** Adds or changes a service. What its SAML metadata says takes precedence over typed values. */
 export async function setProvider(
-  deps: SignInContext,
+  context: SignInContext,
   name: ProviderName,
   change: ProviderChange,
   by: Actor,
 ): Promise<IdentityProvider | Refusal> {
   const { metadata, secret, version, kind: typedKind, ...typed } = change;
-  const before = deps.accounting.query({ name: "provider", provider: name });
-  const described = metadata === undefined || metadata === "" ? {} : readMetadata(metadata);
+  const before = context.accounting.query({ name: "provider", provider: name });
+  const described = metadata === undefined || metadata === "" ? {} : parseSamlMetadata(metadata);
   if (!described) return refuse("bad-input", { field: "metadata", detail: "metadata" });
   const given = { ...typed, ...described };
   const kind = typedKind ?? before?.kind;
   if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
-  const origin = publicOrigin(deps);
+  const origin = publicOrigin(context);
   const wanted = {
     ...before,
     ...given,
@@ -55,9 +56,10 @@ export async function setProvider(
     address: given.address ?? before?.address ?? "",
   };
   const refused =
-    misfit(wanted) ?? (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
+    validateProvider(wanted) ??
+    (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
   if (refused) return refused;
-  return deps.accounting.execute({
+  return context.accounting.execute({
     name: "set-provider",
     by,
     provider: {
@@ -65,7 +67,7 @@ export async function setProvider(
       kind,
       name,
       address: wanted.address,
-      ...(secret === undefined ? {} : { secret: deps.secrets.seal(secret) }),
+      ...(secret === undefined ? {} : { secret: context.secrets.seal(secret) }),
     },
     ...defined({ version }),
   });

@@ -1,15 +1,18 @@
-// Remembers which users have a page of this box open, and at which address: jobs from the same device are theirs ("bound"), whatever name
-// it gives.
+// Tracks which users have one of this box's web pages open and from which address. Jobs from that address are
+// attributed to them (strength "bound"), whatever user name the job gives.
 import type { UserId } from "../../domain/ids.ts";
 import type { BrowserSession } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
-/** An open page asks for news every half minute; a phone puts it to sleep while its owner is in the app that prints. */
-const forMs = 5 * 60_000;
-/** Devices that look at their pages within these minutes; beyond it the longest quiet one is forgotten. */
-const mostAddresses = 10_000;
+/**
+ * How long a page counts as open. It polls every 30 seconds, but phones suspend it while the user is in the
+ * app that prints.
+ */
+const presenceMs = 5 * 60_000;
+/** The size limit. Beyond it, the least recently seen address is dropped. */
+const maxAddresses = 10_000;
 
-interface PageVisit {
+interface PageActivity {
   readonly user: UserId;
   readonly session: string;
   readonly at: number;
@@ -17,31 +20,36 @@ interface PageVisit {
 
 export class SignedInPeople {
   readonly #clock: Pick<Clock, "monotonic">;
-  /** The longest quiet address first: when each person was last seen there, and by which session. */
-  readonly #at = new Map<string, Map<UserId, PageVisit>>();
+  /** Maps each address, least recently seen first, to its users' last activity and session. */
+  readonly #byAddress = new Map<string, Map<UserId, PageActivity>>();
 
   constructor(clock: Pick<Clock, "monotonic">) {
     this.#clock = clock;
   }
 
   seen(address: string, { user, id: session }: Pick<BrowserSession, "user" | "id">): void {
-    const there = this.#at.get(address) ?? new Map<UserId, PageVisit>();
-    there.set(user, { user, session, at: this.#clock.monotonic() });
-    this.#at.delete(address);
-    this.#at.set(address, there);
-    const [oldest] = this.#at.keys();
-    if (this.#at.size > mostAddresses && oldest !== undefined) this.#at.delete(oldest);
+    const users = this.#byAddress.get(address) ?? new Map<UserId, PageActivity>();
+    users.set(user, { user, session, at: this.#clock.monotonic() });
+    this.#byAddress.delete(address);
+    this.#byAddress.set(address, users);
+    const [oldest] = this.#byAddress.keys();
+    if (this.#byAddress.size > maxAddresses && oldest !== undefined) this.#byAddress.delete(oldest);
   }
 
-  /** Signed out: the next print from there may be another user's. */
+  /** Forgets a user who signed out, since the next job from that address may be someone else's. */
   left(address: string, user: UserId): void {
-    this.#at.get(address)?.delete(user);
+    this.#byAddress.get(address)?.delete(user);
   }
 
-  /** Only user at an address, with a session that may have ended since. undefined: none; or several, who share a device or an address. */
-  at(address: string): Pick<PageVisit, "user" | "session"> | undefined {
-    const since = this.#clock.monotonic() - forMs;
-    const there = [...(this.#at.get(address) ?? [])].flatMap(([, seen]) => (seen.at > since ? [seen] : []));
-    return there.length === 1 ? there[0] : undefined;
+  /**
+   * Returns the only user at an address, with a session that may have ended since. Undefined if there are
+   * none or several.
+   */
+  at(address: string): Pick<PageActivity, "user" | "session"> | undefined {
+    const since = this.#clock.monotonic() - presenceMs;
+    const users = [...(this.#byAddress.get(address) ?? [])].flatMap(([, activity]) =>
+      activity.at > since ? [activity] : [],
+    );
+    return users.length === 1 ? users[0] : undefined;
   }
 }

@@ -1,16 +1,17 @@
-// Codes of an authenticator app: six digits that change every 30 seconds (RFC 6238).
+// Time-based one-time passwords (TOTP, RFC 6238) for authenticator apps: six digits that change every 30
+// seconds.
 import { createHmac, timingSafeEqual } from "node:crypto";
 
 const periodMs = 30_000;
 const digits = 6;
-/** RFC 4648. */
+/** The base32 alphabet of RFC 4648. */
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /** Number of the period of 30 seconds that a time falls in, counted from 1970. */
-export const periodAt = (now: number): number => Math.floor(now / periodMs);
+export const totpPeriodAt = (now: number): number => Math.floor(now / periodMs);
 
 /** Code of a secret in one period: HMAC-SHA-1, truncated as in RFC 4226. */
-export function codeAt(secret: Uint8Array, period: number): string {
+export function totpCodeAt(secret: Uint8Array, period: number): string {
   const counter = Buffer.alloc(8);
   counter.writeBigUInt64BE(BigInt(period));
   const hash = createHmac("sha1", secret).update(counter).digest();
@@ -18,12 +19,15 @@ export function codeAt(secret: Uint8Array, period: number): string {
   return String((hash.readUInt32BE(offset) & 0x7fffffff) % 10 ** digits).padStart(digits, "0");
 }
 
-/** Period whose code this is: the present one or one beside it, for clocks that differ a little. */
-export function periodOf(secret: Uint8Array, code: string, now: number): number | undefined {
+/**
+ * Returns the period that a code belongs to, checking the current one and its neighbours to allow for clock
+ * skew.
+ */
+export function findTotpPeriod(secret: Uint8Array, code: string, now: number): number | undefined {
   if (!/^\d{6}$/.test(code)) return undefined;
-  const here = periodAt(now);
-  return [here, here - 1, here + 1].find((period) =>
-    timingSafeEqual(Buffer.from(codeAt(secret, period)), Buffer.from(code)),
+  const current = totpPeriodAt(now);
+  return [current, current - 1, current + 1].find((period) =>
+    timingSafeEqual(Buffer.from(totpCodeAt(secret, period)), Buffer.from(code)),
   );
 }
 
@@ -35,15 +39,15 @@ export function toBase32(bytes: Uint8Array): string {
     .join("");
 }
 
-/** undefined: no base32. */
+/** Decodes base32. Returns undefined if the text is invalid. */
 export function fromBase32(text: string): Uint8Array | undefined {
   if (!/^[A-Z2-7]+$/.test(text)) return undefined;
   const bits = [...text].map((letter) => alphabet.indexOf(letter).toString(2).padStart(5, "0")).join("");
   return Uint8Array.from(bits.match(/.{8}/g) ?? [], (byte) => Number.parseInt(byte, 2));
 }
 
-/** Address that an app reads from a QR code. */
-export function appAddress(secret: string, login: string, box: string): string {
+/** Builds the otpauth URI that an authenticator app reads from a QR code. */
+export function buildOtpauthUri(secret: string, login: string, box: string): string {
   const label = encodeURIComponent(`${box}:${login}`);
   return `otpauth://totp/${label}?${new URLSearchParams({ secret, issuer: box }).toString().replaceAll("+", "%20")}`;
 }

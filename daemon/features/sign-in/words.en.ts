@@ -1,4 +1,4 @@
-// Signing in: services outside the box, directories, the second factor.
+// English texts for signing in: external services, directories and the second factor.
 
 export const signIn = {
   "thing.provider": "sign-in service",

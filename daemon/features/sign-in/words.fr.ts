@@ -1,6 +1,7 @@
-// La connexion : services extérieurs, annuaires, second facteur.
-import type { signIn as source } from "./words.en.ts";
+// French texts for signing in: external services, directories and the second factor.
+
 import type { Translation } from "../../words/shape.ts";
+import type { signIn as source } from "./words.en.ts";
 
 export const signIn: Translation<typeof source> = {
   "thing.provider": "service de connexion",

@@ -1,51 +1,58 @@
 // The bundle for support. It holds no card, code, title or key; logins of administrators are in it.
-import type { Core } from "../../core.ts";
-import { tarOf } from "../../runtime/tar.ts";
-import { machine } from "../../runtime/machine.ts";
-import { findings } from "./findings.ts";
-import { settingView } from "./settings-view.ts";
-import { statusView } from "./status-view.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import type { Language } from "../../words/index.ts";
-import { gzip } from "node:zlib";
+
 import { promisify } from "node:util";
-import { withoutLogins } from "../../runtime/log.ts";
+import { gzip } from "node:zlib";
+import type { Core } from "../../core.ts";
+import type { FileAnswer } from "../../http/handler.ts";
+import { stripUrlCredentials } from "../../runtime/log.ts";
+import { describeMachine } from "../../runtime/machine.ts";
+import { buildTar } from "../../runtime/tar.ts";
+import type { Language } from "../../words/index.ts";
+import { listFindings } from "./findings.ts";
 import type { SystemContext } from "./service.ts";
+import { buildSettingView } from "./settings-view.ts";
+import { buildStatusView } from "./status-view.ts";
 
 const compress = promisify(gzip);
-/** A day or two of a busy box; what a mail takes. */
-const mostLogBytes = 4 * 1024 ** 2;
+/**
+ * Size limit of the log in the support bundle: a day or two of a busy box, and small enough to send by mail.
+ */
+const maxLogBytes = 4 * 1024 ** 2;
 
-export async function packDiagnostics(deps: SystemContext, language: Language): Promise<FileAnswer> {
-  const status = await deps.status();
+export async function packDiagnostics(context: SystemContext, language: Language): Promise<FileAnswer> {
+  const status = await context.status();
   const files = {
-    "status.json": json(statusView(deps, status)),
-    "findings.json": json(await findings(deps, status, language)),
-    "settings.json": json(deps.settings.list().map((state) => settingView(state, "en"))),
-    "printers.json": json(printersOf(deps, status.printers)),
-    "machine.json": json(machine()),
-    "log.ndjson": await newestLog(deps),
+    "status.json": toRedactedJson(buildStatusView(context, status)),
+    "findings.json": toRedactedJson(await listFindings(context, status, language)),
+    "settings.json": toRedactedJson(context.settings.list().map((state) => buildSettingView(state, "en"))),
+    "printers.json": toRedactedJson(listPrinterDiagnostics(context, status.printers)),
+    "machine.json": toRedactedJson(describeMachine()),
+    "log.ndjson": await readRecentLog(context),
   };
-  const at = deps.clock.now();
+  const at = context.clock.now();
   const name = `quoin-${status.name}-${at}.tar.gz`;
-  return { name, type: "application/gzip", body: await compress(tarOf(files, Math.floor(at / 1000))) };
+  return { name, type: "application/gzip", body: await compress(buildTar(files, Math.floor(at / 1000))) };
 }
 
-const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
+const toRedactedJson = (value: unknown): string =>
+  stripUrlCredentials(`${JSON.stringify(value, undefined, 2)}\n`);
 
-const printersOf = ({ accounting }: Core, conditions: readonly { readonly name: string }[]): object[] =>
+const listPrinterDiagnostics = (
+  { accounting }: Core,
+  conditions: readonly { readonly name: string }[],
+): object[] =>
   accounting.query({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
     ...printer,
     condition: conditions.find(({ name }) => name === printer.name),
   }));
 
-async function newestLog({ kept }: SystemContext): Promise<string> {
+async function readRecentLog({ kept }: SystemContext): Promise<string> {
   const lines: string[] = [];
   let bytes = 0;
   for await (const line of kept.newestFirst()) {
     bytes += Buffer.byteLength(line) + 1;
-    if (bytes > mostLogBytes) break;
+    if (bytes > maxLogBytes) break;
     lines.push(line);
   }
-  return withoutLogins(lines.reverse().join("\n"));
+  return stripUrlCredentials(lines.reverse().join("\n"));
 }

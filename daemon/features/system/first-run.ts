@@ -1,10 +1,10 @@
-// Progress of a box's first run: kept beside its data, so that a reload or a restart goes on where it was. Begun when the box is claimed,
-// never by a restore.
+// Tracks progress through the first-run wizard in a file, so that it resumes after a reload or restart. It
+// starts when the box is claimed, never after a restore.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../../runtime/files.ts";
 
-/** Steps of the first run, in their order. The first one, the administrator, is made before there is anything to remember. */
+/** The wizard's steps in order. Creating the administrator comes before these and needs no saved progress. */
 export const firstRunSteps = [
   "place",
   "network",
@@ -18,16 +18,16 @@ export type FirstRunStep = (typeof firstRunSteps)[number];
 
 export interface FirstRunState {
   readonly step: FirstRunStep;
-  /** Names of the things made on the way. */
+  /** The names of the printer and the user created in the wizard. */
   readonly printer?: string;
   readonly person?: string;
 }
 
 export interface FirstRun {
-  /** undefined: it is over, or never was. */
+  /** The current progress, or undefined if the wizard is finished or was never started. */
   state(): FirstRunState | undefined;
   begin(): Promise<void>;
-  /** Never back: who looks at an earlier page again has still been further. */
+  /** Records progress. Revisiting an earlier page never moves the saved step back. */
   reached(state: FirstRunState): Promise<void>;
   end(): Promise<void>;
 }
@@ -37,8 +37,8 @@ export async function openFirstRun(data: string): Promise<FirstRun> {
   const file = join(data, "first-run.json");
   let state = readState(await readFile(file, "utf8").catch(() => ""));
   let last = Promise.resolve();
-  /** One after the other: two browsers may be at it. */
-  const become = (next: FirstRunState | undefined): Promise<void> => {
+  /** Serialise the writes, because two browsers may be using the wizard. */
+  const save = (next: FirstRunState | undefined): Promise<void> => {
     state = next;
     last = last.then(() =>
       next === undefined ? rm(file, { force: true }) : replaceFile(file, JSON.stringify(next)),
@@ -47,14 +47,14 @@ export async function openFirstRun(data: string): Promise<FirstRun> {
   };
   return {
     state: () => state,
-    begin: () => become({ step: firstRunSteps[0] }),
+    begin: () => save({ step: firstRunSteps[0] }),
     reached: async (next) => {
       if (state === undefined) return;
-      const further =
+      const furthestStep =
         firstRunSteps.indexOf(next.step) > firstRunSteps.indexOf(state.step) ? next.step : state.step;
-      await become({ ...state, ...next, step: further });
+      await save({ ...state, ...next, step: furthestStep });
     },
-    end: () => become(undefined),
+    end: () => save(undefined),
   };
 }
 

@@ -1,4 +1,6 @@
 // All handlers of the system.
+
+import type { Handlers } from "../../http/handler.ts";
 import { aboutHandlers } from "./handlers/about.ts";
 import { diskHandlers } from "./handlers/disk.ts";
 import { firstRunHandlers } from "./handlers/first-run.ts";
@@ -9,7 +11,6 @@ import { setupHandlers } from "./handlers/setup.ts";
 import { boxHandlers } from "./handlers/status.ts";
 import { updateHandlers } from "./handlers/updates.ts";
 import type { routes } from "./routes.ts";
-import type { Handlers } from "../../http/handler.ts";
 import type { SystemContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, SystemContext> = {

@@ -1,69 +1,70 @@
-// The first page of a box without built pages: its address and the next three commands. No script, no picture from elsewhere.
+// Renders the fallback home page of a box whose web pages are not built: its address and the next three setup
+// commands. It has no scripts or external images.
 import type { Core } from "../../core.ts";
+import { printAddress } from "../../runtime/addresses.ts";
 import type { Key } from "../../words/en.ts";
 import { type Language, say } from "../../words/index.ts";
-import { printAddress } from "../../runtime/addresses.ts";
 import type { BoxStatus } from "./status.ts";
 
 type Step = readonly [what: Extract<Key, `home.next.${string}`>, command: string];
 
-export function home(deps: Core, status: BoxStatus, language: Language): string {
-  const queues = deps.accounting.query({ name: "queues" }).map((queue) => queue.name);
-  const printers = deps.accounting.query({ name: "printers" }).map((printer) => printer.name);
-  const terminals = deps.accounting.query({ name: "terminals" }).map((terminal) => terminal.name);
+export function renderPlainHome(core: Core, status: BoxStatus, language: Language): string {
+  const queues = core.accounting.query({ name: "queues" }).map((queue) => queue.name);
+  const printers = core.accounting.query({ name: "printers" }).map((printer) => printer.name);
+  const terminals = core.accounting.query({ name: "terminals" }).map((terminal) => terminal.name);
   const none = say(language, "home.none");
-  const list = (names: readonly string[]): string =>
+  const formatNames = (names: readonly string[]): string =>
     names.length === 0
       ? `<span class="none">${none}</span>`
       : names
           .slice(0, 12)
-          .map((name) => `<b>${safe(name)}</b>`)
+          .map((name) => `<b>${escapeHtml(name)}</b>`)
           .join(" ");
-  const title = safe(say(language, "home.title", { name: status.name }));
+  const title = escapeHtml(say(language, "home.title", { name: status.name }));
   const facts: [string, string][] = [
-    [say(language, "home.printing"), `<code>${safe(printAddress(status.ipp))}</code>`],
+    [say(language, "home.printing"), `<code>${escapeHtml(printAddress(status.ipp))}</code>`],
     ...(status.ipps === undefined
       ? []
       : [
-          [say(language, "home.printing-safe"), `<code>${safe(printAddress(status.ipps))}</code>`] as [
+          [say(language, "home.printing-safe"), `<code>${escapeHtml(printAddress(status.ipps))}</code>`] as [
             string,
             string,
           ],
         ]),
-    [say(language, "home.queues"), list(queues)],
-    [say(language, "home.printers"), list(printers)],
-    [say(language, "home.terminals"), list(terminals)],
+    [say(language, "home.queues"), formatNames(queues)],
+    [say(language, "home.printers"), formatNames(printers)],
+    [say(language, "home.terminals"), formatNames(terminals)],
   ];
-  const steps = nextSteps(deps).map(
-    ([what, command]) =>
-      `<li><span>${safe(say(language, what))}</span><code>npx quoin ${safe(command)}</code></li>`,
+  const steps = pickNextSteps(core).map(
+    ([labelKey, command]) =>
+      `<li><span>${escapeHtml(say(language, labelKey))}</span><code>npx quoin ${escapeHtml(command)}</code></li>`,
   );
   const state = status.ready ? "ready" : "starting";
   return `<!doctype html>
 <html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title><link rel="icon" href="${icon}"><style>${style}</style></head>
 <body><main>
-<header>${mark}<h1>${title}</h1><p class="state ${state}"><i aria-hidden="true">${status.ready ? "●" : "◐"}</i> ${say(language, `home.state.${state}`)}</p></header>
-<p class="lead">${safe(say(language, "home.lead"))}</p>
-<section><h2>${safe(say(language, "home.runs"))}</h2><dl>${facts.map(([name, value]) => `<dt>${safe(name)}</dt><dd>${value}</dd>`).join("")}</dl></section>
-<section><h2>${safe(say(language, "home.next"))}</h2><p>${safe(say(language, "home.where"))}</p><ol>${steps.join("")}</ol></section>
-<footer>Quoin ${safe(status.version)}</footer>
+<header>${logoSvg}<h1>${title}</h1><p class="state ${state}"><i aria-hidden="true">${status.ready ? "●" : "◐"}</i> ${say(language, `home.state.${state}`)}</p></header>
+<p class="lead">${escapeHtml(say(language, "home.lead"))}</p>
+<section><h2>${escapeHtml(say(language, "home.runs"))}</h2><dl>${facts.map(([name, value]) => `<dt>${escapeHtml(name)}</dt><dd>${value}</dd>`).join("")}</dl></section>
+<section><h2>${escapeHtml(say(language, "home.next"))}</h2><p>${escapeHtml(say(language, "home.where"))}</p><ol>${steps.join("")}</ol></section>
+<footer>Quoin ${escapeHtml(status.version)}</footer>
 </main></body></html>
 `;
 }
 
-/** The three commands that bring the box nearest to a printed page. */
-function nextSteps(deps: Core): Step[] {
-  const ask = deps.accounting.query.bind(deps.accounting);
-  const [printer] = ask({ name: "printers" });
-  const [queue] = ask({ name: "queues" });
-  const [terminal] = ask({ name: "terminals" });
+/** Picks the next three commands that the operator needs in order to print a first page. */
+function pickNextSteps(core: Core): Step[] {
+  const query = core.accounting.query.bind(core.accounting);
+  const [printer] = query({ name: "printers" });
+  const [queue] = query({ name: "queues" });
+  const [terminal] = query({ name: "terminals" });
   const steps: Step[] = [];
-  if (ask({ name: "prices" }).length === 0)
+  if (query({ name: "prices" }).length === 0)
     steps.push(["home.next.price", "price set default --mono 0.05 --color 0.20"]);
   if (!printer) steps.push(["home.next.printer", "printer add hall --uri ipp://192.168.1.20/ipp/print"]);
   if (!queue) steps.push(["home.next.queue", `queue add main --pull ${printer?.name ?? "hall"} --default`]);
-  if (ask({ name: "user-count" }) === 0) {
+  if (query({ name: "user-count" }) === 0) {
     steps.push(
       ["home.next.user", 'user add ann --name "Ann Martin" --limited'],
       ["home.next.card", "card add ann 0412345678"],
@@ -76,7 +77,7 @@ function nextSteps(deps: Core): Step[] {
   return steps.slice(0, 3);
 }
 
-const safe = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
@@ -84,11 +85,11 @@ const safe = (text: string): string =>
     .replaceAll('"', "&quot;")
     .replaceAll("'", "&#39;");
 
-/** Two wedges locked into a square. */
-const mark = `<svg viewBox="0 0 32 32" width="40" height="40" aria-hidden="true"><path fill="currentColor" d="M3 3h26L3 18zM29 29H3l26-15z"/></svg>`;
+/** The logo: two wedges locked into a square. */
+const logoSvg = `<svg viewBox="0 0 32 32" width="40" height="40" aria-hidden="true"><path fill="currentColor" d="M3 3h26L3 18zM29 29H3l26-15z"/></svg>`;
 
-/** The same mark where there is no text to take its colour from: the accent. */
-const icon = `data:image/svg+xml,${encodeURIComponent(mark.replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg"').replace("currentColor", "#0b6b6b"))}`;
+/** The logo as a favicon. It uses the accent colour, because there is no text colour to inherit. */
+const icon = `data:image/svg+xml,${encodeURIComponent(logoSvg.replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg"').replace("currentColor", "#0b6b6b"))}`;
 
 const style = `
 :root{color-scheme:light dark;--ground:#faf7f2;--ink:#1d2630;--quiet:#5b6672;--card:#fff;--line:#e4ded4;--accent:#0b6b6b;--ready:#1f7a3f;--waiting:#9a6200}

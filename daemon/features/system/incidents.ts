@@ -1,32 +1,35 @@
 // Records the urgent findings of this box as incidents, which the notifications then mail.
-import { type Incident, type IncidentTexts, isDue } from "../../domain/mail-order.ts";
-import { every } from "../../runtime/schedule.ts";
+import { type Incident, type IncidentTexts, isIncidentMailDue } from "../../domain/mail-order.ts";
+import { runEvery } from "../../runtime/schedule.ts";
 import { languages, say } from "../../words/index.ts";
-import { urgentFindings } from "./findings.ts";
+import { listUrgentFindings } from "./findings.ts";
 import type { SystemContext } from "./service.ts";
 
-const lookEveryMs = 30_000;
+const checkIntervalMs = 30_000;
 const settleMs = 4_000;
 
-/** Says whether a finding is a step of setting up a box: the administrator reads those on the first page. */
-const isSetUp = (code: string): boolean =>
+/**
+ * Checks whether a finding is only an unfinished setup step. Those are shown on the console's home page and
+ * are not incidents.
+ */
+const isSetupStep = (code: string): boolean =>
   /^(no-|price-missing|queue-|printer-(never-asked|uncalibrated)|codes-|settings-)/.test(code);
 
-/** Reports what this box finds wrong, and what is right again. */
-export function watchIncidents(deps: SystemContext): { stop(): Promise<void> } {
-  const seen = new Map<string, number>();
-  const task = every(
-    lookEveryMs,
+/** Watches this box's findings, and reports each incident when it starts and when it is resolved. */
+export function watchIncidents(context: SystemContext): { stop(): Promise<void> } {
+  const pendingSince = new Map<string, number>();
+  const task = runEvery(
+    checkIntervalMs,
     "incidents",
-    async () => void ((await reportIncidents(deps, seen)) && again()),
-    deps,
+    async () => void ((await reportIncidents(context, pendingSince)) && scheduleRecheck()),
+    context,
   );
   let cancel = (): void => undefined;
-  const again = (): void => {
+  const scheduleRecheck = (): void => {
     cancel();
-    cancel = deps.clock.after(settleMs, () => void task.runNow());
+    cancel = context.clock.after(settleMs, () => void task.runNow());
   };
-  const unfollow = deps.printers.follow(again);
+  const unfollow = context.printers.follow(scheduleRecheck);
   return {
     stop: async () => {
       unfollow();
@@ -36,24 +39,30 @@ export function watchIncidents(deps: SystemContext): { stop(): Promise<void> } {
   };
 }
 
-/** `seen`: changes that were seen before, and when; one that lasts is reported. Answers whether there are some to look at again. */
-export async function reportIncidents(deps: SystemContext, seen: Map<string, number>): Promise<boolean> {
-  const { accounting, box, clock } = deps;
-  // Without a mail server and without other boxes the reports would reach no reader.
-  if (!deps.mailer.isSetUp && accounting.query({ name: "boxes" }).length < 2) return false;
-  const now = await incidentsOf(deps);
-  const known = accounting.query({ name: "incidents" });
+/**
+ * Reports incidents that started or ended, once the change has lasted `settleMs`. `pendingSince` holds when
+ * each change was first noticed. Returns whether any change is still pending.
+ */
+export async function reportIncidents(
+  context: SystemContext,
+  pendingSince: Map<string, number>,
+): Promise<boolean> {
+  const { accounting, box, clock } = context;
+  // Without a mail server or another box, nobody would receive the reports.
+  if (!context.mailer.isSetUp && accounting.query({ name: "boxes" }).length < 2) return false;
+  const current = await collectIncidents(context);
+  const recorded = accounting.query({ name: "incidents" });
   const isMine = (incident: Incident | undefined): boolean => incident?.boxes?.includes(box) ?? false;
   const changed = [
-    ...[...now]
-      .filter(([id]) => !isMine(known[id]) || isDue(known[id] as Incident, clock.now()))
+    ...[...current]
+      .filter(([id]) => !isMine(recorded[id]) || isIncidentMailDue(recorded[id] as Incident, clock.now()))
       .map(([id, texts]) => ({ id, texts })),
-    ...Object.keys(known).flatMap((id) => (isMine(known[id]) && !now.has(id) ? [{ id }] : [])),
+    ...Object.keys(recorded).flatMap((id) => (isMine(recorded[id]) && !current.has(id) ? [{ id }] : [])),
   ];
-  for (const id of seen.keys()) if (!changed.some((each) => each.id === id)) seen.delete(id);
+  for (const id of pendingSince.keys()) if (!changed.some((each) => each.id === id)) pendingSince.delete(id);
   for (const { id, ...texts } of changed) {
-    const since = seen.get(id) ?? clock.monotonic();
-    seen.set(id, since);
+    const since = pendingSince.get(id) ?? clock.monotonic();
+    pendingSince.set(id, since);
     if (clock.monotonic() - since < settleMs) continue;
     await accounting.execute({
       name: "report-incident",
@@ -62,21 +71,25 @@ export async function reportIncidents(deps: SystemContext, seen: Map<string, num
       incident: id,
       ...texts,
     });
-    seen.delete(id);
+    pendingSince.delete(id);
   }
-  return seen.size > 0;
+  return pendingSince.size > 0;
 }
 
-async function incidentsOf(deps: SystemContext): Promise<ReadonlyMap<string, IncidentTexts>> {
-  const status = await deps.status();
+async function collectIncidents(context: SystemContext): Promise<ReadonlyMap<string, IncidentTexts>> {
+  const status = await context.status();
   const found = new Map<string, Record<string, { sentence: string; remedy: string }>>();
   for (const language of languages) {
-    for (const { level, code, subject = "", sentence, remedy } of urgentFindings(deps, status, language)) {
-      if (level !== "needs" || isSetUp(code)) continue;
+    for (const { level, code, subject = "", sentence, remedy } of listUrgentFindings(
+      context,
+      status,
+      language,
+    )) {
+      if (level !== "needs" || isSetupStep(code)) continue;
       const id = `${code} ${subject}`.trim();
       found.set(id, { ...found.get(id), [language]: { sentence, remedy } });
     }
-    for (const { name, state } of (await deps.cluster.view(language)).boxes) {
+    for (const { name, state } of (await context.cluster.view(language)).boxes) {
       if (state !== "silent") continue;
       const id = `box-silent ${name}`;
       const texts = {

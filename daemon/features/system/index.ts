@@ -1,31 +1,32 @@
 // The box itself: its status and findings, settings, log, updates, first administrator and first run.
-import type { SystemService } from "./service.ts";
-import type { SignInService } from "../sign-in/index.ts";
-import type { BackupService } from "../backup/index.ts";
-import type { StartedTerminals } from "../terminals/index.ts";
-import type { Printing } from "../../printing/start.ts";
+
 import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { StartupCore } from "../../core.ts";
-import { openUpdates, type Updates } from "./updates/updates.ts";
-import { processor } from "../../runtime/machine.ts";
-import { openSetup } from "./setup.ts";
-import { openFirstRun } from "./first-run.ts";
-import { openDiskKey } from "./updates/disk-key.ts";
-import { localeOf } from "./locale.ts";
-import { testDocument } from "../../printing/printers/calibration.ts";
-import { watchIncidents } from "./incidents.ts";
-import { followServer } from "./updates/server-updates.ts";
-import { contradictions } from "../../maintenance.ts";
-import { watchLoop } from "../../runtime/loop-watch.ts";
-import { giveBackMemory, shrinkWhenQuiet } from "../../runtime/memory.ts";
-import { damagedKeys, statusOf } from "./status.ts";
-import { selfTestOnTrial } from "./updates/trial-self-test.ts";
 import type { Engine } from "../../boxes/engine.ts";
+import type { StartupCore } from "../../core.ts";
+import { findStateContradictions } from "../../maintenance.ts";
+import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
+import type { Printing } from "../../printing/start.ts";
+import { watchLoop } from "../../runtime/loop-watch.ts";
+import { processor } from "../../runtime/machine.ts";
+import { releaseStartupMemory, shrinkWhenQuiet } from "../../runtime/memory.ts";
+import type { BackupService } from "../backup/index.ts";
+import type { SignInService } from "../sign-in/index.ts";
+import type { StartedTerminals } from "../terminals/index.ts";
+import { openFirstRun } from "./first-run.ts";
+import { watchIncidents } from "./incidents.ts";
+import { createLocaleService } from "./locale.ts";
+import type { SystemService } from "./service.ts";
+import { openSetup } from "./setup.ts";
+import { createStatusReader, findDamagedKeys } from "./status.ts";
+import { openDiskKey } from "./updates/disk-key.ts";
+import { startUpdatePolling } from "./updates/server-updates.ts";
+import { startTrialSelfTest } from "./updates/trial-self-test.ts";
+import { openUpdates, type Updates } from "./updates/updates.ts";
 
 export { handlers } from "./handlers.ts";
+export { createProbes } from "./probes.ts";
 export type { SystemService } from "./service.ts";
-export { setupNotice } from "./setup-notice.ts";
-export { probes } from "./probes.ts";
+export { buildSetupNotice } from "./setup-notice.ts";
 
 interface SystemNeeds
   extends Pick<
@@ -68,14 +69,14 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     setup: await openSetup(core),
     firstRun: await openFirstRun(data),
     diskKey: openDiskKey({ data }),
-    place: localeOf({ ...core, restart: needs.restart, moneyMoved }),
+    place: createLocaleService({ ...core, restart: needs.restart, moneyMoved }),
     async *testDocument() {
-      yield testDocument("Quoin");
+      yield buildCalibrationPdf("Quoin");
     },
     status: watchStatus(core, needs, updates),
   };
   shutdown.add("incidents", watchIncidents({ ...core, ...service }).stop);
-  const fromServer = followServer({
+  const fromServer = startUpdatePolling({
     ...core,
     updates,
     address: () => settings.wanted.updates.server,
@@ -96,21 +97,21 @@ function watchStatus(core: StartupCore, needs: SystemNeeds, updates: Updates): S
     terminals,
     signIn: { addresses },
   } = needs;
-  const breaches = contradictions(engine.replica, log);
+  const breaches = findStateContradictions(engine.replica, log);
   // Started after the slow steps of the start, which are no stalls of a running box.
-  const loop = watchLoop(clock, giveBackMemory);
+  const loop = watchLoop(clock, releaseStartupMemory);
   shutdown.add("loop", loop.stop);
   shutdown.add("memory", shrinkWhenQuiet(clock));
-  return statusOf({
+  return createStatusReader({
     ...ledger,
     store: engine,
     breaches,
     loop,
     spool: printing.spool,
     spoolMost: config.spool.maxBytes,
-    damagedKeys: () => damagedKeys(core),
+    damagedKeys: () => findDamagedKeys(core),
     unreadable: printing.unreadable,
-    selfTest: selfTestOnTrial({ updates, selfTest: printing.selfTest, log: log.child("updates") }),
+    selfTest: startTrialSelfTest({ updates, selfTest: printing.selfTest, log: log.child("updates") }),
     monitor: printing.monitor,
     devices: () => terminals.conditions(),
     about: {

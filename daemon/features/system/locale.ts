@@ -12,8 +12,17 @@ interface LocaleParts {
   readonly clock: Clock;
 }
 
-/** Changes language, currency and time zone: settings of the box, in effect from its next start. */
-export const localeOf = ({ config, settings, restart, moneyMoved, clock }: LocaleParts): LocaleService => ({
+/**
+ * Creates the service that changes language, currency and time zone. They take effect at start, so a change
+ * restarts the box.
+ */
+export const createLocaleService = ({
+  config,
+  settings,
+  restart,
+  moneyMoved,
+  clock,
+}: LocaleParts): LocaleService => ({
   moneyMoved,
   change: async ({ language, currency, zone }, by) => {
     if (currency !== config.currency && moneyMoved()) return refuse("currency-fixed");
@@ -30,11 +39,16 @@ export const localeOf = ({ config, settings, restart, moneyMoved, clock }: Local
   },
 });
 
-/** Settings of the site (`daemon/features/system/locale.ts`). */
+/** Changes the site's language, currency and time zone. */
 export interface LocaleService {
-  /** Amounts are booked: under another currency they would be relabelled. */
+  /**
+   * Whether any money has been booked. If so the currency cannot change, because that would relabel the
+   * existing amounts.
+   */
   moneyMoved(): boolean;
-  /** `restarts`: the box starts again with it, a moment after the answer. */
+  /**
+   * Saves the settings. `restarts` says that the box will restart to apply them, shortly after the response.
+   */
   change(
     place: { readonly language: string; readonly currency: string; readonly zone: string },
     by: string,

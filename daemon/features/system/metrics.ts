@@ -1,14 +1,15 @@
-// /metrics: the few gauges worth an alarm, in Prometheus' text format 0.0.4. Plain text needs no library.
+// Renders /metrics: a few gauges worth alerting on, in Prometheus text format 0.0.4. The format is simple
+// enough to need no library.
 import type { StatusView } from "./routes/status.ts";
 
 const printerStates = ["idle", "processing", "stopped", "unreachable", "unknown"];
 
-export function metrics(status: StatusView): string {
+export function renderMetrics(status: StatusView): string {
   const gauges: [name: string, help: string, samples: [labels: string, value: number][]][] = [
     [
       "quoin_info",
       "The running version.",
-      [[`{version="${escaped(status.version)}",box="${escaped(status.box)}"}`, 1]],
+      [[`{version="${escapeLabelValue(status.version)}",box="${escapeLabelValue(status.box)}"}`, 1]],
     ],
     [
       "quoin_uptime_seconds",
@@ -36,7 +37,7 @@ export function metrics(status: StatusView): string {
       "1 for the state a printer is in.",
       status.printers.flatMap((printer) =>
         printerStates.map((state): [string, number] => [
-          `{printer="${escaped(printer.name)}",state="${state}"}`,
+          `{printer="${escapeLabelValue(printer.name)}",state="${state}"}`,
           printer.state === state ? 1 : 0,
         ]),
       ),
@@ -45,7 +46,7 @@ export function metrics(status: StatusView): string {
       "quoin_device_ready",
       "1 when a device answers.",
       status.devices.map((device) => [
-        `{device="${escaped(device.name)}",kind="${escaped(device.kind)}"}`,
+        `{device="${escapeLabelValue(device.name)}",kind="${escapeLabelValue(device.kind)}"}`,
         device.state === "ready" ? 1 : 0,
       ]),
     ],
@@ -73,5 +74,5 @@ export function metrics(status: StatusView): string {
     .join("");
 }
 
-const escaped = (text: string): string =>
+const escapeLabelValue = (text: string): string =>
   text.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n");

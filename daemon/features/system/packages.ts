@@ -1,34 +1,37 @@
 // Lists the packages that are installed with the box, with their licences.
 import { readFile } from "node:fs/promises";
-import type { PackageView } from "./routes/about.ts";
 import { join } from "node:path";
 import { packagesFolder } from "../../runtime/installation.ts";
+import type { PackageView } from "./routes/about.ts";
 
-/** Several times what a box has; a tree that grew beyond it is not read to its end. */
-const mostPackages = 2_000;
-/** Files read at once: a small box has other work. */
-const atOnce = 16;
+/** Limit on the packages that are read, several times the number that a box has. */
+const maxPackages = 2_000;
+/** Number of files read concurrently, kept low because a small box has other work to do. */
+const batchSize = 16;
 
 /**
- * Lists installed packages by name. Without tools: a box has none. Those of the pages are named where they were built; a box has them
- * inside its pages.
+ * Lists the installed packages by name, without development dependencies. The web pages' packages are listed
+ * only where the pages were built, because on a box they are bundled.
  */
-export async function installedPackages(from = packagesFolder): Promise<PackageView[]> {
-  const directories = [...(await recorded(from)), ...(await recorded(join(from, "webui")))].slice(
-    0,
-    mostPackages,
-  );
+export async function listInstalledPackages(from = packagesFolder): Promise<PackageView[]> {
+  const directories = [
+    ...(await listPackageDirectories(from)),
+    ...(await listPackageDirectories(join(from, "webui"))),
+  ].slice(0, maxPackages);
   const found = new Map<string, PackageView>();
   while (directories.length > 0)
-    for (const one of await Promise.all(directories.splice(0, atOnce).map(described)))
-      if (one) found.set(`${one.name}@${one.version}`, one);
+    for (const info of await Promise.all(directories.splice(0, batchSize).map(readPackageInfo)))
+      if (info) found.set(`${info.name}@${info.version}`, info);
   return [...found.values()].sort((a, b) =>
     a.name < b.name ? -1 : a.name > b.name ? 1 : a.version < b.version ? -1 : 1,
   );
 }
 
-/** npm's own record of what it installed; none: nothing is installed there. */
-async function recorded(directory: string): Promise<string[]> {
+/**
+ * Lists the directories of the production packages in npm's record of what it installed. Empty if there is no
+ * record.
+ */
+async function listPackageDirectories(directory: string): Promise<string[]> {
   const text = await readFile(join(directory, "node_modules/.package-lock.json"), "utf8").catch(
     () => '{"packages":{}}',
   );
@@ -36,8 +39,11 @@ async function recorded(directory: string): Promise<string[]> {
   return Object.entries(packages).flatMap(([path, { dev }]) => (dev ? [] : [join(directory, path)]));
 }
 
-/** undefined: it is not for this machine, and not there. */
-async function described(directory: string): Promise<PackageView | undefined> {
+/**
+ * Reads a package's name, version and licence. Returns undefined if it is not installed, such as a package
+ * for another platform.
+ */
+async function readPackageInfo(directory: string): Promise<PackageView | undefined> {
   const text = await readFile(join(directory, "package.json"), "utf8").catch(() => undefined);
   if (text === undefined) return undefined;
   const { name, version, license } = JSON.parse(text) as {
@@ -45,11 +51,12 @@ async function described(directory: string): Promise<PackageView | undefined> {
     version?: unknown;
     license?: unknown;
   };
-  // The older way of saying it is an object.
-  const said = typeof license === "object" && license !== null && "type" in license ? license.type : license;
+  // Older packages give the licence as an object with a `type`.
+  const licenseName =
+    typeof license === "object" && license !== null && "type" in license ? license.type : license;
   return {
     name: String(name ?? ""),
     version: String(version ?? ""),
-    license: typeof said === "string" ? said : "",
+    license: typeof licenseName === "string" ? licenseName : "",
   };
 }

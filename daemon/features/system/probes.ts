@@ -1,12 +1,14 @@
-// Answers for monitoring, and the first page of a box whose pages are not built.
-import type { SystemContext } from "./service.ts";
-import type { Probes } from "../../http/web-app.ts";
-import { metrics } from "./metrics.ts";
-import { home } from "./home.ts";
-import { statusView } from "./status-view.ts";
+// Provides the readiness check and metrics for monitoring, and the fallback home page of a box whose web
+// pages are not built.
 
-export const probes = (context: SystemContext): Probes => ({
+import type { Probes } from "../../http/web-app.ts";
+import { renderPlainHome } from "./home.ts";
+import { renderMetrics } from "./metrics.ts";
+import type { SystemContext } from "./service.ts";
+import { buildStatusView } from "./status-view.ts";
+
+export const createProbes = (context: SystemContext): Probes => ({
   isReady: async () => (await context.status()).ready,
-  metrics: async () => metrics(statusView(context, await context.status())),
-  plainHome: async (language) => home(context, await context.status(), language),
+  metrics: async () => renderMetrics(buildStatusView(context, await context.status())),
+  plainHome: async (language) => renderPlainHome(context, await context.status(), language),
 });

@@ -1,22 +1,23 @@
 // What the handlers of the box itself need besides the core.
-import type { NetworkService } from "../network/index.ts";
-import type { SessionService } from "../sign-in/index.ts";
-import type { PrintersService } from "../printers/index.ts";
-import type { PeopleService } from "../people/index.ts";
-import type { PaymentsService } from "../payments/index.ts";
-import type { CopiersService } from "../copiers/index.ts";
-import type { TerminalsService } from "../terminals/index.ts";
-import type { JobsService } from "../jobs/index.ts";
-import type { BackupService } from "../backup/index.ts";
-import type { BoxStatus } from "./status.ts";
-import type { Setup } from "./setup.ts";
-import type { FirstRun } from "./first-run.ts";
-import type { LocaleService } from "./locale.ts";
-import type { Updates } from "./updates/updates.ts";
-import type { DiskKey } from "./updates/disk-key.ts";
-import type { LogFiles } from "../../runtime/log-files.ts";
+
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
+import type { LogFiles } from "../../runtime/log-files.ts";
+import type { BackupService } from "../backup/index.ts";
+import type { CopiersService } from "../copiers/index.ts";
+import type { JobsService } from "../jobs/index.ts";
+import type { NetworkService } from "../network/index.ts";
+import type { PaymentsService } from "../payments/index.ts";
+import type { PeopleService } from "../people/index.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { SessionService } from "../sign-in/index.ts";
+import type { TerminalsService } from "../terminals/index.ts";
+import type { FirstRun } from "./first-run.ts";
+import type { LocaleService } from "./locale.ts";
+import type { Setup } from "./setup.ts";
+import type { BoxStatus } from "./status.ts";
+import type { DiskKey } from "./updates/disk-key.ts";
+import type { Updates } from "./updates/updates.ts";
 
 export interface SystemService
   extends SessionService,

@@ -1,26 +1,33 @@
 // The notice on the machine's own screen: where the box is found, and how to claim it.
-import { atName } from "../network/index.ts";
+
 import { type Language, say } from "../../words/index.ts";
+import { replaceUrlHost } from "../network/index.ts";
 import type { SystemContext } from "./service.ts";
 
-/** Content of a box's own screen. */
+/** The text that the box shows on its own monitor. */
 interface SetupNotice {
-  /** Addresses of the pages: by number, and by the name on the local network. */
+  /** URLs of the box's web pages: by IP address, and by its name on the local network. */
   readonly pages: string[];
-  /** Sentences with address, code and fingerprint; absent once the box has an administrator. */
+  /**
+   * Setup instructions with the address, setup code and certificate fingerprint. Absent once the box has an
+   * administrator.
+   */
   readonly text?: string;
-  /** Address of the first page with the code in it, for a QR code. */
+  /** URL of the console with the setup code included, for a QR code. */
   readonly link?: string;
 }
 
-/** Tells where the box is found, and until it has an administrator how to become one. */
-export function setupNotice(
+/**
+ * Builds the notice for the box's monitor: its addresses and, until it has an administrator, the setup
+ * instructions.
+ */
+export function buildSetupNotice(
   { setup, certificates }: Pick<SystemContext, "setup" | "certificates">,
   { http, https: page = http }: { readonly http: string; readonly https?: string | undefined },
   language: Language,
 ): SetupNotice {
   const { local, authority } = certificates.state();
-  const byName = local === undefined ? [] : [atName(page, local)];
+  const byName = local === undefined ? [] : [replaceUrlHost(page, local)];
   const pages = [page, ...byName];
   const code = setup.code();
   if (code === undefined) return { pages };
@@ -31,6 +38,6 @@ export function setupNotice(
       ? []
       : [say(language, "setup.console.fingerprint", { fingerprint: authority.fingerprint })]),
   ];
-  // A fragment is sent to no server, and so is in no log.
+  // The code goes in the URL fragment, which browsers never send to a server, so it ends up in no log.
   return { pages, text: sentences.join("\n"), link: `${page}/admin#code=${code}` };
 }

@@ -1,5 +1,5 @@
-// Makes the first administrator, once, with a code that only a person at the box can read. Dead afterwards, also after a restore: the state
-// remembers that the box was claimed.
+// Guards the creation of the first administrator with a code that only someone at the box can read. It works
+// once; the state records that the box is claimed, even across a restore.
 import { timingSafeEqual } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,11 +15,14 @@ import { SignInAttempts } from "../../sign-in-attempts.ts";
 export interface Setup {
   /** Says whether the box has no administrator yet. */
   isOpen(): boolean;
-  /** Returns the code until then, as people read it: `ABCDE-23467`. */
+  /** The setup code formatted for display (`ABCDE-23467`), or undefined once the box is claimed. */
   code(): string | undefined;
-  /** `place`: the address it came from. Wrong ones are counted; undefined: it is right. */
+  /**
+   * Checks a code and returns undefined if it is right. Wrong attempts are rate-limited, overall and per
+   * client address (`place`).
+   */
   check(code: string, place: string): Promise<Refusal | undefined>;
-  /** Forgets the code: the box has an administrator. */
+  /** Deletes the code, once the box has an administrator. */
   done(): Promise<void>;
 }
 
@@ -31,10 +34,10 @@ export interface SetupParts {
   readonly random: Random;
 }
 
-/** No letter that is read as another: 0 and O, 1, I and L, 2 and Z, 5 and S, 8 and B. */
+/** Omits characters that are easily confused: 0 and O; 1, I and L; 2 and Z; 5 and S; 8 and B. */
 const letters = "ACDEFGHJKMNPQRTUVWXY34679";
-/** 25^10 is 46 bits: with twenty tries in a quarter of an hour, safe. */
-const length = 10;
+/** 25^10 is 46 bits, which is safe at twenty attempts per quarter of an hour. */
+const codeLength = 10;
 
 export async function openSetup({ data, box, accounting, clock, random }: SetupParts): Promise<Setup> {
   const directory = join(data, "secrets");
@@ -44,20 +47,20 @@ export async function openSetup({ data, box, accounting, clock, random }: SetupP
   if (isOpen()) {
     await mkdir(directory, { recursive: true, mode: 0o700 });
     const found = (await readFile(file, "utf8").catch(() => "")).trim();
-    code = found.length === length ? found : newCode(random);
+    code = found.length === codeLength ? found : generateCode(random);
     if (code !== found) await replaceFile(file, `${code}\n`);
   } else await rm(file, { force: true });
   const tries = new SignInAttempts(accounting, clock, { kind: "box", name: box });
   return {
     isOpen,
     code: () => (isOpen() ? code?.replace(/^(.{5})/, "$1-") : undefined),
-    check: async (given, place) => {
+    check: async (input, place) => {
       const subjects = ["setup", `place.${encodeURIComponent(place)}`].map((subject) => ({
         subject,
         limit: triesPerReader,
       }));
       const right = await tries.attempt(subjects, () =>
-        isOpen() && code !== undefined && isSame(given, code) ? true : undefined,
+        isOpen() && code !== undefined && matchesCode(input, code) ? true : undefined,
       );
       if (isRefusal(right)) return right.refused === "sign-in-failed" ? refuse("setup-code-wrong") : right;
       return undefined;
@@ -69,17 +72,17 @@ export async function openSetup({ data, box, accounting, clock, random }: SetupP
   };
 }
 
-const newCode = (random: Random): string => {
+const generateCode = (random: Random): string => {
   let code = "";
-  // A byte above the last whole multiple is drawn again: each letter is as likely as any other.
-  while (code.length < length) {
+  // Discard bytes of 250 and above to avoid modulo bias.
+  while (code.length < codeLength) {
     const byte = random.bytes(1)[0] ?? 255;
     if (byte < 250) code += letters[byte % letters.length];
   }
   return code;
 };
 
-function isSame(given: string, code: string): boolean {
-  const typed = Buffer.from(given.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""));
+function matchesCode(input: string, code: string): boolean {
+  const typed = Buffer.from(input.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""));
   return typed.length === code.length && timingSafeEqual(typed, Buffer.from(code));
 }

@@ -2,12 +2,12 @@
 import type { Core } from "../../core.ts";
 import { isHeld } from "../../domain/job.ts";
 import { printAddress } from "../../runtime/addresses.ts";
+import { toClockView } from "../network/index.ts";
 import type { StatusView } from "./routes/status.ts";
 import type { BoxStatus } from "./status.ts";
-import { clockView } from "../network/index.ts";
 
 /** Status of the box as the API shows it, with the counts of jobs and users. */
-export function statusView(deps: Core, status: BoxStatus): StatusView {
+export function buildStatusView(core: Core, status: BoxStatus): StatusView {
   const {
     ready: _ready,
     sandbox: _sandbox,
@@ -23,25 +23,25 @@ export function statusView(deps: Core, status: BoxStatus): StatusView {
     store: { ...box.store, breaches: [...box.store.breaches] },
     ipp: printAddress(box.ipp),
     ...(box.ipps === undefined ? {} : { ipps: printAddress(box.ipps) }),
-    now: deps.clock.now(),
-    currency: deps.currency,
-    zone: deps.zone,
-    clock: clockView(status.clock),
+    now: core.clock.now(),
+    currency: core.currency,
+    zone: core.zone,
+    clock: toClockView(status.clock),
     engines: [...engines],
-    jobs: jobCounts(deps),
-    users: deps.accounting.query({ name: "user-count" }),
+    jobs: countJobs(core),
+    users: core.accounting.query({ name: "user-count" }),
     printers: printers.map(({ name, state, reasons }) => ({ name, state, reasons: [...reasons] })),
     devices: devices.map(({ name, kind, state }) => ({ name, kind, state })),
   };
 }
 
 /** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
-export function jobCounts(deps: Core): StatusView["jobs"] {
-  const waiting = deps.accounting
+export function countJobs(core: Core): StatusView["jobs"] {
+  const waiting = core.accounting
     .query({ name: "orders" })
     .filter(({ state }) => state === "asked" || state === "accepted");
   const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };
-  for (const job of deps.accounting.query({ name: "jobs" })) {
+  for (const job of core.accounting.query({ name: "jobs" })) {
     if (isHeld(job)) counts.held++;
     if (isHeld(job) && job.sender.user === undefined) counts.unclaimed++;
     if (job.reservation !== undefined) counts.printing++;

@@ -1,18 +1,18 @@
 // Status of the box, for its status page, metrics and doctor.
 
+import type { Accounting } from "../../accounting.ts";
 import type { Books, Keeper, Verifier } from "../../books/index.ts";
+import type { ClockTrust } from "../../domain/clock-trust.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId } from "../../domain/ids.ts";
 import type { PrinterCondition, PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Spool } from "../../printing/spool/spool.ts";
 import type { LoopWatch } from "../../runtime/loop-watch.ts";
 import { memoryBytes } from "../../runtime/memory.ts";
 import { findProgram, findSandbox } from "../../runtime/sandbox.ts";
-import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import type { BoxId } from "../../domain/ids.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import type { ClockTrust } from "../../domain/clock-trust.ts";
-import type { SelfTestState } from "./updates/trial.ts";
 import type { DeviceCondition } from "../terminals/index.ts";
+import type { SelfTestState } from "./updates/trial.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };
@@ -34,14 +34,17 @@ export interface StatusParts {
   readonly loop: Pick<LoopWatch, "delays">;
 }
 
-/** Programs and sandbox of the machine: they do not change under a running box, and are asked for once. */
-async function machine(): Promise<Pick<BoxStatus, "engines" | "sandbox">> {
+/**
+ * Detects the machine's rendering engines and sandbox. They do not change while the box runs, so this is
+ * called once.
+ */
+async function detectMachineCapabilities(): Promise<Pick<BoxStatus, "engines" | "sandbox">> {
   const [poppler, sandbox] = await Promise.all([findProgram("pdftoppm"), findSandbox()]);
   const kind = sandbox.prlimit === undefined ? "none" : sandbox.network === undefined ? "limits" : "full";
   return { engines: [...(poppler === undefined ? [] : ["poppler"]), "pdfium"], sandbox: kind };
 }
 
-function booksOf({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
+function buildLedgerStatus({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
   const { behind, problem } = keeper;
   return {
     rows: books.rows,
@@ -50,17 +53,24 @@ function booksOf({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
   };
 }
 
-/** Makes the function that gathers the status. The machine's own offers are looked up once, the rest each time. */
-export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
-  let offers: ReturnType<typeof machine> | undefined;
+/**
+ * Creates the function that collects the box's status. The machine's capabilities are detected once, and the
+ * rest on every call.
+ */
+export function createStatusReader(parts: StatusParts): () => Promise<BoxStatus> {
+  let detection: ReturnType<typeof detectMachineCapabilities> | undefined;
   return async () => {
-    offers ??= machine();
-    const [store, offered, selfTest] = await Promise.all([parts.store.status(), offers, parts.selfTest()]);
+    detection ??= detectMachineCapabilities();
+    const [store, capabilities, selfTest] = await Promise.all([
+      parts.store.status(),
+      detection,
+      parts.selfTest(),
+    ]);
     const spool = parts.spool.usage();
     return {
       ...parts.about,
       ...parts.addresses(),
-      ...offered,
+      ...capabilities,
       ...defined({ selfTest }),
       store: {
         engine: store.engine,
@@ -69,7 +79,7 @@ export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
         bytes: store.bytes,
         breaches: parts.breaches,
       },
-      books: booksOf(parts),
+      books: buildLedgerStatus(parts),
       damagedKeys: parts.damagedKeys(),
       unreadable: parts.unreadable(),
       spool: { jobs: spool.files, bytes: spool.bytes, most: parts.spoolMost, free: spool.freeBytes },
@@ -89,14 +99,14 @@ interface KeyCheckParts {
   readonly box: BoxId;
 }
 
-/** Files that are not what cards, codes, PINs and passwords were stored with. */
-export function damagedKeys({
+/** Lists the key files that differ from the keys with which cards, codes, PINs and passwords were stored. */
+export function findDamagedKeys({
   accounting,
   secrets: { fingerprints },
   box,
 }: KeyCheckParts): readonly string[] {
-  const told = accounting.query({ name: "box", id: box })?.keys ?? {};
-  return Object.keys(told).filter((file) => told[file] !== fingerprints[file]);
+  const recorded = accounting.query({ name: "box", id: box })?.keys ?? {};
+  return Object.keys(recorded).filter((file) => recorded[file] !== fingerprints[file]);
 }
 
 /** Status of a box, its printers and its devices. */
@@ -115,20 +125,23 @@ export interface BoxStatus {
     readonly revision: number;
     readonly keys: number;
     readonly bytes: number;
-    /** Contradictions in the state when the box started. */
+    /** Inconsistencies found in the state when the box started. */
     readonly breaches: readonly string[];
   };
   readonly books: {
     readonly rows: number;
     readonly behind: number;
-    /** Reason why the last write failed, in the system's own words. */
+    /** The system's error message, if the last write to the ledger failed. */
     readonly problem?: string;
-    /** The last verification, ms since 1970; undefined: not yet. */
+    /** The result and time (ms since 1970) of the ledger's last verification. Absent before the first. */
     readonly verified?: NonNullable<Verifier["last"]>;
   };
-  /** Files below the data directory that are not the keys with which cards, codes, PINs and passwords were stored. */
+  /**
+   * Key files in the data directory that differ from the keys with which cards, codes, PINs and passwords
+   * were stored.
+   */
   readonly damagedKeys: readonly string[];
-  /** Documents that wait here and cannot be decrypted. */
+  /** Number of spooled documents on this box that cannot be decrypted. */
   readonly unreadable: number;
   readonly spool: {
     readonly jobs: number;
@@ -139,16 +152,19 @@ export interface BoxStatus {
   /** Last known condition of each printer. */
   readonly printers: readonly PrinterCondition[];
   readonly devices: readonly DeviceCondition[];
-  /** Programs that look into documents, best first. */
+  /** The available programs for inspecting documents, best first. */
   readonly engines: readonly string[];
-  /** Absent: no update is on trial. */
+  /** State of the self-test. Present only while an update is on trial. */
   readonly selfTest?: SelfTestState;
-  /** Confinement of helper programs: without a network and within limits, limits only, or none. */
+  /**
+   * How helper programs are confined: `full` is no network plus resource limits, and `limits` is resource
+   * limits only.
+   */
   readonly sandbox: "full" | "limits" | "none";
   readonly memoryBytes: number;
   /** Longest event-loop stall since the start, and the number of noticeable ones. */
   readonly loop: { readonly longestMs: number; readonly long: number };
   readonly clock: ClockTrust;
-  /** The store answers and the faces are open. */
+  /** The store responds and all network listeners are open. */
   readonly ready: boolean;
 }

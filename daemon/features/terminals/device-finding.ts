@@ -10,11 +10,11 @@ export const deviceFacts = ({ name, problem, state, debianPackage = "" }: Device
   package: debianPackage,
 });
 
-/** Sentence of the doctor about the condition of a device. */
-export const deviceSentence = (device: DeviceCondition, language: Language): string =>
-  fill(language, `doctor.${deviceFinding(device)}` as Key, deviceFacts(device));
+/** Describes a device's condition with the sentence that `quoin doctor` uses. */
+export const describeDeviceCondition = (device: DeviceCondition, language: Language): string =>
+  fill(language, `doctor.${deviceFindingCode(device)}` as Key, deviceFacts(device));
 
-export function deviceFinding({ state, fault, debianPackage }: DeviceCondition): string {
+export function deviceFindingCode({ state, fault, debianPackage }: DeviceCondition): string {
   if (state === "absent") return "device-absent";
   if (debianPackage !== undefined) return "device-package";
   if (fault === "profile-missing") return "device-profile";

@@ -1,41 +1,42 @@
-// Connects readers and keypads with the box's terminals: cards and keys go to the session, conditions to the status page; simulated devices
-// are moved by command, through their drivers.
+// Connects readers, keypads and payment devices to the box's terminals. Cards and keys go to the terminal's
+// session, and device conditions to the status page. Commands operate simulated devices through their
+// drivers.
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
-  type Condition,
+  type DeviceCondition as Condition,
   type DeviceKind,
   type Devices,
   type DevicesParts,
   type DropReason,
-  formProblem,
-  formsOf,
+  findCardFormProblem,
+  findCardForms,
   startDevices,
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { PaymentDevices } from "../tills/index.ts";
-import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/reader-profile.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { TerminalKey } from "../../terminals/states.ts";
-import { terminalKey } from "../../terminals/terminal.ts";
 import { type DeviceConfig, planTerminals, type TerminalPlan } from "../../terminals/device-plan.ts";
+import type { TerminalKey } from "../../terminals/states.ts";
+import { toTerminalKey } from "../../terminals/terminal.ts";
+import type { PaymentDevices } from "../tills/index.ts";
 import { writePickedKeyboards } from "./picked-keyboards.ts";
-import { followLines } from "./terminal-displays.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
+import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
+import { followLines } from "./terminal-displays.ts";
 
-/** A command types a code and a choice, not a novel. */
-const mostKeys = 64;
+/** Limit on the keys in one request, enough for a code and a menu choice. */
+const maxKeys = 64;
 
 export interface BoxDevicesParts {
   readonly config: DeviceConfig & Pick<Config, "language">;
   readonly data: string;
   readonly accounting: Pick<Accounting, "query" | "follow">;
   readonly running: RunningTerminals;
-  /** Addresses that no reader on the network has. */
+  /** Addresses that must not be used for a network reader. */
   readonly closed: NonNullable<DevicesParts["closed"]>;
   readonly payments: Pick<
     PaymentDevices,
@@ -51,14 +52,16 @@ export class BoxDevices implements Terminals {
   readonly #unfollow: () => void;
   #planned: TerminalPlan;
   #renewing: Promise<void> = Promise.resolve();
-  /** Times at which each device was last heard and last changed its condition, since the start. */
-  readonly #last = new Map<
+  /**
+   * When each device last sent input, changed its condition or read something invalid, since the box started.
+   */
+  readonly #activity = new Map<
     string,
     Pick<TerminalDevice, "changedAt" | "heardAt" | "droppedAt" | "droppedAs">
   >();
-  readonly #waiting = new NextText();
-  /** Pages that learn how a reader writes: they get its own text. */
-  readonly #learning = new NextText();
+  readonly #waiters = new TextWaiters();
+  /** Requests that are learning a reader's format. They receive the reader's raw text. */
+  readonly #learners = new TextWaiters();
 
   constructor(parts: BoxDevicesParts) {
     this.#parts = parts;
@@ -73,37 +76,37 @@ export class BoxDevices implements Terminals {
       closed,
       pcscSocket: readEnvironment().pcscSocket,
       hearing: {
-        text: (device, text) => this.#learning.take(this.#terminalOf(device), text),
+        text: (device, text) => this.#learners.take(this.#terminalOf(device), text),
         card: (device, number) => {
-          this.#note(device, "heardAt");
-          return this.#card(device, number);
+          this.#recordActivity(device, "heardAt");
+          return this.#routeCard(device, number);
         },
         key: (device, key) => {
-          this.#note(device, "heardAt");
-          return this.#tell(device, (handle) => handle.key(key));
+          this.#recordActivity(device, "heardAt");
+          return this.#sendToSession(device, (handle) => handle.key(key));
         },
         lines: (device, show) => {
           const terminal = this.#terminalOf(device);
           return terminal === undefined ? () => undefined : followLines(parts, terminal, show);
         },
         payments: {
-          cash: (device) => parts.payments.cash(device, this.#placeOf(device)),
-          cardTerminal: (device) => parts.payments.cardTerminal(device, this.#placeOf(device)),
-          vending: (device) => parts.payments.vending(device, this.#placeOf(device)),
-          dispenser: (device) => parts.payments.dispenser(device, this.#placeOf(device)),
+          cash: (device) => parts.payments.cash(device, this.#terminalOrNameOf(device)),
+          cardTerminal: (device) => parts.payments.cardTerminal(device, this.#terminalOrNameOf(device)),
+          vending: (device) => parts.payments.vending(device, this.#terminalOrNameOf(device)),
+          dispenser: (device) => parts.payments.dispenser(device, this.#terminalOrNameOf(device)),
         },
-        dropped: (device, why) => this.#dropped(device, why),
+        dropped: (device, reason) => this.#handleDroppedRead(device, reason),
         changed: (condition) => {
-          this.#note(condition.name, "changedAt");
+          this.#recordActivity(condition.name, "changedAt");
           if (condition.state !== "ready") parts.payments.dispenserAway(condition.name);
-          note(log, condition);
+          logCondition(log, condition);
         },
       },
     });
     void this.renew();
   }
 
-  /** Takes changed settings and profiles into effect. Devices that are as before go on. */
+  /** Applies changed settings and reader profiles. Unchanged devices keep running. */
   renew(): Promise<void> {
     const { config, data, accounting, log } = this.#parts;
     this.#renewing = this.#renewing
@@ -117,7 +120,7 @@ export class BoxDevices implements Terminals {
   }
 
   conditions(): readonly DeviceCondition[] {
-    const without = this.#planned.withoutProfile.map(
+    const withoutProfile = this.#planned.withoutProfile.map(
       ({ name, profile }): DeviceCondition => ({
         name,
         kind: "reader",
@@ -126,7 +129,10 @@ export class BoxDevices implements Terminals {
         problem: profile,
       }),
     );
-    return [...this.#devices.conditions().map((condition) => this.#conditionOf(condition)), ...without];
+    return [
+      ...this.#devices.conditions().map((condition) => this.#conditionOf(condition)),
+      ...withoutProfile,
+    ];
   }
 
   devices(terminal: TerminalName): readonly TerminalDevice[] {
@@ -134,48 +140,48 @@ export class BoxDevices implements Terminals {
       .filter(({ name }) => this.#terminalOf(name) === terminal)
       .map((condition) => ({
         ...condition,
-        ...this.#last.get(condition.name),
+        ...this.#activity.get(condition.name),
         ...defined({ profile: this.#planned.profiles.get(condition.name) }),
       }));
   }
 
-  screen(...asked: Parameters<Terminals["screen"]>): ReturnType<Terminals["screen"]> {
-    return this.#parts.running.screen(...asked);
+  screen(...args: Parameters<Terminals["screen"]>): ReturnType<Terminals["screen"]> {
+    return this.#parts.running.screen(...args);
   }
 
   view(terminal: TerminalName): ReturnType<Terminals["view"]> {
     return this.#parts.running.view(terminal);
   }
 
-  follow(...asked: Parameters<Terminals["follow"]>): ReturnType<Terminals["follow"]> {
-    return this.#parts.running.follow(...asked);
+  follow(...args: Parameters<Terminals["follow"]>): ReturnType<Terminals["follow"]> {
+    return this.#parts.running.follow(...args);
   }
 
   nextCard(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined> {
-    return this.#waiting.next(terminal, signal);
+    return this.#waiters.next(terminal, signal);
   }
 
   nextText(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined> {
-    return this.#learning.next(terminal, signal);
+    return this.#learners.next(terminal, signal);
   }
 
   formsOf(text: string, isKnown: (number: string) => boolean): readonly CardForm[] {
-    return formsOf(text, isKnown).map((form) => defined(form));
+    return findCardForms(text, isKnown).map((form) => defined(form));
   }
 
   formProblem(form: CardForm): string | undefined {
-    return formProblem(form);
+    return findCardFormProblem(form);
   }
 
   async card(terminal: TerminalName, number: string): Promise<Refusal | undefined> {
-    const reader = this.#simulated(terminal, "reader");
+    const reader = this.#findSimulated(terminal, "reader");
     if ("refused" in reader) return reader;
     const dropped = await reader.swipe(number);
     return dropped === undefined ? undefined : refuse("bad-input", { field: "number", detail: "card" });
   }
 
   async insert(terminal: TerminalName, cents: number): Promise<Refusal | undefined> {
-    const slot = this.#simulated(terminal, "cash");
+    const slot = this.#findSimulated(terminal, "cash");
     if ("refused" in slot) return slot;
     return (await slot.insert(cents)) ? undefined : refuse("coin-refused");
   }
@@ -187,19 +193,19 @@ export class BoxDevices implements Terminals {
     return undefined;
   }
 
-  async keys(terminal: TerminalName, typed: string): Promise<Refusal | undefined> {
-    const keypad = this.#simulated(terminal, "keypad");
-    return "refused" in keypad ? keypad : eachKey(typed, (key) => keypad.press(key));
+  async keys(terminal: TerminalName, keys: string): Promise<Refusal | undefined> {
+    const keypad = this.#findSimulated(terminal, "keypad");
+    return "refused" in keypad ? keypad : pressKeys(keys, (key) => keypad.press(key));
   }
 
   cards(terminal: TerminalName): number {
     return this.#parts.running.handle(terminal)?.cards() ?? 0;
   }
 
-  async press(terminal: TerminalName, typed: string, cards?: number): Promise<Refusal | undefined> {
+  async press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined> {
     const handle = this.#parts.running.handle(terminal);
     return handle
-      ? eachKey(typed, (key) => handle.key(key, cards))
+      ? pressKeys(keys, (key) => handle.key(key, cards))
       : refuse("no-such-thing", { kind: "terminal", name: terminal });
   }
 
@@ -232,17 +238,17 @@ export class BoxDevices implements Terminals {
   }
 
   simulated(terminal: TerminalName, kind: DeviceKind = "reader"): boolean {
-    return !("refused" in this.#simulated(terminal, kind));
+    return !("refused" in this.#findSimulated(terminal, kind));
   }
 
   async unused(): ReturnType<Terminals["unused"]> {
-    const four = (id = 0): string => id.toString(16).padStart(4, "0");
+    const toHexId = (id = 0): string => id.toString(16).padStart(4, "0");
     return (await this.#devices.unused()).map(
       ({ driver, known, could, port, found: { vendorId, productId, serialNumber, name } }) => ({
         driver: driver.name,
         kind: driver.kind,
-        vendorId: four(vendorId),
-        productId: four(productId),
+        vendorId: toHexId(vendorId),
+        productId: toHexId(productId),
         ...defined({ serialNumber, name, port }),
         ...(known ? { known } : { could: could.map(({ name: other, kind }) => ({ driver: other, kind })) }),
       }),
@@ -255,38 +261,52 @@ export class BoxDevices implements Terminals {
     await this.#devices.close();
   }
 
-  /** A device for payments may be open and yet unable to do its job, like a dispenser without cards. */
+  /**
+   * Reports a payment device as failed if it is connected but cannot work, such as a dispenser with no cards
+   * left.
+   */
   #conditionOf(condition: Condition): DeviceCondition {
     const trouble = condition.state === "ready" ? this.#parts.payments.troubleOf(condition.name) : undefined;
     return trouble === undefined
-      ? conditionOf(condition)
-      : { ...conditionOf(condition), state: "failed", ...trouble };
+      ? toDeviceCondition(condition)
+      : { ...toDeviceCondition(condition), state: "failed", ...trouble };
   }
 
-  #note(device: string, what: "changedAt" | "heardAt"): void {
-    this.#last.set(device, { ...this.#last.get(device), [what]: this.#parts.clock.now() });
+  #recordActivity(device: string, field: "changedAt" | "heardAt"): void {
+    this.#activity.set(device, { ...this.#activity.get(device), [field]: this.#parts.clock.now() });
   }
 
-  /** A person who shows a phone or the wrong kind of card is told so; noise gets no answer. */
-  #dropped(device: string, why: DropReason): void {
+  /**
+   * Records a rejected read. A user who presents a phone or the wrong kind of card gets a message, and noise
+   * is ignored.
+   */
+  #handleDroppedRead(device: string, reason: DropReason): void {
     const { log, clock } = this.#parts;
-    this.#last.set(device, { ...this.#last.get(device), droppedAt: clock.now(), droppedAs: why });
-    (why === "payment-card" ? log.info : log.debug)("what was read is no card of ours", { device, why });
-    if (why === "random-number" || why === "no-number")
-      void this.#tell(device, async (handle) => handle.refuseCard(refuse(`card-${why}`)));
+    this.#activity.set(device, { ...this.#activity.get(device), droppedAt: clock.now(), droppedAs: reason });
+    (reason === "payment-card" ? log.info : log.debug)("what was read is no card of ours", {
+      device,
+      why: reason,
+    });
+    if (reason === "random-number" || reason === "no-number")
+      void this.#sendToSession(device, async (handle) => handle.refuseCard(refuse(`card-${reason}`)));
   }
 
-  /** Sends a card to a page that waits for one there, else to the session. */
-  #card(device: string, number: string): Promise<void> {
-    const terminal = this.#placeOf(device);
+  /**
+   * Routes a card to a card sale in progress, else to a request that waits for a card, else to the terminal's
+   * session.
+   */
+  #routeCard(device: string, number: string): Promise<void> {
+    const terminal = this.#terminalOrNameOf(device);
     if (this.#parts.payments.cardRead(terminal, device.slice(terminal.length + 1), number))
       return Promise.resolve();
-    if (this.#waiting.take(terminal, number)) return Promise.resolve();
-    return this.#tell(device, (handle) => handle.card(number));
+    if (this.#waiters.take(terminal, number)) return Promise.resolve();
+    return this.#sendToSession(device, (handle) => handle.card(number));
   }
 
-  /** Every device of the settings has a terminal. */
-  #placeOf(device: string): TerminalName {
+  /**
+   * Returns a device's terminal. Every configured device has one, so the fallback only satisfies the type.
+   */
+  #terminalOrNameOf(device: string): TerminalName {
     return this.#terminalOf(device) ?? (device as TerminalName);
   }
 
@@ -294,13 +314,13 @@ export class BoxDevices implements Terminals {
     return this.#planned.terminals.get(device);
   }
 
-  #simulated(terminal: TerminalName, kind: DeviceKind) {
+  #findSimulated(terminal: TerminalName, kind: DeviceKind) {
     if (!this.#parts.running.handle(terminal))
       return refuse("no-such-thing", { kind: "terminal", name: terminal });
     for (const { name, driver } of this.#planned.plan.devices) {
-      const hand =
+      const controls =
         this.#terminalOf(name) === terminal && driver.kind === kind ? this.#devices.hand(name) : undefined;
-      if (hand) return hand;
+      if (controls) return controls;
     }
     return refuse("no-such-thing", {
       kind: "device",
@@ -309,58 +329,61 @@ export class BoxDevices implements Terminals {
     });
   }
 
-  /** A terminal that waits for its printers has no session yet: cards there are ignored. */
-  async #tell(
+  /**
+   * Passes input to the session of a device's terminal. The input is ignored if the terminal has no session
+   * yet because it waits for its printers.
+   */
+  async #sendToSession(
     device: string,
-    tell: (handle: NonNullable<ReturnType<RunningTerminals["handle"]>>) => Promise<void>,
+    send: (handle: NonNullable<ReturnType<RunningTerminals["handle"]>>) => Promise<void>,
   ): Promise<void> {
     const terminal = this.#terminalOf(device);
     const handle = terminal === undefined ? undefined : this.#parts.running.handle(terminal);
     if (!handle) return this.#parts.log.debug("no terminal listens to this device yet", { device });
-    await tell(handle).catch((error: unknown) =>
+    await send(handle).catch((error: unknown) =>
       this.#parts.log.error("the terminal broke", { device, error }),
     );
   }
 }
 
-/** Takes what is read at a terminal next for a page that waits for it. The last one that asked gets it. */
-class NextText {
-  readonly #waiting = new Map<TerminalName, (text: string | undefined) => void>();
+/** Lets a request wait for the next text read at a terminal. A newer request replaces an older one. */
+class TextWaiters {
+  readonly #waiters = new Map<TerminalName, (text: string | undefined) => void>();
 
   next(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined> {
-    this.#waiting.get(terminal)?.(undefined);
+    this.#waiters.get(terminal)?.(undefined);
     return new Promise((resolve) => {
       const end = (text: string | undefined): void => {
-        if (this.#waiting.get(terminal) === end) this.#waiting.delete(terminal);
-        signal.removeEventListener("abort", give);
+        if (this.#waiters.get(terminal) === end) this.#waiters.delete(terminal);
+        signal.removeEventListener("abort", onAbort);
         resolve(text);
       };
-      const give = (): void => end(undefined);
-      this.#waiting.set(terminal, end);
-      signal.addEventListener("abort", give, { once: true });
-      if (signal.aborted) give();
+      const onAbort = (): void => end(undefined);
+      this.#waiters.set(terminal, end);
+      signal.addEventListener("abort", onAbort, { once: true });
+      if (signal.aborted) onAbort();
     });
   }
 
-  /** Hands a text to the caller that waits at this terminal. false: none waits. */
+  /** Hands a text to the request that waits at this terminal. Returns false if none is waiting. */
   take(terminal: TerminalName | undefined, text: string): boolean {
-    const end = terminal === undefined ? undefined : this.#waiting.get(terminal);
+    const end = terminal === undefined ? undefined : this.#waiters.get(terminal);
     end?.(text);
     return end !== undefined;
   }
 }
 
-async function eachKey(typed: string, press: (key: TerminalKey) => unknown): Promise<Refusal | undefined> {
-  if (typed.length > mostKeys) return refuse("bad-input", { field: "keys", detail: "too-long", n: mostKeys });
-  for (const letter of typed) {
-    const key = terminalKey(letter);
+async function pressKeys(keys: string, press: (key: TerminalKey) => unknown): Promise<Refusal | undefined> {
+  if (keys.length > maxKeys) return refuse("bad-input", { field: "keys", detail: "too-long", n: maxKeys });
+  for (const letter of keys) {
+    const key = toTerminalKey(letter);
     if (!key) return refuse("bad-input", { field: "keys", detail: "keys" });
     await press(key);
   }
   return undefined;
 }
 
-const conditionOf = ({ name, kind, state, fault }: Condition): DeviceCondition => ({
+const toDeviceCondition = ({ name, kind, state, fault }: Condition): DeviceCondition => ({
   name,
   kind,
   state,
@@ -368,7 +391,7 @@ const conditionOf = ({ name, kind, state, fault }: Condition): DeviceCondition =
   ...(fault?.debianPackage !== undefined && { debianPackage: fault.debianPackage }),
 });
 
-function note(log: Log, { name: device, state, fault }: Condition): void {
+function logCondition(log: Log, { name: device, state, fault }: Condition): void {
   const facts = { device, ...(fault && { fault: fault.code, detail: fault.detail }) };
   if (state === "ready") log.info("device ready", facts);
   else if (state === "absent") log.warn("device not plugged in", facts);

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
-export const isKnown = ({ accounting }: Core, terminal: TerminalName): boolean =>
+export const terminalExists = ({ accounting }: Core, terminal: TerminalName): boolean =>
   accounting.query({ name: "terminal", terminal }) !== undefined;
-export const noTerminal = (terminal: TerminalName): Refusal =>
+export const refuseUnknownTerminal = (terminal: TerminalName): Refusal =>
   refuse("no-such-thing", { kind: "terminal", name: terminal });

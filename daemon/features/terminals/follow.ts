@@ -3,39 +3,42 @@ import type { TerminalName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { TerminalsContext } from "./service.ts";
 
-/** Each follower costs a socket and a rendering per change: more than this on one box is a script gone wrong. */
-const mostFollowers = 32;
+/**
+ * Limit on the streams per box. Each costs a socket and a rendering per change, and more than this suggests a
+ * runaway script.
+ */
+const maxFollowers = 32;
 
-/** An empty line this often tells both ends that the other is still there. */
+/** Interval of the empty heartbeat line, by which both ends detect a dead connection. */
 const heartbeatMs = 15_000;
 
-const followers = new WeakMap<TerminalsContext["terminals"], number>();
+const followerCounts = new WeakMap<TerminalsContext["terminals"], number>();
 
 /**
- * A line for the newest screen each time the reader is ready for one: a slow reader misses what was already over, and costs nothing.
- * undefined: no such terminal is running.
+ * Streams a terminal's screen as lines. A slow client gets only the newest screen, so nothing is buffered.
+ * Returns undefined if the terminal is not running.
  */
-export function follow(
-  deps: TerminalsContext,
+export function streamScreen(
+  context: TerminalsContext,
   terminal: TerminalName,
   draw: () => string | undefined,
   signal: AbortSignal,
 ): AsyncGenerator<string> | Refusal | undefined {
-  if ((followers.get(deps.terminals) ?? 0) >= mostFollowers)
-    return refuse("bad-input", { field: "terminal", detail: "followers", n: mostFollowers });
+  if ((followerCounts.get(context.terminals) ?? 0) >= maxFollowers)
+    return refuse("bad-input", { field: "terminal", detail: "followers", n: maxFollowers });
   let wake = (): void => undefined;
-  const stop = deps.terminals.follow(terminal, () => wake());
-  return stop && lines(deps, draw, signal, stop, (resolve) => (wake = resolve));
+  const stop = context.terminals.follow(terminal, () => wake());
+  return stop && generateScreenLines(context, draw, signal, stop, (resolve) => (wake = resolve));
 }
 
-async function* lines(
-  deps: TerminalsContext,
+async function* generateScreenLines(
+  context: TerminalsContext,
   draw: () => string | undefined,
   signal: AbortSignal,
   stop: () => void,
   onWake: (resolve: () => void) => void,
 ): AsyncGenerator<string> {
-  followers.set(deps.terminals, (followers.get(deps.terminals) ?? 0) + 1);
+  followerCounts.set(context.terminals, (followerCounts.get(context.terminals) ?? 0) + 1);
   let wake = (): void => undefined;
   signal.addEventListener("abort", () => wake(), { once: true });
   try {
@@ -49,12 +52,12 @@ async function* lines(
       });
       yield line === last ? "" : line;
       last = line;
-      const quiet = deps.clock.after(heartbeatMs, () => wake());
+      const cancelHeartbeat = context.clock.after(heartbeatMs, () => wake());
       await changed;
-      quiet();
+      cancelHeartbeat();
     }
   } finally {
     stop();
-    followers.set(deps.terminals, (followers.get(deps.terminals) ?? 1) - 1);
+    followerCounts.set(context.terminals, (followerCounts.get(context.terminals) ?? 1) - 1);
   }
 }

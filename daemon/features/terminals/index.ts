@@ -1,26 +1,27 @@
 // Terminals: runs their sessions (`daemon/terminals/`), and connects readers, keypads and screens to them.
-import type { TerminalsService } from "./service.ts";
-import type { Printing } from "../../printing/start.ts";
-import type { SignIn } from "../sign-in/index.ts";
-import type { CardBinding, CardReading } from "../people/index.ts";
-import type { PaymentDevices } from "../tills/index.ts";
-import type { Copiers } from "../copiers/index.ts";
-import { BoxDevices } from "./devices.ts";
-import { TerminalVisits } from "../../terminals/terminal-visits.ts";
-import type { Queue } from "../../domain/printing.ts";
-import type { TerminalName } from "../../domain/ids.ts";
-import type { StartupCore } from "../../core.ts";
-import { setTerminals } from "./configured-terminals.ts";
-import { createTerminalService } from "./terminal-service.ts";
-import { RunningTerminals } from "./running-terminals.ts";
-import { createSimulation } from "./simulation.ts";
 
+import type { StartupCore } from "../../core.ts";
+import type { TerminalName } from "../../domain/ids.ts";
+import type { Queue } from "../../domain/printing.ts";
+import type { Printing } from "../../printing/start.ts";
+import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import type { Copiers } from "../copiers/index.ts";
+import type { CardBinding, CardReading } from "../people/index.ts";
+import type { SignIn } from "../sign-in/index.ts";
+import type { PaymentDevices } from "../tills/index.ts";
+import { applyConfiguredTerminals } from "./configured-terminals.ts";
+import { BoxDevices } from "./devices.ts";
+import { RunningTerminals } from "./running-terminals.ts";
+import type { TerminalsService } from "./service.ts";
+import { createSimulation } from "./simulation.ts";
+import { createTerminalService } from "./terminal-service.ts";
+
+export { listDeviceProblems } from "../../terminals/device-plan.ts";
+export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
+export { addTerminalDevice } from "./device-settings.ts";
 export { handlers } from "./handlers.ts";
+export { isValidPresenceCode } from "./presence-code.ts";
 export type { TerminalsService } from "./service.ts";
-export { deviceProblems } from "../../terminals/device-plan.ts";
-export { isShownNow } from "./presence-code.ts";
-export { deviceFacts, deviceFinding } from "./device-finding.ts";
-export { giveDevice } from "./device-settings.ts";
 export type { DeviceCondition } from "./terminal-access.ts";
 
 interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addresses" | "printers"> {
@@ -35,7 +36,7 @@ interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addres
 export interface StartedTerminals extends TerminalsService {
   readonly terminals: BoxDevices;
   /** Tells who is signed in at each terminal. */
-  readonly terminalSessions: TerminalVisits;
+  readonly terminalSessions: TerminalSessionLog;
   /** Makes the terminals of a queue's printers draw attention to themselves (IPP's Identify-Printer). */
   readonly identify: (queue: Queue) => void;
   /** Keeps the user of a terminal signed in, as a key press would. */
@@ -45,7 +46,7 @@ export interface StartedTerminals extends TerminalsService {
 export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<StartedTerminals> {
   const { accounting, config, settings, clock, guard, log, shutdown } = core;
   const { printing, signIn, cardReading, binding, paymentDevices: payments, copiers } = needs;
-  await setTerminals(core);
+  await applyConfiguredTerminals(core);
   const service = createTerminalService({
     ...printing,
     accounting,
@@ -57,7 +58,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     clock,
     asksSecondFactor: config.people.secondFactor,
   });
-  const terminalSessions = new TerminalVisits(clock);
+  const terminalSessions = new TerminalSessionLog(clock);
   const running = new RunningTerminals({
     ...core,
     visits: terminalSessions,
@@ -76,7 +77,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
   // Changed terminals and devices apply without a restart.
   settings.follow(async (changed) => {
     if (!changed.includes("terminals") && !changed.includes("devices.cctalkPin")) return;
-    await setTerminals(core);
+    await applyConfiguredTerminals(core);
     await devices.renew();
   });
   const { simulated } = printing;

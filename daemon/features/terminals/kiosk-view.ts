@@ -1,47 +1,53 @@
 // What the page of a kiosk is told about its terminal and the printers beside it.
 import type { Core } from "../../core.ts";
-import { noTerminal } from "./find-terminal.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";
+import { printerTitleOf, printerTitles } from "../../http/printer-titles.ts";
 import { pageAddress, printAddress } from "../../runtime/addresses.ts";
+import { refuseUnknownTerminal } from "./find-terminal.ts";
+import { currentPresenceCode } from "./presence-code.ts";
 import type { KioskView } from "./routes/kiosk.ts";
-import { printerTitles, titleOf } from "../../http/printer-titles.ts";
-import { presenceCode } from "./presence-code.ts";
 import type { TerminalsContext } from "./service.ts";
 
-export async function kioskView(deps: TerminalsContext, name: TerminalName): Promise<KioskView | Refusal> {
-  const terminal = deps.accounting.query({ name: "terminal", terminal: name });
-  if (!terminal) return noTerminal(name);
-  const { ipp, ipps, http, https } = deps.addresses();
-  const queues = deps.accounting.query({ name: "queues" });
-  const usual = deps.accounting.query({ name: "default-queue" });
-  const here = [usual, ...queues].find((queue) =>
+export async function buildKioskView(
+  context: TerminalsContext,
+  name: TerminalName,
+): Promise<KioskView | Refusal> {
+  const terminal = context.accounting.query({ name: "terminal", terminal: name });
+  if (!terminal) return refuseUnknownTerminal(name);
+  const { ipp, ipps, http, https } = context.addresses();
+  const queues = context.accounting.query({ name: "queues" });
+  const defaultQueue = context.accounting.query({ name: "default-queue" });
+  const localQueue = [defaultQueue, ...queues].find((queue) =>
     queue?.printers.some((printer) => terminal.printers.includes(printer)),
   );
   return {
     terminal: name,
-    currency: deps.currency,
-    zone: deps.zone,
-    printers: besideOf(deps, name),
-    printerTitles: printerTitles(deps),
-    ...(here ? { uri: printAddress(ipps ?? ipp, here.name) } : {}),
-    portal: portalAddress(deps, https ?? http, terminal.printers),
-    simulated: deps.terminals.simulated(name),
+    currency: context.currency,
+    zone: context.zone,
+    printers: listTerminalPrinters(context, name),
+    printerTitles: printerTitles(context),
+    ...(localQueue ? { uri: printAddress(ipps ?? ipp, localQueue.name) } : {}),
+    portal: buildPortalUrl(context, https ?? http, terminal.printers),
+    simulated: context.terminals.simulated(name),
   };
 }
 
-/** Opened by a phone's camera: the portal, with the printer beside this screen chosen. */
-function portalAddress(deps: Core, listening: string, printers: readonly PrinterName[]): string {
+/**
+ * Builds the portal URL for the kiosk's QR code. If the terminal has exactly one printer, the URL preselects
+ * it.
+ */
+function buildPortalUrl(core: Core, listening: string, printers: readonly PrinterName[]): string {
   const url = new URL(pageAddress(listening, new URL(listening).hostname));
   const [printer, ...others] = printers;
   if (printer === undefined || others.length > 0) return url.href;
-  url.search = new URLSearchParams({ printer, code: presenceCode(deps, printer) }).toString();
+  url.search = new URLSearchParams({ printer, code: currentPresenceCode(core, printer) }).toString();
   return url.href;
 }
 
-/** Last known condition of the printers beside it. */
-export const besideOf = (deps: TerminalsContext, name: TerminalName): KioskView["printers"] =>
-  (deps.accounting.query({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
-    const { state, reasons } = deps.printers.condition(printer);
-    return { name: printer, ...titleOf(deps, printer), state, reasons: [...reasons] };
+/** Lists a terminal's printers with their last known condition. */
+export const listTerminalPrinters = (context: TerminalsContext, name: TerminalName): KioskView["printers"] =>
+  (context.accounting.query({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
+    const { state, reasons } = context.printers.condition(printer);
+    return { name: printer, ...printerTitleOf(context, printer), state, reasons: [...reasons] };
   });

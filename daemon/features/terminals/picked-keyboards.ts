@@ -1,4 +1,5 @@
-// Writes down which keyboard-like readers and pads the console picked, for the service that gives them to this box alone (image/debian/keyboards).
+// Writes the list of USB keyboard-like readers and keypads that were chosen in the console. A system service
+// (image/debian/keyboards) reads it to give the box exclusive access to them.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Plan } from "../../../devices/index.ts";
@@ -7,10 +8,13 @@ import { replaceFile } from "../../runtime/files.ts";
 /** Name of the file in the data directory. */
 const fileName = "keyboards";
 
-const four = (id: number): string => id.toString(16).padStart(4, "0");
+const toHexId = (id: number): string => id.toString(16).padStart(4, "0");
 
-/** USB ids, one a line. Those that a driver knows have a rule of their own from the start. */
-export const pickedKeyboards = ({ devices }: Plan): string =>
+/**
+ * Lists the devices' USB ids, one per line. Ids that a driver already knows are left out, because the image
+ * has a rule for them.
+ */
+export const formatPickedKeyboards = ({ devices }: Plan): string =>
   [
     ...new Set(
       devices.flatMap(({ driver, settings: { vendorId, productId } }) =>
@@ -19,7 +23,7 @@ export const pickedKeyboards = ({ devices }: Plan): string =>
         productId === undefined ||
         driver.fits.some((fit) => fit.vendorId === vendorId && fit.productId === productId)
           ? []
-          : [`${four(vendorId)}:${four(productId)}\n`],
+          : [`${toHexId(vendorId)}:${toHexId(productId)}\n`],
       ),
     ),
   ]
@@ -30,6 +34,6 @@ export const pickedKeyboards = ({ devices }: Plan): string =>
 export async function writePickedKeyboards(data: string, plan: Plan): Promise<void> {
   const file = join(data, fileName);
   const before = await readFile(file, "utf8").catch(() => "");
-  const now = pickedKeyboards(plan);
-  if (now !== before) await replaceFile(file, now);
+  const text = formatPickedKeyboards(plan);
+  if (text !== before) await replaceFile(file, text);
 }

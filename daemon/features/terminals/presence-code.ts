@@ -1,30 +1,33 @@
-// The changing part of the QR code on a printer's screen. A phone that sends it back was in front of that screen a few minutes ago; a
-// photograph taken home says nothing.
+// Generates the rotating code in the QR code on a printer's screen. A phone that sends a valid code was at
+// that screen in the last few minutes, and an old photograph is useless.
 import { timingSafeEqual } from "node:crypto";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { TerminalsContext } from "./service.ts";
 
 type Parts = Pick<TerminalsContext, "secrets" | "clock">;
 
-const changesEveryMs = 5 * 60_000;
-/** Time to sign in, look at a document and choose its pages. */
-const lastsFor = 3;
-const length = 16;
+const rotationIntervalMs = 5 * 60_000;
+/**
+ * Number of intervals for which a code stays valid: enough to sign in, preview a document and choose its
+ * pages.
+ */
+const validIntervals = 3;
+const codeLength = 16;
 
-/** The same at every box of the site. */
-const codeAt = ({ secrets }: Parts, printer: PrinterName, turn: number): string =>
-  secrets.codeIndex(`screen of ${printer}, ${turn}`).slice(-length);
+/** Derives a printer's code for one interval. Every box of the site derives the same code. */
+const deriveCode = ({ secrets }: Parts, printer: PrinterName, interval: number): string =>
+  secrets.codeIndex(`screen of ${printer}, ${interval}`).slice(-codeLength);
 
-const turnOf = ({ clock }: Parts): number => Math.floor(clock.now() / changesEveryMs);
+const currentInterval = ({ clock }: Parts): number => Math.floor(clock.now() / rotationIntervalMs);
 
 /** Code that the screen of a printer shows now. */
-export const presenceCode = (parts: Parts, printer: PrinterName): string =>
-  codeAt(parts, printer, turnOf(parts));
+export const currentPresenceCode = (parts: Parts, printer: PrinterName): string =>
+  deriveCode(parts, printer, currentInterval(parts));
 
-/** Says whether a code is the printer's present one or one of its last few; each is compared in constant time. */
-export function isShownNow(parts: Parts, printer: PrinterName, code: string): boolean {
-  const given = Buffer.from(code);
-  return Array.from({ length: lastsFor }, (_, ago) =>
-    Buffer.from(codeAt(parts, printer, turnOf(parts) - ago)),
-  ).some((shown) => shown.length === given.length && timingSafeEqual(shown, given));
+/** Checks, in constant time, whether a code is the printer's current one or one of its last few. */
+export function isValidPresenceCode(parts: Parts, printer: PrinterName, code: string): boolean {
+  const actual = Buffer.from(code);
+  return Array.from({ length: validIntervals }, (_, ago) =>
+    Buffer.from(deriveCode(parts, printer, currentInterval(parts) - ago)),
+  ).some((expected) => expected.length === actual.length && timingSafeEqual(expected, actual));
 }

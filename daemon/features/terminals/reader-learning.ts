@@ -1,24 +1,33 @@
 // Learns how a reader writes card numbers, from a known card that is shown twice.
 import type { Core } from "../../core.ts";
-import { cardFormText } from "../../words/card-form.ts";
-import type { CardForm } from "../../domain/reader-profile.ts";
-import type { readerRoutes } from "./routes/readers.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import { type Language, say } from "../../words/index.ts";
 import type { TerminalName } from "../../domain/ids.ts";
+import type { CardForm } from "../../domain/reader-profile.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import { cardFormText } from "../../words/card-form.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { readerRoutes } from "./routes/readers.ts";
 import type { TerminalsContext } from "./service.ts";
 
-/** Time for a known card to be found and shown twice. */
-const showMs = 60_000;
-/** Readers repeat a card that lies on them; one that is shown again comes later. */
-const againMs = 700;
+/** How long the operator has to find a known card and present it twice. */
+const presentTimeoutMs = 60_000;
+/**
+ * Readers keep repeating a card that rests on them, so a repeat counts as a second presentation only after
+ * this delay.
+ */
+const minRepeatGapMs = 700;
 
-/** A card is known by the number that was typed, else by belonging to a user. */
-function meant({ accounting, secrets }: Core, typed: string | undefined): (number: string) => boolean {
-  if (typed === undefined)
+/**
+ * Returns a test for the expected card: it must match the typed number or, if none was typed, belong to a
+ * user.
+ */
+function createCardMatcher(
+  { accounting, secrets }: Core,
+  typedNumber: string | undefined,
+): (number: string) => boolean {
+  if (typedNumber === undefined)
     return (number) =>
       accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
-  const index = secrets.cardIndex(typed);
+  const index = secrets.cardIndex(typedNumber);
   return (number) => secrets.cardIndex(number) === index;
 }
 
@@ -29,11 +38,11 @@ async function readTwice(
 ): Promise<readonly string[]> {
   const first = await terminals.nextText(terminal, signal);
   if (first === undefined) return [];
-  const at = clock.monotonic();
+  const index = clock.monotonic();
   for (;;) {
     const second = await terminals.nextText(terminal, signal);
     if (second === undefined) return [first];
-    if (second !== first || clock.monotonic() - at >= againMs) return [first, second];
+    if (second !== first || clock.monotonic() - index >= minRepeatGapMs) return [first, second];
   }
 }
 
@@ -44,13 +53,19 @@ interface LearningRequest {
   readonly language: Language;
 }
 
-/** Waits for a card at the terminal, and lists the forms by which the reader's text gives the card's number. */
+/**
+ * Waits for a card at the terminal, and lists the forms by which the reader's text gives the card's number.
+ */
 export async function learnForms(
-  deps: TerminalsContext,
+  context: TerminalsContext,
   terminal: TerminalName,
   { number, signal, language }: LearningRequest,
 ): Promise<HandlerAnswer<(typeof readerRoutes)["POST /api/v1/terminals/{terminal}/forms"]>> {
-  const texts = await readTwice(deps, terminal, AbortSignal.any([signal, deps.clock.timeout(showMs)]));
+  const texts = await readTwice(
+    context,
+    terminal,
+    AbortSignal.any([signal, context.clock.timeout(presentTimeoutMs)]),
+  );
   const [first, second] = texts;
   const told = (key: Parameters<typeof say>[1] & `reader.${string}`, forms: readonly CardForm[] = []) => ({
     read: texts.length,
@@ -60,7 +75,7 @@ export async function learnForms(
   if (first === undefined) return told("reader.silent");
   if (second === undefined) return told("reader.once");
   if (first !== second) return told("reader.differs");
-  const forms = deps.terminals.formsOf(first, meant(deps, number));
+  const forms = context.terminals.formsOf(first, createCardMatcher(context, number));
   return told(
     forms.length === 0 ? "reader.no-form" : forms.length === 1 ? "reader.learnt" : "reader.learnt.several",
     forms,

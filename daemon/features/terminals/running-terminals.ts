@@ -1,17 +1,18 @@
-// Runs the terminals of this box: one session each, started and ended as the operator sets them up, with input from readers and keypads.
+// Runs the terminals of this box: one session each, started and ended as the operator sets them up, with
+// input from readers and keypads.
 import type { Accounting } from "../../accounting.ts";
-import type { Terminals } from "./terminal-access.ts";
-import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { CutOff } from "../../domain/cut-off.ts";
+import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import { displayName, type Queue, type Terminal } from "../../domain/printing.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
-import type { TerminalService } from "../../terminals/terminal-service.ts";
-import type { TerminalVisits } from "../../terminals/terminal-visits.ts";
 import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
-import { textLines } from "../../terminals/text.ts";
-import { pageDue, twoLinePages } from "../../terminals/two-lines.ts";
+import type { TerminalService } from "../../terminals/terminal-service.ts";
+import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import { drawTextScreen } from "../../terminals/text.ts";
+import { currentPage, drawTwoLinePages } from "../../terminals/two-lines.ts";
+import type { Terminals } from "./terminal-access.ts";
 
 export interface RunningTerminalsParts {
   readonly accounting: Accounting;
@@ -21,9 +22,9 @@ export interface RunningTerminalsParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly currency: string;
-  /** The place's, for times. */
+  /** The site's time zone, for displaying times. */
   readonly zone: string;
-  readonly visits: Pick<TerminalVisits, "begin">;
+  readonly visits: Pick<TerminalSessionLog, "begin">;
 }
 
 export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "follow"> {
@@ -52,15 +53,15 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     if (!handle) return undefined;
     const { accounting, currency, zone } = this.#parts;
     const printerName = (printer: string): string => {
-      const known = accounting.query({ name: "printer", printer: printer as PrinterName });
-      return known ? displayName(known) : printer;
+      const record = accounting.query({ name: "printer", printer: printer as PrinterName });
+      return record ? displayName(record) : printer;
     };
     const reader = { language, currency, zone, printerName };
     const screen = handle.screen();
     return {
       state: screen.state,
-      lines: textLines(screen, reader),
-      twoLines: pageDue(twoLinePages(screen, reader), handle.page()),
+      lines: drawTextScreen(screen, reader),
+      twoLines: currentPage(drawTwoLinePages(screen, reader), handle.page()),
     };
   }
 
@@ -71,10 +72,10 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
   follow(name: TerminalName, changed: () => void): (() => void) | undefined {
     const unfollow = this.handle(name)?.follow(changed);
     if (!unfollow) return undefined;
-    const unheard = this.#parts.monitor.follow(changed);
+    const unfollowPrinters = this.#parts.monitor.follow(changed);
     return () => {
       unfollow();
-      unheard();
+      unfollowPrinters();
     };
   }
 
@@ -90,27 +91,31 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     this.#running.clear();
   }
 
-  /** A terminal that was changed starts anew: no user stays signed in at another place. */
+  /**
+   * Starts and stops sessions to match the configured terminals. A changed terminal is restarted, so that no
+   * user stays signed in with different printers.
+   */
   #sync(): void {
-    const wanted = new Map(
+    const configured = new Map(
       this.#parts.accounting.query({ name: "terminals" }).map((terminal) => [terminal.name, terminal]),
     );
     for (const [name, { set, handle }] of this.#running) {
-      if (JSON.stringify(wanted.get(name)) === set) continue;
+      if (JSON.stringify(configured.get(name)) === set) continue;
       handle.close();
       this.#running.delete(name);
     }
-    for (const terminal of wanted.values()) if (!this.#running.has(terminal.name)) this.#start(terminal);
+    for (const terminal of configured.values()) if (!this.#running.has(terminal.name)) this.#start(terminal);
   }
 
   #start(terminal: Terminal): void {
-    const { service: all, visits, cutOff, clock, log } = this.#parts;
-    // A session follows its user's jobs for as long as the visit lasts.
+    const { service: sharedService, visits, cutOff, clock, log } = this.#parts;
+    // A session follows a user's jobs exactly while the user is signed in, so use that to record who is at
+    // the terminal.
     const service: TerminalService = {
-      ...all,
+      ...sharedService,
       follow: (user, changed) => {
-        const ends = [visits.begin(terminal.name, user), all.follow(user, changed)];
-        return () => ends.forEach((end) => void end());
+        const unsubscribers = [visits.begin(terminal.name, user), sharedService.follow(user, changed)];
+        return () => unsubscribers.forEach((end) => void end());
       },
     };
     this.#running.set(terminal.name, {

@@ -1,10 +1,11 @@
 // What the handlers of terminals need besides the core.
+
+import type { Core } from "../../core.ts";
+import type { CopiersService } from "../copiers/index.ts";
 import type { NetworkService } from "../network/index.ts";
 import type { PrintersService } from "../printers/index.ts";
-import type { CopiersService } from "../copiers/index.ts";
-import type { Terminals } from "./terminal-access.ts";
 import type { Simulation } from "./simulation.ts";
-import type { Core } from "../../core.ts";
+import type { Terminals } from "./terminal-access.ts";
 
 export interface TerminalsService
   extends Pick<NetworkService, "certificates" | "addresses">,

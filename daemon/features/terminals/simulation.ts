@@ -1,5 +1,5 @@
-// Controls simulated devices: cards by name, a printer that jams, runs out or is switched off, the pages that came out. Only where the
-// settings enable simulated devices.
+// Controls simulated devices, if the settings enable them: lists the demo cards, makes a printer jam, run out
+// of paper or go offline, and shows the printed pages.
 import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import type { Config } from "../../../config/index.ts";
@@ -7,13 +7,13 @@ import type { Accounting } from "../../accounting.ts";
 
 import type { PrinterName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
 import type {
   PrintedSide,
   SimulatedPrinter,
   SimulatedPrinters,
 } from "../../printing/printers/drivers/simulated.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 
 export interface SimulationParts {
   readonly config: Pick<Config, "devices">;
@@ -23,10 +23,12 @@ export interface SimulationParts {
   readonly picture: Inspection["picture"];
 }
 
-/** A photograph from a phone; what is larger is shown as a sheet without its picture. */
-const mostPictureBytes = 8 * 1024 * 1024;
+/**
+ * Size limit of a previewed image, enough for a phone's photograph. A larger one is shown as a blank sheet.
+ */
+const maxPictureBytes = 8 * 1024 * 1024;
 
-const idOf = ({ reference, impression }: PrintedSide): string => `${reference}-${impression}`;
+const sideIdOf = ({ reference, impression }: PrintedSide): string => `${reference}-${impression}`;
 
 export function createSimulation({
   config,
@@ -35,7 +37,7 @@ export function createSimulation({
   monitor,
   picture,
 }: SimulationParts): Simulation {
-  const find = (name: PrinterName): SimulatedPrinter | undefined => {
+  const findSimulatedPrinter = (name: PrinterName): SimulatedPrinter | undefined => {
     const printer = accounting.query({ name: "printer", printer: name });
     return printer && printers.find(printer.uri);
   };
@@ -43,47 +45,49 @@ export function createSimulation({
     cards: config.devices.cards,
     printers: (names) =>
       names.flatMap((name) => {
-        const played = find(name);
-        if (!played) return [];
-        const sides = played.sides.map((side) => ({ id: idOf(side), at: side.at }));
-        return [{ name, sides, ...(played.trouble ? { trouble: played.trouble } : {}) }];
+        const simulated = findSimulatedPrinter(name);
+        if (!simulated) return [];
+        const sides = simulated.sides.map((side) => ({ id: sideIdOf(side), at: side.at }));
+        return [{ name, sides, ...(simulated.trouble ? { trouble: simulated.trouble } : {}) }];
       }),
     setTrouble: async (name, trouble) => {
-      const played = find(name);
-      if (!played) return refuse("no-such-thing", { kind: "printer", name });
-      played.setTrouble(trouble);
+      const simulated = findSimulatedPrinter(name);
+      if (!simulated) return refuse("no-such-thing", { kind: "printer", name });
+      simulated.setTrouble(trouble);
       await monitor.pollNow(name);
       return undefined;
     },
     picture: async (names, id) => {
-      const side = names.flatMap((name) => find(name)?.sides ?? []).find((each) => idOf(each) === id);
-      return side && pictureOf(side, picture);
+      const side = names
+        .flatMap((name) => findSimulatedPrinter(name)?.sides ?? [])
+        .find((each) => sideIdOf(each) === id);
+      return side && renderSide(side, picture);
     },
   };
 }
 
-async function pictureOf(side: PrintedSide, draw: Inspection["picture"]): Promise<Picture | undefined> {
+async function renderSide(side: PrintedSide, draw: Inspection["picture"]): Promise<Picture | undefined> {
   const { size } = await stat(side.file);
   const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64");
-  if (side.format === "image/jpeg" && size <= mostPictureBytes)
+  if (side.format === "image/jpeg" && size <= maxPictureBytes)
     return { type: side.format, data: base64(await readFile(side.file)) };
   if (side.format !== "application/pdf") return undefined;
   const png = await draw(() => createReadStream(side.file), size, side.page);
   return png && { type: "image/png", data: base64(png), ...(side.monochrome ? { monochrome: true } : {}) };
 }
 
-/** Devices played by hand, for demonstrations and tests (adapters/simulation.ts). */
+/** Manual control of simulated devices, for demonstrations and tests. */
 export interface Simulation {
   readonly cards: readonly { readonly name: string; readonly number: string }[];
-  /** The simulated ones among these. */
+  /** Returns the state of those named printers that are simulated. */
   printers(names: readonly PrinterName[]): readonly {
     readonly name: PrinterName;
     readonly trouble?: Trouble;
     readonly sides: readonly { readonly id: string; readonly at: number }[];
   }[];
-  /** undefined: it is mended. */
+  /** Gives a simulated printer a fault, or clears the fault if `trouble` is undefined. */
   setTrouble(printer: PrinterName, trouble: Trouble | undefined): Promise<Refusal | undefined>;
-  /** Picture of a side that came out of one of these printers. */
+  /** Returns an image of a side that one of these printers printed. */
   picture(names: readonly PrinterName[], side: string): Promise<Picture | undefined>;
 }
 

@@ -4,71 +4,88 @@ import type { CardForm } from "../../domain/reader-profile.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
 
-/** Rendered in the box, so that every face that shows text shows the same. */
+/** A terminal's screen as text. The box renders it, so that every text client shows the same. */
 export interface Screen {
-  /** The session's state, by its own name. */
+  /** The name of the session's current state. */
   readonly state: string;
   readonly lines: readonly string[];
   readonly twoLines: readonly [string, string];
 }
 
 export interface Terminals {
-  /** undefined: no such terminal is running. */
+  /** Renders a terminal's screen as text. Returns undefined if the terminal is not running. */
   screen(terminal: TerminalName, language: Language): Screen | undefined;
-  /** The session as data, for a page to draw; JSON. undefined: no such terminal is running. */
+  /**
+   * Returns the session's state as JSON data for a page to draw, or undefined if the terminal is not running.
+   */
   view(terminal: TerminalName): object | undefined;
-  /** Calls `changed` whenever the screen, or a printer, is another; the answer stops it. undefined: no such terminal is running. */
+  /**
+   * Calls `changed` whenever the screen or a printer's condition changes. Returns a function that
+   * unsubscribes, or undefined if the terminal is not running.
+   */
   follow(terminal: TerminalName, changed: () => void): (() => void) | undefined;
-  /** Only simulated readers and pads take these; refused where config enables none. Resolves once the session has moved. */
+  /**
+   * Presents a card to the terminal's simulated reader, and resolves once the session has handled it. Refused
+   * if there is no simulated reader.
+   */
   card(terminal: TerminalName, number: string): Promise<Refusal | undefined>;
-  /** Only simulated coin acceptors take these. */
+  /** Inserts a coin into the terminal's simulated coin acceptor. */
   insert(terminal: TerminalName, cents: number): Promise<Refusal | undefined>;
-  /** Gives the coins of the visit back. */
+  /** Returns the coins that the user inserted during this session. */
   giveBack(terminal: TerminalName): Refusal | undefined;
-  /** `0` to `9`; `#` is enter, `*` is back. */
+  /** Presses keys on the terminal's simulated keypad: `0` to `9`, `#` for enter and `*` for back. */
   keys(terminal: TerminalName, keys: string): Promise<Refusal | undefined>;
-  /** Typed on a bound screen: a login, and a password or PIN. Whether they fit, the screen says. */
+  /**
+   * Signs in with a login and a password or PIN typed on a kiosk. The result appears on the terminal's
+   * screen.
+   */
   signIn(terminal: TerminalName, login: string, secret: string): Promise<Refusal | undefined>;
-  /** Typed there too: what opens the job that the screen asks about. */
+  /** Submits the PIN or password, typed on a kiosk, that unlocks the job on the screen. */
   unlock(terminal: TerminalName, secret: string): Promise<Refusal | undefined>;
-  /** Typed there too: a word of the activity that the screen asks for. */
+  /** Submits a search text, typed on a kiosk, for the activity that the screen asks for. */
   searchActivity(terminal: TerminalName, search: string): Promise<Refusal | undefined>;
-  /** The message that the screen shows was read. */
+  /** Confirms that the user has read the message on the screen. */
   read(terminal: TerminalName, message: string): Promise<Refusal | undefined>;
-  /** Takes the next card of its reader from the session; undefined: none came before the signal. */
+  /**
+   * Intercepts the next card read at the terminal, so that the session does not get it. Resolves to undefined
+   * if the signal aborts first.
+   */
   nextCard(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined>;
-  /** The same, as its reader writes it: how, is being learnt. */
+  /** Like `nextCard`, but resolves to the reader's raw text, for learning the reader's format. */
   nextText(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined>;
-  /** Forms that make this text a number that is known. */
+  /** Finds the conversion rules that turn a reader's raw text into a known card number. */
   formsOf(text: string, isKnown: (number: string) => boolean): readonly CardForm[];
-  /** Reason why these rules contradict each other. */
+  /** Explains why a form's rules contradict each other, or returns undefined if they do not. */
   formProblem(form: CardForm): string | undefined;
-  /** Number of cards that were shown there so far. */
+  /** Returns the number of cards presented at the terminal so far. */
   cards(terminal: TerminalName): number;
-  /** A bound screen was touched: the same keys, from no keypad. Ignored where a card was shown since the screen that was touched. */
+  /**
+   * Presses keys from a kiosk's touch screen. They are ignored if a card has been presented since the touched
+   * screen was drawn, which `cards` reveals.
+   */
   press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined>;
-  /** Devices connected there, and when each was last heard. */
+  /** Lists a terminal's devices, with the time of each one's last input. */
   devices(terminal: TerminalName): readonly TerminalDevice[];
-  /** Says whether there is a simulated reader, or another device. */
+  /** Checks whether the terminal has a simulated device of this kind (by default, a reader). */
   simulated(terminal: TerminalName, kind?: "reader" | "cash"): boolean;
-  /** Plugged in, and named by no setting. */
+  /** Lists the plugged-in devices that no terminal uses. */
   unused(): Promise<readonly PluggedInDevice[]>;
 }
 
-/** A reader or keypad as its driver knows it. The ids as settings have them: four hexadecimal digits. */
+/** A plugged-in device as its driver sees it. The USB ids are four hexadecimal digits, as in the settings. */
 export interface PluggedInDevice {
   readonly driver: string;
   readonly kind: "reader" | "keypad" | "display" | "cash" | "card-terminal" | "vending" | "dispenser";
   readonly vendorId: string;
   readonly productId: string;
   readonly serialNumber?: string;
-  /** Socket or name of a PC/SC reader that nothing else tells from others. */
+  /** USB socket or name of a PC/SC reader that cannot be told from other readers otherwise. */
   readonly port?: string;
-  /** Its maker's name for it. */
+  /** The manufacturer's name for the device. */
   readonly name?: string;
-  /** A driver knows its ids; else it only seems to be one. */
+  /** A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess. */
   readonly known?: true;
-  /** Other things that it could be. */
+  /** For an unrecognised device, the other drivers that might fit it. */
   readonly could?: readonly { readonly driver: string; readonly kind: PluggedInDevice["kind"] }[];
 }
 
@@ -78,21 +95,23 @@ export interface DeviceCondition {
   readonly state: "ready" | "absent" | "failed";
   /** Fault of the device, by its code in `devices/faults.ts`. */
   readonly fault?: string;
-  /** The path that is meant, or the system's own words. */
+  /** Detail of the fault: the path concerned, or the system's error message. */
   readonly problem?: string;
-  /** Package that repairs it. */
+  /** The Debian package whose installation fixes the fault. */
   readonly debianPackage?: string;
 }
 
-/** Times are ms since 1970, of this life of the box. */
+/**
+ * A device's condition and recent activity. Times are in ms since 1970, and are lost when the box restarts.
+ */
 export interface TerminalDevice extends DeviceCondition {
-  /** Reader profile that it follows. */
+  /** The reader profile that the device uses. */
   readonly profile?: string;
-  /** Since when it is as it is. */
+  /** When the device's state last changed. */
   readonly changedAt?: number;
-  /** A card of ours was read, a key was pressed. */
+  /** When the device last read a usable card or had a key pressed. */
   readonly heardAt?: number;
-  /** Time at which something was read that is no card of ours. */
+  /** When the reader last read something that was not a usable card. */
   readonly droppedAt?: number;
   readonly droppedAs?: "unreadable" | "payment-card" | "random-number" | "no-number";
 }

@@ -12,7 +12,10 @@ interface DisplayParts {
 
 type Show = (lines: readonly [string, string]) => void;
 
-/** Calls `show` with the lines of now, then with every change. The answer ends it. */
+/**
+ * Calls `show` with the terminal's current two lines, and again on every change. Returns a function that
+ * unsubscribes.
+ */
 export function followLines(
   { config, accounting, running }: DisplayParts,
   terminal: TerminalName,
@@ -20,16 +23,16 @@ export function followLines(
 ): () => void {
   let stop: (() => void) | undefined;
   const draw = (): void => show(running.screen(terminal, config.language)?.twoLines ?? ["", ""]);
-  const begin = (): void => {
+  const subscribe = (): void => {
     stop?.();
     stop = running.follow(terminal, draw);
     draw();
   };
-  // A terminal that was changed has another session.
+  // A changed terminal gets a new session, so subscribe again.
   const unfollow = accounting.follow((fact) => {
-    if (fact.kind === "config") begin();
+    if (fact.kind === "config") subscribe();
   });
-  begin();
+  subscribe();
   return () => {
     unfollow();
     stop?.();

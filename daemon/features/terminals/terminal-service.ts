@@ -1,28 +1,33 @@
 // The service behind a terminal: signs users in, lists and prices their jobs, releases and deletes.
 import type { Accounting } from "../../accounting.ts";
-import type { PaymentDevices } from "../tills/index.ts";
-import type { Copiers } from "../copiers/index.ts";
-import type { JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Ticket } from "../../domain/document.ts";
-import { isLeaving, type Job } from "../../domain/job.ts";
-import { isFresh } from "../../domain/message.ts";
-import { omissionsOf } from "../../domain/original.ts";
-import { plain } from "../../domain/plain.ts";
-import { displayName, finishingsOf, leftOut, type Terminal } from "../../domain/printing.ts";
+import type { JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
+import { isPendingDeletion, type Job } from "../../domain/job.ts";
+import { isMessageCurrent } from "../../domain/message.ts";
+import { listOmissions } from "../../domain/original.ts";
 import { hasPermission } from "../../domain/permissions.ts";
+import {
+  displayName,
+  listOfferedFinishings,
+  listOmittedOptions,
+  type Terminal,
+} from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/user.ts";
-import type { CardBinding, CardReading } from "../people/index.ts";
-import type { SignIn } from "../sign-in/index.ts";
-import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import { mayKeepColor } from "../../printing/jobs/colors.ts";
 import type { Releases } from "../../printing/jobs/release.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { choicesOnPage } from "../../terminals/states.ts";
 import type { Answer } from "../../state/queries.ts";
+import { choicesOnPage } from "../../terminals/states.ts";
 import type { TerminalService } from "../../terminals/terminal-service.ts";
 import type { ListedJob, OtherPrinter, PrinterOutlook } from "../../terminals/visit.ts";
+import type { Copiers } from "../copiers/index.ts";
+import type { CardBinding, CardReading } from "../people/index.ts";
+import type { SignIn } from "../sign-in/index.ts";
+import type { PaymentDevices } from "../tills/index.ts";
 
 interface TerminalServiceParts extends Pick<Printing, "away" | "follow" | "locks"> {
   readonly accounting: Accounting;
@@ -64,56 +69,60 @@ export function createTerminalService({
   asksSecondFactor,
 }: TerminalServiceParts): TerminalService {
   /**
-   * Last person who typed their PIN or password at a terminal. A card alone, which can be found or lent, opens no other user's documents.
+   * The last user who typed their PIN or password at each terminal. A card can be found or lent, so a card
+   * alone never opens other users' documents.
    */
-  const typed = new Map<TerminalName, UserId>();
-  const proved = (place: TerminalName, found: User | Refusal): User | Refusal => {
+  const verifiedUsers = new Map<TerminalName, UserId>();
+  const recordVerifiedUser = (place: TerminalName, found: User | Refusal): User | Refusal => {
     if (!isRefusal(found)) binding.signedIn(place, found.id);
-    if (!isRefusal(found)) typed.set(place, found.id);
+    if (!isRefusal(found)) verifiedUsers.set(place, found.id);
     return found;
   };
-  const operates = (user: UserId, { name }: Terminal): boolean =>
-    typed.get(name) === user &&
+  const mayActAsOperator = (user: UserId, { name }: Terminal): boolean =>
+    verifiedUsers.get(name) === user &&
     (!asksSecondFactor || accounting.query({ name: "second-factor", user }) !== undefined);
   const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
     accounting.query({
       name: "shared-jobs",
       user,
-      operates: operates(user, terminal),
+      operates: mayActAsOperator(user, terminal),
       printers: terminal.printers,
     });
   return {
     signInByCard: async (number, place) => {
-      typed.delete(place);
+      verifiedUsers.delete(place);
       const found = await signIn.byCard(number, place);
-      const unknown = isRefusal(found) && found.refused === "sign-in-failed";
-      if (!unknown) binding.forget(place);
-      if (!unknown) return found;
+      const isUnknownCard = isRefusal(found) && found.refused === "sign-in-failed";
+      if (!isUnknownCard) binding.forget(place);
+      if (!isUnknownCard) return found;
       if (cardReading.seen(place, number)) return refuse("card-awaited");
       binding.seen(place, number);
       return refuse("card-unknown");
     },
     signInByCode: async (code, place) => {
-      typed.delete(place);
+      verifiedUsers.delete(place);
       const found = await signIn.byCode(code, place);
-      // A person with a PIN has only begun to sign in.
+      // A user who has a PIN is not signed in until they have typed it.
       if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id);
       return found;
     },
     signInByLogin: async (login, secret, place) =>
-      proved(place, await signIn.byPasswordOrPin(login, secret, place)),
+      recordVerifiedUser(place, await signIn.byPasswordOrPin(login, secret, place)),
     checkPin: async (id, pin, place) => {
       const user = accounting.query({ name: "user", id });
-      return user ? proved(place, await signIn.checkPin(user, pin, place)) : { refused: "sign-in-failed" };
+      return user
+        ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place))
+        : { refused: "sign-in-failed" };
     },
-    // A job is unlocked at the terminal where its PIN was typed.
+    // Lists the user's own and shared held jobs. A job keeps its `pin` only while it is still locked at this
+    // box.
     jobs: (user, terminal) => [
-      ...jobsAt(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
-        .filter((job) => !isLeaving(job, clock.now()))
+      ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
+        .filter((job) => !isPendingDeletion(job, clock.now()))
         .map(({ pin, ...job }) => (pin && locks.of({ ...job, pin }) ? { ...job, pin } : job)),
-      ...jobsAt(accounting, sharedJobs(user, terminal), terminal)
-        .filter((job) => !isLeaving(job, clock.now()))
-        .map((job) => owned(accounting, job)),
+      ...filterJobsForTerminal(accounting, sharedJobs(user, terminal), terminal)
+        .filter((job) => !isPendingDeletion(job, clock.now()))
+        .map((job) => withOwner(accounting, job)),
     ],
     automaticQueues: () =>
       accounting
@@ -127,40 +136,44 @@ export function createTerminalService({
     },
     outlook: (id, printer, ticket) => {
       const job = accounting.query({ name: "job", id });
-      const gone = job && away(job);
-      const able = accounting.query({ name: "printer", printer })?.capabilities;
+      const unavailable = job && away(job);
+      const capabilities = accounting.query({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
       const quote =
         facts?.driver || facts?.original
           ? accounting.query({ name: "quote", job: id, printer, ticket })
           : undefined;
       return {
-        ...stoppedAt(monitor, printer),
-        finishings: finishingsOf([able]),
-        ...(able ? { options: able } : {}),
+        ...getStopReasons(monitor, printer),
+        finishings: listOfferedFinishings([capabilities]),
+        ...(capabilities ? { options: capabilities } : {}),
         ...(facts
           ? {
-              leavesOut: omissionsOf(
+              leavesOut: listOmissions(
                 quote && !isRefusal(quote) ? quote : {},
                 facts,
-                leftOut(ticket, facts, able, job?.document?.format),
+                listOmittedOptions(ticket, facts, capabilities, job?.document?.format),
               ),
             }
           : {}),
-        ...(gone ? { away: gone } : {}),
+        ...(unavailable ? { away: unavailable } : {}),
         ...(job && mayKeepColor(accounting, job, printer) ? { keepsColor: true } : {}),
       };
     },
-    elsewhere: (job, ticket, here) => elsewhere(accounting, monitor, job, ticket, here),
-    activities: (of, search, from, field) => {
-      if (field !== undefined) return valuesOf(accounting, field, search, from);
-      const user = "user" in of ? of.user : accounting.query({ name: "job", id: of.job })?.sender.user;
+    elsewhere: (job, ticket, localPrinters) =>
+      findOtherPrinter(accounting, monitor, job, ticket, localPrinters),
+    activities: (subject, search, from, field) => {
+      if (field !== undefined) return searchFieldChoices(accounting, field, search, from);
+      const user =
+        "user" in subject ? subject.user : accounting.query({ name: "job", id: subject.job })?.sender.user;
       if (user === undefined) return { activities: [], total: 0 };
       return accounting.query({ name: "activities-of", user, search, from, limit: choicesOnPage });
     },
     messages: (user) => [
       ...binding.question(user),
-      ...accounting.query({ name: "messages", user }).filter((message) => isFresh(message, clock.now())),
+      ...accounting
+        .query({ name: "messages", user })
+        .filter((message) => isMessageCurrent(message, clock.now())),
     ],
     confirmMessage: async (user, message, by) =>
       (await binding.confirm(user, message, by)) ??
@@ -168,11 +181,11 @@ export function createTerminalService({
     userCredit: (user) => accounting.query({ name: "user-credit", user }),
     release: async ({ said, at, ...request }) => {
       const printer = accounting.query({ name: "printer", printer: request.printer });
-      if (printer?.pinNeeded && typed.get(at.terminal) !== at.user)
+      if (printer?.pinNeeded && verifiedUsers.get(at.terminal) !== at.user)
         return refuse("pin-needed", { name: displayName(printer) });
-      const kept =
+      const changeOutcome =
         said && (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...said }));
-      return isRefusal(kept) ? kept : releases.release(request);
+      return isRefusal(changeOutcome) ? changeOutcome : releases.release(request);
     },
     refused: (request, refusal) => releases.refused(request, refusal),
     unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
@@ -191,7 +204,7 @@ export function createTerminalService({
     followSales: (changed) => payments.followSales(changed),
     follow: (user, changed) => {
       const isShown = (owner: UserId | undefined): boolean =>
-        owner === user || sharedBy(accounting, user, owner);
+        owner === user || mayReleaseFor(accounting, user, owner);
       const unfollow = [
         accounting.follow((fact) => {
           if (
@@ -210,8 +223,11 @@ export function createTerminalService({
   };
 }
 
-/** Values of an extra field that fit what was typed; where any text does, the text itself. `total` above 0 offers letters to type. */
-function valuesOf(
+/**
+ * Lists the choices of a custom job field that match the search. For a free-text field, returns the search
+ * text itself, with a `total` of 1 so that the screen offers a keyboard.
+ */
+function searchFieldChoices(
   accounting: Accounting,
   name: string,
   search: string,
@@ -220,21 +236,21 @@ function valuesOf(
   const field = accounting.query({ name: "job-fields" }).find((each) => each.name === name);
   if (!field?.choices) return { activities: search === "" ? [] : [{ name: search }], total: 1 };
   const found = field.choices
-    .filter((choice) => plain(choice).includes(plain(search)))
+    .filter((choice) => foldForSearch(choice).includes(foldForSearch(search)))
     .map((choice) => ({ name: choice }));
   return { activities: found.slice(from, from + choicesOnPage), total: found.length };
 }
 
 /** Says whether a user may release documents of this owner. */
-function sharedBy(accounting: Accounting, user: UserId, owner: UserId | undefined): boolean {
-  const given = accounting.query({ name: "delegations", user });
-  if (given.some(({ from, to }) => from === owner && to === user)) return true;
+function mayReleaseFor(accounting: Accounting, user: UserId, owner: UserId | undefined): boolean {
+  const delegations = accounting.query({ name: "delegations", user });
+  if (delegations.some(({ from, to }) => from === owner && to === user)) return true;
   const operator = accounting.query({ name: "user", id: user });
   return operator !== undefined && hasPermission(operator, "jobs.release");
 }
 
-/** Another's job, with its owner's name and credit: the owner pays. */
-function owned(accounting: Accounting, job: Job): ListedJob {
+/** Adds the owner's name and credit to another user's job, because the owner pays for it. */
+function withOwner(accounting: Accounting, job: Job): ListedJob {
   const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
   const userCredit = job.sender.user && accounting.query({ name: "user-credit", user: job.sender.user });
   return {
@@ -246,18 +262,22 @@ function owned(accounting: Accounting, job: Job): ListedJob {
   };
 }
 
-/** Jobs of the queues that print at one of the terminal's printers. */
-function jobsAt(accounting: Accounting, jobs: readonly Job[], { printers }: Terminal): readonly Job[] {
-  const here = new Set(
+/** Keeps the jobs whose queue prints on one of the terminal's printers. */
+function filterJobsForTerminal(
+  accounting: Accounting,
+  jobs: readonly Job[],
+  { printers }: Terminal,
+): readonly Job[] {
+  const queueNames = new Set(
     accounting
       .query({ name: "queues" })
       .filter((queue) => queue.printers.some((printer) => printers.includes(printer)))
       .map((queue) => queue.name),
   );
-  return jobs.filter((job) => here.has(job.queue));
+  return jobs.filter((job) => queueNames.has(job.queue));
 }
 
-function stoppedAt(
+function getStopReasons(
   monitor: Pick<PrinterMonitor, "condition">,
   printer: PrinterName,
 ): Pick<PrinterOutlook, "stopped"> {
@@ -266,38 +286,42 @@ function stoppedAt(
   return { stopped: state === "unreachable" && reasons.length === 0 ? ["printer-unreachable"] : reasons };
 }
 
-/** The one that a rule suggests, else the cheapest that prints all of it as it is; of printers with the same prices the first, so that a hundred of them cost no more than one. */
-function elsewhere(
+/**
+ * Finds another printer to offer: the one that a rule suggests, else the cheapest that supports all the job's
+ * options. Quotes only one printer per price profile, to stay fast with many printers.
+ */
+function findOtherPrinter(
   accounting: Accounting,
   monitor: Pick<PrinterMonitor, "condition">,
   id: JobId,
   ticket: Ticket,
-  here: readonly PrinterName[],
+  localPrinters: readonly PrinterName[],
 ): OtherPrinter | undefined {
   const job = accounting.query({ name: "job", id });
   const queue = job && accounting.query({ name: "queue", queue: job.queue });
   const facts = job?.document?.facts;
   if (!facts) return undefined;
-  const own = here[0] && accounting.query({ name: "quote", job: id, printer: here[0], ticket });
-  const suggested = own && !isRefusal(own) ? own.ruled?.suggested : undefined;
-  const asked = new Set<string>();
+  const localQuote =
+    localPrinters[0] && accounting.query({ name: "quote", job: id, printer: localPrinters[0], ticket });
+  const suggested = localQuote && !isRefusal(localQuote) ? localQuote.ruled?.suggested : undefined;
+  const quotedProfiles = new Set<string>();
   let cheapest: OtherPrinter | undefined;
   for (const printer of queue?.printers ?? []) {
     const other = accounting.query({ name: "printer", printer });
     const isSuggested = printer === suggested;
     if (
       !other ||
-      here.includes(printer) ||
-      (asked.has(other.price) && !isSuggested) ||
-      stoppedAt(monitor, printer).stopped
+      localPrinters.includes(printer) ||
+      (quotedProfiles.has(other.price) && !isSuggested) ||
+      getStopReasons(monitor, printer).stopped
     )
       continue;
-    if (leftOut(ticket, facts, other.capabilities).length > 0) continue;
-    const answer = accounting.query({ name: "quote", job: id, printer, ticket });
-    if (isRefusal(answer)) continue;
-    asked.add(other.price);
-    if (isSuggested) return { printer, price: answer.total };
-    if (!cheapest || answer.total < cheapest.price) cheapest = { printer, price: answer.total };
+    if (listOmittedOptions(ticket, facts, other.capabilities).length > 0) continue;
+    const quote = accounting.query({ name: "quote", job: id, printer, ticket });
+    if (isRefusal(quote)) continue;
+    quotedProfiles.add(other.price);
+    if (isSuggested) return { printer, price: quote.total };
+    if (!cheapest || quote.total < cheapest.price) cheapest = { printer, price: quote.total };
   }
   return cheapest;
 }

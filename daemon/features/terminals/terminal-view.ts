@@ -1,24 +1,25 @@
 // A terminal and its screen as the API shows them.
-import { noTerminal } from "./find-terminal.ts";
+
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { Terminal } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
+import { describeDeviceCondition } from "./device-finding.ts";
+import { refuseUnknownTerminal } from "./find-terminal.ts";
 import type { ScreenView, TerminalView } from "./routes/terminals.ts";
-import { deviceSentence } from "./device-finding.ts";
 import type { TerminalsContext } from "./service.ts";
 
-export const terminalView = (
-  deps: TerminalsContext,
+export const buildTerminalView = (
+  context: TerminalsContext,
   { name, printers, version = 1 }: Terminal,
   language: Language,
 ): TerminalView => ({
   name,
   printers: [...printers],
   version,
-  screens: deps.accounting.query({ name: "screens", terminal: name }).length,
-  devices: deps.terminals
+  screens: context.accounting.query({ name: "screens", terminal: name }).length,
+  devices: context.terminals
     .devices(name)
     .map(({ name: device, kind, state, changedAt, heardAt, droppedAt, droppedAs, profile, ...rest }) => ({
       name: device,
@@ -26,18 +27,18 @@ export const terminalView = (
       state,
       ...(state === "ready"
         ? {}
-        : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
+        : { sentence: describeDeviceCondition({ name: device, kind, state, ...rest }, language) }),
       ...defined({ profile, changedAt, heardAt, droppedAt, droppedAs }),
     })),
 });
 
-export function shown(
-  deps: TerminalsContext,
+export function buildScreenView(
+  context: TerminalsContext,
   terminal: TerminalName,
   language: Language,
 ): ScreenView | Refusal {
-  const screen = deps.terminals.screen(terminal, language);
-  if (!screen) return noTerminal(terminal);
+  const screen = context.terminals.screen(terminal, language);
+  if (!screen) return refuseUnknownTerminal(terminal);
   return {
     terminal,
     state: screen.state,

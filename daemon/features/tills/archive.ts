@@ -1,18 +1,22 @@
-// Archive of the ledger's year: every row as its hash covers it, with a program that verifies the chain, the tills' numbers and their
-// closings without Quoin. Names and titles are hashes there, but for the cashiers'.
+// Builds the archive of one year of the ledger: every row in its hashed form, and a script that verifies the
+// hash chain, the tills' numbers and their closings without Quoin. Names and titles appear only as hashes,
+// except cashiers' names.
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import type { ArchiveRow } from "../../books/index.ts";
-import { beginningOf } from "../../runtime/days.ts";
-import type { FileAnswer } from "../../http/handler.ts";
-import { tarEnd, tarFill, tarHead } from "../../runtime/tar.ts";
 import type { Core } from "../../core.ts";
+import type { FileAnswer } from "../../http/handler.ts";
+import { beginningOf } from "../../runtime/days.ts";
+import { buildTarHeader, tarEnd, tarPadding } from "../../runtime/tar.ts";
 
-/** Rows read before others get their turn: some 10 ms. */
-const atOnce = 1_000;
+/** Number of rows to read (about 10 ms) before yielding to the event loop. */
+const rowsPerYield = 1_000;
 
-export async function archiveOf({ books, zone, clock, config }: Core, year: number): Promise<FileAnswer> {
+export async function buildYearArchive(
+  { books, zone, clock, config }: Core,
+  year: number,
+): Promise<FileAnswer> {
   const { first, last, before } = books.archive(
     beginningOf(`${year}-01-01`, zone),
     beginningOf(`${year + 1}-01-01`, zone),
@@ -20,20 +24,24 @@ export async function archiveOf({ books, zone, clock, config }: Core, year: numb
   );
   const head = `${JSON.stringify({ year, site: config.box.name, first, last, before })}\n`;
   const program = await readFile(new URL("../../books/verify-archive.py", import.meta.url));
-  const rows = (): Generator<string> => lines(books.archiveRows(first, last));
+  const rows = (): Generator<string> => toJsonLines(books.archiveRows(first, last));
   const at = Math.floor(clock.now() / 1_000);
-  // A tar says how long a file is before the file: the rows are read twice, so that no year of them is in memory.
+  // A tar header needs the file's size first. Read the rows twice rather than hold a whole year in memory.
   let bytes = Buffer.byteLength(head);
-  let read = 0;
+  let rowCount = 0;
   for (const line of rows()) {
     bytes += Buffer.byteLength(line);
-    if (++read % atOnce === 0) await clock.sleep(0);
+    if (++rowCount % rowsPerYield === 0) await clock.sleep(0);
   }
   async function* parts(): AsyncGenerator<Buffer> {
-    yield Buffer.concat([tarHead("verify.py", program.length, at), program, tarFill(program.length)]);
-    yield Buffer.concat([tarHead("ledger.jsonl", bytes, at), Buffer.from(head)]);
+    yield Buffer.concat([
+      buildTarHeader("verify.py", program.length, at),
+      program,
+      tarPadding(program.length),
+    ]);
+    yield Buffer.concat([buildTarHeader("ledger.jsonl", bytes, at), Buffer.from(head)]);
     for (const line of rows()) yield Buffer.from(line);
-    yield Buffer.concat([tarFill(bytes), tarEnd]);
+    yield Buffer.concat([tarPadding(bytes), tarEnd]);
   }
   return {
     name: `quoin-${year}.tar.gz`,
@@ -42,6 +50,6 @@ export async function archiveOf({ books, zone, clock, config }: Core, year: numb
   };
 }
 
-function* lines(rows: Iterable<ArchiveRow>): Generator<string> {
+function* toJsonLines(rows: Iterable<ArchiveRow>): Generator<string> {
   for (const row of rows) yield `${JSON.stringify(row)}\n`;
 }

@@ -1,24 +1,27 @@
-// Commands `till`: the cash desk.
+// The `till` commands: set up tills, open and close them, and take payments.
 import type { Argv } from "yargs";
-import type { TillLineView, TillView } from "./routes.ts";
+import { parseAmountArgument } from "../../cli/amounts.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
+import { formatTable } from "../../cli/table.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { payForms } from "../../domain/till.ts";
 import { type Language, say } from "../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../cli/context.ts";
-import { amountOf } from "../../cli/amounts.ts";
-import { table } from "../../cli/table.ts";
+import type { TillLineView, TillView } from "./routes.ts";
 
 export const tillCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["till", "tills"], say(language, "cli.help.till"), (till) =>
-    atDesk(settings(till, run, language), run, language).demandCommand(1, say(language, "cli.usage.verb")),
+    addDeskSubcommands(addSettingSubcommands(till, run, language), run, language).demandCommand(
+      1,
+      say(language, "cli.usage.verb"),
+    ),
   );
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const keyed = <T>(y: Argv<T>, language: Language) =>
+const withNameArgument = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withKeyOption = <T>(y: Argv<T>, language: Language) =>
   y.option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") });
-const counted = <T>(y: Argv<T>, language: Language) =>
+const withAmountOptions = <T>(y: Argv<T>, language: Language) =>
   y
     .option("cash", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-cash") })
     .option("cheque", {
@@ -29,15 +32,20 @@ const counted = <T>(y: Argv<T>, language: Language) =>
     .option("card", { type: "string", requiresArg: true, describe: say(language, "cli.option.till-card") });
 
 type AmountOptions = Readonly<Partial<Record<(typeof payForms)[number], string | undefined>>>;
-const amounts = (context: Context, typed: AmountOptions): Partial<Record<(typeof payForms)[number], Money>> =>
+const parseAmounts = (
+  context: Context,
+  options: AmountOptions,
+): Partial<Record<(typeof payForms)[number], Money>> =>
   Object.fromEntries(
-    payForms.flatMap((form) => (typed[form] === undefined ? [] : [[form, amountOf(context, typed[form])]])),
+    payForms.flatMap((form) =>
+      options[form] === undefined ? [] : [[form, parseAmountArgument(context, options[form])]],
+    ),
   );
 
-const params = (name: string) => ({ till: name as TillName });
-const shown = (context: Context, amount: number): string => context.money(money(amount));
+const toTillParams = (name: string) => ({ till: name as TillName });
+const formatAmount = (context: Context, amount: number): string => context.money(money(amount));
 
-function settings(till: Cli, run: RunCommand, language: Language): Cli {
+function addSettingSubcommands(till: Cli, run: RunCommand, language: Language): Cli {
   return till
     .command(
       "list",
@@ -50,7 +58,7 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
           lines:
             tills.length === 0
               ? [say(context.language, "cli.till.none")]
-              : tills.map((one) => holds(context, one)),
+              : tills.map((each) => describeContents(context, each)),
         };
       }),
     )
@@ -58,7 +66,7 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
       ["add <name>", "set <name>"],
       say(language, "cli.help.till.add"),
       (y) =>
-        named(y)
+        withNameArgument(y)
           .option("title", {
             type: "string",
             requiresArg: true,
@@ -76,36 +84,39 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
           })
           .option("pays-out", { type: "boolean", describe: say(language, "cli.option.till-pays-out") })
           .option("here", { type: "boolean", describe: say(language, "cli.option.till-here") }),
-      run(async (context, { name, title, most, "most-a-day": mostADay, "pays-out": paysOut, here }) => {
+      run(async (context, { name, title, most, "most-a-day": dailyLimit, "pays-out": paysOut, here }) => {
         const body = {
           ...defined({ title }),
-          ...(most === undefined ? {} : { mostHeld: amountOf(context, most) }),
-          ...(mostADay === undefined ? {} : { mostADay: amountOf(context, mostADay) }),
+          ...(most === undefined ? {} : { mostHeld: parseAmountArgument(context, most) }),
+          ...(dailyLimit === undefined ? {} : { mostADay: parseAmountArgument(context, dailyLimit) }),
           ...defined({ paysOut }),
           ...(here ? { here: true as const } : {}),
         };
-        const value = await context.client.call("PUT /api/v1/tills/{till}", { params: params(name), body });
+        const value = await context.client.call("PUT /api/v1/tills/{till}", {
+          params: toTillParams(name),
+          body,
+        });
         return { value, lines: [say(context.language, "cli.till.set", { name })] };
       }),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.till.remove"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => ({
-        value: await context.client.call("DELETE /api/v1/tills/{till}", { params: params(name) }),
+        value: await context.client.call("DELETE /api/v1/tills/{till}", { params: toTillParams(name) }),
         lines: [say(context.language, "cli.till.removed", { name })],
       })),
     );
 }
 
-function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
-  return payments(till, run, language)
+function addDeskSubcommands(till: Cli, run: RunCommand, language: Language): Cli {
+  return addPaymentSubcommands(till, run, language)
     .command(
       "open <name>",
       say(language, "cli.help.till.open"),
       (y) =>
-        keyed(named(y), language)
+        withKeyOption(withNameArgument(y), language)
           .option("float", {
             type: "string",
             requiresArg: true,
@@ -118,62 +129,66 @@ function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
           }),
       run(async (context, { name, float = "0", topped, key }) => {
         const body = {
-          float: amountOf(context, float),
-          ...(topped === undefined ? {} : { topped: amountOf(context, topped) }),
+          float: parseAmountArgument(context, float),
+          ...(topped === undefined ? {} : { topped: parseAmountArgument(context, topped) }),
         };
         const value = await context.client.call("POST /api/v1/tills/{till}/opening", {
-          ...asked(context, name, key),
+          ...buildRequestBase(context, name, key),
           body,
         });
         return {
           value,
-          lines: [say(context.language, "cli.till.opened", { name, float: shown(context, body.float) })],
+          lines: [
+            say(context.language, "cli.till.opened", { name, float: formatAmount(context, body.float) }),
+          ],
         };
       }),
     )
     .command(
       "deposit <name>",
       say(language, "cli.help.till.deposit"),
-      (y) => counted(keyed(named(y), language), language),
-      run(async (context, { name, key, ...typed }) => {
-        const body = amounts(context, typed);
+      (y) => withAmountOptions(withKeyOption(withNameArgument(y), language), language),
+      run(async (context, { name, key, ...amountOptions }) => {
+        const body = parseAmounts(context, amountOptions);
         const value = await context.client.call("POST /api/v1/tills/{till}/deposits", {
-          ...asked(context, name, key),
+          ...buildRequestBase(context, name, key),
           body,
         });
-        return { value, lines: [holds(context, value)] };
+        return { value, lines: [describeContents(context, value)] };
       }),
     )
     .command(
       "count <name>",
       say(language, "cli.help.till.count"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
-        const value = await tillNamed(context, name);
-        return { value: value.held, lines: [holds(context, value)] };
+        const value = await fetchTill(context, name);
+        return { value: value.held, lines: [describeContents(context, value)] };
       }),
     )
     .command(
       "close <name>",
       say(language, "cli.help.till.close"),
       (y) =>
-        counted(keyed(named(y), language), language).option("left", {
+        withAmountOptions(withKeyOption(withNameArgument(y), language), language).option("left", {
           type: "string",
           requiresArg: true,
           describe: say(language, "cli.option.till-left"),
         }),
-      run(async (context, { name, key, left, ...typed }) => {
+      run(async (context, { name, key, left, ...amountOptions }) => {
         const body = {
-          ...amounts(context, typed),
-          ...(left === undefined ? {} : { left: amountOf(context, left) }),
+          ...parseAmounts(context, amountOptions),
+          ...(left === undefined ? {} : { left: parseAmountArgument(context, left) }),
         };
         const value = await context.client.call("POST /api/v1/tills/{till}/count", {
-          ...asked(context, name, key),
+          ...buildRequestBase(context, name, key),
           body,
         });
         return {
           value,
-          lines: [say(context.language, "cli.till.closed", { name, left: shown(context, value.held.cash) })],
+          lines: [
+            say(context.language, "cli.till.closed", { name, left: formatAmount(context, value.held.cash) }),
+          ],
         };
       }),
     )
@@ -181,18 +196,21 @@ function atDesk(till: Cli, run: RunCommand, language: Language): Cli {
       "lines <name>",
       say(language, "cli.help.till.lines"),
       (y) =>
-        named(y).option("closings", { type: "boolean", describe: say(language, "cli.option.till-closings") }),
-      run((context, { name, closings = false }) => lines(context, name, closings)),
+        withNameArgument(y).option("closings", {
+          type: "boolean",
+          describe: say(language, "cli.option.till-closings"),
+        }),
+      run((context, { name, closings = false }) => listTillLines(context, name, closings)),
     );
 }
 
-function payments(till: Cli, run: RunCommand, language: Language): Cli {
+function addPaymentSubcommands(till: Cli, run: RunCommand, language: Language): Cli {
   return till
     .command(
       "pay <name> <login> <amount>",
       say(language, "cli.help.till.pay"),
       (y) =>
-        keyed(named(y), language)
+        withKeyOption(withNameArgument(y), language)
           .positional("login", { type: "string", demandOption: true })
           .positional("amount", { type: "string", demandOption: true })
           .option("form", {
@@ -200,27 +218,27 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
             requiresArg: true,
             describe: say(language, "cli.option.till-form"),
           }),
-      run(async (context, { name, login, amount: typed, form = "cash", key }) => {
-        const amount = amountOf(context, typed);
+      run(async (context, { name, login, amount: amountText, form = "cash", key }) => {
+        const amount = parseAmountArgument(context, amountText);
         const body = { login, amount, form };
         const value = await context.client.call("POST /api/v1/tills/{till}/payments", {
-          ...asked(context, name, key),
+          ...buildRequestBase(context, name, key),
           body,
         });
-        const told = {
+        const facts = {
           receipt: value.receipt,
           login,
           amount: context.money(amount),
-          balance: shown(context, value.balance),
+          balance: formatAmount(context, value.balance),
         };
-        return { value, lines: [say(context.language, "cli.till.paid", told)] };
+        return { value, lines: [say(context.language, "cli.till.paid", facts)] };
       }),
     )
     .command(
       "pay-out <name> <login> <amount>",
       say(language, "cli.help.till.pay-out"),
       (y) =>
-        keyed(named(y), language)
+        withKeyOption(withNameArgument(y), language)
           .positional("login", { type: "string", demandOption: true })
           .positional("amount", { type: "string", demandOption: true })
           .option("reason", {
@@ -230,25 +248,25 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
             describe: say(language, "cli.option.reason"),
           }),
       run(async (context, { name, login, amount, reason, key }) => {
-        const body = { login, amount: amountOf(context, amount), reason };
+        const body = { login, amount: parseAmountArgument(context, amount), reason };
         const value = await context.client.call("POST /api/v1/tills/{till}/payouts", {
-          ...asked(context, name, key),
+          ...buildRequestBase(context, name, key),
           body,
         });
-        const told = {
+        const facts = {
           receipt: value.receipt,
           login,
           amount: context.money(body.amount),
-          balance: shown(context, value.balance),
+          balance: formatAmount(context, value.balance),
         };
-        return { value, lines: [say(context.language, "cli.till.paid", told)] };
+        return { value, lines: [say(context.language, "cli.till.paid", facts)] };
       }),
     )
     .command(
       "undo <name> <receipt>",
       say(language, "cli.help.till.undo"),
       (y) =>
-        named(y)
+        withNameArgument(y)
           .positional("receipt", { type: "string", demandOption: true })
           .option("reason", {
             type: "string",
@@ -259,7 +277,7 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
         const payment = receipt.includes("/") ? receipt : await findPayment(context, name, receipt);
         const body = { payment, ...defined({ reason }) };
         const value = await context.client.call("POST /api/v1/tills/{till}/reversals", {
-          params: params(name),
+          params: toTillParams(name),
           body,
         });
         return {
@@ -267,7 +285,7 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
           lines: [
             say(context.language, "cli.till.back", {
               receipt: value.receipt,
-              balance: shown(context, value.balance),
+              balance: formatAmount(context, value.balance),
             }),
           ],
         };
@@ -275,43 +293,47 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
     );
 }
 
-const asked = (context: Context, name: string, key: string | undefined) => ({
-  params: params(name),
+const buildRequestBase = (context: Context, name: string, key: string | undefined) => ({
+  params: toTillParams(name),
   once: key ?? context.newKey(),
 });
 
-/** Returns the id of a receipt's row. Of a number that stands twice the operator has to name the row. */
+/**
+ * Finds the ledger row id of a receipt's payment. If the receipt number occurs twice, the operator must give
+ * the row id instead.
+ */
 async function findPayment(context: Context, name: string, receipt: string): Promise<string> {
   const { receipts } = await context.client.call("GET /api/v1/tills/{till}/receipts", {
-    params: params(name),
+    params: toTillParams(name),
     query: { receipt },
   });
   const payments = receipts.filter(({ amount }) => amount > 0);
   const choices = payments
-    .map(({ id, login, amount }) => `${id} (${login}, ${shown(context, amount)})`)
+    .map(({ id, login, amount }) => `${id} (${login}, ${formatAmount(context, amount)})`)
     .join(", ");
-  if (payments.length > 1) throw new Usage(say(context.language, "cli.till.doubled", { receipt, choices }));
+  if (payments.length > 1)
+    throw new UsageError(say(context.language, "cli.till.doubled", { receipt, choices }));
   return payments[0]?.id ?? receipt;
 }
 
-async function tillNamed(context: Context, name: string): Promise<TillView> {
+async function fetchTill(context: Context, name: string): Promise<TillView> {
   const { tills } = await context.client.call("GET /api/v1/tills", {});
-  const till = tills.find((one) => one.name === name);
-  if (!till) throw new Usage(say(context.language, "cli.till.none"));
+  const till = tills.find((each) => each.name === name);
+  if (!till) throw new UsageError(say(context.language, "cli.till.none"));
   return till;
 }
 
-const holds = (context: Context, { name, held }: TillView): string =>
+const describeContents = (context: Context, { name, held }: TillView): string =>
   say(context.language, "cli.till.holds", {
     name,
-    cash: shown(context, held.cash),
-    cheque: shown(context, held.cheque),
-    card: shown(context, held.card),
+    cash: formatAmount(context, held.cash),
+    cheque: formatAmount(context, held.cheque),
+    card: formatAmount(context, held.card),
   });
 
-async function lines(context: Context, name: string, closings: boolean): Promise<Output> {
+async function listTillLines(context: Context, name: string, closings: boolean): Promise<Output> {
   const value = await context.client.call("GET /api/v1/tills/{till}/lines", {
-    params: params(name),
+    params: toTillParams(name),
     query: { closings: String(closings) },
   });
   const { language } = context;
@@ -323,20 +345,24 @@ async function lines(context: Context, name: string, closings: boolean): Promise
     skipped,
     forms,
     closing,
-    counted: work,
+    counted: session,
     by,
   }: TillLineView): string[] => {
-    const amount = closing ? closing.taken - closing.back : work ? work.taken - work.back : sum(forms ?? {});
-    const what = closing
+    const amount = closing
+      ? closing.taken - closing.back
+      : session
+        ? session.taken - session.back
+        : sumAmounts(forms ?? {});
+    const label = closing
       ? `${say(language, `till.span.${closing.span}`)} ${closing.start}`
       : say(language, `till.act.${act}`);
     return [
       `${line}`,
       context.date(at),
-      what,
+      label,
       skipped ? `${receipt} (${say(language, "till.skipped", { n: skipped })})` : receipt,
       by,
-      shown(context, amount),
+      formatAmount(context, amount),
     ];
   };
   const heads = [
@@ -350,9 +376,9 @@ async function lines(context: Context, name: string, closings: boolean): Promise
   const head = heads.map((key) => (key === "" ? "#" : say(language, key)));
   return {
     value,
-    lines: table(head, value.lines.map(row), ["right", "left", "left", "left", "left", "right"]),
+    lines: formatTable(head, value.lines.map(row), ["right", "left", "left", "left", "left", "right"]),
   };
 }
 
-const sum = (forms: Readonly<Partial<Record<string, number>>>): number =>
-  Object.values(forms).reduce<number>((all, one = 0) => all + one, 0);
+const sumAmounts = (forms: Readonly<Partial<Record<string, number>>>): number =>
+  Object.values(forms).reduce<number>((total, amount = 0) => total + amount, 0);

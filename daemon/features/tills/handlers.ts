@@ -1,47 +1,61 @@
-// The cash desk: tills, payments, receipts, closings.
-import { findPayers } from "./payer-search.ts";
-import { findReceipts, handOut } from "./receipts.ts";
+// Handlers for the cash desk: tills, payments, receipts and closings.
+
 import { defined } from "../../domain/defined.ts";
-import { takenBackOf } from "../../domain/ids.ts";
+import { takeBackCommandId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { mostTakenADay } from "../../domain/takings.ts";
+import { dailyTakingsLimit } from "../../domain/takings.ts";
 import { noAmounts, type Till } from "../../domain/till.ts";
-import { archiveOf } from "./archive.ts";
-import type { routes } from "./routes.ts";
+import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { withAnybody, withUser } from "../../http/find-user.ts";
-import { lineView, noSuchTill, seen, tillView, titleOf, vatRuleView, viewOf } from "./views.ts";
+import { buildYearArchive } from "./archive.ts";
+import { findPayers } from "./payer-search.ts";
+import { findReceipts, handOutReceipt } from "./receipts.ts";
+import type { routes } from "./routes.ts";
+import {
+  buildTillView,
+  findTillView,
+  refuseUnknownTill,
+  tillTitleOf,
+  toTillLineViews,
+  toTillResponse,
+  toVatRuleView,
+} from "./views.ts";
 
 export const handlers: Handlers<typeof routes> = {
-  "GET /api/v1/tills": (deps) => ({
-    tills: deps.accounting.query({ name: "tills" }).map(({ till, state }) => tillView(deps, till, state)),
+  "GET /api/v1/tills": (core) => ({
+    tills: core.accounting
+      .query({ name: "tills" })
+      .map(({ till, state }) => buildTillView(core, till, state)),
   }),
 
-  "PUT /api/v1/tills/{till}": async (deps, { params, body, by }) => {
+  "PUT /api/v1/tills/{till}": async (core, { params, body, by }) => {
     const { version, here, ...change } = body;
-    const before = deps.accounting.query({ name: "till", till: params.till })?.till;
-    const first: Till = { name: params.till, box: deps.box, mostADay: mostTakenADay, zone: deps.zone };
-    const till = { ...(before ?? first), ...(here ? { box: deps.box } : {}), ...change };
-    const set = await deps.accounting.execute({ name: "set-till", by, till, ...defined({ version }) });
-    return isRefusal(set) ? set : viewOf(deps, params.till);
+    const before = core.accounting.query({ name: "till", till: params.till })?.till;
+    const defaults: Till = { name: params.till, box: core.box, mostADay: dailyTakingsLimit, zone: core.zone };
+    const till = { ...(before ?? defaults), ...(here ? { box: core.box } : {}), ...change };
+    const outcome = await core.accounting.execute({ name: "set-till", by, till, ...defined({ version }) });
+    return isRefusal(outcome) ? outcome : findTillView(core, params.till);
   },
 
-  "DELETE /api/v1/tills/{till}": (deps, { params, by }) =>
-    deps.accounting.execute({ name: "remove-till", by, till: params.till }),
+  "DELETE /api/v1/tills/{till}": (core, { params, by }) =>
+    core.accounting.execute({ name: "remove-till", by, till: params.till }),
 
-  "GET /api/v1/tills/{till}/people": (deps, { query }) => findPayers(deps, query.search),
+  "GET /api/v1/tills/{till}/people": (core, { query }) => findPayers(core, query.search),
 
-  "POST /api/v1/tills/{till}/opening": async (deps, { params, body, by, id }) =>
-    seen(deps, await deps.accounting.execute({ name: "open-till", by, id, till: params.till, ...body })),
+  "POST /api/v1/tills/{till}/opening": async (core, { params, body, by, id }) =>
+    toTillResponse(
+      core,
+      await core.accounting.execute({ name: "open-till", by, id, till: params.till, ...body }),
+    ),
 
   "POST /api/v1/tills/{till}/payments": (
-    deps,
+    core,
     { params: { till: name }, body: { login, amount, form }, by, id },
   ) =>
-    withUser(deps, login, async (user) => {
-      const reason = titleOf(deps, name);
+    withUser(core, login, async (user) => {
+      const reason = tillTitleOf(core, name);
       const till = { name, form };
-      const paid = await deps.accounting.execute({
+      const paid = await core.accounting.execute({
         name: "top-up",
         by,
         id,
@@ -55,9 +69,9 @@ export const handlers: Handlers<typeof routes> = {
       return { ...answer, receipt };
     }),
 
-  "POST /api/v1/tills/{till}/reversals": (deps, { params, body: { payment, reason }, by }) => {
-    const id = takenBackOf(payment);
-    return deps.accounting.execute({
+  "POST /api/v1/tills/{till}/reversals": (core, { params, body: { payment, reason }, by }) => {
+    const id = takeBackCommandId(payment);
+    return core.accounting.execute({
       name: "take-back",
       by,
       id,
@@ -69,10 +83,10 @@ export const handlers: Handlers<typeof routes> = {
 
   "POST /api/v1/tills/{till}/payouts": {
     amount: (_, { body }) => body.amount,
-    handle: (deps, { params, body, by, id }) =>
-      withAnybody(deps, body.login, ({ id: user }) => {
+    handle: (core, { params, body, by, id }) =>
+      withActiveOrClosedUser(core, body.login, ({ id: user }) => {
         const { amount, reason } = body;
-        return deps.accounting.execute({
+        return core.accounting.execute({
           name: "pay-out-cash",
           by,
           id,
@@ -84,10 +98,10 @@ export const handlers: Handlers<typeof routes> = {
       }),
   },
 
-  "POST /api/v1/tills/{till}/deposits": async (deps, { params, body, by, id }) =>
-    seen(
-      deps,
-      await deps.accounting.execute({
+  "POST /api/v1/tills/{till}/deposits": async (core, { params, body, by, id }) =>
+    toTillResponse(
+      core,
+      await core.accounting.execute({
         name: "empty-till",
         by,
         id,
@@ -96,11 +110,11 @@ export const handlers: Handlers<typeof routes> = {
       }),
     ),
 
-  "POST /api/v1/tills/{till}/count": async (deps, { params, body: { left, ...body }, by, id }) => {
+  "POST /api/v1/tills/{till}/count": async (core, { params, body: { left, ...body }, by, id }) => {
     const counted = { ...noAmounts, ...body };
-    return seen(
-      deps,
-      await deps.accounting.execute({
+    return toTillResponse(
+      core,
+      await core.accounting.execute({
         name: "close-till",
         by,
         id,
@@ -111,28 +125,28 @@ export const handlers: Handlers<typeof routes> = {
     );
   },
 
-  "POST /api/v1/tills/{till}/receipts": (deps, { params, body, by, language }) =>
-    handOut(deps, params.till, { ...body, by, language }),
+  "POST /api/v1/tills/{till}/receipts": (core, { params, body, by, language }) =>
+    handOutReceipt(core, params.till, { ...body, by, language }),
 
-  "GET /api/v1/tills/{till}/receipts": (deps, { params, query }) =>
-    findReceipts(deps, params.till, query.receipt),
+  "GET /api/v1/tills/{till}/receipts": (core, { params, query }) =>
+    findReceipts(core, params.till, query.receipt),
 
-  "GET /api/v1/tills/{till}/lines": (deps, { params, query: { closings, before, limit } }) => {
-    if (!deps.accounting.query({ name: "till", till: params.till })) return noSuchTill(params.till);
-    const rows = deps.books.tillRows(params.till, { closings, limit: limit + 1, ...defined({ before }) });
+  "GET /api/v1/tills/{till}/lines": (core, { params, query: { closings, before, limit } }) => {
+    if (!core.accounting.query({ name: "till", till: params.till })) return refuseUnknownTill(params.till);
+    const rows = core.books.tillRows(params.till, { closings, limit: limit + 1, ...defined({ before }) });
     const page = rows.slice(0, limit);
     return {
-      lines: page.flatMap(lineView),
+      lines: page.flatMap(toTillLineViews),
       ...(rows.length > limit ? defined({ next: page.at(-1)?.id }) : {}),
     };
   },
 
-  "GET /api/v1/ledger/vat-rule": (deps) => vatRuleView(deps.accounting.query({ name: "vat" })),
+  "GET /api/v1/ledger/vat-rule": (core) => toVatRuleView(core.accounting.query({ name: "vat" })),
 
-  "PUT /api/v1/ledger/vat-rule": async (deps, { body: { version, ...vat }, by }) => {
-    const rule = await deps.accounting.execute({ name: "set-vat", by, vat, ...defined({ version }) });
-    return isRefusal(rule) ? rule : vatRuleView(rule);
+  "PUT /api/v1/ledger/vat-rule": async (core, { body: { version, ...vat }, by }) => {
+    const rule = await core.accounting.execute({ name: "set-vat", by, vat, ...defined({ version }) });
+    return isRefusal(rule) ? rule : toVatRuleView(rule);
   },
 
-  "GET /api/v1/ledger/archive": (deps, { query: { year } }) => archiveOf(deps, year),
+  "GET /api/v1/ledger/archive": (core, { query: { year } }) => buildYearArchive(core, year),
 };

@@ -1,12 +1,13 @@
 // Tills: the cash desk with its receipts and closings, and the coin and card devices at terminals.
-import type { Visits } from "../people/index.ts";
-import type { StartupCore } from "../../core.ts";
-import { PaymentDevices } from "./devices/payment-devices.ts";
-import { say } from "../../words/index.ts";
-import { closeTills } from "./period-closing.ts";
 
-export { handlers } from "./handlers.ts";
+import type { StartupCore } from "../../core.ts";
+import { say } from "../../words/index.ts";
+import type { Visits } from "../people/index.ts";
+import { PaymentDevices } from "./devices/payment-devices.ts";
+import { scheduleTillClosings } from "./period-closing.ts";
+
 export type { PaymentDevices } from "./devices/payment-devices.ts";
+export { handlers } from "./handlers.ts";
 
 interface TillsNeeds {
   /** A card that a terminal sells belongs to a new visit. */
@@ -28,6 +29,6 @@ export function start(
     titleOf: (terminal, kind) => say(config.language, `coins.${kind}`, { terminal }),
   });
   shutdown.add("payment devices", async () => paymentDevices.close());
-  shutdown.add("tills", closeTills(core).stop);
+  shutdown.add("tills", scheduleTillClosings(core).stop);
   return { paymentDevices };
 }

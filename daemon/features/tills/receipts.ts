@@ -1,8 +1,8 @@
 // Finds the receipts of a till, and hands them out on paper or by mail.
-import type { HandedReceiptView, TillReceiptView } from "./routes.ts";
-import { noSuchTill, receiptLine, titleOf } from "./views.ts";
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { rowId, type RowId, takenBackOf, type TillName } from "../../domain/ids.ts";
+import { type RowId, rowId, type TillName, takeBackCommandId } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -10,22 +10,23 @@ import { payForms, type TillReceipt } from "../../domain/till.ts";
 import type { User } from "../../domain/user.ts";
 import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Core } from "../../core.ts";
+import type { HandedReceiptView, TillReceiptView } from "./routes.ts";
+import { buildReceiptLine, refuseUnknownTill, tillTitleOf } from "./views.ts";
 
-interface HandOut {
+interface HandOutRequest {
   readonly payment: RowId;
   readonly mail?: boolean;
   readonly by: Parameters<Core["accounting"]["execute"]>[0]["by"];
   readonly language: Language;
 }
 
-export async function handOut(
-  deps: Core,
+export async function handOutReceipt(
+  core: Core,
   name: TillName,
-  { payment, mail, by, language }: HandOut,
+  { payment, mail, by, language }: HandOutRequest,
 ): Promise<HandedReceiptView | Refusal> {
-  const { accounting, mailer } = deps;
-  const paid = paymentOf(deps, name, payment);
+  const { accounting, mailer } = core;
+  const paid = findPaymentReceipt(core, name, payment);
   const user = paid && accounting.query({ name: "user", id: paid.user });
   if (!paid || !user) return refuse("no-such-thing", { kind: "receipt", name: payment });
   if (mail && user.email === undefined) return refuse("bad-input", { field: "email", detail: "missing" });
@@ -33,11 +34,11 @@ export async function handOut(
   const handed = await accounting.execute({ name: "hand-out-receipt", by, till: name, payment });
   if (isRefusal(handed)) return handed;
   const { receipt, amount, form, at, balance, vat, moreVat } = paid;
-  const issuer = accounting.query({ name: "issuer", box: deps.box, at });
+  const issuer = accounting.query({ name: "issuer", box: core.box, at });
   const view: HandedReceiptView = {
     receipt,
     duplicate: !handed.first,
-    till: titleOf(deps, name),
+    till: tillTitleOf(core, name),
     name: user.name,
     login: user.login,
     amount,
@@ -47,39 +48,39 @@ export async function handOut(
     balance,
     ...defined({ issuer, vat, moreVat: moreVat && [...moreVat] }),
   };
-  if (mail) await mailReceipt(deps, user, view, language);
+  if (mail) await mailReceipt(core, user, view, language);
   return view;
 }
 
-/** Among the last receipts, or in the ledger. */
-function paymentOf(deps: Core, name: TillName, id: RowId): TillReceipt | undefined {
-  const recent = deps.accounting
+/** Finds a payment's receipt among the till's recent receipts, or else in the ledger. */
+function findPaymentReceipt(core: Core, name: TillName, id: RowId): TillReceipt | undefined {
+  const recent = core.accounting
     .query({ name: "till", till: name })
     ?.state?.recent.find(({ row }) => row === id);
-  const row = recent ? undefined : deps.books.entry(id)?.row;
-  return row?.till?.name === name ? receiptOfRow(deps, row) : recent;
+  const row = recent ? undefined : core.books.entry(id)?.row;
+  return row?.till?.name === name ? buildReceiptFromRow(core, row) : recent;
 }
 
-function receiptOfRow(
+function buildReceiptFromRow(
   { books }: Core,
   { id, legs, till, user, at, by, vat, moreVat }: MoneyRow,
 ): TillReceipt | undefined {
-  const own = legs.find(({ n }) => n !== undefined);
-  if (!own || till?.receipt === undefined) return undefined;
+  const userLeg = legs.find(({ n }) => n !== undefined);
+  if (!userLeg || till?.receipt === undefined) return undefined;
   return {
     row: id,
     receipt: till.receipt,
     line: till.line,
     user,
-    amount: money(own.amount),
+    amount: money(userLeg.amount),
     form: payForms.find((form) => (till.forms?.[form] ?? 0) !== 0) ?? "cash",
     at,
     by: by.name,
-    balance: money(own.balance ?? 0),
+    balance: money(userLeg.balance ?? 0),
     // The ledger does not know whether it was handed out, so every copy is a duplicate.
     handed: true,
     ...defined({ vat, moreVat }),
-    ...(books.entry(rowId(takenBackOf(id), 0)) ? { back: true } : {}),
+    ...(books.entry(rowId(takeBackCommandId(id), 0)) ? { back: true } : {}),
   };
 }
 
@@ -90,7 +91,7 @@ async function mailReceipt(
   pageLanguage: Language,
 ): Promise<void> {
   const language = user.language === "fr" || user.language === "en" ? user.language : pageLanguage;
-  const shown = (amount: number): string => formatMoney(language, money(amount), currency);
+  const formatAmount = (amount: number): string => formatMoney(language, money(amount), currency);
   const { amount, balance, issuer, till, at, by } = receipt;
   const lines = [
     ...(issuer === undefined ? [] : [issuer]),
@@ -98,13 +99,13 @@ async function mailReceipt(
       number: receipt.receipt,
     }),
     `${formatDate(language, at, zone)} · ${till} · ${by}`,
-    `${user.name} · ${say(language, `till.form.${receipt.form}`)} · ${shown(amount)}`,
+    `${user.name} · ${say(language, `till.form.${receipt.form}`)} · ${formatAmount(amount)}`,
     ...[receipt.vat ?? [], receipt.moreVat ?? []]
       .flat()
       .map((vat) =>
-        say(language, "till.receipt.vat", { percent: vat.permille / 10, amount: shown(vat.amount) }),
+        say(language, "till.receipt.vat", { percent: vat.permille / 10, amount: formatAmount(vat.amount) }),
       ),
-    say(language, "till.receipt.balance", { amount: shown(balance) }),
+    say(language, "till.receipt.balance", { amount: formatAmount(balance) }),
   ];
   const subject = say(language, "till.receipt.mail", { number: receipt.receipt, till });
   await mailer.send({ to: user.email ?? "", subject, text: lines.join("\n"), language });
@@ -112,17 +113,17 @@ async function mailReceipt(
 
 /** Finds the receipts with a number, among the recent ones and in the ledger. */
 export async function findReceipts(
-  deps: Core,
+  core: Core,
   till: TillName,
   receipt: string,
 ): Promise<{ receipts: TillReceiptView[] } | Refusal> {
-  const found = deps.accounting.query({ name: "till", till });
-  if (!found) return noSuchTill(till);
+  const found = core.accounting.query({ name: "till", till });
+  if (!found) return refuseUnknownTill(till);
   const recent = (found.state?.recent ?? []).filter((each) => each.receipt === receipt);
-  const older = (await deps.books.receiptRows(till, receipt)).filter(
+  const older = (await core.books.receiptRows(till, receipt)).filter(
     ({ id }) => !recent.some(({ row }) => row === id),
   );
-  const receipts = [...recent, ...older.flatMap((row) => receiptOfRow(deps, row) ?? [])];
+  const receipts = [...recent, ...older.flatMap((row) => buildReceiptFromRow(core, row) ?? [])];
   if (receipts.length === 0) return refuse("no-such-thing", { kind: "receipt", name: receipt });
-  return { receipts: receipts.map((each) => receiptLine(deps, each, found.state?.open?.first)) };
+  return { receipts: receipts.map((each) => buildReceiptLine(core, each, found.state?.open?.first)) };
 }

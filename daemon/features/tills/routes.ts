@@ -1,4 +1,4 @@
-// The cash desk: tills, their payments, receipts and closings.
+// Routes for the cash desk: tills, their payments, receipts and closings.
 import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
 import { closingSpans, payForms, tillActs } from "../../domain/till.ts";
@@ -18,7 +18,7 @@ const payment = z
 
 const form = z.enum(payForms);
 const forms = z.object({ cash: moneyOut, cheque: moneyOut, card: moneyOut });
-/** Absent: nothing. */
+/** Amounts by form of payment. An absent amount is zero. */
 const amounts = {
   cash: amount.exactOptional(),
   cheque: amount.exactOptional(),
@@ -27,23 +27,23 @@ const amounts = {
 const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
 
 const receiptLine = z.object({
-  /** Id of its row in the ledger. */
+  /** Id of the payment's row in the ledger. */
   id: z.string(),
   receipt: z.string(),
   login: z.string(),
   name: z.string(),
   email: z.boolean(),
-  /** Below 0: money went back. */
+  /** Negative if money was returned to the customer. */
   amount: moneyOut,
   form,
   at: time,
   by: z.string(),
   balance: moneyOut,
-  /** Was taken back. */
+  /** The payment was reversed. */
   back: z.boolean(),
-  /** Was handed out: the next one is a duplicate. */
+  /** The receipt was already handed out, so any further copy is a duplicate. */
   handed: z.boolean(),
-  /** The cashier may take it back: the till was not counted since. */
+  /** The cashier may still reverse the payment, because the till has not been counted since. */
   undo: z.boolean(),
 });
 export type TillReceiptView = z.output<typeof receiptLine>;
@@ -52,28 +52,28 @@ const tillView = z
   .object({
     name: z.string(),
     title: z.string(),
-    /** Name of its box. */
+    /** Name of the box that the till belongs to. */
     box: z.string(),
-    /** This box is its box: only there it takes money. */
+    /** The till belongs to this box. A till takes money only at its own box. */
     here: z.boolean(),
     open: z
       .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
       .exactOptional(),
     held: forms,
-    /** Cash beyond what it may hold. */
+    /** The amount by which the till's cash exceeds its limit, `mostHeld`. */
     beyond: moneyOut,
     mostHeld: moneyOut,
     mostADay: moneyOut,
     paysOut: z.boolean(),
-    /** Filled by coin acceptors of a terminal: no cashier opens it. */
+    /** The till is filled by a terminal's coin acceptors, and no cashier opens it. */
     automatic: z.boolean(),
-    /** Money in it without an owner, since it was counted. */
+    /** Money inserted since the last count whose owner is unknown. */
     unclaimed: z.array(
       z.object({ at: time, amount: moneyOut.exactOptional(), coins: z.int().exactOptional() }),
     ),
-    /** Since it was set up. */
+    /** Totals since the till was set up. */
     ever: z.object(totals),
-    /** The last first. */
+    /** The recent receipts, newest first. */
     receipts: z.array(receiptLine),
     version,
   })
@@ -87,15 +87,15 @@ const person = z.object({
   spendable: moneyOut,
   /** Part of the credit that can be paid out. */
   own: moneyOut,
-  /** Absent: the person owes nothing. */
+  /** The person's debt. Absent if they owe nothing. */
   debt: moneyOut.exactOptional(),
 });
 export type TillPersonView = z.output<typeof person>;
 
-const paid = z.object({
+const paymentResult = z.object({
   receipt: z.string(),
   balance: moneyOut,
-  /** The box is cut off: it tells the balance as far as it knows. */
+  /** The box is cut off from the cluster, so `balance` may be out of date. */
   alone: z.literal(true).exactOptional(),
 });
 
@@ -115,7 +115,7 @@ const receipt = z
     by: z.string(),
     balance: moneyOut,
     vat: vat.exactOptional(),
-    /** VAT at further rates, in a pay-out. */
+    /** VAT at additional rates, which a pay-out can include. */
     moreVat: z.array(vat).exactOptional(),
   })
   .meta({ id: "TillReceipt" });
@@ -129,7 +129,7 @@ const line = z
     line: z.int(),
     act: z.enum(tillActs),
     receipt: z.string().exactOptional(),
-    /** Numbers just before this receipt that have no line. */
+    /** How many receipt numbers were skipped just before this receipt. */
     skipped: z.int().exactOptional(),
     login: z.string().exactOptional(),
     reason: z.string().exactOptional(),
@@ -182,14 +182,17 @@ export const routes = defineRoutes({
     params,
     body: z.strictObject({
       title: z.string().trim().max(100).exactOptional(),
-      /** Cash that it may hold; 0: any amount. */
+      /** The most cash that the till may hold. 0 means no limit. */
       mostHeld: amount.exactOptional(),
-      /** Payments that it takes in a day at an observer. */
+      /** The daily limit on the payments that the till takes when its box is an observer. */
       mostADay: amount.exactOptional(),
       paysOut: z.boolean().exactOptional(),
-      /** Till of a coin acceptor at an observer, named `coins-` and its terminal. */
+      /**
+       * Marks the till of a coin acceptor at an observer. Its name is `coins-` followed by the terminal's
+       * name.
+       */
       automatic: z.literal(true).exactOptional(),
-      /** Moves it to this box. */
+      /** Moves the till to the box that receives this request. */
       here: z.literal(true).exactOptional(),
       version: version.exactOptional(),
     }),
@@ -235,7 +238,10 @@ export const routes = defineRoutes({
     params,
     body: z.strictObject({
       float: amount,
-      /** Part of the float that the accountant added since the count. Absent: all of it in an empty till, else nothing. */
+      /**
+       * The part of the float that the accountant added since the last count. Defaults to the whole float if
+       * the till is empty, else to zero.
+       */
       topped: amount.exactOptional(),
     }),
     answer: tillView,
@@ -253,7 +259,7 @@ export const routes = defineRoutes({
     repeat: "by-key",
     params,
     body: z.strictObject({ login: typedLogin, amount, form: form.default("cash") }),
-    answer: paid,
+    answer: paymentResult,
   },
   "POST /api/v1/tills/{till}/reversals": {
     summary: {
@@ -268,7 +274,7 @@ export const routes = defineRoutes({
     repeat: "runs-again",
     params,
     body: z.strictObject({ payment, reason: text.exactOptional() }),
-    answer: paid,
+    answer: paymentResult,
   },
   "POST /api/v1/tills/{till}/payouts": {
     summary: {
@@ -283,7 +289,7 @@ export const routes = defineRoutes({
     repeat: "by-key",
     params,
     body: z.strictObject({ login: typedLogin, amount, reason: text }),
-    answer: paid,
+    answer: paymentResult,
   },
   "POST /api/v1/tills/{till}/deposits": {
     summary: { en: "Pay in to the accountant", fr: "Verser au comptable" },

@@ -1,37 +1,48 @@
 // Presents tills, their receipts and the lines of their journal.
+
+import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
 import type { MoneyRow, TillRow } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { beyondHeld, newTillState, type Till, type TillReceipt, type TillState } from "../../domain/till.ts";
+import {
+  excessCashOf,
+  newTillState,
+  type Till,
+  type TillReceipt,
+  type TillState,
+} from "../../domain/till.ts";
 import type { VatRule } from "../../domain/vat.ts";
 import { say } from "../../words/index.ts";
 import type { TillLineView, TillReceiptView, TillView } from "./routes.ts";
-import type { Core } from "../../core.ts";
 
-export const vatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRule, "earlier"> => rule;
+export const toVatRuleView = ({ earlier: _earlier, ...rule }: VatRule): Omit<VatRule, "earlier"> => rule;
 
-export const noSuchTill = (name: TillName): Refusal => refuse("no-such-thing", { kind: "till", name });
+export const refuseUnknownTill = (name: TillName): Refusal => refuse("no-such-thing", { kind: "till", name });
 
-export const titleOf = ({ accounting, config }: Core, name: TillName): string =>
+export const tillTitleOf = ({ accounting, config }: Core, name: TillName): string =>
   accounting.query({ name: "till", till: name })?.till.title || say(config.language, "till.reason", { name });
 
-export function viewOf(deps: Core, name: TillName): TillView | Refusal {
-  const found = deps.accounting.query({ name: "till", till: name });
-  return found ? tillView(deps, found.till, found.state) : noSuchTill(name);
+export function findTillView(core: Core, name: TillName): TillView | Refusal {
+  const found = core.accounting.query({ name: "till", till: name });
+  return found ? buildTillView(core, found.till, found.state) : refuseUnknownTill(name);
 }
 
-export const seen = (deps: Core, outcome: TillState | Refusal): TillView | Refusal =>
-  isRefusal(outcome) ? outcome : viewOf(deps, outcome.till);
+export const toTillResponse = (core: Core, outcome: TillState | Refusal): TillView | Refusal =>
+  isRefusal(outcome) ? outcome : findTillView(core, outcome.till);
 
-export function tillView(deps: Core, till: Till, state: TillState = newTillState(till.name, "")): TillView {
-  const { accounting } = deps;
+export function buildTillView(
+  core: Core,
+  till: Till,
+  state: TillState = newTillState(till.name, ""),
+): TillView {
+  const { accounting } = core;
   const { open, held, totals, recent } = state;
   const cashier = open && accounting.query({ name: "user-by-login", login: open.by });
   return {
     name: till.name,
     title: till.title || till.name,
-    here: till.box === deps.box,
+    here: till.box === core.box,
     box: accounting.query({ name: "box", id: till.box })?.name ?? "",
     ...(open
       ? {
@@ -45,19 +56,19 @@ export function tillView(deps: Core, till: Till, state: TillState = newTillState
         }
       : {}),
     held,
-    beyond: beyondHeld(till, state),
+    beyond: excessCashOf(till, state),
     mostHeld: till.mostHeld ?? 0,
     mostADay: till.mostADay,
     paysOut: till.paysOut ?? false,
     automatic: till.automatic ?? false,
     unclaimed: [...(state.unclaimed ?? [])],
     ever: totals,
-    receipts: recent.map((receipt) => receiptLine(deps, receipt, open?.first)),
+    receipts: recent.map((receipt) => buildReceiptLine(core, receipt, open?.first)),
     version: till.version ?? 0,
   };
 }
 
-export function receiptLine(
+export function buildReceiptLine(
   { accounting }: Core,
   receipt: TillReceipt,
   first: number | undefined,
@@ -85,7 +96,7 @@ export function receiptLine(
   };
 }
 
-export function lineView(row: MoneyRow | TillRow): TillLineView[] {
+export function toTillLineViews(row: MoneyRow | TillRow): TillLineView[] {
   const { till, id, at, by, reason } = row;
   if (!till) return [];
   const { line, act, receipt, skipped, forms, late, closing, session } = till;

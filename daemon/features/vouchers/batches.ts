@@ -1,15 +1,15 @@
 // Creates batches of vouchers, from new codes or from a file.
 import type { Core } from "../../core.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { uuidv7 } from "../../runtime/random.ts";
-import { codesOf, voucherIndex } from "./codes.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
-import { mostAddedAtOnce, type VoucherBatch } from "../../domain/voucher.ts";
-import type { VoucherPlan } from "./voucher-import.ts";
-import { beginningOf, dayAt } from "../../runtime/days.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { dayMs } from "../../domain/time-units.ts";
+import { maxVouchersPerCommand, type VoucherBatch } from "../../domain/voucher.ts";
+import { beginningOf, dayAt } from "../../runtime/days.ts";
+import { uuidv7 } from "../../runtime/random.ts";
+import { deriveVoucherCodes, voucherIndex } from "./codes.ts";
+import type { VoucherPlan } from "./voucher-import.ts";
 
 interface NewCard {
   readonly code: string;
@@ -17,13 +17,16 @@ interface NewCard {
   readonly endsAt?: number;
 }
 
-/** Gives the batch the value and the last end that its cards share; a card that ends earlier keeps an end of its own. */
-function commonEnd(
+/**
+ * Derives the batch's value, if all cards share one, and its expiry, the latest of the cards'. A card that
+ * expires earlier keeps its own date.
+ */
+function extractBatchTerms(
   { cards }: VoucherPlan,
   zone: string,
 ): Pick<VoucherBatch, "amount" | "endsAt"> & { readonly cards: readonly NewCard[] } {
   const days = new Set(cards.map(({ ends }) => ends));
-  // The last day counts, also one of 23 or 25 hours.
+  // A card is valid through its last day, even if daylight saving makes that day 23 or 25 hours long.
   const endOf = (day: string): number => beginningOf(dayAt(beginningOf(day, zone) + 1.5 * dayMs, zone), zone);
   const ends = new Map([...days].map((day) => [day, day === undefined ? undefined : endOf(day)]));
   const last = days.has(undefined) ? undefined : [...days].sort().at(-1);
@@ -38,20 +41,23 @@ function commonEnd(
   };
 }
 
-/** Adds the cards in several commands: each card is a key of its transaction. Those with ends go first: a refusal then leaves no half batch. */
-async function addAll(
+/**
+ * Adds the cards in several commands, because each card is one key of a size-limited transaction. Cards with
+ * their own expiry go first, so that a refusal leaves no partial batch.
+ */
+async function addBatch(
   { accounting, secrets }: Core,
   by: Actor,
   batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">,
-  all: readonly NewCard[],
+  newCards: readonly NewCard[],
 ): Promise<VoucherBatch | Refusal> {
-  const sorted = all.toSorted((a, b) => Number(a.endsAt === undefined) - Number(b.endsAt === undefined));
-  for (let i = 0; ; i += mostAddedAtOnce) {
+  const sorted = newCards.toSorted((a, b) => Number(a.endsAt === undefined) - Number(b.endsAt === undefined));
+  for (let i = 0; ; i += maxVouchersPerCommand) {
     const cards = sorted
-      .slice(i, i + mostAddedAtOnce)
+      .slice(i, i + maxVouchersPerCommand)
       .map(({ code, ...card }) => ({ index: voucherIndex(secrets, code), ...card }));
-    const made = await accounting.execute({ name: "add-vouchers", by, batch, cards });
-    if (isRefusal(made) || i + mostAddedAtOnce >= sorted.length) return made;
+    const outcome = await accounting.execute({ name: "add-vouchers", by, batch, cards });
+    if (isRefusal(outcome) || i + maxVouchersPerCommand >= sorted.length) return outcome;
   }
 }
 
@@ -64,16 +70,16 @@ interface BatchOptions {
 
 /** Creates a batch of cards of one value, and returns it with their codes. */
 export async function createBatch(
-  deps: Core,
+  core: Core,
   { title, amount, count, endsAt }: BatchOptions,
   by: Actor,
 ): Promise<{ batch: VoucherBatch; codes: string[] } | Refusal> {
-  if (endsAt !== undefined && endsAt <= deps.clock.now())
+  if (endsAt !== undefined && endsAt <= core.clock.now())
     return refuse("bad-input", { field: "endsAt", detail: "past" });
-  const id = uuidv7(deps.clock.now(), deps.random);
-  const codes = codesOf(deps.secrets, id, count);
-  const made = await addAll(
-    deps,
+  const id = uuidv7(core.clock.now(), core.random);
+  const codes = deriveVoucherCodes(core.secrets, id, count);
+  const made = await addBatch(
+    core,
     by,
     { id, title, amount, ...defined({ endsAt }) },
     codes.map((code) => ({ code, amount })),
@@ -83,12 +89,12 @@ export async function createBatch(
 
 /** Adds the cards of a file as one batch. */
 export function importBatch(
-  deps: Core,
+  core: Core,
   plan: VoucherPlan,
   title: string,
   by: Actor,
 ): Promise<VoucherBatch | Refusal> {
-  const { cards, ...common } = commonEnd(plan, deps.zone);
-  const id = uuidv7(deps.clock.now(), deps.random);
-  return addAll(deps, by, { id, title, imported: true, ...common }, cards);
+  const { cards, ...common } = extractBatchTerms(plan, core.zone);
+  const id = uuidv7(core.clock.now(), core.random);
+  return addBatch(core, by, { id, title, imported: true, ...common }, cards);
 }

@@ -1,17 +1,18 @@
-// Commands `voucher`: cards that add credit once.
+// The `voucher` commands: create, import, list and redeem vouchers, which are cards that add credit once.
+
+import { parseAmountArgument } from "../../cli/amounts.ts";
+import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
+import { formatSkippedInput, readFileArgument } from "../../cli/list-files.ts";
+import { formatTable } from "../../cli/table.ts";
+import { parseUntil } from "../../cli/until.ts";
 import { defined } from "../../domain/defined.ts";
 import { money } from "../../domain/money.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
-import { documentIn, leftOutLines } from "../../cli/list-files.ts";
-import { amountOf } from "../../cli/amounts.ts";
-import { table } from "../../cli/table.ts";
-import { untilOf } from "../../cli/until.ts";
 
 export const voucherCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["voucher", "vouchers"], say(language, "cli.help.voucher"), (voucher) =>
-    batches(voucher, run, language)
+    addBatchSubcommands(voucher, run, language)
       .command(
         "redeem <code>",
         say(language, "cli.help.voucher.redeem"),
@@ -26,22 +27,22 @@ export const voucherCommands = (cli: Cli, run: RunCommand, language: Language): 
             })
             .option("key", { type: "string", requiresArg: true, describe: say(language, "cli.option.key") }),
         run(async (context, { code, user, key }) => {
-          const asked = { params: { login: user }, body: { code }, once: key ?? context.newKey() };
-          const value = await context.client.call("POST /api/v1/users/{login}/vouchers", asked);
-          const told = {
+          const request = { params: { login: user }, body: { code }, once: key ?? context.newKey() };
+          const value = await context.client.call("POST /api/v1/users/{login}/vouchers", request);
+          const facts = {
             login: user,
             amount: context.money(money(value.amount)),
             balance: context.money(money(value.balance)),
           };
-          return { value, lines: [say(context.language, "cli.voucher.redeemed", told)] };
+          return { value, lines: [say(context.language, "cli.voucher.redeemed", facts)] };
         }),
       )
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-const batch = (y: Cli) => y.positional("batch", { type: "string", demandOption: true });
+const withBatchArgument = (y: Cli) => y.positional("batch", { type: "string", demandOption: true });
 
-function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
+function addBatchSubcommands(voucher: Cli, run: RunCommand, language: Language): Cli {
   return voucher
     .command(
       "make <count>",
@@ -62,8 +63,8 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
             describe: say(language, "cli.option.voucher-title"),
           }),
       run(async (context, { count, amount, until, title = say(context.language, "voucher.title") }) => {
-        const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
-        const body = { title, amount: amountOf(context, amount), count: Number(count), ...end };
+        const end = until === undefined ? {} : { endsAt: parseUntil(context, until) };
+        const body = { title, amount: parseAmountArgument(context, amount), count: Number(count), ...end };
         const value = await context.client.call("POST /api/v1/vouchers", { body });
         return { value, lines: value.codes };
       }),
@@ -72,12 +73,12 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
       "list",
       say(language, "cli.help.voucher.list"),
       (y) => y,
-      run((context) => list(context)),
+      run((context) => listBatches(context)),
     )
     .command(
       "end <batch>",
       say(language, "cli.help.voucher.end"),
-      batch,
+      withBatchArgument,
       run(async (context, { batch: id }) => {
         const value = await context.client.call("DELETE /api/v1/vouchers/{batch}", { params: { batch: id } });
         return { value, lines: [say(context.language, "cli.voucher.ended", { title: value.title })] };
@@ -86,7 +87,7 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "sheets <batch> <file>",
       say(language, "cli.help.voucher.sheets"),
-      (y) => batch(y).positional("file", { type: "string", demandOption: true }),
+      (y) => withBatchArgument(y).positional("file", { type: "string", demandOption: true }),
       run(async (context, { batch: id, file }) => {
         await context.client.save("GET /api/v1/vouchers/{batch}/sheets", { params: { batch: id } }, file);
         return { value: { file }, lines: [say(context.language, "cli.voucher.written", { file })] };
@@ -115,7 +116,7 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
           })
           .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") }),
       run(async (context, { file, title, columns, dates, "dry-run": dryRun }) => {
-        const document = await documentIn(context, file);
+        const document = await readFileArgument(context, file);
         const query = defined({ columns, dates });
         const value = dryRun
           ? await context.client.call("POST /api/v1/vouchers/preview", { document, query })
@@ -128,14 +129,14 @@ function batches(voucher: Cli, run: RunCommand, language: Language): Cli {
         const lines = [
           say(context.language, dryRun ? "voucher.would" : "voucher.brought", { n: count }),
           `${say(context.language, "import.voucher.sum")}: ${context.money(total)}`,
-          ...leftOutLines(context.language, value.ignored, value.problems),
+          ...formatSkippedInput(context.language, value.ignored, value.problems),
         ];
         return { value, lines };
       }),
     );
 }
 
-async function list(context: Context): Promise<Output> {
+async function listBatches(context: Context): Promise<Output> {
   const value = await context.client.call("GET /api/v1/vouchers", {});
   const rows = value.batches.map(({ id, title, amount, count, used, endsAt }) => [
     id,
@@ -157,6 +158,6 @@ async function list(context: Context): Promise<Output> {
     lines:
       rows.length === 0
         ? [say(language, "cli.voucher.none")]
-        : table(head, rows, ["left", "left", "right", "right", "left"]),
+        : formatTable(head, rows, ["left", "left", "right", "right", "left"]),
   };
 }

@@ -1,79 +1,83 @@
-// Vouchers: made in batches, printed on sheets, redeemed once.
+// Handlers for vouchers, which are created in batches, printed on sheets and redeemed once.
 import type { Core } from "../../core.ts";
-import type { Call, Handlers } from "../../http/handler.ts";
-import { createBatch, importBatch } from "./batches.ts";
-import { batchView, leftOut, noCards, previewView, viewOf } from "./views.ts";
-import { planVouchers, type VoucherPlan } from "./voucher-import.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { shownCode } from "../../domain/voucher.ts";
-import { voucherIndex } from "./codes.ts";
-import { printBatch } from "./batch-sheets.ts";
-import { say } from "../../words/index.ts";
-import type { routes } from "./routes.ts";
-import { withUser } from "../../http/find-user.ts";
-import type { VouchersContext } from "./service.ts";
+import { formatVoucherCode } from "../../domain/voucher.ts";
 import { creditSize } from "../../http/approvals/act-size.ts";
+import { withUser } from "../../http/find-user.ts";
+import type { Call, Handlers } from "../../http/handler.ts";
+import { say } from "../../words/index.ts";
+import { printBatch } from "./batch-sheets.ts";
+import { createBatch, importBatch } from "./batches.ts";
+import { voucherIndex } from "./codes.ts";
+import type { routes } from "./routes.ts";
+import type { VouchersContext } from "./service.ts";
+import { buildBatchView, describeSkippedInput, previewView, refuseEmptyList, toBatchView } from "./views.ts";
+import { planVoucherImport, type VoucherPlan } from "./voucher-import.ts";
 
 export const handlers: Handlers<typeof routes, VouchersContext> = {
   "GET /api/v1/vouchers": ({ accounting }) => ({
     batches: accounting
       .query({ name: "voucher-batches" })
-      .map(({ batch, used, open }) => batchView(batch, used, open)),
+      .map(({ batch, used, open }) => toBatchView(batch, used, open)),
   }),
 
   "POST /api/v1/vouchers": {
     measure: (_, { body }) => creditSize(money(body.amount * body.count)),
-    handle: async (deps, { body, by }) => {
-      const made = await createBatch(deps, body, by);
-      return isRefusal(made) ? made : { batch: viewOf(deps, made.batch), codes: made.codes.map(shownCode) };
+    handle: async (context, { body, by }) => {
+      const outcome = await createBatch(context, body, by);
+      return isRefusal(outcome)
+        ? outcome
+        : { batch: buildBatchView(context, outcome.batch), codes: outcome.codes.map(formatVoucherCode) };
     },
   },
 
-  "POST /api/v1/vouchers/preview": async (deps, call) => {
-    const plan = await planUpload(deps, call);
+  "POST /api/v1/vouchers/preview": async (context, call) => {
+    const plan = await planUpload(context, call);
     return isRefusal(plan) ? plan : previewView(plan, call.language);
   },
 
   "POST /api/v1/vouchers/file": {
-    measure: async (deps, call) => {
-      const plan = await planUpload(deps, call);
+    measure: async (context, call) => {
+      const plan = await planUpload(context, call);
       return isRefusal(plan) ? undefined : creditSize(plan.total);
     },
-    handle: async (deps, call) => {
+    handle: async (context, call) => {
       const { query, by, language } = call;
-      const plan = await planUpload(deps, call);
+      const plan = await planUpload(context, call);
       if (isRefusal(plan)) return plan;
       const isRepeated = plan.refused.some(({ why }) => why === "known");
-      if (plan.cards.length === 0 && !isRepeated) return noCards(plan, language);
-      const made = await importBatch(deps, plan, query.title ?? say(language, "voucher.imported"), by);
-      if (isRefusal(made)) return made;
+      if (plan.cards.length === 0 && !isRepeated) return refuseEmptyList(plan, language);
+      const outcome = await importBatch(context, plan, query.title ?? say(language, "voucher.imported"), by);
+      if (isRefusal(outcome)) return outcome;
       return {
-        batch: viewOf(deps, made),
+        batch: buildBatchView(context, outcome),
         refused: plan.refused.map(({ row }) => row),
-        ...leftOut(plan, language),
+        ...describeSkippedInput(plan, language),
       };
     },
   },
 
-  "GET /api/v1/vouchers/{batch}/sheets": (deps, { params, language }) =>
-    printBatch(deps, params.batch, language),
+  "GET /api/v1/vouchers/{batch}/sheets": (context, { params, language }) =>
+    printBatch(context, params.batch, language),
 
-  "DELETE /api/v1/vouchers/{batch}": async (deps, { params, by }) => {
-    const ended = await deps.accounting.execute({ name: "end-vouchers", by, batch: params.batch });
-    return isRefusal(ended) ? ended : viewOf(deps, ended);
+  "DELETE /api/v1/vouchers/{batch}": async (context, { params, by }) => {
+    const ended = await context.accounting.execute({ name: "end-vouchers", by, batch: params.batch });
+    return isRefusal(ended) ? ended : buildBatchView(context, ended);
   },
 
-  "POST /api/v1/users/{login}/vouchers": (deps, { params, body, by, id }) =>
-    withUser(deps, params.login, (user) => redeem(deps, { user: user.id, code: body.code, by, id })),
+  "POST /api/v1/users/{login}/vouchers": (context, { params, body, by, id }) =>
+    withUser(context, params.login, (user) =>
+      redeemVoucher(context, { user: user.id, code: body.code, by, id }),
+    ),
 
-  "POST /api/v1/me/vouchers": (deps, { me, body, by, id }) =>
-    redeem(deps, { user: me.id, code: body.code, by, id }),
+  "POST /api/v1/me/vouchers": (context, { me, body, by, id }) =>
+    redeemVoucher(context, { user: me.id, code: body.code, by, id }),
 };
 
-const redeem = (
+const redeemVoucher = (
   { accounting, secrets }: Core,
   {
     user,
@@ -85,5 +89,5 @@ const redeem = (
 
 type Upload = Call<(typeof routes)["POST /api/v1/vouchers/preview"]>;
 
-const planUpload = (deps: Core, { query, document, language }: Upload): Promise<VoucherPlan | Refusal> =>
-  planVouchers(deps, document, { ...query, fields: query.columns, isFrench: language === "fr" });
+const planUpload = (core: Core, { query, document, language }: Upload): Promise<VoucherPlan | Refusal> =>
+  planVoucherImport(core, document, { ...query, fields: query.columns, isFrench: language === "fr" });

@@ -1,8 +1,8 @@
-// Vouchers: made in batches, printed on sheets, redeemed once.
+// Handlers for vouchers, which are created in batches, printed on sheets and redeemed once.
 import type { VouchersService } from "./service.ts";
 
+export { deriveLeftoverVoucherCode, voucherIndex } from "./codes.ts";
 export { handlers } from "./handlers.ts";
 export type { VouchersService } from "./service.ts";
-export { restCode, voucherIndex } from "./codes.ts";
 
 export const start = (service: VouchersService): VouchersService => service;

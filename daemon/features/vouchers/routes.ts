@@ -1,11 +1,11 @@
-// Vouchers: batches, sheets to cut, and redeeming.
+// Routes for vouchers: creating batches, printing sheets of cards, and redeeming.
 import { z } from "zod";
-import { mostInBatch } from "../../domain/voucher.ts";
+import { maxVouchersPerBatch } from "../../domain/voucher.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { ignoredColumns, refusedRow } from "../../http/schemas/list-files.ts";
+import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { voucherFields } from "./voucher-list.ts";
-import { ignored, refusedRow } from "../../http/schemas/list-files.ts";
-import { defineRoutes } from "../../http/route.ts";
-import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 
 const params = z.object({ batch: z.string().max(64) });
 
@@ -34,7 +34,10 @@ const field = z.enum(voucherFields);
 export type VoucherFieldName = z.output<typeof field>;
 
 const listChoices = {
-  /** Contents of the columns, from the first, with commas between: `,code,amount,ends`. Absent: by the heads. */
+  /**
+   * The field in each column, comma-separated from the first column: `,code,amount,ends`. If absent, the
+   * column headings decide.
+   */
   columns: z
     .string()
     .max(1000)
@@ -45,17 +48,20 @@ const listChoices = {
   dates: z.enum(dateOrders).exactOptional(),
 };
 
-/** `problems`: the first thousand refused rows, each with its reason. */
-const leftOut = { problems: z.array(refusedRow), refusedInAll: z.int(), ignored };
+/**
+ * The parts of a list that were not imported. `problems` has the first thousand refused rows, each with its
+ * reason.
+ */
+const skippedInputFields = { problems: z.array(refusedRow), refusedInAll: z.int(), ignored: ignoredColumns };
 
 const listPreview = z
   .object({
     columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
     count: z.int(),
     total: moneyOut,
-    /** Cards by value and last day; the first fifty kinds. */
+    /** The number of cards for each value and last valid day, limited to fifty groups. */
     kinds: z.array(z.object({ amount: moneyOut, ends: z.string().exactOptional(), count: z.int() })),
-    ...leftOut,
+    ...skippedInputFields,
   })
   .meta({ id: "VoucherListPreview" });
 export type VoucherListPreview = z.output<typeof listPreview>;
@@ -80,10 +86,10 @@ export const routes = defineRoutes({
     approval: "when-large",
     repeat: "runs-again",
     body: z.strictObject({
-      /** Purpose; it is printed on the cards. */
+      /** The batch's purpose, which is printed on the cards. */
       title: text,
       amount,
-      count: z.int().min(1).max(mostInBatch),
+      count: z.int().min(1).max(maxVouchersPerBatch),
       endsAt: time.exactOptional(),
     }),
     answer: z.object({ batch, codes: z.array(z.string()) }),
@@ -116,7 +122,7 @@ export const routes = defineRoutes({
     repeat: "runs-again",
     query: z.strictObject({ title: text.exactOptional(), ...listChoices }),
     document: ["application/octet-stream"],
-    answer: z.object({ batch, refused: z.array(z.int()), ...leftOut }),
+    answer: z.object({ batch, refused: z.array(z.int()), ...skippedInputFields }),
   },
   "GET /api/v1/vouchers/{batch}/sheets": {
     summary: {

@@ -1,6 +1,7 @@
 // What the handlers of vouchers need besides the core.
-import type { NetworkService } from "../network/index.ts";
+
 import type { Core } from "../../core.ts";
+import type { NetworkService } from "../network/index.ts";
 
 export type VouchersService = Pick<NetworkService, "addresses">;
 

@@ -1,38 +1,38 @@
 // Presents batches of vouchers, and what an import would add.
 import type { Core } from "../../core.ts";
-import type { HandlerAnswer } from "../../http/route.ts";
-import type { routes, VoucherBatchView } from "./routes.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { VoucherBatch } from "../../domain/voucher.ts";
+import { describeRefusedRows } from "../../http/refused-rows.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
 import { ignoredColumns } from "../../runtime/sheets/table.ts";
-import type { VoucherPlan } from "./voucher-import.ts";
 import type { Language } from "../../words/index.ts";
-import { rowSentences } from "../../http/refused-rows.ts";
+import type { routes, VoucherBatchView } from "./routes.ts";
+import type { VoucherPlan } from "./voucher-import.ts";
 
-/** Sums by value and end that a preview lists. */
+/** Limit on the groups of cards (same value and expiry) that an import preview lists. */
 const maxKindsShown = 50;
 
-export const leftOut = ({ table, refused }: VoucherPlan, language: Language) => ({
-  problems: rowSentences(language, "import.voucher", refused),
+export const describeSkippedInput = ({ table, refused }: VoucherPlan, language: Language) => ({
+  problems: describeRefusedRows(language, "import.voucher", refused),
   refusedInAll: refused.length,
   ignored: ignoredColumns(table),
 });
 
-export function noCards({ refused }: VoucherPlan, language: Language): Refusal {
-  const [first] = rowSentences(language, "import.voucher", refused);
+export function refuseEmptyList({ refused }: VoucherPlan, language: Language): Refusal {
+  const [first] = describeRefusedRows(language, "import.voucher", refused);
   return refuse("bad-input", {
     field: "file",
     ...(first ? { detail: "no-cards-because", ...first } : { detail: "no-cards" }),
   });
 }
 
-export function viewOf({ accounting }: Core, batch: VoucherBatch): VoucherBatchView {
+export function buildBatchView({ accounting }: Core, batch: VoucherBatch): VoucherBatchView {
   const found = accounting.query({ name: "voucher-batches" }).find((each) => each.batch.id === batch.id);
-  return batchView(found?.batch ?? batch, found?.used ?? 0, found?.open ?? 0);
+  return toBatchView(found?.batch ?? batch, found?.used ?? 0, found?.open ?? 0);
 }
 
-export const batchView = (
+export const toBatchView = (
   { id, title, amount, count, endsAt, madeAt, by, imported, ended }: VoucherBatch,
   used: number,
   open: number,
@@ -66,6 +66,6 @@ export function previewView(
     kinds: kinds.flatMap(([card, ...others]) =>
       card ? [{ amount: card.amount, count: others.length + 1, ...defined({ ends: card.ends }) }] : [],
     ),
-    ...leftOut(plan, language),
+    ...describeSkippedInput(plan, language),
   };
 }

@@ -1,14 +1,14 @@
-// Reads a file of vouchers, and compares it with the cards that are here already. Changes nothing.
+// Parses a file of vouchers and compares it with the existing ones, without changing anything.
 import type { Accounting } from "../../accounting.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { mostInBatch } from "../../domain/voucher.ts";
+import { maxVouchersPerBatch } from "../../domain/voucher.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
+import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import type { ImportTable, RefusedCell } from "../../runtime/sheets/table.ts";
 import { voucherIndex } from "./codes.ts";
-import { readSheetApart } from "../../runtime/sheets/sheet-reader.ts";
-import type { RefusedCell, Table } from "../../runtime/sheets/table.ts";
 import {
   type ListedVoucher,
   readVoucherList,
@@ -26,23 +26,23 @@ interface VoucherImportParts {
 }
 
 export interface VoucherPlan {
-  readonly table: Table<VoucherField>;
-  /** Cards that are not here yet. */
+  readonly table: ImportTable<VoucherField>;
+  /** The vouchers that do not exist yet. */
   readonly cards: readonly ListedVoucher[];
   readonly total: Money;
   readonly refused: readonly RefusedCell<VoucherProblem | "known">[];
 }
 
-export async function planVouchers(
+export async function planVoucherImport(
   { accounting, secrets, clock, currency, zone }: VoucherImportParts,
   file: AsyncIterable<Uint8Array>,
   choices: Omit<VoucherChoices, "currency" | "today">,
 ): Promise<VoucherPlan | Refusal> {
-  const rows = await readSheetApart(file, clock);
+  const rows = await readSheetInWorker(file, clock);
   if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
   const list = readVoucherList(rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
-  if (list.cards.length > mostInBatch)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
+  if (list.cards.length > maxVouchersPerBatch)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
   const known = new Set(
     list.cards.filter(({ code }) =>
       accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),

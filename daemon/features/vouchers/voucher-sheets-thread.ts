@@ -1,6 +1,6 @@
 // The worker thread that makes the PDF of vouchers to cut.
 import { workerData } from "node:worker_threads";
 import { sendFile } from "../../runtime/file-threads/worker.ts";
-import { vouchersPdf } from "./vouchers-pdf.ts";
+import { renderVouchersPdf } from "./vouchers-pdf.ts";
 
-await sendFile([await vouchersPdf(workerData)]);
+await sendFile([await renderVouchersPdf(workerData)]);

@@ -1,18 +1,18 @@
-// Vouchers as a PDF: cards to cut, eighteen on a page.
+// Renders vouchers as a PDF of cut-out cards, eighteen per page.
 import type { Content } from "pdfmake";
 import type { Money } from "../../domain/money.ts";
 import { dateOf } from "../../runtime/clock.ts";
+import { faint, ink, renderPdf, toPdfText } from "../../runtime/pdf.ts";
 import { formatDay, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import { drawn, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 
-export interface VoucherSheetOrder {
+export interface VoucherSheetRequest {
   readonly codes: readonly string[];
   readonly title: string;
   readonly amount: Money;
   readonly endsAt?: number;
   readonly site: string;
-  /** Address of the page where they are redeemed. */
+  /** The URL at which the vouchers are redeemed. */
   readonly page: string;
   readonly language: Language;
   readonly currency: string;
@@ -22,10 +22,10 @@ export interface VoucherSheetOrder {
 const columns = 3;
 const cardHeight = 118;
 
-export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
-  const { codes, title } = order;
+export function renderVouchersPdf(request: VoucherSheetRequest): Promise<Uint8Array> {
+  const { codes, title } = request;
   const rows = Array.from({ length: Math.ceil(codes.length / columns) }, (_, i) =>
-    Array.from({ length: columns }, (_, j) => card(order, codes[i * columns + j])),
+    Array.from({ length: columns }, (_, j) => renderCard(request, codes[i * columns + j])),
   );
   return renderPdf({
     pageSize: "A4",
@@ -51,28 +51,28 @@ export function vouchersPdf(order: VoucherSheetOrder): Promise<Uint8Array> {
   });
 }
 
-function card(
-  { title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetOrder,
+function renderCard(
+  { title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetRequest,
   code: string | undefined,
 ): Content {
   if (code === undefined) return { text: "" };
   return {
     stack: [
-      { text: drawn(site), color: faint },
+      { text: toPdfText(site), color: faint },
       {
-        text: drawn(formatMoney(language, amount, currency)),
+        text: toPdfText(formatMoney(language, amount, currency)),
         fontSize: 20,
         bold: true,
         margin: [0, 4, 0, 0],
       },
-      { text: drawn(title) },
+      { text: toPdfText(title) },
       { text: code, fontSize: 14, bold: true, margin: [0, 8, 0, 4] },
-      { text: drawn(say(language, "voucher.card.use", { page })), fontSize: 7 },
+      { text: toPdfText(say(language, "voucher.card.use", { page })), fontSize: 7 },
       ...(endsAt === undefined
         ? []
         : [
             {
-              text: drawn(
+              text: toPdfText(
                 say(language, "voucher.card.until", { day: formatDay(language, endsAt - 1, zone) }),
               ),
               fontSize: 7,

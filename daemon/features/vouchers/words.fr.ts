@@ -1,6 +1,7 @@
 // Bons : lots, planches et import.
-import type { vouchers as english } from "./words.en.ts";
+
 import type { Translation } from "../../words/shape.ts";
+import type { vouchers as english } from "./words.en.ts";
 
 export const vouchers: Translation<typeof english> = {
   "admin.page.vouchers": "Bons",

@@ -1,8 +1,9 @@
 // The size of a request, by which the approval rule decides whether it needs a second administrator.
+
+import type { Core } from "../../core.ts";
 import type { LargeAct } from "../../domain/approval.ts";
 import { defined } from "../../domain/defined.ts";
-import { money, type Money } from "../../domain/money.ts";
-import type { Core } from "../../core.ts";
+import { type Money, money } from "../../domain/money.ts";
 
 export type ActSize = Pick<LargeAct, "kind" | "people" | "amount" | "user" | "rule">;
 
@@ -12,15 +13,15 @@ export const creditSize = (amount: Money, people = 1): ActSize => ({
   amount: money(Math.max(0, amount * people)),
 });
 
-/** Money for one person. */
-export const creditOf = ({ accounting }: Core, login: string, amount: Money): ActSize => ({
+/** The size of a request that credits one user. */
+export const userCreditSize = ({ accounting }: Core, login: string, amount: Money): ActSize => ({
   ...creditSize(amount),
   ...defined({ user: accounting.query({ name: "user-by-login", login })?.id }),
 });
 
-export const sumOf = (amounts: readonly number[]): Money =>
+export const sumMoney = (amounts: readonly number[]): Money =>
   money(amounts.reduce((sum, amount) => sum + amount, 0));
 
-export const raisedCredit = (
+export const creditIncreaseOf = (
   sums: { readonly before: number; readonly after: number } | undefined,
 ): Pick<ActSize, "amount"> => (sums ? { amount: money(Math.max(0, sums.after - sums.before)) } : {});

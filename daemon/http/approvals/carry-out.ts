@@ -1,22 +1,23 @@
-// Carries out large acts once another administrator approved them, and forgets those that were refused or expired.
+// Executes held-back requests (large acts) once a second administrator has approved them, and deletes those
+// that were refused or have expired.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { isAwaited } from "../../domain/approval.ts";
+import type { Core } from "../../core.ts";
+import { isAwaitingApproval } from "../../domain/approval.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Browser } from "../browsers.ts";
 import { type Handler, type HandlerTable, toEndpoint } from "../handler.ts";
 import type { Route } from "../route.ts";
-import { forgetAct, isBeingAsked, keptAct } from "./hold-back.ts";
-import type { Core } from "../../core.ts";
+import { deleteStoredAct, isActBeingSubmitted, loadStoredAct } from "./hold-back.ts";
 
-const lookEveryMs = 2_000;
+const checkIntervalMs = 2_000;
 
 /** Starts the task that carries out approved acts every two seconds. */
-export const carryOutApproved = (deps: Core, handlers: HandlerTable): ScheduledTask =>
-  every(lookEveryMs, "carry out large acts", () => carryOutDue(deps, handlers), deps);
+export const scheduleApprovedActs = (core: Core, handlers: HandlerTable): ScheduledTask =>
+  runEvery(checkIntervalMs, "carry out large acts", () => executeApprovedActs(core, handlers), core);
 
-/** Acts that wait came from a browser that is gone. */
+/** A stand-in for the browser, because an approved request runs after its HTTP request has ended. */
 const noBrowser: Browser = {
   address: "",
   origin: undefined,
@@ -26,16 +27,20 @@ const noBrowser: Browser = {
   forget: () => undefined,
 };
 
-/** Carries out the approved acts that this box keeps, records how each ended, and deletes the files of acts that are over. */
-export async function carryOutDue(deps: Core, handlers: HandlerTable): Promise<void> {
-  const { accounting, box, clock, log, data } = deps;
-  // Looked for first: the act of each is known by the end, or still being asked for.
+/**
+ * Executes the approved requests stored on this box, records each outcome, and deletes the files of requests
+ * that are no longer open.
+ */
+export async function executeApprovedActs(core: Core, handlers: HandlerTable): Promise<void> {
+  const { accounting, box, clock, log, data } = core;
+  // List the files before reading the state. Each listed file's act is then either in the state or still
+  // being submitted, so none is deleted too early.
   const files = await readdir(join(data, "approvals")).catch(() => []);
   const approved = accounting
     .query({ name: "large-acts" })
     .filter((each) => each.state === "approved" && each.box === box);
   for (const { id: act } of approved) {
-    const outcome = await carryOut(deps, handlers, act).catch(
+    const outcome = await executeAct(core, handlers, act).catch(
       (error: unknown) => void log.warn("an approved act is tried again", { act, error }),
     );
     if (outcome === undefined) continue;
@@ -44,20 +49,23 @@ export async function carryOutDue(deps: Core, handlers: HandlerTable): Promise<v
     await accounting.execute({ name: "end-act", by: { kind: "box", name: box }, act, box, ...failed });
   }
   const acts = accounting.query({ name: "large-acts" });
-  const open = new Set(
-    acts.filter((act) => act.state === "approved" || isAwaited(act, clock.now())).map(({ id }) => id),
+  const openIds = new Set(
+    acts
+      .filter((act) => act.state === "approved" || isAwaitingApproval(act, clock.now()))
+      .map(({ id }) => id),
   );
   for (const act of new Set(files.map((file) => file.replace(/\..*$/, ""))))
-    if (!open.has(act) && !isBeingAsked(act)) await forgetAct(deps, act);
+    if (!openIds.has(act) && !isActBeingSubmitted(act)) await deleteStoredAct(core, act);
 }
 
-async function carryOut(deps: Core, handlers: HandlerTable, act: string): Promise<object | Refusal> {
-  const kept = await keptAct(deps, act);
-  if (!kept) return refuse("no-such-thing", { kind: "large-act", name: act });
-  // Without an id of its own a request would be done twice by a box that stops in its middle: it is done once, or fails.
-  if (!("id" in kept.call)) await forgetAct(deps, act);
-  const { handle } = toEndpoint(handlers[kept.name]!);
-  const call = { ...kept.call, browser: noBrowser, signal: new AbortController().signal };
-  await deps.catchUp();
-  return (await handle(deps, call as unknown as Parameters<Handler<Route>>[1])) as object | Refusal;
+async function executeAct(core: Core, handlers: HandlerTable, act: string): Promise<object | Refusal> {
+  const stored = await loadStoredAct(core, act);
+  if (!stored) return refuse("no-such-thing", { kind: "large-act", name: act });
+  // A request without an idempotency key would run twice if the box crashed midway. Delete it first, so that
+  // it runs at most once.
+  if (!("id" in stored.call)) await deleteStoredAct(core, act);
+  const { handle } = toEndpoint(handlers[stored.name]!);
+  const call = { ...stored.call, browser: noBrowser, signal: new AbortController().signal };
+  await core.catchUp();
+  return (await handle(core, call as unknown as Parameters<Handler<Route>>[1])) as object | Refusal;
 }

@@ -1,113 +1,129 @@
-// Holds back acts above the limits of the approval rule, until another administrator approves them.
+// Holds back requests above the limits of the approval rule (large acts) until a second administrator
+// approves them.
 import { hash } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { Core } from "../../core.ts";
 import { isOverLimit } from "../../domain/approval.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { listBytes } from "../../runtime/sheets/sheet-reader.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import type { Route } from "../route.ts";
+import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
 import type { Call, Endpoint } from "../handler.ts";
+import type { Route } from "../route.ts";
 import type { ActSize } from "./act-size.ts";
-import type { Core } from "../../core.ts";
 
-/** Request of an act that waits, as this box keeps it. */
-export interface KeptAct {
+/** A request that waits for approval, as this box stores it. */
+export interface StoredAct {
   readonly name: string;
   readonly call: Omit<Call<Route>, "signal" | "browser">;
 }
 
-const directoryOf = ({ data }: Pick<Core, "data">): string => join(data, "approvals");
-const fileOf = (deps: Pick<Core, "data">, act: string): string => join(directoryOf(deps), `${act}.sealed`);
+const approvalsDirectory = ({ data }: Pick<Core, "data">): string => join(data, "approvals");
+const actFilePath = (context: Pick<Core, "data">, act: string): string =>
+  join(approvalsDirectory(context), `${act}.sealed`);
 
-/** Acts whose files are there, and which the state does not know yet. */
-const beingAsked = new Set<string>();
-/** Says whether the request for the act's approval is still on its way to the state: its file must be kept. */
-export const isBeingAsked = (act: string): boolean => beingAsked.has(act);
+/** Ids of the acts whose file is written but which are not in the replicated state yet. */
+const submittingActs = new Set<string>();
+/**
+ * Checks whether an act is still being submitted to the replicated state, in which case its file must not be
+ * deleted.
+ */
+export const isActBeingSubmitted = (act: string): boolean => submittingActs.has(act);
 
-/** Answers the request as it can be carried out now, or the refusal that says that it waits. */
-export async function heldBack(
-  deps: Core,
+/**
+ * Returns the request if it may run now. If it needs approval, stores it and returns an `approval-needed`
+ * refusal.
+ */
+export async function holdIfApprovalNeeded(
+  core: Core,
   name: string,
   { measure }: Endpoint,
   call: Call<Route>,
 ): Promise<Call<Route> | Refusal> {
-  const rule = deps.accounting.query({ name: "approval-rule" });
+  const rule = core.accounting.query({ name: "approval-rule" });
   if (rule.amount === undefined && rule.people === undefined) return call;
   if (!measure) return call;
-  const list = "document" in call ? await listBytes(call.document as AsyncIterable<Uint8Array>) : undefined;
+  const list =
+    "document" in call ? await readUploadBytes(call.document as AsyncIterable<Uint8Array>) : undefined;
   if (list === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
-  const again = (): Call<Route> => (list ? Object.assign({}, call, { document: once(list) }) : call);
-  const size = await measure(deps, again());
-  if (size?.kind === "rule") return keep(deps, { name, call }, size);
-  if (!size || !isOverLimit(rule, size)) return again();
-  // Approved and carried out: the handler repeats its answer.
-  const id = idOf({ name, call });
-  const isDone = deps.accounting
+  const replayCall = (): Call<Route> =>
+    list ? Object.assign({}, call, { document: toSingleChunk(list) }) : call;
+  const size = await measure(core, replayCall());
+  if (size?.kind === "rule") return submitForApproval(core, { name, call }, size);
+  if (!size || !isOverLimit(rule, size)) return replayCall();
+  // If the request was already approved and executed, let the idempotent handler repeat its response.
+  const id = deriveActId({ name, call });
+  const isDone = core.accounting
     .query({ name: "large-acts" })
     .some((act) => act.id === id && act.state === "done");
-  return isDone ? again() : keep(deps, { name, call, list }, size);
+  return isDone ? replayCall() : submitForApproval(core, { name, call, list }, size);
 }
 
-interface Request {
+interface HeldRequest {
   readonly name: string;
   readonly call: object;
   readonly list?: Uint8Array | undefined;
 }
 
-/** A repeated request is the same act; another one under its key is not: who approves has seen the first. undefined: it has no key. */
-function idOf({ name, call }: Request): string | undefined {
+/**
+ * Derives an act's id from the route, caller, idempotency key, parameters and JSON body. A retry is thus the
+ * same act, but a changed request needs its own approval. Undefined without a key.
+ */
+function deriveActId({ name, call }: HeldRequest): string | undefined {
   const { by, id, params, query, body } = call as Call<Route> & { readonly id?: string };
   return id === undefined
     ? undefined
     : hash("sha256", JSON.stringify([name, by, id, params, query, body]), "hex").slice(0, 32);
 }
 
-async function keep(deps: Core, request: Request, size: ActSize): Promise<Refusal> {
+async function submitForApproval(core: Core, request: HeldRequest, size: ActSize): Promise<Refusal> {
   const { name, call, list } = request;
   const { by, id: command, language, params, query, body } = call as Call<Route> & { readonly id?: string };
-  const id = idOf(request) ?? uuidv7(deps.clock.now(), deps.random);
-  const kept = { name, call: { by, language, ...defined({ id: command, params, query, body }) } };
-  // Sealed: lists hold PINs and numbers of cards.
-  const text = JSON.stringify({ ...kept, ...(list ? { list: Buffer.from(list).toString("base64") } : {}) });
-  beingAsked.add(id);
+  const id = deriveActId(request) ?? uuidv7(core.clock.now(), core.random);
+  const stored = { name, call: { by, language, ...defined({ id: command, params, query, body }) } };
+  // The file is encrypted, because uploaded lists contain PINs and card numbers.
+  const text = JSON.stringify({ ...stored, ...(list ? { list: Buffer.from(list).toString("base64") } : {}) });
+  submittingActs.add(id);
   try {
-    await makeDirectory(directoryOf(deps));
-    await replaceFile(fileOf(deps, id), deps.secrets.seal(text));
-    const asked = await deps.accounting.execute({
+    await makeDirectory(approvalsDirectory(core));
+    await replaceFile(actFilePath(core, id), core.secrets.seal(text));
+    const outcome = await core.accounting.execute({
       name: "ask-approval",
       by,
-      act: { id, box: deps.box, ...size },
+      act: { id, box: core.box, ...size },
     });
-    return isRefusal(asked) ? asked : refuse("approval-needed");
+    return isRefusal(outcome) ? outcome : refuse("approval-needed");
   } finally {
-    beingAsked.delete(id);
+    submittingActs.delete(id);
   }
 }
 
-async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* toSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-/** undefined: its file is gone. */
-export async function keptAct(
-  deps: Pick<Core, "data" | "secrets">,
+/** Loads a stored request. Returns undefined if its file is missing or cannot be decrypted. */
+export async function loadStoredAct(
+  context: Pick<Core, "data" | "secrets">,
   act: string,
-): Promise<KeptAct | undefined> {
-  const sealed = await readFile(fileOf(deps, act), "utf8").catch(() => "");
-  const text = deps.secrets.unseal(sealed);
+): Promise<StoredAct | undefined> {
+  const sealed = await readFile(actFilePath(context, act), "utf8").catch(() => "");
+  const text = context.secrets.unseal(sealed);
   if (text === undefined) return undefined;
-  const { name, call, list } = JSON.parse(text) as KeptAct & { readonly list?: string };
+  const { name, call, list } = JSON.parse(text) as StoredAct & { readonly list?: string };
   return {
     name,
-    call: list === undefined ? call : Object.assign(call, { document: once(Buffer.from(list, "base64")) }),
+    call:
+      list === undefined
+        ? call
+        : Object.assign(call, { document: toSingleChunk(Buffer.from(list, "base64")) }),
   };
 }
 
-/** Durable when it resolves. */
-export async function forgetAct(deps: Pick<Core, "data">, act: string): Promise<void> {
-  await rm(fileOf(deps, act), { force: true });
-  await syncDirectory(directoryOf(deps));
+/** Deletes a stored request. The deletion is on disk when this resolves. */
+export async function deleteStoredAct(context: Pick<Core, "data">, act: string): Promise<void> {
+  await rm(actFilePath(context, act), { force: true });
+  await syncDirectory(approvalsDirectory(context));
 }

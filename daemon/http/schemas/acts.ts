@@ -2,19 +2,19 @@
 import { z } from "zod";
 import { moneyOut } from "./shapes.ts";
 
-/** A page of a list; each is a commit of its own. */
+/** Maximum items in one request, about one page of a list. Each item is a separate command. */
 export const maxActTargets = 500;
 
-/** Result of the act. */
+/** Result of a bulk action. */
 export const actResult = z
   .object({
-    /** Ids of those it was done to. */
+    /** Ids of the items for which the action succeeded. */
     done: z.array(z.string()),
     failed: z.array(z.object({ id: z.string(), name: z.string(), sentence: z.string() })),
-    /** Set aside for what was released. */
+    /** Total amount reserved for the released jobs. */
     reserved: moneyOut.exactOptional(),
-    /** Ids of deleted jobs that can still be kept. */
+    /** Ids of the jobs whose deletion can still be undone. */
     pending: z.array(z.string()).exactOptional(),
   })
   .meta({ id: "Done" });
-export type DoneView = z.output<typeof actResult>;
+export type BulkResultView = z.output<typeof actResult>;

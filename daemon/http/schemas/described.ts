@@ -1,20 +1,20 @@
-// Shapes of answers that the box does not check as it sends them, for the description of the API: rows of the ledger and screens of
-// terminals.
+// Schemas of ledger rows and kiosk screens. They are used only in the OpenAPI description, and responses are
+// not validated against them.
 import { z } from "zod";
 import { alertCauses } from "../../domain/alert.ts";
 import { layouts } from "../../domain/document.ts";
 import { finishings } from "../../domain/finishes.ts";
-import { paymentMeans } from "../../domain/movement.ts";
 import { noticeEvents } from "../../domain/message.ts";
-import { leftOuts } from "../../domain/printing.ts";
+import { paymentMeans } from "../../domain/movement.ts";
+import { omittedOptions } from "../../domain/printing.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, optionName, time } from "./shapes.ts";
 
-const yes = z.literal(true).exactOptional();
-const words = z.string().exactOptional();
-const some = z.int().exactOptional();
-const money = moneyOut.exactOptional();
+const optionalFlag = z.literal(true).exactOptional();
+const optionalString = z.string().exactOptional();
+const optionalInt = z.int().exactOptional();
+const optionalMoney = moneyOut.exactOptional();
 
 const actor = z.object({ kind: z.enum(["user", "operator", "box"]), name: z.string() });
 
@@ -29,8 +29,8 @@ const leg = z.object({
   account: z.string(),
   currency: z.enum(["money", "impressions"]),
   amount: z.int(),
-  n: some,
-  balance: some,
+  n: optionalInt,
+  balance: optionalInt,
 });
 
 const totals = { receipts: z.int(), taken: moneyOut, back: moneyOut };
@@ -40,9 +40,9 @@ const tillLine = z.object({
   name: z.string(),
   line: z.int(),
   act: z.enum(tillActs),
-  receipt: words,
+  receipt: optionalString,
   forms: amounts.partial().exactOptional(),
-  late: yes,
+  late: optionalFlag,
   closing: z
     .object({
       span: z.enum(closingSpans),
@@ -55,7 +55,7 @@ const tillLine = z.object({
     })
     .exactOptional(),
   session: session.exactOptional(),
-  unclaimed: z.object({ at: time, amount: money, coins: some }).exactOptional(),
+  unclaimed: z.object({ at: time, amount: optionalMoney, coins: optionalInt }).exactOptional(),
 });
 
 const moneyRow = z.object({
@@ -64,38 +64,38 @@ const moneyRow = z.object({
   legs: z.array(leg),
   user: z.string(),
   login: z.string(),
-  department: words,
-  reason: words,
-  corrects: words,
-  reservation: words,
-  job: words,
+  department: optionalString,
+  reason: optionalString,
+  corrects: optionalString,
+  reservation: optionalString,
+  job: optionalString,
   lines: z.array(priceLine).exactOptional(),
   vat: z.object({ permille: z.int(), net: moneyOut, amount: moneyOut }).exactOptional(),
   means: z.enum(paymentMeans).exactOptional(),
-  payment: words,
-  suspense: words,
+  payment: optionalString,
+  suspense: optionalString,
   till: tillLine.exactOptional(),
-  voucher: words,
+  voucher: optionalString,
 });
 
 const tillRow = z.object({
   ...rowBase,
   kind: z.literal("till"),
   legs: z.array(leg),
-  user: words,
+  user: optionalString,
   login: z.string(),
-  reason: words,
+  reason: optionalString,
   till: tillLine,
 });
 
 const evidence = z.object({
   source: z.enum(["ipp", "pjl", "snmp", "paper-log", "quote"]),
   final: z.enum(["completed", "aborted", "canceled", "unknown"]),
-  impressions: some,
-  sheets: some,
+  impressions: optionalInt,
+  sheets: optionalInt,
   reasons: z.array(z.string()).exactOptional(),
   sent: z.boolean(),
-  keeps: yes,
+  keeps: optionalFlag,
   stoppedBy: actor.exactOptional(),
 });
 
@@ -106,32 +106,32 @@ const jobRow = z.object({
   number: z.int(),
   spoolBox: z.string(),
   queue: z.string(),
-  printer: words,
-  user: words,
-  login: words,
+  printer: optionalString,
+  user: optionalString,
+  login: optionalString,
   named: z.string(),
   strength: z.enum(["none", "named", "bound", "proven"]),
   title: z.string(),
-  activity: words,
+  activity: optionalString,
   ended: z.enum(["completed", "aborted", "canceled"]),
   impressions: z.int(),
   impressionsColor: z.int(),
-  expected: some,
+  expected: optionalInt,
   sheets: z.int(),
   blankBacks: z.enum(["lone", "drawn"]).exactOptional(),
   uncounted: z.literal(true).exactOptional(),
   lockedPrint: z.literal(true).exactOptional(),
-  coverSheetAt: words,
+  coverSheetAt: optionalString,
   charged: moneyOut,
-  price: money,
-  refunded: money,
+  price: optionalMoney,
+  refunded: optionalMoney,
   service: z.enum(["print", "copy", "scan", "fax"]).exactOptional(),
   evidence: evidence.exactOptional(),
-  stopper: words,
+  stopper: optionalString,
   verified: z.boolean().exactOptional(),
-  review: words,
-  reservation: words,
-  reason: words,
+  review: optionalString,
+  reservation: optionalString,
+  reason: optionalString,
 });
 
 const auditRow = z.object({
@@ -139,8 +139,8 @@ const auditRow = z.object({
   kind: z.literal("audit"),
   act: z.string(),
   subject: z.string(),
-  reason: words,
-  detail: words,
+  reason: optionalString,
+  detail: optionalString,
 });
 
 const facts = z.record(z.string(), z.union([z.string(), z.number()]));
@@ -150,11 +150,11 @@ const attemptRow = z.object({
   ...rowBase,
   kind: z.literal("attempt"),
   user: z.string(),
-  job: words,
-  queue: words,
-  printer: words,
+  job: optionalString,
+  queue: optionalString,
+  printer: optionalString,
   refusal: refusal.exactOptional(),
-  reason: words,
+  reason: optionalString,
   legs: z.array(leg),
 });
 
@@ -163,8 +163,8 @@ const alertRow = z.object({
   kind: z.literal("alert"),
   device: z.object({ kind: z.enum(["printer", "box"]), name: z.string() }),
   cause: z.enum(alertCauses),
-  supply: words,
-  keywords: words,
+  supply: optionalString,
+  keywords: optionalString,
   since: time,
   until: time.exactOptional(),
   legs: z.array(leg),
@@ -172,28 +172,28 @@ const alertRow = z.object({
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);
 
-const listed = z.object({
+const listedJob = z.object({
   job: z.string(),
   title: z.string(),
   chosen: z.boolean(),
-  impressions: some,
+  impressions: optionalInt,
   color: z.boolean(),
   copies: z.int(),
-  printer: words,
-  price: money,
+  printer: optionalString,
+  price: optionalMoney,
   refusal: refusal.exactOptional(),
   stopped: z.array(z.string()).exactOptional(),
-  leavesOut: z.array(z.enum(leftOuts)).exactOptional(),
+  leavesOut: z.array(z.enum(omittedOptions)).exactOptional(),
   away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
   ruled: z.array(z.enum(["black", "two-sided", "confidential"])).exactOptional(),
   ruledActivity: z.string().exactOptional(),
   nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
   checking: z.boolean(),
-  sentTwice: yes,
+  sentTwice: optionalFlag,
   lock: z.enum(["document", "pin"]).exactOptional(),
 });
 
-const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: yes });
+const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: optionalFlag });
 
 const options = z.object({
   copies: z.int(),
@@ -202,21 +202,21 @@ const options = z.object({
   sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
   otherPrinter: z.boolean(),
   finishing: z.enum(finishings).exactOptional(),
-  pages: words,
+  pages: optionalString,
   layout: z.enum(layouts).exactOptional(),
   printOptions: z.array(choiceEntry).exactOptional(),
 });
 
-const ended = z.object({
+const endedJob = z.object({
   title: z.string(),
   printer: z.string(),
   expected: z.int(),
-  impressions: some,
-  charged: money,
-  refunded: money,
+  impressions: optionalInt,
+  charged: optionalMoney,
+  refunded: optionalMoney,
   waits: z.boolean(),
   reasons: z.array(z.string()).exactOptional(),
-  review: words,
+  review: optionalString,
   problem: problem.exactOptional(),
 });
 
@@ -226,12 +226,12 @@ const progress = {
   place: z.int(),
   of: z.int(),
   expected: z.int(),
-  impressions: some,
+  impressions: optionalInt,
   progress: z.enum(["waiting", "sending", "printing", "stopped"]).exactOptional(),
-  ahead: some,
+  ahead: optionalInt,
   reasons: z.array(z.string()),
   stopping: z.boolean(),
-  keeps: yes,
+  keeps: optionalFlag,
 };
 
 const message = z.object({
@@ -239,46 +239,52 @@ const message = z.object({
   at: time,
   event: z.enum(noticeEvents),
   notice: z.enum(["info", "confirm"]),
-  title: words,
-  job: words,
-  credited: yes,
-  impressions: some,
-  amount: money,
-  refunded: money,
-  problem: words,
+  title: optionalString,
+  job: optionalString,
+  credited: optionalFlag,
+  impressions: optionalInt,
+  amount: optionalMoney,
+  refunded: optionalMoney,
+  problem: optionalString,
   facts: facts.exactOptional(),
 });
 
-const behind = z.object({
+const backgroundJob = z.object({
   printer: z.string(),
   impressions: z.int(),
   expected: z.int(),
   stopped: z.boolean(),
 });
-const atPrinters = { printers: z.array(z.string()), behind: z.array(behind).exactOptional() };
+const atPrinters = { printers: z.array(z.string()), behind: z.array(backgroundJob).exactOptional() };
 const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
 const copied = z.object({ pages: z.int(), amount: moneyOut });
 const person = {
   person: z.string(),
-  credit: money,
+  credit: optionalMoney,
   coins: coins.exactOptional(),
-  cards: yes,
+  cards: optionalFlag,
   copied: copied.exactOptional(),
 };
-const titled = { ...person, title: z.string() };
-const state = <const S extends string>(name: S) => ({ state: z.literal(name) });
+const personAndTitle = { ...person, title: z.string() };
+const stateField = <const S extends string>(name: S) => ({ state: z.literal(name) });
 const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
 
 const plainScreens = [
-  z.object({ ...state("idle"), ...atPrinters, terminal: z.string(), cutOff: yes, sellsCards: money }),
-  z.object({ ...state("identify"), ...atPrinters, queue: z.string() }),
-  z.object({ ...state("code"), digits: z.int() }),
-  z.object(state("checking")),
-  z.object({ ...state("pin"), digits: z.int(), problem: problem.exactOptional() }),
-  z.object({ ...state("message"), problem }),
-  z.object({ ...state("opening"), ...person }),
   z.object({
-    ...state("told"),
+    ...stateField("idle"),
+    ...atPrinters,
+    terminal: z.string(),
+    cutOff: optionalFlag,
+    sellsCards: optionalMoney,
+  }),
+  z.object({ ...stateField("identify"), ...atPrinters, queue: z.string() }),
+  z.object({ ...stateField("code"), digits: z.int() }),
+  z.object(stateField("checking")),
+  z.object({ ...stateField("pin"), digits: z.int(), problem: problem.exactOptional() }),
+  z.object({ ...stateField("message"), problem }),
+  z.object({ ...stateField("opening"), ...person }),
+  z.object({
+    ...stateField("told"),
     ...person,
     message,
     place: z.int(),
@@ -287,9 +293,9 @@ const plainScreens = [
     jobs: z.int(),
   }),
   z.object({
-    ...state("list"),
+    ...stateField("list"),
     ...person,
-    rows: z.array(listed),
+    rows: z.array(listedJob),
     jobs: z.int(),
     unlisted: z.int(),
     chosen: z.int(),
@@ -297,77 +303,89 @@ const plainScreens = [
     total: moneyOut,
     page: z.int(),
     pages: z.int(),
-    unchosen: yes,
+    unchosen: optionalFlag,
   }),
   z.object({
-    ...state("job"),
+    ...stateField("job"),
     ...person,
-    row: listed,
+    row: listedJob,
     options,
-    more: yes,
-    missing: money,
+    more: optionalFlag,
+    missing: optionalMoney,
     repriced: z.boolean(),
-    takesCard: yes,
+    takesCard: optionalFlag,
   }),
-  z.object({ ...state("copies"), ...titled, now: z.int(), digits: z.string() }),
-  z.object({ ...state("pages"), ...titled, now: z.int(), digits: z.string(), from: some }),
+  z.object({ ...stateField("copies"), ...personAndTitle, now: z.int(), digits: z.string() }),
   z.object({
-    ...state("choices"),
+    ...stateField("pages"),
+    ...personAndTitle,
+    now: z.int(),
+    digits: z.string(),
+    from: optionalInt,
+  }),
+  z.object({
+    ...stateField("choices"),
     ...person,
     option: optionName.exactOptional(),
     entries: z.array(choiceEntry),
     page: z.int(),
     pages: z.int(),
-    price: money,
+    price: optionalMoney,
   }),
   z.object({
-    ...state("secret"),
-    ...titled,
+    ...stateField("secret"),
+    ...personAndTitle,
     lock: z.enum(["document", "pin"]),
     digits: z.int(),
     busy: z.boolean(),
     problem: problem.exactOptional(),
   }),
   z.object({
-    ...state("basket"),
+    ...stateField("basket"),
     ...person,
-    rows: z.array(listed),
+    rows: z.array(listedJob),
     total: moneyOut,
     impressions: z.int(),
-    missing: money,
+    missing: optionalMoney,
     covered: covered.exactOptional(),
     otherPrinter: z.boolean(),
     repriced: z.boolean(),
-    takesCard: yes,
-    digitsChoose: yes,
+    takesCard: optionalFlag,
+    digitsChoose: optionalFlag,
   }),
-  z.object({ ...state("change"), ...person, code: words, amount: money, problem: problem.exactOptional() }),
   z.object({
-    ...state("card-sale"),
+    ...stateField("change"),
+    ...person,
+    code: optionalString,
+    amount: optionalMoney,
+    problem: problem.exactOptional(),
+  }),
+  z.object({
+    ...stateField("card-sale"),
     ...person,
     price: moneyOut,
     ready: z.boolean(),
     busy: z.boolean(),
-    login: words,
-    balance: money,
+    login: optionalString,
+    balance: optionalMoney,
   }),
-  z.object({ ...state("paying"), ...person, amount: moneyOut }),
-  z.object({ ...state("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
-  z.object({ ...state("notice"), ...person, problem, jobs: z.int() }),
-  z.object({ ...state("releasing"), ...person, ...progress }),
-  z.object({ ...state("stopped"), ...person, ...progress, mayStop: z.boolean() }),
+  z.object({ ...stateField("paying"), ...person, amount: moneyOut }),
+  z.object({ ...stateField("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
+  z.object({ ...stateField("notice"), ...person, problem, jobs: z.int() }),
+  z.object({ ...stateField("releasing"), ...person, ...progress }),
+  z.object({ ...stateField("stopped"), ...person, ...progress, mayStop: z.boolean() }),
   z.object({
-    ...state("question"),
-    ...titled,
+    ...stateField("question"),
+    ...personAndTitle,
     text: z.string(),
-    copies: yes,
+    copies: optionalFlag,
     choices: z.array(z.string()).exactOptional(),
-    total: some,
-    search: words,
+    total: optionalInt,
+    search: optionalString,
   }),
   z.object({
-    ...state("price-changed"),
-    ...titled,
+    ...stateField("price-changed"),
+    ...personAndTitle,
     printer: z.string(),
     before: moneyOut,
     total: moneyOut,
@@ -379,30 +397,32 @@ const plainScreens = [
       .exactOptional(),
   }),
   z.object({
-    ...state("result"),
+    ...stateField("result"),
     ...person,
-    ended: z.array(ended),
+    ended: z.array(endedJob),
     impressions: z.int(),
     charged: moneyOut,
     refunded: moneyOut,
     waiting: z.int(),
-    copies: yes,
-    sealed: yes,
+    copies: optionalFlag,
+    sealed: optionalFlag,
   }),
 ] as const;
 
-/** Nothing counts down to the end of another countdown. */
-const countdown = z.object({ ...state("countdown"), seconds: z.int(), under: z.union(plainScreens) });
+/** A countdown is shown over another screen, which is never itself a countdown. */
+const countdown = z.object({ ...stateField("countdown"), seconds: z.int(), under: z.union(plainScreens) });
 
-/** Fields of every row, repeated beside its kinds: programs that know no unions read them there. */
+/**
+ * The fields that all rows share, repeated beside the union for client generators that do not support unions.
+ */
 const anyRow = {
   type: "object",
   properties: { id: { type: "string" }, at: { type: "integer" }, kind: { type: "string" } },
   required: ["id", "at", "kind"],
 };
 
-/** The shapes, by their names in the description. */
-export const described = {
+/** The schemas, by their names in the OpenAPI description. */
+export const documentedSchemas = {
   Row: z.union([moneyRow, tillRow, jobRow, auditRow, attemptRow, alertRow]).meta(anyRow),
   KioskScreen: z.union([...plainScreens, countdown]),
 } as const;

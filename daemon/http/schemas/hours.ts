@@ -2,9 +2,9 @@
 import { z } from "zod";
 import { timePattern } from "../../domain/hours.ts";
 
-const clock = z.string().regex(timePattern);
+const timeOfDay = z.string().regex(timePattern);
 export const hours = z.strictObject({
-  from: clock,
-  to: clock,
+  from: timeOfDay,
+  to: timeOfDay,
   days: z.array(z.int().min(1).max(7)).min(1).max(7).exactOptional(),
 });

@@ -5,11 +5,11 @@ import { note } from "../route.ts";
 export const refusedRow = z.object({
   /** Row number in the spreadsheet. */
   row: z.int(),
-  /** A sentence. */
+  /** Why the row was refused, as a sentence. */
   why: z.string(),
 });
 
-export const ignored = z
+export const ignoredColumns = z
   .array(z.string())
   .meta(
     note(

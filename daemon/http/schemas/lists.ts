@@ -1,25 +1,25 @@
 // Common parameters of lists: a page at a time, sorted by one of the columns, searched for words.
 import { z } from "zod";
-import { count } from "./shapes.ts";
 import { note } from "../route.ts";
+import { count } from "./shapes.ts";
 
-/** A page in a browser has a hundred, a script takes a thousand at once. */
-const mostAtOnce = 1_000;
-/** Longer than any sorted value with the id of its row. */
-const longestCursor = 1_024;
+/** Limit on the rows of one page. A browser asks for a hundred, and a script for up to a thousand. */
+const maxPageSize = 1_000;
+/** Length limit of a cursor, enough for any sort value and row id. */
+const maxCursorLength = 1_024;
 
 type Sort<C extends string> = C | `-${C}`;
 
-/** `first`: how it is sorted where nothing else is asked for. */
+/** Builds the query schema of a list. `defaultSort` applies when the request names no sort order. */
 export function listQuery<const C extends readonly [string, ...string[]]>(
   columns: C,
-  first: Sort<C[number]>,
+  defaultSort: Sort<C[number]>,
 ) {
   const sorts = columns.flatMap((column: C[number]): Sort<C[number]>[] => [column, `-${column}`]);
   return {
     sort: z
       .enum(sorts as [Sort<C[number]>, ...Sort<C[number]>[]])
-      .default(first as never)
+      .default(defaultSort as never)
       .meta(
         note(
           "the column to sort by; with a - before it the other way round",
@@ -38,7 +38,7 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
       ),
     after: z
       .string()
-      .max(longestCursor)
+      .max(maxCursorLength)
       .exactOptional()
       .meta(
         note(
@@ -46,7 +46,7 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
           "`next` de la page d'avant, demandée avec le même tri ; rien d'autre ne s'y lit",
         ),
       ),
-    limit: count(mostAtOnce).default(200),
+    limit: count(maxPageSize).default(200),
   };
 }
 

@@ -1,32 +1,35 @@
-// Line of a charge, as its user and administrators read it.
+// Schema of one line in the breakdown of a charge, as users and administrators see it.
 import { z } from "zod";
 import { finishKinds } from "../../domain/finishes.ts";
 import { moneyOut } from "./shapes.ts";
 
-/** One line for each kind of page. */
+/** A charge has one line for each kind of page, and further lines for paper, finishing and group prices. */
 export const priceLine = z
   .object({
     color: z.boolean(),
     size: z.string(),
     impressions: z.int(),
-    /** Per page of A4, before the size's share. */
+    /** The price of an A4 page, before the size's factor (`permille`) is applied. */
     unitPrice: moneyOut,
     permille: z.int(),
-    /** Permille, on a sheet printed on both sides. */
+    /** The price factor for two-sided printing, in permille. */
     duplex: z.int().exactOptional(),
-    /** Paper instead of impressions: so many sheets. */
+    /** If present, the line charges for this many sheets of paper instead of impressions. */
     sheets: z.int().exactOptional(),
-    /** With `sheets`: the line is the extra for this paper type. */
+    /** Together with `sheets`, marks the line as the surcharge for this paper type. */
     paperType: z.string().exactOptional(),
-    /** Copies that were finished: so many. */
+    /** If present, the line charges for finishing this many copies. */
     finished: z.int().exactOptional(),
-    /** With `finished`: the kind of finish. Absent: stapled or punched. */
+    /** The kind of finish, on a line with `finished`. If absent, the copies were stapled or punched. */
     finish: z.enum(finishKinds).exactOptional(),
-    /** Name of the group: `unitPrice` is the sum of the lines before, and `amount` the difference that the group makes. */
+    /**
+     * If present, the line applies this group's price factor: `unitPrice` is the sum of the previous lines,
+     * and `amount` is the discount or surcharge.
+     */
     group: z.string().exactOptional(),
     amount: moneyOut,
   })
   .meta({ id: "PriceLine" });
 export type PriceLineView = z.output<typeof priceLine>;
 
-export const explained = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };
+export const priceBreakdownFields = { lines: z.array(priceLine), refunded: moneyOut.exactOptional() };

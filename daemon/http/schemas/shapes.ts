@@ -1,4 +1,5 @@
-// Shapes that several routes share. Lengths limit what one request may store; the state checks the rest.
+// Schemas that several routes share. Their length limits bound what one request can store, and the domain
+// validates the rest.
 import { z } from "zod";
 import { defined } from "../../domain/defined.ts";
 import {
@@ -9,19 +10,21 @@ import {
   type QueueName,
   type TerminalName,
 } from "../../domain/ids.ts";
-import { loginOf, longestLogin, longestName } from "../../domain/login.ts";
+import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "../../domain/login.ts";
 import { type Money, money } from "../../domain/money.ts";
-import { note } from "../route.ts";
 import { optionNames } from "../../domain/option-choices.ts";
+import { note } from "../route.ts";
 
 /** Longer than any real name or reason, short enough for one line of a report. */
-export const longestText = 200;
+export const maxTextLength = 200;
 
-export const text = z.string().trim().min(1).max(longestText);
+export const text = z.string().trim().min(1).max(maxTextLength);
 
-/** Passphrase of a file: long, since its holder may guess without a limit. */
+/**
+ * A file's passphrase. It must be long, because anyone who has the file can try passphrases without limit.
+ */
 export const passphrase = z.string().trim().min(12).max(256);
-/** Text that no person types: a path, or a token with the addresses of all voters. */
+/** A long machine-made text, such as a path or a join token with the addresses of all voters. */
 export const longText = z.string().trim().min(1).max(4_000);
 
 /** Whole ten-thousandths of the currency unit. Below a billion units, so that sums stay exact. */
@@ -32,7 +35,7 @@ export const amount = z
   .transform((value): Money => money(value))
   .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
 
-/** An amount in an answer. */
+/** An amount in a response. */
 export const moneyOut = z
   .int()
   .meta(note("ten-thousandths of the currency unit", "dix-millièmes de l'unité monétaire"));
@@ -41,66 +44,84 @@ const name = z.string().regex(namePattern);
 export const printerName = name.transform((value) => value as PrinterName);
 export const queueName = name.transform((value) => value as QueueName);
 export const priceName = name.transform((value) => value as PriceName);
-/** Reader profile. */
+/** The name of a reader profile. */
 export const profileName = name;
 export const terminalName = name.transform((value) => value as TerminalName);
 
-/** Student, staff, visitor. Lists of them are typed with commas, their shares with an equals sign. */
+/**
+ * A user group's name, such as student or staff. It cannot contain `,` or `=`, which separate groups and
+ * their price factors in typed lists.
+ */
 export const groupName = z
   .string()
   .trim()
   .min(1)
   .max(64)
   .regex(/^[^,=]+$/);
-const mostGroups = 50;
-export const groupNames = z.array(groupName).max(mostGroups);
+const maxGroups = 50;
+export const groupNames = z.array(groupName).max(maxGroups);
 
-const unitWord = text.exactOptional();
-/** Filter for the people or jobs of one unit, by the word that people hold. */
-export const byUnit = { site: unitWord, group: unitWord, department: unitWord, activity: unitWord };
+const optionalUnitName = text.exactOptional();
+/** Query fields that filter people or jobs by the name of a site, group, department or activity. */
+export const unitFilter = {
+  site: optionalUnitName,
+  group: optionalUnitName,
+  department: optionalUnitName,
+  activity: optionalUnitName,
+};
 
-/** A login as it is kept. */
-export const login = z.string().overwrite(loginOf).min(1).max(longestLogin);
+/** A login, normalised to its stored form. */
+export const login = z.string().overwrite(normalizeLogin).min(1).max(maxLoginLength);
 
-/** User meant by a person: a login, also with its domain, or a mail address. */
-export const typedLogin = z.string().trim().min(1).max(longestName);
+/** A user as someone types it: a login, with or without its domain, or a mail address. */
+export const typedLogin = z.string().trim().min(1).max(maxLookupNameLength);
 
-/** Empty: none. */
+/** A mail address, or the empty string for none. */
 export const email = z.union([z.literal(""), z.email().max(254)]);
 
-/** A job's UUID, or its number on this box, or on another: `12@north`. */
+/**
+ * A reference to a job: its UUID, its number on this box, or its number on another box, such as `12@north`.
+ */
 export const jobRef = z.union([
   z.uuid().transform((id) => ({ id: id.toLowerCase() as JobId })),
   z
     .string()
     .regex(/^[1-9]\d{0,9}(@[^@]{1,64})?$/)
-    .transform((typed) => {
-      const [digits, box] = typed.split("@", 2);
+    .transform((reference) => {
+      const [digits, box] = reference.split("@", 2);
       return { number: Number(digits), ...defined({ box }) };
     }),
 ]);
 
-/** Cleans numbers that people type and paste: without spaces of any kind and invisible signs, with plain dashes. */
-const typedNumber = (text: string): string =>
+/**
+ * Normalises a typed or pasted number: removes spaces and invisible characters, and turns all dashes into
+ * hyphens.
+ */
+const normalizeTypedNumber = (text: string): string =>
   text
     .normalize("NFKC")
     .trim()
-    .replaceAll(/[^\S\r\n]|\p{Cf}/gu, "") // two lines are two numbers
+    .replaceAll(/[^\S\r\n]|\p{Cf}/gu, "") // keeps line breaks, so that two lines never merge into one number
     .replaceAll(/\p{Pd}/gu, "-");
 
-/** Rejects 4,56E+15: a spreadsheet shows a long number like that when its last digits are lost. */
+/**
+ * Rejects values such as 4,56E+15, which a spreadsheet shows after it has lost a long number's last digits.
+ */
 export const unroundedNumber = /^(?!\d([.,]\d+)?E\+\d+$)/i;
 
 /** Card number from a reader, or copied from the card; normalised by the box. */
 export const cardNumber = z
   .string()
-  .overwrite(typedNumber)
+  .overwrite(normalizeTypedNumber)
   .min(4)
   .max(64)
   .regex(unroundedNumber)
   .regex(/^[\x21-\x7e]+$/);
 
-/** A card as its owner knows it; `endsAt`: of one that is lent. */
+/**
+ * A card as its owner sees it. `ends` holds the last characters of its number, and `endsAt` the expiry of a
+ * lent card.
+ */
 export const cardView = z.object({
   id: z.string(),
   ends: z.string().exactOptional(),
@@ -111,45 +132,54 @@ export const cardView = z.object({
 /** A code or a PIN. */
 export const digits = z
   .string()
-  .overwrite(typedNumber)
+  .overwrite(normalizeTypedNumber)
   .regex(/^\d{4,16}$/);
 
-/** Secret of a locked job: room for any password, and a limit for those that are slow to try. */
+/**
+ * The PIN or password of a locked job. The limit allows any real password, but not one so long that checking
+ * it is slow.
+ */
 export const jobSecret = z.string().min(1).max(256);
 
-/** A number in a query string. */
-export const count = (most: number) => z.coerce.number().int().min(1).max(most);
+/** A positive integer in a query string. */
+export const count = (max: number) => z.coerce.number().int().min(1).max(max);
 
-/** Seconds in which a deletion can be taken back. */
+/** The number of seconds during which a deletion can be undone. */
 export const undoSeconds = z.coerce.number().int().min(0).max(60);
 
-/** A yes in a query string. */
-export const yes = z.union([z.boolean(), z.enum(["true", "false"]).transform((value) => value === "true")]);
+/** A boolean in a query string. */
+export const queryBoolean = z.union([
+  z.boolean(),
+  z.enum(["true", "false"]).transform((value) => value === "true"),
+]);
 
-/** Version of a record, raised by every change. A change that names an older one is refused; 0: the record must not exist yet. */
+/**
+ * A record's version, increased by every change. A change that sends an older version is refused, and 0 means
+ * that the record must not exist yet.
+ */
 export const version = z.int().min(0);
 
 /** ms since 1970. */
 export const time = z.int();
 
 /** Result of stopping a job that was being printed. */
-export const stopped = z
+export const stoppedView = z
   .object({
     done: z.literal(true),
-    /** Printer of the job; the other fields are absent until that printer has reported what came out. */
+    /** The job's printer. The other fields are absent until that printer has reported what it printed. */
     printer: z.string().exactOptional(),
     impressions: z.int().exactOptional(),
     charged: moneyOut.exactOptional(),
     refunded: moneyOut.exactOptional(),
-    /** Nothing had come out: the job waits again. */
+    /** Nothing was printed, so the job is held again. */
     held: z.boolean().exactOptional(),
-    /** The job is deleted after the seconds that were asked for, and can be kept until then. */
+    /** The job will be deleted after the requested undo delay, and can be restored until then. */
     pending: z.literal(true).exactOptional(),
-    /** The same in the reader's words. */
+    /** The result as a message in the reader's language. */
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "Stopped" });
-export type StoppedView = z.output<typeof stopped>;
+export type StoppedView = z.output<typeof stoppedView>;
 
 export const done = z.object({ done: z.literal(true) });
 

@@ -1,4 +1,4 @@
-// Subjects of the routes: the groups in which people read the API, in their order.
+// The headings under which the API description groups the routes, in reading order.
 
 export const subjects = [
   "people",

@@ -11,7 +11,7 @@ export const timelineEntry = z
     id: z.string(),
     at: time,
     state: timelineState,
-    /** Made at a copier, not printed. */
+    /** Set if the job was done at a copier rather than printed. */
     service: z.enum(copierServices).exactOptional(),
     job: z.string().exactOptional(),
     /** Job number as people type it. */
@@ -19,18 +19,19 @@ export const timelineEntry = z
     title: z.string().exactOptional(),
     printer: z.string().exactOptional(),
     impressions: z.int().exactOptional(),
-    /** Price now, or the charge. */
+    /** The current price of a waiting job, or the amount charged for an ended one. */
     price: moneyOut.exactOptional(),
-    /** Change of the credit. */
+    /** The change in the user's credit. */
     amount: moneyOut.exactOptional(),
     /** Reason in the reader's language. */
     sentence: z.string().exactOptional(),
-    /** Actor, unless it was the user. */
+    /** The name of whoever acted, unless it was the user. */
     by: z.string().exactOptional(),
-    /** Amount by which the price exceeds the credit now. */
+    /** The amount by which the price exceeds the user's current credit. */
     missing: moneyOut.exactOptional(),
     /**
-     * Act that helps: more credit, a release, taking back a deletion, a stop at the printer, a refund; or the setting that was in the way.
+     * The suggested remedy: an action (add credit, release, undo the deletion, stop the print, refund) or the
+     * setting that blocked the job.
      */
     remedy: z
       .enum(["credit", "release", "keep", "stop", "refund", "quota", "right", "rule", "hours", "queue"])

@@ -1,43 +1,48 @@
-// Describes a queue for lists of printers on the network (Bonjour Printing Specification 1.2.1, RFC 6763): the answer to
-// Get-Printer-Attributes, in short. Pure.
+// Builds a queue's DNS-SD announcement for printer discovery (Bonjour Printing Specification 1.2.1, RFC
+// 6763). It summarises the response to Get-Printer-Attributes. Pure.
 import { defined } from "../../domain/defined.ts";
 import { officeFormats } from "../../domain/document.ts";
-import { shorten } from "./answer.ts";
+import { truncateUtf8 } from "./answer.ts";
+import { derivePrinterUuid, deviceCommands } from "./printer/identity.ts";
+import { listUrfValues } from "./printer/raster.ts";
 import type { QueueOffer } from "./queue-offer.ts";
-import { deviceCommands, identityOf } from "./printer/identity.ts";
-import { urf } from "./printer/raster.ts";
 
 export interface AdvertisedQueue {
-  /** Name in those lists. */
+  /** The name that clients show in their list of printers. */
   readonly name: string;
   readonly type: "ipp" | "ipps";
   readonly port: number;
-  /** Mark that is unique among the queues of this box, and never changes. */
+  /** A short id that is unique among the queues of this box and never changes. */
   readonly mark: string;
   readonly txt: Readonly<Record<string, string>>;
 }
 
-/** Subtypes under which it is found: AirPrint looks only for the second. */
-export const subtypes: readonly string[] = ["print", "universal"];
+/** DNS-SD subtypes under which each queue is announced. AirPrint looks only for `universal`. */
+export const dnsSdSubtypes: readonly string[] = ["print", "universal"];
 
 interface Endpoint {
   readonly type: AdvertisedQueue["type"];
   readonly port: number;
 }
 
-const yes = (is: boolean): string => (is ? "T" : "F");
+const toTxtBoolean = (value: boolean): string => (value ? "T" : "F");
 
-/** A key with its value, in bytes (RFC 6763 §6.1). One that is longer hides the whole queue. */
-const stringBytes = 255;
+/**
+ * Maximum bytes of one TXT `key=value` entry (RFC 6763 §6.1). A longer entry makes the whole queue invisible.
+ */
+const maxTxtEntryBytes = 255;
 
-/** Shortens a list that is too long by its last entries. */
-function fitting([key, value]: [string, string]): [string, string] {
-  const room = stringBytes - key.length - 1;
-  const short = shorten(value, room);
+/** Truncates a TXT entry to the size limit. A comma-separated list loses whole items from its end. */
+function truncateTxtEntry([key, value]: [string, string]): [string, string] {
+  const room = maxTxtEntryBytes - key.length - 1;
+  const short = truncateUtf8(value, room);
   return [key, short === value || !value.includes(",") ? short : short.slice(0, short.lastIndexOf(","))];
 }
 
-/** The specification's words for the largest paper, each with the width and length in 1/100 mm from which it holds; 11 × 17 inches are narrower than A3, and longer. */
+/**
+ * Bonjour's `PaperMax` classes, each with its minimum width and length in 1/100 mm. `tabloid-A3` takes the
+ * width of 11 × 17 inches and the length of A3, so that both qualify.
+ */
 const paperClasses = [
   [">isoC-A2", 59_400, 84_100],
   ["isoC-A2", 42_000, 59_400],
@@ -46,23 +51,25 @@ const paperClasses = [
 ] as const;
 
 const largestPaper = (media: QueueOffer["media"]): string =>
-  paperClasses.find(([, least, longest]) =>
-    media.some(({ width, height }) => Math.min(width, height) >= least && Math.max(width, height) >= longest),
+  paperClasses.find(([, minWidth, minLength]) =>
+    media.some(
+      ({ width, height }) => Math.min(width, height) >= minWidth && Math.max(width, height) >= minLength,
+    ),
   )?.[0] ?? "<legal-A4";
 
-/** No device sends these to a printer: people do, to their page. */
-const unsent: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
+/** Formats that are not announced: people upload them on the web page, but no print client sends them. */
+const unannouncedFormats: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
 
 /** Builds a queue's DNS-SD announcement, with its TXT record, for one listener. */
-export function advertised(
+export function buildAdvertisement(
   offer: QueueOffer,
   identity: string,
   { type, port }: Endpoint,
   web: string | undefined,
 ): AdvertisedQueue {
   const { queue, makeModel, formats, color, duplex, media } = offer;
-  const uuid = identityOf(identity, queue.name);
-  const asks = type === "ipps" && queue.leastStrength === "proven";
+  const uuid = derivePrinterUuid(identity, queue.name);
+  const needsPassword = type === "ipps" && queue.leastStrength === "proven";
   const txt = {
     txtvers: "1",
     qtotal: "1",
@@ -72,45 +79,51 @@ export function advertised(
     note: queue.location ?? "",
     priority: "0",
     kind: "document",
-    pdl: formats.filter((format) => !unsent.has(format)).join(","),
-    URF: formats.includes("image/urf") ? urf(offer).join(",") : "none",
+    pdl: formats.filter((format) => !unannouncedFormats.has(format)).join(","),
+    URF: formats.includes("image/urf") ? listUrfValues(offer).join(",") : "none",
     UUID: uuid,
-    Color: yes(color),
-    Duplex: yes(duplex),
+    Color: toTxtBoolean(color),
+    Duplex: toTxtBoolean(duplex),
     Copies: "T",
     PaperMax: largestPaper(media),
     usb_CMD: deviceCommands(offer).join(","),
     ...defined({ adminurl: web }),
-    ...(asks ? { air: "username,password" } : {}),
+    ...(needsPassword ? { air: "username,password" } : {}),
     ...(type === "ipps" ? { TLS: "1.2" } : {}),
   };
   const mark = `${uuid.slice(0, 8)}${type === "ipps" ? "s" : ""}`;
-  return { name: queue.name, type, port, mark, txt: Object.fromEntries(Object.entries(txt).map(fitting)) };
+  return {
+    name: queue.name,
+    type,
+    port,
+    mark,
+    txt: Object.fromEntries(Object.entries(txt).map(truncateTxtEntry)),
+  };
 }
 
 /**
- * Announces queues to networks that multicast does not reach, as lines of a zone file (RFC 1035 §5.1), to be pasted into the zone that
- * their clients search. `host`: the box's name in DNS.
+ * Formats queues as DNS zone file lines (RFC 1035 §5.1), for networks that multicast does not reach. The
+ * lines are pasted into the zone that clients search. `host` is the box's DNS name.
  */
-export function zoneLines(all: readonly AdvertisedQueue[], host: string): string {
-  if (all.length === 0) return "";
+export function formatZoneLines(queues: readonly AdvertisedQueue[], host: string): string {
+  if (queues.length === 0) return "";
   const lines = ["b._dns-sd._udp IN PTR @", "lb._dns-sd._udp IN PTR @"];
-  for (const { name, type, port, txt } of all) {
+  for (const { name, type, port, txt } of queues) {
     const service = `_${type}._tcp`;
-    const instance = `${label(name)}.${service}`;
-    for (const found of [service, ...subtypes.map((subtype) => `_${subtype}._sub.${service}`)])
-      lines.push(`${found} IN PTR ${instance}`);
+    const instance = `${escapeLabel(name)}.${service}`;
+    for (const serviceName of [service, ...dnsSdSubtypes.map((subtype) => `_${subtype}._sub.${service}`)])
+      lines.push(`${serviceName} IN PTR ${instance}`);
     lines.push(`${instance} IN SRV 0 0 ${port} ${host}.`);
     lines.push(
       `${instance} IN TXT ${Object.entries(txt)
-        .map(([key, value]) => quoted(`${key}=${value}`))
+        .map(([key, value]) => quoteZoneText(`${key}=${value}`))
         .join(" ")}`,
     );
   }
   return `${lines.join("\n")}\n`;
 }
 
-const escaped = (text: string, plain: RegExp): string =>
+const escapeZoneText = (text: string, plain: RegExp): string =>
   [...Buffer.from(text)]
     .map((byte) =>
       plain.test(String.fromCharCode(byte))
@@ -119,6 +132,6 @@ const escaped = (text: string, plain: RegExp): string =>
     )
     .join("");
 
-/** A name of one part: everything else than letters, digits and hyphens by its number. */
-const label = (text: string): string => escaped(text, /[A-Za-z0-9-]/);
-const quoted = (text: string): string => `"${escaped(text, /[ !#-[\]-~]/)}"`;
+/** Escapes a DNS label: every byte except letters, digits and hyphens is written as a decimal escape. */
+const escapeLabel = (text: string): string => escapeZoneText(text, /[A-Za-z0-9-]/);
+const quoteZoneText = (text: string): string => `"${escapeZoneText(text, /[ !#-[\]-~]/)}"`;

@@ -1,26 +1,29 @@
-// Answers of operations, and the IPP status of each refusal, fault or broken document.
+// Builds the responses of IPP operations, and maps refusals, faults and broken documents to IPP statuses.
 import type { Refusal } from "../../domain/refusal.ts";
-import { type Fault, isFault } from "../../runtime/faults.ts";
-import type { Language } from "../../words/index.ts";
-import { ippStatus, sentence } from "../../words/refusals.ts";
-import { attribute, find, group, languageOf } from "../../ipp-protocol/build.ts";
+import { attribute, charsetAndLanguage, findAttribute, group } from "../../ipp-protocol/build.ts";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
+import { type Fault, isFault } from "../../runtime/faults.ts";
+import type { Language } from "../../words/index.ts";
+import { refusalIppStatus, refusalSentence } from "../../words/refusals.ts";
 
-export interface Answer {
+export interface IppResponse {
   readonly status: number;
-  /** Sentence for the client's log; users see it only where their system shows it. */
+  /** The `status-message`. Clients log it, but only some show it to the user. */
   readonly sentence?: string;
-  /** Language of the sentence; English where it is not given. */
+  /** Language of `sentence`; defaults to English. */
   readonly language?: Language;
-  /** Beside the sentence, in the operation group. */
+  /** Extra attributes for the operation group, after `status-message`. */
   readonly operation?: readonly Attribute[];
-  /** After the operation group. */
+  /** Groups that follow the operation group. */
   readonly groups?: readonly Group[];
 }
 
-/** The document broke while it was read; passes through its readers, and is answered as said here. */
-export class DocumentTrouble extends Error {
+/**
+ * Thrown when a document turns out to be invalid while it is being read. The client gets this error's status
+ * and message.
+ */
+export class DocumentError extends Error {
   override readonly name = "DocumentTrouble";
   readonly status: number;
 
@@ -30,29 +33,43 @@ export class DocumentTrouble extends Error {
   }
 }
 
-/** An answer with a status and a sentence in English for `status-message`. */
-export const say = (status: number, sentence: string): Answer => ({ status, sentence });
+/** A response with a status and an English `status-message`. */
+export const statusResponse = (status: number, sentence: string): IppResponse => ({ status, sentence });
 
-/** A successful answer with these groups. */
-export const ok = (...groups: readonly Group[]): Answer => ({ status: statuses.ok, groups });
+/** A successful response with these groups. */
+export const okResponse = (...groups: readonly Group[]): IppResponse => ({ status: statuses.ok, groups });
 
-/** An answer that refuses, naming the attributes that were the reason (RFC 8011 §4.1.7). */
-export const unsupported = (status: number, attributes: readonly Attribute[], sentence: string): Answer => ({
+/** An error response that lists the attributes which caused it (RFC 8011 §4.1.7). */
+export const unsupportedResponse = (
+  status: number,
+  attributes: readonly Attribute[],
+  sentence: string,
+): IppResponse => ({
   status,
   sentence,
   groups: [group(tags.unsupported, attributes)],
 });
 
-/** An answer that refuses one operation attribute, named as the client wrote it; absent, it is only the sentence. */
-export function unsupportedOf(status: number, operation: Group, name: string, sentence: string): Answer {
-  const attribute = find(operation, name);
-  return attribute === undefined ? say(status, sentence) : unsupported(status, [attribute], sentence);
+/**
+ * An error response that echoes the unsupported operation attribute `name`. If the request lacks that
+ * attribute, only the message is sent.
+ */
+export function unsupportedAttributeResponse(
+  status: number,
+  operation: Group,
+  name: string,
+  sentence: string,
+): IppResponse {
+  const attribute = findAttribute(operation, name);
+  return attribute === undefined
+    ? statusResponse(status, sentence)
+    : unsupportedResponse(status, [attribute], sentence);
 }
 
-/** An answer with the IPP status of a refusal, and its sentence in the caller's language. */
-export const refused = (refusal: Refusal, language: Language, currency: string): Answer => ({
-  status: ippStatus(refusal.refused),
-  sentence: sentence(language, refusal, currency),
+/** A response with the IPP status of a refusal, and its message in the caller's language. */
+export const refusalResponse = (refusal: Refusal, language: Language, currency: string): IppResponse => ({
+  status: refusalIppStatus(refusal.refused),
+  sentence: refusalSentence(language, refusal, currency),
   language,
 });
 
@@ -64,30 +81,44 @@ const statusOfFault: Readonly<Partial<Record<Fault["code"], number>>> = {
   timeout: statuses.temporaryError,
 };
 
-/** Answer to an error that an operation threw. `known` is false for errors that belong in the log. */
-export function failed(error: unknown): { readonly answer: Answer; readonly known: boolean } {
-  if (error instanceof DocumentTrouble) return { answer: say(error.status, error.message), known: true };
+/**
+ * Converts an error thrown by an operation to a response. `known` is false for unexpected errors, which
+ * should be logged.
+ */
+export function toErrorResponse(error: unknown): { readonly answer: IppResponse; readonly known: boolean } {
+  if (error instanceof DocumentError)
+    return { answer: statusResponse(error.status, error.message), known: true };
   const status = isFault(error) ? statusOfFault[error.code] : undefined;
   if (status !== undefined)
-    return { answer: say(status, "The box cannot take this now. Nothing was lost; try again."), known: true };
-  return { answer: say(statuses.internalError, "The box made a mistake."), known: false };
+    return {
+      answer: statusResponse(status, "The box cannot take this now. Nothing was lost; try again."),
+      known: true,
+    };
+  return { answer: statusResponse(statuses.internalError, "The box made a mistake."), known: false };
 }
 
-/** RFC 8011 §4.1.6.2: at most 255 bytes. */
-const sentenceBytes = 255;
+/** Maximum length of `status-message` (RFC 8011 §4.1.6.2). */
+const maxStatusMessageBytes = 255;
 
-/** Builds the message for an answer, with the request's id; a sentence is cut to the length that `status-message` allows. */
-export function answerMessage(
-  answer: Answer,
+/**
+ * Builds the IPP response message, with the request's id. `status-message` is truncated to its maximum
+ * length.
+ */
+export function buildResponseMessage(
+  answer: IppResponse,
   request: { readonly version: readonly [number, number]; readonly requestId: number },
-  wanted: Language,
+  requestedLanguage: Language,
 ): Message {
-  const operation = [...languageOf(answer.sentence === undefined ? wanted : (answer.language ?? "en"))];
+  const operation = [
+    ...charsetAndLanguage(answer.sentence === undefined ? requestedLanguage : (answer.language ?? "en")),
+  ];
   if (answer.sentence !== undefined)
-    operation.push(attribute("status-message", tags.text, shorten(answer.sentence, sentenceBytes)));
+    operation.push(
+      attribute("status-message", tags.text, truncateUtf8(answer.sentence, maxStatusMessageBytes)),
+    );
   operation.push(...(answer.operation ?? []));
   return {
-    version: answeredVersion(request.version),
+    version: chooseResponseVersion(request.version),
     code: answer.status,
     requestId: request.requestId,
     groups: [{ tag: tags.operation, attributes: operation }, ...(answer.groups ?? [])],
@@ -95,16 +126,19 @@ export function answerMessage(
 }
 
 export const announcedVersions: readonly string[] = ["1.1", "2.0", "2.1", "2.2"];
-/** Accepts any minor version of a known major one: it only adds what may be ignored (RFC 8011 §4.1.8). */
-export const isVersion = ([major]: readonly [number, number]): boolean => major === 1 || major === 2;
-/** A version we do not speak is answered in the nearest. */
-const answeredVersion = ([major, minor]: readonly [number, number]): readonly [number, number] =>
+/**
+ * Accepts any minor version of IPP 1 and 2, because a minor version only adds things that may be ignored (RFC
+ * 8011 §4.1.8).
+ */
+export const isSupportedVersion = ([major]: readonly [number, number]): boolean => major === 1 || major === 2;
+/** Picks the version of the response: the request's, or the nearest one that we support. */
+const chooseResponseVersion = ([major, minor]: readonly [number, number]): readonly [number, number] =>
   major >= 2 ? [2, major === 2 ? Math.min(minor, 2) : 2] : [1, major === 1 ? Math.min(minor, 1) : 1];
 
 const utf8 = new TextEncoder();
 
 /** Cuts a text to at most `bytes` of UTF-8, never inside a character. */
-export function shorten(text: string, bytes: number): string {
+export function truncateUtf8(text: string, bytes: number): string {
   if (text.length * 3 <= bytes) return text;
   const { read } = utf8.encodeInto(text, new Uint8Array(bytes));
   return text.slice(0, read);

@@ -1,42 +1,46 @@
-// Reads the body of one HTTP request: a slow or vanished client is given up, and an early end leaves the connection to the answer.
+// Reads the body of one HTTP request and drops clients that are too slow or have vanished. If the reader
+// stops early, the connection stays open for the response.
 import type { IncomingMessage } from "node:http";
 import type { Clock } from "../../runtime/clock.ts";
-import { free } from "../../runtime/memory.ts";
+import { freeBuffer } from "../../runtime/memory.ts";
 
 export interface PaceLimits {
-  /** Between two chunks. A laptop that is closed amid an upload does not come back. */
+  /** Longest pause between two chunks. A laptop that is closed during an upload never resumes it. */
   readonly idleMs: number;
-  /** A client slower than this, over all the time it was waited for, keeps a place others need. */
+  /**
+   * Minimum average speed over the time spent waiting for the client. A slower client ties up a slot that
+   * others need.
+   */
   readonly leastBytesPerSecond: number;
-  /** Time after which its pace is judged. */
+  /** The minimum speed is enforced only after this much waiting. */
   readonly judgedAfterMs: number;
 }
 
 export interface DrainLimits {
   readonly withinMs: number;
-  /** Without a byte. */
+  /** Stop draining after this long without a byte. */
   readonly quietMs: number;
 }
 
-const late = Symbol("late");
+const timedOut = Symbol("late");
 
-/** A larger body is not held on to. */
-const freedBytes = 256 * 1024;
+/** Chunks are tracked for `free()` only while the body is at most this large. */
+const maxTrackedBytes = 256 * 1024;
 
-/** The client is gone, or too slow to wait for. */
+/** Thrown when the client has disconnected or is too slow to wait for. */
 export class ClientGone extends Error {
   override readonly name = "ClientGone";
 }
 
-/** The chunks of a request's body, within limits on pauses and pace. */
+/** Iterates over the chunks of a request's body, enforcing an idle timeout and a minimum speed. */
 export class Body implements AsyncIterable<Uint8Array> {
   readonly #request: IncomingMessage;
   readonly #clock: Clock;
   readonly #limits: PaceLimits;
-  readonly #held: Uint8Array[] = [];
-  /** All of it, as it came, while that is little. */
-  #came: Uint8Array[] = [];
-  /** Called whenever there may be more to read, or no more. */
+  readonly #pushedBack: Uint8Array[] = [];
+  /** All chunks received so far, kept for `free()`. Emptied once the body exceeds `maxTrackedBytes`. */
+  #received: Uint8Array[] = [];
+  /** Wakes the waiting reader when the request has more data, ends or fails. */
   #wake = (): void => {};
   #waitedMs = 0;
   #bytes = 0;
@@ -56,65 +60,76 @@ export class Body implements AsyncIterable<Uint8Array> {
 
   /** The next chunk, or undefined at the end. Throws ClientGone. */
   async next(withinMs: number = this.#limits.idleMs): Promise<Uint8Array | undefined> {
-    const held = this.#held.shift();
-    if (held !== undefined) return held;
+    const pushedBack = this.#pushedBack.shift();
+    if (pushedBack !== undefined) return pushedBack;
     if (this.#ended) return undefined;
-    const asked = this.#clock.monotonic();
-    const giveUp = this.#clock.after(Math.min(withinMs, this.#limits.idleMs), () => this.#request.destroy());
+    const startedAt = this.#clock.monotonic();
+    const cancelTimeout = this.#clock.after(Math.min(withinMs, this.#limits.idleMs), () =>
+      this.#request.destroy(),
+    );
     try {
       const chunk = await this.#read();
       if (chunk === undefined) this.#ended = true;
-      else this.#count(chunk, this.#clock.monotonic() - asked);
+      else this.#count(chunk, this.#clock.monotonic() - startedAt);
       return chunk;
     } catch (error) {
       this.#ended = true;
       this.gone = true;
       throw error instanceof ClientGone ? error : new ClientGone("the client went away", { cause: error });
     } finally {
-      giveUp();
+      cancelTimeout();
     }
   }
 
-  /** Gives a chunk back to the next reader. */
+  /** Pushes a chunk back, so that the next read returns it. */
   giveBack(chunk: Uint8Array): void {
-    if (chunk.length > 0) this.#held.unshift(chunk);
+    if (chunk.length > 0) this.#pushedBack.unshift(chunk);
   }
 
-  /** Frees the memory, unless a request that was refused halfway may still use it. */
+  /**
+   * Frees the memory of the received chunks. Must not be called while a request that was refused halfway may
+   * still use them.
+   */
   free(): void {
-    for (const chunk of this.#came) free(chunk);
-    this.#came = [];
+    for (const chunk of this.#received) freeBuffer(chunk);
+    this.#received = [];
   }
 
-  /** Reads and drops the rest, until it ends, takes too long or pauses. False when the client may still be sending. */
+  /**
+   * Reads and discards the rest of the body until it ends, pauses or takes too long. Returns false if the
+   * client may still be sending.
+   */
   async drain({ withinMs, quietMs }: DrainLimits): Promise<boolean> {
-    const until = this.#clock.monotonic() + withinMs;
-    this.#held.length = 0;
-    while (!this.#ended && this.#clock.monotonic() < until) {
-      const rest = await this.#within(quietMs, this.next());
-      if (rest === late) break;
+    const deadline = this.#clock.monotonic() + withinMs;
+    this.#pushedBack.length = 0;
+    while (!this.#ended && this.#clock.monotonic() < deadline) {
+      const rest = await this.#raceWithTimeout(quietMs, this.next());
+      if (rest === timedOut) break;
     }
     return this.#ended;
   }
 
-  /** Unlike the limit of `next`, this one does not take the connection away. */
-  async #within(
+  /** Waits at most `ms` for a chunk. Unlike the timeout in `next`, this leaves the connection open. */
+  async #raceWithTimeout(
     ms: number,
     chunk: Promise<Uint8Array | undefined>,
-  ): Promise<Uint8Array | undefined | typeof late> {
+  ): Promise<Uint8Array | undefined | typeof timedOut> {
     let cancel = (): void => {};
-    const tooLate = new Promise<typeof late>((resolve) => {
-      cancel = this.#clock.after(ms, () => resolve(late));
+    const timeout = new Promise<typeof timedOut>((resolve) => {
+      cancel = this.#clock.after(ms, () => resolve(timedOut));
     });
     try {
-      return await Promise.race([chunk, tooLate]);
+      return await Promise.race([chunk, timeout]);
     } finally {
       cancel();
       chunk.catch(() => undefined);
     }
   }
 
-  /** Iterates without a `return`: a reader that stops early leaves the rest to drain. */
+  /**
+   * The iterator has no `return` method, so a reader that stops early leaves the rest of the body for
+   * `drain`.
+   */
   [Symbol.asyncIterator](): AsyncIterator<Uint8Array> {
     return {
       next: async () => {
@@ -124,7 +139,10 @@ export class Body implements AsyncIterable<Uint8Array> {
     };
   }
 
-  /** Reads the next chunk by hand: the stream's own iterator sets up and takes down a dozen listeners for each request. */
+  /**
+   * Reads the next chunk directly, because the stream's own iterator adds and removes a dozen listeners per
+   * request.
+   */
   async #read(): Promise<Uint8Array | undefined> {
     for (;;) {
       const chunk = this.#request.read() as Uint8Array | null;
@@ -139,8 +157,8 @@ export class Body implements AsyncIterable<Uint8Array> {
 
   #count(chunk: Uint8Array, waitedMs: number): void {
     this.#bytes += chunk.length;
-    if (this.#bytes > freedBytes) this.#came = [];
-    else this.#came.push(chunk);
+    if (this.#bytes > maxTrackedBytes) this.#received = [];
+    else this.#received.push(chunk);
     this.#waitedMs += waitedMs;
     const { judgedAfterMs, leastBytesPerSecond } = this.#limits;
     if (this.#waitedMs > judgedAfterMs && this.#bytes < (this.#waitedMs / 1000) * leastBytesPerSecond) {

@@ -1,23 +1,26 @@
-// Callers of IPP, as far as they are known, and the jobs that they may touch.
+// Identifies IPP callers and decides which jobs they may see and change.
 import { BlockList, isIP } from "node:net";
 import type { UserId } from "../../domain/ids.ts";
-import { atLeast, type Job } from "../../domain/job.ts";
+import { hasStrength, type Job } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
 import type { PrintService } from "./print-service.ts";
 
 export interface Caller {
   readonly address: string;
-  /** `requesting-user-name`: worth something at trusted computers only. */
+  /** `requesting-user-name`, which is relied on only when it comes from a trusted computer. */
   readonly named: string;
-  /** Proven. */
+  /** The authenticated user, if any. */
   readonly user?: UserId;
 }
 
-/** Queues, users, and the pages that they have open. */
-export type KnownCaller = Pick<PrintService, "query" | "present">;
+/** The part of the print service that looks up queues, users, and who has the web page open at an address. */
+export type CallerLookup = Pick<PrintService, "query" | "present">;
 
-/** Says whether the queue takes the user names of this address for those of people who signed in there. */
+/**
+ * Says whether the address is one of the queue's trusted computers, whose user names are accepted as
+ * signed-in users.
+ */
 export function trustsNamesFrom(
   { trustedComputers = [] }: Pick<Queue, "trustedComputers">,
   address: string,
@@ -33,30 +36,41 @@ export function trustsNamesFrom(
   return trusted.check(address, isIP(address) === 6 ? "ipv6" : "ipv4");
 }
 
-/** Finds the user whom a name in a request means; undefined for an empty or unknown name. */
-export function userNamed(named: string, ask: KnownCaller["query"]): User | undefined {
-  return named === "" ? undefined : ask({ name: "user-by-name", typed: named, present: true });
+/** Finds the user for a user name in a request; undefined for an empty or unknown name. */
+export function findUserByRequestName(userName: string, query: CallerLookup["query"]): User | undefined {
+  return userName === "" ? undefined : query({ name: "user-by-name", typed: userName, present: true });
 }
 
 /**
- * Says whether a caller may see and change a job: the proven owner may, or the connection's own address; at a trusted computer, which
- * people share, the owner alone. Others see that a job exists and its state, and may do nothing.
+ * Says whether a caller may see and change a job: its authenticated owner may, and so may anyone at the
+ * address it came from. Trusted computers are shared, so there only the owner may. Everyone else sees only
+ * the job's number and state.
  */
-export function mayTouchAs(caller: Caller, job: Job, service: KnownCaller): boolean {
+export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLookup): boolean {
   const { sender } = job;
   if (caller.user !== undefined && sender.user === caller.user) return true;
   if (sender.address !== caller.address) return false;
   const queue = service.query({ name: "queue", queue: job.queue });
   return (
-    queue === undefined || !trustsNamesFrom(queue, caller.address) || isSenderThere(caller, job, service)
+    queue === undefined ||
+    !trustsNamesFrom(queue, caller.address) ||
+    isOwnerAtTrustedComputer(caller, job, service)
   );
 }
 
-/** Says whether a caller is the job's owner, by the name that a trusted computer gives. A proof of another person outweighs it. */
-function isSenderThere({ address, named, user }: Caller, { sender }: Job, service: KnownCaller): boolean {
+/**
+ * Says whether a caller at a trusted computer is the job's owner, judging by the user name. False if the
+ * caller authenticated as someone else.
+ */
+function isOwnerAtTrustedComputer(
+  { address, named, user }: Caller,
+  { sender }: Job,
+  service: CallerLookup,
+): boolean {
   if (user !== undefined) return false;
-  const person = named === "" ? service.present(address) : userNamed(named, service.query);
+  const person = named === "" ? service.present(address) : findUserByRequestName(named, service.query);
   if (sender.user !== undefined && person?.id === sender.user) return true;
-  // Without a sure owner it is its sender's, who still has to bring the document.
-  return (sender.user === undefined || !atLeast(sender.strength, "bound")) && sender.named === named;
+  // If the owner is not established, match the sender's user name, so that the sender can still upload the
+  // document.
+  return (sender.user === undefined || !hasStrength(sender.strength, "bound")) && sender.named === named;
 }

@@ -1,25 +1,26 @@
-// Adapts the state of a waiting job to its client: some block a user's next job until the last one has ended. A client that heard
-// `completed` keeps hearing it.
+// Adapts job states and IPP statuses to clients' quirks. Some clients block a user's next job until the last
+// one has ended, so a held job is reported to them as `completed`, and stays so.
 import { isEnded, type JobState } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { JobView } from "./print-service.ts";
 
-interface Habit {
-  /** First group: major version, second: minor. */
+interface ClientQuirk {
+  /** Matches the User-Agent. Group 1 captures the major version, group 2 the minor. */
   readonly agent: RegExp;
-  /** Versions from this on leave a held job alone. */
+  /** The first version that does not wait for a held job to finish. */
   readonly patientFrom: readonly [number, number];
 }
 
-/** Quirks of clients by User-Agent. A client not listed here is told the truth. */
-const habits: readonly Habit[] = [
-  // CUPS 2.4.2 leaves a job at pending-held and goes on; before 2.4 the backend polls on, and the person's next job waits behind it.
+/** Known quirks by User-Agent. Any other client is sent the real job state. */
+const clientQuirks: readonly ClientQuirk[] = [
+  // CUPS 2.4.2 moves on when a job is pending-held. Before 2.4 the backend keeps polling, which blocks the
+  // user's next job.
   { agent: /\bCUPS\/(\d{1,3})\.(\d{1,3})/, patientFrom: [2, 4] },
 ];
 
-function isPatient(userAgent: string): boolean {
-  for (const { agent, patientFrom } of habits) {
+function toleratesHeldJobs(userAgent: string): boolean {
+  for (const { agent, patientFrom } of clientQuirks) {
     const match = agent.exec(userAgent);
     if (match)
       return (
@@ -35,32 +36,39 @@ export interface ClientJobState {
   readonly reasons: readonly string[];
 }
 
-/** The state as this client hears it. */
+/** Returns the job state to report to this client. */
 export function stateForClient(
   view: JobView,
   queue: Queue | undefined,
   userAgent: string | undefined,
 ): ClientJobState {
-  const asItIs: ClientJobState = {
+  const actualState: ClientJobState = {
     state: view.state,
     reasons: view.reasons.length > 0 ? view.reasons : ["none"],
   };
-  if (queue === undefined || queue.tell === "held" || (queue.tell === "auto" && isPatient(userAgent ?? "")))
-    return asItIs;
-  return wasToldCompleted(view, queue)
+  if (
+    queue === undefined ||
+    queue.tell === "held" ||
+    (queue.tell === "auto" && toleratesHeldJobs(userAgent ?? ""))
+  )
+    return actualState;
+  return isReportedAsCompleted(view, queue)
     ? { state: "completed", reasons: ["job-completed-successfully"] }
-    : asItIs;
+    : actualState;
 }
 
-/** The job waits for its owner, not for its client; or it waited before, and the former answer is not taken back. */
-function wasToldCompleted({ job, state, reasons }: JobView, queue: Queue): boolean {
+/**
+ * True if the job is waiting for its owner (not for its client), or was waiting earlier: once `completed` has
+ * been reported, it is not taken back.
+ */
+function isReportedAsCompleted({ job, state, reasons }: JobView, queue: Queue): boolean {
   if (isEnded(state) || job.heldByClient || job.holdUntil || reasons.includes("job-incoming")) return false;
   return state === "pending-held" || queue.mode === "pull";
 }
 
-const bringing: readonly number[] = [operations.printJob, operations.sendDocument];
-const announcing: readonly number[] = [operations.createJob, operations.validateJob];
-const ofDocuments: readonly number[] = [
+const uploadOperations: readonly number[] = [operations.printJob, operations.sendDocument];
+const preUploadOperations: readonly number[] = [operations.createJob, operations.validateJob];
+const documentErrorStatuses: readonly number[] = [
   statuses.requestEntityTooLarge,
   statuses.compressionError,
   statuses.documentFormatError,
@@ -69,18 +77,19 @@ const ofDocuments: readonly number[] = [
 ];
 
 /**
- * The status as this client hears it. At some, a queue of CUPS (2.4.2) retries one job for ever, or stops for all users: a job deleted
- * while its document was on the way would end a whole school's printing. It gets others, at which it sets that job aside and goes on.
+ * Returns the IPP status to send to this client. On some statuses a CUPS queue (2.4.2) retries one job
+ * forever or stops for all users, so a job deleted during its upload could halt a whole school's printing.
+ * CUPS is sent other statuses, on which it skips the job and continues.
  */
-export function toldStatus(status: number, operation: number, userAgent = ""): number {
-  const isBringing = bringing.includes(operation);
-  if (!/\bCUPS\//.test(userAgent) || !(isBringing || announcing.includes(operation))) return status;
+export function statusForClient(status: number, operation: number, userAgent = ""): number {
+  const isUpload = uploadOperations.includes(operation);
+  if (!/\bCUPS\//.test(userAgent) || !(isUpload || preUploadOperations.includes(operation))) return status;
   if (
     operation === operations.sendDocument &&
     (status === statuses.notFound || status === statuses.notPossible)
   )
     return statuses.jobCanceled;
   if (status === statuses.internalError)
-    return isBringing ? statuses.documentFormatNotSupported : statuses.temporaryError;
-  return ofDocuments.includes(status) ? statuses.documentFormatNotSupported : status;
+    return isUpload ? statuses.documentFormatNotSupported : statuses.temporaryError;
+  return documentErrorStatuses.includes(status) ? statuses.documentFormatNotSupported : status;
 }

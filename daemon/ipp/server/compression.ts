@@ -1,10 +1,10 @@
-// Opens compressed documents while they arrive. `deflate` is accepted raw (RFC 1951) and zlib-wrapped, as CUPS sends it. A document that
-// unpacks to too much, or to a multiple no document has, is refused while it unpacks.
-import { Readable, pipeline, type Transform } from "node:stream";
+// Decompresses documents as they arrive. `deflate` is accepted both raw (RFC 1951) and zlib-wrapped, as CUPS
+// sends it. Decompression stops with an error if the size or the compression ratio is too high.
+import { pipeline, Readable, type Transform } from "node:stream";
 import { createGunzip, createInflate, createInflateRaw } from "node:zlib";
-import { DocumentTrouble } from "./answer.ts";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { peek } from "../../printing/documents/document-stream.ts";
+import { DocumentError } from "./answer.ts";
 
 export const compressions = ["none", "gzip", "deflate"] as const;
 export type Compression = (typeof compressions)[number];
@@ -13,9 +13,12 @@ export const isCompression = (text: string): text is Compression =>
   (compressions as readonly string[]).includes(text);
 
 export interface UnpackLimits {
-  /** Bytes of one document, unpacked. */
+  /** Maximum size of one document after decompression. */
   readonly documentBytes: number;
-  /** Unpacked ÷ packed, once more than `freeBytes` came out: white pages reach 200, bombs 1000. */
+  /**
+   * Maximum compression ratio, enforced once the output exceeds `freeBytes`. Blank pages reach 200, zip bombs
+   * 1000.
+   */
   readonly ratio: number;
   readonly freeBytes: number;
 }
@@ -26,33 +29,36 @@ export const unpackLimits: UnpackLimits = {
   freeBytes: 64 * 1024 ** 2,
 };
 
-/** Unpacks a document while it arrives; an uncompressed one is held to the same limit on size. */
+/** Decompresses a document as it arrives. The same size limit applies to uncompressed documents. */
 export const unpack = (
   document: AsyncIterable<Uint8Array>,
   compression: Compression,
   limits: UnpackLimits = unpackLimits,
 ): AsyncGenerator<Uint8Array> =>
-  compression === "none" ? capped(document, limits.documentBytes) : unpacked(document, compression, limits);
+  compression === "none"
+    ? limitSize(document, limits.documentBytes)
+    : decompressWithinLimits(document, compression, limits);
 
-async function* unpacked(
+async function* decompressWithinLimits(
   document: AsyncIterable<Uint8Array>,
   compression: "gzip" | "deflate",
   limits: UnpackLimits,
 ): AsyncGenerator<Uint8Array> {
-  let packed = 0;
-  const counted = async function* (): AsyncGenerator<Uint8Array> {
+  let compressedBytes = 0;
+  const countInput = async function* (): AsyncGenerator<Uint8Array> {
     for await (const chunk of document) {
-      packed += chunk.length;
-      // Its own copy: zlib's thread may still read what follows the end when the request was answered, and its memory freed.
+      compressedBytes += chunk.length;
+      // Copy the chunk, because zlib's thread may still be reading trailing bytes after the request is
+      // answered and its memory freed.
       yield Buffer.from(chunk);
     }
   };
   let bytes = 0;
-  for await (const chunk of opened(counted(), compression)) {
+  for await (const chunk of decompress(countInput(), compression)) {
     bytes += chunk.length;
     if (bytes > limits.documentBytes) throw tooLarge(limits.documentBytes);
-    if (bytes > limits.freeBytes && bytes > packed * limits.ratio) {
-      throw new DocumentTrouble(
+    if (bytes > limits.freeBytes && bytes > compressedBytes * limits.ratio) {
+      throw new DocumentError(
         statuses.compressionError,
         `The document unpacks to more than ${limits.ratio} times its size.`,
       );
@@ -61,50 +67,54 @@ async function* unpacked(
   }
 }
 
-async function* capped(document: AsyncIterable<Uint8Array>, most: number): AsyncGenerator<Uint8Array> {
+async function* limitSize(document: AsyncIterable<Uint8Array>, maxBytes: number): AsyncGenerator<Uint8Array> {
   let bytes = 0;
   for await (const chunk of document) {
     bytes += chunk.length;
-    if (bytes > most) throw tooLarge(most);
+    if (bytes > maxBytes) throw tooLarge(maxBytes);
     yield chunk;
   }
 }
 
-const tooLarge = (most: number): DocumentTrouble =>
-  new DocumentTrouble(
+const tooLarge = (maxBytes: number): DocumentError =>
+  new DocumentError(
     statuses.requestEntityTooLarge,
-    `A document may have ${Math.floor(most / 1024 ** 2)} MiB at most.`,
+    `A document may have ${Math.floor(maxBytes / 1024 ** 2)} MiB at most.`,
   );
 
-async function* opened(
+async function* decompress(
   document: AsyncIterable<Uint8Array>,
   compression: Compression,
 ): AsyncGenerator<Uint8Array> {
   const { start, document: whole, close } = await peek(document, 2);
   if (start.length === 0) return;
-  const opener = openerFor(compression, start);
-  let broken: unknown;
-  // The pipeline's own callback has the first error; the iteration below sees it too, or a premature close.
-  pipeline(Readable.from(whole, { objectMode: false }), opener, (error) => {
-    broken ??= error;
+  const decompressor = createDecompressor(compression, start);
+  let firstError: unknown;
+  // This callback receives the first error. The loop below sees either the same error or only a premature
+  // close.
+  pipeline(Readable.from(whole, { objectMode: false }), decompressor, (error) => {
+    firstError ??= error;
   });
   try {
-    for await (const chunk of opener) yield chunk as Uint8Array;
+    for await (const chunk of decompressor) yield chunk as Uint8Array;
   } catch (error) {
-    if (isZlibError(broken ?? error)) {
-      throw new DocumentTrouble(statuses.compressionError, `The document is not what ${compression} makes.`, {
-        cause: broken ?? error,
+    if (isZlibError(firstError ?? error)) {
+      throw new DocumentError(statuses.compressionError, `The document is not what ${compression} makes.`, {
+        cause: firstError ?? error,
       });
     }
-    throw broken ?? error;
+    throw firstError ?? error;
   } finally {
-    opener.destroy();
+    decompressor.destroy();
     close();
   }
 }
 
-/** RFC 8011 §5.4.32 names RFC 1951 for deflate; CUPS wraps it as RFC 1950. Both are taken, told apart by the wrapper's check. */
-function openerFor(compression: Compression, start: Uint8Array): Transform {
+/**
+ * RFC 8011 §5.4.32 specifies raw deflate (RFC 1951), but CUPS sends it zlib-wrapped (RFC 1950). The check
+ * bits of the zlib header tell the two apart.
+ */
+function createDecompressor(compression: Compression, start: Uint8Array): Transform {
   if (compression === "gzip") return createGunzip();
   const [first = 0, second = 0] = start;
   const wrapped = (first & 0x0f) === 8 && ((first << 8) | second) % 31 === 0;

@@ -1,22 +1,23 @@
-// Turns a decoded message into a call for an operation: the checks that every operation shares (RFC 8011 §4.1), in the RFC's order.
+// Validates a decoded IPP request and turns it into a `Call`. These are the checks that all operations share
+// (RFC 8011 §4.1), in the RFC's order.
 import { isLegacyCharset } from "../../domain/client-text.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import { type Language, languageOf } from "../../words/index.ts";
-import { type Answer, isVersion, say } from "./answer.ts";
-import { find, groupOf, groupsOf, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
+import { findAttribute, groupOf, groupsOf, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
 import { decodeDeclaredCharset } from "../../ipp-protocol/charset.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
-import type { UnpackLimits } from "./compression.ts";
-import type { PrintService } from "./print-service.ts";
 import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { type Language, languageOf } from "../../words/index.ts";
+import { type IppResponse, isSupportedVersion, statusResponse } from "./answer.ts";
+import type { UnpackLimits } from "./compression.ts";
 import type { Notify } from "./notify/notify.ts";
-import { type Target, targetOf } from "./target.ts";
+import type { PrintService } from "./print-service.ts";
+import { type IppTarget, parseIppTarget } from "./target.ts";
 
-/** Sender of a request, as far as the connection tells. */
+/** What the HTTP connection reveals about the sender of a request. */
 export interface Connection {
-  /** Without port, and without the prefix of an IPv4 address in IPv6. */
+  /** The client's IP address, without port and without the `::ffff:` prefix of a mapped IPv4 address. */
   readonly address: string;
   readonly secure: boolean;
   readonly userAgent?: string;
@@ -32,118 +33,127 @@ export interface Connection {
 export interface IppContext extends Omit<Notify, "close"> {
   readonly service: PrintService;
   readonly clock: Clock;
-  /** Stable name of this box, for printer-uuid. */
+  /** A stable id of this box, from which `printer-uuid` is derived. */
   readonly identity: string;
-  /** Quoin's, which is what a queue's firmware is. */
+  /** Quoin's version, reported as each queue's firmware version. */
   readonly version: string;
   readonly currency: string;
   readonly unpack: UnpackLimits;
-  /** The box's pages, where it serves some. */
+  /** Scheme and port of the box's web pages, if it serves them. */
   readonly web: () => { readonly scheme: "http" | "https"; readonly port: number } | undefined;
-  /** Port of the same queues under the other scheme. */
+  /** The listener that serves the same queues under the other scheme (ipp or ipps), if there is one. */
   readonly sibling: () => { readonly scheme: "ipp" | "ipps"; readonly port: number } | undefined;
 }
 
 export interface Call {
   readonly message: Message;
   readonly operation: Group;
-  /** The job template attributes, where there are any. */
+  /** The job template attributes; empty if the request has none. */
   readonly template: readonly Attribute[];
   readonly connection: Connection;
   readonly language: Language;
-  /** `requesting-user-name`, cleaned; "" when absent. */
+  /** `requesting-user-name` without control characters; "" when absent. */
   readonly named: string;
-  /** The user proven by HTTP Basic over TLS, or by a personal queue URI. */
+  /** The user authenticated by HTTP Basic over TLS, or by a personal queue URI. */
   readonly proven: User | undefined;
   /** The queue that was addressed; undefined for a job's own URI. */
   readonly queue: Queue | undefined;
-  /** Nothing but the box was addressed: `queue` is the default one, and lists may be of all. */
+  /**
+   * True if the URI names only the box. `queue` is then the default queue, and listings may cover all queues.
+   */
   readonly box: boolean;
-  /** Path under which this client reached its queue, kept in the URIs it is told. */
+  /**
+   * The token in the personal queue URI that the client used. It is repeated in the URIs sent back to that
+   * client.
+   */
   readonly token: string | undefined;
   readonly jobNumber: number | undefined;
-  /** Bytes after the attributes. To be read once. */
+  /** The bytes after the attributes. Can be read only once. */
   readonly document: AsyncIterable<Uint8Array>;
 }
 
-/** Operations without a queue: a print server is asked for its list. */
-const ofTheBox: ReadonlySet<number> = new Set([
+/** Operations that address the print server as a whole, not one queue. */
+const serverOperations: ReadonlySet<number> = new Set([
   operations.cupsGetDefault,
   operations.cupsGetPrinters,
   operations.cupsGetClasses,
 ]);
 
-/** Tells a call from the answer that refuses it. */
-export const isCall = (value: Call | Answer): value is Call => "operation" in value;
+/** Distinguishes a valid call from an error response. */
+export const isCall = (value: Call | IppResponse): value is Call => "operation" in value;
 
-/** Checks a request and finds its queue or job: a call for its operation, or the answer that refuses it. */
-export function readCall(
+/** Validates a request and finds its queue or job. Returns the call, or an error response. */
+export function parseCall(
   request: Message,
   connection: Connection,
   document: AsyncIterable<Uint8Array>,
   context: IppContext,
-): Call | Answer {
+): Call | IppResponse {
   const message = decodeDeclaredCharset(request);
-  const wrong = wrongMessage(message);
-  if (wrong) return wrong;
+  const errorResponse = validateMessage(message);
+  if (errorResponse) return errorResponse;
   const operation = groupOf(message, tags.operation) as Group;
-  const found = ofTheBox.has(message.code) ? noQueue : targetOf(operation, connection.path);
-  if (typeof found === "string") return say(statuses.badRequest, found);
-  const place = found === noQueue ? nobodys : placeOf(found, context.service);
-  if (place === undefined) return say(statuses.notFound, "There is no such queue here.");
+  const target = serverOperations.has(message.code)
+    ? serverTarget
+    : parseIppTarget(operation, connection.path);
+  if (typeof target === "string") return statusResponse(statuses.badRequest, target);
+  const resolved = target === serverTarget ? emptyTarget : resolveTarget(target, context.service);
+  if (resolved === undefined) return statusResponse(statuses.notFound, "There is no such queue here.");
   return {
     message,
     operation,
     connection,
     document,
-    ...place,
-    box: found.box === true,
+    ...resolved,
+    box: target.box === true,
     template: groupOf(message, tags.job)?.attributes ?? [],
     language: languageOf(textOf(operation, "attributes-natural-language")),
-    named: clean(textOf(operation, "requesting-user-name") ?? ""),
-    proven: place.proven ?? connection.signedIn,
-    jobNumber: found.job ?? numberOf(operation, "job-id"),
+    named: stripControlCharacters(textOf(operation, "requesting-user-name") ?? ""),
+    proven: resolved.proven ?? connection.signedIn,
+    jobNumber: target.job ?? numberOf(operation, "job-id"),
   };
 }
 
-/** Replaces control characters by spaces: they would reach terminals' displays and logs. */
-export const clean = (text: string): string => text.replace(/\p{Cc}+/gu, " ").trim();
+/** Replaces control characters with spaces, to keep them out of terminal displays and logs. */
+export const stripControlCharacters = (text: string): string => text.replace(/\p{Cc}+/gu, " ").trim();
 
-function wrongMessage(message: Message): Answer | undefined {
-  if (!isVersion(message.version)) return say(statuses.versionNotSupported, "IPP 1 and 2 are spoken here.");
+function validateMessage(message: Message): IppResponse | undefined {
+  if (!isSupportedVersion(message.version))
+    return statusResponse(statuses.versionNotSupported, "IPP 1 and 2 are spoken here.");
   if (message.requestId <= 0)
-    return say(statuses.badRequest, "The request-id is not between 1 and 2147483647.");
+    return statusResponse(statuses.badRequest, "The request-id is not between 1 and 2147483647.");
   const [first] = message.groups;
   if (first?.tag !== tags.operation)
-    return say(statuses.badRequest, "The operation attributes do not come first.");
+    return statusResponse(statuses.badRequest, "The operation attributes do not come first.");
   const [charset, language] = first.attributes;
   if (
     charset?.name !== "attributes-charset" ||
     charset.values.length !== 1 ||
     charset.values[0]?.tag !== tags.charset
   ) {
-    return say(statuses.badRequest, "The first attribute is not attributes-charset.");
+    return statusResponse(statuses.badRequest, "The first attribute is not attributes-charset.");
   }
   if (
     language?.name !== "attributes-natural-language" ||
     language.values.length !== 1 ||
     language.values[0]?.tag !== tags.naturalLanguage
   ) {
-    return say(statuses.badRequest, "The second attribute is not attributes-natural-language.");
+    return statusResponse(statuses.badRequest, "The second attribute is not attributes-natural-language.");
   }
-  const spoken = (textOf(first, "attributes-charset") ?? "").toLowerCase();
-  if (spoken !== "utf-8" && spoken !== "us-ascii" && !isLegacyCharset(spoken))
-    return say(statuses.charsetNotSupported, "This charset is not supported. Use utf-8.");
+  const charsetName = (textOf(first, "attributes-charset") ?? "").toLowerCase();
+  if (charsetName !== "utf-8" && charsetName !== "us-ascii" && !isLegacyCharset(charsetName))
+    return statusResponse(statuses.charsetNotSupported, "This charset is not supported. Use utf-8.");
   const jobGroups = groupsOf(message, tags.job);
-  if (jobGroups.length > 1) return say(statuses.badRequest, "There are two groups of job attributes.");
+  if (jobGroups.length > 1)
+    return statusResponse(statuses.badRequest, "There are two groups of job attributes.");
   return (
-    tooLong([...first.attributes, ...(jobGroups[0]?.attributes ?? [])]) ??
-    twice(jobGroups[0]?.attributes ?? [])
+    checkValueLengths([...first.attributes, ...(jobGroups[0]?.attributes ?? [])]) ??
+    checkNoDuplicates(jobGroups[0]?.attributes ?? [])
   );
 }
 
-/** Bytes a value of a tag may have (RFC 8011 §5.1). */
-const mostBytes = new Map<number, number>([
+/** Maximum bytes of a value, by tag (RFC 8011 §5.1). */
+const maxBytesByTag = new Map<number, number>([
   [tags.text, 1023],
   [tags.name, 255],
   [tags.keyword, 255],
@@ -156,18 +166,21 @@ const mostBytes = new Map<number, number>([
   [tags.nameWithLanguage, 255],
 ]);
 
-/** A title is cut, not refused: who prints a page with a long one did not write it, and 128 Greek letters are 256 bytes. */
-const cut: ReadonlySet<string> = new Set(["job-name", "document-name"]);
+/**
+ * Overlong titles are truncated, not refused: the user did not choose the title of a page they print, and 128
+ * Greek letters are already 256 bytes.
+ */
+const truncatedAttributes: ReadonlySet<string> = new Set(["job-name", "document-name"]);
 
-function tooLong(attributes: readonly Attribute[]): Answer | undefined {
+function checkValueLengths(attributes: readonly Attribute[]): IppResponse | undefined {
   for (const { name, values } of attributes) {
-    if (cut.has(name)) continue;
+    if (truncatedAttributes.has(name)) continue;
     for (const value of values) {
-      const most = mostBytes.get(value.tag);
-      if (most !== undefined && Buffer.byteLength(plainText(value) ?? "") > most) {
-        return say(
+      const maxBytes = maxBytesByTag.get(value.tag);
+      if (maxBytes !== undefined && Buffer.byteLength(plainText(value) ?? "") > maxBytes) {
+        return statusResponse(
           statuses.requestValueTooLong,
-          `A value of ${clean(name).slice(0, 60)} has more than ${most} bytes.`,
+          `A value of ${stripControlCharacters(name).slice(0, 60)} has more than ${maxBytes} bytes.`,
         );
       }
     }
@@ -175,19 +188,22 @@ function tooLong(attributes: readonly Attribute[]): Answer | undefined {
   return undefined;
 }
 
-function twice(attributes: readonly Attribute[]): Answer | undefined {
+function checkNoDuplicates(attributes: readonly Attribute[]): IppResponse | undefined {
   const names = new Set(attributes.map((each) => each.name));
   return names.size === attributes.length
     ? undefined
-    : say(statuses.badRequest, "A job attribute is there twice.");
+    : statusResponse(statuses.badRequest, "A job attribute is there twice.");
 }
 
 type RequestTarget = Pick<Call, "queue" | "proven" | "token">;
-const noQueue: Target = { box: true };
-const nobodys: RequestTarget = { queue: undefined, proven: undefined, token: undefined };
+const serverTarget: IppTarget = { box: true };
+const emptyTarget: RequestTarget = { queue: undefined, proven: undefined, token: undefined };
 
-/** The queue, and the person whose personal URI it is; undefined when there is no such queue or no such person. */
-function placeOf(target: Target, service: PrintService): RequestTarget | undefined {
+/**
+ * Looks up the target's queue and, for a personal URI, its user. Returns undefined if either does not exist
+ * or the user is closed.
+ */
+function resolveTarget(target: IppTarget, service: PrintService): RequestTarget | undefined {
   const user = target.token === undefined ? undefined : service.userOfToken(target.token);
   if (target.token !== undefined && (user === undefined || user.closed)) return undefined;
   const person = { proven: user, token: target.token };
@@ -201,4 +217,4 @@ function placeOf(target: Target, service: PrintService): RequestTarget | undefin
 
 /** Says whether an attribute is there and all its values have one of the allowed tags. */
 export const hasTag = (operation: Group, name: string, ...allowed: readonly number[]): boolean =>
-  find(operation, name)?.values.every((value) => allowed.includes(value.tag)) ?? false;
+  findAttribute(operation, name)?.values.every((value) => allowed.includes(value.tag)) ?? false;

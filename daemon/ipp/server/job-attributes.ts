@@ -1,9 +1,9 @@
-// Attributes of a job (RFC 8011 §5.3): all for those who may touch it, number and state for others.
+// Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
+// only its number and state.
 import { impressionsInCopy } from "../../domain/document.ts";
 import { finishesOf } from "../../domain/finishes.ts";
 import { isEnded } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
-import { shorten } from "./answer.ts";
 import {
   dateTime,
   enumeration,
@@ -17,40 +17,41 @@ import {
   uri,
 } from "../../ipp-protocol/build.ts";
 import { jobStates } from "../../ipp-protocol/codes.ts";
-import type { JobView } from "./print-service.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../ipp-protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../ipp-protocol/media.ts";
 import { type Attribute, type Group, tags } from "../../ipp-protocol/message.ts";
+import { truncateUtf8 } from "./answer.ts";
+import { type ClientJobState, stateForClient } from "./client-quirks.ts";
 import type { Call, IppContext } from "./ipp-context.ts";
-import { selectAttributes, type AttributeDeclaration } from "./requested-attributes.ts";
-import { mayTouch } from "./sender.ts";
+import type { JobView } from "./print-service.ts";
+import { type AttributeDeclaration, selectAttributes } from "./requested-attributes.ts";
+import { mayAccessJob } from "./sender.ts";
 import { jobPath, queuePath } from "./target.ts";
-import { holdOf } from "./ticket.ts";
-import { stateForClient, type ClientJobState } from "./client-quirks.ts";
+import { holdKeywordOf } from "./ticket.ts";
 
 export interface JobSubject {
   readonly view: JobView;
   readonly state: ClientJobState;
   /** `ipp://host:port`, as this client reaches the box. */
   readonly base: string;
-  /** Seconds since 1970: also what printer-up-time counts. */
+  /** The current time in seconds since 1970, the same scale as `printer-up-time`. */
   readonly now: number;
   readonly login: string | undefined;
 }
 
 type Kind = "job-template" | "job-description";
 
-const seconds = (ms: number): number => Math.floor(ms / 1000);
-/** RFC 8011 §5.3.14: without a value until it happens. */
-const whenever = (name: string, at: number | undefined): Attribute =>
-  at === undefined ? outOfBand(name, tags.noValue) : integer(name, seconds(at));
-const dated = (name: string, at: number | undefined): Attribute =>
+const toSeconds = (ms: number): number => Math.floor(ms / 1000);
+/** Builds a `time-at-…` attribute, which is `no-value` until the event has happened (RFC 8011 §5.3.14). */
+const timeAttribute = (name: string, at: number | undefined): Attribute =>
+  at === undefined ? outOfBand(name, tags.noValue) : integer(name, toSeconds(at));
+const dateTimeAttribute = (name: string, at: number | undefined): Attribute =>
   at === undefined ? outOfBand(name, tags.noValue) : dateTime(name, at);
 const endedAt = ({ view, state }: JobSubject): number | undefined =>
   view.endedAt ?? (isEnded(state.state) ? view.job.createdAt : undefined);
 
-/** Attributes that strangers see. */
-const open: readonly AttributeDeclaration<JobSubject, Kind>[] = [
+/** Attributes that any caller may see. */
+const publicAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   { name: "job-id", kind: "job-description", tell: ({ view }) => integer("job-id", view.job.number) },
   {
     name: "job-uri",
@@ -64,7 +65,7 @@ const open: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   },
 ];
 
-const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
+const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-state-reasons",
     kind: "job-description",
@@ -78,7 +79,7 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-name",
     kind: "job-description",
-    tell: ({ view }) => nameValue("job-name", shorten(view.job.title, 255)),
+    tell: ({ view }) => nameValue("job-name", truncateUtf8(view.job.title, 255)),
   },
   {
     name: "job-originating-user-name",
@@ -104,17 +105,17 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "time-at-creation",
     kind: "job-description",
-    tell: ({ view }) => integer("time-at-creation", seconds(view.job.createdAt)),
+    tell: ({ view }) => integer("time-at-creation", toSeconds(view.job.createdAt)),
   },
   {
     name: "time-at-processing",
     kind: "job-description",
-    tell: (subject) => whenever("time-at-processing", endedAt(subject)),
+    tell: (subject) => timeAttribute("time-at-processing", endedAt(subject)),
   },
   {
     name: "time-at-completed",
     kind: "job-description",
-    tell: (subject) => whenever("time-at-completed", endedAt(subject)),
+    tell: (subject) => timeAttribute("time-at-completed", endedAt(subject)),
   },
   {
     name: "date-time-at-creation",
@@ -124,12 +125,12 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "date-time-at-processing",
     kind: "job-description",
-    tell: (subject) => dated("date-time-at-processing", endedAt(subject)),
+    tell: (subject) => dateTimeAttribute("date-time-at-processing", endedAt(subject)),
   },
   {
     name: "date-time-at-completed",
     kind: "job-description",
-    tell: (subject) => dated("date-time-at-completed", endedAt(subject)),
+    tell: (subject) => dateTimeAttribute("date-time-at-completed", endedAt(subject)),
   },
   {
     name: "number-of-documents",
@@ -184,7 +185,7 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-hold-until",
     kind: "job-template",
-    tell: ({ view }) => keyword("job-hold-until", holdOf(view.job)),
+    tell: ({ view }) => keyword("job-hold-until", holdKeywordOf(view.job)),
   },
   {
     name: "print-quality",
@@ -239,46 +240,55 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   },
 ];
 
-/** Copies are not counted (RFC 8011 §5.3.17.2). */
+/** Builds `job-impressions`, which counts one copy only (RFC 8011 §5.3.17.2). */
 function jobImpressions({ view }: JobSubject): Attribute | undefined {
   const facts = view.job.document?.facts;
   return facts && integer("job-impressions", impressionsInCopy(facts, view.job.ticket));
 }
 
-const everything = [...open, ...closed];
+const allAttributes = [...publicAttributes, ...privateAttributes];
 
-/** The `scheme://authority` of the URIs that this client gets. */
-export const baseOf = (call: Call): string =>
+/** The `scheme://authority` of the URIs sent to this client. */
+export const baseUriOf = (call: Call): string =>
   `${call.connection.secure ? "ipps" : "ipp"}://${call.connection.authority}`;
 
-/** Looks up a job's queue; undefined: it is gone. */
-export function queueOf(view: JobView, context: IppContext): Queue | undefined {
+/** Looks up a job's queue; undefined if the queue has been deleted. */
+export function findJobQueue(view: JobView, context: IppContext): Queue | undefined {
   return context.service.query({ name: "queue", queue: view.job.queue });
 }
 
-/** A job's state as this client is to hear it, by its User-Agent. */
-export const stateFor = (call: Call, view: JobView, queue: Queue | undefined): ClientJobState =>
+/** Returns the job state to report to this client, which depends on its User-Agent. */
+export const jobStateForCall = (call: Call, view: JobView, queue: Queue | undefined): ClientJobState =>
   stateForClient(view, queue, call.connection.userAgent);
 
-/** The job group of an answer, as far as this caller may see the job. */
-export function jobGroup(
+/** Builds the job group of a response, with only the attributes that this caller may see. */
+export function buildJobGroup(
   call: Call,
   context: IppContext,
   view: JobView,
   state: ClientJobState,
-  absent: readonly string[],
+  defaultNames: readonly string[],
 ): Group {
   const { user } = view.job.sender;
-  const known = mayTouch(call, view.job, context.service);
+  const mayAccess = mayAccessJob(call, view.job, context.service);
   const login =
-    known && user !== undefined ? context.service.query({ name: "user", id: user })?.login : undefined;
-  const subject: JobSubject = { view, state, base: baseOf(call), now: seconds(context.clock.now()), login };
-  return group(tags.job, selectAttributes(call.operation, absent, known ? everything : open, subject));
+    mayAccess && user !== undefined ? context.service.query({ name: "user", id: user })?.login : undefined;
+  const subject: JobSubject = {
+    view,
+    state,
+    base: baseUriOf(call),
+    now: toSeconds(context.clock.now()),
+    login,
+  };
+  return group(
+    tags.job,
+    selectAttributes(call.operation, defaultNames, mayAccess ? allAttributes : publicAttributes, subject),
+  );
 }
 
 /** Builds the short job group that answers a request which created or changed a job (RFC 8011 §4.2.1.2). */
-export const jobBriefly = (call: Call, view: JobView, state: ClientJobState): Group => {
-  const base = baseOf(call);
+export const buildShortJobGroup = (call: Call, view: JobView, state: ClientJobState): Group => {
+  const base = baseUriOf(call);
   return group(tags.job, [
     integer("job-id", view.job.number),
     uri("job-uri", base + jobPath(view.job.number)),

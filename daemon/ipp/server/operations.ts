@@ -1,9 +1,11 @@
-// Finds the operation for a request. Unknown ones are refused before anything else of the request is looked at.
+// Dispatches an IPP request to its operation. Unknown operations are refused before the rest of the request
+// is validated.
 import { isAdministrator } from "../../domain/user.ts";
-import { type Answer, isVersion, ok, say } from "./answer.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { Message } from "../../ipp-protocol/message.ts";
-import { reprocessJob, resubmitJob } from "./operations/reprint.ts";
+import { type IppResponse, isSupportedVersion, okResponse, statusResponse } from "./answer.ts";
+import { trustsNamesFrom } from "./caller.ts";
+import { type Call, type Connection, type IppContext, isCall, parseCall } from "./ipp-context.ts";
 import { cancelJob, cancelJobs, cancelMyJobs, holdJob, releaseJob } from "./operations/changes.ts";
 import {
   cancelDocument,
@@ -11,7 +13,6 @@ import {
   getDocuments,
   setDocumentAttributes,
 } from "./operations/documents.ts";
-import { needsProof } from "./operations/target-job.ts";
 import { getJobAttributes, getJobs } from "./operations/jobs.ts";
 import * as operator from "./operations/operators.ts";
 import {
@@ -20,8 +21,10 @@ import {
   getPrinters,
   identifyPrinter,
 } from "./operations/printer.ts";
-import { byReference } from "./operations/reference.ts";
+import { withDocumentUri } from "./operations/reference.ts";
+import { reprocessJob, resubmitJob } from "./operations/reprint.ts";
 import { setJobAttributes } from "./operations/set-job.ts";
+import { closeJob, createJob, printJob, sendDocument, validateJob } from "./operations/submission.ts";
 import {
   cancelSubscription,
   createJobSubscriptions,
@@ -31,19 +34,17 @@ import {
   getSubscriptions,
   renewSubscription,
 } from "./operations/subscriptions.ts";
-import { closeJob, createJob, printJob, sendDocument, validateJob } from "./operations/submission.ts";
-import { type Call, type Connection, type IppContext, isCall, readCall } from "./ipp-context.ts";
-import { trustsNamesFrom } from "./caller.ts";
+import { needsSignIn } from "./operations/target-job.ts";
 
-export type Operation = (call: Call, context: IppContext) => Answer | Promise<Answer>;
+export type Operation = (call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;
 
-const table: ReadonlyMap<number, Operation> = new Map<number, Operation>([
+const userOperations: ReadonlyMap<number, Operation> = new Map<number, Operation>([
   [operations.printJob, printJob],
-  [operations.printUri, byReference(printJob)],
+  [operations.printUri, withDocumentUri(printJob)],
   [operations.validateJob, validateJob],
   [operations.createJob, createJob],
   [operations.sendDocument, sendDocument],
-  [operations.sendUri, byReference(sendDocument)],
+  [operations.sendUri, withDocumentUri(sendDocument)],
   [operations.closeJob, closeJob],
   [operations.cancelJob, cancelJob],
   [operations.cancelMyJobs, cancelMyJobs],
@@ -70,11 +71,14 @@ const table: ReadonlyMap<number, Operation> = new Map<number, Operation>([
   [operations.identifyPrinter, identifyPrinter],
   [operations.cupsGetDefault, getDefaultPrinter],
   [operations.cupsGetPrinters, getPrinters],
-  [operations.cupsGetClasses, () => ok()],
+  [operations.cupsGetClasses, () => okResponse()],
 ]);
 
-/** Operations for administrators, proven by name and password. A personal queue URI is not enough: it is stored on many laptops. */
-const operators: ReadonlyMap<number, Operation> = new Map<number, Operation>([
+/**
+ * Operations that require an administrator signed in with name and password. A personal queue URI is not
+ * enough, because it is stored on many laptops.
+ */
+const adminOperations: ReadonlyMap<number, Operation> = new Map<number, Operation>([
   [operations.pausePrinter, operator.pausePrinter],
   [operations.pausePrinterAfterCurrentJob, operator.pausePrinter],
   [operations.resumePrinter, operator.resumePrinter],
@@ -96,18 +100,20 @@ const operators: ReadonlyMap<number, Operation> = new Map<number, Operation>([
   [operations.scheduleJobAfter, operator.promoteJob],
 ]);
 
-/** The challenge is HTTP's: the client must come again with a name and password. */
-export const challenge = "challenge";
+/**
+ * Returned instead of an IPP response when the server must send an HTTP challenge for a name and password.
+ */
+export const authChallenge = "challenge";
 
-/** Operations that make a job, or ask whether one could be made: they share one policy about senders. */
-const submissions: ReadonlySet<number> = new Set([
+/** Operations that create or validate a job. They share one policy on authenticating the sender. */
+const submitOperations: ReadonlySet<number> = new Set([
   operations.printJob,
   operations.printUri,
   operations.validateJob,
   operations.createJob,
 ]);
-/** Operations that continue a job, under the proof it was made with. */
-const additions: ReadonlySet<number> = new Set([
+/** Operations that continue an open job. They need the same authentication as the job was created with. */
+const continueOperations: ReadonlySet<number> = new Set([
   operations.sendDocument,
   operations.sendUri,
   operations.closeJob,
@@ -116,38 +122,46 @@ const additions: ReadonlySet<number> = new Set([
 const mayOperate = ({ connection: { signedIn } }: Call): boolean =>
   signedIn !== undefined && isAdministrator(signedIn);
 
-/** Checks a request and runs its operation. Throws what the service or the document throws. */
-export async function operate(
+/**
+ * Validates a request and runs its operation. Errors from the service or from reading the document propagate.
+ */
+export async function runOperation(
   message: Message,
   connection: Connection,
   document: AsyncIterable<Uint8Array>,
   context: IppContext,
-): Promise<Answer | typeof challenge> {
-  const operation = table.get(message.code) ?? operators.get(message.code);
-  if (operation === undefined && isVersion(message.version))
-    return say(statuses.operationNotSupported, "This operation is not there.");
-  const call = readCall(message, connection, document, context);
+): Promise<IppResponse | typeof authChallenge> {
+  const operation = userOperations.get(message.code) ?? adminOperations.get(message.code);
+  if (operation === undefined && isSupportedVersion(message.version))
+    return statusResponse(statuses.operationNotSupported, "This operation is not there.");
+  const call = parseCall(message, connection, document, context);
   if (!isCall(call)) return call;
-  if (operation === undefined) return say(statuses.operationNotSupported, "This operation is not there.");
-  if (mustSignIn(call, context)) return challenge;
-  if (operators.has(message.code) && !mayOperate(call)) {
+  if (operation === undefined)
+    return statusResponse(statuses.operationNotSupported, "This operation is not there.");
+  if (mustSignIn(call, context)) return authChallenge;
+  if (adminOperations.has(message.code) && !mayOperate(call)) {
     return connection.secure
-      ? say(statuses.notAuthorized, "This is for administrators.")
-      : say(statuses.notAuthenticated, "This is for administrators, who sign in over ipps.");
+      ? statusResponse(statuses.notAuthorized, "This is for administrators.")
+      : statusResponse(statuses.notAuthenticated, "This is for administrators, who sign in over ipps.");
   }
   return operation(call, context);
 }
 
-/** Clients send a password only when asked. Where only proof gives a job an owner, and the line is encrypted, they are asked. */
+/**
+ * Says whether to challenge the client for a password, which clients send only when asked. This happens only
+ * over TLS, for administrator operations and for jobs that need an authenticated owner.
+ */
 function mustSignIn(
   { message, connection, proven, queue, jobNumber }: Call,
   { service }: IppContext,
 ): boolean {
-  if (connection.secure && operators.has(message.code)) return connection.signedIn === undefined;
+  if (connection.secure && adminOperations.has(message.code)) return connection.signedIn === undefined;
   if (!connection.secure || proven !== undefined) return false;
-  if (submissions.has(message.code))
+  if (submitOperations.has(message.code))
     return queue?.leastStrength === "proven" && !trustsNamesFrom(queue, connection.address);
   const job =
-    additions.has(message.code) && jobNumber !== undefined ? service.find(jobNumber)?.job : undefined;
-  return job !== undefined && needsProof(job);
+    continueOperations.has(message.code) && jobNumber !== undefined
+      ? service.find(jobNumber)?.job
+      : undefined;
+  return job !== undefined && needsSignIn(job);
 }

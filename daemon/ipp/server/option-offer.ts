@@ -1,16 +1,17 @@
-// The trays, paper types, bins, finishes and other options that a queue announces: those that any of its printers has.
+// The trays, paper types, bins, finishes and other options that a queue announces: those that any of its
+// printers has.
 import type { Ticket } from "../../domain/document.ts";
 import { type Finish, finishesOf } from "../../domain/finishes.ts";
 import {
-  finishesOffered,
+  listOfferedFinishes,
+  listOfferedValues,
   type OptionName,
   optionValue,
   unsetValue,
-  valuesOffered,
 } from "../../domain/option-choices.ts";
 import { type LoadedTray, type OptionCapabilities, plainPaper } from "../../domain/print-options.ts";
 
-/** Each list leaves out the value that stands for no choice: `auto`, plain paper, `none`. */
+/** Each list omits the neutral value (`auto`, plain paper, `none`). */
 export interface OptionOffer {
   readonly trays: readonly string[];
   readonly paperTypes: readonly string[];
@@ -23,26 +24,29 @@ export interface OptionOffer {
   readonly specialPaper: readonly Partial<LoadedTray>[];
 }
 
-/** Limit of each list, however many different printers a queue has. */
+/** Maximum length of each list, however many different printers a queue has. */
 const maxValues = 128;
 
-/** Collects the options of a queue's printers. The queue's defaults are always among them, as IPP requires. */
+/**
+ * Collects the options of a queue's printers. The queue's defaults are always among them, as IPP requires.
+ */
 export function offerOptions(printers: readonly OptionCapabilities[], defaults: Ticket): OptionOffer {
   const values = (name: OptionName): readonly string[] =>
-    [...new Set([optionValue(defaults, name), ...valuesOffered(printers, name)])]
+    [...new Set([optionValue(defaults, name), ...listOfferedValues(printers, name)])]
       .filter((value) => value !== unsetValue(name))
       .slice(0, maxValues);
   const paperTypes = values("paperType");
   const loaded = printers
     .flatMap((printer) => printer.loaded ?? [])
     .filter(({ paperType = plainPaper }) => paperTypes.includes(paperType))
-    // Clients send a ready entry back whole. With several printers its tray would tie the job to one of them.
+    // Clients send a `media-col-ready` entry back unchanged. With several printers, its tray would tie the
+    // job to one of them.
     .map(({ tray, ...paper }) => (printers.length === 1 ? { tray, ...paper } : paper));
   return {
     trays: values("tray"),
     paperTypes,
     outputBins: values("outputBin"),
-    finishes: finishesOffered([...printers, { finishes: finishesOf(defaults) }]),
+    finishes: listOfferedFinishes([...printers, { finishes: finishesOf(defaults) }]),
     orientations: values("orientation"),
     scalings: values("scaling"),
     uncollated: values("collation").length > 0,
@@ -53,9 +57,14 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
   };
 }
 
-/** The options of a cluster in which some box still runs an earlier release: a bare staple and punch. */
+/**
+ * The options offered while some box of the cluster still runs an earlier release: only staple and punch,
+ * without a position.
+ */
 export function offerBasicOptions(printers: readonly OptionCapabilities[]): OptionOffer {
-  const finishes = finishesOffered(printers).filter((finish) => finish === "staple" || finish === "punch");
+  const finishes = listOfferedFinishes(printers).filter(
+    (finish) => finish === "staple" || finish === "punch",
+  );
   return {
     trays: [],
     paperTypes: [],

@@ -1,9 +1,10 @@
-// Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of copies.
+// Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of
+// copies.
 import type { Ticket } from "../../domain/document.ts";
 import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishes.ts";
 import type { OptionValues } from "../../domain/option-choices.ts";
 import { orientations, plainPaper } from "../../domain/print-options.ts";
-import { collectionsOf, find, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
+import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
 import {
   collationKeywords,
   noFinishing,
@@ -14,18 +15,21 @@ import { mediaBySize } from "../../ipp-protocol/media.ts";
 import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
 import type { QueueOffer } from "./queue-offer.ts";
 
-/** The change that an attribute makes to a ticket. `rest`: the values of it that cannot be had, where others can. */
+/**
+ * The change that an attribute makes to a ticket. `rest` lists the attribute's unsupported values when only
+ * some are supported.
+ */
 export interface OptionChange {
   readonly ticket?: Partial<Ticket>;
   readonly options?: OptionValues;
   readonly rest?: readonly Value[];
 }
 
-/** undefined: nothing of this attribute can be had. */
+/** Reads one job attribute. Returns undefined if none of its values is supported. */
 type OptionReader = (attribute: Attribute, offer: QueueOffer) => OptionChange | undefined;
 
-const singleText = ({ values: [value, ...more] }: Attribute): string | undefined =>
-  value && more.length === 0 ? plainText(value) : undefined;
+const singleText = ({ values: [value, ...extraValues] }: Attribute): string | undefined =>
+  value && extraValues.length === 0 ? plainText(value) : undefined;
 
 /** Reads an attribute whose keyword is the option's value. */
 const readKeyword =
@@ -35,11 +39,11 @@ const readKeyword =
     return value === undefined ? undefined : { options: { [option]: value } };
   };
 
-const readOrientation: OptionReader = ({ values: [value, ...more] }, { options }) => {
-  if (value?.tag !== tags.enum || more.length > 0) return undefined;
+const readOrientation: OptionReader = ({ values: [value, ...extraValues] }, { options }) => {
+  if (value?.tag !== tags.enum || extraValues.length > 0) return undefined;
   const orientation = orientations.find((each) => orientationNumber(each) === value.value);
   if (orientation && options.orientations.includes(orientation)) return { options: { orientation } };
-  // Every printer prints upright without being told.
+  // Portrait is every printer's default, so it need not be offered.
   return orientation === "portrait" || value.value === noOrientation
     ? { options: { orientation: "auto" } }
     : undefined;
@@ -54,15 +58,16 @@ const readCollation: OptionReader = (attribute, { options }) => {
     : undefined;
 };
 
-/** A requested finish: its keyword, and whether the value says more than the keyword does. */
+/** A requested finish: its keyword, and whether the request has further details such as a position. */
 interface RequestedFinish {
   readonly name: string | undefined;
   readonly hasDetails?: boolean;
 }
 
 /**
- * Reads `finishings` or `finishings-col`. A staple or holes at a place that no printer has go where the printer puts them, and the client is
- * told so, as it is about a second finish of one kind.
+ * Reads `finishings` or `finishings-col`. If no printer can staple or punch at the requested position, the
+ * printer's default position is used. Such values, and any second finish of the same kind, are reported as
+ * unsupported.
  */
 const readFinishes =
   (parse: (value: Value) => RequestedFinish): OptionReader =>
@@ -72,7 +77,8 @@ const readFinishes =
     for (const value of values) {
       const { name, hasDetails = false } = parse(value);
       if (name === "none") continue;
-      const finish = offered.find((each) => each === name) ?? offered.find((each) => isPlaceOf(each, name));
+      const finish =
+        offered.find((each) => each === name) ?? offered.find((each) => isPositionedVariant(each, name));
       if (finish && !chosen.has(kindOfFinish(finish))) chosen.set(kindOfFinish(finish), finish);
       if (!finish || chosen.get(kindOfFinish(finish)) !== name || hasDetails) rest.push(value);
     }
@@ -81,9 +87,9 @@ const readFinishes =
     return { options, ...(rest.length === 0 ? {} : { rest }) };
   };
 
-const isPlaceOf = (bare: Finish, name = ""): boolean =>
-  (bare === "staple" && /^(?:staple|edge-stitch)-/.test(name)) ||
-  (bare === "punch" && name.startsWith("punch-"));
+const isPositionedVariant = (baseFinish: Finish, name = ""): boolean =>
+  (baseFinish === "staple" && /^(?:staple|edge-stitch)-/.test(name)) ||
+  (baseFinish === "punch" && name.startsWith("punch-"));
 
 function parseFinishingNumber({ tag, value }: Value): RequestedFinish {
   if (tag !== tags.enum) return { name: undefined };
@@ -95,12 +101,15 @@ function parseFinishingCol({ tag, value }: Value): RequestedFinish {
   return { name: textOf(members, "finishing-template"), hasDetails: members.length > 1 };
 }
 
-/** The size is read apart, and the margins are the client's own business. */
+/**
+ * `media-col` members that need no check here: the size is read separately, and the margins only concern the
+ * client.
+ */
 const isAlwaysAccepted = (member: string): boolean =>
   /^media-(?:size|size-name|(?:bottom|left|right|top)-margin)$/.test(member);
 
 const readMediaCol: OptionReader = (attribute, offer) => {
-  // Android writes one collection for the tray and another for the paper in it.
+  // Merge all collections, because Android sends one for the tray and another for the paper in it.
   const members = collectionsOf([attribute], attribute.name).flat();
   if (members.length === 0) return undefined;
   const tray = ["auto", ...offer.options.trays].find((each) => each === textOf(members, "media-source"));
@@ -121,7 +130,10 @@ const readMediaCol: OptionReader = (attribute, offer) => {
   };
 };
 
-/** A queue's default tray and paper type belong together: a client that changes one and omits the other gets neither default. */
+/**
+ * A queue's default tray and paper type belong together. If a client changes one and omits the other, the
+ * omitted one becomes `auto`.
+ */
 function paperOptions(
   tray: string | undefined,
   paperType: string | undefined,
@@ -139,10 +151,10 @@ function paperOptions(
 /** Returns the PWG name of the requested size; undefined when none is requested. */
 function readSize(members: readonly Attribute[], offer: QueueOffer): string | "unavailable" | undefined {
   const [dimensions] = collectionsOf(members, "media-size");
-  // Android has it among the dimensions, in their place.
+  // Android puts the name inside `media-size`, instead of the dimensions.
   const name = textOf(members, "media-size-name") ?? textOf(dimensions, "media-size-name");
   if (name !== undefined) return offer.media.find((each) => each.name === name)?.name ?? "unavailable";
-  if (find(members, "media-size") === undefined) return undefined;
+  if (findAttribute(members, "media-size") === undefined) return undefined;
   const x = numberOf(dimensions, "x-dimension");
   const y = numberOf(dimensions, "y-dimension");
   return (

@@ -1,46 +1,49 @@
-// Reads `job-password` (PWG 5100.11): a PIN that is typed where the job is printed. Careful clients send its SHA-256 instead, so the box
-// hashes that, and both are one PIN.
+// Reads `job-password` (PWG 5100.11), a PIN that the user types at the printer. Some clients send its SHA-256
+// instead, so the box hashes plain PINs to make both forms equal.
 import { createHash } from "node:crypto";
 import type { Queue } from "../../domain/printing.ts";
-import { type Answer, unsupported } from "./answer.ts";
-import { find, outOfBand, textOf } from "../../ipp-protocol/build.ts";
+import { findAttribute, outOfBand, textOf } from "../../ipp-protocol/build.ts";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../ipp-protocol/message.ts";
+import { type IppResponse, unsupportedResponse } from "./answer.ts";
 
 export const passwordEncryptions = ["none", "sha2-256"] as const;
-/** Longest PIN: the digits that a keypad takes. */
-export const longestPassword = 16;
+/** Maximum length of a PIN: as many digits as a keypad accepts. */
+export const maxJobPasswordLength = 16;
 const hashBytes = 32;
 
-/** Says whether the queue takes PINs: where every job prints by itself there is no place to type one. */
+/**
+ * Says whether the queue accepts PINs. A tracked queue prints every job at once, so there is nowhere to type
+ * one.
+ */
 export const takesPasswords = ({ mode }: Queue): boolean => mode !== "tracked";
 
 /**
- * Reads a job's PIN as SHA-256 in hex; undefined: none was sent.
- * A PIN that cannot be kept refuses the job, which would otherwise come out in front of others.
+ * Reads a job's PIN as SHA-256 in hex; undefined if none was sent. If the PIN cannot be honoured the job is
+ * refused, because it would otherwise print unattended.
  */
-export function passwordOf(operation: Group, queue: Queue): string | undefined | Answer {
-  const asked = find(operation, "job-password");
-  if (asked === undefined) return undefined;
-  const [value] = asked.values;
-  const how = textOf(operation, "job-password-encryption") ?? "none";
+export function readJobPassword(operation: Group, queue: Queue): string | undefined | IppResponse {
+  const attribute = findAttribute(operation, "job-password");
+  if (attribute === undefined) return undefined;
+  const [value] = attribute.values;
+  const encryption = textOf(operation, "job-password-encryption") ?? "none";
   const octets =
-    asked.values.length === 1 && value?.tag === tags.octetString && value.value instanceof Uint8Array
+    attribute.values.length === 1 && value?.tag === tags.octetString && value.value instanceof Uint8Array
       ? value.value
       : undefined;
   if (octets !== undefined && takesPasswords(queue)) {
-    if (how === "none" && octets.length >= 1 && octets.length <= longestPassword)
+    if (encryption === "none" && octets.length >= 1 && octets.length <= maxJobPasswordLength)
       return createHash("sha256").update(octets).digest("hex");
-    if (how === "sha2-256" && octets.length === hashBytes) return Buffer.from(octets).toString("hex");
+    if (encryption === "sha2-256" && octets.length === hashBytes) return Buffer.from(octets).toString("hex");
   }
-  // Not the PIN itself: clients write answers to their logs.
-  const given = [
+  // Do not echo the PIN, because clients write responses to their logs.
+  const echoed = [
     outOfBand("job-password", tags.unsupportedValue),
-    ...[find(operation, "job-password-encryption") ?? []].flat(),
+    ...[findAttribute(operation, "job-password-encryption") ?? []].flat(),
   ];
-  return unsupported(
+  return unsupportedResponse(
     statuses.attributesOrValuesNotSupported,
-    given,
+    echoed,
     "This queue cannot keep the job until that PIN is typed.",
   );
 }

@@ -1,36 +1,44 @@
-// The print service that IPP needs of the box. `daemon/features/jobs/listeners/print-service.ts` implements it over accounting, intake, release and sign-in.
+// The interface through which the IPP server uses the rest of the box.
+// `daemon/features/jobs/listeners/print-service.ts` implements it on top of accounting, intake, release and
+// sign-in.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
+import type { HoldPeriod } from "../../domain/hold-period.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Job, JobState } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import type { HoldPeriod } from "../../domain/period.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import type { Submission } from "../../printing/jobs/submission.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 
-/** Submission as IPP has it. */
+/** A job submission, with the fields that only IPP has. */
 export interface IppSubmission extends Submission {
-  /** PIN that must be typed where the job is printed: its SHA-256 in hex. */
+  /** SHA-256 (hex) of the PIN that must be typed at the printer. */
   readonly password?: string;
 }
 
 export interface PrintService {
-  /** Formats the box can look into, count and price. */
+  /** The document formats that the box can parse, count and price. */
   readonly reads: readonly DocumentFormat[];
   query: Accounting["query"];
   execute: Accounting["execute"];
-  /** Print-Job. Durable when it resolves. Whatever `document` throws is thrown on, and nothing is left of the job. */
+  /**
+   * Implements Print-Job. The job is durable once this resolves. If reading `document` throws, the error
+   * propagates and the job is discarded.
+   */
   submit(
     submission: IppSubmission,
     format: string,
     document: AsyncIterable<Uint8Array>,
   ): Promise<Job | Refusal>;
-  /** Create-Job. The job's record is on disk when it resolves; its reasons hold `job-incoming` until it is closed. */
+  /**
+   * Implements Create-Job. The job's record is on disk once this resolves. Its state reasons include
+   * `job-incoming` until it is closed.
+   */
   open(submission: IppSubmission): Promise<Job | Refusal>;
-  /** Send-Document. */
+  /** Implements Send-Document: adds the document to an open job. */
   receive(
     job: JobId,
     format: string,
@@ -38,48 +46,54 @@ export interface PrintService {
     last: boolean,
   ): Promise<Job | Refusal>;
   closeJob(job: JobId): Promise<Job | Refusal>;
-  /** A document that was refused before it came: its sender is told. */
-  notifyRefusal(whose: Pick<Job, "sender" | "title">, refusal: Refusal): void;
-  /** Live, fresh (accepted a moment ago) or ended lately. */
+  /** Notifies the sender that their document was refused before it was stored. */
+  notifyRefusal(jobInfo: Pick<Job, "sender" | "title">, refusal: Refusal): void;
+  /** Finds a job by number: a live one, one accepted a moment ago, or one that ended recently. */
   find(number: number): JobView | undefined;
   list(filter: { readonly ended: boolean }): readonly JobView[];
-  cancel(job: JobId, by: Actor): Promise<{ done: true } | Refusal>;
-  /** While it waits. */
-  change(job: JobId, change: JobChange, by: Actor): Promise<Job | Refusal>;
+  cancel(job: JobId, actor: Actor): Promise<{ done: true } | Refusal>;
+  /** Changes a job that is still waiting. */
+  change(job: JobId, change: JobChange, actor: Actor): Promise<Job | Refusal>;
   identify(queue: Queue): void;
-  /** Printed documents stay for a while, for their senders to print them again. */
+  /** True if printed documents are kept for a while, so that their senders can reprint them. */
   readonly reprints: boolean;
   printed(job: JobId): AsyncIterable<Uint8Array> | undefined;
   readonly operators: OperatorService;
-  /** Calls with everything that changed at this box. The answer ends it. `tell` must not throw and must not wait. */
-  follow(tell: (news: ServiceEvent) => void): () => void;
-  /** The queue's printers, as they were last heard. */
+  /**
+   * Calls `listener` for every change at this box, until the returned function is called. `listener` must not
+   * throw or block.
+   */
+  follow(listener: (event: ServiceEvent) => void): () => void;
+  /** The last known condition of each of the queue's printers. */
   conditions(queue: Queue): readonly PrinterCondition[];
-  /** Login and password, which came over TLS. */
+  /** Checks a login and password that were received over TLS. */
   signIn(login: string, password: string, address: string): Promise<User | Refusal>;
   userOfToken(token: string): User | undefined;
-  /** The only person who has a page of the box open at this address. */
+  /** Returns the user who has the box's web page open at this address, if there is exactly one. */
   present(address: string): User | undefined;
 }
 
 /** Fields of a queue that an administrator changes while it is in use. */
 export type QueueChange = Partial<Pick<Queue, "closed" | "pausedSince" | "location" | "notice">>;
 
-/** Operations of administrators. */
+/** The part of the print service that only administrators may use. */
 export interface OperatorService {
-  change(queue: Queue, change: QueueChange, by: Actor): Promise<Queue | Refusal>;
-  /** Asks its printers anew what they can do. */
+  change(queue: Queue, change: QueueChange, actor: Actor): Promise<Queue | Refusal>;
+  /** Fetches the capabilities of the queue's printers again. */
   refreshCapabilities(queue: Queue): void;
   /** Stops reporting the queue's jobs that have ended. */
   forget(queue: Queue): void;
-  /** A job that waits for its printer has it next, or right after another one. False: it does not wait for one. */
+  /**
+   * Moves a job to the front of its printer's waiting list, or directly behind `after`. Returns false if the
+   * job is not waiting for a printer.
+   */
   next(job: JobId, after?: JobId): boolean;
-  /** Takes a job back from its printer, where nothing of it came out yet, and holds it. */
-  suspend(job: JobId, by: Actor): Promise<Job | Refusal>;
-  resume(job: JobId, by: Actor): Promise<Job | Refusal>;
+  /** Takes a job back from its printer, if nothing has been printed yet, and holds it. */
+  suspend(job: JobId, actor: Actor): Promise<Job | Refusal>;
+  resume(job: JobId, actor: Actor): Promise<Job | Refusal>;
 }
 
-/** `number`: of a job of this box, which is now as `find` says. */
+/** A change at this box. For a job, pass `number` to `find` to get its new state. */
 export type ServiceEvent =
   | { readonly kind: "job"; readonly number: number }
   | { readonly kind: "printers" }
@@ -87,7 +101,10 @@ export type ServiceEvent =
 
 export interface JobChange {
   readonly heldByClient?: boolean;
-  /** Period until which the job is held. It comes with `heldByClient`; absent there: the job may print at any time. */
+  /**
+   * The period until which the job is held. It is set together with `heldByClient`; if it is omitted then,
+   * the job may print at any time.
+   */
   readonly holdUntil?: HoldPeriod;
   readonly ticket?: Ticket;
   readonly title?: string;
@@ -99,6 +116,6 @@ export interface JobView {
   readonly reasons: readonly string[];
   /** ms since 1970. */
   readonly endedAt?: number;
-  /** Sides out so far, or in the end. */
+  /** Sides printed so far; the total once the job has ended. */
   readonly impressions?: number;
 }

@@ -1,5 +1,5 @@
-// Caches queued-job-count and printer-state. Every client asks for them before every job, so with many held jobs they are not counted each
-// time.
+// Caches the job counts behind `queued-job-count` and `printer-state`. Every client asks for them before
+// every job, and counting many held jobs each time would be slow.
 import type { QueueName } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { PrintService } from "./print-service.ts";
@@ -9,26 +9,26 @@ export interface QueueCount {
   readonly processing: boolean;
 }
 
-/** A second late is as good as never asked. */
-const countedEveryMs = 1_000;
+/** Counts that are a second old are good enough for clients. */
+const cacheTtlMs = 1_000;
 
-/** Creates the cache: a function that answers a queue's count, and counts all queues anew once the counts are old. */
-export function queueCounts(
+/** Returns a function that gives a queue's job count, and recounts all queues when the cache has expired. */
+export function createQueueCountCache(
   service: Pick<PrintService, "list">,
   clock: Clock,
 ): (queue: QueueName) => QueueCount {
-  let counted: ReadonlyMap<QueueName, QueueCount> = new Map();
-  let until = Number.NEGATIVE_INFINITY;
+  let cachedCounts: ReadonlyMap<QueueName, QueueCount> = new Map();
+  let expiresAt = Number.NEGATIVE_INFINITY;
   return (queue) => {
-    if (clock.monotonic() >= until) {
-      counted = count(service);
-      until = clock.monotonic() + countedEveryMs;
+    if (clock.monotonic() >= expiresAt) {
+      cachedCounts = countJobsByQueue(service);
+      expiresAt = clock.monotonic() + cacheTtlMs;
     }
-    return counted.get(queue) ?? { queued: 0, processing: false };
+    return cachedCounts.get(queue) ?? { queued: 0, processing: false };
   };
 }
 
-function count(service: Pick<PrintService, "list">): ReadonlyMap<QueueName, QueueCount> {
+function countJobsByQueue(service: Pick<PrintService, "list">): ReadonlyMap<QueueName, QueueCount> {
   const counts = new Map<QueueName, QueueCount>();
   for (const { job, state } of service.list({ ended: false })) {
     const before = counts.get(job.queue);

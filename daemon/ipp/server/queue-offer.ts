@@ -1,28 +1,35 @@
-// Capabilities of a queue: the union of its printers'. Nothing is announced that Quoin does not carry through to one of them.
-import { type Engine, wayToPrint } from "../../domain/conversion.ts";
+// Computes a queue's capabilities as the union of its printers'. Only what Quoin can pass on to at least one
+// of them is announced.
+import { type ConversionEngine, planPrint } from "../../domain/conversion.ts";
 import {
   type DocumentFormat,
-  drawnByPrinters,
-  mostCopies,
+  maxTicketCopies,
   type PackedFacts,
+  passThroughFormats,
   plainTicket,
-  printedAs,
   type Quality,
   type Ticket,
+  toPrintFormat,
 } from "../../domain/document.ts";
 import type { Capabilities, Printer, Queue, RasterKinds } from "../../domain/printing.ts";
 import { defaultTicket } from "../../domain/queue-defaults.ts";
-import { printOptionsFrom } from "../../state/levels.ts";
-import { offerBasicOptions, offerOptions, type OptionOffer } from "./option-offer.ts";
-import type { PrintService } from "./print-service.ts";
 import { a4, type Media, unionOfMedia } from "../../ipp-protocol/media.ts";
+import { printOptionsFrom } from "../../state/levels.ts";
+import { type OptionOffer, offerBasicOptions, offerOptions } from "./option-offer.ts";
+import type { PrintService } from "./print-service.ts";
 
 export interface QueueOffer {
   readonly queue: Queue;
   readonly makeModel: string;
-  /** Formats that may be declared; `application/octet-stream` is recognised by its content. */
+  /**
+   * Formats that a client may declare. For `application/octet-stream` the format is detected from the
+   * content.
+   */
   readonly formats: readonly DocumentFormat[];
-  /** Only counted, not seen: taken from machines that can send nothing better, and never announced. */
+  /**
+   * Legacy formats whose pages the box can count but not inspect. They are accepted from machines that can
+   * send nothing better, but never announced.
+   */
   readonly oldFormats: readonly DocumentFormat[];
   readonly color: boolean;
   readonly duplex: boolean;
@@ -31,18 +38,18 @@ export interface QueueOffer {
   readonly pageRanges: boolean;
   readonly copies: number;
   readonly media: readonly Media[];
-  /** Usual paper of the printers. */
+  /** The printers' default paper. */
   readonly usualMedia: Media;
-  /** Paper that is loaded now; where no printer reports it, only the usual. */
+  /** The paper that is loaded now; just the default paper if no printer reports it. */
   readonly ready: readonly Media[];
   readonly qualities: readonly Quality[];
   readonly options: OptionOffer;
-  /** Ticket of a job that asks for nothing. */
+  /** The ticket of a job that specifies no options. */
   readonly defaults: Ticket;
   readonly raster: RasterKinds;
 }
 
-/** Capabilities of a printer that was not asked yet. */
+/** Capabilities assumed for a printer that has not been queried yet. */
 const unknownPrinter: Capabilities = {
   makeModel: "",
   formats: ["application/pdf"],
@@ -53,63 +60,76 @@ const unknownPrinter: Capabilities = {
   askedAt: 0,
 };
 
-/** Layouts our own n-up also knows; a printer's odd ones are not announced. */
-const layouts: readonly number[] = [1, 2, 4, 6, 9, 16];
+/**
+ * The n-up layouts that the box itself can also produce. Other layouts that a printer offers are not
+ * announced.
+ */
+const numberUpLayouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 
-/** The last offer of each queue, for as long as it and its printers are the same records: every request asks for it. */
-const offers = new WeakMap<
+/**
+ * Caches each queue's offer, which every request needs, for as long as the queue and printer records are the
+ * same objects.
+ */
+const offerCache = new WeakMap<
   Queue,
   { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }
 >();
 
-/** The capabilities that a queue announces; cached until the record of the queue or of one of its printers changes. */
-export function offerOf(queue: Queue, { query: ask, reads }: Pick<PrintService, "query" | "reads">): QueueOffer {
+/**
+ * The capabilities that a queue announces; cached until the record of the queue or of one of its printers
+ * changes.
+ */
+export function getQueueOffer(
+  queue: Queue,
+  { query: ask, reads }: Pick<PrintService, "query" | "reads">,
+): QueueOffer {
   const printers = queue.printers
     .map((printer) => ask({ name: "printer", printer }))
     .filter((printer) => printer !== undefined);
-  const known = offers.get(queue);
+  const cached = offerCache.get(queue);
   const level = ask({ name: "level" });
   if (
-    known?.printers.length === printers.length &&
-    known.level === level &&
-    printers.every((printer, i) => printer === known.printers[i])
+    cached?.printers.length === printers.length &&
+    cached.level === level &&
+    printers.every((printer, i) => printer === cached.printers[i])
   )
-    return known.offer;
-  const offer = unionOf(queue, printers, reads, ask({ name: "engines" }), level);
-  offers.set(queue, { printers, level, offer });
+    return cached.offer;
+  const offer = buildOffer(queue, printers, reads, ask({ name: "engines" }), level);
+  offerCache.set(queue, { printers, level, offer });
   return offer;
 }
 
-/** Document to ask about while none has come yet. */
-const anyPage: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };
+/** A placeholder document, for checking capabilities before a real one exists. */
+const placeholderFacts: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };
 
-function unionOf(
+function buildOffer(
   queue: Queue,
   printers: readonly Printer[],
   reads: readonly DocumentFormat[],
-  engines: readonly Engine[],
+  engines: readonly ConversionEngine[],
   level: number,
 ): QueueOffer {
-  const able = printers.map((printer) => printer.capabilities ?? unknownPrinter);
-  /** Says whether a printer can print this, by itself or after a conversion here. */
-  const can = (more: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
-    able.some(
-      (each) => !("lacks" in wayToPrint({ ...plainTicket, ...more }, anyPage, format, each, engines)),
+  const capabilities = printers.map((printer) => printer.capabilities ?? unknownPrinter);
+  /** Says whether any printer can print this ticket and format, directly or after conversion by the box. */
+  const canPrint = (overrides: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
+    capabilities.some(
+      (each) =>
+        !("lacks" in planPrint({ ...plainTicket, ...overrides }, placeholderFacts, format, each, engines)),
     );
-  const formats = reads.filter((format) => can({}, printedAs(format)));
-  const color = able.some((each) => each.color);
-  const media = unionOfMedia(able.map((each) => each.media));
-  const duplex = able.some((each) => each.duplex);
+  const formats = reads.filter((format) => canPrint({}, toPrintFormat(format)));
+  const color = capabilities.some((each) => each.color);
+  const media = unionOfMedia(capabilities.map((each) => each.media));
+  const duplex = capabilities.some((each) => each.duplex);
   const defaults: Ticket = { ...defaultTicket(queue), ...(duplex ? {} : { sides: "one-sided" }) };
   const monochrome =
     defaults.color === "monochrome" ||
-    able.some((each) => !each.color || each.colorModes?.includes("monochrome")) ||
-    can({ color: "monochrome" });
+    capabilities.some((each) => !each.color || each.colorModes?.includes("monochrome")) ||
+    canPrint({ color: "monochrome" });
   return {
     queue,
     makeModel: makeModel(printers),
     formats: [...(formats.length > 0 ? formats : ["application/pdf" as const]), "application/octet-stream"],
-    oldFormats: drawnByPrinters.filter((format) => can({}, format)),
+    oldFormats: passThroughFormats.filter((format) => canPrint({}, format)),
     color,
     duplex,
     colorModes: [
@@ -117,49 +137,61 @@ function unionOf(
       ...(monochrome ? ["monochrome" as const] : []),
       ...(color ? ["color" as const] : []),
     ],
-    numberUp: layouts.filter(
+    numberUp: numberUpLayouts.filter(
       (pages) =>
-        pages === 1 || able.some((each) => each.numberUp?.includes(pages)) || can({ numberUp: pages }),
+        pages === 1 ||
+        capabilities.some((each) => each.numberUp?.includes(pages)) ||
+        canPrint({ numberUp: pages }),
     ),
-    pageRanges: able.some((each) => each.pageRanges === true) || can({ pageRanges: [[1, 1]] }),
-    // iOS repeats the pages in the document when it is announced fewer copies than it wants, and each would be counted.
-    copies: mostCopies,
+    pageRanges: capabilities.some((each) => each.pageRanges === true) || canPrint({ pageRanges: [[1, 1]] }),
+    // Announce the maximum: if iOS wants more copies than announced, it repeats the pages in the document,
+    // and each would be counted.
+    copies: maxTicketCopies,
     media,
-    ...mediaInside(able, media),
+    ...findLoadedMedia(capabilities, media),
     qualities: ([3, 4, 5] as const).filter(
-      (quality) => quality === 4 || able.some((each) => each.qualities?.includes(quality)),
+      (quality) => quality === 4 || capabilities.some((each) => each.qualities?.includes(quality)),
     ),
-    options: level < printOptionsFrom ? offerBasicOptions(able) : offerOptions(able, defaults),
+    options:
+      level < printOptionsFrom ? offerBasicOptions(capabilities) : offerOptions(capabilities, defaults),
     defaults,
-    raster: rasterOf(
-      able.filter((each) => each.formats.includes("image/pwg-raster")),
+    raster: findCommonRaster(
+      capabilities.filter((each) => each.formats.includes("image/pwg-raster")),
       color,
     ),
   };
 }
 
-/** Clients choose among the loaded paper, and a printer that is asked for other paper waits for it. */
-function mediaInside(
-  able: readonly Capabilities[],
+/**
+ * Returns the default and the loaded paper. Clients choose among the loaded sizes, because a printer stalls
+ * when asked for any other.
+ */
+function findLoadedMedia(
+  capabilities: readonly Capabilities[],
   media: readonly Media[],
 ): Pick<QueueOffer, "usualMedia" | "ready"> {
-  const among = (names: readonly (string | undefined)[]): readonly Media[] =>
+  const selectMedia = (names: readonly (string | undefined)[]): readonly Media[] =>
     media.filter(({ name }) => names.includes(name));
-  const usual = able.flatMap(({ mediaDefault }) => among([mediaDefault]))[0] ?? a4;
-  const ready = among(able.flatMap(({ mediaReady, mediaDefault }) => [...(mediaReady ?? [mediaDefault])]));
-  return { usualMedia: usual, ready: ready.length > 0 ? ready : [usual] };
+  const defaultMedia = capabilities.flatMap(({ mediaDefault }) => selectMedia([mediaDefault]))[0] ?? a4;
+  const ready = selectMedia(
+    capabilities.flatMap(({ mediaReady, mediaDefault }) => [...(mediaReady ?? [mediaDefault])]),
+  );
+  return { usualMedia: defaultMedia, ready: ready.length > 0 ? ready : [defaultMedia] };
 }
 
 /**
- * Rasters that every printer with raster takes (PWG 5102.4 §4.3). A queue offers only what all of its printers take, since a drawn raster
- * may come out at any of them.
+ * The raster types that every raster printer accepts (PWG 5102.4 §4.3). A queue offers only what all its
+ * printers accept, because a job may be released at any of them.
  */
-const usualRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
+const baselineRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
   types: ["sgray_8", ...(color ? ["srgb_8"] : [])],
   dpi: [300],
 });
 
-/** Raster the box can look into; other it could not price. Not `black_1`: Windows draws in the coarsest it is told of. */
+/**
+ * Raster types that the box can inspect and therefore price. `black_1` is left out because Windows renders in
+ * the coarsest type that is offered.
+ */
 const readableTypes: readonly string[] = [
   "sgray_8",
   "sgray_16",
@@ -171,21 +203,24 @@ const readableTypes: readonly string[] = [
   "cmyk_16",
 ];
 
-/** Offers the rasters that all printers take, which need no rewriting, and always sGray and sRGB, which the box can rewrite for any. */
-function rasterOf(able: readonly Capabilities[], color: boolean): RasterKinds {
-  const kinds = able.map((each) => each.raster ?? usualRaster(each));
+/**
+ * Offers the raster types that all printers accept unchanged, plus sGray and sRGB, which the box can convert
+ * for any printer.
+ */
+function findCommonRaster(capabilities: readonly Capabilities[], color: boolean): RasterKinds {
+  const kinds = capabilities.map((each) => each.raster ?? baselineRaster(each));
   const dpi = (kinds[0]?.dpi ?? []).filter((each) => kinds.every((kind) => kind.dpi.includes(each)));
-  const usual = usualRaster({ color }).types;
+  const baselineTypes = baselineRaster({ color }).types;
   const types = readableTypes.filter(
-    (type) => usual.includes(type) || kinds.every((kind) => kind.types.includes(type)),
+    (type) => baselineTypes.includes(type) || kinds.every((kind) => kind.types.includes(type)),
   );
   return {
-    types: kinds.length > 0 ? types : usual,
+    types: kinds.length > 0 ? types : baselineTypes,
     dpi: dpi.length > 0 ? dpi.toSorted((a, b) => a - b) : [300],
   };
 }
 
-/** One printer is announced by its own name, several as what they are together. */
+/** A queue with one printer announces that printer's make and model; any other queue announces "Quoin". */
 function makeModel(printers: readonly Printer[]): string {
   const [only] = printers;
   return printers.length === 1 && only?.capabilities?.makeModel ? only.capabilities.makeModel : "Quoin";

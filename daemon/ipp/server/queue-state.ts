@@ -1,6 +1,7 @@
-// Decides a queue's printer-state. A queue that waits for cards takes jobs whatever its printers do, so only a queue that prints by itself
-// is busy, or stops, with its printer: Android sends nothing to a busy one, and gives up after some minutes.
-import { standsStill } from "../../domain/pool.ts";
+// Computes a queue's `printer-state`. A pull queue accepts jobs whatever its printers are doing, so only a
+// queue that prints directly reports its printer as busy or stopped. This matters because Android sends
+// nothing to a busy printer and gives up after some minutes.
+import { isPrinterStalled } from "../../domain/pool.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 
@@ -9,20 +10,27 @@ export interface QueueState {
   readonly reasons: readonly string[];
 }
 
-/** RFC 8011 §5.4.12: the box goes on trying to reach it. */
-const silent = "connecting-to-device";
+/** The state reason for an unreachable printer that the box keeps trying to reach (RFC 8011 §5.4.12). */
+const unreachableReason = "connecting-to-device";
 
-/** A queue's printer-state and its reasons, from its pause, its mode and its printer. A pool stops only with its last printer. */
-export function queueState(
+/**
+ * Derives a queue's `printer-state` and reasons from its pause, its mode and its printers. A queue with
+ * several printers is stopped only when all of them are.
+ */
+export function computeQueueState(
   queue: Queue,
   conditions: readonly PrinterCondition[],
   processing: boolean,
 ): QueueState {
   if (queue.pausedSince === 0) return { state: "stopped", reasons: ["paused"] };
-  const held = queue.pausedSince ? ["hold-new-jobs"] : [];
-  const printer = conditions.find((each) => !standsStill(each)) ?? conditions[0];
-  const working = processing && queue.mode !== "pull" ? "processing" : "idle";
-  if (queue.mode === "pull" || printer === undefined) return { state: working, reasons: held };
-  if (printer.state === "unreachable") return { state: "stopped", reasons: [silent, ...held] };
-  return { state: printer.state === "stopped" ? "stopped" : working, reasons: [...printer.reasons, ...held] };
+  const holdReasons = queue.pausedSince ? ["hold-new-jobs"] : [];
+  const printer = conditions.find((each) => !isPrinterStalled(each)) ?? conditions[0];
+  const activeState = processing && queue.mode !== "pull" ? "processing" : "idle";
+  if (queue.mode === "pull" || printer === undefined) return { state: activeState, reasons: holdReasons };
+  if (printer.state === "unreachable")
+    return { state: "stopped", reasons: [unreachableReason, ...holdReasons] };
+  return {
+    state: printer.state === "stopped" ? "stopped" : activeState,
+    reasons: [...printer.reasons, ...holdReasons],
+  };
 }

@@ -1,55 +1,70 @@
-// The IPP listener: HTTP/1.1 around the codec. A request that fails does not disturb the others.
+// The IPP listener: an HTTP/1.1 server that decodes requests, runs them and encodes the responses. A failing
+// request does not affect others.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import type { Tls } from "../../runtime/tls.ts";
 import { defined } from "../../domain/defined.ts";
 import type { User } from "../../domain/user.ts";
-import type { Clock } from "../../runtime/clock.ts";
-import type { Log } from "../../runtime/log.ts";
-import { type Answer, answerMessage, failed, say } from "./answer.ts";
-import { Body, ClientGone, type DrainLimits, type PaceLimits } from "./body.ts";
-import { type Language, languageOf } from "../../words/index.ts";
 import { textOf } from "../../ipp-protocol/build.ts";
-import { BadMessage, encode, MessageReader, requestHeaderBytes } from "../../ipp-protocol/codec.ts";
+import { BadMessage, encode, MessageReader, maxRequestHeaderBytes } from "../../ipp-protocol/codec.ts";
 import { isSuccess } from "../../ipp-protocol/codes.ts";
-import { type UnpackLimits, unpackLimits } from "./compression.ts";
-import { ConnectionLimiter } from "../../runtime/connection-limiter.ts";
-import type { PrintService } from "./print-service.ts";
 import type { Message } from "../../ipp-protocol/message.ts";
-import { type Notify, openNotify } from "./notify/notify.ts";
-import { challenge, operate } from "./operations.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { ConnectionLimiter } from "../../runtime/connection-limiter.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { Tls } from "../../runtime/tls.ts";
+import { type Language, languageOf } from "../../words/index.ts";
+import { buildResponseMessage, type IppResponse, statusResponse, toErrorResponse } from "./answer.ts";
+import { Body, ClientGone, type DrainLimits, type PaceLimits } from "./body.ts";
+import { statusForClient } from "./client-quirks.ts";
+import { type UnpackLimits, unpackLimits } from "./compression.ts";
 import type { Connection, IppContext } from "./ipp-context.ts";
+import { type Notify, openNotify } from "./notify/notify.ts";
+import { authChallenge, runOperation } from "./operations.ts";
+import type { PrintService } from "./print-service.ts";
 import { SignIns } from "./sign-ins.ts";
-import { toldStatus } from "./client-quirks.ts";
 
 export interface IppLimits extends PaceLimits {
   readonly connections: number;
-  /** Limit for one address: a print server that forwards for a floor needs some, none needs all. */
+  /**
+   * Limit per client address. A print server that forwards jobs for a whole floor needs several connections,
+   * but no client needs them all.
+   */
   readonly connectionsPerAddress: number;
   /**
-   * Time for the head of a request, and before the first one: ipptool opens a connection for each file of a suite, and comes back to the
-   * first when the others are through. Clients that open many to hold them meet the limits above.
+   * Timeout for a request's HTTP headers, including the wait for the first request. It is long because
+   * ipptool opens a connection per test file and returns to the first one last. The connection limits stop
+   * clients that hoard connections.
    */
   readonly headMs: number;
-  /** Between two requests on one connection: a client asks, prints and asks again. */
+  /**
+   * Idle time allowed between two requests on one connection. A client typically queries, prints, and queries
+   * again.
+   */
   readonly keepAliveMs: number;
   /** Time limit from the first byte of a body to the end of its attributes. */
   readonly attributesMs: number;
-  /** Clients of CUPS hear an answer only once their document is sent (seen: an early one costs the connection), so a refused one is read away. */
+  /**
+   * Limits for discarding the rest of a refused document. CUPS clients read the response only after sending
+   * the whole document, and an earlier response breaks the connection.
+   */
   readonly drain: DrainLimits;
-  /** A client that does not read its answer for so long is given up. The longest one, 500 jobs, is 1 MB: 17 kB a second. */
+  /**
+   * Drop a client that has not read its response within this time. The largest response (500 jobs, 1 MB) then
+   * needs 17 kB/s.
+   */
   readonly answerMs: number;
   readonly unpack: UnpackLimits;
 }
 
-export const ippLimits: IppLimits = {
+export const defaultIppLimits: IppLimits = {
   connections: 512,
   connectionsPerAddress: 64,
   headMs: 240_000,
   keepAliveMs: 30_000,
   attributesMs: 15_000,
-  // A print server, or a phone, sends each page as it has drawn it: a poster takes an old one a minute or more.
+  // Print servers and phones send each page as they render it, and a poster can take an old device a minute
+  // or more.
   idleMs: 120_000,
   leastBytesPerSecond: 512,
   judgedAfterMs: 180_000,
@@ -58,20 +73,20 @@ export const ippLimits: IppLimits = {
   unpack: unpackLimits,
 };
 
-export interface IppServerParts {
+export interface IppServerOptions {
   readonly service: PrintService;
   readonly clock: Clock;
   readonly log: Log;
   readonly limits?: Partial<IppLimits>;
   /** Certificate of the listener: with it the listener speaks ipps, without it ipp. */
   readonly tls?: Tls;
-  /** Stable name of this box; printer-uuid comes from it. */
+  /** A stable id of this box, from which `printer-uuid` is derived. */
   readonly identity?: string;
   readonly version?: string;
   readonly currency?: string;
-  /** Absent: one of its own. */
+  /** Subscriptions shared with the other listener. If omitted, this server creates its own. */
   readonly notify?: Notify;
-  /** The other listener, so that both are announced. */
+  /** Returns the listener for the other scheme (ipp or ipps), so that both URIs are announced. */
   readonly sibling?: IppContext["sibling"];
   readonly web?: IppContext["web"];
 }
@@ -81,28 +96,28 @@ export interface IppServer {
   close(): Promise<void>;
 }
 
-/** Sent once before the first header line of a request; browsers and scanners stay below. */
-const httpHeaderBytes = 16 * 1024;
-/** A request under way at the end of the box may finish. */
-const closeWithinMs = 2_000;
+/** Size limit of a request's HTTP headers. Browsers and scanners stay below it. */
+const maxHttpHeaderBytes = 16 * 1024;
+/** Grace period for requests in progress when the box shuts down. */
+const shutdownGraceMs = 2_000;
 
 /** Creates the listener for ipp or, with `tls`, for ipps. */
-export function createIppServer(parts: IppServerParts): IppServer {
-  const { clock, log, tls } = parts;
-  const notify = parts.notify ?? openNotify(parts.service, clock);
-  const limits: IppLimits = { ...ippLimits, ...parts.limits };
+export function createIppServer(deps: IppServerOptions): IppServer {
+  const { clock, log, tls } = deps;
+  const notify = deps.notify ?? openNotify(deps.service, clock);
+  const limits: IppLimits = { ...defaultIppLimits, ...deps.limits };
   const context: IppContext = {
-    service: parts.service,
+    service: deps.service,
     clock,
-    identity: parts.identity ?? "quoin",
-    version: parts.version ?? "0.0.0",
-    currency: parts.currency ?? "EUR",
+    identity: deps.identity ?? "quoin",
+    version: deps.version ?? "0.0.0",
+    currency: deps.currency ?? "EUR",
     unpack: limits.unpack,
     ...notify,
-    sibling: parts.sibling ?? (() => undefined),
-    web: parts.web ?? (() => undefined),
+    sibling: deps.sibling ?? (() => undefined),
+    web: deps.web ?? (() => undefined),
   };
-  const signIns = new SignIns(parts.service, clock);
+  const signIns = new SignIns(deps.service, clock);
   const handle = (request: IncomingMessage, response: ServerResponse, expects: boolean): void => {
     const exchange: Exchange = {
       request,
@@ -119,14 +134,14 @@ export function createIppServer(parts: IppServerParts): IppServer {
       request.socket.destroy();
     });
   };
-  const options = {
-    maxHeaderSize: httpHeaderBytes,
+  const serverOptions = {
+    maxHeaderSize: maxHttpHeaderBytes,
     headersTimeout: limits.headMs,
     requestTimeout: 0,
     keepAliveTimeout: limits.keepAliveMs,
     connectionsCheckingInterval: Math.min(5_000, limits.headMs),
   };
-  const server = tls ? secureServer(options, tls) : createServer(options);
+  const server = tls ? createTlsServer(serverOptions, tls) : createServer(serverOptions);
   server.maxConnections = limits.connections;
   const limiter = new ConnectionLimiter(limits.connectionsPerAddress);
   // Counts a connection before its TLS handshake.
@@ -151,10 +166,10 @@ export function createIppServer(parts: IppServerParts): IppServer {
       }),
     close: () =>
       new Promise((resolve) => {
-        if (!parts.notify) notify.close();
-        const force = clock.after(closeWithinMs, () => server.closeAllConnections());
+        if (!deps.notify) notify.close();
+        const cancelForcedClose = clock.after(shutdownGraceMs, () => server.closeAllConnections());
         server.close(() => {
-          force();
+          cancelForcedClose();
           resolve();
         });
         server.closeIdleConnections();
@@ -162,7 +177,7 @@ export function createIppServer(parts: IppServerParts): IppServer {
   };
 }
 
-function secureServer(options: object, { follow, ...tls }: Tls): Server {
+function createTlsServer(options: object, { follow, ...tls }: Tls): Server {
   const server = createSecureServer({ ...options, ...tls, minVersion: "TLSv1.2", handshakeTimeout: 10_000 });
   follow?.(server);
   return server;
@@ -184,98 +199,101 @@ async function serve(exchange: Exchange): Promise<void> {
   const path = (request.url ?? "/").split("?")[0];
   if (request.method === "GET" || request.method === "HEAD") {
     return path === "/"
-      ? plain(response, 200, "Quoin takes print jobs here, over IPP.\n")
-      : plain(response, 404, "There is nothing here.\n");
+      ? sendText(response, 200, "Quoin takes print jobs here, over IPP.\n")
+      : sendText(response, 404, "There is nothing here.\n");
   }
   if (request.method !== "POST")
-    return plain(response, 405, "Only POST is possible here.\n", { allow: "GET, HEAD, POST" });
+    return sendText(response, 405, "Only POST is possible here.\n", { allow: "GET, HEAD, POST" });
   if (!/^application\/ipp\s*(;|$)/i.test(request.headers["content-type"] ?? ""))
-    return plain(response, 415, "Only application/ipp is taken here.\n");
+    return sendText(response, 415, "Only application/ipp is taken here.\n");
   const { authorization } = request.headers;
-  // RFC 8010 §8: a password is never asked for, nor taken, in the clear.
+  // Passwords are never requested or accepted without TLS (RFC 8010 §8).
   if (authorization !== undefined && !secure)
-    return plain(response, 426, "Come again over ipps.\n", {
+    return sendText(response, 426, "Come again over ipps.\n", {
       upgrade: "TLS/1.2, HTTP/1.1",
       connection: "Upgrade",
     });
   const address = (request.socket.remoteAddress ?? "").replace(/^::ffff:(?=\d+\.)/, "");
   const signedIn =
     authorization === undefined ? undefined : await signIns.userOf(request.socket, authorization, address);
-  if (authorization !== undefined && signedIn === undefined) return unauthorized(response);
+  if (authorization !== undefined && signedIn === undefined) return sendUnauthorized(response);
   if (exchange.expects) response.writeContinue();
   const body = new Body(request, context.clock, limits);
   const connection = connectionOf(request, secure, address, signedIn);
   try {
-    const answered = await answer(body, connection, exchange);
+    const result = await handleIppRequest(body, connection, exchange);
     if (!(await body.drain(limits.drain))) response.setHeader("connection", "close");
-    if (answered === challenge) unauthorized(response);
-    else if (answered === nonsense) plain(response, 400, "This is no IPP request.\n");
+    if (result === authChallenge) sendUnauthorized(response);
+    else if (result === notIpp) sendText(response, 400, "This is no IPP request.\n");
     else {
-      const bytes = encode(answered);
+      const bytes = encode(result);
       response.writeHead(200, {
         "content-type": "application/ipp",
         "content-length": bytes.length,
         "cache-control": "no-cache",
       });
       response.end(bytes);
-      awaitRead(exchange);
-      if (isSuccess(answered.code)) body.free();
+      limitResponseTime(exchange);
+      if (isSuccess(result.code)) body.free();
     }
   } catch (error) {
-    // The client is gone and hears no answer.
+    // The client has disconnected, so there is nobody to respond to.
     if (!(error instanceof ClientGone)) throw error;
     request.socket.destroy();
   }
 }
 
-/** Waits until the client has read its answer: the part that the kernel has not taken keeps memory and a connection here. */
-function awaitRead({ request: { socket }, response, context, limits }: Exchange): void {
+/**
+ * Closes the connection if the client does not read the response in time, because unsent bytes tie up memory
+ * and a connection.
+ */
+function limitResponseTime({ request: { socket }, response, context, limits }: Exchange): void {
   if (socket.writableLength === 0) return;
-  const read = context.clock.after(limits.answerMs, () => socket.destroy());
-  response.once("close", read);
+  const cancelTimeout = context.clock.after(limits.answerMs, () => socket.destroy());
+  response.once("close", cancelTimeout);
 }
 
-/** Throws ClientGone, and nothing else. */
-async function answer(
+/** Reads and runs one IPP request. Every error except ClientGone becomes a response. */
+async function handleIppRequest(
   body: Body,
   connection: Connection,
   { context, limits, log }: Exchange,
-): Promise<Message | typeof challenge | typeof nonsense> {
+): Promise<Message | typeof authChallenge | typeof notIpp> {
   let message: Message | undefined;
-  const told = (said: Answer, to: Message): Message =>
-    answerMessage(
-      { ...said, status: toldStatus(said.status, to.code, connection.userAgent) },
-      to,
-      languageIn(to),
+  const toMessage = (response: IppResponse, request: Message): Message =>
+    buildResponseMessage(
+      { ...response, status: statusForClient(response.status, request.code, connection.userAgent) },
+      request,
+      requestLanguageOf(request),
     );
   try {
     message = await readMessage(body, context.clock, limits.attributesMs);
-    const answered = await operate(message, connection, body, context);
-    return answered === challenge ? challenge : told(answered, message);
+    const result = await runOperation(message, connection, body, context);
+    return result === authChallenge ? authChallenge : toMessage(result, message);
   } catch (error) {
     if (body.gone) throw new ClientGone("the client went away", { cause: error });
     if (error instanceof BadMessage) {
       return error.opening === undefined
-        ? nonsense
-        : answerMessage(say(error.status, error.sentence), error.opening, "en");
+        ? notIpp
+        : buildResponseMessage(statusResponse(error.status, error.sentence), error.opening, "en");
     }
-    const { answer: said, known } = failed(error);
+    const { answer: response, known } = toErrorResponse(error);
     if (!known) log.error("ipp operation failed", { error, operation: message?.code });
-    return message === undefined ? nonsense : told(said, message);
+    return message === undefined ? notIpp : toMessage(response, message);
   }
 }
 
-/** Not even the eight bytes an IPP answer would name. */
-const nonsense = "nonsense";
+/** Marks a request that lacks even the eight header bytes needed for an IPP response. */
+const notIpp = "nonsense";
 
-const languageIn = (message: Message): Language =>
+const requestLanguageOf = (message: Message): Language =>
   languageOf(textOf(message.groups[0], "attributes-natural-language"));
 
 async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<Message> {
-  const reader = new MessageReader(requestHeaderBytes);
-  const until = clock.monotonic() + withinMs;
+  const reader = new MessageReader(maxRequestHeaderBytes);
+  const deadline = clock.monotonic() + withinMs;
   for (;;) {
-    const chunk = await body.next(Math.max(1, until - clock.monotonic()));
+    const chunk = await body.next(Math.max(1, deadline - clock.monotonic()));
     if (chunk === undefined) throw reader.truncationError();
     const decoded = reader.push(chunk);
     if (decoded === undefined) continue;
@@ -294,9 +312,9 @@ function connectionOf(
   const host = /^(?:[A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.%]{2,60}\])(:\d{1,5})?$/.exec(
     request.headers.host ?? "",
   );
-  const own = localAddress.includes(":") ? `[${localAddress}]` : localAddress;
+  const localHost = localAddress.includes(":") ? `[${localAddress}]` : localAddress;
   const authority =
-    host === null ? `${own}:${localPort}` : host[1] === undefined ? `${host[0]}:${localPort}` : host[0];
+    host === null ? `${localHost}:${localPort}` : host[1] === undefined ? `${host[0]}:${localPort}` : host[0];
   const userAgent = request.headers["user-agent"];
   return {
     address,
@@ -308,7 +326,7 @@ function connectionOf(
   };
 }
 
-function plain(
+function sendText(
   response: ServerResponse,
   status: number,
   sentence: string,
@@ -322,7 +340,7 @@ function plain(
   response.end(sentence);
 }
 
-const unauthorized = (response: ServerResponse): void =>
-  plain(response, 401, "Sign in with your name and password.\n", {
+const sendUnauthorized = (response: ServerResponse): void =>
+  sendText(response, 401, "Sign in with your name and password.\n", {
     "www-authenticate": 'Basic realm="Quoin", charset="UTF-8"',
   });

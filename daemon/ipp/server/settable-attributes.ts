@@ -1,8 +1,9 @@
-// Attributes of a queue that an administrator may set by IPP, with their fields: the rest is set in the console.
+// The printer attributes that an administrator may set over IPP, each with its queue field. Everything else
+// is set in the console.
 import type { QueueChange } from "./print-service.ts";
 
-export const settable: Readonly<Record<string, keyof QueueChange>> = {
+export const queueFieldByAttribute: Readonly<Record<string, keyof QueueChange>> = {
   "printer-location": "location",
   "printer-message-from-operator": "notice",
 };
-export const settableOfPrinter = Object.keys(settable);
+export const settablePrinterAttributes = Object.keys(queueFieldByAttribute);

@@ -1,5 +1,5 @@
-// Checks names and passwords of HTTP Basic over TLS. A password costs a third of a second to check, so a connection that repeats it is
-// believed for a while.
+// Checks HTTP Basic credentials received over TLS. A password check takes a third of a second, so a
+// successful one is cached per connection for a while.
 import type { Socket } from "node:net";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
@@ -7,8 +7,11 @@ import type { Clock } from "../../runtime/clock.ts";
 import { decodeText } from "../../runtime/text.ts";
 import type { PrintService } from "./print-service.ts";
 
-/** Time for which a password is believed: a user who is closed prints no longer than this on an open connection. */
-const believedMs = 60_000;
+/**
+ * How long a successful sign-in is cached. A user who is closed can keep printing on an open connection for
+ * at most this long.
+ */
+const cacheTtlMs = 60_000;
 
 interface CachedSignIn {
   readonly authorization: string;
@@ -19,36 +22,38 @@ interface CachedSignIn {
 export class SignIns {
   readonly #service: Pick<PrintService, "signIn">;
   readonly #clock: Clock;
-  readonly #believed = new WeakMap<Socket, CachedSignIn>();
+  readonly #cache = new WeakMap<Socket, CachedSignIn>();
 
   constructor(service: Pick<PrintService, "signIn">, clock: Clock) {
     this.#service = service;
     this.#clock = clock;
   }
 
-  /** undefined: not who they say. */
+  /** Returns the user for an Authorization header, or undefined if the credentials are wrong. */
   async userOf(socket: Socket, authorization: string, address: string): Promise<User | undefined> {
-    const believed = this.#believed.get(socket);
-    if (believed?.authorization === authorization && believed.until > this.#clock.monotonic())
-      return believed.user;
-    const said = credentials(authorization);
-    if (said === undefined) return undefined;
-    const user = await this.#service.signIn(said.login, said.password, address);
+    const cached = this.#cache.get(socket);
+    if (cached?.authorization === authorization && cached.until > this.#clock.monotonic()) return cached.user;
+    const credentials = parseBasicAuth(authorization);
+    if (credentials === undefined) return undefined;
+    const user = await this.#service.signIn(credentials.login, credentials.password, address);
     if (isRefusal(user)) return undefined;
-    this.#believed.set(socket, { authorization, user, until: this.#clock.monotonic() + believedMs });
+    this.#cache.set(socket, { authorization, user, until: this.#clock.monotonic() + cacheTtlMs });
     return user;
   }
 }
 
-/** RFC 7617. Some clients send accents in Latin-1. Empty passwords do not exist. */
-function credentials(
+/**
+ * Parses a Basic Authorization header (RFC 7617). Accepts Latin-1, which some clients use for accents.
+ * Rejects an empty login or password.
+ */
+function parseBasicAuth(
   authorization: string,
 ): { readonly login: string; readonly password: string } | undefined {
   const encoded = /^Basic +([A-Za-z0-9+/]{1,1024}={0,2})$/i.exec(authorization)?.[1];
   if (encoded === undefined) return undefined;
   const text = decodeText(Buffer.from(encoded, "base64"));
-  const at = text.indexOf(":");
-  return at < 1 || at === text.length - 1
+  const colonAt = text.indexOf(":");
+  return colonAt < 1 || colonAt === text.length - 1
     ? undefined
-    : { login: text.slice(0, at), password: text.slice(at + 1) };
+    : { login: text.slice(0, colonAt), password: text.slice(colonAt + 1) };
 }

@@ -1,27 +1,27 @@
-// Reads job template attributes into a ticket. Those that the queue cannot honour are named in the unsupported group, never silently
-// dropped.
+// Reads job template attributes into a ticket. Those that the queue cannot honour are named in the
+// unsupported group, never silently dropped.
 import type { Quality, Sides, Ticket } from "../../domain/document.ts";
 import { bindsSheets, finishesOf } from "../../domain/finishes.ts";
+import { type HoldPeriod, holdPeriods } from "../../domain/hold-period.ts";
 import { withOptionValues } from "../../domain/option-choices.ts";
-import { type HoldPeriod, periods } from "../../domain/period.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { keyword, outOfBand } from "../../ipp-protocol/build.ts";
 import { collationKeywords } from "../../ipp-protocol/finishings.ts";
 import { mediaByName } from "../../ipp-protocol/media.ts";
 import { type Attribute, type Range, type Resolution, tags, type Value } from "../../ipp-protocol/message.ts";
+import { stripControlCharacters } from "./ipp-context.ts";
 import { type OptionChange, optionReaders } from "./option-readers.ts";
 import type { QueueOffer } from "./queue-offer.ts";
-import { clean } from "./ipp-context.ts";
 
 export interface RequestedOptions {
   readonly ticket: Ticket;
   readonly heldByClient: boolean;
   readonly holdUntil?: HoldPeriod;
-  /** `job-account-id`: what its sender wants it booked under. */
+  /** `job-account-id`: the activity that the sender wants the job booked under. */
   readonly activity?: string;
-  /** `job-accounting-user-id`: who prints, where the client's own user name says nothing. */
+  /** `job-accounting-user-id`: the user to charge, for clients whose own user name means nothing. */
   readonly payer?: string;
-  /** `job-sheets`: a sheet with its owner's name comes before it. */
+  /** `job-sheets`: print a cover sheet with the owner's name before the job. */
   readonly coverSheet?: true;
   /** Unsupported attributes as the client wrote them, or out-of-band `unsupported` for unknown ones. */
   readonly unsupported: readonly Attribute[];
@@ -35,57 +35,60 @@ type Change =
       readonly coverSheet?: true;
     })
   | undefined;
-/** undefined: this value cannot be had. */
+/** Reads one attribute. Returns undefined if its value is not supported. */
 type Reader = (attribute: Attribute, offer: QueueOffer) => Change;
 
 /** Lists the values of `sides` that a queue offers. */
 export const sidesOffered = (offer: QueueOffer): readonly Sides[] =>
   offer.duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
 export const coverSheets = ["none", "standard"] as const;
-/** Hold times that a queue offers: none where a card prints, which would make the time an empty promise. */
+/**
+ * The `job-hold-until` values that a queue offers. Pull queues offer no time periods, because their jobs
+ * print only when a card releases them.
+ */
 export const holdsOffered = ({ mode }: Queue): readonly Hold[] => [
   "no-hold",
   "indefinite",
-  ...(mode === "pull" ? [] : periods),
+  ...(mode === "pull" ? [] : holdPeriods),
 ];
 export type Hold = "no-hold" | "indefinite" | HoldPeriod;
 
 /** The `job-hold-until` keyword for a job's options. */
-export const holdOf = ({
+export const holdKeywordOf = ({
   heldByClient,
   holdUntil,
 }: Pick<RequestedOptions, "heldByClient" | "holdUntil">): Hold =>
   heldByClient ? "indefinite" : (holdUntil ?? "no-hold");
 
 /** The fields of a job's record for a `job-hold-until` keyword. */
-export const heldFor = (hold: Hold): Pick<RequestedOptions, "heldByClient" | "holdUntil"> =>
+export const toHoldFields = (hold: Hold): Pick<RequestedOptions, "heldByClient" | "holdUntil"> =>
   hold === "no-hold" || hold === "indefinite"
     ? { heldByClient: hold === "indefinite" }
     : { heldByClient: false, holdUntil: hold };
 
-/** One value of the right syntax. */
-const only = (attribute: Attribute, ...allowed: readonly number[]): Value["value"] | undefined => {
+/** Returns the attribute's value if it has exactly one, with an allowed tag. */
+const singleValue = (attribute: Attribute, ...allowed: readonly number[]): Value["value"] | undefined => {
   const [value] = attribute.values;
   return attribute.values.length === 1 && value !== undefined && allowed.includes(value.tag)
     ? value.value
     : undefined;
 };
-const word = (attribute: Attribute): string | undefined => {
-  const value = only(attribute, tags.keyword, tags.name);
+const singleKeyword = (attribute: Attribute): string | undefined => {
+  const value = singleValue(attribute, tags.keyword, tags.name);
   return typeof value === "string" ? value : undefined;
 };
-const nothing: Change = {};
-const fixed =
-  (holdsFor: (attribute: Attribute) => boolean): Reader =>
+const noChange: Change = {};
+const acceptWithoutEffect =
+  (isAccepted: (attribute: Attribute) => boolean): Reader =>
   (attribute) =>
-    holdsFor(attribute) ? nothing : undefined;
+    isAccepted(attribute) ? noChange : undefined;
 
 /** Readers of the attributes that are honoured, or accepted because they ask for what happens anyway. */
 const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "copies",
     (attribute, offer) => {
-      const copies = only(attribute, tags.integer);
+      const copies = singleValue(attribute, tags.integer);
       return typeof copies === "number" && copies >= 1 && copies <= offer.copies
         ? { ticket: { copies } }
         : undefined;
@@ -94,21 +97,21 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "sides",
     (attribute, offer) => {
-      const sides = sidesOffered(offer).find((each) => each === word(attribute));
+      const sides = sidesOffered(offer).find((each) => each === singleKeyword(attribute));
       return sides && { ticket: { sides } };
     },
   ],
   [
     "print-color-mode",
     (attribute, offer) => {
-      const color = offer.colorModes.find((each) => each === word(attribute));
+      const color = offer.colorModes.find((each) => each === singleKeyword(attribute));
       return color && { ticket: { color } };
     },
   ],
   [
     "number-up",
     (attribute, offer) => {
-      const numberUp = only(attribute, tags.integer);
+      const numberUp = singleValue(attribute, tags.integer);
       return typeof numberUp === "number" && offer.numberUp.includes(numberUp)
         ? { ticket: { numberUp } }
         : undefined;
@@ -118,7 +121,7 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "media",
     (attribute, offer) => {
-      const media = mediaByName(offer.media, word(attribute) ?? "");
+      const media = mediaByName(offer.media, singleKeyword(attribute) ?? "");
       return media && { ticket: { media: media.name } };
     },
   ],
@@ -126,60 +129,66 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "job-hold-until",
     (attribute, { queue }) => {
-      const hold = holdsOffered(queue).find((each) => each === word(attribute));
+      const hold = holdsOffered(queue).find((each) => each === singleKeyword(attribute));
       return hold && { hold };
     },
   ],
   [
     "print-quality",
     (attribute, offer) => {
-      const quality = offer.qualities.find((each): each is Quality => each === only(attribute, tags.enum));
+      const quality = offer.qualities.find(
+        (each): each is Quality => each === singleValue(attribute, tags.enum),
+      );
       return quality && { ticket: { quality } };
     },
   ],
-  ["job-account-id", (attribute) => named(attribute, (activity) => ({ activity }))],
-  ["job-accounting-user-id", (attribute) => named(attribute, (payer) => ({ payer }))],
+  ["job-account-id", (attribute) => readName(attribute, (activity) => ({ activity }))],
+  ["job-accounting-user-id", (attribute) => readName(attribute, (payer) => ({ payer }))],
   [
     "job-priority",
-    fixed((attribute) => {
-      const priority = only(attribute, tags.integer);
+    acceptWithoutEffect((attribute) => {
+      const priority = singleValue(attribute, tags.integer);
       return typeof priority === "number" && priority >= 1 && priority <= 100;
     }),
   ],
   [
     "job-sheets",
     (attribute) => {
-      const sheets = coverSheets.find((each) => each === word(attribute));
-      return sheets && (sheets === "standard" ? { coverSheet: true } : nothing);
+      const sheets = coverSheets.find((each) => each === singleKeyword(attribute));
+      return sheets && (sheets === "standard" ? { coverSheet: true } : noChange);
     },
   ],
-  // Android names one with each job. Raster is drawn already; anything else the printer draws as well as it can.
+  // Android sends a resolution with every job. It is accepted but ignored: raster is already rendered, and
+  // the printer renders other formats as well as it can.
   [
     "printer-resolution",
     (attribute, { raster }) => {
-      const asked = only(attribute, tags.resolution) as Resolution | undefined;
-      return asked?.units === 3 && raster.dpi.includes(asked.x) ? nothing : undefined;
+      const resolution = singleValue(attribute, tags.resolution) as Resolution | undefined;
+      return resolution?.units === 3 && raster.dpi.includes(resolution.x) ? noChange : undefined;
     },
   ],
-  ["print-content-optimize", fixed((attribute) => word(attribute) === "auto")],
-  ["print-rendering-intent", fixed((attribute) => word(attribute) === "auto")],
+  ["print-content-optimize", acceptWithoutEffect((attribute) => singleKeyword(attribute) === "auto")],
+  ["print-rendering-intent", acceptWithoutEffect((attribute) => singleKeyword(attribute) === "auto")],
 ]);
 
-function named(attribute: Attribute, change: (name: string) => Change): Change {
-  const name = clean(word(attribute) ?? "");
+function readName(attribute: Attribute, change: (name: string) => Change): Change {
+  const name = stripControlCharacters(singleKeyword(attribute) ?? "");
   return name === "" ? undefined : change(name);
 }
 
-/** Ranges of one document; more are a joke, or an attack on every later loop over pages. */
-const mostRanges = 200;
+/**
+ * Limit on page ranges per document. More would be a mistake, or an attempt to slow down every later loop
+ * over pages.
+ */
+const maxPageRanges = 200;
 
 function readPageRanges(attribute: Attribute): Change {
   const ranges: (readonly [number, number])[] = [];
   let last = 0;
   for (const { tag, value } of attribute.values) {
     const { from, to } = value as Range;
-    // RFC 8011 §5.2.7: ascending, without overlap.
-    if (tag !== tags.rangeOfInteger || from <= last || to < from || ranges.length >= mostRanges)
+    // Ranges must ascend and must not overlap (RFC 8011 §5.2.7).
+    if (tag !== tags.rangeOfInteger || from <= last || to < from || ranges.length >= maxPageRanges)
       return undefined;
     ranges.push([from, to]);
     last = to;
@@ -187,16 +196,19 @@ function readPageRanges(attribute: Attribute): Change {
   return { ticket: { pageRanges: ranges } };
 }
 
-/** Reads job template attributes into options, and lists the unsupported ones. `before` holds where nothing is asked. */
+/**
+ * Reads job template attributes into options, and lists the unsupported ones. Options that the request omits
+ * keep their values from `base`.
+ */
 export function readTicket(
   attributes: readonly Attribute[],
   offer: QueueOffer,
-  before: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = {
+  base: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = {
     ticket: offer.defaults,
     heldByClient: false,
   },
 ): RequestedOptions {
-  let wanted: Omit<RequestedOptions, "unsupported"> = before;
+  let requested: Omit<RequestedOptions, "unsupported"> = base;
   const unsupported: Attribute[] = [];
   for (const attribute of attributes) {
     const reader = readers.get(attribute.name);
@@ -204,29 +216,30 @@ export function readTicket(
     if (change === undefined)
       unsupported.push(reader === undefined ? outOfBand(attribute.name, tags.unsupportedValue) : attribute);
     else {
-      const { ticket, options = {}, hold, rest, ...more } = change;
-      const { holdUntil: _, ...anytime } = wanted;
-      wanted = {
-        ...(hold ? { ...anytime, ...heldFor(hold) } : wanted),
-        ...more,
-        ticket: withOptionValues({ ...wanted.ticket, ...ticket }, options),
+      const { ticket, options = {}, hold, rest, ...otherFields } = change;
+      const { holdUntil: _, ...withoutHoldUntil } = requested;
+      requested = {
+        ...(hold ? { ...withoutHoldUntil, ...toHoldFields(hold) } : requested),
+        ...otherFields,
+        ticket: withOptionValues({ ...requested.ticket, ...ticket }, options),
       };
       if (rest !== undefined) unsupported.push({ name: attribute.name, values: rest });
     }
   }
-  // A finisher would bind the copies of each sheet together. The finish wins, and the client is told.
-  if (wanted.ticket.uncollated && finishesOf(wanted.ticket).some(bindsSheets)) {
-    wanted = { ...wanted, ticket: withOptionValues(wanted.ticket, { collation: "collated" }) };
+  // With uncollated copies, a finisher would bind all copies of one sheet together. So collate, and report
+  // the uncollated option as unsupported.
+  if (requested.ticket.uncollated && finishesOf(requested.ticket).some(bindsSheets)) {
+    requested = { ...requested, ticket: withOptionValues(requested.ticket, { collation: "collated" }) };
     unsupported.push(keyword("multiple-document-handling", collationKeywords.uncollated));
   }
-  return { ...wanted, unsupported };
+  return { ...requested, unsupported };
 }
 
-/** Every job template attribute that is looked at, for job-creation-attributes-supported. */
-export const templateNames: readonly string[] = [...readers.keys()];
+/** Names of all job template attributes that are read, for `job-creation-attributes-supported`. */
+export const jobTemplateNames: readonly string[] = [...readers.keys()];
 
 /** Attributes that Set-Job-Attributes changes while a job waits. */
-export const settable: readonly string[] = [
+export const settableJobAttributes: readonly string[] = [
   "job-name",
   "copies",
   "sides",

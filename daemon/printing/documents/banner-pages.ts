@@ -1,14 +1,15 @@
-// Takes the banner pages of a CUPS server out of a job. They arrive as one-page documents before and after the sender's own, and no
-// attribute marks them, so anybody can imitate one. A banner is therefore never printed: the box prints its own cover sheet instead.
+// Removes a CUPS server's banner pages from a job. They arrive as one-page documents before and after the
+// sender's own. No attribute marks them and anyone can imitate one, so a banner is never printed: the box
+// prints its own cover sheet instead.
 import { constants, inflateSync } from "node:zlib";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type CoverMarking, coverMarkings, type Job } from "../../domain/job.ts";
 import { type DocumentStream, peek } from "./document-stream.ts";
 import { isSeparable, JoinedDocuments } from "./joined-documents.ts";
 
-/** A banner in PostScript has 170 kB of procedures, and the setup code of its driver. */
+/** A PostScript banner is 170 kB of procedures plus the driver's setup code. */
 const maxBannerBytes = 384 * 1024;
-/** A banner has two streams of less than a kilobyte. */
+/** A PDF banner has two streams, each under a kilobyte. */
 const maxStreams = 8;
 const maxStreamBytes = 16 * 1024;
 
@@ -20,26 +21,29 @@ export type CoverRequest = Pick<Job, "coverSheet" | "coverMarking">;
 /** The sender's own documents in one request. */
 export interface SentDocuments {
   readonly first: DocumentStream;
-  /** Read after `first`, each to its end before the next. */
+  /** The remaining documents. Read `first` before them, and each one to its end before the next. */
   readonly further?: AsyncIterable<DocumentStream>;
-  /** The cover sheet that stands for a banner before them. */
+  /** The cover sheet to print in place of a leading banner. */
   readonly cover?: CoverRequest;
 }
 
-/** Separates the documents of a stream, and leaves out a banner at either end. A document that comes alone is never taken for one. */
+/**
+ * Splits a stream into its documents and drops a banner at either end. A stream's only document is never
+ * treated as a banner.
+ */
 export async function separateDocuments(
   stream: DocumentStream,
   format: DocumentFormat,
 ): Promise<SentDocuments> {
   if (!isSeparable(format)) return { first: stream };
   const joined = new JoinedDocuments(stream, format);
-  const further = furtherDocuments(joined);
+  const further = readFurtherDocuments(joined);
   const { start, document } = await peek(joined.read(), maxBannerBytes);
   const cover = start.length < maxBannerBytes && joined.hasMore ? readBanner(start) : undefined;
   return cover ? { first: joined.read(), further, cover } : { first: document, further };
 }
 
-async function* furtherDocuments(joined: JoinedDocuments): AsyncGenerator<DocumentStream> {
+async function* readFurtherDocuments(joined: JoinedDocuments): AsyncGenerator<DocumentStream> {
   while (joined.hasMore) {
     const { start, document } = await peek(joined.read(), maxBannerBytes);
     const isEndBanner = start.length < maxBannerBytes && !joined.hasMore && readBanner(start) !== undefined;
@@ -47,7 +51,10 @@ async function* furtherDocuments(joined: JoinedDocuments): AsyncGenerator<Docume
   }
 }
 
-/** undefined: the document is no banner. */
+/**
+ * Recognises a CUPS banner page and returns the cover sheet that replaces it; undefined for any other
+ * document.
+ */
 function readBanner(bytes: Uint8Array): CoverRequest | undefined {
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
   const pages = source.match(/^%%Page: /gm) ?? source.match(/\/Type ?\/Page\b/g);
@@ -71,7 +78,7 @@ function inflateStreams(source: string): readonly string[] {
         finishFlush: constants.Z_SYNC_FLUSH,
       }).toString("latin1");
     } catch {
-      // Not compressed, or larger than a banner's.
+      // The stream is not compressed, or is too large for a banner.
       return "";
     }
   });

@@ -1,5 +1,5 @@
-// Streams of documents, in and out, each read once. Early ends leave the stream open: destroying a request would take away the answer's
-// connection.
+// Helpers for document streams, which can be read only once. Stopping early leaves the stream open, because
+// destroying an HTTP request would also close the connection needed for the response.
 import type { Refusal } from "../../domain/refusal.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { SpoolFile } from "../spool/spool.ts";
@@ -7,66 +7,69 @@ import type { SpoolFile } from "../spool/spool.ts";
 export type DocumentStream = AsyncIterable<Uint8Array>;
 
 export interface StreamStart {
-  /** The first bytes: fewer than were asked for only when the document has no more. */
+  /** The first bytes; fewer than requested only if the document is shorter. */
   readonly start: Uint8Array;
-  /** So many of the first bytes, as long as `document` is not being read. */
+  /** Returns the first `bytes` bytes. Call it only before reading `document`. */
   readonly first: (bytes: number) => Promise<Uint8Array>;
-  /** The whole document, its start included; to be read once. */
+  /** The whole document, including the peeked bytes. Can be read only once. */
   readonly document: DocumentStream;
-  /** Stops what the document comes from, where it is not read to its end. */
+  /** Closes the underlying source, if the document is not read to its end. */
   readonly close: () => void;
 }
 
-/** Reads the first `bytes` without losing them, however the document is cut into pieces. */
+/** Reads the first `bytes` bytes of a stream without consuming them, however it is split into chunks. */
 export async function peek(document: DocumentStream, bytes: number): Promise<StreamStart> {
   const iterator = document[Symbol.asyncIterator]();
-  const held: Uint8Array[] = [];
+  const buffered: Uint8Array[] = [];
   let length = 0;
-  const first = async (wanted: number): Promise<Uint8Array> => {
-    while (length < wanted) {
+  const first = async (count: number): Promise<Uint8Array> => {
+    while (length < count) {
       const next = await iterator.next();
       if (next.done) break;
-      held.push(next.value);
+      buffered.push(next.value);
       length += next.value.length;
     }
-    return startOf(held, wanted);
+    return joinStart(buffered, count);
   };
   return {
     start: await first(bytes),
     first,
-    document: again(held, iterator),
+    document: replayAndContinue(buffered, iterator),
     close: () => void iterator.return?.().catch(() => undefined),
   };
 }
 
-/** Copies no more than is looked at: a piece may have megabytes. */
-function startOf(held: readonly Uint8Array[], bytes: number): Uint8Array {
-  const [only] = held;
-  if (only !== undefined && (held.length === 1 || only.length >= bytes)) return only.subarray(0, bytes);
+/** Copies only the requested bytes, because a chunk may be megabytes long. */
+function joinStart(buffered: readonly Uint8Array[], bytes: number): Uint8Array {
+  const [only] = buffered;
+  if (only !== undefined && (buffered.length === 1 || only.length >= bytes)) return only.subarray(0, bytes);
   const parts: Uint8Array[] = [];
-  for (let i = 0, length = 0; i < held.length && length < bytes; i++) {
-    const part = (held[i] as Uint8Array).subarray(0, bytes - length);
+  for (let i = 0, length = 0; i < buffered.length && length < bytes; i++) {
+    const part = (buffered[i] as Uint8Array).subarray(0, bytes - length);
     parts.push(part);
     length += part.length;
   }
   return Buffer.concat(parts);
 }
 
-async function* again(
-  held: readonly Uint8Array[],
+async function* replayAndContinue(
+  buffered: readonly Uint8Array[],
   iterator: AsyncIterator<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
-  for (const piece of held) yield piece;
+  for (const piece of buffered) yield piece;
   for (let next = await iterator.next(); !next.done; next = await iterator.next()) yield next.value;
 }
 
-/** Writes all of it. When the stream breaks, the file is aborted and the break thrown on; after a refusal the rest is the caller's. */
-export async function pour(document: DocumentStream, file: SpoolFile): Promise<Refusal | undefined> {
+/**
+ * Writes the whole stream to a spool file. If the stream fails, aborts the file and rethrows. After a
+ * refusal, the caller must deal with the unread rest.
+ */
+export async function writeToSpool(document: DocumentStream, file: SpoolFile): Promise<Refusal | undefined> {
   const chunks = document[Symbol.asyncIterator]();
   try {
     for (let chunk = await chunks.next(); !chunk.done; chunk = await chunks.next()) {
-      const refused = await file.write(chunk.value);
-      if (refused) return refused;
+      const refusal = await file.write(chunk.value);
+      if (refusal) return refusal;
     }
     return undefined;
   } catch (error) {
@@ -75,13 +78,16 @@ export async function pour(document: DocumentStream, file: SpoolFile): Promise<R
   }
 }
 
-/** Says when the spool gave out a document that is not what it took in, or no longer has it. A disk that may yet answer is another matter. */
-export const readNoting = (read: () => AsyncIterable<Uint8Array>, spoiled: () => void) =>
+/**
+ * Wraps a spool reader to call `onDamaged` if the document is corrupted or missing. Disk errors that may be
+ * temporary do not count.
+ */
+export const withDamageReport = (read: () => AsyncIterable<Uint8Array>, onDamaged: () => void) =>
   async function* (): AsyncGenerator<Uint8Array> {
     try {
       yield* read();
     } catch (error) {
-      if (isFault(error, "data-damaged") && error.retry === "never") spoiled();
+      if (isFault(error, "data-damaged") && error.retry === "never") onDamaged();
       throw error;
     }
   };

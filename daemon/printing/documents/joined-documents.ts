@@ -1,61 +1,66 @@
-// Separates documents that arrive in one stream. A CUPS server writes the files of a job and its banner pages one after the other into one
-// request; of several PDF files joined like that, a reader shows the last one only.
+// Separates documents that arrive concatenated in one stream. A CUPS server sends a job's files and banner
+// pages back to back in one request, and of several PDFs joined like that a reader shows only the last.
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { DocumentStream } from "./document-stream.ts";
 
-/** The end of a document that is followed by the start of another. The match ends where the next one starts. */
-interface Seam {
-  /** Text at which the pattern can match; searched first, because that is fast. */
+/** A pattern for the boundary between two documents. The match ends where the next document starts. */
+interface Boundary {
+  /** The literal text at which the pattern can match. It is searched for first, because that is fast. */
   readonly anchor: string;
   readonly pattern: RegExp;
 }
 
-/** A document that is embedded in another is followed by `endstream` or `%%EndDocument`, never by a header. */
-const pdfSeam: Seam = { anchor: "%%EOF", pattern: /^%%EOF[\s\0]{0,32}(?=%PDF-\d\.\d)/ };
-const postScriptSeam: Seam = { anchor: "%%EOF", pattern: /^%%EOF\r?\n\x04(?=%!PS-Adobe-3\.0\r?\n)/ };
-/** The end of one PJL job, and the head of another that has a name. */
-const pjlSeam: Seam = {
+/**
+ * This cannot match an embedded document, which is followed by `endstream` or `%%EndDocument`, never by a
+ * header.
+ */
+const pdfBoundary: Boundary = { anchor: "%%EOF", pattern: /^%%EOF[\s\0]{0,32}(?=%PDF-\d\.\d)/ };
+const postScriptBoundary: Boundary = { anchor: "%%EOF", pattern: /^%%EOF\r?\n\x04(?=%!PS-Adobe-3\.0\r?\n)/ };
+/** Matches the end of one PJL job when another `@PJL JOB` follows. */
+const pjlBoundary: Boundary = {
   anchor: "@PJL EOJ",
   pattern: /^@PJL EOJ[^\n]{0,160}\n\s{0,4}\x1b%-12345X(?=\x1b%-12345X(?:@PJL[^\n]{0,120}\n){0,3}@PJL JOB\b)/,
 };
 
-const seamsOf: Partial<Record<DocumentFormat, readonly Seam[]>> = {
-  "application/pdf": [pdfSeam, pjlSeam],
-  "application/postscript": [postScriptSeam, pjlSeam],
+const boundariesByFormat: Partial<Record<DocumentFormat, readonly Boundary[]>> = {
+  "application/pdf": [pdfBoundary, pjlBoundary],
+  "application/postscript": [postScriptBoundary, pjlBoundary],
 };
 
-/** No pattern looks at more bytes. */
-const seamBytes = 640;
+/** The most bytes that any boundary pattern needs to see. */
+const maxBoundaryBytes = 640;
 
 /** Says whether documents of a format can be told apart in one stream. */
-export const isSeparable = (format: DocumentFormat): boolean => format in seamsOf;
+export const isSeparable = (format: DocumentFormat): boolean => format in boundariesByFormat;
 
-/** Offset at which the next document starts, for seams whose anchor lies before `limit`. */
-function findSeam(bytes: Buffer, limit: number, seams: readonly Seam[]): number | undefined {
-  const found = seams.flatMap(({ anchor, pattern }) => {
+/**
+ * The offset at which the next document starts, considering only boundaries whose anchor is before `limit`.
+ */
+function findBoundary(bytes: Buffer, limit: number, boundaries: readonly Boundary[]): number | undefined {
+  const found = boundaries.flatMap(({ anchor, pattern }) => {
     for (
       let at = bytes.indexOf(anchor);
       at >= 0 && at < limit;
       at = bytes.indexOf(anchor, at + anchor.length)
     ) {
-      const [seam] = pattern.exec(bytes.toString("latin1", at, at + seamBytes)) ?? [];
-      if (seam !== undefined) return [at + seam.length];
+      const [boundary] = pattern.exec(bytes.toString("latin1", at, at + maxBoundaryBytes)) ?? [];
+      if (boundary !== undefined) return [at + boundary.length];
     }
     return [];
   });
   return found.length === 0 ? undefined : Math.min(...found);
 }
 
-/** The documents of one stream, read one after the other. Together they have every byte of it. */
+/** Reads the documents of one stream one after the other, without dropping any byte. */
 export class JoinedDocuments {
   readonly #chunks: AsyncIterator<Uint8Array>;
-  readonly #seams: readonly Seam[];
+  readonly #boundaries: readonly Boundary[];
   #pending: Buffer = Buffer.alloc(0);
   #hasEnded = false;
 
   constructor(stream: DocumentStream, format: DocumentFormat) {
     this.#chunks = stream[Symbol.asyncIterator]();
-    this.#seams = seamsOf[format] ?? [];
+    this.#boundaries = boundariesByFormat[format] ?? [];
   }
 
   /** Says whether another document follows the one that was just read to its end. */
@@ -66,12 +71,12 @@ export class JoinedDocuments {
   async *read(): AsyncGenerator<Uint8Array> {
     for (;;) {
       const bytes = this.#pending;
-      const limit = this.#hasEnded ? bytes.length : Math.max(0, bytes.length - seamBytes);
-      const seam = findSeam(bytes, limit, this.#seams);
-      const end = seam ?? limit;
+      const limit = this.#hasEnded ? bytes.length : Math.max(0, bytes.length - maxBoundaryBytes);
+      const boundary = findBoundary(bytes, limit, this.#boundaries);
+      const end = boundary ?? limit;
       this.#pending = bytes.subarray(end);
       if (end > 0) yield bytes.subarray(0, end);
-      if (seam !== undefined || this.#hasEnded) return;
+      if (boundary !== undefined || this.#hasEnded) return;
       const next = await this.#chunks.next();
       if (next.done) this.#hasEnded = true;
       else this.#pending = Buffer.concat([this.#pending, next.value]);

@@ -1,7 +1,8 @@
-// Writes small PDF files for the box's own prints: A4 pages in a font every PDF reader has (ISO 32000-1 §9.6.2.2).
+// Writes small PDF files for the box's own prints: A4 pages in a font every PDF reader has (ISO 32000-1
+// §9.6.2.2).
 
 /** Writes a PDF with one page for each content stream, and the font Helvetica as `/F`. */
-export function plainPdf(contents: readonly string[]): Uint8Array {
+export function writeSimplePdf(contents: readonly string[]): Uint8Array {
   const kids = contents.map((_, i) => `${4 + 2 * i} 0 R`).join(" ");
   const objects = [
     "<</Type/Catalog/Pages 2 0 R>>",
@@ -23,6 +24,9 @@ export function plainPdf(contents: readonly string[]): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** Text for a content stream, in western European letters: others are left out as "?", and no bracket ends the string. */
-export const plainText = (text: string): string =>
-  `(${text.replaceAll(/[^ -~\u00a1-\u00ff]/g, "?").replaceAll(/[\\()]|[^ -~]/g, (sign) => (sign > "~" ? `\\${sign.charCodeAt(0).toString(8)}` : `\\${sign}`))})`;
+/**
+ * Encodes text as a PDF string for a content stream. Characters outside Latin-1 become "?", and brackets are
+ * escaped.
+ */
+export const toPdfString = (text: string): string =>
+  `(${text.replaceAll(/[^ -~\u00a1-\u00ff]/g, "?").replaceAll(/[\\()]|[^ -~]/g, (character) => (character > "~" ? `\\${character.charCodeAt(0).toString(8)}` : `\\${character}`))})`;

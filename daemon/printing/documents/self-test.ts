@@ -1,16 +1,17 @@
-// Takes one page the way of a job, without paper or a record: inspected, converted for a printer, and the result inspected.
-import type { ConversionOrder } from "../../domain/conversion.ts";
+// Runs one page through the document pipeline, without printing or recording it: inspects it, converts it for
+// a printer, and inspects the result.
+import type { ConversionSpec } from "../../domain/conversion.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Conversion } from "./convert/conversion.ts";
 import type { Inspection } from "./inspect/inspection.ts";
-import { plainPdf } from "./plain-pdf.ts";
+import { writeSimplePdf } from "./plain-pdf.ts";
 
-/** Red text, so that colour shows that fonts are found and drawn. */
+/** The text is red, so finding colour on the page proves that fonts were found and rendered. */
 const content = "1 0 0 rg BT /F 144 Tf 72 600 Td (Quoin) Tj ET";
 
-/** Coarse: the test has to end within the trial of an update on the slowest box. */
-const raster: ConversionOrder = {
+/** A low resolution, because the test must finish within an update's trial period even on the slowest box. */
+const testConversion: ConversionSpec = {
   target: "image/pwg-raster",
   gray: false,
   copies: 1,
@@ -21,8 +22,8 @@ const raster: ConversionOrder = {
   impressions: 1,
 };
 
-/** Throws what kept the page from being inspected or converted. */
-export async function selfTest(
+/** Throws if the test page cannot be inspected or converted. */
+export async function runDocumentSelfTest(
   inspection: Pick<Inspection, "inspect">,
   conversion: Pick<Conversion, "make">,
 ): Promise<void> {
@@ -36,15 +37,15 @@ export async function selfTest(
     if (facts.pages.length !== 1 || !facts.pages[0]?.color)
       throw new Error(`the test page as ${format} is not one page in colour`);
   };
-  const pdf = plainPdf([content]);
+  const pdf = writeSimplePdf([content]);
   async function* document(): AsyncIterable<Uint8Array> {
     yield pdf;
   }
   await expectPage("application/pdf", document, pdf.length);
-  const made = await conversion.make(raster, { document }, new AbortController().signal);
+  const converted = await conversion.make(testConversion, { document }, new AbortController().signal);
   try {
-    await expectPage(raster.target, () => made.read(), made.bytes);
+    await expectPage(testConversion.target, () => converted.read(), converted.bytes);
   } finally {
-    await made.close();
+    await converted.close();
   }
 }

@@ -1,20 +1,28 @@
-// Recognises a document's format for clients that do not name it: by its first bytes, however they arrive, and for archives by their
-// contents.
+// Detects a document's format when the client does not declare it: from its first bytes or, for an archive,
+// from its entries.
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { wideEncoding } from "./convert/text-encoding.ts";
-import { type DocumentStream, type StreamStart, peek } from "./document-stream.ts";
-import { type DocumentPiece, hasHeader, Splitter, startBytes } from "./driver-files/splitter.ts";
-import { likelyOfficeFormat, officeFormat } from "./office-archive.ts";
-import { officeFormatOf, readerOf } from "./text-kind.ts";
+import { detectUtf16 } from "./convert/text-encoding.ts";
+import { type DocumentStream, peek, type StreamStart } from "./document-stream.ts";
+import {
+  type DocumentPiece,
+  DriverFileSplitter,
+  hasDriverHeader,
+  headerSearchBytes,
+} from "./driver-files/splitter.ts";
+import { detectOfficeFormat, guessOfficeFormat } from "./office-archive.ts";
+import { detectViewerKind, detectXmlOfficeFormat } from "./text-kind.ts";
 
 /** PDF readers accept their magic anywhere in the first 1024 bytes (ISO 32000-1 annex H). */
-const pdfWithin = 1024;
+const pdfMagicWindow = 1024;
 
-const lookedAt = startBytes;
+const sniffBytes = headerSearchBytes;
 
-/** Bytes searched in an archive: preview pictures come before the text of an office document; nothing else that is so large does. */
-const lookedAtInArchives = 1024 * 1024;
+/**
+ * How much of an archive is searched. In an office document, only preview pictures can put this much data
+ * before the text.
+ */
+const archiveSniffBytes = 1024 * 1024;
 
 const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
   ["\xff\xd8\xff", "image/jpeg"],
@@ -33,116 +41,136 @@ const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
   ["\x04%!", "application/postscript"],
 ];
 
-/** Kinds of HEIF with pictures in HEVC (ISO/IEC 23008-12 annex B), in the box `ftyp` at the start. */
+/** Matches the `ftyp` box that starts a HEIF file with HEVC pictures (ISO/IEC 23008-12 annex B). */
 const heic = /^.{4}ftyp(?:hei[cxms]|hevc|mif1)/s;
 
-/** PostScript behind empty lines or comments, and the languages of label printers (ZPL, EPL, TSPL), all of which look like text. */
+/**
+ * These would otherwise pass as plain text: PostScript after blank lines or comments, and label printer
+ * languages (ZPL, EPL, TSPL).
+ */
 const latePostScript = /^(?:\xef\xbb\xbf)?(?:[\0\x04\s]|%[^!\r\n][^\r\n]*[\r\n])*%!PS/;
 const labelLanguage =
   /^(?:\xef\xbb\xbf)?\s*(?:(?:\S*~[A-Z]{2}\S*\s*)?\^XA\s*[\^~]|N\r?\n(?:[qQSDZ]\w|[AB]\d+,\d+,)|SIZE [\d.]+(?: mm)?, ?[\d.]+(?: mm)?\s+GAP)/;
 
-/** Limit of a driver's header. The longest known have some tens of kB. */
+/** Size limit of a driver's header. The longest known are a few tens of kB. */
 const maxHeaderBytes = 16 * 1024 * 1024;
 
-/** The first document behind a driver's header; undefined: it does not begin in these bytes. */
-function firstDocument(start: Uint8Array, isWhole: boolean): DocumentPiece | undefined {
-  const splitter = new Splitter();
+/** Finds the first document after a driver's header; undefined if it does not start within these bytes. */
+function findFirstDocument(start: Uint8Array, isWhole: boolean): DocumentPiece | undefined {
+  const splitter = new DriverFileSplitter();
   return [...splitter.push(start), ...(isWhole ? splitter.end() : [])].find(
     (piece) => piece.kind === "document",
   );
 }
 
-/** Recognises a format by the start of a document; undefined: none that the box knows. */
-export function sniff(start: Uint8Array): DocumentFormat | undefined {
-  if (hasHeader(start)) return firstDocument(start, true)?.format;
-  const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, lookedAt)).toString(
+/** Detects the format from the start of a document; undefined if the box does not know it. */
+export function sniffFormat(start: Uint8Array): DocumentFormat | undefined {
+  if (hasDriverHeader(start)) return findFirstDocument(start, true)?.format;
+  const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, sniffBytes)).toString(
     "latin1",
   );
   const [, format] = magics.find(([magic]) => head.startsWith(magic)) ?? [];
   if (format) return format;
-  if (head.slice(0, pdfWithin).includes("%PDF")) return "application/pdf";
+  if (head.slice(0, pdfMagicWindow).includes("%PDF")) return "application/pdf";
   if (heic.test(head)) return "image/heic";
-  if (head.startsWith(archive)) return officeFormat(start);
+  if (head.startsWith(zipMagic)) return detectOfficeFormat(start);
   if (latePostScript.test(head)) return "application/postscript";
   if (labelLanguage.test(head)) return undefined;
-  const text = textOf(start);
+  const text = decodeStartAsText(start);
   if (text === undefined) return undefined;
-  return officeFormatOf(text) ?? (readerOf(text) === undefined ? "text/plain" : undefined);
+  return detectXmlOfficeFormat(text) ?? (detectViewerKind(text) === undefined ? "text/plain" : undefined);
 }
 
-const archive = "PK\x03\x04";
+const zipMagic = "PK\x03\x04";
 
-/** Signs that programs write and people do not. */
-const control = /[\0-\x07\x0e-\x1a\x1c-\x1f\x7f]|\x1b[^[]/g;
-/** Exports of old programs have one here and there; in pictures and programs there are ten times as many. */
+/** Control characters that do not occur in text written by people. */
+const controlPattern = /[\0-\x07\x0e-\x1a\x1c-\x1f\x7f]|\x1b[^[]/g;
+/**
+ * Text may have one control character in this many, as exports of old programs do. Binary files have ten
+ * times as many.
+ */
 const oneControlIn = 100;
 
-/** Beginning of a text; undefined where it is no text. */
-function textOf(start: Uint8Array): string | undefined {
-  const bytes = start.subarray(0, lookedAt);
-  // Marks and tags are all that is looked for: which letters the other bytes are does not matter yet.
-  const text = new TextDecoder(wideEncoding(bytes) ?? "utf-8").decode(bytes);
-  return (text.match(control)?.length ?? 0) * oneControlIn > text.length ? undefined : text;
+/** Decodes the start of a document as text; undefined if it is binary. */
+function decodeStartAsText(start: Uint8Array): string | undefined {
+  const bytes = start.subarray(0, sniffBytes);
+  // Only ASCII markers and tags are searched for, so the exact encoding does not matter yet.
+  const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
+  return (text.match(controlPattern)?.length ?? 0) * oneControlIn > text.length ? undefined : text;
 }
 
 export interface RecognizedDocument extends Pick<StreamStart, "document" | "close"> {
-  /** No byte of a document came. */
+  /** True if the document has no bytes at all. */
   readonly isEmpty: boolean;
   readonly format: DocumentFormat | Refusal;
 }
 
 export interface DeclaredDocument {
-  /** The client is sure of it. */
+  /** The format that the client declared, if any. */
   readonly format?: DocumentFormat | undefined;
-  /** Named as plain text: a user who saves a web page as text wants to read its source. */
+  /**
+   * The client declared plain text. Markup is then printed as source, because a user who saves a web page as
+   * text wants that.
+   */
   readonly isPlainText?: boolean;
 }
 
 /** Recognises the format of a document that is still arriving. */
-export async function recognize(
+export async function recognizeDocument(
   stream: DocumentStream,
   { format: declared, isPlainText }: DeclaredDocument = {},
 ): Promise<RecognizedDocument> {
-  const { start, first, document, close } = await peek(
-    stream,
-    declared && !mayBeMisnamed.includes(declared) ? 1 : lookedAt,
-  );
-  if (hasHeader(start)) return { isEmpty: false, format: await behindHeader(first), document, close };
-  const plain = isPlainText && textOf(start) !== undefined ? "text/plain" : undefined;
-  const format = declared ?? sniff(start) ?? plain ?? (await inArchive(start, first)) ?? notPrinted(start);
+  const {
+    start,
+    first: readFirst,
+    document,
+    close,
+  } = await peek(stream, declared && !mayBeMisnamed.includes(declared) ? 1 : sniffBytes);
+  if (hasDriverHeader(start))
+    return { isEmpty: false, format: await detectFormatAfterHeader(readFirst), document, close };
+  const plain = isPlainText && decodeStartAsText(start) !== undefined ? "text/plain" : undefined;
+  const format =
+    declared ??
+    sniffFormat(start) ??
+    plain ??
+    (await detectFormatInArchive(start, readFirst)) ??
+    refuseFormat(start);
   return { isEmpty: start.length === 0, format, document, close };
 }
 
-/** Print servers name a driver's file by one of these, whatever stands behind its header. */
+/** Print servers label driver files with these formats, whatever actually follows the header. */
 const mayBeMisnamed: readonly DocumentFormat[] = ["application/pdf", "application/postscript", "text/plain"];
 
-async function behindHeader(first: StreamStart["first"]): Promise<DocumentFormat | Refusal> {
-  for (let bytes = lookedAt; bytes <= maxHeaderBytes; bytes *= 4) {
-    const start = await first(bytes);
+async function detectFormatAfterHeader(readFirst: StreamStart["first"]): Promise<DocumentFormat | Refusal> {
+  for (let bytes = sniffBytes; bytes <= maxHeaderBytes; bytes *= 4) {
+    const start = await readFirst(bytes);
     const isWhole = start.length < bytes;
-    const document = firstDocument(start, isWhole);
+    const document = findFirstDocument(start, isWhole);
     if (document) return document.format ?? refuse("document-format-not-supported");
     if (isWhole) return refuse("document-empty");
   }
   return refuse("document-format-not-supported");
 }
 
-async function inArchive(
+async function detectFormatInArchive(
   start: Uint8Array,
-  first: StreamStart["first"],
+  readFirst: StreamStart["first"],
 ): Promise<DocumentFormat | undefined> {
-  if (!Buffer.from(start.subarray(0, archive.length)).equals(Buffer.from(archive, "latin1")))
+  if (!Buffer.from(start.subarray(0, zipMagic.length)).equals(Buffer.from(zipMagic, "latin1")))
     return undefined;
-  for (let bytes = 4 * lookedAt; bytes <= lookedAtInArchives; bytes *= 4) {
-    const more = await first(bytes);
-    const format = officeFormat(more);
-    if (format || more.length < bytes) return format;
+  for (let bytes = 4 * sniffBytes; bytes <= archiveSniffBytes; bytes *= 4) {
+    const longerStart = await readFirst(bytes);
+    const format = detectOfficeFormat(longerStart);
+    if (format || longerStart.length < bytes) return format;
   }
-  return likelyOfficeFormat(await first(lookedAtInArchives));
+  return guessOfficeFormat(await readFirst(archiveSniffBytes));
 }
 
-/** The refusal of a format, which names the program to print it from, where there is one. */
-function notPrinted(start: Uint8Array): Refusal {
-  const reader = readerOf(textOf(start) ?? "");
-  return refuse(reader === undefined ? "document-format-not-supported" : `document-for-${reader}`);
+/**
+ * Builds the refusal for an unprintable format. If the file belongs to a known kind of program, the refusal
+ * says to print it from there.
+ */
+function refuseFormat(start: Uint8Array): Refusal {
+  const viewer = detectViewerKind(decodeStartAsText(start) ?? "");
+  return refuse(viewer === undefined ? "document-format-not-supported" : `document-for-${viewer}`);
 }

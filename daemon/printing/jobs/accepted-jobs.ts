@@ -1,23 +1,23 @@
-// Follows a job after its client was answered: has it recorded in the state and its document inspected, and releases it where the queue
-// prints without a card. Every step can be repeated after a restart.
+// Processes a job after its client has been answered: records it in the replicated state, has its document
+// inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
 import type { Accounting } from "../../accounting.ts";
-import { type DocumentFacts, pack } from "../../domain/document.ts";
+import { type DocumentFacts, packFacts } from "../../domain/document.ts";
+import { isInHoldPeriod } from "../../domain/hold-period.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { firstDocumentOf, isHeld, type Job, type JobDocument, mayReadBetter } from "../../domain/job.ts";
+import { firstDocumentOf, isHeld, type Job, type JobDocument, mayRetryInspection } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { isIn } from "../../domain/period.ts";
 import { isPool } from "../../domain/pool.ts";
 import { isPaused, type QueueMode } from "../../domain/printing.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { isSentTwice } from "../../domain/twice.ts";
+import { isSentTwice } from "../../domain/sent-twice.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
-import { type Clock, localTime } from "../../runtime/clock.ts";
+import { type Clock, localHourAndWeekday } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { DocumentOrder } from "./document-order.ts";
 import type { Pools } from "./pools.ts";
+import { DuplicateDetector } from "./recent-jobs.ts";
 import type { Releases, RunningRelease } from "./release.ts";
-import { SentLately } from "./recent-jobs.ts";
 
 export interface ArrivalsDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
@@ -30,117 +30,140 @@ export interface ArrivalsDeps {
     open: () => AsyncIterable<Uint8Array>,
     bytes: number,
     signal?: AbortSignal,
-    firstPage?: (png: Uint8Array) => void,
+    onFirstPage?: (png: Uint8Array) => void,
   ) => Promise<DocumentFacts | Refusal>;
   readonly releases: Pick<Releases, "release">;
-  /** Absent: a pool prints at its first printer. */
+  /** Chooses a printer for queues that have several. If omitted, such a queue prints at its first printer. */
   readonly pools?: Pick<Pools, "release" | "hasPrinterFor" | "pollStopped">;
-  /** false for a printer that was silent when it was last asked. */
+  /** Says whether a printer responded when it was last polled. */
   readonly answers: (printer: PrinterName) => boolean;
-  /** The replicated record is there: intake may forget its own. */
+  /** Called once the job's replicated record is committed, so that intake can drop its own copy. */
   readonly recorded: (job: JobId) => void;
   readonly clock: Clock;
   readonly log: Log;
   readonly box: BoxId;
-  /** The place's, for jobs that were sent for later; absent: the box's own. */
+  /** The site's time zone, for jobs held until a time of day. Defaults to the box's. */
   readonly zone?: string | undefined;
-  /** Its owner deleted it, and can still undo that. */
+  /** Says whether the job's owner has deleted it and can still undo that. */
   readonly isLeaving?: (job: JobId) => boolean;
-  /** Marks documents that are sent twice, and lets them wait. */
+  /** Says whether documents sent twice are to be marked and held. */
   readonly marksTwice?: () => boolean;
 }
 
-/** A store that cannot commit is asked again this often. */
-const againMs = 1_000;
+/** Delay before retrying a commit or an inspection that failed temporarily. */
+const retryDelayMs = 1_000;
 
 /**
- * Age up to which a job on a direct queue goes on by itself, after a restart or a try in vain: its sender still waits there. An older one
- * waits for a card, so that nothing prints into an empty corridor. On a tracked queue, where no card is shown, every job goes on.
+ * On a direct queue, a job resumes automatically after a restart or a failed attempt only up to this age,
+ * while its sender is probably still at the printer. An older one waits for a card, so that nothing prints
+ * unattended. Tracked queues use no cards, so their jobs always resume.
  */
 const resumeWithinMs = 10 * 60_000;
 
-/** After a try in vain: soon, for a sender waits; then ever rarer, for each try leaves a key, and a job is tried 200 times at most. */
-const firstAgainMs = 10_000;
-const lastAgainMs = 10 * 60_000;
+/**
+ * Retry backoff. It starts short because the sender is waiting, then grows because each attempt stores a key
+ * and a job gets at most 200 attempts.
+ */
+const minBackoffMs = 10_000;
+const maxBackoffMs = 10 * 60_000;
 
-/** An engine that gave up was perhaps a busy machine's: the document is looked into so often more, in each life of the box. */
-const looksAgain = 2;
+/**
+ * How often a failed inspection is retried per run of the box, because the engine may have failed only from
+ * load.
+ */
+const maxInspectionRetries = 2;
 
-/** Records of jobs that arrive together are committed together: each commit costs the disk two flushes, which the next jobs wait for. A
- * client that asks before the commit is answered from intake. */
-const gatherMs = 50;
-/** While more than a few still come, as when a bell rings, they are answered first, and nothing else is done for so long at most. */
-const fewJobs = 8;
-const mostGatherMs = 500;
+/**
+ * Jobs that arrive within this time are committed together, because each commit costs two disk flushes that
+ * later jobs wait for. Until the commit, intake answers clients' queries.
+ */
+const batchWindowMs = 50;
+/**
+ * During a burst of more than `burstThreshold` jobs per interval (as when a school bell rings), answering
+ * clients comes first: commits are delayed by up to `maxBatchDelayMs`.
+ */
+const burstThreshold = 8;
+const maxBatchDelayMs = 500;
 
-/** Documents handed to inspection at once; the others wait here, for as long as the spool has room for them. */
-const lookingAtOnce = 32;
+/**
+ * How many documents are handed to inspection at once. The rest queue here, limited only by the spool's size.
+ */
+const maxConcurrentInspections = 32;
 
-/** Reason for following a job: its client sent or released it, a start found it in the spool or in the state, or a round tries it again. */
-type FollowReason = "sent" | "let go" | "found" | "resumed" | "once more";
+/**
+ * Why a job is being processed: its client sent it or lifted its hold (`let go`), a restart found it in the
+ * spool or the state, or it is being retried.
+ */
+type ProcessingReason = "sent" | "let go" | "found" | "resumed" | "once more";
 
-/** Takes each accepted job through recording, inspection and, without a card, release; tries again where a step failed. */
+/**
+ * Takes each accepted job through recording, inspection and, if no card is needed, release. Retries steps
+ * that fail.
+ */
 export class Arrivals {
   readonly #deps: ArrivalsDeps;
-  readonly #by: Actor;
-  readonly #looking: BoundedQueue;
-  readonly #lately = new SentLately();
+  readonly #actor: Actor;
+  readonly #inspectionQueue: BoundedQueue;
+  readonly #recentDocuments = new DuplicateDetector();
   readonly #busy = new Map<JobId, Promise<void>>();
   /** Records of accepted jobs that are not committed yet. */
   readonly #recording = new Set<Promise<unknown>>();
-  /** Jobs that were tried in vain here: how often, and when the next try is due (monotonic ms). */
-  #tried = new Map<JobId, { readonly times: number; readonly at: number }>();
-  /** Jobs that would have been printed, had their queue not been paused. */
+  /** Jobs whose attempts failed: how many there were, and when the next is due (monotonic ms). */
+  #retries = new Map<JobId, { readonly times: number; readonly at: number }>();
+  /** Jobs that are waiting only because their queue is paused. */
   readonly #paused = new Set<JobId>();
-  /** Jobs that go on once a printer of their pool works, or once the document before them has printed. */
+  /** Jobs waiting for a printer of their pool to work, or for the previous document to print. */
   readonly #stalled = new Set<JobId>();
-  readonly #following = new DocumentOrder();
-  readonly #printing = new DocumentOrder();
-  #gathering: Promise<void> | undefined;
-  /** Jobs, since the start. */
-  #came = 0;
+  readonly #processingOrder = new DocumentOrder();
+  readonly #printingOrder = new DocumentOrder();
+  #batch: Promise<void> | undefined;
+  /** Number of jobs accepted since the box started. */
+  #acceptedCount = 0;
   #stopped = false;
 
   constructor(deps: ArrivalsDeps) {
     this.#deps = deps;
-    this.#by = { kind: "box", name: deps.box };
+    this.#actor = { kind: "box", name: deps.box };
     const waiting = { mostWaiting: Number.POSITIVE_INFINITY, patienceMs: 0 };
-    this.#looking = createBoundedQueue({
+    this.#inspectionQueue = createBoundedQueue({
       name: "documents",
       clock: deps.clock,
-      mostRunning: lookingAtOnce,
+      mostRunning: maxConcurrentInspections,
       ...waiting,
     });
   }
 
-  /** Called by intake when a job, or its document, is durable here, or is found so at a start. Steps of one job follow each other. */
-  accepted(job: Job, why: "sent" | "found" = "sent"): void {
-    this.#came++;
-    this.#next(this.#deps.marksTwice?.() ? this.#lately.markDuplicate(job) : job, why);
+  /**
+   * Called by intake when a job or its document has become durable, or was found in the spool at start. The
+   * steps of one job run in order.
+   */
+  accepted(job: Job, reason: "sent" | "found" = "sent"): void {
+    this.#acceptedCount++;
+    this.#enqueue(this.#deps.marksTwice?.() ? this.#recentDocuments.markDuplicate(job) : job, reason);
   }
 
   /**
-   * Resumes a job of the state that its client let go of, from its present step: accepting it once more would bring back one that was
-   * canceled since.
+   * Continues an already recorded job after its client lifted its hold. It is not accepted again, because
+   * that would revive a job canceled in the meantime.
    */
   resumeUnheld(job: Job): void {
-    this.#next(job, "let go");
+    this.#enqueue(job, "let go");
   }
 
-  #next(job: Job, why: FollowReason): void {
-    const before = this.#busy.get(job.id) ?? Promise.resolve();
+  #enqueue(job: Job, reason: ProcessingReason): void {
+    const previous = this.#busy.get(job.id) ?? Promise.resolve();
     const since = this.#deps.clock.monotonic();
     const current =
-      why === "sent" || why === "found"
-        ? this.#trackRecording(before.then(() => this.#record(job)))
-        : before.then(() => this.#deps.accounting.query({ name: "job", id: job.id }));
-    const now = current
-      .then((accepted) => this.#follow(job, accepted, why, since))
-      .catch((error: unknown) => this.#left(job, error));
-    this.#busy.set(job.id, now);
-    this.#following.add(job, now);
-    void now.then(() => {
-      if (this.#busy.get(job.id) === now) this.#busy.delete(job.id);
+      reason === "sent" || reason === "found"
+        ? this.#trackRecording(previous.then(() => this.#record(job)))
+        : previous.then(() => this.#deps.accounting.query({ name: "job", id: job.id }));
+    const processing = current
+      .then((accepted) => this.#process(job, accepted, reason, since))
+      .catch((error: unknown) => this.#logFailure(job, error));
+    this.#busy.set(job.id, processing);
+    this.#processingOrder.add(job, processing);
+    void processing.then(() => {
+      if (this.#busy.get(job.id) === processing) this.#busy.delete(job.id);
     });
   }
 
@@ -149,57 +172,71 @@ export class Arrivals {
     return record.finally(() => this.#recording.delete(record));
   }
 
-  /** Resolves when every job that was accepted before this call is in the state. It does not hurry the batch, which IPP clients would pay for. */
+  /**
+   * Resolves when every job that was accepted before this call is in the state. It does not hurry the batch,
+   * which IPP clients would pay for.
+   */
   async caughtUp(): Promise<void> {
     await Promise.allSettled(this.#recording);
   }
 
-  /** A box that stops leaves what it was at to its next start; anything else that ends a job's way here is worth a line. */
-  #left(job: Job, error: unknown): void {
+  /**
+   * Logs an error that ended a job's processing, unless the box is shutting down; the next start resumes the
+   * job.
+   */
+  #logFailure(job: Job, error: unknown): void {
     if (!this.#stopped) this.#deps.log.error("job left for the next start", { error, job: job.id });
   }
 
   /**
-   * Resumes after a restart: documents that were not inspected yet, and jobs that were about to print. Intake brings back those that never
-   * reached the state.
+   * After a restart, resumes jobs that were not inspected yet or were about to print. Intake recovers the
+   * jobs that never reached the state.
    */
   resume(): void {
-    for (const job of this.#waiting()) {
-      const unseen = job.document && !job.document.facts && !job.document.problem;
-      if (unseen || this.#goesOnAlone(job)) this.#next(job, "resumed");
+    for (const job of this.#listHeldJobs()) {
+      const isUninspected = job.document && !job.document.facts && !job.document.problem;
+      if (isUninspected || this.#mayAutoResume(job)) this.#enqueue(job, "resumed");
     }
   }
 
-  /** Run every few seconds: tries again what was tried in vain. Where the printer is silent, its patience begins when it answers. */
+  /**
+   * Runs every few seconds and retries failed attempts. For an unreachable printer, the backoff starts only
+   * once it responds.
+   */
   round(): void {
-    this.#goOn();
+    this.#resumeUnpaused();
     this.#resumeStalled();
-    const before = this.#tried;
+    const previousRetries = this.#retries;
     const now = this.#deps.clock.monotonic();
-    this.#tried = new Map();
-    // Only open jobs, which are few among fifty thousand that wait: listing all of them would delay every answer.
-    for (const job of this.#waiting({ open: true })) {
-      const unread = mayReadBetter(job);
-      if (!unread && !((job.unsent || job.holdUntil) && this.#goesOnAlone(job) && this.#answers(job)))
+    this.#retries = new Map();
+    // List only open jobs. They are few among up to 50 000 held ones, and listing all would delay every
+    // response.
+    for (const job of this.#listHeldJobs({ open: true })) {
+      const mayReinspect = mayRetryInspection(job);
+      if (
+        !mayReinspect &&
+        !((job.unsent || job.holdUntil) && this.#mayAutoResume(job) && this.#hasReachablePrinter(job))
+      )
         continue;
-      const tried = before.get(job.id) ?? { times: 0, at: now + firstAgainMs };
-      const due = tried.at <= now && !this.#busy.has(job.id) && !(unread && tried.times >= looksAgain);
-      const times = tried.times + 1;
-      this.#tried.set(
+      const retry = previousRetries.get(job.id) ?? { times: 0, at: now + minBackoffMs };
+      const due =
+        retry.at <= now && !this.#busy.has(job.id) && !(mayReinspect && retry.times >= maxInspectionRetries);
+      const times = retry.times + 1;
+      this.#retries.set(
         job.id,
-        due ? { times, at: now + Math.min(lastAgainMs, firstAgainMs * 2 ** times) } : tried,
+        due ? { times, at: now + Math.min(maxBackoffMs, minBackoffMs * 2 ** times) } : retry,
       );
-      if (due) this.#next(job, "once more");
+      if (due) this.#enqueue(job, "once more");
     }
   }
 
-  #waiting(filter: { readonly open?: true } = {}): Job[] {
+  #listHeldJobs(filter: { readonly open?: true } = {}): Job[] {
     return this.#deps.accounting
       .query({ name: "jobs", held: true, ...filter })
       .filter((job) => job.spoolBox === this.#deps.box);
   }
 
-  /** Resolves when every job that came in so far has been followed to its wait, or its release. */
+  /** Resolves when every job accepted so far is either held or released. */
   async idle(): Promise<void> {
     while (this.#busy.size > 0) await Promise.all(this.#busy.values());
   }
@@ -208,49 +245,50 @@ export class Arrivals {
     this.#stopped = true;
   }
 
-  async #follow(
+  async #process(
     arrived: Job,
     accepted: Job | Refusal | undefined,
-    why: FollowReason,
+    reason: ProcessingReason,
     since: number,
   ): Promise<void> {
     if (!accepted || isRefusal(accepted) || !arrived.document) return;
-    const known =
+    const isInspected =
       accepted.document?.facts ||
-      (accepted.document?.problem && !(why === "once more" && mayReadBetter(accepted)));
-    const described = known ? accepted : await this.#describe(arrived, arrived.document);
+      (accepted.document?.problem && !(reason === "once more" && mayRetryInspection(accepted)));
+    const described = isInspected ? accepted : await this.#inspectAndRecord(arrived, arrived.document);
     if (isRefusal(described)) return;
-    // A disk that was full for hours is outwaited above; a person is not kept by it.
-    const standsThere =
-      (why === "sent" || why === "let go") && this.#deps.clock.monotonic() - since < resumeWithinMs;
-    if (standsThere ? this.#printsAlone(described) : this.#goesOnAlone(described))
-      await this.#releaseInTurn(described, standsThere);
+    // The retries above can take hours, for example on a full disk, and by then the sender has left.
+    const isSenderWaiting =
+      (reason === "sent" || reason === "let go") && this.#deps.clock.monotonic() - since < resumeWithinMs;
+    if (isSenderWaiting ? this.#mayAutoPrint(described) : this.#mayAutoResume(described))
+      await this.#releaseInTurn(described, isSenderWaiting);
   }
 
   async #record(arrived: Job): Promise<Job | Refusal> {
-    await this.#gathered();
-    const accepted = await this.#surely(() =>
-      this.#deps.accounting.execute({ name: "accept-job", job: arrived, by: this.#by }),
+    await this.#waitForBatch();
+    const accepted = await this.#withRetry(() =>
+      this.#deps.accounting.execute({ name: "accept-job", job: arrived, by: this.#actor }),
     );
     this.#deps.recorded(arrived.id);
     return accepted;
   }
 
-  async #describe(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
+  async #inspectAndRecord(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
     const job = arrived.id;
-    const found = await this.#looking.run(() => this.#look(job, document));
-    // A card prints what has a price, so no document gets one before those ahead of it.
-    if (arrived.partOf !== undefined) await this.#following.waitForEarlier(arrived);
-    await this.#gathered();
-    const told = isRefusal(found)
+    const found = await this.#inspectionQueue.run(() => this.#inspect(job, document));
+    // A card releases every job that has a price, so record the earlier documents' facts first to keep their
+    // order.
+    if (arrived.partOf !== undefined) await this.#processingOrder.waitForEarlier(arrived);
+    await this.#waitForBatch();
+    const described = isRefusal(found)
       ? { ...document, problem: found.refused }
-      : { ...document, facts: pack(found) };
-    return this.#surely(() =>
-      this.#deps.accounting.execute({ name: "describe-document", job, document: told, by: this.#by }),
+      : { ...document, facts: packFacts(found) };
+    return this.#withRetry(() =>
+      this.#deps.accounting.execute({ name: "describe-document", job, document: described, by: this.#actor }),
     );
   }
 
-  async #look(job: JobId, document: JobDocument): Promise<DocumentFacts | Refusal> {
+  async #inspect(job: JobId, document: JobDocument): Promise<DocumentFacts | Refusal> {
     const { inspect, spool } = this.#deps;
     let picture: Uint8Array | undefined;
     for (;;) {
@@ -265,58 +303,61 @@ export class Arrivals {
         if (picture && !isRefusal(found)) await spool.keepPicture(job, picture);
         return found;
       } catch (error) {
-        const passing = isFault(error) && error.retry !== "never";
-        if (passing && !this.#stopped) await this.#deps.clock.sleep(againMs);
+        const isTransient = isFault(error) && error.retry !== "never";
+        if (isTransient && !this.#stopped) await this.#deps.clock.sleep(retryDelayMs);
         else if (isFault(error, "data-damaged")) return { refused: "document-damaged" };
         else throw error;
       }
     }
   }
 
-  /** Says whether the box may print the job by itself: never once a byte may have left. Then only a person sends it again. */
-  #printsAlone(job: Job): boolean {
+  /**
+   * Says whether the box may print the job automatically. Never once a byte may have reached a printer; then
+   * only a person can resend it.
+   */
+  #mayAutoPrint(job: Job): boolean {
     const mode = this.#modeOf(job);
     const untried = job.attempt === 0 || job.unsent === true;
-    const goes =
-      mode === "tracked" || (mode === "direct" && !isSentTwice(job) && !this.#isChosenByOwner(job));
+    const isAutomatic =
+      mode === "tracked" || (mode === "direct" && !isSentTwice(job) && !this.#isManualRelease(job));
     const held =
       job.heldByClient ||
       job.pin !== undefined ||
       !this.#isTimeFor(job) ||
       this.#deps.isLeaving?.(job.id) === true;
-    return goes && isHeld(job) && !held && untried && job.document?.facts !== undefined;
+    return isAutomatic && isHeld(job) && !held && untried && job.document?.facts !== undefined;
   }
 
-  /** Says whether its owner wants to choose what is printed. */
-  #isChosenByOwner({ sender }: Job): boolean {
+  /** Says whether the job's owner has chosen to release all jobs manually. */
+  #isManualRelease({ sender }: Job): boolean {
     return (
       sender.user !== undefined &&
       this.#deps.accounting.query({ name: "user", id: sender.user })?.release === "manual"
     );
   }
 
-  /** Says whether the job goes on although it was not just sent or released. */
-  #goesOnAlone(job: Job): boolean {
-    const young = this.#deps.clock.now() - job.createdAt < resumeWithinMs;
+  /** Says whether the job may print automatically although its sender has not just sent or released it. */
+  #mayAutoResume(job: Job): boolean {
+    const isRecent = this.#deps.clock.now() - job.createdAt < resumeWithinMs;
     return (
-      this.#printsAlone(job) && (young || job.holdUntil !== undefined || this.#modeOf(job) === "tracked")
+      this.#mayAutoPrint(job) && (isRecent || job.holdUntil !== undefined || this.#modeOf(job) === "tracked")
     );
   }
 
   #isTimeFor({ holdUntil }: Job): boolean {
     if (holdUntil === undefined) return true;
-    const { hour, weekday } = localTime(this.#deps.clock.now(), this.#deps.zone);
-    return isIn(holdUntil, hour, weekday);
+    const { hour, weekday } = localHourAndWeekday(this.#deps.clock.now(), this.#deps.zone);
+    return isInHoldPeriod(holdUntil, hour, weekday);
   }
 
-  /** Goes on with jobs of a queue that is no longer paused. */
-  #goOn(): void {
+  /** Resumes the jobs whose queue is no longer paused. */
+  #resumeUnpaused(): void {
     for (const id of this.#paused) {
       const job = this.#deps.accounting.query({ name: "job", id });
       const queue = job && this.#deps.accounting.query({ name: "queue", queue: job.queue });
       if (queue && isPaused(queue, job)) continue;
       this.#paused.delete(id);
-      if (job) this.#next(job, "once more");
+      if (job) this.#enqueue(job, "once more");
     }
   }
 
@@ -324,8 +365,8 @@ export class Arrivals {
     return this.#deps.accounting.query({ name: "queue", queue: job.queue })?.mode;
   }
 
-  /** Says whether a printer that could take the job answered when it was last asked. */
-  #answers(job: Job, avoid: readonly PrinterName[] = []): boolean {
+  /** Says whether a printer that could take the job responded when it was last polled. */
+  #hasReachablePrinter(job: Job, avoid: readonly PrinterName[] = []): boolean {
     const { accounting, pools, answers } = this.#deps;
     const queue = accounting.query({ name: "queue", queue: job.queue });
     if (pools && queue && isPool(queue)) return pools.hasPrinterFor(job, queue, avoid);
@@ -333,16 +374,24 @@ export class Arrivals {
     return printer !== undefined && !avoid.includes(printer) && answers(printer);
   }
 
-  /** Goes on with stalled jobs that nothing keeps back any more. Those that were tried in vain have their turn in {@link round}. */
+  /**
+   * Resumes stalled jobs that are no longer blocked. Jobs with a failed attempt are retried by {@link round}
+   * instead.
+   */
   #resumeStalled(): void {
     const { accounting, pools } = this.#deps;
     for (const id of this.#stalled) {
       const job = accounting.query({ name: "job", id });
       const queue = job && accounting.query({ name: "queue", queue: job.queue });
       if (queue && isPool(queue)) pools?.pollStopped(queue);
-      if (!job || !this.#goesOnAlone(job)) this.#stalled.delete(id);
-      else if (!job.unsent && !this.#busy.has(id) && !this.#isBehindStalled(job) && this.#answers(job))
-        this.#next(job, "once more");
+      if (!job || !this.#mayAutoResume(job)) this.#stalled.delete(id);
+      else if (
+        !job.unsent &&
+        !this.#busy.has(id) &&
+        !this.#isBehindStalled(job) &&
+        this.#hasReachablePrinter(job)
+      )
+        this.#enqueue(job, "once more");
     }
   }
 
@@ -355,90 +404,101 @@ export class Arrivals {
   }
 
   /** Releases a job once the documents that its client sent before it have printed. */
-  async #releaseInTurn(job: Job, standsThere: boolean): Promise<void> {
-    if (job.partOf === undefined) return this.#releaseAlone(job, standsThere);
-    await this.#following.waitForEarlier(job);
-    await this.#printing.waitForEarlier(job);
+  async #releaseInTurn(job: Job, isSenderWaiting: boolean): Promise<void> {
+    if (job.partOf === undefined) return this.#autoRelease(job, isSenderWaiting);
+    await this.#processingOrder.waitForEarlier(job);
+    await this.#printingOrder.waitForEarlier(job);
     const current = this.#deps.accounting.query({ name: "job", id: job.id });
-    if (!current || !this.#printsAlone(current) || this.#stopped) return;
+    if (!current || !this.#mayAutoPrint(current) || this.#stopped) return;
     if (this.#isBehindStalled(current)) this.#stalled.add(job.id);
-    else await this.#releaseAlone(current, standsThere);
+    else await this.#autoRelease(current, isSenderWaiting);
   }
 
-  /** undefined: its queue is gone. */
+  /** Releases the job at its queue's printer or pool. Returns undefined if the queue no longer exists. */
   async #release(job: Job, avoid: readonly PrinterName[]): Promise<RunningRelease | Refusal | undefined> {
     const { accounting, pools, releases } = this.#deps;
     const queue = accounting.query({ name: "queue", queue: job.queue });
     const printer = queue?.printers[0];
     if (!queue || !printer) return undefined;
     if (!pools || !isPool(queue))
-      return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by });
+      return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#actor });
     const prefer = job.partOf && accounting.query({ name: "ended-job", id: job.partOf })?.job.printer;
-    return pools.release({ job, queue, by: this.#by, avoid, prefer });
+    return pools.release({ job, queue, by: this.#actor, avoid, prefer });
   }
 
-  /** Follows a release to its end. Where no byte left and nobody stopped it, a pool's next printer is tried at once. */
+  /**
+   * Waits for a release to end. If nothing was sent and nobody stopped it, tries the pool's next printer at
+   * once.
+   */
   async #tryNextPrinter(running: RunningRelease, tried: readonly PrinterName[]): Promise<void> {
-    // A release that cannot be settled is recovery's.
+    // A release that cannot be settled is left to recovery.
     const settled = await running.done.catch(() => undefined);
     const job = settled?.heldAgain
       ? this.#deps.accounting.query({ name: "job", id: running.job.id })
       : undefined;
-    if (!job || !this.#printsAlone(job) || this.#stopped) return;
+    if (!job || !this.#mayAutoPrint(job) || this.#stopped) return;
     const avoid = [...tried, running.reservation.printer];
-    if (this.#answers(job, avoid)) await this.#releaseAlone(job, false, avoid);
-    // A document that cannot be converted does not keep the others back.
+    if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, false, avoid);
+    // Only printer problems stall the job, so that an unconvertible document does not block the later ones.
     else if (settled?.reasons?.some((reason) => reason.startsWith("printer-"))) this.#stalled.add(job.id);
   }
 
-  /** A refusal leaves the job held, where its owner sees why; a merely named job on a direct queue is refused here too. */
-  async #releaseAlone(job: Job, standsThere: boolean, avoid: readonly PrinterName[] = []): Promise<void> {
-    const running = await this.#surely(() => this.#release(job, avoid));
+  /**
+   * Releases a job automatically. After a refusal it stays held, and its owner sees why. On a direct queue
+   * this includes jobs whose sender gave only an unverified name.
+   */
+  async #autoRelease(job: Job, isSenderWaiting: boolean, avoid: readonly PrinterName[] = []): Promise<void> {
+    const running = await this.#withRetry(() => this.#release(job, avoid));
     this.#stalled.delete(job.id);
     if (running === undefined) return;
     if (!isRefusal(running)) {
-      const printed = this.#tryNextPrinter(running, avoid).catch((error: unknown) => this.#left(job, error));
-      return this.#printing.add(job, printed);
+      const printed = this.#tryNextPrinter(running, avoid).catch((error: unknown) =>
+        this.#logFailure(job, error),
+      );
+      return this.#printingOrder.add(job, printed);
     }
     if (running.refused === "pool-stopped") this.#stalled.add(job.id);
     this.#deps.log.info("held", { job: job.id, refused: running.refused });
     if (running.refused === "queue-paused") this.#paused.add(job.id);
     const user = job.sender.user;
-    // The sender of a job for later relies on it, and is notified at the first try only.
-    const isAwaited = standsThere || (job.holdUntil !== undefined && this.#tried.get(job.id)?.times === 1);
+    // The sender of a scheduled job expects it to print, so notify them, but only on the first attempt.
+    const isAwaited =
+      isSenderWaiting || (job.holdUntil !== undefined && this.#retries.get(job.id)?.times === 1);
     if (user === undefined || !isAwaited) return;
-    const told = { user, job: job.id, title: job.title, refusal: running };
-    await this.#surely(() => this.#deps.accounting.execute({ name: "tell-refusal", ...told, by: this.#by }));
+    const notice = { user, job: job.id, title: job.title, refusal: running };
+    await this.#withRetry(() =>
+      this.#deps.accounting.execute({ name: "tell-refusal", ...notice, by: this.#actor }),
+    );
   }
 
-  /** Resolves for all who wait at the same moment. */
-  #gathered(): Promise<void> {
-    this.#gathering ??= this.#gather().finally(() => {
-      this.#gathering = undefined;
+  /** Waits for the end of the current batch. All concurrent callers share one wait. */
+  #waitForBatch(): Promise<void> {
+    this.#batch ??= this.#collectBatch().finally(() => {
+      this.#batch = undefined;
     });
-    return this.#gathering;
+    return this.#batch;
   }
 
-  async #gather(): Promise<void> {
+  async #collectBatch(): Promise<void> {
     const { clock } = this.#deps;
-    const latest = clock.monotonic() + mostGatherMs;
+    const deadline = clock.monotonic() + maxBatchDelayMs;
     for (
       let before = Number.NEGATIVE_INFINITY;
-      this.#came - before > fewJobs && clock.monotonic() < latest;
+      this.#acceptedCount - before > burstThreshold && clock.monotonic() < deadline;
     ) {
-      before = this.#came;
-      await clock.sleep(gatherMs);
+      before = this.#acceptedCount;
+      await clock.sleep(batchWindowMs);
     }
   }
 
-  /** Asks until the store can commit. A job is never dropped for it. */
-  async #surely<T>(ask: () => Promise<T>): Promise<T> {
+  /** Retries `action` until the store can commit it, so that an outage never loses a job. */
+  async #withRetry<T>(action: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
-        return await ask();
+        return await action();
       } catch (error) {
         if (!isFault(error) || error.retry === "never" || this.#stopped) throw error;
-        await this.#deps.clock.sleep(againMs);
+        await this.#deps.clock.sleep(retryDelayMs);
       }
     }
   }

@@ -1,8 +1,9 @@
-// Colours that a print rule took away: their owner may have them back where a tick of one of their groups allows colour.
+// Says whether a job's owner may keep colour that a print rule removed, because one of their groups is
+// allowed colour.
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import { keepsColor } from "../../domain/right.ts";
+import { mayOverrideBlackRule } from "../../domain/right.ts";
 
 export function mayKeepColor(
   accounting: Pick<Accounting, "query">,
@@ -10,7 +11,7 @@ export function mayKeepColor(
   printer: PrinterName,
 ): boolean {
   const user = id === undefined ? undefined : accounting.query({ name: "user", id });
-  return keepsColor(
+  return mayOverrideBlackRule(
     accounting.query({ name: "rights" }),
     user?.groups,
     accounting.query({ name: "printer", printer }),

@@ -1,53 +1,65 @@
-// Prints more copies than a printer makes of one job: as several jobs, one after the other, with one evidence for them all.
-import type { Evidence } from "../../domain/evidence.ts";
+// Prints more copies than a printer supports in one job, by sending several printer jobs (rounds) in a row
+// and merging their evidence.
+
 import type { Ticket } from "../../domain/document.ts";
+import type { Evidence } from "../../domain/evidence.ts";
 import { maxCopiesOf, trustedCapabilities } from "../../domain/format-support.ts";
 import type { ReservationId } from "../../domain/ids.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/contract.ts";
 
-/** Progress of the jobs before, as the printer counts, and the whole order. */
+/**
+ * The progress of an order that is printed in rounds. Its counts are the printer's, summed over the finished
+ * rounds.
+ */
 interface Rounds {
-  /** Copies that are out. */
+  /** Copies already printed. */
   readonly done: number;
-  /** Copies of the job that is being printed. */
+  /** Copies in the current round. */
   readonly now: number;
-  /** Copies that the printer is asked for in all jobs. */
+  /** Total copies to request from the printer over all rounds. */
   readonly ordered: number;
-  /** Copies that were priced: more than `ordered` where the document repeats itself. Absent in older records: `ordered`. */
+  /**
+   * Copies that were priced, which exceeds `ordered` if the document itself contains copies. Older records
+   * omit it, meaning `ordered`.
+   */
   readonly priced?: number;
-  /** Identity of the job that is being printed; absent: that of the order. */
+  /** The reference of the current round's printer job; defaults to the order's. */
   readonly reference?: ReservationId;
-  /** Sides of each copy that the printer is asked for. */
+  /** Printed sides per copy. */
   readonly sides: number;
   readonly impressions: number;
   readonly sheets: number;
-  /** The printer counts one copy only. */
+  /** Set if the printer reports its counts for one copy only. */
   readonly perCopy?: true;
 }
 
-/** A device whose printer makes fewer copies at a time than may be ordered; `printer`: its record, undefined where it is gone. */
-export function inRounds(device: PrinterDevice, printer: () => Printer | undefined): PrinterDevice {
+/**
+ * Wraps a device so that orders beyond its copy limit are printed in rounds. `getPrinter` returns the
+ * printer's record, or undefined if it was deleted.
+ */
+export function withCopyRounds(device: PrinterDevice, getPrinter: () => Printer | undefined): PrinterDevice {
   return {
     capabilities: (signal) => device.capabilities(signal),
     status: (signal) => device.status(signal),
-    print(order, following) {
-      const record = printer();
+    print(order, watcher) {
+      const record = getPrinter();
       const capabilities = trustedCapabilities(record);
-      // An original is not told its copies: it is sent as often.
+      // A driver's original file cannot be given a copy count, so it is sent once per copy.
       const maxCopies = order.original ? 1 : capabilities && maxCopiesOf(capabilities, order.format);
-      if (maxCopies === undefined || order.inOneJob) return device.print(order, following);
+      if (maxCopies === undefined || order.inOneJob) return device.print(order, watcher);
       const perCopy = record?.evidence?.perCopy === true;
-      // To the printer, copies that the box wrote into the document are one: its count must not be multiplied by them.
+      // Copies that the box wrote into the document are a single copy to the printer, so its count must not
+      // be multiplied by them.
       const isCountWhole = perCopy && order.repeated === true;
-      if (order.ticket.copies <= maxCopies && !isCountWhole) return device.print(order, following);
-      return printAll(device, order, following, { maxCopies, perCopy });
+      if (order.ticket.copies <= maxCopies && !isCountWhole) return device.print(order, watcher);
+      return printAll(device, order, watcher, { maxCopies, perCopy });
     },
-    async recall(reference, handle, following) {
-      const { rounds, own } = parse(handle);
-      const evidence = await device.recall(rounds?.reference ?? reference, own, following);
-      return rounds === undefined ? evidence : together(rounds, evidence);
+    async recall(reference, handle, watcher) {
+      const { rounds, own: driverHandle } = parseHandle(handle);
+      const evidence = await device.recall(rounds?.reference ?? reference, driverHandle, watcher);
+      return rounds === undefined ? evidence : mergeEvidence(rounds, evidence);
     },
   };
 }
@@ -55,7 +67,7 @@ export function inRounds(device: PrinterDevice, printer: () => Printer | undefin
 async function printAll(
   device: PrinterDevice,
   order: PrintOrder,
-  following: JobWatcher,
+  watcher: JobWatcher,
   { maxCopies, perCopy }: { readonly maxCopies: number; readonly perCopy: boolean },
 ): Promise<Evidence> {
   const { copies: ordered } = order.ticket;
@@ -71,85 +83,101 @@ async function printAll(
     ...(perCopy ? { perCopy } : {}),
   };
   for (;;) {
-    // Equal jobs, as many as are needed: 60 and 60 of 120 where 99 are the limit.
-    const left = ordered - rounds.done;
-    // Printers without Create-Job are searched for the job's name, which must not find the job before.
+    // Split evenly: with a limit of 99, 120 copies become 60 and 60.
+    const remainingCopies = ordered - rounds.done;
+    // Give each round its own reference, because printers without Create-Job are searched by job name, which
+    // must not match the previous round.
     const reference =
       rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
-    rounds = { ...rounds, reference, now: Math.ceil(left / Math.ceil(left / maxCopies)) };
-    const evidence = await printRound(device, order, following, rounds);
+    rounds = {
+      ...rounds,
+      reference,
+      now: Math.ceil(remainingCopies / Math.ceil(remainingCopies / maxCopies)),
+    };
+    const evidence = await printRound(device, order, watcher, rounds);
     if (evidence.final !== "completed" || rounds.done + rounds.now === ordered)
-      return together(rounds, evidence);
-    rounds = after(rounds, evidence);
-    if (following.signal.aborted)
-      return together(rounds, { source: evidence.source, final: "canceled", sent: false });
+      return mergeEvidence(rounds, evidence);
+    rounds = addRound(rounds, evidence);
+    if (watcher.signal.aborted)
+      return mergeEvidence(rounds, { source: evidence.source, final: "canceled", sent: false });
   }
 }
 
 async function printRound(
   device: PrinterDevice,
   order: PrintOrder,
-  following: JobWatcher,
+  watcher: JobWatcher,
   rounds: Rounds,
 ): Promise<Evidence> {
   const { now, sides, done, ordered, reference = order.reference } = rounds;
   const copies = (order.expected.copies / ordered) * now;
   const ticket: Ticket = { ...order.ticket, copies: now };
-  const out = done * sides;
+  const printedSides = done * sides;
   try {
     return await device.print(
       { ...order, reference, ticket, expected: { ...order.expected, impressions: sides * now, copies } },
       {
-        ...following,
-        started: (handle) => following.started(`${mark}${JSON.stringify(rounds)}\n${handle}`),
+        ...watcher,
+        started: (handle) => watcher.started(`${roundsPrefix}${JSON.stringify(rounds)}\n${handle}`),
         progress: ({ impressions, ...progress }) =>
-          following.progress({
+          watcher.progress({
             ...progress,
-            ...(impressions === undefined && out === 0 ? {} : { impressions: out + (impressions ?? 0) }),
+            ...(impressions === undefined && printedSides === 0
+              ? {}
+              : { impressions: printedSides + (impressions ?? 0) }),
           }),
       },
     );
   } catch (error) {
     if (done === 0 || !isFault(error)) throw error;
-    // Copies are out: only the rest cannot be had.
+    // Earlier rounds have printed, so report a partial result instead of throwing.
     return { source: "quote", final: "aborted", sent: false, reasons: [error.trouble ?? error.code] };
   }
 }
 
-/** Begins the handle of one of several jobs. No driver's own begins so. */
-const mark = "copies ";
+/** The prefix of a handle that carries the state of the rounds. No driver's own handle starts with it. */
+const roundsPrefix = "copies ";
 
-function parse(handle: string | undefined): { readonly rounds?: Rounds; readonly own: string | undefined } {
-  const end = handle?.startsWith(mark) ? handle.indexOf("\n") : -1;
+function parseHandle(handle: string | undefined): {
+  readonly rounds?: Rounds;
+  readonly own: string | undefined;
+} {
+  const end = handle?.startsWith(roundsPrefix) ? handle.indexOf("\n") : -1;
   if (handle === undefined || end < 0) return { own: handle };
-  return { rounds: JSON.parse(handle.slice(mark.length, end)) as Rounds, own: handle.slice(end + 1) };
+  return { rounds: JSON.parse(handle.slice(roundsPrefix.length, end)) as Rounds, own: handle.slice(end + 1) };
 }
 
-/** Adds a complete job. Without a count it is taken as ordered: the printer reported it complete. */
-function after(rounds: Rounds, { impressions = 0, sheets = 0 }: Evidence): Rounds {
+/**
+ * Adds a completed round to the totals. If the printer gave no count, everything ordered is assumed to have
+ * printed.
+ */
+function addRound(rounds: Rounds, { impressions = 0, sheets = 0 }: Evidence): Rounds {
   const { now, sides, perCopy } = rounds;
-  const all = impressions > 0 || sheets > 0 ? impressions * (perCopy ? now : 1) : sides * now;
+  const roundImpressions = impressions > 0 || sheets > 0 ? impressions * (perCopy ? now : 1) : sides * now;
   return {
     ...rounds,
     done: rounds.done + now,
     now: 0,
-    impressions: rounds.impressions + all,
+    impressions: rounds.impressions + roundImpressions,
     sheets: rounds.sheets + sheets,
   };
 }
 
-/** One evidence for the jobs before and the last one, as the printer would give it for all copies in one job. */
-function together(rounds: Rounds, last: Evidence): Evidence {
+/**
+ * Merges the earlier rounds and the last one into the evidence that a single printer job would have given.
+ */
+function mergeEvidence(rounds: Rounds, last: Evidence): Evidence {
   const isLast = rounds.done + rounds.now === rounds.ordered;
   if (last.final === "completed") {
     const isCounted = Boolean(last.impressions || last.sheets);
-    const { impressions, sheets } = after(rounds, last);
+    const { impressions, sheets } = addRound(rounds, last);
     const { impressions: _, sheets: __, ...rest } = last;
-    // After a restart the rest is not sent any more.
+    // After a restart, the remaining rounds are not sent.
     if (!isLast) return { ...rest, final: "aborted", impressions, sheets };
     if (!isCounted) return last;
     const copies = rounds.perCopy ? (rounds.priced ?? rounds.ordered) : 1;
-    // A count that is short of whole copies cannot be given for one of them. That of a stopped job is taken as it is.
+    // A count that is not a multiple of the copies cannot be expressed per copy. Report it as aborted,
+    // because such counts are taken as totals.
     if (impressions % copies !== 0) return { ...rest, final: "aborted", impressions, sheets };
     return { ...rest, impressions: impressions / copies, sheets };
   }

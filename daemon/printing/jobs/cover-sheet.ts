@@ -1,5 +1,6 @@
-// Prints a cover sheet with owner and title before a document, for trays that many people reach into (`job-sheets=standard`). It is a print
-// of its own, free of charge: no count of the document's pages includes it, so each user has at most one ahead of their pages.
+// Prints a cover sheet with owner and title before a document, for shared output trays
+// (`job-sheets=standard`). It is a separate, free print, so a user gets no second one until pages have
+// followed the first.
 import type { Accounting } from "../../accounting.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -8,17 +9,17 @@ import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { formatMoment } from "../../words/format.ts";
 import type { Language } from "../../words/index.ts";
-import { plainPdf, plainText } from "../documents/plain-pdf.ts";
+import { toPdfString, writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { PrinterDevice } from "../printers/drivers/contract.ts";
 
-export interface CoverSheetParts {
+export interface CoverSheetDeps {
   readonly accounting: Pick<Accounting, "query">;
   readonly language: () => Language;
-  /** The place's; undefined: the box's own. */
+  /** The site's time zone; defaults to the box's. */
   readonly zone?: string | undefined;
-  /** A printer that takes no PDF as one that does. */
+  /** Wraps a printer that does not accept PDF so that it does. */
   readonly taking: (device: PrinterDevice) => PrinterDevice;
-  /** So many pages that are in no job's row came out there. */
+  /** Reports pages that a printer printed outside any job's ledger row. */
   readonly own: (printer: PrinterName, pages: number) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -26,52 +27,56 @@ export interface CoverSheetParts {
 
 export interface CoverSheets {
   /**
-   * Prints the sheet before a job's document, in its turn at the printer. Never throws: a missing sheet does not keep the document back.
+   * Prints the cover sheet while the job has the printer. Never throws, because a missing sheet must not
+   * block the document.
    */
   print(job: JobId, device: PrinterDevice, printer: PrinterName, signal: AbortSignal): Promise<void>;
-  /** Pages of the job's document came out there, too. */
+  /** Notes that pages of the job's document followed its cover sheet. */
   followed(job: JobId, printer: PrinterName): void;
 }
 
-/** Time limit for a cover sheet, enough for a printer that must wake up first; a stopped printer is reported by the document's delivery. */
-const withinMs = 90_000;
-/** A driver that does not end by then hangs, and others need the printer. */
-const hangsMs = 3 * withinMs;
+/**
+ * Timeout for a cover sheet, enough for a printer that must wake up first. A stopped printer is reported by
+ * the document's own delivery.
+ */
+const timeoutMs = 90_000;
+/** A driver that has not returned by then is abandoned as hung, because other jobs need the printer. */
+const hungDriverMs = 3 * timeoutMs;
 
-/** Creates the printing of cover sheets, and remembers which have no page behind them yet. */
-export function coverSheets({
+/** Creates the cover sheet printer, which remembers the sheets that no page has followed yet. */
+export function createCoverSheets({
   accounting,
   language,
   zone,
-  taking,
-  own,
+  taking: withPdfSupport,
+  own: countOwnPages,
   clock,
   log,
-}: CoverSheetParts): CoverSheets {
+}: CoverSheetDeps): CoverSheets {
   /**
-   * Owners and printers with a sheet and no page behind it. Without this the box would repeat the sheet with each try of the night, and a
-   * user who stops every document after its sheet would print titles for nothing.
+   * Owner and printer pairs whose last cover sheet was not followed by pages. This stops every retry from
+   * printing another sheet, and users from printing titles for free by cancelling each document.
    */
-  const lying = new Set<string>();
-  const placeOf = ({ sender }: Job, printer: PrinterName): string =>
+  const unfollowedSheets = new Set<string>();
+  const keyOf = ({ sender }: Job, printer: PrinterName): string =>
     `${sender.user ?? sender.address} ${printer}`;
 
   const print: CoverSheets["print"] = async (id, device, printer, signal) => {
     const job = accounting.query({ name: "job", id });
-    if (!job?.coverSheet || lying.has(placeOf(job, printer))) return;
+    if (!job?.coverSheet || unfollowedSheets.has(keyOf(job, printer))) return;
     const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
-    const bytes = pageOf(
+    const bytes = buildCoverPdf(
       owner ? owner.name : job.sender.named,
       job.title,
       `${formatMoment(language(), job.createdAt, zone)} · ${job.queue}`,
       job.coverMarking,
     );
     const hanging = Promise.withResolvers<never>();
-    const stopTimer = clock.after(hangsMs, () =>
+    const stopTimer = clock.after(hungDriverMs, () =>
       hanging.reject(new Fault("printer-failed", "the driver does not end", { retry: "later" })),
     );
     try {
-      const printing = taking(device).print(
+      const printing = withPdfSupport(device).print(
         {
           reference: `cover.${id}` as ReservationId,
           title: "Quoin",
@@ -85,15 +90,15 @@ export function coverSheets({
           },
         },
         {
-          signal: AbortSignal.any([signal, clock.timeout(withinMs)]),
+          signal: AbortSignal.any([signal, clock.timeout(timeoutMs)]),
           progress: () => undefined,
           started: async () => undefined,
         },
       );
       const { sent, final } = await Promise.race([printing, hanging.promise]);
-      // Also one that was stopped on its way may have come out.
-      if (sent) lying.add(placeOf(job, printer));
-      if (sent && final !== "canceled" && final !== "aborted") own(printer, 1);
+      // Remember it even if it was stopped, because it may have printed anyway.
+      if (sent) unfollowedSheets.add(keyOf(job, printer));
+      if (sent && final !== "canceled" && final !== "aborted") countOwnPages(printer, 1);
     } catch (error) {
       log.warn("cover sheet not printed", { job: id, printer, error });
     } finally {
@@ -104,17 +109,17 @@ export function coverSheets({
     print,
     followed: (id, printer) => {
       const job = accounting.query({ name: "job", id });
-      if (job) lying.delete(placeOf(job, printer));
+      if (job) unfollowedSheets.delete(keyOf(job, printer));
     },
   };
 }
 
-const pageOf = (name: string, title: string, when: string, marking?: string): Uint8Array => {
+const buildCoverPdf = (name: string, title: string, dateLine: string, marking?: string): Uint8Array => {
   const lines = [
-    `/F 32 Tf 72 680 Td ${plainText(name)} Tj`,
-    `/F 18 Tf 0 -40 Td ${plainText(title)} Tj`,
-    `/F 12 Tf 0 -28 Td ${plainText(when)} Tj`,
-    ...(marking === undefined ? [] : [`/F 40 Tf 0 -120 Td ${plainText(marking)} Tj`]),
+    `/F 32 Tf 72 680 Td ${toPdfString(name)} Tj`,
+    `/F 18 Tf 0 -40 Td ${toPdfString(title)} Tj`,
+    `/F 12 Tf 0 -28 Td ${toPdfString(dateLine)} Tj`,
+    ...(marking === undefined ? [] : [`/F 40 Tf 0 -120 Td ${toPdfString(marking)} Tj`]),
   ];
-  return plainPdf([`BT ${lines.join(" ")} ET 0 0 0 1 K 36 36 523 770 re S`]);
+  return writeSimplePdf([`BT ${lines.join(" ")} ET 0 0 0 1 K 36 36 523 770 re S`]);
 };

@@ -1,27 +1,30 @@
-// Delays deletions of waiting jobs by some seconds, so that they can be undone, whatever becomes of the page.
+// Delays the deletion of held jobs by a few seconds so that it can be undone. The timer runs on the box, so
+// it works even if the web page is closed.
 import { type Actor, mayUndo } from "../../domain/actor.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 export interface Deletion {
   readonly by: Actor;
-  /** Time in which it can be undone. */
+  /** How long the deletion can be undone. */
   readonly ms: number;
-  /** Deletes the job. Answers whether that is decided: otherwise it is called again later. Never rejects. */
+  /**
+   * Deletes the job. Resolves to false if the outcome is not decided yet, and is then retried. Never rejects.
+   */
   readonly act: () => Promise<boolean>;
 }
 
 interface PendingDeletion extends Deletion {
   readonly stop: () => void;
-  /** Present from the call of `act` to its answer. */
+  /** Set while `act` is running. */
   readonly running?: Promise<void>;
 }
 
-/** A store or a box that did not answer is asked again after this. */
-const againMs = 10_000;
+/** Delay before retrying when the store or another box did not respond. */
+const retryDelayMs = 10_000;
 
-/** Pending deletions, in memory only: a job that is not deleted after all waits on, and expires like any other. */
-export class Deletions {
+/** Pending deletions, kept in memory only. If one is lost, its job just stays held and expires as usual. */
+export class PendingJobDeletions {
   readonly #clock: Pick<Clock, "after">;
   readonly #pending = new Map<JobId, PendingDeletion>();
   #closed = false;
@@ -30,13 +33,16 @@ export class Deletions {
     this.#clock = clock;
   }
 
-  /** Calls `act` after `ms`. Asked again it goes on from where it is; only an operator's deletion replaces that of the owner. */
+  /**
+   * Schedules a deletion. A repeated request does not restart the timer, except that an operator's deletion
+   * replaces the owner's.
+   */
   begin(job: JobId, deletion: Deletion): void {
     const before = this.#pending.get(job);
     if (before && (before.running || before.by.kind === "operator" || deletion.by.kind !== "operator"))
       return;
     before?.stop();
-    this.#wait(job, deletion, deletion.ms);
+    this.#schedule(job, deletion, deletion.ms);
   }
 
   /** Says whether the job is to be deleted, or is being deleted. */
@@ -44,7 +50,10 @@ export class Deletions {
     return this.#pending.has(job);
   }
 
-  /** Says whether `by` can undo the deletion: operators any, users their own. One that has begun cannot be undone. */
+  /**
+   * Says whether `by` can undo a deletion that has not started yet. Operators can undo any, users only their
+   * own.
+   */
   canUndo(job: JobId, by: Actor): boolean {
     const pending = this.#pending.get(job);
     if (!pending || pending.running) return false;
@@ -58,7 +67,7 @@ export class Deletions {
     return this.#pending.delete(job);
   }
 
-  /** Deletes at once what is pending: the box stops. */
+  /** Runs all pending deletions now, for shutdown. */
   async finish(): Promise<void> {
     this.#closed = true;
     await Promise.all(
@@ -69,14 +78,14 @@ export class Deletions {
     );
   }
 
-  #wait(job: JobId, deletion: Deletion, ms: number): void {
+  #schedule(job: JobId, deletion: Deletion, ms: number): void {
     this.#pending.set(job, { ...deletion, stop: this.#clock.after(ms, () => void this.#run(job, deletion)) });
   }
 
   #run(job: JobId, deletion: Deletion): Promise<void> {
     const running = deletion.act().then((isDecided) => {
       if (isDecided || this.#closed) this.#pending.delete(job);
-      else this.#wait(job, deletion, againMs);
+      else this.#schedule(job, deletion, retryDelayMs);
     });
     this.#pending.set(job, { ...deletion, stop: () => undefined, running });
     return running;

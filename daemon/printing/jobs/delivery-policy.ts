@@ -1,23 +1,28 @@
-// Decides when stopping a print may be offered, and when it is canceled: paper in a stopped printer may be confidential. Pure: a watch and
-// the time in, the next step out.
+// Decides when to offer to stop a print and when to cancel it, because pages left in a stopped printer may be
+// confidential. Pure: it takes a delivery's state and the time, and returns the next step.
 import type { ExpectedPages } from "../../domain/evidence.ts";
 import type { Progress } from "../printers/drivers/contract.ts";
 
 export interface DeliveryLimits {
-  /** A printer stopped for this long: the person may stop and be refunded. */
+  /** Once the printer has been stopped this long, the user is offered to stop the job and be refunded. */
   readonly offerAfterMs: number;
-  /** Stopped for this long: canceled, for what lies in it is a secret. */
+  /**
+   * Once the printer has been stopped this long, the job is canceled, because its pages may be confidential.
+   */
   readonly cancelAfterMs: number;
-  /** Printing at all, without a page: queues of other senders at the printer, warming up, a person who wants to wait. */
+  /**
+   * The base time limit of a delivery. It covers other senders' jobs at the printer, warming up, and a user
+   * who chooses to wait.
+   */
   readonly baseMs: number;
   /** Extra time for each impression: the slowest inkjet in photo mode takes 20 s. */
   readonly perImpressionMs: number;
-  /** Longest time, whatever was ordered: an operator must look at such a printer. */
+  /** The overall time limit, however large the job. Beyond it an operator must look at the printer. */
   readonly mostMs: number;
 }
 
 /** Stopping is offered after 2 minutes; after 5 the job is canceled. */
-export const usualLimits: DeliveryLimits = {
+export const defaultDeliveryLimits: DeliveryLimits = {
   offerAfterMs: 120_000,
   cancelAfterMs: 300_000,
   baseMs: 15 * 60_000,
@@ -25,14 +30,14 @@ export const usualLimits: DeliveryLimits = {
   mostMs: 6 * 3_600_000,
 };
 
-/** One job at one printer, as far as the policy needs it. Times are monotonic ms. */
-export interface Watch {
+/** The state of one delivery that the policy needs. Times are monotonic ms. */
+export interface DeliveryWatch {
   readonly startedAt: number;
   readonly limitMs: number;
-  /** Since when nothing moves; undefined while it does. */
+  /** When the printer stopped; undefined while it is making progress. */
   readonly stoppedAt?: number;
   readonly offered: boolean;
-  /** The person who released it has left the terminal. */
+  /** True once the person who released the job has left the terminal. */
   readonly left: boolean;
 }
 
@@ -41,16 +46,23 @@ export type NextStep =
   | { readonly do: "offer" }
   | { readonly do: "cancel"; readonly why: "left-a-stopped-printer" | "stopped-too-long" | "too-slow" };
 
-/** Begins the watch on a delivery, with a time limit that grows with the expected impressions. */
-export const beginWatch = (now: number, expected: ExpectedPages, limits: DeliveryLimits): Watch => ({
+/** Creates the state of a new delivery, with a time limit that grows with the expected impressions. */
+export const startDeliveryWatch = (
+  now: number,
+  expected: ExpectedPages,
+  limits: DeliveryLimits,
+): DeliveryWatch => ({
   startedAt: now,
   limitMs: Math.min(limits.mostMs, limits.baseMs + expected.impressions * limits.perImpressionMs),
   offered: false,
   left: false,
 });
 
-/** Notes a printer's progress in the watch. One that moves again starts anew: the next stop has its own two minutes. */
-export function seeProgress(watch: Watch, progress: Progress, now: number): Watch {
+/**
+ * Updates the state with the printer's progress. If the printer resumes, the timers of a later stop start
+ * from zero.
+ */
+export function applyProgress(watch: DeliveryWatch, progress: Progress, now: number): DeliveryWatch {
   if (progress.state === "stopped")
     return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
   if (watch.stoppedAt === undefined) return watch;
@@ -59,7 +71,7 @@ export function seeProgress(watch: Watch, progress: Progress, now: number): Watc
 }
 
 /** Decides the next step of a delivery: wait, offer to stop, or cancel. */
-export function nextStep(watch: Watch, now: number, limits: DeliveryLimits): NextStep {
+export function decideNextStep(watch: DeliveryWatch, now: number, limits: DeliveryLimits): NextStep {
   const end = watch.startedAt + watch.limitMs;
   if (now >= end) return { do: "cancel", why: "too-slow" };
   if (watch.stoppedAt === undefined) return { do: "wait", until: end };

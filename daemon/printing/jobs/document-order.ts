@@ -1,5 +1,5 @@
-// Keeps the documents of one client's job in their order. Each is a job of its own here, and a small one is inspected and converted
-// sooner than a large one before it.
+// Keeps the documents of one client job in order. The box treats each as a separate job, and a small one
+// could otherwise overtake a large one during inspection and conversion.
 import { firstDocumentOf, type Job } from "../../domain/job.ts";
 
 type OrderedJob = Pick<Job, "id" | "number" | "partOf" | "printer">;
@@ -7,7 +7,7 @@ type OrderedJob = Pick<Job, "id" | "number" | "partOf" | "printer">;
 /** Documents that go to different printers do not wait for each other. */
 const keyOf = (job: OrderedJob): string => `${firstDocumentOf(job)} ${job.printer ?? ""}`;
 
-/** Work that is under way for documents, by the client's job that they belong to. */
+/** Tracks the work in progress on documents, grouped by the client job that they belong to. */
 export class DocumentOrder {
   readonly #work = new Map<string, Set<{ readonly number: number; readonly done: Promise<unknown> }>>();
 

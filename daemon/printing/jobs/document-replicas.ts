@@ -1,6 +1,6 @@
-// Keeps second copies of waiting documents, sealed under another box's own key, so that they can be printed when this box is lost. Copies
-// are made in the background, only at the boxes that the settings name, and destroyed with their job. `test/models/hand-over.ts` explores
-// who may print one.
+// Replicates held documents to another box, encrypted with that box's own key, so that they can be printed if
+// this box is lost. Copies are made in the background, only at the boxes named in the settings, and destroyed
+// with their job. `test/models/hand-over.ts` models who may print one.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
@@ -8,72 +8,75 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every, type ScheduledTask } from "../../runtime/schedule.ts";
-import type { DocumentPeers, Documents, DocumentsDeps } from "./remote-documents.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
 import type { Spool } from "../spool/spool.ts";
+import type { DocumentPeers, DocumentsDeps, RemoteDocuments } from "./remote-documents.ts";
 
-export interface CopiesDeps {
+export interface DocumentReplicasDeps {
   readonly box: BoxId;
   readonly peers: DocumentPeers;
-  readonly documents: Pick<Documents, "take" | "offered">;
+  readonly documents: Pick<RemoteDocuments, "take" | "offered">;
   readonly spool: Pick<Spool, "has" | "usage">;
   readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
   readonly seen: DocumentsDeps["seen"];
-  /** Names of the boxes that are asked, in this order. None: no copies. */
+  /** Names of the boxes to ask to keep copies, in order of preference. If empty, no copies are made. */
   readonly keepers: readonly string[];
-  /** Limit of copies here: the rest is for clients of this box. */
+  /**
+   * Copies are accepted only while the spool stays below this size; the rest is reserved for this box's own
+   * clients.
+   */
   readonly mostBytes: number;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const path = "keep";
-const askEveryMs = 5_000;
-const answersWithinMs = 4_000;
-/** Number of copies that are asked for at once; the others follow. */
-const mostAtOnce = 50;
+const peerPath = "keep";
+const offerIntervalMs = 5_000;
+const offerTimeoutMs = 4_000;
+/** Maximum number of documents offered in one request; the rest follow later. */
+const maxJobsPerOffer = 50;
 
-/** Offers this box's waiting documents to other boxes, and keeps the copies that they offer. */
+/** Offers this box's held documents to other boxes, and stores copies of the documents that they offer. */
 export class DocumentReplicas {
-  readonly #deps: CopiesDeps;
-  readonly #by: Actor;
-  readonly #taking = new Set<JobId>();
+  readonly #deps: DocumentReplicasDeps;
+  readonly #actor: Actor;
+  readonly #fetching = new Set<JobId>();
   readonly #stop = new AbortController();
-  readonly #asking: ScheduledTask | undefined;
+  readonly #offerTask: ScheduledTask | undefined;
   readonly #unfollow: () => void = () => undefined;
-  #turn: Promise<void> = Promise.resolve();
+  #fetchChain: Promise<void> = Promise.resolve();
 
-  constructor(deps: CopiesDeps) {
+  constructor(deps: DocumentReplicasDeps) {
     this.#deps = deps;
-    this.#by = { kind: "box", name: deps.box };
-    deps.peers.serve(path, async ({ node, body }) => {
+    this.#actor = { kind: "box", name: deps.box };
+    deps.peers.serve(peerPath, async ({ node, body }) => {
       const parts: Uint8Array[] = [];
       for await (const part of body) parts.push(part);
       const { jobs } = JSON.parse(Buffer.concat(parts).toString()) as { jobs: readonly JobId[] };
-      for (const id of jobs.slice(0, mostAtOnce)) this.#take(id, node as BoxId);
+      for (const id of jobs.slice(0, maxJobsPerOffer)) this.#enqueueFetch(id, node as BoxId);
       return {};
     });
     if (deps.keepers.length === 0) return;
-    const asking = every(askEveryMs, "second copies", () => this.#offer(), deps);
-    this.#asking = asking;
+    const offerTask = runEvery(offerIntervalMs, "second copies", () => this.#offer(), deps);
+    this.#offerTask = offerTask;
     this.#unfollow = deps.accounting.follow((fact) => {
-      if (fact.kind === "job" && !fact.ended && this.#lacks(fact.job)) void asking.runNow();
+      if (fact.kind === "job" && !fact.ended && this.#needsReplica(fact.job)) void offerTask.runNow();
     });
   }
 
-  /** Says whether the copy is on its way, and not yet in the ledger. */
+  /** Says whether a copy of this job is being fetched and is not recorded yet. */
   isTaking(id: JobId): boolean {
-    return this.#taking.has(id);
+    return this.#fetching.has(id);
   }
 
   async close(): Promise<void> {
     this.#unfollow();
     this.#stop.abort();
-    await this.#asking?.stop();
-    await this.#turn;
+    await this.#offerTask?.stop();
+    await this.#fetchChain;
   }
 
-  #lacks(job: Job): boolean {
+  #needsReplica(job: Job): boolean {
     const { box, accounting, spool } = this.#deps;
     if (job.spoolBox !== box || !isHeld(job) || !job.document?.facts || !spool.has(job.id)) return false;
     if (job.copy !== undefined && accounting.query({ name: "box", id: job.copy })?.removed === undefined)
@@ -83,16 +86,18 @@ export class DocumentReplicas {
 
   async #offer(): Promise<void> {
     const { accounting, documents, peers, keepers, seen, box, log } = this.#deps;
-    const lacking = accounting.query({ name: "jobs", held: true }).filter((job) => this.#lacks(job));
-    const jobs = lacking.slice(0, mostAtOnce).map(({ id }) => id);
+    const unreplicated = accounting
+      .query({ name: "jobs", held: true })
+      .filter((job) => this.#needsReplica(job));
+    const jobs = unreplicated.slice(0, maxJobsPerOffer).map(({ id }) => id);
     for (const id of documents.offered.keys()) if (!jobs.includes(id)) documents.offered.delete(id);
     if (jobs.length === 0) return;
-    const boxes = accounting.query({ name: "boxes" }).filter((one) => !one.removed && one.id !== box);
-    for (const { id: keeper } of keepers.flatMap((name) => boxes.find((one) => one.name === name) ?? [])) {
+    const boxes = accounting.query({ name: "boxes" }).filter((peer) => !peer.removed && peer.id !== box);
+    for (const { id: keeper } of keepers.flatMap((name) => boxes.find((peer) => peer.name === name) ?? [])) {
       if (seen(keeper)?.silent) continue;
       for (const id of jobs) documents.offered.set(id, keeper);
       try {
-        await peers.call(keeper, path, { body: { jobs }, timeoutMs: answersWithinMs });
+        await peers.call(keeper, peerPath, { body: { jobs }, timeoutMs: offerTimeoutMs });
         return;
       } catch (error) {
         log.info("a box does not keep copies now", { box: keeper, error });
@@ -100,30 +105,31 @@ export class DocumentReplicas {
     }
   }
 
-  /** Copies one document at a time: prints have the line to themselves. */
-  #take(id: JobId, from: BoxId): void {
-    if (this.#taking.has(id)) return;
-    this.#taking.add(id);
-    this.#turn = this.#turn.then(async () => {
+  /** Copies one document at a time, to leave the network free for printing. */
+  #enqueueFetch(id: JobId, from: BoxId): void {
+    if (this.#fetching.has(id)) return;
+    this.#fetching.add(id);
+    this.#fetchChain = this.#fetchChain.then(async () => {
       try {
-        if (!this.#stop.signal.aborted) await this.#keep(id, from);
+        if (!this.#stop.signal.aborted) await this.#fetchAndRecord(id, from);
       } catch (error) {
         this.#deps.log.info("a second copy is not kept", { job: id, from, error });
       } finally {
-        this.#taking.delete(id);
+        this.#fetching.delete(id);
       }
     });
   }
 
-  /** Receives a copy. Retention destroys one that the ledger never names. */
-  async #keep(id: JobId, from: BoxId): Promise<void> {
+  /** Fetches and records a copy. If it is never recorded, retention destroys it. */
+  async #fetchAndRecord(id: JobId, from: BoxId): Promise<void> {
     const { accounting, documents, spool, mostBytes, log } = this.#deps;
     const job = accounting.query({ name: "job", id });
     if (job?.spoolBox !== from || !isHeld(job)) return;
     if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes)
       return log.warn("no room for a second copy", { job: id, from });
     if (!spool.has(id)) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
-    const kept = await accounting.execute({ name: "keep-copy", job: id, by: this.#by });
-    if (isRefusal(kept)) log.info("a second copy is not needed any more", { job: id, refused: kept.refused });
+    const result = await accounting.execute({ name: "keep-copy", job: id, by: this.#actor });
+    if (isRefusal(result))
+      log.info("a second copy is not needed any more", { job: id, refused: result.refused });
   }
 }

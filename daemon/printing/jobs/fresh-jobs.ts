@@ -1,16 +1,22 @@
-// Remembers jobs between their arrival and their record in the state, so that clients see them at once.
+// Holds jobs from their arrival until their record is committed to the replicated state, so that clients can
+// see them at once.
 import type { JobId } from "../../domain/ids.ts";
 import { isEnded, type Job } from "../../domain/job.ts";
 
-/** Kept so that a client hears why its job is gone; the oldest are forgotten first. */
-const mostEnded = 200;
+/**
+ * How many ended jobs are kept, so that a client can learn why its job is gone. The oldest are dropped first.
+ */
+const maxEndedJobs = 200;
 
-/** Jobs that the state does not know yet: complete ones whose record is being committed, and ones that ended before they were accepted. */
+/**
+ * Jobs that are not in the replicated state: those whose record is still being committed, and those that
+ * ended before they were accepted.
+ */
 export class FreshJobs {
   readonly #jobs = new Map<JobId, Job>();
   readonly #numbers = new Map<number, JobId>();
   readonly #ended = new Set<JobId>();
-  readonly #gone = new Map<JobId, (() => void)[]>();
+  readonly #removalListeners = new Map<JobId, (() => void)[]>();
 
   /** Remembers, or replaces, a job. */
   set(job: Job): void {
@@ -19,7 +25,7 @@ export class FreshJobs {
     if (!isEnded(job.state)) return;
     this.#ended.add(job.id);
     for (const oldest of this.#ended) {
-      if (this.#ended.size <= mostEnded) break;
+      if (this.#ended.size <= maxEndedJobs) break;
       this.delete(oldest);
     }
   }
@@ -29,23 +35,23 @@ export class FreshJobs {
     if (job) this.#numbers.delete(job.number);
     this.#jobs.delete(id);
     this.#ended.delete(id);
-    for (const tell of this.#gone.get(id) ?? []) tell();
-    this.#gone.delete(id);
+    for (const listener of this.#removalListeners.get(id) ?? []) listener();
+    this.#removalListeners.delete(id);
   }
 
-  /** Calls once, when the job is no longer here; the answer stops that. */
-  onceGone(id: JobId, tell: () => void): () => void {
-    if (!this.#jobs.has(id)) tell();
-    else this.#gone.set(id, [...(this.#gone.get(id) ?? []), tell]);
+  /** Calls `listener` once, when the job is removed from this set. Returns a function that unsubscribes. */
+  onceGone(id: JobId, listener: () => void): () => void {
+    if (!this.#jobs.has(id)) listener();
+    else this.#removalListeners.set(id, [...(this.#removalListeners.get(id) ?? []), listener]);
     return () => {
-      const left = (this.#gone.get(id) ?? []).filter((other) => other !== tell);
-      if (left.length > 0) this.#gone.set(id, left);
-      else this.#gone.delete(id);
+      const remaining = (this.#removalListeners.get(id) ?? []).filter((other) => other !== listener);
+      if (remaining.length > 0) this.#removalListeners.set(id, remaining);
+      else this.#removalListeners.delete(id);
     };
   }
 
-  get(which: JobId | number): Job | undefined {
-    const id = typeof which === "number" ? this.#numbers.get(which) : which;
+  get(idOrNumber: JobId | number): Job | undefined {
+    const id = typeof idOrNumber === "number" ? this.#numbers.get(idOrNumber) : idOrNumber;
     return id === undefined ? undefined : this.#jobs.get(id);
   }
 

@@ -1,5 +1,6 @@
-// Measures how long each document has waited in this box. The wall clock cannot: a box without a battery starts years in the past, and
-// learns the date while documents wait. The machine's uptime counts, which cannot be set, and is kept over a restart.
+// Measures how long each document has been held in this box. It counts the machine's uptime and saves the
+// totals across restarts. The wall clock will not do: a box without a battery boots years in the past, and
+// jumps when it learns the date.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { JobId } from "../../domain/ids.ts";
@@ -8,7 +9,7 @@ import type { ClockWatch } from "../../runtime/clock-watch.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 
-export interface HoldTimesParts {
+export interface HoldTimesDeps {
   /** The data directory. */
   readonly data: string;
   readonly clock: Pick<Clock, "now">;
@@ -19,104 +20,121 @@ export interface HoldTimesParts {
 interface StoredHoldTimes {
   readonly boot: string;
   readonly up: number;
-  /** ms since 1970, where the clock was known to be right. */
+  /** When the file was written, in ms since 1970. Present only if the clock was trusted then. */
   readonly at?: number;
   readonly waited: Readonly<Record<JobId, number>>;
 }
 
-/** A card wears with each write. What a crash forgets, a document may wait longer. */
-const keepEveryMs = 60 * 60_000;
-const none: StoredHoldTimes = { boot: "", up: 0, waited: {} };
+/**
+ * Save only hourly, because writes wear out the SD card. Time lost in a crash only lets documents stay
+ * longer.
+ */
+const saveIntervalMs = 60 * 60_000;
+const emptyHoldTimes: StoredHoldTimes = { boot: "", up: 0, waited: {} };
 
-/** The time that each document has waited, kept in a file. */
+/** How long each document has been held, persisted in a file. */
 export class HoldTimes {
-  readonly #parts: HoldTimesParts;
+  readonly #deps: HoldTimesDeps;
   readonly #file: string;
   readonly #waited: Map<JobId, number>;
   #countedAt: number;
-  #keptAt: number;
-  #isKept: boolean;
-  /** The machine was off, since this moment; how long is known once its clock can be trusted. */
-  #off: { readonly since: number; readonly openedAt: number; readonly jobs: ReadonlySet<JobId> } | undefined;
+  #savedAt: number;
+  #hasSavedEntries: boolean;
+  /**
+   * Set after a reboot: the machine was off from `since`. The duration is added once the clock can be
+   * trusted.
+   */
+  #downtime:
+    | { readonly since: number; readonly openedAt: number; readonly jobs: ReadonlySet<JobId> }
+    | undefined;
 
-  private constructor(parts: HoldTimesParts, file: string, { boot, up, at, waited }: StoredHoldTimes) {
-    const { time } = parts;
+  private constructor(deps: HoldTimesDeps, file: string, { boot, up, at, waited }: StoredHoldTimes) {
+    const { time } = deps;
     const now = time.up();
-    this.#parts = parts;
+    this.#deps = deps;
     this.#file = file;
     this.#waited = new Map(Object.entries(waited) as [JobId, number][]);
     this.#countedAt = boot === time.boot ? Math.min(up, now) : now;
-    this.#keptAt = now;
-    this.#isKept = this.#waited.size > 0;
+    this.#savedAt = now;
+    this.#hasSavedEntries = this.#waited.size > 0;
     if (boot !== time.boot && at !== undefined)
-      this.#off = { since: at, openedAt: now, jobs: new Set(this.#waited.keys()) };
+      this.#downtime = { since: at, openedAt: now, jobs: new Set(this.#waited.keys()) };
   }
 
-  static async open(parts: HoldTimesParts): Promise<HoldTimes> {
-    const file = join(parts.data, "hold-times.json");
-    return new HoldTimes(parts, file, readKept(await readFile(file, "utf8").catch(() => "")));
+  static async open(deps: HoldTimesDeps): Promise<HoldTimes> {
+    const file = join(deps.data, "hold-times.json");
+    return new HoldTimes(deps, file, parseHoldTimes(await readFile(file, "utf8").catch(() => "")));
   }
 
-  /** Counts the time since the last call for these jobs, and forgets all others. One that is new begins at 0. */
+  /**
+   * Adds the time since the last call to each of these jobs, and forgets all other jobs. A new job starts at
+   * 0.
+   */
   count(jobs: readonly JobId[]): void {
-    const now = this.#parts.time.up();
+    const now = this.#deps.time.up();
     const passed = Math.max(0, now - this.#countedAt);
     this.#countedAt = now;
-    const off = this.#offMs(now);
+    const downtime = this.#takeDowntime(now);
     const before = new Map(this.#waited);
     this.#waited.clear();
     for (const id of jobs) {
       const waited = before.get(id);
-      this.#waited.set(id, waited === undefined ? 0 : waited + passed + (off?.jobs.has(id) ? off.ms : 0));
+      this.#waited.set(
+        id,
+        waited === undefined ? 0 : waited + passed + (downtime?.jobs.has(id) ? downtime.ms : 0),
+      );
     }
   }
 
-  /** ms. */
+  /** How long the job has been held, in ms. */
   of(job: JobId): number {
     return this.#waited.get(job) ?? 0;
   }
 
-  /** Writes them down, now and then or at the end. */
+  /** Saves the hold times to the file, if that is due or `isEnd` says that the box is stopping. */
   async keep(isEnd = false): Promise<void> {
-    const { time, clock, log } = this.#parts;
-    const isDue = isEnd || time.up() - this.#keptAt >= keepEveryMs;
-    if (!isDue || (this.#waited.size === 0 && !this.#isKept)) return;
+    const { time, clock, log } = this.#deps;
+    const isDue = isEnd || time.up() - this.#savedAt >= saveIntervalMs;
+    if (!isDue || (this.#waited.size === 0 && !this.#hasSavedEntries)) return;
     const at = time.trust().trusted ? { at: clock.now() } : {};
-    const kept: StoredHoldTimes = {
+    const stored: StoredHoldTimes = {
       boot: time.boot,
       up: this.#countedAt,
       ...at,
       waited: Object.fromEntries(this.#waited),
     };
     try {
-      await replaceFile(this.#file, JSON.stringify(kept));
-      this.#keptAt = time.up();
-      this.#isKept = this.#waited.size > 0;
+      await replaceFile(this.#file, JSON.stringify(stored));
+      this.#savedAt = time.up();
+      this.#hasSavedEntries = this.#waited.size > 0;
     } catch (error) {
       log.warn("how long documents have waited was not written down", { error });
     }
   }
 
-  #offMs(up: number): { readonly ms: number; readonly jobs: ReadonlySet<JobId> } | undefined {
-    const off = this.#off;
-    if (!off || !this.#parts.time.trust().trusted) return undefined;
-    this.#off = undefined;
-    const openedAt = this.#parts.clock.now() - (up - off.openedAt);
-    return { ms: Math.max(0, openedAt - off.since), jobs: off.jobs };
+  #takeDowntime(up: number): { readonly ms: number; readonly jobs: ReadonlySet<JobId> } | undefined {
+    const downtime = this.#downtime;
+    if (!downtime || !this.#deps.time.trust().trusted) return undefined;
+    this.#downtime = undefined;
+    const openedAt = this.#deps.clock.now() - (up - downtime.openedAt);
+    return { ms: Math.max(0, openedAt - downtime.since), jobs: downtime.jobs };
   }
 }
 
-/** Absent or damaged, every document begins anew: it may stay longer, and is never destroyed too soon. */
-function readKept(text: string): StoredHoldTimes {
+/**
+ * Parses the saved file. If it is missing or damaged, all documents restart at 0, so they may stay longer but
+ * are never destroyed early.
+ */
+function parseHoldTimes(text: string): StoredHoldTimes {
   try {
     const { boot, up, at, waited } = JSON.parse(text) as Partial<StoredHoldTimes>;
-    const isSound =
+    const isValid =
       typeof boot === "string" &&
       Number.isFinite(up) &&
       Object.values(waited ?? {}).every((ms) => Number.isFinite(ms) && ms >= 0);
-    if (!isSound || up === undefined || waited === undefined) return none;
+    if (!isValid || up === undefined || waited === undefined) return emptyHoldTimes;
     return { boot, up, waited, ...(typeof at === "number" && Number.isFinite(at) ? { at } : {}) };
   } catch {
-    return none;
+    return emptyHoldTimes;
   }
 }

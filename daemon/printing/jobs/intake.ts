@@ -1,15 +1,14 @@
-// Takes jobs: bytes stream to the spool, and once they are durable there is a held job. Money and printers are unknown here.
-//
-// A job accepted here is *fresh* until its replicated record is committed (`settled`): clients already see it, and a restart finds it in
-// the spool (`recover`).
+// Accepts jobs: streams their bytes to the spool, and creates a held job once they are durable. It knows
+// nothing of money or printers. A job is *fresh* until its replicated record is committed (`markRecorded`):
+// clients already see it, and after a restart `recover` finds it in the spool.
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import {
-  fillsFor,
   firstDocumentOf,
   type Job,
   type JobDocument,
   type Sender,
+  spoolLimitKeyOf,
   waitingReasons,
 } from "../../domain/job.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -18,20 +17,29 @@ import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { SentDocuments } from "../documents/banner-pages.ts";
-import { type DocumentStream, peek, pour } from "../documents/document-stream.ts";
+import { type DocumentStream, peek, writeToSpool } from "../documents/document-stream.ts";
+import type { Spool, SpoolFile } from "../spool/spool.ts";
 import { FreshJobs } from "./fresh-jobs.ts";
 import { SlotLimiter } from "./slot-limiter.ts";
-import type { Spool, SpoolFile } from "../spool/spool.ts";
-import { jobOf, type Submission } from "./submission.ts";
+import { buildJob, type Submission } from "./submission.ts";
 
-/** Limits for all and for each sender (`fillsFor`): a connection that one client holds open is missing to others. */
+/**
+ * Limits on open jobs and concurrent uploads, in total and per sender (the `…Each` fields), so that one
+ * client cannot starve the others.
+ */
 interface IntakeLimits {
-  /** An open job whose client is silent for so long is closed, with its document, or vanishes, without one (RFC 8011 §5.4.31). */
+  /**
+   * After this long without a request, an open job is closed if it has a document and aborted otherwise (RFC
+   * 8011 §5.4.31).
+   */
   readonly openJobMs: number;
-  /** Each holds a file and a timer; a client needs one at a time, a print server one for each of its clients. */
+  /**
+   * Maximum open jobs, each of which holds a file and a timer. A client needs one at a time, a print server
+   * one per client.
+   */
   readonly mostOpenJobs: number;
   readonly mostOpenJobsEach: number;
-  /** Each holds up to 0.6 MB of memory. */
+  /** Maximum concurrent uploads, each of which holds up to 0.6 MB of memory. */
   readonly mostIncoming: number;
   readonly mostIncomingEach: number;
 }
@@ -44,23 +52,30 @@ const defaultLimits: IntakeLimits = {
   mostIncomingEach: 32,
 };
 
-export interface IntakeParts {
+export interface IntakeDeps {
   readonly spool: Pick<Spool, "nextNumber" | "create" | "createDurable" | "header" | "ids" | "destroy">;
   readonly clock: Clock;
   readonly random: Random;
   readonly box: BoxId;
   readonly log: Log;
   readonly limits?: Partial<IntakeLimits>;
-  /** Called with each job once its bytes are durable, or were found so at a start. Must not throw and must not wait. */
-  readonly accepted: (job: Job, why: "sent" | "found") => void;
+  /**
+   * Called for each job once its bytes are durable, or when it is found in the spool at start. Must not throw
+   * or block.
+   */
+  readonly accepted: (job: Job, origin: "sent" | "found") => void;
 }
 
-/** A commit takes milliseconds; a client that cancels waits no longer than for a store that elects a new leader. */
-const settleWaitMs = 5_000;
+/**
+ * How long a client waits for its job's commit. A commit normally takes milliseconds; this allows for a
+ * leader election.
+ */
+const commitWaitMs = 5_000;
 
 /**
- * Fate of a job: unsure: no box that knows can be asked now, and the file is left alone; live: in the state; ended: a row in the outbox or
- * the ledger says so; unknown: its acceptance never reached the state.
+ * What is known about a job left in the spool. `live`: it is in the state. `ended`: the outbox or ledger has
+ * its row. `unknown`: it never reached the state. `unsure`: no box that knows is reachable, so the file is
+ * left alone.
  */
 export type LeftoverState = "live" | "ended" | "unknown" | "unsure";
 
@@ -71,95 +86,110 @@ export interface RecoveryResult {
 }
 
 /** A job whose document is durable, before it is accepted. */
-type TakenJob = Job & { readonly document: JobDocument };
+type StoredJob = Job & { readonly document: JobDocument };
 
-/** The one document of a request, or a function that finds several in it. It is called once the request has its place among the uploads. */
+/**
+ * A request's single document, or a function that splits it into several. The function is called once the
+ * request has an upload slot.
+ */
 export type RequestDocuments = DocumentStream | (() => Promise<SentDocuments>);
 
-/** Jobs of several documents that are remembered for a cancellation; the oldest are forgotten first. */
+/**
+ * How many multi-document jobs are remembered so that they can be canceled as a whole. The oldest are dropped
+ * first.
+ */
 const maxRememberedJobs = 2_000;
 
 interface OpenJob {
   job: Job;
   readonly file: SpoolFile;
   document?: JobDocument;
-  /** Its further documents, which are accepted after it. */
-  readonly further: TakenJob[];
-  /** A Send-Document is under way. */
+  /** The job's further documents, which are accepted after it. */
+  readonly further: StoredJob[];
+  /** True while a Send-Document request is in progress. */
   receiving: boolean;
   stopTimer: () => void;
 }
 
 /** Creates the {@link Intake}. */
-export const createIntake = (parts: IntakeParts): Intake => new Intake(parts);
+export const createIntake = (deps: IntakeDeps): Intake => new Intake(deps);
 
-/** Accepts jobs in one request or in several, within limits on open jobs and uploads for each client and in all. */
+/**
+ * Accepts jobs sent in one request or several, within per-client and total limits on open jobs and uploads.
+ */
 export class Intake {
-  readonly #parts: IntakeParts;
+  readonly #deps: IntakeDeps;
   readonly #limits: IntakeLimits;
   readonly #fresh = new FreshJobs();
   readonly #open = new Map<JobId, OpenJob>();
   readonly #furtherDocuments = new Map<JobId, readonly JobId[]>();
-  readonly #openPlaces: SlotLimiter;
-  readonly #incoming: SlotLimiter;
+  readonly #openSlots: SlotLimiter;
+  readonly #uploadSlots: SlotLimiter;
 
-  constructor(parts: IntakeParts) {
-    this.#parts = parts;
-    const limits = { ...defaultLimits, ...parts.limits };
+  constructor(deps: IntakeDeps) {
+    this.#deps = deps;
+    const limits = { ...defaultLimits, ...deps.limits };
     this.#limits = limits;
-    this.#openPlaces = new SlotLimiter(limits.mostOpenJobsEach, limits.mostOpenJobs);
-    this.#incoming = new SlotLimiter(limits.mostIncomingEach, limits.mostIncoming);
+    this.#openSlots = new SlotLimiter(limits.mostOpenJobsEach, limits.mostOpenJobs);
+    this.#uploadSlots = new SlotLimiter(limits.mostIncomingEach, limits.mostIncoming);
   }
 
-  /** Print-Job. `announced`: the document's size, where the client said it; refused early when there is no room for it. */
+  /**
+   * Implements Print-Job. `declaredBytes` is the document's size if the client stated it, so that it can be
+   * refused early when there is no room.
+   */
   submit(
     submission: Submission,
     format: DocumentFormat,
     incoming: RequestDocuments,
-    announced?: number,
+    declaredBytes?: number,
   ): Promise<Job | Refusal> {
-    if (submission.queue.closed) return Promise.resolve(closed(submission));
-    return this.#counted(submission.sender, async () => {
+    if (submission.queue.closed) return Promise.resolve(refuseClosedQueue(submission));
+    return this.#withUploadSlot(submission.sender, async () => {
       const { first, further, cover } =
         typeof incoming === "function" ? await incoming() : { first: incoming };
       const job = { ...(await this.#newJob(submission, false)), ...cover };
-      const file = await this.#parts.spool.create(job, announced);
+      const file = await this.#deps.spool.create(job, declaredBytes);
       if (isRefusal(file)) return file;
-      const document = await take(file, format, first);
+      const document = await storeDocument(file, format, first);
       if (isRefusal(document)) return document;
-      // Retention removes files that belong to no job, and the further documents may take long.
+      // Register the job now: the further documents may take long, and retention removes files that belong to
+      // no job.
       if (further) this.#fresh.set(job);
-      let others: readonly TakenJob[] | Refusal | undefined;
+      let furtherJobs: readonly StoredJob[] | Refusal | undefined;
       try {
-        others = further ? await this.#takeFurther(job, format, further) : [];
+        furtherJobs = further ? await this.#storeFurther(job, format, further) : [];
       } finally {
-        if (!others || isRefusal(others)) await this.#discard([job]);
+        if (!furtherJobs || isRefusal(furtherJobs)) await this.#discard([job]);
       }
-      if (isRefusal(others)) return others;
+      if (isRefusal(furtherJobs)) return furtherJobs;
       const accepted = this.#acceptInTurn({ ...job, document });
-      for (const other of others) this.#acceptInTurn(other);
+      for (const other of furtherJobs) this.#acceptInTurn(other);
       return accepted;
     });
   }
 
-  /** Create-Job. */
+  /** Implements Create-Job: opens a job whose document follows. */
   async open(submission: Submission): Promise<Job | Refusal> {
-    if (submission.queue.closed) return closed(submission);
-    const filler = fillsFor(submission.sender);
-    if (this.#openPlaces.reachedLimit(filler))
+    if (submission.queue.closed) return refuseClosedQueue(submission);
+    const senderKey = spoolLimitKeyOf(submission.sender);
+    if (this.#openSlots.reachedLimit(senderKey))
       throw new Fault("overloaded", "too many open jobs", { retry: "later" });
-    this.#openPlaces.take(filler);
+    this.#openSlots.take(senderKey);
     try {
       const job = await this.#newJob(submission, true);
-      const file = await this.#parts.spool.createDurable(job);
+      const file = await this.#deps.spool.createDurable(job);
       return isRefusal(file) ? file : this.#awaitDocument(job, file);
     } finally {
-      // Counted by itself from here on, if it is open.
-      this.#openPlaces.release(filler);
+      // Release the temporary slot; a job that was opened has taken its own.
+      this.#openSlots.release(senderKey);
     }
   }
 
-  /** Send-Document. One document a job; without bytes it only closes. Answers the job as it is now. */
+  /**
+   * Implements Send-Document, and returns the updated job. A job takes one document; an empty request only
+   * closes it.
+   */
   async receive(
     id: JobId,
     format: DocumentFormat,
@@ -167,26 +197,29 @@ export class Intake {
     last: boolean,
   ): Promise<Job | Refusal> {
     const job = this.#open.get(id)?.job;
-    if (!job) return this.#notOpen(id);
-    return this.#counted(job.sender, () =>
-      this.#exclusively(id, (open) => this.#receive(open, format, incoming, last)),
+    if (!job) return this.#refuseNotOpen(id);
+    return this.#withUploadSlot(job.sender, () =>
+      this.#withOpenJob(id, (open) => this.#receive(open, format, incoming, last)),
     );
   }
 
-  /** Close-Job. */
+  /** Implements Close-Job. */
   closeJob(id: JobId): Promise<Job | Refusal> {
-    return this.#exclusively(id, (open) => this.#closeOrRefuse(open));
+    return this.#withOpenJob(id, (open) => this.#closeOrRefuse(open));
   }
 
-  /** Cancel-Job of a job which is still open. */
+  /** Implements Cancel-Job for a job that is still open. */
   async abandon(id: JobId): Promise<Job | Refusal> {
     const open = this.#open.get(id);
-    return open ? this.#vanish(open, "canceled", "job-canceled-by-user") : this.#notOpen(id);
+    return open ? this.#dropOpenJob(open, "canceled", "job-canceled-by-user") : this.#refuseNotOpen(id);
   }
 
-  /** A job not in the state: open, accepted but not committed, or ended lately without being accepted (`aborted`, `canceled`). */
-  fresh(which: JobId | number): Job | undefined {
-    return this.#fresh.get(which);
+  /**
+   * Finds a job that is not in the replicated state: open, accepted but not yet committed, or recently
+   * aborted or canceled before acceptance.
+   */
+  fresh(idOrNumber: JobId | number): Job | undefined {
+    return this.#fresh.get(idOrNumber);
   }
 
   /** Jobs that were accepted for the further documents of a client's job, in their order. */
@@ -194,20 +227,23 @@ export class Intake {
     return this.#furtherDocuments.get(id) ?? [];
   }
 
-  /** Fresh jobs that have not ended, oldest first. */
+  /** The live jobs that are not yet in the replicated state, oldest first. */
   freshJobs(): readonly Job[] {
     return this.#fresh.live();
   }
 
-  /** Its replicated record is committed, and visible to `ask`. */
+  /** Tells intake that the job's replicated record is committed and visible to queries. */
   markRecorded(id: JobId): void {
     this.#fresh.delete(id);
   }
 
-  /** Waits for {@link markRecorded}, so that a client may cancel or hold the job it sent a moment ago. False: still not committed after `ms`. */
-  whenRecorded(id: JobId, ms = settleWaitMs): Promise<boolean> {
+  /**
+   * Waits for {@link markRecorded}, so that a client may cancel or hold the job it sent a moment ago. False:
+   * still not committed after `ms`.
+   */
+  whenRecorded(id: JobId, ms = commitWaitMs): Promise<boolean> {
     return new Promise((resolve) => {
-      const stopTimer = this.#parts.clock.after(ms, () => {
+      const stopTimer = this.#deps.clock.after(ms, () => {
         stopWaiting();
         resolve(false);
       });
@@ -218,57 +254,60 @@ export class Intake {
     });
   }
 
-  /** Decides what becomes of each spool file after a restart, before anything is taken, by what state and ledger know of its job. */
+  /**
+   * After a restart and before any new job, decides what to do with each spool file, from what the state and
+   * ledger know about its job.
+   */
   async recover(
-    fate: (id: JobId) => LeftoverState | Promise<LeftoverState>,
-    which?: readonly JobId[],
+    lookUpState: (id: JobId) => LeftoverState | Promise<LeftoverState>,
+    jobIds?: readonly JobId[],
   ): Promise<RecoveryResult> {
     const counts = { accepted: 0, reopened: 0, removed: 0 };
-    for (const id of which ?? (await this.#parts.spool.ids())) {
-      const done = await this.#recoverOne(id, await fate(id));
-      if (done) counts[done]++;
+    for (const id of jobIds ?? (await this.#deps.spool.ids())) {
+      const outcome = await this.#recoverOne(id, await lookUpState(id));
+      if (outcome) counts[outcome]++;
     }
-    this.#parts.log.info("spool recovered", counts);
+    this.#deps.log.info("spool recovered", counts);
     return counts;
   }
 
-  /** No timer runs on; open jobs wait in the spool for the next start. */
+  /** Stops all timers. Open jobs stay in the spool for the next start. */
   stop(): void {
     for (const open of this.#open.values()) open.stopTimer();
     this.#open.clear();
   }
 
   async #newJob(submission: Submission, incoming: boolean): Promise<Job> {
-    const { box, clock, random, spool } = this.#parts;
+    const { box, clock, random, spool } = this.#deps;
     const at = clock.now();
-    return jobOf(
+    return buildJob(
       submission,
       { id: uuidv7(at, random) as JobId, number: await spool.nextNumber(), box, at },
       incoming,
     );
   }
 
-  async #counted<T>(sender: Sender, act: () => Promise<T>): Promise<T> {
-    const filler = fillsFor(sender);
-    if (this.#incoming.reachedLimit(filler))
+  async #withUploadSlot<T>(sender: Sender, action: () => Promise<T>): Promise<T> {
+    const senderKey = spoolLimitKeyOf(sender);
+    if (this.#uploadSlots.reachedLimit(senderKey))
       throw new Fault("overloaded", "too many documents at once", { retry: "now" });
-    this.#incoming.take(filler);
+    this.#uploadSlots.take(senderKey);
     try {
-      return await act();
+      return await action();
     } finally {
-      this.#incoming.release(filler);
+      this.#uploadSlots.release(senderKey);
     }
   }
 
   /** Runs one request at a time on an open job; the job's timer is paused while it runs. */
-  async #exclusively(id: JobId, act: (open: OpenJob) => Promise<Job | Refusal>): Promise<Job | Refusal> {
+  async #withOpenJob(id: JobId, action: (open: OpenJob) => Promise<Job | Refusal>): Promise<Job | Refusal> {
     const open = this.#open.get(id);
-    if (!open) return this.#notOpen(id);
+    if (!open) return this.#refuseNotOpen(id);
     if (open.receiving) return refuse("job-not-possible", { job: open.job.number });
     open.receiving = true;
     open.stopTimer();
     try {
-      return await act(open);
+      return await action(open);
     } finally {
       open.receiving = false;
       if (this.#open.has(id)) this.#startTimer(open);
@@ -283,38 +322,43 @@ export class Intake {
   ): Promise<Job | Refusal> {
     const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
     const { start, document } = await peek(first, 1);
-    if (!this.#open.has(open.job.id)) return this.#notOpen(open.job.id);
+    if (!this.#open.has(open.job.id)) return this.#refuseNotOpen(open.job.id);
     const isEmpty = start.length === 0;
     if (isEmpty && last) return this.#closeOrRefuse(open);
     if (isEmpty) return open.document ? open.job : refuse("document-empty");
     if (open.document) return refuse("job-not-possible", { job: open.job.number });
-    let taken: JobDocument | Refusal | undefined;
+    let stored: JobDocument | Refusal | undefined;
     try {
-      const own = await take(open.file, format, document);
-      const others = further && !isRefusal(own) ? await this.#takeFurther(open.job, format, further) : [];
-      if (!isRefusal(others)) open.further.push(...others);
-      taken = isRefusal(others) ? others : own;
+      const firstStored = await storeDocument(open.file, format, document);
+      const furtherJobs =
+        further && !isRefusal(firstStored) ? await this.#storeFurther(open.job, format, further) : [];
+      if (!isRefusal(furtherJobs)) open.further.push(...furtherJobs);
+      stored = isRefusal(furtherJobs) ? furtherJobs : firstStored;
     } finally {
-      // A file's nonces are used once: what broke is not gone on with, a second try is a second job.
-      if ((!taken || isRefusal(taken)) && this.#open.has(open.job.id))
-        await this.#vanish(open, "aborted", "submission-interrupted");
+      // A file's encryption nonces must not be reused, so a failed upload aborts the job and a retry needs a
+      // new one.
+      if ((!stored || isRefusal(stored)) && this.#open.has(open.job.id))
+        await this.#dropOpenJob(open, "aborted", "submission-interrupted");
     }
-    if (isRefusal(taken)) return taken;
+    if (isRefusal(stored)) return stored;
     open.job = { ...open.job, ...cover };
-    open.document = taken;
-    this.#fresh.set({ ...open.job, document: taken });
+    open.document = stored;
+    this.#fresh.set({ ...open.job, document: stored });
     return last ? this.#closeOrRefuse(open) : open.job;
   }
 
-  /** Takes all further documents of a request as jobs of their own, or none: a client that fails sends the whole request again. */
-  async #takeFurther(
+  /**
+   * Stores all further documents of a request as separate jobs, or none of them, because after a failure the
+   * client resends the whole request.
+   */
+  async #storeFurther(
     first: Job,
     format: DocumentFormat,
     documents: AsyncIterable<DocumentStream>,
-  ): Promise<TakenJob[] | Refusal> {
-    const { clock, random, spool } = this.#parts;
+  ): Promise<StoredJob[] | Refusal> {
+    const { clock, random, spool } = this.#deps;
     const { coverSheet: _sheet, coverMarking: _marking, ...shared } = first;
-    const taken: TakenJob[] = [];
+    const stored: StoredJob[] = [];
     let isWhole = false;
     try {
       for await (const stream of documents) {
@@ -323,33 +367,33 @@ export class Intake {
           ...shared,
           id: uuidv7(createdAt, random) as JobId,
           number: await spool.nextNumber(),
-          title: `${first.title} (${taken.length + 2})`,
+          title: `${first.title} (${stored.length + 2})`,
           reasons: [],
           createdAt,
           partOf: firstDocumentOf(first),
         };
         const file = await spool.create(job);
-        const document = isRefusal(file) ? file : await take(file, format, stream);
+        const document = isRefusal(file) ? file : await storeDocument(file, format, stream);
         if (isRefusal(document)) return document;
-        taken.push({ ...job, document });
+        stored.push({ ...job, document });
         this.#fresh.set(job);
       }
       isWhole = true;
-      return taken;
+      return stored;
     } finally {
-      if (!isWhole) await this.#discard(taken);
+      if (!isWhole) await this.#discard(stored);
     }
   }
 
   async #discard(jobs: readonly Job[]): Promise<void> {
     for (const { id } of jobs) {
       this.#fresh.delete(id);
-      await this.#parts.spool.destroy(id);
+      await this.#deps.spool.destroy(id);
     }
   }
 
-  /** A further document of a job that is still open waits for that job. */
-  #acceptInTurn(job: TakenJob): Job {
+  /** Accepts a job. A further document of a job that is still open waits until that job closes. */
+  #acceptInTurn(job: StoredJob): Job {
     const open = job.partOf && this.#open.get(job.partOf);
     if (!open) return this.#accept(job, job.document);
     open.further.push(job);
@@ -360,17 +404,17 @@ export class Intake {
   async #closeOrRefuse(open: OpenJob): Promise<Job | Refusal> {
     if (!this.#open.has(open.job.id)) {
       await this.#discard(open.further.splice(0));
-      return this.#notOpen(open.job.id);
+      return this.#refuseNotOpen(open.job.id);
     }
     if (open.document) return this.#close(open, open.document);
-    await this.#vanish(open, "aborted", "submission-interrupted");
+    await this.#dropOpenJob(open, "aborted", "submission-interrupted");
     return refuse("document-empty");
   }
 
   #awaitDocument(job: Job, file: SpoolFile): Job {
     const open: OpenJob = { job, file, further: [], receiving: false, stopTimer: () => {} };
     this.#open.set(job.id, open);
-    this.#openPlaces.take(fillsFor(job.sender));
+    this.#openSlots.take(spoolLimitKeyOf(job.sender));
     this.#fresh.set(job);
     this.#startTimer(open);
     return job;
@@ -378,9 +422,9 @@ export class Intake {
 
   #startTimer(open: OpenJob): void {
     open.stopTimer();
-    open.stopTimer = this.#parts.clock.after(this.#limits.openJobMs, () => {
+    open.stopTimer = this.#deps.clock.after(this.#limits.openJobMs, () => {
       this.#closeOrRefuse(open).catch((error) =>
-        this.#parts.log.error("open job not closed", { job: open.job.id, error }),
+        this.#deps.log.error("open job not closed", { job: open.job.id, error }),
       );
     });
   }
@@ -394,18 +438,18 @@ export class Intake {
 
   #leaveOpen({ job, stopTimer }: OpenJob): void {
     stopTimer();
-    if (this.#open.delete(job.id)) this.#openPlaces.release(fillsFor(job.sender));
+    if (this.#open.delete(job.id)) this.#openSlots.release(spoolLimitKeyOf(job.sender));
   }
 
-  #accept(job: Job, document: JobDocument, why: "sent" | "found" = "sent"): Job {
+  #accept(job: Job, document: JobDocument, origin: "sent" | "found" = "sent"): Job {
     const accepted: Job = { ...job, reasons: waitingReasons({ ...job, document }), document };
     this.#fresh.set(accepted);
     if (job.partOf) this.#furtherDocuments.set(job.partOf, [...this.furtherDocuments(job.partOf), job.id]);
     const [oldest] = this.#furtherDocuments.keys();
     if (oldest && this.#furtherDocuments.size > maxRememberedJobs) this.#furtherDocuments.delete(oldest);
-    this.#parts.accepted(accepted, why);
+    this.#deps.accepted(accepted, origin);
     const { bytes, format } = document;
-    this.#parts.log.debug("job accepted", {
+    this.#deps.log.debug("job accepted", {
       job: job.id,
       jobNumber: job.number,
       queue: job.queue,
@@ -415,52 +459,52 @@ export class Intake {
     return accepted;
   }
 
-  /** Ends a job that never became one of the state. */
-  async #vanish(open: OpenJob, state: "aborted" | "canceled", reason: string): Promise<Job> {
+  /** Ends an open job that never reached the replicated state, and destroys its files. */
+  async #dropOpenJob(open: OpenJob, state: "aborted" | "canceled", reason: string): Promise<Job> {
     this.#leaveOpen(open);
     const job: Job = { ...open.job, state, reasons: [reason] };
     this.#fresh.set(job);
-    this.#parts.log.info("job vanished", { job: job.id, jobNumber: job.number, reason });
-    await this.#parts.spool.destroy(job.id);
+    this.#deps.log.info("job vanished", { job: job.id, jobNumber: job.number, reason });
+    await this.#deps.spool.destroy(job.id);
     await this.#discard(open.further.splice(0));
     return job;
   }
 
-  #notOpen(id: JobId): Refusal {
+  #refuseNotOpen(id: JobId): Refusal {
     return refuse(this.#fresh.get(id) ? "job-not-possible" : "job-not-found");
   }
 
-  async #recoverOne(id: JobId, fate: LeftoverState): Promise<keyof RecoveryResult | undefined> {
-    if (fate === "live" || fate === "unsure") return undefined;
-    const found = fate === "unknown" ? await this.#parts.spool.header(id) : undefined;
-    // A copy of another box's document is that box's to know of.
-    if (found?.document && found.job.spoolBox === this.#parts.box) {
+  async #recoverOne(id: JobId, state: LeftoverState): Promise<keyof RecoveryResult | undefined> {
+    if (state === "live" || state === "unsure") return undefined;
+    const found = state === "unknown" ? await this.#deps.spool.header(id) : undefined;
+    // Accept only this box's own jobs; a replica of another box's document is that box's responsibility.
+    if (found?.document && found.job.spoolBox === this.#deps.box) {
       this.#accept(found.job, found.document, "found");
       return "accepted";
     }
-    await this.#parts.spool.destroy(id);
-    const late = !found || this.#parts.clock.now() - found.job.createdAt > this.#limits.openJobMs;
-    if (late || !isIncoming(found.job)) return "removed";
-    // A new file under a new key: what the old one held of a document is not gone on with.
-    const file = await this.#parts.spool.createDurable(found.job);
+    await this.#deps.spool.destroy(id);
+    const isExpired = !found || this.#deps.clock.now() - found.job.createdAt > this.#limits.openJobMs;
+    if (isExpired || !isIncoming(found.job)) return "removed";
+    // Start a new file with a new key, discarding any partial document in the old one.
+    const file = await this.#deps.spool.createDurable(found.job);
     if (isRefusal(file)) return "removed";
     this.#awaitDocument(found.job, file);
     return "reopened";
   }
 }
 
-const closed = ({ queue }: Submission): Refusal => refuse("queue-closed", { name: queue.name });
+const refuseClosedQueue = ({ queue }: Submission): Refusal => refuse("queue-closed", { name: queue.name });
 
-/** Reads one document into its file; the file is gone when it did not become whole. */
-async function take(
+/** Writes one document to its spool file. The file is deleted if the document is incomplete. */
+async function storeDocument(
   file: SpoolFile,
   format: DocumentFormat,
   document: DocumentStream,
 ): Promise<JobDocument | Refusal> {
-  const refused = await pour(document, file);
-  if (refused) return refused;
-  const whole = await file.finish({ format });
-  return isRefusal(whole) ? whole : { format, ...whole };
+  const refusal = await writeToSpool(document, file);
+  if (refusal) return refusal;
+  const finished = await file.finish({ format });
+  return isRefusal(finished) ? finished : { format, ...finished };
 }
 
 const isIncoming = (job: Job): boolean => job.reasons.includes("job-incoming");

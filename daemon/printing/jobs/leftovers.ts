@@ -1,70 +1,77 @@
-// Takes up the documents that the last run left in the spool, or destroys them.
+// Recovers or destroys the documents that the previous run left in the spool.
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { every } from "../../runtime/schedule.ts";
+import { runEvery } from "../../runtime/schedule.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
 import { sweepScratch } from "../documents/convert/scratch.ts";
-import type { Documents } from "./remote-documents.ts";
-import type { LeftoverState, Intake } from "./intake.ts";
 import type { Spool } from "../spool/spool.ts";
+import type { Intake, LeftoverState } from "./intake.ts";
+import type { RemoteDocuments } from "./remote-documents.ts";
 
-interface Parts {
+interface SpoolRecoveryDeps {
   readonly data: string;
   readonly box: BoxId;
   readonly accounting: Accounting;
   readonly books: Pick<Books, "findJob" | "highestNumber">;
-  /** Boxes with the ledger, where this one has none. */
+  /** Lists the boxes that have the ledger. Given only if this box does not. */
   readonly voters?: () => readonly string[];
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
 }
 
-const askAgainEveryMs = 10_000;
+const retryIntervalMs = 10_000;
 
-interface LeftoverParts {
+interface SpoolServices {
   readonly spool: Spool;
   readonly intake: Intake;
-  readonly documents: Documents | undefined;
+  readonly documents: RemoteDocuments | undefined;
 }
 
 /**
- * Takes up or destroys what the last run left.
- * The spool knows whether a file is new; whether its job has ended, the state and the ledger say, which saves one sync for each job. Where
- * no box can answer now, it is asked again, and the result names the files that must be kept until then.
+ * Recovers or destroys what the previous run left in the spool. Whether a file's job has ended is looked up
+ * in the state and the ledger, which saves a disk sync per job. If no box can tell yet, the lookup is
+ * retried, and the returned function says which files must be kept until then.
  */
-export async function settleSpool(
-  parts: Parts,
-  { spool, intake, documents }: LeftoverParts,
+export async function recoverSpool(
+  deps: SpoolRecoveryDeps,
+  { spool, intake, documents }: SpoolServices,
 ): Promise<(id: JobId) => boolean> {
-  const { voters, clock, log, shutdown } = parts;
-  await sweepScratch(parts.data);
-  if (documents) await destroyGuests(parts, spool);
-  if (!documents || !voters) documents?.serveFates((id) => fateOf(parts, id));
+  const { voters, clock, log, shutdown } = deps;
+  await sweepScratch(deps.data);
+  if (documents) await destroyForeignDocuments(deps, spool);
+  if (!documents || !voters) documents?.serveFates((id) => findLeftoverState(deps, id));
   const unsure = new Set<JobId>();
-  const fate = async (id: JobId): Promise<LeftoverState> => {
-    const known = fateOf(parts, id);
-    const told = known === "unknown" && documents && voters ? await documents.fateAt(voters(), id) : known;
-    if (told === "unsure") unsure.add(id);
+  const lookUpState = async (id: JobId): Promise<LeftoverState> => {
+    const localState = findLeftoverState(deps, id);
+    const state =
+      localState === "unknown" && documents && voters ? await documents.fateAt(voters(), id) : localState;
+    if (state === "unsure") unsure.add(id);
     else unsure.delete(id);
-    return told;
+    return state;
   };
-  await intake.recover(fate);
+  await intake.recover(lookUpState);
   const isUnsure = (id: JobId): boolean => unsure.has(id);
   if (unsure.size === 0) return isUnsure;
-  const askAgain = async (): Promise<void> => {
-    if (unsure.size > 0) await intake.recover(fate, [...unsure]);
+  const retryUnsure = async (): Promise<void> => {
+    if (unsure.size > 0) await intake.recover(lookUpState, [...unsure]);
   };
-  const again = every(askAgainEveryMs, "jobs nobody could say the fate of", askAgain, { clock, log });
-  shutdown.add("fates", () => again.stop());
+  const retryTask = runEvery(retryIntervalMs, "jobs nobody could say the fate of", retryUnsure, {
+    clock,
+    log,
+  });
+  shutdown.add("fates", () => retryTask.stop());
   return isUnsure;
 }
 
-/** Other boxes' documents that a crash left, but for second copies: none is printed any more. Of one that was being sent, the record stays until it is settled. */
-async function destroyGuests({ accounting, box }: Parts, spool: Spool): Promise<void> {
+/**
+ * Destroys other boxes' documents that a crash left here, except replicas. A document that was being sent to
+ * a printer stays until its delivery is settled.
+ */
+async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, spool: Spool): Promise<void> {
   for (const id of await spool.ids()) {
     if (accounting.query({ name: "job", id })?.copy === box) continue;
     const found = await spool.header(id).catch(() => undefined);
@@ -73,27 +80,33 @@ async function destroyGuests({ accounting, box }: Parts, spool: Spool): Promise<
   }
 }
 
-/** Jobs end in any order, but hardly this many older ones after the youngest; reading them takes 30 ms of a start. */
-const numbersLookedAt = 5_000;
+/**
+ * How many recent ledger rows are searched for the highest job number. Jobs end out of order, but hardly by
+ * this many. Reading them adds 30 ms to the start.
+ */
+const maxRowsSearched = 5_000;
 
-/** The highest job number anything here remembers; a restored box has a spool that begins again. */
-export function highestNumber({ accounting, books, box }: Parts): number {
-  let highest = books.highestNumber(box, numbersLookedAt);
-  const see = (number: number): void => void (highest = Math.max(highest, number));
-  for (const job of accounting.query({ name: "jobs" })) if (job.spoolBox === box) see(job.number);
+/**
+ * The highest job number of this box in the ledger, state or outbox. Needed because after a restore the
+ * spool's counter starts over.
+ */
+export function findHighestJobNumber({ accounting, books, box }: SpoolRecoveryDeps): number {
+  let highest = books.highestNumber(box, maxRowsSearched);
+  const include = (number: number): void => void (highest = Math.max(highest, number));
+  for (const job of accounting.query({ name: "jobs" })) if (job.spoolBox === box) include(job.number);
   for (const { row } of accounting.rows(Number.POSITIVE_INFINITY))
-    if (row.kind === "job" && row.spoolBox === box) see(row.number);
+    if (row.kind === "job" && row.spoolBox === box) include(row.number);
   return highest;
 }
 
-/** Fate of a file's job according to the state, the outbox and the ledger. */
-function fateOf({ accounting, books, box }: Parts, id: JobId): LeftoverState {
+/** Looks up what the state, the outbox and the ledger know about a spool file's job. */
+function findLeftoverState({ accounting, books, box }: SpoolRecoveryDeps, id: JobId): LeftoverState {
   if (accounting.query({ name: "job", id })) return "live";
-  // The job ended elsewhere, and its delivery from here is not settled.
+  // The job ended at another box, but its delivery from this one is not settled yet.
   if (accounting.query({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
     return "live";
-  const onItsWay = accounting
+  const isInOutbox = accounting
     .rows(Number.POSITIVE_INFINITY)
     .some(({ row }) => row.kind === "job" && row.job === id);
-  return onItsWay || books.findJob(id) ? "ended" : "unknown";
+  return isInOutbox || books.findJob(id) ? "ended" : "unknown";
 }

@@ -1,11 +1,12 @@
-// Releases the jobs of a pool at a printer that works and can print them, and takes a job out of the line at one that has stopped.
+// Releases a pool's jobs at a working printer that can print them, and withdraws a waiting job from a printer
+// that has stopped.
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
-import { rankCandidates, standsStill } from "../../domain/pool.ts";
-import { leftOut, type Queue } from "../../domain/printing.ts";
+import { isPrinterStalled, rankCandidates } from "../../domain/pool.ts";
+import { listOmittedOptions, type Queue } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { PrinterMonitor } from "../printers/printer-monitor.ts";
 import type { Releases, RunningRelease } from "./release.ts";
@@ -20,20 +21,23 @@ export interface PoolRequest {
   readonly job: Job;
   readonly queue: Queue;
   readonly by: Actor;
-  /** Printers that were just tried in vain for this job. */
+  /** Printers that have just failed for this job. */
   readonly avoid?: readonly PrinterName[];
-  /** Printer of the document before this one. */
+  /** The printer that printed the previous document of the same client job. */
   readonly prefer?: PrinterName | undefined;
 }
 
-interface Offer {
+interface PrinterQuote {
   readonly printer: PrinterName;
   readonly price: Money;
 }
 
 export class Pools {
   readonly #deps: PoolDeps;
-  /** Printers that were chosen and have no reservation yet, once for each job: jobs that arrive together must not all choose one. */
+  /**
+   * Printers chosen for a job but not reserved yet, once per job. They count as load, so that simultaneous
+   * jobs do not all pick the same printer.
+   */
   readonly #chosen: PrinterName[] = [];
   readonly #polls = new Map<PrinterName, Promise<void>>();
 
@@ -41,17 +45,21 @@ export class Pools {
     this.#deps = deps;
   }
 
-  /** Refused with `pool-stopped` where every printer that could print the job stands still. */
+  /**
+   * Releases a job at the pool's best printer. Refuses with `pool-stopped` if every printer that could print
+   * it is stopped.
+   */
   async release(request: PoolRequest): Promise<RunningRelease | Refusal> {
     const { job, queue, by, avoid = [] } = request;
-    const able = this.#offersFor(job, queue);
+    const capable = this.#offersFor(job, queue);
     const [first] = queue.printers;
-    // The release tells why, and records it.
-    if (able.length === 0 && first)
+    // No printer can take the job. Attempt a release anyway, so that the refusal is returned and recorded.
+    if (capable.length === 0 && first)
       return this.#deps.releases.release({ job: job.id, printer: first, ticket: job.ticket, by });
-    const offers = able.filter(({ printer }) => !avoid.includes(printer));
-    // A printer may have been mended since it was last asked. One that was silent is waited for only where no other works.
-    const stopped = offers.map(({ printer }) => printer).filter((printer) => !this.#works(printer));
+    const offers = capable.filter(({ printer }) => !avoid.includes(printer));
+    // Poll stopped printers again, as they may have been fixed. Wait for unreachable ones only if no other
+    // printer works.
+    const stopped = offers.map(({ printer }) => printer).filter((printer) => !this.#isWorking(printer));
     const answering = stopped.filter(
       (printer) => this.#deps.monitor.condition(printer).state !== "unreachable",
     );
@@ -66,25 +74,27 @@ export class Pools {
     );
   }
 
-  /** Says whether a printer outside `avoid` can print the job and worked when it was last asked. */
+  /** Says whether a printer outside `avoid` can print the job and was working when last polled. */
   hasPrinterFor(job: Job, queue: Queue, avoid: readonly PrinterName[] = []): boolean {
     return this.#offersFor(job, queue).some(
-      ({ printer }) => !avoid.includes(printer) && this.#works(printer),
+      ({ printer }) => !avoid.includes(printer) && this.#isWorking(printer),
     );
   }
 
-  /** Asks the printers of a pool that stand still whether they work again. A job waits for them, so the usual poll is too rare. */
+  /**
+   * Polls the pool's stopped printers now, because a job is waiting and the regular poll is too infrequent.
+   */
   pollStopped(queue: Queue): void {
-    for (const printer of queue.printers) if (!this.#works(printer)) void this.#poll(printer);
+    for (const printer of queue.printers) if (!this.#isWorking(printer)) void this.#poll(printer);
   }
 
-  /** undefined: none of them works. */
+  /** Releases the job at the best working printer among `offers`; undefined if none works. */
   async #releaseAtBest(
     request: PoolRequest,
-    offers: readonly Offer[],
+    offers: readonly PrinterQuote[],
   ): Promise<RunningRelease | Refusal | undefined> {
     const candidates = offers
-      .filter(({ printer }) => this.#works(printer))
+      .filter(({ printer }) => this.#isWorking(printer))
       .map((offer) => ({
         ...offer,
         load: this.#loadOf(offer.printer),
@@ -103,28 +113,31 @@ export class Pools {
     return (await this.#releaseAtBest(request, cheaper)) ?? outcome;
   }
 
-  /** undefined: the printer has stopped since the last poll. */
+  /** Releases the job at this printer; undefined if the printer has stopped since the last poll. */
   async #releaseAt(
     request: PoolRequest,
     printer: PrinterName,
   ): Promise<RunningRelease | Refusal | undefined> {
     const { job, by } = request;
-    // A printer that has a job of this box reports through that job, and some take no second connection.
+    // Skip the poll while the printer has a job from this box: that job reports its state, and some printers
+    // refuse a second connection.
     const isWatched = this.#reservationsAt(printer) > 0;
     this.#chosen.push(printer);
     try {
       if (!isWatched) await this.#poll(printer);
-      if (!this.#works(printer)) return undefined;
+      if (!this.#isWorking(printer)) return undefined;
       const running = await this.#deps.releases.release({ job: job.id, printer, ticket: job.ticket, by });
-      if (!isRefusal(running)) this.#leaveWhenBlocked(running, request);
+      if (!isRefusal(running)) this.#withdrawWhenBlocked(running, request);
       return running;
     } finally {
       this.#chosen.splice(this.#chosen.indexOf(printer), 1);
     }
   }
 
-  /** Withdraws a job that waits behind a stopped one, or for a printer that takes none, if another printer can have it. */
-  #leaveWhenBlocked(running: RunningRelease, { job, queue, avoid = [] }: PoolRequest): void {
+  /**
+   * Withdraws a waiting job if its printer is stopped or accepts no jobs, and another printer can take it.
+   */
+  #withdrawWhenBlocked(running: RunningRelease, { job, queue, avoid = [] }: PoolRequest): void {
     running.follow(({ state, reasons, ahead }) => {
       const isBlocked = state === "waiting" && (reasons !== undefined || ahead === undefined);
       if (isBlocked && this.hasPrinterFor(job, queue, [...avoid, running.reservation.printer]))
@@ -132,15 +145,18 @@ export class Pools {
     });
   }
 
-  /** Printers that may print the job, and of these the ones that change least: a colour document waits for a colour printer. */
-  #offersFor(job: Job, queue: Queue): readonly Offer[] {
+  /**
+   * Lists the printers that may print the job with the fewest options dropped, so that a colour document
+   * waits for a colour printer.
+   */
+  #offersFor(job: Job, queue: Queue): readonly PrinterQuote[] {
     const { accounting } = this.#deps;
     const facts = job.document?.facts;
     if (!facts) return [];
     const offers = queue.printers.flatMap((printer) => {
       const quote = accounting.query({ name: "quote", job: job.id, printer });
       if (isRefusal(quote)) return [];
-      const changes = leftOut(
+      const changes = listOmittedOptions(
         job.ticket,
         facts,
         accounting.query({ name: "printer", printer })?.capabilities,
@@ -151,8 +167,8 @@ export class Pools {
     return offers.filter(({ changes }) => changes === fewest);
   }
 
-  #works(printer: PrinterName): boolean {
-    return !standsStill(this.#deps.monitor.condition(printer));
+  #isWorking(printer: PrinterName): boolean {
+    return !isPrinterStalled(this.#deps.monitor.condition(printer));
   }
 
   #reservationsAt(printer: PrinterName): number {
@@ -162,11 +178,11 @@ export class Pools {
   }
 
   #loadOf(printer: PrinterName): number {
-    const own = this.#reservationsAt(printer) + this.#chosen.filter((each) => each === printer).length;
-    return Math.max(own, this.#deps.monitor.condition(printer).state === "processing" ? 1 : 0);
+    const ownJobs = this.#reservationsAt(printer) + this.#chosen.filter((each) => each === printer).length;
+    return Math.max(ownJobs, this.#deps.monitor.condition(printer).state === "processing" ? 1 : 0);
   }
 
-  /** Asks a printer for its state, once for all jobs that want to know at the same moment. */
+  /** Polls a printer's state. Concurrent callers share one poll. */
   #poll(printer: PrinterName): Promise<void> {
     const poll =
       this.#polls.get(printer) ??

@@ -1,11 +1,11 @@
-// Remembers recent arrivals, to recognise a document that is sent twice. The mark is made on arrival: the first of the two is soon printed
-// and gone.
+// Remembers recent jobs, to detect a document that is sent twice. The duplicate is marked on arrival, because
+// the first copy is soon printed and gone.
 import type { JobId } from "../../domain/ids.ts";
 import { firstDocumentOf, type Job } from "../../domain/job.ts";
-import { sameDocumentKey, twiceWithinMs } from "../../domain/twice.ts";
+import { duplicateWindowMs, sameDocumentKey } from "../../domain/sent-twice.ts";
 
-/** More than a box takes within that time; a megabyte at most. */
-const mostKept = 2_000;
+/** More jobs than a box receives within the duplicate window; at most a megabyte of memory. */
+const maxRemembered = 2_000;
 
 interface SentDocument {
   readonly firstJob: JobId;
@@ -13,28 +13,28 @@ interface SentDocument {
   readonly isTwice: boolean;
 }
 
-export class SentLately {
-  /** The last job with which each thing was sent, oldest first. */
+export class DuplicateDetector {
+  /** The latest job for each document key, oldest first. */
   readonly #last = new Map<string, SentDocument>();
 
-  /** The job, marked where it is the second of its kind. */
+  /** Returns the job, marked `sentTwice` if it duplicates a recent one. */
   markDuplicate(job: Job): Job {
     if (!job.document) return job;
-    const meant = sameDocumentKey(job);
-    const before = this.#last.get(meant);
-    const isTwice = before !== undefined && isAgain(before, job);
-    this.#last.delete(meant);
-    this.#last.set(meant, { firstJob: firstDocumentOf(job), createdAt: job.createdAt, isTwice });
+    const key = sameDocumentKey(job);
+    const previous = this.#last.get(key);
+    const isTwice = previous !== undefined && isDuplicate(previous, job);
+    this.#last.delete(key);
+    this.#last.set(key, { firstJob: firstDocumentOf(job), createdAt: job.createdAt, isTwice });
     for (const oldest of this.#last.keys()) {
-      if (this.#last.size <= mostKept) break;
+      if (this.#last.size <= maxRemembered) break;
       this.#last.delete(oldest);
     }
     return isTwice ? { ...job, document: { ...job.document, sentTwice: true } } : job;
   }
 }
 
-function isAgain(before: SentDocument, job: Job): boolean {
-  // Equal documents of one client's job are meant, unless that whole job came twice.
-  if (before.firstJob === firstDocumentOf(job)) return before.isTwice;
-  return Math.abs(job.createdAt - before.createdAt) <= twiceWithinMs;
+function isDuplicate(previous: SentDocument, job: Job): boolean {
+  // Identical documents within one client job are intentional, unless the whole job was sent twice.
+  if (previous.firstJob === firstDocumentOf(job)) return previous.isTwice;
+  return Math.abs(job.createdAt - previous.createdAt) <= duplicateWindowMs;
 }

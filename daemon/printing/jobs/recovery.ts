@@ -1,8 +1,8 @@
-// Recovers after a power cut: pairs open reservations with delivery records and ends each exactly once. Without a record nothing was sent:
-// void. With one the document is never sent again: the printer is asked, what is proven is settled, and the rest is listed for an
-// administrator.
+// Recovers after a power cut by ending each open reservation exactly once. Without a delivery record nothing
+// was sent, so the reservation is voided. With one, the document is never resent: the printer is asked, the
+// proven pages are settled, and the rest is listed for an administrator.
 import type { Accounting } from "../../accounting.ts";
-import { type Evidence, stoppedBy } from "../../domain/evidence.ts";
+import { type Evidence, withStoppedBy } from "../../domain/evidence.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { money, zero } from "../../domain/money.ts";
@@ -12,7 +12,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
-import { ReservationClosed, type Releases } from "./release.ts";
+import { type Releases, ReservationClosed } from "./release.ts";
 
 export interface DeliveryRecord {
   readonly reservation: ReservationId;
@@ -27,7 +27,10 @@ export interface RecoveryDeps {
     clearDelivery(id: JobId): Promise<void>;
   };
   readonly releases: Pick<Releases, "knows" | "settle">;
-  /** Asks the printer what became of it: throws while the printer cannot be reached, `unknown` when it answers and cannot tell. */
+  /**
+   * Asks the printer what became of the job. Throws if the printer is unreachable; the evidence is `unknown`
+   * if it responds but cannot tell.
+   */
   readonly recall: (
     reservation: Reservation,
     handle: string | undefined,
@@ -40,48 +43,59 @@ export interface RecoveryDeps {
   readonly box: BoxId;
 }
 
-/** Time for which a printer may stay silent, from the first question, before its job is settled on what is proven. */
-export const giveUpMs = 15 * 60_000;
+/**
+ * How long a printer may stay unreachable, from the first query, before its job is settled on what is proven.
+ */
+export const unreachablePrinterTimeoutMs = 15 * 60_000;
 
-/** There was a record, so something may have left; the job at the printer is unknown. */
-const unreadable: Evidence = {
+/**
+ * The evidence for a damaged delivery record: something may have been sent, but the printer's job cannot be
+ * identified.
+ */
+const damagedRecordEvidence: Evidence = {
   source: "quote",
   final: "unknown",
   sent: true,
   reasons: ["delivery-record-damaged"],
 };
 
-interface Stop {
+interface StopState {
   readonly signal: AbortController;
   readonly over: PromiseWithResolvers<SettlementAnswer>;
-  /** First actor who asked for it. */
+  /** The first actor who asked to stop the job. */
   by?: Actor;
 }
 
-/** Ends the open reservations of this box that no running release looks after. */
+/** Ends this box's open reservations that no running release is handling. */
 export class Recovery {
   readonly #deps: RecoveryDeps;
-  readonly #asking = new Set<ReservationId>();
-  /** Time of the first question about a reservation, for each printer that has not answered. */
+  readonly #resolving = new Set<ReservationId>();
+  /** For each reservation whose printer has not responded, the time of the first query. */
   readonly #silentSince = new Map<ReservationId, number>();
-  /** Jobs that a person stops: once the printer answers, it is told to cancel. */
-  readonly #stops = new Map<ReservationId, Stop>();
-  readonly #by: Actor;
+  /** Stop requests by reservation. Once the printer responds, it is told to cancel the job. */
+  readonly #stops = new Map<ReservationId, StopState>();
+  readonly #actor: Actor;
 
   constructor(deps: RecoveryDeps) {
     this.#deps = deps;
-    this.#by = { kind: "box", name: deps.box };
+    this.#actor = { kind: "box", name: deps.box };
   }
 
-  /** One pass over every open reservation of this box that no running release looks after. Run at start, then every few seconds. */
+  /**
+   * Tries once to resolve each of this box's open reservations that no running release is handling. Runs at
+   * start, then every few seconds.
+   */
   async pass(): Promise<void> {
-    const mine = this.#deps.accounting
+    const ownReservations = this.#deps.accounting
       .query({ name: "reservations" })
       .filter((reservation) => reservation.settler === this.#deps.box);
-    await Promise.all(mine.map((reservation) => this.#resolve(reservation)));
+    await Promise.all(ownReservations.map((reservation) => this.#resolve(reservation)));
   }
 
-  /** Has the printer cancel a job that a crash left there. Answers with what came of it, however long the printer is silent. */
+  /**
+   * Asks the printer to cancel a job that a crash left there. Resolves with the settlement, however long the
+   * printer takes to respond.
+   */
   stop(reservation: ReservationId, by: Actor): Promise<SettlementAnswer> {
     const stop = this.#stopOf(reservation);
     stop.by ??= by;
@@ -90,7 +104,7 @@ export class Recovery {
   }
 
   #stopOf(reservation: ReservationId) {
-    const stop: Stop = this.#stops.get(reservation) ?? {
+    const stop: StopState = this.#stops.get(reservation) ?? {
       signal: new AbortController(),
       over: Promise.withResolvers<SettlementAnswer>(),
     };
@@ -98,20 +112,20 @@ export class Recovery {
     return stop;
   }
 
-  #over(reservation: ReservationId, settled: SettlementAnswer): void {
+  #finishStop(reservation: ReservationId, settled: SettlementAnswer): void {
     this.#stops.get(reservation)?.over.resolve(settled);
     this.#stops.delete(reservation);
   }
 
   async #resolve(reservation: Reservation): Promise<void> {
-    if (this.#deps.releases.knows(reservation.job) || this.#asking.has(reservation.id)) return;
-    this.#asking.add(reservation.id);
+    if (this.#deps.releases.knows(reservation.job) || this.#resolving.has(reservation.id)) return;
+    this.#resolving.add(reservation.id);
     try {
       const record = await this.#recordOf(reservation.job);
       if (record === "damaged")
-        this.#over(
+        this.#finishStop(
           reservation.id,
-          await this.#deps.releases.settle(reservation.job, reservation, unreadable),
+          await this.#deps.releases.settle(reservation.job, reservation, damagedRecordEvidence),
         );
       else if (record?.reservation === reservation.id) await this.#settle(reservation, record);
       else await this.#void(reservation);
@@ -120,7 +134,7 @@ export class Recovery {
       else
         this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: reservation.id });
     } finally {
-      this.#asking.delete(reservation.id);
+      this.#resolving.delete(reservation.id);
     }
   }
 
@@ -140,23 +154,35 @@ export class Recovery {
       reservation: reservation.id,
       job: reservation.job,
       reason: "stopped before anything was sent",
-      by: this.#by,
+      by: this.#actor,
     });
     if (isRefusal(voided)) return;
     this.#deps.log.info("reservation voided, job held again", { job: reservation.job });
     const refunded = money(reservation.holds.reduce((sum, { amount }) => sum + amount, 0));
-    this.#over(reservation.id, { charged: zero, refunded, impressions: 0, verified: true, heldAgain: true });
+    this.#finishStop(reservation.id, {
+      charged: zero,
+      refunded,
+      impressions: 0,
+      verified: true,
+      heldAgain: true,
+    });
   }
 
   async #settle(reservation: Reservation, record: DeliveryRecord): Promise<void> {
-    const evidence = await this.#ask(reservation, record);
+    const evidence = await this.#fetchEvidence(reservation, record);
     if (!evidence) return;
-    const told = stoppedBy(evidence, this.#stops.get(reservation.id)?.by);
-    this.#over(reservation.id, await this.#deps.releases.settle(reservation.job, reservation, told));
+    const finalEvidence = withStoppedBy(evidence, this.#stops.get(reservation.id)?.by);
+    this.#finishStop(
+      reservation.id,
+      await this.#deps.releases.settle(reservation.job, reservation, finalEvidence),
+    );
   }
 
-  /** Evidence, or undefined while the printer is silent and may yet answer. */
-  async #ask(reservation: Reservation, { handle, uri }: DeliveryRecord): Promise<Evidence | undefined> {
+  /** Gets the evidence from the printer; undefined while it is unreachable and may still respond. */
+  async #fetchEvidence(
+    reservation: Reservation,
+    { handle, uri }: DeliveryRecord,
+  ): Promise<Evidence | undefined> {
     const { clock, log, recall } = this.#deps;
     const since = this.#silentSince.get(reservation.id) ?? clock.monotonic();
     try {
@@ -165,7 +191,7 @@ export class Recovery {
       return evidence;
     } catch (error) {
       this.#silentSince.set(reservation.id, since);
-      if (clock.monotonic() - since < giveUpMs) {
+      if (clock.monotonic() - since < unreachablePrinterTimeoutMs) {
         log.warn("printer silent, asked again shortly", {
           error,
           reservation: reservation.id,

@@ -1,8 +1,9 @@
-// Carries one release from the reservation to the settlement. The order is the promise: the reservation is committed before a sheet moves,
-// the delivery record is on disk before the first byte, and the same reservation id settles it whatever happens between.
+// Runs a release from reservation to settlement, in a guaranteed order: the reservation is committed before
+// anything prints, the delivery record is on disk before the first byte is sent, and the same reservation id
+// is settled whatever happens in between.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
-import { type Evidence, stoppedBy, stoppedByPerson } from "../../domain/evidence.ts";
+import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain/evidence.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job, type JobDocument } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
@@ -11,54 +12,68 @@ import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
 import { expectedPagesOf } from "../../domain/settlement.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { readNoting } from "../documents/document-stream.ts";
-import { DocumentOrder } from "./document-order.ts";
-import type { Documents } from "./remote-documents.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
+import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/contract.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";
+import { DocumentOrder } from "./document-order.ts";
+import type { RemoteDocuments } from "./remote-documents.ts";
 
 export interface ReleaseRequest {
   readonly job: JobId;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
-  /** Price that the user saw; undefined where none was shown. */
+  /** The price that the user was shown, if any. */
   readonly shown?: Money;
-  /** Effect of the rules that the user saw with it. */
+  /** The effect of the print rules that was shown with the price. */
   readonly effect?: string;
-  /** Ordered before its price was known, by typing the secret that opens the job: it is printed though the user has left since. */
+  /**
+   * Set if the user asked for the print by typing the job's secret, before its price was known. It prints
+   * even if they have left since.
+   */
   readonly opened?: true;
-  /** Dearer printer that was left for this one. */
+  /** The more expensive printer that the user passed up for this one. */
   readonly instead?: PrinterName;
   readonly by: Actor;
 }
 
-/** A release whose caller may lose the answer: printed with the job's own ticket, once under its id. */
-export type OnceRequest = Omit<ReleaseRequest, "ticket"> & { readonly id: CommandId };
+/** An idempotent release, for callers that may retry: the job prints with its own ticket, once per `id`. */
+export type IdempotentReleaseRequest = Omit<ReleaseRequest, "ticket"> & { readonly id: CommandId };
 
 export interface RunningRelease {
   readonly reservation: Reservation;
   readonly job: Job;
-  /** Result, once committed. */
+  /** Resolves with the settlement once it is committed. */
   readonly done: Promise<SettlementAnswer>;
-  /** Tells the progress so far, then every further one. The answer ends it. */
-  follow(tell: (progress: Progress) => void): () => void;
-  /** Notes that the user left the terminal: a stopped printer is not waited for as long. */
+  /**
+   * Calls `listener` with the current progress and every later update. Returns a function that unsubscribes.
+   */
+  follow(listener: (progress: Progress) => void): () => void;
+  /** Notes that the user has left the terminal, which shortens the wait for a stopped printer. */
   leave(): void;
-  /** Asks the printer to stop; what came out is settled. `by`: the releaser, if absent. */
-  stop(by?: Actor): void;
-  /** Takes the job out of the line while it still waits for its printer; later it does nothing. The box may then try another printer. */
+  /**
+   * Asks the printer to stop; the pages already printed are settled. `actor` defaults to whoever released the
+   * job.
+   */
+  stop(actor?: Actor): void;
+  /**
+   * Withdraws the job if it is still waiting for its printer, so that the box can try another. Does nothing
+   * later.
+   */
   withdraw(): void;
 }
 
-/** Sends one job to a printer and answers with what came out (delivery.ts); what came is made into what the printer takes on the way (convert/). */
+/**
+ * Sends one job to a printer (delivery.ts), converting it if necessary (convert/), and returns the evidence
+ * of what was printed.
+ */
 export type Deliver = (
   order: PrintOrder & { readonly format: DocumentFormat },
   job: Job,
   reservation: Reservation,
-  following: { progress: (progress: Progress) => void; signal: AbortSignal; left: AbortSignal },
+  controls: { progress: (progress: Progress) => void; signal: AbortSignal; left: AbortSignal },
 ) => Promise<Evidence>;
 
 export interface ReleaseSpool {
@@ -70,21 +85,23 @@ export interface ReleaseDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
   readonly spool: ReleaseSpool;
   readonly deliver: Deliver;
-  /** Says whether a secret is needed here before the job may be printed. */
+  /** Says whether the job still needs a PIN or password at this box. */
   readonly locked?: (job: Job) => boolean;
-  /** Refuses a release for a reason that the state cannot see. */
+  /** Returns a refusal for reasons that the replicated state does not know about. */
   readonly refuses?: (job: Job, printer: PrinterName) => Refusal | undefined;
   /** Says whether the job is about to be deleted. */
   readonly isLeaving?: (job: JobId) => boolean;
-  /** Absent: this box works alone. */
-  readonly documents?: Pick<Documents, "bring" | "leave">;
+  /** Fetches documents from other boxes; omitted if this box is not in a cluster. */
+  readonly documents?: Pick<RemoteDocuments, "bring" | "leave">;
   readonly clock: Clock;
   readonly log: Log;
   readonly box: BoxId;
 }
 
-/** Refusals that a new look answers, or that ask for something to be typed: no user was kept from printing. */
-const passing: ReadonlySet<RefusalCode> = new Set([
+/**
+ * Refusals that are not recorded in the user's history, because refreshing or typing a secret resolves them.
+ */
+const transientRefusals: ReadonlySet<RefusalCode> = new Set([
   "job-not-found",
   "job-not-possible",
   "job-password-wait",
@@ -92,18 +109,24 @@ const passing: ReadonlySet<RefusalCode> = new Set([
   "strength-too-low",
   "upgrade-under-way",
 ]);
-/** Longest wait for the record of a refusal before it is answered. */
-const recordPatienceMs = 1_000;
+/** How long a refusal's response waits at most for the refusal to be recorded. */
+const recordTimeoutMs = 1_000;
 
-/** A store that cannot commit is asked again this often; the evidence waits in memory and, by its delivery record, on disk. */
-const settleAgainMs = 1_000;
+/**
+ * Delay between attempts to commit a settlement. Meanwhile the evidence is in memory and the delivery record
+ * on disk.
+ */
+const settleRetryMs = 1_000;
 
 /** Starts the releases of this box, at most one for each job, and follows them to their settlement. */
 export class Releases {
   readonly #deps: ReleaseDeps;
   readonly #running = new Map<JobId, RunningRelease>();
-  /** Jobs whose reservation is being asked for, or ended for recovery, until that is known: two cards at two terminals, one job. */
-  readonly #deciding = new Map<JobId, Promise<void>>();
+  /**
+   * A per-job lock, held while a reservation is requested or settled by recovery, so that two terminals
+   * cannot release the same job.
+   */
+  readonly #jobLocks = new Map<JobId, Promise<void>>();
   readonly #settling = new Set<Promise<unknown>>();
   readonly #order = new DocumentOrder();
   #stopped = false;
@@ -116,16 +139,20 @@ export class Releases {
     return this.#running.get(job);
   }
 
-  /** Says whether this process follows the job's reservation; recovery takes care of the others. */
+  /** Says whether this process is handling the job's reservation. Recovery handles all others. */
   knows(job: JobId): boolean {
-    return this.#running.has(job) || this.#deciding.has(job);
+    return this.#running.has(job) || this.#jobLocks.has(job);
   }
 
-  /** Answers once the money is set aside; printing goes on after that, also without the user. Throws Fault store-*. */
+  /**
+   * Resolves once the money is reserved; printing then continues even if the user leaves. Throws Fault
+   * store-*.
+   */
   async release(request: ReleaseRequest): Promise<RunningRelease | Refusal> {
     const { job: id } = request;
-    // Waits for a request that is being answered: the box itself asks, too, and may be refused where a user is not.
-    return this.#exclusive(id, async () => {
+    // Wait for a concurrent request instead of failing: it may be the box's own automatic release, which can
+    // be refused where a user's is not.
+    return this.#withJobLock(id, async () => {
       if (this.#stopped || this.#running.has(id)) return refuse("job-not-possible");
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
@@ -136,14 +163,15 @@ export class Releases {
   }
 
   /**
-   * Happens once under its id: asked again, also after a restart or the job's end, it answers the same and starts nothing. Refused where
-   * nothing came of it: only another id releases the job again.
+   * An idempotent release: repeating its id, even after a restart or the job's end, returns the same result
+   * and starts nothing. If that attempt printed nothing, a repeat is refused, and only a new id releases the
+   * job again.
    */
-  async releaseOnce(request: OnceRequest): Promise<ReservationAnswer | Refusal> {
+  async releaseOnce(request: IdempotentReleaseRequest): Promise<ReservationAnswer | Refusal> {
     const { job: id } = request;
     const { accounting } = this.#deps;
-    return this.#exclusive(id, async () => {
-      await this.#cleared(id);
+    return this.#withJobLock(id, async () => {
+      await this.#waitForCleanup(id);
       if (this.#stopped) return refuse("job-not-possible");
       const before = accounting.query({ name: "job", id });
       const reserved = await this.#reserve(request);
@@ -151,46 +179,54 @@ export class Releases {
       if (accounting.query({ name: "resolution", id: reserved.id }))
         return refuse("job-not-possible", { reservation: reserved.id });
       const job = accounting.query({ name: "job", id });
-      // A reservation of an earlier asking is this process's already, or recovery's, or over.
-      const made = before?.reservation !== reserved.id && job?.reservation === reserved.id;
+      // Start only a reservation that this call made. One from an earlier call is already running, with
+      // recovery, or finished.
+      const isNewReservation = before?.reservation !== reserved.id && job?.reservation === reserved.id;
       const reservation = accounting.query({ name: "reservation", id: reserved.id });
-      if (made && reservation) {
-        await this.#cleared(id); // the attempt before may have ended only while this one was being reserved
+      if (isNewReservation && reservation) {
+        // the previous attempt may have ended while this one was being reserved
+        await this.#waitForCleanup(id);
         this.#start(job, reservation);
       }
       return reserved;
     });
   }
 
-  /** An attempt that is over still clears up behind itself. The next one begins after that, or its delivery record would be cleared too. */
-  async #cleared(id: JobId): Promise<void> {
+  /**
+   * Waits until a finished attempt has cleaned up, because its cleanup would also delete the next attempt's
+   * delivery record.
+   */
+  async #waitForCleanup(id: JobId): Promise<void> {
     const running = this.#running.get(id);
     if (!running || running.reservation.id === this.#deps.accounting.query({ name: "job", id })?.reservation)
       return;
     await running.done.catch(() => undefined);
   }
 
-  async #exclusive<T>(job: JobId, act: () => Promise<T>): Promise<T> {
-    while (this.#deciding.has(job)) await this.#deciding.get(job);
+  async #withJobLock<T>(job: JobId, action: () => Promise<T>): Promise<T> {
+    while (this.#jobLocks.has(job)) await this.#jobLocks.get(job);
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#deciding.set(job, promise);
+    this.#jobLocks.set(job, promise);
     try {
-      return await act();
+      return await action();
     } finally {
-      this.#deciding.delete(job);
+      this.#jobLocks.delete(job);
       resolve();
     }
   }
 
-  async #reserve({ opened, ...request }: ReleaseRequest | OnceRequest): Promise<ReservationAnswer | Refusal> {
+  async #reserve({
+    opened,
+    ...request
+  }: ReleaseRequest | IdempotentReleaseRequest): Promise<ReservationAnswer | Refusal> {
     const { accounting, box, locked, isLeaving, refuses } = this.#deps;
     const job = accounting.query({ name: "job", id: request.job });
     if (job && isHeld(job) && isLeaving?.(job.id)) return refuse("job-not-found");
     if (job?.pin !== undefined && isHeld(job) && !opened && locked?.(job))
       return refuse("job-password-wait", request.by.kind === "operator" ? { number: job.number } : undefined);
-    const unfit = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
+    const refusal = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
     const reserved =
-      unfit ??
+      refusal ??
       (await accounting.execute({
         name: "reserve",
         settler: box,
@@ -201,30 +237,30 @@ export class Releases {
     return reserved;
   }
 
-  /** Records for its owner's history that a job was not printed, and why. Never rejects. */
+  /** Records in the owner's history that a job was not printed, and why. Never rejects. */
   async refused(
     { job, printer, by }: Pick<ReleaseRequest, "job" | "printer" | "by">,
     refusal: Refusal,
   ): Promise<void> {
     const { accounting, clock, log } = this.#deps;
-    if (passing.has(refusal.refused)) return;
+    if (transientRefusals.has(refusal.refused)) return;
     const recorded = accounting
       .execute({ name: "record-refusal", job, printer, refusal, by })
       .catch((error: unknown) =>
         log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }),
       );
-    await Promise.race([recorded, clock.sleep(recordPatienceMs)]);
+    await Promise.race([recorded, clock.sleep(recordTimeoutMs)]);
   }
 
   #start(job: Job, reservation: Reservation): RunningRelease {
-    const followers = new Set<(progress: Progress) => void>();
+    const listeners = new Set<(progress: Progress) => void>();
     const stop = new AbortController();
     const left = new AbortController();
     let stopper: Actor | undefined;
     let latest: Progress = { state: "sending" };
-    const progress = (now: Progress): void => {
-      latest = now;
-      for (const tell of followers) tell(now);
+    const progress = (update: Progress): void => {
+      latest = update;
+      for (const listener of listeners) listener(update);
     };
     const done = this.#print(
       job,
@@ -239,14 +275,14 @@ export class Releases {
       reservation,
       job,
       done,
-      follow: (tell) => {
-        followers.add(tell);
-        tell(latest);
-        return () => followers.delete(tell);
+      follow: (listener) => {
+        listeners.add(listener);
+        listener(latest);
+        return () => listeners.delete(listener);
       },
       leave: () => left.abort(),
-      stop: (by = reservation.by) => {
-        stopper ??= by;
+      stop: (actor = reservation.by) => {
+        stopper ??= actor;
         stop.abort();
       },
       withdraw: () => {
@@ -263,36 +299,36 @@ export class Releases {
   async #print(
     job: Job,
     reservation: Reservation,
-    following: Parameters<Deliver>[3],
+    controls: Parameters<Deliver>[3],
     stopper: () => Actor | undefined,
   ): Promise<SettlementAnswer> {
     let evidence: Evidence;
-    let spoiled = false;
-    const document = readNoting(
+    let isDamaged = false;
+    const document = withDamageReport(
       () => this.#deps.spool.read(job.id),
-      () => (spoiled = true),
+      () => (isDamaged = true),
     );
     try {
-      await this.#deps.documents?.bring(job, reservation, following.signal);
-      if (job.partOf !== undefined) await this.#order.waitForEarlier(job, following.signal);
+      await this.#deps.documents?.bring(job, reservation, controls.signal);
+      if (job.partOf !== undefined) await this.#order.waitForEarlier(job, controls.signal);
       evidence = await this.#deps.deliver(
         this.#orderFor(job, reservation, document),
         job,
         reservation,
-        following,
+        controls,
       );
     } catch (error) {
-      // Delivery throws only while nothing was sent (delivery.ts): nothing can have come out.
+      // Delivery throws only if nothing was sent (delivery.ts), so nothing can have printed.
       this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
       evidence = {
         source: "quote",
         final: "aborted",
         sent: false,
-        reasons: [stopper() ? stoppedByPerson : whyOf(error)],
+        reasons: [stopper() ? canceledByUserReason : failureReasonOf(error)],
       };
     }
-    const settled = await this.#settle(job.id, reservation, stoppedBy(evidence, stopper()));
-    if (spoiled && settled.heldAgain && job.document) await this.#tellSpoiled(job.id, job.document);
+    const settled = await this.#settle(job.id, reservation, withStoppedBy(evidence, stopper()));
+    if (isDamaged && settled.heldAgain && job.document) await this.#markDamaged(job.id, job.document);
     return settled;
   }
 
@@ -316,8 +352,8 @@ export class Releases {
     };
   }
 
-  /** Its owner reads why from now on, and it is not tried again in vain. */
-  async #tellSpoiled(job: JobId, { format, bytes, hash }: JobDocument): Promise<void> {
+  /** Marks the document as damaged, so that its owner sees why and it is not retried. */
+  async #markDamaged(job: JobId, { format, bytes, hash }: JobDocument): Promise<void> {
     const by: Actor = { kind: "box", name: this.#deps.box };
     const document: JobDocument = { format, bytes, hash, problem: "document-damaged" };
     try {
@@ -327,25 +363,28 @@ export class Releases {
     }
   }
 
-  /** Settles for recovery. No release of the job begins until its delivery record is removed, which would remove the new one, too. */
+  /**
+   * Settles a reservation for recovery. It holds the job's lock, because removing the old delivery record
+   * could otherwise remove a new release's.
+   */
   settle(
     job: JobId,
     reservation: Pick<Reservation, "id" | "by">,
     evidence: Evidence,
   ): Promise<SettlementAnswer> {
-    return this.#exclusive(job, () => this.#settle(job, reservation, evidence));
+    return this.#withJobLock(job, () => this.#settle(job, reservation, evidence));
   }
 
-  /** Commits the end of a reservation, asking until the store can answer, and forgets the delivery. */
+  /** Commits the settlement, retrying until the store responds, and cleans up the delivery. */
   async #settle(
     job: JobId,
     reservation: Pick<Reservation, "id" | "by">,
     evidence: Evidence,
   ): Promise<SettlementAnswer> {
-    const settled = await this.#committed(reservation, evidence);
-    await this.#left(job);
-    // A job that ended takes its spool file, delivery record included, with it; one held again should not look half sent. A record that
-    // stays names a reservation that is over, and the next attempt replaces it.
+    const settled = await this.#commitSettlement(reservation, evidence);
+    await this.#removeForeignDocument(job);
+    // An ended job's delivery record is deleted with its spool file, but a job that is held again must not
+    // look half sent. If clearing fails, the stale record is harmless and the next attempt replaces it.
     if (settled.heldAgain)
       await this.#deps.spool
         .clearDelivery(job)
@@ -353,18 +392,19 @@ export class Releases {
     return settled;
   }
 
-  /** A copy that stays behind is found, and destroyed, at the next start. */
-  async #left(id: JobId): Promise<void> {
+  /** Destroys the local copy of another box's document. If that fails, the next start destroys it. */
+  async #removeForeignDocument(id: JobId): Promise<void> {
     const { documents, accounting, log } = this.#deps;
     const job =
-      documents && (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
+      documents &&
+      (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
     if (job)
       await documents
         .leave(job)
         .catch((error: unknown) => log.warn("a copy of a document was not destroyed", { error, job: id }));
   }
 
-  async #committed(
+  async #commitSettlement(
     reservation: Pick<Reservation, "id" | "by">,
     evidence: Evidence,
   ): Promise<SettlementAnswer> {
@@ -380,7 +420,7 @@ export class Releases {
         return settled;
       } catch (error) {
         if (!isFault(error) || error.retry === "never" || this.#stopped) throw error;
-        await this.#deps.clock.sleep(settleAgainMs);
+        await this.#deps.clock.sleep(settleRetryMs);
       }
     }
   }
@@ -390,15 +430,15 @@ export class Releases {
     while (this.#settling.size > 0) await Promise.allSettled(this.#settling);
   }
 
-  /** No new releases; those running are left to their printers and, after a restart, to recovery. */
+  /** Refuses new releases. Running ones are left to their printers and, after a restart, to recovery. */
   close(): void {
     this.#stopped = true;
   }
 }
 
-const whyOf = (error: unknown): string => (isFault(error) ? (error.trouble ?? error.code) : "bug");
+const failureReasonOf = (error: unknown): string => (isFault(error) ? (error.trouble ?? error.code) : "bug");
 
-/** The reservation was settled or voided before: the ledger has the answer. */
+/** Thrown when the reservation was already settled or voided; the ledger has the outcome. */
 export class ReservationClosed extends Error {
   override readonly name = "AlreadyOver";
   readonly refusal: Refusal;

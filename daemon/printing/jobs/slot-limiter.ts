@@ -1,31 +1,31 @@
-// Limits how many places each client may take of a common number, so that none takes them all. Clients are told apart by `fillsFor`.
+// Limits the slots in use, both per client and in total, so that no client takes them all.
 export class SlotLimiter {
-  readonly #each: number;
-  readonly #all: number;
+  readonly #maxPerClient: number;
+  readonly #maxTotal: number;
   readonly #taken = new Map<string, number>();
   #count = 0;
 
-  constructor(each: number, all: number) {
-    this.#each = each;
-    this.#all = all;
+  constructor(maxPerClient: number, maxTotal: number) {
+    this.#maxPerClient = maxPerClient;
+    this.#maxTotal = maxTotal;
   }
 
-  /** Reason for a refusal: this client has as many as it may, or all places are taken. */
-  reachedLimit(filler: string): "each" | "all" | undefined {
-    if ((this.#taken.get(filler) ?? 0) >= this.#each) return "each";
-    return this.#count >= this.#all ? "all" : undefined;
+  /** Says which limit is reached: `each` for this client's, `all` for the total, or undefined for neither. */
+  reachedLimit(client: string): "each" | "all" | undefined {
+    if ((this.#taken.get(client) ?? 0) >= this.#maxPerClient) return "each";
+    return this.#count >= this.#maxTotal ? "all" : undefined;
   }
 
-  /** Takes a place, also over the limit: all that a start finds is counted. */
-  take(filler: string): void {
+  /** Takes a slot even beyond the limit, because everything recovered at start must be counted. */
+  take(client: string): void {
     this.#count += 1;
-    this.#taken.set(filler, (this.#taken.get(filler) ?? 0) + 1);
+    this.#taken.set(client, (this.#taken.get(client) ?? 0) + 1);
   }
 
-  release(filler: string): void {
+  release(client: string): void {
     this.#count -= 1;
-    const left = (this.#taken.get(filler) ?? 1) - 1;
-    if (left > 0) this.#taken.set(filler, left);
-    else this.#taken.delete(filler);
+    const remaining = (this.#taken.get(client) ?? 1) - 1;
+    if (remaining > 0) this.#taken.set(client, remaining);
+    else this.#taken.delete(client);
   }
 }

@@ -1,51 +1,54 @@
-// Reports why jobs wait behind a stopped one: the printer's reasons, told to each of them and again whenever they change.
+// Tells the jobs waiting at a stopped printer why it is stopped, and again whenever the reasons change.
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Progress } from "../printers/drivers/contract.ts";
 
-export interface Standstills {
-  /** Records the running job's progress; undefined once it is over. */
+export interface StoppedPrinters {
+  /** Records the progress of the printer's current job; pass undefined when that job ends. */
   note(printer: PrinterName, running: Progress | undefined): void;
-  /** Registers a waiting job: `waiting` is told how many are ahead, `begun` ends it, once or more often. */
+  /**
+   * Registers a waiting job. Call `waiting` with the number of jobs ahead of it, and `begun` (idempotent)
+   * when it stops waiting.
+   */
   wait(
     printer: PrinterName,
-    tell: (progress: Progress) => void,
+    listener: (progress: Progress) => void,
   ): { readonly waiting: (ahead: number) => void; readonly begun: () => void };
 }
 
-/** Reasons of a stopped printer that does not say why (RFC 8011 §5.4.12). */
-const unsaid: readonly string[] = ["none"];
+/** The reasons to report for a stopped printer that gives none (RFC 8011 §5.4.12). */
+const noReasons: readonly string[] = ["none"];
 
 /** Creates the record of stopped printers, and of the jobs that wait behind each. */
-export function createStandstills(): Standstills {
+export function createStoppedPrinters(): StoppedPrinters {
   const stopped = new Map<PrinterName, readonly string[]>();
   const waiters = new Map<PrinterName, Set<() => void>>();
 
   return {
     note(printer, running) {
       const before = stopped.get(printer);
-      const now = running?.state === "stopped" ? (running.reasons ?? unsaid) : undefined;
-      if (now === undefined) stopped.delete(printer);
-      else stopped.set(printer, now);
-      if (before?.join() !== now?.join()) for (const again of waiters.get(printer) ?? []) again();
+      const reasons = running?.state === "stopped" ? (running.reasons ?? noReasons) : undefined;
+      if (reasons === undefined) stopped.delete(printer);
+      else stopped.set(printer, reasons);
+      if (before?.join() !== reasons?.join()) for (const notify of waiters.get(printer) ?? []) notify();
     },
 
-    wait(printer, tell) {
+    wait(printer, listener) {
       let ahead = 0;
-      const again = (): void =>
-        tell({
+      const notify = (): void =>
+        listener({
           state: "waiting",
           ahead,
-          ...(stopped.has(printer) ? { reasons: stopped.get(printer) ?? unsaid } : {}),
+          ...(stopped.has(printer) ? { reasons: stopped.get(printer) ?? noReasons } : {}),
         });
       const begun = (): void => {
         const others = waiters.get(printer);
-        others?.delete(again);
+        others?.delete(notify);
         if (others?.size === 0) waiters.delete(printer);
       };
-      const waiting = (now: number): void => {
-        ahead = now;
-        waiters.set(printer, (waiters.get(printer) ?? new Set()).add(again));
-        again();
+      const waiting = (jobsAhead: number): void => {
+        ahead = jobsAhead;
+        waiters.set(printer, (waiters.get(printer) ?? new Set()).add(notify));
+        notify();
       };
       return { waiting, begun };
     },

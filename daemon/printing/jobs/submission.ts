@@ -1,11 +1,11 @@
 // What a client submits, and the job that is made of it.
 import type { Ticket } from "../../domain/document.ts";
+import type { HoldPeriod } from "../../domain/hold-period.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { alongWith, type Job, type JobSource, type Sender } from "../../domain/job.ts";
-import type { HoldPeriod } from "../../domain/period.ts";
+import { type Job, type JobSource, pickCarriedFields, type Sender } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 
-/** A client's request to print, before any bytes. */
+/** A client's request to print, without the document. */
 export interface Submission {
   readonly queue: Queue;
   readonly sender: Sender;
@@ -13,10 +13,10 @@ export interface Submission {
   readonly ticket: Ticket;
   readonly heldByClient: boolean;
   readonly activity?: string;
-  /** Hashed already. */
+  /** The job's PIN, already hashed. */
   readonly pin?: string;
   readonly coverSheet?: true;
-  /** The job that the client's first document became. */
+  /** For a further document: the job created from the client's first document. */
   readonly partOf?: JobId;
   readonly holdUntil?: HoldPeriod;
   readonly source?: JobSource;
@@ -31,25 +31,28 @@ interface NewJob {
   readonly at: number;
 }
 
-/** A job as it enters the spool. `incoming`: its document comes in a request of its own (RFC 8011 §5.3.8). */
-export const jobOf = (
-  { queue, sender, title, ticket, heldByClient, ...more }: Submission,
-  made: NewJob,
+/**
+ * Builds a job's initial record. `incoming` means that its document follows in a separate request (RFC 8011
+ * §5.3.8).
+ */
+export const buildJob = (
+  { queue, sender, title, ticket, heldByClient, ...rest }: Submission,
+  identity: NewJob,
   incoming: boolean,
 ): Job => ({
-  id: made.id,
-  number: made.number,
+  id: identity.id,
+  number: identity.number,
   queue: queue.name,
   title,
   sender,
   state: "pending-held",
   reasons: incoming ? ["job-incoming"] : [],
   ticket,
-  spoolBox: made.box,
+  spoolBox: identity.box,
   attempt: 0,
   resolved: [],
-  createdAt: made.at,
+  createdAt: identity.at,
   heldByClient,
-  ...alongWith(more),
-  ...(more.partOf ? { partOf: more.partOf } : {}),
+  ...pickCarriedFields(rest),
+  ...(rest.partOf ? { partOf: rest.partOf } : {}),
 });

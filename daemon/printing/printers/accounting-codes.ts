@@ -1,14 +1,14 @@
-// Gives every print its printer's accounting code: the payer's where the printer wants that, else the printer's own, which also serves for
-// test pages, calibration and cover sheets.
+// Adds the accounting code that a printer requires to every print: the payer's code if the printer is set up
+// for that, otherwise the printer's own. Test pages, calibration and cover sheets use the printer's own.
 import type { Accounting } from "../../accounting.ts";
-import { copierCodeOf } from "./copier-codes.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
 import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { type Capabilities, displayName } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
 import { Fault } from "../../runtime/faults.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
+import { copierCodeOf } from "./copier-codes.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
 import type { PrinterDevice, PrintOrder } from "./drivers/contract.ts";
 
@@ -19,7 +19,7 @@ export interface AccountingCodeDeps {
 
 const postScript = "application/postscript";
 
-/** The printer's own code; undefined where the site's key does not open it. */
+/** Decrypts the printer's own code; undefined if the site's key cannot. */
 export function unsealCode(
   { unseal }: Pick<Secrets, "unseal">,
   { sealed }: PrinterAccounting,
@@ -28,7 +28,10 @@ export function unsealCode(
   return text === undefined ? undefined : (JSON.parse(text) as CodeSecret);
 }
 
-/** Refuses a job whose payer has no copier code, at a printer that would delete it for that. A tracked queue holds nothing back. */
+/**
+ * Refuses a job whose payer has no copier code, because the printer would discard it. Jobs on tracked queues
+ * are never refused.
+ */
 export function refuseWithoutCode(
   deps: AccountingCodeDeps,
   job: Job,
@@ -46,8 +49,11 @@ export function refuseWithoutCode(
   return refuse("copier-code-missing", { name: displayName(printer) });
 }
 
-/** The code for one print; undefined: its printer asks for none. Throws Fault printer-failed where the code cannot be read. */
-export function codeFor(
+/**
+ * The accounting code for one print; undefined if the printer needs none. Throws Fault printer-failed if the
+ * code cannot be decrypted.
+ */
+export function findAccountingCode(
   deps: AccountingCodeDeps,
   name: PrinterName,
   reference: ReservationId,
@@ -56,8 +62,8 @@ export function codeFor(
   const setting = accounting.query({ name: "printer", printer: name })?.accounting;
   if (!setting) return undefined;
   const { make } = setting;
-  const own = unsealCode(secrets, setting);
-  if (!own)
+  const printerCode = unsealCode(secrets, setting);
+  if (!printerCode)
     throw new Fault("printer-failed", "the accounting code cannot be unsealed", {
       retry: "never",
       trouble: "printer-cannot",
@@ -65,12 +71,12 @@ export function codeFor(
   const [hold] = (setting.payers && accounting.query({ name: "reservation", id: reference })?.holds) || [];
   const payer = hold && accounting.query({ name: "user", id: ownerOf(hold.account) });
   const code = payer && copierCodeOf(deps, payer.id)?.code;
-  if (!payer || code === undefined) return { make, ...own };
-  // The list for a Konica Minolta names each account by its login.
-  return { make, ...own, code, ...(make === "konica-minolta" ? { account: payer.login } : {}) };
+  if (!payer || code === undefined) return { make, ...printerCode };
+  // The account list for a Konica Minolta names each account by the user's login.
+  return { make, ...printerCode, code, ...(make === "konica-minolta" ? { account: payer.login } : {}) };
 }
 
-/** The device, with a code on each of its prints for as long as the printer has one. */
+/** Wraps a device so that each print carries an accounting code, whenever the printer is set up for one. */
 export function withAccountingCodes(
   deps: AccountingCodeDeps,
   device: PrinterDevice,
@@ -85,9 +91,9 @@ export function withAccountingCodes(
       return printer()?.accounting?.make === "kyocera" ? preferPostScript(capabilities) : capabilities;
     },
     async print(order, watcher) {
-      // An original has been given its code already, unless it brought its own.
+      // A driver's original file already has a code: its own, or one that the box inserted.
       if (order.original) return device.print(order, watcher);
-      const accountingCode = codeFor(deps, name, order.reference);
+      const accountingCode = findAccountingCode(deps, name, order.reference);
       if (!accountingCode) return device.print(order, watcher);
       const line = postScriptCodeLine(accountingCode);
       if (line === undefined) return device.print({ ...order, accountingCode }, watcher);
@@ -102,7 +108,7 @@ export function withAccountingCodes(
   };
 }
 
-/** Kyocera reads its code in PostScript, so the box makes that of every document. */
+/** Kyocera printers read the code from PostScript, so have every document converted to it. */
 const preferPostScript = (capabilities: Capabilities): Capabilities =>
   capabilities.formats.includes(postScript) ? { ...capabilities, formats: [postScript] } : capabilities;
 
@@ -124,7 +130,7 @@ function withPostScriptLine(order: PrintOrder, line: string): PrintOrder {
         ? Buffer.concat([chunk.subarray(0, at), inserted, chunk.subarray(at)])
         : chunk;
     }
-    // The announced length counts the line.
+    // The declared length includes the line, so append it even if no `%!` line was found.
     if (state !== "done") yield inserted;
   }
   return { ...order, bytes: order.bytes + inserted.length, document };

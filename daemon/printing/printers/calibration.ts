@@ -1,16 +1,18 @@
-// Learns how a printer counts from one small print with known pages: 3 pages, both sides, 2 copies, one page in colour. Where several ways
-// of counting fit, the printer stays uncalibrated and its counts unverified. A count of one copy is a way of counting only where the sheets
-// show that both came out; otherwise the box makes the copies for this printer.
-import type { Evidence, EvidenceProfile } from "../../domain/evidence.ts";
-import { forFormat } from "../../domain/format-support.ts";
-import type { ReservationId } from "../../domain/ids.ts";
+// Learns how a printer counts from one small test print: 3 pages, duplex, 2 copies, one page in colour. If
+// several ways of counting fit, the printer stays uncalibrated and its counts unverified. A count of one copy
+// is accepted only if the sheet count shows that both printed; otherwise the box makes the copies for this
+// printer.
+
 import type { Ticket } from "../../domain/document.ts";
-import { type Capabilities, type Feature, lacking } from "../../domain/printing.ts";
+import type { Evidence, EvidenceProfile } from "../../domain/evidence.ts";
+import { capabilitiesForFormat } from "../../domain/format-support.ts";
+import type { ReservationId } from "../../domain/ids.ts";
+import { type Capabilities, type Feature, listUnsupportedFeatures } from "../../domain/printing.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { plainPdf } from "../documents/plain-pdf.ts";
+import { writeSimplePdf } from "../documents/plain-pdf.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/contract.ts";
 
-/** Reason why nothing was learnt. `lacks`: the printer cannot print the test page as required. */
+/** Why calibration failed. `lacks` means that the printer cannot print the test page as required. */
 export type CalibrationFailure =
   | "lacks"
   | "passes-on"
@@ -24,11 +26,11 @@ export interface Calibration {
   readonly why?: CalibrationFailure;
   /** Evidence of the last test print. */
   readonly evidence?: Evidence;
-  /** IPP attributes the printer lacks, with `lacks`. */
+  /** If `why` is `lacks`: the IPP features that the printer is missing. */
   readonly lacks?: readonly Feature[];
 }
 
-const pages = 3;
+const testPageCount = 3;
 
 export interface TestPrint {
   readonly copies: number;
@@ -37,14 +39,14 @@ export interface TestPrint {
 
 type CountingRule = Omit<EvidenceProfile, "calibratedAt">;
 
-/** Ways in which a counter may run, with the number that each shows for one copy. */
-const waysToCount = (
+/** The possible ways of counting, each with the number that it `shows` for one copy of the test print. */
+const listCountingRules = (
   duplex: boolean,
 ): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
-  { shows: pages, counting: { perCopy: false, countsBlankBacks: false } },
+  { shows: testPageCount, counting: { perCopy: false, countsBlankBacks: false } },
   ...(duplex
     ? [
-        { shows: pages + (pages % 2), counting: { perCopy: false, countsBlankBacks: true } },
+        { shows: testPageCount + (testPageCount % 2), counting: { perCopy: false, countsBlankBacks: true } },
         {
           shows: sheetsInCopy(duplex),
           counting: { perCopy: false, countsBlankBacks: false, inSheets: true as const },
@@ -53,9 +55,9 @@ const waysToCount = (
     : []),
 ];
 
-const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(pages / 2) : pages);
+const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(testPageCount / 2) : testPageCount);
 
-/** The profile that alone explains the count. */
+/** Finds the one way of counting that explains the evidence, or returns why there is none. */
 export function deriveProfile(
   evidence: Evidence,
   { copies, duplex }: TestPrint,
@@ -69,12 +71,12 @@ export function deriveProfile(
       ? { perCopy: false, countsBlankBacks: false, singleCopies: true }
       : "nothing-counted";
   }
-  const ways = waysToCount(duplex);
-  const ofAllCopies = ways
+  const rules = listCountingRules(duplex);
+  const ofAllCopies = rules
     .filter(({ shows }) => shows * copies === impressions)
     .map(({ counting }) => counting);
-  // Sheets in one counter that the other contradicts are no way of counting.
-  const ofOneCopy = ways
+  // Rule out counting in sheets if the printer's own sheet counter contradicts it.
+  const ofOneCopy = rules
     .filter(
       ({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets),
     )
@@ -92,27 +94,31 @@ export function deriveProfile(
 export interface CalibrationDeps {
   readonly device: PrinterDevice;
   readonly clock: Clock;
-  /** A new identity for each print, never that of a reservation. */
+  /** Creates a unique reference for each test print, distinct from any reservation id. */
   readonly reference: () => ReservationId;
 }
 
-/** Prints once; where 2 copies leave two explanations (4: sides of one copy with its blank back, or sheets of both), once more with 3. */
+/**
+ * Calibrates with one test print of 2 copies, or a second one of 3 if that is ambiguous. A count of 4 could
+ * be one copy's sides with the blank back, or both copies' sheets.
+ */
 export async function calibrate(
   { device, clock, reference }: CalibrationDeps,
-  following: Pick<JobWatcher, "progress" | "signal">,
+  watcher: Pick<JobWatcher, "progress" | "signal">,
 ): Promise<Calibration> {
-  const capabilities = await device.capabilities(following.signal);
+  const capabilities = await device.capabilities(watcher.signal);
   if (capabilities.passesOn) return { why: "passes-on" };
-  const support = forFormat(capabilities, "application/pdf");
+  const support = capabilitiesForFormat(capabilities, "application/pdf");
   const maxCopies = Math.min(support.copies, 3);
-  // Copies that it announces for other formats, such as photographs, stay untested.
+  // Copies that the printer supports only for other formats, such as photos, cannot be tested, so the box
+  // makes all copies itself.
   const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
   for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
     const print = { copies, duplex: support.duplex };
-    const order = testOrder(print, capabilities, reference());
-    const lacks = lacking(order.ticket, order.format, capabilities);
+    const order = buildTestOrder(print, capabilities, reference());
+    const lacks = listUnsupportedFeatures(order.ticket, order.format, capabilities);
     if (lacks.length > 0) return { why: "lacks", lacks };
-    const evidence = await device.print(order, { ...following, started: async () => undefined });
+    const evidence = await device.print(order, { ...watcher, started: async () => undefined });
     const derived = deriveProfile(evidence, print);
     if (typeof derived === "object")
       return {
@@ -124,12 +130,12 @@ export async function calibrate(
   return { why: "ambiguous" };
 }
 
-function testOrder(
+function buildTestOrder(
   { copies, duplex }: TestPrint,
   capabilities: Capabilities,
   reference: ReservationId,
 ): PrintOrder {
-  const bytes = testDocument();
+  const bytes = buildCalibrationPdf();
   const color: Ticket["color"] =
     capabilities.color && capabilities.colorModes?.includes("color") ? "color" : "auto";
   return {
@@ -139,7 +145,7 @@ function testOrder(
     format: "application/pdf",
     bytes: bytes.length,
     ticket: { copies, sides: duplex ? "two-sided-long-edge" : "one-sided", color, numberUp: 1 },
-    expected: { impressions: pages * copies, copies, duplex },
+    expected: { impressions: testPageCount * copies, copies, duplex },
     inOneJob: true,
     document: async function* () {
       yield bytes;
@@ -148,10 +154,11 @@ function testOrder(
 }
 
 /** Three A4 pages, the second in colour. */
-export const testDocument = (title = "Quoin calibration"): Uint8Array =>
-  plainPdf(
+export const buildCalibrationPdf = (title = "Quoin calibration"): Uint8Array =>
+  writeSimplePdf(
     Array.from(
-      { length: pages },
-      (_, i) => `${i === 1 ? "1 0 0 rg " : ""}BT /F 24 Tf 72 720 Td (${title} ${i + 1}/${pages}) Tj ET`,
+      { length: testPageCount },
+      (_, i) =>
+        `${i === 1 ? "1 0 0 rg " : ""}BT /F 24 Tf 72 720 Td (${title} ${i + 1}/${testPageCount}) Tj ET`,
     ),
   );

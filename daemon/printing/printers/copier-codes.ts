@@ -1,5 +1,5 @@
-// Codes that people type at copiers with codes of their own. They are made from the site's secret: the state keeps only their hashes, so that no
-// two people have the same.
+// Generates the codes that users type at copiers with built-in user codes. Codes are derived from the site's
+// secret; the state stores only their hashes, to keep them unique.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { UserId } from "../../domain/ids.ts";
@@ -12,15 +12,18 @@ interface CodeParts {
   readonly secrets: Pick<Secrets, "mac">;
 }
 
-/** Codes that are tried for a user. Among 100,000 people, all six are taken for one user in 10¹¹. */
+/**
+ * Up to six candidate codes are tried per user. With 100,000 users, the chance that all six are taken is 1 in
+ * 10¹¹.
+ */
 const attempts = [0, 1, 2, 3, 4, 5];
-/** Users in one command: a transaction compares every key that it read. */
-const givenAtOnce = 50;
+/** Users per command, kept small because a transaction compares every key it read. */
+const usersPerCommand = 50;
 
-const withDigits = (digits: number, random: number): string =>
+const toFixedDigits = (digits: number, random: number): string =>
   String((random % (9 * 10 ** (digits - 1))) + 10 ** (digits - 1));
 
-function candidate(
+function deriveCandidateCode(
   { mac }: CodeParts["secrets"],
   user: UserId,
   attempt: number,
@@ -30,20 +33,20 @@ function candidate(
     mac(attempt === 0 ? `copier code ${user}` : `copier code ${user} ${attempt}`),
     "buffer",
   );
-  const code = withDigits(8, bytes.readUInt32BE(0));
+  const code = toFixedDigits(8, bytes.readUInt32BE(0));
   const id = code.slice(0, 7);
   return {
     code,
     id,
-    pin: withDigits(7, bytes.readUInt32BE(4)),
+    pin: toFixedDigits(7, bytes.readUInt32BE(4)),
     index: hash("sha256", mac(`copier id ${id}`), "hex"),
   };
 }
 
-/** Code of a user. undefined: they were on no list yet. */
+/** Returns a user's copier code, or undefined if none has been assigned yet. */
 export function copierCodeOf({ accounting, secrets }: CodeParts, user: UserId): CopierCode | undefined {
   for (const attempt of attempts) {
-    const { index, ...code } = candidate(secrets, user, attempt);
+    const { index, ...code } = deriveCandidateCode(secrets, user, attempt);
     const owner = accounting.query({ name: "copier-code-owner", index });
     if (owner === undefined) return undefined;
     if (owner === user) return code;
@@ -52,17 +55,18 @@ export function copierCodeOf({ accounting, secrets }: CodeParts, user: UserId): 
 }
 
 /** Gives a code to each of these users who has none. */
-export async function giveCopierCodes(
+export async function assignCopierCodes(
   { accounting, secrets }: CodeParts,
   users: readonly UserId[],
   by: Actor,
 ): Promise<Refusal | undefined> {
-  for (let from = 0; from < users.length; from += givenAtOnce) {
-    const people = users
-      .slice(from, from + givenAtOnce)
-      .map((user) => ({ user, indexes: attempts.map((attempt) => candidate(secrets, user, attempt).index) }));
-    const given = await accounting.execute({ name: "give-copier-codes", by, people });
-    if (isRefusal(given)) return given;
+  for (let from = 0; from < users.length; from += usersPerCommand) {
+    const people = users.slice(from, from + usersPerCommand).map((user) => ({
+      user,
+      indexes: attempts.map((attempt) => deriveCandidateCode(secrets, user, attempt).index),
+    }));
+    const outcome = await accounting.execute({ name: "give-copier-codes", by, people });
+    if (isRefusal(outcome)) return outcome;
   }
   return undefined;
 }
@@ -71,7 +75,10 @@ export async function giveCopierCodes(
 export interface CopierCode {
   /** Eight digits. */
   readonly code: string;
-  /** First seven digits of `code`, which no other user has; `pin` is seven other digits. Both are for makers that ask for both. */
+  /**
+   * For copiers that ask for an id and a PIN: `id` is the first seven digits of `code` and is unique; `pin`
+   * is seven other digits.
+   */
   readonly id: string;
   readonly pin: string;
 }

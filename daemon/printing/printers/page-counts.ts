@@ -1,36 +1,52 @@
-// Records each printer's own counter by the hour, to find pages that no job explains: copies, prints from a USB stick, prints to the
-// printer's own address. Kept in one file; losing it costs a week of comparison, and no money.
+// Records each printer's own page counter by the hour, to find pages that no job explains: photocopies,
+// prints from a USB stick, and jobs sent directly to the printer. It is kept in one file; losing that loses a
+// week of comparison but no money.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { type CountRange, maxCounterLagMs } from "../../domain/life-count.ts";
 import type { LifeCount } from "../../domain/printing.ts";
+import { hourMs } from "../../domain/time-units.ts";
 import type { CountedInterval, CountedPages } from "../../domain/unexplained-pages.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import { writeBehind, type BackgroundFile } from "../../runtime/files.ts";
+import { type BackgroundFile, writeBehind } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
-import { hourMs } from "../../domain/time-units.ts";
 
-/** The console shows a week. */
-const keptMs = 8 * 24 * hourMs;
+/** A little more than the week that the console shows. */
+const retentionMs = 8 * 24 * hourMs;
 
-/** Single moves that are kept beside the hours, to tell how the counter runs. */
+/**
+ * How many individual counter increases are kept besides the hourly totals, to work out how the printer
+ * counts.
+ */
 const maxMoves = 24;
 
-const whole = z.int().nonnegative();
-const stretch = z.object({ since: whole, until: whole, pages: whole, color: whole });
-const record = z.object({
-  at: whole,
-  last: z.object({ unit: z.enum(["impressions", "sheets"]), count: whole, color: whole.exactOptional() }),
-  stretches: z.array(stretch),
-  moves: z.array(stretch).exactOptional(),
-  watchedSince: whole.exactOptional(),
-  /** Pages that the box printed without a job, and that the counter has not shown yet. */
-  own: z.object({ min: whole, max: whole, at: whole }).exactOptional(),
+const countSchema = z.int().nonnegative();
+const intervalSchema = z.object({
+  since: countSchema,
+  until: countSchema,
+  pages: countSchema,
+  color: countSchema,
 });
-const file = z.record(z.string(), record);
+const recordSchema = z.object({
+  at: countSchema,
+  last: z.object({
+    unit: z.enum(["impressions", "sheets"]),
+    count: countSchema,
+    color: countSchema.exactOptional(),
+  }),
+  stretches: z.array(intervalSchema),
+  moves: z.array(intervalSchema).exactOptional(),
+  watchedSince: countSchema.exactOptional(),
+  /** Pages that the box printed without a job, and that the counter has not shown yet. */
+  own: z.object({ min: countSchema, max: countSchema, at: countSchema }).exactOptional(),
+});
+const fileSchema = z.record(z.string(), recordSchema);
 
 export interface PageCountsDeps {
-  /** Says whether a job is at one of the device's printers, from any box: its pages come before the row that explains them. */
+  /**
+   * Says whether any box has a job at this device. Its pages appear on the counter before the ledger row that
+   * explains them.
+   */
   readonly isBusy: (device: string) => boolean;
   readonly clock: Clock;
   readonly log: Log;
@@ -40,9 +56,13 @@ export interface PageCountsDeps {
 export class PageCounts {
   readonly #file: BackgroundFile;
   readonly #deps: PageCountsDeps;
-  readonly #records: Map<string, z.output<typeof record>>;
+  readonly #records: Map<string, z.output<typeof recordSchema>>;
 
-  private constructor(path: string, records: Record<string, z.output<typeof record>>, deps: PageCountsDeps) {
+  private constructor(
+    path: string,
+    records: Record<string, z.output<typeof recordSchema>>,
+    deps: PageCountsDeps,
+  ) {
     this.#file = writeBehind(path, (error) => deps.log.warn("page counts cannot be written", { error }));
     this.#records = new Map(Object.entries(records));
     this.#deps = deps;
@@ -51,19 +71,22 @@ export class PageCounts {
   static async open(path: string, deps: PageCountsDeps): Promise<PageCounts> {
     const text = await readFile(path, "utf8").catch(() => "{}");
     try {
-      return new PageCounts(path, file.parse(JSON.parse(text)), deps);
+      return new PageCounts(path, fileSchema.parse(JSON.parse(text)), deps);
     } catch (error) {
       deps.log.warn("page counts cannot be read and begin anew", { error });
       return new PageCounts(path, {}, deps);
     }
   }
 
-  /** undefined: its counter was never read. */
+  /** The recorded counts of a device; undefined if its counter was never read. */
   of(device: string): CountedPages | undefined {
     return this.#records.get(device);
   }
 
-  /** Notes a cover sheet, a test page or a calibration print, by what it may add to the counter. */
+  /**
+   * Notes a cover sheet, test page or calibration print, with the range of pages that it may add to the
+   * counter.
+   */
   printedOwn(device: string, { min, max }: CountRange): void {
     const known = this.#records.get(device);
     if (known === undefined) return;
@@ -80,8 +103,8 @@ export class PageCounts {
     if (this.#deps.isBusy(device)) return;
     const now = this.#deps.clock.now();
     const known = this.#records.get(device);
-    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - keptMs);
-    // Another unit, or a count that went back: another machine, or another life of it.
+    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - retentionMs);
+    // A different unit or a lower count means that the printer was replaced or reset, so start over.
     if (known === undefined || known.last.unit !== count.unit || count.count < known.last.count) {
       this.#records.set(device, {
         at: now,
@@ -103,9 +126,9 @@ export class PageCounts {
       ...before,
       at: now,
       last: count,
-      stretches: pages > 0 ? withMove(stretches, move) : stretches,
+      stretches: pages > 0 ? addToHourlyInterval(stretches, move) : stretches,
       moves: (pages > 0 ? [...moves, move] : moves)
-        .filter(({ until }) => until > now - keptMs)
+        .filter(({ until }) => until > now - retentionMs)
         .slice(-maxMoves),
       ...(isOwnLagging ? { own: { min: own.min - ownPages, max: own.max - ownPages, at: own.at } } : {}),
     });
@@ -121,15 +144,18 @@ export class PageCounts {
   }
 }
 
-/** Adds a move to the stretch of its hour, or begins the next. */
-function withMove(stretches: readonly CountedInterval[], move: CountedInterval): CountedInterval[] {
-  const open = stretches.at(-1);
-  if (!open || Math.floor(open.since / hourMs) !== Math.floor(move.until / hourMs))
+/** Adds a counter increase to the current hour's interval, or starts a new interval. */
+function addToHourlyInterval(
+  stretches: readonly CountedInterval[],
+  move: CountedInterval,
+): CountedInterval[] {
+  const current = stretches.at(-1);
+  if (!current || Math.floor(current.since / hourMs) !== Math.floor(move.until / hourMs))
     return [...stretches, move];
   return stretches.with(-1, {
-    since: open.since,
+    since: current.since,
     until: move.until,
-    pages: open.pages + move.pages,
-    color: open.color + move.color,
+    pages: current.pages + move.pages,
+    color: current.color + move.color,
   });
 }

@@ -1,4 +1,5 @@
-// Printers of this box: the driver for each address, their last known state, and regular polling.
+// Monitors this box's printers: opens the driver for each, polls them regularly, and keeps their last known
+// state.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CountingProfile } from "../../domain/evidence.ts";
@@ -14,283 +15,318 @@ import {
 } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp-protocol/client.ts";
-import type { Secrets } from "../../runtime/secrets.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { calibrate } from "./calibration.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 import type { Delivery } from "../jobs/delivery.ts";
-import type { PageCounts } from "./page-counts.ts";
+import { calibrate } from "./calibration.ts";
 import type { PrinterDevice, Progress } from "./drivers/contract.ts";
 import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb.ts";
-import { type SnmpUser, userOf } from "./snmp/user.ts";
+import type { PageCounts } from "./page-counts.ts";
+import { type SnmpUser, unsealSnmpUser } from "./snmp/user.ts";
 
 export interface PrinterCondition {
   readonly name: PrinterName;
   readonly state: "idle" | "processing" | "stopped" | "unreachable" | "unknown";
   readonly reasons: readonly string[];
-  /** Supplies as the printer last reported them; absent: never. */
+  /** The supplies as last reported; absent if the printer has never reported any. */
   readonly supplies?: readonly Supply[];
-  /** Paper in its trays, likewise. */
+  /** The paper levels as last reported; absent if the printer has never reported any. */
   readonly paperLevels?: readonly PaperLevel[];
-  /** Reason why its SNMP agent does not answer the box. */
+  /** Why the printer's SNMP agent refuses the box, if it does. */
   readonly snmp?: PrinterTrouble;
 }
 
-export interface PrinterMonitorParts extends DeviceDeps {
+export interface PrinterMonitorDeps extends DeviceDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly random: Random;
   readonly log: Log;
   readonly box: BoxId;
   /** Records what a printer's own counter shows between jobs. */
   readonly pages?: Pick<PageCounts, "note">;
-  /** Opens what a printer's record keeps of its SNMP user. */
+  /** Decrypts the SNMP credentials stored in a printer's record. */
   readonly unseal?: Secrets["unseal"];
   /** Wraps each printer's driver. */
   readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
 }
 
-/** Time limit for a printer that may be asleep: a Canon needs 18 s for its first answer. */
-const wakeMs = 25_000;
-/** Time limit for a printer that did not answer last time. That question has woken it, if it only slept. */
-const probeMs = 5_000;
-/** Three pages, both sides, twice, on the slowest printer still in use. */
-const calibrateMs = 3 * 60_000;
-/** Interval for asking capabilities again: they change with a module or the firmware, and jobs are priced by them. */
-const probeAgainMs = 60 * 60_000;
-/** Printers asked at once: a school's printers answer in a second, a dead one holds a place for {@link probeMs}. */
-const askedAtOnce = 4;
+/** Timeout for a printer that may be asleep: a Canon needs 18 s for its first response. */
+const wakeTimeoutMs = 25_000;
+/** Timeout for a printer that did not respond last time. If it was only asleep, that request has woken it. */
+const unreachableTimeoutMs = 5_000;
+/**
+ * Enough for the calibration print (two duplex copies of three pages) on the slowest printer still in use.
+ */
+const calibrationTimeoutMs = 3 * 60_000;
+/**
+ * How often capabilities are refreshed. They change with hardware options or firmware, and prices depend on
+ * them.
+ */
+const capabilitiesTtlMs = 60 * 60_000;
+/**
+ * How many printers are polled at once. A working one responds in a second, a dead one holds its slot for
+ * {@link unreachableTimeoutMs}.
+ */
+const maxConcurrentPolls = 4;
 
-/** Opens the driver of each printer, polls it, and tells followers when its condition changes. */
+/** Opens the driver of each printer, polls it, and notifies listeners when its condition changes. */
 export class PrinterMonitor {
-  readonly #parts: PrinterMonitorParts;
+  readonly #deps: PrinterMonitorDeps;
   readonly #devices = new Map<
     PrinterName,
     { readonly uri: string; readonly snmp: SnmpReader | undefined; readonly device: PrinterDevice }
   >();
   readonly #conditions = new Map<PrinterName, PrinterCondition>();
-  readonly #followers = new Set<() => void>();
-  /** Time at which each printer was last asked for its capabilities since the start (monotonic ms). */
+  readonly #listeners = new Set<() => void>();
+  /** When each printer's capabilities were last fetched since the box started (monotonic ms). */
   readonly #probedAt = new Map<PrinterName, number>();
   readonly #closing = new AbortController();
 
-  constructor(parts: PrinterMonitorParts) {
-    this.#parts = parts;
+  constructor(deps: PrinterMonitorDeps) {
+    this.#deps = deps;
   }
 
-  /** Ends the questions that are under way, so that a box that stops does not wait for sleeping printers. */
+  /** Aborts the requests in progress, so that shutdown does not wait for sleeping printers. */
   close(): void {
     this.#closing.abort();
   }
 
   #timeout(ms: number): AbortSignal {
-    return AbortSignal.any([this.#parts.clock.timeout(ms), this.#closing.signal]);
+    return AbortSignal.any([this.#deps.clock.timeout(ms), this.#closing.signal]);
   }
 
-  /** Throws Fault printer-failed for a printer that is not set up. */
+  /** The printer's URI. Throws Fault printer-failed if the printer is not set up. */
   addressOf(name: PrinterName): string {
-    const printer = this.#parts.accounting.query({ name: "printer", printer: name });
+    const printer = this.#deps.accounting.query({ name: "printer", printer: name });
     if (!printer) throw new Fault("printer-failed", `printer ${name} is not set up`, { retry: "never" });
     return printer.uri;
   }
 
-  /** The one at its address, or at the one it had. Throws Fault printer-failed where there is none, or no driver takes it. */
+  /**
+   * Returns the driver for the printer's current URI, or for an earlier one. Throws Fault printer-failed if
+   * the printer is not set up or no driver supports the URI.
+   */
   deviceFor(name: PrinterName, uri = this.addressOf(name)): PrinterDevice {
     const known = this.#devices.get(name);
-    const snmp = this.#parts.accounting.query({ name: "printer", printer: name })?.snmp;
+    const snmp = this.#deps.accounting.query({ name: "printer", printer: name })?.snmp;
     if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user)
       return known.device;
     const driver = openPrinter(uri, this.#depsFor(snmp));
     if (isRefusal(driver))
       throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
-    const device = this.#parts.wrap?.(driver, name) ?? driver;
+    const device = this.#deps.wrap?.(driver, name) ?? driver;
     this.#devices.set(name, { uri, snmp, device });
     return device;
   }
 
-  /** SNMP users of this site: a new printer may know them, too. */
+  /** All SNMP credentials of this site, which a new printer may accept too. */
   readers(): readonly SnmpUser[] {
-    const { accounting, snmp } = this.#parts;
+    const { accounting, snmp } = this.#deps;
     const own = accounting.query({ name: "printers" }).flatMap((printer) => this.#userOf(printer.snmp) ?? []);
     const all = [...(snmp?.user ? [snmp.user] : []), ...own];
     return [...new Map(all.map((user) => [JSON.stringify(user), user])).values()];
   }
 
   #userOf(reader: SnmpReader | undefined): SnmpUser | undefined {
-    return reader && userOf(reader, this.#parts.unseal ?? (() => undefined));
+    return reader && unsealSnmpUser(reader, this.#deps.unseal ?? (() => undefined));
   }
 
   #depsFor(reader: SnmpReader | undefined): DeviceDeps {
-    const { snmp } = this.#parts;
+    const { snmp } = this.#deps;
     const user = this.#userOf(reader);
-    return snmp && user ? { ...this.#parts, snmp: { ...snmp, user, isOwnUser: true } } : this.#parts;
+    return snmp && user ? { ...this.#deps, snmp: { ...snmp, user, isOwnUser: true } } : this.#deps;
   }
 
-  /** Refuses an address that no driver takes, or whose USB printer cannot be used, before it is stored. */
+  /**
+   * Checks a URI before it is stored. Refuses it if no driver supports it, or its USB printer needs a vendor
+   * driver.
+   */
   refuses(uri: string): Refusal | undefined {
-    const device = openPrinter(uri, this.#parts);
+    const device = openPrinter(uri, this.#deps);
     if (isRefusal(device)) return device;
-    return isHostBased(uri, this.#parts.usb)
+    return isHostBased(uri, this.#deps.usb)
       ? refuse("bad-input", { field: "uri", detail: "needs-driver" })
       : undefined;
   }
 
-  /** Probes after the operator set the printer: the certificate that it shows now is trusted, also when it was replaced. */
+  /**
+   * Probes a printer after an operator has configured it, trusting its current certificate even if that has
+   * changed.
+   */
   async probeAnew(name: PrinterName): Promise<Capabilities | Refusal> {
     const authority = authorityOf(this.addressOf(name));
-    if (authority !== undefined) await this.#parts.trust.forget(authority);
-    // An agent that refused is left alone for a while; after a change of its settings it is asked at once.
+    if (authority !== undefined) await this.#deps.trust.forget(authority);
+    // Drop the cached driver, so that an SNMP agent that refused us is retried at once with the new settings.
     if (this.condition(name).snmp !== undefined) this.#devices.delete(name);
-    return this.probe(name, wakeMs);
+    return this.probe(name, wakeTimeoutMs);
   }
 
-  /** Asks what it can do and writes that down. Throws Fault printer-failed. */
-  async probe(name: PrinterName, limitMs: number = this.#limitFor(name)): Promise<Capabilities | Refusal> {
-    // Each answer has its own time: a copier that needs three seconds for one is not off.
-    const inTime = (): AbortSignal => this.#timeout(limitMs);
+  /** Fetches the printer's capabilities and records them. Throws Fault printer-failed. */
+  async probe(name: PrinterName, limitMs: number = this.#timeoutFor(name)): Promise<Capabilities | Refusal> {
+    // Give each request its own timeout, because a copier can need three seconds for each.
+    const newTimeout = (): AbortSignal => this.#timeout(limitMs);
     try {
-      const told = await this.deviceFor(name).capabilities(inTime());
-      await this.#look(name, inTime());
-      const before = this.#parts.accounting.query({ name: "printer", printer: name })?.capabilities;
-      // One that is silent now, asleep or busy with another's job, can what it said before.
-      const capabilities = told.askedAt === 0 && before ? before : told;
-      const refused = await this.#report({ printer: name, capabilities }, !sameAs(before, capabilities));
-      this.#probedAt.set(name, this.#parts.clock.monotonic());
-      return refused ?? capabilities;
+      const fetched = await this.deviceFor(name).capabilities(newTimeout());
+      await this.#fetchStatus(name, newTimeout());
+      const before = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
+      // A printer that reported nothing (asleep or busy) keeps its previous capabilities.
+      const capabilities = fetched.askedAt === 0 && before ? before : fetched;
+      const refusal = await this.#report(
+        { printer: name, capabilities },
+        !isSameCapabilities(before, capabilities),
+      );
+      this.#probedAt.set(name, this.#deps.clock.monotonic());
+      return refusal ?? capabilities;
     } catch (error) {
-      if (!this.#closing.signal.aborted) this.#stands(unreachable(name, error));
+      if (!this.#closing.signal.aborted) this.#setCondition(unreachableCondition(name, error));
       throw error;
     }
   }
 
-  #limitFor(name: PrinterName): number {
-    return this.condition(name).state === "unreachable" ? probeMs : wakeMs;
+  #timeoutFor(name: PrinterName): number {
+    return this.condition(name).state === "unreachable" ? unreachableTimeoutMs : wakeTimeoutMs;
   }
 
-  /** Prints the calibration pages while the printer is left alone. */
+  /** Calibrates the printer, with exclusive use of it. */
   async calibrate(
     name: PrinterName,
     delivery: Pick<Delivery, "runExclusive">,
   ): Promise<CountingProfile | Refusal> {
-    const { clock, random } = this.#parts;
-    const signal = clock.timeout(calibrateMs);
+    const { clock, random } = this.#deps;
+    const signal = clock.timeout(calibrationTimeoutMs);
     const reference = (): ReservationId => `calibration.${uuidv7(clock.now(), random)}` as ReservationId;
-    const refused = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
+    const refuseCalibration = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
     const result = await delivery
       .runExclusive(name, signal, (device) =>
         calibrate({ device, clock, reference }, { progress: () => {}, signal }),
       )
       .catch((error: unknown) => {
         if (!isFault(error) || error.trouble === undefined) throw error;
-        this.#parts.log.warn("printer not calibrated", { printer: name, error });
-        return refused(error.trouble);
+        this.#deps.log.warn("printer not calibrated", { printer: name, error });
+        return refuseCalibration(error.trouble);
       });
     if (isRefusal(result)) return result;
     if (result.lacks)
-      return refused(result.lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot");
+      return refuseCalibration(
+        result.lacks.includes("document-format") ? "calibration-no-pdf" : "printer-cannot",
+      );
     if (result.why === "nothing-counted" || result.why === "passes-on")
       return (await this.#report({ printer: name, countsNothing: true }, true)) ?? "none";
-    if (!result.profile) return refused(`calibration-${result.why ?? "not-finished"}`);
+    if (!result.profile) return refuseCalibration(`calibration-${result.why ?? "not-finished"}`);
     return (await this.#report({ printer: name, evidence: result.profile }, true)) ?? result.profile;
   }
 
   conditions(): readonly PrinterCondition[] {
-    return this.#parts.accounting.query({ name: "printers" }).map(({ name }) => this.condition(name));
+    return this.#deps.accounting.query({ name: "printers" }).map(({ name }) => this.condition(name));
   }
 
   condition(name: PrinterName): PrinterCondition {
     return this.#conditions.get(name) ?? { name, state: "unknown", reasons: [] };
   }
 
-  /** Calls `changed` whenever a printer is not as it was; the answer stops it. */
-  follow(changed: () => void): () => void {
-    this.#followers.add(changed);
-    return () => this.#followers.delete(changed);
+  /** Calls `listener` whenever a printer's condition changes. Returns a function that unsubscribes. */
+  follow(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
-  /** A job's news, and silence, say nothing of its toner: what was heard of that stays. */
-  #stands(told: PrinterCondition): void {
-    const before = this.condition(told.name);
-    const now = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...told };
-    this.#conditions.set(told.name, now);
+  /**
+   * Updates a printer's condition. The last supplies and paper levels are kept if the update has none, as
+   * with job progress or a timeout.
+   */
+  #setCondition(update: PrinterCondition): void {
+    const before = this.condition(update.name);
+    const merged = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...update };
+    this.#conditions.set(update.name, merged);
     const sameSupplies =
-      JSON.stringify([now.supplies, now.paperLevels, now.snmp]) ===
+      JSON.stringify([merged.supplies, merged.paperLevels, merged.snmp]) ===
       JSON.stringify([before.supplies, before.paperLevels, before.snmp]);
-    if (now.state === before.state && now.reasons.join() === before.reasons.join() && sameSupplies) return;
-    for (const changed of this.#followers) changed();
+    if (merged.state === before.state && merged.reasons.join() === before.reasons.join() && sameSupplies)
+      return;
+    for (const listener of this.#listeners) listener();
   }
 
-  /** A job knows sooner how its printer is than the next round does; at its end the printer is asked. */
+  /**
+   * Updates a printer's condition from a job's progress, which is fresher than the next poll. When the job
+   * ends, polls the printer.
+   */
   heard(name: PrinterName, progress: Progress | undefined): void {
     if (progress === undefined) void this.pollNow(name);
     else if (progress.state === "stopped")
-      this.#stands({ name, state: "stopped", reasons: progress.reasons ?? [] });
-    else if (progress.state !== "waiting") this.#stands({ name, state: "processing", reasons: [] });
+      this.#setCondition({ name, state: "stopped", reasons: progress.reasons ?? [] });
+    else if (progress.state !== "waiting") this.#setCondition({ name, state: "processing", reasons: [] });
   }
 
-  /** Asks one printer how it is, now. */
+  /** Polls one printer now. */
   async pollNow(name: PrinterName): Promise<void> {
     // A job may end after the box has stopped and closed its store.
     if (this.#closing.signal.aborted) return;
-    const printer = this.#parts.accounting.query({ name: "printer", printer: name });
-    if (printer) await this.#visit(printer);
+    const printer = this.#deps.accounting.query({ name: "printer", printer: name });
+    if (printer) await this.#pollPrinter(printer);
   }
 
-  /** Polls printers that had stopped when they were last asked: a person may be repairing them. */
+  /** Polls the printers that were stopped at the last poll, because someone may be fixing them. */
   async pollStopped(): Promise<void> {
     for (const { name, state } of this.conditions()) if (state === "stopped") await this.pollNow(name);
   }
 
-  /** One round: every printer's state, and what it can do where that is not known or was asked long ago. A silent printer is noted, not waited for. */
+  /**
+   * Polls every printer's state, and its capabilities if they are unknown or stale. A printer that does not
+   * respond is marked unreachable.
+   */
   async pollAll(): Promise<void> {
-    const printers = [...this.#parts.accounting.query({ name: "printers" })].values();
-    const asker = async (): Promise<void> => {
-      for (const printer of printers) if (!this.#closing.signal.aborted) await this.#visit(printer);
+    const printers = [...this.#deps.accounting.query({ name: "printers" })].values();
+    const worker = async (): Promise<void> => {
+      for (const printer of printers) if (!this.#closing.signal.aborted) await this.#pollPrinter(printer);
     };
-    await Promise.all(Array.from({ length: askedAtOnce }, asker));
+    await Promise.all(Array.from({ length: maxConcurrentPolls }, worker));
   }
 
-  async #visit({ name, capabilities }: Printer): Promise<void> {
+  async #pollPrinter({ name, capabilities }: Printer): Promise<void> {
     try {
       const probedAt = this.#probedAt.get(name) ?? Number.NEGATIVE_INFINITY;
-      if (capabilities && this.#parts.clock.monotonic() - probedAt < probeAgainMs)
-        await this.#look(name, this.#timeout(this.#limitFor(name)));
+      if (capabilities && this.#deps.clock.monotonic() - probedAt < capabilitiesTtlMs)
+        await this.#fetchStatus(name, this.#timeout(this.#timeoutFor(name)));
       else await this.probe(name);
     } catch (error) {
       if (this.#closing.signal.aborted) return;
       if (this.#conditions.get(name)?.state !== "unreachable")
-        this.#parts.log.warn("printer does not answer", { printer: name, error });
-      this.#stands(unreachable(name, error));
+        this.#deps.log.warn("printer does not answer", { printer: name, error });
+      this.#setCondition(unreachableCondition(name, error));
     }
   }
 
-  async #look(name: PrinterName, signal: AbortSignal): Promise<void> {
-    const { lifeCount, mediaReady, loaded, ...told } = await this.deviceFor(name).status(signal);
-    this.#stands({ name, ...told });
-    const known = this.#parts.accounting.query({ name: "printer", printer: name })?.capabilities;
-    // Other paper is loaded: the next round asks for the capabilities.
+  async #fetchStatus(name: PrinterName, signal: AbortSignal): Promise<void> {
+    const { lifeCount, mediaReady, loaded, ...status } = await this.deviceFor(name).status(signal);
+    this.#setCondition({ name, ...status });
+    const known = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
+    // If the loaded paper has changed, refresh the capabilities at the next poll.
     if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join())
       this.#probedAt.delete(name);
     if (loaded && known?.loaded && JSON.stringify(loaded) !== JSON.stringify(known.loaded))
       this.#probedAt.delete(name);
-    if (lifeCount) this.#parts.pages?.note(deviceOf({ uri: this.addressOf(name) }), lifeCount);
+    if (lifeCount) this.#deps.pages?.note(deviceOf({ uri: this.addressOf(name) }), lifeCount);
   }
 
-  /** Reports to the state only what is new: polling must not grow the store. */
+  /** Writes to the replicated state only if something changed, so that polling does not grow the store. */
   async #report(
-    told: { printer: PrinterName; capabilities?: Capabilities } & Pick<Printer, "evidence" | "countsNothing">,
+    report: { printer: PrinterName; capabilities?: Capabilities } & Pick<
+      Printer,
+      "evidence" | "countsNothing"
+    >,
     changed: boolean,
   ): Promise<Refusal | undefined> {
     if (!changed) return undefined;
-    const by: Actor = { kind: "box", name: this.#parts.box };
-    const outcome = await this.#parts.accounting.execute({ name: "report-printer", by, ...told });
+    const by: Actor = { kind: "box", name: this.#deps.box };
+    const outcome = await this.#deps.accounting.execute({ name: "report-printer", by, ...report });
     return isRefusal(outcome) ? outcome : undefined;
   }
 }
 
-/** The condition of a printer that did not answer, with what it did instead, where that is known. */
-const unreachable = (name: PrinterName, error: unknown): PrinterCondition => ({
+/** The condition of a printer whose poll failed, with the specific problem if it is known. */
+const unreachableCondition = (name: PrinterName, error: unknown): PrinterCondition => ({
   name,
   state: "unreachable",
   reasons:
@@ -299,6 +335,6 @@ const unreachable = (name: PrinterName, error: unknown): PrinterCondition => ({
       : [],
 });
 
-const sameAs = (before: Capabilities | undefined, now: Capabilities): boolean =>
+const isSameCapabilities = (before: Capabilities | undefined, current: Capabilities): boolean =>
   before !== undefined &&
-  JSON.stringify({ ...before, askedAt: 0 }) === JSON.stringify({ ...now, askedAt: 0 });
+  JSON.stringify({ ...before, askedAt: 0 }) === JSON.stringify({ ...current, askedAt: 0 });

@@ -4,27 +4,31 @@ import { Fault } from "../../runtime/faults.ts";
 
 export interface PrinterQueues<Name> {
   /**
-   * Runs `act` when the printer is free. `waiting` is told how many are ahead, first and whenever that changes. Throws Fault overloaded when too
-   * many wait or the wait was too long, and Fault printer-failed when the signal aborted first: `act` was not called. `who`: for `next`.
+   * Runs `action` when the printer is free. `onWaiting` gets the number of jobs ahead, at first and on every
+   * change. Without running `action`, throws Fault overloaded if the queue is full or the wait too long, and
+   * Fault printer-failed if the signal aborts. `jobId` identifies the entry for `next`.
    */
   runExclusive<T>(
     name: Name,
     signal: AbortSignal,
-    waiting: (ahead: number) => void,
-    act: () => Promise<T>,
-    who?: string,
+    onWaiting: (ahead: number) => void,
+    action: () => Promise<T>,
+    jobId?: string,
   ): Promise<T>;
-  /** Moves a waiting job to the front, or right after another. False: it does not wait there. */
-  next(name: Name, who: string, after?: string): boolean;
+  /**
+   * Moves a waiting job to the front, or directly behind `after`. Returns false if the job is not waiting at
+   * this printer.
+   */
+  next(name: Name, jobId: string, after?: string): boolean;
   length(name: Name): number;
 }
 
-/** Limit of waiting jobs: at 20 s a job the 50th would wait for a quarter of an hour, and is refused instead. */
-export const mostWaiting = 50;
-/** Longest wait: no user stays at a terminal for longer, and a reservation must not bind money for nothing. */
-export const longestWaitMs = 30 * 60_000;
+/** At 20 s per job the 50th would wait a quarter of an hour, so further jobs are refused. */
+export const maxWaitingPerPrinter = 50;
+/** No user stays at a terminal longer than this, and a reservation should not tie up money for nothing. */
+export const maxPrinterWaitMs = 30 * 60_000;
 
-const givenUp = (): Fault =>
+const abortedFault = (): Fault =>
   new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
 
 interface QueueEntry {
@@ -34,12 +38,12 @@ interface QueueEntry {
   readonly begin: () => void;
 }
 
-/** Creates the queues; a printer has one only while a job runs or waits there. */
+/** Creates the queues. A printer's queue exists only while a job is running or waiting there. */
 export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
-  /** The first of each queue is running. */
+  /** The first entry of each queue is the running job. */
   const queues = new Map<Name, QueueEntry[]>();
 
-  const count = (queue: readonly QueueEntry[]): void => {
+  const notifyPositions = (queue: readonly QueueEntry[]): void => {
     for (const [ahead, each] of queue.entries())
       if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
   };
@@ -50,31 +54,31 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
     queue.splice(at, 1);
     if (queue.length === 0) queues.delete(name);
     if (at === 0) queue[0]?.begin();
-    count(queue);
+    notifyPositions(queue);
   };
 
   const enqueue = (
     name: Name,
     signal: AbortSignal,
-    tell: (ahead: number) => void,
-    who?: string,
+    onWaiting: (ahead: number) => void,
+    jobId?: string,
   ): { entry: QueueEntry; reached: Promise<void> } => {
     const queue = queues.get(name) ?? [];
-    if (queue.length > mostWaiting)
-      throw new Fault("overloaded", `${mostWaiting} jobs wait for this printer already`, {
+    if (queue.length > maxWaitingPerPrinter)
+      throw new Fault("overloaded", `${maxWaitingPerPrinter} jobs wait for this printer already`, {
         retry: "later",
         trouble: "printer-busy",
       });
     queues.set(name, queue);
     let begin = (): void => undefined;
-    const reached = new Promise<void>((resolve, reject) => {
+    const turn = new Promise<void>((resolve, reject) => {
       const giveUp = (fault: Fault): void => {
         stopTimer();
         leave(name, entry);
         reject(fault);
       };
-      const abort = (): void => giveUp(givenUp());
-      const stopTimer = clock.after(longestWaitMs, () => {
+      const abort = (): void => giveUp(abortedFault());
+      const stopTimer = clock.after(maxPrinterWaitMs, () => {
         signal.removeEventListener("abort", abort);
         giveUp(
           new Fault("overloaded", "the printer did not become free in time", {
@@ -90,32 +94,32 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
         resolve();
       };
     });
-    const entry: QueueEntry = { who, ahead: queue.length, tell, begin: () => begin() };
+    const entry: QueueEntry = { who: jobId, ahead: queue.length, tell: onWaiting, begin: () => begin() };
     queue.push(entry);
     if (entry.ahead === 0) entry.begin();
-    else tell(entry.ahead);
-    return { entry, reached };
+    else onWaiting(entry.ahead);
+    return { entry, reached: turn };
   };
 
   return {
-    async runExclusive(name, signal, waiting, act, who) {
-      if (signal.aborted) throw givenUp();
-      const { entry, reached } = enqueue(name, signal, waiting, who);
-      await reached;
+    async runExclusive(name, signal, onWaiting, action, jobId) {
+      if (signal.aborted) throw abortedFault();
+      const { entry, reached: turn } = enqueue(name, signal, onWaiting, jobId);
+      await turn;
       try {
-        return await act();
+        return await action();
       } finally {
         leave(name, entry);
       }
     },
-    next(name, who, after) {
+    next(name, jobId, after) {
       const queue = queues.get(name) ?? [];
       const before = after === undefined ? 0 : queue.findIndex((entry) => entry.who === after);
-      const at = queue.findIndex((entry, i) => i > 0 && entry.who === who);
+      const at = queue.findIndex((entry, i) => i > 0 && entry.who === jobId);
       const [entry] = at < 0 || before < 0 || at === before ? [] : queue.splice(at, 1);
       if (!entry) return false;
       queue.splice(at < before ? before : before + 1, 0, entry);
-      count(queue);
+      notifyPositions(queue);
       return true;
     },
     length: (name) => queues.get(name)?.length ?? 0,

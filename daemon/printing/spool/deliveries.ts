@@ -1,80 +1,88 @@
-// Delivery records, synced before the first byte leaves: without one a crash would have to guess whether a job was printed.
-//
-// One small file beside the job's, of two checksummed lines: that sending begins, and the printer's own handle once it is known.
+// Delivery records, synced to disk before the first byte is sent, so that after a crash the box knows whether
+// a job may have printed. Each is a small file beside the job's, with two checksummed lines: that sending has
+// begun, and the printer's job handle once it is known.
 import { constants } from "node:fs";
 import { readFile, truncate, unlink } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import { Fault } from "../../runtime/faults.ts";
-import { datasync, type DirectorySync, diskFault, isMissing, withFile, writeAll } from "./disk.ts";
+import { type DirectorySync, datasync, diskFault, isMissing, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {
   readonly reservation: ReservationId;
-  /** Address of the delivery: by the time of a question another device may have the printer's name. Absent in older records. */
+  /**
+   * The address that the job was sent to, because the printer's name may refer to another device by the time
+   * it is queried. Absent in older records.
+   */
   readonly uri?: string;
   /** ms since 1970. */
   readonly at: number;
 }
 
 export interface Delivery extends SendingRecord {
-  /** Handle that finds the job in the printer again; absent while the printer has not given one. */
+  /** The printer's own id for the job; absent until the printer has given one. */
   readonly handle?: string;
 }
 
 /**
- * Records that sending begins, in place of the record of an earlier attempt, which is resolved or this one could not have been reserved.
- * Throws Fault: then nothing may be sent.
+ * Records that sending begins. Replaces the record of any earlier attempt, which must be resolved for this
+ * one to have been reserved. If it throws Fault, nothing may be sent.
  */
 export function writeSending(path: string, sending: SendingRecord, directory: DirectorySync): Promise<void> {
-  return replace(path, sending, directory, "recording a delivery");
+  return replaceRecord(path, sending, directory, "recording a delivery");
 }
 
-async function replace(
+async function replaceRecord(
   path: string,
   record: SendingRecord | HandOver,
   directory: DirectorySync,
-  doing: string,
+  operation: string,
 ): Promise<void> {
   try {
     await unlink(path).catch(ignoreMissing);
     await withFile(
       path,
       constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_DSYNC,
-      (file) => Promise.all([writeAll(file, [line(record)], 0), directory.sync()]),
+      (file) => Promise.all([writeAll(file, [encodeLine(record)], 0), directory.sync()]),
     );
   } catch (error) {
-    throw diskFault(error, doing);
+    throw diskFault(error, operation);
   }
 }
 
-/** Hand-over of a document to a box, for one release: while that is open, no other box gets it, nor does this one print it. */
+/**
+ * The hand-over of a document to another box for one release. While that release is open, no other box gets
+ * the document and this box does not print it.
+ */
 export interface HandOver {
   readonly to: BoxId;
   readonly reservation: ReservationId;
 }
 
-/** Records a hand-over, in place of that of an earlier release. Throws Fault: then not a byte may be given. */
+/** Records a hand-over, replacing that of any earlier release. If it throws Fault, nothing may be sent. */
 export function writeHandOver(path: string, handOver: HandOver, directory: DirectorySync): Promise<void> {
-  return replace(path, handOver, directory, "recording a hand-over");
+  return replaceRecord(path, handOver, directory, "recording a hand-over");
 }
 
 /**
- * Reads to which box a document was given; undefined: to none, or a crash cut the record short before a byte left.
- * Throws Fault data-damaged.
+ * Reads which box a document was handed to. Returns undefined if there is no record, or a crash truncated it
+ * before anything was sent. Throws Fault data-damaged.
  */
 export async function readHandOver(path: string, id: JobId): Promise<HandOver | undefined> {
-  return (await firstOf(path, id)).first as HandOver | undefined;
+  return (await readRecordLines(path, id)).first as HandOver | undefined;
 }
 
-/** Writes the printer's handle over whatever follows the first line: the tail of a write that a crash cut short is never built upon. */
+/**
+ * Writes the printer's handle as the second line, first removing any partial line that a crash left there.
+ */
 export async function writeHandle(path: string, handle: string): Promise<void> {
   try {
     const first = (await readFile(path)).indexOf("\n") + 1;
     assert(first > 0, "a handle belongs to a recorded sending");
     await truncate(path, first);
     await withFile(path, "r+", async (file) => {
-      await writeAll(file, [line({ handle })], first);
+      await writeAll(file, [encodeLine({ handle })], first);
       await datasync(file);
     });
   } catch (error) {
@@ -83,17 +91,17 @@ export async function writeHandle(path: string, handle: string): Promise<void> {
 }
 
 /**
- * Reads a job's delivery record; undefined when no sending was acknowledged: no file, or a first line that a crash cut short.
- * Any other damage to it is a fault.
+ * Reads a job's delivery record. Returns undefined if sending never began: there is no file, or a crash
+ * truncated its first line. Any other damage throws a fault.
  */
 export async function readDelivery(path: string, id: JobId): Promise<Delivery | undefined> {
-  const { first, second } = await firstOf(path, id);
+  const { first, second } = await readRecordLines(path, id);
   return first === undefined
     ? undefined
     : { ...(first as SendingRecord), ...(second as { handle: string } | undefined) };
 }
 
-async function firstOf(
+async function readRecordLines(
   path: string,
   id: JobId,
 ): Promise<{ readonly first?: unknown; readonly second?: unknown }> {
@@ -102,9 +110,9 @@ async function firstOf(
     throw diskFault(error, "reading a delivery");
   });
   const [first, second] = bytes?.toString().split(/(?<=\n)/) ?? [];
-  const record = parsed(first);
-  if (record) return { first: record, second: parsed(second) };
-  // Blocks that never reached the disk are missing or read as zeros.
+  const record = parseLine(first);
+  if (record) return { first: record, second: parseLine(second) };
+  // A write that a crash interrupted is truncated or reads as zeros; that is not damage.
   if (!first?.endsWith("\n") || first.includes("\0")) return {};
   throw new Fault("data-damaged", `delivery record of ${id}`, { retry: "never" });
 }
@@ -120,12 +128,12 @@ const ignoreMissing = (error: unknown): void => {
 
 const checksum = (text: string): string => crc32(text).toString(16).padStart(8, "0");
 
-function line(value: SendingRecord | HandOver | { handle: string }): Buffer {
+function encodeLine(value: SendingRecord | HandOver | { handle: string }): Buffer {
   const text = JSON.stringify(value);
   return Buffer.from(`${checksum(text)} ${text}\n`);
 }
 
-function parsed(text: string | undefined): unknown {
+function parseLine(text: string | undefined): unknown {
   const json = text?.slice(9, -1) ?? "";
   return text?.endsWith("\n") && text.startsWith(`${checksum(json)} `) ? JSON.parse(json) : undefined;
 }

@@ -1,7 +1,7 @@
-// Disk access of the spool: meaning of each failure, complete writes, shared directory syncs, destruction.
-//
-// Plain descriptors instead of Node's FileHandle: taking a one-page job costs 30 µs less of processor time, a tenth of the whole. On ext4 a
-// new file's directory entry is durable with the file's own sync; elsewhere the directory is synced, too.
+// Disk access for the spool: error mapping, complete writes, shared directory syncs and secure deletion. Uses
+// plain descriptors instead of Node's FileHandle, which saves 30 µs of CPU time (a tenth) on a one-page job.
+// On ext4 a new file's directory entry is durable with the file's own sync; elsewhere the directory is synced
+// too.
 import {
   close as closeFile,
   closeSync,
@@ -34,7 +34,7 @@ const unlink = promisify(unlinkFile);
 const readOnce = promisify(read);
 const writeOnce = promisify(writev);
 
-/** Closes a synced file at once: that only gives back a number, which is quicker than a thread. */
+/** Closes an already synced file synchronously, which is quicker than going through the thread pool. */
 export const closeSynced = (file: Descriptor): void => closeSync(file);
 /** Closes a descriptor, and ignores a failure. */
 export const close = (file: Descriptor): Promise<void> =>
@@ -45,22 +45,31 @@ const errorCode = (error: unknown): string | undefined =>
 
 /** Says whether an error means that there is no such file. */
 export const isMissing = (error: unknown): boolean => errorCode(error) === "ENOENT";
-/** Says whether an error means no room. EDQUOT: the file system's own quota; EFBIG: its largest file. */
-export const isFull = (error: unknown): boolean =>
+/**
+ * Says whether an error means that there is no space. EDQUOT is the file system's quota, EFBIG its file size
+ * limit.
+ */
+export const isDiskFull = (error: unknown): boolean =>
   ["ENOSPC", "EDQUOT", "EFBIG"].includes(errorCode(error) ?? "");
 
-/** A failed write or sync as a fault. A sync that failed is never tried again: the kernel may have dropped what it could not write. */
-export function diskFault(error: unknown, doing: string): Fault {
+/**
+ * Converts a failed write or sync to a Fault. A failed sync must never be retried, because the kernel may
+ * have dropped the unwritten data.
+ */
+export function diskFault(error: unknown, operation: string): Fault {
   if (error instanceof Fault) return error;
-  return isFull(error)
-    ? new Fault("disk-full", `${doing}: no space left`, { retry: "later", cause: error })
-    : new Fault("data-damaged", `${doing}: ${errorCode(error) ?? "failed"}`, {
+  return isDiskFull(error)
+    ? new Fault("disk-full", `${operation}: no space left`, { retry: "later", cause: error })
+    : new Fault("data-damaged", `${operation}: ${errorCode(error) ?? "failed"}`, {
         retry: "later",
         cause: error,
       });
 }
 
-/** Writes all pieces from `offset` on; answers their length. A short write is the way a filling disk announces itself. */
+/**
+ * Writes all pieces from `offset` on, and returns their length. Continues after a short write, which is how a
+ * disk that is filling up first shows.
+ */
 export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offset: number): Promise<number> {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
   let { bytesWritten: done } = await writeOnce(file, pieces, offset);
@@ -69,7 +78,7 @@ export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offs
   return length;
 }
 
-/** Writes all pieces at an offset synchronously, for a thread that may wait. */
+/** Writes all pieces at an offset synchronously, for a worker thread that may block. */
 export function writeAllSync(file: Descriptor, pieces: readonly Buffer[], offset: number): number {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
   let done = writevSync(file, pieces, offset);
@@ -103,10 +112,13 @@ export async function withFile<T>(
   }
 }
 
-/** Overwrites a spool file's key, durably, and only then removes the file: no copy of the bytes can be read again. False: there was none. */
-export async function destroyFile(path: string, between?: () => Promise<void>): Promise<boolean> {
+/**
+ * Durably overwrites a spool file's key and only then removes the file, so that no copy of its bytes can be
+ * decrypted. Returns false if there was no such file.
+ */
+export async function destroyFile(path: string, beforeUnlink?: () => Promise<void>): Promise<boolean> {
   const zeros = Buffer.alloc(keyPlace.length);
-  const stood = await withFile(path, "r+", async (file) => {
+  const existed = await withFile(path, "r+", async (file) => {
     await writeAll(file, [zeros], keyPlace.offset);
     await datasync(file);
     return true;
@@ -114,22 +126,22 @@ export async function destroyFile(path: string, between?: () => Promise<void>): 
     if (isMissing(error)) return false;
     throw error;
   });
-  await between?.();
-  // Two that end one document at once both have it gone.
-  if (stood)
+  await beforeUnlink?.();
+  // A concurrent call may have removed the file already.
+  if (existed)
     await unlink(path).catch((error) => {
       if (!isMissing(error)) throw error;
     });
-  return stood;
+  return existed;
 }
 
 /**
- * Says whether a file system commits a new file's entry with the file's own first sync: ext4 does, tested by power cuts.
- * Elsewhere the directory is synced, too.
+ * Says whether a file system commits a new file's directory entry with the file's first sync. ext4 does, as
+ * tested with power cuts; elsewhere the directory is synced too.
  */
-export const entersWithFile = (fileSystem: number): boolean => fileSystem === 0xef53;
+export const syncsEntryWithFile = (fileSystem: number): boolean => fileSystem === 0xef53;
 
-/** Makes a directory's entries durable. Requests during a sync share the next one: the group commit. */
+/** Syncs a directory's entries with group commit: all requests made during a sync share the next one. */
 export class DirectorySync {
   private readonly directory: Descriptor;
   private readonly withFile: boolean;
@@ -141,14 +153,14 @@ export class DirectorySync {
     this.withFile = withFile;
   }
 
-  /** The entry of a new file which is synced itself. */
+  /** Makes the directory entry of a new, already synced file durable; a no-op on ext4. */
   syncNewEntry(): Promise<void> | undefined {
     return this.withFile ? undefined : this.sync();
   }
 
   sync(): Promise<void> {
     if (!this.running && !this.next) return this.begin();
-    // A request after a sync began may not be in it.
+    // A sync that is already running may not cover this request, so wait for the next one.
     this.next ??= (this.running ?? Promise.resolve()).then(
       () => this.begin(),
       () => this.begin(),

@@ -1,4 +1,4 @@
-// Records which boxes received documents: on disk before a byte of one left, and in memory for queries.
+// Records which box each document was handed to: on disk before any byte is sent, and in memory for queries.
 import type { JobId } from "../../domain/ids.ts";
 import { type HandOver, readHandOver, writeHandOver } from "./deliveries.ts";
 import type { DirectorySync } from "./disk.ts";
@@ -9,35 +9,37 @@ export const handedSuffix = ".handed";
 export class HandOvers {
   readonly #directory: DirectorySync;
   readonly #path: (id: JobId) => string;
-  readonly #known = new Map<JobId, HandOver>();
+  readonly #byJob = new Map<JobId, HandOver>();
 
   constructor(directory: DirectorySync, path: (id: JobId) => string) {
     this.#directory = directory;
     this.#path = path;
   }
 
-  /** Reads the records among the files that a start finds in the spool. */
+  /** Loads the hand-over records among the spool's file names, at startup. */
   async read(names: readonly string[]): Promise<void> {
-    for (const name of names.filter((one) => one.endsWith(handedSuffix))) {
+    for (const name of names.filter((fileName) => fileName.endsWith(handedSuffix))) {
       const id = name.slice(0, -handedSuffix.length) as JobId;
       const handOver = await readHandOver(this.#path(id), id);
-      if (handOver) this.#known.set(id, handOver);
+      if (handOver) this.#byJob.set(id, handOver);
     }
   }
 
-  /** Durable when it resolves: only then may a byte of the document leave for another box. Throws Fault. */
+  /**
+   * Records a hand-over. The document may be sent to the other box only after this resolves. Throws Fault.
+   */
   async give(id: JobId, handOver: HandOver): Promise<void> {
     await writeHandOver(this.#path(id), handOver, this.#directory);
-    this.#known.set(id, handOver);
+    this.#byJob.set(id, handOver);
   }
 
-  /** Last box that got it; undefined: none. */
+  /** Returns the document's last hand-over, if any. */
   of(id: JobId): HandOver | undefined {
-    return this.#known.get(id);
+    return this.#byJob.get(id);
   }
 
-  /** The file is gone. */
+  /** Drops a job's record from memory, after its file was removed. */
   forget(id: JobId): void {
-    this.#known.delete(id);
+    this.#byJob.delete(id);
   }
 }

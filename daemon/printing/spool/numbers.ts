@@ -1,27 +1,26 @@
-// Gives IPP job-ids: 1 … 2³¹−1, never the same twice, whatever was deleted or restarted in between.
-//
-// A durable high-water mark is raised by a block at a time, ahead of need, so that numbering costs no sync per job. Two slots are written
-// in turn, in place: a torn write spoils one of them, and a spoiled slot can only be the newer one.
+// Allocates IPP job-ids from 1 to 2³¹−1, never the same twice, even across deletions and restarts. A durable
+// high-water mark is raised in advance, a block at a time, so that no job waits for a sync. The mark is
+// written to two slots in turn, so a torn write can corrupt only the newer one.
 import { constants } from "node:fs";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
 import { Fault } from "../../runtime/faults.ts";
-import { close, datasync, type Descriptor, diskFault, open, readUpTo, writeAll } from "./disk.ts";
+import { close, type Descriptor, datasync, diskFault, open, readUpTo, writeAll } from "./disk.ts";
 
-/** Numbers lost by a restart; one sync per this many jobs. */
+/** Numbers reserved with one sync; a crash skips the unused ones. */
 const blockSize = 1000;
-/** The next block is made durable while so many are left: 300 jobs take longer than a sync. */
-const aheadOfNeed = 300;
+/** The next block is reserved when this many numbers are left, because 300 jobs take longer than a sync. */
+const refillThreshold = 300;
 /** RFC 8011 §5.3.2: integer(1:MAX). */
-const mostNumber = 2 ** 31 - 1;
-/** Far enough apart for a torn sector to spoil one only. */
+const maxJobNumber = 2 ** 31 - 1;
+/** The slots are far enough apart that a torn sector corrupts only one. */
 const slotOffset = 4096;
 const slotLength = 64;
 
 export class JobNumbers {
   private readonly file: Descriptor;
   private next: number;
-  /** Numbers below this may be given. */
+  /** The durable high-water mark: numbers below it may be allocated. */
   private durable: number;
   private slot: number;
   private raising: Promise<void> | undefined;
@@ -41,14 +40,17 @@ export class JobNumbers {
     if (slots.every((mark) => mark === undefined))
       throw new Fault("data-damaged", `${path}: both marks are spoiled`, { retry: "never" });
     const best = Math.max(1, ...slots.map((mark) => mark ?? 0));
-    // A spoiled slot held at most one block more than the other.
+    // If a slot is corrupt, assume the worst: it held at most one block more than the other.
     const mark = slots.includes(undefined) ? best + blockSize : best;
     const numbers = new JobNumbers(file, mark, slots[0] === best ? 1 : 0);
     await numbers.raise();
     return numbers;
   }
 
-  /** None up to here is given from now on: a restored box remembers jobs whose numbers this file does not. */
+  /**
+   * Skips all numbers up to `highest`. Needed after a restore, when the state has job numbers that this file
+   * does not know of.
+   */
   async passOver(highest: number): Promise<void> {
     if (highest < this.next) return;
     await this.raising;
@@ -57,17 +59,17 @@ export class JobNumbers {
   }
 
   async take(): Promise<number> {
-    // The next job that finds no number meets the fault.
-    if (this.durable - this.next < aheadOfNeed) this.raise().catch(() => {});
+    // Ignore a failure here; the first job that runs out of numbers gets the fault.
+    if (this.durable - this.next < refillThreshold) this.raise().catch(() => {});
     while (this.next >= this.durable) await this.raise();
-    assert(this.next <= mostNumber, "every job number is used");
+    assert(this.next <= maxJobNumber, "every job number is used");
     return this.next++;
   }
 
   /**
-   * Gives back numbers that were reserved and not used, so that people who type numbers see no gap after each clean stop. Both slots are
-   * written, one after the other: after a crash in between the higher mark counts, and a spoiled slot still held no more than a block above
-   * the other.
+   * Releases the unused reserved numbers, so that people see no gap after a clean stop. Writes both slots in
+   * turn, which is safe: after a crash in between the higher mark counts, and a corrupt slot still held at
+   * most one block more than the other.
    */
   async close(): Promise<void> {
     await this.raising?.catch(() => {});
@@ -92,7 +94,7 @@ export class JobNumbers {
         this.file,
         [
           Buffer.from(
-            markText(mark)
+            formatMark(mark)
               .padEnd(slotLength - 1)
               .concat("\n"),
           ),
@@ -108,12 +110,12 @@ export class JobNumbers {
   }
 }
 
-const markText = (mark: number): string => `next ${mark} ${crc32(`next ${mark}`).toString(16)}`;
+const formatMark = (mark: number): string => `next ${mark} ${crc32(`next ${mark}`).toString(16)}`;
 
-/** 0 for a slot never written, undefined for a spoiled one. */
+/** Returns a slot's mark: 0 if it was never written, undefined if it is corrupt. */
 function readMark(slot: Buffer): number | undefined {
   if (slot.every((byte) => byte === 0)) return 0;
   const match = /^next (\d{1,10}) [0-9a-f]{1,8} *\n$/.exec(slot.toString("latin1"));
   const mark = Number(match?.[1]);
-  return match && slot.toString("latin1").trimEnd() === markText(mark) ? mark : undefined;
+  return match && slot.toString("latin1").trimEnd() === formatMark(mark) ? mark : undefined;
 }

@@ -1,11 +1,12 @@
-// First pages as small pictures, each in a file beside its document and sealed with that document's own key: once the key is destroyed, no
-// copy of the picture can be opened either.
-import { access, readFile, unlink, writeFile } from "node:fs/promises";
+// Thumbnails of first pages. Each is a file beside its document, encrypted with that document's key, so
+// destroying the key also makes the thumbnail unreadable.
+
 import type { KeyObject } from "node:crypto";
+import { access, readFile, unlink, writeFile } from "node:fs/promises";
 import type { JobId } from "../../domain/ids.ts";
 import type { Random } from "../../runtime/random.ts";
 import { isMissing, readUpTo, withFile } from "./disk.ts";
-import { nonceOfPicture, sealed, slotBytes, slotKey, type SpoolKeys, unseal } from "./format.ts";
+import { nonceOfPicture, type SpoolKeys, sealRecord, slotBytes, unseal, unwrapSlotKey } from "./format.ts";
 
 export const pictureSuffix = ".picture";
 
@@ -13,40 +14,42 @@ export interface PicturesParts {
   readonly keys: SpoolKeys;
   readonly random: Random;
   readonly pathOf: (id: JobId, kind: "job" | "picture") => string;
-  /** Jobs with a picture at start. */
+  /** The jobs that had a picture at startup. */
   readonly ids: readonly JobId[];
 }
 
-const chanceBytes = 11;
-const nonceBytes = 1 + chanceBytes;
+const randomNonceBytes = 11;
+const nonceBytes = 1 + randomNonceBytes;
 
-/** Keeps, opens and removes the pictures of the spool's jobs. */
+/** Stores, reads and removes the pictures of the spool's jobs. */
 export class Pictures {
   readonly #parts: PicturesParts;
-  readonly #kept: Set<JobId>;
+  readonly #jobsWithPicture: Set<JobId>;
 
   constructor(parts: PicturesParts) {
     this.#parts = parts;
-    this.#kept = new Set(parts.ids);
+    this.#jobsWithPicture = new Set(parts.ids);
   }
 
   has(id: JobId): boolean {
-    return this.#kept.has(id);
+    return this.#jobsWithPicture.has(id);
   }
 
-  /** Not synced: after a power cut a document may have lost its picture, and is printed all the same. */
+  /** Stores a picture without syncing. A power cut may lose it, but the document still prints. */
   async keep(id: JobId, png: Uint8Array): Promise<void> {
     const { random, pathOf } = this.#parts;
     const key = await this.#keyOf(id);
     if (!key) return;
-    const nonce = nonceOfPicture(random.bytes(chanceBytes));
-    await writeFile(pathOf(id, "picture"), Buffer.concat([nonce, sealed(key, nonce, png)]), { mode: 0o600 });
-    this.#kept.add(id);
-    // The document was destroyed while its picture was written.
-    if (!(await isThere(pathOf(id, "job")))) await this.remove(id);
+    const nonce = nonceOfPicture(random.bytes(randomNonceBytes));
+    await writeFile(pathOf(id, "picture"), Buffer.concat([nonce, sealRecord(key, nonce, png)]), {
+      mode: 0o600,
+    });
+    this.#jobsWithPicture.add(id);
+    // The document may have been destroyed while its picture was being written.
+    if (!(await fileExists(pathOf(id, "job")))) await this.remove(id);
   }
 
-  /** undefined: there is none, or it cannot be opened. */
+  /** Returns undefined if there is no picture or it cannot be decrypted. */
   async read(id: JobId): Promise<Uint8Array | undefined> {
     if (!this.has(id)) return undefined;
     const [key, record] = await Promise.all([
@@ -57,7 +60,7 @@ export class Pictures {
   }
 
   async remove(id: JobId): Promise<void> {
-    if (!this.#kept.delete(id)) return;
+    if (!this.#jobsWithPicture.delete(id)) return;
     await unlink(this.#parts.pathOf(id, "picture")).catch((error: unknown) => {
       if (!isMissing(error)) throw error;
     });
@@ -67,11 +70,11 @@ export class Pictures {
     const slot = await withFile(this.#parts.pathOf(id, "job"), "r", (file) =>
       readUpTo(file, 0, slotBytes),
     ).catch(() => undefined);
-    return slot && slotKey(this.#parts.keys, id, slot);
+    return slot && unwrapSlotKey(this.#parts.keys, id, slot);
   }
 }
 
-const isThere = (path: string): Promise<boolean> =>
+const fileExists = (path: string): Promise<boolean> =>
   access(path).then(
     () => true,
     () => false,

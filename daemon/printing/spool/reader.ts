@@ -1,4 +1,5 @@
-// Reads a spool file back: every byte is authenticated before it leaves, and a file without its end is told apart from a damaged one.
+// Reads spool files. Every byte is authenticated before it is returned, and an incomplete file is
+// distinguished from a damaged one.
 import type { KeyObject } from "node:crypto";
 import { fstat } from "node:fs";
 import { promisify } from "node:util";
@@ -11,15 +12,15 @@ import {
   type EndRecord,
   endBytes,
   headerBytes,
-  mostHeaderBytes,
+  maxHeaderBytes,
   openChunk,
   openEnd,
   openHeader,
-  sealedBytes,
-  sealedChunkBytes,
-  slotBytes,
-  slotKey,
   type SpoolKeys,
+  sealedChunkBytes,
+  sealedSizeOf,
+  slotBytes,
+  unwrapSlotKey,
 } from "./format.ts";
 
 export interface SpoolHeader {
@@ -28,10 +29,13 @@ export interface SpoolHeader {
   readonly document?: EndRecord;
 }
 
-/** One read for nearly every header. */
+/** Large enough to get nearly every header with one read. */
 const firstReadBytes = 4096;
 
-/** Header of the file; undefined when there is no such file, or none that was ever complete enough to be acknowledged. */
+/**
+ * Reads a file's header. Returns undefined if there is no such file, or it never got far enough to be
+ * acknowledged.
+ */
 export async function readHeader(path: string, id: JobId, keys: SpoolKeys): Promise<SpoolHeader | undefined> {
   const opened = await openFile(path, id, keys).catch((error) => {
     if (isMissing(error)) return undefined;
@@ -42,15 +46,18 @@ export async function readHeader(path: string, id: JobId, keys: SpoolKeys): Prom
   return opened.end ? { job: opened.job, document: opened.end } : { job: opened.job };
 }
 
-/** The document's bytes. Throws Fault data-damaged where a bit was flipped, a piece is missing, or the key is gone. */
+/**
+ * Yields the document's bytes. Throws Fault data-damaged if they are corrupt or incomplete, or the key was
+ * destroyed.
+ */
 export async function* readDocument(path: string, id: JobId, keys: SpoolKeys): AsyncGenerator<Uint8Array> {
   const opened = await openFile(path, id, keys).catch((error) => {
-    throw isMissing(error) ? damaged(id, "no file") : diskFault(error, "reading a document");
+    throw isMissing(error) ? damagedFileFault(id, "no file") : diskFault(error, "reading a document");
   });
-  if (!opened) throw damaged(id, "no key");
+  if (!opened) throw damagedFileFault(id, "no key");
   const { file, key, start, end } = opened;
   try {
-    if (!end) throw damaged(id, "no end");
+    if (!end) throw damagedFileFault(id, "no end");
     let offset = start;
     let left = end.bytes;
     for (let index = 0; left > 0; index++) {
@@ -59,7 +66,7 @@ export async function* readDocument(path: string, id: JobId, keys: SpoolKeys): A
         throw diskFault(error, "reading a document");
       });
       const plain = sealed.length === length ? openChunk(key, index, sealed) : undefined;
-      if (!plain) throw damaged(id, `chunk ${index}`);
+      if (!plain) throw damagedFileFault(id, `chunk ${index}`);
       yield plain;
       offset += length;
       left -= plain.length;
@@ -78,36 +85,40 @@ interface OpenedSpoolFile {
   readonly end?: EndRecord;
 }
 
-/** Undefined, and closed again, when the key or the header does not open. */
+/** Opens a spool file. If its key or header cannot be decrypted, closes it again and returns undefined. */
 async function openFile(path: string, id: JobId, keys: SpoolKeys): Promise<OpenedSpoolFile | undefined> {
   const file = await open(path, "r");
   let opened: OpenedSpoolFile | undefined;
   try {
-    opened = await readEnds(file, id, keys);
+    opened = await readHeaderAndEnd(file, id, keys);
     return opened;
   } finally {
     if (!opened) await close(file);
   }
 }
 
-async function readEnds(file: Descriptor, id: JobId, keys: SpoolKeys): Promise<OpenedSpoolFile | undefined> {
+async function readHeaderAndEnd(
+  file: Descriptor,
+  id: JobId,
+  keys: SpoolKeys,
+): Promise<OpenedSpoolFile | undefined> {
   let start = await readUpTo(file, 0, firstReadBytes);
-  const key = slotKey(keys, id, start);
+  const key = unwrapSlotKey(keys, id, start);
   const length = headerBytes(start);
   if (!key || length === undefined) return undefined;
-  if (slotBytes + length > start.length) start = await readUpTo(file, 0, slotBytes + mostHeaderBytes + 64);
+  if (slotBytes + length > start.length) start = await readUpTo(file, 0, slotBytes + maxHeaderBytes + 64);
   const job = openHeader(key, start.subarray(slotBytes, slotBytes + length));
   if (!job) return undefined;
   const first = slotBytes + length;
   const { size } = await stat(file);
   const end =
     size < first + endBytes ? undefined : openEnd(key, await readUpTo(file, size - endBytes, endBytes));
-  // An end in the wrong place: something between was cut out or put in.
-  const whole = end !== undefined && first + sealedBytes(end.bytes) + endBytes === size;
-  return { file, key, job, start: first, ...(whole ? { end } : {}) };
+  // If the size does not match the end record, bytes were removed or inserted.
+  const isComplete = end !== undefined && first + sealedSizeOf(end.bytes) + endBytes === size;
+  return { file, key, job, start: first, ...(isComplete ? { end } : {}) };
 }
 
 const stat = promisify(fstat);
 
-const damaged = (id: JobId, what: string): Fault =>
-  new Fault("data-damaged", `spool file ${id}: ${what}`, { retry: "never" });
+const damagedFileFault = (id: JobId, problem: string): Fault =>
+  new Fault("data-damaged", `spool file ${id}: ${problem}`, { retry: "never" });

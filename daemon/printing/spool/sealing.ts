@@ -1,37 +1,41 @@
-// Seals one spool file, from a new key to its end, while the document arrives. The writer takes the bytes from here.
+// Encrypts one spool file while its document arrives, from creating its key to its end record. The writer
+// takes the output from here.
 import { createHash, createSecretKey, type KeyObject } from "node:crypto";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Random } from "../../runtime/random.ts";
-import { SealedBytes, sealEnd, sealHeader, type SpoolKeys, writeSlot } from "./format.ts";
+import { buildSlot, SealedBytes, type SpoolKeys, sealEnd, sealHeader } from "./format.ts";
 
-/** Fields of the file beside its document. */
+/** What a spool file holds besides its document. */
 export interface SpoolFileHeader {
   readonly id: JobId;
-  /** Tag of who fills it. */
+  /** The sender's tag. */
   readonly person: string;
   /** The job as accepted, in JSON. */
   readonly job: string;
 }
 
-/** The state of one file while it is sealed: its key, its hash so far, and the bytes that wait for the writer. */
-export class Sealing {
+/**
+ * The state of one file while it is being encrypted: its key, its hash so far, and the bytes that wait for
+ * the writer.
+ */
+export class SpoolFileSealer {
   readonly #key: KeyObject;
   readonly #hash = createHash("sha256");
   readonly #out: SealedBytes;
   #bytes = 0;
 
   constructor(keys: Pick<SpoolKeys, "wrap">, random: Random, { id, person, job }: SpoolFileHeader) {
-    const chance = random.bytes(32 + 12);
-    const key = chance.subarray(0, 32);
+    const keyAndNonce = random.bytes(32 + 12);
+    const key = keyAndNonce.subarray(0, 32);
     this.#key = createSecretKey(key);
     this.#out = new SealedBytes(this.#key);
-    this.#out.push(writeSlot(keys, id, person, key, chance.subarray(32)));
+    this.#out.push(buildSlot(keys, id, person, key, keyAndNonce.subarray(32)));
     this.#out.push(sealHeader(this.#key, job));
-    chance.fill(0);
+    keyAndNonce.fill(0);
   }
 
-  /** Sealed and not yet taken. */
+  /** Number of encrypted bytes that have not been taken yet. */
   get waitingBytes(): number {
     return this.#out.waiting;
   }
@@ -42,7 +46,7 @@ export class Sealing {
     this.#out.add(plain);
   }
 
-  /** Answers what the document was: its bytes and its SHA-256 in hex. */
+  /** Writes the end record, and returns the document's size and its SHA-256 in hex. */
   end(format: DocumentFormat): { bytes: number; hash: string } {
     this.#out.end();
     const document = { bytes: this.#bytes, hash: this.#hash.digest("hex") };
@@ -50,7 +54,7 @@ export class Sealing {
     return document;
   }
 
-  /** Sealed bytes so far, in order, each once. */
+  /** Returns the bytes encrypted since the last call, in order. */
   take(): Buffer[] {
     return this.#out.take();
   }

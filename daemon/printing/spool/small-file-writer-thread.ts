@@ -1,13 +1,14 @@
-// The worker thread for small documents: seals those it is handed, makes a file of each, and syncs them all at once in the write-ahead log.
+// The worker thread for small documents: encrypts each batch, writes a file per document, and makes them all
+// durable with one sync of the write-ahead log.
 import { closeSync, constants, openSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { systemClock } from "../../runtime/clock.ts";
-import { free } from "../../runtime/memory.ts";
+import { freeBuffer } from "../../runtime/memory.ts";
 import { systemRandom } from "../../runtime/random.ts";
 import { jobFile, writeAllSync } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
-import { type SpoolFileHeader, Sealing } from "./sealing.ts";
+import { type SpoolFileHeader, SpoolFileSealer } from "./sealing.ts";
 import { type JobFile, WriteAheadLog } from "./write-ahead.ts";
 
 export interface NewFile extends SpoolFileHeader {
@@ -31,65 +32,72 @@ interface FileFailure {
 /** Result for one file. */
 export type FileResult = StoredFile | FileFailure;
 
-/** Keys and files with which the thread starts. */
-export interface Tools extends Pick<SpoolKeys, "wrap"> {
+/** The `workerData` that the thread starts with. */
+export interface WriterThreadData extends Pick<SpoolKeys, "wrap"> {
   readonly directory: string;
   readonly shared: Uint8Array;
 }
 
-const { shared, directory, ...keys } = workerData as Tools;
+const { shared, directory, ...keys } = workerData as WriterThreadData;
 const flags = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL;
-const open = (): Promise<WriteAheadLog> => WriteAheadLog.open(directory, systemClock, systemRandom);
-let log = open();
-log.catch(() => {}); // said of the next document
+const openLog = (): Promise<WriteAheadLog> => WriteAheadLog.open(directory, systemClock, systemRandom);
+let log = openLog();
+log.catch(() => {}); // the next document retries and reports the error
 
-/** Without files: an end, with nothing left in the log. */
+/** An empty list tells the thread to flush the log and exit. */
 parentPort?.on("message", async (files: readonly NewFile[]) => {
   if (files.length === 0) {
-    await log.then((it) => it.close()).catch(() => {}); // what it still has, the next one brings to the disk
+    // whatever is left in the log is flushed when it is next opened
+    await log.then((it) => it.close()).catch(() => {});
     parentPort?.close();
     return;
   }
-  const made: JobFile[] = [];
-  const written = files.map((file) => make(file, made));
-  const failure = made.length > 0 ? await add(made).then(() => undefined, failed) : undefined;
-  parentPort?.postMessage(failure ? written.map((one) => ("hash" in one ? failure : one)) : written);
-  for (const { pieces } of made) pieces.forEach(free);
+  const createdFiles: JobFile[] = [];
+  const written = files.map((file) => createFile(file, createdFiles));
+  const failure =
+    createdFiles.length > 0
+      ? await appendToLog(createdFiles).then(() => undefined, toFileFailure)
+      : undefined;
+  parentPort?.postMessage(failure ? written.map((result) => ("hash" in result ? failure : result)) : written);
+  for (const { pieces } of createdFiles) pieces.forEach(freeBuffer);
 });
 
-/** A log that failed is begun anew: a full disk has room again one day, and what is refused must not come back from there after a crash. */
-async function add(made: readonly JobFile[]): Promise<void> {
-  log = log.catch(open);
+/**
+ * Appends files to the log. After a failure the log is reopened, because a full disk may get room again, and
+ * refused files must not be restored from it after a crash.
+ */
+async function appendToLog(createdFiles: readonly JobFile[]): Promise<void> {
+  log = log.catch(openLog);
   try {
-    await (await log).add(made);
+    await (await log).add(createdFiles);
   } catch (error) {
-    log = log.then((it) => it.close()).then(open, open);
-    await log.catch(() => {}); // tried again for the next document
+    log = log.then((it) => it.close()).then(openLog, openLog);
+    await log.catch(() => {}); // retried for the next document
     throw error;
   }
 }
 
-/** Its file, not synced. */
-function make(page: NewFile, made: JobFile[]): FileResult {
+/** Encrypts one document and writes its file, without syncing. */
+function createFile(newFile: NewFile, createdFiles: JobFile[]): FileResult {
   try {
-    const sealing = new Sealing(keys, systemRandom, page);
-    sealing.add(shared.subarray(page.at, page.at + page.length));
-    const document = sealing.end(page.format);
+    const sealing = new SpoolFileSealer(keys, systemRandom, newFile);
+    sealing.add(shared.subarray(newFile.at, newFile.at + newFile.length));
+    const document = sealing.end(newFile.format);
     const pieces = sealing.take();
-    const file = openSync(jobFile(directory, page.id), flags, 0o600);
+    const file = openSync(jobFile(directory, newFile.id), flags, 0o600);
     try {
       const fileBytes = writeAllSync(file, pieces, 0);
-      made.push({ id: page.id, pieces });
+      createdFiles.push({ id: newFile.id, pieces });
       return { ...document, fileBytes };
     } finally {
       closeSync(file);
     }
   } catch (error) {
-    return failed(error);
+    return toFileFailure(error);
   }
 }
 
-const failed = (error: unknown): FileFailure => ({
+const toFileFailure = (error: unknown): FileFailure => ({
   code: error instanceof Error && "code" in error ? String(error.code) : undefined,
   message: String(error),
 });

@@ -1,30 +1,33 @@
-// Quota of the spool: bytes and jobs for each sender, in all, and on the disk. Counted in memory; the disk itself is asked once a second at
-// most.
+// The spool's quotas: bytes and jobs per sender and in total, and free disk space. Counted in memory; free
+// space is queried about once a second at most.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { SlotLimiter } from "../jobs/slot-limiter.ts";
 
 export interface SpoolLimits {
-  /** One document, after decompression. */
+  /** Size limit of one document, after decompression. */
   readonly documentBytes: number;
-  /** Limit of everything that waits for one user, or one address without a proven user. */
+  /** Limit of bytes waiting for one user, or for one address if the user is not authenticated. */
   readonly personBytes: number;
   readonly totalBytes: number;
-  /** A job costs a record in the store and a line in every list, however small its document is. */
+  /** Jobs are limited too, because even a tiny one costs a record in the store and a line in every list. */
   readonly personJobs: number;
   readonly totalJobs: number;
-  /** Room left free on the disk for the store, the ledger and the logs, which must never fail because of prints. */
+  /**
+   * Disk space kept free for the store, the ledger and the logs, which must never fail because of print jobs.
+   */
   readonly keepFreeBytes: number;
 }
 
 /** Each file costs whole blocks, and at least one: a hundred thousand empty jobs are not free. */
 export const blockBytes = 4096;
-/** Rounds a size up to whole blocks, at least one; the answer is in bytes. */
-export const blocks = (bytes: number): number => Math.max(1, Math.ceil(bytes / blockBytes)) * blockBytes;
+/** Rounds a size in bytes up to whole blocks, at least one. */
+export const roundUpToBlocks = (bytes: number): number =>
+  Math.max(1, Math.ceil(bytes / blockBytes)) * blockBytes;
 
-const askAgainMs = 1000;
-/** A fast network fills this in well under a second: ask the disk again before. */
-const askAgainBytes = 64 * 1024 * 1024;
+const refreshIntervalMs = 1000;
+/** Also query free space after this many bytes, which a fast network delivers in well under a second. */
+const refreshAfterBytes = 64 * 1024 * 1024;
 
 /** Counts the bytes and jobs in the spool, and refuses those beyond a limit. */
 export class SpoolQuota {
@@ -50,14 +53,15 @@ export class SpoolQuota {
     return this.total;
   }
 
-  /** Free bytes on the disk, less what was admitted since it was asked. */
+  /** Free bytes on the disk at the last query, less what has been admitted since. */
   get freeBytes(): number {
     return this.free - this.takenSince;
   }
 
-  /** Waits only when the disk was not asked lately. */
+  /** Queries the free disk space, unless the last result is recent. */
   async refresh(): Promise<void> {
-    if (this.clock.monotonic() - this.askedAt < askAgainMs && this.takenSince < askAgainBytes) return;
+    if (this.clock.monotonic() - this.askedAt < refreshIntervalMs && this.takenSince < refreshAfterBytes)
+      return;
     this.asking ??= (async () => {
       try {
         const before = this.takenSince;
@@ -71,17 +75,19 @@ export class SpoolQuota {
     await this.asking;
   }
 
-  /** Reason why `more` bytes cannot be added to a document that has `sofar`; nothing is taken. */
-  refuses(person: string, sofar: number, more: number): Refusal | undefined {
+  /** Returns a refusal if `extraBytes` cannot be added to a document of `currentBytes`. Reserves nothing. */
+  refuses(person: string, currentBytes: number, extraBytes: number): Refusal | undefined {
     const { documentBytes, personBytes, totalBytes, keepFreeBytes } = this.limits;
-    if (sofar + more > documentBytes) return refuse("document-too-large", { limit: documentBytes });
-    if ((this.persons.get(person) ?? 0) + more > personBytes)
+    if (currentBytes + extraBytes > documentBytes)
+      return refuse("document-too-large", { limit: documentBytes });
+    if ((this.persons.get(person) ?? 0) + extraBytes > personBytes)
       return refuse("spool-quota-reached", { limit: personBytes });
-    if (this.total + more > totalBytes || this.freeBytes - more < keepFreeBytes) return refuse("spool-full");
+    if (this.total + extraBytes > totalBytes || this.freeBytes - extraBytes < keepFreeBytes)
+      return refuse("spool-full");
     return undefined;
   }
 
-  /** Reason why one more job cannot be kept. */
+  /** Returns a refusal if this sender may not add another job. */
   checkJob(person: string): Refusal | undefined {
     const full = this.jobs.reachedLimit(person);
     if (full === undefined) return undefined;

@@ -1,11 +1,13 @@
-// The spool: one encrypted file for each job, durable before its client is answered, unreadable once its key slot is overwritten.
+// The spool: one encrypted file for each job. A file is durable before its client is answered, and unreadable
+// once its key slot is overwritten.
 import { mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { assert } from "../../domain/bug.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { fillsFor, type Job } from "../../domain/job.ts";
+import { type Job, spoolLimitKeyOf } from "../../domain/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
@@ -17,27 +19,26 @@ import {
   writeSending,
 } from "./deliveries.ts";
 import {
-  destroyFile,
   DirectorySync,
+  destroyFile,
   diskFault,
-  entersWithFile,
   isMissing,
   jobSuffix,
   open,
   readUpTo,
   sync,
+  syncsEntryWithFile,
   withFile,
 } from "./disk.ts";
-import { personTag, slotBytes, slotPerson, spoolKeys, type SpoolKeys } from "./format.ts";
+import { deriveSpoolKeys, personTag, readSlotSenderTag, type SpoolKeys, slotBytes } from "./format.ts";
 import { HandOvers, handedSuffix } from "./hand-overs.ts";
 import { JobNumbers } from "./numbers.ts";
 import { Pictures, pictureSuffix } from "./pictures.ts";
 import { readDocument, readHeader, type SpoolHeader } from "./reader.ts";
-import { blocks, SpoolQuota, type SpoolLimits } from "./spool-quota.ts";
 import { SmallFileWriter } from "./small-file-writer.ts";
+import { roundUpToBlocks, type SpoolLimits, SpoolQuota } from "./spool-quota.ts";
 import { WriteAheadLog } from "./write-ahead.ts";
 import { type SpoolFile, SpoolWriter } from "./writer.ts";
-import { Fault } from "../../runtime/faults.ts";
 
 export type { Delivery, SendingRecord } from "./deliveries.ts";
 export type { SpoolHeader } from "./reader.ts";
@@ -46,7 +47,7 @@ export type { SpoolFile } from "./writer.ts";
 
 export interface SpoolParts {
   readonly directory: string;
-  /** 32 bytes, of this box alone. */
+  /** This box's own 32-byte key. */
   readonly boxKey: Uint8Array;
   readonly clock: Clock;
   readonly random: Random;
@@ -66,14 +67,17 @@ interface Entry {
   readonly cost: number;
 }
 
-/** Parallel reads while the spool is counted at start: enough to keep a card busy, few enough to leave threads for jobs. */
+/**
+ * Parallel reads while the spool is counted at startup: enough to keep an SD card busy, few enough to leave
+ * threads for jobs.
+ */
 const countingReaders = 2;
 
-/** Documents come first: a disk with less than this left for them keeps no more pictures. */
-const leastFreeForPictures = 64 * 1024 * 1024;
+/** With less free space than this, no more pictures are stored, because documents come first. */
+const minFreeBytesForPictures = 64 * 1024 * 1024;
 
-/** Tags of people kept at hand; making one costs 20 µs. */
-const mostTags = 1_000;
+/** Size of the cache of senders' tags; computing one takes 20 µs. */
+const maxCachedTags = 1_000;
 
 /** Writes, reads and destroys the files of jobs, with their numbers, pictures and delivery records. */
 export class Spool {
@@ -85,16 +89,19 @@ export class Spool {
   private readonly entriesSync: DirectorySync;
   private readonly smallFiles: SmallFileWriter;
   private readonly numbers: JobNumbers;
-  /** Files that were here at start and are not counted yet hold undefined. */
+  /** The size and sender of each file; undefined while the file is being written or not counted yet. */
   private readonly entries: Map<JobId, Entry | undefined>;
   private readonly tags = new Map<string, string>();
   private readonly writing = new Map<JobId, SpoolWriter>();
-  /** To whom documents were given. */
+  /** Which boxes the documents were handed to. */
   readonly handed: HandOvers;
   /** Pictures of first pages. */
   readonly pictures: Pictures;
   private closing: Promise<void> | undefined;
-  /** Resolves when quotas know every file that was here at start. Until then they count what was seen so far. */
+  /**
+   * Resolves once the quotas include every file that existed at startup. Until then they include only the
+   * files counted so far.
+   */
   readonly counted: Promise<void>;
 
   private constructor(
@@ -102,10 +109,10 @@ export class Spool {
     directory: DirectorySync,
     numbers: JobNumbers,
     ids: readonly JobId[],
-    drawn: readonly JobId[],
+    pictureIds: readonly JobId[],
   ) {
     this.directory = parts.directory;
-    this.keys = spoolKeys(parts.boxKey);
+    this.keys = deriveSpoolKeys(parts.boxKey);
     this.smallFiles = new SmallFileWriter(parts.directory, this.keys, parts.clock);
     this.random = parts.random;
     this.log = parts.log;
@@ -116,7 +123,7 @@ export class Spool {
       keys: this.keys,
       random: parts.random,
       pathOf: (id, kind) => this.path(id, kind),
-      ids: drawn,
+      ids: pictureIds,
     });
     this.entries = new Map(ids.map((id) => [id, undefined]));
     this.room = new SpoolQuota(parts.limits, parts.clock, async () => {
@@ -127,7 +134,8 @@ export class Spool {
   }
 
   /**
-   * Opens the spool. Throws Fault data-damaged or disk-full. Answers before its files are counted: 20 000 of them take a while on a card.
+   * Opens the spool. Throws Fault data-damaged or disk-full. Resolves before the files are counted, because
+   * 20 000 of them take a while on an SD card.
    */
   static async open(parts: SpoolParts): Promise<Spool> {
     try {
@@ -142,7 +150,7 @@ export class Spool {
       const ids = idsOf("job");
       const numbers = await JobNumbers.open(join(parts.directory, "numbers"));
       const { type } = await statfs(parts.directory);
-      const directory = new DirectorySync(await open(parts.directory, "r"), entersWithFile(type));
+      const directory = new DirectorySync(await open(parts.directory, "r"), syncsEntryWithFile(type));
       await directory.sync();
       const spool = new Spool(parts, directory, numbers, ids, idsOf("picture"));
       for (const id of idsOf("picture")) if (!spool.entries.has(id)) await spool.pictures.remove(id);
@@ -154,65 +162,79 @@ export class Spool {
     }
   }
 
-  /** IPP's job-id, never given before. */
+  /** Allocates an IPP job-id that was never used before. */
   nextNumber(): Promise<number> {
     return this.numbers.take();
   }
 
-  /** Before anything is taken: numbers up to here were given in a life this spool knows nothing of. */
+  /**
+   * Skips job numbers up to `highest`, which were used before a restore. Call it before accepting any job.
+   */
   passOver(highest: number): Promise<void> {
     return this.numbers.passOver(highest);
   }
 
-  /** Begins a job's file; nothing is durable before {@link SpoolFile.finish}. `announced`: the document's size, where the client said it. */
+  /**
+   * Starts a job's file; nothing is durable before {@link SpoolFile.finish}. `announced` is the document's
+   * size, if the client stated it.
+   */
   async create(job: Job, announced = 0): Promise<SpoolFile | Refusal> {
     return this.begin(job, announced);
   }
 
-  /** The same, with the header durable before it answers, for a job whose document comes in a request of its own. */
+  /**
+   * Like `create`, but the header is durable before this resolves. For a job whose document comes in a
+   * separate request.
+   */
   async createDurable(job: Job): Promise<SpoolFile | Refusal> {
     const writer = await this.begin(job, 0);
     return isRefusal(writer) ? writer : ((await writer.startDurable()) ?? writer);
   }
 
-  /** Verified while it streams. Throws Fault data-damaged. */
+  /** Streams a document, verifying it on the way. Throws Fault data-damaged. */
   read(id: JobId): AsyncIterable<Uint8Array> {
     return readDocument(this.path(id, "job"), id, this.keys);
   }
 
-  /** A picture of its first page; kept only where the disk has room to spare. */
+  /** Stores a picture of the job's first page, if the disk has room to spare. */
   async keepPicture(id: JobId, png: Uint8Array): Promise<void> {
-    if (this.room.refuses("", 0, leastFreeForPictures)) return;
+    if (this.room.refuses("", 0, minFreeBytesForPictures)) return;
     await this.pictures
       .keep(id, png)
       .catch((error: unknown) => this.log.warn("picture not kept", { job: id, error }));
   }
 
-  /** `document` is absent while it is incomplete; undefined: no such file, or one that was never acknowledged. */
+  /**
+   * Reads a file's header; `document` is absent while it is incomplete. Returns undefined if there is no such
+   * file, or it was never acknowledged.
+   */
   header(id: JobId): Promise<SpoolHeader | undefined> {
     return readHeader(this.path(id, "job"), id, this.keys);
   }
 
-  /** Every file, whole or not. */
+  /** The ids of all files, complete or not. */
   async ids(): Promise<JobId[]> {
     return [...this.entries.keys()];
   }
 
-  /** A document is arriving, or its Create-Job waits for one. */
+  /** Says whether a job's document is still arriving, or its Create-Job is waiting for one. */
   isBeingWritten(id: JobId): boolean {
     return this.writing.has(id);
   }
 
-  /** Overwrites the file's key, durably, then removes it: from then on no copy of the bytes can be read. Nothing there is done already. */
+  /**
+   * Durably overwrites the file's key, then removes the file, so that no copy of its bytes can be read. Does
+   * nothing if there is no such file.
+   */
   async destroy(id: JobId): Promise<void> {
     await this.writing.get(id)?.abort();
     try {
-      const stood = await destroyFile(this.path(id, "job"), async () => {
+      const existed = await destroyFile(this.path(id, "job"), async () => {
         await removeDelivery(this.path(id, "delivery"));
         await removeDelivery(this.path(id, "handed"));
         await this.pictures.remove(id);
       });
-      if (stood) await this.entriesSync.sync();
+      if (existed) await this.entriesSync.sync();
     } catch (error) {
       throw diskFault(error, "destroying a document");
     }
@@ -228,9 +250,10 @@ export class Spool {
     return { files: this.entries.size, bytes: this.room.bytes, freeBytes: this.room.freeBytes };
   }
 
-  /** Durable when it resolves: only then may byte one leave. Throws Fault. */
+  /** Records that sending begins. The first byte may be sent only after this resolves. Throws Fault. */
   async markSending(id: JobId, record: SendingRecord): Promise<void> {
-    // A release that waited for its printer may get its turn after the box has stopped, when the spool belongs to the next start.
+    // A release that waited for its printer may get its turn after the box has stopped, when the spool
+    // belongs to the next start.
     if (this.closing) throw new Fault("not-running", "the spool is closed", { retry: "never" });
     return writeSending(this.path(id, "delivery"), record, this.entriesSync);
   }
@@ -254,13 +277,16 @@ export class Spool {
     });
   }
 
-  /** Open jobs whose header is durable stay for the next start; half-sent documents without one go. */
+  /**
+   * Closes the spool. Open jobs with a durable header are kept for the next start; other partial documents
+   * are deleted.
+   */
   close(): Promise<void> {
     this.closing ??= this.end();
     return this.closing;
   }
 
-  /** Once: a descriptor closed twice may be another file's by then. */
+  /** Must run only once, because a descriptor that is closed twice may belong to another file by then. */
   private async end(): Promise<void> {
     await Promise.all([...this.writing.values()].map((writer) => writer.leave()));
     await this.counted;
@@ -271,12 +297,12 @@ export class Spool {
 
   private async begin(job: Job, announced: number): Promise<SpoolWriter | Refusal> {
     assert(!this.entries.has(job.id), `job ${job.id} has a file already`);
-    const person = this.tagOf(fillsFor(job.sender));
+    const person = this.tagOf(spoolLimitKeyOf(job.sender));
     await this.room.refresh().catch((error) => {
       throw diskFault(error, "asking for free space");
     });
     const refused =
-      this.room.checkJob(person) ?? this.room.refuses(person, 0, Math.max(announced, blocks(0)));
+      this.room.checkJob(person) ?? this.room.refuses(person, 0, Math.max(announced, roundUpToBlocks(0)));
     if (refused) return refused;
     const ended = (id: JobId, cost: number | undefined): void => {
       this.writing.delete(id);
@@ -304,13 +330,16 @@ export class Spool {
   private tagOf(person: string): string {
     const known = this.tags.get(person);
     if (known !== undefined) return known;
-    if (this.tags.size >= mostTags) this.tags.clear();
+    if (this.tags.size >= maxCachedTags) this.tags.clear();
     const tag = personTag(this.keys, person);
     this.tags.set(person, tag);
     return tag;
   }
 
-  /** Tells the quotas what was here at start: the slot says who, the size how much. */
+  /**
+   * Adds the files that existed at startup to the quotas, by the sender's tag in the slot and the file's
+   * size.
+   */
   private async count(ids: readonly JobId[]): Promise<void> {
     const queue = ids.values();
     const reader = async (): Promise<void> => {
@@ -333,7 +362,7 @@ export class Spool {
         withFile(path, "r", (file) => readUpTo(file, 0, slotBytes)),
         stat(path),
       ]);
-      return { person: slotPerson(slot) ?? "", cost: blocks(size) };
+      return { person: readSlotSenderTag(slot) ?? "", cost: roundUpToBlocks(size) };
     } catch (error) {
       if (!isMissing(error)) this.log.warn("spool file not counted", { job: id, error });
       return undefined;

@@ -1,13 +1,10 @@
-// The spool's write-ahead log: the newest small documents once more, one after the other in one file. One sync makes durable all that came
-// together, and their own files reach the disk when it has time: a new file would cost a commit of the disk's journal each. After a power
-// cut they are made again from here.
-//
-// half    one of two: while the files of one are brought to the disk, the other takes documents
-// key     a half's first page; a new one empties it, for nothing in it can be read any more
-// batch   from a page's start: u32 length, then the sealed list of its files and their slots (`daemon/printing/spool/format.ts`), then what
-// follows the slots
-//
-// A batch from before the half was emptied does not open with its key: there the log ends.
+// The spool's write-ahead log: a second copy of the newest small documents, appended to one file. One sync
+// makes a whole batch durable, whereas syncing each new file would cost a file system journal commit; after a
+// power cut the files are restored from here. The log has two halves: one takes documents while the other's
+// files are synced. A half's first page holds its key, and writing a new key empties the half. Each batch
+// starts on a page: a u32 length, the sealed list of its files and their slots
+// (`daemon/printing/spool/format.ts`), then the rest of each file. The log ends at the first batch that does
+// not open with the half's key.
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { closeSync, constants, existsSync, fdatasyncSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
@@ -17,8 +14,8 @@ import type { JobId } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Random } from "../../runtime/random.ts";
 import { type Descriptor, datasync, isMissing, jobFile, sync, withFile, writeAllSync } from "./disk.ts";
-import { WholeSync } from "./whole-sync.ts";
-import { nonceOf, sealed, slotBytes, slotPerson, unseal } from "./format.ts";
+import { nonceOf, readSlotSenderTag, sealRecord, slotBytes, unseal } from "./format.ts";
+import { FileSystemSync } from "./whole-sync.ts";
 
 /** The file of a job, in pieces; the first one is its slot. */
 export interface JobFile {
@@ -28,7 +25,7 @@ export interface JobFile {
 
 interface LoggedDocument {
   readonly id: JobId;
-  /** Base64. */
+  /** The file's slot, in base64. */
   readonly slot: string;
   /** Length of the data that follows, and its CRC-32. */
   readonly bytes: number;
@@ -49,17 +46,18 @@ const fileName = "write-ahead";
 const flags = constants.O_RDWR | constants.O_CREAT;
 const keyBytes = 32;
 const pageBytes = 4096;
-/** Some 500 documents of one page. */
+/** Holds about 500 one-page documents. */
 const halfBytes = 16 * 1024 * 1024;
 const halfStarts = [0, halfBytes] as const;
 /**
- * Emptied after a quiet time, so that new documents find room and a disk that is not busy; and after a longer one in any case: until then,
- * and while files are synced, the box's key can still open deleted documents here.
+ * A half is emptied after `calmMs` without a document, so that new ones find room and an idle disk, and after
+ * `emptyAfterMs` at the latest, because until it is emptied the box's key can still open deleted documents in
+ * it.
  */
 const calmMs = 500;
 const emptyAfterMs = 20_000;
-/** More than these reach the disk by one sync of the whole file system. */
-const fewFiles = 32;
+/** Up to this many files are synced one by one; more take one sync of the whole file system. */
+const maxFilesToSyncSingly = 32;
 
 /** The open log, which writes to its two halves in turn. */
 export class WriteAheadLog {
@@ -67,70 +65,81 @@ export class WriteAheadLog {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #file: Descriptor;
-  readonly #whole: WholeSync;
-  #now: LogHalf;
+  readonly #fileSystemSync: FileSystemSync;
+  #current: LogHalf;
   #next: LogHalf;
-  #turning: Promise<void> | undefined;
+  #switching: Promise<void> | undefined;
   #stopTimer: (() => void) | undefined;
   /** Time of the last document, monotonic ms. */
-  #latest = 0;
-  /** Files did not reach the disk: nothing more is taken here. */
+  #lastAddedAt = 0;
+  /** Set once syncing a half's files has failed; the log then accepts nothing more. */
   #failure: { readonly error: unknown } | undefined;
 
-  private constructor(directory: string, clock: Clock, random: Random, file: Descriptor, whole: WholeSync) {
+  private constructor(
+    directory: string,
+    clock: Clock,
+    random: Random,
+    file: Descriptor,
+    fileSystemSync: FileSystemSync,
+  ) {
     this.#directory = directory;
     this.#clock = clock;
     this.#random = random;
     this.#file = file;
-    this.#whole = whole;
-    [this.#now, this.#next] = [this.#begin(halfStarts[0]), this.#begin(halfStarts[1])];
+    this.#fileSystemSync = fileSystemSync;
+    [this.#current, this.#next] = [this.#resetHalf(halfStarts[0]), this.#resetHalf(halfStarts[1])];
     fdatasyncSync(file);
   }
 
-  /** Brings to the disk what an earlier one left. Of files that are gone, those that a power cut took are made again; others were destroyed.
-   * Throws what the disk says. */
+  /**
+   * Opens the log, and first rewrites and syncs the files that it still holds. `missingFiles` says why a file
+   * may be absent: "cut" (a power cut) recreates it, "destroyed" does not. Throws disk errors.
+   */
   static async open(
     directory: string,
     clock: Clock,
     random: Random,
-    gone: "cut" | "destroyed" = "destroyed",
+    missingFiles: "cut" | "destroyed" = "destroyed",
   ): Promise<WriteAheadLog> {
     const file = openSync(join(directory, fileName), flags, 0o600);
-    const whole = new WholeSync(directory);
+    const fileSystemSync = new FileSystemSync(directory);
     try {
       const ids: JobId[] = [];
       for (const start of halfStarts) {
-        for (const { id, bytes } of filesIn(file, start)) {
-          writeAgain(jobFile(directory, id), bytes, gone === "cut" ? flags : constants.O_RDWR);
+        for (const { id, bytes } of readLoggedFiles(file, start)) {
+          restoreFile(jobFile(directory, id), bytes, missingFiles === "cut" ? flags : constants.O_RDWR);
           ids.push(id);
         }
       }
-      await bringToDisk(directory, ids, whole);
-      return new WriteAheadLog(directory, clock, random, file, whole);
+      await syncFiles(directory, ids, fileSystemSync);
+      return new WriteAheadLog(directory, clock, random, file, fileSystemSync);
     } catch (error) {
-      await whole.close();
+      await fileSystemSync.close();
       closeSync(file);
       throw error;
     }
   }
 
-  /** Run before the files are counted. A directory without a log has nothing to bring back. */
+  /**
+   * Restores files after a power cut; run it before the files are counted. Does nothing if there is no log.
+   */
   static async recover(directory: string, clock: Clock, random: Random): Promise<void> {
     if (existsSync(join(directory, fileName)))
       await (await WriteAheadLog.open(directory, clock, random, "cut")).close();
   }
 
   /**
-   * Appends files to the log, durably. Their own files are written already, and need no sync.
-   * Throws what the disk says, also of earlier ones: then this log is closed, and another one opened.
+   * Durably appends files to the log; their own files must be written already, and need no sync. Throws disk
+   * errors, including earlier ones from emptying a half; the caller must then close this log and open a new
+   * one.
    */
   async add(files: readonly JobFile[]): Promise<void> {
     if (this.#failure) throw this.#failure.error;
-    const list = files.map(listed);
-    const most = list.reduce((sum, { bytes }) => sum + bytes + pageBytes, pageBytes);
-    if (this.#now.end + most > this.#now.start + halfBytes) await this.#turn();
-    const half = this.#now;
-    const record = sealed(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
+    const list = files.map(toLoggedDocument);
+    const maxBatchBytes = list.reduce((sum, { bytes }) => sum + bytes + pageBytes, pageBytes);
+    if (this.#current.end + maxBatchBytes > this.#current.start + halfBytes) await this.#switchHalves();
+    const half = this.#current;
+    const record = sealRecord(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
     const length = Buffer.alloc(4);
     length.writeUInt32BE(record.length);
     const written = writeAllSync(
@@ -141,55 +150,58 @@ export class WriteAheadLog {
     fdatasyncSync(this.#file);
     half.end = nextPage(half.end + written);
     half.ids.push(...files.map(({ id }) => id));
-    this.#latest = this.#clock.monotonic();
-    if (!this.#stopTimer) this.#awaitCalm(this.#latest);
+    this.#lastAddedAt = this.#clock.monotonic();
+    if (!this.#stopTimer) this.#awaitCalm(this.#lastAddedAt);
   }
 
   #awaitCalm(since: number): void {
     this.#stopTimer = this.#clock.after(calmMs, () => {
       this.#stopTimer = undefined;
       const now = this.#clock.monotonic();
-      if (now - this.#latest < calmMs && now - since < emptyAfterMs) this.#awaitCalm(since);
-      else this.#turn().catch(() => {}); // the next writer hears of it
+      if (now - this.#lastAddedAt < calmMs && now - since < emptyAfterMs) this.#awaitCalm(since);
+      else this.#switchHalves().catch(() => {}); // the next `add` throws the error
     });
   }
 
-  /** Empty, or it throws. */
+  /** Empties and closes the log; throws if it cannot be emptied. */
   async close(): Promise<void> {
     this.#stopTimer?.();
-    await this.#turning?.catch(() => {});
+    await this.#switching?.catch(() => {});
     try {
-      for (const half of [this.#next, this.#now]) await this.#empty(half);
+      for (const half of [this.#next, this.#current]) await this.#empty(half);
     } finally {
-      await this.#whole.close();
+      await this.#fileSystemSync.close();
       closeSync(this.#file);
     }
   }
 
-  #turn(): Promise<void> {
-    this.#turning ??= this.#exchange().finally(() => {
-      this.#turning = undefined;
+  #switchHalves(): Promise<void> {
+    this.#switching ??= this.#exchange().finally(() => {
+      this.#switching = undefined;
     });
-    return this.#turning;
+    return this.#switching;
   }
 
   async #exchange(): Promise<void> {
     await this.#empty(this.#next);
-    [this.#now, this.#next] = [this.#next, this.#now];
-    this.#empty(this.#next).catch(() => {}); // said by the next exchange
+    [this.#current, this.#next] = [this.#next, this.#current];
+    this.#empty(this.#next).catch(() => {}); // the next switch of halves throws the error
   }
 
-  /** A sync that failed is never tried again: the kernel may have dropped what it could not write. What opens the log next has it still. */
+  /**
+   * Syncs a half's files and empties it. A failed sync is never retried, because the kernel may have dropped
+   * the unwritten data; the half keeps the files for the next opening.
+   */
   #empty(half: LogHalf): Promise<void> {
     if (half.ids.length === 0) return Promise.resolve();
-    half.emptying ??= this.#beginAgain(half);
+    half.emptying ??= this.#syncAndReset(half);
     return half.emptying;
   }
 
-  async #beginAgain(half: LogHalf): Promise<void> {
+  async #syncAndReset(half: LogHalf): Promise<void> {
     try {
-      await bringToDisk(this.#directory, half.ids, this.#whole);
-      const empty = this.#begin(half.start);
+      await syncFiles(this.#directory, half.ids, this.#fileSystemSync);
+      const empty = this.#resetHalf(half.start);
       fdatasyncSync(this.#file);
       Object.assign(half, empty);
     } catch (error) {
@@ -198,7 +210,7 @@ export class WriteAheadLog {
     }
   }
 
-  #begin(start: number): LogHalf {
+  #resetHalf(start: number): LogHalf {
     const key = this.#random.bytes(keyBytes);
     writeAllSync(this.#file, [Buffer.from(key)], start);
     return { start, key: createSecretKey(key), end: start + pageBytes, ids: [], emptying: undefined };
@@ -207,14 +219,17 @@ export class WriteAheadLog {
 
 const nextPage = (at: number): number => Math.ceil(at / pageBytes) * pageBytes;
 
-function listed({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocument {
+function toLoggedDocument({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocument {
   assert(slot?.length === slotBytes, "a file begins with its slot");
   const bytes = rest.reduce((sum, piece) => sum + piece.length, 0);
   return { id, slot: slot.toString("base64"), bytes, sum: rest.reduce((sum, piece) => crc32(piece, sum), 0) };
 }
 
-/** Files in the order in which they came to that half. A batch that was cut short, and never acknowledged, is the last. */
-function* filesIn(log: Descriptor, start: number): Generator<{ id: JobId; bytes: Buffer }> {
+/**
+ * Yields the files in one half, in the order they were added. Stops at a truncated batch, which was never
+ * acknowledged.
+ */
+function* readLoggedFiles(log: Descriptor, start: number): Generator<{ id: JobId; bytes: Buffer }> {
   const key = read(log, start, keyBytes);
   if (key.length < keyBytes) return;
   for (let end = start + pageBytes; end < start + halfBytes; ) {
@@ -235,22 +250,22 @@ function* filesIn(log: Descriptor, start: number): Generator<{ id: JobId; bytes:
 }
 
 /**
- * Writes a file again from the log, also one that is there: after a sync that failed, the disk may not have it.
- * A file with another key, or none any more, is left alone.
+ * Rewrites a file from the log, even if it exists, because after a failed sync the disk may not have it. A
+ * file whose key is different or destroyed is left alone.
  */
-function writeAgain(path: string, bytes: Buffer, how: number): void {
+function restoreFile(path: string, bytes: Buffer, openFlags: number): void {
   let file: Descriptor;
   try {
-    file = openSync(path, how, 0o600);
+    file = openSync(path, openFlags, 0o600);
   } catch (error) {
     if (isMissing(error)) return;
     throw error;
   }
   try {
     const slot = read(file, 0, slotBytes);
-    const hasSlot = slotPerson(slot) !== undefined;
+    const hasSlot = readSlotSenderTag(slot) !== undefined;
     if (hasSlot && !slot.equals(bytes.subarray(0, slotBytes))) return;
-    // Its key may be overwritten at this very moment.
+    // Do not rewrite an existing slot: its key may be being destroyed at this very moment.
     const from = hasSlot ? slotBytes : 0;
     writeAllSync(file, [bytes.subarray(from)], from);
   } finally {
@@ -264,11 +279,15 @@ function read(file: Descriptor, at: number, length: number): Buffer {
   return bytes.subarray(0, readSync(file, bytes, 0, length, at));
 }
 
-async function bringToDisk(directory: string, ids: readonly JobId[], whole: WholeSync): Promise<void> {
-  if (ids.length > fewFiles) return whole.sync();
+async function syncFiles(
+  directory: string,
+  ids: readonly JobId[],
+  fileSystemSync: FileSystemSync,
+): Promise<void> {
+  if (ids.length > maxFilesToSyncSingly) return fileSystemSync.sync();
   for (const id of ids) {
     await withFile(jobFile(directory, id), "r+", datasync).catch((error) => {
-      if (!isMissing(error)) throw error; // destroyed
+      if (!isMissing(error)) throw error; // the file was destroyed meanwhile
     });
   }
   await withFile(directory, "r", sync);

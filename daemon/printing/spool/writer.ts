@@ -1,7 +1,7 @@
-// Writes one document into the spool: sealed while it streams, durable when `finish` resolves, nothing left when it fails.
-//
-// A document that fits the buffer is handed over whole (`daemon/printing/spool/small-file-writer.ts`). A larger one is written as it comes and synced
-// at intervals, so that no other sync waits for gigabytes.
+// Writes one document into the spool: encrypted as it streams, durable when `finish` resolves, and removed if
+// it fails. A document that fits the buffer goes whole to `daemon/printing/spool/small-file-writer.ts`. A
+// larger one is written as it arrives and synced at intervals, so that no other sync has to wait for
+// gigabytes.
 import { constants } from "node:fs";
 import { assert } from "../../domain/bug.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
@@ -11,26 +11,26 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
   closeSynced,
-  datasync,
   type Descriptor,
-  destroyFile,
   type DirectorySync,
+  datasync,
+  destroyFile,
   diskFault,
-  isFull,
+  isDiskFull,
   open,
   writeAll,
 } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
-import { blocks, type SpoolQuota } from "./spool-quota.ts";
+import { type SpoolFileHeader, SpoolFileSealer } from "./sealing.ts";
 import type { SmallFileWriter } from "./small-file-writer.ts";
-import { type SpoolFileHeader, Sealing } from "./sealing.ts";
+import { roundUpToBlocks, type SpoolQuota } from "./spool-quota.ts";
 
 export interface SpoolFile {
-  /** Takes the next bytes. After a refusal the file is gone. Waits while the disk is behind. */
+  /** Appends bytes, waiting if the disk is behind. After a refusal the file has been removed. */
   write(chunk: Uint8Array): Promise<Refusal | undefined>;
   /** Resolves once the document and its directory entry are durable. */
   finish(end: { format: DocumentFormat }): Promise<{ bytes: number; hash: string } | Refusal>;
-  /** Leaves nothing behind. */
+  /** Cancels the write and removes the file. */
   abort(): Promise<void>;
 }
 
@@ -43,24 +43,27 @@ export interface SpoolWriterParts {
   readonly room: SpoolQuota;
   readonly directory: DirectorySync;
   readonly smallFiles: Pick<SmallFileWriter, "write">;
-  /** Called once, when the file is whole or gone (`bytes` undefined). */
+  /** Called once, when the file is complete, or with `bytes` undefined when it was removed. */
   readonly ended: (id: JobId, bytes: number | undefined) => void;
 }
 
-/** Up to here a document waits in memory: most one-page jobs become one write. */
+/** Up to this size a document is buffered in memory, so most one-page jobs take one write. */
 const bufferBytes = 256 * 1024;
-/** A slow card (10 MB/s) needs 1.6 s for this: the longest time for which a sync waits for a large document. */
+/**
+ * A slow SD card (10 MB/s) writes this in 1.6 s, which is the longest that another sync waits for a large
+ * document.
+ */
 const syncEveryBytes = 16 * 1024 * 1024;
 
 /** The spool file of a document that is still arriving. */
 export class SpoolWriter implements SpoolFile {
   private readonly parts: SpoolWriterParts;
-  /** A document that may turn out to be a small one, as it came. */
+  /** The unencrypted chunks so far, while the document may still turn out to be small. */
   private plain: Uint8Array[] = [];
-  /** Seal of a document that is written as it comes. */
-  private sealing: Sealing | undefined;
+  /** Encrypts a document that is written as it arrives. */
+  private sealing: SpoolFileSealer | undefined;
   private file: Descriptor | undefined;
-  /** There is, or may be, a file to remove. */
+  /** Whether a file may exist that would have to be removed. */
   private begun = false;
   private bytes = 0;
   private written = 0;
@@ -73,10 +76,12 @@ export class SpoolWriter implements SpoolFile {
 
   constructor(parts: SpoolWriterParts) {
     this.parts = parts;
-    this.take(blocks(0));
+    this.take(roundUpToBlocks(0));
   }
 
-  /** Puts the header on the disk before any document: a Create-Job that was answered is found again after a crash. */
+  /**
+   * Syncs the header before any of the document arrives, so that an acknowledged Create-Job survives a crash.
+   */
   async startDurable(): Promise<Refusal | undefined> {
     return this.attempt("creating a spool file", () => this.flushDurably(this.seal()));
   }
@@ -113,26 +118,29 @@ export class SpoolWriter implements SpoolFile {
       return this.over;
     }
     let document: { bytes: number; hash: string } | undefined;
-    const failed = await this.attempt("writing a document", async () => {
+    const refusal = await this.attempt("writing a document", async () => {
       document = this.sealing ? await this.finishSealing(this.sealing, format) : await this.handOver(format);
     });
-    if (failed) return failed;
+    if (refusal) return refusal;
     assert(document, "a step without a failure has its result");
     this.ended = true;
     this.close();
-    this.settleTaken(blocks(this.written));
-    this.parts.ended(this.parts.job.id, blocks(this.written));
+    this.settleTaken(roundUpToBlocks(this.written));
+    this.parts.ended(this.parts.job.id, roundUpToBlocks(this.written));
     return document;
   }
 
   async abort(): Promise<void> {
     this.over ??= refuse("job-not-possible");
-    // A step under way may be about to make the file.
+    // Wait for a step in progress, which may be about to create the file.
     await this.step?.catch(() => {});
     await this.discard();
   }
 
-  /** Closes without removing a file whose header is durable: the next start finds an open job. */
+  /**
+   * Closes the writer at shutdown. A file whose header is durable is kept, so that the next start finds an
+   * open job.
+   */
   async leave(): Promise<void> {
     if (!this.entryDurable) return this.abort();
     this.over ??= refuse("job-not-possible");
@@ -148,7 +156,8 @@ export class SpoolWriter implements SpoolFile {
     this.sealing = undefined;
     this.close();
     this.settleTaken(0);
-    // Destroying may fail too on a disk that just failed: what is left has no end, was never acknowledged, and goes at the next start.
+    // Ignore a failure: what is left has no end record, was never acknowledged, and is removed at the next
+    // start.
     if (this.begun) await destroyFile(this.parts.path).catch(() => false);
     this.parts.ended(this.parts.job.id, undefined);
   }
@@ -158,17 +167,20 @@ export class SpoolWriter implements SpoolFile {
     return { id: job.id, person, job: JSON.stringify(job) };
   }
 
-  /** Starts sealing: from now on the document is written as it comes. */
-  private seal(): Sealing {
+  /** Switches to streaming: from now on the document is encrypted and written as it arrives. */
+  private seal(): SpoolFileSealer {
     if (this.sealing) return this.sealing;
-    this.sealing = new Sealing(this.parts.keys, this.parts.random, this.cover);
+    this.sealing = new SpoolFileSealer(this.parts.keys, this.parts.random, this.cover);
     for (const chunk of this.plain) this.sealing.add(chunk);
     this.plain = [];
     return this.sealing;
   }
 
-  /** Runs a step that touches the disk. A full disk is a refusal, anything else a fault; both leave nothing behind. */
-  private async attempt(doing: string, act: () => Promise<void>): Promise<Refusal | undefined> {
+  /**
+   * Runs a step that touches the disk. A full disk returns a refusal and any other error throws a fault; both
+   * remove the file.
+   */
+  private async attempt(operation: string, act: () => Promise<void>): Promise<Refusal | undefined> {
     this.step = act();
     try {
       await this.step;
@@ -177,8 +189,8 @@ export class SpoolWriter implements SpoolFile {
       if (this.over) return this.over;
       this.over = refuse("spool-full");
       await this.discard();
-      if (isFull(error)) return this.over;
-      throw diskFault(error, doing);
+      if (isDiskFull(error)) return this.over;
+      throw diskFault(error, operation);
     } finally {
       this.step = undefined;
     }
@@ -186,11 +198,11 @@ export class SpoolWriter implements SpoolFile {
 
   private async open(): Promise<Descriptor> {
     this.begun = true;
-    this.file ??= await open(this.parts.path, newFile);
+    this.file ??= await open(this.parts.path, newFileFlags);
     return this.file;
   }
 
-  private async flush(sealing: Sealing): Promise<void> {
+  private async flush(sealing: SpoolFileSealer): Promise<void> {
     const file = await this.open();
     await this.drain(sealing, file);
     if (this.written - this.synced < syncEveryBytes) return;
@@ -198,7 +210,7 @@ export class SpoolWriter implements SpoolFile {
     await datasync(file);
   }
 
-  private async flushDurably(sealing: Sealing): Promise<void> {
+  private async flushDurably(sealing: SpoolFileSealer): Promise<void> {
     const file = await this.open();
     await this.drain(sealing, file);
     await datasync(file);
@@ -207,7 +219,7 @@ export class SpoolWriter implements SpoolFile {
   }
 
   private async finishSealing(
-    sealing: Sealing,
+    sealing: SpoolFileSealer,
     format: DocumentFormat,
   ): Promise<{ bytes: number; hash: string }> {
     const document = sealing.end(format);
@@ -224,7 +236,7 @@ export class SpoolWriter implements SpoolFile {
     return { bytes, hash };
   }
 
-  private async drain(sealing: Sealing, file: Descriptor): Promise<void> {
+  private async drain(sealing: SpoolFileSealer, file: Descriptor): Promise<void> {
     this.written += await writeAll(file, sealing.take(), this.written);
   }
 
@@ -233,7 +245,7 @@ export class SpoolWriter implements SpoolFile {
     this.taken += bytes;
   }
 
-  /** Replaces the space counted while the document came by what the file takes in the end. */
+  /** Corrects the quota from the space reserved while the document arrived to the file's final size. */
   private settleTaken(cost: number): void {
     const { room, person } = this.parts;
     if (cost > this.taken) room.take(person, cost - this.taken);
@@ -247,4 +259,4 @@ export class SpoolWriter implements SpoolFile {
   }
 }
 
-const newFile = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL;
+const newFileFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL;

@@ -25,7 +25,9 @@ export async function makeFileInThread(
   return Buffer.concat(pieces);
 }
 
-/** Streams the file as it is made, so that a large one is never whole in memory. Resolves when it has begun. */
+/**
+ * Streams the file as it is made, so that a large one is never whole in memory. Resolves when it has begun.
+ */
 export async function streamFileFromThread(
   script: URL,
   input: object,
@@ -42,7 +44,7 @@ export async function streamFileFromThread(
   );
 }
 
-/** Pieces of the file. The thread makes the next one when this one was taken. */
+/** Yields the file's chunks. The worker produces the next chunk only after the last was consumed. */
 async function* runThread(
   script: URL,
   input: object,

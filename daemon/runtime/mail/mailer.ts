@@ -1,23 +1,24 @@
-// Mail on its way: kept on disk until the mail server has it, tried again, and listed where it could not be delivered.
+// The outgoing mail queue. Mail is kept on disk until a mail server accepts it, retried on failure, and
+// listed if it cannot be delivered.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Config } from "../../../config/index.ts";
+import { minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { replaceFile } from "../files.ts";
 import type { Log } from "../log.ts";
 import { type Random, uuidv7 } from "../random.ts";
-import { every, type ScheduledTask } from "../schedule.ts";
+import { runEvery, type ScheduledTask } from "../schedule.ts";
 import type { Sealing } from "../sealing.ts";
 import { MailServers, type ServerNumber } from "./servers.ts";
 import type { Mail, MailFailure } from "./smtp.ts";
-import { minuteMs } from "../../domain/time-units.ts";
 
 interface MailerParts {
-  /** Folder of its own, below the data. */
+  /** The queue's own folder inside the data directory. */
   readonly directory: string;
   /** Settings, read at each use. */
   readonly config: Pick<Config, "mail">;
-  /** Mails name documents and people, and wait for days. */
+  /** Encrypts queued mail, which names documents and people and may stay on disk for days. */
   readonly secrets: Sealing;
   readonly clock: Clock;
   readonly random: Random;
@@ -28,22 +29,22 @@ interface MailerParts {
 export interface PendingMail {
   readonly id: string;
   readonly mail: Mail;
-  /** ms since 1970. */
+  /** When the mail was queued, in ms since 1970. */
   readonly at: number;
   readonly tries: number;
   readonly nextAt: number;
-  /** The last try. */
+  /** Why the last attempt failed. */
   readonly failure?: MailFailure;
-  /** Given up at this time. */
+  /** When delivery was given up. */
   readonly failedAt?: number;
 }
 
-/** Pauses between tries: two days in all, the time in which a mail server that broke on a Friday is mended. */
-const pausesMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minutes * minuteMs);
-const lookEveryMs = 30_000;
-const listedMs = 7 * 24 * 60 * minuteMs;
-/** Mails on disk: a loop that sends without end stops here. */
-const mostMails = 5_000;
+/** Retry delays. They total two days, so that mail survives a mail server outage over a weekend. */
+const retryDelaysMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minutes * minuteMs);
+const pollIntervalMs = 30_000;
+const keepFailedMs = 7 * 24 * 60 * minuteMs;
+/** The queue's size limit, which stops a runaway sender from filling the disk. */
+const maxQueuedMails = 5_000;
 
 export class Mailer {
   readonly #parts: MailerParts;
@@ -56,7 +57,7 @@ export class Mailer {
     this.#parts = parts;
     this.#servers = new MailServers(parts.config, parts.clock);
     this.#ready = this.#read();
-    this.#task = every(lookEveryMs, "send mail", () => this.#sendDue(), parts);
+    this.#task = runEvery(pollIntervalMs, "send mail", () => this.#sendDue(), parts);
     void this.#ready.then(() => this.#task.runNow());
   }
 
@@ -70,33 +71,39 @@ export class Mailer {
     return this.#servers.list();
   }
 
-  /** Resolves once the mail is on disk. false: too many wait already. `id`: the same for a mail that is perhaps sent a second time. */
+  /**
+   * Queues a mail and resolves once it is on disk. Returns false if the queue is full. Pass the same `id` if
+   * the same mail may be sent twice.
+   */
   async send(mail: Mail, id?: string): Promise<boolean> {
     await this.#ready;
-    if (this.#mails.size >= mostMails) return false;
+    if (this.#mails.size >= maxQueuedMails) return false;
     const { clock, random } = this.#parts;
     const at = clock.now();
-    await this.#keep({ id: id ?? uuidv7(at, random), mail, at, tries: 0, nextAt: at });
+    await this.#save({ id: id ?? uuidv7(at, random), mail, at, tries: 0, nextAt: at });
     void this.#task.runNow();
     return true;
   }
 
-  /** Delivers now, without the queue: for the buttons that try the settings. `only`: through this server. */
+  /**
+   * Sends a mail immediately, bypassing the queue, for the test buttons in the settings. `only` restricts it
+   * to one server.
+   */
   attempt(mail: Mail, only?: ServerNumber): Promise<MailFailure | undefined> {
     const { clock, random } = this.#parts;
     return this.#servers.deliver(mail, uuidv7(clock.now(), random), only);
   }
 
-  /** Oldest first; those that were given up stay for a week. */
+  /** Undelivered mail, oldest first. Mail that was given up on stays listed for a week. */
   pending(): readonly PendingMail[] {
     return [...this.#mails.values()];
   }
 
-  /** Tries everything again that is not delivered. */
+  /** Retries all undelivered mail now. */
   async retry(): Promise<void> {
     await this.#ready;
     for (const { failedAt: _, ...mail } of this.pending())
-      await this.#keep({ ...mail, tries: 0, nextAt: this.#parts.clock.now() });
+      await this.#save({ ...mail, tries: 0, nextAt: this.#parts.clock.now() });
     void this.#task.runNow();
   }
 
@@ -107,26 +114,26 @@ export class Mailer {
 
   async #sendDue(): Promise<void> {
     await this.#ready;
-    // Mails that arrive during this loop are due, too.
-    for (let due = this.#due(); due; due = this.#due()) await this.#try(due);
+    // Mail queued during this loop is sent too.
+    for (let due = this.#nextDue(); due; due = this.#nextDue()) await this.#attemptDelivery(due);
   }
 
-  #due(): PendingMail | undefined {
+  #nextDue(): PendingMail | undefined {
     const now = this.#parts.clock.now();
     for (const { id, failedAt } of this.pending())
-      if (failedAt !== undefined && Math.abs(now - failedAt) >= listedMs) void this.#forget(id);
+      if (failedAt !== undefined && Math.abs(now - failedAt) >= keepFailedMs) void this.#remove(id);
     return this.pending().find(({ nextAt, failedAt }) => failedAt === undefined && nextAt <= now);
   }
 
-  async #try(pending: PendingMail): Promise<void> {
+  async #attemptDelivery(pending: PendingMail): Promise<void> {
     const { clock, log } = this.#parts;
     const failure = await this.#servers.deliver(pending.mail, pending.id);
-    if (!failure) return this.#forget(pending.id);
-    const pause = pausesMs[pending.tries];
+    if (!failure) return this.#remove(pending.id);
+    const pause = retryDelaysMs[pending.tries];
     const isOver = failure.isFinal || pause === undefined;
     const now = clock.now();
     log.warn("a mail was not delivered", { mail: pending.id, problem: failure.problem, isOver });
-    await this.#keep({
+    await this.#save({
       ...pending,
       failure,
       tries: pending.tries + 1,
@@ -135,30 +142,30 @@ export class Mailer {
     });
   }
 
-  async #keep(mail: PendingMail): Promise<void> {
+  async #save(mail: PendingMail): Promise<void> {
     await mkdir(this.#parts.directory, { recursive: true, mode: 0o700 });
     await replaceFile(this.#file(mail.id), this.#parts.secrets.seal(JSON.stringify(mail)));
     this.#mails.set(mail.id, mail);
   }
 
-  async #forget(id: string): Promise<void> {
+  async #remove(id: string): Promise<void> {
     this.#mails.delete(id);
     await rm(this.#file(id), { force: true });
   }
 
   #file = (id: string): string => join(this.#parts.directory, `${id}.json`);
 
-  /** A file that a crash or a disk spoilt is left aside. */
+  /** Loads the queue from disk, skipping damaged files. */
   async #read(): Promise<void> {
     const { directory, secrets, log } = this.#parts;
     try {
-      // A box that never sent one has no folder for them.
+      // The folder does not exist until the first mail is queued.
       for (const name of (await readdir(directory).catch(() => []))
         .filter((each) => each.endsWith(".json"))
         .toSorted()) {
         const text = await readFile(join(directory, name), "utf8");
         try {
-          // Earlier versions wrote them in clear.
+          // Earlier versions stored mail unencrypted.
           const mail = JSON.parse(text.startsWith("{") ? text : (secrets.unseal(text) ?? "")) as PendingMail;
           this.#mails.set(mail.id, mail);
         } catch (error) {

@@ -1,7 +1,7 @@
-// Mail servers of the settings: a mail goes to the first, and to the next one where that fails.
+// Sends mail through the configured mail servers, failing over from one to the next.
 import type { Config } from "../../../config/index.ts";
 import type { Clock } from "../clock.ts";
-import { deliver, type Mail, type MailFailure, type MailServer } from "./smtp.ts";
+import { deliverMail, type Mail, type MailFailure, type MailServer } from "./smtp.ts";
 
 /** Number of a mail server in the settings, from 1. */
 export type ServerNumber = 1 | 2 | 3;
@@ -10,11 +10,11 @@ export interface NumberedServer extends MailServer {
   readonly number: ServerNumber;
 }
 
-/** A server that failed is asked after the others for this time: each mail would wait for it again. */
+/** A server that failed is tried last for this long, so that not every mail waits for its timeout. */
 const avoidedMs = 5 * 60_000;
 
 /** Lists the mail servers that have an address and a sender, each with its number in the settings. */
-export const mailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
+export const listMailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
   [mail, mail.second, mail.third].flatMap(
     ({ server, port, encryption, user, password, sender = mail.sender }, i) =>
       server === undefined || sender === undefined
@@ -26,7 +26,7 @@ export const mailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
 export class MailServers {
   readonly #config: Pick<Config, "mail">;
   readonly #clock: Pick<Clock, "monotonic">;
-  /** Last failure of each server that took nothing since; `at` is monotonic. */
+  /** The last failure of each server, cleared when it accepts a mail again. `at` is monotonic time. */
   readonly #failures = new Map<ServerNumber, { readonly at: number; readonly failure: MailFailure }>();
 
   constructor(config: Pick<Config, "mail">, clock: Pick<Clock, "monotonic">) {
@@ -40,26 +40,29 @@ export class MailServers {
     readonly server: string;
     readonly failure?: MailFailure;
   }[] {
-    return mailServers(this.#config.mail).map(({ number, server }) => {
+    return listMailServers(this.#config.mail).map(({ number, server }) => {
       const failed = this.#failures.get(number);
       return { number, server, ...(failed ? { failure: failed.failure } : {}) };
     });
   }
 
   /**
-   * Hands a mail to the first server that takes it; undefined: one did. Another try is useless only where every server refused it for good:
-   * one may refuse an address that the next one serves. `only`: this server and no other.
+   * Tries the servers in turn and returns undefined once one accepts the mail. A failure is final only if
+   * every server refused permanently, since one may reject an address that another serves. `only` restricts
+   * this to one server.
    */
   async deliver(mail: Mail, id: string, only?: ServerNumber): Promise<MailFailure | undefined> {
     const failures: MailFailure[] = [];
-    for (const server of this.#inTurn().filter(({ number }) => only === undefined || number === only)) {
-      const failure = await deliver(server, mail, id);
+    for (const server of this.#serversInTryOrder().filter(
+      ({ number }) => only === undefined || number === only,
+    )) {
+      const failure = await deliverMail(server, mail, id);
       if (!failure) {
         this.#failures.delete(server.number);
         return undefined;
       }
       failures.push(failure);
-      // Servers that refuse one mail are well.
+      // A permanent refusal concerns only this mail, so it does not mark the server as failing.
       if (!failure.isFinal) this.#failures.set(server.number, { at: this.#clock.monotonic(), failure });
     }
     const [first] = failures;
@@ -67,11 +70,11 @@ export class MailServers {
     return { ...first, isFinal: failures.every(({ isFinal }) => isFinal) };
   }
 
-  #inTurn(): readonly NumberedServer[] {
+  #serversInTryOrder(): readonly NumberedServer[] {
     const now = this.#clock.monotonic();
     const isAvoided = ({ number }: NumberedServer): boolean =>
       now - (this.#failures.get(number)?.at ?? -avoidedMs) < avoidedMs;
-    const servers = mailServers(this.#config.mail);
+    const servers = listMailServers(this.#config.mail);
     return [...servers.filter((each) => !isAvoided(each)), ...servers.filter(isAvoided)];
   }
 }

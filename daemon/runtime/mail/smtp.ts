@@ -1,11 +1,12 @@
-// Delivers one mail to a mail server. A failure is a code with the server's own words, never an exception.
+// Delivers one mail to an SMTP server. Failures are returned as a code with the server's message, never
+// thrown.
 import type { Config } from "../../../config/index.ts";
 import { loadSiteAuthorities } from "../outgoing/site-authorities.ts";
-import { htmlOf } from "./html.ts";
+import { mailTextToHtml } from "./html.ts";
 
 export interface MailServer extends Pick<Config["mail"], "port" | "encryption" | "user" | "password"> {
   readonly server: string;
-  /** Address from which mail comes. */
+  /** The From address. */
   readonly sender: string;
 }
 
@@ -13,9 +14,9 @@ export interface Mail {
   readonly to: string;
   readonly subject: string;
   readonly text: string;
-  /** Absent: made of the text. */
+  /** The HTML body. Generated from `text` if absent. */
   readonly html?: string;
-  /** BCP 47 tag of its texts. */
+  /** The mail's language as a BCP 47 tag. */
   readonly language: string;
   readonly attachments?: readonly Attachment[];
 }
@@ -23,7 +24,7 @@ export interface Mail {
 export interface Attachment {
   readonly name: string;
   readonly type: string;
-  /** Base64. */
+  /** The content in Base64. */
   readonly data: string;
 }
 
@@ -38,26 +39,26 @@ export type MailProblem =
 
 export interface MailFailure {
   readonly problem: MailProblem;
-  /** Words of the mail server, or of the system. */
+  /** The error message from the mail server or the operating system. */
   readonly told: string;
-  /** Another try of the same mail would fail, too. */
+  /** True if retrying this mail is pointless. */
   readonly isFinal: boolean;
 }
 
-const patienceMs = 20_000;
-/** A server that is off answers nothing at all: the next one has its turn soon. */
+const timeoutMs = 20_000;
+/** The connect timeout is short so that failover is quick when a server is down. */
 const connectMs = 5_000;
 
 /**
- * Hands a mail to one server; undefined: the server took it.
- * `id`: the same at each try, so that mail programs show one mail where a server's answer was lost.
+ * Sends a mail through one server and returns undefined if it was accepted. Keep `id` the same on retries, so
+ * that mail clients can drop a duplicate.
  */
-export async function deliver(
+export async function deliverMail(
   { server, port, encryption, user, password, sender }: MailServer,
   mail: Mail,
   id: string,
 ): Promise<MailFailure | undefined> {
-  // Loaded with the first mail: it would add to the memory of each box.
+  // Loaded lazily to save memory on boxes that send no mail.
   const { createTransport } = await import("nodemailer");
   if (encryption !== "none") loadSiteAuthorities();
   const transport = createTransport({
@@ -68,9 +69,9 @@ export async function deliver(
     ignoreTLS: encryption === "none",
     ...(user === "" ? {} : { auth: { user, pass: password } }),
     connectionTimeout: connectMs,
-    greetingTimeout: patienceMs,
-    socketTimeout: patienceMs,
-    // A mail names no files and no pages to fetch.
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
+    // Never let a mail's content pull in local files or URLs.
     disableFileAccess: true,
     disableUrlAccess: true,
   });
@@ -82,7 +83,7 @@ export async function deliver(
       subject,
       text,
       messageId: `<${id}@${domainOf(sender)}>`,
-      html: html ?? htmlOf(text, language),
+      html: html ?? mailTextToHtml(text, language),
       headers: { "Content-Language": language, "Auto-Submitted": "auto-generated" },
       attachments: attachments.map(({ name, type, data }) => ({
         filename: name,
@@ -93,7 +94,7 @@ export async function deliver(
     });
     return undefined;
   } catch (error) {
-    return failureOf(error as SmtpError);
+    return toMailFailure(error as SmtpError);
   } finally {
     transport.close();
   }
@@ -107,15 +108,19 @@ interface SmtpError extends Error {
   readonly response?: string;
 }
 
-/** A server that says "later" (4xx), or does not answer, is asked again; so is one that does not let the box in, which people can mend. */
-function failureOf({ code = "", responseCode = 0, response, message }: SmtpError): MailFailure {
-  const told = (response ?? message).slice(0, 300);
-  if (code === "EAUTH") return { problem: "sign-in", told, isFinal: false };
-  if (code === "ETLS" || /STARTTLS/i.test(message)) return { problem: "no-tls", told, isFinal: false };
+/**
+ * Classifies an SMTP error. Temporary (4xx) replies, timeouts and login failures are retried; an
+ * administrator can fix the login meanwhile.
+ */
+function toMailFailure({ code = "", responseCode = 0, response, message }: SmtpError): MailFailure {
+  const detail = (response ?? message).slice(0, 300);
+  if (code === "EAUTH") return { problem: "sign-in", told: detail, isFinal: false };
+  if (code === "ETLS" || /STARTTLS/i.test(message))
+    return { problem: "no-tls", told: detail, isFinal: false };
   if (responseCode >= 500)
-    return { problem: code === "EENVELOPE" ? "address" : "rejected", told, isFinal: true };
+    return { problem: code === "EENVELOPE" ? "address" : "rejected", told: detail, isFinal: true };
   if (/certificate|self.signed|altnames/i.test(message))
-    return { problem: "certificate", told, isFinal: false };
-  if (code === "EENVELOPE" && responseCode === 0) return { problem: "address", told, isFinal: true };
-  return { problem: responseCode >= 400 ? "rejected" : "unreachable", told, isFinal: false };
+    return { problem: "certificate", told: detail, isFinal: false };
+  if (code === "EENVELOPE" && responseCode === 0) return { problem: "address", told: detail, isFinal: true };
+  return { problem: responseCode >= 400 ? "rejected" : "unreachable", told: detail, isFinal: false };
 }

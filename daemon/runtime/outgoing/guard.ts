@@ -1,117 +1,132 @@
-// Guards printers' addresses. Those on a network must not lead to the box itself, its etcd, the other boxes, or the configuration
-// services of clouds. Each connection is checked by the address that its name led to: names change their meaning.
+// Protects against SSRF through printer addresses: they must not lead to the box itself, its etcd, the other
+// boxes or cloud metadata services. Each connection is checked by its resolved IP address, because DNS
+// answers can change.
+
+import { existsSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
-import { existsSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /**
- * Below 1024 are the services of a system: mail, names, files, shells. Printers are known at these: 35 is an old print server's (CUPS lists
- * it), 161 is SNMP, 502 is Modbus of the I/O modules beside copiers.
+ * The only allowed ports below 1024, where system services listen. 35 is used by old print servers (CUPS
+ * lists it), 161 is SNMP, and 502 is Modbus for the I/O modules beside copiers.
  */
 const printersBelow1024: readonly number[] = [35, 80, 161, 443, 502, 515, 631];
-const firstFreePort = 1024;
-/** Services of files, shells, mail, names and directories, which might take the lines of an HTTP request for commands. */
+const firstUnprivilegedPort = 1024;
+/**
+ * Ports of file, shell, mail, name and directory services, which might read the lines of an HTTP request as
+ * commands.
+ */
 const neverWebPorts: readonly number[] = [
   20, 21, 22, 23, 25, 53, 110, 111, 135, 139, 143, 389, 445, 465, 514, 515, 587, 636, 873, 993, 995,
 ];
 /**
- * Ports for raw documents: 9100 and those beside it, of machines with several printers; 4010 to 4030, 5503 and 35 of old print servers
- * (CUPS lists them); LPD's. Databases and caches listen elsewhere, and would take a document's lines for commands.
+ * The only ports that raw documents may go to: 9100–9107, LPD's 515, and those of old print servers that CUPS
+ * lists. A database or cache on another port would read a document's lines as commands.
  */
-const barePorts: readonly number[] = [
+const rawPorts: readonly number[] = [
   35, 515, 4010, 4020, 4030, 5503, 9100, 9101, 9102, 9103, 9104, 9105, 9106, 9107,
 ];
 
-const everywhere = new BlockList();
-everywhere.addSubnet("0.0.0.0", 0);
-everywhere.addSubnet("::", 0, "ipv6");
+const blockAll = new BlockList();
+blockAll.addSubnet("0.0.0.0", 0);
+blockAll.addSubnet("::", 0, "ipv6");
 
 /**
- * Configuration addresses of clouds, which reveal passwords, and multicast. Other link-local addresses belong to printers without a DHCP
- * server.
+ * Blocks multicast and the cloud metadata addresses, which reveal credentials. Other link-local addresses
+ * stay allowed, because printers use them without DHCP.
  */
-function addNowhere(list: BlockList): void {
+function addAlwaysBlocked(list: BlockList): void {
   for (const address of ["169.254.169.254", "169.254.170.2", "169.254.170.23", "100.100.100.200"])
     list.addAddress(address);
   list.addSubnet("fd00:ec2::", 32, "ipv6");
   list.addSubnet("224.0.0.0", 3);
   list.addSubnet("ff00::", 8, "ipv6");
 }
-const nowhere = new BlockList();
-addNowhere(nowhere);
+const alwaysBlocked = new BlockList();
+addAlwaysBlocked(alwaysBlocked);
 
 export type HostAndPort = { readonly host: string; readonly port: number };
 
-const family = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
+const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
-/** Knows the ports of this box and the addresses of the others, and lists what a connection to a printer must not reach. */
+/**
+ * Knows the ports of this box and the addresses of the others, and lists what a connection to a printer must
+ * not reach.
+ */
 export class Guard {
   readonly #ownPorts = new Set<number>();
   readonly #boxes: () => readonly HostAndPort[];
-  readonly #barePorts: ReadonlySet<number>;
+  readonly #rawPorts: ReadonlySet<number>;
 
-  /** `boxes`: where the others of its cluster are; `ports`: where printers take documents as they are, beside the usual ones. */
+  /**
+   * `boxes` lists the addresses of the cluster's boxes; `ports` are extra ports allowed for raw documents.
+   */
   constructor(boxes: () => readonly HostAndPort[] = () => [], ports: readonly number[] = []) {
     this.#boxes = boxes;
-    this.#barePorts = new Set([...barePorts, ...ports]);
+    this.#rawPorts = new Set([...rawPorts, ...ports]);
   }
 
-  /** This box listens there, or its etcd does. */
+  /** Registers ports on which this box or its etcd listens. */
   addOwnPorts(ports: readonly (number | undefined)[]): void {
     for (const port of ports) if (port) this.#ownPorts.add(port);
   }
 
   /** Addresses that a connection to a device at this port must not reach. */
   at(port: number): BlockList {
-    return port < firstFreePort && !printersBelow1024.includes(port) ? everywhere : this.#closedAt(port);
+    return port < firstUnprivilegedPort && !printersBelow1024.includes(port)
+      ? blockAll
+      : this.#blockListFor(port);
   }
 
   /** Addresses that a connection to a web server at this port must not reach. */
   atWeb(port: number): BlockList {
-    return neverWebPorts.includes(port) ? everywhere : this.#closedAt(port);
+    return neverWebPorts.includes(port) ? blockAll : this.#blockListFor(port);
   }
 
-  #closedAt(port: number): BlockList {
+  #blockListFor(port: number): BlockList {
     const boxes = this.#boxes();
-    // Other boxes have the same settings, or nearly: where this one listens, they do.
-    if (!this.#ownPorts.has(port) && !boxes.some((box) => box.port === port)) return nowhere;
+    // Other boxes have nearly the same settings, so assume that they listen on the same ports as this one.
+    if (!this.#ownPorts.has(port) && !boxes.some((box) => box.port === port)) return alwaysBlocked;
     const list = new BlockList();
-    addNowhere(list);
+    addAlwaysBlocked(list);
     list.addSubnet("0.0.0.0", 8);
     list.addSubnet("127.0.0.0", 8);
     list.addSubnet("::", 127, "ipv6");
-    const own = Object.values(networkInterfaces()).flatMap((all) =>
-      (all ?? []).map(({ address }) => address),
+    const ownAddresses = Object.values(networkInterfaces()).flatMap((interfaceAddresses) =>
+      (interfaceAddresses ?? []).map(({ address }) => address),
     );
-    for (const address of [...own, ...boxes.map(({ host }) => host)])
-      if (isIP(address)) list.addAddress(address, family(address));
+    for (const address of [...ownAddresses, ...boxes.map(({ host }) => host)])
+      if (isIP(address)) list.addAddress(address, familyOf(address));
     return list;
   }
 
   /**
-   * Reason why the address cannot be a printer's, as far as that is known before its name is looked up. `bare`: documents go there raw, not
-   * over IPP.
+   * Returns why an address cannot be a printer's, as far as that is known without a DNS lookup. `isRaw` means
+   * that documents go there raw, not over IPP.
    */
   refuses(
     { host, port }: HostAndPort,
-    bare: boolean,
+    isRaw: boolean,
   ): "own-address" | "no-printer" | "other-port" | undefined {
     if (host === "") return undefined;
     const address = host === "localhost" ? "127.0.0.1" : host;
     const list = this.at(port);
-    if (list === everywhere || (isIP(address) !== 0 && nowhere.check(address, family(address))))
+    if (list === blockAll || (isIP(address) !== 0 && alwaysBlocked.check(address, familyOf(address))))
       return "no-printer";
-    // Boxes may know each other by names.
-    const isBox = list !== nowhere && this.#boxes().some((box) => box.host === address.toLowerCase());
-    if (isBox || (isIP(address) !== 0 && list.check(address, family(address)))) return "own-address";
-    return bare && !this.#barePorts.has(port) ? "other-port" : undefined;
+    // Boxes may be configured by host name, so compare names too.
+    const isBox = list !== alwaysBlocked && this.#boxes().some((box) => box.host === address.toLowerCase());
+    if (isBox || (isIP(address) !== 0 && list.check(address, familyOf(address)))) return "own-address";
+    return isRaw && !this.#rawPorts.has(port) ? "other-port" : undefined;
   }
 }
 
-/** Refuses the address of a folder printer whose folder is in the box's own data, or missing, which is a typing mistake. */
-export function refusesFolder(uri: string, data: string): Refusal | undefined {
+/**
+ * Refuses a folder printer whose folder is inside the box's own data, or whose parent folder is missing
+ * (probably a typo).
+ */
+export function checkFolderAddress(uri: string, data: string): Refusal | undefined {
   const { protocol, pathname } = new URL(uri);
   if (protocol !== "folder:" && protocol !== "simulated:") return undefined;
   const folder = resolve(decodeURIComponent(pathname));
@@ -119,7 +134,7 @@ export function refusesFolder(uri: string, data: string): Refusal | undefined {
     `${folder}${sep}`.startsWith(`${resolve(data, name)}${sep}`),
   );
   if (inside || folder === resolve(data)) return refuse("bad-input", { field: "uri", detail: "own-data" });
-  // A folder printer makes its own directory, and none above it.
+  // A folder printer creates its own directory, but not its parents.
   return existsSync(dirname(folder))
     ? undefined
     : refuse("bad-input", { field: "uri", detail: "no-directory", directory: dirname(folder) });

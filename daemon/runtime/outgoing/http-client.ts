@@ -1,21 +1,25 @@
-// The client for all requests to web servers: payment providers, clouds, webhooks, sign-in services, push services, certificate orders and
-// updates. Each request has a connection of its own, a checked address, and limits of time and size.
+// The client for all requests to web servers: payment providers, clouds, webhooks, sign-in services, push
+// services, certificate orders and updates. Each request has a connection of its own, a checked address, and
+// limits of time and size.
 import type { LookupFunction } from "node:net";
 import { getCACertificates } from "node:tls";
 import type { Dispatcher } from "undici";
 import type { Clock } from "../clock.ts";
-import { chooseRoute, type Route, type RouteParts } from "./http-route.ts";
+import { chooseRoute, type HttpRoute, type RouteParts } from "./http-route.ts";
 import { loadSiteAuthorities } from "./site-authorities.ts";
 
 export interface HttpRequest {
   readonly method: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
-  /** `send`: for the whole exchange. `open`: until the response begins, and for each pause in its body. Default: ten seconds. */
+  /**
+   * For `send`, the limit for the whole exchange. For `open`, the limit until the response starts and for
+   * each pause in its body. Defaults to ten seconds.
+   */
   readonly timeoutMs?: number;
-  /** Redirects of a GET that are followed. Default: none. */
+  /** How many redirects a GET follows. Defaults to none. */
   readonly maxRedirects?: number;
-  /** Certificate, as PEM, of a further authority that may vouch for the server. */
+  /** An additional CA certificate (PEM) to trust for this request. */
   readonly authority?: string | undefined;
 }
 
@@ -28,7 +32,9 @@ export interface HttpResponse {
   readonly text: string;
 }
 
-/** Response whose body is still to be read. Its reader bounds the size, and reads to the end or closes it. */
+/**
+ * A response with an unread body. The caller must limit its size, and either read it to the end or close it.
+ */
 export interface HttpStream {
   readonly status: number;
   readonly headers: HttpHeaders;
@@ -36,7 +42,10 @@ export interface HttpStream {
   close(): void;
 }
 
-/** Both throw errors with a `code`: the system's, TLS's, `ETIMEDOUT`, `ERR_IP_BLOCKED`, `ERR_PROXY_REFUSED` or `ERR_TOO_LARGE`. */
+/**
+ * Both methods throw errors with a `code`: a system or TLS code, `ETIMEDOUT`, `ERR_IP_BLOCKED`,
+ * `ERR_PROXY_REFUSED` or `ERR_TOO_LARGE`.
+ */
 export interface HttpClient {
   /** Reads the whole response, of 1 MiB at most. */
   readonly send: (address: string, request: HttpRequest) => Promise<HttpResponse>;
@@ -48,7 +57,7 @@ export interface HttpClientParts extends RouteParts {
 }
 
 const defaultTimeoutMs = 10_000;
-/** Answers about a payment, a person or a certificate are a few kilobytes. */
+/** Responses about payments, users or certificates are only a few kilobytes. */
 const maxResponseBytes = 1024 * 1024;
 const redirectStatuses: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
@@ -57,7 +66,7 @@ const errorWith = (code: string, message: string): Error => Object.assign(new Er
 export function createHttpClient(parts: HttpClientParts): HttpClient {
   const withDeadline = async <T>(
     request: HttpRequest,
-    act: (signal: AbortSignal) => Promise<T>,
+    action: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> => {
     const deadline = new AbortController();
     const expired = new Promise<never>((_, reject) =>
@@ -66,8 +75,8 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
     const cancel = parts.clock.after(request.timeoutMs ?? defaultTimeoutMs, () =>
       deadline.abort(errorWith("ETIMEDOUT", "the server does not answer in time")),
     );
-    // A name service cannot be interrupted.
-    return Promise.race([act(deadline.signal), expired]).finally(cancel);
+    // Race against the deadline too, because a DNS lookup cannot be aborted.
+    return Promise.race([action(deadline.signal), expired]).finally(cancel);
   };
   return {
     open: (address, request) =>
@@ -82,7 +91,7 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
   };
 }
 
-/** Reads a body as UTF-8 and closes it. undefined: it is longer than `maxBytes`. */
+/** Reads a body as UTF-8 and closes it. Returns undefined if it is longer than `maxBytes`. */
 export async function readText(stream: HttpStream, maxBytes: number): Promise<string | undefined> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
@@ -137,7 +146,7 @@ async function exchange(
   if (url.protocol !== "https:" && url.protocol !== "http:")
     throw errorWith("ERR_INVALID_PROTOCOL", `${url.protocol} is not the web's`);
   if (url.protocol === "https:") loadSiteAuthorities();
-  const dispatcher = await dispatcherFor(await chooseRoute(parts, url), request);
+  const dispatcher = await createDispatcher(await chooseRoute(parts, url), request);
   const close = (): void => void dispatcher.destroy().catch(() => undefined);
   try {
     const { statusCode, headers, body } = await dispatcher.request({
@@ -166,7 +175,7 @@ async function exchange(
   }
 }
 
-/** A name and a password in an address are sent as Basic authentication. */
+/** Turns a user name and password in a URL into a Basic authentication header. */
 function credentialsOf({ username, password }: URL): HttpHeaders {
   if (username === "" && password === "") return {};
   const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
@@ -180,16 +189,16 @@ function explainProxyError(error: Error): Error {
     : errorWith("ERR_PROXY_REFUSED", `the proxy refuses this address (status ${status})`);
 }
 
-async function dispatcherFor(
-  route: Route,
+async function createDispatcher(
+  route: HttpRoute,
   { authority, timeoutMs = defaultTimeoutMs }: HttpRequest,
 ): Promise<Dispatcher> {
-  // Loaded with the first request: many boxes make none.
+  // Loaded lazily, because many boxes never make a request.
   const { Agent, ProxyAgent } = await import("undici");
   const trust = authority === undefined ? {} : { ca: [...getCACertificates(), authority] };
   const options = { allowH2: false, connectTimeout: timeoutMs };
   if ("proxy" in route) return new ProxyAgent({ ...options, uri: route.proxy, requestTls: trust });
-  const lookup: LookupFunction = (_host, _options, found) =>
-    queueMicrotask(() => found(null, [...route.addresses]));
+  const lookup: LookupFunction = (_host, _options, callback) =>
+    queueMicrotask(() => callback(null, [...route.addresses]));
   return new Agent({ ...options, connect: { ...trust, lookup, autoSelectFamily: true } });
 }

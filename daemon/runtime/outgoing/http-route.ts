@@ -1,4 +1,5 @@
-// Chooses the way to a web server: directly or through the site's proxy. Refuses addresses that a box must not reach.
+// Decides whether to reach a web server directly or through the site's proxy, and blocks addresses that a box
+// must not connect to.
 import type { LookupAddress } from "node:dns";
 import { lookup } from "node:dns/promises";
 import { BlockList, isIP } from "node:net";
@@ -6,26 +7,31 @@ import { networkInterfaces } from "node:os";
 import type { Clock } from "../clock.ts";
 
 export interface ProxySettings {
-  /** HOST:PORT; absent: none. */
+  /** The proxy as HOST:PORT, if there is one. */
   readonly proxy?: string | undefined;
   /** Domains and networks of the site that are reached directly. */
   readonly withoutProxy: readonly string[];
 }
 
 export interface RouteParts {
-  /** Read with each request. */
+  /** Returns the current proxy settings. Called for each request. */
   readonly settings: () => ProxySettings;
-  /** Addresses that a connection to a port must not reach. */
+  /** Returns the addresses that are blocked for connections to a given port. */
   readonly closedAt: (port: number) => BlockList;
   readonly clock: Pick<Clock, "after">;
-  /** Absent: the machine's name service. */
+  /** A custom DNS resolver. Defaults to the system's. */
   readonly resolve?: (host: string) => Promise<readonly LookupAddress[]>;
 }
 
-/** `addresses` were checked: the connection goes to them, whatever the name means a moment later. */
-export type Route = { readonly proxy: string } | { readonly addresses: readonly LookupAddress[] };
+/**
+ * A direct route carries the addresses that were checked. Connecting to exactly those prevents DNS rebinding.
+ */
+export type HttpRoute = { readonly proxy: string } | { readonly addresses: readonly LookupAddress[] };
 
-/** Behind a proxy, the site's name server often leaves questions for outside names unanswered. */
+/**
+ * A short DNS timeout, because behind a proxy the site's name server often ignores queries for external
+ * names.
+ */
 const lookupBehindProxyMs = 2_000;
 
 /** Names without a dot, and the endings that are set aside for local networks or commonly used there. */
@@ -43,22 +49,23 @@ const privateNetworks = [
   "fe80::/10",
 ];
 
-/** Throws the name service's error, or `ERR_IP_BLOCKED`. */
-export async function chooseRoute(parts: RouteParts, url: URL): Promise<Route> {
+/** Chooses the route to a URL. Throws the DNS error, or `ERR_IP_BLOCKED`. */
+export async function chooseRoute(parts: RouteParts, url: URL): Promise<HttpRoute> {
   const { proxy, withoutProxy } = parts.settings();
   const host = url.hostname.replace(/^\[|\]$|\.$/g, "");
-  const closed = parts.closedAt(Number(url.port) || (url.protocol === "https:" ? 443 : 80));
+  const blocked = parts.closedAt(Number(url.port) || (url.protocol === "https:" ? 443 : 80));
   const isLocalName =
     isIP(host) === 0 && (localName.test(host) || withoutProxy.some((domain) => isWithin(host, domain)));
   const mayUseProxy = proxy !== undefined && !isLocalName;
   const found = mayUseProxy ? await resolveBriefly(parts, host) : await resolveHost(parts, host);
-  const addresses = found.filter((address) => !contains(closed, address));
+  const addresses = found.filter((address) => !contains(blocked, address));
   if (addresses.length === 0 && found.length > 0) {
     throw Object.assign(new Error(`${host} is not an address to connect to`), { code: "ERR_IP_BLOCKED" });
   }
   if (!mayUseProxy) return { addresses };
   const site = siteNetworks(withoutProxy);
-  // The proxy would look the name up again, and might take the address that was left out.
+  // If some address was blocked, connect directly: the proxy would resolve the name again and might pick that
+  // address.
   const isDirect = addresses.length < found.length || addresses.some((address) => contains(site, address));
   return isDirect ? { addresses } : { proxy: `http://${proxy.replace(/^http:\/\//, "")}` };
 }
@@ -66,7 +73,7 @@ export async function chooseRoute(parts: RouteParts, url: URL): Promise<Route> {
 const resolveHost = ({ resolve }: RouteParts, host: string): Promise<readonly LookupAddress[]> =>
   resolve && isIP(host) === 0 ? resolve(host) : lookup(host, { all: true });
 
-/** Empty: the name is not known here, and left to the proxy. */
+/** Resolves a host with a short timeout. An empty result leaves the lookup to the proxy. */
 function resolveBriefly(parts: RouteParts, host: string): Promise<readonly LookupAddress[]> {
   return new Promise((resolve) => {
     const cancel = parts.clock.after(lookupBehindProxyMs, () => resolve([]));
@@ -84,7 +91,9 @@ function isWithin(host: string, entry: string): boolean {
 const contains = (list: BlockList, { address, family }: LookupAddress): boolean =>
   list.check(address, family === 6 ? "ipv6" : "ipv4");
 
-/** Private networks, those of the box's own interfaces, and those that the settings name. */
+/**
+ * The site's own networks: private ranges, those of the box's interfaces, and those listed in the settings.
+ */
 function siteNetworks(withoutProxy: readonly string[]): BlockList {
   const attached = Object.values(networkInterfaces()).flatMap((all) =>
     (all ?? []).flatMap(({ cidr }) => cidr ?? []),

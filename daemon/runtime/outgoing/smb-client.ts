@@ -1,5 +1,5 @@
-// Delivers a scan, or a backup, into a folder on a file server by Samba's smbclient: the document goes through a pipe, so that no disk holds
-// it in clear.
+// Delivers a scan or a backup to a folder on a file server using Samba's smbclient. The document is piped, so
+// it never lies unencrypted on the box's disk.
 import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
@@ -8,11 +8,11 @@ import type { ScanProblem } from "../../domain/scan.ts";
 import type { Clock } from "../clock.ts";
 import { findProgram } from "../sandbox.ts";
 
-export interface FolderAccount {
+export interface SharedFolderAccess {
   /** `//server/share` */
   readonly share: string;
   readonly port: number;
-  /** Below the share; empty: the share itself. */
+  /** The path within the share, or "" for its root. */
   readonly folder: string;
   /** `DOMAIN\name`, or a name alone. */
   readonly user: string;
@@ -20,12 +20,14 @@ export interface FolderAccount {
 }
 
 export interface FolderFile {
-  /** Letters, digits, spaces and `.-_()`: see `fileName`. */
+  /** The file name, limited to letters, digits, spaces and `.-_()`; see `toSafeFileName`. */
   readonly name: string;
-  /** The same at each try, so that one takes the place of what the last left half-written. */
+  /** Names the temporary file. Keep it the same on retries, so that a partial upload is overwritten. */
   readonly id: string;
   readonly bytes: number;
-  /** Checksum in hexadecimal digits. Where it is given, the file gets its name only after it was read back as it was written. */
+  /**
+   * The SHA-256 in hex. If given, the file gets its final name only after it has been read back and verified.
+   */
   readonly sha256?: string;
   readonly open: () => AsyncIterable<Uint8Array>;
 }
@@ -34,14 +36,17 @@ export type FolderOutcome =
   | { readonly name: string }
   | { readonly problem: ScanProblem; readonly told: string };
 
-/** A server that is off is noticed sooner; this ends one that hangs in the middle. */
-const silenceMs = 60_000;
-/** Files of one name in one folder. */
-const mostAlike = 99;
+/** Kills smbclient after this long without progress, as when a server hangs mid-transfer. */
+const idleTimeoutMs = 60_000;
+/** The most files with the same base name that one folder may hold. */
+const maxSameNameFiles = 99;
 
-/** Answers the name of the file there. A file that is there already is never replaced: the new one is numbered. */
+/**
+ * Uploads a file and returns the name it got. An existing file is never overwritten; the new one gets a
+ * number.
+ */
 export async function deliverToFolder(
-  account: FolderAccount,
+  account: SharedFolderAccess,
   file: FolderFile,
   clock: Clock,
 ): Promise<FolderOutcome> {
@@ -50,36 +55,38 @@ export async function deliverToFolder(
   const run = (commands: readonly string[], document?: () => AsyncIterable<Uint8Array>): Promise<string> =>
     runClient({ program, account, commands, clock, document });
   const partial = `.quoin-${file.id}.part`;
-  // After a document from its standard input smbclient does no further command.
+  // Use a separate run for the listing, because smbclient runs no more commands after reading a file from
+  // stdin.
   const sent = await run([`put - "${partial}"`], file.open);
   const listed = /NT_STATUS|no answer/.test(sent) ? "" : await run([`ls "${partial}"`]);
   if (!listedBytes(listed, partial).includes(file.bytes)) {
-    const failure = failureOf(`${sent}\n${listed}`);
-    // After a refused password another connection would be one more wrong try.
+    const failure = toFailure(`${sent}\n${listed}`);
+    // Clean up only after these failures. After a rejected password, reconnecting would count as another
+    // failed login.
     if (failure.problem === "folder-full" || failure.problem === "folder-failed")
       await run([`del "${partial}"`]);
     return failure;
   }
-  if (file.sha256 !== undefined && (await hashThere(account, partial, clock)) !== file.sha256) {
+  if (file.sha256 !== undefined && (await hashRemoteFile(account, partial, clock)) !== file.sha256) {
     await run([`del "${partial}"`]);
     return { problem: "folder-failed", told: "what was read back differs from what was written" };
   }
-  for (let n = 1; n <= mostAlike; n++) {
+  for (let n = 1; n <= maxSameNameFiles; n++) {
     const name = n === 1 ? file.name : file.name.replace(/(\.\w+)?$/, ` (${n})$1`);
-    // Without -f a name that is taken is refused by the server itself.
+    // Without -f, the server refuses to rename onto an existing file.
     const renamed = await run([`rename "${partial}" "${name}"`, `ls "${name}"`]);
     if (/OBJECT_NAME_COLLISION/.test(renamed)) continue;
     return listedBytes(renamed, name).includes(file.bytes) && !/NT_STATUS/.test(renamed)
       ? { name }
-      : failureOf(renamed);
+      : toFailure(renamed);
   }
   await run([`del "${partial}"`]);
-  return { problem: "folder-failed", told: `${mostAlike} files are called ${file.name}` };
+  return { problem: "folder-failed", told: `${maxSameNameFiles} files are called ${file.name}` };
 }
 
-async function hashThere(account: FolderAccount, name: string, clock: Clock): Promise<string> {
+async function hashRemoteFile(account: SharedFolderAccess, name: string, clock: Clock): Promise<string> {
   const hash = createHash("sha256");
-  await inFolder({
+  await runIfInstalled({
     account,
     commands: [`get "${name}" -`],
     clock,
@@ -88,35 +95,42 @@ async function hashThere(account: FolderAccount, name: string, clock: Clock): Pr
   return hash.digest("hex");
 }
 
-/** Says whether no such file is there any more. */
-export async function deleteFromFolder(account: FolderAccount, name: string, clock: Clock): Promise<boolean> {
-  const output = await inFolder({ account, commands: [`del "${fileName(name)}"`], clock });
+/** Deletes a file and returns whether it no longer exists. */
+export async function deleteFromFolder(
+  account: SharedFolderAccess,
+  name: string,
+  clock: Clock,
+): Promise<boolean> {
+  const output = await runIfInstalled({ account, commands: [`del "${toSafeFileName(name)}"`], clock });
   return (
     output !== undefined &&
     (!/NT_STATUS|no answer/.test(output) || /NO_SUCH_FILE|OBJECT_NAME_NOT_FOUND/.test(output))
   );
 }
 
-/** Writes a small file, also in the place of one that is there. */
+/** Writes a small text file, overwriting any existing one. */
 export async function replaceInFolder(
-  account: FolderAccount,
+  account: SharedFolderAccess,
   { name, text }: { name: string; text: string },
   clock: Clock,
 ): Promise<void> {
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield Buffer.from(text);
   };
-  await inFolder({ account, commands: [`put - "${name}"`], clock, document });
+  await runIfInstalled({ account, commands: [`put - "${name}"`], clock, document });
 }
 
-/** undefined: smbclient is missing. */
-async function inFolder(run: Omit<ClientRun, "program">): Promise<string | undefined> {
+/** Runs smbclient and returns its output, or undefined if it is not installed. */
+async function runIfInstalled(run: Omit<ClientRun, "program">): Promise<string | undefined> {
   const program = await findProgram("smbclient");
   return program === undefined ? undefined : runClient({ program, ...run });
 }
 
-/** Letters and digits of any language, and a few signs: no name is a command to smbclient, or forbidden on Windows. */
-export const fileName = (name: string): string =>
+/**
+ * Sanitises a file name so that it cannot inject smbclient commands and is valid on Windows. Letters and
+ * digits of any language are kept.
+ */
+export const toSafeFileName = (name: string): string =>
   name
     .normalize("NFC")
     .replaceAll(/[^\p{L}\p{M}\p{N} ()._-]+/gu, "-")
@@ -131,7 +145,7 @@ const listedBytes = (listing: string, name: string): readonly number[] =>
     return bytes === undefined ? [] : [Number(bytes)];
   });
 
-/** Names of NTSTATUS as smbclient prints them; the first that fits counts. */
+/** Maps the NTSTATUS names that smbclient prints to problems. The first match wins. */
 const failures: readonly (readonly [words: RegExp, problem: ScanProblem])[] = [
   [
     /LOGON_FAILURE|WRONG_PASSWORD|NO_SUCH_USER|PASSWORD_EXPIRED|PASSWORD_MUST_CHANGE|ACCOUNT_\w+|LOGON_TYPE/,
@@ -149,28 +163,31 @@ const failures: readonly (readonly [words: RegExp, problem: ScanProblem])[] = [
   ],
 ];
 
-function failureOf(output: string): { readonly problem: ScanProblem; readonly told: string } {
-  const told =
+function toFailure(output: string): { readonly problem: ScanProblem; readonly told: string } {
+  const message =
     output.split("\n").find((line) => /NT_STATUS|no answer/.test(line)) ??
     output.trim().split("\n").at(-1) ??
     "";
   return {
-    problem: failures.find(([words]) => words.test(output))?.[1] ?? "folder-failed",
-    told: told.slice(0, 300),
+    problem: failures.find(([pattern]) => pattern.test(output))?.[1] ?? "folder-failed",
+    told: message.slice(0, 300),
   };
 }
 
 interface ClientRun {
   readonly program: string;
-  readonly account: FolderAccount;
+  readonly account: SharedFolderAccess;
   readonly commands: readonly string[];
   readonly document?: (() => AsyncIterable<Uint8Array>) | undefined;
-  /** Takes what the client writes to its standard output: the content of a file. */
+  /** Receives smbclient's stdout, which is the content of a downloaded file. */
   readonly received?: ((piece: Buffer) => void) | undefined;
   readonly clock: Clock;
 }
 
-/** Answers everything that it printed. The password goes through a pipe: arguments and environments are read by others. */
+/**
+ * Runs smbclient and returns its output. The password is passed through a pipe, because other processes can
+ * read arguments and the environment.
+ */
 async function runClient({
   program,
   account,
@@ -201,27 +218,27 @@ async function runClient({
   const secret = child.stdio[3] as NodeJS.WritableStream;
   secret.on("error", () => undefined);
   secret.end(`${password}\n`);
-  return outputOf(child, { clock, document, received });
+  return collectOutput(child, { clock, document, received });
 }
 
-async function outputOf(
+async function collectOutput(
   child: ChildProcess,
   { clock, document, received }: Pick<ClientRun, "clock" | "document" | "received">,
 ): Promise<string> {
   let output: string = "";
-  let broken: unknown;
+  let readError: unknown;
   let stop = (): void => undefined;
-  const heard = (): void => {
+  const resetTimeout = (): void => {
     stop();
-    stop = clock.after(silenceMs, () => {
+    stop = clock.after(idleTimeoutMs, () => {
       output += "\nno answer";
       child.kill("SIGKILL");
     });
   };
-  heard();
+  resetTimeout();
   for (const stream of [child.stdout, child.stderr])
     stream?.on("data", (text: Buffer) => {
-      heard();
+      resetTimeout();
       if (received && stream === child.stdout) received(text);
       else output = (output + text.toString()).slice(-64 * 1024);
     });
@@ -236,20 +253,21 @@ async function outputOf(
   const pieces = async function* (): AsyncGenerator<Uint8Array> {
     if (document === undefined) return;
     for await (const piece of document()) {
-      heard();
+      resetTimeout();
       yield piece;
     }
   };
   await pipeline(Readable.from(pieces(), { objectMode: false }), stdin).catch(
     (error: NodeJS.ErrnoException) => {
-      // A client that gave up says why itself; a document that cannot be read is the box's own trouble.
+      // If smbclient exited, its output says why. Any other error means that the box could not read the
+      // document.
       if (error.code === "EPIPE" || error.code === "ERR_STREAM_PREMATURE_CLOSE") return;
-      broken = error;
+      readError = error;
       child.kill("SIGKILL");
     },
   );
   await ended;
   stop();
-  if (broken !== undefined) throw broken;
+  if (readError !== undefined) throw readError;
   return output;
 }

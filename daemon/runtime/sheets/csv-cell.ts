@@ -1,7 +1,10 @@
 // Writes one cell of a CSV file.
 
-/** Names are typed by people: read as a formula, they would act on the computer that opens the file. */
-export function csvCell(typed: string): string {
+/**
+ * Escapes a text cell. Text that starts like a formula gets an apostrophe, to prevent CSV injection through
+ * user-entered names.
+ */
+export function escapeCsvCell(typed: string): string {
   const inert = /^[=+\-@\t\r]/.test(typed) ? `'${typed}` : typed;
   return /[";,\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
 }

@@ -1,4 +1,4 @@
-// The worker thread of `daemon/runtime/sheets/sheet-reader.ts`.
+// Worker thread that parses a spreadsheet for `daemon/runtime/sheets/sheet-reader.ts`.
 import { parentPort, workerData } from "node:worker_threads";
 import { readSheetRows } from "./sheet.ts";
 

@@ -1,4 +1,4 @@
-// Reads a list as people save it (CSV, text with tabs, XLSX) into rows of text. Pure but for the libraries that it calls.
+// Parses a CSV, tab-separated or XLSX file into rows of text. Pure apart from the libraries it calls.
 import { isDate } from "node:util/types";
 import { parse } from "csv-parse/sync";
 import { readSheet } from "read-excel-file/node";
@@ -9,11 +9,11 @@ export interface SheetRow {
   readonly cells: readonly string[];
 }
 
-/** Reasons why a file is no list; each has its sentence. */
+/** The reasons why a file cannot be read as a list. Each has a translated message. */
 export type SheetProblem = "empty" | "old-excel" | "damaged" | "no-list";
 
 const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b;
-/** The container of XLS, and of XLSX with a password. */
+/** Detects an OLE container, used by XLS and by password-protected XLSX. */
 const isOle = (bytes: Uint8Array): boolean => bytes[0] === 0xd0 && bytes[1] === 0xcf;
 
 export async function readSheetRows(bytes: Uint8Array): Promise<readonly SheetRow[] | SheetProblem> {
@@ -33,7 +33,10 @@ async function workbookRows(bytes: Uint8Array): Promise<readonly SheetRow[] | Sh
   }
 }
 
-/** Excel keeps 15 digits of a number: the rest of a longer one is lost, and it is told in the form in which Excel shows it. */
+/**
+ * Excel keeps only 15 digits. A longer number has lost digits, so it is returned in exponent form, as Excel
+ * shows it.
+ */
 const exactDigits = 15;
 
 function cellText(value: unknown): string {
@@ -48,13 +51,13 @@ function cellText(value: unknown): string {
 }
 
 function textRows(bytes: Uint8Array): readonly SheetRow[] | SheetProblem {
-  const text = decoded(bytes);
+  const text = decodeText(bytes);
   if (text.includes("\0")) return "no-list";
-  const [, named] = /^sep=(.)\r?\n/i.exec(text) ?? [];
-  const body = named === undefined ? text : text.slice(text.indexOf("\n") + 1);
+  const [, declaredDelimiter] = /^sep=(.)\r?\n/i.exec(text) ?? [];
+  const body = declaredDelimiter === undefined ? text : text.slice(text.indexOf("\n") + 1);
   try {
     const records = parse(body, {
-      delimiter: named ?? delimiterOf(body),
+      delimiter: declaredDelimiter ?? detectDelimiter(body),
       record_delimiter: ["\r\n", "\n", "\r"],
       info: true,
       relax_column_count: true,
@@ -65,15 +68,15 @@ function textRows(bytes: Uint8Array): readonly SheetRow[] | SheetProblem {
       readonly record: readonly string[];
       readonly info: { readonly lines: number };
     }[];
-    const before = named === undefined ? 0 : 1;
+    const before = declaredDelimiter === undefined ? 0 : 1;
     return records.map(({ record, info }) => ({ row: info.lines + before, cells: record }));
   } catch {
     return "damaged";
   }
 }
 
-/** A byte-order mark names the encoding; without one it is UTF-8, or else what Windows saves in Western Europe. */
-function decoded(bytes: Uint8Array): string {
+/** Decodes text using its byte-order mark if it has one, otherwise as UTF-8, falling back to Windows-1252. */
+function decodeText(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
   try {
@@ -83,14 +86,17 @@ function decoded(bytes: Uint8Array): string {
   }
 }
 
-/** The one that most lines have most of, looked for in the first lines: a title above the list has none. */
-function delimiterOf(text: string): string {
+/**
+ * Detects the delimiter as the most frequent candidate in the first 20 lines, since a title line may contain
+ * none.
+ */
+function detectDelimiter(text: string): string {
   const lines = text.split(/\r?\n|\r/, 20);
-  // Cells hold commas and semicolons, and hardly ever a tab.
+  // Prefer tabs if most lines have one: cells often contain commas and semicolons, but rarely tabs.
   const filled = lines.filter((line) => line.trim() !== "");
   if (2 * filled.filter((line) => line.trim().includes("\t")).length > filled.length) return "\t";
-  const counted = (delimiter: string): number =>
+  const countOf = (delimiter: string): number =>
     lines.reduce((sum, line) => sum + line.split(delimiter).length - 1, 0);
-  const [most = ";"] = ["\t", ";", ","].toSorted((a, b) => counted(b) - counted(a));
-  return most;
+  const [bestDelimiter = ";"] = ["\t", ";", ","].toSorted((a, b) => countOf(b) - countOf(a));
+  return bestDelimiter;
 }

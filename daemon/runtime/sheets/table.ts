@@ -1,25 +1,26 @@
-// A list whose columns are known, and the checks that each row of any list has to pass before its money is believed. Pure.
+// A spreadsheet with its columns mapped to fields, and the checks that every row must pass before its amounts
+// are trusted. Pure.
 import { defined } from "../../domain/defined.ts";
 import type { SheetRow } from "./sheet.ts";
 
 export interface TableColumn<Field extends string> {
   readonly head: string;
-  /** Absent: the column is left aside. */
+  /** The field this column maps to. Absent if the column is ignored. */
   readonly field?: Field;
-  /** Its cell in the first row. */
+  /** The column's value in the first data row. */
   readonly example: string;
 }
 
-export interface Table<Field extends string> {
+export interface ImportTable<Field extends string> {
   readonly columns: readonly TableColumn<Field>[];
   readonly rows: readonly SheetRow[];
-  /** Number of cells that a row may fill; absent: the list has no heads. */
+  /** The most cells a row may have. Absent if the list has no header. */
   readonly width?: number;
-  /** Places of columns that seem to carry money and that nothing explains. */
+  /** The indexes of unmapped columns that appear to contain money. */
   readonly unclear: readonly number[];
 }
 
-/** Reasons why a row of any list is refused; each has its sentence. */
+/** The reasons for refusing a row in any kind of list. Each has a translated message. */
 export type CellProblem =
   | "extra-cells"
   | "unclear-column"
@@ -31,29 +32,29 @@ export type CellProblem =
 export interface RefusedCell<Why extends string = CellProblem> {
   readonly row: number;
   readonly why: Why;
-  /** The cell, the column or the other row that is at fault. */
+  /** The offending cell, column or duplicate row. */
   readonly what: string;
 }
 
-/** Rows that are searched for the heads: a title or a date may be above them. */
-export const searchedRows = 10;
-/** Columns that are shown and can be chosen. */
+/** How many rows to search for the header, which may follow a title or a date. */
+export const maxHeaderSearchRows = 10;
+/** The most columns that are shown and can be mapped. */
 const maxColumns = 200;
 
 interface TableLayout<Field extends string> {
-  /** Place of the heads among the rows; -1: none. */
+  /** The index of the header row, or -1 if there is none. */
   readonly headAt: number;
   readonly fields: readonly (Field | undefined)[];
-  /** A person chose the fields: the other columns are left aside on purpose. */
+  /** True if the operator mapped the columns, so unmapped ones are ignored on purpose. */
   readonly isChosen: boolean;
-  /** Says whether a column without a field may carry money. */
+  /** Says whether an unmapped column may contain money. */
   readonly isSuspect?: (head: string, cells: readonly string[]) => boolean;
 }
 
-export function tableOf<Field extends string>(
+export function buildImportTable<Field extends string>(
   all: readonly SheetRow[],
   layout: TableLayout<Field>,
-): Table<Field> {
+): ImportTable<Field> {
   const { headAt, fields, isChosen, isSuspect } = layout;
   const heads = all[headAt]?.cells;
   const rows = all.slice(headAt + 1);
@@ -64,7 +65,7 @@ export function tableOf<Field extends string>(
     ...defined({ field: fields[i] }),
   }));
   const unclear = columns.flatMap(({ head, field }, i) =>
-    !isChosen && !field && isSuspect?.(head, cellsOf(rows, i)) ? [i] : [],
+    !isChosen && !field && isSuspect?.(head, cellsInColumn(rows, i)) ? [i] : [],
   );
   return {
     columns,
@@ -76,47 +77,47 @@ export function tableOf<Field extends string>(
   };
 }
 
-/** The filled cells of a column. */
-export const cellsOf = (rows: readonly SheetRow[], column: number): readonly string[] =>
+/** Returns the non-empty cells of a column. */
+export const cellsInColumn = (rows: readonly SheetRow[], column: number): readonly string[] =>
   rows.map(({ cells }) => cells[column] ?? "").filter((cell) => cell !== "");
 
-/** A row's filled cells of one field. */
-export const cellsFor = <Field extends string>(
-  { columns }: Pick<Table<Field>, "columns">,
+/** Returns a row's non-empty cells that map to a field. */
+export const cellsOfField = <Field extends string>(
+  { columns }: Pick<ImportTable<Field>, "columns">,
   { cells }: SheetRow,
   field: Field,
 ): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
 
 /**
- * Refuses a row whose cells are not surely where the columns say: `12,50` without quotes makes two cells in a list with commas.
- * `single`: fields that carry money, and have one value in however many columns.
+ * Refuses a row whose cells may have shifted, as when an unquoted `12,50` splits in a comma-separated file.
+ * `single` lists the money fields, which must have one value even if mapped to several columns.
  */
-export function misplacedCell<Field extends string>(
-  table: Table<Field>,
+export function findMisplacedCell<Field extends string>(
+  table: ImportTable<Field>,
   each: SheetRow,
   single: readonly Field[],
 ): RefusedCell | undefined {
   const { row, cells } = each;
   const extra = table.width === undefined ? undefined : cells.slice(table.width).find((cell) => cell !== "");
   const hasWholeNumber = single.some((field) =>
-    cellsFor(table, each, field).some((cell) => /^\D?\d+$/.test(cell)),
+    cellsOfField(table, each, field).some((cell) => /^\D?\d+$/.test(cell)),
   );
-  if (extra !== undefined && hasWholeNumber) return { row, why: "extra-cells", what: shortened(extra) };
+  if (extra !== undefined && hasWholeNumber) return { row, why: "extra-cells", what: truncateCell(extra) };
   const unclear = table.unclear.find((i) => cells[i]);
   if (unclear !== undefined) return { row, why: "unclear-column", what: nameOf(table.columns, unclear) };
   const values = single
-    .map((field) => [...new Set(cellsFor(table, each, field))])
+    .map((field) => [...new Set(cellsOfField(table, each, field))])
     .find((found) => found.length > 1);
-  return values && { row, why: "two-values", what: values.map(shortened).join(" ≠ ") };
+  return values && { row, why: "two-values", what: values.map(truncateCell).join(" ≠ ") };
 }
 
-/** Heads, or else numbers, of the filled columns that are left aside. */
-export const ignoredColumns = ({ columns, rows }: Table<string>): string[] =>
+/** Lists the ignored columns that contain data, by header or else by number. */
+export const ignoredColumns = ({ columns, rows }: ImportTable<string>): string[] =>
   columns.flatMap(({ field }, i) =>
     field === undefined && rows.some(({ cells }) => cells[i]) ? [nameOf(columns, i)] : [],
   );
 
 const nameOf = (columns: readonly TableColumn<string>[], i: number): string =>
-  shortened(columns[i]?.head ?? "") || String(i + 1);
+  truncateCell(columns[i]?.head ?? "") || String(i + 1);
 
-export const shortened = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+export const truncateCell = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);

@@ -1,4 +1,5 @@
-// Alerts of printers and boxes, which several boxes may see at once: one row of the ledger when the first sees it, one when none does.
+// Decides device alerts, which several boxes may observe at once. One ledger row is written when the first
+// box reports an alert, and one when the last box clears it.
 import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, CommandId } from "../../domain/ids.ts";
@@ -7,7 +8,10 @@ import type { View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface AlertCommands {
-  /** Reports an alert that a box sees, or with `until` sees no longer. One that it could not report in time comes as a whole. */
+  /**
+   * Reports an alert that a box observes, or with `until` its end. An alert that could not be reported in
+   * time arrives with both times at once.
+   */
   "report-alert": { input: { id: CommandId; box: BoxId } & Alert; answer: { done: true } };
 }
 
@@ -26,8 +30,8 @@ type Command<N extends keyof AlertCommands> = CommandOf<AlertCommands, N>;
 
 const done = { done: true } as const;
 
-/** Alerts of one device at once: a printer has about ten supplies. */
-const mostAlerts = 40;
+/** Maximum open alerts per device. A printer has about ten supplies. */
+const maxOpenAlerts = 40;
 
 /** Records that a box sees an alert, or no longer does. The alert ends when no box sees it. */
 function reportAlert(command: Command<"report-alert">, view: View): { done: true } {
@@ -37,7 +41,7 @@ function reportAlert(command: Command<"report-alert">, view: View): { done: true
   const others = all.filter((alert) => alert !== before);
   const put = (alerts: readonly OpenAlert[]): void =>
     alerts.length === 0 ? view.delete(keys.alerts(device)) : view.put(keys.alerts(device), alerts);
-  // Clocks of boxes differ a little: nothing begins or ends later than now.
+  // Clamp times to now, because the boxes' clocks differ slightly.
   const since = before?.since ?? Math.min(command.since, view.at);
   const { cause, supply, keywords } = before ?? command;
   const facts = { cause, ...defined({ supply, keywords }) };
@@ -50,15 +54,17 @@ function reportAlert(command: Command<"report-alert">, view: View): { done: true
       ...times,
       legs: [],
     });
-  const seeing = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);
+  const otherObservers = (before?.boxes ?? []).filter(
+    (each) => each !== box && !view.get(keys.box(each))?.removed,
+  );
   if (until === undefined) {
-    if (!before && all.length >= mostAlerts) return done;
+    if (!before && all.length >= maxOpenAlerts) return done;
     if (!before) append({ since });
-    put([...others, { ...before, ...facts, since, boxes: [...seeing, box] }]);
+    put([...others, { ...before, ...facts, since, boxes: [...otherObservers, box] }]);
     return done;
   }
-  if (seeing.length > 0) {
-    put([...others, { ...before, ...facts, since, boxes: seeing }]);
+  if (otherObservers.length > 0) {
+    put([...others, { ...before, ...facts, since, boxes: otherObservers }]);
     return done;
   }
   if (!before) append({ since });

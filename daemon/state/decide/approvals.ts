@@ -1,22 +1,22 @@
-// Acts above a limit: they wait for an administrator other than the one who asked.
-import { keyOfActor, mostKeys } from "../../domain/api-key.ts";
+// Decides two-person approvals: an action above a limit waits for an administrator other than the requester.
+import { keyOfActor, maxApiKeys } from "../../domain/api-key.ts";
 import {
   type ApprovalRule,
-  approvalMs,
-  isAwaited,
+  approvalTimeoutMs,
+  isAwaitingApproval,
   type LargeAct,
-  mostLargeActs,
+  maxLargeActs,
 } from "../../domain/approval.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { programs } from "../../domain/permissions.ts";
+import { programActorNames } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isAdministrator } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { apiKeyOf } from "./api-keys.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 
 export interface ApprovalCommands {
   "set-approval-rule": { input: { rule: ApprovalRule }; answer: ApprovalRule };
@@ -24,9 +24,12 @@ export interface ApprovalCommands {
     input: { act: Pick<LargeAct, "id" | "kind" | "box" | "people" | "amount" | "user" | "rule"> };
     answer: LargeAct;
   };
-  /** Only another administrator approves; the one who asked may take it back. */
+  /**
+   * Approves or rejects a pending action. Only another administrator may approve; the requester may withdraw
+   * it.
+   */
   "judge-act": { input: { act: string; approved: boolean }; answer: LargeAct };
-  /** The box has carried it out, or could not. */
+  /** The box reports that it has carried out an approved action, or failed to. */
   "end-act": { input: { act: string; box: BoxId; failed?: true }; answer: { done: true } };
 }
 
@@ -42,9 +45,9 @@ export const approvalCommands: CommandTable<ApprovalCommands> = {
   "ask-approval": {
     decide: askApproval,
     level: 2,
-    // The box that is asked carries it out, without a browser.
+    // Voters only, because the box that is asked later executes the action without a browser session.
     observer: "voter",
-    // Roles are judged when the act is carried out.
+    // Roles are checked when the action is executed.
     permission: "none",
     offline: "never",
     repeat: "by-id",
@@ -69,65 +72,69 @@ export const approvalCommands: CommandTable<ApprovalCommands> = {
 
 type Command<N extends keyof ApprovalCommands> = CommandOf<ApprovalCommands, N>;
 
-const all = (view: View): Readonly<Record<string, LargeAct>> => view.get(keys.largeActs) ?? {};
-const own = (view: View, id: string): LargeAct | undefined =>
-  Object.hasOwn(all(view), id) ? all(view)[id] : undefined;
+const listLargeActs = (view: View): Readonly<Record<string, LargeAct>> => view.get(keys.largeActs) ?? {};
+const findLargeAct = (view: View, id: string): LargeAct | undefined =>
+  Object.hasOwn(listLargeActs(view), id) ? listLargeActs(view)[id] : undefined;
 
-/** A limit of 0 is none. */
+/** Updates the approval limits. A limit of 0 removes that limit. */
 function setApprovalRule(command: Command<"set-approval-rule">, view: View): ApprovalRule {
   const rule = withoutEmpty<ApprovalRule>({ ...view.get(keys.approvalRule), ...command.rule });
   view.put(keys.approvalRule, rule);
-  audit(view, command, "approval rule set", JSON.stringify(command.rule));
+  appendAuditRow(view, command, "approval rule set", JSON.stringify(command.rule));
   return rule;
 }
 
-/** Adds an act to those that wait for approval. A repeated request gets the same act; a full list refuses it. */
+/** Queues an action for approval. Idempotent for the same id; refused if the list is full. */
 function askApproval(command: Command<"ask-approval">, view: View, { at }: Stamp): LargeAct | Refusal {
-  const asked = own(view, command.act.id);
-  if (asked) return asked;
-  // Ended ones stay on the list for as long as they could have waited.
-  const kept = Object.fromEntries(
-    Object.entries(all(view)).filter(([, each]) => !(at >= each.at + approvalMs)),
+  const existing = findLargeAct(view, command.act.id);
+  if (existing) return existing;
+  // Finished actions stay listed until their approval period would have ended.
+  const unexpired = Object.fromEntries(
+    Object.entries(listLargeActs(view)).filter(([, each]) => !(at >= each.at + approvalTimeoutMs)),
   );
-  if (Object.keys(kept).length >= mostLargeActs)
-    return refuse("bad-input", { field: "acts", detail: "too-many", n: mostLargeActs });
+  if (Object.keys(unexpired).length >= maxLargeActs)
+    return refuse("bad-input", { field: "acts", detail: "too-many", n: maxLargeActs });
   const act: LargeAct = { ...command.act, by: command.by.name, at, state: "waiting" };
-  view.put(keys.largeActs, { ...kept, [act.id]: act });
-  audit(view, command, "approval asked", act.kind, `${act.people}`);
+  view.put(keys.largeActs, { ...unexpired, [act.id]: act });
+  appendAuditRow(view, command, "approval asked", act.kind, `${act.people}`);
   return act;
 }
 
-/** Approves or refuses an act that waits. The administrator who asked can refuse it, but not approve it. */
+/** Approves or refuses a waiting action. The requester may refuse it but not approve it. */
 function judgeAct(command: Command<"judge-act">, view: View, { at }: Stamp): LargeAct | Refusal {
-  const act = own(view, command.act);
-  if (!act || !isAwaited(act, at)) return refuse("no-such-thing", { kind: "large-act", name: command.act });
+  const act = findLargeAct(view, command.act);
+  if (!act || !isAwaitingApproval(act, at))
+    return refuse("no-such-thing", { kind: "large-act", name: command.act });
   const { approved, by } = command;
-  if (approved && !isOther(act, command, view)) return refuse("approval-own");
+  if (approved && !isSecondAdministrator(act, command, view)) return refuse("approval-own");
   const judged: LargeAct = { ...act, state: approved ? "approved" : "refused", judge: by.name };
-  view.put(keys.largeActs, { ...all(view), [act.id]: judged });
-  audit(view, command, approved ? "act approved" : "act refused", act.kind, act.by);
+  view.put(keys.largeActs, { ...listLargeActs(view), [act.id]: judged });
+  appendAuditRow(view, command, approved ? "act approved" : "act refused", act.kind, act.by);
   return judged;
 }
 
-/** Says whether a person with the role approves, and not the one who asked: programs have no second pair of eyes. */
-function isOther(act: LargeAct, { by }: Command<"judge-act">, view: View): boolean {
-  if (by.name === act.by || by.name === makerOf(view, act.by) || programs.has(by.name)) return false;
+/**
+ * Whether the approver is a human administrator other than the requester. Programs and API keys do not count.
+ */
+function isSecondAdministrator(act: LargeAct, { by }: Command<"judge-act">, view: View): boolean {
+  if (by.name === act.by || by.name === findKeyCreator(view, act.by) || programActorNames.has(by.name))
+    return false;
   const id = view.get(keys.login("local", by.name));
   const user = id === undefined ? undefined : view.get(keys.user(id));
   return user !== undefined && isAdministrator(user);
 }
 
-/** Person behind an API key, which another key may have made. */
-function makerOf(view: View, actor: string): string {
+/** Returns the user behind an API key, following keys that were created by other keys. */
+function findKeyCreator(view: View, actor: string): string {
   let maker = actor;
-  for (let i = 0; i < mostKeys; i++) maker = apiKeyOf(view, keyOfActor(maker) ?? "")?.by ?? maker;
+  for (let i = 0; i < maxApiKeys; i++) maker = apiKeyOf(view, keyOfActor(maker) ?? "")?.by ?? maker;
   return maker;
 }
 
-/** Marks an approved act as done or failed, where the report comes from the box that keeps it. */
+/** Marks an approved action as done or failed, if the report comes from the box that executes it. */
 function endAct({ act: id, box, failed }: Command<"end-act">, view: View): { done: true } {
-  const act = own(view, id);
+  const act = findLargeAct(view, id);
   if (act?.state === "approved" && act.box === box)
-    view.put(keys.largeActs, { ...all(view), [id]: { ...act, state: failed ? "failed" : "done" } });
+    view.put(keys.largeActs, { ...listLargeActs(view), [id]: { ...act, state: failed ? "failed" : "done" } });
   return { done: true };
 }

@@ -1,4 +1,5 @@
-// Attempts to print that brought no paper: refused before the printer, or stopped at it. Rows of the ledger, kept as long as the history.
+// Writes ledger rows for print attempts that were refused or stopped before any paper came out. They are kept
+// as long as the job history.
 import type { Actor } from "../../domain/actor.ts";
 import {
   type CommandId,
@@ -12,14 +13,14 @@ import type { Job } from "../../domain/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Settlement } from "../../domain/settlement.ts";
+import { dayMs } from "../../domain/time-units.ts";
 import { keys } from "../keys.ts";
-import { attemptsSince, levelOf } from "../levels.ts";
+import { attemptRowsFrom, featureLevelOf } from "../levels.ts";
 import type { View } from "../view.ts";
 import type { EarlierRows } from "./repeat.ts";
-import { dayMs } from "../../domain/time-units.ts";
 
-/** A person who presses again at once, and a client that repeats itself, leave one row. */
-const sameMs = 10 * 60_000;
+/** Repeats within this time, by an impatient user or a retrying client, write only one row. */
+const duplicateWindowMs = 10 * 60_000;
 
 interface RefusedAttempt {
   readonly user: UserId;
@@ -29,15 +30,18 @@ interface RefusedAttempt {
   readonly printer?: PrinterName;
 }
 
-/** Limit of rows about refusals of one job in a day, or of all documents of one user that were not taken. */
-const mostADay = 10;
+/** Maximum refusal rows per day for one job, or for all of a user's documents that were not accepted. */
+const maxRowsPerDay = 10;
 
-/** Appends one row for the same document, printer and cause within some minutes, and few a day; none before every box can read it. */
+/**
+ * Appends a refusal row, unless it repeats a recent one, the daily limit is reached, or the feature level is
+ * too low.
+ */
 export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused: RefusedAttempt): void {
-  if (!knowsAttempts(view)) return;
+  if (!supportsAttemptRows(view)) return;
   const { user, job = user, printer, refusal } = refused;
   const day = `refusal.${job}.${Math.floor(view.at / dayMs)}`;
-  for (let nth = 0; nth < mostADay; nth += 1) {
+  for (let nth = 0; nth < maxRowsPerDay; nth += 1) {
     const act = `${day}.${nth}`;
     const row = view.get(keys.row(rowId(act, 0))) ?? past(act as CommandId)[0];
     if (row === undefined)
@@ -50,20 +54,23 @@ export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused:
       });
     const isSame =
       row.kind === "attempt" && row.printer === printer && row.refusal?.refused === refusal.refused;
-    if (isSame && Math.abs(view.at - row.at) < sameMs) return;
+    if (isSame && Math.abs(view.at - row.at) < duplicateWindowMs) return;
   }
 }
 
-/** Refusal without the name of the person who may help. */
+/** Removes the manager's name and the activity list from a refusal. */
 function withoutManager({ refused, with: facts }: Refusal): Refusal {
   const { manager: _name, activities: _list, ...rest } = facts ?? {};
   return facts ? { refused, with: rest } : { refused };
 }
 
-/** Actor without the name of a user: the row has their id, and its chain keeps every other word for ever. */
+/**
+ * Removes a user's name from an actor. The row already has their id, and other text may stay in the hash
+ * chain forever.
+ */
 const withoutName = (by: Actor): Actor => (by.kind === "user" ? { kind: "user", name: "" } : by);
 
-/** Appends a row for a stop without paper. Repeated tries of the box itself leave one row. */
+/** Appends a row for a job that stopped without printing. The box's automatic retries write only one. */
 export function appendStop(
   view: View,
   job: Job,
@@ -71,7 +78,8 @@ export function appendStop(
   { evidence }: Pick<Settlement, "evidence">,
 ): void {
   const { user } = job.sender;
-  if (user === undefined || !knowsAttempts(view) || (job.unsent && reservation.by.kind === "box")) return;
+  if (user === undefined || !supportsAttemptRows(view) || (job.unsent && reservation.by.kind === "box"))
+    return;
   const { reasons = [], stoppedBy } = evidence;
   view.append(`stop.${reservation.id}`, {
     kind: "attempt",
@@ -85,4 +93,4 @@ export function appendStop(
   });
 }
 
-const knowsAttempts = (view: View): boolean => levelOf(view.get(keys.meta)) >= attemptsSince;
+const supportsAttemptRows = (view: View): boolean => featureLevelOf(view.get(keys.meta)) >= attemptRowsFrom;

@@ -4,8 +4,8 @@ import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import type { CommandHeader } from "./command-table.ts";
 
-/** One line of the log for what an operator did. The identity is the command's own, or the subject's revision counts the acts. */
-export function audit(
+/** Appends an audit row for an operator's action. A cluster-wide counter gives the row its id. */
+export function appendAuditRow(
   view: View,
   command: CommandHeader,
   act: string,

@@ -1,52 +1,66 @@
-// Authority of observers: what a box that does not vote may request. Its disk may be stolen, so it is believed about jobs,
-// cards and printers, and needs a user's browser session, opened by a voter, for anything else.
-import { isKeyOver, keyOfActor } from "../../domain/api-key.ts";
+// Limits what an observer may request. Because its disk could be stolen, it is trusted only about jobs, cards
+// and printers; anything else needs a user's browser session that a voter opened.
+import { isKeyExpired, keyOfActor } from "../../domain/api-key.ts";
 import { hasPermission } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { isAdministrator, isOfNow, isOver, isPresent, type User } from "../../domain/user.ts";
+import {
+  isAdministrator,
+  isSessionExpired,
+  isSessionOfCurrentStay,
+  isUserActive,
+  type User,
+} from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { apiKeyOf } from "./api-keys.ts";
 import type { ObserverRule } from "./command-table.ts";
-import { observes } from "./observers.ts";
+import { isObserverBox } from "./observers.ts";
 
 /**
- * Reason why this box may not request the command; undefined: it may. Acts of a box that is cut off are judged when its journal is booked.
+ * Refuses a command that the sending observer may not request. Offline commands are checked later, when the
+ * journal is booked.
  */
-export function refusesBox(
+export function checkObserverAuthority(
   command: Command,
-  need: ObserverRule,
+  requirement: ObserverRule,
   view: View,
   stamp: Stamp,
 ): Refusal | undefined {
-  if (need === "nothing" || stamp.journal !== undefined || !observes(view, stamp)) return undefined;
-  if (need === "voter") return refuse("box-observes");
-  if (need === "itself")
+  if (requirement === "nothing" || stamp.journal !== undefined || !isObserverBox(view, stamp))
+    return undefined;
+  if (requirement === "voter") return refuse("box-observes");
+  if (requirement === "itself")
     return "box" in command && command.box === stamp.box ? undefined : refuse("box-observes");
-  if (isKeyShown(command, view, stamp)) return undefined;
-  const user = shownBy(view, stamp);
-  // Operators are judged by their roles after this (`daemon/state/decide/operators.ts`).
-  const operates =
+  if (hasValidApiKey(command, view, stamp)) return undefined;
+  const user = findSessionUser(view, stamp);
+  // Operators' roles are checked afterwards, in `daemon/state/decide/operators.ts`.
+  const isOperator =
     user !== undefined && command.by.kind === "operator" && hasPermission(user, "console.open");
-  const may =
+  const isAllowed =
     user?.login === command.by.name &&
     (isAdministrator(user) ||
-      operates ||
-      (need === "person" && "user" in command && command.user === user.id));
-  return may ? undefined : refuse("browser-needed");
+      isOperator ||
+      (requirement === "person" && "user" in command && command.user === user.id));
+  return isAllowed ? undefined : refuse("browser-needed");
 }
 
-/** Says whether the API key that acts was shown: its scopes are judged after this. */
-function isKeyShown({ by }: Command, view: View, { session, at }: Stamp): boolean {
+/**
+ * Whether the command came with a valid token for the API key that it names. The key's scopes are checked
+ * afterwards.
+ */
+function hasValidApiKey({ by }: Command, view: View, { session, at }: Stamp): boolean {
   const key = apiKeyOf(view, keyOfActor(by.name) ?? "");
-  return session !== undefined && key?.hash === session && !isKeyOver(key, at);
+  return session !== undefined && key?.hash === session && !isKeyExpired(key, at);
 }
 
-/** User whose browser was shown, in a session that a voter opened: an observer knows everything about sessions of its own. */
-function shownBy(view: View, { session: id, at }: Stamp): User | undefined {
+/**
+ * Returns the user of the command's browser session, if a voter opened it. An observer could forge its own
+ * sessions.
+ */
+function findSessionUser(view: View, { session: id, at }: Stamp): User | undefined {
   const session = id === undefined ? undefined : view.get(keys.session(id));
-  if (!session || session.onlyAt !== undefined || isOver(session, at)) return undefined;
+  if (!session || session.onlyAt !== undefined || isSessionExpired(session, at)) return undefined;
   const user = view.get(keys.user(session.user));
-  return user && isPresent(user, at) && isOfNow(session, user) ? user : undefined;
+  return user && isUserActive(user, at) && isSessionOfCurrentStay(session, user) ? user : undefined;
 }

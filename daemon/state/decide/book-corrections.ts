@@ -1,9 +1,9 @@
-// Correcting entries for rows that were written wrongly: one for each row, once, and no credit moves.
+// Writes correcting entries for faulty ledger rows. Each row is corrected only once, and no credit moves.
 import { type BookCorrection, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";
-import { correctionOf, receiptCorrectionOf, rowId } from "../../domain/ids.ts";
+import { receiptCorrectionCommandId, rowId, vatCorrectionCommandId } from "../../domain/ids.ts";
 import { isMoneyRow, isPosted, type Row } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { rowVat } from "../../domain/vat.ts";
+import { toRowVatFields } from "../../domain/vat.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import type { EarlierRows } from "./repeat.ts";
@@ -27,7 +27,7 @@ export const bookCorrectionCommands: CommandTable<BookCorrectionCommands> = {
 
 type Command<N extends keyof BookCorrectionCommands> = CommandOf<BookCorrectionCommands, N>;
 
-/** Appends the correcting entries that the rows do not have yet, and answers their number. */
+/** Appends the correcting entries that do not exist yet, and returns how many were added. */
 function correctBooks(
   { corrections, by }: Command<"correct-books">,
   view: View,
@@ -41,11 +41,11 @@ function correctBooks(
     const { row } = correction;
     if (!fitsRow(correction, findRow(view, row, past)))
       return refuse("no-such-thing", { kind: "receipt", name: row });
-    const id = "vat" in correction ? correctionOf(row) : receiptCorrectionOf(row);
+    const id = "vat" in correction ? vatCorrectionCommandId(row) : receiptCorrectionCommandId(row);
     if (findRow(view, rowId(id, 0), past)) continue;
     const content =
       "vat" in correction
-        ? { act: "VAT corrected", subject: row, ...rowVat(correction.vat) }
+        ? { act: "VAT corrected", subject: row, ...toRowVatFields(correction.vat) }
         : { act: "receipt number explained", subject: correction.receipt, receipt: correction.receipt };
     view.append(id, { kind: "audit", by, corrects: row, ...content });
     corrected += 1;
@@ -53,7 +53,7 @@ function correctBooks(
   return { corrected };
 }
 
-/** A correction holds its row's receipt, or VAT on no more than the row moved. */
+/** Whether a correction matches its row: the same receipt number, or VAT on no more than the row's amount. */
 function fitsRow(correction: BookCorrection, row: Row | undefined): boolean {
   if (!row || !isPosted(row)) return false;
   if ("receipt" in correction) return row.till?.receipt === correction.receipt;

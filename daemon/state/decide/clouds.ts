@@ -1,4 +1,4 @@
-// Permissions to read users' files in clouds: one for each cloud, the newest.
+// Stores users' permissions to read their cloud files, at most one per cloud service.
 import type { CloudAccess, CloudKind } from "../../domain/cloud.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -34,7 +34,7 @@ type Command<N extends keyof CloudCommands> = CommandOf<CloudCommands, N>;
 
 const done = { done: true } as const;
 
-/** Stores a user's permission for one cloud, over the one before. */
+/** Stores a user's permission for one cloud service, replacing any earlier one. */
 function setCloudAccess(
   { user: id, access }: Command<"set-cloud-access">,
   view: View,

@@ -1,23 +1,31 @@
-// Boxes of a cluster: admitted once by a token, reporting themselves, removed for ever.
-import { type BoxRecord, type BoxRole, inDrawerMs, type InvitedBox, isGoodToken } from "../../domain/box.ts";
+// Decides cluster membership: boxes join with a single-use token, report their details, and can be removed
+// permanently.
+import {
+  type BoxRecord,
+  type BoxRole,
+  boxOutOfUseMs,
+  type InvitedBox,
+  isJoinTokenValid,
+} from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, isName } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { dayMs } from "../../domain/time-units.ts";
 import { keys } from "../keys.ts";
-import { invitedFrom, levelOf } from "../levels.ts";
+import { featureLevelOf, invitedBoxesFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
-import { observes } from "./observers.ts";
+import { isObserverBox } from "./observers.ts";
 import { putBox } from "./upgrades.ts";
-import { dayMs } from "../../domain/time-units.ts";
 
 export interface ClusterCommands {
   /**
-   * Adds a join token. `hash` of the secret: the first box that shows it within its time is admitted. `replaces`: the box whose place it
-   * takes, which is removed. `invited`: the box is named before it exists, and has thirty days to come.
+   * Adds a join token by the `hash` of its secret; it admits the first box that presents it in time.
+   * `replaces` names a box to remove on joining. `invited` names the new box in advance and gives it thirty
+   * days.
    */
   "add-join-token": {
     input: { hash: string; replaces?: BoxId; invited?: InvitedBox };
@@ -33,14 +41,14 @@ export interface ClusterCommands {
       serial: string;
       addresses: readonly string[];
       version: string;
-      /** Feature level of its code. Absent: 1. */
+      /** The feature level of the box's software. Defaults to 1. */
       level?: number;
-      /** Returns after a restore, with the journal it kept. */
+      /** True if the box is rejoining after a restore, with its old journal. */
       returns?: boolean;
     };
     answer: BoxRecord;
   };
-  /** Reports from a box about itself. A field that is not given stays as it is. */
+  /** A box reports its own details. Omitted fields stay unchanged. */
   "report-box": {
     input: {
       box: BoxId;
@@ -48,36 +56,39 @@ export interface ClusterCommands {
       addresses?: readonly string[];
       version?: string;
       level?: number;
-      /** Overdraft in all, in one outage. */
+      /** The total overdraft that the box allows during one outage. */
       overdraft?: Money;
-      /** Fingerprints of its keys; those it told before stay. */
+      /** Fingerprints of the box's keys. Those reported earlier are kept. */
       keys?: Readonly<Record<string, string>>;
-      /** Time of the last erasure whose words it has deleted. */
+      /** Time of the latest user erasure that the box has applied to its ledger. */
       erasedUpTo?: number;
-      /** Issuer on its receipts from now on; empty: none. */
+      /** The issuer to print on the box's receipts from now on; empty for none. */
       issuer?: string;
       role?: BoxRole;
-      /** New certificate that it was given. */
+      /** A new certificate that was issued to the box. */
       renewed?: { fingerprint: string; serial: string };
-      /** Fingerprint of the certificate that it holds and shows from now on. */
+      /** Fingerprint of the certificate that the box now presents. */
       shows?: string;
     };
     answer: { done: true };
   };
-  /** Allows a box to become a voter: it receives what voters keep. */
+  /** Allows a box to become a voter, and so to receive the data that only voters hold. */
   "promote-box": { input: { box: BoxId }; answer: { done: true } };
-  /** Takes the vote from a box that is lost, at least for now; `standIn` votes in its place. */
+  /** Removes a lost box's vote, possibly temporarily. `standIn` votes in its place. */
   "demote-box": { input: { box: BoxId; standIn: BoxId }; answer: { done: true } };
-  /** Removes a box for ever: the others refuse all its requests. */
+  /** Removes a box permanently; the other boxes then refuse all its requests. */
   "remove-box": { input: { box: BoxId; reason: string }; answer: { done: true } };
-  /** Goes on alone after the `others` that voted are lost: the ledger begins the life `incarnation`. Only the box itself may ask for it. */
+  /**
+   * Recovers the cluster from one box after the `others` that voted are lost, starting a new `incarnation` of
+   * the state. Only that box may request it.
+   */
   "recover-cluster": {
     input: { box: BoxId; others: readonly BoxId[]; incarnation: string };
     answer: { done: true };
   };
-  /** No upgrade waits for it any more; refused where it said something within the last 30 days. */
+  /** Stops upgrades from waiting for a box. Refused if the box has reported within the last 30 days. */
   "pass-over-box": { input: { box: BoxId }; answer: { done: true } };
-  /** Raises the feature level if every box can do it. Answers the new one. */
+  /** Raises the feature level if every box supports it, and returns the new level. */
   "raise-level": { input: object; answer: { level: number } };
 }
 
@@ -167,26 +178,29 @@ export const clusterCommands: CommandTable<ClusterCommands> = {
 type Command<N extends keyof ClusterCommands> = CommandOf<ClusterCommands, N>;
 
 const done = { done: true } as const;
-const longestName = 100;
-const mostAddresses = 8;
-/** A certificate is good for a year and renewed once in it, more often only where answers are lost. */
-const mostSerials = 32;
-/** A school changes its name or its address rarely; receipts older than all of these show the oldest. */
-const mostIssuers = 32;
-/** Longest issuer, as in the settings. */
-const longestIssuer = 300;
-/** Limit of all names and fingerprints as JSON; a key takes some sixty characters. */
-const longestKeys = 2_000;
+const maxNameLength = 100;
+const maxAddresses = 8;
+/**
+ * Serial numbers kept per box. A certificate lasts a year and is renewed once in that time, or more often if
+ * responses are lost.
+ */
+const maxSerials = 32;
+/** Receipt issuers kept per box. They change rarely, and older receipts show the oldest one kept. */
+const maxIssuers = 32;
+/** Same limit as in the settings. */
+const maxIssuerLength = 300;
+/** Maximum JSON length of all key names and fingerprints; one key takes about 60 characters. */
+const maxKeysLength = 2_000;
 
-/** Records the hash of a token that lets one box join: a new one, one from a list, or one that replaces another. */
+/** Stores the hash of a token that lets one box join: a new box, an invited one, or a replacement. */
 function addJoinToken(
   command: Command<"add-join-token">,
   view: View,
   stamp: Stamp,
 ): { done: true } | Refusal {
   const { hash, replaces, invited } = command;
-  if (invited && levelOf(view.get(keys.meta)) < invitedFrom) return refuse("upgrade-under-way");
-  if (invited && (!isName(invited.name) || (invited.place ?? "").length > longestName))
+  if (invited && featureLevelOf(view.get(keys.meta)) < invitedBoxesFrom) return refuse("upgrade-under-way");
+  if (invited && (!isName(invited.name) || (invited.place ?? "").length > maxNameLength))
     return refuse("bad-input", { field: "name", detail: "name" });
   const former = replaces === undefined ? undefined : view.get(keys.box(replaces));
   if (replaces !== undefined && (!former || former.removed))
@@ -197,26 +211,28 @@ function addJoinToken(
     madeBy: stamp.box,
     ...defined({ replaces, invited }),
   });
-  audit(view, command, "join token made", former?.name ?? invited?.name ?? "");
+  appendAuditRow(view, command, "join token made", former?.name ?? invited?.name ?? "");
   return done;
 }
 
-/** Ends a join token: its time is over by the clock of the box that made it. */
+/** Deletes a join token that has expired by the timer of the box that created it. */
 function endJoinToken(command: Command<"end-join-token">, view: View): { done: true } {
   if (view.get(keys.joinToken(command.hash))) view.delete(keys.joinToken(command.hash));
   return done;
 }
 
-/** The token goes in the transaction that admits: of two boxes that show it at once one is refused. */
+/**
+ * Admits a box. The token is deleted in the same transaction, so only one of two concurrent joins succeeds.
+ */
 function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRecord | Refusal {
   const { hash, box, boxName, fingerprint, serial, addresses, version, level = 1, returns = false } = command;
   const token = view.get(keys.joinToken(hash));
   if (!token) return refuse("join-token-unknown");
-  if (!isGoodToken(token, stamp.at)) return refuse("join-token-expired");
-  const refused = refusesFacts(command) ?? refusesOlder(view, level);
+  if (!isJoinTokenValid(token, stamp.at)) return refuse("join-token-expired");
+  const refused = validateBoxDetails(command) ?? checkNotOutdated(view, level);
   if (refused) return refused;
   const before = view.get(keys.box(box));
-  // Its journal tells of accounts that only its own ledger has.
+  // A box may rejoin only its own cluster, since its journal refers to that cluster's accounts.
   if (returns && !before?.awaited) return refuse("box-not-awaited");
   if (!returns && before) return refuse("already-exists", { kind: "box", name: boxName });
   const { name = boxName, place } = token.invited ?? {};
@@ -236,114 +252,129 @@ function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRec
   };
   view.delete(keys.joinToken(hash));
   putBox(view, record);
-  // A box that returns keeps its epoch: the ledger knows how much of its journal it holds.
+  // A rejoining box keeps its epoch record, which says how much of its journal is booked.
   if (!before) view.put(keys.epoch(box), { epoch: 1 });
-  audit(view, command, "box joined", name, addresses.join(", "));
+  appendAuditRow(view, command, "box joined", name, addresses.join(", "));
   const former = token.replaces === undefined ? undefined : view.get(keys.box(token.replaces));
-  if (former && !former.removed) remove(command, view, stamp, { former, reason: `replaced by ${name}` });
+  if (former && !former.removed) markRemoved(command, view, stamp, { former, reason: `replaced by ${name}` });
   return record;
 }
 
-/** Refuses a box with older code: it would not maintain what the others write by now. */
-const refusesOlder = (view: View, level: number): Refusal | undefined =>
-  level < levelOf(view.get(keys.meta)) ? refuse("box-outdated") : undefined;
+/** Refuses a box below the cluster's feature level, which would not maintain the newer data. */
+const checkNotOutdated = (view: View, level: number): Refusal | undefined =>
+  level < featureLevelOf(view.get(keys.meta)) ? refuse("box-outdated") : undefined;
 
-function refusesFacts({
+function validateBoxDetails({
   boxName,
   addresses,
   issuer = "",
   keys: fingerprints = {},
 }: Pick<Command<"report-box">, "boxName" | "addresses" | "issuer" | "keys">): Refusal | undefined {
-  if (boxName !== undefined && (boxName === "" || boxName.length > longestName))
-    return refuse("bad-input", { field: "name", detail: "too-long", n: longestName });
-  if (issuer.length > longestIssuer)
-    return refuse("bad-input", { field: "issuer", detail: "too-long", n: longestIssuer });
-  if (addresses && addresses.length > mostAddresses)
-    return refuse("bad-input", { field: "addresses", detail: "too-many", n: mostAddresses });
-  if (JSON.stringify(fingerprints).length > longestKeys)
-    return refuse("bad-input", { field: "keys", detail: "too-long", n: longestKeys });
+  if (boxName !== undefined && (boxName === "" || boxName.length > maxNameLength))
+    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
+  if (issuer.length > maxIssuerLength)
+    return refuse("bad-input", { field: "issuer", detail: "too-long", n: maxIssuerLength });
+  if (addresses && addresses.length > maxAddresses)
+    return refuse("bad-input", { field: "addresses", detail: "too-many", n: maxAddresses });
+  if (JSON.stringify(fingerprints).length > maxKeysLength)
+    return refuse("bad-input", { field: "keys", detail: "too-long", n: maxKeysLength });
   return undefined;
 }
 
-/** Records what a box reports about itself, or the voter that renewed its certificate. An equal report changes nothing. */
+/**
+ * Records a box's details, as reported by itself or by the voter that renewed its certificate. An unchanged
+ * report writes nothing.
+ */
 function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const before = view.get(keys.box(command.box));
   if (!before || before.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (
     (command.renewed !== undefined || (command.role === "voter" && !before.promoted)) &&
-    observes(view, stamp)
+    isObserverBox(view, stamp)
   )
     return refuse("box-observes");
   const { boxName, addresses, version, level, overdraft, role, renewed, shows } = command;
-  const refused = refusesFacts(command) ?? (level === undefined ? undefined : refusesOlder(view, level));
+  const refused =
+    validateBoxDetails(command) ?? (level === undefined ? undefined : checkNotOutdated(view, level));
   if (refused) return refused;
-  if (command.issuer !== undefined) issues(view, command.box, command.issuer);
-  const said: BoxRecord = {
-    ...shown(stamp.box === command.box ? heard(before, stamp.at) : before, shows),
+  if (command.issuer !== undefined) recordIssuer(view, command.box, command.issuer);
+  const reported: BoxRecord = {
+    ...withConfirmedCertificate(stamp.box === command.box ? withReportTime(before, stamp.at) : before, shows),
     ...defined({ name: boxName, addresses, version, level, overdraft, erasedUpTo: command.erasedUpTo }),
     ...(command.keys === undefined ? {} : { keys: { ...command.keys, ...before.keys } }),
-    ...(renewed === undefined ? {} : certified(before, renewed)),
+    ...(renewed === undefined ? {} : toRenewedCertificateFields(before, renewed)),
   };
-  const after = role === undefined ? said : asRole(said, role);
+  const after = role === undefined ? reported : withRole(reported, role);
   if (JSON.stringify(after) === JSON.stringify(before)) return done;
   putBox(view, after);
-  if (role !== undefined && role !== before.role) audit(view, command, "box role", before.name, role);
+  if (role !== undefined && role !== before.role)
+    appendAuditRow(view, command, "box role", before.name, role);
   return done;
 }
 
-/** Records a new issuer: a receipt is made when it is opened, and shows the one of its own time. */
-function issues(view: View, box: BoxId, name: string): void {
+/**
+ * Adds a new issuer to a box's history. Receipts are rendered on demand and must show the issuer of their own
+ * time.
+ */
+function recordIssuer(view: View, box: BoxId, name: string): void {
   const before = view.get(keys.issuers(box)) ?? [];
   if (name !== (before[0]?.name ?? ""))
-    view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, mostIssuers));
+    view.put(keys.issuers(box), [{ name, since: view.at }, ...before].slice(0, maxIssuers));
 }
 
 /**
- * Marks a box as heard: upgrades wait for it again. The day is precise enough to find boxes that are switched off, and is written once a
- * day.
+ * Records that a box has reported, so that upgrades wait for it again. The time is updated only once a day,
+ * which suffices to find unused boxes.
  */
-function heard({ passedOver: _back, standIn: _standIn, ...before }: BoxRecord, at: number): BoxRecord {
+function withReportTime(
+  { passedOver: _back, standIn: _standIn, ...before }: BoxRecord,
+  at: number,
+): BoxRecord {
   return Math.abs(at - (before.saidAt ?? 0)) < dayMs ? before : { ...before, saidAt: at };
 }
 
-/** The one it shows stays good until it says that it holds the new one: the answer that brings it may be lost, and the next one, too. */
-function certified(
+/**
+ * Records a renewed certificate. The current one stays valid until the box confirms the new one, because the
+ * response may be lost repeatedly.
+ */
+function toRenewedCertificateFields(
   before: BoxRecord,
   { fingerprint, serial }: { fingerprint: string; serial: string },
 ): Partial<BoxRecord> {
-  const serials = [serial, ...(before.serials ?? [])].slice(0, mostSerials);
+  const serials = [serial, ...(before.serials ?? [])].slice(0, maxSerials);
   return {
     serials,
     ...(before.fingerprint === undefined ? { fingerprint } : { nextFingerprint: fingerprint }),
   };
 }
 
-function shown(before: BoxRecord, shows: string | undefined): BoxRecord {
+function withConfirmedCertificate(before: BoxRecord, shows: string | undefined): BoxRecord {
   const { nextFingerprint, ...rest } = before;
   return shows !== undefined && shows === nextFingerprint ? { ...rest, fingerprint: shows } : before;
 }
 
 /**
- * Changes a role. Certificates from its time as a voter would open etcd until they end, so they are revoked like those of a removed box.
+ * Changes a box's role. A demoted voter's certificates are revoked, since they would give access to etcd
+ * until they expire.
  */
-function asRole(box: BoxRecord, role: BoxRole): BoxRecord {
+function withRole(box: BoxRecord, role: BoxRole): BoxRecord {
   if (box.role !== "voter" || role === "voter") return { ...box, role };
   const { promoted: _promoted, serials = [], revoked = [], ...rest } = box;
   return {
     ...rest,
     serials,
     role,
-    revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * mostSerials),
+    revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * maxSerials),
   };
 }
 
-/** Lets a box become a voter; a second time changes nothing. */
+/** Allows a box to become a voter. Idempotent. */
 function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (box.promoted) return done;
   putBox(view, { ...box, promoted: true });
-  audit(view, command, "box promoted", box.name);
+  appendAuditRow(view, command, "box promoted", box.name);
   return done;
 }
 
@@ -352,7 +383,7 @@ function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { 
   const former = view.get(keys.box(command.box));
   if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (former.removed) return done;
-  remove(command, view, stamp, { former, reason: command.reason });
+  markRemoved(command, view, stamp, { former, reason: command.reason });
   return done;
 }
 
@@ -362,15 +393,18 @@ function demoteBox(command: Command<"demote-box">, view: View): { done: true } |
   const standIn = view.get(keys.box(command.standIn));
   if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });
   if (box.role !== "voter") return done;
-  putBox(view, { ...asRole(box, "observer"), standIn: standIn.id });
-  audit(view, command, "box replaced", box.name, standIn.name);
+  putBox(view, { ...withRole(box, "observer"), standIn: standIn.id });
+  appendAuditRow(view, command, "box replaced", box.name, standIn.name);
   return done;
 }
 
-/** Former lives that are remembered: a box may have slept through as many. */
-const mostFormer = 16;
+/** Number of earlier incarnations remembered, for a box that was switched off during several recoveries. */
+const maxFormerIncarnations = 16;
 
-/** Takes the votes of the others, which become observers should they return: a stolen one has no vote any more. */
+/**
+ * Starts a new incarnation with this box as the only voter. The other voters become observers, so a stolen
+ * one cannot vote if it returns.
+ */
 function recoverCluster(
   command: Command<"recover-cluster">,
   view: View,
@@ -386,47 +420,53 @@ function recoverCluster(
   view.put(keys.meta, {
     ...meta,
     incarnation,
-    former: [meta.incarnation, ...(meta.former ?? [])].slice(0, mostFormer),
+    former: [meta.incarnation, ...(meta.former ?? [])].slice(0, maxFormerIncarnations),
   });
   if (trimmed) view.put(keys.trimmed, { ...trimmed, incarnation });
   const lost = others
     .flatMap((id) => view.get(keys.box(id)) ?? [])
     .filter(({ id, role }) => id !== box && role === "voter");
-  for (const other of lost) putBox(view, asRole(other, "observer"));
-  audit(view, command, "box goes on alone", own.name, lost.map(({ name }) => name).join(", "));
+  for (const other of lost) putBox(view, withRole(other, "observer"));
+  appendAuditRow(view, command, "box goes on alone", own.name, lost.map(({ name }) => name).join(", "));
   return done;
 }
 
-/** Stops waiting for a box in an upgrade. With its old software it ends when it returns; upgraded, it reports what it did before. */
+/**
+ * Stops upgrades from waiting for a box. If it returns with old software it shuts down; once upgraded it
+ * uploads its journal.
+ */
 function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
-  const day = (box.saidAt ?? stamp.at) + inDrawerMs;
+  const day = (box.saidAt ?? stamp.at) + boxOutOfUseMs;
   if (stamp.at < day) return refuse("box-expected", { name: box.name, day });
   if (box.passedOver) return done;
   putBox(view, { ...box, passedOver: { at: stamp.at } });
-  audit(view, command, "box passed over", box.name);
+  appendAuditRow(view, command, "box passed over", box.name);
   return done;
 }
 
-/** To what every box can do that is waited for. Never lowered: what was written since, older code would not keep true. */
+/**
+ * Raises the feature level to the highest that all awaited boxes support. It is never lowered, because older
+ * code would not maintain the newer data.
+ */
 function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
   const meta = view.get(keys.meta);
-  const now = levelOf(meta);
-  const all = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
-  if (!meta || !Number.isFinite(all) || all <= now) return { level: now };
-  view.put(keys.meta, { ...meta, level: all });
-  audit(view, command, "level raised", `${all}`);
-  return { level: all };
+  const currentLevel = featureLevelOf(meta);
+  const commonLevel = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
+  if (!meta || !Number.isFinite(commonLevel) || commonLevel <= currentLevel) return { level: currentLevel };
+  view.put(keys.meta, { ...meta, level: commonLevel });
+  appendAuditRow(view, command, "level raised", `${commonLevel}`);
+  return { level: commonLevel };
 }
 
-function remove(
+function markRemoved(
   command: CommandHeader,
   view: View,
   stamp: Stamp,
   { former, reason }: { former: BoxRecord; reason: string },
 ): void {
   putBox(view, { ...former, removed: { at: stamp.at, reason } });
-  audit(view, command, "box removed", former.name, undefined, reason);
+  appendAuditRow(view, command, "box removed", former.name, undefined, reason);
   endAlerts(view, { kind: "box", name: former.id });
 }

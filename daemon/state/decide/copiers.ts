@@ -1,19 +1,19 @@
-// Copiers, as the operator sets them up.
+// Decides the commands that set up copiers.
 import type { Copier, FoundCounters } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import { type CopierName, isName, type UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { fullCopierTrialFrom, levelOf } from "../levels.ts";
+import { featureLevelOf, fullCopierTrialFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface CopierCommands {
-  /** Adds or changes a copier. A field that is not given stays as it is; an empty text takes it away. */
+  /** Adds or changes a copier. Omitted fields stay unchanged; an empty string removes a field. */
   "set-copier": {
     input: {
       copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found">>;
@@ -21,12 +21,18 @@ export interface CopierCommands {
     answer: Copier;
   };
   "remove-copier": { input: { copier: CopierName }; answer: { done: true } };
-  /** Records the counters that were found at the copier as `version` set it up. A report about another version is dropped. */
+  /**
+   * Records the counters found in a copier with settings `version`. Ignored if the settings have changed
+   * since.
+   */
   "report-copier": {
     input: { copier: CopierName; version: number; found: FoundCounters };
     answer: { done: true };
   };
-  /** Gives each user the first of their codes for copiers that is free, unless they have one. `indexes`: hashes of these codes. */
+  /**
+   * Gives each user who has no copier code the first unused one of their candidates. `indexes` are the
+   * candidates' hashes.
+   */
   "give-copier-codes": {
     input: { people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] };
     answer: { done: true };
@@ -70,7 +76,7 @@ export const copierCommands: CommandTable<CopierCommands> = {
 
 type Command<N extends keyof CopierCommands> = CommandOf<CopierCommands, N>;
 
-const unknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
+const refuseUnknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
 
 const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
   ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
@@ -79,26 +85,27 @@ const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
 function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
-  if (usesFullTrial(command.copier) && levelOf(view.get(keys.meta)) < fullCopierTrialFrom)
+  if (usesFullTrial(command.copier) && featureLevelOf(view.get(keys.meta)) < fullCopierTrialFrom)
     return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
   if (isStale(command, before))
     return refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind: "copier", name });
-  const { trial, found, ...known } = before ?? {};
+  const { trial, found, ...previousSettings } = before ?? {};
   const copier = withoutEmpty<Copier>({
     interface: "none",
     box,
-    ...known,
+    ...previousSettings,
     ...command.copier,
     version: nextVersion(before),
   });
   if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
   const { terminal, printer, price } = copier;
-  if (!view.get(keys.box(copier.box ?? box))) return unknown("box", copier.box ?? box);
-  if (terminal !== undefined && !view.get(keys.terminal(terminal))) return unknown("terminal", terminal);
-  if (printer !== undefined && !view.get(keys.printer(printer))) return unknown("printer", printer);
-  if (price !== undefined && !view.get(keys.price(price))) return unknown("price", price);
-  // Trial copies say nothing of another machine, or of another way to count.
+  if (!view.get(keys.box(copier.box ?? box))) return refuseUnknown("box", copier.box ?? box);
+  if (terminal !== undefined && !view.get(keys.terminal(terminal)))
+    return refuseUnknown("terminal", terminal);
+  if (printer !== undefined && !view.get(keys.printer(printer))) return refuseUnknown("printer", printer);
+  if (price !== undefined && !view.get(keys.price(price))) return refuseUnknown("price", price);
+  // Keep the trial results only if the machine and the way of counting are unchanged.
   const isSame = (["address", "interface", "profile", "module", "ignoreScans"] as const).every(
     (field) => before?.[field] === copier[field],
   );
@@ -113,17 +120,20 @@ function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): 
   };
   view.put(keys.copier(name), saved);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  audit(view, command, "copier set", name, saved.interface);
+  appendAuditRow(view, command, "copier set", name, saved.interface);
   return saved;
 }
 
-/** Records the counters that a box found. The copier's version stays, so that a form which is open can still be saved. */
+/**
+ * Records the counters that a box found. The copier's version is not increased, so an open edit form can
+ * still be saved.
+ */
 function reportCopier(
   { copier: name, version, found }: Command<"report-copier">,
   view: View,
 ): { done: true } | Refusal {
   const copier = view.get(keys.copier(name));
-  if (!copier) return unknown("copier", name);
+  if (!copier) return refuseUnknown("copier", name);
   if (copier.version !== version) return { done: true };
   view.put(keys.copier(name), { ...copier, found });
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
@@ -132,14 +142,14 @@ function reportCopier(
 
 /** Removes a copier from the state; refuses an unknown one. */
 function removeCopier(command: Command<"remove-copier">, view: View): { done: true } | Refusal {
-  if (!view.get(keys.copier(command.copier))) return unknown("copier", command.copier);
+  if (!view.get(keys.copier(command.copier))) return refuseUnknown("copier", command.copier);
   view.delete(keys.copier(command.copier));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  audit(view, command, "copier removed", command.copier);
+  appendAuditRow(view, command, "copier removed", command.copier);
   return { done: true };
 }
 
-/** Gives each user the first of their codes that no other user has. */
+/** Gives each user the first of their candidate codes that no other user has. */
 function giveCopierCodes({ people }: Command<"give-copier-codes">, view: View): { done: true } {
   for (const { user, indexes } of people) {
     const key = indexes.map(keys.copierCode).find((each) => (view.get(each)?.user ?? user) === user);

@@ -1,46 +1,53 @@
-// Books what was made at a copier: pages that came out already, so that nothing is refused. What a person's credit does not cover is listed.
-import { type Account, left, post } from "../../domain/account.ts";
+// Books pages made at a copier. They are already printed, so nothing is refused; pages beyond the user's
+// credit are flagged for review.
+import { type Account, availableCredit, postAmount } from "../../domain/account.ts";
 import type { Copier, CopierReview, CopierService } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Tally } from "../../domain/document.ts";
-import { takenFromGrants } from "../../domain/grant.ts";
+import { listTakenFromGrants } from "../../domain/grant.ts";
 import {
   type CopierName,
-  copyingOf,
+  copyReservationId,
   type JobId,
   type PrinterName,
   type QueueName,
-  revenue,
-  userAccount,
+  revenueAccount,
   type UserId,
+  userAccount,
 } from "../../domain/ids.ts";
 import type { JobReport } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
-import { type OwnPrices, type PriceProfile, pricesFor, type Quote, quoteCopies } from "../../domain/price.ts";
+import {
+  type PriceProfile,
+  pricesFor,
+  type Quote,
+  quoteCopies,
+  type UserPrices,
+} from "../../domain/price.ts";
 import { type CountedUse, noUse, quotaUseOf } from "../../domain/quota-usage.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { judgeRight, type PrinterFunction } from "../../domain/right.ts";
-import { functionOf } from "../../domain/scan.ts";
-import { hasChoice } from "../../domain/unit.ts";
+import { rightByScanTarget } from "../../domain/scan.ts";
+import { hasActivityChoice } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { type CopyVerdict, judgeCopies } from "./copy-rules.ts";
-import { endOf, hasEnded } from "./ending.ts";
-import { accountNow } from "./grants.ts";
-import { contraLeg, customerLeg, whose } from "./legs.ts";
+import { hasJobEnded, jobEndActionId } from "./ending.ts";
+import { bookDueGrants } from "./grants.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { defaultPrice } from "./prices.ts";
-import { attribute, countUse } from "./quota-counts.ts";
+import { buildAttribution, countUnreservedQuotaUse } from "./quota-counts.ts";
 import type { EarlierRows } from "./repeat.ts";
-import { settlingOf } from "./settle.ts";
+import { settlementActionId } from "./settle.ts";
 import { taxCharge } from "./vat.ts";
 
 export interface CopyCommands {
   /**
-   * Books pages that a copier counted, once for each `job`. Without a `user` they are listed and not charged, for the reason in
-   * `review`.
+   * Books pages that a copier counted; idempotent per `job`. Without a `user` they are not charged but
+   * flagged with `review`.
    */
   "book-copies": {
     input: {
@@ -48,18 +55,18 @@ export interface CopyCommands {
       job: JobId;
       number: number;
       service: CopierService;
-      /** The fax went by mail: its right is `ifax`. */
+      /** Set if the fax was sent by mail, which requires the `ifax` right. */
       isInternetFax?: true;
-      /** Word for the pages in lists, in the language of the box. */
+      /** The title to show in job lists, in the box's language. */
       title: string;
       sides: Tally;
       user?: UserId;
       /** Activity that the person chose at the terminal. */
       activity?: string;
       review?: CopierReview;
-      /** Faxes that came in: counted for no user, without a price, and not listed. */
+      /** Set for incoming faxes, which have no user and no price and are not flagged for review. */
       received?: true;
-      /** Time of the last page, ms since 1970, by which rules about hours are judged. Absent: now. */
+      /** Time of the last page in ms since 1970, used for rules about hours. Defaults to now. */
       madeAt?: number;
     };
     answer: CopiesAnswer;
@@ -70,7 +77,7 @@ export interface CopiesAnswer {
   readonly impressions: number;
   readonly charged: Money;
   readonly review?: CopierReview;
-  /** True where it was booked before, whatever was charged then. */
+  /** Set if these pages were already booked, regardless of what was charged then. */
   readonly isRepeat?: true;
 }
 
@@ -78,7 +85,7 @@ export const copyCommands: CommandTable<CopyCommands> = {
   "book-copies": {
     decide: bookCopies,
     level: 2,
-    // A box sees what its copiers count, as it sees what its printers print.
+    // A box is trusted about its copiers' counts, as it is about its printers' output.
     observer: "nothing",
     permission: "none",
     offline: "never",
@@ -88,10 +95,12 @@ export const copyCommands: CommandTable<CopyCommands> = {
 
 type Command<N extends keyof CopyCommands> = CommandOf<CopyCommands, N>;
 
-/** More than a copier makes between two looks at its counters: a number beyond is no count. */
-const mostCopied = 100_000;
+/** More than a copier can make between two counter readings, so a higher count must be wrong. */
+const maxCopiedPages = 100_000;
 
-/** Charges counted pages as far as the credit covers them, and writes their row of the ledger, once for each `job`. */
+/**
+ * Charges counted pages as far as the credit covers them and writes their ledger row. Idempotent per `job`.
+ */
 function bookCopies(
   command: Command<"book-copies">,
   view: View,
@@ -103,18 +112,18 @@ function bookCopies(
   if (
     !sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0) ||
     count === 0 ||
-    count > mostCopied
+    count > maxCopiedPages
   )
-    return refuse("bad-input", { field: "pages", detail: "too-many", n: mostCopied });
-  // The command is repeated after an answer that was lost.
-  if (hasEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
+    return refuse("bad-input", { field: "pages", detail: "too-many", n: maxCopiedPages });
+  // This is a retry after a lost response.
+  if (hasJobEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
   const copier = copierNamed(view, command.copier);
   const user = command.user === undefined ? undefined : view.get(keys.user(command.user));
-  const own = pricesThere(view, copier, user);
-  const whole = quoteCopies(service, sides, own);
+  const prices = copierPricesFor(view, copier, user);
+  const fullQuote = quoteCopies(service, sides, prices);
   const verdict =
     user && service === "copy"
-      ? judgeCopies(view, { copier, user, own, sides, at: command.madeAt ?? view.at })
+      ? judgeCopies(view, { copier, user, own: prices, sides, at: command.madeAt ?? view.at })
       : undefined;
   const activity = user && (verdict?.activity ?? activityOf(view, user, command.activity));
   if (
@@ -122,18 +131,23 @@ function bookCopies(
     command.activity !== undefined &&
     activity === command.activity &&
     user.lastActivity !== activity &&
-    hasChoice(user)
+    hasActivityChoice(user)
   )
     view.put(keys.user(user.id), { ...user, lastActivity: activity });
-  const counted = user && countedUseOf(view, user, activity, service, whole);
+  const counted = user && countedUseOf(view, user, activity, service, fullQuote);
   const { quote, charged } = user
-    ? charge(view, { command, user, activity, counted, own, whole })
-    : { quote: whole, charged: zero };
+    ? chargeCopies(view, { command, user, activity, counted, own: prices, whole: fullQuote })
+    : { quote: fullQuote, charged: zero };
   const review =
     command.review ??
-    reviewOf(view, copier, user, { command, quote, whole, isRuledOut: isRuledOut(verdict, sides) });
+    reviewOf(view, copier, user, {
+      command,
+      quote,
+      whole: fullQuote,
+      isRuledOut: isRuledOut(verdict, sides),
+    });
   const color = sides.reduce((sum, each) => sum + (each.color ? each.count : 0), 0);
-  view.append(endOf(job), {
+  view.append(jobEndActionId(job), {
     kind: "job",
     job,
     number: command.number,
@@ -149,17 +163,17 @@ function bookCopies(
     ended: "completed" as const,
     impressions: count,
     impressionsColor: color,
-    sheets: whole.sheets,
+    sheets: fullQuote.sheets,
     charged,
     verified: true,
-    reservation: copyingOf(job),
+    reservation: copyReservationId(job),
     ...defined({
-      price: charged < whole.total && !command.received ? whole.total : undefined,
+      price: charged < fullQuote.total && !command.received ? fullQuote.total : undefined,
       activity,
       review,
       counted,
     }),
-    report: reportOf(user, sides),
+    report: buildJobReport(user, sides),
   });
   return { impressions: count, charged, ...defined({ review }) };
 }
@@ -169,32 +183,34 @@ interface Charge {
   readonly user: User;
   readonly activity: string | undefined;
   readonly counted: CountedUse | undefined;
-  readonly own: OwnPrices;
+  readonly own: UserPrices;
   readonly whole: Quote;
 }
 
 /** Charges as many pages as the credit covers, the cheapest first, and counts all of them in the quotas. */
-function charge(
+function chargeCopies(
   view: View,
-  { command, user, activity, counted, own, whole }: Charge,
+  { command, user, activity, counted, own: prices, whole: fullQuote }: Charge,
 ): { readonly quote: Quote; readonly charged: Money } {
   const { job, service, sides, by } = command;
-  const known = view.get(keys.account(userAccount(user.id)));
-  const quotas = counted ? countUse(view, counted) : [];
-  const before = known && accountNow(view, user, known);
-  const quote = before ? covered(before, service, sides, { own, whole }) : undefined;
-  if (!before || !quote || quote.total === 0) return { quote: quote ?? whole, charged: zero };
-  const after = post(before, money(-quote.total));
+  const stored = view.get(keys.account(userAccount(user.id)));
+  const quotas = counted ? countUnreservedQuotaUse(view, counted) : [];
+  const before = stored && bookDueGrants(view, user, stored);
+  const quote = before
+    ? quoteCoveredPages(before, service, sides, { own: prices, whole: fullQuote })
+    : undefined;
+  if (!before || !quote || quote.total === 0) return { quote: quote ?? fullQuote, charged: zero };
+  const after = postAmount(before, money(-quote.total));
   view.put(keys.account(after.id), after);
-  const grants = takenFromGrants(before, after);
-  const { vat = 0 } = own;
-  view.append(settlingOf(copyingOf(job)), {
+  const grants = listTakenFromGrants(before, after);
+  const { vat = 0 } = prices;
+  view.append(settlementActionId(copyReservationId(job)), {
     kind: "charge",
     by,
-    legs: [customerLeg(after, money(-quote.total)), contraLeg(revenue, money(-quote.total))],
-    ...whose(user),
+    legs: [customerLeg(after, money(-quote.total)), contraLeg(revenueAccount, money(-quote.total))],
+    ...toRowUserFields(user),
     ...defined({ activity }),
-    reservation: copyingOf(job),
+    reservation: copyReservationId(job),
     job,
     lines: quote.lines,
     ...(grants.length > 0 ? { grants } : {}),
@@ -204,41 +220,46 @@ function charge(
   return { quote, charged: quote.total };
 }
 
-function covered(
+function quoteCoveredPages(
   account: Account,
   service: CopierService,
   sides: Tally,
-  { own, whole }: { readonly own: OwnPrices; readonly whole: Quote },
+  { own: prices, whole: fullQuote }: { readonly own: UserPrices; readonly whole: Quote },
 ): Quote {
-  const credit = Math.max(0, left(account));
-  if (!account.limited || whole.total <= credit) return whole;
+  const credit = Math.max(0, availableCredit(account));
+  if (!account.limited || fullQuote.total <= credit) return fullQuote;
   let paid: Tally = [];
-  const costOf = (each: Tally[number]): number => quoteCopies(service, [{ ...each, count: 1 }], own).total;
+  const costOf = (each: Tally[number]): number => quoteCopies(service, [{ ...each, count: 1 }], prices).total;
   for (const each of sides.toSorted((a, b) => costOf(a) - costOf(b))) {
-    // The largest number that is still covered, by halves.
+    // Binary search for the largest count that the credit still covers.
     let fits = 0;
     let beyond = each.count + 1;
     while (beyond - fits > 1) {
       const half = Math.floor((fits + beyond) / 2);
-      if (quoteCopies(service, [...paid, { ...each, count: half }], own).total <= credit) fits = half;
+      if (quoteCopies(service, [...paid, { ...each, count: half }], prices).total <= credit) fits = half;
       else beyond = half;
     }
     if (fits > 0) paid = [...paid, { ...each, count: fits }];
   }
-  return quoteCopies(service, paid, own);
+  return quoteCopies(service, paid, prices);
 }
 
-/** All that came out counts, also beyond a limit. A scan and a fax take no paper. */
+/**
+ * Returns the usage to count against quotas, even beyond their limits. Scans and faxes count only as money.
+ */
 function countedUseOf(
   view: View,
   user: User,
   activity: string | undefined,
   service: CopierService,
-  whole: Quote,
+  fullQuote: Quote,
 ): CountedUse | undefined {
-  const { quotas } = attribute(view, user, activity);
+  const { quotas } = buildAttribution(view, user, activity);
   return (
-    quotas && { use: service === "copy" ? quotaUseOf(whole) : { ...noUse, amount: whole.total }, quotas }
+    quotas && {
+      use: service === "copy" ? quotaUseOf(fullQuote) : { ...noUse, amount: fullQuote.total },
+      quotas,
+    }
   );
 }
 
@@ -250,7 +271,7 @@ interface CopyReview {
   readonly command: Command<"book-copies">;
   readonly quote: Quote;
   readonly whole: Quote;
-  /** A rule of the place refuses these copies. */
+  /** True if a print rule refuses these copies. */
   readonly isRuledOut: boolean;
 }
 
@@ -258,37 +279,42 @@ function reviewOf(
   view: View,
   copier: Copier,
   user: User | undefined,
-  { command: { service, sides, received, isInternetFax }, quote, whole, isRuledOut }: CopyReview,
+  { command: { service, sides, received, isInternetFax }, quote, whole: fullQuote, isRuledOut }: CopyReview,
 ): CopierReview | undefined {
   if (!user) return received ? undefined : "copied-by-nobody";
   const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
   const isAllowed =
     service === "scan"
       ? mayScan(view, copier, user)
-      : mayUse(view, copier, user, isInternetFax ? "ifax" : service);
-  if (isRuledOut || !isAllowed || (hasColor && !mayUse(view, copier, user, "copy-color")))
+      : mayUseCopierFunction(view, copier, user, isInternetFax ? "ifax" : service);
+  if (isRuledOut || !isAllowed || (hasColor && !mayUseCopierFunction(view, copier, user, "copy-color")))
     return "copied-without-right";
-  return quote.impressions < whole.impressions ? "copied-beyond-credit" : undefined;
+  return quote.impressions < fullQuote.impressions ? "copied-beyond-credit" : undefined;
 }
 
 type Reads = Pick<View, "get" | "at">;
 
-/** Says whether a group of the person may use this function of the copier: by the ticks of the printer that is the same machine. */
-export function mayUse(
+/**
+ * Whether a user's groups allow a copier function, using the rights of the printer that is the same machine.
+ */
+export function mayUseCopierFunction(
   view: Pick<Reads, "get">,
   copier: Copier,
   { groups = [] }: User,
-  wanted: PrinterFunction,
+  printerFunction: PrinterFunction,
 ): boolean {
   const rights = view.get(keys.rights);
-  return rights === undefined || judgeRight(rights, groups, wanted, machineOf(view, copier)).allowed;
+  return rights === undefined || judgeRight(rights, groups, printerFunction, machineOf(view, copier)).allowed;
 }
 
-/** Says whether a person may scan to any destination: a counter does not tell where a scan went. */
+/** Whether a user may scan to at least one destination. A counter does not show where a scan went. */
 export const mayScan = (view: Pick<Reads, "get">, copier: Copier, user: User): boolean =>
-  Object.values(functionOf).some((each) => mayUse(view, copier, user, each));
+  Object.values(rightByScanTarget).some((each) => mayUseCopierFunction(view, copier, user, each));
 
-/** Copier of this name; for a scanner that is no copier, one without an interface. */
+/**
+ * Returns the copier with this name, or a placeholder without an interface for a scanner that is not a
+ * copier.
+ */
 export const copierNamed = (view: Pick<Reads, "get">, name: CopierName): Copier =>
   view.get(keys.copier(name)) ?? { name, address: "", interface: "none" };
 
@@ -297,20 +323,22 @@ const machineOf = (view: Pick<Reads, "get">, { name, printer }: Copier) =>
     name: name as string as PrinterName,
   };
 
-/** Prices of a person at a copier: its own profile, else that of its printer. */
-export function pricesThere(view: Reads, copier: Copier, user: User | undefined): OwnPrices {
+/** Returns a user's prices at a copier: from its own price profile, or else its printer's. */
+export function copierPricesFor(view: Reads, copier: Copier, user: User | undefined): UserPrices {
   const name =
     copier.price ??
     (copier.printer === undefined ? undefined : view.get(keys.printer(copier.printer))?.price) ??
     defaultPrice;
   const profile: PriceProfile = view.get(keys.price(name)) ?? { name, mono: zero, color: zero, sizes: {} };
-  const own = pricesFor(profile, view.at, user?.groups);
+  const prices = pricesFor(profile, view.at, user?.groups);
   const isFree =
-    user !== undefined && view.get(keys.rights) !== undefined && mayUse(view, copier, user, "free");
-  return isFree ? { ...own, group: { name: "free", permille: 0 } } : own;
+    user !== undefined &&
+    view.get(keys.rights) !== undefined &&
+    mayUseCopierFunction(view, copier, user, "free");
+  return isFree ? { ...prices, group: { name: "free", permille: 0 } } : prices;
 }
 
-function reportOf(owner: User | undefined, tally: Tally): JobReport {
+function buildJobReport(owner: User | undefined, tally: Tally): JobReport {
   const sides: Record<string, [number, number]> = {};
   for (const { size, color, count } of tally) {
     const [mono, colored] = sides[size] ?? [0, 0];

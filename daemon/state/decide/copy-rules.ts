@@ -1,11 +1,11 @@
-// Print rules and a printer's hours at a copier: whether a person may copy there, and for which activity. Only rules that can be judged by a
-// copy count: those that look at a queue, a format, a title or both sides concern documents.
+// Applies print rules and opening hours at a copier, to decide whether a user may copy and for which
+// activity. Rules about a queue, format, title or duplex apply only to documents.
 import type { Copier } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import { plainTicket, type Tally } from "../../domain/document.ts";
-import { isWithin, localTime } from "../../domain/hours.ts";
+import { isWithinHours, toLocalTime } from "../../domain/hours.ts";
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
-import { type OwnPrices, quoteCopies } from "../../domain/price.ts";
+import { quoteCopies, type UserPrices } from "../../domain/price.ts";
 import { type Rule, type RuleCondition, runRules } from "../../domain/rule.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
@@ -14,23 +14,23 @@ import type { View } from "../view.ts";
 export interface CopyCheck {
   readonly copier: Copier;
   readonly user: User;
-  readonly own: OwnPrices;
-  /** Sides that are copied in one go. */
+  readonly own: UserPrices;
+  /** The sides copied in one session. */
   readonly sides: Tally;
-  /** Time at which they are copied, ms since 1970. */
+  /** When they are copied, in ms since 1970. */
   readonly at: number;
 }
 
 export interface CopyVerdict {
   readonly allowed: boolean;
-  /** The same of copies in colour. */
+  /** Whether colour copies are allowed too. */
   readonly allowsColor: boolean;
   /** Activity that a rule prescribes. */
   readonly activity?: string;
 }
 
-/** Says which conditions copies can be judged by. */
-const judged: Readonly<Record<keyof RuleCondition, boolean>> = {
+/** Which rule conditions can be evaluated for copies. */
+const appliesToCopies: Readonly<Record<keyof RuleCondition, boolean>> = {
   groups: true,
   departments: true,
   logins: true,
@@ -47,29 +47,33 @@ const judged: Readonly<Record<keyof RuleCondition, boolean>> = {
   twoSided: false,
 };
 
-/** Says whether a rule can be judged by copies, and has an effect on them. */
+/** Whether a rule can be evaluated for copies and has an effect on them. */
 const isForCopies = ({ when, action }: Rule): boolean =>
-  (Object.keys(judged) as (keyof RuleCondition)[]).every(
-    (condition) => judged[condition] || when[condition] === undefined,
+  (Object.keys(appliesToCopies) as (keyof RuleCondition)[]).every(
+    (condition) => appliesToCopies[condition] || when[condition] === undefined,
   ) &&
   (action.do === "refuse" || action.do === "black" || action.do === "activity");
 
-/** Says whether a rule needs the time or the size of a visit. A copier with codes of its own tells neither: its files hold sums. */
-const needsVisit = ({ when }: Rule): boolean =>
+/**
+ * Whether a rule needs the time or size of a copier session. A copier with its own user codes reports only
+ * totals.
+ */
+const needsSessionDetails = ({ when }: Rule): boolean =>
   (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(
     (condition) => when[condition] !== undefined,
   );
 
-/** Judges copies by the rules and by the hours of the printer that is the same machine. */
+/** Checks copies against the print rules and the opening hours of the printer that is the same machine. */
 export function judgeCopies(
   view: Pick<View, "get">,
   { copier, user, own, sides, at }: CopyCheck,
 ): CopyVerdict {
-  const isOpen = isOpenAt(view, copier, at);
+  const isOpen = isCopierOpenAt(view, copier, at);
   const book = view.get(keys.rules);
   const rules =
-    book?.rules.filter((rule) => isForCopies(rule) && !(copier.interface === "codes" && needsVisit(rule))) ??
-    [];
+    book?.rules.filter(
+      (rule) => isForCopies(rule) && !(copier.interface === "codes" && needsSessionDetails(rule)),
+    ) ?? [];
   if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen };
   const quote = quoteCopies("copy", sides, own);
   const copied = {
@@ -82,19 +86,29 @@ export function judgeCopies(
     ticket: plainTicket,
     ...defined({ department: user.department }),
   };
-  const { refused, ticket, activity } = runRules(rules, copied, localTime(at, book.zone), {
+  const { refused, ticket, activity } = runRules(rules, copied, toLocalTime(at, book.zone), {
     priced: () => quote,
     can: () => true,
   });
-  // A copier cannot turn colours into black: where a rule would, copies in colour are refused.
+  // A copier cannot be forced to copy in black, so a rule that forces black refuses colour copies.
   const allowed = isOpen && !refused;
   return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...defined({ activity }) };
 }
 
-/** Says whether the printer that is the same machine may be used at this time. Hours do not reach a copier with codes of its own. */
-export function isOpenAt(view: Pick<View, "get">, { printer, interface: way }: Copier, at: number): boolean {
-  const open = printer === undefined || way === "codes" ? undefined : view.get(keys.printer(printer))?.open;
+/**
+ * Whether the printer that is the same machine is open at this time. Opening hours do not apply to a copier
+ * with its own user codes.
+ */
+export function isCopierOpenAt(
+  view: Pick<View, "get">,
+  { printer, interface: copierInterface }: Copier,
+  at: number,
+): boolean {
+  const open =
+    printer === undefined || copierInterface === "codes" ? undefined : view.get(keys.printer(printer))?.open;
   return (
-    !open || open.hours.length === 0 || open.hours.some((hours) => isWithin(hours, localTime(at, open.zone)))
+    !open ||
+    open.hours.length === 0 ||
+    open.hours.some((hours) => isWithinHours(hours, toLocalTime(at, open.zone)))
   );
 }

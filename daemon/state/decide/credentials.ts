@@ -1,23 +1,24 @@
-// Credentials: cards, codes, personal queue URIs. Numbers and codes arrive here only as keyed hashes.
+// Decides commands for credentials: cards, codes, sessions and personal queue URIs. Card numbers and codes
+// arrive only as keyed hashes.
 import { defined } from "../../domain/defined.ts";
 import type { QueueName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { codeDigits, codeDigitsToSet, isCardValid, type User } from "../../domain/user.ts";
+import { isCardValid, newCodeDigits, requiredCodeDigits, type User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { levelOf, profiledFrom } from "../levels.ts";
+import { featureLevelOf, userProfilesFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface CredentialCommands {
   /**
-   * `index` is `<keyversion>.<hmac>` of the normalised number, made by people/secrets; `ends`: its last characters, for its owner. `endsAt`:
-   * it opens nothing from then on, and may be given to another user.
+   * Adds a card. `index` is `<keyversion>.<hmac>` of its normalised number (see people/secrets), and `ends`
+   * its last characters for display. After `endsAt` it is invalid and may be reassigned.
    */
   "add-card": { input: { user: UserId; index: string; ends?: string; endsAt?: number }; answer: User };
   "remove-card": { input: { user: UserId; index: string }; answer: User };
   "set-code": { input: { user: UserId; index: string; digits: number }; answer: User };
-  /** Refused where they have another code by now. */
+  /** Removes a user's code. Refused if they have a different code by now. */
   "remove-code": { input: { user: UserId; index: string }; answer: User };
   "add-queue-token": {
     input: { user: UserId; hash: string; queue: QueueName; device?: string };
@@ -80,113 +81,117 @@ export const credentialCommands: CommandTable<CredentialCommands> = {
 type Command<N extends keyof CredentialCommands> = CommandOf<CredentialCommands, N>;
 
 const done = { done: true } as const;
-/** The sixteen fields of a user show two; a lost one stays listed until removed. */
-const mostCards = 8;
-/** Says whether a user has as many cards as one may have. */
-export const isFull = (cards: readonly string[]): boolean => cards.length >= mostCards;
+/** Maximum cards per user. Users normally have two, but a lost card stays listed until it is removed. */
+const maxCards = 8;
+/** Whether a user has the maximum number of cards. */
+export const hasMaxCards = (cards: readonly string[]): boolean => cards.length >= maxCards;
 
-export const openUser = (view: View, id: User["id"]): User | Refusal => {
+export const findOpenUser = (view: View, id: User["id"]): User | Refusal => {
   const user = view.get(keys.user(id));
   return user && !user.closed ? user : refuse("no-such-thing", { kind: "user", name: id });
 };
 
-/** Gives a card to a user, or changes its end. Another user's card is refused while it is valid, and taken from them afterwards. */
+/**
+ * Gives a card to a user, or changes its expiry. Another user's card is refused while it is valid, and
+ * reassigned once it has expired.
+ */
 export function addCard(command: Command<"add-card">, view: View, stamp: Stamp): User | Refusal {
-  const user = openUser(view, command.user);
+  const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   const { index, ends, endsAt } = command;
-  if (endsAt !== undefined && levelOf(view.get(keys.meta)) < profiledFrom) return refuse("upgrade-under-way");
+  if (endsAt !== undefined && featureLevelOf(view.get(keys.meta)) < userProfilesFrom)
+    return refuse("upgrade-under-way");
   const holder = view.get(keys.card(index));
   const isOwn = holder?.user === user.id;
   if (holder && !isOwn && isCardValid(holder, stamp.at)) return refuse("card-taken");
   if (isOwn && holder.endsAt === endsAt) return user;
-  if (holder && !isOwn) takeBack(view, holder.user, index);
-  if (!isOwn && isFull(user.cards))
-    return refuse("bad-input", { field: "card", detail: "too-many", n: mostCards });
+  if (holder && !isOwn) detachExpiredCard(view, holder.user, index);
+  if (!isOwn && hasMaxCards(user.cards))
+    return refuse("bad-input", { field: "card", detail: "too-many", n: maxCards });
   const changed: User = isOwn ? user : { ...user, cards: [...user.cards, index] };
   view.put(keys.user(user.id), changed);
-  const { endsAt: _former, ...kept } = isOwn ? holder : {};
+  const { endsAt: _former, ...existingCard } = isOwn ? holder : {};
   view.put(keys.card(index), {
-    ...kept,
+    ...existingCard,
     user: user.id,
     addedAt: stamp.at,
     ...defined({ ends, endsAt }),
   });
-  audit(view, command, "card added", user.login);
+  appendAuditRow(view, command, "card added", user.login);
   return changed;
 }
 
-/** A card that was lent and whose time is over leaves its last holder. */
-function takeBack(view: View, id: User["id"], index: string): void {
+/** Removes an expired temporary card from its previous holder. */
+function detachExpiredCard(view: View, id: User["id"], index: string): void {
   const holder = view.get(keys.user(id));
   if (holder) view.put(keys.user(id), { ...holder, cards: holder.cards.filter((card) => card !== index) });
 }
 
 /** Takes a card from a user; its number is free again. */
 function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
-  const user = openUser(view, command.user);
+  const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   if (!user.cards.includes(command.index)) return refuse("no-such-thing", { kind: "card", name: user.login });
   const changed: User = { ...user, cards: user.cards.filter((card) => card !== command.index) };
   view.put(keys.user(user.id), changed);
   view.delete(keys.card(command.index));
-  audit(view, command, "card removed", user.login);
+  appendAuditRow(view, command, "card removed", user.login);
   return changed;
 }
 
 /**
- * A code too short or already taken is refused in the same words, so that it reveals no other user's code: the digits asked for are always
- * more than were given.
+ * Sets a user's code. A taken code is refused exactly like a short one, always asking for more digits, so
+ * that no other user's code is revealed.
  */
 function setCode(command: Command<"set-code">, view: View): User | Refusal {
-  const user = openUser(view, command.user);
+  const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   const holder = view.get(keys.code(command.index));
   const users = view.get(keys.userCount) ?? 0;
-  const asked = codeDigitsToSet(users);
-  if (holder?.user === user.id && command.digits >= codeDigits(users)) return user;
-  if (holder || command.digits < asked)
-    return refuse("code-refused", { digits: Math.max(asked, command.digits + 1) });
+  const requiredDigits = newCodeDigits(users);
+  if (holder?.user === user.id && command.digits >= requiredCodeDigits(users)) return user;
+  if (holder || command.digits < requiredDigits)
+    return refuse("code-refused", { digits: Math.max(requiredDigits, command.digits + 1) });
   if (user.code !== undefined) view.delete(keys.code(user.code));
   const changed: User = { ...user, code: command.index };
   view.put(keys.user(user.id), changed);
   view.put(keys.code(command.index), { user: user.id, digits: command.digits });
-  audit(view, command, "code set", user.login);
+  appendAuditRow(view, command, "code set", user.login);
   return changed;
 }
 
 /** Takes a user's code away, if it is still the one that the command names. */
 function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
-  const user = openUser(view, command.user);
+  const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   if (user.code !== command.index) return refuse("no-such-thing", { kind: "code", name: user.login });
   const { code, ...changed } = user;
   view.put(keys.user(user.id), changed);
   view.delete(keys.code(code));
-  audit(view, command, "code removed", user.login);
+  appendAuditRow(view, command, "code removed", user.login);
   return changed;
 }
 
-/** Records the token of a user's personal address of a queue, by its hash. */
+/** Stores the hash of the token in a user's personal queue URI. */
 function addQueueToken(
   command: Command<"add-queue-token">,
   view: View,
   stamp: Stamp,
 ): { done: true } | Refusal {
-  const user = openUser(view, command.user);
+  const user = findOpenUser(view, command.user);
   if ("refused" in user) return user;
   const { hash: id, queue, device } = command;
   if (!view.get(keys.queue(queue))) return refuse("no-such-thing", { kind: "queue", name: queue });
   view.put(keys.token(id), { id, user: user.id, queue, ...defined({ device }), createdAt: stamp.at });
-  audit(view, command, "personal queue made", user.login);
+  appendAuditRow(view, command, "personal queue made", user.login);
   return done;
 }
 
-/** Revokes a personal address of a queue. That of another user is refused as unknown. */
+/** Revokes a personal queue URI. Another user's is refused as unknown. */
 function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
   const token = view.get(keys.token(command.hash));
   if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });
   view.delete(keys.token(command.hash));
-  audit(view, command, "personal queue revoked", token.user);
+  appendAuditRow(view, command, "personal queue revoked", token.user);
   return done;
 }

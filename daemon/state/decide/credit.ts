@@ -1,33 +1,38 @@
-// Payments in and corrections, as people make them: by an administrator, or at a till.
+// Decides payments, corrections and grants made by an administrator or at a till.
 import type { Account } from "../../domain/account.ts";
 import { splitCorrection } from "../../domain/correction.ts";
 import { defined } from "../../domain/defined.ts";
-import { endTogether, hasEnded, leftOfGrants } from "../../domain/grant.ts";
-import { type TillName, userAccount, type UserId } from "../../domain/ids.ts";
+import { haveSameExpiry, isGrantExpired, listRemainingGrants } from "../../domain/grant.ts";
+import { type TillName, type UserId, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { PayForm } from "../../domain/till.ts";
-import { creditNow } from "../credit.ts";
+import { computeCurrentCredit } from "../credit.ts";
 import { keys } from "../keys.ts";
-import { debtsFrom, levelOf } from "../levels.ts";
+import { debtsFrom, featureLevelOf } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { move, moveWithRow } from "./movement.ts";
+import { moveCredit, moveCreditWithRow } from "./movement.ts";
 import { isSameMovement } from "./repeat.ts";
-import { keepReceipt, openTillOf, recordReceipt } from "./tills.ts";
+import { findOpenTill, recordReceipt, rememberReceipt } from "./tills.ts";
 import { taxPayment } from "./vat.ts";
 
 export interface CreditCommands {
   /**
-   * `alone`: by a box that is cut off, which tells the balance as far as it knows. `till`: paid at a till, whose receipt is answered. `after`: number of the last receipt that its box gave or reserved.
+   * Adds credit. `till`: where it was paid; the result then has a receipt number. `after`: the last receipt
+   * number that the till's box issued or reserved. `alone`: the box was cut off, so `balance` is only what it
+   * knows.
    */
   "top-up": {
     input: { user: UserId; amount: Money; reason: string; till?: PayingTill; after?: number };
     answer: { balance: Money; alone?: true; receipt?: string };
   };
-  /** `own`: granted money is neither taken nor restored, as for a purchase at a machine or an imported balance. */
+  /**
+   * Corrects a balance. With `own`, only paid-in money changes and grants are left alone, as for a purchase
+   * at a machine or an imported balance.
+   */
   adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
-  /** Gives money that ends on the day `next`, and is never paid out. */
+  /** Gives free credit that expires on the day `next` and is never paid out. */
   "grant-credit": {
     input: { user: UserId; amount: Money; next: string; zone: string; reason: string };
     answer: { balance: Money };
@@ -39,7 +44,7 @@ export interface CreditCommands {
   };
 }
 
-/** Till at which a payment is made, and its form. */
+/** The till at which a payment is made, and the form of payment. */
 export interface PayingTill {
   readonly name: TillName;
   readonly form: PayForm;
@@ -83,51 +88,53 @@ export const creditCommands: CommandTable<CreditCommands> = {
 
 type Command<N extends keyof CreditCommands> = CommandOf<CreditCommands, N>;
 
-/** Credits a payment to a user. At a till it is also a line of that till, with a receipt. */
+/** Credits a payment to a user. At a till it also writes a till line with a receipt. */
 function topUp(
   command: Command<"top-up">,
   view: View,
   stamp: Stamp,
 ): CreditCommands["top-up"]["answer"] | Refusal {
-  const { amount, by, till: asked } = command;
+  const { amount, by, till: payingTill } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (asked === undefined)
-    return move(command, view, stamp, {
+  if (payingTill === undefined)
+    return moveCredit(command, view, stamp, {
       movement: "top-up",
       names: taxPayment(view, command.user, amount),
     });
-  const here = openTillOf(view, asked.name, by, stamp);
-  if (isRefusal(here)) return here;
-  const forms = { [asked.form]: amount };
-  const till = recordReceipt(view, command, here.till, { act: "paid", forms });
+  const openedTill = findOpenTill(view, payingTill.name, by, stamp);
+  if (isRefusal(openedTill)) return openedTill;
+  const forms = { [payingTill.form]: amount };
+  const till = recordReceipt(view, command, openedTill.till, { act: "paid", forms });
   if (isRefusal(till)) return till;
-  const names = { till, ...taxPayment(view, command.user, amount) };
-  const moved = moveWithRow(command, view, stamp, {
+  const rowFields = { till, ...taxPayment(view, command.user, amount) };
+  const moved = moveCreditWithRow(command, view, stamp, {
     movement: "till-payment",
-    till: asked.name,
-    names,
-    most: here.till.mostADay,
+    till: payingTill.name,
+    names: rowFields,
+    most: openedTill.till.mostADay,
   });
-  return isRefusal(moved) ? moved : keepReceipt(view, command, { ...moved, ...names, form: asked.form });
+  return isRefusal(moved)
+    ? moved
+    : rememberReceipt(view, command, { ...moved, ...rowFields, form: payingTill.form });
 }
 
-/** Corrects a user's balance, up or down, against the account of adjustments. */
+/** Corrects a user's balance up or down, against the adjustments account. */
 function adjust(command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, amount, own } = command;
   if (amount === 0) return refuse("bad-input", { field: "amount", detail: "not-zero" });
-  const account = own ? undefined : creditNow(view, user, view.today)?.account;
+  const account = own ? undefined : computeCurrentCredit(view, user, view.today)?.account;
   const split = account && splitCorrection(account, amount, view.today);
-  const names = split && split.grants.length > 0 ? { grants: split.grants } : {};
-  // The price of a failed sale goes back also where the buyer's visit has ended since.
+  const rowFields = split && split.grants.length > 0 ? { grants: split.grants } : {};
+  // A failed sale is refunded even if the buyer's visit has ended since.
   const limit = own && amount > 0 && command.by.kind === "box" ? { limit: "none" as const } : {};
-  const moved = move(command, view, stamp, { movement: "correction", names, ...limit });
-  if (isRefusal(moved) || !split || levelOf(view.get(keys.meta)) < debtsFrom) return moved;
+  const moved = moveCredit(command, view, stamp, { movement: "correction", names: rowFields, ...limit });
+  if (isRefusal(moved) || !split || featureLevelOf(view.get(keys.meta)) < debtsFrom) return moved;
   const { corrected: _before, ...after } = view.get(keys.account(userAccount(user))) as Account;
   view.put(keys.account(after.id), { ...after, ...defined({ corrected: split.corrected }) });
   return moved;
 }
 
-/** Gives a user granted money, whose end must not have passed. */
+/** Gives a user a grant, whose expiry must be in the future. */
 function grantCredit(
   command: Command<"grant-credit">,
   view: View,
@@ -135,27 +142,28 @@ function grantCredit(
 ): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  if (hasEnded({ next, zone }, view.today)) return refuse("bad-input", { field: "until", detail: "past" });
-  return move(command, view, stamp, {
+  if (isGrantExpired({ next, zone }, view.today))
+    return refuse("bad-input", { field: "until", detail: "past" });
+  return moveCredit(command, view, stamp, {
     movement: "grant",
     names: { grants: [{ amount, next, zone }] },
   });
 }
 
-/** Refused once a part of it was spent, or is set aside. */
+/** Takes back a grant. Refused if part of it was spent or the account has reservations. */
 function takeBackGrant(
   command: Command<"take-back-grant">,
   view: View,
   stamp: Stamp,
 ): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
-  const account = creditNow(view, command.user, view.today)?.account;
-  const found = account && leftOfGrants(account).find((grant) => endTogether(grant, command));
+  const account = computeCurrentCredit(view, command.user, view.today)?.account;
+  const found = account && listRemainingGrants(account).find((grant) => haveSameExpiry(grant, command));
   if (!account || !found || found.amount < amount || account.reserved > 0)
     return refuse("account-limit-reached", { missing: amount - (found?.amount ?? 0) });
-  const names = { grants: [{ amount, next, zone }] };
-  return move({ ...command, amount: money(-amount) }, view, stamp, {
+  const rowFields = { grants: [{ amount, next, zone }] };
+  return moveCredit({ ...command, amount: money(-amount) }, view, stamp, {
     movement: "grant",
-    names,
+    names: rowFields,
   });
 }

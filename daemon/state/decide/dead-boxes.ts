@@ -1,15 +1,19 @@
-// Declares a box dead: what it holds is free again, and what it reports later about that time goes into suspense.
+// Declares a box dead: its reservations and allowances are freed, and charges that it reports later from that
+// epoch go to the suspense account.
 import type { AccountId, BoxId, ReservationId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { release } from "./allowances.ts";
-import { audit } from "./audit.ts";
+import { releaseAllowance } from "./allowances.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { giveBack } from "./settle.ts";
+import { cancelReservation } from "./settle.ts";
 
 export interface DeadBoxCommands {
-  /** `epoch`: the one that ends. Its open reservations and what is set aside for it, as the caller saw them; a few at a time, until none is left. */
+  /**
+   * Ends a box's `epoch` and frees the listed reservations and allowances. Repeated in batches until none is
+   * left.
+   */
   "declare-dead": {
     input: {
       box: BoxId;
@@ -35,29 +39,42 @@ export const deadBoxCommands: CommandTable<DeadBoxCommands> = {
 
 type Command<N extends keyof DeadBoxCommands> = CommandOf<DeadBoxCommands, N>;
 
-/** Each reservation writes an account, a job, itself and how it ended; each allowance itself and an account. 512 fit. */
-export const mostListed = 60;
+/**
+ * Maximum entries per command. A reservation writes four keys and an allowance two; a transaction allows 512.
+ */
+export const maxDeclareDeadEntries = 60;
 
-/** Begins a box's next epoch, and frees the listed reservations and allowances of its earlier ones. May be repeated with more. */
+/**
+ * Starts a box's next epoch and frees the listed reservations and allowances of earlier ones. Can be repeated
+ * with further entries.
+ */
 function declareDead(command: Command<"declare-dead">, view: View): { done: true } | Refusal {
   const { box, epoch, reason } = command;
   const record = view.get(keys.epoch(box));
   if (!record) return refuse("no-such-thing", { kind: "box", name: box });
-  if (command.reservations.length + command.accounts.length > mostListed)
-    return refuse("bad-input", { field: "reservations", detail: "too-many", n: mostListed });
+  if (command.reservations.length + command.accounts.length > maxDeclareDeadEntries)
+    return refuse("bad-input", { field: "reservations", detail: "too-many", n: maxDeclareDeadEntries });
   if (record.epoch < epoch)
     return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
   if (record.epoch === epoch) {
     view.put(keys.epoch(box), { ...record, epoch: epoch + 1 });
-    audit(view, command, "box declared dead", view.get(keys.box(box))?.name ?? box, undefined, reason);
+    appendAuditRow(
+      view,
+      command,
+      "box declared dead",
+      view.get(keys.box(box))?.name ?? box,
+      undefined,
+      reason,
+    );
   }
   for (const id of command.reservations) {
     const reservation = view.get(keys.reservation(id));
-    if (reservation?.settler === box && (reservation.epoch ?? 1) <= epoch) giveBack(view, reservation);
+    if (reservation?.settler === box && (reservation.epoch ?? 1) <= epoch)
+      cancelReservation(view, reservation);
   }
   for (const account of command.accounts) {
     const allowance = view.get(keys.allowance(box, account));
-    if (allowance && allowance.epoch <= epoch) release(view, allowance);
+    if (allowance && allowance.epoch <= epoch) releaseAllowance(view, allowance);
   }
   return { done: true };
 }

@@ -1,17 +1,17 @@
-// Ends a debt by hand: it was paid outside the tills, or the site gives it up.
+// Settles a debt by hand, because it was paid outside the tills or is written off.
 import { type Account, debtOf } from "../../domain/account.ts";
-import { userAccount, type UserId } from "../../domain/ids.ts";
+import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { move } from "./movement.ts";
+import { moveCredit } from "./movement.ts";
 import { isSameMovement } from "./repeat.ts";
 import { taxPayment } from "./vat.ts";
 
 export interface DebtCommands {
-  /** Ends a debt, or a part of it. `reason`: the reference of the payment, or why it is written off. */
+  /** Settles all or part of a debt. `reason` is the payment's reference, or why the debt is written off. */
   "settle-debt": {
     input: { user: UserId; amount: Money; how: "paid" | "written-off"; reason: string };
     answer: { balance: Money };
@@ -32,7 +32,7 @@ export const debtCommands: CommandTable<DebtCommands> = {
 
 type Command<N extends keyof DebtCommands> = CommandOf<DebtCommands, N>;
 
-/** Books a payment or a write-off of a debt, in whole or in part. Neither can leave own money. */
+/** Books a payment or write-off of all or part of a debt. The amount cannot exceed the debt. */
 function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, amount, how } = command;
   const key = keys.account(userAccount(user));
@@ -42,11 +42,11 @@ function settleDebt(command: Command<"settle-debt">, view: View, stamp: Stamp): 
   if (amount > debtOf(before))
     return refuse("bad-input", { field: "amount", detail: "most-money", total: debtOf(before) });
   if (how === "paid")
-    return move(command, view, stamp, {
+    return moveCredit(command, view, stamp, {
       movement: "top-up",
       names: taxPayment(view, user, amount),
     });
-  const moved = move(command, view, stamp, { movement: "write-off" });
+  const moved = moveCredit(command, view, stamp, { movement: "write-off" });
   if (isRefusal(moved)) return moved;
   const writtenOff = { amount: money((before.writtenOff?.amount ?? 0) + amount), at: stamp.at };
   view.put(key, { ...(view.get(key) as Account), writtenOff });

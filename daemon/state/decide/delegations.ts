@@ -1,19 +1,27 @@
-// Delegations: given, taken back, and what they allow.
-import { type Delegation, isInForce, isShareable, longestDelegationMs } from "../../domain/delegation.ts";
+// Decides delegations, and who may release another user's job.
+import {
+  type Delegation,
+  isDelegationActive,
+  isShareable,
+  maxDelegationMs,
+} from "../../domain/delegation.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { hasPermission, isWithin, reachOf } from "../../domain/permissions.ts";
+import { hasPermission, isWithinReach, reachOf } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { judgeRight } from "../../domain/right.ts";
-import { isPresent, type User } from "../../domain/user.ts";
+import { isUserActive, type User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface DelegationCommands {
-  /** `user` lets `to` release their waiting documents until `endsAt`, ms since 1970. Given again, the new end counts. */
+  /**
+   * Lets user `to` release the held documents of `user` until `endsAt` (ms since 1970). Repeating it replaces
+   * the end.
+   */
   "set-delegation": { input: { user: UserId; to: UserId; endsAt: number }; answer: Delegation };
   "remove-delegation": { input: { user: UserId; to: UserId }; answer: { done: true } };
 }
@@ -39,41 +47,50 @@ export const delegationCommands: CommandTable<DelegationCommands> = {
 
 type Command<N extends keyof DelegationCommands> = CommandOf<DelegationCommands, N>;
 
-/** Only the owner, or an administrator, gives the documents of a person into other hands. */
-const mayGive = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
+/** Only the owner or an operator may delegate a user's documents. */
+const mayDelegate = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
   by.kind === "operator" || (by.kind === "user" && by.name === login);
 
-/** Gives or renews a delegation between two present users. Its end must be in the future, and within the longest time. */
+/**
+ * Creates or renews a delegation between two active users. It must end in the future and within the maximum
+ * length.
+ */
 function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
   const from = view.get(keys.user(command.user));
   const to = view.get(keys.user(command.to));
-  if (!from || !isPresent(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
-  if (!to || !isPresent(to, at)) return refuse("no-such-thing", { kind: "user", name: command.to });
-  if (!mayGive(command, from)) return refuse("account-authorization-failed");
+  if (!from || !isUserActive(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
+  if (!to || !isUserActive(to, at)) return refuse("no-such-thing", { kind: "user", name: command.to });
+  if (!mayDelegate(command, from)) return refuse("account-authorization-failed");
   if (from.id === to.id) return refuse("bad-input", { field: "login", detail: "self" });
   const { endsAt } = command;
-  if (endsAt <= at || endsAt > at + longestDelegationMs)
+  if (endsAt <= at || endsAt > at + maxDelegationMs)
     return refuse("bad-input", { field: "until", detail: "delegation-end" });
   const delegation: Delegation = { from: from.id, to: to.id, endsAt, createdAt: at };
   view.put(keys.delegation(from.id, to.id), { ...view.get(keys.delegation(from.id, to.id)), ...delegation });
-  audit(view, command, "delegation given", from.login, `to ${to.login}`);
+  appendAuditRow(view, command, "delegation given", from.login, `to ${to.login}`);
   return delegation;
 }
 
-/** Ends a delegation; one that does not exist is no refusal. */
+/** Ends a delegation. Succeeds even if there is none. */
 function removeDelegation(command: Command<"remove-delegation">, view: View): { done: true } | Refusal {
   const from = view.get(keys.user(command.user));
   const to = view.get(keys.user(command.to));
   if (!view.get(keys.delegation(command.user, command.to))) return { done: true };
-  if (from && !mayGive(command, from)) return refuse("account-authorization-failed");
+  if (from && !mayDelegate(command, from)) return refuse("account-authorization-failed");
   view.delete(keys.delegation(command.user, command.to));
-  audit(view, command, "delegation ended", from?.login ?? command.user, `to ${to?.login ?? command.to}`);
+  appendAuditRow(
+    view,
+    command,
+    "delegation ended",
+    from?.login ?? command.user,
+    `to ${to?.login ?? command.to}`,
+  );
   return { done: true };
 }
 
 /**
- * Says whether a user may release a job at a printer: its owner, whom the owner named, an operator of the owner's site or department, or
- * a user whose group has the right "Admin" at that printer. Those others print it as its owner sent it.
+ * Whether a user may release a job at a printer: its owner, a delegate, an operator for the owner's site or
+ * department, or a user with the "Admin" right there. Non-owners print it as it was sent.
  */
 export function mayReleaseAsUser(
   view: Pick<View, "get" | "at">,
@@ -86,22 +103,26 @@ export function mayReleaseAsUser(
   if (owner.login === name) return true;
   const id = isShareable(job) ? view.get(keys.login("local", name)) : undefined;
   const user = id === undefined ? undefined : view.get(keys.user(id));
-  if (!user || !isPresent(user, view.at)) return false;
+  if (!user || !isUserActive(user, view.at)) return false;
   return (
-    isInForce(view.get(keys.delegation(owner.id, user.id)), view.at) ||
-    operatesFor(user, owner) ||
-    administers(view, user, printer)
+    isDelegationActive(view.get(keys.delegation(owner.id, user.id)), view.at) ||
+    isOperatorFor(user, owner) ||
+    hasAdminRightAt(view, user, printer)
   );
 }
 
 /** Says whether a group of the user has the right "Admin" at a printer. */
-export function administers(view: Pick<View, "get">, { groups = [] }: User, printer: PrinterName): boolean {
+export function hasAdminRightAt(
+  view: Pick<View, "get">,
+  { groups = [] }: User,
+  printer: PrinterName,
+): boolean {
   const rights = view.get(keys.rights);
   const found = view.get(keys.printer(printer));
   return rights !== undefined && found !== undefined && judgeRight(rights, groups, "admin", found).allowed;
 }
 
-function operatesFor(user: User, owner: User): boolean {
+function isOperatorFor(user: User, owner: User): boolean {
   if (!hasPermission(user, "jobs.release")) return false;
-  return isWithin(reachOf(user, "jobs.release", []), owner);
+  return isWithinReach(reachOf(user, "jobs.release", []), owner);
 }

@@ -1,20 +1,21 @@
-// Sources of people: directories and lists, their runs, and the people whom they bring, change and take away.
-import { left, openAccount } from "../../domain/account.ts";
+// Decides commands for user sources (directories and lists): their sync runs, and the users that those add,
+// change and remove.
+import { availableCredit, openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type BoxId, type SourceName, userAccount, type UserId } from "../../domain/ids.ts";
-import { isLogin, loginOf } from "../../domain/login.ts";
+import { type BoxId, type SourceName, type UserId, userAccount } from "../../domain/ids.ts";
+import { isLogin, normalizeLogin } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RunCounts, Source, SourceRun, SyncedFields } from "../../domain/source.ts";
 import type { PersonSource, User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { isFull } from "./credentials.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { hasMaxCards } from "./credentials.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 import { wasRemoved } from "./leavers.ts";
-import { alwaysThere, mostLogins, needsUpgrade, setLogins } from "./people.ts";
+import { alwaysStoredFields, maxLogins, needsUpgrade, setLogins } from "./people.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
@@ -25,20 +26,26 @@ export interface DirectoryCommands {
     } & SeenVersion;
     answer: Source;
   };
-  /** Its people stay, with every field free to change. */
+  /** Removes a source. Its users remain, and all their fields become editable. */
   "remove-source": { input: { source: SourceName }; answer: { done: true } };
-  /** `run`: the number after that of the last one; two boxes that begin at once have one run. */
+  /**
+   * Starts a sync run. `run` must follow the last run's number, so that only one of two concurrent starts
+   * succeeds.
+   */
   "begin-run": { input: { source: SourceName; run: number; box: BoxId; full: boolean }; answer: SourceRun };
   "end-run": {
-    /** `confirmed`: an administrator said yes to the leavers, who therefore count for nothing in the next runs. */
+    /**
+     * `confirmed` means that an administrator approved the removals, so they do not count towards later runs'
+     * safeguard.
+     */
     input: { source: SourceName; run: number; counts: RunCounts; confirmed?: boolean } & Partial<
       Pick<SourceRun, "problem" | "detail" | "awaits" | "marker">
     >;
     answer: SourceRun;
   };
   /**
-   * Adds or changes a person as a source has them. `user` is derived from the source and `personId`, so that the same person is found again.
-   * `adopts`: a user here with that login, whom no source has, is this person. `cards` absent: the source gives none.
+   * Adds or updates a user from a source. `user` is derived from the source and `personId`, so it is stable.
+   * With `adopts`, a local user with the same login is linked. `cards` is absent if the source supplies none.
    */
   "sync-person": {
     input: {
@@ -46,9 +53,12 @@ export interface DirectoryCommands {
       run: number;
       user: UserId;
       personId: string;
-      /** Id for a user who was removed since: the ledger has rows of the account that belongs to `user`. */
+      /**
+       * The id to use if this user was removed earlier, since the ledger already has rows for the account of
+       * `user`.
+       */
       returning: UserId;
-      /** Hash of all that follows, by which the next run knows that nothing changed. */
+      /** Hash of the fields below, by which the next run detects that nothing changed. */
       digest: string;
       login: string;
       fields: SyncedFields;
@@ -57,14 +67,17 @@ export interface DirectoryCommands {
     };
     answer: SyncAnswer;
   };
-  /** The source has them no more. Who is in no other one leaves: cards, codes and sign-ins end at once, whatever is printing. */
+  /**
+   * The source no longer has this user. A user in no other source leaves: cards, codes and sessions end at
+   * once, even during a print.
+   */
   "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
 }
 
 export interface SyncAnswer {
   readonly user: User;
   readonly change: "added" | "changed";
-  /** Number of cards that stay with their owners. */
+  /** Number of the source's cards that were not added because other users have them. */
   readonly cardsTaken: number;
 }
 
@@ -124,12 +137,15 @@ export const directoryCommands: CommandTable<DirectoryCommands> = {
 type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
 
 const done = { done: true } as const;
-/** A run that says nothing for so long has broken off. Its box sends a person every few seconds at least. */
-const silentMs = 15 * 60_000;
-/** Leavers of these days count together, so that some each hour are noticed like many at once. */
-const leaversMs = 7 * 24 * 60 * 60_000;
+/** A run that started this long ago and has not ended counts as interrupted. */
+const runTimeoutMs = 15 * 60_000;
+/**
+ * Removals within this window count together, so that a slow trickle triggers the safeguard like a mass
+ * removal.
+ */
+const leaversWindowMs = 7 * 24 * 60 * 60_000;
 
-/** Adds or changes a directory or a list that people are read from. */
+/** Adds or changes a directory or list from which users are synchronised. */
 function setSource(command: Command<"set-source">, view: View): Source | Refusal {
   const { name } = command.source;
   const before = view.get(keys.source(name));
@@ -140,26 +156,28 @@ function setSource(command: Command<"set-source">, view: View): Source | Refusal
     ["order"],
   );
   view.put(keys.source(name), source);
-  audit(view, command, before ? "source changed" : "source added", name);
+  appendAuditRow(view, command, before ? "source changed" : "source added", name);
   return source;
 }
 
-/** Removes a source and its last run. Its people stay. */
+/** Removes a source and its last run. Its users remain. */
 function removeSource(command: Command<"remove-source">, view: View): { done: true } {
   if (!view.get(keys.source(command.source))) return done;
   view.delete(keys.source(command.source));
   if (view.get(keys.run(command.source))) view.delete(keys.run(command.source));
-  audit(view, command, "source removed", command.source);
+  appendAuditRow(view, command, "source removed", command.source);
   return done;
 }
 
-/** Begins the next run of a source. Refused while another is under way, unless that one began too long ago. */
+/** Starts a source's next run. Refused while another is in progress, unless that one has timed out. */
 function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const { source, run, box, full } = command;
   if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
   const before = view.get(keys.run(source));
   const isUnderWay =
-    before !== undefined && before.endedAt === undefined && Math.abs(stamp.at - before.startedAt) < silentMs;
+    before !== undefined &&
+    before.endedAt === undefined &&
+    Math.abs(stamp.at - before.startedAt) < runTimeoutMs;
   if (isUnderWay || run !== (before?.run ?? 0) + 1) return refuse("run-under-way", { name: source });
   const {
     endedAt: _ended,
@@ -167,22 +185,22 @@ function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): Sour
     problem: _problem,
     detail: _detail,
     awaits: _awaits,
-    ...lasting
+    ...carriedOver
   } = before ?? {};
-  const begun: SourceRun = { ...lasting, source, run, box, full, startedAt: stamp.at };
+  const begun: SourceRun = { ...carriedOver, source, run, box, full, startedAt: stamp.at };
   view.put(keys.run(source), begun);
   return begun;
 }
 
-/** Ends a run with its counts or its problem, and remembers how many people left lately. */
+/** Ends a run with its counts or its problem, and records how many users left recently. */
 function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
-  const run = runOf(view, command);
+  const run = findActiveRun(view, command);
   if ("refused" in run) return run;
   const { counts, problem, detail, awaits, marker = run.marker, confirmed = false } = command;
   const left = confirmed
     ? []
     : [...(run.left ?? []), { at: stamp.at, people: counts.left }].filter(
-        ({ at, people }) => people > 0 && stamp.at - at < leaversMs,
+        ({ at, people }) => people > 0 && stamp.at - at < leaversWindowMs,
       );
   const fullAt = run.full && problem === undefined ? stamp.at : run.fullAt;
   const ended = withoutEmpty<SourceRun>(
@@ -191,7 +209,7 @@ function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRu
   );
   view.put(keys.run(command.source), ended);
   if (counts.added + counts.changed + counts.left > 0)
-    audit(
+    appendAuditRow(
       view,
       command,
       "people read",
@@ -201,8 +219,8 @@ function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRu
   return ended;
 }
 
-/** The run that a command belongs to. One that another box has followed does nothing more. */
-function runOf(
+/** Returns the run that a command belongs to, or refuses if it has ended or was superseded. */
+function findActiveRun(
   view: View,
   { source, run }: { readonly source: SourceName; readonly run: number },
 ): SourceRun | Refusal {
@@ -210,28 +228,29 @@ function runOf(
   return found?.run === run && found.endedAt === undefined ? found : refuse("run-over", { name: source });
 }
 
-/** Adds or changes a user as a source has them, with their fields, cards and logins. */
+/** Adds or updates a user from a source, with their fields, cards and logins. */
 function syncPerson(
   command: Command<"sync-person">,
   view: View,
   stamp: Stamp,
   past: EarlierRows,
 ): SyncAnswer | Refusal {
-  const run = runOf(view, command);
+  const run = findActiveRun(view, command);
   if ("refused" in run) return run;
-  const login = loginOf(command.login);
+  const login = normalizeLogin(command.login);
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
   if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
-  const known = knownPerson(view, command, login);
-  // A login alone says nothing of who it is: next year's namesake would have the money of the one who left.
-  if (known?.closed && loginOf(command.personId) === login) return refuse("account-closed");
-  const before = known ?? newPerson(view, command, login, past);
-  const cards = cardsAfter(view, command, before, stamp);
-  const mine: PersonSource = {
+  const known = findSyncedUser(view, command, login);
+  // Do not reopen a closed user who is identified only by login, or next year's namesake would inherit their
+  // money.
+  if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
+  const before = known ?? createSyncedUser(view, command, login, past);
+  const cards = syncCards(view, command, before, stamp);
+  const sourceEntry: PersonSource = {
     name: command.source,
     id: command.personId,
     fields: Object.keys(command.fields),
-    // Cards that others have are asked for again by each run, until they are free.
+    // Clear the digest if some cards belong to other users, so that every run tries them again.
     digest: cards.taken > 0 ? "" : command.digest,
     ...(cards.given.length === 0 ? {} : { cards: cards.given }),
   };
@@ -239,38 +258,40 @@ function syncPerson(
   const after = withoutEmpty<User>(
     {
       ...present,
-      ...returned(before),
-      ...givenFields(view, command, before),
+      ...toReturnsField(before),
+      ...pickSourceFields(view, command, before),
       cards: cards.all,
-      sources: withSource(before, mine),
+      sources: withSource(before, sourceEntry),
       closed: false,
     },
-    alwaysThere,
+    alwaysStoredFields,
   );
   const named = setLogins(view, known, {
     ...after,
-    ...loginsAfter(view, command, { before, login, isNew: !known }),
+    ...assignLogins(view, command, { before, login, isNew: !known }),
   });
   const isSettled = setLimit(view, named) && named.login === login;
-  // Looked at again by the next run: the login may be free by then, or a debt be paid.
-  const user = isSettled ? named : { ...named, sources: withSource(named, { ...mine, digest: "" }) };
+  // Clear the digest so that the next run retries; the login may be free by then, or the debt paid.
+  const user = isSettled ? named : { ...named, sources: withSource(named, { ...sourceEntry, digest: "" }) };
   view.put(keys.user(user.id), user);
   if (!known || known.closed) view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
-  if (!known) audit(view, command, "user added", user.login, command.source);
+  if (!known) appendAuditRow(view, command, "user added", user.login, command.source);
   return { user, change: known ? "changed" : "added", cardsTaken: cards.taken };
 }
 
-const returned = ({ closed, leavingSince, returns = 0 }: User): Pick<User, "returns"> =>
+const toReturnsField = ({ closed, leavingSince, returns = 0 }: User): Pick<User, "returns"> =>
   closed || leavingSince !== undefined ? { returns: returns + 1 } : {};
 
-const withSource = ({ sources = [] }: User, mine: PersonSource): readonly PersonSource[] =>
-  sources.some(({ name }) => name === mine.name)
-    ? sources.map((each) => (each.name === mine.name ? mine : each))
-    : [...sources, mine];
+const withSource = ({ sources = [] }: User, sourceEntry: PersonSource): readonly PersonSource[] =>
+  sources.some(({ name }) => name === sourceEntry.name)
+    ? sources.map((each) => (each.name === sourceEntry.name ? sourceEntry : each))
+    : [...sources, sourceEntry];
 
-/** The source has them no more. Those with a role stay until an administrator closes them. */
+/**
+ * Handles a user who is no longer in the source. Users with a role stay until an administrator closes them.
+ */
 function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp): User | Refusal {
-  const run = runOf(view, command);
+  const run = findActiveRun(view, command);
   if ("refused" in run) return run;
   const before = view.get(keys.user(command.user));
   if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -278,7 +299,7 @@ function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp)
     before.sources?.some(({ name }) => name !== command.source && view.get(keys.source(name))) ?? false;
   if (isElsewhere || (before.roles?.length ?? 0) > 0) {
     const sources = before.sources?.filter(({ name }) => name !== command.source);
-    const user = withoutEmpty<User>({ ...before, sources }, alwaysThere);
+    const user = withoutEmpty<User>({ ...before, sources }, alwaysStoredFields);
     view.put(keys.user(user.id), user);
     return user;
   }
@@ -287,12 +308,12 @@ function leaveSource(command: Command<"leave-source">, view: View, stamp: Stamp)
   const { code: _code, pin: _pin, password: _password, ...rest } = before;
   const user: User = { ...rest, cards: [], leavingSince: stamp.at };
   view.put(keys.user(user.id), user);
-  audit(view, command, "user left", user.login, command.source);
+  appendAuditRow(view, command, "user left", user.login, command.source);
   return user;
 }
 
-/** The person met before, under the id that the source gives them or, for who was here first, by their login. */
-function knownPerson(
+/** Finds the existing user by the source-derived id or, with `adopts`, a local user with the same login. */
+function findSyncedUser(
   view: View,
   { user: id, adopts }: Command<"sync-person">,
   login: string,
@@ -300,17 +321,24 @@ function knownPerson(
   const known = view.get(keys.user(view.get(keys.linked(id)) ?? id));
   if (known || !adopts) return known;
   const holder = view.get(keys.login("local", login));
-  const here = holder === undefined ? undefined : view.get(keys.user(holder));
-  if (!here || here.login !== login || here.sources?.some(({ name }) => view.get(keys.source(name))))
+  const localUser = holder === undefined ? undefined : view.get(keys.user(holder));
+  if (
+    !localUser ||
+    localUser.login !== login ||
+    localUser.sources?.some(({ name }) => view.get(keys.source(name)))
+  )
     return undefined;
-  // A directory takes over no user who has a role.
-  if ((here.roles?.length ?? 0) > 0) return undefined;
-  view.put(keys.linked(id), here.id);
-  return here;
+  // A directory never adopts a user who has a role.
+  if ((localUser.roles?.length ?? 0) > 0) return undefined;
+  view.put(keys.linked(id), localUser.id);
+  return localUser;
 }
 
-/** Opens another account for a user who was removed: rows of the former one would begin again at 1. */
-function newPerson(
+/**
+ * Creates a new user. One who was removed earlier gets a new id and account, since the old account's row
+ * numbers would restart at 1.
+ */
+function createSyncedUser(
   view: View,
   { user, returning }: Command<"sync-person">,
   login: string,
@@ -333,17 +361,17 @@ function newPerson(
   };
 }
 
-/** Limits the account as its user is. Answers false where a debt has to be paid first. */
+/** Makes the account limited or unlimited like its user. Returns false if a debt must be paid first. */
 function setLimit(view: View, { id, limited }: User): boolean {
   const account = view.get(keys.account(userAccount(id)));
   if (!account || account.limited === limited) return true;
-  if (limited && left(account) < 0) return false;
+  if (limited && availableCredit(account) < 0) return false;
   view.put(keys.account(account.id), { ...account, limited });
   return true;
 }
 
-/** Fields that this source gives, but for those that an earlier one gives already. */
-function givenFields(
+/** Returns this source's fields, except those that a higher-priority source already supplies. */
+function pickSourceFields(
   view: View,
   { source, fields }: Command<"sync-person">,
   { sources = [] }: User,
@@ -356,58 +384,64 @@ function givenFields(
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !taken.has(field)));
 }
 
-/** Gives the source's cards, and takes back those that it no longer has. A card of another user stays with them. */
-function cardsAfter(view: View, { source, cards }: Command<"sync-person">, user: User, { at }: Stamp) {
+/**
+ * Adds the source's cards and removes those it no longer has. A card that belongs to another user stays with
+ * them.
+ */
+function syncCards(view: View, { source, cards }: Command<"sync-person">, user: User, { at }: Stamp) {
   if (cards === undefined) return { all: user.cards, given: [], taken: 0 };
   const before = user.sources?.find(({ name }) => name === source)?.cards ?? [];
-  const wanted = new Set(cards.map(({ index }) => index));
-  const kept = user.cards.filter((card) => wanted.has(card) || !before.includes(card));
-  for (const card of user.cards) if (!kept.includes(card)) view.delete(keys.card(card));
-  const all = [...kept];
+  const sourceCards = new Set(cards.map(({ index }) => index));
+  const keptCards = user.cards.filter((card) => sourceCards.has(card) || !before.includes(card));
+  for (const card of user.cards) if (!keptCards.includes(card)) view.delete(keys.card(card));
+  const all = [...keptCards];
   let taken = 0;
   for (const { index, ends } of cards) {
     if (all.includes(index)) continue;
-    if (view.get(keys.card(index)) || isFull(all)) {
+    if (view.get(keys.card(index)) || hasMaxCards(all)) {
       taken += 1;
       continue;
     }
     all.push(index);
     view.put(keys.card(index), { user: user.id, addedAt: at, ...defined({ ends }) });
   }
-  return { all, given: all.filter((card) => wanted.has(card)), taken };
+  return { all, given: all.filter((card) => sourceCards.has(card)), taken };
 }
 
 /**
- * Logins of a person. A directory's login beats a further login of another user, and a former one of the person goes on leading to them. Of
- * two people whom their directories both call `amelie`, the second is `amelie@` and the name of the source, and `amelie` alone means
- * neither.
+ * Assigns a user's logins. A directory's login overrides another user's alternative login, and former logins
+ * keep working. If two directories both have `amelie`, the second becomes `amelie@<source>` and `amelie`
+ * alone matches neither.
  */
-function loginsAfter(
+function assignLogins(
   view: View,
   { source }: Command<"sync-person">,
   { before, login, isNew }: { readonly before: User; readonly login: string; readonly isNew: boolean },
 ): Pick<User, "login" | "logins"> {
-  const own = `${login}@${source}`;
+  const qualifiedLogin = `${login}@${source}`;
   if (!isNew && !before.closed && before.login === login) return withLogins(login, before.logins);
   const former =
     before.login === login || before.closed
       ? (before.logins ?? [])
       : [...(before.logins ?? []), before.login];
-  const logins = former.filter((each) => each !== login && each !== own);
+  const logins = former.filter((each) => each !== login && each !== qualifiedLogin);
   const holder = view.get(keys.login("local", login));
   const other = holder === undefined || holder === before.id ? undefined : view.get(keys.user(holder));
   if (!other) return withLogins(login, logins);
   if (other.login === login) {
     const others = view.get(keys.namesakes(login)) ?? [other.id];
     view.put(keys.namesakes(login), [...others.filter((id) => id !== before.id), before.id]);
-    return withLogins(own, logins);
+    return withLogins(qualifiedLogin, logins);
   }
-  // Their directory calls them the same.
+  // The other user's directory gives them the same login.
   if (other.login.startsWith(`${login}@`)) view.put(keys.namesakes(login), [other.id, before.id]);
-  const theirs = other.logins?.filter((each) => each !== login);
-  view.put(keys.user(other.id), withoutEmpty<User>({ ...other, logins: theirs }, alwaysThere));
+  const remainingLogins = other.logins?.filter((each) => each !== login);
+  view.put(
+    keys.user(other.id),
+    withoutEmpty<User>({ ...other, logins: remainingLogins }, alwaysStoredFields),
+  );
   return withLogins(login, logins);
 }
 
 const withLogins = (login: string, logins: readonly string[] | undefined): Pick<User, "login" | "logins"> =>
-  logins === undefined || logins.length === 0 ? { login } : { login, logins: logins.slice(-mostLogins) };
+  logins === undefined || logins.length === 0 ? { login } : { login, logins: logins.slice(-maxLogins) };

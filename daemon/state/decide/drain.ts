@@ -1,4 +1,6 @@
-// Books the journal of a box that was cut off: each entry once and in order, none ever refused.
+// Books a cut-off box's journal: each entry once and in order, and none is refused.
+
+import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { zero } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -9,12 +11,14 @@ import { bookFact, isKnownFact } from "./booking.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { raiseAlarm } from "./suspense.ts";
-import { errorMessage } from "../../domain/error-message.ts";
 
 export interface DrainCommands {
-  /** Books what a box did while it was cut off: the next entries of its journal, in order, each once. None is refused. */
+  /** Books the next entries of a box's offline journal, in order and each once. No entry is refused. */
   drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };
-  /** A backup is complete: what it holds of the boxes' journals, and what they may forget since. */
+  /**
+   * Records a completed backup: how far it covers each box's journal (`held`), and up to where the box may
+   * delete entries (`safe`).
+   */
   "record-backup": {
     input: { boxes: readonly { box: BoxId; held: number; safe: number }[] };
     answer: { done: true };
@@ -43,8 +47,8 @@ export const drainCommands: CommandTable<DrainCommands> = {
 type Command<N extends keyof DrainCommands> = CommandOf<DrainCommands, N>;
 
 /**
- * The number and the head of the chain are compared: of a message that comes twice or late nothing is booked again, and of a copy of the
- * box's disk nothing at all. Stops, and says how far it is, before a fact that only a later version knows.
+ * Books journal entries, checking sequence numbers and hashes so that duplicates are skipped and a cloned
+ * disk's entries are rejected. Stops before a fact from a newer version, and returns the position reached.
  */
 function drainJournal(
   command: Command<"drain">,
@@ -59,12 +63,12 @@ function drainJournal(
   let { epoch, drained = 0, head = "" } = before;
   for (const entry of entries) {
     if (entry.sequence < drained || (entry.sequence === drained && entry.hash === head)) continue;
-    if (entry.sequence > drained + 1) break; // one between was lost on its way
+    if (entry.sequence > drained + 1) break; // an earlier entry was lost in transit
     if (entry.sequence === drained || entry.after !== head) return refuse("journal-forked");
     if (!isKnownFact(entry.fact)) break;
-    // A store restored from before the box was declared dead.
+    // The entry's epoch is higher if the store was restored from before the box was declared dead.
     epoch = Math.max(epoch, entry.epoch);
-    book(command, view, { entry, epoch, stamp, past });
+    bookEntry(command, view, { entry, epoch, stamp, past });
     drained = entry.sequence;
     head = entry.hash;
   }
@@ -73,7 +77,7 @@ function drainJournal(
   return { epoch, drained, head };
 }
 
-/** Records a backup. The same one twice, or an older one, changes nothing. */
+/** Records a backup's journal positions. A repeated or older backup changes nothing. */
 function recordBackup({ boxes }: Command<"record-backup">, view: View): { done: true } {
   for (const { box, held, safe } of boxes) {
     const before = view.get(keys.epoch(box));
@@ -90,15 +94,15 @@ interface DrainedEntry {
   readonly past: EarlierRows;
 }
 
-/** A defect of ours holds up no later entry: it is reported, and the box keeps the entry. */
-function book(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
-  const at = Math.min(entry.at, stamp.at); // a clock that runs ahead tells no future
+/** Books one entry. A bug raises an alarm instead of blocking later entries, and the box keeps the entry. */
+function bookEntry(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
+  const at = Math.min(entry.at, stamp.at); // never book in the future, even if the box's clock is ahead
   try {
-    view.part(at, (part, when) =>
-      bookFact(command, part, { entry, epoch, stamp: when, now: stamp.at, past }),
+    view.part(at, (part, partStamp) =>
+      bookFact(command, part, { entry, epoch, stamp: partStamp, now: stamp.at, past }),
     );
   } catch (error) {
-    const why = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${errorMessage(error)}`;
-    view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why, whom: "" }));
+    const description = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${errorMessage(error)}`;
+    view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why: description, whom: "" }));
   }
 }

@@ -1,39 +1,39 @@
-// Ends a job: its record leaves the state, and one row of the ledger stays for ever.
+// Ends a job: deletes its record from the state and writes one permanent ledger row.
 import { defined } from "../../domain/defined.ts";
 import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
-import { atLeast, type Job, unexplained } from "../../domain/job.ts";
+import { defaultDeletionReason, hasStrength, type Job } from "../../domain/job.ts";
 import type { Actor, JobReport, JobRow, Row } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import { isPool } from "../../domain/pool.ts";
-import { type PriceLine, pricesFor, quote } from "../../domain/price.ts";
+import { type PriceLine, pricesFor, quoteDocument } from "../../domain/price.ts";
 import { displayName } from "../../domain/printing.ts";
 import type { Attribution } from "../../domain/quota-usage.ts";
 import type { Savings } from "../../domain/saving.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
-import { attemptsSince, levelOf, reportedFrom } from "../levels.ts";
+import { attemptRowsFrom, featureLevelOf, reportFieldsFrom } from "../levels.ts";
 import type { View } from "../view.ts";
-import { forgetWait, tell, tellSurely } from "./notifications.ts";
+import { notifyUser, notifyUserAlways, removeJobMessages } from "./notifications.ts";
 import { endOrderOf } from "./print-room-holds.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface Ending {
-  /** Prices of what came out, by paper size and colour. */
+  /** Price lines for what was printed, by paper size and colour. */
   readonly lines?: readonly PriceLine[];
-  /** Savings of what came out. */
+  /** Savings on what was printed. */
   readonly savings?: Savings;
-  /** Options of its driver that the print did not have. */
+  /** Driver options that the print lost in conversion. */
   readonly lost?: readonly DriverOption[];
-  /** Department and activity that were checked when it was released. Absent: they are checked now. */
+  /** The department and activity that were validated at release. If absent, they are determined now. */
   readonly attribution?: Attribution;
   readonly job: Job;
   readonly ended: JobRow["ended"];
   readonly by: Actor;
   readonly reason?: string;
-  /** Its owner is not notified: it was printed elsewhere, perhaps long ago. */
+  /** Do not notify the owner, because the job was printed elsewhere, perhaps long ago. */
   readonly isSilent?: boolean;
   /** Printed pages and their price; absent when nothing was printed. */
   readonly printed?: Pick<
@@ -59,14 +59,14 @@ export interface Ending {
   >;
 }
 
-/** Deletes a job with its resolve keys, and appends the row that says how it ended. */
+/** Deletes a job and its reservations' resolution keys, and appends the row that records how it ended. */
 export function endJob(view: View, ending: Ending): void {
   const { job, ended, by, reason, printed } = ending;
   const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
   const { department, activity } = ending.attribution ?? unitsOfJob(view, job);
   view.delete(keys.job(job.id));
-  for (const over of job.resolved) view.delete(keys.resolve(over));
-  view.append(endOf(job.id), {
+  for (const reservationId of job.resolved) view.delete(keys.resolve(reservationId));
+  view.append(jobEndActionId(job.id), {
     kind: "job",
     job: job.id,
     number: job.number,
@@ -74,7 +74,8 @@ export function endJob(view: View, ending: Ending): void {
     queue: job.queue,
     named: job.sender.named,
     strength: job.sender.strength,
-    // Title for the owner's history only: without an owner or an account, or where nothing came out, the ledger keeps none.
+    // The title is only for the owner's history, so it is dropped for unowned jobs, visits, and jobs that
+    // printed nothing.
     title: owner && owner.visit === undefined && printed && printed.impressions > 0 ? job.title : "",
     ended,
     by,
@@ -82,7 +83,7 @@ export function endJob(view: View, ending: Ending): void {
     impressionsColor: 0,
     sheets: 0,
     charged: money(0),
-    ...(printed ? {} : spared(job)),
+    ...(printed ? {} : toExpectedField(job)),
     ...(owner ? { user: owner.id, login: owner.login } : {}),
     ...defined({
       activity,
@@ -91,36 +92,41 @@ export function endJob(view: View, ending: Ending): void {
       reason,
     }),
     ...printed,
-    ...(levelOf(view.get(keys.meta)) >= reportedFrom
-      ? { report: { ...defined({ department }), ...reportOf(view, owner, ending) } }
+    ...(featureLevelOf(view.get(keys.meta)) >= reportFieldsFrom
+      ? { report: { ...defined({ department }), ...buildJobReport(view, owner, ending) } }
       : {}),
   });
-  if (owner) forgetWait(view, owner.id, job.id);
+  if (owner) removeJobMessages(view, owner.id, job.id);
   if (job.order !== undefined && !printed) endOrderOf(view, job);
-  // The print room tells of its orders.
-  if (owner && job.order === undefined && !ending.isSilent) tellEnd(view, owner, ending);
+  // The print room sends its own notifications for orders.
+  if (owner && job.order === undefined && !ending.isSilent) notifyJobEnd(view, owner, ending);
 }
 
-/** Department of a job's owner, and the job's activity if that person has it. A name that nothing proves chooses no activity of a tracked queue. */
+/**
+ * Returns the owner's department, and the job's activity if the owner may use it. On a tracked queue, a
+ * merely named sender gets no activity.
+ */
 export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attribution {
   const owner = sender.user === undefined ? undefined : view.get(keys.user(sender.user));
   if (!owner) return {};
   const mode = view.get(keys.queue(queue))?.mode ?? "tracked";
-  const isCharged = mode !== "tracked" || atLeast(sender.strength, "bound");
+  const isCharged = mode !== "tracked" || hasStrength(sender.strength, "bound");
   return defined({
     department: owner.department,
     activity: isCharged ? activityOf(view, owner, activity) : undefined,
   });
 }
 
-function reportOf(view: View, owner: User | undefined, ending: Ending): JobReport {
+function buildJobReport(view: View, owner: User | undefined, ending: Ending): JobReport {
   const { lines = [], printed: { impressions, sheets } = { impressions: 0, sheets: 0 } } = ending;
   const { document, source } = ending.job;
   const saved =
-    ending.printed || ending.ended !== "canceled" ? ending.savings : notReleased(view, owner, ending.job);
+    ending.printed || ending.ended !== "canceled"
+      ? ending.savings
+      : computeUnreleasedSavings(view, owner, ending.job);
   const sides: Partial<Record<SizeClass, [number, number]>> = {};
   for (const { size, color, impressions: count } of lines) {
-    if (count === 0) continue; // a line of paper or staples
+    if (count === 0) continue; // a price line for paper or finishing
     const [mono, colored] = sides[size] ?? [0, 0];
     sides[size] = color ? [mono, colored + count] : [mono + count, colored];
   }
@@ -135,8 +141,8 @@ function reportOf(view: View, owner: User | undefined, ending: Ending): JobRepor
   };
 }
 
-/** Paper and price of a document that was never released, at the first printer of its queue. */
-function notReleased(
+/** Returns the paper and money saved by never releasing a document, priced at its queue's first printer. */
+function computeUnreleasedSavings(
   view: View,
   owner: User | undefined,
   { queue, document, ticket }: Job,
@@ -145,7 +151,7 @@ function notReleased(
   const printer = first && view.get(keys.printer(first));
   const profile = printer && view.get(keys.price(printer.price));
   if (!document?.facts || !profile) return undefined;
-  const { total, impressions, sheets } = quote(
+  const { total, impressions, sheets } = quoteDocument(
     document.facts,
     ticket,
     pricesFor(profile, view.at, owner?.groups),
@@ -153,19 +159,22 @@ function notReleased(
   return impressions === 0 ? undefined : { "not-released": { amount: total, sides: impressions, sheets } };
 }
 
-/** Notifies the owner: what came out and its price, that the job expired, or that an administrator deleted it. Own deletions are no news. */
-function tellEnd(view: View, owner: User, { job, ended, by, reason, printed, lost }: Ending): void {
+/**
+ * Notifies the owner that a job was printed, expired, or was deleted by an operator. Their own deletions are
+ * not notified.
+ */
+function notifyJobEnd(view: View, owner: User, { job, ended, by, reason, printed, lost }: Ending): void {
   const { id, title } = job;
   if (printed && printed.impressions > 0) {
     const { impressions, charged: amount, refunded } = printed;
     const printer = printed.printer && view.get(keys.printer(printed.printer));
     const at = printer ? { printer: displayName(printer) } : {};
-    // At a pool the box chose the printer: without this message its owner would have to search.
+    // Always notify if the box chose a pool's printer, or the owner would not know where the job is.
     const queue = view.get(keys.queue(job.queue));
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
-    // Without a card nobody has read beforehand what the conversion loses.
+    // Always report lost options for an automatic release, since the user saw no warning beforehand.
     const loss = by.kind === "box" && lost ? { facts: { lost: lost.join(" ") } } : undefined;
-    const notify = wasChosen || loss ? tellSurely : tell;
+    const notify = wasChosen || loss ? notifyUserAlways : notifyUser;
     if (refunded === undefined)
       notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...loss });
     else
@@ -178,39 +187,43 @@ function tellEnd(view: View, owner: User, { job, ended, by, reason, printed, los
         refunded,
       });
   } else if (ended === "canceled" && reason === "retention") {
-    const sheets = notReleased(view, owner, job)?.["not-released"]?.sheets;
-    tell(view, owner, "expired", { id: `${id} expired`, title, ...(sheets ? { facts: { sheets } } : {}) });
+    const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
+    notifyUser(view, owner, "expired", {
+      id: `${id} expired`,
+      title,
+      ...(sheets ? { facts: { sheets } } : {}),
+    });
   } else if (
     ended === "canceled" &&
     by.kind === "operator" &&
     by.name !== owner.login &&
-    levelOf(view.get(keys.meta)) >= attemptsSince
+    featureLevelOf(view.get(keys.meta)) >= attemptRowsFrom
   )
-    tellSurely(view, owner, "expired", {
+    notifyUserAlways(view, owner, "expired", {
       id: `${id} deleted`,
       title,
-      facts: { reason: reason ?? unexplained },
+      facts: { reason: reason ?? defaultDeletionReason },
     });
 }
 
 /** Number of impressions that an unprinted document would have had. */
-function spared({ document, ticket }: Job): Pick<JobRow, "expected"> {
+function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {
   const facts = document?.facts;
   return facts ? { expected: impressionsInCopy(facts, ticket) * copiesOf(facts, ticket) } : {};
 }
 
-/** Finds the row of a job's end: in the outbox until it is in the ledger. */
-export function endingOf(view: View, job: JobId, past: EarlierRows): JobRow | undefined {
-  const act = endOf(job);
+/** Finds the row that records a job's end, in the outbox or the ledger. */
+export function findJobEndRow(view: View, job: JobId, past: EarlierRows): JobRow | undefined {
+  const act = jobEndActionId(job);
   const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];
   return rows.find((row): row is JobRow => row?.kind === "job");
 }
 
-/** Says whether a row records the end of a job; with `by`, its end by this release. */
-export function hasEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
-  const row = endingOf(view, job, past);
+/** Whether a job's end is recorded; with `by`, only if that reservation ended it. */
+export function hasJobEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
+  const row = findJobEndRow(view, job, past);
   return row !== undefined && (by === undefined || row.reservation === by);
 }
 
-/** Id of the act that ends a job: it leaves one row, in the outbox until it is in the ledger for ever. */
-export const endOf = (job: JobId): CommandId => `job.${job}` as CommandId;
+/** Returns the action id of the row that records a job's end. */
+export const jobEndActionId = (job: JobId): CommandId => `job.${job}` as CommandId;

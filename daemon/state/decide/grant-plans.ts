@@ -1,18 +1,18 @@
-// Regular grants of groups, set by administrators.
+// Decides the groups' regular grant plans, and books the grants that are due.
 import type { GrantPlan, GrantPlans } from "../../domain/grant-plan.ts";
-import { userAccount, type UserId } from "../../domain/ids.ts";
-import { plain } from "../../domain/plain.ts";
+import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { accountNow } from "./grants.ts";
+import { bookDueGrants } from "./grants.ts";
 
 export interface GrantPlanCommands {
-  /** Books regular grants, and ends of grants, of people for whom they are due. */
+  /** Books the regular grants and grant expiries that are due for these users. */
   "book-grants": { input: { users: readonly UserId[] }; answer: { done: true } };
-  /** Sets the regular grant of a group's people. Without a plan: nothing any more. */
+  /** Sets the regular grant for a group's members, or stops it if `plan` is absent. */
   "set-grant-plan": { input: { group: string; plan?: Omit<GrantPlan, "group"> }; answer: GrantPlans };
 }
 
@@ -37,32 +37,38 @@ export const grantPlanCommands: CommandTable<GrantPlanCommands> = {
 
 type Command<N extends keyof GrantPlanCommands> = CommandOf<GrantPlanCommands, N>;
 
-const mostPlans = 200;
-/** Each writes an account and up to three rows: 512 operations fit into a transaction. */
-const mostBooked = 100;
+const maxPlans = 200;
+/**
+ * Maximum users per command. Each writes an account and up to three rows, and a transaction allows 512
+ * operations.
+ */
+const maxUsersPerCommand = 100;
 
-/** Books the grants that are due or have ended for these users, a limited number at a time. */
+/** Books the due and expired grants of a batch of users. */
 function bookGrants({ users }: Command<"book-grants">, view: View): { done: true } | Refusal {
-  if (users.length > mostBooked)
-    return refuse("bad-input", { field: "users", detail: "too-many", n: mostBooked });
+  if (users.length > maxUsersPerCommand)
+    return refuse("bad-input", { field: "users", detail: "too-many", n: maxUsersPerCommand });
   for (const id of users) {
     const user = view.get(keys.user(id));
     const account = view.get(keys.account(userAccount(id)));
-    if (user && account) accountNow(view, user, account);
+    if (user && account) bookDueGrants(view, user, account);
   }
   return { done: true };
 }
 
-/** Sets what the people of a group are given each period. Without an amount the plan ends; what was given stays until its own end. */
+/**
+ * Sets what a group's members are granted each period. Without a plan it is removed; money already granted
+ * stays until it expires.
+ */
 function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
   const { group, plan } = command;
-  const { [plain(group)]: _before, ...others } = view.get(keys.grantPlans) ?? {};
-  if (plan && Object.keys(others).length >= mostPlans)
-    return refuse("bad-input", { field: "group", detail: "too-many", n: mostPlans });
+  const { [foldForSearch(group)]: _before, ...others } = view.get(keys.grantPlans) ?? {};
+  if (plan && Object.keys(others).length >= maxPlans)
+    return refuse("bad-input", { field: "group", detail: "too-many", n: maxPlans });
   if (plan && plan.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  const plans: GrantPlans = plan ? { ...others, [plain(group)]: { group, ...plan } } : others;
+  const plans: GrantPlans = plan ? { ...others, [foldForSearch(group)]: { group, ...plan } } : others;
   view.put(keys.grantPlans, plans);
-  audit(
+  appendAuditRow(
     view,
     command,
     plan ? "regular grant set" : "regular grant removed",

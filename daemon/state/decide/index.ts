@@ -1,33 +1,39 @@
-// decide: the one function that says what a command does. Pure; reads single keys through the view and writes through it.
+// The entry point for deciding commands. Pure: it reads single keys and writes only through the view.
 import type { CommandId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
 import { keys } from "../keys.ts";
-import { levelOf, ownLevel } from "../levels.ts";
+import { featureLevelOf, ownFeatureLevel } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { refusesBox } from "./authority.ts";
+import { checkObserverAuthority } from "./authority.ts";
 import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
-import { refusesOperator } from "./operators.ts";
-import { answerOfPast, fingerprintOf, type EarlierRows } from "./repeat.ts";
+import { checkOperatorPermission } from "./operators.ts";
+import { type EarlierRows, fingerprintOf, rebuildOutcome } from "./repeat.ts";
 
-/** Answers a command and leaves its writes in the view. The caller drops the writes of a refusal, but for its receipt. */
+/**
+ * Returns a command's outcome and leaves its writes in the view. For a refusal, the caller discards all
+ * writes except the idempotency record.
+ */
 export function decide<N extends CommandName>(
   command: Command<N>,
   view: View,
   stamp: Stamp,
-  past: EarlierRows = nothingTrimmed,
+  past: EarlierRows = noEarlierRows,
 ): Outcome<N> {
   const { id, name } = command;
-  // The cluster never books the journal of a removed box, so that a session opened in it counts there alone.
-  const staysThere = stamp.preview === true || (stamp.journal !== undefined && isSignInCommand(name));
-  if (isRemoved(view, stamp) && !staysThere) return refuse("box-removed");
+  // A removed box may still preview its journal and sign users in offline, because the cluster never books
+  // that journal.
+  const isLocalOnly = stamp.preview === true || (stamp.journal !== undefined && isSignInCommand(name));
+  if (isRemoved(view, stamp) && !isLocalOnly) return refuse("box-removed");
   // Every command reads the level, so older code cannot commit a decision after the level was raised.
-  const level = levelOf(view.get(keys.meta));
-  if (level > ownLevel) return refuse("box-outdated");
+  const level = featureLevelOf(view.get(keys.meta));
+  if (level > ownFeatureLevel) return refuse("box-outdated");
   const entry = findCommandEntry(name);
   if (!entry || entry.level > level) return refuse("upgrade-under-way");
   const context = { entry, view, stamp, past };
-  return (id === undefined ? act(command, context) : once(command, id, context)) as Outcome<N>;
+  return (
+    id === undefined ? authorizeAndDecide(command, context) : decideOnce(command, id, context)
+  ) as Outcome<N>;
 }
 
 interface DecisionContext {
@@ -37,30 +43,37 @@ interface DecisionContext {
   readonly past: EarlierRows;
 }
 
-/** Read by every command, and so compared: none of a box counts that commits after its removal, or after its epoch ended. */
+/**
+ * Whether the sending box was removed. Reading its epoch too makes the transaction fail if the box is removed
+ * or declared dead meanwhile.
+ */
 function isRemoved(view: View, { box }: Stamp): boolean {
   view.get(keys.epoch(box));
   return view.get(keys.box(box))?.removed !== undefined;
 }
 
-/** Answers where receipts are never trimmed: they alone say what was done. */
-const nothingTrimmed: EarlierRows = () => [];
+/** Default ledger lookup, for a store whose idempotency records are never trimmed. */
+const noEarlierRows: EarlierRows = () => [];
 
-/** Decides a command once for its id: the answer is given again, from its receipt or the ledger, and other content under it is refused. */
-function once(command: Command, id: CommandId, context: DecisionContext): Outcome {
+/**
+ * Decides a command once per id. A repeat gets the same outcome, from its idempotency record or the ledger;
+ * different content under the id is refused.
+ */
+function decideOnce(command: Command, id: CommandId, context: DecisionContext): Outcome {
   const { entry, view, stamp, past } = context;
   const fingerprint = fingerprintOf(command);
   const before = view.get(keys.receipt(id));
   if (before)
     return before.fingerprint === fingerprint ? (before.outcome as Outcome) : refuse("command-conflict");
-  const answered = answerOfPast(
+  const pastOutcome = rebuildOutcome(
     past(id),
     (row) => typeof entry.repeat === "function" && entry.repeat(command, row),
   );
-  if (answered) return answered;
-  const outcome = act(command, context);
-  // A refusal must stay true while the same command may still be under way at another voter, so its answer is kept. A late release is
-  // recognised by its number and may be repeated under the next; a refund has one id for ever, under which another amount may be requested.
+  if (pastOutcome) return pastOutcome;
+  const outcome = authorizeAndDecide(command, context);
+  // Store a retry's refusal too, since the first attempt may still be pending at another voter. Not for
+  // `reserve`, which its attempt number guards, or `refund`, whose fixed id must stay usable for another
+  // amount.
   const isFinal =
     !isRefusal(outcome) || (stamp.again === true && command.name !== "reserve" && command.name !== "refund");
   if (isFinal) view.put(keys.receipt(id), { fingerprint, outcome, at: stamp.at });
@@ -68,12 +81,12 @@ function once(command: Command, id: CommandId, context: DecisionContext): Outcom
 }
 
 /** Checks that the sender may request the command, then decides it. */
-function act(command: Command, { entry, view, stamp, past }: DecisionContext): Outcome {
+function authorizeAndDecide(command: Command, { entry, view, stamp, past }: DecisionContext): Outcome {
   const observer = typeof entry.observer === "function" ? entry.observer(command) : entry.observer;
   const permission = typeof entry.permission === "function" ? entry.permission(command) : entry.permission;
   return (
-    refusesBox(command, observer, view, stamp) ??
-    refusesOperator(command, permission, view, stamp, past) ??
+    checkObserverAuthority(command, observer, view, stamp) ??
+    checkOperatorPermission(command, permission, view, stamp, past) ??
     entry.decide(command, view, stamp, past)
   );
 }

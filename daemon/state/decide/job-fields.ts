@@ -1,13 +1,13 @@
 // Extra fields on jobs.
-import { type JobField, mostJobFields } from "../../domain/job-field.ts";
+import { type JobField, maxJobFields } from "../../domain/job-field.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface JobFieldCommands {
-  /** All fields, in their order. */
+  /** Replaces the whole ordered list of custom job fields. */
   "set-job-fields": { input: { fields: readonly JobField[] }; answer: { fields: readonly JobField[] } };
 }
 
@@ -29,13 +29,13 @@ function setJobFields(
   view: View,
 ): { fields: readonly JobField[] } | Refusal {
   const { fields } = command;
-  if (fields.length > mostJobFields)
-    return refuse("bad-input", { field: "fields", detail: "too-many", n: mostJobFields });
+  if (fields.length > maxJobFields)
+    return refuse("bad-input", { field: "fields", detail: "too-many", n: maxJobFields });
   if (new Set(fields.map(({ name }) => name)).size < fields.length)
     return refuse("bad-input", { field: "fields", detail: "repeated" });
   const before = view.get(keys.jobFields) ?? [];
-  const known = fields.map((field) => ({ ...before.find(({ name }) => name === field.name), ...field }));
-  view.put(keys.jobFields, known);
-  audit(view, command, "job fields set", fields.map(({ name }) => name).join(", "));
-  return { fields: known };
+  const merged = fields.map((field) => ({ ...before.find(({ name }) => name === field.name), ...field }));
+  view.put(keys.jobFields, merged);
+  appendAuditRow(view, command, "job fields set", fields.map(({ name }) => name).join(", "));
+  return { fields: merged };
 }

@@ -1,20 +1,21 @@
-// People who left long ago leave the state. Their rows stay in the ledger, which also remembers that their account was used.
+// Removes users who left long ago from the state. Their rows stay in the ledger, along with a record that
+// their account was used.
 import { ownBalance } from "../../domain/account.ts";
-import { type CommandId, type PaymentId, rowId, userAccount, type UserId } from "../../domain/ids.ts";
-import { refusesOpenMoney } from "../../domain/open-money.ts";
+import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "../../domain/ids.ts";
+import { checkNoOpenMoney } from "../../domain/open-money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { daysAfter, daysOfLeavers, defaultRetention } from "../../domain/retention.ts";
+import { closedUserRetentionDays, daysAfter, defaultRetention } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
 import { type Key, keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { accountNow } from "./grants.ts";
+import { bookDueGrants } from "./grants.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface LeaverCommands {
   /**
-   * Removes a person without money who was closed long ago. `linked`: ids by which their sources know them. One whose time of closing is not known is
-   * given today's, and stays.
+   * Removes a long-closed user without money. `linked` lists their source-derived ids. If the closing time is
+   * unknown, it is set to now and the user stays.
    */
   "remove-user": { input: { user: UserId; linked: readonly UserId[] }; answer: { removed: boolean } };
 }
@@ -32,9 +33,12 @@ export const leaverCommands: CommandTable<LeaverCommands> = {
 
 type Command<N extends keyof LeaverCommands> = CommandOf<LeaverCommands, N>;
 
-const removalOf = (user: UserId): CommandId => `removed.${user}` as CommandId;
+const removalActionId = (user: UserId): CommandId => `removed.${user}` as CommandId;
 
-/** Removes a closed user and their account once the retention is over. Refused while money is left, or a source still has them. */
+/**
+ * Removes a closed user and their account once the retention period is over. Refused while money is left or a
+ * source still lists them.
+ */
 function removeUser(
   command: Command<"remove-user">,
   view: View,
@@ -46,17 +50,17 @@ function removeUser(
   if (!user) return refuse("no-such-thing", { kind: "user", name: id });
   if (!user.closed || isStillInSource(view, user))
     return refuse("still-in-use", { kind: "user", name: user.login });
-  // A clock that was ahead would keep them for as long.
+  // Reset a missing or future closing time, since a clock that was ahead would delay the removal.
   if (user.closedAt === undefined || user.closedAt > at) {
     view.put(keys.user(id), { ...user, closedAt: at });
     return { removed: false };
   }
-  const days = daysOfLeavers({ ...defaultRetention, ...view.get(keys.retention) });
-  // A restored backup may bring an erased person back, who is known by this record.
+  const days = closedUserRetentionDays({ ...defaultRetention, ...view.get(keys.retention) });
+  // Keep erased users, so that they are recognised if a restored backup brings their data back.
   if (at < daysAfter(user.closedAt, days) || view.get(keys.erased(id))) return { removed: false };
-  const open = refusesLeaver(view, user);
+  const open = checkLeaverSettled(view, user);
   if (open) return open;
-  const theirs: readonly Key[] = [
+  const userKeys: readonly Key[] = [
     keys.user(id),
     keys.account(userAccount(id)),
     keys.quota("user", id),
@@ -66,36 +70,42 @@ function removeUser(
     keys.pushAddresses(id),
     keys.taxedCredit(id),
   ];
-  for (const key of theirs) if (view.get(key) !== undefined) view.delete(key);
+  for (const key of userKeys) if (view.get(key) !== undefined) view.delete(key);
   for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
-  // The row names them by their id: their name has left the history of jobs.
+  // The row identifies the user by id only, since their name has expired from the job history.
   if (!wasRemoved(view, id, past))
-    view.append(removalOf(id), { kind: "audit", act: "user removed", subject: id, by });
+    view.append(removalActionId(id), { kind: "audit", act: "user removed", subject: id, by });
   return { removed: true };
 }
 
-/** Books the end of a closed user's last grants, and refuses while other money of theirs is open. `payments`: theirs, as the asker knows. */
-export function refusesLeaver(
+/**
+ * Expires a closed user's last grants, and refuses if other money of theirs is unsettled. The caller lists
+ * their `payments`.
+ */
+export function checkLeaverSettled(
   view: View,
   user: User,
   payments: readonly PaymentId[] = [],
 ): Refusal | undefined {
   const stored = view.get(keys.account(userAccount(user.id)));
   if (!stored) return undefined;
-  const account = accountNow(view, user, stored);
+  const account = bookDueGrants(view, user, stored);
   const open = {
     own: ownBalance(account),
     reserved: account.reserved,
     lent: account.allowances,
     payments: payments.flatMap((id) => view.get(keys.payment(id)) ?? []),
   };
-  return refusesOpenMoney(user.name || user.login || user.id, open, view.at);
+  return checkNoOpenMoney(user.name || user.login || user.id, open, view.at);
 }
 
-/** Closed here while a directory or list still has them: removed, they would come back with its next run. */
+/**
+ * Whether a directory or list still has this locally closed user. If removed, they would return with its next
+ * run.
+ */
 const isStillInSource = (view: View, { leavingSince, sources = [] }: User): boolean =>
   leavingSince === undefined && sources.some(({ name }) => view.get(keys.source(name)) !== undefined);
 
-/** Says whether the account of this user was in use before: it is never opened again. */
+/** Whether this user id was removed earlier. Its account must never be reopened. */
 export const wasRemoved = (view: View, user: UserId, past: EarlierRows): boolean =>
-  view.get(keys.row(rowId(removalOf(user), 0))) !== undefined || past(removalOf(user)).length > 0;
+  view.get(keys.row(rowId(removalActionId(user), 0))) !== undefined || past(removalActionId(user)).length > 0;

@@ -1,4 +1,4 @@
-// Legs and names of the ledger's rows.
+// Builds the legs and user fields of ledger rows.
 import type { Account } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId } from "../../domain/ids.ts";
@@ -6,7 +6,7 @@ import type { Leg, MoneyRow } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
 import type { User } from "../../domain/user.ts";
 
-/** The customer's side of a row: what moved, and the account's counter and balance after it. */
+/** The user's leg of a row: the amount, and the account's counter and balance afterwards. */
 export const customerLeg = (after: Account, amount: Money): Leg => ({
   account: after.id,
   currency: "money",
@@ -15,15 +15,18 @@ export const customerLeg = (after: Account, amount: Money): Leg => ({
   balance: after.balance,
 });
 
-/** Leg that balances an amount of money on another account; never -0. */
+/** The balancing leg on a contra account. Avoids -0. */
 export const contraLeg = (account: AccountId, amount: Money): Leg => ({
   account,
   currency: "money",
   amount: amount === 0 ? 0 : -amount,
 });
 
-/** User of a row, with the department of that day: history keeps it when they move. A charge passes the units that were checked for it. */
-export const whose = (
+/**
+ * Returns a row's user fields, with the current department so that history survives a move. A charge passes
+ * the department and activity validated for it.
+ */
+export const toRowUserFields = (
   user: User,
   { department, activity }: Pick<MoneyRow, "department" | "activity"> = user,
 ): Pick<MoneyRow, "user" | "login" | "department" | "activity"> => ({

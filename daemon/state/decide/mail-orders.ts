@@ -1,15 +1,16 @@
-// Orders of mails, which boxes with a mail server share out among them; and incidents, which several boxes may see at once.
+// Decides the shared mail queue, from which boxes with a mail server claim entries, and incidents, which
+// several boxes may report at once.
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import {
   type Incident,
   type IncidentTexts,
-  isDue,
-  isWaiting,
+  isIncidentMailDue,
+  isMailClaimable,
   type MailOrder,
   mailPauseMs,
 } from "../../domain/mail-order.ts";
 import type { Message, NoticeEvent } from "../../domain/message.ts";
-import { mostPushAddresses, type PushAddress } from "../../domain/push-address.ts";
+import { maxPushAddresses, type PushAddress } from "../../domain/push-address.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
@@ -17,20 +18,23 @@ import type { View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface MailOrderCommands {
-  /** Reports a problem at a box, or `texts` absent: its end. */
+  /** Reports a problem at a box, or its end if `texts` is absent. */
   "report-incident": {
     input: { box: BoxId; incident: string; texts?: IncidentTexts };
     answer: { done: true };
   };
-  /** Mails of these orders are about to be written by this box, or `isOver`: are on its disk. */
+  /** A box claims these queued mails for sending, or with `isOver` confirms that they are on its disk. */
   "claim-mail-orders": {
     input: { ids: readonly string[]; isOver?: true };
     answer: { mine: readonly string[] };
   };
-  /** A browser that shows a person's messages while no page is open. */
+  /** Subscribes a user's browser to push notifications. */
   "add-push": { input: { user: UserId; push: PushAddress }; answer: { done: true } };
   "remove-push": { input: { user: UserId; endpoint: string }; answer: { done: true } };
-  /** A mail with documents is about to be taken by this box, or `isOver`: was. Answers whose it is. */
+  /**
+   * A box claims an incoming mail with documents, or with `isOver` marks it as processed. The result says who
+   * has it.
+   */
   "claim-received-mail": {
     input: { mail: string; isOver?: true };
     answer: { state: "mine" | "taken" | "over" };
@@ -84,13 +88,16 @@ type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N
 
 const done = { done: true } as const;
 
-/** Orders that wait where no box has a mail server: the newest, and none for longer than a day. */
-const mostOrders = 200;
-const orderMs = 24 * 60 * 60_000;
-/** Length of their record: with sealed titles, which are up to four times as long, it fits into the store. */
-const mostLength = 36_000;
-/** Incidents at once: with more, something else is wrong. */
-const mostIncidents = 200;
+/** Limits on queued mails, for when no box has a mail server: only the newest are kept, for at most a day. */
+const maxQueuedMails = 200;
+const maxQueuedMailAgeMs = 24 * 60 * 60_000;
+/**
+ * Maximum JSON length of the queue. It must still fit in the store once titles are encrypted, which makes
+ * them up to four times longer.
+ */
+const maxQueueLength = 36_000;
+/** Maximum concurrent incidents. More than this indicates a different problem. */
+const maxIncidents = 200;
 
 type OrderContent = MailOrder extends infer Order
   ? Order extends MailOrder
@@ -98,18 +105,18 @@ type OrderContent = MailOrder extends infer Order
     : never
   : never;
 
-function order(view: View, mail: OrderContent): void {
+function enqueueMail(view: View, mail: OrderContent): void {
   const waiting = (view.get(keys.mailOrders) ?? []).filter(
-    ({ id, at }) => id !== mail.id && view.at - at < orderMs,
+    ({ id, at }) => id !== mail.id && view.at - at < maxQueuedMailAgeMs,
   );
   let length = 0;
-  const newest = [{ ...mail, at: view.at } as MailOrder, ...waiting.toReversed()].slice(0, mostOrders);
-  const kept = newest.filter((each) => (length += JSON.stringify(each).length) <= mostLength);
-  view.put(keys.mailOrders, kept.toReversed());
+  const newest = [{ ...mail, at: view.at } as MailOrder, ...waiting.toReversed()].slice(0, maxQueuedMails);
+  const fitting = newest.filter((each) => (length += JSON.stringify(each).length) <= maxQueueLength);
+  view.put(keys.mailOrders, fitting.toReversed());
 }
 
-/** Sends a message to a person's devices, and by mail where they chose that for such events. */
-export function orderMessage(
+/** Queues a push message for a user's browsers, and a mail if they chose that for this event. */
+export function enqueueNotification(
   view: View,
   user: User,
   event: NoticeEvent,
@@ -117,37 +124,40 @@ export function orderMessage(
   isShown: boolean,
 ): void {
   if (isShown && (view.get(keys.pushAddresses(user.id))?.length ?? 0) > 0)
-    order(view, { id: `push ${user.id} ${message.id}`, kind: "push", user: user.id, message });
+    enqueueMail(view, { id: `push ${user.id} ${message.id}`, kind: "push", user: user.id, message });
   if (user.email !== undefined && user.mailed?.includes(event))
-    order(view, { id: `${user.id} ${message.id}`, kind: "message", user: user.id, message });
+    enqueueMail(view, { id: `${user.id} ${message.id}`, kind: "message", user: user.id, message });
 }
 
-/** Adds a browser's address for push messages to a user; the oldest make room. */
+/** Adds a browser's push subscription to a user, dropping the oldest beyond the limit. */
 function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
   if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
   const others = (view.get(keys.pushAddresses(user)) ?? []).filter(
     ({ endpoint }) => endpoint !== push.endpoint,
   );
-  view.put(keys.pushAddresses(user), [...others, push].slice(-mostPushAddresses));
+  view.put(keys.pushAddresses(user), [...others, push].slice(-maxPushAddresses));
   return done;
 }
 
-/** Forgets one of a user's addresses for push messages. */
-function removePush({ user, endpoint: gone }: Command<"remove-push">, view: View): { done: true } {
+/** Removes one of a user's push subscriptions. */
+function removePush({ user, endpoint: removedEndpoint }: Command<"remove-push">, view: View): { done: true } {
   const before = view.get(keys.pushAddresses(user)) ?? [];
-  const after = before.filter(({ endpoint }) => endpoint !== gone);
+  const after = before.filter(({ endpoint }) => endpoint !== removedEndpoint);
   if (after.length === 0 && before.length > 0) view.delete(keys.pushAddresses(user));
   else if (after.length < before.length) view.put(keys.pushAddresses(user), after);
   return done;
 }
 
-/** Answers those that this box sends: each of the orders that still waits. They are kept until their mails are safe. */
+/**
+ * Claims the listed mails that are still unclaimed, and returns their ids. They stay queued until the box
+ * confirms them with `isOver`.
+ */
 function claimMailOrders(
   { ids, isOver }: Command<"claim-mail-orders">,
   view: View,
 ): { mine: readonly string[] } {
   const waiting = view.get(keys.mailOrders) ?? [];
-  const mine = waiting.filter((each) => ids.includes(each.id) && (isOver || isWaiting(each, view.at)));
+  const mine = waiting.filter((each) => ids.includes(each.id) && (isOver || isMailClaimable(each, view.at)));
   if (mine.length === 0) return { mine: [] };
   const left = isOver
     ? waiting.filter((each) => !mine.includes(each))
@@ -156,13 +166,15 @@ function claimMailOrders(
   return { mine: mine.map(({ id }) => id) };
 }
 
-/** Time after which another box takes a mail whose box was lost while it took its documents. */
-const takingMs = 10 * 60_000;
-/** Mail servers deliver again for up to five days. */
-const mostReceived = 1_000;
-const receivedMs = 5 * 24 * 60 * 60_000;
+/** Lease on an incoming mail. If its box has not finished by then, another box may take it. */
+const receivedMailLeaseMs = 10 * 60_000;
+/** Limits on remembered mails. Mail servers retry delivery for up to five days. */
+const maxReceivedMails = 1_000;
+const receivedMailRetentionMs = 5 * 24 * 60 * 60_000;
 
-/** Lets one box take a received mail, or marks it as done: a mail that is delivered twice is taken once. */
+/**
+ * Lets one box claim an incoming mail, or marks it as done, so that a mail delivered twice is processed once.
+ */
 function claimReceivedMail(
   { mail, isOver: ended }: Command<"claim-received-mail">,
   view: View,
@@ -171,46 +183,64 @@ function claimReceivedMail(
   const all = view.get(keys.receivedMails) ?? {};
   const before = Object.hasOwn(all, mail) ? all[mail] : undefined;
   if (before?.isOver) return { state: "over" };
-  if (before && !isOver && view.at - before.at < takingMs) return { state: "taken" };
-  const kept = Object.entries(all).filter(([id, { at }]) => id !== mail && !(view.at - at >= receivedMs));
-  const forgotten = new Set(kept.length < mostReceived ? [] : [kept.find(([, { at }]) => at > 0)?.[0]]);
-  const others = kept.filter(([id]) => !forgotten.has(id));
+  if (before && !isOver && view.at - before.at < receivedMailLeaseMs) return { state: "taken" };
+  const unexpired = Object.entries(all).filter(
+    ([id, { at }]) => id !== mail && !(view.at - at >= receivedMailRetentionMs),
+  );
+  const forgotten = new Set(
+    unexpired.length < maxReceivedMails ? [] : [unexpired.find(([, { at }]) => at > 0)?.[0]],
+  );
+  const others = unexpired.filter(([id]) => !forgotten.has(id));
   view.put(keys.receivedMails, Object.fromEntries([...others, [mail, { ...before, at: view.at, isOver }]]));
   return { state: isOver ? "over" : "mine" };
 }
 
-/** Mails once when something begins to be wrong, however many boxes see it, and once when none sees it any longer. */
+/**
+ * Queues one mail when an incident begins, however many boxes report it, and one when the last box clears it.
+ */
 function reportIncident(
   { box, incident: id, texts }: Command<"report-incident">,
   view: View,
 ): { done: true } {
   const all = view.get(keys.incidents) ?? {};
   const before = Object.hasOwn(all, id) ? all[id] : undefined;
-  if (!before && (texts === undefined || Object.keys(all).length >= mostIncidents)) return done;
+  if (!before && (texts === undefined || Object.keys(all).length >= maxIncidents)) return done;
   const others = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);
   const boxes = texts === undefined ? others : [...others, box];
   const wasOver = (before?.boxes ?? []).length === 0;
-  const now: Incident = {
+  const incident: Incident = {
     ...before,
     boxes,
     texts: texts ?? before?.texts ?? {},
     since: wasOver ? view.at : (before?.since ?? view.at),
     isMailed: !wasOver && (before?.isMailed ?? false),
   };
-  const { since } = now;
+  const { since } = incident;
   if (boxes.length === 0) {
-    if (now.isMailed)
-      order(view, { id: `${id} ${since} over`, kind: "incident", texts: now.texts, since, isOver: true });
-    put(view, id, { ...now, isMailed: false });
-  } else if (isDue(now, view.at)) {
-    order(view, { id: `${id} ${since}`, kind: "incident", texts: now.texts, since, isOver: false });
-    put(view, id, { ...now, isMailed: true, mailedAt: view.at });
-  } else put(view, id, now);
+    if (incident.isMailed)
+      enqueueMail(view, {
+        id: `${id} ${since} over`,
+        kind: "incident",
+        texts: incident.texts,
+        since,
+        isOver: true,
+      });
+    saveIncident(view, id, { ...incident, isMailed: false });
+  } else if (isIncidentMailDue(incident, view.at)) {
+    enqueueMail(view, {
+      id: `${id} ${since}`,
+      kind: "incident",
+      texts: incident.texts,
+      since,
+      isOver: false,
+    });
+    saveIncident(view, id, { ...incident, isMailed: true, mailedAt: view.at });
+  } else saveIncident(view, id, incident);
   return done;
 }
 
-/** Incidents that are over are kept for as long as they would not be mailed again. */
-function put(view: View, id: string, incident: Incident): void {
+/** Stores an incident. Ended incidents are kept until the pause between mails is over. */
+function saveIncident(view: View, id: string, incident: Incident): void {
   const isOld = ({ boxes, mailedAt = 0 }: Incident): boolean =>
     boxes?.length === 0 && view.at - mailedAt >= mailPauseMs;
   const all = { ...view.get(keys.incidents), [id]: incident };

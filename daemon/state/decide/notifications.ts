@@ -1,6 +1,6 @@
-// Writes messages to users in the transaction of the event: none is lost, none comes twice.
+// Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
 import type { JobId, UserId } from "../../domain/ids.ts";
-import { atLeast, type IdentityStrength, isHeld } from "../../domain/job.ts";
+import { hasStrength, type IdentityStrength, isHeld } from "../../domain/job.ts";
 import {
   type Message,
   type NoticeDefaults,
@@ -11,23 +11,29 @@ import {
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { levelOf, mailedFrom } from "../levels.ts";
+import { featureLevelOf, mailMessagesFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import { appendRefusal } from "./attempts.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { orderMessage } from "./mail-orders.ts";
+import { enqueueNotification } from "./mail-orders.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface NotificationCommands {
-  /** Sets the notifications of users who chose nothing. */
+  /** Sets the default notification preferences. */
   "set-notices": { input: { notices: NoticeDefaults }; answer: { done: true } };
-  /** `notice` absent: as the box is set. `mail`: also by mail, or not; absent: as before. */
+  /**
+   * Sets a user's preference for one event. Without `notice`, the default applies. Without `mail`, the mail
+   * setting stays unchanged.
+   */
   "choose-notice": {
     input: { user: UserId; event: NoticeEvent; notice?: NoticeLevel; mail?: boolean };
     answer: User;
   };
-  /** A job that was not taken, or not printed, by itself: its sender is told why. `job`: it waits. */
-  /** `strength`: of the sender of a document that was not taken. */
+  /**
+   * Tells the sender why a job was not accepted or not printed automatically. `job` is set if the job is
+   * held.
+   */
+  /** `strength` is the sender's identity strength, for a document that was not accepted. */
   "tell-refusal": {
     input: { user: UserId; title: string; refusal: Refusal; job?: JobId; strength?: IdentityStrength };
     answer: { done: true };
@@ -74,7 +80,7 @@ type Command<N extends keyof NotificationCommands> = CommandOf<NotificationComma
 
 const done = { done: true } as const;
 
-/** Sets the default notifications, for users who chose nothing. */
+/** Sets the default notification preferences. */
 function setNotices({ notices }: Command<"set-notices">, view: View): { done: true } {
   const before = view.get(keys.notices);
   const after = { ...before, ...notices };
@@ -82,7 +88,9 @@ function setNotices({ notices }: Command<"set-notices">, view: View): { done: tr
   return done;
 }
 
-/** Sets how a user is notified of one event, and whether by mail. Without `notice` the default holds again. */
+/**
+ * Sets how a user is notified of one event, and whether by mail. Without `notice` the default applies again.
+ */
 function chooseNotice(
   { user: id, event, notice, mail }: Command<"choose-notice">,
   view: View,
@@ -97,13 +105,13 @@ function chooseNotice(
   const changed: User = {
     ...user,
     notices: notice === undefined ? others : { ...others, [event]: notice },
-    ...(mailed === undefined || levelOf(view.get(keys.meta)) < mailedFrom ? {} : { mailed }),
+    ...(mailed === undefined || featureLevelOf(view.get(keys.meta)) < mailMessagesFrom ? {} : { mailed }),
   };
   view.put(keys.user(id), changed);
   return changed;
 }
 
-/** One that is not there was confirmed on another device. */
+/** Removes a message that the user confirmed. A missing one was already confirmed on another device. */
 export function confirmMessage({ user, message }: Command<"confirm-message">, view: View): { done: true } {
   const messages = view.get(keys.messages(user)) ?? [];
   if (messages.some(({ id }) => id === message))
@@ -114,9 +122,12 @@ export function confirmMessage({ user, message }: Command<"confirm-message">, vi
   return done;
 }
 
-/** Replaces messages about missing credit after a payment: the jobs wait. Any amount that is still missing is shown beside their price. */
-export function forgetLack(view: View, user: UserId): void {
-  change(view, user, (message) => {
+/**
+ * After a payment, drops low-credit messages and marks those about still-held jobs as credited. Any remaining
+ * shortfall is shown beside the job's price.
+ */
+export function clearLowCreditMessages(view: View, user: UserId): void {
+  updateMessages(view, user, (message) => {
     if (message.event === "credit-low") return [];
     if (message.problem !== "account-limit-reached") return [message];
     const job = message.job && view.get(keys.job(message.job));
@@ -124,21 +135,21 @@ export function forgetLack(view: View, user: UserId): void {
   });
 }
 
-/** Deletes the message about a job that no longer waits. */
-export const forgetWait = (view: View, user: UserId, job: JobId): void =>
-  change(view, user, (message) => (message.job === job ? [] : [message]));
+/** Deletes the messages about a job that is no longer held. */
+export const removeJobMessages = (view: View, user: UserId, job: JobId): void =>
+  updateMessages(view, user, (message) => (message.job === job ? [] : [message]));
 
-function change(view: View, user: UserId, to: (message: Message) => readonly Message[]): void {
+function updateMessages(view: View, user: UserId, update: (message: Message) => readonly Message[]): void {
   const before = view.get(keys.messages(user)) ?? [];
-  const after = before.flatMap(to);
+  const after = before.flatMap(update);
   if (after.length < before.length || after.some((message, place) => message !== before[place]))
     view.put(keys.messages(user), after);
 }
 
-/** A client that tries again at once means the same job: it is told once a minute. */
-const againMs = 60_000;
+/** A client that retries at once is sending the same job, so its user is notified only once a minute. */
+const repeatWindowMs = 60_000;
 
-/** Notifies a user of a refused document: the same refusal of the same title once a minute. */
+/** Notifies a user of a refused document, at most once a minute for the same title and refusal. */
 export function tellRefusal(
   command: Command<"tell-refusal">,
   view: View,
@@ -147,43 +158,47 @@ export function tellRefusal(
 ): { done: true } {
   const { user: id, title, refusal, job, strength = "none", by } = command;
   const user = view.get(keys.user(id));
-  // The refused release of a waiting job is recorded already. A mere name is no proof that its user sent anything.
-  if (user && job === undefined && atLeast(strength, "bound"))
+  // Record an attempt only if there is no job (refused releases are recorded elsewhere) and the sender is
+  // more than merely named.
+  if (user && job === undefined && hasStrength(strength, "bound"))
     appendRefusal(view, past, by, { user: id, refusal });
   const { refused: problem, with: facts } = refusal;
-  const minute = Math.floor(view.at / againMs);
-  const told = {
+  const minute = Math.floor(view.at / repeatWindowMs);
+  const content = {
     id: `${problem} ${minute} ${secrecy?.mark?.(title) ?? title.slice(0, 80)}`,
     title,
     problem,
     ...(facts ? { facts } : {}),
     ...(job ? { job } : {}),
   };
-  if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === told.id))
-    tell(view, user, "refused", told);
+  if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === content.id))
+    notifyUser(view, user, "refused", content);
   return done;
 }
 
 type MessageContent = Omit<Message, "at" | "event" | "notice">;
 
-/** Notifies a user of an event, in the ways that they chose or the defaults give. */
-export function tell(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
+/** Notifies a user of an event according to their preferences or the defaults. */
+export function notifyUser(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
-  orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, notice !== "none");
-  if (notice !== "none") leave(view, user, { ...facts, event, notice });
+  enqueueNotification(view, user, event, { ...facts, event, notice: "info", at: view.at }, notice !== "none");
+  if (notice !== "none") storeMessage(view, user, { ...facts, event, notice });
 }
 
-/** Notifies a user whatever notices they chose: of a document that an administrator deleted, or that came out at a pool. */
-export function tellSurely(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
+/**
+ * Notifies a user regardless of their preferences, as for a document that an administrator deleted or that
+ * printed at a pool.
+ */
+export function notifyUserAlways(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
-  orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, true);
-  leave(view, user, { ...facts, event, notice: notice === "none" ? "info" : notice });
+  enqueueNotification(view, user, event, { ...facts, event, notice: "info", at: view.at }, true);
+  storeMessage(view, user, { ...facts, event, notice: notice === "none" ? "info" : notice });
 }
 
 const noticeOf = (view: View, user: User, event: NoticeEvent): NoticeLevel =>
   user.notices?.[event] ?? view.get(keys.notices)?.events[event] ?? "none";
 
-function leave(view: View, user: User, facts: Omit<Message, "at">): void {
+function storeMessage(view: View, user: User, facts: Omit<Message, "at">): void {
   const message: Message = { ...facts, at: view.at };
   view.put(keys.messages(user.id), withMessage(view.get(keys.messages(user.id)) ?? [], message, view.at));
 }

@@ -1,4 +1,5 @@
-// Adapts `decide` to an executor that knows keys and texts: parses what was read, and writes JSON.
+// Adapts `decide` to an executor that works with keys and strings, by parsing reads and serialising writes as
+// JSON.
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 import { keys } from "../keys.ts";
@@ -8,9 +9,9 @@ import type { EarlierRows } from "./repeat.ts";
 
 export interface DecisionOnKeys {
   readonly outcome: Outcome;
-  /** Every key the decision rests on, with the revision it was read at (0: absent). */
+  /** Every key that the decision read, with its revision (0 if it did not exist). */
   readonly reads: ReadonlyMap<string, number>;
-  /** undefined deletes. Of a refusal at most its receipt: what else it would have written is dropped. */
+  /** The writes; undefined deletes a key. A refusal writes at most its idempotency record. */
   readonly writes: ReadonlyMap<string, string | undefined>;
 }
 
@@ -30,9 +31,9 @@ export function decideOnKeys(
   }, stamp);
   const outcome = decide(command, view, stamp, past);
   const writes = new Map<string, string | undefined>();
-  const receipt = command.id && keys.receipt(command.id);
+  const idempotencyKey = command.id && keys.receipt(command.id);
   for (const [key, value] of view.writes)
-    if (!isRefusal(outcome) || key === receipt)
+    if (!isRefusal(outcome) || key === idempotencyKey)
       writes.set(key, value === undefined ? undefined : JSON.stringify(value));
   return { outcome, reads: view.reads, writes };
 }

@@ -1,19 +1,25 @@
-// Queues that pass originals: ties them to a driver, chooses between original and conversion for a release, and records overruns.
+// Handles queues that pass drivers' original files: ties them to a driver, chooses between original and
+// conversion for a release, and records overruns.
 import type { Actor } from "../../domain/actor.ts";
-import { type Engine, type MissingFeatures, wayToPrint } from "../../domain/conversion.ts";
+import { type ConversionEngine, type MissingFeatures, planPrint } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type DocumentFormat,
-  drawnByPrinters,
   type PackedFacts,
-  printedAs,
+  passThroughFormats,
   type Ticket,
+  toPrintFormat,
 } from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { trustedCapabilities } from "../../domain/format-support.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import { lostOptions, type OriginalPlan, planOriginal, withoutDriverOption } from "../../domain/original.ts";
+import {
+  listLostOptions,
+  type OriginalPlan,
+  planOriginal,
+  withoutDriverOption,
+} from "../../domain/original.ts";
 import { maxOverruns } from "../../domain/overrun.ts";
 import type { Quote } from "../../domain/price.ts";
 import type { Printer, Queue } from "../../domain/printing.ts";
@@ -21,9 +27,9 @@ import type { QueueDriver } from "../../domain/queue-driver.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import { keys } from "../keys.ts";
-import { levelOf, originalsFrom } from "../levels.ts";
+import { featureLevelOf, originalsFrom } from "../levels.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface OriginalCommands {
@@ -48,26 +54,31 @@ type Command<N extends keyof OriginalCommands> = CommandOf<OriginalCommands, N>;
 export function checkOriginals(
   view: View,
   { driver, raw, printers }: Queue,
-  given: Partial<Queue>,
+  change: Partial<Queue>,
 ): Refusal | undefined {
-  if ((given.driver || given.raw) && levelOf(view.get(keys.meta)) < originalsFrom)
+  if ((change.driver || change.raw) && featureLevelOf(view.get(keys.meta)) < originalsFrom)
     return refuse("upgrade-under-way");
   if (driver && raw) return refuse("bad-input", { field: "raw", detail: "raw-or-driver" });
-  const stranger = given.driver
-    ? given.driver.printers.find(({ name }) => !printers.includes(name))
+  const foreignPrinter = change.driver
+    ? change.driver.printers.find(({ name }) => !printers.includes(name))
     : undefined;
-  return stranger && refuse("bad-input", { field: "driver", detail: "not-in-queue", name: stranger.name });
+  return (
+    foreignPrinter &&
+    refuse("bad-input", { field: "driver", detail: "not-in-queue", name: foreignPrinter.name })
+  );
 }
 
-/** Tells the audit log in which way a queue passes originals. */
+/** Describes for the audit log how a queue passes originals. */
 export const originalsNote = ({ driver, raw }: Queue): string =>
   driver ? `, originals of ${driver.name}` : raw ? ", raw" : "";
 
-/** The way in which a job is printed at one printer. */
+/** How a job is printed at one printer. */
 export interface PrintWay {
   /** The ticket that is printed and charged. */
   readonly ticket: Ticket;
-  /** Absent: the printer gets the pages alone, converted where it needs that. */
+  /**
+   * Present if the printer gets the original file. Otherwise it gets only the pages, converted if necessary.
+   */
   readonly original?: OriginalPlan;
   readonly lost?: readonly DriverOption[];
 }
@@ -77,11 +88,11 @@ interface WayRequest {
   readonly format: DocumentFormat;
   readonly facts: PackedFacts;
   readonly queue: Queue;
-  readonly engines: readonly Engine[];
+  readonly engines: readonly ConversionEngine[];
 }
 
-/** Finds the way of a job to a printer, for any ticket. */
-export function waysOf(
+/** Returns a function that plans how this job prints with a given ticket and printer. */
+export function createPrintPlanner(
   view: Pick<View, "get">,
   request: WayRequest,
 ): (ticket: Ticket, printer: Printer) => PrintWay | MissingFeatures {
@@ -91,9 +102,9 @@ export function waysOf(
     facts.original?.driver !== undefined &&
     user !== undefined &&
     view.get(keys.overruns)?.some((overrun) => overrun.user === user);
-  const canConvert = !drawnByPrinters.includes(format) && engines.includes("ghostscript");
-  const convert = (ticket: Ticket, printer: Printer): ReturnType<typeof wayToPrint> => {
-    const way = wayToPrint(ticket, facts, printedAs(format), trustedCapabilities(printer), engines);
+  const canConvert = !passThroughFormats.includes(format) && engines.includes("ghostscript");
+  const convert = (ticket: Ticket, printer: Printer): ReturnType<typeof planPrint> => {
+    const way = planPrint(ticket, facts, toPrintFormat(format), trustedCapabilities(printer), engines);
     const without =
       "lacks" in way
         ? way.lacks.flatMap((feature) => withoutDriverOption(ticket, facts, feature) ?? [])[0]
@@ -102,26 +113,27 @@ export function waysOf(
   };
   return (ticket, printer) => {
     const original = isBarred ? undefined : planOriginal({ ticket, facts, queue, printer, canConvert });
-    if (facts.original?.uncounted || (original && !queue.raw)) return original ?? unchangeable;
+    if (facts.original?.uncounted || (original && !queue.raw)) return original ?? unchangeableDocument;
     const way = convert(ticket, printer);
-    if ("lacks" in way && facts.original && !canConvert && !original) return unchangeable;
+    if ("lacks" in way && facts.original && !canConvert && !original) return unchangeableDocument;
     if (!queue.raw)
-      return "lacks" in way ? way : { ticket: way.ticket, lost: lostOptions(facts, ticket, way.ticket) };
-    // IPP carries the options beside the document, so there they change no byte of it.
+      return "lacks" in way ? way : { ticket: way.ticket, lost: listLostOptions(facts, ticket, way.ticket) };
+    // IPP sends the options separately from the document, so they can be applied without changing it.
     const isUntouched =
-      !("lacks" in way) && !way.making && printedAs(format) === format && facts.driver === undefined;
-    return isUntouched && /^ipps?:/.test(printer.uri) && !drawnByPrinters.includes(format)
+      !("lacks" in way) && !way.making && toPrintFormat(format) === format && facts.driver === undefined;
+    return isUntouched && /^ipps?:/.test(printer.uri) && !passThroughFormats.includes(format)
       ? { ticket: way.ticket }
-      : (original ?? unchangeable);
+      : (original ?? unchangeableDocument);
   };
 }
 
-/** The way of a document that can only be printed as it came. */
-export const unchangeable: MissingFeatures = { lacks: ["document-format"] };
+/** The result for a document that can only be printed unchanged. */
+export const unchangeableDocument: MissingFeatures = { lacks: ["document-format"] };
 
 /**
- * Says whether a rule may give a job this ticket; a rule that may not is passed over. An original that cannot be made black is refused
- * instead, or its driver would be a way round the rule. A tracked queue holds nothing back, and so leaves a locked print as it is.
+ * Whether a rule may apply this ticket; if not, the rule is skipped. An original that cannot be made black is
+ * refused instead, so that a driver cannot bypass the rule. A tracked queue refuses nothing, and leaves
+ * locked prints unchanged.
  */
 export function mayRuleChange(
   { mode }: Queue,
@@ -131,25 +143,28 @@ export function mayRuleChange(
 ): boolean {
   if ("lacks" in way)
     return (
-      way === unchangeable && mode !== "tracked" && ticket.color === "monochrome" && /[A-Z]/.test(facts.pages)
+      way === unchangeableDocument &&
+      mode !== "tracked" &&
+      ticket.color === "monochrome" &&
+      /[A-Z]/.test(facts.pages)
     );
   return !(mode === "tracked" && facts.original && way.lost?.includes("locked-print"));
 }
 
-/** The part of the way that people are told with the price. */
-export const wayInQuote = ({ original, lost = [] }: PrintWay): Pick<Quote, "original" | "lost"> =>
+/** Returns the quote fields that tell the user whether the original is used and which options are lost. */
+export const toQuoteFields = ({ original, lost = [] }: PrintWay): Pick<Quote, "original" | "lost"> =>
   original ? { original: true } : lost.length > 0 ? { lost } : {};
 
-/** Refuses to print a locked print of a tied queue unattended and without its lock. */
-export const refusesUnlocked = (
+/** Refuses to release a locked print automatically if the conversion would drop its lock. */
+export const checkLockedPrintKept = (
   { lost }: Quote,
   { original }: PackedFacts,
   by: Actor,
 ): Refusal | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
-/** Completes a driver with the models of its printers. */
-export function tiedDriver(view: View, driver: QueueDriver): QueueDriver {
+/** Adds the current model of each of its printers to a driver. */
+export function withPrinterModels(view: View, driver: QueueDriver): QueueDriver {
   const printers = driver.printers.map(({ name }) => ({
     name,
     makeModel: view.get(keys.printer(name))?.capabilities?.makeModel ?? "",
@@ -157,7 +172,7 @@ export function tiedDriver(view: View, driver: QueueDriver): QueueDriver {
   return { ...driver, printers };
 }
 
-/** Records that a printer counted more than was reserved. It replaces an earlier entry of the same sender. */
+/** Records that a printer counted more than was reserved, replacing any earlier entry for the same sender. */
 export function recordOverrun(
   view: View,
   { job, printer, quote }: Reservation,
@@ -171,7 +186,7 @@ export function recordOverrun(
   view.put(keys.overruns, [...others, overrun].slice(-maxOverruns));
 }
 
-/** Removes an overrun: its finding ends, and the files of its user pass as originals again. */
+/** Removes an overrun, so that its warning ends and the user's files pass as originals again. */
 function clearOverrun(command: Command<"clear-overrun">, view: View): { done: true } | Refusal {
   const overruns = view.get(keys.overruns) ?? [];
   const overrun = overruns.find(({ job }) => job === command.job);
@@ -181,6 +196,6 @@ function clearOverrun(command: Command<"clear-overrun">, view: View): { done: tr
     overruns.filter((each) => each !== overrun),
   );
   const login = overrun.user && view.get(keys.user(overrun.user))?.login;
-  audit(view, command, "overrun cleared", login ?? overrun.printer);
+  appendAuditRow(view, command, "overrun cleared", login ?? overrun.printer);
   return { done: true };
 }

@@ -1,13 +1,13 @@
-// Credit that leaves an account in another way than by printing: paid out in money, or given to another user.
+// Decides pay-outs of credit and transfers between users.
 import { ownMoney } from "../../domain/account.ts";
-import { userAccount, type UserId } from "../../domain/ids.ts";
+import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { move } from "./movement.ts";
+import { moveCredit } from "./movement.ts";
 import { isSameMovement } from "./repeat.ts";
 import { taxPayOut, transferTaxedCredit } from "./vat.ts";
 
@@ -18,7 +18,7 @@ export interface PayOutCommands {
     input: { user: UserId; to: UserId; amount: Money; reason: string };
     answer: { balance: Money };
   };
-  /** Lets people give credit to each other, or not. */
+  /** Allows or forbids transfers of credit between users. */
   "set-transfers": { input: { open: boolean }; answer: { done: true } };
 }
 
@@ -51,8 +51,11 @@ export const payOutCommands: CommandTable<PayOutCommands> = {
 
 type Command<N extends keyof PayOutCommands> = CommandOf<PayOutCommands, N>;
 
-/** Refuses more than a person's own money, limited or not: what the place gave them stays here. */
-function refusesBeyond(
+/**
+ * Refuses an amount above the user's own money, even for an unlimited user. Granted money never leaves the
+ * account.
+ */
+function checkOwnMoneyCovers(
   view: View,
   { user, amount }: Pick<Command<"pay-out">, "user" | "amount">,
 ): Refusal | undefined {
@@ -67,8 +70,8 @@ function refusesBeyond(
 /** Books a pay-out of a user's own money; granted money is never paid out. */
 function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   return (
-    refusesBeyond(view, command) ??
-    move({ ...command, amount: money(-command.amount) }, view, stamp, {
+    checkOwnMoneyCovers(view, command) ??
+    moveCredit({ ...command, amount: money(-command.amount) }, view, stamp, {
       movement: "pay-out",
       names: taxPayOut(view, command.user, command.amount),
       limit: "payable",
@@ -76,25 +79,26 @@ function payOut(command: Command<"pay-out">, view: View, stamp: Stamp): { balanc
   );
 }
 
-/** Both accounts in one transaction, each with its own row. */
+/** Transfers credit between two users in one transaction, with one row for each account. */
 function transfer(command: Command<"transfer">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { user, to, amount } = command;
   if (!view.get(keys.transfers)?.open) return refuse("transfers-off");
   if (user === to) return refuse("bad-input", { field: "login", detail: "yourself" });
-  const taker = view.get(keys.user(to));
-  if (!taker || taker.closed) return refuse("no-such-thing", { kind: "user", name: taker?.login ?? to });
-  const refused = refusesBeyond(view, command);
+  const recipient = view.get(keys.user(to));
+  if (!recipient || recipient.closed)
+    return refuse("no-such-thing", { kind: "user", name: recipient?.login ?? to });
+  const refused = checkOwnMoneyCovers(view, command);
   if (refused) return refused;
-  const how = {
+  const movement = {
     movement: "transfer",
     within: true,
     limit: "payable",
   } as const;
-  const given = move({ ...command, amount: money(-amount) }, view, stamp, how);
-  if (isRefusal(given)) return given;
+  const debit = moveCredit({ ...command, amount: money(-amount) }, view, stamp, movement);
+  if (isRefusal(debit)) return debit;
   transferTaxedCredit(view, user, to, amount);
-  const taken = move({ ...command, user: to }, view, stamp, how);
-  return isRefusal(taken) ? taken : given;
+  const credit = moveCredit({ ...command, user: to }, view, stamp, movement);
+  return isRefusal(credit) ? credit : debit;
 }
 
 /** Allows or forbids transfers of credit between users. */
@@ -102,7 +106,7 @@ function setTransfers(command: Command<"set-transfers">, view: View): { done: tr
   const before = view.get(keys.transfers);
   if ((before?.open ?? false) !== command.open) {
     view.put(keys.transfers, { ...before, open: command.open });
-    audit(view, command, command.open ? "transfers allowed" : "transfers forbidden", "transfers");
+    appendAuditRow(view, command, command.open ? "transfers allowed" : "transfers forbidden", "transfers");
   }
   return { done: true };
 }

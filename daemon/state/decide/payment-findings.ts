@@ -1,14 +1,22 @@
-// Findings about payments on the web: recorded once, and settled once by an administrator. The ledger remembers the settlement.
+// Decides findings about online payments. Each is recorded once and settled once by an administrator; the
+// ledger records the settlement.
 import { completePayment, reversalRound } from "../../domain/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
-import { type CommandId, creditOf, paymentTime, reversalOf, rowId, type UserId } from "../../domain/ids.ts";
-import { type Money, money, unit } from "../../domain/money.ts";
+import {
+  type CommandId,
+  paymentCreditCommandId,
+  paymentTime,
+  reversalCommandId,
+  rowId,
+  type UserId,
+} from "../../domain/ids.ts";
+import { currencyUnit, type Money, money } from "../../domain/money.ts";
+import type { Payment } from "../../domain/payment.ts";
 import {
   maxPaymentFindings,
   type NewPaymentFinding,
   type PaymentFinding,
 } from "../../domain/payment-finding.ts";
-import type { Payment } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
@@ -59,19 +67,22 @@ type Command<N extends keyof PaymentFindingCommands> = CommandOf<PaymentFindingC
 type Settlement = Command<"settle-payment-finding">;
 
 const done = { done: true } as const;
-/** The limit of a top-up holds for an amount that is typed here. */
-const maxTypedAmount = money(10_000 * unit);
+/** A manually entered amount has the same limit as a top-up. */
+const maxTypedAmount = money(10_000 * currencyUnit);
 
 const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean =>
   findRow(view, rowId(act, 0), past) !== undefined;
 
-/** Acts that record a settlement: one for the amount, and one for a reversed total, so that a later reversal is a finding again. */
-function settlementActs({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
+/**
+ * Returns the action ids that record a settlement: one for the amount and one for the reversed total, so that
+ * a later reversal is a new finding.
+ */
+function settlementActionIds({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
   const act = `finding.${id}.${amount}`;
   return (reversed ? [act, `${act}.${reversed}`] : [act]) as CommandId[];
 }
 
-/** Records a finding, or brings an open one up to date. One that was settled stays settled. */
+/** Records a finding, or updates an open one. A settled finding is not reopened. */
 function recordPaymentFinding(
   { finding }: Command<"record-payment-finding">,
   view: View,
@@ -79,8 +90,8 @@ function recordPaymentFinding(
   past: EarlierRows,
 ): { done: true } | Refusal {
   const { id, kind, payment } = finding;
-  // The box that asks may lag behind the one that began or credited the payment.
-  const isCredited = (): boolean => hasRow(view, creditOf(payment), past);
+  // The reporting box may lag behind the one that started or credited the payment.
+  const isCredited = (): boolean => hasRow(view, paymentCreditCommandId(payment), past);
   if (
     (kind === "unknown" && (view.get(keys.payment(payment)) || isCredited())) ||
     (kind === "account" && isCredited())
@@ -88,7 +99,7 @@ function recordPaymentFinding(
     return refuse("changed-meanwhile", { kind: "payment", name: payment });
   const before = view.get(keys.paymentFinding(id));
   if (!before) {
-    if (settlementActs(finding).every((act) => hasRow(view, act, past))) return done;
+    if (settlementActionIds(finding).every((act) => hasRow(view, act, past))) return done;
     const count = view.get(keys.paymentFindingCount) ?? 0;
     if (count >= maxPaymentFindings) return refuse("payment-findings-full");
     view.put(keys.paymentFindingCount, count + 1);
@@ -97,7 +108,7 @@ function recordPaymentFinding(
   return done;
 }
 
-/** Removes a finding whose cause is gone: the provider has answered since, or has given the money back. */
+/** Removes a finding whose cause is resolved, because the provider has answered or returned the money. */
 function withdrawPaymentFinding(
   { finding }: Command<"withdraw-payment-finding">,
   view: View,
@@ -106,7 +117,7 @@ function withdrawPaymentFinding(
   return done;
 }
 
-/** Ends a finding: with credit for `user`, or without moving money. */
+/** Settles a finding, by crediting `user` or without moving money. */
 function settlePaymentFinding(
   command: Settlement,
   view: View,
@@ -126,7 +137,7 @@ function settlePaymentFinding(
   const uncredited = view.get(keys.payment(finding.payment));
   if (uncredited?.state === "doubt")
     view.put(keys.payment(finding.payment), { ...uncredited, settledAt: stamp.at });
-  for (const [place, act] of settlementActs(finding).entries()) {
+  for (const [place, act] of settlementActionIds(finding).entries()) {
     if (hasRow(view, act, past)) continue;
     const name = place === 0 ? "payment finding settled" : "reversal finding settled";
     view.append(act, {
@@ -149,14 +160,17 @@ interface FindingCredit {
   readonly past: EarlierRows;
 }
 
-/** Credits under the payment's own id: a later notification finds it booked, and a later reversal finds its person. */
+/**
+ * Credits a finding under the payment's own id, so that a later notification sees it as booked and a later
+ * reversal finds the user.
+ */
 function creditFinding(
   { command, finding, user, stamp, past }: FindingCredit,
   view: View,
 ): { balance: Money } | Refusal {
   const { by, reason, amount = finding.amount } = command;
   const { payment: id, contract, reference } = finding;
-  if (hasRow(view, creditOf(id), past)) return refuse("payment-credited");
+  if (hasRow(view, paymentCreditCommandId(id), past)) return refuse("payment-credited");
   if (amount === undefined) return refuse("bad-input", { field: "amount", detail: "missing" });
   const max = finding.amount ?? maxTypedAmount;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
@@ -173,23 +187,23 @@ function creditFinding(
   const payment: Payment = { ...known, user, amount, mode: "live", state: "open" };
   view.put(keys.payment(id), payment);
   const credited = creditPayment(
-    { name: "credit-payment", by, id: creditOf(id), payment: id, user, amount, reason },
+    { name: "credit-payment", by, id: paymentCreditCommandId(id), payment: id, user, amount, reason },
     view,
     stamp,
   );
   const total = money(Math.min(amount, finding.reversed ?? 0));
   if (isRefusal(credited) || total === 0) return credited;
-  // The box books what the provider took back, so that the provider can also undo it.
+  // Book the reversal as the box and not the administrator, so that the provider can still undo it.
   const box = { kind: "box", name: stamp.box } as const;
   return reversePayment(
-    { name: "reverse-payment", by: box, id: reversalOf(id, total), payment: id, user, total, reason },
+    { name: "reverse-payment", by: box, id: reversalCommandId(id, total), payment: id, user, total, reason },
     view,
     stamp,
     past,
   );
 }
 
-/** Lowers a reversal that was booked by hand to the provider's total. The money can only return to the payer. */
+/** Lowers a manually booked reversal to the provider's total. The money can only go back to the payer. */
 function reinstateFinding(
   { command, finding, user, stamp, past }: FindingCredit,
   view: View,
@@ -199,7 +213,7 @@ function reinstateFinding(
   const payment = completePayment(id, view.get(keys.paid(user, id)), past);
   if (payment?.user !== user || command.amount !== undefined || total >= (payment.reversed ?? 0))
     return refuse("payment-credited");
-  const act = reversalOf(id, total, reversalRound(payment, total));
+  const act = reversalCommandId(id, total, reversalRound(payment, total));
   return reversePayment(
     { name: "reverse-payment", by, id: act, payment: id, user, total, reason },
     view,

@@ -1,40 +1,43 @@
-// Payments on the web: contracts with providers, and payments that are begun, credited, and taken back by their provider.
-import { type Account, post } from "../../domain/account.ts";
-import { changeReversed, completePayment, reversalRound } from "../../domain/booked-payment.ts";
+// Decides online payments: contracts with providers, and starting, crediting and reversing payments.
+import { type Account, postAmount } from "../../domain/account.ts";
+import { completePayment, reversalRound, withReversedTotal } from "../../domain/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type ContractName,
-  creditOf,
   type PaymentId,
-  reversalOf,
+  paymentCreditCommandId,
+  reversalCommandId,
   rowId,
-  userAccount,
   type UserId,
+  userAccount,
 } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { contraAccountOf, movements } from "../../domain/movement.ts";
-import { findingId, uncreditedKinds } from "../../domain/payment-finding.ts";
 import type { Payment, PaymentContract, PaymentState } from "../../domain/payment.ts";
+import { findingId, uncreditedKinds } from "../../domain/payment-finding.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { levelOf, reinstatementsFrom } from "../levels.ts";
+import { featureLevelOf, reinstatementsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
-import { accountNow } from "./grants.ts";
-import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { forgetLack } from "./notifications.ts";
+import { withoutEmpty } from "./empty-fields.ts";
+import { bookDueGrants } from "./grants.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+import { clearLowCreditMessages } from "./notifications.ts";
 import { type EarlierRows, isSameMovement } from "./repeat.ts";
 import { taxPayment, taxReversal } from "./vat.ts";
 import { isStale, nextVersion } from "./versions.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
 
 export interface PaymentCommands {
-  /** Adds or changes a contract with a provider of payments. `secrets`: sealed, by the provider's fields; those not given stay. */
+  /**
+   * Adds or changes a contract with a payment provider. `secrets` are encrypted and keyed by the provider's
+   * field names; omitted secrets keep their value.
+   */
   "set-payment-contract": {
     input: {
       contract: Pick<PaymentContract, "name" | "provider"> &
@@ -45,20 +48,25 @@ export interface PaymentCommands {
   };
   "remove-payment-contract": { input: { contract: ContractName }; answer: { done: true } };
   "begin-payment": { input: { payment: Payment }; answer: Payment };
-  /** Records what the provider says of a payment that it does not call paid. A credited one stays as it is. */
+  /**
+   * Records the provider's status for a payment that is not paid. A payment that is already credited is left
+   * unchanged.
+   */
   "change-payment": {
     input: { payment: PaymentId; change: Partial<Omit<Payment, "id" | "user" | "amount" | "mode">> };
     answer: Payment;
   };
-  /** Credits a payment, once, under the id that follows from it (`creditOf`). */
+  /** Credits a payment exactly once: the command id is derived from the payment (`creditOf`). */
   "credit-payment": {
     input: { payment: PaymentId; user: UserId; amount: Money; reason: string };
     answer: { balance: Money };
   };
   /**
-   * The provider took money back: `total` of this payment in all. What is spent already is owed. A lower total than before gives credit
-   * back, under the id of the next round (`reversalRound`). Without an id it books nothing, and is refused unless `total` is booked.
-   * `after`: the payment's `confirmations` before the provider was asked. An act that a later confirmation has overtaken is refused.
+   * Books money that the provider took back; `total` is the cumulative amount for this payment. Credit that
+   * is already spent becomes debt. A lower total than before restores credit, under the next round's id
+   * (`reversalRound`). Without an id the command books nothing, and is refused unless `total` is already
+   * booked. `after` is the payment's `confirmations` before the provider was queried; the command is refused
+   * if a later confirmation has arrived since.
    */
   "reverse-payment": {
     input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number };
@@ -86,7 +94,7 @@ export const paymentCommands: CommandTable<PaymentCommands> = {
   "begin-payment": {
     decide: beginPayment,
     level: 2,
-    // A voter speaks to the provider, and checks what it answers.
+    // Only a voter talks to the payment provider and verifies its responses.
     observer: "voter",
     permission: "administrator",
     offline: "never",
@@ -122,7 +130,7 @@ type Command<N extends keyof PaymentCommands> = CommandOf<PaymentCommands, N>;
 
 const done = { done: true } as const;
 
-/** Adds or changes a contract with a payment provider. Its secrets are a record of their own. */
+/** Adds or changes a contract with a payment provider. Its secrets are stored in a separate record. */
 function setPaymentContract(command: Command<"set-payment-contract">, view: View): PaymentContract | Refusal {
   const { contract, secrets } = command;
   const { name } = contract;
@@ -144,7 +152,7 @@ function setPaymentContract(command: Command<"set-payment-contract">, view: View
     ...Object.keys(contract).filter((field) => field !== "name"),
     ...Object.keys(secrets ?? {}),
   ];
-  audit(
+  appendAuditRow(
     view,
     command,
     before ? "payment contract changed" : "payment contract added",
@@ -160,19 +168,23 @@ function removePaymentContract(command: Command<"remove-payment-contract">, view
   if (!view.get(keys.contract(contract))) return done;
   view.delete(keys.contract(contract));
   if (view.get(keys.contractSecrets(contract))) view.delete(keys.contractSecrets(contract));
-  audit(view, command, "payment contract removed", contract);
+  appendAuditRow(view, command, "payment contract removed", contract);
   return done;
 }
 
-const noPayment = (name: string): Refusal => refuse("no-such-thing", { kind: "payment", name });
-const noPayer = (name: UserId): Refusal => refuse("no-such-thing", { kind: "user", name });
+const refuseUnknownPayment = (name: string): Refusal => refuse("no-such-thing", { kind: "payment", name });
+const refuseUnknownPayer = (name: UserId): Refusal => refuse("no-such-thing", { kind: "user", name });
 
-/** Records an open payment under an existing contract. A repeated request answers the same payment, also once it is credited. */
+/**
+ * Records an open payment under an existing contract. Idempotent for the same payment id, even after it was
+ * credited.
+ */
 function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Payment | Refusal {
   const before = view.get(keys.payment(payment.id)) ?? view.get(keys.paid(payment.user, payment.id));
   if (before) return before;
   if (!view.get(keys.contract(payment.contract))) return refuse("payment-off");
-  // An erasure relies on it that no payment begins after the closing. Boxes only record those that a restore has lost.
+  // Erasure relies on no payment starting after a user is closed. Boxes are exempt because they only
+  // re-record payments lost in a restore.
   if (by.kind !== "box" && view.get(keys.user(payment.user))?.closed) return refuse("account-closed");
   view.put(keys.payment(payment.id), payment);
   return payment;
@@ -180,14 +192,17 @@ function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Pa
 
 const isEnded = (state: PaymentState): boolean => state !== "open" && state !== "pending";
 
-/** Only a trial becomes paid here: real money is credited. */
+/**
+ * Updates an open payment. Only a test payment can become paid here; a live one must go through
+ * `creditPayment`.
+ */
 function changePayment(
   { payment: id, change }: Command<"change-payment">,
   view: View,
   { at }: Stamp,
 ): Payment | Refusal {
   const before = view.get(keys.payment(id));
-  if (!before || (change.state === "paid" && before.mode === "live")) return noPayment(id);
+  if (!before || (change.state === "paid" && before.mode === "live")) return refuseUnknownPayment(id);
   const { page, ...after } = { ...before, ...change };
   const changed: Payment = isEnded(after.state)
     ? { endedAt: at, ...after }
@@ -196,26 +211,27 @@ function changePayment(
   return changed;
 }
 
-/** Credits a live payment to its user, once, and moves it from the open ones to the paid ones. */
+/** Credits a live payment to its user once, and moves its record from the open payments to the paid ones. */
 export function creditPayment(
   command: Command<"credit-payment">,
   view: View,
   { at }: Stamp,
 ): { balance: Money } | Refusal {
-  const { id, payment: payed, user: who, amount, reason, by } = command;
-  const user = view.get(keys.user(who));
-  const account = view.get(keys.account(userAccount(who)));
-  if (!user || !account || user.erasedAt !== undefined) return noPayer(who);
-  // Credited before its receipt was trimmed.
-  if (view.get(keys.paid(who, payed))) return { balance: account.balance };
-  const payment = view.get(keys.payment(payed));
-  const isIt = payment?.user === who && payment.amount === amount && payment.mode === "live";
-  if (!payment || !isIt || id !== creditOf(payed)) return noPayment(payed);
-  const after = post(accountNow(view, user, account), amount);
+  const { id, payment: paymentId, user: userId, amount, reason, by } = command;
+  const user = view.get(keys.user(userId));
+  const account = view.get(keys.account(userAccount(userId)));
+  if (!user || !account || user.erasedAt !== undefined) return refuseUnknownPayer(userId);
+  // Already credited, and the idempotency record has been trimmed since.
+  if (view.get(keys.paid(userId, paymentId))) return { balance: account.balance };
+  const payment = view.get(keys.payment(paymentId));
+  const isMatch = payment?.user === userId && payment.amount === amount && payment.mode === "live";
+  if (!payment || !isMatch || id !== paymentCreditCommandId(paymentId))
+    return refuseUnknownPayment(paymentId);
+  const after = postAmount(bookDueGrants(view, user, account), amount);
   view.put(keys.account(account.id), after);
-  forgetLack(view, who);
+  clearLowCreditMessages(view, userId);
   const provider = { contract: payment.contract, ...defined({ reference: payment.reference }) };
-  const vat = taxPayment(view, who, amount);
+  const vat = taxPayment(view, userId, amount);
   appendMovement(view, {
     id,
     by,
@@ -224,14 +240,14 @@ export function creditPayment(
     after,
     amount,
     movement: "online-payment",
-    payment: payed,
+    payment: paymentId,
     provider,
     ...vat,
   });
-  for (const kind of uncreditedKinds) dropFinding(view, findingId(payed, kind));
+  for (const kind of uncreditedKinds) dropFinding(view, findingId(paymentId, kind));
   const { page: _page, doubt: _doubt, reported: _reported, settledAt: _settledAt, ...rest } = payment;
-  view.delete(keys.payment(payed));
-  view.put(keys.paid(who, payed), { ...rest, state: "paid", endedAt: at });
+  view.delete(keys.payment(paymentId));
+  view.put(keys.paid(userId, paymentId), { ...rest, state: "paid", endedAt: at });
   return { balance: after.balance };
 }
 
@@ -243,8 +259,8 @@ export function dropFinding(view: View, id: string): void {
 }
 
 /**
- * Takes back what a provider reversed of a payment, even into debt. `total` is all reversed so far: only the difference is booked. A
- * payment that the store has forgotten is read from the ledger, with its earlier reversals.
+ * Books a provider's reversal of a payment, even into debt. `total` is cumulative, so only the difference is
+ * booked. A payment no longer in the store is read from the ledger.
  */
 export function reversePayment(
   command: Command<"reverse-payment">,
@@ -252,31 +268,41 @@ export function reversePayment(
   _stamp: Stamp,
   past: EarlierRows,
 ): { balance: Money } | Refusal {
-  const { id, payment: payed, user: who, total, reason, by } = command;
-  const payment = completePayment(payed, view.get(keys.paid(who, payed)), past);
-  if (payment?.user !== who) return noPayment(payed);
-  const user = view.get(keys.user(who));
-  const account = view.get(keys.account(userAccount(who)));
+  const { id, payment: paymentId, user: userId, total, reason, by } = command;
+  const payment = completePayment(paymentId, view.get(keys.paid(userId, paymentId)), past);
+  if (payment?.user !== userId) return refuseUnknownPayment(paymentId);
+  const user = view.get(keys.user(userId));
+  const account = view.get(keys.account(userAccount(userId)));
   if (id === undefined)
     return confirmReversed(view, payment, total) ?? { balance: account?.balance ?? money(0) };
-  if (!user || !account || user.erasedAt !== undefined) return noPayer(who);
+  if (!user || !account || user.erasedAt !== undefined) return refuseUnknownPayer(userId);
   if (total > payment.amount)
     return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
   const amount = money(total - (payment.reversed ?? 0));
-  // A lower total under the current round's id is an old report.
-  if (amount <= 0 && id === reversalOf(payed, total, payment.reinstatements))
+  // A lower total under the current round's id comes from an outdated report.
+  if (amount <= 0 && id === reversalCommandId(paymentId, total, payment.reinstatements))
     return { balance: account.balance };
   const isBelowFloor = total < (by.kind === "box" ? (payment.reversedByHand ?? 0) : 0);
   const isOvertaken = command.after !== undefined && command.after < (payment.confirmations ?? 0);
-  if (id !== reversalOf(payed, total, reversalRound(payment, total)) || isBelowFloor || isOvertaken)
-    return refuse("changed-meanwhile", { kind: "payment", name: payed });
-  if (amount < 0 && levelOf(view.get(keys.meta)) < reinstatementsFrom) return refuse("upgrade-under-way");
-  const before = accountNow(view, user, account);
-  const after = post(before, money(-amount), "own");
+  if (
+    id !== reversalCommandId(paymentId, total, reversalRound(payment, total)) ||
+    isBelowFloor ||
+    isOvertaken
+  )
+    return refuse("changed-meanwhile", { kind: "payment", name: paymentId });
+  if (amount < 0 && featureLevelOf(view.get(keys.meta)) < reinstatementsFrom)
+    return refuse("upgrade-under-way");
+  const before = bookDueGrants(view, user, account);
+  const after = postAmount(before, money(-amount), "own");
   view.put(keys.account(account.id), after);
   const vat = taxReversal(
     view,
-    { user: who, payment: rowId(creditOf(payed), 0), before: payment.reversed ?? 0, after: total },
+    {
+      user: userId,
+      payment: rowId(paymentCreditCommandId(paymentId), 0),
+      before: payment.reversed ?? 0,
+      after: total,
+    },
     past,
   );
   appendMovement(view, {
@@ -287,26 +313,29 @@ export function reversePayment(
     after,
     amount: money(-amount),
     movement: "chargeback",
-    payment: payed,
+    payment: paymentId,
     ...vat,
   });
-  view.put(keys.paid(who, payed), {
+  view.put(keys.paid(userId, paymentId), {
     ...payment,
-    ...changeReversed(payment, total, by.kind !== "box"),
+    ...withReversedTotal(payment, total, by.kind !== "box"),
     reversedAt: view.at,
   });
-  if (amount < 0) forgetLack(view, who);
+  if (amount < 0) clearLowCreditMessages(view, userId);
   return {
     balance: reclaimWriteOff(view, user, { before, after, causedAt: payment.reversedAt ?? payment.at })
       .balance,
   };
 }
 
-/** Refuses unless `total` is booked. Reversals that are still on their way were made of older answers, and count no more. */
+/**
+ * Confirms that `total` is the booked reversed total, and invalidates reversals in flight that are based on
+ * older reports.
+ */
 function confirmReversed(view: View, payment: Payment, total: Money): Refusal | undefined {
   if (total !== (payment.reversed ?? 0))
     return refuse("changed-meanwhile", { kind: "payment", name: payment.id });
-  if (levelOf(view.get(keys.meta)) >= reinstatementsFrom)
+  if (featureLevelOf(view.get(keys.meta)) >= reinstatementsFrom)
     view.put(keys.paid(payment.user, payment.id), {
       ...payment,
       confirmations: (payment.confirmations ?? 0) + 1,
@@ -330,5 +359,14 @@ function appendMovement(
 ): void {
   const legs = [customerLeg(after, amount), contraLeg(contraAccountOf({ movement }), amount)];
   const { kind, means } = movements[movement];
-  view.append(id, { kind, by, reason, legs, means, payment, ...defined({ vat, provider }), ...whose(user) });
+  view.append(id, {
+    kind,
+    by,
+    reason,
+    legs,
+    means,
+    payment,
+    ...defined({ vat, provider }),
+    ...toRowUserFields(user),
+  });
 }

@@ -1,32 +1,32 @@
 // Adds, changes and closes users.
-import { left, openAccount } from "../../domain/account.ts";
+import { availableCredit, openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, userAccount, type UserId } from "../../domain/ids.ts";
+import { type JobId, type UserId, userAccount } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
-import { isLogin, loginOf } from "../../domain/login.ts";
+import { isLogin, normalizeLogin } from "../../domain/login.ts";
 import { money } from "../../domain/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { RoleScope, User } from "../../domain/user.ts";
 import {
   ownFields,
-  personFieldNames,
   type PersonProfile,
+  personFieldNames,
   pickFields,
   requiredLevel,
 } from "../../domain/person-fields.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { RoleScope, User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { levelOf, profiledFrom } from "../levels.ts";
+import { featureLevelOf, userProfilesFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable, PermissionRule } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 import { endJob } from "./ending.ts";
 import { endGrantsOf } from "./grants.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface PeopleCommands {
-  /** The first administrator; refused ever after. */
+  /** Creates the first administrator. Refused once there is one. */
   "claim-box": {
     input: { user: UserId; login: string; displayName: string; password: string; language?: string };
     answer: User;
@@ -44,12 +44,18 @@ export interface PeopleCommands {
   "change-user": {
     input: {
       user: UserId;
-      /** An empty text or list takes the field away. `enteredEmail` goes with an `email` that an administrator enters. */
+      /**
+       * The fields to change. An empty string or list removes a field. Set `enteredEmail` too when an
+       * administrator enters the `email`.
+       */
       change: PersonProfile & Partial<Pick<User, ChangeableField>>;
     } & SeenVersion;
     answer: User;
   };
-  /** Cards off, held jobs canceled, money kept and listed; refused while a release is open. `jobs` are the held jobs the caller saw. */
+  /**
+   * Closes a user: disables the cards, cancels the held `jobs` that the caller lists, and keeps the money.
+   * Refused while a release is in progress.
+   */
   "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
 }
 
@@ -109,13 +115,13 @@ export const peopleCommands: CommandTable<PeopleCommands> = {
 
 type Command<N extends keyof PeopleCommands> = CommandOf<PeopleCommands, N>;
 
-const longestName = 200;
+const maxNameLength = 200;
 
-/** Makes the first administrator of a box. The claim outlives the user. */
+/** Creates the first administrator of a box. The box stays claimed even if that user is removed. */
 function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User | Refusal {
   if (view.get(keys.claim)) return refuse("already-claimed");
   const { password, language } = command;
-  const user = newUser(command, view, {
+  const user = createUser(command, view, {
     limited: false,
     password,
     roles: ["administrator"],
@@ -123,7 +129,7 @@ function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp): User
   });
   if ("refused" in user) return user;
   view.put(keys.claim, { user: user.id, at: stamp.at });
-  audit(view, command, "box claimed", user.login);
+  appendAuditRow(view, command, "box claimed", user.login);
   return user;
 }
 
@@ -137,20 +143,20 @@ function addUser(command: Command<"add-user">, view: View): User | Refusal {
     ...withoutEmpty<Partial<User>>({ ...pickFields(command, personFieldNames), kind, endsAt }),
   };
   if (needsUpgrade(view, fields)) return refuse("upgrade-under-way");
-  const user = newUser(command, view, { limited, ...fields });
-  if (!("refused" in user)) audit(view, command, "user added", user.login);
+  const user = createUser(command, view, { limited, ...fields });
+  if (!("refused" in user)) appendAuditRow(view, command, "user added", user.login);
   return user;
 }
 
-function newUser(
+function createUser(
   command: Command<"add-user" | "claim-box">,
   view: View,
-  more: Pick<User, "limited"> & Partial<User>,
+  extraFields: Pick<User, "limited"> & Partial<User>,
 ): User | Refusal {
-  const login = loginOf(command.login);
+  const login = normalizeLogin(command.login);
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
-  if (command.displayName.length > longestName)
-    return refuse("bad-input", { field: "name", detail: "too-long", n: longestName });
+  if (command.displayName.length > maxNameLength)
+    return refuse("bad-input", { field: "name", detail: "too-long", n: maxNameLength });
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
   const user: User = {
     id: command.user,
@@ -160,7 +166,7 @@ function newUser(
     release: "default",
     cards: [],
     closed: false,
-    ...more,
+    ...extraFields,
   };
   view.put(keys.user(user.id), user);
   view.put(keys.login("local", login), user.id);
@@ -188,46 +194,49 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-/** Fields outside the profile's table that exist from `profiledFrom` on. */
-const laterFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
+/** Fields outside the profile's table that exist from `userProfilesFrom` on. */
+const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
 
 /** Says whether one of these fields is still unknown to some box of the cluster. */
 export function needsUpgrade(view: View, fields: Partial<User>): boolean {
-  const level = levelOf(view.get(keys.meta));
-  if (level < profiledFrom && laterFields.some((field) => fields[field] !== undefined)) return true;
+  const level = featureLevelOf(view.get(keys.meta));
+  if (level < userProfilesFrom && profileFields.some((field) => fields[field] !== undefined)) return true;
   return level < requiredLevel(fields);
 }
 
-/** Fields that say something where they are empty. */
-export const alwaysThere = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
-/** Further logins of one person. */
-export const mostLogins = 10;
+/** User fields that are stored even when empty, because the empty value has a meaning. */
+export const alwaysStoredFields = ["limited", "closed", "cards", "name", "release", "roles", "groups"];
+/** How many additional logins one user may have. */
+export const maxLogins = 10;
 
-/** Changes fields of a user. The first one who becomes an administrator claims the box. */
+/** Changes fields of a user. Making the first administrator also marks the box as claimed. */
 function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
   if (!before) return refuse("no-such-thing", { kind: "user", name: command.user });
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "user", name: before.login });
-  const refused = refusesChange(view, before, command.change);
+  const refused = validateChange(view, before, command.change);
   if (refused) return refused;
   const changed = withoutEmpty<User>(
     { ...before, ...command.change, version: nextVersion(before) },
-    alwaysThere,
+    alwaysStoredFields,
   );
   const user = setLogins(view, before, withoutEmptyScope(changed));
-  const inDebt = limitCredit(view, before, user);
+  const inDebt = applyCreditLimit(view, before, user);
   if (inDebt) return inDebt;
   view.put(keys.user(user.id), user);
-  // The machine's owner has said who runs the box: from now on no code opens it.
+  // The box now has an administrator, so from now on it cannot be claimed with a code.
   if (command.change.roles?.includes("administrator") && !view.get(keys.claim))
     view.put(keys.claim, { user: user.id, at: stamp.at });
   const fields = Object.keys(command.change).filter((field) => field !== "enteredEmail");
-  audit(view, command, "user changed", user.login, fields.join(", "));
+  appendAuditRow(view, command, "user changed", user.login, fields.join(", "));
   return user;
 }
 
-/** Follows a change of who is limited, and how far below 0. Refuses while more than that is owed. */
-function limitCredit(
+/**
+ * Copies a changed `limited` flag or overdraft to the user's account. Refuses if the user owes more than the
+ * new overdraft.
+ */
+function applyCreditLimit(
   view: View,
   before: User,
   { id, limited, overdraft = money(0) }: User,
@@ -236,19 +245,19 @@ function limitCredit(
   const account = view.get(keys.account(userAccount(id)));
   if (!account) return undefined;
   const after = { ...account, limited, overdraft };
-  const missing = -left(after);
+  const missing = -availableCredit(after);
   if (limited && missing > 0) return refuse("account-limit-reached", { missing, account: account.id });
   view.put(keys.account(account.id), after);
   return undefined;
 }
 
-/** Roles without a unit to hold them to hold everywhere. */
+/** Drops a scope that names no unit: the user's roles then apply everywhere. */
 function withoutEmptyScope({ scope, ...user }: User): User {
   const units = withoutEmpty<RoleScope>(scope ?? {});
   return Object.keys(units).length === 0 ? user : { ...user, scope: units };
 }
 
-function refusesChange(
+function validateChange(
   view: View,
   before: User,
   change: Command<"change-user">["change"],
@@ -257,43 +266,55 @@ function refusesChange(
     return refuse("bad-input", { field: "overdraft", detail: "too-small", n: 0 });
   if (needsUpgrade(view, change)) return refuse("upgrade-under-way");
   for (const { name, fields } of before.sources ?? []) {
-    const field = fields.find((each) => each in change && !isEqual(before, change, each));
+    const field = fields.find((each) => each in change && !isFieldUnchanged(before, change, each));
     if (field !== undefined && view.get(keys.source(name))) return refuse("field-synced", { field, name });
   }
   for (const typed of change.logins ?? []) {
-    const login = loginOf(typed);
+    const login = normalizeLogin(typed);
     if (!isLogin(login)) return refuse("bad-input", { field: "logins", detail: "login" });
     const holder = view.get(keys.login("local", login));
     if (holder !== undefined && holder !== before.id)
       return refuse("already-exists", { kind: "user", name: login });
   }
-  const isMore = (change.logins?.length ?? 0) > mostLogins;
-  return isMore ? refuse("bad-input", { field: "logins", detail: "too-many", n: mostLogins }) : undefined;
+  const hasTooManyLogins = (change.logins?.length ?? 0) > maxLogins;
+  return hasTooManyLogins
+    ? refuse("bad-input", { field: "logins", detail: "too-many", n: maxLogins })
+    : undefined;
 }
 
-/** A form sends all of its fields, also those that it shows locked. */
-const isEqual = (before: object, change: object, field: string): boolean => {
-  const [old, wanted] = [before, change].map((record) => (record as Record<string, unknown>)[field]);
+/**
+ * Says whether a change leaves a field as it was. Needed because a form sends all of its fields, read-only
+ * ones included.
+ */
+const isFieldUnchanged = (before: object, change: object, field: string): boolean => {
+  const [old, requested] = [before, change].map((record) => (record as Record<string, unknown>)[field]);
   return (
-    JSON.stringify(old ?? "") === JSON.stringify(wanted) ||
-    (old === undefined && Array.isArray(wanted) && wanted.length === 0)
+    JSON.stringify(old ?? "") === JSON.stringify(requested) ||
+    (old === undefined && Array.isArray(requested) && requested.length === 0)
   );
 };
 
-/** Lets each login of a user lead to them, and no former one that is not theirs any more. */
+/**
+ * Updates the login index: points each of the user's logins at them, and deletes the logins they no longer
+ * have.
+ */
 export function setLogins(view: View, before: User | undefined, after: User): User {
   if (after.closed) return after;
   const isFree = (login: string): boolean =>
     [undefined, after.id].includes(view.get(keys.login("local", login)));
-  const logins = after.logins?.map(loginOf).filter((login) => login !== after.login && isFree(login));
-  const wanted = [after.login, ...(logins ?? [])];
+  const logins = after.logins?.map(normalizeLogin).filter((login) => login !== after.login && isFree(login));
+  const currentLogins = [after.login, ...(logins ?? [])];
   const former = before === undefined || before.closed ? [] : [before.login, ...(before.logins ?? [])];
-  for (const login of former) if (!wanted.includes(login)) view.delete(keys.login("local", login));
-  for (const login of wanted) if (!former.includes(login)) view.put(keys.login("local", login), after.id);
-  return logins === undefined ? after : withoutEmpty<User>({ ...after, logins }, alwaysThere);
+  for (const login of former) if (!currentLogins.includes(login)) view.delete(keys.login("local", login));
+  for (const login of currentLogins)
+    if (!former.includes(login)) view.put(keys.login("local", login), after.id);
+  return logins === undefined ? after : withoutEmpty<User>({ ...after, logins }, alwaysStoredFields);
 }
 
-/** Cards, code and held jobs go; what was paid stays on the account and is listed. The login may be given again, to a person at 0. */
+/**
+ * Closes a user: removes their cards, code and held jobs. Their balance stays on the account, where it is
+ * still listed. The login may be reused by a new user, who starts at 0.
+ */
 function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
   if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -310,20 +331,24 @@ function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): U
   const user: User = { ...rest, cards: [], closed: true, closedAt: at };
   view.put(keys.user(user.id), user);
   for (const login of [user.login, ...(user.logins ?? [])]) view.delete(keys.login(user.realm, login));
-  if (user.sources) forgetNamesake(view, user);
+  if (user.sources) removeNamesake(view, user);
   if (view.get(keys.messages(user.id))) view.delete(keys.messages(user.id));
   if (view.get(keys.pushAddresses(user.id))) view.delete(keys.pushAddresses(user.id));
   if (view.get(keys.secondFactor(user.id))) view.delete(keys.secondFactor(user.id));
   if (view.get(keys.clouds(user.id))) view.delete(keys.clouds(user.id));
   const count = user.visit === undefined ? keys.userCount : keys.visitCount;
   view.put(count, Math.max(0, (view.get(count) ?? 0) - 1));
-  if (user.visit === undefined) audit(view, command, "user closed", user.login, undefined, command.reason);
+  if (user.visit === undefined)
+    appendAuditRow(view, command, "user closed", user.login, undefined, command.reason);
   else view.delete(keys.session(user.visit));
   return user;
 }
 
-/** Forgets one of several people with the same login. A user who is left alone with it has it to themselves again. */
-function forgetNamesake(view: View, { id, login }: User): void {
+/**
+ * Removes a user from the list of people who share a login. If only one person remains, that person gets the
+ * login back.
+ */
+function removeNamesake(view: View, { id, login }: User): void {
   const bare = login.replace(/@[^@]*$/, "");
   for (const shared of new Set([login, bare])) {
     const others = view.get(keys.namesakes(shared))?.filter((other) => other !== id);

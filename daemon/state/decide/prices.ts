@@ -2,16 +2,16 @@
 import { isName, type PriceName, type PrinterName } from "../../domain/ids.ts";
 import { zero } from "../../domain/money.ts";
 import {
-  comingAfter,
   type PriceChange,
   type PriceProfile,
   type Prices,
   pricesAt,
+  rebaseScheduledPrices,
 } from "../../domain/price.ts";
 import { plainPaper } from "../../domain/print-options.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { levelOf, printOptionsFrom } from "../levels.ts";
+import { featureLevelOf, printOptionsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -19,9 +19,11 @@ import { auditChange, invalidName, notFound, versionConflict } from "./setup-cha
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface PriceCommands {
-  /** Sizes that are not given stay as they are. */
+  /** Sets a price profile; omitted paper sizes keep their prices. */
   "set-price": { input: { profile: PriceChange } & SeenVersion; answer: PriceProfile };
-  /** Refused while a printer follows it; `usedBy` are those the caller saw. */
+  /**
+   * Refused while a printer uses the price profile. `usedBy` lists the printers that the caller saw using it.
+   */
   "remove-price": { input: { price: PriceName; usedBy: readonly PrinterName[] }; answer: { done: true } };
 }
 
@@ -47,21 +49,21 @@ export const priceCommands: CommandTable<PriceCommands> = {
 type Command<N extends keyof PriceCommands> = CommandOf<PriceCommands, N>;
 
 export const defaultPrice = "default" as PriceName;
-/** The widest share a size may cost: a hundred times A4. */
-const mostPermille = 100_000;
-/** Most names in one sentence. */
-const mostNamed = 5;
+/** Maximum price factor in permille: 100 times the base price. */
+const maxPermille = 100_000;
+/** Maximum number of names listed in a refusal. */
+const maxNamesShown = 5;
 
 /** Adds or changes a price profile, at once or from a later time. */
 function setPrice(command: Command<"set-price">, view: View): PriceProfile | Refusal {
   const { name, from, ...change } = command.profile;
   if (!isName(name)) return invalidName("price");
-  const kept = view.get(keys.price(name));
-  const before = kept && pricesAt(kept, view.at);
+  const stored = view.get(keys.price(name));
+  const before = stored && pricesAt(stored, view.at);
   if (isStale(command, before)) return versionConflict(command, "price", name);
   const isLater = typeof from === "number" && from > view.at;
-  /** Prices in force when this change begins. */
-  const basis = kept && pricesAt(kept, isLater ? from : view.at);
+  /** The prices in force when this change takes effect. */
+  const basis = stored && pricesAt(stored, isLater ? from : view.at);
   const { mono = basis?.mono, color = basis?.color } = change;
   if (mono === undefined || color === undefined || (isLater && !before))
     return refuse("bad-input", { field: "price", detail: "new-price", name });
@@ -72,15 +74,17 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
     color,
     sizes: { ...basis?.sizes, ...change.sizes },
   };
-  const problem = priceProblem(prices) ?? checkOptionPrices(view, prices);
+  const problem = validatePrices(prices) ?? checkOptionPrices(view, prices);
   if (problem) return problem;
-  const planned = from !== "never" && kept?.next && kept.next.from > view.at ? kept.next : undefined;
-  const coming = isLater ? { ...prices, from } : planned && before && comingAfter(before, prices, planned);
+  const planned = from !== "never" && stored?.next && stored.next.from > view.at ? stored.next : undefined;
+  const scheduled = isLater
+    ? { ...prices, from }
+    : planned && before && rebaseScheduledPrices(before, prices, planned);
   const profile: PriceProfile = {
     name,
     ...(isLater && before ? pricesOf(before) : prices),
     version: nextVersion(before),
-    ...(coming ? { next: coming } : {}),
+    ...(scheduled ? { next: scheduled } : {}),
   };
   view.put(keys.price(profile.name), profile);
   auditChange(view, command, "price set", profile.name);
@@ -97,7 +101,7 @@ function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Price
     return refuse("bad-input", { field: "paperType", detail: "too-many", n: maxPricedPaperTypes });
   if (Object.hasOwn(paperTypes, plainPaper))
     return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
-  return amounts.length > 0 && levelOf(view.get(keys.meta)) < printOptionsFrom
+  return amounts.length > 0 && featureLevelOf(view.get(keys.meta)) < printOptionsFrom
     ? refuse("upgrade-under-way")
     : undefined;
 }
@@ -109,7 +113,7 @@ function pricesOf<P extends Partial<PriceProfile>>(
   return prices;
 }
 
-function priceProblem({
+function validatePrices({
   mono,
   color,
   sheet = zero,
@@ -125,7 +129,7 @@ function priceProblem({
   if (Object.values(copier).some((price) => price < 0))
     return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
   const isShare = (permille: number): boolean =>
-    Number.isSafeInteger(permille) && permille >= 0 && permille <= mostPermille;
+    Number.isSafeInteger(permille) && permille >= 0 && permille <= maxPermille;
   if (!Object.values(groups).every(isShare)) return refuse("bad-input", { field: "groups", detail: "times" });
   if (!isShare(vat) || vat > 1000) return refuse("bad-input", { field: "vat", detail: "percent" });
   const isPrice = (permille: number): boolean => isShare(permille) && permille > 0;
@@ -134,12 +138,12 @@ function priceProblem({
     : refuse("bad-input", { field: "size", detail: "times" });
 }
 
-/** Removes a price profile. Refused while a printer of `usedBy` has it. */
+/** Removes a price profile. Refused while one of the printers in `usedBy` still uses it. */
 function removePrice(command: Command<"remove-price">, view: View): { done: true } | Refusal {
   if (!view.get(keys.price(command.price))) return notFound("price", command.price);
   const using = command.usedBy.filter((name) => view.get(keys.printer(name))?.price === command.price);
   if (using.length > 0)
-    return refuse("still-in-use", { kind: "printer", name: using.slice(0, mostNamed).join(", ") });
+    return refuse("still-in-use", { kind: "printer", name: using.slice(0, maxNamesShown).join(", ") });
   view.delete(keys.price(command.price));
   return auditChange(view, command, "price removed", command.price);
 }

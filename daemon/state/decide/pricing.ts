@@ -1,41 +1,41 @@
-// Decides whether a job may be printed at a printer, who pays, and how much. The price that is shown and the reservation use the same
-// checks in the same order, which is the precedence of refusals.
-import type { Engine } from "../../domain/conversion.ts";
+// Decides whether a job may print at a printer, who pays, and how much. Quotes and reservations run the same
+// checks, whose order decides which refusal wins.
+import type { ConversionEngine } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
-import { type DocumentFormat, type PackedFacts, printedAs, type Ticket } from "../../domain/document.ts";
+import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } from "../../domain/document.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { atLeast, type Job } from "../../domain/job.ts";
+import { hasStrength, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
 import type { OriginalPlan } from "../../domain/original.ts";
-import { type OwnPrices, pricesFor, type Quote, quote } from "../../domain/price.ts";
+import { pricesFor, type Quote, quoteDocument, type UserPrices } from "../../domain/price.ts";
 import { optionFeatures } from "../../domain/print-options.ts";
 import { displayName, type Feature, isPaused, type Printer, type Queue } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { judgeRight, keepsColor } from "../../domain/right.ts";
-import { savingsOf } from "../../domain/rule-trial.ts";
+import { judgeRight, mayOverrideBlackRule } from "../../domain/right.ts";
 import type { RuleOutcome } from "../../domain/rule.ts";
-import { isPresent, type User } from "../../domain/user.ts";
+import { computeRuleSavings } from "../../domain/rule-trial.ts";
+import { isUserActive, type User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import { mayReleaseAsUser } from "./delegations.ts";
-import { ticketProblem } from "./jobs.ts";
-import { mayRuleChange, unchangeable, wayInQuote, waysOf } from "./originals.ts";
-import { applyRules, refusesPrint, ruledQuote } from "./rules.ts";
+import { validateTicket } from "./jobs.ts";
+import { createPrintPlanner, mayRuleChange, toQuoteFields, unchangeableDocument } from "./originals.ts";
+import { applyRules, checkPrintAllowed, toRuledQuote } from "./rules.ts";
 
 export interface PricedJob {
-  /** Ticket as it can be printed there: a printer without colour prints, and charges, black. */
+  /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
   readonly ticket: Ticket;
   readonly facts: PackedFacts;
-  /** Present where the printer gets the original. */
+  /** Present if the printer gets the driver's original file. */
   readonly original?: OriginalPlan;
-  readonly profile: OwnPrices;
+  readonly profile: UserPrices;
   readonly quote: Quote;
   readonly queue: Queue;
-  /** undefined: recorded, without a charge (tracked only). */
+  /** The user who pays. Absent if the job is only recorded, as on a tracked queue. */
   readonly payer?: User;
-  /** Activity that it counts for. */
+  /** The activity that the job is charged to. */
   readonly activity?: string;
 }
 
@@ -46,10 +46,10 @@ export function priceRelease(
   view: Reads,
   job: Job,
   printerName: PrinterName,
-  wanted: Ticket,
-  engines: readonly Engine[] = [],
+  requested: Ticket,
+  engines: readonly ConversionEngine[] = [],
 ): PricedJob | Refusal {
-  view.get(keys.config); // every price, queue and printer below depends on this one counter
+  view.get(keys.config); // this one counter changes with every price, queue and printer read below
   const queue = view.get(keys.queue(job.queue));
   if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
   if (isPaused(queue, job)) return refuse("queue-paused", { name: queue.name });
@@ -58,56 +58,58 @@ export function priceRelease(
   if (!job.document) return refuse("job-not-possible");
   const { facts, format } = job.document;
   if (!facts) return refuse(job.document.problem ?? "job-not-possible");
-  const problem = ticketProblem(wanted);
+  const problem = validateTicket(requested);
   if (problem) return problem;
   const printer = view.get(keys.printer(printerName));
   if (!printer) return refuse("no-such-thing", { kind: "printer", name: printerName });
   if (!queue.printers.includes(printerName)) return refuse("printer-not-compatible", { name: printerName });
   const profile = view.get(keys.price(printer.price));
   if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
-  const prices = freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups);
-  const ways = waysOf(view, { job, format, facts, queue, engines });
+  const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups);
+  const ways = createPrintPlanner(view, { job, format, facts, queue, engines });
   const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => ways(ticket, at);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
-    return quote(facts, "lacks" in way ? ticket : way.ticket, prices);
+    return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
   };
-  const asked = askedTicket(view, wanted, { queue, payer, printer });
+  const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
   const ruled = applyRules(view, {
     job,
     facts,
     user: payer,
     printer,
-    ticket: asked,
+    ticket: baseTicket,
     at: { priced, can: (ticket) => mayRuleChange(queue, facts, ticket, waysTo(ticket)) },
   });
   const way = waysTo(ruled.ticket);
-  if (way === unchangeable) return refuse("document-unchangeable");
+  if (way === unchangeableDocument) return refuse("document-unchangeable");
   if ("lacks" in way)
-    return unableTo(
+    return refuseUnsupportedFeature(
       view,
       queue,
       printer,
-      printedAs(format),
+      toPrintFormat(format),
       way.lacks[0],
       (other) => !("lacks" in waysTo(ruled.ticket, other)),
     );
-  const own = pricesAfter(prices, ruled);
-  const total = quote(facts, way.ticket, own);
+  const ruledPrices = applyRulePriceFactor(prices, ruled);
+  const total = quoteDocument(facts, way.ticket, ruledPrices);
   if (total.impressions === 0) return refuse("document-empty");
   const activity = ruled.activity ?? (payer && activityOf(view, payer, job.activity));
-  // A tracked queue records, and holds nothing back.
+  // A tracked queue only records jobs and never refuses them.
   const refused =
-    queue.mode === "tracked" ? undefined : refusesPrint(view, { ruled, user: payer, printer, quote: total });
+    queue.mode === "tracked"
+      ? undefined
+      : checkPrintAllowed(view, { ruled, user: payer, printer, quote: total });
   if (refused) return refused;
   return {
     ticket: way.ticket,
     facts,
-    profile: own,
+    profile: ruledPrices,
     queue,
     quote: {
-      ...(ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced)),
-      ...wayInQuote(way),
+      ...(ruled.applied.length === 0 ? total : withRules(total, ruled, baseTicket, priced)),
+      ...toQuoteFields(way),
     },
     ...defined({ original: way.original }),
     ...(payer ? { payer } : {}),
@@ -115,8 +117,8 @@ export function priceRelease(
   };
 }
 
-/** Prices after rules that change them, as a share like that of a group. */
-function pricesAfter(prices: OwnPrices, { permille, applied }: RuleOutcome): OwnPrices {
+/** Applies the rules' price factor by combining it with the group factor. */
+function applyRulePriceFactor(prices: UserPrices, { permille, applied }: RuleOutcome): UserPrices {
   if (permille === undefined) return prices;
   const rule = applied.findLast(({ action }) => action.do === "price");
   const name = rule?.title ?? rule?.id ?? "";
@@ -129,15 +131,18 @@ function pricesAfter(prices: OwnPrices, { permille, applied }: RuleOutcome): Own
 function withRules(
   quote: Quote,
   ruled: RuleOutcome,
-  asked: Ticket,
+  baseTicket: Ticket,
   priced: (ticket: Ticket) => Quote,
 ): Quote {
-  const savings = savingsOf(ruled, asked, priced);
-  return { ...quote, ruled: ruledQuote(ruled), ...(Object.keys(savings).length === 0 ? {} : { savings }) };
+  const savings = computeRuleSavings(ruled, baseTicket, priced);
+  return { ...quote, ruled: toRuledQuote(ruled), ...(Object.keys(savings).length === 0 ? {} : { savings }) };
 }
 
-/** Price of the same print at another printer. undefined: it cannot be printed there. */
-export function priceElsewhere(
+/**
+ * Returns the price of the same print at another printer, or undefined if that printer or its prices do not
+ * exist.
+ */
+export function priceAtOtherPrinter(
   view: Reads,
   { payer, facts, ticket }: PricedJob,
   name: PrinterName,
@@ -146,12 +151,16 @@ export function priceElsewhere(
   const profile = printer && view.get(keys.price(printer.price));
   return (
     profile &&
-    quote(facts, ticket, freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups)).total
+    quoteDocument(
+      facts,
+      ticket,
+      findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups),
+    ).total
   );
 }
 
-/** Prices of people whose group prints here for nothing. */
-function freeFor(view: Reads, payer: User | undefined, printer: Printer): OwnPrices | undefined {
+/** Returns zero prices if one of the payer's groups has the right "free" at this printer. */
+function findFreePrices(view: Reads, payer: User | undefined, printer: Printer): UserPrices | undefined {
   const rights = payer && view.get(keys.rights);
   const profile =
     rights && judgeRight(rights, payer.groups ?? [], "free", printer).allowed
@@ -160,8 +169,11 @@ function freeFor(view: Reads, payer: User | undefined, printer: Printer): OwnPri
   return profile && { ...pricesFor(profile, view.at), group: { name: "free", permille: 0 } };
 }
 
-/** The ticket before any rule: what the queue makes of it, and colours only for those who may have them back. */
-function askedTicket(
+/**
+ * Returns the ticket that the rules start from. It gains the queue's confidentiality, and keeps `asSent` only
+ * if the user may override a rule that forces black.
+ */
+function buildBaseTicket(
   view: Reads,
   { asSent, ...ticket }: Ticket,
   {
@@ -172,22 +184,26 @@ function askedTicket(
 ): Ticket {
   return {
     ...ticket,
-    ...(asSent && keepsColor(view.get(keys.rights) ?? {}, payer?.groups, printer) ? { asSent } : {}),
+    ...(asSent && mayOverrideBlackRule(view.get(keys.rights) ?? {}, payer?.groups, printer)
+      ? { asSent }
+      : {}),
     ...(queue.confidential ? { confidential: true } : {}),
   };
 }
 
 function payerOf(view: Reads, job: Job, queue: Queue): User | Refusal | undefined {
-  const proven = atLeast(job.sender.strength, "bound");
+  const proven = hasStrength(job.sender.strength, "bound");
   if (queue.mode === "tracked" && !proven) return undefined;
   if (job.sender.user === undefined)
     return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
-  return user && isPresent(user, view.at) ? user : refuse("account-closed");
+  return user && isUserActive(user, view.at) ? user : refuse("account-closed");
 }
 
-/** Refuses for a feature that the printer lacks, naming one of the queue's printers that has all of them. */
-function unableTo(
+/**
+ * Refuses because the printer lacks a feature, naming another of the queue's printers that can print the job.
+ */
+function refuseUnsupportedFeature(
   view: Reads,
   queue: Queue,
   printer: Printer,
@@ -198,15 +214,18 @@ function unableTo(
   const others = queue.printers
     .filter((name) => name !== printer.name)
     .flatMap((name) => view.get(keys.printer(name)) ?? []);
-  const able = others.find(can);
-  const other = able ? displayName(able) : "";
+  const capablePrinter = others.find(can);
+  const other = capablePrinter ? displayName(capablePrinter) : "";
   if (feature === "document-format")
     return refuse("document-format-not-supported", { name: printer.name, format, other });
   const option = optionFeatures.find((each) => each === feature);
   return refuse("printer-not-compatible", { name: printer.name, feature, other, ...defined({ option }) });
 }
 
-/** Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the box itself where the queue prints without a card. */
+/**
+ * Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the
+ * box itself where the queue prints without a card.
+ */
 export function mayRelease(
   view: Reads,
   job: Job,
@@ -216,5 +235,5 @@ export function mayRelease(
   if (by.kind === "operator") return true;
   if (by.kind === "user") return mayReleaseAsUser(view, job, by, printer);
   if (queue.mode === "tracked") return true;
-  return queue.mode === "direct" && atLeast(job.sender.strength, "bound");
+  return queue.mode === "direct" && hasStrength(job.sender.strength, "bound");
 }

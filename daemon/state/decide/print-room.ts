@@ -1,51 +1,53 @@
-// Orders of the print room: the accepted quote is set aside, and charged once, when the order is printed.
+// Decides print-room orders. The accepted quote is reserved, and charged once when the order is printed.
 import { reserve } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, type OrderId, userAccount, type UserId } from "../../domain/ids.ts";
+import { type JobId, type OrderId, type UserId, userAccount } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
 import { type Money, zero } from "../../domain/money.ts";
 import {
   isOpenOrder,
-  mostOptions,
+  maxPrintRoomOptions,
   noPrintRoom,
-  type OrderWish,
+  type OrderRequest,
   type PrintRoom,
   type PrintRoomOrder,
 } from "../../domain/order.ts";
-import { pricesFor, quote } from "../../domain/price.ts";
+import { pricesFor, quoteDocument } from "../../domain/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
-import { activityOf, needsActivity } from "../activities.ts";
+import { activityOf, checkActivityChosen } from "../activities.ts";
 import { keys } from "../keys.ts";
 import { keepsQuotaUsage } from "../quota-usage.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { endJob } from "./ending.ts";
-import { accountNow } from "./grants.ts";
-import { ticketProblem } from "./jobs.ts";
+import { bookDueGrants } from "./grants.ts";
+import { validateTicket } from "./jobs.ts";
 import { defaultPrice } from "./prices.ts";
 import { cancelOrder, captureOrder, putOrder } from "./print-room-holds.ts";
-import { attribute } from "./quota-counts.ts";
+import { buildAttribution } from "./quota-counts.ts";
 import { holdQuotas } from "./quotas.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface PrintRoomCommands {
   "set-print-room": { input: { room: Omit<PrintRoom, "version"> } & SeenVersion; answer: PrintRoom };
-  /** A waiting document is to be printed by the print room. */
+  /** Orders a held document to be printed by the print room. */
   "place-order": {
-    input: { user: UserId; order: OrderId; job: JobId; wish: OrderWish };
+    input: { user: UserId; order: OrderId; job: JobId; wish: OrderRequest };
     answer: PrintRoomOrder;
   };
-  /** `price` absent: the print room does not do it. */
+  /** The print room quotes a price, or declines the order if `price` is absent. */
   "quote-order": {
     input: { user: UserId; order: OrderId; price?: Money; answer?: string };
     answer: PrintRoomOrder;
   };
-  /** Accepts the price that was shown, which is set aside; `price` absent: cancels the order. */
+  /**
+   * The user accepts the quoted `price`, which is then reserved, or cancels the order if `price` is absent.
+   */
   "answer-order": { input: { user: UserId; order: OrderId; price?: Money }; answer: PrintRoomOrder };
-  /** Printed: charges the accepted price. Asked again: collected. */
+  /** Marks an order as printed, which charges the accepted price, or later as collected. */
   "finish-order": {
     input: { user: UserId; order: OrderId; state: "printed" | "collected" };
     answer: PrintRoomOrder;
@@ -102,18 +104,18 @@ function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom
   const before = view.get(keys.printRoom);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { room } = command;
-  if (Math.max(room.papers.length, room.bindings.length) > mostOptions)
-    return refuse("bad-input", { field: "papers", detail: "too-many", n: mostOptions });
+  if (Math.max(room.papers.length, room.bindings.length) > maxPrintRoomOptions)
+    return refuse("bad-input", { field: "papers", detail: "too-many", n: maxPrintRoomOptions });
   const after: PrintRoom = { ...before, ...room, version: nextVersion(before) };
   view.put(keys.printRoom, after);
-  audit(view, command, "print room set", room.open ? "open" : "closed");
+  appendAuditRow(view, command, "print room set", room.open ? "open" : "closed");
   return after;
 }
 
 const notPossible = refuse("order-state");
-const noOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
+const refuseUnknownOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
 
-/** Turns a user's held job into an order of the print room. A repeated request answers the same order. */
+/** Turns a user's held job into a print-room order. Idempotent for the same order id. */
 function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp): PrintRoomOrder | Refusal {
   const { user, order: id, job: jobId, wish } = command;
   const before = view.get(keys.order(id));
@@ -124,16 +126,16 @@ function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp):
   if (job?.sender.user !== user) return refuse("job-not-found");
   if (!isHeld(job) || job.order !== undefined) return refuse("job-not-possible");
   const ticket = { ...job.ticket, copies: wish.copies };
-  const problem = ticketProblem(ticket);
+  const problem = validateTicket(ticket);
   if (problem) return problem;
   const isOffered = (name: string | undefined, options: PrintRoom["papers"]): boolean =>
     name === undefined || options.some((option) => option.name === name);
   if (!isOffered(wish.paper, papers)) return refuse("bad-input", { field: "paper" });
   if (!isOffered(wish.binding, bindings)) return refuse("bad-input", { field: "binding" });
-  // Once it is an order, its owner cannot change the document's activity.
+  // Require the activity now, because the owner cannot change it once the job is an order.
   const person = view.get(keys.user(user));
-  const unchosen = person && needsActivity(person, activityOf(view, person, job.activity));
-  if (unchosen) return unchosen;
+  const activityRefusal = person && checkActivityChosen(person, activityOf(view, person, job.activity));
+  if (activityRefusal) return activityRefusal;
   view.put(keys.job(job.id), { ...job, ticket, order: id });
   const order: PrintRoomOrder = {
     ...wish,
@@ -149,28 +151,28 @@ function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp):
   return order;
 }
 
-/** Gives an order its price; without a price the print room refuses it. */
+/** Quotes an order's price. Without a price, the print room refuses the order. */
 function quoteOrder(
   { user, order: id, price, answer }: Command<"quote-order">,
   view: View,
 ): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
-  if (order?.user !== user) return noOrder(id);
+  if (order?.user !== user) return refuseUnknownOrder(id);
   if (order.state !== "asked" && order.state !== "quoted") return notPossible;
-  const { price: _price, answer: _answer, ...asked } = order;
-  const words = defined({ answer: answer === "" ? undefined : answer });
-  if (price === undefined) return cancelOrder(view, { ...asked, ...words }, "refused");
+  const { price: _price, answer: _answer, ...unquoted } = order;
+  const answerField = defined({ answer: answer === "" ? undefined : answer });
+  if (price === undefined) return cancelOrder(view, { ...unquoted, ...answerField }, "refused");
   if (price < 0) return refuse("bad-input", { field: "price", detail: "positive" });
-  return putOrder(view, { ...asked, ...words, price }, "quoted");
+  return putOrder(view, { ...unquoted, ...answerField, price }, "quoted");
 }
 
-/** Accepts the quoted price, which is then set aside; without a price the owner cancels the order. */
+/** Accepts the quoted price and reserves it. Without a price, the owner cancels the order. */
 function answerOrder(
   { user, order: id, price }: Command<"answer-order">,
   view: View,
 ): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
-  if (order?.user !== user) return noOrder(id);
+  if (order?.user !== user) return refuseUnknownOrder(id);
   if (price === undefined) {
     const job = view.get(keys.job(order.job));
     return isOpenOrder(order) && (!job || isHeld(job)) ? cancelOrder(view, order, "canceled") : notPossible;
@@ -183,13 +185,16 @@ function answerOrder(
   if (!person || person.closed || !before) return refuse("account-closed");
   const counted = keepsQuotaUsage(view) ? holdPages(view, order, person, price) : {};
   if (isRefusal(counted)) return counted;
-  const held = reserve(accountNow(view, person, before), price);
+  const held = reserve(bookDueGrants(view, person, before), price);
   if (isRefusal(held)) return held;
   view.put(keys.account(held.id), held);
   return putOrder(view, { ...order, ...counted }, "accepted");
 }
 
-/** Sets the document's pages and the quoted price aside in the quotas of the person, the department and the activity. */
+/**
+ * Reserves the document's pages and the quoted price in the quotas of the user, the department and the
+ * activity.
+ */
 function holdPages(
   view: View,
   order: PrintRoomOrder,
@@ -202,15 +207,19 @@ function holdPages(
     impressions = 0,
     impressionsColor = 0,
     sheets = 0,
-  } = facts ? quote(facts, job.ticket, noPrices) : {};
+  } = facts ? quoteDocument(facts, job.ticket, noPrices) : {};
   const pages = { impressions, impressionsColor, sheets };
   const activity = activityOf(view, payer, job?.activity);
   const quotas = holdQuotas(view, { payer, activity, use: { ...pages, total: price }, lenient: false });
   if (isRefusal(quotas)) return quotas;
-  return { attribution: attribute(view, payer, activity), pages, ...(quotas.length > 0 ? { quotas } : {}) };
+  return {
+    attribution: buildAttribution(view, payer, activity),
+    pages,
+    ...(quotas.length > 0 ? { quotas } : {}),
+  };
 }
 
-/** Prices for counting pages only. */
+/** Zero prices, for using a quote only to count pages. */
 const noPrices = pricesFor({ name: defaultPrice, mono: zero, color: zero, sizes: {} }, 0);
 
 /** Marks an accepted order as printed, which charges it and ends its job, or a printed one as collected. */
@@ -219,14 +228,14 @@ function finishOrder(
   view: View,
 ): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
-  if (order?.user !== user) return noOrder(id);
+  if (order?.user !== user) return refuseUnknownOrder(id);
   if (order.state === state) return order;
   if (state === "collected")
     return order.state === "printed" ? putOrder(view, order, "collected") : notPossible;
   const job = view.get(keys.job(order.job));
   if (order.state !== "accepted" || (job && !isHeld(job))) return notPossible;
   const { order: printed, charged, counted } = captureOrder(view, order, { by });
-  // Printed at a machine that no box knows: nothing is known of its pages.
+  // The order was printed on a machine outside Quoin, so its pages are unknown.
   const pages = { impressions: 0, impressionsColor: 0, sheets: 0, charged, ...defined({ counted }) };
   if (job)
     endJob(view, {

@@ -1,21 +1,21 @@
-// Records documents that were printed without a box: in the ledger with their price, which is not charged.
-import { type CountedPrint, maxEarlierLines, mostCountedAtOnce } from "../../domain/counted-print.ts";
+// Records prints that bypassed Quoin in the ledger, with their price but without charging it.
+import { type CountedPrint, maxCountedPerCommand, maxEarlierLines } from "../../domain/counted-print.ts";
 import { defined } from "../../domain/defined.ts";
-import { packCounts, type PackedFacts, plainTicket } from "../../domain/document.ts";
+import { type PackedFacts, packCounts, plainTicket } from "../../domain/document.ts";
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { money } from "../../domain/money.ts";
-import { type PriceProfile, pricesFor, quote } from "../../domain/price.ts";
+import { type PriceProfile, pricesFor, quoteDocument } from "../../domain/price.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
-import { endingOf, endJob, hasEnded } from "./ending.ts";
+import { endJob, findJobEndRow, hasJobEnded } from "./ending.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface PrintServerCommands {
-  /** Documents that were printed without a box, from the log of a print server or a computer. */
+  /** Counts prints that bypassed Quoin, from the log of a print server or a computer. */
   "count-prints": {
     input: { printer: PrinterName; prints: readonly CountedPrint[] };
     answer: { counted: number; impressions: number };
@@ -48,23 +48,23 @@ function countPrints(
 ): CountingAnswer | Refusal {
   const printer = view.get(keys.printer(command.printer));
   if (!printer) return refuse("no-such-thing", { kind: "printer", name: command.printer });
-  if (command.prints.length > mostCountedAtOnce)
-    return refuse("bad-input", { field: "prints", detail: "too-many", n: mostCountedAtOnce });
+  if (command.prints.length > maxCountedPerCommand)
+    return refuse("bad-input", { field: "prints", detail: "too-many", n: maxCountedPerCommand });
   const profile = view.get(keys.price(printer.price));
-  // Two exports that overlap, sent as one file, have the same print twice.
+  // Remove duplicates, which occur when overlapping exports are sent as one file.
   const fresh = [...new Map(command.prints.map((print) => [print.job, print])).values()]
-    .filter(({ job }) => !hasEnded(view, job, past))
+    .filter(({ job }) => !hasJobEnded(view, job, past))
     .map((print) => ({ ...print, impressions: print.impressions - countedEarlier(view, print, past) }))
     .filter(({ impressions }) => impressions > 0);
   for (const print of fresh)
-    view.part(print.at, (part) => record(command, part, { printer, profile, print }));
+    view.part(print.at, (part) => recordPrint(command, part, { printer, profile, print }));
   return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
 }
 
 const countedEarlier = (view: View, { earlier = [] }: CountedPrint, past: EarlierRows): number =>
   earlier
     .slice(-maxEarlierLines)
-    .reduce((sum, job) => sum + (endingOf(view, job, past)?.impressions ?? 0), 0);
+    .reduce((sum, job) => sum + (findJobEndRow(view, job, past)?.impressions ?? 0), 0);
 
 interface PrintRecord {
   readonly printer: Printer;
@@ -72,8 +72,8 @@ interface PrintRecord {
   readonly print: CountedPrint;
 }
 
-/** Logs tell neither colour nor paper: each side is priced as one of A4 in black. */
-function record({ by }: CommandHeader, view: View, { printer, profile, print }: PrintRecord): void {
+/** Records one print. Logs give neither colour nor paper size, so each side is priced as black A4. */
+function recordPrint({ by }: CommandHeader, view: View, { printer, profile, print }: PrintRecord): void {
   const { impressions, twoSided } = print;
   const facts: PackedFacts = {
     pages: packCounts([{ color: false, size: "a4", count: impressions }]),
@@ -83,7 +83,7 @@ function record({ by }: CommandHeader, view: View, { printer, profile, print }: 
   };
   const ticket = twoSided ? { ...plainTicket, sides: "two-sided-long-edge" as const } : plainTicket;
   const owner = print.user === undefined ? undefined : view.get(keys.user(print.user));
-  const priced = profile && quote(facts, ticket, pricesFor(profile, view.at, owner?.groups));
+  const priced = profile && quoteDocument(facts, ticket, pricesFor(profile, view.at, owner?.groups));
   const job: Job = {
     id: print.job,
     number: print.number,
@@ -104,7 +104,7 @@ function record({ by }: CommandHeader, view: View, { printer, profile, print }: 
     by,
     ended: "completed",
     isSilent: true,
-    // A log names no activity, and its prints count in no budget.
+    // A log names no activity, and its prints count against no quota.
     attribution: defined({ department: owner?.department }),
     ...(priced ? { lines: priced.lines } : {}),
     printed: {

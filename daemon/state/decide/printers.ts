@@ -11,20 +11,20 @@ import {
 } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { accountingCodesFrom, levelOf, profiledFrom } from "../levels.ts";
+import { accountingCodesFrom, featureLevelOf, userProfilesFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 import { defaultPrice } from "./prices.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface PrinterCommands {
   /**
-   * Adds or changes a printer. A field that is not given stays as it is. `snmp`: "none": as the box's settings say. Measurements come with
-   * a printer that was removed and returns.
+   * Adds or changes a printer; omitted fields keep their value. `snmp: "none"` falls back to the box's
+   * settings. The measured `PageEvidence` is passed when a removed printer is added again.
    */
   "set-printer": {
     input: {
@@ -34,10 +34,10 @@ export interface PrinterCommands {
       title?: string;
       comment?: string;
       snmp?: SnmpReader | "none";
-      /** Without hours: at any hour. */
+      /** Opening hours. If none are listed, the printer is always open. */
       open?: OpeningHours;
       cleared?: boolean;
-      /** Empty: none. */
+      /** Makes a name optional; the empty string clears it. */
       site?: string;
       groups?: readonly string[];
       pinNeeded?: boolean;
@@ -53,7 +53,7 @@ export interface PrinterCommands {
   "remove-printer": { input: { printer: PrinterName; usedBy: readonly QueueName[] }; answer: { done: true } };
 }
 
-/** One or the other, or neither. */
+/** At most one of the two fields is set. */
 type PageEvidence = Pick<Printer, "evidence" | "countsNothing">;
 
 export const printerCommands: CommandTable<PrinterCommands> = {
@@ -88,89 +88,92 @@ type Command<N extends keyof PrinterCommands> = CommandOf<PrinterCommands, N>;
 
 const done = { done: true } as const;
 
-/** Adds or changes a printer. With another address its capabilities and its way of counting are forgotten. */
+/** Adds or changes a printer. A new address discards its capabilities and counting profile. */
 function setPrinter(command: Command<"set-printer">, view: View): { done: true } | Refusal {
   if (!isName(command.printer)) return invalidName("printer");
   if (
     [command.open, command.cleared, command.site, command.groups, command.pinNeeded].some(
-      (given) => given !== undefined,
+      (value) => value !== undefined,
     ) &&
-    levelOf(view.get(keys.meta)) < profiledFrom
+    featureLevelOf(view.get(keys.meta)) < userProfilesFrom
   )
     return refuse("upgrade-under-way");
-  if (typeof command.accounting === "object" && levelOf(view.get(keys.meta)) < accountingCodesFrom)
+  if (typeof command.accounting === "object" && featureLevelOf(view.get(keys.meta)) < accountingCodesFrom)
     return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
   if (isStale(command, before)) return versionConflict(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
   if (price !== defaultPrice && !view.get(keys.price(price))) return notFound("price", price);
-  // Another address is another device: what the old one could do, and how it counted, says nothing of it.
+  // A new address means a different device, so the old capabilities and calibration do not apply.
   const {
     snmp: reader,
     capabilities,
     evidence: _1,
     countsNothing: _2,
     open: openBefore,
-    accounting: coded,
-    ...known
+    accounting: previousAccounting,
+    ...rest
   }: Partial<Printer> = before ?? {};
-  for (const field of ownFields) delete (known as Partial<Record<OwnField, unknown>>)[field];
-  const isThere = before?.uri === command.uri;
+  for (const field of optionalFields) delete (rest as Partial<Record<OptionalField, unknown>>)[field];
+  const isSameAddress = before?.uri === command.uri;
   const measured = {
-    ...(isThere && capabilities ? { capabilities } : {}),
-    ...countedBy(isThere ? before : command),
+    ...(isSameAddress && capabilities ? { capabilities } : {}),
+    ...pickCountingFields(isSameAddress ? before : command),
   };
-  const own = ownSettings(command, before);
+  const settings = mergeOptionalSettings(command, before);
   const snmp = command.snmp ?? reader ?? "none";
-  const accounting = command.accounting === "none" ? undefined : (command.accounting ?? coded);
+  const accounting = command.accounting === "none" ? undefined : (command.accounting ?? previousAccounting);
   const hours = command.open ?? openBefore;
   const open = hours?.hours.length === 0 ? undefined : hours;
-  // A printer that is asked again what it can do is still the same printer.
+  // Keep the version if no setting changed, as when only the capabilities are refreshed.
   const isSame =
     before?.uri === command.uri &&
     before.price === price &&
-    JSON.stringify([openBefore, coded, ownSettings(before)]) === JSON.stringify([open, accounting, own]) &&
+    JSON.stringify([openBefore, previousAccounting, mergeOptionalSettings(before)]) ===
+      JSON.stringify([open, accounting, settings]) &&
     snmp === (reader ?? "none");
   view.put(keys.printer(command.printer), {
-    ...known,
+    ...rest,
     ...measured,
     name: command.printer,
     uri: command.uri,
     price,
     version: isSame ? (before?.version ?? 1) : nextVersion(before),
-    ...own,
+    ...settings,
     ...(snmp === "none" ? {} : { snmp }),
     ...defined({ open, accounting }),
   });
   return auditChange(view, command, "printer set", command.printer, command.uri);
 }
 
-/** Settings of a printer that are left out where they are empty. */
-const ownFields = ["comment", "title", "cleared", "site", "groups", "pinNeeded"] as const;
-type OwnField = (typeof ownFields)[number];
-type OwnSettings = Pick<Printer, OwnField>;
+/** Printer settings that are omitted from the record when empty. */
+const optionalFields = ["comment", "title", "cleared", "site", "groups", "pinNeeded"] as const;
+type OptionalField = (typeof optionalFields)[number];
+type OptionalSettings = Pick<Printer, OptionalField>;
 
-const ownSettings = (changed: OwnSettings, before: OwnSettings = {}): OwnSettings =>
-  withoutEmpty(Object.fromEntries(ownFields.map((field) => [field, changed[field] ?? before[field]])));
+const mergeOptionalSettings = (changed: OptionalSettings, before: OptionalSettings = {}): OptionalSettings =>
+  withoutEmpty(Object.fromEntries(optionalFields.map((field) => [field, changed[field] ?? before[field]])));
 
-const countedBy = ({
+const pickCountingFields = ({
   evidence,
   countsNothing,
 }: Pick<Printer, "evidence" | "countsNothing">): Partial<Printer> =>
   evidence ? { evidence } : countsNothing ? { countsNothing } : {};
 
-/** Says whether another printer was put in the place of the old one, at its address. */
+/** Whether a different model now answers at the printer's address. */
 const isAnotherModel = ({ capabilities: before }: Printer, now: Capabilities | undefined): boolean =>
   !isSameModel(before?.makeModel ?? "", now?.makeModel ?? "");
 
-/** Records what a printer can do and how it counts. Another model loses the way of counting that was measured before. */
+/**
+ * Records a printer's capabilities and counting profile. A different model discards the earlier calibration.
+ */
 function reportPrinter(command: Command<"report-printer">, view: View): { done: true } | Refusal {
   const before = view.get(keys.printer(command.printer));
   if (!before) return notFound("printer", command.printer);
   const { capabilities } = command;
   const { evidence: _1, countsNothing: _2, ...rest } = before;
   const isMeasured = command.evidence !== undefined || command.countsNothing !== undefined;
-  const measured = countedBy(isMeasured || isAnotherModel(before, capabilities) ? command : before);
+  const measured = pickCountingFields(isMeasured || isAnotherModel(before, capabilities) ? command : before);
   view.put(keys.printer(command.printer), {
     ...rest,
     ...(capabilities ? { capabilities } : {}),
@@ -180,7 +183,7 @@ function reportPrinter(command: Command<"report-printer">, view: View): { done: 
   return done;
 }
 
-/** Removes a printer and ends its alerts. Refused while a queue of `usedBy` has it. */
+/** Removes a printer and ends its alerts. Refused while one of the queues in `usedBy` still uses it. */
 function removePrinter(command: Command<"remove-printer">, view: View): { done: true } | Refusal {
   if (!view.get(keys.printer(command.printer))) return notFound("printer", command.printer);
   for (const name of command.usedBy) {

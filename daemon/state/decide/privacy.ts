@@ -1,38 +1,38 @@
-// Privacy: how long data is kept, and the erasure of a person.
-import type { WordMarks } from "../../domain/erasure.ts";
+// Decides data retention periods and the erasure of users.
+import type { IdentifierHashes } from "../../domain/erasure.ts";
 import type { PaymentId, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   defaultRetention,
-  longestRetention,
+  maxRetentionDays,
   type Retention,
   retentionKinds,
 } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { refusesLeaver, wasRemoved } from "./leavers.ts";
+import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface PrivacyCommands {
-  /** Sets how long personal data is kept, in days. A kind that is not given stays as it is. */
+  /** Sets how many days personal data is kept. Omitted kinds stay unchanged. */
   "set-retention": { input: { retention: Partial<Retention> }; answer: Retention };
   /**
-   * Erases a closed person without credit: their name, mail address and devices leave the state. `tokens`, `sessions`: theirs, as the caller
-   * saw them. `marks`: hashes of their names, for rows that hold no id.
+   * Erases a closed user without credit: name, mail address and devices. The caller lists the user's `tokens`
+   * and `sessions`; `marks` are hashes of their names, for ledger rows without the id.
    */
   "erase-user": {
     input: {
       user: UserId;
-      marks: WordMarks;
+      marks: IdentifierHashes;
       tokens: readonly string[];
       sessions: readonly string[];
       signIns?: readonly string[];
-      /** Reservations of the refunds that they asked for. */
+      /** Reservation ids of the user's refund requests. */
       refunds?: readonly string[];
-      /** Their payments on the web: an open one stops the erasure. */
+      /** The user's online payments. An open one prevents the erasure. */
       payments?: readonly PaymentId[];
     };
     answer: { done: true };
@@ -66,16 +66,16 @@ const done = { done: true } as const;
 function setRetention(command: Command<"set-retention">, view: View): Retention | Refusal {
   const wrong = retentionKinds.find((kind) => {
     const days = command.retention[kind];
-    return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= longestRetention);
+    return days !== undefined && !(Number.isInteger(days) && days >= 1 && days <= maxRetentionDays);
   });
   if (wrong !== undefined)
-    return refuse("bad-input", { field: wrong, detail: "too-big", n: longestRetention });
+    return refuse("bad-input", { field: wrong, detail: "too-big", n: maxRetentionDays });
   const before: Retention = { ...defaultRetention, ...view.get(keys.retention) };
   const after: Retention = { ...before, ...command.retention };
   const changed = retentionKinds.filter((kind) => before[kind] !== after[kind]);
   if (changed.length === 0) return before;
   view.put(keys.retention, after);
-  audit(
+  appendAuditRow(
     view,
     command,
     "retention changed",
@@ -86,8 +86,8 @@ function setRetention(command: Command<"set-retention">, view: View): Retention 
 }
 
 /**
- * Takes a closed person's name out of the state. Their id and their account stay, so that every sum does; their words in the ledgers are
- * deleted by each box, which finds them by the id and by `marks`.
+ * Erases a closed user's personal data from the state. The id and account stay, so all sums are preserved.
+ * Each box then deletes the data from its ledger, by the id and `marks`.
  */
 function eraseUser(
   command: Command<"erase-user">,
@@ -99,12 +99,12 @@ function eraseUser(
   const before = view.get(keys.user(id));
   if (!before && wasRemoved(view, id, past)) {
     view.put(keys.erased(id), { user: id, at: stamp.at, marks });
-    audit(view, command, "user erased", id);
+    appendAuditRow(view, command, "user erased", id);
     return done;
   }
   if (!before) return refuse("no-such-thing", { kind: "user", name: id });
   if (!before.closed) return refuse("still-in-use", { kind: "user", name: before.login });
-  const open = refusesLeaver(view, before, command.payments);
+  const open = checkLeaverSettled(view, before, command.payments);
   if (open) return open;
   for (const token of tokens) if (view.get(keys.token(token))?.user === id) view.delete(keys.token(token));
   for (const session of sessions)
@@ -117,7 +117,7 @@ function eraseUser(
   if (view.get(keys.clouds(id))) view.delete(keys.clouds(id));
   if (view.get(keys.messages(id))) view.delete(keys.messages(id));
   if (view.get(keys.pushAddresses(id))) view.delete(keys.pushAddresses(id));
-  const nobody: User = {
+  const anonymized: User = {
     id,
     realm: before.realm,
     login: "",
@@ -129,8 +129,8 @@ function eraseUser(
     closedAt: before.closedAt ?? stamp.at,
     erasedAt: stamp.at,
   };
-  view.put(keys.user(id), nobody);
+  view.put(keys.user(id), anonymized);
   view.put(keys.erased(id), { user: id, at: stamp.at, marks });
-  audit(view, command, "user erased", id);
+  appendAuditRow(view, command, "user erased", id);
   return done;
 }

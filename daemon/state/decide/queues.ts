@@ -4,19 +4,19 @@ import { isPool } from "../../domain/pool.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { levelOf, poolsFrom } from "../levels.ts";
+import { featureLevelOf, poolsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { checkOriginals, originalsNote, tiedDriver } from "./originals.ts";
+import { checkOriginals, originalsNote, withPrinterModels } from "./originals.ts";
 import { checkQueueDefaults } from "./print-options.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface QueueCommands {
   /**
-   * Adds or changes a queue. A field that is not given stays as it is; a new queue accepts named senders and reports to each client what
-   * suits it.
+   * Adds or changes a queue; omitted fields keep their value. By default a new queue accepts named senders
+   * and adapts what it reports to each client.
    */
   "set-queue": {
     input: {
@@ -49,12 +49,12 @@ export const queueCommands: CommandTable<QueueCommands> = {
 
 type Command<N extends keyof QueueCommands> = CommandOf<QueueCommands, N>;
 
-/** Adds or changes a queue. It becomes the default one where there is none. */
+/** Adds or changes a queue. It becomes the default queue if there is none. */
 function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   const before = view.get(keys.queue(command.queue.name));
   if (isStale(command, before)) return versionConflict(command, "queue", command.queue.name);
   const version = nextVersion(before);
-  const driver = command.queue.driver ? { driver: tiedDriver(view, command.queue.driver) } : {};
+  const driver = command.queue.driver ? { driver: withPrinterModels(view, command.queue.driver) } : {};
   const queue: Queue = {
     leastStrength: "named",
     tell: "auto",
@@ -65,7 +65,7 @@ function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   };
   if (!isName(queue.name)) return invalidName("queue");
   if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
-  if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
+  if (isPool(queue) && featureLevelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return notFound("printer", name);
   const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);
   if (problem) return problem;

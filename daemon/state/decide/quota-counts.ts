@@ -1,32 +1,32 @@
-// Counts jobs in the quotas of their person, department and activity, and takes refunds off them.
-import { capture, post } from "../../domain/account.ts";
+// Counts jobs against the quotas of their user, department and activity, and subtracts refunds.
+import { capture, postAmount } from "../../domain/account.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId } from "../../domain/ids.ts";
 import { money, zero } from "../../domain/money.ts";
+import { parseQuotaAccountId, type QuotaAccount, type QuotaOwner, spanAt } from "../../domain/quota.ts";
 import {
-  addUse,
   type Attribution,
-  countedDay,
+  addUse,
   type CountedQuota,
   type CountedUse,
+  countedDay,
   lastDayBefore,
   measureOf,
 } from "../../domain/quota-usage.ts";
-import { partsOfQuota, type QuotaAccount, type QuotaOwner, spanAt } from "../../domain/quota.ts";
 import type { QuotaHold } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { storedQuotaAccount, usageOf } from "../quota-usage.ts";
-import { limitsFor, limitsOfOwner, quotaAccountOf, zoneOfOwner } from "../quotas.ts";
+import { quotaUsageOf, storedQuotaAccount } from "../quota-usage.ts";
+import { limitsOfOwner, quotaAccountOf, quotaLimitsFor, zoneOfOwner } from "../quotas.ts";
 import type { View } from "../view.ts";
 
 const isSameOwner = (a: QuotaOwner, b: QuotaOwner): boolean => keys.quotaUsage(a) === keys.quotaUsage(b);
 
-/** Stores the account that a quota uses now. */
+/** Stores a quota account and records it as its owner's current one. */
 export function saveQuotaAccount(view: View, account: QuotaAccount): void {
-  const parts = partsOfQuota(account.id);
-  const usage = parts && usageOf(view, view.today, parts.owner, zoneOfOwner(view, parts.owner));
+  const parts = parseQuotaAccountId(account.id);
+  const usage = parts && quotaUsageOf(view, view.today, parts.owner, zoneOfOwner(view, parts.owner));
   if (parts && usage) {
     const key = keys.quotaUsage(parts.owner);
     if (view.get(key)?.accounts[parts.unit] !== account.id)
@@ -35,19 +35,21 @@ export function saveQuotaAccount(view: View, account: QuotaAccount): void {
   view.put(keys.account(account.id), account);
 }
 
-/** Pins a user's department, the checked activity, and the quotas that count a job of theirs today. */
-export function attribute(
+/**
+ * Builds a job's attribution: the user's department, the validated activity, and the quotas that apply today.
+ */
+export function buildAttribution(
   view: View,
   user: User,
   activity: string | undefined,
   holds: readonly QuotaHold[] = [],
 ): Attribution {
   const quotas: CountedQuota[] = [];
-  for (const { owner, quota } of limitsFor(view, user, activity)) {
+  for (const { owner, quota } of quotaLimitsFor(view, user, activity)) {
     if (quotas.some((each) => isSameOwner(each.owner, owner))) continue;
     const day = dateAt(view.today, quota.zone);
     const earlier = holds.flatMap(({ account }) => {
-      const parts = partsOfQuota(account);
+      const parts = parseQuotaAccountId(account);
       const next = storedQuotaAccount(view, account)?.next;
       return parts && isSameOwner(parts.owner, owner) && next !== undefined && next <= day
         ? [[parts.unit, lastDayBefore(next, day)]]
@@ -58,7 +60,7 @@ export function attribute(
   return { ...defined({ department: user.department, activity }), ...(quotas.length > 0 ? { quotas } : {}) };
 }
 
-/** Quotas behind the accounts that a reservation or a row of an earlier version names. `at`: its time. */
+/** Derives the quotas from the quota accounts in an older version's reservation or row, dated `at`. */
 export function quotasOfAccounts(
   view: View,
   accounts: readonly { readonly account: AccountId }[],
@@ -66,7 +68,7 @@ export function quotasOfAccounts(
 ): readonly CountedQuota[] {
   const quotas: CountedQuota[] = [];
   for (const { account } of accounts) {
-    const owner = partsOfQuota(account)?.owner;
+    const owner = parseQuotaAccountId(account)?.owner;
     if (!owner || quotas.some((each) => isSameOwner(each.owner, owner))) continue;
     const day = dateAt(at, zoneOfOwner(view, owner));
     const next = storedQuotaAccount(view, account)?.next;
@@ -75,27 +77,34 @@ export function quotasOfAccounts(
   return quotas;
 }
 
-/** Adds a job to the usage of its owners. The caller changes their accounts afterwards: a first usage record is made from them. */
-export function recordUse(view: View, { use, quotas }: CountedUse): void {
+/**
+ * Adds a job to its quota owners' usage. Call it before changing their accounts, from which a first usage
+ * record is derived.
+ */
+export function recordQuotaUse(view: View, { use, quotas }: CountedUse): void {
   for (const counted of quotas) {
-    const usage = usageOf(view, view.today, counted.owner, zoneOfOwner(view, counted.owner));
+    const usage = quotaUsageOf(view, view.today, counted.owner, zoneOfOwner(view, counted.owner));
     if (usage) view.put(keys.quotaUsage(counted.owner), addUse(usage, counted, use));
   }
 }
 
-/** Frees what a hold set aside and takes `used`, also beyond a limit that was lowered since. */
-export function liftQuotaHold(view: View, { account: id, amount, allowance }: QuotaHold, used: number): void {
+/** Releases a quota hold and deducts `used`, even if the limit has been lowered since. */
+export function releaseQuotaHold(
+  view: View,
+  { account: id, amount, allowance }: QuotaHold,
+  used: number,
+): void {
   const account = view.get(keys.account(id));
   if (!account) return;
   const freed = allowance === undefined ? capture(account, amount, zero) : account;
-  view.put(keys.account(id), used === 0 ? freed : post(freed, money(-used)));
+  view.put(keys.account(id), used === 0 ? freed : postAmount(freed, money(-used)));
 }
 
 /**
- * Counts use for which nothing was set aside: copies, or with negative numbers a refund. Only periods that hold the job's day change, and
- * none gets more than its limit. Answers the change of each account.
+ * Counts unreserved usage: copies, or a refund as negative numbers. Only periods that contain the job's day
+ * change, and a refund never lifts one above its limit. Returns each account's change.
  */
-export function countUse(
+export function countUnreservedQuotaUse(
   view: View,
   { use, quotas }: CountedUse,
 ): readonly { readonly account: AccountId; readonly amount: number }[] {
@@ -111,8 +120,8 @@ export function countUse(
       return amount === 0 || day < first || day >= next ? [] : [{ account, amount }];
     }),
   );
-  recordUse(view, { use, quotas });
+  recordQuotaUse(view, { use, quotas });
   for (const { account, amount } of changes)
-    saveQuotaAccount(view, { ...account, ...post(account, money(-amount)) });
+    saveQuotaAccount(view, { ...account, ...postAmount(account, money(-amount)) });
   return changes.map(({ account, amount }) => ({ account: account.id, amount }));
 }

@@ -1,10 +1,8 @@
-// Quotas: set by administrators, set aside with each release, and begun anew with each day, month or year.
-import { left } from "../../domain/account.ts";
+// Decides quotas: administrators set them, each release reserves from them, and they reset every period.
+import { availableCredit } from "../../domain/account.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
-import { plain } from "../../domain/plain.ts";
-import { forgetUse, measureOf } from "../../domain/quota-usage.ts";
 import {
   immediateTerms,
   type PrintUse,
@@ -13,28 +11,33 @@ import {
   quotaUnits,
   usedOf,
 } from "../../domain/quota.ts";
+import { forgetUse, measureOf } from "../../domain/quota-usage.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { QuotaHold } from "../../domain/reservation.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { usageOf } from "../quota-usage.ts";
+import { quotaUsageOf } from "../quota-usage.ts";
 import {
   type CountedLimit,
   lentAccountOf,
-  limitsFor,
   limitsOfOwner,
   quotaAccountOf,
+  quotaLimitsFor,
   quotaOf,
 } from "../quotas.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface QuotaCommands {
-  /** Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is removed. */
+  /**
+   * Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is
+   * removed.
+   */
   "set-quota": { input: { quota: Omit<Quota, "version"> } & SeenVersion; answer: Quota };
   "reset-quota": { input: { owner: QuotaOwner }; answer: { done: true } };
 }
@@ -60,7 +63,7 @@ export const quotaCommands: CommandTable<QuotaCommands> = {
 
 type Command<N extends keyof QuotaCommands> = CommandOf<QuotaCommands, N>;
 
-/** Sets the quota of an owner; one without limits is removed. */
+/** Sets an owner's quota. A quota without limits is removed. */
 function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
   const { owner, limits, ...rest } = command.quota;
   const before = quotaOf(view, owner);
@@ -69,20 +72,26 @@ function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
     return refuse("no-such-thing", { kind: "user", name: owner.name });
   if (Object.values(limits).some((limit) => !Number.isSafeInteger(limit) || limit < 0))
     return refuse("bad-input", { field: "limit", detail: "too-small", n: 0 });
-  const { sheets: _sheets, now: _now, ...lasting } = before ?? {};
-  const changed: Quota = { ...lasting, owner, limits, ...rest, version: nextVersion(before) };
+  const { sheets: _sheets, now: _now, ...carriedOver } = before ?? {};
+  const changed: Quota = { ...carriedOver, owner, limits, ...rest, version: nextVersion(before) };
   const quota = { ...changed, immediate: immediateTerms(before, changed, view.at) };
   const isNone = Object.keys(limits).length === 0;
   if (owner.kind === "group") {
-    const { [plain(owner.name)]: _before, ...others } = view.get(keys.groupQuotas) ?? {};
-    view.put(keys.groupQuotas, isNone ? others : { ...others, [plain(owner.name)]: quota });
+    const { [foldForSearch(owner.name)]: _before, ...others } = view.get(keys.groupQuotas) ?? {};
+    view.put(keys.groupQuotas, isNone ? others : { ...others, [foldForSearch(owner.name)]: quota });
   } else if (!isNone) view.put(keys.quota(owner.kind, owner.name), quota);
   else if (before) view.delete(keys.quota(owner.kind, owner.name));
-  audit(view, command, isNone ? "quota removed" : "quota set", nameOf(view, owner), shown(limits));
+  appendAuditRow(
+    view,
+    command,
+    isNone ? "quota removed" : "quota set",
+    nameOf(view, owner),
+    formatLimits(limits),
+  );
   return quota;
 }
 
-const shown = (limits: Quota["limits"]): string =>
+const formatLimits = (limits: Quota["limits"]): string =>
   Object.entries(limits)
     .map(([unit, limit]) => `${unit} ${limit}`)
     .join(", ");
@@ -90,7 +99,7 @@ const shown = (limits: Quota["limits"]): string =>
 const nameOf = (view: Pick<View, "get">, { kind, name }: QuotaOwner): string =>
   kind === "user" ? (view.get(keys.user(name as UserId))?.login ?? name) : name;
 
-/** Counts from 0 again, whatever was used in this span. What is set aside for prints and boxes stays so. */
+/** Resets a quota's usage in the current period to 0. Reservations and allowances stay. */
 function resetQuota(command: Command<"reset-quota">, view: View): { done: true } | Refusal {
   const { owner } = command;
   const limits = limitsOfOwner(view, owner);
@@ -102,14 +111,17 @@ function resetQuota(command: Command<"reset-quota">, view: View): { done: true }
   }
   for (const unit of quotaUnits) {
     const { span } = limits.find((each) => each.unit === unit)?.quota ?? main;
-    const usage = usageOf(view, view.today, owner, main.zone);
+    const usage = quotaUsageOf(view, view.today, owner, main.zone);
     if (usage) view.put(keys.quotaUsage(owner), forgetUse(usage, unit, span, dateAt(view.today, main.zone)));
   }
-  audit(view, command, "quota reset", nameOf(view, owner));
+  appendAuditRow(view, command, "quota reset", nameOf(view, owner));
   return { done: true };
 }
 
-/** Sets a print aside in each quota, or refuses for the first that lacks something. `lenient`: one that lacks something is left out. */
+/**
+ * Reserves a print in every applicable quota, or refuses for the first that is too low. With `lenient` it
+ * never refuses.
+ */
 export function holdQuotas(
   view: View,
   {
@@ -125,17 +137,17 @@ export function holdQuotas(
   },
 ): readonly QuotaHold[] | Refusal {
   const holds: QuotaHold[] = [];
-  for (const each of limitsFor(view, payer, activity)) {
+  for (const each of quotaLimitsFor(view, payer, activity)) {
     const before = (view.isAlone ? lentAccountOf : quotaAccountOf)(view, view.today, each.owner, each);
     const counts = measureOf(each.unit, before);
     const amount = usedOf(counts, use);
     if (amount === 0) continue;
-    // A job that is only recorded counts all the same: the quota goes below 0.
-    if (amount > left(before) && !lenient)
+    // With `lenient` (a tracked queue) the job still counts, and the quota goes negative.
+    if (amount > availableCredit(before) && !lenient)
       return refuseQuota(view, each, {
         account: before.id,
-        missing: amount - left(before),
-        left: Math.max(0, left(before)),
+        missing: amount - availableCredit(before),
+        left: Math.max(0, availableCredit(before)),
       });
     saveQuotaAccount(view, { ...before, reserved: money(before.reserved + amount) });
     holds.push({ account: before.id, amount, counts });
@@ -146,11 +158,11 @@ export function holdQuotas(
 function refuseQuota(
   view: Pick<View, "get">,
   { owner, unit, quota }: CountedLimit,
-  lack: { readonly account: AccountId; readonly missing: number; readonly left: number },
+  shortfall: { readonly account: AccountId; readonly missing: number; readonly left: number },
 ): Refusal {
   const unitRecord = owner.kind === "user" ? undefined : view.get(keys.unit(owner.kind, owner.name));
   const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
-  const { left: rest, ...facts } = lack;
+  const { left: rest, ...facts } = shortfall;
   return refuse("quota-reached", {
     owner: owner.kind,
     unit,

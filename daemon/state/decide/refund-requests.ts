@@ -1,15 +1,15 @@
-// Refunds that people ask for, and the decisions about them: a yes refunds the charge in the same transaction.
+// Decides users' refund requests. Approving one refunds the charge in the same transaction.
 import { defined } from "../../domain/defined.ts";
-import { type OrderId, refundOf, type ReservationId, type UserId } from "../../domain/ids.ts";
+import { type OrderId, type ReservationId, refundCommandId, type UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
 import type { RefundRequest } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { levelOf, pageRefundsFrom } from "../levels.ts";
+import { featureLevelOf, pageRefundsFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { tellSurely } from "./notifications.ts";
-import { refund, type RefundCommands } from "./refund.ts";
+import { notifyUserAlways } from "./notifications.ts";
+import { type RefundCommands, refundCharge } from "./refund.ts";
 import { type EarlierRows, fingerprintOf } from "./repeat.ts";
 
 export interface RefundRequestCommands {
@@ -17,7 +17,10 @@ export interface RefundRequestCommands {
     input: { user: UserId; request: Omit<RefundRequest, "at" | "decision" | "user"> };
     answer: RefundRequest;
   };
-  /** `amount` 0: refused, unless it is `granted` for the pages alone. `title`: of the document, for the message to its owner. */
+  /**
+   * Decides a refund request. An `amount` of 0 rejects it, unless `granted` is set to refund only the pages.
+   * `title` is the document's title, for the message to its owner.
+   */
   "decide-refund": {
     input: {
       user: UserId;
@@ -54,7 +57,7 @@ export const refundRequestCommands: CommandTable<RefundRequestCommands> = {
 
 type Command<N extends keyof RefundRequestCommands> = CommandOf<RefundRequestCommands, N>;
 
-/** Records a user's request for a refund. A repeated one answers the first, until that is decided. */
+/** Records a user's refund request. A repeat returns the same request until it is decided. */
 function requestRefund(
   { user, request }: Command<"request-refund">,
   view: View,
@@ -62,12 +65,14 @@ function requestRefund(
 ): RefundRequest | Refusal {
   const before = view.get(keys.refundRequest(request.reservation));
   if (before) return before.user === user && !before.decision ? before : refuse("refunded-before");
-  const asked: RefundRequest = { ...request, user, at };
-  view.put(keys.refundRequest(request.reservation), asked);
-  return asked;
+  const pending: RefundRequest = { ...request, user, at };
+  view.put(keys.refundRequest(request.reservation), pending);
+  return pending;
 }
 
-/** Grants a request for a refund, or refuses it with an amount of 0, and notifies its user. Both need a reason. */
+/**
+ * Approves a refund request, or rejects it with an amount of 0, and notifies the user. Both need a reason.
+ */
 function decideRefund(
   command: Command<"decide-refund">,
   view: View,
@@ -83,22 +88,22 @@ function decideRefund(
   if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const isGranted = amount > 0 || granted === true;
   if (isGranted) {
-    // Below that level the pages follow from the amount.
+    // Below this feature level, the pages are derived from the amount.
     const size = defined({
-      pages: levelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
+      pages: featureLevelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
       order,
     });
-    const given: CommandOf<RefundCommands, "refund"> = {
+    const refundCommand: CommandOf<RefundCommands, "refund"> = {
       name: "refund",
       by,
-      id: refundOf(reservation),
+      id: refundCommandId(reservation),
       user: id,
       reservation,
       amount,
       reason,
       ...size,
     };
-    const refused = refundOnce(given, view, stamp, past);
+    const refused = refundOnce(refundCommand, view, stamp, past);
     if (refused) return refused;
   }
   const decision = { amount, ...defined({ pages, granted }), reason, by: by.name, at: stamp.at };
@@ -106,7 +111,7 @@ function decideRefund(
   view.put(keys.refundRequest(reservation), decided);
   const facts = { decision: isGranted ? "given" : "refused", reason, ...(granted ? defined({ pages }) : {}) };
   if (!user.closed)
-    tellSurely(view, user, "refunded", {
+    notifyUserAlways(view, user, "refunded", {
       id: `refund ${reservation}`,
       refunded: amount,
       facts,
@@ -115,16 +120,19 @@ function decideRefund(
   return decided;
 }
 
-/** Refunds a charge that no operator has refunded since the request, and keeps the answer as if it had been asked for by itself. */
+/**
+ * Refunds a charge unless it was refunded since the request, and stores an idempotency record as a direct
+ * refund would.
+ */
 function refundOnce(
   command: CommandOf<RefundCommands, "refund">,
   view: View,
   stamp: Stamp,
   past: EarlierRows,
 ): Refusal | undefined {
-  const id = refundOf(command.reservation);
+  const id = refundCommandId(command.reservation);
   if (view.get(keys.receipt(id)) || past(id).length > 0) return refuse("refunded-before");
-  const outcome = refund(command, view, stamp, past);
+  const outcome = refundCharge(command, view, stamp, past);
   if (isRefusal(outcome)) return outcome;
   view.put(keys.receipt(id), { fingerprint: fingerprintOf(command), outcome, at: stamp.at });
   return undefined;

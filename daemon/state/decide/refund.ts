@@ -1,31 +1,31 @@
-// Decisions about a past charge: a refund, by a row that names it and takes its VAT out again, or an approval.
-import { loggedNumber } from "../../domain/box.ts";
+// Decides refunds and approvals of past charges. A refund's row refers to the charge and reverses its VAT.
+import { formatLoggedJobNumber } from "../../domain/box.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { givenBackToGrants } from "../../domain/grant.ts";
+import { splitRefundToGrants } from "../../domain/grant.ts";
 import {
-  approvalOf,
-  chargingOf,
   type CommandId,
+  chargeApprovalId,
   type JobId,
   jobOfCharge,
   type OrderId,
-  refundOf,
+  orderChargeCommandId,
   type ReservationId,
+  refundCommandId,
   rowId,
   type UserId,
 } from "../../domain/ids.ts";
-import { atLeast } from "../../domain/job.ts";
+import { hasStrength } from "../../domain/job.ts";
 import type { JobRow, MoneyRow, Row } from "../../domain/ledger.ts";
 import { type Money, zero } from "../../domain/money.ts";
+import { parseQuotaAccountId, type QuotaOwner, type QuotaUnit } from "../../domain/quota.ts";
 import { type CountedQuota, type CountedUse, mapUse, noUse, quotaUseOf } from "../../domain/quota-usage.ts";
-import { partsOfQuota, type QuotaOwner, type QuotaUnit } from "../../domain/quota.ts";
 import {
-  chargeIdOf,
   type ChargeRows,
+  chargeIdOf,
   type Refundable,
-  refundableOf,
   type RefundedPages,
+  refundableOf,
   refundedPages,
   refundedUse,
   unitsOfCharge,
@@ -33,22 +33,22 @@ import {
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { mayPrintFor } from "../activities.ts";
 import { keys } from "../keys.ts";
-import { levelOf, pageRefundsFrom } from "../levels.ts";
-import { usageOf } from "../quota-usage.ts";
+import { featureLevelOf, pageRefundsFrom } from "../levels.ts";
+import { quotaUsageOf } from "../quota-usage.ts";
 import { zoneOfOwner } from "../quotas.ts";
 import type { Stamp, View } from "../view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { endingOf } from "./ending.ts";
-import { move } from "./movement.ts";
-import { countUse, quotasOfAccounts } from "./quota-counts.ts";
+import { findJobEndRow } from "./ending.ts";
+import { moveCredit } from "./movement.ts";
+import { countUnreservedQuotaUse, quotasOfAccounts } from "./quota-counts.ts";
 import { type EarlierRows, isSameMovement } from "./repeat.ts";
-import { settlingOf } from "./settle.ts";
+import { settlementActionId } from "./settle.ts";
 import { taxRefund } from "./vat.ts";
 
 export interface RefundCommands {
   /**
-   * Gives back what was charged for a job, or a part of it: once, under an id of its own (decide/refund.ts). Without `pages` they are the
-   * share of `amount` in the price. `order`: the charge is that of an order of the print room.
+   * Refunds all or part of a job's charge, once, under a dedicated command id (decide/refund.ts). `pages`
+   * defaults to the share of `amount` in the price. `order` is set if the charge was for a print-room order.
    */
   refund: {
     input: {
@@ -62,13 +62,13 @@ export interface RefundCommands {
     };
     answer: { balance: Money };
   };
-  /** Confirms a charge without proof after an administrator looked at it. */
+  /** Approves an unverified charge after an administrator has reviewed it. */
   "approve-charge": { input: { job: JobId }; answer: { done: true } };
 }
 
 export const refundCommands: CommandTable<RefundCommands> = {
   refund: {
-    decide: refund,
+    decide: refundCharge,
     level: 1,
     observer: "administrator",
     permission: "money.refund",
@@ -87,56 +87,63 @@ export const refundCommands: CommandTable<RefundCommands> = {
 
 type Command<N extends keyof RefundCommands> = CommandOf<RefundCommands, N>;
 
-/** Refunds a charge once, in whole or in part: money to the account that paid, pages and money to the quotas that counted them. */
-export function refund(
+/**
+ * Refunds all or part of a charge, once: money to the account that paid, and pages and money to the quotas
+ * that counted them.
+ */
+export function refundCharge(
   command: Command<"refund">,
   view: View,
   stamp: Stamp,
   past: EarlierRows,
 ): { balance: Money } | Refusal {
   const { id, reservation, amount } = command;
-  const rows = rowsOfCharge(view, command, past);
-  const whole = refundableOf(rows);
-  if (!whole || id !== refundOf(reservation)) return refuse("job-not-possible");
-  const pages = refundedPages(whole, command);
-  const refused = refusesSize(command, whole, pages) ?? refusesLevel(view, command);
+  const rows = findChargeRows(view, command, past);
+  const refundable = refundableOf(rows);
+  if (!refundable || id !== refundCommandId(reservation)) return refuse("job-not-possible");
+  const pages = refundedPages(refundable, command);
+  const refused = validateRefundSize(command, refundable, pages) ?? checkRefundLevel(view, command);
   if (refused) return refused;
   const { charge, ending } = rows;
-  const { paid } = whole;
-  const grants = givenBackToGrants(charge?.grants ?? [], paid, amount);
-  const names = {
+  const { paid } = refundable;
+  const grants = splitRefundToGrants(charge?.grants ?? [], paid, amount);
+  const rowFields = {
     ...defined({ corrects: charge?.id ?? ending?.id, job: charge?.job ?? ending?.job }),
     ...(charge ? taxRefund(view, charge, paid, amount) : {}),
     ...(grants.length > 0 ? { grants } : {}),
   };
   const counted = countedUseOf(view, rows);
-  const use = counted ? refundedUse(counted.use, rows, whole, { ...pages, amount }) : noUse;
-  const changes = countUse(view, { use: mapUse((measure) => -use[measure]), quotas: counted?.quotas ?? [] });
+  const use = counted ? refundedUse(counted.use, rows, refundable, { ...pages, amount }) : noUse;
+  const changes = countUnreservedQuotaUse(view, {
+    use: mapUse((measure) => -use[measure]),
+    quotas: counted?.quotas ?? [],
+  });
   const quotas = changes.map((change) => ({ ...change, amount: -change.amount }));
   const refunded = { ...unitsOfCharge(rows), ...pages, ...(quotas.length > 0 ? { quotas } : {}) };
-  return move(command, view, stamp, {
+  return moveCredit(command, view, stamp, {
     movement: "refund",
-    names,
+    names: rowFields,
     refunded,
     ...defined({ chargedAt: charge?.at }),
   });
 }
 
-function refusesSize(
+function validateRefundSize(
   { user, amount }: Command<"refund">,
-  whole: Refundable,
+  refundable: Refundable,
   { pages, colorPages }: RefundedPages,
 ): Refusal | undefined {
-  const paid = user === whole.user ? whole.paid : zero;
+  const paid = user === refundable.user ? refundable.paid : zero;
   if (amount < 0 || (amount === 0 && pages === 0))
     return refuse("bad-input", { field: "amount", detail: "positive" });
   if (amount > paid) return refuse("bad-input", { field: "amount", detail: "most-money", total: paid });
-  if (user !== whole.user) return refuse("job-not-possible");
+  if (user !== refundable.user) return refuse("job-not-possible");
   if (!Number.isSafeInteger(pages) || pages < 0)
     return refuse("bad-input", { field: "pages", detail: "too-small", n: 0 });
-  if (pages > whole.pages) return refuse("bad-input", { field: "pages", detail: "too-big", n: whole.pages });
-  const maxColor = Math.min(pages, whole.colorPages);
-  const minColor = Math.max(0, pages - (whole.pages - whole.colorPages));
+  if (pages > refundable.pages)
+    return refuse("bad-input", { field: "pages", detail: "too-big", n: refundable.pages });
+  const maxColor = Math.min(pages, refundable.colorPages);
+  const minColor = Math.max(0, pages - (refundable.pages - refundable.colorPages));
   if (colorPages > maxColor)
     return refuse("bad-input", { field: "colorPages", detail: "too-big", n: maxColor });
   if (!Number.isSafeInteger(colorPages) || colorPages < minColor)
@@ -144,16 +151,24 @@ function refusesSize(
   return undefined;
 }
 
-/** A box of an earlier version would read such a refund as one of money alone, or not find its charge. */
-function refusesLevel(
+/**
+ * Refuses a page or order refund until all boxes support it. An older box would see only the money, or not
+ * find the charge.
+ */
+function checkRefundLevel(
   view: View,
   { amount, pages, colorPages, order }: Command<"refund">,
 ): Refusal | undefined {
   const isNew = amount === 0 || pages !== undefined || colorPages !== undefined || order !== undefined;
-  return isNew && levelOf(view.get(keys.meta)) < pageRefundsFrom ? refuse("upgrade-under-way") : undefined;
+  return isNew && featureLevelOf(view.get(keys.meta)) < pageRefundsFrom
+    ? refuse("upgrade-under-way")
+    : undefined;
 }
 
-/** Use that quotas counted for a charge. Earlier versions named only accounts, and nothing where the job was free. */
+/**
+ * Returns the usage that quotas counted for a charge. Older versions recorded only the accounts, and nothing
+ * for free jobs.
+ */
 function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | undefined {
   const counted = charge?.counted ?? ending?.counted;
   if (counted) return counted;
@@ -161,20 +176,23 @@ function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | 
   const pages = isPaper ? quotaUseOf({ ...ending, total: zero }) : noUse;
   if (!charge) return ending && { use: pages, quotas: carriedQuotas(view, ending) };
   const accounts = charge.quotas ?? [];
-  const named = (unit: QuotaUnit): number | undefined =>
-    accounts.find(({ account }) => partsOfQuota(account)?.unit === unit)?.amount;
+  const amountOfUnit = (unit: QuotaUnit): number | undefined =>
+    accounts.find(({ account }) => parseQuotaAccountId(account)?.unit === unit)?.amount;
   const use = mapUse((measure) =>
-    isPaper && measure !== "amount" ? pages[measure] : (named(measure === "sheets" ? "pages" : measure) ?? 0),
+    isPaper && measure !== "amount"
+      ? pages[measure]
+      : (amountOfUnit(measure === "sheets" ? "pages" : measure) ?? 0),
   );
   return { use, quotas: quotasOfAccounts(view, accounts, charge.at) };
 }
 
-/** Quotas of a free job that ended before the counters of an earlier version were taken over. */
+/** Returns the quotas of a free job that ended before an older version's counters were migrated. */
 function carriedQuotas(
   view: View,
   { user, activity, report, reservation, strength, price, at }: JobRow,
 ): readonly CountedQuota[] {
-  const isOnlyRecorded = reservation === undefined || (price !== undefined && !atLeast(strength, "bound"));
+  const isOnlyRecorded =
+    reservation === undefined || (price !== undefined && !hasStrength(strength, "bound"));
   if (user === undefined || isOnlyRecorded) return [];
   const person = view.get(keys.user(user));
   const owners: QuotaOwner[] = [{ kind: "user", name: user }];
@@ -183,40 +201,44 @@ function carriedQuotas(
     owners.push({ kind: "activity", name: activity });
   return owners.flatMap((owner) => {
     const zone = zoneOfOwner(view, owner);
-    const carriedAt = usageOf(view, view.today, owner, zone)?.carriedAt;
+    const carriedAt = quotaUsageOf(view, view.today, owner, zone)?.carriedAt;
     return carriedAt !== undefined && at <= carriedAt ? [{ owner, day: dateAt(at, zone) }] : [];
   });
 }
 
-/** Approves a charge. A repeat is the same approval. */
+/** Approves an unverified charge. Idempotent. */
 function approveCharge(
   { job, by }: Command<"approve-charge">,
   view: View,
   _stamp: Stamp,
   past: EarlierRows,
 ): { done: true } | Refusal {
-  const ended = endingOf(view, job, past);
+  const ended = findJobEndRow(view, job, past);
   if (ended?.review === undefined) return refuse("job-not-possible");
-  const act = approvalOf(job);
-  if (view.get(keys.row(rowId(act, 0))) === undefined && past(act as CommandId).length === 0)
-    view.append(act, {
+  const actionId = chargeApprovalId(job);
+  if (view.get(keys.row(rowId(actionId, 0))) === undefined && past(actionId as CommandId).length === 0)
+    view.append(actionId, {
       kind: "audit",
       act: "charge approved",
-      subject: loggedNumber(ended.number, view.get(keys.box(ended.spoolBox))),
+      subject: formatLoggedJobNumber(ended.number, view.get(keys.box(ended.spoolBox))),
       ...(ended.login ? { detail: ended.login } : {}),
       by,
     });
   return { done: true };
 }
 
-/** Finds the rows of a charge: in the outbox, or in the ledger, which keeps them for ever. */
-function rowsOfCharge(view: View, { reservation, order }: Command<"refund">, past: EarlierRows): ChargeRows {
+/** Finds a charge's rows in the outbox or the ledger. */
+function findChargeRows(
+  view: View,
+  { reservation, order }: Command<"refund">,
+  past: EarlierRows,
+): ChargeRows {
   const job = jobOfCharge(reservation);
-  const act = order === undefined ? settlingOf(reservation) : chargingOf(order);
-  const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];
+  const actionId = order === undefined ? settlementActionId(reservation) : orderChargeCommandId(order);
+  const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(actionId, 0))), ...past(actionId)];
   const charge = rows.find((row): row is MoneyRow => row?.kind === "charge");
-  const ending = endingOf(view, job, past);
-  // An order has one id for its refund, as every charge: that of its release, else that of its job.
+  const ending = findJobEndRow(view, job, past);
+  // Like any charge, an order can be refunded under only one id: that of its release, or else of its job.
   if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
     return {};
   return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });

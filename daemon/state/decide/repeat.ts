@@ -1,19 +1,29 @@
-// Answers a command that is repeated after its receipt was trimmed: from the rows that it left in the ledger, without doing it again.
+// Answers a repeated command whose idempotency record was trimmed, from its ledger rows and without executing
+// it again.
 import { defined } from "../../domain/defined.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
-/** The rows that the command of this id left in the ledger. A receipt is trimmed only once they are there. `reversalsOf` finds several acts. */
+/**
+ * Returns the ledger rows that a command id wrote. An idempotency record is trimmed only once they are there.
+ * A `reversalIdPrefix` matches several commands.
+ */
 export type EarlierRows = (id: CommandId) => readonly Row[];
 
-/** Recognises a repeated command among others under the same id, whatever its sender, its attempt, and its box's converters. */
+/**
+ * Returns a fingerprint that tells a repeat from a different command with the same id. It ignores the sender,
+ * attempt, converters and receipt position.
+ */
 export const fingerprintOf = (command: object): string =>
   JSON.stringify({ ...command, by: undefined, attempt: undefined, engines: undefined, after: undefined });
 
-/** Answers a command from its rows. undefined: the ledger has none, so it is new. Commands that leave no row keep their receipt. */
-export function answerOfPast(
+/**
+ * Rebuilds a command's outcome from its rows, or returns undefined if there are none and it is new. Commands
+ * that write no row keep their idempotency record.
+ */
+export function rebuildOutcome(
   rows: readonly Row[],
   isSameRequest: (row: MoneyRow) => boolean,
 ): MovementAnswer | Refusal | undefined {

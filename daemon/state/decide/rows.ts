@@ -5,7 +5,7 @@ import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import type { EarlierRows } from "./repeat.ts";
 
-/** Finds a row in the outbox, or in the ledger, which keeps it for ever. */
+/** Finds a row in the outbox or the ledger. */
 export const findRow = (view: View, id: RowId, past: EarlierRows): Row | undefined =>
   view.get(keys.row(id)) ?? past(id.slice(0, id.lastIndexOf("/")) as CommandId).find((row) => row.id === id);
 

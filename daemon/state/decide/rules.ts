@@ -1,7 +1,8 @@
-// Access rights and print rules: set by administrators, applied to each release before it is priced.
+// Decides access rights and print rules: administrators set them, and they apply to each release before it is
+// priced.
 import { defined } from "../../domain/defined.ts";
 import type { PackedFacts, Ticket } from "../../domain/document.ts";
-import { isWithin, localTime } from "../../domain/hours.ts";
+import { isWithinHours, toLocalTime } from "../../domain/hours.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Quote, RuledQuote } from "../../domain/price.ts";
@@ -20,12 +21,15 @@ import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface RuleCommands {
-  /** Sets the ticks of one group: for all printers, a group of printers, or one. `null` takes a tick away; `everybody` is a group, too. */
+  /**
+   * Sets a group's rights for all printers, a printer group or one printer. `null` removes an entry; the
+   * group "*" is the default row.
+   */
   "set-right": {
     input: {
       group: string;
@@ -35,7 +39,7 @@ export interface RuleCommands {
     };
     answer: GroupRights;
   };
-  /** All rules, in their order. The former ones are kept, so that they can be brought back. */
+  /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
   "set-rules": { input: { rules: readonly Rule[]; zone: string } & SeenVersion; answer: RuleBook };
 }
 
@@ -60,11 +64,11 @@ export const ruleCommands: CommandTable<RuleCommands> = {
 
 type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
 
-const mostRules = 200;
-/** Versions of the rules that can be brought back. */
+const maxRules = 200;
+/** Number of rule versions kept so that they can be restored. */
 const versionsKept = 20;
 
-/** Changes the ticks of a group for one printer, a group of printers, or all. `null` takes a tick away. */
+/** Changes a group's rights for one printer, a printer group, or all printers. `null` removes an entry. */
 function setRight(
   { group, ticks, printer, printerGroup, ...command }: Command<"set-right">,
   view: View,
@@ -96,16 +100,22 @@ function setRight(
     ([name, tick]) => `${name} ${tick === null ? "-" : tick ? "yes" : "no"}`,
   );
   const where = printer ?? printerGroup;
-  audit(view, command, "right set", group, [...(where === undefined ? [] : [where]), ...list].join(", "));
+  appendAuditRow(
+    view,
+    command,
+    "right set",
+    group,
+    [...(where === undefined ? [] : [where]), ...list].join(", "),
+  );
   return changed;
 }
 
-/** Replaces all print rules by a new version, and keeps the last versions. */
+/** Replaces all print rules with a new version, and keeps the recent versions. */
 function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
   const before = view.get(keys.rules);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
-  if (command.rules.length > mostRules)
-    return refuse("bad-input", { field: "rules", detail: "too-many", n: mostRules });
+  if (command.rules.length > maxRules)
+    return refuse("bad-input", { field: "rules", detail: "too-many", n: maxRules });
   const version = nextVersion(before);
   const book: RuleBook = {
     ...before,
@@ -120,7 +130,7 @@ function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): Rule
     view.delete(keys.formerRules(version - versionsKept));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   view.put(keys.rules, book);
-  audit(
+  appendAuditRow(
     view,
     command,
     "rules changed",
@@ -137,8 +147,8 @@ interface PrintCheck {
   readonly quote: Pick<Quote, "impressionsColor">;
 }
 
-/** Refuses a print for a rule, the printer's hours, a confidential document, or a right that no group of the person has. */
-export function refusesPrint(view: Pick<View, "get" | "at">, check: PrintCheck): Refusal | undefined {
+/** Refuses a print because of a rule, the printer's opening hours, confidentiality, or a missing right. */
+export function checkPrintAllowed(view: Pick<View, "get" | "at">, check: PrintCheck): Refusal | undefined {
   const { ruled, printer } = check;
   const name = printer.title ?? printer.name;
   const { refused, redirected } = ruled;
@@ -151,27 +161,34 @@ export function refusesPrint(view: Pick<View, "get" | "at">, check: PrintCheck):
   if (
     open &&
     open.hours.length > 0 &&
-    !open.hours.some((hours) => isWithin(hours, localTime(view.at, open.zone)))
+    !open.hours.some((hours) => isWithinHours(hours, toLocalTime(view.at, open.zone)))
   )
     return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
-  return refusesRight(view, check);
+  return checkPrintRights(view, check);
 }
 
-function refusesRight(view: Pick<View, "get">, { user, printer, quote }: PrintCheck): Refusal | undefined {
+function checkPrintRights(
+  view: Pick<View, "get">,
+  { user, printer, quote }: PrintCheck,
+): Refusal | undefined {
   const rights = view.get(keys.rights);
   if (!rights) return undefined;
   const needed: readonly PrinterFunction[] =
     quote.impressionsColor > 0 ? ["print", "print-color"] : ["print"];
-  for (const wanted of needed) {
-    const { allowed, group = "" } = judgeRight(rights, user?.groups ?? [], wanted, printer);
+  for (const printerFunction of needed) {
+    const { allowed, group = "" } = judgeRight(rights, user?.groups ?? [], printerFunction, printer);
     if (!allowed)
-      return refuse("right-missing", { function: wanted, name: printer.title ?? printer.name, group });
+      return refuse("right-missing", {
+        function: printerFunction,
+        name: printer.title ?? printer.name,
+        group,
+      });
   }
   return undefined;
 }
 
-/** Effect of the rules, as people are told it with the price. */
-export function ruledQuote({ applied, asks, suggested, activity }: RuleOutcome): RuledQuote {
+/** Summarises the rules' effect for display with the price. */
+export function toRuledQuote({ applied, asks, suggested, activity }: RuleOutcome): RuledQuote {
   const becomes = applied.flatMap(({ action }) =>
     action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
   );
@@ -192,7 +209,7 @@ interface RuleParts {
   readonly at: RulePrinter;
 }
 
-/** Runs the print rules on a job at a printer, by the local time of their zone. */
+/** Runs the print rules on a job at a printer, in the rules' time zone. */
 export function applyRules(
   view: Pick<View, "get" | "at">,
   { job, facts, user, printer, ticket, at }: RuleParts,
@@ -210,5 +227,5 @@ export function applyRules(
     ...defined({ department: user?.department }),
     ...(job.document ? { format: job.document.format } : {}),
   };
-  return runRules(book.rules, ruled, localTime(view.at, book.zone), at);
+  return runRules(book.rules, ruled, toLocalTime(view.at, book.zone), at);
 }

@@ -1,16 +1,16 @@
-// Scanners, and where their scans go, as the operator sets them up.
+// Decides the scan settings: the scanners and where their scans go.
 import { isName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { folderPath, mostScanners, type Scanning } from "../../domain/scan.ts";
+import { folderPathPattern, maxScanners, type Scanning } from "../../domain/scan.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface ScanCommands {
-  /** Sets scanners and destinations, as a whole. */
+  /** Replaces all scanners and scan destinations at once. */
   "set-scanning": { input: { scanning: Omit<Scanning, "version"> } & SeenVersion; answer: Scanning };
 }
 
@@ -31,9 +31,9 @@ function setScanning(command: Command<"set-scanning">, view: View): Scanning | R
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;
-  if (scanning.scanners.length > mostScanners)
-    return refuse("bad-input", { field: "scanners", detail: "too-many", n: mostScanners });
-  if (scanning.folder && !folderPath.test(scanning.folder.path))
+  if (scanning.scanners.length > maxScanners)
+    return refuse("bad-input", { field: "scanners", detail: "too-many", n: maxScanners });
+  if (scanning.folder && !folderPathPattern.test(scanning.folder.path))
     return refuse("bad-input", { field: "path", detail: "share" });
   for (const { name, terminal } of scanning.scanners) {
     if (!isName(name)) return refuse("bad-input", { field: "scanner", detail: "name" });
@@ -42,6 +42,6 @@ function setScanning(command: Command<"set-scanning">, view: View): Scanning | R
   }
   const after: Scanning = { ...before, ...scanning, version: nextVersion(before) };
   view.put(keys.scanning, after);
-  audit(view, command, "scans set", after.to, `${after.scanners.length}`);
+  appendAuditRow(view, command, "scans set", after.to, `${after.scanners.length}`);
   return after;
 }

@@ -1,20 +1,20 @@
-// Ends a release: charges on evidence, or gives everything back when nothing came out. Once, whichever box reports it. A job that is held
-// again keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
-import { type Account, capture, left, owing, post } from "../../domain/account.ts";
+// Ends a release exactly once: charges what the evidence proves, or frees everything if nothing printed. Each
+// finished attempt leaves a resolution key that blocks a late request; these keys are deleted with the job.
+import { type Account, availableCredit, capture, postAmount, withOwedAmount } from "../../domain/account.ts";
 import { hasBlankBacks } from "../../domain/blank-backs.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
 import { sidesOf } from "../../domain/document.ts";
-import { type Evidence, stoppedByPerson } from "../../domain/evidence.ts";
-import { takenFromGrants } from "../../domain/grant.ts";
+import { canceledByUserReason, type Evidence } from "../../domain/evidence.ts";
+import { listTakenFromGrants } from "../../domain/grant.ts";
 import {
   type CommandId,
   type JobId,
   ownerOf,
   type PrinterName,
   type ReservationId,
-  revenue,
-  suspense,
+  revenueAccount,
+  suspenseAccount,
 } from "../../domain/ids.ts";
 import { type Job, waitingReasons } from "../../domain/job.ts";
 import type { JobRow, MoneyRow } from "../../domain/ledger.ts";
@@ -25,28 +25,34 @@ import { type Attribution, type CountedUse, quotaUseOf } from "../../domain/quot
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Hold, Reservation, Resolution } from "../../domain/reservation.ts";
 import { savingsOfPart } from "../../domain/saving.ts";
-import { type Settlement, settlementOf, isLockedPrint } from "../../domain/settlement.ts";
+import { computeSettlement, isLockedPrint, type Settlement } from "../../domain/settlement.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { freePaperFrom, levelOf, saltedFrom } from "../levels.ts";
+import { featureLevelOf, freePaperFrom, saltedRowsFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { use } from "./allowances.ts";
+import { bookAllowanceUse } from "./allowances.ts";
 import { appendStop } from "./attempts.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { endJob, unitsOfJob } from "./ending.ts";
-import { accountNow } from "./grants.ts";
-import { contraLeg, customerLeg, whose } from "./legs.ts";
-import { tell } from "./notifications.ts";
+import { bookDueGrants } from "./grants.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+import { notifyUser } from "./notifications.ts";
 import { recordOverrun } from "./originals.ts";
 import { captureOrder } from "./print-room-holds.ts";
-import { liftQuotaHold, quotasOfAccounts, recordUse } from "./quota-counts.ts";
+import { quotasOfAccounts, recordQuotaUse, releaseQuotaHold } from "./quota-counts.ts";
 import { raiseAlarm } from "./suspense.ts";
 import { taxCharge } from "./vat.ts";
 
 export interface SettlementCommands {
-  /** Captures what the evidence says, voids the rest, ends the job, or holds it again when nothing came out. */
+  /**
+   * Charges what the evidence proves and releases the rest. Ends the job, or holds it again if nothing was
+   * printed.
+   */
   settle: { input: { reservation: ReservationId; evidence: Evidence }; answer: SettlementAnswer };
-  /** Undoes a reservation of which nothing was sent; the job is held again. Writes the resolve key even if there is none. */
+  /**
+   * Cancels a reservation for which nothing was sent, and holds the job again. The resolution is recorded
+   * even if the reservation does not exist.
+   */
   void: { input: { reservation: ReservationId; job: JobId; reason: string }; answer: { done: true } };
 }
 
@@ -56,9 +62,9 @@ export interface SettlementAnswer {
   readonly impressions: number;
   readonly verified: boolean;
   readonly review?: string;
-  /** The job is held again: nothing came out. */
+  /** True if nothing was printed, so the job is held again. */
   readonly heldAgain: boolean;
-  /** Reasons why nothing came out, as keywords. */
+  /** State-reason keywords for why nothing was printed. */
   readonly reasons?: readonly string[];
 }
 
@@ -83,16 +89,17 @@ export const settlementCommands: CommandTable<SettlementCommands> = {
 
 type Command<N extends keyof SettlementCommands> = CommandOf<SettlementCommands, N>;
 
-/** Id of the act that ends a reservation, by which the ledger knows its charge. */
-export const settlingOf = (reservation: ReservationId): CommandId => `settle.${reservation}` as CommandId;
+/** Returns the action id of a reservation's settlement, under which the ledger stores its charge. */
+export const settlementActionId = (reservation: ReservationId): CommandId =>
+  `settle.${reservation}` as CommandId;
 
-/** Judges the evidence of a release and books the result. Only its settler may ask, and only once. */
+/** Judges a release's evidence and books the result. Only the settler may request it, and only once. */
 function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {
   const reservation = view.get(keys.reservation(command.reservation));
   if (!reservation) return refuse("job-not-found");
-  if (view.get(keys.resolve(reservation.id)) !== undefined || !isItsBusiness(reservation, stamp))
+  if (view.get(keys.resolve(reservation.id)) !== undefined || !maySettle(reservation, stamp))
     return refuse("job-not-possible");
-  const settlement = settlementOf(
+  const settlement = computeSettlement(
     reservation,
     command.evidence,
     countingOf(view.get(keys.printer(reservation.printer))),
@@ -101,9 +108,10 @@ function settleReservation(command: Command<"settle">, view: View, stamp: Stamp)
 }
 
 /**
- * Only its settler knows what came out. And what is held in an allowance is told by that box's journal alone: another would count it twice.
+ * Only the settler may end a reservation. One made from an allowance must end through the journal, or it
+ * would be counted twice.
  */
-const isItsBusiness = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
+const maySettle = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
   settler === box &&
   (journal !== undefined || [...holds, ...quotas].every(({ allowance }) => allowance === undefined));
 
@@ -113,21 +121,21 @@ interface EndedReservation {
 }
 
 /**
- * Job of a reservation, unless another attempt has it: a release at a box that was cut off may outlive its job, and is charged all the
- * same.
+ * Returns the reservation's job, unless it has ended or another attempt owns it. An offline release is
+ * charged even then.
  */
 const jobOf = (view: View, reservation: Reservation): Job | undefined => {
   const job = view.get(keys.job(reservation.job));
   return job?.reservation === reservation.id ? job : undefined;
 };
 
-/** Paper beside a job's pages, for the comparison with its printer's life counter. */
-function freePaperOf(
+/** Returns the row fields for uncharged paper, used when comparing with the printer's lifetime counter. */
+function toFreePaperFields(
   view: View,
   job: Job,
   { reservation, settlement }: EndedReservation,
 ): Pick<JobRow, "blankBacks" | "uncounted" | "lockedPrint" | "coverSheetAt"> {
-  if (levelOf(view.get(keys.meta)) < freePaperFrom) return {};
+  if (featureLevelOf(view.get(keys.meta)) < freePaperFrom) return {};
   const { facts, ticket, settler } = reservation;
   const backs = hasBlankBacks(facts, ticket)
     ? "drawn"
@@ -142,7 +150,10 @@ function freePaperOf(
   };
 }
 
-/** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */
+/**
+ * Charges a settlement, counts it against quotas and deletes the reservation. The job ends, or is held again
+ * if nothing was printed.
+ */
 export function bookSettlement(
   command: CommandHeader,
   view: View,
@@ -160,11 +171,12 @@ export function bookSettlement(
   const held = reservation.holds.reduce((sum, { amount }) => sum + amount, 0);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
-  // A person who stopped the job was told that it is canceled: should the box die before that is committed, it waits for a person.
-  const again = !evidence.sent && !evidence.reasons?.includes(stoppedByPerson);
+  // Never retry a job that a user stopped: they were told that it is canceled, even if the box dies before
+  // committing that.
+  const mayRetry = !evidence.sent && !evidence.reasons?.includes(canceledByUserReason);
   if (job && none) {
     appendStop(view, job, reservation, settlement);
-    holdAgain(view, job, reservation, { how: "settled", again });
+    holdAgain(view, job, reservation, { how: "settled", again: mayRetry });
   } else if (job) {
     endJob(view, {
       job,
@@ -180,7 +192,7 @@ export function bookSettlement(
         impressionsColor,
         ...(impressions < reservation.quote.impressions ? { expected: reservation.quote.impressions } : {}),
         sheets,
-        ...freePaperOf(view, job, { reservation, settlement }),
+        ...toFreePaperFields(view, job, { reservation, settlement }),
         charged,
         ...(reservation.holds.length === 0 && job.order === undefined ? { price: priceOf(settlement) } : {}),
         ...(refunded > 0 ? { refunded } : {}),
@@ -207,7 +219,10 @@ interface ChargeResult {
   readonly counted?: CountedUse | undefined;
 }
 
-/** Charges the quote of an order that came out whole. Of another, the operator who prints the rest says when it is done. */
+/**
+ * Charges an order's quote if it was printed completely. Otherwise the operator who prints the rest marks it
+ * as done.
+ */
 function chargeOrder(
   view: View,
   order: PrintRoomOrder,
@@ -219,7 +234,10 @@ function chargeOrder(
   return captureOrder(view, order, { by: reservation.by, reservation: release, printed: settlement });
 }
 
-/** A print that outlived its job at a cut-off box leaves no row of a job: its charge says what the quotas counted. */
+/**
+ * Charges a release. If its job has already ended there will be no job row, so the charge row carries the
+ * quota usage.
+ */
 function chargeRelease(
   command: CommandHeader,
   view: View,
@@ -231,14 +249,17 @@ function chargeRelease(
   return { charged: captureHolds(command, view, ended, { attribution, facts }), counted };
 }
 
-/** Evidence for the ledger, whose chain covers it for ever: the name of who stopped the job is kept beside it, and can be deleted. */
+/**
+ * Moves the name of whoever stopped the job from the evidence, which is hashed permanently, to a field that
+ * can be deleted.
+ */
 function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
   const { stoppedBy } = evidence;
-  if (!stoppedBy || levelOf(view.get(keys.meta)) < saltedFrom) return { evidence };
+  if (!stoppedBy || featureLevelOf(view.get(keys.meta)) < saltedRowsFrom) return { evidence };
   return { evidence: { ...evidence, stoppedBy: { ...stoppedBy, name: "" } }, stopper: stoppedBy.name };
 }
 
-/** Lifts every hold and takes the captured price of it, a row for each account charged. */
+/** Releases every hold and charges its share of the price, with one row per charged account. */
 function captureHolds(
   command: CommandHeader,
   view: View,
@@ -257,26 +278,26 @@ function captureHolds(
     const before = view.get(keys.account(hold.account));
     assert(before && user, `reservation ${reservation.id} stands on an account that is gone`);
     const amount = settlement.charges.find(({ account }) => account === hold.account)?.amount ?? zero;
-    const { after, posted } = lift(view, hold, reservation, amount);
+    const { after, posted } = releaseHold(view, hold, reservation, amount);
     view.put(keys.account(after.id), after);
-    tellLow(view, user, { before, after, of: reservation.id });
+    notifyLowCredit(view, user, { before, after, of: reservation.id });
     if (amount === 0) {
-      accountNow(view, user, after);
+      bookDueGrants(view, user, after);
       continue;
     }
     charged = money(charged + amount);
     const missing = money(amount - posted);
-    const grants = takenFromGrants(before, after);
+    const grants = listTakenFromGrants(before, after);
     const { vat = 0 } = reservation.profile;
-    view.append(settlingOf(reservation.id), {
+    view.append(settlementActionId(reservation.id), {
       kind: "charge",
       by: reservation.by,
       legs: [
         ...(posted > 0 ? [customerLeg(after, money(-posted))] : []),
-        ...(missing > 0 ? [contraLeg(suspense, missing)] : []),
-        contraLeg(revenue, money(-amount)),
+        ...(missing > 0 ? [contraLeg(suspenseAccount, missing)] : []),
+        contraLeg(revenueAccount, money(-amount)),
       ],
-      ...whose(user, attribution),
+      ...toRowUserFields(user, attribution),
       ...facts,
       reservation: reservation.id,
       job: reservation.job,
@@ -287,24 +308,30 @@ function captureHolds(
       ...(missing > 0 ? { suspense: "not-covered" } : {}),
     });
     if (missing > 0) raiseAlarm(command, view, { amount: missing, why: "not-covered", whom: user.login });
-    accountNow(view, user, after);
+    bookDueGrants(view, user, after);
   }
   return charged;
 }
 
-/** Counts what came out in each quota of the release, in the span that it was taken from. */
+/** Counts what was printed against each of the release's quotas, in the period it was reserved from. */
 function countInQuotas(view: View, { reservation, settlement }: EndedReservation): CountedUse | undefined {
   const { attribution, quotas: holds = [], settler } = reservation;
   const quotas = attribution?.quotas ?? quotasOfAccounts(view, holds, reservation.at);
   const total = money(Math.min(reservation.quote.total, priceOf(settlement)));
   const counted =
     quotas.length > 0 && !settlement.none ? { use: quotaUseOf({ ...settlement, total }), quotas } : undefined;
-  if (counted) recordUse(view, counted);
+  if (counted) recordQuotaUse(view, counted);
   for (const hold of holds) {
     const used = settlement.used?.find(({ account }) => account === hold.account)?.amount ?? zero;
     if (hold.allowance !== undefined)
-      use(view, { box: settler, account: hold.account, epoch: hold.allowance, amount: used, as: "spent" });
-    liftQuotaHold(view, hold, used);
+      bookAllowanceUse(view, {
+        box: settler,
+        account: hold.account,
+        epoch: hold.allowance,
+        amount: used,
+        as: "spent",
+      });
+    releaseQuotaHold(view, hold, used);
   }
   return counted;
 }
@@ -317,11 +344,17 @@ interface ReleasedHold {
   readonly posted: Money;
 }
 
-function lift(view: View, hold: Hold, { settler }: Reservation, amount: Money): ReleasedHold {
+function releaseHold(view: View, hold: Hold, { settler }: Reservation, amount: Money): ReleasedHold {
   const isSetAside = hold.allowance === undefined;
   if (hold.allowance !== undefined) {
     const part = money(Math.min(amount, hold.amount - (hold.owed ?? 0)));
-    use(view, { box: settler, account: hold.account, epoch: hold.allowance, amount: part, as: "spent" });
+    bookAllowanceUse(view, {
+      box: settler,
+      account: hold.account,
+      epoch: hold.allowance,
+      amount: part,
+      as: "spent",
+    });
   }
   const account = view.get(keys.account(hold.account));
   assert(account, `account ${hold.account} is gone`);
@@ -330,33 +363,37 @@ function lift(view: View, hold: Hold, { settler }: Reservation, amount: Money): 
   const freed = isSetAside ? capture(account, hold.amount, zero) : account;
   const owed = isSetAside ? 0 : (hold.owed ?? 0);
   const posted = money(
-    freed.limited ? Math.max(0, Math.min(amount, left(freed) + (freed.owed ?? 0) + owed)) : amount,
+    freed.limited ? Math.max(0, Math.min(amount, availableCredit(freed) + (freed.owed ?? 0) + owed)) : amount,
   );
-  const after = posted === 0 ? freed : post(freed, money(-posted));
-  return { after: freed.limited && left(after) < 0 ? owing(after, (after.owed ?? 0) + owed) : after, posted };
+  const after = posted === 0 ? freed : postAmount(freed, money(-posted));
+  return {
+    after:
+      freed.limited && availableCredit(after) < 0 ? withOwedAmount(after, (after.owed ?? 0) + owed) : after,
+    posted,
+  };
 }
 
-/** Once, when credit falls below what counts as low. */
-function tellLow(
+/** Notifies a user once when their credit falls below the low-credit threshold. */
+function notifyLowCredit(
   view: View,
   user: User,
-  { before, after, of }: { before: Account; after: Account; of: ReservationId },
+  { before, after, of: reservationId }: { before: Account; after: Account; of: ReservationId },
 ): void {
   const low = view.get(keys.notices)?.lowCredit;
   if (low === undefined || !user.limited || before.balance < low || after.balance >= low) return;
-  tell(view, user, "credit-low", { id: `${of} low`, amount: after.balance });
+  notifyUser(view, user, "credit-low", { id: `${reservationId} low`, amount: after.balance });
 }
 
-/** The job waits again. While it lives, its resolve keys say that the attempt is over; once it is gone, its absence says so. */
+/** Holds the job again, and writes the resolution key that marks this attempt as finished. */
 function holdAgain(
   view: View,
   job: Job,
   { id, by }: Reservation,
-  { how, again }: { how: Resolution; again: boolean },
+  { how: resolution, again: mayRetry }: { how: Resolution; again: boolean },
 ): void {
-  view.put(keys.resolve(id), how);
+  view.put(keys.resolve(id), resolution);
   const { reservation: _done, printer: _at, unsent: _before, ...rest } = job;
-  const unsent = again && by.kind === "box" ? { unsent: true as const } : {};
+  const unsent = mayRetry && by.kind === "box" ? { unsent: true as const } : {};
   view.put(keys.job(job.id), {
     ...rest,
     ...unsent,
@@ -366,7 +403,10 @@ function holdAgain(
   });
 }
 
-/** Undoes a reservation of which nothing was sent. Writes the resolve key even where there is no reservation, so that a late one cannot commit. */
+/**
+ * Cancels a reservation for which nothing was sent. The resolution key is written even without a reservation,
+ * so that a late one cannot be made.
+ */
 function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { done: true } | Refusal {
   const resolved = view.get(keys.resolve(command.reservation));
   if (resolved === "voided") return { done: true };
@@ -379,13 +419,13 @@ function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { 
     view.put(keys.job(job.id), { ...job, resolved: [...job.resolved, command.reservation] });
     return { done: true };
   }
-  if (!isItsBusiness(reservation, stamp)) return refuse("job-not-possible");
-  giveBack(view, reservation);
+  if (!maySettle(reservation, stamp)) return refuse("job-not-possible");
+  cancelReservation(view, reservation);
   return { done: true };
 }
 
-/** An open reservation of which nothing came out is over: what it held is free, and its job waits again. */
-export function giveBack(view: View, reservation: Reservation): void {
+/** Cancels an open reservation that printed nothing: frees its holds and holds the job again. */
+export function cancelReservation(view: View, reservation: Reservation): void {
   for (const hold of [...reservation.holds, ...(reservation.quotas ?? [])]) {
     const account = view.get(keys.account(hold.account));
     if (account && hold.allowance === undefined)
@@ -399,8 +439,8 @@ export function giveBack(view: View, reservation: Reservation): void {
 /** The outcome of stopping a job at its printer. */
 export interface StopResult {
   readonly printer: PrinterName;
-  /** Absent: the printer was told to stop, and has not said yet what came out. */
+  /** The settlement. Absent if the printer was told to stop but has not yet reported what it printed. */
   readonly settled?: SettlementAnswer;
-  /** The job is gone: it was to be deleted, and nothing had come out. */
+  /** Set if the job was deleted, because `delete` was requested and nothing had printed. */
   readonly deleted?: true;
 }

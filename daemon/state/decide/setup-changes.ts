@@ -3,12 +3,12 @@
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader } from "./command-table.ts";
 
 export const invalidName = (field: string): Refusal => refuse("bad-input", { field, detail: "name" });
 export const notFound = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
-/** A new thing under a taken name is refused with that reason. */
+/** Refuses a stale version. Version 0 means that the caller tried to create something whose name is taken. */
 export const versionConflict = (
   command: { readonly version?: number },
   kind: string,
@@ -23,6 +23,6 @@ export function auditChange(
   detail?: string,
 ): { done: true } {
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  audit(view, command, act, subject, detail);
+  appendAuditRow(view, command, act, subject, detail);
   return { done: true };
 }

@@ -1,11 +1,11 @@
-// Services where people sign in, their answers, and second factors.
+// Decides commands for identity providers, their responses, and second factors.
 import { defined } from "../../domain/defined.ts";
 import {
   type IdentityProvider,
   type ProvenSignIn,
-  rememberedMs,
+  providerSignInTimeoutMs,
   type SecondFactor,
-  signInMs,
+  signInReplayWindowMs,
 } from "../../domain/identity-provider.ts";
 import type { ProviderName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -13,9 +13,9 @@ import type { BrowserSession, User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { withoutEmpty } from "./emptied.ts";
+import { withoutEmpty } from "./empty-fields.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface SignInProviderCommands {
@@ -24,7 +24,10 @@ export interface SignInProviderCommands {
     answer: IdentityProvider;
   };
   "remove-provider": { input: { provider: ProviderName }; answer: { done: true } };
-  /** Records a provider's answer. One that came before is refused. `over`: earlier ones that could not come again, as the caller saw them. */
+  /**
+   * Records an identity provider's response and refuses a replay. `over` lists expired earlier records to
+   * delete.
+   */
   "record-sign-in": {
     input: { signIn: Omit<ProvenSignIn, "at" | "used">; over: readonly string[] };
     answer: { done: true };
@@ -34,14 +37,14 @@ export interface SignInProviderCommands {
     answer: { done: true };
   };
   "remove-second-factor": { input: { user: UserId }; answer: { done: true } };
-  /** Spends a code of the app, by its period, or a recovery code, by its hash. */
+  /** Consumes an authenticator code (by its time step) or a recovery code (by its hash). */
   "spend-second-factor": {
     input: { user: UserId; period?: number; recovery?: string };
     answer: { done: true };
   };
 }
 
-/** Fields of a provider that may be changed. An empty text or no takes the field away. */
+/** The provider fields that may be changed. An empty string or false removes a field. */
 type ProviderChange = Partial<
   Omit<IdentityProvider, "name" | "kind" | "address" | "addsPeople" | "offered" | "version"> & {
     addsPeople: boolean;
@@ -106,7 +109,7 @@ type Command<N extends keyof SignInProviderCommands> = CommandOf<SignInProviderC
 
 const done = { done: true } as const;
 
-/** Adds or changes an identity provider. By default it finds users by their login. */
+/** Adds or changes an identity provider. By default it matches users by login. */
 function setProvider(command: Command<"set-provider">, view: View): IdentityProvider | Refusal {
   const { name } = command.provider;
   const before = view.get(keys.provider(name));
@@ -119,19 +122,25 @@ function setProvider(command: Command<"set-provider">, view: View): IdentityProv
   });
   view.put(keys.provider(name), provider);
   const fields = Object.keys(command.provider).filter((field) => field !== "name");
-  audit(view, command, before ? "sign-in service changed" : "sign-in service added", name, fields.join(", "));
+  appendAuditRow(
+    view,
+    command,
+    before ? "sign-in service changed" : "sign-in service added",
+    name,
+    fields.join(", "),
+  );
   return provider;
 }
 
-/** Removes an identity provider; an unknown one is no refusal. */
+/** Removes an identity provider. Succeeds even if it does not exist. */
 function removeProvider(command: Command<"remove-provider">, view: View): { done: true } {
   if (!view.get(keys.provider(command.provider))) return done;
   view.delete(keys.provider(command.provider));
-  audit(view, command, "sign-in service removed", command.provider);
+  appendAuditRow(view, command, "sign-in service removed", command.provider);
   return done;
 }
 
-/** Records a provider's answer, which counts once, and deletes those of `over` that are old enough. */
+/** Records a provider's response and refuses a replay. Also deletes the expired records listed in `over`. */
 function recordSignIn(
   { signIn, over }: Command<"record-sign-in">,
   view: View,
@@ -140,14 +149,14 @@ function recordSignIn(
   if (view.get(keys.signIn(signIn.id))) return refuse("sign-in-over");
   for (const id of over) {
     const old = view.get(keys.signIn(id));
-    if (old && Math.abs(at - old.at) >= rememberedMs) view.delete(keys.signIn(id));
+    if (old && Math.abs(at - old.at) >= signInReplayWindowMs) view.delete(keys.signIn(id));
   }
   view.put(keys.signIn(signIn.id), { ...signIn, at });
   return done;
 }
 
-/** Uses a provider's answer for a session: once, in time, and for the user whom it names. */
-export function useSignIn(
+/** Consumes a provider's response to open a session. It must be unused, unexpired, and for this user. */
+export function consumeSignIn(
   view: View,
   id: string,
   { user, at }: { readonly user: User["id"]; readonly at: number },
@@ -158,12 +167,12 @@ export function useSignIn(
     answer.used ||
     answer.trial !== undefined ||
     answer.user !== user ||
-    Math.abs(at - answer.at) >= signInMs
+    Math.abs(at - answer.at) >= providerSignInTimeoutMs
   )
     return refuse("sign-in-over");
   if (!view.get(keys.provider(answer.provider))?.offered) return refuse("provider-off");
   const { provider, ticket, user: _user, ticket: _ticket, ...rest } = answer;
-  // The rest keeps the answer from coming again, and names no user.
+  // Keep the record to block replays, but without anything that identifies the user.
   view.put(keys.signIn(id), { ...rest, provider, named: "", used: true });
   return { provider, ...defined({ ticket }) };
 }
@@ -186,7 +195,7 @@ function setSecondFactor(
     since: at,
   };
   view.put(keys.secondFactor(user.id), factor);
-  audit(view, command, "second factor set", user.login);
+  appendAuditRow(view, command, "second factor set", user.login);
   return done;
 }
 
@@ -194,11 +203,19 @@ function setSecondFactor(
 function removeSecondFactor(command: Command<"remove-second-factor">, view: View): { done: true } {
   if (!view.get(keys.secondFactor(command.user))) return done;
   view.delete(keys.secondFactor(command.user));
-  audit(view, command, "second factor removed", view.get(keys.user(command.user))?.login ?? command.user);
+  appendAuditRow(
+    view,
+    command,
+    "second factor removed",
+    view.get(keys.user(command.user))?.login ?? command.user,
+  );
   return done;
 }
 
-/** Uses up a recovery code, or the period of an app's code: that period and earlier ones are refused afterwards. */
+/**
+ * Consumes a recovery code or an authenticator code. That code's time step and earlier ones are refused
+ * afterwards.
+ */
 export function spendSecondFactor(
   command: Command<"spend-second-factor">,
   view: View,

@@ -2,25 +2,27 @@
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { afterWrongTry, isAdministrator, isPresent, type TryLimit } from "../../domain/user.ts";
+import { isAdministrator, isUserActive, type TryLimit, withWrongTry } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { openUser } from "./credentials.ts";
-import { observes } from "./observers.ts";
-import { useSignIn } from "./sign-in-providers.ts";
+import { findOpenUser } from "./credentials.ts";
+import { isObserverBox } from "./observers.ts";
+import { consumeSignIn } from "./sign-in-providers.ts";
 
 export interface SignInCommands {
-  /** Beyond the most of one person the `oldest` the caller saw ends. */
-  /** `signIn`: the provider's answer that proves the user. It opens one session. */
+  /** At the per-user session limit, the session that the caller names as `oldest` is ended. */
+  /** `signIn` is the identity provider's response that authenticates the user. It opens only one session. */
   "open-session": {
     input: { user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string };
     answer: { done: true };
   };
   "see-session": { input: { hash: string }; answer: { done: true } };
   "end-session": { input: { hash: string }; answer: { done: true } };
-  /** Counts a wrong try against each subject before the answer leaves. */
+  /**
+   * Counts a failed attempt against each subject. It must be committed before the client gets its response.
+   */
   "count-wrong-try": {
     input: { subjects: readonly { subject: string; limit: TryLimit }[] };
     answer: { done: true };
@@ -75,28 +77,33 @@ type Command<N extends keyof SignInCommands> = CommandOf<SignInCommands, N>;
 
 const done = { done: true } as const;
 
-const longestAgent = 200;
+const maxUserAgentLength = 200;
 
-/** A browser signs in: the proof was made at the door, where tries are counted. */
+/** Opens a browser session. The caller has already verified the credentials and counted failed attempts. */
 export function openSession(
   command: Command<"open-session">,
   view: View,
   stamp: Stamp,
 ): { done: true } | Refusal {
-  const user = openUser(view, command.user);
-  if ("refused" in user || !isPresent(user, stamp.at)) return refuse("account-closed");
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user || !isUserActive(user, stamp.at)) return refuse("account-closed");
   const { hash: id, address, agent, oldest, signIn } = command;
-  const origin = signIn === undefined ? {} : useSignIn(view, signIn, { user: user.id, at: stamp.at });
+  const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: stamp.at });
   if ("refused" in origin) return origin;
   if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
     view.delete(keys.session(oldest));
-  const seen = { createdAt: stamp.at, seenAt: stamp.at, address, agent: agent.slice(0, longestAgent) };
-  const stay = {
-    ...defined({ returns: user.returns }),
-    ...(observes(view, stamp) ? { onlyAt: stamp.box } : {}),
+  const sessionFields = {
+    createdAt: stamp.at,
+    seenAt: stamp.at,
+    address,
+    agent: agent.slice(0, maxUserAgentLength),
   };
-  view.put(keys.session(id), { id, user: user.id, ...seen, ...origin, ...stay });
-  if (isAdministrator(user)) audit(view, command, "signed in", user.login, address);
+  const validity = {
+    ...defined({ returns: user.returns }),
+    ...(isObserverBox(view, stamp) ? { onlyAt: stamp.box } : {}),
+  };
+  view.put(keys.session(id), { id, user: user.id, ...sessionFields, ...origin, ...validity });
+  if (isAdministrator(user)) appendAuditRow(view, command, "signed in", user.login, address);
   return done;
 }
 
@@ -113,15 +120,15 @@ export function endSession({ hash: id }: Command<"end-session">, view: View): { 
   return done;
 }
 
-/** Counts a wrong try in the lock of each subject. */
+/** Counts a failed attempt against the lockout record of each subject. */
 export function countWrongTry(command: Command<"count-wrong-try">, view: View, stamp: Stamp): { done: true } {
   for (const { subject, limit } of command.subjects) {
-    view.put(keys.lock(subject), afterWrongTry(view.get(keys.lock(subject)), limit, stamp.at));
+    view.put(keys.lock(subject), withWrongTry(view.get(keys.lock(subject)), limit, stamp.at));
   }
   return done;
 }
 
-/** Forgets the wrong tries of a subject, which unlocks it. */
+/** Clears the failed attempts of a subject, which unlocks it. */
 export function forgiveTries(command: Command<"forgive-tries">, view: View): { done: true } {
   if (view.get(keys.lock(command.subject))) view.delete(keys.lock(command.subject));
   return done;

@@ -1,18 +1,18 @@
-// Books an amount that cannot be charged or credited to anyone, from a box that was cut off: one row on the account `suspense`, and an
-// alarm.
-import { type AccountId, suspense } from "../../domain/ids.ts";
+// Books an amount from a cut-off box that cannot be charged or credited to anyone: one row on the suspense
+// account, and an alarm.
+import { type AccountId, suspenseAccount } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { keys } from "../keys.ts";
 import type { NewRow, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader } from "./command-table.ts";
 import { contraLeg } from "./legs.ts";
 
 export interface SuspendedAct {
-  /** The identity of the act (see View.append). */
+  /** The action id (see View.append). */
   readonly act: string;
-  /** Amount that a user's account lacks; below 0: that they would have paid. */
+  /** The amount that should have gone to a user's account; negative for a charge. */
   readonly amount: Money;
   readonly against: AccountId;
   readonly row: Pick<MoneyRow, "kind" | "by" | "user" | "login"> &
@@ -20,13 +20,13 @@ export interface SuspendedAct {
   readonly why: string;
 }
 
-/** Appends a row whose amount goes to the account `suspense`, and raises the alarm. */
-export function suspend(
+/** Appends a row that posts the amount to the suspense account, and raises an alarm. */
+export function bookToSuspense(
   command: CommandHeader,
   view: View,
   { act, amount, against, row, why }: SuspendedAct,
 ): void {
-  const legs = [contraLeg(suspense, money(-amount)), contraLeg(against, amount)];
+  const legs = [contraLeg(suspenseAccount, money(-amount)), contraLeg(against, amount)];
   view.append(act, { ...row, legs, suspense: why } as NewRow);
   raiseAlarm(command, view, { amount: money(Math.abs(amount)), why, whom: row.login });
 }
@@ -41,5 +41,5 @@ export interface Alarm {
 export function raiseAlarm(command: CommandHeader, view: View, { amount, why, whom }: Alarm): void {
   const before = view.get(keys.suspense) ?? { rows: 0, amount: zero, at: 0 };
   view.put(keys.suspense, { rows: before.rows + 1, amount: money(before.amount + amount), at: view.at });
-  audit(view, command, "in suspense", whom, why);
+  appendAuditRow(view, command, "in suspense", whom, why);
 }

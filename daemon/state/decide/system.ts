@@ -1,9 +1,9 @@
 // The state as a whole: its first records, and its restore from a backup.
 import type { BoxId } from "../../domain/ids.ts";
 import { keys } from "../keys.ts";
-import { ownLevel } from "../levels.ts";
+import { ownFeatureLevel } from "../levels.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { putBox } from "./upgrades.ts";
 
@@ -12,7 +12,9 @@ export interface SystemCommands {
     input: { box: BoxId; boxName: string; incarnation: string; currency: string };
     answer: { done: true };
   };
-  /** A backup is in force: when it was made, as people write it, and how many rows of the ledger that it replaced are not in it. */
+  /**
+   * Records a restore: the backup's date as display text, and how many rows of the replaced ledger it lacks.
+   */
   "record-restore": { input: { made: string; rowsLost: number }; answer: { done: true } };
 }
 
@@ -39,25 +41,33 @@ type Command<N extends keyof SystemCommands> = CommandOf<SystemCommands, N>;
 
 const done = { done: true } as const;
 
-/** Makes the first records of a new state, and brings this box's name, its feature level and the currency up to date. */
+/**
+ * Makes the first records of a new state, and brings this box's name, its feature level and the currency up
+ * to date.
+ */
 function initBox(command: Command<"init-box">, view: View): { done: true } {
   const meta = view.get(keys.meta);
   if (!meta) {
-    view.put(keys.meta, { level: ownLevel, incarnation: command.incarnation, currency: command.currency });
+    view.put(keys.meta, {
+      level: ownFeatureLevel,
+      incarnation: command.incarnation,
+      currency: command.currency,
+    });
     view.put(keys.userCount, 0);
   } else if (meta.currency !== command.currency) {
-    // The box looked before it asked: no amount has moved yet, so none is relabelled.
+    // Before sending this command the box checked that no money has moved yet, so no amount changes its
+    // currency.
     view.put(keys.meta, { ...meta, currency: command.currency });
   }
   const before = view.get(keys.box(command.box));
-  if (before?.level !== ownLevel || before.name !== command.boxName)
-    putBox(view, { ...before, id: command.box, name: command.boxName, level: ownLevel });
+  if (before?.level !== ownFeatureLevel || before.name !== command.boxName)
+    putBox(view, { ...before, id: command.box, name: command.boxName, level: ownFeatureLevel });
   if (!before) view.put(keys.epoch(command.box), { epoch: 1 });
   return done;
 }
 
 /** Records in an audit row that a backup was restored, and how many rows it lacks. */
 function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
-  audit(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
+  appendAuditRow(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
   return { done: true };
 }

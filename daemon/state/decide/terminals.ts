@@ -1,12 +1,12 @@
 // Sets up terminals, their screens and the profiles of their card readers.
 import { isName, type TerminalName } from "../../domain/ids.ts";
 import type { Terminal } from "../../domain/printing.ts";
-import { type CardForm, mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
+import { type CardForm, maxReaderProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
 import { isStale, nextVersion } from "./versions.ts";
@@ -18,12 +18,15 @@ export interface TerminalCommands {
     input: { terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion;
     answer: Terminal;
   };
-  /** Removes a terminal, with the screens that are bound to it, as the caller saw them. */
+  /** Removes a terminal and its screens. `screens` lists those that the caller saw bound to it. */
   "remove-terminal": {
     input: { terminal: TerminalName; screens: readonly string[] };
     answer: { done: true };
   };
-  /** Without a form the profile is removed. */
+  /**
+   * Clears a job's recorded overrun. The next command, `set-reader-profile`, removes the profile if `form` is
+   * absent.
+   */
   "set-reader-profile": { input: { profile: string; form?: CardForm }; answer: ReaderProfiles };
 }
 
@@ -89,14 +92,14 @@ function setTerminal(command: Command<"set-terminal">, view: View): Terminal | R
   return terminal;
 }
 
-/** Sets a reader profile, or removes it where the command has no `form`. */
+/** Sets a reader profile, or removes it if the command has no `form`. */
 function setReaderProfile(command: Command<"set-reader-profile">, view: View): ReaderProfiles | Refusal {
   const { profile: name, form } = command;
   if (!isName(name)) return invalidName("profile");
   const { [name]: before, ...others } = view.get(keys.readerProfiles) ?? {};
   if (!form && !before) return notFound("reader-profile", name);
-  if (form && Object.keys(others).length >= mostProfiles)
-    return refuse("bad-input", { field: "profile", detail: "too-many", n: mostProfiles });
+  if (form && Object.keys(others).length >= maxReaderProfiles)
+    return refuse("bad-input", { field: "profile", detail: "too-many", n: maxReaderProfiles });
   const profiles = form ? { ...others, [name]: { ...before, name, form } } : others;
   view.put(keys.readerProfiles, profiles);
   auditChange(view, command, form ? "reader profile set" : "reader profile removed", name);
@@ -118,7 +121,7 @@ function addScreen(command: Command<"add-screen">, view: View, stamp: Stamp): { 
   if (!view.get(keys.terminal(terminal)))
     return refuse("no-such-thing", { kind: "terminal", name: terminal });
   view.put(keys.screen(id), { id, terminal, createdAt: stamp.at });
-  audit(view, command, "screen added", terminal);
+  appendAuditRow(view, command, "screen added", terminal);
   return done;
 }
 
@@ -127,6 +130,6 @@ function removeScreen(command: Command<"remove-screen">, view: View): { done: tr
   const screen = view.get(keys.screen(command.hash));
   if (!screen) return done;
   view.delete(keys.screen(command.hash));
-  audit(view, command, "screen removed", screen.terminal);
+  appendAuditRow(view, command, "screen removed", screen.terminal);
   return done;
 }

@@ -1,22 +1,30 @@
-// Lines of a till and their rows in the ledger. A till that was moved has a second drawer: the one that its former box, cut off, may
-// have gone on with. That box's lines are booked in full, and leave the count of the present cashier alone.
+// Writes a till's lines and their ledger rows. A till that was moved to another box keeps a second drawer for
+// its former box, which may have kept working while cut off. That box's lines are booked in full but do not
+// affect the current cashier's count.
 import { defined } from "../../domain/defined.ts";
-import { type AccountId, accountant, type BoxId, tillDifferences, type TillName } from "../../domain/ids.ts";
+import {
+  type AccountId,
+  accountantAccount,
+  type BoxId,
+  type TillName,
+  tillDifferencesAccount,
+} from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import {
-  added,
+  addAmounts,
+  areAmountsZero,
   type FormerDrawer,
-  isNothing,
-  lifeTag,
   newTillState,
   noAmounts,
-  sumOf,
+  subtractAmounts,
+  sumAmounts,
   type Till,
-  tillAccount,
   type TillLine,
   type TillMovement,
   type TillState,
+  tillAccount,
+  toIncarnationTag,
   withClosings,
   withLine,
   withNextSeries,
@@ -26,72 +34,80 @@ import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import { contraLeg } from "./legs.ts";
 
-/** The part of a till that its lines need. */
+/** The fields of a till that are needed to write its lines. */
 export type TillPlace = Pick<Till, "name" | "zone" | "automatic">;
 
-/** Returns the state of a till. After a restore a new series begins: lost numbers may already be printed. */
-export function stateOf(view: View, name: TillName): TillState {
+/**
+ * Returns the state of a till. After a restore, starts a new receipt series: lost numbers may already be
+ * printed.
+ */
+export function tillStateOf(view: View, name: TillName): TillState {
   const meta = view.get(keys.meta);
-  const life = meta?.incarnation ?? "";
-  const state = view.get(keys.tillState(name)) ?? newTillState(name, life);
-  return state.life === life ? state : { ...withNextSeries(state), life, ...defined({ tag: lifeTag(life) }) };
+  const incarnation = meta?.incarnation ?? "";
+  const state = view.get(keys.tillState(name)) ?? newTillState(name, incarnation);
+  return state.life === incarnation
+    ? state
+    : { ...withNextSeries(state), life: incarnation, ...defined({ tag: toIncarnationTag(incarnation) }) };
 }
 
 /** Returns the user behind an actor; a program has none. */
-export function userOf(view: View, by: Actor): User | undefined {
+export function userOfActor(view: View, by: Actor): User | undefined {
   const id = view.get(keys.login("local", by.name));
   return id === undefined ? undefined : view.get(keys.user(id));
 }
 
-/** Writes the closings that are due. */
-export function closePeriods(view: View, by: Actor, till: TillPlace): void {
-  const { state, lines } = withClosings(stateOf(view, till.name), till, view.today);
-  for (const line of lines) appendLine(view, `closing.${till.name}.${line.line}`, by, line);
+/** Writes a closing line for each accounting period that has ended. */
+export function closeEndedPeriods(view: View, by: Actor, till: TillPlace): void {
+  const { state, lines } = withClosings(tillStateOf(view, till.name), till, view.today);
+  for (const line of lines) appendTillLineRow(view, `closing.${till.name}.${line.line}`, by, line);
   view.put(keys.tillState(till.name), state);
 }
 
-/** Adds a line to the till, after the closings that are due. The caller adds the row that holds it. */
+/**
+ * Adds a line to the till, after closing any periods that have ended. The caller appends the line's ledger
+ * row.
+ */
 export function recordAtTill(view: View, by: Actor, till: TillPlace, movement: TillMovement): TillLine {
-  closePeriods(view, by, till);
-  const step = withLine(stateOf(view, till.name), till, view.today, movement);
+  closeEndedPeriods(view, by, till);
+  const step = withLine(tillStateOf(view, till.name), till, view.today, movement);
   view.put(keys.tillState(till.name), step.state);
   return step.line;
 }
 
-/** Appends the row of a line that moves no user's credit. */
-export function appendLine(view: View, act: string, by: Actor, line: TillLine): void {
-  const moved = sumOf(added(noAmounts, line.forms ?? {}));
-  const against: AccountId = line.act === "difference" ? tillDifferences : accountant;
+/** Appends the ledger row for a till line that changes no user's credit. */
+export function appendTillLineRow(view: View, act: string, by: Actor, line: TillLine): void {
+  const moved = sumAmounts(addAmounts(noAmounts, line.forms ?? {}));
+  const contraAccount: AccountId = line.act === "difference" ? tillDifferencesAccount : accountantAccount;
   view.append(act, {
     kind: "till",
     by,
-    legs: [contraLeg(tillAccount(line.name), moved), contraLeg(against, money(0 - moved))],
-    ...defined({ user: userOf(view, by)?.id }),
+    legs: [contraLeg(tillAccount(line.name), moved), contraLeg(contraAccount, money(0 - moved))],
+    ...defined({ user: userOfActor(view, by)?.id }),
     login: by.name,
     till: line,
   });
 }
 
-/** Author and id of the act that writes lines. */
+/** The id, actor and till of the command that writes lines. */
 export interface TillAction {
   readonly id: string;
   readonly by: Actor;
   readonly till: TillPlace;
 }
 
-/** Adds a line that moves no user's credit, with its row. */
-export function writeLine(
+/** Adds a till line that changes no user's credit, and appends its ledger row. */
+export function writeTillLine(
   view: View,
   { id, by, till }: TillAction,
   movement: TillMovement,
   details: Partial<TillLine> = {},
 ): TillLine {
   const line = recordAtTill(view, by, till, movement);
-  appendLine(view, id, by, { ...line, ...details });
+  appendTillLineRow(view, id, by, { ...line, ...details });
   return line;
 }
 
-/** Boxes that a till has left, and whose journals it still waits for. */
+/** How many former boxes a moved till remembers while it waits for their journals. */
 const maxFormerDrawers = 10;
 
 const withDrawer = (state: TillState, drawer: FormerDrawer): TillState => ({
@@ -102,26 +118,32 @@ const withDrawer = (state: TillState, drawer: FormerDrawer): TillState => ({
   ),
 });
 
-/** Begins a new series at another box: the box that the till leaves may have given receipts that it has not reported. */
-export function leaveBox(view: View, name: TillName, box: BoxId): void {
-  const state = stateOf(view, name);
+/**
+ * Records that a till moves away from `box`. Starts a new receipt series, because that box may have issued
+ * receipts that it has not reported yet.
+ */
+export function moveTillFromBox(view: View, name: TillName, box: BoxId): void {
+  const state = tillStateOf(view, name);
   const { held, open } = state;
   const known = state.former?.find((drawer) => drawer.box === box);
-  const settled = added(held, known ? added(known.held, known.settled, -1) : {}, -1);
+  const settled = subtractAmounts(held, known ? subtractAmounts(known.held, known.settled) : {});
   view.put(
     keys.tillState(name),
     withDrawer(withNextSeries(state), { box, held, settled, ...defined({ open }) }),
   );
 }
 
-/** Runs an act from the journal of `view.box` on that box's drawer, whatever has become of the till. */
+/**
+ * Runs `act`, an entry from the journal of `view.box`, on that box's own drawer, even if the till has since
+ * been moved or removed.
+ */
 export function inDrawerOfBox<T>(
   view: View,
   name: TillName,
   act: (till: TillPlace, isFormer: boolean) => T,
 ): T {
   const till = view.get(keys.till(name));
-  const state = stateOf(view, name);
+  const state = tillStateOf(view, name);
   const place = till ?? { name, zone: state.removedFrom?.zone ?? "UTC" };
   if ((till?.box ?? state.removedFrom?.box ?? view.box) === view.box) return act(place, false);
   const unknown: FormerDrawer = { box: view.box, held: noAmounts, settled: noAmounts, recounted: "all" };
@@ -129,11 +151,11 @@ export function inDrawerOfBox<T>(
   const { open: presentSession, ...present } = state;
   view.put(keys.tillState(name), { ...present, held, ...defined({ open }) });
   const result = act(place, true);
-  const { open: session, ...after } = stateOf(view, name);
+  const { open: session, ...after } = tillStateOf(view, name);
   const restored = {
     ...after,
     held: state.held,
-    ...defined({ open: presentSession, unclaimed: joined(state, after) }),
+    ...defined({ open: presentSession, unclaimed: mergeUnclaimed(state, after) }),
   };
   view.put(
     keys.tillState(name),
@@ -142,13 +164,16 @@ export function inDrawerOfBox<T>(
   return result;
 }
 
-/** A count at a former box settles no coins of the present one. */
-const joined = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] =>
+/**
+ * Keeps the list of unclaimed money when a count at a former box clears it: that count does not cover the
+ * current box's coins.
+ */
+const mergeUnclaimed = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] =>
   after.unclaimed ?? before.unclaimed;
 
 /**
- * Accounts for the money that former boxes added to the drawer, or took out. It is in the present drawer; if that was counted in the
- * meantime, the count found it as a difference, which is taken back now.
+ * Adds to the current drawer the money that former boxes took in or paid out. If the drawer has been counted
+ * since, that count booked the money as a difference, which is reversed here.
  */
 export function settleFormerDrawers(
   view: View,
@@ -156,14 +181,14 @@ export function settleFormerDrawers(
   counted?: FormerDrawer["recounted"],
 ): void {
   const key = keys.tillState(action.till.name);
-  for (const drawer of stateOf(view, action.till.name).former ?? []) {
-    const change = added(drawer.held, drawer.settled, -1);
-    const before = stateOf(view, action.till.name);
+  for (const drawer of tillStateOf(view, action.till.name).former ?? []) {
+    const change = subtractAmounts(drawer.held, drawer.settled);
+    const before = tillStateOf(view, action.till.name);
     const recounted = drawer.recounted === "all" ? "all" : (counted ?? drawer.recounted);
     const settled: FormerDrawer = { ...drawer, settled: drawer.held, ...(recounted ? { recounted } : {}) };
-    view.put(key, { ...withDrawer(before, settled), held: added(before.held, change) });
+    view.put(key, { ...withDrawer(before, settled), held: addAmounts(before.held, change) });
     const found = drawer.recounted === "all" ? change : { ...noAmounts, cash: change.cash };
-    if (drawer.recounted && !isNothing(found))
-      writeLine(view, action, { act: "difference", forms: added(noAmounts, found, -1) });
+    if (drawer.recounted && !areAmountsZero(found))
+      writeTillLine(view, action, { act: "difference", forms: subtractAmounts(noAmounts, found) });
   }
 }

@@ -1,19 +1,20 @@
-// Tills, and the acts at them that give a receipt. Only a till's own box changes it, so nothing here depends on others.
+// Decides the commands that set up tills and those that issue a receipt. Only a till's own box changes the
+// till, so these decisions do not depend on other boxes.
 import { ownMoney } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { type RowId, takenBackOf, type TillName, userAccount, type UserId } from "../../domain/ids.ts";
+import { type RowId, type TillName, takeBackCommandId, type UserId, userAccount } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
-import { hasPermission, programs } from "../../domain/permissions.ts";
+import { hasPermission, programActorNames } from "../../domain/permissions.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
-  added,
   isInDrawer,
-  mostRecent,
+  maxRecentReceipts,
   noAmounts,
-  openedByItself,
+  openIfAutomatic,
   type PayForm,
   payForms,
+  subtractAmounts,
   type Till,
   type TillLine,
   type TillMovement,
@@ -23,29 +24,36 @@ import {
 import { isAdministrator } from "../../domain/user.ts";
 import type { Vat } from "../../domain/vat.ts";
 import { keys } from "../keys.ts";
-import { levelOf, reservedReceiptsFrom } from "../levels.ts";
+import { featureLevelOf, reservedReceiptsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { type MovementRequest, moveWithRow } from "./movement.ts";
+import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
 import { type EarlierRows, isSameMovement } from "./repeat.ts";
 import { findMoneyRow } from "./rows.ts";
-import { inDrawerOfBox, leaveBox, recordAtTill, stateOf, userOf, writeLine } from "./till-lines.ts";
+import {
+  inDrawerOfBox,
+  moveTillFromBox,
+  recordAtTill,
+  tillStateOf,
+  userOfActor,
+  writeTillLine,
+} from "./till-lines.ts";
 import { taxPayOut, taxReversal } from "./vat.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
 export interface TillCommands {
   "set-till": { input: { till: Omit<Till, "version"> } & SeenVersion; answer: Till };
   "remove-till": { input: { till: TillName }; answer: { done: true } };
-  /** A receipt is printed or mailed. `first`: it is no duplicate. */
+  /** Records that a receipt is printed or mailed. `first` is false for a duplicate. */
   "hand-out-receipt": { input: { till: TillName; payment: RowId }; answer: { first: boolean } };
-  /** Takes a payment back, once, under an id of its own. */
+  /** Reverses a till payment exactly once: the command id is derived from the payment. */
   "take-back": {
     input: { till: TillName; payment: RowId; reason?: string; after?: number };
     answer: { balance: Money; receipt: string };
   };
-  /** Gives credit back in cash. */
+  /** Pays a user's credit out in cash. */
   "pay-out-cash": {
     input: { till: TillName; user: UserId; amount: Money; reason: string; after?: number };
     answer: { balance: Money; receipt: string };
@@ -78,7 +86,7 @@ export const tillCommands: CommandTable<TillCommands> = {
     repeat: "by-id",
   },
   "take-back": {
-    decide: takeBack,
+    decide: takeBackPayment,
     level: 2,
     observer: "administrator",
     permission: "money.add",
@@ -97,10 +105,13 @@ export const tillCommands: CommandTable<TillCommands> = {
 
 type Command<N extends keyof TillCommands> = CommandOf<TillCommands, N>;
 
-/** More desks than any school has. */
-const mostTills = 200;
+/** Well above the number of cash desks in any school. */
+const maxTills = 200;
 
-/** Adds or changes a till. At another box its receipts begin a new series; an open one moves only if its own box was removed. */
+/**
+ * Adds or changes a till. Moving it to another box starts a new receipt series; an open till can move only if
+ * its box was removed.
+ */
 function setTill(command: Command<"set-till">, view: View): Till | Refusal {
   const { name, box } = command.till;
   const before = view.get(keys.till(name));
@@ -110,70 +121,76 @@ function setTill(command: Command<"set-till">, view: View): Till | Refusal {
   const isLost = view.get(keys.box(from))?.removed !== undefined;
   if (before && from !== box && state?.open && !isLost)
     return refuse("till-open", { name, by: state.open.by });
-  if (from !== box) leaveBox(view, name, from);
+  if (from !== box) moveTillFromBox(view, name, from);
   const count = view.get(keys.tillCount) ?? 0;
-  if (!before && count >= mostTills)
-    return refuse("bad-input", { field: "tills", detail: "too-many", n: mostTills });
+  if (!before && count >= maxTills)
+    return refuse("bad-input", { field: "tills", detail: "too-many", n: maxTills });
   const till: Till = { ...before, ...command.till, version: nextVersion(before) };
   if (!before) view.put(keys.tillCount, count + 1);
   view.put(keys.till(name), till);
-  audit(view, command, before ? "till changed" : "till added", name);
+  appendAuditRow(view, command, before ? "till changed" : "till added", name);
   return till;
 }
 
-/** Its numbers stay: a till of the same name goes on with them. */
+/** Removes a till but keeps its state, so a new till of the same name continues its numbering. */
 function removeTill(command: Command<"remove-till">, view: View): { done: true } | Refusal {
   const name = command.till;
   const till = view.get(keys.till(name));
   if (!till) return refuse("no-such-thing", { kind: "till", name });
-  const state = stateOf(view, name);
+  const state = tillStateOf(view, name);
   if (state.open) return refuse("till-open", { name, by: state.open.by });
   view.put(keys.tillState(name), { ...state, removedFrom: { box: till.box, zone: till.zone } });
   view.delete(keys.till(name));
   view.put(keys.tillCount, (view.get(keys.tillCount) ?? 1) - 1);
-  audit(view, command, "till removed", name);
+  appendAuditRow(view, command, "till removed", name);
   return { done: true };
 }
 
-interface TillHere {
+interface LocalTill {
   readonly till: Till;
   readonly state: TillState;
 }
 
-/** The till, where this box may act on it. */
-export function tillHere(view: View, name: TillName, { box }: Stamp): TillHere | Refusal {
+/** Returns the till and its state, or a refusal if the till is unknown or belongs to another box. */
+export function findLocalTill(view: View, name: TillName, { box }: Stamp): LocalTill | Refusal {
   const till = view.get(keys.till(name));
   if (!till) return refuse("no-such-thing", { kind: "till", name });
   if (till.box !== box)
     return refuse("till-elsewhere", { name, box: view.get(keys.box(till.box))?.name ?? till.box });
-  return { till, state: stateOf(view, name) };
+  return { till, state: tillStateOf(view, name) };
 }
 
-/** The till, where this cashier opened it. Administrators and programs may act for them. */
-export function openTillOf(view: View, name: TillName, by: Actor, stamp: Stamp): TillHere | Refusal {
-  const here = tillHere(view, name, stamp);
-  if (isRefusal(here)) return here;
-  if (here.till.automatic) {
-    const state = openedByItself(here.till, here.state, stamp.at);
+/**
+ * Returns the till if this cashier has opened it, else a refusal. Administrators and programs may act for the
+ * cashier.
+ */
+export function findOpenTill(view: View, name: TillName, by: Actor, stamp: Stamp): LocalTill | Refusal {
+  const localTill = findLocalTill(view, name, stamp);
+  if (isRefusal(localTill)) return localTill;
+  if (localTill.till.automatic) {
+    const state = openIfAutomatic(localTill.till, localTill.state, stamp.at);
     view.put(keys.tillState(name), state);
-    return { ...here, state };
+    return { ...localTill, state };
   }
-  const { open } = here.state;
+  const { open } = localTill.state;
   if (!open) return refuse("till-closed", { name });
-  return open.by === by.name || corrects(view, by) ? here : refuse("till-open", { name, by: open.by });
+  return open.by === by.name || mayCorrectTill(view, by)
+    ? localTill
+    : refuse("till-open", { name, by: open.by });
 }
 
 /** Says whether an actor may correct the work of cashiers. */
-function corrects(view: View, by: Actor): boolean {
-  if (by.kind === "box" || programs.has(by.name)) return true;
-  const user = userOf(view, by);
-  // The name of a program.
+function mayCorrectTill(view: View, by: Actor): boolean {
+  if (by.kind === "box" || programActorNames.has(by.name)) return true;
+  const user = userOfActor(view, by);
+  // An actor without a user is a program.
   return user === undefined || isAdministrator(user) || hasPermission(user, "money.correct");
 }
 
 /**
- * Adds a line with the till's next receipt. A box of a cluster has reserved the number that follows `after`: a request that arrives
- * when later numbers are given is refused, because the box may give further ones while it is cut off.
+ * Adds a line with the till's next receipt number. In a cluster the box has reserved the number that follows
+ * `after`. If later numbers are already issued the request is refused, because the box may issue further ones
+ * while it is cut off.
  */
 export function recordReceipt(
   view: View,
@@ -181,15 +198,24 @@ export function recordReceipt(
   till: Till,
   movement: Pick<TillMovement, "act" | "forms">,
 ): TillLine | Refusal {
-  const isOvertaken = after !== undefined && after < stateOf(view, till.name).receipts && !view.isAlone;
-  if (isOvertaken && levelOf(view.get(keys.meta)) >= reservedReceiptsFrom) return refuse("receipt-overtaken");
+  const isOvertaken = after !== undefined && after < tillStateOf(view, till.name).receipts && !view.isAlone;
+  if (isOvertaken && featureLevelOf(view.get(keys.meta)) >= reservedReceiptsFrom)
+    return refuse("receipt-overtaken");
   return recordAtTill(view, by, till, { ...movement, receipt: true, after: after ?? 0 });
 }
 
-/** Adds the line of a payment that was taken while the box was cut off, whatever became of the till since. */
-export const recordLate = (view: View, by: Actor, name: TillName, movement: TillMovement): TillLine =>
+/**
+ * Adds the line of a payment taken while the box was cut off, even if the till has since been closed, moved
+ * or removed.
+ */
+export const recordOfflinePayment = (
+  view: View,
+  by: Actor,
+  name: TillName,
+  movement: TillMovement,
+): TillLine =>
   inDrawerOfBox(view, name, (till) => {
-    view.put(keys.tillState(name), openedByItself(till, stateOf(view, name), view.at));
+    view.put(keys.tillState(name), openIfAutomatic(till, tillStateOf(view, name), view.at));
     return recordAtTill(view, by, till, movement);
   });
 
@@ -202,14 +228,14 @@ interface PaidAtTill {
   readonly moreVat?: readonly Vat[];
 }
 
-/** Keeps the receipt among the last ones of its till. */
-export function keepReceipt(
+/** Adds the receipt to its till's list of recent receipts. */
+export function rememberReceipt(
   view: View,
   { by, user, amount }: Pick<MovementRequest, "by" | "user" | "amount">,
   { row, balance, till: { name, line, receipt = "" }, form, vat, moreVat }: PaidAtTill,
 ): { balance: Money; receipt: string } {
-  const state = stateOf(view, name);
-  const kept: TillReceipt = {
+  const state = tillStateOf(view, name);
+  const recentReceipt: TillReceipt = {
     row,
     receipt,
     line,
@@ -221,21 +247,24 @@ export function keepReceipt(
     balance,
     ...defined({ vat, moreVat }),
   };
-  view.put(keys.tillState(name), { ...state, recent: [kept, ...state.recent].slice(0, mostRecent) });
+  view.put(keys.tillState(name), {
+    ...state,
+    recent: [recentReceipt, ...state.recent].slice(0, maxRecentReceipts),
+  });
   return { balance, receipt };
 }
 
-/** Says whether it is the first one; every other is a duplicate. */
+/** Marks a receipt as handed out. `first` is false if this printout is a duplicate. */
 export function handOutReceipt(
   command: Command<"hand-out-receipt">,
   view: View,
   stamp: Stamp,
 ): { first: boolean } | Refusal {
-  const here = tillHere(view, command.till, stamp);
-  if (isRefusal(here)) return here;
-  const found = here.state.recent.find(({ row }) => row === command.payment);
+  const localTill = findLocalTill(view, command.till, stamp);
+  if (isRefusal(localTill)) return localTill;
+  const found = localTill.state.recent.find(({ row }) => row === command.payment);
   if (!found || found.handed) return { first: false };
-  changeReceipt(view, here.state, { ...found, handed: true });
+  changeReceipt(view, localTill.state, { ...found, handed: true });
   return { first: true };
 }
 
@@ -245,41 +274,42 @@ const changeReceipt = (view: View, state: TillState, changed: TillReceipt): void
     recent: state.recent.map((each) => (each.row === changed.row ? changed : each)),
   });
 
-export const keyNeeded = refuse("bad-input", { field: "id", detail: "key" });
+export const idRequiredRefusal = refuse("bad-input", { field: "id", detail: "key" });
 
 /**
- * Takes a payment back by an opposite line: the cashier until the till is counted, later an administrator with a reason. Money that has
- * gone to the accountant comes back from there first, so that the drawer holds what it held.
+ * Reverses a payment with an opposite line. The cashier may do so until the till is counted; after that it
+ * takes an administrator and a reason. Money already handed to the accountant is first returned from there,
+ * so the drawer's contents do not change.
  */
-function takeBack(
+function takeBackPayment(
   command: Command<"take-back">,
   view: View,
   stamp: Stamp,
   past: EarlierRows,
 ): { balance: Money; receipt: string } | Refusal {
   const { till: name, payment, by, reason = "", id } = command;
-  if (id !== takenBackOf(payment)) return keyNeeded;
-  const here = openTillOf(view, name, by, stamp);
-  if (isRefusal(here)) return here;
+  if (id !== takeBackCommandId(payment)) return idRequiredRefusal;
+  const localTill = findOpenTill(view, name, by, stamp);
+  if (isRefusal(localTill)) return localTill;
   const paid = findMoneyRow(view, payment, past);
   const amount = paid?.legs.find(({ n }) => n !== undefined)?.amount ?? 0;
   if (paid?.till?.act !== "paid" || paid.till.name !== name || amount <= 0)
     return refuse("no-such-thing", { kind: "receipt", name: payment });
-  const isCounted = paid.till.line < (here.state.open?.first ?? 0);
-  if (isCounted && !corrects(view, by)) return refuse("receipt-counted");
+  const isCounted = paid.till.line < (localTill.state.open?.first ?? 0);
+  if (isCounted && !mayCorrectTill(view, by)) return refuse("receipt-counted");
   if (isCounted && reason.trim() === "")
     return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
-  const forms = added(noAmounts, paid.till.forms ?? {}, -1);
+  const forms = subtractAmounts(noAmounts, paid.till.forms ?? {});
   const form = payForms.find((each) => forms[each] !== 0) ?? "cash";
-  if (!isInDrawer(here.state, { line: paid.till.line, form, amount: money(amount) }))
-    writeLine(
+  if (!isInDrawer(localTill.state, { line: paid.till.line, form, amount: money(amount) }))
+    writeTillLine(
       view,
-      { id: `${id}.returned`, by, till: here.till },
+      { id: `${id}.returned`, by, till: localTill.till },
       { act: "returned", forms: { [form]: amount } },
     );
-  const till = recordReceipt(view, command, here.till, { act: "taken-back", forms });
+  const till = recordReceipt(view, command, localTill.till, { act: "taken-back", forms });
   if (isRefusal(till)) return till;
-  const back = {
+  const reversal = {
     name: "take-back",
     by,
     id,
@@ -287,23 +317,27 @@ function takeBack(
     amount: money(0 - amount),
     reason: reason || (paid.till.receipt ?? name),
   } as const;
-  const names = { till, ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }, past) };
-  // A cheque that bounces and an administrator's correction may leave a debt. A cashier and a card reader give back only what is left.
+  const rowFields = {
+    till,
+    ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }, past),
+  };
+  // A cheque that bounces and an administrator's correction may leave a debt. A cashier and a card reader
+  // give back only what is left.
   const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
-  const moved = moveWithRow(back, view, stamp, {
+  const moved = moveCreditWithRow(reversal, view, stamp, {
     movement: "till-payment",
     till: name,
-    names: { ...names, corrects: paid.id },
+    names: { ...rowFields, corrects: paid.id },
     limit,
   });
   if (isRefusal(moved)) return moved;
-  const state = stateOf(view, name);
+  const state = tillStateOf(view, name);
   const before = state.recent.find(({ row }) => row === paid.id);
   if (before) changeReceipt(view, state, { ...before, back: true });
-  return keepReceipt(view, back, { ...moved, ...names, form });
+  return rememberReceipt(view, reversal, { ...moved, ...rowFields, form });
 }
 
-/** Gives credit back in cash. */
+/** Pays a user's credit out in cash. */
 function payOutCash(
   command: Command<"pay-out-cash">,
   view: View,
@@ -311,10 +345,10 @@ function payOutCash(
 ): { balance: Money; receipt: string } | Refusal {
   const { till: name, amount, by } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  const here = openTillOf(view, name, by, stamp);
-  if (isRefusal(here)) return here;
-  if (!here.till.paysOut && !here.till.automatic) return refuse("till-keeps-cash", { name });
-  // Only own money is paid out, not what the place gave.
+  const localTill = findOpenTill(view, name, by, stamp);
+  if (isRefusal(localTill)) return localTill;
+  if (!localTill.till.paysOut && !localTill.till.automatic) return refuse("till-keeps-cash", { name });
+  // Only money that the user paid in can be paid out, not granted credit.
   const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
   if (amount > own)
     return refuse("account-limit-reached", {
@@ -322,20 +356,20 @@ function payOutCash(
       spendable: own,
       account: userAccount(command.user),
     });
-  const { cash } = here.state.held;
+  const { cash } = localTill.state.held;
   if (amount > cash) return refuse("bad-input", { field: "amount", detail: "most-money", total: cash });
-  const till = recordReceipt(view, command, here.till, {
+  const till = recordReceipt(view, command, localTill.till, {
     act: "paid-out",
     forms: { cash: money(0 - amount) },
   });
   if (isRefusal(till)) return till;
-  const names = { till, ...taxPayOut(view, command.user, amount) };
-  const out = { ...command, amount: money(0 - amount) };
-  const moved = moveWithRow(out, view, stamp, {
+  const rowFields = { till, ...taxPayOut(view, command.user, amount) };
+  const payOut = { ...command, amount: money(0 - amount) };
+  const moved = moveCreditWithRow(payOut, view, stamp, {
     movement: "till-pay-out",
     till: name,
-    names,
+    names: rowFields,
     limit: "payable",
   });
-  return isRefusal(moved) ? moved : keepReceipt(view, out, { ...moved, ...names, form: "cash" });
+  return isRefusal(moved) ? moved : rememberReceipt(view, payOut, { ...moved, ...rowFields, form: "cash" });
 }

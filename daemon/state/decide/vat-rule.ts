@@ -1,11 +1,11 @@
-// The rule of VAT: due with prints or with payments, and the rate of payments.
+// Decides the command that sets the VAT rule.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type VatRule, vatRuleSet, withEarlierRule } from "../../domain/vat.ts";
 import { keys } from "../keys.ts";
-import { levelOf, taxedCreditFrom } from "../levels.ts";
+import { featureLevelOf, taxedCreditFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
@@ -32,8 +32,10 @@ function setVat(command: Command<"set-vat">, view: View): VatRule | Refusal {
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const changed: VatRule = { ...before, ...command.vat, version: nextVersion(before) };
   const rule =
-    levelOf(view.get(keys.meta)) >= taxedCreditFrom ? withEarlierRule(changed, before, view.today) : changed;
+    featureLevelOf(view.get(keys.meta)) >= taxedCreditFrom
+      ? withEarlierRule(changed, before, view.today)
+      : changed;
   view.put(keys.vat, rule);
-  audit(view, command, vatRuleSet, rule.due, `${rule.permille / 10} %`);
+  appendAuditRow(view, command, vatRuleSet, rule.due, `${rule.permille / 10} %`);
   return rule;
 }

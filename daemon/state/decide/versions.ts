@@ -1,7 +1,8 @@
-// Versions of records: the second of two people who change one thing is told, instead of undoing the first change.
+// Optimistic locking of records: when two people edit the same record, the second is refused instead of
+// overwriting the first change.
 
 interface VersionedRecord {
-  /** Number of changes by people; absent in records without any. */
+  /** Counts the changes that people made to the record; absent if there were none. */
   readonly version?: number;
 }
 

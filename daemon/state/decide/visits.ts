@@ -1,21 +1,22 @@
-// Visits of people without an account: begun with a code, ended like every account whose time is over.
+// Decides the commands for visits (printing without an account). A visit starts with a code and ends like any
+// other user who expires.
 import { openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
-import { userAccount, type UserId } from "../../domain/ids.ts";
-import { isLogin, loginOf } from "../../domain/login.ts";
+import { type UserId, userAccount } from "../../domain/ids.ts";
+import { isLogin, normalizeLogin } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isCardValid, type User } from "../../domain/user.ts";
-import { mostVisits, visitDigits, visitMs } from "../../domain/visit.ts";
+import { maxVisits, visitDigits, visitMs } from "../../domain/visit.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { addCard } from "./credentials.ts";
 
 export interface VisitCommands {
   /**
-   * Lets a visitor without an account in: `index` and `digits` are those of the code with which they print. Their browser's session begins
-   * with the visit, as `open-session` has it.
+   * Starts a visit (printing without an account). `index` and `digits` describe the visitor's print code;
+   * `session` opens their browser session as in `open-session`.
    */
   "begin-visit": {
     input: {
@@ -30,7 +31,10 @@ export interface VisitCommands {
     };
     answer: User;
   };
-  /** Turns the visit of a card's buyer into an account: their money stays on it, and the card opens it. The same card again is the same. */
+  /**
+   * Turns a visit into an account when the visitor buys a card. The money stays, and the card signs in to it.
+   * Idempotent for the same card.
+   */
   "sell-card": {
     input: { user: UserId; login: string; displayName: string; index: string; ends?: string };
     answer: User;
@@ -41,7 +45,7 @@ export const visitCommands: CommandTable<VisitCommands> = {
   "begin-visit": {
     decide: beginVisit,
     level: 2,
-    // Anybody may begin one, at any box: it opens nothing but itself.
+    // Anyone may start a visit at any box, since it gives access to nothing else.
     observer: "nothing",
     permission: "none",
     offline: "never",
@@ -63,12 +67,12 @@ type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
 function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
-  if (visits >= mostVisits) return refuse("visits-full");
+  if (visits >= maxVisits) return refuse("visits-full");
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
   if (view.get(keys.user(id)) || view.get(keys.login("local", login)))
     return refuse("already-exists", { kind: "user", name: login });
-  const least = visitDigits(visits + 1);
-  if (view.get(keys.code(index)) || digits < least) return refuse("code-refused", { digits: least });
+  const minDigits = visitDigits(visits + 1);
+  if (view.get(keys.code(index)) || digits < minDigits) return refuse("code-refused", { digits: minDigits });
   const user: User = {
     id,
     realm: "local",
@@ -100,10 +104,13 @@ function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp):
   return user;
 }
 
-/** Turns a visit into a lasting user with the card that was bought: its money stays, its code and session end. */
+/**
+ * Turns a visitor who bought a card into a permanent user: the balance stays, the code and browser session
+ * are deleted.
+ */
 function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User | Refusal {
   const { user: id, displayName: name, index } = command;
-  const login = loginOf(command.login);
+  const login = normalizeLogin(command.login);
   const before = view.get(keys.user(id));
   if (!before || before.closed) return refuse("no-such-thing", { kind: "user", name: id });
   if (before.visit === undefined) return before.cards.includes(index) ? before : refuse("command-conflict");
@@ -111,14 +118,14 @@ function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User
   if (holder && isCardValid(holder, stamp.at)) return refuse("card-taken");
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
   if (view.get(keys.login("local", login))) return refuse("already-exists", { kind: "user", name: login });
-  const { visit, code, endsAt: _end, groups: _groups, language: _language, ...kept } = before;
+  const { visit, code, endsAt: _end, groups: _groups, language: _language, ...retainedFields } = before;
   view.delete(keys.session(visit));
   view.delete(keys.login("local", before.login));
   if (code !== undefined) view.delete(keys.code(code));
   view.put(keys.visitCount, Math.max(0, (view.get(keys.visitCount) ?? 0) - 1));
   view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
   view.put(keys.login("local", login), id);
-  view.put(keys.user(id), { ...kept, login, name, release: "default" });
-  audit(view, command, "card sold", login);
+  view.put(keys.user(id), { ...retainedFields, login, name, release: "default" });
+  appendAuditRow(view, command, "card sold", login);
   return addCard({ ...command, name: "add-card" }, view, stamp);
 }

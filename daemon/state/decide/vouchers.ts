@@ -1,19 +1,20 @@
-// Vouchers: added in batches, redeemed once. Two boxes that redeem the same one compare the same record.
+// Decides the commands for vouchers, which are added in batches and redeemed once. Two boxes that redeem the
+// same voucher conflict on its record, so only one succeeds.
 import { freeOwnBalance } from "../../domain/account.ts";
-import { userAccount, type UserId } from "../../domain/ids.ts";
+import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { mostAddedAtOnce, mostInBatch, type VoucherBatch } from "../../domain/voucher.ts";
+import { maxVouchersPerBatch, maxVouchersPerCommand, type VoucherBatch } from "../../domain/voucher.ts";
 import { keys } from "../keys.ts";
-import { levelOf, voucherEndsFrom } from "../levels.ts";
+import { featureLevelOf, voucherEndsFrom } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { move } from "./movement.ts";
+import { moveCredit } from "./movement.ts";
 import { taxPayment, taxPayOut } from "./vat.ts";
 
 export interface VoucherCommands {
-  /** `index`: hash of a card's code, which only the boxes of this site can make. */
+  /** `index` is the hash of a voucher's code; only this site's boxes can compute it. */
   "add-vouchers": {
     input: {
       batch: Omit<VoucherBatch, "count" | "madeAt" | "by" | "ended">;
@@ -21,10 +22,10 @@ export interface VoucherCommands {
     };
     answer: VoucherBatch;
   };
-  /** Its cards are worth nothing any more. */
+  /** Ends a batch: its vouchers can no longer be redeemed. */
   "end-vouchers": { input: { batch: string }; answer: VoucherBatch };
   "redeem-voucher": { input: { user: UserId; voucher: string }; answer: { balance: Money; amount: Money } };
-  /** Turns all money of a visit into one card of the batch, which begins with its first. */
+  /** Turns a visitor's remaining money into one voucher of the batch, and creates the batch if it is new. */
   "give-voucher": {
     input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string };
     answer: { amount: Money };
@@ -68,24 +69,27 @@ export const voucherCommands: CommandTable<VoucherCommands> = {
 
 type Command<N extends keyof VoucherCommands> = CommandOf<VoucherCommands, N>;
 
-/** Adds to a batch, which begins with its first cards. The same cards again are the same. */
+/**
+ * Adds vouchers to a batch, and creates the batch if it is new. Idempotent: vouchers that already exist are
+ * skipped.
+ */
 function addVouchers(command: Command<"add-vouchers">, view: View, stamp: Stamp): VoucherBatch | Refusal {
   const { batch, cards, by } = command;
   const before = view.get(keys.voucherBatch(batch.id));
-  if (cards.length > mostAddedAtOnce)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostAddedAtOnce });
-  const fresh = cards.filter(({ index }) => view.get(keys.voucher(index)) === undefined);
-  const count = (before?.count ?? 0) + fresh.length;
-  if (count > mostInBatch)
-    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: mostInBatch });
+  if (cards.length > maxVouchersPerCommand)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerCommand });
+  const newCards = cards.filter(({ index }) => view.get(keys.voucher(index)) === undefined);
+  const count = (before?.count ?? 0) + newCards.length;
+  if (count > maxVouchersPerBatch)
+    return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
   if (cards.some(({ amount }) => amount <= 0))
     return refuse("bad-input", { field: "amount", detail: "positive" });
   const hasOwnEnds = cards.some(({ endsAt }) => endsAt !== undefined);
-  if (hasOwnEnds && levelOf(view.get(keys.meta)) < voucherEndsFrom) return refuse("upgrade-under-way");
-  for (const { index, ...card } of fresh) view.put(keys.voucher(index), { batch: batch.id, ...card });
+  if (hasOwnEnds && featureLevelOf(view.get(keys.meta)) < voucherEndsFrom) return refuse("upgrade-under-way");
+  for (const { index, ...card } of newCards) view.put(keys.voucher(index), { batch: batch.id, ...card });
   const after: VoucherBatch = { ...(before ?? { ...batch, madeAt: stamp.at, by: by.name }), count };
   view.put(keys.voucherBatch(batch.id), after);
-  if (!before) audit(view, command, "vouchers made", batch.title);
+  if (!before) appendAuditRow(view, command, "vouchers made", batch.title);
   return after;
 }
 
@@ -96,7 +100,7 @@ function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch
   if (batch.ended) return batch;
   const ended: VoucherBatch = { ...batch, ended: true };
   view.put(keys.voucherBatch(batch.id), ended);
-  audit(view, command, "vouchers ended", batch.title);
+  appendAuditRow(view, command, "vouchers ended", batch.title);
   return ended;
 }
 
@@ -113,10 +117,10 @@ function redeemVoucher(
   const { endsAt = batch.endsAt } = voucher;
   if (batch.ended || (endsAt !== undefined && stamp.at >= endsAt)) return refuse("voucher-over");
   const { amount } = voucher;
-  const names = { voucher: batch.id, ...taxPayment(view, command.user, amount) };
-  const moved = move({ ...command, amount, reason: batch.title }, view, stamp, {
+  const rowFields = { voucher: batch.id, ...taxPayment(view, command.user, amount) };
+  const moved = moveCredit({ ...command, amount, reason: batch.title }, view, stamp, {
     movement: "voucher-payment",
-    names,
+    names: rowFields,
     most: "any",
   });
   if (isRefusal(moved)) return moved;
@@ -124,7 +128,7 @@ function redeemVoucher(
   return { ...moved, amount };
 }
 
-/** Turns the own money that a visitor may still spend into a new voucher. */
+/** Turns a visitor's unspent paid-in money into a new voucher. */
 function giveVoucher(
   command: Command<"give-voucher">,
   view: View,
@@ -145,10 +149,10 @@ function giveVoucher(
     by: by.name,
   };
   const paid = money(-amount);
-  const names = { voucher: batch.id, ...taxPayOut(view, id, amount) };
-  const moved = move({ ...command, amount: paid, reason: before.title }, view, stamp, {
+  const rowFields = { voucher: batch.id, ...taxPayOut(view, id, amount) };
+  const moved = moveCredit({ ...command, amount: paid, reason: before.title }, view, stamp, {
     movement: "voucher-pay-out",
-    names,
+    names: rowFields,
   });
   if (isRefusal(moved)) return moved;
   view.put(keys.voucher(voucher), { batch: batch.id, amount });

@@ -1,29 +1,31 @@
-// Webhooks: set up by administrators; one box delivers, and reports how far it came.
+// Decides the commands for webhooks. Administrators set them up; one box delivers each webhook and reports
+// its progress.
 import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   type Delivery,
-  keptDeliveries,
-  mostWebhooks,
-  senderLostMs,
+  maxKeptDeliveries,
+  maxWebhooks,
   type Webhook,
   type WebhookFailure,
+  webhookLeaseMs,
 } from "../../domain/webhook.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { audit } from "./audit.ts";
+import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface WebhookCommands {
-  /** `upTo`: it is told of what comes after that row of the ledger. One that exists goes on where it was. */
+  /** `upTo`: a new webhook is sent the ledger rows after this one. An existing webhook keeps its position. */
   "set-webhook": {
     input: { hook: Pick<Webhook, "id" | "url" | "topics" | "secret" | "upTo"> };
     answer: Webhook;
   };
   "remove-webhook": { input: { hook: string }; answer: { done: true } };
   /**
-   * A box delivers, or reports how far it came. `failure`: the receiver took nothing; absent: it did. `mine` false: another box delivers.
+   * A box claims a webhook or reports its delivery progress. `failure` is set if the receiver accepted
+   * nothing. `mine` is false if another box is delivering.
    */
   "report-webhook": {
     input: {
@@ -66,51 +68,53 @@ export const webhookCommands: CommandTable<WebhookCommands> = {
 
 type Command<N extends keyof WebhookCommands> = CommandOf<WebhookCommands, N>;
 
-const all = (view: View): Readonly<Record<string, Webhook>> => view.get(keys.webhooks) ?? {};
-const own = (view: View, id: string): Webhook | undefined =>
-  Object.hasOwn(all(view), id) ? all(view)[id] : undefined;
+const allWebhooks = (view: View): Readonly<Record<string, Webhook>> => view.get(keys.webhooks) ?? {};
+const findWebhook = (view: View, id: string): Webhook | undefined =>
+  Object.hasOwn(allWebhooks(view), id) ? allWebhooks(view)[id] : undefined;
 
-/** Adds or changes a webhook. A changed one keeps its place in the ledger, and forgets its last failure. */
+/**
+ * Adds or changes a webhook. A changed webhook keeps its position in the ledger; its last failure is cleared.
+ */
 function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp): Webhook | Refusal {
   const { id, upTo, ...rest } = command.hook;
-  const before = own(view, id);
-  if (!before && Object.keys(all(view)).length >= mostWebhooks)
-    return refuse("bad-input", { field: "webhooks", detail: "too-many", n: mostWebhooks });
-  const { failure: _over, ...kept } = before ?? { id, createdAt: at, upTo };
-  const hook: Webhook = { ...kept, ...rest };
-  view.put(keys.webhooks, { ...all(view), [id]: hook });
-  audit(view, command, "webhook set", hook.url, hook.topics.join(", "));
+  const before = findWebhook(view, id);
+  if (!before && Object.keys(allWebhooks(view)).length >= maxWebhooks)
+    return refuse("bad-input", { field: "webhooks", detail: "too-many", n: maxWebhooks });
+  const { failure: _over, ...retainedFields } = before ?? { id, createdAt: at, upTo };
+  const hook: Webhook = { ...retainedFields, ...rest };
+  view.put(keys.webhooks, { ...allWebhooks(view), [id]: hook });
+  appendAuditRow(view, command, "webhook set", hook.url, hook.topics.join(", "));
   return hook;
 }
 
 /** Removes a webhook, with the list of its last deliveries. */
 function removeWebhook(command: Command<"remove-webhook">, view: View): { done: true } | Refusal {
-  const hook = own(view, command.hook);
+  const hook = findWebhook(view, command.hook);
   if (!hook) return refuse("no-such-thing", { kind: "webhook", name: command.hook });
-  const { [command.hook]: _gone, ...rest } = all(view);
+  const { [command.hook]: _gone, ...rest } = allWebhooks(view);
   view.put(keys.webhooks, rest);
-  audit(view, command, "webhook removed", hook.url);
+  appendAuditRow(view, command, "webhook removed", hook.url);
   return { done: true };
 }
 
 /** Claims a webhook for a box, and records its deliveries. `mine` is false while another box delivers. */
 function reportWebhook(command: Command<"report-webhook">, view: View, { at }: Stamp): { mine: boolean } {
   const { hook: id, box, upTo, delivered = [], failure } = command;
-  const hook = own(view, id);
+  const hook = findWebhook(view, id);
   if (!hook) return { mine: false };
-  const { sender, failure: _before, ...kept } = hook;
-  if (sender && sender.box !== box && Math.abs(at - sender.at) < senderLostMs) return { mine: false };
-  // A box that only begins leaves the pause after a failure as it is.
+  const { sender, failure: _before, ...retainedFields } = hook;
+  if (sender && sender.box !== box && Math.abs(at - sender.at) < webhookLeaseMs) return { mine: false };
+  // A box that only claims the webhook keeps the recorded failure, so the retry delay still applies.
   const isReport = upTo !== undefined || failure !== undefined;
-  const now: Webhook = {
-    ...kept,
+  const updated: Webhook = {
+    ...retainedFields,
     upTo: Math.max(hook.upTo, upTo ?? 0),
     sender: { ...sender, box, at },
     ...defined({ failure: isReport ? failure : hook.failure }),
     ...(delivered.length === 0
       ? {}
-      : { last: [...delivered.toReversed(), ...(hook.last ?? [])].slice(0, keptDeliveries) }),
+      : { last: [...delivered.toReversed(), ...(hook.last ?? [])].slice(0, maxKeptDeliveries) }),
   };
-  view.put(keys.webhooks, { ...all(view), [id]: now });
+  view.put(keys.webhooks, { ...allWebhooks(view), [id]: updated });
   return { mine: true };
 }

@@ -1,21 +1,28 @@
-// Undoes a write-off when the cause of the debt is undone: otherwise a refund would turn the forgiven amount into own money.
+// Undoes a write-off when the cause of the debt is undone: otherwise a refund would turn the forgiven amount
+// into own money.
 import { type Account, ownMoney, takeMoney } from "../../domain/account.ts";
 import { money } from "../../domain/money.ts";
 import { contraAccountOf, movements } from "../../domain/movement.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
-import { contraLeg, customerLeg, whose } from "./legs.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 
 interface RefundedAccount {
   /** The account before the refund or the reinstated payment, and after it. */
   readonly before: Account;
   readonly after: Account;
-  /** Time of the charge or the payment, ms since 1970. One that came after the last write-off had no part in it. */
+  /**
+   * Time of the charge or the payment, ms since 1970. If it is after the last write-off, it did not cause the
+   * debt that was written off.
+   */
   readonly causedAt: number;
 }
 
-/** Takes back a write-off from the own money that a refund or a won dispute added, and answers the account. */
+/**
+ * Recovers a written-off amount from the money that a refund or a won dispute added, and returns the updated
+ * account.
+ */
 export function reclaimWriteOff(
   view: View,
   user: User,
@@ -39,7 +46,7 @@ export function reclaimWriteOff(
       customerLeg(reclaimed, money(-amount)),
       contraLeg(contraAccountOf({ movement: "write-off" }), money(-amount)),
     ],
-    ...whose(user),
+    ...toRowUserFields(user),
   });
   return reclaimed;
 }

@@ -5,7 +5,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface BackupQueries {
   "nightly-backup": { input: object; answer: NightlyBackup | undefined };
-  /** Sealed; boxes that do not vote know none. */
+  /** Encrypted. Undefined on boxes that do not vote. */
   "backup-secrets": { input: object; answer: BackupSecrets | undefined };
 }
 

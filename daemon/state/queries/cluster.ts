@@ -2,18 +2,18 @@
 import type { BoxRecord, JoinToken } from "../../domain/box.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { keys } from "../keys.ts";
-import { levelOf } from "../levels.ts";
+import { featureLevelOf } from "../levels.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface ClusterQueries {
-  /** Every box of the ledger, the removed ones too. */
+  /** Every box of the cluster, removed ones included. */
   boxes: { input: object; answer: readonly BoxRecord[] };
   box: { input: { id: BoxId }; answer: BoxRecord | undefined };
-  /** Join tokens, also those whose time is over and that were not ended yet. */
+  /** Join tokens, including expired ones that have not been deleted yet. */
   "join-tokens": { input: object; answer: readonly JoinToken[] };
-  /** Feature level that every box has. */
+  /** The feature level that every box supports. */
   level: { input: object; answer: number };
-  /** Life of the state: a restore or a recovery begins the next. */
+  /** Id of the state's current incarnation; a restore or a recovery starts a new one. */
   incarnation: { input: object; answer: string };
 }
 
@@ -21,6 +21,6 @@ export const clusterQueries: QueryTable<ClusterQueries> = {
   boxes: { answer: (state) => [...state.scan("/q/box/")], scope: "unscoped" },
   box: { answer: (state, query) => state.get(keys.box(query.id)), scope: "unscoped" },
   "join-tokens": { answer: (state) => [...state.scan("/q/join/")], scope: "unscoped" },
-  level: { answer: (state) => levelOf(state.get(keys.meta)), scope: "unscoped" },
+  level: { answer: (state) => featureLevelOf(state.get(keys.meta)), scope: "unscoped" },
   incarnation: { answer: (state) => state.get(keys.meta)?.incarnation ?? "", scope: "unscoped" },
 };

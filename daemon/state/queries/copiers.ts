@@ -1,45 +1,45 @@
 // Queries about copiers, and what a person may do and pays there.
-import { left, spendable } from "../../domain/account.ts";
+import { availableCredit, spendableCredit } from "../../domain/account.ts";
 import {
   type Copier,
   type CopierFunction,
-  copierFunctions,
   type CopierTerms,
+  copierFunctions,
   countedSizes,
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
-import { type SizeClass, tally, type Tally } from "../../domain/document.ts";
+import { addToTally, type SizeClass, type Tally } from "../../domain/document.ts";
 import type { CopierName, UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
-import { type OwnPrices, quoteCopies } from "../../domain/price.ts";
-import { hasChoice } from "../../domain/unit.ts";
-import { isPresent } from "../../domain/user.ts";
+import { quoteCopies, type UserPrices } from "../../domain/price.ts";
+import { hasActivityChoice } from "../../domain/unit.ts";
+import { isUserActive } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
-import { creditNow } from "../credit.ts";
-import { copierNamed, mayScan, mayUse, pricesThere } from "../decide/copies.ts";
-import { isOpenAt, judgeCopies } from "../decide/copy-rules.ts";
+import { computeCurrentCredit } from "../credit.ts";
+import { copierNamed, copierPricesFor, mayScan, mayUseCopierFunction } from "../decide/copies.ts";
+import { isCopierOpenAt, judgeCopies } from "../decide/copy-rules.ts";
 import { keys } from "../keys.ts";
-import { limitsFor, quotaAccountOf } from "../quotas.ts";
+import { quotaAccountOf, quotaLimitsFor } from "../quotas.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 
 export interface CopierQueries {
   copiers: { input: object; answer: readonly Copier[] };
-  /** User who has the code for copiers with this hash. */
+  /** The user whose copier code has this hash. */
   "copier-code-owner": { input: { index: string }; answer: UserId | undefined };
-  /** undefined: the copier or the person is gone. */
+  /** The terms on which a user may copy at a copier; undefined if the copier or the user no longer exists. */
   "copier-terms": {
     input: {
       copier: CopierName;
       user: UserId;
       /** Activity that the person chose. */
       activity?: string;
-      /** Sides that they have copied in this visit: rules may limit them. */
+      /** Sides that the user has copied in this session, which rules may limit. */
       made?: Tally;
     };
     answer: CopierTerms | undefined;
   };
-  /** `copier`: the name of the scanner. */
+  /** The price of a scan. `copier` is the name of the scanner. */
   "scan-price": { input: { copier: CopierName; user: UserId; pages: number }; answer: Money };
 }
 
@@ -49,70 +49,75 @@ export const copierQueries: QueryTable<CopierQueries> = {
     answer: (state, query) => state.get(keys.copierCode(query.index))?.user,
     scope: "unscoped",
   },
-  "copier-terms": { answer: termsAt, scope: "unscoped" },
+  "copier-terms": { answer: computeCopierTerms, scope: "unscoped" },
   "scan-price": { answer: scanPrice, scope: "unscoped" },
 };
 
 type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
 
-/** Answers the query `copier-terms`. undefined: the copier or the user is unknown, or the account is closed, closing or expired. */
-export function termsAt(
+/**
+ * Answers the query `copier-terms`. Returns undefined if the copier or user is unknown, or the user is
+ * closed, leaving or expired.
+ */
+export function computeCopierTerms(
   state: StateReader,
   { copier: name, user: id, activity: chosen, made = [] }: Query<"copier-terms">,
 ): CopierTerms | undefined {
   const copier = state.get(keys.copier(name));
   const user = state.get(keys.user(id));
-  if (!copier || !user || !isPresent(user, state.at)) return undefined;
-  const own = pricesThere(state, copier, user);
+  if (!copier || !user || !isUserActive(user, state.at)) return undefined;
+  const prices = copierPricesFor(state, copier, user);
   const priceOf = (service: "copy" | "scan" | "fax", color: boolean) =>
-    quoteCopies(service, [{ color, size: "a4", count: 1 }], own).total;
-  const account = creditNow(state, id, state.at)?.account;
-  // A rule about many pages closes the copier before they are too many.
+    quoteCopies(service, [{ color, size: "a4", count: 1 }], prices).total;
+  const account = computeCurrentCredit(state, id, state.at)?.account;
+  // Look ahead by the sheets that follow a lock, so that a page-limit rule locks the copier in time.
   const nextCopies = 1 + (copier.trial?.runsOn ?? 0);
-  const judged = (color: boolean) =>
+  const judgeNextCopies = (color: boolean) =>
     judgeCopies(state, {
       copier,
       user,
-      own,
+      own: prices,
       at: state.at,
-      sides: tally(made, [{ color, size: "a4" }], nextCopies),
+      sides: addToTally(made, [{ color, size: "a4" }], nextCopies),
     });
-  const activity = judged(false).activity ?? activityOf(state, user, chosen);
+  const activity = judgeNextCopies(false).activity ?? activityOf(state, user, chosen);
   const leftIn = (unit: "pages" | "color"): number | undefined => {
-    const lefts = limitsFor(state, user, activity).flatMap((each) =>
-      each.unit === unit ? [Math.max(0, left(quotaAccountOf(state, state.at, each.owner, each)))] : [],
+    const remainders = quotaLimitsFor(state, user, activity).flatMap((each) =>
+      each.unit === unit
+        ? [Math.max(0, availableCredit(quotaAccountOf(state, state.at, each.owner, each)))]
+        : [],
     );
-    return lefts.length === 0 ? undefined : Math.min(...lefts);
+    return remainders.length === 0 ? undefined : Math.min(...remainders);
   };
   const isAllowed = (each: CopierFunction): boolean =>
-    (each === "scan" ? mayScan(state, copier, user) : mayUse(state, copier, user, each)) &&
+    (each === "scan" ? mayScan(state, copier, user) : mayUseCopierFunction(state, copier, user, each)) &&
     (each === "scan" ||
       each === "fax" ||
-      (each === "copy" ? judged(false).allowed : judged(true).allowsColor));
+      (each === "copy" ? judgeNextCopies(false).allowed : judgeNextCopies(true).allowsColor));
   return {
-    functions: isOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
+    functions: isCopierOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
     prices: {
       copy: priceOf("copy", false),
       "copy-color": priceOf("copy", true),
       scan: priceOf("scan", false),
       fax: priceOf("fax", false),
     },
-    ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(own) } : {}),
-    ...(account?.limited ? { credit: spendable(account) } : {}),
+    ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(prices) } : {}),
+    ...(account?.limited ? { credit: spendableCredit(account) } : {}),
     ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
-    ...(user.asksActivity && hasChoice(user) && activity === undefined ? { asksActivity: true } : {}),
+    ...(user.asksActivity && hasActivityChoice(user) && activity === undefined ? { asksActivity: true } : {}),
   };
 }
 
-/** Price at which a scan of so many pages is booked for a person. */
+/** Returns what a user is charged for a scan of this many pages. */
 function scanPrice(state: StateReader, { copier, user, pages }: Query<"scan-price">): Money {
-  const own = pricesThere(state, copierNamed(state, copier), state.get(keys.user(user)));
-  return quoteCopies("scan", [{ color: false, size: "a4", count: pages }], own).total;
+  const prices = copierPricesFor(state, copierNamed(state, copier), state.get(keys.user(user)));
+  return quoteCopies("scan", [{ color: false, size: "a4", count: pages }], prices).total;
 }
 
-function sizePricesOf(own: OwnPrices): NonNullable<CopierTerms["sizePrices"]> {
+function sizePricesOf(prices: UserPrices): NonNullable<CopierTerms["sizePrices"]> {
   const priceOf = (size: SizeClass, color: boolean): Money =>
-    quoteCopies("copy", [{ color, size, count: 1 }], own).total;
+    quoteCopies("copy", [{ color, size, count: 1 }], prices).total;
   return Object.fromEntries(
     countedSizes.map((size) => [size, { mono: priceOf(size, false), color: priceOf(size, true) }]),
   );

@@ -1,14 +1,14 @@
 // Queries about credit, grants, debts, refunds and VAT.
-import { debtOf, ownMoney, spendable } from "../../domain/account.ts";
+import { debtOf, ownMoney, spendableCredit } from "../../domain/account.ts";
+import { type Grant, listRemainingGrants } from "../../domain/grant.ts";
 import type { GrantPlans } from "../../domain/grant-plan.ts";
-import { type Grant, leftOfGrants } from "../../domain/grant.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { money, type Money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money.ts";
 import type { RefundRequest } from "../../domain/payment.ts";
 import { findNextGrant } from "../../domain/regular-grant.ts";
 import type { User } from "../../domain/user.ts";
 import type { VatRule } from "../../domain/vat.ts";
-import { creditNow } from "../credit.ts";
+import { computeCurrentCredit } from "../credit.ts";
 import type { DebtorList, DebtorQuery } from "../debtors.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
@@ -18,14 +18,14 @@ export interface CreditQueries {
   "user-credit": { input: { user: UserId }; answer: PersonCredit | undefined };
   debtors: { input: DebtorQuery; answer: DebtorList };
   "grant-plans": { input: object; answer: GrantPlans };
-  /** People of one page whose regular grant, or the end of one, is not in the ledger yet. */
+  /** Scans one page of users for those with a regular grant or a grant expiry that is not booked yet. */
   "due-grants": {
     input: { after?: UserId; limit: number };
     answer: { readonly users: readonly UserId[]; readonly next?: UserId };
   };
-  /** Newest first. */
+  /** The most recent deliveries, newest first. */
   "refund-requests": { input: object; answer: readonly RefundRequest[] };
-  /** Says whether people may give credit to each other. */
+  /** Whether users may transfer credit to each other. */
   transfers: { input: object; answer: boolean };
   vat: { input: object; answer: VatRule };
 }
@@ -37,26 +37,26 @@ export interface CreditView {
   readonly limited: boolean;
 }
 
-/** Credit with its parts. */
+/** A user's credit, broken down into own money, debt and grants. */
 export interface PersonCredit extends CreditView {
   /** Part of the balance that belongs to the person, and is paid out when they leave. */
   readonly own: Money;
-  /** Amount that the person owes, whatever was granted to them. */
+  /** Amount that the person owes, regardless of any granted credit. */
   readonly debt: Money;
-  /** Rest of what the place gave, the first to end first. */
+  /** Unspent grants, the soonest to expire first. */
   readonly grants: readonly Grant[];
-  /** Next regular grant. Absent: none. */
+  /** The next regular grant, if there is one. */
   readonly coming?: { readonly amount: Money; readonly day: string };
 }
 
 export const creditQueries: QueryTable<CreditQueries> = {
-  "user-credit": { answer: (state, query) => userCredit(state, query.user), scope: "unscoped" },
+  "user-credit": { answer: (state, query) => buildUserCredit(state, query.user), scope: "unscoped" },
   debtors: {
     answer: (state, query) => state.people.debtors.list(query),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
   "grant-plans": { answer: (state) => state.get(keys.grantPlans) ?? {}, scope: "unscoped" },
-  "due-grants": { answer: dueGrants, scope: "unscoped" },
+  "due-grants": { answer: listDueGrants, scope: "unscoped" },
   "refund-requests": {
     answer: (state) => [...state.scan("/q/refund/")].sort((a, b) => b.at - a.at),
     scope: "unscoped",
@@ -67,30 +67,30 @@ export const creditQueries: QueryTable<CreditQueries> = {
 
 type Query<N extends keyof CreditQueries> = QueryOf<CreditQueries, N>;
 
-function userCredit(state: StateReader, id: UserId): PersonCredit | undefined {
-  const credit = creditNow(state, id, state.at);
+function buildUserCredit(state: StateReader, id: UserId): PersonCredit | undefined {
+  const credit = computeCurrentCredit(state, id, state.at);
   if (!credit) return undefined;
   const { account, plan } = credit;
   return {
     balance: account.balance,
     reserved: money(account.reserved),
-    spendable: spendable(account),
+    spendable: spendableCredit(account),
     limited: account.limited,
     own: ownMoney(account),
     debt: debtOf(account),
-    grants: leftOfGrants(account),
+    grants: listRemainingGrants(account),
     ...(plan ? { coming: findNextGrant(account, plan, state.at) } : {}),
   };
 }
 
-function dueGrants(
+function listDueGrants(
   state: StateReader,
   { after, limit }: Query<"due-grants">,
 ): CreditQueries["due-grants"]["answer"] {
   const page = [
     ...state.scan("/q/user/", { limit, ...(after === undefined ? {} : { after: keys.user(after) }) }),
   ];
-  const isDue = ({ id }: User): boolean => creditNow(state, id, state.at)?.isDue ?? false;
+  const isDue = ({ id }: User): boolean => computeCurrentCredit(state, id, state.at)?.isDue ?? false;
   const last = page.at(-1);
   return {
     users: page.filter(isDue).map(({ id }) => id),

@@ -6,11 +6,14 @@ import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface DirectoryQueries {
-  /** Sources, in their order. */
+  /** The directories that users are synced from, in their configured order. */
   sources: { input: object; answer: readonly Source[] };
   source: { input: { source: SourceName }; answer: Source | undefined };
   run: { input: { source: SourceName }; answer: SourceRun | undefined };
-  /** Person whom a source would give this id: they may have been here before it. */
+  /**
+   * The user to whom a directory would give this id, including a user who existed before the directory listed
+   * them.
+   */
   "person-of-source": { input: { user: UserId }; answer: User | undefined };
 }
 

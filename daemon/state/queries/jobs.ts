@@ -1,51 +1,52 @@
 // Queries about jobs, their prices and their releases.
-import type { Engine } from "../../domain/conversion.ts";
-import { type Delegation, isInForce, isShareable } from "../../domain/delegation.ts";
+import type { ConversionEngine } from "../../domain/conversion.ts";
+import { type Delegation, isDelegationActive, isShareable } from "../../domain/delegation.ts";
 import type { Ticket } from "../../domain/document.ts";
 import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../domain/ids.ts";
+import { isHeld, type Job, mayRetryInspection } from "../../domain/job.ts";
 import type { JobField } from "../../domain/job-field.ts";
-import { isHeld, type Job, mayReadBetter } from "../../domain/job.ts";
 import type { Overrun } from "../../domain/overrun.ts";
-import { hasPermission, isWithin, reachOf } from "../../domain/permissions.ts";
+import { hasPermission, isWithinReach, reachOf } from "../../domain/permissions.ts";
 import type { Quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Reservation, Resolution } from "../../domain/reservation.ts";
-import { administers } from "../decide/delegations.ts";
+import { hasAdminRightAt } from "../decide/delegations.ts";
 import { priceRelease } from "../decide/pricing.ts";
 import type { EndedJob } from "../job-index.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
-import { userAt } from "./people-lookup.ts";
+import { findActiveUser } from "./people-lookup.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 
 export interface JobQueries {
   job: { input: { id: JobId }; answer: Job | undefined };
   "job-by-number": { input: { number: number }; answer: Job | undefined };
-  /** Oldest first. */
+  /** Cash movements not yet booked, oldest first. */
   jobs: { input: JobFilter; answer: readonly Job[] };
   /**
-   * Held jobs of others that a user may release, oldest first: of those who named them and, where `operates`, of those whose operator they are,
-   * or of everybody where they have the right "Admin" at one of the printers.
+   * Other people's held jobs that a user may release, oldest first: the jobs of people who delegated to the
+   * user and, if `operates`, of people in the user's operator scope, or of everybody if the user has the
+   * "Admin" right at one of `printers`.
    */
   "shared-jobs": {
     input: { user: UserId; operates: boolean; printers?: readonly PrinterName[] };
     answer: readonly Job[];
   };
   "ended-job": { input: { number?: number; id?: JobId }; answer: EndedJob | undefined };
-  /** Newest first; at most the few hundred kept. */
+  /** Newest first; only the last few hundred are kept. */
   "ended-jobs": { input: object; answer: readonly EndedJob[] };
   quote: { input: { job: JobId; printer?: PrinterName; ticket?: Ticket }; answer: Quote | Refusal };
   reservation: { input: { id: ReservationId }; answer: Reservation | undefined };
   reservations: { input: object; answer: readonly Reservation[] };
-  /** End of a reservation of which nothing came out, while its job lives. */
+  /** How a reservation ended when nothing was printed; kept for as long as its job is live. */
   resolution: { input: { id: ReservationId }; answer: Resolution | undefined };
-  /** Delegations that a user gave, or has, and that are in force. */
+  /** Delegations in force that a user gave or received. */
   delegations: { input: { user: UserId }; answer: readonly Delegation[] };
-  /** Extra fields on jobs, in their order. */
+  /** Custom job fields, in their configured order. */
   "job-fields": { input: object; answer: readonly JobField[] };
   overruns: { input: object; answer: readonly Overrun[] };
   /** Converters of this box, for printers that do not take a document's format. */
-  engines: { input: object; answer: readonly Engine[] };
+  engines: { input: object; answer: readonly ConversionEngine[] };
 }
 
 export interface JobFilter {
@@ -54,7 +55,10 @@ export interface JobFilter {
   readonly held?: boolean;
   /** Jobs without an owner. */
   readonly unclaimed?: boolean;
-  /** Jobs a box may try, or try again, by itself: sent for later, nothing of them left it, or their document may read better. */
+  /**
+   * Only jobs that a box may process on its own: those scheduled for later, those that failed before anything
+   * was sent, and those whose document is worth analysing again.
+   */
   readonly open?: true;
 }
 
@@ -65,10 +69,10 @@ export const jobQueries: QueryTable<JobQueries> = {
     scope: { filter: jobInScope },
   },
   jobs: {
-    answer: jobs,
+    answer: listJobs,
     scope: { filter: (all, scope) => all.filter((job) => scope.includesUser(job.sender.user)) },
   },
-  "shared-jobs": { answer: sharedJobs, scope: "unscoped" },
+  "shared-jobs": { answer: listSharedJobs, scope: "unscoped" },
   "ended-job": {
     answer: (state, query) => state.jobs.ended(query),
     scope: {
@@ -83,7 +87,7 @@ export const jobQueries: QueryTable<JobQueries> = {
   reservation: { answer: (state, query) => state.get(keys.reservation(query.id)), scope: "unscoped" },
   reservations: { answer: (state) => [...state.scan("/q/reservation/")], scope: "unscoped" },
   resolution: { answer: (state, query) => state.get(keys.resolve(query.id)), scope: "unscoped" },
-  delegations: { answer: (state, query) => delegations(state, query.user), scope: "unscoped" },
+  delegations: { answer: (state, query) => listDelegations(state, query.user), scope: "unscoped" },
   "job-fields": { answer: (state) => state.get(keys.jobFields) ?? [], scope: "unscoped" },
   overruns: { answer: (state) => state.get(keys.overruns) ?? [], scope: "unscoped" },
   engines: { answer: (state) => state.engines ?? [], scope: "unscoped" },
@@ -95,20 +99,26 @@ function jobInScope(job: Job | undefined, scope: OperatorScope): Job | undefined
   return job && scope.includesUser(job.sender.user) ? job : undefined;
 }
 
-/** A person's jobs by index; anything else walks the live jobs. Ids are UUIDv7, so their order is age. */
-function jobs(state: StateReader, filter: JobFilter): Job[] {
+/**
+ * Lists matching jobs, oldest first (ids are UUIDv7, so they sort by age). Uses the index for one user's
+ * jobs, else scans all live jobs.
+ */
+function listJobs(state: StateReader, filter: JobFilter): Job[] {
   const found: Job[] = [];
   for (const job of filter.user === undefined ? state.jobs.all() : state.jobs.jobsOf(filter.user)) {
     if (filter.queue !== undefined && job.queue !== filter.queue) continue;
     if (filter.held !== undefined && isHeld(job) !== filter.held) continue;
     if (filter.unclaimed !== undefined && (job.sender.user === undefined) !== filter.unclaimed) continue;
-    if (filter.open && !job.unsent && !job.holdUntil && !mayReadBetter(job)) continue;
+    if (filter.open && !job.unsent && !job.holdUntil && !mayRetryInspection(job)) continue;
     found.push(job);
   }
   return found.sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** Price of releasing the job now: at a printer, or at the cheapest that can take it. */
+/**
+ * Returns the price of releasing the job now, at the given printer or else at the cheapest one that can print
+ * it.
+ */
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const job = state.jobs.job(query.job);
   if (!job) return { refused: "job-not-found" };
@@ -125,28 +135,31 @@ function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   return best;
 }
 
-function delegations(state: StateReader, user: UserId): Delegation[] {
+function listDelegations(state: StateReader, user: UserId): Delegation[] {
   return [...state.scan("/q/delegation/")].filter(
-    (each) => (each.from === user || each.to === user) && isInForce(each, state.at),
+    (each) => (each.from === user || each.to === user) && isDelegationActive(each, state.at),
   );
 }
 
-function sharedJobs(state: StateReader, { user: id, operates, printers = [] }: Query<"shared-jobs">): Job[] {
-  const user = userAt(state, id);
+function listSharedJobs(
+  state: StateReader,
+  { user: id, operates, printers = [] }: Query<"shared-jobs">,
+): Job[] {
+  const user = findActiveUser(state, id);
   if (!user) return [];
-  const isAdmin = operates && printers.some((printer) => administers(state, user, printer));
+  const isAdmin = operates && printers.some((printer) => hasAdminRightAt(state, user, printer));
   const isOperator = operates && hasPermission(user, "jobs.release");
   const reach = reachOf(user, "jobs.release", []);
-  const owners = new Set(delegations(state, id).flatMap(({ from, to }) => (to === id ? [from] : [])));
-  const isTheirs = ({ sender }: Job): boolean => {
+  const owners = new Set(listDelegations(state, id).flatMap(({ from, to }) => (to === id ? [from] : [])));
+  const mayRelease = ({ sender }: Job): boolean => {
     if (sender.user === undefined || sender.user === id) return false;
     if (isAdmin || owners.has(sender.user)) return true;
-    const owner = isOperator ? userAt(state, sender.user) : undefined;
-    return owner !== undefined && isWithin(reach, owner);
+    const owner = isOperator ? findActiveUser(state, sender.user) : undefined;
+    return owner !== undefined && isWithinReach(reach, owner);
   };
-  const all =
+  const candidates =
     isAdmin || isOperator ? state.jobs.all() : [...owners].flatMap((owner) => [...state.jobs.jobsOf(owner)]);
-  return [...all]
-    .filter((job) => isHeld(job) && isShareable(job) && isTheirs(job))
+  return [...candidates]
+    .filter((job) => isHeld(job) && isShareable(job) && mayRelease(job))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
 }

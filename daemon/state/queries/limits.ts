@@ -1,24 +1,27 @@
 // Queries about quotas, rights and print rules.
-import { left } from "../../domain/account.ts";
-import { outstanding } from "../../domain/allowance.ts";
+import { availableCredit } from "../../domain/account.ts";
+import { outstandingAllowance } from "../../domain/allowance.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
-import { measureOf } from "../../domain/quota-usage.ts";
 import { limitsIn, type Quota, type QuotaLine, type QuotaOwner, spanAt } from "../../domain/quota.ts";
+import { measureOf } from "../../domain/quota-usage.ts";
 import type { Rights } from "../../domain/right.ts";
 import type { RuleBook } from "../../domain/rule.ts";
 import { keys } from "../keys.ts";
-import { limitsFor, quotaAccountOf, quotaOf } from "../quotas.ts";
+import { quotaAccountOf, quotaLimitsFor, quotaOf } from "../quotas.ts";
 import type { StateReader } from "../reader.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 
 export interface LimitQueries {
   /** Every quota that was set. */
   quotas: { input: object; answer: readonly Quota[] };
-  /** Rest of the quotas of an owner now; for a user also those of their department and of an activity. Empty for a group. */
+  /**
+   * What is left of an owner's quotas now; for a user, also of their department's and the activity's quotas.
+   * Empty for a group.
+   */
   "quota-lines": { input: { owner: QuotaOwner; activity?: string }; answer: readonly QuotaLine[] };
   rights: { input: object; answer: Rights };
   rules: { input: object; answer: RuleBook | undefined };
-  /** Earlier versions, the last first. */
+  /** Earlier versions of the rules, newest first. */
   "former-rules": { input: object; answer: readonly RuleBook[] };
 }
 
@@ -28,7 +31,7 @@ export const limitQueries: QueryTable<LimitQueries> = {
     scope: "unscoped",
   },
   "quota-lines": {
-    answer: quotaLines,
+    answer: listQuotaLines,
     scope: { filter: (lines, scope, { owner }) => (isOwnerInScope(owner, scope) ? lines : []) },
   },
   rights: { answer: (state) => state.get(keys.rights) ?? {}, scope: "unscoped" },
@@ -47,11 +50,11 @@ function isOwnerInScope({ kind, name }: QuotaOwner, { reach }: OperatorScope): b
   return kind === "user" || (kind === "department" && reach.departments.includes(name));
 }
 
-function quotaLines(state: StateReader, { owner, activity }: Query<"quota-lines">): QuotaLine[] {
+function listQuotaLines(state: StateReader, { owner, activity }: Query<"quota-lines">): QuotaLine[] {
   const user = owner.kind === "user" ? state.get(keys.user(owner.name as UserId)) : undefined;
   const quota = user ? undefined : quotaOf(state, owner);
   const limits = user
-    ? limitsFor(state, user, activity)
+    ? quotaLimitsFor(state, user, activity)
     : quota && owner.kind !== "group"
       ? limitsIn(quota).map((each) => ({ ...each, owner }))
       : [];
@@ -62,19 +65,19 @@ function quotaLines(state: StateReader, { owner, activity }: Query<"quota-lines"
       unit: measureOf(each.unit, account),
       limit: account.limit,
       used: account.limit - account.balance,
-      left: Math.max(0, left(account)),
+      left: Math.max(0, availableCredit(account)),
       span: each.quota.span,
       next: spanAt(each.quota, state.at).next,
-      aside: account.allowances > 0 ? asideFor(state, account.id) : [],
+      aside: account.allowances > 0 ? listAllowances(state, account.id) : [],
     };
   });
 }
 
-/** Part of an account that is set aside for each box. */
-function asideFor(state: StateReader, account: AccountId): QuotaLine["aside"] {
+/** Lists how much of an account is set aside as an allowance for each box. */
+function listAllowances(state: StateReader, account: AccountId): QuotaLine["aside"] {
   return [...state.scan("/q/box/")].flatMap(({ id }) => {
     const record = state.get(keys.allowance(id, account));
-    const amount = record ? outstanding(record) : 0;
+    const amount = record ? outstandingAllowance(record) : 0;
     return amount > 0 ? [{ box: id, amount }] : [];
   });
 }

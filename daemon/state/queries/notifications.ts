@@ -7,10 +7,10 @@ import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface NotificationQueries {
-  /** To one person, oldest first; those to be confirmed stay until they are. */
+  /** One user's messages, oldest first. Messages that need confirmation stay until they are confirmed. */
   messages: { input: { user: UserId }; answer: readonly Message[] };
   notices: { input: object; answer: NoticeDefaults | undefined };
-  /** Mails that no box has taken yet, oldest first. */
+  /** Outgoing mails that no box has claimed yet, oldest first. */
   "mail-orders": { input: object; answer: readonly MailOrder[] };
   "push-addresses": { input: { user: UserId }; answer: readonly PushAddress[] };
   incidents: { input: object; answer: Readonly<Record<string, Incident>> };

@@ -1,7 +1,7 @@
 // Queries about payments on the web.
 import type { ContractName, PaymentId, UserId } from "../../domain/ids.ts";
-import type { PaymentFinding } from "../../domain/payment-finding.ts";
 import type { Payment, PaymentContract } from "../../domain/payment.ts";
+import type { PaymentFinding } from "../../domain/payment-finding.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
@@ -9,15 +9,15 @@ import type { QueryOf, QueryTable } from "./query-table.ts";
 export interface PaymentQueries {
   "payment-contracts": { input: object; answer: readonly PaymentContract[] };
   "payment-contract": { input: { contract: ContractName }; answer: PaymentContract | undefined };
-  /** Sealed, by the provider's fields; none at an observer. */
+  /** A contract's encrypted secrets, by the provider's field name. Empty on an observer box. */
   "payment-secrets": { input: { contract: ContractName }; answer: Readonly<Record<string, string>> };
-  /** `user`: of one that may be credited. */
+  /** One payment. A credited payment is found only if `user` is given. */
   payment: { input: { id: PaymentId; user?: UserId }; answer: Payment | undefined };
-  /** Newest first; for some weeks after their end. */
+  /** Newest first. Finished orders are kept for some weeks. */
   payments: { input: { user?: UserId }; answer: readonly Payment[] };
   /** Payments that are not credited. */
   "payments-open": { input: object; answer: readonly Payment[] };
-  /** Oldest first. */
+  /** Cash movements not yet booked, oldest first. */
   "payment-findings": { input: object; answer: readonly PaymentFinding[] };
   "payment-finding": { input: { id: string }; answer: PaymentFinding | undefined };
 }
@@ -38,7 +38,7 @@ export const paymentQueries: QueryTable<PaymentQueries> = {
       (query.user === undefined ? undefined : state.get(keys.paid(query.user, query.id))),
     scope: "unscoped",
   },
-  payments: { answer: paymentsOf, scope: "unscoped" },
+  payments: { answer: listPayments, scope: "unscoped" },
   "payments-open": { answer: (state) => [...state.scan("/q/payment/")], scope: "unscoped" },
   "payment-findings": {
     answer: (state) => [...state.scan("/q/payment-finding/")].sort((a, b) => a.at - b.at),
@@ -52,10 +52,10 @@ export const paymentQueries: QueryTable<PaymentQueries> = {
 
 type Query<N extends keyof PaymentQueries> = QueryOf<PaymentQueries, N>;
 
-function paymentsOf(state: StateReader, { user }: Query<"payments">): Payment[] {
+function listPayments(state: StateReader, { user }: Query<"payments">): Payment[] {
   const paid = state.scan(user === undefined ? "/q/paid/" : (`/q/paid/${user}/` as "/q/paid/"));
-  const others = [...state.scan("/q/payment/")].filter(
+  const uncredited = [...state.scan("/q/payment/")].filter(
     (payment) => user === undefined || payment.user === user,
   );
-  return [...paid, ...others].sort((a, b) => b.at - a.at);
+  return [...paid, ...uncredited].sort((a, b) => b.at - a.at);
 }

@@ -1,75 +1,81 @@
 // Queries about people, their units and their activities.
 import type { ApprovalRule, LargeAct } from "../../domain/approval.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { emailOf, loginOf, type PeopleByName, personNamed, personWithLogin } from "../../domain/login.ts";
+import {
+  findPersonByLogin,
+  findPersonByName,
+  normalizeEmail,
+  normalizeLogin,
+  type PeopleByName,
+} from "../../domain/login.ts";
 import type { Reach } from "../../domain/permissions.ts";
-import { plain, wordsIn } from "../../domain/plain.ts";
+import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import type { ActivityChoice, UnitKind, UnitView } from "../../domain/unit.ts";
-import { isPresent, type User } from "../../domain/user.ts";
-import { choicesOf } from "../activities.ts";
+import { isUserActive, type User } from "../../domain/user.ts";
+import { listChoices } from "../activities.ts";
 import { keys } from "../keys.ts";
-import type { SortPosition } from "../ordered.ts";
 import type { PeopleQuery } from "../people-index.ts";
 import type { StateReader } from "../reader.ts";
-import { first, peopleByName, userAt, userInScope, usersInScope } from "./people-lookup.ts";
+import type { SortPosition } from "../sorted-index.ts";
+import { findActiveUser, findFirst, peopleLookups, userInScope, usersInScope } from "./people-lookup.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 
 export interface PeopleQueries {
   user: { input: { id: UserId }; answer: User | undefined };
   "user-by-login": { input: { login: string }; answer: User | undefined };
   /**
-   * Finds the user meant by a name that a computer or a person gives: a login, also with its domain, or a mail address
-   * (`daemon/domain/login.ts`). `present`: no user whose account has ended.
+   * Finds a user by a name that a client computer sends or a person types: a login, with or without domain,
+   * or a mail address (`daemon/domain/login.ts`). `present` excludes expired users.
    */
   "user-by-name": { input: { typed: string; present?: true }; answer: User | undefined };
-  /** Only user with this mail address, entered by an administrator. */
+  /** Finds the only user with this administrator-entered mail address. */
   "user-by-email": { input: { email: string }; answer: User | undefined };
-  /** People whom several directories call the same; empty: the login is one person's at most. */
+  /** The users who share this login across directories; empty if at most one user has it. */
   namesakes: { input: { login: string }; answer: readonly UserId[] };
   /** A page of a list of people. */
   people: {
     input: PeopleQuery;
     answer: { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition };
   };
-  /** Ids of the people whom an operator may see, also of those who left. */
+  /** Ids of the people that an operator may see, closed users included. */
   "people-within": { input: { reach: Reach }; answer: readonly UserId[] };
-  /** Users by their ids, closed ones too: a page at a time, so that others work in between. */
+  /** Users in id order, closed ones included. Paged, so that other work can run in between. */
   "users-after": { input: { after?: UserId; limit: number }; answer: readonly User[] };
   "user-count": { input: { within?: Reach }; answer: number };
-  /** People who left under that login. `owed`: only those whose money is still here. */
+  /** Closed users who had this login. With `owed`, only those who still have a balance. */
   "closed-users": { input: { login: string; owed?: boolean }; answer: readonly User[] };
-  /** People who left, or whose time has ended, and who are not closed yet. */
+  /** Users who have left or expired but are not closed yet. */
   "ended-users": { input: object; answer: readonly User[] };
-  /** Sites, groups, departments or activities: those that were set up, and those that people belong to. By name. */
+  /** All units of one kind that were set up or have members, sorted by name. */
   units: { input: { kind: UnitKind }; answer: readonly UnitView[] };
-  /** One unit. undefined: it was never set up, and has no members. */
+  /** One unit, or undefined if it was never set up and has no members. */
   unit: { input: { kind: UnitKind; unit: string }; answer: UnitView | undefined };
-  /** Activities that a user may print for, and how many there are: the one chosen last comes first. */
+  /** Activities that a user may print for, the most recently chosen first, and their total number. */
   "activities-of": {
     input: { user: UserId; search?: string; from?: number; limit: number };
     answer: { readonly activities: readonly ActivityChoice[]; readonly total: number };
   };
   "approval-rule": { input: object; answer: ApprovalRule };
-  /** Acts that need a second administrator, newest first. */
+  /** Actions that need a second administrator's approval, newest first. */
   "large-acts": { input: object; answer: readonly LargeAct[] };
 }
 
 export const peopleQueries: QueryTable<PeopleQueries> = {
   user: { answer: (state, query) => state.get(keys.user(query.id)), scope: { filter: userInScope } },
   "user-by-login": {
-    answer: (state, query) => personWithLogin(query.login, peopleByName(state)),
+    answer: (state, query) => findPersonByLogin(query.login, peopleLookups(state)),
     scope: { filter: userInScope },
   },
-  "user-by-name": { answer: userByName, scope: { filter: userInScope } },
+  "user-by-name": { answer: findUserByName, scope: { filter: userInScope } },
   "user-by-email": {
-    answer: (state, query) => peopleByName(state).byEmail(emailOf(query.email)),
+    answer: (state, query) => peopleLookups(state).byEmail(normalizeEmail(query.email)),
     scope: "unscoped",
   },
   namesakes: {
-    answer: (state, query) => state.get(keys.namesakes(loginOf(query.login))) ?? [],
+    answer: (state, query) => state.get(keys.namesakes(normalizeLogin(query.login))) ?? [],
     scope: "unscoped",
   },
-  people: { answer: people, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
+  people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
   "people-within": { answer: (state, query) => state.people.within(query.reach), scope: "unscoped" },
   "users-after": {
     answer: (state, query) => [
@@ -84,20 +90,20 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     answer: countUsers,
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
-  "closed-users": { answer: closedUsers, scope: { filter: usersInScope } },
-  "ended-users": { answer: endedUsers, scope: "unscoped" },
+  "closed-users": { answer: listClosedUsers, scope: { filter: usersInScope } },
+  "ended-users": { answer: listEndedUsers, scope: "unscoped" },
   units: {
-    answer: (state, query) => units(state, query.kind),
+    answer: (state, query) => listUnits(state, query.kind),
     scope: {
       filter: (all, { reach }) =>
         all.filter(({ unit }) => unit.kind !== "site" || reach.sites.includes(unit.name)),
     },
   },
   unit: {
-    answer: (state, query) => units(state, query.kind).find(({ unit }) => unit.name === query.unit),
+    answer: (state, query) => listUnits(state, query.kind).find(({ unit }) => unit.name === query.unit),
     scope: "unscoped",
   },
-  "activities-of": { answer: activitiesOf, scope: "unscoped" },
+  "activities-of": { answer: searchUserActivities, scope: "unscoped" },
   "approval-rule": { answer: (state) => state.get(keys.approvalRule) ?? {}, scope: "unscoped" },
   "large-acts": {
     answer: (state) => Object.values(state.get(keys.largeActs) ?? {}).toSorted((a, b) => b.at - a.at),
@@ -108,33 +114,38 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
 type Query<N extends keyof PeopleQueries> = QueryOf<PeopleQueries, N>;
 
 /** Finds a user by a name as a computer or a person gives it. */
-function userByName(state: StateReader, { typed, present }: Query<"user-by-name">): User | undefined {
-  const user = personNamed(typed, state.domains ?? "any", { ...peopleByName(state), ...namesakes(state) });
-  return user && present && !isPresent(user, state.at) ? undefined : user;
+function findUserByName(state: StateReader, { typed, present }: Query<"user-by-name">): User | undefined {
+  const user = findPersonByName(typed, state.domains ?? "any", {
+    ...peopleLookups(state),
+    ...namesakeLookups(state),
+  });
+  return user && present && !isUserActive(user, state.at) ? undefined : user;
 }
 
-/** Finds people by login where only a domain tells several of them apart. */
-function namesakes(state: StateReader): Pick<PeopleByName<User>, "byLogin" | "byDomain"> {
+/** Look-ups for logins that several people share, where only the domain tells them apart. */
+function namesakeLookups(state: StateReader): Pick<PeopleByName<User>, "byLogin" | "byDomain"> {
   return {
     byLogin: (login) =>
-      state.get(keys.namesakes(login)) ? undefined : userAt(state, state.get(keys.login("local", login))),
+      state.get(keys.namesakes(login))
+        ? undefined
+        : findActiveUser(state, state.get(keys.login("local", login))),
     byDomain(login, domain) {
-      const isTheirs = ({ sources = [] }: User): boolean =>
+      const isInDomain = ({ sources = [] }: User): boolean =>
         sources.some(({ name }) =>
           [name, ...(state.get(keys.source(name))?.domains ?? [])].some(
-            (each) => loginOf(each) === loginOf(domain),
+            (each) => normalizeLogin(each) === normalizeLogin(domain),
           ),
         );
-      return first(state.get(keys.namesakes(login)) ?? [state.get(keys.login("local", login))], (id) => {
-        const user = userAt(state, id);
-        return user && isTheirs(user) ? user : undefined;
+      return findFirst(state.get(keys.namesakes(login)) ?? [state.get(keys.login("local", login))], (id) => {
+        const user = findActiveUser(state, id);
+        return user && isInDomain(user) ? user : undefined;
       });
     },
   };
 }
 
-function people(state: StateReader, asked: Query<"people">): PeopleQueries["people"]["answer"] {
-  const { ids, ...page } = state.people.page(asked);
+function listPeople(state: StateReader, query: Query<"people">): PeopleQueries["people"]["answer"] {
+  const { ids, ...page } = state.people.page(query);
   return { ...page, users: ids.flatMap((id) => state.get(keys.user(id)) ?? []) };
 }
 
@@ -143,51 +154,59 @@ function countUsers(state: StateReader, { within }: Query<"user-count">): number
   return state.people.page({ sort: "login", down: false, words: [], closed: false, within, limit: 1 }).total;
 }
 
-function closedUsers(state: StateReader, { login, owed = false }: Query<"closed-users">): User[] {
+function listClosedUsers(state: StateReader, { login, owed = false }: Query<"closed-users">): User[] {
   return (
     state.people
       .closedWithLogin(login)
       .flatMap((person) => (owed && !person.owed ? [] : (state.get(keys.user(person.id)) ?? [])))
-      // The index knows logins without their accents, and "rené" is not "rene".
-      .filter((user) => loginOf(user.login) === loginOf(login))
+      // The index ignores accents in logins, but "rené" is not "rene".
+      .filter((user) => normalizeLogin(user.login) === normalizeLogin(login))
   );
 }
 
-function endedUsers(state: StateReader): User[] {
+function listEndedUsers(state: StateReader): User[] {
   return state.people
     .expiringUsers()
     .flatMap((id) => state.get(keys.user(id)) ?? [])
-    .filter((user) => !user.closed && !isPresent(user, state.at));
+    .filter((user) => !user.closed && !isUserActive(user, state.at));
 }
 
-function units(state: StateReader, kind: UnitKind): UnitView[] {
+function listUnits(state: StateReader, kind: UnitKind): UnitView[] {
   const members = new Map(state.people.units(kind));
   const known = [...state.scan("/q/unit/")].filter((unit) => unit.kind === kind);
-  const set = known.map((unit) => ({ unit, members: members.get(unit.name) ?? 0 }));
+  const configured = known.map((unit) => ({ unit, members: members.get(unit.name) ?? 0 }));
   for (const { name } of known) members.delete(name);
-  const words = members.entries().map(([name, count]) => ({ unit: { kind, name }, members: count }));
-  return [...set, ...words].sort((a, b) => (shownName(a) < shownName(b) ? -1 : 1));
+  const implicit = members.entries().map(([name, count]) => ({ unit: { kind, name }, members: count }));
+  return [...configured, ...implicit].sort((a, b) => (sortNameOf(a) < sortNameOf(b) ? -1 : 1));
 }
 
-function shownName({ unit }: UnitView): string {
-  return plain(unit.title ?? unit.name);
+function sortNameOf({ unit }: UnitView): string {
+  return foldForSearch(unit.title ?? unit.name);
 }
 
-/** The code that was typed whole comes first, then the one chosen last, then those that begin with what is searched. */
-function activitiesOf(
+/**
+ * Searches a user's activities. An exact match comes first, then the one chosen last, then prefix matches.
+ */
+function searchUserActivities(
   state: StateReader,
   { user: id, search = "", from = 0, limit }: Query<"activities-of">,
 ): PeopleQueries["activities-of"]["answer"] {
   const user = state.get(keys.user(id));
-  const words = wordsIn(search);
-  const begins = plain(search.trim());
-  const found = choicesOf(state, user?.activities).flatMap((choice) => {
-    const text = plain(`${choice.name} ${choice.title ?? ""}`);
+  const words = splitSearchWords(search);
+  const searchText = foldForSearch(search.trim());
+  const found = listChoices(state, user?.activities).flatMap((choice) => {
+    const text = foldForSearch(`${choice.name} ${choice.title ?? ""}`);
     if (!words.every((word) => text.includes(word))) return [];
     const isLast = choice.name === user?.lastActivity;
-    const place =
-      plain(choice.name) === begins ? 0 : isLast ? 1 : begins !== "" && text.startsWith(begins) ? 2 : 3;
-    return [{ choice, text, place }];
+    const rank =
+      foldForSearch(choice.name) === searchText
+        ? 0
+        : isLast
+          ? 1
+          : searchText !== "" && text.startsWith(searchText)
+            ? 2
+            : 3;
+    return [{ choice, text, place: rank }];
   });
   found.sort((a, b) => a.place - b.place || (a.text < b.text ? -1 : 1));
   return { activities: found.slice(from, from + limit).map(({ choice }) => choice), total: found.length };

@@ -1,12 +1,12 @@
 // Queries about printers, queues and prices.
 import type { AlertDevice, OpenAlert } from "../../domain/alert.ts";
 import type { PriceName, PrinterName, QueueName } from "../../domain/ids.ts";
-import { isPrinterSeen, mayChangePrinter } from "../../domain/permissions.ts";
+import { mayChangePrinter, maySeePrinter } from "../../domain/permissions.ts";
 import type { PriceProfile } from "../../domain/price.ts";
 import type { Printer, Queue } from "../../domain/printing.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
-import { first } from "./people-lookup.ts";
+import { findFirst } from "./people-lookup.ts";
 import type { OperatorScope, QueryTable } from "./query-table.ts";
 
 export interface PrinterQueries {
@@ -14,7 +14,9 @@ export interface PrinterQueries {
   printers: { input: object; answer: readonly Printer[] };
   "open-alerts": { input: { device: AlertDevice }; answer: readonly OpenAlert[] };
   queue: { input: { queue: QueueName }; answer: Queue | undefined };
-  /** Finds a queue by a typed name: exactly that name first, then without regard to capitals where only one queue fits. */
+  /**
+   * Finds a queue by a typed name: an exact match first, else a case-insensitive match if there is only one.
+   */
   "queue-by-name": { input: { typed: string }; answer: Queue | undefined };
   queues: { input: object; answer: readonly Queue[] };
   "default-queue": { input: object; answer: Queue | undefined };
@@ -37,12 +39,13 @@ export const printerQueries: QueryTable<PrinterQueries> = {
   queue: { answer: (state, query) => state.get(keys.queue(query.queue)), scope: "unscoped" },
   "queue-by-name": {
     answer: (state, query) =>
-      state.get(keys.queue(query.typed as QueueName)) ?? queueWithoutCapitals(state, query.typed),
+      state.get(keys.queue(query.typed as QueueName)) ?? findQueueIgnoringCase(state, query.typed),
     scope: "unscoped",
   },
   queues: { answer: (state) => [...state.scan("/q/queue/")], scope: "unscoped" },
   "default-queue": {
-    answer: (state) => first([state.get(keys.defaultQueue)], (name) => name && state.get(keys.queue(name))),
+    answer: (state) =>
+      findFirst([state.get(keys.defaultQueue)], (name) => name && state.get(keys.queue(name))),
     scope: "unscoped",
   },
   price: { answer: (state, query) => state.get(keys.price(query.price)), scope: "unscoped" },
@@ -51,10 +54,10 @@ export const printerQueries: QueryTable<PrinterQueries> = {
 
 /** A printer without a site is seen by every operator, but changed only by those who have all sites. */
 function isPrinterInScope(printer: Printer, { reach, permission }: OperatorScope): boolean {
-  return permission === "printers.change" ? mayChangePrinter(reach, printer) : isPrinterSeen(reach, printer);
+  return permission === "printers.change" ? mayChangePrinter(reach, printer) : maySeePrinter(reach, printer);
 }
 
-function queueWithoutCapitals(state: StateReader, typed: string): Queue | undefined {
+function findQueueIgnoringCase(state: StateReader, typed: string): Queue | undefined {
   const [queue, another] = [...state.scan("/q/queue/")].filter(
     ({ name }) => name.toLowerCase() === typed.toLowerCase(),
   );

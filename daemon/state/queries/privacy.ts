@@ -6,7 +6,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface PrivacyQueries {
   retention: { input: object; answer: Retention };
-  /** People who were erased, while backups may hold them. */
+  /** Users whose data was erased, for as long as backups may still contain them. */
   erasures: { input: object; answer: readonly Erasure[] };
 }
 

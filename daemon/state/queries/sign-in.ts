@@ -2,8 +2,8 @@
 import {
   type IdentityProvider,
   type ProvenSignIn,
-  rememberedMs,
   type SecondFactor,
+  signInReplayWindowMs,
 } from "../../domain/identity-provider.ts";
 import type { ProviderName, UserId } from "../../domain/ids.ts";
 import type { BrowserSession } from "../../domain/user.ts";
@@ -16,21 +16,24 @@ export interface SignInQueries {
   session: { input: { id: string }; answer: BrowserSession | undefined };
   /** Sessions of one user, oldest first. */
   sessions: { input: { user: UserId }; answer: readonly BrowserSession[] };
-  /** `ticket` absent: all of the provider. */
+  /**
+   * Browser sessions opened with this ticket of an identity provider; all of the provider's sessions if
+   * `ticket` is absent.
+   */
   "sessions-of-ticket": {
     input: { provider: ProviderName; ticket?: string };
     answer: readonly BrowserSession[];
   };
   "locked-until": { input: { subject: string }; answer: readonly number[] };
   "second-factor": { input: { user: UserId }; answer: SecondFactor | undefined };
-  /** Services where people sign in, by name. */
+  /** Identity providers, sorted by name. */
   providers: { input: object; answer: readonly IdentityProvider[] };
   provider: { input: { provider: ProviderName }; answer: IdentityProvider | undefined };
-  /** Answer of a provider. */
+  /** A stored sign-in response of an identity provider. */
   "sign-in": { input: { id: string }; answer: ProvenSignIn | undefined };
-  /** Answers of sign-in services about a user that no browser has used. */
+  /** Ids of a user's stored sign-in responses that no browser has used. */
   "sign-ins-of": { input: { user: UserId }; answer: readonly string[] };
-  /** Some answers that cannot come again. */
+  /** Ids of a batch of stored sign-in responses that are too old to be replayed. */
   "sign-ins-over": { input: object; answer: readonly string[] };
 }
 
@@ -66,13 +69,13 @@ export const signInQueries: QueryTable<SignInQueries> = {
   },
   "sign-ins-over": {
     answer: (state) =>
-      [...state.scan("/q/sign-in/", { limit: 10 * mostForgotten })]
-        .filter(({ at }) => Math.abs(state.at - at) >= rememberedMs)
-        .slice(0, mostForgotten)
+      [...state.scan("/q/sign-in/", { limit: 10 * maxExpiredSignIns })]
+        .filter(({ at }) => Math.abs(state.at - at) >= signInReplayWindowMs)
+        .slice(0, maxExpiredSignIns)
         .map(({ id }) => id),
     scope: "unscoped",
   },
 };
 
-/** Answers that are forgotten at once. */
-const mostForgotten = 20;
+/** How many expired sign-in responses are listed for deletion at a time. */
+const maxExpiredSignIns = 20;

@@ -9,31 +9,31 @@ export interface TillQueries {
   /** All tills, by name. */
   tills: { input: object; answer: readonly TillView[] };
   till: { input: { till: TillName }; answer: TillView | undefined };
-  /** Issuer on that box's receipts at that time, ms since 1970. */
+  /** The issuer name on that box's receipts at the time `at` (ms since 1970). */
   issuer: { input: { box: BoxId; at: number }; answer: string | undefined };
 }
 
 export interface TillView {
   readonly till: Till;
-  /** Absent: it was never opened. */
+  /** Absent if the till was never opened. */
   readonly state?: TillState;
 }
 
 export const tillQueries: QueryTable<TillQueries> = {
   tills: {
-    answer: (state) => [...state.scan("/q/till/")].flatMap(({ name }) => tillView(state, name) ?? []),
+    answer: (state) => [...state.scan("/q/till/")].flatMap(({ name }) => buildTillView(state, name) ?? []),
     scope: "unscoped",
   },
-  till: { answer: (state, query) => tillView(state, query.till), scope: "unscoped" },
+  till: { answer: (state, query) => buildTillView(state, query.till), scope: "unscoped" },
   issuer: { answer: issuerAt, scope: "unscoped" },
 };
 
 type Query<N extends keyof TillQueries> = QueryOf<TillQueries, N>;
 
-function tillView(state: StateReader, name: Query<"till">["till"]): TillView | undefined {
+function buildTillView(state: StateReader, name: Query<"till">["till"]): TillView | undefined {
   const till = state.get(keys.till(name));
-  const now = state.get(keys.tillState(name));
-  return till && { till, ...(now ? { state: now } : {}) };
+  const tillState = state.get(keys.tillState(name));
+  return till && { till, ...(tillState ? { state: tillState } : {}) };
 }
 
 function issuerAt(state: StateReader, { box, at }: Query<"issuer">): string | undefined {

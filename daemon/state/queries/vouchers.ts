@@ -1,27 +1,27 @@
 // Queries about vouchers.
-import { money, type Money } from "../../domain/money.ts";
+import { type Money, money } from "../../domain/money.ts";
 import type { VoucherBatch } from "../../domain/voucher.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface VoucherQueries {
-  /** The last first. */
+  /** The recent receipts, newest first. */
   "voucher-batches": { input: object; answer: readonly VoucherBatchView[] };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
-  /** Says whether a card with this index is here, used or not. */
+  /** Says whether a voucher with this index exists, redeemed or not. */
   "has-voucher": { input: { voucher: string }; answer: boolean };
 }
 
 export interface VoucherBatchView {
   readonly batch: VoucherBatch;
   readonly used: number;
-  /** Value of the cards that are not redeemed. */
+  /** Total value of the unredeemed vouchers. */
   readonly open: Money;
 }
 
 export const voucherQueries: QueryTable<VoucherQueries> = {
-  "voucher-batches": { answer: voucherBatches, scope: "unscoped" },
+  "voucher-batches": { answer: listVoucherBatches, scope: "unscoped" },
   "voucher-batch": { answer: (state, query) => state.get(keys.voucherBatch(query.batch)), scope: "unscoped" },
   "has-voucher": {
     answer: (state, query) => state.get(keys.voucher(query.voucher)) !== undefined,
@@ -29,7 +29,7 @@ export const voucherQueries: QueryTable<VoucherQueries> = {
   },
 };
 
-function voucherBatches(state: StateReader): VoucherBatchView[] {
+function listVoucherBatches(state: StateReader): VoucherBatchView[] {
   const sums = new Map<string, { used: number; open: number }>();
   for (const { batch, usedAt, amount } of state.scan("/q/voucher/")) {
     const sum = sums.get(batch) ?? { used: 0, open: 0 };

@@ -1,4 +1,4 @@
-// The console, for those who run the service.
+// English texts for the admin console.
 
 export const admin = {
   "admin.menu": "Pages of the console",

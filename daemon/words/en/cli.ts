@@ -1,4 +1,4 @@
-// The command line: what its commands do, what they answer, what does not fit.
+// English texts for the command line: help, output and usage errors.
 
 export const cli = {
   "cli.usage": "quoin <noun> <verb> … controls the box of this data directory.",

@@ -1,4 +1,4 @@
-// Texts of events, for systems that follow a queue by IPP.
+// English texts for the IPP events sent to clients that subscribe to a queue.
 
 export const events = {
   "event.job-created": "{title} was received.",

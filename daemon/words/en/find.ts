@@ -1,4 +1,4 @@
-// The search of the console: what it finds, and what it does when it is told to.
+// English texts for the console's search box: its results, and the commands that can be typed into it.
 export const find = {
   "admin.find": "Find a person, a printer, a page",
   "admin.find.keys": "Ctrl K",

@@ -1,4 +1,4 @@
-// Texts around the chapters of the manual.
+// English texts for the manual's pages, apart from the chapters themselves.
 
 export const help = {
   "help.title": "Manual",

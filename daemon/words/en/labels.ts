@@ -1,4 +1,4 @@
-// Single words: names of things, states, heads and tabs.
+// English texts for short labels: names of things, states, headings and tabs.
 
 export const labels = {
   "thing.account": "account",

@@ -1,4 +1,4 @@
-// Texts of every list, and of every field for an amount.
+// English texts for the controls that all lists and all amount fields share.
 
 export const lists = {
   "page.save": "Save",

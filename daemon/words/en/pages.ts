@@ -1,4 +1,4 @@
-// The pages: what all of them say, the sign-in form, the portal.
+// English texts for the parts that all web pages share, the sign-in form and the portal.
 
 export const pages = {
   "page.language": "Language",

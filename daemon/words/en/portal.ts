@@ -1,4 +1,4 @@
-// The portal: what is done there, and read.
+// English texts for the user portal.
 export const portal = {
   "portal.use.title": "What you printed",
   "portal.use.period": "Period",

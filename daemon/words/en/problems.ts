@@ -1,4 +1,5 @@
-// Sentences of refusals and faults: what happened, what it means for paper and money, what can be done, in that order.
+// English texts for refusals and faults. Each says what happened, what it means for paper and money, and what
+// to do, in that order.
 
 export const problems = {
   "refused.account-authorization-failed": "You don't have permission to do this. Ask your administrator.",

@@ -1,4 +1,5 @@
-// Reasons why a printer has stopped, by its own keywords (RFC 8011 §5.4.12) and by ours.
+// English texts for the reasons why a printer has stopped, keyed by IPP's keywords (RFC 8011 §5.4.12) and our
+// own.
 
 export const reasons = {
   "reason.cover-open": "the cover is open",

@@ -1,4 +1,5 @@
-// Settings in forms: their names, and what they do. Not among the texts of the pages: the box sends them.
+// English texts for the names and descriptions of settings in forms. The box sends them, so they are not
+// bundled with the pages.
 export const settings = {
   "box.name": { label: "Name of the box", what: "The name people see." },
   currency: { label: "Currency", what: "The currency of all amounts." },

@@ -1,4 +1,4 @@
-// La console, pour ceux qui gèrent le service.
+// French texts for the admin console.
 import type { admin as source } from "../en/admin.ts";
 import type { Translation } from "../shape.ts";
 

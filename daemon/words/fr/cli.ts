@@ -1,4 +1,4 @@
-// La ligne de commande : ce que font ses commandes, ce qu'elles répondent, ce qui ne convient pas.
+// French texts for the command line: help, output and usage errors.
 import type { cli as source } from "../en/cli.ts";
 import type { Translation } from "../shape.ts";
 

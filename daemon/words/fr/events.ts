@@ -1,4 +1,4 @@
-// Ce que montre un système qui suit une file (les événements d'IPP).
+// French texts for the IPP events sent to clients that subscribe to a queue.
 import type { events as source } from "../en/events.ts";
 import type { Translation } from "../shape.ts";
 

@@ -1,4 +1,4 @@
-// La recherche de la console : ce qu'elle trouve, et ce qu'elle fait quand on le lui dit.
+// French texts for the console's search box: its results, and the commands that can be typed into it.
 import type { find as english } from "../en/find.ts";
 import type { Translation } from "../shape.ts";
 

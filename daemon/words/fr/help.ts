@@ -1,4 +1,4 @@
-// Ce que dit le manuel autour de ses chapitres.
+// French texts for the manual's pages, apart from the chapters themselves.
 import type { help as source } from "../en/help.ts";
 import type { Translation } from "../shape.ts";
 

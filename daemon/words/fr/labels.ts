@@ -1,4 +1,4 @@
-// Les mots isolés : choses, états, rubriques et onglets.
+// French texts for short labels: names of things, states, headings and tabs.
 import type { labels as source } from "../en/labels.ts";
 import type { Translation } from "../shape.ts";
 

@@ -1,4 +1,4 @@
-// Ce que disent chaque liste et chaque champ de montant.
+// French texts for the controls that all lists and all amount fields share.
 import type { lists as source } from "../en/lists.ts";
 import type { Translation } from "../shape.ts";
 

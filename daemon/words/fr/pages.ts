@@ -1,4 +1,4 @@
-// Les pages : ce que toutes disent, la connexion, le portail.
+// French texts for the parts that all web pages share, the sign-in form and the portal.
 import type { pages as source } from "../en/pages.ts";
 import type { Translation } from "../shape.ts";
 

@@ -1,4 +1,4 @@
-// Le portail : ce qu'on y fait, ce qu'on y lit.
+// French texts for the user portal.
 import type { portal as source } from "../en/portal.ts";
 import type { Translation } from "../shape.ts";
 

@@ -1,4 +1,5 @@
-// Ce qui n'a pas marché, en phrases entières : ce qui s'est passé, ce que cela change pour le papier et l'argent, ce qu'on peut faire.
+// French texts for refusals and faults. Each says what happened, what it means for paper and money, and what
+// to do, in that order.
 import type { problems as source } from "../en/problems.ts";
 import type { Translation } from "../shape.ts";
 

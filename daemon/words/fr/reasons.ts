@@ -1,4 +1,5 @@
-// Pourquoi une imprimante est arrêtée, par ses propres mots-clés (RFC 8011 §5.4.12) et par les nôtres.
+// French texts for the reasons why a printer has stopped, keyed by IPP's keywords (RFC 8011 §5.4.12) and our
+// own.
 import type { reasons as source } from "../en/reasons.ts";
 import type { Translation } from "../shape.ts";
 

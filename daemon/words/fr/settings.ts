@@ -1,10 +1,11 @@
-// Les réglages, pour qui lit le français : leur nom, ce qu'ils font, ce qu'ils doivent être quand leur forme ne le dit pas.
+// French texts for settings: each one's name, its description, and its valid values if its type does not
+// imply them.
 import type { settings as source } from "../en/settings.ts";
 
 interface French {
   readonly label: string;
   readonly what: string;
-  /** Absent : se déduit de la forme de la valeur. */
+  /** Describes the valid values. If unset, the description is derived from the value's type. */
   readonly mustBe?: string;
 }
 
@@ -468,7 +469,7 @@ export const sections: Readonly<Record<string, string>> = {
   log: "Journal",
 };
 
-/** Ce que doit être une valeur, d'après sa forme. */
+/** Descriptions of valid values, by type of value. */
 export const musts: Readonly<Record<string, string>> = {
   whole: "un nombre entier de {least} à {most}",
   size: "une taille de {least} à {most}, en octets ou avec son unité",

@@ -1,13 +1,13 @@
-// The driver for character displays of two lines on a serial line, which show what a terminal says.
+// The driver for two-line character displays on a serial line, which show a terminal's messages.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
-import { beginning, written } from "./codec.ts";
+import { displayInitBytes, encodeDisplayLines } from "./codec.ts";
 
 export const twoLineDisplay = defineDriver({
   name: "two-line-display",
   kind: "display",
   over: "serial",
-  // Most have the ids of a common adapter: the settings name them.
+  // Most displays have the ids of a generic USB adapter, so the settings must name the device.
   fits: [],
   options: z.strictObject({
     baudRate: z.int().min(300).max(921_600).default(9600),
@@ -16,19 +16,20 @@ export const twoLineDisplay = defineDriver({
   }),
   open: async ({ port, options: { baudRate, columns, commands }, report }) => {
     const line = await port.open({ baudRate, dataBits: 8, parity: "none", stopBits: 1 }, () => undefined);
-    await line.write(beginning[commands]);
-    let wanted: readonly [string, string] | undefined;
+    await line.write(displayInitBytes[commands]);
+    let pendingLines: readonly [string, string] | undefined;
     let writing: Promise<void> | undefined;
-    // A slow line gets the newest text, and none that is over. A lost one is noticed by the transport.
+    // Write only the newest text, so that a slow line skips outdated ones. Errors are ignored because the
+    // transport detects a lost line.
     const write = async (): Promise<void> => {
-      for (let next = wanted; next !== undefined; next = wanted) {
-        wanted = undefined;
-        await line.write(written(next, columns, commands)).catch(() => undefined);
+      for (let next = pendingLines; next !== undefined; next = pendingLines) {
+        pendingLines = undefined;
+        await line.write(encodeDisplayLines(next, columns, commands)).catch(() => undefined);
       }
       writing = undefined;
     };
     const show = (lines: readonly [string, string]): void => {
-      wanted = lines;
+      pendingLines = lines;
       writing ??= write();
     };
     const unfollow = report.follow(show);

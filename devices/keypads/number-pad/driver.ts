@@ -1,22 +1,24 @@
-// The driver for USB number pads, on which codes and PINs are typed: each key goes on at once, and none is kept, counted or logged.
+// The driver for USB number pads, on which codes and PINs are typed. Each key is passed on at once; none is
+// stored, counted or logged.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
 import { nothingDown } from "../../transport/keyboard-report.ts";
-import { keysOf } from "./codec.ts";
+import { decodePadKeys } from "./codec.ts";
 
 export const numberPad = defineDriver({
   name: "number-pad",
   kind: "keypad",
   over: "hid",
-  // Pads have as many ids as makers, and an ordinary keyboard must not be taken for one: the settings name it.
+  // Every maker uses different ids, and an ordinary keyboard must not be mistaken for a pad, so the settings
+  // must name the device.
   fits: [],
   options: z.strictObject({}),
   open: ({ port, report }) => {
     let down = nothingDown;
     return port.open((bytes) => {
-      const keyed = keysOf(down, bytes);
-      down = keyed.down;
-      for (const key of keyed.keys) void report.key(key);
+      const decoded = decodePadKeys(down, bytes);
+      down = decoded.down;
+      for (const key of decoded.keys) void report.key(key);
     });
   },
 });

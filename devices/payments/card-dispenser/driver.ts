@@ -1,8 +1,8 @@
-// The driver for card dispensers with contacts, behind an isolated I/O module: a relay asks for a card, one input counts those given, and
-// another says that there are none left.
+// The driver for card dispensers that are wired to an isolated I/O module: a relay requests a card, one input
+// counts the cards dispensed, and another signals that none are left.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
-import { deviceFault } from "../../faults.ts";
+import { toDeviceFault } from "../../faults.ts";
 
 const contact = z.int().min(0).max(15);
 
@@ -11,18 +11,18 @@ const options = z.strictObject({
   price: z.number().min(0).max(1_000).default(0),
   /** Driver of the reader at the slot, where the terminal has several. */
   reader: z.string().min(1).max(64).optional(),
-  /** Relay that asks for a card. */
+  /** Number of the relay that requests a card. */
   give: contact.default(0),
-  /** Input that counts cards. */
+  /** Number of the input that counts dispensed cards. */
   given: contact.default(0),
-  /** Input that says that it is empty. */
+  /** Number of the input that signals an empty dispenser. */
   empty: contact.default(1),
-  /** `open`: the contact opens when the last card is gone, and so does a cable that breaks. */
+  /** State of the `empty` contact when no cards are left. With `open`, a broken cable also reads as empty. */
   emptyWhen: z.enum(["closed", "open"]).default("closed"),
 });
 
 const pulseMs = 300;
-const lookEveryMs = 1_000;
+const pollMs = 1_000;
 
 export const cardDispenser = defineDriver({
   name: "card-dispenser",
@@ -35,18 +35,18 @@ export const cardDispenser = defineDriver({
     let hasCards: boolean | undefined;
     let cancel = (): void => undefined;
     let closed = false;
-    const look = async (): Promise<void> => {
+    const pollStock = async (): Promise<void> => {
       const isClosed = (await module.levels(empty + 1))[empty] === true;
-      const now = isClosed !== (emptyWhen === "closed");
-      if (closed || now === hasCards) return;
-      hasCards = now;
-      report.stocked(now);
+      const isStocked = isClosed !== (emptyWhen === "closed");
+      if (closed || isStocked === hasCards) return;
+      hasCards = isStocked;
+      report.stocked(isStocked);
     };
-    const lookLater = (): void => {
-      cancel = timers.after(lookEveryMs, () => {
-        look().then(
-          () => void (closed || lookLater()),
-          (error: unknown) => void (closed || report.lost(deviceFault(error))),
+    const schedulePoll = (): void => {
+      cancel = timers.after(pollMs, () => {
+        pollStock().then(
+          () => void (closed || schedulePoll()),
+          (error: unknown) => void (closed || report.lost(toDeviceFault(error))),
         );
       });
     };
@@ -56,7 +56,7 @@ export const cardDispenser = defineDriver({
       module.close();
     };
     try {
-      // A box that was killed amid a pulse left the relay closed.
+      // Open the relay, in case the box was killed during a pulse and left it closed.
       await module.set(give, false);
       report.ready({
         cents: Math.round(price * 100),
@@ -69,12 +69,12 @@ export const cardDispenser = defineDriver({
           return undefined;
         },
       });
-      await look();
+      await pollStock();
     } catch (error) {
       await close();
       throw error;
     }
-    lookLater();
+    schedulePoll();
     return { close };
   },
 });

@@ -1,8 +1,8 @@
-// A card dispenser without hardware, which reads its cards by itself.
+// A simulated card dispenser, which reads the numbers of its cards itself.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
 
-const first = 0x5eed_0001;
+const firstCardNumber = 0x5eed_0001;
 
 export const simulatedDispenser = defineDriver({
   name: "simulated-dispenser",
@@ -15,14 +15,14 @@ export const simulatedDispenser = defineDriver({
   }),
   open: async ({ port, options: { price, cards }, report }) => {
     const hand = await port.open({});
-    let given = 0;
+    let dispensed = 0;
     report.ready({
       cents: Math.round(price * 100),
-      countDispensed: async () => given,
+      countDispensed: async () => dispensed,
       give: async () => {
-        if (given === cards) return undefined;
-        const card = (first + given++).toString(16).toUpperCase();
-        if (given === cards) report.stocked(false);
+        if (dispensed === cards) return undefined;
+        const card = (firstCardNumber + dispensed++).toString(16).toUpperCase();
+        if (dispensed === cards) report.stocked(false);
         return card;
       },
     });

@@ -1,23 +1,24 @@
-// The line that all ccTalk devices of a place share: one request at a time, its echo dropped, repeated where no whole reply came.
+// The serial bus that all ccTalk devices of a terminal share. Sends one request at a time, drops its echo,
+// and retries if no complete reply arrives.
 import type { Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";
-import { type Check, decode, encode, type Frame, host } from "./codec.ts";
+import { type CctalkFrame, type ChecksumKind, decodeFrame, encodeFrame, hostAddress } from "./codec.ts";
 
 export interface BusAddress {
   readonly address: number;
-  readonly check: Check;
+  readonly check: ChecksumKind;
 }
 
-/** Data of an ACK, a NAK, or no whole reply. */
+/** The data of an ACK, "refused" for a NAK, or "silent" if no complete reply came. */
 type Reply = Uint8Array | "refused" | "silent";
 
-/** A device replies within 100 ms; adapters and busy machines take their time. */
+/** A device replies within 100 ms; the rest is margin for adapters and busy machines. */
 const replyMs = 400;
 const maxTries = 3;
-/** Pause after a damaged reply, so that its rest is not taken for the next one. */
-const restMs = 50;
+/** Pause after a damaged reply, so that its remaining bytes are not mistaken for the next reply. */
+const drainMs = 50;
 const busyMs = 200;
 const maxBusyReplies = 25;
 const maxReadings = 10;
@@ -28,29 +29,32 @@ const simplePoll = 254;
 export const faultAt = ({ address }: BusAddress, code: PaymentFaultCode): DeviceFault =>
   new DeviceFault(code, String(address));
 
-/** Sends requests to the devices on one ccTalk line, each after the one before. All methods throw DeviceFault. */
-export class Bus {
+/** Sends requests to the devices on one ccTalk bus, one at a time. All methods throw DeviceFault. */
+export class CctalkBus {
   readonly #timers: Timers;
   readonly #write: (bytes: Uint8Array) => Promise<void>;
-  /** Optional commands at which a device stayed silent, as `address.header`. */
+  /** Optional commands that a device did not answer, as `address.header`. */
   readonly #missing = new Set<string>();
-  /** Optional commands that a device has answered: silence at these is a fault. */
+  /** Optional commands that a device has answered before, so that silence now is a fault. */
   readonly #present = new Set<string>();
-  #last: Promise<unknown> = Promise.resolve();
-  #heard: (bytes: Uint8Array) => void = () => undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  #onBytes: (bytes: Uint8Array) => void = () => undefined;
 
   constructor(timers: Timers, write: (bytes: Uint8Array) => Promise<void>) {
     this.#timers = timers;
     this.#write = write;
   }
 
-  /** Takes bytes from the line. */
-  readonly hear = (bytes: Uint8Array): void => this.#heard(bytes);
+  /** Receives bytes from the serial line. */
+  readonly hear = (bytes: Uint8Array): void => this.#onBytes(bytes);
 
-  /** Sends a request, by default up to three times. BUSY is waited out: the device has not acted on it. */
+  /**
+   * Sends a request, by default with up to three tries. After a BUSY reply it waits and resends, because the
+   * device has not acted on the request.
+   */
   send(to: BusAddress, header: number, data: readonly number[] = [], tries = maxTries): Promise<Reply> {
-    const reply = this.#last.then(() => this.#send(to, header, Uint8Array.from(data), tries));
-    this.#last = reply.catch(() => undefined);
+    const reply = this.#queue.then(() => this.#send(to, header, Uint8Array.from(data), tries));
+    this.#queue = reply.catch(() => undefined);
     return reply;
   }
 
@@ -61,7 +65,10 @@ export class Bus {
     return reply;
   }
 
-  /** Sends an optional command. Undefined: it is refused, or met with silence by a device that is there, and then not sent again. */
+  /**
+   * Sends an optional command. Returns undefined if the device refuses it, or ignores it while answering
+   * others; an ignored command is never sent again.
+   */
   async optional(
     to: BusAddress,
     header: number,
@@ -85,7 +92,7 @@ export class Bus {
   }
 
   async #send(to: BusAddress, header: number, data: Uint8Array, tries: number): Promise<Reply> {
-    const request = encode({ to: to.address, header, data }, to.check);
+    const request = encodeFrame({ to: to.address, header, data }, to.check);
     let busyReplies = 0;
     for (let failures = 0; failures < tries; ) {
       const reply = await this.#exchange(request, to);
@@ -94,22 +101,25 @@ export class Bus {
       const isBusy = reply?.header === replies.busy;
       if (!isBusy) failures++;
       else if (++busyReplies === maxBusyReplies) throw faultAt(to, "cctalk-busy");
-      await sleep(this.#timers, isBusy ? busyMs : restMs);
+      await sleep(this.#timers, isBusy ? busyMs : drainMs);
     }
     return "silent";
   }
 
-  /** Undefined: no whole reply of this device in time. Some adapters send back what they were given; others do not. */
-  async #exchange(request: Uint8Array, { address, check }: BusAddress): Promise<Frame | undefined> {
-    const { promise, resolve } = Promise.withResolvers<Frame | undefined>();
+  /**
+   * Sends a request once. Returns undefined if no complete reply from this device arrives in time. Skips the
+   * echo that some adapters send.
+   */
+  async #exchange(request: Uint8Array, { address, check }: BusAddress): Promise<CctalkFrame | undefined> {
+    const { promise, resolve } = Promise.withResolvers<CctalkFrame | undefined>();
     let bytes: number[] = [];
-    this.#heard = (more) => {
-      bytes.push(...more);
-      if (bytes[0] !== host && request.every((byte, i) => bytes[i] === byte))
+    this.#onBytes = (chunk) => {
+      bytes.push(...chunk);
+      if (bytes[0] !== hostAddress && request.every((byte, i) => bytes[i] === byte))
         bytes = bytes.slice(request.length);
-      const reply = bytes[0] === host ? decode(Uint8Array.from(bytes), check) : undefined;
+      const reply = bytes[0] === hostAddress ? decodeFrame(Uint8Array.from(bytes), check) : undefined;
       if (reply === undefined) return;
-      this.#heard = () => undefined;
+      this.#onBytes = () => undefined;
       const isFromAnother = check === "sum" && bytes[2] !== address;
       resolve(reply === "damaged" || reply.length !== bytes.length || isFromAnother ? undefined : reply);
     };
@@ -119,12 +129,15 @@ export class Bus {
       return await promise;
     } finally {
       cancel();
-      this.#heard = () => undefined;
+      this.#onBytes = () => undefined;
     }
   }
 }
 
-/** Reads until two results are equal: the sum of a frame is one byte, and noise passes it once in 256 times. */
+/**
+ * Reads until two consecutive results are equal, because a frame's checksum is one byte and lets noise
+ * through once in 256 times.
+ */
 export async function readTwice<T>(from: BusAddress, read: () => Promise<T>): Promise<T> {
   let before = await read();
   for (let readings = 1; readings < maxReadings; readings++) {

@@ -3,14 +3,14 @@ import { z } from "zod";
 import type { CashControls, CashPosition, CashReports } from "../../cash.ts";
 import type { Closable, Ports, Timers } from "../../contract.ts";
 import { defineDriver } from "../../define.ts";
-import { DeviceFault, deviceFault } from "../../faults.ts";
-import { Bus } from "./bus.ts";
+import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import { CctalkBus } from "./bus.ts";
 import { CoinHopper } from "./hopper.ts";
-import { Intake } from "./intake.ts";
+import { MoneyIntake } from "./intake.ts";
 import { maxPositions } from "./values.ts";
 
 const address = z.int().min(2).max(255);
-/** An amount such as 0.50, as cents. */
+/** An amount such as 0.50, converted to cents. */
 const cents = z
   .number()
   .min(0)
@@ -25,12 +25,12 @@ const hopper = z.strictObject({
 });
 
 export const cctalkOptions = z.strictObject({
-  /** Address of the coin acceptor; 0: there is none. */
+  /** Address of the coin acceptor, or 0 if there is none. */
   acceptor: z.union([z.literal(0), address]).default(2),
-  /** Address of the bill validator, usually 40; 0: there is none. */
+  /** Address of the bill validator, usually 40, or 0 if there is none. */
   validator: z.union([z.literal(0), address]).default(0),
   validatorCheck: z.enum(["crc", "sum"]).default("crc"),
-  /** Values by position, for devices that do not name their coins or notes. 0 closes a position. */
+  /** Values by position, for devices that do not name their coins or notes. 0 disables a position. */
   coins: valuesByPosition,
   notes: valuesByPosition,
   hoppers: z
@@ -43,19 +43,22 @@ export const cctalkOptions = z.strictObject({
     .default([]),
   /** Filled in from the secret setting `devices.cctalkPin`. */
   sitePin: z.string().default(""),
-  /** First letters of the names of coins: EU200A. Others fall through. */
+  /** The country code that starts a coin's name, as in EU200A. Coins of other countries are rejected. */
   country: z
     .string()
     .regex(/^[A-Z]{2}$/)
     .default("EU"),
 });
 
-/** An acceptor that is not asked for a second closes by itself. */
-const openEveryMs = 200;
-const closedEveryMs = 1_000;
-/** Self-checks and hoppers wait for a closed slot: a silent hopper holds the line for longer than an open acceptor waits. */
+/** Poll interval while accepting money. An acceptor that is not polled for a second closes by itself. */
+const openPollMs = 200;
+const closedPollMs = 1_000;
+/**
+ * Interval of self-checks and hopper checks. They run only while no money is accepted, because a silent
+ * hopper blocks the bus for so long that an open acceptor would close.
+ */
 const inspectEveryMs = 5_000;
-/** Each optional command that a device lacks costs more than a second. */
+/** A long timeout for opening, because each optional command that a device lacks costs more than a second. */
 const openMs = 30_000;
 
 interface Opening {
@@ -71,7 +74,7 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
   const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) =>
     bus.hear(bytes),
   );
-  const bus = new Bus(timers, (bytes) => line.write(bytes));
+  const bus = new CctalkBus(timers, (bytes) => line.write(bytes));
   let position: CashPosition = report.position() ?? {};
   const shared = {
     bus,
@@ -85,10 +88,10 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
       position = taken.position;
     },
   };
-  const intakes: Intake[] = [];
+  const intakes: MoneyIntake[] = [];
   if (acceptor > 0)
     intakes.push(
-      new Intake({
+      new MoneyIntake({
         ...shared,
         kind: "coins",
         at: { address: acceptor, check: "sum" },
@@ -97,7 +100,7 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
     );
   if (validator > 0)
     intakes.push(
-      new Intake({
+      new MoneyIntake({
         ...shared,
         kind: "bills",
         at: { address: validator, check: validatorCheck },
@@ -107,7 +110,7 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
   const hoppers = options.hoppers.map(
     ({ address, coin, key }) => new CoinHopper({ bus, timers, country, pin, address, cents: coin, key }),
   );
-  const loop = new Loop(intakes, hoppers, timers, report);
+  const loop = new PollLoop(intakes, hoppers, timers, report);
   try {
     for (const intake of intakes) await intake.begin();
     for (const each of hoppers) await each.inspect();
@@ -126,19 +129,19 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
 }
 
 /** Polls the devices in turn, as often as they need it. */
-class Loop implements CashControls {
-  readonly #intakes: readonly Intake[];
+class PollLoop implements CashControls {
+  readonly #intakes: readonly MoneyIntake[];
   readonly #hoppers: readonly CoinHopper[];
   readonly #timers: Timers;
   readonly #report: CashReports;
-  #last: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   #cancel: () => void = () => undefined;
   #open = false;
   #stopped = false;
   #inspectedAt: number;
 
   constructor(
-    intakes: readonly Intake[],
+    intakes: readonly MoneyIntake[],
     hoppers: readonly CoinHopper[],
     timers: Timers,
     report: CashReports,
@@ -166,7 +169,7 @@ class Loop implements CashControls {
   start(): void {
     this.#cancel();
     if (this.#stopped) return;
-    this.#cancel = this.#timers.after(this.#open ? openEveryMs : closedEveryMs, () => {
+    this.#cancel = this.#timers.after(this.#open ? openPollMs : closedPollMs, () => {
       void this.#enqueue(() => this.#poll()).then(
         () => this.start(),
         () => undefined,
@@ -198,14 +201,16 @@ class Loop implements CashControls {
     this.#inspectedAt = this.#timers.monotonic();
   }
 
-  /** One step at a time; an acceptor or validator that is lost ends the loop. */
+  /**
+   * Runs steps one at a time. A failed step means that an acceptor or validator is lost, and stops the loop.
+   */
   #enqueue(step: () => Promise<void>): Promise<void> {
-    const done = this.#last.then(() => {
+    const done = this.#queue.then(() => {
       if (this.#stopped) throw new DeviceFault("gone", "closed");
       return step();
     });
-    this.#last = done.catch((error: unknown) => {
-      if (!this.#stopped) this.#report.lost(deviceFault(error));
+    this.#queue = done.catch((error: unknown) => {
+      if (!this.#stopped) this.#report.lost(toDeviceFault(error));
       this.stop();
     });
     return done;

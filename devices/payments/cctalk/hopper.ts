@@ -1,11 +1,12 @@
-// A ccTalk hopper: gives coins of one value and counts them. A payout of no coins proves its key and its PIN before anybody depends on it.
+// A ccTalk hopper, which pays out coins of one value and counts them. A trial payout of zero coins verifies
+// its key and PIN before it is relied on.
 import type { Hopper } from "../../cash.ts";
 import type { Timers } from "../../contract.ts";
-import { type DeviceFault, deviceFault } from "../../faults.ts";
+import { type DeviceFault, toDeviceFault } from "../../faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";
-import { type Bus, type BusAddress, faultAt, readTwice } from "./bus.ts";
-import { numberIn, parseMoneyName, pinEncodings, textOf } from "./codec.ts";
+import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";
+import { decodeAscii, decodeLittleEndian, parseMoneyName, pinEncodings } from "./codec.ts";
 
 const headers = {
   productCode: 244,
@@ -24,40 +25,46 @@ const headers = {
 } as const;
 const enableCode = 165;
 
-/** Bits of the two registers of header 163. Too much current and the faults of the exit sensor block payouts until a reset. */
+/**
+ * Bits in the two registers of header 163. Overcurrent and faults of the exit sensor block payouts until a
+ * reset.
+ */
 const testBits = { blocked: 0x0139, timeout: 0x0002, hasPin: 0x8000 } as const;
 const levelBits = { isLow: 0x01, hasSensor: 0x10 } as const;
 
-/** A hopper gives several coins in a second; one that is empty stops by itself. */
+/** A hopper pays several coins a second, and stops by itself when it is empty. */
 const pollMs = 100;
 const maxPayoutMs = 60_000;
 
-/** Bytes before the number of coins: the serial number, or any eight after a request for the cipher key. */
+/**
+ * What a payout command must carry before the number of coins: the serial number, or any eight bytes after a
+ * request for the cipher key.
+ */
 export type HopperKey = "serial" | "cipher";
 
 export interface HopperParts {
-  readonly bus: Bus;
+  readonly bus: CctalkBus;
   readonly timers: Timers;
   readonly address: number;
   readonly country: string;
   readonly pin: string;
-  /** From the options, for a hopper that does not name its coin. */
+  /** The coin's value from the options, for a hopper that does not name its coin. */
   readonly cents: number | undefined;
-  /** From the options: it is then trusted without a trial. */
+  /** The key from the options. If set, it is used without a trial payout. */
   readonly key: HopperKey | undefined;
 }
 
 export class CoinHopper implements Hopper {
   readonly name: string;
   cents = 0;
-  /** The hopper answers, and tells how many coins it gave. */
+  /** Whether the hopper answers and reports its count of paid-out coins. */
   isCounting = false;
   trouble: DeviceFault | undefined;
   readonly #parts: HopperParts;
   readonly #at: BusAddress;
   #key: HopperKey | undefined;
   #pin: readonly number[] | undefined;
-  /** Outcome of a payout or trial that went wrong. It stands until the hopper is reset or refilled. */
+  /** The fault from a failed payout or trial. It stays until the hopper is reset or refilled. */
   #failure: PaymentFaultCode | undefined;
   #eventCounter = 0;
   #wasLow = false;
@@ -74,7 +81,7 @@ export class CoinHopper implements Hopper {
     return this.isCounting && (this.trouble === undefined || this.trouble.code === "hopper-low");
   }
 
-  /** Finds out whether it could pay now, and leaves the reason in `trouble` otherwise. A hopper that is paying is left alone. */
+  /** Checks whether the hopper could pay now, and sets `trouble` if not. Does nothing while it is busy. */
   async inspect(): Promise<void> {
     if (this.#dialogues === 0) await this.#enqueue(() => this.#updateTrouble()).catch(() => undefined);
   }
@@ -93,12 +100,15 @@ export class CoinHopper implements Hopper {
     });
   }
 
-  /** One dialogue at a time: a trial between the cipher key and the order would spend the key. One that fails loses the hopper. */
+  /**
+   * Runs one exchange at a time, because a trial between the cipher key request and the payout would use up
+   * the key. A failed exchange marks the hopper as lost.
+   */
   async #enqueue<T>(dialogue: () => Promise<T>): Promise<T> {
     this.#dialogues++;
     const done = this.#queue.then(dialogue);
     this.#queue = done.catch((error: unknown) => {
-      this.trouble = deviceFault(error);
+      this.trouble = toDeviceFault(error);
       this.isCounting = false;
       this.#key = undefined;
     });
@@ -121,7 +131,9 @@ export class CoinHopper implements Hopper {
     const { bus } = this.#parts;
     const [counter = 0, , , unpaid = 0] = await this.#waitForStop();
     if (!this.isCounting) await this.#readCount();
-    const flags = numberIn((await bus.optional(this.#at, headers.test))?.slice(0, 2) ?? new Uint8Array());
+    const flags = decodeLittleEndian(
+      (await bus.optional(this.#at, headers.test))?.slice(0, 2) ?? new Uint8Array(),
+    );
     const [level = 0] = (await bus.optional(this.#at, headers.level)) ?? [];
     const isLow = (level & levelBits.hasSensor) !== 0 && (level & levelBits.isLow) !== 0;
     const isRefilled = this.#wasLow && !isLow;
@@ -149,7 +161,10 @@ export class CoinHopper implements Hopper {
     await this.#waitForStop();
   }
 
-  /** Returns the status once the motor stands: a hopper goes on giving after the box that ordered it has died. */
+  /**
+   * Returns the status once the motor has stopped. A hopper keeps paying even after the box that ordered the
+   * payout has crashed.
+   */
   async #waitForStop(): Promise<Uint8Array> {
     const { bus, timers } = this.#parts;
     await this.#unlock();
@@ -181,7 +196,7 @@ export class CoinHopper implements Hopper {
     const count = await readTwice(this.#at, () => this.#parts.bus.optional(this.#at, headers.dispenseCount));
     if (count?.length !== 3) throw faultAt(this.#at, "hopper-no-count");
     this.isCounting = true;
-    return numberIn(count);
+    return decodeLittleEndian(count);
   }
 
   async #readValue(): Promise<PaymentFaultCode | undefined> {
@@ -194,10 +209,13 @@ export class CoinHopper implements Hopper {
     return this.cents === 0 ? "hopper-no-value" : undefined;
   }
 
-  /** Tries payouts of no coins until one is accepted. A wrong PIN is acknowledged like a right one, so only this shows it. */
+  /**
+   * Tries payouts of zero coins with each key and PIN encoding until one is accepted. Only a payout reveals a
+   * wrong PIN, because the hopper acknowledges any PIN.
+   */
   async #findKey(hasPin: boolean): Promise<PaymentFaultCode | undefined> {
     const { bus, key: configured, pin } = this.#parts;
-    const product = textOf((await bus.optional(this.#at, headers.productCode)) ?? new Uint8Array());
+    const product = decodeAscii((await bus.optional(this.#at, headers.productCode)) ?? new Uint8Array());
     const isLocked = hasPin && this.#pin === undefined;
     if (configured && !isLocked) {
       this.#key = configured;
@@ -231,7 +249,7 @@ export class CoinHopper implements Hopper {
     return "hopper-refuses";
   }
 
-  async #dispense(key: HopperKey, coins: number): Promise<Awaited<ReturnType<Bus["send"]>>> {
+  async #dispense(key: HopperKey, coins: number): Promise<Awaited<ReturnType<CctalkBus["send"]>>> {
     const { bus } = this.#parts;
     // A power loss clears the PIN and disables the hopper.
     if (this.#pin) await bus.send(this.#at, headers.enterPin, this.#pin, 1);
@@ -239,7 +257,7 @@ export class CoinHopper implements Hopper {
     const reply = await bus.optional(this.#at, key === "serial" ? headers.serialNumber : headers.cipherKey);
     if (key === "serial" && reply === undefined) return "refused";
     const prefix = key === "serial" ? [...(reply ?? [])] : Array<number>(8).fill(0);
-    // The order is sent once: a second would give twice. The dispense count tells what came of it.
+    // Send a real payout only once, because a retry could pay twice. The dispense count shows what was paid.
     return bus.send(this.#at, headers.dispense, [...prefix, coins], coins === 0 ? undefined : 1);
   }
 }

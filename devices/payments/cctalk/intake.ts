@@ -1,20 +1,21 @@
-// One coin acceptor or bill validator on the line: lets money in, and reports each coin and note once, by the device's own counters.
+// One coin acceptor or bill validator on the bus. It accepts money and reports each coin and note exactly
+// once, using the device's own counters.
 import type { CashPosition, CashTaken } from "../../cash.ts";
 import type { Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
 import { sleep } from "../sleep.ts";
 import { faultAt, readTwice } from "./bus.ts";
 import {
+  bufferedEvents,
+  decodeAscii,
+  decodeLittleEndian,
   type EventReply,
-  eventReply,
-  eventsLeft,
   eventsSince,
   type MoneyEvent,
-  numberIn,
+  parseEventReply,
   pinEncodings,
-  textOf,
 } from "./codec.ts";
-import { readValues, type ValueSource } from "./values.ts";
+import { readMoneyValues, type ValueSource } from "./values.ts";
 
 const headers = {
   simplePoll: 254,
@@ -31,23 +32,28 @@ const headers = {
   billMode: 153,
 } as const;
 
-/** A coin that passed the sensors has fallen by then. */
+/** Time for a coin that has passed the sensors to fall through. */
 const fallMs = 400;
 const leverEvent = 254;
 const routes = { giveBack: 0, stack: 1 } as const;
 const stackerAndEscrow = 3;
-/** Events of a bill validator: its stacker is removed, faulty, full or jammed; it is in order or put back. */
+/**
+ * Event codes of a bill validator. Faults: its stacker is removed, faulty, full or jammed. Repairs: it is in
+ * order or put back.
+ */
 const stackerFaults = [11, 13, 14, 15];
 const stackerRepairs = [10, 12];
 const unknownBillStacked = 21;
-/** After so many replies that are no list of events, the device is another than the settings say. */
-const maxStrangeReplies = 5;
+/**
+ * After this many replies that are not a list of events, the device is not of the kind that the settings say.
+ */
+const maxInvalidReplies = 5;
 
-/** A coin, not an error; a note in escrow is not in yet. */
-const isMoney = (kind: "coins" | "bills", [place, how]: MoneyEvent): boolean =>
-  kind === "coins" ? place > 0 : how === (place > 0 ? 0 : unknownBillStacked);
+/** Says whether an event credits money. Errors do not, and neither does a note that is still in escrow. */
+const isMoney = (kind: "coins" | "bills", [position, code]: MoneyEvent): boolean =>
+  kind === "coins" ? position > 0 : code === (position > 0 ? 0 : unknownBillStacked);
 
-/** Result of comparing the device's own count of coins. */
+/** The result of checking the device's own count of accepted coins. */
 interface CountedCoins {
   readonly accepted: number | undefined;
   readonly unseen: number | "some" | undefined;
@@ -61,10 +67,13 @@ export interface IntakeParts extends ValueSource {
   readonly backAsked: () => void;
 }
 
-/** A coin acceptor or bill validator. The inhibit mask opens and closes it, together with the master inhibit where it has one. */
-export class Intake {
+/**
+ * A coin acceptor or bill validator. The inhibit mask opens and closes it, together with the master inhibit
+ * where it has one.
+ */
+export class MoneyIntake {
   readonly #parts: IntakeParts;
-  /** Cents by position; 0: not taken. */
+  /** Cents by position; 0 means that the position is not accepted. */
   #values: readonly number[] = [];
   #open = false;
   #hasMasterInhibit = false;
@@ -75,12 +84,15 @@ export class Intake {
     this.#parts = parts;
   }
 
-  /** Reason why a device that answers takes no money. */
+  /** Why the device accepts no money although it answers, if that is so. */
   get trouble(): DeviceFault | undefined {
     return this.#hasStackerFault ? faultAt(this.#parts.at, "cctalk-stacker") : this.#selfCheckFault;
   }
 
-  /** Closes the slot, reads what the device takes, and reports what fell in while the box did not listen. Throws DeviceFault. */
+  /**
+   * Closes the slot, reads which coins or notes the device takes, and reports any money inserted while the
+   * box was not polling. Throws DeviceFault.
+   */
   async begin(): Promise<void> {
     const { bus, at, kind, timers } = this.#parts;
     await this.#unlock();
@@ -92,16 +104,16 @@ export class Intake {
       await bus.optional(at, headers.routeBill, [routes.giveBack]);
       await bus.optional(at, headers.billMode, [stackerAndEscrow]);
     }
-    this.#values = await readValues(this.#parts);
+    this.#values = await readMoneyValues(this.#parts);
     this.#hasStackerFault = false;
     await this.#catchUp(keptMask);
     await this.selfCheck();
     if (this.#open) await this.#admit(true);
   }
 
-  /** A device with a fault stays closed. */
-  async admit(wanted: boolean): Promise<void> {
-    const open = wanted && this.trouble === undefined;
+  /** Opens or closes the slot. A device with a fault stays closed. */
+  async admit(shouldOpen: boolean): Promise<void> {
+    const open = shouldOpen && this.trouble === undefined;
     this.#open = open;
     await this.#admit(open);
     if (open) return;
@@ -110,17 +122,17 @@ export class Intake {
     await this.#recordOpen(false);
   }
 
-  /** Reports new coins and notes. A change counts once two replies say the same. */
+  /** Reports new coins and notes. A change counts only once two replies agree. */
   async look(): Promise<void> {
     const first = await this.#readEvents();
     if (first.counter !== this.#counter("events")) {
       const reply = await readTwice(this.#parts.at, () => this.#readEvents());
-      const fresh = eventsSince(this.#counter("events") ?? 0, reply);
-      if (fresh === undefined) return this.begin();
-      await this.#report(reply, fresh);
+      const newEvents = eventsSince(this.#counter("events") ?? 0, reply);
+      if (newEvents === undefined) return this.begin();
+      await this.#report(reply, newEvents);
     }
     if (!this.#open) return;
-    // The event counter may look unchanged after a power loss, but the mask is cleared.
+    // Detect a power loss by the cleared mask, because the event counter may look unchanged.
     const isMaskSet = await this.#isMaskSet();
     if (isMaskSet === undefined) await this.#admit(true);
     else if (!isMaskSet) await this.begin();
@@ -133,7 +145,7 @@ export class Intake {
       code === 0 ? undefined : new DeviceFault("cctalk-self-check", `${at.address}, code ${code}`);
   }
 
-  /** A device with a PIN answers nothing but the simple poll until it has it. */
+  /** Sends the PIN if needed: a locked device answers nothing but the simple poll. */
   async #unlock(): Promise<void> {
     const { bus, at, pin } = this.#parts;
     const answers = async (): Promise<boolean> => (await bus.send(at, this.#eventsHeader)) !== "silent";
@@ -146,7 +158,7 @@ export class Intake {
     if (!(await answers())) throw faultAt(at, "cctalk-locked");
   }
 
-  /** Undefined: the device does not tell its mask. */
+  /** Returns undefined if the device does not report its mask. */
   async #isMaskSet(): Promise<boolean | undefined> {
     const { bus, at } = this.#parts;
     return (await bus.optional(at, headers.readMask))?.some((byte) => byte !== 0);
@@ -154,7 +166,8 @@ export class Intake {
 
   async #admit(open: boolean): Promise<void> {
     const { bus, at } = this.#parts;
-    // The opening is recorded before a coin can fall in: should the device lose its power while it is open, one may be missing.
+    // Record the opening before a coin can fall in, so that after a power loss we know that a coin may be
+    // unreported.
     if (open) await this.#recordOpen(true);
     const mask = open
       ? this.#values.reduce((bits, cents, index) => (cents > 0 ? bits | (1 << index) : bits), 0)
@@ -172,11 +185,11 @@ export class Intake {
     const { bus, at, kind, taken, backAsked } = this.#parts;
     const amounts = events
       .filter((event) => isMoney(kind, event))
-      .map(([place]) => this.#values[place - 1] ?? 0);
+      .map(([position]) => this.#values[position - 1] ?? 0);
     const known = amounts.filter((cents) => cents > 0);
-    const numbered =
+    const unseenCount =
       amounts.length - known.length + (typeof counted?.unseen === "number" ? counted.unseen : 0);
-    const unseen = numbered > 0 ? numbered : counted?.unseen;
+    const unseen = unseenCount > 0 ? unseenCount : counted?.unseen;
     const before = this.#counter("accepted");
     const accepted = counted?.accepted ?? (before === undefined ? undefined : before + amounts.length);
     await taken({
@@ -189,48 +202,51 @@ export class Intake {
       ...(unseen === undefined ? {} : { unseen }),
     });
     if (kind === "coins") {
-      if (events.some(([place, how]) => place === 0 && how === leverEvent)) backAsked();
+      if (events.some(([position, code]) => position === 0 && code === leverEvent)) backAsked();
       return;
     }
     this.#followStacker(reply);
-    const [place, how] = events.at(-1) ?? [0, 0];
-    if (place > 0 && how === 1)
+    const [position, code] = events.at(-1) ?? [0, 0];
+    if (position > 0 && code === 1)
       await bus.optional(at, headers.routeBill, [this.#open && !counted ? routes.stack : routes.giveBack]);
   }
 
   #followStacker({ events }: EventReply): void {
     const latest = events.find(
-      ([place, how]) => place > 0 || stackerFaults.includes(how) || stackerRepairs.includes(how),
+      ([position, code]) => position > 0 || stackerFaults.includes(code) || stackerRepairs.includes(code),
     );
     if (latest) this.#hasStackerFault = latest[0] === 0 && stackerFaults.includes(latest[1]);
   }
 
-  /** Compares the device's counters with those of the last report. `keptMask`: it was still open, so it has had power since. */
+  /**
+   * Reports what happened since the last stored counters. `keptMask` means that the device was still open, so
+   * it has not lost power since.
+   */
   async #catchUp(keptMask: boolean): Promise<void> {
     const { bus, at, kind } = this.#parts;
     const reply = await readTwice(at, () => this.#readEvents());
     const count = await readTwice(at, () => bus.optional(at, headers.acceptCounter));
-    const accepted = count?.length === 3 ? numberIn(count) : undefined;
+    const accepted = count?.length === 3 ? decodeLittleEndian(count) : undefined;
     const last = this.#counter("events");
     const before = this.#counter("accepted");
-    const all = last === undefined ? [] : eventsSince(last, reply);
-    const fresh = all ?? eventsLeft(reply);
-    const credits = fresh.filter((event) => isMoney(kind, event)).length;
+    const eventsSinceLast = last === undefined ? [] : eventsSince(last, reply);
+    const newEvents = eventsSinceLast ?? bufferedEvents(reply);
+    const credits = newEvents.filter((event) => isMoney(kind, event)).length;
     const missing =
       accepted === undefined || before === undefined || accepted < before
         ? undefined
         : accepted - before - credits;
     const mayHaveForgotten =
-      this.#counter("open") === 1 && (all === undefined || (reply.counter === 0 && !keptMask));
+      this.#counter("open") === 1 && (eventsSinceLast === undefined || (reply.counter === 0 && !keptMask));
     const isUncertain = mayHaveForgotten && (missing === undefined || (await this.#hasVolatileCounter()));
     const unseen = missing !== undefined && missing > 0 ? missing : isUncertain ? "some" : undefined;
-    await this.#report(reply, fresh, { accepted, unseen });
+    await this.#report(reply, newEvents, { accepted, unseen });
   }
 
-  /** Azkoyen's acceptors count in RAM: a power loss sets the counter back to its last saved value. */
+  /** Azkoyen's acceptors count in RAM, so a power loss resets the counter to its last saved value. */
   async #hasVolatileCounter(): Promise<boolean> {
     const name = await this.#parts.bus.optional(this.#parts.at, headers.manufacturer);
-    return name !== undefined && /^AZK/i.test(textOf(name));
+    return name !== undefined && /^AZK/i.test(decodeAscii(name));
   }
 
   get #eventsHeader(): number {
@@ -239,8 +255,8 @@ export class Intake {
 
   async #readEvents(): Promise<EventReply> {
     const { bus, at } = this.#parts;
-    for (let tries = 0; tries < maxStrangeReplies; tries++) {
-      const reply = eventReply(await bus.require(at, this.#eventsHeader));
+    for (let tries = 0; tries < maxInvalidReplies; tries++) {
+      const reply = parseEventReply(await bus.require(at, this.#eventsHeader));
       if (reply) return reply;
     }
     throw faultAt(at, "cctalk-refuses");

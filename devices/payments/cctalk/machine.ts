@@ -1,42 +1,42 @@
-// The ccTalk devices of the demonstration: a coin acceptor, a bill validator and a hopper that answer bytes with bytes. They imitate no model;
-// the drivers are tested against `test/fakes/cctalk/`.
-import { type Check, decode, encode, type MoneyEvent } from "./codec.ts";
+// Simulated ccTalk devices for the demo: a coin acceptor, a bill validator and a hopper that speak the wire
+// protocol. They imitate no real model; the drivers are tested against `test/fakes/cctalk/`.
+import { type ChecksumKind, decodeFrame, encodeFrame, type MoneyEvent } from "./codec.ts";
 
-/** Places of the acceptor, in cents: 5 cents to 2 euros. */
+/** The acceptor's coins by position, in cents. */
 const coins = [5, 10, 20, 50, 100, 200] as const;
-/** Places of the validator, in euros. */
+/** The validator's notes by position, in euros. */
 const bills = [5, 10, 20] as const;
 
-const remembered = 5;
+const eventBufferSize = 5;
 const pauseMs = 50;
-/** Coins closer to each other fall back: the memory of events holds what fits into a second. */
-const apartMs = 300;
-/** Without a question for so long it takes nothing. */
-const watchedMs = 1_000;
+/** Coins inserted faster than this are rejected, so that the event buffer can hold a second's worth. */
+const minCoinGapMs = 300;
+/** A device that is not polled for this long accepts nothing. */
+const pollTimeoutMs = 1_000;
 
-const textOf = (text: string): number[] => [...Buffer.from(text, "latin1")];
+const asciiBytes = (text: string): number[] => [...Buffer.from(text, "latin1")];
 const threeBytes = (n: number): number[] => [n & 0xff, (n >> 8) & 0xff, (n >> 16) & 0xff];
-const noEvents: readonly MoneyEvent[] = Array.from({ length: remembered }, () => [0, 0] as const);
+const noEvents: readonly MoneyEvent[] = Array.from({ length: eventBufferSize }, () => [0, 0] as const);
 
-/** Parts that the acceptor and the validator share. */
+/** The behaviour that the acceptor and the validator share. */
 abstract class MoneyDevice {
   readonly at: number;
-  readonly check: Check;
+  readonly check: ChecksumKind;
   protected counter = 0;
   protected events = noEvents;
   protected admits = false;
   protected mask = 0;
   protected accepted = 0;
-  #askedAt = 0;
+  #polledAt = 0;
 
-  constructor(at: number, check: Check) {
+  constructor(at: number, check: ChecksumKind) {
     this.at = at;
     this.check = check;
   }
 
-  /** Data of the answer; undefined: refused. */
+  /** Returns the data of the reply, or undefined to refuse the command. */
   answer(header: number, data: Uint8Array, now: number): readonly number[] | undefined {
-    this.#askedAt = now;
+    this.#polledAt = now;
     if (header === 254) return [];
     if (header === 228) this.admits = ((data[0] ?? 0) & 1) === 1;
     if (header === 230) return [this.mask & 0xff, this.mask >> 8];
@@ -47,13 +47,13 @@ abstract class MoneyDevice {
 
   protected abstract answerOwnCommand(header: number, data: Uint8Array): readonly number[] | undefined;
 
-  protected takes(place: number, now: number): boolean {
-    return this.admits && now - this.#askedAt <= watchedMs && (this.mask & (1 << (place - 1))) !== 0;
+  protected takes(position: number, now: number): boolean {
+    return this.admits && now - this.#polledAt <= pollTimeoutMs && (this.mask & (1 << (position - 1))) !== 0;
   }
 
   protected add(event: MoneyEvent): void {
     this.counter = this.counter === 255 ? 1 : this.counter + 1;
-    this.events = [event, ...this.events].slice(0, remembered);
+    this.events = [event, ...this.events].slice(0, eventBufferSize);
   }
 
   protected told(): readonly number[] {
@@ -65,20 +65,20 @@ class Acceptor extends MoneyDevice {
   #lastAt = Number.NEGATIVE_INFINITY;
 
   insert(cents: number, now: number): boolean {
-    if (now - this.#lastAt < apartMs) return false;
+    if (now - this.#lastAt < minCoinGapMs) return false;
     this.#lastAt = now;
-    const place = coins.indexOf(cents as (typeof coins)[number]) + 1;
-    const isTaken = place > 0 && this.takes(place, now);
-    this.add(isTaken ? [place, 0] : [0, place > 0 ? 2 : 1]);
+    const position = coins.indexOf(cents as (typeof coins)[number]) + 1;
+    const isTaken = position > 0 && this.takes(position, now);
+    this.add(isTaken ? [position, 0] : [0, position > 0 ? 2 : 1]);
     if (isTaken) this.accepted += 1;
     return isTaken;
   }
 
-  protected answerOwnCommand(header: number, [place = 0]: Uint8Array): readonly number[] | undefined {
+  protected answerOwnCommand(header: number, [position = 0]: Uint8Array): readonly number[] | undefined {
     if (header === 229) return this.told();
     if (header !== 184) return undefined;
-    const cents = coins[place - 1];
-    return textOf(cents === undefined ? "......" : `EU${String(cents).padStart(3, "0")}A`);
+    const cents = coins[position - 1];
+    return asciiBytes(cents === undefined ? "......" : `EU${String(cents).padStart(3, "0")}A`);
   }
 }
 
@@ -86,10 +86,10 @@ class Validator extends MoneyDevice {
   #escrow = 0;
 
   insert(cents: number, now: number): boolean {
-    const place = bills.indexOf((cents / 100) as (typeof bills)[number]) + 1;
-    const isTaken = place > 0 && this.#escrow === 0 && this.takes(place, now);
-    this.add(isTaken ? [place, 1] : [0, 2]);
-    if (isTaken) this.#escrow = place;
+    const position = bills.indexOf((cents / 100) as (typeof bills)[number]) + 1;
+    const isTaken = position > 0 && this.#escrow === 0 && this.takes(position, now);
+    this.add(isTaken ? [position, 1] : [0, 2]);
+    if (isTaken) this.#escrow = position;
     return isTaken;
   }
 
@@ -99,7 +99,7 @@ class Validator extends MoneyDevice {
     if (header === 153) return [];
     if (header === 157) {
       const euros = bills[(data[0] ?? 0) - 1];
-      return textOf(euros === undefined ? "......." : `EU${String(euros).padStart(4, "0")}A`);
+      return asciiBytes(euros === undefined ? "......." : `EU${String(euros).padStart(4, "0")}A`);
     }
     if (header !== 154) return undefined;
     if (this.#escrow === 0) return [254];
@@ -112,7 +112,7 @@ class Validator extends MoneyDevice {
 
 class CoinHopper {
   readonly at: number;
-  readonly check: Check = "sum";
+  readonly check: ChecksumKind = "sum";
   readonly cents: number;
   coins: number;
   given = 0;
@@ -125,7 +125,7 @@ class CoinHopper {
   }
 
   answer(header: number, data: Uint8Array): readonly number[] | undefined {
-    if (header === 171) return textOf(`EU${String(this.cents).padStart(3, "0")}A`);
+    if (header === 171) return asciiBytes(`EU${String(this.cents).padStart(3, "0")}A`);
     if (header === 242) return [7, 0, 0];
     if (header === 168) return threeBytes(this.given);
     if (header === 166) return [1, 0, 0, 0];
@@ -141,35 +141,37 @@ class CoinHopper {
   }
 }
 
-/** Devices of one place: all hear all, and their line sends back what it is given. */
+/** The simulated bus: every device receives every byte, and the line echoes what is sent. */
 export class CashMachine {
   readonly hopper = new CoinHopper(3, 50, 40);
   readonly #acceptor = new Acceptor(2, "sum");
   readonly #validator = new Validator(40, "crc");
   readonly #now: () => number;
-  #heard: number[] = [];
-  #heardAt = 0;
+  #received: number[] = [];
+  #receivedAt = 0;
 
   constructor(now: () => number) {
     this.#now = now;
   }
 
-  /** Bytes on the line after these: their echo, and the answer. */
+  /** Receives bytes, and returns what then appears on the line: their echo and any reply. */
   hear(bytes: Uint8Array): Uint8Array {
     const out = [...bytes];
-    // Half a frame before a pause was noise, or a cable that was pulled.
-    if (this.#now() - this.#heardAt > pauseMs) this.#heard = [];
-    this.#heardAt = this.#now();
-    this.#heard.push(...bytes);
+    // Discard a partial frame that was followed by a pause: it was noise or an unplugged cable.
+    if (this.#now() - this.#receivedAt > pauseMs) this.#received = [];
+    this.#receivedAt = this.#now();
+    this.#received.push(...bytes);
     for (;;) {
-      const device = [this.#acceptor, this.#validator, this.hopper].find(({ at }) => at === this.#heard[0]);
-      const frame = decode(Uint8Array.from(this.#heard), device?.check ?? "sum");
+      const device = [this.#acceptor, this.#validator, this.hopper].find(
+        ({ at }) => at === this.#received[0],
+      );
+      const frame = decodeFrame(Uint8Array.from(this.#received), device?.check ?? "sum");
       if (frame === undefined) return Uint8Array.from(out);
-      this.#heard = frame === "damaged" ? [] : this.#heard.slice(frame.length);
+      this.#received = frame === "damaged" ? [] : this.#received.slice(frame.length);
       if (frame === "damaged" || !device) continue;
       const data = device.answer(frame.header, frame.data, this.#now());
       out.push(
-        ...encode(
+        ...encodeFrame(
           { to: 1, header: data ? 0 : 5, data: Uint8Array.from(data ?? []) },
           device.check,
           device.at,
@@ -178,7 +180,7 @@ export class CashMachine {
     }
   }
 
-  /** Drops a coin or note in. Answers whether it stays. */
+  /** Inserts a coin or note, and returns whether it was accepted. */
   insert(cents: number): boolean {
     return cents < 500
       ? this.#acceptor.insert(cents, this.#now())

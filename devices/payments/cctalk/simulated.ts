@@ -1,4 +1,5 @@
-// A coin acceptor, bill validator and hopper without hardware: a command drops coins in. The driver speaks ccTalk with them as with real ones.
+// A simulated coin acceptor, bill validator and hopper; a command inserts coins. The real driver talks ccTalk
+// to them.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
 import { cctalkOptions, openCctalk } from "./driver.ts";
@@ -15,8 +16,8 @@ export const simulatedCoins = defineDriver({
     const hand = await port.open({ insert: async (cents) => machine.insert(cents) });
     const options = cctalkOptions.parse({ validator: 40, hoppers: [3] });
     const line = {
-      open: async (_settings: unknown, heard: (bytes: Uint8Array) => void) => ({
-        write: async (bytes: Uint8Array) => void timers.after(1, () => heard(machine.hear(bytes))),
+      open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => ({
+        write: async (bytes: Uint8Array) => void timers.after(1, () => onData(machine.hear(bytes))),
         close: async () => undefined,
       }),
     };

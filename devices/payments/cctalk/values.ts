@@ -1,23 +1,27 @@
-// Finds the value of each position of a coin acceptor or bill validator: by the names that the device gives, else by the options.
-import { type Bus, type BusAddress, faultAt, readTwice } from "./bus.ts";
-import { numberIn, parseMoneyName } from "./codec.ts";
+// Finds the value of each position of a coin acceptor or bill validator, from the names that the device
+// reports, or else from the options.
+import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";
+import { decodeLittleEndian, parseMoneyName } from "./codec.ts";
 
 export interface ValueSource {
-  readonly bus: Bus;
+  readonly bus: CctalkBus;
   readonly at: BusAddress;
   readonly kind: "coins" | "bills";
   readonly country: string;
-  /** Cents by position, from the options. 0 closes a position. */
+  /** Cents by position, from the options. 0 disables a position. */
   readonly configured: readonly number[];
 }
 
 const headers = { coinName: 184, billName: 157, scalingFactor: 156 } as const;
 export const maxPositions = 16;
-/** Tokens have a number in place of a value. */
+/** The country code of tokens, whose names hold an id instead of a value. */
 const tokenCountry = "TK";
 
-/** Returns cents by position; 0: not taken. Throws DeviceFault where the device could take nothing. */
-export async function readValues(source: ValueSource): Promise<readonly number[]> {
+/**
+ * Returns cents by position, with 0 for positions that are not accepted. Throws DeviceFault if none is
+ * accepted.
+ */
+export async function readMoneyValues(source: ValueSource): Promise<readonly number[]> {
   const { at, country, configured } = source;
   const names = await readNames(source);
   const scale = await readScalingFactor(source);
@@ -38,7 +42,7 @@ export async function readValues(source: ValueSource): Promise<readonly number[]
   throw faultAt(at, isForeign ? "cctalk-foreign" : "cctalk-no-values");
 }
 
-/** A device with fewer than 16 positions may be silent at the others. */
+/** Reads the name at each position. A device with fewer than 16 positions may not answer for the rest. */
 async function readNames({
   bus,
   at,
@@ -55,11 +59,14 @@ async function readNames({
   return names;
 }
 
-/** Cents for each unit in a name. The validator gives a factor, and the number of decimals of the result. */
+/**
+ * Returns the cents per unit in a note's name. The validator reports a factor and the number of decimal
+ * places.
+ */
 async function readScalingFactor({ bus, at, kind, country }: ValueSource): Promise<number | undefined> {
   if (kind === "coins") return 1;
   const reply = await readTwice(at, () => bus.optional(at, headers.scalingFactor, [...Buffer.from(country)]));
   if (reply?.length !== 3) return undefined;
-  const cents = (numberIn(reply.slice(0, 2)) * 100) / 10 ** (reply[2] ?? 0);
+  const cents = (decodeLittleEndian(reply.slice(0, 2)) * 100) / 10 ** (reply[2] ?? 0);
   return Number.isInteger(cents) && cents > 0 ? cents : undefined;
 }

@@ -1,20 +1,20 @@
-// The serial line to an MDB adapter of Qibixx: sends commands, and waits for the lines that follow.
+// The serial connection to a Qibixx MDB adapter: sends commands, and waits for the reply lines.
 import type { Ports, SerialLine, Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
-import { hear, noLine } from "./codec.ts";
+import { emptyLineBuffer, splitAdapterLines } from "./codec.ts";
 
-/** The adapter is on USB, where the rate does not matter. */
+/** The adapter is on USB, where the baud rate does not matter. */
 const lineSettings = { baudRate: 115_200, dataBits: 8, parity: "none", stopBits: 1 } as const;
 
-/** The adapter itself replies at once. */
-export const replyMs = 2_000;
+/** Timeout for replies from the adapter itself, which normally come at once. */
+export const adapterReplyMs = 2_000;
 
-export class Adapter<Line> {
-  /** Gets each line before those who wait for one. */
+export class MdbAdapter<Line> {
+  /** Called with each line, before any waiters are. */
   onLine: (line: Line) => void = () => undefined;
   isClosed = false;
   readonly #timers: Timers;
-  /** Called with undefined when the line closes. */
+  /** Pending `next` calls. Each is called with undefined when the connection closes. */
   readonly #waiters = new Set<(line: Line | undefined) => void>();
   #serial: SerialLine | undefined;
 
@@ -23,11 +23,11 @@ export class Adapter<Line> {
   }
 
   async open(port: Ports["serial"], parse: (text: string) => Line | undefined): Promise<void> {
-    let buffer = noLine;
+    let buffer = emptyLineBuffer;
     this.#serial = await port.open(lineSettings, (bytes) => {
-      const heard = hear(buffer, bytes);
-      buffer = heard.line;
-      for (const line of heard.lines.map(parse)) {
+      const split = splitAdapterLines(buffer, bytes);
+      buffer = split.line;
+      for (const line of split.lines.map(parse)) {
         if (line === undefined || this.isClosed) continue;
         this.onLine(line);
         for (const waiter of [...this.#waiters]) waiter(line);
@@ -40,7 +40,7 @@ export class Adapter<Line> {
     await this.#serial.write(Uint8Array.from(Buffer.from(`${command}\r\n`)));
   }
 
-  /** Resolves to the next line that matches. Undefined: time is up, `signal` aborted, or the line was closed. */
+  /** Resolves to the next line that matches, or to undefined on timeout, abort or close. */
   next(matches: (line: Line) => boolean, ms: number, signal?: AbortSignal): Promise<Line | undefined> {
     if (signal?.aborted || this.isClosed) return Promise.resolve(undefined);
     return new Promise((resolve) => {
@@ -59,7 +59,11 @@ export class Adapter<Line> {
   }
 
   /** Sends a command, and resolves to the first line after it that matches. */
-  async request(command: string, matches: (line: Line) => boolean, ms = replyMs): Promise<Line | undefined> {
+  async request(
+    command: string,
+    matches: (line: Line) => boolean,
+    ms = adapterReplyMs,
+  ): Promise<Line | undefined> {
     const reply = this.next(matches, ms);
     await this.send(command);
     return reply;

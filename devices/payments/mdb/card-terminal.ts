@@ -1,10 +1,10 @@
-// The driver for card readers of vending machines, over MDB with the adapter of Qibixx: the box is the machine. MDB knows one amount, which
-// is taken whole or given back whole.
+// The driver for vending-machine card readers, over MDB through a Qibixx adapter; the box acts as the vending
+// machine. An MDB sale has one amount, which is captured or refunded in full.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
-import { Adapter } from "./adapter.ts";
+import { MdbAdapter } from "./adapter.ts";
 import { CashlessMaster } from "./cashless-master.ts";
-import { type ReaderLine, readerLine } from "./codec.ts";
+import { parseReaderLine, type ReaderLine } from "./codec.ts";
 
 export const mdbCardTerminal = defineDriver({
   name: "mdb-card-terminal",
@@ -12,16 +12,16 @@ export const mdbCardTerminal = defineDriver({
   over: "serial",
   fits: [],
   options: z.strictObject({
-    /** Time for which a person may look for their card. */
+    /** How long a person has to present their card. */
     cardMs: z.int().min(5_000).max(300_000).default(60_000),
     /** Filled in from the site's currency. */
     currency: z.string().default("EUR"),
   }),
   openMs: 15_000,
   open: async ({ port, options, report, timers }) => {
-    const adapter = new Adapter<ReaderLine>(timers);
+    const adapter = new MdbAdapter<ReaderLine>(timers);
     const master = new CashlessMaster({ adapter, timers, ...options, lost: (fault) => report.lost(fault) });
-    await adapter.open(port, readerLine);
+    await adapter.open(port, parseReaderLine);
     try {
       await master.start();
     } catch (error) {

@@ -1,21 +1,22 @@
-// Drives a card reader through the adapter's cashless master. The adapter outlives the box's program, so its state is read before anything is
-// sent, and it is never reset while it holds a sale: MDB counts a reset after an approval as a sale that succeeded.
+// Drives a card reader through the adapter's cashless master mode. The adapter keeps its state when the
+// daemon restarts, so that state is read before anything is sent. It is never reset during a sale, because
+// MDB treats a reset after an approval as a successful sale.
 import type { CardPayControls } from "../../cashless.ts";
 import type { Timers } from "../../contract.ts";
-import { DeviceFault, deviceFault } from "../../faults.ts";
+import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { sleep } from "../sleep.ts";
-import { type Adapter, replyMs } from "./adapter.ts";
-import { isOtherCurrency, type ReaderLine, type ReaderState, written } from "./codec.ts";
+import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
+import { formatMdbAmount, isOtherCurrency, type ReaderLine, type ReaderState } from "./codec.ts";
 
 export interface CashlessMasterParts {
-  readonly adapter: Adapter<ReaderLine>;
+  readonly adapter: MdbAdapter<ReaderLine>;
   readonly timers: Timers;
   readonly cardMs: number;
   readonly currency: string;
   readonly lost: (fault: DeviceFault) => void;
 }
 
-/** A reader answers its adapter in seconds. */
+/** Timeout for the reader, which can take seconds to answer the adapter. */
 const readerMs = 10_000;
 const checkEveryMs = 5_000;
 const maxEndSteps = 4;
@@ -33,7 +34,7 @@ export class CashlessMaster implements CardPayControls {
   #approvedCents: number | undefined;
   /** Counts the reader's restarts, each of which ends a sale without a result. */
   #resets = 0;
-  /** The box knows of the open sale and will finish it. Any other is reverted. */
+  /** Whether the box knows of the open sale and will finish it. An unknown sale is cancelled. */
   #isSaleKnown = false;
   #hasStatusCommand = true;
   #hasLongTimeout = false;
@@ -67,7 +68,7 @@ export class CashlessMaster implements CardPayControls {
   async start(): Promise<void> {
     const status = await this.#parts.adapter.request("D,STATUS", () => true);
     this.#hasStatusCommand = status !== undefined && isState(status);
-    // A card from before the start belongs to nobody who is here now.
+    // Discard a card presented before the start: its owner may have left.
     if (this.#state === "card") await this.#reset();
     else await this.#bringUp();
     this.#isSaleKnown = this.openSale !== undefined;
@@ -108,12 +109,12 @@ export class CashlessMaster implements CardPayControls {
     });
   }
 
-  /** Withdraws a request that is under way, and leaves a reader that takes no cards. An approved sale stays for the next start. */
+  /** Cancels a pending request and disables the reader. An approved sale is left open for the next start. */
   async close(): Promise<void> {
     const { adapter, timers } = this.#parts;
     this.#closing.abort();
     this.#cancelCheck();
-    if (this.#state === "requested") await Promise.race([this.#queue, sleep(timers, replyMs)]);
+    if (this.#state === "requested") await Promise.race([this.#queue, sleep(timers, adapterReplyMs)]);
     if (this.#state === "idle") await adapter.send("D,READER,0").catch(() => undefined);
     await adapter.close();
   }
@@ -124,7 +125,7 @@ export class CashlessMaster implements CardPayControls {
     if (isDown(line.is) && !isDown(this.#state)) this.#resets++;
     if (line.is === "off" || line.is === "no-reader") this.#currencyCode = undefined;
     else this.#currencyCode = line.currency ?? this.#currencyCode;
-    // The reply to a status command may leave out the amount of an approval that was told before.
+    // Keep the known amount if a status reply repeats an approval without it.
     if (line.is !== this.#state || line.cents !== undefined) this.#approvedCents = line.cents;
     if (line.is === this.#state) return;
     this.#state = line.is;
@@ -136,11 +137,18 @@ export class CashlessMaster implements CardPayControls {
     if (this.isConnected) void this.#parts.adapter.send("D,READER,1").catch(() => undefined);
   }
 
-  /** Returns whether the reader got the request. One that begins with the card refuses it until it has one. */
+  /**
+   * Requests a sale, and returns whether the reader accepted the request. A card-first reader refuses it
+   * until a card is presented.
+   */
   async #requestSale(cents: number, signal: AbortSignal): Promise<boolean> {
     const { adapter, cardMs } = this.#parts;
     const send = () =>
-      adapter.request(`D,REQ,${written(cents)},1`, ({ is }) => is !== "idle" && is !== "card", readerMs);
+      adapter.request(
+        `D,REQ,${formatMdbAmount(cents)},1`,
+        ({ is }) => is !== "idle" && is !== "card",
+        readerMs,
+      );
     let reply = await send();
     if (reply?.is === "wrong-state") {
       if (this.#state === "idle") await adapter.next(({ is }) => is !== "idle", cardMs, signal);
@@ -152,7 +160,10 @@ export class CashlessMaster implements CardPayControls {
     return reply?.is !== "wrong-state";
   }
 
-  /** Leads the reader out of a sale. An approval may cross the withdrawal of its request: it is then reverted by the next step. */
+  /**
+   * Ends the reader's open sale. If an approval arrives while its request is being cancelled, the next
+   * iteration reverts it.
+   */
   async #endSale(taken: boolean): Promise<void> {
     for (let steps = 0; steps < maxEndSteps; steps++) {
       await this.#readState();
@@ -175,7 +186,7 @@ export class CashlessMaster implements CardPayControls {
     if (!reply) throw new DeviceFault("mdb-silent", "D,STATUS");
   }
 
-  /** Switches the master on where it is off, and gives the reader a moment to come up. */
+  /** Switches the master on if it is off, and gives the reader a moment to come up. */
   async #bringUp(): Promise<void> {
     const { adapter } = this.#parts;
     if (this.#state === "off") {
@@ -188,7 +199,7 @@ export class CashlessMaster implements CardPayControls {
       if (!reply) throw new DeviceFault("mdb-silent", "D,2");
       if (reply.is === "error") return;
     }
-    if (isDown(this.#state)) await adapter.next(({ is }) => is === "idle", replyMs);
+    if (isDown(this.#state)) await adapter.next(({ is }) => is === "idle", adapterReplyMs);
     if (!isDown(this.#state)) this.#error = undefined;
     await this.#readState();
   }
@@ -199,7 +210,7 @@ export class CashlessMaster implements CardPayControls {
     await this.#bringUp();
   }
 
-  /** Notices an adapter that restarted without a word, and clears what nobody waits for. */
+  /** The periodic check: detects an adapter that restarted silently, and clears abandoned sales and cards. */
   async #check(): Promise<void> {
     const { adapter, timers, cardMs } = this.#parts;
     await this.#readState();
@@ -210,7 +221,7 @@ export class CashlessMaster implements CardPayControls {
     if (this.#state === "off") return this.#bringUp();
     if (this.#state === "disabled") this.#enableReader();
     if (this.#state !== "no-reader" || this.#hasLongTimeout) return;
-    // Many readers are slower than the 5 ms that MDB allows.
+    // Raise the response timeout, because many readers are slower than the 5 ms that MDB allows.
     this.#hasLongTimeout = true;
     await adapter.send("F,RESPTIMEOUT,1000");
   }
@@ -225,11 +236,11 @@ export class CashlessMaster implements CardPayControls {
     });
   }
 
-  /** One dialogue at a time; one that fails loses the device. */
+  /** Runs one exchange at a time. A failed exchange marks the device as lost. */
   #enqueue<T>(dialogue: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(dialogue);
     this.#queue = done.catch((error: unknown) => {
-      if (this.isConnected) this.#parts.lost(deviceFault(error));
+      if (this.isConnected) this.#parts.lost(toDeviceFault(error));
     });
     return done;
   }

@@ -1,12 +1,13 @@
-// Plays the card reader of a vending machine through the adapter's cashless slave. The adapter outlives the box's program and cannot be asked
-// for its state: after a start it gets time to tell how an open sale ended, and is then switched off and on.
+// Acts as a vending machine's card reader, through the adapter's cashless slave mode. The adapter keeps its
+// state when the daemon restarts and cannot be queried, so at startup it gets time to report how an open sale
+// ended, and is then switched off and on.
 import type { VendingControls, VendingOutcome, VendingReports } from "../../cashless.ts";
 import type { Timers } from "../../contract.ts";
-import { DeviceFault, deviceFault } from "../../faults.ts";
-import { type Adapter, replyMs } from "./adapter.ts";
-import { type MachineLine, type MachineState, written } from "./codec.ts";
+import { DeviceFault, toDeviceFault } from "../../faults.ts";
+import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
+import { formatMdbAmount, type MachineLine, type MachineState } from "./codec.ts";
 
-/** Time that a sale from before the start gets to end. */
+/** How long to wait for the outcome of a sale from before the start. */
 const resumeMs = 20_000;
 const maxSaleMs = 300_000;
 const checkEveryMs = 5_000;
@@ -14,16 +15,16 @@ const checkEveryMs = 5_000;
 const maxCents = 65_534;
 
 export class CashlessSlave implements VendingControls {
-  readonly #adapter: Adapter<MachineLine>;
+  readonly #adapter: MdbAdapter<MachineLine>;
   readonly #timers: Timers;
   readonly #report: VendingReports;
-  /** "stopping": the machine was asked to end its session. */
+  /** "stopping" means that the machine was asked to end its session. */
   #state: MachineState | "stopping" = "inactive";
-  /** The machine's request while the box books it. */
+  /** The machine's sale request, while the box is booking it. */
   #request: MachineLine | undefined;
-  /** Time of the approval of a sale that has not ended. */
+  /** When the open sale was approved; undefined if there is none. */
   #approvedAt: number | undefined;
-  #wantedCents = 0;
+  #creditCents = 0;
   #shownCents = 0;
   #error: string | undefined;
   #isStarted = false;
@@ -31,7 +32,7 @@ export class CashlessSlave implements VendingControls {
   #openBookings = 0;
   #cancelCheck: () => void = () => undefined;
 
-  constructor(adapter: Adapter<MachineLine>, timers: Timers, report: VendingReports) {
+  constructor(adapter: MdbAdapter<MachineLine>, timers: Timers, report: VendingReports) {
     this.#adapter = adapter;
     this.#timers = timers;
     this.#report = report;
@@ -47,24 +48,24 @@ export class CashlessSlave implements VendingControls {
 
   async start(): Promise<void> {
     const isOver = (): boolean => this.#approvedAt === undefined;
-    // A line about the last sale may come first, and does not say whether the adapter was on.
+    // The first reply may be about the last sale, and then does not show whether the adapter was already on.
     const reply = await this.#switchOn();
     if (reply.is !== "inactive" && reply.is !== "disabled") {
       if (!isOver()) await this.#adapter.next(isOver, resumeMs);
       await this.#restart();
     }
     this.#endSale("unknown");
-    if (this.trouble) await this.#adapter.next(({ is }) => is === "enabled", replyMs);
+    if (this.trouble) await this.#adapter.next(({ is }) => is === "enabled", adapterReplyMs);
     this.#isStarted = true;
     this.#scheduleCheck();
   }
 
   present(cents: number): void {
-    this.#wantedCents = Math.min(maxCents, Math.max(0, cents));
+    this.#creditCents = Math.min(maxCents, Math.max(0, cents));
     this.#showCredit();
   }
 
-  /** An adapter amid a sale stays on, to tell its end to the next start. */
+  /** During a sale the adapter is left on, so that it can report the outcome at the next start. */
   async close(): Promise<void> {
     this.#cancelCheck();
     this.#request = undefined;
@@ -106,14 +107,15 @@ export class CashlessSlave implements VendingControls {
       const isPaid =
         cents !== undefined && this.#isStarted && (await this.#report.asked(cents, item).catch(() => false));
       if (this.#request !== request) {
-        // The machine gave up meanwhile: an approval now could pay for its next request.
+        // The machine has dropped the request meanwhile. Do not approve it, because the approval could pay
+        // for the next request.
         if (isPaid) await this.#report.ended("failed");
         return;
       }
       this.#request = undefined;
       if (isPaid) this.#approvedAt = this.#timers.monotonic();
       else this.#state = "stopping";
-      await this.#adapter.send(isPaid ? `C,VEND,${written(cents)}` : "C,STOP");
+      await this.#adapter.send(isPaid ? `C,VEND,${formatMdbAmount(cents)}` : "C,STOP");
     });
   }
 
@@ -127,31 +129,36 @@ export class CashlessSlave implements VendingControls {
     this.#openBookings++;
     this.#bookings = this.#bookings
       .then(step)
-      .catch((error: unknown) => this.#report.lost(deviceFault(error)))
+      .catch((error: unknown) => this.#report.lost(toDeviceFault(error)))
       .finally(() => {
         this.#openBookings--;
         this.#showCredit();
       });
   }
 
-  /** A session has one credit, so another needs a new session. Nothing is sent amid a sale: `C,STOP` would deny it. */
+  /**
+   * Shows the user's credit on the machine. A session has one credit, so a change needs a new session. Sends
+   * nothing during a sale, because `C,STOP` would deny it.
+   */
   #showCredit(): void {
     if (
       this.#openBookings > 0 ||
       this.#approvedAt !== undefined ||
       !this.#isStarted ||
-      this.#shownCents === this.#wantedCents
+      this.#shownCents === this.#creditCents
     )
       return;
     if (this.#state !== "enabled" && this.#state !== "session") return;
-    const starts = this.#state === "enabled";
-    if (starts && this.#wantedCents === 0) return;
-    this.#state = starts ? "session" : "stopping";
-    this.#shownCents = starts ? this.#wantedCents : 0;
-    this.#adapter.send(starts ? `C,START,${written(this.#wantedCents)}` : "C,STOP").catch(() => undefined);
+    const startsSession = this.#state === "enabled";
+    if (startsSession && this.#creditCents === 0) return;
+    this.#state = startsSession ? "session" : "stopping";
+    this.#shownCents = startsSession ? this.#creditCents : 0;
+    this.#adapter
+      .send(startsSession ? `C,START,${formatMdbAmount(this.#creditCents)}` : "C,STOP")
+      .catch(() => undefined);
   }
 
-  /** An adapter that is on already says so, which also shows that it is alive. */
+  /** Switches the adapter on. If it is on already it says so, so this also serves as a liveness check. */
   async #switchOn(): Promise<MachineLine> {
     const reply =
       (await this.#adapter.request("C,1", () => true)) ?? (await this.#adapter.request("C,1", () => true));
@@ -160,7 +167,7 @@ export class CashlessSlave implements VendingControls {
   }
 
   async #restart(): Promise<void> {
-    await this.#adapter.request("C,0", ({ is }) => is === "inactive", replyMs / 2);
+    await this.#adapter.request("C,0", ({ is }) => is === "inactive", adapterReplyMs / 2);
     this.#enter("inactive");
     this.#error = undefined;
     await this.#switchOn();
@@ -173,7 +180,7 @@ export class CashlessSlave implements VendingControls {
     if (this.#approvedAt !== undefined || this.#openBookings > 0) return;
     if (this.#error !== undefined) return this.#restart();
     await this.#switchOn();
-    // A session that was refused, or whose end was not told, is tried again.
+    // Retry a session that was refused, or whose end was never reported.
     if (this.#state === "stopping") this.#state = "enabled";
     if (this.#state === "enabled") this.#shownCents = 0;
     this.#showCredit();
@@ -184,7 +191,7 @@ export class CashlessSlave implements VendingControls {
     this.#cancelCheck = this.#timers.after(checkEveryMs, () => {
       this.#check().then(
         () => this.#scheduleCheck(),
-        (error: unknown) => this.#report.lost(deviceFault(error)),
+        (error: unknown) => this.#report.lost(toDeviceFault(error)),
       );
     });
   }

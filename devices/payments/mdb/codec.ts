@@ -1,15 +1,15 @@
-// Reads the lines of an MDB adapter of Qibixx: a letter for the side that speaks, then words between commas. PURE.
+// Parses the lines of a Qibixx MDB adapter: a letter for its role, then comma-separated fields. Pure.
 
 /** Lines longer than this are noise. */
-const longest = 200;
+const maxLineLength = 200;
 
 export interface LineBuffer {
   readonly text: string;
 }
-export const noLine: LineBuffer = { text: "" };
+export const emptyLineBuffer: LineBuffer = { text: "" };
 
-/** Whole lines in these bytes, after what came before. */
-export function hear(
+/** Appends bytes to the buffer, and returns the complete lines and the new buffer. */
+export function splitAdapterLines(
   { text }: LineBuffer,
   bytes: Uint8Array,
 ): { readonly line: LineBuffer; readonly lines: readonly string[] } {
@@ -17,22 +17,28 @@ export function hear(
   const lines = all.split(/[\r\n]+/);
   const rest = lines.pop() ?? "";
   return {
-    line: { text: rest.length > longest ? "" : rest },
-    lines: lines.filter((line) => line !== "" && line.length <= longest),
+    line: { text: rest.length > maxLineLength ? "" : rest },
+    lines: lines.filter((line) => line !== "" && line.length <= maxLineLength),
   };
 }
 
-/** Reads "1.00", "1.5" or "12", euros with at most two decimals, as cents. undefined: no amount. */
-export function centsIn(text: string | undefined): number | undefined {
+/**
+ * Parses an amount with at most two decimals ("1.00", "1.5", "12") as cents. Returns undefined if the text is
+ * not an amount.
+ */
+export function parseMdbAmount(text: string | undefined): number | undefined {
   const [, units, decimals = ""] = /^(\d{1,5})(?:\.(\d{1,2})0*)?$/.exec(text ?? "") ?? [];
   return units === undefined ? undefined : Number(units) * 100 + Number(decimals.padEnd(2, "0"));
 }
 
-/** Writes cents as the adapter wants an amount: 150 is `1.50`. */
-export const written = (cents: number): string =>
+/** Formats cents as the adapter expects an amount: 150 is `1.50`. */
+export const formatMdbAmount = (cents: number): string =>
   `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
 
-/** Text of an error line of one side, without its quotes: `d,ERR,"-1"` is `-1`. Errors come with a capital letter, too. */
+/**
+ * Returns the text of an error line for one role, without its quotes: `d,ERR,"-1"` gives `-1`. In errors the
+ * role's letter may be a capital.
+ */
 function errorText(line: string, side: "c" | "d"): string | undefined {
   const [first = "", word, ...rest] = line.split(",");
   if (first.toLowerCase() !== side || (word !== "ERR" && word !== "UNKNOWN")) return undefined;
@@ -40,7 +46,10 @@ function errorText(line: string, side: "c" | "d"): string | undefined {
   return (word === "ERR" ? text : `UNKNOWN ${text.trim()}`).trim().slice(0, 60);
 }
 
-/** "no-reader": the adapter polls and nothing answers; "disabled": a reader answers; "card": it has a card and waits for an amount. */
+/**
+ * "no-reader": the adapter polls and nothing answers. "disabled": a reader answers but is not enabled.
+ * "card": the reader has a card and waits for an amount.
+ */
 export type ReaderState =
   | "off"
   | "no-reader"
@@ -51,7 +60,10 @@ export type ReaderState =
   | "approved"
   | "denied";
 
-/** Report of the adapter as a machine that drives a card reader. `currency` is in the replies to `D,STATUS`. */
+/**
+ * A report from the adapter when it acts as a vending machine and drives a card reader. `currency` is set in
+ * replies to `D,STATUS`.
+ */
 export type ReaderLine =
   | { readonly is: ReaderState; readonly cents?: number; readonly currency?: string }
   | { readonly is: "already-on" | "wrong-state" }
@@ -67,8 +79,8 @@ const readerStates = new Map<string | undefined, ReaderState>([
   ["VEND", "requested"],
 ]);
 
-/** Parses the adapter's report on a card reader; undefined: any other line. */
-export function readerLine(line: string): ReaderLine | undefined {
+/** Parses the adapter's report on a card reader; returns undefined for any other line. */
+export function parseReaderLine(line: string): ReaderLine | undefined {
   const text = errorText(line, "d");
   if (text === "cashless master is on") return { is: "already-on" };
   if (text === "cashless master is off") return { is: "off" };
@@ -76,16 +88,19 @@ export function readerLine(line: string): ReaderLine | undefined {
   const [status = "", setup] = line.split(",#,");
   const [side, word, state, result, amount] = status.split(",");
   if (side !== "d" || word !== "STATUS") return undefined;
-  // A result that is not plainly a denial may have moved money: it counts as approved, so that it is reverted.
+  // Any result but a clear denial may have moved money. Treat it as approved, so that it gets reverted.
   const is = state === "RESULT" ? (result === "-1" ? "denied" : "approved") : readerStates.get(state);
-  const cents = is === "approved" && result === "1" ? centsIn(amount) : undefined;
+  const cents = is === "approved" && result === "1" ? parseMdbAmount(amount) : undefined;
   const currency = setup?.split(",")[1];
   return (
     is && { is, ...(cents === undefined ? {} : { cents }), ...(currency === undefined ? {} : { currency }) }
   );
 }
 
-/** MDB writes a currency as 1 and its number in ISO 4217. Older readers give a telephone code instead, which proves nothing. */
+/**
+ * MDB writes a currency as 1 followed by its ISO 4217 number. Older readers send a telephone country code
+ * instead, which does not identify the currency.
+ */
 const currencyCodes = new Map(
   Object.entries({
     EUR: "1978",
@@ -101,16 +116,19 @@ const currencyCodes = new Map(
 );
 
 export function isOtherCurrency(code: string, currency: string): boolean {
-  const own = currencyCodes.get(currency);
-  return own === undefined
+  const expectedCode = currencyCodes.get(currency);
+  return expectedCode === undefined
     ? [...currencyCodes.values()].includes(code)
-    : /^1\d{3}$/.test(code) && code !== own;
+    : /^1\d{3}$/.test(code) && code !== expectedCode;
 }
 
 /** "inactive": no machine polls the adapter; "session": the machine shows a credit. */
 export type MachineState = "inactive" | "disabled" | "enabled" | "session";
 
-/** Report of the adapter as a card reader on a vending machine. A request without `cents` has no readable price. */
+/**
+ * A report from the adapter when it acts as a vending machine's card reader. A request without `cents` had no
+ * readable price.
+ */
 export type MachineLine =
   | { readonly is: MachineState | "delivered" | "failed" | "reset" | "already-on" | "no-session" }
   | { readonly is: "asked"; readonly cents?: number; readonly item: string }
@@ -124,22 +142,25 @@ const machineStates = new Map<string | undefined, MachineState>([
   ["IDLE", "session"],
 ]);
 
-/** Parses the adapter's report on a vending machine; undefined: any other line. */
-export function machineLine(line: string): MachineLine | undefined {
+/** Parses the adapter's report on a vending machine; returns undefined for any other line. */
+export function parseMachineLine(line: string): MachineLine | undefined {
   const text = errorText(line, "c");
-  if (text !== undefined) return machineError(text);
+  if (text !== undefined) return parseMachineError(text);
   const [side, word, state, amount, item = ""] = line.split(",");
   if (side !== "c") return undefined;
   if (word === "VEND") return state === "SUCCESS" ? { is: "delivered" } : undefined;
   if (word !== "STATUS") return undefined;
   const is = machineStates.get(state);
   if (state !== "VEND") return is && { is };
-  const cents = centsIn(amount);
+  const cents = parseMdbAmount(amount);
   return { is: "asked", ...(cents ? { cents } : {}), item: /^\w{1,20}$/.test(item) ? item : "" };
 }
 
-/** `VEND 1`: cancelled; `VEND 3`: nothing came out; `VEND -2`, `VEND -3` and `-3`: the approval was not passed on. */
-function machineError(text: string): MachineLine {
+/**
+ * Maps an error text to a report. `VEND 1`: cancelled. `VEND 3`: nothing was dispensed. `VEND -2`, `VEND -3`
+ * and `-3`: the approval did not reach the machine.
+ */
+function parseMachineError(text: string): MachineLine {
   if (text === "cashless is on") return { is: "already-on" };
   if (text === "VEND 5") return { is: "reset" };
   if (text.startsWith("START")) return { is: "no-session" };

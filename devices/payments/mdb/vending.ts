@@ -1,9 +1,10 @@
-// The driver for vending machines, over MDB with the adapter of Qibixx: the box is their card reader, and pays from a person's credit.
+// The driver for vending machines, over MDB through a Qibixx adapter. The box acts as the machine's card
+// reader, and pays from the user's credit.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
-import { Adapter } from "./adapter.ts";
+import { MdbAdapter } from "./adapter.ts";
 import { CashlessSlave } from "./cashless-slave.ts";
-import { type MachineLine, machineLine } from "./codec.ts";
+import { type MachineLine, parseMachineLine } from "./codec.ts";
 
 export const mdbVending = defineDriver({
   name: "mdb-vending",
@@ -13,9 +14,9 @@ export const mdbVending = defineDriver({
   options: z.strictObject({}),
   openMs: 30_000,
   open: async ({ port, report, timers }) => {
-    const adapter = new Adapter<MachineLine>(timers);
+    const adapter = new MdbAdapter<MachineLine>(timers);
     const slave = new CashlessSlave(adapter, timers, report);
-    await adapter.open(port, machineLine);
+    await adapter.open(port, parseMachineLine);
     try {
       await slave.start();
     } catch (error) {

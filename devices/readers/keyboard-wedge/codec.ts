@@ -1,66 +1,74 @@
-// Reads devices that act as a keyboard and type the card's number: key presses in, texts out. PURE.
-import { type PressedKeys, nothingDown, type KeyPress, pressed } from "../../transport/keyboard-report.ts";
+// Decodes readers that act as a keyboard and type the card's number: turns key presses into texts. Pure.
+import {
+  findKeyPresses,
+  type KeyPress,
+  nothingDown,
+  type PressedKeys,
+} from "../../transport/keyboard-report.ts";
 
-/** Keyboard layout that the reader is set for. It sends positions of keys, and chose them by this. */
+/**
+ * The keyboard layout that the reader is set to. It sends key positions, so the layout is needed to decode
+ * them.
+ */
 export type Layout = "us" | "fr";
 
 export interface TypingState {
   readonly down: PressedKeys;
   readonly text: string;
-  /** Too long, or with keys that write nothing on a card. */
+  /** Whether the text is invalid: too long, or containing keys that no card produces. */
   readonly spoilt: boolean;
 }
 
 export const nothingTyped: TypingState = { down: nothingDown, text: "", spoilt: false };
 
 /** The longest card we know is a magnetic track of 107 characters. */
-export const mostCharacters = 128;
+export const maxTypedCharacters = 128;
 
 export interface TypedTexts {
   readonly typing: TypingState;
-  /** Whole texts; undefined in place of one that was spoilt. */
+  /** The completed texts, with undefined in place of an invalid one. */
   readonly texts: readonly (string | undefined)[];
 }
 
 /** Adds the key presses of one report to the text so far; Enter and Tab end a text. */
-export function type(before: TypingState, report: Uint8Array, layout: Layout): TypedTexts {
-  const { down, presses } = pressed(before.down, report);
+export function applyKeyReport(before: TypingState, report: Uint8Array, layout: Layout): TypedTexts {
+  const { down, presses } = findKeyPresses(before.down, report);
   let { text, spoilt } = before;
   const texts: (string | undefined)[] = [];
   for (const press of presses) {
-    if (ends.has(press.usage)) {
+    if (terminatorKeys.has(press.usage)) {
       if (spoilt || text !== "") texts.push(spoilt ? undefined : text);
       text = "";
       spoilt = false;
       continue;
     }
-    if (locks.has(press.usage)) continue;
+    if (lockKeys.has(press.usage)) continue;
     const character = letterOf(press, layout);
-    if (character === undefined || text.length >= mostCharacters) spoilt = true;
+    if (character === undefined || text.length >= maxTypedCharacters) spoilt = true;
     else text += character;
   }
   return { typing: { down, text, spoilt }, texts };
 }
 
-/** Ends the text after a silence, for readers that end it with no key. */
-export const fallSilent = ({ down, text, spoilt }: TypingState): TypedTexts => ({
+/** Ends the text after a pause, for readers that send no final key. */
+export const endTextOnSilence = ({ down, text, spoilt }: TypingState): TypedTexts => ({
   typing: { down, text: "", spoilt: false },
   texts: spoilt ? [undefined] : text === "" ? [] : [text],
 });
 
-/** Says whether something was typed that has not ended. */
-export const isUnderWay = ({ text, spoilt }: TypingState): boolean => spoilt || text !== "";
+/** Says whether a text has been started but not ended. */
+export const isTyping = ({ text, spoilt }: TypingState): boolean => spoilt || text !== "";
 
-const ends: ReadonlySet<number> = new Set([0x28, 0x58, 0x2b]);
-/** Some readers switch caps lock or num lock around a number. */
-const locks: ReadonlySet<number> = new Set([0x39, 0x47, 0x53]);
+const terminatorKeys: ReadonlySet<number> = new Set([0x28, 0x58, 0x2b]);
+/** Lock keys, which are ignored: some readers toggle caps lock or num lock around a number. */
+const lockKeys: ReadonlySet<number> = new Set([0x39, 0x47, 0x53]);
 
-/** Letters from usage 0x04 on. French keyboards exchange a and q, z and w; their m is elsewhere. */
+/** Letters from HID usage 0x04 on. French keyboards swap a with q and z with w, and have m elsewhere. */
 const letters: Readonly<Record<Layout, string>> = {
   us: "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
   fr: "QBCDEFGHIJKL,NOPARSTUVZXYW",
 };
-/** Digits from usage 0x1e on. French digits are the shifted row. */
+/** Digits from HID usage 0x1e on. On French keyboards they need shift. */
 const digits = "1234567890";
 const signs: Readonly<Record<Layout, Readonly<Record<string, string>>>> = {
   us: {
@@ -91,7 +99,7 @@ const signs: Readonly<Record<Layout, Readonly<Record<string, string>>>> = {
     s33: "M",
   },
 };
-/** Keys from usage 0x54 on: the number pad, which is the same everywhere. */
+/** Keys from HID usage 0x54 on: the number pad, which is the same in every layout. */
 const pad = "/*-+\n1234567890.";
 
 function letterOf({ usage, shift }: KeyPress, layout: Layout): string | undefined {

@@ -1,16 +1,17 @@
-// Feature reports of rf IDEAS readers (pcProx, WAVE ID): a command of eight bytes, then a response of eight. PURE.
+// Encodes and decodes the feature reports of rf IDEAS readers (pcProx, WAVE ID): an eight-byte command, then
+// an eight-byte response. Pure.
 import { hexOfBits, type Sighting } from "../../card-field.ts";
 
 export const reportBytes = 8;
 
-/** `cardBits` is set only after `cardData` was read. */
-export const commands = { flags: 0x80, times: 0x81, cardBits: 0x8e, cardData: 0x8f } as const;
+/** Command codes. `cardBits` gives a result only after `cardData` was read. */
+export const pcProxCommands = { flags: 0x80, times: 0x81, cardBits: 0x8e, cardData: 0x8f } as const;
 
 export const encodeCommand = (code: number): Uint8Array => Uint8Array.of(code, 0, 0, 0, 0, 0, 0, 0);
 
 export const isBlank = (response: Uint8Array): boolean => response.every((byte) => byte === 0);
 
-/** Says whether the page of flags has `bHaltKBSnd`: the reader types nothing, and waits to be asked. */
+/** Says whether the flags have `bHaltKBSnd` set, so that the reader types nothing and must be polled. */
 export const isSdkMode = (flags: Uint8Array): boolean => ((flags[7] ?? 0) & 0x80) !== 0;
 
 export interface PollTimes {
@@ -21,7 +22,10 @@ export interface PollTimes {
 const tickMs = 50;
 const maxPauseMs = 250;
 
-/** The reader keeps a card's data for its hold time, and reads a card that lies on it again after its lock-out time. */
+/**
+ * Derives the polling times from the reader's settings: it keeps a card's data for its hold time, and rereads
+ * a card left on it after its lock-out time.
+ */
 export function decodeTimes(times: Uint8Array): PollTimes {
   const holdMs = (times[2] ?? 0) * tickMs;
   const lockOutMs = (times[3] ?? 0) * tickMs;
@@ -31,7 +35,10 @@ export function decodeTimes(times: Uint8Array): PollTimes {
   };
 }
 
-/** The data come least significant byte first, without parity bits. Of a longer card they hold a part only, which other cards may share. */
+/**
+ * Decodes a card's data, which come least significant byte first and without parity bits. A card longer than
+ * the data is dropped, because other cards may share the part that fits.
+ */
 export function decodeCard(data: Uint8Array, bitCount: Uint8Array): Sighting | undefined {
   const [bits = 0] = bitCount;
   if (bits === 0 || isBlank(data)) return undefined;

@@ -3,33 +3,34 @@ import { pollCards, type ReaderContext } from "../../card-polling.ts";
 import type { Closable, HidDevice, Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
 import {
-  commands,
   decodeCard,
   decodeTimes,
   encodeCommand,
   isBlank,
   isSdkMode,
+  pcProxCommands,
   reportBytes,
 } from "./pcprox-codec.ts";
 
-/** Time that the reader gets between a command and the request for its response. */
+/** Delay between sending a command and reading its response. */
 const responseMs = 2;
 
-const silent = (cause?: unknown): DeviceFault => new DeviceFault("reader-silent", "rf IDEAS", { cause });
+const readerSilentFault = (cause?: unknown): DeviceFault =>
+  new DeviceFault("reader-silent", "rf IDEAS", { cause });
 
-async function request(device: HidDevice, timers: Timers, code: number): Promise<Uint8Array> {
-  const fail = (cause: unknown): Promise<never> => Promise.reject(silent(cause));
+async function sendCommand(device: HidDevice, timers: Timers, code: number): Promise<Uint8Array> {
+  const fail = (cause: unknown): Promise<never> => Promise.reject(readerSilentFault(cause));
   await device.sendFeature(encodeCommand(code)).catch(fail);
   await new Promise<void>((resolve) => timers.after(responseMs, resolve));
   const response = await device.getFeature(reportBytes).catch(fail);
-  if (response.length !== reportBytes) throw silent();
+  if (response.length !== reportBytes) throw readerSilentFault();
   return response;
 }
 
 /** Asks the reader whether it is in SDK mode. Throws DeviceFault reader-silent. */
 async function detectSdkMode(device: HidDevice, timers: Timers): Promise<boolean> {
-  const flags = await request(device, timers, commands.flags);
-  if (isBlank(flags)) throw silent();
+  const flags = await sendCommand(device, timers, pcProxCommands.flags);
+  if (isBlank(flags)) throw readerSilentFault();
   return isSdkMode(flags);
 }
 
@@ -37,10 +38,10 @@ async function detectSdkMode(device: HidDevice, timers: Timers): Promise<boolean
 const polledPaths = new Set<string>();
 
 /**
- * `unknown`: the reader does not tell its mode, and is taken for one that types. A reader that was polled before cannot be that: it throws
- * DeviceFault reader-silent.
+ * Asks the reader for its mode. `unknown` means that it does not answer, and is treated as a keyboard. If a
+ * reader that was in SDK mode before does not answer, throws DeviceFault reader-silent instead.
  */
-export async function detectMode(
+export async function detectPcProxMode(
   device: HidDevice,
   timers: Timers,
   path: string,
@@ -56,22 +57,25 @@ export async function detectMode(
   }
 }
 
-const askAgainMs = 10_000;
+const modeRetryMs = 10_000;
 
-/** Asks a reader of unknown mode again and again. One that turns out to be in SDK mode is given up, so that it is opened anew and polled. */
+/**
+ * Keeps asking a reader of unknown mode. If it turns out to be in SDK mode, reports it as lost, so that it is
+ * reopened and polled.
+ */
 export function watchForSdkMode(
   keyboard: Closable,
   device: HidDevice,
   { report, timers }: Omit<ReaderContext, "rules">,
 ): Closable {
   let isClosed = false;
-  const ask = async (): Promise<void> => {
+  const checkMode = async (): Promise<void> => {
     const isSdk = await detectSdkMode(device, timers).catch(() => undefined);
     if (isClosed) return;
-    if (isSdk === undefined) cancel = timers.after(askAgainMs, () => void ask());
-    else if (isSdk) report.lost(silent());
+    if (isSdk === undefined) cancel = timers.after(modeRetryMs, () => void checkMode());
+    else if (isSdk) report.lost(readerSilentFault());
   };
-  let cancel = timers.after(askAgainMs, () => void ask());
+  let cancel = timers.after(modeRetryMs, () => void checkMode());
   return {
     close: () => {
       isClosed = true;
@@ -84,11 +88,14 @@ export function watchForSdkMode(
 export async function pollPcProx(device: HidDevice, context: ReaderContext): Promise<Closable> {
   const { timers } = context;
   const look = async () => {
-    const data = await request(device, timers, commands.cardData);
+    const data = await sendCommand(device, timers, pcProxCommands.cardData);
     const card = isBlank(data)
       ? undefined
-      : decodeCard(data, await request(device, timers, commands.cardBits));
+      : decodeCard(data, await sendCommand(device, timers, pcProxCommands.cardBits));
     return card ? [card] : [];
   };
-  return pollCards({ device, look, ...decodeTimes(await request(device, timers, commands.times)) }, context);
+  return pollCards(
+    { device, look, ...decodeTimes(await sendCommand(device, timers, pcProxCommands.times)) },
+    context,
+  );
 }

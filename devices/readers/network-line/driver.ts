@@ -1,7 +1,8 @@
-// The driver for readers on the network that write a line for each card, and for serial readers behind a converter to Ethernet.
+// The driver for readers on the network that write a line for each card, and for serial readers behind a
+// converter to Ethernet.
 import { readerOptions } from "../../card-options.ts";
 import { defineDriver } from "../../define.ts";
-import { emptyLine, hear } from "../../transport/text-lines.ts";
+import { emptyLine, splitReaderLines } from "../../transport/text-lines.ts";
 
 export const networkLine = defineDriver({
   name: "network-line",
@@ -12,9 +13,9 @@ export const networkLine = defineDriver({
   open: ({ port, options, report, timers }) => {
     let line = emptyLine;
     return port.open((bytes) => {
-      const heard = hear(line, bytes, timers.monotonic());
-      line = heard.line;
-      for (const text of heard.lines) void report.read(text, options);
+      const decoded = splitReaderLines(line, bytes, timers.monotonic());
+      line = decoded.line;
+      for (const text of decoded.lines) void report.read(text, options);
     });
   },
 });

@@ -1,19 +1,22 @@
-// The driver for readers on a serial line, real or through USB. Most write a line for each card; a TWN4 with the Simple Protocol has the same
-// USB ids as one that does, and is polled.
+// The driver for readers on a serial line, real or over USB. Most write a line for each card. A TWN4 with the
+// Simple Protocol must be polled instead, and has the same USB ids as one that writes lines.
 import { z } from "zod";
 import { readerOptions } from "../../card-options.ts";
 import { closeOnFailure } from "../../card-polling.ts";
 import { defineDriver } from "../../define.ts";
 import { DeviceFault } from "../../faults.ts";
 import type { FoundPort } from "../../transport/port.ts";
-import { emptyLine, hear } from "../../transport/text-lines.ts";
+import { emptyLine, splitReaderLines } from "../../transport/text-lines.ts";
 import { Twn4Link } from "./twn4.ts";
 import { isVersionResponse } from "./twn4-codec.ts";
 
 const twn4 = { vendorId: 0x09d8, productId: 0x0420 };
 
-/** Only ELATEC's readers are sent a command unasked. Their USB name lists the firmware, in which PRS is the Simple Protocol. */
-function protocolOf({ vendorId, name = "" }: Partial<FoundPort> = {}): "lines" | "twn4" | "either" {
+/**
+ * Guesses a reader's protocol, so that only ELATEC's readers are probed with a command. Their USB name lists
+ * the firmware, in which PRS means the Simple Protocol.
+ */
+function guessProtocol({ vendorId, name = "" }: Partial<FoundPort> = {}): "lines" | "twn4" | "either" {
   if (vendorId !== twn4.vendorId && !name.includes("TWN4")) return "lines";
   return /PRS\d/.test(name) ? "twn4" : "either";
 }
@@ -32,20 +35,21 @@ export const serialLine = defineDriver({
   }),
   open: async ({ port, options, report, timers }) => {
     const { protocol: chosen, baudRate, dataBits, parity, stopBits, ...rules } = options;
-    const protocol = chosen === "auto" ? protocolOf(await port.identify?.()) : chosen;
+    const protocol = chosen === "auto" ? guessProtocol(await port.identify?.()) : chosen;
     let line = emptyLine;
     let link: Twn4Link | undefined;
-    const take = (text: string | undefined): void => {
+    const handleLine = (text: string | undefined): void => {
       if (link) link.receive(text);
-      // The probe was answered too late: the next opening asks again.
+      // The reply to the probe came too late. Report the reader as lost, so that it is reopened and probed
+      // again.
       else if (protocol === "either" && isVersionResponse(text))
         report.lost(new DeviceFault("reader-silent", "ELATEC TWN4"));
       else void report.read(text, rules);
     };
     const opened = await port.open({ baudRate, dataBits, parity, stopBits }, (bytes) => {
-      const heard = hear(line, bytes, timers.monotonic());
-      line = heard.line;
-      for (const text of heard.lines) take(text);
+      const decoded = splitReaderLines(line, bytes, timers.monotonic());
+      line = decoded.line;
+      for (const text of decoded.lines) handleLine(text);
     });
     if (protocol === "lines") return opened;
     return closeOnFailure(opened, async () => {

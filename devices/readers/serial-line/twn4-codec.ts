@@ -1,11 +1,12 @@
-// ELATEC's Simple Protocol for the TWN4, in ASCII without CRC: a line of hexadecimal digits answers each command. PURE.
+// ELATEC's Simple Protocol for the TWN4, in ASCII without CRC: a line of hexadecimal digits answers each
+// command. PURE.
 import { hexOfBits, type Sighting, sightingOfUid } from "../../card-field.ts";
 
-export const commands = {
+export const twn4Commands = {
   getVersion: "0004FF",
   getTagTypes: "0503",
   enableAllTagTypes: "0502FFFFFFFFFFFFFFFF",
-  /** Takes identifiers of up to 32 bytes. */
+  /** Searches for a card with an identifier of up to 32 bytes. */
   searchTag: "050020",
   /** Half volume, 2400 Hz, 60 ms, no pause. */
   beep: "04073260093C000000",
@@ -14,11 +15,14 @@ export const commands = {
 export const encodeCommand = (command: string): Uint8Array =>
   Uint8Array.from(`${command}\r`, (letter) => letter.charCodeAt(0));
 
-/** Returns the results of a command; undefined: the reader reports an error, or the line is no response. */
+/**
+ * Returns a response's result bytes, or undefined if the reader reports an error or the line is not a
+ * response.
+ */
 export const decodeResponse = (line: string | undefined): string | undefined =>
   /^00((?:[0-9A-F]{2})*)$/.exec(line?.toUpperCase() ?? "")?.[1];
 
-/** Says whether a line is an error of the protocol, with or without a CRC. */
+/** Says whether a line is a protocol error response, with or without a CRC. */
 export const isErrorResponse = (line: string | undefined): boolean =>
   /^0[1-5]([0-9A-F]{4})?$/i.test(line ?? "");
 
@@ -26,13 +30,16 @@ export const isErrorResponse = (line: string | undefined): boolean =>
 export const isVersionResponse = (line: string | undefined): boolean =>
   /^..54574E/.test(decodeResponse(line) ?? "");
 
-/** Says whether the results of `getTagTypes` have any kind of card. */
+/** Says whether the result of `getTagTypes` has any card type enabled. */
 export const hasTagTypes = (results: string): boolean => /[^0]/.test(results);
 
 const iso14443a = "80";
 const nfcPeerToPeer = "87";
 
-/** Reads the results of `searchTag`: the card, or none; undefined: they are no such results. */
+/**
+ * Decodes the result of `searchTag` to a list of one card or none. Returns undefined if the result is
+ * malformed.
+ */
 export function decodeSearch(results: string): readonly Sighting[] | undefined {
   if (results === "00") return [];
   const [, type, bitCount = "", byteCount = "", id = ""] = /^01(..)(..)(..)(.*)$/.exec(results) ?? [];
@@ -44,7 +51,10 @@ export function decodeSearch(results: string): readonly Sighting[] | undefined {
   return [type === iso14443a ? sightingOfUid(id) : { id: withoutPadding(id, bits) }];
 }
 
-/** Bits fill the bytes from the left, such as the 26 of HID Prox. No bit that is set is cut off. */
+/**
+ * Removes the padding of a left-aligned identifier, such as the 26 bits of HID Prox. Leaves the identifier
+ * unchanged if any padding bit is set.
+ */
 function withoutPadding(id: string, bits: number): string {
   const padding = 4 * id.length - bits;
   const value = BigInt(`0x${id}`);

@@ -1,31 +1,34 @@
-// Polls an ELATEC TWN4 whose firmware has the Simple Protocol: it says nothing unless it is asked.
+// Polls an ELATEC TWN4 with Simple Protocol firmware, which sends nothing unless it is asked.
 import { pollCards, type ReaderContext } from "../../card-polling.ts";
 import type { Closable, SerialLine, Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
 import {
-  commands,
   decodeResponse,
   decodeSearch,
   encodeCommand,
   hasTagTypes,
   isErrorResponse,
   isVersionResponse,
+  twn4Commands,
 } from "./twn4-codec.ts";
 
 const pauseMs = 150;
 /** A search for every kind of card takes the reader some tenths of a second. */
 const responseMs = 2_000;
-/** The first command may be joined to half a command of another program, or be answered by the response to an earlier one. */
-const probes = 3;
+/**
+ * Probe several times: the first command may be appended to another program's partial command, or get the
+ * response to an earlier one.
+ */
+const probeAttempts = 3;
 const probeMs = 300;
 
-/** A line that was received; undefined where it was spoilt. */
+/** A received line; `text` is undefined if it was garbled. */
 type ReceivedLine = { readonly text: string | undefined };
 
-const silent = (): DeviceFault => new DeviceFault("reader-silent", "ELATEC TWN4");
-const wrongMode = (): DeviceFault => new DeviceFault("reader-mode", "ELATEC TWN4");
+const readerSilentFault = (): DeviceFault => new DeviceFault("reader-silent", "ELATEC TWN4");
+const wrongModeFault = (): DeviceFault => new DeviceFault("reader-mode", "ELATEC TWN4");
 
-/** Commands and their responses on one line, one at a time. */
+/** Sends commands to a TWN4 over its serial line, one at a time, and matches the responses. */
 export class Twn4Link {
   readonly #line: SerialLine;
   readonly #timers: Timers;
@@ -36,49 +39,58 @@ export class Twn4Link {
     this.#timers = timers;
   }
 
-  /** Takes a line from the reader. One that no command waits for is too late, and is dropped. */
+  /**
+   * Receives a line from the reader. If no command is waiting, the line is a late response and is dropped.
+   */
   receive(text: string | undefined): void {
     this.#waiting?.({ text });
   }
 
-  /** Says whether the reader speaks the Simple Protocol. Throws DeviceFault reader-mode where it does, but with a CRC. */
+  /**
+   * Says whether the reader speaks the Simple Protocol. Throws DeviceFault reader-mode if it does, but
+   * requires a CRC.
+   */
   async probe(): Promise<boolean> {
     let errors = 0;
-    for (let attempt = 0; attempt < probes; attempt++) {
-      const received = await this.#exchange(commands.getVersion, probeMs);
+    for (let attempt = 0; attempt < probeAttempts; attempt++) {
+      const received = await this.#exchange(twn4Commands.getVersion, probeMs);
       if (isVersionResponse(received?.text)) return true;
       if (isErrorResponse(received?.text)) errors++;
     }
-    if (errors === probes) throw wrongMode();
+    if (errors === probeAttempts) throw wrongModeFault();
     return false;
   }
 
-  /** Polls a reader that `probe` has found. One that is set to search for no kind of card searches for all, until it loses power. */
+  /**
+   * Polls a reader that `probe` has found. If it has no card type enabled, enables all of them, which lasts
+   * until it loses power.
+   */
   async poll(context: ReaderContext): Promise<Closable> {
-    const searchesCards = async (): Promise<boolean> => hasTagTypes(await this.#call(commands.getTagTypes));
+    const searchesCards = async (): Promise<boolean> =>
+      hasTagTypes(await this.#call(twn4Commands.getTagTypes));
     if (!(await searchesCards())) {
-      await this.#call(commands.enableAllTagTypes);
+      await this.#call(twn4Commands.enableAllTagTypes);
       if (!(await searchesCards())) throw new DeviceFault("reader-no-cards", "ELATEC TWN4");
     }
     const look = async () => {
-      const seen = decodeSearch(await this.#call(commands.searchTag));
-      if (!seen) throw wrongMode();
-      return seen;
+      const sightings = decodeSearch(await this.#call(twn4Commands.searchTag));
+      if (!sightings) throw wrongModeFault();
+      return sightings;
     };
-    // A model without a beeper may refuse.
-    const acknowledge = async (): Promise<void> => void (await this.#exchange(commands.beep, responseMs));
+    // Ignore the response, because a model without a beeper may refuse.
+    const acknowledge = async (): Promise<void> => void (await this.#exchange(twn4Commands.beep, responseMs));
     return pollCards({ device: this.#line, look, acknowledge, pauseMs }, context);
   }
 
   async #call(command: string): Promise<string> {
     const received = await this.#exchange(command, responseMs);
-    if (!received) throw silent();
+    if (!received) throw readerSilentFault();
     const results = decodeResponse(received.text);
-    if (results === undefined) throw wrongMode();
+    if (results === undefined) throw wrongModeFault();
     return results;
   }
 
-  /** Resolves with undefined where no line came in time. */
+  /** Sends a command and resolves to the next line, or to undefined on timeout. */
   #exchange(command: string, withinMs: number): Promise<ReceivedLine | undefined> {
     return new Promise((resolve, reject) => {
       const end = (received: ReceivedLine | undefined): void => {
@@ -86,7 +98,8 @@ export class Twn4Link {
         this.#waiting = undefined;
         resolve(received);
       };
-      // After a stall of the process, timers run before the bytes that came meanwhile: those get one more turn.
+      // After the process has stalled, timers fire before the bytes that arrived meanwhile are read, so wait
+      // one more tick for them.
       let cancel = this.#timers.after(withinMs, () => {
         cancel = this.#timers.after(1, () => end(undefined));
       });

@@ -1,33 +1,34 @@
-// Runs `pcsc-child.ts` and calls it, with a limit of time. A helper that hangs is killed.
+// Runs `pcsc-child.ts` as a helper process and sends it calls, each with a timeout. A helper that hangs is
+// killed.
 import { type ChildProcess, fork } from "node:child_process";
 import { getCompileCacheDir } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { Timers } from "../../contract.ts";
 import { DeviceFault } from "../../faults.ts";
-import { type CallResponse, type Calls, codes } from "./messages.ts";
+import { type CallResponse, type PcscCalls, pcscCodes } from "./messages.ts";
 
 const program = fileURLToPath(new URL("./pcsc-child.ts", import.meta.url));
 
-/** Enough for the start of the helper, of pcscd and of polkit on a small, busy computer. */
-export const callMs = 20_000;
+/** Long enough for the helper, pcscd and polkit to start on a small, busy computer. */
+export const pcscCallTimeoutMs = 20_000;
 
 /** Result of a call, or PC/SC's code of an error that concerns one reader or card. */
-export type CallResult<C extends keyof Calls> =
-  | { readonly value: ReturnType<Calls[C]> }
+export type CallResult<C extends keyof PcscCalls> =
+  | { readonly value: ReturnType<PcscCalls[C]> }
   | { readonly code: number };
 
-const serviceLost: readonly number[] = [
-  codes.noService,
-  codes.serviceStopped,
-  codes.communicationError,
-  codes.invalidHandle,
+const serviceLostCodes: readonly number[] = [
+  pcscCodes.noService,
+  pcscCodes.serviceStopped,
+  pcscCodes.communicationError,
+  pcscCodes.invalidHandle,
 ];
 
 export class LibraryProcess {
   readonly #child: ChildProcess;
   readonly #socket: string;
   readonly #timers: Timers;
-  /** Calls in the order in which the helper answers them. */
+  /** The pending calls, in the order in which the helper will answer them. */
   readonly #waiting: ((response: CallResponse | DeviceFault) => void)[] = [];
   #ended: DeviceFault | undefined;
 
@@ -52,9 +53,11 @@ export class LibraryProcess {
   }
 
   /** Throws DeviceFault where the helper, a library or pcscd fails. */
-  async call<C extends keyof Calls>(call: C, ...args: Parameters<Calls[C]>): Promise<CallResult<C>> {
+  async call<C extends keyof PcscCalls>(call: C, ...args: Parameters<PcscCalls[C]>): Promise<CallResult<C>> {
     if (this.#ended) throw this.#ended;
-    const cancel = this.#timers.after(callMs, () => this.#end(new DeviceFault("reader-silent", "pcscd")));
+    const cancel = this.#timers.after(pcscCallTimeoutMs, () =>
+      this.#end(new DeviceFault("reader-silent", "pcscd")),
+    );
     const response = await new Promise<CallResponse | DeviceFault>((resolve) => {
       this.#waiting.push(resolve);
       this.#child.send({ call, args });
@@ -67,9 +70,9 @@ export class LibraryProcess {
         response.missing,
         response.missing === "koffi" ? {} : { debianPackage: "pcscd libccid" },
       );
-    if ("code" in response && serviceLost.includes(response.code))
+    if ("code" in response && serviceLostCodes.includes(response.code))
       throw new DeviceFault("pcscd-stopped", this.#socket);
-    if ("code" in response && response.code === codes.securityViolation)
+    if ("code" in response && response.code === pcscCodes.securityViolation)
       throw new DeviceFault("pcscd-refuses", this.#socket);
     return response as CallResult<C>;
   }

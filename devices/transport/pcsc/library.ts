@@ -1,6 +1,7 @@
-// Calls Debian's libpcsclite through koffi. Every call blocks, so this runs in `pcsc-child.ts` only. On Linux PC/SC's DWORD and LONG are C's long.
+// Calls Debian's libpcsclite through koffi. Every call blocks, so this runs in `pcsc-child.ts` only. On Linux
+// PC/SC's DWORD and LONG are C's long.
 import type Koffi from "koffi";
-import { type Calls, codes, type SlotState } from "./messages.ts";
+import { type PcscCalls, pcscCodes, type SlotState } from "./messages.ts";
 
 /** A call that PC/SC refused. */
 export class PcscError extends Error {
@@ -19,9 +20,9 @@ const anyProtocol = 3;
 const leaveCard = 0;
 const channelIdAttribute = 0x20110;
 const maxAtrBytes = 33;
-/** A short response: 256 bytes and the status. */
+/** The longest "short" APDU response: 256 bytes and the status word. */
 const maxResponseBytes = 258;
-/** Names have at most 128 bytes. */
+/** Room for 256 reader names of at most 128 bytes each. */
 const maxListBytes = 128 * 256;
 
 function bind(koffi: typeof Koffi) {
@@ -48,8 +49,11 @@ function bind(koffi: typeof Koffi) {
     ioRequestBytes: koffi.sizeof("IoRequest"),
     establish: declare("SCardEstablishContext(ulong, void *, void *, _Out_ long *)"),
     release: library.func("long SCardReleaseContext(long)"),
-    list: declare("SCardListReaders(long, const char *, _Out_ uint8_t *, _Inout_ ulong *)", codes.noReaders),
-    wait: declare("SCardGetStatusChange(long, ulong, _Inout_ ReaderState *, ulong)", codes.timeout),
+    list: declare(
+      "SCardListReaders(long, const char *, _Out_ uint8_t *, _Inout_ ulong *)",
+      pcscCodes.noReaders,
+    ),
+    wait: declare("SCardGetStatusChange(long, ulong, _Inout_ ReaderState *, ulong)", pcscCodes.timeout),
     connect: declare("SCardConnect(long, const char *, ulong, ulong, _Out_ long *, _Out_ ulong *)"),
     disconnect: library.func("long SCardDisconnect(long, ulong)"),
     attribute: declare("SCardGetAttrib(long, ulong, _Out_ uint8_t *, _Inout_ ulong *)"),
@@ -59,43 +63,46 @@ function bind(koffi: typeof Koffi) {
   };
 }
 
-const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex").toUpperCase();
+const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex").toUpperCase();
 
 /** Gives a call a buffer and its length, and returns the part that the call filled. */
-function filled(maxBytes: number, call: (buffer: Buffer, length: [number]) => number): Buffer {
+function callWithBuffer(maxBytes: number, call: (buffer: Buffer, length: [number]) => number): Buffer {
   const buffer = Buffer.alloc(maxBytes);
   const length: [number] = [maxBytes];
   return call(buffer, length) === 0 ? buffer.subarray(0, length[0]) : Buffer.alloc(0);
 }
 
-export class PcscLibrary implements Calls {
+export class PcscLibrary implements PcscCalls {
   readonly #api: ReturnType<typeof bind>;
-  #established: number | undefined;
+  #contextHandle: number | undefined;
 
   /** Throws where libpcsclite is not installed. */
   constructor(koffi: typeof Koffi) {
     this.#api = bind(koffi);
   }
 
-  /** A context does not outlive its pcscd: a failure is tried once more with a new one. */
+  /**
+   * Lists the slots. On failure it retries once with a new context, because a context becomes invalid when
+   * pcscd restarts.
+   */
   list(): readonly string[] {
     const list = (): string[] =>
-      filled(maxListBytes, (names, length) => this.#api.list(this.#context(), null, names, length))
+      callWithBuffer(maxListBytes, (names, length) => this.#api.list(this.#context(), null, names, length))
         .toString()
         .split("\0")
         .filter((name) => name !== "");
     try {
       return list();
     } catch {
-      if (this.#established !== undefined) this.#api.release(this.#established);
-      this.#established = undefined;
+      if (this.#contextHandle !== undefined) this.#api.release(this.#contextHandle);
+      this.#contextHandle = undefined;
       return list();
     }
   }
 
   channel(slot: string): number {
-    const value = this.#connected(slot, "direct", (card) =>
-      filled(8, (buffer, length) => this.#api.attribute(card, channelIdAttribute, buffer, length)),
+    const value = this.#withConnection(slot, "direct", (card) =>
+      callWithBuffer(8, (buffer, length) => this.#api.attribute(card, channelIdAttribute, buffer, length)),
     );
     return value.length < 4 ? 0 : value.readUInt32LE();
   }
@@ -109,20 +116,20 @@ export class PcscLibrary implements Calls {
       atrLength: 0,
       atr: new Uint8Array(maxAtrBytes),
     }));
-    if (this.#api.wait(this.#context(), ms, states, states.length) === codes.timeout) return known;
+    if (this.#api.wait(this.#context(), ms, states, states.length) === pcscCodes.timeout) return known;
     return states.map(({ slot, state, atr, atrLength }) => ({
       slot,
       state,
-      atr: hex(atr.subarray(0, atrLength)),
+      atr: toHex(atr.subarray(0, atrLength)),
     }));
   }
 
   transmit(slot: string, command: string): string {
     const bytes = Buffer.from(command, "hex");
-    return this.#connected(slot, "shared", (card, protocol) => {
+    return this.#withConnection(slot, "shared", (card, protocol) => {
       const header = { protocol, length: this.#api.ioRequestBytes };
-      return hex(
-        filled(maxResponseBytes, (response, length) =>
+      return toHex(
+        callWithBuffer(maxResponseBytes, (response, length) =>
           this.#api.transmit(card, header, bytes, bytes.length, null, response, length),
         ),
       );
@@ -130,15 +137,21 @@ export class PcscLibrary implements Calls {
   }
 
   #context(): number {
-    if (this.#established !== undefined) return this.#established;
+    if (this.#contextHandle !== undefined) return this.#contextHandle;
     const context: [number] = [0];
     this.#api.establish(systemScope, null, null, context);
-    [this.#established] = context;
-    return this.#established;
+    [this.#contextHandle] = context;
+    return this.#contextHandle;
   }
 
-  /** A direct connection reaches the reader, with or without a card. */
-  #connected<T>(slot: string, mode: keyof typeof sharing, use: (card: number, protocol: number) => T): T {
+  /**
+   * Runs `use` with a connection to a slot. A "direct" connection reaches the reader, with or without a card.
+   */
+  #withConnection<T>(
+    slot: string,
+    mode: keyof typeof sharing,
+    use: (card: number, protocol: number) => T,
+  ): T {
     const card: [number] = [0];
     const protocol: [number] = [0];
     this.#api.connect(

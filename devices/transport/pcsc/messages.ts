@@ -1,14 +1,17 @@
 // Messages between the daemon and the process that calls libpcsclite. Bytes are hexadecimal text.
 
-/** State of a slot as PC/SC writes it: flags in the low 16 bits, and above them a count of insertions and removals. */
+/**
+ * State of a slot as PC/SC writes it: flags in the low 16 bits, and above them a count of insertions and
+ * removals.
+ */
 export interface SlotState {
   readonly slot: string;
   readonly state: number;
   readonly atr: string;
 }
 
-export interface Calls {
-  /** Names of all slots. pcscd calls each a reader. */
+export interface PcscCalls {
+  /** Names of all slots. pcscd calls each slot a reader. */
   list(): readonly string[];
   /** `SCARD_ATTR_CHANNEL_ID` of a slot's reader. */
   channel(slot: string): number;
@@ -18,18 +21,18 @@ export interface Calls {
 }
 
 export interface CallRequest {
-  readonly call: keyof Calls;
+  readonly call: keyof PcscCalls;
   readonly args: readonly unknown[];
 }
 
-/** `code` is PC/SC's; `missing` names a library that does not load. */
+/** `code` is a PC/SC error code; `missing` names a library that does not load. */
 export type CallResponse =
   | { readonly value: unknown }
   | { readonly code: number }
   | { readonly missing: "koffi" | "libpcsclite" };
 
 /** Return codes, from pcsclite.h. */
-export const codes = {
+export const pcscCodes = {
   invalidHandle: 0x80100003,
   timeout: 0x8010000a,
   sharingViolation: 0x8010000b,

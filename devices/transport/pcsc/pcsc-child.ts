@@ -1,5 +1,5 @@
-// Answers the daemon's calls of libpcsclite, one after the other, in a process of its own: a crash or a hang there costs one reader a moment. It
-// ends with its channel to the daemon.
+// The helper process that makes the daemon's libpcsclite calls, one at a time. A crash or hang here only
+// interrupts one reader briefly. It exits when its channel to the daemon closes.
 import { PcscError, PcscLibrary } from "./library.ts";
 import type { CallRequest, CallResponse } from "./messages.ts";
 

@@ -1,16 +1,16 @@
-// Readers that pcscd serves. libpcsclite is called in helper processes: one for each open reader, and one that lists readers while somebody looks
-// for them. A machine without pcscd starts none.
+// The transport for readers that pcscd serves. libpcsclite is called in helper processes: one for each open
+// reader, and one that lists readers while a search is going on. On a machine without pcscd none is started.
 import { access } from "node:fs/promises";
 import { connect } from "node:net";
 import type { InsertedCard, PcscReader, Timers } from "../../contract.ts";
-import { DeviceFault, deviceFault } from "../../faults.ts";
+import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { LibraryProcess } from "./library-process.ts";
-import { codes, type SlotState } from "./messages.ts";
+import { pcscCodes, type SlotState } from "./messages.ts";
 import { type FoundPcscReader, joinReaders, type Slot, type UsbReader } from "./readers.ts";
 import { listUsbReaders } from "./usb-readers.ts";
 
 export interface Pcsc {
-  /** Throws DeviceFault where pcscd cannot be asked and no reader is on USB. */
+  /** Lists the readers. Throws DeviceFault if pcscd cannot be reached and no reader is on USB. */
   devices(): Promise<readonly FoundPcscReader[]>;
   /** Throws DeviceFault. */
   open(reader: FoundPcscReader): Promise<PcscReader>;
@@ -23,9 +23,12 @@ export interface PcscPlaces {
   readonly usbDevices?: string;
 }
 
-/** Longer than the pauses of those who look: a device that is missing, and the console's page. */
+/**
+ * Idle time before the listing helper is stopped. Longer than the polling intervals for a missing device and
+ * of the console's page.
+ */
 const listerIdleMs = 15_000;
-/** Longest wait for a change: a helper whose daemon was killed ends after it. */
+/** Longest wait for a change. It also bounds how long a helper outlives a killed daemon. */
 const waitMs = 1_000;
 
 const flags = { changed: 0x02, unknown: 0x04, unavailable: 0x08, present: 0x20, exclusive: 0x80 } as const;
@@ -40,11 +43,12 @@ export function createPcsc(
       const usb = await listUsbReaders(usbDevices);
       try {
         const slots = await lister.list(usb);
-        // pcscd may take seconds to start: a reader that was plugged in meanwhile must not pass for one that is not on USB.
+        // List USB again: pcscd may take seconds to start, and a reader plugged in meanwhile must not be
+        // mistaken for a non-USB one.
         return joinReaders(await listUsbReaders(usbDevices), slots);
       } catch (error) {
         if (usb.length === 0) throw error;
-        return joinReaders(usb, [], deviceFault(error));
+        return joinReaders(usb, [], toDeviceFault(error));
       }
     },
     open: async (reader) => {
@@ -61,7 +65,10 @@ class SlotLister {
   #helper: LibraryProcess | undefined;
   #cancelIdle = (): void => undefined;
   #listing: Promise<readonly Slot[]> | undefined;
-  /** Channels hold until anything is plugged or unplugged. Asking for one waits for its reader, which may be busy with a card. */
+  /**
+   * Caches the slots' channels until anything is plugged in or out, because asking for a channel blocks while
+   * its reader is busy with a card.
+   */
   #last: { readonly plugged: string; readonly slots: readonly Slot[] } | undefined;
 
   constructor(socket: string, timers: Timers) {
@@ -95,7 +102,7 @@ class SlotLister {
     this.#helper = helper;
     const names = await helper
       .call("list")
-      .catch(async (fault: DeviceFault) => Promise.reject(await explained(fault, this.#socket)));
+      .catch(async (fault: DeviceFault) => Promise.reject(await diagnoseFault(fault, this.#socket)));
     if ("code" in names) throw new DeviceFault("broken", `SCardListReaders: 0x${names.code.toString(16)}`);
     const plugged = JSON.stringify([names.value, usb.map(({ bus, address }) => [bus, address])]);
     if (last?.plugged === plugged) {
@@ -107,7 +114,7 @@ class SlotLister {
     for (const name of names.value) {
       const channel = await helper.call("channel", name);
       slots.push({ name, channel: "value" in channel ? channel.value : undefined });
-      if ("code" in channel && channel.code === codes.sharingViolation) isComplete = false;
+      if ("code" in channel && channel.code === pcscCodes.sharingViolation) isComplete = false;
     }
     if (isComplete) this.#last = { plugged, slots };
     return slots;
@@ -115,10 +122,10 @@ class SlotLister {
 }
 
 /**
- * pcscd hangs up on a user whom polkit denies. Depending on the moment, libpcsclite calls that a refusal or a lost service; only a pcscd that
- * runs accepts connections.
+ * Tells a polkit denial from a stopped pcscd. pcscd hangs up on a denied user, which libpcsclite may report
+ * as either, so test whether the socket accepts connections.
  */
-function explained(fault: DeviceFault, socket: string): Promise<DeviceFault> | DeviceFault {
+function diagnoseFault(fault: DeviceFault, socket: string): Promise<DeviceFault> | DeviceFault {
   if (fault.code !== "pcscd-stopped" && fault.code !== "pcscd-refuses") return fault;
   return new Promise((resolve) => {
     const probe = connect(socket, () => {
@@ -132,12 +139,12 @@ function explained(fault: DeviceFault, socket: string): Promise<DeviceFault> | D
 }
 
 function watchSlots(helper: LibraryProcess, { path, name = path, slots }: FoundPcscReader): PcscReader {
-  // No state at all is reported at once.
+  // Start from state 0, so that the first wait returns at once with the real state.
   let states: readonly SlotState[] = slots.map((slot) => ({ slot, state: 0, atr: "" }));
   return {
     cards: async () => {
       const result = await helper.call("wait", states, waitMs).catch((fault: DeviceFault) => {
-        // libpcsclite takes a connection that a dying pcscd resets for a refusal.
+        // When a dying pcscd resets the connection, libpcsclite reports that as a refusal.
         throw fault.code === "pcscd-refuses" ? new DeviceFault("gone", path) : fault;
       });
       if ("code" in result || result.value.some(({ state }) => state & flags.unknown))
@@ -151,7 +158,7 @@ function watchSlots(helper: LibraryProcess, { path, name = path, slots }: FoundP
     },
     transmit: async (slot, command) => {
       const result = await helper.call("transmit", slot, command);
-      if ("code" in result && result.code === codes.sharingViolation)
+      if ("code" in result && result.code === pcscCodes.sharingViolation)
         throw new DeviceFault("reader-busy", name);
       return "value" in result ? result.value : undefined;
     },

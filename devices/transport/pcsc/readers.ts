@@ -1,15 +1,15 @@
-// Joins pcscd's slots and the kernel's USB devices into readers as people see them: one housing, with one or several slots. PURE.
+// Joins pcscd's slots and the kernel's USB devices into physical readers, each with one or more slots. Pure.
 import { DeviceFault } from "../../faults.ts";
 import type { FoundPort } from "../port.ts";
 
 export interface UsbReader {
-  /** Lasting name of the socket in which it is plugged, such as usb-0000:00:14.0-2. */
+  /** Stable name of the USB socket that the reader is plugged into, such as usb-0000:00:14.0-2. */
   readonly socket: string;
   readonly bus: number;
   readonly address: number;
   readonly vendorId: number;
   readonly productId: number;
-  /** Empty where the device has none, as are the next three. */
+  /** Empty if the device has none; the same goes for the next three fields. */
   readonly serialNumber: string;
   readonly maker: string;
   readonly product: string;
@@ -19,11 +19,14 @@ export interface UsbReader {
 export interface Slot {
   /** pcscd's name, which ends with the numbers of reader and slot: ACS ACR122U PICC Interface 00 00. */
   readonly name: string;
-  /** `SCARD_ATTR_CHANNEL_ID`, where its driver tells it. */
+  /** `SCARD_ATTR_CHANNEL_ID`, if the reader's driver reports it. */
   readonly channel: number | undefined;
 }
 
-/** Its `path` is its USB socket. One that is not on USB has pcscd's name instead, and the ids 0000:0000. */
+/**
+ * A reader whose `path` is its USB socket. A reader that is not on USB has pcscd's name as its path, and the
+ * ids 0000:0000.
+ */
 export interface FoundPcscReader extends FoundPort {
   readonly slots: readonly string[];
   /** Reason why a reader that is plugged in has no slots. */
@@ -32,7 +35,7 @@ export interface FoundPcscReader extends FoundPort {
 
 const channelOf = ({ bus, address }: UsbReader): number => (0x20 << 16) | (bus << 8) | address;
 
-/** `serviceFault`: the reason why pcscd could not be asked for slots. */
+/** Assigns slots to USB readers. `serviceFault` is set if pcscd could not be asked for its slots. */
 export function joinReaders(
   usb: readonly UsbReader[],
   slots: readonly Slot[],
@@ -47,12 +50,12 @@ export function joinReaders(
     slots.filter((slot) => ownerOf(slot) === owner).map(({ name }) => name);
   const others = Map.groupBy(namesOf(undefined), (name) => name.replace(/ [0-9A-F]{2}$/, ""));
   return [
-    ...usb.map((reader) => onUsb(reader, namesOf(reader), serviceFault)),
+    ...usb.map((reader) => toFoundReader(reader, namesOf(reader), serviceFault)),
     ...[...others].map(([path, names]) => ({ path, name: path, vendorId: 0, productId: 0, slots: names })),
   ];
 }
 
-function onUsb(
+function toFoundReader(
   reader: UsbReader,
   slots: readonly string[],
   serviceFault: DeviceFault | undefined,
@@ -61,7 +64,7 @@ function onUsb(
   const name = `${maker} ${product}`.trim() || path;
   const found = { path, vendorId, productId, name, slots, ...(serialNumber === "" ? {} : { serialNumber }) };
   if (slots.length > 0) return found;
-  // A device that a program has opened belongs to usbfs.
+  // "usbfs" only means that a program has opened the device; any other kernel driver has seized it.
   if (kernelDriver !== "" && kernelDriver !== "usbfs")
     return { ...found, fault: new DeviceFault("reader-seized", kernelDriver) };
   return { ...found, fault: serviceFault ?? new DeviceFault("reader-unserved", name) };

@@ -1,4 +1,5 @@
-// Lists smart-card readers on USB as the kernel sees them: pcscd tells neither their ids nor their sockets, and nothing of those it cannot use.
+// Lists USB smart-card readers from sysfs, because pcscd reports neither their ids nor their sockets, and
+// omits readers that it cannot use.
 import { readdir, readFile, readlink, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { UsbReader } from "./readers.ts";
@@ -6,7 +7,7 @@ import type { UsbReader } from "./readers.ts";
 /** Interface class of CCID. */
 const smartCardClass = "0b";
 
-const attribute = (folder: string, name: string): Promise<string> =>
+const readAttribute = (folder: string, name: string): Promise<string> =>
   readFile(join(folder, name), "utf8").then(
     (text) => text.trim(),
     () => "",
@@ -18,16 +19,16 @@ export async function listUsbReaders(devices: string): Promise<readonly UsbReade
   for (const entry of await readdir(devices).catch(() => [])) {
     const [device = "", usbInterface] = entry.split(":");
     if (usbInterface === undefined || readers.has(device)) continue;
-    if ((await attribute(join(devices, entry), "bInterfaceClass")) !== smartCardClass) continue;
-    // A reader may be pulled out meanwhile.
+    if ((await readAttribute(join(devices, entry), "bInterfaceClass")) !== smartCardClass) continue;
+    // The reader may have been unplugged meanwhile.
     const folder = await realpath(join(devices, device)).catch(() => undefined);
-    if (folder !== undefined) readers.set(device, await describe(folder, join(devices, entry)));
+    if (folder !== undefined) readers.set(device, await describeReader(folder, join(devices, entry)));
   }
   return [...readers.values()];
 }
 
-async function describe(device: string, usbInterface: string): Promise<UsbReader> {
-  const read = (name: string): Promise<string> => attribute(device, name);
+async function describeReader(device: string, usbInterface: string): Promise<UsbReader> {
+  const read = (name: string): Promise<string> => readAttribute(device, name);
   // The number of a bus may change with a restart; the name of its controller does not.
   const controller = /([^/]+)\/usb\d+\//.exec(device)?.[1] ?? "";
   return {

@@ -1,21 +1,30 @@
-// Grows a cluster from one box to three: the time of a new one from its token until it knows everything, and the memory of an observer.
+// Benchmarks growing a cluster from one box to three: the time from a new box's token until it has copied the
+// whole state, and an observer's memory.
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
-import { atMost, type Figure } from "../figure.ts";
-import { grownTo, placed, quiet, resident, type Site, spelled, startedAnew } from "./site.ts";
-import { people } from "./sizes.ts";
+import { type Figure, figureAtMost } from "../figure.ts";
+import {
+  boxPlanAt,
+  formatUserCount,
+  readResidentMemory,
+  restartBox,
+  type Site,
+  waitForUserCount,
+  waitQuietPeriod,
+} from "./site.ts";
+import { userCounts } from "./sizes.ts";
 
-/** The first box begins a cluster, the others join it, then all three decide. */
-export async function growing({ boxes, people: known }: Site): Promise<Figure[]> {
+/** The first box founds a cluster, the other two join it, and then all three become voters. */
+export async function measureClusterGrowth({ boxes, people: known }: Site): Promise<Figure[]> {
   await boxes.at(0).quoin("cluster", "init");
-  const times = [await joins(boxes, 1, known), await joins(boxes, 2, known)];
-  await startedAnew(boxes, 2);
-  await quiet();
-  const observer = await resident(boxes, 2);
+  const times = [await measureJoin(boxes, 1, known), await measureJoin(boxes, 2, known)];
+  await restartBox(boxes, 2);
+  await waitQuietPeriod();
+  const observer = await readResidentMemory(boxes, 2);
   for (const i of [1, 2]) {
     await boxes
       .at(0)
-      .client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: placed(boxes, i).name } });
+      .client.call("POST /api/v1/cluster/boxes/{box}/vote", { params: { box: boxPlanAt(boxes, i).name } });
     await boxes.waitForView(
       0,
       ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1,
@@ -29,12 +38,18 @@ export async function growing({ boxes, people: known }: Site): Promise<Figure[]>
       "all are there",
     );
   const note = "at most; from its token until it knows and answers everything";
-  const joining = atMost(`a box joins, ${spelled(known)}`, Math.max(...times) / 1_000, "s", 60, note);
-  if (known > people.few) return [joining];
+  const joining = figureAtMost(
+    `a box joins, ${formatUserCount(known)}`,
+    Math.max(...times) / 1_000,
+    "s",
+    60,
+    note,
+  );
+  if (known > userCounts.few) return [joining];
   return [
     joining,
-    atMost(
-      `idle, resident, observer, ${spelled(known)}`,
+    figureAtMost(
+      `idle, resident, observer, ${formatUserCount(known)}`,
       observer.daemon,
       "MB",
       150,
@@ -43,11 +58,11 @@ export async function growing({ boxes, people: known }: Site): Promise<Figure[]>
   ];
 }
 
-async function joins(boxes: Boxes, i: number, known: number): Promise<number> {
+async function measureJoin(boxes: Boxes, i: number, known: number): Promise<number> {
   const start = systemClock.monotonic();
   const { token } = await boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} });
   await boxes.at(i).client.call("POST /api/v1/cluster/membership", { body: { token } });
   await boxes.waitForView(i, ({ role, linked }) => role === "observer" && linked, "it is an observer");
-  await grownTo(boxes, i, known);
+  await waitForUserCount(boxes, i, known);
   return systemClock.monotonic() - start;
 }

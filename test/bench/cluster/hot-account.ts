@@ -1,8 +1,9 @@
-// Charges one hot account: a department's users release at the same moment, through the leading voter, while three boxes copy the state and
-// the ledger. Beside it the very same transactions sent straight to the etcd of these boxes. Both end once every box has copied them.
+// Benchmarks contention on one account: a department's users release jobs at the same time through the
+// leading voter, while three boxes replicate the state and the ledger. The baseline is the same transactions
+// sent straight to the boxes' etcd. Both timings end when every box has copied them.
 import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
 import type { Health } from "../../../daemon/boxes/neighbours.ts";
-import { pack, plainTicket } from "../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { BoxId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
@@ -12,49 +13,49 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { startEtcds } from "../../fakes/etcd.ts";
 import type { Figure } from "../figure.ts";
-import { joined, type Member, newToken } from "./member.ts";
-import { deciding, department, each, ledgerOf, type Site } from "./site.ts";
-import { hot } from "./sizes.ts";
+import { joinAsMember, type Member, newToken } from "./member.ts";
+import { department, findExecutorBox, forEachConcurrently, openStoreOf, type Site } from "./site.ts";
+import { hotAccountLoad } from "./sizes.ts";
 
-/** People at readers at the same moment, all of one department. */
+/** Number of users who release at the same time, all of one department. */
 const atOnce = 64;
-/** Required transactions a second. */
-const asked = 600;
-const lookEveryMs = 20;
+/** Target rate, in transactions per second. */
+const targetRate = 600;
+const pollMs = 20;
 
-export async function hotAccount({ boxes }: Site): Promise<Figure[]> {
+export async function measureHotAccount({ boxes }: Site): Promise<Figure[]> {
   const { id: user } = await boxes
     .at(0)
     .client.call("GET /api/v1/users/{login}", { params: { login: department } });
-  const { id: executor, i } = await deciding(boxes);
-  const member = await joined(await newToken(boxes), "reader");
-  const ledger = await ledgerOf(boxes, i);
+  const { id: executor, i } = await findExecutorBox(boxes);
+  const member = await joinAsMember(await newToken(boxes), "reader");
+  const ledger = await openStoreOf(boxes, i);
   const etcds = await startEtcds(3);
   const bare = await (etcds[0] as (typeof etcds)[number]).open();
   try {
     const people = new Department(member, executor, user as UserId);
     const ms = { money: 0, straight: 0, bare: 0 };
-    for (let round = 0; round < hot.rounds; round++) {
-      const jobs = await people.send(hot.releases);
-      await kept(ledger);
+    for (let round = 0; round < hotAccountLoad.rounds; round++) {
+      const jobs = await people.send(hotAccountLoad.releases);
+      await waitForEmptyOutbox(ledger);
       const from = (await ledger.status()).revision;
-      ms.money += await timed(() => people.release(jobs).then(() => copied(member, ledger)));
-      const batches = await moneyIn(ledger, from);
-      await kept(ledger);
-      ms.straight += await timed(() =>
-        commitAll(ledger, batches.map(again)).then(() => copied(member, ledger)),
+      ms.money += await measureMs(() => people.release(jobs).then(() => waitForReplication(member, ledger)));
+      const batches = await readReleaseBatches(ledger, from);
+      await waitForEmptyOutbox(ledger);
+      ms.straight += await measureMs(() =>
+        commitAll(ledger, batches.map(copyWithNewIds)).then(() => waitForReplication(member, ledger)),
       );
-      await kept(ledger);
-      ms.bare += await timed(() => commitAll(bare, batches));
+      await waitForEmptyOutbox(ledger);
+      ms.bare += await measureMs(() => commitAll(bare, batches));
     }
-    return figures(hot.rounds * hot.releases * 2, ms);
+    return buildFigures(hotAccountLoad.rounds * hotAccountLoad.releases * 2, ms);
   } finally {
     await bare.close();
     await Promise.all([ledger.close(), member.peers.close(), ...etcds.map((etcd) => etcd.stop())]);
   }
 }
 
-function figures(
+function buildFigures(
   transactions: number,
   ms: { readonly money: number; readonly straight: number; readonly bare: number },
 ): Figure[] {
@@ -70,14 +71,14 @@ function figures(
       name: `${name}, beside what is asked`,
       value,
       unit,
-      bound: asked,
-      ratio: value / asked,
+      bound: targetRate,
+      ratio: value / targetRate,
       note: "at least",
     },
   ];
 }
 
-async function timed(act: () => Promise<unknown>): Promise<number> {
+async function measureMs(act: () => Promise<unknown>): Promise<number> {
   const start = systemClock.monotonic();
   await act();
   return systemClock.monotonic() - start;
@@ -85,35 +86,35 @@ async function timed(act: () => Promise<unknown>): Promise<number> {
 
 type Batch = Pick<Transaction, "writes">;
 
-/** One after the other, as the executor sends them. */
+/** Commits the batches one after the other, as the executor does. */
 async function commitAll(store: StateStore, batches: readonly Batch[]): Promise<void> {
   for (const { writes } of batches) await store.commit({ compares: [], writes });
 }
 
-/** Rows of other documents are new to the ledger. */
-const again = ({ writes }: Batch): Batch => ({
+/** Copies a batch with different job ids, so that its rows are new to the ledger. */
+const copyWithNewIds = ({ writes }: Batch): Batch => ({
   writes: writes.map(({ key, value }) => ({
-    key: other(key),
-    value: value === undefined ? undefined : other(value),
+    key: replaceIds(key),
+    value: value === undefined ? undefined : replaceIds(value),
   })),
 });
-const other = (text: string): string => text.replaceAll("-7000-9000-", "-7000-a000-");
+const replaceIds = (text: string): string => text.replaceAll("-7000-9000-", "-7000-a000-");
 
-/** Every box has copied all there is. */
-async function copied({ peers, voters }: Member, ledger: StateStore): Promise<void> {
+/** Waits until every box has replicated the latest revision. */
+async function waitForReplication({ peers, voters }: Member, ledger: StateStore): Promise<void> {
   const { revision } = await ledger.status();
   for (const { node } of voters)
     while ((await (await peers.call(node, "health")).json<Health>()).revision < revision)
-      await systemClock.sleep(lookEveryMs);
+      await systemClock.sleep(pollMs);
 }
 
-/** Every box has it in its books, and nothing waits any more. */
-async function kept(ledger: StateStore): Promise<void> {
-  while ((await ledger.range("/k/row/", { limit: 1 })).items.length > 0) await systemClock.sleep(lookEveryMs);
+/** Waits until the outbox is empty, which means that every box has the rows in its ledger. */
+async function waitForEmptyOutbox(ledger: StateStore): Promise<void> {
+  while ((await ledger.range("/k/row/", { limit: 1 })).items.length > 0) await systemClock.sleep(pollMs);
 }
 
-/** Batches committed for releases since then, as they were in the store. */
-async function moneyIn(ledger: StateStore, from: number): Promise<Batch[]> {
+/** Returns the release transactions committed after revision `from`, as the store recorded them. */
+async function readReleaseBatches(ledger: StateStore, from: number): Promise<Batch[]> {
   const { revision: to } = await ledger.status();
   const batches: Batch[] = [];
   for await (const { revision, changes } of ledger.watch("", from + 1, new AbortController().signal)) {
@@ -123,7 +124,7 @@ async function moneyIn(ledger: StateStore, from: number): Promise<Batch[]> {
   return batches;
 }
 
-/** All print on one account. */
+/** A department whose jobs are all charged to one account. */
 class Department {
   readonly #member: Member;
   readonly #executor: string;
@@ -136,19 +137,21 @@ class Department {
     this.#user = user;
   }
 
-  /** Documents that wait. */
+  /** Submits `count` held jobs and returns their ids. */
   async send(count: number): Promise<readonly JobId[]> {
     const jobs = Array.from({ length: count }, () => this.#job(++this.#serial));
-    await each(jobs, atOnce, (job) => this.#propose({ name: "accept-job", by: this.#box, job }));
+    await forEachConcurrently(jobs, atOnce, (job) =>
+      this.#propose({ name: "accept-job", by: this.#box, job }),
+    );
     return jobs.map(({ id }) => id);
   }
 
-  /** Each is paid for in two transactions: set aside, then charged. */
+  /** Releases the jobs. Each takes two transactions: a reservation, then the charge. */
   async release(jobs: readonly JobId[]): Promise<void> {
     const printer = "hall" as PrinterName;
     const evidence: Evidence = { source: "ipp", final: "completed", sent: true, impressions: 1 };
     const by = { kind: "user", name: department } as const;
-    await each(jobs, atOnce, async (job) => {
+    await forEachConcurrently(jobs, atOnce, async (job) => {
       const reserved = await this.#propose({
         name: "reserve",
         by,
@@ -178,7 +181,7 @@ class Department {
   }
 
   #job(number: number): Job {
-    const facts = pack({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "bench" });
+    const facts = packFacts({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "bench" });
     return {
       id: `01900000-0000-7000-9000-${String(number).padStart(12, "0")}` as JobId,
       number,

@@ -1,55 +1,62 @@
-// Measures the traffic of a document of ten megabytes that is sent and released at one box: the bytes that another box hears over the
-// network, where both are observers. Counted at proxies for all their traffic, less what they send while nothing happens.
+// Measures how many bytes another box exchanges over the network when a 10 MB document is sent to one box and
+// released there. Both boxes are observers. Proxies count all their traffic, and the idle traffic is
+// subtracted.
 import { randomBytes } from "node:crypto";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { printJob } from "../../e2e/box-process.ts";
 import { flatTree, pdfBytes, stream } from "../../fixtures/pdf-bytes.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
 import { Site, until } from "../../rig/site.ts";
-import { atMost, type Figure } from "../figure.ts";
-import { quiet } from "./site.ts";
+import { type Figure, figureAtMost } from "../figure.ts";
+import { waitQuietPeriod } from "./site.ts";
 import { localJobs } from "./sizes.ts";
 
 const megabytes = 10;
 const login = "amelie";
-const decides = 0;
+const voterIndex = 0;
 const prints = 1;
-const watches = 2;
+const watchingIndex = 2;
 
-export async function localJob(): Promise<Figure[]> {
+export async function measureLocalJobTraffic(): Promise<Figure[]> {
   const links = proxyLinks();
   await using site = await Site.start({ boxes: 3, links });
   await site.formCluster(1);
-  await furnish(site);
-  const heard = (): number => links.crossed(watches, decides) + links.crossed(watches, prints);
+  await setUpSite(site);
+  const countTraffic = (): number =>
+    links.crossed(watchingIndex, voterIndex) + links.crossed(watchingIndex, prints);
   await print(site, "The first, after which all is warm");
   const counted = async (
     act: () => Promise<void>,
   ): Promise<{ readonly bytes: number; readonly ms: number }> => {
-    const bytes = heard();
+    const bytes = countTraffic();
     const start = systemClock.monotonic();
     await act();
-    return { bytes: heard() - bytes, ms: systemClock.monotonic() - start };
+    return { bytes: countTraffic() - bytes, ms: systemClock.monotonic() - start };
   };
-  const idle = [await counted(quiet)];
+  const idle = [await counted(waitQuietPeriod)];
   const busy = await counted(async () => {
     for (let n = 0; n < localJobs; n++) await print(site, `Ten megabytes ${n}`);
   });
-  idle.push(await counted(quiet));
-  // Idle traffic is taken at the smaller rate of before and after: only that is surely not the jobs'.
+  idle.push(await counted(waitQuietPeriod));
+  // Subtract the lower of the idle rates before and after the jobs, because only that much is certainly not
+  // caused by them.
   const always = Math.min(...idle.map(({ bytes, ms }) => bytes / ms)) * busy.ms;
   const each = (busy.bytes - always) / localJobs;
   const note = "at most; sent, set aside, released, charged; both ways, encrypted. Nothing of the document";
-  return [atMost(`a job of ${megabytes} MB, heard by a box that watches`, each / 1_000, "KB", 4, note)];
+  return [figureAtMost(`a job of ${megabytes} MB, heard by a box that watches`, each / 1_000, "KB", 4, note)];
 }
 
-async function furnish(site: Site): Promise<void> {
-  await site.sendWithRetries(decides, "PUT", "prices/default", { mono: 500, color: 2_000 });
-  await site.sendWithRetries(decides, "PUT", "printers/hall", { uri: site.printer.uri });
-  await site.sendWithRetries(decides, "PUT", "queues/school", { mode: "pull", printers: ["hall"], makeDefault: true });
-  await site.sendWithRetries(decides, "POST", "users", { login, name: "Amélie", limited: true });
+async function setUpSite(site: Site): Promise<void> {
+  await site.sendWithRetries(voterIndex, "PUT", "prices/default", { mono: 500, color: 2_000 });
+  await site.sendWithRetries(voterIndex, "PUT", "printers/hall", { uri: site.printer.uri });
+  await site.sendWithRetries(voterIndex, "PUT", "queues/school", {
+    mode: "pull",
+    printers: ["hall"],
+    makeDefault: true,
+  });
+  await site.sendWithRetries(voterIndex, "POST", "users", { login, name: "Amélie", limited: true });
   await site.sendWithRetries(
-    decides,
+    voterIndex,
     "POST",
     `users/${login}/top-ups`,
     { amount: 1_000_000, reason: "cash" },
@@ -77,6 +84,12 @@ async function print(site: Site, title: string): Promise<void> {
     const waiting = await found();
     return waiting?.price !== undefined && waiting;
   }, "its price");
-  await site.sendWithRetries(prints, "POST", `jobs/${job.id}/release`, { printer: "hall" }, `release-${job.id}`);
+  await site.sendWithRetries(
+    prints,
+    "POST",
+    `jobs/${job.id}/release`,
+    { printer: "hall" },
+    `release-${job.id}`,
+  );
   await until(async () => (await found()) === undefined, "its end");
 }

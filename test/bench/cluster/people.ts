@@ -1,46 +1,56 @@
-// Measures the memory of idle voters and, with very many users, how soon they answer and start again.
+// Measures the memory of idle voters and, with very many users, their response and restart times.
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
-import { atMost, type Figure, median } from "../figure.ts";
-import { type ResidentMemory, quiet, resident, type Site, spelled, startedAnew } from "./site.ts";
-import { people } from "./sizes.ts";
+import { type Figure, figureAtMost, median } from "../figure.ts";
+import {
+  formatUserCount,
+  type ResidentMemory,
+  readResidentMemory,
+  restartBox,
+  type Site,
+  waitQuietPeriod,
+} from "./site.ts";
+import { userCounts } from "./sizes.ts";
 
-/** Memory limits of a box by its number of users, MB. */
-const mostHeld = { [people.few]: 250, [people.many]: 450 };
+/** Memory limit of a box in MB, by its number of users. */
+const memoryLimits = { [userCounts.few]: 250, [userCounts.many]: 450 };
 
-/** After a start, and beside it before: one that has just grown holds more. */
-export async function idle({ boxes, people: known }: Site): Promise<Figure[]> {
-  const grown = await largest(boxes);
-  for (const i of boxes.all.keys()) await startedAnew(boxes, i);
-  const held = await largest(boxes);
-  const note = `at most; the largest of ${boxes.all.length}: ${told(held)}; ${told(grown)} before they were started anew`;
+/**
+ * Measures idle memory after a restart. The memory before the restart is noted too, because a box that has
+ * just grown uses more.
+ */
+export async function measureIdleMemory({ boxes, people: known }: Site): Promise<Figure[]> {
+  const grown = await findLargestMemory(boxes);
+  for (const i of boxes.all.keys()) await restartBox(boxes, i);
+  const held = await findLargestMemory(boxes);
+  const note = `at most; the largest of ${boxes.all.length}: ${formatMemory(held)}; ${formatMemory(grown)} before they were started anew`;
   return [
-    atMost(
-      `idle, resident, daemon and etcd, ${spelled(known)}`,
+    figureAtMost(
+      `idle, resident, daemon and etcd, ${formatUserCount(known)}`,
       held.daemon + held.etcd,
       "MB",
-      mostHeld[known] ?? 0,
+      memoryLimits[known] ?? 0,
       note,
     ),
   ];
 }
 
-export async function answering({ boxes, people: known }: Site): Promise<Figure[]> {
-  const search = await searched(boxes);
+export async function measureResponseTimes({ boxes, people: known }: Site): Promise<Figure[]> {
+  const search = await measureSearch(boxes);
   await boxes.at(2).stop();
   const start = systemClock.monotonic();
   await boxes.restart(2);
   const seconds = (systemClock.monotonic() - start) / 1_000;
   return [
-    atMost(
-      `${spelled(known)}: a search, on a box that decides`,
+    figureAtMost(
+      `${formatUserCount(known)}: a search, on a box that decides`,
       search,
       "ms",
       50,
       `at most; the slowest of 4, each the median of ${searches}`,
     ),
-    atMost(
-      `${spelled(known)}: a box that decides starts again`,
+    figureAtMost(
+      `${formatUserCount(known)}: a box that decides starts again`,
       seconds,
       "s",
       10,
@@ -49,20 +59,23 @@ export async function answering({ boxes, people: known }: Site): Promise<Figure[
   ];
 }
 
-/** The most that one of them holds when nothing happens. */
-async function largest(boxes: Boxes): Promise<ResidentMemory> {
-  await quiet();
-  const all = await Promise.all([...boxes.all.keys()].map((i) => resident(boxes, i)));
+/** Returns the idle memory of the box that uses the most. */
+async function findLargestMemory(boxes: Boxes): Promise<ResidentMemory> {
+  await waitQuietPeriod();
+  const all = await Promise.all([...boxes.all.keys()].map((i) => readResidentMemory(boxes, i)));
   return all.reduce((most, one) => (one.daemon + one.etcd > most.daemon + most.etcd ? one : most));
 }
 
-const told = ({ daemon, etcd }: ResidentMemory): string =>
+const formatMemory = ({ daemon, etcd }: ResidentMemory): string =>
   `daemon ${Math.round(daemon)}, etcd ${Math.round(etcd)}`;
 
-/** Searches of each kind: the first ones after a start compile what they run. */
+/**
+ * Number of searches of each kind. Several are needed because the first ones after a start include JIT
+ * compilation.
+ */
 const searches = 15;
 
-async function searched(boxes: Boxes): Promise<number> {
+async function measureSearch(boxes: Boxes): Promise<number> {
   const slowest: number[] = [];
   for (const search of ["a", "oztürk 42", "classe 7", "nobody at all"]) {
     const times: number[] = [];

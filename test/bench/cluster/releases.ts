@@ -1,31 +1,33 @@
-// Measures releases at any of three boxes, one after the other, on an idle cluster: the time until the first byte arrives at the printer.
-// Beside the reservation stands one etcd transaction of one record.
+// Measures the time from a release to the first byte at the printer, for sequential releases at each of three
+// boxes of an idle cluster. The reservation is compared with one etcd transaction of one record.
 import type { JobId } from "../../../daemon/domain/ids.ts";
-import { testDocument } from "../../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { printJob, until } from "../../e2e/box-process.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { type Figure, median, quantile } from "../figure.ts";
-import { department, each, ledgerOf, quiet, type Site } from "./site.ts";
-import { releases } from "./sizes.ts";
+import { department, forEachConcurrently, openStoreOf, type Site, waitQuietPeriod } from "./site.ts";
+import { releasesPerBox } from "./sizes.ts";
 
 const record = "x".repeat(300);
 
-export async function releasedAnywhere(site: Site): Promise<Figure[]> {
+export async function measureReleasesAtEachBox(site: Site): Promise<Figure[]> {
   const { boxes } = site;
-  // Boxes that were promoted a moment ago still load what they decide on.
-  await quiet();
-  const ledger = await ledgerOf(boxes, 0);
-  const document = testDocument("Bench");
+  // Wait, because newly promoted voters are still loading the state.
+  await waitQuietPeriod();
+  const ledger = await openStoreOf(boxes, 0);
+  const document = buildCalibrationPdf("Bench");
   const firstBytes: number[] = [];
   const reserved: number[] = [];
   const raw: number[] = [];
   try {
-    const numbers = Array.from({ length: releases * boxes.all.length }, (_, n) => n);
-    await each(numbers, 4, (n) => printJob(boxes.at(n % 3).ready.ipp, document, department, titleOf(n)));
-    // Each is priced before the first is released: looking into documents is another matter.
+    const numbers = Array.from({ length: releasesPerBox * boxes.all.length }, (_, n) => n);
+    await forEachConcurrently(numbers, 4, (n) =>
+      printJob(boxes.at(n % 3).ready.ipp, document, department, titleOf(n)),
+    );
+    // Wait until all jobs are priced before releasing any, so that inspection is not measured.
     const jobs: JobId[] = [];
-    for (const n of numbers) jobs.push((await waiting(boxes, boxFor(n), titleOf(n))) as JobId);
+    for (const n of numbers) jobs.push((await waitForPrice(boxes, boxFor(n), titleOf(n))) as JobId);
     for (const n of numbers) {
       const at = boxFor(n);
       const title = titleOf(n);
@@ -36,7 +38,7 @@ export async function releasedAnywhere(site: Site): Promise<Figure[]> {
       reserved.push(systemClock.monotonic() - start);
       await until("the first byte", async () => (site.firstByteAt() > start ? true : undefined));
       firstBytes.push(site.firstByteAt() - start);
-      await over(boxes, at, title);
+      await waitForJobEnd(boxes, at, title);
       const sent = systemClock.monotonic();
       await ledger.commit({ compares: [], writes: [{ key: "/k/bench", value: record }] });
       raw.push(systemClock.monotonic() - sent);
@@ -44,10 +46,10 @@ export async function releasedAnywhere(site: Site): Promise<Figure[]> {
   } finally {
     await ledger.close();
   }
-  return figures(firstBytes, reserved, raw);
+  return buildFigures(firstBytes, reserved, raw);
 }
 
-function figures(
+function buildFigures(
   firstBytes: readonly number[],
   reserved: readonly number[],
   raw: readonly number[],
@@ -79,20 +81,20 @@ function figures(
   ];
 }
 
-/** Box at which this document is released. */
+/** Index of the box at which document `n` is released. */
 const boxFor = (n: number): number => Math.floor(n / 3) % 3;
 const titleOf = (n: number): string => `Released ${n}`;
 
-const held = async (boxes: Boxes, i: number, title: string) =>
+const findJob = async (boxes: Boxes, i: number, title: string) =>
   (await boxes.at(i).client.call("GET /api/v1/jobs", { query: { search: title } })).jobs.find(
     (job) => job.title === title,
   );
 
-const waiting = (boxes: Boxes, i: number, title: string) =>
+const waitForPrice = (boxes: Boxes, i: number, title: string) =>
   until("a priced job", async () => {
-    const job = await held(boxes, i, title);
+    const job = await findJob(boxes, i, title);
     return job?.price === undefined ? undefined : job.id;
   });
 
-const over = (boxes: Boxes, i: number, title: string) =>
-  until("its end", async () => ((await held(boxes, i, title)) === undefined ? true : undefined));
+const waitForJobEnd = (boxes: Boxes, i: number, title: string) =>
+  until("its end", async () => ((await findJob(boxes, i, title)) === undefined ? true : undefined));

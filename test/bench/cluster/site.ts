@@ -1,43 +1,44 @@
-// Three real boxes on this machine, each with its etcd: the leading voter, the memory of each, its store.
+// Starts three real boxes, each with its etcd, for the cluster benchmarks, and gives access to their leading
+// voter, memory use and store.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
 import { openEtcdStore } from "../../../cluster/etcd-store.ts";
-import { nameOf } from "../../../cluster/pki.ts";
+import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
+import { nodeDnsName } from "../../../cluster/pki.ts";
 import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { furnish } from "../../e2e/box-process.ts";
+import { furnishBox } from "../../e2e/box-process.ts";
 import { type Boxes, type BoxPlan, startBoxes, until } from "../../e2e/boxes.ts";
 import { type FakePrinter, startFakePrinter } from "../../fakes/printer.ts";
-import { enrol } from "../pupils.ts";
+import { enrolPupils } from "../pupils.ts";
 import { quietMs } from "./sizes.ts";
 
 export interface Site extends AsyncDisposable {
   readonly boxes: Boxes;
   readonly printer: FakePrinter;
-  /** Number of users that it knows. */
+  /** Number of users in the state. */
   readonly people: number;
   /** Time at which the printer last got the first byte of a document. */
   firstByteAt(): number;
 }
 
-/** One account that many print on. */
+/** Department whose account many users print on. */
 export const department = "geography";
 
-export const spelled = (n: number): string => `${n.toLocaleString("en").replace(",", " ")} people`;
+export const formatUserCount = (n: number): string => `${n.toLocaleString("en").replace(",", " ")} people`;
 
-/** Three boxes alone; the first knows its people. */
+/** Starts three boxes that are not yet a cluster; only the first has the users. */
 export async function openSite(known: number): Promise<Site> {
   let firstByteAt = 0;
   const printer = await startFakePrinter({ firstByte: () => (firstByteAt = systemClock.monotonic()) });
   const boxes = await startBoxes(3);
-  await furnish(boxes.at(0), printer.uri);
+  await furnishBox(boxes.at(0), printer.uri);
   await fund(boxes);
   await boxes.at(0).stop();
-  const store = await openEmbeddedStore({ directory: join(placed(boxes, 0).data, "store") });
+  const store = await openEmbeddedStore({ directory: join(boxPlanAt(boxes, 0).data, "store") });
   try {
-    await enrol(store, 0, known);
+    await enrolPupils(store, 0, known);
   } finally {
     await store.close();
   }
@@ -62,10 +63,10 @@ async function fund(boxes: Boxes): Promise<void> {
   await client.call("POST /api/v1/users/{login}/top-ups", { params, once: "budget-of-the-year", body });
 }
 
-export const placed = ({ all }: Boxes, i: number): BoxPlan => all[i] as BoxPlan;
+export const boxPlanAt = ({ all }: Boxes, i: number): BoxPlan => all[i] as BoxPlan;
 
-/** The box beside which commands are decided now. */
-export async function deciding(boxes: Boxes): Promise<{ readonly id: string; readonly i: number }> {
+/** Returns the box that currently runs the executor. */
+export async function findExecutorBox(boxes: Boxes): Promise<{ readonly id: string; readonly i: number }> {
   const found = await boxes.waitForView(
     0,
     ({ boxes: all }) => all.some(({ executor }) => executor),
@@ -81,20 +82,20 @@ export interface ResidentMemory {
   readonly etcd: number;
 }
 
-export async function resident(boxes: Boxes, i: number): Promise<ResidentMemory> {
-  const { data, box } = placed(boxes, i);
+export async function readResidentMemory(boxes: Boxes, i: number): Promise<ResidentMemory> {
+  const { data, box } = boxPlanAt(boxes, i);
   const pid = await readFile(join(data, "etcd/etcd.pid"), "utf8").catch(() => undefined);
-  const daemon = await statusOf(box.pid);
-  const etcd = pid === undefined ? undefined : await statusOf(Number(pid));
+  const daemon = await readProcessStatus(box.pid);
+  const etcd = pid === undefined ? undefined : await readProcessStatus(Number(pid));
   const sizeOf = (status = ""): number => (Number(/VmRSS:\s*(\d+) kB/.exec(status)?.[1] ?? 0) * 1024) / 1e6;
   return { daemon: sizeOf(daemon), etcd: sizeOf(etcd) };
 }
 
-const statusOf = (pid: number): Promise<string> => readFile(`/proc/${pid}/status`, "utf8");
+const readProcessStatus = (pid: number): Promise<string> => readFile(`/proc/${pid}/status`, "utf8");
 
-/** The ledger itself, through this box's etcd. */
-export async function ledgerOf(boxes: Boxes, i: number): Promise<StateStore> {
-  const { data, box, config } = placed(boxes, i);
+/** Opens the replicated store directly, through this box's etcd. */
+export async function openStoreOf(boxes: Boxes, i: number): Promise<StateStore> {
+  const { data, box, config } = boxPlanAt(boxes, i);
   const { ca, key, certificate } = await readIdentity(data, box.ready.box);
   const [ca_, key_, certificate_] = [ca, key, certificate].map((text) => Buffer.from(text)) as [
     Buffer,
@@ -103,22 +104,22 @@ export async function ledgerOf(boxes: Boxes, i: number): Promise<StateStore> {
   ];
   return openEtcdStore({
     address: `127.0.0.1:${/etcdClient: (\d+)/.exec(config)?.[1]}`,
-    tls: { ca: ca_, key: key_, certificate: certificate_, serverName: nameOf(box.ready.box) },
+    tls: { ca: ca_, key: key_, certificate: certificate_, serverName: nodeDnsName(box.ready.box) },
     clock: systemClock,
   });
 }
 
-/** Stopped and started, as by an upgrade, and one of the others again. */
-export async function startedAnew(boxes: Boxes, i: number): Promise<void> {
+/** Restarts a box, as an upgrade does, and waits until it has rejoined the cluster. */
+export async function restartBox(boxes: Boxes, i: number): Promise<void> {
   await boxes.at(i).stop();
   await boxes.restart(i);
   await boxes.waitForView(i, ({ linked }) => linked, "it is one of them again");
 }
 
-export const quiet = (): Promise<void> => systemClock.sleep(quietMs);
+export const waitQuietPeriod = (): Promise<void> => systemClock.sleep(quietMs);
 
-/** Waits until this box knows so many users, and finds the last of them. */
-export async function grownTo(boxes: Boxes, i: number, pupils: number): Promise<void> {
+/** Waits until box `i` has at least `pupils` users and can look up the last of them. */
+export async function waitForUserCount(boxes: Boxes, i: number, pupils: number): Promise<void> {
   const login = `eleve${String(pupils - 1).padStart(6, "0")}`;
   await until(
     async () => {
@@ -131,8 +132,8 @@ export async function grownTo(boxes: Boxes, i: number, pupils: number): Promise<
   );
 }
 
-/** Each once, so many at a time. */
-export async function each<T>(
+/** Runs `act` for every item, `atOnce` items at a time. */
+export async function forEachConcurrently<T>(
   all: Iterable<T>,
   atOnce: number,
   act: (one: T) => Promise<unknown>,

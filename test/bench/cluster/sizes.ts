@@ -1,15 +1,18 @@
-// Sizes of the cluster's measurements.
-/** People that the boxes know from the beginning, and in the end. */
-export const people = { few: 10_000, many: 100_000 };
-/** Releases reserved and settled in each round on the hot account. */
-export const hot = { rounds: 5, releases: 2_000 };
-/** Documents released at each box. */
-export const releases = 40;
-/** Journal entries of a box that is cut off. */
-export const journal = 10_000;
-/** Observers that join from one list of tokens, and the changes they hear. */
-export const crowd = { boxes: 200, changes: 400, everyMs: 50 };
+// Workload sizes of the cluster benchmarks.
+/** Number of users at the start (`few`) and at the end (`many`). */
+export const userCounts = { few: 10_000, many: 100_000 };
+/** Hot-account benchmark: number of rounds, and releases reserved and settled per round. */
+export const hotAccountLoad = { rounds: 5, releases: 2_000 };
+/** Number of documents released at each box. */
+export const releasesPerBox = 40;
+/** Number of journal entries that the cut-off box writes. */
+export const journalEntryCount = 10_000;
+/**
+ * Number of observers that join with one list of tokens, and the number and interval of the changes that they
+ * receive.
+ */
+export const observerLoad = { boxes: 200, changes: 400, everyMs: 50 };
 /** Idle time before memory is measured. */
 export const quietMs = 15_000;
-/** Documents of ten megabytes. */
+/** Number of 10 MB documents in the local-job benchmark. */
 export const localJobs = 10;

@@ -1,19 +1,19 @@
-// Measures pages in Debian's Chromium: what they fetch, when they first show something, how soon they answer a finger.
+// Measures pages in Debian's Chromium: bytes fetched, time to first paint, and input latency.
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { password } from "../../e2e/console.ts";
 import { toolPath } from "../../setup/tools.ts";
-import { atMost, type Figure, median, quantile } from "../figure.ts";
+import { type Figure, figureAtMost, median, quantile } from "../figure.ts";
 
 export interface WebApp {
   readonly name: "portal" | "kiosk" | "console";
   readonly url: string;
-  /** Element of the loaded first page. */
+  /** Selector of an element that is present once the first page has loaded. */
   readonly stands: string;
   readonly kilobytes: number;
   readonly paintMs: number;
 }
 
-/** A cheap tablet beside a fast laptop. */
+/** CPU throttling factor: a cheap tablet compared with a fast laptop. */
 const slowdown = 6;
 const openings = 5;
 
@@ -40,8 +40,11 @@ export async function signIn(http: string, login: string): Promise<string> {
   return answer.headers.getSetCookie()[0]?.split(";")[0] ?? "";
 }
 
-/** Opens a browser with a signed-in user. gzip, since a box without a trusted name is never asked for anything better. */
-export async function contextOf(browser: Browser, http: string, cookie?: string): Promise<BrowserContext> {
+/**
+ * Opens a browser context, signed in if `cookie` is given. It accepts only gzip, as browsers do for a box
+ * without a trusted certificate.
+ */
+export async function openContext(browser: Browser, http: string, cookie?: string): Promise<BrowserContext> {
   const context = await browser.newContext({
     locale: "fr-FR",
     serviceWorkers: "block",
@@ -53,26 +56,26 @@ export async function contextOf(browser: Browser, http: string, cookie?: string)
   return context;
 }
 
-/** Scripts that a page had asked for when it first showed something. */
+/** Page script that totals the bytes of the scripts requested before the first paint. */
 const bytesBefore = (paintedAt: number): string => `performance.getEntriesByType("resource")
   .filter(({ name, startTime }) => name.endsWith(".js") && startTime < ${paintedAt})
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
 
-export async function faceFigures(
+export async function measureWebApp(
   browser: Browser,
   http: string,
-  face: WebApp,
+  app: WebApp,
   cookie?: string,
 ): Promise<Figure[]> {
   const paints: number[] = [];
   let bytes = 0;
   for (let i = 0; i < openings; i++) {
-    const context = await contextOf(browser, http, cookie);
+    const context = await openContext(browser, http, cookie);
     const page = await context.newPage();
     const client = await context.newCDPSession(page);
     await client.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
-    await page.goto(face.url);
-    await page.locator(face.stands).first().waitFor({ timeout: 60_000 });
+    await page.goto(app.url);
+    await page.locator(app.stands).first().waitFor({ timeout: 60_000 });
     const paint = await page.waitForFunction(
       "performance.getEntriesByName('first-contentful-paint')[0]?.startTime",
     );
@@ -82,24 +85,24 @@ export async function faceFigures(
     await context.close();
   }
   return [
-    atMost(
-      `script of the ${face.name}'s first page`,
+    figureAtMost(
+      `script of the ${app.name}'s first page`,
       bytes / 1_000,
       "KB",
-      face.kilobytes,
+      app.kilobytes,
       "gzip, as a box without a trusted name serves it",
     ),
-    atMost(
-      `first contentful paint, ${face.name}`,
+    figureAtMost(
+      `first contentful paint, ${app.name}`,
       median(paints),
       "ms",
-      face.paintMs,
+      app.paintMs,
       `CPU slowed down ${slowdown}×; median of ${openings}`,
     ),
   ];
 }
 
-/** Each interaction's event timing: from the input to the next paint. Called before anything is touched. */
+/** Records the time from input to next paint for each interaction. Call it before the first input. */
 export const watchInteractions = (page: Page): Promise<unknown> =>
   page.evaluate(`(() => {
     const seen = (globalThis.interactions = new Map());
@@ -109,7 +112,10 @@ export const watchInteractions = (page: Page): Promise<unknown> =>
     }).observe({ type: "event", durationThreshold: 16, buffered: true });
   })()`);
 
-/** Durations of interactions; the browser only counts those below 16 ms. */
+/**
+ * Returns the durations of all interactions. The browser does not time those under 16 ms, so they count as
+ * 16.
+ */
 export async function interactionsOf(page: Page): Promise<number[]> {
   const [slow, all] = (await page.evaluate("[[...interactions.values()], performance.interactionCount]")) as [
     number[],
@@ -119,7 +125,7 @@ export async function interactionsOf(page: Page): Promise<number[]> {
 }
 
 export const interactionFigure = (times: readonly number[]): Figure =>
-  atMost(
+  figureAtMost(
     "interaction to next paint, p98",
     quantile(times, 0.98),
     "ms",

@@ -1,15 +1,15 @@
 // Measures the list of a hundred thousand users: on the box, and in the browser.
 import type { Page } from "playwright-core";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { atMost, type Figure, median } from "../figure.ts";
-import { people } from "./school.ts";
+import { type Figure, figureAtMost, median } from "../figure.ts";
+import { benchUserCount } from "./school.ts";
 
 const columns = ["login", "name", "department", "credit", "reserved", "cards", "role"] as const;
 const rounds = 5;
-const many = people.toLocaleString("en").replace(",", " ");
+const userCountText = benchUserCount.toLocaleString("en").replace(",", " ");
 
 export async function boxFigures(http: string, cookie: string): Promise<Figure[]> {
-  const asked = async (query: string): Promise<number> => {
+  const measureQuery = async (query: string): Promise<number> => {
     const times: number[] = [];
     for (let i = 0; i < rounds; i++) {
       const start = systemClock.monotonic();
@@ -20,23 +20,30 @@ export async function boxFigures(http: string, cookie: string): Promise<Figure[]
     }
     return median(times);
   };
-  await asked(""); // all users have been read once this answers
+  await measureQuery(""); // the box has loaded all users once this returns
   const sorts: number[] = [];
-  for (const column of columns) sorts.push(await asked(`sort=${column}`), await asked(`sort=-${column}`));
+  for (const column of columns)
+    sorts.push(await measureQuery(`sort=${column}`), await measureQuery(`sort=-${column}`));
   const searches: number[] = [];
   for (const text of ["a", "amelie", "oztürk 42", "classe 7", "nobody at all"])
-    searches.push(await asked(`search=${encodeURIComponent(text)}`));
+    searches.push(await measureQuery(`search=${encodeURIComponent(text)}`));
   return [
-    atMost(`${many} people: first rows, on the box`, await asked(""), "ms", 50, "median, over HTTP"),
-    atMost(
-      `${many} people: a search, on the box`,
+    figureAtMost(
+      `${userCountText} people: first rows, on the box`,
+      await measureQuery(""),
+      "ms",
+      50,
+      "median, over HTTP",
+    ),
+    figureAtMost(
+      `${userCountText} people: a search, on the box`,
       Math.max(...searches),
       "ms",
       50,
       `slowest of ${searches.length} searches`,
     ),
-    atMost(
-      `${many} people: a sort, on the box`,
+    figureAtMost(
+      `${userCountText} people: a sort, on the box`,
       Math.max(...sorts),
       "ms",
       50,
@@ -45,18 +52,18 @@ export async function boxFigures(http: string, cookie: string): Promise<Figure[]
   ];
 }
 
-const neverMs = 15_000;
+const timeoutMs = 15_000;
 const rows = "document.querySelectorAll('main tbody tr')";
 
-/** From the act until what it asks for stands in the table; measured in the page. */
-async function shown(
+/** Measures, inside the page, the time from the input event until the table shows the expected result. */
+async function measureUntilShown(
   page: Page,
   act: () => Promise<unknown>,
   event: string,
   isThere: string,
 ): Promise<number> {
   await page.evaluate(`void (globalThis.shown = new Promise((resolve, reject) => {
-    setTimeout(() => reject(new Error("never shown: " + ${JSON.stringify(isThere)} + ${rows}.length)), ${neverMs});
+    setTimeout(() => reject(new Error("never shown: " + ${JSON.stringify(isThere)} + ${rows}.length)), ${timeoutMs});
     addEventListener(${JSON.stringify(event)}, () => {
       const start = performance.now();
       const look = () => ((${isThere})() ? resolve(performance.now() - start) : requestAnimationFrame(look));
@@ -80,17 +87,17 @@ export async function browserFigures(page: Page, http: string): Promise<Figure[]
       .first();
     await link.waitFor();
     if (i === 0) {
-      // The page's own script is fetched once, not at each visit.
+      // Open the page once first, because its script is fetched only the first time.
       await link.click();
       await page.locator("main tbody tr").first().waitFor();
       await page.goto(new URL("/admin/queues", http).href);
     }
-    first.push(await shown(page, () => link.click(), "click", `() => ${rows}.length >= 50`));
+    first.push(await measureUntilShown(page, () => link.click(), "click", `() => ${rows}.length >= 50`));
     const filter = page.getByRole("searchbox").first();
     await filter.focus();
     const text = `eleve0${1_234 + i}`;
     searches.push(
-      await shown(
+      await measureUntilShown(
         page,
         () => page.keyboard.insertText(text),
         "input",
@@ -102,7 +109,7 @@ export async function browserFigures(page: Page, http: string): Promise<Figure[]
     const head = page.locator("main thead button").nth(2);
     const before = JSON.stringify(await page.locator("main tbody tr").nth(40).textContent());
     sorts.push(
-      await shown(
+      await measureUntilShown(
         page,
         () => head.click(),
         "click",
@@ -111,22 +118,22 @@ export async function browserFigures(page: Page, http: string): Promise<Figure[]
     );
   }
   return [
-    atMost(
-      `${many} people: first rows, in the browser`,
+    figureAtMost(
+      `${userCountText} people: first rows, in the browser`,
       median(first),
       "ms",
       150,
       "from the click on the menu",
     ),
-    atMost(
-      `${many} people: a search, in the browser`,
+    figureAtMost(
+      `${userCountText} people: a search, in the browser`,
       median(searches),
       "ms",
       150,
       "from the input to its rows",
     ),
-    atMost(
-      `${many} people: a sort, in the browser`,
+    figureAtMost(
+      `${userCountText} people: a sort, in the browser`,
       median(sorts),
       "ms",
       150,

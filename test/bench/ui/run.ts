@@ -1,35 +1,36 @@
-// `npm run bench:ui`: the pages' figures beside their bounds, in Debian's Chromium before a real box. A table, or `-- --json`.
+// `npm run bench:ui`: measures the web pages in Debian's Chromium against a real box, and prints each figure
+// beside its bound, as a table or with `-- --json`.
 import { parseArgs } from "node:util";
 import type { Browser, Page } from "playwright-core";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
 import { params, password } from "../../e2e/console.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
-import { bringDebianPackages } from "../../setup/debian.ts";
-import { type Figure, report } from "../figure.ts";
+import { installDebianPackages } from "../../setup/debian.ts";
+import { type Figure, printFigures } from "../figure.ts";
 import { listenerFigures } from "./listeners.ts";
 import {
-  contextOf,
-  type WebApp,
-  faceFigures,
   interactionFigure,
   interactionsOf,
+  measureWebApp,
   openChromium,
+  openContext,
   signIn,
+  type WebApp,
   watchInteractions,
 } from "./pages.ts";
 import { boxFigures, browserFigures } from "./people.ts";
-import { school } from "./school.ts";
+import { startLargeSchool } from "./school.ts";
 
 const { values } = parseArgs({ options: { json: { type: "boolean", default: false } } });
-bringDebianPackages();
-const say = (what: string): void => console.error(`measuring ${what} …`);
+installDebianPackages();
+const logProgress = (what: string): void => console.error(`measuring ${what} …`);
 
 const printer = await startFakePrinter({ pages: 1 });
-say("nothing yet: filling the school");
-const box = await school(printer.uri);
+logProgress("nothing yet: filling the school");
+const box = await startLargeSchool(printer.uri);
 const browser = await openChromium();
 try {
-  report(await figuresOf(box, browser), values.json);
+  printFigures(await measureFigures(box, browser), values.json);
 } finally {
   await browser.close();
   await box.stop();
@@ -38,7 +39,7 @@ try {
 }
 process.exit(0);
 
-async function figuresOf({ ready: { http }, client }: BoxProcess, chromium: Browser): Promise<Figure[]> {
+async function measureFigures({ ready: { http }, client }: BoxProcess, chromium: Browser): Promise<Figure[]> {
   await client.call("PUT /api/v1/users/{login}/password", {
     params: { login: "amelie" },
     body: { password },
@@ -64,37 +65,41 @@ async function figuresOf({ ready: { http }, client }: BoxProcess, chromium: Brow
     paintMs: 2_500,
   };
   const figures: Figure[] = [];
-  say("the list of people");
+  logProgress("the list of people");
   figures.push(...(await boxFigures(http, boss)));
-  const office = await (await contextOf(chromium, http, boss)).newPage();
+  const office = await (await openContext(chromium, http, boss)).newPage();
   figures.push(...(await browserFigures(office, http)));
-  say("first pages");
-  figures.push(...(await faceFigures(chromium, http, portal, pupil)));
-  figures.push(...(await faceFigures(chromium, http, kiosk)));
-  figures.push(...(await faceFigures(chromium, http, console, boss)));
-  say("interactions");
-  const phone = await (await contextOf(chromium, http, pupil)).newPage();
-  const screen = await (await contextOf(chromium, http)).newPage();
+  logProgress("first pages");
+  figures.push(...(await measureWebApp(chromium, http, portal, pupil)));
+  figures.push(...(await measureWebApp(chromium, http, kiosk)));
+  figures.push(...(await measureWebApp(chromium, http, console, boss)));
+  logProgress("interactions");
+  const phone = await (await openContext(chromium, http, pupil)).newPage();
+  const screen = await (await openContext(chromium, http)).newPage();
   const times = [
-    ...(await used(office, console, typeAndSort)),
-    ...(await used(phone, portal, turnPages)),
-    ...(await used(screen, kiosk, typeCode)),
+    ...(await measureInteractions(office, console, typeAndSort)),
+    ...(await measureInteractions(phone, portal, turnPages)),
+    ...(await measureInteractions(screen, kiosk, typeCode)),
   ];
   figures.push(interactionFigure(times));
-  say("open pages");
+  logProgress("open pages");
   figures.push(...(await listenerFigures(box, boss)));
   return figures;
 }
 
-async function used(page: Page, face: WebApp, use: (page: Page) => Promise<void>): Promise<number[]> {
-  await page.goto(face.url);
-  await page.locator(face.stands).first().waitFor();
+async function measureInteractions(
+  page: Page,
+  app: WebApp,
+  use: (page: Page) => Promise<void>,
+): Promise<number[]> {
+  await page.goto(app.url);
+  await page.locator(app.stands).first().waitFor();
   await watchInteractions(page);
   await use(page);
   return interactionsOf(page);
 }
 
-/** In the list of a hundred thousand, letter by letter. */
+/** Types a search letter by letter in the list of a hundred thousand users, and sorts the list. */
 async function typeAndSort(page: Page): Promise<void> {
   await page.locator('nav a[href="/admin/accounts"]').first().click();
   await page.locator("main tbody tr").first().waitFor();

@@ -3,26 +3,26 @@ import { join } from "node:path";
 import { openEmbeddedStore } from "../../../cluster/index.ts";
 import {
   type BoxProcess,
-  furnish,
+  furnishBox,
   hallConfig,
   newDirectory,
   startBoxProcess,
 } from "../../e2e/box-process.ts";
-import { administrator } from "../../e2e/console.ts";
-import { enrol, mostPupils } from "../pupils.ts";
+import { addAdministrator } from "../../e2e/console.ts";
+import { enrolPupils, maxPupils } from "../pupils.ts";
 
-export const people = mostPupils;
+export const benchUserCount = maxPupils;
 const settings = `${hallConfig}log:\n  level: warn\n`;
 
-export async function school(printer: string): Promise<BoxProcess> {
+export async function startLargeSchool(printer: string): Promise<BoxProcess> {
   const data = await newDirectory();
   const box = await startBoxProcess({ data, config: settings });
-  await furnish(box, printer);
-  await administrator(box);
+  await furnishBox(box, printer);
+  await addAdministrator(box);
   await box.stop();
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   try {
-    await enrol(store, 0, people);
+    await enrolPupils(store, 0, benchUserCount);
   } finally {
     await store.close();
   }

@@ -1,10 +1,10 @@
-// Interface of a conformance test to its engine.
+// Types and helpers through which the conformance tests use a store engine.
 import assert from "node:assert/strict";
 import type { KeyValue, RevisionChanges, StateStore } from "../../../cluster/index.ts";
 
 export interface OpenedStore {
   readonly store: StateStore;
-  /** Closes and opens again on the same data. */
+  /** Closes the store and opens it again on the same data. */
   reopen(): Promise<StateStore>;
   destroy(): Promise<void>;
 }
@@ -15,10 +15,10 @@ export type WithStore = (
 ) => () => Promise<void>;
 
 export const put = (key: string, value: string | undefined) => ({ key, value });
-export const at = (key: string, revision: number) => ({ key, revision });
+export const atRevision = (key: string, revision: number) => ({ key, revision });
 
-/** Commits that must succeed; answers the revision. */
-export async function write(
+/** Commits the writes, which must succeed, and returns the revision. */
+export async function commitWrites(
   store: StateStore,
   ...writes: { key: string; value: string | undefined }[]
 ): Promise<number> {
@@ -27,8 +27,8 @@ export async function write(
   return answer.revision;
 }
 
-/** The first `count` revisions a watch answers. */
-export async function watched(
+/** Returns the first `count` revisions that a watch delivers. */
+export async function collectWatch(
   store: StateStore,
   prefix: string,
   from: number,

@@ -1,13 +1,14 @@
-// Ranges now and at a revision; watches through the past and the present; what compaction leaves of both.
+// Conformance tests for reading: current and historical ranges, watches from a past revision, and the effect
+// of compaction on both.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RevisionCompacted, type StateStore } from "../../../cluster/index.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { keysOf, put, type WithStore, watched, write } from "./engine.ts";
+import { collectWatch, commitWrites, keysOf, put, type WithStore } from "./engine.ts";
 
-export function ranges(using: WithStore): void {
+export function testRanges(using: WithStore): void {
   const fill = (store: StateStore) =>
-    write(store, ...["b/2", "a", "b/1", "b", "b0", "b/10", "c"].map((key) => put(key, key)));
+    commitWrites(store, ...["b/2", "a", "b/1", "b", "b0", "b/10", "c"].map((key) => put(key, key)));
 
   test(
     "answers the keys under a prefix in byte order",
@@ -22,7 +23,7 @@ export function ranges(using: WithStore): void {
   test(
     "byte order is that of UTF-8, not of UTF-16",
     using(async (store) => {
-      await write(store, put("\u{1f600}", ""), put("\uffee", ""), put("z", ""), put("é", ""));
+      await commitWrites(store, put("\u{1f600}", ""), put("\uffee", ""), put("z", ""), put("é", ""));
       assert.deepEqual(keysOf((await store.range("")).items), ["z", "é", "\uffee", "\u{1f600}"]);
     }),
   );
@@ -56,7 +57,8 @@ export function ranges(using: WithStore): void {
     "holds nothing newer than the revision it says, while others write",
     using(async (store) => {
       const writing = (async () => {
-        for (let i = 0; i < 300; i++) await write(store, put(`key-${i % 7}`, `${i}`), put("last", `${i}`));
+        for (let i = 0; i < 300; i++)
+          await commitWrites(store, put(`key-${i % 7}`, `${i}`), put("last", `${i}`));
       })();
       const stopped = writing.then(() => true);
       while (!(await Promise.race([stopped, Promise.resolve(false)]))) {
@@ -73,9 +75,9 @@ export function ranges(using: WithStore): void {
   test(
     "answers any revision as it was then: changed, deleted and later keys included, in pages too",
     using(async (store) => {
-      await write(store, put("a", "1"), put("b", "1"), put("c", "1"));
-      await write(store, put("b", undefined), put("a", "2"));
-      await write(store, put("d", "3"), put("a", undefined));
+      await commitWrites(store, put("a", "1"), put("b", "1"), put("c", "1"));
+      await commitWrites(store, put("b", undefined), put("a", "2"));
+      await commitWrites(store, put("d", "3"), put("a", undefined));
       const value = async (revision: number, options: object = {}) => {
         const answer = await store.range("", { at: revision, ...options });
         assert.equal(answer.revision, revision);
@@ -98,15 +100,15 @@ export function ranges(using: WithStore): void {
   );
 }
 
-export function watching(using: WithStore): void {
+export function testWatches(using: WithStore): void {
   test(
     "tells the past from the revision asked for, then the present, each revision whole and in order",
     using(async (store) => {
-      await write(store, put("a", "1"));
-      await write(store, put("a", "2"), put("b", "2"));
-      const seen = watched(store, "", 2, 3);
-      await write(store, put("c", "3"));
-      await write(store, put("b", undefined), put("c", "4"));
+      await commitWrites(store, put("a", "1"));
+      await commitWrites(store, put("a", "2"), put("b", "2"));
+      const seen = collectWatch(store, "", 2, 3);
+      await commitWrites(store, put("c", "3"));
+      await commitWrites(store, put("b", undefined), put("c", "4"));
       assert.deepEqual(await seen, [
         { revision: 2, changes: [put("a", "2"), put("b", "2")] },
         { revision: 3, changes: [put("c", "3")] },
@@ -118,9 +120,9 @@ export function watching(using: WithStore): void {
   test(
     "may start at a revision still to come",
     using(async (store) => {
-      const seen = watched(store, "", 2, 1);
-      await write(store, put("a", "1"));
-      await write(store, put("a", "2"));
+      const seen = collectWatch(store, "", 2, 1);
+      await commitWrites(store, put("a", "1"));
+      await commitWrites(store, put("a", "2"));
       assert.deepEqual(await seen, [{ revision: 2, changes: [put("a", "2")] }]);
     }),
   );
@@ -128,10 +130,10 @@ export function watching(using: WithStore): void {
   test(
     "tells only what is under the prefix, and skips revisions that did not touch it",
     using(async (store) => {
-      await write(store, put("q/a", "1"), put("k/a", "1"));
-      await write(store, put("k/b", "2"));
-      await write(store, put("q/b", "3"));
-      assert.deepEqual(await watched(store, "q/", 1, 2), [
+      await commitWrites(store, put("q/a", "1"), put("k/a", "1"));
+      await commitWrites(store, put("k/b", "2"));
+      await commitWrites(store, put("q/b", "3"));
+      assert.deepEqual(await collectWatch(store, "q/", 1, 2), [
         { revision: 1, changes: [put("q/a", "1")] },
         { revision: 3, changes: [put("q/b", "3")] },
       ]);
@@ -141,9 +143,9 @@ export function watching(using: WithStore): void {
   test(
     "commits made at once stay separate revisions, none merged, split or missing",
     using(async (store) => {
-      const seen = watched(store, "", 1, 200);
+      const seen = collectWatch(store, "", 1, 200);
       await Promise.all(
-        Array.from({ length: 200 }, (_, i) => write(store, put(`x${i}`, "1"), put(`y${i}`, "1"))),
+        Array.from({ length: 200 }, (_, i) => commitWrites(store, put(`x${i}`, "1"), put(`y${i}`, "1"))),
       );
       for (const [i, { revision, changes }] of (await seen).entries()) {
         assert.equal(revision, i + 1);
@@ -156,12 +158,12 @@ export function watching(using: WithStore): void {
   test(
     "a watcher that looks away misses nothing",
     using(async (store) => {
-      await write(store, put("a", "first"));
+      await commitWrites(store, put("a", "first"));
       const stop = new AbortController();
       const seen: number[] = [];
       for await (const { revision } of store.watch("", 1, stop.signal)) {
         seen.push(revision);
-        if (revision === 1) for (let i = 0; i < 50; i++) await write(store, put("a", `${i}`));
+        if (revision === 1) for (let i = 0; i < 50; i++) await commitWrites(store, put("a", `${i}`));
         if (revision === 51) stop.abort();
       }
       assert.deepEqual(
@@ -188,17 +190,19 @@ export function watching(using: WithStore): void {
     "whoever was told of a commit finds it in a watch and in a range",
     using(async (store) => {
       for (let i = 1; i <= 20; i++) {
-        const revision = await write(store, put("a", `${i}`));
+        const revision = await commitWrites(store, put("a", `${i}`));
         assert.equal((await store.range("")).items[0]?.value, `${i}`);
-        assert.deepEqual(await watched(store, "", revision, 1), [{ revision, changes: [put("a", `${i}`)] }]);
+        assert.deepEqual(await collectWatch(store, "", revision, 1), [
+          { revision, changes: [put("a", `${i}`)] },
+        ]);
       }
     }),
   );
 }
 
-export function compaction(using: WithStore): void {
+export function testCompaction(using: WithStore): void {
   const five = async (store: StateStore): Promise<void> => {
-    for (let i = 1; i <= 5; i++) await write(store, put("a", `${i}`), put(`only${i}`, "x"));
+    for (let i = 1; i <= 5; i++) await commitWrites(store, put("a", `${i}`), put(`only${i}`, "x"));
   };
 
   test(
@@ -213,8 +217,8 @@ export function compaction(using: WithStore): void {
         store.range("", { at: 2 }),
         (error: unknown) => error instanceof RevisionCompacted && error.compacted === 3,
       );
-      assert.equal((await watched(store, "a", 4, 2)).length, 2);
-      await assert.rejects(watched(store, "a", 2, 1), RevisionCompacted);
+      assert.equal((await collectWatch(store, "a", 4, 2)).length, 2);
+      await assert.rejects(collectWatch(store, "a", 2, 1), RevisionCompacted);
     }),
   );
 
@@ -237,7 +241,7 @@ export function compaction(using: WithStore): void {
       const watch = store.watch("a", 1, stop.signal)[Symbol.asyncIterator]();
       assert.equal((await watch.next()).value.revision, 1);
       await store.compact(5);
-      // An engine may have sent some already; it must not skip.
+      // An engine may deliver some revisions before it reports the compaction, but it must not skip any.
       let last = 1;
       await assert.rejects(async () => {
         for (;;) {

@@ -1,11 +1,11 @@
-// Compares and writes: one transaction, one revision, all or nothing.
+// Conformance tests for transactions: their compares and writes are atomic and produce one revision.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { storeLimits, StoreUnavailable } from "../../../cluster/index.ts";
-import { at, put, type WithStore, watched, write } from "./engine.ts";
+import { StoreUnavailable, storeLimits } from "../../../cluster/index.ts";
+import { atRevision, collectWatch, commitWrites, put, type WithStore } from "./engine.ts";
 
-export function transactions(using: WithStore): void {
+export function testTransactions(using: WithStore): void {
   test(
     "a new store is at revision 0 and holds nothing",
     using(async (store) => {
@@ -18,8 +18,8 @@ export function transactions(using: WithStore): void {
   test(
     "each transaction that changes something is one revision, and keys carry the one of their last change",
     using(async (store) => {
-      assert.equal(await write(store, put("a", "1"), put("b", "1")), 1);
-      assert.equal(await write(store, put("b", "2")), 2);
+      assert.equal(await commitWrites(store, put("a", "1"), put("b", "1")), 1);
+      assert.equal(await commitWrites(store, put("b", "2")), 2);
       assert.deepEqual(await store.get("a"), { key: "a", value: "1", revision: 1 });
       assert.deepEqual(await store.get("b"), { key: "b", value: "2", revision: 2 });
     }),
@@ -28,8 +28,8 @@ export function transactions(using: WithStore): void {
   test(
     "writing the same value again is a change",
     using(async (store) => {
-      await write(store, put("a", "1"));
-      assert.equal(await write(store, put("a", "1")), 2);
+      await commitWrites(store, put("a", "1"));
+      assert.equal(await commitWrites(store, put("a", "1")), 2);
       assert.equal((await store.get("a"))?.revision, 2);
     }),
   );
@@ -37,20 +37,20 @@ export function transactions(using: WithStore): void {
   test(
     "deleting what is not there changes nothing",
     using(async (store) => {
-      await write(store, put("a", "1"));
-      assert.equal(await write(store, put("gone", undefined)), 1);
-      assert.equal(await write(store, put("gone", undefined), put("a", "2")), 2);
-      assert.deepEqual(await watched(store, "", 2, 1), [{ revision: 2, changes: [put("a", "2")] }]);
+      await commitWrites(store, put("a", "1"));
+      assert.equal(await commitWrites(store, put("gone", undefined)), 1);
+      assert.equal(await commitWrites(store, put("gone", undefined), put("a", "2")), 2);
+      assert.deepEqual(await collectWatch(store, "", 2, 1), [{ revision: 2, changes: [put("a", "2")] }]);
     }),
   );
 
   test(
     "a compare with revision 0 holds only while the key is absent, before it was ever there and after it was deleted",
     using(async (store) => {
-      const claim = () => store.commit({ compares: [at("a", 0)], writes: [put("a", "mine")] });
+      const claim = () => store.commit({ compares: [atRevision("a", 0)], writes: [put("a", "mine")] });
       assert.equal((await claim()).committed, true);
       assert.equal((await claim()).committed, false);
-      await write(store, put("a", undefined));
+      await commitWrites(store, put("a", undefined));
       assert.equal((await claim()).committed, true);
     }),
   );
@@ -58,14 +58,14 @@ export function transactions(using: WithStore): void {
   test(
     "a compare with a revision holds until the key changes, is deleted, or is deleted and made again",
     using(async (store) => {
-      await write(store, put("a", "1"));
+      await commitWrites(store, put("a", "1"));
       const cas = (revision: number, value: string | undefined) =>
-        store.commit({ compares: [at("a", revision)], writes: [put("a", value)] });
+        store.commit({ compares: [atRevision("a", revision)], writes: [put("a", value)] });
       assert.equal((await cas(1, "2")).committed, true);
       assert.equal((await cas(1, "3")).committed, false);
       assert.equal((await cas(2, undefined)).committed, true);
       assert.equal((await cas(2, "4")).committed, false);
-      await write(store, put("a", "2"));
+      await commitWrites(store, put("a", "2"));
       assert.equal(
         (await cas(2, "5")).committed,
         false,
@@ -77,9 +77,9 @@ export function transactions(using: WithStore): void {
   test(
     "one failing compare among many keeps every write out",
     using(async (store) => {
-      await write(store, put("a", "1"), put("b", "1"));
+      await commitWrites(store, put("a", "1"), put("b", "1"));
       const answer = await store.commit({
-        compares: [at("a", 1), at("b", 7), at("c", 0)],
+        compares: [atRevision("a", 1), atRevision("b", 7), atRevision("c", 0)],
         writes: [put("a", "2"), put("b", "2"), put("c", "2")],
       });
       assert.deepEqual(answer, { committed: false, revision: 1, found: [] });
@@ -93,10 +93,10 @@ export function transactions(using: WithStore): void {
   test(
     "a failed compare answers the keys asked for, in their order, absent ones as undefined",
     using(async (store) => {
-      await write(store, put("a", "1"));
-      await write(store, put("b", "2"));
+      await commitWrites(store, put("a", "1"));
+      await commitWrites(store, put("b", "2"));
       const answer = await store.commit({
-        compares: [at("a", 0)],
+        compares: [atRevision("a", 0)],
         writes: [put("a", "x")],
         otherwise: ["b", "none", "a"],
       });
@@ -111,12 +111,15 @@ export function transactions(using: WithStore): void {
   test(
     "compares alone answer without a new revision",
     using(async (store) => {
-      await write(store, put("a", "1"));
-      assert.deepEqual(await store.commit({ compares: [at("a", 1), at("b", 0)], writes: [] }), {
-        committed: true,
-        revision: 1,
-      });
-      assert.equal((await store.commit({ compares: [at("a", 2)], writes: [] })).committed, false);
+      await commitWrites(store, put("a", "1"));
+      assert.deepEqual(
+        await store.commit({ compares: [atRevision("a", 1), atRevision("b", 0)], writes: [] }),
+        {
+          committed: true,
+          revision: 1,
+        },
+      );
+      assert.equal((await store.commit({ compares: [atRevision("a", 2)], writes: [] })).committed, false);
       assert.equal((await store.status()).revision, 1);
     }),
   );
@@ -126,7 +129,11 @@ export function transactions(using: WithStore): void {
     using(async (store) => {
       const claims = await Promise.all(
         Array.from({ length: 100 }, (_, i) =>
-          store.commit({ compares: [at("lock", 0)], writes: [put("lock", `${i}`)], otherwise: ["lock"] }),
+          store.commit({
+            compares: [atRevision("lock", 0)],
+            writes: [put("lock", `${i}`)],
+            otherwise: ["lock"],
+          }),
         ),
       );
       const winners = claims.flatMap((claim, i) => (claim.committed ? [i] : []));
@@ -139,12 +146,12 @@ export function transactions(using: WithStore): void {
   test(
     "no increment is lost among concurrent writers that retry",
     using(async (store) => {
-      await write(store, put("counter", "0"));
+      await commitWrites(store, put("counter", "0"));
       const increment = async (): Promise<void> => {
         for (;;) {
           const now = await store.get("counter");
           const next = await store.commit({
-            compares: [at("counter", now?.revision ?? 0)],
+            compares: [atRevision("counter", now?.revision ?? 0)],
             writes: [put("counter", String(Number(now?.value) + 1))],
           });
           if (next.committed) return;
@@ -167,7 +174,7 @@ export function transactions(using: WithStore): void {
           fc.string({ unit: "binary", minLength: 1, maxLength: 60 }),
           fc.string({ unit: "binary", maxLength: 300 }),
           async (key, value) => {
-            await write(store, put(key, value));
+            await commitWrites(store, put(key, value));
             assert.equal((await store.get(key))?.value, value);
             assert.ok(
               (await store.range(key)).items.some((item) => item.key === key && item.value === value),
@@ -183,7 +190,7 @@ export function transactions(using: WithStore): void {
     "values up to the limit are kept whole",
     using(async (store) => {
       const values = [1, 4000, 4097, 20_000, storeLimits.valueLength].map((length) => "é".repeat(length));
-      await write(store, ...values.map((value, i) => put(`v${i}`, value)));
+      await commitWrites(store, ...values.map((value, i) => put(`v${i}`, value)));
       for (const [i, value] of values.entries()) assert.equal((await store.get(`v${i}`))?.value, value);
     }),
   );
@@ -213,7 +220,7 @@ export function transactions(using: WithStore): void {
       assert.equal(
         (
           await store.commit({
-            compares: keys.map((key) => at(key, 0)),
+            compares: keys.map((key) => atRevision(key, 0)),
             writes: keys.map((key) => put(key, "1")),
           })
         ).committed,

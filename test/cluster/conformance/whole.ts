@@ -1,24 +1,25 @@
-// Tests the engine as a whole: opened again, and against a simple model under random operations.
+// Conformance tests for the engine as a whole: reopening it, and comparing it with a simple model under
+// random operations.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { RevisionCompacted, type StateStore } from "../../../cluster/index.ts";
 import { ModelStore } from "../model-store.ts";
-import { at, keysOf, put, type WithStore, watched, write } from "./engine.ts";
+import { atRevision, collectWatch, commitWrites, keysOf, put, type WithStore } from "./engine.ts";
 
-export function whole(using: WithStore, histories: number): void {
+export function testWholeEngine(using: WithStore, histories: number): void {
   test(
     "closed and opened again, everything stands: keys, revision, history",
     using(async (store, { reopen }) => {
-      await write(store, put("a", "1"), put("b", "1"));
-      await write(store, put("a", "2"), put("b", undefined));
+      await commitWrites(store, put("a", "1"), put("b", "1"));
+      await commitWrites(store, put("a", "2"), put("b", undefined));
       const again = await reopen();
       assert.equal((await again.status()).revision, 2);
       assert.deepEqual((await again.range("")).items, [{ key: "a", value: "2", revision: 2 }]);
       assert.deepEqual(keysOf((await again.range("", { at: 1 })).items), ["a", "b"]);
-      assert.equal(await write(again, put("c", "3")), 3);
+      assert.equal(await commitWrites(again, put("c", "3")), 3);
       assert.deepEqual(
-        (await watched(again, "", 1, 3)).map(({ revision }) => revision),
+        (await collectWatch(again, "", 1, 3)).map(({ revision }) => revision),
         [1, 2, 3],
       );
     }),
@@ -32,14 +33,19 @@ export function whole(using: WithStore, histories: number): void {
           let now = store;
           for (const one of operations) {
             if (one.do === "reopen") now = await reopen();
-            else assert.deepEqual(await outcome(one, now), await outcome(one, model), JSON.stringify(one));
+            else
+              assert.deepEqual(
+                await runOperation(one, now),
+                await runOperation(one, model),
+                JSON.stringify(one),
+              );
           }
           const stop = new AbortController();
           const { revision, compacted } = await model.status();
           const from = Math.max(compacted + 1, 1);
           const expected = model.history.filter((changes) => changes.revision >= from);
           assert.deepEqual(
-            expected.length > 0 ? await watched(now, "", from, expected.length) : [],
+            expected.length > 0 ? await collectWatch(now, "", from, expected.length) : [],
             expected,
           );
           stop.abort();
@@ -113,8 +119,8 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant("reopen" as const) }) },
 );
 
-/** Answer of an operation, or the name of its error. */
-async function outcome(one: Exclude<Operation, { do: "reopen" }>, store: StateStore): Promise<unknown> {
+/** Runs an operation and returns its result, or the name of its error. */
+async function runOperation(one: Exclude<Operation, { do: "reopen" }>, store: StateStore): Promise<unknown> {
   try {
     switch (one.do) {
       case "commit":
@@ -122,7 +128,7 @@ async function outcome(one: Exclude<Operation, { do: "reopen" }>, store: StateSt
       case "swap": {
         const now = await store.get(one.key);
         return await store.commit({
-          compares: [at(one.key, now?.revision ?? 0)],
+          compares: [atRevision(one.key, now?.revision ?? 0)],
           writes: [put(one.key, one.value)],
         });
       }

@@ -1,22 +1,22 @@
-// Tests the ledger: rows come out as they went in, in order, once, the same to the byte; and its queries.
+// Tests that the ledger returns rows unchanged, in order and exactly once, and tests its queries.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import fc from "fast-check";
-import { openBooks, type Books } from "../../../daemon/books/index.ts";
-import { printed, takings } from "../../../daemon/books/days.ts";
-import { endedJobs, use } from "../../../daemon/books/queries.ts";
-import { canonical } from "../../../daemon/books/rows.ts";
+import { listPrintedPaper, sumTakings } from "../../../daemon/books/days.ts";
+import { type Books, openBooks } from "../../../daemon/books/index.ts";
+import { findEndedJobs, sumUserUsage } from "../../../daemon/books/queries.ts";
+import { toCanonicalJson } from "../../../daemon/books/rows.ts";
 import {
-  userAccount,
   type BoxId,
   type CommandId,
   type JobId,
   type PrinterName,
   type RowId,
   type UserId,
+  userAccount,
 } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
@@ -25,15 +25,15 @@ import { Ledger } from "./ledger.ts";
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));
 after(() => rmSync(root, { recursive: true }));
 let made = 0;
-const fresh = (): string => join(root, `books-${made++}.sqlite`);
-const kept = (revision: number) => ({ incarnation: "one", revision });
+const newLedgerPath = (): string => join(root, `books-${made++}.sqlite`);
+const checkpointAt = (revision: number) => ({ incarnation: "one", revision });
 
-/** New books of these rows, appended in pieces of these sizes. */
+/** Creates a ledger from these rows, appended in batches of the given sizes. */
 function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]): Books {
-  const books = openBooks(fresh());
+  const books = openBooks(newLedgerPath());
   for (let at = 0, i = 0; at < rows.length; i++) {
     const size = pieces[i % pieces.length] ?? 1;
-    books.file.append(rows.slice(at, at + size), kept(i + 1));
+    books.file.append(rows.slice(at, at + size), checkpointAt(i + 1));
     at += size;
   }
   return books;
@@ -41,15 +41,15 @@ function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]
 
 describe("appending", () => {
   test("keeps every row, numbered from 1, and how far it went, across a reopening", () => {
-    const file = fresh();
+    const file = newLedgerPath();
     const { rows } = new Ledger().fill(40);
     let books = openBooks(file);
     assert.equal(books.file.readCopyPosition(), undefined);
-    books.file.append(rows.slice(0, 15), kept(7));
+    books.file.append(rows.slice(0, 15), checkpointAt(7));
     books.close();
     books = openBooks(file);
-    assert.deepEqual(books.file.readCopyPosition(), kept(7));
-    books.file.append(rows.slice(15), kept(9));
+    assert.deepEqual(books.file.readCopyPosition(), checkpointAt(7));
+    books.file.append(rows.slice(15), checkpointAt(9));
     const lines = [...books.dump()].map((line) => JSON.parse(line) as Row & { seq: number; hash: string });
     assert.deepEqual(
       lines.map(({ seq }) => seq),
@@ -66,8 +66,8 @@ describe("appending", () => {
   test("passes over rows that are there already", () => {
     const { rows } = new Ledger().fill(20);
     const books = booksOf(rows);
-    books.file.append(rows.slice(5, 12), kept(3));
-    books.file.append([...rows.slice(18), ...new Ledger().fill(20).rows.slice(18)], kept(4));
+    books.file.append(rows.slice(5, 12), checkpointAt(3));
+    books.file.append([...rows.slice(18), ...new Ledger().fill(20).rows.slice(18)], checkpointAt(4));
     assert.equal(books.rows, rows.length);
     assert.deepEqual(books.verify(), { ok: true, rows: rows.length });
     books.close();
@@ -79,11 +79,11 @@ describe("appending", () => {
     const [first] = rows;
     const next = new Ledger().topUp("u9", 5, "new");
     assert.throws(
-      () => books.file.append([next, { ...(first as Row), at: 1 }], kept(99)),
+      () => books.file.append([next, { ...(first as Row), at: 1 }], checkpointAt(99)),
       (error: unknown) => isFault(error, "data-damaged") && /topup-0\/0/.test(error.message),
     );
-    assert.deepEqual([books.rows, books.file.readCopyPosition()], [rows.length, kept(1)]);
-    books.file.append([next], kept(2));
+    assert.deepEqual([books.rows, books.file.readCopyPosition()], [rows.length, checkpointAt(1)]);
+    books.file.append([next], checkpointAt(2));
     assert.deepEqual(books.verify(), { ok: true, rows: rows.length + 1 });
     books.close();
   });
@@ -104,10 +104,10 @@ describe("appending", () => {
     const dictionary = fc.dictionary(fc.string(), fc.jsonValue() as fc.Arbitrary<unknown>);
     fc.assert(
       fc.property(dictionary, (value) => {
-        const text = canonical(value);
+        const text = toCanonicalJson(value);
         assert.deepEqual(JSON.parse(text), JSON.parse(JSON.stringify(value)));
-        assert.equal(canonical(Object.fromEntries(Object.entries(value).reverse())), text);
-        assert.equal(canonical({ ...value, nothing: undefined }), text);
+        assert.equal(toCanonicalJson(Object.fromEntries(Object.entries(value).reverse())), text);
+        assert.equal(toCanonicalJson({ ...value, nothing: undefined }), text);
       }),
     );
   });
@@ -117,7 +117,7 @@ describe("appending", () => {
     const books = booksOf(rows.slice(0, 1100));
     const dump = books.dump()[Symbol.iterator]();
     for (let i = 0; i < 10; i++) dump.next();
-    books.file.append(rows.slice(1100), kept(2));
+    books.file.append(rows.slice(1100), checkpointAt(2));
     let left = 0;
     while (!dump.next().done) left++;
     assert.equal(left, rows.length - 10);
@@ -172,8 +172,8 @@ describe("asking", () => {
     const older = (row?: { id: RowId }) =>
       books.statement(ann, { before: row?.id ?? ("" as RowId), limit: 1 }).map(({ id }) => id);
     assert.deepEqual([older(newest), older(middle), older(oldest)], [[middle?.id], [oldest?.id], []]);
-    const [latest, first] = endedJobs(books.file, { limit: 2 }).jobs;
-    const next = endedJobs(books.file, { before: latest?.id ?? ("" as RowId), limit: 5 });
+    const [latest, first] = findEndedJobs(books.file, { limit: 2 }).jobs;
+    const next = findEndedJobs(books.file, { before: latest?.id ?? ("" as RowId), limit: 5 });
     assert.deepEqual([next.jobs.map(({ id }) => id), next.total], [[first?.id], 2]);
   });
 
@@ -183,8 +183,8 @@ describe("asking", () => {
     some.addPrintedJob("ann", 500, "a_b");
     some.addPrintedJob("ann", 500, "aXb", undefined, { impressions: 0 });
     const kept = booksOf(some.rows);
-    const titles = (asked: object) =>
-      endedJobs(kept.file, { ...asked, limit: 9 }).jobs.map(({ title }) => title);
+    const titles = (query: object) =>
+      findEndedJobs(kept.file, { ...query, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(
       [titles({ search: "LAINE" }), titles({ search: "%" }), titles({ search: "a_b" })],
       [["100 % laine"], ["100 % laine"], ["a_b"]],
@@ -202,7 +202,7 @@ describe("asking", () => {
     some.addPrintedJob("bob", 500, "Letter to Ann");
     const kept = booksOf(some.rows);
     const titles = (search: string, whose = {}) =>
-      endedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
+      findEndedJobs(kept.file, { ...whose, search, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(
       [titles("p-2026"), titles("ann essay"), titles("ann")],
       [["Essay"], ["Essay"], ["Letter to Ann", "Essay"]],
@@ -218,7 +218,7 @@ describe("asking", () => {
       some.addPrintedJob("ann", 500, title);
     const kept = booksOf(some.rows);
     const titles = (search: string) =>
-      endedJobs(kept.file, { search, limit: 9 }).jobs.map(({ title }) => title);
+      findEndedJobs(kept.file, { search, limit: 9 }).jobs.map(({ title }) => title);
     assert.deepEqual(titles("résumé"), ["resume_2", "RÉSUMÉ de Noël"]);
     assert.deepEqual(titles("noel resume"), ["RÉSUMÉ de Noël"]);
     assert.deepEqual(
@@ -234,10 +234,13 @@ describe("asking", () => {
     some.addPrintedJob("bob", 300);
     const { at } = some.refund("ann", 200);
     const kept = booksOf(some.rows);
-    const charged = (from: number, to: number): number => takings(kept.file, from, to).charged;
+    const charged = (from: number, to: number): number => sumTakings(kept.file, from, to).charged;
     assert.deepEqual([charged(0, at + 1), charged(0, at), charged(at, at + 1)], [600, 800, -200]);
     assert.deepEqual(
-      [use(kept.file, "ann" as UserId, 0).charged, use(kept.file, "bob" as UserId, 0).charged],
+      [
+        sumUserUsage(kept.file, "ann" as UserId, 0).charged,
+        sumUserUsage(kept.file, "bob" as UserId, 0).charged,
+      ],
       [300, 300],
     );
     kept.close();
@@ -263,7 +266,7 @@ describe("asking", () => {
     const kept = booksOf(some.rows);
     const { at = 0 } = some.rows.at(-1) ?? {};
     assert.deepEqual(
-      printed(kept.file, ["hall", "cellar"], 0).map(({ sides, sheets, duplex, color }) => [
+      listPrintedPaper(kept.file, ["hall", "cellar"], 0).map(({ sides, sheets, duplex, color }) => [
         sides,
         sheets,
         duplex,
@@ -275,7 +278,7 @@ describe("asking", () => {
         [4, 4, false, 1],
       ],
     );
-    assert.deepEqual(printed(kept.file, ["hall"], at), []);
+    assert.deepEqual(listPrintedPaper(kept.file, ["hall"], at), []);
     kept.close();
   });
 
@@ -290,22 +293,22 @@ describe("asking", () => {
   });
 
   test("how jobs ended, newest first, of everybody or of one; one job by its id and by its number", () => {
-    const { jobs, total } = endedJobs(books.file, { limit: 1 });
+    const { jobs, total } = findEndedJobs(books.file, { limit: 1 });
     assert.deepEqual([jobs.map(({ login }) => login), total], [["bob"], 2]);
-    const anns = endedJobs(books.file, { user: "ann" as UserId, limit: 5 });
+    const anns = findEndedJobs(books.file, { user: "ann" as UserId, limit: 5 });
     assert.deepEqual([anns.jobs.map(({ login }) => login), anns.total], [["ann"], 1]);
-    const { jobs: looked, total: toLook } = endedJobs(books.file, { review: true, limit: 5 });
+    const { jobs: looked, total: toLook } = findEndedJobs(books.file, { review: true, limit: 5 });
     assert.deepEqual([looked.map(({ review }) => review), toLook], [["no-count"], 1]);
     const [latest] = jobs;
     assert.deepEqual(books.findJob(latest?.job as JobId), latest);
     const numbered = (number = 0, box = "box") => books.jobsByNumber(box as BoxId, number);
     assert.deepEqual([numbered(latest?.number), numbered(latest?.number, "another")], [[latest], []]);
     assert.deepEqual(
-      [numbered(), endedJobs(books.file, { since: (latest?.at ?? 0) + 1, limit: 5 }).total],
+      [numbered(), findEndedJobs(books.file, { since: (latest?.at ?? 0) + 1, limit: 5 }).total],
       [[], 0],
     );
     assert.equal(books.findJob("none" as JobId), undefined);
-    const highest = Math.max(...endedJobs(books.file, { limit: 100 }).jobs.map(({ number }) => number));
+    const highest = Math.max(...findEndedJobs(books.file, { limit: 100 }).jobs.map(({ number }) => number));
     assert.deepEqual(
       [books.highestNumber("box" as BoxId, 100), books.highestNumber("other" as BoxId, 100)],
       [highest, 0],
@@ -322,12 +325,12 @@ describe("asking", () => {
   });
 
   test("books of a box that is down are read without being changed, its last rows included", () => {
-    const file = fresh();
+    const file = newLedgerPath();
     const writing = openBooks(file);
-    writing.file.append(ledger.rows, kept(1));
+    writing.file.append(ledger.rows, checkpointAt(1));
     const reading = openBooks(file, { readOnly: true });
     assert.deepEqual([...reading.dump()], [...writing.dump()]);
-    assert.throws(() => reading.file.append(new Ledger().fill(1).rows, kept(2)));
+    assert.throws(() => reading.file.append(new Ledger().fill(1).rows, checkpointAt(2)));
     reading.close();
     writing.close();
     const cold = openBooks(file, { readOnly: true });

@@ -1,4 +1,5 @@
-// Tests the keeper over the real store: whatever stops it, wherever, each row is in the ledger once, and leaves the outbox only then.
+// Tests the keeper on the real store: wherever it is interrupted, each row reaches the ledger exactly once
+// and leaves the outbox only afterwards.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -8,13 +9,13 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { Keeper, type Outbox } from "../../../daemon/books/index.ts";
 import type { BooksFile } from "../../../daemon/books/books.ts";
+import { Keeper, type Outbox } from "../../../daemon/books/index.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { ann, incarnation, openPlace, type BooksFixture } from "./keeping.ts";
+import { ann, type BooksFixture, incarnation, openBooksFixture } from "./books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-keeper-"));
 after(() => rmSync(root, { recursive: true }));
@@ -53,8 +54,8 @@ const keeperOf = (
   return new Keeper({ books: file, outbox, incarnation, clock, log });
 };
 
-/** Ann's books say what the store says, and everything is true. */
-function agree(place: BooksFixture, rows: number): void {
+/** Asserts that the ledger verifies and that Ann's rows agree with the store. */
+function assertLedgerAgrees(place: BooksFixture, rows: number): void {
   assert.deepEqual(place.books.verify(), { ok: true, rows: place.books.rows });
   assert.equal(place.accounting.rows(10).length, 0, "the outbox is empty");
   assert.equal(place.books.statement(userAccount(ann), { limit: 100_000 }).length, rows);
@@ -66,25 +67,25 @@ function agree(place: BooksFixture, rows: number): void {
 
 describe("the keeper", () => {
   test("copies what an earlier life left, then what comes, and trims", async () => {
-    const place = await openPlace(directory("plain"));
+    const place = await openBooksFixture(directory("plain"));
     await place.topUp("c-1", 500);
     await Promise.all([place.topUp("c-2", 100), place.topUp("c-3", 200)]);
     const keeper = keeperOf(place);
     await keeper.settled();
-    agree(place, 3);
-    const told: number[] = [];
-    keeper.follow((revision) => told.push(revision));
+    assertLedgerAgrees(place, 3);
+    const reported: number[] = [];
+    keeper.follow((revision) => reported.push(revision));
     await place.topUp("c-4", 50);
     assert.equal(place.accounting.rows(10).length, 1, "gathered for a moment");
     clock.advance(50);
     await keeper.settled();
-    agree(place, 4);
+    assertLedgerAgrees(place, 4);
     assert.deepEqual(
       place.books.file.readCopyPosition(),
       { incarnation, revision: place.accounting.revision - 1 },
       "the trim came after",
     );
-    assert.deepEqual(told, [place.accounting.revision - 1], "whoever reads the books hears of it");
+    assert.deepEqual(reported, [place.accounting.revision - 1], "whoever reads the books hears of it");
     assert.deepEqual(
       place.books.findCommand("c-4" as never).map(({ kind }) => kind),
       ["top-up"],
@@ -94,7 +95,7 @@ describe("the keeper", () => {
   });
 
   test("whoever reads right after a payment waits for its row, also while the books are being written, and for no row that comes later", async () => {
-    const place = await openPlace(directory("reading"));
+    const place = await openBooksFixture(directory("reading"));
     const keeper = keeperOf(place);
     const has = (id: string): boolean => place.books.findCommand(id as never).length > 0;
     await keeper.settled();
@@ -111,7 +112,7 @@ describe("the keeper", () => {
   });
 
   test("books that cannot be written keep no reader waiting", async () => {
-    const place = await openPlace(directory("unwritable"));
+    const place = await openBooksFixture(directory("unwritable"));
     const append = (): never => {
       throw new Fault("disk-full", "no room", { retry: "later" });
     };
@@ -127,7 +128,7 @@ describe("the keeper", () => {
   });
 
   test("stopped before the rows are in the books: they wait in the outbox, and are tried again after a while", async () => {
-    const place = await openPlace(directory("before"));
+    const place = await openBooksFixture(directory("before"));
     let full = true;
     const keeper = keeperOf(place, {
       books: {
@@ -146,13 +147,13 @@ describe("the keeper", () => {
     clock.advance(5_000);
     await keeper.settled();
     assert.deepEqual([keeper.problem, keeper.behind], [undefined, 0]);
-    agree(place, 1);
+    assertLedgerAgrees(place, 1);
     await keeper.close();
     await place.close();
   });
 
   test("stopped between the books and the trim: found there the next time, not doubled", async () => {
-    const place = await openPlace(directory("between"));
+    const place = await openBooksFixture(directory("between"));
     let away = true;
     const keeper = keeperOf(place, {
       outbox: {
@@ -170,13 +171,13 @@ describe("the keeper", () => {
     await place.topUp("c-2", 100);
     away = false;
     await keeper.settled();
-    agree(place, 2);
+    assertLedgerAgrees(place, 2);
     await keeper.close();
     await place.close();
   });
 
   test("a backlog larger than one batch is taken in whole revisions, in order", async () => {
-    const place = await openPlace(directory("backlog"));
+    const place = await openBooksFixture(directory("backlog"));
     for (let wave = 0; wave < 6; wave++)
       await Promise.all(Array.from({ length: 400 }, (_, i) => place.topUp(`c-${wave}-${i}`, 1)));
     assert.equal(place.accounting.rowsWaiting, place.accounting.rows(10_000).length, "counted, not read");
@@ -197,7 +198,7 @@ describe("the keeper", () => {
       },
     });
     await keeper.settled();
-    agree(place, 2400);
+    assertLedgerAgrees(place, 2400);
     assert.ok(taken.length > 2 && Math.max(...taken) <= 1_512, `batches of ${taken.join(", ")}`);
     assert.ok(looks <= 2, `the outbox was read ${looks} times`);
     assert.equal(keeper.behind, 0);
@@ -206,11 +207,11 @@ describe("the keeper", () => {
   });
 
   test("closing it finishes the step it is at", async () => {
-    const place = await openPlace(directory("closing"));
+    const place = await openBooksFixture(directory("closing"));
     await place.topUp("c-1", 500);
     const keeper = keeperOf(place);
     await keeper.close();
-    agree(place, 1);
+    assertLedgerAgrees(place, 1);
     await place.close();
   });
 });
@@ -219,7 +220,7 @@ test("killed with −9 between any two steps, again and again: nothing lost, not
   timeout: 60_000,
 }, async () => {
   const where = directory("killed");
-  const told: string[] = [];
+  const reported: string[] = [];
   for (const [life, lines] of [3, 40, 11, 60].entries()) {
     const child = spawn(
       process.execPath,
@@ -230,24 +231,24 @@ test("killed with −9 between any two steps, again and again: nothing lost, not
     );
     const output = createInterface({ input: child.stdout });
     const closed = once(output, "close");
-    let heard = 0;
+    let lineCount = 0;
     output.on("line", (id) => {
-      told.push(id);
-      if (++heard === lines) child.kill("SIGKILL");
+      reported.push(id);
+      if (++lineCount === lines) child.kill("SIGKILL");
     });
     await closed;
-    assert.ok(heard >= lines);
+    assert.ok(lineCount >= lines);
   }
-  const place = await openPlace(where);
+  const place = await openBooksFixture(where);
   const keeper = keeperOf(place);
   await keeper.settled();
   const rows = place.books.statement(userAccount(ann), { limit: 100_000 });
-  agree(place, rows.length);
+  assertLedgerAgrees(place, rows.length);
   const ids = new Set(rows.map(({ id }) => id as string));
   assert.equal(ids.size, rows.length);
-  for (const id of told) assert.ok(ids.has(`${id}/0`), `${id} was acknowledged`);
+  for (const id of reported) assert.ok(ids.has(`${id}/0`), `${id} was acknowledged`);
   assert.ok(
-    rows.length <= told.length + 4 * 4,
+    rows.length <= reported.length + 4 * 4,
     "at most what was under way at each kill beside what was told",
   );
   await keeper.close();

@@ -1,15 +1,15 @@
-// Generates ledgers: balanced rows of a few users, in the order they were made.
+// Generates test ledgers: balanced rows for a few users, in chronological order.
 import { defined } from "../../../daemon/domain/defined.ts";
 import {
-  revenue,
-  rowId,
-  userAccount,
   type AccountId,
   type BoxId,
   type JobId,
   type QueueName,
   type ReservationId,
+  revenueAccount,
+  rowId,
   type UserId,
+  userAccount,
 } from "../../../daemon/domain/ids.ts";
 import type { Actor, JobRow, MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -28,7 +28,7 @@ export class Ledger {
     return this.#move("top-up", id, user, amount, cash, {});
   }
 
-  /** A job that came out: its line of the log and its charge. */
+  /** Adds a printed job: its job row and its charge. */
   addPrintedJob(
     user: string,
     amount: number,
@@ -66,7 +66,7 @@ export class Ledger {
     this.rows.push(line);
     return [
       line,
-      this.#move("charge", `settle.${reservation}`, user, -amount, revenue, { reservation, job }),
+      this.#move("charge", `settle.${reservation}`, user, -amount, revenueAccount, { reservation, job }),
     ];
   }
 
@@ -77,14 +77,14 @@ export class Ledger {
   }
 
   refund(user: string, amount: number, act = `refund-${this.#acts++}`): MoneyRow {
-    return this.#move("refund", act, user, amount, revenue, { reason: "came out blank" });
+    return this.#move("refund", act, user, amount, revenueAccount, { reason: "came out blank" });
   }
 
   audit(act: string, deed = `audit.${this.#acts++}`): void {
     this.rows.push({ kind: "audit", id: rowId(deed, 0), at: this.#time(), by, box, act, subject: "pages" });
   }
 
-  /** `count` rows or a few more, of `users` people. */
+  /** Adds at least `count` rows, spread over `users` users. */
   fill(count: number, users = 7): this {
     while (this.rows.length < count) {
       const user = `u${this.rows.length % users}`;

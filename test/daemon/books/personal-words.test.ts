@@ -1,12 +1,13 @@
-// The chain covers hashes of personal words, from the first row with a salt on: they can be deleted from those rows, and older rows stay as they are.
+// Tests erasing personal text from the ledger. Rows with a salt are chained by a hash of that text, so it can
+// be deleted; older rows stay unchanged.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
-import { coveredBy, type KeptRow, withoutWords } from "../../../daemon/books/personal-words.ts";
-import { canonical, chained, noHash } from "../../../daemon/books/rows.ts";
+import { type KeptRow, toHashedForm, withoutPersonalFields } from "../../../daemon/books/personal-words.ts";
+import { computeChainHash, initialChainHash, toCanonicalJson } from "../../../daemon/books/rows.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { Ledger } from "./ledger.ts";
@@ -14,20 +15,20 @@ import { Ledger } from "./ledger.ts";
 const root = mkdtempSync(join(tmpdir(), "quoin-personal-words-"));
 after(() => rmSync(root, { recursive: true }));
 let made = 0;
-const fresh = (): string => join(root, `books-${made++}.sqlite`);
-const kept = { incarnation: "one", revision: 1 };
+const newLedgerPath = (): string => join(root, `books-${made++}.sqlite`);
+const checkpoint = { incarnation: "one", revision: 1 };
 
-function booksOf(rows: readonly Row[], file = fresh()): Books {
+function booksOf(rows: readonly Row[], file = newLedgerPath()): Books {
   const books = openBooks(file);
-  books.file.append(rows, kept);
+  books.file.append(rows, checkpoint);
   return books;
 }
 
-/** The rows after the first `clear` ones have a salt. */
-const salted = (rows: readonly Row[], clear = 0): Row[] =>
+/** Adds a salt to all rows after the first `clear` ones. */
+const withSalts = (rows: readonly Row[], clear = 0): Row[] =>
   rows.map((row, i) => (i < clear ? row : { ...row, salt: `salt ${i}` }));
 
-const dumped = (books: Books): string => [...books.dump()].join("\n");
+const dumpText = (books: Books): string => [...books.dump()].join("\n");
 const verdictOf = (books: Books): string => {
   const verdict = books.verify();
   return verdict.ok ? "ok" : verdict.sentence;
@@ -36,31 +37,31 @@ const changedIn = (books: Books, seq: number, change: (row: KeptRow) => object):
   const [row] = [...books.rowsAfter(seq - 1)];
   books.file.database
     .prepare("UPDATE row SET json = ? WHERE seq = ?")
-    .run(canonical(change(row as KeptRow)), seq);
+    .run(toCanonicalJson(change(row as KeptRow)), seq);
 };
 
 test("rows in clear stay as they are, to the byte, when rows with a salt follow; both restore to the same chain", () => {
   const { rows } = new Ledger().fill(60);
-  const file = fresh();
+  const file = newLedgerPath();
   const before = booksOf(rows.slice(0, 30), file);
-  const older = dumped(before);
+  const older = dumpText(before);
   before.close();
-  const books = booksOf(salted(rows, 30), file);
+  const books = booksOf(withSalts(rows, 30), file);
   assert.equal(verdictOf(books), "ok");
   assert.equal([...books.dump(30)].join("\n"), older);
   const lines = [...books.dump()].map((line) => JSON.parse(line) as Row & { seq?: number; hash?: string });
   const restored = booksOf(lines.map(({ seq: _seq, hash: _hash, ...row }) => row as Row));
-  assert.deepEqual([dumped(restored), verdictOf(restored)], [dumped(books), "ok"]);
+  assert.deepEqual([dumpText(restored), verdictOf(restored)], [dumpText(books), "ok"]);
   books.close();
   restored.close();
 });
 
 test("a row in clear after one with a salt is a break", () => {
   const { rows } = new Ledger().fill(20);
-  const books = booksOf(salted(rows));
+  const books = booksOf(withSalts(rows));
   const [end] = rows.slice(-1) as [Row];
-  const json = canonical(end);
-  const hash = chained(Buffer.from(books.hashOf(rows.length - 1) ?? "", "hex"), end, json);
+  const json = toCanonicalJson(end);
+  const hash = computeChainHash(Buffer.from(books.hashOf(rows.length - 1) ?? "", "hex"), end, json);
   books.file.database.prepare("UPDATE row SET json = ?, hash = ? WHERE seq = ?").run(json, hash, rows.length);
   assert.match(verdictOf(books), /has no salt, and rows before it have one/);
   books.close();
@@ -68,11 +69,11 @@ test("a row in clear after one with a salt is a break", () => {
 
 test("a row decided before salts that comes late gets one, the same in every ledger, and is known when it is told again", () => {
   const { rows } = new Ledger().fill(20);
-  const late = [...salted(rows.slice(0, 10)), ...rows.slice(10)];
+  const late = [...withSalts(rows.slice(0, 10)), ...rows.slice(10)];
   const one = booksOf(late);
   const two = booksOf(late);
-  one.file.append(late, kept);
-  assert.deepEqual([dumped(one), verdictOf(one)], [dumped(two), "ok"]);
+  one.file.append(late, checkpoint);
+  assert.deepEqual([dumpText(one), verdictOf(one)], [dumpText(two), "ok"]);
   one.close();
   two.close();
 });
@@ -80,8 +81,8 @@ test("a row decided before salts that comes late gets one, the same in every led
 test("deleted words leave the row with its hash, and nothing of them in the file or its log", () => {
   const { rows } = new Ledger().fill(60);
   const secret = "Letter to the doctor";
-  const file = fresh();
-  const titled = salted(rows, 10).map((row) => (row.kind === "job" ? { ...row, title: secret } : row));
+  const file = newLedgerPath();
+  const titled = withSalts(rows, 10).map((row) => (row.kind === "job" ? { ...row, title: secret } : row));
   const books = booksOf(titled.slice(10), file);
   const end = books.hashOf(books.rows);
   const isThere = (): boolean =>
@@ -92,15 +93,15 @@ test("deleted words leave the row with its hash, and nothing of them in the file
   books.file.deleteWords(all.slice(20), ["login", "named", "by", "reason"]);
   assert.equal(isThere(), false);
   assert.equal(books.hashOf(books.rows), end);
-  // Told again after a crash, the rows are known.
-  books.file.append(titled.slice(10), kept);
+  // Appending the same rows again, as after a crash, must add nothing.
+  books.file.append(titled.slice(10), checkpoint);
   assert.equal(books.rows, all.length);
   books.close();
 });
 
 test("while somebody reads the former text it is said to be there, and the next call deletes it", () => {
-  const file = fresh();
-  const books = booksOf(salted(new Ledger().fill(20).rows), file);
+  const file = newLedgerPath();
+  const books = booksOf(withSalts(new Ledger().fill(20).rows), file);
   const reader = openBooks(file, { readOnly: true });
   reader.file.database.exec("BEGIN; SELECT count(*) FROM row");
   assert.throws(
@@ -113,7 +114,7 @@ test("while somebody reads the former text it is said to be there, and the next 
 });
 
 test("words that are left are covered as before", () => {
-  const books = booksOf(salted(new Ledger().fill(30).rows));
+  const books = booksOf(withSalts(new Ledger().fill(30).rows));
   books.file.deleteWords([3], ["by"]);
   assert.equal(verdictOf(books), "ok");
   changedIn(books, 3, (row) => ({ ...row, login: "somebody" }));
@@ -125,22 +126,25 @@ test("no character moves between a word and its salt", () => {
   const [top] = new Ledger().fill(1).rows as [Row];
   const saltedBy = (salt: string, login: string): KeptRow =>
     ({ ...top, login, salts: { login: salt } }) as KeptRow;
-  assert.notDeepEqual(coveredBy(saltedBy("ab", "cd")), coveredBy(saltedBy("abc", "d")));
+  assert.notDeepEqual(toHashedForm(saltedBy("ab", "cd")), toHashedForm(saltedBy("abc", "d")));
 });
 
 test("a row that brings hashes of its own is refused: it could pass for the one that they are made of", () => {
   const { rows } = new Ledger().fill(20);
-  const [first] = salted(rows) as [Row];
-  const forged = coveredBy(first) as Row;
-  assert.deepEqual(chained(noHash, forged, canonical(forged)), chained(noHash, first, canonical(first)));
-  const books = booksOf(salted(rows));
+  const [first] = withSalts(rows) as [Row];
+  const forged = toHashedForm(first) as Row;
+  assert.deepEqual(
+    computeChainHash(initialChainHash, forged, toCanonicalJson(forged)),
+    computeChainHash(initialChainHash, first, toCanonicalJson(first)),
+  );
+  const books = booksOf(withSalts(rows));
   changedIn(books, 1, () => forged);
   assert.match(verdictOf(books), /^Row 1 .*does not match its hash/);
   changedIn(books, 1, () => ({ ...first, words: "of somebody" }));
   assert.match(verdictOf(books), /^Row 1 .*does not match its hash/);
-  const other = openBooks(fresh());
+  const other = openBooks(newLedgerPath());
   assert.throws(
-    () => other.file.append([forged], kept),
+    () => other.file.append([forged], checkpoint),
     (error) => isFault(error, "data-damaged"),
   );
   assert.equal(other.rows, 0);
@@ -149,8 +153,8 @@ test("a row that brings hashes of its own is refused: it could pass for the one 
 });
 
 test("the same words have another hash in each row", () => {
-  const rows = salted(new Ledger().fill(30).rows);
-  assert.equal(new Set(rows.map((row) => withoutWords(row, ["by"]).deleted?.by)).size, rows.length);
+  const rows = withSalts(new Ledger().fill(30).rows);
+  assert.equal(new Set(rows.map((row) => withoutPersonalFields(row, ["by"]).deleted?.by)).size, rows.length);
 });
 
 test("facts of jobs stand in columns for reports; nothing is known of jobs without them", () => {

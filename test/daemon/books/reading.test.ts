@@ -4,18 +4,23 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { openBooks, Reading, type TimelineQuery } from "../../../daemon/books/index.ts";
-import { approvalOf, type PrinterName, refundOf, type UserId } from "../../../daemon/domain/ids.ts";
+import { LedgerReader, openBooks, type TimelineQuery } from "../../../daemon/books/index.ts";
+import {
+  chargeApprovalId,
+  type PrinterName,
+  refundCommandId,
+  type UserId,
+} from "../../../daemon/domain/ids.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { Ledger } from "./ledger.ts";
 
-function opened(t: TestContext) {
+function openLedgerAndReader(t: TestContext) {
   const directory = mkdtempSync(join(tmpdir(), "quoin-reading-"));
   const file = join(directory, "books.sqlite");
   const books = openBooks(file);
   const clock = new ManualClock();
-  const reading = new Reading(file, clock);
+  const reading = new LedgerReader(file, clock);
   t.after(async () => {
     await reading.close();
     books.close();
@@ -28,7 +33,7 @@ function opened(t: TestContext) {
 }
 
 test("a timeline is narrowed to expired documents, to a printer, and to a span of time", async (t) => {
-  const { reading, keep } = opened(t);
+  const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   const hall = "hall" as PrinterName;
   const attic = "attic" as PrinterName;
@@ -46,8 +51,8 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
   });
   some.topUp("ann", 100);
   keep(some);
-  const found = async (asked: Partial<TimelineQuery>): Promise<string[]> =>
-    (await reading.query("timeline", { user: "ann" as UserId, limit: 9, ...asked })).map(({ row }) => row.id);
+  const found = async (query: Partial<TimelineQuery>): Promise<string[]> =>
+    (await reading.query("timeline", { user: "ann" as UserId, limit: 9, ...query })).map(({ row }) => row.id);
   assert.deepEqual(await found({ state: "expired" }), [expired.id]);
   assert.deepEqual(await found({ state: "deleted" }), [deleted.id]);
   assert.deepEqual(await found({ printer: hall }), [essay.id]);
@@ -55,7 +60,7 @@ test("a timeline is narrowed to expired documents, to a printer, and to a span o
 });
 
 test("what was just written is read, and each question has its own answer", async (t) => {
-  const { reading, keep } = opened(t);
+  const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "Essay");
   keep(some);
@@ -76,7 +81,7 @@ test("what was just written is read, and each question has its own answer", asyn
 });
 
 test("use is told by what the machine was used for: eight copies, ninety-two prints", async (t) => {
-  const { reading, keep } = opened(t);
+  const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   some.addPrintedJob("ann", 500, "print", undefined, { impressions: 92, impressionsColor: 2, sheets: 46 });
   some.addPrintedJob("ann", 500, "", undefined, { impressions: 8, sheets: 8, service: "copy" });
@@ -95,20 +100,20 @@ test("use is told by what the machine was used for: eight copies, ninety-two pri
 });
 
 test("a job to be looked at is one no more once money was given back for it, or its charge was found right", async (t) => {
-  const { reading, keep } = opened(t);
+  const { reading, keep } = openLedgerAndReader(t);
   const some = new Ledger();
   const [{ reservation = "" as never }] = some.addPrintedJob("ann", 500, "white pages", "no-count");
   some.addPrintedJob("bob", 500, "lost", "no-count");
   const [{ job }] = some.addPrintedJob("bob", 500, "as it should be", "no-count");
-  some.refund("ann", 200, refundOf(reservation));
-  some.audit("charge approved", approvalOf(job));
+  some.refund("ann", 200, refundCommandId(reservation));
+  some.audit("charge approved", chargeApprovalId(job));
   keep(some);
   const { jobs, total } = await reading.query("endedJobs", { review: true, limit: 9 });
   assert.deepEqual([jobs.map(({ title }) => title), total], [["lost"], 1]);
 });
 
 test("a thread that nobody asks any more ends, and the next question has another", async (t) => {
-  const { clock, reading, keep } = opened(t);
+  const { clock, reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
   const { total } = await reading.query("endedJobs", { limit: 1 });
   assert.equal(reading.awake, true);
@@ -118,7 +123,7 @@ test("a thread that nobody asks any more ends, and the next question has another
 });
 
 test("a question asked just as the thread goes to rest is answered", async (t) => {
-  const { clock, reading, keep } = opened(t);
+  const { clock, reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
   const { total } = await reading.query("endedJobs", { limit: 1 });
   clock.advance(10 * 60_000);
@@ -126,9 +131,11 @@ test("a question asked just as the thread goes to rest is answered", async (t) =
 });
 
 test("a question that the end of the box cuts short says so", async (t) => {
-  const { reading, keep } = opened(t);
+  const { reading, keep } = openLedgerAndReader(t);
   keep(new Ledger().fill(10));
-  const cut = assert.rejects(reading.query("endedJobs", { limit: 1 }), (error) => isFault(error, "overloaded"));
+  const cut = assert.rejects(reading.query("endedJobs", { limit: 1 }), (error) =>
+    isFault(error, "overloaded"),
+  );
   await reading.close();
   await cut;
 });

@@ -1,38 +1,39 @@
-// Tests that reports keep the past as it was: a change of department splits a month, and a refund counts where its charge did.
+// Tests that reports preserve history: a change of department splits a month, and a refund counts where its
+// charge did.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";
-import { report } from "../../../daemon/books/reports.ts";
-import { type CommandId, refundOf } from "../../../daemon/domain/ids.ts";
+import { computeReport } from "../../../daemon/books/reports.ts";
+import { type CommandId, refundCommandId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import {
+  acceptTestJob,
   amelie,
-  arrive,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
-  printed,
-  school,
+  printedEvidence,
 } from "../state/school.ts";
 import { box, type World } from "../state/world.ts";
 
 const march = (day: number): number => Date.UTC(2026, 2, day, 10);
 
 function print(world: World, name: string, pages: number) {
-  const job = jobOf(name, facts(pages));
-  arrive(world, job);
+  const job = jobOf(name, buildDocumentFacts(pages));
+  acceptTestJob(world, job);
   const reserved = world.must({ name: "reserve", by: asAmelie, job: job.id, printer: hall, settler: box });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(pages) });
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(pages) });
   return reserved.id;
 }
 
 test("a person who changes department on 15 March is in both that month, and a later refund is the former one's", () => {
-  const world = school();
+  const world = createSchool();
   const join = (department: string): void =>
     void world.must({ name: "change-user", by: operator, user: amelie, change: { department } });
   world.now = march(1);
@@ -43,10 +44,10 @@ test("a person who changes department on 15 March is in both that month, and a l
   print(world, "j2", 3);
   world.now = march(20);
   const refund = { user: amelie, reservation: first, amount: money(500), reason: "too pale", by: operator };
-  world.must({ name: "refund", id: refundOf(first) as CommandId, ...refund });
+  world.must({ name: "refund", id: refundCommandId(first) as CommandId, ...refund });
   const books = new BooksFile(":memory:");
   books.append(world.rows, { incarnation: "i", revision: 1 });
-  const { lines } = report(books, { by: "department", from: march(0), to: march(32) });
+  const { lines } = computeReport(books, { by: "department", from: march(0), to: march(32) });
   assert.deepEqual(
     lines.map(({ key, mono, charged }) => ({ key, mono, charged })),
     [

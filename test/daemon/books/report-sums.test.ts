@@ -1,30 +1,34 @@
-// Tests that reports from kept sums are those that the whole ledger gives, for any period, and after the ledger became another one.
+// Tests that reports from cached sums equal reports from the whole ledger, for any period and after the
+// ledger was replaced.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test, type TestContext } from "node:test";
-import type { Row } from "../../../daemon/domain/ledger.ts";
+import { type TestContext, test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";
 import { ReportSumsFile } from "../../../daemon/books/report-sums.ts";
-import { report, transactions } from "../../../daemon/books/reports.ts";
+import { computeReport, computeTransactionsReport } from "../../../daemon/books/reports.ts";
+import type { Row } from "../../../daemon/domain/ledger.ts";
 import { reportKeys } from "../../../daemon/domain/report.ts";
 
 const dayMs = 24 * 60 * 60_000;
-const begun = Date.UTC(2025, 8, 1);
+const startTime = Date.UTC(2025, 8, 1);
 
-/** A sequence that looks like chance, from a seed (Numerical Recipes' constants). */
-function chanceFrom(seed: number): (most: number) => number {
+/** Returns a seeded pseudo-random generator (Numerical Recipes' constants). */
+function createRandom(seed: number): (max: number) => number {
   let state = seed;
-  return (most) => {
+  return (max) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * most);
+    return Math.floor((state / 2 ** 32) * max);
   };
 }
 
-/** A job with its charge; some jobs are from before the facts were kept, some were never printed, and some charges are given back later. */
-function rowsOf(chance: (most: number) => number, n: number): Row[] {
-  const at = begun + chance(400 * dayMs);
+/**
+ * Generates a job with its charge. Some jobs lack facts, as older rows do, some were never printed, and some
+ * are refunded later.
+ */
+function rowsOf(chance: (max: number) => number, n: number): Row[] {
+  const at = startTime + chance(400 * dayMs);
   const [mono, color] = chance(8) === 0 ? [0, 0] : [chance(20), chance(3)];
   const common = { by: { kind: "box", name: "b" }, box: "b", user: `u${chance(30)}`, login: "x" };
   const amount = 100 * (mono + color);
@@ -89,9 +93,9 @@ function rowsOf(chance: (most: number) => number, n: number): Row[] {
       : [charge, job]) as unknown as Row[];
 }
 
-async function ledger(t: TestContext, seed: number) {
+async function createLedger(t: TestContext, seed: number) {
   const directory = await mkdtemp(join(tmpdir(), "quoin-sums-"));
-  const chance = chanceFrom(seed);
+  const chance = createRandom(seed);
   const books = new BooksFile(join(directory, "books.sqlite"));
   const kept = new ReportSumsFile(join(directory, "books.sqlite"), join(directory, "sums.sqlite"));
   t.after(async () => {
@@ -110,10 +114,10 @@ async function ledger(t: TestContext, seed: number) {
 
 test("kept sums give what the whole ledger gives, whatever the period and however the rows came", async (t) => {
   const seed = 7;
-  const { books, kept, chance, add } = await ledger(t, seed);
+  const { books, kept, chance, add } = await createLedger(t, seed);
   for (let round = 0; round < 12; round++) {
     add(60);
-    const from = begun + chance(300 * dayMs);
+    const from = startTime + chance(300 * dayMs);
     const period = { from, to: from + chance(200 * dayMs) + 1 };
     const by = reportKeys[round % reportKeys.length] ?? "user";
     for (const more of [
@@ -125,23 +129,27 @@ test("kept sums give what the whole ledger gives, whatever the period and howeve
     ])
       assert.deepEqual(
         kept.report({ by, ...period, ...more }),
-        report(books, { by, ...period, ...more }),
+        computeReport(books, { by, ...period, ...more }),
         `seed ${seed}, round ${round}`,
       );
-    assert.deepEqual(kept.transactions(period), transactions(books, period), `seed ${seed}, round ${round}`);
+    assert.deepEqual(
+      kept.transactions(period),
+      computeTransactionsReport(books, period),
+      `seed ${seed}, round ${round}`,
+    );
   }
 });
 
 test("a ledger that took the place of another one is counted anew", async (t) => {
-  const { directory, kept, books, add } = await ledger(t, 11);
+  const { directory, kept, books, add } = await createLedger(t, 11);
   add(50);
-  const year = { by: "user", from: begun, to: begun + 500 * dayMs } as const;
+  const year = { by: "user", from: startTime, to: startTime + 500 * dayMs } as const;
   const before = kept.report(year);
-  const other = await ledger(t, 12);
+  const other = await createLedger(t, 12);
   other.add(80);
   const moved = new ReportSumsFile(join(other.directory, "books.sqlite"), join(directory, "sums.sqlite"));
   t.after(() => moved.close());
-  assert.deepEqual(moved.report(year), report(other.books, year));
-  assert.notDeepEqual(before, report(other.books, year));
-  assert.deepEqual(before, report(books, year));
+  assert.deepEqual(moved.report(year), computeReport(other.books, year));
+  assert.notDeepEqual(before, computeReport(other.books, year));
+  assert.deepEqual(before, computeReport(books, year));
 });

@@ -1,21 +1,22 @@
-// Tests the sums of reports against rows counted by hand, and their files as spreadsheets read them.
+// Tests report totals against independently calculated values, and the exported files as spreadsheets read
+// them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import readXlsxFile from "read-excel-file/node";
-import { defined } from "../../../daemon/domain/defined.ts";
-import type { JobRow } from "../../../daemon/domain/ledger.ts";
-import type { UserId } from "../../../daemon/domain/ids.ts";
-import { money } from "../../../daemon/domain/money.ts";
-import type { Savings } from "../../../daemon/domain/saving.ts";
 import { BooksFile } from "../../../daemon/books/books.ts";
-import { endedJobs, type EndedJobsQuery } from "../../../daemon/books/queries.ts";
-import { report } from "../../../daemon/books/reports.ts";
-import { csvOf } from "../../../daemon/features/reports/csv.ts";
-import { reports } from "../../../daemon/features/reports/definitions.ts";
-import { reportFile } from "../../../daemon/features/reports/files.ts";
+import { type EndedJobsQuery, findEndedJobs } from "../../../daemon/books/queries.ts";
+import { computeReport } from "../../../daemon/books/reports.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
+import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../daemon/domain/ledger.ts";
+import { money } from "../../../daemon/domain/money.ts";
 import { type JobReportName, noSums, type SumsQuery } from "../../../daemon/domain/report.ts";
-import { tableOf } from "../../../daemon/features/reports/table.ts";
-import { xlsxOf } from "../../../daemon/features/reports/xlsx.ts";
+import type { Savings } from "../../../daemon/domain/saving.ts";
+import { reportToCsv } from "../../../daemon/features/reports/csv.ts";
+import { jobReportDefinitions } from "../../../daemon/features/reports/definitions.ts";
+import { generateReportFile } from "../../../daemon/features/reports/files.ts";
+import { buildJobReportTable } from "../../../daemon/features/reports/table.ts";
+import { reportToXlsx } from "../../../daemon/features/reports/xlsx.ts";
 
 interface PrintedJob {
   readonly department?: string;
@@ -92,15 +93,15 @@ function ledgerOf(...jobs: readonly PrintedJob[]): BooksFile {
 const tableFrom = (
   books: BooksFile,
   name: JobReportName = "departments",
-  more: Partial<Parameters<typeof tableOf>[0]> = {},
+  more: Partial<Parameters<typeof buildJobReportTable>[0]> = {},
 ) =>
-  tableOf({
+  buildJobReportTable({
     name,
-    definition: reports[name],
-    by: reports[name].by,
+    definition: jobReportDefinitions[name],
+    by: jobReportDefinitions[name].by,
     dayOf: (at) => at,
     nameOf: (key) => key,
-    result: report(books, { by: reports[name].by, from: 0, to: 100 }),
+    result: computeReport(books, { by: jobReportDefinitions[name].by, from: 0, to: 100 }),
     language: "fr",
     currency: "EUR",
     period: { from: "2014-09-01", to: "2014-12-31" },
@@ -130,7 +131,10 @@ test("narrowed to people and departments, a report holds what either printed, an
     { mono: 8 },
   );
   const pagesOf = (whose: Pick<SumsQuery, "users" | "departments">) =>
-    report(books, { by: "department", from: 0, to: 100, ...whose }).lines.map(({ key, mono }) => [key, mono]);
+    computeReport(books, { by: "department", from: 0, to: 100, ...whose }).lines.map(({ key, mono }) => [
+      key,
+      mono,
+    ]);
   assert.deepEqual(pagesOf({ users: [], departments: ["Maths"] }), [["Maths", 5]]);
   assert.deepEqual(pagesOf({ users: ["u2" as UserId], departments: ["Maths"] }), [
     ["Lettres", 2],
@@ -155,7 +159,7 @@ test("the volume by department has eleven exact columns and a correct total", ()
     Object.keys(noSums).map((field) => [field, lines.reduce((sum, line) => sum + line[field as "mono"], 0)]),
   ) as unknown as typeof noSums;
   const table = tableFrom(ledgerOf(), "departments", { result: { lines, total, unknown: noSums, upTo: 9 } });
-  const written = csvOf(
+  const written = reportToCsv(
     { ...table, rows: table.rows.filter(({ name }) => name !== "Production") },
     "fr",
   ).split("\r\n");
@@ -179,7 +183,7 @@ test("copies are pages, and scans are none: each has its own column", () => {
     { department: "Physics", mono: 2, service: "scan" },
   );
   const [physics] = tableFrom(books).rows;
-  // Pages, all of them, scans; then the shares of copies, and of scans among all that was made.
+  // Total pages and scans; then the share of copies, and the share of scans in all output.
   assert.deepEqual(
     [physics?.values[2], physics?.values[3], physics?.values[7], physics?.values[8]],
     [8, 2, 0.25, 0.2],
@@ -219,8 +223,8 @@ test("behind each figure are its jobs: of a department, of none, of a group, and
     { mono: 1, saved: { "not-released": saved } },
     { mono: 9, known: false },
   );
-  const numbers = (asked: Partial<EndedJobsQuery>): number[] =>
-    endedJobs(books, { ...asked, limit: 9 }).jobs.map(({ number }) => number);
+  const numbers = (query: Partial<EndedJobsQuery>): number[] =>
+    findEndedJobs(books, { ...query, limit: 9 }).jobs.map(({ number }) => number);
   assert.deepEqual(numbers({ facts: { department: "Physics" } }), [2, 1]);
   assert.deepEqual(numbers({ facts: { department: "Physics", group: "staff" } }), [1]);
   assert.deepEqual(
@@ -238,21 +242,21 @@ test("a spreadsheet reads numbers as numbers, and a name that looks like a formu
       { department: "<b>&\u0001", mono: 5 },
     ),
   );
-  const bytes = xlsxOf(table);
-  assert.deepEqual(bytes, xlsxOf(table), "the same report is the same file");
+  const bytes = reportToXlsx(table);
+  assert.deepEqual(bytes, reportToXlsx(table), "the same report is the same file");
   const [sheet] = (await readXlsxFile(Buffer.from(bytes))) as unknown as readonly {
     readonly data: readonly (readonly unknown[])[];
   }[];
   const rows = sheet?.data ?? [];
   assert.deepEqual(rows[1]?.slice(0, 4), ["=cmd|' /C calc'!A0", 1_234, 1, 1_235]);
   assert.deepEqual(rows[2]?.slice(0, 2), ["<b>&", 5]);
-  const [, first] = csvOf(table, "fr").split("\r\n");
+  const [, first] = reportToCsv(table, "fr").split("\r\n");
   assert.ok(first?.startsWith("'=cmd|' /C calc'!A0;1234;1;1235;0;0,0008;"));
 });
 
 test("a report becomes a PDF", async () => {
   const table = tableFrom(ledgerOf({ department: "Physique", mono: 1_234 }));
-  const body = await reportFile({ table, as: "pdf", language: "fr", site: "Lycée" });
+  const body = await generateReportFile({ table, as: "pdf", language: "fr", site: "Lycée" });
   assert.equal(Buffer.from(body.slice(0, 5)).toString(), "%PDF-");
   assert.ok(body.length > 5_000);
 });
@@ -284,7 +288,7 @@ test("of ten printers the two with fewer than 100 pages are listed, also one tha
 test("a period is compared with the one before, also where a department printed in one of them only", () => {
   const now = ledgerOf({ department: "Physics", mono: 30 }, { department: "Music", mono: 5 });
   const earlier = ledgerOf({ department: "Physics", mono: 20 }, { department: "Art", mono: 8 });
-  const before = report(earlier, { by: "department", from: 0, to: 100 });
+  const before = computeReport(earlier, { by: "department", from: 0, to: 100 });
   const table = tableFrom(now, "comparison", { before });
   assert.deepEqual(
     [...table.rows, table.total].map(({ name, values }) => [name, ...values.slice(0, 4)]),

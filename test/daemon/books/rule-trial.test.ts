@@ -1,9 +1,9 @@
-// Tests the trial of a print rule on the prints in the ledger: those of the last weeks that it would have changed, and what that would have
-// saved.
+// Tests trying a print rule on the ledger: which recent prints it would have changed, and how much that would
+// have saved.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";
-import { ruleTrial } from "../../../daemon/books/rule-trial.ts";
+import { runRuleTrial } from "../../../daemon/books/rule-trial.ts";
 import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
 import type { JobReport, JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -66,8 +66,8 @@ books.append(
   { incarnation: "i", revision: 1 },
 );
 
-function tried(when: RuleCondition, action: RuleAction) {
-  const { jobs, ...trial } = ruleTrial(
+function runTrial(when: RuleCondition, action: RuleAction) {
+  const { jobs, ...trial } = runRuleTrial(
     books,
     { rule: { id: "r", when, action, off: true }, zone: "UTC", prices },
     100,
@@ -77,14 +77,17 @@ function tried(when: RuleCondition, action: RuleAction) {
 
 test("black changes the prints with colours, at their price; older ones are not looked at", () => {
   const saved = { amount: 3_000, sheets: 0 };
-  assert.deepEqual(tried({}, { do: "black" }), { looked: 3, touched: 1, saved, titles: ["Poster"] });
+  assert.deepEqual(runTrial({}, { do: "black" }), { looked: 3, touched: 1, saved, titles: ["Poster"] });
 });
 
 test("both sides save sheets, a cheaper printer money, and a refusal touches without saving", () => {
-  assert.deepEqual(tried({ pagesOver: 1 }, { do: "two-sided" }).saved, { amount: 0, sheets: 31 });
-  const elsewhere = tried({ departments: ["physics"] }, { do: "suggest", printer: "copier" as PrinterName });
+  assert.deepEqual(runTrial({ pagesOver: 1 }, { do: "two-sided" }).saved, { amount: 0, sheets: 31 });
+  const elsewhere = runTrial(
+    { departments: ["physics"] },
+    { do: "suggest", printer: "copier" as PrinterName },
+  );
   assert.deepEqual([elsewhere.saved.amount, elsewhere.titles], [60 * 300, ["Thesis"]]);
-  const refused = tried({ groups: ["pupils"], title: "L*" }, { do: "refuse" });
+  const refused = runTrial({ groups: ["pupils"], title: "L*" }, { do: "refuse" });
   assert.deepEqual(
     [refused.touched, refused.saved, refused.titles],
     [1, { amount: 0, sheets: 0 }, ["Letter"]],

@@ -1,18 +1,19 @@
-// Tests titles in the file of the ledger: sealed on the disk, searched by their words, and the same chain and dump as without a seal.
+// Tests that titles in the ledger are encrypted on disk and searchable by word, and that the hash chain and
+// the dump are the same as without encryption.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
-import { clearRows } from "../../../daemon/books/person-rows.ts";
-import { endedJobs } from "../../../daemon/books/queries.ts";
+import { countUnsaltedRows } from "../../../daemon/books/person-rows.ts";
+import { findEndedJobs } from "../../../daemon/books/queries.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-sealed-rows-"));
 after(() => rmSync(root, { recursive: true }));
-const kept = { incarnation: "one", revision: 1 };
+const checkpoint = { incarnation: "one", revision: 1 };
 const title = "Lettre au médecin";
 const salt = "sugar-and-salt";
 
@@ -21,47 +22,47 @@ const rows = new Ledger()
   .rows.map((row): Row => (row.kind === "job" ? { ...row, title, salt } : { ...row, salt: "s" }));
 const jobs = rows.filter(({ kind }) => kind === "job");
 
-function ledger(name: string, secret?: string): Books {
+function createLedger(name: string, secret?: string): Books {
   mkdirSync(join(root, name, "secrets"), { recursive: true });
   if (secret !== undefined) writeFileSync(join(root, name, "secrets", "pepper.key"), secret.padEnd(32));
   return openBooks(join(root, name, "books.sqlite"));
 }
 
-const onDisk = (name: string, text: string): boolean =>
+const isOnDisk = (name: string, text: string): boolean =>
   readdirSync(join(root, name))
     .filter((file) => file.startsWith("books"))
     .some((file) => readFileSync(join(root, name, file)).includes(text));
 
-const dumped = (books: Books): string => [...books.dump()].join("\n");
+const dumpText = (books: Books): string => [...books.dump()].join("\n");
 const verdictOf = (books: Books): string => {
   const verdict = books.verify();
   return verdict.ok ? "ok" : verdict.sentence;
 };
 
 test("neither a title nor the salt by which guesses could be tried is on the disk, and all that is read is as without a seal", () => {
-  const sealed = ledger("sealed", "site");
-  const open = ledger("open");
+  const sealed = createLedger("sealed", "site");
+  const open = createLedger("open");
   for (const books of [sealed, open]) {
-    books.file.append(rows, kept);
-    books.file.append(rows, kept);
+    books.file.append(rows, checkpoint);
+    books.file.append(rows, checkpoint);
   }
   assert.deepEqual(
-    [onDisk("sealed", title), onDisk("sealed", salt), onDisk("open", title)],
+    [isOnDisk("sealed", title), isOnDisk("sealed", salt), isOnDisk("open", title)],
     [false, false, true],
   );
-  assert.equal(dumped(sealed), dumped(open));
+  assert.equal(dumpText(sealed), dumpText(open));
   assert.deepEqual([...sealed.rowsAfter(0)], [...open.rowsAfter(0)]);
   assert.equal(verdictOf(sealed), "ok");
-  assert.equal(endedJobs(sealed.file, { search: "medecin lettre", limit: 5 }).total, jobs.length);
-  assert.equal(endedJobs(sealed.file, { search: "medecin facture", limit: 5 }).total, 0);
-  assert.equal(clearRows(sealed.file).rows, 0);
+  assert.equal(findEndedJobs(sealed.file, { search: "medecin lettre", limit: 5 }).total, jobs.length);
+  assert.equal(findEndedJobs(sealed.file, { search: "medecin facture", limit: 5 }).total, 0);
+  assert.equal(countUnsaltedRows(sealed.file).rows, 0);
   const seqs = [...sealed.rowsAfter(0)].flatMap(({ kind }, i) => (kind === "job" ? [i + 1] : []));
   for (const books of [sealed, open]) {
     books.file.deleteWords(seqs.slice(0, 2), ["login"]);
     books.file.deleteWords(seqs.slice(1, 3), ["title"]);
   }
-  assert.deepEqual([dumped(sealed), verdictOf(sealed)], [dumped(open), "ok"]);
-  assert.equal(endedJobs(sealed.file, { search: "medecin", limit: 5 }).total, jobs.length - 2);
+  assert.deepEqual([dumpText(sealed), verdictOf(sealed)], [dumpText(open), "ok"]);
+  assert.equal(findEndedJobs(sealed.file, { search: "medecin", limit: 5 }).total, jobs.length - 2);
   sealed.close();
   open.close();
   const again = openBooks(join(root, "sealed", "books.sqlite"));
@@ -70,12 +71,12 @@ test("neither a title nor the salt by which guesses could be tried is on the dis
 });
 
 test("with another secret the ledger opens without titles, and says at the next verification what is missing", () => {
-  const before = ledger("moved", "site");
-  before.file.append(rows, kept);
+  const before = createLedger("moved", "site");
+  before.file.append(rows, checkpoint);
   before.close();
-  const books = ledger("moved", "another");
-  assert.deepEqual([books.rows, endedJobs(books.file, { limit: 1 }).jobs[0]?.title], [rows.length, ""]);
-  assert.equal(endedJobs(books.file, { search: "medecin", limit: 1 }).total, 0);
+  const books = createLedger("moved", "another");
+  assert.deepEqual([books.rows, findEndedJobs(books.file, { limit: 1 }).jobs[0]?.title], [rows.length, ""]);
+  assert.equal(findEndedJobs(books.file, { search: "medecin", limit: 1 }).total, 0);
   assert.match(verdictOf(books), /its title is sealed with a key that is not in secrets\/pepper\.key/);
   books.close();
 });

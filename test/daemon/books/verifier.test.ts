@@ -1,15 +1,16 @@
-// Tests that the last verification of the ledger is remembered for the status page and doctor, whoever asked for it.
+// Tests that the ledger's latest verification is remembered for the status page and `doctor`, whoever
+// requested it.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { Keeper, Verifier } from "../../../daemon/books/index.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { incarnation, openPlace } from "./keeping.ts";
+import { incarnation, openBooksFixture } from "./books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-verifier-"));
 after(() => rmSync(root, { recursive: true }));
@@ -19,7 +20,7 @@ const lastOf = (verifier: Verifier): Verifier["last"] => verifier.last;
 
 test("sound, then wrong, then unreadable: each verdict is kept with its time", async () => {
   const clock = new ManualClock();
-  const { accounting, books, topUp, close } = await openPlace(join(root, "place"));
+  const { accounting, books, topUp, close } = await openBooksFixture(join(root, "place"));
   await topUp("c-1", 500);
   const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock, log });
   await keeper.settled();
@@ -48,7 +49,7 @@ test("sound, then wrong, then unreadable: each verdict is kept with its time", a
 });
 
 test("while it reads, it says how far it is; who asks meanwhile joins, and hears the same", async () => {
-  const place = await openPlace(join(root, "long"));
+  const place = await openBooksFixture(join(root, "long"));
   await Promise.all(Array.from({ length: 2_500 }, (_, n) => place.topUp(`c-${n}`, 1)));
   const keeper = new Keeper({
     books: place.books.file,

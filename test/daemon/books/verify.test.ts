@@ -1,37 +1,37 @@
-// Tests verification, and damaged ledgers: the first break is named, nothing wrong is ever shown as right.
+// Tests verifying damaged ledgers: the first break is reported, and wrong data is never shown as correct.
 import assert from "node:assert/strict";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { after, before, describe, test } from "node:test";
 import fc from "fast-check";
-import { openBooks, type Books } from "../../../daemon/books/index.ts";
+import { type Books, openBooks } from "../../../daemon/books/index.ts";
 import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
-import { Ledger } from "./ledger.ts";
 import { isSweep } from "../../runner/sweeps.ts";
+import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));
 after(() => rmSync(root, { recursive: true }));
 let made = 0;
-const fresh = (): string => join(root, `books-${made++}.sqlite`);
-const kept = (revision: number) => ({ incarnation: "one", revision });
+const newLedgerPath = (): string => join(root, `books-${made++}.sqlite`);
+const checkpointAt = (revision: number) => ({ incarnation: "one", revision });
 
-/** New books of these rows, appended in pieces of these sizes. */
+/** Creates a ledger from these rows, appended in batches of the given sizes. */
 function booksOf(rows: readonly Row[], pieces: readonly number[] = [rows.length]): Books {
-  const books = openBooks(fresh());
+  const books = openBooks(newLedgerPath());
   for (let at = 0, i = 0; at < rows.length; i++) {
     const size = pieces[i % pieces.length] ?? 1;
-    books.file.append(rows.slice(at, at + size), kept(i + 1));
+    books.file.append(rows.slice(at, at + size), checkpointAt(i + 1));
     at += size;
   }
   return books;
 }
 
 describe("verifying names the first break", () => {
-  /** Sound books changed by SQL behind our back. */
+  /** Corrupts a valid ledger with direct SQL. */
   const spoilt = (...sql: string[]): string => {
     const books = booksOf(new Ledger().fill(30).rows);
     for (const one of sql) books.file.database.exec(one);
@@ -39,7 +39,7 @@ describe("verifying names the first break", () => {
     books.close();
     return verdict.ok ? "ok" : verdict.sentence;
   };
-  /** Rows that are chained as they should be, but wrong in themselves. */
+  /** Builds a ledger whose hash chain is valid but whose rows are wrong. */
   const wrong = (change: (rows: Row[]) => void): string => {
     const { rows } = new Ledger().fill(40, 3);
     change(rows);
@@ -171,7 +171,7 @@ describe("verifying names the first break", () => {
     const ledger = new Ledger().fill(1_000);
     const books = booksOf(ledger.rows);
     const later = ledger.topUp("u0", 5);
-    const { verdict } = await books.verifyGently(async () => books.file.append([later], kept(9)));
+    const { verdict } = await books.verifyGently(async () => books.file.append([later], checkpointAt(9)));
     assert.equal(verdict.ok, true);
     assert.deepEqual([...books.rowsAfter(1_000)].at(-1)?.id, later.id);
     books.close();
@@ -206,13 +206,15 @@ describe("a damaged file of books", () => {
   let dump: string;
   before(() => {
     const books = openBooks(sound);
-    books.file.append(new Ledger().fill(400).rows, kept(1));
+    books.file.append(new Ledger().fill(400).rows, checkpointAt(1));
     dump = [...books.dump()].join("\n");
     books.close();
   });
 
-  /** Result for a reader of the file. */
-  const heard = (file: string): "right" | "told" => {
+  /**
+   * Opens the file, and returns whether its damage is reported ("told") or its content is intact ("right").
+   */
+  const checkFile = (file: string): "right" | "told" => {
     let books: Books | undefined;
     try {
       books = openBooks(file);
@@ -241,30 +243,30 @@ describe("a damaged file of books", () => {
       }),
       { minLength: 16, maxLength: 16 },
     );
-    let told = 0;
+    let detected = 0;
     fc.assert(
       fc.property(fc.noShrink(flips), (all) => {
-        const file = fresh();
+        const file = newLedgerPath();
         const bytes = readFileSync(sound);
         for (const { place, mask } of all)
           bytes[Math.floor(place * bytes.length)] = (bytes[Math.floor(place * bytes.length)] ?? 0) ^ mask;
         writeFileSync(file, bytes);
-        if (heard(file) === "told") told++;
+        if (checkFile(file) === "told") detected++;
       }),
       { numRuns: 60 },
     );
-    assert.ok(told > 40, `only ${told} of 60 were told`);
+    assert.ok(detected > 40, `only ${detected} of 60 were told`);
   });
 
   test("cut off, or another kind of file, it is told", () => {
     for (const part of [0.2, 0.6, 0.95]) {
-      const file = fresh();
+      const file = newLedgerPath();
       copyFileSync(sound, file);
       truncateSync(file, Math.floor(readFileSync(file).length * part));
-      assert.equal(heard(file), "told");
+      assert.equal(checkFile(file), "told");
     }
-    const file = fresh();
+    const file = newLedgerPath();
     writeFileSync(file, "not books".repeat(1000));
-    assert.equal(heard(file), "told");
+    assert.equal(checkFile(file), "told");
   });
 });

@@ -1,16 +1,17 @@
-// Simulates a process that dies, or a disk that fails once, at the n-th change that the next start will find: each file made, renamed or
-// removed, each commit of the ledger, each of a given store.
-import promises from "node:fs/promises";
+// Simulates a crash, or a single disk error, at the n-th durable change. A change is a file created, renamed
+// or removed, a ledger commit, or a commit of a wrapped store.
+
 import { readdirSync, rmSync, statSync } from "node:fs";
+import promises from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { DatabaseSync } from "node:sqlite";
 import type { StateStore } from "../../../cluster/index.ts";
 
-/** dies: nothing after it is done either. fails: that one alone. */
-export type Way = "dies" | "fails";
+/** "dies": that change and all later ones fail. "fails": only that change fails. */
+export type FailureMode = "dies" | "fails";
 
 interface Fault {
-  readonly way: Way;
+  readonly way: FailureMode;
   left: number;
   struck: boolean;
 }
@@ -21,8 +22,8 @@ class DiskError extends Error {
   readonly code = "EIO";
 }
 
-/** `torn`: half of it is done. */
-function step(torn?: () => void): void {
+/** Counts one change and throws if the fault is due. `torn` then performs a part of the change first. */
+function countChange(torn?: () => void): void {
   if (!fault || (fault.struck && fault.way === "fails")) return;
   if (!fault.struck && fault.left-- > 0) return;
   if (!fault.struck) torn?.();
@@ -33,8 +34,8 @@ function step(torn?: () => void): void {
 const { rm, rename, open, mkdir } = promises;
 const { exec } = DatabaseSync.prototype;
 
-/** Removes the first entry of a directory that is being removed. */
-function tear(path: string): void {
+/** Simulates an interrupted removal by deleting only the directory's first entry. */
+function removePartly(path: string): void {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return;
   const [first] = readdirSync(path);
   if (first !== undefined) rmSync(`${path}/${first}`, { recursive: true });
@@ -42,23 +43,23 @@ function tear(path: string): void {
 
 export function watchDisk(): void {
   promises.rm = async (path, options) => {
-    step(() => tear(String(path)));
+    countChange(() => removePartly(String(path)));
     return rm(path, options);
   };
   promises.rename = async (from, to) => {
-    step();
+    countChange();
     return rename(from, to);
   };
   promises.open = async (path, flags, mode) => {
-    if (flags !== undefined && flags !== "r") step();
+    if (flags !== undefined && flags !== "r") countChange();
     return open(path, flags, mode);
   };
   promises.mkdir = (async (path: string, options: object) => {
-    step();
+    countChange();
     return mkdir(path, options);
   }) as typeof mkdir;
   DatabaseSync.prototype.exec = function (sql) {
-    if (sql === "COMMIT") step();
+    if (sql === "COMMIT") countChange();
     return exec.call(this, sql);
   };
   syncBuiltinESMExports();
@@ -70,10 +71,10 @@ export function unwatchDisk(): void {
   syncBuiltinESMExports();
 }
 
-export const watched = (store: StateStore): StateStore =>
+export const watchStore = (store: StateStore): StateStore =>
   Object.assign(Object.create(store) as StateStore, {
     commit: async (transaction: Parameters<StateStore["commit"]>[0]) => {
-      step();
+      countChange();
       return store.commit(transaction);
     },
     range: store.range.bind(store),
@@ -81,8 +82,15 @@ export const watched = (store: StateStore): StateStore =>
     status: store.status.bind(store),
   });
 
-/** Says whether the n-th change was reached. Errors of `act` are dropped: the process is gone. */
-export async function struck(n: number, way: Way, act: () => Promise<unknown>): Promise<boolean> {
+/**
+ * Runs `act` with a fault at the n-th change, and returns whether that change was reached. Errors after the
+ * fault are ignored, as after a crash.
+ */
+export async function runWithFault(
+  n: number,
+  way: FailureMode,
+  act: () => Promise<unknown>,
+): Promise<boolean> {
   const own: Fault = { way, left: n, struck: false };
   fault = own;
   try {

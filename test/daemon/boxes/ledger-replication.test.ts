@@ -1,21 +1,21 @@
-// Tests replication of the ledger: voters wait for each other, and not for observers, which have all rows just the same.
+// Tests ledger replication: voters wait for each other but not for observers, which still receive all rows.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { followed, type PeerCall, type Peers } from "../../../cluster/index.ts";
+import { followProjection, type PeerCall, type Peers } from "../../../cluster/index.ts";
 import { BoxAccounting } from "../../../daemon/accounting.ts";
 import { type Books, Keeper, openBooks } from "../../../daemon/books/index.ts";
 import { LedgerReplication, type LedgerReplicationParts } from "../../../daemon/boxes/ledger-replication.ts";
-import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemClock as clock } from "../../../daemon/runtime/clock.ts";
+import { isFault } from "../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
-import { incarnation, openPlace, type BooksFixture } from "../books/keeping.ts";
+import { type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 
-/** Answers of each box, without a network. */
+/** Each box's request handlers, called directly instead of over a network. */
 type Routes = Map<string, Parameters<Peers["serve"]>[1]>;
 
 const peersOf = (routes: Routes, node: string): LedgerReplicationParts["peers"] => ({
@@ -39,13 +39,13 @@ interface ReplicatedBooks {
 interface Ledger {
   readonly place: BooksFixture;
   readonly routes: Routes;
-  /** Undone in reverse. */
+  /** Clean-up functions, run in reverse order. */
   readonly ends: (() => Promise<void>)[];
 }
 
-async function ledger(t: TestContext): Promise<Ledger> {
+async function setUpLedger(t: TestContext): Promise<Ledger> {
   const data = await mkdtemp(join(tmpdir(), "quoin-ledger-"));
-  const place = await openPlace(data);
+  const place = await openBooksFixture(data);
   const ends = [() => rm(data, { recursive: true, force: true }), () => place.close()];
   t.after(async () => {
     for (const end of ends.reverse()) await end();
@@ -53,17 +53,17 @@ async function ledger(t: TestContext): Promise<Ledger> {
   return { place, routes: new Map(), ends };
 }
 
-/** The books of one more box. */
-async function keeping(
+/** Starts ledger replication for one more box. */
+async function startReplica(
   { place, routes, ends }: Ledger,
   node: "voter" | "observer",
 ): Promise<ReplicatedBooks> {
   const data = await mkdtemp(join(tmpdir(), "quoin-books-"));
   const books = openBooks(join(data, "books.sqlite"));
   const { store } = place;
-  // The founder of a cluster has every row that has left the outbox (`daemon/boxes/role-transition.ts`).
+  // A cluster's founder already has every row that has left the outbox (`daemon/boxes/role-transition.ts`).
   if (node === "voter") books.file.append([], { incarnation, revision: 0 });
-  const copy = followed({ store, projection: store.projection });
+  const copy = followProjection({ store, projection: store.projection });
   const scope = node === "voter" ? "all" : "shared";
   const replica = {
     ...copy,
@@ -102,35 +102,35 @@ async function keeping(
   return { books, together, keeper };
 }
 
-const all = ({ books }: ReplicatedBooks): string => [...books.dump()].join("\n");
-const waiting = (place: BooksFixture): number => [...place.store.projection.scan("/k/row/")].length;
+const dumpText = ({ books }: ReplicatedBooks): string => [...books.dump()].join("\n");
+const countOutboxRows = (place: BooksFixture): number => [...place.store.projection.scan("/k/row/")].length;
 
 test("an observer keeps the same books, nobody waits for it, and what it missed it takes from a voter", async (t) => {
-  const site = await ledger(t);
+  const site = await setUpLedger(t);
   const { place } = site;
-  const voter = await keeping(site, "voter");
+  const voter = await startReplica(site, "voter");
   await place.topUp("c-1", 100);
   await voter.keeper.settled();
   await voter.together.tell();
   await voter.together.tell();
-  assert.equal(waiting(place), 0, "all that vote have them");
+  assert.equal(countOutboxRows(place), 0, "all that vote have them");
 
-  const observer = await keeping(site, "observer");
+  const observer = await startReplica(site, "observer");
   await observer.keeper.settled();
-  assert.equal(all(observer), all(voter));
+  assert.equal(dumpText(observer), dumpText(voter));
   await place.topUp("c-2", 200);
   await observer.keeper.settled();
   assert.equal(observer.books.rows, voter.books.rows + 1, "it need not wait for the voter either");
   await voter.keeper.settled();
-  assert.equal(all(observer), all(voter));
+  assert.equal(dumpText(observer), dumpText(voter));
   assert.ok(observer.together.isComplete());
 });
 
 test("books that hold what a ledger lost which went on without it are no damage: the box begins new ones", async (t) => {
-  const site = await ledger(t);
+  const site = await setUpLedger(t);
   const { place } = site;
-  const voter = await keeping(site, "voter");
-  const observer = await keeping(site, "observer");
+  const voter = await startReplica(site, "voter");
+  const observer = await startReplica(site, "observer");
   await observer.keeper.settled();
   const lost = {
     kind: "audit",
@@ -144,8 +144,8 @@ test("books that hold what a ledger lost which went on without it are no damage:
   observer.books.file.append([lost], { incarnation: "the life before", revision: 99 });
   await place.topUp("c-1", 100);
   await voter.keeper.settled();
-  const before = all(observer);
+  const before = dumpText(observer);
   await assert.rejects(observer.together.complete(), (error) => isFault(error, "data-damaged"));
   assert.ok(observer.together.hasStrayed);
-  assert.equal(all(observer), before, "nothing of them is touched");
+  assert.equal(dumpText(observer), before, "nothing of them is touched");
 });

@@ -1,12 +1,13 @@
-// Tests titles in the shared state: sealed in the store once every box can open them, and open to whoever reads or decides.
+// Tests that job titles are encrypted in the store once every box can decrypt them, and are plain text to
+// queries and decisions.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { RevisionChanges } from "../../../cluster/store.ts";
-import { type Decide, openAlone } from "../../../daemon/boxes/engine.ts";
-import { titleTexts, withOpenTitles } from "../../../daemon/boxes/open-titles.ts";
+import { type Decide, openStandaloneEngine } from "../../../daemon/boxes/engine.ts";
+import { createTitleTexts, withOpenTitles } from "../../../daemon/boxes/open-titles.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
@@ -25,12 +26,12 @@ test("a box of an older level reads the titles that a newer one writes; from the
   });
   mkdirSync(join(data, "secrets"));
   writeFileSync(join(data, "secrets", "pepper.key"), "p".repeat(32));
-  const stored = await openAlone(data, shutdown, assert.ifError);
-  const engine = withOpenTitles(stored, titleTexts(stored, new TitleSeal(data)));
-  const told: RevisionChanges[] = [];
-  engine.replica.follow((changes) => told.push(changes));
+  const stored = await openStandaloneEngine(data, shutdown, assert.ifError);
+  const engine = withOpenTitles(stored, createTitleTexts(stored, new TitleSeal(data)));
+  const notified: RevisionChanges[] = [];
+  engine.replica.follow((changes) => notified.push(changes));
 
-  /** Appends a letter to the title that it reads. */
+  /** A decision that reads the title and appends a letter to it. */
   const decide = ((_command, read) => {
     const before = read(key);
     const { title } = JSON.parse(before?.value ?? '{"title":"Thesis "}') as { title: string };
@@ -69,7 +70,7 @@ test("a box of an older level reads the titles that a newer one writes; from the
     Array.from(engine.replica.scan("/q/job/"), ({ value }) => value),
     [expected],
   );
-  assert.equal(told.at(-1)?.changes.find((change) => change.key === key)?.value, expected);
+  assert.equal(notified.at(-1)?.changes.find((change) => change.key === key)?.value, expected);
   await engine.store?.commit({ compares: [], writes: [{ key, value: '{"title":"Letter"}' }] });
   assert.ok(!stored.replica.get(key)?.value.includes("Letter"), "a record that is amended is sealed, too");
 });

@@ -1,4 +1,5 @@
-// Tests removals that come faster than the revocation list is written: in the end it names every box.
+// Tests that the revocation list ends up with every removed box, even if boxes are removed while it is being
+// written.
 import "reflect-metadata";
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -9,7 +10,7 @@ import { X509Crl } from "@peculiar/x509";
 import { makeCa } from "../../../cluster/index.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { clusterFiles } from "../../../daemon/boxes/box-role.ts";
-import { keepRevoked } from "../../../daemon/boxes/revocation-list.ts";
+import { maintainRevocationList } from "../../../daemon/boxes/revocation-list.ts";
 import type { BoxRecord } from "../../../daemon/domain/box.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
 import { tools } from "../../fakes/nodes.ts";
@@ -22,14 +23,20 @@ test("whoever is removed while the list is being written stands in it, too", asy
   let tell: Parameters<Accounting["follow"]>[0] = () => undefined;
   const accounting = {
     ask: () => boxes,
-    follow: (told: typeof tell) => {
-      tell = told;
+    follow: (listener: typeof tell) => {
+      tell = listener;
       return () => undefined;
     },
   } as unknown as Accounting;
   const log = { error: (_event: string, facts?: object) => void errors.push(facts) };
   try {
-    const kept = keepRevoked({ data, ca: await makeCa("Quoin test", tools), tools, accounting, log });
+    const kept = maintainRevocationList({
+      data,
+      ca: await makeCa("Quoin test", tools),
+      tools,
+      accounting,
+      log,
+    });
     for (let n = 1; n <= 20; n++) {
       boxes.push({
         serials: [`0${n.toString(16).padStart(3, "0")}`],

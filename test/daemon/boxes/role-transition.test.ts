@@ -1,16 +1,23 @@
-// Tests changes of a box's role, cut short at every single thing they write: the next start finds one truth, and all of it.
+// Tests interrupting a change of a box's role at each of its writes: the next start must find one consistent
+// and complete state.
 import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { isWhole, makeCa, type NodeIdentity, sign, StoreUnavailable } from "../../../cluster/index.ts";
-import { defaults } from "../../../config/index.ts";
+import {
+  isValidIdentity,
+  makeCa,
+  type NodeIdentity,
+  StoreUnavailable,
+  signCertificate,
+} from "../../../cluster/index.ts";
+import { defaultConfig } from "../../../config/index.ts";
 import { openBooks } from "../../../daemon/books/index.ts";
+import { type StoredRole, writeRole } from "../../../daemon/boxes/box-role.ts";
 import type { ClusterAccess } from "../../../daemon/boxes/engine.ts";
 import { readCa, readIdentity, writeCaKey, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
-import { type MembershipChanges, movesOf } from "../../../daemon/boxes/membership-changes.ts";
-import { type StoredRole, writeRole } from "../../../daemon/boxes/box-role.ts";
+import { createMembershipChanges, type MembershipChanges } from "../../../daemon/boxes/membership-changes.ts";
 import { completeTransition } from "../../../daemon/boxes/role-transition.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
@@ -19,26 +26,29 @@ import { createLog } from "../../../daemon/runtime/log.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import { ModelStore } from "../../cluster/model-store.ts";
 import { identityOf, tools } from "../../fakes/nodes.ts";
-import { openPlace } from "../books/keeping.ts";
-import { struck, unwatchDisk, watchDisk, watched } from "./dying-disk.ts";
+import { openBooksFixture } from "../books/books-fixture.ts";
+import { runWithFault, unwatchDisk, watchDisk, watchStore } from "./dying-disk.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-steps-"));
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 const box = "box" as BoxId;
 const by: Actor = { kind: "operator", name: "odile" };
-const config = { ...defaults, cluster: { ...defaults.cluster, address: "127.0.0.1" } };
+const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, address: "127.0.0.1" } };
 const ca = await makeCa("test", tools);
 
 type Items = ReadonlyMap<string, string>;
 
-/** Every key of Ann's three euros but the ledger's head, as they stood when she worked alone; two euros are in the books already. */
+/**
+ * All keys but the head record of the standalone box, on which Ann has three euros, two of them already in
+ * the ledger.
+ */
 let items: Items;
 let alone: string;
 let rows: number;
 
 before(async () => {
   alone = mkdtempSync(join(root, "alone-"));
-  const place = await openPlace(alone);
+  const place = await openBooksFixture(alone);
   await place.topUp("c-1", 20_000);
   const waiting = place.accounting.rows(100).map(({ row }) => row);
   place.books.file.append(waiting, { incarnation: "i-1", revision: place.accounting.revision });
@@ -53,7 +63,10 @@ after(() => {
   rmSync(root, { recursive: true });
 });
 
-/** Stores in place of etcd, which keep the same contract (`test/cluster/conformance/`); each exists as long as its directory is whole. */
+/**
+ * In-memory stand-ins for etcd that pass the same conformance suite (`test/cluster/conformance/`). Each
+ * exists as long as its directory is intact.
+ */
 const etcds = new Map<string, ModelStore>();
 const memberOf = (data: string): string => join(data, "etcd/member");
 
@@ -75,16 +88,20 @@ const start = (data: string): Promise<StoredRole | undefined> =>
     decide: decideOnKeys,
     clock: systemClock,
     log,
-    serve: async () => ({ store: watched(await etcdAt(data)), close: async () => undefined }),
+    serve: async () => ({ store: watchStore(await etcdAt(data)), close: async () => undefined }),
   });
 
-/** The acts that people have, at a box that works alone or is one of several. */
-function movesAt(data: string, place?: StoredRole, onCall: () => void = () => undefined): MembershipChanges {
+/** Returns the membership operations of a box that is standalone or has the given role. */
+function membershipChangesAt(
+  data: string,
+  place?: StoredRole,
+  onCall: () => void = () => undefined,
+): MembershipChanges {
   const voter = async (csr: string | undefined) =>
     csr === undefined
       ? {}
       : {
-          certificate: await sign(ca, csr, { node: box, addresses: [], voter: true }, tools),
+          certificate: await signCertificate(ca, csr, { node: box, addresses: [], voter: true }, tools),
           caKey: ca.key,
           members: { [box]: "https://b" },
           token: "t",
@@ -98,7 +115,7 @@ function movesAt(data: string, place?: StoredRole, onCall: () => void = () => un
   const identity = (): Partial<NodeIdentity> => ({ ca: ca.certificate });
   const clustered =
     place && ({ place, peers, voters: () => ["other"], identity } as unknown as ClusterAccess);
-  return movesOf({
+  return createMembershipChanges({
     data,
     box,
     version: "1",
@@ -116,8 +133,11 @@ function movesAt(data: string, place?: StoredRole, onCall: () => void = () => un
 }
 
 let copies = 0;
-/** The process dies there, or the disk fails that once. `holds` looks at what the next start found, and the one after it finds the same. */
-async function everywhere(
+/**
+ * Runs `act` with a crash, and with a single disk error, at each of its writes. `holds` checks what the next
+ * start finds, and a further start must find the same.
+ */
+async function interruptAtEachWrite(
   prepare: (data: string) => Promise<void>,
   act: (data: string) => Promise<unknown>,
   holds: (data: string, place: StoredRole | undefined) => Promise<void>,
@@ -128,7 +148,7 @@ async function everywhere(
       const data = join(root, `${++copies}`);
       cpSync(alone, data, { recursive: true });
       await prepare(data);
-      more = await struck(n, way, async () => {
+      more = await runWithFault(n, way, async () => {
         await act(data);
         await start(data);
       });
@@ -172,36 +192,39 @@ const isUntouched = (data: string): boolean =>
 
 test("a box that founds a cluster is the first of it with all it had, or works alone as before", async () => {
   const ends = new Set<string>();
-  const points = await everywhere(
+  const points = await interruptAtEachWrite(
     nothing,
-    (data) => movesAt(data).found(),
+    (data) => membershipChangesAt(data).found(),
     async (data, place) => {
       ends.add(place?.role ?? "alone");
       assert.equal(existsSync(join(data, "store")), place === undefined, "one truth");
       assert.equal(existsSync(join(data, "etcd")), place !== undefined, "and no other");
-      // The row that waits goes into the ledger before the copy counts.
+      // The pending row must reach the ledger before the copied store takes over.
       assert.ok([rows + 1, ...(place ? [] : [rows])].includes(booksAt(data).rows));
       if (!place) return assert.ok(isUntouched(data));
       const { keys, life } = await inEtcd(data);
       assert.deepEqual(withoutHead(keys), withoutHead(items));
       assert.deepEqual([life, booksAt(data).life], ["i-2", "i-2"]);
-      assert.ok(isWhole(await readIdentity(data, box)));
+      assert.ok(isValidIdentity(await readIdentity(data, box)));
     },
   );
   assert.deepEqual([...ends].sort(), ["alone", "voter"]);
   assert.ok(points >= 30, `${points}`);
 });
 
-const voting: StoredRole = {
+const voterRole: StoredRole = {
   role: "voter",
   node: box,
   boxes: [],
   etcd: { members: {}, joins: false, token: "t" },
 };
-const watching: StoredRole = { role: "observer", node: box, boxes: [] };
+const observerRole: StoredRole = { role: "observer", node: box, boxes: [] };
 
-/** Box in a cluster: with its certificate and, on a voter, the state in its etcd. */
-const among = (place: StoredRole) => async (data: string) => {
+/**
+ * Returns a function that makes the box a cluster member, with its certificate and, for a voter, the state in
+ * its etcd.
+ */
+const prepareAsMember = (place: StoredRole) => async (data: string) => {
   rmSync(join(data, "store"), { recursive: true });
   const isVoter = place.role === "voter";
   await writeIdentity(data, await identityOf(ca, box, isVoter));
@@ -216,9 +239,9 @@ const among = (place: StoredRole) => async (data: string) => {
 };
 
 test("a box that goes on alone begins one new life with all it had, or votes as before", async () => {
-  const points = await everywhere(
-    among(voting),
-    (data) => movesAt(data, voting).recover(by),
+  const points = await interruptAtEachWrite(
+    prepareAsMember(voterRole),
+    (data) => membershipChangesAt(data, voterRole).recover(by),
     async (data, place) => {
       assert.deepEqual([place?.role, place?.step], ["voter", undefined]);
       const { keys, life } = await inEtcd(data);
@@ -238,12 +261,12 @@ test("a box that goes on alone begins one new life with all it had, or votes as 
 
 test("a box that is let decide has all that takes, or stays an observer", async () => {
   const ends = new Set<string | undefined>();
-  await everywhere(
-    among(watching),
-    (data) => movesAt(data, watching).become("voter"),
+  await interruptAtEachWrite(
+    prepareAsMember(observerRole),
+    (data) => membershipChangesAt(data, observerRole).become("voter"),
     async (data, place) => {
       ends.add(place?.step);
-      assert.ok(isWhole(await readIdentity(data, box)), "it can show who it is");
+      assert.ok(isValidIdentity(await readIdentity(data, box)), "it can show who it is");
       assert.equal(place?.role, place?.step === "vote" ? "voter" : "observer");
       if (place?.step === "vote") assert.ok((await readCa(data)) !== undefined && place.etcd?.joins);
     },
@@ -253,9 +276,9 @@ test("a box that is let decide has all that takes, or stays an observer", async 
 
 test("a box that votes no more keeps no etcd and no authority; books of a life that is over are beside", async () => {
   for (const over of [undefined, "i-1"]) {
-    await everywhere(
-      among(voting),
-      (data) => movesAt(data, voting).observe(over),
+    await interruptAtEachWrite(
+      prepareAsMember(voterRole),
+      (data) => membershipChangesAt(data, voterRole).observe(over),
       async (data, place) => {
         if (place?.role === "voter")
           return assert.ok(existsSync(memberOf(data)) && (await readCa(data)) !== undefined);
@@ -267,9 +290,9 @@ test("a box that votes no more keeps no etcd and no authority; books of a life t
 });
 
 test("a box that leaves is new, or what it was", async () => {
-  await everywhere(
-    among(watching),
-    (data) => movesAt(data, watching).leave(by, false),
+  await interruptAtEachWrite(
+    prepareAsMember(observerRole),
+    (data) => membershipChangesAt(data, observerRole).leave(by, false),
     async (data, place) => {
       for (const name of ["cluster/place.json", "cluster/ca.pem", "books.sqlite"])
         assert.equal(existsSync(join(data, name)), place !== undefined, name);
@@ -280,7 +303,7 @@ test("a box that leaves is new, or what it was", async () => {
 test("a box that is promoted asks again when the only voter declines for a moment", async () => {
   const data = mkdtempSync(join(root, "promoted-"));
   let calls = 0;
-  const moves = movesAt(data, { role: "observer", node: box, boxes: [] }, () => {
+  const moves = membershipChangesAt(data, { role: "observer", node: box, boxes: [] }, () => {
     if (++calls === 1) throw new StoreUnavailable("an election is under way");
   });
   assert.equal(await moves.become("voter"), undefined);

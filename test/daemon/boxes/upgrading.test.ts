@@ -1,26 +1,27 @@
-// Tests upgrades: new features begin ten minutes after the last box is upgraded; a box that hears of it too late ends.
+// Tests upgrades: new features start ten minutes after the last box is upgraded, and a box that learns of
+// this too late exits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RevisionChanges } from "../../../cluster/index.ts";
-import { endingUpgrades, endWhenOutdated } from "../../../daemon/boxes/feature-upgrade.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
+import { createFeatureLevelCheck, shutDownWhenOutdated } from "../../../daemon/boxes/feature-upgrade.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { answer, type Query } from "../../../daemon/state/queries.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { answerQuery, type Query } from "../../../daemon/state/queries.ts";
 import { box, World } from "../state/world.ts";
 
 const by = { kind: "operator", name: "ann" } as const;
 const minute = 60_000;
 
-function stage() {
+function setUp() {
   const world = new World();
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
   const at = { now: 0, decides: true };
-  const look = endingUpgrades({
+  const look = createFeatureLevelCheck({
     box,
     accounting: {
-      ask: (query: Query) => answer(query, world as never),
+      ask: (query: Query) => answerQuery(query, world as never),
       propose: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => at.decides,
@@ -36,42 +37,42 @@ function stage() {
   return { at, after, upgraded };
 }
 
-const next = ownLevel + 1;
+const next = ownFeatureLevel + 1;
 
 test("what is new begins ten minutes after the last box has it; one that goes back is given the time anew", async () => {
-  const { after, upgraded } = stage();
+  const { after, upgraded } = setUp();
   upgraded(next);
-  assert.deepEqual([await after(0), await after(9 * minute)], [ownLevel, ownLevel]);
-  upgraded(ownLevel);
-  assert.equal(await after(minute), ownLevel);
+  assert.deepEqual([await after(0), await after(9 * minute)], [ownFeatureLevel, ownFeatureLevel]);
+  upgraded(ownFeatureLevel);
+  assert.equal(await after(minute), ownFeatureLevel);
   upgraded(next);
   assert.deepEqual(
     [await after(0), await after(9 * minute), await after(minute)],
-    [ownLevel, ownLevel, next],
+    [ownFeatureLevel, ownFeatureLevel, next],
   );
 });
 
 test("only the box that decides raises it, and counts its own time", async () => {
-  const { at, after, upgraded } = stage();
+  const { at, after, upgraded } = setUp();
   upgraded(next);
   at.decides = false;
-  assert.equal(await after(60 * minute), ownLevel);
+  assert.equal(await after(60 * minute), ownFeatureLevel);
   at.decides = true;
-  assert.deepEqual([await after(minute), await after(10 * minute)], [ownLevel, next]);
+  assert.deepEqual([await after(minute), await after(10 * minute)], [ownFeatureLevel, next]);
 });
 
 test("a box that was away ends with a sentence once it hears that the others went on", () => {
   let tell: (changes: RevisionChanges) => void = () => undefined;
   const failed: string[] = [];
-  const follow = (told: typeof tell): (() => void) => {
-    tell = told;
+  const follow = (listener: typeof tell): (() => void) => {
+    tell = listener;
     return () => undefined;
   };
-  endWhenOutdated({ follow }, ({ message }) => failed.push(message));
+  shutDownWhenOutdated({ follow }, ({ message }) => failed.push(message));
   const hears = (level: number): void =>
     tell({ revision: 1, changes: [{ key: "/q/meta", value: JSON.stringify({ level }) }] } as RevisionChanges);
-  hears(ownLevel);
+  hears(ownFeatureLevel);
   assert.deepEqual(failed, []);
-  hears(ownLevel + 1);
+  hears(ownFeatureLevel + 1);
   assert.match(failed.join(), /written by a newer version.*Upgrade this box/);
 });

@@ -1,14 +1,15 @@
-// Tests the replacement of a lost voter by the fittest observer: after 15 minutes, once, and also where the arranging voter dies half-way.
+// Tests replacing a lost voter with the most suitable observer: after 15 minutes, only once, and even if the
+// coordinating voter dies midway.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import type { Health, NeighbourStatus } from "../../../daemon/boxes/neighbours.ts";
-import { lostAfterMs, replaceSilentVoter } from "../../../daemon/boxes/voter-replacement.ts";
+import { createVoterReplacement, lostAfterMs } from "../../../daemon/boxes/voter-replacement.ts";
 import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { answer } from "../../../daemon/state/queries.ts";
+import { answerQuery } from "../../../daemon/state/queries.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { World } from "../state/world.ts";
 
@@ -21,7 +22,7 @@ const [hall, attic, library, yard, gym] = ["hall", "attic", "library", "yard", "
 ];
 const minute = 60_000;
 
-const heard = (
+const neighbourStatus = (
   behind: number,
   health: Partial<Health> = {},
   more: Partial<NeighbourStatus> = {},
@@ -34,8 +35,8 @@ const heard = (
   ...more,
 });
 
-/** Site whose hall decides now, with the attic and the library; the yard and the gym observe. */
-function site(seen: Record<string, NeighbourStatus> = {}) {
+/** Sets up the voters hall (the leader), attic and library, and the observers yard and gym. */
+function setUpSite(seen: Record<string, NeighbourStatus> = {}) {
   const world = new World();
   world.from = hall;
   const boxes: [BoxId, BoxRole][] = [
@@ -48,19 +49,19 @@ function site(seen: Record<string, NeighbourStatus> = {}) {
   for (const [id, role] of boxes)
     world.records.set(`/q/box/${id}`, { value: { id, name: id, role, serials: [id] }, revision: 1 });
   const now: Record<string, NeighbourStatus> = {
-    attic: heard(0),
-    library: heard(0),
-    yard: heard(4),
-    gym: heard(2),
+    attic: neighbourStatus(0),
+    library: neighbourStatus(0),
+    yard: neighbourStatus(4),
+    gym: neighbourStatus(2),
     ...seen,
   };
   const done: string[] = [];
   const clock = new ManualClock();
   const it = { decides: true, refuses: false };
-  const look = replaceSilentVoter({
+  const look = createVoterReplacement({
     box: hall,
     accounting: {
-      ask: (query: Parameters<typeof answer>[0]) => answer(query, world as never),
+      ask: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
       propose: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => it.decides,
@@ -90,7 +91,7 @@ function site(seen: Record<string, NeighbourStatus> = {}) {
 }
 
 test("after a quarter of an hour the least behind takes its place, and the lost one has no voice", async () => {
-  const { world, now, done, pass, voters } = site();
+  const { world, now, done, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   await pass(lostAfterMs);
   assert.deepEqual(done, []);
@@ -110,11 +111,11 @@ test("after a quarter of an hour the least behind takes its place, and the lost 
 });
 
 test("one that answers now and then is not lost; nor is any while this box does not decide", async () => {
-  const { now, done, it, pass } = site();
+  const { now, done, it, pass } = setUpSite();
   for (let i = 0; i < 4; i++) {
     now["attic"] = { silent: true };
     await pass(lostAfterMs - minute);
-    now["attic"] = heard(0);
+    now["attic"] = neighbourStatus(0);
     await pass(minute);
   }
   it.decides = false;
@@ -125,25 +126,29 @@ test("one that answers now and then is not lost; nor is any while this box does 
 
 test("nobody stands in who does not answer, has things to tell, lags, has another time, or may not; the rest stay as they are", async () => {
   const unfit: NeighbourStatus[] = [
-    heard(0, {}, { silent: true }),
-    heard(0, { undrained: 1 }),
-    heard(5_000),
-    heard(0, {}, { aheadMs: -6 * minute }),
-    heard(0, { mayStandIn: false }),
+    neighbourStatus(0, {}, { silent: true }),
+    neighbourStatus(0, { undrained: 1 }),
+    neighbourStatus(5_000),
+    neighbourStatus(0, {}, { aheadMs: -6 * minute }),
+    neighbourStatus(0, { mayStandIn: false }),
   ];
   for (const yardIs of unfit) {
-    const { done, pass, voters } = site({ attic: { silent: true }, yard: yardIs, gym: { silent: true } });
+    const { done, pass, voters } = setUpSite({
+      attic: { silent: true },
+      yard: yardIs,
+      gym: { silent: true },
+    });
     await pass(lostAfterMs * 2);
     assert.deepEqual([done, voters()], [[], [hall, attic, library]]);
   }
 });
 
 test("where it does not come to decide at once it is asked again, and no other is", async () => {
-  const { now, done, it, pass, voters } = site();
+  const { now, done, it, pass, voters } = setUpSite();
   now["attic"] = { silent: true };
   it.refuses = true;
   await pass(lostAfterMs + minute);
-  now["yard"] = heard(0);
+  now["yard"] = neighbourStatus(0);
   it.refuses = false;
   await pass(minute);
   assert.deepEqual(done, ["attic is silenced", "gym is let decide", "gym is let decide"]);

@@ -1,36 +1,40 @@
-// Tests lists of the command line: states and kinds in words, money in the box's currency, in French and English, and jobs that ended long
-// ago.
+// Tests the command line's lists in French and English: states and kinds as words, amounts in the box's
+// currency, and jobs that ended long ago.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
+import { jobLabel } from "../../../daemon/features/jobs/cli/labels.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { requestApi, type ServedBox, startTestApi } from "../http/api-fixture.ts";
 import { box } from "../state/world.ts";
-import { ask, type ServedBox, served } from "../http/asking.ts";
-import { quoinHere } from "./quoin.ts";
+import { runQuoinInProcess } from "./quoin.ts";
 
 let it: ServedBox;
 before(async () => {
-  it = await served();
-  await at("price", "set", "default", "--mono", "0.05", "--color", "0.20");
-  await at("printer", "add", "hall", "--uri", "ipp://hall.example/ipp/print");
-  await at("queue", "add", "main", "--pull", "hall", "--default");
-  await at("user", "add", "ann", "--limited");
-  await at("topup", "ann", "5", "--reason", "caisse");
+  it = await startTestApi();
+  await runCommand("price", "set", "default", "--mono", "0.05", "--color", "0.20");
+  await runCommand("printer", "add", "hall", "--uri", "ipp://hall.example/ipp/print");
+  await runCommand("queue", "add", "main", "--pull", "hall", "--default");
+  await runCommand("user", "add", "ann", "--limited");
+  await runCommand("topup", "ann", "5", "--reason", "caisse");
 });
 after(() => it[Symbol.asyncDispose]());
 
-const at = async (...args: string[]): Promise<string> => {
-  const ran = await quoinHere([...args, "--data", it.data]);
+const runCommand = async (...args: string[]): Promise<string> => {
+  const ran = await runQuoinInProcess([...args, "--data", it.data]);
   assert.equal(ran.code, 0, `${args.join(" ")}\n${ran.stdout}${ran.stderr}`);
-  // French money holds spaces that no line breaks at.
+  // French amounts contain non-breaking spaces.
   return ran.stdout.replaceAll(/[\u00a0\u202f]/g, " ");
 };
 
-async function printed(title: string, evidence: Partial<Evidence>, more: Partial<Job> = {}): Promise<Job> {
+async function addPrintedJob(
+  title: string,
+  evidence: Partial<Evidence>,
+  more: Partial<Job> = {},
+): Promise<Job> {
   const { accounting } = it.box.deps;
   const job = it.box.hold(title, accounting.query({ name: "user-by-login", login: "ann" })?.id, more);
   const by = { kind: "operator", name: "test" } as const;
@@ -52,27 +56,30 @@ async function printed(title: string, evidence: Partial<Evidence>, more: Partial
 }
 
 test("a job is released at the price of the printer that is named, not of the cheapest", async () => {
-  await at("price", "set", "dear", "--mono", "0.30", "--color", "0.60");
-  await at("printer", "add", "gallery", "--uri", "folder:/srv/gallery", "--price", "dear");
-  await at("queue", "add", "main", "--pull", "hall,gallery");
-  const job = it.box.hold("Poster", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
+  await runCommand("price", "set", "dear", "--mono", "0.30", "--color", "0.60");
+  await runCommand("printer", "add", "gallery", "--uri", "folder:/srv/gallery", "--price", "dear");
+  await runCommand("queue", "add", "main", "--pull", "hall,gallery");
+  const job = it.box.hold(
+    "Poster",
+    it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id,
+  );
   assert.match(
-    await at("job", "show", String(job.number)),
+    await runCommand("job", "show", String(job.number)),
     /price\s+€0\.10/,
     "no printer named: the cheapest",
   );
   assert.match(
-    await at("job", "release", String(job.number), "--printer", "gallery"),
+    await runCommand("job", "release", String(job.number), "--printer", "gallery"),
     /2 pages printed, €0\.60 charged\./,
   );
-  await at("queue", "add", "main", "--pull", "hall");
+  await runCommand("queue", "add", "main", "--pull", "hall");
 });
 
 test("what was charged without proof is listed for review, newest first, and doctor counts it", async () => {
-  await printed("Proven", { impressions: 2 });
-  const first = await printed("First", {});
-  const second = await printed("Second", {});
-  const review = JSON.parse(await at("job", "list", "--review", "--json"));
+  await addPrintedJob("Proven", { impressions: 2 });
+  const first = await addPrintedJob("First", {});
+  const second = await addPrintedJob("Second", {});
+  const review = JSON.parse(await runCommand("job", "list", "--review", "--json"));
   assert.deepEqual(
     review.jobs.map((job: { id: string; review: string }) => [job.id, job.review]),
     [
@@ -81,11 +88,11 @@ test("what was charged without proof is listed for review, newest first, and doc
     ],
   );
   assert.match(
-    await at("job", "list", "--review"),
+    await runCommand("job", "list", "--review"),
     /Second .* The printer didn't count the pages\. The announced price was charged\.\n/,
   );
-  assert.equal(JSON.parse(await at("job", "list", "--ended", "--json")).jobs[0].id, second.id);
-  const doctor = await quoinHere(["doctor", "--data", it.data, "--language", "fr"]);
+  assert.equal(JSON.parse(await runCommand("job", "list", "--ended", "--json")).jobs[0].id, second.id);
+  const doctor = await runQuoinInProcess(["doctor", "--data", it.data, "--language", "fr"]);
   assert.match(doctor.stdout, /2 impressions à vérifier depuis sept jours/);
 });
 
@@ -143,7 +150,7 @@ test("what does not fit is said in the reader's language, down to the field and 
       ["fr", french],
       ["en", english],
     ] as const) {
-      const ran = await quoinHere([...args, "--data", it.data, "--language", language]);
+      const ran = await runQuoinInProcess([...args, "--data", it.data, "--language", language]);
       assert.equal(ran.code, 1, args.join(" "));
       assert.ok(
         ran.stderr.replaceAll(/[\u00a0\u202f]/g, " ").startsWith(`quoin: ${sentence}`),
@@ -154,8 +161,8 @@ test("what does not fit is said in the reader's language, down to the field and 
 });
 
 test("the newest ended jobs come first, also where there are more than are asked for", async () => {
-  for (let i = 0; i < 5; i++) await printed(`Later ${i}`, { impressions: 2 });
-  const { jobs, total } = (await ask(it.socket, "GET", "/api/v1/jobs?ended=true&limit=2")).json;
+  for (let i = 0; i < 5; i++) await addPrintedJob(`Later ${i}`, { impressions: 2 });
+  const { jobs, total } = (await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&limit=2")).json;
   assert.deepEqual(
     [jobs.map(({ title }: { title: string }) => title), total >= 5],
     [["Later 4", "Later 3"], true],
@@ -163,57 +170,68 @@ test("the newest ended jobs come first, also where there are more than are asked
 });
 
 test("what a job was to be booked under is told while it waits, and is its activity only where its owner has that one", async () => {
-  const { id } = await printed("Essay", { impressions: 2 }, { activity: "P-2026" });
+  const { id } = await addPrintedJob("Essay", { impressions: 2 }, { activity: "P-2026" });
   it.box.hold("Draft", undefined, { activity: "P-2027" });
   const shown = async (query: string) =>
-    (await ask(it.socket, "GET", `/api/v1/jobs?${query}`)).json.jobs.map((job: JobView) => job.activity);
+    (await requestApi(it.socket, "GET", `/api/v1/jobs?${query}`)).json.jobs.map(
+      (job: JobView) => job.activity,
+    );
   assert.deepEqual([(await shown("ended=true"))[0], await shown("unclaimed=true")], [undefined, ["P-2027"]]);
-  assert.match(await at("job", "show", id, "--language", "fr"), /Code reçu, non imputé\s+P-2026/);
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { activities: ["P-2026"] } });
-  const own = await printed("Essay", { impressions: 2 }, { activity: "P-2026" });
+  assert.match(await runCommand("job", "show", id, "--language", "fr"), /Code reçu, non imputé\s+P-2026/);
+  await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body: { activities: ["P-2026"] } });
+  const own = await addPrintedJob("Essay", { impressions: 2 }, { activity: "P-2026" });
   assert.equal((await shown("ended=true"))[0], "P-2026");
-  assert.match(await at("job", "show", own.id, "--language", "fr"), /Code d'activité\s+P-2026/);
+  assert.match(await runCommand("job", "show", own.id, "--language", "fr"), /Code d'activité\s+P-2026/);
 });
 
 test("a job says what was given back of it; one that a queue only records, what it cost", async () => {
-  const { id } = await printed("Stained", { impressions: 2 });
-  assert.match(await at("job", "refund", id, "--amount", "0.05", "--reason", "stained"), /€0\.05 refunded/);
-  assert.match(await at("job", "show", id), /charge +€0\.10\s+refund +€0\.05/);
-  await at("queue", "add", "lab", "--tracked", "--printer", "hall");
+  const { id } = await addPrintedJob("Stained", { impressions: 2 });
+  assert.match(
+    await runCommand("job", "refund", id, "--amount", "0.05", "--reason", "stained"),
+    /€0\.05 refunded/,
+  );
+  assert.match(await runCommand("job", "show", id), /charge +€0\.10\s+refund +€0\.05/);
+  await runCommand("queue", "add", "lab", "--tracked", "--printer", "hall");
   const sender = { strength: "named", named: "ann", address: "192.0.2.1" } as const;
-  await printed("Recorded", { impressions: 2 }, { queue: "lab" as never, sender });
-  assert.match(await at("job", "list", "--ended"), /\(ann\).*€0\.10 +lab/);
+  await addPrintedJob("Recorded", { impressions: 2 }, { queue: "lab" as never, sender });
+  assert.match(await runCommand("job", "list", "--ended"), /\(ann\).*€0\.10 +lab/);
 });
 
 test("states, kinds and reasons are words of the reader's language; money has its currency", async () => {
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error"] });
-  assert.match(await at("printer", "list", "--language", "fr"), /hall\s+arrêtée, bourrage de papier/);
-  assert.match(await at("printer", "list"), /hall\s+stopped, the paper is jammed/);
-  await printed("Deux pages", { impressions: 2 });
+  assert.match(await runCommand("printer", "list", "--language", "fr"), /hall\s+arrêtée, bourrage de papier/);
+  assert.match(await runCommand("printer", "list"), /hall\s+stopped, the paper is jammed/);
+  await addPrintedJob("Deux pages", { impressions: 2 });
   assert.match(
-    await at("job", "list", "--ended", "--language", "fr"),
+    await runCommand("job", "list", "--ended", "--language", "fr"),
     /Deux pages\s+2\s+0,10 €\s+main\s+imprimée/,
   );
-  assert.match(await at("ledger", "statement", "ann", "--language", "fr"), /débit\s+-0,10 €\s+\d,\d\d €/);
-  assert.match(await at("ledger", "dump", "--language", "fr"), /ajout de crédit\s+ann\s+5,00 € {2}caisse/);
-  assert.match(await at("user", "show", "ann"), /credit\s+€\d\.\d\d/);
+  assert.match(
+    await runCommand("ledger", "statement", "ann", "--language", "fr"),
+    /débit\s+-0,10 €\s+\d,\d\d €/,
+  );
+  assert.match(
+    await runCommand("ledger", "dump", "--language", "fr"),
+    /ajout de crédit\s+ann\s+5,00 € {2}caisse/,
+  );
+  assert.match(await runCommand("user", "show", "ann"), /credit\s+€\d\.\d\d/);
   assert.equal(
-    JSON.parse(await at("user", "show", "ann", "--json")).balance % 500,
+    JSON.parse(await runCommand("user", "show", "ann", "--json")).balance % 500,
     0,
     "programs read ten-thousandths",
   );
-  const doctor = await quoinHere(["doctor", "--data", it.data]);
+  const doctor = await runQuoinInProcess(["doctor", "--data", it.data]);
   assert.match(doctor.stdout, /hall has stopped: the paper is jammed\./);
 });
 
 test("a correction that takes too much speaks of credit, and of no job; a closed account settles only what it holds", async () => {
-  await at("user", "add", "leo");
-  await at("topup", "leo", "10.20", "--reason", "cash");
-  const much = await quoinHere(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
+  await runCommand("user", "add", "leo");
+  await runCommand("topup", "leo", "10.20", "--reason", "cash");
+  const much = await runQuoinInProcess(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
   const sentence = "quoin: Only €10.20 can be taken out: €89.80 is missing.\n";
   assert.deepEqual([much.code, much.stderr], [1, sentence]);
-  await at("user", "remove", "leo");
-  const closed = await quoinHere(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
+  await runCommand("user", "remove", "leo");
+  const closed = await runQuoinInProcess(["adjust", "leo", "-100", "--reason", "slip", "--data", it.data]);
   assert.equal(closed.code, 1);
   assert.match(
     closed.stderr,
@@ -229,20 +247,20 @@ test("a document that cannot be printed says why where the list says that the ot
 });
 
 test("each of several logins joins a group, also beside an option that is given twice", async () => {
-  for (const login of ["bob", "eve"]) await at("user", "add", login);
-  await at("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
+  for (const login of ["bob", "eve"]) await runCommand("user", "add", login);
+  await runCommand("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
   assert.equal(it.box.deps.accounting.query({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
 test("an option for a list takes each value that is given, and any other option the last one", async () => {
-  await at("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
+  await runCommand("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
   const papers = it.box.deps.accounting.query({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
     papers.map(({ name }) => name),
     ["Ivory", "Card", "Blue"],
   );
   assert.equal(
-    JSON.parse(await at("user", "add", "zed", "--name", "Z", "--name", "Zed", "--json")).name,
+    JSON.parse(await runCommand("user", "add", "zed", "--name", "Z", "--name", "Zed", "--json")).name,
     "Zed",
   );
 });
@@ -250,7 +268,7 @@ test("an option for a list takes each value that is given, and any other option 
 test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
   it.box.printsAtOnce = false;
   const job = it.box.hold("Late", it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id);
-  const released = quoinHere([
+  const released = runQuoinInProcess([
     "job",
     "release",
     String(job.number),

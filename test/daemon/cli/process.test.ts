@@ -1,4 +1,5 @@
-// Tests the command line as a process: exit codes, output streams, help, boxes from afar, and a directory without a running box.
+// Tests the command line as a process: exit codes, output streams, help, remote boxes, and a directory
+// without a running box.
 import assert from "node:assert/strict";
 import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -8,17 +9,17 @@ import { after, before, test } from "node:test";
 import { openBooks } from "../../../daemon/books/index.ts";
 import type { AccountId, BoxId, RowId, UserId } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../daemon/domain/ledger.ts";
-import { type ServedBox, served } from "../http/asking.ts";
-import { quoin, quoinHere } from "./quoin.ts";
+import { type ServedBox, startTestApi } from "../http/api-fixture.ts";
+import { runQuoin, runQuoinInProcess } from "./quoin.ts";
 
 let it: ServedBox;
 before(async () => {
-  it = await served();
+  it = await startTestApi();
 });
 after(() => it[Symbol.asyncDispose]());
 
 test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to stdout", async () => {
-  const at = (...args: string[]) => quoin([...args, "--data", it.data]);
+  const at = (...args: string[]) => runQuoin([...args, "--data", it.data]);
   const added = await at("user", "add", "ann", "--json");
   assert.deepEqual([added.code, added.json.login, added.stderr], [0, "ann", ""]);
   const again = await at("user", "add", "ann");
@@ -27,7 +28,7 @@ test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to std
     [1, "", "quoin: That name is taken: there is already a user “ann”.\n"],
   );
   assert.equal((await at("topup", "ann", "five", "--reason", "r")).code, 2);
-  const choice = await quoinHere([
+  const choice = await runQuoinInProcess([
     "queue",
     "add",
     "q",
@@ -43,23 +44,25 @@ test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to std
     [2, true],
     "what may be chosen is said",
   );
-  const password = await quoin(["password", "set", "ann", "--data", it.data], { input: "correct horse\n" });
+  const password = await runQuoin(["password", "set", "ann", "--data", it.data], {
+    input: "correct horse\n",
+  });
   assert.equal(password.code, 0, password.stderr);
 });
 
 test("help and version are answers, in French too", async () => {
-  assert.match((await quoin(["--help"])).stdout, /quoin doctor\s+Problems, and how/);
+  assert.match((await runQuoin(["--help"])).stdout, /quoin doctor\s+Problems, and how/);
   assert.match(
-    (await quoin(["job", "--help", "--language", "fr"])).stdout,
+    (await runQuoin(["job", "--help", "--language", "fr"])).stdout,
     /Impressions[\s\S]*job release <id>\s+Libérer/,
   );
-  assert.match((await quoin(["--version"])).stdout, /^\d+\.\d+\.\d+\n$/);
-  assert.match((await quoin(["run", "--help"])).stdout, /^Usage: quoin run --data DIR/);
+  assert.match((await runQuoin(["--version"])).stdout, /^\d+\.\d+\.\d+\n$/);
+  assert.match((await runQuoin(["run", "--help"])).stdout, /^Usage: quoin run --data DIR/);
 });
 
 test("a variable of the environment that is set to nothing is not set", async () => {
   const first = async (env: Record<string, string>): Promise<string> =>
-    (await quoin(["--help"], { env })).stdout.split("\n")[0] ?? "";
+    (await runQuoin(["--help"], { env })).stdout.split("\n")[0] ?? "";
   assert.match(await first({ LC_ALL: "", LANG: "en_US.UTF-8" }), /^quoin <noun>/);
   assert.match(await first({ LC_ALL: "", LANG: "fr_FR.UTF-8" }), /^quoin <nom>/);
   assert.match(await first({ LC_ALL: "fr_CH@euro", LANG: "en_US.UTF-8" }), /^quoin <nom>/);
@@ -70,7 +73,7 @@ test("a file that is no backup is refused, and what stands there stays", async (
   const data = await mkdtemp(join(tmpdir(), "quoin-wrong-"));
   const file = join(data, "doc.pdf");
   await writeFile(file, "%PDF-1.7\n");
-  const ran = await quoin(["restore", file, "--data", data, "--language", "fr"]);
+  const ran = await runQuoin(["restore", file, "--data", data, "--language", "fr"]);
   assert.equal(ran.code, 1, ran.stderr);
   assert.match(
     ran.stderr,
@@ -81,41 +84,41 @@ test("a file that is no backup is refused, and what stands there stays", async (
 
 test("from afar the token opens, a wrong one or none does not, and a backup is for the box itself", async () => {
   const { url, token } = it.web as { url: string; token: string };
-  assert.equal((await quoin(["status", "--box", url, "--token", token, "--json"])).json.name, "corridor");
-  const wrong = await quoinHere(["status", "--box", url, "--token", "guess"]);
+  assert.equal((await runQuoin(["status", "--box", url, "--token", token, "--json"])).json.name, "corridor");
+  const wrong = await runQuoinInProcess(["status", "--box", url, "--token", "guess"]);
   assert.deepEqual([wrong.code, /the box's token/.test(wrong.stderr)], [1, true]);
-  assert.equal((await quoinHere(["status", "--box", url])).code, 2);
+  assert.equal((await runQuoinInProcess(["status", "--box", url])).code, 2);
   const { host } = new URL(url);
   assert.equal(
-    (await quoinHere(["status", "--box", host, "--token", token, "--json"])).json.name,
+    (await runQuoinInProcess(["status", "--box", host, "--token", token, "--json"])).json.name,
     "corridor",
     "http is understood",
   );
   for (const box of ["nonsense", "ftp://box", "http://", "box:port"]) {
-    const ran = await quoinHere(["status", "--box", box, "--token", "t"]);
+    const ran = await runQuoinInProcess(["status", "--box", box, "--token", "t"]);
     assert.deepEqual([ran.code, ran.stdout], [2, ""], box);
     assert.match(ran.stderr, /^quoin: “.*” isn't an address like https:\/\/192\.168\.1\.5:8443\./, box);
   }
   assert.equal(
-    (await quoinHere(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code,
+    (await runQuoinInProcess(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code,
     2,
   );
-  assert.equal((await quoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
+  assert.equal((await runQuoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
 });
 
 test("where no box runs: the sentence, the command that starts one, and 3", async () => {
   const data = await mkdtemp(join(tmpdir(), "quoin-none-"));
-  const ran = await quoin(["user", "list", "--data", data]);
+  const ran = await runQuoin(["user", "list", "--data", data]);
   assert.equal(ran.code, 3);
   assert.ok(ran.stderr.includes(`quoin run --data ${data}`), ran.stderr);
-  const french = await quoinHere(["user", "list", "--data", data, "--language", "fr"]);
+  const french = await runQuoinInProcess(["user", "list", "--data", data, "--language", "fr"]);
   assert.match(
     french.stderr,
     /^quoin: Aucun boîtier ne répond à .*quoin\.sock\. Pour en démarrer un\s: quoin run --data /,
   );
-  const elsewhere = await quoin(["user", "list"], { env: { QUOIN_DATA: data } });
+  const elsewhere = await runQuoin(["user", "list"], { env: { QUOIN_DATA: data } });
   assert.ok(elsewhere.stderr.includes(data), elsewhere.stderr);
-  const doctor = await quoin(["doctor", "--data", data, "--json"]);
+  const doctor = await runQuoin(["doctor", "--data", data, "--json"]);
   assert.equal(doctor.code, 1);
   assert.deepEqual(
     [doctor.json.running, doctor.json.findings.some((one: { code: string }) => one.code === "not-running")],
@@ -130,10 +133,10 @@ test("doctor sees a data directory that others can read and a store that was set
   await mkdir(join(data, "secrets"), { mode: 0o755 });
   await writeFile(join(data, "secrets", "api-token"), "t", { mode: 0o644 });
   await chmod(data, 0o700);
-  const { json } = await quoinHere(["doctor", "--data", data, "--json"]);
-  const told = json.findings.map((one: { code: string; remedy: string }) => `${one.code} ${one.remedy}`);
-  assert.ok(told.includes(`data-open chmod go= ${join(data, "secrets")}`), told.join("\n"));
-  assert.ok(told.includes(`data-open chmod go= ${join(data, "secrets", "api-token")}`));
+  const { json } = await runQuoinInProcess(["doctor", "--data", data, "--json"]);
+  const findings = json.findings.map((one: { code: string; remedy: string }) => `${one.code} ${one.remedy}`);
+  assert.ok(findings.includes(`data-open chmod go= ${join(data, "secrets")}`), findings.join("\n"));
+  assert.ok(findings.includes(`data-open chmod go= ${join(data, "secrets", "api-token")}`));
   assert.ok(
     json.findings.some(
       (one: { code: string; sentence: string }) =>
@@ -167,7 +170,7 @@ test("the books of a stopped box are read from its data directory, and nothing e
   };
   books.file.append([row, second], { incarnation: "i-1", revision: 1 });
   books.close();
-  const dump = await quoin(["ledger", "dump", "--json", "--data", data]);
+  const dump = await runQuoin(["ledger", "dump", "--json", "--data", data]);
   const rows = dump.stdout
     .trimEnd()
     .split("\n")
@@ -177,7 +180,7 @@ test("the books of a stopped box are read from its data directory, and nothing e
     [0, ["c-1/0", "c-2/0"], 50_000],
     dump.stderr,
   );
-  assert.deepEqual((await quoinHere(["ledger", "verify", "--json", "--data", data])).json, {
+  assert.deepEqual((await runQuoinInProcess(["ledger", "verify", "--json", "--data", data])).json, {
     ok: true,
     rows: 2,
   });
@@ -188,12 +191,12 @@ test("the books of a stopped box are read from its data directory, and nothing e
   };
   for (const id of ["c-1/0", "c-2/0"]) {
     alter(id);
-    const broken = await quoinHere(["ledger", "verify", "--data", data]);
+    const broken = await runQuoinInProcess(["ledger", "verify", "--data", data]);
     assert.equal(broken.code, 1, broken.stderr);
     assert.ok(broken.stdout.includes("c-1/0") || broken.stdout.includes(id), broken.stdout);
   }
   assert.equal(
-    (await quoinHere(["ledger", "statement", "ann", "--data", data])).code,
+    (await runQuoinInProcess(["ledger", "statement", "ann", "--data", data])).code,
     3,
     "whose account it is only a running box knows",
   );
@@ -216,10 +219,10 @@ test("run: what does not fit is usage, what cannot start is a fault, each with i
       new RegExp(`cannot listen on 127\\.0\\.0\\.1:${port}`),
     ],
   ];
-  const before = await quoin(["--data", data, "run", "--http", "8080"]);
+  const before = await runQuoin(["--data", data, "run", "--http", "8080"]);
   assert.deepEqual([before.code, before.stdout], [2, ""], "options may stand before the command");
   for (const [args, code, sentence] of cases) {
-    const ran = await quoin(["run", "--data", data, ...args]);
+    const ran = await runQuoin(["run", "--data", data, ...args]);
     assert.deepEqual([ran.code, ran.stdout], [code, ""], `${args.join(" ")}: ${ran.stderr}`);
     assert.match(
       ran.stderr

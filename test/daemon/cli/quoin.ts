@@ -1,10 +1,11 @@
-// Runs the real command line, as a process of its own or, for tests with many commands, in this one, and answers its whole output.
+// Runs the real command line and returns its whole output, either in a child process or, for tests with many
+// commands, in this process.
 import { spawn } from "node:child_process";
 import { PassThrough, Readable } from "node:stream";
 import { runCli } from "../../../daemon/cli/index.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { boxProgram } from "../../runner/joined-box.ts";
+import { boxProgram } from "../../runner/box-program.ts";
 
 export interface CommandResult {
   readonly code: number | null;
@@ -14,7 +15,7 @@ export interface CommandResult {
   readonly json: any;
 }
 
-export function quoin(
+export function runQuoin(
   args: readonly string[],
   options: { input?: string; env?: Record<string, string> } = {},
 ): Promise<CommandResult> {
@@ -36,12 +37,12 @@ export function quoin(
   child.stdin.end(options.input ?? "");
   return new Promise((resolve, reject) => {
     child.on("error", reject);
-    child.on("close", (code) => resolve(ran(code, out, err)));
+    child.on("close", (code) => resolve(toCommandResult(code, out, err)));
   });
 }
 
-/** The same without a process: main.ts is left out, everything behind it is real. */
-export async function quoinHere(
+/** Runs the command line in this process. Only main.ts is skipped; everything behind it is real. */
+export async function runQuoinInProcess(
   args: readonly string[],
   { input = "" }: { input?: string } = {},
 ): Promise<CommandResult> {
@@ -62,10 +63,10 @@ export async function quoinHere(
     settings: async () => ({ listens: [], problems: [], drivers: ["serial-line"] }),
     restore: async () => ({ keys: 0, rows: 0, awaited: [] }),
   });
-  return ran(code, out, err);
+  return toCommandResult(code, out, err);
 }
 
-function ran(code: number | null, out: readonly Buffer[], err: readonly Buffer[]): CommandResult {
+function toCommandResult(code: number | null, out: readonly Buffer[], err: readonly Buffer[]): CommandResult {
   const stdout = Buffer.concat(out).toString();
   let json: unknown;
   try {

@@ -1,21 +1,24 @@
-// Tests booklets: folded and read from the first leaf to the last, the pages are in order; and the count is that of the print.
+// Tests booklet imposition: the folded sheets read in page order, and the side count matches the print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   asBooklet,
   bookletOrder,
-  isBooklet,
-  withPagesOnSide,
   impressionsInCopy,
   impressionsOfCopy,
+  isBooklet,
   type PackedFacts,
   plainTicket,
+  withPagesOnSide,
 } from "../../../daemon/domain/document.ts";
 
 const facts = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "any" });
 
-/** Sheets inside each other, folded: the right halves of the fronts and the left ones of the backs, then the way out again. */
-function read(order: readonly number[]): number[] {
+/**
+ * Reads a folded booklet: inwards through each sheet's front right and back left, then outwards through the
+ * other halves.
+ */
+function readFolded(order: readonly number[]): number[] {
   const inwards: number[] = [];
   const outwards: number[] = [];
   for (let at = 0; at < order.length; at += 4) {
@@ -31,7 +34,7 @@ test("every booklet reads from 1 to its last page, and costs the sides that it h
   for (let pages = 1; pages <= 70; pages++) {
     const order = bookletOrder(pages);
     assert.deepEqual(
-      read(order),
+      readFolded(order),
       Array.from({ length: pages }, (_, i) => i + 1),
     );
     const document = facts("a".repeat(pages));

@@ -1,19 +1,19 @@
 // Tests at which days weeks, months, terms and school years begin and end.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addDays, dayAfter, firstDay, spans } from "../../../daemon/domain/calendar.ts";
+import { addDays, firstDayOfNextSpan, firstDayOfSpan, spans } from "../../../daemon/domain/calendar.ts";
 
 test("each span ends where the next one begins, in leap years, too", () => {
   for (const span of spans) {
-    let first = firstDay(span, "2027-09-01");
+    let first = firstDayOfSpan(span, "2027-09-01");
     for (let date = first; date < "2032-10-01"; date = addDays(date, 1)) {
-      if (firstDay(span, date) === first) continue;
-      assert.equal(dayAfter(span, first), date, `${span} from ${first}`);
+      if (firstDayOfSpan(span, date) === first) continue;
+      assert.equal(firstDayOfNextSpan(span, first), date, `${span} from ${first}`);
       first = date;
     }
   }
   assert.deepEqual(
-    ["2028-01-01", "2028-04-01", "2028-09-01"].map((first) => dayAfter("term", first)),
+    ["2028-01-01", "2028-04-01", "2028-09-01"].map((first) => firstDayOfNextSpan("term", first)),
     ["2028-04-01", "2028-09-01", "2029-01-01"],
   );
 });

@@ -1,22 +1,23 @@
-// Tests when the clock may close a period: stepped clocks of every kind, as batteries, people and time servers make them.
+// Tests when the clock is trusted enough to close a period, after the clock steps that dead batteries, people
+// and time servers cause.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
-  type Anchor,
+  type ClockAnchor,
   clockToleranceMs,
   judgeClock,
   mayJudgeAge,
-  periodToday,
-  refusesClosing,
+  requireTrustedClock,
+  resolveCurrentPeriod,
 } from "../../../daemon/domain/clock-trust.ts";
 
 const day = 24 * 60 * 60_000;
 const noon = Date.UTC(2026, 10, 26, 12);
 const reading = { now: noon, up: 1_000_000 };
-const anchor: Anchor = { ...reading, by: "network" };
+const anchor: ClockAnchor = { ...reading, by: "network" };
 const facts = { reading, synchronised: false, chip: false };
-const later = (ms: number, stepMs = 0) => ({ now: noon + ms + stepMs, up: reading.up + ms });
+const readingAfter = (ms: number, stepMs = 0) => ({ now: noon + ms + stepMs, up: reading.up + ms });
 
 test("nobody vouched since the machine started: not trusted; a time server, or somebody, makes it so", () => {
   assert.deepEqual(judgeClock(facts), { trusted: false, why: "unset" });
@@ -30,13 +31,13 @@ test("nobody vouched since the machine started: not trusted; a time server, or s
 
 test("once right it stays right while both clocks go on alike, for months, also without a server", () => {
   for (const ms of [0, 1, day, 200 * day])
-    assert.equal(judgeClock({ ...facts, anchor, reading: later(ms) }).trusted, true);
-  assert.equal(judgeClock({ ...facts, anchor, reading: later(day, clockToleranceMs) }).trusted, true);
+    assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(ms) }).trusted, true);
+  assert.equal(judgeClock({ ...facts, anchor, reading: readingAfter(day, clockToleranceMs) }).trusted, true);
 });
 
 test("a step of a day either way is seen, with its size, and a time server's word mends it", () => {
   for (const step of [day, -day, clockToleranceMs + 1, -clockToleranceMs - 1]) {
-    const stepped = { ...facts, anchor, reading: later(60_000, step) };
+    const stepped = { ...facts, anchor, reading: readingAfter(60_000, step) };
     assert.deepEqual(judgeClock(stepped), { trusted: false, why: "stepped", byMs: step });
     assert.equal(judgeClock({ ...stepped, synchronised: true }).trusted, true);
   }
@@ -64,17 +65,17 @@ test("a period never goes back, and goes on only by a clock that is trusted, wha
       let now = noon;
       let up = 0;
       let period = 10;
-      let anchored: Anchor = { now, up, by: "network" };
+      let anchored: ClockAnchor = { now, up, by: "network" };
       for (const { ms, step, ntp } of moves) {
         now = now + ms + step;
         up = up + ms;
         const trust = judgeClock({ reading: { now, up }, synchronised: ntp, chip: false, anchor: anchored });
         if (trust.trusted) anchored = trust.anchor;
         const due = Math.floor(now / day);
-        const after = periodToday(period, due, trust);
+        const after = resolveCurrentPeriod(period, due, trust);
         assert.ok(after >= period);
         assert.ok(after === period || (trust.trusted && after === due));
-        assert.equal(refusesClosing(trust) === undefined, trust.trusted);
+        assert.equal(requireTrustedClock(trust) === undefined, trust.trusted);
         period = after;
       }
     }),

@@ -1,7 +1,7 @@
 // Tests the choice between sending, converting and refusing a document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Engine, type ConversionOrder, wayToPrint } from "../../../daemon/domain/conversion.ts";
+import { type ConversionEngine, type ConversionSpec, planPrint } from "../../../daemon/domain/conversion.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 
@@ -27,18 +27,18 @@ const pwgOnly: Capabilities = { ...all, formats: ["image/pwg-raster"] };
 const gs = ["ghostscript"] as const;
 const ask = (
   ticket: Partial<Ticket>,
-  able: Capabilities,
+  capabilities: Capabilities,
   facts = pages("aAa"),
   engines: readonly "ghostscript"[] = gs,
-) => wayToPrint({ ...plainTicket, ...ticket }, facts, "application/pdf", able, engines);
+) => planPrint({ ...plainTicket, ...ticket }, facts, "application/pdf", capabilities, engines);
 
-function made(...asked: Parameters<typeof ask>): {
-  making: ConversionOrder;
+function planConversion(...args: Parameters<typeof ask>): {
+  making: ConversionSpec;
   told: Ticket;
   ticket: Ticket;
   format: string;
 } {
-  const way = ask(...asked);
+  const way = ask(...args);
   assert.ok(!("lacks" in way), JSON.stringify(way));
   assert.ok(way.making, "nothing is made");
   return { ...way, making: way.making };
@@ -57,7 +57,7 @@ test("a printer that can do it is asked to, and gets what came", () => {
 });
 
 test("a printer without PDF gets the first it takes of what is made here; paper and sides stay its own", () => {
-  const { making, told, ticket } = made(
+  const { making, told, ticket } = planConversion(
     { copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] },
     pwgOnly,
   );
@@ -73,15 +73,15 @@ test("a printer without PDF gets the first it takes of what is made here; paper 
   );
   assert.deepEqual(ticket.pageRanges, [[2, 3]], "and is paid for as a range");
   assert.equal(
-    made({}, { ...all, formats: ["image/jpeg", "application/vnd.hp-pclxl"] }).format,
+    planConversion({}, { ...all, formats: ["image/jpeg", "application/vnd.hp-pclxl"] }).format,
     "application/vnd.hp-pclxl",
   );
 });
 
 test("what only printers can draw goes to one that does, or nowhere", () => {
   const facts = pages("aa", { estimated: true });
-  const of = (able: Capabilities, ticket: Partial<Ticket> = {}) =>
-    wayToPrint({ ...plainTicket, ...ticket }, facts, "application/vnd.hp-PCL", able, gs);
+  const of = (capabilities: Capabilities, ticket: Partial<Ticket> = {}) =>
+    planPrint({ ...plainTicket, ...ticket }, facts, "application/vnd.hp-PCL", capabilities, gs);
   const old: Capabilities = { ...all, formats: ["application/vnd.hp-PCL"] };
   assert.deepEqual(of(all), { lacks: ["document-format"] });
   assert.deepEqual(of(old), { ticket: plainTicket, told: plainTicket, format: "application/vnd.hp-PCL" });
@@ -90,7 +90,7 @@ test("what only printers can draw goes to one that does, or nowhere", () => {
 
 test("grey that the printer cannot be told is made, priced and never told twice", () => {
   const deaf: Capabilities = { ...all, colorModes: ["auto", "color"] };
-  const { making, told, ticket } = made({ color: "monochrome" }, deaf);
+  const { making, told, ticket } = planConversion({ color: "monochrome" }, deaf);
   assert.deepEqual(
     [making.target, making.gray, told.color, ticket.color],
     ["application/pdf", true, "auto", "monochrome"],
@@ -98,13 +98,13 @@ test("grey that the printer cannot be told is made, priced and never told twice"
 });
 
 test("several pages on a side are laid out here only for a printer that cannot, and counted as they come out", () => {
-  const own = made({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
+  const own = planConversion({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
   assert.deepEqual(
     [own.layout, own.impressions],
     [undefined, 3],
     "it gets three pages, and puts two on a side",
   );
-  const { making, told } = made(
+  const { making, told } = planConversion(
     {
       numberUp: 4,
       pageRanges: [
@@ -126,8 +126,12 @@ test("slides, and pages of several sizes, share a sheet that the printer has, an
   const a4 = "iso_a4_210x297mm";
   const a3 = "iso_a3_297x420mm";
   const both: Capabilities = { ...all, media: [a4, a3] };
-  const laid = (word: string, able = both, ticket: Partial<Ticket> = { numberUp: 4 }) => {
-    const { making, told, ticket: paid } = made(ticket, able, pages(word, { across: true }));
+  const laid = (word: string, capabilities = both, ticket: Partial<Ticket> = { numberUp: 4 }) => {
+    const {
+      making,
+      told,
+      ticket: paid,
+    } = planConversion(ticket, capabilities, pages(word, { across: true }));
     assert.equal(told.media, paid.media);
     return [paid.media, making.sheet?.map(Math.round), making.layout?.across];
   };
@@ -169,7 +173,7 @@ test("slides, and pages of several sizes, share a sheet that the printer has, an
 
 test("a print server gets the pages that were chosen, and lays them out: it would choose among the sides", () => {
   const server: Capabilities = { ...all, passesOn: true };
-  const { making, told } = made({ numberUp: 2, pageRanges: [[3, 4]] }, server, pages("aaaaaaaa"));
+  const { making, told } = planConversion({ numberUp: 2, pageRanges: [[3, 4]] }, server, pages("aaaaaaaa"));
   assert.deepEqual([making.pageRanges, making.layout, making.impressions], [[[3, 4]], undefined, 2]);
   assert.deepEqual([told.numberUp, told.pageRanges], [2, undefined]);
   for (const ticket of [{ numberUp: 2 }, { pageRanges: [[3, 4]] as const }])
@@ -178,15 +182,18 @@ test("a print server gets the pages that were chosen, and lays them out: it woul
 
 test("copies follow each other in the document only where each begins on a new sheet by itself", () => {
   const single: Capabilities = { ...all, copies: 1 };
-  const { making, told } = made({ copies: 3 }, single);
+  const { making, told } = planConversion({ copies: 3 }, single);
   assert.deepEqual([making.copies, making.impressions, told.copies], [3, 9, 1]);
-  const severally = (ticket: Partial<Ticket>, able: Capabilities, facts?: PackedFacts) => {
-    const way = ask(ticket, able, facts);
+  const severally = (ticket: Partial<Ticket>, capabilities: Capabilities, facts?: PackedFacts) => {
+    const way = ask(ticket, capabilities, facts);
     assert.ok(!("lacks" in way), "more than it makes are several jobs");
     return [way.making?.copies, way.told.copies];
   };
   assert.deepEqual(severally({ copies: 3, sides: "two-sided-long-edge" }, single), [undefined, 3]);
-  assert.equal(made({ copies: 3, sides: "two-sided-long-edge" }, single, pages("aa")).making.impressions, 6);
+  assert.equal(
+    planConversion({ copies: 3, sides: "two-sided-long-edge" }, single, pages("aa")).making.impressions,
+    6,
+  );
   assert.deepEqual(
     severally({ copies: 30 }, { ...all, copies: 10 }),
     [undefined, 30],
@@ -222,9 +229,11 @@ test("without an engine, and for what no document can make up for, the printer l
 });
 
 test("rasters are as fine as text needs, or as the printer can", () => {
-  const dpi = (...able: number[]) =>
-    made({}, { ...pwgOnly, raster: { types: [], dpi: able }, backs: { "image/pwg-raster": "rotated" } })
-      .making;
+  const dpi = (...capabilities: number[]) =>
+    planConversion(
+      {},
+      { ...pwgOnly, raster: { types: [], dpi: capabilities }, backs: { "image/pwg-raster": "rotated" } },
+    ).making;
   assert.deepEqual(
     [dpi(150, 300, 600).dpi, dpi(1200, 600).dpi, dpi(150).dpi, dpi(300).back],
     [300, 600, 150, "rotated"],
@@ -233,8 +242,11 @@ test("rasters are as fine as text needs, or as the printer can", () => {
 
 test("a picture becomes a PDF without Ghostscript, and brings its own copies and sides with it", () => {
   const facts = pages("aa", { copiesInside: 2, sidesInside: "two-sided-long-edge" });
-  const way = (able: Capabilities, engines: readonly Engine[], more: Partial<Ticket> = {}) =>
-    wayToPrint({ ...plainTicket, copies: 3, ...more }, facts, "image/pwg-raster", able, engines);
+  const way = (
+    capabilities: Capabilities,
+    engines: readonly ConversionEngine[],
+    more: Partial<Ticket> = {},
+  ) => planPrint({ ...plainTicket, copies: 3, ...more }, facts, "image/pwg-raster", capabilities, engines);
   const made = way(all, ["rasters"]);
   assert.ok("told" in made && made.making);
   assert.deepEqual(

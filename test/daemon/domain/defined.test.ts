@@ -1,4 +1,4 @@
-// Tests that fields without a value are left out, and no others.
+// Tests that `defined` drops undefined fields and keeps all others.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";

@@ -1,8 +1,9 @@
-// Tests printers of every way of counting, stopped anywhere: the charge never exceeds what came out.
+// Tests that the charge never exceeds the printed sides, for every counting behaviour and every point at
+// which a job stops.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { judge } from "../../../daemon/domain/evidence.ts";
+import { judgeEvidence } from "../../../daemon/domain/evidence.ts";
 
 test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", () => {
   fc.assert(
@@ -35,7 +36,11 @@ test("whatever the printer's way of counting, a stopped job is never charged mor
         const large = pagesAreA3.filter((a3) => a3).length * copies;
         const expected = { impressions: pagesAreA3.length * copies, copies, duplex, large };
         const profile = { perCopy: false, countsBlankBacks: blanks, calibratedAt: 1 };
-        const judged = judge({ source: "ipp", final: "aborted", sent: true, impressions }, expected, profile);
+        const judged = judgeEvidence(
+          { source: "ipp", final: "aborted", sent: true, impressions },
+          expected,
+          profile,
+        );
         const sides = out.filter(({ blank }) => !blank).length;
         assert.ok(judged.impressions <= sides, `charged ${judged.impressions} of ${sides}`);
         if (large === 0 && (collates || !blanks))

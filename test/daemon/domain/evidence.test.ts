@@ -1,4 +1,4 @@
-// Tests the judgement of evidence, line by line: a missing count is not a count of zero.
+// Table-driven tests of how evidence is judged. A missing count is not a count of zero.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -7,7 +7,7 @@ import {
   type Evidence,
   type EvidenceProfile,
   type ExpectedPages,
-  judge,
+  judgeEvidence,
   type Verdict,
 } from "../../../daemon/domain/evidence.ts";
 
@@ -277,7 +277,11 @@ const lines: readonly [
 
 for (const [story, evidence, expected, counting, verdict] of lines) {
   test(story, () => {
-    const judged = judge({ source: "ipp", final: "completed", sent: true, ...evidence }, expected, counting);
+    const judged = judgeEvidence(
+      { source: "ipp", final: "completed", sent: true, ...evidence },
+      expected,
+      counting,
+    );
     assert.deepEqual({ ...judged, ...verdict }, judged);
     assert.equal(judged.review, verdict.review);
   });
@@ -300,7 +304,11 @@ test("whatever a printer says, nobody pays for more than was set aside, nor for 
       fc.boolean(),
       (evidence, perCopy, copies, duplex, flag) => {
         const expected = { impressions: perCopy * copies, copies, duplex };
-        const judged = judge(evidence, expected, { perCopy: flag, countsBlankBacks: !flag, calibratedAt: 0 });
+        const judged = judgeEvidence(evidence, expected, {
+          perCopy: flag,
+          countsBlankBacks: !flag,
+          calibratedAt: 0,
+        });
         assert.ok(
           Number.isSafeInteger(judged.impressions) &&
             judged.impressions >= 0 &&

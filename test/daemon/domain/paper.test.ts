@@ -1,13 +1,13 @@
-// Tests the paper chosen for a document, its price, and that everything is on it.
+// Tests the paper chosen for a document, its price, and that the whole page fits on it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { wayToPrint } from "../../../daemon/domain/conversion.ts";
+import { planPrint } from "../../../daemon/domain/conversion.ts";
 import { type PackedFacts, plainTicket } from "../../../daemon/domain/document.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { mediaSize, sizeClass } from "../../../daemon/domain/paper.ts";
-import { quote } from "../../../daemon/domain/price.ts";
-import { type Capabilities, leftOut } from "../../../daemon/domain/printing.ts";
+import { quoteDocument } from "../../../daemon/domain/price.ts";
+import { type Capabilities, listOmittedOptions } from "../../../daemon/domain/printing.ts";
 
 const [a5, a4, a3, a2, a1] = [
   "iso_a5_148x210mm",
@@ -19,7 +19,7 @@ const [a5, a4, a3, a2, a1] = [
 const letter = "na_letter_8.5x11in";
 const tabloid = "na_ledger_11x17in";
 const envelope = "iso_dl_110x220mm";
-const able = (...media: string[]): Capabilities => ({
+const withMedia = (...media: string[]): Capabilities => ({
   makeModel: "",
   formats: ["application/pdf"],
   color: true,
@@ -38,7 +38,7 @@ const prices = { name: "p" as PriceName, mono: money(500), color: money(500), si
 
 const dl = [311.8, 623.6] as const;
 const slide = [540, 960] as const;
-/** Paper told to the printer and the user, and the price in pages of A4. */
+/** Cases with the expected paper, as reported to the printer and the user, and the price in A4 pages. */
 const table: readonly (readonly [
   what: string,
   facts: PackedFacts,
@@ -64,13 +64,13 @@ const table: readonly (readonly [
   ["an envelope where there are some", pages("o", dl), [a4, envelope], undefined, [], 1],
   ["one of Letter among others of A4", pages("aal"), [a4, a3], a4, ["on-a4"], 3],
 ];
-for (const [what, facts, has, media, said, price] of table) {
+for (const [what, facts, has, media, expectedPaper, price] of table) {
   test(`paper: ${what}`, () => {
-    const way = wayToPrint(plainTicket, facts, "application/pdf", able(...has), ["ghostscript"]);
+    const way = planPrint(plainTicket, facts, "application/pdf", withMedia(...has), ["ghostscript"]);
     assert.ok(!("lacks" in way), JSON.stringify(way));
     assert.deepEqual([way.told.media, way.ticket.media], [media, media]);
-    assert.deepEqual(leftOut(plainTicket, facts, able(...has)), said);
-    assert.equal(quote(facts, way.ticket, prices).total, price * 500);
+    assert.deepEqual(listOmittedOptions(plainTicket, facts, withMedia(...has)), expectedPaper);
+    assert.equal(quoteDocument(facts, way.ticket, prices).total, price * 500);
     assert.equal(
       way.making?.sheet === undefined,
       media === undefined,
@@ -80,7 +80,7 @@ for (const [what, facts, has, media, said, price] of table) {
 }
 
 test("without an engine the printer is told the paper, and makes the page fit itself", () => {
-  assert.deepEqual(wayToPrint(plainTicket, pages("l"), "application/pdf", able(a4)), {
+  assert.deepEqual(planPrint(plainTicket, pages("l"), "application/pdf", withMedia(a4)), {
     ticket: { ...plainTicket, media: a4 },
     told: { ...plainTicket, media: a4 },
     format: "application/pdf",
@@ -107,7 +107,7 @@ test("a size is known by its measures, either way round, and larger paper never 
     "other",
   ]);
   const cost = (word: string, sizes: object): number =>
-    quote(pages(word), plainTicket, { ...prices, sizes }).total;
+    quoteDocument(pages(word), plainTicket, { ...prices, sizes }).total;
   for (const sizes of [{ a3: 2000 }, { a3: 2000, a2: 4000 }, {}]) {
     const all = [..."abdef"].map((word) => cost(word, sizes));
     assert.deepEqual(

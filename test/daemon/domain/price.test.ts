@@ -1,25 +1,25 @@
-// Tests prices: published examples of other products, and rules that hold for any document.
+// Tests prices against other products' published examples, and properties that hold for any document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
   impressionsInCopy,
   impressionsOfCopy,
-  pack,
   type PackedFacts,
+  packFacts,
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
 import { finishings } from "../../../daemon/domain/finishes.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
-import { money, parseMoney, share, showMoney } from "../../../daemon/domain/money.ts";
+import { applyPermille, money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
 import {
   type PriceProfile,
   pricesAt,
   pricesFor,
-  quote,
-  quoteCheapest,
-  quoteFirst,
+  quoteCheapestImpressions,
+  quoteDocument,
+  quoteFirstImpressions,
 } from "../../../daemon/domain/price.ts";
 
 const profile = (mono: string, color: string, sizes = {}): PriceProfile => ({
@@ -29,7 +29,7 @@ const profile = (mono: string, color: string, sizes = {}): PriceProfile => ({
   sizes,
 });
 const pages = (...kinds: string[]): PackedFacts =>
-  pack({
+  packFacts({
     pages: kinds.map((kind) => ({ color: kind.includes("c"), size: kind.includes("3") ? "a3" : "a4" })),
     copiesInside: 1,
     engine: "test",
@@ -37,12 +37,15 @@ const pages = (...kinds: string[]): PackedFacts =>
 
 test("one colour page in 21 is priced as one colour and twenty black", () => {
   const facts = pages(...Array.from({ length: 21 }, (_, i) => (i === 7 ? "c" : "k")));
-  const priced = quote(facts, plainTicket, profile("0.05", "0.20"));
+  const priced = quoteDocument(facts, plainTicket, profile("0.05", "0.20"));
   assert.deepEqual([priced.impressions, priced.impressionsColor, priced.total], [21, 1, 12_000]);
 });
 
 test("five colour at 0.50 and five black at 0.20 are exactly 3.50", () => {
-  assert.equal(quote(pages(..."cccckkkkkc"), plainTicket, profile("0.20", "0.50")).total, parseMoney("3.50"));
+  assert.equal(
+    quoteDocument(pages(..."cccckkkkkc"), plainTicket, profile("0.20", "0.50")).total,
+    parseMoney("3.50"),
+  );
 });
 
 test("a price that somebody mistyped by millions is an amount for any job, and stops nobody's list", () => {
@@ -55,22 +58,25 @@ test("a price that somebody mistyped by millions is an amount for any job, and s
   const thick = pages(...Array.from({ length: 20_000 }, (_, i) => (i % 2 ? "c3" : "k")));
   for (const one of [absurd, { ...absurd, group: { name: "guests", permille: 100_000 } }])
     assert.ok(
-      money(1_000 * quote(thick, ticket, one).total) >= 1e15,
+      money(1_000 * quoteDocument(thick, ticket, one).total) >= 1e15,
       "dearer than anybody can pay, and a thousand of them have a sum",
     );
 });
 
 test("A3 costs double where the profile says so, and a size it does not name costs as A4", () => {
   assert.equal(
-    quote(pages("k3", "k"), plainTicket, profile("0.05", "0.20", { a3: 2000 })).total,
+    quoteDocument(pages("k3", "k"), plainTicket, profile("0.05", "0.20", { a3: 2000 })).total,
     parseMoney("0.15"),
   );
-  assert.equal(quote(pages("k3", "k"), plainTicket, profile("0.05", "0.20")).total, parseMoney("0.10"));
+  assert.equal(
+    quoteDocument(pages("k3", "k"), plainTicket, profile("0.05", "0.20")).total,
+    parseMoney("0.10"),
+  );
 });
 
 test("black and white turns every impression black; duplex halves the sheets, not the impressions", () => {
   const ticket: Ticket = { ...plainTicket, color: "monochrome", sides: "two-sided-long-edge", copies: 2 };
-  const priced = quote(pages("c", "c", "k"), ticket, profile("0.05", "0.20"));
+  const priced = quoteDocument(pages("c", "c", "k"), ticket, profile("0.05", "0.20"));
   assert.deepEqual(
     [priced.total, priced.impressions, priced.impressionsColor, priced.sheets],
     [3000, 6, 0, 4],
@@ -80,7 +86,7 @@ test("black and white turns every impression black; duplex halves the sheets, no
 test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0.1950", () => {
   const prices = { ...profile("0.02", "0.0950"), sheet: money(50) };
   const [one, two] = [pages("c"), pages("c", "c")].map((facts) =>
-    quote(facts, { ...plainTicket, sides: "two-sided-long-edge" }, prices),
+    quoteDocument(facts, { ...plainTicket, sides: "two-sided-long-edge" }, prices),
   );
   assert.deepEqual([one?.total, two?.total], [parseMoney("0.1000"), parseMoney("0.1950")]);
   assert.deepEqual(two?.lines.at(-1), {
@@ -92,13 +98,17 @@ test("sides and sheets: one page in colour is exactly 0.1000, two on one sheet 0
     sheets: 1,
     amount: 50,
   });
-  assert.equal(quote(pages("c", "c"), plainTicket, prices).total, parseMoney("0.2000"), "on two sheets");
+  assert.equal(
+    quoteDocument(pages("c", "c"), plainTicket, prices).total,
+    parseMoney("0.2000"),
+    "on two sheets",
+  );
 });
 
 test("ten per cent less on both sides, and not for a page that stands alone", () => {
   const prices = { ...profile("0.05", "0.20", { a3: 2000 }), duplex: 900 };
   const total = (facts: PackedFacts, sides: Ticket["sides"]) =>
-    quote(facts, { ...plainTicket, sides }, prices).total;
+    quoteDocument(facts, { ...plainTicket, sides }, prices).total;
   assert.equal(total(pages("k", "k3"), "two-sided-long-edge"), parseMoney("0.1350"));
   assert.equal(total(pages("k", "k3"), "one-sided"), parseMoney("0.15"));
   assert.equal(total(pages("k"), "two-sided-long-edge"), parseMoney("0.05"));
@@ -114,7 +124,7 @@ test("a price for later takes the place of the one before at its moment, and tak
 test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, each with a line that says so", () => {
   const profiled = { ...profile("0.05", "0.20"), groups: { student: 1000, staff: 500, visitor: 2000 } };
   const ten = pages(..."kkkkkkkkkk");
-  const paidBy = (...groups: string[]) => quote(ten, plainTicket, pricesFor(profiled, 0, groups));
+  const paidBy = (...groups: string[]) => quoteDocument(ten, plainTicket, pricesFor(profiled, 0, groups));
   const totals = [paidBy("student"), paidBy("staff"), paidBy("visitor"), paidBy(), paidBy("chess")].map(
     ({ total }) => total,
   );
@@ -141,7 +151,7 @@ test("ten pages cost a student 0.50, staff 0.25 and a visitor 1.00, each with a 
 test("each copy that is stapled or punched costs that once; a copy that is not whole, or a single sheet, is not stapled", () => {
   const prices = { ...profile("0.05", "0.20"), finishing: money(200) };
   const finished = (kinds: string, ticket: Partial<Ticket>) =>
-    quote(pages(...kinds), { ...plainTicket, ...ticket }, prices);
+    quoteDocument(pages(...kinds), { ...plainTicket, ...ticket }, prices);
   const three = finished("kk", { copies: 3, finishing: "staple-punch" });
   assert.equal(three.total, parseMoney("0.36"));
   const line = {
@@ -162,18 +172,18 @@ test("each copy that is stapled or punched costs that once; a copy that is not w
   );
   assert.equal(finished("k", { finishing: "punch" }).total, parseMoney("0.07"));
   const ticket: Ticket = { ...plainTicket, copies: 3, finishing: "staple" };
-  const sets = (priceOf: typeof quoteFirst, k: number) =>
+  const sets = (priceOf: typeof quoteFirstImpressions, k: number) =>
     priceOf(pages("k", "k"), ticket, prices, k).lines.find((each) => each.finished)?.finished ?? 0;
   assert.deepEqual(
-    [0, 1, 2, 3, 4, 5, 6].map((k) => sets(quoteFirst, k)),
+    [0, 1, 2, 3, 4, 5, 6].map((k) => sets(quoteFirstImpressions, k)),
     [0, 0, 1, 1, 2, 2, 3],
   );
-  const inAnyOrder = [0, 1, 2, 3, 4, 5, 6].map((k) => sets(quoteCheapest, k));
+  const inAnyOrder = [0, 1, 2, 3, 4, 5, 6].map((k) => sets(quoteCheapestImpressions, k));
   assert.deepEqual(inAnyOrder, [0, 0, 0, 0, 1, 2, 3], "three sides may be the first page of each");
 });
 
 test("two pages on one side cost one impression, in colour if either is", () => {
-  const priced = quote(
+  const priced = quoteDocument(
     pages("k", "c", "k", "k", "k"),
     { ...plainTicket, numberUp: 2 },
     profile("0.05", "0.20"),
@@ -182,7 +192,7 @@ test("two pages on one side cost one impression, in colour if either is", () => 
 });
 
 test("only the pages asked for are priced", () => {
-  const priced = quote(
+  const priced = quoteDocument(
     pages("c", "k", "k", "c"),
     { ...plainTicket, pageRanges: [[2, 3]] },
     profile("0.05", "0.20"),
@@ -200,7 +210,7 @@ test("ranges count each page once, whatever their order, and a count without the
         pageRanges.some(([from, to]) => i + 1 >= from && i + 1 <= to),
       );
       const sides = Math.ceil(chosen.length / numberUp);
-      const { impressions, impressionsColor } = quote(facts, ticket, profile("0.05", "0.20"));
+      const { impressions, impressionsColor } = quoteDocument(facts, ticket, profile("0.05", "0.20"));
       const made = impressionsOfCopy(facts, ticket);
       assert.deepEqual([impressionsInCopy(facts, ticket), made.length, impressions], [sides, sides, sides]);
       assert.equal(impressionsColor, made.filter(({ color }) => color).length);
@@ -211,7 +221,7 @@ test("ranges count each page once, whatever their order, and a count without the
 test("500 thick books in 200 ranges each are counted and priced before anybody notices", () => {
   const pageRanges = Array.from({ length: 200 }, (_, i) => [i * 100 + 1, i * 100 + 100] as const);
   const books = Array.from({ length: 500 }, () =>
-    pack({ pages: Array(20_000).fill({ color: false, size: "a4" }), copiesInside: 1, engine: "" }),
+    packFacts({ pages: Array(20_000).fill({ color: false, size: "a4" }), copiesInside: 1, engine: "" }),
   );
   const ticket: Ticket = { ...plainTicket, pageRanges };
   const timed = (act: (facts: PackedFacts) => void): number => {
@@ -220,17 +230,17 @@ test("500 thick books in 200 ranges each are counted and priced before anybody n
     return performance.now() - before;
   };
   const listed = timed((facts) => assert.equal(impressionsInCopy(facts, ticket), 20_000));
-  for (const facts of books) quote(facts, ticket, profile("0.05", "0.20"));
+  for (const facts of books) quoteDocument(facts, ticket, profile("0.05", "0.20"));
   const priced = timed((facts) =>
-    assert.equal(quote(facts, { ...ticket }, profile("0.05", "0.20")).impressions, 20_000),
+    assert.equal(quoteDocument(facts, { ...ticket }, profile("0.05", "0.20")).impressions, 20_000),
   );
   assert.ok(listed < 1_500 && priced < 1_500, `listed in ${listed} ms, priced again in ${priced} ms`);
 });
 
 test("a share is rounded half up, once", () => {
-  assert.equal(share(money(195), 500), 98);
-  assert.equal(share(money(-195), 500), -97);
-  assert.equal(share(money(1), 499), 0);
+  assert.equal(applyPermille(money(195), 500), 98);
+  assert.equal(applyPermille(money(-195), 500), -97);
+  assert.equal(applyPermille(money(1), 499), 0);
 });
 
 test("money is read and shown without loss", () => {
@@ -282,8 +292,8 @@ test("a group pays its share of what everybody pays, rounded once, whatever come
       fc.nat(60),
       (facts, ticket, prices, permille, sides) => {
         const own = pricesFor({ ...prices, groups: { staff: permille } }, 0, ["staff"]);
-        const k = Math.min(sides, quote(facts, ticket, prices).impressions);
-        for (const priceOf of [quoteFirst, quoteCheapest]) {
+        const k = Math.min(sides, quoteDocument(facts, ticket, prices).impressions);
+        for (const priceOf of [quoteFirstImpressions, quoteCheapestImpressions]) {
           const all = priceOf(facts, ticket, prices, k);
           const theirs = priceOf(facts, ticket, own, k);
           assert.equal(theirs.total, Math.floor((all.total * permille + 500) / 1000));
@@ -301,20 +311,20 @@ test("a group pays its share of what everybody pays, rounded once, whatever come
 test("the first k impressions never cost more than the first k+1, and all of them cost the quote", () => {
   fc.assert(
     fc.property(anyFacts, anyTicket, anyProfile, (facts, ticket, prices) => {
-      const whole = quote(facts, ticket, prices);
+      const whole = quoteDocument(facts, ticket, prices);
       let before = 0;
       for (let k = 0; k <= whole.impressions; k++) {
-        const part = quoteFirst(facts, ticket, prices, k);
+        const part = quoteFirstImpressions(facts, ticket, prices, k);
         assert.equal(part.impressions, k);
         assert.ok(part.total >= before && part.sheets <= whole.sheets);
-        const cheapest = quoteCheapest(facts, ticket, prices, k);
+        const cheapest = quoteCheapestImpressions(facts, ticket, prices, k);
         assert.ok(
           cheapest.total <= part.total + cheapest.lines.length,
           "the cheapest are no dearer than the first, but for one rounding a line",
         );
         before = part.total;
       }
-      assert.deepEqual(quoteFirst(facts, ticket, prices, whole.impressions), whole);
+      assert.deepEqual(quoteFirstImpressions(facts, ticket, prices, whole.impressions), whole);
     }),
     { numRuns: 500 },
   );

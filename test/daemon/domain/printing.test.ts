@@ -1,4 +1,4 @@
-// Tests the features that a printer lacks for a ticket, and the replacements.
+// Tests which of a ticket's features a printer lacks, and their substitutes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";
@@ -8,7 +8,11 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
-import { asTold, type Capabilities, lacking } from "../../../daemon/domain/printing.ts";
+import {
+  adaptTicketToPrinter,
+  type Capabilities,
+  listUnsupportedFeatures,
+} from "../../../daemon/domain/printing.ts";
 
 const everything: Capabilities = {
   makeModel: "",
@@ -90,68 +94,85 @@ const table: readonly [string, Partial<Ticket>, DocumentFormat, Capabilities | u
 ];
 for (const [what, ticket, format, capabilities, lacks] of table) {
   test(`${what}: lacks ${lacks.join(", ") || "nothing"}`, () =>
-    assert.deepEqual(lacking({ ...plainTicket, ...ticket }, format, capabilities), lacks));
+    assert.deepEqual(listUnsupportedFeatures({ ...plainTicket, ...ticket }, format, capabilities), lacks));
 }
 
-const sized = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "test" });
+const factsOfPages = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "test" });
 const a4: Ticket = { ...plainTicket, media: "iso_a4_210x297mm" };
 
 test("a medium a printer does not announce is left away where the pages have that size, and lacking where it would change the price", () => {
-  assert.deepEqual(asTold(a4, sized("aaA"), old), plainTicket);
-  assert.deepEqual(asTold(a4, sized("ab"), old), a4);
-  assert.deepEqual(asTold({ ...a4, pageRanges: [[1, 1]] }, sized("ab"), old), {
+  assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("aaA"), old), plainTicket);
+  assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("ab"), old), a4);
+  assert.deepEqual(adaptTicketToPrinter({ ...a4, pageRanges: [[1, 1]] }, factsOfPages("ab"), old), {
     ...plainTicket,
     pageRanges: [[1, 1]],
   });
-  assert.deepEqual(asTold(a4, sized("ab"), everything), a4);
+  assert.deepEqual(adaptTicketToPrinter(a4, factsOfPages("ab"), everything), a4);
 });
 
 test("a printer without A3 prints A3 pages on what it has, and is paid for that; A3 asked for by name is lacking there", () => {
   const a3 = { ...plainTicket, media: "iso_a3_297x420mm" };
   const letter = { ...old, media: ["na_letter_8.5x11in"] };
   const large = { ...old, media: ["iso_a4_210x297mm", "jis_b4_257x364mm", "iso_a3_297x420mm"] };
-  assert.deepEqual(asTold(plainTicket, sized("ab"), everything), a4);
-  assert.equal(asTold(plainTicket, sized("ab"), letter).media, "na_letter_8.5x11in");
-  for (const able of [old, large]) assert.deepEqual(asTold(plainTicket, sized("ab"), able), plainTicket);
-  assert.deepEqual(lacking(asTold(a3, sized("bb"), everything), "application/pdf", everything), ["media"]);
-  assert.deepEqual(lacking(asTold(a3, sized("bb"), large), "application/pdf", large), []);
-  assert.deepEqual(asTold(a3, sized("bb"), old), plainTicket);
+  assert.deepEqual(adaptTicketToPrinter(plainTicket, factsOfPages("ab"), everything), a4);
+  assert.equal(adaptTicketToPrinter(plainTicket, factsOfPages("ab"), letter).media, "na_letter_8.5x11in");
+  for (const able of [old, large])
+    assert.deepEqual(adaptTicketToPrinter(plainTicket, factsOfPages("ab"), able), plainTicket);
+  assert.deepEqual(
+    listUnsupportedFeatures(
+      adaptTicketToPrinter(a3, factsOfPages("bb"), everything),
+      "application/pdf",
+      everything,
+    ),
+    ["media"],
+  );
+  assert.deepEqual(
+    listUnsupportedFeatures(adaptTicketToPrinter(a3, factsOfPages("bb"), large), "application/pdf", large),
+    [],
+  );
+  assert.deepEqual(adaptTicketToPrinter(a3, factsOfPages("bb"), old), plainTicket);
 });
 
 test("of A4 and Letter a printer is told the one that lies in it, and of other paper what was asked", () => {
   const letter = "na_letter_8.5x11in";
   const a3 = "iso_a3_297x420mm";
   const stocked = { ...everything, media: [a4.media ?? "", letter, a3], mediaReady: [a4.media ?? ""] };
-  const told = (media: string | undefined, pages: string, able = stocked) =>
-    asTold({ ...plainTicket, ...defined({ media }) }, sized(pages), able).media;
-  assert.equal(told(letter, "aa"), a4.media);
-  assert.equal(told(letter, "aa", { ...stocked, mediaReady: [a4.media ?? "", letter] }), letter);
+  const mediaFor = (media: string | undefined, pages: string, able = stocked) =>
+    adaptTicketToPrinter({ ...plainTicket, ...defined({ media }) }, factsOfPages(pages), able).media;
+  assert.equal(mediaFor(letter, "aa"), a4.media);
+  assert.equal(mediaFor(letter, "aa", { ...stocked, mediaReady: [a4.media ?? "", letter] }), letter);
   assert.equal(
-    told(letter, "aa", { ...stocked, mediaReady: [a3] }),
+    mediaFor(letter, "aa", { ...stocked, mediaReady: [a3] }),
     letter,
     "nothing that could stand in for it lies there",
   );
-  assert.equal(told(undefined, "ll"), a4.media, "pages of Letter that ask for nothing");
-  assert.equal(told(undefined, "aa"), undefined);
-  assert.equal(told(a4.media, "aa", { ...stocked, mediaReady: [letter] }), letter);
-  assert.equal(told(a3, "aa"), a3);
+  assert.equal(mediaFor(undefined, "ll"), a4.media, "pages of Letter that ask for nothing");
+  assert.equal(mediaFor(undefined, "aa"), undefined);
+  assert.equal(mediaFor(a4.media, "aa", { ...stocked, mediaReady: [letter] }), letter);
+  assert.equal(mediaFor(a3, "aa"), a3);
 });
 
 test("a printer without colour is told black, unless colour was asked for by name", () => {
-  assert.equal(asTold(plainTicket, sized("A"), mono).color, "monochrome");
-  assert.equal(asTold({ ...plainTicket, color: "color" }, sized("A"), mono).color, "color");
+  assert.equal(adaptTicketToPrinter(plainTicket, factsOfPages("A"), mono).color, "monochrome");
   assert.equal(
-    asTold({ ...plainTicket, color: "color" }, sized("a"), mono).color,
+    adaptTicketToPrinter({ ...plainTicket, color: "color" }, factsOfPages("A"), mono).color,
+    "color",
+  );
+  assert.equal(
+    adaptTicketToPrinter({ ...plainTicket, color: "color" }, factsOfPages("a"), mono).color,
     "monochrome",
     "of pages that have some",
   );
-  assert.equal(asTold(plainTicket, sized("A"), old).color, "auto");
+  assert.equal(adaptTicketToPrinter(plainTicket, factsOfPages("A"), old).color, "auto");
 });
 
 test("both sides of a single page are one; more pages need a printer that turns them over", () => {
   const ticket = { ...plainTicket, sides: "two-sided-long-edge" } as const;
   const simplex = { ...everything, duplex: false };
-  const sides = ["a", "aa"].map((pages) => asTold(ticket, sized(pages), simplex).sides);
+  const sides = ["a", "aa"].map((pages) => adaptTicketToPrinter(ticket, factsOfPages(pages), simplex).sides);
   assert.deepEqual(sides, ["one-sided", "two-sided-long-edge"]);
-  assert.equal(asTold({ ...ticket, numberUp: 2 }, sized("aa"), simplex).sides, "one-sided");
+  assert.equal(
+    adaptTicketToPrinter({ ...ticket, numberUp: 2 }, factsOfPages("aa"), simplex).sides,
+    "one-sided",
+  );
 });

@@ -1,4 +1,4 @@
-// Tests which terms of a quota hold at once after a change that waits for the next period.
+// Tests which quota terms apply immediately after a change that otherwise waits for the next period.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { immediateTerms, type Quota } from "../../../daemon/domain/quota.ts";

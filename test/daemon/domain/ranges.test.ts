@@ -1,7 +1,7 @@
-// Tests page ranges as people write them: accepted, refused, and shown again as they were meant.
+// Tests parsing page ranges as people type them, rejecting invalid ones, and formatting them again.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseRanges, showRanges } from "../../../daemon/domain/ranges.ts";
+import { formatPageRanges, parseRanges } from "../../../daemon/domain/ranges.ts";
 
 test("single pages, ranges, open ends, and nothing for all", () => {
   const taken: [string, [number, number][]][] = [
@@ -39,5 +39,5 @@ test("what is no list of pages is refused, however long", () => {
 });
 
 test("it is shown as it was meant", () => {
-  for (const text of ["", "3", "1-3, 5, 8-"]) assert.equal(showRanges(parseRanges(text)), text);
+  for (const text of ["", "3", "1-3, 5, 8-"]) assert.equal(formatPageRanges(parseRanges(text)), text);
 });

@@ -1,10 +1,16 @@
-// Tests what printers get that take rasters: who makes the copies, and when a client's raster is rewritten.
+// Tests printing to raster printers: whether the box or the printer makes the copies, and when a client's
+// raster is rewritten.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Engine, enginesFor, type PrintPlan, wayToPrint } from "../../../daemon/domain/conversion.ts";
 import {
-  asAsked,
+  type ConversionEngine,
+  listRequiredEngines,
+  type PrintPlan,
+  planPrint,
+} from "../../../daemon/domain/conversion.ts";
+import {
   type DocumentFormat,
+  mergeDocumentSettings,
   type PackedFacts,
   plainTicket,
   type RasterFacts,
@@ -18,7 +24,7 @@ const pwg = "image/pwg-raster";
 const pdf = "application/pdf";
 const longEdge = "two-sided-long-edge";
 
-/** An older record of an inkjet: 99 copies, and nothing about single formats. */
+/** Older stored capabilities of an inkjet: 99 copies, and no per-format details. */
 const inkjet: Capabilities = {
   makeModel: "",
   formats: [urf, "image/jpeg"],
@@ -39,7 +45,7 @@ const document = (pages: number): PackedFacts => ({
   copiesInside: 1,
   engine: "any",
 });
-const drawn = (more: Partial<RasterFacts> = {}, pages = 2): PackedFacts => ({
+const rasterFacts = (more: Partial<RasterFacts> = {}, pages = 2): PackedFacts => ({
   ...document(pages),
   raster: { dpi: 300, types: ["srgb_8"], sides: "one-sided", copies: 1, ...more },
 });
@@ -49,14 +55,14 @@ function plan(
   facts: PackedFacts,
   format: DocumentFormat,
   printer: Partial<Capabilities> = {},
-  engines: readonly Engine[] = ["rasters", "ghostscript"],
+  engines: readonly ConversionEngine[] = ["rasters", "ghostscript"],
 ): PrintPlan {
-  const way = wayToPrint({ ...plainTicket, ...ticket }, facts, format, { ...inkjet, ...printer }, engines);
+  const way = planPrint({ ...plainTicket, ...ticket }, facts, format, { ...inkjet, ...printer }, engines);
   assert.ok(!("lacks" in way), JSON.stringify(way));
   return way;
 }
 
-/** Copies in the document, and copies that are left to the printer or to several jobs. */
+/** Returns the copies built into the document, and the copies left to the printer or to repeated jobs. */
 const copiesIn = ({ making, told }: PrintPlan): number[] => [making?.copies ?? 1, told.copies];
 
 test("the box makes the copies of a raster, unless the printer announces them for that format", () => {
@@ -97,7 +103,7 @@ test("uncollated copies are made sheet by sheet, or refused where only a job for
   assert.equal(plan({ copies: 3, uncollated: true }, document(2), pdf).making?.uncollated, true);
   const ticket: Ticket = { ...plainTicket, copies: 3, uncollated: true, sides: longEdge };
   const printer: Capabilities = { ...inkjet, collations: ["collated", "uncollated"] };
-  assert.deepEqual(wayToPrint(ticket, document(3), pdf, printer, ["ghostscript"]), {
+  assert.deepEqual(planPrint(ticket, document(3), pdf, printer, ["ghostscript"]), {
     lacks: ["multiple-document-handling"],
   });
 });
@@ -105,25 +111,25 @@ test("uncollated copies are made sheet by sheet, or refused where only a job for
 test("a phone's raster goes as it came where it fits, and is rewritten without Ghostscript where it does not", () => {
   const rewritten = (ticket: Partial<Ticket>, facts: PackedFacts, printer: Partial<Capabilities> = {}) => {
     const { making } = plan(ticket, facts, urf, printer, ["rasters"]);
-    if (making) assert.deepEqual(enginesFor(making, urf), ["rasters"]);
+    if (making) assert.deepEqual(listRequiredEngines(making, urf), ["rasters"]);
     return making;
   };
-  const twoSided = drawn({ sides: longEdge });
+  const twoSided = rasterFacts({ sides: longEdge });
   assert.equal(rewritten({ sides: longEdge }, twoSided), undefined);
   assert.equal(rewritten({ sides: longEdge }, twoSided, { backs: { [urf]: "manual-tumble" } }), undefined);
   assert.equal(rewritten({ sides: longEdge }, twoSided, { backs: { [urf]: "rotated" } })?.back, "rotated");
   assert.equal(
-    rewritten({ sides: longEdge }, drawn())?.sides,
+    rewritten({ sides: longEdge }, rasterFacts())?.sides,
     longEdge,
     "its owner chose both sides afterwards",
   );
-  assert.equal(rewritten({}, drawn(), { urfDpi: [360, 600] })?.dpi, 600);
-  assert.equal(rewritten({}, drawn(), { color: false, urfTypes: ["sgray_8"] })?.rasterType, "sgray_8");
-  assert.equal(rewritten({ color: "monochrome" }, drawn())?.rasterType, "sgray_8");
-  assert.equal(rewritten({}, drawn(), { formats: [pwg] })?.target, pwg);
-  assert.equal(rewritten({ pageRanges: [[2, 2]] }, drawn())?.impressions, 1);
+  assert.equal(rewritten({}, rasterFacts(), { urfDpi: [360, 600] })?.dpi, 600);
+  assert.equal(rewritten({}, rasterFacts(), { color: false, urfTypes: ["sgray_8"] })?.rasterType, "sgray_8");
+  assert.equal(rewritten({ color: "monochrome" }, rasterFacts())?.rasterType, "sgray_8");
+  assert.equal(rewritten({}, rasterFacts(), { formats: [pwg] })?.target, pwg);
+  assert.equal(rewritten({ pageRanges: [[2, 2]] }, rasterFacts())?.impressions, 1);
   assert.equal(
-    rewritten({}, drawn({ copies: 3 }))?.copies,
+    rewritten({}, rasterFacts({ copies: 3 }))?.copies,
     1,
     "its headers ask for copies that the ticket does not",
   );
@@ -139,7 +145,10 @@ test("a printer gets the raster that it describes, in a type that it names", () 
     rasterType: "srgb_8",
     dpi: 360,
   });
-  assert.equal(plan({ sides: longEdge }, drawn({ sides: longEdge }), pwg, { ...both, raster }).format, urf);
+  assert.equal(
+    plan({ sides: longEdge }, rasterFacts({ sides: longEdge }), pwg, { ...both, raster }).format,
+    urf,
+  );
   const laser = { formats: [pwg], color: false, raster: { types: ["black_1", "black_8"], dpi: [300] } };
   assert.equal(plan({}, document(2), pdf, laser).making?.rasterType, "black_8");
   const oneSidedPdf = { formats: [pdf, urf], byFormat: { [pdf]: { duplex: false } } };
@@ -147,11 +156,14 @@ test("a printer gets the raster that it describes, in a type that it names", () 
 });
 
 test("copies that a client has drawn, or written into the headers, are not made again", () => {
-  const copies = (asked: number, facts: PackedFacts): number =>
-    asAsked({ ...plainTicket, copies: asked }, urf, facts).ticket.copies;
-  assert.deepEqual([copies(3, drawn({ repeats: 3 }, 6)), copies(3, drawn({ repeats: 6 }, 6))], [1, 1]);
-  assert.deepEqual([copies(3, drawn()), copies(3, drawn({ repeats: 2 }))], [3, 3]);
-  assert.equal(copies(2, { ...drawn({ copies: 2, repeats: 2 }), copiesInside: 2 }), 2);
+  const copies = (requested: number, facts: PackedFacts): number =>
+    mergeDocumentSettings({ ...plainTicket, copies: requested }, urf, facts).ticket.copies;
+  assert.deepEqual(
+    [copies(3, rasterFacts({ repeats: 3 }, 6)), copies(3, rasterFacts({ repeats: 6 }, 6))],
+    [1, 1],
+  );
+  assert.deepEqual([copies(3, rasterFacts()), copies(3, rasterFacts({ repeats: 2 }))], [3, 3]);
+  assert.equal(copies(2, { ...rasterFacts({ copies: 2, repeats: 2 }), copiesInside: 2 }), 2);
 });
 
 test("a printer whose calibration saw no second copy is asked for none", () => {

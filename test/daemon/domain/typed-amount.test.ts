@@ -4,7 +4,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { money } from "../../../daemon/domain/money.ts";
 import { readTypedAmount } from "../../../daemon/domain/typed-amount.ts";
-import { clearAmounts, formatAmount, formatMoney, readAmount } from "../../../daemon/words/format.ts";
+import { disambiguateAmount, formatAmount, formatMoney, readAmount } from "../../../daemon/words/format.ts";
 
 test("one amount is read in every way that people write it", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [
@@ -38,12 +38,12 @@ test("one amount is read in every way that people write it", () => {
 test("what could be a thousand or one is neither, and both ways to type it are told", () => {
   for (const text of ["1,000", "1.000", "1,000 €"]) {
     assert.deepEqual(readTypedAmount(text), { either: [10_000, 10_000_000] }, text);
-    assert.deepEqual(clearAmounts("en", text), { one: "1.00", other: "1000" });
-    assert.deepEqual(clearAmounts("fr", text), { one: "1,00", other: "1000" });
+    assert.deepEqual(disambiguateAmount("en", text), { one: "1.00", other: "1000" });
+    assert.deepEqual(disambiguateAmount("fr", text), { one: "1,00", other: "1000" });
   }
   assert.deepEqual(readTypedAmount("-12,345"), { either: [-123_450, -123_450_000] });
-  assert.deepEqual(clearAmounts("en", "12,345"), { one: "12.3450", other: "12345" });
-  assert.equal(clearAmounts("en", "5"), undefined);
+  assert.deepEqual(disambiguateAmount("en", "12,345"), { one: "12.3450", other: "12345" });
+  assert.equal(disambiguateAmount("en", "5"), undefined);
 });
 
 test("what is no amount is nothing", () => {
@@ -73,7 +73,7 @@ test("what the box writes is read as the same amount", () => {
     fc.property(amounts, fc.constantFrom("en", "fr"), (amount, language) => {
       assert.equal(readAmount(formatAmount(language, amount)), amount);
       const written = formatMoney(language, amount, "EUR");
-      const either = clearAmounts(language, written);
+      const either = disambiguateAmount(language, written);
       assert.equal(either === undefined ? readAmount(written) : amount, amount, written);
     }),
   );

@@ -1,12 +1,13 @@
-// Tests the comparison of a life counter with the ledger: no page is invented, and twenty past the box are twenty.
+// Tests comparing a printer's lifetime counter with the ledger: exactly the pages that bypassed the box are
+// reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import {
   type CountedPages,
-  explainedBy,
-  unexplainedByDay,
+  findUnexplainedPagesByDay,
+  toExplainedPaper,
 } from "../../../daemon/domain/unexplained-pages.ts";
 
 const minute = 60_000;
@@ -18,14 +19,17 @@ const row = (at: number, impressions: number, more: object = {}) =>
 const a3 = (sides: number) => ({ report: { sides: { a3: [sides, 0] } } });
 const move = (since: number, pages: number, color = 0) => ({ since, until: since + minute, pages, color });
 const compare = (counted: CountedPages, rows: readonly JobRow[]) =>
-  unexplainedByDay(
+  findUnexplainedPagesByDay(
     counted,
-    rows.flatMap((each) => explainedBy(each) ?? []),
+    rows.flatMap((each) => toExplainedPaper(each) ?? []),
     { days: [day, 2 * day], box },
   );
 const pagesOf = (...given: Parameters<typeof compare>) => compare(...given).map(({ pages }) => pages);
 
-/** Ten sides on five sheets; three copies of three pages, two-sided; four of A3; three of A3, two-sided; five single pages sent two-sided. */
+/**
+ * Sample jobs: ten sides on five sheets; three two-sided copies of three pages; four A3; three A3, two-sided;
+ * five single pages sent two-sided.
+ */
 const jobs = [
   [10, { sheets: 5 }],
   [9, { sheets: 6 }],

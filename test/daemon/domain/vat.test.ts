@@ -1,9 +1,9 @@
-// Tests VAT to the last digit: on one receipt, and over a month of them.
+// Tests VAT rounding, on one receipt and over a month of receipts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { money, parseMoney } from "../../../daemon/domain/money.ts";
-import { addVat, vatIn, type VatTotal } from "../../../daemon/domain/vat.ts";
+import { addVat, type VatTotal, vatIn } from "../../../daemon/domain/vat.ts";
 
 test("1.20 at 20 % is 1.00 net and 0.20 VAT; a page at 0.05 holds 0.0083", () => {
   assert.deepEqual(vatIn(money(12_000), 200), {
@@ -23,7 +23,7 @@ test("net and VAT are what was paid, the VAT is the nearest there is, and a mont
       const receipts = paid.map(([amount, permille]) => vatIn(money(amount), permille));
       for (const [i, { net, amount, permille }] of receipts.entries()) {
         assert.equal(net + amount, paid[i]?.[0]);
-        // Twice the distance from the exact part, in units of 1 / (1000 + rate): half a ten-thousandth at most.
+        // Twice the rounding error, scaled by 1000 + rate. The error must be at most half a ten-thousandth.
         const beside =
           2n * (BigInt(amount) * BigInt(1000 + permille) - BigInt(net + amount) * BigInt(permille));
         assert.ok(beside <= BigInt(1000 + permille) && beside > -BigInt(1000 + permille));

@@ -1,28 +1,35 @@
-// Tests the contract: input is checked, answers are stripped, money moves once, and refusals are sentences.
+// Tests the API contract: input is validated, undeclared fields are stripped from responses, money moves
+// once, and refusals carry a readable message.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract } from "../../../daemon/contract.ts";
-import type { Route } from "../../../daemon/http/route.ts";
 import type { JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
+import type { Route } from "../../../daemon/http/route.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { ask, furnished, type ApiAnswer, type ServedBox, served } from "./asking.ts";
+import {
+  type ApiAnswer,
+  requestApi,
+  type ServedBox,
+  startFurnishedApi,
+  startTestApi,
+} from "./api-fixture.ts";
 import { routeCallers } from "./callers.ts";
 
 const put = (it: ServedBox, path: string, body: unknown): Promise<ApiAnswer> =>
-  ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+  requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
 const post = (it: ServedBox, path: string, body: unknown, key?: string): Promise<ApiAnswer> =>
-  ask(it.socket, "POST", `/api/v1/${path}`, {
+  requestApi(it.socket, "POST", `/api/v1/${path}`, {
     body,
     headers: key === undefined ? {} : { "idempotency-key": key },
   });
 const get = (it: ServedBox, path: string, headers: Record<string, string> = {}): Promise<ApiAnswer> =>
-  ask(it.socket, "GET", `/api/v1/${path}`, { headers });
+  requestApi(it.socket, "GET", `/api/v1/${path}`, { headers });
 
 test("a name that could stand in no key, address or file is refused at the door", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   for (const name of ["\ud800", "a/b", "-x", "a b", "n".repeat(64)]) {
     const body = { mode: "pull", printers: [name] };
-    const answer = await ask(it.socket, "PUT", "/api/v1/queues/main", { body });
+    const answer = await requestApi(it.socket, "PUT", "/api/v1/queues/main", { body });
     assert.deepEqual([answer.status, answer.json.code], [400, "bad-input"], answer.text);
   }
 });
@@ -77,7 +84,7 @@ test("the parameters of every path are those of its schema, and every act that m
 });
 
 test("the same key is the same top-up, however often; another body under it is refused, another key is another act", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const first = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0001");
   const again = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-0001");
   assert.deepEqual([first.json, again.json], [{ balance: 60_000 }, { balance: 60_000 }]);
@@ -92,7 +99,7 @@ test("the same key is the same top-up, however often; another body under it is r
 });
 
 test("a top-up whose answer was lost is found again under its key", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   it.box.loseNext = true;
   const lost = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, "key-lost");
   assert.deepEqual([lost.status, lost.json.code, lost.json.retry], [503, "store-ambiguous", "now"]);
@@ -104,26 +111,26 @@ test("a top-up whose answer was lost is found again under its key", async () => 
 });
 
 test("money never moves without a key, nor with a bad one", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const before = it.box.proposals.length;
   for (const key of [undefined, "short", "with space", "x".repeat(129)]) {
-    const heard = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, key);
-    assert.deepEqual([heard.status, heard.json.with?.field], [400, "Idempotency-Key"], key);
+    const response = await post(it, "users/ann/top-ups", { amount: 10_000, reason: "cash" }, key);
+    assert.deepEqual([response.status, response.json.with?.field], [400, "Idempotency-Key"], key);
   }
   assert.equal(it.box.proposals.length, before);
 });
 
 test("a key belongs to who used it: the same key at another door is another act", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const headers = { "idempotency-key": "shared-key" };
   const body = { amount: 10_000, reason: "cash" };
-  await ask(it.socket, "POST", "/api/v1/users/ann/top-ups", { body, headers });
-  await ask(it.web, "POST", "/api/v1/users/ann/top-ups", { body, headers });
+  await requestApi(it.socket, "POST", "/api/v1/users/ann/top-ups", { body, headers });
+  await requestApi(it.web, "POST", "/api/v1/users/ann/top-ups", { body, headers });
   assert.equal((await get(it, "users/ann")).json.balance, 70_000);
 });
 
 test("what does not fit is named, field by field, and nothing is changed", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const before = it.box.proposals.length;
   const cases: [string, unknown, string][] = [
     ["users", { name: "No login" }, "login"],
@@ -136,34 +143,34 @@ test("what does not fit is named, field by field, and nothing is changed", async
     ["terminals/door/keys", { keys: "1; rm" }, "keys"],
   ];
   for (const [path, body, field] of cases) {
-    const heard = await post(it, path, body, "key-of-case");
-    assert.equal(heard.status, 400, path);
-    assert.equal(heard.headers["content-type"], "application/problem+json; charset=utf-8");
-    assert.equal(heard.json.errors[0].field, field, path);
-    assert.ok(heard.json.detail.includes(field));
+    const response = await post(it, path, body, "key-of-case");
+    assert.equal(response.status, 400, path);
+    assert.equal(response.headers["content-type"], "application/problem+json; charset=utf-8");
+    assert.equal(response.json.errors[0].field, field, path);
+    assert.ok(response.json.detail.includes(field));
   }
   assert.equal(it.box.proposals.length, before);
 });
 
 test("no answer ever holds a hash, an index or a secret", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   await post(it, "users/ann/cards", { number: "0412345678" });
   await put(it, "users/ann/pin", { pin: "4711" });
   await put(it, "users/ann/code", { code: "123456" });
   await put(it, "users/ann/password", { password: "correct horse" });
-  const heard = await get(it, "users/ann");
+  const response = await get(it, "users/ann");
   assert.deepEqual(
-    [heard.json.cards, heard.json.code, heard.json.pin, heard.json.password],
+    [response.json.cards, response.json.code, response.json.pin, response.json.password],
     [1, true, true, true],
   );
   for (const secret of ["0412345678", "4711", "123456", "correct horse", "hashed:", "1."])
-    assert.ok(!heard.text.includes(secret), secret);
+    assert.ok(!response.text.includes(secret), secret);
   for (const row of it.box.world.rows)
     assert.doesNotMatch(JSON.stringify(row), /0412345678|4711|123456|correct horse/);
 });
 
 test("refusals come in the reader's language, with the code programs read", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const french = await get(it, "users/bob", { "accept-language": "fr-FR,fr;q=0.9,en;q=0.5" });
   const english = await get(it, "users/bob", { "accept-language": "en" });
   assert.deepEqual(
@@ -176,7 +183,7 @@ test("refusals come in the reader's language, with the code programs read", asyn
 });
 
 test("a fault is told as one, a bug keeps its inside to the log", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   it.box.failNext = new Fault("store-unavailable", "the disk /dev/sda is gone", { retry: "later" });
   const fault = await post(it, "users", { login: "bob" });
   assert.deepEqual(
@@ -191,7 +198,7 @@ test("a fault is told as one, a bug keeps its inside to the log", async () => {
 });
 
 test("a job is released once under its key, and known by number and by id until after its end", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
   assert.deepEqual((await get(it, `jobs/${job.number}`)).json.price, 1000);
@@ -236,11 +243,14 @@ test("a job is released once under its key, and known by number and by id until 
 });
 
 test("a release at a price the person did not see is refused with the price now", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Thesis", ann?.id);
-  const heard = await post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1 }, "release-1");
-  assert.deepEqual([heard.status, heard.json.code, heard.json.with.total], [409, "price-changed", 1000]);
+  const response = await post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1 }, "release-1");
+  assert.deepEqual(
+    [response.status, response.json.code, response.json.with.total],
+    [409, "price-changed", 1000],
+  );
   assert.equal(
     (await post(it, `jobs/${job.id}/release`, { printer: "hall", shown: 1000 }, "release-1")).status,
     200,
@@ -249,7 +259,7 @@ test("a release at a price the person did not see is refused with the price now"
 });
 
 test("people come a page at a time, each once", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   for (let i = 0; i < 25; i++) await post(it, "users", { login: `pupil${String(i).padStart(2, "0")}` });
   const seen: string[] = [];
   for (let path = "users?limit=10"; ; ) {
@@ -267,16 +277,16 @@ test("people come a page at a time, each once", async () => {
 });
 
 test("a printer that is silent is kept and told so; a queue's printer stays", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const silent = (await put(it, "printers/attic", { uri: "ipp://silent/ipp/print" })).json;
   assert.equal(silent.reached, false);
   assert.match(silent.sentence, /ipp:\/\/silent/);
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/printers/hall")).json.code, "still-in-use");
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/printers/attic")).status, 200);
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/printers/hall")).json.code, "still-in-use");
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/printers/attic")).status, 200);
 });
 
 test("closing a person takes every job along, however many; one that prints is waited for", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const jobs = Array.from({ length: 300 }, () => it.box.hold("Thesis", ann?.id));
   const release = {
@@ -292,7 +302,7 @@ test("closing a person takes every job along, however many; one that prints is w
   } as never)) as {
     id: ReservationId;
   };
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann")).json.code, "still-in-use");
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann")).json.code, "still-in-use");
   assert.equal(it.box.deps.accounting.query({ name: "jobs", user: ann?.id as UserId }).length, 300);
   await it.box.deps.accounting.execute({
     name: "void",
@@ -302,7 +312,7 @@ test("closing a person takes every job along, however many; one that prints is w
     reason: "x",
   });
   it.box.proposals = [];
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);
   const closing = it.box.proposals.find((one) => one.name === "close-user");
   assert.ok(
     closing?.name === "close-user" && closing.jobs.length <= 20,

@@ -1,15 +1,23 @@
-// Tests the callers of every route at every listener: each route of the contract for every role, and the ways in that must stay shut.
+// Tests authorisation: every route of the contract with every role at every listener, and the forms of access
+// that must be refused.
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
 import { contract } from "../../../daemon/contract.ts";
-import { ask, browser, type Endpoint, furnished, screenOf, served } from "./asking.ts";
+import {
+  bindScreen,
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+  startTestApi,
+} from "./api-fixture.ts";
 import { pageCallers, routeCallers } from "./callers.ts";
 
 const matrix = { ...routeCallers, ...pageCallers };
 
 test("every route answers exactly those the matrix names", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const trust = [
     "trust/quoin.pem",
     "trust/quoin.crt",
@@ -27,52 +35,52 @@ test("every route answers exactly those the matrix names", async () => {
   );
   const doors: Record<string, () => Promise<Endpoint>> = {
     a: async () => ({ url: it.api.addresses.http }),
-    p: () => browser(it, "amelie"),
-    m: () => browser(it, "bernard", ["administrator"]),
-    l: () => browser(it, "lydia", ["administrator"], { sites: ["lyon"] }),
-    o: () => browser(it, "olga", ["operator"]),
-    c: () => browser(it, "carl", ["cashier"]),
-    h: () => browser(it, "hanna", ["department-head"]),
-    n: () => browser(it, "nils", ["technician"]),
-    u: () => browser(it, "uma", ["auditor"]),
-    k: () => screenOf(it, "hall"),
+    p: () => signInBrowser(it, "amelie"),
+    m: () => signInBrowser(it, "bernard", ["administrator"]),
+    l: () => signInBrowser(it, "lydia", ["administrator"], { sites: ["lyon"] }),
+    o: () => signInBrowser(it, "olga", ["operator"]),
+    c: () => signInBrowser(it, "carl", ["cashier"]),
+    h: () => signInBrowser(it, "hanna", ["department-head"]),
+    n: () => signInBrowser(it, "nils", ["technician"]),
+    u: () => signInBrowser(it, "uma", ["auditor"]),
+    k: () => bindScreen(it, "hall"),
     t: async () => it.web,
     s: async () => it.socket,
   };
-  // A reading that an allowed request began ends by itself.
+  // Ignore "end-run", which a directory import started by an allowed request sends later on its own.
   const proposed = (): number => it.box.proposals.filter(({ name }) => name !== "end-run").length;
   const opened = new Map<string, Endpoint>();
   for (const [route, allowed] of Object.entries(matrix)) {
     const [method = "", path = ""] = route.split(" ");
     for (const [role, open] of Object.entries(doors)) {
       const door = opened.get(role) ?? (await open());
-      // One route signs out.
+      // This route signs the caller out, so the session cannot be reused.
       if (route === "DELETE /api/v1/session") opened.delete(role);
       else opened.set(role, door);
       const before = proposed();
-      const heard = await ask(
+      const response = await requestApi(
         door,
         method,
         path.replace(/\{\w+\}/g, "nobody"),
         method === "GET" || method === "DELETE" ? { leave: true } : { body: {} },
       );
-      const shut = heard.status === 401 || heard.status === 403;
-      // People with a role are signed-in people, too.
+      const shut = response.status === 401 || response.status === 403;
+      // A user with a role may also do whatever any signed-in user may.
       const may = allowed.includes(role) || (allowed.includes("p") && "lochnu".includes(role));
-      assert.equal(!shut, may, `${role} at ${route}: ${heard.status}`);
+      assert.equal(!shut, may, `${role} at ${route}: ${response.status}`);
       if (shut) {
         assert.equal(proposed(), before, `${role} at ${route} changed something`);
-        assert.match(String(heard.headers["content-type"]), /problem\+json/);
-        assert.match(heard.json.detail, /^[A-Z].*\.$/);
+        assert.match(String(response.headers["content-type"]), /problem\+json/);
+        assert.match(response.json.detail, /^[A-Z].*\.$/);
       }
     }
   }
 });
 
 test("pages of other sites and names of other networks are turned away before anything is read", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const post = (headers: Record<string, string>): Promise<{ status: number; json: { code: string } }> =>
-    ask(it.web, "POST", "/api/v1/users", { body: { login: "ann" }, headers });
+    requestApi(it.web, "POST", "/api/v1/users", { body: { login: "ann" }, headers });
   assert.equal((await post({ origin: "https://evil.example" })).json.code, "foreign-origin");
   assert.equal((await post({ origin: "null" })).json.code, "foreign-origin");
   assert.equal((await post({ host: "rebound.example" })).json.code, "unknown-host");
@@ -80,19 +88,23 @@ test("pages of other sites and names of other networks are turned away before an
   assert.equal(it.box.proposals.length, 0);
   assert.equal((await post({ origin: it.api.addresses.http })).status, 200, "its own pages may");
   for (const host of ["corridor", "corridor.local:8080", "localhost", "[::1]:80", "192.0.2.4"])
-    assert.equal((await ask(it.web, "GET", "/api/v1/status", { headers: { host } })).status, 200, host);
+    assert.equal(
+      (await requestApi(it.web, "GET", "/api/v1/status", { headers: { host } })).status,
+      200,
+      host,
+    );
 });
 
 test("a body beyond the limit, or no JSON at all, is refused in a problem document", async () => {
-  await using it = await served();
-  const big = await ask(it.web, "POST", "/api/v1/users", {
+  await using it = await startTestApi();
+  const big = await requestApi(it.web, "POST", "/api/v1/users", {
     body: { login: "ann", name: "x".repeat(70_000) },
   });
   assert.equal(big.status, 413);
-  const nonsense = await ask(it.web, "POST", "/api/v1/users", { raw: "{login" });
+  const nonsense = await requestApi(it.web, "POST", "/api/v1/users", { raw: "{login" });
   assert.equal(nonsense.status, 400);
   assert.equal(nonsense.json.code, "bad-input");
-  const form = await ask(it.web, "POST", "/api/v1/users", {
+  const form = await requestApi(it.web, "POST", "/api/v1/users", {
     raw: "login=ann",
     headers: { "content-type": "application/x-www-form-urlencoded" },
   });
@@ -101,13 +113,13 @@ test("a body beyond the limit, or no JSON at all, is refused in a problem docume
 });
 
 test("a client that never ends its head is let go, others are served meanwhile", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const slow = request(new URL(it.api.addresses.http), {
     method: "POST",
     headers: { "content-length": "10" },
   });
   slow.on("error", () => undefined);
   slow.flushHeaders();
-  assert.equal((await ask(it.web, "GET", "/api/v1/status")).status, 200);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/status")).status, 200);
   slow.destroy();
 });

@@ -1,18 +1,19 @@
-// Tests the box's pages without an act: its first page, its probes, its gauges, its findings, a terminal live.
+// Tests the box's read-only endpoints: its home page, health probes, metrics, findings, and a terminal's live
+// view.
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-import { ask, served } from "./asking.ts";
+import { requestApi, startTestApi } from "./api-fixture.ts";
 
 test("the first page says what runs and the next three commands, in the reader's language, without a script", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     box.status = { name: '<b>"corridor"</b>' };
   });
-  const french = await ask({ url: it.api.addresses.http }, "GET", "/", {
+  const french = await requestApi({ url: it.api.addresses.http }, "GET", "/", {
     headers: { "accept-language": "fr" },
   });
-  const english = await ask({ url: it.api.addresses.http }, "GET", "/", {
+  const english = await requestApi({ url: it.api.addresses.http }, "GET", "/", {
     headers: { "accept-language": "en" },
   });
   assert.match(french.text, /<html lang="fr">/);
@@ -26,12 +27,12 @@ test("the first page says what runs and the next three commands, in the reader's
 });
 
 test("the next commands follow what is there", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const put = (path: string, body: unknown): Promise<unknown> =>
-    ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+    requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
   const commands = async (): Promise<string[]> =>
     [
-      ...(await ask(it.socket, "GET", "/", { headers: { "accept-language": "en" } })).text.matchAll(
+      ...(await requestApi(it.socket, "GET", "/", { headers: { "accept-language": "en" } })).text.matchAll(
         /<code>npx quoin ([^<]*)<\/code>/g,
       ),
     ].map((match) => match[1] ?? "");
@@ -50,21 +51,21 @@ test("the next commands follow what is there", async () => {
 });
 
 test("probes tell alive from ready", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     box.status = { ready: false };
   });
-  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
-  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/readyz")).status, 503);
+  assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
+  assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/readyz")).status, 503);
   it.box.status = {};
-  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/readyz")).status, 200);
+  assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/readyz")).status, 200);
 });
 
 test("gauges are real numbers in the text format, and names cannot break out of their labels", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     box.conditions.set("x", { name: 'ha"ll\\\n', state: "stopped", reasons: [] });
   });
   it.box.hold("Unknown");
-  const { text } = await ask(it.web, "GET", "/metrics");
+  const { text } = await requestApi(it.web, "GET", "/metrics");
   assert.match(text, /^quoin_jobs_held 1$/m);
   assert.match(text, new RegExp(`^quoin_store_revision ${it.box.world.revision}$`, "m"));
   assert.match(text, /^quoin_printer_state\{printer="ha\\"ll\\\\\\n",state="stopped"\} 1$/m);
@@ -73,7 +74,7 @@ test("gauges are real numbers in the text format, and names cannot break out of 
 });
 
 test("findings name what needs hands, and end when it is put right", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     box.status = {
       sandbox: "limits",
       devices: [
@@ -83,7 +84,7 @@ test("findings name what needs hands, and end when it is put right", async () =>
   });
   const codes = async (): Promise<string[]> =>
     (
-      await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+      await requestApi(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
     ).json.findings.map((one: { code: string }) => one.code);
   assert.deepEqual(await codes(), [
     "no-price",
@@ -94,7 +95,7 @@ test("findings name what needs hands, and end when it is put right", async () =>
     "no-tls",
   ]);
   const put = (path: string, body: unknown) =>
-    ask(it.socket, "PUT", `/api/v1/${path}`, { body, headers: { "accept-language": "en" } });
+    requestApi(it.socket, "PUT", `/api/v1/${path}`, { body, headers: { "accept-language": "en" } });
   await put("prices/cheap", { mono: 1, color: 2 });
   await put("printers/hall", { uri: "ipp://192.0.2.1/ipp/print" });
   const silent = (await put("printers/attic", { uri: "ipp://silent/ipp/print", price: "cheap" })).json;
@@ -107,7 +108,7 @@ test("findings name what needs hands, and end when it is put right", async () =>
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam"] });
   it.box.status = { ipps: "ipps://127.0.0.1/ipp/print", https: "https://127.0.0.1:8443", devices: [] };
   const { findings } = (
-    await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+    await requestApi(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
   ).json;
   assert.deepEqual(
     findings.map((one: { code: string; subject?: string }) => `${one.code} ${one.subject ?? ""}`.trim()),
@@ -137,17 +138,17 @@ test("findings name what needs hands, and end when it is put right", async () =>
 });
 
 test("codes that have become too short are told in both languages, with whose they are and how long a new one is", async () => {
-  await using it = await served();
-  const add = (login: string) => ask(it.socket, "POST", "/api/v1/users", { body: { login } });
+  await using it = await startTestApi();
+  const add = (login: string) => requestApi(it.socket, "POST", "/api/v1/users", { body: { login } });
   await add("ann");
-  const short = await ask(it.socket, "PUT", "/api/v1/users/ann/code", {
+  const short = await requestApi(it.socket, "PUT", "/api/v1/users/ann/code", {
     body: { code: "4829" },
     headers: { "accept-language": "en" },
   });
   assert.deepEqual([short.status, short.json.code], [409, "code-refused"]);
   assert.match(short.json.detail, /at least 5 digits/);
   assert.equal(
-    (await ask(it.socket, "PUT", "/api/v1/users/ann/code", { body: { code: "48291" } })).status,
+    (await requestApi(it.socket, "PUT", "/api/v1/users/ann/code", { body: { code: "48291" } })).status,
     200,
   );
   for (let n = 1; n <= 10; n++) await add(`user${n}`);
@@ -158,7 +159,7 @@ test("codes that have become too short are told in both languages, with whose th
     ],
     ["fr", /trop court pour ann : avec 11 personnes, il faut 6 chiffres\..*au moins 7 chiffres/],
   ] as const) {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
       headers: { "accept-language": language },
     });
     const found = json.findings.find(({ code }: { code: string }) => code === "codes-short");
@@ -167,10 +168,10 @@ test("codes that have become too short are told in both languages, with whose th
 });
 
 test("books that stop, fall behind or do not verify, and a state that contradicts itself, are told in both languages", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const store = { engine: "embedded", revision: 1, keys: 1, bytes: 1, breaches: [] as string[] };
-  const told = async (language: string): Promise<string[]> => {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+  const fetchSentences = async (language: string): Promise<string[]> => {
+    const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
       headers: { "accept-language": language },
     });
     const found = json.findings.filter(({ code }: { code: string }) => /^(books|state)-/.test(code));
@@ -178,10 +179,10 @@ test("books that stop, fall behind or do not verify, and a state that contradict
     return found.map(({ code, sentence }: { code: string; sentence: string }) => `${code}: ${sentence}`);
   };
   it.box.status = { books: { rows: 9, behind: 1_999, verified: { at: 1, ok: true, rows: 9 } } };
-  assert.deepEqual(await told("en"), []);
+  assert.deepEqual(await fetchSentences("en"), []);
   it.box.status = { books: { rows: 9, behind: 2_000 } };
-  assert.deepEqual(await told("en"), ["books-behind: 2,000 entries are not in the ledger yet."]);
-  assert.match((await ask(it.web, "GET", "/metrics")).text, /^quoin_books_sound 1$/m);
+  assert.deepEqual(await fetchSentences("en"), ["books-behind: 2,000 entries are not in the ledger yet."]);
+  assert.match((await requestApi(it.web, "GET", "/metrics")).text, /^quoin_books_sound 1$/m);
   it.box.status = {
     store: { ...store, breaches: ["account a says 1", "account b says 2"] },
     books: {
@@ -191,21 +192,21 @@ test("books that stop, fall behind or do not verify, and a state that contradict
       verified: { at: 1, ok: false, sentence: "Row 4 is missing." },
     },
   };
-  assert.deepEqual(await told("en"), [
+  assert.deepEqual(await fetchSentences("en"), [
     "state-contradicts: The box's data has 2 errors, such as: account a says 1.",
     "books-unsound: Error in the ledger. Row 4 is missing.",
     "books-stopped: The ledger can't be saved: there is no room for the books. 3 entries are waiting.",
   ]);
-  assert.equal((await told("fr")).length, 3);
-  assert.match((await ask(it.web, "GET", "/metrics")).text, /^quoin_books_sound 0$/m);
-  const { json } = await ask(it.socket, "GET", "/api/v1/status");
+  assert.equal((await fetchSentences("fr")).length, 3);
+  assert.match((await requestApi(it.web, "GET", "/metrics")).text, /^quoin_books_sound 0$/m);
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/status");
   assert.deepEqual([json.books.verified.sentence, json.store.breaches.length], ["Row 4 is missing.", 2]);
 });
 
 test("a terminal followed live shows each change at once, and a follower who leaves is forgotten", async () => {
-  await using it = await served();
-  await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
-  await ask(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
+  await using it = await startTestApi();
+  await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
+  await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
   const live = request({ ...it.socket, path: "/api/v1/terminals/door/live" });
   const response = await new Promise<import("node:http").IncomingMessage>((resolve) =>
     live.on("response", resolve).end(),
@@ -214,24 +215,24 @@ test("a terminal followed live shows each change at once, and a follower who lea
   const next = async (): Promise<{ state: string; lines: string[] }> =>
     JSON.parse((await lines.next()).value as string);
   assert.equal((await next()).state, "idle");
-  await ask(it.socket, "POST", "/api/v1/terminals/door/card", { body: { number: "0412345678" } });
+  await requestApi(it.socket, "POST", "/api/v1/terminals/door/card", { body: { number: "0412345678" } });
   assert.equal((await next()).state, "jobs");
-  await ask(it.socket, "POST", "/api/v1/terminals/door/keys", { body: { keys: "1#" } });
+  await requestApi(it.socket, "POST", "/api/v1/terminals/door/keys", { body: { keys: "1#" } });
   assert.match((await next()).lines.join(), /1#/);
   live.on("error", () => undefined);
   live.destroy();
-  assert.equal((await ask(it.socket, "GET", "/api/v1/terminals/nowhere/live")).status, 404);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/terminals/nowhere/live")).status, 404);
 });
 
 test("the books come line by line", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   for (let i = 0; i < 300; i++)
     it.box.world.must({
       name: "set-price",
       by: { kind: "operator", name: "t" },
       profile: { name: `p${i}` as never, mono: 1 as never, color: 1 as never, sizes: {} },
     });
-  const { text, headers } = await ask(it.socket, "GET", "/api/v1/ledger/rows");
+  const { text, headers } = await requestApi(it.socket, "GET", "/api/v1/ledger/rows");
   assert.equal(headers["content-type"], "application/x-ndjson");
   assert.deepEqual(
     text

@@ -1,17 +1,17 @@
-// Tests that every list works alike: a page at a time, sorted, searched; a foreign cursor is refused.
+// Tests that all lists paginate, sort and search alike, and refuse a cursor from another list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished } from "./asking.ts";
+import { requestApi, startFurnishedApi } from "./api-fixture.ts";
 
 test("people by any column, searched without accents, page by page, with how many there are", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   for (const [login, name] of [
     ["zoe", "Zoé Éluard"],
     ["yann", "Yann Brunel"],
     ["xavier", "Xavier Brunel"],
   ])
-    await ask(it.socket, "POST", "/api/v1/users", { body: { login, name } });
-  const users = async (query: string) => (await ask(it.socket, "GET", `/api/v1/users?${query}`)).json;
+    await requestApi(it.socket, "POST", "/api/v1/users", { body: { login, name } });
+  const users = async (query: string) => (await requestApi(it.socket, "GET", `/api/v1/users?${query}`)).json;
   assert.deepEqual(
     (await users("search=ELUARD")).users.map(({ login }: { login: string }) => login),
     ["zoe"],
@@ -27,14 +27,14 @@ test("people by any column, searched without accents, page by page, with how man
     "limit=1001",
     "limit=0",
   ])
-    assert.equal((await ask(it.socket, "GET", `/api/v1/users?${wrong}`)).status, 400, wrong);
+    assert.equal((await requestApi(it.socket, "GET", `/api/v1/users?${wrong}`)).status, 400, wrong);
 });
 
 test("jobs by title, turned round and searched; what ended is not sorted in another way", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   for (const title of ["Éssai", "essai 2", "Zebra"]) it.box.hold(title, undefined);
   const jobs = async (query: string) =>
-    (await ask(it.socket, "GET", `/api/v1/jobs?unclaimed=true&${query}`)).json;
+    (await requestApi(it.socket, "GET", `/api/v1/jobs?unclaimed=true&${query}`)).json;
   const first = await jobs("sort=-number&limit=2");
   assert.deepEqual([first.jobs.length, first.total], [2, 3]);
   const rest = await jobs(`sort=-number&limit=2&after=${first.next}`);
@@ -43,5 +43,5 @@ test("jobs by title, turned round and searched; what ended is not sorted in anot
     [102, 101, 100],
   );
   assert.equal((await jobs("search=101")).total, 1);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/jobs?ended=true&sort=title")).status, 400);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&sort=title")).status, 400);
 });

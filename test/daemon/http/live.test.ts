@@ -1,38 +1,49 @@
-// Tests news for open pages: at once, only what concerns them, and none without a session.
+// Tests live updates for open pages: they are immediate, limited to what concerns the viewer, and need a
+// session.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { type TestContext, test } from "node:test";
 import { WebSocket } from "ws";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
+import {
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "./api-fixture.ts";
 
 type Web = Exclude<Endpoint, { socketPath: string }>;
 
 interface LiveClient {
   readonly socket: WebSocket;
-  /** Revisions told so far. */
+  /** Revisions received so far. */
   readonly told: number[];
   next(): Promise<number>;
 }
 
 async function listen(
   t: TestContext,
-  door: Endpoint,
+  endpoint: Endpoint,
   headers: Record<string, string> = {},
 ): Promise<LiveClient> {
-  const { url, headers: own } = door as Web;
+  const { url, headers: own } = endpoint as Web;
   const socket = new WebSocket(`${url.replace("http", "ws")}/api/v1/live`, {
     headers: { ...own, ...headers },
   });
   t.after(() => socket.terminate());
-  const told: number[] = [];
-  socket.on("message", (data) => told.push(JSON.parse(String(data)).revision));
+  const revisions: number[] = [];
+  socket.on("message", (data) => revisions.push(JSON.parse(String(data)).revision));
   await Promise.race([
     once(socket, "message"),
     once(socket, "error").then(([error]) => Promise.reject(error)),
   ]);
-  return { socket, told, next: async () => JSON.parse(String((await once(socket, "message"))[0])).revision };
+  return {
+    socket,
+    told: revisions,
+    next: async () => JSON.parse(String((await once(socket, "message"))[0])).revision,
+  };
 }
 
 const rowsOf = (it: ServedBox, ...users: string[]): void =>
@@ -43,29 +54,29 @@ const rowsOf = (it: ServedBox, ...users: string[]): void =>
   });
 
 test("a change of mine is told to my pages, a change of somebody else's to an administrator's only", async (t) => {
-  await using it = await furnished();
-  const ben = await listen(t, await browser(it, "ben"));
+  await using it = await startFurnishedApi();
+  const ben = await listen(t, await signInBrowser(it, "ben"));
   assert.deepEqual(
     ben.told,
     [it.box.world.revision],
     "first where the box stands: what was seen there is not out of date",
   );
-  const boss = await listen(t, await browser(it, "boss", ["administrator"]));
+  const boss = await listen(t, await signInBrowser(it, "boss", ["administrator"]));
   rowsOf(it, "cleo");
   await boss.next();
   assert.equal(ben.told.length, 1);
-  const heard = [ben.next(), boss.next()];
+  const pending = [ben.next(), boss.next()];
   rowsOf(it, "ben");
   rowsOf(it, "ben");
-  assert.deepEqual(await Promise.all(heard), [it.box.world.revision, it.box.world.revision]);
+  assert.deepEqual(await Promise.all(pending), [it.box.world.revision, it.box.world.revision]);
   it.box.tell({ kind: "config", revision: it.box.world.revision });
   await ben.next();
   assert.equal(ben.told.length, 3, "two at once are told once; prices concern everybody");
 });
 
 test("a page that read its statement before the books had the row is told again once they have it", async (t) => {
-  await using it = await furnished();
-  const ben = await listen(t, await browser(it, "ben"));
+  await using it = await startFurnishedApi();
+  const ben = await listen(t, await signInBrowser(it, "ben"));
   const { revision } = it.box.world;
   rowsOf(it, "ben");
   await ben.next();
@@ -78,19 +89,19 @@ test("a page that read its statement before the books had the row is told again 
 });
 
 test("strangers, pages of other sites and other addresses hear nothing", async (t) => {
-  await using it = await furnished();
-  const door = await browser(it, "ben");
+  await using it = await startFurnishedApi();
+  const endpoint = await signInBrowser(it, "ben");
   await assert.rejects(listen(t, { url: it.api.addresses.http }), /401/);
-  await assert.rejects(listen(t, door, { origin: "http://evil.example" }), /403/);
-  await assert.rejects(listen(t, door, { host: "evil.example" }), /403/);
+  await assert.rejects(listen(t, endpoint, { origin: "http://evil.example" }), /403/);
+  await assert.rejects(listen(t, endpoint, { host: "evil.example" }), /403/);
   const elsewhere = new WebSocket(`${it.api.addresses.http.replace("http", "ws")}/api/v1/other`, {
-    headers: (door as Web).headers,
+    headers: (endpoint as Web).headers,
   });
   assert.match(String((await once(elsewhere, "error"))[0]), /404/);
 });
 
 test("who is refused and breaks off at once harms nobody", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const { hostname, port } = new URL(it.api.addresses.http);
   for (const path of ["/api/v1/live", "/nothing"]) {
     for (let i = 0; i < 20; i++) {
@@ -103,31 +114,31 @@ test("who is refused and breaks off at once harms nobody", async () => {
       socket.resetAndDestroy();
     }
   }
-  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
+  assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
 });
 
 test("who talks too much, or leaves, costs nothing; the box closes with pages open", async (t) => {
-  await using it = await furnished();
-  const door = await browser(it, "ben");
-  const loud = await listen(t, door);
+  await using it = await startFurnishedApi();
+  const endpoint = await signInBrowser(it, "ben");
+  const loud = await listen(t, endpoint);
   loud.socket.send("x".repeat(5_000));
   await once(loud.socket, "close");
-  const quiet = await listen(t, door);
-  assert.equal((await ask(door, "GET", "/api/v1/me")).status, 200);
+  const quiet = await listen(t, endpoint);
+  assert.equal((await requestApi(endpoint, "GET", "/api/v1/me")).status, 200);
   const closed = once(quiet.socket, "close");
   await it.api.stop();
   await closed;
 });
 
 test("a printer that stops is told to everybody; every answer names where the box stands", async (t) => {
-  await using it = await furnished();
-  const door = await browser(it, "ben");
-  const ben = await listen(t, door);
-  const heard = ben.next();
+  await using it = await startFurnishedApi();
+  const endpoint = await signInBrowser(it, "ben");
+  const ben = await listen(t, endpoint);
+  const pending = ben.next();
   it.box.notifyPrintersChanged();
-  assert.equal(await heard, it.box.world.revision);
+  assert.equal(await pending, it.box.world.revision);
   assert.equal(
-    (await ask(door, "GET", "/api/v1/me")).headers["quoin-revision"],
+    (await requestApi(endpoint, "GET", "/api/v1/me")).headers["quoin-revision"],
     String(it.box.world.revision),
   );
 });

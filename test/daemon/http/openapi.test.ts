@@ -1,19 +1,19 @@
-// Tests the description of the API: valid by its standard, complete, and true to the listeners.
+// Tests that the OpenAPI document is valid, complete, and matches what the listeners serve.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import type { z } from "zod";
-import type { described } from "../../../daemon/http/schemas/described.ts";
-import type { ApiDocument, Method, Operation, Schema } from "../../../daemon/http/openapi-document.ts";
 import { contract, type RouteName } from "../../../daemon/contract.ts";
-import type { Route } from "../../../daemon/http/route.ts";
-import { subjects } from "../../../daemon/http/schemas/subjects.ts";
-import { openapi } from "../../../daemon/http/openapi.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
+import { buildOpenApiDocument } from "../../../daemon/http/openapi.ts";
+import type { ApiDocument, Method, Operation, Schema } from "../../../daemon/http/openapi-document.ts";
+import type { Route } from "../../../daemon/http/route.ts";
+import type { documentedSchemas } from "../../../daemon/http/schemas/described.ts";
+import { subjects } from "../../../daemon/http/schemas/subjects.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
-import { ask, browser, furnished, screenOf } from "./asking.ts";
+import { bindScreen, requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
 
-const document = openapi(contract, "0.1.0");
+const document = buildOpenApiDocument(contract, "0.1.0");
 
 function operationOf(name: RouteName, { paths }: ApiDocument = document): Operation {
   const [method = "", path = ""] = name.split(" ");
@@ -23,20 +23,24 @@ function operationOf(name: RouteName, { paths }: ApiDocument = document): Operat
 }
 
 test("what a box serves is a valid OpenAPI 3.1 document, and a slip in it would be seen", async () => {
-  await using it = await furnished();
-  const { json } = await ask(it.web, "GET", "/api/openapi.json");
-  const heard = await new Validator().validate(json);
-  assert.deepEqual([heard.valid, heard.errors], [true, undefined], JSON.stringify(heard.errors));
+  await using it = await startFurnishedApi();
+  const { json } = await requestApi(it.web, "GET", "/api/openapi.json");
+  const validation = await new Validator().validate(json);
+  assert.deepEqual(
+    [validation.valid, validation.errors],
+    [true, undefined],
+    JSON.stringify(validation.errors),
+  );
   const spoilt = structuredClone(json);
   spoilt.paths["/api/v1/users"].get.parameters[0].in = "somewhere";
   assert.equal((await new Validator().validate(spoilt)).valid, false);
 });
 
 test("every route stands there once, with its subject, a sentence, who may call it, and an id of its own", () => {
-  const said = Object.entries(document.paths).flatMap(([path, methods]) =>
+  const documented = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
   );
-  assert.deepEqual(said.sort(), Object.keys(contract).sort());
+  assert.deepEqual(documented.sort(), Object.keys(contract).sort());
   const ids = new Set<string>();
   const used = new Set<string>();
   for (const [name, route] of Object.entries<Route>(contract)) {
@@ -49,7 +53,7 @@ test("every route stands there once, with its subject, a sentence, who may call 
     ids.add(operation.operationId);
     used.add(operation.tags[0]);
   }
-  assert.equal(ids.size, said.length);
+  assert.equal(ids.size, documented.length);
   assert.deepEqual(
     document.tags.map(({ name }) => name),
     subjects,
@@ -69,7 +73,7 @@ test("it refers to nothing it does not hold, and money asks for its key", () => 
   assert.deepEqual(topUp.responses["422"]?.["x-quoin-codes"], ["command-conflict"]);
 });
 
-/** Value as JSON has it. */
+/** The type of a value after JSON serialisation. */
 type Plain<T> = T extends string | number | boolean | undefined
   ? T
   : T extends readonly (infer Item)[]
@@ -77,11 +81,11 @@ type Plain<T> = T extends string | number | boolean | undefined
     : { -readonly [K in keyof T]: Plain<T[K]> };
 
 test("every schema says what is in it", () => {
-  // Does not compile where the books or the terminals tell something that the description does not have.
-  const rows: (row: Plain<Row>) => z.input<typeof described.Row> = (row) => row;
+  // Compile-time check that the ledger's and the terminals' types have nothing that the OpenAPI schemas lack.
+  const rows: (row: Plain<Row>) => z.input<typeof documentedSchemas.Row> = (row) => row;
   const screens: (
     screen: Plain<Exclude<Screen, { state: "countdown" }>>,
-  ) => z.input<typeof described.KioskScreen> = (screen) => screen;
+  ) => z.input<typeof documentedSchemas.KioskScreen> = (screen) => screen;
   assert.deepEqual([rows.length, screens.length], [1, 1]);
   const holds = new Set(["type", "$ref", "anyOf", "oneOf", "allOf", "enum", "const"]);
   const look = (schema: Schema, at: string): void => {
@@ -121,7 +125,7 @@ test("a document is sent as the file itself, in one of the formats the box reads
 });
 
 test("the codes of problems are those of the registries, and what a box answers is one of them", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const codes = document.components.schemas["Problem"]?.properties?.["code"]?.enum ?? [];
   for (const code of [
     "account-limit-reached",
@@ -137,13 +141,13 @@ test("the codes of problems are those of the registries, and what a box answers 
     ["GET", "/api/v1/me", undefined],
     ["GET", "/api/v1/nowhere", undefined],
   ] as const) {
-    const { json } = await ask(it.web, method, path, body ? { body } : {});
+    const { json } = await requestApi(it.web, method, path, body ? { body } : {});
     assert.ok(codes.includes(json.code), json.code);
   }
 });
 
 test("what it asks a caller to show opens the route, and half of it does not", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const schemesOf = (name: RouteName): string[] =>
     operationOf(name).security.map((one) => Object.keys(one).join("+"));
   assert.deepEqual(schemesOf("GET /api/v1/users"), ["token", "session", "sessionOverTls"]);
@@ -156,14 +160,14 @@ test("what it asks a caller to show opens the route, and half of it does not", a
   assert.deepEqual(schemesOf("POST /api/v1/session"), []);
   const schemes = document.components.securitySchemes as Record<string, { name?: string }>;
   for (const [door, scheme, path] of [
-    [await browser(it, "bernard", ["administrator"]), "session", "/api/v1/users"],
-    [await screenOf(it, "hall"), "kiosk", "/api/v1/kiosk/keys"],
+    [await signInBrowser(it, "bernard", ["administrator"]), "session", "/api/v1/users"],
+    [await bindScreen(it, "hall"), "kiosk", "/api/v1/kiosk/keys"],
   ] as const) {
     const { headers = {}, url } = door as { url: string; headers?: Record<string, string> };
     assert.ok(headers["cookie"]?.startsWith(`${schemes[scheme]?.name}=`));
     const page = schemes["page"]?.name ?? "";
     const send = (shown: Record<string, string>): Promise<{ status: number; json: { code: string } }> =>
-      ask({ url, headers: shown }, "POST", path, {
+      requestApi({ url, headers: shown }, "POST", path, {
         body: path.endsWith("keys") ? { keys: "1" } : { login: "zoe" },
       });
     assert.equal((await send({ cookie: headers["cookie"] ?? "" })).json.code, "stale-page");

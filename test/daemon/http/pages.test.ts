@@ -1,12 +1,13 @@
-// Tests the pages as the box serves them: each at its own address, cached for ever, compressed, and with a policy that lets nothing in.
+// Tests serving the web pages: each at its own URL, cached forever, compressed, and with a strict content
+// security policy.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import type { UserId } from "../../../daemon/domain/ids.ts";
 import { startApi } from "../../../daemon/http/api.ts";
 import { pagesAreBuilt } from "../../../daemon/http/pages.ts";
-import type { UserId } from "../../../daemon/domain/ids.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { webAppOf } from "../../fakes/api-parts.ts";
 
@@ -17,7 +18,7 @@ test("each address answers its face; what they are made of is compressed and kep
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
   const { deps, world } = fakeBox();
-  // A box without users leads every address to the console.
+  // Add a user, because a box without users redirects every URL to the console.
   world.must({
     name: "add-user",
     by,

@@ -1,15 +1,22 @@
-// Tests lists and pages for operators with a scope: people, jobs and money outside it answer as if they did not exist.
+// Tests that, for an operator with a scope, users, jobs and money outside it appear not to exist.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { byBox, facts, jobOf } from "../state/school.ts";
-import { type ApiAnswer, ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
+import { buildDocumentFacts, byBox, jobOf } from "../state/school.ts";
+import {
+  type ApiAnswer,
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "./api-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 
-/** Lea in Lyon and Tom in Paris, each with five euros and a waiting job. */
-async function cities(): Promise<ServedBox> {
-  const it = await furnished();
+/** Sets up Lea in Lyon and Tom in Paris, each with five euros and a held job. */
+async function startTwoSites(): Promise<ServedBox> {
+  const it = await startFurnishedApi();
   for (const [n, [login, site, department]] of Object.entries([
     ["lea", "lyon", "maths"],
     ["tom", "paris", "letters"],
@@ -26,11 +33,14 @@ async function cities(): Promise<ServedBox> {
       department: department ?? "",
     });
     const header = { "idempotency-key": `top-up-of-${login}` };
-    await ask(it.web, "POST", `/api/v1/users/${login}/top-ups`, {
+    await requestApi(it.web, "POST", `/api/v1/users/${login}/top-ups`, {
       body: { amount: 50_000, reason: "cash" },
       headers: header,
     });
-    const job = { ...jobOf(`j${Number(n) + 1}`, facts(1), "proven", user), queue: "main" as never };
+    const job = {
+      ...jobOf(`j${Number(n) + 1}`, buildDocumentFacts(1), "proven", user),
+      queue: "main" as never,
+    };
     it.box.world.must({ name: "accept-job", by: byBox, job });
   }
   return it;
@@ -38,58 +48,66 @@ async function cities(): Promise<ServedBox> {
 
 const logins = ({ json }: ApiAnswer): string[] => json.users.map(({ login }: { login: string }) => login);
 
-async function seesLyonOnly(door: Endpoint): Promise<void> {
-  assert.deepEqual(logins(await ask(door, "GET", "/api/v1/users")), ["lea"]);
-  assert.deepEqual(logins(await ask(door, "GET", "/api/v1/users?search=tom")), []);
-  assert.equal((await ask(door, "GET", "/api/v1/users/lea")).json.login, "lea");
+async function assertSeesLyonOnly(endpoint: Endpoint): Promise<void> {
+  assert.deepEqual(logins(await requestApi(endpoint, "GET", "/api/v1/users")), ["lea"]);
+  assert.deepEqual(logins(await requestApi(endpoint, "GET", "/api/v1/users?search=tom")), []);
+  assert.equal((await requestApi(endpoint, "GET", "/api/v1/users/lea")).json.login, "lea");
   for (const path of ["users/tom", "users/tom/timeline", "ledger/statements/tom", "jobs/2"])
-    assert.equal((await ask(door, "GET", `/api/v1/${path}`)).status, 404, path);
-  const jobs = (await ask(door, "GET", "/api/v1/jobs")).json.jobs as { id: string }[];
+    assert.equal((await requestApi(endpoint, "GET", `/api/v1/${path}`)).status, 404, path);
+  const jobs = (await requestApi(endpoint, "GET", "/api/v1/jobs")).json.jobs as { id: string }[];
   assert.deepEqual(
     jobs.map(({ id }) => id),
     ["j1"],
   );
-  const entries = (await ask(door, "GET", "/api/v1/ledger/entries")).json.entries as { login: string }[];
+  const entries = (await requestApi(endpoint, "GET", "/api/v1/ledger/entries")).json.entries as {
+    login: string;
+  }[];
   assert.deepEqual(
     entries.map(({ login }) => login),
     ["lea"],
   );
-  const { days } = (await ask(door, "GET", "/api/v1/overview")).json;
+  const { days } = (await requestApi(endpoint, "GET", "/api/v1/overview")).json;
   assert.equal(days.at(-1).paidIn, 50_000, "nor what was paid in elsewhere");
 }
 
 test("a site's manager sees and touches that site only", async () => {
-  await using it = await cities();
-  const door = await browser(it, "paul", ["administrator"], { sites: ["lyon"] });
-  await seesLyonOnly(door);
+  await using it = await startTwoSites();
+  const endpoint = await signInBrowser(it, "paul", ["administrator"], { sites: ["lyon"] });
+  await assertSeesLyonOnly(endpoint);
   const credit = { body: { amount: 100, reason: "cash" } };
   const pay = (login: string): Promise<ApiAnswer> =>
-    ask(door, "POST", `/api/v1/users/${login}/top-ups`, {
+    requestApi(endpoint, "POST", `/api/v1/users/${login}/top-ups`, {
       ...credit,
       headers: { "idempotency-key": `once-for-${login}` },
     });
   assert.equal((await pay("lea")).status, 200);
   assert.equal((await pay("tom")).status, 404);
-  assert.equal((await ask(door, "DELETE", "/api/v1/jobs/2")).status, 404);
-  const added = await ask(door, "POST", "/api/v1/users", { body: { login: "eve" } });
+  assert.equal((await requestApi(endpoint, "DELETE", "/api/v1/jobs/2")).status, 404);
+  const added = await requestApi(endpoint, "POST", "/api/v1/users", { body: { login: "eve" } });
   assert.equal(added.json.site, "lyon", "whom they add is there");
-  assert.equal((await ask(door, "PUT", "/api/v1/prices/default", { body: { mono: 1 } })).status, 403);
+  assert.equal(
+    (await requestApi(endpoint, "PUT", "/api/v1/prices/default", { body: { mono: 1 } })).status,
+    403,
+  );
 });
 
 test("the head of a department sees its people, as long as it names them", async () => {
-  await using it = await cities();
-  const door = await browser(it, "hanna", ["department-head"]);
-  assert.deepEqual(logins(await ask(door, "GET", "/api/v1/users")), []);
+  await using it = await startTwoSites();
+  const endpoint = await signInBrowser(it, "hanna", ["department-head"]);
+  assert.deepEqual(logins(await requestApi(endpoint, "GET", "/api/v1/users")), []);
   const manager = "u-hanna" as UserId;
   it.box.world.must({ name: "set-unit", by, unit: { kind: "department", name: "maths", manager } });
-  await seesLyonOnly(door);
-  assert.equal((await ask(door, "PATCH", "/api/v1/users/lea", { body: { name: "Léa" } })).status, 403);
+  await assertSeesLyonOnly(endpoint);
+  assert.equal(
+    (await requestApi(endpoint, "PATCH", "/api/v1/users/lea", { body: { name: "Léa" } })).status,
+    403,
+  );
 });
 
 test("the session names what its user may do", async () => {
-  await using it = await furnished();
-  const permissions = async (login: string, roles: Parameters<typeof browser>[2]): Promise<string[]> =>
-    (await ask(await browser(it, login, roles), "GET", "/api/v1/session")).json.permissions;
+  await using it = await startFurnishedApi();
+  const permissions = async (login: string, roles: Parameters<typeof signInBrowser>[2]): Promise<string[]> =>
+    (await requestApi(await signInBrowser(it, login, roles), "GET", "/api/v1/session")).json.permissions;
   assert.deepEqual(await permissions("amelie", []), []);
   const cashier = await permissions("carl", ["cashier"]);
   assert.ok(cashier.includes("money.add") && !cashier.includes("people.change"));
@@ -98,14 +116,14 @@ test("the session names what its user may do", async () => {
 });
 
 test("a delegation opens another's documents in the portal until it ends", async () => {
-  await using it = await cities();
-  const lea = await browser(it, "lea");
-  const tom = await browser(it, "tom");
+  await using it = await startTwoSites();
+  const lea = await signInBrowser(it, "lea");
+  const tom = await signInBrowser(it, "tom");
   const shared = async (): Promise<{ id: string; owner: string }[]> =>
-    (await ask(tom, "GET", "/api/v1/me/shared-jobs")).json.jobs;
+    (await requestApi(tom, "GET", "/api/v1/me/shared-jobs")).json.jobs;
   assert.deepEqual(await shared(), []);
   const until = new Date(it.box.deps.clock.now() + 86_400_000).toISOString().slice(0, 10);
-  const given = await ask(lea, "PUT", "/api/v1/me/delegations/tom", { body: { until } });
+  const given = await requestApi(lea, "PUT", "/api/v1/me/delegations/tom", { body: { until } });
   assert.deepEqual(
     [given.json.given.map(({ login }: { login: string }) => login), given.json.received],
     [["tom"], []],
@@ -115,22 +133,25 @@ test("a delegation opens another's documents in the portal until it ends", async
     (await shared()).map(({ id, owner }) => [id, owner]),
     [["j1", "lea"]],
   );
-  await ask(lea, "PATCH", "/api/v1/me/jobs/1", { body: { confidential: true } });
+  await requestApi(lea, "PATCH", "/api/v1/me/jobs/1", { body: { confidential: true } });
   assert.deepEqual(await shared(), [], "what she keeps to herself");
-  await ask(lea, "PATCH", "/api/v1/me/jobs/1", { body: { confidential: false } });
-  assert.equal((await ask(lea, "DELETE", "/api/v1/me/delegations/tom")).status, 200);
+  await requestApi(lea, "PATCH", "/api/v1/me/jobs/1", { body: { confidential: false } });
+  assert.equal((await requestApi(lea, "DELETE", "/api/v1/me/delegations/tom")).status, 200);
   assert.deepEqual(await shared(), []);
-  assert.equal((await ask(tom, "PUT", "/api/v1/me/delegations/nobody", { body: { until } })).status, 404);
+  assert.equal(
+    (await requestApi(tom, "PUT", "/api/v1/me/delegations/nobody", { body: { until } })).status,
+    404,
+  );
 });
 
 test("a technician sees the report about printers and no report about people, a department's head the other way round", async () => {
-  await using it = await furnished();
-  const seen = async (door: Endpoint): Promise<readonly number[]> =>
+  await using it = await startFurnishedApi();
+  const seen = async (endpoint: Endpoint): Promise<readonly number[]> =>
     Promise.all(
       ["operations", "alerts", "operations/file?as=csv", "users"].map(
-        async (path) => (await ask(door, "GET", `/api/v1/reports/${path}`)).status,
+        async (path) => (await requestApi(endpoint, "GET", `/api/v1/reports/${path}`)).status,
       ),
     );
-  assert.deepEqual(await seen(await browser(it, "tech", ["technician"])), [200, 200, 200, 403]);
-  assert.deepEqual(await seen(await browser(it, "head", ["department-head"])), [403, 403, 403, 200]);
+  assert.deepEqual(await seen(await signInBrowser(it, "tech", ["technician"])), [200, 200, 200, 403]);
+  assert.deepEqual(await seen(await signInBrowser(it, "head", ["department-head"])), [403, 403, 403, 200]);
 });

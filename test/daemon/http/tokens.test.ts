@@ -1,15 +1,15 @@
-// Tests the operator's token: what it opens, what it does not, and the limit of guesses.
+// Tests the operator's token: what it allows, what it does not, and the limit on wrong guesses.
 import assert from "node:assert/strict";
 import { chmod, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { loadToken, TokenVerifier, wrongTokens } from "../../../daemon/http/principal.ts";
+import { loadToken, TokenVerifier, wrongTokenLimit } from "../../../daemon/http/principal.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { ask, served } from "./asking.ts";
+import { requestApi, startTestApi } from "./api-fixture.ts";
 
 test("a token of another length, of another box, or twice over opens nothing", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const wrong = [
     `Bearer ${it.token}x`,
     `Bearer ${it.token.slice(1)}`,
@@ -20,48 +20,54 @@ test("a token of another length, of another box, or twice over opens nothing", a
   ];
   for (const authorization of wrong)
     assert.equal(
-      (await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", { headers: { authorization } }))
-        .status,
+      (
+        await requestApi({ url: it.api.addresses.http }, "GET", "/api/v1/status", {
+          headers: { authorization },
+        })
+      ).status,
       401,
       authorization,
     );
-  assert.equal((await ask(it.web, "GET", "/api/v1/status")).status, 200);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/status")).status, 200);
 });
 
 test("wrong tokens are counted: the address that guesses waits, even with the right one", () => {
   const clock = { ...systemClock, now: () => now };
   let now = 1_000_000_000_000;
   const door = new TokenVerifier("right", clock);
-  for (let i = 0; i < wrongTokens.most; i++)
+  for (let i = 0; i < wrongTokenLimit.most; i++)
     assert.deepEqual(door.authenticate("Bearer wrong", "192.0.2.1"), { kind: "anonymous" });
-  assert.deepEqual(door.authenticate("Bearer right", "192.0.2.1"), { until: now + wrongTokens.withinMs });
+  assert.deepEqual(door.authenticate("Bearer right", "192.0.2.1"), { until: now + wrongTokenLimit.withinMs });
   assert.deepEqual(
     door.authenticate("Bearer right", "192.0.2.2"),
     { kind: "operator" },
     "others are not locked out",
   );
-  now += wrongTokens.withinMs;
+  now += wrongTokenLimit.withinMs;
   assert.deepEqual(door.authenticate("Bearer right", "192.0.2.1"), { kind: "operator" });
 });
 
 test("over HTTP the twenty-first wrong token is told to wait", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const guess = { headers: { authorization: "Bearer guess" } };
-  for (let i = 0; i < wrongTokens.most; i++)
-    assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/api/v1/status", guess)).status, 401);
-  const locked = await ask(it.web, "GET", "/api/v1/status");
+  for (let i = 0; i < wrongTokenLimit.most; i++)
+    assert.equal(
+      (await requestApi({ url: it.api.addresses.http }, "GET", "/api/v1/status", guess)).status,
+      401,
+    );
+  const locked = await requestApi(it.web, "GET", "/api/v1/status");
   assert.equal(locked.status, 429);
   assert.ok(Number(locked.headers["retry-after"]) > 800);
   assert.equal(
-    (await ask(it.socket, "GET", "/api/v1/status")).status,
+    (await requestApi(it.socket, "GET", "/api/v1/status")).status,
     200,
     "the socket has no tokens to guess",
   );
-  assert.equal((await ask({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
+  assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", "/healthz")).status, 200);
 });
 
 test("the socket and the token are their owner's alone, and the token outlives a restart", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const mode = async (...path: string[]): Promise<number> =>
     (await stat(join(it.data, ...path))).mode & 0o777;
   assert.equal(await mode("quoin.sock"), 0o600);

@@ -1,4 +1,5 @@
-// Tests one request to a printer: its bytes, its time, its certificate, and the end of every wrong answer.
+// Tests the IPP client: the bytes of a request, its timeouts, certificate checks, and the error for each kind
+// of bad response.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
@@ -7,29 +8,29 @@ import { createServer as createHttpsServer } from "node:https";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { after, before, test, type TestContext } from "node:test";
+import { after, before, type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { group, languageOf } from "../../../daemon/ipp-protocol/build.ts";
-import { ippCall, type IppCall } from "../../../daemon/ipp-protocol/client.ts";
+import { charsetAndLanguage, group } from "../../../daemon/ipp-protocol/build.ts";
+import { type IppCallOptions, sendIppRequest } from "../../../daemon/ipp-protocol/client.ts";
 import { encode, MessageReader } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
+import { openTrust } from "../../../daemon/printing/printers/drivers/trust.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
-import { openTrust } from "../../../daemon/printing/printers/drivers/trust.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
-import { fast } from "../printing/printers/drivers/setting.ts";
+import { createFastClock } from "../printing/printers/drivers/driver-fixture.ts";
 
 const hello: Message = {
   version: [2, 0],
   code: operations.printJob,
   requestId: 7,
-  groups: [group(tags.operation, languageOf("en"))],
+  groups: [group(tags.operation, charsetAndLanguage("en"))],
 };
 const ok = encode({ ...hello, code: statuses.ok });
 
-const callOf = (more: Partial<IppCall> = {}): IppCall => ({
-  clock: fast(10),
+const callOf = (more: Partial<IppCallOptions> = {}): IppCallOptions => ({
+  clock: createFastClock(10),
   signal: AbortSignal.timeout(20_000),
   accept: async () => true,
   ...more,
@@ -84,7 +85,7 @@ async function serve(
   return { uri: `ipp${secure ? "s" : ""}://127.0.0.1:${bound}/ipp/print`, port: bound, close };
 }
 
-/** Bytes on a socket, as no HTTP library would write them. */
+/** Starts a raw TCP server, for responses that no HTTP library would write. */
 async function serveRaw(t: TestContext, each: (socket: Socket) => void): Promise<string> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
@@ -113,7 +114,7 @@ async function* pieces(
   }
 }
 
-const all = async (request: AsyncIterable<unknown>): Promise<Buffer> => {
+const readAll = async (request: AsyncIterable<unknown>): Promise<Buffer> => {
   const parts: Uint8Array[] = [];
   for await (const part of request) parts.push(part as Uint8Array);
   return Buffer.concat(parts);
@@ -121,7 +122,7 @@ const all = async (request: AsyncIterable<unknown>): Promise<Buffer> => {
 
 test("the message goes out whole and the answer comes back", async (t) => {
   const { uri } = await serve(t, async (request, response) => {
-    const body = await all(request);
+    const body = await readAll(request);
     assert.deepEqual(
       [request.method, request.url, request.headers["content-type"], request.headers["content-length"]],
       ["POST", "/ipp/print", "application/ipp", String(body.length)],
@@ -129,7 +130,7 @@ test("the message goes out whole and the answer comes back", async (t) => {
     assert.deepEqual(new MessageReader().push(body)?.message, hello);
     response.end(ok);
   });
-  assert.equal((await ippCall(uri, hello, callOf())).code, statuses.ok);
+  assert.equal((await sendIppRequest(uri, hello, callOf())).code, statuses.ok);
 });
 
 test("a document streams behind the message, chunked, only after the printer said to go on", async (t) => {
@@ -141,12 +142,12 @@ test("a document streams behind the message, chunked, only after the printer sai
     assert.equal(seen.pulled, 0);
     assert.equal(request.headers["transfer-encoding"], "chunked");
     response.writeContinue();
-    received = (await all(request)).length;
+    received = (await readAll(request)).length;
     response.end(ok);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   t.after(() => server.close());
-  await ippCall(
+  await sendIppRequest(
     `ipp://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     hello,
     callOf({ document: pieces(50, seen), taken: (bytes) => void taken.push(bytes) }),
@@ -168,7 +169,7 @@ test("a printer that refuses at Expect gets no byte of the document", async (t) 
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     t.after(() => server.close());
     await assert.rejects(
-      ippCall(
+      sendIppRequest(
         `ipp://127.0.0.1:${(server.address() as AddressInfo).port}/`,
         hello,
         callOf({ document: pieces(5, seen) }),
@@ -184,14 +185,14 @@ test("an IPP refusal ends the sending at once, without the rest of the document"
   const { uri } = await serve(t, (request, response) => {
     request.once("data", () => response.end(encode({ ...hello, code: statuses.busy })));
   });
-  const answer = await ippCall(uri, hello, callOf({ document: pieces(100_000, seen) }));
+  const answer = await sendIppRequest(uri, hello, callOf({ document: pieces(100_000, seen) }));
   assert.equal(answer.code, statuses.busy);
   assert.ok(seen.pulled < 100_000 && seen.closed);
 });
 
 test("a printer that wants TLS on its plain port (426) gets it there", async (t) => {
   const secure = createHttpsServer(keys[0] ?? {}, async (request, response) => {
-    await all(request);
+    await readAll(request);
     response.end(ok);
   });
   const plain = createHttpServer(
@@ -210,7 +211,7 @@ test("a printer that wants TLS on its plain port (426) gets it there", async (t)
   });
   for (const document of [undefined, pieces(3)]) {
     const accepted: string[] = [];
-    const answer = await ippCall(
+    const answer = await sendIppRequest(
       uri,
       hello,
       callOf({
@@ -225,21 +226,24 @@ test("a printer that wants TLS on its plain port (426) gets it there", async (t)
 test("a self-signed certificate is trusted when first seen, and no other after, restart included", async (t) => {
   const file = path.join(folder, "trust.json");
   const trust = await openTrust(file);
-  let asked = 0;
+  let requestCount = 0;
   const answer: RequestListener = (_, response) => {
-    asked += 1;
+    requestCount += 1;
     response.end(ok);
   };
   const first = await serve(t, answer, keys[0]);
-  assert.equal((await ippCall(first.uri, hello, callOf({ accept: trust.accept }))).code, statuses.ok);
+  assert.equal((await sendIppRequest(first.uri, hello, callOf({ accept: trust.accept }))).code, statuses.ok);
   first.close();
   const imposter = await serve(t, answer, keys[1], first.port);
   const again = await openTrust(file);
   for (const accept of [trust.accept, again.accept])
-    await assert.rejects(ippCall(imposter.uri, hello, callOf({ accept })), printerFailed("never"));
-  assert.equal(asked, 1, "not a byte of the request went to the other");
+    await assert.rejects(sendIppRequest(imposter.uri, hello, callOf({ accept })), printerFailed("never"));
+  assert.equal(requestCount, 1, "not a byte of the request went to the other");
   await again.forget(`127.0.0.1:${first.port}`);
-  assert.equal((await ippCall(imposter.uri, hello, callOf({ accept: again.accept }))).code, statuses.ok);
+  assert.equal(
+    (await sendIppRequest(imposter.uri, hello, callOf({ accept: again.accept }))).code,
+    statuses.ok,
+  );
 });
 
 test("a damaged list of certificates is not taken for an empty one", async () => {
@@ -253,7 +257,7 @@ test("a damaged list of certificates is not taken for an empty one", async () =>
 
 test("addresses that are none are refused without a connection", async () => {
   for (const uri of ["http://127.0.0.1/", "ipp:", "ipp:///x", "", "ipp://[::1", "file:///etc/passwd"])
-    await assert.rejects(ippCall(uri, hello, callOf()), printerFailed("never"));
+    await assert.rejects(sendIppRequest(uri, hello, callOf()), printerFailed("never"));
 });
 
 const rawAnswers: readonly [name: string, bytes: string | Buffer, retry: string][] = [
@@ -278,9 +282,12 @@ const rawAnswers: readonly [name: string, bytes: string | Buffer, retry: string]
 for (const [name, bytes, retry] of rawAnswers) {
   test(`${name} for an answer is a fault`, async (t) => {
     const uri = await serveRaw(t, (socket) => socket.once("data", () => socket.end(bytes)));
-    await assert.rejects(ippCall(uri, hello, callOf()), printerFailed(retry));
+    await assert.rejects(sendIppRequest(uri, hello, callOf()), printerFailed(retry));
     const seen = { pulled: 0, closed: false };
-    await assert.rejects(ippCall(uri, hello, callOf({ document: pieces(2, seen) })), printerFailed(retry));
+    await assert.rejects(
+      sendIppRequest(uri, hello, callOf({ document: pieces(2, seen) })),
+      printerFailed(retry),
+    );
   });
 }
 
@@ -293,22 +300,28 @@ test("endless interim answers end with the time-out", async (t) => {
       );
     socket.once("data", more);
   });
-  await assert.rejects(ippCall(uri, hello, callOf({ answerTimeoutMs: 2_000 })), printerFailed("later"));
+  await assert.rejects(
+    sendIppRequest(uri, hello, callOf({ answerTimeoutMs: 2_000 })),
+    printerFailed("later"),
+  );
 });
 
 test("a printer that takes the connection and is silent ends with the time-out", async (t) => {
   const uri = await serveRaw(t, () => undefined);
-  await assert.rejects(ippCall(uri, hello, callOf({ answerTimeoutMs: 2_000 })), printerFailed("later"));
-  await assert.rejects(ippCall(uri.replace("ipp:", "ipps:"), hello, callOf()), printerFailed("later"));
+  await assert.rejects(
+    sendIppRequest(uri, hello, callOf({ answerTimeoutMs: 2_000 })),
+    printerFailed("later"),
+  );
+  await assert.rejects(sendIppRequest(uri.replace("ipp:", "ipps:"), hello, callOf()), printerFailed("later"));
 });
 
 test("an answer over the cap is a fault", async (t) => {
   const { uri } = await serve(t, (_, response) => void response.end(ok));
   await assert.rejects(
-    ippCall(uri, hello, callOf({ maxAnswerBytes: ok.length - 1 })),
+    sendIppRequest(uri, hello, callOf({ maxAnswerBytes: ok.length - 1 })),
     printerFailed("later"),
   );
-  assert.equal((await ippCall(uri, hello, callOf({ maxAnswerBytes: ok.length }))).code, statuses.ok);
+  assert.equal((await sendIppRequest(uri, hello, callOf({ maxAnswerBytes: ok.length }))).code, statuses.ok);
 });
 
 test("giving up closes the connection and the document", async () => {
@@ -316,7 +329,7 @@ test("giving up closes the connection and the document", async () => {
   printer.stall(1_000);
   const stop = new AbortController();
   const seen = { pulled: 0, closed: false };
-  const calling = ippCall(
+  const calling = sendIppRequest(
     printer.uri,
     hello,
     callOf({ clock: systemClock, signal: stop.signal, document: pieces(100_000, seen) }),
@@ -325,6 +338,9 @@ test("giving up closes the connection and the document", async () => {
   stop.abort();
   await assert.rejects(calling, printerFailed("later"));
   while (!seen.closed) await new Promise((resolve) => setImmediate(resolve));
-  await assert.rejects(ippCall(printer.uri, hello, callOf({ signal: stop.signal })), printerFailed("later"));
+  await assert.rejects(
+    sendIppRequest(printer.uri, hello, callOf({ signal: stop.signal })),
+    printerFailed("later"),
+  );
   await printer.close();
 });

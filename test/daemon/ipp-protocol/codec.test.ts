@@ -1,13 +1,14 @@
-// Tests the codec: nothing is lost, nothing hangs, and wrong messages are refused with a status.
+// Tests the IPP codec: round trips lose nothing, nothing hangs, and malformed messages are refused with a
+// status.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
   attribute,
+  charsetAndLanguage,
   collection,
   integer,
   keyword,
-  languageOf,
   nameValue,
   textOf,
 } from "../../../daemon/ipp-protocol/build.ts";
@@ -15,26 +16,26 @@ import {
   BadMessage,
   type DecodedMessage,
   decode,
-  deepestCollection,
   encode,
   MessageReader,
+  maxCollectionDepth,
 } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { messages } from "../ipp/messages.ts";
 import { isSweep } from "../../runner/sweeps.ts";
+import { messages } from "../ipp/messages.ts";
 
 const request = (attributes: readonly Attribute[], code: number = operations.getJobs): Message => ({
   version: [1, 1],
   code,
   requestId: 7,
-  groups: [{ tag: tags.operation, attributes: [...languageOf("en"), ...attributes] }],
+  groups: [{ tag: tags.operation, attributes: [...charsetAndLanguage("en"), ...attributes] }],
 });
 
-/** The one thing a reader may do with bad bytes. */
-function refusal(bytes: Uint8Array, most?: number): BadMessage {
+/** Asserts that decoding throws BadMessage, the only error allowed for bad bytes, and returns it. */
+function assertBadMessage(bytes: Uint8Array, maxBytes?: number): BadMessage {
   try {
-    decode(bytes, most);
+    decode(bytes, maxBytes);
   } catch (error) {
     assert.ok(error instanceof BadMessage, String(error));
     return error;
@@ -42,7 +43,7 @@ function refusal(bytes: Uint8Array, most?: number): BadMessage {
   assert.fail("it was taken");
 }
 
-/** A hand-written message: 8 bytes of header, then the given ones. */
+/** Builds a raw message: an 8-byte header followed by the given bytes. */
 const raw = (...bytes: readonly (number | string)[]): Uint8Array =>
   Uint8Array.from([
     1,
@@ -78,7 +79,7 @@ test("any split into chunks reads the same", () => {
         let found: DecodedMessage | undefined;
         let rest: number[] = [];
         for (let at = 0, i = 0; at < whole.length; i++) {
-          // A chunk's bytes may be reused by their reader.
+          // Copy each chunk, because a stream may reuse a chunk's memory.
           const chunk = whole.slice(at, at + (sizes[i % sizes.length] ?? 1) + (i % 2));
           at += chunk.length;
           if (found) rest.push(...chunk);
@@ -160,18 +161,18 @@ test("attributes over 64 KiB are refused as soon as a length says so, not when t
   );
 
   const many = encode(request(Array.from({ length: 3000 }, (_, i) => integer(`attribute-${i}`, i))));
-  assert.equal(refusal(many, 65_536).status, statuses.requestEntityTooLarge);
+  assert.equal(assertBadMessage(many, 65_536).status, statuses.requestEntityTooLarge);
   assert.equal(decode(many, 200_000).message.groups[0]?.attributes.length, 3002, "an answer may be larger");
 });
 
 test("a refusal names the request it answers once eight bytes have come", () => {
-  assert.deepEqual(refusal(raw(0)).opening, { version: [1, 1], code: 0x0b, requestId: 9 });
-  assert.equal(refusal(Uint8Array.of(1, 1, 0)).opening, undefined);
+  assert.deepEqual(assertBadMessage(raw(0)).opening, { version: [1, 1], code: 0x0b, requestId: 9 });
+  assert.equal(assertBadMessage(Uint8Array.of(1, 1, 0)).opening, undefined);
 });
 
 test("what is wrong is refused", () => {
   let nested: Attribute = integer("x", 1);
-  for (let depth = 0; depth < deepestCollection + 1; depth++) nested = collection("c", [nested]);
+  for (let depth = 0; depth < maxCollectionDepth + 1; depth++) nested = collection("c", [nested]);
   const wrong: Record<string, Uint8Array> = {
     "an operation attribute twice": encode(request([integer("limit", 1), integer("limit", 2)])),
     "__proto__ twice": encode(request([integer("__proto__", 1), integer("__proto__", 2)])),
@@ -212,7 +213,7 @@ test("what is wrong is refused", () => {
     nothing: new Uint8Array(0),
   };
   for (const [what, bytes] of Object.entries(wrong))
-    assert.equal(refusal(bytes).status, statuses.badRequest, what);
+    assert.equal(assertBadMessage(bytes).status, statuses.badRequest, what);
 });
 
 test("of an answer with one spoiled attribute the others are read, and the spoiled one keeps its name", () => {
@@ -270,7 +271,7 @@ test("of an answer with one spoiled attribute the others are read, and the spoil
         ...number("c"),
         tags.end,
       );
-      refusal(answer);
+      assertBadMessage(answer);
       const read = new MessageReader(1_000, "empty").push(answer);
       const a = integer("a", 7);
       const b = integer("b", 7);
@@ -308,7 +309,7 @@ test("several job groups, out-of-band values, sets in collections and names of O
     code: 0,
     requestId: 1,
     groups: [
-      { tag: tags.operation, attributes: languageOf("fr") },
+      { tag: tags.operation, attributes: charsetAndLanguage("fr") },
       {
         tag: tags.job,
         attributes: [

@@ -1,4 +1,5 @@
-// Tests staples and holes between clients and printers: a queue offers what one of its printers does.
+// Tests stapling and punching between clients and printers: a queue offers whatever one of its printers
+// supports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -15,27 +16,31 @@ import {
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import { ablePrinter } from "../ipp/able-printer.ts";
-import { ask, door, jobId, MemoryService, pdf } from "../ipp/exchange.ts";
+import { fullCapabilities } from "../ipp/full-capabilities.ts";
+import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "../ipp/ipp-client.ts";
 
 async function queueWith(
   context: { after(end: () => Promise<void>): void },
   finishings?: { staple?: number; punch?: number },
 ) {
   const service = new MemoryService();
-  service.addQueue("pull", {}, { ...ablePrinter, ...(finishings ? { finishings } : {}) });
+  service.addQueue("pull", {}, { ...fullCapabilities, ...(finishings ? { finishings } : {}) });
   service.addUser("ann");
-  const port = await door(service, {}, context);
+  const port = await startIppServer(service, {}, context);
   const send = async (...numbers: [number, ...number[]]) => {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       code: operations.printJob,
       document: pdf,
       job: [enumeration("finishings", ...numbers)],
     });
-    return { ...heard, id: jobId(heard), finishing: service.jobs.get(jobId(heard))?.job.ticket.finishing };
+    return {
+      ...response,
+      id: jobIdOf(response),
+      finishing: service.jobs.get(jobIdOf(response))?.job.ticket.finishing,
+    };
   };
   const supported = async () => {
-    const { message } = await ask(port, { code: operations.getPrinterAttributes });
+    const { message } = await sendIpp(port, { code: operations.getPrinterAttributes });
     return numbersOf(groupOf(message, tags.printer), "finishings-supported");
   };
   return { service, port, send, supported };
@@ -46,18 +51,18 @@ test("a queue announces what its printers do, and a job keeps what its client as
   assert.deepEqual(await supported(), [3, 4, 5, 28]);
   const both = await send(5, 4);
   assert.deepEqual([both.status, both.finishing, both.unsupported], [statuses.ok, "staple-punch", []]);
-  const told = await ask(port, {
+  const reported = await sendIpp(port, {
     code: operations.getJobAttributes,
     operation: [integer("job-id", both.id)],
   });
-  assert.deepEqual(numbersOf(groupOf(told.message, tags.job), "finishings"), [4, 5]);
+  assert.deepEqual(numbersOf(groupOf(reported.message, tags.job), "finishings"), [4, 5]);
   const loose = {
     code: operations.setJobAttributes,
     operation: [integer("job-id", both.id)],
     job: [enumeration("finishings", 3)],
   };
   assert.deepEqual(
-    [(await ask(port, loose)).status, service.jobs.get(both.id)?.job.ticket.finishing],
+    [(await sendIpp(port, loose)).status, service.jobs.get(both.id)?.job.ticket.finishing],
     [statuses.ok, "none"],
   );
 });
@@ -79,27 +84,27 @@ test("the same is announced and taken as collections, as IPP Everywhere has it",
     "finishings-col-default",
     "document-password-supported",
   ] as const;
-  const { message } = await ask(port, {
+  const { message } = await sendIpp(port, {
     code: operations.getPrinterAttributes,
     operation: [
       keyword("requested-attributes", "finishing-template-supported", "finishings-col-supported", ...names),
     ],
   });
-  const told = groupOf(message, tags.printer);
+  const reported = groupOf(message, tags.printer);
   const offered = ["none", "staple", "punch", "staple-dual-left"];
   const templates = (name: string) =>
-    collectionsOf(told, name).map((each) => textOf(each, "finishing-template"));
-  assert.deepEqual(textsOf(told, "finishing-template-supported"), offered);
+    collectionsOf(reported, name).map((each) => textOf(each, "finishing-template"));
+  assert.deepEqual(textsOf(reported, "finishing-template-supported"), offered);
   assert.deepEqual(names.map(templates), [offered, offered, ["none"], []]);
   assert.deepEqual(
-    [textsOf(told, "finishings-col-supported"), numberOf(told, "document-password-supported")],
+    [textsOf(reported, "finishings-col-supported"), numberOf(reported, "document-password-supported")],
     [["finishing-template"], 0],
   );
   const send = async (...wanted: [string, ...string[]]) => {
     const [first, ...more] = wanted.map((name) => [keyword("finishing-template", name)]);
     const job = [collection("finishings-col", first ?? [], ...more)];
-    const heard = await ask(port, { code: operations.printJob, document: pdf, job });
-    return [service.jobs.get(jobId(heard))?.job.ticket.finishing, heard.unsupported];
+    const response = await sendIpp(port, { code: operations.printJob, document: pdf, job });
+    return [service.jobs.get(jobIdOf(response))?.job.ticket.finishing, response.unsupported];
   };
   assert.deepEqual(await send("punch", "staple"), ["staple-punch", []]);
   assert.deepEqual(await send("none"), ["none", []]);

@@ -1,12 +1,12 @@
-// Tests that names and titles in old charsets are read by IPP as by LPD.
+// Tests that IPP decodes names and titles in legacy charsets the same way as LPD.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attribute, groupOf, numberOf, textOf, uri } from "../../../daemon/ipp-protocol/build.ts";
 import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { readControl } from "../../../daemon/lpd/codec.ts";
-import { door, MemoryService, pdf, post } from "./exchange.ts";
+import { parseControlFile } from "../../../daemon/lpd/codec.ts";
+import { MemoryService, pdf, post, startIppServer } from "./ipp-client.ts";
 
 const latin1 = (text: string): Buffer => Buffer.from(text, "latin1");
 const rawName = (name: string, value: Uint8Array, tag: number = tags.name): Attribute => ({
@@ -14,10 +14,10 @@ const rawName = (name: string, value: Uint8Array, tag: number = tags.name): Attr
   values: [{ tag, value }],
 });
 
-async function startQueue(context: Parameters<typeof door>[2]) {
+async function startQueue(context: Parameters<typeof startIppServer>[2]) {
   const service = new MemoryService();
   service.addQueue("main");
-  const port = await door(service, {}, context);
+  const port = await startIppServer(service, {}, context);
   return async (charset: string, ...more: readonly Attribute[]) => {
     const attributes = [
       attribute("attributes-charset", tags.charset, charset),
@@ -55,7 +55,7 @@ test("an old program's title and user name read the same by IPP and by LPD", asy
     for (const user of [latin1("zo\xe9"), Buffer.from("zoé")]) {
       const job = await print("utf-8", rawName("requesting-user-name", user), rawName("job-name", bytes));
       assert.deepEqual([job.title, job.user], [title, "zoé"]);
-      const control = readControl(
+      const control = parseControlFile(
         Buffer.concat([latin1("P"), user, latin1("\nJ"), bytes, latin1("\nldfA001host\n")]),
       );
       assert.deepEqual([control.get("dfA001host")?.title, control.get("dfA001host")?.user], [title, "zoé"]);

@@ -1,6 +1,9 @@
-// Tests what clients write otherwise than the specifications suggest, each as it was seen or read in its source.
+// Tests real clients' deviations from the IPP specifications, each either observed or read in the client's
+// source.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Capabilities } from "../../../daemon/domain/printing.ts";
+import { computeQueueState } from "../../../daemon/ipp/server/queue-state.ts";
 import {
   attribute,
   boolean,
@@ -16,28 +19,26 @@ import {
   textOf,
   textsOf,
 } from "../../../daemon/ipp-protocol/build.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { queueState } from "../../../daemon/ipp/server/queue-state.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ablePrinter } from "./able-printer.ts";
-import { ask, door, jobId, MemoryService, pdf } from "./exchange.ts";
+import { fullCapabilities } from "./full-capabilities.ts";
+import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
-async function box(context: { after(end: () => Promise<void>): void }) {
+async function startServer(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   service.addQueue("main");
-  return { service, port: await door(service, {}, context) };
+  return { service, port: await startIppServer(service, {}, context) };
 }
 
 test("a client may ask about each format that the queue announces, however it writes it", async (context) => {
   const service = new MemoryService();
   Object.assign(service, { reads: [...service.reads, "application/PCLm"] });
   service.addQueue("pull");
-  const port = await door(service, {}, context);
+  const port = await startIppServer(service, {}, context);
   const about = async (format?: string) => {
     const operation = format === undefined ? [] : [mime("document-format", format)];
-    return ask(port, { code: operations.getPrinterAttributes, operation });
+    return sendIpp(port, { code: operations.getPrinterAttributes, operation });
   };
   const announced = textsOf(groupOf((await about()).message, tags.printer), "document-format-supported");
   assert.ok(announced.includes("application/PCLm"));
@@ -51,20 +52,20 @@ test("a queue announces as ready what lies in its printers, and as usual what th
   const a3 = "iso_a3_297x420mm";
   const letter = "na_letter_8.5x11in";
   const service = new MemoryService();
-  const port = await door(service, {}, context);
+  const port = await startIppServer(service, {}, context);
   const announced = async (name: string, more: Partial<Capabilities>) => {
-    service.addQueue(name, {}, { ...ablePrinter, media: [a4, a3, letter], ...more });
-    const told = groupOf(
-      (await ask(port, { code: operations.getPrinterAttributes, printer: `/ipp/print/${name}` })).message,
+    service.addQueue(name, {}, { ...fullCapabilities, media: [a4, a3, letter], ...more });
+    const attributes = groupOf(
+      (await sendIpp(port, { code: operations.getPrinterAttributes, printer: `/ipp/print/${name}` })).message,
       tags.printer,
     );
     const nameOf = (of: readonly Attribute[]): string | undefined => textOf(of, "media-size-name");
     const columns = ["media-col-default", "media-col-ready"].map((each) =>
-      collectionsOf(told, each).map(nameOf),
+      collectionsOf(attributes, each).map(nameOf),
     );
-    assert.deepEqual(columns, [textsOf(told, "media-default"), textsOf(told, "media-ready")]);
-    assert.deepEqual(textsOf(told, "media-supported"), [a4, a3, letter]);
-    return [textOf(told, "media-default"), ...textsOf(told, "media-ready")];
+    assert.deepEqual(columns, [textsOf(attributes, "media-default"), textsOf(attributes, "media-ready")]);
+    assert.deepEqual(textsOf(attributes, "media-supported"), [a4, a3, letter]);
+    return [textOf(attributes, "media-default"), ...textsOf(attributes, "media-ready")];
   };
   assert.deepEqual(await announced("europe", { mediaReady: [a4, a3], mediaDefault: a4 }), [a4, a4, a3]);
   assert.deepEqual(await announced("america", { mediaReady: [letter], mediaDefault: letter }), [
@@ -76,14 +77,14 @@ test("a queue announces as ready what lies in its printers, and as usual what th
 });
 
 test("paper is found by the name people give it, not only by PWG's", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const papers = ["iso_a3_297x420mm", "A3", "iso-a3", "Letter", "na-letter", "A9"].map(async (name) => {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       code: operations.printJob,
       document: pdf,
       job: [keyword("media", name)],
     });
-    return service.jobs.get(jobId(heard))?.job.ticket.media;
+    return service.jobs.get(jobIdOf(response))?.job.ticket.media;
   });
   const a3 = "iso_a3_297x420mm";
   const letter = "na_letter_8.5x11in";
@@ -91,14 +92,14 @@ test("paper is found by the name people give it, not only by PWG's", async (cont
 });
 
 test("Android's paper: the tray in a collection of its own, and the name of the size where its dimensions should be", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const size = collection("media-size", [keyword("media-size-name", "iso_a3_297x420mm")]);
   const job = [
     collection("media-col", [keyword("media-source", "auto")], [keyword("media-type", "stationery"), size]),
   ];
-  const heard = await ask(port, { code: operations.printJob, document: pdf, job });
+  const response = await sendIpp(port, { code: operations.printJob, document: pdf, job });
   assert.deepEqual(
-    [heard.status, service.jobs.get(jobId(heard))?.job.ticket.media],
+    [response.status, service.jobs.get(jobIdOf(response))?.job.ticket.media],
     [statuses.ok, "iso_a3_297x420mm"],
   );
 });
@@ -107,34 +108,34 @@ test("a queue that waits for a card is never busy: Android sends nothing to a bu
   const service = new MemoryService();
   const states = (["pull", "direct"] as const).map((mode) => {
     const queue = service.addQueue(mode, { mode });
-    return queueState(queue, service.conditions(queue), true).state;
+    return computeQueueState(queue, service.conditions(queue), true).state;
   });
   assert.deepEqual(states, ["idle", "processing"]);
 });
 
 test("who stops a print on Android cancels the one just sent, not what has waited longest", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const sent = [
-    await ask(port, { code: operations.printJob, document: pdf }),
-    await ask(port, { code: operations.printJob, document: pdf }),
+    await sendIpp(port, { code: operations.printJob, document: pdf }),
+    await sendIpp(port, { code: operations.printJob, document: pdf }),
   ];
-  const mine = await ask(port, { code: operations.getJobs, operation: [boolean("my-jobs", true)] });
+  const mine = await sendIpp(port, { code: operations.getJobs, operation: [boolean("my-jobs", true)] });
   assert.deepEqual(
     mine.jobs.map((job) => numberOf(job, "job-id")),
-    sent.map(jobId).toReversed(),
+    sent.map(jobIdOf).toReversed(),
   );
 });
 
 test("colour that every device asks for is no wish, unless it wants all of it or nothing", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const colorOf = async (...operation: Attribute[]) => {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       code: operations.printJob,
       document: pdf,
       operation,
       job: [keyword("print-color-mode", "color")],
     });
-    return service.jobs.get(jobId(heard))?.job.ticket.color;
+    return service.jobs.get(jobIdOf(response))?.job.ticket.color;
   };
   assert.deepEqual(
     [await colorOf(), await colorOf(boolean("ipp-attribute-fidelity", true))],
@@ -143,25 +144,25 @@ test("colour that every device asks for is no wish, unless it wants all of it or
 });
 
 test("raster without greys is not announced: Windows would draw everything so", async (context) => {
-  const { port } = await box(context);
-  const { message } = await ask(port, { code: operations.getPrinterAttributes });
+  const { port } = await startServer(context);
+  const { message } = await sendIpp(port, { code: operations.getPrinterAttributes });
   const types = textsOf(groupOf(message, tags.printer), "pwg-raster-document-type-supported");
   assert.deepEqual(types.slice(0, 2), ["sgray_8", "srgb_8"]);
 });
 
 test("a queue that is closed says so when a client asks first, as macOS does, and not once the document is sent", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.addQueue("shut", { closed: true });
-  const heard = await ask(port, { code: operations.validateJob, printer: "/ipp/print/shut" });
-  assert.equal(heard.status, statuses.notAcceptingJobs);
+  const response = await sendIpp(port, { code: operations.validateJob, printer: "/ipp/print/shut" });
+  assert.equal(response.status, statuses.notAcceptingJobs);
 });
 
 test("why a printer stands still is said in words, too, in the client's language", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const [name] = service.addQueue("desk", { mode: "direct" }).printers;
   assert.ok(name);
   service.conditionOf.set(name, { name, state: "stopped", reasons: ["media-jam-error", "printer-stopped"] });
-  const { message } = await ask(port, {
+  const { message } = await sendIpp(port, {
     code: operations.getPrinterAttributes,
     printer: "/ipp/print/desk",
     language: "fr",
@@ -170,23 +171,23 @@ test("why a printer stands still is said in words, too, in the client's language
 });
 
 test("a title longer than IPP allows is cut between two letters; the document is taken", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const title = "Ω📄".repeat(200);
-  const heard = await ask(port, {
+  const response = await sendIpp(port, {
     code: operations.printJob,
     document: pdf,
     operation: [nameValue("job-name", title)],
   });
-  assert.equal(heard.status, statuses.ok);
-  assert.equal(service.jobs.get(jobId(heard))?.job.title, `${"Ω📄".repeat(42)}Ω`);
+  assert.equal(response.status, statuses.ok);
+  assert.equal(service.jobs.get(jobIdOf(response))?.job.title, `${"Ω📄".repeat(42)}Ω`);
 });
 
 test("a resolution that the queue announced is nothing to complain about", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const at = (x: number): Attribute =>
     attribute("printer-resolution", tags.resolution, { x, y: x, units: 3 });
   const statusFor = async (x: number) =>
-    (await ask(port, { code: operations.validateJob, job: [at(x)] })).status;
+    (await sendIpp(port, { code: operations.validateJob, job: [at(x)] })).status;
   assert.deepEqual(
     [await statusFor(300), await statusFor(1234)],
     [statuses.ok, statuses.okIgnoredOrSubstituted],
@@ -194,11 +195,11 @@ test("a resolution that the queue announced is nothing to complain about", async
 });
 
 test("a list of jobs is read in pieces, by how many come before", async (context) => {
-  const { port } = await box(context);
-  for (let i = 0; i < 5; i++) await ask(port, { code: operations.printJob, document: pdf });
+  const { port } = await startServer(context);
+  for (let i = 0; i < 5; i++) await sendIpp(port, { code: operations.printJob, document: pdf });
   const piece = async (first: number) =>
     (
-      await ask(port, {
+      await sendIpp(port, {
         code: operations.getJobs,
         operation: [integer("limit", 2), integer("first-index", first)],
       })
@@ -207,16 +208,16 @@ test("a list of jobs is read in pieces, by how many come before", async (context
 });
 
 test("between two queues of a long list the box does something else", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   for (let i = 1; i < 50; i++) service.addQueue(`queue-${i}`);
   const conditions = service.conditions.bind(service);
   const others = new Set<number>();
-  let told = 0;
+  let callCount = 0;
   service.conditions = (queue) => {
-    told++;
-    void systemClock.sleep(0).then(() => others.add(told));
+    callCount++;
+    void systemClock.sleep(0).then(() => others.add(callCount));
     return conditions(queue);
   };
-  const { message } = await ask(port, { code: operations.cupsGetPrinters });
+  const { message } = await sendIpp(port, { code: operations.cupsGetPrinters });
   assert.deepEqual([groupsOf(message, tags.printer).length, others.size], [50, 50]);
 });

@@ -1,34 +1,46 @@
-// Tests raw sockets: nonsense, halves, huge lengths, slow bytes, crowds and clients that vanish. The listener lives, and nothing is left
-// behind.
+// Tests the IPP listener over raw sockets with garbage, partial requests, huge lengths, slow clients, many
+// clients and disconnects. It must survive and leak nothing.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { test } from "node:test";
+import type { IppLimits } from "../../../daemon/ipp/server/server.ts";
 import { boolean, integer, keyword, nameValue, textsOf } from "../../../daemon/ipp-protocol/build.ts";
 import { encode } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import type { IppLimits } from "../../../daemon/ipp/server/server.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { ask, door, integerValue, jobId, MemoryService, pdf, quarrels, requestOf } from "./exchange.ts";
+import {
+  buildIppRequest,
+  integerValue,
+  jobIdOf,
+  loggedErrors,
+  MemoryService,
+  pdf,
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
 
-async function box(context: { after(end: () => Promise<void>): void }, limits: Partial<IppLimits> = {}) {
+async function startServer(
+  context: { after(end: () => Promise<void>): void },
+  limits: Partial<IppLimits> = {},
+) {
   const service = new MemoryService();
   service.addQueue("main");
   service.addUser("ann");
-  const port = await door(
+  const port = await startIppServer(
     service,
     { limits: { drain: { withinMs: 500, quietMs: 100 }, ...limits } },
     context,
   );
   const fine = async (): Promise<void> => {
-    assert.equal((await ask(port, { code: operations.printJob, document: pdf })).status, statuses.ok);
-    assert.deepEqual(quarrels, []);
+    assert.equal((await sendIpp(port, { code: operations.printJob, document: pdf })).status, statuses.ok);
+    assert.deepEqual(loggedErrors, []);
   };
   return { service, port, fine };
 }
 
-async function raw(port: number, ...pieces: readonly (string | Uint8Array)[]): Promise<Socket> {
+async function sendRaw(port: number, ...pieces: readonly (string | Uint8Array)[]): Promise<Socket> {
   const socket = connect(port, "127.0.0.1");
   socket.on("error", () => undefined);
   await once(socket, "connect");
@@ -36,8 +48,8 @@ async function raw(port: number, ...pieces: readonly (string | Uint8Array)[]): P
   return socket;
 }
 
-/** Everything it says until it closes. */
-async function heard(socket: Socket): Promise<string> {
+/** Reads everything from the socket until it closes. */
+async function readUntilClosed(socket: Socket): Promise<string> {
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
   if (!socket.closed) await once(socket, "close");
@@ -50,10 +62,10 @@ const until = async (condition: () => boolean): Promise<void> => {
 
 const head = (length: number | "chunked"): string =>
   `POST /ipp/print HTTP/1.1\r\nHost: box\r\nContent-Type: application/ipp\r\n${length === "chunked" ? "Transfer-Encoding: chunked" : `Content-Length: ${length}`}\r\n\r\n`;
-const print = encode(requestOf({ code: operations.printJob }));
+const print = encode(buildIppRequest({ code: operations.printJob }));
 
 test("nonsense of every kind is answered or closed, and the next client is served", async (context) => {
-  const { port, fine } = await box(context);
+  const { port, fine } = await startServer(context);
   const nonsense: readonly (readonly (string | Uint8Array)[])[] = [
     ["\0\0\0\0\0\0\r\n\r\n"],
     ["GET"],
@@ -67,18 +79,18 @@ test("nonsense of every kind is answered or closed, and the next client is serve
     [head(print.length), print.subarray(0, 20)],
   ];
   for (const pieces of nonsense) {
-    const socket = await raw(port, ...pieces);
+    const socket = await sendRaw(port, ...pieces);
     socket.end();
-    await heard(socket);
+    await readUntilClosed(socket);
   }
   await fine();
 });
 
 test("a length that claims more than there may be is refused before the bytes come", async (context) => {
-  const { port, fine } = await box(context);
+  const { port, fine } = await startServer(context);
   const claim = Uint8Array.of(1, 1, 0, 2, 0, 0, 0, 5, 1, 0x47, 0, 1, 0x61, 0xff, 0xff);
-  const socket = await raw(port, head(2_000_000_000), claim);
-  const answer = await heard(socket);
+  const socket = await sendRaw(port, head(2_000_000_000), claim);
+  const answer = await readUntilClosed(socket);
   assert.match(answer, /^HTTP\/1\.1 200 OK/);
   assert.match(answer, /Connection: close/i, "the rest never came, so the connection is of no more use");
   assert.ok(answer.includes("\u0004\u0008\0\0\0\u0005"), "request-entity-too-large, to request 5");
@@ -86,21 +98,21 @@ test("a length that claims more than there may be is refused before the bytes co
 });
 
 test("a client that vanishes amid its document leaves no job behind; amid a Send-Document its job is aborted", async (context) => {
-  const { service, port, fine } = await box(context);
-  const socket = await raw(port, head(1_000_000), print, pdf, Buffer.alloc(100_000));
+  const { service, port, fine } = await startServer(context);
+  const socket = await sendRaw(port, head(1_000_000), print, pdf, Buffer.alloc(100_000));
   await until(() => service.incoming === 1);
   socket.destroy();
   await until(() => service.incoming === 0);
   assert.equal(service.jobs.size, 0);
 
-  const made = await ask(port, { code: operations.createJob });
+  const made = await sendIpp(port, { code: operations.createJob });
   const send = encode(
-    requestOf({
+    buildIppRequest({
       code: operations.sendDocument,
-      operation: [integer("job-id", jobId(made)), boolean("last-document", true)],
+      operation: [integer("job-id", jobIdOf(made)), boolean("last-document", true)],
     }),
   );
-  const second = await raw(
+  const second = await sendRaw(
     port,
     head("chunked"),
     `${(send.length + pdf.length + 20000).toString(16)}\r\n`,
@@ -111,25 +123,25 @@ test("a client that vanishes amid its document leaves no job behind; amid a Send
   await until(() => service.incoming === 1);
   second.resetAndDestroy();
   await until(() => service.incoming === 0);
-  assert.equal(service.find(jobId(made))?.state, "aborted");
-  const asked = await ask(port, {
+  assert.equal(service.find(jobIdOf(made))?.state, "aborted");
+  const probe = await sendIpp(port, {
     code: operations.getJobAttributes,
-    operation: [integerValue("job-id", jobId(made))],
+    operation: [integerValue("job-id", jobIdOf(made))],
   });
-  assert.deepEqual(textsOf(asked.jobs[0], "job-state-reasons"), ["submission-interrupted"]);
+  assert.deepEqual(textsOf(probe.jobs[0], "job-state-reasons"), ["submission-interrupted"]);
   await fine();
 });
 
 test("a client that stops sending, or drips, is given up; its document is no job", async (context) => {
-  const { service, port, fine } = await box(context, {
+  const { service, port, fine } = await startServer(context, {
     idleMs: 150,
     attributesMs: 300,
     judgedAfterMs: 400,
     leastBytesPerSecond: 1000,
   });
-  const silent = await raw(port, head(1_000_000), print, pdf);
-  const early = await raw(port, head(1_000), print.subarray(0, 30));
-  const dripping = await raw(port, head(1_000_000), print, pdf);
+  const silent = await sendRaw(port, head(1_000_000), print, pdf);
+  const early = await sendRaw(port, head(1_000), print.subarray(0, 30));
+  const dripping = await sendRaw(port, head(1_000_000), print, pdf);
   const drip = Uint8Array.of(32);
   let stopped = false;
   const dripped = (async () => {
@@ -138,7 +150,7 @@ test("a client that stops sending, or drips, is given up; its document is no job
       await systemClock.sleep(50);
     }
   })();
-  await Promise.all([heard(silent), heard(early), heard(dripping)]);
+  await Promise.all([readUntilClosed(silent), readUntilClosed(early), readUntilClosed(dripping)]);
   stopped = true;
   await dripped;
   assert.equal(service.jobs.size, 0);
@@ -150,9 +162,9 @@ test("a client that draws its next page for a hundred seconds while it sends is 
   const service = new MemoryService();
   service.addQueue("main");
   const clock = new ManualClock();
-  const port = await door(service, { clock }, context);
+  const port = await startIppServer(service, { clock }, context);
   const page = Buffer.alloc(100_000, pdf);
-  const socket = await raw(port, head(print.length + 2 * page.length), print, page);
+  const socket = await sendRaw(port, head(print.length + 2 * page.length), print, page);
   const answered = Promise.race([once(socket, "data"), once(socket, "close")]);
   await until(() => service.incoming === 1);
   clock.advance(100_000);
@@ -163,13 +175,13 @@ test("a client that draws its next page for a hundred seconds while it sends is 
 });
 
 test("one address gets its share of the connections, and no more", async (context) => {
-  const { port } = await box(context, { connectionsPerAddress: 5 });
-  const sockets = await Promise.all(Array.from({ length: 5 }, () => raw(port)));
-  const sixth = await raw(port);
-  await heard(sixth);
+  const { port } = await startServer(context, { connectionsPerAddress: 5 });
+  const sockets = await Promise.all(Array.from({ length: 5 }, () => sendRaw(port)));
+  const sixth = await sendRaw(port);
+  await readUntilClosed(sixth);
   assert.ok(sixth.destroyed || sixth.closed);
   assert.equal(
-    (await ask(port, { code: operations.printJob, document: pdf, from: "127.0.0.2" })).status,
+    (await sendIpp(port, { code: operations.printJob, document: pdf, from: "127.0.0.2" })).status,
     statuses.ok,
     "others are served",
   );
@@ -177,16 +189,16 @@ test("one address gets its share of the connections, and no more", async (contex
 });
 
 test("a refused document is read to its end, so that its connection serves the next request", async (context) => {
-  const { port, fine } = await box(context);
-  const refused = encode(requestOf({ code: operations.printJob, printer: "/ipp/print/nowhere" }));
-  const asked = encode(requestOf({ code: operations.getPrinterAttributes }));
-  const socket = await raw(
+  const { port, fine } = await startServer(context);
+  const refused = encode(buildIppRequest({ code: operations.printJob, printer: "/ipp/print/nowhere" }));
+  const probe = encode(buildIppRequest({ code: operations.getPrinterAttributes }));
+  const socket = await sendRaw(
     port,
     head(refused.length + 3_000_000),
     refused,
     Buffer.alloc(3_000_000, 1),
-    head(asked.length),
-    asked,
+    head(probe.length),
+    probe,
   );
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
@@ -197,8 +209,8 @@ test("a refused document is read to its end, so that its connection serves the n
 });
 
 test("requests one after another on one connection, each in single bytes", async (context) => {
-  const { service, port } = await box(context);
-  const socket = await raw(port);
+  const { service, port } = await startServer(context);
+  const socket = await sendRaw(port);
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
   for (let i = 0; i < 3; i++) {
@@ -213,24 +225,24 @@ test("a client that asks and never reads its answers is given up, and its place 
   const clock = new ManualClock();
   const service = new MemoryService();
   service.addQueue("main");
-  const port = await door(
+  const port = await startIppServer(
     service,
     { clock, limits: { answerMs: 60_000, connectionsPerAddress: 8 } },
     context,
   );
   const name = nameValue("job-name", "x".repeat(255));
   for (let n = 0; n < 100; n++)
-    await ask(port, { code: operations.printJob, operation: [name], document: pdf });
+    await sendIpp(port, { code: operations.printJob, operation: [name], document: pdf });
   const list = encode(
-    requestOf({ code: operations.getJobs, operation: [keyword("requested-attributes", "all")] }),
+    buildIppRequest({ code: operations.getJobs, operation: [keyword("requested-attributes", "all")] }),
   );
-  // 100 lists of 100 kB are more than the kernel keeps for a client.
+  // 100 responses of 100 kB exceed the kernel's socket buffer.
   const asking = Array.from({ length: 100 }, () => Buffer.concat([Buffer.from(head(list.length)), list]));
-  const greedy = await Promise.all(Array.from({ length: 8 }, () => raw(port, ...asking)));
+  const greedy = await Promise.all(Array.from({ length: 8 }, () => sendRaw(port, ...asking)));
   const hello = "GET / HTTP/1.1\r\nHost: box\r\nConnection: close\r\n\r\n";
-  const asked = async (): Promise<string> => heard(await raw(port, hello)).catch(() => "");
-  assert.equal(await asked(), "", "its address has no other place");
-  while ((await asked()) === "") clock.advance(10_000);
-  assert.deepEqual(quarrels, []);
+  const probe = async (): Promise<string> => readUntilClosed(await sendRaw(port, hello)).catch(() => "");
+  assert.equal(await probe(), "", "its address has no other place");
+  while ((await probe()) === "") clock.advance(10_000);
+  assert.deepEqual(loggedErrors, []);
   for (const socket of greedy) socket.destroy();
 });

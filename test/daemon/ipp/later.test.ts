@@ -4,15 +4,15 @@ import { test } from "node:test";
 import { groupOf, keyword, textOf, textsOf } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import { ask, door, integerValue, jobId, MemoryService, pdf } from "./exchange.ts";
+import { integerValue, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 test("a time to go out at is offered where jobs print by themselves, told, changed and lifted; where a card prints it is no promise", async (context) => {
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("desk", { mode: "direct" });
-  const port = await door(service, {}, context);
+  const port = await startIppServer(service, {}, context);
   const offered = async (printer: string) => {
-    const { message } = await ask(port, { code: operations.getPrinterAttributes, printer });
+    const { message } = await sendIpp(port, { code: operations.getPrinterAttributes, printer });
     return textsOf(groupOf(message, tags.printer), "job-hold-until-supported");
   };
   assert.deepEqual(await offered("/ipp/print/main"), ["no-hold", "indefinite"]);
@@ -24,28 +24,28 @@ test("a time to go out at is offered where jobs print by themselves, told, chang
     "third-shift",
     "weekend",
   ]);
-  const sent = await ask(port, {
+  const sent = await sendIpp(port, {
     code: operations.printJob,
     document: pdf,
     printer: "/ipp/print/desk",
     job: [keyword("job-hold-until", "night")],
   });
-  const number = jobId(sent);
+  const number = jobIdOf(sent);
   const id = integerValue("job-id", number);
   const now = () => service.jobs.get(number);
   const change = (code: number, until?: string) =>
-    ask(port, {
+    sendIpp(port, {
       code,
       printer: "/ipp/print/desk",
       operation: [id, ...(until ? [keyword("job-hold-until", until)] : [])],
     });
   assert.deepEqual([sent.status, now()?.state, now()?.job.holdUntil], [statuses.ok, "pending-held", "night"]);
-  const told = await ask(port, {
+  const response = await sendIpp(port, {
     code: operations.getJobAttributes,
     printer: "/ipp/print/desk",
     operation: [id],
   });
-  assert.equal(textOf(told.jobs[0], "job-hold-until"), "night");
+  assert.equal(textOf(response.jobs[0], "job-hold-until"), "night");
   await change(operations.holdJob, "weekend");
   assert.deepEqual([now()?.job.holdUntil, now()?.job.heldByClient], ["weekend", false]);
   await change(operations.holdJob);

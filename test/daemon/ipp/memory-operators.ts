@@ -1,13 +1,14 @@
-// Operations of administrators at the service in memory: recorded, and done where its queues show it.
+// Administrator operations of the in-memory print service. Each is recorded, and applied if it has a visible
+// effect on the queues.
 import type { QueueName } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Queue } from "../../../daemon/domain/printing.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type {
-  ServiceEvent,
   OperatorService,
   PrintService,
+  ServiceEvent,
 } from "../../../daemon/ipp/server/print-service.ts";
 
 interface MemoryOperators extends Pick<PrintService, "change"> {

@@ -1,18 +1,14 @@
-// A print service in memory: users, queues and jobs in plain maps, documents read to their end and kept. For tests of the IPP server alone.
+// An in-memory print service for testing the IPP server in isolation. It keeps users, queues, jobs and whole
+// documents in plain maps.
 import { Readable } from "node:stream";
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
-import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
 import type { DocumentFormat } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
-import { alongWith, isEnded, type Job, type JobState } from "../../../daemon/domain/job.ts";
+import { isEnded, type Job, type JobState, pickCarriedFields } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
-import { personNamed } from "../../../daemon/domain/login.ts";
+import { findPersonByName } from "../../../daemon/domain/login.ts";
 import type { Capabilities, Printer, Queue } from "../../../daemon/domain/printing.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { ablePrinter, toner } from "./able-printer.ts";
-import type { PrinterCondition } from "../../../daemon/printing/printers/printer-monitor.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import type {
   IppSubmission,
@@ -21,6 +17,11 @@ import type {
   PrintService,
   ServiceEvent,
 } from "../../../daemon/ipp/server/print-service.ts";
+import type { PrinterCondition } from "../../../daemon/printing/printers/printer-monitor.ts";
+import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
+import { fullCapabilities, toner } from "./full-capabilities.ts";
 import { memoryOperators } from "./memory-operators.ts";
 
 interface MemoryJob {
@@ -31,7 +32,7 @@ interface MemoryJob {
   document?: Uint8Array;
 }
 
-/** Reads the wall clock once: the service itself has no time. */
+/** The service has no running clock; its timestamps start from a constant. */
 export class MemoryService implements PrintService {
   readonly reads: readonly DocumentFormat[] = [
     "application/pdf",
@@ -42,7 +43,7 @@ export class MemoryService implements PrintService {
   readonly users: User[] = [];
   readonly passwords = new Map<string, string>();
   readonly tokens = new Map<string, User>();
-  /** Users with an open page, by address. */
+  /** Users who have a portal page open, by IP address. */
   readonly there = new Map<string, User>();
   readonly queues: Queue[] = [];
   readonly printers: Printer[] = [];
@@ -51,14 +52,14 @@ export class MemoryService implements PrintService {
   readonly identified: QueueName[] = [];
   readonly refusedTo: { readonly named: string; readonly title: string; readonly why: string }[] = [];
   readonly did: { readonly act: string; readonly by: Actor }[] = [];
-  /** Print of a direct queue's printer; by default it is done at once. */
+  /** Hook that prints a job of a direct queue. By default the print finishes at once. */
   print: (done: () => void) => void = (done) => done();
-  /** Documents are forgotten, and all jobs but the last, for long runs. */
+  /** If true, keeps no documents and only the latest job, to save memory in long runs. */
   forgets = false;
   reprints = false;
   readonly operators = memoryOperators(this);
   readonly followers = new Set<(news: ServiceEvent) => void>();
-  /** Each of these is thrown by the next submission. */
+  /** Errors to throw, one for each of the next submissions. */
   readonly faults: Error[] = [];
   incoming = 0;
   #number = 0;
@@ -83,7 +84,7 @@ export class MemoryService implements PrintService {
   addQueue(
     name: string,
     settings: Partial<Queue> = {},
-    capabilities: Capabilities | undefined = ablePrinter,
+    capabilities: Capabilities | undefined = fullCapabilities,
   ): Queue {
     const printer = `${name}-printer` as PrinterName;
     this.printers.push({
@@ -104,7 +105,7 @@ export class MemoryService implements PrintService {
     return queue;
   }
 
-  level = ownLevel;
+  level = ownFeatureLevel;
 
   query = <N extends QueryName>(query: Query<N>): Answer<N> =>
     (query.name === "engines" ? [] : this.#answer(query as Query)) as Answer<N>;
@@ -126,7 +127,7 @@ export class MemoryService implements PrintService {
       case "user":
         return this.users.find((each) => each.id === query.id);
       case "user-by-name":
-        return personNamed(query.typed, "any", {
+        return findPersonByName(query.typed, "any", {
           byLogin: (login) => this.users.find((each) => each.login === login),
           byEmail: () => undefined,
         });
@@ -221,7 +222,7 @@ export class MemoryService implements PrintService {
     this.did.push({ act: change.ticket ? "change" : change.heldByClient ? "hold" : "release", by });
     if (change.heldByClient !== undefined) delete (kept.job as { holdUntil?: unknown }).holdUntil;
     kept.job = { ...kept.job, ...change };
-    return this.#settle(kept);
+    return this.#printOrHold(kept);
   }
 
   follow(tell: (news: ServiceEvent) => void): () => void {
@@ -292,7 +293,7 @@ export class MemoryService implements PrintService {
       resolved: [],
       createdAt: this.#now++,
       heldByClient,
-      ...alongWith(more),
+      ...pickCarriedFields(more),
       ...defined({ pin: password }),
     };
   }
@@ -303,11 +304,11 @@ export class MemoryService implements PrintService {
     this.jobs.set(kept.job.number, kept);
     if (this.forgets)
       for (const number of this.jobs.keys()) if (this.jobs.size > 200) this.jobs.delete(number);
-    return this.#settle(kept);
+    return this.#printOrHold(kept);
   }
 
-  /** Printed where nothing holds it, else waiting. */
-  #settle(kept: MemoryJob): Job {
+  /** Prints the job, unless its queue, its client or a PIN holds it. */
+  #printOrHold(kept: MemoryJob): Job {
     const queue = this.queues.find((each) => each.name === kept.job.queue);
     if (queue?.mode !== "pull" && !kept.job.heldByClient && !kept.job.holdUntil && kept.job.pin === undefined)
       return this.#print(kept);

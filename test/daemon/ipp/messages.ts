@@ -1,9 +1,10 @@
-// Arbitrary IPP messages for property tests: every tag, sets, collections in collections, names that are properties of Object.
+// Generates arbitrary IPP messages for property tests, with every tag, sets, nested collections, and names
+// that are properties of Object.
 import fc from "fast-check";
 import { type Attribute, type Message, tags, type Value } from "../../../daemon/ipp-protocol/message.ts";
 
 const int32 = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff });
-/** Well formed: what is written as UTF-8 comes back. */
+/** Well-formed Unicode, which survives a round trip through UTF-8. */
 const anyText = fc.string({ unit: "grapheme", maxLength: 20 });
 const names = fc.oneof(
   fc.constantFrom(
@@ -94,4 +95,5 @@ export const messages: fc.Arbitrary<Message> = fc
       )
       .map(([operation, others]) => [{ tag: tags.operation, attributes: operation }, ...others]),
   })
-  .map((message): Message => structuredClone(message)); // plain objects: fast-check's records have no prototype
+  // clone into plain objects, because fast-check's records have no prototype
+  .map((message): Message => structuredClone(message));

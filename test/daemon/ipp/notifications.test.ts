@@ -1,12 +1,15 @@
-// Tests subscriptions: clients hear of a queue and of their own jobs, once, and nothing of others' jobs.
+// Tests IPP subscriptions: clients get each event of a queue and of their own jobs once, and none of other
+// users' jobs.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { openNotify } from "../../../daemon/ipp/server/notify/notify.ts";
+import { openSubscriptionStorage } from "../../../daemon/ipp/server/notify/subscription-file.ts";
 import {
   attribute,
-  find,
+  findAttribute,
   group,
   groupsOf,
   integer,
@@ -17,43 +20,50 @@ import {
   textOf,
   uri,
 } from "../../../daemon/ipp-protocol/build.ts";
-import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
+import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { keepSubscriptions } from "../../../daemon/ipp/server/notify/subscription-file.ts";
-import { openNotify } from "../../../daemon/ipp/server/notify/notify.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { type IppRequest, ask, door, jobId, MemoryService, pdf, post, requestOf } from "./exchange.ts";
+import {
+  buildIppRequest,
+  type IppRequest,
+  jobIdOf,
+  MemoryService,
+  pdf,
+  post,
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
 
 const ippget = keyword("notify-pull-method", "ippget");
 
-interface Stage {
+interface Fixture {
   readonly service: MemoryService;
   readonly port: number;
   readonly clock: ManualClock;
 }
 
-async function stage(context: { after(end: () => Promise<void>): void }): Promise<Stage> {
+async function setUp(context: { after(end: () => Promise<void>): void }): Promise<Fixture> {
   const service = new MemoryService();
   service.addQueue("pull");
   service.addQueue("direct", { mode: "direct" });
   service.addUser("ann");
   const clock = new ManualClock();
-  return { service, clock, port: await door(service, { clock }, context) };
+  return { service, clock, port: await startIppServer(service, { clock }, context) };
 }
 
-/** A request with groups of subscription attributes. */
+/** Sends a request with the given groups of subscription attributes. */
 async function send(
   port: number,
-  asking: IppRequest,
-  ...wishes: readonly (readonly Attribute[])[]
+  ippRequest: IppRequest,
+  ...subscriptions: readonly (readonly Attribute[])[]
 ): Promise<Message> {
-  const message = requestOf(asking);
-  const groups = [...message.groups, ...wishes.map((wish) => group(tags.subscription, wish))];
-  const { body } = await post(port, asking, [
+  const message = buildIppRequest(ippRequest);
+  const groups = [...message.groups, ...subscriptions.map((wish) => group(tags.subscription, wish))];
+  const { body } = await post(port, ippRequest, [
     encode({ ...message, groups }),
-    ...(asking.document instanceof Uint8Array ? [asking.document] : []),
+    ...(ippRequest.document instanceof Uint8Array ? [ippRequest.document] : []),
   ]);
   return decode(body).message;
 }
@@ -61,7 +71,7 @@ async function send(
 const subscriptionIn = (message: Message): number =>
   numberOf(groupsOf(message, tags.subscription)[0], "notify-subscription-id") ?? 0;
 const subscribe = async (
-  { port }: Stage,
+  { port }: Fixture,
   events: readonly [string, ...string[]],
   more: Partial<IppRequest> = {},
 ): Promise<number> =>
@@ -72,16 +82,16 @@ const subscribe = async (
     ]),
   );
 
-const heard = async ({ port }: Stage, id: number, more: Partial<IppRequest> = {}, from = 1) => {
+const pollEvents = async ({ port }: Fixture, id: number, more: Partial<IppRequest> = {}, from = 1) => {
   const operation = [integer("notify-subscription-ids", id), integer("notify-sequence-numbers", from)];
-  const { message, status } = await ask(port, { code: operations.getNotifications, operation, ...more });
+  const { message, status } = await sendIpp(port, { code: operations.getNotifications, operation, ...more });
   return { status, events: groupsOf(message, tags.eventNotification), operation: message.groups[0] };
 };
-const eventsOf = ({ events }: Awaited<ReturnType<typeof heard>>) =>
+const eventsOf = ({ events }: Awaited<ReturnType<typeof pollEvents>>) =>
   events.map((event) => textOf(event, "notify-subscribed-event"));
 
 test("a job's life is heard by whoever sent it, each event once under the name that says most", async (context) => {
-  const here = await stage(context);
+  const here = await setUp(context);
   const all = await subscribe(here, [
     "job-created",
     "job-state-changed",
@@ -90,21 +100,25 @@ test("a job's life is heard by whoever sent it, each event once under the name t
   ]);
   const ends = await subscribe(here, ["job-completed"]);
   const strange = await subscribe(here, ["job-state-changed"], { from: "127.0.0.9" });
-  const id = jobId(
-    await ask(here.port, {
+  const id = jobIdOf(
+    await sendIpp(here.port, {
       code: operations.printJob,
       document: pdf,
       operation: [nameValue("job-name", "Minutes")],
     }),
   );
   const target = [integer("job-id", id)];
-  await ask(here.port, { code: operations.setJobAttributes, operation: target, job: [integer("copies", 2)] });
-  await ask(here.port, { code: operations.cancelJob, operation: target });
+  await sendIpp(here.port, {
+    code: operations.setJobAttributes,
+    operation: target,
+    job: [integer("copies", 2)],
+  });
+  await sendIpp(here.port, { code: operations.cancelJob, operation: target });
 
-  const told = await heard(here, all);
-  assert.deepEqual(eventsOf(told), ["job-created", "job-config-changed", "job-completed"]);
+  const result = await pollEvents(here, all);
+  assert.deepEqual(eventsOf(result), ["job-created", "job-config-changed", "job-completed"]);
   assert.deepEqual(
-    told.events.map((event) => [
+    result.events.map((event) => [
       numberOf(event, "notify-sequence-number"),
       numberOf(event, "notify-job-id"),
       numberOf(event, "job-state"),
@@ -115,24 +129,24 @@ test("a job's life is heard by whoever sent it, each event once under the name t
       [3, id, jobStates.canceled],
     ],
   );
-  assert.equal(textOf(told.events[0], "notify-text"), "Minutes was received.");
-  assert.ok((numberOf(told.operation, "notify-get-interval") ?? 0) > 0);
-  assert.deepEqual(eventsOf(await heard(here, all, {}, 3)), ["job-completed"], "from a number on");
-  assert.deepEqual(eventsOf(await heard(here, ends)), ["job-completed"]);
+  assert.equal(textOf(result.events[0], "notify-text"), "Minutes was received.");
+  assert.ok((numberOf(result.operation, "notify-get-interval") ?? 0) > 0);
+  assert.deepEqual(eventsOf(await pollEvents(here, all, {}, 3)), ["job-completed"], "from a number on");
+  assert.deepEqual(eventsOf(await pollEvents(here, ends)), ["job-completed"]);
   assert.deepEqual(
-    eventsOf(await heard(here, strange, { from: "127.0.0.9" })),
+    eventsOf(await pollEvents(here, strange, { from: "127.0.0.9" })),
     [],
     "nothing of others' jobs",
   );
   assert.equal(
-    (await heard(here, all, { from: "127.0.0.9" })).status,
+    (await pollEvents(here, all, { from: "127.0.0.9" })).status,
     statuses.notFound,
     "nor of their subscriptions",
   );
 });
 
 test("a printer that stops and goes on is heard by all who asked, and dated", async (context) => {
-  const here = await stage(context);
+  const here = await setUp(context);
   const { service, clock, port } = here;
   const printer = "/ipp/print/direct";
   const id = await subscribe(here, ["printer-stopped", "printer-state-changed"], { printer });
@@ -143,34 +157,34 @@ test("a printer that stops and goes on is heard by all who asked, and dated", as
   service.tell({ kind: "printers" });
   const at = Math.floor(clock.now() / 1000);
   clock.advance(5_000);
-  const looked = await ask(port, { code: operations.getPrinterAttributes, printer });
+  const looked = await sendIpp(port, { code: operations.getPrinterAttributes, printer });
   assert.equal(numberOf(groupsOf(looked.message, tags.printer)[0], "printer-state-change-time"), at);
   service.conditionOf.delete(name);
   service.tell({ kind: "printers" });
-  const told = await heard(here, id);
-  assert.deepEqual(eventsOf(told), ["printer-stopped", "printer-state-changed"]);
+  const result = await pollEvents(here, id);
+  assert.deepEqual(eventsOf(result), ["printer-stopped", "printer-state-changed"]);
   assert.deepEqual(
-    [textOf(told.events[0], "printer-state-reasons"), numberOf(told.events[0], "printer-state")],
+    [textOf(result.events[0], "printer-state-reasons"), numberOf(result.events[0], "printer-state")],
     ["media-jam-error", 5],
   );
 });
 
 test("a job brings its own subscription along; after its end there is nothing more to come", async (context) => {
-  const here = await stage(context);
+  const here = await setUp(context);
   const wish = [ippget, keyword("notify-events", "job-completed")];
   const made = await send(here.port, { code: operations.printJob, document: pdf }, wish);
   const target = [integer("job-id", numberOf(groupsOf(made, tags.job)[0], "job-id") ?? 0)];
   const id = subscriptionIn(made);
-  assert.equal((await heard(here, id)).status, statuses.ok);
-  await ask(here.port, { code: operations.cancelJob, operation: target });
-  const told = await heard(here, id);
-  assert.deepEqual([told.status, eventsOf(told)], [statuses.okEventsComplete, ["job-completed"]]);
+  assert.equal((await pollEvents(here, id)).status, statuses.ok);
+  await sendIpp(here.port, { code: operations.cancelJob, operation: target });
+  const result = await pollEvents(here, id);
+  assert.deepEqual([result.status, eventsOf(result)], [statuses.okEventsComplete, ["job-completed"]]);
   const strange = { code: operations.createJobSubscriptions, operation: target, from: "127.0.0.9" };
   assert.equal((await send(here.port, strange, wish)).code, statuses.notAuthorized);
 });
 
 test("a subscription runs out unless it is renewed, is its maker's to look at and to end, and calls nobody", async (context) => {
-  const here = await stage(context);
+  const here = await setUp(context);
   const { clock, port } = here;
   const lease = integer("notify-lease-duration", 100);
   const made = await send(port, { code: operations.createPrinterSubscriptions }, [ippget, lease]);
@@ -182,17 +196,17 @@ test("a subscription runs out unless it is renewed, is its maker's to look at an
     statuses.ok,
   );
   clock.advance(90_000);
-  const told = groupsOf(
-    (await ask(port, { code: operations.getSubscriptionAttributes, operation: named })).message,
+  const result = groupsOf(
+    (await sendIpp(port, { code: operations.getSubscriptionAttributes, operation: named })).message,
     tags.subscription,
   )[0];
   assert.deepEqual(
-    [textOf(told, "notify-events"), numberOf(told, "notify-lease-duration")],
+    [textOf(result, "notify-events"), numberOf(result, "notify-lease-duration")],
     ["job-completed", 100],
   );
   const listed = async (more: Partial<IppRequest> = {}) =>
     groupsOf(
-      (await ask(port, { code: operations.getSubscriptions, ...more })).message,
+      (await sendIpp(port, { code: operations.getSubscriptions, ...more })).message,
       tags.subscription,
     ).flatMap((each) => numbersOf(each, "notify-subscription-id"));
   assert.deepEqual([await listed(), await listed({ user: "bob" })], [[id], []]);
@@ -204,8 +218,8 @@ test("a subscription runs out unless it is renewed, is its maker's to look at an
     code: operations.cancelSubscription,
     operation: [integer("notify-subscription-id", again)],
   };
-  assert.equal((await ask(port, { ...cancel, user: "bob" })).status, statuses.notFound);
-  assert.equal((await ask(port, cancel)).status, statuses.ok);
+  assert.equal((await sendIpp(port, { ...cancel, user: "bob" })).status, statuses.notFound);
+  assert.equal((await sendIpp(port, cancel)).status, statuses.ok);
   assert.deepEqual(await listed(), []);
 
   const called = [uri("notify-recipient-uri", "http://192.0.2.1/")];
@@ -217,7 +231,7 @@ test("a subscription runs out unless it is renewed, is its maker's to look at an
 });
 
 test("one address has fifty subscriptions at most, and leaves room for others", async (context) => {
-  const here = await stage(context);
+  const here = await setUp(context);
   for (let i = 0; i < 50; i++) assert.ok(await subscribe(here, ["job-completed"]));
   const more = await send(here.port, { code: operations.createPrinterSubscriptions }, [ippget]);
   assert.equal(
@@ -230,18 +244,18 @@ test("one address has fifty subscriptions at most, and leaves room for others", 
 test("a restart of the box ends no lease and hides nothing: whoever goes on asking hears of it, under a number never given before", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "quoin-subscriptions-"));
   context.after(() => rm(folder, { recursive: true }));
-  const { service, clock } = await stage(context);
+  const { service, clock } = await setUp(context);
   const log = createLog({ level: "error", sink: { write: (line) => void assert.fail(line) } });
-  const life = async (): Promise<Stage & { end(): Promise<void> }> => {
-    const keeping = await keepSubscriptions(join(folder, "subscriptions.json"), log);
+  const life = async (): Promise<Fixture & { end(): Promise<void> }> => {
+    const keeping = await openSubscriptionStorage(join(folder, "subscriptions.json"), log);
     const notify = openNotify(service, clock, keeping);
     const end = async (): Promise<void> => {
       notify.close();
       await keeping.close();
     };
-    return { service, clock, port: await door(service, { clock, notify }, context), end };
+    return { service, clock, port: await startIppServer(service, { clock, notify }, context), end };
   };
-  const sequences = ({ events }: Awaited<ReturnType<typeof heard>>) =>
+  const sequences = ({ events }: Awaited<ReturnType<typeof pollEvents>>) =>
     events.map((event) => numberOf(event, "notify-sequence-number") ?? 0);
 
   const first = await life();
@@ -256,41 +270,52 @@ test("a restart of the box ends no lease and hides nothing: whoever goes on aski
   const short = [ippget, integer("notify-lease-duration", 60)];
   const gone = subscriptionIn(await send(first.port, { code: operations.createPrinterSubscriptions }, short));
   const sent = await send(first.port, { code: operations.printJob, document: pdf }, [ippget]);
-  const [last = 0] = sequences(await heard(first, id));
+  const [last = 0] = sequences(await pollEvents(first, id));
   await first.end();
 
   clock.advance(120_000);
   const second = await life();
-  const told = await heard(second, id, {}, last + 1);
-  assert.deepEqual([told.status, eventsOf(told)], [statuses.ok, ["printer-state-changed"]]);
-  assert.equal(textOf(told.events[0], "notify-event"), "printer-restarted");
-  assert.deepEqual(find(told.events[0], "notify-user-data")?.values[0]?.value, new Uint8Array([0, 255]));
+  const result = await pollEvents(second, id, {}, last + 1);
+  assert.deepEqual([result.status, eventsOf(result)], [statuses.ok, ["printer-state-changed"]]);
+  assert.equal(textOf(result.events[0], "notify-event"), "printer-restarted");
+  assert.deepEqual(
+    findAttribute(result.events[0], "notify-user-data")?.values[0]?.value,
+    new Uint8Array([0, 255]),
+  );
   const restarted = await subscribe(second, ["printer-restarted"]);
-  assert.equal((await heard(second, gone)).status, statuses.notFound, "its lease ran out meanwhile");
+  assert.equal((await pollEvents(second, gone)).status, statuses.notFound, "its lease ran out meanwhile");
   assert.equal(
-    (await heard(second, id, { from: "127.0.0.9" })).status,
+    (await pollEvents(second, id, { from: "127.0.0.9" })).status,
     statuses.notFound,
     "still nobody else's",
   );
   const ofJob = subscriptionIn(sent);
-  assert.equal((await heard(second, ofJob)).status, statuses.ok, "a job's lives as long as the job");
-  await ask(second.port, {
+  assert.equal((await pollEvents(second, ofJob)).status, statuses.ok, "a job's lives as long as the job");
+  await sendIpp(second.port, {
     code: operations.cancelJob,
     operation: [integer("job-id", numberOf(groupsOf(sent, tags.job)[0], "job-id") ?? 0)],
   });
-  const ended = await heard(second, ofJob);
+  const ended = await pollEvents(second, ofJob);
   assert.deepEqual([ended.status, eventsOf(ended)], [statuses.okEventsComplete, ["job-completed"]]);
   await second.end();
 
   const third = await life();
-  assert.deepEqual(eventsOf(await heard(third, restarted)), ["printer-restarted"]);
-  const [next = 0] = sequences(await heard(third, id));
-  assert.ok(next > (sequences(told)[0] ?? 0), "numbers only grow");
+  assert.deepEqual(eventsOf(await pollEvents(third, restarted)), ["printer-restarted"]);
+  const [next = 0] = sequences(await pollEvents(third, id));
+  assert.ok(next > (sequences(result)[0] ?? 0), "numbers only grow");
   await third.end();
-  assert.equal((await heard(third, ofJob)).status, statuses.okEventsComplete);
+  assert.equal((await pollEvents(third, ofJob)).status, statuses.okEventsComplete);
   clock.advance(500_000);
   const fourth = await life();
-  assert.equal((await heard(fourth, id)).status, statuses.notFound, "a restart does not lengthen a lease");
-  assert.equal((await heard(fourth, ofJob)).status, statuses.notFound, "nor what is left of an ended job's");
+  assert.equal(
+    (await pollEvents(fourth, id)).status,
+    statuses.notFound,
+    "a restart does not lengthen a lease",
+  );
+  assert.equal(
+    (await pollEvents(fourth, ofJob)).status,
+    statuses.notFound,
+    "nor what is left of an ended job's",
+  );
   await fourth.end();
 });

@@ -1,4 +1,4 @@
-// Tests administration of a queue by IPP, which others are refused; and reprints of printed documents.
+// Tests administering a queue over IPP, which only administrators may do, and reprinting documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -10,36 +10,46 @@ import {
   text,
   textOf,
 } from "../../../daemon/ipp-protocol/build.ts";
-import { encode, decode } from "../../../daemon/ipp-protocol/codec.ts";
+import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { type IppRequest, ask, door, jobId, MemoryService, pdf, post, requestOf } from "./exchange.ts";
-import { ownCertificate } from "./own-certificate.ts";
+import {
+  buildIppRequest,
+  type IppRequest,
+  jobIdOf,
+  MemoryService,
+  pdf,
+  post,
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
+import { createTestCertificate } from "./own-certificate.ts";
 
-const tls = ownCertificate();
+const tls = createTestCertificate();
 const signedIn = (login: string): Partial<IppRequest> => ({
   secure: true,
   user: login,
   headers: { authorization: `Basic ${Buffer.from(`${login}:secret`).toString("base64")}` },
 });
 
-async function stage(context: { after(end: () => Promise<void>): void }) {
+async function setUp(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   service.addQueue("direct", { mode: "direct" });
   service.addUser("ann");
   const boss = service.addUser("boss");
   service.users[service.users.indexOf(boss)] = { ...boss, roles: ["administrator"] };
-  const port = await door(service, { tls }, context);
+  const port = await startIppServer(service, { tls }, context);
   const act = (code: number, more: Partial<IppRequest> = {}) =>
-    ask(port, { code, ...signedIn("boss"), ...more });
-  const told = async () => groupOf((await act(operations.getPrinterAttributes)).message, tags.printer);
-  return { service, port, act, told };
+    sendIpp(port, { code, ...signedIn("boss"), ...more });
+  const fetchPrinterAttributes = async () =>
+    groupOf((await act(operations.getPrinterAttributes)).message, tags.printer);
+  return { service, port, act, told: fetchPrinterAttributes };
 }
 
 test("a queue is paused, held, closed and opened again by administrators, and says so to everybody", async (context) => {
-  const { act, told, service } = await stage(context);
+  const { act, told: fetchPrinterAttributes, service } = await setUp(context);
   const standing = async () => {
-    const now = await told();
+    const now = await fetchPrinterAttributes();
     return [
       numberOf(now, "printer-state"),
       textOf(now, "printer-state-reasons"),
@@ -66,10 +76,10 @@ test("a queue is paused, held, closed and opened again by administrators, and sa
 });
 
 test("Set-Printer-Attributes sets an administrator's own words, and names what it may not set", async (context) => {
-  const { port, told } = await stage(context);
+  const { port, told: fetchPrinterAttributes } = await setUp(context);
   const set = async (...attributes: readonly Attribute[]) => {
     const asking = { code: operations.setPrinterAttributes, ...signedIn("boss") };
-    const message = requestOf(asking);
+    const message = buildIppRequest(asking);
     const { body } = await post(port, asking, [
       encode({ ...message, groups: [...message.groups, { tag: tags.printer, attributes }] }),
     ]);
@@ -84,7 +94,7 @@ test("Set-Printer-Attributes sets an administrator's own words, and names what i
     ).code,
     0,
   );
-  const now = await told();
+  const now = await fetchPrinterAttributes();
   assert.deepEqual(
     [textOf(now, "printer-location"), textOf(now, "printer-message-from-operator")],
     ["Hall, first floor", "Closed on Friday"],
@@ -97,12 +107,16 @@ test("Set-Printer-Attributes sets an administrator's own words, and names what i
     ],
     [statuses.attributesNotSettable, [["printer-name", tags.notSettable]]],
   );
-  assert.equal(textOf(await told(), "printer-location"), "Hall, first floor", "nothing of it was done");
+  assert.equal(
+    textOf(await fetchPrinterAttributes(), "printer-location"),
+    "Hall, first floor",
+    "nothing of it was done",
+  );
 });
 
 test("a printed document is printed again as a new job, by whoever sent it, only where documents stay", async (context) => {
-  const { service, act, told } = await stage(context);
-  const first = jobId(await act(operations.printJob, { document: pdf, ...signedIn("ann") }));
+  const { service, act, told: fetchPrinterAttributes } = await setUp(context);
+  const first = jobIdOf(await act(operations.printJob, { document: pdf, ...signedIn("ann") }));
   const again = (more: Partial<IppRequest> = {}) =>
     act(operations.resubmitJob, {
       operation: [integer("job-id", first)],
@@ -110,16 +124,20 @@ test("a printed document is printed again as a new job, by whoever sent it, only
       ...signedIn("ann"),
       ...more,
     });
-  assert.ok(!numbersOf(await told(), "operations-supported").includes(operations.resubmitJob));
+  assert.ok(
+    !numbersOf(await fetchPrinterAttributes(), "operations-supported").includes(operations.resubmitJob),
+  );
   assert.equal((await again()).status, statuses.operationNotSupported);
 
   service.reprints = true;
-  assert.ok(numbersOf(await told(), "operations-supported").includes(operations.resubmitJob));
+  assert.ok(
+    numbersOf(await fetchPrinterAttributes(), "operations-supported").includes(operations.resubmitJob),
+  );
   const before = service.jobs.get(first);
   assert.ok(before);
   service.jobs.set(first, { ...before, job: { ...before.job, holdUntil: "night", pin: "hash" } });
   const second = await again();
-  assert.deepEqual([second.status, jobId(second)], [statuses.ok, first + 1]);
+  assert.deepEqual([second.status, jobIdOf(second)], [statuses.ok, first + 1]);
   const kept = service.jobs.get(first + 1);
   assert.deepEqual(
     [kept?.job.ticket.copies, kept?.job.sender.user, Buffer.from(kept?.document ?? [])],
@@ -135,9 +153,9 @@ test("a printed document is printed again as a new job, by whoever sent it, only
 });
 
 test("several documents of one job are several jobs, and its client hears of the first", async (context) => {
-  const { service, act } = await stage(context);
+  const { service, act } = await setUp(context);
   service.queues[0] = { ...(service.queues[0] as (typeof service.queues)[number]), mode: "pull" };
-  const first = jobId(await act(operations.createJob, { job: [integer("copies", 2)] }));
+  const first = jobIdOf(await act(operations.createJob, { job: [integer("copies", 2)] }));
   for (const [name, last] of [
     ["one.pdf", false],
     ["two.pdf", true],
@@ -148,7 +166,7 @@ test("several documents of one job are several jobs, and its client hears of the
       { name: "document-name", values: [{ tag: tags.name, value: name }] },
     ];
     const sent = await act(operations.sendDocument, { operation, document: pdf });
-    assert.deepEqual([sent.status, jobId(sent)], [statuses.ok, first]);
+    assert.deepEqual([sent.status, jobIdOf(sent)], [statuses.ok, first]);
   }
   assert.deepEqual(
     [...service.jobs.values()].map(({ job, state, document }) => [
@@ -165,7 +183,7 @@ test("several documents of one job are several jobs, and its client hears of the
 });
 
 test("Purge-Jobs ends what waits, and what has ended is told of no more", async (context) => {
-  const { service, act } = await stage(context);
+  const { service, act } = await setUp(context);
   await act(operations.printJob, { document: pdf });
   const held = await act(operations.printJob, {
     document: pdf,
@@ -176,5 +194,5 @@ test("Purge-Jobs ends what waits, and what has ended is told of no more", async 
   const listed = await act(operations.getJobs, {
     operation: [{ name: "which-jobs", values: [{ tag: tags.keyword, value: "all" }] }],
   });
-  assert.deepEqual([listed.jobs, jobId(held)], [[], 2]);
+  assert.deepEqual([listed.jobs, jobIdOf(held)], [[], 2]);
 });

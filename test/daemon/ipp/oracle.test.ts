@@ -1,16 +1,16 @@
-// Compares the codec with another implementation: the npm package `ipp` reads what it writes and writes what it reads, where it is able
-// (one job group, plain types; it is no match for the rest and never sees the network).
+// Cross-checks our codec with the npm package `ipp`, in both directions, as far as that package goes (one job
+// group, plain types). The package is never used on the network.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import {
   boolean,
+  charsetAndLanguage,
   enumeration,
   group,
   groupOf,
   integer,
   keyword,
-  languageOf,
   mime,
   nameValue,
   numbersOf,
@@ -37,7 +37,7 @@ test("it reads our request as we meant it", () => {
     requestId: 77,
     groups: [
       group(tags.operation, [
-        ...languageOf("en"),
+        ...charsetAndLanguage("en"),
         uri("printer-uri", "ipp://box/ipp/print"),
         nameValue("requesting-user-name", "amélie"),
         nameValue("job-name", "Devoir"),
@@ -52,10 +52,10 @@ test("it reads our request as we meant it", () => {
       ]),
     ],
   });
-  const heard = oracle.parse(Buffer.from(bytes));
-  assert.equal(heard["operation"], "Print-Job");
-  assert.equal(heard["id"], 77);
-  assert.deepEqual(heard["operation-attributes-tag"], {
+  const parsed = oracle.parse(Buffer.from(bytes));
+  assert.equal(parsed["operation"], "Print-Job");
+  assert.equal(parsed["id"], 77);
+  assert.deepEqual(parsed["operation-attributes-tag"], {
     "attributes-charset": "utf-8",
     "attributes-natural-language": "en",
     "printer-uri": "ipp://box/ipp/print",
@@ -64,7 +64,7 @@ test("it reads our request as we meant it", () => {
     "ipp-attribute-fidelity": true,
     "document-format": "application/pdf",
   });
-  assert.deepEqual(heard["job-attributes-tag"], {
+  assert.deepEqual(parsed["job-attributes-tag"], {
     copies: 3,
     sides: "two-sided-long-edge",
     "print-color-mode": "monochrome",
@@ -78,7 +78,7 @@ test("it reads our answer: enums, sets, text", () => {
     code: 0,
     requestId: 1,
     groups: [
-      group(tags.operation, languageOf("fr")),
+      group(tags.operation, charsetAndLanguage("fr")),
       group(tags.printer, [
         enumeration("printer-state", 3),
         keyword("printer-state-reasons", "none"),
@@ -87,9 +87,9 @@ test("it reads our answer: enums, sets, text", () => {
       ]),
     ],
   });
-  const heard = oracle.parse(Buffer.from(bytes));
-  assert.equal(heard["statusCode"], "successful-ok");
-  const printer = heard["printer-attributes-tag"] as Record<string, unknown>;
+  const parsed = oracle.parse(Buffer.from(bytes));
+  assert.equal(parsed["statusCode"], "successful-ok");
+  const printer = parsed["printer-attributes-tag"] as Record<string, unknown>;
   assert.equal(printer["printer-state"], "idle");
   assert.equal(printer["printer-info"], "Hall");
   assert.deepEqual(printer["operations-supported"], ["Print-Job", "Validate-Job", "Create-Job"]);

@@ -1,10 +1,10 @@
-// Makes a key and a certificate for an encrypted listener of a test, with openssl.
+// Generates a key and a certificate with openssl, for a test's TLS listener.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-export function ownCertificate(): { readonly key: string; readonly cert: string } {
+export function createTestCertificate(): { readonly key: string; readonly cert: string } {
   const folder = mkdtempSync(join(tmpdir(), "ipp-tls-"));
   const key = join(folder, "key.pem");
   const cert = join(folder, "cert.pem");

@@ -1,4 +1,4 @@
-// Tests senders: who sent a job, who may see and change it, and the state reported while it waits.
+// Tests identifying a job's sender, who may see and change the job, and the state reported while it is held.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -15,30 +15,34 @@ import {
 import { jobStates, operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import {
-  type IppRequest,
-  ask,
-  door,
+  attributeNames,
   type IppAnswer,
+  type IppRequest,
   integerValue,
-  jobId,
+  jobIdOf,
   MemoryService,
-  names,
   pdf,
-} from "./exchange.ts";
-import { ownCertificate } from "./own-certificate.ts";
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
+import { createTestCertificate } from "./own-certificate.ts";
 
-const tls = ownCertificate();
+const tls = createTestCertificate();
 const token = "personal-token-0123456789";
 const basic = (login: string, password: string): Record<string, string> => ({
   authorization: `Basic ${Buffer.from(`${login}:${password}`).toString("base64")}`,
 });
 
-async function box(context: { after(end: () => Promise<void>): void }) {
+async function startServer(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   for (const least of ["named", "proven", "none"] as const) service.addQueue(least, { leastStrength: least });
   service.tokens.set(token, service.addUser("ann"));
   service.addUser("bob");
-  return { service, port: await door(service, {}, context), secure: await door(service, { tls }, context) };
+  return {
+    service,
+    port: await startIppServer(service, {}, context),
+    secure: await startIppServer(service, { tls }, context),
+  };
 }
 
 const print = (printer: string, rest: Partial<IppRequest> = {}): IppRequest => ({
@@ -49,11 +53,11 @@ const print = (printer: string, rest: Partial<IppRequest> = {}): IppRequest => (
 });
 
 test("a name is believed only where the queue takes names; below its least a job is unclaimed, never refused", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const sender = async (asking: IppRequest) => {
-    const heard = await ask(port, asking);
-    assert.equal(heard.status, statuses.ok);
-    return service.jobs.get(jobId(heard))?.job.sender;
+    const response = await sendIpp(port, asking);
+    assert.equal(response.status, statuses.ok);
+    return service.jobs.get(jobIdOf(response))?.job.sender;
   };
   assert.deepEqual(await sender(print("/ipp/print/named", { user: "ANN" })), {
     strength: "named",
@@ -85,11 +89,11 @@ test("a name is believed only where the queue takes names; below its least a job
 });
 
 test("who has a page open on the device sent what comes from it, unless it names somebody else", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.there.set("127.0.0.1", service.addUser("amelie"));
   service.addQueue("bound", { leastStrength: "bound" });
   const sender = async (queue: string, user: string) => {
-    const job = service.jobs.get(jobId(await ask(port, print(`/ipp/print/${queue}`, { user }))))?.job;
+    const job = service.jobs.get(jobIdOf(await sendIpp(port, print(`/ipp/print/${queue}`, { user }))))?.job;
     return [job?.sender.strength, job?.sender.user, job?.sender.named];
   };
   assert.deepEqual(await sender("bound", "mobile"), ["bound", "user-amelie", "mobile"]);
@@ -103,14 +107,14 @@ test("who has a page open on the device sent what comes from it, unless it names
 });
 
 test("a trusted computer's user name is as good as a sign-in there, and a mere name from anywhere else", async (context) => {
-  const { service, port, secure } = await box(context);
+  const { service, port, secure } = await startServer(context);
   const trustedComputers = ["127.0.0.2", "127.1.0.0/16"];
   for (const least of ["named", "bound", "proven"] as const)
     service.addQueue(`room-${least}`, { leastStrength: least, trustedComputers });
   const sender = async (least: string, asking: Partial<IppRequest>) => {
-    const heard = await ask(asking.secure ? secure : port, print(`/ipp/print/room-${least}`, asking));
-    const job = service.jobs.get(jobId(heard))?.job;
-    return [heard.http, job?.sender.strength, job?.sender.user];
+    const response = await sendIpp(asking.secure ? secure : port, print(`/ipp/print/room-${least}`, asking));
+    const job = service.jobs.get(jobIdOf(response))?.job;
+    return [response.http, job?.sender.strength, job?.sender.user];
   };
   for (const from of ["127.0.0.2", "127.1.2.3"])
     for (const least of ["named", "bound", "proven"])
@@ -128,7 +132,7 @@ test("a trusted computer's user name is as good as a sign-in there, and a mere n
   assert.deepEqual(await sender("named", { user: "ann", from: "127.0.0.3" }), [200, "named", "user-ann"]);
   assert.deepEqual(await sender("bound", { user: "ann", from: "127.2.0.2" }), [200, "named", undefined]);
   assert.deepEqual(await sender("named", { user: "nobody", from: "127.0.0.2" }), [200, "named", undefined]);
-  // People type this one themselves.
+  // Users type this attribute themselves.
   const job = [nameValue("job-accounting-user-id", "bob")];
   assert.deepEqual(await sender("named", { user: "ann", from: "127.0.0.2", job }), [
     200,
@@ -138,12 +142,12 @@ test("a trusted computer's user name is as good as a sign-in there, and a mere n
 });
 
 test("at a trusted computer a page that somebody left open pays for nobody else", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.there.set("127.0.0.2", service.addUser("amelie"));
   service.addQueue("room", { leastStrength: "bound", trustedComputers: ["127.0.0.2"] });
   const sender = async (user: string) => {
     const job = service.jobs.get(
-      jobId(await ask(port, print("/ipp/print/room", { user, from: "127.0.0.2" }))),
+      jobIdOf(await sendIpp(port, print("/ipp/print/room", { user, from: "127.0.0.2" }))),
     )?.job;
     return [job?.sender.strength, job?.sender.user];
   };
@@ -154,7 +158,7 @@ test("at a trusted computer a page that somebody left open pays for nobody else"
 });
 
 test("people who share a trusted computer neither see nor change each other's jobs", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.addQueue("room", { trustedComputers: ["127.0.0.2"] });
   const from = "127.0.0.2";
   const at = { printer: "/ipp/print/room", from };
@@ -163,16 +167,16 @@ test("people who share a trusted computer neither see nor change each other's jo
     ["guest", "bob"],
     ["ann", ""],
   ] as const) {
-    const id = jobId(await ask(port, print("/ipp/print/room", { user: owner, from })));
+    const id = jobIdOf(await sendIpp(port, print("/ipp/print/room", { user: owner, from })));
     const operation = [integer("job-id", id)];
     const seen = async (user: string) =>
       textOf(
-        (await ask(port, { ...at, code: operations.getJobAttributes, user, operation })).jobs[0],
+        (await sendIpp(port, { ...at, code: operations.getJobAttributes, user, operation })).jobs[0],
         "job-name",
       ) !== undefined;
     assert.deepEqual([await seen(owner), await seen(other)], [true, false], `${owner}, ${other}`);
     const cancel = async (user: string) =>
-      (await ask(port, { ...at, code: operations.cancelJob, user, operation })).status;
+      (await sendIpp(port, { ...at, code: operations.cancelJob, user, operation })).status;
     assert.deepEqual(
       [await cancel(other), await cancel(owner)],
       [statuses.notAuthorized, statuses.ok],
@@ -182,10 +186,10 @@ test("people who share a trusted computer neither see nor change each other's jo
 });
 
 test("a password in the clear is never taken; over TLS it proves who sent the job, and a wrong one is asked for again", async (context) => {
-  const { service, port, secure } = await box(context);
-  const plain = await ask(port, print("/ipp/print/named", { headers: basic("ann", "secret") }));
+  const { service, port, secure } = await startServer(context);
+  const plain = await sendIpp(port, print("/ipp/print/named", { headers: basic("ann", "secret") }));
   assert.deepEqual([plain.http, plain.headers.upgrade], [426, "TLS/1.2, HTTP/1.1"]);
-  const wrong = await ask(
+  const wrong = await sendIpp(
     secure,
     print("/ipp/print/named", { headers: basic("ann", "guess"), secure: true }),
   );
@@ -194,12 +198,12 @@ test("a password in the clear is never taken; over TLS it proves who sent the jo
     [401, 'Basic realm="Quoin", charset="UTF-8"'],
   );
   assert.equal(service.jobs.size, 0);
-  const right = await ask(
+  const right = await sendIpp(
     secure,
     print("/ipp/print/proven", { headers: basic("ann", "secret"), secure: true, user: "somebody else" }),
   );
   assert.equal(right.status, statuses.ok);
-  assert.deepEqual(service.jobs.get(jobId(right))?.job.sender, {
+  assert.deepEqual(service.jobs.get(jobIdOf(right))?.job.sender, {
     strength: "proven",
     named: "somebody else",
     address: "127.0.0.1",
@@ -208,143 +212,157 @@ test("a password in the clear is never taken; over TLS it proves who sent the jo
 });
 
 test("where only proof counts, an encrypted client is asked for it by every operation that makes a job; a plain one is taken as unclaimed", async (context) => {
-  const { port, secure } = await box(context);
+  const { port, secure } = await startServer(context);
   for (const code of [operations.validateJob, operations.createJob, operations.printJob]) {
-    assert.equal((await ask(secure, print("/ipp/print/proven", { code, secure: true }))).http, 401);
-    assert.equal((await ask(secure, print("/ipp/print/named", { code, secure: true }))).http, 200);
-    assert.equal((await ask(port, print("/ipp/print/proven", { code }))).http, 200);
+    assert.equal((await sendIpp(secure, print("/ipp/print/proven", { code, secure: true }))).http, 401);
+    assert.equal((await sendIpp(secure, print("/ipp/print/named", { code, secure: true }))).http, 200);
+    assert.equal((await sendIpp(port, print("/ipp/print/proven", { code }))).http, 200);
   }
   assert.equal(
-    (await ask(secure, { code: operations.getPrinterAttributes, printer: "/ipp/print/proven", secure: true }))
-      .http,
+    (
+      await sendIpp(secure, {
+        code: operations.getPrinterAttributes,
+        printer: "/ipp/print/proven",
+        secure: true,
+      })
+    ).http,
     200,
   );
 });
 
 test("a personal queue URI proves its owner; a token nobody has finds nothing", async (context) => {
-  const { service, port } = await box(context);
-  const heard = await ask(port, print(`/ipp/print/proven/${token}`, { user: "mobile" }));
-  assert.deepEqual(service.jobs.get(jobId(heard))?.job.sender, {
+  const { service, port } = await startServer(context);
+  const response = await sendIpp(port, print(`/ipp/print/proven/${token}`, { user: "mobile" }));
+  assert.deepEqual(service.jobs.get(jobIdOf(response))?.job.sender, {
     strength: "proven",
     named: "mobile",
     address: "127.0.0.1",
     user: "user-ann",
   });
-  const inPath = await ask(port, print("/ipp/print/proven", { path: `/ipp/print/proven/${token}` }));
-  assert.equal(service.jobs.get(jobId(inPath))?.job.sender.strength, "proven");
+  const inPath = await sendIpp(port, print("/ipp/print/proven", { path: `/ipp/print/proven/${token}` }));
+  assert.equal(service.jobs.get(jobIdOf(inPath))?.job.sender.strength, "proven");
   assert.equal(
-    (await ask(port, print("/ipp/print/proven/personal-token-9876543210"))).status,
+    (await sendIpp(port, print("/ipp/print/proven/personal-token-9876543210"))).status,
     statuses.notFound,
   );
-  const told = await ask(port, {
+  const reported = await sendIpp(port, {
     code: operations.getPrinterAttributes,
     printer: `/ipp/print/proven/${token}`,
     operation: [keyword("requested-attributes", "printer-uri-supported")],
   });
   assert.match(
-    textOf(told.message.groups[1], "printer-uri-supported") ?? "",
+    textOf(reported.message.groups[1], "printer-uri-supported") ?? "",
     new RegExp(`/ipp/print/proven/${token}$`),
   );
   const [ann] = service.users;
   assert.ok(ann);
   service.tokens.set(token, { ...ann, closed: true });
   assert.equal(
-    (await ask(port, print(`/ipp/print/proven/${token}`))).status,
+    (await sendIpp(port, print(`/ipp/print/proven/${token}`))).status,
     statuses.notFound,
     "a closed person's URI is dead",
   );
 });
 
 test("a personal queue URI is a printer of its own, so that no device takes it for the one that is announced to everybody", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.tokens.set("personal-token-of-bob", service.addUser("robert"));
-  const told = async (path: string) => {
-    const { message } = await ask(port, {
+  const reported = async (path: string) => {
+    const { message } = await sendIpp(port, {
       code: operations.getPrinterAttributes,
       printer: `/ipp/print/named${path}`,
     });
     return ["printer-uuid", "printer-dns-sd-name"].map((name) => textOf(message.groups[1], name));
   };
-  const all = [await told(""), await told(`/${token}`), await told("/personal-token-of-bob")];
+  const all = [await reported(""), await reported(`/${token}`), await reported("/personal-token-of-bob")];
   assert.deepEqual(
     all.map(([, name]) => name),
     ["named", "named (ann)", "named (robert)"],
   );
   assert.equal(new Set(all.map(([uuid]) => uuid)).size, 3);
-  assert.deepEqual(await told(`/${token}`), all[1], "and stays the same");
+  assert.deepEqual(await reported(`/${token}`), all[1], "and stays the same");
 });
 
 test("a document joins a proven job with its sender's proof only, not from her address", async (context) => {
-  const { service, port, secure } = await box(context);
+  const { service, port, secure } = await startServer(context);
   const signed = { secure: true, headers: basic("ann", "secret") };
-  const created = await ask(secure, print("/ipp/print/named", { code: operations.createJob, ...signed }));
-  const operation = [integerValue("job-id", jobId(created)), boolean("last-document", true)];
+  const created = await sendIpp(secure, print("/ipp/print/named", { code: operations.createJob, ...signed }));
+  const operation = [integerValue("job-id", jobIdOf(created)), boolean("last-document", true)];
   for (const code of [operations.sendDocument, operations.closeJob]) {
     const asking = print("/ipp/print/named", { code, operation });
     assert.equal(
-      (await ask(port, asking)).status,
+      (await sendIpp(port, asking)).status,
       statuses.notAuthenticated,
       "the same address and name, in the clear",
     );
     assert.equal(
-      (await ask(secure, { ...asking, secure: true })).http,
+      (await sendIpp(secure, { ...asking, secure: true })).http,
       401,
       "over TLS it is asked for the password",
     );
     assert.equal(
-      (await ask(secure, { ...asking, secure: true, headers: basic("bob", "secret") })).status,
+      (await sendIpp(secure, { ...asking, secure: true, headers: basic("bob", "secret") })).status,
       statuses.notAuthenticated,
     );
-    assert.equal((await ask(port, { ...asking, from: "127.0.0.3" })).status, statuses.notAuthorized);
+    assert.equal((await sendIpp(port, { ...asking, from: "127.0.0.3" })).status, statuses.notAuthorized);
   }
-  assert.equal(service.jobs.get(jobId(created))?.document, undefined);
-  const sent = await ask(
+  assert.equal(service.jobs.get(jobIdOf(created))?.document, undefined);
+  const sent = await sendIpp(
     secure,
     print("/ipp/print/named", { code: operations.sendDocument, operation, ...signed }),
   );
-  assert.deepEqual([sent.status, service.jobs.get(jobId(created))?.state], [statuses.ok, "pending-held"]);
+  assert.deepEqual([sent.status, service.jobs.get(jobIdOf(created))?.state], [statuses.ok, "pending-held"]);
 
-  const byUri = await ask(port, print(`/ipp/print/named/${token}`, { code: operations.createJob }));
-  const last = [integerValue("job-id", jobId(byUri)), boolean("last-document", true)];
+  const byUri = await sendIpp(port, print(`/ipp/print/named/${token}`, { code: operations.createJob }));
+  const last = [integerValue("job-id", jobIdOf(byUri)), boolean("last-document", true)];
   assert.equal(
-    (await ask(port, print("/ipp/print/named", { code: operations.sendDocument, operation: last }))).status,
+    (await sendIpp(port, print("/ipp/print/named", { code: operations.sendDocument, operation: last })))
+      .status,
     statuses.notAuthenticated,
   );
   assert.equal(
-    (await ask(port, print(`/ipp/print/named/${token}`, { code: operations.sendDocument, operation: last })))
-      .status,
+    (
+      await sendIpp(
+        port,
+        print(`/ipp/print/named/${token}`, { code: operations.sendDocument, operation: last }),
+      )
+    ).status,
     statuses.ok,
   );
 });
 
 test("others see that a job exists and its state, and may do nothing with it", async (context) => {
-  const { service, port, secure } = await box(context);
-  const made = await ask(port, print("/ipp/print/named", { from: "127.0.0.2" }));
-  const id = integerValue("job-id", jobId(made));
+  const { service, port, secure } = await startServer(context);
+  const made = await sendIpp(port, print("/ipp/print/named", { from: "127.0.0.2" }));
+  const id = integerValue("job-id", jobIdOf(made));
   const all = keyword("requested-attributes", "all");
   const look = (rest: Partial<IppRequest>) =>
-    ask(port, {
+    sendIpp(port, {
       code: operations.getJobAttributes,
       printer: "/ipp/print/named",
       operation: [id, all],
       ...rest,
     });
-  assert.deepEqual(names((await look({ from: "127.0.0.3" })).jobs[0]), ["job-id", "job-uri", "job-state"]);
-  assert.ok(names((await look({ from: "127.0.0.2" })).jobs[0]).includes("job-name"));
-  const list = await ask(port, {
+  assert.deepEqual(attributeNames((await look({ from: "127.0.0.3" })).jobs[0]), [
+    "job-id",
+    "job-uri",
+    "job-state",
+  ]);
+  assert.ok(attributeNames((await look({ from: "127.0.0.2" })).jobs[0]).includes("job-name"));
+  const list = await sendIpp(port, {
     code: operations.getJobs,
     printer: "/ipp/print/named",
     operation: [all],
     from: "127.0.0.3",
   });
-  assert.deepEqual(list.jobs.map(names), [["job-id", "job-uri", "job-state"]]);
-  const byName = await ask(port, {
+  assert.deepEqual(list.jobs.map(attributeNames), [["job-id", "job-uri", "job-state"]]);
+  const byName = await sendIpp(port, {
     code: operations.getJobs,
     printer: "/ipp/print/named",
     operation: [keyword("requested-attributes", "job-name", "job-originating-user-name")],
     from: "127.0.0.3",
   });
-  assert.deepEqual(byName.jobs.map(names), [[]]);
+  assert.deepEqual(byName.jobs.map(attributeNames), [[]]);
   for (const code of [
     operations.cancelJob,
     operations.holdJob,
@@ -352,33 +370,33 @@ test("others see that a job exists and its state, and may do nothing with it", a
     operations.closeJob,
     operations.sendDocument,
   ]) {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       code,
       printer: "/ipp/print/named",
       operation: [id, boolean("last-document", true)],
       from: "127.0.0.3",
     });
-    assert.equal(heard.status, statuses.notAuthorized, `operation ${code}`);
+    assert.equal(response.status, statuses.notAuthorized, `operation ${code}`);
   }
   assert.equal(
-    (await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named", from: "127.0.0.3" }))
+    (await sendIpp(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named", from: "127.0.0.3" }))
       .status,
     statuses.ok,
   );
   assert.equal(
-    service.find(jobId(made))?.state,
+    service.find(jobIdOf(made))?.state,
     "pending-held",
     "the same name from elsewhere cancels nothing",
   );
   const owner = { from: "127.0.0.9", secure: true, headers: basic("ann", "secret") };
-  const owned = await ask(secure, {
+  const owned = await sendIpp(secure, {
     code: operations.getJobAttributes,
     printer: "/ipp/print/named",
     operation: [id, all],
     ...owner,
   });
   assert.equal(textOf(owned.jobs[0], "job-originating-user-name"), "ann");
-  const stranger = await ask(secure, {
+  const stranger = await sendIpp(secure, {
     code: operations.cancelJob,
     printer: "/ipp/print/named",
     operation: [id],
@@ -388,7 +406,7 @@ test("others see that a job exists and its state, and may do nothing with it", a
   assert.equal(stranger.status, statuses.notAuthorized);
   assert.equal(
     (
-      await ask(secure, {
+      await sendIpp(secure, {
         code: operations.cancelJob,
         printer: "/ipp/print/named",
         operation: [id],
@@ -400,14 +418,14 @@ test("others see that a job exists and its state, and may do nothing with it", a
 });
 
 test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queue", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const made: number[] = [];
   for (const user of ["ann", "bob", "ann", "ann"])
-    made.push(jobId(await ask(port, print("/ipp/print/named", { user }))));
-  await ask(port, print("/ipp/print/none"));
+    made.push(jobIdOf(await sendIpp(port, print("/ipp/print/named", { user }))));
+  await sendIpp(port, print("/ipp/print/none"));
   const list = async (...operation: NonNullable<IppRequest["operation"]>) =>
-    (await ask(port, { code: operations.getJobs, printer: "/ipp/print/named", operation })).jobs.map((job) =>
-      numberOf(job, "job-id"),
+    (await sendIpp(port, { code: operations.getJobs, printer: "/ipp/print/named", operation })).jobs.map(
+      (job) => numberOf(job, "job-id"),
     );
   const [first = 0, , third = 0, fourth = 0] = made;
   assert.deepEqual(await list(), made);
@@ -416,7 +434,7 @@ test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queu
   assert.deepEqual(await list(integer("first-job-id", third)), [third, fourth]);
   assert.deepEqual(await list(integer("job-ids", third, 99)), [third]);
   const cancel = (...ids: [number, ...number[]]) =>
-    ask(port, {
+    sendIpp(port, {
       code: operations.cancelMyJobs,
       printer: "/ipp/print/named",
       operation: [integer("job-ids", ...ids)],
@@ -427,11 +445,11 @@ test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queu
   assert.deepEqual(await list(keyword("which-jobs", "completed")), [third]);
   assert.deepEqual(await list(keyword("which-jobs", "canceled")), [third]);
   assert.equal(
-    (await ask(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named" })).status,
+    (await sendIpp(port, { code: operations.cancelMyJobs, printer: "/ipp/print/named" })).status,
     statuses.ok,
   );
   assert.deepEqual(await list(keyword("which-jobs", "not-completed")), [made[1]]);
-  const unknown = await ask(port, {
+  const unknown = await sendIpp(port, {
     code: operations.getJobs,
     operation: [keyword("which-jobs", "__proto__")],
   });
@@ -443,31 +461,32 @@ test("my-jobs, job-ids, first-job-id and limit choose among the jobs of one queu
 });
 
 test("a job is found by its own URI, and at its own queue only", async (context) => {
-  const { port } = await box(context);
-  const made = await ask(port, print("/ipp/print/named"));
+  const { port } = await startServer(context);
+  const made = await sendIpp(port, print("/ipp/print/named"));
   const jobUri = textOf(made.jobs[0], "job-uri") ?? "";
-  const byUri = await ask(port, {
+  const byUri = await sendIpp(port, {
     code: operations.getJobAttributes,
     printer: "",
     operation: [uri("job-uri", jobUri)],
   });
-  assert.equal(numberOf(byUri.jobs[0], "job-id"), jobId(made));
-  const elsewhere = await ask(port, {
+  assert.equal(numberOf(byUri.jobs[0], "job-id"), jobIdOf(made));
+  const elsewhere = await sendIpp(port, {
     code: operations.getJobAttributes,
     printer: "/ipp/print/none",
-    operation: [integerValue("job-id", jobId(made))],
+    operation: [integerValue("job-id", jobIdOf(made))],
   });
   assert.equal(elsewhere.status, statuses.notFound);
   assert.equal(
-    (await ask(port, { code: operations.getJobs, printer: "", operation: [uri("job-uri", jobUri)] })).status,
+    (await sendIpp(port, { code: operations.getJobs, printer: "", operation: [uri("job-uri", jobUri)] }))
+      .status,
     statuses.badRequest,
   );
 });
 
 test("a waiting job is told as it is to clients that go on, and as completed to CUPS before 2.4, which would block the next", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   for (const tell of ["auto", "held", "completed"] as const) service.addQueue(tell, { tell });
-  const stateOf = (heard: IppAnswer) => numberOf(heard.jobs[0], "job-state");
+  const stateOf = (response: IppAnswer) => numberOf(response.jobs[0], "job-state");
   const cases: readonly (readonly [string, string, keyof typeof jobStates])[] = [
     ["auto", "CUPS/2.4.2 (Linux 6.1.0; x86_64) IPP/2.0", "pending-held"],
     ["auto", "CUPS/2.3.4 (macOS 13.6; arm64) IPP/2.0", "completed"],
@@ -477,33 +496,33 @@ test("a waiting job is told as it is to clients that go on, and as completed to 
     ["held", "CUPS/2.3.4 (macOS 13.6; arm64) IPP/2.0", "pending-held"],
     ["completed", "anything", "completed"],
   ];
-  for (const [queue, agent, told] of cases) {
+  for (const [queue, agent, reported] of cases) {
     const rest = { printer: `/ipp/print/${queue}`, headers: { "user-agent": agent } };
-    const made = await ask(port, print(rest.printer, rest));
-    assert.equal(stateOf(made), jobStates[told], `${queue} ${agent}`);
-    const operation = [integerValue("job-id", jobId(made))];
+    const made = await sendIpp(port, print(rest.printer, rest));
+    assert.equal(stateOf(made), jobStates[reported], `${queue} ${agent}`);
+    const operation = [integerValue("job-id", jobIdOf(made))];
     assert.equal(
-      stateOf(await ask(port, { code: operations.getJobAttributes, operation, ...rest })),
-      jobStates[told],
+      stateOf(await sendIpp(port, { code: operations.getJobAttributes, operation, ...rest })),
+      jobStates[reported],
     );
-    const which = told === "completed" ? "completed" : "not-completed";
-    const listed = await ask(port, {
+    const which = reported === "completed" ? "completed" : "not-completed";
+    const listed = await sendIpp(port, {
       code: operations.getJobs,
       operation: [keyword("which-jobs", which)],
       ...rest,
     });
-    assert.ok(listed.jobs.some((job) => numberOf(job, "job-id") === jobId(made)));
+    assert.ok(listed.jobs.some((job) => numberOf(job, "job-id") === jobIdOf(made)));
     assert.equal(
-      (await ask(port, { code: operations.cancelJob, operation, ...rest })).status,
-      told === "completed" ? statuses.notPossible : statuses.ok,
+      (await sendIpp(port, { code: operations.cancelJob, operation, ...rest })).status,
+      reported === "completed" ? statuses.notPossible : statuses.ok,
     );
   }
-  const held = await ask(
+  const held = await sendIpp(
     port,
     print("/ipp/print/completed", { job: [keyword("job-hold-until", "indefinite")] }),
   );
   assert.equal(stateOf(held), jobStates["pending-held"], "a client that asked to hold is told that it holds");
-  const open = await ask(port, { code: operations.createJob, printer: "/ipp/print/completed" });
+  const open = await sendIpp(port, { code: operations.createJob, printer: "/ipp/print/completed" });
   assert.deepEqual(
     [stateOf(open), textsOf(open.jobs[0], "job-state-reasons")],
     [jobStates["pending-held"], ["job-incoming"]],

@@ -1,4 +1,5 @@
-// Tests trays, paper types, bins, finishes and a queue's defaults over IPP: announced, read from a job, changed, and named where they are missing.
+// Tests trays, paper types, output bins, finishes and queue defaults over IPP: advertised, read from a job,
+// changed, and reported when unsupported.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
@@ -18,13 +19,13 @@ import {
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { ablePrinter } from "./able-printer.ts";
-import { ask, door, jobId, MemoryService, pdf } from "./exchange.ts";
+import { fullCapabilities } from "./full-capabilities.ts";
+import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 const a4 = "iso_a4_210x297mm";
 const letterhead = "stationery-letterhead";
 const finisher: Capabilities = {
-  ...ablePrinter,
+  ...fullCapabilities,
   trays: ["tray-1", "tray-2"],
   paperTypes: ["stationery", letterhead, "cardstock", "Papier crème"],
   outputBins: ["stacker-1"],
@@ -41,15 +42,15 @@ async function startQueue(t: TestContext, queue: Partial<Queue> = {}) {
   const service = new MemoryService();
   service.addQueue("pull", queue, finisher);
   service.addUser("ann");
-  const port = await door(service, {}, t);
+  const port = await startIppServer(service, {}, t);
   const ticketOf = (id: number) => service.jobs.get(id)?.job.ticket;
   const print = async (...job: Attribute[]) => {
-    const response = await ask(port, { code: operations.printJob, document: pdf, job });
+    const response = await sendIpp(port, { code: operations.printJob, document: pdf, job });
     const ignored = groupOf(response.message, tags.unsupported)?.attributes ?? [];
-    return { id: jobId(response), ticket: ticketOf(jobId(response)), ignored };
+    return { id: jobIdOf(response), ticket: ticketOf(jobIdOf(response)), ignored };
   };
   const describe = async () =>
-    groupOf((await ask(port, { code: operations.getPrinterAttributes })).message, tags.printer);
+    groupOf((await sendIpp(port, { code: operations.getPrinterAttributes })).message, tags.printer);
   return { service, port, print, describe, ticketOf };
 }
 
@@ -100,18 +101,21 @@ test("a job keeps each option, reports it, and Set-Job-Attributes changes and de
     [{ ...kept, ...paper, finishing: "punch", finishes: ["punch-dual-left", "fold-half"] }, []],
   );
   const operation = [integer("job-id", id)];
-  const job = groupOf((await ask(port, { code: operations.getJobAttributes, operation })).message, tags.job);
+  const job = groupOf(
+    (await sendIpp(port, { code: operations.getJobAttributes, operation })).message,
+    tags.job,
+  );
   assert.deepEqual(collectionsOf(job, "media-col").map(paperOf), [["tray-2", "Papier crème"]]);
   assert.deepEqual([numbersOf(job, "finishings"), textOf(job, "output-bin")], [[74, 93], "stacker-1"]);
 
   const deletion = { name: "media-col", values: [{ tag: tags.deleteAttribute, value: new Uint8Array(0) }] };
-  await ask(port, {
+  await sendIpp(port, {
     code: operations.setJobAttributes,
     operation,
     job: [deletion, enumeration("finishings", 3)],
   });
   assert.deepEqual(ticketOf(id), { ...kept, finishing: "none" });
-  const refused = await ask(port, {
+  const refused = await sendIpp(port, {
     code: operations.setJobAttributes,
     operation,
     job: [keyword("output-bin", "mailbox-9")],
@@ -147,7 +151,7 @@ test("exactly the values that no printer has are named, and the rest of the job 
     operation: [boolean("ipp-attribute-fidelity", true)],
     job: [mediaCol(tray9)],
   };
-  assert.equal((await ask(port, strict)).status, statuses.attributesOrValuesNotSupported);
+  assert.equal((await sendIpp(port, strict)).status, statuses.attributesOrValuesNotSupported);
 });
 
 test("clients start from a queue's defaults, jobs that say nothing get them, and a client's own choice wins", async (t) => {

@@ -1,12 +1,12 @@
-// Tests documents that a client names: fetched from the client itself, by http and by ftp, and from nowhere else.
+// Tests documents sent by reference: they are fetched over HTTP or FTP from the client's own address only.
 import assert from "node:assert/strict";
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { type TestContext, test } from "node:test";
+import { parseDocumentUri } from "../../../daemon/ipp/server/reference/reference.ts";
 import { boolean, integer, uri } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { readReference } from "../../../daemon/ipp/server/reference/reference.ts";
-import { ask, door, jobId, MemoryService, pdf } from "./exchange.ts";
+import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
 async function open(t: TestContext, server: Server, host = "127.0.0.1"): Promise<number> {
   await new Promise<void>((resolve) => server.listen(0, host, resolve));
@@ -14,8 +14,8 @@ async function open(t: TestContext, server: Server, host = "127.0.0.1"): Promise
   return (server.address() as AddressInfo).port;
 }
 
-/** Serves one file, as anybody's laptop might; `asked` holds the commands. */
-async function ftpServer(t: TestContext, asked: string[]): Promise<number> {
+/** Starts an FTP server with one file, as on a user's laptop, and records its commands in `requests`. */
+async function ftpServer(t: TestContext, requests: string[]): Promise<number> {
   const data = createServer((socket) => void socket.end(pdf));
   const dataPort = await open(t, data);
   const answers: Readonly<Record<string, string>> = {
@@ -28,7 +28,7 @@ async function ftpServer(t: TestContext, asked: string[]): Promise<number> {
   const control = createServer((socket) => {
     socket.write("220 here\r\n");
     socket.on("data", (line) => {
-      asked.push(String(line).trim());
+      requests.push(String(line).trim());
       socket.write(`${answers[String(line).slice(0, 4)] ?? "500 no"}\r\n`);
     });
   });
@@ -38,31 +38,31 @@ async function ftpServer(t: TestContext, asked: string[]): Promise<number> {
 test("Print-URI and Send-URI fetch the document from whoever asks", async (t) => {
   const service = new MemoryService();
   service.addQueue("pull");
-  const port = await door(service, {}, t);
-  const asked: string[] = [];
+  const port = await startIppServer(service, {}, t);
+  const requests: string[] = [];
   const http = await open(
     t,
     createHttpServer((request, response) =>
       request.url === "/a%20b.pdf?c" ? response.end(pdf) : response.writeHead(404).end(),
     ),
   );
-  const ftp = await ftpServer(t, asked);
+  const ftp = await ftpServer(t, requests);
   const print = (document: string) =>
-    ask(port, { code: operations.printUri, operation: [uri("document-uri", document)] });
+    sendIpp(port, { code: operations.printUri, operation: [uri("document-uri", document)] });
 
   const printed = await print(`http://localhost:${http}/a%20b.pdf?c`);
   assert.equal(printed.status, statuses.ok);
-  assert.deepEqual(Buffer.from(service.jobs.get(jobId(printed))?.document ?? []), pdf);
+  assert.deepEqual(Buffer.from(service.jobs.get(jobIdOf(printed))?.document ?? []), pdf);
 
-  const created = jobId(await ask(port, { code: operations.createJob }));
+  const created = jobIdOf(await sendIpp(port, { code: operations.createJob }));
   const reference = uri("document-uri", `ftp://localhost:${ftp}/my/letter.pdf`);
-  const sent = await ask(port, {
+  const sent = await sendIpp(port, {
     code: operations.sendUri,
     operation: [integer("job-id", created), boolean("last-document", true), reference],
   });
   assert.equal(sent.status, statuses.ok);
   assert.deepEqual(Buffer.from(service.jobs.get(created)?.document ?? []), pdf);
-  assert.deepEqual(asked, ["USER anonymous", "PASS quoin@", "TYPE I", "EPSV", "RETR my/letter.pdf"]);
+  assert.deepEqual(requests, ["USER anonymous", "PASS quoin@", "TYPE I", "EPSV", "RETR my/letter.pdf"]);
 
   assert.equal((await print(`http://localhost:${http}/gone.pdf`)).status, statuses.documentAccessError);
   assert.equal((await print("bogus://bogus")).status, statuses.uriSchemeNotSupported);
@@ -70,20 +70,20 @@ test("Print-URI and Send-URI fetch the document from whoever asks", async (t) =>
 });
 
 test("whatever an address names, it is looked for at the client, and commands do not hide in it", async (t) => {
-  assert.equal(readReference("http://169.254.169.254/latest", "192.0.2.7"), statuses.documentAccessError);
-  assert.equal(readReference("http://[::1]:631/", "192.0.2.7"), statuses.documentAccessError);
-  const found = readReference("http://intranet.example:8080/payroll.pdf", "192.0.2.7");
+  assert.equal(parseDocumentUri("http://169.254.169.254/latest", "192.0.2.7"), statuses.documentAccessError);
+  assert.equal(parseDocumentUri("http://[::1]:631/", "192.0.2.7"), statuses.documentAccessError);
+  const found = parseDocumentUri("http://intranet.example:8080/payroll.pdf", "192.0.2.7");
   assert.ok(typeof found === "object");
   assert.deepEqual([found.address, found.port, found.host], ["192.0.2.7", 8080, "intranet.example:8080"]);
   const service = new MemoryService();
   service.addQueue("pull");
-  const port = await door(service, {}, t);
-  const asked: string[] = [];
-  const ftp = await ftpServer(t, asked);
+  const port = await startIppServer(service, {}, t);
+  const requests: string[] = [];
+  const ftp = await ftpServer(t, requests);
   const hidden = uri("document-uri", `ftp://localhost:${ftp}/a%0d%0aDELE%20b`);
   assert.equal(
-    (await ask(port, { code: operations.printUri, operation: [hidden] })).status,
+    (await sendIpp(port, { code: operations.printUri, operation: [hidden] })).status,
     statuses.documentAccessError,
   );
-  assert.deepEqual(asked, []);
+  assert.deepEqual(requests, []);
 });

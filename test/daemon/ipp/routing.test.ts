@@ -1,14 +1,16 @@
-// Tests how requests find their queue, the rules every request must keep, and the attributes of a queue.
+// Tests routing requests to their queue, validating every request, and a queue's attributes.
 import assert from "node:assert/strict";
 import { request as httpRequest } from "node:http";
 import { test } from "node:test";
+import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
+import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import {
   attribute,
   booleanOf,
+  charsetAndLanguage,
   collectionsOf,
   integer,
   keyword,
-  languageOf,
   mime,
   nameValue,
   numberOf,
@@ -21,15 +23,21 @@ import {
 import { decode, encode } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
-import type { PriceName, PrinterName } from "../../../daemon/domain/ids.ts";
-import { ask, door, MemoryService, names, pdf, post, requestOf } from "./exchange.ts";
+import {
+  attributeNames,
+  buildIppRequest,
+  MemoryService,
+  pdf,
+  post,
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
 
-async function box(context: { after(end: () => Promise<void>): void }) {
+async function startServer(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("second");
-  return { service, port: await door(service, {}, context) };
+  return { service, port: await startIppServer(service, {}, context) };
 }
 
 const attributesOf = async (
@@ -39,11 +47,12 @@ const attributesOf = async (
 ): Promise<Group | undefined> => {
   const [first, ...others] = requested;
   const operation = first === undefined ? [] : [keyword("requested-attributes", first, ...others)];
-  return (await ask(port, { code: operations.getPrinterAttributes, printer, operation })).message.groups[1];
+  return (await sendIpp(port, { code: operations.getPrinterAttributes, printer, operation })).message
+    .groups[1];
 };
 
 test("the printer-uri finds the queue, whatever the HTTP path", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const cases: readonly (readonly [string, string])[] = [
     ["/", "main"],
     ["", "main"],
@@ -60,13 +69,13 @@ test("the printer-uri finds the queue, whatever the HTTP path", async (context) 
       keyword("requested-attributes", "printer-name"),
     ];
     for (const http of ["/", "/ipp/print", "/printers/second", "/anything"]) {
-      const heard = await ask(port, {
+      const response = await sendIpp(port, {
         code: operations.getPrinterAttributes,
         printer: "",
         operation,
         path: http,
       });
-      assert.equal(textOf(heard.message.groups[1], "printer-name"), queue, `${path} by ${http}`);
+      assert.equal(textOf(response.message.groups[1], "printer-name"), queue, `${path} by ${http}`);
     }
   }
   for (const path of [
@@ -76,17 +85,17 @@ test("the printer-uri finds the queue, whatever the HTTP path", async (context) 
     "/admin",
     "/ipp/print/main/short",
   ]) {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       code: operations.getPrinterAttributes,
       printer: "",
       operation: [uri("printer-uri", `ipp://box${path}`)],
     });
-    assert.ok(heard.status === statuses.notFound || heard.status === statuses.badRequest, path);
+    assert.ok(response.status === statuses.notFound || response.status === statuses.badRequest, path);
   }
 });
 
 test("what every request must keep is checked in the RFC's order, and the answer names its request", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const target = uri("printer-uri", "ipp://localhost/ipp/print");
   const message = (attributes: readonly Attribute[], rest: Partial<Message> = {}): Message => ({
     version: [1, 1],
@@ -95,7 +104,7 @@ test("what every request must keep is checked in the RFC's order, and the answer
     groups: [{ tag: tags.operation, attributes }],
     ...rest,
   });
-  const [charset, language] = languageOf("en") as [Attribute, Attribute];
+  const [charset, language] = charsetAndLanguage("en") as [Attribute, Attribute];
   const cases: readonly (readonly [string, Message, number])[] = [
     ["version 3.0", message([charset, language, target], { version: [3, 0] }), statuses.versionNotSupported],
     ["version 1.0", message([charset, language, target], { version: [1, 0] }), statuses.ok],
@@ -165,10 +174,10 @@ test("what every request must keep is checked in the RFC's order, and the answer
       statuses.documentFormatNotSupported,
     ],
   ];
-  for (const [what, asked, status] of cases) {
-    const { http, body } = await post(port, {}, [encode(asked)]);
+  for (const [what, input, status] of cases) {
+    const { http, body } = await post(port, {}, [encode(input)]);
     const { message: answered } = decode(body);
-    assert.deepEqual([http, answered.code, answered.requestId], [200, status, asked.requestId], what);
+    assert.deepEqual([http, answered.code, answered.requestId], [200, status, input.requestId], what);
     assert.deepEqual(
       answered.groups[0]?.attributes.slice(0, 2).map((each) => each.name),
       ["attributes-charset", "attributes-natural-language"],
@@ -179,7 +188,7 @@ test("what every request must keep is checked in the RFC's order, and the answer
 });
 
 test("HTTP around it: a sentence for browsers, and a clear no for what is not IPP", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const get = (
     method: string,
     path: string,
@@ -209,7 +218,7 @@ test("HTTP around it: a sentence for browsers, and a clear no for what is not IP
   assert.equal(
     (
       await post(port, { headers: { expect: "100-continue" } }, [
-        encode(requestOf({ code: operations.getPrinterAttributes })),
+        encode(buildIppRequest({ code: operations.getPrinterAttributes })),
       ])
     ).http,
     200,
@@ -217,7 +226,7 @@ test("HTTP around it: a sentence for browsers, and a clear no for what is not IP
 });
 
 test("a queue announces the union of its printers, and only what is carried through", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const mono: Capabilities = {
     makeModel: "Mono",
     formats: ["application/pdf", "application/vnd.hp-PCL"],
@@ -280,10 +289,10 @@ test("a queue announces the union of its printers, and only what is carried thro
 });
 
 test("requested-attributes: groups, single names, media-col-database only by name, and what belongs together belongs together", async (context) => {
-  const { port } = await box(context);
-  const all = names(await attributesOf(port, "/ipp/print"));
-  const template = names(await attributesOf(port, "/ipp/print", "job-template"));
-  const description = names(await attributesOf(port, "/ipp/print", "printer-description"));
+  const { port } = await startServer(context);
+  const all = attributeNames(await attributesOf(port, "/ipp/print"));
+  const template = attributeNames(await attributesOf(port, "/ipp/print", "job-template"));
+  const description = attributeNames(await attributesOf(port, "/ipp/print", "printer-description"));
   assert.deepEqual([...description, ...template].sort(), [...all].sort());
   assert.ok(!all.includes("media-col-database"));
   const database = collectionsOf(
@@ -294,30 +303,33 @@ test("requested-attributes: groups, single names, media-col-database only by nam
     database.map((media) => numberOf(collectionsOf(media, "media-size")[0], "x-dimension")),
     [21000, 21590, 29700, 10160],
   );
-  const told = await attributesOf(port, "/ipp/print");
-  const uris = textsOf(told, "printer-uri-supported");
+  const attributes = await attributesOf(port, "/ipp/print");
+  const uris = textsOf(attributes, "printer-uri-supported");
   assert.deepEqual(
-    [textsOf(told, "uri-security-supported").length, textsOf(told, "uri-authentication-supported").length],
+    [
+      textsOf(attributes, "uri-security-supported").length,
+      textsOf(attributes, "uri-authentication-supported").length,
+    ],
     [uris.length, uris.length],
   );
   assert.equal(uris[0], `ipp://127.0.0.1:${port}/ipp/print/main`);
   assert.deepEqual(
-    textsOf(told, "urf-supported").filter((each) => each === "DM1" || each === "SRGB24"),
+    textsOf(attributes, "urf-supported").filter((each) => each === "DM1" || each === "SRGB24"),
     ["SRGB24", "DM1"],
   );
   assert.match(
-    textOf(told, "printer-uuid") ?? "",
+    textOf(attributes, "printer-uuid") ?? "",
     /^urn:uuid:[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
   );
   assert.notEqual(
-    textOf(told, "printer-uuid"),
+    textOf(attributes, "printer-uuid"),
     textOf(await attributesOf(port, "/ipp/print/second"), "printer-uuid"),
   );
 });
 
 test("Windows' IPP Class Driver hears all it asks for", async (context) => {
-  const { port } = await box(context);
-  const asked = [
+  const { port } = await startServer(context);
+  const input = [
     "printer-device-id",
     "printer-dns-sd-name",
     "mopria-certified",
@@ -326,28 +338,28 @@ test("Windows' IPP Class Driver hears all it asks for", async (context) => {
     "printer-firmware-version",
     "document-format-preferred",
   ];
-  const told = await attributesOf(port, "/ipp/print", ...asked);
-  assert.deepEqual(names(told).toSorted(), asked.toSorted());
-  assert.match(textOf(told, "printer-device-id") ?? "", /^MFG:Quoin;MDL:main;CMD:PDF,/);
+  const attributes = await attributesOf(port, "/ipp/print", ...input);
+  assert.deepEqual(attributeNames(attributes).toSorted(), input.toSorted());
+  assert.match(textOf(attributes, "printer-device-id") ?? "", /^MFG:Quoin;MDL:main;CMD:PDF,/);
   assert.deepEqual(
     [
       "printer-dns-sd-name",
       "printer-firmware-name",
       "printer-firmware-string-version",
       "document-format-preferred",
-    ].map((name) => textOf(told, name)),
+    ].map((name) => textOf(attributes, name)),
     ["main", "Quoin", "0.0.0", "application/pdf"],
   );
 });
 
 test("every operation that is announced is there, and Identify-Printer shows the queue's terminals", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   for (const code of numbersOf(await attributesOf(port, "/ipp/print"), "operations-supported")) {
-    const heard = await ask(port, { code, document: pdf, operation: [integer("job-id", 77)] });
-    assert.notEqual(heard.status, statuses.operationNotSupported, `operation ${code}`);
+    const response = await sendIpp(port, { code, document: pdf, operation: [integer("job-id", 77)] });
+    assert.notEqual(response.status, statuses.operationNotSupported, `operation ${code}`);
   }
   assert.deepEqual(service.identified, ["main"]);
-  const loud = await ask(port, {
+  const loud = await sendIpp(port, {
     code: operations.identifyPrinter,
     operation: [keyword("identify-actions", "sound")],
   });
@@ -358,16 +370,20 @@ test("every operation that is announced is there, and Identify-Printer shows the
 });
 
 test("refusals are said in the client's language where it is ours", async (context) => {
-  const { port } = await box(context);
-  const said = async (language: string) => {
-    const heard = await ask(port, { code: operations.printJob, document: new Uint8Array(0), language });
+  const { port } = await startServer(context);
+  const messageIn = async (language: string) => {
+    const response = await sendIpp(port, {
+      code: operations.printJob,
+      document: new Uint8Array(0),
+      language,
+    });
     return [
-      textOf(heard.message.groups[0], "attributes-natural-language"),
-      textOf(heard.message.groups[0], "status-message"),
+      textOf(response.message.groups[0], "attributes-natural-language"),
+      textOf(response.message.groups[0], "status-message"),
     ];
   };
-  const french = await said("fr-be");
-  const english = await said("en-us");
+  const french = await messageIn("fr-be");
+  const english = await messageIn("en-us");
   assert.deepEqual([french[0], english[0]], ["fr", "en"]);
   assert.notEqual(french[1], english[1]);
 });
@@ -375,17 +391,17 @@ test("refusals are said in the client's language where it is ours", async (conte
 test("both listeners are announced, each with how it is secured; so is the way to the box's pages", async (context) => {
   const service = new MemoryService();
   service.addQueue("main", { leastStrength: "proven" });
-  const port = await door(
+  const port = await startIppServer(
     service,
     { sibling: () => ({ scheme: "ipps", port: 631 }), web: () => ({ scheme: "https", port: 8443 }) },
     context,
   );
-  const told = await attributesOf(port, "/ipp/print");
-  assert.deepEqual(textsOf(told, "printer-uri-supported"), [
+  const attributes = await attributesOf(port, "/ipp/print");
+  assert.deepEqual(textsOf(attributes, "printer-uri-supported"), [
     `ipp://127.0.0.1:${port}/ipp/print/main`,
     "ipps://127.0.0.1:631/ipp/print/main",
   ]);
-  assert.deepEqual(textsOf(told, "uri-security-supported"), ["none", "tls"]);
-  assert.deepEqual(textsOf(told, "uri-authentication-supported"), ["requesting-user-name", "basic"]);
-  assert.equal(textOf(told, "printer-more-info"), "https://127.0.0.1:8443/");
+  assert.deepEqual(textsOf(attributes, "uri-security-supported"), ["none", "tls"]);
+  assert.deepEqual(textsOf(attributes, "uri-authentication-supported"), ["requesting-user-name", "basic"]);
+  assert.equal(textOf(attributes, "printer-more-info"), "https://127.0.0.1:8443/");
 });

@@ -1,7 +1,8 @@
-// Tests submissions: formats, compressions, tickets, and jobs made in one step or three.
+// Tests submitting jobs: formats, compression, tickets, and jobs created in one request or in three.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync, deflateSync, gzipSync } from "node:zlib";
+import { unpackLimits } from "../../../daemon/ipp/server/compression.ts";
 import {
   attribute,
   boolean,
@@ -16,10 +17,18 @@ import {
   textsOf,
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
-import { unpackLimits } from "../../../daemon/ipp/server/compression.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { type IppRequest, ask, door, integerValue, jobId, MemoryService, pdf, quarrels } from "./exchange.ts";
+import {
+  type IppRequest,
+  integerValue,
+  jobIdOf,
+  loggedErrors,
+  MemoryService,
+  pdf,
+  sendIpp,
+  startIppServer,
+} from "./ipp-client.ts";
 
 const print = (document: IppRequest["document"], rest: Partial<IppRequest> = {}): IppRequest => ({
   code: operations.printJob,
@@ -27,22 +36,22 @@ const print = (document: IppRequest["document"], rest: Partial<IppRequest> = {})
   ...rest,
 });
 
-async function box(
+async function startServer(
   context: { after(end: () => Promise<void>): void },
-  parts: Parameters<typeof door>[1] = {},
+  parts: Parameters<typeof startIppServer>[1] = {},
 ) {
   const service = new MemoryService();
   service.addQueue("main");
   service.addUser("ann");
-  const port = await door(service, parts, context);
+  const port = await startIppServer(service, parts, context);
   return { service, port };
 }
 
 test("a document arrives byte for byte, in however many pieces, with its title, ticket and sender", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const document = Buffer.concat([pdf, Buffer.alloc(300_000, 7)]);
   const pieces = Array.from({ length: 301 }, (_, i) => document.subarray(i * 1000, (i + 1) * 1000));
-  const heard = await ask(
+  const response = await sendIpp(
     port,
     print(pieces, {
       operation: [nameValue("job-name", "Thesis\u0007final"), mime("document-format", "application/pdf")],
@@ -58,8 +67,8 @@ test("a document arrives byte for byte, in however many pieces, with its title, 
       headers: { "user-agent": "Test/1" },
     }),
   );
-  assert.equal(heard.status, statuses.ok, textOf(heard.message.groups[0], "status-message"));
-  const kept = service.jobs.get(jobId(heard));
+  assert.equal(response.status, statuses.ok, textOf(response.message.groups[0], "status-message"));
+  const kept = service.jobs.get(jobIdOf(response));
   assert.deepEqual(Buffer.from(kept?.document ?? []), document);
   assert.equal(kept?.job.title, "Thesis final");
   assert.deepEqual(kept?.job.ticket, {
@@ -79,11 +88,11 @@ test("a document arrives byte for byte, in however many pieces, with its title, 
     address: "127.0.0.1",
     user: "user-ann",
   });
-  assert.deepEqual(textsOf(heard.jobs[0], "job-state-reasons"), ["job-release-wait"]);
+  assert.deepEqual(textsOf(response.jobs[0], "job-state-reasons"), ["job-release-wait"]);
 });
 
 test("what the client does not declare is told by its first bytes, also in single bytes; what is nothing we know is refused", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const starts: readonly (readonly [Buffer, string])[] = [
     [Buffer.concat([Buffer.alloc(900, 32), pdf]), "application/pdf"],
     [Buffer.from([0xff, 0xd8, 0xff, 0xe0, 1, 2]), "image/jpeg"],
@@ -92,21 +101,21 @@ test("what the client does not declare is told by its first bytes, also in singl
   ];
   for (const [document, format] of starts) {
     for (const pieces of [[document], Array.from(document, (byte) => Uint8Array.of(byte))]) {
-      const heard = await ask(
+      const response = await sendIpp(
         port,
         print(pieces, { operation: [mime("document-format", "application/octet-stream")] }),
       );
-      assert.equal(heard.status, statuses.ok);
-      assert.equal(service.jobs.get(jobId(heard))?.job.document?.format, format);
-      assert.deepEqual(Buffer.from(service.jobs.get(jobId(heard))?.document ?? []), document);
+      assert.equal(response.status, statuses.ok);
+      assert.equal(service.jobs.get(jobIdOf(response))?.job.document?.format, format);
+      assert.deepEqual(Buffer.from(service.jobs.get(jobIdOf(response))?.document ?? []), document);
     }
   }
   const before = service.jobs.size;
   assert.equal(
-    (await ask(port, print(Buffer.from("hello, this is text\n")))).status,
+    (await sendIpp(port, print(Buffer.from("hello, this is text\n")))).status,
     statuses.documentFormatNotSupported,
   );
-  const declared = await ask(
+  const declared = await sendIpp(
     port,
     print(pdf, { operation: [mime("document-format", "application/postscript")] }),
   );
@@ -115,23 +124,23 @@ test("what the client does not declare is told by its first bytes, also in singl
     [statuses.documentFormatNotSupported, ["document-format"]],
   );
   for (const language of ["fr", "fr_FR", "fr-fr", "en_GB"]) {
-    const told = (
-      await ask(port, {
+    const reported = (
+      await sendIpp(port, {
         ...print(pdf, { operation: [mime("document-format", "application/postscript")] }),
         language,
       })
     ).message;
-    const [words, said] = ["attributes-natural-language", "status-message"].map((name) =>
-      textOf(told.groups[0], name),
+    const [words, statusMessage] = ["attributes-natural-language", "status-message"].map((name) =>
+      textOf(reported.groups[0], name),
     );
     const french = language.startsWith("fr");
     assert.deepEqual(
-      [words, /^(Cette imprimante|This printer)/.exec(said ?? "")?.[0]],
+      [words, /^(Cette imprimante|This printer)/.exec(statusMessage ?? "")?.[0]],
       french ? ["fr", "Cette imprimante"] : ["en", "This printer"],
     );
   }
   const nowhere = (
-    await ask(port, { ...print(pdf, { operation: [mime("compression", "lzma")] }), language: "fr" })
+    await sendIpp(port, { ...print(pdf, { operation: [mime("compression", "lzma")] }), language: "fr" })
   ).message;
   assert.equal(
     textOf(nowhere.groups[0], "attributes-natural-language"),
@@ -139,7 +148,7 @@ test("what the client does not declare is told by its first bytes, also in singl
     "the language is the sentence's",
   );
   assert.equal(
-    (await ask(port, print(new Uint8Array(0)))).status,
+    (await sendIpp(port, print(new Uint8Array(0)))).status,
     0x041b,
     "an empty document is unprintable",
   );
@@ -153,7 +162,7 @@ test("what the client does not declare is told by its first bytes, also in singl
 });
 
 test("a web page and a mail are refused with the way to print them, said to be that or not", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const page = Buffer.from("<!DOCTYPE html>\n<p>Paris - Lyon</p>\n");
   const mail = Buffer.from("Message-ID: <1@school.example>\r\nSubject: Lunch\r\n\r\nHello\r\n");
   const sent = [
@@ -163,15 +172,15 @@ test("a web page and a mail are refused with the way to print them, said to be t
     [mail, "message/rfc822", /mail app/],
   ] as const;
   for (const [document, declared, way] of sent) {
-    const heard = await ask(port, {
+    const response = await sendIpp(port, {
       ...print(document, { operation: [mime("document-format", declared)] }),
       language: "en",
     });
-    assert.equal(heard.status, statuses.documentFormatNotSupported, declared);
-    assert.match(textOf(heard.message.groups[0], "status-message") ?? "", way, declared);
+    assert.equal(response.status, statuses.documentFormatNotSupported, declared);
+    assert.match(textOf(response.message.groups[0], "status-message") ?? "", way, declared);
   }
-  const told = service.refusedTo.map(({ why }) => why);
-  assert.deepEqual(told, [
+  const reported = service.refusedTo.map(({ why }) => why);
+  assert.deepEqual(reported, [
     "document-for-browser",
     "document-for-browser",
     "document-for-mail",
@@ -180,7 +189,7 @@ test("a web page and a mail are refused with the way to print them, said to be t
 });
 
 test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs are refused with their own status", async (context) => {
-  const { service, port } = await box(context, {
+  const { service, port } = await startServer(context, {
     limits: { unpack: { ...unpackLimits, documentBytes: 8_000_000, freeBytes: 1_000_000 } },
   });
   const document = Buffer.concat([
@@ -193,9 +202,9 @@ test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs 
     ["deflate", deflateRawSync(document)],
     ["none", document],
   ] as const) {
-    const heard = await ask(port, print(packed, { operation: [keyword("compression", name)] }));
-    assert.equal(heard.status, statuses.ok, name);
-    assert.deepEqual(Buffer.from(service.jobs.get(jobId(heard))?.document ?? []), document, name);
+    const response = await sendIpp(port, print(packed, { operation: [keyword("compression", name)] }));
+    assert.equal(response.status, statuses.ok, name);
+    assert.deepEqual(Buffer.from(service.jobs.get(jobIdOf(response))?.document ?? []), document, name);
   }
   const before = service.jobs.size;
   const bomb = gzipSync(Buffer.concat([pdf, Buffer.alloc(5_000_000)]));
@@ -209,7 +218,7 @@ test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs 
   ];
   for (const [name, packed, status] of cases)
     assert.equal(
-      (await ask(port, print(packed, { operation: [keyword("compression", name)] }))).status,
+      (await sendIpp(port, print(packed, { operation: [keyword("compression", name)] }))).status,
       status,
       name,
     );
@@ -218,7 +227,7 @@ test("gzip and both kinds of deflate are opened; unknown, broken, cut and bombs 
 });
 
 test("what a queue cannot do is named and left out, unless the client wants all of it or nothing", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.addQueue(
     "plain",
     {},
@@ -255,17 +264,17 @@ test("what a queue cannot do is named and left out, unless the client wants all 
     "job-hold-until",
     "__proto__",
   ];
-  const heard = await ask(port, print(pdf, { printer: "/ipp/print/plain", job }));
-  assert.equal(heard.status, statuses.okIgnoredOrSubstituted);
-  assert.deepEqual(heard.unsupported, left);
-  assert.deepEqual(service.jobs.get(jobId(heard))?.job.ticket, {
+  const response = await sendIpp(port, print(pdf, { printer: "/ipp/print/plain", job }));
+  assert.equal(response.status, statuses.okIgnoredOrSubstituted);
+  assert.deepEqual(response.unsupported, left);
+  assert.deepEqual(service.jobs.get(jobIdOf(response))?.job.ticket, {
     copies: 2,
     sides: "one-sided",
     color: "auto",
     numberUp: 1,
   });
   for (const code of [operations.printJob, operations.validateJob, operations.createJob]) {
-    const strict = await ask(port, {
+    const strict = await sendIpp(port, {
       code,
       printer: "/ipp/print/plain",
       job,
@@ -278,7 +287,7 @@ test("what a queue cannot do is named and left out, unless the client wants all 
 });
 
 test("wrong syntax, ranges out of order and copies beyond 999 are no values", async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   const wrong = [
     [keyword("copies", "2")],
     [integer("copies", 0)],
@@ -297,20 +306,23 @@ test("wrong syntax, ranges out of order and copies beyond 999 are no values", as
     ],
   ];
   for (const job of wrong) {
-    const heard = await ask(port, { code: operations.validateJob, job });
-    assert.deepEqual([heard.status, heard.unsupported], [statuses.okIgnoredOrSubstituted, [job[0]?.name]]);
+    const response = await sendIpp(port, { code: operations.validateJob, job });
+    assert.deepEqual(
+      [response.status, response.unsupported],
+      [statuses.okIgnoredOrSubstituted, [job[0]?.name]],
+    );
   }
   assert.equal(
-    (await ask(port, { code: operations.validateJob, job: [integer("copies", 1), integer("copies", 2)] }))
+    (await sendIpp(port, { code: operations.validateJob, job: [integer("copies", 1), integer("copies", 2)] }))
       .status,
     statuses.badRequest,
   );
 });
 
 test("media-col chooses by size; a member it cannot have is named without the rest being lost", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const size = collection("media-size", [integer("x-dimension", 21590), integer("y-dimension", 27940)]);
-  const heard = await ask(
+  const response = await sendIpp(
     port,
     print(pdf, {
       job: [
@@ -323,10 +335,10 @@ test("media-col chooses by size; a member it cannot have is named without the re
       ],
     }),
   );
-  assert.equal(heard.status, statuses.okIgnoredOrSubstituted);
-  assert.equal(service.jobs.get(jobId(heard))?.job.ticket.media, "na_letter_8.5x11in");
-  const named = heard.message.groups.find((group) => group.tag === tags.unsupported)?.attributes[0]?.values[0]
-    ?.value;
+  assert.equal(response.status, statuses.okIgnoredOrSubstituted);
+  assert.equal(service.jobs.get(jobIdOf(response))?.job.ticket.media, "na_letter_8.5x11in");
+  const named = response.message.groups.find((group) => group.tag === tags.unsupported)?.attributes[0]
+    ?.values[0]?.value;
   assert.deepEqual(Array.isArray(named) ? named.map((member) => member.name) : [], [
     "media-source",
     "__proto__",
@@ -334,8 +346,8 @@ test("media-col chooses by size; a member it cannot have is named without the re
 });
 
 test("Create-Job, Send-Document, Close-Job: the job waits for its document and then for its owner", async (context) => {
-  const { service, port } = await box(context);
-  const made = await ask(port, {
+  const { service, port } = await startServer(context);
+  const made = await sendIpp(port, {
     code: operations.createJob,
     operation: [nameValue("job-name", "three steps")],
   });
@@ -343,9 +355,9 @@ test("Create-Job, Send-Document, Close-Job: the job waits for its document and t
     [made.status, textsOf(made.jobs[0], "job-state-reasons")],
     [statuses.ok, ["job-incoming"]],
   );
-  const id = integerValue("job-id", jobId(made));
+  const id = integerValue("job-id", jobIdOf(made));
   const send = (operation: IppRequest["operation"], document?: Uint8Array) =>
-    ask(port, {
+    sendIpp(port, {
       code: operations.sendDocument,
       operation: [id, ...(operation ?? [])],
       ...(document ? { document } : {}),
@@ -364,16 +376,16 @@ test("Create-Job, Send-Document, Close-Job: the job waits for its document and t
     (await send([boolean("last-document", false), keyword("compression", "gzip")], gzipSync(pdf))).status,
     statuses.ok,
   );
-  const closed = await ask(port, { code: operations.closeJob, operation: [id] });
+  const closed = await sendIpp(port, { code: operations.closeJob, operation: [id] });
   assert.deepEqual(
     [closed.status, textsOf(closed.jobs[0], "job-state-reasons")],
     [statuses.ok, ["job-release-wait"]],
   );
   assert.equal((await send([boolean("last-document", true)], pdf)).status, statuses.notPossible);
-  assert.deepEqual(Buffer.from(service.jobs.get(jobId(made))?.document ?? []), pdf);
+  assert.deepEqual(Buffer.from(service.jobs.get(jobIdOf(made))?.document ?? []), pdf);
   assert.equal(
     (
-      await ask(port, {
+      await sendIpp(port, {
         code: operations.sendDocument,
         operation: [integerValue("job-id", 999), boolean("last-document", true)],
         document: pdf,
@@ -384,32 +396,32 @@ test("Create-Job, Send-Document, Close-Job: the job waits for its document and t
 });
 
 test("a client's own hold is lifted by Release-Job; what waits for a card is not", async (context) => {
-  const { service, port } = await box(context);
-  const made = await ask(port, print(pdf, { job: [keyword("job-hold-until", "indefinite")] }));
-  const id = integerValue("job-id", jobId(made));
+  const { service, port } = await startServer(context);
+  const made = await sendIpp(port, print(pdf, { job: [keyword("job-hold-until", "indefinite")] }));
+  const id = integerValue("job-id", jobIdOf(made));
   assert.deepEqual(textsOf(made.jobs[0], "job-state-reasons"), [
     "job-release-wait",
     "job-hold-until-specified",
   ]);
-  const released = await ask(port, { code: operations.releaseJob, operation: [id] });
+  const released = await sendIpp(port, { code: operations.releaseJob, operation: [id] });
   assert.deepEqual(
     [released.status, textsOf(released.jobs[0], "job-state-reasons")],
     [statuses.ok, ["job-release-wait"]],
   );
   assert.equal(
-    (await ask(port, { code: operations.releaseJob, operation: [id] })).status,
+    (await sendIpp(port, { code: operations.releaseJob, operation: [id] })).status,
     statuses.notPossible,
   );
-  assert.equal((await ask(port, { code: operations.holdJob, operation: [id] })).status, statuses.ok);
-  assert.equal(service.jobs.get(jobId(made))?.job.heldByClient, true);
+  assert.equal((await sendIpp(port, { code: operations.holdJob, operation: [id] })).status, statuses.ok);
+  assert.equal(service.jobs.get(jobIdOf(made))?.job.heldByClient, true);
   assert.deepEqual(
-    (await ask(port, { code: operations.holdJob, operation: [id, keyword("job-hold-until", "night")] }))
+    (await sendIpp(port, { code: operations.holdJob, operation: [id, keyword("job-hold-until", "night")] }))
       .unsupported,
     ["job-hold-until"],
   );
-  assert.equal((await ask(port, { code: operations.cancelJob, operation: [id] })).status, statuses.ok);
+  assert.equal((await sendIpp(port, { code: operations.cancelJob, operation: [id] })).status, statuses.ok);
   assert.equal(
-    (await ask(port, { code: operations.cancelJob, operation: [id] })).status,
+    (await sendIpp(port, { code: operations.cancelJob, operation: [id] })).status,
     statuses.notPossible,
   );
   assert.deepEqual(
@@ -419,16 +431,16 @@ test("a client's own hold is lifted by Release-Job; what waits for a card is not
 });
 
 test("a fault of the box is told as one to try again, and only a mistake of ours is logged", async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   service.faults.push(
     new Fault("overloaded", "too much", { retry: "now" }),
     new Fault("disk-full", "full", { retry: "later" }),
     new Error("a bug"),
   );
-  assert.equal((await ask(port, print(pdf))).status, statuses.busy);
-  assert.equal((await ask(port, print(pdf))).status, statuses.temporaryError);
-  assert.equal(quarrels.length, 0);
-  assert.equal((await ask(port, print(pdf))).status, statuses.internalError);
-  assert.equal(quarrels.splice(0).length, 1);
-  assert.equal((await ask(port, print(pdf))).status, statuses.ok);
+  assert.equal((await sendIpp(port, print(pdf))).status, statuses.busy);
+  assert.equal((await sendIpp(port, print(pdf))).status, statuses.temporaryError);
+  assert.equal(loggedErrors.length, 0);
+  assert.equal((await sendIpp(port, print(pdf))).status, statuses.internalError);
+  assert.equal(loggedErrors.splice(0).length, 1);
+  assert.equal((await sendIpp(port, print(pdf))).status, statuses.ok);
 });

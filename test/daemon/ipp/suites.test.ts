@@ -1,4 +1,5 @@
-// Tests with real clients of CUPS: ipptool's conformance suites, and lp. Skipped, and counted, where Debian's packages are not installed.
+// Tests the IPP server with CUPS's real clients: ipptool's conformance suites, and lp. Skipped if the Debian
+// packages are missing.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -6,53 +7,56 @@ import { userInfo } from "node:os";
 import { dirname } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { noCupsd, startCupsd } from "../../fakes/cupsd.ts";
 import { fixture } from "../../fixtures/make.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
 import {
-  mendedAttributesSuite,
   runSuite,
   type Score,
   type SuiteOptions,
+  writeCorrectedAttributesSuite,
   wrongTest,
 } from "../../setup/ipptool.ts";
 import { needs } from "../../setup/tools.ts";
-import { door, MemoryService } from "./exchange.ts";
-import { DeadlineError } from "../../runner/deadline.ts";
+import { MemoryService, startIppServer } from "./ipp-client.ts";
 
 const run = promisify(execFile);
 const noIpptool = needs("ipptool");
 const score = (port: number, suite: string, options?: SuiteOptions): Promise<Score> =>
   runSuite(`ipp://localhost:${port}/ipp/print`, suite, options);
 
-/** CUPS takes a second or two to make a document ready. */
-async function until<T>(look: () => T | undefined): Promise<T> {
+/** Polls for a value, because CUPS takes a second or two to prepare a document. */
+async function until<T>(poll: () => T | undefined): Promise<T> {
   for (let tries = 0; tries < 600; tries++) {
-    const found = look();
+    const found = poll();
     if (found !== undefined) return found;
     await systemClock.sleep(50);
   }
   throw new DeadlineError("it did not come");
 }
 
-async function box(context: { after(end: () => Promise<void>): void }) {
+async function startServer(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   service.addQueue("direct", { mode: "direct", leastStrength: "none" });
   service.addQueue("pull", { leastStrength: "none" });
-  // Duration of a print of a page or two: the suites look at a job that is being printed, and wait for its end.
+  // Let each print take a while, because the suites inspect a job while it prints and then wait for its end.
   service.print = (done) => void systemClock.after(1_500, done);
-  return { service, port: await door(service, { web: () => ({ scheme: "http", port: 8080 }) }, context) };
+  return {
+    service,
+    port: await startIppServer(service, { web: () => ({ scheme: "http", port: 8080 }) }, context),
+  };
 }
 
-/** Beside each, the most that any peer passes (test/bench/ipptool.ts). */
+/** `peers` is the best score of any other server (test/bench/ipptool.ts). */
 for (const { suite, version, peers } of [
   { suite: "ipp-1.1", version: "1.1", peers: 40 },
   { suite: "ipp-2.0", version: "2.0", peers: 43 },
   { suite: "ipp-everywhere", version: "2.0", peers: 146 },
 ] as const) {
   test(`${suite}: no FAIL, and more PASS than any peer's ${peers}`, { skip: noIpptool }, async (context) => {
-    const { port } = await box(context);
+    const { port } = await startServer(context);
     const { pass, failed } = await score(port, `${suite}.test`, { version });
     assert.deepEqual(failed, []);
     assert.ok(pass > peers, `${pass} passed`);
@@ -62,15 +66,19 @@ for (const { suite, version, peers } of [
 test("get-printer-attributes-suite: all of it, once its one wrong request asks what its name says", {
   skip: noIpptool,
 }, async (context) => {
-  const { port } = await box(context);
+  const { port } = await startServer(context);
   assert.deepEqual((await score(port, "get-printer-attributes-suite.test")).failed, [wrongTest]);
-  assert.deepEqual(await score(port, await mendedAttributesSuite()), { pass: 7, skip: 0, failed: [] });
+  assert.deepEqual(await score(port, await writeCorrectedAttributesSuite()), {
+    pass: 7,
+    skip: 0,
+    failed: [],
+  });
 });
 
 test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, identify", {
   skip: noIpptool,
 }, async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   for (const suite of [
     "print-job-gzip",
     "print-job-deflate",
@@ -101,7 +109,7 @@ test("the small suites: gzip, deflate, media-col, Create-Job, holds, lists, iden
 });
 
 test("lp prints two jobs in a row on a queue that holds them", { skip: needs("lp") }, async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   for (const name of ["document-a4.pdf", "color.jpg"]) {
     const { stdout } = await run(
       "lp",
@@ -146,7 +154,7 @@ test("lp and lpstat use the box as any print server: its queues are listed, the 
   const service = new MemoryService();
   service.addQueue("main");
   service.addQueue("hall");
-  const port = await door(service, { sibling: () => ({ scheme: "ipps", port: 8632 }) }, context);
+  const port = await startIppServer(service, { sibling: () => ({ scheme: "ipps", port: 8632 }) }, context);
   const at = async (command: string, ...args: string[]) =>
     (
       await run(command, ["-h", `localhost:${port}`, ...args], {
@@ -173,14 +181,15 @@ test("a print server goes on with the next job where the box refuses one, whatev
   skip: noCupsd(),
   timeout: 120_000,
 }, async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const cupsd = await startCupsd(`ipp://localhost:${port}/ipp/print/pull`);
   context.after(() => cupsd.close());
   const { host } = new URL(cupsd.uri.replace("ipp:", "http:"));
   const { path } = await fixture("document-a4.pdf");
   const print = (title: string) => run("lp", ["-h", host, "-d", "queue", "-U", "amelie", "-t", title, path]);
   const receive = service.receive.bind(service);
-  // Refusals: deleted while its document is on the way; impossible; too large; and a defect of the box.
+  // Each way to fail a document: job deleted during the upload, not possible, too large, damaged, and a bug
+  // in the box.
   for (const why of [
     "job-not-found",
     "job-not-possible",
@@ -204,7 +213,7 @@ test("a print server goes on with the next job where the box refuses one, whatev
 test("a print server set up with lpadmin -m everywhere prints two jobs in a row, as its people asked", {
   skip: noCupsd(),
 }, async (context) => {
-  const { service, port } = await box(context);
+  const { service, port } = await startServer(context);
   const cupsd = await startCupsd(`ipp://localhost:${port}/ipp/print/pull`, "everywhere");
   context.after(() => cupsd.close());
   const { host } = new URL(cupsd.uri.replace("ipp:", "http:"));

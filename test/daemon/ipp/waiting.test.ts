@@ -1,8 +1,8 @@
-// Tests a job that waits: its attributes, changes, and the rights over others' jobs.
+// Tests a held job over IPP: its attributes, changing it, and access to other users' jobs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  find,
+  findAttribute,
   groupOf,
   integer,
   keyword,
@@ -12,18 +12,18 @@ import {
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { tags } from "../../../daemon/ipp-protocol/message.ts";
-import { ask, door, jobId, MemoryService, names, pdf } from "./exchange.ts";
-import { ownCertificate } from "./own-certificate.ts";
+import { attributeNames, jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
+import { createTestCertificate } from "./own-certificate.ts";
 
 const documentOf = (message: Parameters<typeof groupOf>[0]) => groupOf(message, tags.document);
 
-async function printed(context: { after(end: () => Promise<void>): void }) {
+async function startWithHeldJob(context: { after(end: () => Promise<void>): void }) {
   const service = new MemoryService();
   service.addQueue("pull");
   service.addUser("ann");
-  const port = await door(service, {}, context);
-  const id = jobId(
-    await ask(port, {
+  const port = await startIppServer(service, {}, context);
+  const id = jobIdOf(
+    await sendIpp(port, {
       code: operations.printJob,
       document: pdf,
       operation: [nameValue("job-name", "Minutes")],
@@ -33,32 +33,32 @@ async function printed(context: { after(end: () => Promise<void>): void }) {
 }
 
 test("Get-Documents and Get-Document-Attributes tell of a job's document, and strangers only that there is one", async (context) => {
-  const { port, id } = await printed(context);
+  const { port, id } = await startWithHeldJob(context);
   const jobOf = [integer("job-id", id)];
-  const listed = await ask(port, { code: operations.getDocuments, operation: jobOf });
-  assert.deepEqual(names(documentOf(listed.message)), ["document-number"]);
-  const asked = {
+  const listed = await sendIpp(port, { code: operations.getDocuments, operation: jobOf });
+  assert.deepEqual(attributeNames(documentOf(listed.message)), ["document-number"]);
+  const documentRequest = {
     code: operations.getDocumentAttributes,
     operation: [...jobOf, integer("document-number", 1)],
   };
-  const document = documentOf((await ask(port, asked)).message);
+  const document = documentOf((await sendIpp(port, documentRequest)).message);
   assert.deepEqual(
     [textOf(document, "document-format"), textOf(document, "document-name")],
     ["application/pdf", "Minutes"],
   );
-  const strange = await ask(port, { ...asked, from: "127.0.0.9" });
-  assert.deepEqual(names(documentOf(strange.message)), ["document-number", "document-state"]);
+  const strange = await sendIpp(port, { ...documentRequest, from: "127.0.0.9" });
+  assert.deepEqual(attributeNames(documentOf(strange.message)), ["document-number", "document-state"]);
   const second = {
     code: operations.getDocumentAttributes,
     operation: [...jobOf, integer("document-number", 2)],
   };
-  assert.equal((await ask(port, second)).status, statuses.notFound);
+  assert.equal((await sendIpp(port, second)).status, statuses.notFound);
 });
 
 test("Set-Job-Attributes changes a waiting job, all of the request or nothing, for its sender only", async (context) => {
-  const { service, port, id } = await printed(context);
-  const set = (job: Parameters<typeof ask>[1]["job"], from?: string) =>
-    ask(port, {
+  const { service, port, id } = await startWithHeldJob(context);
+  const set = (job: Parameters<typeof sendIpp>[1]["job"], from?: string) =>
+    sendIpp(port, {
       code: operations.setJobAttributes,
       operation: [integer("job-id", id)],
       job: job ?? [],
@@ -101,31 +101,31 @@ test("Set-Job-Attributes changes a waiting job, all of the request or nothing, f
 });
 
 test("job-accounting-user-id says who prints where the user name says nothing; job-account-id is kept with the job", async (context) => {
-  const { service, port } = await printed(context);
+  const { service, port } = await startWithHeldJob(context);
   const job = [nameValue("job-accounting-user-id", "ann"), nameValue("job-account-id", "P-2026")];
-  const sent = await ask(port, { code: operations.printJob, document: pdf, user: "mobile", job });
+  const sent = await sendIpp(port, { code: operations.printJob, document: pdf, user: "mobile", job });
   assert.deepEqual([sent.status, sent.unsupported], [statuses.ok, []]);
-  const kept = service.jobs.get(jobId(sent))?.job;
+  const kept = service.jobs.get(jobIdOf(sent))?.job;
   assert.deepEqual(
     [kept?.sender.user, kept?.sender.strength, kept?.activity],
     ["user-ann", "named", "P-2026"],
   );
-  const told = await ask(port, {
+  const reported = await sendIpp(port, {
     code: operations.getJobAttributes,
-    operation: [integer("job-id", jobId(sent))],
+    operation: [integer("job-id", jobIdOf(sent))],
   });
-  assert.equal(textOf(told.jobs[0], "job-account-id"), "P-2026");
+  assert.equal(textOf(reported.jobs[0], "job-account-id"), "P-2026");
 });
 
 test("Cancel-Jobs is for administrators who sign in; a personal queue URI is none", async (context) => {
-  const { service, id } = await printed(context);
+  const { service, id } = await startWithHeldJob(context);
   const boss = service.addUser("boss");
   service.users[service.users.indexOf(boss)] = { ...boss, roles: ["administrator"] };
   service.tokens.set("0123456789abcdef", { ...boss, roles: ["administrator"] });
-  const open = await door(service, {}, context);
-  const port = await door(service, { tls: ownCertificate() }, context);
-  const cancel = (login?: string, more: Partial<Parameters<typeof ask>[1]> = {}) =>
-    ask(port, {
+  const open = await startIppServer(service, {}, context);
+  const port = await startIppServer(service, { tls: createTestCertificate() }, context);
+  const cancel = (login?: string, more: Partial<Parameters<typeof sendIpp>[1]> = {}) =>
+    sendIpp(port, {
       code: operations.cancelJobs,
       secure: true,
       ...(login
@@ -133,7 +133,7 @@ test("Cancel-Jobs is for administrators who sign in; a personal queue URI is non
         : {}),
       ...more,
     });
-  assert.equal((await ask(open, { code: operations.cancelJobs })).status, statuses.notAuthenticated);
+  assert.equal((await sendIpp(open, { code: operations.cancelJobs })).status, statuses.notAuthenticated);
   assert.equal((await cancel()).http, 401);
   assert.equal((await cancel(undefined, { printer: "/ipp/print/pull/0123456789abcdef" })).http, 401);
   assert.equal((await cancel("ann")).status, statuses.notAuthorized);
@@ -146,10 +146,10 @@ test("a queue tells of its printer as it is, and of its supplies", async (contex
   const service = new MemoryService();
   const { printers } = service.addQueue("direct", { mode: "direct" });
   service.addQueue("pull");
-  const port = await door(service, {}, context);
-  const told = async (printer: string) =>
-    groupOf((await ask(port, { code: operations.getPrinterAttributes, printer })).message, tags.printer);
-  assert.equal(numberOf(await told("/ipp/print/direct"), "printer-state"), 3);
+  const port = await startIppServer(service, {}, context);
+  const reported = async (printer: string) =>
+    groupOf((await sendIpp(port, { code: operations.getPrinterAttributes, printer })).message, tags.printer);
+  assert.equal(numberOf(await reported("/ipp/print/direct"), "printer-state"), 3);
   const [name] = printers;
   assert.ok(name);
   service.conditionOf.set(name, {
@@ -158,12 +158,12 @@ test("a queue tells of its printer as it is, and of its supplies", async (contex
     reasons: ["media-jam-error"],
     supplies: [{ name: "Ink", some: true, colors: [] }],
   });
-  const jammed = await told("/ipp/print/direct");
+  const jammed = await reported("/ipp/print/direct");
   assert.deepEqual(
     [numberOf(jammed, "printer-state"), textOf(jammed, "printer-state-reasons")],
     [5, "media-jam-error"],
   );
   assert.deepEqual([textOf(jammed, "marker-names"), numberOf(jammed, "marker-levels")], ["Ink", -3]);
-  assert.equal(find(jammed, "printer-supply")?.values.length, 1);
-  assert.equal(numberOf(await told("/ipp/print/pull"), "printer-state"), 3);
+  assert.equal(findAttribute(jammed, "printer-supply")?.values.length, 1);
+  assert.equal(numberOf(await reported("/ipp/print/pull"), "printer-state"), 3);
 });

@@ -1,4 +1,5 @@
-// Tests machines without IPP over real connections: CUPS's own LPD client, BSD's order of files, Windows without a length, and a raw port.
+// Tests clients without IPP over real connections: CUPS's LPD client, BSD's file order, Windows without a
+// length, and a raw port.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -8,33 +9,33 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
+import { createLegacyJobs } from "../../../daemon/features/jobs/listeners/legacy-jobs.ts";
 import { startLegacyListener } from "../../../daemon/features/jobs/listeners/lpd-listener.ts";
-import { legacyJobs } from "../../../daemon/features/jobs/listeners/legacy-jobs.ts";
 import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { needs } from "../../setup/tools.ts";
-import { ablePrinter } from "../ipp/able-printer.ts";
+import { fullCapabilities } from "../ipp/full-capabilities.ts";
 import { MemoryService } from "../ipp/memory-service.ts";
 
 const pdf = Buffer.concat([Buffer.from("%PDF-1.4\n"), Buffer.alloc(300_000, "x\0y\n")]);
 const pcl = Buffer.from("\x1bE\x1b&l1XHello\f\x1bE", "latin1");
 
-async function stage(t: TestContext, protocol: "lpd" | "raw", clock: Clock = systemClock) {
+async function setUp(t: TestContext, protocol: "lpd" | "raw", clock: Clock = systemClock) {
   const directory = mkdtempSync(join(tmpdir(), "quoin-old-"));
   const service = new MemoryService();
   const ann = service.addUser("ann");
   service.addQueue(
     "hall",
     {},
-    { ...ablePrinter, formats: [...ablePrinter.formats, "application/vnd.hp-PCL"] },
+    { ...fullCapabilities, formats: [...fullCapabilities.formats, "application/vnd.hp-PCL"] },
   );
   service.addQueue("strict", { leastStrength: "bound" });
   const lines: string[] = [];
   const log = createLog({ level: "debug", sink: { write: (line: string) => void lines.push(line) } });
   const limits = { maxDocumentBytes: 10_000_000, keepFreeBytes: 0 };
-  const machines = legacyJobs({ service, directory, ...limits, random: systemRandom, log });
+  const machines = createLegacyJobs({ service, directory, ...limits, random: systemRandom, log });
   const door = await startLegacyListener(protocol, { host: "127.0.0.1", port: 0 }, { machines, clock, log });
   t.after(async () => {
     await door.close();
@@ -57,30 +58,33 @@ async function stage(t: TestContext, protocol: "lpd" | "raw", clock: Clock = sys
   return { service, ann, jobs, lines, port: door.port };
 }
 
-/** Says each thing once the one before was answered. The answers; "" where the other side hung up. */
-async function talk(port: number, ...things: readonly (string | Buffer)[]): Promise<string> {
+/**
+ * Sends each message after the previous one was answered. Returns the responses, with "" for a closed
+ * connection.
+ */
+async function talk(port: number, ...messages: readonly (string | Buffer)[]): Promise<string> {
   const socket = connect(port, "127.0.0.1");
   const answers = socket[Symbol.asyncIterator]();
-  let heard = "";
-  for (const thing of things) {
-    socket.write(thing);
+  let responses = "";
+  for (const message of messages) {
+    socket.write(message);
     const { value, done } = await answers.next();
-    if (done) return heard;
-    heard += (value as Buffer).toString("latin1");
+    if (done) return responses;
+    responses += (value as Buffer).toString("latin1");
   }
   socket.end();
   for (let more = await answers.next(); !more.done; more = await answers.next())
-    heard += (more.value as Buffer).toString("latin1");
-  return heard;
+    responses += (more.value as Buffer).toString("latin1");
+  return responses;
 }
 
 const zero = Buffer.alloc(1);
-const whole = (file: string | Buffer): Buffer => Buffer.concat([Buffer.from(file), zero]);
-const told = (file: string): string => `Hpc\nPann\nJletter\nf${file}\nU${file}\nNletter.txt\n`;
-const control = told("dfA001pc");
+const withTerminator = (file: string | Buffer): Buffer => Buffer.concat([Buffer.from(file), zero]);
+const controlFileFor = (file: string): string => `Hpc\nPann\nJletter\nf${file}\nU${file}\nNletter.txt\n`;
+const control = controlFileFor("dfA001pc");
 
 test("CUPS prints by LPD, with copies", { skip: needs("cupsd") }, async (t) => {
-  const { port, jobs, ann } = await stage(t, "lpd");
+  const { port, jobs, ann } = await setUp(t, "lpd");
   const folder = mkdtempSync(join(tmpdir(), "quoin-lpd-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "letter.pdf");
@@ -104,7 +108,7 @@ test("CUPS prints by LPD, with copies", { skip: needs("cupsd") }, async (t) => {
 test("a trusted computer that prints over LPD names its user for certain", {
   skip: needs("lp"),
 }, async (t) => {
-  const { service, ann, port, jobs } = await stage(t, "lpd");
+  const { service, ann, port, jobs } = await setUp(t, "lpd");
   service.addQueue("room", { trustedComputers: ["127.0.0.0/8"] });
   service.addQueue("other-room", { trustedComputers: ["10.2.0.0/16"] });
   const folder = mkdtempSync(join(tmpdir(), "quoin-lpd-"));
@@ -127,23 +131,23 @@ test("a trusted computer that prints over LPD names its user for certain", {
 });
 
 test("the documents may come before their control file, several on one connection", async (t) => {
-  const { port, jobs } = await stage(t, "lpd");
+  const { port, jobs } = await setUp(t, "lpd");
   const both = `Hpc\nPann\nJletter\nfdfA001pc\nNone\nfdfB001pc\nNtwo\n`;
-  const said = [
+  const parts = [
     "\x02hall\n",
     `\x03${pdf.length} dfA001pc\n`,
-    whole(pdf),
+    withTerminator(pdf),
     `\x03${pcl.length} dfB001pc\n`,
-    whole(pcl),
+    withTerminator(pcl),
   ];
   const next = [
     `\x03${pdf.length} dfA002pc\n`,
-    whole(pdf),
-    `\x02${told("dfA002pc").length} cfA002pc\n`,
-    whole(told("dfA002pc")),
+    withTerminator(pdf),
+    `\x02${controlFileFor("dfA002pc").length} cfA002pc\n`,
+    withTerminator(controlFileFor("dfA002pc")),
   ];
   assert.equal(
-    await talk(port, ...said, `\x02${both.length} cfA001pc\n`, whole(both), ...next),
+    await talk(port, ...parts, `\x02${both.length} cfA001pc\n`, withTerminator(both), ...next),
     "\0".repeat(11),
   );
   assert.deepEqual(
@@ -158,11 +162,11 @@ test("the documents may come before their control file, several on one connectio
 
 const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) => [
   `${kind}${content.length} ${name}\n`,
-  whole(content),
+  withTerminator(content),
 ];
 
 test("equal files of one job are copies, before or after their control file and beyond the letters of the alphabet", async (t) => {
-  const { port, jobs } = await stage(t, "lpd");
+  const { port, jobs } = await setUp(t, "lpd");
   const names = Array.from({ length: 60 }, (_, i) => `df${i}sap`);
   const list = fileOf(
     "\x02",
@@ -185,7 +189,7 @@ test("equal files of one job are copies, before or after their control file and 
 });
 
 test("the files of a job are taken in the order of its control file, and none of a job that its client aborts", async (t) => {
-  const { port, jobs, service } = await stage(t, "lpd");
+  const { port, jobs, service } = await setUp(t, "lpd");
   const submit = t.mock.method(service, "submit");
   const list = fileOf("\x02", "cfA", "Pann\nldfA\nNone\nldfB\nNtwo\n");
   await talk(port, "\x02hall\n", ...list, ...fileOf("\x03", "dfA", pdf), "\x01\n");
@@ -202,16 +206,16 @@ test("the files of a job are taken in the order of its control file, and none of
 });
 
 test("a document without a length ends with its client, who is answered all the same", async (t) => {
-  const { port, jobs } = await stage(t, "lpd");
+  const { port, jobs } = await setUp(t, "lpd");
   const socket = connect(port, "127.0.0.1");
   const answers = socket.iterator({ destroyOnReturn: false });
-  for (const thing of [
+  for (const message of [
     "\x02hall\n",
     `\x02${control.length} cfA001pc\n`,
-    whole(control),
+    withTerminator(control),
     "\x03125899906843000 dfA001pc\n",
   ]) {
-    socket.write(thing);
+    socket.write(message);
     assert.deepEqual((await answers.next()).value, zero);
   }
   socket.end(pcl);
@@ -220,12 +224,12 @@ test("a document without a length ends with its client, who is answered all the 
 });
 
 test("who is only named owns nothing where a queue wants more, and a page open at the same device is more", async (t) => {
-  const { port, jobs, service, ann } = await stage(t, "lpd");
+  const { port, jobs, service, ann } = await setUp(t, "lpd");
   const job = [
     `\x02${control.length} cfA001pc\n`,
-    whole(control),
+    withTerminator(control),
     `\x03${pdf.length} dfA001pc\n`,
-    whole(pdf),
+    withTerminator(pdf),
   ];
   await talk(port, "\x02strict\n", ...job);
   service.there.set("127.0.0.1", ann);
@@ -240,18 +244,24 @@ test("who is only named owns nothing where a queue wants more, and a page open a
 });
 
 test("what cannot be printed, an unknown queue and removing are refused; the sender is told why", async (t) => {
-  const { port, jobs, service } = await stage(t, "lpd");
+  const { port, jobs, service } = await setUp(t, "lpd");
   const film = Buffer.alloc(200_000, "\0\x01\x02");
   const sent = [
     `\x02${control.length} cfA001pc\n`,
-    whole(control),
+    withTerminator(control),
     `\x03${film.length} dfA001pc\n`,
-    whole(film),
+    withTerminator(film),
   ];
   assert.equal(await talk(port, "\x02hall\n", ...sent), "\0\0\0\0\x01");
-  // Its printer takes no PCL.
+  // The "strict" queue's printer does not accept PCL.
   assert.equal(
-    await talk(port, "\x02strict\n", ...sent.slice(0, 2), `\x03${pcl.length} dfA001pc\n`, whole(pcl)),
+    await talk(
+      port,
+      "\x02strict\n",
+      ...sent.slice(0, 2),
+      `\x03${pcl.length} dfA001pc\n`,
+      withTerminator(pcl),
+    ),
     "\0\0\0\0\x01",
   );
   assert.equal(await talk(port, "\x02nowhere\n"), "\x01");
@@ -265,15 +275,15 @@ test("what cannot be printed, an unknown queue and removing are refused; the sen
 });
 
 test("a queue tells its state, and titles only to the device they came from", async (t) => {
-  const { port, service } = await stage(t, "lpd");
+  const { port, service } = await setUp(t, "lpd");
   assert.equal(await talk(port, "\x03hall\n"), "hall is ready\nno entries\n");
   await talk(
     port,
     "\x02hall\n",
     `\x02${control.length} cfA001pc\n`,
-    whole(control),
+    withTerminator(control),
     `\x03${pcl.length} dfA001pc\n`,
-    whole(pcl),
+    withTerminator(pcl),
   );
   assert.match(await talk(port, "\x03hall\n"), /\nwaiting +ann +1 +letter +15 bytes\n$/);
   assert.match(await talk(port, "\x04hall 1\n"), /ann: waiting \[job 1\]/);
@@ -283,7 +293,7 @@ test("a queue tells its state, and titles only to the device they came from", as
   assert.equal(await talk(port, "\x03hall\n"), "hall is ready\n1 of other people\n");
 });
 
-const gone = async (socket: Socket): Promise<void> => {
+const waitForClose = async (socket: Socket): Promise<void> => {
   if (!socket.closed) await once(socket, "close");
 };
 const until = async (holds: () => boolean): Promise<void> => {
@@ -292,11 +302,11 @@ const until = async (holds: () => boolean): Promise<void> => {
 
 test("a client that vanishes amid a document, or amid silence, leaves nothing", async (t) => {
   const clock = new ManualClock();
-  const { port, jobs, service, lines } = await stage(t, "lpd", clock);
-  const begin = async (...things: readonly (string | Buffer)[]): Promise<Socket> => {
+  const { port, jobs, service, lines } = await setUp(t, "lpd", clock);
+  const begin = async (...messages: readonly (string | Buffer)[]): Promise<Socket> => {
     const socket = connect(port, "127.0.0.1").on("error", () => undefined);
-    for (const thing of things) {
-      socket.write(thing);
+    for (const message of messages) {
+      socket.write(message);
       await once(socket, "data");
     }
     return socket;
@@ -304,15 +314,15 @@ test("a client that vanishes amid a document, or amid silence, leaves nothing", 
   const first = await begin(
     "\x02hall\n",
     `\x02${control.length} cfA001pc\n`,
-    whole(control),
+    withTerminator(control),
     `\x03${pdf.length} dfA001pc\n`,
   );
   first.write(pdf.subarray(0, 100_000));
   await until(() => service.incoming === 1);
   first.end();
-  await gone(first);
-  // All of a document, but no word of whose it is; and one that says no more.
-  const second = await begin("\x02hall\n", `\x03${pcl.length} dfA001pc\n`, whole(pcl));
+  await waitForClose(first);
+  // One client sends a whole document but no control file; another goes silent in the middle.
+  const second = await begin("\x02hall\n", `\x03${pcl.length} dfA001pc\n`, withTerminator(pcl));
   second.resetAndDestroy();
   const third = await begin("\x02hall\n", `\x03${pdf.length} dfA001pc\n`);
   third.write(pdf.subarray(0, 100_000));
@@ -325,11 +335,11 @@ test("a client that vanishes amid a document, or amid silence, leaves nothing", 
 });
 
 test("what comes to the bare port is a document of nobody's, for the default queue", async (t) => {
-  const { port, jobs } = await stage(t, "raw");
+  const { port, jobs } = await setUp(t, "raw");
   for (const document of [pcl, pdf, Buffer.alloc(0), Buffer.from("\x1b%-12345X@PJL INFO STATUS\r\n")]) {
     const socket = connect(port, "127.0.0.1").resume();
     socket.end(document);
-    await gone(socket);
+    await waitForClose(socket);
   }
   const job = { queue: "hall", title: "hall", named: "", strength: "none", user: undefined, copies: 1 };
   assert.deepEqual(jobs(), [
@@ -339,7 +349,7 @@ test("what comes to the bare port is a document of nobody's, for the default que
 });
 
 test("a bare connection that breaks leaves nothing", async (t) => {
-  const { port, jobs, service } = await stage(t, "raw");
+  const { port, jobs, service } = await setUp(t, "raw");
   const socket = connect(port, "127.0.0.1");
   socket.write(pdf);
   await until(() => service.incoming === 1);

@@ -1,11 +1,12 @@
-// Tests allowances: granted where a user is, given back when they leave, and fetched by the box they went to.
+// Tests that an allowance is granted to the box where a user is, returned when they leave, and fetched by the
+// next box that they use.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";
-import { amelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
+import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
-const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
-const grants = (cluster: Cluster): number =>
+const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
+const countAllowanceRequests = (cluster: Cluster): number =>
   cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
 
 test("somebody limited who is there has something set aside there, once", async (t) => {
@@ -15,7 +16,7 @@ test("somebody limited who is there has something set aside there, once", async 
   assert.equal(place.allowance?.granted, 12_000);
   place.offline.notePresence(amelie);
   await place.until(() => true);
-  assert.equal(grants(cluster), 1, "what is enough is not asked for again");
+  assert.equal(countAllowanceRequests(cluster), 1, "what is enough is not asked for again");
 });
 
 test("nothing is set aside for who is unlimited, nor where no other box could spend it, nor while nobody answers", async (t) => {
@@ -32,7 +33,7 @@ test("nothing is set aside for who is unlimited, nor where no other box could sp
     }
     place.offline.notePresence(amelie);
     await place.until(() => true);
-    assert.equal(grants(cluster), 0);
+    assert.equal(countAllowanceRequests(cluster), 0);
   }
 });
 
@@ -42,12 +43,12 @@ test("what nobody came for goes back after half an hour, by the journal", async 
   await place.showPresence();
   await place.until(() => true, 29 * 60_000);
   assert.equal(cluster.free, 40_000);
-  place.offline.notePresence(amelie); // came back
+  place.offline.notePresence(amelie); // the user comes back
   await place.until(() => true, 29 * 60_000);
   assert.equal(cluster.free, 40_000);
   await place.until(() => cluster.free === 50_000, 60_000);
   assert.equal(place.allowance?.returned, 10_000);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("after a restart half an hour begins anew; who became unlimited needs nothing set aside", async (t) => {
@@ -58,7 +59,7 @@ test("after a restart half an hour begins anew; who became unlimited needs nothi
   await place.start();
   await cluster.must({ name: "change-user", by: operator, user: amelie, change: { limited: false } });
   await place.until(() => cluster.free === 50_000, 60_000);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("who goes to another box finds their money there: it is fetched from the one they left", async (t) => {
@@ -76,8 +77,8 @@ test("who goes to another box finds their money there: it is fetched from the on
   );
   north.offline.notePresence(amelie);
   await north.until(() => true);
-  assert.equal(grants(cluster), 1, "and is not pulled back at once");
-  well(cluster);
+  assert.equal(countAllowanceRequests(cluster), 1, "and is not pulled back at once");
+  assertNoBreaches(cluster);
 });
 
 test("a box that is cut off gives nothing back, and nothing is spent twice", async (t) => {
@@ -98,7 +99,7 @@ test("a box that is cut off gives nothing back, and nothing is spent twice", asy
   await north.settle(await north.reserve("j0"), 20);
   await north.heal();
   assert.deepEqual([cluster.account.balance, north.allowance?.recalled], [0, undefined]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("recalled while it prints, a box gives back what is left when the print is over", async (t) => {
@@ -115,7 +116,7 @@ test("recalled while it prints, a box gives back what is left when the print is 
   await place.settle(reserved, 5);
   await place.until(() => cluster.free === 7_500, 300);
   assert.equal(place.allowance?.recalled, undefined);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("what an epoch that is over left is freed by the box itself", async (t) => {
@@ -135,5 +136,5 @@ test("what an epoch that is over left is freed by the box itself", async (t) => 
   await place.until(() => cluster.free === 50_000, 60_000);
   await place.showPresence();
   assert.deepEqual([place.allowance?.epoch, place.spendable], [2, 50_000]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });

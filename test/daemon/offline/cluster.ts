@@ -1,15 +1,15 @@
-// An executor for tests of `daemon/offline/`, and the copies that boxes have of its keys.
+// An in-memory executor for tests of `daemon/offline/`, with each box's replica of its keys.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
-import { type Account, left } from "../../../daemon/domain/account.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { ProposalAnswer, Changes, Copy } from "../../../daemon/offline/copy.ts";
+import type { Changes, Copy, ProposalAnswer } from "../../../daemon/offline/copy.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import { breaches } from "../../../daemon/state/invariants.ts";
+import { findViolations } from "../../../daemon/state/invariants.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import type { Stamp } from "../../../daemon/state/view.ts";
 import { ManualClock } from "../../fakes/clock.ts";
@@ -22,7 +22,7 @@ export class Cluster {
   durable: DurableKeys = emptyKeys();
   readonly clock = new ManualClock();
   readonly boxes: { readonly copy: TestCopy }[] = [];
-  /** Every command that arrived. */
+  /** Every command that the executor received. */
   readonly heard: { readonly box: BoxId; readonly command: Command }[] = [];
   #decide: (sent: { box: BoxId; command: Command }) => Promise<ProposalAnswer>;
 
@@ -45,7 +45,7 @@ export class Cluster {
     return (sent) => executor.decided(sent);
   }
 
-  /** Waited for before a command is decided. */
+  /** Hook that is awaited before each command is decided. */
   before: (command: Command) => Promise<void> = async () => {};
 
   async decide(box: BoxId, command: Command): Promise<ProposalAnswer> {
@@ -54,14 +54,14 @@ export class Cluster {
     return structuredClone(await this.#decide(structuredClone({ box, command })));
   }
 
-  /** Command of another box. */
+  /** Executes a command as another box; it must not be refused. */
   async must(command: Command, box = "elsewhere" as BoxId): Promise<Outcome> {
     const { outcome } = await this.decide(box, command);
     if (isRefusal(outcome)) throw new Error(`${command.name} refused: ${JSON.stringify(outcome)}`);
     return outcome;
   }
 
-  /** Amélie, five euros, a printer for 0.05 a side. */
+  /** Creates the initial state: Amélie with five euros, and a printer that costs 0.05 per side. */
   async found(credit = 50_000, limited = true): Promise<this> {
     const by = operator;
     await this.must({
@@ -104,7 +104,7 @@ export class Cluster {
   }
 
   get free(): number {
-    return left(this.account);
+    return availableCredit(this.account);
   }
 
   get rows(): readonly Row[] {
@@ -118,7 +118,7 @@ export class Cluster {
     const projection = projectionOf(durable);
     const get = (key: string): unknown => JSON.parse(projection.get(key)?.value ?? "null") ?? undefined;
     return [
-      ...breaches({
+      ...findViolations({
         get,
         scan: function* (prefix) {
           for (const { value } of projection.scan(prefix)) yield JSON.parse(value);
@@ -131,7 +131,7 @@ export class Cluster {
     return { keys: new Map(this.durable.keys), revision: this.durable.revision };
   }
 
-  /** Another life, as it once was. */
+  /** Restores saved keys as a new incarnation of the state. */
   restore({ keys: saved, revision }: DurableKeys): void {
     const meta = JSON.parse(saved.get(keys.meta)?.value as string) as { incarnation: string };
     this.durable = { keys: new Map(saved), revision: revision + 1 };
@@ -144,7 +144,7 @@ export class Cluster {
   }
 }
 
-/** A box's copy of the keys; `holds`: it hears nothing for now. */
+/** A box's replica of the keys. While `holds` is true, changes are queued instead of applied. */
 export class TestCopy implements Copy {
   readonly own: DurableKeys;
   holds = false;

@@ -1,4 +1,4 @@
-// Tests boxes that return to another cluster than they left, or with an older copy of their data.
+// Tests boxes that reconnect to a different cluster than they left, or with an older copy of their data.
 import assert from "node:assert/strict";
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
@@ -10,9 +10,9 @@ import { declareDead } from "../../../daemon/offline/index.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { newDirectory } from "./journals.ts";
-import { amelie, Cluster, operator, OfflineBox } from "./place.ts";
+import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
-const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
+const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
 test("a cluster restored from its backup is told again what it lacks", async (t) => {
   const cluster = await new Cluster().found();
@@ -44,7 +44,7 @@ test("a cluster restored from its backup is told again what it lacks", async (t)
     [place.seen.balance, place.job("j2"), place.offline.status.cutOff],
     [balance, undefined, false],
   );
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("and shows meanwhile what it did, as long as the cluster does not", async (t) => {
@@ -89,7 +89,7 @@ test("a box starts while its copy catches up with what it did before", async (t)
     place.link = "up";
     await place.until(() => place.offline.status.undrained === 0, 300);
     await place.offline.close();
-    // The rest arrives just after the copy was looked at for the first, second … time.
+    // Deliver the remaining changes right after the n-th read of the replica.
     const { copy } = place;
     const get = copy.get.bind(copy);
     let left = reads;
@@ -124,7 +124,9 @@ test("what a backup holds is forgotten; one that is older is known by that, and 
   assert.equal(place.offline.status.quarantine?.why, "forgotten");
 });
 
-async function copied(t: TestContext): Promise<{ cluster: Cluster; place: OfflineBox; directory: string }> {
+async function setUpCopiedDisk(
+  t: TestContext,
+): Promise<{ cluster: Cluster; place: OfflineBox; directory: string }> {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1");
@@ -138,7 +140,7 @@ async function copied(t: TestContext): Promise<{ cluster: Cluster; place: Offlin
 }
 
 test("a disk that was restored is behind what its cluster knows: it is in quarantine and does nothing", async (t) => {
-  const { cluster, place, directory } = await copied(t);
+  const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
   await place.heal();
@@ -152,7 +154,7 @@ test("a disk that was restored is behind what its cluster knows: it is in quaran
 });
 
 test("of two with one disk, the second to tell its history is in quarantine", async (t) => {
-  const { cluster, place, directory } = await copied(t);
+  const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
   await place.offline.close();
@@ -168,7 +170,7 @@ test("of two with one disk, the second to tell its history is in quarantine", as
 });
 
 test("whoever looks after it says that it goes on: in a new epoch, with nothing of the old one", async (t) => {
-  const { cluster, place, directory } = await copied(t);
+  const { cluster, place, directory } = await setUpCopiedDisk(t);
   await place.cut();
   await place.pay("c-2", 1_000);
   await place.heal();
@@ -183,7 +185,7 @@ test("whoever looks after it says that it goes on: in a new epoch, with nothing 
   await place.settle(await place.reserve("j1"), 3);
   await place.heal();
   assert.equal(cluster.account.balance, 50_500);
-  well(cluster);
+  assertNoBreaches(cluster);
   await place.offline.close();
   await place.start(directory);
   assert.equal(place.offline.status.quarantine, undefined, "also after the next start");
@@ -211,13 +213,13 @@ test("declared dead while it was cut off: what it printed is in suspense, what w
   assert.deepEqual([cluster.account.balance, cluster.free], [52_000, 52_000]);
   const late = cluster.rows.filter((row) => isMoneyRow(row) && row.suspense !== undefined);
   assert.equal(late.length, 1);
-  well(cluster);
+  assertNoBreaches(cluster);
   await place.showPresence();
   await place.cut();
   await place.settle(await place.reserve("j2"), 1);
   await place.heal();
   assert.equal(cluster.account.balance, 51_500);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("a message that comes late or twice after all that changes nothing", async (t) => {
@@ -243,5 +245,5 @@ test("a message that comes late or twice after all that changes nothing", async 
     [...cluster.durable.keys.keys()].filter((key) => key.startsWith("/q/job/")),
   ]);
   assert.equal(after, before);
-  well(cluster);
+  assertNoBreaches(cluster);
 });

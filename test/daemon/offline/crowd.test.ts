@@ -1,23 +1,23 @@
-// Tests thirty people of one department who print at once while it has a hundred pages left: never more, at one box, at three, and with the
-// line cut; and exactly a hundred once the line is back and all have tried again.
+// Tests thirty users printing at once on a department quota of a hundred pages. It is never exceeded, at one
+// box, at three or with links cut, and is used up exactly once the links are back and all have retried.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { quotaAccount, type QuotaAccount } from "../../../daemon/domain/quota.ts";
+import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { hall } from "../state/school.ts";
-import { Cluster, OfflineBox, operator } from "./place.ts";
+import { Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const by = operator;
 const owner = { kind: "department", name: "physics" } as const;
 const pages = 100;
 const people = Array.from({ length: 30 }, (_, i) => `u-${i}` as UserId);
-/** One-page documents of each person: together more than the department has. */
+/** One-page documents per user; together they exceed the quota. */
 const documents = 5;
 
-async function school(): Promise<Cluster> {
+async function createCluster(): Promise<Cluster> {
   const cluster = await new Cluster().found(500_000);
   for (const user of people)
     await cluster.must({
@@ -37,7 +37,7 @@ async function school(): Promise<Cluster> {
   return cluster;
 }
 
-/** Prints as much as the box lets this person; answers the number of pages that came out. */
+/** Prints as many of the user's documents as the box allows, and returns the number of pages. */
 async function printAll(place: OfflineBox, user: UserId, round: string): Promise<number> {
   let printed = 0;
   for (let n = 0; n < documents; n++) {
@@ -58,8 +58,8 @@ async function printAll(place: OfflineBox, user: UserId, round: string): Promise
   return printed;
 }
 
-/** All at once, spread over the boxes. */
-async function crowd(places: readonly OfflineBox[], round: string): Promise<number> {
+/** Lets all users print at once, spread over the boxes. */
+async function printAsCrowd(places: readonly OfflineBox[], round: string): Promise<number> {
   let sum: number | undefined;
   const first = places[0] as OfflineBox;
   void Promise.all(
@@ -71,7 +71,7 @@ async function crowd(places: readonly OfflineBox[], round: string): Promise<numb
   return sum ?? 0;
 }
 
-function counted(cluster: Cluster): number {
+function countedPages(cluster: Cluster): number {
   const [found] = [...cluster.durable.keys].filter(([key]) =>
     key.startsWith(keys.account(quotaAccount(owner, "pages", ""))),
   );
@@ -79,40 +79,44 @@ function counted(cluster: Cluster): number {
   return money(pages - balance);
 }
 
-async function boxes(t: TestContext, cluster: Cluster, ...names: readonly string[]): Promise<OfflineBox[]> {
+async function openBoxes(
+  t: TestContext,
+  cluster: Cluster,
+  ...names: readonly string[]
+): Promise<OfflineBox[]> {
   const places: OfflineBox[] = [];
   for (const name of names) places.push(await OfflineBox.open(t, cluster, name));
   return places;
 }
 
 test("thirty people at one box print the hundred pages that their department has", async (t) => {
-  const cluster = await school();
-  assert.equal(await crowd(await boxes(t, cluster, "north"), "a"), pages);
-  assert.equal(counted(cluster), pages);
+  const cluster = await createCluster();
+  assert.equal(await printAsCrowd(await openBoxes(t, cluster, "north"), "a"), pages);
+  assert.equal(countedPages(cluster), pages);
   assert.deepEqual(cluster.breaches(), []);
 });
 
 test("thirty people at three boxes print a hundred pages, wherever these were lent", async (t) => {
-  const cluster = await school();
-  const places = await boxes(t, cluster, "north", "south", "west");
-  const first = await crowd(places, "a");
+  const cluster = await createCluster();
+  const places = await openBoxes(t, cluster, "north", "south", "west");
+  const first = await printAsCrowd(places, "a");
   assert.ok(first <= pages, `${first} pages`);
-  assert.equal(first + (await crowd(places, "b")), pages);
-  assert.equal(counted(cluster), pages);
+  assert.equal(first + (await printAsCrowd(places, "b")), pages);
+  assert.equal(countedPages(cluster), pages);
   assert.deepEqual(cluster.breaches(), []);
 });
 
 test("with one of three boxes cut off they print no more than a hundred pages, and the rest once the line is back", async (t) => {
-  const cluster = await school();
-  const places = await boxes(t, cluster, "north", "south", "west");
+  const cluster = await createCluster();
+  const places = await openBoxes(t, cluster, "north", "south", "west");
   const [, south] = places as [OfflineBox, OfflineBox, OfflineBox];
   for (const user of people.slice(0, 3)) south.offline.notePresence(user);
-  await south.until(() => counted(cluster) === 0 && south.offline.status.works === "everything");
+  await south.until(() => countedPages(cluster) === 0 && south.offline.status.works === "everything");
   await south.cut();
-  const apart = await crowd(places, "a");
+  const apart = await printAsCrowd(places, "a");
   assert.ok(apart <= pages, `${apart} pages`);
   await south.heal();
-  assert.equal(apart + (await crowd(places, "b")), pages);
-  assert.equal(counted(cluster), pages);
+  assert.equal(apart + (await printAsCrowd(places, "b")), pages);
+  assert.equal(countedPages(cluster), pages);
   assert.deepEqual(cluster.breaches(), []);
 });

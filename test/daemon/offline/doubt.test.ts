@@ -1,12 +1,13 @@
-// Tests commands without an answer: done, still to be done, or never done, each takes effect once.
+// Tests that an unanswered command takes effect once, whether it was already executed, is still in flight, or
+// was lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { amelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
+import { amelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
-const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
+const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
 test("the same payment twice is one, cut off or not, before and after", async (t) => {
   const cluster = await new Cluster().found(0);
@@ -31,7 +32,7 @@ test("a payment that was asked for and not answered is credited here, and spent 
     assert.deepEqual([place.seen.balance, place.spendable], [2_000, 0]);
     await place.heal();
     assert.deepEqual([cluster.account.balance, cluster.free, place.spendable], [2_000, 2_000, 2_000], link);
-    well(cluster);
+    assertNoBreaches(cluster);
   }
 });
 
@@ -50,7 +51,7 @@ test("nor where a crash made the box forget that it asked", async (t) => {
   });
   await place.until(() => cluster.account.balance === 2_000);
   place.link = "cut";
-  await place.start(); // it died while the answer was on its way
+  await place.start(); // a restart while the response was in flight
   await place.pay("c-1", 2_000);
   assert.equal(place.spendable, 0);
   await place.heal();
@@ -70,7 +71,7 @@ test("a release that nobody answered is made here, and should the other come to 
     await place.settle(reserved, 3);
     await place.heal();
     assert.deepEqual([cluster.account.reserved, cluster.account.balance], [0, 48_500]);
-    well(cluster);
+    assertNoBreaches(cluster);
     assert.equal(cluster.rows.filter((row) => isMoneyRow(row) && row.kind === "charge").length, 1);
   }
 });
@@ -86,7 +87,7 @@ test("nor does one come to be behind the back of whoever heard no", async (t) =>
   await place.heal();
   assert.equal(cluster.account.reserved, 0);
   assert.equal(place.job("j1")?.state, "pending-held");
-  well(cluster);
+  assertNoBreaches(cluster);
   const late = cluster.heard.find(({ command }) => command.name === "reserve");
   assert.deepEqual((await cluster.decide(place.box, late?.command as never)).outcome, {
     refused: "job-not-possible",
@@ -125,5 +126,5 @@ test("linked, what is set aside for this very box is given back first where noth
   assert.deepEqual(reserved.holds, [{ account: creditAccount, amount: 6_000 }]);
   await place.settle(reserved, 12);
   assert.deepEqual([cluster.account.balance, cluster.free], [4_000, 4_000]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });

@@ -1,4 +1,5 @@
-// Tests that a journal keeps what it acknowledged, whatever kills the box or fills its disk, and reports where it cannot.
+// Tests that a journal keeps every acknowledged entry through kills and a full disk, and reports it when it
+// cannot.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,79 +20,79 @@ import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import type { GrowingFile, JournalFiles } from "../../../daemon/offline/journal-files.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
-import { factsOf, newDirectory, type Numbers, openNumbers, told } from "./journals.ts";
+import { type NumberJournal, newDirectory, openNumberJournal, readFacts, toEntries } from "./journals.ts";
 
-const parts = (directory: string): string[] =>
+const listJournalFiles = (directory: string): string[] =>
   readdirSync(directory)
     .filter((name) => name.endsWith(".journal"))
     .sort();
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
-/** A directory with entries 1 to 3 and 4 to 6 in two groups. */
-async function two(
+/** Creates a journal with entries 1 to 3 and 4 to 6, written in two groups. */
+async function createTwoGroups(
   t: TestContext,
 ): Promise<{ directory: string; file: string; firstGroup: number; size: number }> {
   const directory = newDirectory(t);
-  const journal = await openNumbers(directory);
-  await journal.append(told(1, 2, 3));
-  const file = join(directory, parts(directory)[0] as string);
+  const journal = await openNumberJournal(directory);
+  await journal.append(toEntries(1, 2, 3));
+  const file = join(directory, listJournalFiles(directory)[0] as string);
   const firstGroup = statSync(file).size;
-  await journal.append(told(4, 5, 6));
+  await journal.append(toEntries(4, 5, 6));
   await journal.close();
   return { directory, file, firstGroup, size: statSync(file).size };
 }
 
 test("what was written is there again, chained, with what it comes to", async (t) => {
-  const { directory } = await two(t);
-  const again = await openNumbers(directory);
-  assert.deepEqual([await factsOf(again), again.sum.total, again.last.sequence], [upTo(6), 21, 6]);
-  const [next] = await again.append(told(7));
+  const { directory } = await createTwoGroups(t);
+  const again = await openNumberJournal(directory);
+  assert.deepEqual([await readFacts(again), again.sum.total, again.last.sequence], [upTo(6), 21, 6]);
+  const [next] = await again.append(toEntries(7));
   assert.equal(next?.sequence, 7);
-  assert.deepEqual(await factsOf(again, 4), [5, 6, 7]);
+  assert.deepEqual(await readFacts(again, 4), [5, 6, 7]);
   await again.close();
 });
 
 test("a tail that a power cut left is cut off: whole entries before it stay, and the next one takes its place", async (t) => {
-  const { directory, file, firstGroup, size } = await two(t);
+  const { directory, file, firstGroup, size } = await createTwoGroups(t);
   for (let length = firstGroup; length < size; length += 7) {
     const copy = join(directory, "copy");
-    cpSync(file, join(copy, parts(directory)[0] as string), { recursive: true });
-    truncateSync(join(copy, parts(directory)[0] as string), length);
-    const journal = await openNumbers(copy);
-    const kept = await factsOf(journal);
+    cpSync(file, join(copy, listJournalFiles(directory)[0] as string), { recursive: true });
+    truncateSync(join(copy, listJournalFiles(directory)[0] as string), length);
+    const journal = await openNumberJournal(copy);
+    const kept = await readFacts(journal);
     assert.equal(journal.quarantine, undefined);
     assert.deepEqual(kept, upTo(kept.length));
     assert.ok(kept.length >= 3 && kept.length < 6, `${kept.length} at ${length}`);
-    await journal.append(told(kept.length + 1));
+    await journal.append(toEntries(kept.length + 1));
     await journal.close();
-    const after = await openNumbers(copy);
-    assert.deepEqual(await factsOf(after), upTo(kept.length + 1));
+    const after = await openNumberJournal(copy);
+    assert.deepEqual(await readFacts(after), upTo(kept.length + 1));
     await after.close();
     rmSync(copy, { recursive: true });
   }
 });
 
 test("a page of the last group that never reached the disk is a torn tail, too", async (t) => {
-  const { directory, file, firstGroup } = await two(t);
+  const { directory, file, firstGroup } = await createTwoGroups(t);
   const bytes = readFileSync(file);
   bytes.fill(0, firstGroup + 10, firstGroup + 60);
   writeFileSync(file, bytes);
   rmSync(join(directory, "witness.json"));
-  const journal = await openNumbers(directory);
-  assert.deepEqual([await factsOf(journal), journal.quarantine], [upTo(3), undefined]);
+  const journal = await openNumberJournal(directory);
+  assert.deepEqual([await readFacts(journal), journal.quarantine], [upTo(3), undefined]);
   await journal.close();
 });
 
 test("what was acknowledged and is cut off is damage, and nothing more is written", async (t) => {
-  const { directory, file, size } = await two(t);
+  const { directory, file, size } = await createTwoGroups(t);
   truncateSync(file, size - 1);
-  const journal = await openNumbers(directory);
+  const journal = await openNumberJournal(directory);
   assert.deepEqual(journal.quarantine, { why: "damaged", sequence: 6, last: 5 });
-  await assert.rejects(journal.append(told(6)), (error) => isFault(error, "data-damaged"));
+  await assert.rejects(journal.append(toEntries(6)), (error) => isFault(error, "data-damaged"));
 });
 
 test("damage before the last group is damage, also where no witness is left", async (t) => {
-  const { directory, file, firstGroup } = await two(t);
+  const { directory, file, firstGroup } = await createTwoGroups(t);
   rmSync(join(directory, "witness.json"));
   const sound = readFileSync(file);
   await fc.assert(
@@ -99,8 +100,8 @@ test("damage before the last group is damage, also where no witness is left", as
       const bytes = Buffer.from(sound);
       bytes[place] = (bytes[place] ?? 0) ^ mask;
       writeFileSync(file, bytes);
-      const journal = await openNumbers(directory);
-      const facts = await factsOf(journal);
+      const journal = await openNumberJournal(directory);
+      const facts = await readFacts(journal);
       assert.ok(
         journal.quarantine?.why === "damaged" || facts.length === 6,
         `${facts.length} entries at ${place}`,
@@ -114,36 +115,40 @@ test("damage before the last group is damage, also where no witness is left", as
 
 test("a file in the middle that is missing is damage", async (t) => {
   const directory = newDirectory(t);
-  const journal = await long(directory);
+  const journal = await createLongJournal(directory);
   await journal.close();
-  const [, second] = parts(directory);
+  const [, second] = listJournalFiles(directory);
   rmSync(join(directory, second as string));
-  const again = await openNumbers(directory);
+  const again = await openNumberJournal(directory);
   assert.equal(again.quarantine?.why, "damaged");
 });
 
-/** Some files: entries with a number so long that a thousand fill one. */
-async function long(directory: string, files?: (real: JournalFiles) => JournalFiles): Promise<Numbers> {
-  const journal = await openNumbers(directory, files);
-  while (parts(directory).length < 4) await journal.append(told(...Array.from({ length: 500 }, () => 1)));
+/** Creates a journal that is long enough to span four files. */
+async function createLongJournal(
+  directory: string,
+  files?: (real: JournalFiles) => JournalFiles,
+): Promise<NumberJournal> {
+  const journal = await openNumberJournal(directory, files);
+  while (listJournalFiles(directory).length < 4)
+    await journal.append(toEntries(...Array.from({ length: 500 }, () => 1)));
   return journal;
 }
 
 test("whole files are forgotten once a backup holds them; what they come to, and the chain, go on", async (t) => {
   const directory = newDirectory(t);
-  const journal = await long(directory);
+  const journal = await createLongJournal(directory);
   const { last, sum } = journal;
-  const [, second] = parts(directory);
+  const [, second] = listJournalFiles(directory);
   const secondFirst = Number(second?.slice(0, 12));
   await journal.discardUpTo(secondFirst - 2);
-  assert.equal(parts(directory).length, 4, "one of its entries is in no backup");
+  assert.equal(listJournalFiles(directory).length, 4, "one of its entries is in no backup");
   await journal.discardUpTo(secondFirst - 1);
-  assert.equal(parts(directory).length, 3);
+  assert.equal(listJournalFiles(directory).length, 3);
   await journal.discardUpTo(Number.MAX_SAFE_INTEGER);
-  assert.equal(parts(directory).length, 1, "the one that grows stays");
+  assert.equal(listJournalFiles(directory).length, 1, "the one that grows stays");
   const total = sum.total;
   await journal.close();
-  const again = await openNumbers(directory);
+  const again = await openNumberJournal(directory);
   assert.deepEqual([again.last, again.sum.total, again.quarantine], [last, total, undefined]);
   await again.heard(last);
   assert.deepEqual(again.quarantine, undefined);
@@ -158,7 +163,7 @@ test("whole files are forgotten once a backup holds them; what they come to, and
 test("a crash amid forgetting loses neither entries nor what they come to", async (t) => {
   const directory = newDirectory(t);
   let left = 1;
-  const journal = await long(directory, (real) => ({
+  const journal = await createLongJournal(directory, (real) => ({
     ...real,
     remove: async (name) => {
       if (left-- <= 0) throw new Error("crashed");
@@ -167,15 +172,15 @@ test("a crash amid forgetting loses neither entries nor what they come to", asyn
   }));
   const { last } = journal;
   await assert.rejects(journal.discardUpTo(Number.MAX_SAFE_INTEGER), /crashed/);
-  const again = await openNumbers(directory);
+  const again = await openNumberJournal(directory);
   assert.deepEqual([again.last, again.sum.total, again.quarantine], [last, last.sequence, undefined]);
-  assert.equal(parts(directory).length, 1, "what was being forgotten is gone");
+  assert.equal(listJournalFiles(directory).length, 1, "what was being forgotten is gone");
 });
 
 test("told how far its cluster is, it knows whether it is the one the cluster knows", async (t) => {
-  const { directory } = await two(t);
+  const { directory } = await createTwoGroups(t);
   const marks = new Map<number, string>([[0, ""]]);
-  const reader = await openNumbers(directory);
+  const reader = await openNumberJournal(directory);
   for await (const entries of reader.entries(0))
     for (const { sequence, hash } of entries) marks.set(sequence, hash);
   for (const [sequence, hash] of marks) await reader.heard({ sequence, hash });
@@ -189,25 +194,25 @@ test("told how far its cluster is, it knows whether it is the one the cluster kn
   ] as const) {
     const copy = newDirectory(t);
     cpSync(directory, copy, { recursive: true });
-    const journal = await openNumbers(copy);
+    const journal = await openNumberJournal(copy);
     await journal.heard({ sequence, hash });
     assert.equal(journal.quarantine?.why, why);
-    await assert.rejects(journal.append(told(8)), (error) => isFault(error, "data-damaged"));
+    await assert.rejects(journal.append(toEntries(8)), (error) => isFault(error, "data-damaged"));
     await journal.close();
-    assert.equal((await openNumbers(copy)).quarantine?.why, why, "also after the next start");
+    assert.equal((await openNumberJournal(copy)).quarantine?.why, why, "also after the next start");
   }
 });
 
 test("an operator gives it a new life behind what its cluster has; the old files stay beside", async (t) => {
-  const { directory } = await two(t);
-  const journal = await openNumbers(directory);
+  const { directory } = await createTwoGroups(t);
+  const journal = await openNumberJournal(directory);
   await journal.heard({ sequence: 9, hash: "theirs" });
   await journal.renew({ sequence: 9, hash: "theirs" });
-  const [entry] = await journal.append(told(10));
+  const [entry] = await journal.append(toEntries(10));
   assert.deepEqual([entry?.sequence, entry?.after, journal.sum.total], [10, "theirs", 10]);
   await journal.close();
-  const again = await openNumbers(directory);
-  assert.deepEqual([await factsOf(again), again.quarantine], [[10], undefined]);
+  const again = await openNumberJournal(directory);
+  assert.deepEqual([await readFacts(again), again.quarantine], [[10], undefined]);
   await again.heard({ sequence: 9, hash: "theirs" });
   assert.equal(again.quarantine, undefined);
   assert.ok(existsSync(join(directory, "before-9-6", "000000000001.journal")));
@@ -217,7 +222,7 @@ test("commands that wait share one flush, and none is answered before it", async
   const directory = newDirectory(t);
   let syncs = 0;
   const held = Promise.withResolvers<void>();
-  const journal = await openNumbers(directory, (real) => ({
+  const journal = await openNumberJournal(directory, (real) => ({
     ...real,
     grow: async (...args) => {
       const file = await real.grow(...args);
@@ -231,7 +236,7 @@ test("commands that wait share one flush, and none is answered before it", async
       };
     },
   }));
-  const answered = journal.append(told(1, 2, 3));
+  const answered = journal.append(toEntries(1, 2, 3));
   const first = await Promise.race([
     answered.then(() => "answered"),
     new Promise((resolve) => setImmediate(resolve, "waits")),
@@ -243,8 +248,8 @@ test("commands that wait share one flush, and none is answered before it", async
   assert.equal(syncs, 1);
 });
 
-/** A disk with room for so many bytes. */
-const small =
+/** Simulates a disk with only `room` bytes free. */
+const withLimitedRoom =
   (room: { bytes: number }) =>
   (real: JournalFiles): JournalFiles => ({
     ...real,
@@ -264,21 +269,21 @@ const small =
 test("on a full disk nothing is acknowledged, nothing is lost, and it goes on once there is room", async (t) => {
   const directory = newDirectory(t);
   const room = { bytes: 700 };
-  const journal = await openNumbers(directory, small(room));
-  await journal.append(told(1));
-  await assert.rejects(journal.append(told(2, 3, 4)), (error) => isFault(error, "disk-full"));
+  const journal = await openNumberJournal(directory, withLimitedRoom(room));
+  await journal.append(toEntries(1));
+  await assert.rejects(journal.append(toEntries(2, 3, 4)), (error) => isFault(error, "disk-full"));
   assert.equal(journal.sum.total, 1);
   room.bytes = 10_000;
-  await journal.append(told(2));
+  await journal.append(toEntries(2));
   await journal.close();
-  const again = await openNumbers(directory);
-  assert.deepEqual([await factsOf(again), again.quarantine], [[1, 2], undefined]);
+  const again = await openNumberJournal(directory);
+  assert.deepEqual([await readFacts(again), again.quarantine], [[1, 2], undefined]);
 });
 
 test("a disk that failed under a write is not written again before the next start", async (t) => {
   const directory = newDirectory(t);
   let fails = false;
-  const journal = await openNumbers(directory, (real) => ({
+  const journal = await openNumberJournal(directory, (real) => ({
     ...real,
     grow: async (...args) => {
       const file = await real.grow(...args);
@@ -289,14 +294,14 @@ test("a disk that failed under a write is not written again before the next star
       return { ...file, sync };
     },
   }));
-  await journal.append(told(1));
+  await journal.append(toEntries(1));
   fails = true;
-  await assert.rejects(journal.append(told(2)), (error) => isFault(error, "store-unavailable"));
+  await assert.rejects(journal.append(toEntries(2)), (error) => isFault(error, "store-unavailable"));
   fails = false;
-  await assert.rejects(journal.append(told(3)), (error) => isFault(error, "store-unavailable"));
-  const again = await openNumbers(directory);
+  await assert.rejects(journal.append(toEntries(3)), (error) => isFault(error, "store-unavailable"));
+  const again = await openNumberJournal(directory);
   assert.equal(again.quarantine, undefined);
-  assert.deepEqual((await factsOf(again))[0], 1);
+  assert.deepEqual((await readFacts(again))[0], 1);
 });
 
 test("killed at any moment, all that was acknowledged is there", { timeout: 60_000 }, async (t) => {
@@ -314,8 +319,8 @@ test("killed at any moment, all that was acknowledged is there", { timeout: 60_0
     }
     if (process_.exitCode === null && process_.signalCode === null) await once(process_, "exit");
   }
-  const journal = await openNumbers(directory);
-  const facts = await factsOf(journal);
+  const journal = await openNumberJournal(directory);
+  const facts = await readFacts(journal);
   assert.equal(journal.quarantine, undefined);
   assert.ok(facts.length >= acknowledged && acknowledged > 200, `${facts.length} of ${acknowledged}`);
   assert.deepEqual(facts, upTo(facts.length));

@@ -1,18 +1,18 @@
-// Journals for tests: on a real directory, with facts that are numbers.
+// Journals for tests, stored in a real directory, whose facts are plain numbers.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { Journal } from "../../../daemon/offline/journal.ts";
-import { journalDirectory, type JournalFiles } from "../../../daemon/offline/journal-files.ts";
+import { type JournalFiles, openJournalDirectory } from "../../../daemon/offline/journal-files.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 
-export const silent: Log = {
+export const silentLog: Log = {
   debug: () => {},
   info: () => {},
   warn: () => {},
   error: () => {},
-  child: () => silent,
+  child: () => silentLog,
 };
 
 export const newDirectory = (t: TestContext): string => {
@@ -21,7 +21,7 @@ export const newDirectory = (t: TestContext): string => {
   return directory;
 };
 
-/** Adds up what it is told. */
+/** Journal state that sums the facts of all entries. */
 export class Total {
   total: number;
   constructor(saved: unknown = 0) {
@@ -35,21 +35,22 @@ export class Total {
   }
 }
 
-export type Numbers = Journal<number, Total>;
+export type NumberJournal = Journal<number, Total>;
 
-export const openNumbers = async (
+export const openNumberJournal = async (
   directory: string,
   files: (real: JournalFiles) => JournalFiles = (real) => real,
-): Promise<Numbers> =>
+): Promise<NumberJournal> =>
   Journal.open({
-    files: files(await journalDirectory(directory)),
+    files: files(await openJournalDirectory(directory)),
     sum: (saved) => new Total(saved),
-    log: silent,
+    log: silentLog,
   });
 
-export const told = (...facts: readonly number[]) => facts.map((fact) => ({ epoch: 1, at: 1_000, fact }));
+export const toEntries = (...facts: readonly number[]) =>
+  facts.map((fact) => ({ epoch: 1, at: 1_000, fact }));
 
-export async function factsOf(journal: Numbers, after = 0): Promise<number[]> {
+export async function readFacts(journal: NumberJournal, after = 0): Promise<number[]> {
   const facts: number[] = [];
   for await (const entries of journal.entries(after)) facts.push(...entries.map(({ fact }) => fact));
   return facts;

@@ -1,12 +1,13 @@
-// Tests transfers and pay-outs of credit that is lent to boxes: linked boxes give it back, a box that is cut off keeps it.
+// Tests transfers and pay-outs of credit that boxes hold as allowances: linked boxes return it, and a cut-off
+// box keeps it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { sentence } from "../../../daemon/words/refusals.ts";
-import { amelie, Cluster, OfflineBox, operator as by } from "./place.ts";
+import { refusalSentence } from "../../../daemon/words/refusals.ts";
+import { amelie, operator as by, Cluster, OfflineBox } from "./offline-box.ts";
 
 const friend = "u-friend" as UserId;
 
@@ -66,7 +67,7 @@ test("credit that a cut-off box holds is neither given nor paid out, and the ref
     const refusal = await answer;
     assert.ok(isRefusal(refusal));
     assert.equal(
-      sentence("en", refusal, "EUR"),
+      refusalSentence("en", refusal, "EUR"),
       "€1.00 is set aside at a box that cannot be reached. Only €2.00 is available for now.",
     );
   }

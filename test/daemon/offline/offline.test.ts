@@ -1,14 +1,14 @@
-// Tests a box that is cut off, one outage at a time: what users can do there, what they cannot, and the state afterwards.
+// Tests a cut-off box, one outage per test: what users can and cannot do there, and the state afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { facts, jobOf } from "../state/school.ts";
-import { amelie, asAmelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
+import { buildDocumentFacts, jobOf } from "../state/school.ts";
+import { amelie, asAmelie, Cluster, creditAccount, OfflineBox, operator } from "./offline-box.ts";
 
-const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
+const assertNoBreaches = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
 test("linked, everything is decided by the others, and the journal stays empty", async (t) => {
   const cluster = await new Cluster().found();
@@ -44,7 +44,7 @@ test("cut off, what was set aside is what can be spent; after the heal it is boo
   assert.deepEqual(place.offline.status, { cutOff: false, undrained: 0, works: "everything" });
   assert.deepEqual([cluster.account.balance, cluster.free], [41_500, 40_000]);
   assert.deepEqual([place.seen.balance, place.spendable], [41_500, 41_500]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("whoever follows hears that a job ended, and how, when it did; and hears its rows once they are booked", async (t) => {
@@ -115,7 +115,7 @@ test("what is paid in at a box that is cut off is spent there at once", async (t
   await place.settle(await place.reserve("j1"), 12);
   await place.heal();
   assert.deepEqual([cluster.account.balance, cluster.free, place.spendable], [4_000, 0, 4_000]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("a restart in the middle of an outage forgets nothing", async (t) => {
@@ -140,7 +140,7 @@ test("a restart in the middle of an outage forgets nothing", async (t) => {
   await place.settle(open, 3);
   await place.heal();
   assert.equal(cluster.account.balance, 50_000 + 500 - 1_000 - 1_500);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("a release that began cut off is ended by the journal, linked or not", async (t) => {
@@ -156,7 +156,7 @@ test("a release that began cut off is ended by the journal, linked or not", asyn
   await place.until(() => place.offline.status.undrained === 0);
   assert.deepEqual([cluster.account.balance, place.allowance?.spent], [49_000, 1_000]);
   assert.equal(place.offline.status.undrained, 0);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("one that began linked is ended cut off", async (t) => {
@@ -168,7 +168,7 @@ test("one that began linked is ended cut off", async (t) => {
   assert.equal((await place.settle(reserved, 2)).charged, 1_000);
   await place.heal();
   assert.deepEqual([cluster.account.balance, cluster.account.reserved], [49_000, 0]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("who is unlimited prints on, as far as the policy of the box goes", async (t) => {
@@ -183,7 +183,7 @@ test("who is unlimited prints on, as far as the policy of the box goes", async (
   await place.settle(await place.reserve("j2"), 3);
   await place.heal();
   assert.equal(cluster.account.balance, -2_000);
-  well(cluster);
+  assertNoBreaches(cluster);
   await place.accept("j3");
   await place.cut();
   assert.equal("refused" in (await place.release("j3")), false, "each outage has its own");
@@ -207,7 +207,7 @@ test("an overdraft is granted by the policy of the box alone, to each and to all
   assert.match(JSON.stringify(await place.release("j2")), /account-limit-reached/);
   await place.heal();
   assert.deepEqual([cluster.account.balance, cluster.account.owed], [-500, 500]);
-  well(cluster);
+  assertNoBreaches(cluster);
 });
 
 test("a job whose document is elsewhere, or was given to another box, is not released here", async (t) => {
@@ -217,7 +217,7 @@ test("a job whose document is elsewhere, or was given to another box, is not rel
   await cluster.must({
     name: "accept-job",
     by: operator,
-    job: { ...jobOf("j2", facts(1)), spoolBox: "elsewhere" as never },
+    job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: "elsewhere" as never },
   });
   await place.showPresence();
   await place.cut();

@@ -1,20 +1,21 @@
-// Tests quotas at boxes that are cut off: they spend what was lent to them, others the rest, and together never more than there is.
+// Tests quotas with cut-off boxes: each spends the pages lent to it, the others spend the rest, and the total
+// never exceeds the quota.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type JobId, refundOf, type UserId } from "../../../daemon/domain/ids.ts";
+import { type JobId, refundCommandId, type UserId } from "../../../daemon/domain/ids.ts";
 import { zero } from "../../../daemon/domain/money.ts";
-import { quotaAccount, type QuotaAccount } from "../../../daemon/domain/quota.ts";
+import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { hall } from "../state/school.ts";
-import { amelie, asAmelie, Cluster, operator, OfflineBox } from "./place.ts";
+import { amelie, asAmelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const by = operator;
 const owner = { kind: "department", name: "physics" } as const;
 
-/** Amélie prints for physics, which has this many pages a year; her own credit is enough. */
-async function department(pages: number): Promise<Cluster> {
+/** Sets up Amélie, with enough credit, in a physics department that has `pages` pages a year. */
+async function setUpDepartment(pages: number): Promise<Cluster> {
   const cluster = await new Cluster().found(500_000);
   await cluster.must({
     name: "change-user",
@@ -30,15 +31,18 @@ async function department(pages: number): Promise<Cluster> {
   return cluster;
 }
 
-function counted(cluster: Cluster): QuotaAccount | undefined {
+function quotaAccountOf(cluster: Cluster): QuotaAccount | undefined {
   const [found] = [...cluster.durable.keys].filter(([key]) =>
     key.startsWith(keys.account(quotaAccount(owner, "pages", ""))),
   );
   return found && (JSON.parse(found[1].value) as QuotaAccount);
 }
 
-/** Waits for the answer of boxes that hear each other, however slow the disk is; then lets time pass, for one that is asked may be cut off. */
-async function answered<T>(place: OfflineBox, answer: Promise<T>): Promise<T> {
+/**
+ * Waits in real time for a response between linked boxes, however slow the disk is. Then advances the clock,
+ * in case a cut-off box must time out.
+ */
+async function waitForAnswer<T>(place: OfflineBox, answer: Promise<T>): Promise<T> {
   let isThere = false;
   void answer.finally(() => {
     isThere = true;
@@ -49,23 +53,23 @@ async function answered<T>(place: OfflineBox, answer: Promise<T>): Promise<T> {
   return answer;
 }
 
-/** Prints one page at a time until the box refuses; answers how many came out. */
-async function printAll(place: OfflineBox, name: string, most: number): Promise<number> {
-  for (let n = 0; n < most; n++) {
+/** Prints one page at a time until the box refuses, and returns the number printed. */
+async function printAll(place: OfflineBox, name: string, maxPages: number): Promise<number> {
+  for (let n = 0; n < maxPages; n++) {
     const id = `${name}${n}`;
     await place.accept(id, 1, amelie as UserId);
-    const held = await answered(place, place.release(id));
+    const held = await waitForAnswer(place, place.release(id));
     if (isRefusal(held)) {
       assert.equal(held.refused, "quota-reached");
       return n;
     }
     await place.settle(held, 1);
   }
-  return most;
+  return maxPages;
 }
 
 test("with the line cut two boxes print no more than the department has, and exactly that once it is back", async (t) => {
-  const cluster = await department(40);
+  const cluster = await setUpDepartment(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   await south.showPresence();
@@ -75,19 +79,19 @@ test("with the line cut two boxes print no more than the department has, and exa
   const here = await printAll(north, "n", 60);
   assert.equal(here, 30);
   await south.heal();
-  assert.deepEqual([counted(cluster)?.balance, counted(cluster)?.allowances], [0, 0]);
+  assert.deepEqual([quotaAccountOf(cluster)?.balance, quotaAccountOf(cluster)?.allowances], [0, 0]);
   assert.deepEqual(cluster.breaches(), []);
 });
 
 test("a box that was lent nothing prints nothing of a quota while it is cut off, also in a month that nobody has begun", async (t) => {
-  const cluster = await department(40);
+  const cluster = await setUpDepartment(40);
   const south = await OfflineBox.open(t, cluster, "south");
   await south.cut();
   assert.equal(await printAll(south, "s", 60), 0);
 });
 
 test("a print that began while the line was cut is settled once it is back", async (t) => {
-  const cluster = await department(40);
+  const cluster = await setUpDepartment(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
   await south.showPresence();
   await south.cut();
@@ -96,16 +100,16 @@ test("a print that began while the line was cut is settled once it is back", asy
   await south.heal();
   await south.settle(held, 3);
   await south.until(() => south.offline.status.undrained === 0, 300);
-  assert.equal(counted(cluster)?.balance, 37);
+  assert.equal(quotaAccountOf(cluster)?.balance, 37);
   assert.deepEqual(cluster.breaches(), []);
 });
 
 test("pages that a box holds unused are fetched by the box that needs them", async (t) => {
-  const cluster = await department(40);
+  const cluster = await setUpDepartment(40);
   const north = await OfflineBox.open(t, cluster, "north");
   const south = await OfflineBox.open(t, cluster, "south");
   await south.showPresence();
-  assert.equal(counted(cluster)?.allowances, 10);
+  assert.equal(quotaAccountOf(cluster)?.allowances, 10);
   assert.equal(await printAll(north, "n", 60), 40);
   assert.deepEqual(cluster.breaches(), []);
 });
@@ -124,14 +128,14 @@ test("the activity is asked at a box that is cut off, too; there it counts in wh
   await south.cut();
   await south.accept("s1", 1);
   assert.equal(
-    ((await answered(south, south.release("s1"))) as { refused?: string }).refused,
+    ((await waitForAnswer(south, south.release("s1"))) as { refused?: string }).refused,
     "activity-needed",
   );
-  await answered(
+  await waitForAnswer(
     south,
     south.must({ name: "change-job", by: asAmelie, job: "s1" as JobId, activity: "P-2" }),
   );
-  await south.settle(await answered(south, south.reserve("s1")), 1);
+  await south.settle(await waitForAnswer(south, south.reserve("s1")), 1);
   await south.heal();
   const user = JSON.parse(cluster.durable.keys.get(keys.user(amelie))?.value ?? "{}") as User;
   assert.equal(user.lastActivity, "P-2");
@@ -164,7 +168,7 @@ test("after a change to a smaller group and another period, a cut-off box prints
 });
 
 test("pages of a print that was made cut off go back to the quota once the line is back", async (t) => {
-  const cluster = await department(40);
+  const cluster = await setUpDepartment(40);
   const [, south] = [await OfflineBox.open(t, cluster, "north"), await OfflineBox.open(t, cluster, "south")];
   await south.showPresence();
   await south.cut();
@@ -175,14 +179,14 @@ test("pages of a print that was made cut off go back to the quota once the line 
   await cluster.must({
     name: "refund",
     by,
-    id: refundOf(held.id),
+    id: refundCommandId(held.id),
     user: amelie,
     reservation: held.id,
     amount: zero,
     reason: "pale",
     pages: 3,
   });
-  assert.equal(counted(cluster)?.balance, 38);
+  assert.equal(quotaAccountOf(cluster)?.balance, 38);
   assert.deepEqual(cluster.breaches(), []);
 });
 
@@ -206,9 +210,9 @@ test("a cut-off box asks again where a rule has changed the job since it was sho
       settler: south.box,
       effect,
     });
-  assert.partialDeepStrictEqual(await answered(south, release("none")), {
+  assert.partialDeepStrictEqual(await waitForAnswer(south, release("none")), {
     refused: "price-changed",
     with: { effect: "none;P-1" },
   });
-  assert.ok(!isRefusal(await answered(south, release("none;P-1"))));
+  assert.ok(!isRefusal(await waitForAnswer(south, release("none;P-1"))));
 });

@@ -1,28 +1,29 @@
-// Tests titles in the journal of a box that is cut off: sealed in its files, and read again with the same chain.
+// Tests that titles in a cut-off box's journal are encrypted in its files, and read back with the same hash
+// chain.
 import assert from "node:assert/strict";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Journal } from "../../../daemon/offline/journal.ts";
-import { journalDirectory } from "../../../daemon/offline/journal-files.ts";
+import { openJournalDirectory } from "../../../daemon/offline/journal-files.ts";
 import type { EntryTexts } from "../../../daemon/offline/journal-lines.ts";
 import { TitleSeal } from "../../../daemon/runtime/title-seal.ts";
-import { newDirectory, silent } from "./journals.ts";
+import { newDirectory, silentLog } from "./journals.ts";
 
 interface Fact {
   readonly title: string;
 }
 
-const titles = (
+const openTitleJournal = (
   directory: string,
   texts?: EntryTexts,
 ): Promise<Journal<Fact, { add(): void; save(): number }>> =>
-  journalDirectory(join(directory, "journal")).then((files) =>
+  openJournalDirectory(join(directory, "journal")).then((files) =>
     Journal.open({
       files,
       ...(texts ? { texts } : {}),
       sum: () => ({ add: () => {}, save: () => 0 }),
-      log: silent,
+      log: silentLog,
     }),
   );
 
@@ -33,17 +34,17 @@ test("a journal that was begun in clear goes on sealed, and is whole after a res
   const seal = new TitleSeal(directory);
   const texts = { seal: (json: string) => seal.sealIn(json), open: (json: string) => seal.openIn(json) };
   const entry = (title: string) => [{ epoch: 1, at: 1_000, fact: { title } }];
-  const older = await titles(directory);
+  const older = await openTitleJournal(directory);
   await older.append(entry("Letter"));
   await older.close();
-  const journal = await titles(directory, texts);
+  const journal = await openTitleJournal(directory, texts);
   await journal.append(entry("Thesis"));
   await journal.close();
   const written = readdirSync(join(directory, "journal")).map((name) =>
     readFileSync(join(directory, "journal", name), "utf8"),
   );
   assert.deepEqual([/Letter/.test(written.join()), /Thesis/.test(written.join())], [true, false]);
-  const again = await titles(directory, texts);
+  const again = await openTitleJournal(directory, texts);
   const facts: Fact[] = [];
   for await (const entries of again.entries(0)) facts.push(...entries.map(({ fact }) => fact));
   assert.deepEqual(

@@ -1,4 +1,5 @@
-// Tests a till whose box is cut off: receipts go on without a gap, and are booked as they were handed out.
+// Tests a till whose box is cut off: receipt numbers continue without a gap, and are booked as they were
+// issued.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
@@ -8,7 +9,7 @@ import { noAmounts, type TillLine, type TillState } from "../../../daemon/domain
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { desk } from "../state/school.ts";
-import { amelie, Cluster, operator, OfflineBox } from "./place.ts";
+import { amelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
 
 const { name: till } = desk;
 
@@ -56,7 +57,7 @@ const by = operator;
 const euro = 10_000;
 let acts = 0;
 const id = (): CommandId => `till-${++acts}` as CommandId;
-const opening = (float: number) =>
+const openCommand = (float: number) =>
   ({ name: "open-till", by, id: id(), till, float: money(float * euro) }) as const;
 const payment = (amount: number) =>
   ({
@@ -96,18 +97,18 @@ const receiptsOf = (cluster: Cluster): string[] =>
 const differencesOf = (cluster: Cluster): number[] =>
   linesOf(cluster).flatMap(({ act, forms }) => (act === "difference" ? (forms?.cash ?? 0) / euro : []));
 
-/** The drawer by the state, and by the sum of the till's lines. */
+/** Returns the drawer's cash according to the state, and according to the sum of the till's lines. */
 function cashOf(cluster: Cluster): number[] {
   const { held } = JSON.parse(cluster.durable.keys.get(keys.tillState(till))?.value ?? "") as TillState;
   return [held.cash / euro, linesOf(cluster).reduce((sum, { forms }) => sum + (forms?.cash ?? 0), 0) / euro];
 }
 
-/** A till with a float of 10.00 and a first payment of 5.00. */
+/** Opens a till with a float of 10.00 and a first payment of 5.00. */
 async function openDesk(t: TestContext): Promise<OfflineBox> {
   const cluster = await new Cluster().found(0);
   const place = await OfflineBox.open(t, cluster);
   await cluster.must({ name: "set-till", by, till: desk }, place.box);
-  await place.must(opening(10));
+  await place.must(openCommand(10));
   await place.must(payment(5));
   return place;
 }
@@ -161,16 +162,16 @@ for (const isUsedMeanwhile of [true, false])
     const { cluster } = place;
     await place.must(count(15, 15));
     await place.cut();
-    await place.must(opening(15));
+    await place.must(openCommand(15));
     await place.must(payment(2));
     await place.must(count(16, 4));
     await cluster.must({ name: "set-till", by, till: { ...desk, box: "elsewhere" as BoxId } });
     if (!isUsedMeanwhile) await place.heal();
-    await cluster.must(opening(4));
+    await cluster.must(openCommand(4));
     await cluster.must(payment(3));
     await place.heal();
     assert.deepEqual(receiptsOf(cluster).sort(), ["desk-1", "desk-2", "desk-B2"]);
-    // The second cashier missed 11.00 that the first had paid in: that difference is taken back.
+    // The second cashier's count lacked the 11.00 that the first had taken in; that difference is reversed.
     assert.deepEqual(differencesOf(cluster), isUsedMeanwhile ? [-11, -1, 11] : [-1]);
     assert.deepEqual(cashOf(cluster), [7, 7]);
     await cluster.must(count(7, 7));
@@ -187,10 +188,10 @@ test("a cheque of the former box is not missing because a float was counted at t
   const { cluster } = place;
   await place.must(count(15, 15));
   await place.cut();
-  await place.must(opening(15));
+  await place.must(openCommand(15));
   await place.must({ ...payment(2), till: { name: till, form: "cheque" } });
   await cluster.must({ name: "set-till", by, till: { ...desk, box: "elsewhere" as BoxId } });
-  await cluster.must(opening(15));
+  await cluster.must(openCommand(15));
   await place.heal();
   await cluster.must({
     ...count(15, 15),
@@ -206,7 +207,7 @@ test("a count is booked although its till was removed, and its box declared dead
   const place = await openDesk(t);
   await place.must(count(15, 15));
   await place.cut();
-  await place.must(opening(14));
+  await place.must(openCommand(14));
   await place.must(count(14, 0));
   await place.cluster.must({ name: "remove-till", by, till });
   await place.cluster.must({
@@ -227,14 +228,14 @@ test("after a restore that lost an opening and a receipt, the journal's count is
   const { cluster } = place;
   await place.must(count(15, 15));
   const backup = cluster.backup();
-  await place.must(opening(15));
+  await place.must(openCommand(15));
   await place.must(payment(1));
   await place.cut();
   await place.must(payment(2));
   await place.must(count(18, 18));
   cluster.restore(backup);
   await place.heal();
-  await place.must(opening(18));
+  await place.must(openCommand(18));
   await place.must(payment(4));
   assert.deepEqual(receiptsOf(cluster), ["desk-1", "desk-3 after 1 skipped", "desk-B4"]);
   assert.deepEqual([differencesOf(cluster), cashOf(cluster)], [[1], [22, 22]]);

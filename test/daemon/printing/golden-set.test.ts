@@ -1,26 +1,26 @@
-// The golden set: the price of each document in sides, colour, sizes and sheets, for each way of printing it. From the file to the quote,
-// by the same code as at a terminal; expected values were counted by hand.
+// Golden tests from file to quote, through the same code as a terminal: each document's sides, colour, sizes
+// and sheets for each set of options. The expected values were worked out independently of the code.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { asBooklet, pack, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import { asBooklet, packFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { type PriceProfile, quote } from "../../../daemon/domain/price.ts";
+import { type PriceProfile, quoteDocument } from "../../../daemon/domain/price.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { createInspection } from "../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { fixture } from "../../fixtures/make.ts";
 import { needs } from "../../setup/tools.ts";
-import { inspectFixture, quietLog } from "./documents/inspect/looking.ts";
+import { inspectFixture, quietLog } from "./documents/inspect/inspection-fixture.ts";
 
 const profile: PriceProfile = { name: "any" as PriceName, mono: money(1), color: money(1), sizes: {} };
 const duplex: Partial<Ticket> = { sides: "two-sided-long-edge" };
 
-/** "4 a4, 1 colour a3": sides by kind; then sheets of paper. */
+/** A test case. `sides` lists the sides by kind, such as "4 a4, 1 colour a3". */
 type Line = readonly [document: string, asked: Partial<Ticket>, sides: string, sheets: number];
 
-const set: readonly Line[] = [
-  // Documents as they are.
+const goldenSet: readonly Line[] = [
+  // Default options.
   ["document-a4.pdf", {}, "3 a4, 1 colour a4", 4],
   ["document-letter.pdf", {}, "3 letter, 1 colour letter", 4],
   ["one-in-21.pdf", {}, "20 a4, 1 colour a4", 21],
@@ -71,7 +71,7 @@ const set: readonly Line[] = [
   ["deep.tiff", {}, "2 a4, 1 a3, 1 colour a4", 4],
   ["pair.heic", {}, "1 a4", 1],
   ["phone.heic", {}, "1 colour a4", 1],
-  // On both sides: an odd copy ends on a sheet of its own, and the next begins on another.
+  // Two-sided: a copy with an odd page count ends on its own sheet, and the next copy starts on a new one.
   ["document-a4.pdf", duplex, "3 a4, 1 colour a4", 2],
   ["one-in-21.pdf", duplex, "20 a4, 1 colour a4", 11],
   ["one-in-21.pdf", { ...duplex, copies: 3 }, "60 a4, 3 colour a4", 33],
@@ -80,17 +80,17 @@ const set: readonly Line[] = [
   ["scan-color.tiff", { ...duplex, copies: 5 }, "5 a4, 5 colour a4", 5],
   ["duplex.pwg", {}, "3 a4", 2],
   ["duplex.urf", { copies: 2 }, "2 a4, 2 colour a4", 2],
-  // Copies, the document's own and the person's.
+  // Copies, requested by the document and by the user.
   ["onepage-color.pdf", { copies: 30 }, "30 colour a4", 30],
   ["copies.pwg", { copies: 2 }, "10 colour a4", 10],
-  // Several pages on a side: coloured when one of them is, as large as the first.
+  // Several pages per side: the side is colour if any of its pages is, and has the size of the first.
   ["document-a4.pdf", { numberUp: 2 }, "1 a4, 1 colour a4", 2],
   ["document-a4.pdf", { numberUp: 4 }, "1 colour a4", 1],
   ["one-in-21.pdf", { numberUp: 4, ...duplex }, "5 a4, 1 colour a4", 3],
   ["one-in-21.pdf", { numberUp: 2, ...duplex, copies: 2 }, "20 a4, 2 colour a4", 12],
   ["one-in-21.pdf", asBooklet(plainTicket), "11 a4, 1 colour a4", 6],
   ["document-a4.ps", { numberUp: 2 }, "1 a4, 1 colour a4", 2],
-  // Some pages only; all in black; on other paper.
+  // Page ranges, black only, and other paper.
   ["one-in-21.pdf", { pageRanges: [[1, 12]] }, "12 a4", 12],
   [
     "one-in-21.pdf",
@@ -113,29 +113,34 @@ const tools: Readonly<Record<string, string | false>> = {
   ps: needs("gs"),
   tiff: needs("tiff2pdf"),
 };
-const missing = (name: string): string | false => tools[name.slice(name.lastIndexOf(".") + 1)] ?? false;
+const skipReasonFor = (name: string): string | false => tools[name.slice(name.lastIndexOf(".") + 1)] ?? false;
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
-test(`${set.length} ways to print ${new Set(set.map(([name]) => name)).size} documents, each with its sides, colour, sizes and sheets`, async (t) => {
+test(`${goldenSet.length} ways to print ${new Set(goldenSet.map(([name]) => name)).size} documents, each with its sides, colour, sizes and sheets`, async (t) => {
   const found = new Map<string, ReturnType<typeof inspectFixture>>();
-  for (const [name] of set)
-    if (!missing(name) && !found.has(name)) found.set(name, inspectFixture(inspection, await fixture(name)));
-  for (const [name, asked, sides, sheets] of set) {
+  for (const [name] of goldenSet)
+    if (!skipReasonFor(name) && !found.has(name))
+      found.set(name, inspectFixture(inspection, await fixture(name)));
+  for (const [name, options, sides, sheets] of goldenSet) {
     const facts = await found.get(name);
     if (facts === undefined) {
-      t.diagnostic(`${name} ${missing(name)}`);
+      t.diagnostic(`${name} ${skipReasonFor(name)}`);
       continue;
     }
     assert.ok(!isRefusal(facts), name);
-    const { lines, sheets: counted } = quote(pack(facts), { ...plainTicket, ...asked }, profile);
-    const told = lines.map(
+    const { lines, sheets: counted } = quoteDocument(
+      packFacts(facts),
+      { ...plainTicket, ...options },
+      profile,
+    );
+    const summaries = lines.map(
       ({ impressions, color, size }) => `${impressions} ${color ? "colour " : ""}${size}`,
     );
     assert.deepEqual(
-      { sides: told.toSorted(), sheets: counted },
+      { sides: summaries.toSorted(), sheets: counted },
       { sides: sides.split(", ").toSorted(), sheets },
-      `${name} ${JSON.stringify(asked)}`,
+      `${name} ${JSON.stringify(options)}`,
     );
   }
 });

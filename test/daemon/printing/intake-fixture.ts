@@ -1,4 +1,5 @@
-// Parts that intake tests share: an intake over a real spool and a clock that stands, and clients on slow lines.
+// Shared helpers of the intake tests: an intake over a real spool with a manual clock, and simulated slow
+// clients.
 import { readdir } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
@@ -9,11 +10,11 @@ import type { Submission } from "../../../daemon/printing/jobs/submission.ts";
 import type { Spool, SpoolLimits } from "../../../daemon/printing/spool/spool.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { openSpool, quiet, temporary, wide } from "./spool-fixture.ts";
+import { createTempDirectory, discardingLog, generousSpoolLimits, openSpool } from "./spool-fixture.ts";
 
 export const pdf = "application/pdf";
 
-export function asked(more: Partial<Submission> = {}): Submission {
+export function buildSubmission(more: Partial<Submission> = {}): Submission {
   return {
     queue: { name: "hall" as QueueName, mode: "pull", printers: [], leastStrength: "named", tell: "auto" },
     sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.1" },
@@ -24,23 +25,23 @@ export function asked(more: Partial<Submission> = {}): Submission {
   };
 }
 
-export interface Stage {
+export interface IntakeFixture {
   readonly spool: Spool;
   readonly intake: Intake;
   readonly accepted: Job[];
-  /** Jobs that a start found in the spool. */
+  /** Jobs that were recovered from the spool at start-up. */
   readonly found: Job[];
   readonly clock: ManualClock;
   readonly directory: string;
 }
 
-export async function stage(
+export async function createIntakeFixture(
   t: TestContext,
   more: { directory?: string; clock?: ManualClock; limits?: SpoolLimits } = {},
-): Promise<Stage> {
-  const directory = more.directory ?? (await temporary(t));
+): Promise<IntakeFixture> {
+  const directory = more.directory ?? (await createTempDirectory(t));
   const clock = more.clock ?? new ManualClock();
-  const spool = await openSpool(t, directory, { clock, limits: more.limits ?? wide });
+  const spool = await openSpool(t, directory, { clock, limits: more.limits ?? generousSpoolLimits });
   const accepted: Job[] = [];
   const found: Job[] = [];
   const intake = createIntake({
@@ -48,7 +49,7 @@ export async function stage(
     clock,
     random: systemRandom,
     box: "box-1" as BoxId,
-    log: quiet,
+    log: discardingLog,
     accepted: (job, why) => {
       accepted.push(job);
       if (why === "found") found.push(job);
@@ -58,27 +59,27 @@ export async function stage(
   return { spool, intake, accepted, found, clock, directory };
 }
 
-export async function* streamed(...chunks: Uint8Array[]): AsyncGenerator<Uint8Array> {
+export async function* streamOfChunks(...chunks: Uint8Array[]): AsyncGenerator<Uint8Array> {
   yield* chunks;
 }
 
-/** Goes on when told to: a client on a slow line. */
-export function slowly(first: Uint8Array): {
+/** Simulates a slow client: the stream yields `first`, then waits until `go` is called. */
+export function createPausedStream(first: Uint8Array): {
   stream: AsyncGenerator<Uint8Array>;
   go: (next?: Uint8Array | Error) => void;
 } {
   let go: (next?: Uint8Array | Error) => void = () => {};
-  const told = new Promise<Uint8Array | Error | undefined>((resolve) => {
+  const resumed = new Promise<Uint8Array | Error | undefined>((resolve) => {
     go = resolve;
   });
   async function* stream(): AsyncGenerator<Uint8Array> {
     yield first;
-    const next = await told;
+    const next = await resumed;
     if (next instanceof Error) throw next;
     if (next) yield next;
   }
   return { stream: stream(), go };
 }
 
-export const jobFiles = async (directory: string): Promise<string[]> =>
+export const listJobFiles = async (directory: string): Promise<string[]> =>
   (await readdir(directory)).filter((name) => name.endsWith(".job"));

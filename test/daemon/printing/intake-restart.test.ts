@@ -6,26 +6,34 @@ import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import type { LeftoverState } from "../../../daemon/printing/jobs/intake.ts";
-import { asked, pdf, slowly, stage, streamed } from "./intake-fixture.ts";
-import { aDocument, readAll, sha256, taken } from "./spool-fixture.ts";
+import {
+  buildSubmission,
+  createIntakeFixture,
+  createPausedStream,
+  pdf,
+  streamOfChunks,
+} from "./intake-fixture.ts";
+import { assertAccepted, randomDocument, readAll, sha256 } from "./spool-fixture.ts";
 
 const seconds = 1000;
 
 test("after a restart: whole jobs the state has not heard of are accepted again, open ones stay open, ended and broken ones go", async (t) => {
-  const before = await stage(t);
+  const before = await createIntakeFixture(t);
   const submit = async (): Promise<Job> =>
-    taken(await before.intake.submit(asked(), pdf, streamed(aDocument(300_000))));
+    assertAccepted(
+      await before.intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(300_000))),
+    );
   const live = await submit();
   const ended = await submit();
   const unknown = await submit();
-  const stale = taken(await before.intake.open(asked()));
+  const stale = assertAccepted(await before.intake.open(buildSubmission()));
   before.clock.advance(200 * seconds);
-  const open = taken(await before.intake.open(asked()));
-  const halfSent = taken(await before.intake.open(asked({ title: "half" })));
-  const half = slowly(aDocument(600_000));
+  const open = assertAccepted(await before.intake.open(buildSubmission()));
+  const halfSent = assertAccepted(await before.intake.open(buildSubmission({ title: "half" })));
+  const half = createPausedStream(randomDocument(600_000));
   const sending = before.intake.receive(halfSent.id, pdf, half.stream, true);
-  const closable = taken(await before.intake.open(asked()));
-  await before.intake.receive(closable.id, pdf, streamed(aDocument(99)), false);
+  const closable = assertAccepted(await before.intake.open(buildSubmission()));
+  await before.intake.receive(closable.id, pdf, streamOfChunks(randomDocument(99)), false);
   before.intake.stop();
   await before.spool.close();
   half.go(new Error("restart"));
@@ -33,7 +41,7 @@ test("after a restart: whole jobs the state has not heard of are accepted again,
   await writeFile(join(before.directory, "01890000-garbage.job"), "not a job at all");
 
   before.clock.advance(60 * seconds);
-  const after = await stage(t, { directory: before.directory, clock: before.clock });
+  const after = await createIntakeFixture(t, { directory: before.directory, clock: before.clock });
   const fates = new Map<JobId, LeftoverState>([
     [live.id, "live"],
     [ended.id, "ended"],
@@ -56,10 +64,15 @@ test("after a restart: whole jobs the state has not heard of are accepted again,
   );
   assert.equal(after.intake.fresh(stale.id), undefined);
 
-  const document = aDocument(800_000);
-  const resumed = taken(await after.intake.receive(halfSent.id, pdf, streamed(document), true));
+  const document = randomDocument(800_000);
+  const resumed = assertAccepted(
+    await after.intake.receive(halfSent.id, pdf, streamOfChunks(document), true),
+  );
   assert.deepEqual([resumed.number, resumed.title], [halfSent.number, "half"]);
   assert.equal(sha256(await readAll(after.spool.read(halfSent.id))), sha256(document));
-  assert.ok(taken(await after.intake.submit(asked(), pdf, streamed(aDocument(10)))).number > closable.number);
+  assert.ok(
+    assertAccepted(await after.intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))))
+      .number > closable.number,
+  );
   assert.equal(after.found.length, 2);
 });

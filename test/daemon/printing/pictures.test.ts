@@ -1,20 +1,27 @@
-// Pictures of first pages: sealed beside their documents, gone with them, and kept over a restart.
+// Tests first-page previews: encrypted next to their documents, destroyed with them, and kept across a
+// restart.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { aDocument, aJob, openSpool, put, temporary } from "./spool-fixture.ts";
+import {
+  buildSpoolJob,
+  createTempDirectory,
+  openSpool,
+  putDocument,
+  randomDocument,
+} from "./spool-fixture.ts";
 
 const png = Buffer.from("PICTURE-77aa ".repeat(500));
 
 test("a picture is read back, tells nothing on the disk, and is destroyed with its document", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const job = aJob();
-  const other = aJob();
-  for (const each of [job, other]) await put(spool, each, aDocument(1_000));
+  const job = buildSpoolJob();
+  const other = buildSpoolJob();
+  for (const each of [job, other]) await putDocument(spool, each, randomDocument(1_000));
   await spool.keepPicture(job.id, png);
-  // An engine that gave up is asked again: the later picture holds.
+  // Save a second picture, as after a retried inspection; the later one wins.
   await spool.keepPicture(job.id, Buffer.concat([png, png]));
   assert.deepEqual([spool.pictures.has(job.id), spool.pictures.has(other.id)], [true, false]);
   assert.equal((await spool.pictures.read(job.id))?.length, 2 * png.length);
@@ -32,10 +39,10 @@ test("a picture is read back, tells nothing on the disk, and is destroyed with i
 });
 
 test("after a restart the picture is still there", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const before = await openSpool(t, directory);
-  const job = aJob();
-  await put(before, job, aDocument(1_000));
+  const job = buildSpoolJob();
+  await putDocument(before, job, randomDocument(1_000));
   await before.keepPicture(job.id, png);
   await before.close();
   const after = await openSpool(t, directory);

@@ -1,31 +1,31 @@
-// Tests a release from the card to the ledger, at a printer behind a raw connection: the charge is what it reports.
+// Tests a release from card to ledger at a printer on a raw TCP port: the charge follows the printer's count.
 import assert from "node:assert/strict";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { createDelivery } from "../../../daemon/printing/jobs/delivery.ts";
-import { openPrinter } from "../../../daemon/printing/printers/drivers/registry.ts";
 import { Releases, type RunningRelease } from "../../../daemon/printing/jobs/release.ts";
+import { openPrinter } from "../../../daemon/printing/printers/drivers/registry.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { type PjlPrinterOptions, startPjlPrinter } from "../../fakes/pjl-printer.ts";
 import { box } from "../state/world.ts";
-import { fast } from "./printers/drivers/setting.ts";
-import { quiet } from "./spool-fixture.ts";
+import { createFastClock } from "./printers/drivers/driver-fixture.ts";
+import { discardingLog } from "./spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
 const ann = "u-ann" as UserId;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
-/** Ann has 5.00; her letter of two pages costs 0.10. */
-async function school(t: TestContext, options: PjlPrinterOptions) {
+/** Sets up Ann with 5.00 and a two-page letter that costs 0.10. */
+async function setUp(t: TestContext, options: PjlPrinterOptions) {
   const printer = await startPjlPrinter({ pages: 2, ...options });
   t.after(() => printer.close());
   const fake = fakeBox();
   const { world, deps } = fake;
-  const clock = fast(50);
+  const clock = createFastClock(50);
   const uri = `socket://127.0.0.1:${printer.port}`;
   const device = openPrinter(uri, {
     clock,
@@ -56,7 +56,7 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
   };
   const delivery = createDelivery({
     clock,
-    log: quiet,
+    log: discardingLog,
     addressOf: () => uri,
     deviceFor: () => device,
     record,
@@ -73,7 +73,7 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
     spool,
     deliver: delivery.deliver,
     clock,
-    log: quiet,
+    log: discardingLog,
     box,
   });
   const release = async (): Promise<RunningRelease> => {
@@ -95,7 +95,7 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
 }
 
 test("a letter is charged by the pages the printer told of", async (t) => {
-  const { printer, handles, release, userCredit } = await school(t, {});
+  const { printer, handles, release, userCredit } = await setUp(t, {});
   const running = await release();
   await running.done;
   assert.deepEqual([printer.paper.length, userCredit()?.balance, userCredit()?.reserved], [2, 49_000, 0]);
@@ -103,7 +103,7 @@ test("a letter is charged by the pages the printer told of", async (t) => {
 });
 
 test("a jam whose owner has left: the one page that came out is charged, the rest is not", async (t) => {
-  const { printer, release, userCredit } = await school(t, {});
+  const { printer, release, userCredit } = await setUp(t, {});
   printer.jam(1);
   const running = await release();
   const reasons = new Promise((resolve) =>
@@ -116,7 +116,7 @@ test("a jam whose owner has left: the one page that came out is charged, the res
 });
 
 test("at a printer that never says a word the price announced is charged", async (t) => {
-  const { printer, release, userCredit } = await school(t, { mute: true });
+  const { printer, release, userCredit } = await setUp(t, { mute: true });
   const running = await release();
   const settled = await running.done;
   assert.deepEqual([printer.paper.length, userCredit()?.balance], [2, 49_000]);

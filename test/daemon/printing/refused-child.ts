@@ -1,9 +1,16 @@
-// Writes small documents into a spool whose disk fails now and then, and reports the fate of each, until it is killed.
-// Usage: node refused-child.ts <spool directory>
+// Child process that writes small documents into a spool with an intermittently failing disk, and prints each
+// outcome, until it is killed. Usage: node refused-child.ts <spool directory>
 import { Spool } from "../../../daemon/printing/spool/spool.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { aDocument, aJob, boxKey, put, quiet, wide } from "./spool-fixture.ts";
+import {
+  boxKey,
+  buildSpoolJob,
+  discardingLog,
+  generousSpoolLimits,
+  putDocument,
+  randomDocument,
+} from "./spool-fixture.ts";
 
 const [directory = ""] = process.argv.slice(2);
 const spool = await Spool.open({
@@ -11,14 +18,14 @@ const spool = await Spool.open({
   boxKey,
   clock: systemClock,
   random: systemRandom,
-  limits: wide,
-  log: quiet,
+  limits: generousSpoolLimits,
+  log: discardingLog,
 });
 for (;;) {
-  const job = aJob();
-  const told = await put(spool, job, aDocument(3_000)).then(
+  const job = buildSpoolJob();
+  const outcome = await putDocument(spool, job, randomDocument(3_000)).then(
     () => "ok",
     () => "refused",
   );
-  process.stdout.write(`${told} ${job.id}\n`);
+  process.stdout.write(`${outcome} ${job.id}\n`);
 }

@@ -1,4 +1,5 @@
-// Tests a release whose answer was lost, repeated under its key: one reservation, one delivery, the same answer.
+// Tests retrying a release with its idempotency key after a lost response: one reservation, one delivery and
+// the same response.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
@@ -8,21 +9,21 @@ import type { CommandId, PrinterName, QueueName, UserId } from "../../../daemon/
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { Recovery } from "../../../daemon/printing/jobs/recovery.ts";
-import type { PrintOrder } from "../../../daemon/printing/printers/drivers/contract.ts";
 import { type Deliver, Releases } from "../../../daemon/printing/jobs/release.ts";
+import type { PrintOrder } from "../../../daemon/printing/printers/drivers/contract.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { sentence } from "../../../daemon/words/refusals.ts";
+import { refusalSentence } from "../../../daemon/words/refusals.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { box } from "../state/world.ts";
-import { quiet } from "./spool-fixture.ts";
+import { discardingLog } from "./spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
 const ann = "u-ann" as UserId;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
-function school() {
+function setUp() {
   const fake = fakeBox(new ManualClock());
   const { world } = fake;
   world.must({
@@ -48,14 +49,15 @@ function school() {
 const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
 
 test("asked twice at once and again after the end and after a restart, a release under its key happens once", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   let delivered = 0;
   const deliver: Deliver = async () => {
     delivered++;
     return { source: "job", final: "completed", impressions: 2, sent: true } as never;
   };
-  const started = (): Releases => new Releases({ accounting, spool, deliver, clock, log: quiet, box });
+  const started = (): Releases =>
+    new Releases({ accounting, spool, deliver, clock, log: discardingLog, box });
   const releases = started();
   const request = { id: "http.cli.desk-3-0007" as CommandId, job: job.id, printer: hall, by: operator };
   const [one, two] = await Promise.all([releases.releaseOnce(request), releases.releaseOnce(request)]);
@@ -72,28 +74,31 @@ test("asked twice at once and again after the end and after a restart, a release
 });
 
 test("a reservation that a process before this one made is left to recovery, not started again", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const never: Deliver = async () => assert.fail("recovery knows what was sent");
-  const releases = new Releases({ accounting, spool, deliver: never, clock, log: quiet, box });
+  const releases = new Releases({ accounting, spool, deliver: never, clock, log: discardingLog, box });
   const request = { id: "http.cli.desk-3-0008" as CommandId, job: job.id, printer: hall, by: operator };
   const made = await accounting.execute({ name: "reserve", settler: box, ...request });
   assert.deepEqual(await releases.releaseOnce(request), made);
   assert.equal(releases.knows(job.id), false);
 });
 
-const turns = async (): Promise<void> => {
+const flushPromises = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await new Promise((resolve) => setImmediate(resolve));
 };
 const printed: Evidence = { source: "paper-log", final: "completed", impressions: 2, sent: true };
 const nothingSent: Evidence = { source: "quote", final: "aborted", sent: false };
-const off = new Fault("printer-failed", "no answer", { retry: "later" });
+const printerOffFault = new Fault("printer-failed", "no answer", { retry: "later" });
 
-/** A spool that says when it begins to clear a delivery, and ends when it is let; the delivery after that waits in its lane. */
-function tail(
+/**
+ * Sets up a spool that signals when it starts clearing a delivery record and finishes only when the test
+ * allows. The next delivery waits in the printer's queue.
+ */
+function setUpPausedCleanup(
   accounting: Accounting,
   clock: ManualClock,
-  first: (order: PrintOrder) => Promise<Evidence> = () => Promise.reject(off),
+  first: (order: PrintOrder) => Promise<Evidence> = () => Promise.reject(printerOffFault),
 ) {
   const clearing = Promise.withResolvers<void>();
   const cleared = Promise.withResolvers<void>();
@@ -115,9 +120,17 @@ function tail(
       log.push("cleared");
     },
   };
-  const releases = new Releases({ accounting, spool: slow, deliver, clock, log: quiet, box });
+  const releases = new Releases({ accounting, spool: slow, deliver, clock, log: discardingLog, box });
   const recall = async (): Promise<never> => assert.fail("nothing was sent");
-  const recovery = new Recovery({ accounting, spool: slow, releases, recall, clock, log: quiet, box });
+  const recovery = new Recovery({
+    accounting,
+    spool: slow,
+    releases,
+    recall,
+    clock,
+    log: discardingLog,
+    box,
+  });
   return {
     releases,
     recovery,
@@ -129,9 +142,12 @@ function tail(
 }
 
 test("a release asked for while the attempt before clears up waits for that, is nobody else's to void, and is paid", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
-  const { releases, recovery, clearing, letClear, print, log } = tail(accounting, clock as ManualClock);
+  const { releases, recovery, clearing, letClear, print, log } = setUpPausedCleanup(
+    accounting,
+    clock as ManualClock,
+  );
   assert.ok(
     !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
   );
@@ -142,12 +158,12 @@ test("a release asked for while the attempt before clears up waits for that, is 
     printer: hall,
     by: operator,
   });
-  await turns();
+  await flushPromises();
   assert.deepEqual(log, ["attempt 1"], "what is cleared may be the second attempt's");
   letClear();
   const reserved = await again;
   assert.ok(!isRefusal(reserved));
-  await turns();
+  await flushPromises();
   await recovery.pass();
   assert.deepEqual(
     [accounting.query({ name: "job", id: job.id })?.reservation, releases.knows(job.id)],
@@ -160,19 +176,19 @@ test("a release asked for while the attempt before clears up waits for that, is 
 });
 
 test("an attempt that ends while the next is being reserved keeps the printer's turn until it has cleared up", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { clock } = deps;
-  const asked = Promise.withResolvers<void>();
+  const request = Promise.withResolvers<void>();
   const accounting: Accounting = {
     ...deps.accounting,
     execute: async (command) => {
-      if (command.id === key) await asked.promise;
+      if (command.id === key) await request.promise;
       return deps.accounting.execute(command);
     },
   };
   const key = "http.cli.desk-3-0010" as CommandId;
   const first = Promise.withResolvers<Evidence>();
-  const { releases, recovery, clearing, letClear, print, log } = tail(
+  const { releases, recovery, clearing, letClear, print, log } = setUpPausedCleanup(
     accounting,
     clock as ManualClock,
     () => first.promise,
@@ -181,11 +197,11 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
     !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
   );
   const again = releases.releaseOnce({ id: key, job: job.id, printer: hall, by: operator });
-  await turns();
+  await flushPromises();
   first.resolve(nothingSent);
   await clearing;
-  asked.resolve();
-  await turns();
+  request.resolve();
+  await flushPromises();
   await recovery.pass();
   assert.deepEqual(log, ["attempt 1"]);
   letClear();
@@ -198,13 +214,13 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
 });
 
 test("what the attempt before found its document to be is known before money is set aside again", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const reads = async (order: PrintOrder): Promise<Evidence> => {
     for await (const _chunk of order.document()) assert.fail("damaged from its first byte");
     return printed;
   };
-  const { releases, clearing, letClear, log } = tail(accounting, clock as ManualClock, reads);
+  const { releases, clearing, letClear, log } = setUpPausedCleanup(accounting, clock as ManualClock, reads);
   assert.ok(
     !isRefusal(await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator })),
   );
@@ -215,16 +231,16 @@ test("what the attempt before found its document to be is known before money is 
     printer: hall,
     by: operator,
   });
-  await turns();
+  await flushPromises();
   letClear();
   assert.deepEqual(await again, { refused: "document-damaged" });
   assert.deepEqual(log, ["attempt 1", "cleared"]);
 });
 
 test("what recovery ends is cleared up before the job is released again", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
-  const { releases, clearing, letClear, print, log } = tail(accounting, clock as ManualClock);
+  const { releases, clearing, letClear, print, log } = setUpPausedCleanup(accounting, clock as ManualClock);
   const left = await accounting.execute({
     name: "reserve",
     settler: box,
@@ -242,7 +258,7 @@ test("what recovery ends is cleared up before the job is released again", async 
     printer: hall,
     by: operator,
   });
-  await turns();
+  await flushPromises();
   assert.deepEqual(log, []);
   letClear();
   await Promise.all([ended, again]);
@@ -252,17 +268,17 @@ test("what recovery ends is cleared up before the job is released again", async 
 });
 
 test("a key of which nothing came is refused while the job lives: its client would wait for a print nobody makes", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const started = (deliver: Deliver): Releases =>
-    new Releases({ accounting, spool, deliver, clock, log: quiet, box });
+    new Releases({ accounting, spool, deliver, clock, log: discardingLog, box });
   const request = { id: "http.cli.desk-3-0012" as CommandId, job: job.id, printer: hall, by: operator };
   const left = await accounting.execute({ name: "reserve", settler: box, ...request });
   assert.ok(!isRefusal(left));
-  const releases = started(() => Promise.reject(off));
+  const releases = started(() => Promise.reject(printerOffFault));
   const nothing = { deliveryOf: async () => undefined, clearDelivery: async () => undefined };
   const recall = async (): Promise<never> => assert.fail("nothing was sent");
-  await new Recovery({ accounting, spool: nothing, releases, recall, clock, log: quiet, box }).pass();
+  await new Recovery({ accounting, spool: nothing, releases, recall, clock, log: discardingLog, box }).pass();
   const voided = { refused: "job-not-possible", with: { reservation: left.id } };
   assert.deepEqual(await releases.releaseOnce(request), voided);
   assert.equal(accounting.query({ name: "job", id: job.id })?.state, "pending-held");
@@ -283,11 +299,11 @@ test("a key of which nothing came is refused while the job lives: its client wou
 });
 
 test("whoever asks while somebody else is just being refused is answered for themselves; of two who may print, one does", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const deliver: Deliver = async () =>
     ({ source: "job", final: "completed", impressions: 2, sent: true }) as never;
-  const releases = new Releases({ accounting, spool, deliver, clock, log: quiet, box });
+  const releases = new Releases({ accounting, spool, deliver, clock, log: discardingLog, box });
   const request = { job: job.id, printer: hall, ticket: plainTicket, by: operator };
   const answers = await Promise.all([
     releases.release({ ...request, shown: money(1) }),
@@ -302,7 +318,7 @@ test("whoever asks while somebody else is just being refused is answered for the
 });
 
 test("a job sent with a PIN is released by nobody while that is to be typed", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   await accounting.execute({
     name: "cancel-job",
@@ -324,21 +340,21 @@ test("a job sent with a PIN is released by nobody while that is to be typed", as
     spool,
     deliver,
     clock,
-    log: quiet,
+    log: discardingLog,
     box,
     locked: () => !isTyped,
   });
-  const asked = { job: locked.id, printer: hall, by: operator };
-  const once = (key: string) => releases.releaseOnce({ ...asked, id: `http.cli.${key}` as CommandId });
+  const request = { job: locked.id, printer: hall, by: operator };
+  const once = (key: string) => releases.releaseOnce({ ...request, id: `http.cli.${key}` as CommandId });
   const owner = { kind: "user", name: "ann" } as const;
   assert.deepEqual(
-    await releases.release({ ...asked, by: owner, ticket: plainTicket }),
+    await releases.release({ ...request, by: owner, ticket: plainTicket }),
     refuse("job-password-wait"),
   );
-  const told = await once("1");
-  assert.ok(isRefusal(told));
+  const result = await once("1");
+  assert.ok(isRefusal(result));
   assert.match(
-    sentence("en", told, "EUR"),
+    refusalSentence("en", result, "EUR"),
     /only its owner can type/,
     "who releases it for them cannot know it",
   );
@@ -350,7 +366,7 @@ test("a job sent with a PIN is released by nobody while that is to be typed", as
 });
 
 test("a job that is about to be deleted is not released", async () => {
-  const { deps, job } = school();
+  const { deps, job } = setUp();
   const { accounting, clock } = deps;
   const deliver: Deliver = () => assert.fail("nothing is sent");
   const leaving = new Set([job.id]);
@@ -359,7 +375,7 @@ test("a job that is about to be deleted is not released", async () => {
     spool,
     deliver,
     clock,
-    log: quiet,
+    log: discardingLog,
     box,
     isLeaving: (id) => leaving.has(id),
   });

@@ -1,4 +1,4 @@
-// Tests the thread that seals and writes small documents.
+// Tests the worker thread that encrypts and writes small documents.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { mkdir, rmdir, stat } from "node:fs/promises";
@@ -6,14 +6,18 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { jobFile } from "../../../daemon/printing/spool/disk.ts";
-import { spoolKeys } from "../../../daemon/printing/spool/format.ts";
+import { deriveSpoolKeys } from "../../../daemon/printing/spool/format.ts";
 import { readDocument, readHeader } from "../../../daemon/printing/spool/reader.ts";
-import { bufferBytes, restMs, SmallFileWriter } from "../../../daemon/printing/spool/small-file-writer.ts";
+import {
+  batchBufferBytes,
+  SmallFileWriter,
+  writerIdleMs,
+} from "../../../daemon/printing/spool/small-file-writer.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { aDocument, aJob, readAll, sha256, temporary } from "./spool-fixture.ts";
+import { buildSpoolJob, createTempDirectory, randomDocument, readAll, sha256 } from "./spool-fixture.ts";
 
-const pageOf = (job: ReturnType<typeof aJob>) => ({
+const pageOf = (job: ReturnType<typeof buildSpoolJob>) => ({
   id: job.id,
   person: "00".repeat(8),
   job: JSON.stringify(job),
@@ -21,14 +25,14 @@ const pageOf = (job: ReturnType<typeof aJob>) => ({
 });
 
 test("documents handed over together each become a file of their own; one that cannot be written fails alone", async (t) => {
-  const directory = await temporary(t);
-  const keys = spoolKeys(randomBytes(32));
+  const directory = await createTempDirectory(t);
+  const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
   t.after(() => scribe.close());
-  const write = (job: ReturnType<typeof aJob>, document: Buffer) =>
+  const write = (job: ReturnType<typeof buildSpoolJob>, document: Buffer) =>
     scribe.write(pageOf(job), [document.subarray(0, 100), document.subarray(100)]);
-  const jobs = ["1", "2", "3", "no/such/folder"].map((n) => aJob({ id: `job-${n}` as JobId }));
-  const documents = [3_000, 70_000, 200_000, 5_000].map((bytes) => aDocument(bytes));
+  const jobs = ["1", "2", "3", "no/such/folder"].map((n) => buildSpoolJob({ id: `job-${n}` as JobId }));
+  const documents = [3_000, 70_000, 200_000, 5_000].map((bytes) => randomDocument(bytes));
   const ends = await Promise.allSettled(jobs.map((job, i) => write(job, documents[i] as Buffer)));
   for (const [i, job] of jobs.slice(0, 3).entries()) {
     const end = ends[i];
@@ -43,7 +47,7 @@ test("documents handed over together each become a file of their own; one that c
   assert.ok(ends[3]?.status === "rejected");
   assert.equal(ends[3].reason.code, "ENOENT");
   const job = jobs[0] as (typeof jobs)[0];
-  await assert.rejects(write(job, aDocument(200)), { code: "EEXIST" });
+  await assert.rejects(write(job, randomDocument(200)), { code: "EEXIST" });
   assert.ok(
     (await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(documents[0] as Buffer),
     "what stood there stands",
@@ -51,13 +55,13 @@ test("documents handed over together each become a file of their own; one that c
 });
 
 test("more than the buffer holds is written in turns, each document as it came", async (t) => {
-  const directory = await temporary(t);
-  const keys = spoolKeys(randomBytes(32));
+  const directory = await createTempDirectory(t);
+  const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
   t.after(() => scribe.close());
   const write = async (i: number): Promise<void> => {
-    const job = aJob({ id: `job-${i}` as JobId });
-    const document = aDocument(bufferBytes / 3 - 100 * i);
+    const job = buildSpoolJob({ id: `job-${i}` as JobId });
+    const document = randomDocument(batchBufferBytes / 3 - 100 * i);
     const { hash } = await scribe.write(pageOf(job), [document]);
     assert.equal(hash, sha256(document));
     assert.ok((await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(document));
@@ -67,12 +71,13 @@ test("more than the buffer holds is written in turns, each document as it came",
 });
 
 test("a disk that could not be written for a while is written again, though documents came all the time", async (t) => {
-  const directory = await temporary(t);
-  const keys = spoolKeys(randomBytes(32));
+  const directory = await createTempDirectory(t);
+  const keys = deriveSpoolKeys(randomBytes(32));
   const scribe = new SmallFileWriter(directory, keys, systemClock);
   t.after(() => scribe.close());
-  const write = (id: string) => scribe.write(pageOf(aJob({ id: id as JobId })), [aDocument(1_000)]);
-  await mkdir(join(directory, "write-ahead")); // its log cannot be opened
+  const write = (id: string) =>
+    scribe.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
+  await mkdir(join(directory, "write-ahead")); // a directory in its place makes the log impossible to open
   await assert.rejects(write("first"), { code: "EISDIR" });
   await assert.rejects(write("second"), { code: "EISDIR" });
   await rmdir(join(directory, "write-ahead"));
@@ -80,18 +85,19 @@ test("a disk that could not be written for a while is written again, though docu
 });
 
 test("its thread ends when no document comes for a while, and the next one starts another", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const clock = new ManualClock();
-  const scribe = new SmallFileWriter(directory, spoolKeys(randomBytes(32)), clock);
+  const scribe = new SmallFileWriter(directory, deriveSpoolKeys(randomBytes(32)), clock);
   t.after(() => scribe.close());
-  const write = (id: string) => scribe.write(pageOf(aJob({ id: id as JobId })), [aDocument(1_000)]);
+  const write = (id: string) =>
+    scribe.write(pageOf(buildSpoolJob({ id: id as JobId })), [randomDocument(1_000)]);
   assert.equal(scribe.awake, false);
   await write("first");
-  await clock.advance(restMs - 1);
+  await clock.advance(writerIdleMs - 1);
   await write("second");
-  await clock.advance(restMs);
+  await clock.advance(writerIdleMs);
   assert.equal(scribe.awake, true, "the second came after the thread was last looked at");
-  await clock.advance(restMs);
+  await clock.advance(writerIdleMs);
   assert.equal(scribe.awake, false);
   assert.equal((await write("third")).bytes, 1_000);
 });

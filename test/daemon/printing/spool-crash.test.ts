@@ -1,4 +1,5 @@
-// Tests the spool through kill −9, a power cut, a full disk and a disk that fails: acknowledged documents are whole, others leave nothing.
+// Tests the spool under kill -9, a power cut, a full disk and a failing disk: acknowledged documents are
+// intact, and the others leave nothing behind.
 import assert from "node:assert/strict";
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,18 +16,18 @@ import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 import {
-  aDocument,
-  aJob,
+  assertAccepted,
+  buildSpoolJob,
+  createTempDirectory,
+  discardingLog,
   openSpool,
-  put,
-  quiet,
+  putDocument,
+  randomDocument,
   readAll,
   sha256,
-  taken,
-  temporary,
 } from "./spool-fixture.ts";
-import { isSweep } from "../../runner/sweeps.ts";
 
 const run = promisify(execFile);
 const isRoot = process.getuid?.() === 0;
@@ -39,30 +40,34 @@ interface Acknowledgements {
   readonly lines: string[];
 }
 
-/** Listens until `enough` says so. */
-async function listen(child: ChildProcess, told: Acknowledgements, enough: () => boolean): Promise<void> {
+/** Collects the child's acknowledgements until `enough` returns true. */
+async function collectAcknowledgements(
+  child: ChildProcess,
+  reported: Acknowledgements,
+  enough: () => boolean,
+): Promise<void> {
   assert.ok(child.stdout);
   for await (const line of createInterface({ input: child.stdout })) {
-    told.lines.push(line);
+    reported.lines.push(line);
     const [word, id = "", hash = "", number] = line.split(" ");
-    if (word === "opened") told.opened.add(id as JobId);
+    if (word === "opened") reported.opened.add(id as JobId);
     if (word === "ok") {
-      told.acknowledged.set(id as JobId, hash);
-      told.numbers.push(Number(number));
+      reported.acknowledged.set(id as JobId, hash);
+      reported.numbers.push(Number(number));
     }
     if (enough()) return;
   }
 }
 
-const nothingTold = (): Acknowledgements => ({
+const emptyAcknowledgements = (): Acknowledgements => ({
   acknowledged: new Map(),
   numbers: [],
   opened: new Set(),
   lines: [],
 });
 
-/** After the crash every acknowledged job is there, whole, and no number comes again. */
-async function examine(t: TestContext, directory: string, told: Acknowledgements): Promise<void> {
+/** Asserts that every acknowledged job survived the crash intact, and that no job number is reused. */
+async function assertRecovered(t: TestContext, directory: string, reported: Acknowledgements): Promise<void> {
   const spool = await openSpool(t, directory);
   const accepted = new Map<JobId, Job>();
   const intake = createIntake({
@@ -70,11 +75,11 @@ async function examine(t: TestContext, directory: string, told: Acknowledgements
     clock: systemClock,
     random: systemRandom,
     box: "box-1" as BoxId,
-    log: quiet,
+    log: discardingLog,
     accepted: (job) => void accepted.set(job.id, job),
   });
   await intake.recover(() => "unknown");
-  for (const [id, hash] of told.acknowledged) {
+  for (const [id, hash] of reported.acknowledged) {
     assert.equal(accepted.get(id)?.document?.hash, hash, `acknowledged job ${id} came back`);
     assert.deepEqual(accepted.get(id)?.reasons, ["job-release-wait"]);
     assert.equal(sha256(await readAll(spool.read(id))), hash);
@@ -85,9 +90,9 @@ async function examine(t: TestContext, directory: string, told: Acknowledgements
       job.document?.hash,
       `job ${id}, told or not, is whole`,
     );
-  for (const id of told.opened)
+  for (const id of reported.opened)
     assert.ok(accepted.has(id) || intake.fresh(id)?.state === "pending-held", `open job ${id} is still open`);
-  assert.ok(!told.numbers.includes(await spool.nextNumber()));
+  assert.ok(!reported.numbers.includes(await spool.nextNumber()));
   const jobs = (await readdir(directory)).filter((name) => !["numbers", "write-ahead"].includes(name));
   assert.equal(jobs.length, (await spool.ids()).length);
   intake.stop();
@@ -95,17 +100,17 @@ async function examine(t: TestContext, directory: string, told: Acknowledgements
 }
 
 test("kill −9 amid submissions: every acknowledged job is readable and whole, every answered Create-Job still open", async (t) => {
-  const directory = join(await temporary(t), "spool");
-  const told = nothingTold();
+  const directory = join(await createTempDirectory(t), "spool");
+  const reported = emptyAcknowledgements();
   for (let life = 1; life <= 3; life++) {
     const child = spawn(process.execPath, [childScript, directory], { stdio: ["ignore", "pipe", "inherit"] });
     const exited = once(child, "exit");
-    await listen(child, told, () => told.acknowledged.size >= 60 * life);
+    await collectAcknowledgements(child, reported, () => reported.acknowledged.size >= 60 * life);
     child.kill("SIGKILL");
     await exited;
   }
-  assert.equal(new Set(told.numbers).size, told.numbers.length);
-  await examine(t, directory, told);
+  assert.equal(new Set(reported.numbers).size, reported.numbers.length);
+  await assertRecovered(t, directory, reported);
 });
 
 test("power cut on a real file system: what was acknowledged survives what was never synced", {
@@ -127,18 +132,19 @@ test("power cut on a real file system: what was acknowledged survives what was n
     await run("mkfs.ext4", ["-q", "-F", image]);
     await mounted(image);
     const directory = join(mount, "spool");
-    const told = nothingTold();
+    const reported = emptyAcknowledgements();
     const child = spawn(process.execPath, [childScript, directory], { stdio: ["ignore", "pipe", "inherit"] });
     const exited = once(child, "exit");
-    await listen(child, told, () => told.acknowledged.size >= 40);
+    await collectAcknowledgements(child, reported, () => reported.acknowledged.size >= 40);
     await run("xfs_io", ["-x", "-c", "shutdown", mount]);
     child.kill("SIGKILL");
     await exited;
     await unmount();
-    // A copy, because a sandbox that took over our mounts keeps the cut file system alive, and a second mount would be it.
+    // Mount a copy, because a sandbox that inherited our mounts keeps the old file system alive, and
+    // remounting the image would reuse it.
     await run("cp", ["--sparse=always", image, after]);
     await mounted(after);
-    await examine(t, directory, told);
+    await assertRecovered(t, directory, reported);
     await unmount();
   }
 });
@@ -158,28 +164,28 @@ test("a full disk: refused in one word, nothing acknowledged, nothing left, and 
 }, async (t) => {
   const mount = await smallDisk(t);
   const directory = join(mount, "spool");
-  // The disk is asked for free space once a second: a clock that stands still makes the disk itself say no.
+  // Freeze the clock, so that the once-a-second free space check does not run and the write itself fails.
   const spool = await openSpool(t, directory, { clock: { ...systemClock, monotonic: () => 0 } });
-  const kept = aJob();
-  await put(spool, kept, aDocument(1_000_000));
+  const kept = buildSpoolJob();
+  await putDocument(spool, kept, randomDocument(1_000_000));
   for (const size of [100_000, 3_500_000]) {
-    const job = aJob();
-    const document = aDocument(size);
+    const job = buildSpoolJob();
+    const document = randomDocument(size);
     const filler = join(mount, "filler");
     const { bavail, bsize } = await statfs(mount);
     await writeFile(filler, Buffer.alloc(bavail * bsize - 40_960));
-    const file = taken(await spool.create(job));
-    let said = await file.write(document);
-    if (!said) {
+    const file = assertAccepted(await spool.create(job));
+    let refusal = await file.write(document);
+    if (!refusal) {
       const finished = await file.finish({ format: "application/pdf" });
-      said = "refused" in finished ? finished : undefined;
+      refusal = "refused" in finished ? finished : undefined;
     }
-    assert.deepEqual(said, { refused: "spool-full" });
+    assert.deepEqual(refusal, { refused: "spool-full" });
     assert.deepEqual((await readdir(directory)).sort(), [`${kept.id}.job`, "numbers", "write-ahead"].sort());
     await unlink(filler);
   }
-  const later = aJob();
-  await put(spool, later, aDocument(2_000_000));
+  const later = buildSpoolJob();
+  await putDocument(spool, later, randomDocument(2_000_000));
   assert.equal((await readAll(spool.read(kept.id))).length, 1_000_000);
   assert.equal(spool.usage().files, 2);
 });
@@ -197,18 +203,18 @@ test("keepFree is kept: refused before the disk is full, and the free space is a
     keepFreeBytes: 2_000_000,
   };
   const spool = await openSpool(t, join(mount, "spool"), { limits });
-  await put(spool, aJob(), aDocument(1_500_000));
-  const file = taken(await spool.create(aJob()));
-  assert.deepEqual(await file.write(aDocument(1_000_000)), { refused: "spool-full" });
-  assert.deepEqual(await spool.create(aJob(), 1_000_000), { refused: "spool-full" });
+  await putDocument(spool, buildSpoolJob(), randomDocument(1_500_000));
+  const file = assertAccepted(await spool.create(buildSpoolJob()));
+  assert.deepEqual(await file.write(randomDocument(1_000_000)), { refused: "spool-full" });
+  assert.deepEqual(await spool.create(buildSpoolJob(), 1_000_000), { refused: "spool-full" });
   assert.equal(spool.usage().files, 1);
 });
 
 test("a sync fails with EIO: a fault, never an acknowledgement", {
   skip: !existsSync("/usr/bin/strace"),
 }, async (t) => {
-  const directory = join(await temporary(t), "spool");
-  const told = nothingTold();
+  const directory = join(await createTempDirectory(t), "spool");
+  const reported = emptyAcknowledgements();
   const inject = [
     "-f",
     "-qq",
@@ -224,26 +230,27 @@ test("a sync fails with EIO: a fault, never an acknowledgement", {
     detached: true,
   });
   const exited = once(child, "exit");
-  await listen(
+  await collectAcknowledgements(
     child,
-    told,
+    reported,
     () =>
-      told.acknowledged.size >= 20 && told.lines.filter((line) => line === "fault data-damaged").length >= 5,
+      reported.acknowledged.size >= 20 &&
+      reported.lines.filter((line) => line === "fault data-damaged").length >= 5,
   );
   assert.ok(child.pid);
   process.kill(-child.pid, "SIGKILL");
   await exited;
-  assert.ok(told.lines.includes("fault data-damaged"), "the injection was met");
-  const faults = told.lines.filter((line) => line.startsWith("fault"));
+  assert.ok(reported.lines.includes("fault data-damaged"), "the injection was met");
+  const faults = reported.lines.filter((line) => line.startsWith("fault"));
   assert.deepEqual([...new Set(faults)], ["fault data-damaged"]);
-  await examine(t, directory, { ...told, opened: new Set() });
+  await assertRecovered(t, directory, { ...reported, opened: new Set() });
 });
 
 test("a document that was refused since a sync failed does not come back after a crash", {
   skip: !existsSync("/usr/bin/strace"),
 }, async (t) => {
   for (const first of [5, 6, 7]) {
-    const directory = join(await temporary(t), "spool");
+    const directory = join(await createTempDirectory(t), "spool");
     const inject = [
       "-f",
       "-qq",
@@ -262,9 +269,9 @@ test("a document that was refused since a sync failed does not come back after a
     const exited = once(child, "exit");
     const ids = { ok: new Set<JobId>(), refused: new Set<JobId>() };
     for await (const line of createInterface({ input: child.stdout })) {
-      const [told, id] = line.split(" ") as ["ok" | "refused", JobId];
-      ids[told].add(id);
-      if (told === "refused") break;
+      const [reported, id] = line.split(" ") as ["ok" | "refused", JobId];
+      ids[reported].add(id);
+      if (reported === "refused") break;
     }
     assert.ok(child.pid);
     process.kill(-child.pid, "SIGKILL");
@@ -276,7 +283,7 @@ test("a document that was refused since a sync failed does not come back after a
 });
 
 test("a disk that cannot be written at start is a fault that says so", async (t) => {
-  const file = join(await temporary(t), "file");
+  const file = join(await createTempDirectory(t), "file");
   await writeFile(file, "");
   await assert.rejects(openSpool(t, join(file, "spool")), (error) => isFault(error, "data-damaged"));
 });

@@ -1,4 +1,4 @@
-// Parts that spool tests share: a spool in a directory of its own, jobs to put into it, documents to compare.
+// Shared helpers of the spool tests: a spool in a temporary directory, and sample jobs and documents.
 import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -19,7 +19,7 @@ import { createLog, type Log } from "../../../daemon/runtime/log.ts";
 import { systemRandom, uuidv7 } from "../../../daemon/runtime/random.ts";
 
 export const boxKey = Buffer.alloc(32, 7);
-export const wide: SpoolLimits = {
+export const generousSpoolLimits: SpoolLimits = {
   documentBytes: 2 ** 32,
   personBytes: 2 ** 33,
   totalBytes: 2 ** 34,
@@ -27,9 +27,9 @@ export const wide: SpoolLimits = {
   totalJobs: 1e6,
   keepFreeBytes: 0,
 };
-export const quiet: Log = createLog({ level: "error", sink: { write: () => {} } });
+export const discardingLog: Log = createLog({ level: "error", sink: { write: () => {} } });
 
-export async function temporary(t: TestContext): Promise<string> {
+export async function createTempDirectory(t: TestContext): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), "quoin-spool-"));
   t.after(() => rm(path, { recursive: true, force: true }));
   return path;
@@ -45,8 +45,8 @@ export async function openSpool(
     boxKey,
     clock: systemClock,
     random: systemRandom,
-    limits: wide,
-    log: quiet,
+    limits: generousSpoolLimits,
+    log: discardingLog,
     ...more,
   });
   t.after(() => spool.close().catch(() => {}));
@@ -55,7 +55,7 @@ export async function openSpool(
 
 let number = 0;
 
-export function aJob(more: Partial<Job> = {}): Job {
+export function buildSpoolJob(more: Partial<Job> = {}): Job {
   const id = uuidv7(systemClock.now(), systemRandom) as JobId;
   const sender = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.1" } as const;
   return {
@@ -76,8 +76,8 @@ export function aJob(more: Partial<Job> = {}): Job {
   };
 }
 
-/** Document that cannot be compressed or guessed, with `marker` in it. */
-export const aDocument = (bytes: number, marker = "MARKER-91af"): Buffer => {
+/** Returns an incompressible, random document that contains `marker`. */
+export const randomDocument = (bytes: number, marker = "MARKER-91af"): Buffer => {
   const document = randomBytes(bytes);
   document.write(marker, Math.min(100, Math.max(0, bytes - marker.length)));
   return document;
@@ -85,17 +85,22 @@ export const aDocument = (bytes: number, marker = "MARKER-91af"): Buffer => {
 
 export const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
-export function taken<T>(value: T | Refusal): T {
+export function assertAccepted<T>(value: T | Refusal): T {
   if (isRefusal(value)) throw new Error(`refused: ${value.refused}`);
   return value;
 }
 
-/** Puts a whole document into the spool in pieces of `step` bytes. */
-export async function put(spool: Spool, job: Job, document: Uint8Array, step = 16_384): Promise<SpoolFile> {
-  const file = taken(await spool.create(job));
+/** Writes a whole document into the spool in chunks of `step` bytes. */
+export async function putDocument(
+  spool: Spool,
+  job: Job,
+  document: Uint8Array,
+  step = 16_384,
+): Promise<SpoolFile> {
+  const file = assertAccepted(await spool.create(job));
   for (let at = 0; at < document.length; at += step)
-    taken((await file.write(document.subarray(at, at + step))) ?? "taken");
-  taken(await file.finish({ format: "application/pdf" }));
+    assertAccepted((await file.write(document.subarray(at, at + step))) ?? "taken");
+  assertAccepted(await file.finish({ format: "application/pdf" }));
   return file;
 }
 

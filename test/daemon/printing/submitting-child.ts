@@ -1,8 +1,9 @@
-// Takes jobs without end and prints each acknowledgement, to be killed or to lose its disk.
-// Usage: node submitting-child.ts <spool directory>
+// Child process that keeps submitting jobs and prints each acknowledgement, until the test kills it or breaks
+// its disk. Usage: node submitting-child.ts <spool directory>
+
+import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { BoxId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
-import { plainTicket } from "../../../daemon/domain/document.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { createIntake } from "../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../daemon/printing/jobs/submission.ts";
@@ -10,7 +11,7 @@ import { Spool } from "../../../daemon/printing/spool/spool.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { aDocument, boxKey, quiet, wide } from "./spool-fixture.ts";
+import { boxKey, discardingLog, generousSpoolLimits, randomDocument } from "./spool-fixture.ts";
 
 const [directory = ""] = process.argv.slice(2);
 const spool = await Spool.open({
@@ -18,15 +19,15 @@ const spool = await Spool.open({
   boxKey,
   clock: systemClock,
   random: systemRandom,
-  limits: wide,
-  log: quiet,
+  limits: generousSpoolLimits,
+  log: discardingLog,
 });
 const intake = createIntake({
   spool,
   clock: systemClock,
   random: systemRandom,
   box: "box-1" as BoxId,
-  log: quiet,
+  log: discardingLog,
   accepted: () => {},
 });
 const submission: Submission = {
@@ -42,7 +43,7 @@ async function* pieces(document: Buffer): AsyncGenerator<Uint8Array> {
 }
 
 async function submit(round: number): Promise<Job | Refusal> {
-  const document = aDocument(round % 7 === 0 ? 700_000 : 1000 + ((round * 977) % 40_000));
+  const document = randomDocument(round % 7 === 0 ? 700_000 : 1000 + ((round * 977) % 40_000));
   if (round % 3 !== 0) return intake.submit(submission, "application/pdf", pieces(document));
   const opened = await intake.open(submission);
   if (isRefusal(opened)) return opened;
@@ -50,7 +51,7 @@ async function submit(round: number): Promise<Job | Refusal> {
   return intake.receive(opened.id, "application/pdf", pieces(document), true);
 }
 
-async function client(start: number): Promise<void> {
+async function runClient(start: number): Promise<void> {
   for (let round = start; ; round += 8) {
     try {
       const job = await submit(round);
@@ -64,4 +65,4 @@ async function client(start: number): Promise<void> {
 }
 
 process.stdout.write("ready\n");
-await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map(client));
+await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map(runClient));

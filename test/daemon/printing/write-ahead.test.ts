@@ -1,4 +1,4 @@
-// Tests the spool's write-ahead log: it restores what a power cut took, and nothing else.
+// Tests that the spool's write-ahead log restores exactly the files that a power cut lost.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,21 +8,31 @@ import { type TestContext, test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { jobFile } from "../../../daemon/printing/spool/disk.ts";
 import { keyPlace, slotBytes } from "../../../daemon/printing/spool/format.ts";
+import { FileSystemSync } from "../../../daemon/printing/spool/whole-sync.ts";
 import { type JobFile, WriteAheadLog } from "../../../daemon/printing/spool/write-ahead.ts";
-import { WholeSync } from "../../../daemon/printing/spool/whole-sync.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { until } from "../../cluster/until.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { aDocument, aJob, openSpool, put, readAll, sha256, temporary } from "./spool-fixture.ts";
+import {
+  buildSpoolJob,
+  createTempDirectory,
+  openSpool,
+  putDocument,
+  randomDocument,
+  readAll,
+  sha256,
+} from "./spool-fixture.ts";
 
-const aFile = (name: string, bytes = 30_000): JobFile => ({
+const buildJobFile = (name: string, bytes = 30_000): JobFile => ({
   id: name as JobId,
   pieces: [randomBytes(slotBytes), randomBytes(500), randomBytes(bytes)],
 });
 
-/** A log in a directory of its own. `add` writes each file as the spool does, without a sync, before the log has it. */
-async function aLog(t: TestContext) {
-  const directory = await temporary(t);
+/**
+ * Opens a log in its own directory. `add` writes a file without syncing, as the spool does, and then logs it.
+ */
+async function openTestLog(t: TestContext) {
+  const directory = await createTempDirectory(t);
   const clock = new ManualClock();
   const log = await WriteAheadLog.open(directory, clock, systemRandom);
   const add = async (...files: JobFile[]): Promise<void> => {
@@ -32,13 +42,16 @@ async function aLog(t: TestContext) {
   return { directory, clock, log, add };
 }
 
-/** The disk after a power cut: of the jobs' files nothing but their log was synced. Answers what a start finds, as hashes. */
-async function afterCut(
+/**
+ * Simulates a power cut that only the log survives, and returns the hashes of the files that a restart
+ * recovers.
+ */
+async function recoverAfterCut(
   t: TestContext,
   directory: string,
   damage?: (log: string) => void,
 ): Promise<Map<string, string>> {
-  const copy = await temporary(t);
+  const copy = await createTempDirectory(t);
   await copyFile(join(directory, "write-ahead"), join(copy, "write-ahead"));
   damage?.(join(copy, "write-ahead"));
   await WriteAheadLog.recover(copy, new ManualClock(), systemRandom);
@@ -50,32 +63,34 @@ async function afterCut(
   );
 }
 
-const whole = (...files: JobFile[]): Map<string, string> =>
+const hashesOf = (...files: JobFile[]): Map<string, string> =>
   new Map(files.map(({ id, pieces }) => [id, sha256(Buffer.concat(pieces))]));
 
 test("every file that was added comes back, those of a batch that was cut short do not", async (t) => {
-  const { directory, add } = await aLog(t);
-  const a = aFile("a");
-  const b = aFile("b", 1);
-  const c = aFile("c", 200_000);
-  const d = aFile("d");
+  const { directory, add } = await openTestLog(t);
+  const a = buildJobFile("a");
+  const b = buildJobFile("b", 1);
+  const c = buildJobFile("c", 200_000);
+  const d = buildJobFile("d");
   await add(a, b);
   await add(c);
   await add(d);
-  assert.deepEqual(await afterCut(t, directory), whole(a, b, c, d));
+  assert.deepEqual(await recoverAfterCut(t, directory), hashesOf(a, b, c, d));
   const unwritten = (log: string): void => {
     const bytes = readFileSync(log);
     const end = d.pieces.at(-1)?.subarray(-1_000) ?? Buffer.alloc(0);
     writeFileSync(log, bytes.fill(0, bytes.indexOf(end), bytes.indexOf(end) + end.length));
   };
-  assert.deepEqual(await afterCut(t, directory, unwritten), whole(a, b, c));
+  assert.deepEqual(await recoverAfterCut(t, directory, unwritten), hashesOf(a, b, c));
 });
 
 test("a spool opened after a power cut has every document that was acknowledged", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, join(directory, "before"));
-  const documents = new Map(Array.from({ length: 40 }, (_, i) => [aJob(), aDocument(100 + 700 * i)]));
-  await Promise.all([...documents].map(([job, document]) => put(spool, job, document)));
+  const documents = new Map(
+    Array.from({ length: 40 }, (_, i) => [buildSpoolJob(), randomDocument(100 + 700 * i)]),
+  );
+  await Promise.all([...documents].map(([job, document]) => putDocument(spool, job, document)));
   await mkdir(join(directory, "after"));
   for (const name of ["numbers", "write-ahead"])
     await copyFile(join(directory, "before", name), join(directory, "after", name));
@@ -85,58 +100,58 @@ test("a spool opened after a power cut has every document that was acknowledged"
 });
 
 test("some seconds after a file came the log has nothing of it any more", async (t) => {
-  const { directory, clock, log, add } = await aLog(t);
-  const a = aFile("a");
-  const b = aFile("b");
+  const { directory, clock, log, add } = await openTestLog(t);
+  const a = buildJobFile("a");
+  const b = buildJobFile("b");
   await add(a);
   await clock.advance(19_000);
-  assert.deepEqual(await afterCut(t, directory), whole(a));
+  assert.deepEqual(await recoverAfterCut(t, directory), hashesOf(a));
   await clock.advance(1_000);
   await add(b);
   await log.close();
-  assert.deepEqual(await afterCut(t, directory), new Map());
+  assert.deepEqual(await recoverAfterCut(t, directory), new Map());
 });
 
 test("more than a half holds goes to the other one, and what came first is on the disk by itself then", async (t) => {
-  const { directory, log, add } = await aLog(t);
-  const files = Array.from({ length: 160 }, (_, i) => aFile(`${i}`, 250_000));
+  const { directory, log, add } = await openTestLog(t);
+  const files = Array.from({ length: 160 }, (_, i) => buildJobFile(`${i}`, 250_000));
   for (let i = 0; i < files.length; i += 2) await add(...files.slice(i, i + 2));
-  const found = await afterCut(t, directory);
+  const found = await recoverAfterCut(t, directory);
   assert.ok(found.size > 0 && found.size < 140);
-  assert.deepEqual(found, whole(...files.slice(-found.size)));
+  assert.deepEqual(found, hashesOf(...files.slice(-found.size)));
   await log.close();
 });
 
 test("where the files of a half cannot be brought to the disk, the log says so and keeps them", async (t) => {
-  const { directory, clock, log, add } = await aLog(t);
-  const a = aFile("a");
+  const { directory, clock, log, add } = await openTestLog(t);
+  const a = buildJobFile("a");
   await add(a);
   rmSync(jobFile(directory, a.id));
-  mkdirSync(jobFile(directory, a.id)); // it cannot be opened to be synced
+  mkdirSync(jobFile(directory, a.id)); // a directory in its place makes the file impossible to sync
   await clock.advance(20_000);
   await clock.advance(20_000);
   await assert.rejects(log.close(), { code: "EISDIR" });
-  assert.deepEqual(await afterCut(t, directory), whole(a));
+  assert.deepEqual(await recoverAfterCut(t, directory), hashesOf(a));
 });
 
 test("a log begun anew amid a box's life brings back nothing that was destroyed meanwhile", async (t) => {
-  const { directory, add } = await aLog(t);
-  const a = aFile("a");
-  const b = aFile("b");
+  const { directory, add } = await openTestLog(t);
+  const a = buildJobFile("a");
+  const b = buildJobFile("b");
   await add(a, b);
   rmSync(jobFile(directory, a.id));
-  writeFileSync(jobFile(directory, b.id), ""); // a sync that failed may leave anything
+  writeFileSync(jobFile(directory, b.id), ""); // a failed sync may leave any content
   await WriteAheadLog.open(directory, new ManualClock(), systemRandom);
   assert.deepEqual((await readdir(directory)).sort(), ["b.job", "write-ahead"]);
-  assert.deepEqual(new Map([["b", sha256(await readFile(jobFile(directory, b.id)))]]), whole(b));
-  assert.deepEqual(await afterCut(t, directory), new Map());
+  assert.deepEqual(new Map([["b", sha256(await readFile(jobFile(directory, b.id)))]]), hashesOf(b));
+  assert.deepEqual(await recoverAfterCut(t, directory), new Map());
 });
 
 test("a document whose key was overwritten stays unreadable, also where the box stopped before its file went", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, join(directory, "before"));
-  const job = aJob();
-  await put(spool, job, aDocument(5_000));
+  const job = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(5_000));
   await cp(join(directory, "before"), join(directory, "after"), { recursive: true });
   const path = jobFile(join(directory, "after"), job.id);
   writeFileSync(path, readFileSync(path).fill(0, keyPlace.offset, keyPlace.offset + keyPlace.length));
@@ -145,10 +160,10 @@ test("a document whose key was overwritten stays unreadable, also where the box 
 });
 
 test("a log that cannot be emptied ends all the same, with the shell it began", async (t) => {
-  const { directory, clock, log, add } = await aLog(t);
-  await add(...Array.from({ length: 40 }, (_, i) => aFile(`${i}`, 100)));
+  const { directory, clock, log, add } = await openTestLog(t);
+  await add(...Array.from({ length: 40 }, (_, i) => buildJobFile(`${i}`, 100)));
   await clock.advance(20_000);
-  const a = aFile("a");
+  const a = buildJobFile("a");
   await add(a);
   rmSync(jobFile(directory, a.id));
   mkdirSync(jobFile(directory, a.id));
@@ -157,11 +172,11 @@ test("a log that cannot be emptied ends all the same, with the shell it began", 
 });
 
 test("a file system is synced as often as asked, also by a new shell after the first one ended", async (t) => {
-  const whole = new WholeSync(await temporary(t));
+  const whole = new FileSystemSync(await createTempDirectory(t));
   await whole.sync();
   await whole.sync();
   await whole.close();
   await whole.sync();
   await whole.close();
-  await assert.rejects(new WholeSync("/no/such/folder").sync(), /could not be synced/);
+  await assert.rejects(new FileSystemSync("/no/such/folder").sync(), /could not be synced/);
 });

@@ -1,4 +1,5 @@
-// Tests the queue with limits: order, bounds, giving way without starving, and an end that leaves nothing waiting.
+// Tests the bounded queue: ordering, limits, priorities without starvation, and a shutdown that leaves
+// nothing waiting.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -12,7 +13,7 @@ const queueOf = (
 ): BoundedQueue =>
   createBoundedQueue({ name: "test", clock, mostRunning: 1, mostWaiting: 10, patienceMs: 5_000, ...more });
 
-/** Work that ends when told to. */
+/** Creates a task that finishes when `end` is called. */
 function work<T>(result: T): { run: () => Promise<T>; end: () => void; started: Promise<void> } {
   const begun = Promise.withResolvers<void>();
   const done = Promise.withResolvers<T>();
@@ -26,7 +27,7 @@ function work<T>(result: T): { run: () => Promise<T>; end: () => void; started: 
   };
 }
 
-const turnOfEvents = async (): Promise<void> => {
+const flushPromises = async (): Promise<void> => {
   for (let i = 0; i < 20; i++) await Promise.resolve();
 };
 
@@ -40,7 +41,7 @@ test("what waits starts in the order it came, no more at a time than allowed", a
       return run();
     }),
   );
-  await turnOfEvents();
+  await flushPromises();
   assert.deepEqual(order, [0, 1]);
   works[1]?.end();
   assert.equal(await results[1], 1);
@@ -78,11 +79,11 @@ test("heavy work waits for room, and what is heavier than all of it runs alone",
     queue.run(giant.run, { weight: 500 }),
   ];
   await light.started;
-  await turnOfEvents();
+  await flushPromises();
   assert.equal(queue.running, 1);
   light.end();
   await heavy.started;
-  await turnOfEvents();
+  await flushPromises();
   assert.equal(queue.running, 1);
   heavy.end();
   await giant.started;
@@ -96,7 +97,7 @@ test("while paused nothing starts, until patience ends: then one at a time", asy
   const resume = queue.pause();
   const works = [work(0), work(1)];
   const results = works.map(({ run }) => queue.run(run));
-  await turnOfEvents();
+  await flushPromises();
   assert.equal(queue.running, 0);
   clock.advance(4_999);
   assert.equal(queue.running, 0);
@@ -107,7 +108,7 @@ test("while paused nothing starts, until patience ends: then one at a time", asy
   works[1]?.end();
   await Promise.all(results);
   resume();
-  resume(); // twice does no harm
+  resume(); // calling it twice is harmless
   assert.equal(await queue.run(async () => "free"), "free");
 });
 
@@ -117,7 +118,7 @@ test("pauses nest", async () => {
   const two = queue.pause();
   const waiting = queue.run(async () => "done");
   one();
-  await turnOfEvents();
+  await flushPromises();
   assert.equal(queue.waiting, 1);
   two();
   assert.equal(await waiting, "done");
@@ -207,11 +208,11 @@ test("whatever comes and goes, the bounds hold and the line runs dry", async () 
         else if (one.kind === "pause") resumes.push(queue.pause());
         else if (one.kind === "resume") resumes.shift()?.();
         else clock.advance(one.ms);
-        await turnOfEvents();
+        await flushPromises();
         assert.ok(queue.running <= 3 && queue.waiting <= 5 && weight <= 100);
       }
       for (const resume of resumes) resume();
-      for (await turnOfEvents(); queue.running > 0; await turnOfEvents())
+      for (await flushPromises(); queue.running > 0; await flushPromises())
         for (const end of ends.splice(0)) end();
       await queue.idle();
       await Promise.all(settled);

@@ -1,12 +1,13 @@
-// Tests the wait before each request: it lasts until the box has caught up, and a part that is stuck delays only the first requests.
+// Tests the wait before each request: it lasts until the box has caught up, and a part that is stuck delays
+// only the first requests.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCatchUp, maxCatchUpMs } from "../../../daemon/runtime/catch-up.ts";
-import { othersTurn } from "../../../daemon/runtime/turn.ts";
+import { yieldToEventLoop } from "../../../daemon/runtime/event-loop.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
 const isResolved = (promise: Promise<void>): Promise<boolean> =>
-  Promise.race([promise.then(() => true), othersTurn().then(() => false)]);
+  Promise.race([promise.then(() => true), yieldToEventLoop().then(() => false)]);
 
 test("a request waits for every part, and leaves no timer behind", async () => {
   const clock = new ManualClock();
@@ -30,7 +31,7 @@ test("a part that is stuck is waited for once, and again after it has caught up"
   assert.equal(await isResolved(catchUp()), true);
 
   ledger.resolve();
-  await othersTurn();
+  await yieldToEventLoop();
   ledger = Promise.withResolvers<void>();
   assert.equal(await isResolved(catchUp()), false);
 });

@@ -1,4 +1,4 @@
-// Tests the knowledge about the clock over restarts of the box and of the machine.
+// Tests that the box's trust in its clock is tracked across restarts of the box and of the machine.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 const log = createLog({ level: "error" });
 const hour = 60 * 60_000;
 
-/** A machine whose two clocks are the test's. */
+/** Simulates a machine whose wall clock and uptime the test controls. */
 async function machine(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-clock-"));
   t.after(() => rm(data, { recursive: true, force: true }));
@@ -33,7 +33,7 @@ async function machine(t: TestContext) {
     chip: async () => it.chip,
   };
   let watching: ClockWatch | undefined;
-  /** The box's next life. */
+  /** Starts a new ClockWatch, as after a restart of the box. */
   const watch = async (): Promise<ClockWatch> => {
     await watching?.stop();
     watching = await watchClock({ data, clock: wall, log, machine: time });

@@ -1,9 +1,9 @@
-// Tests the days of a site by its own clock, also where it is put forward or back.
+// Tests day boundaries in a site's time zone, including daylight saving changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { beginningOf, dayAt, lastDays } from "../../../daemon/runtime/days.ts";
 
-const hours = (now: number, zone: string) =>
+const dayLengths = (now: number, zone: string) =>
   lastDays(now, 3, zone).map(({ day, from, to }) => `${day} ${(to - from) / 3_600_000}`);
 
 test("a day begins at the place's midnight, and the day before ends there", () => {
@@ -15,18 +15,18 @@ test("a day begins at the place's midnight, and the day before ends there", () =
 });
 
 test("the days on which clocks are put forward and back have 23 and 25 hours", () => {
-  assert.deepEqual(hours(Date.UTC(2026, 2, 30, 10), "Europe/Paris"), [
+  assert.deepEqual(dayLengths(Date.UTC(2026, 2, 30, 10), "Europe/Paris"), [
     "2026-03-28 24",
     "2026-03-29 23",
     "2026-03-30 24",
   ]);
-  assert.deepEqual(hours(Date.UTC(2026, 9, 25, 22, 59), "Europe/Paris"), [
+  assert.deepEqual(dayLengths(Date.UTC(2026, 9, 25, 22, 59), "Europe/Paris"), [
     "2026-10-23 24",
     "2026-10-24 24",
     "2026-10-25 25",
   ]);
   assert.deepEqual(
-    hours(Date.UTC(2026, 3, 24, 3), "Africa/Cairo"),
+    dayLengths(Date.UTC(2026, 3, 24, 3), "Africa/Cairo"),
     ["2026-04-22 24", "2026-04-23 24", "2026-04-24 23"],
     "there is no midnight that day",
   );

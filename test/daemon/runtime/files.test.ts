@@ -1,4 +1,5 @@
-// Tests that a data directory that cannot be made is reported in a sentence, and asked for once only.
+// Tests that a data directory that cannot be created is reported with a clear message, after a single
+// attempt.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { makeDirectory } from "../../../daemon/runtime/files.ts";
-import { quoin } from "../cli/quoin.ts";
+import { runQuoin } from "../cli/quoin.ts";
 
 test("a directory is made with those above it, for its owner alone, and may be there already", async (t) => {
   const root = await mkdtemp(join(tmpdir(), "quoin-files-"));
@@ -24,7 +25,7 @@ test("a directory is made with those above it, for its owner alone, and may be t
 
 for (const data of ["/proc/nix", "/proc/nix/below", "/proc"]) {
   test(`quoin run --data ${data} ends with a sentence and 3`, { timeout: 30_000 }, async () => {
-    const ran = await quoin(["run", "--data", data, "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"]);
+    const ran = await runQuoin(["run", "--data", data, "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0"]);
     assert.equal(ran.code, 3);
     const sentences = [
       /The directory \/proc\S+ cannot be made \(.*\)\. Name another with --data/,

@@ -1,14 +1,15 @@
-// Tests refused addresses of printers: the box itself, its etcd, and services that are no printer; real printers are let through.
+// Tests that printer addresses pointing to the box itself, its etcd or other non-printer services are
+// refused, and that real printers are allowed.
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { Guard } from "../../../daemon/runtime/outgoing/guard.ts";
 import { type DeviceDeps, openPrinter } from "../../../daemon/printing/printers/drivers/registry.ts";
-import { SnmpLine } from "../../../daemon/printing/printers/snmp/line.ts";
+import { SnmpConnection } from "../../../daemon/printing/printers/snmp/connection.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
+import { Guard } from "../../../daemon/runtime/outgoing/guard.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 
 const trust = { accept: async () => true, forget: async () => undefined };
@@ -81,7 +82,7 @@ test("a name that leads to the box is found out as the connection is made, whate
       .status(AbortSignal.timeout(10_000))
       .catch((error: unknown) => isFault(error) && error.trouble);
   };
-  // Every resolver takes this for 127.0.0.1, as it would any name.
+  // "127.1" acts like a host name that every resolver turns into 127.0.0.1.
   const uris = [
     `ipp://127.1:${port}/`,
     `ipps://127.1:${port}/`,
@@ -105,7 +106,7 @@ test("SNMP asks nobody there either", async (t) => {
   const { port } = agent.address();
   const guard = new Guard();
   const ask = (): Promise<unknown> =>
-    SnmpLine.withConnection(
+    SnmpConnection.withConnection(
       "127.1",
       { clock: systemClock, random: systemRandom, access: { community: "public", port }, guard },
       AbortSignal.timeout(10_000),

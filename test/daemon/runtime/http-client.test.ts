@@ -9,11 +9,11 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { issue, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
+import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { Guard } from "../../../daemon/runtime/outgoing/guard.ts";
 import { asFetch, readText } from "../../../daemon/runtime/outgoing/http-client.ts";
 import { chooseRoute } from "../../../daemon/runtime/outgoing/http-route.ts";
-import { Guard } from "../../../daemon/runtime/outgoing/guard.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { freePort } from "../../fakes/free-port.ts";
@@ -38,14 +38,14 @@ async function listen(t: TestContext, server: Server): Promise<number> {
 async function listenWithTls(t: TestContext, name: string): Promise<{ port: number; authority: string }> {
   const tools = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("the school", tools);
-  const { key, chain } = await issue(authority, { dns: [name], ip: [] }, tools);
+  const { key, chain } = await issueCertificate(authority, { dns: [name], ip: [] }, tools);
   return {
     port: await listen(t, createTlsServer({ key, cert: chain }, echoHost)),
     authority: authority.chain,
   };
 }
 
-/** Starts a proxy with these lines of settings. */
+/** Starts tinyproxy with these configuration lines. */
 async function startTinyproxy(t: TestContext, lines: readonly string[]): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "quoin-proxy-"));
   const port = await freePort();
@@ -82,7 +82,7 @@ test("a real proxy tunnels TLS, forwards plain HTTP, and its refusal is named", 
 }, async (t) => {
   const { port, authority } = await listenWithTls(t, "api.example");
   const plainPort = await listen(t, createServer(echoHost));
-  // Servers on loopback stand for the internet, whose names tinyproxy could not look up.
+  // Chain to a proxy that maps every name to loopback, because tinyproxy could not resolve the test names.
   const internet = await startProxy();
   t.after(() => internet.close());
   const upstreams = [
@@ -183,11 +183,11 @@ test("the box's own ports are refused by address, by name, after a redirect and 
 });
 
 test("an endless, a dripping and a silent answer end with an error", async (t) => {
-  const heard = Promise.withResolvers<void>();
+  const requestArrived = Promise.withResolvers<void>();
   const server = createServer((request, response) => {
     if (request.url === "/endless") return void response.write(Buffer.alloc(2 * 1024 * 1024));
     if (request.url === "/dripping") response.write("a");
-    heard.resolve();
+    requestArrived.resolve();
   });
   const origin = `http://127.0.0.1:${await listen(t, server)}`;
   const clock = new ManualClock(0);
@@ -197,7 +197,7 @@ test("an endless, a dripping and a silent answer end with an error", async (t) =
   const waiting = ["dripping", "silent"].map((path) =>
     assert.rejects(http.send(`${origin}/${path}`, get), { code: "ETIMEDOUT" }),
   );
-  await heard.promise;
+  await requestArrived.promise;
   clock.advance(10_000);
   await Promise.all(waiting);
 });

@@ -1,12 +1,13 @@
-// Tests the kept log: whole lines through restarts and turns of its files, the newest first, and never more than its share of the disk.
+// Tests the log files: lines stay whole across restarts and rotations, are read newest first, and never
+// exceed their disk budget.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { keepLog, type LogFiles } from "../../../daemon/runtime/log-files.ts";
+import { type LogFiles, openLogFiles } from "../../../daemon/runtime/log-files.ts";
 
-async function place(t: TestContext): Promise<string> {
+async function createDataDirectory(t: TestContext): Promise<string> {
   const data = await mkdtemp(join(tmpdir(), "quoin-log-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   return data;
@@ -15,7 +16,7 @@ async function place(t: TestContext): Promise<string> {
 const filesIn = async (data: string): Promise<string[]> =>
   (await readdir(join(data, "log"))).sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
 
-/** Numbered lines of some 10 KB, a hundred to a file. */
+/** Builds a numbered line of about 10 KB, so that a hundred fill a file. */
 const lineOf = (n: number): string => JSON.stringify({ n, filling: "x".repeat(10_500) });
 function write(log: LogFiles, from: number, to: number): void {
   for (let n = from; n < to; n++) log.write(`${lineOf(n)}\n`);
@@ -27,8 +28,8 @@ async function numbersOf(log: LogFiles): Promise<number[]> {
 }
 
 test("files turn over at a megabyte and are read as one, newest first, also by the next life", async (t) => {
-  const data = await place(t);
-  const log = await keepLog(data);
+  const data = await createDataDirectory(t);
+  const log = await openLogFiles(data);
   write(log, 0, 250);
   assert.deepEqual(await filesIn(data), ["1.ndjson", "2.ndjson", "3.ndjson"]);
   for (const name of await filesIn(data)) {
@@ -38,7 +39,7 @@ test("files turn over at a megabyte and are read as one, newest first, also by t
   }
   const all = Array.from({ length: 250 }, (_, i) => 249 - i);
   assert.deepEqual(await numbersOf(log), all);
-  const next = await keepLog(data);
+  const next = await openLogFiles(data);
   write(next, 250, 251);
   assert.deepEqual(await numbersOf(next), [250, ...all]);
   assert.equal((await filesIn(data)).length, 3, "the next life writes on where the last one stopped");
@@ -46,8 +47,8 @@ test("files turn over at a megabyte and are read as one, newest first, also by t
 });
 
 test("of more than 32 files the oldest go; what is left begins with a whole line and has no gap", async (t) => {
-  const data = await place(t);
-  const log = await keepLog(data);
+  const data = await createDataDirectory(t);
+  const log = await openLogFiles(data);
   write(log, 0, 3_600);
   const files = await filesIn(data);
   assert.ok(files.length <= 32, `${files.length} files`);
@@ -63,8 +64,8 @@ test("of more than 32 files the oldest go; what is left begins with a whole line
 });
 
 test("a directory that takes nothing costs the line, not the box", async (t) => {
-  const data = await place(t);
-  const log = await keepLog(data);
+  const data = await createDataDirectory(t);
+  const log = await openLogFiles(data);
   await rm(join(data, "log"), { recursive: true });
   log.write("lost\n");
   await mkdir(join(data, "log"));

@@ -1,4 +1,4 @@
-// Tests reports of event-loop stalls: the box's own, not those in which other programs had the processor.
+// Tests that event-loop stalls are reported if the box caused them, but not if other programs had the CPU.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
@@ -13,7 +13,7 @@ test("the longest of them and the number of those that are noticed, without star
   let closed = 0;
   clock.monotonic = () => due() + late;
   const loop = watchLoop(clock, () => (late += 500), { ms: () => waited, close: () => closed++ });
-  /** A timer that is due after 20 ms is looked at so much later. */
+  /** Makes the next 20 ms timer fire `ms` late. */
   const isLate = (ms: number): void => {
     late += ms;
     clock.advance(20);
@@ -37,7 +37,7 @@ test("a thread that is busy is noticed by the kernel's own numbers", async (t) =
   const loop = watchLoop(soon, started.resolve);
   t.after(loop.stop);
   await started.promise;
-  // Asking is mostly the kernel's work, so its time counts too.
+  // Include system time, because reading the CPU usage is mostly kernel work.
   const spent = (): number => {
     const { user, system } = process.threadCpuUsage();
     return user + system;

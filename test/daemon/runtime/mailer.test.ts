@@ -1,19 +1,20 @@
-// Tests mail against a mail server: delivered once, tried again, listed where it cannot be delivered, and kept over a restart.
+// Tests the mailer against an SMTP server: mail is delivered once, retried, listed if undeliverable, and kept
+// across a restart.
 import assert from "node:assert/strict";
 import { createSecretKey, randomBytes } from "node:crypto";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { setDefaultCACertificates, getCACertificates } from "node:tls";
-import { type Config, defaults } from "../../../config/index.ts";
-import { issue, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
-import { Mailer } from "../../../daemon/runtime/mail/mailer.ts";
-import type { Mail } from "../../../daemon/runtime/mail/smtp.ts";
+import { getCACertificates, setDefaultCACertificates } from "node:tls";
+import { type Config, defaultConfig } from "../../../config/index.ts";
+import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
+import { Mailer } from "../../../daemon/runtime/mail/mailer.ts";
+import type { Mail } from "../../../daemon/runtime/mail/smtp.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { sealingUnder } from "../../../daemon/runtime/sealing.ts";
+import { createSealing } from "../../../daemon/runtime/sealing.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { mailSettings } from "../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../fakes/smtp-server.ts";
@@ -24,10 +25,10 @@ const letter: Mail = {
   text: "Voici.\n.\nFin.",
   language: "fr",
 };
-const secrets = sealingUnder(createSecretKey(randomBytes(32)), systemRandom);
+const secrets = createSealing(createSecretKey(randomBytes(32)), systemRandom);
 const quiet = createLog({ level: "error", sink: { write: () => undefined } });
 
-async function mailing(t: TestContext, mail: Config["mail"], clock = new ManualClock()) {
+async function setUpMailer(t: TestContext, mail: Config["mail"], clock = new ManualClock()) {
   const directory = await mkdtemp(join(tmpdir(), "quoin-mail-"));
   const config = { mail };
   const open = (): Mailer =>
@@ -36,14 +37,14 @@ async function mailing(t: TestContext, mail: Config["mail"], clock = new ManualC
   return { directory, config, clock, open };
 }
 
-/** Waits for the disk and the mail server, which know no manual clock. */
+/** Polls in real time, because the disk and the mail server do not follow the manual clock. */
 async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await isSo())) await systemClock.sleep(5);
 }
 
 test("a mail arrives as it was written, with its attachment, and leaves the disk", async (t) => {
   await using server = await startSmtpServer();
-  const { directory, open } = await mailing(t, mailSettings(server.port));
+  const { directory, open } = await setUpMailer(t, mailSettings(server.port));
   const mailer = open();
   const attachments = [
     { name: "rapport.csv", type: "text/csv", data: Buffer.from("a;b").toString("base64") },
@@ -61,7 +62,7 @@ test("a mail arrives as it was written, with its attachment, and leaves the disk
 test("what the mail server cannot take now is tried again, also by the next life of the box", async (t) => {
   await using server = await startSmtpServer();
   server.refusesRecipients = "451 4.3.0 later";
-  const { clock, open } = await mailing(t, mailSettings(server.port));
+  const { clock, open } = await setUpMailer(t, mailSettings(server.port));
   const first = open();
   await first.send(letter);
   await until(() => first.pending()[0]?.failure !== undefined);
@@ -83,7 +84,7 @@ test("what the mail server cannot take now is tried again, also by the next life
 test("an address that the mail server refuses for good is listed, and tried again when asked", async (t) => {
   await using server = await startSmtpServer();
   server.refusesRecipients = "550 5.1.1 no such mailbox";
-  const { open } = await mailing(t, mailSettings(server.port));
+  const { open } = await setUpMailer(t, mailSettings(server.port));
   const mailer = open();
   await mailer.send(letter);
   await until(() => mailer.pending()[0]?.failedAt !== undefined);
@@ -99,11 +100,11 @@ test("an address that the mail server refuses for good is listed, and tried agai
 test("each trouble of the settings has its name: server, account, encryption, certificate", async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("a stranger", making);
-  const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
+  const { key, chain } = await issueCertificate(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
   await using server = await startSmtpServer({ account: "print:secret", tls: { key, chain } });
   await using bare = await startSmtpServer();
   const right = mailSettings(server.port, { user: "print", password: "secret" });
-  const { config, open } = await mailing(t, right);
+  const { config, open } = await setUpMailer(t, right);
   const mailer = open();
   const tried = async (mail: Partial<Config["mail"]>): Promise<string> => {
     config.mail = { ...right, ...mail };
@@ -122,7 +123,7 @@ test("each trouble of the settings has its name: server, account, encryption, ce
 test("one mail server after the other is tried, each with its own TLS and account", async (t) => {
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("the school", making);
-  const { key, chain } = await issue(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
+  const { key, chain } = await issueCertificate(authority, { dns: ["localhost"], ip: ["127.0.0.1"] }, making);
   const before = getCACertificates("default");
   setDefaultCACertificates([...before, authority.chain]);
   t.after(() => setDefaultCACertificates(before));
@@ -133,8 +134,8 @@ test("one mail server after the other is tried, each with its own TLS and accoun
     tls: { key, chain },
     isEncrypted: true,
   });
-  const { sender: _, ...local } = defaults.mail.second;
-  const { config, clock, open } = await mailing(t, {
+  const { sender: _, ...local } = defaultConfig.mail.second;
+  const { config, clock, open } = await setUpMailer(t, {
     ...mailSettings(first.port),
     second: { ...local, server: "127.0.0.1", port: second.port, user: "print", password: "secret" },
     third: {
@@ -154,7 +155,8 @@ test("one mail server after the other is tried, each with its own TLS and accoun
   const counts = (): number[] => [first, second, third].map(({ mails }) => mails.length);
   await sent();
   assert.deepEqual(counts(), [1, 0, 0]);
-  // The first has the mail, and its answer is lost: the second gets the same one, so that mail programs show it once.
+  // The first server accepts the mail but its reply is lost. The second must get the identical mail, so that
+  // mail clients show it once.
   first.dropsAnswers = true;
   await sent();
   assert.deepEqual(counts(), [2, 1, 0]);
@@ -169,13 +171,13 @@ test("one mail server after the other is tried, each with its own TLS and accoun
       [3, undefined],
     ],
   );
-  // One that refuses an address for good does not keep the next from taking it.
+  // A permanent rejection by one server must not stop the next from being tried.
   second.refusesRecipients = "550 5.7.1 relaying denied";
   first.refusesRecipients = "451 4.3.0 later";
   await sent();
   assert.deepEqual(counts(), [2, 1, 1]);
   assert.deepEqual([third.mails[0]?.encrypted, third.mails[0]?.from], [true, "quoin@provider.example"]);
-  // The first has its turn again after a while.
+  // After a while, the first server is tried again.
   first.dropsAnswers = false;
   first.refusesRecipients = "";
   clock.advance(5 * 60_000);
@@ -190,7 +192,7 @@ test("one mail server after the other is tried, each with its own TLS and accoun
 test("a mail server that is slow gets each mail once", async (t) => {
   await using server = await startSmtpServer();
   server.delayMs = 100;
-  const { open } = await mailing(t, mailSettings(server.port));
+  const { open } = await setUpMailer(t, mailSettings(server.port));
   const mailer = open();
   await Promise.all([mailer.send(letter), mailer.send(letter)]);
   await until(() => mailer.pending().length === 0);

@@ -1,17 +1,17 @@
-// Tests memory that is given back by hand, and memory that is still in use.
+// Tests freeing memory explicitly, and that memory still in use is not freed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { free } from "../../../daemon/runtime/memory.ts";
+import { freeBuffer } from "../../../daemon/runtime/memory.ts";
 
 test("memory is freed at once, unless others have a part of it", () => {
   const own = new Uint8Array(40_000).fill(7);
-  free(own);
-  free(own);
+  freeBuffer(own);
+  freeBuffer(own);
   assert.equal(own.length, 0, "twice is no mistake");
   const part = new Uint8Array(40_000).fill(7).subarray(100);
-  free(part);
+  freeBuffer(part);
   assert.deepEqual([part.length, part[0]], [39_900, 7]);
   const pooled = Buffer.from("a few bytes");
-  free(pooled);
+  freeBuffer(pooled);
   assert.equal(pooled.toString(), "a few bytes");
 });

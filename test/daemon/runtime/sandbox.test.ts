@@ -1,14 +1,15 @@
-// Tests the confinement of helper programs: memory, processor, files and network, and their end with the program that started them.
+// Tests the sandbox for helper programs: limits on memory, CPU, files and network, and that they die with
+// their parent.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
 import { text } from "node:stream/consumers";
+import { test } from "node:test";
 import {
-  confine,
+  buildConfinedCommand,
   describeSandbox,
   findProgram,
   hasScratch,
@@ -18,15 +19,15 @@ import {
   scratchFolder,
   startConfined,
 } from "../../../daemon/runtime/sandbox.ts";
-import { scratchFiles } from "../../setup/scratch.ts";
 import { machineSandbox } from "../../setup/sandbox.ts";
+import { scratchFiles } from "../../setup/scratch.ts";
 
 const limits: Limits = { addressBytes: 200_000_000, cpuSeconds: 1, fileBytes: 1_000, openFiles: 32 };
 
 const found = await machineSandbox();
 const { bubblewrap, ...plain } = found;
 
-/** With the files hidden, where this machine can, and without. */
+/** Sandboxes to test: without bubblewrap, and with it if this machine supports it. */
 const variants: readonly (readonly [string, Sandbox])[] = [
   ["wrappers", plain],
   ...(bubblewrap ? [["bubblewrap", found] as const] : []),
@@ -61,7 +62,7 @@ test("doctor hears of each part, whether it works or not", () => {
 });
 
 test("without anything installed the program is started as it is", () => {
-  assert.deepEqual(confine({}, "/bin/true", ["a"], { limits }), ["/bin/true", "a"]);
+  assert.deepEqual(buildConfinedCommand({}, "/bin/true", ["a"], { limits }), ["/bin/true", "a"]);
 });
 
 for (const [name, sandbox] of variants) {
@@ -69,7 +70,7 @@ for (const [name, sandbox] of variants) {
     const memory = await run(sandbox, "head -c 300000000 /dev/zero | tail -c 300000000 >/dev/null; echo $?");
     assert.notEqual(memory.out.trim(), "0", "tail holds 300 MB in 200 MB of addresses");
     const processor = await run(sandbox, "while :; do :; done");
-    // bubblewrap tells a signal as a shell does: 128 + SIGXCPU or SIGKILL.
+    // bubblewrap reports a signal as a shell does: 128 + SIGXCPU or SIGKILL.
     assert.ok(
       ["SIGKILL", "SIGXCPU", 152, 137].includes(processor.ended ?? ""),
       `ended by ${processor.ended}`,
@@ -148,21 +149,21 @@ for (const [name, sandbox] of variants) {
   });
 
   test(`${name}: killing takes what it started with it`, async () => {
-    const word = unique();
+    const word = uniqueSeconds();
     const child = startConfined(sandbox, "/bin/sh", ["-c", `sleep ${word} & wait`], {
       limits,
       stdio: "ignore",
     });
-    await eventually(() => running(`sleep ${word}`).length > 0);
+    await eventually(() => findProcesses(`sleep ${word}`).length > 0);
     killGroup(child);
     await once(child, "exit");
-    await eventually(() => running(word).length === 0);
+    await eventually(() => findProcesses(word).length === 0);
   });
 
   test(`${name}: it ends when the one who started it is killed`, {
     skip: sandbox.setpriv === undefined,
   }, async () => {
-    const word = unique();
+    const word = uniqueSeconds();
     const starter = `
       import { startConfined } from ${JSON.stringify(new URL("../../../daemon/runtime/sandbox.ts", import.meta.url).href)};
       startConfined(${JSON.stringify(sandbox)}, "/bin/sleep", ["${word}"], { limits: ${JSON.stringify(limits)}, stdio: "ignore" });
@@ -170,14 +171,14 @@ for (const [name, sandbox] of variants) {
     const parent = spawn(process.execPath, ["--input-type=module-typescript", "-e", starter], {
       stdio: "ignore",
     });
-    await eventually(() => running(`/bin/sleep ${word}`, "starts").length > 0);
+    await eventually(() => findProcesses(`/bin/sleep ${word}`, "starts").length > 0);
     parent.kill("SIGKILL");
-    await eventually(() => running(word).length === 0);
+    await eventually(() => findProcesses(word).length === 0);
   });
 }
 
 test("bubblewrap alone decides when it dies with its parent: an earlier signal would orphan its child", () => {
-  const line = confine({ setpriv: "setpriv", bubblewrap: "bwrap" }, "true", [], { limits });
+  const line = buildConfinedCommand({ setpriv: "setpriv", bubblewrap: "bwrap" }, "true", [], { limits });
   assert.deepEqual(line.slice(0, 3), ["setpriv", "--no-new-privs", "bwrap"]);
   assert.ok(line.includes("--die-with-parent"));
 });
@@ -188,22 +189,22 @@ test("a program that is not installed is not found", async () => {
 });
 
 let words = 0;
-/** Number of seconds for a process that is told from all others by it. */
-const unique = (): string => `3000.${process.pid}${++words}`;
+/** Returns a unique number of seconds, by which a test recognises its sleeping process. */
+const uniqueSeconds = (): string => `3000.${process.pid}${++words}`;
 
-/** Command lines with that text, of processes that are not zombies. */
-function running(part: string, where: "starts" | "anywhere" = "anywhere"): string[] {
+/** Lists the command lines that contain this text, excluding zombies. */
+function findProcesses(part: string, where: "starts" | "anywhere" = "anywhere"): string[] {
   return readdirSync("/proc").flatMap((entry) => {
     if (!/^\d+$/.test(entry) || Number(entry) === process.pid) return [];
     try {
       const command = readFileSync(`/proc/${entry}/cmdline`, "latin1").replaceAll("\0", " ");
       return (where === "starts" ? command.startsWith(part) : command.includes(part)) ? [command] : [];
     } catch {
-      return []; // ended meanwhile
+      return []; // the process has exited meanwhile
     }
   });
 }
 
-async function eventually(ask: () => boolean): Promise<void> {
-  while (!ask()) await new Promise((resolve) => setImmediate(resolve));
+async function eventually(isMet: () => boolean): Promise<void> {
+  while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,27 +1,27 @@
-// Tests repeated work, and an orderly end.
+// Tests periodic tasks and orderly shutdown.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createLog } from "../../../daemon/runtime/log.ts";
-import { every } from "../../../daemon/runtime/schedule.ts";
+import { runEvery } from "../../../daemon/runtime/schedule.ts";
 import { createShutdown } from "../../../daemon/runtime/shutdown.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-function collecting() {
+function createCollectingLog() {
   const lines: string[] = [];
   return { lines, log: createLog({ level: "info", sink: { write: (line) => void lines.push(line) } }) };
 }
 
 test("runs follow each other, never overlap, and go on after one that throws", async () => {
   const clock = new ManualClock();
-  const { log, lines } = collecting();
+  const { log, lines } = createCollectingLog();
   let runs = 0;
   let finish: () => void = () => {};
-  const schedule = every(
+  const schedule = runEvery(
     1000,
     "looking",
     async () => {
@@ -44,7 +44,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
   await joined;
   assert.equal(runs, 1, "soon joins the run under way");
   clock.advance(1000);
-  await turn();
+  await flushPromises();
   assert.equal(runs, 2);
   assert.match(lines[0] ?? "", /"work":"looking".*not this time/);
   clock.advance(1000);
@@ -54,7 +54,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
   void stopping.then(() => {
     stopped = true;
   });
-  await turn();
+  await flushPromises();
   assert.equal(stopped, false, "stop waits for the run under way");
   finish();
   await stopping;
@@ -65,7 +65,7 @@ test("runs follow each other, never overlap, and go on after one that throws", a
 
 test("what started last stops first; what fails or hangs does not keep the rest", async () => {
   const clock = new ManualClock();
-  const { log } = collecting();
+  const { log } = createCollectingLog();
   const order: string[] = [];
   const shutdown = createShutdown({ clock, log, limitMs: 5000 });
   shutdown.add("store", () => void order.push("store"));
@@ -80,8 +80,8 @@ test("what started last stops first; what fails or hangs does not keep the rest"
   shutdown.add("doors", async () => void order.push("doors"));
   assert.equal(shutdown.begun, false);
   const ending = shutdown.run("test");
-  while (order.length < 3) await turn();
-  await turn();
+  while (order.length < 3) await flushPromises();
+  await flushPromises();
   assert.deepEqual(order, ["doors", "failing", "hanging"]);
   assert.equal(shutdown.begun, true);
   clock.advance(5000);

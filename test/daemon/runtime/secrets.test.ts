@@ -1,15 +1,16 @@
-// Tests the box's secrets: made once, kept, readable by its user alone; and hashes that reveal nothing.
+// Tests that the box's secrets are generated once, persist and are readable only by its Unix user, and that
+// its hashes reveal nothing.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { openSecrets, type Secrets } from "../../../daemon/runtime/secrets.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { openSecrets, type Secrets } from "../../../daemon/runtime/secrets.ts";
 
-async function temporary(t: TestContext): Promise<string> {
+async function createTempDirectory(t: TestContext): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), "quoin-secrets-"));
   t.after(() => rm(path, { recursive: true, force: true }));
   return join(path, "secrets");
@@ -19,7 +20,7 @@ const openAt = (directory: string): Promise<Secrets> =>
   openSecrets({ directory, random: systemRandom, clock: systemClock });
 
 test("keys are made at the first start, kept at the next, and readable by the daemon alone", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const first = await openAt(directory);
   assert.equal(first.made, true);
   assert.equal((await stat(directory)).mode & 0o777, 0o700);
@@ -31,24 +32,24 @@ test("keys are made at the first start, kept at the next, and readable by the da
   assert.equal(again.made, false);
   assert.deepEqual(again.boxKey, first.boxKey);
   assert.equal(again.cardIndex("04A1B2C3"), first.cardIndex("04A1B2C3"));
-  const other = await openAt(await temporary(t));
+  const other = await openAt(await createTempDirectory(t));
   assert.notDeepEqual(other.boxKey, first.boxKey);
   assert.notEqual(other.cardIndex("04A1B2C3"), first.cardIndex("04A1B2C3"));
 });
 
 test("what is sealed is opened by who has the same keys, and by nobody else", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const secrets = await openAt(directory);
   const sealed = secrets.seal("battery staple");
   assert.notEqual(secrets.seal("battery staple"), sealed);
   assert.equal((await openAt(directory)).unseal(sealed), "battery staple");
-  assert.equal((await openAt(await temporary(t))).unseal(sealed), undefined);
+  assert.equal((await openAt(await createTempDirectory(t))).unseal(sealed), undefined);
   for (const wrong of ["", "AAAA", `${sealed}AA`, sealed.slice(4)])
     assert.equal(secrets.unseal(wrong), undefined, wrong);
 });
 
 test("a key that is not whole stops the start: it is never replaced in silence", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   await openAt(directory);
   const path = join(directory, "card-index-1.key");
   await writeFile(path, (await readFile(path)).subarray(0, 31));
@@ -57,7 +58,7 @@ test("a key that is not whole stops the start: it is never replaced in silence",
 });
 
 test("one card has one index however its reader writes it, and the index does not hold the number", async (t) => {
-  const { cardIndex, codeIndex } = await openAt(await temporary(t));
+  const { cardIndex, codeIndex } = await openAt(await createTempDirectory(t));
   const index = cardIndex("04A1B2C3");
   for (const written of ["04:a1:b2:c3", "04-A1-B2-C3", " 04a1b2c3\r", "04 A1 B2 C3"])
     assert.equal(cardIndex(written), index);
@@ -67,7 +68,7 @@ test("one card has one index however its reader writes it, and the index does no
 });
 
 test("with a second key version new indexes use it, and old ones are still found", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const before = (await openAt(directory)).cardIndex("04A1B2C3");
   await writeFile(join(directory, "card-index-2.key"), systemRandom.bytes(32));
   const { cardIndex, cardIndexes } = await openAt(directory);
@@ -76,7 +77,7 @@ test("with a second key version new indexes use it, and old ones are still found
 });
 
 test("hashes verify, differ each time, need the pepper, and a missing or foreign hash never matches", async (t) => {
-  const secrets = await openAt(await temporary(t));
+  const secrets = await openAt(await createTempDirectory(t));
   const one = await secrets.hashSecret("pâté");
   const two = await secrets.hashSecret("pâté");
   assert.match(one, /^\$scrypt\$ln=15,r=8,p=3\$/);
@@ -90,12 +91,12 @@ test("hashes verify, differ each time, need the pepper, and a missing or foreign
     false,
     "a hash cannot ask for the box's whole memory",
   );
-  const other = await openAt(await temporary(t));
+  const other = await openAt(await createTempDirectory(t));
   assert.equal(await other.verifySecret("pâté", one), false);
 });
 
 test("no more than two hashes at once, and a crowd is told so", async (t) => {
-  const secrets = await openAt(await temporary(t));
+  const secrets = await openAt(await createTempDirectory(t));
   const outcomes = await Promise.allSettled(
     Array.from({ length: 70 }, () =>
       secrets.verifySecret("guess", "$scrypt$ln=1,r=1,p=1$" + "A".repeat(22) + "$" + "A".repeat(43)),
@@ -108,7 +109,7 @@ test("no more than two hashes at once, and a crowd is told so", async (t) => {
 });
 
 test("tokens are long, never alike, and kept as hashes", async (t) => {
-  const { newToken, tokenHash, bucket } = await openAt(await temporary(t));
+  const { newToken, tokenHash, bucket } = await openAt(await createTempDirectory(t));
   const tokens = new Set(Array.from({ length: 100 }, newToken));
   assert.equal(tokens.size, 100);
   for (const token of tokens) assert.ok(/^[\w-]{43}$/.test(token) && !tokenHash(token).includes(token));

@@ -1,4 +1,4 @@
-// Waits to be told to stop. Usage: node stopping-child.ts [fails]
+// Child process that waits for a shutdown signal. Usage: node stopping-child.ts [fails]
 import { createServer } from "node:net";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";

@@ -1,4 +1,5 @@
-// Tests the log's way to a syslog server: read by Debian's rsyslogd, kept within bounds while the server is away, and tried from the console.
+// Tests forwarding the log to a syslog server: Debian's rsyslogd parses it, buffering is bounded while the
+// server is down, and the console can test it.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,27 +8,27 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { defaults } from "../../../config/index.ts";
-import { forwardLog } from "../../../daemon/runtime/log-forwarding.ts";
-import {
-  mostWaiting,
-  openSyslog,
-  retryMs,
-  syslogMessage,
-  trySyslog,
-} from "../../../daemon/runtime/syslog.ts";
+import { defaultConfig } from "../../../config/index.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
+import { forwardLog } from "../../../daemon/runtime/log-forwarding.ts";
+import {
+  formatSyslogMessage,
+  maxQueuedLogLines,
+  openSyslog,
+  syslogRetryMs,
+  testSyslog,
+} from "../../../daemon/runtime/syslog.ts";
 import { until } from "../../e2e/box-process.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { freePort } from "../../fakes/free-port.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 
 const boxName = (): string => "hall";
-const tried = (address: string) => trySyslog({ address, boxName, clock: systemClock });
+const trySending = (address: string) => testSyslog({ address, boxName, clock: systemClock });
 
-/** Starts an rsyslogd on loopback, which writes the fields that it understood. */
-async function rsyslog(t: TestContext) {
+/** Starts an rsyslogd on loopback that writes out the fields that it parsed. */
+async function startRsyslog(t: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "quoin-syslog-"));
   const port = await freePort();
   const config = join(folder, "rsyslog.conf");
@@ -49,17 +50,17 @@ async function rsyslog(t: TestContext) {
     until(`a line with ${pattern}`, async () =>
       (await readFile(file, "utf8").catch(() => "")).split("\n").find((line) => pattern.test(line)),
     );
-  await until("rsyslogd", async () => (await tried(`tcp://127.0.0.1:${port}`)).ok || undefined);
+  await until("rsyslogd", async () => (await trySending(`tcp://127.0.0.1:${port}`)).ok || undefined);
   return { at: `127.0.0.1:${port}`, lineWith, stop };
 }
 
 test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test tells when it is gone", {
   skip: needs("rsyslogd"),
 }, async (t) => {
-  const { at, lineWith, stop } = await rsyslog(t);
+  const { at, lineWith, stop } = await startRsyslog(t);
   await lineWith(/^imtcp\|1\|daemon\.info\|hall\|quoin\|syslog\|.*test from the console/);
-  assert.equal((await tried(at)).said, "syslog-sent");
-  const config = { log: { ...defaults.log }, box: { name: "salle 12" } };
+  assert.equal((await trySending(at)).said, "syslog-sent");
+  const config = { log: { ...defaultConfig.log }, box: { name: "salle 12" } };
   const forwarding = forwardLog(config, systemClock);
   t.after(() => forwarding.stop());
   const log = createLog({ level: "info", sink: forwarding }).child("release");
@@ -77,19 +78,19 @@ test("rsyslogd reads the log by UDP and by TCP, as the setting changes; the test
     assert.deepEqual([by, pin, uri], ["Amélie\nBrunel", "[secret]", "ipp://printer.example/"]);
   }
   await stop();
-  assert.equal((await tried(`tcp://${at}`)).said, "syslog-silent");
+  assert.equal((await trySending(`tcp://${at}`)).said, "syslog-silent");
   await until(
     "the refusal of UDP",
-    async () => (await tried(`udp://${at}`)).said === "syslog-silent" || undefined,
+    async () => (await trySending(`udp://${at}`)).said === "syslog-silent" || undefined,
   );
 });
 
 test("while the server is away the newest lines wait, and it is told how many gave way", async (t) => {
   const sockets = [] as Socket[];
   const clock = new ManualClock();
-  let heard = "";
+  let received = "";
   const server = createServer(
-    (socket) => void sockets.push(socket.on("data", (chunk) => (heard += chunk))),
+    (socket) => void sockets.push(socket.on("data", (chunk) => (received += chunk))),
   ).listen(0, "127.0.0.1");
   await once(server, "listening");
   const syslog = openSyslog({
@@ -105,16 +106,16 @@ test("while the server is away the newest lines wait, and it is told how many ga
   const first = await until("the connection", async () => sockets[0]);
   await once(first.end(), "close");
   await until("the pause before the next try", async () => clock.waiting === 2 || undefined);
-  for (let n = 1; n <= mostWaiting + 7; n++) log.info("counted", { n });
-  clock.advance(retryMs);
-  await until("the last line", async () => heard.includes(`"n":${mostWaiting + 7},`) || undefined);
-  assert.match(heard, /^\d+ <28>1 [^{]*\{[^}]*"lines":7,[^}]*\}\d+ <30>1 [^{]*\{[^}]*"n":8,/);
-  assert.equal(heard.match(/counted/g)?.length, mostWaiting);
+  for (let n = 1; n <= maxQueuedLogLines + 7; n++) log.info("counted", { n });
+  clock.advance(syslogRetryMs);
+  await until("the last line", async () => received.includes(`"n":${maxQueuedLogLines + 7},`) || undefined);
+  assert.match(received, /^\d+ <28>1 [^{]*\{[^}]*"lines":7,[^}]*\}\d+ <30>1 [^{]*\{[^}]*"n":8,/);
+  assert.equal(received.match(/counted/g)?.length, maxQueuedLogLines);
 });
 
 test("a long line is cut to the size that every server takes", () => {
   const line = JSON.stringify({ level: 50, time: "2026-11-22T09:00:00.000Z", stack: "é".repeat(5000) });
-  const message = syslogMessage(line, "hall");
+  const message = formatSyslogMessage(line, "hall");
   assert.match(message, /^<27>1 2026-11-22T09:00:00\.000Z hall quoin - - - \{/);
   assert.equal(Buffer.byteLength(message), 2048);
 });

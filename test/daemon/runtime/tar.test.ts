@@ -1,4 +1,4 @@
-// Tests the archive for support with the system's own tar, to the byte.
+// Tests that the system's tar unpacks the support archive byte for byte.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { tarOf } from "../../../daemon/runtime/tar.ts";
+import { buildTar } from "../../../daemon/runtime/tar.ts";
 import { needs } from "../../setup/tools.ts";
 
 const run = promisify(execFile);
@@ -24,7 +24,7 @@ test("tar lists it, unpacks it, and finds nothing to complain of", { skip: needs
   };
   const at = 1_764_200_000;
   const archive = join(directory, "it.tar");
-  await writeFile(archive, tarOf(files, at));
+  await writeFile(archive, buildTar(files, at));
   const listed = await run("tar", ["-tf", archive]);
   assert.deepEqual(listed.stdout.trim().split("\n"), Object.keys(files));
   const { stderr } = await run("tar", ["-xf", archive, "-C", directory]);
@@ -34,7 +34,7 @@ test("tar lists it, unpacks it, and finds nothing to complain of", { skip: needs
     const { mtimeMs, mode } = await stat(join(directory, name));
     assert.deepEqual([mtimeMs, mode & 0o777], [at * 1000, 0o600], name);
   }
-  const wrong = tarOf(files, at);
+  const wrong = buildTar(files, at);
   wrong.write("Z", 0);
   await writeFile(archive, wrong);
   await assert.rejects(

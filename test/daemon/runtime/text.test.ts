@@ -1,4 +1,4 @@
-// Tests text in every encoding in which people's programs save it.
+// Tests decoding text in every encoding that common programs save.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeText } from "../../../daemon/runtime/text.ts";

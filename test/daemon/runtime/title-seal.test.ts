@@ -1,4 +1,5 @@
-// Tests titles that are sealed in JSON: whatever they hold, the same text comes back, and only where the site's secret is.
+// Tests encrypting titles inside JSON: any title survives the round trip, and only a box with the site's
+// secret can decrypt it.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// Tests the reader of XML.
+// Tests the XML parser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { childNamed, readXml } from "../../../daemon/runtime/xml.ts";

@@ -1,16 +1,26 @@
-// Tests the search of activities: a person's own few, or five thousand of the place; the last choice first; and who may print for which.
+// Tests searching activities, among a user's own few or a site's five thousand: the last used comes first,
+// and only permitted ones can be charged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { answer, type Query } from "../../../daemon/state/queries.ts";
+import { answerQuery, type Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
-import { amelie, arrive, asAmelie, facts, hall, jobOf, operator as by, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  operator as by,
+  createSchool,
+  hall,
+  jobOf,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
-const found = (world: World, asked: Partial<Query<"activities-of">> = {}): readonly string[] =>
-  answer(
-    { name: "activities-of", user: amelie, limit: 9, ...asked },
+const searchActivities = (world: World, query: Partial<Query<"activities-of">> = {}): readonly string[] =>
+  answerQuery(
+    { name: "activities-of", user: amelie, limit: 9, ...query },
     world as unknown as StateReader,
   ).activities.map(({ name }) => name);
 
@@ -29,23 +39,23 @@ function release(world: World, job: string): string {
 }
 
 test("a person's own activities, the one chosen last first", () => {
-  const world = school();
+  const world = createSchool();
   world.must({
     name: "change-user",
     by,
     user: amelie,
     change: { activities: ["P-1", "P-2", "P-3"], asksActivity: true },
   });
-  assert.deepEqual(found(world), ["P-1", "P-2", "P-3"]);
-  arrive(world, jobOf("j1", facts(1)));
+  assert.deepEqual(searchActivities(world), ["P-1", "P-2", "P-3"]);
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(1)));
   assert.equal(release(world, "j1"), "activity-needed");
   choose(world, "j1", "P-3");
   assert.equal(release(world, "j1"), "printed");
-  assert.deepEqual(found(world), ["P-3", "P-1", "P-2"]);
+  assert.deepEqual(searchActivities(world), ["P-3", "P-1", "P-2"]);
 });
 
 test("five thousand activities of the place are found by code or by name, closed ones and others' words by nobody", () => {
-  const world = school();
+  const world = createSchool();
   for (let n = 0; n < 5_000; n++) {
     const name = `P-${String(n).padStart(4, "0")}`;
     world.must({
@@ -57,19 +67,19 @@ test("five thousand activities of the place are found by code or by name, closed
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "P-0001", closed: true } });
   world.must({ name: "change-user", by, user: amelie, change: { activities: ["*"], asksActivity: true } });
   assert.equal(
-    answer({ name: "activities-of", user: amelie, limit: 9 }, world as unknown as StateReader).total,
+    answerQuery({ name: "activities-of", user: amelie, limit: 9 }, world as unknown as StateReader).total,
     4_999,
   );
-  assert.deepEqual(found(world, { search: "4711" }), ["P-4711"]);
-  assert.deepEqual(found(world, { search: "alpes etude" }), ["P-4711"]);
-  assert.deepEqual(found(world, { search: "P-0001" }), []);
-  assert.deepEqual(found(world, { search: "P-47", from: 90 }).length, 9);
-  arrive(world, jobOf("j1", facts(1)));
+  assert.deepEqual(searchActivities(world, { search: "4711" }), ["P-4711"]);
+  assert.deepEqual(searchActivities(world, { search: "alpes etude" }), ["P-4711"]);
+  assert.deepEqual(searchActivities(world, { search: "P-0001" }), []);
+  assert.deepEqual(searchActivities(world, { search: "P-47", from: 90 }).length, 9);
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(1)));
   for (const wrong of ["P-0001", "Q-1", "*"]) {
     choose(world, "j1", wrong);
     assert.equal(release(world, "j1"), "activity-needed", wrong);
   }
   choose(world, "j1", "P-4711");
   assert.equal(release(world, "j1"), "printed");
-  assert.deepEqual(found(world)[0], "P-4711");
+  assert.deepEqual(searchActivities(world)[0], "P-4711");
 });

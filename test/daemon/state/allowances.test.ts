@@ -1,26 +1,41 @@
-// Tests allowances: granted where a user is, recalled, and freed with a box that is gone.
+// Tests that allowances are granted to the box where a user is, recalled, and freed when their box is
+// removed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type Account, left } from "../../../daemon/domain/account.ts";
-import { type Allowance, allowancePolicy, grantOf, outstanding } from "../../../daemon/domain/allowance.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import {
+  type Allowance,
+  allowancePolicy,
+  computeAllowanceIncrease,
+  outstandingAllowance,
+} from "../../../daemon/domain/allowance.ts";
 import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { Chain } from "./chain.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, school } from "./school.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+} from "./school.ts";
 import type { World } from "./world.ts";
 
-const away = "box-2" as BoxId;
+const otherBox = "box-2" as BoxId;
 const creditAccount = userAccount(amelie);
 const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
-const allowance = (world: World, box = away): Allowance | undefined =>
+const allowance = (world: World, box = otherBox): Allowance | undefined =>
   world.get(keys.allowance(box, creditAccount)) as Allowance | undefined;
 
-function grant(world: World, wanted = 0, box = away): number {
+function grant(world: World, amount = 0, box = otherBox): number {
   world.from = box;
   try {
     return world.must({
@@ -28,19 +43,19 @@ function grant(world: World, wanted = 0, box = away): number {
       by: byBox,
       box,
       account: creditAccount,
-      wanted: money(wanted),
+      wanted: money(amount),
     }).granted;
   } finally {
     world.from = "box-1" as BoxId;
   }
 }
 
-function town(credit = 50_000, limited = true): World {
-  const world = school(money(credit), "pull", limited);
+function createCluster(credit = 50_000, limited = true): World {
+  const world = createSchool(money(credit), "pull", limited);
   world.must({
     name: "init-box",
     by: byBox,
-    box: away,
+    box: otherBox,
     boxName: "away",
     incarnation: "i-1",
     currency: "EUR",
@@ -49,26 +64,26 @@ function town(credit = 50_000, limited = true): World {
 }
 
 test("a box is given one euro, more where more waits there, and never more than a quarter", () => {
-  assert.equal(grant(town()), 10_000);
-  assert.equal(grant(town(), 12_000), 12_000);
-  assert.equal(grant(town(), 40_000), 12_500);
-  assert.equal(grant(town(10_000_000), 900_000), 50_000);
-  assert.equal(grant(town(4_000)), 4_000, "nor more than there is");
-  assert.equal(grant(town(50_000, false)), 0, "who is unlimited needs none");
+  assert.equal(grant(createCluster()), 10_000);
+  assert.equal(grant(createCluster(), 12_000), 12_000);
+  assert.equal(grant(createCluster(), 40_000), 12_500);
+  assert.equal(grant(createCluster(10_000_000), 900_000), 50_000);
+  assert.equal(grant(createCluster(4_000)), 4_000, "nor more than there is");
+  assert.equal(grant(createCluster(50_000, false)), 0, "who is unlimited needs none");
 });
 
 test("what a box still has counts: it asks twice and is given once", () => {
-  const world = town();
+  const world = createCluster();
   assert.deepEqual([grant(world), grant(world), grant(world, 12_000)], [10_000, 0, 2_000]);
-  assert.equal(left(account(world)), 38_000);
+  assert.equal(availableCredit(account(world)), 38_000);
   assert.deepEqual(world.breaches(), []);
 });
 
 test("a grant never exceeds what is free, and a quarter counts what is there already", () => {
   const amount = fc.integer({ min: 0, max: 10_000_000 }).map(money);
   fc.assert(
-    fc.property(amount, amount, amount, (free, there, wanted) => {
-      const granted = grantOf({ free, there, wanted });
+    fc.property(amount, amount, amount, (free, there, amount) => {
+      const granted = computeAllowanceIncrease({ free, there, wanted: amount });
       assert.ok(granted >= 0 && granted <= free);
       const most = Math.max(
         allowancePolicy.least,
@@ -80,10 +95,10 @@ test("a grant never exceeds what is free, and a quarter counts what is there alr
 });
 
 test("no box asks for another", () => {
-  const answer = town().execute({
+  const answer = createCluster().execute({
     name: "grant-allowance",
     by: byBox,
-    box: away,
+    box: otherBox,
     account: creditAccount,
     wanted: money(0),
   });
@@ -91,9 +106,9 @@ test("no box asks for another", () => {
 });
 
 test("what is set aside is spent nowhere else, and a correction leaves it", () => {
-  const world = town(10_000);
+  const world = createCluster(10_000);
   grant(world);
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
   const answer = world.execute({
     name: "reserve",
     by: asAmelie,
@@ -117,46 +132,57 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
 });
 
 test("recalled, a box is given no more until it gave back", () => {
-  const world = town(10_000);
+  const world = createCluster(10_000);
   grant(world);
-  world.must({ name: "recall-allowance", by: byBox, box: away, account: creditAccount });
+  world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
   assert.equal(allowance(world)?.recalled, true);
   assert.equal(grant(world), 0);
-  const chain = new Chain(world, away);
+  const chain = new JournalBuilder(world, otherBox);
   chain.giveBack(10_000);
   chain.drain();
-  assert.deepEqual([allowance(world)?.recalled, left(account(world))], [undefined, 10_000]);
+  assert.deepEqual([allowance(world)?.recalled, availableCredit(account(world))], [undefined, 10_000]);
   assert.equal(grant(world), 10_000);
   assert.deepEqual(world.breaches(), []);
 });
 
 test("recalled while it prints, a box gives back what was not spent, and its answer of nothing ends the recall, too", () => {
-  const world = town(10_000);
+  const world = createCluster(10_000);
   grant(world);
-  const chain = new Chain(world, away);
-  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(20)), spoolBox: away } });
+  const chain = new JournalBuilder(world, otherBox);
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(20)), spoolBox: otherBox },
+  });
   const reservation = chain.reserve("j1");
   chain.drain();
-  world.must({ name: "recall-allowance", by: byBox, box: away, account: creditAccount });
+  world.must({ name: "recall-allowance", by: byBox, box: otherBox, account: creditAccount });
   chain.settle(reservation);
   chain.drain();
-  assert.deepEqual([outstanding(allowance(world) as Allowance), allowance(world)?.recalled], [0, undefined]);
+  assert.deepEqual(
+    [outstandingAllowance(allowance(world) as Allowance), allowance(world)?.recalled],
+    [0, undefined],
+  );
   assert.deepEqual(world.breaches(), []);
 });
 
 test("declared dead: what it holds is free, its job waits again, and what it printed goes into suspense", () => {
-  const world = town(20_000);
+  const world = createCluster(20_000);
   grant(world);
-  const chain = new Chain(world, away);
-  world.from = away;
+  const chain = new JournalBuilder(world, otherBox);
+  world.from = otherBox;
   for (const id of ["j1", "j2", "j3"])
-    world.must({ name: "accept-job", by: byBox, job: { ...jobOf(id, facts(3)), spoolBox: away } });
+    world.must({
+      name: "accept-job",
+      by: byBox,
+      job: { ...jobOf(id, buildDocumentFacts(3)), spoolBox: otherBox },
+    });
   const online = world.must({
     name: "reserve",
     by: asAmelie,
     job: "j1" as JobId,
     printer: hall,
-    settler: away,
+    settler: otherBox,
   }) as ReservationAnswer;
   world.from = "box-1" as BoxId;
   const cut = chain.reserve("j2");
@@ -164,18 +190,18 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
   chain.settle(cut);
   chain.settle(chain.reserve("j3"));
   chain.pay("c-late", 3_000);
-  const dead = { name: "declare-dead", by: operator, box: away, epoch: 1, reason: "stolen" } as const;
+  const dead = { name: "declare-dead", by: operator, box: otherBox, epoch: 1, reason: "stolen" } as const;
   world.must({ ...dead, reservations: [online.id], accounts: [] });
   world.must({ ...dead, reservations: [cut.id], accounts: [creditAccount] });
   assert.deepEqual(
-    [left(account(world)), account(world).reserved, account(world).allowances],
+    [availableCredit(account(world)), account(world).reserved, account(world).allowances],
     [20_000, 0, 0],
   );
   assert.deepEqual(world.breaches(), []);
 
   assert.deepEqual(chain.drain(), { epoch: 2, drained: 5, head: "box-2-4".replace("4", "5") });
   assert.equal(account(world).balance, 23_000, "late money in is credited");
-  assert.equal(left(account(world)), 23_000, "and free everywhere");
+  assert.equal(availableCredit(account(world)), 23_000, "and free everywhere");
   assert.equal(world.rows.filter((row) => isMoneyRow(row) && row.suspense === "release-over").length, 2);
   assert.equal((world.get(keys.job("j3" as JobId)) as { state: string }).state, "pending-held");
   assert.deepEqual(world.breaches(), []);
@@ -183,12 +209,12 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
 });
 
 test("in its next life a box begins at nothing: what an earlier one left is the account's again", () => {
-  const world = town(20_000);
+  const world = createCluster(20_000);
   grant(world);
   world.must({
     name: "declare-dead",
     by: operator,
-    box: away,
+    box: otherBox,
     epoch: 1,
     reason: "lost",
     reservations: [],
@@ -197,8 +223,8 @@ test("in its next life a box begins at nothing: what an earlier one left is the 
   assert.equal(account(world).allowances, 10_000, "nobody listed it");
   assert.equal(grant(world), 10_000);
   assert.deepEqual([allowance(world)?.epoch, account(world).allowances], [2, 10_000]);
-  const chain = new Chain(world, away);
-  chain.giveBack(10_000); // of the first epoch
+  const chain = new JournalBuilder(world, otherBox);
+  chain.giveBack(10_000); // an entry of the first epoch
   chain.epoch = 2;
   chain.giveBack(4_000);
   chain.drain();
@@ -207,8 +233,8 @@ test("in its next life a box begins at nothing: what an earlier one left is the 
 });
 
 test("an epoch that a restored store has forgotten comes back with the box's journal", () => {
-  const world = town(20_000);
-  const chain = new Chain(world, away);
+  const world = createCluster(20_000);
+  const chain = new JournalBuilder(world, otherBox);
   chain.epoch = 3;
   chain.pay("c-1", 2_000);
   assert.deepEqual(chain.drain(), { epoch: 3, drained: 1, head: "box-2-1" });

@@ -1,37 +1,48 @@
-// Tests the rows for refusals and stops: one each, with the missing amount.
+// Tests that each refusal and each stop writes one row, with the missing amount.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { AttemptRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, pages, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const attempts = (world: World): AttemptRow[] => world.rows.filter((row) => row.kind === "attempt");
-const lacks = refuse("account-limit-reached", { missing: 1_500 });
-const jobBound = jobOf("j1", facts(2), "bound");
+const lacksCredit = refuse("account-limit-reached", { missing: 1_500 });
+const jobBound = jobOf("j1", buildDocumentFacts(2), "bound");
 const refused = {
   name: "record-refusal",
   by: asAmelie,
   job: "j1" as never,
   printer: hall,
-  refusal: lacks,
+  refusal: lacksCredit,
 } as const;
 
 test("a refused release is kept with what was missing, once however often it is tried at once", () => {
-  const world = arrive(school(money(0)));
+  const world = acceptTestJob(createSchool(money(0)));
   for (let tries = 0; tries < 3; tries += 1) world.must(refused);
   const [row, ...more] = attempts(world);
   assert.deepEqual(
     [row?.user, row?.printer, row?.queue, row?.refusal, more],
-    [amelie, hall, pages, lacks, []],
+    [amelie, hall, pages, lacksCredit, []],
   );
   world.now += 60 * 60_000;
   world.must(refused);
   assert.equal(attempts(world).length, 2);
   world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "a double" });
-  // A box that was cut off tells late of a job that is over by now.
+  // A box that was cut off reports a refusal late, after the job has ended.
   world.now += 60 * 60_000;
   world.must(refused);
   assert.deepEqual([attempts(world).length, attempts(world)[2]?.user], [3, amelie]);
@@ -39,7 +50,7 @@ test("a refused release is kept with what was missing, once however often it is 
 });
 
 test("a row names no user, and none is written for a printer that does not exist", () => {
-  const world = arrive(school(money(0)));
+  const world = acceptTestJob(createSchool(money(0)));
   world.must({ ...refused, printer: "hal" as never });
   assert.equal(attempts(world).length, 0);
   world.must(refused);
@@ -50,7 +61,7 @@ test("a row names no user, and none is written for a printer that does not exist
 });
 
 test("one job leaves ten rows a day at most, however many printers and hours are tried", () => {
-  const world = arrive(school(money(0)));
+  const world = acceptTestJob(createSchool(money(0)));
   const day = 24 * 60 * 60_000;
   world.now = Math.ceil(world.now / day) * day;
   const printers = Array.from({ length: 12 }, (_, nth) => `hall-${nth}` as typeof hall);
@@ -64,18 +75,18 @@ test("one job leaves ten rows a day at most, however many printers and hours are
 });
 
 test("a document that was not taken leaves a row only where its sender is sure", () => {
-  const world = school();
-  const told = {
+  const world = createSchool();
+  const command = {
     name: "tell-refusal",
     by: asAmelie,
     user: amelie,
     title: "Essay",
     refusal: refuse("queue-closed", { name: pages }),
   } as const;
-  world.must(told);
-  world.must({ ...told, strength: "named" });
+  world.must(command);
+  world.must({ ...command, strength: "named" });
   assert.equal(attempts(world).length, 0);
-  world.must({ ...told, strength: "bound" });
+  world.must({ ...command, strength: "bound" });
   assert.deepEqual(
     attempts(world).map(({ user, job, by }) => [user, job, by.name]),
     [[amelie, undefined, ""]],
@@ -83,7 +94,7 @@ test("a document that was not taken leaves a row only where its sender is sure",
 });
 
 test("a jam before the first page is kept with who stopped it, and the job waits again", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
@@ -107,8 +118,8 @@ test("a jam before the first page is kept with who stopped it, and the job waits
 });
 
 test("the box's own tries at a silent printer leave one row", () => {
-  const world = school(money(50_000), "direct");
-  arrive(world, jobBound);
+  const world = createSchool(money(50_000), "direct");
+  acceptTestJob(world, jobBound);
   for (let tries = 0; tries < 3; tries += 1) {
     const reserved = world.must({
       name: "reserve",
@@ -129,7 +140,7 @@ test("the box's own tries at a silent printer leave one row", () => {
 });
 
 test("nothing is kept while a box of the first level could not read it", () => {
-  const world = arrive(school(money(0)));
+  const world = acceptTestJob(createSchool(money(0)));
   const meta = world.records.get("/q/meta") as { value: Meta; revision: number };
   world.records.set("/q/meta", { ...meta, value: { ...meta.value, level: 1 } });
   assert.deepEqual(world.execute(refused), refuse("upgrade-under-way"));
@@ -145,7 +156,7 @@ test("nothing is kept while a box of the first level could not read it", () => {
 });
 
 test("whose document an administrator deletes is told why, whatever they chose to hear", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "expired", notice: "none" });
   world.must({ name: "cancel-job", by: operator, job: "j1" as never, reason: "sent twice" });
   const [message] = world.get(`/q/message/${amelie}`) as { title: string; facts: object }[];

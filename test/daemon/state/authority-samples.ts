@@ -16,23 +16,23 @@ import { money } from "../../../daemon/domain/money.ts";
 import { noAmounts } from "../../../daemon/domain/till.ts";
 import type { CommandName } from "../../../daemon/state/commands.ts";
 import type { AllCommands } from "../../../daemon/state/decide/command-list.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import {
   amelie,
+  buildDocumentFacts,
   desk,
   directory,
-  facts,
   hall,
   jobOf,
   nextcloud,
   owner,
   pages,
-  printed,
+  printedEvidence,
   reportMail,
 } from "./school.ts";
 import { box } from "./world.ts";
 
-export const away = "box-2" as BoxId;
+export const otherBox = "box-2" as BoxId;
 export const ann = "u-ann" as UserId;
 const reservation = "j1.box-2.1.1" as never;
 const person = { user: amelie };
@@ -43,9 +43,9 @@ const paid = { user: amelie, amount: money(10_000) };
 
 type AllowedBy = "the box" | "the person" | "an administrator" | "nobody there";
 
-/** Sample of every command, with the proof that an observer needs for it. */
+/** A sample of every command, with the proof that an observer needs for it. */
 export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCommands[N]["input"]] } = {
-  "init-box": ["nobody there", { box: away, boxName: "b", incarnation: "i", currency: "EUR" }],
+  "init-box": ["nobody there", { box: otherBox, boxName: "b", incarnation: "i", currency: "EUR" }],
   "add-join-token": ["nobody there", { hash: "h" }],
   "end-join-token": ["nobody there", { hash: "h" }],
   "join-box": [
@@ -58,15 +58,15 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
       serial: "1",
       addresses: [],
       version: "1",
-      level: ownLevel,
+      level: ownFeatureLevel,
     },
   ],
-  "report-box": ["the box", { box: away, version: "2" }],
-  "promote-box": ["nobody there", { box: away }],
-  "demote-box": ["nobody there", { box: away, standIn: box }],
-  "remove-box": ["the box", { box: away, reason: "left" }],
-  "recover-cluster": ["nobody there", { box, others: [away], incarnation: "j" }],
-  "pass-over-box": ["nobody there", { box: away }],
+  "report-box": ["the box", { box: otherBox, version: "2" }],
+  "promote-box": ["nobody there", { box: otherBox }],
+  "demote-box": ["nobody there", { box: otherBox, standIn: box }],
+  "remove-box": ["the box", { box: otherBox, reason: "left" }],
+  "recover-cluster": ["nobody there", { box, others: [otherBox], incarnation: "j" }],
+  "pass-over-box": ["nobody there", { box: otherBox }],
   "raise-level": ["nobody there", {}],
   "claim-box": ["nobody there", { user: "u-new" as UserId, login: "new", displayName: "New", password: "x" }],
   "add-user": [
@@ -108,16 +108,22 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { hook: { id: "w", url: "https://school.example", topics: ["jobs"], secret: "s", upTo: 0 } },
   ],
   "remove-webhook": ["an administrator", { hook: "w" }],
-  "report-webhook": ["nobody there", { hook: "w", box: away }],
+  "report-webhook": ["nobody there", { hook: "w", box: otherBox }],
   "set-job-fields": ["an administrator", { fields: [] }],
   "set-approval-rule": ["an administrator", { rule: {} }],
-  "ask-approval": ["nobody there", { act: { id: "a", kind: "import", box: away, people: 1 } }],
+  "ask-approval": ["nobody there", { act: { id: "a", kind: "import", box: otherBox, people: 1 } }],
   "judge-act": ["an administrator", { act: "a", approved: false }],
-  "end-act": ["the box", { act: "a", box: away }],
-  "report-incident": ["the box", { box: away, incident: "i" }],
+  "end-act": ["the box", { act: "a", box: otherBox }],
+  "report-incident": ["the box", { box: otherBox, incident: "i" }],
   "report-alert": [
     "the box",
-    { id: "al-1" as CommandId, box: away, device: { kind: "box", name: away }, cause: "offline", since: 1 },
+    {
+      id: "al-1" as CommandId,
+      box: otherBox,
+      device: { kind: "box", name: otherBox },
+      cause: "offline",
+      since: 1,
+    },
   ],
   "add-push": [
     "the person",
@@ -190,9 +196,9 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { plan: { at: "02:00", zone: "UTC", folder: "/mnt/nas", keep: 7 }, secrets: { passphrase: "p" } },
   ],
   "remove-nightly-backup": ["an administrator", {}],
-  "begin-nightly-backup": ["nobody there", { box: away }],
-  "end-nightly-backup": ["nobody there", { box: away, folder: "/mnt/nas" }],
-  "record-backup": ["nobody there", { boxes: [{ box: away, held: 3, safe: 2 }] }],
+  "begin-nightly-backup": ["nobody there", { box: otherBox }],
+  "end-nightly-backup": ["nobody there", { box: otherBox, folder: "/mnt/nas" }],
+  "record-backup": ["nobody there", { boxes: [{ box: otherBox, held: 3, safe: 2 }] }],
   "set-notices": ["nobody there", { notices: {} as never }],
   "choose-notice": ["the person", { ...person, event: "credit-low" as never }],
   "tell-refusal": ["the box", { ...person, title: "t", refusal: { refused: "spool-full" } }],
@@ -240,7 +246,18 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "remove-payment-contract": ["an administrator", { contract }],
   "begin-payment": [
     "nobody there",
-    { payment: { id: payment, contract, mode: "live", ...paid, state: "open", box: away, at: 0, until: 0 } },
+    {
+      payment: {
+        id: payment,
+        contract,
+        mode: "live",
+        ...paid,
+        state: "open",
+        box: otherBox,
+        at: 0,
+        until: 0,
+      },
+    },
   ],
   "change-payment": ["nobody there", { payment, change: { state: "expired" } }],
   "credit-payment": ["nobody there", { payment, ...paid, reason: "Stripe" }],
@@ -282,10 +299,13 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "remove-terminal": ["an administrator", { terminal: "t" as TerminalName, screens: [] }],
   "add-screen": ["an administrator", { terminal: "t" as TerminalName, hash: "s" }],
   "remove-screen": ["an administrator", { hash: "s" }],
-  "accept-job": ["the box", { job: { ...jobOf("j2", facts(1)), spoolBox: away } }],
-  "describe-document": ["the box", { job: "j1" as JobId, document: jobOf("j1", facts(1)).document as never }],
+  "accept-job": ["the box", { job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: otherBox } }],
+  "describe-document": [
+    "the box",
+    { job: "j1" as JobId, document: jobOf("j1", buildDocumentFacts(1)).document as never },
+  ],
   "change-job": ["the box", { job: "j1" as JobId, ticket: plainTicket }],
-  "claim-job": ["the box", { job: "j1" as JobId, sender: jobOf("j1", facts(1)).sender }],
+  "claim-job": ["the box", { job: "j1" as JobId, sender: jobOf("j1", buildDocumentFacts(1)).sender }],
   "approve-charge": ["an administrator", { job: "j1" as JobId }],
   "assign-job": ["an administrator", { job: "j1" as JobId, user: ann, reason: "hers" }],
   "move-job": ["an administrator", { job: "j1" as JobId, queue: pages }],
@@ -309,11 +329,11 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "warn-expiry": ["the box", { job: "j1" as JobId, until: 1 }],
   "count-prints": ["the box", { printer: hall, prints: [] }],
   "delete-later": ["the box", { job: "j1" as JobId, ms: 10_000 }],
-  reserve: ["the box", { job: "j1" as JobId, printer: hall, settler: away }],
-  settle: ["the box", { reservation, evidence: printed(1) }],
+  reserve: ["the box", { job: "j1" as JobId, printer: hall, settler: otherBox }],
+  settle: ["the box", { reservation, evidence: printedEvidence(1) }],
   void: ["the box", { reservation, job: "j1" as JobId, reason: "none" }],
-  "grant-allowance": ["the box", { box: away, account: `user.${amelie}` as never, wanted: money(1) }],
+  "grant-allowance": ["the box", { box: otherBox, account: `user.${amelie}` as never, wanted: money(1) }],
   "recall-allowance": ["the box", { box, account: `user.${amelie}` as never }],
-  drain: ["the box", { box: away, entries: [] }],
-  "declare-dead": ["the box", { box: away, epoch: 1, reason: "copied", reservations: [], accounts: [] }],
+  drain: ["the box", { box: otherBox, entries: [] }],
+  "declare-dead": ["the box", { box: otherBox, epoch: 1, reason: "copied", reservations: [], accounts: [] }],
 };

@@ -1,23 +1,26 @@
-// Tests the authority of observers, which may be stolen: what their own word is enough for, what needs a user's browser, and what they
-// never may.
+// Tests what an observer, which might be stolen, may command: on its own, only with a user's browser session,
+// or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BoxId, type CommandId, userAccount, type UserId } from "../../../daemon/domain/ids.ts";
+import { type BoxId, type CommandId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { mostTakenADay } from "../../../daemon/domain/takings.ts";
+import { dailyTakingsLimit } from "../../../daemon/domain/takings.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import type { DrainPosition } from "../../../daemon/state/journal.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
-import { away, ann, samples } from "./authority-samples.ts";
-import { Chain } from "./chain.ts";
-import { amelie, byBox, facts, jobOf, printed, school } from "./school.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ann, otherBox, samples } from "./authority-samples.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import { amelie, buildDocumentFacts, byBox, createSchool, jobOf, printedEvidence } from "./school.ts";
 import { box, type World } from "./world.ts";
 
-/** World with two boxes, of which the second observes; Ann administers them, and she and Amélie are signed in at the first. */
-function founded(): World {
-  const world = school();
+/**
+ * Builds a state with a voter and an observer. Ann is the administrator, and she and Amélie are signed in at
+ * the voter.
+ */
+function createCluster(): World {
+  const world = createSchool();
   const by = { kind: "operator", name: "ann" } as const;
   world.must({ name: "report-box", by, box, role: "voter" });
   world.must({ name: "claim-box", by, user: ann, login: "ann", displayName: "Ann", password: "hash" });
@@ -33,9 +36,9 @@ function founded(): World {
     serial: "2",
     addresses: [],
     version: "1",
-    level: ownLevel,
+    level: ownFeatureLevel,
   };
-  world.must({ name: "join-box", by, hash: "secret", box: away, ...facts });
+  world.must({ name: "join-box", by, hash: "secret", box: otherBox, ...facts });
   return world;
 }
 
@@ -45,9 +48,9 @@ interface Origin {
   readonly login?: string;
 }
 
-/** Says whether the box was heard: other refusals of a sample do not matter here. */
-function isHeard(name: CommandName, { from, session, login = "ann" }: Origin): boolean {
-  const world = founded();
+/** Tells whether the box had the authority for the command. Other refusals of the sample are ignored. */
+function isAuthorized(name: CommandName, { from, session, login = "ann" }: Origin): boolean {
+  const world = createCluster();
   world.from = from;
   world.session = session;
   const by = { kind: "operator", name: login } as const;
@@ -58,26 +61,29 @@ function isHeard(name: CommandName, { from, session, login = "ann" }: Origin): b
 test("of each command: a box that decides is believed; an observer where it saw for itself, or shows whose wish it is", () => {
   for (const name of Object.keys(samples) as CommandName[]) {
     const [may] = samples[name];
-    assert.ok(isHeard(name, { from: box }), `${name}, at a box that decides`);
+    assert.ok(isAuthorized(name, { from: box }), `${name}, at a box that decides`);
     const there = {
-      alone: isHeard(name, { from: away }),
-      amelie: isHeard(name, { from: away, session: "of-amelie", login: "amelie" }),
-      ann: isHeard(name, { from: away, session: "of-ann" }),
+      alone: isAuthorized(name, { from: otherBox }),
+      amelie: isAuthorized(name, { from: otherBox, session: "of-amelie", login: "amelie" }),
+      ann: isAuthorized(name, { from: otherBox, session: "of-ann" }),
     };
-    const told = {
+    const allowed = {
       alone: may === "the box",
       amelie: may === "the box" || may === "the person",
       ann: may !== "nobody there",
     };
-    assert.deepEqual(there, told, `${name} is for ${may}`);
+    assert.deepEqual(there, allowed, `${name} is for ${may}`);
   }
 });
 
 test("a session proves whose it is, and no more: not another's name, not another's account, not once it is over, nor one the box opened itself", () => {
-  assert.ok(!isHeard("top-up", { from: away, session: "of-ann", login: "amelie" }), "under another's name");
-  assert.ok(!isHeard("top-up", { from: away, session: "of-nobody" }));
-  const world = founded();
-  world.from = away;
+  assert.ok(
+    !isAuthorized("top-up", { from: otherBox, session: "of-ann", login: "amelie" }),
+    "under another's name",
+  );
+  assert.ok(!isAuthorized("top-up", { from: otherBox, session: "of-nobody" }));
+  const world = createCluster();
+  world.from = otherBox;
   const asAnn = { kind: "operator", name: "ann" } as const;
   const topUp = {
     name: "top-up",
@@ -115,13 +121,13 @@ test("a session proves whose it is, and no more: not another's name, not another
 });
 
 test("a cashier adds credit at an observer, in their own browser, and does nothing else there", () => {
-  const world = founded();
+  const world = createCluster();
   const by = { kind: "operator", name: "test" } as const;
   const user = "u-carl" as UserId;
   world.must({ name: "add-user", by, user, login: "carl", displayName: "Carl", limited: true });
   world.must({ name: "change-user", by, user, change: { roles: ["cashier"] } });
   world.must({ name: "open-session", by, user, hash: "of-carl", address: "", agent: "" });
-  world.from = away;
+  world.from = otherBox;
   const asCarl = { kind: "operator", name: "carl" } as const;
   const credit = { by: asCarl, user: amelie, amount: money(100), reason: "cash" } as const;
   assert.deepEqual(world.execute({ name: "top-up", id: "c-1" as CommandId, ...credit }), {
@@ -135,7 +141,7 @@ test("a cashier adds credit at an observer, in their own browser, and does nothi
 });
 
 test("an observer takes so much money a day; what another box takes is not counted", () => {
-  const world = founded();
+  const world = createCluster();
   const by = { kind: "operator", name: "ann" } as const;
   let n = 0;
   const pay = (amount: number) =>
@@ -147,11 +153,11 @@ test("an observer takes so much money a day; what another box takes is not count
       amount: money(amount),
       reason: "cash",
     });
-  assert.ok(!isRefusal(pay(2 * mostTakenADay)), "the first box decides");
-  world.from = away;
+  assert.ok(!isRefusal(pay(2 * dailyTakingsLimit)), "the first box decides");
+  world.from = otherBox;
   world.session = "of-ann";
-  assert.ok(!isRefusal(pay(mostTakenADay - 100)));
-  assert.deepEqual(pay(101), { refused: "box-takes-no-more", with: { most: mostTakenADay, left: 100 } });
+  assert.ok(!isRefusal(pay(dailyTakingsLimit - 100)));
+  assert.deepEqual(pay(101), { refused: "box-takes-no-more", with: { most: dailyTakingsLimit, left: 100 } });
   assert.ok(!isRefusal(pay(100)));
   const gift = {
     name: "adjust",
@@ -167,41 +173,45 @@ test("an observer takes so much money a day; what another box takes is not count
     "what goes out is bounded by what is there",
   );
   world.now += 6 * 60 * 60_000;
-  assert.ok(!isRefusal(pay(mostTakenADay / 4)), "a quarter of a day later");
+  assert.ok(!isRefusal(pay(dailyTakingsLimit / 4)), "a quarter of a day later");
   assert.ok(isRefusal(pay(1)));
   assert.deepEqual(world.breaches(), []);
 });
 
 test("what a cut-off box says it took is booked for a week's measure; beyond that it is in suspense, and somebody is told", () => {
-  const world = founded();
-  const chain = new Chain(world, away);
+  const world = createCluster();
+  const chain = new JournalBuilder(world, otherBox);
   const balance = (): number => (world.get(`/q/account/user.${amelie}`) as { balance: number }).balance;
   const before = balance();
-  for (let day = 0; day < 8; day++) chain.pay(`c-${day}`, mostTakenADay);
+  for (let day = 0; day < 8; day++) chain.pay(`c-${day}`, dailyTakingsLimit);
   chain.drain();
-  assert.equal(balance() - before, 7 * mostTakenADay);
+  assert.equal(balance() - before, 7 * dailyTakingsLimit);
   const last = world.rows.filter(isMoneyRow).at(-1);
   assert.deepEqual([last?.suspense, last?.login, last?.legs.length], ["box-takes-no-more", "amelie", 2]);
-  assert.deepEqual(world.get("/q/suspense"), { rows: 1, amount: mostTakenADay, at: world.now });
+  assert.deepEqual(world.get("/q/suspense"), { rows: 1, amount: dailyTakingsLimit, at: world.now });
   chain.drain();
-  assert.equal(balance() - before, 7 * mostTakenADay, "told again it is the same");
+  assert.equal(balance() - before, 7 * dailyTakingsLimit, "told again it is the same");
   assert.deepEqual(world.breaches(), []);
 });
 
 test("a journal that somebody made up makes no money: an amount below nothing is no fact, and somebody is told", () => {
-  const world = founded();
+  const world = createCluster();
   const account = (): unknown => world.get(`/q/account/user.${amelie}`);
-  world.from = away;
+  world.from = otherBox;
   world.must({
     name: "grant-allowance",
     by: byBox,
-    box: away,
+    box: otherBox,
     account: userAccount(amelie),
     wanted: money(10_000),
   });
-  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox: away } });
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(3)), spoolBox: otherBox },
+  });
   world.from = box;
-  const chain = new Chain(world, away);
+  const chain = new JournalBuilder(world, otherBox);
   const reservation = chain.reserve("j1");
   chain.drain();
   const before = account();
@@ -209,11 +219,16 @@ test("a journal that somebody made up makes no money: an amount below nothing is
   chain.pay("c-1", less);
   chain.giveBack(less);
   const forged = {
-    evidence: printed(3),
+    evidence: printedEvidence(3),
     lines: [],
     charges: [{ account: userAccount(amelie), amount: less }],
   } as never;
-  const command = { name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) } as const;
+  const command = {
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printedEvidence(3),
+  } as const;
   chain.write({ kind: "settled", command, settlement: forged, of: { job: reservation.job, by: byBox } });
   const [hold] = reservation.holds;
   const holds = [{ ...hold, amount: less }] as never;

@@ -1,4 +1,4 @@
-// Tests the members of a cluster: each admitted once, by a token of its time, and none after it was removed.
+// Tests cluster membership: each box is admitted once, with an unexpired token, and never after its removal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type BoxRecord, joinTokenMs } from "../../../daemon/domain/box.ts";
@@ -6,13 +6,13 @@ import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { box, World } from "./world.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
 
 const by: Actor = { kind: "operator", name: "ann" };
 const second = "box-2" as BoxId;
 
-function founded(): World {
+function createCluster(): World {
   const world = new World();
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
   world.must({
@@ -27,7 +27,7 @@ function founded(): World {
   return world;
 }
 
-const joining = (more: Partial<Command<"join-box">> = {}): Command<"join-box"> => ({
+const joinCommand = (more: Partial<Command<"join-box">> = {}): Command<"join-box"> => ({
   name: "join-box",
   by,
   hash: "h",
@@ -37,41 +37,41 @@ const joining = (more: Partial<Command<"join-box">> = {}): Command<"join-box"> =
   serial: "02",
   addresses: ["10.0.0.2:7443"],
   version: "1",
-  level: ownLevel,
+  level: ownFeatureLevel,
   ...more,
 });
 
 test("a token admits one box, as an observer, once", () => {
-  const world = founded();
-  assert.equal(world.must(joining()).role, "observer");
-  assert.deepEqual(world.execute(joining({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
+  const world = createCluster();
+  assert.equal(world.must(joinCommand()).role, "observer");
+  assert.deepEqual(world.execute(joinCommand({ box: "box-3" as BoxId })), { refused: "join-token-unknown" });
   assert.equal(world.get("/q/box/box-3"), undefined);
   assert.deepEqual(world.get("/q/epoch/box-2"), { epoch: 1 });
 });
 
 test("a token is good for its time: after it, and before it was made, it admits nobody", () => {
-  const world = founded();
+  const world = createCluster();
   const madeAt = world.now;
   for (const at of [madeAt + joinTokenMs, madeAt - 1, madeAt + 24 * 60 * 60_000]) {
     world.now = at;
-    assert.deepEqual(world.execute(joining()), { refused: "join-token-expired" });
+    assert.deepEqual(world.execute(joinCommand()), { refused: "join-token-expired" });
   }
   world.now = madeAt + joinTokenMs - 1;
-  world.must(joining());
+  world.must(joinCommand());
 });
 
 test("a token that was ended admits nobody; nor does a secret nobody made", () => {
-  const world = founded();
+  const world = createCluster();
   world.must({ name: "end-join-token", by, hash: "h" });
-  assert.deepEqual(world.execute(joining()), { refused: "join-token-unknown" });
-  assert.deepEqual(world.execute(joining({ hash: "x" })), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joinCommand()), { refused: "join-token-unknown" });
+  assert.deepEqual(world.execute(joinCommand({ hash: "x" })), { refused: "join-token-unknown" });
 });
 
 test("a box that is there is not admitted again under its name", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   world.must({ name: "add-join-token", by, hash: "h" });
-  assert.deepEqual(world.execute(joining()), {
+  assert.deepEqual(world.execute(joinCommand()), {
     refused: "already-exists",
     with: { kind: "box", name: "library" },
   });
@@ -79,18 +79,18 @@ test("a box that is there is not admitted again under its name", () => {
 });
 
 test("who takes another's place removes it in the same moment, and what it then asks is refused", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   world.must({ name: "add-join-token", by, hash: "r", replaces: box });
-  world.must(joining({ hash: "r", box: "box-3" as BoxId, boxName: "hall" }));
+  world.must(joinCommand({ hash: "r", box: "box-3" as BoxId, boxName: "hall" }));
   assert.match(JSON.stringify(world.get("/q/box/box-1")), /"removed"/);
-  // The world's commands come from box-1.
+  // The world sends its commands as box-1, which was removed.
   assert.deepEqual(world.execute({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
   assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
 test("a box says who issues its receipts in a few lines, and what it says again is written once", () => {
-  const world = founded();
+  const world = createCluster();
   const says = (issuer: string) => world.execute({ name: "report-box", by, box, issuer });
   says("School");
   says("School");
@@ -102,8 +102,8 @@ test("a box says who issues its receipts in a few lines, and what it says again 
 });
 
 test("a removed box is asked nothing more, and reports nothing", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   world.must({ name: "remove-box", by, box: second, reason: "stolen" });
   world.must({ name: "remove-box", by, box: second, reason: "again" });
   assert.equal((world.get("/q/box/box-2") as { removed: { reason: string } }).removed.reason, "stolen");
@@ -114,8 +114,8 @@ test("a removed box is asked nothing more, and reports nothing", () => {
 });
 
 test("a certificate stays good until its box says that it holds the next one, however many answers were lost", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   const certificates = (): unknown[] => {
     const { fingerprint, nextFingerprint, serials } = world.get("/q/box/box-2") as Record<string, unknown>;
     return [fingerprint, nextFingerprint, serials];
@@ -138,8 +138,8 @@ test("a certificate stays good until its box says that it holds the next one, ho
 });
 
 test("what a box had while it voted is worth nothing to etcd once it votes no more", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
   world.must({ name: "report-box", by, box: second, renewed: { fingerprint: "v", serial: "0v" } });
   world.must({ name: "report-box", by, box: second, role: "voter" });
@@ -153,8 +153,8 @@ test("what a box had while it voted is worth nothing to etcd once it votes no mo
 });
 
 test("a box that goes on alone begins another life of the ledger, in which the others that voted have no voice", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   world.must({ name: "promote-box", by, box: second });
   world.must({ name: "report-box", by, box: second, role: "voter" });
   const recover = {
@@ -172,7 +172,7 @@ test("a box that goes on alone begins another life of the ledger, in which the o
   world.must(recover);
   assert.equal(world.revision, revision, "done once, however often it is begun");
   assert.deepEqual(world.get("/q/meta"), {
-    level: ownLevel,
+    level: ownFeatureLevel,
     incarnation: "next",
     former: ["i"],
     currency: "EUR",
@@ -188,7 +188,7 @@ test("a box that goes on alone begins another life of the ledger, in which the o
 });
 
 test("a report that says nothing new writes nothing", () => {
-  const world = founded();
+  const world = createCluster();
   const before = world.revision;
   world.must({ name: "report-box", by, box, version: "2" });
   world.must({ name: "report-box", by, box, version: "2" });
@@ -196,7 +196,7 @@ test("a report that says nothing new writes nothing", () => {
 });
 
 test("the first fingerprint of a key that a box tells of stays: another one later is damage", () => {
-  const world = founded();
+  const world = createCluster();
   const tell = (keys: Record<string, string>) => world.must({ name: "report-box", by, box, keys });
   tell({ "pepper.key": "a" });
   tell({ "pepper.key": "b", "card-index-2.key": "c" });
@@ -209,8 +209,8 @@ test("the first fingerprint of a key that a box tells of stays: another one late
 });
 
 test("the alerts of a box end when another box replaces it", () => {
-  const world = founded();
-  world.must(joining());
+  const world = createCluster();
+  world.must(joinCommand());
   const device = { kind: "box", name: second } as const;
   world.must({
     name: "report-alert",
@@ -223,6 +223,6 @@ test("the alerts of a box end when another box replaces it", () => {
   });
   assert.ok(world.get(keys.alerts(device)));
   world.must({ name: "add-join-token", by, hash: "r", replaces: second });
-  world.must(joining({ hash: "r", box: "box-3" as BoxId }));
+  world.must(joinCommand({ hash: "r", box: "box-3" as BoxId }));
   assert.equal(world.get(keys.alerts(device)), undefined);
 });

@@ -1,23 +1,24 @@
-// Tests that rows name only the activity that was checked, and that a release asks again where a rule changed what was shown.
+// Tests that rows name only an activity that was checked, and that a release needs a new confirmation if a
+// rule changed what was shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { RuleAction } from "../../../daemon/domain/rule.ts";
-import { sentence } from "../../../daemon/words/refusals.ts";
+import { refusalSentence } from "../../../daemon/words/refusals.ts";
 import {
   changeAmelie,
-  countingSchool,
+  createQuotaSchool,
+  formatQuotaUsage,
   print,
   project,
   sendJob,
   setQuota,
   settle,
   tryRelease,
-  usedOf,
 } from "./counted-jobs.ts";
-import { asAmelie, byBox, hall, operator, school } from "./school.ts";
+import { asAmelie, byBox, createSchool, hall, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
 function lastActivities(world: World): readonly (string | undefined)[] {
@@ -34,11 +35,11 @@ const setRule = (world: World, ...actions: readonly RuleAction[]): void =>
   });
 
 test("an activity that its sender does not have is in no row as the activity: printed, deleted, or only recorded", () => {
-  const world = school();
+  const world = createSchool();
   setQuota(world, project, { pages: 10 });
   print(world, 2, 0, { activity: "P-1" });
   assert.deepEqual(
-    [lastActivities(world), usedOf(world, project)],
+    [lastActivities(world), formatQuotaUsage(world, project)],
     [[undefined, "P-1"], "0/10 pages a month"],
   );
   changeAmelie(world, { activities: ["P-2", "P-3"] });
@@ -53,7 +54,7 @@ test("an activity that its sender does not have is in no row as the activity: pr
     });
     assert.deepEqual(lastActivities(world), activity === "P-1" ? [undefined, "P-1"] : ["P-2", undefined]);
   }
-  const tracked = school(money(50_000), "tracked");
+  const tracked = createSchool(money(50_000), "tracked");
   changeAmelie(tracked, { activities: ["P-1"] });
   const held = tryRelease(tracked, sendJob(tracked, 1, 0, { activity: "P-1" }), { by: byBox });
   assert.ok(!isRefusal(held));
@@ -62,23 +63,23 @@ test("an activity that its sender does not have is in no row as the activity: pr
 });
 
 test("the activity of a rule is charged as the row says, also for a person who could not choose it", () => {
-  const world = school();
+  const world = createSchool();
   setQuota(world, project, { pages: 10 });
   setRule(world, { do: "activity", activity: "P-1" });
   print(world, 2);
   assert.deepEqual(
-    [lastActivities(world), usedOf(world, project)],
+    [lastActivities(world), formatQuotaUsage(world, project)],
     [["P-1", undefined], "2/10 pages a month"],
   );
 });
 
-for (const [action, told] of [
+for (const [action, expectedSentence] of [
   [{ do: "black" }, "A rule prints this in black."],
   [{ do: "two-sided" }, "A rule prints this on both sides."],
   [{ do: "activity", activity: "P;9" }, "A rule charges this to “P;9”."],
 ] as const)
   test(`a rule (${action.do}) that came after the job was shown asks again at the same price`, () => {
-    const world = countingSchool();
+    const world = createQuotaSchool();
     const capabilities = {
       makeModel: "x",
       formats: ["application/pdf"],
@@ -102,9 +103,9 @@ for (const [action, told] of [
     const refused = tryRelease(world, job, { shown, effect: "none" });
     assert.ok(isRefusal(refused) && refused.refused === "price-changed");
     assert.ok(
-      sentence("en", refused, "EUR")
+      refusalSentence("en", refused, "EUR")
         .replaceAll(/[\u2068\u2069]/g, "")
-        .includes(told),
+        .includes(expectedSentence),
     );
     const effect = String(refused.with?.["effect"]);
     assert.ok(!isRefusal(tryRelease(world, job, { shown, effect })));

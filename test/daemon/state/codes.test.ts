@@ -1,13 +1,14 @@
-// Tests codes that sign in alone, which grow with the number of users: set with digits to spare, reported when they have become too short.
+// Tests sign-in codes, whose minimum length grows with the number of users: new ones need spare digits, and
+// ones that became too short are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { codeDigits } from "../../../daemon/domain/user.ts";
+import { requiredCodeDigits } from "../../../daemon/domain/user.ts";
 import { JobIndex } from "../../../daemon/state/job-index.ts";
 import type { Key, RecordOf } from "../../../daemon/state/keys.ts";
 import { PeopleIndex } from "../../../daemon/state/people-index.ts";
-import { answer } from "../../../daemon/state/queries.ts";
-import { amelie, operator, school } from "./school.ts";
+import { answerQuery } from "../../../daemon/state/queries.ts";
+import { amelie, createSchool, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
 const setCode = (world: World, user: UserId, code: string) =>
@@ -26,7 +27,7 @@ function grow(world: World, to: number): void {
 }
 
 const tooShort = (world: World): string[] =>
-  answer(
+  answerQuery(
     { name: "short-codes" },
     {
       get: <K extends Key>(key: K) => world.get(key) as RecordOf<K> | undefined,
@@ -38,7 +39,7 @@ const tooShort = (world: World): string[] =>
   ).map((user) => user.login);
 
 test("a code is asked for with a digit to spare, so that ten times as many people shut nobody out", () => {
-  const world = school();
+  const world = createSchool();
   grow(world, 10);
   assert.deepEqual(
     setCode(world, amelie, "48291"),
@@ -47,7 +48,7 @@ test("a code is asked for with a digit to spare, so that ten times as many peopl
   );
   assert.ok("login" in setCode(world, amelie, "482913"));
   grow(world, 100);
-  assert.equal(codeDigits(100), 6);
+  assert.equal(requiredCodeDigits(100), 6);
   assert.deepEqual(tooShort(world), []);
   assert.ok("login" in setCode(world, amelie, "482913"), "given again, it stays");
   grow(world, 101);
@@ -62,7 +63,7 @@ test("a code is asked for with a digit to spare, so that ten times as many peopl
 });
 
 test("a taken code is refused like a short one: more digits are asked for than were given", () => {
-  const world = school();
+  const world = createSchool();
   grow(world, 3);
   assert.ok("login" in setCode(world, amelie, "48291357"));
   assert.deepEqual(setCode(world, "u-1" as UserId, "48291357"), {
@@ -72,7 +73,7 @@ test("a taken code is refused like a short one: more digits are asked for than w
 });
 
 test("who left has no code that could be too short", () => {
-  const world = school();
+  const world = createSchool();
   assert.ok("login" in setCode(world, amelie, "48291"));
   grow(world, 11);
   assert.deepEqual(tooShort(world), ["amelie"]);

@@ -1,22 +1,23 @@
-// Tests the booking of what copiers counted: charged beside prints, never below the limit, once, and to nobody where nobody can be told.
+// Tests booking copier counts: they are charged like prints, only once, never beyond the credit limit, and to
+// nobody if the user is unknown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierReview, CopierService } from "../../../daemon/domain/copier.ts";
 import {
   type CopierName,
-  copyingOf,
+  copyReservationId,
   type JobId,
   type PriceName,
-  refundOf,
+  refundCommandId,
 } from "../../../daemon/domain/ids.ts";
 import type { JobRow, MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Rule } from "../../../daemon/domain/rule.ts";
 import type { CopiesAnswer } from "../../../daemon/state/decide/copies.ts";
-import { termsAt } from "../../../daemon/state/queries/copiers.ts";
+import { computeCopierTerms } from "../../../daemon/state/queries/copiers.ts";
 import type { Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
-import { amelie, byBox, hall, operator, school } from "./school.ts";
+import { amelie, byBox, createSchool, hall, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
 const copier = "library" as CopierName;
@@ -29,7 +30,7 @@ interface CopiedPages {
   readonly review?: CopierReview;
 }
 
-function copied(
+function bookCopies(
   world: World,
   job: string,
   { mono = 0, color = 0, service = "copy", nobody, review }: CopiedPages,
@@ -52,9 +53,9 @@ function copied(
   });
 }
 
-/** Copies cost 0.04 and 0.15, scans 0.01, faxes 0.10. */
-function withCopier(...of: Parameters<typeof school>): World {
-  const world = school(...of);
+/** Creates a school with a copier. Copies cost 0.04 and 0.15, scans 0.01, and faxes 0.10. */
+function withCopier(...of: Parameters<typeof createSchool>): World {
+  const world = createSchool(...of);
   const prices = { mono: money(400), color: money(1500), scan: money(100), fax: money(1000) };
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: prices } });
   world.must({
@@ -73,7 +74,7 @@ const balance = (world: World): number =>
 
 test("seven copies cost seven times the copy price, and stand in the ledger as copies", () => {
   const world = withCopier();
-  assert.deepEqual(copied(world, "c1", { mono: 7 }), { impressions: 7, charged: 2800 });
+  assert.deepEqual(bookCopies(world, "c1", { mono: 7 }), { impressions: 7, charged: 2800 });
   assert.equal(balance(world), 50_000 - 2800);
   const [row] = jobs(world);
   assert.deepEqual(
@@ -86,24 +87,24 @@ test("seven copies cost seven times the copy price, and stand in the ledger as c
 
 test("scans and faxes have prices of their own, and a copy without one costs what a print does", () => {
   const world = withCopier();
-  assert.equal(copied(world, "c1", { mono: 5, service: "scan" }).charged, 500);
-  assert.equal(copied(world, "c2", { mono: 2, service: "fax" }).charged, 2000);
+  assert.equal(bookCopies(world, "c1", { mono: 5, service: "scan" }).charged, 500);
+  assert.equal(bookCopies(world, "c2", { mono: 2, service: "fax" }).charged, 2000);
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: {} } });
-  assert.equal(copied(world, "c3", { mono: 1, color: 1 }).charged, 2500);
-  assert.equal(copied(world, "c4", { mono: 5, service: "scan" }).charged, 0);
+  assert.equal(bookCopies(world, "c3", { mono: 1, color: 1 }).charged, 2500);
+  assert.equal(bookCopies(world, "c4", { mono: 5, service: "scan" }).charged, 0);
 });
 
 test("told twice, pages are booked once", () => {
   const world = withCopier();
-  copied(world, "c1", { mono: 7 });
-  assert.equal(copied(world, "c1", { mono: 7 }).isRepeat, true);
+  bookCopies(world, "c1", { mono: 7 });
+  assert.equal(bookCopies(world, "c1", { mono: 7 }).isRepeat, true);
   assert.equal(balance(world), 50_000 - 2800);
   assert.equal(jobs(world).length, 1);
 });
 
 test("what the credit does not cover is listed, and nobody falls below their limit", () => {
   const world = withCopier(money(1000));
-  assert.deepEqual(copied(world, "c1", { mono: 7 }), {
+  assert.deepEqual(bookCopies(world, "c1", { mono: 7 }), {
     impressions: 7,
     charged: 800,
     review: "copied-beyond-credit",
@@ -119,9 +120,9 @@ test("what the credit does not cover is listed, and nobody falls below their lim
 
 test("copies that nobody or two people made are charged to nobody and listed", () => {
   const world = withCopier();
-  assert.equal(copied(world, "c1", { mono: 3, nobody: true }).review, "copied-by-nobody");
+  assert.equal(bookCopies(world, "c1", { mono: 3, nobody: true }).review, "copied-by-nobody");
   assert.equal(
-    copied(world, "c2", { mono: 2, nobody: true, review: "copied-by-two" }).review,
+    bookCopies(world, "c2", { mono: 2, nobody: true, review: "copied-by-two" }).review,
     "copied-by-two",
   );
   assert.equal(balance(world), 50_000);
@@ -145,16 +146,16 @@ test("copies count in quotas, scans do not, and a refund gives both back", () =>
   } as const;
   world.must({ name: "set-quota", by: operator, quota });
   const left = () => [...world.scan("/q/account/")].find(({ id }) => id.startsWith("quota."))?.balance;
-  copied(world, "c1", { mono: 7 });
-  copied(world, "c2", { mono: 5, service: "scan" });
+  bookCopies(world, "c1", { mono: 7 });
+  bookCopies(world, "c2", { mono: 5, service: "scan" });
   assert.equal(left(), 3);
   const [row] = charges(world);
-  const reservation = copyingOf("c1" as JobId);
+  const reservation = copyReservationId("c1" as JobId);
   assert.equal(row?.reservation, reservation);
   const refund = {
     name: "refund",
     by: operator,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: money(2800),
@@ -167,8 +168,8 @@ test("copies count in quotas, scans do not, and a refund gives both back", () =>
 test("a person without the right who copied all the same pays, and it is listed", () => {
   const world = withCopier();
   world.must({ name: "set-right", by: operator, group: "*", ticks: { "copy-color": false } });
-  assert.equal(copied(world, "c1", { mono: 1 }).review, undefined);
-  assert.equal(copied(world, "c2", { color: 1 }).review, "copied-without-right");
+  assert.equal(bookCopies(world, "c1", { mono: 1 }).review, undefined);
+  assert.equal(bookCopies(world, "c2", { color: 1 }).review, "copied-without-right");
 });
 
 test("scans are listed where all three destinations are ticked away, and the copier is closed for them just then", () => {
@@ -179,10 +180,10 @@ test("scans are listed where all three destinations are ticked away, and the cop
     group: "*",
     ticks: { "scan-mail": false, "scan-file": false },
   });
-  assert.equal(copied(world, "c1", { mono: 1, service: "scan" }).review, undefined);
+  assert.equal(bookCopies(world, "c1", { mono: 1, service: "scan" }).review, undefined);
   assert.equal(terms(world)?.functions.includes("scan"), true);
   world.must({ name: "set-right", by: operator, group: "*", ticks: { "scan-efile": false } });
-  assert.deepEqual(copied(world, "c2", { mono: 1, service: "scan" }), {
+  assert.deepEqual(bookCopies(world, "c2", { mono: 1, service: "scan" }), {
     impressions: 1,
     charged: 100,
     review: "copied-without-right",
@@ -197,12 +198,12 @@ const rules = (world: World, ...all: readonly Omit<Rule, "id">[]): void =>
     zone: "UTC",
     rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })),
   });
-const terms = (world: World, asked: Partial<Query<"copier-terms">> = {}) =>
-  termsAt({ get: (key) => world.get(key), at: world.now } as StateReader, {
+const terms = (world: World, query: Partial<Query<"copier-terms">> = {}) =>
+  computeCopierTerms({ get: (key) => world.get(key), at: world.now } as StateReader, {
     name: "copier-terms",
     copier,
     user: amelie,
-    ...asked,
+    ...query,
   });
 
 test("rules close a copier: colours refused, a limit of pages for a visit, and what came out all the same is listed", () => {
@@ -224,10 +225,10 @@ test("rules close a copier: colours refused, a limit of pages for a visit, and w
     "scan",
     "fax",
   ]);
-  assert.equal(copied(world, "c1", { mono: 20 }).review, undefined);
-  assert.equal(copied(world, "c2", { mono: 21 }).review, "copied-without-right");
-  assert.equal(copied(world, "c3", { color: 1 }).review, "copied-without-right");
-  assert.equal(copied(world, "c4", { mono: 21, service: "scan" }).review, undefined);
+  assert.equal(bookCopies(world, "c1", { mono: 20 }).review, undefined);
+  assert.equal(bookCopies(world, "c2", { mono: 21 }).review, "copied-without-right");
+  assert.equal(bookCopies(world, "c3", { color: 1 }).review, "copied-without-right");
+  assert.equal(bookCopies(world, "c4", { mono: 21, service: "scan" }).review, undefined);
 });
 
 test("outside its hours a copier is closed, and copies count by the time at which they were made", () => {
@@ -272,6 +273,6 @@ test("who has to choose an activity is asked for it at the copier; a rule that n
   assert.equal(terms(world, { activity: "P-13" })?.asksActivity, undefined);
   rules(world, { when: {}, action: { do: "activity", activity: "P-12" } });
   assert.equal(terms(world)?.asksActivity, undefined);
-  copied(world, "c1", { mono: 1 });
+  bookCopies(world, "c1", { mono: 1 });
   assert.equal(jobs(world)[0]?.activity, "P-12");
 });

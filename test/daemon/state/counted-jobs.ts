@@ -1,15 +1,26 @@
-// Steps for tests of quotas and refunds: Amélie prints, and her quotas are read as the API reads them.
+// Helpers for tests of quotas and refunds: they print as Amélie and read her quotas as the API does.
 import assert from "node:assert/strict";
 import { defined } from "../../../daemon/domain/defined.ts";
-import { type JobId, refundOf, type ReservationId } from "../../../daemon/domain/ids.ts";
+import { type JobId, type ReservationId, refundCommandId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Quota, QuotaOwner } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { answer } from "../../../daemon/state/queries.ts";
+import { answerQuery } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 export const person: QuotaOwner = { kind: "user", name: amelie };
@@ -20,9 +31,12 @@ export const group = (name: string): QuotaOwner => ({ kind: "group", name });
 export const changeAmelie = (world: World, change: Command<"change-user">["change"]): void =>
   void world.must({ name: "change-user", by: operator, user: amelie, change });
 
-/** Monday 5 January. Amélie has 100.00, is in physics and prints for P-1. */
-export function countingSchool(): World {
-  const world = school(money(1_000_000));
+/**
+ * Creates a school on Monday 5 January. Amélie has 100.00, is in the physics department and prints for the
+ * activity P-1.
+ */
+export function createQuotaSchool(): World {
+  const world = createSchool(money(1_000_000));
   changeAmelie(world, { department: physics.name, activities: [project.name] });
   return world;
 }
@@ -40,22 +54,22 @@ export function setQuota(
   });
 }
 
-/** The owner's own lines, such as `3/10 pages a month`. */
-export function usedOf(world: World, owner: QuotaOwner): string {
+/** Formats the usage of the owner's own quota, such as `3/10 pages a month`. */
+export function formatQuotaUsage(world: World, owner: QuotaOwner): string {
   const state = {
     at: world.now,
     get: world.get.bind(world),
     scan: world.scan.bind(world),
   } as unknown as StateReader;
-  return answer({ name: "quota-lines", owner }, state)
+  return answerQuery({ name: "quota-lines", owner }, state)
     .filter((line) => line.owner.kind === owner.kind)
     .map(({ used, limit, unit, span }) => `${used}/${limit} ${unit} a ${span}`)
     .join(", ");
 }
 
 export function sendJob(world: World, mono: number, color = 0, more: Partial<Job> = {}): JobId {
-  const job = { ...jobOf(`j${world.revision}`, facts(mono, color)), ...more };
-  arrive(world, job);
+  const job = { ...jobOf(`j${world.revision}`, buildDocumentFacts(mono, color)), ...more };
+  acceptTestJob(world, job);
   return job.id;
 }
 
@@ -69,7 +83,7 @@ export function release(world: World, job: JobId): ReservationId {
 }
 
 export const settle = (world: World, reservation: ReservationId, sides: number): void =>
-  void world.must({ name: "settle", by: byBox, reservation, evidence: printed(sides) });
+  void world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(sides) });
 
 export function print(world: World, mono: number, color = 0, more: Partial<Job> = {}): ReservationId {
   const reservation = release(world, sendJob(world, mono, color, more));
@@ -86,7 +100,7 @@ export const refund = (world: World, reservation: ReservationId, amount: number,
   world.execute({
     name: "refund",
     by: operator,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: money(amount),
@@ -94,7 +108,7 @@ export const refund = (world: World, reservation: ReservationId, amount: number,
     ...defined(size),
   });
 
-/** Runs `act` as a cluster does in which one box is still of the release before. */
+/** Runs `act` as if one box of the cluster still ran the previous software release. */
 export function beforeUpgrade<T>(world: World, act: () => T): T {
   const meta = world.get("/q/meta") as object;
   world.apply(new Map([["/q/meta", { ...meta, level: 2 }]]));

@@ -1,17 +1,18 @@
-// Tests what computers print by themselves: in the ledger with its price, charged to nobody, once.
+// Tests prints that bypass the box and are only reported: each is recorded once with its price, and charged
+// to nobody.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CountedPrint, mostCountedAtOnce } from "../../../daemon/domain/counted-print.ts";
+import { type CountedPrint, maxCountedPerCommand } from "../../../daemon/domain/counted-print.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, hall, operator, school } from "./school.ts";
+import { amelie, createSchool, hall, operator } from "./school.ts";
 
 const day = 86_400_000;
 
 test("a print of last week is booked for last week, with its price and without a charge, however often its log comes", () => {
-  const world = school();
+  const world = createSchool();
   const before = JSON.stringify(world.get(keys.account(userAccount(amelie))));
   const print: CountedPrint = {
     job: "log-1" as never,
@@ -52,7 +53,7 @@ test("a print of last week is booked for last week, with its price and without a
 });
 
 test("too many at once and an unknown printer are refused", () => {
-  const world = school();
+  const world = createSchool();
   const print: CountedPrint = {
     job: "log-1" as never,
     number: 1,
@@ -61,7 +62,7 @@ test("too many at once and an unknown printer are refused", () => {
     title: "",
     impressions: 1,
   };
-  const prints = Array.from({ length: mostCountedAtOnce + 1 }, () => print);
+  const prints = Array.from({ length: maxCountedPerCommand + 1 }, () => print);
   assert.ok(isRefusal(world.execute({ name: "count-prints", by: operator, printer: hall, prints })));
   assert.ok(
     isRefusal(

@@ -1,13 +1,13 @@
-// Tests users in debt who are to be limited.
+// Tests setting a credit limit on a user who is in debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { amelie, operator, school } from "./school.ts";
+import { amelie, createSchool, operator } from "./school.ts";
 
 test("who owes is not made limited before the debt is paid", () => {
-  const world = school(money(0), "pull", false);
+  const world = createSchool(money(0), "pull", false);
   world.must({
     name: "adjust",
     by: operator,

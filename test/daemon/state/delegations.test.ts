@@ -1,20 +1,32 @@
-// Tests the release of another's documents: by whom the owner names, until the end they set, and never what they keep to themselves.
+// Tests delegated releases: only by the person whom the owner names, only until the end date, and never for
+// private documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type JobId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import type { Account } from "../../../daemon/domain/account.ts";
+import { type JobId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import type { Refusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const odile = "u-odile" as UserId;
 const asOdile = { kind: "user", name: "odile" } as const;
 const hourMs = 60 * 60_000;
 
-function office(): World {
-  const world = arrive(school());
+function createOffice(): World {
+  const world = acceptTestJob(createSchool());
   world.must({
     name: "add-user",
     by: operator,
@@ -30,15 +42,15 @@ const give = (world: World, by: typeof asAmelie | typeof asOdile = asAmelie) =>
   world.execute({ name: "set-delegation", by, user: amelie, to: odile, endsAt: world.now + hourMs });
 const release = (world: World, job = "j1", more = {}) =>
   world.execute({ name: "reserve", by: asOdile, job: job as JobId, printer: hall, settler: box, ...more });
-const refused = (outcome: object): string => (outcome as Partial<Refusal>).refused ?? "done";
+const refusalOf = (outcome: object): string => (outcome as Partial<Refusal>).refused ?? "done";
 
 test("the assistant releases, the owner pays, and both names stand in the record", () => {
-  const world = office();
-  assert.equal(refused(release(world)), "account-authorization-failed", "before she was named");
-  assert.equal(refused(give(world, asOdile)), "account-authorization-failed", "nobody names themselves");
-  assert.equal(refused(give(world)), "done");
+  const world = createOffice();
+  assert.equal(refusalOf(release(world)), "account-authorization-failed", "before she was named");
+  assert.equal(refusalOf(give(world, asOdile)), "account-authorization-failed", "nobody names themselves");
+  assert.equal(refusalOf(give(world)), "done");
   const { id } = release(world) as Reservation;
-  world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
   assert.equal((world.get(keys.account(userAccount(amelie))) as Account).balance, 48_500);
   assert.equal((world.get(keys.account(userAccount(odile))) as Account).balance, 0);
   const row = world.rows.findLast(({ kind }) => kind === "job");
@@ -47,33 +59,33 @@ test("the assistant releases, the owner pays, and both names stand in the record
 });
 
 test("it ends by itself, and at once when it is taken back", () => {
-  const world = office();
+  const world = createOffice();
   give(world);
   world.now += hourMs;
-  assert.equal(refused(release(world)), "account-authorization-failed");
-  assert.equal(refused(give(world)), "done");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(give(world)), "done");
   world.must({ name: "remove-delegation", by: asAmelie, user: amelie, to: odile });
-  assert.equal(refused(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
 });
 
 test("a document with a PIN, or one that its owner keeps to themselves, is left out, and none is printed otherwise than it was sent", () => {
-  const world = office();
+  const world = createOffice();
   give(world);
-  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j2", facts(1)), pin: "hash" } });
-  assert.equal(refused(release(world, "j2")), "account-authorization-failed");
-  const { ticket } = jobOf("j1", facts(3));
+  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), pin: "hash" } });
+  assert.equal(refusalOf(release(world, "j2")), "account-authorization-failed");
+  const { ticket } = jobOf("j1", buildDocumentFacts(3));
   assert.equal(
-    refused(release(world, "j1", { ticket: { ...ticket, copies: 50 } })),
+    refusalOf(release(world, "j1", { ticket: { ...ticket, copies: 50 } })),
     "account-authorization-failed",
   );
   world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: true });
-  assert.equal(refused(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
   world.must({ name: "change-job", by: asAmelie, job: "j1" as JobId, confidential: false });
-  assert.equal(refused(release(world)), "done");
+  assert.equal(refusalOf(release(world)), "done");
 });
 
 test("an operator of the owner's site releases there, one of another site does not", () => {
-  const world = office();
+  const world = createOffice();
   world.must({ name: "change-user", by: operator, user: amelie, change: { site: "lyon" } });
   const role = (site: string): unknown =>
     world.must({
@@ -83,26 +95,26 @@ test("an operator of the owner's site releases there, one of another site does n
       change: { roles: ["operator"], scope: { sites: [site] } },
     });
   role("paris");
-  assert.equal(refused(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
   role("lyon");
-  assert.equal(refused(release(world)), "done");
+  assert.equal(refusalOf(release(world)), "done");
 });
 
 test("whose group has the right Admin at a printer releases anybody's job there, and nowhere else", () => {
-  const world = office();
+  const world = createOffice();
   world.must({ name: "change-user", by: operator, user: odile, change: { groups: ["staff"] } });
   const tick = (where: object): unknown =>
     world.must({ name: "set-right", by: operator, group: "staff", ticks: { admin: true }, ...where });
   tick({ printer: "attic" });
-  assert.equal(refused(release(world)), "account-authorization-failed");
+  assert.equal(refusalOf(release(world)), "account-authorization-failed");
   tick({ printer: hall });
-  assert.equal(refused(release(world)), "done");
+  assert.equal(refusalOf(release(world)), "done");
 });
 
 test("an end in the past, after more than thirteen months, or a delegation to oneself is refused", () => {
-  const world = office();
+  const world = createOffice();
   const until = (endsAt: number, to = odile): string =>
-    refused(world.execute({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
+    refusalOf(world.execute({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt }));
   assert.equal(until(world.now), "bad-input");
   assert.equal(until(world.now + 500 * 24 * hourMs), "bad-input");
   assert.equal(until(world.now + hourMs, amelie), "bad-input");

@@ -1,8 +1,9 @@
-// Tests the journal of a returning box: booked once, in order, as it was decided there, and none of it refused.
+// Tests booking a reconnected box's journal: every entry once, in order and as the box decided it, without
+// refusals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Account, left } from "../../../daemon/domain/account.ts";
-import { type Allowance, outstanding } from "../../../daemon/domain/allowance.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import { type Allowance, outstandingAllowance } from "../../../daemon/domain/allowance.ts";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import {
   type BoxId,
@@ -17,50 +18,68 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import type { JournalFact } from "../../../daemon/state/journal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { Chain } from "./chain.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, school } from "./school.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+} from "./school.ts";
 import type { World } from "./world.ts";
 
-const away = "box-2" as BoxId;
+const cutOffBox = "box-2" as BoxId;
 const creditAccount = userAccount(amelie);
 const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
-const allowance = (world: World): Allowance => world.get(keys.allowance(away, creditAccount)) as Allowance;
+const allowance = (world: World): Allowance =>
+  world.get(keys.allowance(cutOffBox, creditAccount)) as Allowance;
 
-/** Five euros at the school, a box that is about to be cut off with `wanted` of them, and a job of three pages there. */
-function leaving(wanted = 10_000): { world: World; chain: Chain } {
-  const world = school();
+/**
+ * Sets up Amélie with five euros, and a box about to be cut off with an allowance of `amount` and a job of
+ * three pages.
+ */
+function setUpCutOffBox(amount = 10_000): { world: World; chain: JournalBuilder } {
+  const world = createSchool();
   world.must({
     name: "init-box",
     by: byBox,
-    box: away,
+    box: cutOffBox,
     boxName: "away",
     incarnation: "i-1",
     currency: "EUR",
   });
-  world.from = away;
-  if (wanted > 0)
+  world.from = cutOffBox;
+  if (amount > 0)
     world.must({
       name: "grant-allowance",
       by: byBox,
-      box: away,
+      box: cutOffBox,
       account: creditAccount,
-      wanted: money(wanted),
+      wanted: money(amount),
     });
-  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox: away } });
+  world.must({
+    name: "accept-job",
+    by: byBox,
+    job: { ...jobOf("j1", buildDocumentFacts(3)), spoolBox: cutOffBox },
+  });
   world.from = "box-1" as BoxId;
-  return { world, chain: new Chain(world, away) };
+  return { world, chain: new JournalBuilder(world, cutOffBox) };
 }
 
-const well = (world: World): void => assert.deepEqual(world.breaches(), []);
-const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow).slice(1); // without the first five euros
+const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches(), []);
+// skip the initial top-up
+const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow).slice(1);
 const jobRows = (world: World): JobRow[] => world.rows.filter((row) => row.kind === "job");
 
 test("a print of a box that was cut off is charged as it was decided there, out of what was set aside", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   const reservation = chain.reserve("j1");
   chain.settle(reservation);
-  const before = left(account(world));
-  // The current price list does not matter for what was agreed.
+  const before = availableCredit(account(world));
+  // Change the prices, which must not affect a price that was already agreed.
   world.must({
     name: "set-price",
     by: operator,
@@ -68,14 +87,14 @@ test("a print of a box that was cut off is charged as it was decided there, out 
   });
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 48_500);
-  assert.equal(left(account(world)), before, "what is free elsewhere never moved");
+  assert.equal(availableCredit(account(world)), before, "what is free elsewhere never moved");
   assert.deepEqual([allowance(world).granted, allowance(world).spent], [10_000, 1_500]);
   assert.equal(jobRows(world)[0]?.reservation, reservation.id);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("a print of somebody who was removed meanwhile goes into suspense", () => {
-  const { world, chain } = leaving(0);
+  const { world, chain } = setUpCutOffBox(0);
   chain.settle(chain.reserve("j1", { allowance: false }));
   for (const key of [
     keys.user(amelie),
@@ -93,7 +112,7 @@ test("a print of somebody who was removed meanwhile goes into suspense", () => {
 });
 
 test("group and VAT of such a print are those of its moment, and it counts in the month in which it came out", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   const price = (permille: number, vat: number) =>
     world.must({
       name: "set-price",
@@ -115,7 +134,7 @@ test("group and VAT of such a print are those of its moment, and it counts in th
 });
 
 test("what comes twice, late or with a part missing is booked once", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   chain.pay("c-1", 2_000);
   chain.giveBack(500);
@@ -137,15 +156,15 @@ test("what comes twice, late or with a part missing is booked once", () => {
       ["top-up", 2_000],
     ],
   );
-  assert.deepEqual(world.get(keys.epoch(away)), { epoch: 1, drained: 4, head: "box-2-4" });
-  well(world);
+  assert.deepEqual(world.get(keys.epoch(cutOffBox)), { epoch: 1, drained: 4, head: "box-2-4" });
+  assertNoBreaches(world);
 });
 
 test("another history in its place is refused, and nothing of it is booked", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.drain();
-  const copy = new Chain(world, away);
+  const copy = new JournalBuilder(world, cutOffBox);
   copy.pay("c-2", 3_000);
   copy.pay("c-3", 3_000);
   const forked = copy.entries.map((entry) => ({
@@ -159,29 +178,29 @@ test("another history in its place is refused, and nothing of it is booked", () 
 });
 
 test("no box tells another's journal", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
-  const answer = world.execute({ name: "drain", by: byBox, box: away, entries: chain.entries });
+  const answer = world.execute({ name: "drain", by: byBox, box: cutOffBox, entries: chain.entries });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
 test("what was paid in there can be spent there alone, until it is given back", () => {
-  const { world, chain } = leaving(0);
+  const { world, chain } = setUpCutOffBox(0);
   chain.pay("c-1", 2_000);
   chain.drain();
-  assert.deepEqual([account(world).balance, left(account(world))], [52_000, 50_000]);
+  assert.deepEqual([account(world).balance, availableCredit(account(world))], [52_000, 50_000]);
   chain.settle(chain.reserve("j1"));
   chain.giveBack(500);
   chain.drain();
   assert.deepEqual(
-    [account(world).balance, left(account(world)), outstanding(allowance(world))],
+    [account(world).balance, availableCredit(account(world)), outstandingAllowance(allowance(world))],
     [50_500, 50_500, 0],
   );
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("a payment that was booked before, unheard, is not booked again; and its id is answered for", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   const payment = {
     name: "top-up",
     by: operator,
@@ -199,67 +218,67 @@ test("a payment that was booked before, unheard, is not booked again; and its id
     balance: 53_000,
   });
   assert.equal(account(world).balance, 53_000);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("an attempt that was asked for and never answered is void, whether it came to be or not", () => {
   for (const came of [true, false]) {
-    const { world, chain } = leaving();
-    const asked = {
+    const { world, chain } = setUpCutOffBox();
+    const command = {
       name: "reserve",
       by: asAmelie,
       job: "j1" as JobId,
       printer: hall,
       ticket: plainTicket,
-      settler: away,
+      settler: cutOffBox,
       attempt: 1,
     } as const;
     const reservation = chain.reserve("j1");
-    world.from = away;
-    if (came) world.must(asked);
+    world.from = cutOffBox;
+    if (came) world.must(command);
     chain.drain();
-    assert.equal(world.get(keys.resolve(reservationId("j1" as JobId, away, 1, 1))), "voided");
+    assert.equal(world.get(keys.resolve(reservationId("j1" as JobId, cutOffBox, 1, 1))), "voided");
     assert.equal(account(world).reserved, 0);
-    well(world);
+    assertNoBreaches(world);
     chain.void(reservation);
     chain.drain();
     assert.deepEqual(
-      world.execute(asked),
+      world.execute(command),
       { refused: "job-not-possible" },
       "and one that comes late commits nothing",
     );
-    well(world);
+    assertNoBreaches(world);
   }
 });
 
 test("whoever reserved it elsewhere cannot have its bytes: that is void, and what came out is charged once", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
   const elsewhere = world.from;
-  world.from = away;
+  world.from = cutOffBox;
   const other = world.must({
     name: "reserve",
     by: asAmelie,
     job: "j1" as JobId,
     printer: hall,
-    settler: away,
+    settler: cutOffBox,
   }) as ReservationAnswer;
   world.from = elsewhere;
   chain.drain();
   assert.equal(world.get(keys.reservation(other.id)), undefined);
   assert.deepEqual([account(world).reserved, account(world).balance], [0, 48_500]);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("a settlement that was booked before, unheard, is not booked again", () => {
-  const { world, chain } = leaving();
-  world.from = away;
+  const { world, chain } = setUpCutOffBox();
+  world.from = cutOffBox;
   const made = world.must({
     name: "reserve",
     by: asAmelie,
     job: "j1" as JobId,
     printer: hall,
-    settler: away,
+    settler: cutOffBox,
   }) as ReservationAnswer;
   const reservation = world.get(keys.reservation(made.id)) as never;
   chain.settle(reservation);
@@ -268,24 +287,24 @@ test("a settlement that was booked before, unheard, is not booked again", () => 
   chain.drain();
   assert.equal(moneyRows(world).length, 1);
   assert.equal(world.get(keys.suspense), undefined);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("what somebody released there is theirs to pay, also of a job that was deleted elsewhere meanwhile", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   const reservation = chain.reserve("j1");
   world.must({ name: "cancel-job", by: operator, job: "j1" as JobId, reason: "unwanted" });
   chain.drain();
-  well(world);
+  assertNoBreaches(world);
   chain.settle(reservation);
   chain.drain();
   assert.deepEqual([account(world).balance, allowance(world).spent], [48_500, 1_500]);
   assert.equal(world.get(keys.suspense), undefined);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("money for somebody who is gone is kept in suspense", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000, { user: "u-nobody" as never });
   chain.drain();
   assert.deepEqual(
@@ -295,13 +314,13 @@ test("money for somebody who is gone is kept in suspense", () => {
       ["cash", -2_000],
     ],
   );
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("who was unlimited there and no longer is pays what they have; the rest is in suspense", () => {
-  const world = school(money(1_000), "pull", false);
-  const chain = new Chain(world, "box-1" as BoxId);
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
+  const world = createSchool(money(1_000), "pull", false);
+  const chain = new JournalBuilder(world, "box-1" as BoxId);
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
   chain.settle(chain.reserve("j1", { allowance: false }));
   world.must({ name: "change-user", by: operator, user: amelie, change: { limited: true } });
   chain.drain();
@@ -317,13 +336,13 @@ test("who was unlimited there and no longer is pays what they have; the rest is 
       ["revenue", 1_500],
     ],
   );
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("what a policy let somebody overspend is owed, and what they pay in goes there first", () => {
-  const world = school(money(1_000));
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
-  const chain = new Chain(world, "box-1" as BoxId);
+  const world = createSchool(money(1_000));
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
+  const chain = new JournalBuilder(world, "box-1" as BoxId);
   world.must({
     name: "grant-allowance",
     by: byBox,
@@ -334,7 +353,7 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
   chain.settle(chain.reserve("j1", { owed: money(500) }));
   chain.drain();
   assert.deepEqual([account(world).balance, account(world).owed], [-500, 500]);
-  well(world);
+  assertNoBreaches(world);
   const pay = (id: string, amount: number): void =>
     void world.must({
       name: "top-up",
@@ -346,16 +365,16 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
     });
   pay("c-1", 300);
   assert.equal(account(world).owed, 200);
-  well(world);
+  assertNoBreaches(world);
   pay("c-2", 300);
   assert.equal(account(world).owed, undefined);
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("a grant that was lost with a restored store is made good from what is there", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.settle(chain.reserve("j1"));
-  world.records.delete(keys.allowance(away, creditAccount));
+  world.records.delete(keys.allowance(cutOffBox, creditAccount));
   world.records.set(keys.account(creditAccount), {
     value: { ...account(world), allowances: money(0) },
     revision: 1,
@@ -363,17 +382,17 @@ test("a grant that was lost with a restored store is made good from what is ther
   chain.drain();
   assert.equal(account(world).balance, 48_500);
   assert.equal(allowance(world).spent, 1_500, "the box's counters stand here as they stand there");
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("acts without money are done as far as they still can be", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   const act = (command: unknown): void => void chain.write({ kind: "act", command: command as never });
-  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", facts(1)), spoolBox: away } });
+  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
   act({ name: "change-job", by: asAmelie, job: "j2", title: "changed" });
   act({ name: "change-job", by: asAmelie, job: "gone", title: "changed" });
   act({ name: "cancel-job", by: asAmelie, job: "j2", reason: "unwanted" });
-  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", facts(1)), spoolBox: away } });
+  act({ name: "accept-job", by: byBox, job: { ...jobOf("j2", buildDocumentFacts(1)), spoolBox: cutOffBox } });
   act({
     name: "count-wrong-try",
     by: byBox,
@@ -382,11 +401,11 @@ test("acts without money are done as far as they still can be", () => {
   assert.equal(isRefusal(chain.drain()), false);
   assert.equal(world.get(keys.job("j2" as JobId)), undefined, "and one that has ended does not come back");
   assert.deepEqual(world.get(keys.lock("user.x")), { tries: [world.now] });
-  well(world);
+  assertNoBreaches(world);
 });
 
 test("a fact of a later version waits, with all behind it, until this one knows it", () => {
-  const { chain } = leaving();
+  const { chain } = setUpCutOffBox();
   chain.pay("c-1", 2_000);
   chain.write({ kind: "of-the-future" } as never);
   chain.pay("c-2", 2_000);
@@ -394,11 +413,11 @@ test("a fact of a later version waits, with all behind it, until this one knows 
 });
 
 test("an entry that we cannot book holds up none behind it, and somebody is told", () => {
-  const { world, chain } = leaving();
+  const { world, chain } = setUpCutOffBox();
   chain.write({ kind: "returned", account: creditAccount, amount: 0.5 } as never);
   chain.pay("c-2", 2_000);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 52_000);
   assert.match(JSON.stringify(world.rows), /entry 1 of box-2 \(returned\)/);
-  well(world);
+  assertNoBreaches(world);
 });

@@ -1,19 +1,31 @@
-// Tests granted money: spent before one's own, ended on its day, given back where it came from, and given anew each period.
+// Tests granted credit: it is spent before own money, expires on its date, is refunded to its source, and is
+// renewed each period.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ownMoney } from "../../../daemon/domain/account.ts";
 import {
   type CommandId,
   type JobId,
-  refundOf,
   type ReservationId,
+  refundCommandId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const by = operator;
@@ -34,21 +46,21 @@ const grant = (world: World, amount: number, next: string): void => {
   });
 };
 
-/** Own and granted money. */
-function pockets(world: World): readonly [own: number, granted: number] {
+/** Returns Amélie's own money and granted credit. */
+function balancesOf(world: World): readonly [own: number, granted: number] {
   const found = world.get(keys.account(account)) as Parameters<typeof ownMoney>[0];
   return [ownMoney(found), found.granted ?? 0];
 }
 
 function print(world: World, id: string, sides: number, came = sides): ReservationId {
-  arrive(world, jobOf(id, facts(sides)));
+  acceptTestJob(world, jobOf(id, buildDocumentFacts(sides)));
   const held = world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: box });
   assert.ok(!isRefusal(held));
   world.must({
     name: "settle",
     by: byBox,
     reservation: held.id,
-    evidence: printed(came, came < sides ? "aborted" : "completed"),
+    evidence: printedEvidence(came, came < sides ? "aborted" : "completed"),
   });
   return held.id;
 }
@@ -57,14 +69,14 @@ const refund = (world: World, reservation: ReservationId, amount: number): void 
   void world.must({
     name: "refund",
     by,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: money(amount),
     reason: "streaks",
   });
 
-/** The customer's legs add up to the balance, and the grants in the rows to what is granted. */
+/** Asserts that the user's legs add up to the balance, and the rows' grants to the granted credit. */
 function checkBooks(world: World): void {
   assert.deepEqual(world.breaches(), []);
   const legs = world.rows
@@ -78,43 +90,43 @@ function checkBooks(world: World): void {
   const granted = world.rows.filter(isMoneyRow).reduce((sum, { legs: [leg], grants = [] }) => {
     return sum + Math.sign(leg?.amount ?? 0) * grants.reduce((part, { amount }) => part + amount, 0);
   }, 0);
-  assert.equal(granted, pockets(world)[1]);
+  assert.equal(granted, balancesOf(world)[1]);
 }
 
 test("0.50 takes the granted 0.30 and 0.20 of one's own; a refund gives both back, own money first", () => {
-  const world = school(money(10_000));
+  const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 10);
-  assert.deepEqual(pockets(world), [8_000, 0]);
+  assert.deepEqual(balancesOf(world), [8_000, 0]);
   refund(world, reservation, 4_000);
-  assert.deepEqual(pockets(world), [10_000, 2_000]);
+  assert.deepEqual(balancesOf(world), [10_000, 2_000]);
   checkBooks(world);
 });
 
 test("after a jam the granted money is spent first, too", () => {
-  const world = school(money(10_000));
+  const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   print(world, "j1", 10, 4);
-  assert.deepEqual(pockets(world), [10_000, 1_000]);
+  assert.deepEqual(balancesOf(world), [10_000, 1_000]);
   checkBooks(world);
 });
 
 test("granted money ends on its day, one's own never, and a refund of what had ended lapses", () => {
-  const world = school(money(10_000));
+  const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   const reservation = print(world, "j1", 4);
   world.now = Date.UTC(2026, 7, 31, 22, 1);
   print(world, "j2", 2);
-  assert.deepEqual(pockets(world), [9_000, 0]);
+  assert.deepEqual(balancesOf(world), [9_000, 0]);
   refund(world, reservation, 2_000);
-  assert.deepEqual(pockets(world), [9_000, 0]);
+  assert.deepEqual(balancesOf(world), [9_000, 0]);
   checkBooks(world);
 });
 
 test("money of a grant that ends during a print is still spent by it", () => {
-  const world = school(money(10_000));
+  const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
-  arrive(world, jobOf("j1", facts(4)));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(4)));
   const held = world.must({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box });
   assert.ok(!isRefusal(held));
   world.now = Date.UTC(2026, 8, 2);
@@ -126,14 +138,14 @@ test("money of a grant that ends during a print is still spent by it", () => {
     amount: money(100),
     reason: "cash",
   });
-  assert.deepEqual(pockets(world), [10_100, 2_000]);
-  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printed(4) });
-  assert.deepEqual(pockets(world), [10_100, 0]);
+  assert.deepEqual(balancesOf(world), [10_100, 2_000]);
+  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printedEvidence(4) });
+  assert.deepEqual(balancesOf(world), [10_100, 0]);
   checkBooks(world);
 });
 
 test("what is paid out is a person's own money, and who leaves keeps nothing that was granted", () => {
-  const world = school(money(10_000));
+  const world = createSchool(money(10_000));
   grant(world, 3_000, "2026-09-01");
   world.must({
     name: "adjust",
@@ -143,38 +155,38 @@ test("what is paid out is a person's own money, and who leaves keeps nothing tha
     amount: money(-4_000),
     reason: "paid out",
   });
-  assert.deepEqual(pockets(world), [6_000, 3_000]);
+  assert.deepEqual(balancesOf(world), [6_000, 3_000]);
   world.must({ name: "close-user", by, user: amelie, jobs: [], reason: "left" });
-  assert.deepEqual(pockets(world), [6_000, 0]);
+  assert.deepEqual(balancesOf(world), [6_000, 0]);
   checkBooks(world);
 });
 
 test("a group's people are given the same each month, once, and what they did not spend ends", () => {
-  const world = school(money(0));
+  const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;
   world.must({ name: "set-grant-plan", by, group: "Pupils", plan });
   print(world, "j1", 1);
   print(world, "j2", 1);
-  assert.deepEqual(pockets(world), [0, 1_000]);
+  assert.deepEqual(balancesOf(world), [0, 1_000]);
   world.now = Date.UTC(2026, 0, 31, 23, 1);
   print(world, "j3", 3);
-  assert.deepEqual(pockets(world), [0, 500]);
+  assert.deepEqual(balancesOf(world), [0, 500]);
   world.now = Date.UTC(2026, 0, 31, 22, 0);
   print(world, "j4", 1);
-  assert.deepEqual(pockets(world), [0, 0], "a clock that is put back gives nothing anew");
+  assert.deepEqual(balancesOf(world), [0, 0], "a clock that is put back gives nothing anew");
   checkBooks(world);
 });
 
 test("a regular grant that adds up is there until the school year ends", () => {
-  const world = school(money(0));
+  const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris, adds: true } as const;
   world.must({ name: "set-grant-plan", by, group: "pupils", plan });
   print(world, "j1", 1);
   world.now = Date.UTC(2026, 1, 15);
   print(world, "j2", 1);
-  assert.deepEqual(pockets(world), [0, 3_000]);
+  assert.deepEqual(balancesOf(world), [0, 3_000]);
   world.must({ name: "set-grant-plan", by, group: "pupils" });
   world.now = Date.UTC(2026, 8, 2);
   world.must({
@@ -185,12 +197,12 @@ test("a regular grant that adds up is there until the school year ends", () => {
     amount: money(500),
     reason: "cash",
   });
-  assert.deepEqual(pockets(world), [500, 0]);
+  assert.deepEqual(balancesOf(world), [500, 0]);
   checkBooks(world);
 });
 
 test("whoever does not print is given theirs, too: once, however often boxes look", () => {
-  const world = school(money(0));
+  const world = createSchool(money(0));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["pupils"] } });
   const plan = { amount: money(2_000), span: "month", ...paris } as const;
   world.must({ name: "set-grant-plan", by, group: "pupils", plan });

@@ -1,4 +1,5 @@
-// Facts for reports in each job's row: as they were when it ended, from feature level 2 on, and nothing in rows of before.
+// Tests the report facts in a job's row: they reflect the time when the job ended, and exist only from
+// feature level 2 on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";
@@ -8,17 +9,17 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
 import {
+  acceptTestJob,
   amelie,
-  arrive,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
   pages,
-  printed,
-  school,
+  printedEvidence,
 } from "./school.ts";
 import { box, type World } from "./world.ts";
 
@@ -37,15 +38,15 @@ const plan: DocumentFacts = {
 
 function rowOf(world: World, sides: number): JobRow | undefined {
   const job = { ...jobOf("j1", plan), source: "portal" as const };
-  arrive(world, { ...job, ticket: { ...job.ticket, sides: "two-sided-long-edge" } });
+  acceptTestJob(world, { ...job, ticket: { ...job.ticket, sides: "two-sided-long-edge" } });
   const reserved = world.must({ name: "reserve", by: asAmelie, job: j1, printer: hall, settler: box });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(sides) });
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(sides) });
   return world.rows.find((row): row is JobRow => row.kind === "job");
 }
 
 test("a job's row holds its owner's department and groups, its format, source, sides by size and two-sided sheets", () => {
-  const world = school();
+  const world = createSchool();
   world.must({
     name: "change-user",
     by: operator,
@@ -65,7 +66,7 @@ test("a job's row holds its owner's department and groups, its format, source, s
 });
 
 test("while a box of the version before is there, rows have no such facts, and no salt", () => {
-  const world = school();
+  const world = createSchool();
   const meta = world.get("/q/meta") as Meta;
   world.records.set("/q/meta", { value: { ...meta, level: 1 }, revision: 1 });
   const row = rowOf(world, 5);
@@ -73,7 +74,7 @@ test("while a box of the version before is there, rows have no such facts, and n
 });
 
 test("what a rule saved is in the job's row, as far as the paper came out", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   const capabilities = {
     makeModel: "x",
     formats: ["application/pdf"],
@@ -87,16 +88,21 @@ test("what a rule saved is in the job's row, as far as the paper came out", () =
   world.must({ name: "report-printer", by: operator, printer: hall, capabilities });
   const rules = [{ id: "black", when: { color: true }, action: { do: "black" } }] as const;
   world.must({ name: "set-rules", by: operator, zone: "UTC", rules });
-  arrive(world, jobOf("j1", facts(0, 4)));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(0, 4)));
   const reserved = world.must({ name: "reserve", by: asAmelie, job: j1, printer: hall, settler: box });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(2, "aborted") });
+  world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reserved.id,
+    evidence: printedEvidence(2, "aborted"),
+  });
   assert.deepEqual(savedIn(world), { black: { amount: 3_000, sides: 2, sheets: 0 } });
 });
 
 test("a document that nobody fetched saved its paper, and one that was sent on to a cheaper printer the difference", () => {
-  const world = school(money(1_000_000));
-  arrive(world, jobOf("j1", facts(3)));
+  const world = createSchool(money(1_000_000));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(3)));
   world.must({ name: "cancel-job", by: byBox, job: j1, reason: "retention" });
   assert.deepEqual(savedIn(world), { "not-released": { amount: 1_500, sides: 3, sheets: 3 } });
 
@@ -123,19 +129,19 @@ test("a document that nobody fetched saved its paper, and one that was sent on t
     zone: "UTC",
     rules: [{ id: "long", when: { pagesOver: 5 }, action }],
   });
-  arrive(world, jobOf("j2", facts(10)));
+  acceptTestJob(world, jobOf("j2", buildDocumentFacts(10)));
   const release = { name: "reserve", by: asAmelie, job: "j2" as JobId, settler: box } as const;
   const refusal = world.execute({ ...release, printer: hall });
   assert.ok(isRefusal(refusal) && refusal.refused === "rule-redirects");
   world.must({ name: "record-refusal", by: asAmelie, job: release.job, printer: hall, refusal });
   const reserved = world.must({ ...release, printer: copier });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(10) });
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(10) });
   assert.deepEqual(savedIn(world), { cheaper: { amount: 3_000, sides: 10, sheets: 0 } });
 });
 
 test("a suggestion that its owner declines is counted with what it would have saved; one that is taken is a saving", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   const copier = "copier" as PrinterName;
   const profile = { name: "low" as PriceName, mono: money(200), color: money(2000), sizes: {} };
   world.must({ name: "set-price", by: operator, profile });
@@ -164,10 +170,10 @@ test("a suggestion that its owner declines is counted with what it would have sa
     ["j1", { printer: hall }, { declined: saved }],
     ["j2", { printer: copier, instead: hall }, { cheaper: saved }],
   ] as const) {
-    arrive(world, jobOf(id, facts(10)));
+    acceptTestJob(world, jobOf(id, buildDocumentFacts(10)));
     const reserved = world.must({ name: "reserve", by: asAmelie, job: id as JobId, settler: box, ...where });
     assert.ok(!isRefusal(reserved));
-    world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(10) });
+    world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(10) });
     assert.deepEqual(savedIn(world), expected);
   }
 });

@@ -16,8 +16,8 @@ import type {
 import type { SourceRun } from "../../../daemon/domain/source.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { ownLevel } from "../../../daemon/state/levels.ts";
-import { amelie, directory, facts, jobOf, operator } from "./school.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { amelie, buildDocumentFacts, directory, jobOf, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
 /** For each command, a function that makes one as it might come at any moment. */
@@ -40,7 +40,7 @@ export const document = {
   format: "application/pdf",
   bytes: 1000,
   hash: "00",
-  facts: jobOf("j1", facts(2)).document?.facts,
+  facts: jobOf("j1", buildDocumentFacts(2)).document?.facts,
 } as never;
 export const nobody = { strength: "named", named: "amelie", address: "192.0.2.7" } as const;
 export const account = `user.${amelie}` as never;
@@ -51,13 +51,13 @@ export const runNow = (world: World): number =>
   (world.get(keys.run(directory)) as SourceRun | undefined)?.run ?? 0;
 export const counts = { read: 1, added: 1, changed: 0, left: 1, refused: 0 };
 
-/** Last record under a prefix; those under a secret are made once. */
+/** Returns the id of the last record under a prefix. Records keyed by a secret are created only once. */
 export const last = (world: World, prefix: string): string =>
   [...world.records.keys()].findLast((key) => key.startsWith(prefix))?.slice(prefix.length) ?? "";
 export const open = (world: World): ReservationId =>
   [...world.scan("/q/reservation/")][0]?.id ?? ("none" as ReservationId);
 
-export const joining = (id: string, hash: string): Omit<Command<"join-box">, "name"> => {
+export const joinCommand = (id: string, hash: string): Omit<Command<"join-box">, "name"> => {
   return {
     by,
     hash,
@@ -67,7 +67,7 @@ export const joining = (id: string, hash: string): Omit<Command<"join-box">, "na
     serial: id,
     addresses: [],
     version: "1",
-    level: ownLevel,
+    level: ownFeatureLevel,
   };
 };
 

@@ -2,14 +2,14 @@
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type PaymentId,
-  refundOf,
+  paymentCreditCommandId,
   type ReservationId,
-  reversalOf,
   type RowId,
-  takenBackOf,
+  refundCommandId,
+  reversalCommandId,
   type TillName,
+  takeBackCommandId,
   type UserId,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -21,8 +21,8 @@ import type { GrantPlanCommands } from "../../../daemon/state/decide/grant-plans
 import type { PayOutCommands } from "../../../daemon/state/decide/pay-outs.ts";
 import type { PaymentFindingCommands } from "../../../daemon/state/decide/payment-findings.ts";
 import type { PaymentCommands } from "../../../daemon/state/decide/payments.ts";
-import type { RefundRequestCommands } from "../../../daemon/state/decide/refund-requests.ts";
 import type { RefundCommands } from "../../../daemon/state/decide/refund.ts";
+import type { RefundRequestCommands } from "../../../daemon/state/decide/refund-requests.ts";
 import type { TillCountCommands } from "../../../daemon/state/decide/till-counts.ts";
 import type { TillCommands } from "../../../daemon/state/decide/tills.ts";
 import type { VatCommands } from "../../../daemon/state/decide/vat-rule.ts";
@@ -85,7 +85,7 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     const paid =
       world.rows.findLast((row) => row.kind === "top-up" && row.till?.act === "paid")?.id ??
       ("none/0" as RowId);
-    return { by, id: takenBackOf(paid), till: desk.name, payment: paid, reason: "error" };
+    return { by, id: takeBackCommandId(paid), till: desk.name, payment: paid, reason: "error" };
   },
   "pay-out-cash": (world) => ({
     by,
@@ -149,7 +149,14 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
   refund: (world) => {
     const charge = world.rows.findLast((row) => row.kind === "charge");
     const reservation = (charge?.kind === "charge" && charge.reservation) || ("r" as never);
-    return { by, id: refundOf(reservation), user: amelie, reservation, amount: money(1), reason: "a stain" };
+    return {
+      by,
+      id: refundCommandId(reservation),
+      user: amelie,
+      reservation,
+      amount: money(1),
+      reason: "a stain",
+    };
   },
   "set-payment-contract": (_, n) => ({
     by,
@@ -178,11 +185,25 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
   }),
   "credit-payment": (world) => {
     const payment = last(world, "/q/payment/") as PaymentId;
-    return { by, id: creditOf(payment), payment, user: amelie, amount: money(10_000), reason: "Stripe" };
+    return {
+      by,
+      id: paymentCreditCommandId(payment),
+      payment,
+      user: amelie,
+      amount: money(10_000),
+      reason: "Stripe",
+    };
   },
   "reverse-payment": (world, n) => {
     const payment = last(world, `/q/paid/${amelie}/`) as PaymentId;
-    return { by, id: reversalOf(payment, n), payment, user: amelie, total: money(n), reason: "Stripe" };
+    return {
+      by,
+      id: reversalCommandId(payment, n),
+      payment,
+      user: amelie,
+      total: money(n),
+      reason: "Stripe",
+    };
   },
   "record-payment-finding": (_, n) => ({
     by,

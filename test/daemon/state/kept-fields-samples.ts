@@ -1,5 +1,5 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
-import { inDrawerMs } from "../../../daemon/domain/box.ts";
+import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import type {
   CommandId,
   JobId,
@@ -25,7 +25,7 @@ import {
   firstOrder,
   j1,
   j2,
-  joining,
+  joinCommand,
   last,
   nobody,
   open,
@@ -41,15 +41,15 @@ import { moneySamples } from "./kept-fields-money.ts";
 import {
   amelie,
   asAmelie,
+  buildDocumentFacts,
   byBox,
   directory,
-  facts,
   hall,
   jobOf,
   nextcloud,
   owner,
   pages,
-  printed,
+  printedEvidence,
   reportMail,
 } from "./school.ts";
 import { box } from "./world.ts";
@@ -59,7 +59,7 @@ export const samples: Samples<CommandName> = {
   "init-box": (_, n) => ({ by, box, boxName: "box", incarnation: "i", currency: n % 2 ? "EUR" : "CHF" }),
   "add-join-token": (world) => ({ by, hash: `h${world.revision}` }),
   "end-join-token": (world) => ({ by, hash: last(world, "/q/join/") }),
-  "join-box": (world) => joining(`box-${world.revision}`, last(world, "/q/join/")),
+  "join-box": (world) => joinCommand(`box-${world.revision}`, last(world, "/q/join/")),
   "report-box": (_, n) => ({
     by,
     box,
@@ -219,7 +219,7 @@ export const samples: Samples<CommandName> = {
     by,
     user: amelie,
     to: world.get("/q/login/local/bob") as UserId,
-    endsAt: world.now + 2 * inDrawerMs + n,
+    endsAt: world.now + 2 * boxOutOfUseMs + n,
   }),
   "remove-delegation": (world, n) => ({
     by,
@@ -342,7 +342,10 @@ export const samples: Samples<CommandName> = {
   "remove-terminal": (world) => ({ by, terminal, screens: [last(world, "/q/screen/")] }),
   "accept-job": (_, n) => ({
     by: byBox,
-    job: n % 2 ? jobOf("j1", facts(2)) : { ...jobOf("j2", facts(2)), sender: nobody, spoolBox: second },
+    job:
+      n % 2
+        ? jobOf("j1", buildDocumentFacts(2))
+        : { ...jobOf("j2", buildDocumentFacts(2)), sender: nobody, spoolBox: second },
   }),
   "describe-document": () => ({ by: byBox, job: j1, document }),
   "change-job": (_, n) => ({ by: asAmelie, job: j1, title: `title ${n}` }),
@@ -355,7 +358,7 @@ export const samples: Samples<CommandName> = {
   "delete-later": (_, n) => ({ by: asAmelie, job: j1, ms: n % 2 ? 0 : 1 }),
   "keep-copy": () => ({ by: byBox, job: j2 }),
   reserve: (_, n) => ({ by: asAmelie, id: `r${n}` as CommandId, job: j1, printer: hall, settler: box }),
-  settle: (world, n) => ({ by: byBox, reservation: open(world), evidence: printed(n % 3) }),
+  settle: (world, n) => ({ by: byBox, reservation: open(world), evidence: printedEvidence(n % 3) }),
   void: (world) => ({ by: byBox, reservation: open(world), job: j1, reason: "crash" }),
   "grant-allowance": () => ({ by: byBox, box, account, wanted: money(2_000) }),
   "recall-allowance": () => ({ by: byBox, box, account }),

@@ -1,28 +1,39 @@
-// Tests fields of a newer box that this code does not know: they stay in a record whatever is done to it here.
-import fc from "fast-check";
+// Tests that unknown fields written by a newer box survive every command that this version applies to their
+// record.
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inDrawerMs } from "../../../daemon/domain/box.ts";
+import fc from "fast-check";
+import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import type { CommandId, JobId, OrderId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { View } from "../../../daemon/state/view.ts";
-import { by, debtor, firstOrder, j1, joining, second, third, visitor } from "./kept-fields-fixtures.ts";
+import { by, debtor, firstOrder, j1, joinCommand, second, third, visitor } from "./kept-fields-fixtures.ts";
 import { samples } from "./kept-fields-samples.ts";
-import { amelie, arrive, asAmelie, desk, facts, hall, jobOf, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  createSchool,
+  desk,
+  hall,
+  jobOf,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const kinds = Object.keys(samples) as CommandName[];
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
-/** Counts and lists of names have no fields. */
+/** Tells whether a value is a record with fields, unlike counts and lists of names. */
 const hasFields = (key: string, value: unknown): value is Record<string, unknown> =>
   key.startsWith("/q/") && key !== "/q/levels" && isRecord(value);
 
-/** A visit with money, an order of the print room that waits to be printed, and a payment that can be taken back. */
+/** Adds a visit with credit, a print room order that awaits printing, and a payment that can be reversed. */
 function spendLater(world: World): void {
   world.must({ name: "begin-visit", ...samples["begin-visit"](world, 0), user: visitor });
   world.must({
@@ -37,11 +48,11 @@ function spendLater(world: World): void {
   const job = "j3" as JobId;
   const order = firstOrder;
   const user = amelie;
-  arrive(world, jobOf(job, facts(1)));
+  acceptTestJob(world, jobOf(job, buildDocumentFacts(1)));
   world.must({ name: "place-order", by: asAmelie, user, order, job, wish: { copies: 1 } });
   world.must({ name: "quote-order", by, user, order, price: money(1) });
   world.must({ name: "answer-order", by: asAmelie, user, order, price: money(1) });
-  arrive(world, jobOf("j4", facts(1)));
+  acceptTestJob(world, jobOf("j4", buildDocumentFacts(1)));
   world.must({
     name: "place-order",
     by: asAmelie,
@@ -62,10 +73,10 @@ test("fields that a newer box wrote survive every command of an older one", () =
   });
   fc.assert(
     fc.property(life, (commands) => {
-      const world = arrive(school());
+      const world = acceptTestJob(createSchool());
       for (const id of [second, third]) {
         world.must({ name: "add-join-token", by, hash: id });
-        world.must({ name: "join-box", ...joining(id, id) });
+        world.must({ name: "join-box", ...joinCommand(id, id) });
       }
       world.must({ name: "set-till", by, till: desk });
       for (const kind of ["open-till", "top-up", "set-source", "begin-run", "set-webhook"] as const)
@@ -98,12 +109,12 @@ test("fields that a newer box wrote survive every command of an older one", () =
           box,
           order: 0,
         });
-        world.now += n % 6 > 0 ? 60_000 : inDrawerMs;
+        world.now += n % 6 > 0 ? 60_000 : boxOutOfUseMs;
         if (isRefusal(decide(command, view, { at: world.now, box, order: 0 }))) continue;
         accepted.add(kind);
         for (const [key, value] of view.writes) {
           if (!hasFields(key, value) || !hasFields(key, world.get(key))) continue;
-          // Unknown fields of an erased person go with them.
+          // Erasing a user also removes their unknown fields.
           if (kind === "erase-user" && key.startsWith("/q/user/")) continue;
           assert.equal(value["later"], key, `${kind} keeps what it does not know of ${key}`);
         }

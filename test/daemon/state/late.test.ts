@@ -1,18 +1,18 @@
-// Tests a command that was sent, not answered, and sent again elsewhere: if the first one arrives late, a refused user is not charged by
-// it.
+// Tests an unanswered command that is retried at another box: if the retry was refused, the original must not
+// charge the user when it arrives late.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import { amelie, operator, school } from "./school.ts";
+import { amelie, createSchool, operator } from "./school.ts";
 import { box } from "./world.ts";
 
-/** Amélie has five euros. */
-function place(): (command: Command, again?: boolean) => Outcome {
+/** Sets up Amélie with five euros, and returns a function that decides commands. */
+function setUp(): (command: Command, again?: boolean) => Outcome {
   const texts = new Map(
-    [...school().records].map(([key, { value, revision }]) => [
+    [...createSchool().records].map(([key, { value, revision }]) => [
       key,
       { value: JSON.stringify(value), revision },
     ]),
@@ -49,7 +49,7 @@ const payIn = {
 } as const;
 
 test("refused when it was sent again, it is refused when the first sending arrives, whatever was paid in since", () => {
-  const ask = place();
+  const ask = setUp();
   const no = { refused: "account-limit-reached" };
   assert.partialDeepStrictEqual(ask(take("c-1"), true), no);
   ask(payIn);
@@ -58,7 +58,7 @@ test("refused when it was sent again, it is refused when the first sending arriv
 });
 
 test("refused the only time it was sent, it may be asked for again", () => {
-  const ask = place();
+  const ask = setUp();
   assert.ok("refused" in (ask(take("c-1")) as object));
   ask(payIn);
   assert.deepEqual(ask(take("c-1")), { balance: 10_000 });

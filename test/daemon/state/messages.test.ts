@@ -1,4 +1,5 @@
-// Tests messages to users: written with their event, by the preferences, few, and gone once confirmed.
+// Tests messages to users: written together with their event, according to the preferences, limited in
+// number, and deleted once confirmed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { storeLimits } from "../../../cluster/store.ts";
@@ -9,7 +10,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { messageSentence } from "../../../daemon/words/messages.ts";
-import { amelie, arrive, byBox, hall, operator, school } from "./school.ts";
+import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const notices = {
@@ -17,7 +18,7 @@ const notices = {
   lowCredit: money(5_000),
 } as const;
 
-const told = (world: World): readonly Message[] =>
+const messagesOf = (world: World): readonly Message[] =>
   (world.get(keys.messages(amelie)) ?? []) as readonly Message[];
 const message = (id: string, notice: Message["notice"], at: number): Message => ({
   id,
@@ -27,7 +28,7 @@ const message = (id: string, notice: Message["notice"], at: number): Message => 
 });
 
 test("whoever chose nothing is told as the box is set, and their own choice goes before", () => {
-  const world = school();
+  const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const { revision } = world;
   world.must({ name: "set-notices", by: operator, notices });
@@ -48,7 +49,7 @@ test("whoever chose nothing is told as the box is set, and their own choice goes
 });
 
 test("a message is confirmed once, from any device, and the others stay", () => {
-  const world = school();
+  const world = createSchool();
   world.apply(
     new Map([
       [keys.messages(amelie), [message("a", "confirm", world.now), message("b", "confirm", world.now)]],
@@ -57,7 +58,7 @@ test("a message is confirmed once, from any device, and the others stay", () => 
   for (const _ of ["here", "there"])
     world.must({ name: "confirm-message", by: operator, user: amelie, message: "a" });
   assert.deepEqual(
-    told(world).map(({ id }) => id),
+    messagesOf(world).map(({ id }) => id),
     ["b"],
   );
 });
@@ -79,14 +80,14 @@ test("few are kept: of those that ask for nothing the newest, for an hour; those
 });
 
 test("a job that was refused is told once a minute, however often its client tries, with the facts of its sentence", () => {
-  const world = school();
+  const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
   const refused = (title: string) =>
     world.must({ name: "tell-refusal", by: operator, user: amelie, title, refusal });
   for (const title of ["Essay", "Essay", "Plan"]) refused(title);
   assert.deepEqual(
-    told(world).map(({ title, problem, facts }) => [title, problem, facts]),
+    messagesOf(world).map(({ title, problem, facts }) => [title, problem, facts]),
     [
       ["Essay", "account-limit-reached", { missing: 4_000 }],
       ["Plan", "account-limit-reached", { missing: 4_000 }],
@@ -94,11 +95,11 @@ test("a job that was refused is told once a minute, however often its client tri
   );
   world.now += 60_000;
   refused("Essay");
-  assert.equal(told(world).length, 3);
+  assert.equal(messagesOf(world).length, 3);
 });
 
 test("whoever adds credit is not told afterwards to add some; the rest stays", () => {
-  const world = school();
+  const world = createSchool();
   const low = { ...message("low", "confirm", world.now), event: "credit-low" } as const;
   world.apply(new Map([[keys.messages(amelie), [low, message("printed", "info", world.now)]]]));
   world.must({ name: "set-notices", by: operator, notices });
@@ -106,21 +107,22 @@ test("whoever adds credit is not told afterwards to add some; the rest stays", (
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", refusal });
   const move = { by: operator, user: amelie, reason: "cash desk" };
   world.must({ name: "adjust", id: "less" as CommandId, ...move, amount: money(-100) });
-  assert.equal(told(world).length, 3);
+  assert.equal(messagesOf(world).length, 3);
   world.must({ name: "top-up", id: "more" as CommandId, ...move, amount: money(10_000) });
   assert.deepEqual(
-    told(world).map(({ id }) => id),
+    messagesOf(world).map(({ id }) => id),
     ["printed"],
   );
 });
 
 test("a job that lacked credit is told to wait still once credit came, and no more once it is gone", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
   const refusal = { refused: "account-limit-reached", with: { missing: 4_000 } } as const;
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
-  const says = (): string[] => told(world).map((one) => messageSentence("en", one, "EUR", one.title ?? ""));
+  const says = (): string[] =>
+    messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? ""));
   assert.match(
     says().join(),
     /^Not enough credit for “Essay”: you need €0\.40 more\. Add credit, then print it/,
@@ -139,13 +141,13 @@ test("a job that lacked credit is told to wait still once credit came, and no mo
 });
 
 test("whoever is known by a name alone hears why nothing came out, and what to do, not that they lack a right", () => {
-  const world = arrive(school(money(50_000), "direct"));
+  const world = acceptTestJob(createSchool(money(50_000), "direct"));
   world.must({ name: "set-notices", by: operator, notices });
   const job = "j1" as JobId;
   const refusal = world.execute({ name: "reserve", job, printer: hall, settler: box, by: byBox });
   assert.ok(isRefusal(refusal));
   world.must({ name: "tell-refusal", by: operator, user: amelie, title: "Essay", job, refusal });
-  const [message] = told(world);
+  const [message] = messagesOf(world);
   assert.match(
     message ? messageSentence("en", message, "EUR", "Essay") : "",
     /^“Essay” is ready\. Confirm it here or at the printer\.$/,
@@ -153,11 +155,11 @@ test("whoever is known by a name alone hears why nothing came out, and what to d
   const bob = "u-bob" as UserId;
   world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
   world.must({ name: "assign-job", by: operator, job, user: bob, reason: "his" });
-  assert.deepEqual(told(world), [], "it waits for somebody else");
+  assert.deepEqual(messagesOf(world), [], "it waits for somebody else");
 });
 
 test("a document that will soon be deleted is told of until it goes, and then with the paper it saved", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   world.must({
     name: "set-notices",
     by: operator,
@@ -167,7 +169,7 @@ test("a document that will soon be deleted is told of until it goes, and then wi
   const until = Date.UTC(2026, 0, 9, 14, 30);
   for (let n = 0; n < 2; n++) world.must({ name: "warn-expiry", by: byBox, job, until });
   const says = (): string[] =>
-    told(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
+    messagesOf(world).map((one) => messageSentence("en", one, "EUR", one.title ?? "", "Europe/Paris"));
   assert.deepEqual(says(), ["“title of j1” will be deleted at 15:30. Print it before."]);
   world.must({ name: "cancel-job", by: byBox, job, reason: "retention" });
   assert.match(
@@ -177,7 +179,7 @@ test("a document that will soon be deleted is told of until it goes, and then wi
 });
 
 test("mails that no box can send yet fit into their record, whatever the documents are called, and the newest stay", () => {
-  const world = school();
+  const world = createSchool();
   world.must({ name: "set-notices", by: operator, notices });
   world.must({ name: "change-user", by: operator, user: amelie, change: { email: "amelie@school.example" } });
   world.must({
@@ -199,7 +201,7 @@ test("mails that no box can send yet fit into their record, whatever the documen
     });
   const orders = (world.get(keys.mailOrders) ?? []) as readonly MailOrder[];
   const titles = orders.map((order) => ("message" in order ? (order.message.title ?? "") : ""));
-  // A sealed title has four characters for three bytes, and 44 more with its field.
+  // An encrypted title takes four characters per three bytes, plus 44 for its overhead and field.
   const sealed = titles.reduce(
     (sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3,
     JSON.stringify(orders).length,

@@ -1,9 +1,9 @@
-// Tests random visits of random users, while prices change and messages come twice or late: every answer must be the one that an
-// independent account book expects, and every charge the one of a price list and a pencil.
+// Property test with random users and actions, changing prices, and duplicated or late messages. Every
+// outcome and charge must match an independent model of the accounts and prices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type Account, spendable } from "../../../daemon/domain/account.ts";
+import { type Account, spendableCredit } from "../../../daemon/domain/account.ts";
 import { type DocumentFacts, type Page, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { FinalState } from "../../../daemon/domain/evidence.ts";
 import {
@@ -14,39 +14,39 @@ import {
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow, unbalanced } from "../../../daemon/domain/ledger.ts";
+import { findUnbalancedCurrency, isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import * as book from "./money-book.ts";
+import * as book from "./money-model.ts";
 import type { PriceList, SampleOrder } from "./price-list.ts";
-import { amelie, byBox, hall, jobOf, operator, printed, school } from "./school.ts";
+import { amelie, byBox, createSchool, hall, jobOf, operator, printedEvidence } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 
-/** No A3: how a printer counts that is a matter of evidence, not of price (evidence.ts). */
+/** No A3, because how a printer counts it is a question of evidence, not of price (evidence.ts). */
 const page: fc.Arbitrary<Page> = fc.record({
   color: fc.boolean(),
   size: fc.constantFrom("a4", "other", "a5"),
 });
-const wish: fc.Arbitrary<SampleOrder> = fc.record({
+const anyOptions: fc.Arbitrary<SampleOrder> = fc.record({
   copies: fc.integer({ min: 1, max: 3 }),
   black: fc.boolean(),
   numberUp: fc.constantFrom(1, 2),
 });
 const finals: readonly FinalState[] = ["completed", "aborted", "canceled", "unknown"];
-/** Prices and shares at which rounding decides. */
+/** Prices and factors chosen so that rounding matters. */
 const priceList: fc.Arbitrary<PriceList> = fc.record({
   mono: fc.integer({ min: 1, max: 999 }),
   color: fc.integer({ min: 1, max: 2999 }),
   sizes: fc.record({ other: fc.integer({ min: 1, max: 2500 }) }),
 });
 
-/** Does whatever is asked of it. */
-const able: Capabilities = {
+/** A printer that supports every option. */
+const fullCapabilities: Capabilities = {
   makeModel: "Test",
   formats: ["application/pdf"],
   color: true,
@@ -58,8 +58,8 @@ const able: Capabilities = {
   askedAt: 1,
 };
 
-/** A town, its state, and the book of what it was told. */
-class Town {
+/** The state under test, together with the model that predicts its outcomes. */
+class Scenario {
   readonly world: World;
   readonly people: book.Person[];
   readonly #papers: { readonly job: JobId; readonly paper: book.Paper }[] = [];
@@ -69,8 +69,8 @@ class Town {
   #serial = 0;
 
   constructor() {
-    this.world = school(money(0));
-    this.world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: able });
+    this.world = createSchool(money(0));
+    this.world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: fullCapabilities });
     this.people = [amelie, "u-bob", "u-chloe"].map((user, i) => ({
       user: user as UserId,
       limited: i < 2,
@@ -99,12 +99,12 @@ class Town {
       amount: money(amount),
       reason: "r",
     } as MoneyAct;
-    const answer = this.#expect(command, book.mayMove(person, amount));
+    const answer = this.#expect(command, book.predictMove(person, amount));
     if (!isRefusal(answer)) person.balance += amount;
     this.#moves.push({ command, person, answer });
   }
 
-  /** A refusal was no act: it is decided anew. */
+  /** Repeats an earlier movement. A refused command left no record, so it is decided again. */
   moveAgain(which: number, otherwise: boolean): void {
     const move = pick(this.#moves, which);
     if (!move) return;
@@ -115,7 +115,7 @@ class Town {
       if (!otherwise) assert.deepEqual(same, answer, "the same act has the same answer");
       return;
     }
-    move.answer = this.#expect(command, book.mayMove(person, command.amount));
+    move.answer = this.#expect(command, book.predictMove(person, command.amount));
     if (!isRefusal(move.answer)) person.balance += command.amount;
   }
 
@@ -123,7 +123,7 @@ class Town {
     const person = pick(this.people, who)!;
     const answer = this.#expect(
       { name: "change-user", by: operator, user: person.user, change: { limited } },
-      book.mayLimit(person, limited),
+      book.predictLimitChange(person, limited),
     );
     if (!isRefusal(answer)) person.limited = limited;
   }
@@ -150,44 +150,44 @@ class Town {
     });
   }
 
-  release(which: number, wish: SampleOrder, shown: "nothing" | "the price" | "another"): void {
+  release(which: number, options: SampleOrder, shown: "nothing" | "the price" | "another"): void {
     const found = pick(this.#papers, which);
     if (!found) return;
     const { job, paper } = found;
-    const price = book.priceNow(paper, wish, this.#list);
+    const price = book.priceNow(paper, options, this.#list);
     const seen = { nothing: undefined, "the price": price, another: price + 1 }[shown];
     const ticket: Ticket = {
       ...plainTicket,
-      copies: wish.copies,
-      numberUp: wish.numberUp,
-      color: wish.black ? "monochrome" : "auto",
+      copies: options.copies,
+      numberUp: options.numberUp,
+      color: options.black ? "monochrome" : "auto",
     };
     const reserve = { name: "reserve", by: operator, job, printer: hall, ticket, settler: box } as const;
     const answer = this.#expect(
       seen === undefined ? reserve : { ...reserve, shown: money(seen) },
-      book.mayRelease(paper, price, seen),
+      book.predictRelease(paper, price, seen),
     );
     if (isRefusal(answer)) return;
-    const release = book.release(paper, wish, this.#list);
+    const release = book.release(paper, options, this.#list);
     assert.equal(answer.quote.total, release.price, "what is set aside is the price of that moment");
     this.#releases.push({ id: answer.id, release });
   }
 
-  /** With just enough, or one ten-thousandth too little. */
-  releaseToThePenny(which: number, wish: SampleOrder, missing: number): void {
+  /** Releases with exactly enough credit, or one ten-thousandth too little. */
+  releaseToThePenny(which: number, options: SampleOrder, missing: number): void {
     const paper = pick(this.#papers, which)?.paper;
     if (!paper) return;
     const { balance, reserved } = paper.owner;
-    const amount = book.priceNow(paper, wish, this.#list) - missing - (balance - reserved);
+    const amount = book.priceNow(paper, options, this.#list) - missing - (balance - reserved);
     if (amount !== 0) this.move(this.people.indexOf(paper.owner), amount, "adjust");
-    this.release(which, wish, "nothing");
+    this.release(which, options, "nothing");
   }
 
   settle(which: number, impressions: number | undefined, final: FinalState, sent: boolean): void {
     const found = pick(this.#releases, which);
     if (!found) return;
     const { id, release } = found;
-    const evidence = { ...printed(impressions, final), sent };
+    const evidence = { ...printedEvidence(impressions, final), sent };
     const answer = this.world.execute({ name: "settle", by: byBox, reservation: id, evidence });
     assert.equal(isRefusal(answer), release.state !== "open", "a reservation ends once");
     if (isRefusal(answer)) return;
@@ -206,7 +206,7 @@ class Town {
     else if (release.state === "settled") assert.ok(isRefusal(answer), "what is settled is not voided");
   }
 
-  /** Voided before it was made: should it come after all, it cannot commit. */
+  /** Voids a reservation before it is made, so that it cannot commit if it arrives later. */
   voidAhead(which: number): void {
     const found = pick(this.#papers, which);
     if (!found) return;
@@ -245,45 +245,48 @@ class Town {
 
 const pick = <T>(list: readonly T[], which: number): T | undefined => list[which % list.length];
 
-type Act = Exclude<keyof Town, "world" | "people">;
+type Act = Exclude<keyof Scenario, "world" | "people">;
 type Arbitraries<Args extends readonly unknown[]> = { [I in keyof Args]: fc.Arbitrary<Args[I]> };
 
-interface TownStep {
+interface ScenarioStep {
   readonly act: Act;
   readonly args: readonly unknown[];
 }
 
-const deed = <A extends Act>(act: A, ...args: Arbitraries<Parameters<Town[A]>>): fc.Arbitrary<TownStep> =>
+const stepOf = <A extends Act>(
+  act: A,
+  ...args: Arbitraries<Parameters<Scenario[A]>>
+): fc.Arbitrary<ScenarioStep> =>
   fc.record({ act: fc.constant(act), args: fc.tuple(...(args as fc.Arbitrary<unknown>[])) });
 
-const who = fc.nat(2);
-const which = fc.nat(99);
+const anyPerson = fc.nat(2);
+const anyIndex = fc.nat(99);
 const often = <T>(arbitrary: fc.Arbitrary<T>): fc.WeightedArbitrary<T> => ({ weight: 3, arbitrary });
 
-const deeds = fc.oneof(
-  often(deed("move", who, fc.integer({ min: 1, max: 30_000 }), fc.constant("top-up"))),
-  deed("move", who, fc.integer({ min: -20_000, max: 20_000 }).filter(Boolean), fc.constant("adjust")),
-  deed("moveAgain", which, fc.boolean()),
-  deed("limit", who, fc.boolean()),
-  deed("reprice", priceList),
-  often(deed("send", who, fc.array(page, { minLength: 1, maxLength: 6 }))),
-  often(deed("release", which, wish, fc.constantFrom("nothing", "the price", "another"))),
-  deed("releaseToThePenny", which, wish, fc.nat(1)),
+const anyStep = fc.oneof(
+  often(stepOf("move", anyPerson, fc.integer({ min: 1, max: 30_000 }), fc.constant("top-up"))),
+  stepOf("move", anyPerson, fc.integer({ min: -20_000, max: 20_000 }).filter(Boolean), fc.constant("adjust")),
+  stepOf("moveAgain", anyIndex, fc.boolean()),
+  stepOf("limit", anyPerson, fc.boolean()),
+  stepOf("reprice", priceList),
+  often(stepOf("send", anyPerson, fc.array(page, { minLength: 1, maxLength: 6 }))),
+  often(stepOf("release", anyIndex, anyOptions, fc.constantFrom("nothing", "the price", "another"))),
+  stepOf("releaseToThePenny", anyIndex, anyOptions, fc.nat(1)),
   often(
-    deed(
+    stepOf(
       "settle",
-      which,
+      anyIndex,
       fc.option(fc.nat(20), { nil: undefined }),
       fc.constantFrom(...finals),
       fc.boolean(),
     ),
   ),
-  deed("void", which),
-  deed("voidAhead", which),
-  deed("cancel", which),
+  stepOf("void", anyIndex),
+  stepOf("voidAhead", anyIndex),
+  stepOf("cancel", anyIndex),
 );
 
-function audit({ world, people }: Town): void {
+function audit({ world, people }: Scenario): void {
   assert.deepEqual(world.breaches(), []);
   for (const person of people) {
     const account = world.get(keys.account(userAccount(person.user))) as Account;
@@ -291,7 +294,7 @@ function audit({ world, people }: Town): void {
       [account.balance, account.reserved, account.limited],
       [person.balance, person.reserved, person.limited],
     );
-    assert.ok(!person.limited || (account.balance >= account.reserved && spendable(account) >= 0));
+    assert.ok(!person.limited || (account.balance >= account.reserved && spendableCredit(account) >= 0));
     const legs = world.rows
       .filter(isMoneyRow)
       .flatMap((row) => row.legs)
@@ -305,13 +308,13 @@ function audit({ world, people }: Town): void {
     for (const leg of legs) assert.equal(leg.balance, (running += leg.amount));
     assert.equal(running, account.balance, "balance is the sum of its rows");
   }
-  for (const row of world.rows.filter(isMoneyRow)) assert.equal(unbalanced(row.legs), undefined);
+  for (const row of world.rows.filter(isMoneyRow)) assert.equal(findUnbalancedCurrency(row.legs), undefined);
 }
 
 test("whatever people do, every answer and every charge is the one expected by somebody who only hears the answers", () => {
   fc.assert(
-    fc.property(fc.array(deeds, { maxLength: 80, size: "max" }), (list) => {
-      const town = new Town();
+    fc.property(fc.array(anyStep, { maxLength: 80, size: "max" }), (list) => {
+      const town = new Scenario();
       for (const { act, args } of list)
         (town[act] as (...args: readonly unknown[]) => void).call(town, ...args);
       audit(town);

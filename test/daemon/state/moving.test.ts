@@ -1,4 +1,4 @@
-// Tests waiting jobs that change their owner or queue; removal of unused records; two people who change one thing.
+// Tests moving held jobs to another owner or queue, removing unused records, and conflicting edits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type {
@@ -13,13 +13,23 @@ import type { Job } from "../../../daemon/domain/job.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, byBox, facts, hall, jobOf, operator, pages, printed, school } from "./school.ts";
+import {
+  amelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const bob = "u-bob" as UserId;
 
 function withBob(credit: number): World {
-  const world = school();
+  const world = createSchool();
   world.must({ name: "add-user", by: operator, user: bob, login: "bob", displayName: "Bob", limited: true });
   if (credit > 0)
     world.must({
@@ -38,7 +48,11 @@ const balanceOf = (world: World, user: string): unknown =>
 
 test("a job given to another is charged to them, with the reason in the log", () => {
   const world = withBob(10_000);
-  const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
+  const job = world.must({
+    name: "accept-job",
+    by: byBox,
+    job: jobOf("j-1", buildDocumentFacts(3), "proven"),
+  });
   assert.equal(
     (
       world.execute({ name: "assign-job", by: operator, job: job.id, user: bob, reason: " " }) as {
@@ -83,14 +97,18 @@ test("a job given to another is charged to them, with the reason in the log", ()
     ).refused,
     "job-not-possible",
   );
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(3) });
   assert.deepEqual([balanceOf(world, amelie), balanceOf(world, bob)], [50_000, 8_500]);
   assert.deepEqual(world.breaches(), []);
 });
 
 test("the log names the box whose number a job has, where there are several", () => {
   const world = withBob(0);
-  const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
+  const job = world.must({
+    name: "accept-job",
+    by: byBox,
+    job: jobOf("j-1", buildDocumentFacts(3), "proven"),
+  });
   const subjects = ["north", "quoin"].map((name) => {
     world.apply(new Map([[keys.box(box), { id: box, name, role: "voter" }]]));
     world.must({
@@ -108,7 +126,11 @@ test("the log names the box whose number a job has, where there are several", ()
 
 test("who gets a job and cannot pay it keeps it waiting; who left gets none", () => {
   const world = withBob(0);
-  const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
+  const job = world.must({
+    name: "accept-job",
+    by: byBox,
+    job: jobOf("j-1", buildDocumentFacts(3), "proven"),
+  });
   world.must({ name: "assign-job", by: operator, job: job.id, user: bob, reason: "his" });
   const short = world.execute({ name: "reserve", by: operator, job: job.id, printer: hall, settler: box });
   assert.ok(isRefusal(short) && short.refused === "account-limit-reached");
@@ -120,7 +142,7 @@ test("who gets a job and cannot pay it keeps it waiting; who left gets none", ()
 });
 
 test("a job moved to another queue comes out and costs as there; none is moved to where nothing is charged", () => {
-  const world = school();
+  const world = createSchool();
   const lab = "lab" as PrinterName;
   world.must({
     name: "set-price",
@@ -144,7 +166,11 @@ test("a job moved to another queue comes out and costs as there; none is moved t
       makeDefault: false,
       queue: { name: queue as QueueName, mode, printers: [lab] },
     });
-  const job = world.must({ name: "accept-job", by: byBox, job: jobOf("j-1", facts(3), "proven") });
+  const job = world.must({
+    name: "accept-job",
+    by: byBox,
+    job: jobOf("j-1", buildDocumentFacts(3), "proven"),
+  });
   const free = world.execute({ name: "move-job", by: operator, job: job.id, queue: "free" as QueueName });
   assert.ok(isRefusal(free) && free.refused === "job-not-possible");
   world.must({ name: "move-job", by: operator, job: job.id, queue: "labs" as QueueName });
@@ -158,7 +184,7 @@ test("a job moved to another queue comes out and costs as there; none is moved t
     name: "accept-job",
     by: byBox,
     job: {
-      ...jobOf("j-2", facts(1), "none"),
+      ...jobOf("j-2", buildDocumentFacts(1), "none"),
       sender: { strength: "none", named: "x", address: "192.0.2.9" },
     } as Job,
   });
@@ -172,7 +198,7 @@ test("a job moved to another queue comes out and costs as there; none is moved t
 });
 
 test("a price profile leaves once no printer follows it, a terminal with its screens", () => {
-  const world = school();
+  const world = createSchool();
   const remove = {
     name: "remove-price",
     by: operator,
@@ -206,7 +232,7 @@ test("a price profile leaves once no printer follows it, a terminal with its scr
 });
 
 test("whoever changes what somebody else changed meanwhile is told, and nothing is overwritten", () => {
-  const world = school();
+  const world = createSchool();
   const uri = "folder:/paper/hall";
   const set = (comment: string, version: number) =>
     world.execute({ name: "set-printer", by: operator, printer: hall, uri, comment, version });

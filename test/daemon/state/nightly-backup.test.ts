@@ -1,8 +1,14 @@
-// Tests nightly backups in the state: one box of a cluster makes each, a failure is tried again, and a lost box is stood in for.
+// Tests scheduling nightly backups: one box of a cluster makes each, failures are retried, and another box
+// takes over from a lost one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import { dueSince, isOverdue, type NightlyBackup, outlived } from "../../../daemon/domain/nightly-backup.ts";
+import {
+  backupDueSince,
+  isBackupOverdue,
+  listExpiredBackups,
+  type NightlyBackup,
+} from "../../../daemon/domain/nightly-backup.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { box, World } from "./world.ts";
@@ -13,7 +19,7 @@ const south = "south" as BoxId;
 const plan = { at: "02:00", zone: "Europe/Paris", folder: "/mnt/nas", keep: 2 };
 const hourMs = 60 * 60_000;
 
-function planned() {
+function setUpPlan() {
   const world = new World();
   world.now = Date.UTC(2026, 0, 5, 8);
   world.must({ name: "init-box", by, box, boxName: "north", incarnation: "i", currency: "EUR" });
@@ -23,12 +29,12 @@ function planned() {
   const end = { name: "end-nightly-backup", by, folder: plan.folder } as const;
   const made = (box: BoxId, name: string) =>
     world.must({ ...end, box, file: { name, at: world.now, bytes: 1 } });
-  const isDue = (): boolean => dueSince(backup(), north, world.now) !== undefined;
+  const isDue = (): boolean => backupDueSince(backup(), north, world.now) !== undefined;
   return { world, backup, begin, end, made, isDue };
 }
 
 test("the first backup is due at once, and then one each night, by the clock of the place", () => {
-  const { world, begin, made, isDue } = planned();
+  const { world, begin, made, isDue } = setUpPlan();
   assert.ok(begin(north));
   made(north, "monday");
   world.now = Date.UTC(2026, 0, 6, 0, 59);
@@ -38,7 +44,7 @@ test("the first backup is due at once, and then one each night, by the clock of 
 });
 
 test("two boxes that begin at once make one backup; the box that was lost over it is stood in for", () => {
-  const { world, backup, begin, made } = planned();
+  const { world, backup, begin, made } = setUpPlan();
   assert.deepEqual([begin(north), begin(south)], [true, false]);
   world.now += 3 * hourMs;
   assert.ok(begin(south));
@@ -48,7 +54,7 @@ test("two boxes that begin at once make one backup; the box that was lost over i
 });
 
 test("a failure is tried again after an hour, a refused password only the next night or when it is typed anew", () => {
-  const { world, begin, end, isDue } = planned();
+  const { world, begin, end, isDue } = setUpPlan();
   for (const [problem, again] of [
     ["disk-full", true],
     ["folder-password", false],
@@ -69,18 +75,18 @@ test("a failure is tried again after an hour, a refused password only the next n
 });
 
 test("two nights without a backup are too many; old ones go, and never the newest", () => {
-  const { world, backup, made } = planned();
+  const { world, backup, made } = setUpPlan();
   for (const name of ["a", "b", "c", "d"]) made(north, name);
   assert.deepEqual(
-    outlived(backup(), 0).map(({ name }) => name),
+    listExpiredBackups(backup(), 0).map(({ name }) => name),
     ["b", "a"],
   );
   world.now += 48 * hourMs;
-  assert.equal(isOverdue(backup(), world.now), false);
+  assert.equal(isBackupOverdue(backup(), world.now), false);
   world.now += 2 * hourMs;
-  assert.ok(isOverdue(backup(), world.now));
+  assert.ok(isBackupOverdue(backup(), world.now));
   assert.deepEqual(
-    outlived(backup(), world.now).map(({ name }) => name),
+    listExpiredBackups(backup(), world.now).map(({ name }) => name),
     ["c", "b", "a"],
   );
 });

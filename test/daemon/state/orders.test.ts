@@ -1,13 +1,25 @@
-// Tests orders of the print room: the quote is set aside when it is accepted, and charged once when it is printed, never more.
+// Tests print room orders: the quote is reserved on acceptance, and charged once, never more, when the order
+// is printed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, OrderId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { estimateOf, type PrintRoomOrder } from "../../../daemon/domain/order.ts";
+import { estimateOrderPrice, type PrintRoomOrder } from "../../../daemon/domain/order.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const order = "o1" as OrderId;
@@ -17,13 +29,19 @@ const room = {
   papers: [{ name: "Ivory", price: money(200) }],
   bindings: [{ name: "Spiral", price: money(10_000) }],
 };
-const wish = { copies: 3, paper: "Ivory", binding: "Spiral", due: "2026-01-09", note: "holes on the left" };
+const orderOptions = {
+  copies: 3,
+  paper: "Ivory",
+  binding: "Spiral",
+  due: "2026-01-09",
+  note: "holes on the left",
+};
 
-/** Amélie has 5.00, and orders three copies of three pages. */
-function ordered(): World {
-  const world = arrive(school());
+/** Creates a state in which Amélie has 5.00 and has ordered three copies of three pages. */
+function createWithOrder(): World {
+  const world = acceptTestJob(createSchool());
   world.must({ name: "set-print-room", by: operator, room });
-  world.must({ name: "place-order", by: asAmelie, user: amelie, order, job, wish });
+  world.must({ name: "place-order", by: asAmelie, user: amelie, order, job, wish: orderOptions });
   return world;
 }
 
@@ -56,12 +74,12 @@ const settle = (world: World, impressions: number) => {
     name: "settle",
     by: byBox,
     reservation,
-    evidence: printed(impressions, impressions < 9 ? "aborted" : "completed"),
+    evidence: printedEvidence(impressions, impressions < 9 ? "aborted" : "completed"),
   });
 };
 
 test("an order is quoted, accepted at the price that was shown, printed by an operator, and charged that price", () => {
-  const world = ordered();
+  const world = createWithOrder();
   assert.equal(refusal(release(world, asAmelie)), "order-state", "the print room alone prints it");
   assert.equal(refusal(release(world, operator)), "order-state", "nobody accepted a price");
   quote(world, 40_000);
@@ -95,7 +113,7 @@ test("an order is quoted, accepted at the price that was shown, printed by an op
 });
 
 test("a jam charges nothing until the print room says that the order is done", () => {
-  const world = ordered();
+  const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
   release(world, operator);
@@ -112,7 +130,7 @@ test("a jam charges nothing until the print room says that the order is done", (
 });
 
 test("an order printed on another machine ends its document, with its price in the log", () => {
-  const world = ordered();
+  const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
   world.must({ name: "finish-order", by: operator, user: amelie, order, state: "printed" });
@@ -123,14 +141,14 @@ test("an order printed on another machine ends its document, with its price in t
 });
 
 test("canceled or deleted, an order sets its money free; its document is an ordinary one again", () => {
-  const world = ordered();
+  const world = createWithOrder();
   quote(world, 40_000);
   answer(world, 40_000);
   assert.ok(!isRefusal(answer(world)));
   assert.deepEqual([account(world).reserved, stateOf(world)], [0, "canceled"]);
   assert.ok(!isRefusal(release(world, asAmelie)));
 
-  const other = ordered();
+  const other = createWithOrder();
   quote(other, 40_000);
   answer(other, 40_000);
   other.must({ name: "cancel-job", by: asAmelie, job, reason: "deleted" });
@@ -139,10 +157,10 @@ test("canceled or deleted, an order sets its money free; its document is an ordi
 });
 
 test("refused: more than the credit, an option that is not offered, another's document, a closed print room", () => {
-  const world = ordered();
+  const world = createWithOrder();
   quote(world, 60_000);
   assert.equal(refusal(answer(world, 60_000)), "account-limit-reached");
-  arrive(world, jobOf("j2", facts(1)));
+  acceptTestJob(world, jobOf("j2", buildDocumentFacts(1)));
   const place = (part: object, user = amelie) =>
     refusal(
       world.execute({
@@ -165,7 +183,7 @@ test("refused: more than the credit, an option that is not offered, another's do
 
 test("the estimate counts the print, paper for each sheet, and binding for each copy", () => {
   assert.equal(
-    estimateOf({ total: money(4_500), sheets: 9 }, wish, { ...room }),
+    estimateOrderPrice({ total: money(4_500), sheets: 9 }, orderOptions, { ...room }),
     4_500 + 9 * 200 + 3 * 10_000,
   );
 });

@@ -1,10 +1,11 @@
-// Drivers' files on tied, raw and other queues: when the original passes, what it costs, what a conversion loses, and overruns.
+// Tests driver files on tied, raw and other queues: when the original is passed through, its price, what a
+// conversion loses, and overruns.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type DocumentFacts,
   type DocumentFormat,
-  pack,
+  packFacts,
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
@@ -17,7 +18,17 @@ import type { QueueDriver } from "../../../daemon/domain/queue-driver.ts";
 import { isRefusal, type RefusalCode } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { messageSentence } from "../../../daemon/words/messages.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, pages, school } from "./school.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const postScript = "application/postscript";
@@ -38,8 +49,8 @@ const capabilities: Capabilities = {
   askedAt: 1,
 };
 
-function site(queue: Partial<Queue>): World {
-  const world = school();
+function createWithQueue(queue: Partial<Queue>): World {
+  const world = createSchool();
   world.must({ name: "set-printer", by: operator, printer: annex, uri: "socket://annex" });
   for (const printer of [hall, annex])
     world.must({ name: "report-printer", by: byBox, printer, capabilities });
@@ -53,11 +64,11 @@ function site(queue: Partial<Queue>): World {
 }
 
 const copierJob: DocumentFacts = {
-  ...facts(1, 2),
+  ...buildDocumentFacts(1, 2),
   driver: { hasHeader: true, options: ["user-code", "tray", "finishing"], finishes: ["staple-top-left"] },
 };
 
-/** A job arrives, and is inspected with this result. */
+/** Accepts a job and records this inspection result. */
 function send(
   world: World,
   found: DocumentFacts | RefusalCode,
@@ -66,12 +77,12 @@ function send(
 ): Job {
   const document = { format, bytes: 1, hash: "00" };
   const job = {
-    ...jobOf(`j${world.revision}`, facts(1), "bound"),
+    ...jobOf(`j${world.revision}`, buildDocumentFacts(1), "bound"),
     ticket: { ...plainTicket, ...ticket },
     document,
   };
   world.must({ name: "accept-job", by: byBox, job });
-  const result = typeof found === "string" ? { problem: found } : { facts: pack(found) };
+  const result = typeof found === "string" ? { problem: found } : { facts: packFacts(found) };
   return world.must({
     name: "describe-document",
     by: byBox,
@@ -104,7 +115,10 @@ function reserve(
   return isRefusal(answer) ? answer.refused : (world.get(`/q/reservation/${answer.id}`) as Reservation);
 }
 
-/** The original's plan or what is lost, and the price. */
+/**
+ * Returns how the job would print (its plan as an original, or the options lost in conversion), and its
+ * price.
+ */
 function wayOf(world: World, job: Job, release?: Release): unknown {
   const reserved = reserve(world, job, release);
   return typeof reserved === "string"
@@ -125,7 +139,7 @@ function print(world: World, job: Job, evidence: Partial<Evidence>, release?: Re
 const allLost = ["user-code", "tray", "finishing"];
 
 test("the original passes to its driver's printer as it was sent; any other print is converted, and says what is lost", () => {
-  const world = site({ driver });
+  const world = createWithQueue({ driver });
   const way = (release?: Release) => wayOf(world, send(world, copierJob), release);
   assert.deepEqual(way(), [{ times: 1 }, 4_500]);
   assert.deepEqual(way({ change: { copies: 2 } }), [{ times: 2 }, 9_000]);
@@ -138,14 +152,14 @@ test("the original passes to its driver's printer as it was sent; any other prin
     capabilities: { ...capabilities, makeModel: "Another make" },
   });
   assert.deepEqual(way(), [allLost, 4_500]);
-  const untied = site({});
+  const untied = createWithQueue({});
   assert.deepEqual(wayOf(untied, send(untied, copierJob)), [allLost, 4_500]);
 });
 
 test("grey is priced as grey where the box orders it or makes it, and as colour where it can do neither", () => {
-  const gray = { ...facts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
+  const gray = { ...buildDocumentFacts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
   const way = (tied: Partial<QueueDriver>) => {
-    const world = site({ driver: { ...driver, ...tied } });
+    const world = createWithQueue({ driver: { ...driver, ...tied } });
     return wayOf(world, send(world, gray, tied.language));
   };
   assert.deepEqual(way({ colors: "color-or-gray" }), [{ times: 1, gray: true }, 1_500]);
@@ -155,8 +169,12 @@ test("grey is priced as grey where the box orders it or makes it, and as colour 
 });
 
 test("blank backs between copies are free, whether the printer counts them or not", () => {
-  const world = site({ driver });
-  const copies = { ...facts(8), sidesInside: "two-sided-long-edge", driver: { blankBackEvery: 4 } } as const;
+  const world = createWithQueue({ driver });
+  const copies = {
+    ...buildDocumentFacts(8),
+    sidesInside: "two-sided-long-edge",
+    driver: { blankBackEvery: 4 },
+  } as const;
   for (const impressions of [6, 8]) {
     const { charged, review } = print(world, send(world, copies), { impressions });
     assert.deepEqual([charged, review, world.get("/q/overruns")], [3_000, undefined, undefined]);
@@ -165,7 +183,7 @@ test("blank backs between copies are free, whether the printer counts them or no
 });
 
 test("a printer that counts more than was reserved: the user's files are converted until an administrator clears it", () => {
-  const world = site({ driver });
+  const world = createWithQueue({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
   assert.deepEqual(world.get("/q/overruns"), [
@@ -177,7 +195,10 @@ test("a printer that counts more than was reserved: the user's files are convert
   assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
 });
 
-const lockedJob: DocumentFacts = { ...facts(1, 2), driver: { hasHeader: true, options: ["locked-print"] } };
+const lockedJob: DocumentFacts = {
+  ...buildDocumentFacts(1, 2),
+  driver: { hasHeader: true, options: ["locked-print"] },
+};
 const inBlack = (world: World) =>
   world.must({
     name: "set-rules",
@@ -187,7 +208,7 @@ const inBlack = (world: World) =>
   });
 
 test("a locked print is charged as the box counted it, unverified, and a rule never has it printed unattended without its lock", () => {
-  const world = site({ driver, mode: "direct" });
+  const world = createWithQueue({ driver, mode: "direct" });
   const { charged, verified, review } = print(
     world,
     send(world, lockedJob),
@@ -201,7 +222,7 @@ test("a locked print is charged as the box counted it, unverified, and a rule ne
 });
 
 test("a rule converts a job, and its owner is told what was lost; PCL that cannot be made black is refused", () => {
-  const world = site({ driver, mode: "direct" });
+  const world = createWithQueue({ driver, mode: "direct" });
   inBlack(world);
   print(world, send(world, copierJob), { impressions: 3 }, { by: byBox });
   const [message] = world.get(`/q/message/${amelie}`) as readonly [Message];
@@ -209,21 +230,21 @@ test("a rule converts a job, and its owner is told what was lost; PCL that canno
     messageSentence("en", message, "EUR", "Essay"),
     /converted, and printed without the user code, the tray, and the finishing/,
   );
-  const old = site({ driver: { ...driver, language: pcl } });
+  const old = createWithQueue({ driver: { ...driver, language: pcl } });
   inBlack(old);
   assert.equal(reserve(old, send(old, copierJob, pcl)), "document-unchangeable");
 });
 
 test("what cannot be counted passes on raw queues and tracked ones with a driver, and nowhere else", () => {
   const way = (queue: Partial<Queue>, format: DocumentFormat) => {
-    const world = site(queue);
+    const world = createWithQueue(queue);
     return wayOf(world, send(world, "document-damaged", format));
   };
   assert.deepEqual(way({ raw: true }, "application/octet-stream"), [{ raw: true, times: 1 }, 500]);
   assert.deepEqual(way({ driver, mode: "tracked" }, postScript), [{ times: 1 }, 500]);
   assert.equal(way({ driver, mode: "tracked" }, "image/png"), "document-damaged");
   assert.equal(way({ driver, mode: "direct" }, postScript), "document-damaged");
-  const world = site({ raw: true });
+  const world = createWithQueue({ raw: true });
   const label = send(world, "document-format-not-supported", "application/octet-stream");
   world.must({
     name: "set-queue",
@@ -235,15 +256,18 @@ test("what cannot be counted passes on raw queues and tracked ones with a driver
 });
 
 test("a raw queue prices the file as it is, whatever its client asked for, and changes nothing in it", () => {
-  const world = site({ raw: true });
+  const world = createWithQueue({ raw: true });
   const job = () =>
-    send(world, { ...facts(1, 2), copiesInside: 2 }, postScript, { color: "monochrome", copies: 2 });
+    send(world, { ...buildDocumentFacts(1, 2), copiesInside: 2 }, postScript, {
+      color: "monochrome",
+      copies: 2,
+    });
   assert.deepEqual(wayOf(world, job()), [{ raw: true, times: 2 }, 18_000]);
   assert.equal(reserve(world, job(), { change: { numberUp: 2 } }), "document-unchangeable");
 });
 
 test("a queue is raw or tied, and to its own printers only", () => {
-  const world = site({ driver });
+  const world = createWithQueue({ driver });
   const set = (queue: Partial<Queue>) =>
     world.execute({
       name: "set-queue",

@@ -1,4 +1,5 @@
-// Random lives of a few people's money. The test keeps its own sums: nobody gets more out than was paid in for them, and no grant pays a debt.
+// Property test with random actions on a few users' money. By the test's own sums, no user gets out more than
+// was paid in for them, and no grant pays off a debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, dateAt } from "../../../daemon/domain/calendar.ts";
@@ -6,20 +7,20 @@ import {
   type PaymentId,
   type ReservationId,
   type RowId,
-  userAccount,
   type UserId,
+  userAccount,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { isSweep } from "../../runner/sweeps.ts";
-import { Bursary, page, zone } from "./pockets.ts";
+import { Bursary, pagePrice, zone } from "./pockets.ts";
 import { amelie, operator as by } from "./school.ts";
 
 interface Person {
   readonly id: UserId;
-  /** Paid in, less paid out and reversed. */
+  /** Total paid in, minus pay-outs and reversals. */
   net: number;
-  /** Own money that prints took and no refund returned. */
+  /** Own money spent on prints and not refunded. */
   spent: number;
 }
 
@@ -30,7 +31,7 @@ interface Charge {
   readonly own: number;
 }
 
-class Life {
+class Scenario {
   readonly site = new Bursary();
   readonly people: Person[];
   readonly reserved: { person: Person; reservation: ReservationId; pages: number }[] = [];
@@ -47,11 +48,11 @@ class Life {
       name: "set-grant-plan",
       by,
       group: "pupils",
-      plan: { amount: money(4 * page), span: "week", zone },
+      plan: { amount: money(4 * pagePrice), span: "week", zone },
     });
     const ids = [
       amelie,
-      site.add("overdrawn", { overdraft: 10 * page, groups: ["pupils"] }),
+      site.add("overdrawn", { overdraft: 10 * pagePrice, groups: ["pupils"] }),
       site.add("unlimited", { limited: false }),
       site.visit("visit-1", "pupils"),
     ];
@@ -63,12 +64,12 @@ class Life {
     return Math.floor((this.#state / 2 ** 32) * n);
   }
 
-  /** Removes a random item of a list, and answers it. */
+  /** Removes a random item from a list and returns it. */
   draw<T>(list: T[]): T | undefined {
     return list.splice(this.below(list.length), 1)[0];
   }
 
-  /** Counts money that left the site or the person. */
+  /** Records money that left the user's account, if the outcome is not a refusal. */
   paidOut(person: Person, amount: number, outcome: unknown): boolean {
     if (isRefusal(outcome)) return false;
     assert.ok(
@@ -80,32 +81,34 @@ class Life {
   }
 }
 
-/** Does one thing, and answers whether the site accepted it. */
-type Step = (life: Life, person: Person, amount: number) => boolean;
+/** Performs one action, and returns whether it was accepted. */
+type Step = (scenario: Scenario, person: Person, amount: number) => boolean;
 
 const steps: Readonly<Record<string, Step>> = {
-  grant: (life, { id }, amount) =>
-    !isRefusal(life.site.grant(id, amount, addDays(dateAt(life.site.world.now, zone), 1 + life.below(9)))),
-  "pay at the till": (life, person, amount) => {
-    const row = life.site.payAtTill(person.id, amount, life.below(2) === 0 ? "cash" : "cheque");
+  grant: (scenario, { id }, amount) =>
+    !isRefusal(
+      scenario.site.grant(id, amount, addDays(dateAt(scenario.site.world.now, zone), 1 + scenario.below(9))),
+    ),
+  "pay at the till": (scenario, person, amount) => {
+    const row = scenario.site.payAtTill(person.id, amount, scenario.below(2) === 0 ? "cash" : "cheque");
     if (isRefusal(row)) return false;
     person.net += amount;
-    return life.atTill.push({ person, row, amount }) > 0;
+    return scenario.atTill.push({ person, row, amount }) > 0;
   },
-  "take back": (life) => {
-    const paid = life.draw(life.atTill);
-    if (!paid || isRefusal(life.site.takeBack(paid.row))) return false;
+  "take back": (scenario) => {
+    const paid = scenario.draw(scenario.atTill);
+    if (!paid || isRefusal(scenario.site.takeBack(paid.row))) return false;
     paid.person.net -= paid.amount;
     return true;
   },
-  "pay online": (life, person, amount) => {
+  "pay online": (scenario, person, amount) => {
     person.net += amount;
-    return life.online.push({ person, amount, payment: life.site.payOnline(person.id, amount) }) > 0;
+    return scenario.online.push({ person, amount, payment: scenario.site.payOnline(person.id, amount) }) > 0;
   },
-  "charge back": (life) => {
-    const paid = life.draw(life.online);
+  "charge back": (scenario) => {
+    const paid = scenario.draw(scenario.online);
     if (!paid) return false;
-    assert.ok(!isRefusal(life.site.reverse(paid.person.id, paid.payment, paid.amount)));
+    assert.ok(!isRefusal(scenario.site.reverse(paid.person.id, paid.payment, paid.amount)));
     paid.person.net -= paid.amount;
     return true;
   },
@@ -122,57 +125,61 @@ const steps: Readonly<Record<string, Step>> = {
     person.net += amount;
     return true;
   },
-  reserve: (life, person, amount) => {
-    const reservation = life.site.reserve(person.id, amount / page);
-    return !isRefusal(reservation) && life.reserved.push({ person, reservation, pages: amount / page }) > 0;
+  reserve: (scenario, person, amount) => {
+    const reservation = scenario.site.reserve(person.id, amount / pagePrice);
+    return (
+      !isRefusal(reservation) &&
+      scenario.reserved.push({ person, reservation, pages: amount / pagePrice }) > 0
+    );
   },
-  settle: (life) => {
-    const open = life.draw(life.reserved);
+  settle: (scenario) => {
+    const open = scenario.draw(scenario.reserved);
     if (!open) return false;
     const { person, reservation } = open;
-    const pages = 1 + life.below(open.pages);
-    const own = Math.max(0, pages * page - life.site.pockets(person.id)[1]);
-    life.site.settle(reservation, pages, pages < open.pages ? "aborted" : "completed");
+    const pages = 1 + scenario.below(open.pages);
+    const own = Math.max(0, pages * pagePrice - scenario.site.pockets(person.id)[1]);
+    scenario.site.settle(reservation, pages, pages < open.pages ? "aborted" : "completed");
     person.spent += own;
-    return life.charges.push({ person, reservation, price: pages * page, own }) > 0;
+    return scenario.charges.push({ person, reservation, price: pages * pagePrice, own }) > 0;
   },
-  refund: (life, _person, wanted) => {
-    const charge = life.draw(life.charges);
+  refund: (scenario, _person, wanted) => {
+    const charge = scenario.draw(scenario.charges);
     if (!charge) return false;
     const amount = Math.min(wanted, charge.price);
-    assert.ok(!isRefusal(life.site.refund(charge.person.id, charge.reservation, amount)));
+    assert.ok(!isRefusal(scenario.site.refund(charge.person.id, charge.reservation, amount)));
     charge.person.spent -= Math.min(amount, charge.own);
     return true;
   },
-  transfer: (life, person, amount) => {
-    const to = life.people[life.below(life.people.length)] as Person;
-    if (!life.paidOut(person, amount, life.site.transfer(person.id, to.id, amount))) return false;
+  transfer: (scenario, person, amount) => {
+    const to = scenario.people[scenario.below(scenario.people.length)] as Person;
+    if (!scenario.paidOut(person, amount, scenario.site.transfer(person.id, to.id, amount))) return false;
     to.net += amount;
     return true;
   },
-  "pay out": (life, person, amount) => life.paidOut(person, amount, life.site.payOut(person.id, amount)),
-  "pay out cash": (life, person, amount) =>
-    life.paidOut(person, amount, life.site.payOutCash(person.id, amount)),
-  "give a voucher": (life, person) => {
-    const code = life.site.id();
-    const given = life.site.giveVoucher(person.id, code);
+  "pay out": (scenario, person, amount) =>
+    scenario.paidOut(person, amount, scenario.site.payOut(person.id, amount)),
+  "pay out cash": (scenario, person, amount) =>
+    scenario.paidOut(person, amount, scenario.site.payOutCash(person.id, amount)),
+  "give a voucher": (scenario, person) => {
+    const code = scenario.site.id();
+    const given = scenario.site.giveVoucher(person.id, code);
     return (
       !isRefusal(given) &&
-      life.paidOut(person, given.amount, given) &&
-      life.vouchers.push({ code, amount: given.amount }) > 0
+      scenario.paidOut(person, given.amount, given) &&
+      scenario.vouchers.push({ code, amount: given.amount }) > 0
     );
   },
-  "redeem a voucher": (life, person) => {
-    const voucher = life.draw(life.vouchers);
-    if (!voucher || isRefusal(life.site.redeem(person.id, voucher.code))) return false;
+  "redeem a voucher": (scenario, person) => {
+    const voucher = scenario.draw(scenario.vouchers);
+    if (!voucher || isRefusal(scenario.site.redeem(person.id, voucher.code))) return false;
     person.net += voucher.amount;
     return true;
   },
-  "correct and undo": (life, person, amount) => {
-    const own = life.below(2) === 0 ? true : undefined;
-    if (isRefusal(life.site.adjust(person.id, -amount, own))) return false;
-    // A closed account takes nothing back.
-    if (isRefusal(life.site.adjust(person.id, amount, own))) person.net -= amount;
+  "correct and undo": (scenario, person, amount) => {
+    const own = scenario.below(2) === 0 ? true : undefined;
+    if (isRefusal(scenario.site.adjust(person.id, -amount, own))) return false;
+    // A closed account refuses the money, which then counts as lost.
+    if (isRefusal(scenario.site.adjust(person.id, amount, own))) person.net -= amount;
     return true;
   },
   lend: ({ site }, { id }) => site.lend(id) > 0,
@@ -181,32 +188,33 @@ const steps: Readonly<Record<string, Step>> = {
     site.drain({ kind: "returned", account: userAccount(id), amount: allowances });
     return allowances > 0;
   },
-  "days pass": (life, { id }) => {
-    life.site.wait(life.below(4), id);
+  "days pass": (scenario, { id }) => {
+    scenario.site.wait(scenario.below(4), id);
     return true;
   },
-  leave: (life, { id }) => life.below(8) === 0 && !isRefusal(life.site.close(id)),
+  leave: (scenario, { id }) => scenario.below(8) === 0 && !isRefusal(scenario.site.close(id)),
 };
 
 test("own money is what was paid in, less what left and what prints took of it, after any sequence of commands", () => {
   const names = Object.keys(steps);
   const accepted = new Set<string>();
   for (let seed = 1; seed <= (isSweep ? 2_000 : 40); seed++) {
-    const life = new Life(seed * 7_919);
+    const scenario = new Scenario(seed * 7_919);
     for (let n = 0; n < 120; n++) {
-      const name = names[life.below(names.length)] as string;
+      const name = names[scenario.below(names.length)] as string;
       const where = `seed ${seed}, step ${n}: ${name}`;
       try {
         if (
           steps[name]?.(
-            life,
-            life.people[life.below(life.people.length)] as Person,
-            (1 + life.below(12)) * page,
+            scenario,
+            scenario.people[scenario.below(scenario.people.length)] as Person,
+            (1 + scenario.below(12)) * pagePrice,
           )
         )
           accepted.add(name);
-        for (const { id, net, spent } of life.people) assert.equal(life.site.pockets(id)[0], net - spent, id);
-        if (n % 4 === 0) assert.deepEqual(life.site.world.breaches(), []);
+        for (const { id, net, spent } of scenario.people)
+          assert.equal(scenario.site.pockets(id)[0], net - spent, id);
+        if (n % 4 === 0) assert.deepEqual(scenario.site.world.breaches(), []);
       } catch (cause) {
         throw new Error(`${where}: ${(cause as Error).message}`, { cause });
       }

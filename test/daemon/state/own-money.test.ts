@@ -1,14 +1,15 @@
-// Tests that granted money never becomes own money, one way at a time, and that a reversal leaves a debt which only a payment pays.
+// Tests each way in which granted credit could become own money, and that a reversal leaves a debt that only
+// a payment settles.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { spendable } from "../../../daemon/domain/account.ts";
-import { givenBackToGrants } from "../../../daemon/domain/grant.ts";
-import { reversalOf, type RowId, userAccount } from "../../../daemon/domain/ids.ts";
+import { spendableCredit } from "../../../daemon/domain/account.ts";
+import { splitRefundToGrants } from "../../../daemon/domain/grant.ts";
+import { type RowId, reversalCommandId, userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { Bursary, euro, page, zone } from "./pockets.ts";
-import { amelie, arrive, facts, jobOf, operator as by } from "./school.ts";
+import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
+import { acceptTestJob, amelie, buildDocumentFacts, operator as by, jobOf } from "./school.ts";
 
 const refusalOf = (outcome: unknown): string | undefined =>
   isRefusal(outcome) ? outcome.refused : undefined;
@@ -22,8 +23,8 @@ for (const [name, change] of [
     const ann = site.add("ann", change);
     const print = site.print(ann, 10);
     site.grant(ann, 5 * euro);
-    assert.deepEqual(site.pockets(ann), [-10 * page, 5 * euro]);
-    site.refund(ann, print, 10 * page);
+    assert.deepEqual(site.pockets(ann), [-10 * pagePrice, 5 * euro]);
+    site.refund(ann, print, 10 * pagePrice);
     assert.deepEqual(site.pockets(ann), [0, 5 * euro]);
     assert.equal(refusalOf(site.payOutCash(ann, 1)), "account-limit-reached");
   });
@@ -47,13 +48,13 @@ test("a chargeback is owed beside a grant, outlasts it, and is paid by the next 
   site.grant(amelie, 8 * euro, "2026-01-10");
   site.reverse(amelie, payment, 5 * euro);
   assert.deepEqual(site.pockets(amelie), [-5 * euro, 8 * euro]);
-  assert.equal(spendable(site.account(amelie)), 3 * euro);
+  assert.equal(spendableCredit(site.account(amelie)), 3 * euro);
   site.wait(10, amelie);
   assert.deepEqual(site.pockets(amelie), [-5 * euro, 0]);
   assert.deepEqual(site.world.breaches(), []);
   assert.deepEqual(site.reserve(amelie, 1), {
     refused: "account-limit-reached",
-    with: { missing: 5 * euro + page, account: userAccount(amelie) },
+    with: { missing: 5 * euro + pagePrice, account: userAccount(amelie) },
   });
   site.payAtTill(amelie, 6 * euro);
   assert.deepEqual(site.pockets(amelie), [euro, 0]);
@@ -113,12 +114,12 @@ test("a grant that has ended is not taken back out of own money", () => {
 
 test("a refund reaches a person who left: own money stays for them, granted money lapses", () => {
   const site = new Bursary();
-  site.grant(amelie, 4 * page);
-  site.payAtTill(amelie, 6 * page);
+  site.grant(amelie, 4 * pagePrice);
+  site.payAtTill(amelie, 6 * pagePrice);
   const print = site.print(amelie, 10);
   site.close(amelie);
-  site.refund(amelie, print, 10 * page);
-  assert.deepEqual(site.pockets(amelie), [6 * page, 0]);
+  site.refund(amelie, print, 10 * pagePrice);
+  assert.deepEqual(site.pockets(amelie), [6 * pagePrice, 0]);
 });
 
 test("own money that a box holds or a print reserves is not paid out, whatever the overdraft", () => {
@@ -132,7 +133,7 @@ test("own money that a box holds or a print reserves is not paid out, whatever t
     with: { ...amounts, lent },
   });
   site.drain({ kind: "returned", account: userAccount(ann), amount: money(lent) });
-  site.reserve(ann, lent / page);
+  site.reserve(ann, lent / pagePrice);
   assert.deepEqual(site.payOut(ann, 3 * euro), { refused: "account-limit-reached", with: amounts });
 });
 
@@ -140,11 +141,11 @@ test("a print from an allowance is charged as a debt after its payment was charg
   const site = new Bursary();
   const payment = site.payOnline(amelie, 2 * euro);
   site.lend(amelie);
-  arrive(site.world, jobOf("j100", facts(10)));
+  acceptTestJob(site.world, jobOf("j100", buildDocumentFacts(10)));
   site.journal.settle(site.journal.reserve("j100"));
   site.reverse(amelie, payment, 2 * euro);
   site.journal.drain();
-  assert.deepEqual(site.pockets(amelie), [-10 * page, 0]);
+  assert.deepEqual(site.pockets(amelie), [-10 * pagePrice, 0]);
   assert.equal(site.world.get(keys.suspense), undefined);
   assert.deepEqual(site.world.breaches(), []);
 });
@@ -153,14 +154,14 @@ test("a refund undoes the write-off of its print, and leaves a later print alone
   const site = new Bursary();
   const ann = site.add("ann", { overdraft: euro });
   const forgiven = site.print(ann, 10);
-  assert.equal(refusalOf(site.writeOff(ann, 11 * page)), "bad-input");
-  site.writeOff(ann, 10 * page);
+  assert.equal(refusalOf(site.writeOff(ann, 11 * pagePrice)), "bad-input");
+  site.writeOff(ann, 10 * pagePrice);
   site.wait(1, ann);
-  site.payAtTill(ann, 4 * page);
-  site.refund(ann, site.print(ann, 4), 4 * page);
-  assert.deepEqual(site.pockets(ann), [4 * page, 0]);
-  site.refund(ann, forgiven, 10 * page);
-  assert.deepEqual(site.pockets(ann), [4 * page, 0]);
+  site.payAtTill(ann, 4 * pagePrice);
+  site.refund(ann, site.print(ann, 4), 4 * pagePrice);
+  assert.deepEqual(site.pockets(ann), [4 * pagePrice, 0]);
+  site.refund(ann, forgiven, 10 * pagePrice);
+  assert.deepEqual(site.pockets(ann), [4 * pagePrice, 0]);
   assert.equal(site.account(ann).writtenOff, undefined);
 });
 
@@ -170,7 +171,7 @@ test("a dispute that is won undoes the write-off of its chargeback", () => {
   site.payOut(amelie, 2 * euro);
   site.reverse(amelie, payment, 2 * euro);
   site.writeOff(amelie, 2 * euro);
-  const won = { id: reversalOf(payment, 0, 1), payment, user: amelie, total: money(0), reason: "won" };
+  const won = { id: reversalCommandId(payment, 0, 1), payment, user: amelie, total: money(0), reason: "won" };
   assert.deepEqual(site.world.must({ name: "reverse-payment", by, ...won }), { balance: 0 });
 });
 
@@ -178,7 +179,7 @@ test("several refunds of one charge return own money first, then the grant spent
   const early = { amount: money(300), next: "2026-02-01", zone };
   const late = { amount: money(200), next: "2026-09-01", zone };
   const partsOf = (amount: number, before: number) =>
-    givenBackToGrants([early, late], money(1_000), money(amount), money(before));
+    splitRefundToGrants([early, late], money(1_000), money(amount), money(before));
   assert.deepEqual(partsOf(400, 0), []);
   assert.deepEqual(partsOf(200, 400), [{ ...late, amount: 100 }]);
   assert.deepEqual(partsOf(400, 600), [{ ...late, amount: 100 }, early]);

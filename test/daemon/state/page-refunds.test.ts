@@ -1,17 +1,18 @@
-// Tests that every kind of charge can be refunded in money or in pages, and that quotas, rows and reports then agree.
+// Tests that every kind of charge can be refunded by amount or by pages, and that quotas, rows and reports
+// agree afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";
-import { chargesOfJob } from "../../../daemon/books/queries.ts";
-import { report } from "../../../daemon/books/reports.ts";
+import { listJobCharges } from "../../../daemon/books/queries.ts";
+import { computeReport } from "../../../daemon/books/reports.ts";
 import {
   type CopierName,
-  copyingOf,
+  copyReservationId,
   type JobId,
   jobOfCharge,
   type OrderId,
   type PriceName,
-  unreservedChargeOf,
+  unreservedChargeId,
 } from "../../../daemon/domain/ids.ts";
 import type { JobRow, MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { money, zero } from "../../../daemon/domain/money.ts";
@@ -19,7 +20,8 @@ import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import {
   beforeUpgrade,
   changeAmelie,
-  countingSchool,
+  createQuotaSchool,
+  formatQuotaUsage,
   person,
   physics,
   print,
@@ -30,23 +32,25 @@ import {
   setQuota,
   settle,
   tryRelease,
-  usedOf,
 } from "./counted-jobs.ts";
-import { amelie, asAmelie, byBox, hall, operator, printed } from "./school.ts";
+import { amelie, asAmelie, byBox, hall, operator, printedEvidence } from "./school.ts";
 import type { World } from "./world.ts";
 
 function withQuotas(): World {
-  const world = countingSchool();
+  const world = createQuotaSchool();
   setQuota(world, person, { pages: 20, color: 10 });
   setQuota(world, physics, { amount: 50_000 });
   setQuota(world, project, { pages: 30 }, { sheets: true });
   return world;
 }
 
-/** Amélie's pages and colour pages, the money of physics, the sheets of P-1. */
-const used = (world: World): number[] =>
+/**
+ * Returns the usage of Amélie's page and colour quotas, the physics department's money quota, and P-1's sheet
+ * quota.
+ */
+const quotaUsage = (world: World): number[] =>
   [person, physics, project].flatMap((owner) =>
-    [...usedOf(world, owner).matchAll(/(\d+)\//g)].map(([, n]) => Number(n)),
+    [...formatQuotaUsage(world, owner).matchAll(/(\d+)\//g)].map(([, n]) => Number(n)),
   );
 
 const makeFree = (world: World): void =>
@@ -63,19 +67,19 @@ function booksOf(rows: readonly Row[]): BooksFile {
 }
 
 const always = { from: 0, to: Number.MAX_SAFE_INTEGER };
-const reported = (world: World, by: "department" | "activity"): Record<string, number> =>
+const reportedCharges = (world: World, by: "department" | "activity"): Record<string, number> =>
   Object.fromEntries(
-    report(booksOf(world.rows), { by, ...always }).lines.map(({ key, charged }) => [key, charged]),
+    computeReport(booksOf(world.rows), { by, ...always }).lines.map(({ key, charged }) => [key, charged]),
   );
 
 test("a refund of money gives back its share of the pages; named pages and colour pages go back as they are named", () => {
   const world = withQuotas();
   refund(world, print(world, 6, 4), 5_500);
-  assert.deepEqual(used(world), [5, 2, 5_500, 5]);
+  assert.deepEqual(quotaUsage(world), [5, 2, 5_500, 5]);
   refund(world, print(world, 6, 4), 0, { pages: 4, colorPages: 4 });
-  assert.deepEqual(used(world), [11, 2, 16_500, 11]);
+  assert.deepEqual(quotaUsage(world), [11, 2, 16_500, 11]);
   assert.deepEqual(
-    [reported(world, "department"), reported(world, "activity")],
+    [reportedCharges(world, "department"), reportedCharges(world, "activity")],
     [{ physics: 16_500 }, { "P-1": 16_500 }],
   );
 });
@@ -114,10 +118,10 @@ test("a refund goes to the department and activity that were checked at the rele
   const { department, activity, pages } = world.rows.at(-1) as MoneyRow;
   assert.deepEqual([department, activity, pages], ["physics", "P-1", 3]);
   assert.deepEqual(
-    [usedOf(world, physics), usedOf(world, music)],
+    [formatQuotaUsage(world, physics), formatQuotaUsage(world, music)],
     ["500/50000 amount a month", "1000/50000 amount a month"],
   );
-  assert.deepEqual(reported(world, "department"), { music: 1_000, physics: 500 });
+  assert.deepEqual(reportedCharges(world, "department"), { music: 1_000, physics: 500 });
 });
 
 test("pages go back only while their period runs, never beyond what is used, and in today's unit", () => {
@@ -128,18 +132,18 @@ test("pages go back only while their period runs, never beyond what is used, and
   world.must({ name: "reset-quota", by: operator, owner: person });
   print(world, 1);
   refund(world, first, 2_000);
-  assert.equal(usedOf(world, person), "0/20 pages a month, 0/10 color a month");
+  assert.equal(formatQuotaUsage(world, person), "0/20 pages a month, 0/10 color a month");
   setQuota(world, physics, { pages: 40 });
   refund(world, second, 3_000);
-  assert.equal(usedOf(world, physics), "3/40 pages a month");
+  assert.equal(formatQuotaUsage(world, physics), "3/40 pages a month");
   world.now = Date.UTC(2026, 1, 2);
   print(world, 3);
   refund(world, third, 1_000);
-  assert.equal(usedOf(world, physics), "3/40 pages a month", "January's pages are not February's");
+  assert.equal(formatQuotaUsage(world, physics), "3/40 pages a month", "January's pages are not February's");
 });
 
 test("a print that cost nothing is refunded in pages, once; also one that the release before counted", () => {
-  const world = countingSchool();
+  const world = createQuotaSchool();
   makeFree(world);
   const old = beforeUpgrade(world, () => {
     setQuota(world, person, { pages: 20 });
@@ -150,14 +154,14 @@ test("a print that cost nothing is refunded in pages, once; also one that the re
   const charge = print(world, 10);
   for (const _ of [1, 2]) assert.deepEqual(refund(world, charge, 0, { pages: 6 }), { balance: 1_000_000 });
   assert.deepEqual(refund(world, charge, 0, { pages: 4 }), refuse("command-conflict"));
-  assert.equal(usedOf(world, person), "9/20 pages a month");
+  assert.equal(formatQuotaUsage(world, person), "9/20 pages a month");
   refund(world, old, 0);
-  assert.equal(usedOf(world, person), "4/20 pages a month");
+  assert.equal(formatQuotaUsage(world, person), "4/20 pages a month");
   assert.deepEqual(world.breaches(), []);
 });
 
 test("a print from before the quota, and one of a print server's log, are refunded without a page for the quota", () => {
-  const world = countingSchool();
+  const world = createQuotaSchool();
   const early = print(world, 4);
   setQuota(world, person, { pages: 20 });
   print(world, 3);
@@ -166,8 +170,8 @@ test("a print from before the quota, and one of a print server's log, are refund
     { job, number: 1, at: world.now, named: "amelie", user: amelie, title: "Cours", impressions: 2 },
   ];
   world.must({ name: "count-prints", by: operator, printer: hall, prints });
-  assert.ok(!isRefusal(refund(world, early, 2_000)) && !isRefusal(refund(world, unreservedChargeOf(job), 0)));
-  assert.equal(usedOf(world, person), "3/20 pages a month");
+  assert.ok(!isRefusal(refund(world, early, 2_000)) && !isRefusal(refund(world, unreservedChargeId(job), 0)));
+  assert.equal(formatQuotaUsage(world, person), "3/20 pages a month");
 });
 
 test("copies give back pages and money; scans and faxes, which take no paper, only money", () => {
@@ -190,23 +194,23 @@ test("copies give back pages and money; scans and faxes, which take no paper, on
     };
     world.must({ name: "book-copies", by: byBox, ...copies });
   }
-  assert.deepEqual(used(world), [4, 0, 6_400, 4]);
+  assert.deepEqual(quotaUsage(world), [4, 0, 6_400, 4]);
   for (const [job, amount] of [
     ["copy", 500],
     ["scan", 400],
     ["fax", 2_000],
   ] as const)
-    refund(world, copyingOf(job as JobId), amount);
-  assert.deepEqual(used(world), [3, 0, 3_500, 3]);
-  assert.deepEqual(reported(world, "department"), { physics: 3_500 });
-  assert.equal(chargesOfJob(booksOf(world.rows), "fax" as JobId).length, 1);
+    refund(world, copyReservationId(job as JobId), amount);
+  assert.deepEqual(quotaUsage(world), [3, 0, 3_500, 3]);
+  assert.deepEqual(reportedCharges(world, "department"), { physics: 3_500 });
+  assert.equal(listJobCharges(booksOf(world.rows), "fax" as JobId).length, 1);
 });
 
 const order = "o1" as OrderId;
 const ofOrder = { user: amelie, order } as const;
 const price = money(20_000);
 
-/** Four copies of three pages, quoted at 2.00. */
+/** Orders four copies of three pages, quoted at 2.00. */
 function quoteOrder(world: World): JobId {
   const job = sendJob(world, 3);
   world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
@@ -240,21 +244,27 @@ for (const way of ["at a printer", "by hand", "by hand after a jam"] as const)
     setQuota(world, person, { pages: 1, color: 10 }, { now: true });
     const held = way === "by hand" ? undefined : tryRelease(world, job, { by: operator });
     assert.ok(!isRefusal(held));
-    const evidence = way === "at a printer" ? printed(12) : printed(5, "aborted");
+    const evidence = way === "at a printer" ? printedEvidence(12) : printedEvidence(5, "aborted");
     if (held) world.must({ name: "settle", by: byBox, reservation: held.id, evidence });
     world.must({ name: "finish-order", by: operator, ...ofOrder, state: "printed" });
-    assert.deepEqual([used(world), reported(world, "activity")], [[12, 0, 20_000, 12], { "P-1": 20_000 }]);
-    const [charge] = chargesOfJob(booksOf(world.rows), job);
-    const id = charge?.reservation ?? unreservedChargeOf(job);
+    assert.deepEqual(
+      [quotaUsage(world), reportedCharges(world, "activity")],
+      [[12, 0, 20_000, 12], { "P-1": 20_000 }],
+    );
+    const [charge] = listJobCharges(booksOf(world.rows), job);
+    const id = charge?.reservation ?? unreservedChargeId(job);
     if (charge?.reservation)
-      assert.deepEqual(refund(world, unreservedChargeOf(job), 5_000, { order }), refuse("job-not-possible"));
+      assert.deepEqual(refund(world, unreservedChargeId(job), 5_000, { order }), refuse("job-not-possible"));
     assert.deepEqual(refund(world, id, 5_000, { order }), { balance: 985_000 });
-    assert.deepEqual([used(world), reported(world, "department")], [[9, 0, 15_000, 9], { physics: 15_000 }]);
+    assert.deepEqual(
+      [quotaUsage(world), reportedCharges(world, "department")],
+      [[9, 0, 15_000, 9], { physics: 15_000 }],
+    );
     assert.deepEqual(world.breaches(), []);
   });
 
 test("a refund of a charge of the first release lowers the line of jobs without facts", () => {
-  const world = countingSchool();
+  const world = createQuotaSchool();
   const charge = print(world, 4);
   print(world, 2);
   refund(world, charge, 500);
@@ -263,6 +273,6 @@ test("a refund of a charge of the first release lowers the line of jobs without 
     const { report: _report, ...old } = row;
     return old;
   });
-  const { total, unknown } = report(booksOf(rows), { by: "user", ...always });
+  const { total, unknown } = computeReport(booksOf(rows), { by: "user", ...always });
   assert.deepEqual([total.charged, unknown.charged], [1_000, 1_500]);
 });

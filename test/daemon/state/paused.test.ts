@@ -3,7 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { JobId } from "../../../daemon/domain/ids.ts";
-import { arrive, asAmelie, facts, hall, jobOf, operator, pages, school } from "./school.ts";
+import {
+  acceptTestJob,
+  asAmelie,
+  buildDocumentFacts,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const reserve = (world: World, id: string) =>
@@ -17,7 +26,7 @@ const reserve = (world: World, id: string) =>
   });
 
 test("nothing is printed of a paused queue, or nothing of what came since, until it goes on", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const pause = (pausedSince: number | false) =>
     world.must({
       name: "set-queue",
@@ -27,10 +36,10 @@ test("nothing is printed of a paused queue, or nothing of what came since, until
     });
   pause(0);
   assert.deepEqual(reserve(world, "j1"), { refused: "queue-paused", with: { name: pages } });
-  pause(jobOf("j1", facts(3)).createdAt + 1);
+  pause(jobOf("j1", buildDocumentFacts(3)).createdAt + 1);
   assert.ok("holds" in reserve(world, "j1"));
-  arrive(world, jobOf("j2", facts(1)));
-  pause(jobOf("j2", facts(1)).createdAt);
+  acceptTestJob(world, jobOf("j2", buildDocumentFacts(1)));
+  pause(jobOf("j2", buildDocumentFacts(1)).createdAt);
   assert.equal((reserve(world, "j2") as { refused?: string }).refused, "queue-paused");
   pause(false);
   assert.ok("holds" in reserve(world, "j2"));

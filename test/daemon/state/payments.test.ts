@@ -1,16 +1,17 @@
-// Tests payments on the web as they are decided: credited once, taken back with what is owed; refunds that people ask for; credit that leaves in
-// money, or goes to somebody else.
+// Tests the decisions on payments: online payments are credited once and can be reversed into a debt; also
+// refund requests, pay-outs and transfers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Account } from "../../../daemon/domain/account.ts";
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type JobId,
   type PaymentId,
+  paymentCreditCommandId,
   type ReservationId,
-  refundOf,
-  reversalOf,
+  refundCommandId,
+  reversalCommandId,
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
@@ -18,12 +19,22 @@ import { isMoneyRow, type MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import type { Payment, PaymentMode } from "../../../daemon/domain/payment.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
-import type { Account } from "../../../daemon/domain/account.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { View } from "../../../daemon/state/view.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const contract = "cards" as ContractName;
@@ -34,12 +45,12 @@ const accountOf = (world: World, user = amelie): Account =>
   world.get(keys.account(userAccount(user))) as Account;
 const moneyRows = (world: World): MoneyRow[] => world.rows.filter(isMoneyRow);
 
-/** Amélie pays ten euros. */
-function paying(
+/** Sets up Amélie's payment of ten euros, and returns the command that credits it. */
+function setUpPayment(
   mode: PaymentMode = "live",
   credit?: Money,
 ): { world: World; credit: Command<"credit-payment"> } {
-  const world = school(credit);
+  const world = createSchool(credit);
   world.must({
     name: "set-payment-contract",
     by: operator,
@@ -64,7 +75,7 @@ function paying(
     credit: {
       name: "credit-payment",
       by: byBox,
-      id: creditOf(payment),
+      id: paymentCreditCommandId(payment),
       payment,
       user: amelie,
       amount,
@@ -74,7 +85,7 @@ function paying(
 }
 
 test("a payment is credited once, however often, by whichever box, and also when its receipt is long gone", () => {
-  const { world, credit } = paying();
+  const { world, credit } = setUpPayment();
   const first = world.must(credit);
   assert.deepEqual(first, { balance: 150_000 });
   assert.deepEqual(world.must({ ...credit, by: { kind: "box", name: "another" } }), first);
@@ -85,8 +96,11 @@ test("a payment is credited once, however often, by whichever box, and also when
   );
   const books = [...world.rows];
   for (const { id } of books) world.records.delete(keys.row(id));
-  world.records.delete(keys.receipt(creditOf(payment)));
-  for (const rows of [() => books.filter(({ id }) => id.startsWith(`${creditOf(payment)}/`)), () => []]) {
+  world.records.delete(keys.receipt(paymentCreditCommandId(payment)));
+  for (const rows of [
+    () => books.filter(({ id }) => id.startsWith(`${paymentCreditCommandId(payment)}/`)),
+    () => [],
+  ]) {
     const stamp = { at: world.now, box, order: 0 };
     const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
     assert.deepEqual(decide(credit, view, stamp, rows), first);
@@ -96,7 +110,7 @@ test("a payment is credited once, however often, by whichever box, and also when
 });
 
 test("a request to begin that arrives again after the credit does not open the payment again", () => {
-  const { world, credit } = paying();
+  const { world, credit } = setUpPayment();
   const begun = world.get(keys.payment(payment)) as Payment;
   world.must(credit);
   assert.equal(world.must({ name: "begin-payment", by: asAmelie, payment: begun }).state, "paid");
@@ -104,7 +118,7 @@ test("a request to begin that arrives again after the credit does not open the p
 });
 
 test("a person whose account was closed meanwhile begins no payment", () => {
-  const { world } = paying();
+  const { world } = setUpPayment();
   const next = {
     ...(world.get(keys.payment(payment)) as Payment),
     id: `${payment.slice(0, -1)}0` as PaymentId,
@@ -117,7 +131,7 @@ test("a person whose account was closed meanwhile begins no payment", () => {
 });
 
 test("another amount, another person, another id or a trial is no credit", () => {
-  const { world, credit } = paying();
+  const { world, credit } = setUpPayment();
   for (const wrong of [{ amount: money(1_000_000) }, { id: "mine" as CommandId }, { user: hugo }])
     assert.ok(
       isRefusal(world.execute({ ...credit, ...wrong } as Command<"credit-payment">)),
@@ -127,7 +141,7 @@ test("another amount, another person, another id or a trial is no credit", () =>
     isRefusal(world.execute({ name: "change-payment", by: byBox, payment, change: { state: "paid" } })),
     "real money is credited",
   );
-  const trial = paying("test");
+  const trial = setUpPayment("test");
   assert.ok(isRefusal(trial.world.execute(trial.credit)));
   assert.equal(
     trial.world.must({ name: "change-payment", by: byBox, payment, change: { state: "paid" } }).state,
@@ -137,7 +151,7 @@ test("another amount, another person, another id or a trial is no credit", () =>
 });
 
 test("money that the provider takes back is owed where it was spent, and the next payment pays it first", () => {
-  const { world, credit } = paying("live", money(0));
+  const { world, credit } = setUpPayment("live", money(0));
   world.must(credit);
   world.must({
     name: "adjust",
@@ -152,7 +166,7 @@ test("money that the provider takes back is owed where it was spent, and the nex
     return {
       name: "reverse-payment",
       by: byBox,
-      id: reversalOf(payment, sum),
+      id: reversalCommandId(payment, sum),
       payment,
       user: amelie,
       total: sum,
@@ -177,9 +191,9 @@ test("money that the provider takes back is owed where it was spent, and the nex
   assert.deepEqual(world.breaches(), []);
 });
 
-/** Ten pages for 0.50, of which Amélie wants three back. */
-function asking(): { world: World; reservation: ReservationId } {
-  const world = arrive(school(), jobOf("j1", facts(10)));
+/** Sets up a print of ten pages for 0.50, for three of which Amélie requests a refund. */
+function setUpRefundRequest(): { world: World; reservation: ReservationId } {
+  const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(10)));
   const { id: reservation } = world.must({
     name: "reserve",
     by: asAmelie,
@@ -187,7 +201,7 @@ function asking(): { world: World; reservation: ReservationId } {
     printer: hall,
     settler: box,
   });
-  world.must({ name: "settle", by: byBox, reservation, evidence: printed(10) });
+  world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(10) });
   const request = {
     reservation,
     job: "j1",
@@ -201,7 +215,7 @@ function asking(): { world: World; reservation: ReservationId } {
 }
 
 test("a refund of three pages is asked for, two are given, and both are told", () => {
-  const { world, reservation } = asking();
+  const { world, reservation } = setUpRefundRequest();
   const decision = {
     name: "decide-refund",
     by: operator,
@@ -217,7 +231,7 @@ test("a refund of three pages is asked for, two are given, and both are told", (
   const again = {
     name: "refund",
     by: operator,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: money(500),
@@ -230,7 +244,7 @@ test("a refund of three pages is asked for, two are given, and both are told", (
 });
 
 test("a refused request gives nothing, and a refund at the desk meanwhile is not given twice", () => {
-  const refused = asking();
+  const refused = setUpRefundRequest();
   const no = {
     name: "decide-refund",
     by: operator,
@@ -241,11 +255,11 @@ test("a refused request gives nothing, and a refund at the desk meanwhile is not
   } as const;
   refused.world.must(no);
   assert.equal(accountOf(refused.world).balance, 45_000);
-  const { world, reservation } = asking();
+  const { world, reservation } = setUpRefundRequest();
   world.must({
     name: "refund",
     by: operator,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: money(5_000),
@@ -256,7 +270,7 @@ test("a refused request gives nothing, and a refund at the desk meanwhile is not
 });
 
 test("a leaver is paid out once, with its reference, and never more than they had", () => {
-  const world = school();
+  const world = createSchool();
   world.must({ name: "close-user", by: operator, user: amelie, jobs: [], reason: "left" });
   const out = {
     name: "pay-out",
@@ -273,7 +287,7 @@ test("a leaver is paid out once, with its reference, and never more than they ha
 });
 
 test("the refunds that a person asked for are erased with them", () => {
-  const { world, reservation } = asking();
+  const { world, reservation } = setUpRefundRequest();
   const by = operator;
   world.must({ name: "close-user", by, user: amelie, jobs: [], reason: "left" });
   const { balance } = accountOf(world);
@@ -299,7 +313,7 @@ test("the refunds that a person asked for are erased with them", () => {
 });
 
 test("credit goes from one person to another in one act, where that is allowed, and never from nothing", () => {
-  const world = school();
+  const world = createSchool();
   world.must({
     name: "add-user",
     by: operator,

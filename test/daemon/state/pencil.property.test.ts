@@ -1,4 +1,5 @@
-// Tests prices, the three quotas and both kinds of credit against the manual's own words, reckoned with a pencil: `pencil.ts`.
+// Property test that compares prices, the three quotas and both kinds of credit with an independent model
+// written from the manual.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -8,30 +9,40 @@ import {
   type CommandId,
   type JobId,
   type PriceName,
-  refundOf,
   type ReservationId,
+  refundCommandId,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Capabilities } from "../../../daemon/domain/printing.ts";
 import { type QuotaOwner, quotaAccount, spanAt } from "../../../daemon/domain/quota.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { creditNow } from "../../../daemon/state/credit.ts";
+import { computeCurrentCredit } from "../../../daemon/state/credit.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import {
-  type Limit,
-  Notebook,
-  type PaidPrint,
-  reckon,
-  type PageKind,
-  type Tariff,
-  type PrintOptions,
-} from "./pencil.ts";
-import { amelie, arrive, asAmelie, byBox, hall, jobOf, operator as by, printed, school } from "./school.ts";
-import { box, type World } from "./world.ts";
 import { isSweep } from "../../runner/sweeps.ts";
+import {
+  AccountModel,
+  calculateUse,
+  type Limit,
+  type PageKind,
+  type PaidPrint,
+  type PrintOptions,
+  type Tariff,
+} from "./pricing-model.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  operator as by,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  printedEvidence,
+} from "./school.ts";
+import { box, type World } from "./world.ts";
 
 const zone = "Europe/Paris";
-const able: Capabilities = {
+const fullCapabilities: Capabilities = {
   makeModel: "Test",
   formats: ["application/pdf"],
   color: true,
@@ -53,10 +64,10 @@ const owners: Readonly<Record<Limit["owner"], QuotaOwner>> = {
 };
 const inPermille = (typed: string): number => Math.round(Number(typed) * 1000);
 
-/** One person of a department with an activity, and the pencil beside them. */
+/** One user with a department and an activity, in both the real state and the model. */
 class SchoolOffice {
-  readonly world: World = school(money(0));
-  readonly notebook: Notebook;
+  readonly world: World = createSchool(money(0));
+  readonly notebook: AccountModel;
   readonly #limits: readonly Limit[];
   readonly #tariff: Tariff;
   readonly #paid: {
@@ -69,10 +80,10 @@ class SchoolOffice {
   constructor(limits: readonly Limit[], tariff: Tariff) {
     this.#limits = limits;
     this.#tariff = tariff;
-    this.notebook = new Notebook(limits);
+    this.notebook = new AccountModel(limits);
     const { world } = this;
     world.now = noon;
-    world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: able });
+    world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: fullCapabilities });
     const groups = tariff.groups.map((_, i) => `group ${i}`);
     world.must({
       name: "change-user",
@@ -144,21 +155,23 @@ class SchoolOffice {
     this.world.now += days * dayMs;
   }
 
-  /** `came`: pages of a print that the printer stopped; only those of one copy have an order. */
-  print(document: readonly PageKind[], wish: PrintOptions, came: number): void {
+  /**
+   * Prints a document. `printedPages` is where the printer stops, which is defined only for a single copy.
+   */
+  print(document: readonly PageKind[], options: PrintOptions, printedPages: number): void {
     const { world, notebook } = this;
     const id = `j${this.#serial++}` as JobId;
     const ticket: Ticket = {
       ...plainTicket,
-      copies: wish.copies,
-      color: wish.black ? "monochrome" : "auto",
-      ...(wish.bothSides ? { sides: "two-sided-long-edge" } : {}),
-      ...(wish.staple ? { finishing: "staple" } : {}),
-      ...(wish.fold ? { finishes: ["fold-half"] } : {}),
-      ...(wish.card ? { paperType: "cardstock" } : {}),
+      copies: options.copies,
+      color: options.black ? "monochrome" : "auto",
+      ...(options.bothSides ? { sides: "two-sided-long-edge" } : {}),
+      ...(options.staple ? { finishing: "staple" } : {}),
+      ...(options.fold ? { finishes: ["fold-half"] } : {}),
+      ...(options.card ? { paperType: "cardstock" } : {}),
     };
-    arrive(world, { ...jobOf(id, { pages: document, copiesInside: 1, engine: "test" }), ticket });
-    const all = reckon(document, wish, this.#tariff);
+    acceptTestJob(world, { ...jobOf(id, { pages: document, copiesInside: 1, engine: "test" }), ticket });
+    const all = calculateUse(document, options, this.#tariff);
     const lacking = notebook.findShortfalls(all, this.#now);
     const held = world.execute({ name: "reserve", by: asAmelie, job: id, printer: hall, settler: box });
     if (isRefusal(held))
@@ -166,9 +179,12 @@ class SchoolOffice {
     assert.equal(lacking.size, 0, `printed, by the manual it lacks ${[...lacking]}`);
     assert.equal(held.quote.total, all.price);
     const isStopped =
-      wish.copies === 1 && came > 0 && came < all.pages && document.every(({ size }) => size !== "a3");
-    const out = isStopped ? reckon(document, wish, this.#tariff, came) : all;
-    const evidence = printed(out.pages, isStopped ? "aborted" : "completed");
+      options.copies === 1 &&
+      printedPages > 0 &&
+      printedPages < all.pages &&
+      document.every(({ size }) => size !== "a3");
+    const out = isStopped ? calculateUse(document, options, this.#tariff, printedPages) : all;
+    const evidence = printedEvidence(out.pages, isStopped ? "aborted" : "completed");
     const answer = world.must({ name: "settle", by: byBox, reservation: held.id, evidence });
     assert.equal(answer.charged, out.price);
     this.#paid.push({ reservation: held.id, price: out.price, paid: notebook.print(out, this.#now) });
@@ -180,7 +196,7 @@ class SchoolOffice {
     const command = {
       name: "refund",
       by,
-      id: refundOf(reservation),
+      id: refundCommandId(reservation),
       user: amelie,
       reservation,
       amount: money(price),
@@ -190,11 +206,14 @@ class SchoolOffice {
     this.notebook.refund(paid);
   }
 
-  /** People see what the pencil says. */
+  /** Asserts that the product shows the same values as the model. */
   audit(): void {
     const { world, notebook } = this;
-    const account = creditNow(world as Parameters<typeof creditNow>[0], amelie, world.now)
-      ?.account as Account;
+    const account = computeCurrentCredit(
+      world as Parameters<typeof computeCurrentCredit>[0],
+      amelie,
+      world.now,
+    )?.account as Account;
     assert.deepEqual([ownMoney(account), account.granted ?? 0], [notebook.own, notebook.freeNow(this.#now)]);
     const left = this.#limits.map(({ owner, unit, span, limit }) => {
       const { first } = spanAt({ span, zone }, world.now);
@@ -250,7 +269,7 @@ const pageKind: fc.Arbitrary<PageKind> = fc.record({
   color: fc.boolean(),
   size: fc.constantFrom("a4", "a4", "a5", "a3"),
 });
-const wish: fc.Arbitrary<PrintOptions> = fc.record({
+const anyOptions: fc.Arbitrary<PrintOptions> = fc.record({
   copies: fc.constantFrom(1, 1, 2, 3),
   black: fc.boolean(),
   bothSides: fc.boolean(),
@@ -262,7 +281,7 @@ type Act = (office: SchoolOffice) => void;
 const acts: fc.Arbitrary<Act> = fc.oneof(
   {
     weight: 5,
-    arbitrary: fc.tuple(fc.array(pageKind, { minLength: 1, maxLength: 7 }), wish, fc.nat(9)).map(
+    arbitrary: fc.tuple(fc.array(pageKind, { minLength: 1, maxLength: 7 }), anyOptions, fc.nat(9)).map(
       (args): Act =>
         (office) =>
           office.print(...args),
@@ -318,7 +337,7 @@ test("three black pages at 0.05 cost 0.135 on both sides with 0.9, by the pencil
     fold: false,
     card: false,
   };
-  assert.equal(reckon([black, black, black], order, list).price, 1350);
+  assert.equal(calculateUse([black, black, black], order, list).price, 1350);
   const office = new SchoolOffice([], list);
   office.topUp(1350);
   office.print([black, black, black], order, 0);

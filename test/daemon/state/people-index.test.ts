@@ -1,14 +1,15 @@
-// Tests the list of users: every order, every page and every search gives what sorting and filtering all would.
+// Tests that the user index gives the same result as sorting and filtering all users, for every order, page
+// and search.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { openAccount } from "../../../daemon/domain/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
-import { userAccount, type UserId } from "../../../daemon/domain/ids.ts";
+import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { plain, wordsIn } from "../../../daemon/domain/plain.ts";
+import { foldForSearch, splitSearchWords } from "../../../daemon/domain/search-text.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import { peopleColumns, PeopleIndex, type PeopleQuery } from "../../../daemon/state/people-index.ts";
+import { PeopleIndex, type PeopleQuery, peopleColumns } from "../../../daemon/state/people-index.ts";
 
 interface SamplePerson {
   readonly n: number;
@@ -46,12 +47,12 @@ const someone = fc.record({
   balance: fc.constantFrom(0, 5, 7),
 });
 
-/** All pages, one after the other. */
-function walk(index: PeopleIndex, asked: PeopleQuery): { ids: string[]; totals: Set<number> } {
+/** Reads all pages of a query. */
+function readAllPages(index: PeopleIndex, query: PeopleQuery): { ids: string[]; totals: Set<number> } {
   const ids: string[] = [];
   const totals = new Set<number>();
-  for (let after = asked.after; ; ) {
-    const page = index.page({ ...asked, ...(after ? { after } : {}) });
+  for (let after = query.after; ; ) {
+    const page = index.page({ ...query, ...(after ? { after } : {}) });
     ids.push(...page.ids);
     totals.add(page.total);
     if (!page.next) return { ids, totals };
@@ -74,16 +75,16 @@ test("whatever came, changed and left, the pages of every order are everybody so
         for (const [at, act] of acts.entries()) {
           put(index, act);
           now.set(act.n, act);
-          if (at === 10) index.prepare(sort); // from here on it is kept in order
+          if (at === 10) index.prepare(sort); // from here on, the index maintains this order incrementally
           if (at === 20) index.page({ sort: "login", down: false, words: ["l"], closed, limit: 1 });
         }
-        const words = wordsIn(search);
+        const words = splitSearchWords(search);
         const keyOf = (one: SamplePerson): string | number =>
           ({
             login: userOf(one).login,
-            name: plain(one.name),
-            department: plain(one.department ?? ""),
-            groups: plain(one.groups?.join(", ") ?? ""),
+            name: foldForSearch(one.name),
+            department: foldForSearch(one.department ?? ""),
+            groups: foldForSearch(one.groups?.join(", ") ?? ""),
             credit: one.limited ? one.balance : Number.MAX_SAFE_INTEGER,
             reserved: 0,
             cards: 0,
@@ -92,15 +93,15 @@ test("whatever came, changed and left, the pages of every order are everybody so
         const wanted = [...now.values()]
           .filter((one) => one.closed === closed && (!closed || one.balance !== 0))
           .filter((one) => {
-            const said = plain(
+            const searchText = foldForSearch(
               `${userOf(one).login}\t${one.name}\t${one.department ?? ""}\t${one.groups?.join(", ") ?? ""}`,
             );
-            return words.every((word) => said.includes(word));
+            return words.every((word) => searchText.includes(word));
           })
           .map((one) => ({ key: keyOf(one), id: `u-${one.n}` }))
           .sort((a, b) => (a.key === b.key ? (a.id < b.id ? -1 : 1) : a.key < b.key ? -1 : 1))
           .map(({ id }) => id);
-        const found = walk(index, { sort, down, words, closed, limit });
+        const found = readAllPages(index, { sort, down, words, closed, limit });
         assert.deepEqual(found.ids, down ? wanted.reverse() : wanted);
         assert.deepEqual([...found.totals], [wanted.length], "each page knows how many there are");
       },
@@ -111,9 +112,9 @@ test("whatever came, changed and left, the pages of every order are everybody so
 test("a page begins where the one before ended, also when its last row went meanwhile", () => {
   const index = new PeopleIndex();
   for (let n = 0; n < 6; n++) put(index, { n, name: `p${n}`, limited: true, closed: false, balance: 0 });
-  const asked = { sort: "name", down: false, words: [], closed: false, limit: 2 } as const;
-  const { next } = index.page(asked);
+  const query = { sort: "name", down: false, words: [], closed: false, limit: 2 } as const;
+  const { next } = index.page(query);
   assert.ok(next);
   put(index, { n: 1, name: "p9", limited: true, closed: false, balance: 0 });
-  assert.deepEqual(index.page({ ...asked, after: next }).ids, ["u-2", "u-3"]);
+  assert.deepEqual(index.page({ ...query, after: next }).ids, ["u-2", "u-3"]);
 });

@@ -1,20 +1,20 @@
-// Commands that move a person's money, in short form, and the pockets that they leave.
+// Test shorthands for the commands that move a user's money, and for reading the resulting balances.
 import type { Account } from "../../../daemon/domain/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type JobId,
   type PaymentId,
-  refundOf,
+  paymentCreditCommandId,
   type ReservationId,
-  reversalOf,
   type RowId,
+  refundCommandId,
+  reversalCommandId,
   rowId,
-  takenBackOf,
-  userAccount,
+  takeBackCommandId,
   type UserId,
+  userAccount,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Payment } from "../../../daemon/domain/payment.ts";
@@ -23,22 +23,34 @@ import type { PayForm } from "../../../daemon/domain/till.ts";
 import type { Outcome } from "../../../daemon/state/commands.ts";
 import type { JournalFact } from "../../../daemon/state/journal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { Chain } from "./chain.ts";
-import { arrive, byBox, desk, facts, hall, jobOf, operator as by, printed, school } from "./school.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  acceptTestJob,
+  buildDocumentFacts,
+  operator as by,
+  byBox,
+  createSchool,
+  desk,
+  hall,
+  jobOf,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 export const euro = 10_000;
 /** Price of a page. */
-export const page = 500;
+export const pagePrice = 500;
 export const zone = "UTC";
 const reason = "test";
 const contract = "cards" as ContractName;
 
-/** A school with an open till, transfers, and a contract for payments on the web. Amélie has no credit. */
+/**
+ * A school with an open till, transfers enabled, and a contract for online payments. Amélie has no credit.
+ */
 export class Bursary {
-  readonly world: World = school(money(0));
+  readonly world: World = createSchool(money(0));
   #serial = 0;
-  readonly journal = new Chain(this.world, box);
+  readonly journal = new JournalBuilder(this.world, box);
 
   constructor() {
     const { world } = this;
@@ -94,7 +106,7 @@ export class Bursary {
     return this.world.get(keys.account(userAccount(user))) as Account;
   }
 
-  /** Own money, below 0 a debt, and granted money. */
+  /** Returns the user's own money (negative for a debt) and granted credit. */
   pockets(user: UserId): readonly [own: number, granted: number] {
     const { balance, granted = 0 } = this.account(user);
     return [balance - granted, granted];
@@ -113,7 +125,7 @@ export class Bursary {
     });
   }
 
-  /** Answers the row of the payment. */
+  /** Pays at the till and returns the id of the payment's ledger row. */
   payAtTill(user: UserId, amount: number, form: PayForm = "cash"): RowId | Refusal {
     const id = this.id();
     const paid = this.world.execute({
@@ -132,7 +144,7 @@ export class Bursary {
     return this.world.execute({
       name: "take-back",
       by,
-      id: takenBackOf(payment),
+      id: takeBackCommandId(payment),
       till: desk.name,
       payment,
       reason,
@@ -162,7 +174,7 @@ export class Bursary {
     this.world.must({
       name: "credit-payment",
       by: byBox,
-      id: creditOf(payment),
+      id: paymentCreditCommandId(payment),
       payment,
       user,
       amount: money(amount),
@@ -175,7 +187,7 @@ export class Bursary {
     return this.world.execute({
       name: "reverse-payment",
       by,
-      id: reversalOf(payment, total),
+      id: reversalCommandId(payment, total),
       payment,
       user,
       total: money(total),
@@ -185,7 +197,7 @@ export class Bursary {
 
   reserve(user: UserId, pages: number): ReservationId | Refusal {
     const job = `j${this.id().slice(2)}` as JobId;
-    arrive(this.world, jobOf(job, facts(pages), "proven", user));
+    acceptTestJob(this.world, jobOf(job, buildDocumentFacts(pages), "proven", user));
     const held = this.world.execute({ name: "reserve", by, job, printer: hall, settler: box });
     if (!isRefusal(held)) return held.id;
     this.world.must({ name: "cancel-job", by, job, reason });
@@ -193,7 +205,7 @@ export class Bursary {
   }
 
   settle(reservation: ReservationId, pages: number, final: "completed" | "aborted" = "completed"): void {
-    this.world.must({ name: "settle", by: byBox, reservation, evidence: printed(pages, final) });
+    this.world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(pages, final) });
   }
 
   print(user: UserId, pages: number): ReservationId {
@@ -207,7 +219,7 @@ export class Bursary {
     return this.world.execute({
       name: "refund",
       by,
-      id: refundOf(reservation),
+      id: refundCommandId(reservation),
       user,
       reservation,
       amount: money(amount),
@@ -286,7 +298,7 @@ export class Bursary {
     return this.world.execute({ name: "close-user", by, user, jobs: [], reason });
   }
 
-  /** Sets credit aside for the box, and answers how much. */
+  /** Sets an allowance aside for the box and returns its amount. */
   lend(user: UserId): number {
     return this.world.must({
       name: "grant-allowance",
@@ -302,7 +314,7 @@ export class Bursary {
     this.journal.drain([this.journal.write(fact)]);
   }
 
-  /** Lets days pass, and books the grants that are due for these users. */
+  /** Advances time by `days`, and books the grants that have become due for these users. */
   wait(days: number, ...users: UserId[]): void {
     this.world.now += days * 24 * 60 * 60_000;
     this.world.must({ name: "book-grants", by: byBox, users });

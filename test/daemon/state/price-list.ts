@@ -1,11 +1,11 @@
-// Prices a print as a person with a price list and a pencil would: side by side, in output order. Written apart from
-// `daemon/domain/price.ts`, which is measured by it.
+// An independent model that prices a print one side at a time, in output order. Tests compare
+// `daemon/domain/price.ts` with it.
 import type { Page, SizeClass } from "../../../daemon/domain/document.ts";
 
 export interface PriceList {
   readonly mono: number;
   readonly color: number;
-  /** In permille of A4; a size not named costs as A4. */
+  /** Price factor per paper size, in thousandths of the A4 price. An unlisted size costs the same as A4. */
   readonly sizes: Readonly<Partial<Record<SizeClass, number>>>;
 }
 
@@ -21,8 +21,8 @@ export interface Side extends Page {
   readonly place: number;
 }
 
-/** Every side of every copy, as they come out. */
-export function sidesOut(pages: readonly Page[], { copies, black, numberUp }: SampleOrder): Side[] {
+/** Lists every side of every copy, in output order. */
+export function listPrintedSides(pages: readonly Page[], { copies, black, numberUp }: SampleOrder): Side[] {
   const copy: Side[] = [];
   for (let i = 0; i < pages.length; i += numberUp) {
     const together = pages.slice(i, i + numberUp);
@@ -35,15 +35,23 @@ export function sidesOut(pages: readonly Page[], { copies, black, numberUp }: Sa
   return Array.from({ length: copies }, () => copy).flat();
 }
 
-/** One line for each kind of side, rounded half up once. */
+/** Prices the sides; the subtotal for each kind of side is rounded half up once. */
 export function costOf(sides: readonly Side[], list: PriceList): number {
   const kinds = Map.groupBy(sides, ({ color, size }) => `${color ? "color" : "mono"} ${size}`);
   const lines = [...kinds.values()].map((kind) => (kind.length * thousandthsOf(kind[0]!, list)) / 1000);
   return lines.reduce((sum, line) => sum + Math.floor(line + 0.5), 0);
 }
 
-/** Price of `count` sides that came out: of one copy the first; of several the order is unknown, so the cheapest. */
-export function costOfSome(sides: readonly Side[], count: number, copies: number, list: PriceList): number {
+/**
+ * Prices a partial print of `count` sides: the first sides for a single copy, and the cheapest for several
+ * copies, whose order is unknown.
+ */
+export function costOfPartialPrint(
+  sides: readonly Side[],
+  count: number,
+  copies: number,
+  list: PriceList,
+): number {
   if (copies === 1 || count === sides.length) return costOf(sides.slice(0, count), list);
   const cheapest = sides.toSorted(
     (a, b) => thousandthsOf(a, list) - thousandthsOf(b, list) || a.place - b.place,

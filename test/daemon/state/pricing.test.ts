@@ -1,4 +1,5 @@
-// Tests features that a printer lacks: refused where the price is asked, for a dropped option would be printed and not paid.
+// Tests pricing. An option that the printer lacks is refused at the quote, because silently dropping it would
+// print something that was not paid for.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
@@ -11,7 +12,18 @@ import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { priceRelease } from "../../../daemon/state/decide/pricing.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import type { View } from "../../../daemon/state/view.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, pages, printed, school } from "./school.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printedEvidence,
+} from "./school.ts";
 import { box } from "./world.ts";
 
 for (const [feature, wanted] of [
@@ -21,7 +33,7 @@ for (const [feature, wanted] of [
   ["media", { media: "iso_a3_297x420mm" }],
 ] as const) {
   test(`${feature} that the printer would leave aside is refused, naming one that does it: nobody gets pages they did not pay`, () => {
-    const world = school();
+    const world = createSchool();
     const lobby = "lobby" as typeof hall;
     world.must({ name: "set-printer", by: operator, printer: lobby, uri: "folder:/paper/lobby" });
     const queue = {
@@ -50,7 +62,7 @@ for (const [feature, wanted] of [
     };
     world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: little });
     world.must({ name: "report-printer", by: byBox, printer: lobby, capabilities: able });
-    world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(5, 5)) });
+    world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(5, 5)) });
     const reserveAt = (printer: typeof hall) =>
       world.execute({
         name: "reserve",
@@ -69,8 +81,8 @@ for (const [feature, wanted] of [
 }
 
 test("a printer without colour prints a colour page in black, and that is what it costs", () => {
-  const world = school();
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(2, 1)) });
+  const world = createSchool();
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(2, 1)) });
   const capabilities = {
     makeModel: "x",
     formats: ["application/pdf"],
@@ -94,14 +106,14 @@ test("a printer without colour prints a colour page in black, and that is what i
 });
 
 test("staff pay half: set aside, charged and explained so, also of a job that stopped half-way", () => {
-  const world = school();
+  const world = createSchool();
   world.must({
     name: "set-price",
     by: operator,
     profile: { name: "default" as PriceName, groups: { staff: 500, visitor: 2000 } },
   });
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: ["visitor", "staff"] } });
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(3)) });
   const reserve = {
     name: "reserve",
     by: asAmelie,
@@ -115,10 +127,15 @@ test("staff pay half: set aside, charged and explained so, also of a job that st
     with: { total: 750 },
   });
   const { id } = world.must({ ...reserve, shown: money(750) });
-  // Groups and prices have changed by then: the price is that of the release.
+  // Change the groups and prices; the settlement must still use the price at release.
   world.must({ name: "change-user", by: operator, user: amelie, change: { groups: [] } });
   world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, groups: {} } });
-  const settled = world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(1, "aborted") });
+  const settled = world.must({
+    name: "settle",
+    by: byBox,
+    reservation: id,
+    evidence: printedEvidence(1, "aborted"),
+  });
   assert.deepEqual([settled.charged, settled.refunded], [250, 500]);
   const [charge] = world.rows.flatMap((row) => (row.kind === "charge" ? [row] : []));
   assert.deepEqual(
@@ -132,8 +149,8 @@ test("staff pay half: set aside, charged and explained so, also of a job that st
 });
 
 test("a price for the first of January holds from that moment, at a box that heard of it weeks before, and can be called off", () => {
-  const world = school();
-  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(2)) });
+  const world = createSchool();
+  world.must({ name: "accept-job", by: byBox, job: jobOf("j1", buildDocumentFacts(2)) });
   const price = (): number | undefined => {
     const priced = priceRelease(
       { get: (key: string) => world.get(key), at: world.now } as View,
@@ -171,12 +188,12 @@ test("a price for the first of January holds from that moment, at a box that hea
 });
 
 test("what changes today holds after New Year's Eve as well, where the prices of then left it as it was", () => {
-  const world = school();
+  const world = createSchool();
   const name = "default" as PriceName;
   const set = (change: Omit<PriceChange, "name">): PriceProfile =>
     world.must({ name: "set-price", by: operator, profile: { name, ...change } });
   const from = world.now + 12 * 24 * 3_600_000;
-  // Fields as the console sends them: all of them, most unchanged.
+  // The console sends all fields, most of them unchanged.
   const asTheyAre = {
     color: money(2_000),
     sizes: { a3: 2_000, a5: 1_000 },
@@ -198,7 +215,7 @@ test("what changes today holds after New Year's Eve as well, where the prices of
 });
 
 test("of what is to come, each part can be told by itself", () => {
-  const world = school();
+  const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;
   world.must({ name: "set-price", by: operator, profile: { name, mono: money(600), from } });
@@ -211,7 +228,7 @@ test("of what is to come, each part can be told by itself", () => {
 });
 
 test("a form that was open while the prices of a day came into force does not put the old ones back", () => {
-  const world = school();
+  const world = createSchool();
   const name = "default" as PriceName;
   const from = world.now + 12 * 24 * 3_600_000;
   const seen = world.must({ name: "set-price", by: operator, profile: { name, mono: money(600), from } });
@@ -231,7 +248,7 @@ test("a form that was open while the prices of a day came into force does not pu
 });
 
 test("a profile on three printers is changed once: all three charge the new price, and earlier jobs keep theirs", () => {
-  const world = school();
+  const world = createSchool();
   const name = "standard" as PriceName;
   const printers = ["north", "south", "west"] as PrinterName[];
   world.must({
@@ -248,11 +265,11 @@ test("a profile on three printers is changed once: all three charge the new pric
     queue: { name: pages, mode: "pull", printers },
   });
   const release = (printer: PrinterName, id: string): ReservationId => {
-    world.must({ name: "accept-job", by: byBox, job: jobOf(id, facts(2)) });
+    world.must({ name: "accept-job", by: byBox, job: jobOf(id, buildDocumentFacts(2)) });
     return world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer, settler: box }).id;
   };
   const settle = (reservation: ReservationId): number =>
-    world.must({ name: "settle", by: byBox, reservation, evidence: printed(2) }).charged;
+    world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(2) }).charged;
   for (const [i, printer] of printers.entries()) settle(release(printer, `j1${i}`));
   const underWay = printers.map((printer, i) => release(printer, `j2${i}`));
   world.must({ name: "set-price", by: operator, profile: { name, mono: money(800) } });

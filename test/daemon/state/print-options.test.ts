@@ -1,24 +1,36 @@
-// Tests what print options cost, where a printer lacks them, and which defaults a queue may have.
+// Tests the prices of print options, printers that lack them, and the defaults that a queue may have.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { wayToPrint } from "../../../daemon/domain/conversion.ts";
+import { planPrint } from "../../../daemon/domain/conversion.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import { allFinishes, finishKinds, kindOfFinish } from "../../../daemon/domain/finishes.ts";
 import type { PriceName, QueueName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import {
-  comingAfter,
-  type OwnPrices,
-  quote,
-  quoteCheapest,
-  quoteFirst,
+  quoteCheapestImpressions,
+  quoteDocument,
+  quoteFirstImpressions,
+  rebaseScheduledPrices,
+  type UserPrices,
 } from "../../../daemon/domain/price.ts";
-import { type Capabilities, leftOut, neverAsked } from "../../../daemon/domain/printing.ts";
+import {
+  type Capabilities,
+  defaultCapabilities,
+  listOmittedOptions,
+} from "../../../daemon/domain/printing.ts";
 import { defaultTicket, type QueueDefaults } from "../../../daemon/domain/queue-defaults.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
-import { sentence } from "../../../daemon/words/refusals.ts";
-import { arrive, byBox, facts, hall, jobOf, operator as by, school } from "./school.ts";
+import { refusalSentence } from "../../../daemon/words/refusals.ts";
+import {
+  acceptTestJob,
+  buildDocumentFacts,
+  operator as by,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+} from "./school.ts";
 import { box } from "./world.ts";
 
 const pdf = "application/pdf";
@@ -26,7 +38,7 @@ const a4 = "iso_a4_210x297mm";
 const a3 = "iso_a3_297x420mm";
 const fourPages: PackedFacts = { pages: "aaaa", copiesInside: 1, engine: "test" };
 const printer: Capabilities = {
-  ...neverAsked,
+  ...defaultCapabilities,
   media: [a4, a3],
   trays: ["tray-1", "tray-2"],
   paperTypes: ["cardstock"],
@@ -34,7 +46,7 @@ const printer: Capabilities = {
   collations: ["collated", "uncollated"],
   loaded: [{ tray: "tray-2", media: a3, paperType: "cardstock" }],
 };
-const prices: OwnPrices = {
+const prices: UserPrices = {
   name: "default" as PriceName,
   mono: money(500),
   color: money(2000),
@@ -45,7 +57,7 @@ const prices: OwnPrices = {
 };
 const ticket = (options: Partial<Ticket>): Ticket => ({ ...plainTicket, ...options });
 const extraFor = (options: Partial<Ticket>): number =>
-  quote(fourPages, ticket(options), prices).total - 4 * 500;
+  quoteDocument(fourPages, ticket(options), prices).total - 4 * 500;
 
 test("a finish costs its own price, and staples, holes and booklets without one the common price, once", () => {
   assert.equal(extraFor({ finishes: ["punch-dual-left"] }), 10);
@@ -61,49 +73,49 @@ test("a finish costs its own price, and staples, holes and booklets without one 
 
 test("after a jam the sheets of card that came out are charged, and only whole copies as folded", () => {
   const folded = ticket({ copies: 3, paperType: "cardstock", finishes: ["fold-half"] });
-  assert.equal(quoteFirst(fourPages, folded, prices, 5).total, 5 * 1500 + 300);
-  assert.equal(quoteCheapest(fourPages, folded, prices, 11).total, 11 * 1500 + 2 * 300);
-  assert.equal(quoteCheapest(fourPages, folded, prices, 0).total, 0);
+  assert.equal(quoteFirstImpressions(fourPages, folded, prices, 5).total, 5 * 1500 + 300);
+  assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 11).total, 11 * 1500 + 2 * 300);
+  assert.equal(quoteCheapestImpressions(fourPages, folded, prices, 0).total, 0);
 });
 
 test("a price of a finish that changes now carries over into coming prices that did not change it", () => {
   const now = { ...prices, finishes: { punch: money(20), fold: money(300) } };
   const coming = { ...prices, finishes: { punch: money(10), fold: money(400) } };
-  assert.deepEqual(comingAfter(prices, now, coming).finishes, { punch: 20, fold: 400 });
+  assert.deepEqual(rebaseScheduledPrices(prices, now, coming).finishes, { punch: 20, fold: 400 });
 });
 
 test("a job that names only a tray is printed and priced as the paper in it", () => {
-  const way = wayToPrint(ticket({ tray: "tray-2" }), fourPages, pdf, printer, ["ghostscript"]);
+  const way = planPrint(ticket({ tray: "tray-2" }), fourPages, pdf, printer, ["ghostscript"]);
   assert.ok("ticket" in way);
-  assert.equal(quote(fourPages, way.ticket, prices).total, 4 * (2 * 500 + 1000));
-  assert.deepEqual(leftOut(ticket({ tray: "tray-2" }), fourPages, printer), ["on-a3"]);
+  assert.equal(quoteDocument(fourPages, way.ticket, prices).total, 4 * (2 * 500 + 1000));
+  assert.deepEqual(listOmittedOptions(ticket({ tray: "tray-2" }), fourPages, printer), ["on-a3"]);
 });
 
 test("uncollated copies need a printer that makes them all itself, unless their order makes no difference", () => {
   const uncollated = ticket({ copies: 3, uncollated: true });
   const singleCopies = { ...printer, copies: 1 };
-  assert.ok("ticket" in wayToPrint(uncollated, fourPages, pdf, printer));
-  assert.deepEqual(wayToPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), {
+  assert.ok("ticket" in planPrint(uncollated, fourPages, pdf, printer));
+  assert.deepEqual(planPrint(uncollated, fourPages, pdf, singleCopies, ["ghostscript"]), {
     lacks: ["multiple-document-handling"],
   });
   assert.ok(
-    "ticket" in wayToPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]),
+    "ticket" in planPrint(uncollated, { ...fourPages, pages: "a" }, pdf, singleCopies, ["ghostscript"]),
   );
 });
 
 test("an orientation, a scaling or a collation that a printer ignores is said before it prints", () => {
   const turned = ticket({ orientation: "landscape", scaling: "none", copies: 2 });
-  assert.deepEqual(leftOut(turned, fourPages, { ...printer, collations: ["uncollated"] }), [
+  assert.deepEqual(listOmittedOptions(turned, fourPages, { ...printer, collations: ["uncollated"] }), [
     "orientation",
     "scaling",
     "collation",
   ]);
   assert.deepEqual(
-    leftOut(turned, fourPages, { ...printer, orientations: ["landscape"], scalings: ["none"] }),
+    listOmittedOptions(turned, fourPages, { ...printer, orientations: ["landscape"], scalings: ["none"] }),
     [],
   );
   assert.deepEqual(
-    leftOut(turned, fourPages, printer, "image/urf"),
+    listOmittedOptions(turned, fourPages, printer, "image/urf"),
     [],
     "a phone has drawn its pages that way already",
   );
@@ -111,23 +123,23 @@ test("an orientation, a scaling or a collation that a printer ignores is said be
 
 test("pages at their actual size are not fitted by the box", () => {
   const actualSize = ticket({ media: a3, scaling: "none" });
-  const way = wayToPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
+  const way = planPrint(actualSize, fourPages, pdf, { ...printer, scalings: ["none"] }, ["ghostscript"]);
   assert.deepEqual(way, { ticket: actualSize, told: actualSize, format: pdf });
 });
 
 function startSchool() {
-  const world = school(money(50_000));
+  const world = createSchool(money(50_000));
   world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: printer });
   return world;
 }
 
 const inEnglish = (outcome: unknown): string =>
-  isRefusal(outcome) ? sentence("en", outcome, "EUR") : "accepted";
+  isRefusal(outcome) ? refusalSentence("en", outcome, "EUR") : "accepted";
 
 test("a printer refuses a job for the option that it lacks, and says which", () => {
   const world = startSchool();
-  const job = jobOf("j1", facts(3));
-  arrive(world, { ...job, ticket: ticket({ outputBin: "stacker-1" }) });
+  const job = jobOf("j1", buildDocumentFacts(3));
+  acceptTestJob(world, { ...job, ticket: ticket({ outputBin: "stacker-1" }) });
   assert.equal(
     inEnglish(world.execute({ name: "reserve", by, job: job.id, printer: hall, settler: box })),
     "This printer doesn't offer the output bin you chose. Change that option.",

@@ -1,19 +1,31 @@
-// Tests quotas: three at once, all debited or none; begun anew with each month; changed, reset, and named where they lack.
+// Tests quotas: three are debited atomically, restart each month, can be changed and reset, and are named in
+// the refusal when exhausted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type JobId, refundOf, type ReservationId, type UserId } from "../../../daemon/domain/ids.ts";
+import { type JobId, type ReservationId, refundCommandId, type UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import {
-  quotaAccount,
   type QuotaAccount,
   type QuotaOwner,
   type QuotaUnit,
+  quotaAccount,
 } from "../../../daemon/domain/quota.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { sentence } from "../../../daemon/words/refusals.ts";
-import { amelie, arrive, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import { refusalSentence } from "../../../daemon/words/refusals.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const by = operator;
@@ -33,7 +45,7 @@ const limit = (
     quota: { owner, limits, span: "month", zone: "Europe/Paris", ...more },
   });
 
-const left = (
+const remainingIn = (
   world: World,
   owner: QuotaOwner,
   unit: QuotaUnit = "pages",
@@ -50,14 +62,14 @@ function reserve(world: World, id: string): ReservationAnswer | Refusal {
 }
 
 const settle = (world: World, reservation: ReservationId, impressions: number): void =>
-  void world.must({ name: "settle", by: byBox, reservation, evidence: printed(impressions) });
+  void world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(impressions) });
 
 const send = (world: World, id: string, mono: number, color = 0): void =>
-  void arrive(world, { ...jobOf(id, facts(mono, color)), activity: "P-2026" });
+  void acceptTestJob(world, { ...jobOf(id, buildDocumentFacts(mono, color)), activity: "P-2026" });
 
-/** Amélie has 20 pages, her department 50, and the project 5. */
+/** Sets up quotas of 20 pages for Amélie, 50 for her department and 5 for the project. */
 function threeQuotas(): World {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({
     name: "change-user",
     by,
@@ -80,7 +92,7 @@ test("six pages are refused for the project that has five, and none of the three
     ["quota-reached", "P-2026", 5, 1],
   );
   assert.deepEqual(
-    [person, department, activity].map((owner) => left(world, owner)),
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
     [undefined, undefined, undefined],
   );
   send(world, "j2", 5);
@@ -88,7 +100,7 @@ test("six pages are refused for the project that has five, and none of the three
   assert.ok(!isRefusal(held));
   settle(world, held.id, 5);
   assert.deepEqual(
-    [person, department, activity].map((owner) => left(world, owner)),
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
     [15, 45, 0],
   );
   assert.deepEqual(world.breaches(), []);
@@ -114,7 +126,7 @@ test("whoever is refused for a unit's quota reads who may help", () => {
   const refused = reserve(world, "j1");
   assert.ok(isRefusal(refused));
   assert.equal(
-    sentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""),
+    refusalSentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""),
     "“Radium” has 5 pages left. Ask Marie Curie.",
   );
 });
@@ -125,9 +137,9 @@ test("after a jam only what came out counts, in the month that the pages were ta
   const held = reserve(world, "j1");
   assert.ok(!isRefusal(held));
   world.now = Date.UTC(2026, 1, 2, 8);
-  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printed(2, "aborted") });
-  assert.deepEqual([left(world, person), left(world, activity)], [18, 3]);
-  assert.equal(left(world, person, "pages", "2026-02-01"), undefined);
+  world.must({ name: "settle", by: byBox, reservation: held.id, evidence: printedEvidence(2, "aborted") });
+  assert.deepEqual([remainingIn(world, person), remainingIn(world, activity)], [18, 3]);
+  assert.equal(remainingIn(world, person, "pages", "2026-02-01"), undefined);
   assert.deepEqual(world.breaches(), []);
 });
 
@@ -143,8 +155,8 @@ test("a new month begins at the place's midnight, with all pages again", () => {
   world.now = Date.UTC(2026, 0, 31, 23, 1);
   const second = reserve(world, "j2");
   assert.ok(!isRefusal(second));
-  assert.equal(left(world, activity, "pages", "2026-02-01"), 0);
-  assert.equal(left(world, activity), 0, "a clock that is put back gives nothing anew");
+  assert.equal(remainingIn(world, activity, "pages", "2026-02-01"), 0);
+  assert.equal(remainingIn(world, activity), 0, "a clock that is put back gives nothing anew");
 });
 
 test("a clock that jumps a year ahead begins no period", () => {
@@ -159,11 +171,11 @@ test("a clock that jumps a year ahead begins no period", () => {
   send(world, "j2", 1);
   const refused = reserve(world, "j2");
   assert.ok(isRefusal(refused) && refused.with?.["name"] === "P-2026");
-  assert.equal(left(world, activity, "pages", "2027-01-01"), undefined);
+  assert.equal(remainingIn(world, activity, "pages", "2027-01-01"), undefined);
 });
 
 test("colour has a part of its own: the twenty-first colour page is refused, and black still prints", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["students"] } });
   limit(world, { kind: "group", name: "students" }, { color: 20 });
   send(world, "j1", 0, 20);
@@ -178,7 +190,7 @@ test("colour has a part of its own: the twenty-first colour page is refused, and
 });
 
 test("of two groups the more generous counts, and a person's own quota alone where there is one", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["students", "tutors"] } });
   limit(world, { kind: "group", name: "students" }, { pages: 3 });
   limit(world, { kind: "group", name: "tutors" }, { pages: 6 });
@@ -204,14 +216,14 @@ test("a changed limit holds from the next month, or from now where that is said"
   assert.ok(isRefusal(reserve(world, "j2")));
   limit(world, activity, { pages: 8 }, { now: true });
   assert.ok(!isRefusal(reserve(world, "j2")));
-  assert.equal(left(world, activity), 0);
+  assert.equal(remainingIn(world, activity), 0);
 });
 
 test("a quota of sheets counts paper, and one of money what was paid", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   limit(world, person, { pages: 3, amount: 2_000 }, { sheets: true });
-  const job = jobOf("j1", facts(6));
-  arrive(world, { ...job, ticket: { ...job.ticket, sides: "two-sided-long-edge" } });
+  const job = jobOf("j1", buildDocumentFacts(6));
+  acceptTestJob(world, { ...job, ticket: { ...job.ticket, sides: "two-sided-long-edge" } });
   const refused = reserve(world, "j1");
   assert.ok(isRefusal(refused) && refused.with?.["unit"] === "amount" && refused.with?.["missing"] === 1_000);
   limit(world, person, { pages: 3, amount: 3_000 }, { sheets: true, now: true });
@@ -219,7 +231,7 @@ test("a quota of sheets counts paper, and one of money what was paid", () => {
 });
 
 test("a group is the same however it is written, and a project's pages are its own people's", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({ name: "change-user", by, user: amelie, change: { groups: ["Élèves"] } });
   limit(world, { kind: "group", name: "eleves" }, { pages: 3 });
   limit(world, activity, { pages: 0 });
@@ -240,22 +252,22 @@ test("a print that is given back whole counts no more", () => {
   world.must({
     name: "refund",
     by,
-    id: refundOf(held.id),
+    id: refundCommandId(held.id),
     user: amelie,
     reservation: held.id,
     amount: money(2_500),
     reason: "blank",
   });
   assert.deepEqual(
-    [person, department, activity].map((owner) => left(world, owner)),
+    [person, department, activity].map((owner) => remainingIn(world, owner)),
     [20, 50, 5],
   );
 });
 
 test("a tracked queue holds nothing back and counts all the same", () => {
-  const world = school(money(1_000_000), "tracked");
+  const world = createSchool(money(1_000_000), "tracked");
   limit(world, person, { pages: 5 });
-  arrive(world, jobOf("j1", facts(6), "bound"));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(6), "bound"));
   const held = world.execute({
     name: "reserve",
     by: byBox,
@@ -265,12 +277,12 @@ test("a tracked queue holds nothing back and counts all the same", () => {
   }) as ReservationAnswer | Refusal;
   assert.ok(!isRefusal(held));
   settle(world, held.id, 6);
-  assert.equal(left(world, person), -1);
+  assert.equal(remainingIn(world, person), -1);
   assert.deepEqual(world.breaches(), []);
 });
 
 test("thirty people at once never print more than their department has", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   limit(world, department, { pages: 100 });
   let taken = 0;
   for (let n = 0; n < 30; n++) {
@@ -284,7 +296,7 @@ test("thirty people at once never print more than their department has", () => {
       limited: false,
       department: "physics",
     });
-    arrive(world, jobOf(`j${n}`, facts(7), "named", user));
+    acceptTestJob(world, jobOf(`j${n}`, buildDocumentFacts(7), "named", user));
     const held = world.execute({ name: "reserve", by, job: `j${n}` as JobId, printer: hall, settler: box }) as
       | ReservationAnswer
       | Refusal;

@@ -1,13 +1,14 @@
-// Tests that a regular grant follows the person, and that no change of group or plan gives the same days' money twice.
+// Tests that a recurring grant follows the user, and that changing the group or plan never grants the same
+// days twice.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { spans, type Span } from "../../../daemon/domain/calendar.ts";
-import { leftOfGrants } from "../../../daemon/domain/grant.ts";
+import { type Span, spans } from "../../../daemon/domain/calendar.ts";
+import { listRemainingGrants } from "../../../daemon/domain/grant.ts";
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { findNextGrant, type GrantedAccount } from "../../../daemon/domain/regular-grant.ts";
 import { keys, type Meta } from "../../../daemon/state/keys.ts";
-import { Bursary, euro, page, zone } from "./pockets.ts";
+import { Bursary, euro, pagePrice, zone } from "./pockets.ts";
 import { amelie, operator as by } from "./school.ts";
 
 /** Amélie's school on Monday 5 January 2026. */
@@ -22,15 +23,15 @@ class School extends Bursary {
   }
 
   spend(euros: number): void {
-    this.print(amelie, (euros * euro) / page);
+    this.print(amelie, (euros * euro) / pagePrice);
   }
 
-  /** Grants after some days, in euros, with the day on which each is over. */
+  /** Advances by `days`, and returns each grant in euros with its expiry date. */
   grantsAfter(days = 0): (readonly [number, string])[] {
     this.wait(days, amelie);
     assert.deepEqual(this.world.breaches(), []);
     assert.equal(this.pockets(amelie)[0], 0, "own money");
-    return leftOfGrants(this.account(amelie)).map(({ amount, next }) => [amount / euro, next]);
+    return listRemainingGrants(this.account(amelie)).map(({ amount, next }) => [amount / euro, next]);
   }
 }
 
@@ -107,7 +108,7 @@ test("a month's money that is spent leaves nothing for its weeks, and the person
 
 test("a smaller plan leaves a person's other grants, and what a print has reserved", () => {
   const school = pupil(10);
-  school.reserve(amelie, (3 * euro) / page);
+  school.reserve(amelie, (3 * euro) / pagePrice);
   school.plan("pupils", 1);
   assert.deepEqual(school.grantsAfter(), [[3, "2026-02-01"]]);
   const other = pupil(10);
@@ -140,9 +141,9 @@ test("a person who spends everything under plans that change daily gets no more 
       const span = spans[(day * day * seed + day * (seed + 1) + (day >> 2)) % (day < 200 ? 3 : 5)] as Span;
       school.plan("pupils", euros[span], span);
       school.wait(1, amelie);
-      const pages = Math.floor(school.pockets(amelie)[1] / page);
+      const pages = Math.floor(school.pockets(amelie)[1] / pagePrice);
       if (pages > 0) school.print(amelie, pages);
-      spent += pages * page;
+      spent += pages * pagePrice;
     }
     assert.ok(spent > 30 * euro && spent <= 37.5 * euro, `seed ${seed}: ${spent}`);
     assert.ok(((school.account(amelie) as GrantedAccount).regular?.earlier.length ?? 0) <= 24);

@@ -1,27 +1,27 @@
-// Tests the money of a release, one visit at a time.
+// Tests the reservation and charge of a release, one scenario per test.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Account } from "../../../daemon/domain/account.ts";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import { type CommandId, type JobId, type ReservationId, userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
-import type { Account } from "../../../daemon/domain/account.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { View } from "../../../daemon/state/view.ts";
 import {
+  acceptTestJob,
   amelie,
-  arrive,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
   pages,
-  printed,
-  school,
+  printedEvidence,
 } from "./school.ts";
 import { box, type World } from "./world.ts";
 
@@ -42,7 +42,7 @@ const reserve = (
     ...(shown === undefined ? {} : { shown: money(shown) }),
   });
 test("three pages at 0.05 come out and cost 0.15", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1", 1500) as Reservation;
   assert.equal(balance(world), 50_000);
   assert.deepEqual(world.breaches(), []);
@@ -50,7 +50,7 @@ test("three pages at 0.05 come out and cost 0.15", () => {
     name: "settle",
     by: byBox,
     reservation: reservation.id,
-    evidence: printed(3),
+    evidence: printedEvidence(3),
   });
   assert.equal(settled.charged, 1500);
   assert.equal(balance(world), 48_500);
@@ -63,12 +63,12 @@ test("three pages at 0.05 come out and cost 0.15", () => {
 });
 
 test("a job that has ended does not come back, though it is told of once more: neither from the outbox nor from the books", () => {
-  const job = jobOf("j1", facts(3));
-  const told = { name: "accept-job", by: byBox, job } as const;
-  const world = arrive(school(), { ...job, createdAt: school().now });
+  const job = jobOf("j1", buildDocumentFacts(3));
+  const command = { name: "accept-job", by: byBox, job } as const;
+  const world = acceptTestJob(createSchool(), { ...job, createdAt: createSchool().now });
   const reservation = reserve(world, "j1") as Reservation;
-  world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) });
-  assert.ok(isRefusal(world.execute({ ...told, job: { ...job, createdAt: world.now } })));
+  world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printedEvidence(3) });
+  assert.ok(isRefusal(world.execute({ ...command, job: { ...job, createdAt: world.now } })));
   const left = world.rows.filter(({ id }) => id.startsWith("job.j1/"));
   assert.deepEqual(
     left.map(({ id }) => id),
@@ -81,14 +81,19 @@ test("a job that has ended does not come back, though it is told of once more: n
     box,
     order: 0,
   });
-  assert.ok(isRefusal(decide(told, view, { at: world.now, box, order: 0 }, past)));
+  assert.ok(isRefusal(decide(command, view, { at: world.now, box, order: 0 }, past)));
   assert.equal(world.get(keys.job(job.id)), undefined);
 });
 
 test("a jam after page 4 of 10 charges four pages and gives six back", () => {
-  const world = arrive(school(), jobOf("j1", facts(10)));
+  const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(10)));
   const reservation = reserve(world, "j1") as Reservation;
-  world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(4, "aborted") });
+  world.must({
+    name: "settle",
+    by: byBox,
+    reservation: reservation.id,
+    evidence: printedEvidence(4, "aborted"),
+  });
   assert.partialDeepStrictEqual(world.rows.at(-1), {
     charged: 2000,
     refunded: 3000,
@@ -98,31 +103,31 @@ test("a jam after page 4 of 10 charges four pages and gives six back", () => {
 });
 
 test("a printer that says completed and counts nothing is believed on the quote, unverified", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1") as Reservation;
   const settled = world.must({
     name: "settle",
     by: byBox,
     reservation: reservation.id,
-    evidence: printed(0),
+    evidence: printedEvidence(0),
   });
   assert.deepEqual([settled.charged, settled.verified, settled.review], [1500, false, "no-count"]);
 });
 
 test("a printer that aborts and counts nothing charges nothing and is listed", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const reservation = reserve(world, "j1") as Reservation;
   const settled = world.must({
     name: "settle",
     by: byBox,
     reservation: reservation.id,
-    evidence: printed(undefined, "aborted"),
+    evidence: printedEvidence(undefined, "aborted"),
   });
   assert.deepEqual([settled.charged, settled.review, settled.heldAgain], [0, "stopped-without-count", false]);
 });
 
 test("nothing sent: the job waits again and may be released again under a new reservation", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const first = reserve(world, "j1") as Reservation;
   const settled = world.must({
     name: "settle",
@@ -133,18 +138,21 @@ test("nothing sent: the job waits again and may be released again under a new re
   assert.equal(settled.heldAgain, true);
   const second = reserve(world, "j1") as Reservation;
   assert.notEqual(second.id, first.id);
-  world.must({ name: "settle", by: byBox, reservation: second.id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: second.id, evidence: printedEvidence(3) });
   assert.equal([...world.scan("/q/resolve/")].length, 0, "resolve keys leave with the job");
   assert.equal(balance(world), 48_500);
 });
 
 test("settling twice charges once; voiding after settling does nothing", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const { id } = reserve(world, "j1") as Reservation;
-  world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
-  assert.deepEqual(world.execute({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }), {
-    refused: "job-not-found",
-  });
+  world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
+  assert.deepEqual(
+    world.execute({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) }),
+    {
+      refused: "job-not-found",
+    },
+  );
   assert.deepEqual(
     world.execute({ name: "void", by: byBox, reservation: id, job: "j1" as JobId, reason: "late" }),
     {
@@ -155,7 +163,7 @@ test("settling twice charges once; voiding after settling does nothing", () => {
 });
 
 test("a reservation voided before it came can never commit", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const late = `j1.${box}.1.1` as ReservationId;
   world.must({ name: "void", by: byBox, reservation: late, job: "j1" as JobId, reason: "nobody knows" });
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
@@ -163,13 +171,13 @@ test("a reservation voided before it came can never commit", () => {
 });
 
 test("two cards, one job: the second finds it being printed", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   reserve(world, "j1");
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
 });
 
 test("0.10 is missing: the refusal says so and nothing is set aside", () => {
-  const world = arrive(school(money(500)));
+  const world = acceptTestJob(createSchool(money(500)));
   const refused = reserve(world, "j1");
   assert.deepEqual(refused, {
     refused: "account-limit-reached",
@@ -179,15 +187,15 @@ test("0.10 is missing: the refusal says so and nothing is set aside", () => {
 });
 
 test("an unlimited person prints below zero and is counted", () => {
-  const world = arrive(school(money(0), "pull", false));
+  const world = acceptTestJob(createSchool(money(0), "pull", false));
   const { id } = reserve(world, "j1") as Reservation;
-  world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
   assert.equal(balance(world), -1500);
   assert.deepEqual(world.breaches(), []);
 });
 
 test("a price changed between the screen and the key is shown again, with the new total", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   world.must({
     name: "set-price",
     by: operator,
@@ -197,7 +205,7 @@ test("a price changed between the screen and the key is shown again, with the ne
 });
 
 test("what was reserved is charged at the price it was reserved at", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   const { id } = reserve(world, "j1") as Reservation;
   world.must({
     name: "set-price",
@@ -205,30 +213,33 @@ test("what was reserved is charged at the price it was reserved at", () => {
     profile: { name: "default" as never, mono: money(9000), color: money(9000), sizes: {} },
   });
   assert.equal(
-    world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) }).charged,
+    world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) }).charged,
     1500,
   );
 });
 
 test("a merely named job never prints by itself on a direct queue; a proven one does", () => {
-  const named = arrive(school(money(50_000), "direct"));
+  const named = acceptTestJob(createSchool(money(50_000), "direct"));
   assert.deepEqual(reserve(named, "j1", undefined, byBox), { refused: "strength-too-low" });
-  const proven = arrive(school(money(50_000), "direct"), jobOf("j1", facts(3), "proven"));
+  const proven = acceptTestJob(
+    createSchool(money(50_000), "direct"),
+    jobOf("j1", buildDocumentFacts(3), "proven"),
+  );
   assert.ok("holds" in reserve(proven, "j1", undefined, byBox));
 });
 
 test("on a tracked queue a named job prints by itself, with its owner and its price, and nobody is charged", () => {
-  const world = arrive(school(money(50_000), "tracked"));
+  const world = acceptTestJob(createSchool(money(50_000), "tracked"));
   const reservation = reserve(world, "j1", undefined, byBox) as Reservation;
   assert.deepEqual(reservation.holds, []);
-  world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: reservation.id, evidence: printedEvidence(3) });
   assert.equal(balance(world), 50_000);
   assert.partialDeepStrictEqual(world.rows, [{ kind: "job", login: "amelie", price: 1500, charged: 0 }]);
 });
 
 test("an unclaimed job is priced for nobody and printed for nobody, until it is assigned with a reason", () => {
-  const world = arrive(school(), {
-    ...jobOf("j1", facts(3), "none"),
+  const world = acceptTestJob(createSchool(), {
+    ...jobOf("j1", buildDocumentFacts(3), "none"),
     sender: { strength: "none", named: "mobile", address: "192.0.2.9" },
   });
   assert.deepEqual(reserve(world, "j1", undefined, operator), { refused: "account-info-needed" });
@@ -256,7 +267,7 @@ test("an unclaimed job is priced for nobody and printed for nobody, until it is 
 });
 
 test("nobody releases another's job", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   assert.deepEqual(
     world.execute({
       name: "reserve",
@@ -271,14 +282,14 @@ test("nobody releases another's job", () => {
 });
 
 test("a client's own hold is not lifted by a card", () => {
-  const world = arrive(school(), { ...jobOf("j1", facts(3)), heldByClient: true });
+  const world = acceptTestJob(createSchool(), { ...jobOf("j1", buildDocumentFacts(3)), heldByClient: true });
   assert.deepEqual(reserve(world, "j1"), { refused: "job-not-possible" });
   world.must({ name: "change-job", by: byBox, job: "j1" as JobId, heldByClient: false });
   assert.ok("holds" in reserve(world, "j1"));
 });
 
 test("a printer without the format is refused with the name of one that takes it", () => {
-  const world = school();
+  const world = createSchool();
   const lobby = "lobby" as typeof hall;
   world.must({ name: "set-printer", by: operator, printer: lobby, uri: "folder:/paper/lobby" });
   world.must({
@@ -301,8 +312,8 @@ test("a printer without the format is refused with the name of one that takes it
       askedAt: 0,
     },
   });
-  const job = jobOf("j1", facts(1));
-  arrive(world, {
+  const job = jobOf("j1", buildDocumentFacts(1));
+  acceptTestJob(world, {
     ...job,
     document: { ...job.document, format: "image/urf" } as NonNullable<typeof job.document>,
   });
@@ -313,7 +324,7 @@ test("a printer without the format is refused with the name of one that takes it
 });
 
 test("the same top-up sent twice is one payment; other content under its id is refused", () => {
-  const world = school(money(0));
+  const world = createSchool(money(0));
   const pay = {
     name: "top-up",
     by: operator,
@@ -329,7 +340,7 @@ test("the same top-up sent twice is one payment; other content under its id is r
 });
 
 test("a correction cannot take what a print has set aside", () => {
-  const world = arrive(school(money(1500)));
+  const world = acceptTestJob(createSchool(money(1500)));
   reserve(world, "j1");
   const refused = world.execute({
     name: "adjust",
@@ -346,7 +357,7 @@ test("a correction cannot take what a print has set aside", () => {
 });
 
 test("a person who is being printed for cannot be closed; afterwards their held jobs go and their money stays", () => {
-  const world = arrive(arrive(school()), jobOf("j2", facts(1)));
+  const world = acceptTestJob(acceptTestJob(createSchool()), jobOf("j2", buildDocumentFacts(1)));
   const { id } = reserve(world, "j1") as Reservation;
   const close = {
     name: "close-user",
@@ -356,7 +367,7 @@ test("a person who is being printed for cannot be closed; afterwards their held 
     reason: "left",
   } as const;
   assert.equal((world.execute(close) as { refused: string }).refused, "still-in-use");
-  world.must({ name: "settle", by: byBox, reservation: id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: id, evidence: printedEvidence(3) });
   world.must(close);
   assert.equal(world.get(keys.job("j2" as JobId)), undefined);
   assert.equal(balance(world), 48_500);
@@ -364,7 +375,7 @@ test("a person who is being printed for cannot be closed; afterwards their held 
 });
 
 test("a jam amid two copies, with one page in colour: the sides that came out are charged as the cheapest", () => {
-  const world = arrive(school(), jobOf("j1", facts(2, 1)));
+  const world = acceptTestJob(createSchool(), jobOf("j1", buildDocumentFacts(2, 1)));
   const reservation = world.must({
     name: "reserve",
     by: asAmelie,
@@ -377,26 +388,29 @@ test("a jam amid two copies, with one page in colour: the sides that came out ar
     name: "settle",
     by: byBox,
     reservation: reservation.id,
-    evidence: printed(4, "aborted"),
+    evidence: printedEvidence(4, "aborted"),
   });
   assert.deepEqual([reservation.quote.total, settled.charged], [6000, 2000]);
 });
 
 test("a jam amid A3: how the printer counts it is not known, so the fewest and cheapest sides are charged", () => {
   const a3 = { color: false, size: "a3" } as const;
-  const world = arrive(school(), jobOf("j1", { ...facts(2), pages: [a3, a3, a3, ...facts(2).pages] }));
+  const world = acceptTestJob(
+    createSchool(),
+    jobOf("j1", { ...buildDocumentFacts(2), pages: [a3, a3, a3, ...buildDocumentFacts(2).pages] }),
+  );
   const { id, quote } = reserve(world, "j1") as Reservation;
   const { charged, impressions, verified } = world.must({
     name: "settle",
     by: byBox,
     reservation: id,
-    evidence: { ...printed(3, "aborted"), source: "ipp" },
+    evidence: { ...printedEvidence(3, "aborted"), source: "ipp" },
   });
   assert.deepEqual([quote.total, charged, impressions, verified], [4000, 1000, 2, false]);
 });
 
 test("a job tried in vain for ever can still end in one transaction", () => {
-  const world = arrive(school());
+  const world = acceptTestJob(createSchool());
   let tried = 0;
   for (let outcome = reserve(world, "j1"); !isRefusal(outcome); outcome = reserve(world, "j1")) {
     tried += 1;

@@ -1,4 +1,4 @@
-// Tests rights, hours, confidential documents and print rules, as a release meets them.
+// Tests how access rights, opening hours, confidential documents and print rules affect a release.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
@@ -7,9 +7,20 @@ import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
-import { isLike, type Rule } from "../../../daemon/domain/rule.ts";
+import { matchesWildcard, type Rule } from "../../../daemon/domain/rule.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { amelie, arrive, asAmelie, facts, hall, jobOf, operator, pages, printed, school } from "./school.ts";
+import {
+  acceptTestJob,
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printedEvidence,
+} from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const by = operator;
@@ -22,9 +33,9 @@ const rules = (world: World, ...all: readonly Omit<Rule, "id">[]): void =>
     rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })),
   });
 
-/** A printer that prints colours and both sides. */
-function place(): World {
-  const world = school(money(1_000_000));
+/** Creates a school with a colour duplex printer. */
+function setUp(): World {
+  const world = createSchool(money(1_000_000));
   const capabilities = {
     makeModel: "x",
     formats: ["application/pdf"],
@@ -58,16 +69,19 @@ function reserve(
   return world.execute(command) as ReservationAnswer | Refusal;
 }
 
-const answer = (world: World, id: string, said: Partial<Command<"change-job">>): void =>
-  void world.must({ name: "change-job", by: asAmelie, job: id as JobId, ...said });
+const answer = (world: World, id: string, choices: Partial<Command<"change-job">>): void =>
+  void world.must({ name: "change-job", by: asAmelie, job: id as JobId, ...choices });
 
 const refusedFor = (answer: ReservationAnswer | Refusal): string =>
   isRefusal(answer) ? answer.refused : "printed";
 const send = (world: World, id: string, mono: number, color = 0, more: Partial<Ticket> = {}): void =>
-  void arrive(world, { ...jobOf(id, facts(mono, color)), ticket: { ...plainTicket, ...more } });
+  void acceptTestJob(world, {
+    ...jobOf(id, buildDocumentFacts(mono, color)),
+    ticket: { ...plainTicket, ...more },
+  });
 
 test("a group without colour is refused colour and prints black; a tick for one printer counts there", () => {
-  const world = place();
+  const world = setUp();
   groups(world, "sales");
   world.must({ name: "set-right", by, group: "sales", ticks: { print: true, "print-color": false } });
   send(world, "j1", 1, 1);
@@ -85,7 +99,7 @@ test("a group without colour is refused colour and prints black; a tick for one 
 });
 
 test("a tick for a group of printers counts at each of them, and one for the printer itself before it", () => {
-  const world = place();
+  const world = setUp();
   const floor = "First floor";
   const copiers = "Copiers";
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", groups: [floor] });
@@ -121,7 +135,7 @@ test("a tick for a group of printers counts at each of them, and one for the pri
 });
 
 test("one yes among a person's groups is enough, and everybody else follows the row for everybody", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({ name: "set-right", by, group: "*", ticks: { print: false } });
   send(world, "j1", 1);
   assert.equal(refusedFor(reserve(world, "j1")), "right-missing");
@@ -132,7 +146,7 @@ test("one yes among a person's groups is enough, and everybody else follows the 
 });
 
 test("rules run from top to bottom on what those before left, and the price is that of the result", () => {
-  const world = place();
+  const world = setUp();
   rules(
     world,
     { when: { colorPagesOver: 2 }, action: { do: "black" } },
@@ -153,7 +167,7 @@ test("rules run from top to bottom on what those before left, and the price is t
 });
 
 test("colours come back for those whose group has a tick for them, and for nobody else", () => {
-  const world = place();
+  const world = setUp();
   rules(world, { when: {}, action: { do: "black" } });
   send(world, "j1", 0, 1, { asSent: true });
   const black = reserve(world, "j1");
@@ -166,7 +180,7 @@ test("colours come back for those whose group has a tick for them, and for nobod
 });
 
 test("a question waits for its yes, and a printer is named where the document belongs elsewhere", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   const copier = "copier" as PrinterName;
   world.must({
     name: "set-printer",
@@ -187,8 +201,8 @@ test("a question waits for its yes, and a printer is named where the document be
     { when: { pagesOver: 50, printers: [hall] }, action: { do: "redirect", printer: copier } },
   );
   send(world, "j1", 11);
-  const asked = reserve(world, "j1");
-  assert.ok(isRefusal(asked) && asked.with?.["message"] === "More than ten pages?");
+  const outcome = reserve(world, "j1");
+  assert.ok(isRefusal(outcome) && outcome.with?.["message"] === "More than ten pages?");
   answer(world, "j1", { agreed: true });
   assert.equal(refusedFor(reserve(world, "j1")), "printed");
   send(world, "j2", 51);
@@ -199,7 +213,7 @@ test("a question waits for its yes, and a printer is named where the document be
 });
 
 test("a rule sets the price and the activity of what it is about, and of nothing else", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({ name: "set-unit", by, unit: { kind: "activity", name: "Exams" } });
   rules(
     world,
@@ -214,14 +228,14 @@ test("a rule sets the price and the activity of what it is about, and of nothing
     const answer = reserve(world, id);
     assert.ok(!isRefusal(answer));
     assert.equal(answer.quote.total, total);
-    world.must({ name: "settle", by, reservation: answer.id, evidence: printed(2) });
+    world.must({ name: "settle", by, reservation: answer.id, evidence: printedEvidence(2) });
     const row = world.rows.findLast((each): each is JobRow => each.kind === "job");
     assert.deepEqual([row?.charged, row?.activity], [total, activity]);
   }
 });
 
 test("each condition has a job that meets it and one that does not", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   groups(world, "Temporary staff");
   const met = (when: Rule["when"], job: string): boolean => {
     rules(world, { when, action: { do: "refuse" } });
@@ -243,7 +257,7 @@ test("each condition has a job that meets it and one that does not", () => {
 });
 
 test("a printer says when it opens, and confidential documents print at a cleared one only", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   const open = { hours: [{ from: "10:00", to: "12:00" }], zone: "Europe/Paris" };
   world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", open });
   send(world, "j1", 1, 0, { confidential: true });
@@ -258,7 +272,7 @@ test("a printer says when it opens, and confidential documents print at a cleare
 });
 
 test("a person with several activities has to name one, and one that is not theirs does not count", () => {
-  const world = school(money(1_000_000));
+  const world = createSchool(money(1_000_000));
   world.must({
     name: "change-user",
     by,
@@ -275,8 +289,8 @@ test("a person with several activities has to name one, and one that is not thei
 });
 
 test("a pattern with many stars is compared in one pass", () => {
-  assert.ok(isLike("Fac*2026*", "facture n° 7 de 2026.pdf"));
-  assert.ok(!isLike("fac*2027*", "facture 2026.pdf"));
-  assert.ok(!isLike("ab*ba", "aba"));
-  assert.ok(!isLike(`${"*a".repeat(500)}b`, "a".repeat(100_000)));
+  assert.ok(matchesWildcard("Fac*2026*", "facture n° 7 de 2026.pdf"));
+  assert.ok(!matchesWildcard("fac*2027*", "facture 2026.pdf"));
+  assert.ok(!matchesWildcard("ab*ba", "aba"));
+  assert.ok(!matchesWildcard(`${"*a".repeat(500)}b`, "a".repeat(100_000)));
 });

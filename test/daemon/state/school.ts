@@ -1,7 +1,7 @@
-// A small school for tests: a printer, a queue, prices, Amélie with five euros.
+// A small school for tests: a printer, a queue, prices, and the user Amélie with five euros.
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";
-import { pack, plainTicket } from "../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type {
   CommandId,
@@ -13,7 +13,7 @@ import type {
   TillName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import type { Job, IdentityStrength } from "../../../daemon/domain/job.ts";
+import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import type { QueueMode } from "../../../daemon/domain/printing.ts";
 import { box, World } from "./world.ts";
@@ -50,8 +50,12 @@ export const desk = {
 } as const;
 export const asAmelie = { kind: "user", name: "amelie" } as const;
 
-/** Mono 0.05, colour 0.20, A3 double. */
-export const school = (credit: Money = money(50_000), mode: QueueMode = "pull", limited = true): World => {
+/** Creates the school. A side costs 0.05 in mono and 0.20 in colour; A3 costs double. */
+export const createSchool = (
+  credit: Money = money(50_000),
+  mode: QueueMode = "pull",
+  limited = true,
+): World => {
   const world = new World();
   world.must({ name: "init-box", by: byBox, box, boxName: "box", incarnation: "i-1", currency: "EUR" });
   world.must({
@@ -86,7 +90,7 @@ export const school = (credit: Money = money(50_000), mode: QueueMode = "pull", 
   return world;
 };
 
-export const facts = (mono: number, color = 0): DocumentFacts => ({
+export const buildDocumentFacts = (mono: number, color = 0): DocumentFacts => ({
   pages: [
     ...Array.from({ length: mono }, () => ({ color: false, size: "a4" as const })),
     ...Array.from({ length: color }, () => ({ color: true, size: "a4" as const })),
@@ -114,10 +118,10 @@ export const jobOf = (
   resolved: [],
   createdAt: 0,
   heldByClient: false,
-  document: { format: "application/pdf", bytes: 1000, hash: "00", facts: pack(document) },
+  document: { format: "application/pdf", bytes: 1000, hash: "00", facts: packFacts(document) },
 });
 
-export const printed = (
+export const printedEvidence = (
   impressions: number | undefined,
   final: Evidence["final"] = "completed",
 ): Evidence => ({
@@ -127,8 +131,8 @@ export const printed = (
   ...defined({ impressions }),
 });
 
-/** The job is taken by the box of this world. */
-export const arrive = (world: World, job = jobOf("j1", facts(3))): World => {
+/** Has the world's box accept the job. */
+export const acceptTestJob = (world: World, job = jobOf("j1", buildDocumentFacts(3))): World => {
   world.must({ name: "accept-job", by: byBox, job });
   return world;
 };

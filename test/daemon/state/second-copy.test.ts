@@ -1,4 +1,5 @@
-// Tests a job whose document another box has, too: its record, and the charges where it came out of both (`test/models/hand-over.ts`).
+// Tests a job with a second copy of its document at another box: its record, and the charges if both boxes
+// print it (`test/models/hand-over.ts`).
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../daemon/domain/account.ts";
@@ -8,8 +9,18 @@ import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { Chain } from "./chain.ts";
-import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, printed, school } from "./school.ts";
+import { JournalBuilder } from "./journal-builder.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "./school.ts";
 import type { World } from "./world.ts";
 
 const [spoolBox, keeper] = ["box-2", "box-1"] as BoxId[] as [BoxId, BoxId];
@@ -18,9 +29,9 @@ const balance = (world: World): number => (world.get(keys.account(userAccount(am
 const charges = (world: World): number =>
   world.rows.filter((row) => isMoneyRow(row) && row.kind === "charge").length;
 
-/** A job of three pages at a box that will be cut off, and its copy at the other. */
-function copied(mode: "pull" | "direct" = "pull"): { world: World; chain: Chain } {
-  const world = school(undefined, mode);
+/** Sets up a job of three pages at a box that will be cut off, with its copy at the other box. */
+function setUpCopiedJob(mode: "pull" | "direct" = "pull"): { world: World; chain: JournalBuilder } {
+  const world = createSchool(undefined, mode);
   world.must({
     name: "init-box",
     by: byBox,
@@ -37,31 +48,31 @@ function copied(mode: "pull" | "direct" = "pull"): { world: World; chain: Chain 
     account: userAccount(amelie),
     wanted: money(10_000),
   });
-  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox } });
+  world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", buildDocumentFacts(3)), spoolBox } });
   world.from = keeper;
-  return { world, chain: new Chain(world, spoolBox) };
+  return { world, chain: new JournalBuilder(world, spoolBox) };
 }
 
 const keep = { name: "keep-copy", by: byBox, job: j1 } as const;
 const reserve = { name: "reserve", by: asAmelie, job: j1, printer: hall, settler: keeper } as const;
 
 test("the box that has it says so; not the one that took it, nor of what goes on by itself", () => {
-  const { world } = copied();
+  const { world } = setUpCopiedJob();
   world.from = spoolBox;
   assert.deepEqual(world.execute(keep), { refused: "job-not-possible" });
   world.from = keeper;
   world.must(keep);
   assert.equal((world.get(keys.job(j1)) as Job).copy, keeper);
-  assert.deepEqual(copied("direct").world.execute(keep), { refused: "job-not-possible" });
+  assert.deepEqual(setUpCopiedJob("direct").world.execute(keep), { refused: "job-not-possible" });
 });
 
 for (const first of ["the copy", "the journal"] as const)
   test(`released at both, each is paid for: ${first} is booked first`, () => {
-    const { world, chain } = copied();
+    const { world, chain } = setUpCopiedJob();
     world.must(keep);
     const there = chain.reserve("j1");
     const here = world.must(reserve) as ReservationAnswer;
-    const settle = { name: "settle", by: byBox, reservation: here.id, evidence: printed(3) } as const;
+    const settle = { name: "settle", by: byBox, reservation: here.id, evidence: printedEvidence(3) } as const;
     if (first === "the copy") world.must(settle);
     chain.drain();
     assert.deepEqual(world.breaches(), []);
@@ -73,17 +84,17 @@ for (const first of ["the copy", "the journal"] as const)
   });
 
 test("what is deleted at a box that is cut off does not take the money of a copy that is being printed", () => {
-  const { world, chain } = copied();
+  const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const here = world.must(reserve) as ReservationAnswer;
   chain.write({ kind: "act", command: { name: "cancel-job", by: operator, job: j1, reason: "unwanted" } });
   chain.drain();
-  world.must({ name: "settle", by: byBox, reservation: here.id, evidence: printed(3) });
+  world.must({ name: "settle", by: byBox, reservation: here.id, evidence: printedEvidence(3) });
   assert.deepEqual([balance(world), world.get(keys.job(j1)), world.breaches()], [48_500, undefined, []]);
 });
 
 test("nothing came out of the one that was cut off: its job waits as before", () => {
-  const { world, chain } = copied();
+  const { world, chain } = setUpCopiedJob();
   world.must(keep);
   const there = chain.reserve("j1");
   chain.void(there);

@@ -1,15 +1,16 @@
-// Tests people who come from directories: found again, kept apart from namesakes, and gone without losing their money.
+// Tests users from directories: they are recognised again, kept apart from namesakes, and keep their money
+// when they leave.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../daemon/domain/account.ts";
 import type { SourceName, UserId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { SourceRun } from "../../../daemon/domain/source.ts";
-import { type BrowserSession, isOfNow, type User } from "../../../daemon/domain/user.ts";
+import { type BrowserSession, isSessionOfCurrentStay, type User } from "../../../daemon/domain/user.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import type { SyncAnswer } from "../../../daemon/state/decide/directories.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, operator, school } from "./school.ts";
+import { amelie, createSchool, operator } from "./school.ts";
 import { box, type World } from "./world.ts";
 
 const by = operator;
@@ -17,8 +18,8 @@ const sciences = "sciences" as SourceName;
 const letters = "letters" as SourceName;
 const counts = { read: 1, added: 0, changed: 0, left: 1, refused: 0 };
 
-function readingBoth(): World {
-  const world = school();
+function createWithTwoSources(): World {
+  const world = createSchool();
   for (const [order, source] of [sciences, letters].entries()) {
     world.must({ name: "set-source", by, source: { name: source, kind: "directory", order: order + 1 } });
     world.must({ name: "begin-run", by, source, run: 1, box, full: true });
@@ -48,10 +49,10 @@ const sync = (
     ...more,
   }) as SyncAnswer;
 
-const sound = (world: World): void => assert.deepEqual(world.breaches(), []);
+const assertNoBreaches = (world: World): void => assert.deepEqual(world.breaches(), []);
 
 test("somebody who was here before the directory keeps their id and money, and is found again under another login", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const first = sync(world, sciences, "7", "amelie", { fields: { name: "Amélie Martin" } });
   assert.equal(first.user.id, amelie);
   const renamed = sync(world, sciences, "7", "amelie.martin");
@@ -60,11 +61,11 @@ test("somebody who was here before the directory keeps their id and money, and i
     [amelie, "amelie.martin", ["amelie"]],
   );
   assert.equal(world.get(keys.login("local", "amelie")), amelie);
-  sound(world);
+  assertNoBreaches(world);
 });
 
 test("two people whose directories call them the same are two, and neither has the other's card", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const cards = [{ index: "1.card" }];
   const one = sync(world, sciences, "1", "paul", { cards });
   const other = sync(world, letters, "9", "paul", { cards });
@@ -80,21 +81,21 @@ test("two people whose directories call them the same are two, and neither has t
     other.user.id,
     "alone with the name, the second is found by it",
   );
-  sound(world);
+  assertNoBreaches(world);
 });
 
 test("a former login goes to whoever a directory gives it to", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   sync(world, sciences, "1", "martin");
   sync(world, sciences, "1", "martin2");
   const newcomer = sync(world, sciences, "2", "martin");
   assert.equal(newcomer.user.login, "martin");
   assert.equal(world.get(keys.login("local", "martin")), newcomer.user.id);
-  sound(world);
+  assertNoBreaches(world);
 });
 
 test("who leaves one directory stays in the other; who leaves both is out at once and back with their money", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const { user } = sync(world, sciences, "1", "amelie", { cards: [{ index: "1.card" }] });
   world.must({
     name: "sync-person",
@@ -116,11 +117,11 @@ test("who leaves one directory stays in the other; who leaves both is out at onc
   const back = sync(world, sciences, "1", "amelie");
   assert.deepEqual([back.user.id, back.user.closed, back.user.leavingSince], [user.id, false, undefined]);
   assert.equal((world.get(keys.account(`user.${user.id}` as never)) as Account).balance, 50_000);
-  sound(world);
+  assertNoBreaches(world);
 });
 
 test("somebody who returns takes no login that is another's by now, and an administrator is nobody's namesake", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const first = sync(world, sciences, "1", "martin");
   sync(world, sciences, "1", "martin2");
   world.must({ name: "leave-source", by, source: sciences, run: 1, user: first.user.id });
@@ -130,11 +131,11 @@ test("somebody who returns takes no login that is another's by now, and an admin
   assert.equal(world.get(keys.login("local", "martin")), newcomer.user.id);
   world.must({ name: "change-user", by, user: amelie, change: { roles: ["administrator"] } });
   assert.notEqual(sync(world, letters, "5", "amelie").user.id, amelie);
-  sound(world);
+  assertNoBreaches(world);
 });
 
 test("fields of a directory are locked, and the first directory gives a field that both have", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const { user } = sync(world, sciences, "1", "amelie", { fields: { department: "Physics", name: "A" } });
   const refused = world.execute({ name: "change-user", by, user: user.id, change: { department: "Maths" } });
   assert.ok(isRefusal(refused) && refused.refused === "field-synced");
@@ -147,7 +148,7 @@ test("fields of a directory are locked, and the first directory gives a field th
 });
 
 test("commands of a run that another one followed do nothing", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   world.must({ name: "end-run", by, source: sciences, run: 1, counts });
   const late = {
     name: "sync-person",
@@ -165,16 +166,16 @@ test("commands of a run that another one followed do nothing", () => {
 });
 
 test("who comes back has to sign in again", () => {
-  const world = readingBoth();
+  const world = createWithTwoSources();
   const { id } = sync(world, sciences, "7", "paul").user;
   const session = (hash: string): BrowserSession => {
     world.must({ name: "open-session", by, hash, user: id, address: "", agent: "" });
     return world.get(keys.session(hash)) as BrowserSession;
   };
   const before = session("one");
-  assert.ok(isOfNow(before, world.get(keys.user(id)) as User));
+  assert.ok(isSessionOfCurrentStay(before, world.get(keys.user(id)) as User));
   world.must({ name: "leave-source", by, source: sciences, run: 1, user: id });
   const { user } = sync(world, sciences, "7", "paul", { digest: "2" });
-  assert.ok(!isOfNow(before, user));
-  assert.ok(isOfNow(session("two"), user));
+  assert.ok(!isSessionOfCurrentStay(before, user));
+  assert.ok(isSessionOfCurrentStay(session("two"), user));
 });

@@ -1,46 +1,46 @@
-// Tests the cash desk: the way of money through a till, its receipts, its count and its closings.
+// Tests the cash desk: money moving through a till, its receipts, counts and closings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type BoxId,
   type CommandId,
-  takenBackOf,
+  takeBackCommandId,
   type UserId,
   userAccount,
 } from "../../../daemon/domain/ids.ts";
 import { isPosted, type MoneyRow, type TillRow } from "../../../daemon/domain/ledger.ts";
-import { type Money, money, unit } from "../../../daemon/domain/money.ts";
+import { currencyUnit, type Money, money } from "../../../daemon/domain/money.ts";
 import {
   type Amounts,
+  formatReceiptNumber,
   noAmounts,
-  receiptNumber,
-  tillAccount,
   type TillState,
+  tillAccount,
 } from "../../../daemon/domain/till.ts";
 import type { Role } from "../../../daemon/domain/user.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { amelie, byBox, desk, operator, school } from "./school.ts";
+import { amelie, byBox, createSchool, desk, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
 const { name: till } = desk;
 const marie = { kind: "operator", name: "marie" } as const;
-const euros = (n: number): Money => money(Math.round(n * unit));
+const euros = (n: number): Money => money(Math.round(n * currencyUnit));
 const cash = (n: number): Amounts => ({ ...noAmounts, cash: euros(n) });
 const dayMs = 24 * 60 * 60_000;
 let act = 0;
 const id = (): CommandId => `act-${++act}` as CommandId;
 
-function staff(world: World, login: string, roles: readonly Role[]): void {
+function addStaff(world: World, login: string, roles: readonly Role[]): void {
   const user = `u-${login}` as UserId;
   world.must({ name: "add-user", by: operator, user, login, displayName: login, limited: false });
   world.must({ name: "change-user", by: operator, user, change: { roles } });
 }
 
-/** A till with a float of 50.00, opened by Marie. */
-function opened(): World {
-  const world = school(money(0));
-  staff(world, "marie", ["cashier"]);
-  staff(world, "paul", ["cashier"]);
+/** Creates a state with a till that Marie has opened with a float of 50.00. */
+function createWithOpenTill(): World {
+  const world = createSchool(money(0));
+  addStaff(world, "marie", ["cashier"]);
+  addStaff(world, "paul", ["cashier"]);
   world.must({ name: "set-till", by: operator, till: { ...desk, mostHeld: euros(100) } });
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
   return world;
@@ -60,8 +60,8 @@ const pay = (world: World, amount: number, form: "cash" | "cheque" | "card" = "c
 const state = (world: World): TillState => world.get(keys.tillState(till)) as TillState;
 const lines = (world: World): (MoneyRow | TillRow)[] =>
   world.rows.filter(isPosted).filter((row) => row.legs.some(({ account }) => account === tillAccount(till)));
-/** Money that the ledger sees in the till. */
-const booked = (world: World): number =>
+/** Returns the till's balance according to the ledger. */
+const bookedBalance = (world: World): number =>
   0 -
   lines(world).reduce(
     (sum, { legs }) => sum + (legs.find(({ account }) => account === tillAccount(till))?.amount ?? 0),
@@ -69,12 +69,12 @@ const booked = (world: World): number =>
   );
 
 test("a day at the desk: float, payments of three forms, a mistake, paid in, counted with a difference", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   assert.deepEqual(pay(world, 10), { balance: euros(10), receipt: "desk-1" });
   assert.deepEqual(pay(world, 20, "cheque"), { balance: euros(30), receipt: "desk-2" });
   assert.deepEqual(pay(world, 5, "card"), { balance: euros(35), receipt: "desk-3" });
   const payment = lines(world).at(-3)?.id ?? ("" as never);
-  const back = { name: "take-back", by: marie, id: takenBackOf(payment), till, payment } as const;
+  const back = { name: "take-back", by: marie, id: takeBackCommandId(payment), till, payment } as const;
   assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" });
   assert.deepEqual(world.execute(back), { balance: euros(25), receipt: "desk-4" }, "once");
   assert.deepEqual(state(world).held, { cash: euros(50), cheque: euros(20), card: euros(5) });
@@ -82,7 +82,7 @@ test("a day at the desk: float, payments of three forms, a mistake, paid in, cou
   const counted = { cash: euros(49.8), cheque: money(0), card: euros(5) };
   const after = world.must({ name: "close-till", by: marie, id: id(), till, counted, left: euros(40) });
   assert.deepEqual([after.open, after.held], [undefined, cash(40)]);
-  assert.equal(booked(world), euros(40));
+  assert.equal(bookedBalance(world), euros(40));
   assert.deepEqual(
     lines(world).map(({ till: line }) => [line?.line, line?.act]),
     ["opened", "paid", "paid", "paid", "taken-back", "deposited", "difference", "deposited", "counted"].map(
@@ -98,7 +98,7 @@ test("a day at the desk: float, payments of three forms, a mistake, paid in, cou
 });
 
 test("who did not open the till cannot use it, and after the count only an administrator takes a payment back, with a reason", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 10);
   assert.deepEqual(pay(world, 10, "cash", { kind: "operator", name: "paul" } as never), {
     refused: "till-open",
@@ -108,7 +108,7 @@ test("who did not open the till cannot use it, and after the count only an admin
   assert.deepEqual(pay(world, 10), { refused: "till-closed", with: { name: till } });
   world.must({ name: "open-till", by: marie, id: id(), till, float: euros(50) });
   const payment = lines(world).find(({ till: line }) => line?.act === "paid")?.id ?? ("" as never);
-  const back = { name: "take-back", id: takenBackOf(payment), till, payment } as const;
+  const back = { name: "take-back", id: takeBackCommandId(payment), till, payment } as const;
   assert.deepEqual(world.execute({ ...back, by: marie }), { refused: "receipt-counted" });
   assert.equal((world.execute({ ...back, by: operator }) as { refused: string }).refused, "bad-input");
   assert.deepEqual(world.execute({ ...back, by: operator, reason: "wrong person" }), {
@@ -118,11 +118,17 @@ test("who did not open the till cannot use it, and after the count only an admin
 });
 
 test("spent credit cannot be taken back, nor paid out, and no more than the till holds", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 10);
   world.must({ name: "adjust", by: operator, id: id(), user: amelie, amount: euros(-8), reason: "prints" });
   const payment = lines(world).at(-1)?.id ?? ("" as never);
-  const refused = world.execute({ name: "take-back", by: marie, id: takenBackOf(payment), till, payment });
+  const refused = world.execute({
+    name: "take-back",
+    by: marie,
+    id: takeBackCommandId(payment),
+    till,
+    payment,
+  });
   assert.equal((refused as { refused: string }).refused, "account-limit-reached");
   assert.equal(state(world).receipts, 1, "no number is used up");
   const out = {
@@ -135,11 +141,11 @@ test("spent credit cannot be taken back, nor paid out, and no more than the till
     reason: "leaves",
   } as const;
   assert.deepEqual(world.execute(out), { balance: 0, receipt: "desk-2" });
-  assert.equal(booked(world), euros(58));
+  assert.equal(bookedBalance(world), euros(58));
 });
 
 test("a till that may not pay out gives nobody cash, whatever it holds", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 10);
   world.must({ name: "close-till", by: marie, id: id(), till, counted: cash(60), left: euros(50) });
   world.must({ name: "set-till", by: operator, till: { ...desk, paysOut: false } });
@@ -154,11 +160,11 @@ test("a till that may not pay out gives nobody cash, whatever it holds", () => {
     reason: "leaves",
   } as const;
   assert.deepEqual(world.execute(out), { refused: "till-keeps-cash", with: { name: till } });
-  assert.equal(booked(world), euros(50));
+  assert.equal(bookedBalance(world), euros(50));
 });
 
 test("days, months and years close by themselves, and their totals never restart", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   world.now = Date.UTC(2026, 11, 30, 12);
   pay(world, 10);
   world.now += dayMs;
@@ -168,7 +174,12 @@ test("days, months and years close by themselves, and their totals never restart
   world.must({ name: "close-till-periods", by: byBox, till });
   const closings = lines(world).flatMap(({ till: line }) => line?.closing ?? []);
   assert.deepEqual(
-    closings.map(({ span, start, taken, ever }) => [span, start, taken / unit, ever.taken / unit]),
+    closings.map(({ span, start, taken, ever }) => [
+      span,
+      start,
+      taken / currencyUnit,
+      ever.taken / currencyUnit,
+    ]),
     [
       ["day", "2026-01-05", 0, 0],
       ["month", "2026-01-01", 0, 0],
@@ -186,22 +197,22 @@ test("days, months and years close by themselves, and their totals never restart
 });
 
 test("after a restore receipts go on in a new series: the lost ones may be on paper", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 10);
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), incarnation: "i-2" }]]));
   assert.deepEqual(pay(world, 10), { balance: euros(20), receipt: "desk-B2" });
   assert.deepEqual(pay(world, 10), { balance: euros(30), receipt: "desk-B3" });
-  assert.equal(receiptNumber({ till, series: 27 }, 7), "desk-AA7");
+  assert.equal(formatReceiptNumber({ till, series: 27 }, 7), "desk-AA7");
 });
 
 test("a till belongs to its box, and takes a day what an administrator allows there", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   world.from = "box-2" as BoxId;
   assert.equal((pay(world, 10) as { refused: string }).refused, "till-elsewhere");
 });
 
 test("an open till of a box that was removed goes on at another, in a new series", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 10);
   const other = "box-2" as BoxId;
   const there = { name: "set-till", by: operator, till: { ...desk, box: other } } as const;
@@ -215,7 +226,7 @@ test("an open till of a box that was removed goes on at another, in a new series
 });
 
 test("VAT is due with the payment where that is set", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   world.must({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
   pay(world, 12);
   assert.deepEqual((lines(world).at(-1) as MoneyRow).vat, {
@@ -226,7 +237,7 @@ test("VAT is due with the payment where that is set", () => {
 });
 
 test("a voucher is redeemed once, and never after its end", () => {
-  const world = school(money(0));
+  const world = createSchool(money(0));
   const batch = { id: "b1", title: "Prize", endsAt: world.now + dayMs };
   world.must({
     name: "add-vouchers",
@@ -249,7 +260,7 @@ const differences = (world: World): unknown[] =>
 
 test("two restores of one backup begin different series", () => {
   const receipts = ["0000000000a1", "0000000007b2"].map((random) => {
-    const world = opened();
+    const world = createWithOpenTill();
     pay(world, 10);
     world.apply(
       new Map([
@@ -265,7 +276,7 @@ test("two restores of one backup begin different series", () => {
 });
 
 test("a float that differs from what was left is a difference, but for what the accountant added", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   const day = (float: number, topped?: number): void => {
     world.must({
       name: "close-till",
@@ -294,12 +305,12 @@ test("a float that differs from what was left is a difference, but for what the 
     currency: "money",
     amount: euros(-5),
   });
-  assert.equal(booked(world), euros(75));
+  assert.equal(bookedBalance(world), euros(75));
 });
 
 for (const form of ["cheque", "card"] as const)
   test(`a ${form} that is taken back after its deposit or its count leaves the drawer as it is`, () => {
-    const world = opened();
+    const world = createWithOpenTill();
     const paid = (amount: number) => {
       pay(world, amount, form);
       return lines(world).at(-1)?.id ?? assert.fail("no line");
@@ -308,7 +319,7 @@ for (const form of ["cheque", "card"] as const)
       world.must({
         name: "take-back",
         by: operator,
-        id: takenBackOf(payment),
+        id: takeBackCommandId(payment),
         till,
         payment,
         reason: "bounced",
@@ -338,11 +349,11 @@ for (const form of ["cheque", "card"] as const)
     takeBack(counted);
     assert.deepEqual(state(world).held, { ...cash(50), [form]: euros(40) });
     assert.deepEqual(differences(world), []);
-    assert.equal(booked(world), euros(90));
+    assert.equal(bookedBalance(world), euros(90));
   });
 
 test("cash that is taken back after the count comes from the accountant where the drawer lacks it", () => {
-  const world = opened();
+  const world = createWithOpenTill();
   pay(world, 80);
   const payment = lines(world).at(-1)?.id ?? assert.fail("no line");
   world.must({ name: "close-till", by: marie, id: id(), till, counted: cash(130), left: euros(50) });
@@ -350,7 +361,7 @@ test("cash that is taken back after the count comes from the accountant where th
   world.must({
     name: "take-back",
     by: operator,
-    id: takenBackOf(payment),
+    id: takeBackCommandId(payment),
     till,
     payment,
     reason: "forged note",

@@ -1,45 +1,46 @@
-// Tests that every amount bears VAT once, by whichever door it comes and goes, and whatever becomes of the rule in between.
+// Tests that every amount is taxed exactly once, however it is paid in or out, and even if the VAT rule
+// changes in between.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   type CommandId,
   type ContractName,
-  creditOf,
   type JobId,
   type PaymentId,
   type PriceName,
-  refundOf,
+  paymentCreditCommandId,
   type ReservationId,
-  reversalOf,
   type RowId,
-  takenBackOf,
+  refundCommandId,
+  reversalCommandId,
+  takeBackCommandId,
   type UserId,
 } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
-import { type Money, money, unit } from "../../../daemon/domain/money.ts";
+import { currencyUnit, type Money, money } from "../../../daemon/domain/money.ts";
 import {
+  acceptTestJob,
   amelie,
-  arrive,
   asAmelie,
+  buildDocumentFacts,
+  operator as by,
   byBox,
+  createSchool,
   desk,
-  facts,
   hall,
   jobOf,
-  operator as by,
-  printed,
-  school,
+  printedEvidence,
 } from "./school.ts";
 import { box, type World } from "./world.ts";
 
-const euros = (n: number): Money => money(Math.round(n * unit));
+const euros = (n: number): Money => money(Math.round(n * currencyUnit));
 let acts = 0;
 const id = (): CommandId => `vat-${++acts}` as CommandId;
 const contract = "card" as ContractName;
 
-/** A side costs 1.10, with 10 % in it. */
-function site(): World {
-  const world = school(money(0));
+/** Creates a school where a side costs 1.10, including 10 % VAT. */
+function setUp(): World {
+  const world = createSchool(money(0));
   world.must({
     name: "set-price",
     by,
@@ -85,7 +86,7 @@ function payOnWeb(world: World, amount: Money): PaymentId {
   world.must({
     name: "credit-payment",
     by,
-    id: creditOf(payment),
+    id: paymentCreditCommandId(payment),
     payment,
     user: amelie,
     amount,
@@ -96,25 +97,25 @@ function payOnWeb(world: World, amount: Money): PaymentId {
 
 function print(world: World, sides: number): ReservationId {
   const job = `j${++acts}` as JobId;
-  arrive(world, jobOf(job, facts(sides)));
+  acceptTestJob(world, jobOf(job, buildDocumentFacts(sides)));
   const { id: reservation } = world.must({ name: "reserve", by: asAmelie, job, printer: hall, settler: box });
-  world.must({ name: "settle", by: byBox, reservation, evidence: printed(sides) });
+  world.must({ name: "settle", by: byBox, reservation, evidence: printedEvidence(sides) });
   return reservation;
 }
 
-/** VAT of the whole ledger in euros, by rate; rates that add up to nothing are left out. */
+/** Returns the ledger's total VAT in euros by rate, omitting rates that sum to zero. */
 function vatByRate({ rows }: World): Record<number, number> {
   const sums = new Map<number, number>();
   for (const { vat, moreVat = [] } of rows.filter(isMoneyRow))
     for (const { permille, amount } of vat ? [vat, ...moreVat] : [])
       sums.set(permille, (sums.get(permille) ?? 0) + amount);
   return Object.fromEntries(
-    [...sums].filter(([, sum]) => sum !== 0).map(([permille, sum]) => [permille, sum / unit]),
+    [...sums].filter(([, sum]) => sum !== 0).map(([permille, sum]) => [permille, sum / currencyUnit]),
   );
 }
 
 test("a payment on the web bears VAT, and its reversals take out exactly that, at the payment's rate", () => {
-  const world = site();
+  const world = setUp();
   setRule(world, 200);
   const payment = payOnWeb(world, euros(12));
   assert.deepEqual(vatByRate(world), { 200: 2 });
@@ -123,7 +124,7 @@ test("a payment on the web bears VAT, and its reversals take out exactly that, a
     world.must({
       name: "reverse-payment",
       by,
-      id: reversalOf(payment, total),
+      id: reversalCommandId(payment, total),
       payment,
       user: amelie,
       total,
@@ -133,19 +134,19 @@ test("a payment on the web bears VAT, and its reversals take out exactly that, a
 });
 
 test("a payment that is taken back takes out the VAT that it bore, and none where it bore none", () => {
-  const world = site();
+  const world = setUp();
   const untaxed = payAtTill(world, 5);
   setRule(world, 200);
   const taxed = payAtTill(world, 12);
-  world.must({ name: "take-back", by, id: takenBackOf(untaxed), till: desk.name, payment: untaxed });
+  world.must({ name: "take-back", by, id: takeBackCommandId(untaxed), till: desk.name, payment: untaxed });
   assert.deepEqual(vatByRate(world), { 200: 2 });
   setRule(world);
-  world.must({ name: "take-back", by, id: takenBackOf(taxed), till: desk.name, payment: taxed });
+  world.must({ name: "take-back", by, id: takeBackCommandId(taxed), till: desk.name, payment: taxed });
   assert.deepEqual(vatByRate(world), {});
 });
 
 test("a pay-out gives back the latest payments, each at its rate, also to a person who was given the credit", () => {
-  const world = site();
+  const world = setUp();
   const bruno = "u-bruno" as UserId;
   world.must({ name: "add-user", by, user: bruno, login: "bruno", displayName: "Bruno", limited: true });
   world.must({ name: "set-transfers", by, open: true });
@@ -179,7 +180,7 @@ test("a pay-out gives back the latest payments, each at its rate, also to a pers
 });
 
 test("credit that was taxed as a payment is not taxed again as a print, and a refund takes out what the charge bore", () => {
-  const world = site();
+  const world = setUp();
   setRule(world, 200);
   payAtTill(world, 3.3);
   setRule(world);
@@ -189,7 +190,7 @@ test("credit that was taxed as a payment is not taxed again as a print, and a re
   world.must({
     name: "refund",
     by,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: euros(5.5),
@@ -199,7 +200,7 @@ test("credit that was taxed as a payment is not taxed again as a print, and a re
 });
 
 test("credit from before VAT became due with payments is taxed when it is printed", () => {
-  const world = site();
+  const world = setUp();
   payAtTill(world, 2.2);
   setRule(world, 200);
   payAtTill(world, 12);
@@ -209,7 +210,7 @@ test("credit from before VAT became due with payments is taxed when it is printe
 });
 
 test("a guest's rest leaves at the rate at which it came, and its voucher bears the rate of the day it is redeemed", () => {
-  const world = site();
+  const world = setUp();
   const user = "u-guest" as UserId;
   const session = { hash: "s", address: "", agent: "" };
   world.must({
@@ -240,7 +241,7 @@ test("a guest's rest leaves at the rate at which it came, and its voucher bears 
 });
 
 test("a payment of a box that was cut off bears the rate of its own time, not of its booking", () => {
-  const world = site();
+  const world = setUp();
   setRule(world, 200);
   const at = world.now;
   setRule(world, 100);
@@ -258,7 +259,7 @@ test("a payment of a box that was cut off bears the rate of its own time, not of
 });
 
 test("refunded credit is taxed as it was before its charge, although other credit was spent since", () => {
-  const world = site();
+  const world = setUp();
   setRule(world, 200);
   payAtTill(world, 6.6);
   setRule(world);
@@ -268,7 +269,7 @@ test("refunded credit is taxed as it was before its charge, although other credi
   world.must({
     name: "refund",
     by,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: amelie,
     reservation,
     amount: euros(6.6),

@@ -1,4 +1,4 @@
-// Tests the order in which the parts of one command leave their rows.
+// Tests the order of the rows that the nested parts of one command write.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OutboxRow } from "../../../daemon/state/keys.ts";

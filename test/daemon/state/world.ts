@@ -1,4 +1,4 @@
-// A state in memory, in place of a store and its executor. Used by tests of decide and by the simulator.
+// An in-memory state that replaces the store and its executor, for tests of `decide` and for the simulator.
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
@@ -6,7 +6,7 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import type { EarlierRows } from "../../../daemon/state/decide/repeat.ts";
-import { breaches } from "../../../daemon/state/invariants.ts";
+import { findViolations } from "../../../daemon/state/invariants.ts";
 import type { Prefix, Records } from "../../../daemon/state/keys.ts";
 import { View } from "../../../daemon/state/view.ts";
 
@@ -19,11 +19,11 @@ export class World {
   /** The box that commands come from. */
   from: BoxId = box;
   now = Date.UTC(2026, 0, 5, 8);
-  /** Milliseconds by which the clock is known to be wrong. */
+  /** Known error of the clock, in ms. */
   skew = 0;
-  /** The browser that is shown with them. */
+  /** Browser session that is sent with each command. */
   session: string | undefined;
-  /** The ledger, for tests in which the state forgets. */
+  /** Earlier ledger rows, for tests in which the state has already dropped old records. */
   past: EarlierRows | undefined;
 
   get(key: string): unknown {
@@ -40,7 +40,7 @@ export class World {
     for (const key of keys.slice(0, options.limit)) yield this.records.get(key)?.value as Records[P];
   }
 
-  /** Decides and, unless refused, applies. */
+  /** Decides the command and applies its writes unless it is refused. */
   execute<N extends CommandName>(command: Command<N>): Outcome<N> {
     const stamp = {
       at: this.now,
@@ -64,7 +64,7 @@ export class World {
     }
   }
 
-  /** Proposes and insists. */
+  /** Executes the command and throws if it is refused. */
   must<N extends CommandName>(command: Command<N>): Exclude<Outcome<N>, { refused: unknown }> {
     const outcome = this.execute(command);
     if (isRefusal(outcome)) throw new Error(`${command.name} refused: ${JSON.stringify(outcome)}`);
@@ -72,6 +72,6 @@ export class World {
   }
 
   breaches(): string[] {
-    return [...breaches(this)];
+    return [...findViolations(this)];
   }
 }

@@ -1,20 +1,20 @@
-// Tests the purchase of a card at a terminal, in memory: what is shown, what each key does, and who gets what back.
+// Tests buying a card at an in-memory terminal: the screens, the effect of each key, and refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
+import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
-import { createTerminal, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
 type Sold = { readonly login: string; readonly credit: Money } | Refusal;
 
-async function corner({ price = money(15_000), paid = money(0) } = {}) {
+async function setUpTerminal({ price = money(15_000), paid = money(0) } = {}) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const acts: string[] = [];
@@ -61,17 +61,17 @@ async function corner({ price = money(15_000), paid = money(0) } = {}) {
   };
   const key = async (names: string): Promise<void> => {
     for (const name of names) {
-      void terminal.key(terminalKey(name) ?? assert.fail(name));
+      void terminal.key(toTerminalKey(name) ?? assert.fail(name));
       await settle();
     }
   };
   const text = (): string =>
-    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+    drawTextScreen(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
   return { terminal, devices, acts, settle, key, text };
 }
 
 test("coins that cover the price and one more key buy a card; a card shown meanwhile takes nothing along", async () => {
-  const { terminal, devices, acts, settle, key, text } = await corner();
+  const { terminal, devices, acts, settle, key, text } = await setUpTerminal();
   assert.match(text(), /# buy a card/);
   await key("#");
   assert.match(text(), /A card costs €1\.50/);
@@ -96,7 +96,7 @@ test("coins that cover the price and one more key buy a card; a card shown meanw
 });
 
 test("where no card comes, the reason is shown, and the money comes back in coins and as a code", async () => {
-  const { devices, acts, settle, key, text } = await corner();
+  const { devices, acts, settle, key, text } = await setUpTerminal();
   await key("#");
   devices.coin(money(20_000));
   await key("#");
@@ -110,7 +110,7 @@ test("where no card comes, the reason is shown, and the money comes back in coin
 
 test("money of somebody who gives up, or walks away, comes back", async () => {
   for (const leave of ["key", "time"]) {
-    const { devices, acts, settle, key, text } = await corner();
+    const { devices, acts, settle, key, text } = await setUpTerminal();
     await key("#");
     devices.coin(money(5_000));
     if (leave === "key") await key("*");
@@ -121,17 +121,17 @@ test("money of somebody who gives up, or walks away, comes back", async () => {
 });
 
 test("a free card asks for a coin; what a killed box left is there", async () => {
-  const free = await corner({ price: money(0) });
+  const free = await setUpTerminal({ price: money(0) });
   await free.key("##");
   assert.match(free.text(), /Put in your coins/);
   assert.deepEqual(free.acts, ["open u-visit-1"]);
-  const again = await corner({ paid: money(20_000) });
+  const again = await setUpTerminal({ paid: money(20_000) });
   await again.key("##");
   assert.deepEqual(again.acts, ["open u-visit-1", "sell u-visit-1"]);
 });
 
 test("without cards in the dispenser nothing is offered, and # does nothing", async () => {
-  const { devices, acts, key, text } = await corner();
+  const { devices, acts, key, text } = await setUpTerminal();
   devices.price = undefined;
   await key("#");
   assert.doesNotMatch(text(), /buy a card/);

@@ -1,27 +1,28 @@
-// Tests the keys people press every day, at each screen that a terminal can show: they order what they always order, or nothing.
+// Tests users' habitual key sequences on every screen of a terminal: they must print what they usually print,
+// or nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import type { Message } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { screenOf } from "../../../daemon/terminals/session-screen.ts";
+import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import {
+  inactivityMs,
   messageReadMs,
-  quietMs,
   readingMs,
   type StateName,
   type TerminalKey,
 } from "../../../daemon/terminals/states.ts";
 import type { Person, PricedOffer } from "../../../daemon/terminals/visit.ts";
-import { job, messageOf, people, priceOf } from "./crowd.ts";
-import { Life } from "./life.ts";
+import { buildJob, messageOf, people, priceOf } from "./sample-users.ts";
+import { TerminalSimulation } from "./terminal-simulation.ts";
 
 const amelie = people["card-amelie"] as Person;
 const robot = people["card-robot"] as Person;
 
-/** A user at a terminal whose box answers at once, except while `slow`. */
-class Visitor extends Life {
+/** A user at a terminal whose box answers immediately, except while `slow` is set. */
+class Visitor extends TerminalSimulation {
   readonly person: Person;
   readonly messages: readonly Message[];
   waiting: number;
@@ -37,7 +38,7 @@ class Visitor extends Life {
   }
 
   get jobs() {
-    return Array.from({ length: this.waiting }, (_, place) => job(this.person.id, place + 1)).filter(
+    return Array.from({ length: this.waiting }, (_, place) => buildJob(this.person.id, place + 1)).filter(
       ({ id }) => !this.printed.has(id) && !this.live.has(id),
     );
   }
@@ -63,20 +64,21 @@ class Visitor extends Life {
     return this;
   }
 
-  /** The box answers whatever was asked, but for prints. */
+  /** Answers all open requests except releases. */
   settled(): this {
-    for (const asked of this.slow ? [] : this.open.filter(({ name }) => name !== "release")) {
-      this.open.splice(this.open.indexOf(asked), 1);
-      if (!("id" in asked)) continue;
-      const { id } = asked;
-      if (asked.name === "sign-in-by-card") this.hear({ name: "known", id, person: this.person });
-      if (asked.name === "list") this.hear({ name: "listed", id, jobs: this.jobs, messages: this.messages });
-      if (asked.name === "activities")
+    for (const request of this.slow ? [] : this.open.filter(({ name }) => name !== "release")) {
+      this.open.splice(this.open.indexOf(request), 1);
+      if (!("id" in request)) continue;
+      const { id } = request;
+      if (request.name === "sign-in-by-card") this.hear({ name: "known", id, person: this.person });
+      if (request.name === "list")
+        this.hear({ name: "listed", id, jobs: this.jobs, messages: this.messages });
+      if (request.name === "activities")
         this.hear({ name: "activities", id, found: [{ name: "P-1" }, { name: "P-2" }], total: 2 });
-      if (asked.name === "price") {
-        const prices = asked.asks.map((ask): PricedOffer => ({ ...ask, answer: priceOf(100) }));
+      if (request.name === "price") {
+        const prices = request.asks.map((ask): PricedOffer => ({ ...ask, answer: priceOf(100) }));
         const elsewhere = new Map(
-          asked.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]),
+          request.asks.map((ask) => [ask.job, { printer: "ailleurs" as never, price: money(50) }]),
         );
         this.hear({ name: "priced", id, prices, ...(this.dearer ? { elsewhere } : {}) });
       }
@@ -85,7 +87,7 @@ class Visitor extends Life {
     return this;
   }
 
-  /** The printer takes the order under way, or refuses it. */
+  /** The printer accepts the pending release, or refuses it with `problem`. */
   ends(problem?: ReturnType<typeof refuse>): this {
     const release = this.open.findLast(({ name }) => name === "release");
     assert.ok(release?.name === "release");
@@ -106,25 +108,26 @@ class Visitor extends Life {
   }
 }
 
-const tell = (...notices: Message["notice"][]) => ({
+const withMessages = (...notices: Message["notice"][]) => ({
   messages: notices.map((notice, place) => ({ ...messageOf(amelie.id, notice), id: `${place}` })),
 });
-const later = (visitor: Visitor, ms: number): Visitor => {
+const afterWaiting = (visitor: Visitor, ms: number): Visitor => {
   visitor.wait(ms);
   return visitor;
 };
 
-/** Screens from which a user begins who has just come, or has just done something else. */
-const beginnings: Readonly<Record<string, (documents: number) => Visitor>> = {
+/** The screens at which a user can start, having just arrived or just done something else. */
+const startingScreens: Readonly<Record<string, (documents: number) => Visitor>> = {
   list: (documents) => new Visitor({ documents }).card(),
-  "a message": (documents) => new Visitor({ documents, ...tell("info") }).card(),
-  "a message to confirm": (documents) => new Visitor({ documents, ...tell("confirm") }).card(),
+  "a message": (documents) => new Visitor({ documents, ...withMessages("info") }).card(),
+  "a message to confirm": (documents) => new Visitor({ documents, ...withMessages("confirm") }).card(),
   "a message left standing": (documents) =>
-    later(new Visitor({ documents, ...tell("confirm") }).card(), 2 * messageReadMs),
-  "several messages": (documents) => new Visitor({ documents, ...tell("info", "confirm", "info") }).card(),
-  "a countdown over the list": (documents) => later(new Visitor({ documents }).card(), quietMs),
+    afterWaiting(new Visitor({ documents, ...withMessages("confirm") }).card(), 2 * messageReadMs),
+  "several messages": (documents) =>
+    new Visitor({ documents, ...withMessages("info", "confirm", "info") }).card(),
+  "a countdown over the list": (documents) => afterWaiting(new Visitor({ documents }).card(), inactivityMs),
   "a countdown over a message": (documents) =>
-    later(new Visitor({ documents, ...tell("confirm") }).card(), quietMs),
+    afterWaiting(new Visitor({ documents, ...withMessages("confirm") }).card(), inactivityMs),
   "a refusal": (documents) => {
     const visitor = new Visitor({ documents }).card();
     const { session } = visitor;
@@ -144,7 +147,7 @@ const beginnings: Readonly<Record<string, (documents: number) => Visitor>> = {
 
 const firstOf = ({ person }: Visitor, documents: number): string => `${person.id}-job-${documents}`;
 
-for (const [screen, begin] of Object.entries(beginnings)) {
+for (const [screen, begin] of Object.entries(startingScreens)) {
   test(`${screen}: "1 # #" prints the first document, "2 # #" the second, "0 # #" all`, () => {
     for (const [keys, meant] of [
       ["1##", [4]],
@@ -170,11 +173,11 @@ for (const [screen, begin] of Object.entries(beginnings)) {
 }
 
 test("of several documents # alone prints none, however often it is pressed, and says how to choose", () => {
-  for (const [screen, begin] of Object.entries(beginnings)) {
+  for (const [screen, begin] of Object.entries(startingScreens)) {
     if (screen.startsWith("the prices")) continue;
     const visitor = begin(4).press("#####");
     assert.deepEqual([visitor.ordered, visitor.at], [[], "list"], screen);
-    const shown = screenOf(visitor.session, visitor.now);
+    const shown = buildScreen(visitor.session, visitor.now);
     assert.ok(shown.state === "list" && shown.unchosen, screen);
   }
 });
@@ -188,7 +191,7 @@ test("after a print the same keys print the next one", () => {
 
 test("a changed price is accepted by # alone; a digit leaves that document waiting and chooses on the list", () => {
   const changed = (): Visitor =>
-    later(
+    afterWaiting(
       new Visitor()
         .card()
         .press("1##")
@@ -204,26 +207,26 @@ test("a changed price is accepted by # alone; a digit leaves that document waiti
 });
 
 test("what a rule asks is answered by #, an activity by its digit, and * leaves the document waiting", () => {
-  const asked = (problem: Refusal): Visitor =>
-    later(new Visitor().card().press("1##").ends(problem), readingMs);
+  const request = (problem: Refusal): Visitor =>
+    afterWaiting(new Visitor().card().press("1##").ends(problem), readingMs);
   const rule = refuse("rule-asks", { message: "More than ten pages?" });
-  assert.equal(asked(rule).at, "question");
-  assert.deepEqual(asked(rule).press("1").ordered, ["amelie-job-4"], "a digit is no yes");
-  assert.deepEqual(asked(rule).press("#").ordered, ["amelie-job-4", "amelie-job-4"]);
+  assert.equal(request(rule).at, "question");
+  assert.deepEqual(request(rule).press("1").ordered, ["amelie-job-4"], "a digit is no yes");
+  assert.deepEqual(request(rule).press("#").ordered, ["amelie-job-4", "amelie-job-4"]);
   const activity = refuse("activity-needed");
-  assert.deepEqual(asked(activity).press("3#").ordered, ["amelie-job-4"]);
-  assert.deepEqual(asked(activity).press("2").ordered, ["amelie-job-4", "amelie-job-4"]);
-  assert.equal(asked(activity).press("*").at, "result");
+  assert.deepEqual(request(activity).press("3#").ordered, ["amelie-job-4"]);
+  assert.deepEqual(request(activity).press("2").ordered, ["amelie-job-4", "amelie-job-4"]);
+  assert.equal(request(activity).press("*").at, "result");
 });
 
 test("keys pressed while the box looks up a card are not lost, and accept no price that nobody saw", () => {
-  const visitor = new Visitor(tell("info"));
+  const visitor = new Visitor(withMessages("info"));
   visitor.slow = true;
   visitor.card().press("1##");
   assert.equal(visitor.at, "checking");
   visitor.slow = false;
   visitor.settled();
-  const shown = screenOf(visitor.session, visitor.now);
+  const shown = buildScreen(visitor.session, visitor.now);
   assert.ok(shown.state === "job" && shown.row.job === "amelie-job-4");
   assert.deepEqual(visitor.ordered, []);
   assert.deepEqual(visitor.press("#").ordered, ["amelie-job-4"]);
@@ -233,9 +236,9 @@ test("keys pressed before a card was refused begin no code", () => {
   const visitor = new Visitor();
   visitor.slow = true;
   visitor.card().press("1##");
-  const asked = visitor.asked.at(-1);
-  assert.ok(asked?.name === "sign-in-by-card");
-  visitor.hear({ name: "failed", id: asked.id, problem: refuse("sign-in-failed") });
+  const request = visitor.asked.at(-1);
+  assert.ok(request?.name === "sign-in-by-card");
+  visitor.hear({ name: "failed", id: request.id, problem: refuse("sign-in-failed") });
   assert.equal(visitor.at, "message");
   assert.equal(visitor.asked.length, 1);
 });
@@ -243,15 +246,21 @@ test("keys pressed before a card was refused begin no code", () => {
 test("a message counts as read by who had time to read it; the others find it at their next visit", () => {
   const confirmed = (visitor: Visitor): readonly string[] =>
     visitor.asked.flatMap((effect) => (effect.name === "confirm" ? [effect.message] : []));
-  assert.deepEqual(confirmed(new Visitor(tell("info")).card().press("1")), []);
-  assert.deepEqual(confirmed(later(new Visitor(tell("info")).card(), messageReadMs).press("1")), ["0"]);
+  assert.deepEqual(confirmed(new Visitor(withMessages("info")).card().press("1")), []);
   assert.deepEqual(
-    confirmed(later(new Visitor(tell("confirm")).card(), messageReadMs).press("1")),
+    confirmed(afterWaiting(new Visitor(withMessages("info")).card(), messageReadMs).press("1")),
+    ["0"],
+  );
+  assert.deepEqual(
+    confirmed(afterWaiting(new Visitor(withMessages("confirm")).card(), messageReadMs).press("1")),
     [],
     "to confirm takes #",
   );
-  assert.deepEqual(confirmed(later(new Visitor(tell("confirm")).card(), messageReadMs).press("#")), ["0"]);
-  const touched = new Visitor(tell("confirm", "info")).card();
+  assert.deepEqual(
+    confirmed(afterWaiting(new Visitor(withMessages("confirm")).card(), messageReadMs).press("#")),
+    ["0"],
+  );
+  const touched = new Visitor(withMessages("confirm", "info")).card();
   touched.hear({ name: "read", message: "1" });
   assert.deepEqual(confirmed(touched), [], "a touch names the message it was for");
   touched.hear({ name: "read", message: "0" });

@@ -1,17 +1,18 @@
-// Tests automatic release beside a printer that is dearer than another: nothing comes out before its owner accepted the price here.
+// Tests automatic release at a printer that is more expensive than another: nothing prints until the owner
+// accepts the price.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { money } from "../../../daemon/domain/money.ts";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
-import { createTerminal, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
-async function visit({ elsewhere, credit }: { readonly elsewhere: number; readonly credit?: number }) {
+async function startSession({ elsewhere, credit }: { readonly elsewhere: number; readonly credit?: number }) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
@@ -43,11 +44,11 @@ async function visit({ elsewhere, credit }: { readonly elsewhere: number; readon
     await settle();
   };
   const key = async (name: string): Promise<void> => {
-    await terminal.key(terminalKey(name) ?? assert.fail(name));
+    await terminal.key(toTerminalKey(name) ?? assert.fail(name));
     await settle();
   };
   const text = (): string =>
-    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+    drawTextScreen(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
   return {
     service,
     terminal,
@@ -60,13 +61,13 @@ async function visit({ elsewhere, credit }: { readonly elsewhere: number; readon
 }
 
 test("where it costs no less elsewhere, the card prints", async () => {
-  const { card, asked } = await visit({ elsewhere: 800 });
+  const { card, asked } = await startSession({ elsewhere: 800 });
   await card();
   assert.deepEqual(asked(), [["colour", undefined]]);
 });
 
 test("where it costs less elsewhere, the price here is shown first, and # accepts it", async () => {
-  const { card, key, text, asked } = await visit({ elsewhere: 500 });
+  const { card, key, text, asked } = await startSession({ elsewhere: 500 });
   await card();
   assert.deepEqual(asked(), []);
   assert.match(text(), /€0\.08.*€0\.05.*upstairs|upstairs.*€0\.05/);
@@ -75,7 +76,7 @@ test("where it costs less elsewhere, the price here is shown first, and # accept
 });
 
 test("at a reader without keys the same card says yes; another person's does not", async () => {
-  const { service, card, asked, settle } = await visit({ elsewhere: 500 });
+  const { service, card, asked, settle } = await startSession({ elsewhere: 500 });
   await card();
   await card("L1");
   await card();
@@ -90,9 +91,9 @@ test("at a reader without keys the same card says yes; another person's does not
 });
 
 test("that the card says yes is said, on a screen and on two lines, and only while it does", async () => {
-  const { card, key, text, terminal } = await visit({ elsewhere: 500 });
+  const { card, key, text, terminal } = await startSession({ elsewhere: 500 });
   const pad = (): string =>
-    twoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
+    drawTwoLinePages(terminal.screen(), { language: "en", currency: "EUR" }).flat().join(" ");
   await card();
   assert.match(text(), /€0\.08.*Print\? Show your card again/);
   assert.match(pad(), /€0\.08 #print \*back Print\? Your card again, or #/);
@@ -101,14 +102,14 @@ test("that the card says yes is said, on a screen and on two lines, and only whi
 });
 
 test("nobody is told to show a card for what their credit does not cover", async () => {
-  const { card, text } = await visit({ elsewhere: 500, credit: 700 });
+  const { card, text } = await startSession({ elsewhere: 500, credit: 700 });
   await card();
   assert.match(text(), /You need €0\.01 more/);
   assert.doesNotMatch(text(), /card again/);
 });
 
 test("a price that became another between two cards is asked about again", async () => {
-  const { service, card, asked } = await visit({ elsewhere: 500 });
+  const { service, card, asked } = await startSession({ elsewhere: 500 });
   await card();
   service.price("colour", 900, 900);
   service.price("beside", 900, 900);
@@ -119,21 +120,21 @@ test("a price that became another between two cards is asked about again", async
 });
 
 test("of two printers beside the reader, the card takes the cheaper one that works", async () => {
-  const { service, card, asked } = await visit({ elsewhere: 900 });
+  const { service, card, asked } = await startSession({ elsewhere: 900 });
   service.price("beside", 700, 700);
   await card();
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
 test("a printer that stands still is passed over", async () => {
-  const { service, card, asked } = await visit({ elsewhere: 900 });
+  const { service, card, asked } = await startSession({ elsewhere: 900 });
   service.stop("colour", "media-jam-error");
   await card();
   assert.deepEqual(asked(), [["beside", undefined]]);
 });
 
 test("the card says yes to what is on the screen alone: who chose another printer is asked again", async () => {
-  const { card, key, asked, text } = await visit({ elsewhere: 500 });
+  const { card, key, asked, text } = await startSession({ elsewhere: 500 });
   await card();
   await key("5");
   assert.match(text(), /beside/);
@@ -144,7 +145,7 @@ test("the card says yes to what is on the screen alone: who chose another printe
 });
 
 test("whoever shows the card twice before there was anything to read is still asked", async () => {
-  const { card, asked, settle, terminal } = await visit({ elsewhere: 500 });
+  const { card, asked, settle, terminal } = await startSession({ elsewhere: 500 });
   const [first] = [terminal.card("H1"), await settle(1_600)];
   await first;
   await card();
@@ -154,7 +155,7 @@ test("whoever shows the card twice before there was anything to read is still as
 });
 
 test("a card says yes to no document that its owner did not see", async () => {
-  const { service, card, asked, text } = await visit({ elsewhere: 500 });
+  const { service, card, asked, text } = await startSession({ elsewhere: 500 });
   await card();
   service.held.clear();
   service.job({ owner: "hugo", title: "letter", pages: "a" });
@@ -164,7 +165,7 @@ test("a card says yes to no document that its owner did not see", async () => {
 });
 
 test("whoever said yes by the card alone is signed out as soon as any whose card prints by itself", async () => {
-  const { service, terminal, card, settle } = await visit({ elsewhere: 500 });
+  const { service, terminal, card, settle } = await startSession({ elsewhere: 500 });
   await card();
   await card();
   service.printing[0]?.end(1);

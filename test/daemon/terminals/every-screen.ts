@@ -1,4 +1,4 @@
-// Every screen of a terminal, with the longest texts. For tests of what is drawn from it.
+// Samples of every terminal screen with the longest texts, for tests of the code that renders screens.
 import { layouts } from "../../../daemon/domain/document.ts";
 import { finishings } from "../../../daemon/domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../../../daemon/domain/ids.ts";
@@ -34,9 +34,9 @@ const reviews = Object.keys(en)
   .filter((key) => key.startsWith("review."))
   .map((key) => key.slice(7));
 
-export const who: Header = { person: "Amélie", credit: money(12_345_678) };
+export const sampleHeader: Header = { person: "Amélie", credit: money(12_345_678) };
 const printer = "copieur-1" as PrinterName;
-export const row = (change: Partial<RowView> = {}): RowView => ({
+export const buildRowView = (change: Partial<RowView> = {}): RowView => ({
   job: "j" as JobId,
   title: "Rapport",
   chosen: true,
@@ -48,7 +48,7 @@ export const row = (change: Partial<RowView> = {}): RowView => ({
   checking: false,
   ...change,
 });
-const ended = (change: Partial<EndedView>): EndedView => ({
+const buildEndedView = (change: Partial<EndedView>): EndedView => ({
   title: "Rapport",
   printer,
   expected: 9_999,
@@ -64,10 +64,10 @@ const printing = {
   impressions: 9_998,
   reasons: [],
   stopping: false,
-  ...who,
+  ...sampleHeader,
 };
 
-/** Every state, with everything it can say. */
+/** One screen for each state and each message that the state can show. */
 export const screens: readonly Screen[] = [
   { state: "idle", terminal: "hall" as TerminalName, printers: [] },
   { state: "idle", terminal: "hall" as TerminalName, printers: [printer, "b" as PrinterName] },
@@ -82,7 +82,7 @@ export const screens: readonly Screen[] = [
   ...[true, false].map(
     (here): Screen => ({
       state: "job",
-      row: row({
+      row: buildRowView({
         sentTwice: true,
         stopped: reasons,
         leavesOut: ["color", "a3"],
@@ -97,12 +97,12 @@ export const screens: readonly Screen[] = [
   ...[{ box: "north", seenAt: 0 }, { box: "north" }].map(
     (away): Screen => ({
       state: "basket",
-      rows: [row({ away })],
+      rows: [buildRowView({ away })],
       total: money(1),
       impressions: 1,
       otherPrinter: false,
       repriced: false,
-      ...who,
+      ...sampleHeader,
     }),
   ),
   { state: "identify", queue: "ecole-de-musique" as QueueName, printers: [printer] },
@@ -114,19 +114,19 @@ export const screens: readonly Screen[] = [
   ...problems.flatMap((problem): Screen[] => [
     { state: "message", problem },
     { state: "pin", digits: 0, problem },
-    { state: "notice", problem, jobs: 100, ...who },
+    { state: "notice", problem, jobs: 100, ...sampleHeader },
     {
       state: "result",
-      ended: [ended({ problem, waits: true })],
+      ended: [buildEndedView({ problem, waits: true })],
       impressions: 0,
       charged: money(0),
       refunded: money(0),
       waiting: 1,
       sealed: true,
-      ...who,
+      ...sampleHeader,
     },
   ]),
-  { state: "opening", ...who },
+  { state: "opening", ...sampleHeader },
   ...noticeEvents.flatMap((event) =>
     (["info", "confirm"] as const).map((notice, jobs): Screen => {
       const amount = money(99_999_900);
@@ -142,7 +142,7 @@ export const screens: readonly Screen[] = [
         refunded,
         problem: "document-damaged",
       };
-      return { state: "told", message, place: 19, of: 20, busy: false, jobs: jobs * 100, ...who };
+      return { state: "told", message, place: 19, of: 20, busy: false, jobs: jobs * 100, ...sampleHeader };
     }),
   ),
   {
@@ -155,11 +155,16 @@ export const screens: readonly Screen[] = [
     total: money(0),
     page: 1,
     pages: 1,
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "list",
-    rows: [row(), row({ chosen: false }), row({ checking: true }), row({ sentTwice: true })],
+    rows: [
+      buildRowView(),
+      buildRowView({ chosen: false }),
+      buildRowView({ checking: true }),
+      buildRowView({ sentTwice: true }),
+    ],
     jobs: 4,
     unlisted: 1,
     chosen: 2,
@@ -167,11 +172,11 @@ export const screens: readonly Screen[] = [
     total: money(12),
     page: 1,
     pages: 1,
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "list",
-    rows: [row({ refusal: refuse("printer-not-compatible") })],
+    rows: [buildRowView({ refusal: refuse("printer-not-compatible") })],
     jobs: 100,
     unlisted: 900,
     chosen: 100,
@@ -184,28 +189,28 @@ export const screens: readonly Screen[] = [
   ...(["auto", "color", "monochrome"] as const).map(
     (color): Screen => ({
       state: "job",
-      row: row(),
+      row: buildRowView(),
       options: { copies: 999, color, otherPrinter: true },
       repriced: true,
-      ...who,
+      ...sampleHeader,
     }),
   ),
   ...(["one-sided", "two-sided-long-edge", "two-sided-short-edge"] as const).map(
     (sides): Screen => ({
       state: "job",
-      row: row({ refusal: refuse("document-format-not-supported", { other: "plotter" }) }),
+      row: buildRowView({ refusal: refuse("document-format-not-supported", { other: "plotter" }) }),
       options: { copies: 1, sides, otherPrinter: false },
       missing: money(99_999_900),
       repriced: false,
-      ...who,
+      ...sampleHeader,
     }),
   ),
   {
     state: "job",
-    row: row({ lock: "document", refusal: refuse("document-password-error") }),
+    row: buildRowView({ lock: "document", refusal: refuse("document-password-error") }),
     options: { copies: 1, otherPrinter: false },
     repriced: false,
-    ...who,
+    ...sampleHeader,
   },
   ...[0, 16].flatMap((digits) =>
     [true, false].map(
@@ -216,7 +221,7 @@ export const screens: readonly Screen[] = [
         digits,
         busy,
         problem: refuse("password-wrong"),
-        ...who,
+        ...sampleHeader,
       }),
     ),
   ),
@@ -224,7 +229,7 @@ export const screens: readonly Screen[] = [
     layouts.map(
       (layout): Screen => ({
         state: "job",
-        row: row(),
+        row: buildRowView(),
         options: {
           copies: 1,
           otherPrinter: true,
@@ -234,11 +239,11 @@ export const screens: readonly Screen[] = [
         },
         repriced: false,
         takesCard: true,
-        ...who,
+        ...sampleHeader,
       }),
     ),
   ),
-  { state: "pages", title: "Rapport", now: 1, digits: "", ...who },
+  { state: "pages", title: "Rapport", now: 1, digits: "", ...sampleHeader },
   {
     state: "choices",
     entries: [
@@ -248,7 +253,7 @@ export const screens: readonly Screen[] = [
     page: 1,
     pages: 4,
     price: money(4400),
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "choices",
@@ -256,34 +261,34 @@ export const screens: readonly Screen[] = [
     entries: [{ option: "tray", value: "tray-2", chosen: true }],
     page: 1,
     pages: 1,
-    ...who,
+    ...sampleHeader,
   },
-  { state: "pages", title: "Rapport", now: 20_000, from: 20_000, digits: "", ...who },
-  { state: "copies", title: "Rapport", now: 999, digits: "", ...who },
-  { state: "copies", title: "Rapport", now: 1, digits: "999", ...who },
+  { state: "pages", title: "Rapport", now: 20_000, from: 20_000, digits: "", ...sampleHeader },
+  { state: "copies", title: "Rapport", now: 999, digits: "", ...sampleHeader },
+  { state: "copies", title: "Rapport", now: 1, digits: "999", ...sampleHeader },
   {
     state: "basket",
-    rows: [row(), row({ checking: true })],
+    rows: [buildRowView(), buildRowView({ checking: true })],
     total: money(1),
     impressions: 9,
     otherPrinter: true,
     repriced: true,
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "basket",
-    rows: Array.from({ length: 100 }, () => row()),
+    rows: Array.from({ length: 100 }, () => buildRowView()),
     total: money(99_999_900),
     impressions: 99_999,
     missing: money(99_999_900),
     covered: { count: 99, impressions: 9_999, total: money(99_999_900) },
     otherPrinter: false,
     repriced: false,
-    ...who,
+    ...sampleHeader,
   },
-  { state: "deleting", titles: ["Rapport"], busy: false, ...who },
-  { state: "deleting", titles: Array.from({ length: 100 }, () => "Rapport"), busy: false, ...who },
-  { state: "deleting", titles: ["Rapport"], busy: true, ...who },
+  { state: "deleting", titles: ["Rapport"], busy: false, ...sampleHeader },
+  { state: "deleting", titles: Array.from({ length: 100 }, () => "Rapport"), busy: false, ...sampleHeader },
+  { state: "deleting", titles: ["Rapport"], busy: true, ...sampleHeader },
   ...(["waiting", "sending", "printing"] as const).map(
     (progress): Screen => ({ state: "releasing", ...printing, progress }),
   ),
@@ -299,15 +304,15 @@ export const screens: readonly Screen[] = [
   { state: "releasing", ...printing, stopping: true },
   ...reasons.map((reason): Screen => ({ state: "stopped", mayStop: true, ...printing, reasons: [reason] })),
   { state: "stopped", mayStop: false, ...printing },
-  { state: "question", title: "Rapport", text: "Plus de dix pages ?", ...who },
-  { state: "question", title: "Rapport", text: "", ...who },
+  { state: "question", title: "Rapport", text: "Plus de dix pages ?", ...sampleHeader },
+  { state: "question", title: "Rapport", text: "", ...sampleHeader },
   {
     state: "question",
     title: "Rapport",
     text: "",
     choices: ["Sorties", "Club photo", "Projet Alpes"],
     total: 3,
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "question",
@@ -316,16 +321,16 @@ export const screens: readonly Screen[] = [
     choices: ["P-26 · Alpes"],
     total: 5000,
     search: "alpes",
-    ...who,
+    ...sampleHeader,
   },
-  { state: "question", title: "Rapport", text: "", choices: [], total: 0, search: "zz", ...who },
-  { state: "change", ...who },
-  { state: "change", problem: { refused: "card-not-given" }, ...who },
+  { state: "question", title: "Rapport", text: "", choices: [], total: 0, search: "zz", ...sampleHeader },
+  { state: "change", ...sampleHeader },
+  { state: "change", problem: { refused: "card-not-given" }, ...sampleHeader },
   ...[0, 99_999_900].flatMap((price): Screen[] => [
-    { state: "card-sale", price: money(price), ready: false, busy: false, ...who },
-    { state: "card-sale", price: money(price), ready: true, busy: false, ...who },
+    { state: "card-sale", price: money(price), ready: false, busy: false, ...sampleHeader },
+    { state: "card-sale", price: money(price), ready: true, busy: false, ...sampleHeader },
   ]),
-  { state: "card-sale", price: money(0), ready: false, busy: true, ...who },
+  { state: "card-sale", price: money(0), ready: false, busy: true, ...sampleHeader },
   {
     state: "card-sale",
     price: money(0),
@@ -333,16 +338,16 @@ export const screens: readonly Screen[] = [
     busy: false,
     login: "card-123456",
     balance: money(99_999_900),
-    ...who,
+    ...sampleHeader,
   },
   { state: "idle", terminal: "hall" as TerminalName, printers: [], sellsCards: money(99_999_900) },
-  { state: "change", code: "WWWW-WWWW-WWWW", amount: money(99_999_900), ...who },
+  { state: "change", code: "WWWW-WWWW-WWWW", amount: money(99_999_900), ...sampleHeader },
   {
     state: "paying",
     amount: money(99_999_900),
     cards: true,
     coins: { amount: money(99_999_900), returnable: true },
-    ...who,
+    ...sampleHeader,
   },
   {
     state: "price-changed",
@@ -351,37 +356,48 @@ export const screens: readonly Screen[] = [
     before: money(1),
     total: money(1),
     effect: { becomes: ["black"], activity: "P-1" },
-    ...who,
+    ...sampleHeader,
   },
-  { state: "price-changed", title: "Rapport", printer, before: money(1), total: money(99_999_900), ...who },
+  {
+    state: "price-changed",
+    title: "Rapport",
+    printer,
+    before: money(1),
+    total: money(99_999_900),
+    ...sampleHeader,
+  },
   ...reviews.map(
     (review): Screen => ({
       state: "result",
       ended: [
-        ended({ impressions: 1, charged: money(99_999_900), refunded: money(1), review }),
-        ended({ waits: true }),
-        ended({ waits: true, impressions: 0 }),
-        ...reasons.map((reason) => ended({ waits: true, impressions: 0, reasons: [reason] })),
+        buildEndedView({ impressions: 1, charged: money(99_999_900), refunded: money(1), review }),
+        buildEndedView({ waits: true }),
+        buildEndedView({ waits: true, impressions: 0 }),
+        ...reasons.map((reason) => buildEndedView({ waits: true, impressions: 0, reasons: [reason] })),
       ],
       impressions: 9_999,
       charged: money(99_999_900),
       refunded: money(99_999_900),
       waiting: 0,
-      ...who,
+      ...sampleHeader,
     }),
   ),
   ...[1, 20].map(
     (lost): Screen => ({
       state: "result",
       ended: Array.from({ length: lost }, () =>
-        ended({ impressions: 0, refunded: money(99), review: "printer-lost" }),
+        buildEndedView({ impressions: 0, refunded: money(99), review: "printer-lost" }),
       ),
       impressions: 0,
       charged: money(0),
       refunded: money(99),
       waiting: 0,
-      ...who,
+      ...sampleHeader,
     }),
   ),
-  { state: "countdown", seconds: 10, under: { state: "notice", problem: refuse("locked"), jobs: 0, ...who } },
+  {
+    state: "countdown",
+    seconds: 10,
+    under: { state: "notice", problem: refuse("locked"), jobs: 0, ...sampleHeader },
+  },
 ];

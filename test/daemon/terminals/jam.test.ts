@@ -1,13 +1,14 @@
-// Tests a stopped printer's terminal that is left alone: its owner may be gone, and the next key may be another user's.
+// Tests an unattended terminal whose printer has stopped: the owner may have left, so the next key may come
+// from another user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { screenOf } from "../../../daemon/terminals/session-screen.ts";
-import { press, visit } from "./life.ts";
+import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import { press, startSessionWithCard } from "./terminal-simulation.ts";
 
 test("a key at a printer that stood still for long wakes nobody's visit: when it goes on, its owner is signed out", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
   life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
@@ -19,12 +20,12 @@ test("a key at a printer that stood still for long wakes nobody's visit: when it
 });
 
 test("who stops a printer long after the last key sees how that job ends, and neither list nor credit", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
   life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
   life.wait(130_000);
-  assert.ok(!("credit" in screenOf(life.session, life.now)));
+  assert.ok(!("credit" in buildScreen(life.session, life.now)));
   const effects = life.hear({ name: "key", key: "2" });
   assert.ok(effects.some((effect) => effect.name === "stop" && effect.release === release));
   const settled = {
@@ -36,7 +37,7 @@ test("who stops a printer long after the last key sees how that job ends, and ne
   };
   life.hear({ name: "ended", id: release, settled });
   life.hear({ name: "changed", user: "amelie" as UserId });
-  const screen = screenOf(life.session, life.now);
+  const screen = buildScreen(life.session, life.now);
   assert.ok(screen.state === "result");
   assert.deepEqual(
     [screen.ended.map(({ title }) => title), screen.refunded, screen.waiting],
@@ -53,7 +54,7 @@ test("who stops a printer long after the last key sees how that job ends, and ne
 });
 
 test("a printer that asks about a new price after its owner has gone signs them out, and the document goes on waiting", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
   life.hear({ name: "progress", id: release, progress: { state: "stopped", mayStop: true } });
@@ -63,7 +64,7 @@ test("a printer that asks about a new price after its owner has gone signs them 
 });
 
 test("a terminal hands back what the rules did, tells of a rule that came since, and prints after a yes to that", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const effects = () =>
     life.asked.flatMap((effect) => (effect.name === "release" ? [effect.order.effect] : []));
@@ -73,7 +74,7 @@ test("a terminal hands back what the rules did, tells of a rule that came since,
     id: life.lastId,
     problem: { refused: "price-changed", with: { total: 100, effect: "black" } },
   });
-  assert.partialDeepStrictEqual(screenOf(life.session, life.now), {
+  assert.partialDeepStrictEqual(buildScreen(life.session, life.now), {
     state: "price-changed",
     effect: { becomes: ["black"] },
   });

@@ -1,12 +1,13 @@
-// A terminal service in memory: real prices and accounts of the domain, printers moved by the test. No store, no spool, no network.
+// An in-memory terminal service with the domain's real prices and accounts, and printers that the test
+// controls. It has no store, spool or network.
 import assert from "node:assert/strict";
 import {
+  type Account,
   capture,
   openAccount,
-  post,
+  postAmount,
   reserve,
-  spendable,
-  type Account,
+  spendableCredit,
 } from "../../../daemon/domain/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { PackedFacts, Ticket } from "../../../daemon/domain/document.ts";
@@ -22,54 +23,63 @@ import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Message } from "../../../daemon/domain/message.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
-import { type PriceProfile, type Quote, quote, quoteFirst } from "../../../daemon/domain/price.ts";
+import {
+  type PriceProfile,
+  type Quote,
+  quoteDocument,
+  quoteFirstImpressions,
+} from "../../../daemon/domain/price.ts";
+import { listMissingOptions } from "../../../daemon/domain/print-options.ts";
+import {
+  type Capabilities,
+  listOfferedFinishings,
+  listOmittedOptions,
+} from "../../../daemon/domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { missingOptions } from "../../../daemon/domain/print-options.ts";
-import { type Capabilities, finishingsOf, leftOut } from "../../../daemon/domain/printing.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
+import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
 import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
 import type { CreditView } from "../../../daemon/state/queries/credit.ts";
 import type { ActivityOwner } from "../../../daemon/terminals/states.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
-import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./newcomers.ts";
 import type { OtherPrinter, PrinterOutlook } from "../../../daemon/terminals/visit.ts";
+import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./service-entries.ts";
 
 export class MemoryService implements TerminalService {
   readonly users = new Map<UserId, User>();
   readonly accounts = new Map<UserId, Account>();
   readonly held = new Map<JobId, Job>();
   readonly prices = new Map<PrinterName, PriceProfile>();
-  /** Every release asked for, in order, refused or not. */
+  /** Every requested release, in order, including refused ones. */
   readonly asked: ReleaseRequest[] = [];
   readonly printing: PrintingNow[] = [];
   readonly told = new Map<UserId, readonly Message[]>();
   readonly wrongTries: string[] = [];
-  /** Refuses the next releases, oldest first. */
+  /** Refusals to return for the next releases, oldest first. */
   readonly refuseNext: Refusal[] = [];
-  /** Throws from the next thing asked. */
+  /** Error that the next call throws. */
   failNext: Error | undefined;
   lockedUntil: number | undefined;
-  /** Printers that stand still, and why. */
+  /** Stopped printers, with their reasons. */
   readonly stoppedAt = new Map<PrinterName, readonly string[]>();
   readonly able = new Map<PrinterName, Capabilities>();
-  /** Place for a job that no printer here prints now. */
+  /** Printer to suggest for a job that no local printer can print now. */
   other: OtherPrinter | undefined;
   readonly #cards = new Map<string, UserId>();
   readonly #codes = new Map<string, UserId>();
   readonly #locked = new Map<JobId, NewJob>();
-  /** Jobs whose PIN was typed, and whether that counts. */
+  /** Jobs whose PIN was entered, each with a check that the unlock is still valid. */
   readonly #open = new Map<JobId, () => boolean>();
   readonly #only = new Map<JobId, readonly string[]>();
   readonly #followers = new Map<() => void, UserId>();
   #number = 0;
 
-  /** `told` false: the terminal does not hear of it before it asks. */
-  price(printer: string, mono: number, color: number, told = true): void {
+  /** Sets a printer's prices. If `notify` is false, the terminal learns of them only when it next asks. */
+  price(printer: string, mono: number, color: number, notify = true): void {
     const name = printer as PrinterName;
     this.prices.set(name, { name: printer as PriceName, mono: money(mono), color: money(color), sizes: {} });
-    if (told) this.#changed();
+    if (notify) this.#changed();
   }
 
   user({
@@ -99,7 +109,7 @@ export class MemoryService implements TerminalService {
     };
     this.users.set(id, user);
     const account = openAccount(userAccount(id), credit !== undefined);
-    this.accounts.set(id, credit ? post(account, credit) : account);
+    this.accounts.set(id, credit ? postAmount(account, credit) : account);
     if (card !== undefined) this.#cards.set(card, id);
     if (code !== undefined) this.#codes.set(code, id);
     return user;
@@ -109,15 +119,15 @@ export class MemoryService implements TerminalService {
     const id = `u-${login}` as UserId;
     const account = this.accounts.get(id);
     assert.ok(account);
-    this.accounts.set(id, post(account, amount));
+    this.accounts.set(id, postAmount(account, amount));
     this.#changed(id);
   }
 
-  job({ only, ...asked }: NewJob): Job {
-    const job = jobOf(++this.#number, asked);
+  job({ only, ...newJob }: NewJob): Job {
+    const job = jobOf(++this.#number, newJob);
     this.held.set(job.id, job);
     if (only) this.#only.set(job.id, only);
-    if (asked.password !== undefined) this.#locked.set(job.id, asked);
+    if (newJob.password !== undefined) this.#locked.set(job.id, newJob);
     this.#changed(job.sender.user);
     return job;
   }
@@ -132,7 +142,7 @@ export class MemoryService implements TerminalService {
     this.#changed(was.sender.user);
   }
 
-  /** Refusals that the terminal told by itself. */
+  /** Refusals that the terminal itself decided and reported. */
   readonly refusals: Refusal[] = [];
 
   async refused(_request: unknown, refusal: Refusal): Promise<void> {
@@ -175,7 +185,7 @@ export class MemoryService implements TerminalService {
     const only = this.#only.get(id);
     if (only && !only.includes(printer))
       return refuse("document-format-not-supported", { name: printer, other: only[0] ?? "" });
-    if (missingOptions(ticket, this.able.get(printer) ?? {}).length > 0)
+    if (listMissingOptions(ticket, this.able.get(printer) ?? {}).length > 0)
       return refuse("printer-not-compatible", { name: printer });
     if (!profile) return refuse("no-such-thing", { kind: "printer", name: printer });
     const { suggested, black } = this.rules;
@@ -184,7 +194,7 @@ export class MemoryService implements TerminalService {
       !ticket.asSent &&
       ticket.color !== "monochrome" &&
       facts.pages !== facts.pages.toLowerCase();
-    const priced = quote(facts, isBlackened ? { ...ticket, color: "monochrome" } : ticket, profile);
+    const priced = quoteDocument(facts, isBlackened ? { ...ticket, color: "monochrome" } : ticket, profile);
     const ruled = {
       rules: ["r"],
       becomes: isBlackened ? (["black"] as const) : [],
@@ -193,22 +203,25 @@ export class MemoryService implements TerminalService {
     return isBlackened || suggested !== undefined ? { ...priced, ruled } : priced;
   }
 
-  /** A rule that prints in black or suggests a printer; `keepsColor`: people may have the colours back. */
+  /**
+   * Simulated print rules: force black, or suggest a printer. With `keepsColor`, users may switch back to
+   * colour.
+   */
   rules: { readonly black?: true; readonly keepsColor?: true; readonly suggested?: PrinterName } = {};
 
-  /** Activities of everybody. */
+  /** Activity codes that every user may choose. */
   codes: readonly string[] = [];
   activities(_of: ActivityOwner, search: string, from: number): ReturnType<TerminalService["activities"]> {
     const found = this.codes.filter((code) => code.includes(search)).map((name) => ({ name }));
     return { activities: found.slice(from, from + 9), total: found.length };
   }
 
-  /** A secret is a PIN here. */
+  /** Treats the secret as the user's PIN. */
   async signInByLogin(login: string, secret: string): Promise<User | Refusal> {
     return this.checkPin(`u-${login}` as UserId, secret);
   }
 
-  /** Jobs whose box does not answer. */
+  /** Jobs that are stored on an unreachable box. */
   readonly away = new Set<JobId>();
 
   outlook(id: JobId, printer: PrinterName, ticket: Ticket): PrinterOutlook {
@@ -217,9 +230,9 @@ export class MemoryService implements TerminalService {
     const gone = this.away.has(id) ? { away: { box: "north", seenAt: Date.UTC(2026, 0, 5, 9, 2) } } : {};
     const able = this.able.get(printer);
     const does = {
-      finishings: finishingsOf([able]),
+      finishings: listOfferedFinishings([able]),
       options: able ?? {},
-      ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}),
+      ...(facts ? { leavesOut: listOmittedOptions(ticket, facts, able) } : {}),
     };
     return {
       ...gone,
@@ -233,7 +246,7 @@ export class MemoryService implements TerminalService {
     return this.other;
   }
 
-  /** Stops a printer for these reasons; without any it works again. */
+  /** Stops a printer for the given reasons; with no reasons, the printer works again. */
   stop(printer: string, ...reasons: readonly string[]): void {
     if (reasons.length === 0) this.stoppedAt.delete(printer as PrinterName);
     else this.stoppedAt.set(printer as PrinterName, reasons);
@@ -246,7 +259,7 @@ export class MemoryService implements TerminalService {
       account && {
         balance: account.balance,
         reserved: account.reserved,
-        spendable: spendable(account),
+        spendable: spendableCredit(account),
         limited: account.limited,
       }
     );
@@ -303,7 +316,7 @@ export class MemoryService implements TerminalService {
       },
       end: (impressions, review) => {
         const profile = this.prices.get(request.printer) as PriceProfile;
-        const charged = quoteFirst(
+        const charged = quoteFirstImpressions(
           job.document?.facts as PackedFacts,
           request.ticket,
           profile,

@@ -1,18 +1,19 @@
-// Tests messages at a terminal before the list: read, confirmed there for the portal, too, or put off.
+// Tests messages that a terminal shows before the job list: reading, confirming (also for the portal) and
+// postponing them.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Message } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { countdownMs, messageReadMs, quietMs } from "../../../daemon/terminals/states.ts";
-import { createTerminal, type TerminalHandle, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { countdownMs, inactivityMs, messageReadMs } from "../../../daemon/terminals/states.ts";
+import { createTerminal, type TerminalHandle, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import type { Language } from "../../../daemon/words/index.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
 const hall = "hall" as PrinterName;
 const hugo = "u-hugo" as UserId;
@@ -47,55 +48,55 @@ beforeEach(() => {
 });
 
 const press = async (keys: string): Promise<void> => {
-  for (const key of keys) await terminal.key(terminalKey(key) ?? assert.fail(key));
+  for (const key of keys) await terminal.key(toTerminalKey(key) ?? assert.fail(key));
 };
-const told = (): string | undefined => {
+const shownMessage = (): string | undefined => {
   const screen = terminal.screen();
   return screen.state === "told" ? `${screen.message.id} ${screen.place}/${screen.of}` : screen.state;
 };
-const paged = (language: Language): string =>
-  twoLinePages(terminal.screen(), { language, currency: "EUR" })
+const twoLineText = (language: Language): string =>
+  drawTwoLinePages(terminal.screen(), { language, currency: "EUR" })
     .map((page) => page.join(" / "))
     .join(" | ");
 const text = (language: Language): string =>
-  textLines(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
-const left = (): string[] => service.messages(hugo).map(({ id }) => id);
+  drawTextScreen(terminal.screen(), { language, currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+const remainingMessages = (): string[] => service.messages(hugo).map(({ id }) => id);
 
 test("nobody is told before the PIN; * goes on from one message to the next, and one to confirm takes #", async () => {
   service.told.set(hugo, [message("lost", "info"), message("Essay", "confirm")]);
   service.job({ owner: "hugo", title: "b.pdf", pages: "a" });
   await terminal.card("H1");
-  assert.equal(told(), "pin");
+  assert.equal(shownMessage(), "pin");
   assert.doesNotMatch(JSON.stringify(terminal.screen()), /lost|Essay/);
   await press("2580#");
-  assert.equal(told(), "lost 1/2");
+  assert.equal(shownMessage(), "lost 1/2");
   assert.match(text("en"), /Message 1 of 2 “lost” expired\..*\* continue 1–9 choose 0 all/);
-  assert.match(paged("fr"), /\| \*continuer \/ 1-9 0tout #impr\.$/);
+  assert.match(twoLineText("fr"), /\| \*continuer \/ 1-9 0tout #impr\.$/);
   clock.advance(messageReadMs);
   await press("*");
-  assert.deepEqual([told(), left()], ["Essay 2/2", ["Essay"]]);
+  assert.deepEqual([shownMessage(), remainingMessages()], ["Essay 2/2", ["Essay"]]);
   assert.match(
-    paged("en"),
+    twoLineText("en"),
     /^“Essay” expired\. \/ Send it again to \|.*\| I have read it: \/ #yes \*later \| 2 documents \/ 1-9 0all #print$/,
   );
-  assert.match(paged("fr"), /\| J'ai lu : \/ #oui \*plus tard \|/);
+  assert.match(twoLineText("fr"), /\| J'ai lu : \/ #oui \*plus tard \|/);
   clock.advance(messageReadMs);
   await press("#");
-  assert.deepEqual([told(), left()], ["list", []]);
+  assert.deepEqual([shownMessage(), remainingMessages()], ["list", []]);
 });
 
 test("put off, or left lying, it is there at the next visit", async () => {
   service.told.set(hugo, [message("Essay", "confirm")]);
   await terminal.login("hugo", "2580");
   await press("*");
-  assert.deepEqual([told(), left()], ["list", ["Essay"]]);
+  assert.deepEqual([shownMessage(), remainingMessages()], ["list", ["Essay"]]);
   await press("*");
   await terminal.login("hugo", "2580");
-  assert.equal(told(), "Essay 1/1");
-  clock.advance(quietMs);
-  assert.equal(told(), "countdown");
+  assert.equal(shownMessage(), "Essay 1/1");
+  clock.advance(inactivityMs);
+  assert.equal(shownMessage(), "countdown");
   clock.advance(countdownMs);
-  assert.deepEqual([told(), left()], ["idle", ["Essay"]]);
+  assert.deepEqual([shownMessage(), remainingMessages()], ["idle", ["Essay"]]);
 });
 
 test("a box that cannot note it now lets the person go on, and tells them again", async () => {
@@ -103,7 +104,7 @@ test("a box that cannot note it now lets the person go on, and tells them again"
   await terminal.login("hugo", "2580");
   service.failNext = new Error("the store is away");
   await terminal.read("Essay");
-  assert.deepEqual([told(), left()], ["list", ["Essay"]]);
+  assert.deepEqual([shownMessage(), remainingMessages()], ["list", ["Essay"]]);
 });
 
 test("what was printed is told once: where it is only for information, the result said it", async () => {
@@ -112,7 +113,7 @@ test("what was printed is told once: where it is only for information, the resul
     message("b", "confirm", { event: "printed" }),
   ]);
   await terminal.login("hugo", "2580");
-  assert.equal(told(), "b 1/1");
+  assert.equal(shownMessage(), "b 1/1");
 });
 
 test("automatic release prints at once; its owner reads after the result", async () => {
@@ -126,7 +127,7 @@ test("automatic release prints at once; its owner reads after the result", async
   await new Promise((resolve) => setImmediate(resolve));
   assert.equal(terminal.screen().state, "result");
   await press("#");
-  assert.equal(told(), "Essay 1/1");
+  assert.equal(shownMessage(), "Essay 1/1");
   await terminal.read("Essay");
-  assert.deepEqual([told(), service.messages(auto)], ["list", []]);
+  assert.deepEqual([shownMessage(), service.messages(auto)], ["list", []]);
 });

@@ -1,5 +1,5 @@
-// Tests warnings about a printer before a user confirms: stopped, missing features, alternatives; prints of a user who left; and a login
-// typed on the screen.
+// Tests a terminal's warnings before a user confirms (stopped printer, missing features, alternatives),
+// prints of a user who has left, and typing a login.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
@@ -11,14 +11,14 @@ import {
   createTerminal,
   pageMs,
   type TerminalHandle,
-  terminalKey,
+  toTerminalKey,
 } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import type { Language } from "../../../daemon/words/index.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
 const [hall, cdi] = ["hall", "cdi"] as unknown as [PrinterName, PrinterName];
 const black: Capabilities = {
@@ -53,7 +53,7 @@ beforeEach(() => {
 });
 
 const press = async (keys: string): Promise<void> => {
-  for (const key of keys) await terminal.key(terminalKey(key) ?? assert.fail(key));
+  for (const key of keys) await terminal.key(toTerminalKey(key) ?? assert.fail(key));
 };
 function shows<S extends "idle" | "job" | "list" | "basket" | "releasing" | "message">(
   state: S,
@@ -62,13 +62,13 @@ function shows<S extends "idle" | "job" | "list" | "basket" | "releasing" | "mes
   assert.equal(screen.state, state);
   return screen as ScreenOf<S>;
 }
-/** Every page of two lines, one after the other. */
-const paged = (language: Language): string =>
-  twoLinePages(terminal.screen(), { language, currency: "EUR", zone: "Europe/Paris" })
+/** Returns all pages of the two-line display as one text. */
+const twoLineText = (language: Language): string =>
+  drawTwoLinePages(terminal.screen(), { language, currency: "EUR", zone: "Europe/Paris" })
     .map((page) => page.join(" / "))
     .join(" | ");
 const text = (): string =>
-  textLines(terminal.screen(), { language: "en", currency: "EUR", zone: "Europe/Paris" })
+  drawTextScreen(terminal.screen(), { language: "en", currency: "EUR", zone: "Europe/Paris" })
     .join(" ")
     .replaceAll(/\s+/g, " ");
 
@@ -76,7 +76,7 @@ test("a job whose box does not answer is on the list, says since when, and what 
   service.away.add(service.job({ owner: "hugo", title: "a.pdf", pages: "Aa" }).id);
   await terminal.card("H1");
   assert.match(text(), /a\.pdf .*last seen 5 Jan, 10:02/);
-  assert.match(paged("fr"), /1 a\.pdf \/ vu à 10:02/);
+  assert.match(twoLineText("fr"), /1 a\.pdf \/ vu à 10:02/);
   await press("#");
   assert.match(
     text(),
@@ -98,11 +98,11 @@ test("a printer that jams while its owner looks says so, names the one beside it
   );
   assert.match(text(), /hall has stopped: the paper is jammed\. cdi, next to it, can print it: €0\.08\./);
   assert.match(
-    paged("en"),
+    twoLineText("en"),
     /\| hall \/ is stopped \| the paper is \/ jammed \| 5 cdi \/ €0\.08 \|.*Credit left \/ €4\.75 \|/,
   );
   assert.match(
-    paged("fr"),
+    twoLineText("fr"),
     /\| hall \/ est arrêtée \| bourrage de \/ papier \| 5 cdi \/ 0,08 € \|.*Il restera \/ 4,75 € \|/,
   );
   await press("5");
@@ -112,8 +112,8 @@ test("a printer that jams while its owner looks says so, names the one beside it
     ["cdi", 800, undefined, ["color"]],
   );
   assert.match(text(), /cdi prints in black only\./);
-  assert.match(paged("en"), /\| cdi \/ prints in black \|.*Credit left \/ €4\.92/);
-  assert.match(paged("fr"), /\| cdi \/ sera en noir \|/);
+  assert.match(twoLineText("en"), /\| cdi \/ prints in black \|.*Credit left \/ €4\.92/);
+  assert.match(twoLineText("fr"), /\| cdi \/ sera en noir \|/);
 });
 
 test("where no printer here prints it, one elsewhere is named; where one here does, only one that costs less", async () => {
@@ -123,11 +123,11 @@ test("where no printer here prints it, one elsewhere is named; where one here do
   await terminal.card("H1");
   await press("#");
   assert.deepEqual(shows("job").row.nearest, { printer: "attic", price: 300, here: false });
-  assert.match(paged("fr"), /ou attic \/ 0,03 €/);
+  assert.match(twoLineText("fr"), /ou attic \/ 0,03 €/);
   service.stop("hall");
   clock.advance(200);
   assert.match(text(), /Cheaper at attic: €0\.03 instead of €0\.05\./);
-  assert.match(paged("fr"), /ou attic \/ 0,03 €/);
+  assert.match(twoLineText("fr"), /ou attic \/ 0,03 €/);
   service.other = { printer: "attic" as PrinterName, price: money(500) };
   service.price("hall", 500, 500);
   clock.advance(200);
@@ -163,7 +163,7 @@ test("of a job whose PIN is not typed yet no price is told, elsewhere neither", 
   await press("1");
   assert.doesNotMatch(text(), /attic/);
   await press("#");
-  assert.doesNotMatch(text() + paged("fr"), /attic|0[.,]03/);
+  assert.doesNotMatch(text() + twoLineText("fr"), /attic|0[.,]03/);
 });
 
 test("A3 where there is none is said before yes", async () => {
@@ -172,8 +172,8 @@ test("A3 where there is none is said before yes", async () => {
   await terminal.card("H1");
   await press("#");
   assert.deepEqual(shows("job").row.leavesOut, ["a3"]);
-  assert.match(paged("en"), /\| hall \/ has no A3 \|/);
-  assert.match(paged("fr"), /\| hall \/ n'a pas d'A3 \|/);
+  assert.match(twoLineText("en"), /\| hall \/ has no A3 \|/);
+  assert.match(twoLineText("fr"), /\| hall \/ n'a pas d'A3 \|/);
 });
 
 test("whoever leaves while it prints leaves a screen for the next, which says only what goes on", async () => {
@@ -185,14 +185,14 @@ test("whoever leaves while it prints leaves a screen for the next, which says on
   const { behind } = shows("idle");
   assert.deepEqual(behind, [{ printer: "hall", impressions: 1, expected: 3, stopped: false }]);
   assert.match(text(), /hall is still printing: 1 \/ 3\. You can start\./);
-  assert.equal(paged("en"), "Show your card / or type a code | hall / prints 1/3");
-  assert.equal(paged("fr"), "Passez la carte / ou tapez un code | hall / imprime 1/3");
+  assert.equal(twoLineText("en"), "Show your card / or type a code | hall / prints 1/3");
+  assert.equal(twoLineText("fr"), "Passez la carte / ou tapez un code | hall / imprime 1/3");
   let turned = 0;
   const unfollow = terminal.follow(() => turned++);
   clock.advance(2 * pageMs);
   assert.equal(turned, 2, "the display turns to it by itself");
   service.printing[0]?.tell({ state: "stopped", impressions: 1 });
-  assert.match(paged("fr"), /\| hall \/ est arrêtée$/);
+  assert.match(twoLineText("fr"), /\| hall \/ est arrêtée$/);
   assert.doesNotMatch(JSON.stringify(terminal.screen()), /secret|Hugo|hugo/);
   await terminal.card("A1");
   assert.equal(terminal.screen().state, "pin", "the next person begins at once");

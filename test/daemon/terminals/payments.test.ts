@@ -1,18 +1,19 @@
-// Tests coins, cards and change at a terminal, in memory: what is shown, what is asked of the devices, and who gets what back.
+// Tests coins, bank cards and change at an in-memory terminal: the screens, the requests to the devices, and
+// refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
+import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
-import { createTerminal, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
-/** Devices of one terminal, moved by the test. */
+/** Fake payment devices of one terminal, controlled by the test. */
 class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "payByCard" | "cancelCard"> {
   readonly acts: string[] = [];
   change: { readonly code?: string; readonly amount?: Money } = {};
@@ -48,7 +49,7 @@ class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "pa
   }
 }
 
-async function place({ guest = false, credit = 0, cards = true } = {}) {
+async function setUpTerminal({ guest = false, credit = 0, cards = true } = {}) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const payments = new Payments();
@@ -71,19 +72,19 @@ async function place({ guest = false, credit = 0, cards = true } = {}) {
   };
   const key = async (names: string): Promise<void> => {
     for (const name of names) {
-      void terminal.key(terminalKey(name) ?? assert.fail(name));
+      void terminal.key(toTerminalKey(name) ?? assert.fail(name));
       await settle();
     }
   };
   const text = (): string =>
-    textLines(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
+    drawTextScreen(terminal.screen(), { language: "en", currency: "EUR" }).join(" ").replaceAll(/\s+/g, " ");
   await terminal.card("H1");
   await settle();
   return { service, payments, terminal, key, text, settle, acts: payments.acts };
 }
 
 test("the slot is open while somebody is signed in; coins are shown, and keep the visit alive", async () => {
-  const { payments, key, text, settle, acts, terminal } = await place();
+  const { payments, key, text, settle, acts, terminal } = await setUpTerminal();
   assert.deepEqual(acts, ["open u-hugo"]);
   await settle(25_000);
   payments.coin(money(20_000));
@@ -99,7 +100,7 @@ test("the slot is open while somebody is signed in; coins are shown, and keep th
 });
 
 test("a card pays what the credit lacks, and hears the end when the print is over", async () => {
-  const { service, payments, key, text, settle, acts } = await place({ credit: 300 });
+  const { service, payments, key, text, settle, acts } = await setUpTerminal({ credit: 300 });
   await key("##");
   assert.match(text(), /Hold your card to the card terminal: €0\.05/);
   service.accounts.set(
@@ -116,7 +117,7 @@ test("a card pays what the credit lacks, and hears the end when the print is ove
 });
 
 test("a payment by card can be given up, and leaves the document waiting", async () => {
-  const { service, key, text, acts } = await place();
+  const { service, key, text, acts } = await setUpTerminal();
   await key("##");
   await key("*");
   assert.deepEqual(acts.at(-1), "cancel");
@@ -125,7 +126,7 @@ test("a payment by card can be given up, and leaves the document waiting", async
 });
 
 test("where no card pays, lacking credit is refused as ever; a coin leads back to the document", async () => {
-  const { payments, key, text, settle } = await place({ cards: false });
+  const { payments, key, text, settle } = await setUpTerminal({ cards: false });
   await key("##");
   assert.match(text(), /Not enough credit. You need €0\.08 more\. .*back/);
   payments.coin(money(100));
@@ -134,7 +135,7 @@ test("where no card pays, lacking credit is refused as ever; a coin leads back t
 });
 
 test("people without an account get their change when they leave, and a code for the rest", async () => {
-  const { payments, key, text, acts } = await place({ guest: true, credit: 3_000 });
+  const { payments, key, text, acts } = await setUpTerminal({ guest: true, credit: 3_000 });
   payments.coin(money(3_000));
   payments.change = { code: "ABCD-EFGH-JKLM", amount: money(1_000) };
   await key("*");

@@ -1,5 +1,6 @@
-// Plays a visit from a file (visits/*.txt): the inputs, and the terminal's screens, as text and on two lines.
-// `node test/daemon/terminals/play.ts FILE…` writes the current screens into the files, to be read before they are committed.
+// Replays a scripted terminal session (visits/*.txt): its inputs, and the resulting screens as text and as a
+// two-line display. `node test/daemon/terminals/play.ts FILE…` rewrites the screens in the files; review them
+// before committing.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -7,24 +8,27 @@ import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName, QueueName } from "../../../daemon/domain/ids.ts";
 import type { IdentityStrength } from "../../../daemon/domain/job.ts";
-import { neverAsked } from "../../../daemon/domain/printing.ts";
 import { parseMoney } from "../../../daemon/domain/money.ts";
-import { refuse, type RefusalCode } from "../../../daemon/domain/refusal.ts";
+import { defaultCapabilities } from "../../../daemon/domain/printing.ts";
+import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
 import type { ReleaseMode } from "../../../daemon/domain/user.ts";
+import { createTerminal, type TerminalHandle, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages, padColumns } from "../../../daemon/terminals/two-lines.ts";
 import type { Viewer } from "../../../daemon/terminals/viewer.ts";
-import { createTerminal, type TerminalHandle, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { padColumns, twoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import type { Language } from "../../../daemon/words/index.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
 type Facts = Readonly<Record<string, string>>;
 
-/** The whole transcript of the script in `text`: its own lines, and after each act the screen. */
-export async function play(text: string): Promise<string> {
-  const stage = new Stage();
+/**
+ * Runs the script in `text` and returns its transcript: the script's lines, each action followed by the
+ * screen.
+ */
+export async function playScript(text: string): Promise<string> {
+  const stage = new ScriptPlayer();
   const lines: string[] = [];
   for (const line of text.split("\n").filter((each) => /^[#=>]/.test(each))) {
     lines.push(line);
@@ -35,7 +39,7 @@ export async function play(text: string): Promise<string> {
   return `${lines.join("\n").trimEnd()}\n`;
 }
 
-class Stage {
+class ScriptPlayer {
   readonly clock = new ManualClock();
   readonly service = new MemoryService();
   readonly #titles = new Map<string, string>();
@@ -49,13 +53,13 @@ class Stage {
   #terminal: TerminalHandle | undefined;
 
   set(line: string): void {
-    const { noun, name, facts } = parsed(line);
+    const { noun, name, facts } = parseLine(line);
     if (noun === "language") this.#reader = { ...this.#reader, language: name as Language };
     else if (noun === "printer") {
-      this.service.price(name, amount(facts["mono"]), amount(facts["color"]));
+      this.service.price(name, parseAmount(facts["mono"]), parseAmount(facts["color"]));
       if (facts["title"]) this.#titles.set(name, facts["title"]);
       if (facts["staples"])
-        this.service.able.set(name as PrinterName, { ...neverAsked, finishings: { staple: 4 } });
+        this.service.able.set(name as PrinterName, { ...defaultCapabilities, finishings: { staple: 4 } });
       if (!this.#printers.includes(name as PrinterName)) this.#printers.push(name as PrinterName);
     } else if (noun === "queue") {
       if (facts["release"] === "automatic") this.service.automatic.push(name as QueueName);
@@ -93,16 +97,21 @@ class Stage {
       clock: this.clock,
       log: { warn: () => undefined, error: () => undefined },
     }));
-    const { noun, name, facts } = parsed(line);
+    const { noun, name, facts } = parseLine(line);
     if (noun === "card") await terminal.card(name);
     else if (noun === "keys")
-      for (const key of name) await terminal.key(terminalKey(key) ?? assert.fail(key));
+      for (const key of name) await terminal.key(toTerminalKey(key) ?? assert.fail(key));
     else if (noun === "type") await terminal.secret(name);
     else if (noun === "wait") this.clock.advance(Number(name) * 1000);
     else if (noun === "look") assert.equal(name, "");
     else if (noun === "printer") this.#printer(name, facts);
     else if (noun === "price")
-      this.service.price(name, amount(facts["mono"]), amount(facts["color"]), facts["told"] !== "no");
+      this.service.price(
+        name,
+        parseAmount(facts["mono"]),
+        parseAmount(facts["color"]),
+        facts["told"] !== "no",
+      );
     else if (noun === "inspected")
       this.service.inspected(
         [...this.service.held.values()].find(({ title }) => title === name)?.id ?? assert.fail(name),
@@ -110,10 +119,11 @@ class Stage {
       );
     else if (noun === "refuse") this.service.refuseNext.push(refuse(name as RefusalCode));
     else this.set(line);
-    // A change is told within a moment, and answers come on later turns of the event loop.
+    // Advance the clock a little, because changes are announced after a short delay and answers arrive on
+    // later turns of the event loop.
     if (noun !== "wait") this.clock.advance(100);
     for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
-    return shown(terminal, this.#reader);
+    return renderScreen(terminal, this.#reader);
   }
 
   #printer(what: string, facts: Facts): void {
@@ -137,19 +147,19 @@ class Stage {
   }
 }
 
-const amount = (fact: string | undefined): number =>
+const parseAmount = (fact: string | undefined): number =>
   fact === undefined ? 0 : (parseMoney(fact) ?? assert.fail(fact));
 
-function shown(terminal: TerminalHandle, reader: Viewer): string[] {
+function renderScreen(terminal: TerminalHandle, reader: Viewer): string[] {
   const screen = terminal.screen();
-  const pad = twoLinePages(screen, reader).map(([first, second]) =>
+  const pad = drawTwoLinePages(screen, reader).map(([first, second]) =>
     `   ${first.padEnd(padColumns)} ║ ${second}`.trimEnd(),
   );
-  return [...textLines(screen, reader).map((line) => ` │ ${line}`.trimEnd()), ...pad];
+  return [...drawTextScreen(screen, reader).map((line) => ` │ ${line}`.trimEnd()), ...pad];
 }
 
-/** `noun name fact=value fact="two words"`. */
-function parsed(line: string): { readonly noun: string; readonly name: string; readonly facts: Facts } {
+/** Parses a line of the form `noun name fact=value fact="two words"`. */
+function parseLine(line: string): { readonly noun: string; readonly name: string; readonly facts: Facts } {
   const words = [...line.matchAll(/(?:(\w+)=)?(?:"([^"]*)"|(\S+))/g)].map((match) => ({
     fact: match[1],
     value: match[2] ?? match[3] ?? "",
@@ -165,5 +175,5 @@ function parsed(line: string): { readonly noun: string; readonly name: string; r
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
-  for (const file of process.argv.slice(2)) writeFileSync(file, await play(readFileSync(file, "utf8")));
+  for (const file of process.argv.slice(2)) writeFileSync(file, await playScript(readFileSync(file, "utf8")));
 }

@@ -1,110 +1,123 @@
-// Tests random lives of a terminal: rules that hold whatever is pressed, read, answered late, badly or never. A failure prints the seed.
+// Property test of a terminal: its invariants hold for any keys and cards, and for late, bad or missing
+// answers. A failure prints the seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import type { QueueName } from "../../../daemon/domain/ids.ts";
 import {
-  answerMs,
   countdownMs,
   type Effect,
+  inactivityMs,
   messageMs,
-  quietMs,
+  requestTimeoutMs,
   sameCardMs,
   stopGiveUpMs,
   type TerminalKey,
 } from "../../../daemon/terminals/states.ts";
-import { people, persons } from "./crowd.ts";
-import { Life } from "./life.ts";
+import { people, persons } from "./sample-users.ts";
+import { TerminalSimulation } from "./terminal-simulation.ts";
 
 const keys: readonly TerminalKey[] = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "enter", "back"];
 
-type Act = (life: Life) => void;
+type Act = (simulation: TerminalSimulation) => void;
 
-/** Signs a user in without trouble: chance alone seldom gets as far as a list. */
-const arrive =
+/** Signs a user in successfully, because random input alone rarely reaches the job list. */
+const signIn =
   (number: string): Act =>
-  (life) => {
-    life.hear({ name: "card", number });
+  (simulation) => {
+    simulation.hear({ name: "card", number });
     for (let answers = 0; answers < 3; answers++) {
-      const last = life.open.at(-1);
-      if (last && last.name !== "release") life.answer(last, 1);
+      const last = simulation.open.at(-1);
+      if (last && last.name !== "release") simulation.answer(last, 1);
     }
   };
 
 const act: fc.Arbitrary<Act> = fc.oneof(
-  { weight: 1, arbitrary: fc.constantFrom("card-amelie", "card-robot").map(arrive) },
+  { weight: 1, arbitrary: fc.constantFrom("card-amelie", "card-robot").map(signIn) },
   {
     weight: 1,
     arbitrary: fc.constantFrom(...Object.keys(people), "card-unknown").map(
       (number): Act =>
-        (life) =>
-          void life.hear({ name: "card", number }),
+        (simulation) =>
+          void simulation.hear({ name: "card", number }),
     ),
   },
-  // Enter more often than the others: it goes deepest.
+  // Press Enter more often than other keys, because it reaches the deepest states.
   {
     weight: 8,
     arbitrary: fc.constantFrom<TerminalKey>(...keys, "enter", "enter", "enter").map(
       (key): Act =>
-        (life) =>
-          void life.hear({ name: "key", key }),
+        (simulation) =>
+          void simulation.hear({ name: "key", key }),
     ),
   },
   {
     weight: 10,
     arbitrary: fc.nat(1_000).map(
       (how): Act =>
-        (life) =>
-          life.open.length > 0 && life.answer(life.open[how % life.open.length] as Effect, how),
+        (simulation) =>
+          simulation.open.length > 0 &&
+          simulation.answer(simulation.open[how % simulation.open.length] as Effect, how),
     ),
   },
   {
     weight: 1,
     arbitrary: fc.nat(1_000).map(
       (how): Act =>
-        (life) =>
-          life.asked.length > 0 && life.answer(life.asked[how % life.asked.length] as Effect, how),
+        (simulation) =>
+          simulation.asked.length > 0 &&
+          simulation.answer(simulation.asked[how % simulation.asked.length] as Effect, how),
     ),
   },
   {
     weight: 2,
     arbitrary: fc.constantFrom(500, 1_000, 10_000, 30_000, 200_000).map(
       (ms): Act =>
-        (life) =>
-          life.wait(ms),
+        (simulation) =>
+          simulation.wait(ms),
     ),
   },
   {
     weight: 1,
     arbitrary: fc.constantFrom(...persons).map(
       ({ id }): Act =>
-        (life) =>
-          void life.hear({ name: "changed", user: id }),
+        (simulation) =>
+          void simulation.hear({ name: "changed", user: id }),
     ),
   },
-  { weight: 1, arbitrary: fc.constant((life: Life) => void life.hear({ name: "secret", secret: "sésame" })) },
   {
     weight: 1,
-    arbitrary: fc.constant((life: Life) => void life.hear({ name: "identify", queue: "q" as QueueName })),
+    arbitrary: fc.constant(
+      (simulation: TerminalSimulation) => void simulation.hear({ name: "secret", secret: "sésame" }),
+    ),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.constant(
+      (simulation: TerminalSimulation) => void simulation.hear({ name: "identify", queue: "q" as QueueName }),
+    ),
   },
 );
 
-/** The longest a terminal can keep to itself: a stopped printer, or an answer that never comes, then the message about it. */
-const longestMs = Math.max(stopGiveUpMs, answerMs + quietMs + countdownMs) + messageMs;
+/**
+ * The longest time until a terminal is idle again: a stopped printer or an unanswered request, followed by
+ * the message about it.
+ */
+const longestMs = Math.max(stopGiveUpMs, requestTimeoutMs + inactivityMs + countdownMs) + messageMs;
 
 test("whatever happens: no throw, no sheet without a yes, nobody's jobs to another, every screen fits, and at last it rests", () => {
   const met = new Set<string>();
   let released = 0;
   fc.assert(
     fc.property(fc.array(act, { maxLength: 150, size: "max" }), (acts) => {
-      const life = new Life();
+      const simulation = new TerminalSimulation();
       for (const each of acts) {
-        each(life);
-        met.add(life.session.state.name);
+        each(simulation);
+        met.add(simulation.session.state.name);
       }
-      assert.ok(life.rest() <= longestMs);
-      assert.equal(life.session.state.name, "idle");
-      released += life.released;
+      assert.ok(simulation.rest() <= longestMs);
+      assert.equal(simulation.session.state.name, "idle");
+      released += simulation.released;
     }),
     { numRuns: 500 },
   );
@@ -118,15 +131,15 @@ test("an answer meant for an earlier visit changes nothing", () => {
       fc.array(act, { maxLength: 60, size: "max" }),
       fc.array(fc.nat(1_000), { maxLength: 20 }),
       (acts, answers) => {
-        const life = new Life();
-        for (const each of acts) each(life);
-        life.now += sameCardMs;
-        const before = life.asked.filter(({ name }) => name !== "release");
-        life.hear({ name: "card", number: "card-amelie" });
-        const { state } = life.session;
+        const simulation = new TerminalSimulation();
+        for (const each of acts) each(simulation);
+        simulation.now += sameCardMs;
+        const before = simulation.asked.filter(({ name }) => name !== "release");
+        simulation.hear({ name: "card", number: "card-amelie" });
+        const { state } = simulation.session;
         for (const how of answers)
-          if (before.length > 0) life.answer(before[how % before.length] as Effect, how);
-        assert.deepEqual(life.session.state, state);
+          if (before.length > 0) simulation.answer(before[how % before.length] as Effect, how);
+        assert.deepEqual(simulation.session.state, state);
       },
     ),
     { numRuns: 200 },

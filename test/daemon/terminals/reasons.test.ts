@@ -1,4 +1,4 @@
-// Tests the reasons of a stopped printer, as the user before it reads them.
+// Tests the text that a terminal shows for a stopped printer's reasons.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reasonsText } from "../../../daemon/terminals/viewer.ts";

@@ -1,19 +1,20 @@
-// Tests what print rules and activities mean at the screen beside a printer: colours back, a suggested printer, one code among thousands.
+// Tests print rules and activities at a terminal: restoring colour, a suggested printer, and finding one
+// activity code among thousands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
-import { createTerminal, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
-/** Hugo has shown his card; one page in colour waits. */
-async function visit(rules: MemoryService["rules"], codes: readonly string[] = []) {
+/** Signs Hugo in by card, with one colour page held. */
+async function startSession(rules: MemoryService["rules"], codes: readonly string[] = []) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
@@ -40,20 +41,20 @@ async function visit(rules: MemoryService["rules"], codes: readonly string[] = [
   };
   const keys = async (typed: string): Promise<void> => {
     for (const name of typed) {
-      await terminal.key(terminalKey(name) ?? assert.fail(name));
+      await terminal.key(toTerminalKey(name) ?? assert.fail(name));
       await settle();
     }
   };
   const reader = { language: "en", currency: "EUR" } as const;
-  const text = (): string => textLines(terminal.screen(), reader).join(" ").replaceAll(/\s+/g, " ");
-  const pad = (): string => twoLinePages(terminal.screen(), reader).flat().join(" ");
+  const text = (): string => drawTextScreen(terminal.screen(), reader).join(" ").replaceAll(/\s+/g, " ");
+  const pad = (): string => drawTwoLinePages(terminal.screen(), reader).flat().join(" ");
   await terminal.card("H1");
   await settle();
   return { service, terminal, keys, text, pad, settle, answered };
 }
 
 test("a rule prints it in black, and whoever may have the colours back gets them at their price with one key", async () => {
-  const { service, keys, text } = await visit({ black: true, keepsColor: true });
+  const { service, keys, text } = await startSession({ black: true, keepsColor: true });
   await keys("#");
   assert.match(text(), /€0\.05.*Print in colour.*A rule prints this in black/);
   await keys("2");
@@ -67,7 +68,7 @@ test("a rule prints it in black, and whoever may have the colours back gets them
 });
 
 test("for others it stays black, whatever key they press", async () => {
-  const { service, keys, text } = await visit({ black: true });
+  const { service, keys, text } = await startSession({ black: true });
   await keys("#2");
   assert.match(text(), /€0\.05.*A rule prints this in black/);
   assert.doesNotMatch(text(), /Print in colour/);
@@ -76,7 +77,7 @@ test("for others it stays black, whatever key they press", async () => {
 });
 
 test("the printer that a rule suggests is offered before a cheaper one, and one key goes there; the saving is known", async () => {
-  const { service, keys, text } = await visit({ suggested: "copier" as PrinterName });
+  const { service, keys, text } = await startSession({ suggested: "copier" as PrinterName });
   await keys("#");
   assert.match(text(), /Cheaper at copier: €0\.09 instead of €0\.20/);
   await keys("5#");
@@ -88,7 +89,7 @@ test("the printer that a rule suggests is offered before a cheaper one, and one 
 
 test("an activity is one digit away among nine, turned to, or chosen as soon as it is found; and kept with the document", async () => {
   const codes = Array.from({ length: 5_000 }, (_, i) => `P-${String(i).padStart(4, "0")}`);
-  const { service, terminal, keys, text, pad, answered } = await visit({}, codes);
+  const { service, terminal, keys, text, pad, answered } = await startSession({}, codes);
   service.refuseNext.push(refuse("activity-needed", { activities: "" }));
   await keys("##");
   assert.match(text(), /What is “poster” for\? 1 P-0000 .* 9 P-0008 .*0 more/);

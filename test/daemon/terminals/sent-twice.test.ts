@@ -1,18 +1,19 @@
-// Tests a document sent twice, at a terminal: marked, and printed only when a user asks for it itself.
+// Tests that a terminal marks a document that was sent twice, and prints it only if the user selects it
+// explicitly.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import type { ReleaseMode } from "../../../daemon/domain/user.ts";
-import { createTerminal, terminalKey } from "../../../daemon/terminals/terminal.ts";
-import { textLines } from "../../../daemon/terminals/text.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import type { Language } from "../../../daemon/words/index.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
-async function visit(release: ReleaseMode) {
+async function startSession(release: ReleaseMode) {
   const service = new MemoryService();
   const clock = new ManualClock();
   const log = { warn: () => undefined, error: () => undefined };
@@ -34,13 +35,13 @@ async function visit(release: ReleaseMode) {
     for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
   };
   const press = async (keys: string): Promise<void> => {
-    for (const key of keys) await terminal.key(terminalKey(key) ?? assert.fail(key));
+    for (const key of keys) await terminal.key(toTerminalKey(key) ?? assert.fail(key));
     await settle();
   };
   const text = (language: Language): string => {
     const reader = { language, currency: "EUR" };
-    const pad = twoLinePages(terminal.screen(), reader).flat();
-    return [...textLines(terminal.screen(), reader), "|", ...pad].join(" ").replaceAll(/\s+/g, " ");
+    const pad = drawTwoLinePages(terminal.screen(), reader).flat();
+    return [...drawTextScreen(terminal.screen(), reader), "|", ...pad].join(" ").replaceAll(/\s+/g, " ");
   };
   return {
     service,
@@ -55,7 +56,7 @@ async function visit(release: ReleaseMode) {
 }
 
 test("“all” leaves out what was sent twice, which says so; its own key chooses it", async () => {
-  const { terminal, press, text, first, again, asked, service, settle } = await visit("manual");
+  const { terminal, press, text, first, again, asked, service, settle } = await startSession("manual");
   assert.match(text("en"), /sent twice · €0\.05 .*\| .*essay sent twice/);
   assert.match(text("fr"), /envoyé deux fois · 0,05 € .*\| .*essay envoyé deux fois/);
   const chosen = () => {
@@ -79,7 +80,7 @@ test("“all” leaves out what was sent twice, which says so; its own key choos
 });
 
 test("automatic release prints the first alone, also once that one is gone", async () => {
-  const { service, terminal, settle, first, asked } = await visit("automatic");
+  const { service, terminal, settle, first, asked } = await startSession("automatic");
   await settle();
   assert.deepEqual(asked(), [first.id]);
   service.printing[0]?.end(1);

@@ -1,17 +1,17 @@
-// The sharp corners of a session, each a short story.
+// Tests edge cases of a terminal session, one short scenario each.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { QueueName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { screenOf } from "../../../daemon/terminals/session-screen.ts";
-import { countdownMs, identifyMs, quietMs, sameCardMs } from "../../../daemon/terminals/states.ts";
+import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
+import { countdownMs, identifyMs, inactivityMs, sameCardMs } from "../../../daemon/terminals/states.ts";
 import type { Person } from "../../../daemon/terminals/visit.ts";
-import { job, people, priceOf } from "./crowd.ts";
-import { Life, press, visit } from "./life.ts";
+import { buildJob, people, priceOf } from "./sample-users.ts";
+import { press, startSessionWithCard, TerminalSimulation } from "./terminal-simulation.ts";
 
 test("a reader that repeats the card does not begin a second visit; another card does", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   const { state } = life.session;
   life.hear({ name: "card", number: "card-amelie" });
   assert.deepEqual(life.session.state, state);
@@ -24,7 +24,7 @@ test("a reader that repeats the card does not begin a second visit; another card
 });
 
 test("a card that lies on its reader is one card: a PIN is finished, and leaving is not undone", () => {
-  const life = new Life();
+  const life = new TerminalSimulation();
   const state = (): string => life.session.state.name;
   const lie = (ms: number): void => {
     for (let passed = 0; passed < ms; passed += 300) {
@@ -41,7 +41,7 @@ test("a card that lies on its reader is one card: a PIN is finished, and leaving
   press(life, "enter");
   life.hear({ name: "pin-right", id: life.lastId });
   assert.equal(state(), "opening");
-  life.hear({ name: "listed", id: life.lastId, jobs: [job("karim", 1)] });
+  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("karim", 1)] });
   life.hear({ name: "priced", id: life.lastId, prices: [] });
   lie(3_000);
   press(life, "back");
@@ -54,7 +54,7 @@ test("a card that lies on its reader is one card: a PIN is finished, and leaving
 });
 
 test("who left by mistake shows the card again at once", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "back");
   assert.equal(life.session.state.name, "idle");
   life.hear({ name: "card", number: "card-amelie" });
@@ -62,20 +62,20 @@ test("who left by mistake shows the card again at once", () => {
 });
 
 test("a job that prints is listed to nobody, not even to its owner at their next card", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter", "enter");
   assert.equal(life.session.state.name, "releasing");
   press(life, "back");
   life.wait(sameCardMs);
   life.hear({ name: "card", number: "card-amelie" });
   life.hear({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
-  life.hear({ name: "listed", id: life.lastId, jobs: [job("amelie", 1), job("amelie", 2)] });
+  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
   const { state } = life.session;
   assert.deepEqual("visit" in state && state.visit.rows.map((row) => row.job.number), [1]);
 });
 
 test("leaving a stopped printer stops it; leaving one that prints lets it print, and tells that nobody watches", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
   life.hear({ name: "progress", id: release, progress: { state: "stopped", reasons: [] } });
@@ -97,7 +97,7 @@ test("leaving a stopped printer stops it; leaving one that prints lets it print,
   );
   assert.equal(life.released, 1, "what was behind it is not sent to a printer that stands still");
 
-  const other = visit("card-amelie");
+  const other = startSessionWithCard("card-amelie");
   press(other, "0", "enter", "enter");
   const first = other.lastId;
   assert.ok(
@@ -118,11 +118,11 @@ test("leaving a stopped printer stops it; leaving one that prints lets it print,
 });
 
 test("a printer that goes on after its owner has left it alone for long signs them out, and prints on", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const release = life.lastId;
   life.hear({ name: "progress", id: release, progress: { state: "stopped" } });
-  life.wait(quietMs + countdownMs);
+  life.wait(inactivityMs + countdownMs);
   assert.equal(life.session.state.name, "stopped", "clearing a jam takes longer than thirty seconds");
   life.hear({ name: "progress", id: release, progress: { state: "printing" } });
   assert.equal(life.session.state.name, "idle");
@@ -131,8 +131,8 @@ test("a printer that goes on after its owner has left it alone for long signs th
 
 test("a terminal that identifies itself does all it does at rest, for some seconds; one in use goes on", () => {
   const identify = { name: "identify", queue: "school" as QueueName } as const;
-  const at = (life: Life): string => life.session.state.name;
-  const resting = new Life();
+  const at = (life: TerminalSimulation): string => life.session.state.name;
+  const resting = new TerminalSimulation();
   resting.hear(identify);
   assert.equal(at(resting), "identify");
   resting.wait(identifyMs - 1);
@@ -144,22 +144,22 @@ test("a terminal that identifies itself does all it does at rest, for some secon
   assert.equal(at(resting), "code");
   resting.hear(identify);
   assert.equal(at(resting), "code");
-  const busy = visit("card-amelie");
+  const busy = startSessionWithCard("card-amelie");
   busy.hear(identify);
   assert.equal(at(busy), "list");
 });
 
 test("a price that changes under a falling finger is not accepted in the same breath", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter");
   life.hear({ name: "changed", user: "amelie" as UserId });
-  life.hear({ name: "listed", id: life.lastId, jobs: [job("amelie", 1), job("amelie", 2)] });
-  const asked = life.asked.at(-1);
-  assert.ok(asked?.name === "price");
+  life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1), buildJob("amelie", 2)] });
+  const request = life.asked.at(-1);
+  assert.ok(request?.name === "price");
   life.hear({
     name: "priced",
-    id: asked.id,
-    prices: asked.asks.map((ask) => ({ ...ask, answer: priceOf(300) })),
+    id: request.id,
+    prices: request.asks.map((ask) => ({ ...ask, answer: priceOf(300) })),
   });
   press(life, "enter");
   assert.equal(life.session.state.name, "job");
@@ -170,22 +170,22 @@ test("a price that changes under a falling finger is not accepted in the same br
 });
 
 test("a scan that its user waits for keeps the visit open", () => {
-  const life = visit("card-amelie");
-  for (let waited = 0; waited < 3 * quietMs; waited += quietMs / 2) {
-    life.wait(quietMs / 2);
+  const life = startSessionWithCard("card-amelie");
+  for (let waited = 0; waited < 3 * inactivityMs; waited += inactivityMs / 2) {
+    life.wait(inactivityMs / 2);
     life.hear({ name: "stay" });
     assert.equal(life.session.state.name, "list");
   }
-  life.wait(quietMs);
+  life.wait(inactivityMs);
   assert.equal(life.session.state.name, "countdown");
   life.hear({ name: "stay" });
   assert.equal(life.session.state.name, "list");
 });
 
 test("a key pressed in the countdown only says that someone is there", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter");
-  life.wait(quietMs);
+  life.wait(inactivityMs);
   assert.equal(life.session.state.name, "countdown");
   press(life, "enter");
   assert.equal(life.session.state.name, "job");
@@ -193,7 +193,7 @@ test("a key pressed in the countdown only says that someone is there", () => {
 });
 
 test("where two printers stand, a job goes to the one that takes it", () => {
-  const life = visit("card-amelie", ({ printer }) =>
+  const life = startSessionWithCard("card-amelie", ({ printer }) =>
     printer === "mono" ? refuse("printer-not-compatible") : priceOf(200),
   );
   press(life, "1", "enter", "enter");
@@ -202,15 +202,17 @@ test("where two printers stand, a job goes to the one that takes it", () => {
 });
 
 test("what nobody here can print is never sent, and says why", () => {
-  const life = visit("card-amelie", () => refuse("printer-not-compatible", { other: "plotter" }));
+  const life = startSessionWithCard("card-amelie", () =>
+    refuse("printer-not-compatible", { other: "plotter" }),
+  );
   press(life, "0", "enter", "enter");
-  const screen = screenOf(life.session, life.now);
+  const screen = buildScreen(life.session, life.now);
   assert.ok(screen.state === "notice" && isRefusal(screen.problem));
   assert.equal(life.released, 0);
 });
 
 test("a price asked for before the job was changed again comes too late", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "1", "enter", "2");
   const black = life.asked.at(-1);
   press(life, "2");
@@ -234,7 +236,7 @@ test("a price asked for before the job was changed again comes too late", () => 
 });
 
 test("orders of one run go one after the other, oldest first, each once, and each ends with its own result", () => {
-  const life = visit("card-amelie");
+  const life = startSessionWithCard("card-amelie");
   press(life, "0", "enter", "enter");
   const first = life.asked.at(-1);
   assert.ok(first?.name === "release" && first.order.job === "amelie-job-1");
@@ -247,7 +249,7 @@ test("orders of one run go one after the other, oldest first, each once, and eac
     id: second.id,
     settled: { charged: money(60), refunded: money(40), impressions: 1, verified: true, heldAgain: false },
   });
-  const screen = screenOf(life.session, life.now);
+  const screen = buildScreen(life.session, life.now);
   assert.ok(screen.state === "result");
   assert.deepEqual(
     screen.ended.map(({ waits, charged }) => [waits, charged]),
@@ -260,12 +262,12 @@ test("orders of one run go one after the other, oldest first, each once, and eac
 });
 
 test("prices asked for in the visit before do not open this one", () => {
-  const life = new Life();
+  const life = new TerminalSimulation();
   const open = (number: string): number => {
     life.now += 5_000;
     life.hear({ name: "card", number });
     life.hear({ name: "known", id: life.lastId, person: people[number] as Person });
-    life.hear({ name: "listed", id: life.lastId, jobs: [job("amelie", 1)] });
+    life.hear({ name: "listed", id: life.lastId, jobs: [buildJob("amelie", 1)] });
     return life.lastId;
   };
   const before = open("card-amelie");
@@ -277,16 +279,16 @@ test("prices asked for in the visit before do not open this one", () => {
 });
 
 test("only jobs that wait for their owner are listed: none that prints, has ended, or is another's", () => {
-  const life = new Life();
+  const life = new TerminalSimulation();
   life.hear({ name: "card", number: "card-amelie" });
   life.hear({ name: "known", id: life.lastId, person: people["card-amelie"] as Person });
   const reservation = "r" as ReservationId;
   const jobs = [
-    { ...job("amelie", 1), reservation },
-    { ...job("amelie", 2), state: "processing" as const },
-    { ...job("amelie", 3), state: "completed" as const },
-    job("karim", 4),
-    job("amelie", 5),
+    { ...buildJob("amelie", 1), reservation },
+    { ...buildJob("amelie", 2), state: "processing" as const },
+    { ...buildJob("amelie", 3), state: "completed" as const },
+    buildJob("karim", 4),
+    buildJob("amelie", 5),
   ];
   life.hear({ name: "listed", id: life.lastId, jobs });
   const { state } = life.session;

@@ -1,4 +1,5 @@
-// Tests the shell of a terminal: answers that are late, bad or missing, changes meanwhile, and its state after closing.
+// Tests the terminal's runtime around the session logic: late, bad or missing answers, concurrent changes,
+// and its state after closing.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
@@ -6,17 +7,17 @@ import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { parseMoney } from "../../../daemon/domain/money.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { quietMs } from "../../../daemon/terminals/states.ts";
-import { twoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { inactivityMs } from "../../../daemon/terminals/states.ts";
 import {
   createTerminal,
   pageMs,
   type TerminalHandle,
-  terminalKey,
+  toTerminalKey,
 } from "../../../daemon/terminals/terminal.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
-import { terminalName } from "./newcomers.ts";
+import { terminalName } from "./service-entries.ts";
 
 let service: MemoryService;
 let clock: ManualClock;
@@ -42,7 +43,7 @@ beforeEach(() => {
 
 const state = (): string => terminal.screen().state;
 const press = async (keys: string): Promise<void> => {
-  for (const key of keys) await terminal.key(terminalKey(key) ?? assert.fail(key));
+  for (const key of keys) await terminal.key(toTerminalKey(key) ?? assert.fail(key));
 };
 const soon = async (): Promise<void> => {
   for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
@@ -188,7 +189,7 @@ test("who is followed is forgotten at sign-out, by a second card, by silence and
   assert.equal(state(), "pin");
   await press("1234#");
   assert.equal(service.following, 1);
-  clock.advance(2 * quietMs);
+  clock.advance(2 * inactivityMs);
   assert.equal(state(), "idle");
   assert.equal(service.following, 0);
   await terminal.card("A1");
@@ -217,7 +218,7 @@ test("a display turns its pages while someone watches, and begins again with eve
 });
 
 test("keys have one meaning under each of their names, and other keys none", () => {
-  assert.deepEqual(["0", "9", "#", "Enter", "*", "Backspace", "Escape"].map(terminalKey), [
+  assert.deepEqual(["0", "9", "#", "Enter", "*", "Backspace", "Escape"].map(toTerminalKey), [
     "0",
     "9",
     "enter",
@@ -226,7 +227,7 @@ test("keys have one meaning under each of their names, and other keys none", () 
     "back",
     "back",
   ]);
-  for (const other of ["", "A", "10", "toString", "é"]) assert.equal(terminalKey(other), undefined);
+  for (const other of ["", "A", "10", "toString", "é"]) assert.equal(toTerminalKey(other), undefined);
 });
 
 test("a terminal of a box that is cut off says so at rest, on two lines too, and no longer once it is linked", () => {
@@ -240,15 +241,15 @@ test("a terminal of a box that is cut off says so at rest, on two lines too, and
     cutOff: {
       ...neverCutOff,
       since: () => since,
-      follow: (told) => {
-        tell = told;
+      follow: (listener) => {
+        tell = listener;
         return () => undefined;
       },
     },
   });
   const seen: string[] = [];
   hallway.follow(() =>
-    seen.push(twoLinePages(hallway.screen(), { language: "en", currency: "EUR" }).flat().join(" ")),
+    seen.push(drawTwoLinePages(hallway.screen(), { language: "en", currency: "EUR" }).flat().join(" ")),
   );
   since = clock.now();
   tell();

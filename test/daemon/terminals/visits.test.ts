@@ -1,8 +1,9 @@
-// Tests whole visits, recorded in visits/*.txt as inputs and screens, in French and English, as text and on two lines.
+// Replays the terminal sessions in visits/*.txt and compares their screens, in French and English, as text
+// and on the two-line display.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { play } from "./play.ts";
+import { playScript } from "./play.ts";
 
 const folder = new URL("visits/", import.meta.url);
 const files = readdirSync(folder).filter((file) => file.endsWith(".txt"));
@@ -15,6 +16,6 @@ for (const file of files) {
   const written = readFileSync(new URL(file, folder), "utf8");
   test(`${file}: ${written.split("\n")[0]?.slice(2)}`, async () => {
     assert.match(written, /│/, "the file holds screens, not only acts");
-    assert.equal(await play(written), written);
+    assert.equal(await playScript(written), written);
   });
 }

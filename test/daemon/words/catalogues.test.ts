@@ -1,4 +1,4 @@
-// Tests that both catalogues say the same things: equal keys, equal placeholders, equal plurals, nothing of one left in the other.
+// Tests that both catalogues have the same keys, placeholders and plurals, and no untranslated text.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { en, type Key } from "../../../daemon/words/en.ts";
@@ -11,10 +11,10 @@ const english: Readonly<Record<Key, Text>> = en;
 const french: Readonly<Record<Key, Text>> = fr;
 
 const forms = (text: Text): string[] => (typeof text === "string" ? [text] : [text.one, text.other]);
-const holes = (text: string): string[] =>
+const placeholdersOf = (text: string): string[] =>
   [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "").sort();
-/** A plural may leave out its count in the singular: "one job". */
-const allHoles = (text: Text): string[] => [...new Set(forms(text).flatMap(holes))].sort();
+/** Returns the placeholders of all forms together, because a singular may omit its count: "one job". */
+const allPlaceholdersOf = (text: Text): string[] => [...new Set(forms(text).flatMap(placeholdersOf))].sort();
 
 test("French and English hold the same keys", () => {
   assert.deepEqual(Object.keys(fr).sort(), Object.keys(en).sort());
@@ -24,7 +24,7 @@ test("French and English hold the same keys", () => {
 test("every sentence asks for the same things in both languages, and is plural in both or in neither", () => {
   for (const key of keys) {
     assert.equal(typeof french[key], typeof english[key], `${key} is plural in one language only`);
-    assert.deepEqual(allHoles(french[key]), allHoles(english[key]), key);
+    assert.deepEqual(allPlaceholdersOf(french[key]), allPlaceholdersOf(english[key]), key);
   }
 });
 

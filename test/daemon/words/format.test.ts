@@ -1,4 +1,4 @@
-// Tests money, dates and counts as the reader's country writes them.
+// Tests formatting money, dates and counts for the reader's locale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -6,8 +6,8 @@ import { money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
 import {
   formatAmount,
   formatCount,
-  formatDay,
   formatDate,
+  formatDay,
   formatMoney,
   formatSpan,
   formatTime,
@@ -16,23 +16,23 @@ import {
 } from "../../../daemon/words/format.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 
-/** Intl separates with no-break spaces, narrow ones between thousands. */
-const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
+/** Replaces the no-break spaces that Intl uses with plain ones. */
+const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
 
 test("206,84 € is written so in French and €206.84 in English", () => {
   const amount = parseMoney("206.84");
   assert.ok(amount !== undefined);
-  assert.equal(plain(formatMoney("fr", amount, "EUR")), "206,84 €");
-  assert.equal(plain(formatMoney("en", amount, "EUR")), "€206.84");
+  assert.equal(normalizeSpaces(formatMoney("fr", amount, "EUR")), "206,84 €");
+  assert.equal(normalizeSpaces(formatMoney("en", amount, "EUR")), "€206.84");
 });
 
 test("decimals beyond the currency's own appear only where the amount has them", () => {
-  assert.equal(plain(formatMoney("fr", money(500), "EUR")), "0,05 €");
-  assert.equal(plain(formatMoney("fr", money(195), "EUR")), "0,0195 €");
-  assert.equal(plain(formatMoney("fr", money(-4_000), "EUR")), "-0,40 €");
-  assert.equal(plain(formatMoney("en", money(150_000), "JPY")), "¥15");
-  assert.equal(plain(formatMoney("en", money(155_000), "JPY")), "¥15.5");
-  assert.equal(plain(formatMoney("fr", money(122_068_400), "EUR")), "12 206,84 €");
+  assert.equal(normalizeSpaces(formatMoney("fr", money(500), "EUR")), "0,05 €");
+  assert.equal(normalizeSpaces(formatMoney("fr", money(195), "EUR")), "0,0195 €");
+  assert.equal(normalizeSpaces(formatMoney("fr", money(-4_000), "EUR")), "-0,40 €");
+  assert.equal(normalizeSpaces(formatMoney("en", money(150_000), "JPY")), "¥15");
+  assert.equal(normalizeSpaces(formatMoney("en", money(155_000), "JPY")), "¥15.5");
+  assert.equal(normalizeSpaces(formatMoney("fr", money(122_068_400), "EUR")), "12 206,84 €");
 });
 
 test("a closed day, month and year are named as people name them", () => {
@@ -68,11 +68,11 @@ test("no amount of money loses or gains a digit on its way to the reader", () =>
 
 test("a date is the site's, whatever the box's own zone", () => {
   const at = Date.UTC(2014, 11, 15, 17, 57, 59);
-  assert.equal(plain(formatDate("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57:59");
-  assert.equal(plain(formatWhen("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57");
-  assert.equal(plain(formatDate("en", at, "Indian/Reunion")), "15 Dec 2014, 21:57:59");
+  assert.equal(normalizeSpaces(formatDate("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57:59");
+  assert.equal(normalizeSpaces(formatWhen("fr", at, "Europe/Paris")), "15 déc. 2014, 18:57");
+  assert.equal(normalizeSpaces(formatDate("en", at, "Indian/Reunion")), "15 Dec 2014, 21:57:59");
   assert.equal(formatTime("fr", at, "Europe/Paris"), "18:57");
-  assert.equal(plain(formatCount("fr", 12_345)), "12 345");
+  assert.equal(normalizeSpaces(formatCount("fr", 12_345)), "12 345");
 });
 
 test("an amount is read as people type it, and what is none is nothing", () => {
@@ -106,7 +106,7 @@ test("a time is said as people say it, the more exactly the nearer it is", () =>
   const now = Date.UTC(2026, 11, 22, 15, 30);
   const ago = (minutes: number): string[] =>
     (["fr", "en"] as const).map((language) =>
-      plain(formatRecent(language, now - minutes * 60_000, now, "UTC")),
+      normalizeSpaces(formatRecent(language, now - minutes * 60_000, now, "UTC")),
     );
   assert.deepEqual(ago(0), ["maintenant", "now"]);
   assert.deepEqual(ago(3), ["il y a 3 min", "3 min ago"]);

@@ -1,4 +1,5 @@
-// Tests that every refusal and every fault has a number for each protocol and a sentence about paper and money.
+// Tests that every refusal and fault has a status code for each protocol, and a sentence about its effect on
+// paper and money.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -6,16 +7,22 @@ import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";
 import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
 import { en, type Key } from "../../../daemon/words/en.ts";
-import { fr } from "../../../daemon/words/fr.ts";
 import { faultHttpStatus, faultIppStatus, faultSentence, faults } from "../../../daemon/words/faults.ts";
-import { httpStatus, ippStatus, ippStatuses, refusals, sentence } from "../../../daemon/words/refusals.ts";
+import { fr } from "../../../daemon/words/fr.ts";
+import {
+  ippStatuses,
+  refusalHttpStatus,
+  refusalIppStatus,
+  refusalSentence,
+  refusals,
+} from "../../../daemon/words/refusals.ts";
 import { isKey, languages } from "../../../daemon/words/say.ts";
 import type { Text } from "../../../daemon/words/shape.ts";
 
 const codes = Object.keys(refusals) as RefusalCode[];
-const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
+const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");
 const catalogues: readonly Readonly<Record<Key, Text>>[] = [en, fr];
-const holes = (text: Text): string[] => {
+const placeholdersOf = (text: Text): string[] => {
   const forms = typeof text === "string" ? text : Object.values(text).join("");
   return [...new Set(Array.from(forms.matchAll(/\{(\w+)\}/g), (match) => match[1] ?? ""))].sort();
 };
@@ -26,23 +33,23 @@ test("a sentence asks for no fact that its refusal may lack, and names each fact
     assert.deepEqual(sentences.at(-1)?.needs, [], `${code} has a sentence that needs nothing`);
     for (const { needs, key } of sentences)
       for (const catalogue of catalogues)
-        assert.deepEqual(holes(catalogue[key]), needs.toSorted(), `${code}: ${key}`);
+        assert.deepEqual(placeholdersOf(catalogue[key]), needs.toSorted(), `${code}: ${key}`);
   }
 });
 
 test("every sentence of a refusal or fault is in the registry, and none is said by two codes", () => {
-  const said = [
+  const usedKeys = [
     ...codes.flatMap((code) => refusals[code].sentences.map(({ key }) => key)),
     ...Object.keys(faults).map((code) => `fault.${code}`),
   ];
   const written = Object.keys(en).filter((key) => /^(refused|fault)\./.test(key));
-  assert.deepEqual(said.toSorted(), written.toSorted());
+  assert.deepEqual(usedKeys.toSorted(), written.toSorted());
 });
 
 test("every refusal and fault is told in whole sentences, without a code", () => {
   for (const language of languages) {
     const texts = [
-      ...codes.map((code) => sentence(language, refuse(code), "EUR")),
+      ...codes.map((code) => refusalSentence(language, refuse(code), "EUR")),
       ...(Object.keys(faults) as (keyof typeof faults)[]).map((code) => faultSentence(language, code)),
     ];
     for (const text of texts) {
@@ -54,26 +61,35 @@ test("every refusal and fault is told in whole sentences, without a code", () =>
 
 test("credit too low says how much is missing", () => {
   const refusal = refuse("account-limit-reached", { missing: money(4_000), account: "user.1" });
-  assert.equal(plain(sentence("fr", refusal, "EUR")), "Crédit insuffisant : il manque 0,40 €.");
-  assert.equal(plain(sentence("en", refusal, "EUR")), "Not enough credit. You need €0.40 more.");
+  assert.equal(
+    normalizeSpaces(refusalSentence("fr", refusal, "EUR")),
+    "Crédit insuffisant : il manque 0,40 €.",
+  );
+  assert.equal(
+    normalizeSpaces(refusalSentence("en", refusal, "EUR")),
+    "Not enough credit. You need €0.40 more.",
+  );
 });
 
 test("a refusal with facts says them, one without says the same thing without them", () => {
   assert.match(
-    sentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
+    refusalSentence("fr", refuse("document-format-not-supported", { other: "copieur-1" }), "EUR"),
     /copieur-1 peut l'imprimer/,
   );
-  assert.match(sentence("fr", refuse("document-format-not-supported", { other: "" }), "EUR"), /en PDF/);
   assert.match(
-    sentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"),
+    refusalSentence("fr", refuse("document-format-not-supported", { other: "" }), "EUR"),
+    /en PDF/,
+  );
+  assert.match(
+    refusalSentence("en", refuse("no-such-thing", { kind: "price", name: "gold" }), "EUR"),
     /^There is no price profile “gold”\./,
   );
   assert.match(
-    sentence("en", refuse("no-such-thing", { kind: "personal queue", name: "" }), "EUR"),
+    refusalSentence("en", refuse("no-such-thing", { kind: "personal queue", name: "" }), "EUR"),
     /^There is no such personal address\./,
   );
   assert.match(
-    sentence(
+    refusalSentence(
       "en",
       refuse("no-such-thing", {
         kind: "device",
@@ -85,11 +101,11 @@ test("a refusal with facts says them, one without says the same thing without th
     /^This terminal has no device “simulated-keypad”\..* Add devices: \{ simulated: true \} and that driver to the settings/,
   );
   assert.match(
-    sentence("fr", refuse("locked", { until: Date.UTC(2026, 10, 22, 13, 5) }), "EUR", "Europe/Paris"),
+    refusalSentence("fr", refuse("locked", { until: Date.UTC(2026, 10, 22, 13, 5) }), "EUR", "Europe/Paris"),
     /Réessayez à 14:05\./,
   );
   assert.match(
-    plain(sentence("fr", refuse("bad-input", { field: "copies", detail: "1–999" }), "EUR")),
+    normalizeSpaces(refusalSentence("fr", refuse("bad-input", { field: "copies", detail: "1–999" }), "EUR")),
     /^« copies » n'est pas valide : 1–999\./,
   );
 });
@@ -120,9 +136,10 @@ test("IPP names and numbers are the registry's own, as another implementation ha
 
 test("IPP and HTTP agree on whose fault it is", () => {
   for (const code of codes) {
-    assert.ok(ippStatus(code) >= 0x0400 && ippStatus(code) <= 0x050c, code);
-    assert.ok(httpStatus(code) >= 400 && httpStatus(code) < 600, code);
-    if (httpStatus(code) < 500) assert.ok(ippStatus(code) < 0x0500, `${code} is the client's over HTTP`);
+    assert.ok(refusalIppStatus(code) >= 0x0400 && refusalIppStatus(code) <= 0x050c, code);
+    assert.ok(refusalHttpStatus(code) >= 400 && refusalHttpStatus(code) < 600, code);
+    if (refusalHttpStatus(code) < 500)
+      assert.ok(refusalIppStatus(code) < 0x0500, `${code} is the client's over HTTP`);
   }
   for (const code of Object.keys(faults) as (keyof typeof faults)[]) {
     assert.ok(faultHttpStatus(code) >= 500, code);

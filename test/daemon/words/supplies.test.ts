@@ -1,12 +1,20 @@
-// Tests names of toner and ink: plain ones are translated, possible order numbers stay to the letter.
+// Tests that generic toner and ink names are translated, and that names that may be part numbers are
+// unchanged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { supplyName } from "../../../daemon/words/supplies.ts";
 
 test("a plain name is said in the reader's language", () => {
-  const told = ["Black Toner", "yellow toner cartridge", "Cyan Ink", "Magenta Cartridge", "toner-black", " "];
+  const names = [
+    "Black Toner",
+    "yellow toner cartridge",
+    "Cyan Ink",
+    "Magenta Cartridge",
+    "toner-black",
+    " ",
+  ];
   assert.deepEqual(
-    told.map((name) => supplyName("fr", name)),
+    names.map((name) => supplyName("fr", name)),
     ["toner noir", "toner jaune", "encre cyan", "cartouche magenta", "toner noir", "consommable"],
   );
   assert.equal(supplyName("en", "Black Toner"), "black toner");

@@ -1,35 +1,39 @@
-// Tests the sentences of the catalogues: short, without reports of what did not happen, without phrases nobody uses.
+// Tests the catalogues' style: short sentences, no needless "nothing was …" statements, and no unidiomatic
+// phrases.
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
-/** Most words in a sentence: an error also says the way out. */
-const most = (key: string): number => (/^(refused|fault|detail|reason)\./.test(key) ? 20 : 15);
+/** Maximum words per sentence. Errors get more, because they also give the remedy. */
+const maxWordsFor = (key: string): number => (/^(refused|fault|detail|reason)\./.test(key) ? 20 : 15);
 
-/** Phrases that are grammatical and unusual. */
-const unsaid = {
+/** Phrases that are grammatical but unidiomatic. */
+const unidiomatic = {
   en: /\b(whoever|stands|meanwhile|any more)\b/i,
   fr: /\b(qui l'a|ce qui est rendu|ce qui a été rendu|(de lui|d'elle|d'eux|d'elles)-mêmes?)(?![\p{L}-])/iu,
 } as const;
 
-/** Paper and money are named where they were at risk ("Nothing was charged"); nothing else needs the report. */
+/**
+ * Matches needless statements that nothing happened. They are allowed only for paper and money ("Nothing was
+ * charged").
+ */
 const needless = {
   en: /\bnothing (?:\w+ )*?(?:was|is|has been) (?:changed|done|saved|stored|lost|kept|made)\b/i,
   fr: /\brien (?:[\p{L}']+ )*?n'(?:en )?(?:a été|est|a) (?:encore )?(?:modifié|changé|fait|enregistré|perdu|gardé)(?!\p{L})/iu,
 } as const;
 
-type Language = keyof typeof unsaid;
+type Language = keyof typeof unidiomatic;
 
 function faults(language: Language, key: string, text: string): string[] {
   const sentences = text.split(/(?<=[.!?…]»?)\s+/u);
   const long = sentences
-    .filter((sentence) => wordsIn(sentence) > most(key))
+    .filter((sentence) => wordsIn(sentence) > maxWordsFor(key))
     .map((sentence) => `${wordsIn(sentence)} words: ${sentence}`);
-  const told = needless[language].exec(text)?.[0];
-  const odd = unsaid[language].exec(text)?.[0];
+  const needlessPhrase = needless[language].exec(text)?.[0];
+  const odd = unidiomatic[language].exec(text)?.[0];
   return [
     ...long,
-    ...(told ? [`reports what did not happen: ${told}`] : []),
+    ...(needlessPhrase ? [`reports what did not happen: ${needlessPhrase}`] : []),
     ...(odd ? [`nobody says: ${odd}`] : []),
   ];
 }
@@ -37,7 +41,7 @@ function faults(language: Language, key: string, text: string): string[] {
 const wordsIn = (sentence: string): number =>
   sentence.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 
-/** Every text of a catalogue's file with its key, however deep it is. */
+/** Returns every text of a catalogue file with its key, at any depth. */
 function textsOf(value: unknown, key = ""): [string, string][] {
   if (typeof value === "string") return [[key, value]];
   if (typeof value !== "object" || value === null) return [];

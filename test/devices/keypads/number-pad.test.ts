@@ -1,15 +1,15 @@
-// Tests number pads: each key as it is pressed.
+// Tests that a number pad reports each key as it is pressed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { keysOf } from "../../../devices/keypads/number-pad/codec.ts";
+import { decodePadKeys } from "../../../devices/keypads/number-pad/codec.ts";
 import { nothingDown } from "../../../devices/transport/keyboard-report.ts";
-import { keyboards, report, typed } from "../../fakes/keyboard.ts";
+import { keyboards, report, toKeyReports } from "../../fakes/keyboard.ts";
 
 function keys(reports: readonly Uint8Array[]): string[] {
   let down = nothingDown;
   return reports.flatMap((one) => {
-    const keyed = keysOf(down, one);
+    const keyed = decodePadKeys(down, one);
     down = keyed.down;
     return [...keyed.keys];
   });
@@ -18,9 +18,13 @@ function keys(reports: readonly Uint8Array[]): string[] {
 const hit = (usage: number, modifiers = 0): Uint8Array[] => [report(modifiers, [usage]), report(0, [])];
 
 test("digits of the pad and of the row above the letters, one by one", () => {
-  assert.deepEqual(keys(typed("1234567890", { keyboard: keyboards.pad })), [..."1234567890"]);
-  assert.deepEqual(keys(typed("0000", { keyboard: keyboards.pad })), [..."0000"], "four zeros are four");
-  assert.deepEqual(keys(typed("1234567890")), [..."1234567890"]);
+  assert.deepEqual(keys(toKeyReports("1234567890", { keyboard: keyboards.pad })), [..."1234567890"]);
+  assert.deepEqual(
+    keys(toKeyReports("0000", { keyboard: keyboards.pad })),
+    [..."0000"],
+    "four zeros are four",
+  );
+  assert.deepEqual(keys(toKeyReports("1234567890")), [..."1234567890"]);
 });
 
 test("enter and back under the names that pads have for them", () => {
@@ -47,7 +51,7 @@ test("any PIN typed fast, keys overlapping, is the same PIN (property)", () => {
   const pin = fc.string({ unit: fc.constantFrom(..."0123456789"), minLength: 4, maxLength: 12 });
   fc.assert(
     fc.property(pin, fc.infiniteStream(fc.boolean()), (digits, overlap) => {
-      const reports = typed(`${digits}\n`, {
+      const reports = toKeyReports(`${digits}\n`, {
         keyboard: keyboards.pad,
         overlaps: () => overlap.next().value === true,
       });

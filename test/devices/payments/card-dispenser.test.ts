@@ -4,13 +4,13 @@ import { BlockList } from "node:net";
 import { test } from "node:test";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type DispenserControls, planDevices, startDevices } from "../../../devices/index.ts";
-import { startDispenser } from "../../fakes/card-dispenser.ts";
 import { until } from "../../cluster/until.ts";
+import { startDispenser } from "../../fakes/card-dispenser.ts";
 
 test("a card is given and counted; an empty dispenser and one that is away are told", async (t) => {
   const played = await startDispenser(["CARD-1"]);
   t.after(() => played.close());
-  const told: (boolean | string)[] = [];
+  const events: (boolean | string)[] = [];
   let controls: DispenserControls | undefined;
   const none = (): never => assert.fail("another kind of device");
   const plan = planDevices(
@@ -31,22 +31,22 @@ test("a card is given and counted; an empty dispenser and one that is away are t
       card: none,
       key: none,
       dropped: none,
-      changed: ({ state }) => void told.push(state),
+      changed: ({ state }) => void events.push(state),
       payments: {
         cash: none,
         cardTerminal: none,
         vending: none,
         dispenser: () => ({
           ready: (given) => void (controls = given),
-          stocked: (hasCards) => void told.push(hasCards),
+          stocked: (hasCards) => void events.push(hasCards),
         }),
       },
     },
   });
   t.after(() => devices.close());
-  const has = (what: boolean | string) => until(`${what}`, () => told.includes(what));
+  const has = (what: boolean | string) => until(`${what}`, () => events.includes(what));
   await has("ready");
-  assert.deepEqual([told[0], controls?.cents, await controls?.countDispensed()], [true, 150, 0]);
+  assert.deepEqual([events[0], controls?.cents, await controls?.countDispensed()], [true, 150, 0]);
   await controls?.give();
   assert.equal(await controls?.countDispensed(), 1);
   await has(false);

@@ -1,13 +1,14 @@
-// Tests ccTalk against frames from a manual, and its events against a counter that wraps, stops and starts anew.
+// Tests the ccTalk codec against frames from a manual, and event handling with a counter that wraps, stalls
+// and resets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  decode,
-  encode,
-  eventReply,
+  decodeFrame,
+  decodeLittleEndian,
+  encodeFrame,
   eventsSince,
   type MoneyEvent,
-  numberIn,
+  parseEventReply,
   parseMoneyName,
 } from "../../../devices/payments/cctalk/codec.ts";
 
@@ -15,11 +16,19 @@ const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex.repla
 const text = (value: string): Uint8Array => Uint8Array.from(Buffer.from(value));
 
 test("frames are those of the Azkoyen X6 manual", () => {
-  assert.deepEqual(encode({ to: 2, header: 229, data: new Uint8Array() }, "sum"), bytes("02 00 01 E5 18"));
-  const answer = decode(bytes("01 0B 02 00 06 06 04 00 14 00 17 06 04 0D 02 9E"), "sum");
+  assert.deepEqual(
+    encodeFrame({ to: 2, header: 229, data: new Uint8Array() }, "sum"),
+    bytes("02 00 01 E5 18"),
+  );
+  const answer = decodeFrame(bytes("01 0B 02 00 06 06 04 00 14 00 17 06 04 0D 02 9E"), "sum");
   assert.ok(answer !== undefined && answer !== "damaged");
   assert.deepEqual(
-    [answer.to, answer.header, eventReply(answer.data)?.counter, eventReply(answer.data)?.events.slice(0, 2)],
+    [
+      answer.to,
+      answer.header,
+      parseEventReply(answer.data)?.counter,
+      parseEventReply(answer.data)?.events.slice(0, 2),
+    ],
     [
       1,
       0,
@@ -33,14 +42,14 @@ test("frames are those of the Azkoyen X6 manual", () => {
 });
 
 test("a frame with a CRC is read back, and refused with any other byte", () => {
-  const frame = encode({ to: 40, header: 159, data: Uint8Array.of(1, 2) }, "crc");
-  assert.notEqual(decode(frame, "crc"), "damaged");
+  const frame = encodeFrame({ to: 40, header: 159, data: Uint8Array.of(1, 2) }, "crc");
+  assert.notEqual(decodeFrame(frame, "crc"), "damaged");
   for (const place of [0, 2, 3, 4, 5, 6]) {
     const spoilt = Uint8Array.from(frame);
     spoilt[place] = (spoilt[place] ?? 0) ^ 0x10;
-    assert.equal(decode(spoilt, "crc"), "damaged", `byte ${place}`);
+    assert.equal(decodeFrame(spoilt, "crc"), "damaged", `byte ${place}`);
   }
-  assert.equal(decode(frame.subarray(0, 5), "crc"), undefined, "half a frame");
+  assert.equal(decodeFrame(frame.subarray(0, 5), "crc"), undefined, "half a frame");
 });
 
 test("events are counted from 1 to 255 and again from 1; what was forgotten is told", () => {
@@ -79,5 +88,5 @@ test("coins and notes are known by their names, and positions that are not progr
   assert.deepEqual(parseMoneyName(text("DK2K5A")), { country: "DK", value: 2_500 });
   for (const name of ["......", "------", "\0\0\0\0\0\0", "      ", "EU000A", "EU.50A", ""])
     assert.equal(parseMoneyName(text(name)), undefined);
-  assert.equal(numberIn(Uint8Array.of(1, 2, 0)), 513);
+  assert.equal(decodeLittleEndian(Uint8Array.of(1, 2, 0)), 513);
 });

@@ -1,4 +1,5 @@
-// Tests the driver with each simulated hopper: its key, its PIN, its coin, and what keeps it from paying.
+// Tests the ccTalk driver with each simulated hopper: its key, PIN and coin type, and the conditions that
+// block a payout.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type HopperProfile, hoppers } from "../../fakes/cctalk/hoppers.ts";
@@ -7,10 +8,10 @@ import { CoinDesk } from "./coin-desk.ts";
 const sch2 = hoppers["Money Controls SCH2-NOENCRYPT"];
 const flow = hoppers["Suzohapp Flow"];
 
-const started = (hopper: HopperProfile, options: object = {}): Promise<CoinDesk> =>
+const startWithHopper = (hopper: HopperProfile, options: object = {}): Promise<CoinDesk> =>
   new CoinDesk({ hopper }, { hoppers: [{ address: 3, coin: 0.5 }], ...options }).start();
 
-/** Returns the number of coins that the driver says came out. */
+/** Requests a payout, and returns the number of coins that the driver reports as paid. */
 async function give(desk: CoinDesk, coins: number): Promise<number> {
   const [hopper] = desk.controls?.hoppers ?? [];
   assert.ok(hopper?.canGive, desk.fault);
@@ -29,7 +30,7 @@ for (const [name, profile, sitePin] of [
   ["a Flow with a PIN", { ...flow, pin: [49, 50, 51, 52] }, "1234"],
 ] as const)
   test(`${name} pays no coin at the start, and what is ordered before and after a power loss`, async () => {
-    const desk = await started(profile, { sitePin });
+    const desk = await startWithHopper(profile, { sitePin });
     assert.deepEqual(
       [desk.fault, desk.machine.hopper.given, desk.controls?.hoppers[0]?.cents],
       [undefined, 0, 50],
@@ -53,7 +54,7 @@ for (const [name, profile, options, fault] of [
   ["a hopper that is not there", sch2, { hoppers: [4] }, "cctalk-silent"],
 ] as const)
   test(`${name} is named and not offered, while coins are still taken`, async () => {
-    const desk = await started(profile, options);
+    const desk = await startWithHopper(profile, options);
     await desk.pass(7_000);
     await desk.admit(true);
     assert.deepEqual(
@@ -70,12 +71,15 @@ test("a hopper that does not count is never asked to pay", async () => {
 });
 
 test("a hopper that runs empty stays empty over the box's restart, until it is refilled and switched on", async () => {
-  const desk = await started(sch2);
+  const desk = await startWithHopper(sch2);
   desk.machine.hopper.coins = 2;
   assert.equal(await give(desk, 5), 2);
   assert.deepEqual([desk.fault, canGive(desk)], ["hopper-empty", false]);
   await desk.start();
-  assert.deepEqual([desk.fault, await desk.finish(desk.controls?.hoppers[0]?.countDispensed())], ["hopper-empty", 2]);
+  assert.deepEqual(
+    [desk.fault, await desk.finish(desk.controls?.hoppers[0]?.countDispensed())],
+    ["hopper-empty", 2],
+  );
   desk.machine.hopper.coins = 20;
   desk.powerCycle();
   await desk.pass(7_000);
@@ -83,7 +87,7 @@ test("a hopper that runs empty stays empty over the box's restart, until it is r
 });
 
 test("a hopper with a level sensor pays while it is low, and is ready once it is refilled", async () => {
-  const desk = await started(sch2);
+  const desk = await startWithHopper(sch2);
   Object.assign(desk.machine.hopper, { hasLevelSensor: true, coins: 2 });
   await desk.pass(7_000);
   assert.equal(desk.fault, "hopper-low");
@@ -94,13 +98,13 @@ test("a hopper with a level sensor pays while it is low, and is ready once it is
 });
 
 test("a jammed hopper says so", async () => {
-  const desk = await started(flow);
+  const desk = await startWithHopper(flow);
   desk.machine.hopper.isJammed = true;
   assert.deepEqual([await give(desk, 2), desk.fault, canGive(desk)], [0, "hopper-jammed", false]);
 });
 
 test("an order whose reply is lost is not repeated, and one that meets BUSY is", async () => {
-  const desk = await started(flow);
+  const desk = await startWithHopper(flow);
   let orders = 0;
   desk.machine.intercept = (_address, header, carryOut) => {
     if (header !== 167) return carryOut();
@@ -112,7 +116,7 @@ test("an order whose reply is lost is not repeated, and one that meets BUSY is",
 });
 
 test("a hopper whose key is named in the options gets no trial", async () => {
-  const desk = await started(flow, { hoppers: [{ address: 3, coin: 0.5, key: "serial" }] });
+  const desk = await startWithHopper(flow, { hoppers: [{ address: 3, coin: 0.5, key: "serial" }] });
   assert.ok(!desk.machine.requests.some(([, header]) => header === 167));
   assert.equal(await give(desk, 1), 1);
 });

@@ -1,4 +1,5 @@
-// Tests the driver with each simulated acceptor: commands that are missing or refused, coins without names, and power losses.
+// Tests the ccTalk driver with each simulated acceptor: missing or refused commands, unnamed coins, and power
+// losses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type AcceptorProfile, acceptors } from "../../fakes/cctalk/acceptors.ts";

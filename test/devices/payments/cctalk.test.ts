@@ -1,4 +1,5 @@
-// Tests the driver with simulated devices on a clock that stands still: coins, notes, noise, and what falls in while nobody listens.
+// Tests the ccTalk driver with simulated devices on a manual clock: coins, notes, line noise, and coins
+// inserted while the driver is down.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CoinDesk } from "./coin-desk.ts";

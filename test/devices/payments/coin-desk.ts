@@ -1,10 +1,11 @@
-// The ccTalk driver with simulated devices on a manual clock, and a memory that outlives its restarts.
+// Fixture: the ccTalk driver with simulated devices, a manual clock, and storage that survives the driver's
+// restarts.
 import type { CashControls, CashPosition, CashTaken } from "../../../devices/cash.ts";
 import type { DeviceFault } from "../../../devices/faults.ts";
 import { cctalkOptions, openCctalk } from "../../../devices/payments/cctalk/driver.ts";
 import { CashMachine, type Models } from "../../fakes/cash-machine.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { goOn } from "../watching.ts";
+import { flushPromises } from "../device-fixture.ts";
 
 export class CoinDesk {
   readonly clock = new ManualClock();
@@ -14,7 +15,7 @@ export class CoinDesk {
   position: CashPosition | undefined;
   controls: CashControls | undefined;
   levers = 0;
-  /** Changes what the line carries. */
+  /** Hook that corrupts the bytes on the line. */
   noise = (bytes: Uint8Array): Uint8Array => bytes;
   readonly #options: object;
   #close: () => Promise<void> = async () => undefined;
@@ -29,8 +30,8 @@ export class CoinDesk {
     this.controls = undefined;
     const opened = openCctalk({
       port: {
-        open: async (_settings, heard) => ({
-          write: async (bytes) => heard(this.noise(this.machine.hear(bytes))),
+        open: async (_settings, onData) => ({
+          write: async (bytes) => onData(this.noise(this.machine.hear(bytes))),
           close: async () => undefined,
         }),
       },
@@ -60,20 +61,20 @@ export class CoinDesk {
     return this;
   }
 
-  /** kill −9: nothing more is written or asked. */
+  /** Simulates kill -9: the driver writes and sends nothing more. */
   kill(): Promise<void> {
     return this.#close();
   }
 
   async pass(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 50) {
-      await goOn();
+      await flushPromises();
       this.clock.advance(Math.min(50, left));
     }
-    await goOn();
+    await flushPromises();
   }
 
-  /** Lets time pass until `work` has ended. */
+  /** Advances the clock until `work` settles. */
   async finish<T>(work: Promise<T> | undefined): Promise<T | undefined> {
     let isDone = work === undefined;
     const markDone = (): void => void (isDone = true);

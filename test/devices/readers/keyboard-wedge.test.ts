@@ -1,34 +1,34 @@
-// Tests readers that type: the codec on reports that real ones sent and on generated ones.
+// Tests decoding keyboard-style card readers, on recorded and on generated reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
-  fallSilent,
-  isUnderWay,
+  applyKeyReport,
+  endTextOnSilence,
+  isTyping,
   type Layout,
-  mostCharacters,
+  maxTypedCharacters,
   nothingTyped,
-  type,
 } from "../../../devices/readers/keyboard-wedge/codec.ts";
-import { keyboards, phantom, report, typed } from "../../fakes/keyboard.ts";
+import { keyboards, report, rolloverReport, toKeyReports } from "../../fakes/keyboard.ts";
 
-/** Texts read from the reports; an unfinished one comes after a bar. */
+/** Returns the texts decoded from the reports; an unfinished one is prefixed with "|". */
 function texts(reports: readonly Uint8Array[], layout: Layout = "us"): (string | undefined)[] {
   let typing = nothingTyped;
   const read = reports.flatMap((one) => {
-    const heard = type(typing, one, layout);
-    typing = heard.typing;
-    return heard.texts;
+    const decoded = applyKeyReport(typing, one, layout);
+    typing = decoded.typing;
+    return decoded.texts;
   });
-  return isUnderWay(typing) ? [...read, ...fallSilent(typing).texts.map((text) => `|${text}`)] : read;
+  return isTyping(typing) ? [...read, ...endTextOnSilence(typing).texts.map((text) => `|${text}`)] : read;
 }
 
-const recorded = (hex: string): Uint8Array[] =>
+const parseRecording = (hex: string): Uint8Array[] =>
   (hex.match(/.{16}/g) ?? []).map((one) => Uint8Array.from(Buffer.from(one, "hex")));
 
 test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to 0x26 are 1 to 9, 0x28 is Enter", () => {
-  // "0012345" and Enter: each key down and up; the two zeros are told apart by the report between them.
-  const reports = recorded(
+  // "0012345" and Enter, each key down and up. The release between the two zeros separates them.
+  const reports = parseRecording(
     ["27", "00", "27", "00", "1e", "00", "1f", "00", "20", "00", "21", "00", "22", "00", "28", "00"]
       .map((usage) => `0000${usage}0000000000`)
       .join(""),
@@ -37,21 +37,21 @@ test("a card number as a USB keyboard sent it through hidraw: 0x27 is 0, 0x1e to
 });
 
 test("the number pad's keys are digits too, and its Enter ends", () => {
-  const reports = recorded(
+  const reports = parseRecording(
     ["62", "00", "59", "00", "61", "00", "58", "00"].map((usage) => `0000${usage}0000000000`).join(""),
   );
   assert.deepEqual(texts(reports), ["019"]);
 });
 
 test("letters come in capitals, with shift or without; sentinels of a stripe are read", () => {
-  assert.deepEqual(texts(typed("04a1B2c3\n")), ["04A1B2C3"]);
-  assert.deepEqual(texts(typed(";1234=56?\n%A-B:C?\n")), [";1234=56?", "%A-B:C?"]);
+  assert.deepEqual(texts(toKeyReports("04a1B2c3\n")), ["04A1B2C3"]);
+  assert.deepEqual(texts(toKeyReports(";1234=56?\n%A-B:C?\n")), [";1234=56?", "%A-B:C?"]);
 });
 
 test("a reader set for French keyboards types other keys, and says the same", () => {
-  const reports = typed("04A1B2C3D4E5F6\n", { keyboard: keyboards.french });
+  const reports = toKeyReports("04A1B2C3D4E5F6\n", { keyboard: keyboards.french });
   assert.deepEqual(texts(reports, "fr"), ["04A1B2C3D4E5F6"]);
-  assert.deepEqual(texts(typed("azqw\n", { keyboard: keyboards.french }), "fr"), ["AZQW"]);
+  assert.deepEqual(texts(toKeyReports("azqw\n", { keyboard: keyboards.french }), "fr"), ["AZQW"]);
   assert.deepEqual(
     texts(reports, "us"),
     [undefined],
@@ -60,20 +60,22 @@ test("a reader set for French keyboards types other keys, and says the same", ()
 });
 
 test("a text ends with Enter, with Tab, or with silence", () => {
-  assert.deepEqual(texts(typed("1234\n5678\t9012")), ["1234", "5678", "|9012"]);
-  assert.deepEqual(texts(typed("\n\n1234\n\n")), ["1234"], "an empty text is none");
+  assert.deepEqual(texts(toKeyReports("1234\n5678\t9012")), ["1234", "5678", "|9012"]);
+  assert.deepEqual(texts(toKeyReports("\n\n1234\n\n")), ["1234"], "an empty text is none");
 });
 
 test("a key that writes nothing on a card spoils it, lock keys do not", () => {
   const f1 = [report(0, [0x3a]), report(0, [])];
-  assert.deepEqual(texts([...typed("12"), ...f1, ...typed("34\n5678\n")]), [undefined, "5678"]);
+  assert.deepEqual(texts([...toKeyReports("12"), ...f1, ...toKeyReports("34\n5678\n")]), [undefined, "5678"]);
   const capsLock = [report(0, [0x39]), report(0, [])];
-  assert.deepEqual(texts([...capsLock, ...typed("1234\n"), ...capsLock]), ["1234"]);
+  assert.deepEqual(texts([...capsLock, ...toKeyReports("1234\n"), ...capsLock]), ["1234"]);
 });
 
 test("a text without end is dropped to its end and costs no memory", () => {
-  assert.deepEqual(texts(typed(`${"7".repeat(mostCharacters)}\n`)), ["7".repeat(mostCharacters)]);
-  assert.deepEqual(texts(typed(`${"7".repeat(10_000)}\n1234\n`)), [undefined, "1234"]);
+  assert.deepEqual(texts(toKeyReports(`${"7".repeat(maxTypedCharacters)}\n`)), [
+    "7".repeat(maxTypedCharacters),
+  ]);
+  assert.deepEqual(texts(toKeyReports(`${"7".repeat(10_000)}\n1234\n`)), [undefined, "1234"]);
 });
 
 test("any text, typed slowly or with keys overlapping, among reports that tell nothing (property)", () => {
@@ -89,10 +91,10 @@ test("any text, typed slowly or with keys overlapping, among reports that tell n
       fc.infiniteStream(fc.boolean()),
       fc.boolean(),
       (words, overlap, noise, french) => {
-        const reports = typed(words.map((word) => `${word}\n`).join(""), {
+        const reports = toKeyReports(words.map((word) => `${word}\n`).join(""), {
           keyboard: french ? keyboards.french : keyboards.american,
           overlaps: () => overlap.next().value === true,
-          idle: () => (noise.next().value === true ? [phantom] : []),
+          idle: () => (noise.next().value === true ? [rolloverReport] : []),
         });
         assert.deepEqual(
           texts(reports, french ? "fr" : "us"),
@@ -106,7 +108,8 @@ test("any text, typed slowly or with keys overlapping, among reports that tell n
 test("whatever a device sends, the codec answers (property)", () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 12 }), { maxLength: 200 }), (reports) => {
-      for (const text of texts(reports)) assert.ok(text === undefined || text.length <= mostCharacters + 1);
+      for (const text of texts(reports))
+        assert.ok(text === undefined || text.length <= maxTypedCharacters + 1);
     }),
   );
 });

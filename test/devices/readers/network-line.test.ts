@@ -1,14 +1,14 @@
-// Tests a reader on the network: a real TCP connection, cut and made again, and addresses that no reader has.
+// Tests a network card reader over real TCP: disconnects, reconnects, and forbidden addresses.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type Condition, planDevices, startDevices } from "../../../devices/index.ts";
+import { type DeviceCondition, planDevices, startDevices } from "../../../devices/index.ts";
 import { until } from "../../cluster/until.ts";
 
-/** A reader as the box meets it: it listens, and writes a line for each card. */
-async function reader(t: TestContext) {
+/** Starts a fake network reader that listens and writes one line per card. */
+async function startReader(t: TestContext) {
   const server = createServer();
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -23,7 +23,7 @@ async function reader(t: TestContext) {
 
 function listen(t: TestContext, address: string, closed = new BlockList()) {
   const cards: string[] = [];
-  const conditions: Condition[] = [];
+  const conditions: DeviceCondition[] = [];
   const plan = planDevices([{ name: "hall", settings: { driver: "network-line", address, options: {} } }], {
     simulated: false,
   });
@@ -44,7 +44,7 @@ function listen(t: TestContext, address: string, closed = new BlockList()) {
 }
 
 test("cards come over the network, also after the connection was cut", async (t) => {
-  const far = await reader(t);
+  const far = await startReader(t);
   const first = far.connected();
   const { cards, conditions } = listen(t, far.address);
   const socket = await first;
@@ -64,7 +64,7 @@ test("cards come over the network, also after the connection was cut", async (t)
 });
 
 test("an address that no reader may have is not spoken to", async (t) => {
-  const far = await reader(t);
+  const far = await startReader(t);
   const closed = new BlockList();
   closed.addAddress("127.0.0.1");
   const { conditions } = listen(t, far.address, closed);

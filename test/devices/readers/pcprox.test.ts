@@ -1,24 +1,24 @@
-// Tests rf IDEAS readers, which have the same USB ids whether they type or wait to be asked.
+// Tests rf IDEAS readers, which have the same USB ids in keyboard mode and in polled mode.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formsOf } from "../../../devices/index.ts";
+import { findCardForms } from "../../../devices/index.ts";
 import { h10301, PcProx } from "../../fakes/pcprox.ts";
-import { onHid, watch } from "../watching.ts";
+import { hidSettings, watchDevices } from "../device-fixture.ts";
 
 const path = "/dev/hidraw0";
 const ids = { vendorId: 0x0c27, productId: 0x3bfa };
-/** 1, 2, 3, 4 and Enter. */
+/** Key reports for 1, 2, 3, 4 and Enter. */
 const typed = [0x1e, 0x1f, 0x20, 0x21, 0x28].flatMap((usage) => [
   Uint8Array.of(0, 0, usage, 0, 0, 0, 0, 0),
   new Uint8Array(8),
 ]);
 
-async function plugged(
+async function plugInReader(
   setUp: (reader: PcProx) => void = () => undefined,
   options: Record<string, unknown> = {},
   at = path,
 ) {
-  const box = watch({ hall: onHid("keyboard-wedge", { options }) });
+  const box = watchDevices({ hall: hidSettings("keyboard-wedge", { options }) });
   const reader = new PcProx(() => box.clock.monotonic());
   setUp(reader);
   box.bus.plug(at, ids, reader);
@@ -33,7 +33,7 @@ async function plugged(
 }
 
 test("a reader in SDK mode is polled: each tap counts once, and its configuration stays as it is", async () => {
-  const { reader, tap, numbers, states } = await plugged();
+  const { reader, tap, numbers, states } = await plugInReader();
   await tap(h10301(123, 45_678));
   await tap(h10301(123, 45_678), 20_000);
   await tap(h10301(1, 2));
@@ -42,14 +42,14 @@ test("a reader in SDK mode is polled: each tap counts once, and its configuratio
 });
 
 test("a profile finds the number that is printed on the card", async () => {
-  const [form] = formsOf("7BB26E", (number) => number === "12345678");
-  const { tap, numbers } = await plugged(undefined, { ...form });
+  const [form] = findCardForms("7BB26E", (number) => number === "12345678");
+  const { tap, numbers } = await plugInReader(undefined, { ...form });
   await tap(h10301(123, 45_678));
   assert.deepEqual(numbers(), ["12345678"]);
 });
 
 test("a reader that holds a card's data briefly and reads it again late still counts it once", async () => {
-  const { tap, numbers } = await plugged((reader) =>
+  const { tap, numbers } = await plugInReader((reader) =>
     Object.assign(reader, { holdMs: 200, lockOutMs: 2_500 }),
   );
   await tap(h10301(1, 2), 15_000);
@@ -57,13 +57,13 @@ test("a reader that holds a card's data briefly and reads it again late still co
 });
 
 test("a card of more than 64 bits is not taken for the part that the reader hands over", async () => {
-  const { tap, numbers, told } = await plugged();
+  const { tap, numbers, told } = await plugInReader();
   await tap({ value: 0x801dd1910b2f04n << 24n, bits: 82 });
   assert.deepEqual([numbers(), told.dropped], [[], [["hall", "unreadable"]]]);
 });
 
 test("a card that lies on the reader when it is plugged in counts only when it is shown again", async () => {
-  const { tap, pass, reader, numbers } = await plugged((lying) => lying.hold(h10301(1, 2)));
+  const { tap, pass, reader, numbers } = await plugInReader((lying) => lying.hold(h10301(1, 2)));
   await pass(5_000);
   reader.hold(undefined);
   await pass(3_000);
@@ -73,14 +73,16 @@ test("a card that lies on the reader when it is plugged in counts only when it i
 });
 
 test("a reader that types is read as a keyboard, and is not polled", async () => {
-  const { bus, reader, tap, numbers } = await plugged((typing) => Object.assign(typing, { sdkMode: false }));
+  const { bus, reader, tap, numbers } = await plugInReader((typing) =>
+    Object.assign(typing, { sdkMode: false }),
+  );
   bus.send(path, typed);
   await tap(h10301(0, 1234));
   assert.deepEqual([numbers(), reader.polls], [["1234"], 0]);
 });
 
 test("a reader that stops answering is not ready until it answers again; unplugged it is absent", async () => {
-  const { bus, reader, pass, states } = await plugged();
+  const { bus, reader, pass, states } = await plugInReader();
   reader.stalls = true;
   await pass(5_000);
   reader.stalls = false;
@@ -91,7 +93,7 @@ test("a reader that stops answering is not ready until it answers again; unplugg
 });
 
 test("with the protocol keys a reader that does not tell its mode is read as a keyboard", async () => {
-  const { bus, numbers } = await plugged((reader) => Object.assign(reader, { stalls: true }), {
+  const { bus, numbers } = await plugInReader((reader) => Object.assign(reader, { stalls: true }), {
     protocol: "keys",
   });
   bus.send(path, typed);
@@ -100,7 +102,7 @@ test("with the protocol keys a reader that does not tell its mode is read as a k
 
 test("a reader that never told its mode types as ever, and is polled once it says SDK mode", async () => {
   const other = "/dev/hidraw7";
-  const { bus, reader, pass, tap, numbers } = await plugged(
+  const { bus, reader, pass, tap, numbers } = await plugInReader(
     (mute) => Object.assign(mute, { stalls: true }),
     {},
     other,

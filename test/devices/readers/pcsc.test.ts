@@ -1,4 +1,4 @@
-// Tests PC/SC readers without pcscd: the numbers of cards, and how slots, USB devices and settings find each other.
+// Tests PC/SC readers without pcscd: card numbers, and matching slots to USB devices and settings.
 import assert from "node:assert/strict";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -7,10 +7,10 @@ import type { DeviceSettings } from "../../../devices/index.ts";
 import { decodeProximityAtr, decodeUid } from "../../../devices/readers/pcsc/codec.ts";
 import { createPcsc, type Pcsc } from "../../../devices/transport/pcsc/pcsc.ts";
 import { joinReaders, type Slot, type UsbReader } from "../../../devices/transport/pcsc/readers.ts";
-import { scratchTree } from "../../architecture/scratch.ts";
+import { createScratchTree } from "../../architecture/scratch.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { cards, type VirtualCard } from "../../fakes/pcscd.ts";
-import { watch } from "../watching.ts";
+import { watchDevices } from "../device-fixture.ts";
 
 test("a card's UID is its number; a random one, or none, is named", () => {
   const read = ({ atr, getUid = "6E00" }: VirtualCard) => decodeUid(atr, getUid);
@@ -47,7 +47,7 @@ const usbReader = (address: number, differences: Partial<UsbReader> = {}): UsbRe
 });
 const slotAt = (address: number, name: string): Slot => ({ name, channel: 0x200100 + address });
 
-/** A box with these readers, and the slots that each of its devices opened. */
+/** Starts devices on these readers, and records which slots each device opens. */
 async function boxWith(
   usb: readonly UsbReader[],
   slots: readonly Slot[],
@@ -63,7 +63,7 @@ async function boxWith(
     },
     close: () => undefined,
   };
-  const box = watch(
+  const box = watchDevices(
     Object.fromEntries(places.map((place, at) => [`hall-${at}`, { driver: "pcsc", options: {}, ...place }])),
     { pcsc },
   );
@@ -129,7 +129,7 @@ test("without pcscd a reader on USB is still found, with the reason why it does 
     devpath: "2.4",
     product: "ACR122U",
   };
-  const sysfs = scratchTree(t, {
+  const sysfs = createScratchTree(t, {
     ...Object.fromEntries(
       Object.entries(attributes).map(([name, value]) => [`${device}/${name}`, `${value}\n`]),
     ),

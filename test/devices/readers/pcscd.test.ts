@@ -1,4 +1,4 @@
-// Tests the driver for PC/SC against Debian's pcscd with virtual readers, on a clock that the test moves.
+// Tests the PC/SC driver against Debian's pcscd with virtual readers, on a manual clock.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -6,24 +6,24 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { callMs } from "../../../devices/transport/pcsc/library-process.ts";
+import { pcscCallTimeoutMs } from "../../../devices/transport/pcsc/library-process.ts";
 import { createPcsc } from "../../../devices/transport/pcsc/pcsc.ts";
-import { scratchTree } from "../../architecture/scratch.ts";
+import { createScratchTree } from "../../architecture/scratch.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { cards, createPcscd, needsPcscd } from "../../fakes/pcscd.ts";
-import { watch } from "../watching.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
+import { watchDevices } from "../device-fixture.ts";
 
 const skip = needsPcscd();
 const acr122u = "ACS ACR122U PICC Interface";
 const omnikey = "HID OMNIKEY 5427 CK";
 
-/** Devices at these ports. The limits of helper processes follow a clock of their own. */
+/** Starts devices on these ports. The helper processes' timeouts use a separate clock. */
 async function boxAt(t: TestContext, readers: readonly string[], ports: Readonly<Record<string, string>>) {
   const pcscd = await createPcscd(readers);
   const helperClock = new ManualClock();
   const pcsc = createPcsc(helperClock, { socket: pcscd.socket, usbDevices: "/nonexistent" });
-  const box = watch(
+  const box = watchDevices(
     Object.fromEntries(
       Object.entries(ports).map(([name, port]) => [name, { driver: "pcsc", port, options: {} }]),
     ),
@@ -76,7 +76,7 @@ test("two readers at one box report their own cards, once each; a phone and a ca
   assert.deepEqual(lying.commands, ["FFCA000000"]);
 });
 
-/** Processes of this one that call libpcsclite. */
+/** Returns the pids of our child processes that call libpcsclite. */
 function helpers(): number[] {
   const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, "utf8")
     .split(" ")
@@ -104,7 +104,7 @@ test("a reader comes back after pcscd was missing, hung or restarted, and after 
 
   pcscd.signal("SIGSTOP");
   await until(() => {
-    helperClock.advance(callMs);
+    helperClock.advance(pcscCallTimeoutMs);
     return told.conditions.at(-1)?.fault?.code === "reader-silent";
   });
   await pcscd.stop();
@@ -123,7 +123,7 @@ test("a reader comes back after pcscd was missing, hung or restarted, and after 
 test("a pcscd that hangs up, as it does where polkit denies, is told from one that left its socket behind", {
   skip,
 }, async (t) => {
-  const socket = join(scratchTree(t, {}), "pcscd.comm");
+  const socket = join(createScratchTree(t, {}), "pcscd.comm");
   const server = createServer((client) =>
     client
       .resume()

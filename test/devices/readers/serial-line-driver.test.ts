@@ -1,14 +1,15 @@
-// Tests a reader on a real pseudo-terminal: serialport, driver and supervisor together, pulled out and put back.
+// Tests serialport, the driver and the supervisor together on a real pseudo-terminal, which is unplugged and
+// plugged in again.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { type Condition, planDevices, startDevices } from "../../../devices/index.ts";
-import { plugIn } from "../../fakes/serial-line.ts";
-import { needs, toolPath } from "../../setup/tools.ts";
+import { type DeviceCondition, planDevices, startDevices } from "../../../devices/index.ts";
+import { plugInSerialReader } from "../../fakes/serial-line.ts";
 import { DeadlineError } from "../../runner/deadline.ts";
+import { needs, toolPath } from "../../setup/tools.ts";
 
 const skip = needs("socat");
 
@@ -22,7 +23,7 @@ async function waitFor(what: string, withinMs: number, look: () => boolean): Pro
   throw new DeadlineError(`waited ${withinMs} ms for ${what}`);
 }
 
-async function place(t: TestContext): Promise<string> {
+async function createPortPath(t: TestContext): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-line-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   return join(directory, "reader");
@@ -49,12 +50,12 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
     },
   });
   t.after(() => devices.close());
-  const condition = (): Condition => devices.conditions()[0] as Condition;
+  const condition = (): DeviceCondition => devices.conditions()[0] as DeviceCondition;
   return {
     cards,
     dropped,
     condition,
-    until: (state: Condition["state"], withinMs: number) =>
+    until: (state: DeviceCondition["state"], withinMs: number) =>
       waitFor(state, withinMs, () => condition().state === state),
     heard: (count: number) => waitFor(`${count} cards`, 2000, () => cards.length >= count),
   };
@@ -63,8 +64,8 @@ function read(t: TestContext, port: string | undefined, options: Readonly<Record
 test("cards written to the line are heard, whole and once; noise between them is not", {
   skip,
 }, async (t) => {
-  const port = await place(t);
-  const reader = await plugIn(port);
+  const port = await createPortPath(t);
+  const reader = await plugInSerialReader(port);
   t.after(() => reader.unplug());
   const { until, heard, cards, dropped } = read(t, port, { reverse: true });
   await until("ready", 3000);
@@ -79,11 +80,11 @@ test("cards written to the line are heard, whole and once; noise between them is
 test("pulled out it is absent, put back it reads again in less than three seconds, again and again", {
   skip,
 }, async (t) => {
-  const port = await place(t);
+  const port = await createPortPath(t);
   const { until, heard, cards } = read(t, port);
   await until("absent", 1000);
   for (let time = 1; time <= 3; time++) {
-    const reader = await plugIn(port);
+    const reader = await plugInSerialReader(port);
     const plugged = systemClock.monotonic();
     await until("ready", 3000);
     await reader.send(`04A1B2C${time}\r\n04`);
@@ -102,9 +103,9 @@ test("pulled out it is absent, put back it reads again in less than three second
 test("pulled out while it writes without pause, the process goes on and so does the next reader", {
   skip,
 }, async (t) => {
-  const port = await place(t);
+  const port = await createPortPath(t);
   const { until, heard, cards } = read(t, port);
-  const before = await plugIn(port);
+  const before = await plugInSerialReader(port);
   await until("ready", 3000);
   for (let at = 0; at < 50; at++) await before.send("04A1B2C3\r\n");
   await before.unplug();
@@ -113,7 +114,7 @@ test("pulled out while it writes without pause, the process goes on and so does 
   await systemClock.sleep(300);
   const { user, system } = process.cpuUsage(cpu);
   assert.ok(user + system < 200_000, `used ${user + system} µs of 300 ms while nothing was plugged in`);
-  const after = await plugIn(port);
+  const after = await plugInSerialReader(port);
   t.after(() => after.unplug());
   await until("ready", 3000);
   const count = cards.length;
@@ -125,7 +126,7 @@ test("pulled out while it writes without pause, the process goes on and so does 
 test("what is no line is told in the system's words; a path that leads nowhere is only absent", {
   skip,
 }, async (t) => {
-  const file = await place(t);
+  const file = await createPortPath(t);
   await writeFile(file, "a file");
   const noLine = read(t, file);
   await noLine.until("failed", 3000);

@@ -1,19 +1,24 @@
-// Tests readers on a line: the codec.
+// Tests decoding the lines of serial card readers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { emptyLine, hear, mostCharacters, silenceMs } from "../../../devices/transport/text-lines.ts";
+import {
+  emptyLine,
+  maxLineCharacters,
+  silenceMs,
+  splitReaderLines,
+} from "../../../devices/transport/text-lines.ts";
 
-/** Bytes as they arrive: text, or [ms to wait, text]. */
+/** Decodes a series of arrivals, each either text or [ms to wait, text]. */
 function lines(...arrivals: readonly (string | readonly [number, string])[]): (string | undefined)[] {
   let line = emptyLine;
   let now = 1000;
   return arrivals.flatMap((arrival) => {
     const [wait, text] = typeof arrival === "string" ? ([1, arrival] as const) : arrival;
     now += wait;
-    const heard = hear(line, Buffer.from(text, "latin1"), now);
-    line = heard.line;
-    return heard.lines;
+    const decoded = splitReaderLines(line, Buffer.from(text, "latin1"), now);
+    line = decoded.line;
+    return decoded.lines;
   });
 }
 
@@ -40,7 +45,7 @@ test("noise spoils the line it falls into and no other", () => {
 });
 
 test("a line without end is dropped to its end and costs no memory", () => {
-  assert.deepEqual(lines(`${"7".repeat(mostCharacters)}\n`), ["7".repeat(mostCharacters)]);
+  assert.deepEqual(lines(`${"7".repeat(maxLineCharacters)}\n`), ["7".repeat(maxLineCharacters)]);
   assert.deepEqual(lines(...Array.from({ length: 50 }, () => "7".repeat(1000)), "\r\n1234\r\n"), [
     undefined,
     "1234",
@@ -70,8 +75,8 @@ test("lines are the same however the bytes are cut (property)", () => {
 test("whatever comes over a line, the codec answers (property)", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
-      for (const line of hear(emptyLine, bytes, 1).lines)
-        assert.ok(line === undefined || (line.length > 0 && line.length <= mostCharacters));
+      for (const line of splitReaderLines(emptyLine, bytes, 1).lines)
+        assert.ok(line === undefined || (line.length > 0 && line.length <= maxLineCharacters));
     }),
   );
 });

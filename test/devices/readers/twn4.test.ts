@@ -1,16 +1,16 @@
-// Tests ELATEC's TWN4, which has the same USB ids whether it writes lines or waits to be asked.
+// Tests ELATEC's TWN4, which has the same USB ids whether it writes lines or must be polled.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formsOf } from "../../../devices/index.ts";
+import { findCardForms } from "../../../devices/index.ts";
 import { Twn4, type Twn4Tag, twn4OnUsb } from "../../fakes/twn4.ts";
-import { watch } from "../watching.ts";
+import { watchDevices } from "../device-fixture.ts";
 
 const mifare = (id: string): Twn4Tag => ({ type: 0x80, bits: 4 * id.length, id });
 
-async function plugged(differences: Partial<Twn4> = {}) {
+async function plugInReader(differences: Partial<Twn4> = {}) {
   const reader = Object.assign(new Twn4(), differences);
   const usb = twn4OnUsb(reader);
-  const box = watch({ hall: { driver: "serial-line", options: {} } }, { serial: async () => usb });
+  const box = watchDevices({ hall: { driver: "serial-line", options: {} } }, { serial: async () => usb });
   await box.pass(1_500);
   const tap = async (tags: readonly Twn4Tag[], forMs = 400): Promise<void> => {
     reader.tags = tags;
@@ -22,7 +22,7 @@ async function plugged(differences: Partial<Twn4> = {}) {
 }
 
 test("a reader with the Simple Protocol is polled: each tap counts once, with a beep", async () => {
-  const { reader, tap, numbers, states } = await plugged();
+  const { reader, tap, numbers, states } = await plugInReader();
   await tap([mifare("04A1B2C3")]);
   await tap([mifare("04A1B2C3")], 20_000);
   await tap([{ type: 0x40, bits: 40, id: "0800112233" }]);
@@ -33,7 +33,7 @@ test("a reader with the Simple Protocol is polled: each tap counts once, with a 
 });
 
 test("two cards in a wallet count once each, and a card at the edge of the field once", async () => {
-  const { reader, pass, tap, numbers } = await plugged();
+  const { reader, pass, tap, numbers } = await plugInReader();
   await tap([mifare("04A1B2C3"), mifare("04112233445566")], 5_000);
   assert.deepEqual(numbers().sort(), ["04112233445566", "04A1B2C3"]);
   for (let time = 0; time < 10; time++) {
@@ -44,7 +44,7 @@ test("two cards in a wallet count once each, and a card at the edge of the field
 });
 
 test("a phone is named once and is no card; a card that changes its number at each search is not counted without end", async () => {
-  const { tap, told, numbers } = await plugged();
+  const { tap, told, numbers } = await plugInReader();
   await tap(
     [mifare("08112233"), mifare("08445566"), { type: 0x87, bits: 80, id: "0102030405060708090A" }],
     3_000,
@@ -58,11 +58,11 @@ test("a phone is named once and is no card; a card that changes its number at ea
 });
 
 test("a profile matches an HID Prox card with the number that an rf IDEAS reader gives it", async () => {
-  const { tap, numbers } = await plugged();
-  // Facility 123, number 45678, between their parities.
+  const { tap, numbers } = await plugInReader();
+  // Facility 123 and number 45678, between the two parity bits.
   await tap([{ type: 0x49, bits: 26, id: "BDD93740" }]);
   assert.deepEqual(
-    formsOf(numbers()[0] ?? "", (number) => number === "7BB26E").map(({ bits, dropParity }) => [
+    findCardForms(numbers()[0] ?? "", (number) => number === "7BB26E").map(({ bits, dropParity }) => [
       bits,
       dropParity,
     ]),
@@ -71,17 +71,19 @@ test("a profile matches an HID Prox card with the number that an rf IDEAS reader
 });
 
 test("half a command that another program left does not hide the protocol", async () => {
-  const { tap, numbers } = await plugged({ pending: "050" });
+  const { tap, numbers } = await plugInReader({ pending: "050" });
   await tap([mifare("04A1B2C3")]);
   assert.deepEqual(numbers(), ["04A1B2C3"]);
 });
 
 test("a reader that searches for no card is told to search for all; one that cannot is not ready", async () => {
   const none = "0".repeat(16);
-  const { tap, numbers } = await plugged({ enabled: none });
+  const { tap, numbers } = await plugInReader({ enabled: none });
   await tap([mifare("04A1B2C3")]);
   assert.deepEqual(numbers(), ["04A1B2C3"]);
-  assert.deepEqual((await plugged({ enabled: none, supported: none })).states(), ["failed:reader-no-cards"]);
+  assert.deepEqual((await plugInReader({ enabled: none, supported: none })).states(), [
+    "failed:reader-no-cards",
+  ]);
 });
 
 test("a reader in binary mode, or with a CRC, is not ready, and its errors are no cards", async () => {
@@ -90,13 +92,13 @@ test("a reader in binary mode, or with a CRC, is not ready, and its errors are n
     { mode: "ascii-crc" },
     { mode: "ascii-crc", version: "TWN4" },
   ] as const) {
-    const { states, told } = await plugged(differences);
+    const { states, told } = await plugInReader(differences);
     assert.deepEqual([states(), told.cards, told.dropped], [["failed:reader-mode"], [], []]);
   }
 });
 
 test("a reader that falls silent is not ready until it answers again", async () => {
-  const { reader, pass, states } = await plugged();
+  const { reader, pass, states } = await plugInReader();
   reader.mode = "silent";
   await pass(2_300);
   assert.deepEqual(states(), ["ready", "failed:reader-silent"]);
@@ -106,7 +108,10 @@ test("a reader that falls silent is not ready until it answers again", async () 
 });
 
 test("a reader whose firmware writes lines is listened to", async () => {
-  const { usb, numbers, states } = await plugged({ mode: "silent", version: "TWN4/B1.06/CCF4.51/STD2.03/P" });
+  const { usb, numbers, states } = await plugInReader({
+    mode: "silent",
+    version: "TWN4/B1.06/CCF4.51/STD2.03/P",
+  });
   usb.send("04A1B2C3\r");
   assert.deepEqual([numbers(), states()], [["04A1B2C3"], ["ready"]]);
 });
@@ -118,7 +123,7 @@ test("a reader of another make is sent nothing, unless its options say that it i
       ...twn4OnUsb(reader),
       devices: async () => [{ path: "/dev/ttyUSB0", vendorId: 0x0403, productId: 0x6001 }],
     };
-    const { pass, states } = watch(
+    const { pass, states } = watchDevices(
       { hall: { driver: "serial-line", vendorId: 0x0403, options } },
       { serial: async () => adapter },
     );

@@ -1,4 +1,5 @@
-// Tests the thin layer over node-hid: its list, opening and losing a device, and the report when it does not load.
+// Tests the wrapper around node-hid: listing, opening and losing a device, and the error if the library does
+// not load.
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -11,7 +12,7 @@ import { loadHid } from "../../../devices/transport/hid.ts";
 
 type Library = Awaited<ReturnType<NonNullable<Parameters<typeof loadHid>[0]>>>;
 
-/** A device as the library hands it over. */
+/** A fake of the library's device object. */
 class OpenedDevice extends EventEmitter {
   closed = false;
   readonly sent: number[][] = [];
@@ -69,29 +70,29 @@ test("an interface that is listed once for each of its collections is one, and t
 test("reports are heard until the device goes; that is told once, and after closing nothing is", async (t) => {
   const { path, opened, load } = await library(t);
   const hid = await loadHid(load);
-  const heard: Uint8Array[] = [];
+  const reports: Uint8Array[] = [];
   const gone: string[] = [];
   const device = await hid.open(
     path,
-    (report) => heard.push(report),
+    (report) => reports.push(report),
     (fault) => gone.push(fault.code),
   );
   opened[0]?.emit("data", Buffer.from([1, 2]));
   opened[0]?.emit("error", new Error("could not read from HID device"));
   opened[0]?.emit("error", new Error("could not read from HID device"));
   opened[0]?.emit("data", Buffer.from([3]));
-  assert.deepEqual([heard.length, gone, opened[0]?.closed], [1, ["gone"], true]);
+  assert.deepEqual([reports.length, gone, opened[0]?.closed], [1, ["gone"], true]);
   await device.close();
 
   const second = await hid.open(
     path,
-    (report) => heard.push(report),
+    (report) => reports.push(report),
     (fault) => gone.push(fault.code),
   );
   await second.close();
   opened[1]?.emit("data", Buffer.from([4]));
   opened[1]?.emit("error", new Error("closed"));
-  assert.deepEqual([heard.length, gone.length], [1, 1]);
+  assert.deepEqual([reports.length, gone.length], [1, 1]);
 });
 
 test("feature reports have the report id 0 in front, which drivers do not see", async (t) => {

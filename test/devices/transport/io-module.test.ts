@@ -1,11 +1,11 @@
-// Tests the client of I/O modules against answers that no sound module gives.
+// Tests the I/O module client against malformed responses.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, createServer, type Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { openIoModule } from "../../../devices/transport/io-module.ts";
 
-async function moduleThat(t: TestContext, answer: (socket: Socket, question: Buffer) => void) {
+async function startFaultyModule(t: TestContext, answer: (socket: Socket, question: Buffer) => void) {
   const server = createServer(
     (socket) => void socket.on("data", (question) => answer(socket, question)),
   ).listen(0, "127.0.0.1");
@@ -19,13 +19,13 @@ async function moduleThat(t: TestContext, answer: (socket: Socket, question: Buf
 }
 
 test("an answer that says it holds nothing is a fault, and no count of 0", async (t) => {
-  const module = await moduleThat(t, (socket, question) =>
+  const module = await startFaultyModule(t, (socket, question) =>
     socket.write(Buffer.concat([question.subarray(0, 4), Uint8Array.of(0, 7, 1, 4, 0, 0, 0, 0, 9)])),
   );
   await assert.rejects(module.counts(1), { name: "DeviceFault", code: "absent" });
 });
 
 test("a module that closes the connection instead of answering is a fault at once", async (t) => {
-  const module = await moduleThat(t, (socket) => socket.end());
+  const module = await startFaultyModule(t, (socket) => socket.end());
   await assert.rejects(module.counts(1), (error: Error) => /closed the connection/.test(String(error.cause)));
 });

@@ -1,15 +1,15 @@
-// Tests a keyboard's reports: each key that went down, once.
+// Tests that each key press in a keyboard's reports is detected once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nothingDown, pressed } from "../../../devices/transport/keyboard-report.ts";
-import { phantom, report } from "../../fakes/keyboard.ts";
+import { findKeyPresses, nothingDown } from "../../../devices/transport/keyboard-report.ts";
+import { report, rolloverReport } from "../../fakes/keyboard.ts";
 
 function usages(...reports: readonly Uint8Array[]): number[] {
   let down = nothingDown;
   return reports.flatMap((one) => {
-    const heard = pressed(down, one);
-    down = heard.down;
-    return heard.presses.map(({ usage }) => usage);
+    const decoded = findKeyPresses(down, one);
+    down = decoded.down;
+    return decoded.presses.map(({ usage }) => usage);
   });
 }
 
@@ -29,7 +29,7 @@ test("several keys down at once count in the order of the report, and only the n
 });
 
 test("too many keys at once tell nothing, and nothing is pressed again afterwards", () => {
-  assert.deepEqual(usages(report(0, [0x1e]), phantom, report(0, [0x1e]), up), [0x1e]);
+  assert.deepEqual(usages(report(0, [0x1e]), rolloverReport, report(0, [0x1e]), up), [0x1e]);
 });
 
 test("shift is either of two keys; other modifiers are none", () => {
@@ -40,8 +40,10 @@ test("shift is either of two keys; other modifiers are none", () => {
     [0x01, false],
     [0x44, false],
   ] as const)
-    assert.deepEqual(pressed(nothingDown, report(modifiers, [0x04])).presses, [{ usage: 0x04, shift }]);
-  assert.deepEqual(pressed(nothingDown, report(0x02, [])).presses, [], "shift alone writes nothing");
+    assert.deepEqual(findKeyPresses(nothingDown, report(modifiers, [0x04])).presses, [
+      { usage: 0x04, shift },
+    ]);
+  assert.deepEqual(findKeyPresses(nothingDown, report(0x02, [])).presses, [], "shift alone writes nothing");
 });
 
 test("a report with its number in front is the same report; of another length it is not a keyboard's", () => {

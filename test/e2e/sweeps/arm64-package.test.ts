@@ -1,4 +1,5 @@
-// Tests the Debian package for arm64 on an x86-64 machine: QEMU runs its Node, its compiled packages and its etcd, in namespaces of the test.
+// Tests the arm64 Debian package on an x86-64 machine: QEMU runs its Node, native modules and etcd, in the
+// test's own namespaces.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -7,10 +8,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
-import { fixtures } from "../../fixtures/make.ts";
+import { generateFixtures } from "../../fixtures/make.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
-import { givePackage } from "../server-copy.ts";
+import { writePackage } from "../server-copy.ts";
 
 const run = promisify(execFile);
 const libraries = "/usr/aarch64-linux-gnu";
@@ -20,11 +21,14 @@ const lacking =
     ? "needs qemu-user-static and libstdc++6-arm64-cross"
     : false;
 
-/** Beginning of an arm64 program, and the bits of it that count, as binfmt_misc reads them. */
+/** The ELF header of an arm64 program and its mask, in binfmt_misc syntax. */
 const magic = String.raw`\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\xb7\x00`;
 const mask = String.raw`\xff\xff\xff\xff\xff\xff\xff\x00\xff\xff\xff\xff\xff\xff\xff\xff\xfe\xff\xff\xff`;
 
-/** Since Linux 6.7 a user namespace has a list of emulators of its own. The libraries go where converters in their sandbox find them. */
+/**
+ * Since Linux 6.7, a user namespace can have its own binfmt_misc table. The libraries are placed where the
+ * sandboxed converters find them.
+ */
 const script = `set -e
 ip link set lo up
 mount -t binfmt_misc none /proc/sys/fs/binfmt_misc
@@ -56,8 +60,8 @@ test("the package for arm64 founds a cluster, and prints and charges a document"
 }, async (t) => {
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
-  await givePackage(folder, "--arch", "arm64");
-  const document = join(await fixtures(["document-a4.pdf"]), "document-a4.pdf");
+  await writePackage(folder, "--arch", "arm64");
+  const document = join(await generateFixtures(["document-a4.pdf"]), "document-a4.pdf");
   const read = (name: string): Promise<string> => readFile(join(folder, name), "utf8");
   const apart = [
     "--user",

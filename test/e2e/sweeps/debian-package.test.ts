@@ -1,14 +1,14 @@
-// Tests the Debian package on a whole server: systemd boots a copy of this machine that ends with the test, in which the package is installed,
-// takes every kind of document inside its hardened service, is upgraded and removed, and leaves the data.
+// Tests the Debian package on a disposable systemd copy of this machine: it installs, handles every kind of
+// document in its hardened service, upgrades, and leaves the data when removed.
 import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { fixtures } from "../../fixtures/make.ts";
+import { generateFixtures } from "../../fixtures/make.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
-import { givePackage, runOnCopy } from "../server-copy.ts";
+import { runOnCopy, writePackage } from "../server-copy.ts";
 
 const documents = [
   "document-a4.pdf",
@@ -24,16 +24,16 @@ const documents = [
   "color.pwg",
   "color.urf",
 ];
-/** Comes from old machines, by LPD: a box does not offer PCL over IPP. */
+/** Sent by LPD, as old machines do, because a box does not offer PCL over IPP. */
 const oldDocument = "old-program.pcl";
 const oldTitle = "old";
 const all = [...documents, oldDocument].toSorted();
 const titles = [...documents, oldTitle].toSorted();
 
-/** Settings of another box on that server, whose cluster the service joins. */
+/** Settings of a second box on that server, whose cluster the service joins. */
 const firstSettings = "version: 1\nbox: { name: first }\ncluster: { listen: 127.0.0.1:9700 }\n";
 
-/** Runs in the copy once it is up. Each part of its output has a file of its own. */
+/** Script that runs in the copy after boot, and writes each result to its own file. */
 const script = `cd /root/asked
 dpkg --install quoin.deb > installed 2>&1
 echo '  lpd: 127.0.0.1:8515' >> /etc/quoin/quoin.yaml
@@ -83,33 +83,33 @@ test("installed on a server with systemd: it prices every kind of document, is u
 }, async (t) => {
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
-  await givePackage(folder);
-  const found = await fixtures(all);
+  await writePackage(folder);
+  const found = await generateFixtures(all);
   for (const each of all) await copyFile(join(found, each), join(folder, "given", each));
   await writeFile(join(folder, "given/first.yaml"), firstSettings);
   await runOnCopy(folder, script);
-  const told = (name: string): Promise<string> => readFile(join(folder, "told", name), "utf8");
+  const readResult = (name: string): Promise<string> => readFile(join(folder, "told", name), "utf8");
   const jobs = async (name: string): Promise<readonly string[]> =>
-    (JSON.parse(await told(name)) as { jobs: readonly JobView[] }).jobs
+    (JSON.parse(await readResult(name)) as { jobs: readonly JobView[] }).jobs
       .filter(({ price }) => price !== undefined)
       .map(({ title }) => title)
       .sort();
 
-  assert.deepEqual(await jobs("jobs"), titles, `${await told("installed")}${await told("old")}`);
-  assert.deepEqual(await jobs("jobs-after"), titles, await told("upgraded"));
-  assert.ok(Number(/: ([\d.]+)/.exec(await told("exposure"))?.[1]) <= 3, await told("exposure"));
+  assert.deepEqual(await jobs("jobs"), titles, `${await readResult("installed")}${await readResult("old")}`);
+  assert.deepEqual(await jobs("jobs-after"), titles, await readResult("upgraded"));
+  assert.ok(Number(/: ([\d.]+)/.exec(await readResult("exposure"))?.[1]) <= 3, await readResult("exposure"));
   assert.match(
-    await told("picked"),
+    await readResult("picked"),
     /idVendor\}=="046d", ATTRS\{idProduct\}=="c31c", ATTR\{inhibited\}="1"/,
     "a picked keyboard reader",
   );
-  assert.equal((await told("owner")).trim(), "quoin");
-  assert.match(await told("kept"), /books\.sqlite/);
-  assert.match(await told("purged"), /stay in \/var\/lib\/quoin/);
-  assert.doesNotMatch(await told("left"), /daemon/);
+  assert.equal((await readResult("owner")).trim(), "quoin");
+  assert.match(await readResult("kept"), /books\.sqlite/);
+  assert.match(await readResult("purged"), /stay in \/var\/lib\/quoin/);
+  assert.doesNotMatch(await readResult("left"), /daemon/);
   assert.match(
-    await told("users"),
+    await readResult("users"),
     /hugo/,
-    `installed anew, it joins a cluster: ${await told("joined")}${await told("first")}`,
+    `installed anew, it joins a cluster: ${await readResult("joined")}${await readResult("first")}`,
   );
 });

@@ -1,5 +1,6 @@
-// Opens every page of the console, the portal, the first run and the screen beside a printer, on a phone, on a small screen and at a desk, in
-// both languages: no page is wider than its window, no label is cut, every target on a phone suits a thumb. Its pictures are put on sheets.
+// Opens every page of the console, portal, first run and terminal at phone, small and desktop size, in both
+// languages. No page may be wider than its window, no label cut off, and no phone target too small. The
+// screenshots go onto contact sheets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -7,23 +8,23 @@ import { languages } from "../../../daemon/words/index.ts";
 import { firstRunShots } from "../../manual/first-run-shots.ts";
 import { kioskShots } from "../../manual/kiosk-shots.ts";
 import type { Shot } from "../../manual/shot.ts";
-import { type TakenPicture, walk } from "../../manual/walk.ts";
+import { type TakenPicture, visitShots } from "../../manual/walk.ts";
 import { needs } from "../../setup/tools.ts";
 import { openBrowser, sizes } from "../browser.ts";
 import { ContactSheets } from "../contact-sheets.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { cutLabels, isAtRest, isSettled, linkedPages, smallTargets, widerThanWindow } from "../in-page.mjs";
-import { foreignWords } from "../one-language.ts";
+import { findForeignTexts } from "../one-language.ts";
 
 const timeout = 2 * 3_600_000;
 const thumb = 40;
-/** Words in names and reasons that the school typed. */
+/** French words that occur in the demo school's own data, and so are not untranslated text. */
 const typed: ReadonlySet<string> = new Set(["recto verso", "en couleur", "Remboursement"]);
-const mostPx = 4_800;
+const maxHeightPx = 4_800;
 
 const start = ({ page }: Parameters<Shot["see"]>[0]): Promise<void> =>
   page.getByRole("heading", { level: 1 }).first().waitFor();
-/** First pages of the two faces whose links lead to all others. */
+/** Start pages of the two apps, whose links lead to all other pages. */
 const portal: Shot = { name: "portal", as: "amelie", at: "/", see: start };
 const office: Shot = { name: "console", as: "administrator", at: "/admin", see: start };
 
@@ -60,32 +61,32 @@ test("every page fits a phone, a small screen and a desk, in both languages", {
       /^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm,
       "",
     );
-    // The log is written in one language; names in the API are single words.
+    // Exempt the log, which is not translated, and the API page's single-word names.
     const foreign =
       name === "/admin/log"
         ? []
-        : foreignWords(text, language).filter(
+        : findForeignTexts(text, language).filter(
             (words) => !typed.has(words) && (words.includes(" ") || name !== "/admin/api"),
           );
     wrong.push(...foreign.map((words) => `${language} ${name}: “${words}” is of the other language`));
     await page.setViewportSize(before);
   };
-  const failed = await walk(t, [office, portal, ...firstRunShots, ...kioskShots], async (taken) => {
+  const failed = await visitShots(t, [office, portal, ...firstRunShots, ...kioskShots], async (taken) => {
     if (taken.shot !== portal && taken.shot !== office) return look(taken, taken.shot.name);
-    for await (const at of linked(taken.page)) await look(taken, at);
+    for await (const at of openLinkedPages(taken.page)) await look(taken, at);
   });
   for (const each of sheets.values()) await each.close();
   assert.deepEqual([...failed, ...wrong], []);
 });
 
-/** The whole page, or as much of a long list as is looked at. */
+/** Takes a screenshot of the whole page, up to a maximum height. */
 async function pictureOf(page: Page): Promise<Buffer> {
   const { width } = page.viewportSize() ?? sizes.desk;
-  const height = Math.min(await page.evaluate<number>("document.documentElement.scrollHeight"), mostPx);
+  const height = Math.min(await page.evaluate<number>("document.documentElement.scrollHeight"), maxHeightPx);
   return page.screenshot({ animations: "disabled", fullPage: true, clip: { x: 0, y: 0, width, height } });
 }
 
-/** Opens an address, unless it is that of a file to keep. */
+/** Opens a URL, and returns false if it is a download. */
 const isOpened = (page: Page, address: string): Promise<boolean> =>
   page.goto(address).then(
     () => true,
@@ -95,8 +96,8 @@ const isOpened = (page: Page, address: string): Promise<boolean> =>
     },
   );
 
-/** Pages that this one leads to, each opened in turn; of the records of a list only the first. */
-async function* linked(page: Page): AsyncGenerator<string> {
+/** Opens and yields each page that this one links to; of a list's records, only the first. */
+async function* openLinkedPages(page: Page): AsyncGenerator<string> {
   const first = new URL(page.url());
   const isOfFace = (path: string): boolean =>
     path.startsWith("/admin") === first.pathname.startsWith("/admin") && !/^\/(help|kiosk)/.test(path);

@@ -1,20 +1,20 @@
-// Takes over the makers' own drivers, drawn by a seed from every make: each prints through the box what it printed without it and is
-// counted right, or is left alone with a reason. QUOIN_TEST_SEED draws others, QUOIN_TEST_DRIVERS another number of them, and
-// QUOIN_TEST_DRIVER_NAMES only those whose file matches this expression.
+// Redirects queues with a seeded sample of every vendor's drivers. Each must print the same through the box
+// and be counted correctly, or be skipped with a reason. QUOIN_TEST_SEED picks another sample,
+// QUOIN_TEST_DRIVERS sets its size, and QUOIN_TEST_DRIVER_NAMES filters file names by regular expression.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { testDocument } from "../../../daemon/printing/printers/calibration.ts";
-import { type CupsServer, savedQueues, startPrintServer } from "../../fakes/cups-server.ts";
+import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
+import { type CupsServer, readSavedQueues, startPrintServer } from "../../fakes/cups-server.ts";
 import { noCupsd } from "../../fakes/cupsd.ts";
 import { type SocketSink, startSocketSink } from "../../fakes/socket-sink.ts";
 import { listMakerDrivers, unpackMakerDrivers } from "../../setup/maker-drivers.ts";
 import { needs } from "../../setup/tools.ts";
 import { Chance } from "../../sim/random.ts";
-import { endedJobs, hallConfig, type TestBox, until } from "../box-process.ts";
-import { heldJobs, ownHall } from "../hall.ts";
+import { fetchEndedJobs, hallConfig, type TestBox, until } from "../box-process.ts";
+import { fetchHeldJobs, startHallInOwnProcess } from "../hall.ts";
 
 const run = promisify(execFile);
 const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
@@ -23,7 +23,9 @@ const count = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 200);
 const only = new RegExp(process.env["QUOIN_TEST_DRIVER_NAMES"] ?? "");
 const jobMs = 180_000;
 
-/** Draws from each make in turn, so that one with eight drivers is tried as well as one with a thousand. */
+/**
+ * Picks from each vendor in turn, so that one with eight drivers is covered as well as one with a thousand.
+ */
 function draw(names: readonly string[]): readonly string[] {
   const chance = new Chance(seed);
   const makes = [...Map.groupBy(names, (name) => name.split("/")[0]).values()];
@@ -40,7 +42,10 @@ const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
   [/^Duplex$/, /^DuplexNoTumble$/],
 ];
 
-/** Two collated copies on both sides, with a tray, a paper type, a bin, a staple, a user code and a locked print where the driver has them. */
+/**
+ * Returns options for two collated two-sided copies, plus a tray, paper type, bin, staple, user code and
+ * locked print if the driver has them.
+ */
 function optionsOf(ppd: string): readonly string[] {
   const chosen = [...ppd.matchAll(/^\*(?:JCL)?OpenUI \*(\w+)/gm)].flatMap(([, option = ""]) => {
     const wanted = wantedChoices.find(([name]) => name.test(option))?.[1];
@@ -55,16 +60,16 @@ function optionsOf(ppd: string): readonly string[] {
   return ["-n", "2", ...["Collate=True", ...chosen].flatMap((option) => ["-o", option])];
 }
 
-/** Lines that the box takes out, or that differ from job to job. */
+/** Matches lines that the box removes, or that differ from job to job. */
 const mayDiffer = /^@PJL (?:RDYMSG|DEFAULT|JOB |SET (?:DATE|TIME))|^%%CreationDate|20\d{10}/;
 
-/** The lines of a job that say how it is printed: its header, and the PostScript before its first page. */
+/** Returns the lines that control how a job prints: its header, and the PostScript before its first page. */
 function settingsOf(job: string): readonly string[] {
   const [head = ""] = job.split(/^%%Page: |%PDF-|\) HP-PCL XL|\x1b\*r/m, 1);
   return head.split(/\r?\n|\x1b%-12345X/).filter((line) => line !== "" && !mayDiffer.test(line));
 }
 
-/** The first line of `before` that `after` lacks, or has in another order. */
+/** Returns the first line of `before` that is missing from `after` or out of order. */
 function firstMissing(before: readonly string[], after: readonly string[]): string | undefined {
   let at = 0;
   return before.find((line) => (at = after.indexOf(line, at) + 1) === 0);
@@ -89,7 +94,7 @@ async function print(
   return until(`the job of ${name}`, arrived, jobMs).catch(() => "");
 }
 
-/** Says what is wrong with the print through the box; undefined: nothing. */
+/** Returns what is wrong with the print through the box, or undefined. */
 async function faultOf(
   box: TestBox,
   server: CupsServer,
@@ -97,17 +102,18 @@ async function faultOf(
   before: string,
 ): Promise<string | undefined> {
   const stuck = async () =>
-    (await heldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
+    (await fetchHeldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
   const after = await print(server, queue, async () => (await stuck()) !== undefined);
   if (after === "") return `nothing came out: ${(await stuck())?.problem}`;
   const missing = firstMissing(settingsOf(before), settingsOf(after));
   if (missing !== undefined) return `lost ${missing.slice(0, 80)}`;
   const row = await until(
     "the charge",
-    async () => (await endedJobs(box)).find((each) => each.queue === queue.name),
+    async () => (await fetchEndedJobs(box)).find((each) => each.queue === queue.name),
     jobMs,
   );
-  // PCL's blank backs count. Some of Samsung's drivers draw both copies and also order two of them, with or without a box.
+  // In PCL, blank backs count too. Some Samsung drivers render both copies and also request two, with or
+  // without a box.
   const wanted = /\) HP-PCL XL|\x1b\*r/.test(before)
     ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])]
     : [6];
@@ -121,12 +127,12 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, {
   timeout: 3 * 60 * 60_000,
 }, async (t) => {
   const sinks = await Promise.all([startSocketSink(t), startSocketSink(t)]);
-  const { box } = await ownHall(t, {
+  const { box } = await startHallInOwnProcess(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${sinks.map(({ port }) => port)}]\n` },
   });
   const server = await startPrintServer([]);
   t.after(() => server.close());
-  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  await writeFile(server.at("essay.pdf"), buildCalibrationPdf("Essay"));
   const drivers = draw((await listMakerDrivers()).filter((name) => only.test(name)));
   const queues: Queue[] = [];
   for (const [i, path] of (await unpackMakerDrivers(drivers, server.at("tmp"))).entries()) {
@@ -148,7 +154,7 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, {
     );
   const before = new Map<Queue, string>();
   await atEachSink(async (queue) => before.set(queue, await print(server, queue)));
-  await savedQueues(server);
+  await readSavedQueues(server);
 
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
   const answer = await box.quoin("print-server", "redirect", "--all", ...places);

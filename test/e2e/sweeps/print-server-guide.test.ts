@@ -1,5 +1,6 @@
-// Times the manual's chapter on print servers, as a new customer follows it: a server with CUPS and twenty queues, Quoin's package, the first
-// charged page. `npm run sweeps -- print-server-guide` prints the seconds of each step.
+// Times the manual's chapter on print servers as a new administrator follows it, from a CUPS server with
+// twenty queues to the first charged page. `npm run sweeps -- print-server-guide` prints each step's
+// duration.
 import assert from "node:assert/strict";
 import { cp, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,12 +8,12 @@ import { test } from "node:test";
 import { noCupsd } from "../../fakes/cupsd.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
-import { pictures } from "../browser.ts";
-import { givePackage, runOnCopy } from "../server-copy.ts";
+import { screenshotFolder } from "../browser.ts";
+import { runOnCopy, writePackage } from "../server-copy.ts";
 
 const guide = join(import.meta.dirname, "../print-server-guide-main.ts");
 
-/** Names the machine in /etc/hosts, as Debian's installer does. */
+/** Script for the copy. It adds the machine's name to /etc/hosts, as Debian's installer does. */
 const script = `cd /root/asked
 echo "127.0.1.1 $(hostname)" >> /etc/hosts
 ${process.execPath} ${guide} /root/asked > steps 2> errors
@@ -27,18 +28,18 @@ test("from a CUPS server with twenty queues to the first charged page, and back"
 }, async (t) => {
   const folder = await newDirectory();
   t.after(() => removeDirectory(folder));
-  await givePackage(folder);
+  await writePackage(folder);
   await runOnCopy(folder, script);
-  const told = (name: string): Promise<string> => readFile(join(folder, "told", name), "utf8");
-  const steps = await told("steps");
+  const readResult = (name: string): Promise<string> => readFile(join(folder, "told", name), "utf8");
+  const steps = await readResult("steps");
   t.diagnostic(steps);
   for (const name of ["prices", "person", "ready", "charged", "failed"])
-    await cp(join(folder, "told", `${name}.png`), join(pictures, `print-server-${name}.png`)).catch(
+    await cp(join(folder, "told", `${name}.png`), join(screenshotFolder, `print-server-${name}.png`)).catch(
       () => undefined,
     );
-  assert.equal(await told("errors"), "");
+  assert.equal(await readResult("errors"), "");
   assert.match(steps, /first charged page, from the installation: /);
-  assert.match(await told("all"), /14 of 20 queues print through the box/);
-  assert.match(await told("undone"), /14 of 14 queues have their printers back/);
-  assert.equal(await told("printers.conf.after"), await told("printers.conf.before"));
+  assert.match(await readResult("all"), /14 of 20 queues print through the box/);
+  assert.match(await readResult("undone"), /14 of 14 queues have their printers back/);
+  assert.equal(await readResult("printers.conf.after"), await readResult("printers.conf.before"));
 });

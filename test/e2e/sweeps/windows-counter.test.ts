@@ -1,4 +1,4 @@
-// Runs the counting script for Windows in PowerShell against a box, with a stand-in for the event log.
+// Runs the Windows counting script in PowerShell against a box, with a fake event log.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,14 +7,14 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { toolPath } from "../../setup/tools.ts";
-import { hall } from "../hall.ts";
+import { startHall } from "../hall.ts";
 
 const skip =
   toolPath("pwsh") === undefined && "needs pwsh on the PATH: Microsoft's PowerShell, also in conda-forge";
 const standIn = join(import.meta.dirname, "../../fakes/windows-event-log.ps1");
 const began = Date.now() - 3_600_000;
 
-/** Events 307 with these record numbers, a second apart from `second` on. */
+/** Builds `count` events of id 307, numbered from `first` and one second apart from `second` on. */
 const events = (first: number, count: number, second: number, pages = 2) =>
   Array.from({ length: count }, (_, i) => {
     const time = new Date(began + (second + i) * 1000).toISOString();
@@ -33,7 +33,7 @@ const events = (first: number, count: number, second: number, pages = 2) =>
 test("the Windows script counts a long log, a cleared one, an overwritten one and an archived one", {
   skip,
 }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await startHall(t);
   const folder = await mkdtemp(join(tmpdir(), "quoin-windows-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
   const save = (name: string, value: unknown) => writeFile(join(folder, name), JSON.stringify(value));
@@ -71,7 +71,7 @@ test("the Windows script counts a long log, a cleared one, an overwritten one an
   assert.equal(await count(events(1, 1200, 0)), "OK  1200 documents counted");
   assert.equal(await count(events(1, 1201, 0)), "OK  1 documents counted");
 
-  // Cleared, and already beyond the record number that was sent last.
+  // The log was cleared, and has already grown past the last record number sent.
   assert.match(await count(events(1, 1210, 1300)), /cleared or overwritten.*\nOK {2}1210 documents/);
   assert.match(await count(events(1300, 5, 2600)), /cleared or overwritten.*\nOK {2}5 documents/);
 

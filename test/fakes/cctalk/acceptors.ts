@@ -1,21 +1,22 @@
-// Simulated coin acceptors and a bill validator, one profile for each model. No real device was compared with them.
-// Sources: Money Controls SR5 ccTalk protocol manual TSP073 1.6, page 5 (inhibits at power-up, events, the poll watchdog); Azkoyen "Modular X6
-// ccTalk" protocol manual E 10210, pages 11, 14, 25, 40 to 43 and 64 (NAK, PIN, "L66 compatibility", counters in RAM); Innovative Technology NV11
-// manual set GA963-2, section 5 (address, CRC); ashaduri/qt-cctalk (bill events, blank ids, value codes).
-// Assumed, for want of the manuals' command tables: the SR3 is an SR5 with 12 positions and no master inhibit; the SR5's accept counter
+// Simulated coin acceptors and a bill validator, one profile for each model. No real device was compared with
+// them. Sources: Money Controls SR5 ccTalk protocol manual TSP073 1.6, page 5 (inhibits at power-up, events,
+// the poll watchdog); Azkoyen "Modular X6 ccTalk" protocol manual E 10210, pages 11, 14, 25, 40 to 43 and 64
+// (NAK, PIN, "L66 compatibility", counters in RAM); Innovative Technology NV11 manual set GA963-2, section 5
+// (address, CRC); ashaduri/qt-cctalk (bill events, blank ids, value codes). Assumed, for want of the manuals'
+// command tables: the SR3 is an SR5 with 12 positions and no master inhibit; the SR5's accept counter
 // survives a power loss; the X6 in L66 mode and the NV11 have none.
 import { ascii, nextEvent, type Peripheral, type Reply, threeBytes } from "./line.ts";
 
 export interface AcceptorProfile {
   readonly manufacturer: string;
   readonly positions: number;
-  /** Headers at which it stays silent. */
+  /** Command headers that the device does not answer. */
   readonly lacks: readonly number[];
-  /** The accept counter falls back at power-up to the value that was last saved by header 198. */
+  /** At power-up, the accept counter reverts to the value last saved with header 198. */
   readonly hasVolatileCounter?: boolean;
-  /** Four bytes. Without them it answers only the simple poll. */
+  /** Four-byte PIN. Until it is sent, the device answers only the simple poll. */
   readonly pin?: readonly number[];
-  /** By position. */
+  /** Coin or bill ids, by position. */
   readonly ids: readonly string[];
 }
 
@@ -46,7 +47,7 @@ const coinGapMs = 300;
 abstract class Acceptor implements Peripheral {
   abstract readonly address: number;
   abstract readonly checksum: "sum" | "crc";
-  /** Result of the self-check; 0 is none. */
+  /** Result of the self-check; 0 means no fault. */
   faultCode = 0;
   protected readonly profile: AcceptorProfile;
   protected readonly now: () => number;
@@ -118,7 +119,7 @@ export class CoinAcceptor extends Acceptor {
   readonly checksum = "sum";
   #lastCoinAt = Number.NEGATIVE_INFINITY;
 
-  /** Returns whether the coin stays in. */
+  /** Inserts a coin and returns whether it was accepted. */
   insert(id: string): boolean {
     if (this.now() - this.#lastCoinAt < coinGapMs) return false;
     this.#lastCoinAt = this.now();

@@ -1,13 +1,17 @@
-// Simulated coin hoppers, one profile for each model. No real device was compared with them.
-// Sources: Money Controls SCH2 technical manual TSP016 3.0, pages 21, 30, 35 to 43 and appendix G; Suzohapp Flow 18-ccTalk manual 0.6, pages 12,
-// 13, 17 and 18. Assumed: the Flow has no header 171, and treats a payout of no coins as the SCH2 does.
+// Simulated coin hoppers, one profile for each model. No real device was compared with them. Sources: Money
+// Controls SCH2 technical manual TSP016 3.0, pages 21, 30, 35 to 43 and appendix G; Suzohapp Flow 18-ccTalk
+// manual 0.6, pages 12, 13, 17 and 18. Assumed: the Flow has no header 171, and treats a payout of no coins
+// as the SCH2 does.
 import { ascii, nextEvent, type Peripheral, type Reply, threeBytes } from "./line.ts";
 
 export interface HopperProfile {
   readonly productCode: string;
-  /** The bytes that precede the number of coins: its serial number, any eight after header 160, or eight that only its maker can compute. */
+  /**
+   * The key that precedes the coin count in a payout command: the hopper's serial number, any eight bytes
+   * after header 160, or eight bytes that only its maker can compute.
+   */
   readonly key: "serial" | "any-eight" | "encrypted";
-  /** Undefined: silent at header 171. */
+  /** Reply to header 171; if undefined, the hopper does not answer that header. */
   readonly coinName?: string;
   readonly pin?: readonly number[];
   readonly pinProtects: "payout" | "everything";
@@ -33,7 +37,7 @@ export class CoinHopper implements Peripheral {
   readonly address: number;
   readonly checksum = "sum";
   coins = 40;
-  /** The disc is stuck: the motor draws too much current at the next payout. */
+  /** If true, the disc is stuck, and the next payout reports motor overcurrent. */
   isJammed = false;
   hasLevelSensor = false;
   readonly #profile: HopperProfile;

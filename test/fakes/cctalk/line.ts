@@ -1,8 +1,8 @@
-// A ccTalk line with the devices on it. Shares no code with the product.
-// Sources: Azkoyen "Modular X6 ccTalk" protocol manual E 10210, section 3 (frames, ACK and NAK); Innovative Technology NV11 manual set GA963-2,
+// A ccTalk line with the devices on it. Shares no code with the product. Sources: Azkoyen "Modular X6 ccTalk"
+// protocol manual E 10210, section 3 (frames, ACK and NAK); Innovative Technology NV11 manual set GA963-2,
 // section 5 (frames with a CRC); the header table of ashaduri/qt-cctalk (BUSY).
 
-/** Data of an ACK, a refusal, or silence. */
+/** A device's reply: the data bytes of an ACK, a refusal, or undefined for no reply. */
 export type Reply = readonly number[] | "nak" | "busy" | undefined;
 
 export interface Peripheral {
@@ -18,7 +18,7 @@ export const threeBytes = (count: number): number[] => [
   (count >> 8) & 0xff,
   (count >> 16) & 0xff,
 ];
-/** Event counters are 0 only after power-up. */
+/** Increments an event counter. It wraps from 255 to 1, because 0 means power-up. */
 export const nextEvent = (counter: number): number => (counter === 255 ? 1 : counter + 1);
 
 const host = 1;
@@ -49,12 +49,12 @@ function frameOf(
 }
 
 export class CctalkLine {
-  /** A one-wire interface returns the host's own bytes; some USB interfaces filter them out. */
+  /** A one-wire interface echoes the host's own bytes; some USB interfaces filter them out. */
   echoes = true;
   isPowered = true;
   /** Every valid request, as address and header. */
   readonly requests: [address: number, header: number][] = [];
-  /** Replaces the reply to a request. `carryOut` lets the device act on it. */
+  /** Hook that can replace the reply to a request. Calling `carryOut` lets the device execute the request. */
   intercept: (address: number, header: number, carryOut: () => Reply) => Reply = (
     _address,
     _header,
@@ -70,7 +70,7 @@ export class CctalkLine {
     this.#now = now;
   }
 
-  /** Returns what the host reads after it wrote these bytes. */
+  /** Takes the bytes that the host wrote, and returns the bytes that it reads back. */
   hear(bytes: Uint8Array): Uint8Array {
     if (this.#now() - this.#lastByteAt > interByteMs) this.#pending = [];
     this.#lastByteAt = this.#now();

@@ -1,12 +1,16 @@
-// Simulated PayFiP web service for a régie (SOAP 1.1). It follows its clients, not the DGFiP's WSDL, which was not at hand:
-// - eopayment (Entr'ouvert), `payfip_ws.py` and its tests: operations, results, the faults P1, P5, R3 and A2, the nightly purge;
-// - Horanet/payment_payfip and iwan-o/SyliusPayfipPlugin: envelopes, namespaces, the four kinds of fault, the notification;
+// Simulated PayFiP web service for a régie (SOAP 1.1). It follows its clients, not the DGFiP's WSDL, which
+// was not at hand:
+// - eopayment (Entr'ouvert), `payfip_ws.py` and its tests: operations, results, the faults P1, P5, R3 and A2,
+// the nightly purge;
+// - Horanet/payment_payfip and iwan-o/SyliusPayfipPlugin: envelopes, namespaces, the four kinds of fault, the
+// notification;
 // - HugoLaurent/PAYFIP_BACKEND_V3.3, tried against the service: `idop` in lower case is answered with P1;
-// - limits of fields and the other codes as public clients quote them from the DGFiP's guide "Régies de recettes, Web service".
+// - limits of fields and the other codes as public clients quote them from the DGFiP's guide "Régies de
+// recettes, Web service".
 import { randomUUID } from "node:crypto";
 import {
-  type Answer,
   type ProviderPayment,
+  type ProviderResponse,
   type ProviderServer,
   type SentNotification,
   startProvider,
@@ -15,7 +19,7 @@ import {
 export const payfipClient = "000001";
 
 export interface PayfipServer extends ProviderServer {
-  /** The notification names the operation, and no result. */
+  /** Builds the notification, which contains the operation's id but not its result. */
   notification(payment: ProviderPayment): SentNotification;
   /** Operations that are settled by direct debit (V, Z) instead of a card (P, R). */
   readonly debits: Set<ProviderPayment>;
@@ -36,19 +40,23 @@ const elements = (fields: Fields): string =>
     .map(([name, text]) => `<${name}>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</${name}>`)
     .join("");
 
-const envelope = (content: string, status: number): Answer => ({
+const envelope = (content: string, status: number): ProviderResponse => ({
   status,
   type: "text/xml; charset=utf-8",
   body: `<?xml version='1.0' encoding='UTF-8'?><S:Envelope xmlns:S="http://schemas.xmlsoap.org/soap/envelope/"><S:Body>${content}</S:Body></S:Envelope>`,
 });
 
-export const answerWith = (operation: string, fields: Fields): Answer =>
+export const answerWith = (operation: string, fields: Fields): ProviderResponse =>
   envelope(
     `<ns2:${operation}Response xmlns:ns2="${namespace}"><return>${elements(fields)}</return></ns2:${operation}Response>`,
     200,
   );
 
-export function fault(code: string, libelle: string, kind: FaultKind = "FonctionnelleErreur"): Answer {
+export function fault(
+  code: string,
+  libelle: string,
+  kind: FaultKind = "FonctionnelleErreur",
+): ProviderResponse {
   const head = elements({
     faultcode: "S:Server",
     faultstring: `fr.gouv.finances.cp.tpa.webservice.exceptions.${kind}`,
@@ -59,7 +67,7 @@ export function fault(code: string, libelle: string, kind: FaultKind = "Fonction
 
 const isAddress = (text = ""): boolean => /^https?:\/\/\S+$/.test(text) && text.length < 250;
 
-/** Code, words, and the test that a request has to pass. */
+/** Validation rules: error code, error message, and the test that a request must pass. */
 const requestRules: readonly (readonly [string, string, (request: Fields) => boolean])[] = [
   ["S1", "Mode de saisie incorrect.", ({ saisie = "" }) => /^[TXW]$/.test(saisie)],
   ["T1", "Numéro de client incorrect.", ({ numcli }) => numcli === payfipClient],
@@ -68,7 +76,7 @@ const requestRules: readonly (readonly [string, string, (request: Fields) => boo
     "Le format du paramètre REFDET n'est pas conforme.",
     ({ refdet = "" }) => /^[A-Za-z\d]{6,30}$/.test(refdet),
   ],
-  // The sources give no codes for `exer` and `objet`.
+  // The sources give no error codes for `exer` and `objet`.
   ["E0", "Exercice incorrect.", ({ exer = "" }) => /^\d{4}$/.test(exer)],
   ["O0", "Objet incorrect.", ({ objet = "" }) => /^[A-Za-z\d ]{0,99}$/.test(objet)],
   ["A1", "Adresse mél non renseignée.", ({ mel = "" }) => mel !== ""],
@@ -87,7 +95,7 @@ const requestRules: readonly (readonly [string, string, (request: Fields) => boo
   ["D1", "Url de redirection non valide.", ({ urlredirect }) => isAddress(urlredirect)],
 ];
 
-function createOperation(request: Fields, { payments }: ProviderServer): Answer {
+function createOperation(request: Fields, { payments }: ProviderServer): ProviderResponse {
   const broken = requestRules.find(([, , passes]) => !passes(request));
   if (broken) return fault(broken[0], broken[1]);
   const { refdet = "", montant, urlredirect = "", urlnotif = "" } = request;
@@ -105,8 +113,11 @@ function createOperation(request: Fields, { payments }: ProviderServer): Answer 
   return answerWith("creerPaiementSecurise", { idOp: reference });
 }
 
-/** A page that nobody used stays P5 after its 15 minutes, until the night turns it into P1. */
-function describeOperation(payment: ProviderPayment | undefined, isDebit: boolean): Answer {
+/**
+ * Reports an operation's status. An unused payment page stays P5 after its 15 minutes, until the nightly
+ * purge makes it P1.
+ */
+function describeOperation(payment: ProviderPayment | undefined, isDebit: boolean): ProviderResponse {
   if (!payment || payment.end === "purged") return fault("P1", "IdOp incorrect.");
   const results: Fields = { paid: isDebit ? "V" : "P", refused: isDebit ? "Z" : "R", canceled: "A" };
   const resultrans = results[payment.end ?? ""];
@@ -128,7 +139,11 @@ function describeOperation(payment: ProviderPayment | undefined, isDebit: boolea
   });
 }
 
-function answerRequest(body: string, server: ProviderServer, debits: ReadonlySet<ProviderPayment>): Answer {
+function answerRequest(
+  body: string,
+  server: ProviderServer,
+  debits: ReadonlySet<ProviderPayment>,
+): ProviderResponse {
   const [, operation, content = ""] = /<(?:\w+:)(\w+)[^>]*>\s*<arg0>(.*)<\/arg0>/s.exec(body) ?? [];
   if (!body.includes(namespace)) return fault("", "Requête incorrecte.", "TechProtocolaireErreur");
   const request: Fields = Object.fromEntries(

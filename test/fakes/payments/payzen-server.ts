@@ -1,12 +1,14 @@
 // Simulated PayZen (Lyra), REST API V4 with payment links. It follows:
 // - docs.lyra.com: Charge/CreatePaymentOrder, Charge/PaymentOrder/Get and Cancel, "Transaction lifecycle";
 // - lyra/rest-php-sdk: `kr-hash`;
-// - lyra/plugin-magento and lyra/plugin-woocommerce: Order/Get, detailed statuses, currencies, the signature of `vads_*` fields;
-// - PayFanout's PayZen adapter, whose authors checked it against the test gateway: HTTP 200 for errors, their codes, refunds.
+// - lyra/plugin-magento and lyra/plugin-woocommerce: Order/Get, detailed statuses, currencies, the signature
+// of `vads_*` fields;
+// - PayFanout's PayZen adapter, whose authors checked it against the test gateway: HTTP 200 for errors, their
+// codes, refunds.
 import { createHmac, randomBytes } from "node:crypto";
 import {
-  type Answer,
   type ProviderPayment,
+  type ProviderResponse,
   type ProviderServer,
   refundsOf,
   type SentNotification,
@@ -15,13 +17,16 @@ import {
 
 export const payzenShop = "10000001";
 export const payzenPassword = "prodpassword_of0the0simulated0shop";
-/** Key of the hosted form: another one than the REST password. */
+/** Signing key of the hosted form, which differs from the REST password. */
 const formKey = "1122334455667788";
 
 type Json = Readonly<Record<string, unknown>>;
 
 export interface PayzenServer extends ProviderServer {
-  /** Gives the debit of a paid link another detailed status, or lowers its amount, as the back office does before the capture. */
+  /**
+   * Changes the detailed status of a paid link's debit, or lowers its amount, as the back office can before
+   * capture.
+   */
   changeDebit(payment: ProviderPayment, change: DebitChange): void;
   /** Notification of the REST API, a `V4/Payment` with the newest transaction. */
   notification(payment: ProviderPayment, options?: { readonly password?: string }): SentNotification;
@@ -46,7 +51,7 @@ const debitStatuses: Readonly<Record<string, string>> = {
   pending: "WAITING_AUTHORISATION",
   refused: "REFUSED",
 };
-/** A payer who leaves the page does not end the link. */
+/** Link status by payment state. A link stays open when the payer leaves the page. */
 const linkStatuses: Readonly<Record<string, string>> = {
   paid: "PAID",
   refused: "REFUSED",
@@ -72,7 +77,7 @@ const orderDetails = (payment: ProviderPayment): Json => ({
   _type: "V4/OrderDetails",
 });
 
-/** Oldest first. Each attempt and each refund is a transaction of its own. */
+/** Lists a payment's transactions, oldest first. Each attempt and each refund is a separate transaction. */
 function transactionsOf(payment: ProviderPayment): readonly Json[] {
   if (payment.end === "purged") return [];
   const { detailedStatus = debitStatuses[payment.end ?? ""], cents = payment.cents } =
@@ -102,12 +107,12 @@ function transactionsOf(payment: ProviderPayment): readonly Json[] {
   }));
 }
 
-const envelope = (status: string, answer: Json): Answer => ({
+const envelope = (status: string, answer: Json): ProviderResponse => ({
   body: JSON.stringify({ version: "V4", status, answer, _type: "V4/WebService/Response" }),
 });
-const success = (answer: Json): Answer => envelope("SUCCESS", answer);
-/** Errors come with HTTP 200. */
-export const payzenError = (errorCode: string, errorMessage: string): Answer =>
+const success = (answer: Json): ProviderResponse => envelope("SUCCESS", answer);
+/** Builds an error response; PayZen sends errors with HTTP 200. */
+export const payzenError = (errorCode: string, errorMessage: string): ProviderResponse =>
   envelope("ERROR", {
     errorCode,
     errorMessage,
@@ -132,7 +137,7 @@ const linkOf = (payment: ProviderPayment, { address }: ProviderServer): Json => 
 
 const maxLinkMs = 90 * 24 * 60 * 60_000;
 
-function createLink(request: Json, server: ProviderServer): Answer {
+function createLink(request: Json, server: ProviderServer): ProviderResponse {
   const { amount, currency, orderId, expirationDate, returnUrl, ipnTargetUrl } = request;
   if (typeof amount !== "number" || !Number.isInteger(amount) || amount <= 0)
     return payzenError("INT_009", "invalid amount");
@@ -161,8 +166,11 @@ function createLink(request: Json, server: ProviderServer): Answer {
   return success(linkOf(payment, server));
 }
 
-/** Order/Get has no `orderStatus` and no `orderDetails` beside its transactions, and is an error before the first attempt. */
-function getOrder({ orderId, operationType }: Json, { payments }: ProviderServer): Answer {
+/**
+ * Answers Order/Get, which returns transactions but no `orderStatus` or `orderDetails`, and an error before
+ * the first attempt.
+ */
+function getOrder({ orderId, operationType }: Json, { payments }: ProviderServer): ProviderResponse {
   const all = payments.filter(({ order }) => order === orderId).flatMap(transactionsOf);
   if (all.length === 0) return payzenError("PSP_010", "transaction not found");
   if (all.length > 30) return payzenError("PSP_015", "too many results");
@@ -172,7 +180,7 @@ function getOrder({ orderId, operationType }: Json, { payments }: ProviderServer
   return success({ shopId: payzenShop, orderId, transactions, _type: "V4/OrderTransactions" });
 }
 
-function answerService(service: string, request: Json, server: ProviderServer): Answer {
+function answerService(service: string, request: Json, server: ProviderServer): ProviderResponse {
   if (service === "Charge/SDKTest")
     return success({ value: request["value"], _type: "V4/Charge/SDKTestResult" });
   if (service === "Charge/CreatePaymentOrder") return createLink(request, server);
@@ -223,7 +231,7 @@ const notification: PayzenServer["notification"] = (payment, { password = payzen
 
 const formNotification: PayzenServer["formNotification"] = (payment) => {
   const newest = transactionsOf(payment).at(-1);
-  // In the order of their names, which is that of the signature.
+  // The fields are sorted by name, which is the order in which they are signed.
   const fields = {
     vads_amount: String(newest?.["amount"] ?? payment.cents),
     vads_ctx_mode: modeOf(payment),

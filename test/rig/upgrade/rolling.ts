@@ -1,14 +1,14 @@
-// Upgrades three real boxes as an operator does, one after the other, while users print at all of them: the two versions work together for
-// a given time, then new features begin, and none can go back.
+// Performs a rolling upgrade of real boxes while users print at all of them. Both versions run together for a
+// given time; then the new features start and downgrades are refused.
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { violations } from "../audit.ts";
-import { settled } from "../found.ts";
+import { findViolations } from "../audit.ts";
+import { waitForFinalState } from "../final-state.ts";
 import { History } from "../history.ts";
 import { proxyLinks } from "../proxies.ts";
 import { Site, until } from "../site.ts";
-import { furnish, move, people } from "../workload.ts";
-import { nextVersion } from "./newer.ts";
-import { begun, mixture, noWayBack } from "./seen.ts";
+import { furnishSite, moveMoney, people } from "../workload.ts";
+import { createNextVersion } from "./next-version.ts";
+import { checkMixedVersions, checkNewFeatures, checkNoDowngrade } from "./upgrade-checks.ts";
 import { Absences, type Visits, VisitWorkload } from "./visits.ts";
 
 export interface RollingOptions {
@@ -25,24 +25,29 @@ export interface UpgradeResult {
   readonly logs: readonly { readonly name: string; readonly text: string }[];
 }
 
-/** Credit for a day of printing. */
-const enough = 100_000_000;
+/** Enough credit for a day of printing. */
+const ampleCredit = 100_000_000;
 
-export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<UpgradeResult> {
-  await using next = await nextVersion();
+export async function runRollingUpgrade({ boxes, mixedMs, say }: RollingOptions): Promise<UpgradeResult> {
+  await using next = await createNextVersion();
   await using site = await Site.start({ boxes, links: proxyLinks() });
   const history = new History();
   await site.formCluster(boxes);
-  await furnish(site, history);
+  await furnishSite(site, history);
   for (const login of people)
-    await move(site, history, { kind: "top-up", login, amount: enough, id: `enough-for-${login}` }, [[0]]);
+    await moveMoney(
+      site,
+      history,
+      { kind: "top-up", login, amount: ampleCredit, id: `enough-for-${login}` },
+      [[0]],
+    );
   const absences = new Absences();
   const visiting = await VisitWorkload.prepare(site, history, absences);
   const over = new AbortController();
   const visits = visiting.go(over.signal);
   const wrong: string[] = [];
   try {
-    for (const [nth, i] of (await inOrder(site)).entries()) {
+    for (const [nth, i] of (await planUpgradeOrder(site)).entries()) {
       const { name } = site.at(i);
       say(`${name} is upgraded to ${next.version}`);
       await absences.during(i, async () => {
@@ -51,26 +56,29 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
       });
       await site.waitUntilConnected();
       if (nth === boxes - 1) break;
-      wrong.push(...(await mixture(site, i, next)));
+      wrong.push(...(await checkMixedVersions(site, i, next)));
       await systemClock.sleep(mixedMs / (boxes - 1));
     }
     await until(async () => (await site.view(0))?.level === next.level, "what is new begins");
     say(`level ${next.level} is in force`);
-    wrong.push(...(await begun(site)));
+    wrong.push(...(await checkNewFeatures(site)));
   } finally {
     over.abort();
     await visits;
   }
   wrong.push(
     ...visiting.visits.failed,
-    ...violations(history, await settled(site)),
-    ...(await noWayBack(site, next)),
+    ...findViolations(history, await waitForFinalState(site)),
+    ...(await checkNoDowngrade(site, next)),
   );
   return { visits: visiting.visits, wrong, logs: site.logs() };
 }
 
-/** The leading voter goes in the middle: before it the old version decides for the new one, after it perhaps the new one for the old. */
-async function inOrder(site: Site): Promise<number[]> {
+/**
+ * Returns the upgrade order, with the leading voter in the middle. The old version then decides for the new
+ * one first, and afterwards possibly the new for the old.
+ */
+async function planUpgradeOrder(site: Site): Promise<number[]> {
   const decides = (await site.findLeader()) ?? 0;
   const others = [...site.stations.keys()].filter((i) => i !== decides);
   return [...others.slice(0, 1), decides, ...others.slice(1)];

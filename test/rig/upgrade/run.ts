@@ -1,10 +1,11 @@
-// npm run soak:upgrade -- [--minutes N] [--boxes N] [--logs DIR]: a rolling upgrade under load, the two versions mixed for so long; exits 1
-// when any user at a running box noticed, or anything else was wrong.
+// npm run soak:upgrade -- [--minutes N] [--boxes N] [--logs DIR]: runs a rolling upgrade under load, with
+// both versions mixed for N minutes. Exits 1 if a user at a running box was affected or anything else went
+// wrong.
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { roll } from "./rolling.ts";
+import { runRollingUpgrade } from "./rolling.ts";
 
 const { values } = parseArgs({
   options: {
@@ -21,8 +22,9 @@ if (!(minutes >= 0) || !Number.isSafeInteger(boxes) || boxes < 3) {
 }
 
 const beganAt = systemClock.monotonic();
-const say = (line: string): void => console.log(`${seconds(systemClock.monotonic() - beganAt)}  ${line}`);
-const { visits, wrong, logs } = await roll({ boxes, mixedMs: minutes * 60_000, say });
+const say = (line: string): void =>
+  console.log(`${formatSeconds(systemClock.monotonic() - beganAt)}  ${line}`);
+const { visits, wrong, logs } = await runRollingUpgrade({ boxes, mixedMs: minutes * 60_000, say });
 const { atOnce, elsewhere, waited, failed } = visits;
 console.log(`releases ${atOnce.length + elsewhere.length + waited.length}: ${failed.length} failed`);
 for (const [what, times] of [
@@ -31,7 +33,7 @@ for (const [what, times] of [
   ["waited for a document in the box that started again", waited],
 ] as const)
   console.log(
-    `  ${times.length} ${what}${times.length === 0 ? "" : `: ${seconds(middle(times))} from the wish to the paper, ${seconds(Math.max(...times))} at most`}`,
+    `  ${times.length} ${what}${times.length === 0 ? "" : `: ${formatSeconds(median(times))} from the wish to the paper, ${formatSeconds(Math.max(...times))} at most`}`,
   );
 console.log(`wrong ${wrong.length}`);
 for (const what of wrong) console.log(`  ${what}`);
@@ -41,10 +43,10 @@ if (values.logs !== undefined) {
 }
 process.exit(wrong.length > 0 ? 1 : 0);
 
-function seconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)} s`;
 }
 
-function middle(times: readonly number[]): number {
+function median(times: readonly number[]): number {
   return times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
 }

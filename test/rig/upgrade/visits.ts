@@ -1,5 +1,5 @@
-// Users who each send a document to one box and print one at another, a visit a second, while boxes are upgraded. Where a box restarts they
-// go to the next; a problem at a running box is a failure.
+// Workload for the upgrade soak: every second, a user sends a document to one box and prints one at another.
+// Users skip a restarting box; any problem at a running box is a failure.
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { PrintRefused, printJob } from "../../e2e/box-process.ts";
 import { pagesPdf } from "../../fixtures/pdf-documents.ts";
@@ -7,25 +7,25 @@ import type { History } from "../history.ts";
 import type { Site } from "../site.ts";
 import { people, printerName } from "../workload.ts";
 
-/** Results of the visits, by title. */
+/** Results of the users' visits. */
 export interface Visits {
-  /** Nothing was noticed; ms from the first wish to print to paper. */
+  /** Visits that the upgrade did not affect: ms from the first print request to paper. */
   readonly atOnce: number[];
-  /** Visits to a restarting box that went on at another. */
+  /** Visits that found their box restarting and continued at another. */
   readonly elsewhere: number[];
-  /** The document was in the box that starts again. */
+  /** Visits that had to wait, because their document was on the restarting box. */
   readonly waited: number[];
   readonly failed: string[];
 }
 
 const everyMs = 1_000;
-/** Documents that wait at any moment, as in the morning of a school. */
-const sentBefore = 20;
-/** Time limit for the price of a document, and for a released job, after which users complain. */
-const patienceMs = 60_000;
-const lookEveryMs = 100;
+/** Number of documents that are held at any time, as on a school morning. */
+const heldDocuments = 20;
+/** Time limit for a document to be priced, and for a released job to print. */
+const timeoutMs = 60_000;
+const pollMs = 100;
 
-/** Times at which each box was away, by its place. */
+/** Records when each box was down, by box index. */
 export class Absences {
   readonly #times: { readonly box: number; readonly from: number; to: number }[] = [];
 
@@ -43,7 +43,7 @@ export class Absences {
 
 interface SentJob {
   readonly title: string;
-  /** The box that has it. */
+  /** Index of the box that stores the document. */
   readonly from: number;
 }
 
@@ -73,7 +73,9 @@ export class VisitWorkload {
     return new VisitWorkload(site, history, absences, await pagesPdf([{}], { packed: false }));
   }
 
-  /** One a second, whatever became of those before. Resolves when the last is through. */
+  /**
+   * Starts one visit per second without waiting for the earlier ones, and resolves when the last has ended.
+   */
   async go(over: AbortSignal): Promise<void> {
     const under: Promise<void>[] = [];
     for (let n = 0; !over.aborted; n++) {
@@ -83,13 +85,16 @@ export class VisitWorkload {
     await Promise.all(under);
   }
 
-  /** Sends a document, and prints one that was sent before: every second one where another box has it. */
+  /**
+   * Sends a document and prints an earlier one; every second print is at a box that does not store the
+   * document.
+   */
   async #visit(n: number): Promise<void> {
     const boxes = this.#site.stations.length;
     const sent = await this.#send(n % boxes, people[n % people.length] as string);
     if (sent) this.#waiting.push(sent);
     else this.visits.failed.push(`visit ${n}: no box took the document`);
-    const document = this.#waiting.length > sentBefore ? this.#waiting.shift() : undefined;
+    const document = this.#waiting.length > heldDocuments ? this.#waiting.shift() : undefined;
     if (document) await this.#fetch(document, (document.from + (n % 2)) % boxes);
   }
 
@@ -104,13 +109,13 @@ export class VisitWorkload {
       if (problem === undefined) return void this.visits[was].push(tookMs);
       const here = this.#absences.since(at, since);
       const there = this.#absences.since(from, since);
-      if ((!here && !there) || tookMs > 2 * patienceMs)
+      if ((!here && !there) || tookMs > 2 * timeoutMs)
         return void this.visits.failed.push(
           `${title}, sent to ${this.#site.at(from).name}, at ${this.#site.at(at).name}: ${problem}`,
         );
       was = there ? "waited" : was === "waited" ? was : "elsewhere";
       if (here) at = (at + 1) % boxes;
-      await systemClock.sleep(lookEveryMs);
+      await systemClock.sleep(pollMs);
     }
   }
 
@@ -133,7 +138,8 @@ export class VisitWorkload {
       };
       try {
         await printJob(ipp, this.#document, login, title);
-        // Known by its title alone: where it is printed elsewhere, its number is another job's there.
+        // Record the job by title only, because its number can belong to another job at the box that prints
+        // it.
         this.#history.submissions.push({ ...submission, fate: "done", endedAt: systemClock.monotonic() });
         return { title, from };
       } catch (error) {
@@ -148,9 +154,9 @@ export class VisitWorkload {
     return undefined;
   }
 
-  /** Answers why there is no paper. */
+  /** Prints the document; returns the reason if no paper came out. */
   async #print(title: string, at: number): Promise<string | undefined> {
-    const until = systemClock.monotonic() + patienceMs;
+    const until = systemClock.monotonic() + timeoutMs;
     let why = "it is not in the list";
     while (systemClock.monotonic() < until) {
       if (this.#isPrinted(title)) return undefined;
@@ -160,7 +166,7 @@ export class VisitWorkload {
         (one) => one.title === title && one.price !== undefined,
       );
       if (fate !== "done") return `the list: ${code}`;
-      if (!job) await systemClock.sleep(lookEveryMs);
+      if (!job) await systemClock.sleep(pollMs);
       else {
         const released = await this.#release(job, at);
         if (released !== undefined) return released;
@@ -196,7 +202,7 @@ export class VisitWorkload {
       if (this.#isPrinted(title)) return true;
       const { fate, body } = await this.#site.sendRequest(at, "GET", `jobs/${id}`);
       if (fate !== "done" || body?.["state"] === "pending-held") return true;
-      await systemClock.sleep(lookEveryMs);
+      await systemClock.sleep(pollMs);
     }
     return false;
   }

@@ -1,4 +1,4 @@
-// Planted bugs, each at the place where the product has its guard. The simulation must find every one.
+// Planted bugs, each of which disables one safeguard of the product. The simulation must find every one.
 import type { Allowance } from "../../../daemon/domain/allowance.ts";
 import type { AccountId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
@@ -9,12 +9,12 @@ import type { DrainPosition, JournalEntry } from "../../../daemon/state/journal.
 import { withoutDepartment } from "../quotas.ts";
 import type { DecideAll } from "./cluster.ts";
 
-/** Replacements by which a bug changes the box. */
+/** The parts of the box that a bug replaces. */
 export interface BugReplacements {
   readonly files?: (files: JournalFiles) => JournalFiles;
   readonly holdings?: (saved: unknown) => Holdings;
   readonly online?: (online: Online) => Online;
-  /** Changes the decisions of the executor, and of the boxes themselves. */
+  /** Wraps `decide`, both in the executor and in the boxes' offline decisions. */
   readonly decide?: (decide: DecideAll) => DecideAll;
   readonly decideHere?: (decide: DecideAll) => DecideAll;
 }
@@ -108,7 +108,7 @@ export const bugs = {
 
 export type Bug = keyof typeof bugs;
 
-/** Hides the reservation of a job. */
+/** Wraps `decide` so that it does not see a job's reservation. */
 const hidingReservations =
   (read: Parameters<DecideAll>[1]): Parameters<DecideAll>[1] =>
   (key) => {

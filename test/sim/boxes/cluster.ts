@@ -1,4 +1,5 @@
-// The leading voter: the production executor on a store in memory, reached over links that lose, double and delay messages.
+// Simulates the leading voter: the production executor on an in-memory store, reached over links that lose,
+// duplicate and delay messages.
 import {
   AmbiguousOutcome,
   createExecutor,
@@ -8,12 +9,12 @@ import {
 } from "../../../cluster/index.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { ProposalAnswer, Online } from "../../../daemon/offline/copy.ts";
+import type { Online, ProposalAnswer } from "../../../daemon/offline/copy.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import type { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import type { Stamp } from "../../../daemon/state/view.ts";
-import { type Life, type SimTime, wallStart } from "../clock.ts";
+import { type BoxLifetime, type SimTime, wallStart } from "../clock.ts";
 import type { Chance } from "../random.ts";
 import { type DurableKeys, emptyKeys, SimStore } from "../store.ts";
 
@@ -21,11 +22,11 @@ export interface Link {
   up: boolean;
 }
 
-/** Neither the executor nor any voter answered within this time. */
+/** Time after which a box gives up waiting for the executor and the voters. */
 const silentMs = 800;
 
 interface ClusterOptions {
-  /** Latest time of a message, after all waiting for it has ended. */
+  /** Maximum delay of a message, which can exceed the sender's timeout. */
   readonly lateMs?: number;
   /** Called with each commit, in order. */
   readonly onCommit?: (changes: RevisionChanges) => void;
@@ -34,7 +35,7 @@ interface ClusterOptions {
 interface SentCommand {
   readonly box: BoxId;
   readonly command: Command;
-  /** The browser it was asked for with. */
+  /** The browser session that was sent with the command. */
   readonly shown?: string | undefined;
 }
 
@@ -43,9 +44,9 @@ export type DecideAll = typeof decideOnKeys;
 export class SimCluster {
   readonly durable: DurableKeys = emptyKeys();
   readonly history: RevisionChanges[] = [];
-  /** Snapshots of the state after so many changes: for copies that are read anew. */
+  /** Earlier states with the number of changes applied, from which a box can reload its replica. */
   readonly snapshots: { readonly applied: number; readonly state: DurableKeys }[] = [];
-  /** Nothing is lost or late any more. */
+  /** If true, no more messages are lost or delayed. */
   calm = false;
   readonly store: SimStore;
   /** Messages that were sent before the last `dropMessages` never arrive. */
@@ -92,8 +93,8 @@ export class SimCluster {
     return when === "after" && this.#chance.is(0.01) ? "ambiguous" : "go";
   }
 
-  #wait(mostMs: number): Promise<void> {
-    return new Promise((resolve) => this.#time.at(this.#chance.below(mostMs), resolve));
+  #wait(maxMs: number): Promise<void> {
+    return new Promise((resolve) => this.#time.at(this.#chance.below(maxMs), resolve));
   }
 
   /** Decides a command directly, to set up the world. */
@@ -101,35 +102,36 @@ export class SimCluster {
     return this.#executor.propose({ box, command });
   }
 
-  /** Loses all messages that are still under way. */
+  /** Drops all messages that are still in flight. */
   dropMessages(): void {
     this.#generation += 1;
   }
 
-  /** Connection to the executor, as a box sees it in one of its runs. */
-  online(box: BoxId, link: Link, life: Life): Online {
+  /** Returns the connection to the executor for one run of a box. */
+  online(box: BoxId, link: Link, life: BoxLifetime): Online {
     const { lateMs = 90_000 } = this.#options;
     return (command, shown) =>
       new Promise((resolve, reject) => {
-        const said = (act: () => void): void => void (life.alive && act());
-        const unheard = (): void => said(() => reject(fault("store-ambiguous")));
+        const runIfAlive = (act: () => void): void => void (life.alive && act());
+        const unheard = (): void => runIfAlive(() => reject(fault("store-ambiguous")));
         if (!link.up)
-          return void this.#time.at(silentMs, () => said(() => reject(fault("store-unavailable"))));
+          return void this.#time.at(silentMs, () => runIfAlive(() => reject(fault("store-unavailable"))));
         const sent = structuredClone(command);
         const generation = this.#generation;
         const loses = !this.calm && this.#chance.is(0.06);
         const late = !this.calm && this.#chance.is(0.04);
         const twice = !this.calm && this.#chance.is(0.04);
-        this.#time.at(silentMs, unheard); // the first to settle it counts
+        this.#time.at(silentMs, unheard); // the timeout races with the response
         if (loses) return;
         const deliver = async (): Promise<void> => {
           if (generation !== this.#generation) return;
-          // Messages on a cut line arrive when it is whole again, or never.
+          // On a cut link, a message is either retried later or lost.
           if (!link.up)
             return void (this.#chance.is(0.5) && this.#time.at(this.#chance.below(lateMs), deliver));
           const answer = await this.#decided({ box, command: sent, shown });
           await this.#wait(20);
-          if (link.up && (this.calm || !this.#chance.is(0.05))) said(() => settle(answer, resolve, reject));
+          if (link.up && (this.calm || !this.#chance.is(0.05)))
+            runIfAlive(() => settle(answer, resolve, reject));
         };
         this.#time.at(late ? silentMs + this.#chance.below(lateMs) : this.#chance.below(20), deliver);
         if (twice) this.#time.at(this.#chance.below(lateMs), deliver);

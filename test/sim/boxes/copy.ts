@@ -1,13 +1,14 @@
-// A box's copy of the cluster's keys: durable, behind by chance, and now and then read anew from an older state.
+// A box's simulated replica of the cluster's keys. It is durable, lags by a random amount, and is sometimes
+// reloaded from an older state.
 import type { Changes, Copy, KeyChange } from "../../../daemon/offline/copy.ts";
-import type { Life, SimTime } from "../clock.ts";
+import type { BoxLifetime, SimTime } from "../clock.ts";
 import type { Chance } from "../random.ts";
 import { type DurableKeys, emptyKeys, projectionOf } from "../store.ts";
 import type { Link, SimCluster } from "./cluster.ts";
 
 export class SimCopy {
   readonly keys: DurableKeys;
-  /** Number of the cluster's changes that the copy has. */
+  /** Number of the cluster's changes that the replica has applied. */
   applied = 0;
 
   constructor(keys = emptyKeys(), applied = 0) {
@@ -19,7 +20,7 @@ export class SimCopy {
     return new SimCopy({ keys: new Map(this.keys.keys), revision: this.keys.revision }, this.applied);
   }
 
-  /** Reader for one run of the box. */
+  /** Creates the reader for one run of the box. */
   reader(): SimReader {
     return new SimReader(this);
   }
@@ -51,7 +52,7 @@ export class SimReader implements Copy {
     this.#followers.clear();
   }
 
-  /** The next of the cluster's changes. */
+  /** Applies the cluster's next change. */
   apply({ revision, changes }: Changes): void {
     const { keys } = this.#copy;
     for (const { key, value } of changes)
@@ -62,7 +63,7 @@ export class SimReader implements Copy {
     this.#tell({ revision, changes });
   }
 
-  /** Everything anew, as it once stood: told as one change. */
+  /** Replaces the replica with an earlier state, and notifies followers of it as one change. */
   reread(state: DurableKeys, applied: number): void {
     const { keys } = this.#copy;
     const changes: KeyChange[] = [];
@@ -82,7 +83,7 @@ export class SimReader implements Copy {
 }
 
 interface FeedParts {
-  readonly life: Life;
+  readonly life: BoxLifetime;
   readonly link: Link;
   readonly copy: SimCopy;
   readonly reader: SimReader;
@@ -97,8 +98,11 @@ interface Feeder {
 
 const calmFeedMs = 300;
 
-/** The cluster's changes come in order, some at a time, while the link is up; now and then everything is read anew, as it once was. */
-export function feed(from: Feeder, { life, link, copy, reader }: FeedParts): void {
+/**
+ * Feeds the cluster's changes to a replica in order and in batches while the link is up, and sometimes
+ * reloads it from an older state.
+ */
+export function feedReplica(from: Feeder, { life, link, copy, reader }: FeedParts): void {
   const { time, chance, cluster } = from;
   const pump = (): void => {
     if (!life.alive) return;

@@ -1,14 +1,14 @@
-// The disk of a box under its journal: unsynced data is lost in a crash, or only half of it is there.
+// A simulated disk for a box's journal. A crash loses all or part of the unsynced data.
 import type { GrowingFile, JournalFiles } from "../../../daemon/offline/journal-files.ts";
 import type { Chance } from "../random.ts";
 
 interface SimFile {
   bytes: Buffer;
-  /** So many of them are on the disk. */
+  /** Number of bytes that are synced. */
   synced: number;
 }
 
-/** Stands at each write: may never return. */
+/** Hook that runs at each write. After a crash, it never resolves. */
 export type Step = () => Promise<void>;
 
 export class SimDisk {
@@ -20,7 +20,7 @@ export class SimDisk {
     this.#set = new Map();
   }
 
-  /** Another disk with the same on it. */
+  /** Returns a copy of this disk. */
   copy(): SimDisk {
     return new SimDisk(
       new Map(
@@ -33,7 +33,7 @@ export class SimDisk {
     for (const file of this.#files.values()) {
       const kept = file.synced + chance.below(file.bytes.length - file.synced + 1);
       file.bytes = file.bytes.subarray(0, kept);
-      // A page amid it never came there.
+      // Sometimes zero a range in the middle, like a page that never reached the disk.
       if (kept > file.synced + 40 && chance.is(0.3)) file.bytes.fill(0, file.synced + 5, file.synced + 30);
       file.synced = kept;
     }
@@ -58,7 +58,7 @@ export class SimDisk {
         const file = at(name);
         file.bytes = file.bytes.subarray(0, length);
         file.synced = length;
-        return growing(file, step);
+        return toGrowingFile(file, step);
       },
       replace: async (name, text) => {
         await step();
@@ -74,7 +74,7 @@ export class SimDisk {
   }
 }
 
-const growing = (file: SimFile, step: Step): GrowingFile => ({
+const toGrowingFile = (file: SimFile, step: Step): GrowingFile => ({
   write: async (bytes) => {
     await step();
     file.bytes = Buffer.concat([file.bytes, bytes]);

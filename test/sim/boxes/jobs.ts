@@ -1,21 +1,21 @@
-// Jobs for the simulation of several boxes: as many sides in black as wanted.
-import { pack, plainTicket } from "../../../daemon/domain/document.ts";
+// Builds jobs with a given number of black sides for the multi-box simulation.
+import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { pages } from "./wallets.ts";
 
-export interface Sending {
+export interface JobOptions {
   readonly id: JobId;
   readonly user: UserId;
   readonly sides: number;
   readonly box: BoxId;
-  /** ms since the world began. */
+  /** Time in ms since the simulation began. */
   readonly at: number;
 }
 
 const side = { color: false, size: "a4" } as const;
 
-export const newJob = ({ id, user, sides, box, at }: Sending): Job => ({
+export const newJob = ({ id, user, sides, box, at }: JobOptions): Job => ({
   id,
   number: 1,
   queue: pages,
@@ -33,6 +33,6 @@ export const newJob = ({ id, user, sides, box, at }: Sending): Job => ({
     format: "application/pdf",
     bytes: 1,
     hash: "00",
-    facts: pack({ pages: Array.from({ length: sides }, () => side), copiesInside: 1, engine: "sim" }),
+    facts: packFacts({ pages: Array.from({ length: sides }, () => side), copiesInside: 1, engine: "sim" }),
   },
 });

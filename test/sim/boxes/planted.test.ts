@@ -1,25 +1,30 @@
-// Tests the simulation of a few boxes on one ledger: lives without a bug show nothing, and each planted bug is found.
+// Tests the cluster simulation: it finds nothing in the correct product, and finds each planted bug.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Bug, bugs } from "./bugs.ts";
-import { TownLife } from "./life.ts";
 import { isSweep } from "../../runner/sweeps.ts";
+import { type Bug, bugs } from "./bugs.ts";
+import { ClusterSimulation } from "./simulation.ts";
 
 const enoughSeeds = 300;
-/** The search for a rare one begins at a life that shows it, and goes on from there if the lives change. */
+/**
+ * Starting seeds known to reveal the rare bugs. The search continues from there if the simulation changes.
+ */
 const firstSeeds: Partial<Record<Bug, number>> = {
   "the copy of the state is believed for what was spent": 3,
   "what is drained undoes what is printed elsewhere": 11,
 };
-/** In a short life some bugs meet what shows them once in five hundred; in one of this length each is found within a few. */
-const manyDeeds = 200;
-/** `npm run seeds` lives a thousand. */
+/**
+ * Actions per simulation. Some bugs show in only one of five hundred short runs, but within a few runs of
+ * this length.
+ */
+const manyActions = 200;
+/** Few seeds here, because `npm run seeds` runs a thousand. */
 const fewSeeds = isSweep ? 60 : 15;
 
 for (const bug of Object.keys(bugs) as Bug[]) {
   test(`several boxes: ${bug} is found`, async (t) => {
     for (let seed = firstSeeds[bug] ?? 1; seed <= enoughSeeds; seed++) {
-      const [violation] = (await new TownLife({ seed, bug, deeds: manyDeeds }).run()).violations;
+      const [violation] = (await new ClusterSimulation({ seed, bug, deeds: manyActions }).run()).violations;
       if (violation === undefined) continue;
       t.diagnostic(`life ${seed}: ${violation}`);
       return;
@@ -30,13 +35,13 @@ for (const bug of Object.keys(bugs) as Bug[]) {
 
 test("whatever is cut, lost, late, doubled or dies: nothing is overspent, each entry is booked once, and all is exact after the heal", async () => {
   for (let seed = 1; seed <= fewSeeds; seed++)
-    assert.deepEqual((await new TownLife({ seed }).run()).violations, [], `life ${seed}`);
+    assert.deepEqual((await new ClusterSimulation({ seed }).run()).violations, [], `life ${seed}`);
 });
 
 test("of a copied disk one goes on and the other is found", async () => {
   let found = 0;
   for (let seed = 1; seed <= fewSeeds; seed++) {
-    const { violations, quarantined } = await new TownLife({ seed, copies: true }).run();
+    const { violations, quarantined } = await new ClusterSimulation({ seed, copies: true }).run();
     assert.deepEqual(violations, [], `life ${seed}`);
     found += quarantined;
   }

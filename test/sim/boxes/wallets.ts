@@ -1,5 +1,6 @@
-// Independent accounts of payments and paper at all boxes; and the invariants of the cluster's state.
-import { type Account, left } from "../../../daemon/domain/account.ts";
+// The multi-box simulation's auditor: independent records of payments and paper at all boxes, and the
+// invariants of the cluster's state.
+import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
 import type {
   CommandId,
   PriceName,
@@ -11,10 +12,10 @@ import type {
 import { userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
 import type { QuotaOwner } from "../../../daemon/domain/quota.ts";
-import { breaches } from "../../../daemon/state/invariants.ts";
+import { findViolations } from "../../../daemon/state/invariants.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { recordsUnder } from "../auditor.ts";
-import { quotas, uncounted } from "../quotas.ts";
+import { findQuotaMismatches, quotas } from "../quotas.ts";
 import type { DurableKeys } from "../store.ts";
 
 export const hall = "hall" as PrinterName;
@@ -26,7 +27,7 @@ export const people = ["u-ann", "u-bob"] as UserId[];
 interface Payment {
   readonly user: UserId;
   readonly amount: number;
-  /** unknown: no answer, or the box crashed. */
+  /** "unknown": there was no response, or the box crashed. */
   fate: "unknown" | "paid" | "refused";
 }
 
@@ -38,9 +39,9 @@ interface Paper {
 }
 
 export class Wallets {
-  /** Errors that are no faults. */
+  /** Unexpected errors, that is, any other than simulated faults. */
   readonly mistakes: string[] = [];
-  /** People print within quotas (`test/sim/quotas.ts`). */
+  /** Users print under the quotas of `test/sim/quotas.ts`. */
   hasQuotas = false;
   readonly #payments = new Map<CommandId, Payment>();
   readonly #paper = new Map<ReservationId, Paper>();
@@ -58,7 +59,8 @@ export class Wallets {
   prints(id: ReservationId, paper: Paper): void {
     const before = this.#paper.get(id);
     if (before?.at === paper.at) this.mistakes.push(`${id} was printed twice`);
-    // A copied disk counts on in the same numbers, so both may print under one: the copy is found, its sheets are lost.
+    // A copied disk reuses reservation ids, so both boxes may print under the same id. The copy is detected,
+    // and its sheets go uncharged.
     if (before) this.#doubled.add(id);
     else this.#paper.set(id, paper);
   }
@@ -71,10 +73,10 @@ export class Wallets {
     return [...this.#paper.values()].reduce((sum, { sides }) => sum + sides, 0);
   }
 
-  /** At every moment, cut or not. `copied`: a disk was copied, and so may spend what was set aside a second time. */
+  /** Checks the invariants that always hold. If a disk was `copied`, its allowance may be spent twice. */
   *checkInvariants(durable: DurableKeys, copied: boolean): Generator<string> {
     yield* this.mistakes;
-    yield* breaches(wholeOf(durable));
+    yield* findViolations(wholeOf(durable));
     for (const user of copied ? [] : people) {
       const paid = this.#sum(user, ({ fate }) => fate !== "refused");
       if (this.#printed(user) > paid) yield `${user} printed for ${this.#printed(user)} and paid ${paid}`;
@@ -105,7 +107,7 @@ export class Wallets {
       if (row.kind === "charge" && row.reservation && !this.#paper.has(row.reservation))
         yield `${row.reservation} was charged and printed nothing`;
     if (copied) return;
-    if (this.hasQuotas) yield* uncounted(durable, (owner) => this.#sidesIn(owner));
+    if (this.hasQuotas) yield* findQuotaMismatches(durable, (owner) => this.#sidesIn(owner));
     for (const user of people) yield* this.#exact(durable, rows, user);
     if (durable.keys.has(keys.suspense)) yield `in suspense: ${durable.keys.get(keys.suspense)?.value}`;
   }
@@ -115,7 +117,7 @@ export class Wallets {
     const booked = this.#sum(user, (_, id) => rows.some((row) => row.id === `${id}/0`));
     if (account.balance !== booked - this.#printed(user))
       yield `${user} has ${account.balance}, paid ${booked} and printed for ${this.#printed(user)}`;
-    if (left(account) + account.allowances !== account.balance)
+    if (availableCredit(account) + account.allowances !== account.balance)
       yield `${user} has ${account.reserved} reserved`;
   }
 

@@ -1,14 +1,15 @@
-// A box of a simulated site, in one run after another: the production journal, `daemon/offline/` and accounting on a simulated disk and line.
-import { defaults } from "../../../config/index.ts";
+// A box of the money simulation across restarts: the production journal, `daemon/offline/` and accounting on
+// a simulated disk and link.
+import { defaultConfig } from "../../../config/index.ts";
 import { type Accounting, BoxAccounting } from "../../../daemon/accounting.ts";
 import type { BoxId, UserId } from "../../../daemon/domain/ids.ts";
+import type { OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import { Holdings } from "../../../daemon/offline/holdings.ts";
 import { Journal } from "../../../daemon/offline/journal.ts";
 import { Offline } from "../../../daemon/offline/offline.ts";
 import { PendingPayments } from "../../../daemon/offline/pending-payments.ts";
 import { offlinePolicy } from "../../../daemon/offline/policy.ts";
 import { ReceiptNumbers } from "../../../daemon/offline/receipt-numbers.ts";
-import type { OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
@@ -16,10 +17,10 @@ import type { JournalFact } from "../../../daemon/state/journal.ts";
 import type { Link } from "../boxes/cluster.ts";
 import { SimCopy, type SimReader } from "../boxes/copy.ts";
 import { SimDisk, type Step } from "../boxes/disk.ts";
-import { clockOf, type Life } from "../clock.ts";
+import { type BoxLifetime, clockOf } from "../clock.ts";
 import { PaymentDisk, type PaymentWorld, startPayments } from "./payment-service.ts";
 
-/** Parts of a box that end with a crash. */
+/** The parts of a box that are lost in a crash. */
 export interface BoxRun {
   readonly offline: Offline;
   readonly accounting: Accounting;
@@ -29,20 +30,20 @@ export interface BoxRun {
 export class SiteBox {
   readonly id: BoxId;
   readonly link: Link = { up: true };
-  /** Absent while the box is down. */
+  /** The current run; undefined while the box is down. */
   run: BoxRun | undefined;
-  life: Life = { alive: false };
+  life: BoxLifetime = { alive: false };
   readonly #site: PaymentWorld;
   readonly #journalDisk = new SimDisk();
   readonly #pendingDisk = new SimDisk();
   readonly #paymentDisk = new PaymentDisk();
   readonly #copy = new SimCopy();
-  /** Requests that a crash leaves without an answer. */
+  /** Pending requests, which a crash ends without a response. */
   readonly #waiting = new Set<() => void>();
 
   #reader: SimReader | undefined;
   #isFeeding = false;
-  /** Time of the first commit that the copy lacks. */
+  /** Time of the first commit that the box's replica lacks. */
   #staleSince: number | undefined;
 
   constructor(site: PaymentWorld, id: BoxId) {
@@ -50,7 +51,7 @@ export class SiteBox {
     this.id = id;
   }
 
-  /** The box runs, has booked its journal and shows the newest state. */
+  /** Tells whether the box is running, has booked its journal and has the latest state. */
   get isLinked(): boolean {
     const isCurrent = this.#copy.applied === this.#site.cluster.history.length;
     return (
@@ -63,7 +64,7 @@ export class SiteBox {
 
   async start(): Promise<void> {
     const { time, cluster, ledger, decide } = this.#site;
-    const life: Life = { alive: true };
+    const life: BoxLifetime = { alive: true };
     const clock = clockOf(time, life);
     const step = this.#stepOf(life);
     const log = this.#log();
@@ -84,7 +85,7 @@ export class SiteBox {
       asked: await PendingPayments.open(this.#pendingDisk.files(step), log),
       receipts: await ReceiptNumbers.open(this.#pendingDisk.files(step)),
       decide: (command, read, stamp) => decide(command, read, stamp, past),
-      policy: offlinePolicy(defaults.cutOff),
+      policy: offlinePolicy(defaultConfig.cutOff),
       clock,
       log,
     });
@@ -105,7 +106,7 @@ export class SiteBox {
     };
   }
 
-  /** Loses power, and starts again within some seconds. */
+  /** Simulates a power cut; the box restarts within a few seconds. */
   crash(): void {
     const { chance, time, events } = this.#site;
     if (!this.life.alive) return;
@@ -119,7 +120,9 @@ export class SiteBox {
     time.at(500 + chance.below(5_000), () => void this.start());
   }
 
-  /** Brings the cluster's commits to this box's copy: in order, late by chance, and only while the line is up. */
+  /**
+   * Delivers the cluster's commits to this box's replica in order, with random delays, while the link is up.
+   */
   feed(): void {
     const { time, chance, cluster } = this.#site;
     this.#staleSince ??= this.#site.now;
@@ -133,7 +136,10 @@ export class SiteBox {
     });
   }
 
-  /** Runs a request at this box. undefined: no answer, because the box is down, crashed meanwhile, or does not know the outcome. */
+  /**
+   * Runs a request at this box. Returns undefined if the box is down, crashes meanwhile, or does not know the
+   * outcome.
+   */
   request<T>(act: (run: BoxRun) => Promise<T>): Promise<T | undefined> {
     const { run } = this;
     if (!run) return Promise.resolve(undefined);
@@ -147,7 +153,7 @@ export class SiteBox {
     return promise.finally(() => this.#waiting.delete(giveUp));
   }
 
-  /** Sends a command, and shows the auditor its answer. */
+  /** Sends a command and reports the response to the auditor. */
   async execute<N extends CommandName>(command: Command<N>): Promise<Outcome<N> | undefined> {
     const site = this.#site;
     const request = {
@@ -165,13 +171,13 @@ export class SiteBox {
     return outcome;
   }
 
-  /** Offers the box the chance to borrow credit and pages for a user who stands at it. */
+  /** Tells the box that a user is present, so that it can request an allowance of credit and pages. */
   announcePresence(user: UserId): void {
     this.run?.offline.notePresence(user);
   }
 
-  /** Stands at each write of the disk. */
-  #stepOf(life: Life): Step {
+  /** Returns the hook that runs at each disk write. */
+  #stepOf(life: BoxLifetime): Step {
     const { time, chance, cluster } = this.#site;
     return async () => {
       if (life.alive && !cluster.calm && chance.is(0.002)) this.crash();
@@ -181,7 +187,7 @@ export class SiteBox {
     };
   }
 
-  /** An error in the log that is no fault of disk or line is a defect. */
+  /** Creates a log that treats any error other than a simulated disk or link fault as a bug. */
   #log(): Log {
     const error: Log["error"] = (_message, fields) => {
       if (fields?.["error"] !== undefined && !isFault(fields["error"]))

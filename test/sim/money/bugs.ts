@@ -1,4 +1,4 @@
-// Planted bugs, at least one against each rule of money. Each changes what one kind of command reads or writes.
+// Planted bugs, at least one for each money rule. Each alters what one kind of command reads or writes.
 import type { CommandName } from "../../../daemon/state/commands.ts";
 import type { DecideAll } from "../boxes/cluster.ts";
 import type { Rule } from "./audit/observations.ts";
@@ -14,7 +14,9 @@ type ReadFields = (key: string) => Fields | undefined;
 const parse = (text: string | undefined): Fields | undefined =>
   text === undefined ? undefined : (JSON.parse(text) as Fields);
 
-/** A command reads the records under a prefix changed. undefined hides one. */
+/**
+ * Builds a bug in which a command reads altered records under a prefix. Returning undefined hides a record.
+ */
 const misreading =
   (name: CommandName, prefix: string, change: (record: Fields) => Fields | undefined): PlantedBug["plant"] =>
   (decide) =>
@@ -27,7 +29,7 @@ const misreading =
     return decide(command, command.name === name ? misread : read, stamp, past);
   };
 
-/** A command writes the records under a prefix changed. */
+/** Builds a bug in which a command writes altered records under a prefix. */
 const miswriting =
   (
     name: CommandName,
@@ -48,7 +50,7 @@ const miswriting =
     return { ...decision, writes: new Map(writes) };
   };
 
-/** A command answers as it should, and writes nothing. */
+/** Builds a bug in which a command returns its normal outcome but writes nothing. */
 const forgetting =
   (isForgotten: (...request: Parameters<DecideAll>) => boolean): PlantedBug["plant"] =>
   (decide) =>

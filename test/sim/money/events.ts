@@ -1,7 +1,8 @@
-// Counts what happened in simulated lives: a rule that is never put to the test cannot be seen to break.
+// Counts the events that occurred in the simulations, because a rule that is never exercised cannot be seen
+// to break.
 import { type Booking, creditIn } from "./audit/observations.ts";
 
-/** Commands that count once they have left a row. */
+/** Commands that count as an event once they have written a row. */
 const commandEvents = {
   "grant-credit": "grant",
   "take-back-grant": "grant taken back",
@@ -118,7 +119,7 @@ export class EventCounts {
     for (const [name, times] of other.#counts) this.count(name, times);
   }
 
-  /** Kinds of events that never happened. */
+  /** Returns the kinds of event that never occurred. */
   missing(): readonly EventName[] {
     return eventNames.filter((name) => this.#counts.get(name) === 0);
   }

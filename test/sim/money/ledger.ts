@@ -1,4 +1,4 @@
-// The ledger of a simulated site: the rows of each commit in their order, each with the command that left it.
+// The money simulation's ledger: the rows of each commit in order, each with the command that wrote it.
 import type { RevisionChanges } from "../../../cluster/index.ts";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
@@ -12,10 +12,12 @@ const outbox = "/k/row/";
 export class SimLedger {
   readonly rows: Row[] = [];
   readonly #rowsByAct = new Map<string, { readonly row: Row; readonly revision: number }[]>();
-  /** Last decision that wrote each key of the outbox: it is the one that was committed. */
+  /** The last decision that wrote each outbox key, which is the one that was committed. */
   readonly #decisions = new Map<string, Omit<Booking, "rows">>();
 
-  /** Gives the executor's `decide` this ledger, and notes which command wrote which row. */
+  /**
+   * Wraps the executor's `decide` so that it can read this ledger, and records which command wrote which row.
+   */
   attach(decide: DecideAll): DecideAll {
     const past = this.upTo(() => Number.POSITIVE_INFINITY);
     return (command, read, stamp) => {
@@ -26,13 +28,13 @@ export class SimLedger {
     };
   }
 
-  /** The ledger of a box whose copy of the state has reached a revision. */
+  /** Returns the ledger as seen by a box whose replica has reached the given revision. */
   upTo(revision: () => number): EarlierRows {
     return (id) =>
       (this.#rowsByAct.get(id) ?? []).filter((entry) => entry.revision <= revision()).map(({ row }) => row);
   }
 
-  /** The questions that payments ask of such a ledger. */
+  /** Returns the payment service's ledger queries, limited to the given revision. */
   booksUpTo(revision: () => number): RecordParts["books"] {
     const findCommand = this.upTo(revision);
     const credits = (): readonly MoneyRow[] =>
@@ -58,7 +60,7 @@ export class SimLedger {
     };
   }
 
-  /** Appends the rows of a commit, and answers them by command. */
+  /** Appends a commit's rows, and returns them grouped by command. */
   append({ revision, changes }: RevisionChanges): readonly Booking[] {
     const written = changes
       .filter(({ key, value }) => key.startsWith(outbox) && value !== undefined)

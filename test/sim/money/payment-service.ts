@@ -1,18 +1,18 @@
-// The production service of web payments at a simulated box: on its disk, its clock, and its line to the voters.
+// Runs the production online payment service on a simulated box's disk, clock and link to the voters.
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Folder } from "../../../daemon/features/payments/folder.ts";
-import { type ActThere, OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
+import type { DurableFolder } from "../../../daemon/features/payments/folder.ts";
+import { type CallVoter, OnlinePayments } from "../../../daemon/features/payments/online-payments.ts";
 import type { Link } from "../boxes/cluster.ts";
 import type { Step } from "../boxes/disk.ts";
-import type { Life } from "../clock.ts";
+import type { BoxLifetime } from "../clock.ts";
 import type { SimProvider } from "./provider.ts";
 import type { World } from "./world.ts";
 
-/** A box, as far as payments pass through it. */
+/** The parts of a box that the payment service uses. */
 interface PaymentHost {
   readonly id: BoxId;
   readonly link: Link;
-  readonly life: Life;
+  readonly life: BoxLifetime;
   request<T>(act: (run: { readonly payments: OnlinePayments }) => Promise<T>): Promise<T | undefined>;
 }
 
@@ -26,11 +26,11 @@ type ServiceParts = Pick<
   "accounting" | "books" | "openFolder" | "clock" | "log"
 >;
 
-/** Files are written whole or not at all, and a box may crash before or after each write. */
+/** A simulated folder with atomic file writes. The box may crash before or after each write. */
 export class PaymentDisk {
   readonly #folders = new Map<string, Map<string, string>>();
 
-  folder(directory: string, step: Step): Folder {
+  folder(directory: string, step: Step): DurableFolder {
     const files = this.#folders.get(directory) ?? new Map<string, string>();
     this.#folders.set(directory, files);
     const write = async (change: () => unknown): Promise<void> => {
@@ -51,9 +51,9 @@ export class PaymentDisk {
   }
 }
 
-/** An observer lets a voter act, while both have their line. */
-const throughVoter =
-  (site: PaymentWorld, observer: PaymentHost): ActThere =>
+/** Forwards an observer's payment request to a voter, if both their links are up. */
+const forwardToVoter =
+  (site: PaymentWorld, observer: PaymentHost): CallVoter =>
   async (act, request) => {
     const voter = site.chance.pick(site.voters);
     if (!observer.link.up || !voter.link.up) return undefined;
@@ -73,6 +73,6 @@ export function startPayments(site: PaymentWorld, box: PaymentHost, parts: Servi
     http: site.provider.clientOf(parts.clock),
     random: { bytes: (length) => Uint8Array.from({ length }, () => site.chance.below(256)) },
   });
-  payments.start(throughVoter(site, box));
+  payments.start(forwardToVoter(site, box));
   return payments;
 }

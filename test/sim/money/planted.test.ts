@@ -1,4 +1,5 @@
-// Tests the simulation of a school's money: each planted bug is found under its rule, and the auditor stands apart from the product.
+// Tests the money simulation: each planted bug is reported under its rule, and the auditor is independent of
+// the product.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,10 +8,10 @@ import { isSweep } from "../../runner/sweeps.ts";
 import { rules } from "./audit/observations.ts";
 import { type MoneyBug, moneyBugs } from "./bugs.ts";
 import { EventCounts } from "./events.ts";
-import { MoneyLife } from "./life.ts";
+import { MoneySimulation } from "./simulation.ts";
 
-const maxLives = 100;
-/** Bugs that take several lives to show, and are searched for in sweeps only. */
+const maxSimulations = 100;
+/** Bugs that take several simulations to show, so that only sweeps search for them. */
 const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "a refund turns the grant that paid into own money",
   "a take-back has the rate of its own day",
@@ -22,12 +23,12 @@ const bugs = (Object.keys(moneyBugs) as MoneyBug[]).filter((bug) => isSweep || !
 for (const bug of bugs) {
   const { rule } = moneyBugs[bug];
   test(`money: the auditor names rule ${rule} when ${bug}`, async (t) => {
-    for (let seed = 1; seed <= maxLives; seed++) {
-      const { violations } = await new MoneyLife({ seed, bug }).run();
+    for (let seed = 1; seed <= maxSimulations; seed++) {
+      const { violations } = await new MoneySimulation({ seed, bug }).run();
       const finding = violations.find((text) => text.startsWith(`rule ${rule}: `));
       if (finding !== undefined) return t.diagnostic(`life ${seed}: ${finding}`);
     }
-    assert.fail(`not found in ${maxLives} lives`);
+    assert.fail(`not found in ${maxSimulations} lives`);
   });
 }
 
@@ -49,7 +50,7 @@ test("the auditor imports nothing of the product but types", () => {
 
 test("a seed replays its life, row by row", async () => {
   const rowsOfLife = async (): Promise<unknown> => {
-    const life = new MoneyLife({ seed: 1 });
+    const life = new MoneySimulation({ seed: 1 });
     await life.run();
     assert.ok(life.site.ledger.rows.length > 100);
     return life.site.ledger.rows;
@@ -57,15 +58,15 @@ test("a seed replays its life, row by row", async () => {
   assert.deepEqual(await rowsOfLife(), await rowsOfLife());
 });
 
-/** A sweep's thousand lives take some ten minutes. */
+/** A sweep's thousand simulations take about ten minutes. */
 const timeout = 45 * 60_000;
 
 test("lives without a bug break no rule, and events that never happened are named", { timeout }, async () => {
   const events = new EventCounts();
   assert.ok(events.missing().includes("dispute won"));
-  // `npm run seeds` lives the seeds from 1 on.
+  // Start at a high seed, because `npm run seeds` covers the seeds from 1.
   for (let seed = 10_001; seed <= (isSweep ? 11_000 : 10_001); seed++) {
-    const outcome = await new MoneyLife({ seed }).run();
+    const outcome = await new MoneySimulation({ seed }).run();
     assert.deepEqual(outcome.violations, [], `replay with: node test/sim/run.ts --from ${seed} --money 1`);
     events.add(outcome.events);
   }

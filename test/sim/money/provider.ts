@@ -1,28 +1,29 @@
-// The payment provider of a simulated site: the simulated Stripe without a socket, with a record of every notification that it ever made.
+// The money simulation's payment provider: the simulated Stripe, called in-process, with a record of all its
+// notifications.
 import type { ProviderPayment, ProviderServer } from "../../../daemon/demo/payments/provider-server.ts";
-import { signEvent, StripeApi } from "../../../daemon/demo/payments/stripe-server.ts";
+import { StripeApi, signEvent } from "../../../daemon/demo/payments/stripe-server.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
-import type { Notification } from "../../../daemon/features/payments/provider.ts";
+import type { PaymentNotification } from "../../../daemon/features/payments/provider.ts";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
+import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
 import { dayMs } from "./audit/calendar.ts";
 import { sum } from "./audit/observations.ts";
 import type { World } from "./world.ts";
 
 export interface ProviderEvent {
-  /** The payment as it was. */
+  /** The payment's state at the time of the event. */
   readonly payment: ProviderPayment;
   readonly type: string;
-  /** Number of the payment's change, from 0. */
+  /** Index of the payment's change, from 0. */
   readonly change: number;
   readonly at: number;
   wasAcknowledged: boolean;
 }
 
-/** Banks answer for a debit within this time. */
+/** Maximum time that a bank takes to confirm or reject a debit. */
 const debitMs = 14 * dayMs;
 
-/** Cents that the school keeps of a payment. */
+/** Returns the cents that the school keeps of a payment, after refunds and disputes. */
 export const keptOf = ({ end, cents, refunds = [], disputes = [] }: ProviderPayment): number =>
   end === "paid"
     ? cents -
@@ -34,7 +35,7 @@ export class SimProvider {
   readonly #world: World;
   readonly #api = new StripeApi();
   readonly #server: ProviderServer;
-  /** Payer and number of changes of each payment whose page a person has seen. */
+  /** Payer and number of changes of each payment whose checkout page was opened. */
   readonly #histories = new Map<ProviderPayment, { readonly user: UserId; changes: number }>();
   #requests = 0;
 
@@ -51,17 +52,19 @@ export class SimProvider {
     };
   }
 
-  /** Payments whose page a person has seen. */
+  /** Payments whose checkout page was opened. */
   get payments(): readonly ProviderPayment[] {
     return [...this.#histories.keys()];
   }
 
-  /** No request is under way. */
+  /** Tells whether no request is in flight. */
   get isIdle(): boolean {
     return this.#requests === 0;
   }
 
-  /** The way from a box to the provider, on which requests and answers take time and are lost now and then. */
+  /**
+   * Returns a box's HTTP client for the provider. Its requests and responses are delayed and sometimes lost.
+   */
   clientOf(clock: Clock): HttpClient {
     const { chance, cluster, time } = this.#world;
     const travel = async (): Promise<void> => {
@@ -88,7 +91,7 @@ export class SimProvider {
     };
   }
 
-  /** A person opens the page of a payment. undefined: they have had it open before. */
+  /** A person opens a payment's checkout page. Returns undefined if the page was opened before. */
   openPage(id: string, user: UserId): ProviderPayment | undefined {
     const payment = this.#server.payments.find(({ order }) => order === id);
     if (!payment || this.#histories.has(payment)) return undefined;
@@ -97,7 +100,7 @@ export class SimProvider {
     return payment;
   }
 
-  /** Records a change of a payment, and makes its event. */
+  /** Records a change to a payment, and returns its event. */
   record(payment: ProviderPayment, type: string): ProviderEvent {
     const history = this.#histories.get(payment) as { user: UserId; changes: number };
     history.changes += 1;
@@ -113,8 +116,8 @@ export class SimProvider {
     return event;
   }
 
-  /** Each delivery is signed anew, and holds the payment as it was at the event. */
-  notificationOf({ payment, type }: ProviderEvent): Notification {
+  /** Builds a notification with a fresh signature and the payment's state at the time of the event. */
+  notificationOf({ payment, type }: ProviderEvent): PaymentNotification {
     const { body = "", headers } = signEvent(payment, this.#server, { type });
     return { query: "", body, signature: headers["stripe-signature"] ?? "" };
   }

@@ -1,5 +1,5 @@
-// The school that every life begins with: its people, prices, printer, tills and print room.
-import { stripeEndpoint, stripeKey } from "../../../daemon/demo/payments/stripe-server.ts";
+// The school that every money simulation starts with: its people, prices, printer, tills and print room.
+import { stripeKey, stripeWebhookSecret } from "../../../daemon/demo/payments/stripe-server.ts";
 import type {
   BoxId,
   ContractName,
@@ -13,7 +13,7 @@ import type { Command } from "../../../daemon/state/commands.ts";
 import { hall, pages } from "../boxes/wallets.ts";
 import type { Chance } from "../random.ts";
 
-/** Nine hours ahead of UTC all year, so that a day counted by UTC shows. */
+/** Nine hours ahead of UTC all year, which exposes any code that counts days in UTC. */
 export const zone = "Asia/Tokyo";
 export const admin = { kind: "operator", name: "admin" } as const;
 export const copier = "library" as CopierName;
@@ -27,11 +27,11 @@ export const euros = (amount: number) => money(Math.round(amount * 10_000));
 export interface Person {
   readonly id: UserId;
   readonly login: string;
-  /** Lives on grants alone: any own money of theirs came from a grant. */
+  /** The person only receives grants, so any own money that they have must have leaked from a grant. */
   readonly neverPays?: true;
 }
 
-/** `interns` print for nothing. */
+/** Prices by group; `interns` print for free. */
 const prices = {
   name: "default" as PriceName,
   mono: euros(0.1),
@@ -41,8 +41,8 @@ const prices = {
   vat: 200,
 };
 
-/** A new member of the school, in a group and a department by chance. */
-export function enrolment(chance: Chance, { id, login }: Person): Command<"add-user"> {
+/** Builds the command that adds a user to a random group and department. */
+export function enrolmentCommand(chance: Chance, { id, login }: Person): Command<"add-user"> {
   return {
     name: "add-user",
     by: admin,
@@ -56,7 +56,7 @@ export function enrolment(chance: Chance, { id, login }: Person): Command<"add-u
   };
 }
 
-export function* founding(chance: Chance, boxes: readonly BoxId[], observer: BoxId): Generator<Command> {
+export function* setupCommands(chance: Chance, boxes: readonly BoxId[], observer: BoxId): Generator<Command> {
   const by = admin;
   for (const box of boxes)
     yield { name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" };
@@ -84,7 +84,7 @@ export function* founding(chance: Chance, boxes: readonly BoxId[], observer: Box
     name: "set-payment-contract",
     by,
     contract: cards,
-    secrets: { key: stripeKey, endpoint: stripeEndpoint },
+    secrets: { key: stripeKey, endpoint: stripeWebhookSecret },
   };
   for (const name of tills)
     yield {

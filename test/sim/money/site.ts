@@ -1,4 +1,5 @@
-// A simulated site: one store with its ledger, three boxes on lines that fail, and an office from which settings are changed and books are read.
+// A simulated site: one store with its ledger, three boxes on unreliable links, and an office that changes
+// settings and reads the ledger.
 import type { RevisionChanges } from "../../../cluster/index.ts";
 import { BoxAccounting } from "../../../daemon/accounting.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
@@ -17,7 +18,7 @@ import type { PaymentWorld } from "./payment-service.ts";
 import { SimProvider } from "./provider.ts";
 import type { Person } from "./school.ts";
 
-/** Late messages arrive within the working day in which they were sent. */
+/** Maximum message delay, short enough that a message arrives within its working day. */
 const lateMs = 15_000;
 
 export class Site implements PaymentWorld {
@@ -30,16 +31,16 @@ export class Site implements PaymentWorld {
   readonly chance: Chance;
   readonly decide: DecideAll;
   readonly cluster: SimCluster;
-  /** `main` and `annex` vote, `kiosk` observes. */
+  /** `main` and `annex` are voters, and `kiosk` is an observer. */
   readonly boxes: readonly [main: SiteBox, annex: SiteBox, kiosk: SiteBox];
-  /** Reads and writes the store itself, without a line between. */
+  /** Accounting with direct access to the store, without a simulated link. */
   readonly office: BoxAccounting;
   readonly people: Person[] = [];
-  /** People who were closed, and guests. */
+  /** Closed users, and guests. */
   readonly leavers: Person[] = [];
   /** Codes of the vouchers that were printed. */
   readonly vouchers: string[] = [];
-  /** Open browser session of each login. */
+  /** The open browser session of each login. */
   readonly sessions = new Map<string, string>();
   readonly #followers = new Set<(changes: RevisionChanges) => void>();
   #serial = 0;
@@ -75,7 +76,9 @@ export class Site implements PaymentWorld {
     return kind === "box" ? undefined : this.sessions.get(name);
   }
 
-  /** Runs work of the office. undefined: the store failed, and the ledger tells what was done. */
+  /**
+   * Runs `work` at the office. Returns undefined if the store failed; the ledger then shows what was done.
+   */
   async atOffice<T>(work: (office: BoxAccounting) => Promise<T>): Promise<T | undefined> {
     try {
       return await work(this.office);

@@ -1,18 +1,23 @@
-// The work that boxes do by themselves on timers of minutes or hours, run once at the beginning and the end of each simulated day.
+// Runs the boxes' periodic background work, once at the start and once at the end of each simulated day.
 import { isPeriodOver } from "../../../daemon/domain/till.ts";
-import { closeEnded } from "../../../daemon/features/people/closing.ts";
+import { closeEndedUsersOnce } from "../../../daemon/features/people/closing.ts";
 import { trimStore } from "../../../daemon/trimming.ts";
 import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";
 import { admin } from "./school.ts";
 import type { Site } from "./site.ts";
 
-/** Works off notifications, ends visits, books grants that are due or over, closes the tills' periods, and lets the store forget. */
+/**
+ * Processes notifications, ends visits, books due and expired grants, closes till periods, and prunes the
+ * store.
+ */
 export async function runUpkeep(site: Site): Promise<void> {
   const { office, clock, ledger, boxes } = site;
   const [main] = boxes;
   for (const box of boxes) await box.request(({ payments }) => payments.workOff());
-  await site.atOffice(() => closeEnded({ accounting: office, box: main.id, log: { info: () => {} } }));
+  await site.atOffice(() =>
+    closeEndedUsersOnce({ accounting: office, box: main.id, log: { info: () => {} } }),
+  );
   const { users } = office.query({ name: "due-grants", limit: 100 });
   if (users.length > 0) await site.execute({ name: "book-grants", by: boxActor(main), users });
   for (const box of boxes)
@@ -27,7 +32,9 @@ export async function runUpkeep(site: Site): Promise<void> {
   });
 }
 
-/** Voids the reservations of a box for which nothing was sent, and cancels the documents that still wait there. */
+/**
+ * Voids a box's reservations for which nothing was sent to a printer, and cancels the jobs still held there.
+ */
 export async function clearJobs(box: SiteBox): Promise<void> {
   const jobs = () =>
     box.run?.accounting.query({ name: "jobs" }).filter(({ spoolBox }) => spoolBox === box.id) ?? [];

@@ -9,7 +9,7 @@ import type { SimLedger } from "./ledger.ts";
 
 export interface World {
   readonly time: SimTime;
-  /** ms since 1970. */
+  /** Current time, in ms since 1970. */
   readonly now: number;
   readonly chance: Chance;
   readonly decide: DecideAll;
@@ -17,8 +17,8 @@ export interface World {
   readonly ledger: SimLedger;
   readonly events: EventCounts;
   readonly auditor: Auditor;
-  /** All lines are up, no message is lost, and one person acts at a time. */
+  /** All links are up, no message is lost, and one person acts at a time. */
   readonly isQuiet: boolean;
-  /** Browser session that is shown with an actor's commands. */
+  /** Returns the browser session that is sent with an actor's commands. */
   sessionOf(actor: Actor): string | undefined;
 }

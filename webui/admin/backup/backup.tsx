@@ -1,21 +1,21 @@
-// Makes a backup and downloads it; beside it, the restore.
+// Backup page: creates and downloads a backup, and offers the restore form beside it.
 import { Alert, Button, Group, List, PasswordInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { address, headers, heard, OutOfReach } from "../../shared/api.ts";
-import { save } from "../../shared/download.ts";
+import { useAction } from "../../shared/actions.ts";
+import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
+import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "../system/queries.ts";
-import { NightlyBackup } from "./nightly-backup.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Restore } from "./restore.tsx";
 import { Section } from "../parts/section.tsx";
+import { aboutQuery } from "../system/queries.ts";
+import { NightlyBackup } from "./nightly-backup.tsx";
+import { RestoreSection } from "./restore.tsx";
 
-export function Backup() {
+export function BackupPage() {
   const { say } = useWords();
   return (
     <>
@@ -23,31 +23,36 @@ export function Backup() {
       <SimpleGrid cols={{ base: 1, lg: 2 }} style={{ alignItems: "start" }}>
         <Stack>
           <NightlyBackup />
-          <Take />
+          <BackupForm />
         </Stack>
-        <Restore />
+        <RestoreSection />
       </SimpleGrid>
     </>
   );
 }
 
-function Take() {
+function BackupForm() {
   const { say, language } = useWords();
-  const { data: about } = useQuery(aboutAsked);
+  const { data: about } = useQuery(aboutQuery);
   const [passphrase, setPassphrase] = useState("");
-  const { mutate, data: made, error, isPending } = useAct(() => take(about?.name ?? "quoin", passphrase));
+  const {
+    mutate,
+    data: backup,
+    error,
+    isPending,
+  } = useAction(() => downloadBackup(about?.name ?? "quoin", passphrase));
   return (
     <Section title={say("backup.take")}>
-      <Listed title={say("backup.holds")}>
+      <TitledList title={say("backup.holds")}>
         <List.Item>{say("backup.holds.accounts")}</List.Item>
         <List.Item>{say("backup.holds.books")}</List.Item>
         <List.Item>{say("backup.holds.printing")}</List.Item>
         <List.Item>{say("backup.holds.settings")}</List.Item>
-      </Listed>
-      <Listed title={say("backup.lacks")}>
+      </TitledList>
+      <TitledList title={say("backup.lacks")}>
         <List.Item>{say("backup.lacks.documents")}</List.Item>
         <List.Item>{say("backup.lacks.file")}</List.Item>
-      </Listed>
+      </TitledList>
       <Alert color="yellow" icon={<IconAlertTriangle aria-hidden />}>
         <Text fw={600}>{say("backup.keep")}</Text>
         {say("backup.keep.why")}
@@ -73,14 +78,14 @@ function Take() {
             type="submit"
             leftSection={<IconDownload size={18} aria-hidden />}
             loading={isPending}
-            disabled={about === undefined || passphrase.trim().length < leastPassphrase}
+            disabled={about === undefined || passphrase.trim().length < minPassphraseLength}
           >
             {say("backup.make")}
           </Button>
         </Group>
         <div role="status">
           {isPending && say("backup.making")}
-          {!isPending && made && (
+          {!isPending && backup && (
             <Text span>
               <IconCircleCheck
                 size={18}
@@ -88,7 +93,7 @@ function Take() {
                 style={{ verticalAlign: "text-bottom" }}
                 aria-hidden
               />{" "}
-              {say("backup.made", { file: made.file, size: formatBytes(language, made.bytes) })}
+              {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
             </Text>
           )}
         </div>
@@ -99,26 +104,26 @@ function Take() {
 }
 
 /** Shortest passphrase, as the box requires it (`daemon/http/schemas/shapes.ts`). */
-const leastPassphrase = 12;
+const minPassphraseLength = 12;
 
-/** A box that goes away half-way cuts its answer off, which is no answer: nothing is saved then. */
-async function take(name: string, passphrase: string): Promise<{ file: string; bytes: number }> {
-  const lost = (cause: unknown): never => {
-    throw new OutOfReach("no answer", { cause });
+/** Downloads a backup. If the box drops the connection part-way, this throws and no file is saved. */
+async function downloadBackup(name: string, passphrase: string): Promise<{ file: string; bytes: number }> {
+  const throwUnreachable = (cause: unknown): never => {
+    throw new UnreachableError("no answer", { cause });
   };
-  const answer = await fetch(address("POST /api/v1/backup"), {
+  const response = await fetch(apiUrl("POST /api/v1/backup"), {
     method: "POST",
-    headers: { ...headers(), "content-type": "application/json" },
+    headers: { ...apiHeaders(), "content-type": "application/json" },
     body: JSON.stringify({ passphrase }),
-  }).catch(lost);
-  if (!answer.ok) await heard(answer);
-  const content = await answer.blob().catch(lost);
+  }).catch(throwUnreachable);
+  if (!response.ok) await readApiResponse(response);
+  const content = await response.blob().catch(throwUnreachable);
   const file = `${name}-${new Date().toISOString().slice(0, 10)}.backup`;
-  save(file, content);
+  downloadBlob(file, content);
   return { file, bytes: content.size };
 }
 
-function Listed({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+function TitledList({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
     <div>
       <Text fw={600}>{title}</Text>

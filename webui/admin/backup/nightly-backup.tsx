@@ -1,4 +1,4 @@
-// Backups that the box makes every night: their plan, and how the last one went.
+// Nightly backups: their schedule and the result of the last run.
 import {
   Alert,
   Button,
@@ -16,28 +16,29 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { Section } from "../parts/section.tsx";
 
-/** Refresh interval while a backup is made. */
+/** Polling interval while a backup is running. */
 const refreshMs = 3_000;
 
 export function NightlyBackup() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["nightly-backup"],
-    queryFn: () => ask("GET /api/v1/nightly-backup"),
-    refetchInterval: ({ state }) => (state.data?.running || isNew(state.data) ? refreshMs : false),
+    queryFn: () => callApi("GET /api/v1/nightly-backup"),
+    refetchInterval: ({ state }) =>
+      state.data?.running || awaitsFirstBackup(state.data) ? refreshMs : false,
   });
   const [key, setKey] = useState<string>();
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <Section title={say("backup.nightly")} id="nightly">
-      {data && <Progress backup={data} />}
+      {data && <BackupStatus backup={data} />}
       {key !== undefined && (
         <Alert color="yellow" icon={<IconKey aria-hidden />}>
           <Text fw={600}>{say("backup.nightly.key")}</Text>
@@ -47,25 +48,25 @@ export function NightlyBackup() {
           {say("backup.nightly.key.why")}
         </Alert>
       )}
-      {data && <Plan key={data.version} backup={data} onKeyGenerated={setKey} />}
+      {data && <ScheduleForm key={data.version} backup={data} onKeyGenerated={setKey} />}
     </Section>
   );
 }
 
-/** The first backup begins a moment after the plan was saved. */
-const isNew = (backup: NightlyBackupView | undefined): boolean =>
+/** Says whether a newly saved schedule still awaits its first backup, which starts a moment later. */
+const awaitsFirstBackup = (backup: NightlyBackupView | undefined): boolean =>
   backup?.plan !== undefined &&
   !backup.plan.paused &&
   backup.last === undefined &&
   backup.failure === undefined;
 
-function Progress({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
+function BackupStatus({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
   const { say, when, language } = useWords();
   if (!plan) return null;
   const { folder, paused, sameDisk } = plan;
   return (
     <Stack gap="xs" role="status">
-      {running && <State tone="waiting">{say("backup.nightly.running")}</State>}
+      {running && <StatusBadge tone="waiting">{say("backup.nightly.running")}</StatusBadge>}
       {failure && !running && (
         <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={failure.sentence}>
           {failure.remedy}
@@ -73,9 +74,9 @@ function Progress({ backup: { plan, running, last, failure } }: { readonly backu
       )}
       {last ? (
         <div>
-          <State tone={failure ? "waiting" : "ready"}>
+          <StatusBadge tone={failure ? "waiting" : "ready"}>
             {say("backup.nightly.last", { at: when(last.at) })}
-          </State>
+          </StatusBadge>
           <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
             {say("backup.nightly.last.file", {
               name: last.name,
@@ -94,12 +95,12 @@ function Progress({ backup: { plan, running, last, failure } }: { readonly backu
   );
 }
 
-interface PlanProps {
+interface ScheduleFormProps {
   readonly backup: NightlyBackupView;
   readonly onKeyGenerated: (key: string | undefined) => void;
 }
 
-function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: PlanProps) {
+function ScheduleForm({ backup: { plan, version, running }, onKeyGenerated: drawn }: ScheduleFormProps) {
   const { say } = useWords();
   const [at, setAt] = useState(plan?.at ?? "02:00");
   const [folder, setFolder] = useState(plan?.folder ?? "");
@@ -107,8 +108,8 @@ function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: Pla
   const [password, setPassword] = useState("");
   const [passphrase, setPassphrase] = useState("");
   const [keep, setKeep] = useState<number | string>(plan?.keep ?? 14);
-  const isShared = /^\s*[/\\]{2}/.test(folder);
-  const account = isShared
+  const isNetworkShare = /^\s*[/\\]{2}/.test(folder);
+  const credentials = isNetworkShare
     ? { ...(user.trim() === "" ? {} : { user }), ...(password === "" ? {} : { password }) }
     : {};
   const body = {
@@ -116,11 +117,11 @@ function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: Pla
     folder,
     keep: Number(keep),
     version,
-    ...account,
+    ...credentials,
     ...(passphrase.trim() === "" ? {} : { passphrase }),
   };
-  const save = useAct(
-    () => ask("PUT /api/v1/nightly-backup", { body }),
+  const save = useAction(
+    () => callApi("PUT /api/v1/nightly-backup", { body }),
     ({ key }) => drawn(key),
   );
   return (
@@ -140,8 +141,8 @@ function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: Pla
         autoComplete="off"
         required
       />
-      {isShared && (
-        <Account
+      {isNetworkShare && (
+        <ShareCredentials
           user={user}
           setUser={setUser}
           password={password}
@@ -162,7 +163,9 @@ function Plan({ backup: { plan, version, running }, onKeyGenerated: drawn }: Pla
         <Button type="submit" loading={save.isPending} disabled={folder.trim() === ""}>
           {say(plan ? "backup.nightly.save" : "backup.nightly.set")}
         </Button>
-        {plan && <PlanActs isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />}
+        {plan && (
+          <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
+        )}
       </Group>
       <ProblemNotice error={save.error} />
     </Stack>
@@ -200,7 +203,7 @@ function Schedule({ at, setAt, keep, setKeep }: ScheduleProps) {
   );
 }
 
-interface AccountProps {
+interface ShareCredentialsProps {
   readonly user: string;
   readonly setUser: (user: string) => void;
   readonly password: string;
@@ -208,7 +211,7 @@ interface AccountProps {
   readonly isKept: boolean;
 }
 
-function Account({ user, setUser, password, setPassword, isKept }: AccountProps) {
+function ShareCredentials({ user, setUser, password, setPassword, isKept }: ShareCredentialsProps) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
@@ -229,16 +232,16 @@ function Account({ user, setUser, password, setPassword, isKept }: AccountProps)
   );
 }
 
-interface ActProps {
+interface ScheduleButtonsProps {
   readonly isRunning: boolean;
   readonly isPaused: boolean;
   readonly stopped: () => void;
 }
 
-function PlanActs({ isRunning, isPaused, stopped }: ActProps) {
+function ScheduleButtons({ isRunning, isPaused, stopped }: ScheduleButtonsProps) {
   const { say } = useWords();
-  const run = useAct(() => ask("POST /api/v1/nightly-backup/run"));
-  const stop = useAct(() => ask("DELETE /api/v1/nightly-backup"), stopped);
+  const run = useAction(() => callApi("POST /api/v1/nightly-backup/run"));
+  const stop = useAction(() => callApi("DELETE /api/v1/nightly-backup"), stopped);
   return (
     <>
       {!isPaused && (

@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Backup = lazySection(() => import("./backup.tsx").then((file) => file.Backup));
+const BackupPage = lazySection(() => import("./backup.tsx").then((file) => file.BackupPage));
 
 export const backupPages: readonly ConsolePage[] = [
   {
@@ -17,6 +17,6 @@ export const backupPages: readonly ConsolePage[] = [
         label: "admin.fix.restore",
       },
     ],
-    Page: Backup,
+    Page: BackupPage,
   },
 ];

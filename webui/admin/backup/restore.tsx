@@ -1,4 +1,4 @@
-// Restores a backup: chosen and checked, looked at, put in force; with the command that does the same without this page.
+// Restores a backup in three steps: upload, preview and confirm. It also shows the equivalent shell command.
 import {
   Alert,
   Button,
@@ -14,23 +14,23 @@ import {
 import { IconAlertTriangle, IconCircleCheck, IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAct } from "../../shared/act.ts";
-import { address, ask, OutOfReach } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl, callApi, UnreachableError } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "../system/queries.ts";
 import { useRestarting } from "../parts/restart.tsx";
-import { BroughtBackup } from "./restore-brought.tsx";
 import { Section } from "../parts/section.tsx";
+import { aboutQuery } from "../system/queries.ts";
+import { BackupPreview } from "./restore-preview.tsx";
 
-export function Restore() {
+export function RestoreSection() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["restore"], queryFn: () => ask("GET /api/v1/restore") });
+  const { data } = useQuery({ queryKey: ["restore"], queryFn: () => callApi("GET /api/v1/restore") });
   const [since, setSince] = useState<number>();
   const isRestarting = useRestarting(since);
-  const brought = data?.brought;
+  const uploadedBackup = data?.brought;
   return (
     <Stack>
       <Section title={say("backup.restore")}>
@@ -56,29 +56,29 @@ export function Restore() {
           <Alert color="yellow" icon={<IconFileImport aria-hidden />} role="status">
             {say("restore.restarting")}
           </Alert>
-        ) : brought === undefined ? (
-          <Bring />
+        ) : uploadedBackup === undefined ? (
+          <BackupUploadForm />
         ) : (
-          <BroughtBackup key={brought.id} backup={brought} restarts={setSince} />
+          <BackupPreview key={uploadedBackup.id} backup={uploadedBackup} restarts={setSince} />
         )}
       </Section>
-      <Command />
+      <RestoreCommand />
     </Stack>
   );
 }
 
-function Bring() {
+function BackupUploadForm() {
   const { say } = useWords();
   const [file, setFile] = useState<File | null>(null);
   const [passphrase, setPassphrase] = useState("");
   const [percent, setPercent] = useState(0);
   const [request, setRequest] = useState<XMLHttpRequest>();
-  const { mutate, error, isPending } = useAct(async (chosen: File) => {
-    const sending = new XMLHttpRequest();
+  const { mutate, error, isPending } = useAction(async (chosen: File) => {
+    const xhr = new XMLHttpRequest();
     setPercent(0);
-    setRequest(sending);
-    const opened = { "quoin-passphrase": encodeURIComponent(passphrase) };
-    await sendFile(sending, address("POST /api/v1/restore"), chosen, setPercent, opened);
+    setRequest(xhr);
+    const passphraseHeader = { "quoin-passphrase": encodeURIComponent(passphrase) };
+    await sendFile(xhr, apiUrl("POST /api/v1/restore"), chosen, setPercent, passphraseHeader);
   });
   return (
     <form
@@ -117,7 +117,7 @@ function Bring() {
             </Text>
           </div>
         )}
-        {!isPending && error instanceof OutOfReach ? (
+        {!isPending && error instanceof UnreachableError ? (
           <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
             {say("restore.cut")}
           </Alert>
@@ -139,9 +139,9 @@ function Bring() {
   );
 }
 
-function Command() {
+function RestoreCommand() {
   const { say } = useWords();
-  const { data: about } = useQuery(aboutAsked);
+  const { data: about } = useQuery(aboutQuery);
   return (
     <Section title={say("restore.command")}>
       <List type="ordered" spacing="xs">
@@ -150,9 +150,9 @@ function Command() {
         <List.Item>{say("backup.restore.start")}</List.Item>
       </List>
       {about ? (
-        <Copied
+        <CopyField
           label={say("backup.restore.command")}
-          value={`npx quoin restore quoin.backup --data ${quoted(about.data)}`}
+          value={`npx quoin restore quoin.backup --data ${quoteForShell(about.data)}`}
         />
       ) : (
         <Skeleton h={62} />
@@ -161,6 +161,6 @@ function Command() {
   );
 }
 
-/** Path quoted for a shell. */
-const quoted = (path: string): string =>
+/** Quotes a path for a shell, if it needs quoting. */
+const quoteForShell = (path: string): string =>
   /^[\w/.-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;

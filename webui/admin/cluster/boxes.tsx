@@ -1,61 +1,62 @@
-// List of the boxes that share the ledger: what works there now, and beside the list one of them with its acts.
+// Page of the boxes in the cluster: a status summary, the list, and a drawer with the selected box and its
+// actions.
 import { Alert, Button, Skeleton, Stack } from "@mantine/core";
 import { IconCircleCheck, IconList, IconPlus, IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords } from "../../shared/words.tsx";
-import { clusterAsked } from "./queries.ts";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import type { Restart } from "./act.ts";
-import { Alone } from "./single-box.tsx";
-import { useBackAgain } from "./restart-wait.ts";
-import { Beside } from "./box-panel.tsx";
-import { useChosen } from "./selection.ts";
+import type { PendingRestart } from "./action-props.ts";
+import { BoxPanel } from "./box-panel.tsx";
 import { BoxList } from "./list.tsx";
-import { Now } from "./summary.tsx";
-import { Recovery } from "./recovery.tsx";
+import { clusterQuery } from "./queries.ts";
+import { RecoverySection } from "./recovery.tsx";
+import { useRestartProgress } from "./restart-wait.ts";
+import { useBoxSelection } from "./selection.ts";
+import { SingleBoxCard } from "./single-box.tsx";
+import { ClusterSummary } from "./summary.tsx";
 
-export function Boxes() {
+export function BoxesPage() {
   const { say, language } = useWords();
-  const { data: cluster, error, refetch } = useQuery(clusterAsked(language));
-  const chosen = useChosen();
-  const [restart, setRestart] = useState<Restart>();
-  const coming = useBackAgain(restart?.since);
+  const { data: cluster, error, refetch } = useQuery(clusterQuery(language));
+  const selection = useBoxSelection();
+  const [restart, setRestart] = useState<PendingRestart>();
+  const restartProgress = useRestartProgress(restart?.since);
   useEffect(() => {
-    if (coming !== "another") return;
-    // All sessions have ended: a new page, which knows nothing of the one before.
+    if (restartProgress !== "another") return;
+    // The restart ended all sessions, so load a fresh page with no cached state.
     location.assign(restart?.act === "join" ? "/admin/boxes?joined=1" : "/admin");
-  }, [coming, restart]);
-  if (error && !cluster) return <Failed error={error} again={() => void refetch()} />;
-  const mayLetIn = cluster?.role === "voter";
+  }, [restartProgress, restart]);
+  if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
+  const mayAddBox = cluster?.role === "voter";
   return (
     <>
       <PageHead title={say("admin.page.boxes")} hint={say("boxes.hint")}>
-        {mayLetIn && (
+        {mayAddBox && (
           <Button
             variant="default"
             leftSection={<IconList size={18} aria-hidden />}
-            onClick={() => chosen.read("invite")}
+            onClick={() => selection.read("invite")}
           >
             {say("boxes.invite")}
           </Button>
         )}
-        {mayLetIn && (
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={() => chosen.read("token")}>
+        {mayAddBox && (
+          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={() => selection.read("token")}>
             {say("boxes.token")}
           </Button>
         )}
       </PageHead>
       <Stack>
-        {restart && coming === "coming" && (
+        {restart && restartProgress === "coming" && (
           <Alert color="yellow" icon={<IconRefresh aria-hidden />} role="status">
             {say(`boxes.${restart.act}.waits`)}
           </Alert>
         )}
         {restart?.act === "begin" &&
-          coming === "back" &&
+          restartProgress === "back" &&
           cluster?.role === "voter" &&
           cluster.boxes.length === 1 && (
             <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
@@ -63,18 +64,18 @@ export function Boxes() {
             </Alert>
           )}
         {cluster ? (
-          <Shown cluster={cluster} isWaiting={coming === "coming"} chosen={chosen} />
+          <ClusterOverview cluster={cluster} isWaiting={restartProgress === "coming"} chosen={selection} />
         ) : (
           <Skeleton h={320} />
         )}
       </Stack>
       {cluster && (
-        <Beside
+        <BoxPanel
           cluster={cluster}
-          chosen={chosen}
-          restarts={(started) => {
-            chosen.close();
-            setRestart(started);
+          chosen={selection}
+          restarts={(pendingRestart) => {
+            selection.close();
+            setRestart(pendingRestart);
           }}
         />
       )}
@@ -82,21 +83,21 @@ export function Boxes() {
   );
 }
 
-function Shown({
+function ClusterOverview({
   cluster,
   isWaiting,
   chosen,
 }: {
   readonly cluster: ClusterView;
   readonly isWaiting: boolean;
-  readonly chosen: ReturnType<typeof useChosen>;
+  readonly chosen: ReturnType<typeof useBoxSelection>;
 }) {
-  if (cluster.role === "alone") return isWaiting ? null : <Alone chosen={chosen} />;
+  if (cluster.role === "alone") return isWaiting ? null : <SingleBoxCard chosen={chosen} />;
   return (
     <>
-      <Now cluster={cluster} />
+      <ClusterSummary cluster={cluster} />
       <BoxList cluster={cluster} addressOf={chosen.addressOf} />
-      <Recovery cluster={cluster} read={chosen.read} />
+      <RecoverySection cluster={cluster} read={chosen.read} />
     </>
   );
 }

@@ -1,34 +1,35 @@
-// Frees what is set aside for a box that is not expected back soon; says first how much that is, and the risk if the box still runs.
+// Form that frees the credit set aside for a box that is not expected back soon. It first shows the amount,
+// and the risk if the box is still running.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import type { ActProps } from "./act.ts";
-import { Telling } from "./act-explanation.tsx";
-import { heldOf } from "./words.ts";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
+import { heldCreditOf } from "./status.ts";
 
-export function Free({ box, back }: ActProps & { readonly box: ClusterBoxView }) {
+export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say, money } = useWords();
-  const tell = useUndo();
+  const showToast = useToast();
   const [reason, setReason] = useState("");
   const { id, name } = box;
-  const doing = useAct(
+  const mutation = useAction(
     () =>
-      ask("DELETE /api/v1/cluster/boxes/{box}/holdings", {
+      callApi("DELETE /api/v1/cluster/boxes/{box}/holdings", {
         params: { box: id },
         query: { reason: reason.trim() },
       }),
     ({ freed }) => {
       back();
-      tell({ sentence: say("boxes.free.done", { name, amount: money(freed) }) });
+      showToast({ sentence: say("boxes.free.done", { name, amount: money(freed) }) });
     },
   );
-  const amount = money(heldOf(box));
+  const amount = money(heldCreditOf(box));
   return (
-    <Telling
+    <BoxActionForm
       what={[
         say("boxes.free.what", { name, amount }),
         say("boxes.free.risk", { name, amount }),
@@ -38,7 +39,7 @@ export function Free({ box, back }: ActProps & { readonly box: ClusterBoxView })
       takes={say("boxes.free.takes")}
       act={say("boxes.free")}
       back={back}
-      doing={doing}
+      doing={mutation}
       ready={reason.trim() !== ""}
     >
       <TextInput
@@ -47,6 +48,6 @@ export function Free({ box, back }: ActProps & { readonly box: ClusterBoxView })
         onChange={(event) => setReason(event.currentTarget.value)}
         maxLength={200}
       />
-    </Telling>
+    </BoxActionForm>
   );
 }

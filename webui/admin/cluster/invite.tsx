@@ -1,26 +1,27 @@
-// Boxes that are expected: a list of names and places is brought, and the file with their tokens is kept. Each token can be taken back.
+// Invites many boxes at once: the administrator uploads a list of names and places and downloads a file of
+// join tokens. Each token can be revoked.
 import { Alert, Button, FileButton, Group, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconDownload, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { csvOf } from "../../shared/csv.ts";
-import { download } from "../../shared/download.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { toCsv } from "../../shared/csv.ts";
+import { downloadCsv } from "../../shared/download.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-type InvitationsAnswer = ClientAnswer<Contract["POST /api/v1/cluster/invitations"]>;
+type InvitationsResponse = ClientAnswer<Contract["POST /api/v1/cluster/invitations"]>;
 
-export function Invite() {
+export function InvitationsPanel() {
   const { say, date } = useWords();
   const { data } = useQuery({
     queryKey: ["cluster", "invitations"],
-    queryFn: () => ask("GET /api/v1/cluster/invitations"),
+    queryFn: () => callApi("GET /api/v1/cluster/invitations"),
   });
-  const bring = useAct(async (list: File) => {
+  const upload = useAction(async (list: File) => {
     const type = { "content-type": "application/octet-stream" };
     return (await sendFile(
       new XMLHttpRequest(),
@@ -28,26 +29,26 @@ export function Invite() {
       list,
       () => undefined,
       type,
-    )) as InvitationsAnswer;
+    )) as InvitationsResponse;
   });
-  const end = useAct((name: string) =>
-    ask("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }),
+  const revoke = useAction((name: string) =>
+    callApi("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }),
   );
   return (
     <Stack>
       <Text>{say("boxes.invite.what")}</Text>
       <Text>{say("boxes.invite.what.token")}</Text>
       <Group>
-        <FileButton onChange={(list) => list && bring.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
+        <FileButton onChange={(list) => list && upload.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
           {(props) => (
-            <Button {...props} leftSection={<IconUpload size={18} aria-hidden />} loading={bring.isPending}>
+            <Button {...props} leftSection={<IconUpload size={18} aria-hidden />} loading={upload.isPending}>
               {say("boxes.invite.bring")}
             </Button>
           )}
         </FileButton>
       </Group>
-      <ProblemNotice error={bring.error ?? end.error} />
-      {bring.data && <Made invited={bring.data} />}
+      <ProblemNotice error={upload.error ?? revoke.error} />
+      {upload.data && <CreatedInvitations invited={upload.data} />}
       {data?.boxes.map(({ name, place, until }) => (
         <Group key={name} justify="space-between" wrap="nowrap">
           <div>
@@ -63,8 +64,8 @@ export function Invite() {
             color="red"
             flex="none"
             size="compact-sm"
-            loading={end.isPending && end.variables === name}
-            onClick={() => end.mutate(name)}
+            loading={revoke.isPending && revoke.variables === name}
+            onClick={() => revoke.mutate(name)}
           >
             {say("boxes.invite.end")}
           </Button>
@@ -74,18 +75,18 @@ export function Invite() {
   );
 }
 
-function Made({ invited: { boxes, until } }: { readonly invited: InvitationsAnswer }) {
+function CreatedInvitations({ invited: { boxes, until } }: { readonly invited: InvitationsResponse }) {
   const { say, date, language } = useWords();
   const head = [say("admin.name"), say("boxes.invite.place"), say("boxes.invite.token")];
-  const file = (): string =>
-    csvOf(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);
+  const buildCsv = (): string =>
+    toCsv(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);
   return (
     <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
       <Stack gap="sm" align="flex-start">
         <Text>{say("boxes.invite.made", { n: boxes.length, until: date(until) })}</Text>
         <Button
           leftSection={<IconDownload size={18} aria-hidden />}
-          onClick={() => download("quoin-boxes.csv", file())}
+          onClick={() => downloadCsv("quoin-boxes.csv", buildCsv())}
         >
           {say("boxes.invite.save")}
         </Button>

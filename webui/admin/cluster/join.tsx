@@ -1,31 +1,33 @@
-// Joins this box to a cluster, by a token that is pasted here.
+// Form that joins this box to a cluster with a pasted token.
 import { Textarea } from "@mantine/core";
 import { useState } from "react";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
-import type { ActProps } from "./act.ts";
-import { Telling } from "./act-explanation.tsx";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
 
-/** Also out of the command that was shown beside it, and from a mail that broke the line. */
-const tokenIn = (text: string): string =>
+/**
+ * Extracts the token from pasted text, even from the whole join command or from a mail that wrapped the line.
+ */
+const extractToken = (text: string): string =>
   /quoin1\.[\s\S]*/.exec(text)?.[0].replaceAll(/\s/g, "") ?? text.trim();
 
-export function Join({ back, restarts }: ActProps) {
+export function JoinClusterForm({ back, restarts }: BoxActionProps) {
   const { say } = useWords();
   const [text, setText] = useState("");
-  const doing = useAct(
-    () => ask("POST /api/v1/cluster/membership", { body: { token: tokenIn(text) } }),
+  const mutation = useAction(
+    () => callApi("POST /api/v1/cluster/membership", { body: { token: extractToken(text) } }),
     ({ startedAt }) => restarts({ act: "join", since: startedAt }),
   );
   return (
-    <Telling
+    <BoxActionForm
       what={[say("boxes.join.what"), say("boxes.join.what.own"), say("boxes.join.what.role")]}
       needs={[say("boxes.join.needs.new"), say("boxes.join.needs.token"), say("boxes.join.needs.line")]}
       takes={say("boxes.join.takes")}
       act={say("boxes.join.act")}
       back={back}
-      doing={doing}
+      doing={mutation}
       ready={text.trim() !== ""}
     >
       <Textarea
@@ -40,6 +42,6 @@ export function Join({ back, restarts }: ActProps) {
         spellCheck={false}
         styles={{ input: { fontFamily: "var(--mantine-font-family-monospace)", wordBreak: "break-all" } }}
       />
-    </Telling>
+    </BoxActionForm>
   );
 }

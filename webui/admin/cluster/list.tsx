@@ -4,12 +4,12 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./boxes.module.css";
 import type { BoxSelection } from "./selection.ts";
-import { isMember, stateOf, toneOfState, wordOfState } from "./words.ts";
+import { boxStatusKeyOf, boxStatusOf, boxStatusTones, isMember } from "./status.ts";
 
 /** Table of the cluster's boxes, with a switch that shows removed ones. */
 export function BoxList({
@@ -21,22 +21,22 @@ export function BoxList({
 }) {
   const words = useWords();
   const { say } = words;
-  const [all, setAll] = useState(false);
-  const columns = useMemo(() => columnsIn(words, cluster, addressOf), [words, cluster, addressOf]);
-  const removed = cluster.boxes.filter((box) => !box.here && !isMember(box)).length;
+  const [showRemoved, setShowRemoved] = useState(false);
+  const columns = useMemo(() => buildColumns(words, cluster, addressOf), [words, cluster, addressOf]);
+  const removedCount = cluster.boxes.filter((box) => !box.here && !isMember(box)).length;
   return (
     <DataTable
       name={say("admin.page.boxes")}
       columns={columns}
-      rows={cluster.boxes.filter((box) => all || box.here || isMember(box))}
+      rows={cluster.boxes.filter((box) => showRemoved || box.here || isMember(box))}
       keyOf={({ id }) => id}
       empty={{ title: say("boxes.none"), hint: say("boxes.none.hint") }}
       tools={
-        removed > 0 && (
+        removedCount > 0 && (
           <Switch
-            checked={all}
-            onChange={(event) => setAll(event.currentTarget.checked)}
-            label={say("boxes.removed.show", { n: removed })}
+            checked={showRemoved}
+            onChange={(event) => setShowRemoved(event.currentTarget.checked)}
+            label={say("boxes.removed.show", { n: removedCount })}
           />
         )
       }
@@ -44,15 +44,19 @@ export function BoxList({
   );
 }
 
-function columnsIn(
+function buildColumns(
   words: Words,
   cluster: ClusterView,
   addressOf: BoxSelection["addressOf"],
 ): Column<ClusterBoxView>[] {
-  return [named(words, addressOf), ...stands(words, cluster), ...measured(words)];
+  return [
+    buildNameColumn(words, addressOf),
+    ...buildStatusColumns(words, cluster),
+    ...buildMetricColumns(words),
+  ];
 }
 
-const named = ({ say }: Words, addressOf: BoxSelection["addressOf"]): Column<ClusterBoxView> => ({
+const buildNameColumn = ({ say }: Words, addressOf: BoxSelection["addressOf"]): Column<ClusterBoxView> => ({
   key: "name",
   head: say("boxes.name"),
   text: ({ name, here }) => (here ? `${name} (${say("boxes.here")})` : name),
@@ -70,9 +74,9 @@ const named = ({ say }: Words, addressOf: BoxSelection["addressOf"]): Column<Clu
   ),
 });
 
-const stands = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] => {
+const buildStatusColumns = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] => {
   const { say } = words;
-  const wordOf = (box: ClusterBoxView): string => say(wordOfState(stateOf(box, cluster)));
+  const formatState = (box: ClusterBoxView): string => say(boxStatusKeyOf(boxStatusOf(box, cluster)));
   return [
     {
       key: "role",
@@ -93,10 +97,10 @@ const stands = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] =>
     {
       key: "now",
       head: say("boxes.now"),
-      text: (box) => `${wordOf(box)}. ${box.sentence}`,
+      text: (box) => `${formatState(box)}. ${box.sentence}`,
       show: (box) => (
         <div className={classes.now}>
-          <State tone={toneOfState[stateOf(box, cluster)]}>{wordOf(box)}</State>
+          <StatusBadge tone={boxStatusTones[boxStatusOf(box, cluster)]}>{formatState(box)}</StatusBadge>
           <Text size="sm" mt={4}>
             {box.sentence}
           </Text>
@@ -106,20 +110,20 @@ const stands = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] =>
   ];
 };
 
-const measured = (words: Words): Column<ClusterBoxView>[] => {
+const buildMetricColumns = (words: Words): Column<ClusterBoxView>[] => {
   const { say, money } = words;
   return [
     {
       key: "behind",
       head: say("boxes.behind"),
-      text: (box) => behindOf(words, box) ?? "",
+      text: (box) => formatLag(words, box) ?? "",
       sort: ({ behind = -1 }) => behind,
       figures: true,
     },
     {
       key: "undrained",
       head: say("boxes.undrained"),
-      text: (box) => undrainedOf(words, box) ?? "",
+      text: (box) => formatUndrained(words, box) ?? "",
       sort: ({ undrained = -1 }) => undrained,
       figures: true,
     },
@@ -133,43 +137,49 @@ const measured = (words: Words): Column<ClusterBoxView>[] => {
     {
       key: "storage",
       head: say("boxes.storage"),
-      text: (box) => storageOf(words, box) ?? "",
+      text: (box) => formatStorageUse(words, box) ?? "",
       sort: ({ storage }) => storage?.file ?? -1,
       figures: true,
     },
-    { key: "version", head: say("boxes.version"), text: (box) => versionOf(words, box) ?? "" },
+    { key: "version", head: say("boxes.version"), text: (box) => formatBoxVersion(words, box) ?? "" },
     {
       key: "seen",
       head: say("boxes.seen"),
-      text: (box) => seenOf(words, box) ?? "",
+      text: (box) => formatLastSeen(words, box) ?? "",
       sort: ({ seenAt = 0 }) => seenAt,
     },
     { key: "addresses", head: say("boxes.addresses"), text: ({ addresses }) => addresses.join(" ") },
   ];
 };
 
-/** Time of a box's last answer. For one that answers, the minute would change with every look. undefined: unknown. */
-export const seenOf = ({ say, date }: Words, { here, state, seenAt }: ClusterBoxView): string | undefined =>
+/**
+ * Formats when a box last responded; undefined if unknown. A reachable box shows "now", because its time
+ * would change on every refresh.
+ */
+export const formatLastSeen = (
+  { say, date }: Words,
+  { here, state, seenAt }: ClusterBoxView,
+): string | undefined =>
   here || seenAt === undefined ? undefined : state === "reached" ? say("boxes.seen.now") : date(seenAt);
-/** Version of a box. undefined: unknown. */
-export const versionOf = ({ say }: Words, { version, late }: ClusterBoxView): string | undefined =>
+/** Formats a box's version and marks an outdated one; undefined if unknown. */
+export const formatBoxVersion = ({ say }: Words, { version, late }: ClusterBoxView): string | undefined =>
   version !== undefined && late ? say("boxes.version.late", { version }) : version;
-/** Use of a voter's store. undefined: it has none, or it is unknown. */
-export const storageOf = ({ say, language }: Words, { storage }: ClusterBoxView): string | undefined =>
+/** Formats how full a voter's store is; undefined if the box has no store or its size is unknown. */
+export const formatStorageUse = ({ say, language }: Words, { storage }: ClusterBoxView): string | undefined =>
   storage &&
   say("boxes.storage.of", {
     size: formatBytes(language, storage.file),
     limit: formatBytes(language, storage.limit),
   });
-/** Changes that a box has not seen. undefined: unknown. */
-export const behindOf = ({ say }: Words, { behind }: ClusterBoxView): string | undefined =>
+/** Formats how many changes a box lags behind; undefined if unknown. */
+export const formatLag = ({ say }: Words, { behind }: ClusterBoxView): string | undefined =>
   behind === undefined
     ? undefined
     : behind === 0
       ? say("boxes.behind.none")
       : say("boxes.behind.of", { n: behind });
-/** Says how much of a box's journal is not booked yet; undefined where that is not known. */
-export const undrainedOf = ({ say }: Words, { undrained }: ClusterBoxView): string | undefined =>
+/** Formats how many of a box's offline journal entries are not in the ledger yet; undefined if unknown. */
+export const formatUndrained = ({ say }: Words, { undrained }: ClusterBoxView): string | undefined =>
   undrained === undefined
     ? undefined
     : undrained === 0

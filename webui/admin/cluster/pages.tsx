@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Boxes = lazySection(() => import("./boxes.tsx").then((file) => file.Boxes));
+const BoxesPage = lazySection(() => import("./boxes.tsx").then((file) => file.BoxesPage));
 
 export const clusterPages: readonly ConsolePage[] = [
   {
@@ -12,6 +12,6 @@ export const clusterPages: readonly ConsolePage[] = [
     permissions: ["cluster.change"],
     help: "boxes",
     fixes: [{ codes: ["box-copy", "box-damaged"], label: "admin.fix.boxes" }],
-    Page: Boxes,
+    Page: BoxesPage,
   },
 ];

@@ -1,31 +1,31 @@
-// Stops waiting for a box that is switched off: it holds every upgrade back.
+// Form that lets upgrades proceed without a switched-off box, which would otherwise block them all.
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import type { ActProps } from "./act.ts";
-import { Telling } from "./act-explanation.tsx";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
 
-export function PassOver({ box, back }: ActProps & { readonly box: ClusterBoxView }) {
+export function PassOverForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
-  const tell = useUndo();
+  const showToast = useToast();
   const { id, name } = box;
-  const doing = useAct(
-    () => ask("POST /api/v1/cluster/boxes/{box}/passed-over", { params: { box: id } }),
+  const mutation = useAction(
+    () => callApi("POST /api/v1/cluster/boxes/{box}/passed-over", { params: { box: id } }),
     () => {
       back();
-      tell({ sentence: say("boxes.pass-over.done", { name }) });
+      showToast({ sentence: say("boxes.pass-over.done", { name }) });
     },
   );
   return (
-    <Telling
+    <BoxActionForm
       what={[say("boxes.pass-over.what", { name }), say("boxes.pass-over.what.back", { name })]}
       needs={[say("boxes.pass-over.needs")]}
       takes={say("boxes.pass-over.takes")}
       act={say("boxes.pass-over")}
       back={back}
-      doing={doing}
+      doing={mutation}
     />
   );
 }

@@ -1,13 +1,13 @@
 // Queries about the cluster.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 
-/** Refresh interval for the boxes' progress, which sends no news. */
-const lagMs = 3_000;
-/** Sentences come in the reader's language. */
-export const clusterAsked = (language: string) =>
+/** Polling interval for the boxes' replication progress, which has no live events. */
+const clusterPollMs = 3_000;
+/** Cached per language, because the box translates the status sentences. */
+export const clusterQuery = (language: string) =>
   queryOptions({
     queryKey: ["cluster", language],
-    queryFn: () => ask("GET /api/v1/cluster"),
-    refetchInterval: lagMs,
+    queryFn: () => callApi("GET /api/v1/cluster"),
+    refetchInterval: clusterPollMs,
   });

@@ -1,4 +1,4 @@
-// Record of one box: its condition and its acts.
+// Details of one box: its status and the actions available on it.
 import { Button, Group, Stack, Text, Title } from "@mantine/core";
 import {
   IconArrowDown,
@@ -10,12 +10,19 @@ import {
   IconWallet,
 } from "@tabler/icons-react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
-import type { BoxAct, BoxSelection } from "./selection.ts";
-import { behindOf, seenOf, storageOf, undrainedOf, versionOf } from "./list.tsx";
-import { heldOf, isMember, stateOf, toneOfState, votersOf, wordOfState } from "./words.ts";
+import { formatBoxVersion, formatLag, formatLastSeen, formatStorageUse, formatUndrained } from "./list.tsx";
+import type { BoxAction, BoxSelection } from "./selection.ts";
+import {
+  boxStatusKeyOf,
+  boxStatusOf,
+  boxStatusTones,
+  countVoters,
+  heldCreditOf,
+  isMember,
+} from "./status.ts";
 
 interface Props {
   readonly box: ClusterBoxView;
@@ -26,13 +33,14 @@ interface Props {
 export function BoxRecord({ box, cluster, read }: Props) {
   const words = useWords();
   const { say, money, date } = words;
-  const state = stateOf(box, cluster);
-  const at = (time: number | undefined): string | undefined => (time === undefined ? undefined : date(time));
+  const state = boxStatusOf(box, cluster);
+  const formatOptionalDate = (time: number | undefined): string | undefined =>
+    time === undefined ? undefined : date(time);
   return (
     <Stack>
       <Stack gap="xs">
         <Group>
-          <State tone={toneOfState[state]}>{say(wordOfState(state))}</State>
+          <StatusBadge tone={boxStatusTones[state]}>{say(boxStatusKeyOf(state))}</StatusBadge>
         </Group>
         <Text>{box.sentence}</Text>
       </Stack>
@@ -40,20 +48,20 @@ export function BoxRecord({ box, cluster, read }: Props) {
         facts={[
           [say("boxes.invite.place"), box.place],
           [say("boxes.role"), say(box.executor ? "cluster.role.executor" : `cluster.role.${box.role}`)],
-          [say("boxes.behind"), behindOf(words, box)],
-          [say("boxes.undrained"), undrainedOf(words, box)],
+          [say("boxes.behind"), formatLag(words, box)],
+          [say("boxes.undrained"), formatUndrained(words, box)],
           [say("boxes.set-aside"), box.setAside === undefined ? undefined : money(box.setAside)],
           [say("boxes.open"), box.open === undefined ? undefined : money(box.open)],
-          [say("boxes.storage"), storageOf(words, box)],
-          [say("boxes.version"), versionOf(words, box)],
+          [say("boxes.storage"), formatStorageUse(words, box)],
+          [say("boxes.version"), formatBoxVersion(words, box)],
           [say("boxes.addresses"), box.addresses.join(" ")],
-          [say("boxes.seen"), seenOf(words, box)],
-          [say("boxes.joined-at"), at(box.joinedAt)],
-          [say("boxes.removed-at"), at(box.removed?.at)],
+          [say("boxes.seen"), formatLastSeen(words, box)],
+          [say("boxes.joined-at"), formatOptionalDate(box.joinedAt)],
+          [say("boxes.removed-at"), formatOptionalDate(box.removed?.at)],
           [say("boxes.reason"), box.removed?.reason],
         ]}
       />
-      {(isMember(box) || box.here) && <Acts box={box} cluster={cluster} read={read} />}
+      {(isMember(box) || box.here) && <BoxActions box={box} cluster={cluster} read={read} />}
     </Stack>
   );
 }
@@ -69,20 +77,20 @@ const icons = {
   remove: IconTrash,
 } as const;
 
-/** Acts that the API would surely refuse are not offered. */
-function actsOn(box: ClusterBoxView, cluster: ClusterView): (keyof typeof icons & BoxAct)[] {
-  const isLast = box.role === "voter" && votersOf(cluster) === 1;
-  const isAway = cluster.cutOffSince !== undefined || box.halt !== undefined;
-  const leave = box.here && !isLast ? ([isAway ? "forget" : "leave"] as const) : [];
+/** Lists the actions to offer for a box, leaving out those that the API would certainly refuse. */
+function listActions(box: ClusterBoxView, cluster: ClusterView): (keyof typeof icons & BoxAction)[] {
+  const isLastVoter = box.role === "voter" && countVoters(cluster) === 1;
+  const isCutOffOrHalted = cluster.cutOffSince !== undefined || box.halt !== undefined;
+  const leave = box.here && !isLastVoter ? ([isCutOffOrHalted ? "forget" : "leave"] as const) : [];
   if (!isMember(box)) return ["forget"];
   if (cluster.role !== "voter") return [...leave];
-  const role = box.role === "observer" ? (["promote"] as const) : isLast ? [] : (["demote"] as const);
-  const drawer = box.late && box.state === "silent" ? (["pass-over"] as const) : [];
-  const free = box.state === "silent" && heldOf(box) > 0 ? (["free"] as const) : [];
-  return [...role, ...drawer, ...free, ...(box.here ? leave : (["replace", "remove"] as const))];
+  const role = box.role === "observer" ? (["promote"] as const) : isLastVoter ? [] : (["demote"] as const);
+  const passOver = box.late && box.state === "silent" ? (["pass-over"] as const) : [];
+  const free = box.state === "silent" && heldCreditOf(box) > 0 ? (["free"] as const) : [];
+  return [...role, ...passOver, ...free, ...(box.here ? leave : (["replace", "remove"] as const))];
 }
 
-function Acts({ box, cluster, read }: Props) {
+function BoxActions({ box, cluster, read }: Props) {
   const { say } = useWords();
   return (
     <Stack component="section" gap="xs" mt="sm">
@@ -90,7 +98,7 @@ function Acts({ box, cluster, read }: Props) {
         {say("boxes.acts")}
       </Title>
       {cluster.role === "observer" && <Text>{say("boxes.observes")}</Text>}
-      {actsOn(box, cluster).map((act) => {
+      {listActions(box, cluster).map((act) => {
         const Icon = icons[act];
         return (
           <Button

@@ -1,27 +1,28 @@
-// Remedies for a box that cannot go on by itself: halted, left without the other voters, or removed from its cluster.
+// Recovery forms for a box that cannot continue unaided: it is halted, has lost the other voters, or was
+// removed from its cluster.
 import { Button, Group, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { Telling } from "./act-explanation.tsx";
-import type { ActProps } from "./act.ts";
-import { isName, TypedName } from "./own-acts.tsx";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
+import { BoxNameConfirmation, matchesBoxName } from "./found-and-leave.tsx";
 import type { BoxSelection } from "./selection.ts";
 
-type OwnActProps = ActProps & { readonly box: ClusterBoxView };
+type OwnBoxActionProps = BoxActionProps & { readonly box: ClusterBoxView };
 
-/** Remedy that this box's state calls for; undefined: none. */
-export function remedyOf({ role, cutOffSince, boxes }: ClusterView): "resume" | "recover" | undefined {
+/** Returns the recovery action that this box's state calls for, or undefined if it needs none. */
+export function findRemedy({ role, cutOffSince, boxes }: ClusterView): "resume" | "recover" | undefined {
   if (boxes.some(({ here, halt }) => here && halt !== undefined)) return "resume";
   return role === "voter" && cutOffSince !== undefined ? "recover" : undefined;
 }
 
-/** Offers the remedy below the list of boxes. */
-export function Recovery({
+/** Section below the list of boxes that offers the recovery action, if one is needed. */
+export function RecoverySection({
   cluster,
   read,
 }: {
@@ -29,7 +30,7 @@ export function Recovery({
   readonly read: BoxSelection["read"];
 }) {
   const { say } = useWords();
-  const remedy = remedyOf(cluster);
+  const remedy = findRemedy(cluster);
   if (remedy === undefined) return null;
   return (
     <Section title={say(`boxes.${remedy}`)}>
@@ -44,51 +45,51 @@ export function Recovery({
 }
 
 /** Makes this box the only voter, for good. */
-export function Recover({ box, back, restarts }: OwnActProps) {
+export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
-  const doing = useAct(
-    () => ask("POST /api/v1/cluster/takeover", { body: { name: typed } }),
+  const mutation = useAction(
+    () => callApi("POST /api/v1/cluster/takeover", { body: { name: typed } }),
     ({ startedAt }) => restarts({ act: "recover", since: startedAt }),
   );
   return (
-    <Telling
+    <BoxActionForm
       what={[say("boxes.recover.what"), say("boxes.recover.what.lost")]}
       needs={[say("boxes.recover.needs")]}
       takes={say("boxes.remove.takes")}
       act={say("boxes.recover.act")}
       back={back}
-      doing={doing}
-      ready={isName(typed, box)}
+      doing={mutation}
+      ready={matchesBoxName(typed, box)}
       final
     >
-      <TypedName box={box} typed={typed} type={setTyped} />
-    </Telling>
+      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+    </BoxActionForm>
   );
 }
 
-/** Lets a halted box print again, without what only its journal knows. */
-export function Resume({ box, back }: OwnActProps) {
+/** Form that lets a halted box print again, giving up the entries that exist only in its journal. */
+export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
-  const tell = useUndo();
+  const showToast = useToast();
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
-  const doing = useAct(
-    () => ask("POST /api/v1/cluster/resumption", { body: { reason: reason.trim() } }),
+  const mutation = useAction(
+    () => callApi("POST /api/v1/cluster/resumption", { body: { reason: reason.trim() } }),
     () => {
       back();
-      tell({ sentence: say("boxes.resume.done", { name: box.name }) });
+      showToast({ sentence: say("boxes.resume.done", { name: box.name }) });
     },
   );
   return (
-    <Telling
+    <BoxActionForm
       what={[say("boxes.resume.what"), say("boxes.resume.what.lost")]}
       needs={[say("boxes.resume.needs")]}
       takes={say("boxes.remove.takes")}
       act={say("boxes.resume.act")}
       back={back}
-      doing={doing}
-      ready={reason.trim() !== "" && isName(typed, box)}
+      doing={mutation}
+      ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
       <TextInput
@@ -97,32 +98,32 @@ export function Resume({ box, back }: OwnActProps) {
         onChange={(event) => setReason(event.currentTarget.value)}
         maxLength={200}
       />
-      <TypedName box={box} typed={typed} type={setTyped} />
-    </Telling>
+      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+    </BoxActionForm>
   );
 }
 
-/** Empties this box although no other hears it. */
-export function Forget({ box, back, restarts }: OwnActProps) {
+/** Form that wipes this box and leaves the cluster without being able to tell the other boxes. */
+export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
-  const doing = useAct(
-    () => ask("DELETE /api/v1/cluster/membership", { query: { forget: true } }),
+  const mutation = useAction(
+    () => callApi("DELETE /api/v1/cluster/membership", { query: { forget: true } }),
     ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
   );
   const unsynced = box.undrained ? [say("boxes.forget.what.unsynced", { n: box.undrained })] : [];
   return (
-    <Telling
+    <BoxActionForm
       what={[say("boxes.leave.what.new"), say("boxes.forget.what"), ...unsynced]}
       needs={[say("boxes.forget.needs")]}
       takes={say("boxes.leave.takes")}
       act={say("boxes.forget")}
       back={back}
-      doing={doing}
-      ready={isName(typed, box)}
+      doing={mutation}
+      ready={matchesBoxName(typed, box)}
       final
     >
-      <TypedName box={box} typed={typed} type={setTyped} />
-    </Telling>
+      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+    </BoxActionForm>
   );
 }

@@ -1,47 +1,50 @@
-// Removes a box for ever: with a reason, and its name typed.
+// Form that removes a box for good. It requires a reason and the box's name as confirmation.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import type { ActProps } from "./act.ts";
-import { isName, TypedName } from "./own-acts.tsx";
-import { Telling } from "./act-explanation.tsx";
-import { heldOf } from "./words.ts";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
+import { BoxNameConfirmation, matchesBoxName } from "./found-and-leave.tsx";
+import { heldCreditOf } from "./status.ts";
 
-export function Remove({
+export function RemoveBoxForm({
   box,
   back,
   done,
-}: ActProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
+}: BoxActionProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
-  const tell = useUndo();
+  const showToast = useToast();
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const { id, name } = box;
-  const doing = useAct(
+  const mutation = useAction(
     () =>
-      ask("DELETE /api/v1/cluster/boxes/{box}", { params: { box: id }, query: { reason: reason.trim() } }),
+      callApi("DELETE /api/v1/cluster/boxes/{box}", {
+        params: { box: id },
+        query: { reason: reason.trim() },
+      }),
     () => {
       done();
-      tell({ sentence: say("boxes.remove.done", { name }) });
+      showToast({ sentence: say("boxes.remove.done", { name }) });
     },
   );
   return (
-    <Telling
+    <BoxActionForm
       what={[
         say("boxes.remove.what", { name }),
         say("boxes.remove.what.jobs"),
-        say("boxes.remove.what.money", { amount: money(heldOf(box)) }),
+        say("boxes.remove.what.money", { amount: money(heldCreditOf(box)) }),
       ]}
       needs={[say("boxes.remove.needs")]}
       takes={say("boxes.remove.takes")}
       act={say("boxes.remove")}
       back={back}
-      doing={doing}
-      ready={reason.trim() !== "" && isName(typed, box)}
+      doing={mutation}
+      ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
       <TextInput
@@ -50,7 +53,7 @@ export function Remove({
         onChange={(event) => setReason(event.currentTarget.value)}
         maxLength={200}
       />
-      <TypedName box={box} typed={typed} type={setTyped} />
-    </Telling>
+      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+    </BoxActionForm>
   );
 }

@@ -1,25 +1,29 @@
-// Waits for a restarting box. If it returns with another role, every user has to sign in again, and the page begins anew.
+// Waits for a restarting box. If the box comes back in another role, everyone must sign in again and the page
+// reloads.
 import { useQuery } from "@tanstack/react-query";
-import { ask, Problem } from "../../shared/api.ts";
+import { callApi, Problem } from "../../shared/api.ts";
 
-const lookMs = 500;
+const pollMs = 500;
 
-/** State of a box that had started at `since`: not back yet, back, or back in another role, without its former sessions. */
+/**
+ * Progress of a restart: "coming" is not back yet, "back" is running again, and "another" is running in
+ * another role, with all sessions ended.
+ */
 export type RestartProgress = "coming" | "back" | "another";
 
-/** Follows the restart of a box. undefined: nothing is waited for. */
-export function useBackAgain(since: number | undefined): RestartProgress | undefined {
+/** Polls the box until its start time differs from `since`. Returns undefined when no restart is awaited. */
+export function useRestartProgress(since: number | undefined): RestartProgress | undefined {
   const { data = "coming" } = useQuery({
     queryKey: ["boxes", "back", since],
     queryFn: async (): Promise<RestartProgress> => {
       try {
-        return (await ask("GET /api/v1/status")).startedAt === since ? "coming" : "back";
+        return (await callApi("GET /api/v1/status")).startedAt === since ? "coming" : "back";
       } catch (error) {
         if (error instanceof Problem && error.status === 401) return "another";
         throw error;
       }
     },
-    refetchInterval: ({ state }) => (state.data === "back" || state.data === "another" ? false : lookMs),
+    refetchInterval: ({ state }) => (state.data === "back" || state.data === "another" ? false : pollMs),
     enabled: since !== undefined,
     staleTime: 0,
   });

@@ -1,43 +1,47 @@
-// Makes a box a voter or an observer; says first how many voters there are then and how many of them may fail.
+// Form that makes a box a voter or an observer. It first shows how many voters there will be and how many of
+// them may fail.
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/queries.ts";
-import type { ActProps } from "./act.ts";
-import { Telling } from "./act-explanation.tsx";
-import { thenOf, votersOf } from "./words.ts";
+import { statusQuery } from "../parts/queries.ts";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
+import { countVoters, describeFaultTolerance } from "./status.ts";
 
-export function ChangeRole({
+export function RoleChangeForm({
   box,
   promotes,
   cluster,
   back,
   restarts,
-}: ActProps & { readonly box: ClusterBoxView; readonly promotes: boolean }) {
+}: BoxActionProps & { readonly box: ClusterBoxView; readonly promotes: boolean }) {
   const words = useWords();
   const { say } = words;
-  const tell = useUndo();
-  const { data: status } = useQuery(statusAsked);
+  const showToast = useToast();
+  const { data: status } = useQuery(statusQuery);
   const { name, here } = box;
   const act = promotes ? "promote" : "demote";
   const params = { box: box.id };
-  const doing = useAct(
+  const mutation = useAction(
     () =>
       promotes
-        ? ask("POST /api/v1/cluster/boxes/{box}/vote", { params })
-        : ask("DELETE /api/v1/cluster/boxes/{box}/vote", { params }),
+        ? callApi("POST /api/v1/cluster/boxes/{box}/vote", { params })
+        : callApi("DELETE /api/v1/cluster/boxes/{box}/vote", { params }),
     () => {
       if (here && status) restarts({ act: "demote", since: status.startedAt });
       else back();
-      tell({ sentence: say(`boxes.${act}.done`, { name }) });
+      showToast({ sentence: say(`boxes.${act}.done`, { name }) });
     },
   );
   return (
-    <Telling
-      what={[say(`boxes.${act}.what`, { name }), thenOf(words, votersOf(cluster) + (promotes ? 1 : -1))]}
+    <BoxActionForm
+      what={[
+        say(`boxes.${act}.what`, { name }),
+        describeFaultTolerance(words, countVoters(cluster) + (promotes ? 1 : -1)),
+      ]}
       needs={
         promotes
           ? [say("boxes.promote.needs.etcd", { name }), say("boxes.promote.needs.place")]
@@ -46,7 +50,7 @@ export function ChangeRole({
       takes={say(`boxes.${act}.takes`, { name })}
       act={say(`boxes.${act}.of`, { name })}
       back={back}
-      doing={doing}
+      doing={mutation}
     />
   );
 }

@@ -1,7 +1,7 @@
-// Open box and act of the page: both are in the address.
+// Keeps the selected box and action of the boxes page in the URL.
 import { useSearchParams } from "wouter";
 
-const acts = [
+const boxActions = [
   "begin",
   "join",
   "token",
@@ -17,41 +17,41 @@ const acts = [
   "resume",
   "forget",
 ] as const;
-export type BoxAct = (typeof acts)[number];
+export type BoxAction = (typeof boxActions)[number];
 
 export interface BoxSelection {
   readonly open: string | undefined;
-  readonly act: BoxAct | undefined;
-  /** Opens a box, on none of its acts. */
+  readonly act: BoxAction | undefined;
+  /** Opens a box's details, with no action selected. */
   readonly show: (box: string) => void;
-  /** Opens an act on the open box, or on all. */
-  readonly read: (act: BoxAct) => void;
-  /** Goes back from an act to its box, and from there to the list. */
+  /** Opens the form of an action on the selected box, or on the whole cluster if none is selected. */
+  readonly read: (act: BoxAction) => void;
+  /** Goes back from an action to its box, or to the list if no box is selected. */
   readonly back: () => void;
   readonly close: () => void;
   readonly addressOf: (box: string) => string;
 }
 
-export function useChosen(): BoxSelection {
+export function useBoxSelection(): BoxSelection {
   const [search, setSearch] = useSearchParams();
-  const changed = (open: string | undefined, act: BoxAct | undefined): URLSearchParams => {
-    const after = new URLSearchParams(search);
-    after.delete("open");
-    after.delete("act");
-    if (open !== undefined) after.set("open", open);
-    if (act !== undefined) after.set("act", act);
-    return after;
+  const buildParams = (open: string | undefined, act: BoxAction | undefined): URLSearchParams => {
+    const params = new URLSearchParams(search);
+    params.delete("open");
+    params.delete("act");
+    if (open !== undefined) params.set("open", open);
+    if (act !== undefined) params.set("act", act);
+    return params;
   };
   const open = search.get("open") ?? undefined;
-  const act = acts.find((one) => one === search.get("act"));
-  const close = (): void => setSearch(changed(undefined, undefined));
+  const act = boxActions.find((action) => action === search.get("act"));
+  const close = (): void => setSearch(buildParams(undefined, undefined));
   return {
     open,
     act,
-    show: (box) => setSearch(changed(box, undefined)),
-    read: (one) => setSearch(changed(open, one)),
-    back: () => setSearch(changed(open, undefined)),
+    show: (box) => setSearch(buildParams(box, undefined)),
+    read: (action) => setSearch(buildParams(open, action)),
+    back: () => setSearch(buildParams(open, undefined)),
     close,
-    addressOf: (box) => `?${changed(box, undefined)}`,
+    addressOf: (box) => `?${buildParams(box, undefined)}`,
   };
 }

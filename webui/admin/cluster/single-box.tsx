@@ -1,10 +1,10 @@
-// Page of a box without a cluster: what one would give, and the two ways into it.
+// Shown on a box that is in no cluster: explains the benefits of one, and offers to found or join one.
 import { Button, Card, Group, Stack, Text, ThemeIcon, Title } from "@mantine/core";
 import { IconArrowsJoin, IconServer2 } from "@tabler/icons-react";
 import { useWords } from "../../shared/words.tsx";
 import type { BoxSelection } from "./selection.ts";
 
-export function Alone({ chosen }: { readonly chosen: BoxSelection }) {
+export function SingleBoxCard({ chosen }: { readonly chosen: BoxSelection }) {
   const { say } = useWords();
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p={{ base: "md", sm: "xl" }} component="section">

@@ -1,26 +1,26 @@
-// Summary in one sentence: what works here now, what waits, and how many boxes may fail.
+// Cluster status card: what works at this box now, what is pending, and how many boxes may fail.
 import { Card, Group, Text } from "@mantine/core";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { toneIcons } from "../../shared/states.tsx";
 import { type Tone, toneColor } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
-import { isMember, votersOf } from "./words.ts";
+import { countVoters, isMember } from "./status.ts";
 
-const toneOf = ({ cutOffSince, boxes }: ClusterView): Tone =>
+const clusterToneOf = ({ cutOffSince, boxes }: ClusterView): Tone =>
   cutOffSince !== undefined || boxes.some(({ halt }) => halt !== undefined)
     ? "cutoff"
     : boxes.some((box) => box.state === "silent" || (box.undrained ?? 0) > 0)
       ? "waiting"
       : "ready";
 
-export function Now({ cluster }: { readonly cluster: ClusterView }) {
+export function ClusterSummary({ cluster }: { readonly cluster: ClusterView }) {
   const { say, money } = useWords();
   const { boxes, mayFail, sentence, upgrade, level, exposure } = cluster;
-  const tone = toneOf(cluster);
+  const tone = clusterToneOf(cluster);
   const Icon = toneIcons[tone];
   const numbers = [
     say("boxes.count", { n: boxes.filter(isMember).length }),
-    say("boxes.count.main", { n: votersOf(cluster) }),
+    say("boxes.count.main", { n: countVoters(cluster) }),
     mayFail === 0 ? say("boxes.may-fail.none") : say("boxes.may-fail", { n: mayFail }),
     say("boxes.level", { level: String(level) }),
   ];

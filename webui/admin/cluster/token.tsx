@@ -1,21 +1,21 @@
-// Makes a token that lets one box in, also in the place of another: explained first, then shown once, with its remaining time and the box
-// that used it.
+// Creates a token with which one box joins, optionally replacing another. It explains the step, shows the
+// token once with a countdown, then names the box that used it.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconHourglass, IconHourglassOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/queries.ts";
-import type { ActProps } from "./act.ts";
-import { Telling } from "./act-explanation.tsx";
-import { heldOf, isMember } from "./words.ts";
+import { statusQuery } from "../parts/queries.ts";
+import { BoxActionForm } from "./action-form.tsx";
+import type { BoxActionProps } from "./action-props.ts";
+import { heldCreditOf, isMember } from "./status.ts";
 
-interface Props extends ActProps {
+interface Props extends BoxActionProps {
   readonly replaces?: ClusterBoxView;
   readonly show: (box: string) => void;
 }
@@ -23,42 +23,46 @@ interface Props extends ActProps {
 interface NewToken {
   readonly token: string;
   readonly until: number;
-  /** Boxes from before the token. */
+  /** Ids of the boxes that existed when the token was created, to recognise the one that joins. */
   readonly before: ReadonlySet<string>;
 }
 
-export function LetIn({ replaces, cluster, back, show }: Props) {
+export function JoinTokenForm({ replaces, cluster, back, show }: Props) {
   const { say, money } = useWords();
-  const [made, setMade] = useState<NewToken>();
-  const doing = useAct(
-    () => ask("POST /api/v1/cluster/tokens", { body: replaces ? { replaces: replaces.id } : {} }),
-    (token) => setMade({ ...token, before: new Set(cluster.boxes.map(({ id }) => id)) }),
+  const [newToken, setNewToken] = useState<NewToken>();
+  const mutation = useAction(
+    () => callApi("POST /api/v1/cluster/tokens", { body: replaces ? { replaces: replaces.id } : {} }),
+    (token) => setNewToken({ ...token, before: new Set(cluster.boxes.map(({ id }) => id)) }),
   );
-  if (made) {
-    const came = cluster.boxes.find((box) => isMember(box) && !made.before.has(box.id));
-    return came ? <Came box={came} show={show} /> : <Token made={made} again={doing} />;
+  if (newToken) {
+    const joinedBox = cluster.boxes.find((box) => isMember(box) && !newToken.before.has(box.id));
+    return joinedBox ? (
+      <JoinedNotice box={joinedBox} show={show} />
+    ) : (
+      <TokenDisplay made={newToken} again={mutation} />
+    );
   }
   const name = replaces?.name ?? "";
-  const former = replaces
+  const replacementNotes = replaces
     ? [
         say("boxes.replace.what", { name }),
         say("boxes.remove.what.jobs"),
-        say("boxes.remove.what.money", { amount: money(heldOf(replaces)) }),
+        say("boxes.remove.what.money", { amount: money(heldCreditOf(replaces)) }),
       ]
     : [];
   return (
-    <Telling
-      what={[...former, say("boxes.token.what"), say("boxes.token.what.gets")]}
+    <BoxActionForm
+      what={[...replacementNotes, say("boxes.token.what"), say("boxes.token.what.gets")]}
       needs={[say("boxes.token.needs"), ...(replaces ? [say("boxes.remove.needs")] : [])]}
       takes={say("boxes.token.takes")}
       act={say("boxes.token.act")}
       back={back}
-      doing={doing}
+      doing={mutation}
     />
   );
 }
 
-function Token({
+function TokenDisplay({
   made: { token, until },
   again,
 }: {
@@ -66,8 +70,8 @@ function Token({
   readonly again: { mutate: () => void; isPending: boolean };
 }) {
   const { say, language } = useWords();
-  const left = useLeft(until);
-  if (left <= 0)
+  const remainingMs = useTimeLeft(until);
+  if (remainingMs <= 0)
     return (
       <Stack align="flex-start">
         <Alert color="red" icon={<IconHourglassOff aria-hidden />} role="alert">
@@ -83,16 +87,16 @@ function Token({
       <Alert color="yellow" icon={<IconHourglass aria-hidden />}>
         <Text fw={650}>{say("boxes.token.shown")}</Text>
         <Text className="figures" role="timer">
-          {say("boxes.token.left", { left: formatDuration(language, left) })}
+          {say("boxes.token.left", { left: formatDuration(language, remainingMs) })}
         </Text>
       </Alert>
-      <Copied long label={say("boxes.token.page")} value={token} />
-      <Copied long label={say("boxes.token.command")} value={`npx quoin cluster join ${token}`} />
+      <CopyField long label={say("boxes.token.page")} value={token} />
+      <CopyField long label={say("boxes.token.command")} value={`npx quoin cluster join ${token}`} />
     </Stack>
   );
 }
 
-function Came({
+function JoinedNotice({
   box: { id, name },
   show,
 }: {
@@ -114,14 +118,14 @@ function Came({
 
 const tickMs = 1_000;
 
-/** ms until then by the box's own clock, which this machine's may not agree with. */
-function useLeft(until: number): number {
-  const { data: status, dataUpdatedAt } = useQuery(statusAsked);
+/** Returns the milliseconds left until `until` by the box's clock, which may differ from the browser's. */
+function useTimeLeft(until: number): number {
+  const { data: status, dataUpdatedAt } = useQuery(statusQuery);
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), tickMs);
     return () => clearInterval(timer);
   }, []);
-  const ahead = status ? status.now - dataUpdatedAt : 0;
-  return until - (now + ahead);
+  const clockOffsetMs = status ? status.now - dataUpdatedAt : 0;
+  return until - (now + clockOffsetMs);
 }

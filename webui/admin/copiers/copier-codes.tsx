@@ -1,15 +1,15 @@
-// User codes of a copier: the list to load into it, and its counters to read back.
+// A copier's user codes: exports the list to load into the copier, and imports its counters per code.
 import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import { IconDownload, IconFileUpload } from "@tabler/icons-react";
 import { useRef, useState } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { address } from "../../shared/api.ts";
-import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl } from "../../shared/api.ts";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { sendList } from "../parts/bring-list.tsx";
+import { uploadList } from "../parts/list-upload.tsx";
 
-interface ReadCodes {
+interface CounterImportResult {
   readonly pages: number;
   readonly unknown: readonly string[];
   readonly unreadColumns?: readonly string[];
@@ -17,24 +17,24 @@ interface ReadCodes {
   readonly repeat?: true;
 }
 
-/** Codes that are named; more are counted. */
-const mostNamed = 5;
+/** At most this many codes are listed by name; the rest are only counted. */
+const maxListed = 5;
 
-const resets = ["none", "all", "lower"] as const;
+const resetModes = ["none", "all", "lower"] as const;
 
-/** Offers the list of codes, and reads a file of counters. */
+/** Offers the list of codes for download, and uploads a file of counters. */
 export function CopierCodes({ copier: { name, alarm } }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: name };
-  const forget = useRef<() => void>(null);
+  const clearFileInput = useRef<() => void>(null);
   const [reset, setReset] = useState("none");
-  const { mutate, data, error, isPending } = useAct(
+  const { mutate, data, error, isPending } = useAction(
     async (file: Blob) =>
-      (await sendList(
-        address("POST /api/v1/copiers/{copier}/codes", params),
+      (await uploadList(
+        apiUrl("POST /api/v1/copiers/{copier}/codes", params),
         file,
         reset === "none" ? {} : { reset },
-      )) as ReadCodes,
+      )) as CounterImportResult,
     () => setReset("none"),
   );
   return (
@@ -44,14 +44,14 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
       <Text size="sm">{say("admin.copier.codes.hint")}</Text>
       <NativeSelect
         label={say("admin.copier.codes.reset")}
-        data={resets.map((each) => ({ value: each, label: say(`admin.copier.codes.reset.${each}`) }))}
+        data={resetModes.map((each) => ({ value: each, label: say(`admin.copier.codes.reset.${each}`) }))}
         value={reset}
         onChange={(event) => setReset(event.currentTarget.value)}
       />
       <Group gap="xs">
         <Button
           component="a"
-          href={address("GET /api/v1/copiers/{copier}/codes", params)}
+          href={apiUrl("GET /api/v1/copiers/{copier}/codes", params)}
           download
           variant="default"
           leftSection={<IconDownload size={18} aria-hidden />}
@@ -59,11 +59,11 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
           {say("admin.copier.codes.list")}
         </Button>
         <FileButton
-          resetRef={forget}
+          resetRef={clearFileInput}
           onChange={(file) => {
             if (file) mutate(file);
-            // The same file may be chosen again, with a reset.
-            forget.current?.();
+            // Clear the file input, so that the same file can be uploaded again with another reset option.
+            clearFileInput.current?.();
           }}
           accept=".csv,.txt,.tsv,.xlsx,text/csv"
         >
@@ -83,22 +83,24 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
         <Text size="sm">
           {say("admin.copier.codes.unknown", {
             n: data.unknown.length,
-            codes: data.unknown.slice(0, mostNamed).join(", "),
+            codes: data.unknown.slice(0, maxListed).join(", "),
           })}
         </Text>
       )}
-      {data && <Unread answer={data} />}
+      {data && <UnreadableEntries answer={data} />}
       <ProblemNotice error={error} />
     </Stack>
   );
 }
 
-/** Names what the file had and the box did not understand. */
-function Unread({ answer }: { readonly answer: ReadCodes }) {
+/** Lists the columns and codes in the uploaded file that the box could not read. */
+function UnreadableEntries({ answer }: { readonly answer: CounterImportResult }) {
   const { say } = useWords();
   return (["unreadColumns", "unreadCodes"] as const).map((kind) => {
     const names = answer[kind] ?? [];
-    const list = [...names.slice(0, mostNamed), ...(names.length > mostNamed ? ["…"] : [])].join(", ");
-    return names.length > 0 && <Needs key={kind}>{say(`admin.copier.codes.${kind}`, { list })}</Needs>;
+    const list = [...names.slice(0, maxListed), ...(names.length > maxListed ? ["…"] : [])].join(", ");
+    return (
+      names.length > 0 && <ErrorAlert key={kind}>{say(`admin.copier.codes.${kind}`, { list })}</ErrorAlert>
+    );
   });
 }

@@ -1,4 +1,5 @@
-// Shows what a copier's counters tell apart, what proves each, and what is unknown.
+// Shows which features (colour, sizes, scans…) a copier's counters distinguish, the evidence for each, and
+// which are unknown.
 import { Stack, Text } from "@mantine/core";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -9,7 +10,7 @@ type Feature = keyof CopierView["counters"];
 const features: readonly Feature[] = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"];
 
 export function CopierCounters({
-  copier: { counters, countersFound, interface: way },
+  copier: { counters, countersFound, interface: copierInterface },
 }: {
   readonly copier: CopierView;
 }) {
@@ -19,13 +20,15 @@ export function CopierCounters({
     if (proof !== "unknown")
       return say("admin.copier.counters.counted", { proof: say(`copier.proof.${proof}`) });
     const changesPrice =
-      feature === "color" || feature === "sizes" || (feature === "copies" && way === "counters");
+      feature === "color" || feature === "sizes" || (feature === "copies" && copierInterface === "counters");
     return say(changesPrice ? `admin.copier.counters.unknown.${feature}` : "admin.copier.counters.unknown");
   };
   return (
     <Stack gap="xs" mb="lg">
       <Text fw={550}>{say("admin.copier.counters")}</Text>
-      {!countersFound && way !== "coin-box" && <Text size="sm">{say("admin.copier.counters.expected")}</Text>}
+      {!countersFound && copierInterface !== "coin-box" && (
+        <Text size="sm">{say("admin.copier.counters.expected")}</Text>
+      )}
       <Facts facts={features.map((feature) => [say(`copier.feature.${feature}`), describe(feature)])} />
     </Stack>
   );

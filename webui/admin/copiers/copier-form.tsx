@@ -1,18 +1,19 @@
-// Form for a copier: its location, and how it is counted. The maker's profile is proposed by the machine itself.
+// Form for a copier: where it is and how its pages are counted. The box queries the machine to suggest a
+// manufacturer profile.
 import { Button, Checkbox, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked, terminalsAsked } from "../parts/queries.ts";
-import { copiersAsked } from "./queries.ts";
-import { ToldOrConflict } from "../parts/conflict.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
-import { Remove } from "../parts/remove.tsx";
+import { printersQuery, terminalsQuery } from "../parts/queries.ts";
+import { RemoveButton } from "../parts/remove.tsx";
+import { copiersQuery } from "./queries.ts";
 
 export interface CopierProfile {
   readonly interface: CopierView["interface"];
@@ -26,24 +27,24 @@ interface Props {
   readonly copier?: CopierView;
   readonly profiles: readonly CopierProfile[];
   readonly done: (name: string) => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-const ways = ["counters", "coin-box", "codes", "none"] as const;
+const copierInterfaces = ["counters", "coin-box", "codes", "none"] as const;
 type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module" | "box", string> & {
   readonly interface: CopierView["interface"];
   readonly ignoreScans: boolean;
 };
 
-const draftOf = ({
+const toDraft = ({
   address = "",
   terminal = "",
   printer = "",
   profile = "",
   module = "",
   box = "",
-  interface: way = "counters",
+  interface: copierInterface = "counters",
   ignoreScans = false,
 }: Partial<CopierView> = {}): Draft => ({
   address,
@@ -52,35 +53,35 @@ const draftOf = ({
   profile,
   module,
   box,
-  interface: way,
+  interface: copierInterface,
   ignoreScans,
 });
 
-/** A draft without a box leaves it to the one that saves. */
-const bodyOf = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...draft, box });
+/** If no box is chosen, omit the field: the copier is then assigned to the box that handles the request. */
+const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...draft, box });
 
-const proposalFor = ({ address }: Draft) => ask("POST /api/v1/copiers/proposal", { body: { address } });
+const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
 export function CopierForm({ copier, profiles, done, anew }: Props) {
   const { say } = useWords();
   const [name, setName] = useState(copier?.name ?? "");
-  const [draft, setDraft] = useState(draftOf(copier));
-  const put = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
+  const [draft, setDraft] = useState(toDraft(copier));
+  const updateDraft = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
   const [version] = useState(copier?.version ?? 0);
-  const { mutate, error, isPending } = useAct(
-    async (seen: number) => {
+  const { mutate, error, isPending } = useAction(
+    async (baseVersion: number) => {
       const profile =
         draft.interface === "counters" && draft.profile === ""
-          ? (await proposalFor(draft)).profile
+          ? (await fetchProposal(draft)).profile
           : draft.profile;
-      return ask("PUT /api/v1/copiers/{copier}", {
+      return callApi("PUT /api/v1/copiers/{copier}", {
         params: { copier: name },
-        body: { ...bodyOf(draft), profile, version: seen },
+        body: { ...toRequestBody(draft), profile, version: baseVersion },
       });
     },
     () => done(name),
   );
-  const theirs = draftOf(copier);
+  const theirs = toDraft(copier);
   return (
     <form
       onSubmit={(event) => {
@@ -90,17 +91,17 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
     >
       <Stack>
         {!copier && <NameInput value={name} change={setName} hint={say("admin.terminal.name.hint")} />}
-        <Place draft={draft} put={put} />
-        <Counting draft={draft} put={put} profiles={profiles} />
+        <LocationFields draft={draft} put={updateDraft} />
+        <CountingFields draft={draft} put={updateDraft} profiles={profiles} />
         {copier && draft.interface === "counters" && (
           <Checkbox
             label={say("admin.copier.ignore-scans")}
             description={say("admin.copier.ignore-scans.hint")}
             checked={draft.ignoreScans}
-            onChange={(event) => put({ ignoreScans: event.currentTarget.checked })}
+            onChange={(event) => updateDraft({ ignoreScans: event.currentTarget.checked })}
           />
         )}
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
           fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
             label: say(field === "printer" ? "admin.copier.machine" : `admin.copier.${field}`),
@@ -114,7 +115,7 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
           <Button type="submit" loading={isPending} disabled={draft.address.trim() === ""}>
             {say(copier ? "page.save" : "admin.copiers.add")}
           </Button>
-          {copier && <RemoveCopier copier={copier} done={() => done(name)} />}
+          {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}
         </Group>
       </Stack>
     </form>
@@ -126,18 +127,18 @@ interface PartProps {
   readonly put: (part: Partial<Draft>) => void;
 }
 
-/** Host in a printer's address, where the copier is the same machine. */
+/** Returns the host of a printer's URI, used as the copier's address when both are the same machine. */
 const hostOf = (uri: string): string =>
   URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
-function Place({ draft, put }: PartProps) {
+function LocationFields({ draft, put }: PartProps) {
   const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
-  const { data: terminals = [] } = useQuery(terminalsAsked);
-  const { data: { boxes = [] } = {} } = useQuery(copiersAsked);
+  const { data: printers = [] } = useQuery(printersQuery);
+  const { data: terminals = [] } = useQuery(terminalsQuery);
+  const { data: { boxes = [] } = {} } = useQuery(copiersQuery);
   const box = draft.box || (boxes.find(({ here }) => here)?.id ?? "");
   // The copier's box has left the cluster.
-  const isLost = boxes.length > 0 && !boxes.some(({ id }) => id === box);
+  const isBoxGone = boxes.length > 0 && !boxes.some(({ id }) => id === box);
   return (
     <>
       <NativeSelect
@@ -145,16 +146,16 @@ function Place({ draft, put }: PartProps) {
         description={say("admin.copier.machine.hint")}
         data={[
           { value: "", label: say("admin.copier.machine.none") },
-          ...printers.map((one) => ({ value: one.name, label: printerName(one.name) })),
+          ...printers.map((printer) => ({ value: printer.name, label: printerName(printer.name) })),
         ]}
         value={draft.printer}
         onChange={({ currentTarget: { value } }) => {
           const host = hostOf(printers.find(({ name }) => name === value)?.uri ?? "");
-          const beside = terminals.find((terminal) => terminal.printers.includes(value))?.name;
+          const terminalName = terminals.find((terminal) => terminal.printers.includes(value))?.name;
           put({
             printer: value,
             ...(host === "" ? {} : { address: host }),
-            ...defined({ terminal: beside }),
+            ...omitUndefined({ terminal: terminalName }),
           });
         }}
       />
@@ -171,12 +172,12 @@ function Place({ draft, put }: PartProps) {
         value={draft.terminal}
         onChange={({ currentTarget: { value } }) => put({ terminal: value })}
       />
-      {(boxes.length > 1 || isLost) && (
+      {(boxes.length > 1 || isBoxGone) && (
         <NativeSelect
           label={say("admin.copier.box")}
           description={say("admin.copier.box.hint")}
           data={[
-            ...(isLost ? [{ value: box, label: "—" }] : []),
+            ...(isBoxGone ? [{ value: box, label: "—" }] : []),
             ...boxes.map(({ id, name }) => ({ value: id, label: name })),
           ]}
           value={box}
@@ -187,19 +188,22 @@ function Place({ draft, put }: PartProps) {
   );
 }
 
-function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">) {
+function CountingFields({ draft, put, profiles }: PartProps & Pick<Props, "profiles">) {
   const { say } = useWords();
-  const fitting = profiles.filter((profile) => profile.interface === draft.interface);
-  const proof = fitting.find(({ name }) => name === draft.profile)?.proof;
-  const propose = useAct(
-    () => proposalFor(draft),
+  const matchingProfiles = profiles.filter((profile) => profile.interface === draft.interface);
+  const proof = matchingProfiles.find(({ name }) => name === draft.profile)?.proof;
+  const propose = useAction(
+    () => fetchProposal(draft),
     ({ profile }) => put({ profile }),
   );
   return (
     <>
       <NativeSelect
         label={say("admin.copier.interface")}
-        data={ways.map((way) => ({ value: way, label: say(`admin.copier.interface.${way}`) }))}
+        data={copierInterfaces.map((copierInterface) => ({
+          value: copierInterface,
+          label: say(`admin.copier.interface.${copierInterface}`),
+        }))}
         value={draft.interface}
         onChange={({ currentTarget: { value } }) =>
           put({
@@ -219,7 +223,7 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
           required
         />
       )}
-      {fitting.length > 0 && (
+      {matchingProfiles.length > 0 && (
         <Group align="flex-end" gap="xs">
           <NativeSelect
             label={say("admin.copier.profile")}
@@ -228,7 +232,7 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
               ...(draft.interface === "counters"
                 ? [{ value: "", label: say("admin.copier.profile.found") }]
                 : []),
-              ...fitting.map((profile) => ({
+              ...matchingProfiles.map((profile) => ({
                 value: profile.name,
                 label: [profile.title, ...profile.brands].join(", "),
               })),
@@ -254,15 +258,18 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
   );
 }
 
-function RemoveCopier({ copier, done }: { readonly copier: CopierView; readonly done: () => void }) {
+function RemoveCopierButton({ copier, done }: { readonly copier: CopierView; readonly done: () => void }) {
   const { say } = useWords();
   const params = { copier: copier.name };
   const { title = "", price = "" } = copier;
   return (
-    <Remove
-      act={() => ask("DELETE /api/v1/copiers/{copier}", { params })}
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/copiers/{copier}", { params })}
       back={() =>
-        ask("PUT /api/v1/copiers/{copier}", { params, body: { title, price, ...bodyOf(draftOf(copier)) } })
+        callApi("PUT /api/v1/copiers/{copier}", {
+          params,
+          body: { title, price, ...toRequestBody(toDraft(copier)) },
+        })
       }
       sentence={say("admin.copier.removed", { name: copier.name })}
       done={done}

@@ -1,16 +1,17 @@
-// Prices at copiers in the form of a price profile. Shown once a copier is set up, or has a price.
+// Copier price fields of the price profile form. They appear once a copier exists or the profile has a copier
+// price.
 import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
-import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { copiersAsked } from "./queries.ts";
+import { copiersQuery } from "./queries.ts";
 
 type Prices = PriceView["copier"];
 
-const each = ["mono", "color", "scan", "fax"] as const;
+const priceKinds = ["mono", "color", "scan", "fax"] as const;
 
 export function CopierPrices({
   first,
@@ -20,10 +21,10 @@ export function CopierPrices({
   readonly change: (prices: Prices) => void;
 }) {
   const { say } = useWords();
-  const { data } = useQuery(copiersAsked);
+  const { data } = useQuery(copiersQuery);
   const [prices, setPrices] = useState(first);
   if (Object.keys(first).length === 0 && !data?.copiers.length) return null;
-  const put = (name: (typeof each)[number], amount: number | undefined): void => {
+  const setPrice = (name: (typeof priceKinds)[number], amount: number | undefined): void => {
     const { [name]: _before, ...others } = prices;
     const next = amount === undefined ? others : { ...others, [name]: amount };
     setPrices(next);
@@ -35,14 +36,14 @@ export function CopierPrices({
         {say("admin.price.copier.hint")}
       </Text>
       <SimpleGrid cols={2}>
-        {each.map((name) => {
-          const before = first[name];
+        {priceKinds.map((name) => {
+          const initial = first[name];
           return (
             <MoneyInput
               key={name}
               label={say(`admin.price.copier.${name}`)}
-              {...defined({ first: before })}
-              onAmount={(amount) => put(name, amount)}
+              {...omitUndefined({ first: initial })}
+              onAmount={(amount) => setPrice(name, amount)}
             />
           );
         })}

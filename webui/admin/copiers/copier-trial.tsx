@@ -1,32 +1,33 @@
-// Trial of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy, and sees what was counted; then the lock.
+// Guided test of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy and sees
+// what was counted, then tests the lock.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Needs, ProblemNotice, State } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Part = ComparedPart | "stopped";
 
-const pagesOf: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
-const featureOf = { color: "color", scan: "scans", a3: "sizes" } as const;
+const pagesByPart: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
+const featureByPart = { color: "color", scan: "scans", a3: "sizes" } as const;
 
-/** Runs the parts of a copier's trial, and shows their results and its alarm. */
+/** Runs the steps of a copier's test, and shows their results and any alarm. */
 export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: copier.name };
-  const run = useAct((part: Part) =>
-    ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesOf[part] } }),
+  const run = useAction((part: Part) =>
+    callApi("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesByPart[part] } }),
   );
   const running = run.isPending ? run.variables : undefined;
   const { trial, alarm, counters, control } = copier;
   const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
-  const further = (["color", "scan", "a3"] as const).filter(
-    (part) => isCounted && (trial[part] || counters[featureOf[part]] !== "unknown"),
+  const extraParts = (["color", "scan", "a3"] as const).filter(
+    (part) => isCounted && (trial[part] || counters[featureByPart[part]] !== "unknown"),
   );
-  const button = (part: Part, label: string, isDone: boolean) => (
+  const renderButton = (part: Part, label: string, isDone: boolean) => (
     <Button
       key={part}
       variant={isDone ? "default" : "filled"}
@@ -48,17 +49,19 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
       {control === "none" && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
       {comparedParts.map((part) => running !== part && <PartResult key={part} part={part} trial={trial} />)}
       {trial?.locked && running !== "stopped" && (
-        <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>
+        <StatusBadge tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</StatusBadge>
       )}
       {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && (
-        <Needs>{say("admin.copier.lock.wrong")}</Needs>
+        <ErrorAlert>{say("admin.copier.lock.wrong")}</ErrorAlert>
       )}
       <Group gap="xs">
-        {button("counted", say("admin.copier.trial.start"), isCounted)}
-        {further.map((part) => button(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined))}
+        {renderButton("counted", say("admin.copier.trial.start"), isCounted)}
+        {extraParts.map((part) =>
+          renderButton(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined),
+        )}
         {isCounted &&
           copier.interface === "coin-box" &&
-          button("stopped", say("admin.copier.lock"), trial.locked === true)}
+          renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
       </Group>
       {running && (
         <Text role="status">
@@ -75,12 +78,12 @@ function PartResult({ part, trial }: { readonly part: ComparedPart; readonly tri
   const result = part === "counted" ? trial : trial?.[part];
   if (!result) return null;
   const { isRight, text } = describeTrial(say, part, result);
-  if (isRight) return <State tone="ready">{text}</State>;
+  if (isRight) return <StatusBadge tone="ready">{text}</StatusBadge>;
   return (
-    <Needs>
-      <b>{say(`copier.price.${priceOf[part]}`)}</b> — {text}
-    </Needs>
+    <ErrorAlert>
+      <b>{say(`copier.price.${priceKindByPart[part]}`)}</b> — {text}
+    </ErrorAlert>
   );
 }
 
-const priceOf = { counted: "copy", color: "copy-color", scan: "scan", a3: "a3" } as const;
+const priceKindByPart = { counted: "copy", color: "copy-color", scan: "scan", a3: "a3" } as const;

@@ -1,36 +1,36 @@
-// Page of copiers: how far each is controlled, and the way to set one up.
+// Copiers page: lists the copiers with how far Quoin controls each, and adds new ones.
 import { Anchor, Button, Group, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { copiersAsked } from "./queries.ts";
-import { Anew } from "../parts/conflict.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";
 import { CopierForm } from "./copier-form.tsx";
 import { CopierTrial } from "./copier-trial.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { copiersQuery } from "./queries.ts";
 
-export function Copiers() {
+export function CopiersPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(copiersAsked);
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = data?.copiers.find(({ name }) => name === beside.open);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const { data, error, refetch } = useQuery(copiersQuery);
+  const aside = useAside();
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = data?.copiers.find(({ name }) => name === aside.open);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.copiers")} hint={say("admin.copiers.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("admin.copiers.add")}
         </Button>
       </PageHead>
@@ -41,22 +41,27 @@ export function Copiers() {
         keyOf={({ name }) => name}
         empty={{ title: say("admin.copiers.none"), hint: say("admin.copiers.none.hint") }}
       />
-      <Aside title={say("admin.copiers.add")} opened={beside.adding} close={beside.close}>
-        <CopierForm profiles={data?.profiles ?? []} done={beside.show} />
+      <Aside title={say("admin.copiers.add")} opened={aside.adding} close={aside.close}>
+        <CopierForm profiles={data?.profiles ?? []} done={aside.show} />
       </Aside>
-      <Aside title={chosen ? nameOf(chosen) : ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && (
+      <Aside title={selected ? nameOf(selected) : ""} opened={selected !== undefined} close={aside.close}>
+        {selected && (
           <>
-            {(chosen.interface === "counters" || chosen.interface === "coin-box") && (
-              <CopierTrial copier={chosen} />
+            {(selected.interface === "counters" || selected.interface === "coin-box") && (
+              <CopierTrial copier={selected} />
             )}
-            {chosen.interface === "codes" && <CopierCodes copier={chosen} />}
-            {chosen.interface !== "none" && <CopierCounters copier={chosen} />}
-            <Anew key={chosen.name}>
-              {(anew) => (
-                <CopierForm copier={chosen} profiles={data?.profiles ?? []} done={beside.close} anew={anew} />
+            {selected.interface === "codes" && <CopierCodes copier={selected} />}
+            {selected.interface !== "none" && <CopierCounters copier={selected} />}
+            <ReloadableForm key={selected.name}>
+              {(reload) => (
+                <CopierForm
+                  copier={selected}
+                  profiles={data?.profiles ?? []}
+                  done={aside.close}
+                  anew={reload}
+                />
               )}
-            </Anew>
+            </ReloadableForm>
           </>
         )}
       </Aside>
@@ -68,7 +73,7 @@ const nameOf = ({ name, title = name }: CopierView): string => title;
 
 const tones = { locked: "ready", "own-codes": "ready", counted: "waiting", none: "unknown" } as const;
 
-/** Trouble goes before what the trial showed. */
+/** Returns a copier's status badge. No response or an alarm takes precedence over the test result. */
 function statusOf({ control, silentSince, alarm }: CopierView) {
   if (silentSince !== undefined) return { tone: "cutoff", key: "admin.copier.silent" } as const;
   return alarm
@@ -76,10 +81,12 @@ function statusOf({ control, silentSince, alarm }: CopierView) {
     : ({ tone: tones[control], key: `copier.control.${control}` } as const);
 }
 
-const needsTrial = ({ control, silentSince, interface: way }: CopierView): boolean =>
-  control === "none" && silentSince === undefined && (way === "counters" || way === "coin-box");
+const needsTrial = ({ control, silentSince, interface: copierInterface }: CopierView): boolean =>
+  control === "none" &&
+  silentSince === undefined &&
+  (copierInterface === "counters" || copierInterface === "coin-box");
 
-function columnsIn({ say }: Words, addressOf: AsideControls["addressOf"]): Column<CopierView>[] {
+function buildColumns({ say }: Words, addressOf: AsideControls["addressOf"]): Column<CopierView>[] {
   return [
     {
       key: "name",
@@ -97,7 +104,7 @@ function columnsIn({ say }: Words, addressOf: AsideControls["addressOf"]): Colum
       text: (copier) => say(statusOf(copier).key),
       show: (copier) => (
         <Group gap="xs">
-          <State tone={statusOf(copier).tone}>{say(statusOf(copier).key)}</State>
+          <StatusBadge tone={statusOf(copier).tone}>{say(statusOf(copier).key)}</StatusBadge>
           {needsTrial(copier) && (
             <Text size="sm" c="dimmed">
               {say("admin.copier.trial.missing")}

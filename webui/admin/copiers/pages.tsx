@@ -1,9 +1,9 @@
 // Console pages for copiers.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { copierAt } from "../parts/addresses.ts";
 import type { ConsolePage } from "../parts/console-page.ts";
+import { copierAt } from "../parts/urls.ts";
 
-const Copiers = lazySection(() => import("./copiers.tsx").then((file) => file.Copiers));
+const CopiersPage = lazySection(() => import("./copiers.tsx").then((file) => file.CopiersPage));
 
 export const copierPages: readonly ConsolePage[] = [
   {
@@ -19,6 +19,6 @@ export const copierPages: readonly ConsolePage[] = [
         at: copierAt,
       },
     ],
-    Page: Copiers,
+    Page: CopiersPage,
   },
 ];

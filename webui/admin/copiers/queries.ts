@@ -1,10 +1,10 @@
 // Queries about copiers.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
-import { slowlyMs } from "../parts/queries.ts";
+import { callApi } from "../../shared/api.ts";
+import { slowPollMs } from "../parts/queries.ts";
 
-export const copiersAsked = queryOptions({
+export const copiersQuery = queryOptions({
   queryKey: ["copiers"],
-  queryFn: () => ask("GET /api/v1/copiers"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/copiers"),
+  refetchInterval: slowPollMs,
 });

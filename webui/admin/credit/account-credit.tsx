@@ -1,19 +1,20 @@
-// Changes credit by hand: money paid in, and corrections. Each needs its reason, which is written in the ledger.
+// Forms that change a user's credit by hand: top-ups, adjustments and grants. Each needs a reason, which is
+// recorded in the ledger.
 import { Alert, Button, Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { CreditParts } from "../../shared/credit-parts.tsx";
-import { GrantForm } from "./grant-form.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
+import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { ReasonInput } from "../parts/reason-input.tsx";
 import { Section } from "../parts/section.tsx";
+import { GrantForm } from "./grant-form.tsx";
 
 const kinds = ["top-up", "adjustment", "grant"] as const;
 type Kind = (typeof kinds)[number];
@@ -21,29 +22,29 @@ const permissionFor = { "top-up": "money.add", adjustment: "money.correct", gran
 
 export function AccountCredit({ user }: { readonly user: UserView }) {
   const { say, money } = useWords();
-  const [round, setRound] = useState(0);
-  const [done, setDone] = useState<string>();
+  const [formKey, setFormKey] = useState(0);
+  const [confirmation, setConfirmation] = useState<string>();
   const may = usePermissions();
   const isNarrow = useMediaQuery("(max-width: 480px)");
-  const possible = kinds.filter((each) => may(permissionFor[each]));
-  // Closed accounts are paid out: nothing is paid in any more.
+  const permittedKinds = kinds.filter((each) => may(permissionFor[each]));
+  // A closed account accepts no top-ups: its balance can only be paid back, as an adjustment.
   const [kind, setKind] = useState<Kind>(user.closed ? "adjustment" : "top-up");
   const finish = (sentence: string): void => {
-    setDone(sentence);
-    setRound(round + 1);
+    setConfirmation(sentence);
+    setFormKey(formKey + 1);
   };
   return (
     <Section
       title={say("admin.account.credit")}
       aside={
-        user.closed || possible.length < 2 ? undefined : (
+        user.closed || permittedKinds.length < 2 ? undefined : (
           <SegmentedControl
             aria-label={say("admin.credit.kind")}
             value={kind}
             orientation={isNarrow ? "vertical" : "horizontal"}
             w={isNarrow ? "100%" : "auto"}
             onChange={(value) => setKind(kinds.find((each) => each === value) ?? "top-up")}
-            data={possible.map((value) => ({ value, label: say(`admin.credit.${value}`) }))}
+            data={permittedKinds.map((value) => ({ value, label: say(`admin.credit.${value}`) }))}
           />
         )
       }
@@ -64,14 +65,14 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
         </Text>
       </Group>
       <CreditParts credit={user} />
-      {kind === "grant" && <GrantForm key={round} user={user} done={finish} />}
-      {kind !== "grant" && possible.includes(kind) && (
-        <Form key={`${kind} ${round}`} user={user} kind={kind} done={finish} />
+      {kind === "grant" && <GrantForm key={formKey} user={user} done={finish} />}
+      {kind !== "grant" && permittedKinds.includes(kind) && (
+        <CreditForm key={`${kind} ${formKey}`} user={user} kind={kind} done={finish} />
       )}
       <div role="status">
-        {done !== undefined && (
+        {confirmation !== undefined && (
           <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
-            {done}
+            {confirmation}
           </Alert>
         )}
       </div>
@@ -79,29 +80,29 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
   );
 }
 
-interface FormProps {
+interface CreditFormProps {
   readonly user: UserView;
   readonly kind: Exclude<Kind, "grant">;
   readonly done: (sentence: string) => void;
 }
 
-function Form({ user, kind, done }: FormProps) {
+function CreditForm({ user, kind, done }: CreditFormProps) {
   const { say, money } = useWords();
   const [amount, setAmount] = useState<number>();
   const [reason, setReason] = useState("");
   const login = user.closed ? user.id : user.login;
-  const { mutate, error, isPending, failureCount } = useMoneyAct(
+  const { mutate, error, isPending, failureCount } = useIdempotentAction(
     (body: { amount: number; reason: string }, key) =>
       kind === "top-up"
-        ? ask("POST /api/v1/users/{login}/top-ups", { params: { login }, body, key })
-        : ask("POST /api/v1/users/{login}/adjustments", { params: { login }, body, key }),
-    ({ balance, ...how }, given) => {
-      const told = say(`admin.credit.${kind}.done`, {
+        ? callApi("POST /api/v1/users/{login}/top-ups", { params: { login }, body, key })
+        : callApi("POST /api/v1/users/{login}/adjustments", { params: { login }, body, key }),
+    ({ balance, ...result }, request) => {
+      const message = say(`admin.credit.${kind}.done`, {
         name: user.name,
-        amount: money(given.amount),
+        amount: money(request.amount),
         balance: money(balance),
       });
-      done("alone" in how && how.alone ? `${told} ${say("cluster.paid-in-alone")}` : told);
+      done("alone" in result && result.alone ? `${message} ${say("cluster.paid-in-alone")}` : message);
     },
   );
   const ready =

@@ -4,8 +4,8 @@ import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { MistakeView } from "../../../daemon/features/credit/routes/book-mistakes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -13,23 +13,24 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 
 const pageSize = 1_000;
-const readPage = (skip: number) => ask("GET /api/v1/ledger/mistakes", { query: { skip, limit: pageSize } });
+const fetchPage = (skip: number) =>
+  callApi("GET /api/v1/ledger/mistakes", { query: { skip, limit: pageSize } });
 
-async function readAll(): Promise<MistakeView[]> {
+async function fetchAllMistakes(): Promise<MistakeView[]> {
   const all: MistakeView[] = [];
   for (;;) {
-    const { mistakes } = await readPage(all.length);
+    const { mistakes } = await fetchPage(all.length);
     all.push(...mistakes);
     if (mistakes.length < pageSize) return all;
   }
 }
 
-export function BookMistakes() {
+export function LedgerMistakes() {
   const words = useWords();
   const { say, money } = words;
-  const { data } = useQuery({ queryKey: ["ledger", "mistakes"], queryFn: () => readPage(0) });
-  const correct = useAct(() => ask("POST /api/v1/ledger/corrections", { body: {} }));
-  const columns = useMemo(() => columnsIn(words), [words]);
+  const { data } = useQuery({ queryKey: ["ledger", "mistakes"], queryFn: () => fetchPage(0) });
+  const correct = useAction(() => callApi("POST /api/v1/ledger/corrections", { body: {} }));
+  const columns = useMemo(() => buildColumns(words), [words]);
   if (!data?.total)
     return correct.data ? (
       <Alert color="green" role="status" icon={<IconCircleCheck aria-hidden />}>
@@ -56,7 +57,7 @@ export function BookMistakes() {
         rows={data.mistakes}
         keyOf={({ row, kind }) => `${row} ${kind}`}
         empty={{ title: say("mistakes.none"), hint: "" }}
-        {...(data.total > pageSize ? { partial: { all: readAll, total: data.total } } : {})}
+        {...(data.total > pageSize ? { partial: { all: fetchAllMistakes, total: data.total } } : {})}
       />
     </Section>
   );
@@ -64,18 +65,18 @@ export function BookMistakes() {
 
 const vatOf = ({ vat }: MistakeView): number | undefined => vat?.reduce((sum, { amount }) => sum + amount, 0);
 
-function columnsIn({ say, money, moment }: Words): Column<MistakeView>[] {
+function buildColumns({ say, money, moment }: Words): Column<MistakeView>[] {
   const amountColumn = (
     key: string,
     head: string,
-    of: (mistake: MistakeView) => number | undefined,
+    amountOf: (mistake: MistakeView) => number | undefined,
   ): Column<MistakeView> => ({
     key,
     head,
     figures: true,
-    text: (mistake) => (of(mistake) === undefined ? "" : money(of(mistake) ?? 0)),
-    sort: (mistake) => of(mistake) ?? 0,
-    cell: (mistake) => (of(mistake) === undefined ? "" : (of(mistake) ?? 0) / 10_000),
+    text: (mistake) => (amountOf(mistake) === undefined ? "" : money(amountOf(mistake) ?? 0)),
+    sort: (mistake) => amountOf(mistake) ?? 0,
+    cell: (mistake) => (amountOf(mistake) === undefined ? "" : (amountOf(mistake) ?? 0) / 10_000),
   });
   return [
     {

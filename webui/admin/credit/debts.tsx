@@ -1,32 +1,32 @@
-// Page of the debts of guests and of people who left: the accountant records a payment, or writes a debt off.
+// Page of debts owed by guests and former users, where the accountant records a payment or writes a debt off.
 import { Alert, Button, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { DebtorView } from "../../../daemon/features/credit/routes/debts.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
-/** People in one request, as the API allows. */
+/** The API's limit on debtors settled in one request. */
 const maxSettled = 200;
 
-export function Debts() {
+export function DebtsPage() {
   const words = useWords();
   const { say, money } = words;
-  const [all, setAll] = useState(false);
+  const [includesAll, setIncludesAll] = useState(false);
   const { data, error, refetch } = useQuery({
-    queryKey: ["debts", all],
-    queryFn: () => ask("GET /api/v1/debts", { query: { all } }),
+    queryKey: ["debts", includesAll],
+    queryFn: () => callApi("GET /api/v1/debts", { query: { all: includesAll } }),
   });
-  const [selected, select] = useState<ReadonlySet<string>>(new Set());
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
-  const chosen = (data?.people ?? []).filter(({ id }) => selected.has(id)).slice(0, maxSettled);
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const selectedDebtors = (data?.people ?? []).filter(({ id }) => selected.has(id)).slice(0, maxSettled);
   return (
     <>
       <PageHead title={say("admin.page.debts")} hint={say("debts.hint")} />
@@ -34,8 +34,8 @@ export function Debts() {
         <Group justify="space-between">
           <Switch
             label={say("debts.all")}
-            checked={all}
-            onChange={(event) => setAll(event.currentTarget.checked)}
+            checked={includesAll}
+            onChange={(event) => setIncludesAll(event.currentTarget.checked)}
           />
           {data && data.count > 0 && (
             <Text className="figures">
@@ -43,7 +43,7 @@ export function Debts() {
             </Text>
           )}
         </Group>
-        <Settlement chosen={chosen} done={() => select(new Set())} />
+        <SettlementForm chosen={selectedDebtors} done={() => setSelected(new Set())} />
         <DataTable
           name={say("admin.page.debts")}
           columns={columns}
@@ -51,7 +51,7 @@ export function Debts() {
           keyOf={({ id }) => id}
           selection={{
             selected,
-            select,
+            select: setSelected,
             label: (id) => data?.people.find((debtor) => debtor.id === id)?.name ?? id,
           }}
           empty={{ title: say("debts.none"), hint: say("debts.none.hint") }}
@@ -67,12 +67,18 @@ interface SettlementRequest {
   readonly reason: string;
 }
 
-function Settlement({ chosen, done }: { readonly chosen: readonly DebtorView[]; readonly done: () => void }) {
+function SettlementForm({
+  chosen,
+  done,
+}: {
+  readonly chosen: readonly DebtorView[];
+  readonly done: () => void;
+}) {
   const { say, money } = useWords();
   const [reason, setReason] = useState("");
   const [result, setResult] = useState<string>();
-  const { mutate, data, error, isPending } = useMoneyAct(
-    (body: SettlementRequest, key) => ask("POST /api/v1/debts/settlements", { body, key }),
+  const { mutate, data, error, isPending } = useIdempotentAction(
+    (body: SettlementRequest, key) => callApi("POST /api/v1/debts/settlements", { body, key }),
     ({ settled, amount }, { how }) => {
       setResult(settled > 0 ? say(`debts.${how}.done`, { amount: money(amount) }) : undefined);
       setReason("");
@@ -117,13 +123,13 @@ function Settlement({ chosen, done }: { readonly chosen: readonly DebtorView[]; 
         </Alert>
       )}
       {data?.failed.map((each) => (
-        <Needs key={each.name}>{say("payouts.failed", each)}</Needs>
+        <ErrorAlert key={each.name}>{say("payouts.failed", each)}</ErrorAlert>
       ))}
     </>
   );
 }
 
-const columnsIn = ({ say, money }: Words): Column<DebtorView>[] => [
+const buildColumns = ({ say, money }: Words): Column<DebtorView>[] => [
   { key: "name", head: say("payments.person"), text: ({ name }) => name },
   { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
   { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => department },

@@ -1,4 +1,4 @@
-// Searches movements of money of all users: by kind, days, amount, user, reason. The search is in the address.
+// Searches all users' ledger entries by kind, date, amount, user and reason. The filters are kept in the URL.
 import { Anchor, Group, Select, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
@@ -6,19 +6,19 @@ import { useMemo } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { EntryView } from "../../../daemon/features/credit/routes/entries.ts";
 import { readAmount } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { useView } from "../../shared/table-view.ts";
-import { When } from "../../shared/when.tsx";
+import { useTableView } from "../../shared/table-view.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
-import { dayAfter, momentIn } from "../../shared/zone.ts";
-import { accountAt, endedJobAt } from "../parts/addresses.ts";
-import { Failed } from "../parts/failed.tsx";
+import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
+import { LoadError } from "../parts/load-error.tsx";
+import { accountUrl, endedJobUrl } from "../parts/urls.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
-const atOnce = 100;
-const mostAtOnce = 1000;
+const pageSize = 100;
+const maxPageSize = 1000;
 
 interface EntryFilter {
   readonly search?: string;
@@ -29,56 +29,56 @@ interface EntryFilter {
   readonly most?: number;
 }
 
-export function Entries() {
+export function LedgerSearch() {
   const words = useWords();
   const { say } = words;
   const [params, setParams] = useSearchParams();
-  const { filter } = useView();
+  const { filter } = useTableView();
   const [search] = useDebouncedValue(filter.trim().slice(0, 64), 200);
   const zone = useZone();
-  const wanted = useMemo(() => wantedIn(params, search, zone), [params, search, zone]);
-  const page = (before: number | undefined, limit: number) =>
-    ask("GET /api/v1/ledger/entries", { query: { ...wanted, limit, ...defined({ before }) } });
+  const entryFilter = useMemo(() => parseFilter(params, search, zone), [params, search, zone]);
+  const fetchPage = (before: number | undefined, limit: number) =>
+    callApi("GET /api/v1/ledger/entries", { query: { ...entryFilter, limit, ...omitUndefined({ before }) } });
   const { data, error, refetch, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: ["entries", wanted],
-    queryFn: ({ pageParam }) => page(pageParam, atOnce),
+    queryKey: ["entries", entryFilter],
+    queryFn: ({ pageParam }) => fetchPage(pageParam, pageSize),
     initialPageParam: undefined as number | undefined,
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
   });
   const rows = useMemo(() => data?.pages.flatMap(({ entries }) => entries), [data]);
-  const columns = useMemo(() => columnsIn(words), [words]);
-  const all = async (): Promise<EntryView[]> => {
+  const columns = useMemo(() => buildColumns(words), [words]);
+  const fetchAll = async (): Promise<EntryView[]> => {
     const found: EntryView[] = [];
     for (let before: number | undefined; ; ) {
-      const { entries, next } = await page(before, mostAtOnce);
+      const { entries, next } = await fetchPage(before, maxPageSize);
       found.push(...entries);
       if (next === undefined) return found;
       before = next;
     }
   };
-  const field = (name: string): string => params.get(name) ?? "";
-  const set = (name: string, value: string): void =>
+  const getParam = (name: string): string => params.get(name) ?? "";
+  const setParam = (name: string, value: string): void =>
     setParams(
-      (before) => {
-        const after = new URLSearchParams(before);
-        if (value === "") after.delete(name);
-        else after.set(name, value);
-        return after;
+      (previous) => {
+        const next = new URLSearchParams(previous);
+        if (value === "") next.delete(name);
+        else next.set(name, value);
+        return next;
       },
       { replace: true },
     );
-  const text = (name: "from" | "to" | "least" | "most", type: "date" | "text") => (
+  const renderInput = (name: "from" | "to" | "least" | "most", type: "date" | "text") => (
     <TextInput
       w={150}
       type={type}
       label={say(`entries.${name}`)}
-      value={field(name)}
-      onChange={(event) => set(name, event.currentTarget.value)}
+      value={getParam(name)}
+      onChange={(event) => setParam(name, event.currentTarget.value)}
       {...(type === "text" ? { inputMode: "decimal" as const } : {})}
     />
   );
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <Group align="flex-end">
@@ -86,16 +86,16 @@ export function Entries() {
           w={180}
           label={say("admin.statement.kind")}
           placeholder={say("entries.every-kind")}
-          value={field("kind") || null}
-          onChange={(kind) => set("kind", kind ?? "")}
+          value={getParam("kind") || null}
+          onChange={(kind) => setParam("kind", kind ?? "")}
           data={kinds.map((value) => ({ value, label: say(`money.${value}`) }))}
           clearable
           clearButtonProps={{ "aria-label": say("admin.clear") }}
         />
-        {text("from", "date")}
-        {text("to", "date")}
-        {text("least", "text")}
-        {text("most", "text")}
+        {renderInput("from", "date")}
+        {renderInput("to", "date")}
+        {renderInput("least", "text")}
+        {renderInput("most", "text")}
       </Group>
       <Text size="sm" c="dimmed">
         {say("entries.hint")}
@@ -105,45 +105,45 @@ export function Entries() {
         columns={columns}
         rows={rows}
         keyOf={({ id }) => id}
-        partial={{ all, more: hasNextPage ? () => void fetchNextPage() : undefined }}
+        partial={{ all: fetchAll, more: hasNextPage ? () => void fetchNextPage() : undefined }}
         empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
       />
     </>
   );
 }
 
-/** Days are the place's, as in the list below them. */
-function wantedIn(params: URLSearchParams, search: string, zone: string | undefined): EntryFilter {
-  const amount = (name: string): number | undefined => {
-    const read = readAmount(params.get(name) ?? "");
-    return read === undefined ? undefined : Math.abs(read);
+/** Reads the filter from the URL. Dates are in the site's time zone, like those in the table. */
+function parseFilter(params: URLSearchParams, search: string, zone: string | undefined): EntryFilter {
+  const parseAmountParam = (name: string): number | undefined => {
+    const value = readAmount(params.get(name) ?? "");
+    return value === undefined ? undefined : Math.abs(value);
   };
   const kind = kinds.find((each) => each === params.get("kind"));
-  const found = {
+  const filter = {
     search: search || undefined,
     kind,
-    from: momentIn(zone, params.get("from") ?? ""),
-    to: dayAfter(zone, params.get("to") ?? ""),
-    least: amount("least"),
-    most: amount("most"),
+    from: parseLocalTime(zone, params.get("from") ?? ""),
+    to: startOfNextDay(zone, params.get("to") ?? ""),
+    least: parseAmountParam("least"),
+    most: parseAmountParam("most"),
   };
-  return Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 }
 
-function columnsIn({ say, money, date }: Words): Column<EntryView>[] {
+function buildColumns({ say, money, date }: Words): Column<EntryView>[] {
   return [
     {
       key: "at",
       head: say("admin.statement.at"),
       text: ({ at }) => date(at),
-      show: ({ at }) => <When at={at} />,
+      show: ({ at }) => <RelativeTime at={at} />,
     },
     {
       key: "login",
       head: say("admin.job.user"),
       text: ({ login }) => login,
       show: ({ login }) => (
-        <Anchor component={Link} href={accountAt(login)}>
+        <Anchor component={Link} href={accountUrl(login)}>
           {login}
         </Anchor>
       ),
@@ -156,7 +156,7 @@ function columnsIn({ say, money, date }: Words): Column<EntryView>[] {
         job === undefined ? (
           <Text>{say(`money.${kind}`)}</Text>
         ) : (
-          <Anchor component={Link} href={endedJobAt(job)}>
+          <Anchor component={Link} href={endedJobUrl(job)}>
             {say(`money.${kind}`)}
           </Anchor>
         ),
@@ -166,8 +166,9 @@ function columnsIn({ say, money, date }: Words): Column<EntryView>[] {
     {
       key: "amount",
       head: say("admin.statement.amount"),
-      text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
-      cell: ({ amount }) => amount / 10_000,
+      text: ({ amount: parseAmountParam }) =>
+        parseAmountParam > 0 ? `+${money(parseAmountParam)}` : money(parseAmountParam),
+      cell: ({ amount: parseAmountParam }) => parseAmountParam / 10_000,
       figures: true,
     },
     {

@@ -1,9 +1,9 @@
-// Gives one person free credit, with its last day; and sets the debt that they may have.
+// Form that grants one user free credit with an expiry date.
 import { Button, Group, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -19,14 +19,14 @@ export function GrantForm({ user, done }: Props) {
   const [amount, setAmount] = useState<number>();
   const [until, setUntil] = useState("");
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useMoneyAct(
+  const { mutate, error, isPending } = useIdempotentAction(
     (body: { amount: number; until: string; reason: string }, key) =>
-      ask("POST /api/v1/users/{login}/grants", { params: { login: user.login }, body, key }),
-    ({ balance }, given) =>
+      callApi("POST /api/v1/users/{login}/grants", { params: { login: user.login }, body, key }),
+    ({ balance }, request) =>
       done(
         say("admin.credit.grant.done", {
           name: user.name,
-          amount: money(given.amount),
+          amount: money(request.amount),
           balance: money(balance),
         }),
       ),

@@ -1,23 +1,23 @@
-// Page of the ledger: its verification, and one user's rows.
+// Ledger page: verifies the ledger, and shows the entries of one user or of all.
 import { Alert, Button, Group, Progress, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BookMistakes } from "./book-mistakes.tsx";
-import { Entries } from "./entries.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { PersonSelect } from "../parts/person-select.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
 import { Section } from "../parts/section.tsx";
-import { Statement } from "./statement.tsx";
+import { LedgerMistakes } from "./book-mistakes.tsx";
+import { LedgerSearch } from "./entries.tsx";
+import { AccountStatement } from "./statement.tsx";
 
-export function Ledger() {
+export function LedgerPage() {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
   const login = search.get("of") ?? undefined;
@@ -26,7 +26,7 @@ export function Ledger() {
       <PageHead title={say("admin.page.ledger")} hint={say("admin.ledger.hint")} />
       <Stack>
         <Allowed to="ledger.verify">
-          <BookMistakes />
+          <LedgerMistakes />
           <Verification />
         </Allowed>
         <Section title={say("admin.statement")}>
@@ -34,32 +34,32 @@ export function Ledger() {
             <PersonSelect
               label={say("admin.job.user")}
               chosen={login}
-              choose={(of) => setSearch(of === undefined ? {} : { of })}
+              choose={(chosenLogin) => setSearch(chosenLogin === undefined ? {} : { of: chosenLogin })}
             />
           </Group>
-          {login === undefined ? <Entries /> : <Statement of={login} />}
+          {login === undefined ? <LedgerSearch /> : <AccountStatement of={login} />}
         </Section>
       </Stack>
     </>
   );
 }
 
-/** Progress of a verification, which goes on in the box when the page is left. */
+/** Starts a ledger verification and shows its progress. It keeps running on the box if the page is closed. */
 function Verification() {
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["verification"],
-    queryFn: () => ask("GET /api/v1/ledger/verification/progress"),
-    refetchInterval: ({ state }) => (state.data?.running ? runningMs : slowlyMs),
+    queryFn: () => callApi("GET /api/v1/ledger/verification/progress"),
+    refetchInterval: ({ state }) => (state.data?.running ? runningPollMs : slowPollMs),
   });
-  const begin = useAct(() => ask("POST /api/v1/ledger/verification"));
+  const start = useAction(() => callApi("POST /api/v1/ledger/verification"));
   return (
     <Section title={say("admin.verify")}>
       <Text>{say("admin.verify.hint")}</Text>
-      <div role="status">{data && <Verified {...data} />}</div>
-      <ProblemNotice error={begin.error} />
+      <div role="status">{data && <VerificationStatus {...data} />}</div>
+      <ProblemNotice error={start.error} />
       <Group>
-        <Button loading={begin.isPending || data?.running !== undefined} onClick={() => begin.mutate()}>
+        <Button loading={start.isPending || data?.running !== undefined} onClick={() => start.mutate()}>
           {say("admin.verify.act")}
         </Button>
       </Group>
@@ -67,11 +67,14 @@ function Verification() {
   );
 }
 
-/** A bar that moves, without asking a busy box more than it notices. */
-const runningMs = 500;
-const slowlyMs = 30_000;
+/** Polling intervals: fast enough for a moving progress bar while verifying, without loading a busy box. */
+const runningPollMs = 500;
+const slowPollMs = 30_000;
 
-function Verified({ running, last }: ClientAnswer<Contract["GET /api/v1/ledger/verification/progress"]>) {
+function VerificationStatus({
+  running,
+  last,
+}: ClientAnswer<Contract["GET /api/v1/ledger/verification/progress"]>) {
   const { say, count, when } = useWords();
   if (running)
     return (

@@ -2,11 +2,13 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Ledger = lazySection(() => import("./ledger.tsx").then((file) => file.Ledger));
-const Debts = lazySection(() => import("./debts.tsx").then((file) => file.Debts));
-const PayOuts = lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOuts));
-const RefundRequests = lazySection(() => import("./refund-requests.tsx").then((file) => file.RefundRequests));
-const Vat = lazySection(() => import("./vat.tsx").then((file) => file.Vat));
+const LedgerPage = lazySection(() => import("./ledger.tsx").then((file) => file.LedgerPage));
+const DebtsPage = lazySection(() => import("./debts.tsx").then((file) => file.DebtsPage));
+const PayOutsPage = lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOutsPage));
+const RefundRequestsPage = lazySection(() =>
+  import("./refund-requests.tsx").then((file) => file.RefundRequestsPage),
+);
+const VatPage = lazySection(() => import("./vat.tsx").then((file) => file.VatPage));
 
 export const refundPages: readonly ConsolePage[] = [
   {
@@ -16,7 +18,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.refund"],
     help: "money#refunds",
     fixes: [],
-    Page: RefundRequests,
+    Page: RefundRequestsPage,
   },
   {
     at: "/admin/refunds/leavers",
@@ -25,7 +27,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.correct"],
     help: "money#leavers",
     fixes: [],
-    Page: PayOuts,
+    Page: PayOutsPage,
   },
   {
     at: "/admin/refunds/debts",
@@ -34,7 +36,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.correct"],
     help: "money#debts",
     fixes: [{ codes: ["debts"], label: "admin.fix.debts" }],
-    Page: Debts,
+    Page: DebtsPage,
   },
 ];
 
@@ -49,7 +51,7 @@ export const ledgerPages: readonly ConsolePage[] = [
       { codes: ["books-unsound"], label: "admin.fix.books" },
       { codes: ["books-vat", "archive-receipts", "archive-lines"], label: "admin.fix.mistakes" },
     ],
-    Page: Ledger,
+    Page: LedgerPage,
   },
   {
     at: "/admin/vat",
@@ -58,6 +60,6 @@ export const ledgerPages: readonly ConsolePage[] = [
     permissions: ["ledger.verify"],
     help: "books#vat",
     fixes: [],
-    Page: Vat,
+    Page: VatPage,
   },
 ];

@@ -1,49 +1,50 @@
-// Page of the credit of people who left: a list for the accountant, who records what was paid back with its reference.
+// Page that lists former users' remaining credit. The accountant records each repayment with its reference.
 import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { LeaverView } from "../../../daemon/features/credit/routes/pay-outs.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
-export function PayOuts() {
+export function PayOutsPage() {
   const words = useWords();
   const { say, money } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["pay-outs"],
-    queryFn: () => ask("GET /api/v1/pay-outs"),
+    queryFn: () => callApi("GET /api/v1/pay-outs"),
   });
-  const [selected, select] = useState<ReadonlySet<string>>(new Set());
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [reference, setReference] = useState("");
-  const columns = useMemo(() => columnsIn(words), [words]);
-  const chosen = (data?.people ?? []).filter(({ id }) => selected.has(id));
-  const total = chosen.reduce((sum, { amount }) => sum + amount, 0);
-  const pay = useMoneyAct(
+  const columns = useMemo(() => buildColumns(words), [words]);
+  const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
+  const total = selectedPeople.reduce((sum, { amount }) => sum + amount, 0);
+  const pay = useIdempotentAction(
     (people: { id: string; amount: number }[], key) =>
-      ask("POST /api/v1/pay-outs", { body: { people, reference }, key }),
+      callApi("POST /api/v1/pay-outs", { body: { people, reference }, key }),
     () => {
-      select(new Set());
+      setSelected(new Set());
       setReference("");
     },
   );
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.pay-outs")} hint={say("payouts.hint")} />
       <Stack>
-        {chosen.length > 0 && (
+        {selectedPeople.length > 0 && (
           <Group
             component="form"
             align="flex-end"
             onSubmit={(event: { preventDefault(): void }) => {
               event.preventDefault();
-              if (reference.trim() !== "") pay.mutate(chosen.map(({ id, amount }) => ({ id, amount })));
+              if (reference.trim() !== "")
+                pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })));
             }}
           >
             <TextInput
@@ -70,7 +71,7 @@ export function PayOuts() {
           </Alert>
         )}
         {pay.data?.failed.map((each) => (
-          <Needs key={each.name}>{say("payouts.failed", each)}</Needs>
+          <ErrorAlert key={each.name}>{say("payouts.failed", each)}</ErrorAlert>
         ))}
         <DataTable
           name={say("admin.page.pay-outs")}
@@ -79,7 +80,7 @@ export function PayOuts() {
           keyOf={({ id }) => id}
           selection={{
             selected,
-            select,
+            select: setSelected,
             label: (id) => data?.people.find((leaver) => leaver.id === id)?.name ?? id,
           }}
           empty={{ title: say("payouts.none"), hint: say("payouts.none.hint") }}
@@ -89,7 +90,7 @@ export function PayOuts() {
   );
 }
 
-const columnsIn = ({ say, money }: Words): Column<LeaverView>[] => [
+const buildColumns = ({ say, money }: Words): Column<LeaverView>[] => [
   { key: "name", head: say("payments.person"), text: ({ name }) => name },
   { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
   { key: "department", head: say("admin.account.department"), text: ({ department = "" }) => department },

@@ -1,47 +1,47 @@
-// Page of the refunds that people ask for: each is decided with an answer that they read.
+// Page of users' refund requests. Each is granted or refused with a reply that the user sees.
 import { Anchor, Button, Group, NumberInput, Stack, Switch, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { withProof } from "../../shared/proof.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { endedJobAt } from "../parts/addresses.ts";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
+import { endedJobUrl } from "../parts/urls.ts";
 
-export function RefundRequests() {
+export function RefundRequestsPage() {
   const words = useWords();
   const { say } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["refund-requests"],
-    queryFn: () => ask("GET /api/v1/refund-requests"),
+    queryFn: () => callApi("GET /api/v1/refund-requests"),
   });
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = data?.requests.find(({ reservation }) => reservation === beside.open);
+  const aside = useAside();
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = data?.requests.find(({ reservation }) => reservation === aside.open);
   // Open requests come first.
   const rows = useMemo(
     () =>
       data?.requests.toSorted((a, b) => Number(a.decision !== undefined) - Number(b.decision !== undefined)),
     [data],
   );
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.refunds")} hint={say("refunds.hint")} />
       <Stack>
         <Allowed to="settings.change">
-          <Transfers />
+          <TransfersSwitch />
         </Allowed>
         <DataTable
           name={say("admin.page.refunds")}
@@ -51,17 +51,17 @@ export function RefundRequests() {
           empty={{ title: say("refunds.none"), hint: say("refunds.none.hint") }}
         />
       </Stack>
-      <Aside title={chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && <Decision key={chosen.reservation} request={chosen} done={beside.close} />}
+      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close}>
+        {selected && <DecisionForm key={selected.reservation} request={selected} done={aside.close} />}
       </Aside>
     </>
   );
 }
 
-function Transfers() {
+function TransfersSwitch() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["transfers"], queryFn: () => ask("GET /api/v1/transfers") });
-  const { mutate } = useAct((open: boolean) => ask("PUT /api/v1/transfers", { body: { open } }));
+  const { data } = useQuery({ queryKey: ["transfers"], queryFn: () => callApi("GET /api/v1/transfers") });
+  const { mutate } = useAction((open: boolean) => callApi("PUT /api/v1/transfers", { body: { open } }));
   return (
     <Switch
       label={say("transfers.open")}
@@ -72,7 +72,7 @@ function Transfers() {
   );
 }
 
-const columnsIn = (
+const buildColumns = (
   { say, money, date, when }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<RefundRequestView>[] => [
@@ -103,11 +103,11 @@ const columnsIn = (
   {
     key: "state",
     head: say("payments.state"),
-    text: ({ decision }) => stateOf({ say, money }, decision),
+    text: ({ decision }) => describeDecision({ say, money }, decision),
     show: ({ decision }) => (
-      <State tone={!decision ? "needs" : decision.amount > 0 || decision.granted ? "ready" : "unknown"}>
-        {stateOf({ say, money }, decision)}
-      </State>
+      <StatusBadge tone={!decision ? "needs" : decision.amount > 0 || decision.granted ? "ready" : "unknown"}>
+        {describeDecision({ say, money }, decision)}
+      </StatusBadge>
     ),
   },
   {
@@ -120,7 +120,7 @@ const columnsIn = (
   },
 ];
 
-const stateOf = (
+const describeDecision = (
   { say, money }: Pick<Words, "say" | "money">,
   decision: RefundRequestView["decision"],
 ): string =>
@@ -130,23 +130,32 @@ const stateOf = (
       ? say("refunds.given", { amount: money(decision.amount) })
       : say(decision.granted ? "refunds.given-pages" : "refunds.refused", { n: decision.pages ?? 0 });
 
-function Decision({ request, done }: { readonly request: RefundRequestView; readonly done: () => void }) {
+function DecisionForm({ request, done }: { readonly request: RefundRequestView; readonly done: () => void }) {
   const words = useWords();
   const { say, money } = words;
-  const { reservation, job, title, pages: asked, printed, amount: price, reason: why, decision } = request;
-  const [pages, setPages] = useState<number | string>(asked);
+  const {
+    reservation,
+    job,
+    title,
+    pages: requestedPages,
+    printed,
+    amount: price,
+    reason: requestReason,
+    decision,
+  } = request;
+  const [pages, setPages] = useState<number | string>(requestedPages);
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useAct(
-    (given: { pages: number } | { amount: 0 }) =>
+  const { mutate, error, isPending } = useAction(
+    (award: { pages: number } | { amount: 0 }) =>
       withProof(() =>
-        ask("PUT /api/v1/refund-requests/{reservation}", {
+        callApi("PUT /api/v1/refund-requests/{reservation}", {
           params: { reservation },
-          body: { ...given, reason },
+          body: { ...award, reason },
         }),
       ),
     done,
   );
-  const chosen = typeof pages === "number" ? pages : 0;
+  const refundPages = typeof pages === "number" ? pages : 0;
   const isAnswered = reason.trim() !== "";
   return (
     <Stack>
@@ -154,14 +163,14 @@ function Decision({ request, done }: { readonly request: RefundRequestView; read
         facts={[
           [
             say("refunds.document"),
-            <Anchor key="job" component={Link} href={endedJobAt(job)}>
+            <Anchor key="job" component={Link} href={endedJobUrl(job)}>
               {title || say("portal.untitled")}
             </Anchor>,
           ],
-          [say("pay.refund.pages"), say("refunds.pages", { n: asked, printed })],
+          [say("pay.refund.pages"), say("refunds.pages", { n: requestedPages, printed })],
           [say("payments.amount"), money(price)],
-          [say("refunds.reason"), why],
-          [say("payments.state"), stateOf(words, decision)],
+          [say("refunds.reason"), requestReason],
+          [say("payments.state"), describeDecision(words, decision)],
           [say("refunds.decide.reason"), decision?.reason],
         ]}
       />
@@ -181,12 +190,14 @@ function Decision({ request, done }: { readonly request: RefundRequestView; read
             <Button
               className="figures"
               loading={isPending}
-              disabled={!isAnswered || chosen < 1}
-              onClick={() => mutate({ pages: chosen })}
+              disabled={!isAnswered || refundPages < 1}
+              onClick={() => mutate({ pages: refundPages })}
             >
               {price === 0
-                ? say("admin.job.refund.pages", { n: chosen })
-                : say("refunds.give", { amount: money(Math.round((price * chosen) / Math.max(1, asked))) })}
+                ? say("admin.job.refund.pages", { n: refundPages })
+                : say("refunds.give", {
+                    amount: money(Math.round((price * refundPages) / Math.max(1, requestedPages))),
+                  })}
             </Button>
             <Button
               variant="default"

@@ -1,28 +1,28 @@
-// Movements of one account, newest first, with the balance after each.
+// Table of one account's ledger entries, newest first, with the balance after each.
 import { Anchor, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { endedJobAt } from "../parts/addresses.ts";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { endedJobUrl } from "../parts/urls.ts";
 
-const most = 1000;
+const maxRows = 1000;
 
-export function Statement({ of }: { readonly of: string }) {
+export function AccountStatement({ of }: { readonly of: string }) {
   const words = useWords();
   const { say } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["statement", of],
     queryFn: () =>
-      ask("GET /api/v1/ledger/statements/{login}", { params: { login: of }, query: { limit: most } }),
+      callApi("GET /api/v1/ledger/statements/{login}", { params: { login: of }, query: { limit: maxRows } }),
   });
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <DataTable
       name={say("admin.statement.of", { login: of })}
@@ -37,13 +37,13 @@ export function Statement({ of }: { readonly of: string }) {
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 const kindOf = (kind: string): (typeof kinds)[number] => kinds.find((each) => each === kind) ?? "adjustment";
 
-function columnsIn({ say, money, date, printerName }: Words): Column<StatementRow>[] {
+function buildColumns({ say, money, date, printerName }: Words): Column<StatementRow>[] {
   return [
     {
       key: "at",
       head: say("admin.statement.at"),
       text: ({ at }) => date(at),
-      show: ({ at }) => <When at={at} />,
+      show: ({ at }) => <RelativeTime at={at} />,
       sort: ({ at }) => at,
     },
     {
@@ -57,7 +57,7 @@ function columnsIn({ say, money, date, printerName }: Words): Column<StatementRo
         <div>
           <Text>{say(`money.${means ?? kindOf(kind)}`)}</Text>
           {job !== undefined && title !== undefined && (
-            <Anchor component={Link} href={endedJobAt(job)} size="sm" lineClamp={2} dir="auto">
+            <Anchor component={Link} href={endedJobUrl(job)} size="sm" lineClamp={2} dir="auto">
               {[title || say("portal.untitled"), printer && printerName(printer)]
                 .filter((part) => part !== undefined)
                 .join(" · ")}

@@ -1,17 +1,20 @@
-// Form for the time at which VAT is due: with prints, or with payments.
+// Form that sets when VAT is due: when a job is printed, or when credit is paid in.
 import { Button, Group, NumberInput, Radio, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
-export function VatRule() {
-  const { data } = useQuery({ queryKey: ["vat-rule"], queryFn: () => ask("GET /api/v1/ledger/vat-rule") });
+export function VatRuleSection() {
+  const { data } = useQuery({
+    queryKey: ["vat-rule"],
+    queryFn: () => callApi("GET /api/v1/ledger/vat-rule"),
+  });
   return data ? <RuleForm key={data.version} rule={data} /> : null;
 }
 
@@ -20,8 +23,8 @@ function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/
   const [due, setDue] = useState(rule.due);
   const [percent, setPercent] = useState<number | string>(rule.permille / 10);
   const permille = Math.round(Number(percent) * 10);
-  const save = useAct(() =>
-    ask("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
+  const save = useAction(() =>
+    callApi("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
   );
   return (
     <Section title={say("vat.due")}>

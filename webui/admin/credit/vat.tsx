@@ -1,33 +1,33 @@
-// VAT of a year, month by month: the sums of its receipts.
+// VAT page: the totals of a year's receipts, month by month.
 import { Box, Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { VatRule } from "./vat-rule.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { VatRuleSection } from "./vat-rule.tsx";
 
-/** Years offered: as long as ledgers are kept. */
-const years = 10;
+/** Number of years offered, which is how long ledgers are kept. */
+const yearCount = 10;
 
-export function Vat() {
+export function VatPage() {
   const words = useWords();
   const { say } = words;
   const [search, setSearch] = useSearchParams();
-  const [now] = useState(() => new Date().getFullYear());
-  const year = Number(search.get("year") ?? now);
+  const [currentYear] = useState(() => new Date().getFullYear());
+  const year = Number(search.get("year") ?? currentYear);
   const { data, error, refetch } = useQuery({
     queryKey: ["ledger", "vat", year],
-    queryFn: () => ask("GET /api/v1/ledger/vat", { query: { year } }),
+    queryFn: () => callApi("GET /api/v1/ledger/vat", { query: { year } }),
   });
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.vat")} hint={say("admin.vat.hint")} />
@@ -43,27 +43,31 @@ export function Vat() {
             aria-label={say("admin.vat.year")}
             value={String(year)}
             allowDeselect={false}
-            data={Array.from({ length: years }, (_, i) => String(now - i))}
+            data={Array.from({ length: yearCount }, (_, i) => String(currentYear - i))}
             onChange={(chosen) => setSearch({ year: String(chosen) })}
           />
         }
       />
       <Allowed to="settings.change">
         <Box mt="md">
-          <VatRule />
+          <VatRuleSection />
         </Box>
       </Allowed>
     </>
   );
 }
 
-function columnsIn({ say, money, count, language }: Words): Column<VatMonthView>[] {
-  const amount = (key: string, head: string, of: (month: VatMonthView) => number): Column<VatMonthView> => ({
+function buildColumns({ say, money, count, language }: Words): Column<VatMonthView>[] {
+  const amount = (
+    key: string,
+    head: string,
+    amountOf: (month: VatMonthView) => number,
+  ): Column<VatMonthView> => ({
     key,
     head,
-    text: (month) => money(of(month)),
-    sort: of,
-    cell: (month) => of(month) / 10_000,
+    text: (month) => money(amountOf(month)),
+    sort: amountOf,
+    cell: (month) => amountOf(month) / 10_000,
     figures: true,
   });
   return [

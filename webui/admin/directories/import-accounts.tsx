@@ -1,4 +1,5 @@
-// Imports shared accounts of another product as departments or activities: checked column by column, then made with one press, undone with another.
+// Imports another product's shared accounts as departments or activities, with a preview of the columns and
+// an undo.
 import { Button, Group, Select, Stack, Text } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -6,14 +7,14 @@ import type {
   AccountFieldName,
   AccountsPreview,
 } from "../../../daemon/features/directories/routes/imports.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
-import { spans } from "../limits/quotas.tsx";
+import { quotaSpans } from "../limits/quotas.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const fields = [
   ...([
@@ -29,13 +30,13 @@ const fields = [
 ];
 
 type Fields = readonly (AccountFieldName | undefined)[];
-type Span = (typeof spans)[number];
+type Span = (typeof quotaSpans)[number];
 
-/** A list, and how it is to be read. */
+/** The uploaded list and the options for reading it. */
 interface ListChoices {
   readonly list: Blob;
   readonly span: Span;
-  /** Absent: as the box understood the heads. */
+  /** The field chosen for each column. If omitted, the box guesses from the headers. */
   readonly fields?: Fields;
 }
 
@@ -44,59 +45,63 @@ interface ImportProps {
   readonly close: () => void;
 }
 
-const send = (
-  to: string,
+const uploadWithChoices = (
+  url: string,
   kind: ImportProps["kind"],
-  { list, span, fields: chosen }: ListChoices,
+  { list, span, fields: mapping }: ListChoices,
 ): Promise<unknown> =>
-  sendList(to, list, {
+  uploadList(url, list, {
     kind,
     span,
-    ...(chosen ? { columns: chosen.map((each) => each ?? "").join(",") } : {}),
+    ...(mapping ? { columns: mapping.map((each) => each ?? "").join(",") } : {}),
   });
 
-export function ImportAccounts({ kind, close }: ImportProps) {
+export function SharedAccountsImport({ kind, close }: ImportProps) {
   const { say } = useWords();
-  const [asked, setAsked] = useState<ListChoices>();
+  const [choices, setChoices] = useState<ListChoices>();
   const { mutate, data, error } = useMutation({
     mutationFn: async (next: ListChoices) => {
-      const preview = (await send("/api/v1/imports/accounts/preview", kind, next)) as AccountsPreview;
-      setAsked(next);
+      const preview = (await uploadWithChoices(
+        "/api/v1/imports/accounts/preview",
+        kind,
+        next,
+      )) as AccountsPreview;
+      setChoices(next);
       return preview;
     },
   });
   return (
     <Stack>
-      {!asked && <Text>{say("import.accounts.hint")}</Text>}
-      {!asked && <BringList bring={(list) => mutate({ list, span: "year" })} />}
+      {!choices && <Text>{say("import.accounts.hint")}</Text>}
+      {!choices && <ListUpload bring={(list) => mutate({ list, span: "year" })} />}
       <ProblemNotice error={error} />
-      {asked && data && (
+      {choices && data && (
         <>
           <ListColumns
             columns={data.columns}
             fields={fields}
             labelOf={(field) => say(`import.account.${field}`)}
-            choose={(chosen) => mutate({ ...asked, fields: chosen })}
+            choose={(mapping) => mutate({ ...choices, fields: mapping })}
           />
           <Select
             label={say("import.accounts.span")}
-            value={asked.span}
-            data={spans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+            value={choices.span}
+            data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
             onChange={(value) =>
-              mutate({ ...asked, span: spans.find((each) => each === value) ?? asked.span })
+              mutate({ ...choices, span: quotaSpans.find((each) => each === value) ?? choices.span })
             }
             allowDeselect={false}
           />
-          <Sums {...data} />
-          <Outlook preview={data} asked={asked} kind={kind} close={close} />
+          <BudgetTotals {...data} />
+          <ImportSummary preview={data} asked={choices} kind={kind} close={close} />
         </>
       )}
     </Stack>
   );
 }
 
-/** Sums of the budgets, which have to grow by what the list says. */
-function Sums({ credit }: Pick<AccountsPreview, "credit">) {
+/** Shows the list's total and the budgets before and after the import, which must differ by that total. */
+function BudgetTotals({ credit }: Pick<AccountsPreview, "credit">) {
   const { say, money } = useWords();
   return (
     <Stack gap={4}>
@@ -112,7 +117,7 @@ function Sums({ credit }: Pick<AccountsPreview, "credit">) {
   );
 }
 
-function Outlook({
+function ImportSummary({
   preview,
   asked,
   kind,
@@ -127,16 +132,16 @@ function Outlook({
     members > 0 && say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
   ].filter((each) => each !== false);
-  const isNothing = added + changed + members === 0;
+  const hasNoChanges = added + changed + members === 0;
   return (
     <>
       <Text fw={550} role="status">
-        {isNothing ? say("import.accounts.nothing") : counts.join(" · ")}
+        {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
       </Text>
       <RefusedRows rows={refused} />
       <ProblemNotice error={error} />
       <Group>
-        <Button disabled={isNothing} loading={isPending} onClick={() => mutate()}>
+        <Button disabled={hasNoChanges} loading={isPending} onClick={() => mutate()}>
           {say("import.accounts.go", { n: added + changed + preview.unchanged })}
         </Button>
       </Group>
@@ -144,22 +149,24 @@ function Outlook({
   );
 }
 
-function useImport(asked: ListChoices, kind: ImportProps["kind"], close: () => void) {
+function useImport(choices: ListChoices, kind: ImportProps["kind"], close: () => void) {
   const { say } = useWords();
   const client = useQueryClient();
-  const tell = useUndo();
+  const showToast = useToast();
   const refresh = (): void => void client.invalidateQueries({ queryKey: ["units", kind] });
-  return useAct(
+  return useAction(
     async () =>
-      (await send("/api/v1/imports/accounts", kind, asked)) as AccountsPreview & { readonly id: string },
+      (await uploadWithChoices("/api/v1/imports/accounts", kind, choices)) as AccountsPreview & {
+        readonly id: string;
+      },
     ({ id, added, members }) => {
       refresh();
-      tell({
+      showToast({
         sentence: say("import.accounts.done", { added, n: members }),
         undo: async () => {
-          const { kept } = await ask("DELETE /api/v1/imports/{import}", { params: { import: id } });
+          const { kept } = await callApi("DELETE /api/v1/imports/{import}", { params: { import: id } });
           refresh();
-          if (kept > 0) tell({ sentence: say("import.accounts.undone", { n: kept }) });
+          if (kept > 0) showToast({ sentence: say("import.accounts.undone", { n: kept }) });
         },
       });
       close();

@@ -1,19 +1,19 @@
-// Imports users from a list: dropped, chosen or pasted, checked column by column, then applied with one press, and undone with another.
+// Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
 import { Button, Group, Loader, Select, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconUsersPlus } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ImportFieldName, ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { freeTextFields } from "../../../daemon/words/person-fields.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
-import { When } from "../../shared/when.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
-import { freeTextFields } from "../../../daemon/words/person-fields.ts";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const fields = [
   "login",
@@ -49,41 +49,60 @@ interface ImportResult extends Pick<ImportPreview, "added" | "changed" | "credit
 interface PreviewedList {
   readonly list: Blob;
   readonly preview: ImportPreview;
-  /** Chosen by the person; absent: as the box understood the heads. */
+  /** The field that the administrator chose for each column. If omitted, the box guesses from the headers. */
   readonly fields?: Fields;
   readonly from: Product;
 }
 
-const send = (to: string, list: Blob, chosen?: Fields, from: Product = "list"): Promise<unknown> =>
-  sendList(to, list, { from, ...(chosen ? { columns: chosen.map((each) => each ?? "").join(",") } : {}) });
+const uploadWithMapping = (
+  url: string,
+  list: Blob,
+  mapping?: Fields,
+  from: Product = "list",
+): Promise<unknown> =>
+  uploadList(url, list, {
+    from,
+    ...(mapping ? { columns: mapping.map((each) => each ?? "").join(",") } : {}),
+  });
 
-/** Drawer with the import of users. */
-export function ImportPeople({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
+/** Drawer that holds the user import. */
+export function UserImportDrawer({
+  opened,
+  close,
+}: {
+  readonly opened: boolean;
+  readonly close: () => void;
+}) {
   const { say } = useWords();
   return (
     <Aside title={say("import.open")} opened={opened} close={close} size={560}>
-      <Import close={close} />
+      <UserImport close={close} />
     </Aside>
   );
 }
 
-function Import({ close }: { readonly close: () => void }) {
+function UserImport({ close }: { readonly close: () => void }) {
   const { say } = useWords();
-  const [read, setRead] = useState<PreviewedList>();
+  const [previewed, setPreviewed] = useState<PreviewedList>();
   const { mutate, error, isPending } = useMutation({
     mutationFn: async ({
       list,
-      fields: chosen,
+      fields: mapping,
       from = "list",
     }: Pick<PreviewedList, "list" | "fields"> & { readonly from?: Product }) => {
-      const preview = (await send("/api/v1/imports/preview", list, chosen, from)) as ImportPreview;
-      setRead({ list, preview, from, ...(chosen ? { fields: chosen } : {}) });
+      const preview = (await uploadWithMapping(
+        "/api/v1/imports/preview",
+        list,
+        mapping,
+        from,
+      )) as ImportPreview;
+      setPreviewed({ list, preview, from, ...(mapping ? { fields: mapping } : {}) });
     },
   });
   return (
     <Stack>
-      {!read && <BringList bring={(list) => mutate({ list })} />}
-      {!read && <PastImports />}
+      {!previewed && <ListUpload bring={(list) => mutate({ list })} />}
+      {!previewed && <PastImports />}
       {isPending && (
         <Group gap="xs" role="status">
           <Loader size="xs" aria-hidden />
@@ -91,33 +110,33 @@ function Import({ close }: { readonly close: () => void }) {
         </Group>
       )}
       <ProblemNotice error={error} />
-      {read && (
+      {previewed && (
         <>
-          <Columns read={read} choose={(chosen) => mutate({ ...read, fields: chosen })} />
-          {read.preview.credit && (
-            <Credit
-              credit={read.preview.credit}
-              from={read.from}
-              choose={(from) => mutate({ ...read, from })}
+          <ColumnMapping read={previewed} choose={(mapping) => mutate({ ...previewed, fields: mapping })} />
+          {previewed.preview.credit && (
+            <CreditTotals
+              credit={previewed.preview.credit}
+              from={previewed.from}
+              choose={(from) => mutate({ ...previewed, from })}
             />
           )}
-          <Outlook {...read} close={close} />
+          <ImportSummary {...previewed} close={close} />
         </>
       )}
     </Stack>
   );
 }
 
-/** Imports that can still be undone, also where the box stopped in the middle. */
+/** Lists the imports that can still be undone, including those that were interrupted. */
 export function PastImports() {
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["imports"],
-    queryFn: () => ask("GET /api/v1/imports", {}),
+    queryFn: () => callApi("GET /api/v1/imports", {}),
     refetchInterval: 5_000,
   });
-  const { mutate, error, isPending, variables } = useAct((id: string) =>
-    ask("DELETE /api/v1/imports/{import}", { params: { import: id } }),
+  const { mutate, error, isPending, variables } = useAction((id: string) =>
+    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
   );
   const { imports = [], pins = 0 } = data ?? {};
   if (imports.length + pins === 0) return null;
@@ -128,7 +147,7 @@ export function PastImports() {
       {imports.map(({ id, at, added, changed, units, partial }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
           <div>
-            <When at={at} />
+            <RelativeTime at={at} />
             <Text size="sm">
               {units === undefined
                 ? say("import.past.counts", { added, changed })
@@ -146,16 +165,16 @@ export function PastImports() {
   );
 }
 
-/** Columns as the box understood them, to be corrected by hand. */
-function Columns({
-  read: { preview, fields: chosen },
+/** Shows which field the box assumed for each column, and lets the administrator correct it. */
+function ColumnMapping({
+  read: { preview, fields: mapping },
   choose,
 }: {
   readonly read: PreviewedList;
   readonly choose: (fields: Fields) => void;
 }) {
   const { say } = useWords();
-  const now = chosen ?? preview.columns.map(({ field }) => field);
+  const currentFields = mapping ?? preview.columns.map(({ field }) => field);
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} component="fieldset" style={{ border: 0, padding: 0, margin: 0 }}>
       {preview.columns.map(({ head, example }, i) => (
@@ -163,10 +182,12 @@ function Columns({
           // biome-ignore lint/suspicious/noArrayIndexKey: a column is its place
           key={i}
           label={head === "" ? say("import.column", { n: i + 1 }) : head}
-          description={now[i] === "pin" ? say("import.pin.hint") : example}
-          value={now[i] ?? ""}
+          description={currentFields[i] === "pin" ? say("import.pin.hint") : example}
+          value={currentFields[i] ?? ""}
           onChange={(value) =>
-            choose(now.map((field, at) => (at === i ? fields.find((each) => each === value) : field)))
+            choose(
+              currentFields.map((field, at) => (at === i ? fields.find((each) => each === value) : field)),
+            )
           }
           data={[
             { value: "", label: say("import.column.none") },
@@ -179,8 +200,10 @@ function Columns({
   );
 }
 
-/** Sums that have to agree before and after, and the product they come from. */
-function Credit(props: {
+/**
+ * Asks which product the list comes from, and shows the credit totals to compare before and after the import.
+ */
+function CreditTotals(props: {
   readonly credit: NonNullable<ImportPreview["credit"]>;
   readonly from: Product;
   readonly choose: (from: Product) => void;
@@ -195,7 +218,7 @@ function Credit(props: {
         value={from}
         allowDeselect={false}
         data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
-        onChange={(chosen) => choose(products.find((each) => each === chosen) ?? "list")}
+        onChange={(value) => choose(products.find((each) => each === value) ?? "list")}
       />
       <Stack gap={4}>
         {(["listed", "before", "after"] as const).map((sum) => (
@@ -209,40 +232,45 @@ function Credit(props: {
   );
 }
 
-function Outlook({
+function ImportSummary({
   list,
   preview,
-  fields: chosen,
+  fields: mapping,
   from,
   close,
 }: PreviewedList & { readonly close: () => void }) {
   const { say, money } = useWords();
   const client = useQueryClient();
-  const tell = useUndo();
+  const showToast = useToast();
   const { added, changed, unchanged, refused, refusedInAll } = preview;
-  const { mutate, error, isPending } = useAct(
-    async () => (await send("/api/v1/imports", list, chosen, from)) as ImportResult,
-    (done) => {
+  const { mutate, error, isPending } = useAction(
+    async () => (await uploadWithMapping("/api/v1/imports", list, mapping, from)) as ImportResult,
+    (result) => {
       void client.invalidateQueries({ queryKey: ["users"] });
-      tell({
+      showToast({
         sentence: [
-          say("import.done", { added: done.added, changed: done.changed }),
-          done.credit &&
-            say("import.credit.done", { before: money(done.credit.before), after: money(done.credit.after) }),
-          done.pins > 0 ? say("import.pins", { n: done.pins }) : undefined,
+          say("import.done", { added: result.added, changed: result.changed }),
+          result.credit &&
+            say("import.credit.done", {
+              before: money(result.credit.before),
+              after: money(result.credit.after),
+            }),
+          result.pins > 0 ? say("import.pins", { n: result.pins }) : undefined,
         ]
           .filter((part) => part !== undefined)
           .join(" "),
         undo: async () => {
-          const { kept } = await ask("DELETE /api/v1/imports/{import}", { params: { import: done.id } });
+          const { kept } = await callApi("DELETE /api/v1/imports/{import}", {
+            params: { import: result.id },
+          });
           void client.invalidateQueries({ queryKey: ["users"] });
-          if (kept > 0) tell({ sentence: say("import.undone", { n: kept }) });
+          if (kept > 0) showToast({ sentence: say("import.undone", { n: kept }) });
         },
       });
       close();
     },
   );
-  const bringsCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
+  const changesCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
   const counts = [
     added > 0 ? say("import.added", { n: added }) : undefined,
     changed > 0 ? say("import.changed", { n: changed }) : undefined,
@@ -258,7 +286,7 @@ function Outlook({
       <Group>
         <Button
           leftSection={<IconUsersPlus size={18} aria-hidden />}
-          disabled={added + changed === 0 && !bringsCredit}
+          disabled={added + changed === 0 && !changesCredit}
           loading={isPending}
           onClick={() => mutate()}
         >

@@ -1,10 +1,10 @@
 // Console pages for the sources of users and the school year.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { sourceAt } from "../parts/addresses.ts";
 import type { ConsolePage } from "../parts/console-page.ts";
+import { sourceUrl } from "../parts/urls.ts";
 
-const SchoolYear = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYear));
-const Sources = lazySection(() => import("./sources.tsx").then((file) => file.Sources));
+const SchoolYearPage = lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage));
+const SourcesPage = lazySection(() => import("./sources.tsx").then((file) => file.SourcesPage));
 
 export const directoryPages: readonly ConsolePage[] = [
   {
@@ -13,8 +13,8 @@ export const directoryPages: readonly ConsolePage[] = [
     label: "admin.page.sources",
     permissions: ["people.import"],
     help: "directories#sources",
-    fixes: [{ codes: ["source-awaits", "source-problem"], label: "admin.fix.source", at: sourceAt }],
-    Page: Sources,
+    fixes: [{ codes: ["source-awaits", "source-problem"], label: "admin.fix.source", at: sourceUrl }],
+    Page: SourcesPage,
   },
   {
     at: "/admin/school-year",
@@ -23,6 +23,6 @@ export const directoryPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "directories#school-year",
     fixes: [],
-    Page: SchoolYear,
+    Page: SchoolYearPage,
   },
 ];

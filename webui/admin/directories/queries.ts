@@ -1,17 +1,17 @@
 // Queries about the sources of users.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 
 const runningMs = 1_000;
-const restingMs = 30_000;
-const sourcesKnown = { queryKey: ["sources"], queryFn: () => ask("GET /api/v1/sources") };
-/** A run is followed by the second; otherwise another box may have begun one. */
-export const sourcesAsked = queryOptions({
-  ...sourcesKnown,
+const idlePollMs = 30_000;
+const sourcesBaseQuery = { queryKey: ["sources"], queryFn: () => callApi("GET /api/v1/sources") };
+/** Polls every second while a sync is running, and otherwise slowly, in case another box starts one. */
+export const sourcesQuery = queryOptions({
+  ...sourcesBaseQuery,
   refetchInterval: ({ state }) =>
     state.data?.sources.some(({ run }) => run !== undefined && run.endedAt === undefined)
       ? runningMs
-      : restingMs,
+      : idlePollMs,
   select: ({ sources }) => sources,
 });
-export const presetsAsked = queryOptions({ ...sourcesKnown, select: ({ presets }) => presets });
+export const presetsQuery = queryOptions({ ...sourcesBaseQuery, select: ({ presets }) => presets });

@@ -1,4 +1,5 @@
-// A new school year: the list, what it changes with its sums, one press to begin, and one to take it back.
+// Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
+// undo.
 import {
   Alert,
   Autocomplete,
@@ -18,19 +19,19 @@ import type {
   SchoolYearPreview,
   SchoolYearResult,
 } from "../../../daemon/features/directories/routes/school-year.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
-import { EndInput } from "../parts/end-input.tsx";
-import { PastImports } from "./import-people.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { useUnitNames } from "../parts/unit-input.tsx";
+import { PastImports } from "./import-people.tsx";
 
-interface Choices {
+interface SchoolYearOptions {
   readonly group: string;
   readonly leave?: number | undefined;
   readonly amount?: number | undefined;
@@ -38,30 +39,30 @@ interface Choices {
   readonly pages?: number | string;
 }
 
-/** Says whether there is an amount without the day on which it ends. */
-const isEndless = ({ amount, until = "" }: Choices): boolean => Boolean(amount) && until === "";
+/** Says whether an amount was entered without its expiry date. */
+const lacksExpiry = ({ amount, until = "" }: SchoolYearOptions): boolean => Boolean(amount) && until === "";
 
-/** Only what was filled in. */
-const queryOf = ({ group, leave, amount, until = "", pages }: Choices): Record<string, string> => ({
+/** Builds the query from the fields that are filled in. */
+const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions): Record<string, string> => ({
   group,
   ...(leave === undefined ? {} : { leave: String(leave) }),
   ...(amount && until !== "" ? { amount: String(amount), until } : {}),
   ...(pages ? { pages: String(pages) } : {}),
 });
 
-export function SchoolYear() {
+export function SchoolYearPage() {
   const { say } = useWords();
-  const [choices, setChoices] = useState<Choices>({ group: "" });
+  const [choices, setChoices] = useState<SchoolYearOptions>({ group: "" });
   const [list, setList] = useState<Blob>();
-  const set = (part: Partial<Choices>): void => {
+  const updateChoices = (part: Partial<SchoolYearOptions>): void => {
     setChoices({ ...choices, ...part });
     preview.reset();
   };
   const preview = useMutation({
-    mutationFn: async (read: Blob) =>
-      (await sendList("/api/v1/school-year/preview", read, queryOf(choices))) as SchoolYearPreview,
+    mutationFn: async (file: Blob) =>
+      (await uploadList("/api/v1/school-year/preview", file, toQuery(choices))) as SchoolYearPreview,
   });
-  const bring = (next: Blob | undefined): void => {
+  const changeList = (next: Blob | undefined): void => {
     setList(next);
     preview.reset();
   };
@@ -74,39 +75,39 @@ export function SchoolYear() {
           {list ? (
             <Group>
               <Text fw={550}>{list instanceof File ? list.name : say("year.list.pasted")}</Text>
-              <Button size="xs" variant="default" onClick={() => bring(undefined)}>
+              <Button size="xs" variant="default" onClick={() => changeList(undefined)}>
                 {say("year.list.other")}
               </Button>
             </Group>
           ) : (
-            <BringList bring={bring} />
+            <ListUpload bring={changeList} />
           )}
           <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-            <GroupInput value={choices.group} change={(group) => set({ group })} />
-            <EndInput
+            <GroupInput value={choices.group} change={(group) => updateChoices({ group })} />
+            <ExpiryInput
               label={say("year.leave")}
               description={say("year.leave.hint")}
-              change={(leave) => set({ leave })}
+              change={(leave) => updateChoices({ leave })}
             />
             <NumberInput
               label={say("year.pages")}
               min={1}
               allowDecimal={false}
               hideControls
-              onChange={(pages) => set({ pages })}
+              onChange={(pages) => updateChoices({ pages })}
             />
-            <MoneyInput label={say("year.amount")} onAmount={(amount) => set({ amount })} />
+            <MoneyInput label={say("year.amount")} onAmount={(amount) => updateChoices({ amount })} />
             <TextInput
               type="date"
               label={say("year.until")}
               required={Boolean(choices.amount)}
-              error={isEndless(choices) && say("year.until.needed")}
-              onChange={(event) => set({ until: event.currentTarget.value })}
+              error={lacksExpiry(choices) && say("year.until.needed")}
+              onChange={(event) => updateChoices({ until: event.currentTarget.value })}
             />
           </SimpleGrid>
           <Group>
             <Button
-              disabled={!list || choices.group.trim() === "" || isEndless(choices)}
+              disabled={!list || choices.group.trim() === "" || lacksExpiry(choices)}
               loading={preview.isPending}
               onClick={() => list && preview.mutate(list)}
             >
@@ -116,7 +117,9 @@ export function SchoolYear() {
           </Group>
           <ProblemNotice error={preview.error} />
         </Section>
-        {list && preview.data && <Outlook list={list} query={queryOf(choices)} preview={preview.data} />}
+        {list && preview.data && (
+          <ChangesPreview list={list} query={toQuery(choices)} preview={preview.data} />
+        )}
         {!preview.data && <PastImports />}
       </Stack>
     </>
@@ -140,16 +143,20 @@ function GroupInput({ value, change }: { readonly value: string; readonly change
   );
 }
 
-interface OutlookProps {
+interface ChangesPreviewProps {
   readonly list: Blob;
   readonly query: Readonly<Record<string, string>>;
   readonly preview: SchoolYearPreview;
 }
 
-function Outlook({ list, query, preview }: OutlookProps) {
+function ChangesPreview({ list, query, preview }: ChangesPreviewProps) {
   const { say, count } = useWords();
-  const begin = useAct(async () => (await sendList("/api/v1/school-year", list, query)) as SchoolYearResult);
-  const undo = useAct((id: string) => ask("DELETE /api/v1/imports/{import}", { params: { import: id } }));
+  const begin = useAction(
+    async () => (await uploadList("/api/v1/school-year", list, query)) as SchoolYearResult,
+  );
+  const undo = useAction((id: string) =>
+    callApi("DELETE /api/v1/imports/{import}", { params: { import: id } }),
+  );
   const { before, after } = begin.data ?? preview;
   const counts = [
     [say("year.added"), preview.added],
@@ -159,7 +166,7 @@ function Outlook({ list, query, preview }: OutlookProps) {
   return (
     <Section title={say("year.changes")}>
       <Text fw={550}>{counts.map(([name, n]) => `${name} : ${count(n)}`).join(" · ")}</Text>
-      <Sums before={before} after={after} />
+      <TotalsTable before={before} after={after} />
       {preview.leaving.length > 0 && (
         <Text size="sm" c="dimmed">
           {say("year.leavers")} : {preview.leaving.map(({ name }) => name).join(", ")}
@@ -208,7 +215,7 @@ function Outlook({ list, query, preview }: OutlookProps) {
   );
 }
 
-function Sums({ before, after }: Pick<SchoolYearPreview, "before" | "after">) {
+function TotalsTable({ before, after }: Pick<SchoolYearPreview, "before" | "after">) {
   const { say, money, count } = useWords();
   return (
     <Table>

@@ -1,4 +1,4 @@
-// Fields of a directory, with ten real people beside them as they would arrive.
+// Form fields for an LDAP directory, with a test that previews ten real users as they would be imported.
 import {
   Alert,
   Autocomplete,
@@ -17,18 +17,18 @@ import { IconUsers } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
-import { Needs, ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { Advanced } from "../parts/advanced.tsx";
-import { presetsAsked } from "./queries.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { presetsQuery } from "./queries.ts";
 
 export type Directory = NonNullable<SourceView["directory"]>;
-type Trial = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
+type TrialResult = ClientAnswer<Contract["POST /api/v1/sources/trial"]>;
 
 const fields = [
   "login",
@@ -60,12 +60,12 @@ interface Props {
   readonly password: string;
   readonly setPassword: (password: string) => void;
   readonly hasPassword: boolean;
-  /** Its stored password is used where none is typed. */
+  /** Name of the saved source, whose stored password is used if none is typed. */
   readonly source: string | undefined;
   readonly domains: ReactNode;
 }
 
-/** Form part for a directory: how it is reached, a trial, its schedule and the mapping of attributes. */
+/** Fields for a directory: connection, test, schedule and attribute mapping. */
 export function DirectoryFields({
   directory,
   change,
@@ -78,19 +78,23 @@ export function DirectoryFields({
   const { say } = useWords();
   const { address, base, schedule } = directory;
   const trial = useMutation({
-    mutationFn: (tried: Directory) =>
-      ask("POST /api/v1/sources/trial", {
-        body: { directory: tried, ...(password === "" ? {} : { password }), ...defined({ source }) },
+    mutationFn: (candidate: Directory) =>
+      callApi("POST /api/v1/sources/trial", {
+        body: {
+          directory: candidate,
+          ...(password === "" ? {} : { password }),
+          ...omitUndefined({ source }),
+        },
       }),
   });
   const trust = (fingerprint: string): void => {
-    const trusting = { ...directory, fingerprint };
-    change(trusting);
-    trial.mutate(trusting);
+    const withFingerprint = { ...directory, fingerprint };
+    change(withFingerprint);
+    trial.mutate(withFingerprint);
   };
   return (
     <>
-      <Reached
+      <ConnectionFields
         directory={directory}
         change={change}
         password={password}
@@ -109,18 +113,18 @@ export function DirectoryFields({
         </Button>
       </Group>
       <ProblemNotice error={trial.error} />
-      {trial.data && <TriedPeople trial={trial.data} trust={trust} />}
-      <Times schedule={schedule} change={(times) => change({ ...directory, schedule: times })} />
-      <Advanced>
-        <Mapping directory={directory} change={change} attributes={trial.data?.attributes ?? []} />
+      {trial.data && <SampleUsers trial={trial.data} trust={trust} />}
+      <ScheduleFields schedule={schedule} change={(times) => change({ ...directory, schedule: times })} />
+      <AdvancedSection>
+        <AttributeMapping directory={directory} change={change} attributes={trial.data?.attributes ?? []} />
         {domains}
-      </Advanced>
+      </AdvancedSection>
     </>
   );
 }
 
-/** Address, account and place in the directory. */
-function Reached({
+/** Fields for the directory's address, bind account and search base. */
+function ConnectionFields({
   directory,
   change,
   password,
@@ -155,7 +159,7 @@ function Reached({
           change({ ...directory, address: `ldaps://${address.trim()}` })
         }
         maxLength={300}
-        {...plainText}
+        {...plainTextProps}
         required
         withAsterisk={false}
       />
@@ -172,7 +176,7 @@ function Reached({
           value={account}
           onChange={(event) => change({ ...directory, account: event.currentTarget.value })}
           maxLength={1000}
-          {...plainText}
+          {...plainTextProps}
         />
         <PasswordInput
           label={say("source.password")}
@@ -188,7 +192,7 @@ function Reached({
         value={base}
         onChange={(event) => change({ ...directory, base: event.currentTarget.value })}
         maxLength={1000}
-        {...plainText}
+        {...plainTextProps}
         required
         withAsterisk={false}
       />
@@ -196,14 +200,14 @@ function Reached({
   );
 }
 
-const plainText = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
+const plainTextProps = { autoComplete: "off", autoCapitalize: "none", spellCheck: false } as const;
 
-/** Ten people as the mapping makes them, or why there are none. */
-function TriedPeople({
+/** Shows the ten sample users as the mapping imports them, or the reason why the test found none. */
+function SampleUsers({
   trial: { problem, people },
   trust,
 }: {
-  readonly trial: Trial;
+  readonly trial: TrialResult;
   readonly trust: (fingerprint: string) => void;
 }) {
   const { say } = useWords();
@@ -222,19 +226,19 @@ function TriedPeople({
       </Alert>
     );
   }
-  if (problem) return <Needs role="alert">{problem.sentence}</Needs>;
-  if (people.length === 0) return <Needs role="alert">{say("source.try.none")}</Needs>;
+  if (problem) return <ErrorAlert role="alert">{problem.sentence}</ErrorAlert>;
+  if (people.length === 0) return <ErrorAlert role="alert">{say("source.try.none")}</ErrorAlert>;
   return (
     <Stack gap="xs" role="status">
       <Text fw={550}>{say("source.try.found", { n: people.length })}</Text>
       {people.map((person) => (
-        <TriedPerson key={`${person.id} ${person.login}`} person={person} />
+        <SampleUser key={`${person.id} ${person.login}`} person={person} />
       ))}
     </Stack>
   );
 }
 
-function TriedPerson({ person }: { readonly person: Trial["people"][number] }) {
+function SampleUser({ person }: { readonly person: TrialResult["people"][number] }) {
   const { say } = useWords();
   const { login, name, email, department, site, groups, activities, cards, disabled, problems } = person;
   const facts = [email, department, site, groups.join(", "), activities.join(", "), cards.join(", ")].filter(
@@ -258,23 +262,23 @@ function TriedPerson({ person }: { readonly person: Trial["people"][number] }) {
   );
 }
 
-const everyHours = [1, 2, 4, 6, 12];
+const intervalHours = [1, 2, 4, 6, 12];
 
-function Times({
+function ScheduleFields({
   schedule,
   change,
 }: {
   readonly schedule: Directory["schedule"];
-  readonly change: (times: Directory["schedule"]) => void;
+  readonly change: (buildSchedule: Directory["schedule"]) => void;
 }) {
   const { say } = useWords();
   const { at, everyHours: every } = schedule;
-  const times = (given: {
+  const buildSchedule = (values: {
     readonly at?: string | undefined;
     readonly everyHours?: number | undefined;
   }): Directory["schedule"] => ({
-    ...(given.at ? { at: given.at } : {}),
-    ...(given.everyHours ? { everyHours: given.everyHours } : {}),
+    ...(values.at ? { at: values.at } : {}),
+    ...(values.everyHours ? { everyHours: values.everyHours } : {}),
   });
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
@@ -282,15 +286,15 @@ function Times({
         type="time"
         label={say("source.at")}
         value={at ?? ""}
-        onChange={(event) => change(times({ at: event.currentTarget.value, everyHours: every }))}
+        onChange={(event) => change(buildSchedule({ at: event.currentTarget.value, everyHours: every }))}
       />
       <Select
         label={say("source.every")}
         value={String(every ?? "")}
-        onChange={(value) => change(times({ at, everyHours: Number(value) }))}
+        onChange={(value) => change(buildSchedule({ at, everyHours: Number(value) }))}
         data={[
           { value: "", label: say("source.every.never") },
-          ...everyHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),
+          ...intervalHours.map((n) => ({ value: String(n), label: say("source.every.hours", { n }) })),
         ]}
         allowDeselect={false}
       />
@@ -298,18 +302,18 @@ function Times({
   );
 }
 
-interface MappingProps {
+interface AttributeMappingProps {
   readonly directory: Directory;
   readonly change: (directory: Directory) => void;
-  /** Attributes of the people that were tried. */
-  readonly attributes: Trial["attributes"];
+  /** Attributes found on the sample users, offered as suggestions. */
+  readonly attributes: TrialResult["attributes"];
 }
 
-function Mapping({ directory, change, attributes }: MappingProps) {
+function AttributeMapping({ directory, change, attributes }: AttributeMappingProps) {
   const { say } = useWords();
-  const { data: known } = useQuery(presetsAsked);
-  const preset = known?.find(({ name }) => name === directory.preset);
-  const set = (field: "filter" | "groupNames" | "authority", value: string): void => {
+  const { data: knownPresets } = useQuery(presetsQuery);
+  const preset = knownPresets?.find(({ name }) => name === directory.preset);
+  const setField = (field: "filter" | "groupNames" | "authority", value: string): void => {
     const { [field]: _before, ...rest } = directory;
     change(value === "" ? rest : { ...rest, [field]: value });
   };
@@ -318,9 +322,9 @@ function Mapping({ directory, change, attributes }: MappingProps) {
       <TextInput
         label={say("source.filter")}
         value={directory.filter ?? preset?.filter ?? ""}
-        onChange={(event) => set("filter", event.currentTarget.value)}
+        onChange={(event) => setField("filter", event.currentTarget.value)}
         maxLength={4000}
-        {...plainText}
+        {...plainTextProps}
       />
       <Text size="sm">{say("source.mapping.hint")}</Text>
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
@@ -334,7 +338,7 @@ function Mapping({ directory, change, attributes }: MappingProps) {
             }
             data={attributes.map(({ name }) => name)}
             limit={20}
-            {...plainText}
+            {...plainTextProps}
           />
         ))}
       </SimpleGrid>
@@ -342,16 +346,16 @@ function Mapping({ directory, change, attributes }: MappingProps) {
         label={say("source.group-names")}
         description={say("source.group-names.hint")}
         value={directory.groupNames ?? ""}
-        onChange={(event) => set("groupNames", event.currentTarget.value)}
+        onChange={(event) => setField("groupNames", event.currentTarget.value)}
         maxLength={1000}
       />
       <Textarea
         label={say("source.authority")}
         value={directory.authority ?? ""}
-        onChange={(event) => set("authority", event.currentTarget.value)}
+        onChange={(event) => setField("authority", event.currentTarget.value)}
         autosize
         maxRows={6}
-        {...plainText}
+        {...plainTextProps}
       />
     </>
   );

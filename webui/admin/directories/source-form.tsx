@@ -1,21 +1,21 @@
-// Form for a directory or a list: how it is reached, whom it gives, and when it is read.
+// Form for a source of users, either an LDAP directory or a list file: its connection, mapping and schedule.
 import { Button, FileButton, Group, SegmentedControl, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
-import { TitledNameInput, titleOf } from "../parts/name-input.tsx";
-import { Remove } from "../parts/remove.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
 
 interface Props {
   readonly source?: SourceView;
-  /** Name of a new source, which is opened. */
+  /** Called after saving. For a new source it receives the name, so that the source can be opened. */
   readonly done: (name?: string) => void;
   readonly anew?: () => void;
 }
@@ -53,15 +53,15 @@ function DirectoryForm({ source, done, anew }: Props) {
   const [domains, setDomains] = useState(source?.domains.join(", ") ?? "");
   const [paused, setPaused] = useState(source?.paused ?? false);
   const [version] = useState(source?.version ?? 0);
-  const { mutate, error, isPending } = useAct(
-    (seen: number) =>
-      ask("PUT /api/v1/sources/{source}", {
+  const { mutate, error, isPending } = useAction(
+    (baseVersion: number) =>
+      callApi("PUT /api/v1/sources/{source}", {
         params: { source: naming.name },
         body: {
-          title: titleOf(naming),
+          title: titleToStore(naming),
           directory,
           paused,
-          version: seen,
+          version: baseVersion,
           domains: domains.split(/[\s,;]+/).filter((each) => each !== ""),
           ...(password === "" ? {} : { password }),
         },
@@ -77,7 +77,7 @@ function DirectoryForm({ source, done, anew }: Props) {
     >
       <Stack>
         {source ? (
-          <Title value={naming.title} change={(title) => setNaming({ ...naming, title })} />
+          <TitleField value={naming.title} change={(title) => setNaming({ ...naming, title })} />
         ) : (
           <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
         )}
@@ -98,8 +98,8 @@ function DirectoryForm({ source, done, anew }: Props) {
             />
           }
         />
-        {source && <Pause paused={paused} change={setPaused} />}
-        <ToldOrConflict
+        {source && <PauseSwitch paused={paused} change={setPaused} />}
+        <ProblemOrConflict
           error={error}
           fields={[
             {
@@ -116,14 +116,14 @@ function DirectoryForm({ source, done, anew }: Props) {
           <Button type="submit" loading={isPending}>
             {say(source ? "page.save" : "source.add")}
           </Button>
-          {source && <RemoveSource source={source} done={done} />}
+          {source && <RemoveSourceButton source={source} done={done} />}
         </Group>
       </Stack>
     </form>
   );
 }
 
-function Title({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
+function TitleField({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
   const { say } = useWords();
   return (
     <TextInput
@@ -136,7 +136,13 @@ function Title({ value, change }: { readonly value: string; readonly change: (va
   );
 }
 
-function Pause({ paused, change }: { readonly paused: boolean; readonly change: (paused: boolean) => void }) {
+function PauseSwitch({
+  paused,
+  change,
+}: {
+  readonly paused: boolean;
+  readonly change: (paused: boolean) => void;
+}) {
   const { say } = useWords();
   return (
     <Switch
@@ -148,21 +154,24 @@ function Pause({ paused, change }: { readonly paused: boolean; readonly change: 
   );
 }
 
-/** A file that is brought here, or that a program puts into the box's folder; either way it is read again when it changes. */
+/**
+ * Form for a list file that is uploaded here or placed in the box's folder by a program. The box rereads it
+ * whenever it changes.
+ */
 function ListForm({ source, done }: Props) {
   const { say } = useWords();
   const [naming, setNaming] = useState({ name: source?.name ?? "", title: source?.title ?? "" });
   const [file, setFile] = useState(source?.list?.file ?? "");
   const { name } = naming;
-  const save = useAct(
+  const save = useAction(
     () =>
-      ask("PUT /api/v1/sources/{source}", {
+      callApi("PUT /api/v1/sources/{source}", {
         params: { source: name },
-        body: { title: titleOf(naming), list: { ...source?.list, file: file || `${name}.csv` } },
+        body: { title: titleToStore(naming), list: { ...source?.list, file: file || `${name}.csv` } },
       }),
     () => done(source ? undefined : name),
   );
-  const bring = useAct(
+  const upload = useAction(
     (list: File) =>
       sendFile(new XMLHttpRequest(), `/api/v1/sources/${name}/file`, list, () => undefined, {
         "content-type": "application/octet-stream",
@@ -178,18 +187,18 @@ function ListForm({ source, done }: Props) {
     >
       <Stack>
         {source ? (
-          <Title value={naming.title} change={(title) => setNaming({ ...naming, title })} />
+          <TitleField value={naming.title} change={(title) => setNaming({ ...naming, title })} />
         ) : (
           <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
         )}
         <Group>
-          <FileButton onChange={(list) => list && bring.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
+          <FileButton onChange={(list) => list && upload.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
             {(props) => (
               <Button
                 {...props}
                 leftSection={<IconUpload size={18} aria-hidden />}
                 disabled={name === ""}
-                loading={bring.isPending}
+                loading={upload.isPending}
               >
                 {say("source.bring")}
               </Button>
@@ -207,28 +216,31 @@ function ListForm({ source, done }: Props) {
           onChange={(event) => setFile(event.currentTarget.value)}
           maxLength={120}
         />
-        <ProblemNotice error={save.error ?? bring.error} />
+        <ProblemNotice error={save.error ?? upload.error} />
         <Group justify="space-between">
           <Button type="submit" variant="default" loading={save.isPending}>
             {say("page.save")}
           </Button>
-          {source && <RemoveSource source={source} done={done} />}
+          {source && <RemoveSourceButton source={source} done={done} />}
         </Group>
       </Stack>
     </form>
   );
 }
 
-function RemoveSource({ source, done }: { readonly source: SourceView; readonly done: () => void }) {
+function RemoveSourceButton({ source, done }: { readonly source: SourceView; readonly done: () => void }) {
   const { say } = useWords();
   const { name, title = name, order, domains, paused, directory, list } = source;
   const params = { source: name };
   const options = directory ? { directory } : list ? { list } : {};
   return (
-    <Remove
-      act={() => ask("DELETE /api/v1/sources/{source}", { params })}
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/sources/{source}", { params })}
       back={() =>
-        ask("PUT /api/v1/sources/{source}", { params, body: { title, order, domains, paused, ...options } })
+        callApi("PUT /api/v1/sources/{source}", {
+          params,
+          body: { title, order, domains, paused, ...options },
+        })
       }
       sentence={say("source.removed", { name: title })}
       done={done}

@@ -1,25 +1,26 @@
-// Last reading of a source: its result, the people it could not take, and the question of the brake with their names.
+// Shows the last sync of a user source: its result, the rejected users, and the confirmation needed when many
+// users would be closed.
 import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
 import { IconListSearch, IconRefresh } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import type { SourcePreview, SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Needs, State, ProblemNotice } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { collatorOf } from "../../shared/table-view.ts";
-import { When } from "../../shared/when.tsx";
+import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
-/** Returns the tone of a source's state, by its last run and whether it is paused. */
+/** Returns the colour tone for a source, from its last sync and whether it is paused. */
 export function toneOfSource({ paused, run }: SourceView): Tone {
   if (run?.endedAt === undefined) return run === undefined ? "unknown" : "waiting";
   if (run.awaits !== undefined || run.problem) return "needs";
   return paused ? "unknown" : "ready";
 }
 
-/** Says the state of a source in words, with the progress of a run that is under way. */
-export function stateOfSource({ say }: Words, { paused, run }: SourceView): string {
+/** Describes a source's state, including the progress of a running sync. */
+export function describeSourceState({ say }: Words, { paused, run }: SourceView): string {
   if (run === undefined) return say(paused ? "source.state.paused" : "source.state.never");
   if (run.endedAt === undefined) {
     const { read = 0, done = 0, total } = run.progress ?? {};
@@ -31,36 +32,36 @@ export function stateOfSource({ say }: Words, { paused, run }: SourceView): stri
   return say(paused ? "source.state.paused" : "source.state.ready");
 }
 
-/** Shows the last run of a source, with buttons to read it now or to preview a run. */
+/** Shows a source's last sync, with buttons to sync now or preview a sync. */
 export function SourceLastRun({ source }: { readonly source: SourceView }) {
   const words = useWords();
   const { say } = words;
   const { run } = source;
   const isRunning = run !== undefined && run.endedAt === undefined;
-  const read = useAct(() =>
-    ask("POST /api/v1/sources/{source}/runs", { params: { source: source.name }, body: {} }),
+  const sync = useAction(() =>
+    callApi("POST /api/v1/sources/{source}/runs", { params: { source: source.name }, body: {} }),
   );
   const preview = useMutation({
-    mutationFn: () => ask("POST /api/v1/sources/{source}/preview", { params: { source: source.name } }),
+    mutationFn: () => callApi("POST /api/v1/sources/{source}/preview", { params: { source: source.name } }),
   });
   return (
     <Stack mb="lg" component="section" aria-label={say("source.last")}>
       <Group gap="xs">
-        <State tone={toneOfSource(source)}>{stateOfSource(words, source)}</State>
-        {run?.endedAt !== undefined && <When at={run.endedAt} />}
+        <StatusBadge tone={toneOfSource(source)}>{describeSourceState(words, source)}</StatusBadge>
+        {run?.endedAt !== undefined && <RelativeTime at={run.endedAt} />}
         {run?.counts && !run.problem && <Text size="sm">{say("source.counts", run.counts)}</Text>}
       </Group>
-      {run?.problem && <Needs>{run.problem.sentence}</Needs>}
-      {run?.awaits !== undefined && <Brake source={source.name} leavers={run.awaits} />}
-      <Refused source={source} />
+      {run?.problem && <ErrorAlert>{run.problem.sentence}</ErrorAlert>}
+      {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
+      <LastRunRejections source={source} />
       <Group gap="xs">
         <Button
           variant="default"
           leftSection={<IconRefresh size={18} aria-hidden />}
-          loading={read.isPending || isRunning}
+          loading={sync.isPending || isRunning}
           onClick={() => {
             preview.reset();
-            read.mutate();
+            sync.mutate();
           }}
         >
           {say("source.read")}
@@ -74,14 +75,14 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
           {say("source.preview")}
         </Button>
       </Group>
-      {preview.isPending && <Reading />}
-      <ProblemNotice error={read.error ?? preview.error} />
-      {preview.data && !preview.isPending && <Outlook preview={preview.data} />}
+      {preview.isPending && <PreviewSpinner />}
+      <ProblemNotice error={sync.error ?? preview.error} />
+      {preview.data && !preview.isPending && <SyncPreview preview={preview.data} />}
     </Stack>
   );
 }
 
-function Reading() {
+function PreviewSpinner() {
   const { say } = useWords();
   return (
     <Group gap="xs" role="status">
@@ -91,11 +92,11 @@ function Reading() {
   );
 }
 
-/** Result of a run that has not been made. */
-function Outlook({ preview }: { readonly preview: SourcePreview }) {
+/** Shows what a sync would change, without applying it. */
+function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
   const { say } = useWords();
   const { problem, added, changed, left, refused } = preview;
-  if (problem) return <Needs>{problem.sentence}</Needs>;
+  if (problem) return <ErrorAlert>{problem.sentence}</ErrorAlert>;
   const parts = [
     { n: added.n, sentence: say("source.preview.added", { n: added.n }), names: added.names },
     { n: changed.n, sentence: say("source.preview.changed", { n: changed.n }), names: changed.names },
@@ -107,15 +108,15 @@ function Outlook({ preview }: { readonly preview: SourcePreview }) {
       {parts.map(({ n, sentence, names }) => (
         <div key={sentence}>
           <Text fw={550}>{sentence}</Text>
-          <Names names={names} n={n} />
+          <NameList names={names} n={n} />
         </div>
       ))}
-      <RefusedPeople refused={refused} />
+      <RejectedUsers refused={refused} />
     </Stack>
   );
 }
 
-function Names({ names, n }: { readonly names: readonly string[]; readonly n: number }) {
+function NameList({ names, n }: { readonly names: readonly string[]; readonly n: number }) {
   const { say, language } = useWords();
   return (
     <section
@@ -132,13 +133,20 @@ function Names({ names, n }: { readonly names: readonly string[]; readonly n: nu
   );
 }
 
-/** So many are gone that an administrator has to look: their names are read anew, and one press closes them. */
-function Brake({ source, leavers }: { readonly source: string; readonly leavers: number }) {
+/**
+ * Safety stop for a sync that would close many accounts. The administrator can list the affected users and
+ * confirm the closure.
+ */
+function MassClosureWarning({ source, leavers }: { readonly source: string; readonly leavers: number }) {
   const { say } = useWords();
   const params = { source };
-  const who = useMutation({ mutationFn: () => ask("POST /api/v1/sources/{source}/preview", { params }) });
-  const leave = useAct(() => ask("POST /api/v1/sources/{source}/runs", { params, body: { leavers } }));
-  const { left } = who.data ?? {};
+  const preview = useMutation({
+    mutationFn: () => callApi("POST /api/v1/sources/{source}/preview", { params }),
+  });
+  const confirmClosure = useAction(() =>
+    callApi("POST /api/v1/sources/{source}/runs", { params, body: { leavers } }),
+  );
+  const { left } = preview.data ?? {};
   return (
     <Alert
       color="red"
@@ -149,39 +157,39 @@ function Brake({ source, leavers }: { readonly source: string; readonly leavers:
         <Text size="sm">
           {say("source.brake.hint")} {say("source.brake.credit")}
         </Text>
-        {left && <Names {...left} />}
+        {left && <NameList {...left} />}
         <Group gap="xs">
           {!left && (
-            <Button variant="default" loading={who.isPending} onClick={() => who.mutate()}>
+            <Button variant="default" loading={preview.isPending} onClick={() => preview.mutate()}>
               {say("source.brake.who")}
             </Button>
           )}
           <Button
             variant="default"
             c="var(--quoin-danger)"
-            loading={leave.isPending}
-            onClick={() => leave.mutate()}
+            loading={confirmClosure.isPending}
+            onClick={() => confirmClosure.mutate()}
           >
             {say("source.brake.yes", { n: leavers })}
           </Button>
         </Group>
-        <ProblemNotice error={who.error ?? leave.error} />
+        <ProblemNotice error={preview.error ?? confirmClosure.error} />
       </Stack>
     </Alert>
   );
 }
 
-function Refused({ source: { name, run } }: { readonly source: SourceView }) {
+function LastRunRejections({ source: { name, run } }: { readonly source: SourceView }) {
   const { data } = useQuery({
     queryKey: ["sources", name, run?.run, run?.endedAt],
-    queryFn: () => ask("GET /api/v1/sources/{source}", { params: { source: name } }),
+    queryFn: () => callApi("GET /api/v1/sources/{source}", { params: { source: name } }),
     enabled: (run?.counts?.refused ?? 0) > 0,
   });
-  return <RefusedPeople refused={data?.refused ?? []} />;
+  return <RejectedUsers refused={data?.refused ?? []} />;
 }
 
-/** Lists the rows that a source could not take, each with its reason. */
-export function RefusedPeople({ refused }: { readonly refused: SourcePreview["refused"] }) {
+/** Lists the rows that a sync rejected, each with its reason. */
+export function RejectedUsers({ refused }: { readonly refused: SourcePreview["refused"] }) {
   const { say } = useWords();
   if (refused.length === 0) return null;
   return (

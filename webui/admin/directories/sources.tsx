@@ -1,35 +1,36 @@
-// Page of directories and lists that people come from: how the last reading went, and each one's settings beside it.
+// Page of user sources (directories and list files): shows each one's last sync, and its settings in a
+// drawer.
 import { Anchor, Button, Group, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
-import { State } from "../../shared/states.tsx";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { sourcesAsked } from "./queries.ts";
-import { Anew } from "../parts/conflict.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
-import { SourceLastRun, stateOfSource, toneOfSource } from "./source-run.tsx";
+import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.tsx";
 
-export function Sources() {
+export function SourcesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: sources, error, refetch } = useQuery(sourcesAsked);
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = sources?.find(({ name }) => name === beside.open);
-  if (error && !sources) return <Failed error={error} again={() => void refetch()} />;
+  const { data: sources, error, refetch } = useQuery(sourcesQuery);
+  const aside = useAside();
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = sources?.find(({ name }) => name === aside.open);
+  if (error && !sources) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.sources")} hint={say("source.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("source.add")}
         </Button>
       </PageHead>
@@ -40,21 +41,21 @@ export function Sources() {
         keyOf={({ name }) => name}
         empty={{ title: say("source.none"), hint: say("source.none.hint") }}
       />
-      <Aside title={say("source.add")} opened={beside.adding} close={beside.close} size={640}>
-        <SourceForm done={(name) => (name === undefined ? beside.close() : beside.show(name))} />
+      <Aside title={say("source.add")} opened={aside.adding} close={aside.close} size={640}>
+        <SourceForm done={(name) => (name === undefined ? aside.close() : aside.show(name))} />
       </Aside>
       <Aside
-        title={chosen?.title ?? chosen?.name ?? ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
         size={640}
       >
-        {chosen && (
+        {selected && (
           <>
-            <SourceLastRun source={chosen} />
-            <Anew key={chosen.name}>
-              {(anew) => <SourceForm source={chosen} done={beside.close} anew={anew} />}
-            </Anew>
+            <SourceLastRun source={selected} />
+            <ReloadableForm key={selected.name}>
+              {(reload) => <SourceForm source={selected} done={aside.close} anew={reload} />}
+            </ReloadableForm>
           </>
         )}
       </Aside>
@@ -62,7 +63,7 @@ export function Sources() {
   );
 }
 
-function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<SourceView>[] {
+function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Column<SourceView>[] {
   const { say } = words;
   return [
     {
@@ -78,11 +79,11 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
     {
       key: "state",
       head: say("source.last"),
-      text: (source) => stateOfSource(words, source),
+      text: (source) => describeSourceState(words, source),
       show: (source) => (
         <Group gap="xs">
-          <State tone={toneOfSource(source)}>{stateOfSource(words, source)}</State>
-          {source.run && <When at={source.run.endedAt ?? source.run.startedAt} />}
+          <StatusBadge tone={toneOfSource(source)}>{describeSourceState(words, source)}</StatusBadge>
+          {source.run && <RelativeTime at={source.run.endedAt ?? source.run.startedAt} />}
         </Group>
       ),
     },

@@ -1,10 +1,11 @@
-// Acts of the console's search, each with the sentence that is read before it is done, and its notice and undo afterwards.
+// Commands that run from the console's search field. Each has a confirmation text, a success message and
+// possibly an undo.
 import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { ask, newKey } from "../../shared/api.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import type { Words } from "../../shared/words.tsx";
 import { undoWithinS } from "../jobs/job-delete.tsx";
-import { numberOf, titleOf } from "../jobs/job-words.ts";
+import { formatJobNumber, formatJobTitle } from "../jobs/job-words.ts";
 
 export interface CommandResult {
   readonly sentence: string;
@@ -16,18 +17,23 @@ export interface PaletteCommand {
   readonly id: string;
   readonly name: string;
   readonly more?: string;
-  /** Everything that will be, exactly. */
+  /** Confirmation text that states exactly what the command will do. */
   readonly sentence: string;
-  /** Under one key it is done once. */
+  /** Runs the command. `key` is an idempotency key, so a retry has no further effect. */
   readonly act: (key: string) => Promise<CommandResult>;
 }
 
 type Amount = UserView["balance"];
 
 /** Builds the command that adds credit to a user's account; an empty reason becomes the default one. */
-export function topUp({ say, money }: Words, user: UserView, amount: Amount, given: string): PaletteCommand {
+export function buildTopUpCommand(
+  { say, money }: Words,
+  user: UserView,
+  amount: Amount,
+  typedReason: string,
+): PaletteCommand {
   const { login, name, balance } = user;
-  const reason = given === "" ? say("admin.find.top-up.reason") : given;
+  const reason = typedReason === "" ? say("admin.find.top-up.reason") : typedReason;
   const params = { login };
   return {
     id: `top-up ${user.id}`,
@@ -42,24 +48,24 @@ export function topUp({ say, money }: Words, user: UserView, amount: Amount, giv
       reason,
     }),
     act: async (key) => {
-      const now = await ask("POST /api/v1/users/{login}/top-ups", {
+      const result = await callApi("POST /api/v1/users/{login}/top-ups", {
         params,
         body: { amount, reason } as never,
         key,
       });
-      const undoing = newKey();
+      const undoKey = newIdempotencyKey();
       return {
         sentence: say("admin.credit.top-up.done", {
           name,
           amount: money(amount),
-          balance: money(now.balance),
+          balance: money(result.balance),
         }),
-        // Rows of the ledger stay: the undo is a row of its own.
+        // Ledger rows are never deleted, so the undo adds an opposite adjustment.
         undo: () =>
-          ask("POST /api/v1/users/{login}/adjustments", {
+          callApi("POST /api/v1/users/{login}/adjustments", {
             params,
             body: { amount: -amount, reason: say("acts.undone") } as never,
-            key: undoing,
+            key: undoKey,
           }),
       };
     },
@@ -69,14 +75,14 @@ export function topUp({ say, money }: Words, user: UserView, amount: Amount, giv
 export type PricedPlace = JobPlace & { readonly price: number };
 
 /** Builds the command that releases a job at a printer, for the price shown. */
-export function release(
+export function buildReleaseCommand(
   words: Words,
   job: JobView & { readonly login: string },
   place: PricedPlace,
   state: string,
 ): PaletteCommand {
   const { say, money, printerName } = words;
-  const number = numberOf(job);
+  const number = formatJobNumber(job);
   const { printer, price: shown } = place;
   return {
     id: `release ${job.id} ${printer}`,
@@ -84,7 +90,7 @@ export function release(
     more: job.login,
     sentence: say("admin.find.release.sure", {
       number,
-      title: titleOf(words, job),
+      title: formatJobTitle(words, job),
       login: job.login,
       printer: printerName(printer),
       state,
@@ -92,7 +98,7 @@ export function release(
     }),
     act: async (key) => {
       const body = { printer, shown };
-      const { reserved } = await ask("POST /api/v1/jobs/{job}/release", {
+      const { reserved } = await callApi("POST /api/v1/jobs/{job}/release", {
         params: { job: job.id },
         body,
         key,
@@ -105,22 +111,22 @@ export function release(
 }
 
 /** Builds the command that deletes a job, with an undo while the deletion is pending. */
-export function remove(words: Words, job: JobView, reason: string): PaletteCommand {
+export function buildDeleteCommand(words: Words, job: JobView, reason: string): PaletteCommand {
   const { say } = words;
   const params = { job: job.id };
-  const number = numberOf(job);
+  const number = formatJobNumber(job);
   return {
     id: `delete ${job.id}`,
     name: say("admin.find.delete.it", { number }),
     more: job.login ?? job.named,
     sentence: say("admin.find.delete.sure", {
       number,
-      title: titleOf(words, job),
+      title: formatJobTitle(words, job),
       login: job.login ?? job.named,
       reason,
     }),
     act: async () => {
-      const { pending, sentence = say("acts.jobs.deleted", { n: 1 }) } = await ask(
+      const { pending, sentence = say("acts.jobs.deleted", { n: 1 }) } = await callApi(
         "DELETE /api/v1/jobs/{job}",
         {
           params,
@@ -130,7 +136,7 @@ export function remove(words: Words, job: JobView, reason: string): PaletteComma
       if (!pending) return { sentence };
       return {
         sentence,
-        undo: () => ask("POST /api/v1/jobs/{job}/keep", { params }),
+        undo: () => callApi("POST /api/v1/jobs/{job}/keep", { params }),
         withinMs: undoWithinS * 1_000,
       };
     },

@@ -1,33 +1,33 @@
-// Confirmation before an act of the search: the whole sentence, and two buttons.
+// Confirmation step for a command from the search field: its full description and two buttons.
 import { Button, Group, Stack, Text } from "@mantine/core";
-import { useMoneyAct } from "../../shared/act.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { PaletteCommand } from "./commands.ts";
 
 export interface CommandControls {
-  readonly act: (deed: PaletteCommand) => void;
+  readonly act: (command: PaletteCommand) => void;
   readonly forget: () => void;
   readonly error: unknown;
   readonly isPending: boolean;
-  /** The line broke at least once; it is tried on. */
+  /** The connection failed at least once and the request is being retried. */
   readonly isLost: boolean;
 }
 
-/** Runs a command once, however often it is asked for while it runs, and offers the undo where there is one. */
-export function useDeed(done: () => void): CommandControls {
-  const undo = useUndo();
-  const { mutate, reset, error, isPending, failureCount } = useMoneyAct(
-    (deed: PaletteCommand, key) => deed.act(key),
-    (came) => {
-      undo(came);
+/** Runs a command, ignores repeated requests while it is running, and offers its undo if it has one. */
+export function useCommandRunner(done: () => void): CommandControls {
+  const showToast = useToast();
+  const { mutate, reset, error, isPending, failureCount } = useIdempotentAction(
+    (command: PaletteCommand, key) => command.act(key),
+    (result) => {
+      showToast(result);
       done();
     },
   );
   return {
-    act: (deed) => {
-      if (!isPending) mutate(deed);
+    act: (command) => {
+      if (!isPending) mutate(command);
     },
     forget: () => {
       if (error) reset();
@@ -38,9 +38,9 @@ export function useDeed(done: () => void): CommandControls {
   };
 }
 
-/** Shows the sentence of a command, with buttons to run it or go back. */
-export function Confirm({
-  deed,
+/** Shows what a command will do, with buttons to run it or go back. */
+export function CommandConfirmation({
+  deed: command,
   doing,
   back,
 }: {
@@ -50,10 +50,10 @@ export function Confirm({
 }) {
   const { say } = useWords();
   return (
-    // The hands stay in the field, which has the keys.
+    // Keep the focus in the search field, which handles Enter and Escape.
     <Stack gap="sm" p="xs" onMouseDown={(event) => event.preventDefault()}>
       <Text fw={550} className="figures" style={{ overflowWrap: "anywhere" }}>
-        {deed.sentence}
+        {command.sentence}
       </Text>
       {doing.isLost && <Text size="sm">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>}
       <ProblemNotice error={doing.error} />
@@ -65,7 +65,7 @@ export function Confirm({
           <Button variant="default" disabled={doing.isPending} onClick={back}>
             {say("admin.find.back")}
           </Button>
-          <Button loading={doing.isPending} onClick={() => doing.act(deed)}>
+          <Button loading={doing.isPending} onClick={() => doing.act(command)}>
             {say("admin.find.do")}
           </Button>
         </Group>

@@ -1,5 +1,5 @@
-// Search of the console (Ctrl-K): any record by a few letters, arrow keys and Enter; or an act in words, which is read before a second
-// Enter does it.
+// The console's search field (Ctrl-K). It finds any record from a few letters, and runs typed commands after
+// a second Enter confirms them.
 import { Combobox, type ComboboxStore, Kbd, TextInput, useCombobox, VisuallyHidden } from "@mantine/core";
 import { useHotkeys } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
@@ -7,28 +7,28 @@ import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 
 import { useLocation } from "wouter";
 import { helpTab } from "../../shared/help.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Confirm, useDeed } from "./confirm.tsx";
+import { CommandConfirmation, useCommandRunner } from "./confirm.tsx";
 import classes from "./find.module.css";
-import { type Finding, type SearchResult, useFound } from "./results.ts";
+import { type SearchResult, type SearchResults, useSearchResults } from "./results.ts";
 
-export function Find() {
+export function SearchPalette() {
   const { say } = useWords();
   const field = useRef<HTMLInputElement>(null);
-  const box = useCombobox({ onDropdownClose: () => box.resetSelectedOption() });
-  const { typed, write, finding, deed, doing, choose, back, leave } = usePalette(box, field);
+  const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
+  const { typed, write, finding, deed, doing, choose, back, leave } = usePalette(combobox, field);
   useHotkeys([["mod+K", () => field.current?.select()]], []);
-  /** Before the box of options hears of it: while a sentence is read, Enter and Escape are about that. */
+  /** While a confirmation is shown, handle Enter and Escape here before the combobox sees them. */
   const onKeyDownCapture = (event: KeyboardEvent): void => {
     if (!deed || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
     event.stopPropagation();
     if (event.key === "Escape") back();
-    // A key held down says yes to nothing.
+    // Ignore auto-repeat, so that holding Enter down cannot confirm a command.
     else if (!event.repeat) doing.act(deed);
   };
   return (
     <Combobox
-      store={box}
+      store={combobox}
       onOptionSubmit={choose}
       withinPortal={false}
       width="min(480px, calc(100vw - 32px))"
@@ -47,11 +47,11 @@ export function Find() {
           value={typed}
           onChange={(event) => {
             write(event.currentTarget.value);
-            box.openDropdown();
+            combobox.openDropdown();
           }}
-          onFocus={() => box.openDropdown()}
-          onClick={() => box.openDropdown()}
-          onBlur={() => box.closeDropdown()}
+          onFocus={() => combobox.openDropdown()}
+          onClick={() => combobox.openDropdown()}
+          onBlur={() => combobox.closeDropdown()}
           onKeyDownCapture={onKeyDownCapture}
           onKeyDown={(event) => {
             if (event.key === "Escape") leave();
@@ -60,62 +60,65 @@ export function Find() {
           spellCheck={false}
         />
       </Combobox.Target>
-      {/* Said while the hands stay in the field. */}
+      {/* Announces the confirmation or hint to screen readers, since the focus stays in the field. */}
       <VisuallyHidden role="status">
         {deed ? `${deed.sentence} ${say("admin.find.enter")}` : (finding.says ?? "")}
       </VisuallyHidden>
       <Combobox.Dropdown>
-        {deed ? <Confirm deed={deed} doing={doing} back={back} /> : <Choices {...finding} />}
+        {deed ? <CommandConfirmation deed={deed} doing={doing} back={back} /> : <ResultList {...finding} />}
       </Combobox.Dropdown>
     </Combobox>
   );
 }
 
-/** State of the search: text, results, and the act that waits for its confirmation. */
-function usePalette(box: ComboboxStore, field: RefObject<HTMLInputElement | null>) {
-  const [, go] = useLocation();
+/** State of the search: the text, the results, and the command awaiting confirmation. */
+function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement | null>) {
+  const [, navigate] = useLocation();
   const [typed, setTyped] = useState("");
-  const [chosen, setChosen] = useState<string>();
-  const finding = useFound(typed);
+  const [commandId, setCommandId] = useState<string>();
+  const finding = useSearchResults(typed);
   const found = finding.groups.flatMap((group) => group.found);
-  // Current version of the act: another person may change its subject while it is read.
-  const deed = found.flatMap((one) => ("deed" in one && one.deed.id === chosen ? [one.deed] : []))[0];
+  // Look the command up in the latest results, because someone may change its job or user while the
+  // confirmation is shown.
+  const pendingCommand = found.flatMap((result) =>
+    "deed" in result && result.deed.id === commandId ? [result.deed] : [],
+  )[0];
   const leave = (): void => {
     setTyped("");
-    setChosen(undefined);
-    box.closeDropdown();
+    setCommandId(undefined);
+    combobox.closeDropdown();
     field.current?.blur();
   };
-  const doing = useDeed(leave);
+  const doing = useCommandRunner(leave);
   const write = (text: string): void => {
     setTyped(text);
-    setChosen(undefined);
+    setCommandId(undefined);
     doing.forget();
   };
   const choose = (id: string): void => {
-    const one = found.find((each) => idOf(each) === id);
-    if (!one) return;
-    if ("type" in one) return write(one.type);
-    if ("deed" in one) return setChosen(one.deed.id);
+    const result = found.find((each) => idOf(each) === id);
+    if (!result) return;
+    if ("type" in result) return write(result.type);
+    if ("deed" in result) return setCommandId(result.deed.id);
     leave();
-    if ("help" in one) window.open(one.help, helpTab);
-    else go(one.at);
+    if ("help" in result) window.open(result.help, helpTab);
+    else navigate(result.at);
   };
   const [first] = found;
-  const top = first && idOf(first);
-  const isReading = deed !== undefined;
-  // Enter opens the best of the current results.
+  const topResultId = first && idOf(first);
+  const isConfirming = pendingCommand !== undefined;
+  // Preselect the best result, so that Enter opens it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the box of options is another object at each drawing
   useEffect(() => {
-    if (box.dropdownOpened && !isReading) box.selectFirstOption();
-  }, [top, typed, box.dropdownOpened, isReading]);
-  return { typed, write, finding, deed, doing, choose, leave, back: () => write(typed) };
+    if (combobox.dropdownOpened && !isConfirming) combobox.selectFirstOption();
+  }, [topResultId, typed, combobox.dropdownOpened, isConfirming]);
+  return { typed, write, finding, deed: pendingCommand, doing, choose, leave, back: () => write(typed) };
 }
 
 const idOf = (found: SearchResult): string =>
   "at" in found ? found.at : "help" in found ? found.help : "type" in found ? found.type : found.deed.id;
 
-function Choices({ groups, says }: Finding) {
+function ResultList({ groups, says }: SearchResults) {
   const { say } = useWords();
   if (groups.length === 0)
     return <Combobox.Empty className={classes.says}>{says ?? say("admin.find.none")}</Combobox.Empty>;
@@ -123,10 +126,10 @@ function Choices({ groups, says }: Finding) {
     <Combobox.Options mah={420} style={{ overflowY: "auto" }} aria-label={say("admin.find")}>
       {groups.map(({ title, found }) => (
         <Combobox.Group key={title} label={title}>
-          {found.map((one) => (
-            <Combobox.Option key={idOf(one)} value={idOf(one)} className={classes.found}>
-              <span dir="auto">{one.name}</span>
-              <span className={classes.more}>{one.more}</span>
+          {found.map((result) => (
+            <Combobox.Option key={idOf(result)} value={idOf(result)} className={classes.found}>
+              <span dir="auto">{result.name}</span>
+              <span className={classes.more}>{result.more}</span>
             </Combobox.Option>
           ))}
         </Combobox.Group>

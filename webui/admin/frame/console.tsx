@@ -1,4 +1,5 @@
-// The frame of the console: the menu on the left, a drawer where there is no room; on top the search, who is here, the language.
+// Layout of the admin console: the menu on the left (a drawer on narrow screens), and a header with the
+// search, the signed-in user and the language.
 import {
   ActionIcon,
   Anchor,
@@ -18,39 +19,47 @@ import { IconLogout } from "@tabler/icons-react";
 import { Link, Redirect, Route, Switch, useLocation } from "wouter";
 import { HelpButton, HelpLink } from "../../shared/help.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { Mark } from "../../shared/mark.tsx";
-import { Proof } from "../../shared/proof-dialog.tsx";
+import { Logo } from "../../shared/logo.tsx";
+import { ProofDialog } from "../../shared/proof-dialog.tsx";
 import { useSession, useSignOut } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
-import classes from "./console.module.css";
-import { Find } from "../find/find.tsx";
+import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
-import { OwnAccount } from "../sign-in/own-account.tsx";
+import {
+  consolePages,
+  filterMenu,
+  findFix,
+  findHelp,
+  findMenuEntry,
+  mayOpenPage,
+  recordPages,
+} from "../pages.tsx";
+import { Aside } from "../parts/aside.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { OwnAccountButton } from "../sign-in/own-account.tsx";
+import classes from "./console.module.css";
 import { MyLanguage } from "./my-language.tsx";
 import { Navigation } from "./navigation.tsx";
 import { NoSuchPage } from "./no-such-page.tsx";
 import { PageTabs } from "./page-tabs.tsx";
-import { entryOf, findFix, findHelp, isOpen, menuFor, pages, records } from "../pages.tsx";
-import { usePermissions } from "../parts/permissions.tsx";
 
 const NeedsSecondFactor = lazySection(() =>
-  import("../sign-in/needs-second-factor.tsx").then((file) => file.NeedsSecondFactor),
+  import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),
 );
 
 export function Console() {
   const { needsSecondFactor } = useSession();
   const may = usePermissions();
   if (needsSecondFactor) return <NeedsSecondFactor />;
-  return may("console.open") ? <Frame /> : <NotYours />;
+  return may("console.open") ? <ConsoleLayout /> : <NoAccessNotice />;
 }
 
-function Frame() {
+function ConsoleLayout() {
   const { say } = useWords();
   const [opened, { toggle, close }] = useDisclosure(false);
   const may = usePermissions();
-  const shown = [...pages, ...records].filter((page) => isOpen(page, may));
-  const first = menuFor(may)[0]?.entries[0]?.pages[0]?.at;
+  const permittedPages = [...consolePages, ...recordPages].filter((page) => mayOpenPage(page, may));
+  const firstPageUrl = filterMenu(may)[0]?.entries[0]?.pages[0]?.at;
   return (
     <Box className={classes.frame}>
       <header className={classes.head}>
@@ -62,13 +71,13 @@ function Frame() {
           aria-label={say("admin.menu")}
         />
         <Link href="/admin" className={classes.mark} aria-label="Quoin">
-          <Mark />
+          <Logo />
           <Text fw={650} size="lg" c="var(--mantine-color-text)" visibleFrom="sm" component="span">
             Quoin
           </Text>
         </Link>
-        <Find />
-        <Who />
+        <SearchPalette />
+        <UserControls />
       </header>
       <nav className={classes.side} aria-label={say("admin.menu")}>
         <Navigation />
@@ -78,23 +87,23 @@ function Frame() {
           <Navigation chosen={close} />
         </nav>
         <Stack mt="lg" align="flex-start">
-          <OwnAccount />
+          <OwnAccountButton />
           <MyLanguage />
         </Stack>
       </Aside>
-      <Proof />
+      <ProofDialog />
       <main className={classes.main}>
-        <Tabs />
+        <CurrentPageTabs />
         <FindFixContext value={findFix}>
           <Switch>
-            {shown.map(({ at, Page }) => (
+            {permittedPages.map(({ at, Page }) => (
               <Route key={at} path={at}>
                 <Page />
               </Route>
             ))}
-            {first !== undefined && first !== "/admin" && (
+            {firstPageUrl !== undefined && firstPageUrl !== "/admin" && (
               <Route path="/admin">
-                <Redirect to={first} replace />
+                <Redirect to={firstPageUrl} replace />
               </Route>
             )}
             <Route>
@@ -107,13 +116,13 @@ function Frame() {
   );
 }
 
-function Tabs() {
-  const [here] = useLocation();
-  const entry = entryOf(here, usePermissions());
+function CurrentPageTabs() {
+  const [path] = useLocation();
+  const entry = findMenuEntry(path, usePermissions());
   return entry && entry.pages.length > 1 ? <PageTabs entry={entry} /> : null;
 }
 
-function Who() {
+function UserControls() {
   const { say } = useWords();
   const signOut = useSignOut();
   return (
@@ -122,9 +131,9 @@ function Who() {
         <MyLanguage />
       </Box>
       <Box visibleFrom="sm">
-        <OwnAccount />
+        <OwnAccountButton />
       </Box>
-      <Help />
+      <PageHelpButton />
       <Tooltip label={say("portal.leave")}>
         <ActionIcon
           variant="subtle"
@@ -140,14 +149,14 @@ function Who() {
   );
 }
 
-/** Opens the manual at the page that is shown. */
-function Help() {
-  const [here] = useLocation();
-  return <HelpButton place={findHelp(here)} />;
+/** Help button that opens the manual at the section about the current page. */
+function PageHelpButton() {
+  const [path] = useLocation();
+  return <HelpButton place={findHelp(path)} />;
 }
 
 /** Notice for a signed-in user without a role. */
-function NotYours() {
+function NoAccessNotice() {
   const { say } = useWords();
   const { name } = useSession();
   const signOut = useSignOut();
@@ -156,14 +165,14 @@ function NotYours() {
       <Card bg="var(--quoin-card)" shadow="sm" p="lg" maw={440}>
         <Stack>
           <Group c="teal">
-            <Mark size={36} />
+            <Logo size={36} />
           </Group>
           <Title order={1} size="h3">
             {say("admin.not-yours", { name })}
           </Title>
           <Text>{say("admin.not-yours.hint")}</Text>
           <Group>
-            {/* Another face, another page: not the router's to open. */}
+            {/* The portal is a separate app, so use a plain link instead of the router. */}
             <Button component="a" href="/">
               {say("admin.not-yours.portal")}
             </Button>

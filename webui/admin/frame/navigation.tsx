@@ -1,13 +1,13 @@
-// Menu of the console: its heads, the open one with its pages, and counts of open tasks.
+// The console's menu: its sections, the pages of the open section, and counts of open tasks.
 import { Badge } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "../parts/queries.ts";
-import classes from "./console.module.css";
+import { filterMenu, type MenuSectionSpec } from "../pages.tsx";
 import type { MenuEntry } from "../parts/console-page.ts";
-import { type MenuHead, menuFor } from "../pages.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { statusQuery } from "../parts/queries.ts";
+import classes from "./console.module.css";
 
 interface Props {
   readonly chosen?: () => void;
@@ -17,8 +17,8 @@ export function Navigation(props: Props) {
   const may = usePermissions();
   return (
     <div className={classes.heads}>
-      {menuFor(may).map((head) => (
-        <Head key={head.key} head={head} {...props} />
+      {filterMenu(may).map((head) => (
+        <MenuSection key={head.key} head={head} {...props} />
       ))}
     </div>
   );
@@ -27,13 +27,13 @@ export function Navigation(props: Props) {
 /** An entry leads to its first page. */
 const addressOf = (entry: MenuEntry | undefined): string => entry?.pages[0]?.at ?? "/admin";
 
-const isWithin = (here: string, { pages }: MenuEntry): boolean =>
-  pages.some(({ at }) => here === at || (at !== "/admin" && here.startsWith(`${at}/`)));
+const isWithin = (path: string, { pages }: MenuEntry): boolean =>
+  pages.some(({ at }) => path === at || (at !== "/admin" && path.startsWith(`${at}/`)));
 
-function Head({ head: { key, Icon, entries }, chosen }: Props & { readonly head: MenuHead }) {
+function MenuSection({ head: { key, Icon, entries }, chosen }: Props & { readonly head: MenuSectionSpec }) {
   const { say } = useWords();
-  const [here] = useLocation();
-  const isOpen = entries.some((entry) => isWithin(here, entry));
+  const [path] = useLocation();
+  const isOpen = entries.some((entry) => isWithin(path, entry));
   const isPage = entries.length === 1 && isOpen;
   return (
     <div>
@@ -49,7 +49,7 @@ function Head({ head: { key, Icon, entries }, chosen }: Props & { readonly head:
         <span>{say(key)}</span>
         {key === "menu.jobs" && (
           <Allowed to="jobs.change">
-            <Unclaimed />
+            <UnclaimedBadge />
           </Allowed>
         )}
       </Link>
@@ -57,7 +57,7 @@ function Head({ head: { key, Icon, entries }, chosen }: Props & { readonly head:
         <ul className={classes.pages} hidden={!isOpen}>
           {entries.map((entry) => (
             <li key={entry.key}>
-              <Entry entry={entry} isHere={isWithin(here, entry)} chosen={chosen} />
+              <MenuLink entry={entry} isHere={isWithin(path, entry)} chosen={chosen} />
             </li>
           ))}
         </ul>
@@ -66,13 +66,13 @@ function Head({ head: { key, Icon, entries }, chosen }: Props & { readonly head:
   );
 }
 
-interface EntryProps {
+interface MenuLinkProps {
   readonly entry: MenuEntry;
   readonly isHere: boolean;
   readonly chosen: (() => void) | undefined;
 }
 
-function Entry({ entry, isHere, chosen }: EntryProps) {
+function MenuLink({ entry, isHere, chosen }: MenuLinkProps) {
   const { say } = useWords();
   return (
     <Link
@@ -88,9 +88,9 @@ function Entry({ entry, isHere, chosen }: EntryProps) {
 }
 
 /** Count of jobs that an administrator has to assign. */
-function Unclaimed() {
+function UnclaimedBadge() {
   const { count } = useWords();
-  const { data } = useQuery(statusAsked);
+  const { data } = useQuery(statusQuery);
   if (!data || data.jobs.unclaimed === 0) return null;
   return (
     <Badge variant="light" color="gray" c="var(--mantine-color-text)" className="figures" ml="auto">

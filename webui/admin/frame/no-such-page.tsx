@@ -1,7 +1,7 @@
-// Page for an unknown address, with the way out.
+// "Not found" page, with a link to the console's home page.
 import { Anchor } from "@mantine/core";
 import { Link } from "wouter";
-import { Empty } from "../../shared/empty.tsx";
+import { EmptyState } from "../../shared/empty.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 
@@ -10,11 +10,11 @@ export function NoSuchPage() {
   return (
     <>
       <PageHead title={say("admin.nowhere")} />
-      <Empty title={say("admin.nowhere.title")}>
+      <EmptyState title={say("admin.nowhere.title")}>
         <Anchor component={Link} href="/admin">
           {say("admin.nowhere.home")}
         </Anchor>
-      </Empty>
+      </EmptyState>
     </>
   );
 }

@@ -1,19 +1,19 @@
-// Tabs above pages that differ only by state or part; each has an address of its own.
+// Tabs that link the related pages of one menu entry, each with its own URL.
 import { useEffect, useRef } from "react";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import classes from "./page-tabs.module.css";
 import type { MenuEntry } from "../parts/console-page.ts";
+import classes from "./page-tabs.module.css";
 
 export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
   const { say } = useWords();
-  const [here] = useLocation();
+  const [path] = useLocation();
   const tabs = useRef<HTMLElement>(null);
-  // On a phone the later ones are beyond the edge.
+  // Scroll the current tab into view, because on a phone the later tabs are off-screen.
   useEffect(() => {
-    if (here)
+    if (path)
       tabs.current?.querySelector("[aria-current]")?.scrollIntoView({ inline: "center", block: "nearest" });
-  }, [here]);
+  }, [path]);
   return (
     <nav ref={tabs} className={classes.tabs} aria-label={say(entry.key)}>
       {entry.pages.map(({ at, label }) => (
@@ -21,8 +21,8 @@ export function PageTabs({ entry }: { readonly entry: MenuEntry }) {
           key={at}
           href={at}
           className={classes.tab}
-          data-here={here === at}
-          aria-current={here === at ? "page" : undefined}
+          data-here={path === at}
+          aria-current={path === at ? "page" : undefined}
         >
           {say(label)}
         </Link>

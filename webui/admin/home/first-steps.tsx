@@ -1,14 +1,14 @@
-// Leads back to a first run that was left half-way.
+// Notice that links back to the setup wizard if it was left unfinished.
 import { Alert, Button } from "@mantine/core";
 import { IconRoute } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { firstRunAsked } from "../system/queries.ts";
+import { firstRunQuery } from "../system/queries.ts";
 
-export function FirstSteps() {
+export function UnfinishedSetupNotice() {
   const { say } = useWords();
-  const { data: run } = useQuery(firstRunAsked);
+  const { data: run } = useQuery(firstRunQuery);
   if (!run?.open) return null;
   return (
     <Alert color="yellow" icon={<IconRoute aria-hidden />} title={say("first-run.title")}>

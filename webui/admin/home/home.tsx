@@ -1,74 +1,75 @@
-// Home page: today in four figures, thirty days as one chart, open tasks, and what works. One screen.
+// Console home page, kept to one screen: today's four key figures, a 30-day chart, open tasks and the system
+// status.
 import { Anchor, Button, Card, Grid, Group, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconBulb, IconChevronRight, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useContext, useState } from "react";
 import { Link } from "wouter";
-import type { FindingView, StatusView } from "../../../daemon/features/system/routes/status.ts";
 import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { Empty } from "../../shared/empty.tsx";
+import type { FindingView, StatusView } from "../../../daemon/features/system/routes/status.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { EmptyState } from "../../shared/empty.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { State, toneOfPrinter } from "../../shared/states.tsx";
 import { useSession } from "../../shared/session.tsx";
+import { StatusBadge, toneOfPrinter } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { printerAt } from "../parts/addresses.ts";
-import { printersAsked, statusAsked } from "../parts/queries.ts";
-import { findingsAsked, overviewAsked } from "./queries.ts";
 import { Budgets } from "../limits/budgets.tsx";
-import { BoxFacts } from "../system/box-facts.tsx";
-import { fewOfEach, urgentFew } from "./few.ts";
-import { FirstSteps } from "./first-steps.tsx";
-import { FindFixContext } from "./fixes.ts";
-import classes from "./home.module.css";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { ReportPart } from "../reports/report-part.tsx";
-import { useWordOfPrinter } from "../printers/printer-words.ts";
+import { printersQuery, statusQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
+import { printerUrl } from "../parts/urls.ts";
+import { usePrinterStateLabel } from "../printers/printer-words.ts";
+import { ReportExcerpt } from "../reports/report-part.tsx";
+import { BoxFacts } from "../system/box-facts.tsx";
+import { UnfinishedSetupNotice } from "./first-steps.tsx";
+import { FindFixContext } from "./fixes.ts";
+import classes from "./home.module.css";
+import { findingsQuery, overviewQuery } from "./queries.ts";
+import { limitPerKind, limitUrgentFirst } from "./shorten-lists.ts";
 
-/** A site of three hundred printers has one first page, too. */
-const mostAlike = 3;
-const mostPrinters = 8;
+/** Limits that keep the page to one screen even with 300 printers. */
+const maxFindingsPerCode = 3;
+const maxPrinters = 8;
 
 /** Height of the chart with its legend, so that nothing moves when it loads. */
 const monthHeight = 292;
-const Month = lazySection(() => import("./month.tsx").then((file) => file.Month), monthHeight);
+const MonthChart = lazySection(() => import("./month.tsx").then((file) => file.MonthChart), monthHeight);
 
-export function Home() {
+export function HomePage() {
   const { say } = useWords();
   const { name } = useSession();
-  const { data: status, error, refetch } = useQuery(statusAsked);
+  const { data: status, error, refetch } = useQuery(statusQuery);
   const may = usePermissions();
   const seesBox = may("box.see");
   const seesReports = may("reports.see");
-  const { data: findings } = useQuery({ ...findingsAsked, enabled: seesBox });
-  const { data: overview } = useQuery({ ...overviewAsked, enabled: seesReports });
-  if (error && !status) return <Failed error={error} again={() => void refetch()} />;
+  const { data: findings } = useQuery({ ...findingsQuery, enabled: seesBox });
+  const { data: overview } = useQuery({ ...overviewQuery, enabled: seesReports });
+  if (error && !status) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.home.hello", { name })} />
       <Stack>
         <Allowed to="settings.change">
-          <FirstSteps />
+          <UnfinishedSetupNotice />
         </Allowed>
-        {overview ? <Today days={overview.days} /> : seesReports && <Skeleton h={116} />}
+        {overview ? <TodayFigures days={overview.days} /> : seesReports && <Skeleton h={116} />}
         <Grid gap="md">
           <Grid.Col span={{ base: 12, lg: 7 }} order={{ base: 2, lg: 1 }}>
             <Stack>
               {seesReports && (
                 <Section title={say("overview.month")}>
-                  {overview ? <Month days={overview.days} /> : <Skeleton h={monthHeight} />}
+                  {overview ? <MonthChart days={overview.days} /> : <Skeleton h={monthHeight} />}
                 </Section>
               )}
               <Allowed to="reports.see">
                 <Budgets />
-                <ReportPart name="departments" />
+                <ReportExcerpt name="departments" />
               </Allowed>
               <Allowed to="printers.see">
                 <Section title={say("overview.works")}>
-                  <PrintersNow />
+                  <PrinterStates />
                   {seesBox && (status ? <BoxFacts status={status} brief /> : <Skeleton h={120} />)}
                 </Section>
               </Allowed>
@@ -82,7 +83,7 @@ export function Home() {
                 </Section>
               )}
               <Section title={say("overview.waiting")}>
-                {status ? <Waiting status={status} /> : <Skeleton h={120} />}
+                {status ? <CurrentCounts status={status} /> : <Skeleton h={120} />}
               </Section>
             </Stack>
           </Grid.Col>
@@ -92,37 +93,37 @@ export function Home() {
   );
 }
 
-/** Figures of today: documents, paper, income, price; beside each, the day before. */
-function Today({ days }: { readonly days: readonly DayView[] }) {
+/** Today's jobs, pages, payments and charges, each with yesterday's figure. */
+function TodayFigures({ days }: { readonly days: readonly DayView[] }) {
   const { say, count, money } = useWords();
   const today = days.at(-1);
-  const before = days.at(-2);
+  const yesterday = days.at(-2);
   if (!today) return null;
-  const pages = ({ mono, color }: DayView): number => mono + color;
+  const countPages = ({ mono, color }: DayView): number => mono + color;
   const figures = [
     {
       at: "/admin/jobs/ended",
       figure: count(today.jobs),
       word: say("overview.jobs", { n: today.jobs }),
-      was: before && count(before.jobs),
+      was: yesterday && count(yesterday.jobs),
     },
     {
       at: "/admin/jobs/ended",
-      figure: count(pages(today)),
-      word: `${say("overview.pages", { n: pages(today) })}${today.color > 0 ? ` · ${say("overview.in-color", { n: today.color })}` : ""}`,
-      was: before && count(pages(before)),
+      figure: count(countPages(today)),
+      word: `${say("overview.pages", { n: countPages(today) })}${today.color > 0 ? ` · ${say("overview.in-color", { n: today.color })}` : ""}`,
+      was: yesterday && count(countPages(yesterday)),
     },
     {
       at: "/admin/ledger",
       figure: money(today.paidIn),
       word: say("overview.paid-in"),
-      was: before && money(before.paidIn),
+      was: yesterday && money(yesterday.paidIn),
     },
     {
       at: "/admin/ledger",
       figure: money(today.charged),
       word: say("overview.charged"),
-      was: before && money(before.charged),
+      was: yesterday && money(yesterday.charged),
     },
   ];
   return (
@@ -157,8 +158,8 @@ function Today({ days }: { readonly days: readonly DayView[] }) {
   );
 }
 
-/** Jobs on their way now, each a link to its list. */
-function Waiting({ status: { jobs, users } }: { readonly status: StatusView }) {
+/** Current counts of jobs and users, each linking to its list. */
+function CurrentCounts({ status: { jobs, users } }: { readonly status: StatusView }) {
   const { say, count } = useWords();
   const owned = jobs.held - jobs.unclaimed;
   const may = usePermissions();
@@ -176,7 +177,7 @@ function Waiting({ status: { jobs, users } }: { readonly status: StatusView }) {
       n: jobs.unclaimed,
       word: say("admin.home.unclaimed", { n: jobs.unclaimed }),
     },
-    // Only a print room with orders has a line.
+    // The print room's line appears only when it has orders.
     ...(jobs.orders > 0
       ? ([
           {
@@ -208,13 +209,13 @@ function Waiting({ status: { jobs, users } }: { readonly status: StatusView }) {
 
 function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
   const { say } = useWords();
-  const [showsAll, showAll] = useState(false);
-  const needs = findings.filter(({ level }) => level === "needs");
-  const all = [...needs, ...findings.filter(({ level }) => level === "advice")];
-  const shown = showsAll ? all : fewOfEach(all, ({ code }) => code, mostAlike);
+  const [showsAll, setShowsAll] = useState(false);
+  const urgent = findings.filter(({ level }) => level === "needs");
+  const all = [...urgent, ...findings.filter(({ level }) => level === "advice")];
+  const shown = showsAll ? all : limitPerKind(all, ({ code }) => code, maxFindingsPerCode);
   return (
     <div>
-      {needs.length === 0 && (
+      {urgent.length === 0 && (
         <div className={classes.finding}>
           <IconCircleCheck color="var(--mantine-color-green-filled)" aria-hidden />
           <Text fw={550}>{say("admin.home.well")}</Text>
@@ -224,7 +225,7 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
         <Finding key={`${finding.code} ${finding.subject ?? ""}`} finding={finding} />
       ))}
       {shown.length < all.length && (
-        <Button variant="subtle" mt="sm" onClick={() => showAll(true)}>
+        <Button variant="subtle" mt="sm" onClick={() => setShowsAll(true)}>
           {say("overview.more", { n: all.length - shown.length })}
         </Button>
       )}
@@ -232,7 +233,10 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
   );
 }
 
-/** Shows a finding with the page where it is put right, or the command that does it on the machine; else with the box's advice. */
+/**
+ * Shows a finding with a link to the page that fixes it or the shell command that does, or else with the
+ * box's advice.
+ */
 function Finding({
   finding: { level, code, subject, sentence, remedy, command },
 }: {
@@ -241,22 +245,22 @@ function Finding({
   const { say } = useWords();
   const findFix = useContext(FindFixContext);
   const fix = findFix(code, subject);
-  const isNeed = level === "needs";
+  const isUrgent = level === "needs";
   return (
     <div className={classes.finding}>
-      {isNeed ? (
+      {isUrgent ? (
         <IconAlertTriangle color="var(--mantine-color-red-filled)" aria-hidden />
       ) : (
         <IconBulb color="var(--mantine-color-dimmed)" aria-hidden />
       )}
       <Stack gap="xs" align="flex-start">
-        <Text fw={isNeed ? 550 : 400}>{sentence}</Text>
+        <Text fw={isUrgent ? 550 : 400}>{sentence}</Text>
         {fix && (
-          <Button component={Link} href={fix.at} variant={isNeed ? "light" : "default"} size="xs">
+          <Button component={Link} href={fix.at} variant={isUrgent ? "light" : "default"} size="xs">
             {say(fix.label)}
           </Button>
         )}
-        {command !== undefined && <Copied label={say("overview.command")} value={command} />}
+        {command !== undefined && <CopyField label={say("overview.command")} value={command} />}
         {!fix && command === undefined && (
           <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
             {say("overview.machine", { remedy })}
@@ -267,27 +271,27 @@ function Finding({
   );
 }
 
-function PrintersNow() {
+function PrinterStates() {
   const { say, printerName } = useWords();
-  const wordOf = useWordOfPrinter();
-  const { data: printers } = useQuery(printersAsked);
+  const describePrinterState = usePrinterStateLabel();
+  const { data: printers } = useQuery(printersQuery);
   if (!printers) return <Skeleton h={80} />;
   if (printers.length === 0)
-    return <Empty title={say("admin.printers.none")}>{say("admin.printers.none.hint")}</Empty>;
-  const shown = urgentFew(printers, ({ state }) => toneOfPrinter(state) !== "ready", mostPrinters);
+    return <EmptyState title={say("admin.printers.none")}>{say("admin.printers.none.hint")}</EmptyState>;
+  const shown = limitUrgentFirst(printers, ({ state }) => toneOfPrinter(state) !== "ready", maxPrinters);
   return (
     <Stack gap="xs">
       {shown.map(({ name, makeModel, state, uri }) => (
         <Group key={name} justify="space-between" wrap="nowrap">
           <div style={{ minWidth: 0 }}>
-            <Anchor component={Link} href={printerAt(name)} fw={550}>
+            <Anchor component={Link} href={printerUrl(name)} fw={550}>
               {printerName(name)}
             </Anchor>
             <Text size="sm" c="dimmed" truncate>
               {makeModel}
             </Text>
           </div>
-          <State tone={toneOfPrinter(state, uri)}>{wordOf(state, uri)}</State>
+          <StatusBadge tone={toneOfPrinter(state, uri)}>{describePrinterState(state, uri)}</StatusBadge>
         </Group>
       ))}
       {shown.length < printers.length && (

@@ -1,43 +1,47 @@
-// Chart of thirty days: pages as bars, black below colour; charges as a line. By pointer, by keyboard, or in figures.
+// Chart of the last 30 days: stacked bars of black and colour pages, and a line for charges. It works by
+// pointer or keyboard, or as a table.
 import { Button, Group, Stack, Table, Text } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
 import { type KeyboardEvent, useState } from "react";
 import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
-import { Empty } from "../../shared/empty.tsx";
+import { EmptyState } from "../../shared/empty.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { formatLongDay } from "../parts/day-name.ts";
 import classes from "./month.module.css";
-import { roundUp } from "./scale.ts";
-import { dayName } from "../parts/day-name.ts";
+import { roundUpAxisMax } from "./scale.ts";
 
 const height = 220;
-/** The tops of the axes where next to nothing happened: ten pages, one unit of the currency. Halves of them are round, too. */
-const leastPages = 10;
-const leastMoney = 10_000;
-/** Room for the marks of both axes and the days below. */
+/**
+ * Minimum heights of the axes when little was printed: ten pages and one currency unit. Half of each is a
+ * round number too.
+ */
+const minPages = 10;
+const minMoney = 10_000;
+/** Margins in pixels, for the labels of both axes and the dates below. */
 const left = 44;
 const right = 60;
 const bottom = 24;
 const top = 8;
-const dayShort = ({ language }: Words, { day }: DayView): string =>
+const formatShortDay = ({ language }: Words, { day }: DayView): string =>
   new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
     day: "numeric",
     month: "short",
     timeZone: "UTC",
   });
 
-/** Chart of the days, with a sentence about the chosen one and a switch to figures. */
-export function Month({ days }: { readonly days: readonly DayView[] }) {
+/** Chart of the days, with a caption for the selected day and a button that shows the figures as a table. */
+export function MonthChart({ days }: { readonly days: readonly DayView[] }) {
   const words = useWords();
   const { say, money, count } = words;
   const [chosen, setChosen] = useState<number>();
-  const [inFigures, setInFigures] = useState(false);
+  const [showsTable, setShowsTable] = useState(false);
   if (days.every(({ mono, color, paidIn }) => mono + color + paidIn === 0))
-    return <Empty title={say("overview.none")}>{say("overview.none.hint")}</Empty>;
+    return <EmptyState title={say("overview.none")}>{say("overview.none.hint")}</EmptyState>;
   const day = days[chosen ?? days.length - 1];
-  const line =
+  const caption =
     day &&
     say("overview.day", {
-      day: dayName(words, day),
+      day: formatLongDay(words, day),
       mono: count(day.mono),
       color: count(day.color),
       charged: money(day.charged),
@@ -45,39 +49,39 @@ export function Month({ days }: { readonly days: readonly DayView[] }) {
     });
   return (
     <Stack gap="sm">
-      <Chart days={days} chosen={chosen} choose={setChosen} told={line ?? ""} />
+      <Chart days={days} chosen={chosen} choose={setChosen} told={caption ?? ""} />
       <Text size="sm" className="figures" mih={44}>
-        {line}
+        {caption}
       </Text>
       <Group justify="space-between">
         <Group gap="md">
-          {(["mono", "color", "money"] as const).map((what) => (
-            <Text key={what} size="sm" c="dimmed" component="span" className={classes.legend}>
+          {(["mono", "color", "money"] as const).map((series) => (
+            <Text key={series} size="sm" c="dimmed" component="span" className={classes.legend}>
               <span
-                className={`${classes.swatch} ${what === "money" ? classes.stroke : ""}`}
+                className={`${classes.swatch} ${series === "money" ? classes.stroke : ""}`}
                 style={{
                   background:
-                    what === "mono"
+                    series === "mono"
                       ? "var(--mantine-color-gray-5)"
-                      : what === "color"
+                      : series === "color"
                         ? "var(--mantine-color-teal-filled)"
                         : "currentcolor",
                 }}
               />
-              {say(`overview.${what}`)}
+              {say(`overview.${series}`)}
             </Text>
           ))}
         </Group>
         <Button
           variant="default"
           size="xs"
-          aria-expanded={inFigures}
-          onClick={() => setInFigures(!inFigures)}
+          aria-expanded={showsTable}
+          onClick={() => setShowsTable(!showsTable)}
         >
           {say("overview.figures")}
         </Button>
       </Group>
-      {inFigures && <Figures days={days} />}
+      {showsTable && <DayTable days={days} />}
     </Stack>
   );
 }
@@ -86,29 +90,29 @@ interface ChartProps {
   readonly days: readonly DayView[];
   readonly chosen: number | undefined;
   readonly choose: (day: number | undefined) => void;
-  /** The chosen day in words. */
+  /** Description of the selected day, for screen readers. */
   readonly told: string;
 }
 
 function Chart({ days, chosen, choose, told }: ChartProps) {
   const words = useWords();
   const { say, money, count } = words;
-  const { ref, width: measured } = useElementSize();
-  const width = measured || 640;
-  const mostPages = roundUp(Math.max(leastPages, ...days.map(({ mono, color }) => mono + color)));
-  const mostMoney = roundUp(Math.max(leastMoney, ...days.map(({ charged }) => charged)));
+  const { ref, width: measuredWidth } = useElementSize();
+  const width = measuredWidth || 640;
+  const maxPages = roundUpAxisMax(Math.max(minPages, ...days.map(({ mono, color }) => mono + color)));
+  const maxMoney = roundUpAxisMax(Math.max(minMoney, ...days.map(({ charged }) => charged)));
   const step = (width - left - right) / days.length;
-  const bar = Math.max(2, Math.min(24, step * 0.64));
+  const barWidth = Math.max(2, Math.min(24, step * 0.64));
   const yOf = (share: number): number => top + (height - top - bottom) * (1 - share);
-  // More given back than charged that day: the line stays on the ground, and the figures say it.
-  const moneyAt = (charged: number): number => yOf(Math.max(0, charged) / mostMoney);
+  // If refunds exceeded charges that day, draw the line at zero; the table shows the negative amount.
+  const moneyAt = (charged: number): number => yOf(Math.max(0, charged) / maxMoney);
   const xOf = (day: number): number => left + step * (day + 0.5);
   const points = days.map(({ charged }, i) => `${xOf(i)},${moneyAt(charged)}`).join(" ");
-  const press = (event: KeyboardEvent): void => {
-    const by = { ArrowLeft: -1, ArrowRight: 1, Home: -days.length, End: days.length }[event.key];
-    if (by === undefined) return;
+  const handleKey = (event: KeyboardEvent): void => {
+    const offset = { ArrowLeft: -1, ArrowRight: 1, Home: -days.length, End: days.length }[event.key];
+    if (offset === undefined) return;
     event.preventDefault();
-    choose(Math.max(0, Math.min(days.length - 1, (chosen ?? days.length - 1) + by)));
+    choose(Math.max(0, Math.min(days.length - 1, (chosen ?? days.length - 1) + offset)));
   };
   return (
     <div
@@ -121,19 +125,19 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
       aria-valuemax={days.length}
       aria-valuenow={(chosen ?? days.length - 1) + 1}
       aria-valuetext={told}
-      onKeyDown={press}
+      onKeyDown={handleKey}
       onPointerLeave={() => choose(undefined)}
     >
       <svg className={classes.chart} viewBox={`0 0 ${width} ${height}`} aria-hidden>
         <Axes
           width={width}
           yOf={yOf}
-          pages={(share) => count(Math.round(mostPages * share))}
-          amount={(share) => money(Math.round(mostMoney * share))}
+          pages={(share) => count(Math.round(maxPages * share))}
+          amount={(share) => money(Math.round(maxMoney * share))}
         />
         {days.map((day, i) => {
-          const mono = yOf(day.mono / mostPages);
-          const all = yOf((day.mono + day.color) / mostPages);
+          const mono = yOf(day.mono / maxPages);
+          const all = yOf((day.mono + day.color) / maxPages);
           return (
             <g key={day.day} onPointerEnter={() => choose(i)}>
               <rect
@@ -145,16 +149,22 @@ function Chart({ days, chosen, choose, told }: ChartProps) {
                 fill="transparent"
               />
               <rect
-                x={xOf(i) - bar / 2}
+                x={xOf(i) - barWidth / 2}
                 y={mono}
-                width={bar}
+                width={barWidth}
                 height={yOf(0) - mono}
                 className={classes.mono}
               />
-              <rect x={xOf(i) - bar / 2} y={all} width={bar} height={mono - all} className={classes.color} />
+              <rect
+                x={xOf(i) - barWidth / 2}
+                y={all}
+                width={barWidth}
+                height={mono - all}
+                className={classes.color}
+              />
               {(i === days.length - 1 || (i % 7 === days.length % 7 && i < days.length - 4)) && (
                 <text x={xOf(i)} y={height - 6} textAnchor="middle" className={classes.label}>
-                  {dayShort(words, day)}
+                  {formatShortDay(words, day)}
                 </text>
               )}
             </g>
@@ -182,7 +192,7 @@ interface AxesProps {
   readonly amount: (share: number) => string;
 }
 
-/** Pages on the left, money on the right, on the same lines. */
+/** Draws the grid lines, labelled with pages on the left and money on the right. */
 function Axes({ width, yOf, pages, amount }: AxesProps) {
   return [0, 0.5, 1].map((share) => (
     <g key={share}>
@@ -197,8 +207,8 @@ function Axes({ width, yOf, pages, amount }: AxesProps) {
   ));
 }
 
-/** Chart as a table, newest first. */
-function Figures({ days }: { readonly days: readonly DayView[] }) {
+/** The chart's data as a table, newest day first. */
+function DayTable({ days }: { readonly days: readonly DayView[] }) {
   const words = useWords();
   const { say, money, count } = words;
   return (
@@ -223,11 +233,11 @@ function Figures({ days }: { readonly days: readonly DayView[] }) {
         <Table.Tbody>
           {days.toReversed().map((day) => (
             <Table.Tr key={day.day}>
-              <Table.Td>{dayShort(words, day)}</Table.Td>
+              <Table.Td>{formatShortDay(words, day)}</Table.Td>
               {[count(day.mono), count(day.color), money(day.charged), money(day.paidIn)].map(
-                (cell, place) => (
+                (cell, column) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: four columns that never move
-                  <Table.Td key={place} ta="right">
+                  <Table.Td key={column} ta="right">
                     {cell}
                   </Table.Td>
                 ),

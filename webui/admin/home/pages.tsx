@@ -1,6 +1,6 @@
 // The console's home page.
 import type { ConsolePage } from "../parts/console-page.ts";
-import { Home } from "./home.tsx";
+import { HomePage } from "./home.tsx";
 
 export const homePages: readonly ConsolePage[] = [
   {
@@ -10,6 +10,6 @@ export const homePages: readonly ConsolePage[] = [
     permissions: ["reports.see", "box.see"],
     help: "console#home",
     fixes: [],
-    Page: Home,
+    Page: HomePage,
   },
 ];

@@ -1,16 +1,16 @@
 // Queries about the day's figures and the box's findings.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
-import { slowlyMs } from "../parts/queries.ts";
+import { callApi } from "../../shared/api.ts";
+import { slowPollMs } from "../parts/queries.ts";
 
-export const overviewAsked = queryOptions({
+export const overviewQuery = queryOptions({
   queryKey: ["overview"],
-  queryFn: () => ask("GET /api/v1/overview"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/overview"),
+  refetchInterval: slowPollMs,
 });
-export const findingsAsked = queryOptions({
+export const findingsQuery = queryOptions({
   queryKey: ["findings"],
-  queryFn: () => ask("GET /api/v1/findings"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/findings"),
+  refetchInterval: slowPollMs,
   select: ({ findings }) => findings,
 });

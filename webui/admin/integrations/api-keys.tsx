@@ -1,19 +1,19 @@
-// API keys: one for each program, shown once.
+// Page of API keys. Each program gets its own key, which is shown only once.
 import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { EndInput } from "../parts/end-input.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -21,29 +21,29 @@ type Scope = ApiKeyView["scopes"][number];
 const resources = ["read", "people", "jobs", "money", "counting"] as const;
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
-const scopeName = ({ say }: Pick<Words, "say">, scope: Scope): string => {
+const formatScope = ({ say }: Pick<Words, "say">, scope: Scope): string => {
   const resource = resources.find((each) => each === scope);
   const role = roles.find((each) => each === scope) ?? "operator";
   return resource ? say(`key.scope.${resource}`) : say("key.scope.role", { role: say(`roles.${role}`) });
 };
 
-export function ApiKeys() {
+export function ApiKeysPage() {
   const words = useWords();
   const { say } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["api-keys"],
-    queryFn: () => ask("GET /api/v1/api-keys"),
+    queryFn: () => callApi("GET /api/v1/api-keys"),
   });
-  const end = useAct((key: string) => ask("DELETE /api/v1/api-keys/{key}", { params: { key } }));
-  const { mutate } = end;
-  const columns = useMemo(() => columnsIn(words, mutate), [words, mutate]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const revoke = useAction((key: string) => callApi("DELETE /api/v1/api-keys/{key}", { params: { key } }));
+  const { mutate } = revoke;
+  const columns = useMemo(() => buildColumns(words, mutate), [words, mutate]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.api-keys")} hint={say("key.hint")} />
       <Stack>
-        <NewKey />
-        <ProblemNotice error={end.error} />
+        <NewKeyForm />
+        <ProblemNotice error={revoke.error} />
         <DataTable
           name={say("admin.page.api-keys")}
           columns={columns}
@@ -56,20 +56,20 @@ export function ApiKeys() {
   );
 }
 
-function columnsIn(words: Words, end: (key: string) => void): Column<ApiKeyView>[] {
+function buildColumns(words: Words, revoke: (key: string) => void): Column<ApiKeyView>[] {
   const { say, date } = words;
   return [
     { key: "name", head: say("key.name"), text: ({ name }) => name },
     {
       key: "scopes",
       head: say("key.scopes"),
-      text: ({ scopes }) => scopes.map((scope) => scopeName(words, scope)).join(", "),
+      text: ({ scopes }) => scopes.map((scope) => formatScope(words, scope)).join(", "),
     },
     {
       key: "seen",
       head: say("key.seen"),
       text: ({ seenAt }) => (seenAt === undefined ? say("key.never") : date(seenAt)),
-      show: ({ seenAt }) => (seenAt === undefined ? say("key.never") : <When at={seenAt} />),
+      show: ({ seenAt }) => (seenAt === undefined ? say("key.never") : <RelativeTime at={seenAt} />),
       sort: ({ seenAt = 0 }) => seenAt,
     },
     { key: "end", head: say("key.end"), text: ({ endsAt }) => (endsAt === undefined ? "" : date(endsAt)) },
@@ -79,7 +79,7 @@ function columnsIn(words: Words, end: (key: string) => void): Column<ApiKeyView>
       text: () => "",
       act: true,
       show: ({ name }) => (
-        <Button size="xs" variant="default" c="var(--quoin-danger)" onClick={() => end(name)}>
+        <Button size="xs" variant="default" c="var(--quoin-danger)" onClick={() => revoke(name)}>
           {say("key.remove")}
         </Button>
       ),
@@ -87,14 +87,14 @@ function columnsIn(words: Words, end: (key: string) => void): Column<ApiKeyView>
   ];
 }
 
-function NewKey() {
+function NewKeyForm() {
   const words = useWords();
   const { say } = words;
   const [name, setName] = useState("");
   const [scopes, setScopes] = useState<Scope[]>(["read"]);
-  const [endsAt, setEnd] = useState<number>();
-  const add = useAct(
-    () => ask("POST /api/v1/api-keys", { body: { name, scopes, ...defined({ endsAt }) } }),
+  const [endsAt, setEndsAt] = useState<number>();
+  const add = useAction(
+    () => callApi("POST /api/v1/api-keys", { body: { name, scopes, ...omitUndefined({ endsAt }) } }),
     () => setName(""),
   );
   return (
@@ -109,11 +109,11 @@ function NewKey() {
         />
         <MultiSelect
           label={say("key.scopes")}
-          data={[...resources, ...roles].map((scope) => ({ value: scope, label: scopeName(words, scope) }))}
+          data={[...resources, ...roles].map((scope) => ({ value: scope, label: formatScope(words, scope) }))}
           value={scopes}
           onChange={(chosen) => setScopes(chosen as Scope[])}
         />
-        <EndInput label={say("key.end")} description={say("key.end.hint")} change={setEnd} />
+        <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={setEndsAt} />
       </SimpleGrid>
       <Group>
         <Button
@@ -126,7 +126,7 @@ function NewKey() {
       </Group>
       {add.data && (
         <Alert color="teal" icon={<IconKey aria-hidden />} title={say("key.made")} role="status">
-          <Copied label={say("key.made.hint")} value={add.data.token} />
+          <CopyField label={say("key.made.hint")} value={add.data.token} />
         </Alert>
       )}
       <ProblemNotice error={add.error} />

@@ -1,47 +1,48 @@
-// Large acts that wait for a second administrator, and the limits above which they do.
+// Page of large operations that await a second administrator's approval, and of the thresholds above which
+// approval is needed.
 import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { When } from "../../shared/when.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
-export function Approvals() {
+export function ApprovalsPage() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["approvals"],
-    queryFn: () => ask("GET /api/v1/approvals"),
+    queryFn: () => callApi("GET /api/v1/approvals"),
     refetchInterval: 5_000,
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.approvals")} hint={say("approval.hint")} />
       <Stack>
         {data?.acts.length === 0 && <Text c="dimmed">{say("approval.none")}</Text>}
         {data?.acts.map((act) => (
-          <Act key={act.id} act={act} />
+          <ApprovalRequest key={act.id} act={act} />
         ))}
-        {data && <Rule key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
+        {data && <ThresholdForm key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
       </Stack>
     </>
   );
 }
 
-function Act({ act }: { readonly act: LargeActView }) {
+function ApprovalRequest({ act }: { readonly act: LargeActView }) {
   const { say, money, moment } = useWords();
   const { login } = useSession();
   const isOwn = act.by === login;
-  const judge = useAct((approved: boolean) =>
-    ask("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }),
+  const decision = useAction((approved: boolean) =>
+    callApi("POST /api/v1/approvals/{act}", { params: { act: act.id }, body: { approved } }),
   );
   const size = [
     ...(act.people > 0 ? [act.name ?? say("approval.people.n", { n: act.people })] : []),
@@ -49,10 +50,10 @@ function Act({ act }: { readonly act: LargeActView }) {
   ];
   return (
     <Section title={say(`approval.kind.${act.kind}`)}>
-      <Text fw={550}>{act.rule ? <Limits {...act.rule} /> : size.join(" · ")}</Text>
+      <Text fw={550}>{act.rule ? <Thresholds {...act.rule} /> : size.join(" · ")}</Text>
       <Group gap={6}>
         <Text>{act.by} ·</Text>
-        <When at={act.at} />
+        <RelativeTime at={act.at} />
       </Group>
       <Text size="sm" c="dimmed" role="status">
         {act.state === "waiting" && isOwn
@@ -62,38 +63,38 @@ function Act({ act }: { readonly act: LargeActView }) {
       {act.state === "waiting" && (
         <Group>
           {!isOwn && (
-            <Button loading={judge.isPending} onClick={() => judge.mutate(true)}>
+            <Button loading={decision.isPending} onClick={() => decision.mutate(true)}>
               {say("approval.approve")}
             </Button>
           )}
-          <Button variant="default" loading={judge.isPending} onClick={() => judge.mutate(false)}>
+          <Button variant="default" loading={decision.isPending} onClick={() => decision.mutate(false)}>
             {say(isOwn ? "approval.withdraw" : "approval.refuse")}
           </Button>
         </Group>
       )}
-      <ProblemNotice error={judge.error} />
+      <ProblemNotice error={decision.error} />
     </Section>
   );
 }
 
-/** Shows the limits that an administrator asks for; 0: none. */
-function Limits({ amount, people }: { readonly amount: number; readonly people: number }) {
+/** Shows the thresholds that an administrator has proposed. 0 means no threshold. */
+function Thresholds({ amount, people }: { readonly amount: number; readonly people: number }) {
   const { say, money, count } = useWords();
   const none = say("approval.no-limit");
   return `${say("approval.amount")} ${amount > 0 ? money(amount) : none} · ${say("approval.people")} ${people > 0 ? count(people) : none}`;
 }
 
-function Rule(before: { readonly amount: number; readonly people: number }) {
+function ThresholdForm(saved: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
-  const [amount, setAmount] = useState<number | undefined>(before.amount);
-  const [people, setPeople] = useState<number | string>(before.people);
-  const save = useAct(() =>
-    ask("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
+  const [amount, setAmount] = useState<number | undefined>(saved.amount);
+  const [people, setPeople] = useState<number | string>(saved.people);
+  const save = useAction(() =>
+    callApi("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
   );
   return (
     <Section title={say("approval.rule")}>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <MoneyInput label={say("approval.amount")} first={before.amount} onAmount={setAmount} />
+        <MoneyInput label={say("approval.amount")} first={saved.amount} onAmount={setAmount} />
         <NumberInput
           label={say("approval.people")}
           value={people}

@@ -2,10 +2,10 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Api = lazySection(() => import("./api-reference/page.tsx").then((file) => file.Api), 640);
-const ApiKeys = lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeys));
-const Webhooks = lazySection(() => import("./webhooks.tsx").then((file) => file.Webhooks));
-const Approvals = lazySection(() => import("./approvals.tsx").then((file) => file.Approvals));
+const ApiPage = lazySection(() => import("./api-reference/page.tsx").then((file) => file.ApiPage), 640);
+const ApiKeysPage = lazySection(() => import("./api-keys.tsx").then((file) => file.ApiKeysPage));
+const WebhooksPage = lazySection(() => import("./webhooks.tsx").then((file) => file.WebhooksPage));
+const ApprovalsPage = lazySection(() => import("./approvals.tsx").then((file) => file.ApprovalsPage));
 
 export const approvalPages: readonly ConsolePage[] = [
   {
@@ -15,7 +15,7 @@ export const approvalPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "roles#approvals",
     fixes: [{ codes: ["approvals-wait"], label: "admin.fix.approvals" }],
-    Page: Approvals,
+    Page: ApprovalsPage,
   },
 ];
 
@@ -27,7 +27,7 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#api",
     fixes: [],
-    Page: Api,
+    Page: ApiPage,
   },
   {
     at: "/admin/api/keys",
@@ -36,7 +36,7 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#keys",
     fixes: [],
-    Page: ApiKeys,
+    Page: ApiKeysPage,
   },
   {
     at: "/admin/api/webhooks",
@@ -45,6 +45,6 @@ export const apiPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "integrations#webhooks",
     fixes: [],
-    Page: Webhooks,
+    Page: WebhooksPage,
   },
 ];

@@ -4,47 +4,47 @@ import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { State, ProblemNotice } from "../../shared/states.tsx";
-import { When } from "../../shared/when.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
 const topics = ["jobs", "money"] as const;
 type Topic = (typeof topics)[number];
 
-export function Webhooks() {
+export function WebhooksPage() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["webhooks"],
-    queryFn: () => ask("GET /api/v1/webhooks"),
+    queryFn: () => callApi("GET /api/v1/webhooks"),
     refetchInterval: 5_000,
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.webhooks")} hint={say("hook.hint")} />
       <Stack>
-        <NewWebhook />
+        <NewWebhookForm />
         {data?.webhooks.length === 0 && <Text c="dimmed">{say("hook.none")}</Text>}
         {data?.webhooks.map((hook) => (
-          <Receiver key={hook.id} hook={hook} />
+          <WebhookSection key={hook.id} hook={hook} />
         ))}
       </Stack>
     </>
   );
 }
 
-function NewWebhook() {
+function NewWebhookForm() {
   const { say } = useWords();
   const [url, setUrl] = useState("");
-  const [chosen, choose] = useState<readonly Topic[]>(topics);
-  const add = useAct(
-    () => ask("POST /api/v1/webhooks", { body: { url: url.trim(), topics: [...chosen] } }),
+  const [selectedTopics, setSelectedTopics] = useState<readonly Topic[]>(topics);
+  const add = useAction(
+    () => callApi("POST /api/v1/webhooks", { body: { url: url.trim(), topics: [...selectedTopics] } }),
     () => setUrl(""),
   );
   return (
@@ -59,8 +59,8 @@ function NewWebhook() {
       />
       <Checkbox.Group
         label={say("hook.topics")}
-        value={[...chosen]}
-        onChange={(all) => choose(topics.filter((each) => all.includes(each)))}
+        value={[...selectedTopics]}
+        onChange={(all) => setSelectedTopics(topics.filter((each) => all.includes(each)))}
       >
         <Group mt="xs">
           {topics.map((topic) => (
@@ -71,7 +71,7 @@ function NewWebhook() {
       <Group>
         <Button
           loading={add.isPending}
-          disabled={url.trim() === "" || chosen.length === 0}
+          disabled={url.trim() === "" || selectedTopics.length === 0}
           onClick={() => add.mutate()}
         >
           {say("hook.add")}
@@ -79,7 +79,7 @@ function NewWebhook() {
       </Group>
       {add.data && (
         <Alert color="teal" icon={<IconKey aria-hidden />} title={say("hook.made")} role="status">
-          <Copied label={say("hook.made.hint")} value={add.data.secret} />
+          <CopyField label={say("hook.made.hint")} value={add.data.secret} />
         </Alert>
       )}
       <ProblemNotice error={add.error} />
@@ -87,15 +87,24 @@ function NewWebhook() {
   );
 }
 
-function Receiver({ hook }: { readonly hook: WebhookView }) {
+function WebhookSection({ hook }: { readonly hook: WebhookView }) {
   const { say, moment } = useWords();
   const params = { hook: hook.id };
-  const send = useAct((delivery: string | undefined) =>
-    ask("POST /api/v1/webhooks/{hook}/send", { params, body: delivery === undefined ? {} : { delivery } }),
+  const send = useAction((delivery: string | undefined) =>
+    callApi("POST /api/v1/webhooks/{hook}/send", {
+      params,
+      body: delivery === undefined ? {} : { delivery },
+    }),
   );
-  const remove = useAct(() => ask("DELETE /api/v1/webhooks/{hook}", { params }));
+  const remove = useAction(() => callApi("DELETE /api/v1/webhooks/{hook}", { params }));
   const { failure, last } = hook;
-  const whyOf = ({ status, problem }: { readonly status?: number; readonly problem?: string }): string =>
+  const describeFailure = ({
+    status,
+    problem,
+  }: {
+    readonly status?: number;
+    readonly problem?: string;
+  }): string =>
     status !== undefined
       ? `HTTP ${status}`
       : problem === undefined
@@ -105,9 +114,9 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
     <Section
       title={hook.url}
       aside={
-        <State tone={failure ? "needs" : "ready"}>
+        <StatusBadge tone={failure ? "needs" : "ready"}>
           {failure ? say("hook.no-delivery") : say("hook.works")}
-        </State>
+        </StatusBadge>
       }
     >
       <Text size="sm" c="dimmed">
@@ -115,7 +124,11 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
       </Text>
       {failure && (
         <Text>
-          {say("hook.fails", { at: moment(failure.since), why: whyOf(failure), next: moment(failure.next) })}
+          {say("hook.fails", {
+            at: moment(failure.since),
+            why: describeFailure(failure),
+            next: moment(failure.next),
+          })}
         </Text>
       )}
       <Group>
@@ -135,7 +148,7 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
           <Text size="sm" role="status">
             {send.data.taken
               ? say("hook.taken", { status: send.data.status ?? "" })
-              : say("hook.not-taken", { why: whyOf(send.data) })}
+              : say("hook.not-taken", { why: describeFailure(send.data) })}
           </Text>
         )}
       </Group>
@@ -144,7 +157,7 @@ function Receiver({ hook }: { readonly hook: WebhookView }) {
         <Group key={id} justify="space-between" gap="xs">
           <Group gap="xs">
             <code>{type}</code>
-            <When at={at} />
+            <RelativeTime at={at} />
             <Text c="dimmed">HTTP {status}</Text>
           </Group>
           <Button

@@ -1,22 +1,22 @@
-// Lists of jobs that ended lately, and of those for review.
+// Pages that list recently ended jobs and jobs that need review.
 import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Filters, jobEnds, useFilters } from "./filters.tsx";
-import { useBeside } from "../parts/aside.tsx";
-import { ApproveCharges } from "./job-approval.tsx";
-import { JobAside } from "./job-aside.tsx";
-import { fieldColumns, type JobColumn, jobColumns, savedColumn } from "./job-columns.tsx";
-import { useJobs } from "./jobs-asked.ts";
-import { Narrowing, useNarrowing } from "./narrowing.tsx";
+import { useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { Filters, jobEnds, useFilters } from "./filters.tsx";
+import { ApproveChargesButton } from "./job-approval.tsx";
+import { JobAside } from "./job-aside.tsx";
+import { buildFieldColumns, buildJobColumns, buildSavingsColumn, type JobColumn } from "./job-columns.tsx";
+import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
+import { useJobs } from "./use-jobs.ts";
 
-const shown: readonly JobColumn[] = [
+const columnKeys: readonly JobColumn[] = [
   "title",
   "number",
   "user",
@@ -29,54 +29,55 @@ const shown: readonly JobColumn[] = [
   "ended",
 ];
 
-/** Before the answer is there. */
-const none = { fields: [] };
+/** Placeholder until the job fields have loaded. */
+const noFields = { fields: [] };
 
-export function EndedJobs({ which }: { readonly which: "ended" | "review" }) {
+export function EndedJobsPage({ which }: { readonly which: "ended" | "review" }) {
   const words = useWords();
   const { say } = words;
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const { data: { fields } = none } = useQuery({
+  const aside = useAside();
+  const { addressOf } = aside;
+  const { data: { fields } = noFields } = useQuery({
     queryKey: ["job-fields"],
-    queryFn: () => ask("GET /api/v1/job-fields"),
+    queryFn: () => callApi("GET /api/v1/job-fields"),
   });
   const filters = useFilters(jobEnds);
-  const narrowing = useNarrowing();
+  const narrowing = useReportFilters();
   const { saved } = narrowing.query;
   const { data, error, refetch } = useJobs(
     which,
     which === "ended" ? { ...narrowing.query, ...filters.query } : {},
   );
-  const [selected, select] = useState<ReadonlySet<string>>(new Set());
-  const chosen = data?.jobs.filter(({ id }) => selected.has(id)) ?? [];
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
+  const selectedJobs = data?.jobs.filter(({ id }) => selected.has(id)) ?? [];
   const label = (id: string): string =>
     say("admin.job.choose", { title: data?.jobs.find((job) => job.id === id)?.title || id });
   const mayChange = usePermissions()("jobs.change");
-  const together = which === "review" &&
+  const bulkProps = which === "review" &&
     mayChange && {
-      selection: { selected, select, label },
-      tools: <ApproveCharges chosen={chosen} done={() => select(new Set())} />,
+      selection: { selected, select: setSelected, label },
+      tools: <ApproveChargesButton chosen={selectedJobs} done={() => setSelected(new Set())} />,
     };
   const columns = useMemo(() => {
-    // Most places give no codes, and few have a queue that only records, whose jobs have a price and no charge.
-    const isTold = (key: JobColumn): boolean =>
+    // Hide the activity and price columns when they are empty. Most sites use no activity codes, and only
+    // record-only queues give jobs a price without a charge.
+    const isColumnShown = (key: JobColumn): boolean =>
       (key !== "activity" && key !== "price") ||
       (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
     return [
-      ...jobColumns(words, addressOf, shown.filter(isTold)),
-      ...(saved === undefined ? [] : [savedColumn(words, saved)]),
-      ...fieldColumns(fields),
+      ...buildJobColumns(words, addressOf, columnKeys.filter(isColumnShown)),
+      ...(saved === undefined ? [] : [buildSavingsColumn(words, saved)]),
+      ...buildFieldColumns(fields),
     ];
   }, [words, addressOf, data, fields, saved]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say(`admin.page.${which}`)} hint={say(`admin.${which}.hint`)} />
       {which === "ended" && (
         <Stack mb="sm" gap="xs">
           <Filters filters={filters} />
-          <Narrowing narrowing={narrowing} />
+          <ReportFilterPills narrowing={narrowing} />
         </Stack>
       )}
       <DataTable
@@ -85,10 +86,10 @@ export function EndedJobs({ which }: { readonly which: "ended" | "review" }) {
         rows={data?.jobs}
         total={data?.total}
         keyOf={({ id }) => id}
-        {...together}
+        {...bulkProps}
         empty={{ title: say(`admin.${which}.none`), hint: say(`admin.${which}.none.hint`) }}
       />
-      <JobAside number={beside.open} close={beside.close} />
+      <JobAside number={aside.open} close={aside.close} />
     </>
   );
 }

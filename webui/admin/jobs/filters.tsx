@@ -1,16 +1,16 @@
-// Filters of what happened, by state, printer and day, for a person's timeline and the history of jobs. They are kept in the address.
+// Filters by state, printer and day, for a user's timeline and the job history. They are kept in the URL.
 import { Group, Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { defined } from "../../shared/defined.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { dayAfter, momentIn } from "../../shared/zone.ts";
-import { printersAsked } from "../parts/queries.ts";
+import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
+import { printersQuery } from "../parts/queries.ts";
 
 type State = TimelineEntry["state"];
 
-/** End of a job. */
+/** The states in which a job can end. */
 export type JobEnd = Extract<State, "printed" | "partly-printed" | "not-printed" | "deleted" | "expired">;
 export const jobEnds: readonly JobEnd[] = ["printed", "partly-printed", "not-printed", "deleted", "expired"];
 
@@ -21,7 +21,7 @@ export interface FilterChoices<S extends State> {
   /** Value of a date field, as `2026-01-31`. */
   readonly day: string | undefined;
   readonly set: (name: "state" | "printer" | "day", value: string | undefined) => void;
-  /** Query of the API. */
+  /** The filters as query parameters for the API. */
   readonly query: {
     readonly state?: S;
     readonly printer?: string;
@@ -30,7 +30,7 @@ export interface FilterChoices<S extends State> {
   };
 }
 
-/** Reads state, printer and day from the address; returns them with their setter and the query for the API. */
+/** Reads state, printer and day from the URL; returns them with their setter and the API query. */
 export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
   const zone = useZone();
   const [search, setSearch] = useSearchParams();
@@ -46,17 +46,19 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
     day,
     set: (name, value) =>
       setSearch(
-        (before) => {
-          const after = new URLSearchParams(before);
-          if (value) after.set(name, value);
-          else after.delete(name);
-          return after;
+        (previous) => {
+          const params = new URLSearchParams(previous);
+          if (value) params.set(name, value);
+          else params.delete(name);
+          return params;
         },
         { replace: true },
       ),
     query: {
-      ...defined({ state, printer }),
-      ...(day === undefined ? {} : defined({ from: momentIn(zone, day), to: dayAfter(zone, day) })),
+      ...omitUndefined({ state, printer }),
+      ...(day === undefined
+        ? {}
+        : omitUndefined({ from: parseLocalTime(zone, day), to: startOfNextDay(zone, day) })),
     },
   };
 }
@@ -64,7 +66,7 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
 /** Fields for the three filters: state, day and printer. */
 export function Filters<S extends State>({ filters }: { readonly filters: FilterChoices<S> }) {
   const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
+  const { data: printers = [] } = useQuery(printersQuery);
   const { states, state, printer, day, set } = filters;
   const isKnown = printer === undefined || printers.some(({ name }) => name === printer);
   return (

@@ -1,19 +1,20 @@
-// Approves charges without proof after an administrator looked at the paper: one press, and they leave the list.
+// Lets an administrator approve unverified charges after checking the printout, which takes them off the
+// review list.
 import { Button, Text } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-const approve = ({ id }: JobView) => ask("PUT /api/v1/jobs/{job}/approval", { params: { job: id } });
+const approve = ({ id }: JobView) => callApi("PUT /api/v1/jobs/{job}/approval", { params: { job: id } });
 
-/** Button that approves the charge of one job; absent where the job needs no review. */
-export function ApproveCharge({ job }: { readonly job: JobView }) {
+/** Button that approves one job's charge. Renders nothing if the job needs no review. */
+export function ApproveChargeButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const { mutate, error, isPending, isSuccess } = useAct(() => approve(job));
-  // The ledger, which the job is read from, may be a moment behind.
+  const { mutate, error, isPending, isSuccess } = useAction(() => approve(job));
+  // Confirm at once, because the job is read from the ledger, which may lag a moment behind.
   if (isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (
@@ -32,8 +33,11 @@ export function ApproveCharge({ job }: { readonly job: JobView }) {
   );
 }
 
-/** An old printer that never counts fills a page with them. */
-export function ApproveCharges({
+/**
+ * Approves several charges at once. An old printer that reports no page counts can fill the whole review
+ * list.
+ */
+export function ApproveChargesButton({
   chosen,
   done,
 }: {
@@ -41,7 +45,7 @@ export function ApproveCharges({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAct(async () => {
+  const { mutate, error, isPending } = useAction(async () => {
     for (const job of chosen) await approve(job);
   }, done);
   return (

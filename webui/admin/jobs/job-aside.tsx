@@ -1,33 +1,34 @@
-// Record of one job beside its list: owner, origin, time, price, printers; and its acts while it waits.
+// Drawer with one job's details (owner, origin, time, price, printers) and the actions available while it
+// waits.
 import { Accordion, Anchor, Button, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
+import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Lines } from "../../shared/lines.tsx";
-import { State, ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { PriceLines } from "../../shared/price-lines.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
-import { accountAt } from "../parts/addresses.ts";
-import { ApproveCharge } from "./job-approval.tsx";
-import { AssignJob, MoveJob } from "./job-assign.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { useJobAct } from "./job-acts.tsx";
-import { DeleteForm, undoWithinS } from "./job-delete.tsx";
-import { RefundJob, refundText } from "./job-refund.tsx";
-import { ReleaseJob } from "./job-release.tsx";
-import { useWordOfPrinter } from "../printers/printer-words.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { numberOf, stateLabelOf, whyOf } from "./job-words.ts";
+import { accountUrl } from "../parts/urls.ts";
+import { usePrinterStateLabel } from "../printers/printer-words.ts";
+import { useJobAction } from "./job-actions.tsx";
+import { ApproveChargeButton } from "./job-approval.tsx";
+import { AssignJobForm, MoveJobForm } from "./job-assign.tsx";
+import { DeleteJobsForm, undoWithinS } from "./job-delete.tsx";
+import { formatRefund, JobRefund } from "./job-refund.tsx";
+import { ReleaseJobForm } from "./job-release.tsx";
+import { explainJobState, formatJobNumber, jobStateLabelOf } from "./job-words.ts";
 
-type WholeJob = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
+type JobDetailsView = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
-/** Drawer that loads and shows the job with this number; closed without one. */
+/** Drawer that loads and shows the job with this number. It is closed when `number` is undefined. */
 export function JobAside({
   number,
   close,
@@ -38,12 +39,12 @@ export function JobAside({
   const { say } = useWords();
   const { data: job, error } = useQuery({
     queryKey: ["job", number],
-    queryFn: () => ask("GET /api/v1/jobs/{job}", { params: { job: number ?? "" } }),
+    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: number ?? "" } }),
     enabled: number !== undefined,
   });
   return (
     <Aside
-      title={say("admin.job", { number: job ? numberOf(job) : (number ?? "") })}
+      title={say("admin.job", { number: job ? formatJobNumber(job) : (number ?? "") })}
       opened={number !== undefined}
       close={close}
     >
@@ -52,26 +53,26 @@ export function JobAside({
       ) : !job ? (
         <Skeleton h={240} />
       ) : (
-        <Job job={job} close={close} />
+        <JobDetails job={job} close={close} />
       )}
     </Aside>
   );
 }
 
-function Job({ job, close }: { readonly job: WholeJob; readonly close: () => void }) {
+function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
   const words = useWords();
   const { say, money, when, count, language, printerName } = words;
-  const { tone, word } = stateLabelOf(words, job);
+  const { tone, word } = jobStateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
-  const why = job.sentence ?? whyOf(words, job);
+  const reason = job.sentence ?? explainJobState(words, job);
   return (
     <Stack>
       <Group>
-        <State tone={tone}>{word}</State>
+        <StatusBadge tone={tone}>{word}</StatusBadge>
       </Group>
-      {why !== undefined && <Text>{why}</Text>}
+      {reason !== undefined && <Text>{reason}</Text>}
       <Allowed to="jobs.change">
-        <ApproveCharge key={`${job.id} approve`} job={job} />
+        <ApproveChargeButton key={`${job.id} approve`} job={job} />
       </Allowed>
       <Facts
         facts={[
@@ -86,74 +87,76 @@ function Job({ job, close }: { readonly job: WholeJob; readonly close: () => voi
           [say("admin.job.price"), price === undefined ? undefined : money(price)],
           [
             say("admin.job.charged"),
-            charged === undefined ? undefined : <Charged key="charged" amount={charged} job={job} />,
+            charged === undefined ? undefined : <ChargeBreakdown key="charged" amount={charged} job={job} />,
           ],
           [say("admin.job.by"), job.by],
           [
             say("admin.job.given-back"),
-            givenBack === undefined ? undefined : refundText({ say, money }, givenBack, job.pagesGivenBack),
+            givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),
           ],
           [
             say("acts.job.places"),
-            job.login === undefined ? undefined : job.places && <Places key="places" places={job.places} />,
+            job.login === undefined
+              ? undefined
+              : job.places && <PrinterPrices key="places" places={job.places} />,
           ],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
           [say("admin.job.activity"), job.activity],
           [say("admin.job.named-activity"), job.namedActivity],
           [say("acts.job.file"), job.title || undefined],
           [say("admin.job.queue"), job.queue],
-          [say("admin.job.pages"), pagesOf(words, job)],
+          [say("admin.job.pages"), formatPages(words, job)],
           [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
           [say("admin.job.size"), bytes === undefined ? undefined : formatBytes(language, bytes)],
           [say("admin.job.sure"), say(`least.${job.strength}`)],
         ]}
       />
       <Allowed to="money.refund">
-        <RefundJob key={`${job.id} refund`} job={job} />
+        <JobRefund key={`${job.id} refund`} job={job} />
       </Allowed>
       <Allowed to="jobs.change">
-        <Acts job={job} close={close} />
+        <SingleJobActions job={job} close={close} />
       </Allowed>
     </Stack>
   );
 }
 
-/** Acts on a job that waits or prints. */
-function Acts({ job, close }: { readonly job: WholeJob; readonly close: () => void }) {
+/** Actions available on a job that is waiting or printing. */
+function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
   const { say } = useWords();
   if (job.endedAt !== undefined) return null;
-  if (!job.held) return <StopJob key={`${job.id} stop`} job={job} />;
+  if (!job.held) return <StopJobButton key={`${job.id} stop`} job={job} />;
   return (
     <>
       <Divider />
       {job.login === undefined ? (
-        <AssignJob key={`${job.id} assign`} job={job} />
+        <AssignJobForm key={`${job.id} assign`} job={job} />
       ) : (
         <>
-          <ReleaseJob key={`${job.id} release`} job={job} />
+          <ReleaseJobForm key={`${job.id} release`} job={job} />
           <Accordion variant="separated" chevronPosition="left">
             <Accordion.Item value="user">
               <Accordion.Control>{say("acts.job.other-user")}</Accordion.Control>
               <Accordion.Panel>
-                <AssignJob key={`${job.id} assign`} job={job} />
+                <AssignJobForm key={`${job.id} assign`} job={job} />
               </Accordion.Panel>
             </Accordion.Item>
             <Accordion.Item value="queue">
               <Accordion.Control>{say("acts.job.other-printer")}</Accordion.Control>
               <Accordion.Panel>
-                <MoveJob key={`${job.id} ${job.queue}`} job={job} />
+                <MoveJobForm key={`${job.id} ${job.queue}`} job={job} />
               </Accordion.Panel>
             </Accordion.Item>
           </Accordion>
           <Divider />
-          <DeleteJob key={`${job.id} delete`} job={job} close={close} />
+          <DeleteJobForm key={`${job.id} delete`} job={job} close={close} />
         </>
       )}
     </>
   );
 }
 
-function pagesOf(
+function formatPages(
   { say, count }: Words,
   { impressions, expected, impressionsColor = 0 }: JobView,
 ): string | undefined {
@@ -162,14 +165,17 @@ function pagesOf(
   return `${count(impressions)}${expected === undefined ? "" : ` / ${count(expected)}`}${inColor}`;
 }
 
-/** Charge as the owner reads it in the portal, to answer questions about it. */
-function Charged({ amount, job }: { readonly amount: number; readonly job: WholeJob }) {
+/**
+ * Shows the charge broken down as its owner sees it in the portal, so that staff can answer questions about
+ * it.
+ */
+function ChargeBreakdown({ amount, job }: { readonly amount: number; readonly job: JobDetailsView }) {
   const { say, money } = useWords();
   return (
     <>
       {money(amount)}
       {job.unproven && ` · ${say("admin.job.unproven")}`}
-      <Lines lines={job.lines ?? []} refunded={undefined} />
+      <PriceLines lines={job.lines ?? []} refunded={undefined} />
     </>
   );
 }
@@ -180,14 +186,14 @@ function Owner({ login }: { readonly login: string }) {
   const maySee = usePermissions()("people.see");
   const { data: user } = useQuery({
     queryKey: ["user", login],
-    queryFn: () => ask("GET /api/v1/users/{login}", { params: { login } }),
+    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
     enabled: maySee,
   });
   if (!maySee) return login;
   return (
     <Stack gap={0} component="span">
       <span>
-        <Anchor component={Link} href={accountAt(login)}>
+        <Anchor component={Link} href={accountUrl(login)}>
           {user?.name ?? login}
         </Anchor>
       </span>
@@ -200,16 +206,16 @@ function Owner({ login }: { readonly login: string }) {
   );
 }
 
-function Places({ places }: { readonly places: readonly JobPlace[] }) {
+function PrinterPrices({ places }: { readonly places: readonly JobPlace[] }) {
   const { money, printerName } = useWords();
-  const wordOf = useWordOfPrinter();
+  const describePrinterState = usePrinterStateLabel();
   return (
     <Stack gap={4} component="span">
       {places.map(({ printer, state, price, sentence }) => (
         <Text key={printer} component="span" {...(price === undefined ? { c: "dimmed", size: "sm" } : {})}>
           {price === undefined
             ? `${printerName(printer)} · ${sentence}`
-            : `${printerName(printer)} · ${money(price)} · ${wordOf(state)}`}
+            : `${printerName(printer)} · ${money(price)} · ${describePrinterState(state)}`}
         </Text>
       ))}
     </Stack>
@@ -217,12 +223,12 @@ function Places({ places }: { readonly places: readonly JobPlace[] }) {
 }
 
 /** Button that stops a job at its printer, whichever box drives that printer. */
-function StopJob({ job }: { readonly job: JobView }) {
+function StopJobButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
-  const tell = useUndo();
-  const { mutate, error, isPending } = useAct(
-    () => ask("POST /api/v1/jobs/{job}/stop", { params: { job: job.id } }),
-    ({ sentence = "" }) => tell({ sentence }),
+  const showToast = useToast();
+  const { mutate, error, isPending } = useAction(
+    () => callApi("POST /api/v1/jobs/{job}/stop", { params: { job: job.id } }),
+    ({ sentence = "" }) => showToast({ sentence }),
   );
   return (
     <Stack gap="xs" align="flex-start">
@@ -249,10 +255,10 @@ interface DeleteProps {
 }
 
 /** Form that deletes one job, with a reason and an undo. */
-export function DeleteJob({ job, close, focus = false }: DeleteProps) {
-  const act = useJobAct([job], close);
+export function DeleteJobForm({ job, close, focus = false }: DeleteProps) {
+  const act = useJobAction([job], close);
   return (
-    <DeleteForm
+    <DeleteJobsForm
       jobs={[job]}
       focus={focus}
       remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })}

@@ -1,36 +1,40 @@
-// Changes the owner and the queue of a waiting job, with undo; a new owner needs a reason, which is written in the log.
+// Forms that change the owner or the queue of a waiting job, with undo. A change of owner needs a reason,
+// which is logged.
 import { Button, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { queuesAsked } from "../printers/queries.ts";
-import { titleOf } from "./job-words.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
+import { queuesQuery } from "../printers/queries.ts";
+import { formatJobTitle } from "./job-words.ts";
 
 /** Form that gives a waiting job to another user, with a reason. */
-export function AssignJob({ job }: { readonly job: JobView }) {
+export function AssignJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say } = words;
-  const undo = useUndo();
+  const showToast = useToast();
   const [login, setLogin] = useState<string>();
   const [reason, setReason] = useState("");
-  const assign = (to: string, why: string) =>
-    ask("POST /api/v1/jobs/{job}/assignment", { params: { job: job.id }, body: { login: to, reason: why } });
-  const { mutate, error, isPending } = useAct(
+  const assign = (to: string, assignmentReason: string) =>
+    callApi("POST /api/v1/jobs/{job}/assignment", {
+      params: { job: job.id },
+      body: { login: to, reason: assignmentReason },
+    });
+  const { mutate, error, isPending } = useAction(
     (to: string) => assign(to, reason),
-    (given, to) => {
-      const { login: before } = job;
+    (assignedJob, to) => {
+      const { login: previousOwner } = job;
       setReason("");
       setLogin(undefined);
-      if (before !== undefined)
-        undo({
-          sentence: say("acts.job.given", { title: titleOf(words, given), login: to }),
-          undo: () => assign(before, say("acts.undone")),
+      if (previousOwner !== undefined)
+        showToast({
+          sentence: say("acts.job.given", { title: formatJobTitle(words, assignedJob), login: to }),
+          undo: () => assign(previousOwner, say("acts.undone")),
         });
     },
   );
@@ -44,7 +48,7 @@ export function AssignJob({ job }: { readonly job: JobView }) {
     >
       <Stack gap="xs" align="stretch">
         <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={setLogin} />
-        {login !== undefined && <NewOwner login={login} price={job.price} />}
+        {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
         <TextInput
           label={say("admin.job.assign.reason")}
           value={reason}
@@ -66,12 +70,18 @@ export function AssignJob({ job }: { readonly job: JobView }) {
   );
 }
 
-/** Says whether the new owner can pay it. */
-function NewOwner({ login, price = 0 }: { readonly login: string; readonly price: number | undefined }) {
+/** Shows the new owner's credit and whether it covers the job's price. */
+function NewOwnerCredit({
+  login,
+  price = 0,
+}: {
+  readonly login: string;
+  readonly price: number | undefined;
+}) {
   const { say, money } = useWords();
   const { data: user } = useQuery({
     queryKey: ["user", login],
-    queryFn: () => ask("GET /api/v1/users/{login}", { params: { login } }),
+    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
   });
   if (!user) return null;
   const amount = money(user.spendable);
@@ -85,30 +95,33 @@ function NewOwner({ login, price = 0 }: { readonly login: string; readonly price
   );
 }
 
-/** A printer of another queue: from now on that queue's printers and prices hold. */
-export function MoveJob({ job }: { readonly job: JobView }) {
+/** Form that moves a job to a printer of another queue. That queue's printers and prices then apply. */
+export function MoveJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say, printerName } = words;
-  const undo = useUndo();
-  const { data: queues = [] } = useQuery(queuesAsked);
+  const showToast = useToast();
+  const { data: queues = [] } = useQuery(queuesQuery);
   const [printer, setPrinter] = useState<string | null>(null);
-  const to = (body: { printer: string } | { queue: string }) =>
-    ask("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
-  const { mutate, error, isPending } = useAct(
-    (name: string) => to({ printer: name }),
-    (moved, name) => {
+  const move = (body: { printer: string } | { queue: string }) =>
+    callApi("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
+  const { mutate, error, isPending } = useAction(
+    (name: string) => move({ printer: name }),
+    (movedJob, name) => {
       setPrinter(null);
-      undo({
-        sentence: say("acts.job.moved.printer", { title: titleOf(words, moved), printer: printerName(name) }),
-        undo: () => to({ queue: job.queue }),
+      showToast({
+        sentence: say("acts.job.moved.printer", {
+          title: formatJobTitle(words, movedJob),
+          printer: printerName(name),
+        }),
+        undo: () => move({ queue: job.queue }),
       });
     },
   );
-  const own = queues.find(({ name }) => name === job.queue)?.printers ?? [];
-  const others = new Set(
+  const queuePrinters = queues.find(({ name }) => name === job.queue)?.printers ?? [];
+  const otherPrinters = new Set(
     queues
       .flatMap(({ mode, printers }) => (mode === "tracked" ? [] : printers))
-      .filter((name) => !own.includes(name)),
+      .filter((name) => !queuePrinters.includes(name)),
   );
   return (
     <Stack gap="xs" align="stretch">
@@ -118,7 +131,7 @@ export function MoveJob({ job }: { readonly job: JobView }) {
         value={printer}
         onChange={setPrinter}
         searchable
-        data={[...others].map((name) => ({ value: name, label: printerName(name) }))}
+        data={[...otherPrinters].map((name) => ({ value: name, label: printerName(name) }))}
         nothingFoundMessage={say("table.none")}
       />
       <ProblemNotice error={error} />

@@ -1,14 +1,14 @@
-// Columns of all lists of jobs; each list takes those it needs.
+// Column definitions for all job lists; each list picks those it needs.
 import { Anchor, Text } from "@mantine/core";
 import { Link } from "wouter";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
-import type { JobView, SavedBy } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { State } from "../../shared/states.tsx";
+import type { JobView, SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, RowLink } from "../../shared/table.tsx";
-import { When } from "../../shared/when.tsx";
 import type { Words } from "../../shared/words.tsx";
-import { accountAt } from "../parts/addresses.ts";
-import { numberOf, stateLabelOf, titleOf, whyOf } from "./job-words.ts";
+import { accountUrl } from "../parts/urls.ts";
+import { explainJobState, formatJobNumber, formatJobTitle, jobStateLabelOf } from "./job-words.ts";
 
 export type JobColumn =
   | "number"
@@ -24,59 +24,59 @@ export type JobColumn =
   | "since"
   | "ended";
 
-/** Returns the wanted columns of a list of jobs, in the order given. */
-export function jobColumns(
+/** Returns the job columns with these keys, in the same order. */
+export function buildJobColumns(
   words: Words,
   addressOf: (job: string) => string,
-  wanted: readonly JobColumn[],
+  keys: readonly JobColumn[],
 ): Column<JobView>[] {
-  const all = { ...about(words, addressOf), ...amounts(words) };
-  return wanted.map((key) => all[key]);
+  const all = { ...buildDetailColumns(words, addressOf), ...buildAmountColumns(words) };
+  return keys.map((key) => all[key]);
 }
 
-/** Money that jobs saved by one cause, or by all of them. */
-export function savedColumn({ say, money }: Words, by: SavedBy): Column<JobView> {
-  const of = ({ saved = {} }: JobView): number =>
+/** Column with the money that each job saved through one cause, or through all causes. */
+export function buildSavingsColumn({ say, money }: Words, by: SavingFilter): Column<JobView> {
+  const savingOf = ({ saved = {} }: JobView): number =>
     by === "any"
       ? Object.entries(saved).reduce((sum, [cause, amount]) => (cause === "declined" ? sum : sum + amount), 0)
       : (saved[by] ?? 0);
   return {
     key: "saved",
     head: say("admin.job.saved"),
-    text: (job) => money(of(job)),
-    sort: of,
-    cell: (job) => of(job) / 10_000,
+    text: (job) => money(savingOf(job)),
+    sort: savingOf,
+    cell: (job) => savingOf(job) / 10_000,
     figures: true,
   };
 }
 
-/** Extra fields that the administrator asks for. */
-export const fieldColumns = (fields: readonly JobFieldView[]): Column<JobView>[] =>
+/** Columns for the custom job fields that the administrator has defined. */
+export const buildFieldColumns = (fields: readonly JobFieldView[]): Column<JobView>[] =>
   fields.map(({ name, title }) => ({
     key: `field.${name}`,
     head: title,
     text: (job) => job.fields?.[name] ?? "",
   }));
 
-function about(words: Words, addressOf: (job: string) => string) {
+function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
   const { say, printerName } = words;
   return {
     number: {
       key: "number",
       head: say("admin.job.number"),
-      text: numberOf,
+      text: formatJobNumber,
       sort: ({ number }) => number,
-      cell: numberOf,
+      cell: formatJobNumber,
       figures: true,
       spare: true,
     },
     title: {
       key: "title",
       head: say("admin.job.title"),
-      text: (job) => titleOf(words, job),
+      text: (job) => formatJobTitle(words, job),
       show: (job) => (
         <RowLink to={addressOf(job.id)} quiet={job.away !== undefined}>
-          {titleOf(words, job)}
+          {formatJobTitle(words, job)}
         </RowLink>
       ),
     },
@@ -90,7 +90,7 @@ function about(words: Words, addressOf: (job: string) => string) {
             {say("admin.job.named", { name: named || "?" })}
           </Text>
         ) : (
-          <Anchor component={Link} href={accountAt(login)}>
+          <Anchor component={Link} href={accountUrl(login)}>
             {login}
           </Anchor>
         ),
@@ -98,16 +98,16 @@ function about(words: Words, addressOf: (job: string) => string) {
     state: {
       key: "state",
       head: say("admin.job.state"),
-      text: (job) => stateLabelOf(words, job).word,
+      text: (job) => jobStateLabelOf(words, job).word,
       show: (job) => {
-        const { tone, word } = stateLabelOf(words, job);
-        const why = whyOf(words, job);
+        const { tone, word } = jobStateLabelOf(words, job);
+        const reason = explainJobState(words, job);
         return (
           <div>
-            <State tone={tone}>{word}</State>
-            {why !== undefined && (
+            <StatusBadge tone={tone}>{word}</StatusBadge>
+            {reason !== undefined && (
               <Text size="sm" c="dimmed" maw={320}>
-                {why}
+                {reason}
               </Text>
             )}
           </div>
@@ -129,8 +129,8 @@ function about(words: Words, addressOf: (job: string) => string) {
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 
-function amounts({ say, money, date, count }: Words) {
-  const amount = (key: "price" | "charged", head: string): Column<JobView> => ({
+function buildAmountColumns({ say, money, date, count }: Words) {
+  const amountColumn = (key: "price" | "charged", head: string): Column<JobView> => ({
     key,
     head,
     text: ({ [key]: value }) => (value === undefined ? "" : money(value)),
@@ -138,18 +138,22 @@ function amounts({ say, money, date, count }: Words) {
     cell: ({ [key]: value }) => (value === undefined ? "" : value / 10_000),
     figures: true,
   });
-  const at = (key: string, head: string, of: (job: JobView) => number | undefined): Column<JobView> => ({
+  const timeColumn = (
+    key: string,
+    head: string,
+    timeOf: (job: JobView) => number | undefined,
+  ): Column<JobView> => ({
     key,
     head,
     text: (job) => {
-      const when = of(job);
-      return when === undefined ? "" : date(when);
+      const time = timeOf(job);
+      return time === undefined ? "" : date(time);
     },
     show: (job) => {
-      const when = of(job);
-      return when === undefined ? null : <When at={when} />;
+      const time = timeOf(job);
+      return time === undefined ? null : <RelativeTime at={time} />;
     },
-    sort: (job) => of(job) ?? 0,
+    sort: (job) => timeOf(job) ?? 0,
   });
   return {
     pages: {
@@ -160,9 +164,9 @@ function amounts({ say, money, date, count }: Words) {
       cell: ({ impressions = "" }) => impressions,
       figures: true,
     },
-    price: amount("price", say("admin.job.price")),
-    charged: amount("charged", say("admin.job.charged")),
-    since: at("since", say("admin.job.since"), ({ createdAt }) => createdAt),
-    ended: at("ended", say("admin.job.ended"), ({ endedAt }) => endedAt),
+    price: amountColumn("price", say("admin.job.price")),
+    charged: amountColumn("charged", say("admin.job.charged")),
+    since: timeColumn("since", say("admin.job.since"), ({ createdAt }) => createdAt),
+    ended: timeColumn("ended", say("admin.job.ended"), ({ endedAt }) => endedAt),
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }

@@ -1,12 +1,13 @@
-// Deleting jobs of other people: with a reason, which their owners read, and ten seconds to take it back.
+// Form for deleting other people's jobs. It needs a reason, which the owners see, and can be undone for ten
+// seconds.
 import { Button, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { titleOf } from "./job-words.ts";
+import { formatJobTitle } from "./job-words.ts";
 
-/** Long enough to read the line and press. */
+/** Seconds in which a deletion can be undone: long enough to read the toast and click. */
 export const undoWithinS = 10;
 
 interface Props {
@@ -18,12 +19,12 @@ interface Props {
   readonly focus?: boolean;
 }
 
-/** Form that asks for the reason of a deletion, and calls `remove` only with one. */
-export function DeleteForm({ jobs, remove, isPending, error, focus = false }: Props) {
+/** Form that asks why the jobs are being deleted, and calls `remove` only once a reason is given. */
+export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }: Props) {
   const words = useWords();
   const { say } = words;
   const [reason, setReason] = useState("");
-  const [only] = jobs.length === 1 ? jobs : [];
+  const [singleJob] = jobs.length === 1 ? jobs : [];
   const owners = [...new Set(jobs.flatMap(({ login }) => login ?? []))].join(", ");
   return (
     <form
@@ -33,7 +34,9 @@ export function DeleteForm({ jobs, remove, isPending, error, focus = false }: Pr
       }}
     >
       <Stack gap="xs" align="stretch">
-        {focus && <Text dir="auto">{only ? `${titleOf(words, only)} · ${owners}` : owners}</Text>}
+        {focus && (
+          <Text dir="auto">{singleJob ? `${formatJobTitle(words, singleJob)} · ${owners}` : owners}</Text>
+        )}
         <TextInput
           label={say("acts.jobs.delete.reason")}
           description={say("acts.jobs.delete.hint")}

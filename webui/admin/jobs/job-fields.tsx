@@ -1,35 +1,35 @@
-// Extra fields on jobs: what people fill in before they print.
+// Page that defines custom job fields, which users fill in before they print.
 import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
-const mostFields = 5;
+const maxFields = 5;
 
 export function JobFieldsPage() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["job-fields"],
-    queryFn: () => ask("GET /api/v1/job-fields"),
+    queryFn: () => callApi("GET /api/v1/job-fields"),
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.job-fields")} hint={say("field.hint")} />
-      {data && <Fields key={JSON.stringify(data.fields)} before={data.fields} />}
+      {data && <JobFieldsForm key={JSON.stringify(data.fields)} before={data.fields} />}
     </>
   );
 }
 
-/** Name in files, made of the question until the administrator types another. */
-const nameOf = (title: string): string =>
+/** Derives a field's name in exported files from its title. The administrator can then type another. */
+const toFieldName = (title: string): string =>
   title
     .normalize("NFKD")
     .replace(/\p{M}+/gu, "")
@@ -38,19 +38,22 @@ const nameOf = (title: string): string =>
     .replace(/^-|-$/g, "")
     .slice(0, 32);
 
-function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
+function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] }) {
   const { say } = useWords();
   const [fields, setFields] = useState(before);
-  /** Number of saved fields. They come first: their names are in the ledger. */
-  const [kept, setKept] = useState(before.length);
-  const isNew = (i: number): boolean => i >= kept;
+  /**
+   * Number of already saved fields, which come first in the list. Their names are in the ledger and cannot be
+   * changed.
+   */
+  const [savedCount, setSavedCount] = useState(before.length);
+  const isNew = (i: number): boolean => i >= savedCount;
   const remove = (i: number): void => {
     setFields(fields.filter((_, at) => at !== i));
-    if (!isNew(i)) setKept(kept - 1);
+    if (!isNew(i)) setSavedCount(savedCount - 1);
   };
   const change = (at: number, part: Partial<JobFieldView>): void =>
     setFields(fields.map((field, i) => (i === at ? { ...field, ...part } : field)));
-  const save = useAct(() => ask("PUT /api/v1/job-fields", { body: { fields: [...fields] } }));
+  const save = useAction(() => callApi("PUT /api/v1/job-fields", { body: { fields: [...fields] } }));
   return (
     <Stack>
       {fields.map((field, i) => (
@@ -62,7 +65,7 @@ function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
               value={field.title}
               maxLength={100}
               onChange={({ currentTarget: { value } }) =>
-                change(i, { title: value, ...(isNew(i) ? { name: nameOf(value) } : {}) })
+                change(i, { title: value, ...(isNew(i) ? { name: toFieldName(value) } : {}) })
               }
             />
             <TextInput
@@ -102,7 +105,7 @@ function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
         {say("field.private")}
       </Text>
       <Group>
-        {fields.length < mostFields && (
+        {fields.length < maxFields && (
           <Button
             variant="default"
             onClick={() => setFields([...fields, { name: "", title: "", required: false }])}

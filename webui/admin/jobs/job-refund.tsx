@@ -1,41 +1,51 @@
-// Refunds a job, whole or in part, in money and in pages: once, with a reason that is written in the ledger. Its VAT goes back with it.
+// Refunds all or part of a job, in money and in pages, including its VAT. A job is refunded only once, with a
+// reason that is recorded in the ledger.
 import { Button, Divider, NumberInput, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { ReasonInput } from "../parts/reason-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { ReasonInput } from "../parts/reason-input.tsx";
 
 type Pages = NonNullable<JobMoney["refundablePages"]>;
 
-/** Money and pages of a refund, as far as it has any. */
-export const refundText = ({ say, money }: Pick<Words, "say" | "money">, amount: number, pages = 0): string =>
+/** Formats a refund's amount and pages, omitting whichever is zero. */
+export const formatRefund = (
+  { say, money }: Pick<Words, "say" | "money">,
+  amount: number,
+  pages = 0,
+): string =>
   [
     ...(amount > 0 ? [money(amount)] : []),
     ...(pages > 0 ? [say("admin.job.refunded-pages", { n: pages })] : []),
   ].join(" · ");
 
-/** Refund form; empty where nothing came out, or a refund was made before. */
-export function RefundJob({ job }: { readonly job: JobView & JobMoney }) {
+/** Refund form. Renders nothing if no page was printed or the job was already refunded. */
+export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
   const { id, refundable = 0, refundablePages: whole } = job;
-  return whole === undefined ? null : <Form key={whole.charge} job={id} paid={refundable} whole={whole} />;
+  return whole === undefined ? null : (
+    <RefundForm key={whole.charge} job={id} paid={refundable} whole={whole} />
+  );
 }
 
-/** Sizes of a refund. The amount follows the pages and the pages follow the amount, until both were typed. */
+/**
+ * State of the refund fields. The amount and the page count are derived from each other until the user has
+ * typed both.
+ */
 function useRefundSize(paid: number, whole: Pages) {
   const [typedPages, setPages] = useState<number | string>();
   const [typedColor, setColor] = useState<number | string>();
   const [typedAmount, setAmount] = useState<{ readonly amount: number | undefined }>();
-  const part = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
+  const typedRefund = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
   const pages =
     typedPages === undefined
-      ? part === undefined
+      ? typedRefund === undefined
         ? whole.pages
-        : Math.floor((whole.pages * part) / paid)
+        : Math.floor((whole.pages * typedRefund) / paid)
       : Number(typedPages);
   const maxColor = Math.min(pages, whole.colorPages);
   const minColor = Math.max(0, pages - whole.pages + whole.colorPages);
@@ -53,7 +63,7 @@ function useRefundSize(paid: number, whole: Pages) {
     pages,
     amount,
     isValid,
-    /** Pages that nobody typed are left to the box. */
+    /** If the user typed no page counts, omit them and let the box derive them. */
     body: { amount: amount ?? 0, charge: whole.charge, ...(isDerived ? {} : { pages, colorPages }) },
     pagesField: { value: typedPages ?? pages, onChange: setPages, min: 0, max: whole.pages },
     colorField: {
@@ -67,21 +77,30 @@ function useRefundSize(paid: number, whole: Pages) {
   };
 }
 
-function Form({ job, paid, whole }: { readonly job: string; readonly paid: number; readonly whole: Pages }) {
+function RefundForm({
+  job,
+  paid,
+  whole,
+}: {
+  readonly job: string;
+  readonly paid: number;
+  readonly whole: Pages;
+}) {
   const words = useWords();
   const { say, money } = words;
   const size = useRefundSize(paid, whole);
   const { amount = 0, pages } = size;
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending, data } = useMoneyAct((body: typeof size.body & { reason: string }) =>
-    ask("PUT /api/v1/jobs/{job}/refund", { params: { job }, body }),
+  const { mutate, error, isPending, data } = useIdempotentAction(
+    (body: typeof size.body & { reason: string }) =>
+      callApi("PUT /api/v1/jobs/{job}/refund", { params: { job }, body }),
   );
   const ready = size.isValid && reason.trim() !== "";
-  const count = { allowDecimal: false, allowNegative: false, disabled: isPending };
-  // The ledger, which the job's facts are read from, may be a moment behind.
+  const countInputProps = { allowDecimal: false, allowNegative: false, disabled: isPending };
+  // Confirm at once, because the job is read from the ledger, which may lag a moment behind.
   if (data)
     return (
-      <Text role="status">{`${say("admin.job.given-back")}: ${refundText(words, data.givenBack, data.pages)}`}</Text>
+      <Text role="status">{`${say("admin.job.given-back")}: ${formatRefund(words, data.givenBack, data.pages)}`}</Text>
     );
   return (
     <form
@@ -96,12 +115,12 @@ function Form({ job, paid, whole }: { readonly job: string; readonly paid: numbe
           <NumberInput
             label={say("refunds.decide.pages")}
             description={say("admin.job.refund.pages.hint")}
-            {...count}
+            {...countInputProps}
             {...size.pagesField}
           />
         )}
         {size.colorField.min < size.colorField.max && (
-          <NumberInput label={say("admin.job.refund.color")} {...count} {...size.colorField} />
+          <NumberInput label={say("admin.job.refund.color")} {...countInputProps} {...size.colorField} />
         )}
         {paid > 0 && (
           <MoneyInput

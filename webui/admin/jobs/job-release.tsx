@@ -1,34 +1,34 @@
-// Releases a user's job for them: the price on the button is that of the chosen printer.
+// Form that releases a job on its owner's behalf. The button shows the price at the chosen printer.
 import { Button, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { effectText } from "../../../daemon/words/rule-effect.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PrinterChoice, usePrinterFor } from "../printers/printer-choice.tsx";
+import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
 
-export function ReleaseJob({ job }: { readonly job: JobView }) {
+export function ReleaseJobForm({ job }: { readonly job: JobView }) {
   const { say, money, printerName, language } = useWords();
-  const choice = usePrinterFor(job.queue);
+  const choice = usePrinterChoice(job.queue);
   const printer = choice.printer?.name;
-  const { data: there } = useQuery({
+  const { data: jobAtPrinter } = useQuery({
     queryKey: ["job", job.id, printer],
     queryFn: () =>
-      ask("GET /api/v1/jobs/{job}", { params: { job: job.id }, query: { printer: printer ?? "" } }),
+      callApi("GET /api/v1/jobs/{job}", { params: { job: job.id }, query: { printer: printer ?? "" } }),
     enabled: printer !== undefined,
   });
-  const { mutate, error, isPending } = useMoneyAct(
-    (at: { printer: string; shown: number; effect: string }, key) =>
-      ask("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body: at, key }),
+  const { mutate, error, isPending } = useIdempotentAction(
+    (request: { printer: string; shown: number; effect: string }, key) =>
+      callApi("POST /api/v1/jobs/{job}/release", { params: { job: job.id }, body: request, key }),
   );
-  const price = there?.price;
-  const effect = there?.places?.find((place) => place.printer === printer)?.effect ?? "none";
+  const price = jobAtPrinter?.price;
+  const effect = jobAtPrinter?.places?.find((place) => place.printer === printer)?.effect ?? "none";
   return (
     <Stack gap="xs" align="stretch">
       <PrinterChoice {...choice} />
-      {there?.sentence !== undefined && <Text size="sm">{there.sentence}</Text>}
+      {jobAtPrinter?.sentence !== undefined && <Text size="sm">{jobAtPrinter.sentence}</Text>}
       {effect !== "none" && <Text size="sm">{effectText(language, effect)}</Text>}
       <ProblemNotice error={error} />
       <Button

@@ -1,6 +1,6 @@
-// Word and colour for a job's state.
+// Labels, colours and explanations for displaying a job.
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { reviewSentence, stoppedSentence } from "../../../daemon/words/reasons.ts";
+import { reviewSentence, stopReasonsSentence } from "../../../daemon/words/reasons.ts";
 import type { Tone } from "../../shared/theme.ts";
 import type { Words } from "../../shared/words.tsx";
 
@@ -9,8 +9,8 @@ export interface JobStateLabel {
   readonly word: string;
 }
 
-/** Returns the word and the tone of a job's state, as lists show it. */
-export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
+/** Returns the label and the colour tone of a job's state, as lists show it. */
+export function jobStateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
   const { held, state, problem, impressions = 0, review } = job;
   if (held) {
     if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };
@@ -32,20 +32,28 @@ export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: Jo
   return { tone: "ready", word: say("job.printing") };
 }
 
-/** Reason why it waits, or ended, where there is a text for it. */
-export function whyOf({ say, language }: Pick<Words, "say" | "language">, job: JobView): string | undefined {
+/** Explains why a job is waiting or why it ended; undefined if there is no explanation. */
+export function explainJobState(
+  { say, language }: Pick<Words, "say" | "language">,
+  job: JobView,
+): string | undefined {
   if (job.login !== undefined && job.sentence !== undefined) return job.sentence;
   if (job.away) return say("job.away.why", { box: job.away.box });
   if (job.review !== undefined) return reviewSentence(language, job.review);
-  return stoppedSentence(language, job.reason) || undefined;
+  return stopReasonsSentence(language, job.reason) || undefined;
 }
 
-/** Number as it is typed to mean this job: each box counts its own. */
-export const numberOf = ({ number, box }: JobView): string =>
+/**
+ * Formats a job's number as users type it. Each box numbers its own jobs, so another box's job reads
+ * `12@north`.
+ */
+export const formatJobNumber = ({ number, box }: JobView): string =>
   box === undefined ? String(number) : `${number}@${box}`;
 
-/** Title of a job. Hidden without an owner; lost when it was deleted. */
-export function titleOf({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {
+/**
+ * Returns a job's title, or a placeholder: an unclaimed job's title is hidden and a deleted job's is erased.
+ */
+export function formatJobTitle({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {
   if (title !== "") return title;
   if (held && login === undefined) return say("admin.job.hidden");
   return say(state === "canceled" ? "admin.job.title-gone" : "portal.untitled");

@@ -1,21 +1,21 @@
-// Lists of jobs that wait or print now, and of unclaimed ones. Several can be chosen and acted on together.
+// Pages that list waiting, printing and unclaimed jobs. Several jobs can be selected for a bulk action.
 import { ActionIcon } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Aside, useBeside } from "../parts/aside.tsx";
-import { JobActs } from "./job-acts.tsx";
-import { DeleteJob, JobAside } from "./job-aside.tsx";
-import { type JobColumn, jobColumns } from "./job-columns.tsx";
-import { titleOf } from "./job-words.ts";
-import { useJobs } from "./jobs-asked.ts";
+import { Aside, useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { JobActions } from "./job-actions.tsx";
+import { DeleteJobForm, JobAside } from "./job-aside.tsx";
+import { buildJobColumns, type JobColumn } from "./job-columns.tsx";
+import { formatJobTitle } from "./job-words.ts";
+import { useJobs } from "./use-jobs.ts";
 
-const owned: readonly JobColumn[] = [
+const ownedColumns: readonly JobColumn[] = [
   "title",
   "number",
   "user",
@@ -27,38 +27,48 @@ const owned: readonly JobColumn[] = [
   "since",
 ];
 /** Unclaimed jobs have no user, and therefore no price. */
-const unclaimed: readonly JobColumn[] = ["title", "number", "user", "state", "queue", "pages", "since"];
+const unclaimedColumns: readonly JobColumn[] = [
+  "title",
+  "number",
+  "user",
+  "state",
+  "queue",
+  "pages",
+  "since",
+];
 
-const title = {
+const titleKeys = {
   waiting: "admin.page.jobs",
   printing: "admin.page.printing",
   unclaimed: "admin.page.unclaimed",
 } as const;
 
-export function LiveJobs({ which }: { readonly which: "waiting" | "printing" | "unclaimed" }) {
+export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing" | "unclaimed" }) {
   const words = useWords();
   const { say } = words;
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const [selected, select] = useState<ReadonlySet<string>>(new Set());
+  const aside = useAside();
+  const { addressOf } = aside;
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const isOwned = which !== "unclaimed";
   const mayChange = usePermissions()("jobs.change");
   const { data, error, refetch } = useJobs(which);
-  const [removed, setRemoved] = useState<JobView>();
+  const [jobToDelete, setJobToDelete] = useState<JobView>();
   const columns = useMemo(() => {
-    const shown = jobColumns(words, addressOf, isOwned ? owned : unclaimed);
-    return which === "waiting" && mayChange ? [...shown, removal(words, setRemoved)] : shown;
+    const baseColumns = buildJobColumns(words, addressOf, isOwned ? ownedColumns : unclaimedColumns);
+    return which === "waiting" && mayChange
+      ? [...baseColumns, buildDeleteColumn(words, setJobToDelete)]
+      : baseColumns;
   }, [words, addressOf, isOwned, which, mayChange]);
-  // A deletion that can still be undone is told by its line at the bottom.
+  // Hide jobs whose deletion can still be undone: the undo toast represents them.
   const jobs = data?.jobs.filter(({ deleting }) => !deleting);
-  // A job that is no longer held is no longer chosen.
-  const chosen = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  // A job that is no longer held drops out of the selection.
+  const selectedJobs = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
-      <PageHead title={say(title[which])} hint={say(`admin.${which}.hint`)} />
+      <PageHead title={say(titleKeys[which])} hint={say(`admin.${which}.hint`)} />
       <DataTable
-        name={say(title[which])}
+        name={say(titleKeys[which])}
         columns={columns}
         rows={jobs}
         total={data?.total}
@@ -67,29 +77,38 @@ export function LiveJobs({ which }: { readonly which: "waiting" | "printing" | "
         {...(mayChange && {
           selection: {
             selected,
-            select,
+            select: setSelected,
             label: (id: string) => {
-              const job = jobs?.find((one) => one.id === id);
-              return say("admin.job.choose", { title: job ? titleOf(words, job) : id });
+              const job = jobs?.find((each) => each.id === id);
+              return say("admin.job.choose", { title: job ? formatJobTitle(words, job) : id });
             },
           },
-          tools: <JobActs chosen={chosen} done={() => select(new Set())} unclaimed={!isOwned} />,
+          tools: (
+            <JobActions chosen={selectedJobs} done={() => setSelected(new Set())} unclaimed={!isOwned} />
+          ),
         })}
       />
-      <JobAside number={beside.open} close={beside.close} />
+      <JobAside number={aside.open} close={aside.close} />
       <Aside
         title={say("admin.jobs.delete", { n: 1 })}
-        opened={removed !== undefined}
-        close={() => setRemoved(undefined)}
+        opened={jobToDelete !== undefined}
+        close={() => setJobToDelete(undefined)}
       >
-        {removed && <DeleteJob key={removed.id} job={removed} close={() => setRemoved(undefined)} focus />}
+        {jobToDelete && (
+          <DeleteJobForm
+            key={jobToDelete.id}
+            job={jobToDelete}
+            close={() => setJobToDelete(undefined)}
+            focus
+          />
+        )}
       </Aside>
     </>
   );
 }
 
 /** Column with a button that deletes the job. */
-const removal = (words: Words, remove: (job: JobView) => void): Column<JobView> => ({
+const buildDeleteColumn = (words: Words, remove: (job: JobView) => void): Column<JobView> => ({
   key: "delete",
   act: true,
   head: words.say("portal.delete"),
@@ -99,7 +118,7 @@ const removal = (words: Words, remove: (job: JobView) => void): Column<JobView> 
       variant="subtle"
       color="gray"
       size={40}
-      aria-label={words.say("acts.job.delete", { title: titleOf(words, job) })}
+      aria-label={words.say("acts.job.delete", { title: formatJobTitle(words, job) })}
       onClick={() => remove(job)}
     >
       <IconTrash size={18} aria-hidden />

@@ -2,9 +2,9 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const JobFields = lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage));
-const EndedJobs = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobs));
-const LiveJobs = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobs));
+const JobFieldsPage = lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage));
+const EndedJobsPage = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobsPage));
+const LiveJobsPage = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobsPage));
 
 export const jobPages: readonly ConsolePage[] = [
   {
@@ -17,7 +17,7 @@ export const jobPages: readonly ConsolePage[] = [
       { codes: ["documents-unreadable"], label: "admin.fix.review", at: () => "/admin/jobs?sort=since" },
       { codes: ["spool-full"], label: "admin.fix.spool", at: () => "/admin/jobs?sort=since" },
     ],
-    Page: () => <LiveJobs which="waiting" />,
+    Page: () => <LiveJobsPage which="waiting" />,
   },
   {
     at: "/admin/jobs/printing",
@@ -26,7 +26,7 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["jobs.see"],
     help: "jobs#now",
     fixes: [],
-    Page: () => <LiveJobs which="printing" />,
+    Page: () => <LiveJobsPage which="printing" />,
   },
   {
     at: "/admin/jobs/ended",
@@ -35,7 +35,7 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["jobs.see"],
     help: "jobs#ended",
     fixes: [],
-    Page: () => <EndedJobs which="ended" />,
+    Page: () => <EndedJobsPage which="ended" />,
   },
   {
     at: "/admin/jobs/review",
@@ -44,7 +44,7 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["jobs.change"],
     help: "jobs#review",
     fixes: [{ codes: ["reviews"], label: "admin.fix.review" }],
-    Page: () => <EndedJobs which="review" />,
+    Page: () => <EndedJobsPage which="review" />,
   },
   {
     at: "/admin/jobs/unclaimed",
@@ -53,7 +53,7 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["jobs.change"],
     help: "jobs#unclaimed",
     fixes: [],
-    Page: () => <LiveJobs which="unclaimed" />,
+    Page: () => <LiveJobsPage which="unclaimed" />,
   },
   {
     at: "/admin/jobs/fields",
@@ -62,6 +62,6 @@ export const jobPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "jobs#fields",
     fixes: [],
-    Page: JobFields,
+    Page: JobFieldsPage,
   },
 ];

@@ -1,32 +1,33 @@
-// Budgets of departments and activities on the first page: the ones that run out first, as they are used.
+// Home page section that shows how much is left of the department and activity budgets closest to running
+// out.
 import { Anchor, Group, Progress, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { unitAt } from "../parts/unit-kinds.ts";
+import { unitUrl } from "../parts/unit-kinds.ts";
 
-const mostShown = 5;
+const maxShown = 5;
 
 export function Budgets() {
   const { say, count, money } = useWords();
-  const { data } = useQuery({ queryKey: ["budgets"], queryFn: () => ask("GET /api/v1/budgets") });
+  const { data } = useQuery({ queryKey: ["budgets"], queryFn: () => callApi("GET /api/v1/budgets") });
   if (!data || data.lines.length === 0) return null;
   return (
     <Section title={say("budgets.title")}>
       <Stack gap="sm">
-        {data.lines.slice(0, mostShown).map(({ kind, name, title, unit, left, limit }) => {
-          const shown = unit === "amount" ? money : count;
+        {data.lines.slice(0, maxShown).map(({ kind, name, title, unit, left, limit }) => {
+          const format = unit === "amount" ? money : count;
           const label = `${title} · ${say(`quota.unit.${unit}`)}`;
           return (
             <div key={`${kind} ${name} ${unit}`}>
               <Group justify="space-between" gap="xs">
-                <Anchor component={Link} href={unitAt(kind as "department", name)} size="sm">
+                <Anchor component={Link} href={unitUrl(kind as "department", name)} size="sm">
                   {label}
                 </Anchor>
                 <Text size="sm" className="figures">
-                  {say("quota.left", { left: shown(left), limit: shown(limit) })}
+                  {say("quota.left", { left: format(left), limit: format(limit) })}
                 </Text>
               </Group>
               <Progress

@@ -1,21 +1,21 @@
-// Free credit that each person of a group is given regularly, on the group's page.
+// Section of a group's page for the free credit that each member receives periodically.
 import { Button, Group, Select, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import { spans } from "./quotas.tsx";
+import { quotaSpans } from "./quotas.tsx";
 
-export function GrantPlan({ group }: { readonly group: string }) {
+export function GrantPlanSection({ group }: { readonly group: string }) {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["grants"], queryFn: () => ask("GET /api/v1/grants") });
+  const { data } = useQuery({ queryKey: ["grants"], queryFn: () => callApi("GET /api/v1/grants") });
   const plan = data?.plans.find((each) => each.group.toLowerCase() === group.toLowerCase());
   return (
     <Section title={say("grant.title")}>
@@ -33,16 +33,16 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
   const [span, setSpan] = useState<GrantPlanView["span"]>(plan?.span ?? "month");
   const [adds, setAdds] = useState(plan?.adds ?? false);
   const params = { group };
-  const setting = useAct(() =>
-    ask("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
+  const save = useAction(() =>
+    callApi("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
   );
-  const removing = useAct(() => ask("DELETE /api/v1/grants/{group}", { params }));
+  const remove = useAction(() => callApi("DELETE /api/v1/grants/{group}", { params }));
   const isReady = amount !== undefined && amount > 0;
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (isReady) setting.mutate();
+        if (isReady) save.mutate();
       }}
     >
       <Stack gap="sm">
@@ -50,7 +50,7 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
           <MoneyInput
             w={160}
             label={say("grant.amount")}
-            {...defined({ first: amount })}
+            {...omitUndefined({ first: amount })}
             onAmount={setAmount}
           />
           <Select
@@ -58,8 +58,8 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
             label={say("grant.span")}
             value={span}
             allowDeselect={false}
-            data={spans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
+            data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+            onChange={(value) => setSpan(quotaSpans.find((each) => each === value) ?? span)}
           />
         </Group>
         <Switch
@@ -72,18 +72,13 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
             {say("grant.next", { day: formatDay(language, Date.parse(plan.next), "UTC") })}
           </Text>
         )}
-        <ProblemNotice error={setting.error ?? removing.error} />
+        <ProblemNotice error={save.error ?? remove.error} />
         <Group>
-          <Button type="submit" variant="default" loading={setting.isPending} disabled={!isReady}>
+          <Button type="submit" variant="default" loading={save.isPending} disabled={!isReady}>
             {say("grant.set")}
           </Button>
           {plan && (
-            <Button
-              variant="subtle"
-              color="red"
-              loading={removing.isPending}
-              onClick={() => removing.mutate()}
-            >
+            <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>
               {say("grant.remove")}
             </Button>
           )}

@@ -2,8 +2,8 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Rights = lazySection(() => import("./rights.tsx").then((file) => file.Rights));
-const Rules = lazySection(() => import("./rules.tsx").then((file) => file.Rules));
+const RightsPage = lazySection(() => import("./rights.tsx").then((file) => file.RightsPage));
+const RulesPage = lazySection(() => import("./rules.tsx").then((file) => file.RulesPage));
 
 export const limitPages: readonly ConsolePage[] = [
   {
@@ -13,7 +13,7 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "rules#rights",
     fixes: [],
-    Page: Rights,
+    Page: RightsPage,
   },
   {
     at: "/admin/rules",
@@ -22,6 +22,6 @@ export const limitPages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "rules#rules",
     fixes: [],
-    Page: Rules,
+    Page: RulesPage,
   },
 ];

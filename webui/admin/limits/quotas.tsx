@@ -1,4 +1,4 @@
-// Quota of a person, a group, a department or an activity: what is left, and the form that sets it.
+// Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
 import {
   Button,
   Group,
@@ -15,33 +15,33 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 
-export const spans = ["day", "week", "month", "term", "year"] as const;
+export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
 
 export interface QuotaOwnerProps {
   readonly kind: QuotaView["kind"];
-  /** Login of a person, name of the others. */
+  /** The user's login, or the name of the group, department or activity. */
   readonly name: string;
 }
 
-/** Panel for the page of the quota's owner. */
-export function Quotas({ kind, name }: QuotaOwnerProps) {
+/** Quota section for the page of a user, group, department or activity. */
+export function QuotaSection({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const { data: quotas } = useQuery({
     queryKey: ["quotas"],
-    queryFn: () => ask("GET /api/v1/quotas"),
+    queryFn: () => callApi("GET /api/v1/quotas"),
     enabled: mayChange,
   });
-  const own = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
+  const ownQuota = quotas?.quotas.find((quota) => quota.kind === kind && quota.name === name);
   return (
     <Section id="quota" title={say("quota.title")}>
       {kind === "group" ? (
@@ -49,24 +49,24 @@ export function Quotas({ kind, name }: QuotaOwnerProps) {
           {say("quota.group.hint")}
         </Text>
       ) : (
-        <Lines kind={kind} name={name} />
+        <QuotaUsage kind={kind} name={name} />
       )}
       {mayChange && !quotas && <Skeleton h={120} />}
-      {quotas && <QuotaForm key={own?.version ?? 0} kind={kind} name={name} quota={own} />}
+      {quotas && <QuotaForm key={ownQuota?.version ?? 0} kind={kind} name={name} quota={ownQuota} />}
     </Section>
   );
 }
 
-function Lines({ kind, name }: QuotaOwnerProps) {
+function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
   const { data } = useQuery({
     queryKey: ["quota", kind, name],
-    queryFn: () => ask("GET /api/v1/quotas/{kind}/{name}", { params }),
+    queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params }),
   });
-  const { mutate, error, isPending } = useAct(() =>
-    ask("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
   );
   if (!data) return <Skeleton h={48} />;
   if (data.lines.length === 0)
@@ -92,10 +92,10 @@ function Lines({ kind, name }: QuotaOwnerProps) {
   );
 }
 
-/** One limit as a bar, with what is left of it. */
+/** Progress bar for one limit, with the remaining amount. */
 export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readonly isOwn: boolean }) {
   const { say, money, language, count } = useWords();
-  const amount = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
+  const format = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
   const label = say(`quota.unit.${line.unit}`);
   const share = line.limit === 0 ? 100 : Math.min(100, (100 * (line.limit - line.left)) / line.limit);
   return (
@@ -105,7 +105,7 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
           {isOwn ? label : `${line.name} · ${label}`}
         </Text>
         <Text size="sm" className="figures">
-          {say("quota.left", { left: amount(line.left), limit: amount(line.limit) })}
+          {say("quota.left", { left: format(line.left), limit: format(line.limit) })}
         </Text>
       </Group>
       <Progress my={4} value={share} color={line.left === 0 ? "red" : "teal"} aria-label={label} />
@@ -113,7 +113,7 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
         {[
           say("quota.next", { day: formatDay(language, Date.parse(line.next), "UTC") }),
           ...line.aside.map(({ box, amount: n, cutOff }) =>
-            say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: amount(n), box }),
+            say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: format(n), box }),
           ),
         ].join(" · ")}
       </Text>
@@ -128,21 +128,21 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
   const [amount, setAmount] = useState(quota?.amount);
   const [span, setSpan] = useState<QuotaView["span"]>(quota?.span ?? "month");
   const [sheets, setSheets] = useState(quota?.sheets ?? false);
-  const [now, setNow] = useState(false);
+  const [appliesNow, setAppliesNow] = useState(false);
   const params = { kind, name };
-  const { mutate, error, isPending } = useAct(() =>
-    ask("PUT /api/v1/quotas/{kind}/{name}", {
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("PUT /api/v1/quotas/{kind}/{name}", {
       params,
       body: {
-        ...defined({ pages, color, amount }),
+        ...omitUndefined({ pages, color, amount }),
         span,
         sheets,
-        now,
+        now: appliesNow,
         version: quota?.version ?? 0,
       },
     }),
   );
-  const removing = useAct(() => ask("DELETE /api/v1/quotas/{kind}/{name}", { params }));
+  const remove = useAction(() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }));
   const isEmpty = pages === undefined && color === undefined && amount === undefined;
   return (
     <form
@@ -153,15 +153,19 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
     >
       <Stack gap="sm">
         <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
-          <Count label={say("quota.pages")} value={pages} change={setPages} />
-          <Count label={say("quota.color")} value={color} change={setColor} />
-          <MoneyInput label={say("quota.amount")} {...defined({ first: amount })} onAmount={setAmount} />
+          <CountInput label={say("quota.pages")} value={pages} change={setPages} />
+          <CountInput label={say("quota.color")} value={color} change={setColor} />
+          <MoneyInput
+            label={say("quota.amount")}
+            {...omitUndefined({ first: amount })}
+            onAmount={setAmount}
+          />
           <Select
             label={say("quota.span")}
             value={span}
             allowDeselect={false}
-            data={spans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
+            data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+            onChange={(value) => setSpan(quotaSpans.find((each) => each === value) ?? span)}
           />
         </SimpleGrid>
         <Switch
@@ -172,22 +176,17 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
         {quota && (
           <Switch
             label={say("quota.now")}
-            checked={now}
-            onChange={(event) => setNow(event.currentTarget.checked)}
+            checked={appliesNow}
+            onChange={(event) => setAppliesNow(event.currentTarget.checked)}
           />
         )}
-        <ProblemNotice error={error ?? removing.error} />
+        <ProblemNotice error={error ?? remove.error} />
         <Group>
           <Button type="submit" variant="default" loading={isPending} disabled={isEmpty}>
             {say("quota.set")}
           </Button>
           {quota && (
-            <Button
-              variant="subtle"
-              color="red"
-              loading={removing.isPending}
-              onClick={() => removing.mutate()}
-            >
+            <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>
               {say("quota.remove")}
             </Button>
           )}
@@ -197,13 +196,13 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
   );
 }
 
-interface CountProps {
+interface CountInputProps {
   readonly label: string;
   readonly value: number | undefined;
   readonly change: (value: number | undefined) => void;
 }
 
-const Count = ({ label, value, change }: CountProps) => (
+const CountInput = ({ label, value, change }: CountInputProps) => (
   <NumberInput
     label={label}
     value={value ?? ""}

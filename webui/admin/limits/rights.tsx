@@ -1,20 +1,21 @@
-// Page of access rights: a row for each group, a column for each function, for all printers, a group of them, or one.
+// Page of access rights: a row for each group, a column for each function, for all printers, a group of them,
+// or one.
 import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton } from "@mantine/core";
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { plain } from "../../../daemon/words/index.ts";
-import { ask } from "../../shared/api.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
+import { printersQuery } from "../parts/queries.ts";
+import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { type GroupRights, type PrinterFunction, type PrinterSelection, useTicks } from "./ticks.ts";
 
-const functions = [
+const printerFunctions = [
   "print",
   "print-color",
   "copy",
@@ -30,34 +31,34 @@ const functions = [
 type Tick = boolean | undefined;
 
 /** Page with the matrix of rights, and the choice of the printers that it applies to. */
-export function Rights() {
+export function RightsPage() {
   const { say } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
-  const [chosen, choose] = useState<string | null>(null);
+  const { data: printers = [] } = useQuery(printersQuery);
+  const [selected, setSelected] = useState<string | null>(null);
   const printerGroups = [...new Set(printers.flatMap(({ groups = [] }) => groups))].sort((a, b) =>
     a.localeCompare(b),
   );
-  const place: PrinterSelection =
-    chosen === null
+  const scope: PrinterSelection =
+    selected === null
       ? {}
-      : chosen.startsWith(groupMark)
-        ? { printerGroup: chosen.slice(groupMark.length) }
-        : { printer: chosen };
+      : selected.startsWith(groupPrefix)
+        ? { printerGroup: selected.slice(groupPrefix.length) }
+        : { printer: selected };
   return (
     <>
       <PageHead title={say("admin.page.rights")} hint={say("right.hint")}>
         <Select
           aria-label={say("right.printer")}
           placeholder={say("right.printer.all")}
-          value={chosen}
-          onChange={choose}
+          value={selected}
+          onChange={setSelected}
           data={[
             ...(printerGroups.length === 0
               ? []
               : [
                   {
                     group: say("right.printer.groups"),
-                    items: printerGroups.map((name) => ({ value: groupMark + name, label: name })),
+                    items: printerGroups.map((name) => ({ value: groupPrefix + name, label: name })),
                   },
                 ]),
             {
@@ -69,44 +70,52 @@ export function Rights() {
           clearButtonProps={{ "aria-label": say("right.printer.all") }}
         />
       </PageHead>
-      <RightsTable {...place} />
+      <RightsTable {...scope} />
     </>
   );
 }
 
-/** No name of a printer begins with it. */
-const groupMark = "/";
+/** Prefix that marks a printer group in the select. No printer name starts with it. */
+const groupPrefix = "/";
 
-/** Groups and functions, at every printer, a group of them, or one. */
-export function RightsTable(place: PrinterSelection) {
-  const { printer, printerGroup } = place;
+/** Matrix of groups and functions for all printers, a printer group, or one printer. */
+export function RightsTable(scope: PrinterSelection) {
+  const { printer, printerGroup } = scope;
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["rights"],
-    queryFn: () => ask("GET /api/v1/rights"),
+    queryFn: () => callApi("GET /api/v1/rights"),
   });
-  const { data: printers = [] } = useQuery(printersAsked);
-  const { data: groups } = useQuery(unitsAsked("group"));
+  const { data: printers = [] } = useQuery(printersQuery);
+  const { data: groups } = useQuery(unitsQuery("group"));
   const [filter, setFilter] = useState("");
-  const { act, change, pressed } = useTicks(place);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const { act, change, pressed } = useTicks(scope);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   if (!data) return <Skeleton h={240} />;
-  const rows = rowsOf(data.rights, groups?.units ?? []);
-  const found = rows.filter(({ title }) => plain(title ?? "").includes(plain(filter)));
-  const others = rows.find(({ group }) => group === everybody);
-  const itsGroups = printers.find(({ name }) => name === printer)?.groups ?? [];
-  const tickIn = ({ group, all, printers: each, printerGroups = {} }: Row, name: PrinterFunction): Tick => {
-    const own = pressed(group, name);
-    if (own !== undefined) return own ?? undefined;
+  const rows = buildRows(data.rights, groups?.units ?? []);
+  const found = rows.filter(({ title }) => foldForSearch(title ?? "").includes(foldForSearch(filter)));
+  const everybodyRow = rows.find(({ group }) => group === everybody);
+  const groupsOfPrinter = printers.find(({ name }) => name === printer)?.groups ?? [];
+  const ownTickOf = (
+    { group, all, printers: byPrinter, printerGroups = {} }: Row,
+    name: PrinterFunction,
+  ): Tick => {
+    const pending = pressed(group, name);
+    if (pending !== undefined) return pending ?? undefined;
     return (
-      printer !== undefined ? each[printer] : printerGroup !== undefined ? printerGroups[printerGroup] : all
+      printer !== undefined
+        ? byPrinter[printer]
+        : printerGroup !== undefined
+          ? printerGroups[printerGroup]
+          : all
     )?.[name];
   };
-  const belowIn = ({ all, printerGroups = {} }: Row, name: PrinterFunction): Tick =>
-    anyOf(itsGroups.map((one) => printerGroups[one]?.[name])) ?? all[name];
+  const inheritedTickOf = ({ all, printerGroups = {} }: Row, name: PrinterFunction): Tick =>
+    combineTicks(groupsOfPrinter.map((printerGroupName) => printerGroups[printerGroupName]?.[name])) ??
+    all[name];
   return (
     <>
-      {rows.length > fewRows && (
+      {rows.length > searchThreshold && (
         <TextInput
           type="search"
           mb="md"
@@ -122,7 +131,7 @@ export function RightsTable(place: PrinterSelection) {
           <Table.Thead>
             <Table.Tr>
               <Table.Th>{say("right.group")}</Table.Th>
-              {functions.map((name) => (
+              {printerFunctions.map((name) => (
                 <Table.Th key={name} ta="center" fz="xs">
                   {say(`right.${name}`)}
                 </Table.Th>
@@ -130,20 +139,20 @@ export function RightsTable(place: PrinterSelection) {
             </Table.Tr>
           </Table.Thead>
           <Table.Tbody>
-            {found.slice(0, mostRows).map((row) => {
+            {found.slice(0, maxRows).map((row) => {
               const title = row.title ?? say("right.everybody");
               return (
                 <Table.Tr key={row.group}>
                   <Table.Th scope="row">{title}</Table.Th>
-                  {functions.map((name) => (
+                  {printerFunctions.map((name) => (
                     <Table.Td key={name} ta="center" p={0}>
-                      <Cell
+                      <RightCell
                         label={`${title} · ${say(`right.${name}`)}`}
-                        tick={tickIn(row, name)}
+                        tick={ownTickOf(row, name)}
                         below={
-                          belowIn(row, name) ??
-                          (row.follows && others
-                            ? (tickIn(others, name) ?? belowIn(others, name))
+                          inheritedTickOf(row, name) ??
+                          (row.follows && everybodyRow
+                            ? (ownTickOf(everybodyRow, name) ?? inheritedTickOf(everybodyRow, name))
                             : undefined)
                         }
                         change={(tick) => change(row.group, name, tick)}
@@ -157,14 +166,14 @@ export function RightsTable(place: PrinterSelection) {
         </Table>
       </Table.ScrollContainer>
       {found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
-      {found.length > mostRows && (
-        <Text size="sm">{say("table.capped", { n: mostRows, total: found.length })}</Text>
+      {found.length > maxRows && (
+        <Text size="sm">{say("table.capped", { n: maxRows, total: found.length })}</Text>
       )}
       <Text size="sm" c="dimmed">
         {say("right.ifax.hint")}
       </Text>
       <ProblemNotice error={act.error} />
-      <AddGroup
+      <AddGroupForm
         isAdding={act.isPending}
         add={(group, done) => act.mutate({ group, name: "print", tick: true }, { onSuccess: done })}
       />
@@ -174,37 +183,40 @@ export function RightsTable(place: PrinterSelection) {
 
 /** Row for everybody who is in no other group of the matrix. */
 const everybody = "*";
-/** Number of rows from which on a search helps, and of those that are drawn: a university has hundreds of groups. */
-const fewRows = 20;
-const mostRows = 50;
+/**
+ * Above `searchThreshold` rows a search field appears, and at most `maxRows` are drawn: a university has
+ * hundreds of groups.
+ */
+const searchThreshold = 20;
+const maxRows = 50;
 
 interface Row extends GroupRights {
-  /** Absent: the row of everybody else. */
+  /** The group's display name. The "everybody else" row has none. */
   readonly title?: string;
-  /** Nothing is ticked in it: its people are among everybody else. */
+  /** The group has no ticks of its own, so its members get the rights of "everybody else". */
   readonly follows?: true;
 }
 
-/** Groups with ticks, everybody else, and below them the groups that have none. */
-function rowsOf(rights: readonly GroupRights[], units: readonly UnitView[]): readonly Row[] {
-  const titles = new Map(units.map((unit) => [plain(unit.name), unitTitle(unit)]));
+/** Orders the rows: groups with ticks, then "everybody else", then groups without ticks. */
+function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): readonly Row[] {
+  const titles = new Map(units.map((unit) => [foldForSearch(unit.name), unitTitle(unit)]));
   const ticked = rights.filter(({ group }) => group !== everybody);
-  const known = new Set(ticked.map(({ group }) => plain(group)));
+  const known = new Set(ticked.map(({ group }) => foldForSearch(group)));
   const empty = { all: {}, printers: {} };
   return [
-    ...ticked.map((row) => ({ ...row, title: titles.get(plain(row.group)) ?? row.group })),
+    ...ticked.map((row) => ({ ...row, title: titles.get(foldForSearch(row.group)) ?? row.group })),
     rights.find(({ group }) => group === everybody) ?? { group: everybody, ...empty },
     ...units
-      .filter(({ name, closed }) => !closed && !known.has(plain(name)))
+      .filter(({ name, closed }) => !closed && !known.has(foldForSearch(name)))
       .map((unit) => ({ group: unit.name, ...empty, title: unitTitle(unit), follows: true as const })),
   ];
 }
 
-/** One yes is enough. */
-const anyOf = (ticks: readonly Tick[]): Tick =>
+/** Combines the ticks of several printer groups: a single yes wins over any no. */
+const combineTicks = (ticks: readonly Tick[]): Tick =>
   ticks.includes(true) ? true : ticks.find((tick) => tick !== undefined);
 
-function AddGroup({
+function AddGroupForm({
   isAdding,
   add,
 }: {
@@ -235,20 +247,20 @@ function AddGroup({
   );
 }
 
-interface CellProps {
+interface RightCellProps {
   readonly label: string;
   readonly tick: Tick;
-  /** Tick for more printers, which counts where this one has none. */
+  /** The tick inherited from a wider scope, which applies if this cell has none of its own. */
   readonly below: Tick;
   readonly change: (tick: boolean | null) => void;
 }
 
-/** One tick: a press makes yes of nothing, no of yes, and nothing of no. */
-function Cell({ label, tick, below, change }: CellProps) {
+/** One cell of the matrix. Clicking cycles through unset, yes and no. */
+function RightCell({ label, tick, below, change }: RightCellProps) {
   const { say } = useWords();
-  const seen = tick ?? below;
-  const Icon = seen === undefined ? IconMinus : seen ? IconCheck : IconX;
-  const word = say(seen === undefined ? "right.unset" : seen ? "right.yes" : "right.no");
+  const effective = tick ?? below;
+  const Icon = effective === undefined ? IconMinus : effective ? IconCheck : IconX;
+  const word = say(effective === undefined ? "right.unset" : effective ? "right.yes" : "right.no");
   return (
     <UnstyledButton
       w="100%"
@@ -262,7 +274,9 @@ function Cell({ label, tick, below, change }: CellProps) {
       <Icon
         size={20}
         aria-hidden
-        color={seen === undefined ? undefined : `var(--mantine-color-${seen ? "teal" : "red"}-text)`}
+        color={
+          effective === undefined ? undefined : `var(--mantine-color-${effective ? "teal" : "red"}-text)`
+        }
         style={{ verticalAlign: "middle" }}
       />
     </UnstyledButton>

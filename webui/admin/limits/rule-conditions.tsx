@@ -1,10 +1,11 @@
-// Conditions of a print rule: whose document, what kind, where and when. All that are given have to fit.
+// Fields for a print rule's conditions: who prints, what, where and when. A job must match all that are
+// filled in.
 import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
+import { printersQuery } from "../parts/queries.ts";
 import { type Rule, ruleFormats } from "./rule-words.ts";
 
 const sizes = ["a3", "a4", "a5", "letter"] as const;
@@ -14,31 +15,31 @@ interface ConditionsProps {
   readonly change: (when: Rule["when"]) => void;
 }
 
-export function Conditions({ when, change }: ConditionsProps) {
+export function RuleConditions({ when, change }: ConditionsProps) {
   const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
-  const put = <K extends keyof Rule["when"]>(key: K, value: Rule["when"][K] | undefined): void => {
+  const { data: printers = [] } = useQuery(printersQuery);
+  const setCondition = <K extends keyof Rule["when"]>(key: K, value: Rule["when"][K] | undefined): void => {
     const { [key]: _before, ...rest } = when;
     change(value === undefined ? rest : { ...rest, [key]: value });
   };
-  const count = (key: "pagesOver" | "colorPagesOver", label: string) => (
+  const renderCount = (key: "pagesOver" | "colorPagesOver", label: string) => (
     <NumberInput
       label={label}
       value={when[key] ?? ""}
-      onChange={(typed) => put(key, typeof typed === "number" ? typed : undefined)}
+      onChange={(typed) => setCondition(key, typeof typed === "number" ? typed : undefined)}
       min={0}
       max={1_000_000}
       allowDecimal={false}
     />
   );
-  const names = (key: "groups" | "departments", label: string) => (
+  const renderNames = (key: "groups" | "departments", label: string) => (
     <TagsInput
       label={label}
       value={[...(when[key] ?? [])]}
-      onChange={(list) => put(key, list.length === 0 ? undefined : list)}
+      onChange={(list) => setCondition(key, list.length === 0 ? undefined : list)}
     />
   );
-  const yesNo = (key: "color" | "twoSided", label: string, yes: string, no: string) => (
+  const renderYesNo = (key: "color" | "twoSided", label: string, yes: string, no: string) => (
     <Select
       label={label}
       value={when[key] === undefined ? null : String(when[key])}
@@ -48,30 +49,30 @@ export function Conditions({ when, change }: ConditionsProps) {
         { value: "true", label: yes },
         { value: "false", label: no },
       ]}
-      onChange={(value) => put(key, value === null ? undefined : value === "true")}
+      onChange={(value) => setCondition(key, value === null ? undefined : value === "true")}
     />
   );
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
-      {names("groups", say("rule.groups"))}
-      {names("departments", say("rule.departments"))}
-      {count("pagesOver", say("rule.pages-over"))}
-      {count("colorPagesOver", say("rule.color-pages-over"))}
-      {yesNo("color", say("rule.color"), say("rule.if.color"), say("rule.if.black"))}
-      {yesNo("twoSided", say("rule.sides"), say("rule.if.two-sided"), say("rule.if.one-sided"))}
+      {renderNames("groups", say("rule.groups"))}
+      {renderNames("departments", say("rule.departments"))}
+      {renderCount("pagesOver", say("rule.pages-over"))}
+      {renderCount("colorPagesOver", say("rule.color-pages-over"))}
+      {renderYesNo("color", say("rule.color"), say("rule.if.color"), say("rule.if.black"))}
+      {renderYesNo("twoSided", say("rule.sides"), say("rule.if.two-sided"), say("rule.if.one-sided"))}
       <TextInput
         label={say("rule.title-like")}
         description={say("rule.title-like.hint")}
         value={when.title ?? ""}
         onChange={(event) =>
-          put("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)
+          setCondition("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)
         }
         maxLength={200}
       />
       <MoneyInput
         label={say("rule.cost-over")}
-        {...defined({ first: when.costOver })}
-        onAmount={(amount) => put("costOver", amount)}
+        {...omitUndefined({ first: when.costOver })}
+        onAmount={(amount) => setCondition("costOver", amount)}
       />
       <Select
         label={say("rule.size")}
@@ -83,7 +84,7 @@ export function Conditions({ when, change }: ConditionsProps) {
           label: size === "letter" ? "Letter" : size.toUpperCase(),
         }))}
         onChange={(value) =>
-          put(
+          setCondition(
             "size",
             sizes.find((size) => size === value),
           )
@@ -95,15 +96,15 @@ export function Conditions({ when, change }: ConditionsProps) {
         value={when.format ?? null}
         clearable
         data={ruleFormats.map((format) => ({ value: format, label: say(`report.format.${format}`) }))}
-        onChange={(value) => put("format", value ?? undefined)}
+        onChange={(value) => setCondition("format", value ?? undefined)}
       />
-      <Hours when={when} put={(hours) => put("hours", hours)} />
+      <HoursFields when={when} put={(hours) => setCondition("hours", hours)} />
       <MultiSelect
         label={say("rule.printers")}
         value={[...(when.printers ?? [])]}
         data={printers.map(({ name }) => ({ value: name, label: printerName(name) }))}
         searchable
-        onChange={(list) => put("printers", list.length === 0 ? undefined : list)}
+        onChange={(list) => setCondition("printers", list.length === 0 ? undefined : list)}
       />
     </SimpleGrid>
   );
@@ -111,13 +112,13 @@ export function Conditions({ when, change }: ConditionsProps) {
 
 type RuleHours = NonNullable<Rule["when"]["hours"]>;
 
-/** Emptied, the rule holds at any hour. */
-function Hours({
+/** From and to fields for a rule's hours. Clearing either makes the rule apply at any time. */
+function HoursFields({
   when: { hours },
   put,
 }: Pick<ConditionsProps, "when"> & { readonly put: (hours: RuleHours | undefined) => void }) {
   const { say } = useWords();
-  const time = (field: "from" | "to", label: string) => (
+  const renderTime = (field: "from" | "to", label: string) => (
     <TextInput
       type="time"
       label={label}
@@ -129,8 +130,8 @@ function Hours({
   );
   return (
     <>
-      {time("from", say("rule.hours.from"))}
-      {time("to", say("rule.hours.to"))}
+      {renderTime("from", say("rule.hours.from"))}
+      {renderTime("to", say("rule.hours.to"))}
     </>
   );
 }

@@ -1,14 +1,14 @@
-// Form for one print rule: whom and what it is about, and what happens then.
+// Form for one print rule: its conditions and its action.
 import { Button, Group, NumberInput, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { newKey } from "../../shared/api.ts";
+import { newIdempotencyKey } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
-import { Conditions } from "./rule-conditions.tsx";
+import { printersQuery } from "../parts/queries.ts";
+import { RuleConditions } from "./rule-conditions.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
-import { actionIn, conditionsOf, type Rule } from "./rule-words.ts";
+import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
 
 const actions = [
   "black",
@@ -22,7 +22,7 @@ const actions = [
   "price",
   "mail",
 ] as const;
-type Act = (typeof actions)[number];
+type ActionKind = (typeof actions)[number];
 
 interface Props {
   readonly rule?: Rule;
@@ -36,11 +36,11 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
   const { say } = words;
   const [title, setTitle] = useState(rule?.title ?? "");
   const [when, setWhen] = useState<Rule["when"]>(rule?.when ?? {});
-  const [act, setAct] = useState<Act>(rule?.action.do ?? "two-sided");
-  const [value, setValue] = useState(textOf(rule?.action));
-  const action = actionWith(act, value.trim());
-  const made: Rule | undefined = action && {
-    id: rule?.id ?? newKey(),
+  const [kind, setKind] = useState<ActionKind>(rule?.action.do ?? "two-sided");
+  const [value, setValue] = useState(actionValueOf(rule?.action));
+  const action = buildAction(kind, value.trim());
+  const draft: Rule | undefined = action && {
+    id: rule?.id ?? newIdempotencyKey(),
     when,
     action,
     ...(title.trim() === "" ? {} : { title: title.trim() }),
@@ -50,7 +50,7 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (made) save(made);
+        if (draft) save(draft);
       }}
     >
       <Stack>
@@ -60,27 +60,30 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
           onChange={(event) => setTitle(event.currentTarget.value)}
           maxLength={200}
         />
-        <Conditions when={when} change={setWhen} />
+        <RuleConditions when={when} change={setWhen} />
         <Select
           label={say("rule.then")}
-          value={act}
+          value={kind}
           allowDeselect={false}
           data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
           onChange={(chosen) => {
-            setAct(actions.find((each) => each === chosen) ?? act);
+            setKind(actions.find((each) => each === chosen) ?? kind);
             setValue("");
           }}
         />
-        <ActionValue act={act} value={value} change={setValue} />
-        {made && (
+        <ActionValueInput act={kind} value={value} change={setValue} />
+        {draft && (
           <Text role="status">
-            {say("rule.sentence", { when: conditionsOf(words, made), act: actionIn(words, made) })}
+            {say("rule.sentence", {
+              when: describeConditions(words, draft),
+              act: describeRuleAction(words, draft),
+            })}
           </Text>
         )}
-        {made && <RuleTrial rule={made} />}
+        {draft && <RuleTrial rule={draft} />}
         <ProblemNotice error={error} />
         <Group>
-          <Button type="submit" loading={isSaving} disabled={!made}>
+          <Button type="submit" loading={isSaving} disabled={!draft}>
             {say(rule ? "page.save" : "rule.add")}
           </Button>
         </Group>
@@ -89,7 +92,7 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
   );
 }
 
-const textOf = (action: Rule["action"] | undefined): string => {
+const actionValueOf = (action: Rule["action"] | undefined): string => {
   if (action === undefined) return "";
   if ("printer" in action) return action.printer;
   if ("activity" in action) return action.activity;
@@ -98,37 +101,37 @@ const textOf = (action: Rule["action"] | undefined): string => {
   return "message" in action ? (action.message ?? "") : "";
 };
 
-/** undefined: something is missing. */
-function actionWith(act: Act, value: string): Rule["action"] | undefined {
-  switch (act) {
+/** Builds a rule's action. Returns undefined if the value that it needs is missing or invalid. */
+function buildAction(kind: ActionKind, value: string): Rule["action"] | undefined {
+  switch (kind) {
     case "suggest":
     case "redirect":
-      return value === "" ? undefined : { do: act, printer: value };
+      return value === "" ? undefined : { do: kind, printer: value };
     case "activity":
-      return value === "" ? undefined : { do: act, activity: value };
+      return value === "" ? undefined : { do: kind, activity: value };
     case "mail":
-      return value.includes("@") ? { do: act, to: value } : undefined;
+      return value.includes("@") ? { do: kind, to: value } : undefined;
     case "price":
-      return /^\d{1,3}$/.test(value) ? { do: act, permille: 10 * Number(value) } : undefined;
+      return /^\d{1,3}$/.test(value) ? { do: kind, permille: 10 * Number(value) } : undefined;
     case "refuse":
     case "ask":
-      return { do: act, ...(value === "" ? {} : { message: value }) };
+      return { do: kind, ...(value === "" ? {} : { message: value }) };
     default:
-      return { do: act };
+      return { do: kind };
   }
 }
 
-function ActionValue({
+function ActionValueInput({
   act,
   value,
   change,
 }: {
-  readonly act: Act;
+  readonly act: ActionKind;
   readonly value: string;
   readonly change: (value: string) => void;
 }) {
   const { say } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
+  const { data: printers = [] } = useQuery(printersQuery);
   if (act === "suggest" || act === "redirect")
     return (
       <Select

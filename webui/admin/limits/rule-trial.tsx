@@ -1,17 +1,17 @@
-// Tries a rule on the last prints, before it is switched on.
+// Tests a rule against recent jobs before it is enabled.
 import { Button, Group, List, Stack, Text } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import type { Rule } from "./rule-words.ts";
 
-const mostShown = 5;
+const maxShown = 5;
 
 export function RuleTrial({ rule }: { readonly rule: Rule }) {
   const { say, when, money } = useWords();
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/rules/trial", { body: { rule: rule as never } }),
+    mutationFn: () => callApi("POST /api/v1/rules/trial", { body: { rule: rule as never } }),
   });
   return (
     <Stack gap={4}>
@@ -29,7 +29,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
       )}
       {data && data.jobs.length > 0 && (
         <List size="sm">
-          {data.jobs.slice(0, mostShown).map((job) => (
+          {data.jobs.slice(0, maxShown).map((job) => (
             <List.Item key={job.number} style={{ overflowWrap: "anywhere" }}>
               {job.title} ({[job.login, when(job.at)].filter(Boolean).join(", ")})
             </List.Item>

@@ -1,10 +1,10 @@
-// Sentence of a print rule: "Students, more than 10 pages: print on both sides."
+// Describes a print rule as a sentence: "Students, more than 10 pages: print on both sides."
 import type { RulesView } from "../../../daemon/features/limits/routes/rules.ts";
 import type { Words } from "../../shared/words.tsx";
 
 export type Rule = RulesView["rules"][number];
 
-/** Kinds of documents that a rule can be about, by their media types. */
+/** Media types of the documents that a rule can match. */
 export const ruleFormats = [
   "application/pdf",
   "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
@@ -15,7 +15,7 @@ export const ruleFormats = [
   "text/plain",
 ] as const;
 
-function formatName({ say }: Pick<Words, "say">, format: string): string {
+function describeFormat({ say }: Pick<Words, "say">, format: string): string {
   const known = ruleFormats.find((each) => each === format);
   return known ? say(`report.format.${known}`) : format;
 }
@@ -23,41 +23,44 @@ function formatName({ say }: Pick<Words, "say">, format: string): string {
 type Condition = Required<Rule["when"]>;
 type Formats = Pick<Words, "say" | "money">;
 
-const listed = (_: Formats, names: readonly string[]): string => names.join(", ");
+const joinNames = (_: Formats, names: readonly string[]): string => names.join(", ");
 
-/** Words of each condition, in the order in which they are read. */
-const conditions: { readonly [Name in keyof Condition]: (words: Formats, value: Condition[Name]) => string } =
-  {
-    groups: listed,
-    departments: listed,
-    logins: listed,
-    queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
-    printers: ({ say }, names) => say("rule.if.printers", { names: names.join(", ") }),
-    pagesOver: ({ say }, n) => say("rule.if.pages", { n }),
-    colorPagesOver: ({ say }, n) => say("rule.if.color-pages", { n }),
-    costOver: ({ say, money }, cost) => say("rule.if.cost", { amount: money(cost) }),
-    color: ({ say }, is) => say(is ? "rule.if.color" : "rule.if.black"),
-    twoSided: ({ say }, is) => say(is ? "rule.if.two-sided" : "rule.if.one-sided"),
-    size: ({ say }, size) => say("rule.if.size", { size: size.toUpperCase() }),
-    title: ({ say }, title) => say("rule.if.title", { title }),
-    format: formatName,
-    hours: ({ say }, { from, to }) => say("rule.if.hours", { from, to }),
-  };
+/** Formatter for each condition, in the order in which they appear in the sentence. */
+const conditionFormatters: {
+  readonly [Name in keyof Condition]: (words: Formats, value: Condition[Name]) => string;
+} = {
+  groups: joinNames,
+  departments: joinNames,
+  logins: joinNames,
+  queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
+  printers: ({ say }, names) => say("rule.if.printers", { names: names.join(", ") }),
+  pagesOver: ({ say }, n) => say("rule.if.pages", { n }),
+  colorPagesOver: ({ say }, n) => say("rule.if.color-pages", { n }),
+  costOver: ({ say, money }, cost) => say("rule.if.cost", { amount: money(cost) }),
+  color: ({ say }, isSet) => say(isSet ? "rule.if.color" : "rule.if.black"),
+  twoSided: ({ say }, isSet) => say(isSet ? "rule.if.two-sided" : "rule.if.one-sided"),
+  size: ({ say }, size) => say("rule.if.size", { size: size.toUpperCase() }),
+  title: ({ say }, title) => say("rule.if.title", { title }),
+  format: describeFormat,
+  hours: ({ say }, { from, to }) => say("rule.if.hours", { from, to }),
+};
 
-/** Conditions as people read them; every print where there is none. */
-export function conditionsOf(words: Formats, { when }: Pick<Rule, "when">): string {
-  const parts = (Object.keys(conditions) as (keyof Condition)[]).flatMap((name) => {
+/**
+ * Describes a rule's conditions in words. A rule without conditions is described as applying to every job.
+ */
+export function describeConditions(words: Formats, { when }: Pick<Rule, "when">): string {
+  const parts = (Object.keys(conditionFormatters) as (keyof Condition)[]).flatMap((name) => {
     const value = when[name];
     return value === undefined
       ? []
-      : [(conditions[name] as (words: Formats, value: unknown) => string)(words, value)];
+      : [(conditionFormatters[name] as (words: Formats, value: unknown) => string)(words, value)];
   });
   const text = parts.length === 0 ? words.say("rule.if.always") : parts.join(" · ");
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
-/** Says the action of a rule in words, with its printer, activity, address, percentage or message. */
-export function actionIn({ say }: Pick<Words, "say">, { action }: Pick<Rule, "action">): string {
+/** Describes a rule's action in words, with its printer, activity, address, percentage or message. */
+export function describeRuleAction({ say }: Pick<Words, "say">, { action }: Pick<Rule, "action">): string {
   switch (action.do) {
     case "suggest":
     case "redirect":

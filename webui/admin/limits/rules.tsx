@@ -1,87 +1,103 @@
-// Page of print rules: plain sentences in their order, switched on and off, moved, and brought back as they were.
+// Print rules page: lists the rules as sentences, which can be enabled, disabled and reordered, and restores
+// earlier versions.
 import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/limits/routes/rules.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../parts/aside.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { RuleForm } from "./rule-form.tsx";
-import { actionIn, conditionsOf, type Rule } from "./rule-words.ts";
+import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
 
-export function Rules() {
+export function RulesPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({ queryKey: ["rules"], queryFn: () => ask("GET /api/v1/rules") });
-  const beside = useBeside();
-  const act = useAct((rules: readonly Rule[]) =>
-    ask("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
+  const { data, error, refetch } = useQuery({
+    queryKey: ["rules"],
+    queryFn: () => callApi("GET /api/v1/rules"),
+  });
+  const aside = useAside();
+  const saveRules = useAction((rules: readonly Rule[]) =>
+    callApi("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
   );
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   const rules = data?.now.rules ?? [];
-  const open = rules.find(({ id }) => id === beside.open);
+  const openRule = rules.find(({ id }) => id === aside.open);
   const save = (rule: Rule): void =>
-    act.mutate(
+    saveRules.mutate(
       rules.some(({ id }) => id === rule.id)
         ? rules.map((each) => (each.id === rule.id ? rule : each))
         : [...rules, rule],
       {
-        onSuccess: beside.close,
+        onSuccess: aside.close,
       },
     );
   return (
     <>
       <PageHead title={say("admin.page.rules")} hint={say("rule.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("rule.add")}
         </Button>
       </PageHead>
       {!data && <Skeleton h={160} />}
       {data && rules.length === 0 && <Text c="dimmed">{say("rule.none")}</Text>}
       <Stack gap="sm" component="ol" p={0} m={0} style={{ listStyle: "none" }}>
-        {rules.map((rule, at) => (
+        {rules.map((rule, index) => (
           <li key={rule.id}>
             <RuleCard
               rule={rule}
-              href={beside.addressOf(rule.id)}
+              href={aside.addressOf(rule.id)}
               change={(changed) =>
-                act.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))
+                saveRules.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))
               }
-              {...(at > 0 ? { up: () => act.mutate(swapped(rules, at - 1)) } : {})}
-              {...(at < rules.length - 1 ? { down: () => act.mutate(swapped(rules, at)) } : {})}
+              {...(index > 0 ? { up: () => saveRules.mutate(swapWithNext(rules, index - 1)) } : {})}
+              {...(index < rules.length - 1
+                ? { down: () => saveRules.mutate(swapWithNext(rules, index)) }
+                : {})}
             />
           </li>
         ))}
       </Stack>
-      <ProblemNotice error={act.error} />
-      {data && <Before versions={data.before} restore={(version) => act.mutate(version.rules)} />}
-      <Aside title={say("rule.add")} opened={beside.adding} close={beside.close}>
-        <RuleForm isSaving={act.isPending} error={act.error} save={save} />
+      <ProblemNotice error={saveRules.error} />
+      {data && <RuleHistory versions={data.before} restore={(version) => saveRules.mutate(version.rules)} />}
+      <Aside title={say("rule.add")} opened={aside.adding} close={aside.close}>
+        <RuleForm isSaving={saveRules.isPending} error={saveRules.error} save={save} />
       </Aside>
-      <Aside title={open?.title ?? say("rule.change")} opened={open !== undefined} close={beside.close}>
-        {open && (
-          <RuleForm key={open.id} rule={open} isSaving={act.isPending} error={act.error} save={save} />
+      <Aside
+        title={openRule?.title ?? say("rule.change")}
+        opened={openRule !== undefined}
+        close={aside.close}
+      >
+        {openRule && (
+          <RuleForm
+            key={openRule.id}
+            rule={openRule}
+            isSaving={saveRules.isPending}
+            error={saveRules.error}
+            save={save}
+          />
         )}
       </Aside>
     </>
   );
 }
 
-/** The rule at this place and the one behind it change places. */
-const swapped = (rules: readonly Rule[], at: number): readonly Rule[] => [
-  ...rules.slice(0, at),
-  ...rules.slice(at, at + 2).toReversed(),
-  ...rules.slice(at + 2),
+/** Swaps the rule at `index` with the next one. */
+const swapWithNext = (rules: readonly Rule[], index: number): readonly Rule[] => [
+  ...rules.slice(0, index),
+  ...rules.slice(index, index + 2).toReversed(),
+  ...rules.slice(index + 2),
 ];
 
 interface CardProps {
   readonly rule: Rule;
   readonly href: string;
-  /** undefined: it goes. */
+  /** Called with the changed rule, or with undefined to delete it. */
   readonly change: (rule: Rule | undefined) => void;
   readonly up?: () => void;
   readonly down?: () => void;
@@ -90,8 +106,8 @@ interface CardProps {
 function RuleCard({ rule, href, change, up, down }: CardProps) {
   const words = useWords();
   const { say } = words;
-  const { off, ...on } = rule;
-  const name = rule.title ?? actionIn(words, rule);
+  const { off, ...enabledRule } = rule;
+  const name = rule.title ?? describeRuleAction(words, rule);
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="sm">
       <Group justify="space-between" wrap="nowrap" align="flex-start">
@@ -100,14 +116,17 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
             {name}
           </Anchor>
           <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-            {say("rule.sentence", { when: conditionsOf(words, rule), act: actionIn(words, rule) })}
+            {say("rule.sentence", {
+              when: describeConditions(words, rule),
+              act: describeRuleAction(words, rule),
+            })}
           </Text>
         </div>
         <Group gap={4} wrap="nowrap">
           <Switch
             aria-label={say("rule.on", { name })}
             checked={!off}
-            onChange={(event) => change(event.currentTarget.checked ? on : { ...rule, off: true })}
+            onChange={(event) => change(event.currentTarget.checked ? enabledRule : { ...rule, off: true })}
           />
           <ActionIcon
             variant="subtle"
@@ -142,8 +161,8 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
   );
 }
 
-/** Earlier versions, each brought back with one click. */
-function Before({
+/** Lists earlier versions of the rules, each with a restore button. */
+function RuleHistory({
   versions,
   restore,
 }: {

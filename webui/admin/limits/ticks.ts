@@ -1,15 +1,17 @@
-// Changes ticks of the matrix of rights one after the other. A cell shows its own press at once, so that two quick presses are two steps.
-import { useRef, useState } from "react";
+// Saves changes to the rights matrix one at a time. A cell shows its new value at once, so two quick clicks
+// advance it twice.
+
 import { useQueryClient } from "@tanstack/react-query";
+import { useRef, useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 
 export type GroupRights = ClientAnswer<Contract["GET /api/v1/rights"]>["rights"][number];
 export type PrinterFunction = keyof GroupRights["all"];
 
-/** Printers to which the ticks apply. Neither: all. */
+/** The printers to which the ticks apply. With neither field set, they apply to all printers. */
 export interface PrinterSelection {
   readonly printer?: string;
   readonly printerGroup?: string;
@@ -21,34 +23,37 @@ interface Change extends PrinterSelection {
   readonly tick: boolean | null;
 }
 
-const cellOf = ({ group, name, printer, printerGroup }: Omit<Change, "tick">): string =>
+const cellKeyOf = ({ group, name, printer, printerGroup }: Omit<Change, "tick">): string =>
   JSON.stringify([group, name, printer, printerGroup]);
 
-export function useTicks(place: PrinterSelection) {
+export function useTicks(scope: PrinterSelection) {
   const client = useQueryClient();
-  const act = useAct(({ group, name, tick, ...at }: Change) =>
-    ask("PUT /api/v1/rights/{group}", { params: { group }, body: { ticks: { [name]: tick }, ...at } }),
+  const act = useAction(({ group, name, tick, ...target }: Change) =>
+    callApi("PUT /api/v1/rights/{group}", {
+      params: { group },
+      body: { ticks: { [name]: tick }, ...target },
+    }),
   );
-  const before = useRef<Promise<unknown>>(Promise.resolve());
-  /** Presses that the box's answer does not hold yet. */
-  const [pressed, setPressed] = useState<ReadonlyMap<string, Change>>(new Map());
+  const queue = useRef<Promise<unknown>>(Promise.resolve());
+  /** Changes that the data from the box does not reflect yet, by cell. */
+  const [pending, setPending] = useState<ReadonlyMap<string, Change>>(new Map());
   const send = async (change: Change): Promise<void> => {
-    // A refusal is shown below the matrix.
+    // Ignore the error here: it is shown below the matrix.
     await act.mutateAsync(change).catch(() => {});
     await client.refetchQueries({ queryKey: ["rights"] });
-    const cell = cellOf(change);
-    setPressed((all) =>
-      all.get(cell) === change ? new Map([...all].filter(([other]) => other !== cell)) : all,
+    const cell = cellKeyOf(change);
+    setPending((changes) =>
+      changes.get(cell) === change ? new Map([...changes].filter(([other]) => other !== cell)) : changes,
     );
   };
   return {
     act,
     change: (group: string, name: PrinterFunction, tick: boolean | null): void => {
-      const change = { group, name, tick, ...place };
-      setPressed((all) => new Map(all).set(cellOf(change), change));
-      before.current = before.current.then(() => send(change));
+      const change = { group, name, tick, ...scope };
+      setPending((changes) => new Map(changes).set(cellKeyOf(change), change));
+      queue.current = queue.current.then(() => send(change));
     },
     pressed: (group: string, name: PrinterFunction): boolean | null | undefined =>
-      pressed.get(cellOf({ group, name, ...place }))?.tick,
+      pending.get(cellKeyOf({ group, name, ...scope }))?.tick,
   };
 }

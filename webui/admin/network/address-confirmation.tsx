@@ -1,17 +1,18 @@
-// Confirms a new address of the box: a browser found this page there, so the change stays. The token behind the # proves it; sessions do
-// not exist yet at a new address.
+// Confirms the box's new network address: a browser has loaded this page there, so the change is kept. The
+// token in the URL fragment authorises this, because no session exists at the new address yet.
 import { Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { ask } from "../../shared/api.ts";
-import { Mark } from "../../shared/mark.tsx";
+import { callApi } from "../../shared/api.ts";
+import { Logo } from "../../shared/logo.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-export function Here() {
+export function AddressConfirmation() {
   const { say } = useWords();
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/network/confirmation", { body: { token: location.hash.slice(1) } }),
+    mutationFn: () =>
+      callApi("POST /api/v1/network/confirmation", { body: { token: location.hash.slice(1) } }),
   });
   useEffect(() => mutate(), [mutate]);
   return (
@@ -19,7 +20,7 @@ export function Here() {
       <Card bg="var(--quoin-card)" shadow="sm" p="lg" maw={440} w="100%">
         <Stack>
           <Group c="teal">
-            <Mark size={36} />
+            <Logo size={36} />
           </Group>
           <Title order={1} size="h3">
             {say("network.moved.title")}

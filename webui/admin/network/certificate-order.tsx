@@ -14,33 +14,27 @@ import {
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Acme = CertificateView["acme"];
 
-export function OrderCertificate({
-  acme,
-  names,
-}: {
-  readonly acme: Acme;
-  readonly names: readonly string[];
-}) {
+export function AcmeOrderPanel({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
   const { say } = useWords();
   return (
     <>
       <Text>{say("admin.certificate.order.what")}</Text>
-      {acme && <Progress acme={acme} />}
-      <Form acme={acme} names={names} />
+      {acme && <OrderProgress acme={acme} />}
+      <AcmeOrderForm acme={acme} names={names} />
     </>
   );
 }
 
-function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNullable<Acme> }) {
+function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: NonNullable<Acme> }) {
   const { say, when } = useWords();
-  const again = useAct(() => ask("POST /api/v1/certificate/acme/order"));
+  const retry = useAction(() => callApi("POST /api/v1/certificate/acme/order"));
   if (step)
     return (
       <Group role="status" gap="sm">
@@ -56,19 +50,19 @@ function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNulla
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
       <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
       <Group mt="sm">
-        <Button variant="default" loading={again.isPending} onClick={() => again.mutate()}>
+        <Button variant="default" loading={retry.isPending} onClick={() => retry.mutate()}>
           {say("admin.certificate.order.again")}
         </Button>
         {nextAt !== undefined && (
           <Text size="sm">{say("admin.certificate.order.next", { at: when(nextAt) })}</Text>
         )}
       </Group>
-      <ProblemNotice error={again.error} />
+      <ProblemNotice error={retry.error} />
     </Alert>
   );
 }
 
-function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
+function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
   const { say } = useWords();
   const [typed, setTyped] = useState({
     directory: acme?.directory ?? "",
@@ -79,18 +73,18 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
     root: "",
   });
   const [agreed, setAgreed] = useState(false);
-  const order = useAct(
-    () => ask("PUT /api/v1/certificate/acme", { body: bodyOf(typed) }),
-    () => setTyped((before) => ({ ...before, hmac: "" })),
+  const order = useAction(
+    () => callApi("PUT /api/v1/certificate/acme", { body: buildOrderBody(typed) }),
+    () => setTyped((previous) => ({ ...previous, hmac: "" })),
   );
-  const field = (key: keyof typeof typed) => ({
+  const bindField = (key: keyof typeof typed) => ({
     value: typed[key],
     onChange: ({ currentTarget: { value } }: { readonly currentTarget: { readonly value: string } }) =>
-      setTyped((before) => ({ ...before, [key]: value })),
+      setTyped((previous) => ({ ...previous, [key]: value })),
     autoComplete: "off",
     spellCheck: false,
   });
-  const needed = { required: true, withAsterisk: false };
+  const requiredProps = { required: true, withAsterisk: false };
   return (
     <form
       onSubmit={(event) => {
@@ -103,26 +97,26 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
           label={say("admin.certificate.order.directory")}
           placeholder="https://acme.example/directory"
           type="url"
-          {...needed}
-          {...field("directory")}
+          {...requiredProps}
+          {...bindField("directory")}
         />
         <TextInput
           label={say("admin.certificate.order.names")}
           placeholder="print.school.example"
-          {...needed}
-          {...field("names")}
+          {...requiredProps}
+          {...bindField("names")}
         />
         <TextInput
           label={say("admin.certificate.order.email")}
           type="email"
-          {...needed}
-          {...field("email")}
+          {...requiredProps}
+          {...bindField("email")}
         />
-        <TextInput label={say("admin.certificate.order.key")} {...field("keyId")} />
+        <TextInput label={say("admin.certificate.order.key")} {...bindField("keyId")} />
         <PasswordInput
           label={say("admin.certificate.order.hmac")}
           {...(acme?.keyId === undefined ? {} : { description: say("admin.certificate.order.hmac.kept") })}
-          {...field("hmac")}
+          {...bindField("hmac")}
         />
         <Textarea
           label={say("admin.certificate.order.root")}
@@ -130,7 +124,7 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
           autosize
           minRows={2}
           maxRows={6}
-          {...field("root")}
+          {...bindField("root")}
         />
         <Checkbox
           label={say("admin.certificate.order.agreed")}
@@ -148,19 +142,19 @@ function Form({ acme, names }: { readonly acme: Acme; readonly names: readonly s
   );
 }
 
-/** Request without the fields that were left empty. */
-function bodyOf({
+/** Builds the request body, leaving out optional fields that are empty. */
+function buildOrderBody({
   directory,
   email,
   names,
   ...rest
 }: Record<"directory" | "email" | "names" | "keyId" | "hmac" | "root", string>) {
-  const given = Object.entries(rest).filter(([, value]) => value.trim() !== "");
+  const filledFields = Object.entries(rest).filter(([, value]) => value.trim() !== "");
   return {
     directory,
     email,
     names: names.split(/[\s,;]+/).filter((name) => name !== ""),
     agreed: true as const,
-    ...(Object.fromEntries(given) as Partial<typeof rest>),
+    ...(Object.fromEntries(filledFields) as Partial<typeof rest>),
   };
 }

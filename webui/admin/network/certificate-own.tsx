@@ -1,10 +1,11 @@
-// The box's own certificate: its authority to install, and the way back from another one.
+// The box's self-issued certificate: offers its certificate authority for download, and a way to switch back
+// from an uploaded or ACME certificate.
 import { Alert, Anchor, Button, Group, Text } from "@mantine/core";
 import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -39,22 +40,22 @@ export function OwnCertificate({ view: { authority, source, acme } }: { readonly
         </Button>
         <Anchor href="/trust">{say("admin.certificate.own.page")}</Anchor>
       </Group>
-      {(source !== "own" || acme) && <Back loses={acme ? "acme" : "uploaded"} />}
+      {(source !== "own" || acme) && <RevertButton loses={acme ? "acme" : "uploaded"} />}
     </>
   );
 }
 
-function Back({ loses }: { readonly loses: "uploaded" | "acme" }) {
+function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
   const { say } = useWords();
-  const [asked, setAsked] = useState(false);
-  const { mutate, isPending, error } = useAct(
-    () => ask("DELETE /api/v1/certificate"),
-    () => setAsked(false),
+  const [isConfirming, setConfirming] = useState(false);
+  const { mutate, isPending, error } = useAction(
+    () => callApi("DELETE /api/v1/certificate"),
+    () => setConfirming(false),
   );
-  if (!asked)
+  if (!isConfirming)
     return (
       <Group>
-        <Button variant="default" onClick={() => setAsked(true)}>
+        <Button variant="default" onClick={() => setConfirming(true)}>
           {say("admin.certificate.own.back")}
         </Button>
       </Group>
@@ -66,7 +67,7 @@ function Back({ loses }: { readonly loses: "uploaded" | "acme" }) {
         <Button color="red" loading={isPending} onClick={() => mutate()}>
           {say("admin.certificate.own.back.sure")}
         </Button>
-        <Button variant="default" onClick={() => setAsked(false)}>
+        <Button variant="default" onClick={() => setConfirming(false)}>
           {say("admin.certificate.keep")}
         </Button>
       </Group>

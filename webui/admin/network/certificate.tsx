@@ -1,67 +1,68 @@
-// Page of the certificate and the names of the box: the one in force, and the three ways to be trusted.
+// Certificate page: the current certificate, the box's host names, and the three sources of a certificate
+// (self-issued, uploaded, ACME).
 import { Group, SegmentedControl, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
-import { BringCertificate } from "./certificate-bring.tsx";
-import { InForce, Names } from "./certificate-force.tsx";
-import { OrderCertificate } from "./certificate-order.tsx";
-import { OwnCertificate } from "./certificate-own.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import { CurrentCertificate, HostNames } from "./certificate-current.tsx";
+import { AcmeOrderPanel } from "./certificate-order.tsx";
+import { OwnCertificate } from "./certificate-own.tsx";
+import { CertificateUploadForm } from "./certificate-upload.tsx";
 
-const ways = ["own", "uploaded", "acme"] as const;
-type Way = (typeof ways)[number];
+const certificateSources = ["own", "uploaded", "acme"] as const;
+type CertificateSource = (typeof certificateSources)[number];
 
-/** While an order is under way it is looked at as one looks at a kettle. */
-const underWayMs = 1_000;
-const restingMs = 10_000;
+/** Polling interval while an ACME order is running and the administrator is watching its progress. */
+const orderPollMs = 1_000;
+const idlePollMs = 10_000;
 
-export function Certificate() {
+export function CertificatePage() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["certificate"],
-    queryFn: () => ask("GET /api/v1/certificate"),
-    refetchInterval: ({ state }) => (state.data?.acme?.step ? underWayMs : restingMs),
+    queryFn: () => callApi("GET /api/v1/certificate"),
+    refetchInterval: ({ state }) => (state.data?.acme?.step ? orderPollMs : idlePollMs),
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.certificate")} hint={say("admin.certificate.hint")} />
       <Stack>
         <SimpleGrid cols={{ base: 1, lg: 2 }}>
           <Section title={say("admin.certificate.force")}>
-            {data ? <InForce view={data} /> : <Skeleton h={220} />}
+            {data ? <CurrentCertificate view={data} /> : <Skeleton h={220} />}
           </Section>
           <Section title={say("admin.certificate.names")}>
-            {data ? <Names view={data} /> : <Skeleton h={220} />}
+            {data ? <HostNames view={data} /> : <Skeleton h={220} />}
           </Section>
         </SimpleGrid>
-        {data?.inForce && <Ways view={data} />}
+        {data?.inForce && <SourceChoice view={data} />}
       </Stack>
     </>
   );
 }
 
-function Ways({ view }: { readonly view: CertificateView }) {
+function SourceChoice({ view }: { readonly view: CertificateView }) {
   const { say } = useWords();
-  const [chosen, choose] = useState<Way | undefined>();
+  const [selected, setSelected] = useState<CertificateSource | undefined>();
   const isNarrow = useMediaQuery("(max-width: 40em)");
-  const way = chosen ?? (view.acme ? "acme" : view.source);
+  const source = selected ?? (view.acme ? "acme" : view.source);
   return (
     <Section title={say("admin.certificate.ways")}>
       <SegmentedControl
         aria-label={say("admin.certificate.ways")}
-        value={way}
+        value={source}
         orientation={isNarrow ? "vertical" : "horizontal"}
         fullWidth={isNarrow}
-        onChange={(value) => choose(value as Way)}
-        data={ways.map((value) => ({
+        onChange={(value) => setSelected(value as CertificateSource)}
+        data={certificateSources.map((value) => ({
           value,
           label: (
             <Group gap={6} justify="center" wrap="nowrap">
@@ -74,9 +75,9 @@ function Ways({ view }: { readonly view: CertificateView }) {
         }))}
       />
       <Stack maw={640}>
-        {way === "own" && <OwnCertificate view={view} />}
-        {way === "uploaded" && <BringCertificate />}
-        {way === "acme" && <OrderCertificate acme={view.acme} names={view.names} />}
+        {source === "own" && <OwnCertificate view={view} />}
+        {source === "uploaded" && <CertificateUploadForm />}
+        {source === "acme" && <AcmeOrderPanel acme={view.acme} names={view.names} />}
       </Stack>
     </Section>
   );

@@ -1,15 +1,18 @@
-// The site's own certificate authorities: those that are trusted, and the choice of their file.
+// Lists the site's own certificate authorities that the box trusts, and uploads their certificate files.
 import { Button, FileButton, Group, Text } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
-/** Windows exports a certificate as binary DER unless it is told otherwise; such a file begins with a sequence. */
-async function pemOf(file: File): Promise<string> {
+/**
+ * Reads a certificate file as PEM. Windows exports binary DER by default, which starts with the ASN.1
+ * sequence tag 0x30.
+ */
+async function readAsPem(file: File): Promise<string> {
   const bytes = new Uint8Array(await file.slice(0, 60_000).arrayBuffer());
   if (bytes[0] !== 0x30) return new TextDecoder().decode(bytes);
   return `-----BEGIN CERTIFICATE-----\n${btoa(String.fromCharCode(...bytes))}\n-----END CERTIFICATE-----`;
@@ -17,9 +20,9 @@ async function pemOf(file: File): Promise<string> {
 
 export function NetworkAuthority({ network: { authorities = [] } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
-  const { mutate, error, isPending } = useAct(async (files: readonly File[]) => {
-    const pem = files.length === 0 ? null : (await Promise.all(files.map(pemOf))).join("\n");
-    return ask("PATCH /api/v1/settings", { body: { values: { "network.authority": pem } } });
+  const { mutate, error, isPending } = useAction(async (files: readonly File[]) => {
+    const pem = files.length === 0 ? null : (await Promise.all(files.map(readAsPem))).join("\n");
+    return callApi("PATCH /api/v1/settings", { body: { values: { "network.authority": pem } } });
   });
   return (
     <>

@@ -1,5 +1,5 @@
-// Form for an appliance's network: automatic or a fixed address, name servers, time servers, a proxy. A new address is confirmed from
-// there, or goes back.
+// Form for an appliance's network: DHCP or a fixed address, name servers, time servers and a proxy. A new
+// address is rolled back unless it is confirmed from that address.
 import {
   Alert,
   Anchor,
@@ -14,19 +14,24 @@ import {
 } from "@mantine/core";
 import { useState } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-const listOf = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
+const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
 
-/** Field of one line for addresses, without automatic correction. */
-const text = (label: string, value: string, set: (value: string) => void, description?: string) => (
+/** Renders a one-line address field without autocorrection. */
+const renderAddressField = (
+  label: string,
+  value: string,
+  set: (value: string) => void,
+  description?: string,
+) => (
   <TextInput
     label={label}
-    {...defined({ description })}
+    {...omitUndefined({ description })}
     value={value}
     onChange={(event) => set(event.currentTarget.value)}
     maxLength={255}
@@ -36,44 +41,47 @@ const text = (label: string, value: string, set: (value: string) => void, descri
   />
 );
 
-interface WholeNumberProps {
+interface IntegerInputProps {
   readonly label: string;
   readonly title: string;
   readonly min: number;
   readonly max: number;
   readonly value: number | undefined;
-  /** undefined: the field is empty. */
+  /** Called with the number, or with undefined when the field is empty. */
   readonly set: (value: number | undefined) => void;
 }
 
-const WholeNumber = ({ value, set, ...shown }: WholeNumberProps) => (
+const IntegerInput = ({ value, set, ...inputProps }: IntegerInputProps) => (
   <NumberInput
-    {...shown}
+    {...inputProps}
     value={value ?? ""}
     allowDecimal={false}
-    onChange={(now) => set(typeof now === "number" ? now : undefined)}
+    onChange={(typed) => set(typeof typed === "number" ? typed : undefined)}
   />
 );
 
-const setProxyOfBox = (proxy: string): Promise<unknown> =>
-  ask("PATCH /api/v1/settings", { body: { values: { "network.proxy": proxy === "" ? null : proxy } } });
+const saveProxy = (proxy: string): Promise<unknown> =>
+  callApi("PATCH /api/v1/settings", { body: { values: { "network.proxy": proxy === "" ? null : proxy } } });
 
-const howToConnect = (say: ReturnType<typeof useWords>["say"]) => [
+const listAddressModes = (say: ReturnType<typeof useWords>["say"]) => [
   { value: "automatic", label: say("network.automatic") },
   { value: "fixed", label: say("network.fixed") },
 ];
 
-/** Opens with the saved settings; a box on DHCP offers its present address as the fixed one. */
+/**
+ * Network form, prefilled with the saved settings. On DHCP, the current address is suggested as the fixed
+ * one.
+ */
 export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const { say } = useWords();
   const { plan, unconfirmed } = network;
-  const [first = ""] = network.interfaces
+  const [currentCidr = ""] = network.interfaces
     .flatMap(({ addresses }) => addresses)
     .filter((address) => !address.includes(":"));
-  const [addressNow = "", prefixNow = "24"] = first.split("/");
+  const [currentAddress = "", currentPrefix = "24"] = currentCidr.split("/");
   const [isFixed, setFixed] = useState(plan?.fixed !== undefined);
-  const [address, setAddress] = useState(plan?.fixed?.address ?? addressNow);
-  const [prefix, setPrefix] = useState(plan?.fixed?.prefix ?? Number(prefixNow));
+  const [address, setAddress] = useState(plan?.fixed?.address ?? currentAddress);
+  const [prefix, setPrefix] = useState(plan?.fixed?.prefix ?? Number(currentPrefix));
   const keepPrefix = (typed = prefix): void => setPrefix(typed);
   const [gateway, setGateway] = useState((plan?.fixed ?? network).gateway ?? "");
   const [nameServers, setNameServers] = useState(plan?.nameServers.join(" ") ?? "");
@@ -82,11 +90,11 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const [vlan, setVlan] = useState(plan?.vlan);
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
-  const { mutate, data, error, isPending } = useAct(async () => {
-    // First, while the box is still where it was.
-    if (proxy.trim() !== (network.proxy ?? "")) await setProxyOfBox(proxy.trim());
-    const applied = await ask("PUT /api/v1/network", {
-      body: { ...link, nameServers: listOf(nameServers), timeServers: listOf(timeServers) },
+  const { mutate, data, error, isPending } = useAction(async () => {
+    // Set the proxy first, while the box is still reachable at its old address.
+    if (proxy.trim() !== (network.proxy ?? "")) await saveProxy(proxy.trim());
+    const applied = await callApi("PUT /api/v1/network", {
+      body: { ...link, nameServers: splitList(nameServers), timeServers: splitList(timeServers) },
     });
     return { ...applied, isFixed };
   });
@@ -98,17 +106,17 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
       }}
     >
       <Stack>
-        {unconfirmed !== undefined && !data && !isPending && <Unconfirmed token={unconfirmed} />}
+        {unconfirmed !== undefined && !data && !isPending && <UnconfirmedNotice token={unconfirmed} />}
         <SegmentedControl
           aria-label={say("network.how")}
           value={isFixed ? "fixed" : "automatic"}
           onChange={(value) => setFixed(value === "fixed")}
-          data={howToConnect(say)}
+          data={listAddressModes(say)}
         />
         {isFixed && (
           <SimpleGrid cols={{ base: 1, xs: 2 }}>
-            {text(say("network.address"), address, setAddress)}
-            <WholeNumber
+            {renderAddressField(say("network.address"), address, setAddress)}
+            <IntegerInput
               label={say("network.prefix")}
               title={say("network.prefix.hint")}
               min={8}
@@ -116,10 +124,10 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
               value={prefix}
               set={keepPrefix}
             />
-            {text(say("network.gateway"), gateway, setGateway)}
+            {renderAddressField(say("network.gateway"), gateway, setGateway)}
           </SimpleGrid>
         )}
-        <WholeNumber
+        <IntegerInput
           label={say("network.vlan")}
           title={say("network.vlan.hint")}
           min={1}
@@ -127,11 +135,21 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
           value={vlan}
           set={setVlan}
         />
-        {text(say("network.name-servers"), nameServers, setNameServers, say("network.servers.hint"))}
-        {text(say("network.time-servers"), timeServers, setTimeServers, say("network.servers.hint"))}
-        {text(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}
+        {renderAddressField(
+          say("network.name-servers"),
+          nameServers,
+          setNameServers,
+          say("network.servers.hint"),
+        )}
+        {renderAddressField(
+          say("network.time-servers"),
+          timeServers,
+          setTimeServers,
+          say("network.servers.hint"),
+        )}
+        {renderAddressField(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}
         <ProblemNotice error={error} />
-        {data && <Applied page={data.confirm?.page} isFixed={data.isFixed} />}
+        {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
         <Group>
           <Button type="submit" variant="default" loading={isPending}>
             {say("network.apply")}
@@ -142,8 +160,11 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   );
 }
 
-/** Confirms the change, with a link to the page to open at the new address, where there is one. */
-function Applied({ page, isFixed }: { readonly page: string | undefined; readonly isFixed: boolean }) {
+/**
+ * Reports that the change was applied and, if the address changed, links to the confirmation page at the new
+ * address.
+ */
+function AppliedNotice({ page, isFixed }: { readonly page: string | undefined; readonly isFixed: boolean }) {
   const { say } = useWords();
   if (page === undefined) return <Text role="status">{say("network.applied")}</Text>;
   const { origin } = new URL(page);
@@ -160,7 +181,7 @@ function Applied({ page, isFixed }: { readonly page: string | undefined; readonl
 }
 
 /** Offers the confirmation to an administrator who found the box at its new address without the link. */
-function Unconfirmed({ token }: { readonly token: string }) {
+function UnconfirmedNotice({ token }: { readonly token: string }) {
   const { say } = useWords();
   return (
     <Alert color="yellow">

@@ -1,4 +1,5 @@
-// Network and clock of the box: their state, a test of each service, and the change where the machine allows it.
+// Shows the box's network and clock, tests each network service, and offers the settings form if the host
+// allows changes.
 import { Alert, Button, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import {
@@ -11,21 +12,21 @@ import {
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { networkAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";
+import { networkQuery } from "./queries.ts";
 
-/** `brief`: the rest is shown on request. */
+/** With `brief`, shows only the address and clock until the user expands the details. */
 export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
   const { say } = useWords();
-  const { data: network, error } = useQuery(networkAsked);
-  const [isWhole, { toggle }] = useDisclosure(!brief);
+  const { data: network, error } = useQuery(networkQuery);
+  const [isExpanded, { toggle }] = useDisclosure(!brief);
   if (!network) return error ? <ProblemNotice error={error} /> : <Skeleton h={240} />;
   return (
     <Stack gap="lg">
@@ -36,16 +37,16 @@ export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
             variant="subtle"
             px={0}
             rightSection={
-              isWhole ? <IconChevronUp size={18} aria-hidden /> : <IconChevronDown size={18} aria-hidden />
+              isExpanded ? <IconChevronUp size={18} aria-hidden /> : <IconChevronDown size={18} aria-hidden />
             }
-            aria-expanded={isWhole}
+            aria-expanded={isExpanded}
             onClick={toggle}
           >
             {say("network.details")}
           </Button>
         </Group>
       )}
-      {isWhole && <Details network={network} />}
+      {isExpanded && <Details network={network} />}
     </Stack>
   );
 }
@@ -55,7 +56,7 @@ function Details({ network }: { readonly network: NetworkView }) {
   return (
     <>
       <Part title={say("network.facts")}>
-        <Now network={network} />
+        <NetworkFacts network={network} />
         {!network.mayChange && (
           <Alert color="gray" icon={<IconInfoCircle aria-hidden />}>
             {say("network.fixed.by-system")}
@@ -71,16 +72,20 @@ function Details({ network }: { readonly network: NetworkView }) {
         <NetworkAuthority network={network} />
       </Part>
       <Part title={say("network.try")}>
-        <Trial kind="name" label={say("network.try.name")} first="example.org" />
-        <Trial kind="time" label={say("network.try.time")} first={network.timeServers[0] ?? "pool.ntp.org"} />
-        <Trial
+        <ServiceTest kind="name" label={say("network.try.name")} first="example.org" />
+        <ServiceTest
+          kind="time"
+          label={say("network.try.time")}
+          first={network.timeServers[0] ?? "pool.ntp.org"}
+        />
+        <ServiceTest
           kind="proxy"
           label={say("network.proxy")}
           first={network.proxy ?? ""}
           hint={say("network.proxy.hint")}
         />
-        <Trial kind="box-name" label={say("network.try.box-name")} first={network.publicName ?? ""} />
-        <Trial
+        <ServiceTest kind="box-name" label={say("network.try.box-name")} first={network.publicName ?? ""} />
+        <ServiceTest
           kind="syslog"
           label={say("network.try.syslog")}
           first={network.syslog ?? ""}
@@ -102,7 +107,7 @@ function Part({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Now({ network }: { readonly network: NetworkView }) {
+function NetworkFacts({ network }: { readonly network: NetworkView }) {
   const { say } = useWords();
   const { name, interfaces, gateway, nameServers, timeServers, proxy } = network;
   const none = say("network.none");
@@ -120,12 +125,12 @@ function Now({ network }: { readonly network: NetworkView }) {
   );
 }
 
-/** Address of the box and its time. */
+/** Shows the box's IP address and time, and whether its clock is trusted. */
 function Clock({ network: { now, zone, clock, interfaces } }: { readonly network: NetworkView }) {
   const { say, date } = useWords();
   const address = interfaces.flatMap(({ addresses }) => addresses)[0]?.replace(/\/.*/, "");
-  const { mutate, error, isPending } = useAct(() =>
-    ask("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }),
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/clock/confirmation", { body: { now: Date.now() } }),
   );
   return (
     <Stack gap="xs">
@@ -139,7 +144,7 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
       />
       {clock.trusted ? (
         <Group gap="xs">
-          <State tone="ready">{say(`time.by-${clock.by ?? "network"}`)}</State>
+          <StatusBadge tone="ready">{say(`time.by-${clock.by ?? "network"}`)}</StatusBadge>
         </Group>
       ) : (
         <>
@@ -156,18 +161,18 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
   );
 }
 
-interface TrialProps {
+interface ServiceTestProps {
   readonly kind: "name" | "time" | "proxy" | "syslog" | "box-name";
   readonly label: string;
   readonly first: string;
   readonly hint?: string;
 }
 
-function Trial({ kind, label, first, hint }: TrialProps) {
+function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
   const { say } = useWords();
-  const [what, setWhat] = useState(first);
+  const [target, setTarget] = useState(first);
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/network/trial", { body: { try: kind, what } }),
+    mutationFn: () => callApi("POST /api/v1/network/trial", { body: { try: kind, what: target } }),
   });
   return (
     <form
@@ -180,9 +185,9 @@ function Trial({ kind, label, first, hint }: TrialProps) {
         <TextInput
           flex={1}
           label={label}
-          {...defined({ description: hint })}
-          value={what}
-          onChange={(event) => setWhat(event.currentTarget.value)}
+          {...omitUndefined({ description: hint })}
+          value={target}
+          onChange={(event) => setTarget(event.currentTarget.value)}
           maxLength={255}
           spellCheck={false}
           autoCapitalize="none"
@@ -192,7 +197,7 @@ function Trial({ kind, label, first, hint }: TrialProps) {
           type="submit"
           variant="default"
           loading={isPending}
-          disabled={what.trim() === ""}
+          disabled={target.trim() === ""}
           aria-label={say("network.try.it", { what: label })}
         >
           {say("network.try")}

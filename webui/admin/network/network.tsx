@@ -1,10 +1,10 @@
-// Page of the network and the time, with the same panel as the first run.
+// Network and time page. It uses the same panel as the setup wizard.
 import { useWords } from "../../shared/words.tsx";
-import { NetworkPanel } from "./network-panel.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import classes from "./network.module.css";
+import { NetworkPanel } from "./network-panel.tsx";
 
-export function Network() {
+export function NetworkPage() {
   const { say } = useWords();
   return (
     <>

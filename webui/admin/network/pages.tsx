@@ -2,8 +2,8 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Certificate = lazySection(() => import("./certificate.tsx").then((file) => file.Certificate));
-const Network = lazySection(() => import("./network.tsx").then((file) => file.Network));
+const CertificatePage = lazySection(() => import("./certificate.tsx").then((file) => file.CertificatePage));
+const NetworkPage = lazySection(() => import("./network.tsx").then((file) => file.NetworkPage));
 
 export const networkPages: readonly ConsolePage[] = [
   {
@@ -13,7 +13,7 @@ export const networkPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "network#address",
     fixes: [{ codes: ["time-unset", "time-stepped", "time-back"], label: "admin.fix.clock" }],
-    Page: Network,
+    Page: NetworkPage,
   },
   {
     at: "/admin/certificate",
@@ -34,6 +34,6 @@ export const networkPages: readonly ConsolePage[] = [
         label: "admin.fix.certificate-page",
       },
     ],
-    Page: Certificate,
+    Page: CertificatePage,
   },
 ];

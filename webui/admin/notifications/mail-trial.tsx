@@ -1,34 +1,37 @@
-// Tries one mail server of the settings with a real mail, and shows what could not be delivered.
+// Tests a configured mail server by sending a real mail, and lists the mails that could not be delivered.
 import { Button, Group, List, Stack, Text, TextInput } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 const refreshMs = 10_000;
-const mostShown = 10;
+const maxShown = 10;
 
-/** Sends a trial mail through one server. It is inside the form of the settings, and is no form itself. */
+/**
+ * Sends a test mail through one server. It is not a form element because it is rendered inside the settings
+ * form.
+ */
 export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
   const { say, language } = useWords();
   const [to, setTo] = useState("");
-  const { mutate, error, isPending, data } = useAct(async () => {
-    await ask("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
+  const { mutate, error, isPending, data } = useAction(async () => {
+    await callApi("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
     return to.trim();
   });
   const { data: mail } = useQuery({
     queryKey: ["mail", language],
-    queryFn: () => ask("GET /api/v1/mail"),
+    queryFn: () => callApi("GET /api/v1/mail"),
     refetchInterval: refreshMs,
   });
-  const retry = useAct(() => ask("POST /api/v1/mail/retry"));
-  // Mails wait for all servers together: they are listed once.
+  const retry = useAction(() => callApi("POST /api/v1/mail/retry"));
+  // All servers share one mail queue, so list it only under the first server.
   const failed = server === 1 ? (mail?.mails.filter(({ sentence }) => sentence !== undefined) ?? []) : [];
   const problem = mail?.servers.find(({ number }) => number === server)?.sentence;
-  // A spare server that is none yet has nothing to try.
+  // Render nothing for a fallback server that is not configured.
   if (server !== 1 && !mail?.servers.some(({ number }) => number === server)) return null;
   return (
     <Stack gap="sm">
@@ -54,7 +57,7 @@ export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
       <ProblemNotice error={error} />
       {problem !== undefined && !error && (
         <Text role="status">
-          <State tone="waiting">{say("mail.server.failing")}</State> {problem}
+          <StatusBadge tone="waiting">{say("mail.server.failing")}</StatusBadge> {problem}
         </Text>
       )}
       {data !== undefined && !error && <Text role="status">{say("mail.trial.done", { to: data })}</Text>}
@@ -67,9 +70,9 @@ export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
             </Button>
           </Group>
           <List size="sm">
-            {failed.slice(0, mostShown).map(({ id, to: who, subject, sentence }) => (
+            {failed.slice(0, maxShown).map(({ id, to: recipient, subject, sentence }) => (
               <List.Item key={id}>
-                <bdi>{who}</bdi> · <bdi>{subject}</bdi> · {sentence}
+                <bdi>{recipient}</bdi> · <bdi>{subject}</bdi> · {sentence}
               </List.Item>
             ))}
           </List>

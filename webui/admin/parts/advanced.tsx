@@ -1,9 +1,9 @@
-// Folded part of a form: what few people change.
+// Collapsed section of a form, for settings that few people change.
 import { Accordion, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useWords } from "../../shared/words.tsx";
 
-export function Advanced({ children }: { readonly children: ReactNode }) {
+export function AdvancedSection({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   return (
     <Accordion variant="separated" chevronPosition="left">

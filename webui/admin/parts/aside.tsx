@@ -1,4 +1,5 @@
-// Opens a record beside its list; the address names it, so that it can be sent to a colleague and is there after a reload.
+// Drawer that shows a record beside its list. The URL names the open record, so the link can be shared and
+// survives a reload.
 import { Drawer, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
@@ -7,35 +8,38 @@ import { useWords } from "../../shared/words.tsx";
 export interface AsideControls {
   /** The record that is open. */
   readonly open: string | undefined;
-  /** A new one is being written. */
+  /** The form for a new record is open. */
   readonly adding: boolean;
   readonly show: (record: string) => void;
   readonly add: () => void;
   readonly close: () => void;
-  /** The address that opens it. */
+  /** Returns the URL that opens a record. */
   readonly addressOf: (record: string) => string;
 }
 
-/** Reads from the address which record is open or whether one is added, and returns the controls that change it. */
-export function useBeside(): AsideControls {
+/**
+ * Reads from the URL which record is open or whether one is being added, and returns functions that change
+ * this.
+ */
+export function useAside(): AsideControls {
   const [search, setSearch] = useSearchParams();
-  const changed = (open: string | undefined, adding: boolean): URLSearchParams => {
-    const after = new URLSearchParams(search);
-    after.delete("open");
-    after.delete("add");
-    after.delete("field");
-    after.delete("tab");
-    if (open !== undefined) after.set("open", open);
-    if (adding) after.set("add", "1");
-    return after;
+  const buildParams = (open: string | undefined, adding: boolean): URLSearchParams => {
+    const params = new URLSearchParams(search);
+    params.delete("open");
+    params.delete("add");
+    params.delete("field");
+    params.delete("tab");
+    if (open !== undefined) params.set("open", open);
+    if (adding) params.set("add", "1");
+    return params;
   };
   return {
     open: search.get("open") ?? undefined,
     adding: search.has("add"),
-    show: (record) => setSearch(changed(record, false)),
-    add: () => setSearch(changed(undefined, true)),
-    close: () => setSearch(changed(undefined, false)),
-    addressOf: (record) => `?${changed(record, false)}`,
+    show: (record) => setSearch(buildParams(record, false)),
+    add: () => setSearch(buildParams(undefined, true)),
+    close: () => setSearch(buildParams(undefined, false)),
+    addressOf: (record) => `?${buildParams(record, false)}`,
   };
 }
 
@@ -61,7 +65,7 @@ export function Aside({ title, opened, close, children, side = "right", size = 5
     >
       <Drawer.Overlay />
       <Drawer.Content bg="var(--quoin-card)">
-        {/* Not the library's header, which would be a second one of the whole page. */}
+        {/* Not Mantine's Drawer.Header, which would give the page a second header landmark. */}
         <Group justify="space-between" wrap="nowrap" px="md" py="sm">
           <Drawer.Title fw={650} fz="lg" style={{ overflowWrap: "anywhere" }}>
             {title}

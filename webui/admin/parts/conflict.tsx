@@ -1,13 +1,14 @@
-// Shows a conflict with another person's change: both values side by side, to choose one. Nothing typed is lost.
+// Resolves an edit conflict with another person's change: shows both values side by side and lets the user
+// choose, without losing their input.
 import { Alert, Button, Group, Stack, Table, Text } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
 import { IconUsers } from "@tabler/icons-react";
+import { useQueryClient } from "@tanstack/react-query";
 import { Fragment, type ReactNode, useState } from "react";
 import { Problem } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-export interface Field {
+export interface ConflictField {
   readonly label: string;
   readonly mine: string;
   readonly theirs: string;
@@ -15,38 +16,42 @@ export interface Field {
 
 interface Props {
   readonly error: unknown;
-  readonly fields: readonly Field[];
-  /** Stores what was typed, over theirs. */
+  readonly fields: readonly ConflictField[];
+  /** Saves this user's values, overwriting the other person's. */
   readonly keep: () => void;
-  /** Fills the form with theirs. */
+  /** Fills the form with the other person's values. */
   readonly take: () => void;
 }
 
-/** A form that begins anew with what the box has by now, asked for first, and still open: how most forms take theirs. */
-export function Anew({ children }: { readonly children: (anew: () => void) => ReactNode }) {
+/**
+ * Gives a form a `reload` function that refetches all data and remounts the form. Most forms use it to accept
+ * the other person's values.
+ */
+export function ReloadableForm({ children }: { readonly children: (reload: () => void) => ReactNode }) {
   const client = useQueryClient();
-  const [turn, setTurn] = useState(0);
-  const anew = (): void =>
+  const [formKey, setFormKey] = useState(0);
+  const reload = (): void =>
     void client
       .invalidateQueries()
-      // News of the change may have cut this short and asked again: until that answer comes, the old data is cached.
+      // A live event may have cancelled the refetch and started another. Wait for that too, or the form would
+      // get stale data.
       .then(() => client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false }))
-      .finally(() => setTurn((before) => before + 1));
-  return <Fragment key={turn}>{children(anew)}</Fragment>;
+      .finally(() => setFormKey((previous) => previous + 1));
+  return <Fragment key={formKey}>{children(reload)}</Fragment>;
 }
 
-/** Refusal of the box; after another person's change, with both values. */
-export function ToldOrConflict({ error, fields, keep, take }: Props) {
+/** Shows an error from the box. For an edit conflict, shows both versions and lets the user choose. */
+export function ProblemOrConflict({ error, fields, keep, take }: Props) {
   const { say } = useWords();
   if (!(error instanceof Problem && error.code === "changed-meanwhile"))
     return <ProblemNotice error={error} />;
-  const other = fields.filter(({ mine, theirs }) => mine !== theirs);
+  const differing = fields.filter(({ mine, theirs }) => mine !== theirs);
   return (
     <Alert role="alert" color="yellow" icon={<IconUsers aria-hidden />}>
       <Stack gap="sm">
         <Text fw={650}>{say("conflict.title")}</Text>
         <Text size="sm">{say("conflict.hint")}</Text>
-        {other.length > 0 && (
+        {differing.length > 0 && (
           <Table verticalSpacing={4}>
             <Table.Thead>
               <Table.Tr>
@@ -56,7 +61,7 @@ export function ToldOrConflict({ error, fields, keep, take }: Props) {
               </Table.Tr>
             </Table.Thead>
             <Table.Tbody>
-              {other.map(({ label, mine, theirs }) => (
+              {differing.map(({ label, mine, theirs }) => (
                 <Table.Tr key={label}>
                   <Table.Td>{label}</Table.Td>
                   <Table.Td dir="auto" style={{ overflowWrap: "anywhere" }}>

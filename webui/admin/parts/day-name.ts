@@ -2,9 +2,9 @@
 import type { DayView } from "../../../daemon/features/reports/routes/overview.ts";
 import type { Words } from "../../shared/words.tsx";
 
-/** Writes a day with its weekday and month, in the reader's language. */
-export const dayName = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>
-  // Noon in UTC is that day everywhere it is written.
+/** Formats a day with its weekday and month, in the user's language. */
+export const formatLongDay = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>
+  // Parse and format in UTC, so that the browser's time zone cannot shift the date.
   new Date(`${day}T12:00:00Z`).toLocaleDateString(language, {
     weekday: "long",
     day: "numeric",

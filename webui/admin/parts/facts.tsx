@@ -1,4 +1,4 @@
-// List of facts, one on each line.
+// List of name and value pairs, one per line. Empty values are skipped.
 import { Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import classes from "./facts.module.css";

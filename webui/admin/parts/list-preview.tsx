@@ -1,4 +1,4 @@
-// Parts of the preview of any list: its columns, to be corrected by hand, and its refused rows.
+// Shared parts of an import preview: the editable column mapping, and the rejected rows.
 import { Alert, Select, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useWords } from "../../shared/words.tsx";
 
@@ -38,7 +38,7 @@ export function ListColumns<Field extends string>({ columns, fields, labelOf, ch
 
 interface RefusedProps {
   readonly rows: readonly { readonly row: number; readonly why: string }[];
-  /** Number of all refused rows, where only the first are listed. */
+  /** Total number of rejected rows, if `rows` holds only the first few. */
   readonly count?: number;
 }
 

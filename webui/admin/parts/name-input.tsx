@@ -1,38 +1,40 @@
-// Field for a name that appears in addresses: letters without accents, digits, dot, dash, underscore. Other text is converted.
+// Field for a name that is used in URLs: unaccented letters, digits, dot, dash and underscore. Other text is
+// converted.
 import { TextInput } from "@mantine/core";
-import { nameFor } from "../../shared/names.ts";
+import { toUrlName } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
 
-/** Name in addresses, and the one that people read. */
+/** `name` is the identifier used in URLs; `title` is the text shown to users. */
 export interface NameAndTitle {
   readonly name: string;
   readonly title: string;
 }
 
-/** Title to be kept: none where the name says it already. */
-export const titleOf = ({ name, title }: NameAndTitle): string => (title.trim() === name ? "" : title.trim());
+/** Returns the title to store, which is empty if it only repeats the name. */
+export const titleToStore = ({ name, title }: NameAndTitle): string =>
+  title.trim() === name ? "" : title.trim();
 
 interface Props {
   readonly value: string;
   readonly change: (value: string) => void;
   readonly hint: string;
-  /** Absent: "Name". */
+  /** Defaults to "Name". */
   readonly label?: string;
 }
 
 /** Field for a name; its text is converted when the field is left or Enter is pressed. */
 export function NameInput({ value, change, hint, label }: Props) {
   const { say } = useWords();
-  // Not while it is typed: an accent may come before its letter.
-  const settle = () => change(nameFor(value));
+  // Do not convert while typing, because an accent may be typed before its letter.
+  const normalize = () => change(toUrlName(value));
   return (
     <TextInput
       label={label ?? say("admin.name")}
       description={hint}
       value={value}
       onChange={(event) => change(event.currentTarget.value)}
-      onBlur={settle}
-      onKeyDown={(event) => event.key === "Enter" && settle()}
+      onBlur={normalize}
+      onKeyDown={(event) => event.key === "Enter" && normalize()}
       pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"
       title={say("admin.name.pattern")}
       maxLength={63}
@@ -52,17 +54,19 @@ interface TitledProps {
   readonly hint: string;
 }
 
-/** Names a new thing as people say it; its name in addresses is made of that. */
+/** Field for a new record's title, from which its name for URLs is derived. */
 export function TitledNameInput({ value: { name, title }, change, hint }: TitledProps) {
   const { say } = useWords();
   return (
     <TextInput
       label={say("admin.name")}
       description={
-        name === "" || titleOf({ name, title }) === "" ? hint : say("place.address-name", { name })
+        name === "" || titleToStore({ name, title }) === "" ? hint : say("place.address-name", { name })
       }
       value={title}
-      onChange={({ currentTarget: { value } }) => change({ title: value, name: nameFor(value).slice(0, 63) })}
+      onChange={({ currentTarget: { value } }) =>
+        change({ title: value, name: toUrlName(value).slice(0, 63) })
+      }
       maxLength={64}
       autoComplete="off"
       required

@@ -1,4 +1,4 @@
-// Head of every page of the console: name, sentence, acts.
+// Header of every console page: title, hint and action buttons.
 import { Group, Text, Title } from "@mantine/core";
 import { type ReactNode, useEffect } from "react";
 

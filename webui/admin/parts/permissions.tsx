@@ -1,17 +1,17 @@
-// Permissions of the signed-in user: what they may not do is not shown.
+// Checks the signed-in user's permissions, so that the console hides what they may not do.
 import type { ReactNode } from "react";
 import type { SessionView } from "../../../daemon/features/sign-in/routes/session.ts";
 import { useSession } from "../../shared/session.tsx";
 
 export type Permission = SessionView["permissions"][number];
 
-/** Says of a permission whether the user has it. */
+/** Returns a function that says whether the signed-in user has a permission. */
 export function usePermissions(): (permission: Permission) => boolean {
   const { permissions } = useSession();
   return (permission) => permissions.includes(permission);
 }
 
-/** Shows its children to users with the permission `to` do something. */
+/** Renders its children only if the signed-in user has the permission `to`. */
 export function Allowed({ to, children }: { readonly to: Permission; readonly children: ReactNode }) {
   return usePermissions()(to) ? children : null;
 }

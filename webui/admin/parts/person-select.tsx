@@ -1,12 +1,12 @@
-// Selects one user out of any number: the box searches while a person types.
+// User picker that works with any number of users, because the box searches as the text is typed.
 import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 
-const most = 20;
+const maxResults = 20;
 
 interface Props {
   readonly label: string;
@@ -27,7 +27,10 @@ export function PersonSelect({ label, chosen, choose }: Props) {
   const { data } = useQuery({
     queryKey: ["users", "select", search],
     queryFn: ({ signal }) =>
-      ask("GET /api/v1/users", { query: { limit: most, ...(search === "" ? {} : { search }) }, signal }),
+      callApi("GET /api/v1/users", {
+        query: { limit: maxResults, ...(search === "" ? {} : { search }) },
+        signal,
+      }),
     placeholderData: keepPreviousData,
   });
   const people =
@@ -44,7 +47,7 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       searchable
       searchValue={typed}
       onSearchChange={setTyped}
-      // The box found them already.
+      // Do not filter in the browser: the box has already filtered the options.
       filter={({ options }) => options}
       data={
         chosen !== undefined && !people.some(({ value }) => value === chosen)

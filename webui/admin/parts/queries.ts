@@ -1,24 +1,28 @@
-// Queries that several pages of the console share, each under one name: a list that is read twice is fetched once.
+// Queries shared by several console pages. Each has one cache key, so a list that two pages use is fetched
+// once.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
-import { inOrder } from "../../shared/names.ts";
+import { callApi } from "../../shared/api.ts";
+import { sortByName } from "../../shared/names.ts";
 
-/** Memory, disks and the like move without anybody being told; everything else comes by the live socket. */
-export const slowlyMs = 30_000;
+/**
+ * Polling interval for values such as memory and disk use, which change without an event. Everything else is
+ * updated through the live socket.
+ */
+export const slowPollMs = 30_000;
 
-export const printersAsked = queryOptions({
+export const printersQuery = queryOptions({
   queryKey: ["printers"],
-  queryFn: () => ask("GET /api/v1/printers"),
-  select: ({ printers }) => inOrder(printers),
+  queryFn: () => callApi("GET /api/v1/printers"),
+  select: ({ printers }) => sortByName(printers),
 });
-export const terminalsAsked = queryOptions({
+export const terminalsQuery = queryOptions({
   queryKey: ["terminals"],
-  queryFn: () => ask("GET /api/v1/terminals"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/terminals"),
+  refetchInterval: slowPollMs,
   select: ({ terminals }) => terminals,
 });
-export const statusAsked = queryOptions({
+export const statusQuery = queryOptions({
   queryKey: ["status"],
-  queryFn: () => ask("GET /api/v1/status"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/status"),
+  refetchInterval: slowPollMs,
 });

@@ -1,4 +1,4 @@
-// Field for the reason of a payment or correction: the user reads it in their statement.
+// Field for the reason of a payment or correction, which the user sees in their statement.
 import { TextInput } from "@mantine/core";
 import type { ComponentProps } from "react";
 import { useWords } from "../../shared/words.tsx";
@@ -8,7 +8,7 @@ interface Props extends Pick<ComponentProps<typeof TextInput>, "flex" | "disable
   readonly change: (value: string) => void;
 }
 
-export function ReasonInput({ value, change, ...place }: Props) {
+export function ReasonInput({ value, change, ...inputProps }: Props) {
   const { say } = useWords();
   return (
     <TextInput
@@ -17,7 +17,7 @@ export function ReasonInput({ value, change, ...place }: Props) {
       value={value}
       onChange={(event) => change(event.currentTarget.value)}
       maxLength={200}
-      {...place}
+      {...inputProps}
     />
   );
 }

@@ -1,8 +1,8 @@
-// Removes an open record, and offers the undo.
+// Button that deletes the open record and offers an undo.
 import { Button } from "@mantine/core";
-import { useAct } from "../../shared/act.ts";
+import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 interface Props {
@@ -12,12 +12,12 @@ interface Props {
   readonly done: () => void;
 }
 
-export function Remove({ act, back, sentence, done }: Props) {
+export function RemoveButton({ act, back, sentence, done }: Props) {
   const { say } = useWords();
-  const undo = useUndo();
-  const { mutate, error, isPending } = useAct(act, () => {
+  const showToast = useToast();
+  const { mutate, error, isPending } = useAction(act, () => {
     done();
-    undo({ sentence, undo: back });
+    showToast({ sentence, undo: back });
   });
   return (
     <>

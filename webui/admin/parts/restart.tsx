@@ -1,22 +1,22 @@
-// Lists changes that wait for the box's next start, with the button for it. The page waits for the box and goes on by itself.
+// Offers to restart the box when changes need a restart, and waits until the box is back.
 import { Alert, Button, Group, Text } from "@mantine/core";
 import { IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask } from "../../shared/api.ts";
-import { useAct } from "../../shared/act.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { statusAsked } from "./queries.ts";
+import { statusQuery } from "./queries.ts";
 
-const lookMs = 500;
+const pollMs = 500;
 
-/** true until the box says that it started at another time than `since`. */
+/** Returns true until the box reports a start time other than `since`. */
 export function useRestarting(since: number | undefined): boolean {
   const { data } = useQuery({
-    ...statusAsked,
+    ...statusQuery,
     queryKey: ["status", "restart"],
-    refetchInterval: lookMs,
+    refetchInterval: pollMs,
     enabled: since !== undefined,
   });
   return since !== undefined && (data === undefined || data.startedAt === since);
@@ -27,9 +27,9 @@ export function RestartOffer() {
   const { say } = useWords();
   const [since, setSince] = useState<number>();
   const isRestarting = useRestarting(since);
-  const { data: status } = useQuery(statusAsked);
-  const { mutate, error, isPending } = useAct(
-    () => ask("POST /api/v1/box/restart"),
+  const { data: status } = useQuery(statusQuery);
+  const { mutate, error, isPending } = useAction(
+    () => callApi("POST /api/v1/box/restart"),
     ({ startedAt }) => setSince(startedAt),
   );
   const printing = status?.jobs.printing ?? 0;

@@ -1,11 +1,11 @@
-// Card of a page, with its heading.
+// Card with a heading, used for each section of a page.
 import { Card, Group, Stack, Title } from "@mantine/core";
 import type { ReactNode } from "react";
-import { defined } from "../../shared/defined.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 
 interface Props {
   readonly title: string;
-  /** Part of the address that leads to it. */
+  /** Element id, so that a URL fragment can link to the section. */
   readonly id?: string;
   readonly aside?: ReactNode;
   readonly children: ReactNode;
@@ -13,7 +13,7 @@ interface Props {
 
 export function Section({ title, id, aside, children }: Props) {
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" {...defined({ id })}>
+    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" {...omitUndefined({ id })}>
       <Stack gap="sm">
         <Group justify="space-between">
           <Title order={2} size="h4">

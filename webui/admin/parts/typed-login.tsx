@@ -1,4 +1,4 @@
-// Field that has to hold a person's login before an act that cannot be undone.
+// Field in which the administrator types a user's login to confirm an action that cannot be undone.
 import { TextInput } from "@mantine/core";
 
 interface Props {
@@ -7,7 +7,7 @@ interface Props {
   readonly type: (typed: string) => void;
 }
 
-export const TypedLogin = ({ label, typed, type }: Props) => (
+export const LoginConfirmation = ({ label, typed, type }: Props) => (
   <TextInput
     label={label}
     value={typed}

@@ -1,30 +1,34 @@
-// Inputs for what a person belongs to: chosen from the units that exist, by the names that people read, or typed for a new one.
+// Inputs for a user's units (site, department, groups, activities): pick an existing one by its title, or
+// type a new name.
 import { Autocomplete, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { defined } from "../../shared/defined.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { type UnitKind, unitsAsked, unitTitle } from "./unit-kinds.ts";
+import { type UnitKind, unitsQuery, unitTitle } from "./unit-kinds.ts";
 
-/** Names of the units of a kind. A directory may know them by codes, which the people's records hold. */
+/**
+ * Converts between the names and the display titles of one kind of unit. User records hold the names, which
+ * may be codes from a directory.
+ */
 export function useUnitNames(kind: UnitKind) {
-  const { data } = useQuery(unitsAsked(kind));
+  const { data } = useQuery(unitsQuery(kind));
   const units = data?.units ?? [];
-  const titleOf = (word: string): string => {
-    const unit = units.find(({ name }) => name === word);
-    return unit ? unitTitle(unit) : word;
+  const titleOf = (unitName: string): string => {
+    const unit = units.find(({ name }) => name === unitName);
+    return unit ? unitTitle(unit) : unitName;
   };
-  /** Two units may have one title: each is then chosen by its word. */
-  const shownOf = (word: string): string => {
-    const title = titleOf(word);
-    return units.filter((unit) => unitTitle(unit) === title).length > 1 ? word : title;
+  /** If two units share a title, show the unit's name instead, to tell them apart. */
+  const shownOf = (unitName: string): string => {
+    const title = titleOf(unitName);
+    return units.filter((unit) => unitTitle(unit) === title).length > 1 ? unitName : title;
   };
   return {
     titleOf,
     shownOf,
-    /** Word of a unit, of what was chosen or typed. */
+    /** Converts a picked or typed label back to the unit's name. */
     wordOf: (shown: string): string => units.find(({ name }) => shownOf(name) === shown)?.name ?? shown,
-    isNew: (word: string): boolean =>
-      data !== undefined && word.trim() !== "" && !units.some(({ name }) => name === word.trim()),
+    isNew: (unitName: string): boolean =>
+      data !== undefined && unitName.trim() !== "" && !units.some(({ name }) => name === unitName.trim()),
     choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
   };
 }
@@ -37,10 +41,10 @@ interface FieldState {
 interface UnitInputProps extends FieldState {
   readonly kind: Extract<UnitKind, "department" | "site">;
   readonly value: string;
-  readonly change: (word: string) => void;
+  readonly change: (unitName: string) => void;
 }
 
-/** Field for one unit of a user; it suggests those that exist, and says where the typed one is new. */
+/** Field for one of a user's units. It suggests existing units and notes when the typed one would be new. */
 export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
@@ -59,7 +63,7 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   );
 }
 
-/** Value among a user's activities that means all activities. */
+/** Value in a user's activities that stands for all activities. */
 const everyActivity = "*";
 
 interface UnitsInputProps extends FieldState {
@@ -68,14 +72,14 @@ interface UnitsInputProps extends FieldState {
   readonly change: (words: string[]) => void;
 }
 
-/** Field for several units of a user; among activities it also takes the word for all of them. */
+/** Field for several of a user's units. For activities it also offers "all activities". */
 export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
-  const every = say("unit.every-activity");
-  const toWord = (shown: string): string =>
-    kind === "activity" && shown === every ? everyActivity : wordOf(shown);
-  const hint = words.some((word) => word !== everyActivity && isNew(word))
+  const everyActivityLabel = say("unit.every-activity");
+  const toUnitName = (shown: string): string =>
+    kind === "activity" && shown === everyActivityLabel ? everyActivity : wordOf(shown);
+  const hint = words.some((unitName) => unitName !== everyActivity && isNew(unitName))
     ? say("unit.input.new")
     : kind === "group"
       ? say("admin.account.groups.hint")
@@ -83,9 +87,9 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   return (
     <TagsInput
       label={say(kind === "group" ? "admin.account.groups" : "admin.page.activities")}
-      value={words.map((word) => (word === everyActivity ? every : shownOf(word)))}
-      onChange={(shown) => change(shown.map(toWord))}
-      data={kind === "activity" && choices.length > 0 ? [every, ...choices] : choices}
+      value={words.map((unitName) => (unitName === everyActivity ? everyActivityLabel : shownOf(unitName)))}
+      onChange={(shown) => change(shown.map(toUnitName))}
+      data={kind === "activity" && choices.length > 0 ? [everyActivityLabel, ...choices] : choices}
       limit={50}
       maxTags={50}
       maxLength={64}
@@ -93,7 +97,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
       acceptValueOnBlur
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
-      {...defined({ description: hint })}
+      {...omitUndefined({ description: hint })}
       {...state}
     />
   );

@@ -1,4 +1,5 @@
-// Form of a contract with a payment provider: the fields that this provider asks for, amounts, and the addresses that it has to know.
+// Form for a contract with a payment provider: the provider's own fields, the top-up amounts, and the URLs to
+// register with the provider.
 import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -8,28 +9,28 @@ import type {
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, titleOf } from "../parts/name-input.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
 import { TrialChecks } from "./trial-checks.tsx";
 
 interface Props {
   readonly contract?: PaymentContractView;
   readonly providers: readonly PaymentProviderView[];
   readonly done: () => void;
-  /** Opens a contract that has just been added: it is tested next. */
+  /** Called with a newly added contract, so that it can be opened and tested next. */
   readonly added?: (contract: PaymentContractView) => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-/** Amounts as people type them, with spaces or semicolons between. */
-const amountsIn = (typed: string): (number | undefined)[] =>
-  typed
+/** Parses typed amounts separated by spaces or semicolons. An invalid amount becomes undefined. */
+const parseAmounts = (parsedAmounts: string): (number | undefined)[] =>
+  parsedAmounts
     .split(/[\s;]+/)
     .filter((part) => part !== "")
     .map(readAmount);
@@ -40,7 +41,7 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
     name: contract?.name ?? "",
     title: contract?.title ?? "",
   });
-  const [chosen, choose] = useState(contract?.provider ?? providers[0]?.name ?? "");
+  const [providerName, setProviderName] = useState(contract?.provider ?? providers[0]?.name ?? "");
   const [fields, setFields] = useState<Readonly<Record<string, string>>>(contract?.fields ?? {});
   const [amounts, setAmounts] = useState(
     (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
@@ -48,20 +49,20 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
   const [site, setSite] = useState(contract?.site ?? "");
   const [offered, setOffered] = useState(contract?.offered ?? false);
   const [version] = useState(contract?.version ?? 0);
-  const provider = providers.find(({ name }) => name === chosen);
-  const typed = amountsIn(amounts);
-  const { mutate, error, isPending } = useAct(
-    (seen: number) =>
-      ask("PUT /api/v1/payment-contracts/{contract}", {
+  const provider = providers.find(({ name }) => name === providerName);
+  const parsedAmounts = parseAmounts(amounts);
+  const { mutate, error, isPending } = useAction(
+    (baseVersion: number) =>
+      callApi("PUT /api/v1/payment-contracts/{contract}", {
         params: { contract: naming.name },
         body: {
-          provider: chosen,
-          title: titleOf(naming),
+          provider: providerName,
+          title: titleToStore(naming),
           fields,
           site,
           offered,
-          version: seen,
-          amounts: typed.flatMap((amount) => amount ?? []),
+          version: baseVersion,
+          amounts: parsedAmounts.flatMap((amount) => amount ?? []),
         },
       }),
     (saved) => (added ? added(saved) : done()),
@@ -74,49 +75,51 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
       }}
     >
       <Stack>
-        <Name
+        <ContractNameFields
           contract={contract}
           providers={providers}
           naming={naming}
           setNaming={setNaming}
-          chosen={chosen}
-          choose={choose}
+          chosen={providerName}
+          choose={setProviderName}
         />
-        {provider && <Fields provider={provider} contract={contract} fields={fields} set={setFields} />}
+        {provider && (
+          <ProviderFields provider={provider} contract={contract} fields={fields} set={setFields} />
+        )}
         <TextInput
           label={say("contracts.amounts")}
           description={provider && say("contracts.amounts.hint", { amount: money(provider.least) })}
           placeholder="5 10 20"
           value={amounts}
           onChange={(event) => setAmounts(event.currentTarget.value)}
-          error={typed.includes(undefined) ? say("page.amount.wrong") : undefined}
+          error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}
           autoComplete="off"
         />
-        <Sites value={site} change={setSite} />
-        {contract && <Register contract={contract} isNeeded={provider?.registersAddress ?? false} />}
+        <SiteSelect value={site} change={setSite} />
+        {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
         <Switch
           label={say("contracts.offered")}
           checked={offered}
           onChange={(event) => setOffered(event.currentTarget.checked)}
         />
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
           fields={[]}
           keep={() => mutate(contract?.version ?? 0)}
           take={() => anew?.()}
         />
         <Group>
-          <Button type="submit" loading={isPending} disabled={typed.includes(undefined)}>
+          <Button type="submit" loading={isPending} disabled={parsedAmounts.includes(undefined)}>
             {say(contract ? "page.save" : "contracts.add")}
           </Button>
         </Group>
-        {contract && <Acts contract={contract} done={done} />}
+        {contract && <ContractActions contract={contract} done={done} />}
       </Stack>
     </form>
   );
 }
 
-interface NameProps extends Pick<Props, "providers"> {
+interface ContractNameFieldsProps extends Pick<Props, "providers"> {
   readonly contract: PaymentContractView | undefined;
   readonly naming: NameAndTitle;
   readonly setNaming: (naming: NameAndTitle) => void;
@@ -124,8 +127,17 @@ interface NameProps extends Pick<Props, "providers"> {
   readonly choose: (provider: string) => void;
 }
 
-/** Name on the button; a new contract gets its provider with it. */
-function Name({ contract, providers, naming, setNaming, chosen, choose }: NameProps) {
+/**
+ * Field for the title that users see on the payment button. For a new contract it also selects the provider.
+ */
+function ContractNameFields({
+  contract,
+  providers,
+  naming,
+  setNaming,
+  chosen,
+  choose,
+}: ContractNameFieldsProps) {
   const { say } = useWords();
   if (contract)
     return (
@@ -152,26 +164,26 @@ function Name({ contract, providers, naming, setNaming, chosen, choose }: NamePr
   );
 }
 
-interface FieldsProps {
+interface ProviderFieldsProps {
   readonly provider: PaymentProviderView;
   readonly contract: PaymentContractView | undefined;
   readonly fields: Readonly<Record<string, string>>;
   readonly set: (fields: Readonly<Record<string, string>>) => void;
 }
 
-function Fields({ provider, contract, fields, set }: FieldsProps) {
+function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps) {
   const { say } = useWords();
   const inputs = provider.fields.map(({ name, label, secret, optional, options }) => {
     const value = fields[name] ?? "";
-    const put = (text: string): void => set({ ...fields, [name]: text });
-    const isKept = contract?.secrets.includes(name) ?? false;
+    const setField = (text: string): void => set({ ...fields, [name]: text });
+    const isStored = contract?.secrets.includes(name) ?? false;
     if (options.length > 0)
       return (
         <Select
           key={name}
           label={label}
           value={value || (options[0]?.value ?? "")}
-          onChange={(option) => option && put(option)}
+          onChange={(option) => option && setField(option)}
           allowDeselect={false}
           data={options}
         />
@@ -181,10 +193,10 @@ function Fields({ provider, contract, fields, set }: FieldsProps) {
       <Input
         key={name}
         label={label}
-        {...(isKept ? { description: say("contracts.secret.kept") } : {})}
+        {...(isStored ? { description: say("contracts.secret.kept") } : {})}
         value={value}
-        onChange={(event) => put(event.currentTarget.value)}
-        required={!optional && !isKept}
+        onChange={(event) => setField(event.currentTarget.value)}
+        required={!optional && !isStored}
         withAsterisk={false}
         maxLength={1000}
         autoComplete={secret ? "new-password" : "off"}
@@ -195,10 +207,13 @@ function Fields({ provider, contract, fields, set }: FieldsProps) {
   return <>{inputs}</>;
 }
 
-/** Shown where there is more than one site. */
-function Sites({ value, change }: { readonly value: string; readonly change: (site: string) => void }) {
+/** Site picker, hidden if no sites are defined. */
+function SiteSelect({ value, change }: { readonly value: string; readonly change: (site: string) => void }) {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["sites"], queryFn: () => ask("GET /api/v1/sites", { query: {} }) });
+  const { data } = useQuery({
+    queryKey: ["sites"],
+    queryFn: () => callApi("GET /api/v1/sites", { query: {} }),
+  });
   const sites = data?.units ?? [];
   if (sites.length === 0) return null;
   return (
@@ -215,8 +230,8 @@ function Sites({ value, change }: { readonly value: string; readonly change: (si
   );
 }
 
-/** Addresses of the boxes, to be copied to the provider. */
-function Register({
+/** Shows the notification and return URLs that the administrator must register with the provider. */
+function RegistrationUrls({
   contract: { notification, back },
   isNeeded,
 }: {
@@ -234,15 +249,18 @@ function Register({
   return (
     <Alert color="teal" icon={<IconAddressBook aria-hidden />} title={say("contracts.register")}>
       <Stack gap="xs">
-        <Copied label={say("contracts.register.notification")} value={notification} />
-        <Copied label={say("contracts.register.back")} value={back} />
+        <CopyField label={say("contracts.register.notification")} value={notification} />
+        <CopyField label={say("contracts.register.back")} value={back} />
       </Stack>
     </Alert>
   );
 }
 
-/** Test of the connection, and removal of a contract that is closed: its secrets cannot be brought back. */
-function Acts({
+/**
+ * Buttons to test the connection and to delete the contract. Deleting loses its secrets for good, so it needs
+ * the contract switched off first.
+ */
+function ContractActions({
   contract: { name, offered, problem },
   done,
 }: {
@@ -251,8 +269,8 @@ function Acts({
 }) {
   const { say } = useWords();
   const params = { contract: name };
-  const trial = useAct(() => ask("POST /api/v1/payment-contracts/{contract}/trial", { params }));
-  const removal = useAct(() => ask("DELETE /api/v1/payment-contracts/{contract}", { params }), done);
+  const trial = useAction(() => callApi("POST /api/v1/payment-contracts/{contract}/trial", { params }));
+  const removal = useAction(() => callApi("DELETE /api/v1/payment-contracts/{contract}", { params }), done);
   return (
     <>
       <Group>

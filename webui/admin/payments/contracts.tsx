@@ -8,35 +8,35 @@ import type {
   PaymentContractView,
   PaymentProviderView,
 } from "../../../daemon/features/payments/routes/contracts.ts";
-import { ask } from "../../shared/api.ts";
-import { State } from "../../shared/states.tsx";
+import { callApi } from "../../shared/api.ts";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { Anew } from "../parts/conflict.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
-const contractsAsked = queryOptions({
+const contractsQuery = queryOptions({
   queryKey: ["payment-contracts"],
-  queryFn: () => ask("GET /api/v1/payment-contracts"),
+  queryFn: () => callApi("GET /api/v1/payment-contracts"),
 });
 
-export function PaymentContracts() {
+export function PaymentContractsPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(contractsAsked);
-  const beside = useBeside();
-  const { addressOf } = beside;
+  const { data, error, refetch } = useQuery(contractsQuery);
+  const aside = useAside();
+  const { addressOf } = aside;
   const { contracts, providers = [] } = data ?? {};
-  const columns = useMemo(() => columnsIn(words, providers, addressOf), [words, providers, addressOf]);
-  const chosen = contracts?.find(({ name }) => name === beside.open);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(() => buildColumns(words, providers, addressOf), [words, providers, addressOf]);
+  const selected = contracts?.find(({ name }) => name === aside.open);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.payment-contracts")} hint={say("contracts.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add} disabled={!data}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add} disabled={!data}>
           {say("contracts.add")}
         </Button>
       </PageHead>
@@ -49,31 +49,31 @@ export function PaymentContracts() {
       />
       <Aside
         title={say("contracts.add")}
-        opened={beside.adding && providers.length > 0}
-        close={beside.close}
+        opened={aside.adding && providers.length > 0}
+        close={aside.close}
         size={600}
       >
-        <ContractForm providers={providers} done={beside.close} added={({ name }) => beside.show(name)} />
+        <ContractForm providers={providers} done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>
       <Aside
-        title={chosen?.title ?? chosen?.name ?? ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
         size={600}
       >
-        {chosen && (
-          <Anew key={chosen.name}>
-            {(anew) => (
-              <ContractForm contract={chosen} providers={providers} done={beside.close} anew={anew} />
+        {selected && (
+          <ReloadableForm key={selected.name}>
+            {(reload) => (
+              <ContractForm contract={selected} providers={providers} done={aside.close} anew={reload} />
             )}
-          </Anew>
+          </ReloadableForm>
         )}
       </Aside>
     </>
   );
 }
 
-const columnsIn = (
+const buildColumns = (
   { say, money }: Words,
   providers: readonly PaymentProviderView[],
   addressOf: AsideControls["addressOf"],
@@ -101,9 +101,11 @@ const columnsIn = (
     text: ({ offered, mode }) => say(offered ? `contracts.mode.${mode}` : "contracts.off"),
     show: ({ offered, mode, problem }) => (
       <>
-        <State tone={problem !== undefined ? "needs" : offered && mode === "live" ? "ready" : "unknown"}>
+        <StatusBadge
+          tone={problem !== undefined ? "needs" : offered && mode === "live" ? "ready" : "unknown"}
+        >
           {say(offered ? `contracts.mode.${mode}` : "contracts.off")}
-        </State>
+        </StatusBadge>
         {problem !== undefined && (
           <Text size="sm" lineClamp={2}>
             {problem}

@@ -1,44 +1,47 @@
-// Payments that no box could book, and the form with which an administrator settles each.
+// Lists online payments that no box could book, with a form in which an administrator settles each.
 import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { withProof } from "../../shared/proof.ts";
-import { ProblemNotice, State } from "../../shared/states.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import classes from "../../shared/table.module.css";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../parts/aside.tsx";
+import { Aside, useAside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-/** The oldest are shown; the others follow as these are settled. */
+/** Only the oldest findings are shown; newer ones appear as these are settled. */
 const maxShown = 20;
 
-const amountText = ({ say, money }: Words, { amount, reversed, detail = "" }: PaymentFindingView): string =>
+const formatFindingAmount = (
+  { say, money }: Words,
+  { amount, reversed, detail = "" }: PaymentFindingView,
+): string =>
   amount === undefined
     ? detail
     : [money(amount), ...(reversed ? [say("payments.reversed", { amount: money(reversed) })] : [])].join(
         ", ",
       );
 
-export function Findings() {
+export function PaymentFindings() {
   const words = useWords();
   const { say, when, date } = words;
-  const beside = useBeside();
+  const aside = useAside();
   const [outcome, setOutcome] = useState<string>();
   const { data, error } = useQuery({
     queryKey: ["payment-findings"],
-    queryFn: () => ask("GET /api/v1/payment-findings", { query: { limit: maxShown } }),
+    queryFn: () => callApi("GET /api/v1/payment-findings", { query: { limit: maxShown } }),
   });
-  const chosen = data?.findings.find(({ id }) => id === beside.open);
+  const selected = data?.findings.find(({ id }) => id === aside.open);
   const showOutcome = (text: string): void => {
     setOutcome(text);
-    beside.close();
+    aside.close();
   };
   return (
     <>
@@ -52,16 +55,16 @@ export function Findings() {
               {data.findings.map((finding) => (
                 <Table.Tr key={finding.id}>
                   <Table.Td>
-                    <State tone="needs">{say(`payments.finding.${finding.kind}`)}</State>
+                    <StatusBadge tone="needs">{say(`payments.finding.${finding.kind}`)}</StatusBadge>
                   </Table.Td>
                   <Table.Td title={date(finding.at)}>
                     {[when(finding.at), finding.login].filter(Boolean).join(" · ")}
                   </Table.Td>
                   <Table.Td ta="right" className="figures">
-                    {amountText(words, finding)}
+                    {formatFindingAmount(words, finding)}
                   </Table.Td>
                   <Table.Td ta="right">
-                    <Anchor component={Link} href={beside.addressOf(finding.id)}>
+                    <Anchor component={Link} href={aside.addressOf(finding.id)}>
                       {say("payments.findings.open")}
                     </Anchor>
                   </Table.Td>
@@ -72,11 +75,11 @@ export function Findings() {
         </Stack>
       )}
       <Aside
-        title={chosen ? say(`payments.finding.${chosen.kind}`) : ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected ? say(`payments.finding.${selected.kind}`) : ""}
+        opened={selected !== undefined}
+        close={aside.close}
       >
-        {chosen && <OneFinding key={chosen.id} finding={chosen} onSettled={showOutcome} />}
+        {selected && <FindingDetails key={selected.id} finding={selected} onSettled={showOutcome} />}
       </Aside>
     </>
   );
@@ -87,13 +90,16 @@ interface FindingProps {
   readonly onSettled: (outcome: string) => void;
 }
 
-function OneFinding({ finding, onSettled }: FindingProps) {
+function FindingDetails({ finding, onSettled }: FindingProps) {
   const words = useWords();
   const { say, date } = words;
   const { kind, at, contract, login, amount, payment, reference } = finding;
   const facts: [string, string][] = [
     [say("payments.at"), date(at)],
-    [say(amount === undefined ? "payments.finding.detail" : "payments.amount"), amountText(words, finding)],
+    [
+      say(amount === undefined ? "payments.finding.detail" : "payments.amount"),
+      formatFindingAmount(words, finding),
+    ],
     [say("payments.person"), login ?? ""],
     [say("payments.finding.contract"), contract],
     [say("payments.reference"), [payment, reference].filter(Boolean).join(" · ")],
@@ -115,14 +121,15 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   const [login, setLogin] = useState(finding.login ?? "");
   const [amount, setAmount] = useState(finding.amount);
   const [reason, setReason] = useState("");
-  // The difference to the provider's total can only go back to the payer.
+  // A reinstated payment has a fixed amount, the difference from the provider's total, and can be credited
+  // only to its payer.
   const isFixed = finding.kind === "reinstated";
   const credit = isCredit
     ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }
     : {};
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
-  const { mutate, error, isPending } = useAct(
-    () => withProof(() => ask("POST /api/v1/payment-findings/{finding}/settlement", request)),
+  const { mutate, error, isPending } = useAction(
+    () => withProof(() => callApi("POST /api/v1/payment-findings/{finding}/settlement", request)),
     () => onSettled(isCredit ? say("payments.settle.credited", { login }) : say("payments.settle.dismissed")),
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));

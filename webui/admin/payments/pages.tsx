@@ -2,8 +2,10 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const PaymentContracts = lazySection(() => import("./contracts.tsx").then((file) => file.PaymentContracts));
-const Payments = lazySection(() => import("./payments.tsx").then((file) => file.Payments));
+const PaymentContractsPage = lazySection(() =>
+  import("./contracts.tsx").then((file) => file.PaymentContractsPage),
+);
+const PaymentsPage = lazySection(() => import("./payments.tsx").then((file) => file.PaymentsPage));
 
 export const paymentPages: readonly ConsolePage[] = [
   {
@@ -18,7 +20,7 @@ export const paymentPages: readonly ConsolePage[] = [
         label: "admin.fix.payments",
       },
     ],
-    Page: Payments,
+    Page: PaymentsPage,
   },
   {
     at: "/admin/payments/contracts",
@@ -27,6 +29,6 @@ export const paymentPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "online-payments#contract",
     fixes: [],
-    Page: PaymentContracts,
+    Page: PaymentContractsPage,
   },
 ];

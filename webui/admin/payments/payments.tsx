@@ -1,30 +1,31 @@
-// Page of the payments on the web: their state, the question to the provider, and the comparison with its statement.
+// Online payments page: lists each payment's state, queries the provider about one, and reconciles against
+// the provider's statement.
 import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { useView } from "../../shared/table-view.ts";
+import { useTableView } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { accountAt } from "../parts/addresses.ts";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Findings } from "./findings.tsx";
-import { Reversal } from "./reversal.tsx";
-import { Statement } from "./statement.tsx";
+import { accountUrl } from "../parts/urls.ts";
+import { PaymentFindings } from "./findings.tsx";
+import { PaymentReversal } from "./reversal.tsx";
+import { StatementReconciliation } from "./statement.tsx";
 
 const pageSize = 1_000;
-/** Ids of payments, ours and those of providers; names and amounts are shorter or have blanks. */
+/** Matches a payment id, Quoin's or a provider's. Names and amounts are shorter or contain spaces. */
 const referencePattern = /^[\w-]{16,255}$/;
 
-export const tones: Readonly<Record<PaymentView["state"], Tone>> = {
+export const paymentTones: Readonly<Record<PaymentView["state"], Tone>> = {
   open: "waiting",
   pending: "waiting",
   paid: "ready",
@@ -34,72 +35,74 @@ export const tones: Readonly<Record<PaymentView["state"], Tone>> = {
   doubt: "needs",
 };
 
-/** Page with the table of payments, and the open one beside it. */
-export function Payments() {
+/** Table of payments, with the selected one in a drawer. */
+export function PaymentsPage() {
   const words = useWords();
   const { say } = words;
-  const [after, setAfter] = useState<string>();
+  const [cursor, setCursor] = useState<string>();
   const { data, error, refetch } = useQuery({
-    queryKey: ["payments", after],
+    queryKey: ["payments", cursor],
     queryFn: () =>
-      ask("GET /api/v1/payments", { query: { limit: pageSize, ...(after === undefined ? {} : { after }) } }),
+      callApi("GET /api/v1/payments", {
+        query: { limit: pageSize, ...(cursor === undefined ? {} : { after: cursor }) },
+      }),
     placeholderData: keepPreviousData,
   });
-  const beside = useBeside();
-  const searched = usePaymentNamed(useView().filter.trim());
-  const opened = usePaymentNamed(beside.open ?? "");
-  const rows = useMemo(() => (searched ? [searched] : data?.payments), [searched, data]);
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = rows?.find(({ id }) => id === beside.open) ?? opened;
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const aside = useAside();
+  const searchedPayment = usePaymentById(useTableView().filter.trim());
+  const openedPayment = usePaymentById(aside.open ?? "");
+  const rows = useMemo(() => (searchedPayment ? [searchedPayment] : data?.payments), [searchedPayment, data]);
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = rows?.find(({ id }) => id === aside.open) ?? openedPayment;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <Stack>
       <PageHead title={say("admin.page.payments")} hint={say("payments.hint")} />
-      <Findings />
-      <Statement />
+      <PaymentFindings />
+      <StatementReconciliation />
       <DataTable
         name={say("admin.page.payments")}
         columns={columns}
         rows={rows}
-        total={searched ? 1 : data?.total}
+        total={searchedPayment ? 1 : data?.total}
         keyOf={({ id }) => id}
         empty={{ title: say("payments.none"), hint: say("payments.none.hint") }}
       />
       <Group>
-        {after !== undefined && (
-          <Button variant="default" onClick={() => setAfter(undefined)}>
+        {cursor !== undefined && (
+          <Button variant="default" onClick={() => setCursor(undefined)}>
             {say("payments.newest")}
           </Button>
         )}
         {data?.next !== undefined && (
-          <Button variant="default" onClick={() => setAfter(data.next)}>
+          <Button variant="default" onClick={() => setCursor(data.next)}>
             {say("payments.older")}
           </Button>
         )}
       </Group>
       <Aside
-        title={chosen ? words.money(chosen.amount) : ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected ? words.money(selected.amount) : ""}
+        opened={selected !== undefined}
+        close={aside.close}
       >
-        {chosen && <OnePayment key={chosen.id} payment={chosen} />}
+        {selected && <PaymentDetails key={selected.id} payment={selected} />}
       </Aside>
     </Stack>
   );
 }
 
-/** Looks up a payment of any age where the text is shaped like an id. */
-function usePaymentNamed(search: string): PaymentView | undefined {
+/** Looks up a payment of any age, if the search text looks like an id. */
+function usePaymentById(search: string): PaymentView | undefined {
   return useQuery({
     queryKey: ["payment", search],
-    queryFn: () => ask("GET /api/v1/payments", { query: { search } }),
+    queryFn: () => callApi("GET /api/v1/payments", { query: { search } }),
     enabled: referencePattern.test(search),
   }).data?.payments[0];
 }
 
-/** State of a payment, with its doubt in words. */
-export function stateOf(
+/** Describes a payment's state, including any discrepancy or reversal. */
+export function describePaymentState(
   { say, money }: Pick<Words, "say" | "money">,
   { state, doubt, reported, reversed, trial }: PaymentView,
 ): string {
@@ -114,7 +117,7 @@ export function stateOf(
   ].join(", ");
 }
 
-const columnsIn = (words: Words, addressOf: AsideControls["addressOf"]): Column<PaymentView>[] => {
+const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Column<PaymentView>[] => {
   const { say, money, date, when } = words;
   return [
     {
@@ -136,8 +139,10 @@ const columnsIn = (words: Words, addressOf: AsideControls["addressOf"]): Column<
     {
       key: "state",
       head: say("payments.state"),
-      text: (payment) => stateOf(words, payment),
-      show: (payment) => <State tone={tones[payment.state]}>{stateOf(words, payment)}</State>,
+      text: (payment) => describePaymentState(words, payment),
+      show: (payment) => (
+        <StatusBadge tone={paymentTones[payment.state]}>{describePaymentState(words, payment)}</StatusBadge>
+      ),
     },
     { key: "provider", head: say("contracts.provider"), text: ({ provider }) => provider },
     {
@@ -158,11 +163,13 @@ const columnsIn = (words: Words, addressOf: AsideControls["addressOf"]): Column<
   ];
 };
 
-function OnePayment({ payment }: { readonly payment: PaymentView }) {
+function PaymentDetails({ payment }: { readonly payment: PaymentView }) {
   const words = useWords();
   const { say, date } = words;
   const { id, at, login, name, provider, reference, state, trial } = payment;
-  const question = useAct(() => ask("POST /api/v1/payments/{payment}/question", { params: { payment: id } }));
+  const statusCheck = useAction(() =>
+    callApi("POST /api/v1/payments/{payment}/question", { params: { payment: id } }),
+  );
   return (
     <Stack>
       <Facts
@@ -172,25 +179,25 @@ function OnePayment({ payment }: { readonly payment: PaymentView }) {
             login === "" ? (
               say("payments.payer-gone")
             ) : (
-              <Anchor key="person" component={Link} href={accountAt(login)}>
+              <Anchor key="person" component={Link} href={accountUrl(login)}>
                 {name}
               </Anchor>
             ),
           ],
           [say("payments.at"), date(at)],
-          [say("payments.state"), stateOf(words, payment)],
+          [say("payments.state"), describePaymentState(words, payment)],
           [say("contracts.provider"), provider],
           [say("payments.reference"), [id, reference].filter((part) => part !== undefined).join(" · ")],
         ]}
       />
       <Group>
-        <Button variant="default" loading={question.isPending} onClick={() => question.mutate()}>
+        <Button variant="default" loading={statusCheck.isPending} onClick={() => statusCheck.mutate()}>
           {say("payments.ask")}
         </Button>
       </Group>
-      {question.data && <Text role="status">{say("payments.asked")}</Text>}
-      <ProblemNotice error={question.error} />
-      {state === "paid" && !trial && <Reversal payment={payment} />}
+      {statusCheck.data && <Text role="status">{say("payments.asked")}</Text>}
+      <ProblemNotice error={statusCheck.error} />
+      {state === "paid" && !trial && <PaymentReversal payment={payment} />}
     </Stack>
   );
 }

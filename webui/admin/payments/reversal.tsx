@@ -1,9 +1,10 @@
-// Takes back credit of a payment that the bank canceled, where the provider cannot be asked for it any more.
+// Takes back the credit of a payment that the bank reversed, for cases where the provider can no longer be
+// queried about it.
 import { Button, Divider, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { withProof } from "../../shared/proof.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -11,21 +12,24 @@ import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-export function Reversal({ payment }: { readonly payment: PaymentView }) {
+export function PaymentReversal({ payment }: { readonly payment: PaymentView }) {
   return (
     <Allowed to="settings.change">
-      <Form payment={payment} />
+      <ReversalForm payment={payment} />
     </Allowed>
   );
 }
 
-function Form({ payment: { id, amount: paid, reversed = 0 } }: { readonly payment: PaymentView }) {
+function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonly payment: PaymentView }) {
   const { say } = useWords();
   const [amount, setAmount] = useState<number | undefined>(paid - reversed);
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useAct((total: number) =>
+  const { mutate, error, isPending } = useAction((total: number) =>
     withProof(() =>
-      ask("POST /api/v1/payments/{payment}/reversal", { params: { payment: id }, body: { total, reason } }),
+      callApi("POST /api/v1/payments/{payment}/reversal", {
+        params: { payment: id },
+        body: { total, reason },
+      }),
     ),
   );
   const isReady = amount !== undefined && amount > 0 && amount + reversed <= paid && reason.trim() !== "";

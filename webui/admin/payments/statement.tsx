@@ -1,38 +1,38 @@
-// Compares a provider's statement with the payments here: what differs is listed.
-import { Alert, FileButton, Button, Group, List, Text } from "@mantine/core";
+// Reconciles a provider's statement with the recorded payments and lists the differences.
+import { Alert, Button, FileButton, Group, List, Text } from "@mantine/core";
 import { IconFileSpreadsheet } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type {
   PaymentDifferenceView,
   StatementComparison,
 } from "../../../daemon/features/payments/routes/payments.ts";
-import { useAct } from "../../shared/act.ts";
-import { address, ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl, callApi } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 
-/** One button for each contract: every provider has its own file. */
-export function Statement() {
+/** Shows one upload button per contract, because each provider has its own statement file. */
+export function StatementReconciliation() {
   const { say } = useWords();
   const may = usePermissions();
   const { data } = useQuery({
     queryKey: ["payment-contracts"],
-    queryFn: () => ask("GET /api/v1/payment-contracts"),
+    queryFn: () => callApi("GET /api/v1/payment-contracts"),
     enabled: may("settings.change"),
   });
   const {
     mutate,
-    data: compared,
+    data: comparison,
     error,
     isPending,
-  } = useAct(
+  } = useAction(
     ({ contract, file }: { contract: string; file: File }) =>
       sendFile(
         new XMLHttpRequest(),
-        address("POST /api/v1/payment-contracts/{contract}/statement", { contract }),
+        apiUrl("POST /api/v1/payment-contracts/{contract}/statement", { contract }),
         file,
         () => undefined,
         {
@@ -69,7 +69,7 @@ export function Statement() {
         </Text>
       </Group>
       <ProblemNotice error={error} />
-      {compared && <Comparison {...compared} />}
+      {comparison && <Comparison {...comparison} />}
     </>
   );
 }
@@ -95,7 +95,7 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
         <List size="sm">
           {differences.map((difference) => (
             <List.Item key={`${difference.kind} ${difference.payment}`}>
-              {differenceIn(words, difference)}
+              {describeDifference(words, difference)}
             </List.Item>
           ))}
         </List>
@@ -105,7 +105,7 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
   );
 }
 
-const differenceIn = (
+const describeDifference = (
   { say, money }: Words,
   { kind, payment, login, here, there }: PaymentDifferenceView,
 ): string =>

@@ -1,7 +1,7 @@
-// Outcome of a contract's trial: what is wrong, what was checked, and what stays unproven.
+// Shows the results of testing a payment contract: which checks failed, passed, or could not be verified.
 import { List, Stack, Text } from "@mantine/core";
 import type { ContractTrialView } from "../../../daemon/features/payments/routes/contracts.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 const tones = { failed: "needs", proven: "ready", unproven: "unknown" } as const;
@@ -13,7 +13,7 @@ export function TrialChecks({ trial: { known, checks } }: { readonly trial: Cont
       <Text>{say("contracts.test.done", { known })}</Text>
       {[...new Set(checks.map(({ result }) => result))].map((result) => (
         <Stack key={result} gap={4} align="flex-start">
-          <State tone={tones[result]}>{say(`contracts.trial.result.${result}`)}</State>
+          <StatusBadge tone={tones[result]}>{say(`contracts.trial.result.${result}`)}</StatusBadge>
           <List size="sm" style={{ overflowWrap: "anywhere" }}>
             {checks
               .filter((check) => check.result === result)

@@ -1,25 +1,25 @@
-// Cards of a user: each by its last characters, with the end of those that are lent.
+// Lists a user's cards by their last characters, with the expiry date of cards on loan.
 import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconId, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { EndInput } from "../parts/end-input.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
 
 export function AccountCards({ user }: { readonly user: UserView }) {
   const { say, when } = useWords();
   const params = { login: user.login };
   const { data } = useQuery({
     queryKey: ["user", user.login, "cards", user.cards],
-    queryFn: () => ask("GET /api/v1/users/{login}/cards", { params }),
+    queryFn: () => callApi("GET /api/v1/users/{login}/cards", { params }),
   });
-  const { mutate: remove, error } = useAct((card: string) =>
-    ask("DELETE /api/v1/users/{login}/cards/{card}", { params: { ...params, card } }),
+  const { mutate: remove, error } = useAction((card: string) =>
+    callApi("DELETE /api/v1/users/{login}/cards/{card}", { params: { ...params, card } }),
   );
   return (
     <Stack gap="xs">
@@ -46,26 +46,26 @@ export function AccountCards({ user }: { readonly user: UserView }) {
         </Group>
       ))}
       <ProblemNotice error={error} />
-      <AddCard user={user} />
+      <AddCardForm user={user} />
     </Stack>
   );
 }
 
-function AddCard({ user }: { readonly user: UserView }) {
+function AddCardForm({ user }: { readonly user: UserView }) {
   const { say } = useWords();
   const [number, setNumber] = useState("");
-  const [endsAt, setEnd] = useState<number>();
-  const [round, setRound] = useState(0);
-  const { mutate, error, isPending } = useAct(
+  const [endsAt, setEndsAt] = useState<number>();
+  const [formKey, setFormKey] = useState(0);
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("POST /api/v1/users/{login}/cards", {
+      callApi("POST /api/v1/users/{login}/cards", {
         params: { login: user.login },
-        body: { number, ...defined({ endsAt }) },
+        body: { number, ...omitUndefined({ endsAt }) },
       }),
     () => {
       setNumber("");
-      setEnd(undefined);
-      setRound(round + 1);
+      setEndsAt(undefined);
+      setFormKey(formKey + 1);
     },
   );
   const ready = number.trim().length >= 4;
@@ -87,7 +87,7 @@ function AddCard({ user }: { readonly user: UserView }) {
             autoComplete="off"
             spellCheck={false}
           />
-          {number !== "" && <EndInput key={round} label={say("admin.card.end")} change={setEnd} />}
+          {number !== "" && <ExpiryInput key={formKey} label={say("admin.card.end")} change={setEndsAt} />}
           <Button type="submit" variant="default" loading={isPending} disabled={!ready}>
             {say("admin.secrets.card.give")}
           </Button>

@@ -1,30 +1,30 @@
-// Closes an account, which cannot be undone: says what is lost, and asks for the login.
+// Form that closes an account for good. It lists what will be lost and asks for the login as confirmation.
 import { Button, Group, List, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useLocation } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { accountAt } from "../parts/addresses.ts";
 import { Section } from "../parts/section.tsx";
-import { TypedLogin } from "../parts/typed-login.tsx";
+import { LoginConfirmation } from "../parts/typed-login.tsx";
+import { accountUrl } from "../parts/urls.ts";
 
-export function CloseAccount({ user }: { readonly user: UserView }) {
+export function CloseAccountForm({ user }: { readonly user: UserView }) {
   const { say, money } = useWords();
   const session = useSession();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [typed, setTyped] = useState("");
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useAct(
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("DELETE /api/v1/users/{login}", {
+      callApi("DELETE /api/v1/users/{login}", {
         params: { login: user.login },
         query: reason.trim() === "" ? {} : { reason },
       }),
-    (closed) => go(accountAt(closed.id)),
+    (closedUser) => navigate(accountUrl(closedUser.id)),
   );
   // Closing their own account would shut an administrator out.
   if (user.login === session.login) return null;
@@ -53,7 +53,11 @@ export function CloseAccount({ user }: { readonly user: UserView }) {
             onChange={(event) => setReason(event.currentTarget.value)}
             maxLength={200}
           />
-          <TypedLogin label={say("admin.close.typed", { login: user.login })} typed={typed} type={setTyped} />
+          <LoginConfirmation
+            label={say("admin.close.typed", { login: user.login })}
+            typed={typed}
+            type={setTyped}
+          />
           <ProblemNotice error={error} />
           <Group>
             <Button

@@ -1,7 +1,7 @@
 // People who may print the documents of a user.
 import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { Delegations } from "../../shared/delegations.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -10,16 +10,16 @@ export function AccountDelegations({ user: { login } }: { readonly user: UserVie
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["user", login, "delegations"],
-    queryFn: () => ask("GET /api/v1/users/{login}/delegations", { params: { login } }),
+    queryFn: () => callApi("GET /api/v1/users/{login}/delegations", { params: { login } }),
   });
   return (
     <Section title={say("delegation.title")}>
       <Delegations
         delegations={data}
         give={(to, until) =>
-          ask("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })
+          callApi("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })
         }
-        end={(to) => ask("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } })}
+        end={(to) => callApi("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } })}
       />
     </Section>
   );

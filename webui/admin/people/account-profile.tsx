@@ -2,40 +2,40 @@
 import { Button, Group, Select, Stack, Switch, Text } from "@mantine/core";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
-import { EndInput } from "../parts/end-input.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { Section } from "../parts/section.tsx";
 import {
+  formFields,
   type LockedFields,
+  lockedFieldProps,
   type Person,
   PersonFields,
-  formFields,
   personOf,
-  stateOf,
 } from "./person-fields.tsx";
-import { Section } from "../parts/section.tsx";
 
-const releases = ["default", "manual", "automatic"] as const;
+const releaseModes = ["default", "manual", "automatic"] as const;
 
 type Change = Partial<
   Pick<UserView, "limited" | "release" | "titlesHidden" | "moreTime" | "asksActivity" | "endsAt">
 >;
 
-const lockedBy = ({ sources = [] }: UserView): LockedFields =>
+const lockedFieldsOf = ({ sources = [] }: UserView): LockedFields =>
   Object.fromEntries(
     sources.flatMap(({ title, fields }) => fields.map((field) => [field, title] as const)).toReversed(),
   );
 
 export function AccountProfile({ user }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { mutate, error } = useAct((body: Change) =>
-    ask("PATCH /api/v1/users/{login}", { params: { login: user.login }, body }),
+  const { mutate, error } = useAction((body: Change) =>
+    callApi("PATCH /api/v1/users/{login}", { params: { login: user.login }, body }),
   );
-  const locked = lockedBy(user);
+  const locked = lockedFieldsOf(user);
   const [source] = user.sources ?? [];
   const kind = source
     ? say("admin.account.kind.synced", { source: source.title })
@@ -49,7 +49,7 @@ export function AccountProfile({ user }: { readonly user: UserView }) {
             [say("admin.account.kind"), kind],
           ]}
         />
-        <Named user={user} locked={locked} />
+        <PersonForm user={user} locked={locked} />
         <PrintSettings user={user} locked={locked} change={mutate} />
         <ProblemNotice error={error} />
       </Stack>
@@ -72,21 +72,21 @@ function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
         checked={user.limited}
         onChange={(event) => mutate({ limited: event.currentTarget.checked })}
         description={say(user.limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
-        {...stateOf(say, locked, "limited")}
+        {...lockedFieldProps(say, locked, "limited")}
       />
       <Switch
         label={say("admin.account.asksActivity")}
         checked={user.asksActivity ?? false}
         onChange={(event) => mutate({ asksActivity: event.currentTarget.checked })}
-        {...stateOf(say, locked, "asksActivity")}
+        {...lockedFieldProps(say, locked, "asksActivity")}
       />
       <Select
         label={say("admin.account.release")}
         value={user.release}
         allowDeselect={false}
-        data={releases.map((value) => ({ value, label: say(`admin.account.release.${value}`) }))}
+        data={releaseModes.map((value) => ({ value, label: say(`admin.account.release.${value}`) }))}
         onChange={(value) => {
-          const release = releases.find((each) => each === value);
+          const release = releaseModes.find((each) => each === value);
           if (release) mutate({ release });
         }}
       />
@@ -100,57 +100,61 @@ function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
         checked={user.moreTime}
         onChange={(event) => mutate({ moreTime: event.currentTarget.checked })}
       />
-      <EndInput
+      <ExpiryInput
         key={user.endsAt}
         label={say("admin.account.endsAt")}
         first={user.endsAt}
         whenLeft
         change={(end = 0) => end !== (user.endsAt ?? 0) && mutate({ endsAt: end })}
         description={say("admin.account.endsAt.hint")}
-        {...stateOf(say, locked, "endsAt")}
+        {...lockedFieldProps(say, locked, "endsAt")}
       />
     </>
   );
 }
 
-const trimmed = (person: Person): Person =>
+const trimPerson = (person: Person): Person =>
   Object.fromEntries(
     Object.entries(person).map(([key, value]) => [key, typeof value === "string" ? value.trim() : value]),
   ) as never;
 
-/** Fields that differ. Released boxes know the first few only, so that nothing is sent that did not change. */
-const changedIn = (mine: Person, theirs: Person): Partial<Person> =>
+/**
+ * Returns only the fields that differ. Boxes on an older release know only the first few fields, so unchanged
+ * ones must not be sent.
+ */
+const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
   Object.fromEntries(
     Object.entries(mine).filter(([key, value]) => String(value) !== String(theirs[key as keyof Person])),
   );
 
-function Named({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
+function PersonForm({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
   const { say } = useWords();
   const [person, setPerson] = useState(personOf(user));
-  // Other fields of this page change the person, too; only these were seen here.
-  const [seen, setSeen] = useState(user);
+  // The user as this form last saw it. Other forms on the page also raise the version, so only a change to
+  // this form's fields counts as a conflict.
+  const [baseline, setBaseline] = useState(user);
   const theirs = personOf(user);
-  const isOthers = !same(theirs, personOf(seen));
-  const mine = trimmed(person);
-  const changed = !same(mine, theirs);
-  const { mutate, error, isPending, isSuccess, reset } = useAct(
+  const isChangedElsewhere = !isSamePerson(theirs, personOf(baseline));
+  const mine = trimPerson(person);
+  const isChanged = !isSamePerson(mine, theirs);
+  const { mutate, error, isPending, isSuccess, reset } = useAction(
     (version: number) =>
-      ask("PATCH /api/v1/users/{login}", {
+      callApi("PATCH /api/v1/users/{login}", {
         params: { login: user.login },
-        body: { ...changedIn(mine, theirs), version } as never,
+        body: { ...findChangedFields(mine, theirs), version } as never,
       }),
-    setSeen,
+    setBaseline,
   );
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (changed && mine.name !== "") mutate(isOthers ? seen.version : user.version);
+        if (isChanged && mine.name !== "") mutate(isChangedElsewhere ? baseline.version : user.version);
       }}
     >
       <Stack gap="sm">
         <PersonFields person={person} change={setPerson} locked={locked} all />
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
           fields={formFields.map((key) => ({
             label: say(`admin.account.${key}`),
@@ -160,19 +164,25 @@ function Named({ user, locked }: { readonly user: UserView; readonly locked: Loc
           keep={() => mutate(user.version)}
           take={() => {
             setPerson(theirs);
-            setSeen(user);
+            setBaseline(user);
             reset();
           }}
         />
         <Group>
-          <Button type="submit" variant="default" loading={isPending} disabled={!changed || mine.name === ""}>
+          <Button
+            type="submit"
+            variant="default"
+            loading={isPending}
+            disabled={!isChanged || mine.name === ""}
+          >
             {say("page.save")}
           </Button>
-          {isSuccess && !changed && <Text role="status">{say("page.saved")}</Text>}
+          {isSuccess && !isChanged && <Text role="status">{say("page.saved")}</Text>}
         </Group>
       </Stack>
     </form>
   );
 }
 
-const same = (one: Person, other: Person): boolean => Object.keys(changedIn(one, other)).length === 0;
+const isSamePerson = (first: Person, second: Person): boolean =>
+  Object.keys(findChangedFields(first, second)).length === 0;

@@ -1,9 +1,9 @@
-// Roles of a user, and the sites and departments within which they hold.
+// Form for a user's roles and for the sites and departments to which the roles apply.
 import { Button, Checkbox, Group, Stack, TagsInput, Text } from "@mantine/core";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -11,7 +11,7 @@ import { Section } from "../parts/section.tsx";
 import { useUnitNames } from "../parts/unit-input.tsx";
 
 type Role = UserView["roles"][number];
-const shown = {
+const offeredRoles = {
   administrator: true,
   operator: true,
   cashier: true,
@@ -19,8 +19,8 @@ const shown = {
   technician: true,
   auditor: true,
 } satisfies Record<Role, true>;
-const roles = Object.keys(shown) as readonly Role[];
-const mostUnits = 50;
+const roles = Object.keys(offeredRoles) as readonly Role[];
+const maxUnits = 50;
 
 interface RoleChoice {
   readonly roles: readonly Role[];
@@ -28,8 +28,8 @@ interface RoleChoice {
   readonly departments: readonly string[];
 }
 
-const givenTo = ({ roles: theirs, scope }: UserView): RoleChoice => ({
-  roles: roles.filter((role) => theirs.includes(role)),
+const roleChoiceOf = ({ roles: userRoles, scope }: UserView): RoleChoice => ({
+  roles: roles.filter((role) => userRoles.includes(role)),
   sites: scope?.sites ?? [],
   departments: scope?.departments ?? [],
 });
@@ -37,30 +37,33 @@ const givenTo = ({ roles: theirs, scope }: UserView): RoleChoice => ({
 export function AccountRoles({ user }: { readonly user: UserView }) {
   const { say } = useWords();
   const { login } = useSession();
-  const [given, give] = useState(givenTo(user));
+  const [choice, setChoice] = useState(roleChoiceOf(user));
   const isMe = user.login === login;
-  const before = givenTo(user);
-  const isChanged = JSON.stringify(given) !== JSON.stringify(before);
-  const { mutate, error, isPending, isSuccess } = useAct(() =>
-    ask("PATCH /api/v1/users/{login}", {
+  const saved = roleChoiceOf(user);
+  const isChanged = JSON.stringify(choice) !== JSON.stringify(saved);
+  const { mutate, error, isPending, isSuccess } = useAction(() =>
+    callApi("PATCH /api/v1/users/{login}", {
       params: { login: user.login },
       body: {
-        roles: [...given.roles],
-        ...(String([given.sites, given.departments]) === String([before.sites, before.departments]) &&
-        given.roles.length > 0
+        roles: [...choice.roles],
+        ...(String([choice.sites, choice.departments]) === String([saved.sites, saved.departments]) &&
+        choice.roles.length > 0
           ? {}
           : {
               scope:
-                given.roles.length === 0
+                choice.roles.length === 0
                   ? {}
-                  : { sites: [...given.sites], departments: [...given.departments] },
+                  : { sites: [...choice.sites], departments: [...choice.departments] },
             }),
         version: user.version,
       },
     }),
   );
-  const turn = (role: Role, isOn: boolean): void =>
-    give({ ...given, roles: roles.filter((each) => (each === role ? isOn : given.roles.includes(each))) });
+  const toggleRole = (role: Role, isOn: boolean): void =>
+    setChoice({
+      ...choice,
+      roles: roles.filter((each) => (each === role ? isOn : choice.roles.includes(each))),
+    });
   return (
     <Section title={say("roles.title")}>
       <form
@@ -76,25 +79,25 @@ export function AccountRoles({ user }: { readonly user: UserView }) {
               key={role}
               label={say(`roles.${role}`)}
               description={say(`roles.${role}.hint`)}
-              checked={given.roles.includes(role)}
+              checked={choice.roles.includes(role)}
               disabled={isMe}
-              onChange={(event) => turn(role, event.currentTarget.checked)}
+              onChange={(event) => toggleRole(role, event.currentTarget.checked)}
             />
           ))}
-          {given.roles.length > 0 && (
+          {choice.roles.length > 0 && (
             <>
-              <Units
+              <UnitsInput
                 kind="site"
                 label={say("roles.sites")}
-                units={given.sites}
-                change={(sites) => give({ ...given, sites })}
+                units={choice.sites}
+                change={(sites) => setChoice({ ...choice, sites })}
                 disabled={isMe}
               />
-              <Units
+              <UnitsInput
                 kind="department"
                 label={say("roles.departments")}
-                units={given.departments}
-                change={(departments) => give({ ...given, departments })}
+                units={choice.departments}
+                change={(departments) => setChoice({ ...choice, departments })}
                 disabled={isMe}
               />
             </>
@@ -114,7 +117,7 @@ export function AccountRoles({ user }: { readonly user: UserView }) {
   );
 }
 
-interface UnitsProps {
+interface UnitsInputProps {
   readonly kind: "site" | "department";
   readonly label: string;
   readonly units: readonly string[];
@@ -122,7 +125,7 @@ interface UnitsProps {
   readonly disabled: boolean;
 }
 
-function Units({ kind, label, units, change, disabled }: UnitsProps) {
+function UnitsInput({ kind, label, units, change, disabled }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, choices } = useUnitNames(kind);
   return (
@@ -130,9 +133,9 @@ function Units({ kind, label, units, change, disabled }: UnitsProps) {
       label={label}
       description={say("roles.everywhere")}
       value={units.map(shownOf)}
-      onChange={(shown) => change(shown.map(wordOf))}
+      onChange={(labels) => change(labels.map(wordOf))}
       data={choices}
-      maxTags={mostUnits}
+      maxTags={maxUnits}
       maxLength={200}
       disabled={disabled}
       clearable

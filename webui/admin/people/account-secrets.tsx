@@ -1,15 +1,16 @@
-// Credentials of a user. The box keeps only hashes: none can be shown, each can be set anew.
+// A user's cards, code, PIN and password. The box stores only hashes, so they can be replaced but never
+// shown.
 import { Button, Group, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { withProof } from "../../shared/proof.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { AccountCards } from "./account-cards.tsx";
 import { Section } from "../parts/section.tsx";
+import { AccountCards } from "./account-cards.tsx";
 
 export function AccountSecrets({ user }: { readonly user: UserView }) {
   const { say } = useWords();
@@ -18,30 +19,30 @@ export function AccountSecrets({ user }: { readonly user: UserView }) {
     <Section title={say("admin.secrets")}>
       <Stack>
         <AccountCards user={user} />
-        <Digits
+        <NumericSecretForm
           label={say("admin.secrets.code")}
           there={user.code}
-          act={(code) => ask("PUT /api/v1/users/{login}/code", { params, body: { code } })}
+          act={(code) => callApi("PUT /api/v1/users/{login}/code", { params, body: { code } })}
         />
-        <Digits
+        <NumericSecretForm
           label={say("admin.secrets.pin")}
           there={user.pin}
-          act={(pin) => ask("PUT /api/v1/users/{login}/pin", { params, body: { pin } })}
+          act={(pin) => callApi("PUT /api/v1/users/{login}/pin", { params, body: { pin } })}
         />
         <Allowed to="people.change">
-          <Password user={user} />
-          {user.secondFactor && <EndSecondFactor login={user.login} />}
+          <PasswordForm user={user} />
+          {user.secondFactor && <RemoveSecondFactorButton login={user.login} />}
         </Allowed>
       </Stack>
     </Section>
   );
 }
 
-/** Their phone is lost, and the recovery codes, too. */
-function EndSecondFactor({ login }: { readonly login: string }) {
+/** Removes the second factor of a user who has lost both their phone and their recovery codes. */
+function RemoveSecondFactorButton({ login }: { readonly login: string }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAct(() =>
-    withProof(() => ask("DELETE /api/v1/users/{login}/second-factor", { params: { login } })),
+  const { mutate, error, isPending } = useAction(() =>
+    withProof(() => callApi("DELETE /api/v1/users/{login}/second-factor", { params: { login } })),
   );
   return (
     <Group>
@@ -53,18 +54,18 @@ function EndSecondFactor({ login }: { readonly login: string }) {
   );
 }
 
-interface SetProps {
+interface SecretFormProps {
   readonly there: boolean;
   readonly act: (value: string) => Promise<unknown>;
   readonly least: number;
   readonly field: (value: string, change: (value: string) => void) => ReactNode;
 }
 
-/** A secret to be set: what was typed is gone as soon as it is. */
-function Setting({ there, act, least, field }: SetProps) {
+/** Form that sets one secret and clears its field as soon as the secret is saved. */
+function SecretForm({ there, act, least, field }: SecretFormProps) {
   const { say } = useWords();
   const [value, setValue] = useState("");
-  const { mutate, error, isPending, isSuccess } = useAct(
+  const { mutate, error, isPending, isSuccess } = useAction(
     () => act(value),
     () => setValue(""),
   );
@@ -94,10 +95,13 @@ function Setting({ there, act, least, field }: SetProps) {
   );
 }
 
-function Digits({ label, ...rest }: { readonly label: string } & Pick<SetProps, "there" | "act">) {
+function NumericSecretForm({
+  label,
+  ...rest
+}: { readonly label: string } & Pick<SecretFormProps, "there" | "act">) {
   const { say } = useWords();
   return (
-    <Setting
+    <SecretForm
       {...rest}
       least={4}
       field={(value, change) => (
@@ -116,14 +120,14 @@ function Digits({ label, ...rest }: { readonly label: string } & Pick<SetProps, 
   );
 }
 
-function Password({ user }: { readonly user: UserView }) {
+function PasswordForm({ user }: { readonly user: UserView }) {
   const { say } = useWords();
   return (
-    <Setting
+    <SecretForm
       there={user.password}
       least={8}
       act={(password) =>
-        ask("PUT /api/v1/users/{login}/password", { params: { login: user.login }, body: { password } })
+        callApi("PUT /api/v1/users/{login}/password", { params: { login: user.login }, body: { password } })
       }
       field={(value, change) => (
         <PasswordInput

@@ -5,27 +5,27 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link, useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { ask } from "../../shared/api.ts";
-import { State } from "../../shared/states.tsx";
+import { callApi } from "../../shared/api.ts";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { CloseAccount } from "./account-close.tsx";
 import { AccountCredit } from "../credit/account-credit.tsx";
+import { AccountStatement } from "../credit/statement.tsx";
+import { QuotaSection } from "../limits/quotas.tsx";
+import { UserRights } from "../limits/user-rights.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import { useUnitNames } from "../parts/unit-input.tsx";
 import { AccountPrivacy } from "../privacy/account-privacy.tsx";
+import { CloseAccountForm } from "./account-close.tsx";
 import { AccountDelegations } from "./account-delegations.tsx";
 import { AccountProfile } from "./account-profile.tsx";
 import { AccountRoles } from "./account-roles.tsx";
 import { AccountSecrets } from "./account-secrets.tsx";
-import { Quotas } from "../limits/quotas.tsx";
-import { RightsOf } from "../limits/rights-of.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { Statement } from "../credit/statement.tsx";
 import { Timeline } from "./timeline.tsx";
-import { useUnitNames } from "../parts/unit-input.tsx";
 
-export function Account() {
+export function AccountPage() {
   const { say } = useWords();
   const login = decodeURIComponent(useParams<{ login: string }>().login);
   const { titleOf } = useUnitNames("department");
@@ -35,28 +35,28 @@ export function Account() {
     refetch,
   } = useQuery({
     queryKey: ["user", login],
-    queryFn: () => ask("GET /api/v1/users/{login}", { params: { login } }),
+    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
   });
   if (error && !user)
     return (
       <>
-        <Back />
+        <BackLink />
         <PageHead title={login} />
-        <Failed error={error} again={() => void refetch()} />
+        <LoadError error={error} again={() => void refetch()} />
       </>
     );
   return (
     <>
-      <Back />
+      <BackLink />
       <PageHead
         title={user?.name ?? login}
         hint={[user?.login, titleOf(user?.department ?? "")].filter(Boolean).join(" · ")}
       >
-        {user?.closed && <State tone="unknown">{say("admin.account.closed")}</State>}
+        {user?.closed && <StatusBadge tone="unknown">{say("admin.account.closed")}</StatusBadge>}
         {user?.roles.map((role) => (
-          <State key={role} tone="ready">
+          <StatusBadge key={role} tone="ready">
             {say(`roles.${role}`)}
-          </State>
+          </StatusBadge>
         ))}
       </PageHead>
       {!user && <Skeleton h={320} />}
@@ -69,7 +69,7 @@ interface Props {
   readonly user: UserView;
 }
 
-/** Account of a user who left: credit to pay back, and what is still known. */
+/** Page body for a closed account: the credit still to be paid back and the data that remains. */
 function ClosedAccount({ user }: Props) {
   const { say } = useWords();
   return (
@@ -77,7 +77,7 @@ function ClosedAccount({ user }: Props) {
       left={
         <>
           <AccountCredit key={user.id} user={user} />
-          <Entries of={user.id} />
+          <LedgerEntries of={user.id} />
         </>
       }
       right={
@@ -94,7 +94,10 @@ function ClosedAccount({ user }: Props) {
   );
 }
 
-/** First what a desk is asked daily, beside it what is set for the person; then what is seldom needed. */
+/**
+ * Page body for an open account. What a help desk needs daily is on the left, the user's settings on the
+ * right, and rarely used sections come last.
+ */
 function OpenAccount({ user }: Props) {
   return (
     <Stack>
@@ -116,17 +119,17 @@ function OpenAccount({ user }: Props) {
             <Allowed to="people.change">
               <AccountProfile key={user.id} user={user} />
             </Allowed>
-            <Quotas kind="user" name={user.login} />
-            <RightsOf login={user.login} />
+            <QuotaSection kind="user" name={user.login} />
+            <UserRights login={user.login} />
             <Allowed to="people.change">
               <AccountDelegations user={user} />
               <AccountPrivacy user={user} />
-              <CloseAccount user={user} />
+              <CloseAccountForm user={user} />
             </Allowed>
           </>
         }
       />
-      <Entries of={user.login} />
+      <LedgerEntries of={user.login} />
     </Stack>
   );
 }
@@ -142,19 +145,19 @@ const Columns = ({ left, right }: { readonly left: ReactNode; readonly right: Re
   </Grid>
 );
 
-/** Entries of the ledger about a user, by login, or by id once they left. */
-function Entries({ of }: { readonly of: string }) {
+/** A user's ledger entries. `of` is the login, or the user's id if the account is closed. */
+function LedgerEntries({ of }: { readonly of: string }) {
   const { say } = useWords();
   return (
     <Allowed to="money.see">
       <Section title={say("admin.statement")}>
-        <Statement of={of} />
+        <AccountStatement of={of} />
       </Section>
     </Allowed>
   );
 }
 
-function Back() {
+function BackLink() {
   const { say } = useWords();
   return (
     <Anchor component={Link} href="/admin/accounts" size="sm">

@@ -1,30 +1,34 @@
-// Page of all users, with those who left and whose money is still here.
+// Page that lists all users, including former users who still have a balance.
 import { Button, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconPlus, IconTableImport, IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { AddAccount } from "./add-account.tsx";
-import { AddGuest } from "./add-guest.tsx";
-import { useBeside } from "../parts/aside.tsx";
-import { ImportPeople } from "../directories/import-people.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { UserImportDrawer } from "../directories/import-people.tsx";
+import { useAside } from "../parts/aside.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { AddAccountDrawer } from "./add-account.tsx";
+import { AddGuestDrawer } from "./add-guest.tsx";
 import { PeopleList } from "./people-list.tsx";
 
-const shown = ["here", "guests", "left"] as const;
-type PeopleGroup = (typeof shown)[number];
+const peopleGroups = ["here", "guests", "left"] as const;
+type PeopleGroup = (typeof peopleGroups)[number];
 
-const narrowTo = { here: {}, guests: { guests: true }, left: { closed: true } } as const;
-const none = { here: "admin.accounts.none", guests: "guest.none", left: "admin.accounts.none-left" } as const;
+const groupFilters = { here: {}, guests: { guests: true }, left: { closed: true } } as const;
+const emptyTextKeys = {
+  here: "admin.accounts.none",
+  guests: "guest.none",
+  left: "admin.accounts.none-left",
+} as const;
 const labels = { here: "admin.accounts.here", guests: "guest.which", left: "admin.accounts.left" } as const;
 
-export function Accounts() {
+export function AccountsPage() {
   const { say } = useWords();
   const [params] = useSearchParams();
-  const show = shown.find((each) => each === params.get("show")) ?? "here";
-  const [isGuest, guest] = useDisclosure(false);
-  const beside = useBeside();
+  const group = peopleGroups.find((each) => each === params.get("show")) ?? "here";
+  const [isGuestFormOpen, guestForm] = useDisclosure(false);
+  const aside = useAside();
   return (
     <>
       <PageHead title={say("admin.page.accounts")} hint={say("admin.accounts.hint")}>
@@ -32,22 +36,26 @@ export function Accounts() {
           <ImportButton />
         </Allowed>
         <Allowed to="people.change">
-          <Button variant="default" leftSection={<IconUserPlus size={18} aria-hidden />} onClick={guest.open}>
+          <Button
+            variant="default"
+            leftSection={<IconUserPlus size={18} aria-hidden />}
+            onClick={guestForm.open}
+          >
             {say("guest.add")}
           </Button>
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
             {say("admin.accounts.add")}
           </Button>
         </Allowed>
       </PageHead>
       <PeopleList
         name={say("admin.page.accounts")}
-        narrow={narrowTo[show]}
-        empty={{ title: say(none[show]), hint: say(`${none[show]}.hint`) }}
-        tools={() => <Which show={show} />}
+        narrow={groupFilters[group]}
+        empty={{ title: say(emptyTextKeys[group]), hint: say(`${emptyTextKeys[group]}.hint`) }}
+        tools={() => <GroupSwitch show={group} />}
       />
-      <AddAccount opened={beside.adding} close={beside.close} />
-      <AddGuest opened={isGuest} close={guest.close} />
+      <AddAccountDrawer opened={aside.adding} close={aside.close} />
+      <AddGuestDrawer opened={isGuestFormOpen} close={guestForm.close} />
     </>
   );
 }
@@ -60,12 +68,12 @@ function ImportButton() {
       <Button variant="default" leftSection={<IconTableImport size={18} aria-hidden />} onClick={open}>
         {say("import.open")}
       </Button>
-      <ImportPeople opened={opened} close={close} />
+      <UserImportDrawer opened={opened} close={close} />
     </>
   );
 }
 
-function Which({ show }: { readonly show: PeopleGroup }) {
+function GroupSwitch({ show }: { readonly show: PeopleGroup }) {
   const { say } = useWords();
   const [, setParams] = useSearchParams();
   return (
@@ -73,7 +81,7 @@ function Which({ show }: { readonly show: PeopleGroup }) {
       aria-label={say("admin.accounts.which")}
       value={show}
       onChange={(value) => setParams(value === "here" ? {} : { show: value })}
-      data={shown.map((value) => ({ value, label: say(labels[value]) }))}
+      data={peopleGroups.map((value) => ({ value, label: say(labels[value]) }))}
     />
   );
 }

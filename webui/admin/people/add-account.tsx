@@ -1,26 +1,32 @@
-// Adds a user with their card, code and opening credit: a login is all that is needed.
+// Drawer that adds a user with a card, a code and opening credit. Only the login is required.
 import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
-import { useAct } from "../../shared/act.ts";
-import { ask, newKey } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { accountAt } from "../parts/addresses.ts";
 import { Aside } from "../parts/aside.tsx";
-import { nobody, type Person, PersonFields } from "./person-fields.tsx";
+import { accountUrl } from "../parts/urls.ts";
+import { emptyPerson, type Person, PersonFields } from "./person-fields.tsx";
 
-export function AddAccount({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
+export function AddAccountDrawer({
+  opened,
+  close,
+}: {
+  readonly opened: boolean;
+  readonly close: () => void;
+}) {
   const { say } = useWords();
   return (
     <Aside title={say("admin.accounts.add")} opened={opened} close={close}>
-      <Form />
+      <AddAccountForm />
     </Aside>
   );
 }
 
-const bodyOf = (login: string, limited: boolean, { name, department, groups, email }: Person) => ({
+const buildUserBody = (login: string, limited: boolean, { name, department, groups, email }: Person) => ({
   login,
   limited,
   groups: [...groups],
@@ -29,29 +35,33 @@ const bodyOf = (login: string, limited: boolean, { name, department, groups, ema
   ...(email.trim() === "" ? {} : { email: email.trim() }),
 });
 
-function Form() {
+function AddAccountForm() {
   const { say } = useWords();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [login, setLogin] = useState("");
-  const [person, setPerson] = useState<Person>(nobody);
+  const [person, setPerson] = useState<Person>(emptyPerson);
   const [limited, setLimited] = useState(true);
-  const [first, setFirst] = useState<First>({ card: "", code: "" });
-  // Login of a user who was added before a later step, such as the card, was refused: the next try goes on from there.
-  const [made, setMade] = useState<string>();
-  const key = useRef(newKey());
-  const add = async (): Promise<string> => {
-    const added = made ?? (await ask("POST /api/v1/users", { body: bodyOf(login, limited, person) })).login;
-    setMade(added);
-    const params = { login: added };
-    const { card, code, credit } = first;
+  const [initialSetup, setInitialSetup] = useState<InitialSetup>({ card: "", code: "" });
+  // Set once the user is created, so that a retry after a later step failed (adding the card, say) does not
+  // create the user again.
+  const [createdLogin, setCreatedLogin] = useState<string>();
+  const key = useRef(newIdempotencyKey());
+  const addUser = async (): Promise<string> => {
+    const newLogin =
+      createdLogin ??
+      (await callApi("POST /api/v1/users", { body: buildUserBody(login, limited, person) })).login;
+    setCreatedLogin(newLogin);
+    const params = { login: newLogin };
+    const { card, code, credit } = initialSetup;
     if (card.trim() !== "")
-      await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
-    if (code !== "") await ask("PUT /api/v1/users/{login}/code", { params, body: { code } });
+      await callApi("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
+    if (code !== "") await callApi("PUT /api/v1/users/{login}/code", { params, body: { code } });
     const body = { amount: credit ?? 0, reason: say("admin.accounts.first-credit") };
-    if (body.amount > 0) await ask("POST /api/v1/users/{login}/top-ups", { params, body, key: key.current });
-    return added;
+    if (body.amount > 0)
+      await callApi("POST /api/v1/users/{login}/top-ups", { params, body, key: key.current });
+    return newLogin;
   };
-  const { mutate, error, isPending } = useAct(add, (added) => go(accountAt(added)));
+  const { mutate, error, isPending } = useAction(addUser, (newLogin) => navigate(accountUrl(newLogin)));
   return (
     <form
       onSubmit={(event) => {
@@ -71,20 +81,20 @@ function Form() {
           maxLength={64}
           required
           withAsterisk={false}
-          disabled={made !== undefined}
+          disabled={createdLogin !== undefined}
           data-autofocus
         />
-        <PersonFields person={person} change={setPerson} disabled={made !== undefined} />
-        <FirstKeys {...first} change={setFirst} />
+        <PersonFields person={person} change={setPerson} disabled={createdLogin !== undefined} />
+        <InitialSetupFields {...initialSetup} change={setInitialSetup} />
         <Switch
           label={say("admin.account.limited")}
           description={say(limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
           checked={limited}
           onChange={(event) => setLimited(event.currentTarget.checked)}
-          disabled={made !== undefined}
+          disabled={createdLogin !== undefined}
         />
-        {error && made !== undefined && (
-          <Text role="status">{say("admin.accounts.added-partly", { login: made })}</Text>
+        {error && createdLogin !== undefined && (
+          <Text role="status">{say("admin.accounts.added-partly", { login: createdLogin })}</Text>
         )}
         <ProblemNotice error={error} />
         <Group>
@@ -97,36 +107,41 @@ function Form() {
   );
 }
 
-interface First {
+interface InitialSetup {
   readonly card: string;
   readonly code: string;
   readonly credit?: number;
 }
 
-function FirstKeys({ change, ...first }: First & { readonly change: (first: First) => void }) {
+function InitialSetupFields({
+  change,
+  ...initialSetup
+}: InitialSetup & { readonly change: (initialSetup: InitialSetup) => void }) {
   const { say } = useWords();
-  const { credit: _credit, ...keys } = first;
+  const { credit: _credit, ...withoutCredit } = initialSetup;
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
       <TextInput
         label={say("admin.secrets.card")}
-        value={first.card}
-        onChange={(event) => change({ ...first, card: event.currentTarget.value })}
+        value={initialSetup.card}
+        onChange={(event) => change({ ...initialSetup, card: event.currentTarget.value })}
         maxLength={64}
         autoComplete="off"
         spellCheck={false}
       />
       <TextInput
         label={say("import.field.code")}
-        value={first.code}
-        onChange={(event) => change({ ...first, code: event.currentTarget.value.replaceAll(/\D/g, "") })}
+        value={initialSetup.code}
+        onChange={(event) =>
+          change({ ...initialSetup, code: event.currentTarget.value.replaceAll(/\D/g, "") })
+        }
         inputMode="numeric"
         maxLength={16}
         autoComplete="off"
       />
       <MoneyInput
         label={say("admin.accounts.first-credit")}
-        onAmount={(credit) => change(credit === undefined ? keys : { ...first, credit })}
+        onAmount={(credit) => change(credit === undefined ? withoutCredit : { ...initialSetup, credit })}
       />
     </SimpleGrid>
   );

@@ -3,46 +3,52 @@ import { Alert, Button, Group, Stack, Text, TextInput, Title } from "@mantine/co
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "../../../daemon/features/people/routes/guests.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { momentIn, wallClock } from "../../shared/zone.ts";
+import { formatLocalTime, parseLocalTime } from "../../shared/zone.ts";
 import { Aside } from "../parts/aside.tsx";
-import { EndInput } from "../parts/end-input.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { Facts } from "../parts/facts.tsx";
 import classes from "../parts/slip.module.css";
 
-const Code = lazy(() => import("../../shared/code.tsx"));
+const QrCode = lazy(() => import("../../shared/qr-code.tsx"));
 
-export function AddGuest({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
+export function AddGuestDrawer({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
   const { say } = useWords();
   const [guest, setGuest] = useState<GuestView>();
-  const end = (): void => {
+  const closeAndReset = (): void => {
     setGuest(undefined);
     close();
   };
   return (
-    <Aside title={say(guest ? "guest.slip" : "guest.add")} opened={opened} close={end}>
-      {guest ? <Slip guest={guest} next={() => setGuest(undefined)} /> : <Form made={setGuest} />}
+    <Aside title={say(guest ? "guest.slip" : "guest.add")} opened={opened} close={closeAndReset}>
+      {guest ? <GuestSlip guest={guest} next={() => setGuest(undefined)} /> : <GuestForm made={setGuest} />}
     </Aside>
   );
 }
 
-function Form({ made }: { readonly made: (guest: GuestView) => void }) {
+function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
   const { say } = useWords();
   const zone = useZone();
   const [name, setName] = useState("");
   const [credit, setCredit] = useState<number>();
-  // The evening of today: most guests come for a day.
-  const [first] = useState(() => momentIn(zone, `${wallClock(zone, Date.now()).slice(0, 10)}T23:59`));
-  const [endsAt, setEnd] = useState(first);
-  const { mutate, error, isPending } = useAct(
+  // By default the account expires tonight, because most guests come for one day.
+  const [defaultEnd] = useState(() =>
+    parseLocalTime(zone, `${formatLocalTime(zone, Date.now()).slice(0, 10)}T23:59`),
+  );
+  const [endsAt, setEndsAt] = useState(defaultEnd);
+  const { mutate, error, isPending } = useAction(
     (end: number) =>
-      ask("POST /api/v1/guests", {
-        body: { endsAt: end, ...(name.trim() === "" ? {} : { name: name.trim() }), ...defined({ credit }) },
+      callApi("POST /api/v1/guests", {
+        body: {
+          endsAt: end,
+          ...(name.trim() === "" ? {} : { name: name.trim() }),
+          ...omitUndefined({ credit }),
+        },
       }),
     made,
   );
@@ -62,7 +68,7 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
           autoComplete="off"
           data-autofocus
         />
-        <EndInput label={say("guest.ends")} first={first} change={setEnd} />
+        <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={setEndsAt} />
         <MoneyInput label={say("guest.credit")} onAmount={setCredit} />
         <ProblemNotice error={error} />
         <Group>
@@ -80,7 +86,7 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
   );
 }
 
-function Slip({
+function GuestSlip({
   guest: { user, code, page },
   next,
 }: {
@@ -88,7 +94,7 @@ function Slip({
   readonly next: () => void;
 }) {
   const { say, money, when } = useWords();
-  // The address by which this page was reached works for others, too.
+  // Prefer the address in this browser, which will work for the guest too, unless it is localhost.
   const address = window.location.hostname === "localhost" ? page : window.location.origin;
   return (
     <Stack>
@@ -114,7 +120,7 @@ function Slip({
           <Text>{say("guest.slip.send", { page: address })}</Text>
           <Text>{say("guest.slip.print")}</Text>
           <Suspense>
-            <Code text={address} label={address} className={classes.picture} />
+            <QrCode text={address} label={address} className={classes.picture} />
           </Suspense>
         </Stack>
       </article>

@@ -1,12 +1,12 @@
 // Console pages for users, groups, departments, activities and sites.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { accountAt } from "../parts/addresses.ts";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import { accountUrl } from "../parts/urls.ts";
 
-const Account = lazySection(() => import("./account.tsx").then((file) => file.Account));
-const Accounts = lazySection(() => import("./accounts.tsx").then((file) => file.Accounts));
-const Unit = lazySection(() => import("./unit.tsx").then((file) => file.Unit));
-const Units = lazySection(() => import("./units.tsx").then((file) => file.Units));
+const AccountPage = lazySection(() => import("./account.tsx").then((file) => file.AccountPage));
+const AccountsPage = lazySection(() => import("./accounts.tsx").then((file) => file.AccountsPage));
+const UnitPage = lazySection(() => import("./unit.tsx").then((file) => file.UnitPage));
+const UnitsPage = lazySection(() => import("./units.tsx").then((file) => file.UnitsPage));
 
 export const peoplePages: readonly ConsolePage[] = [
   {
@@ -16,10 +16,10 @@ export const peoplePages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "people",
     fixes: [
-      { codes: ["codes-short"], label: "admin.fix.code", at: accountAt },
-      { codes: ["card-claimed"], label: "admin.fix.card", at: accountAt },
+      { codes: ["codes-short"], label: "admin.fix.code", at: accountUrl },
+      { codes: ["card-claimed"], label: "admin.fix.card", at: accountUrl },
     ],
-    Page: Accounts,
+    Page: AccountsPage,
   },
   {
     at: "/admin/groups",
@@ -28,7 +28,7 @@ export const peoplePages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "people#units",
     fixes: [],
-    Page: () => <Units key="group" kind="group" />,
+    Page: () => <UnitsPage key="group" kind="group" />,
   },
   {
     at: "/admin/departments",
@@ -37,7 +37,7 @@ export const peoplePages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "people#units",
     fixes: [],
-    Page: () => <Units key="department" kind="department" />,
+    Page: () => <UnitsPage key="department" kind="department" />,
   },
   {
     at: "/admin/activities",
@@ -46,7 +46,7 @@ export const peoplePages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "people#units",
     fixes: [],
-    Page: () => <Units key="activity" kind="activity" />,
+    Page: () => <UnitsPage key="activity" kind="activity" />,
   },
   {
     at: "/admin/sites",
@@ -55,34 +55,34 @@ export const peoplePages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "people#units",
     fixes: [],
-    Page: () => <Units key="site" kind="site" />,
+    Page: () => <UnitsPage key="site" kind="site" />,
   },
 ];
 
 export const peopleRecords: readonly RecordPage[] = [
-  { at: "/admin/accounts/:login", permissions: ["people.see"], help: "people#record", Page: Account },
+  { at: "/admin/accounts/:login", permissions: ["people.see"], help: "people#record", Page: AccountPage },
   {
     at: "/admin/groups/:name",
     permissions: ["people.see"],
     help: "people#units",
-    Page: () => <Unit kind="group" />,
+    Page: () => <UnitPage kind="group" />,
   },
   {
     at: "/admin/departments/:name",
     permissions: ["people.see"],
     help: "people#units",
-    Page: () => <Unit kind="department" />,
+    Page: () => <UnitPage kind="department" />,
   },
   {
     at: "/admin/activities/:name",
     permissions: ["people.see"],
     help: "people#units",
-    Page: () => <Unit kind="activity" />,
+    Page: () => <UnitPage kind="activity" />,
   },
   {
     at: "/admin/sites/:name",
     permissions: ["people.see"],
     help: "people#units",
-    Page: () => <Unit kind="site" />,
+    Page: () => <UnitPage kind="site" />,
   },
 ];

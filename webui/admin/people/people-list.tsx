@@ -1,32 +1,35 @@
-// List of users: quick with a hundred thousand, since the box searches it and hands it out a page at a time.
+// Table of users. It stays fast with 100,000 of them because the box does the searching and paging.
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientInput } from "../../../daemon/http/route.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import type { ClientInput } from "../../../daemon/http/route.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "../../shared/table.tsx";
-import { useView } from "../../shared/table-view.ts";
+import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { accountAt } from "../parts/addresses.ts";
+import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useUnitNames } from "../parts/unit-input.tsx";
-import { UserActs } from "./user-acts.tsx";
+import { accountUrl } from "../parts/urls.ts";
+import { UserActions } from "./user-actions.tsx";
 
-const atOnce = 50;
-/** The box answers in a few milliseconds; what is typed in one go is one question all the same. */
-const typingMs = 20;
-/** Rows in one request: the box's own limit. */
-const mostAtOnce = 1000;
+const pageSize = 50;
+/**
+ * Short debounce: the box responds within milliseconds, but a burst of keystrokes should still be one
+ * request.
+ */
+const debounceMs = 20;
+/** The API's limit on rows per request. */
+const maxPageSize = 1000;
 
-/** Limit of people whom the box credits or changes in one act. */
-const mostChosen = 500;
+/** The API's limit on users credited or changed in one bulk action. */
+const maxSelected = 500;
 
 type Sort = NonNullable<NonNullable<ClientInput<Contract["GET /api/v1/users"]>["query"]>["sort"]>;
-const sorts: readonly string[] = [
+const sortKeys: readonly string[] = [
   "login",
   "name",
   "department",
@@ -40,66 +43,73 @@ const sorts: readonly string[] = [
 interface AccountFilter {
   readonly search: string;
   readonly sort: Sort;
-  readonly narrow: Narrow;
+  readonly narrow: UserScope;
 }
 
-/** People who left, or those of one unit. */
-type Narrow = Pick<
+/** Restricts the list to former users, guests, or the members of one site, group, department or activity. */
+type UserScope = Pick<
   NonNullable<ClientInput<Contract["GET /api/v1/users"]>["query"]>,
   "closed" | "guests" | "site" | "group" | "department" | "activity"
 >;
 
-const people = (
+const fetchUserPage = (
   { search, sort, narrow }: AccountFilter,
   after: string | undefined,
   limit: number,
   signal?: AbortSignal,
 ) =>
-  ask("GET /api/v1/users", {
+  callApi("GET /api/v1/users", {
     ...(signal ? { signal } : {}),
-    query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...defined({ after }) },
+    query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...omitUndefined({ after }) },
   });
 
-/** Selected people. Choosing all rows chooses `all` that were found, a class for example, though the list shows the first of them only. */
+/**
+ * Tracks the selected users. "Select all" uses `fetchAll` to select every match, such as a whole class, even
+ * if only the first page is loaded.
+ */
 function useSelection(
   rows: readonly UserView[] | undefined,
-  all: (() => Promise<readonly UserView[]>) | undefined,
+  fetchAll: (() => Promise<readonly UserView[]>) | undefined,
 ) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [found, setFound] = useState<readonly UserView[]>([]);
   const select = (ids: ReadonlySet<string>): void => {
     setSelected(ids);
     const isAll = rows !== undefined && ids.size > selected.size + 1 && rows.every(({ id }) => ids.has(id));
-    if (!isAll || !all) return;
-    void all().then((everyone) => {
+    if (!isAll || !fetchAll) return;
+    void fetchAll().then((everyone) => {
       setFound(everyone);
       setSelected(new Set(everyone.map(({ id }) => id)));
     });
   };
-  const known = new Map([...found, ...(rows ?? [])].map((user) => [user.id, user]));
-  return { selected, select, chosen: [...known.values()].filter(({ id }) => selected.has(id)) };
+  const usersById = new Map([...found, ...(rows ?? [])].map((user) => [user.id, user]));
+  return { selected, select, chosen: [...usersById.values()].filter(({ id }) => selected.has(id)) };
 }
 
 interface Props extends Pick<TableProps<UserView>, "name" | "empty"> {
-  readonly narrow: Narrow;
-  /** Keys of the columns that are shown only when chosen, where the list has little room. */
+  readonly narrow: UserScope;
+  /** Keys of the columns that are hidden until the user enables them, for lists with little room. */
   readonly seldom?: readonly string[];
-  /** Beside the acts on the chosen people. `done`: lets go of them. */
+  /** Renders extra controls next to the bulk actions. `done` clears the selection. */
   readonly tools?: (chosen: readonly UserView[], done: () => void) => ReactNode;
 }
 
 export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
   const words = useWords();
   const { say } = words;
-  const { filter, sort } = useView();
+  const { filter, sort } = useTableView();
   const mayAct = usePermissions()("money.add") && narrow.closed !== true;
-  const [search] = useDebouncedValue(filter.trim().slice(0, 64), typingMs);
-  // An address may name a column that is none.
-  const column = sort && sorts.includes(sort.key) ? sort : { key: "login", down: false };
-  const wanted: AccountFilter = { search, sort: `${column.down ? "-" : ""}${column.key}` as Sort, narrow };
+  const [search] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
+  // Fall back to sorting by login if the URL names an unknown column.
+  const column = sort && sortKeys.includes(sort.key) ? sort : { key: "login", down: false };
+  const userFilter: AccountFilter = {
+    search,
+    sort: `${column.down ? "-" : ""}${column.key}` as Sort,
+    narrow,
+  };
   const { data, error, refetch, fetchNextPage, hasNextPage } = useInfiniteQuery({
-    queryKey: ["users", wanted],
-    queryFn: ({ pageParam, signal }) => people(wanted, pageParam, atOnce, signal),
+    queryKey: ["users", userFilter],
+    queryFn: ({ pageParam, signal }) => fetchUserPage(userFilter, pageParam, pageSize, signal),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
@@ -107,21 +117,21 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
   const departments = useUnitNames("department");
   const groups = useUnitNames("group");
-  const columns = columnsIn(words, { department: departments.titleOf, group: groups.titleOf }).map(
+  const columns = buildColumns(words, { department: departments.titleOf, group: groups.titleOf }).map(
     (each): Column<UserView> => (seldom.includes(each.key) ? { ...each, seldom: true } : each),
   );
   const partial = {
-    all: () => everybody(wanted),
+    all: () => fetchAllUsers(userFilter),
     more: hasNextPage ? () => void fetchNextPage() : undefined,
     total: data?.pages.at(-1)?.total,
   };
   const { selected, select, chosen } = useSelection(
     rows,
-    hasNextPage && (partial.total ?? 0) <= mostChosen ? partial.all : undefined,
+    hasNextPage && (partial.total ?? 0) <= maxSelected ? partial.all : undefined,
   );
   const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => select(new Set());
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <DataTable
       name={name}
@@ -141,7 +151,7 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
           })}
       tools={
         <>
-          {mayAct && <UserActs chosen={chosen} done={done} />}
+          {mayAct && <UserActions chosen={chosen} done={done} />}
           {tools?.(chosen, done)}
         </>
       }
@@ -149,38 +159,38 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
   );
 }
 
-async function everybody(wanted: AccountFilter): Promise<UserView[]> {
-  const all: UserView[] = [];
+async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
+  const allUsers: UserView[] = [];
   for (let after: string | undefined; ; ) {
-    const { users, next } = await people(wanted, after, mostAtOnce);
-    all.push(...users);
-    if (next === undefined) return all;
+    const { users, next } = await fetchUserPage(userFilter, after, maxPageSize);
+    allUsers.push(...users);
+    if (next === undefined) return allUsers;
     after = next;
   }
 }
 
-/** Address of a user's page. Closed users go by id: their login may belong to another user. */
-const addressOf = ({ id, login, closed }: UserView): string => accountAt(closed ? id : login);
+/** URL of a user's page. A closed account is addressed by id, because its login may have been reused. */
+const userUrl = ({ id, login, closed }: UserView): string => accountUrl(closed ? id : login);
 
 type UnitTitles = Readonly<Record<"department" | "group", (word: string) => string>>;
 
-function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<UserView>[] {
-  const credit = ({ limited, spendable }: UserView): string =>
+function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<UserView>[] {
+  const formatCredit = ({ limited, spendable }: UserView): string =>
     limited ? money(spendable) : say("portal.unlimited");
-  const ways = ({ cards, code, password }: UserView): string =>
+  const formatCredentials = ({ cards, code, password }: UserView): string =>
     [
       cards > 0 ? say("portal.mine.cards", { n: cards }) : "",
       code ? say("admin.account.code") : "",
       password ? say("sign-in.password").toLowerCase() : "",
     ]
-      .filter((way) => way !== "")
+      .filter((credential) => credential !== "")
       .join(", ");
   return [
     {
       key: "name",
       head: say("admin.account.name"),
       text: ({ name }) => name,
-      show: (user) => <RowLink to={addressOf(user)}>{user.name}</RowLink>,
+      show: (user) => <RowLink to={userUrl(user)}>{user.name}</RowLink>,
     },
     { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
     {
@@ -196,7 +206,7 @@ function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<Use
     {
       key: "credit",
       head: say("admin.account.credit"),
-      text: credit,
+      text: formatCredit,
       sort: ({ limited, spendable }) => (limited ? spendable : Number.MAX_SAFE_INTEGER),
       cell: ({ balance }) => balance / 10_000,
       figures: true,
@@ -213,7 +223,7 @@ function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<Use
     {
       key: "cards",
       head: say("admin.account.ways"),
-      text: ways,
+      text: formatCredentials,
       sort: ({ cards }) => count(cards),
       spare: true,
     },

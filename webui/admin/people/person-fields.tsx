@@ -1,9 +1,7 @@
-// Fields of a user, for adding and changing: grouped, and locked where a directory gives them.
+// Profile fields shared by the forms that add and edit a user. Fields that come from a directory are locked.
 import { SimpleGrid, TagsInput, Textarea, TextInput } from "@mantine/core";
 import type { ChangeEvent } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useWords } from "../../shared/words.tsx";
-import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 import {
   fieldsOfKind,
   freeTextFields,
@@ -11,6 +9,8 @@ import {
   personFields,
   textFields,
 } from "../../../daemon/words/person-fields.ts";
+import { useWords } from "../../shared/words.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 
 const listFields = [...fieldsOfKind("units"), "logins"] as const;
 
@@ -31,9 +31,9 @@ export const personOf = (user: Partial<Person>): Person => ({
   ...mapFields(listFields, (field) => [...(user[field] ?? [])]),
 });
 
-export const nobody: Person = personOf({});
+export const emptyPerson: Person = personOf({});
 
-/** Field → name of the directory or list that gives it. */
+/** Maps a field to the name of the directory or list that supplies its value. */
 export type LockedFields = Readonly<Partial<Record<string, string>>>;
 
 interface Props {
@@ -41,7 +41,7 @@ interface Props {
   readonly change: (person: Person) => void;
   readonly disabled?: boolean;
   readonly locked?: LockedFields;
-  /** Shows the fields that few people have, too. */
+  /** Also show the rarely used fields. */
   readonly all?: boolean;
 }
 
@@ -52,16 +52,16 @@ const maxNameLength = 200;
 /** Fields of a user's profile; those in `locked` are disabled and name their source. */
 export function PersonFields({ person, change, disabled = false, locked = {}, all = false }: Props) {
   const { say } = useWords();
-  const put = (part: Partial<Person>): void => change({ ...person, ...part });
-  const state = (key: keyof Person) => stateOf(say, locked, key, disabled);
-  const text = (key: TextField) => {
+  const update = (part: Partial<Person>): void => change({ ...person, ...part });
+  const stateProps = (key: keyof Person) => lockedFieldProps(say, locked, key, disabled);
+  const renderTextField = (key: TextField) => {
     const props = {
       label: say(`admin.account.${key}`),
       value: person[key],
       onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-        put({ [key]: event.currentTarget.value }),
+        update({ [key]: event.currentTarget.value }),
       maxLength: key === "name" ? maxNameLength : personFields[key].maxLength,
-      ...state(key),
+      ...stateProps(key),
     };
     return key !== "name" && personFields[key].kind === "paragraph" ? (
       <Textarea key={key} autosize minRows={1} {...props} />
@@ -72,37 +72,42 @@ export function PersonFields({ person, change, disabled = false, locked = {}, al
   return (
     <>
       <SimpleGrid cols={{ base: 1, xs: 2 }} verticalSpacing="sm">
-        {text("name")}
-        {text("email")}
+        {renderTextField("name")}
+        {renderTextField("email")}
         <UnitInput
           kind="department"
           value={person.department}
-          change={(department) => put({ department })}
-          {...state("department")}
+          change={(department) => update({ department })}
+          {...stateProps("department")}
         />
         {all && (
-          <UnitInput kind="site" value={person.site} change={(site) => put({ site })} {...state("site")} />
+          <UnitInput
+            kind="site"
+            value={person.site}
+            change={(site) => update({ site })}
+            {...stateProps("site")}
+          />
         )}
       </SimpleGrid>
       <UnitsInput
         kind="group"
         words={person.groups}
-        change={(groups) => put({ groups })}
-        {...state("groups")}
+        change={(groups) => update({ groups })}
+        {...stateProps("groups")}
       />
       {all && (
         <>
           <UnitsInput
             kind="activity"
             words={person.activities}
-            change={(activities) => put({ activities })}
-            {...state("activities")}
+            change={(activities) => update({ activities })}
+            {...stateProps("activities")}
           />
           <TagsInput
             label={say("admin.account.logins")}
             description={say("admin.account.logins.hint")}
             value={[...person.logins]}
-            onChange={(logins) => put({ logins })}
+            onChange={(logins) => update({ logins })}
             maxTags={10}
             maxLength={64}
             splitChars={[",", ";", " "]}
@@ -110,7 +115,7 @@ export function PersonFields({ person, change, disabled = false, locked = {}, al
             clearable
             clearButtonProps={{ "aria-label": say("admin.clear") }}
           />
-          {freeTextFields.map(text)}
+          {freeTextFields.map(renderTextField)}
         </>
       )}
     </>
@@ -122,8 +127,8 @@ interface FieldState {
   readonly description?: string;
 }
 
-/** Returns the properties of a field: disabled, with the name of its source, where a directory gives its value. */
-export function stateOf(
+/** Returns a field's input props: disabled and labelled with its source if a directory supplies the value. */
+export function lockedFieldProps(
   say: ReturnType<typeof useWords>["say"],
   locked: LockedFields,
   key: string,

@@ -1,24 +1,25 @@
-// Timeline of a user's documents and credit, newest first, each with its reason and remedy: the answer to "why could she not print?".
+// Timeline of a user's jobs and credit, newest first, each with its reason and remedy. It answers "why could
+// she not print?".
 import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
-import { useUndo } from "../../shared/undo.tsx";
-import { When } from "../../shared/when.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { endedJobAt, jobAt, printerAt } from "../parts/addresses.ts";
 import { Filters, useFilters } from "../jobs/filters.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
 
-const atOnce = 12;
+const pageSize = 12;
 
 const tones: Readonly<Record<TimelineEntry["state"], Tone>> = {
   waiting: "held",
@@ -44,9 +45,9 @@ export function Timeline({ user }: { readonly user: UserView }) {
   const { data, fetchNextPage, hasNextPage, isFetchingNextPage, error } = useInfiniteQuery({
     queryKey: ["timeline", login, query],
     queryFn: ({ pageParam, signal }) =>
-      ask("GET /api/v1/users/{login}/timeline", {
+      callApi("GET /api/v1/users/{login}/timeline", {
         params: { login },
-        query: { ...query, limit: atOnce, ...defined({ before: pageParam }) },
+        query: { ...query, limit: pageSize, ...omitUndefined({ before: pageParam }) },
         signal,
       }),
     initialPageParam: undefined as number | undefined,
@@ -54,19 +55,19 @@ export function Timeline({ user }: { readonly user: UserView }) {
     placeholderData: keepPreviousData,
   });
   const entries = data?.pages.flatMap((page) => page.entries);
-  const isNarrowed = Object.keys(query).length > 0;
+  const isFiltered = Object.keys(query).length > 0;
   return (
     <Section title={say("timeline.title")}>
       <Filters filters={filters} />
       {error && !data && <ProblemNotice error={error} />}
       {!entries && !error && <Skeleton h={160} />}
       {entries?.length === 0 && (
-        <Text c="dimmed">{say(isNarrowed ? "timeline.none.found" : "timeline.none")}</Text>
+        <Text c="dimmed">{say(isFiltered ? "timeline.none.found" : "timeline.none")}</Text>
       )}
       <Stack component="ol" gap="sm" m={0} p={0} style={{ listStyle: "none" }}>
         {entries?.map((entry) => (
           <li key={entry.id}>
-            <Line entry={entry} />
+            <TimelineRow entry={entry} />
           </li>
         ))}
       </Stack>
@@ -94,19 +95,19 @@ const isLive = ({ state, remedy }: TimelineEntry): boolean =>
   remedy === "release" ||
   remedy === "credit";
 
-const addressOf = (entry: TimelineEntry): string | undefined =>
+const jobUrlOf = (entry: TimelineEntry): string | undefined =>
   entry.job === undefined
     ? undefined
     : isLive(entry)
-      ? jobAt(entry.number ?? entry.job)
-      : endedJobAt(entry.job);
+      ? jobUrl(entry.number ?? entry.job)
+      : endedJobUrl(entry.job);
 
-function Line({ entry }: { readonly entry: TimelineEntry }) {
+function TimelineRow({ entry }: { readonly entry: TimelineEntry }) {
   const words = useWords();
   const { say, printerName } = words;
   const { at, state, service, title, printer, sentence, by } = entry;
-  const address = addressOf(entry);
-  const why = [
+  const address = jobUrlOf(entry);
+  const details = [
     printer && printerName(printer),
     by === undefined ? sentence : sentence?.replace(/\.$/, ""),
     by === undefined ? undefined : say("timeline.by", { name: by }),
@@ -116,9 +117,9 @@ function Line({ entry }: { readonly entry: TimelineEntry }) {
   return (
     <div>
       <Group gap="sm" wrap="nowrap">
-        <State tone={tones[state]}>
+        <StatusBadge tone={tones[state]}>
           {say(service ? `copier.made.${service}` : `timeline.state.${state}`)}
-        </State>
+        </StatusBadge>
         {address !== undefined && title !== undefined && (
           <Anchor component={Link} href={address} lineClamp={2} dir="auto">
             {title ||
@@ -126,15 +127,15 @@ function Line({ entry }: { readonly entry: TimelineEntry }) {
           </Anchor>
         )}
         <Text className="figures" ml="auto" flex="none">
-          {amountsOf(words, entry)}
+          {formatAmounts(words, entry)}
         </Text>
       </Group>
       <Group gap="sm" justify="space-between" wrap="nowrap">
         <Group gap="xs" flex={1}>
-          <When at={at} />
-          {why !== "" && (
+          <RelativeTime at={at} />
+          {details !== "" && (
             <Text size="sm" c="dimmed" dir="auto">
-              {why}
+              {details}
             </Text>
           )}
         </Group>
@@ -144,17 +145,17 @@ function Line({ entry }: { readonly entry: TimelineEntry }) {
   );
 }
 
-/** Price, or the change of credit. */
-function amountsOf({ money }: Words, { price, amount }: TimelineEntry): string {
-  const moved = amount === undefined ? undefined : amount > 0 ? `+${money(amount)}` : money(amount);
-  return [price === undefined ? undefined : money(price), moved]
+/** Formats an entry's price and its change of credit, whichever it has. */
+function formatAmounts({ money }: Words, { price, amount }: TimelineEntry): string {
+  const creditChange = amount === undefined ? undefined : amount > 0 ? `+${money(amount)}` : money(amount);
+  return [price === undefined ? undefined : money(price), creditChange]
     .filter((part) => part !== undefined)
     .join(" · ");
 }
 
 type Remedy = NonNullable<TimelineEntry["remedy"]>;
 
-/** Permission without which a remedy is not shown. */
+/** The permission that each remedy needs. Without it the button is hidden. */
 const permissionFor: Readonly<Record<Remedy, Permission>> = {
   credit: "money.add",
   release: "jobs.release",
@@ -168,45 +169,48 @@ const permissionFor: Readonly<Record<Remedy, Permission>> = {
   queue: "printers.change",
 };
 
-/** Page of the setting that refused a print. */
-function settingOf({ remedy, printer }: TimelineEntry): string | undefined {
+/** Returns the URL of the page whose setting caused a job to be refused. */
+function settingUrlOf({ remedy, printer }: TimelineEntry): string | undefined {
   if (remedy === "right") return "/admin/rights";
   if (remedy === "rule") return "/admin/rules";
   if (remedy === "queue") return "/admin/queues";
-  return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerAt(printer)) : undefined;
+  return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerUrl(printer)) : undefined;
 }
 
-/** Offers an entry's remedy. Credit is added on this page, a deletion is undone at once; the rest is done beside the job and its price. */
+/**
+ * Button for an entry's remedy. Credit and quota scroll within this page, a deletion is undone at once, and
+ * the others link to the job or the setting.
+ */
 function Remedy({ entry }: { readonly entry: TimelineEntry }): ReactNode {
   const { say } = useWords();
-  const tell = useUndo();
+  const showToast = useToast();
   const { remedy, job = "", title = "" } = entry;
-  const keeping = useAct(
-    () => ask("POST /api/v1/jobs/{job}/keep", { params: { job } }),
-    () => tell({ sentence: say("timeline.kept", { title }) }),
+  const restoreJob = useAction(
+    () => callApi("POST /api/v1/jobs/{job}/keep", { params: { job } }),
+    () => showToast({ sentence: say("timeline.kept", { title }) }),
   );
   const may = usePermissions();
   if (remedy === undefined || !may(permissionFor[remedy])) return null;
-  const look = { variant: "light", size: "compact-sm", flex: "none" } as const;
-  const word = say(`timeline.remedy.${remedy}`);
+  const buttonProps = { variant: "light", size: "compact-sm", flex: "none" } as const;
+  const label = say(`timeline.remedy.${remedy}`);
   if (remedy === "keep")
     return (
       <>
-        <ProblemNotice error={keeping.error} />
-        <Button {...look} loading={keeping.isPending} onClick={() => keeping.mutate()}>
-          {word}
+        <ProblemNotice error={restoreJob.error} />
+        <Button {...buttonProps} loading={restoreJob.isPending} onClick={() => restoreJob.mutate()}>
+          {label}
         </Button>
       </>
     );
   if (remedy === "credit" || remedy === "quota")
     return (
-      <Button {...look} component="a" href={`#${remedy}`}>
-        {word}
+      <Button {...buttonProps} component="a" href={`#${remedy}`}>
+        {label}
       </Button>
     );
   return (
-    <Button {...look} component={Link} href={settingOf(entry) ?? addressOf(entry) ?? ""}>
-      {word}
+    <Button {...buttonProps} component={Link} href={settingUrlOf(entry) ?? jobUrlOf(entry) ?? ""}>
+      {label}
     </Button>
   );
 }

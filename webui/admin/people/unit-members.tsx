@@ -1,22 +1,23 @@
-// Members of a unit: added one by one, removed together, with every act on people at hand.
+// Lists a unit's members. They are added one at a time and removed in bulk, and all bulk user actions are
+// available.
 import { Button, Group } from "@mantine/core";
 import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask, newKey } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { outcomeOf } from "../parts/outcome.ts";
-import { PeopleList } from "./people-list.tsx";
+import { describeOutcome } from "../parts/outcome.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { unitTitle } from "../parts/unit-kinds.ts";
+import { PeopleList } from "./people-list.tsx";
 
-type Act = "join" | "leave";
+type MembershipAction = "join" | "leave";
 
 export function UnitMembers({ unit }: { readonly unit: UnitView }) {
   const { say } = useWords();
@@ -24,7 +25,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
     <>
       {!unit.closed && (
         <Allowed to="people.change">
-          <AddMember unit={unit} />
+          <AddMemberForm unit={unit} />
         </Allowed>
       )}
       <PeopleList
@@ -34,7 +35,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
         empty={{ title: say("unit.members.none"), hint: say("unit.members.none.hint") }}
         tools={(chosen, done) => (
           <Allowed to="people.change">
-            <RemoveMembers unit={unit} chosen={chosen} done={done} />
+            <RemoveMembersButton unit={unit} chosen={chosen} done={done} />
           </Allowed>
         )}
       />
@@ -42,35 +43,38 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
   );
 }
 
-/** Adds people to a unit or removes them, and offers the undo. */
+/** Adds users to a unit or removes them, and offers an undo. */
 function useMembership({ kind, name, title }: UnitView, done: () => void) {
   const words = useWords();
-  const undo = useUndo();
-  const shown = unitTitle({ name, ...defined({ title }) });
-  const send = (act: Act, users: readonly string[], key: string) =>
-    ask("POST /api/v1/users/acts", { body: { users: [...users], what: { act, kind, unit: name } }, key });
-  return useMoneyAct(
-    ({ act, users }: { readonly act: Act; readonly users: readonly string[] }, key) => send(act, users, key),
-    (came, { act }) => {
-      const back = newKey();
-      undo({
-        sentence: outcomeOf(words, came, (n) =>
-          words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: shown }),
+  const showToast = useToast();
+  const unitLabel = unitTitle({ name, ...omitUndefined({ title }) });
+  const send = (act: MembershipAction, users: readonly string[], key: string) =>
+    callApi("POST /api/v1/users/acts", { body: { users: [...users], what: { act, kind, unit: name } }, key });
+  return useIdempotentAction(
+    ({ act, users }: { readonly act: MembershipAction; readonly users: readonly string[] }, key) =>
+      send(act, users, key),
+    (result, { act }) => {
+      const undoKey = newIdempotencyKey();
+      showToast({
+        sentence: describeOutcome(words, result, (n) =>
+          words.say(act === "join" ? "unit.joined" : "unit.left", { n, unit: unitLabel }),
         ),
         undo:
-          came.done.length === 0 ? undefined : () => send(act === "join" ? "leave" : "join", came.done, back),
+          result.done.length === 0
+            ? undefined
+            : () => send(act === "join" ? "leave" : "join", result.done, undoKey),
       });
       done();
     },
   );
 }
 
-function AddMember({ unit }: { readonly unit: UnitView }) {
+function AddMemberForm({ unit }: { readonly unit: UnitView }) {
   const { say } = useWords();
   const [login, setLogin] = useState<string>();
   const { mutate, error, isPending } = useMembership(unit, () => setLogin(undefined));
-  const add = async (who: string): Promise<void> => {
-    const { id } = await ask("GET /api/v1/users/{login}", { params: { login: who } });
+  const add = async (memberLogin: string): Promise<void> => {
+    const { id } = await callApi("GET /api/v1/users/{login}", { params: { login: memberLogin } });
     mutate({ act: "join", users: [id] });
   };
   return (
@@ -98,7 +102,7 @@ interface RemoveProps {
   readonly done: () => void;
 }
 
-function RemoveMembers({ unit, chosen, done }: RemoveProps) {
+function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
   const { say } = useWords();
   const { mutate, error, isPending } = useMembership(unit, done);
   const n = chosen.length;

@@ -1,32 +1,33 @@
-// Profile of a unit: its name, comment, manager, time zone; closed, or deleted while it has no members.
+// Edits a unit's title, comment, manager and time zone. A unit can be closed, or deleted if it has no
+// members.
 import { Button, Group, MultiSelect, Stack, Switch, Text, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useLocation } from "wouter";
 import type { UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useAct } from "../../shared/act.ts";
+import { useAction } from "../../shared/actions.ts";
 import { useWords } from "../../shared/words.tsx";
-import { clusterAsked } from "../cluster/queries.ts";
-import { Anew, ToldOrConflict } from "../parts/conflict.tsx";
+import { clusterQuery } from "../cluster/queries.ts";
+import { ProblemOrConflict, ReloadableForm } from "../parts/conflict.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { Remove } from "../parts/remove.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
 import { Section } from "../parts/section.tsx";
-import { deleteUnit, listAt, setUnit, unitTitle } from "../parts/unit-kinds.ts";
+import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
 
 export function UnitProfile({ unit }: { readonly unit: UnitDetails }) {
   const { say } = useWords();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const { kind, name, version, members } = unit;
   return (
     <Section title={say("admin.account.profile")}>
-      <Anew>{(anew) => <Form unit={unit} anew={anew} />}</Anew>
+      <ReloadableForm>{(reload) => <UnitForm unit={unit} anew={reload} />}</ReloadableForm>
       {version > 0 && members === 0 && (
         <Group>
-          <Remove
+          <RemoveButton
             act={() => deleteUnit(kind, name)}
-            back={() => setUnit(kind, name, textsOf(unit))}
+            back={() => saveUnit(kind, name, toFormValues(unit))}
             sentence={say("unit.removed", { name: unitTitle(unit) })}
-            done={() => go(listAt(kind))}
+            done={() => navigate(unitListUrl(kind))}
           />
         </Group>
       )}
@@ -34,7 +35,15 @@ export function UnitProfile({ unit }: { readonly unit: UnitDetails }) {
   );
 }
 
-const textsOf = ({ kind, title = "", comment = "", manager, closed, zone = "", boxes = [] }: UnitView) => ({
+const toFormValues = ({
+  kind,
+  title = "",
+  comment = "",
+  manager,
+  closed,
+  zone = "",
+  boxes = [],
+}: UnitView) => ({
   title,
   comment,
   closed,
@@ -42,26 +51,26 @@ const textsOf = ({ kind, title = "", comment = "", manager, closed, zone = "", b
   ...(kind === "site" ? { zone, boxes } : {}),
 });
 
-const compared = ["title", "manager", "comment"] as const;
+const comparedFields = ["title", "manager", "comment"] as const;
 
-function Form({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () => void }) {
+function UnitForm({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () => void }) {
   const { say } = useWords();
-  const [seen, setSeen] = useState(unit);
-  const [draft, setDraft] = useState(textsOf(unit));
-  const put = (part: Partial<typeof draft>): void => setDraft({ ...draft, ...part });
-  const isChanged = JSON.stringify(draft) !== JSON.stringify(textsOf(seen));
-  const { mutate, error, isPending, isSuccess } = useAct(
-    (version: number) => setUnit(unit.kind, unit.name, { ...draft, version }),
+  const [baseline, setBaseline] = useState(unit);
+  const [draft, setDraft] = useState(toFormValues(unit));
+  const updateDraft = (part: Partial<typeof draft>): void => setDraft({ ...draft, ...part });
+  const isChanged = JSON.stringify(draft) !== JSON.stringify(toFormValues(baseline));
+  const { mutate, error, isPending, isSuccess } = useAction(
+    (version: number) => saveUnit(unit.kind, unit.name, { ...draft, version }),
     (saved) => {
-      setSeen(saved);
-      setDraft(textsOf(saved));
+      setBaseline(saved);
+      setDraft(toFormValues(saved));
     },
   );
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        mutate(seen.version);
+        mutate(baseline.version);
       }}
     >
       <Stack gap="sm">
@@ -70,38 +79,38 @@ function Form({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () =>
           {...(unitTitle(unit) === unit.name ? {} : { description: unit.name })}
           value={draft.title}
           placeholder={unit.name}
-          onChange={(event) => put({ title: event.currentTarget.value })}
+          onChange={(event) => updateDraft({ title: event.currentTarget.value })}
           maxLength={200}
           autoComplete="off"
         />
         <PersonSelect
           label={say("unit.manager")}
           chosen={draft.manager === "" ? undefined : draft.manager}
-          choose={(manager = "") => put({ manager })}
+          choose={(manager = "") => updateDraft({ manager })}
         />
         <Textarea
           label={say("unit.comment")}
           value={draft.comment}
-          onChange={(event) => put({ comment: event.currentTarget.value })}
+          onChange={(event) => updateDraft({ comment: event.currentTarget.value })}
           maxLength={1000}
           autosize
           minRows={2}
         />
         {unit.kind === "site" && (
-          <SiteFields zone={draft.zone ?? ""} boxes={draft.boxes ?? []} change={put} />
+          <SiteFields zone={draft.zone ?? ""} boxes={draft.boxes ?? []} change={updateDraft} />
         )}
         <Switch
           label={say("unit.closed")}
           description={say("unit.closed.hint")}
           checked={draft.closed}
-          onChange={(event) => put({ closed: event.currentTarget.checked })}
+          onChange={(event) => updateDraft({ closed: event.currentTarget.checked })}
         />
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
-          fields={compared.map((key) => ({
+          fields={comparedFields.map((key) => ({
             label: say(`unit.${key}`),
             mine: draft[key],
-            theirs: textsOf(unit)[key],
+            theirs: toFormValues(unit)[key],
           }))}
           keep={() => mutate(unit.version)}
           take={anew}
@@ -125,8 +134,8 @@ interface SiteProps {
 
 function SiteFields({ zone, boxes, change }: SiteProps) {
   const { say, language } = useWords();
-  const { data } = useQuery(clusterAsked(language));
-  const known = data?.boxes.map(({ id, name }) => ({ value: id, label: name })) ?? [];
+  const { data } = useQuery(clusterQuery(language));
+  const boxOptions = data?.boxes.map(({ id, name }) => ({ value: id, label: name })) ?? [];
   return (
     <>
       <TextInput
@@ -142,9 +151,9 @@ function SiteFields({ zone, boxes, change }: SiteProps) {
         value={[...boxes]}
         onChange={(chosen) => change({ boxes: chosen })}
         data={[
-          ...known,
+          ...boxOptions,
           ...boxes.flatMap((id) =>
-            known.some(({ value }) => value === id) ? [] : [{ value: id, label: id }],
+            boxOptions.some(({ value }) => value === id) ? [] : [{ value: id, label: id }],
           ),
         ]}
         clearable

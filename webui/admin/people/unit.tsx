@@ -1,35 +1,36 @@
-// Page of one group, department, activity or site: its members, what applies to them, and what was printed.
+// Page of one group, department, activity or site: its members, their prices and quota, and what they
+// printed.
 import { Anchor, Grid, Group, Skeleton, Stack, Table, Text } from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useParams } from "wouter";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
-import { ask } from "../../shared/api.ts";
-import { State } from "../../shared/states.tsx";
-import { When } from "../../shared/when.tsx";
+import { callApi } from "../../shared/api.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { accountAt, endedJobAt } from "../parts/addresses.ts";
-import { Failed } from "../parts/failed.tsx";
-import { titleOf } from "../jobs/job-words.ts";
-import { GrantPlan } from "../limits/grant-plan.tsx";
-import { Quotas } from "../limits/quotas.tsx";
+import { formatJobTitle } from "../jobs/job-words.ts";
+import { GrantPlanSection } from "../limits/grant-plan.tsx";
+import { QuotaSection } from "../limits/quotas.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { SitePrinters } from "../printers/printer-site.tsx";
-import { ReportPart } from "../reports/report-part.tsx";
 import { Section } from "../parts/section.tsx";
-import { showTimes } from "../printers/times.ts";
-import { listAt, type UnitKind, unitAsked, unitTitle } from "../parts/unit-kinds.ts";
+import { type UnitKind, unitListUrl, unitQuery, unitTitle } from "../parts/unit-kinds.ts";
+import { accountUrl, endedJobUrl } from "../parts/urls.ts";
+import { formatFactor } from "../printers/price-factors.ts";
+import { SitePrinters } from "../printers/printer-site.tsx";
+import { ReportExcerpt } from "../reports/report-part.tsx";
 import { UnitMembers } from "./unit-members.tsx";
 import { UnitProfile } from "./unit-profile.tsx";
 
-export function Unit({ kind }: { readonly kind: UnitKind }) {
+export function UnitPage({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
   const name = decodeURIComponent(useParams<{ name: string }>().name);
-  const { data: unit, error, refetch } = useQuery(unitAsked(kind, name));
+  const { data: unit, error, refetch } = useQuery(unitQuery(kind, name));
   return (
     <>
-      <Anchor component={Link} href={listAt(kind)} size="sm">
+      <Anchor component={Link} href={unitListUrl(kind)} size="sm">
         <Group gap={4} component="span" display="inline-flex">
           <IconArrowLeft size={16} aria-hidden />
           {say(`units.back.${kind}`)}
@@ -39,9 +40,9 @@ export function Unit({ kind }: { readonly kind: UnitKind }) {
         title={unit ? unitTitle(unit) : name}
         {...(unit ? { hint: say("unit.members.count", { n: unit.members }) } : {})}
       >
-        {unit?.closed && <State tone="unknown">{say("unit.closed")}</State>}
+        {unit?.closed && <StatusBadge tone="unknown">{say("unit.closed")}</StatusBadge>}
       </PageHead>
-      {error && !unit && <Failed error={error} again={() => void refetch()} />}
+      {error && !unit && <LoadError error={error} again={() => void refetch()} />}
       {!unit && !error && <Skeleton h={320} />}
       {unit && (
         <Grid gap="md">
@@ -57,9 +58,9 @@ export function Unit({ kind }: { readonly kind: UnitKind }) {
               ) : (
                 <>
                   <Allowed to="reports.see">
-                    <ReportPart name="users" query={{ [kind]: unit.name }} />
+                    <ReportExcerpt name="users" query={{ [kind]: unit.name }} />
                   </Allowed>
-                  <History unit={unit} />
+                  <RecentJobs unit={unit} />
                 </>
               )}
             </Stack>
@@ -69,13 +70,13 @@ export function Unit({ kind }: { readonly kind: UnitKind }) {
               <Allowed to="settings.change">
                 <UnitProfile key={unit.name} unit={unit} />
               </Allowed>
-              {kind === "group" && <Applies unit={unit} />}
+              {kind === "group" && <GroupPrices unit={unit} />}
               {kind === "group" && (
                 <Allowed to="prices.change">
-                  <GrantPlan group={unit.name} />
+                  <GrantPlanSection group={unit.name} />
                 </Allowed>
               )}
-              {kind !== "site" && <Quotas kind={kind} name={unit.name} />}
+              {kind !== "site" && <QuotaSection kind={kind} name={unit.name} />}
             </Stack>
           </Grid.Col>
         </Grid>
@@ -84,8 +85,8 @@ export function Unit({ kind }: { readonly kind: UnitKind }) {
   );
 }
 
-/** Prices of a group; its quota has a panel of its own. */
-function Applies({ unit }: { readonly unit: UnitDetails }) {
+/** Shows the price factors that apply to a group. Its quota has a separate section. */
+function GroupPrices({ unit }: { readonly unit: UnitDetails }) {
   const { say, language } = useWords();
   return (
     <Section title={say("unit.applies")}>
@@ -98,23 +99,23 @@ function Applies({ unit }: { readonly unit: UnitDetails }) {
           href={`/admin/prices?open=${encodeURIComponent(price)}`}
           className="figures"
         >
-          {say("unit.price.times", { price, times: showTimes(language, permille) })}
+          {say("unit.price.times", { price, times: formatFactor(language, permille) })}
         </Anchor>
       ))}
     </Section>
   );
 }
 
-const shownJobs = 20;
+const maxJobs = 20;
 
-function History({ unit }: { readonly unit: UnitDetails }) {
+function RecentJobs({ unit }: { readonly unit: UnitDetails }) {
   const words = useWords();
   const { say, money, count } = words;
   const { data } = useQuery({
     queryKey: ["jobs", "unit", unit.kind, unit.name],
     queryFn: () =>
-      ask("GET /api/v1/jobs", {
-        query: { ended: true, printed: true, limit: shownJobs, [unit.kind]: unit.name },
+      callApi("GET /api/v1/jobs", {
+        query: { ended: true, printed: true, limit: maxJobs, [unit.kind]: unit.name },
       }),
   });
   return (
@@ -127,13 +128,13 @@ function History({ unit }: { readonly unit: UnitDetails }) {
               {data.jobs.map((job) => (
                 <Table.Tr key={job.id}>
                   <Table.Td>
-                    <Anchor component={Link} href={endedJobAt(job.id)} lineClamp={2} dir="auto">
-                      {titleOf(words, job)}
+                    <Anchor component={Link} href={endedJobUrl(job.id)} lineClamp={2} dir="auto">
+                      {formatJobTitle(words, job)}
                     </Anchor>
                   </Table.Td>
                   <Table.Td>
                     {job.login !== undefined && (
-                      <Anchor component={Link} href={accountAt(job.login)}>
+                      <Anchor component={Link} href={accountUrl(job.login)}>
                         {job.login}
                       </Anchor>
                     )}
@@ -145,7 +146,7 @@ function History({ unit }: { readonly unit: UnitDetails }) {
                     {money(job.charged ?? 0)}
                   </Table.Td>
                   <Table.Td visibleFrom="sm">
-                    {job.endedAt !== undefined && <When at={job.endedAt} />}
+                    {job.endedAt !== undefined && <RelativeTime at={job.endedAt} />}
                   </Table.Td>
                 </Table.Tr>
               ))}

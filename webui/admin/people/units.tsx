@@ -5,16 +5,16 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { useLocation } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useAct } from "../../shared/act.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../parts/aside.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { ImportAccounts } from "../directories/import-accounts.tsx";
+import { SharedAccountsImport } from "../directories/import-accounts.tsx";
+import { Aside, useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { setUnit, type UnitKind, unitAt, unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
+import { saveUnit, type UnitKind, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 
 const titles = {
   group: "admin.page.groups",
@@ -23,14 +23,14 @@ const titles = {
   site: "admin.page.sites",
 } as const;
 
-export function Units({ kind }: { readonly kind: UnitKind }) {
+export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery(unitsAsked(kind));
-  const beside = useBeside();
+  const { data, error, refetch } = useQuery(unitsQuery(kind));
+  const aside = useAside();
   const [isImporting, setImporting] = useState(false);
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say(titles[kind])} hint={say(`units.hint.${kind}`)}>
@@ -40,7 +40,7 @@ export function Units({ kind }: { readonly kind: UnitKind }) {
               {say("import.accounts")}
             </Button>
           )}
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
             {say(`units.add.${kind}`)}
           </Button>
         </Allowed>
@@ -60,17 +60,17 @@ export function Units({ kind }: { readonly kind: UnitKind }) {
           close={() => setImporting(false)}
           size={560}
         >
-          <ImportAccounts kind={kind} close={() => setImporting(false)} />
+          <SharedAccountsImport kind={kind} close={() => setImporting(false)} />
         </Aside>
       )}
-      <Aside title={say(`units.add.${kind}`)} opened={beside.adding} close={beside.close}>
-        <AddUnit kind={kind} />
+      <Aside title={say(`units.add.${kind}`)} opened={aside.adding} close={aside.close}>
+        <AddUnitForm kind={kind} />
       </Aside>
     </>
   );
 }
 
-function columnsIn({ say, count }: Words): Column<UnitView>[] {
+function buildColumns({ say, count }: Words): Column<UnitView>[] {
   return [
     {
       key: "name",
@@ -78,8 +78,8 @@ function columnsIn({ say, count }: Words): Column<UnitView>[] {
       text: unitTitle,
       show: (unit) => (
         <Group gap="xs">
-          <RowLink to={unitAt(unit.kind, unit.name)}>{unitTitle(unit)}</RowLink>
-          {unit.closed && <State tone="unknown">{say("unit.closed")}</State>}
+          <RowLink to={unitUrl(unit.kind, unit.name)}>{unitTitle(unit)}</RowLink>
+          {unit.closed && <StatusBadge tone="unknown">{say("unit.closed")}</StatusBadge>}
         </Group>
       ),
     },
@@ -97,14 +97,14 @@ function columnsIn({ say, count }: Words): Column<UnitView>[] {
   ];
 }
 
-function AddUnit({ kind }: { readonly kind: UnitKind }) {
+function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [name, setName] = useState("");
   const [title, setTitle] = useState("");
-  const { mutate, error, isPending } = useAct(
-    () => setUnit(kind, name.trim(), { title, version: 0 }),
-    (made) => go(unitAt(kind, made.name)),
+  const { mutate, error, isPending } = useAction(
+    () => saveUnit(kind, name.trim(), { title, version: 0 }),
+    (created) => navigate(unitUrl(kind, created.name)),
   );
   return (
     <form

@@ -1,41 +1,42 @@
-// Page of the print room: orders to quote, to print and to hand over, and what it offers.
+// Print room page: the orders to quote, print and hand over, and the form for the papers and bindings on
+// offer.
 import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
-import { useAct, useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction, useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
 
-export function Orders() {
+export function OrdersPage() {
   const words = useWords();
   const { say } = words;
-  const beside = useBeside();
+  const aside = useAside();
   const { data, error, refetch } = useQuery({
     queryKey: ["orders"],
-    queryFn: () => ask("GET /api/v1/orders"),
+    queryFn: () => callApi("GET /api/v1/orders"),
   });
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = data?.orders.find(({ id }) => id === beside.open);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = data?.orders.find(({ id }) => id === aside.open);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.orders")} hint={say("orders.hint")}>
         <Allowed to="prices.change">
-          <Button variant="default" onClick={beside.add}>
+          <Button variant="default" onClick={aside.add}>
             {say("orders.offer")}
           </Button>
         </Allowed>
@@ -47,11 +48,11 @@ export function Orders() {
         keyOf={({ id }) => id}
         empty={{ title: say("orders.none"), hint: say("orders.none.hint") }}
       />
-      <Aside title={chosen?.title ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && <Order key={`${chosen.id} ${chosen.state}`} order={chosen} />}
+      <Aside title={selected?.title ?? ""} opened={selected !== undefined} close={aside.close}>
+        {selected && <OrderDetails key={`${selected.id} ${selected.state}`} order={selected} />}
       </Aside>
-      <Aside title={say("orders.offer")} opened={beside.adding} close={beside.close}>
-        <PrintRoomForm done={beside.close} />
+      <Aside title={say("orders.offer")} opened={aside.adding} close={aside.close}>
+        <PrintRoomForm done={aside.close} />
       </Aside>
     </>
   );
@@ -67,7 +68,7 @@ const tones: Readonly<Record<OrderView["state"], Tone>> = {
   canceled: "unknown",
 };
 
-const columnsIn = (
+const buildColumns = (
   { say, money, date, when }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<OrderView>[] => [
@@ -101,7 +102,7 @@ const columnsIn = (
     key: "state",
     head: say("payments.state"),
     text: ({ state }) => say(`order.state.${state}`),
-    show: ({ state }) => <State tone={tones[state]}>{say(`order.state.${state}`)}</State>,
+    show: ({ state }) => <StatusBadge tone={tones[state]}>{say(`order.state.${state}`)}</StatusBadge>,
   },
   {
     key: "price",
@@ -112,7 +113,7 @@ const columnsIn = (
   },
 ];
 
-function Order({ order }: { readonly order: OrderView }) {
+function OrderDetails({ order }: { readonly order: OrderView }) {
   const { say, money } = useWords();
   const { name, copies, paper, binding, due, note, impressions, estimate, price, answer, state } = order;
   return (
@@ -133,27 +134,27 @@ function Order({ order }: { readonly order: OrderView }) {
         ]}
       />
       <Allowed to="jobs.change">
-        {(state === "asked" || state === "quoted") && <Quote order={order} />}
-        {state === "accepted" && <Print order={order} />}
-        {state === "printed" && <Next order={order} to="collected" />}
+        {(state === "asked" || state === "quoted") && <QuoteForm order={order} />}
+        {state === "accepted" && <PrintButtons order={order} />}
+        {state === "printed" && <AdvanceOrderButton order={order} to="collected" />}
       </Allowed>
     </Stack>
   );
 }
 
-function Quote({ order: { id, price, estimate } }: { readonly order: OrderView }) {
+function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderView }) {
   const { say, money } = useWords();
   const [amount, setAmount] = useState(price ?? estimate);
   const [answer, setAnswer] = useState("");
-  const { mutate, error, isPending } = useAct((given: { readonly price?: number }) =>
-    ask("PUT /api/v1/orders/{order}/quote", {
+  const { mutate, error, isPending } = useAction((quote: { readonly price?: number }) =>
+    callApi("PUT /api/v1/orders/{order}/quote", {
       params: { order: id },
-      body: { ...given, ...(answer === "" ? {} : { answer }) },
+      body: { ...quote, ...(answer === "" ? {} : { answer }) },
     }),
   );
   return (
     <>
-      <MoneyInput label={say("orders.price")} {...defined({ first: amount })} onAmount={setAmount} />
+      <MoneyInput label={say("orders.price")} {...omitUndefined({ first: amount })} onAmount={setAmount} />
       <Textarea
         label={say("orders.answer")}
         value={answer}
@@ -179,10 +180,14 @@ function Quote({ order: { id, price, estimate } }: { readonly order: OrderView }
   );
 }
 
-function Print({ order }: { readonly order: OrderView }) {
+function PrintButtons({ order }: { readonly order: OrderView }) {
   const { say, printerName } = useWords();
-  const { mutate, error, isPending } = useMoneyAct((printer: string, key) =>
-    ask("POST /api/v1/jobs/{job}/release", { params: { job: order.job }, body: { printer } as never, key }),
+  const { mutate, error, isPending } = useIdempotentAction((printer: string, key) =>
+    callApi("POST /api/v1/jobs/{job}/release", {
+      params: { job: order.job },
+      body: { printer } as never,
+      key,
+    }),
   );
   return (
     <>
@@ -197,15 +202,21 @@ function Print({ order }: { readonly order: OrderView }) {
       <Text size="sm" c="dimmed">
         {say("orders.elsewhere")}
       </Text>
-      <Next order={order} to="printed" />
+      <AdvanceOrderButton order={order} to="printed" />
     </>
   );
 }
 
-function Next({ order: { id }, to }: { readonly order: OrderView; readonly to: "printed" | "collected" }) {
+function AdvanceOrderButton({
+  order: { id },
+  to,
+}: {
+  readonly order: OrderView;
+  readonly to: "printed" | "collected";
+}) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAct(() =>
-    ask("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state: to } }),
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("PUT /api/v1/orders/{order}/state", { params: { order: id }, body: { state: to } }),
   );
   return (
     <>

@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Orders = lazySection(() => import("./orders.tsx").then((file) => file.Orders));
+const OrdersPage = lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage));
 
 export const printRoomPages: readonly ConsolePage[] = [
   {
@@ -12,6 +12,6 @@ export const printRoomPages: readonly ConsolePage[] = [
     permissions: ["jobs.see"],
     help: "print-room",
     fixes: [],
-    Page: Orders,
+    Page: OrdersPage,
   },
 ];

@@ -1,12 +1,13 @@
-// Form for what the print room offers: whether it takes orders, its papers and bindings with their prices.
+// Form for the print room's settings: whether it accepts orders, and its papers and bindings with their
+// prices.
 import { ActionIcon, Button, Fieldset, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -15,20 +16,21 @@ type PrintRoom = ClientAnswer<Contract["GET /api/v1/print-room"]>;
 type Option = PrintRoom["papers"][number];
 
 export function PrintRoomForm({ done }: { readonly done: () => void }) {
-  const { data } = useQuery({ queryKey: ["print-room"], queryFn: () => ask("GET /api/v1/print-room") });
-  return data ? <Form key={data.version} room={data} done={done} /> : null;
+  const { data } = useQuery({ queryKey: ["print-room"], queryFn: () => callApi("GET /api/v1/print-room") });
+  return data ? <SettingsForm key={data.version} room={data} done={done} /> : null;
 }
 
-function Form({ room, done }: { readonly room: PrintRoom; readonly done: () => void }) {
+function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done: () => void }) {
   const { say } = useWords();
   const [open, setOpen] = useState(room.open);
   const [papers, setPapers] = useState<readonly Option[]>(room.papers);
   const [bindings, setBindings] = useState<readonly Option[]>(room.bindings);
-  const named = (options: readonly Option[]): Option[] => options.filter(({ name }) => name.trim() !== "");
-  const { mutate, error, isPending } = useAct(
+  const omitUnnamed = (options: readonly Option[]): Option[] =>
+    options.filter(({ name }) => name.trim() !== "");
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("PUT /api/v1/print-room", {
-        body: { open, papers: named(papers), bindings: named(bindings), version: room.version },
+      callApi("PUT /api/v1/print-room", {
+        body: { open, papers: omitUnnamed(papers), bindings: omitUnnamed(bindings), version: room.version },
       }),
     done,
   );
@@ -45,13 +47,13 @@ function Form({ room, done }: { readonly room: PrintRoom; readonly done: () => v
           checked={open}
           onChange={(event) => setOpen(event.currentTarget.checked)}
         />
-        <Options
+        <PricedOptionList
           label={say("orders.papers")}
           price={say("orders.papers.price")}
           options={papers}
           change={setPapers}
         />
-        <Options
+        <PricedOptionList
           label={say("orders.bindings")}
           price={say("orders.bindings.price")}
           options={bindings}
@@ -68,17 +70,17 @@ function Form({ room, done }: { readonly room: PrintRoom; readonly done: () => v
   );
 }
 
-interface OptionsProps {
+interface PricedOptionListProps {
   readonly label: string;
   readonly price: string;
   readonly options: readonly Option[];
   readonly change: (options: readonly Option[]) => void;
 }
 
-function Options({ label, price, options, change }: OptionsProps) {
+function PricedOptionList({ label, price, options, change }: PricedOptionListProps) {
   const { say } = useWords();
-  const put = (at: number, part: Partial<Option>): void =>
-    change(options.map((option, i) => (i === at ? { ...option, ...part } : option)));
+  const updateOption = (index: number, part: Partial<Option>): void =>
+    change(options.map((option, i) => (i === index ? { ...option, ...part } : option)));
   return (
     <Fieldset legend={label}>
       <Stack gap="xs">
@@ -94,21 +96,21 @@ function Options({ label, price, options, change }: OptionsProps) {
               flex={1}
               aria-label={say("admin.name")}
               value={option.name}
-              onChange={(event) => put(i, { name: event.currentTarget.value })}
+              onChange={(event) => updateOption(i, { name: event.currentTarget.value })}
               maxLength={100}
             />
             <MoneyInput
               w={130}
               aria-label={price}
               first={option.price}
-              onAmount={(amount) => put(i, { price: amount ?? 0 })}
+              onAmount={(amount) => updateOption(i, { price: amount ?? 0 })}
             />
             <ActionIcon
               variant="subtle"
               color="gray"
               size={36}
               aria-label={say("admin.remove")}
-              onClick={() => change(options.filter((_, at) => at !== i))}
+              onClick={() => change(options.filter((_, index) => index !== i))}
             >
               <IconTrash size={18} aria-hidden />
             </ActionIcon>

@@ -1,38 +1,39 @@
-// Counts what servers and computers print by themselves: a log that is brought here, or one that a script sends.
+// Counts jobs that servers and computers print without the box, from a log that is uploaded here or sent by a
+// script.
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import type { PrintLogAnswer } from "../../../daemon/features/print-servers/routes/print-servers.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { save } from "../../shared/download.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
-/** Debian leaves this setting empty, which turns the log off. */
+/** The CUPS setting to use. Debian leaves it empty, which turns the page log off. */
 const pageLogFormat =
   "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
 
-/** Upload of a log, and the scripts that send theirs. */
+/** Uploads a print log, and offers the scripts that send logs automatically. */
 export function CountedPrints() {
   const { say } = useWords();
-  const { mutate, data, error } = useAct(
-    async (log: Blob) => (await sendList("/api/v1/print-logs", log, {})) as PrintLogAnswer,
+  const { mutate, data, error } = useAction(
+    async (log: Blob) => (await uploadList("/api/v1/print-logs", log, {})) as PrintLogAnswer,
   );
-  const script = useAct(
+  const script = useAction(
     (_system: "windows" | "linux") =>
-      ask("POST /api/v1/print-logs/script", { body: { address: location.origin } }),
-    (answer, system) =>
-      save(
+      callApi("POST /api/v1/print-logs/script", { body: { address: location.origin } }),
+    (scripts, system) =>
+      downloadBlob(
         system === "windows" ? "quoin-count.ps1" : "quoin-count.sh",
-        new Blob([answer[system]], { type: "text/plain;charset=utf-8" }),
+        new Blob([scripts[system]], { type: "text/plain;charset=utf-8" }),
       ),
   );
   return (
     <Stack>
-      {/* Any file: page_log has no extension. */}
-      <BringList bring={(log) => mutate(log)} accept="" drop={say("print-servers.counted.drop")} />
+      {/* Accept any file, because CUPS's page_log has no extension. */}
+      <ListUpload bring={(log) => mutate(log)} accept="" drop={say("print-servers.counted.drop")} />
       <ProblemNotice error={error} />
       {data && (
         <Text role="status">
@@ -46,7 +47,7 @@ export function CountedPrints() {
         </Text>
       )}
       {data && data.skipped.length > 0 && <SkippedLines skipped={data.skipped} />}
-      <Copied label={say("print-servers.counted.format")} value={pageLogFormat} />
+      <CopyField label={say("print-servers.counted.format")} value={pageLogFormat} />
       <Text>{say("print-servers.script.count.hint", { scope: say("key.scope.counting") })}</Text>
       <Group>
         {(["windows", "linux"] as const).map((system) => (
@@ -66,7 +67,7 @@ export function CountedPrints() {
   );
 }
 
-/** Lines of the log that were not counted, under their reason. */
+/** Lists the log lines that were not counted, grouped by reason. */
 function SkippedLines({ skipped }: Pick<PrintLogAnswer, "skipped">) {
   const { say } = useWords();
   return (

@@ -2,7 +2,9 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const PrintServers = lazySection(() => import("./print-servers.tsx").then((file) => file.PrintServers));
+const PrintServersPage = lazySection(() =>
+  import("./print-servers.tsx").then((file) => file.PrintServersPage),
+);
 
 export const printServerPages: readonly ConsolePage[] = [
   {
@@ -12,6 +14,6 @@ export const printServerPages: readonly ConsolePage[] = [
     permissions: ["queues.change"],
     help: "print-servers",
     fixes: [],
-    Page: PrintServers,
+    Page: PrintServersPage,
   },
 ];

@@ -1,15 +1,15 @@
-// Page of print servers that are there already: their queues print through the box, or their pages are counted.
+// Page for existing print servers: either redirect their queues through the box, or only count their pages.
 import { Stack, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
 import { WindowsServer } from "./windows-server.tsx";
 
-export function PrintServers() {
+export function PrintServersPage() {
   const { say } = useWords();
   return (
     <>
@@ -29,25 +29,31 @@ export function PrintServers() {
   );
 }
 
-/** Commands for the server's root. The fingerprint is there where the box signed its certificate itself. */
+/**
+ * Commands to run as root on the CUPS server. They include the fingerprint if no public authority signed the
+ * box's certificate.
+ */
 function CupsCommands() {
   const { say } = useWords();
   const isSecure = location.protocol === "https:";
   const { data } = useQuery({
     queryKey: ["certificate"],
-    queryFn: () => ask("GET /api/v1/certificate"),
+    queryFn: () => callApi("GET /api/v1/certificate"),
     enabled: isSecure,
   });
-  const shown = isSecure && data?.inForce?.end !== "public" ? data?.inForce?.fingerprint : undefined;
-  const box = `--box ${location.origin} --token KEY${shown === undefined ? "" : ` --fingerprint ${shown}`}`;
+  const fingerprint = isSecure && data?.inForce?.end !== "public" ? data?.inForce?.fingerprint : undefined;
+  const boxOptions = `--box ${location.origin} --token KEY${fingerprint === undefined ? "" : ` --fingerprint ${fingerprint}`}`;
   return (
     <>
-      <Copied label={say("print-servers.command.list")} value="quoin print-server list" />
-      <Copied
+      <CopyField label={say("print-servers.command.list")} value="quoin print-server list" />
+      <CopyField
         label={say("print-servers.command.redirect")}
-        value={`quoin print-server redirect --all ${box}`}
+        value={`quoin print-server redirect --all ${boxOptions}`}
       />
-      <Copied label={say("print-servers.command.undo")} value={`quoin print-server undo --all ${box}`} />
+      <CopyField
+        label={say("print-servers.command.undo")}
+        value={`quoin print-server undo --all ${boxOptions}`}
+      />
     </>
   );
 }

@@ -1,4 +1,5 @@
-// Queues of a Windows print server: read from its list, set up here, and redirected by a script that runs there.
+// Takes over a Windows print server's queues: reads its printer list, creates the queues here, and generates
+// a script that redirects them.
 import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
@@ -6,23 +7,26 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { save } from "../../shared/download.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
-import { modes } from "../printers/queue-form.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { queueModes } from "../printers/queue-form.tsx";
 
 interface Preview {
   readonly queues: readonly WindowsQueueView[];
   readonly lpdPort?: number;
 }
 
-/** Two tables in one file: only its port has a printer's address, protocol and number. */
-const listing = [
+/**
+ * PowerShell command that exports both printers and ports to one file, because only the port holds the
+ * address, protocol and port number.
+ */
+const exportCommand = [
   "@(Get-Printer | Select-Object Name,DriverName,PortName,Location | ConvertTo-Csv) +",
   "@(Get-PrinterPort | Select-Object Name,PrinterHostAddress,Protocol,PortNumber,LprQueueName | ConvertTo-Csv) |",
   "Set-Content printers.csv -Encoding UTF8",
@@ -32,36 +36,41 @@ export function WindowsServer() {
   const { say } = useWords();
   const { mutate, data, error } = useMutation({
     mutationFn: async (list: Blob) =>
-      (await sendList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
+      (await uploadList("/api/v1/print-servers/windows/preview", list, {})) as Preview,
   });
   return (
     <Stack>
       {!data && (
         <>
           <Text c="dimmed">{say("print-servers.windows.hint")}</Text>
-          <Copied label={say("print-servers.command.powershell")} value={listing} />
-          <BringList bring={(list) => mutate(list)} accept=".csv,.txt,.json" />
+          <CopyField label={say("print-servers.command.powershell")} value={exportCommand} />
+          <ListUpload bring={(list) => mutate(list)} accept=".csv,.txt,.json" />
         </>
       )}
       <ProblemNotice error={error} />
-      {data && <Choice preview={data} />}
+      {data && <QueueSelection preview={data} />}
     </Stack>
   );
 }
 
-function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview }) {
+function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Preview }) {
   const words = useWords();
   const { say } = words;
-  const [selected, select] = useState<ReadonlySet<string>>(
+  const [selected, setSelected] = useState<ReadonlySet<string>>(
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
   const [mode, setMode] = useState<QueueView["mode"]>("tracked");
   const [server, setServer] = useState("");
   const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
-  const isServerFit = trustedComputers.every(isIpAddress);
-  const columns = useMemo(() => columnsIn(words), [words]);
-  const chosen = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
-  const { mutate, data: scripts, error, isPending } = useAct(() => setUp(chosen, { mode, trustedComputers }));
+  const areAddressesValid = trustedComputers.every(isIpAddress);
+  const columns = useMemo(() => buildColumns(words), [words]);
+  const selectedQueues = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
+  const {
+    mutate,
+    data: scripts,
+    error,
+    isPending,
+  } = useAction(() => importQueues(selectedQueues, { mode, trustedComputers }));
   return (
     <>
       <DataTable
@@ -70,7 +79,7 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
         rows={queues}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: "" }}
-        selection={{ selected, select, label: (name) => name }}
+        selection={{ selected, select: setSelected, label: (name) => name }}
       />
       {lpdPort === undefined && (
         <Alert color="yellow">
@@ -80,7 +89,7 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
           </Anchor>
         </Alert>
       )}
-      <Senders />
+      <SenderNotes />
       <TextInput
         maw={480}
         label={say("print-servers.windows.address")}
@@ -88,26 +97,26 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
         placeholder="10.0.0.4"
         value={server}
         onChange={(event) => setServer(event.currentTarget.value)}
-        error={isServerFit ? undefined : say("print-servers.windows.address.bad")}
+        error={areAddressesValid ? undefined : say("print-servers.windows.address.bad")}
       />
       <Group align="flex-end">
         <NativeSelect
           label={say("admin.queue.mode")}
           description={say(`admin.queue.mode.${mode}`)}
           value={mode}
-          data={modes.map((value) => ({ value, label: say(`mode.${value}`) }))}
-          onChange={(event) => setMode(modes.find((each) => each === event.currentTarget.value) ?? mode)}
+          data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
+          onChange={(event) => setMode(queueModes.find((each) => each === event.currentTarget.value) ?? mode)}
         />
         <Button
-          disabled={chosen.length === 0 || lpdPort === undefined || !isServerFit}
+          disabled={selectedQueues.length === 0 || lpdPort === undefined || !areAddressesValid}
           loading={isPending}
           onClick={() => mutate()}
         >
-          {say("print-servers.windows.go", { n: chosen.length })}
+          {say("print-servers.windows.go", { n: selectedQueues.length })}
         </Button>
       </Group>
       <ProblemNotice error={error} />
-      {scripts && <Scripts {...scripts} />}
+      {scripts && <ScriptDownloads {...scripts} />}
     </>
   );
 }
@@ -118,8 +127,8 @@ const isIpAddress = (text: string): boolean =>
     ? URL.canParse(`http://[${text}]`)
     : URL.canParse(`http://[::ffff:${text}]`) && text.includes("."));
 
-/** Lists what each kind of port tells of the sender. */
-function Senders() {
+/** Explains what each kind of Windows port reveals about a job's sender. */
+function SenderNotes() {
   const { say } = useWords();
   return (
     <div>
@@ -133,10 +142,10 @@ function Senders() {
   );
 }
 
-function Scripts({ redirect, undo }: { readonly redirect: string; readonly undo: string }) {
+function ScriptDownloads({ redirect, undo }: { readonly redirect: string; readonly undo: string }) {
   const { say } = useWords();
-  const file = (name: string, text: string) => () =>
-    save(name, new Blob([text], { type: "text/plain;charset=utf-8" }));
+  const saveOnClick = (name: string, text: string) => () =>
+    downloadBlob(name, new Blob([text], { type: "text/plain;charset=utf-8" }));
   return (
     <Alert
       role="status"
@@ -148,14 +157,14 @@ function Scripts({ redirect, undo }: { readonly redirect: string; readonly undo:
         <Group>
           <Button
             leftSection={<IconDownload size={18} aria-hidden />}
-            onClick={file("quoin-redirect.ps1", redirect)}
+            onClick={saveOnClick("quoin-redirect.ps1", redirect)}
           >
             {say("print-servers.script.redirect")}
           </Button>
           <Button
             variant="default"
             leftSection={<IconDownload size={18} aria-hidden />}
-            onClick={file("quoin-undo.ps1", undo)}
+            onClick={saveOnClick("quoin-undo.ps1", undo)}
           >
             {say("print-servers.script.undo")}
           </Button>
@@ -167,18 +176,20 @@ function Scripts({ redirect, undo }: { readonly redirect: string; readonly undo:
 
 type QueueSettings = Pick<QueueView, "mode" | "trustedComputers">;
 
-/** Printers that do not answer are each waited for. */
-const atOnce = 8;
+/** Add several printers in parallel, because each unreachable one takes a full timeout. */
+const concurrency = 8;
 
-/** Adds a printer and its queue for each, and answers the scripts for the server. */
-async function setUp(queues: readonly WindowsQueueView[], settings: QueueSettings) {
-  const next = queues.values();
+/** Adds a printer and a queue for each Windows queue, and returns the scripts to run on the server. */
+async function importQueues(queues: readonly WindowsQueueView[], settings: QueueSettings) {
+  const remaining = queues.values();
   const work = async (): Promise<void> => {
-    for (const queue of next) await addQueue(queue, settings);
+    for (const queue of remaining) await addQueue(queue, settings);
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
   const printers = queues.map(({ name, port, suggested }) => ({ name, port, queue: suggested }));
-  return ask("POST /api/v1/print-servers/windows/scripts", { body: { host: location.hostname, printers } });
+  return callApi("POST /api/v1/print-servers/windows/scripts", {
+    body: { host: location.hostname, printers },
+  });
 }
 
 async function addQueue(
@@ -187,17 +198,17 @@ async function addQueue(
 ): Promise<void> {
   const title = name.slice(0, 64);
   if (added === undefined)
-    await ask("PUT /api/v1/printers/{printer}", {
+    await callApi("PUT /api/v1/printers/{printer}", {
       params: { printer: suggested },
       body: { uri, title, comment },
     });
-  await ask("PUT /api/v1/queues/{queue}", {
+  await callApi("PUT /api/v1/queues/{queue}", {
     params: { queue: suggested },
     body: { ...settings, printers: [added ?? suggested], title },
   });
 }
 
-const columnsIn = ({ say }: Words): Column<WindowsQueueView>[] => [
+const buildColumns = ({ say }: Words): Column<WindowsQueueView>[] => [
   { key: "name", head: say("admin.name"), text: ({ name }) => name },
   { key: "uri", head: say("admin.printer.uri"), text: ({ uri, sentence = "" }) => uri ?? sentence },
   { key: "driver", head: say("print-servers.driver"), text: ({ driver }) => driver },

@@ -1,11 +1,11 @@
-// Searches printers on the network when a person asks for it, and goes on while the page is open; with a field for the address of one that
-// is not found.
+// Searches the network for printers on request, and keeps searching while the page is open. A printer that is
+// not found can be entered by address.
 import { Button, Group, Loader, Stack, Text, TextInput, UnstyledButton } from "@mantine/core";
 import { IconCircleCheck, IconCircleCheckFilled, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { FoundPrinter } from "../../../daemon/features/printers/routes/discovery.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./find-printer.module.css";
@@ -15,39 +15,39 @@ interface Props {
   readonly choose: (printer: FoundPrinter) => void;
 }
 
-/** Pause between two searches: a printer that is plugged in later is found within a minute. */
-const againMs = 20_000;
+/** Pause between searches, short enough to find a newly plugged-in printer within a minute. */
+const searchIntervalMs = 20_000;
 const foundKey = ["found-printers"];
 
-/** Printers found so far: one that misses a search stays in the list. */
+/** Returns all printers found so far. A printer stays in the list even if a later search misses it. */
 function useFoundPrinters(isSearching: boolean) {
   const client = useQueryClient();
   return useQuery({
     queryKey: foundKey,
     queryFn: async () => {
-      const { printers } = await ask("GET /api/v1/discovery/printers");
-      return withOthers(printers, client.getQueryData<readonly FoundPrinter[]>(foundKey) ?? []);
+      const { printers } = await callApi("GET /api/v1/discovery/printers");
+      return mergePrinters(printers, client.getQueryData<readonly FoundPrinter[]>(foundKey) ?? []);
     },
     enabled: isSearching,
-    refetchInterval: againMs,
+    refetchInterval: searchIntervalMs,
     gcTime: 0,
   });
 }
 
-const withOthers = (
+const mergePrinters = (
   first: readonly FoundPrinter[],
   others: readonly FoundPrinter[],
 ): readonly FoundPrinter[] => [
   ...first,
-  ...others.filter(({ uri }) => !first.some((one) => one.uri === uri)),
+  ...others.filter(({ uri }) => !first.some((printer) => printer.uri === uri)),
 ];
 
-export function FindPrinter({ chosen, choose }: Props) {
+export function PrinterSearch({ chosen, choose }: Props) {
   const { say } = useWords();
   const [isSearching, setSearching] = useState(false);
   const found = useFoundPrinters(isSearching);
   const [typed, setTyped] = useState<readonly FoundPrinter[]>([]);
-  const all = withOthers(typed, found.data ?? []);
+  const allPrinters = mergePrinters(typed, found.data ?? []);
   return (
     <Stack gap="sm">
       <Group justify="space-between" mih={36}>
@@ -70,19 +70,23 @@ export function FindPrinter({ chosen, choose }: Props) {
         )}
       </Group>
       <ProblemNotice error={found.error} />
-      {found.data && all.length === 0 && (
+      {found.data && allPrinters.length === 0 && (
         <Text role="status">
           {say("discovery.none")} {say("discovery.none.hint")}
         </Text>
       )}
       <Stack component="ul" gap="xs" className={classes.list} aria-labelledby="found-printers">
-        {all.map((printer) => (
+        {allPrinters.map((printer) => (
           <li key={printer.uri}>
-            <Found printer={printer} chosen={printer.uri === chosen} choose={() => choose(printer)} />
+            <FoundPrinterButton
+              printer={printer}
+              chosen={printer.uri === chosen}
+              choose={() => choose(printer)}
+            />
           </li>
         ))}
       </Stack>
-      <AtAddress
+      <AddressLookup
         found={(printers) => {
           setTyped(printers);
           const [first] = printers;
@@ -93,12 +97,12 @@ export function FindPrinter({ chosen, choose }: Props) {
   );
 }
 
-/** Asks one address. It is no form, since it may be inside one. */
-function AtAddress({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
+/** Looks for a printer at a typed address. It is not a form element because it may be rendered inside one. */
+function AddressLookup({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
   const { say } = useWords();
   const [address, setAddress] = useState("");
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/discovery/printers", { body: { address } }),
+    mutationFn: () => callApi("POST /api/v1/discovery/printers", { body: { address } }),
     onSuccess: ({ printers }) => found(printers),
   });
   return (
@@ -135,16 +139,18 @@ function AtAddress({ found }: { readonly found: (printers: readonly FoundPrinter
   );
 }
 
-interface FoundProps {
+interface FoundPrinterButtonProps {
   readonly printer: FoundPrinter;
   readonly chosen: boolean;
   readonly choose: () => void;
 }
 
-function Found({ printer, chosen, choose }: FoundProps) {
+function FoundPrinterButton({ printer, chosen, choose }: FoundPrinterButtonProps) {
   const { say } = useWords();
   const { name, model, place, added } = printer;
-  const about = [model === name ? undefined : model, place].filter((part) => part !== undefined).join(" · ");
+  const details = [model === name ? undefined : model, place]
+    .filter((part) => part !== undefined)
+    .join(" · ");
   return (
     <UnstyledButton
       className={classes.found}
@@ -158,7 +164,7 @@ function Found({ printer, chosen, choose }: FoundProps) {
           {name}
         </Text>
         <Text size="sm" c="dimmed" truncate>
-          {about === "" ? printer.uri : about}
+          {details === "" ? printer.uri : details}
         </Text>
         {added !== undefined && (
           <Group gap={6} wrap="nowrap">

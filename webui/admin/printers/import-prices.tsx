@@ -1,4 +1,4 @@
-// Imports prices from a list, such as another product's: checked column by column, set with one press, and undone with another.
+// Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
 import { Button, Group, Stack, Table, Text } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -7,15 +7,15 @@ import type {
   PriceListPreview,
 } from "../../../daemon/features/directories/routes/imports.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked } from "./queries.ts";
-import { BringList, sendList } from "../parts/bring-list.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
-import { showTimes } from "./times.ts";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { formatFactor } from "./price-factors.ts";
+import { pricesQuery } from "./queries.ts";
 
 const fields = [
   "name",
@@ -29,13 +29,13 @@ const fields = [
 
 type Fields = readonly (PriceFieldName | undefined)[];
 
-export function ImportPrices({ close }: { readonly close: () => void }) {
+export function PriceImport({ close }: { readonly close: () => void }) {
   const { say } = useWords();
   const [list, setList] = useState<Blob>();
   const { mutate, data, error } = useMutation({
     mutationFn: async ({ file, chosen }: { readonly file: Blob; readonly chosen?: Fields }) => {
       const columns = chosen?.map((each) => each ?? "").join(",");
-      const preview = await sendList(
+      const preview = await uploadList(
         "/api/v1/prices/preview",
         file,
         columns === undefined ? {} : { columns },
@@ -46,7 +46,7 @@ export function ImportPrices({ close }: { readonly close: () => void }) {
   });
   return (
     <Stack>
-      {!data && <BringList bring={(file) => mutate({ file })} />}
+      {!data && <ListUpload bring={(file) => mutate({ file })} />}
       <ProblemNotice error={error} />
       {data && list && (
         <>
@@ -56,14 +56,14 @@ export function ImportPrices({ close }: { readonly close: () => void }) {
             labelOf={(field) => say(`import.price.${field}`)}
             choose={(chosen) => mutate({ file: list, chosen })}
           />
-          <Outlook preview={data} close={close} />
+          <ImportSummary preview={data} close={close} />
         </>
       )}
     </Stack>
   );
 }
 
-function Outlook({
+function ImportSummary({
   preview: { prices, refused },
   close,
 }: {
@@ -84,7 +84,7 @@ function Outlook({
                 <Table.Td className="figures">{money(mono)}</Table.Td>
                 <Table.Td className="figures">{money(color)}</Table.Td>
                 <Table.Td className="figures">
-                  {a3 === undefined ? "" : `A3 × ${showTimes(language, a3)}`}
+                  {a3 === undefined ? "" : `A3 × ${formatFactor(language, a3)}`}
                 </Table.Td>
               </Table.Tr>
             ))}
@@ -105,42 +105,42 @@ function Outlook({
 type ListedPrice = PriceListPreview["prices"][number];
 
 const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
-  ask("PUT /api/v1/prices/{price}", {
+  callApi("PUT /api/v1/prices/{price}", {
     params: { price: name },
     body: { ...prices, sizes: a3 === undefined ? {} : { a3 } },
   });
 
-/** Prices as they were, or none where there was none. */
-const priceBack = (name: string, before: PriceView | undefined): Promise<unknown> =>
-  before
+/** Undoes the import of one price profile: restores its previous prices, or deletes it if it was new. */
+const restorePrice = (name: string, previous: PriceView | undefined): Promise<unknown> =>
+  previous
     ? setPrice({
         name,
-        mono: before.mono,
-        color: before.color,
-        a3: before.sizes.a3 ?? 1000,
-        sheet: before.sheet,
-        vat: before.vat,
+        mono: previous.mono,
+        color: previous.color,
+        a3: previous.sizes.a3 ?? 1000,
+        sheet: previous.sheet,
+        vat: previous.vat,
       })
-    : ask("DELETE /api/v1/prices/{price}", { params: { price: name } });
+    : callApi("DELETE /api/v1/prices/{price}", { params: { price: name } });
 
 function useSetPrices(close: () => void) {
   const { say } = useWords();
-  const undo = useUndo();
-  const { data: known = [] } = useQuery(pricesAsked);
-  return useAct(
+  const showToast = useToast();
+  const { data: existingPrices = [] } = useQuery(pricesQuery);
+  return useAction(
     async (prices: readonly ListedPrice[]) => {
       for (const price of prices) await setPrice(price);
       return prices;
     },
     (prices) => {
-      undo({
+      showToast({
         sentence: say("import.prices.done", { n: prices.length }),
         undo: () =>
           Promise.all(
             prices.map(({ name }) =>
-              priceBack(
+              restorePrice(
                 name,
-                known.find((price) => price.name === name),
+                existingPrices.find((price) => price.name === name),
               ),
             ),
           ),

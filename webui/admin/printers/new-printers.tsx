@@ -1,28 +1,28 @@
-// Proposes printers on a cable of this box that are not added yet.
+// Notice about printers that are plugged into this box but not added yet.
 import { Alert } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 
-/** A printer is proposed within a minute of being plugged in. */
-const againMs = 30_000;
+/** Polling interval, short enough to notice a printer within a minute of being plugged in. */
+const pollMs = 30_000;
 
-export function NewPrinters() {
+export function NewPrintersNotice() {
   const { say, language } = useWords();
   const { data } = useQuery({
     queryKey: ["plugged-in-printers"],
-    queryFn: () => ask("GET /api/v1/discovery/printers", { query: { pluggedIn: true } }),
-    refetchInterval: againMs,
+    queryFn: () => callApi("GET /api/v1/discovery/printers", { query: { pluggedIn: true } }),
+    refetchInterval: pollMs,
   });
-  const fresh = data?.printers.filter(({ added }) => added === undefined) ?? [];
-  if (fresh.length === 0) return null;
-  const names = fresh.map(({ name, model }) =>
+  const newPrinters = data?.printers.filter(({ added }) => added === undefined) ?? [];
+  if (newPrinters.length === 0) return null;
+  const names = newPrinters.map(({ name, model }) =>
     model === undefined || name.includes(model) ? name : `${name} (${model})`,
   );
   return (
     <Alert role="status" mb="md" icon={<IconPrinter aria-hidden />}>
-      {say("discovery.new", { n: fresh.length, names: new Intl.ListFormat(language).format(names) })}
+      {say("discovery.new", { n: newPrinters.length, names: new Intl.ListFormat(language).format(names) })}
     </Alert>
   );
 }

@@ -1,12 +1,13 @@
-// Prices of finishes and of special paper in the form of a price profile. Each is shown once a printer has it, or it has a price.
+// Price profile fields for finishing (stapling, punching…) and special paper. An option appears once a
+// printer offers it or it has a price.
 import { Fieldset, Select, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
-import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
+import { printersQuery } from "../parts/queries.ts";
 import { collectOptions, isFinishKind } from "./print-options.ts";
 
 type Amounts = Readonly<Record<string, number>>;
@@ -16,12 +17,14 @@ interface Props {
   readonly onChange: (prices: Amounts) => void;
 }
 
-/** One field for each kind of finish. */
+/** One price field for each kind of finishing. */
 export function FinishPrices({ prices, onChange }: Props) {
   const { say, language } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
-  const [priced] = useState(Object.keys(prices));
-  const kinds = [...new Set([...[...collectOptions(printers).keys()].filter(isFinishKind), ...priced])];
+  const { data: printers = [] } = useQuery(printersQuery);
+  const [initiallyPriced] = useState(Object.keys(prices));
+  const kinds = [
+    ...new Set([...[...collectOptions(printers).keys()].filter(isFinishKind), ...initiallyPriced]),
+  ];
   if (kinds.length === 0) return null;
   return (
     <Fieldset legend={say("admin.price.finishes")}>
@@ -40,24 +43,28 @@ export function FinishPrices({ prices, onChange }: Props) {
   );
 }
 
-/** Printers list dozens of paper types, so a field is added for each one that is to have a price. */
+/**
+ * Printers list dozens of paper types, so the administrator adds a field only for those that need a price.
+ */
 export function PaperTypePrices({ prices, onChange }: Props) {
   const { say, language } = useWords();
-  const { data: printers = [] } = useQuery(printersAsked);
+  const { data: printers = [] } = useQuery(printersQuery);
   const [shown, setShown] = useState(Object.keys(prices));
-  const others = (collectOptions(printers).get("paperType") ?? []).filter((type) => !shown.includes(type));
+  const remainingTypes = (collectOptions(printers).get("paperType") ?? []).filter(
+    (type) => !shown.includes(type),
+  );
   const labelOf = (type: string): string => optionValueLabel(language, "paperType", type);
-  if (shown.length === 0 && others.length === 0) return null;
+  if (shown.length === 0 && remainingTypes.length === 0) return null;
   return (
     <Fieldset legend={say("admin.price.paper-types")}>
       <AmountFields names={shown} labelOf={labelOf} prices={prices} onChange={onChange} />
-      {others.length > 0 && (
+      {remainingTypes.length > 0 && (
         <Select
           mt="xs"
           aria-label={say("admin.price.paper-types.add")}
           placeholder={say("admin.price.paper-types.add")}
           value={null}
-          data={others.map((value) => ({ value, label: labelOf(value) }))}
+          data={remainingTypes.map((value) => ({ value, label: labelOf(value) }))}
           onChange={(type) => type !== null && setShown([...shown, type])}
         />
       )}
@@ -70,9 +77,9 @@ interface AmountFieldsProps extends Props {
   readonly labelOf: (name: string) => string;
 }
 
-/** An empty field removes its price. */
+/** One amount field per name. Clearing a field removes that price. */
 function AmountFields({ names, labelOf, prices, onChange }: AmountFieldsProps) {
-  const [first] = useState(new Map(Object.entries(prices)));
+  const [initialPrices] = useState(new Map(Object.entries(prices)));
   const setAmount = (name: string, amount: number | undefined): void => {
     const { [name]: _, ...others } = prices;
     onChange(amount === undefined ? others : { ...prices, [name]: amount });
@@ -83,7 +90,7 @@ function AmountFields({ names, labelOf, prices, onChange }: AmountFieldsProps) {
         <MoneyInput
           key={name}
           label={labelOf(name)}
-          {...defined({ first: first.get(name) })}
+          {...omitUndefined({ first: initialPrices.get(name) })}
           onAmount={(amount) => setAmount(name, amount)}
         />
       ))}

@@ -1,11 +1,11 @@
 // Console pages for printers, queues and prices.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { printerAt, queueAt } from "../parts/addresses.ts";
 import type { ConsolePage } from "../parts/console-page.ts";
+import { printerUrl, queueUrl } from "../parts/urls.ts";
 
-const Prices = lazySection(() => import("./prices.tsx").then((file) => file.Prices));
-const Printers = lazySection(() => import("./printers.tsx").then((file) => file.Printers));
-const Queues = lazySection(() => import("./queues.tsx").then((file) => file.Queues));
+const PricesPage = lazySection(() => import("./prices.tsx").then((file) => file.PricesPage));
+const PrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.PrintersPage));
+const QueuesPage = lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage));
 
 export const printerPages: readonly ConsolePage[] = [
   {
@@ -15,22 +15,22 @@ export const printerPages: readonly ConsolePage[] = [
     permissions: ["printers.see"],
     help: "printers",
     fixes: [
-      { codes: ["price-missing"], label: "admin.fix.printer", at: printerAt },
+      { codes: ["price-missing"], label: "admin.fix.printer", at: printerUrl },
       { codes: ["no-printer"], label: "admin.fix.add-printer", at: () => "/admin/printers?add=1" },
-      { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerAt },
-      { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerAt },
+      { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerUrl },
+      { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerUrl },
       {
         codes: ["printer-copies-unproven", "printer-uncalibrated"],
         label: "admin.fix.calibrate",
-        at: printerAt,
+        at: printerUrl,
       },
       {
         codes: ["printer-snmp", "unexplained", "printer-unreachable", "printer-stopped", "printer-supply"],
         label: "admin.fix.see-printer",
-        at: printerAt,
+        at: printerUrl,
       },
     ],
-    Page: Printers,
+    Page: PrintersPage,
   },
 ];
 
@@ -44,11 +44,11 @@ export const queuePages: readonly ConsolePage[] = [
     fixes: [
       { codes: ["no-queue"], label: "admin.fix.add-queue", at: () => "/admin/queues?add=1" },
       { codes: ["no-default-queue"], label: "admin.fix.default-queue" },
-      { codes: ["queue-without-printer"], label: "admin.fix.queue", at: queueAt },
+      { codes: ["queue-without-printer"], label: "admin.fix.queue", at: queueUrl },
       { codes: ["overrun", "overrun-unowned"], label: "admin.fix.overrun" },
       { codes: ["printer-without-queue"], label: "admin.fix.choose-queue" },
     ],
-    Page: Queues,
+    Page: QueuesPage,
   },
 ];
 
@@ -60,6 +60,6 @@ export const pricePages: readonly ConsolePage[] = [
     permissions: ["prices.change"],
     help: "prices",
     fixes: [{ codes: ["no-price"], label: "admin.fix.price", at: () => "/admin/prices?add=1" }],
-    Page: Prices,
+    Page: PricesPage,
   },
 ];

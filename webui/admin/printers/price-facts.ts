@@ -1,22 +1,22 @@
-// Lines of a price profile, beside the former or coming ones.
+// Compares two versions of a price profile, such as the current and the scheduled one.
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import type { Words } from "../../shared/words.tsx";
-import type { Field } from "../parts/conflict.tsx";
-import { showTimes } from "./times.ts";
+import type { ConflictField } from "../parts/conflict.tsx";
+import { formatFactor } from "./price-factors.ts";
 
 export type PriceFacts = Omit<PriceView, "name" | "version" | "next">;
 
-const factsOf = (
+const listPriceLines = (
   { say, money, language }: Words,
   { mono, color, sizes, duplex, sheet, finishing, finishes, paperTypes, copier, groups, vat }: PriceFacts,
 ): [string, string][] => [
   [say("admin.price.mono"), money(mono)],
   [say("admin.price.color"), money(color)],
-  [say("admin.price.a3"), showTimes(language, sizes.a3 ?? 1000)],
-  [say("admin.price.a5"), showTimes(language, sizes.a5 ?? 1000)],
-  [say("admin.price.duplex"), showTimes(language, duplex)],
+  [say("admin.price.a3"), formatFactor(language, sizes.a3 ?? 1000)],
+  [say("admin.price.a5"), formatFactor(language, sizes.a5 ?? 1000)],
+  [say("admin.price.duplex"), formatFactor(language, duplex)],
   [say("admin.price.sheet"), money(sheet)],
   [say("admin.price.finishing"), money(finishing)],
   [
@@ -38,31 +38,34 @@ const factsOf = (
   [
     say("admin.price.groups"),
     Object.entries(groups)
-      .map(([name, permille]) => `${name} × ${showTimes(language, permille)}`)
+      .map(([name, permille]) => `${name} × ${formatFactor(language, permille)}`)
       .join(", "),
   ],
   [say("admin.price.vat"), `${formatPercent(language, vat)} %`],
 ];
 
-/** Line by line, also where both say the same. */
-export function compared(words: Words, mine: PriceFacts, theirs: PriceFacts): Field[] {
-  const others = new Map(factsOf(words, theirs));
-  return factsOf(words, mine).map(([label, text]) => ({
+/** Pairs up every line of two price profiles, including the lines that are equal. */
+export function comparePrices(words: Words, mine: PriceFacts, theirs: PriceFacts): ConflictField[] {
+  const theirLines = new Map(listPriceLines(words, theirs));
+  return listPriceLines(words, mine).map(([label, text]) => ({
     label,
     mine: text,
-    theirs: others.get(label) ?? "",
+    theirs: theirLines.get(label) ?? "",
   }));
 }
 
-/** Changed prices only: for a coming day the others stay as they will be then, which the form does not show. */
-export const changedIn = (now: PriceFacts, before: PriceFacts): Partial<PriceFacts> => ({
-  ...unlike(now, before),
-  sizes: unlike(now.sizes, before.sizes),
+/**
+ * Returns only the changed prices. A scheduled change must leave the others at their future values, which the
+ * form does not show.
+ */
+export const findChangedPrices = (current: PriceFacts, previous: PriceFacts): Partial<PriceFacts> => ({
+  ...findChangedFields(current, previous),
+  sizes: findChangedFields(current.sizes, previous.sizes),
 });
 
-const unlike = <T extends object>(now: T, before: T): Partial<T> =>
+const findChangedFields = <T extends object>(current: T, previous: T): Partial<T> =>
   Object.fromEntries(
-    Object.entries(now).filter(
-      ([part, value]) => JSON.stringify(value) !== JSON.stringify(before[part as keyof T]),
+    Object.entries(current).filter(
+      ([part, value]) => JSON.stringify(value) !== JSON.stringify(previous[part as keyof T]),
     ),
   ) as Partial<T>;

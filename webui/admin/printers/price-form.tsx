@@ -1,4 +1,4 @@
-// Form for a price profile, with the price of an example document while it is typed.
+// Form for a price profile, with a live example that prices a sample document.
 import {
   Alert,
   Button,
@@ -16,46 +16,46 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { MoneyInput } from "../../shared/money-input.tsx";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { Needs, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { nextMonday } from "../../shared/zone.ts";
-import { printersAsked } from "../parts/queries.ts";
-import { ToldOrConflict } from "../parts/conflict.tsx";
+import { CopierPrices } from "../copiers/copier-prices.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { NameInput } from "../parts/name-input.tsx";
+import { printersQuery } from "../parts/queries.ts";
+import { RemoveButton } from "../parts/remove.tsx";
+import { FactorInput } from "./factor-input.tsx";
 import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
-import { changedIn, compared, type PriceFacts } from "./price-facts.ts";
-import { CopierPrices } from "../copiers/copier-prices.tsx";
-import { type GroupShare, PriceGroups } from "./price-groups.tsx";
-import { Remove } from "../parts/remove.tsx";
-import { atSize } from "./times.ts";
-import { Times } from "./times-input.tsx";
+import { applyFactor } from "./price-factors.ts";
+import { comparePrices, findChangedPrices, type PriceFacts } from "./price-facts.ts";
+import { type GroupFactor, PriceGroups } from "./price-groups.tsx";
 
 interface Props {
   readonly price?: PriceView;
   readonly name?: string;
   readonly done: () => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-/** Typed values; undefined: no number yet. */
+/** The form's values. A field is undefined until it holds a valid number. */
 interface Draft
   extends Record<
     "mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat",
     number | undefined
   > {
-  readonly groups: readonly GroupShare[];
+  readonly groups: readonly GroupFactor[];
   readonly copier: PriceView["copier"];
   readonly finishes: PriceView["finishes"];
   readonly paperTypes: PriceView["paperTypes"];
 }
 
-const draftOf = (price: PriceView | undefined): Draft => ({
+const toDraft = (price: PriceView | undefined): Draft => ({
   mono: price?.mono,
   color: price?.color,
   a3: price?.sizes.a3 ?? 1000,
@@ -70,8 +70,8 @@ const draftOf = (price: PriceView | undefined): Draft => ({
   groups: Object.entries(price?.groups ?? {}).map(([name, permille]) => ({ name, permille })),
 });
 
-/** undefined: something is missing, or wrong. */
-function pricesIn({
+/** Converts the draft to prices. Returns undefined if a value is missing or invalid. */
+function toPrices({
   mono,
   color,
   a3,
@@ -114,26 +114,27 @@ function pricesIn({
   };
 }
 
-export function PriceForm({ price, name: first = "", done, anew }: Props) {
+export function PriceForm({ price, name: initialName = "", done, anew }: Props) {
   const words = useWords();
   const { say, language } = words;
-  const [name, setName] = useState(price?.name ?? first);
-  const [draft, setDraft] = useState(draftOf(price));
-  const put = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
-  const prices = pricesIn(draft);
+  const [name, setName] = useState(price?.name ?? initialName);
+  const [draft, setDraft] = useState(toDraft(price));
+  const updateDraft = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
+  const prices = toPrices(draft);
   const [from, setFrom] = useState("");
   const [version] = useState(price?.version ?? 0);
-  const shown = pricesIn(draftOf(price));
-  const wanted = prices && shown && from !== "" ? { ...changedIn(prices, shown), from } : prices;
-  const { mutate, error, isPending } = useAct(
-    (seen: number) =>
-      ask("PUT /api/v1/prices/{price}", {
+  const savedPrices = toPrices(toDraft(price));
+  const changes =
+    prices && savedPrices && from !== "" ? { ...findChangedPrices(prices, savedPrices), from } : prices;
+  const { mutate, error, isPending } = useAction(
+    (baseVersion: number) =>
+      callApi("PUT /api/v1/prices/{price}", {
         params: { price: name },
-        body: { ...wanted, version: seen } as never,
+        body: { ...changes, version: baseVersion } as never,
       }),
     done,
   );
-  const canWait = price !== undefined && from === "" && prices !== undefined && shown !== undefined;
+  const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
   return (
     <form
       onSubmit={(event) => {
@@ -144,26 +145,28 @@ export function PriceForm({ price, name: first = "", done, anew }: Props) {
       <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="lg">
         <Stack>
           {!price && <NameInput value={name} change={setName} hint={say("admin.price.name.hint")} />}
-          <Numbers draft={draft} put={put} />
-          <FinishPrices prices={draft.finishes} onChange={(finishes) => put({ finishes })} />
-          <PaperTypePrices prices={draft.paperTypes} onChange={(paperTypes) => put({ paperTypes })} />
-          <CopierPrices first={draft.copier} change={(copier) => put({ copier })} />
-          <PriceGroups first={draft.groups} change={(groups) => put({ groups })} />
+          <BasePriceFields draft={draft} put={updateDraft} />
+          <FinishPrices prices={draft.finishes} onChange={(finishes) => updateDraft({ finishes })} />
+          <PaperTypePrices prices={draft.paperTypes} onChange={(paperTypes) => updateDraft({ paperTypes })} />
+          <CopierPrices first={draft.copier} change={(copier) => updateDraft({ copier })} />
+          <PriceGroups first={draft.groups} change={(groups) => updateDraft({ groups })} />
           <NumberInput
             label={say("admin.price.vat")}
             description={say("admin.price.vat.hint")}
             defaultValue={(draft.vat ?? 0) / 10}
-            onChange={(typed) => put({ vat: typeof typed === "number" ? Math.round(typed * 10) : undefined })}
+            onChange={(typed) =>
+              updateDraft({ vat: typeof typed === "number" ? Math.round(typed * 10) : undefined })
+            }
             min={0}
             max={100}
             decimalScale={1}
             decimalSeparator={language === "fr" ? "," : "."}
             suffix=" %"
           />
-          {price && <From price={price} from={from} change={setFrom} done={done} />}
-          <ToldOrConflict
+          {price && <StartDateField price={price} from={from} change={setFrom} done={done} />}
+          <ProblemOrConflict
             error={error}
-            fields={prices && price ? compared(words, prices, price) : []}
+            fields={prices && price ? comparePrices(words, prices, price) : []}
             keep={() => price && mutate(price.version)}
             take={() => anew?.()}
           />
@@ -171,52 +174,60 @@ export function PriceForm({ price, name: first = "", done, anew }: Props) {
             <Button type="submit" loading={isPending} disabled={!prices}>
               {say(price ? "page.save" : "admin.prices.add")}
             </Button>
-            {canWait && <OnMonday price={price} change={changedIn(prices, shown)} done={done} />}
-            {price && <RemovePrice price={price} done={done} />}
+            {canSchedule && (
+              <NextMondayButton price={price} change={findChangedPrices(prices, savedPrices)} done={done} />
+            )}
+            {price && <RemovePriceButton price={price} done={done} />}
           </Group>
         </Stack>
-        <Example {...draft} />
+        <PriceExample {...draft} />
       </SimpleGrid>
     </form>
   );
 }
 
-function Numbers({ draft, put }: { readonly draft: Draft; readonly put: (part: Partial<Draft>) => void }) {
+function BasePriceFields({
+  draft,
+  put,
+}: {
+  readonly draft: Draft;
+  readonly put: (part: Partial<Draft>) => void;
+}) {
   const { say } = useWords();
-  // Only what it is at first: a field keeps what is typed.
+  // Capture the initial values once, because each field keeps its own text afterwards.
   const [{ mono, color, a3, a5, duplex, sheet, finishing }] = useState(draft);
-  const first = (amount: number | undefined) => (amount === undefined ? {} : { first: amount });
+  const initialProps = (amount: number | undefined) => (amount === undefined ? {} : { first: amount });
   const field = useSearchParams()[0].get("field");
-  const ofA4 = say("admin.price.times.hint");
-  const { data: printers = [] } = useQuery(printersAsked);
+  const factorHint = say("admin.price.times.hint");
+  const { data: printers = [] } = useQuery(printersQuery);
   const canFinish = finishing !== 0 || printers.some(({ finishes }) => finishes);
   return (
     <>
       <MoneyInput
         label={say("admin.price.mono")}
-        {...first(mono)}
+        {...initialProps(mono)}
         data-autofocus={field === "mono" || undefined}
         onAmount={(amount) => put({ mono: amount })}
       />
       <MoneyInput
         label={say("admin.price.color")}
-        {...first(color)}
+        {...initialProps(color)}
         data-autofocus={field === "color" || undefined}
         onAmount={(amount) => put({ color: amount })}
       />
-      <Times
+      <FactorInput
         label={say("admin.price.a3")}
-        description={ofA4}
+        description={factorHint}
         first={a3}
         change={(times) => put({ a3: times })}
       />
-      <Times
+      <FactorInput
         label={say("admin.price.a5")}
-        description={ofA4}
+        description={factorHint}
         first={a5}
         change={(times) => put({ a5: times })}
       />
-      <Times
+      <FactorInput
         label={say("admin.price.duplex")}
         description={say("admin.price.duplex.hint")}
         first={duplex}
@@ -225,14 +236,14 @@ function Numbers({ draft, put }: { readonly draft: Draft; readonly put: (part: P
       <MoneyInput
         label={say("admin.price.sheet")}
         description={say("admin.price.sheet.hint")}
-        {...first(sheet)}
+        {...initialProps(sheet)}
         onAmount={(amount) => put({ sheet: amount })}
       />
       {canFinish && (
         <MoneyInput
           label={say("admin.price.finishing")}
           description={say("admin.price.finishing.hint")}
-          {...first(finishing)}
+          {...initialProps(finishing)}
           onAmount={(amount) => put({ finishing: amount })}
         />
       )}
@@ -240,18 +251,18 @@ function Numbers({ draft, put }: { readonly draft: Draft; readonly put: (part: P
   );
 }
 
-interface OnMondayProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
+interface NextMondayButtonProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
   readonly change: object;
 }
 
-/** Saves what was typed for the beginning of next week. */
-function OnMonday({ price, change, done }: OnMondayProps) {
+/** Button that schedules the typed prices for next Monday. */
+function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
   const { say, language } = useWords();
   const zone = useZone();
   const [from] = useState(() => nextMonday(zone, Date.now()));
-  const { mutate, error, isPending } = useAct(
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("PUT /api/v1/prices/{price}", {
+      callApi("PUT /api/v1/prices/{price}", {
         params: { price: price.name },
         body: { ...change, from, version: price.version } as never,
       }),
@@ -278,14 +289,14 @@ function OnMonday({ price, change, done }: OnMondayProps) {
   );
 }
 
-interface FromProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
-  /** Day such as `2027-01-01`; "": at once. */
+interface StartDateFieldProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
+  /** Start date such as `2027-01-01`, or "" to apply the prices immediately. */
   readonly from: string;
   readonly change: (day: string) => void;
 }
 
-/** Field for the day from which prices hold, and the change that is already planned. */
-function From({ price, from, change, done }: FromProps) {
+/** Field for the date on which the prices take effect, and any change that is already scheduled. */
+function StartDateField({ price, from, change, done }: StartDateFieldProps) {
   const { say, language } = useWords();
   const { next } = price;
   return (
@@ -298,32 +309,32 @@ function From({ price, from, change, done }: FromProps) {
         onChange={(event) => change(event.currentTarget.value)}
       />
       {next && from !== "" && from !== next.day && (
-        <Needs>
+        <ErrorAlert>
           {say("admin.price.from.instead", { day: formatDay(language, Date.parse(next.day), "UTC") })}
-        </Needs>
+        </ErrorAlert>
       )}
-      {next && <Coming price={price} next={next} done={done} />}
+      {next && <ScheduledChange price={price} next={next} done={done} />}
     </>
   );
 }
 
-/** Coming prices of the profile, and the way to drop them. */
-function Coming({
+/** Shows the profile's scheduled price change, with a button to cancel it. */
+function ScheduledChange({
   price,
   next,
   done,
 }: Required<Pick<Props, "price">> & Pick<Props, "done"> & { readonly next: NonNullable<PriceView["next"]> }) {
   const words = useWords();
   const { say, language } = words;
-  const { mutate, error, isPending } = useAct(
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("PUT /api/v1/prices/{price}", {
+      callApi("PUT /api/v1/prices/{price}", {
         params: { price: price.name },
         body: { from: "never", version: price.version } as never,
       }),
     done,
   );
-  const changes = compared(words, price, next).flatMap(({ label, mine, theirs }) =>
+  const changes = comparePrices(words, price, next).flatMap(({ label, mine, theirs }) =>
     mine === theirs ? [] : [[label, `${mine || "–"} → ${theirs || "–"}`] as const],
   );
   return (
@@ -342,20 +353,20 @@ function Coming({
   );
 }
 
-function RemovePrice({
+function RemovePriceButton({
   price: { name, version: _version, next, ...prices },
   done,
 }: Required<Pick<Props, "price">> & Pick<Props, "done">) {
   const { say } = useWords();
   const params = { price: name };
   return (
-    <Remove
-      act={() => ask("DELETE /api/v1/prices/{price}", { params })}
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/prices/{price}", { params })}
       back={async () => {
-        await ask("PUT /api/v1/prices/{price}", { params, body: prices });
+        await callApi("PUT /api/v1/prices/{price}", { params, body: prices });
         if (!next) return;
-        const { day, ...coming } = next;
-        await ask("PUT /api/v1/prices/{price}", { params, body: { ...coming, from: day } });
+        const { day, ...scheduledPrices } = next;
+        await callApi("PUT /api/v1/prices/{price}", { params, body: { ...scheduledPrices, from: day } });
       }}
       sentence={say("admin.price.removed", { name })}
       done={done}
@@ -363,8 +374,8 @@ function RemovePrice({
   );
 }
 
-/** A document of so many pages, so many of them in colour. */
-function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, groups }: Draft) {
+/** Prices a sample document with an adjustable number of pages and colour pages. */
+function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, groups }: Draft) {
   const { say, money } = useWords();
   const [pages, setPages] = useState(10);
   const [colored, setColored] = useState(2);
@@ -372,10 +383,11 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
   const black = (pages - inColor) * mono;
   const colors = inColor * color;
   const paper = pages * sheet;
-  // A single page has nothing on its back.
-  const shared = pages > 1 ? duplex : 1000;
-  const bothSides = atSize(black, shared) + atSize(colors, shared) + Math.ceil(pages / 2) * sheet;
-  const number = (change: (n: number) => void) => (typed: string | number) =>
+  // A single page is never two-sided, so the duplex factor does not apply.
+  const duplexFactor = pages > 1 ? duplex : 1000;
+  const bothSides =
+    applyFactor(black, duplexFactor) + applyFactor(colors, duplexFactor) + Math.ceil(pages / 2) * sheet;
+  const onNumber = (change: (n: number) => void) => (typed: string | number) =>
     typeof typed === "number" && change(typed);
   return (
     <Paper withBorder p="md" bg="transparent" component="section" aria-label={say("admin.price.example")}>
@@ -387,7 +399,7 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
           <NumberInput
             label={say("admin.price.pages")}
             value={pages}
-            onChange={number(setPages)}
+            onChange={onNumber(setPages)}
             min={1}
             max={9999}
             allowDecimal={false}
@@ -395,7 +407,7 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
           <NumberInput
             label={say("admin.price.colored")}
             value={colored}
-            onChange={number(setColored)}
+            onChange={onNumber(setColored)}
             min={0}
             max={pages}
             allowDecimal={false}
@@ -415,11 +427,16 @@ function Example({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, gro
           {say("admin.price.on-both", { amount: money(bothSides) })}
         </Text>
         <Text c="dimmed" className="figures">
-          {say("admin.price.in-a3", { amount: money(atSize(black, a3) + atSize(colors, a3) + paper) })}
+          {say("admin.price.in-a3", {
+            amount: money(applyFactor(black, a3) + applyFactor(colors, a3) + paper),
+          })}
         </Text>
         {groups.map(({ name, permille = 1000 }) => (
           <Text key={name} c="dimmed" className="figures">
-            {say("admin.price.for-group", { name, amount: money(atSize(black + colors + paper, permille)) })}
+            {say("admin.price.for-group", {
+              name,
+              amount: money(applyFactor(black + colors + paper, permille)),
+            })}
           </Text>
         ))}
       </Stack>

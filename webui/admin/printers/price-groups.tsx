@@ -1,30 +1,30 @@
-// Factors of groups: who pays more or less.
+// Price factors for user groups that pay more or less than the base price.
 import { ActionIcon, Button, Fieldset, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { useWords } from "../../shared/words.tsx";
-import { Times } from "./times-input.tsx";
+import { FactorInput } from "./factor-input.tsx";
 
-export interface GroupShare {
+export interface GroupFactor {
   readonly name: string;
-  /** undefined: what was typed is no number. */
+  /** The factor in thousandths, or undefined if the typed text is not a number. */
   readonly permille: number | undefined;
 }
 
 interface Props {
-  readonly first: readonly GroupShare[];
-  readonly change: (groups: readonly GroupShare[]) => void;
+  readonly first: readonly GroupFactor[];
+  readonly change: (groups: readonly GroupFactor[]) => void;
 }
 
 export function PriceGroups({ first, change }: Props) {
   const { say } = useWords();
   const [rows, setRows] = useState(first.map((row, key) => ({ ...row, key })));
-  const set = (next: typeof rows): void => {
+  const updateRows = (next: typeof rows): void => {
     setRows(next);
     change(next.filter(({ name }) => name.trim() !== ""));
   };
-  const put = (key: number, part: Partial<GroupShare>): void =>
-    set(rows.map((row) => (row.key === key ? { ...row, ...part } : row)));
+  const updateRow = (key: number, part: Partial<GroupFactor>): void =>
+    updateRows(rows.map((row) => (row.key === key ? { ...row, ...part } : row)));
   return (
     <Fieldset legend={say("admin.price.groups")}>
       <Stack gap="sm" align="flex-start">
@@ -38,24 +38,24 @@ export function PriceGroups({ first, change }: Props) {
               aria-label={say("admin.price.group")}
               placeholder={say("admin.price.group")}
               value={name}
-              onChange={(event) => put(key, { name: event.currentTarget.value })}
+              onChange={(event) => updateRow(key, { name: event.currentTarget.value })}
               pattern="[^,=]+"
               title={say("admin.price.group.pattern")}
               maxLength={64}
               autoComplete="off"
             />
-            <Times
+            <FactorInput
               flex={1}
               aria-label={say("admin.price.group.times", { name })}
               free
               first={permille}
-              change={(times) => put(key, { permille: times })}
+              change={(times) => updateRow(key, { permille: times })}
             />
             <ActionIcon
               variant="subtle"
               size="input-sm"
               aria-label={say("admin.price.group.remove", { name })}
-              onClick={() => set(rows.filter((row) => row.key !== key))}
+              onClick={() => updateRows(rows.filter((row) => row.key !== key))}
             >
               <IconX size={18} aria-hidden />
             </ActionIcon>

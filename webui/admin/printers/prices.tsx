@@ -1,38 +1,39 @@
-// Page of price profiles. One change holds for every printer that follows the profile; what was printed keeps its price.
+// Price profiles page. A change applies to every printer that uses the profile, but not to jobs already
+// printed.
 import { Anchor, Badge, Button, Group } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { printersAsked } from "../parts/queries.ts";
-import { pricesAsked } from "./queries.ts";
-import { Anew } from "../parts/conflict.tsx";
-import { ImportPrices } from "./import-prices.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { printersQuery } from "../parts/queries.ts";
+import { PriceImport } from "./import-prices.tsx";
+import { formatFactor } from "./price-factors.ts";
 import { PriceForm } from "./price-form.tsx";
-import { showTimes } from "./times.ts";
+import { pricesQuery } from "./queries.ts";
 
-export function Prices() {
+export function PricesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: prices, error, refetch } = useQuery(pricesAsked);
-  const { data: printers } = useQuery(printersAsked);
-  const beside = useBeside();
-  // A form that is opened right afterwards has what this one saved.
-  const close = (): void => void refetch().then(beside.close);
+  const { data: prices, error, refetch } = useQuery(pricesQuery);
+  const { data: printers } = useQuery(printersQuery);
+  const aside = useAside();
+  // Refetch before closing, so that a form opened right afterwards shows the saved values.
+  const close = (): void => void refetch().then(aside.close);
   const [isImporting, setImporting] = useState(false);
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, printers ?? [], addressOf), [words, printers, addressOf]);
-  const chosen = prices?.find(({ name }) => name === beside.open);
-  if (error && !prices) return <Failed error={error} again={() => void refetch()} />;
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, printers ?? [], addressOf), [words, printers, addressOf]);
+  const selected = prices?.find(({ name }) => name === aside.open);
+  if (error && !prices) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.prices")} hint={say("admin.prices.hint")}>
@@ -41,7 +42,7 @@ export function Prices() {
             {say("import.prices")}
           </Button>
         </Allowed>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("admin.prices.add")}
         </Button>
       </PageHead>
@@ -53,26 +54,28 @@ export function Prices() {
         empty={{ title: say("admin.prices.none"), hint: say("admin.prices.none.hint") }}
       />
       <Aside title={say("import.prices")} opened={isImporting} close={() => setImporting(false)} size={560}>
-        <ImportPrices close={() => setImporting(false)} />
+        <PriceImport close={() => setImporting(false)} />
       </Aside>
-      <Aside title={say("admin.prices.add")} opened={beside.adding} close={beside.close} size={720}>
+      <Aside title={say("admin.prices.add")} opened={aside.adding} close={aside.close} size={720}>
         {prices && <PriceForm done={close} {...(prices.length === 0 ? { name: "default" } : {})} />}
       </Aside>
-      <Aside title={chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close} size={720}>
-        {chosen && (
-          <Anew key={chosen.name}>{(anew) => <PriceForm price={chosen} done={close} anew={anew} />}</Anew>
+      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close} size={720}>
+        {selected && (
+          <ReloadableForm key={selected.name}>
+            {(reload) => <PriceForm price={selected} done={close} anew={reload} />}
+          </ReloadableForm>
         )}
       </Aside>
     </>
   );
 }
 
-function columnsIn(
+function buildColumns(
   { say, money, language, printerName }: Words,
   printers: readonly PrinterView[],
   addressOf: AsideControls["addressOf"],
 ): Column<PriceView>[] {
-  const amount = (key: "mono" | "color", head: string): Column<PriceView> => ({
+  const amountColumn = (key: "mono" | "color", head: string): Column<PriceView> => ({
     key,
     head,
     text: (price) => money(price[key]),
@@ -85,10 +88,10 @@ function columnsIn(
     cell: (price) => price[key] / 10_000,
     figures: true,
   });
-  const size = (key: "a3" | "a5", head: string): Column<PriceView> => ({
+  const sizeColumn = (key: "a3" | "a5", head: string): Column<PriceView> => ({
     key,
     head,
-    text: ({ sizes }) => `× ${showTimes(language, sizes[key] ?? 1000)}`,
+    text: ({ sizes }) => `× ${formatFactor(language, sizes[key] ?? 1000)}`,
     sort: ({ sizes }) => sizes[key] ?? 1000,
     cell: ({ sizes }) => (sizes[key] ?? 1000) / 1000,
     figures: true,
@@ -111,10 +114,10 @@ function columnsIn(
         </Group>
       ),
     },
-    amount("mono", say("admin.price.mono")),
-    amount("color", say("admin.price.color")),
-    size("a3", say("admin.price.a3")),
-    size("a5", say("admin.price.a5")),
+    amountColumn("mono", say("admin.price.mono")),
+    amountColumn("color", say("admin.price.color")),
+    sizeColumn("a3", say("admin.price.a3")),
+    sizeColumn("a5", say("admin.price.a5")),
     {
       key: "printers",
       head: say("admin.page.printers"),

@@ -1,10 +1,10 @@
-// Print options in the console: those that several printers have between them.
+// Helpers for print options (tray, paper type, finishing…) across several printers.
 import type { OptionChoiceView } from "../../../daemon/features/printers/routes/print-options.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 
 export type OptionName = OptionChoiceView["name"];
 
-/** Options that are no kind of finish, with the value that leaves each unset. */
+/** The options other than finishing, each with the value that means "not set". */
 const unsetValues: Partial<Record<OptionName, string>> = {
   paperType: "auto",
   tray: "auto",
@@ -14,13 +14,13 @@ const unsetValues: Partial<Record<OptionName, string>> = {
   scaling: "auto",
 };
 
-/** Returns the value that leaves an option unset. */
+/** Returns the value that means "not set" for an option. */
 export const unsetValue = (name: OptionName): string => unsetValues[name] ?? "none";
 
-/** Says whether an option is a kind of finish. */
+/** Says whether an option is a kind of finishing, such as stapling. */
 export const isFinishKind = (name: OptionName): boolean => unsetValues[name] === undefined;
 
-/** Collects the values of each option that any of these printers has. */
+/** Collects, for each option, all values that at least one of these printers supports. */
 export function collectOptions(printers: readonly PrinterView[]): ReadonlyMap<OptionName, readonly string[]> {
   const options = new Map<OptionName, readonly string[]>();
   for (const printer of printers)

@@ -1,11 +1,12 @@
-// Fields for the accounting code that a printer wants with each job. The code is typed here and never shown again.
+// Fields for the accounting code that a printer requires with each job. Once saved, the code is never shown
+// again.
 import { NativeSelect, PasswordInput, Stack, Switch, TextInput } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
 
 type Make = NonNullable<PrinterView["accounting"]>["make"];
 
-/** The fields that were changed. */
+/** The accounting fields that the administrator has edited. */
 export interface AccountingFields {
   readonly make: Make | "none";
   readonly payers?: boolean;
@@ -24,7 +25,7 @@ const makesWithAccounts: readonly AccountingFields["make"][] = ["xerox", "konica
 
 interface Props {
   readonly saved: PrinterView["accounting"];
-  /** undefined: nothing was changed. */
+  /** The edited fields, or undefined if nothing was edited. */
   readonly fields: AccountingFields | undefined;
   readonly change: (fields: AccountingFields) => void;
 }
@@ -32,7 +33,7 @@ interface Props {
 export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none" }, change }: Props) {
   const { say } = useWords();
   const { code: _code, ...withoutCode } = fields;
-  const kept = saved ? say("printer.accounting.kept") : undefined;
+  const storedPlaceholder = saved ? say("printer.accounting.kept") : undefined;
   return (
     <Stack gap="xs">
       <NativeSelect
@@ -52,7 +53,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
         <>
           <PasswordInput
             label={say("printer.accounting.code")}
-            placeholder={kept}
+            placeholder={storedPlaceholder}
             value={fields.code ?? ""}
             onChange={({ currentTarget: { value } }) =>
               change(value === "" ? withoutCode : { ...fields, code: value })
@@ -63,7 +64,7 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
           {makesWithAccounts.includes(fields.make) && (
             <TextInput
               label={say("printer.accounting.account")}
-              placeholder={fields.account === undefined ? kept : undefined}
+              placeholder={fields.account === undefined ? storedPlaceholder : undefined}
               value={fields.account ?? ""}
               onChange={(event) => change({ ...fields, account: event.currentTarget.value })}
               maxLength={32}

@@ -2,32 +2,35 @@
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useRef } from "react";
-import Code from "../../shared/code.tsx";
-import { save } from "../../shared/download.ts";
+import { downloadBlob } from "../../shared/download.ts";
+import Code from "../../shared/qr-code.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./printer-code.module.css";
 
-/** Returns the address in a printer's code. On paper it never changes: it says which printer, and not that its reader is there now. */
-const addressOf = (printer: string): string =>
+/**
+ * Returns the URL in a printer's QR code. A printed code never changes, so it identifies the printer but does
+ * not prove that the user is standing at it.
+ */
+const printerCodeUrl = (printer: string): string =>
   `${location.origin}/?${new URLSearchParams({ printer, code: "" })}`;
 
-export function PrinterCode({ name }: { readonly name: string }) {
+export function PrinterQrCode({ name }: { readonly name: string }) {
   const { say } = useWords();
   const drawing = useRef<HTMLDivElement>(null);
-  const take = (): void => {
+  const downloadSvg = (): void => {
     const svg = drawing.current?.querySelector("svg");
     if (!svg) return;
     svg.setAttribute("xmlns", "http://www.w3.org/2000/svg");
-    save(`${name}.svg`, new Blob([svg.outerHTML], { type: "image/svg+xml" }));
+    downloadBlob(`${name}.svg`, new Blob([svg.outerHTML], { type: "image/svg+xml" }));
   };
   return (
     <Group wrap="nowrap" align="center">
       <div ref={drawing}>
-        <Code className={classes.code} text={addressOf(name)} label={say("admin.printer.code")} />
+        <Code className={classes.code} text={printerCodeUrl(name)} label={say("admin.printer.code")} />
       </div>
       <Stack gap="xs" align="flex-start">
         <Text size="sm">{say("admin.printer.code.hint")}</Text>
-        <Button variant="default" leftSection={<IconDownload size={18} aria-hidden />} onClick={take}>
+        <Button variant="default" leftSection={<IconDownload size={18} aria-hidden />} onClick={downloadSvg}>
           {say("admin.printer.code.take")}
         </Button>
       </Stack>

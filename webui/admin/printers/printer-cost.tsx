@@ -1,23 +1,23 @@
-// Prices at one printer: the profile that it follows, what it says, and the change that is to come.
+// Cost tab of a printer: its price profile, that profile's prices, and any scheduled change.
 import { Anchor, Select, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
-import { showTimes } from "./times.ts";
+import { formatFactor } from "./price-factors.ts";
+import { pricesQuery } from "./queries.ts";
 
 export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
   const { say } = useWords();
-  const { data: prices = [] } = useQuery(pricesAsked);
-  const { mutate, error, isPending } = useAct((price: string) =>
-    ask("PUT /api/v1/printers/{printer}", {
+  const { data: prices = [] } = useQuery(pricesQuery);
+  const { mutate, error, isPending } = useAction((price: string) =>
+    callApi("PUT /api/v1/printers/{printer}", {
       params: { printer: printer.name },
       body: { uri: printer.uri, price, version: printer.version },
     }),
@@ -35,7 +35,7 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
         onChange={(chosen) => chosen !== null && chosen !== printer.price && mutate(chosen)}
       />
       <ProblemNotice error={error} />
-      {price && <Prices price={price} />}
+      {price && <PriceSummary price={price} />}
       <Anchor component={Link} href={`/admin/prices?open=${encodeURIComponent(printer.price)}`}>
         {say("printer.price.open")}
       </Anchor>
@@ -43,7 +43,7 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
   );
 }
 
-function Prices({ price }: { readonly price: PriceView }) {
+function PriceSummary({ price }: { readonly price: PriceView }) {
   const { say, money, language } = useWords();
   const { mono, color, sizes, duplex = 1000, sheet = 0, next } = price;
   return (
@@ -52,10 +52,10 @@ function Prices({ price }: { readonly price: PriceView }) {
         facts={[
           [say("admin.price.mono"), money(mono)],
           [say("admin.price.color"), money(color)],
-          [say("admin.price.a3"), `× ${showTimes(language, sizes.a3 ?? 1000)}`],
+          [say("admin.price.a3"), `× ${formatFactor(language, sizes.a3 ?? 1000)}`],
           ...(duplex === 1000
             ? []
-            : [[say("admin.price.duplex"), `× ${showTimes(language, duplex)}`] as const]),
+            : [[say("admin.price.duplex"), `× ${formatFactor(language, duplex)}`] as const]),
           ...(sheet === 0 ? [] : [[say("admin.price.sheet"), money(sheet)] as const]),
         ]}
       />

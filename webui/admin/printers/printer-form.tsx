@@ -1,37 +1,37 @@
-// Form for a printer. Its answer is shown at once.
+// Form that adds or edits a printer. After saving, it shows whether the printer responded.
 import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ComponentProps, useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { printerAddress } from "../../shared/names.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { toPrinterUri } from "../../shared/names.ts";
 import { useWords } from "../../shared/words.tsx";
-import { pricesAsked, queuesAsked } from "./queries.ts";
-import { FindPrinter } from "./find-printer.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
-import { isMute, MutePrinter } from "./mute-printer.tsx";
-import { Advanced } from "../parts/advanced.tsx";
-import { type NameAndTitle, TitledNameInput, TitleInput, titleOf } from "../parts/name-input.tsx";
-import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
-import { changedUse, HoursAndClearance, currentUse } from "./printer-hours.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
+import { PrinterSearch } from "./find-printer.tsx";
+import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
+import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
 import { SiteInput, useSite } from "./printer-site.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
-import { isTyped, type SnmpFields } from "./snmp-typed.ts";
+import { pricesQuery, queuesQuery } from "./queries.ts";
+import { isSnmpEdited, type SnmpFields } from "./snmp-fields.ts";
 
 interface Props {
   readonly printer?: PrinterView;
   readonly done?: (name: string) => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-function Price({
+function PriceProfileSelect({
   value,
   change,
 }: {
@@ -39,7 +39,7 @@ function Price({
   readonly change: (value: string | null) => void;
 }) {
   const { say } = useWords();
-  const { data: prices = [] } = useQuery(pricesAsked);
+  const { data: prices = [] } = useQuery(pricesQuery);
   return (
     <Select
       label={say("admin.printer.price")}
@@ -60,37 +60,37 @@ export function PrinterForm({ printer, done, anew }: Props) {
   const [uri, setUri] = useState(printer?.uri ?? "");
   const [price, setPrice] = useState<string | null>(printer?.price ?? null);
   const [comment, setComment] = useState(printer?.comment ?? "");
-  const [use, setUse] = useState(currentUse(printer));
+  const [usageRules, setUsageRules] = useState(usageRulesOf(printer));
   const [site, setSite] = useSite(printer);
-  const [known, setKnown] = useState(printer?.snmp);
+  const [savedSnmp, setSavedSnmp] = useState(printer?.snmp);
   const [snmp, setSnmp] = useState<SnmpFields>();
   const [accounting, setAccounting] = useState<AccountingFields>();
-  const joined = useQueueToJoin();
+  const queueChoice = useQueueToJoin();
   const [version, setVersion] = useState(printer?.version ?? 0);
-  const { mutate, data, error, isPending } = useAct(
-    async (seen: number) => {
-      const answer = await ask("PUT /api/v1/printers/{printer}", {
+  const { mutate, data, error, isPending } = useAction(
+    async (baseVersion: number) => {
+      const response = await callApi("PUT /api/v1/printers/{printer}", {
         params: { printer: naming.name },
         body: {
           uri,
-          title: titleOf(naming),
+          title: titleToStore(naming),
           comment,
-          version: seen,
+          version: baseVersion,
           ...(price === null ? {} : { price }),
-          ...changedUse(printer, use),
+          ...findChangedUsageRules(printer, usageRules),
           ...(site === (printer?.site ?? "") ? {} : { site }),
-          ...(snmp && isTyped(known, snmp) ? { snmp } : {}),
+          ...(snmp && isSnmpEdited(savedSnmp, snmp) ? { snmp } : {}),
           ...(accounting ? { accounting } : {}),
         },
       });
-      if (!printer) await joined.join(naming);
-      return answer;
+      if (!printer) await queueChoice.join(naming);
+      return response;
     },
-    (answer) => {
-      setVersion(answer.printer.version);
-      setKnown(answer.printer.snmp);
+    (response) => {
+      setVersion(response.printer.version);
+      setSavedSnmp(response.printer.snmp);
       setSnmp(undefined);
-      if (answer.sentence === undefined) done?.(naming.name);
+      if (response.sentence === undefined) done?.(naming.name);
     },
   );
   return (
@@ -101,7 +101,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
       }}
     >
       <Stack>
-        <Around
+        <NearbyPrinters
           printer={printer}
           chosen={uri}
           choose={(found) => {
@@ -109,19 +109,19 @@ export function PrinterForm({ printer, done, anew }: Props) {
             if (!printer) setNaming({ name: found.suggested, title: found.place ?? found.suggested });
           }}
         />
-        <Name isNew={!printer} naming={naming} change={setNaming} />
-        <Address uri={uri} change={setUri} />
-        {printer && isMute(printer) && <MutePrinter uri={uri} change={setUri} />}
+        <PrinterNameField isNew={!printer} naming={naming} change={setNaming} />
+        <UriField uri={uri} change={setUri} />
+        {printer && reportsNoCapabilities(printer) && <CapabilityFields uri={uri} change={setUri} />}
         <SiteInput site={site} change={setSite} />
-        {!printer && joined.may && <Joined {...joined} />}
-        <Advanced>
-          {!printer && <Price value={price} change={setPrice} />}
-          <Comment comment={comment} change={setComment} />
-          <HoursAndClearance {...use} change={setUse} />
+        {!printer && queueChoice.may && <QueueSelect {...queueChoice} />}
+        <AdvancedSection>
+          {!printer && <PriceProfileSelect value={price} change={setPrice} />}
+          <CommentField comment={comment} change={setComment} />
+          <HoursAndClearance {...usageRules} change={setUsageRules} />
           <PrinterAccounting saved={printer?.accounting} fields={accounting} change={setAccounting} />
-          <PrinterSnmp known={known} typed={snmp} type={setSnmp} />
-        </Advanced>
-        <ToldOrConflict
+          <PrinterSnmp known={savedSnmp} typed={snmp} type={setSnmp} />
+        </AdvancedSection>
+        <ProblemOrConflict
           error={error}
           fields={[
             { label: say("admin.printer.uri"), mine: uri, theirs: printer?.uri ?? "" },
@@ -132,7 +132,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
           keep={() => printer && mutate(printer.version)}
           take={() => anew?.()}
         />
-        {data && <PrinterAnswered {...data} />}
+        {data && <PrinterContactNotice {...data} />}
         <Group>
           <Button type="submit" loading={isPending}>
             {say(printer ? "admin.printer.save" : "admin.printers.add")}
@@ -143,8 +143,8 @@ export function PrinterForm({ printer, done, anew }: Props) {
   );
 }
 
-/** The name of its address never changes. */
-function Name({
+/** Name field. For an existing printer only the title can be edited, because its name is used in URLs. */
+function PrinterNameField({
   isNew,
   naming,
   change,
@@ -158,11 +158,14 @@ function Name({
   return <TitleInput value={naming.title} change={(title) => change({ ...naming, title })} />;
 }
 
-/** Printers around: for a new one, and for one that is lost: routers give addresses anew, and it appears there as one that is not added. */
-function Around({
+/**
+ * Offers the network search for a new printer, and for an unreachable one: if DHCP gave it a new address, it
+ * shows up as a printer that is not added yet.
+ */
+function NearbyPrinters({
   printer,
-  ...list
-}: ComponentProps<typeof FindPrinter> & { readonly printer: PrinterView | undefined }) {
+  ...searchProps
+}: ComponentProps<typeof PrinterSearch> & { readonly printer: PrinterView | undefined }) {
   const { say } = useWords();
   const isLost =
     printer?.state === "unreachable" &&
@@ -172,19 +175,22 @@ function Around({
   return (
     <>
       {printer && <Text>{say("admin.printer.lost")}</Text>}
-      <FindPrinter {...list} />
+      <PrinterSearch {...searchProps} />
     </>
   );
 }
 
-/** A new printer is of use once a queue names it: the house's own unless another is chosen; where there is none, one of its own. */
+/**
+ * Chooses the queue for a new printer, which is unusable without one: the default pull queue, or a new queue
+ * of its own if there are no queues yet.
+ */
 function useQueueToJoin() {
   const may = usePermissions()("queues.change");
-  const { data: queues } = useQuery(queuesAsked);
+  const { data: queues } = useQuery(queuesQuery);
   const [chosen, setQueue] = useState<string | null>();
   const pull = queues?.filter(({ mode }) => mode === "pull") ?? [];
-  const usual = pull.find((each) => each.default)?.name ?? (queues?.length === 0 ? ownQueue : null);
-  const value = chosen === undefined ? usual : chosen;
+  const defaultValue = pull.find((each) => each.default)?.name ?? (queues?.length === 0 ? ownQueue : null);
+  const value = chosen === undefined ? defaultValue : chosen;
   const join = async (printer: NameAndTitle): Promise<void> => {
     if (!may) return;
     const queue = pull.find(({ name }) => name === value);
@@ -194,10 +200,10 @@ function useQueueToJoin() {
   return { may, pull, value, setQueue, join };
 }
 
-/** No queue has an empty name. */
+/** Select value for "a queue of its own". It cannot clash, because no queue has an empty name. */
 const ownQueue = "";
 
-function Joined({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin>, "may">) {
+function QueueSelect({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin>, "may">) {
   const { say } = useWords();
   return (
     <Select
@@ -216,7 +222,7 @@ function Joined({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin
 }
 
 const joinQueue = ({ name, mode, printers }: QueueView, printer: string) =>
-  ask("PUT /api/v1/queues/{queue}", {
+  callApi("PUT /api/v1/queues/{queue}", {
     params: { queue: name },
     body: { mode, printers: [...new Set([...printers, printer])] },
   });
@@ -225,14 +231,14 @@ function addOwnQueue(printer: NameAndTitle, queues: readonly QueueView[]) {
   const isTaken = (name: string): boolean => queues.some((queue) => queue.name === name);
   let queue = printer.name;
   for (let n = 2; isTaken(queue); n++) queue = `${printer.name}-${n}`;
-  return ask("PUT /api/v1/queues/{queue}", {
+  return callApi("PUT /api/v1/queues/{queue}", {
     params: { queue },
-    body: { mode: "pull", printers: [printer.name], title: titleOf(printer), version: 0 },
+    body: { mode: "pull", printers: [printer.name], title: titleToStore(printer), version: 0 },
   });
 }
 
-/** Answer of the printer when it was set up, or its silence. */
-export function PrinterAnswered({
+/** Notice that says whether the printer responded when it was saved. */
+export function PrinterContactNotice({
   printer,
   reached,
   sentence,
@@ -245,7 +251,7 @@ export function PrinterAnswered({
       icon={reached ? <IconCircleCheck aria-hidden /> : <IconPlugConnectedX aria-hidden />}
     >
       {reached &&
-        (isMute(printer)
+        (reportsNoCapabilities(printer)
           ? `${say("mute.head")}.`
           : say("admin.printer.reached", { model: printer.makeModel ?? printer.name }))}{" "}
       {sentence}
@@ -253,7 +259,7 @@ export function PrinterAnswered({
   );
 }
 
-function Address({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
+function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
   const { say } = useWords();
   return (
     <TextInput
@@ -262,8 +268,8 @@ function Address({ uri, change }: { readonly uri: string; readonly change: (uri:
       placeholder="ipp://192.168.1.20/ipp/print"
       value={uri}
       onChange={(event) => change(event.currentTarget.value)}
-      onBlur={() => change(printerAddress(uri))}
-      onKeyDown={(event) => event.key === "Enter" && change(printerAddress(uri))}
+      onBlur={() => change(toPrinterUri(uri))}
+      onKeyDown={(event) => event.key === "Enter" && change(toPrinterUri(uri))}
       maxLength={1000}
       spellCheck={false}
       autoCapitalize="none"
@@ -274,7 +280,7 @@ function Address({ uri, change }: { readonly uri: string; readonly change: (uri:
   );
 }
 
-function Comment({
+function CommentField({
   comment,
   change,
 }: {

@@ -1,13 +1,13 @@
-// Groups of printers that one printer is in: access rights apply to them.
+// Field for the printer groups that a printer belongs to. Access rights can be set per group.
 import { TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";
+import { printersQuery } from "../parts/queries.ts";
 
 export function PrinterGroups({
   printer: { name, uri, version, groups = [] },
@@ -16,11 +16,11 @@ export function PrinterGroups({
 }) {
   const { say } = useWords();
   const mayChange = usePermissions()("printers.change");
-  const { data: printers = [] } = useQuery(printersAsked);
-  const { mutate, error, isPending } = useAct((changed: string[]) =>
-    ask("PUT /api/v1/printers/{printer}", {
+  const { data: printers = [] } = useQuery(printersQuery);
+  const { mutate, error, isPending } = useAction((newGroups: string[]) =>
+    callApi("PUT /api/v1/printers/{printer}", {
       params: { printer: name },
-      body: { uri, groups: changed, version },
+      body: { uri, groups: newGroups, version },
     }),
   );
   return (

@@ -5,17 +5,17 @@ import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labe
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
-/** `iso_a4_210x297mm` as "A4". */
-const sizeLabel = (media: string): string =>
+/** Formats a media name such as `iso_a4_210x297mm` as "A4". */
+const formatMediaSize = (media: string): string =>
   (media.split("_")[1] ?? media).replace(/^./, (letter) => letter.toUpperCase());
 
-/** Folded, for the lists can be long. */
+/** Lists a printer's options in a collapsed section, because the lists can be long. */
 export function PrinterOptions({ printer: { options, loaded = [] } }: { readonly printer: PrinterView }) {
   const { say, language } = useWords();
   if (options === undefined) return null;
   const trays = loaded.map(({ tray, media, paperType = "stationery" }) => {
     const paper = [
-      ...(media === undefined ? [] : [sizeLabel(media)]),
+      ...(media === undefined ? [] : [formatMediaSize(media)]),
       optionValueLabel(language, "paperType", paperType),
     ];
     return `${optionValueLabel(language, "tray", tray)} (${paper.join(", ")})`;

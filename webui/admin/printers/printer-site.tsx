@@ -1,32 +1,35 @@
-// Site of a printer: its field in the printer's form, and the printers on the page of a site.
+// Assigns printers to sites: the site field of the printer form, and the printer list on a site's page.
 import { Anchor, Group, Select, Table, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
 import { Allowed } from "../parts/permissions.tsx";
+import { printersQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
 import { UnitInput } from "../parts/unit-input.tsx";
-import { unitsAsked, unitTitle } from "../parts/unit-kinds.ts";
+import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 
-const useSites = () => useQuery(unitsAsked("site")).data?.units ?? [];
+const useSites = () => useQuery(unitsQuery("site")).data?.units ?? [];
 
-/** Keeps the site of a printer's form. A new printer gets the only site, where there is one: operators of one site see no other. */
+/**
+ * State of the printer form's site field. A new printer defaults to the only site if there is just one,
+ * because that site's operators see only its printers.
+ */
 export function useSite(printer: PrinterView | undefined) {
   const sites = useSites();
-  const [chosen, choose] = useState(printer?.site);
-  const usual = !printer && sites.length === 1 ? sites[0]?.name : undefined;
-  return [chosen ?? usual ?? "", choose] as const;
+  const [selected, setSelected] = useState(printer?.site);
+  const defaultSite = !printer && sites.length === 1 ? sites[0]?.name : undefined;
+  return [selected ?? defaultSite ?? "", setSelected] as const;
 }
 
-/** Left out where there is no site. */
+/** Site field, hidden if no sites are defined. */
 export function SiteInput({
   site,
   change,
@@ -39,18 +42,18 @@ export function SiteInput({
   );
 }
 
-/** Lists the printers of a site, with the way to add one. */
+/** Lists a site's printers, with a picker that adds another. */
 export function SitePrinters({ unit }: { readonly unit: UnitView }) {
   const { say, printerName } = useWords();
-  const { data: printers } = useQuery(printersAsked);
-  const here = printers?.filter(({ site }) => site === unit.name) ?? [];
+  const { data: printers } = useQuery(printersQuery);
+  const sitePrinters = printers?.filter(({ site }) => site === unit.name) ?? [];
   return (
     <Section title={say("admin.page.printers")}>
-      {printers && here.length === 0 && <Text>{say("site.printers.none")}</Text>}
-      {here.length > 0 && (
+      {printers && sitePrinters.length === 0 && <Text>{say("site.printers.none")}</Text>}
+      {sitePrinters.length > 0 && (
         <Table>
           <Table.Tbody>
-            {here.map(({ name, makeModel = "" }) => (
+            {sitePrinters.map(({ name, makeModel = "" }) => (
               <Table.Tr key={name}>
                 <Table.Td>
                   <Anchor component={Link} href={`/admin/printers?open=${encodeURIComponent(name)}`} fw={550}>
@@ -64,27 +67,33 @@ export function SitePrinters({ unit }: { readonly unit: UnitView }) {
         </Table>
       )}
       <Allowed to="printers.change">
-        <AddPrinter unit={unit} others={printers?.filter(({ site }) => site !== unit.name) ?? []} />
+        <AddPrinterSelect unit={unit} others={printers?.filter(({ site }) => site !== unit.name) ?? []} />
       </Allowed>
     </Section>
   );
 }
 
-const place = ({ name, uri }: PrinterView, site: string) =>
-  ask("PUT /api/v1/printers/{printer}", { params: { printer: name }, body: { uri, site } });
+const moveToSite = ({ name, uri }: PrinterView, site: string) =>
+  callApi("PUT /api/v1/printers/{printer}", { params: { printer: name }, body: { uri, site } });
 
-function AddPrinter({ unit, others }: { readonly unit: UnitView; readonly others: readonly PrinterView[] }) {
+function AddPrinterSelect({
+  unit,
+  others,
+}: {
+  readonly unit: UnitView;
+  readonly others: readonly PrinterView[];
+}) {
   const { say, printerName } = useWords();
-  const undo = useUndo();
-  const { mutate, error, isPending } = useAct(
+  const showToast = useToast();
+  const { mutate, error, isPending } = useAction(
     async (printer: PrinterView) => {
-      await place(printer, unit.name);
+      await moveToSite(printer, unit.name);
       return printer;
     },
     (printer) =>
-      undo({
+      showToast({
         sentence: say("site.printer.added", { printer: printerName(printer.name), site: unitTitle(unit) }),
-        undo: () => place(printer, printer.site ?? ""),
+        undo: () => moveToSite(printer, printer.site ?? ""),
       }),
   );
   if (others.length === 0) return null;

@@ -1,8 +1,8 @@
-// Form for a printer's own SNMP version 3 user. Its passwords are typed here and never shown again.
+// Fields for a printer's SNMPv3 user. Once saved, the passwords are never shown again.
 import { Button, Fieldset, Group, NativeSelect, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
-import type { SnmpAuthentication, SnmpFields } from "./snmp-typed.ts";
+import type { SnmpAuthentication, SnmpFields } from "./snmp-fields.ts";
 
 const authentications: readonly { readonly value: SnmpAuthentication; readonly label: string }[] = [
   { value: "sha256", label: "SHA-256" },
@@ -12,7 +12,7 @@ const authentications: readonly { readonly value: SnmpAuthentication; readonly l
 
 interface Props {
   readonly known: PrinterView["snmp"];
-  /** undefined: it stays as it is. */
+  /** The edited credentials, or undefined to keep the stored ones. */
   readonly typed: SnmpFields | undefined;
   readonly type: (typed: SnmpFields | undefined) => void;
 }
@@ -35,7 +35,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
     );
   }
   const { user, authentication, password, encryption } = typed;
-  const secret = { minLength: 8, maxLength: 64, autoComplete: "new-password" } as const;
+  const secretProps = { minLength: 8, maxLength: 64, autoComplete: "new-password" } as const;
   return (
     <Fieldset legend={say("admin.printer.snmp")}>
       <Stack gap="sm">
@@ -61,7 +61,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
           label={say("admin.printer.snmp.password")}
           value={password}
           onChange={(event) => type({ ...typed, password: event.currentTarget.value })}
-          {...secret}
+          {...secretProps}
         />
         <PasswordInput
           label={say("admin.printer.snmp.encryption")}
@@ -69,7 +69,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
           value={encryption}
           onChange={(event) => type({ ...typed, encryption: event.currentTarget.value })}
           disabled={password === ""}
-          {...secret}
+          {...secretProps}
         />
         <Group>
           <Button variant="subtle" size="compact-sm" onClick={() => type(undefined)}>

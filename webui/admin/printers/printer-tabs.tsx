@@ -4,17 +4,17 @@ import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Anew } from "../parts/conflict.tsx";
+import { PrinterRules } from "../limits/printer-rules.tsx";
 import { RightsTable } from "../limits/rights.tsx";
-import { RulesAt } from "../limits/rules-at.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { PrinterActs } from "./printer-acts.tsx";
+import { OpenPorts } from "./open-ports.tsx";
+import { PrinterActions } from "./printer-actions.tsx";
 import { PrinterCost } from "./printer-cost.tsx";
 import { PrinterForm } from "./printer-form.tsx";
 import { PrinterGroups } from "./printer-groups.tsx";
 import { PrinterQueues } from "./printer-queues.tsx";
-import { Unexplained } from "./unexplained.tsx";
-import { OpenPorts } from "./open-ports.tsx";
+import { UnexplainedPages } from "./unexplained.tsx";
 
 const tabs = ["general", "cost", "compatibility", "rights", "rules"] as const;
 type Tab = (typeof tabs)[number];
@@ -23,9 +23,9 @@ export function PrinterTabs({ printer, gone }: { readonly printer: PrinterView; 
   const { say } = useWords();
   const may = usePermissions();
   const [search, setSearch] = useSearchParams();
-  const here = tabs.find((tab) => tab === search.get("tab")) ?? "general";
+  const currentTab = tabs.find((tab) => tab === search.get("tab")) ?? "general";
   const panels: Readonly<Record<Tab, ReactNode>> = {
-    general: <General printer={printer} gone={gone} />,
+    general: <GeneralTab printer={printer} gone={gone} />,
     cost: <PrinterCost key={printer.price} printer={printer} />,
     compatibility: <PrinterQueues printer={printer} />,
     rights: (
@@ -34,31 +34,31 @@ export function PrinterTabs({ printer, gone }: { readonly printer: PrinterView; 
         <RightsTable printer={printer.name} />
       </>
     ),
-    rules: <RulesAt printer={printer.name} />,
+    rules: <PrinterRules printer={printer.name} />,
   };
-  const shown = tabs.filter(
+  const permittedTabs = tabs.filter(
     (tab) => tab === "general" || may(tab === "compatibility" ? "printers.change" : "prices.change"),
   );
-  const open = (tab: string | null): void =>
+  const openTab = (tab: string | null): void =>
     setSearch(
-      (before) => {
-        const after = new URLSearchParams(before);
-        if (tab === null || tab === "general") after.delete("tab");
-        else after.set("tab", tab);
-        return after;
+      (previous) => {
+        const params = new URLSearchParams(previous);
+        if (tab === null || tab === "general") params.delete("tab");
+        else params.set("tab", tab);
+        return params;
       },
       { replace: true },
     );
   return (
-    <Tabs value={here} onChange={open} keepMounted={false}>
+    <Tabs value={currentTab} onChange={openTab} keepMounted={false}>
       <Tabs.List mb="md">
-        {shown.map((tab) => (
+        {permittedTabs.map((tab) => (
           <Tabs.Tab key={tab} value={tab}>
             {say(`printer.tab.${tab}`)}
           </Tabs.Tab>
         ))}
       </Tabs.List>
-      {shown.map((tab) => (
+      {permittedTabs.map((tab) => (
         <Tabs.Panel key={tab} value={tab}>
           {panels[tab]}
         </Tabs.Panel>
@@ -67,16 +67,18 @@ export function PrinterTabs({ printer, gone }: { readonly printer: PrinterView; 
   );
 }
 
-function General({ printer, gone }: { readonly printer: PrinterView; readonly gone: () => void }) {
+function GeneralTab({ printer, gone }: { readonly printer: PrinterView; readonly gone: () => void }) {
   return (
     <>
       <Allowed to="printers.change">
-        <PrinterActs printer={printer} gone={gone} />
+        <PrinterActions printer={printer} gone={gone} />
       </Allowed>
       <OpenPorts printer={printer.name} />
-      <Unexplained printer={printer.name} />
+      <UnexplainedPages printer={printer.name} />
       <Allowed to="printers.change">
-        <Anew key={printer.name}>{(anew) => <PrinterForm printer={printer} anew={anew} />}</Anew>
+        <ReloadableForm key={printer.name}>
+          {(reload) => <PrinterForm printer={printer} anew={reload} />}
+        </ReloadableForm>
       </Allowed>
     </>
   );

@@ -1,12 +1,15 @@
-// Word for a printer's state, the same on every page.
+// Labels for printer states and terminal devices, shared by all pages.
 import { useCallback } from "react";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
 
-/** Returns the function that names a printer's state. `uri`: address of the printer, where it is at hand: some are only counted. */
-export function useWordOfPrinter(): (state: string, uri?: string) => string {
+/**
+ * Returns a function that labels a printer's state. Pass the `uri` if known, so that printers that are only
+ * counted get their own label.
+ */
+export function usePrinterStateLabel(): (state: string, uri?: string) => string {
   const { say } = useWords();
   return useCallback(
     (state, uri) =>
@@ -21,14 +24,17 @@ export function useWordOfPrinter(): (state: string, uri?: string) => string {
 
 const deviceKinds = ["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"] as const;
 
-/** Names a kind of device; an unknown keyword is shown as it is. */
-export function deviceWord({ say }: Pick<Words, "say">, kind: string): string {
+/** Returns the label for a kind of device. An unknown keyword is returned unchanged. */
+export function formatDeviceKind({ say }: Pick<Words, "say">, kind: string): string {
   const known = deviceKinds.find((each) => each === kind);
   return known ? say(`device.${known}`) : kind;
 }
 
-/** Devices of a terminal: reader, keypad, coin acceptor, screen. */
-export const terminalKinds = (words: Pick<Words, "say">, { devices, screens }: TerminalView): string[] => [
-  ...new Set(devices.map(({ kind }) => deviceWord(words, kind))),
+/** Lists the labels of a terminal's devices, such as reader, keypad, coin acceptor and screen. */
+export const listTerminalDevices = (
+  words: Pick<Words, "say">,
+  { devices, screens }: TerminalView,
+): string[] => [
+  ...new Set(devices.map(({ kind }) => formatDeviceKind(words, kind))),
   ...(screens > 0 ? [words.say("admin.terminal.screens", { n: screens })] : []),
 ];

@@ -1,8 +1,8 @@
-// Selects printers by their names: those of a queue, or those beside a terminal.
+// Multi-select for the printers of a queue or of a terminal.
 import { MultiSelect } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
+import { printersQuery } from "../parts/queries.ts";
 
 interface Props {
   readonly hint: string;
@@ -13,7 +13,7 @@ interface Props {
 
 export function PrintersSelect({ hint, most, printers, change }: Props) {
   const { say, printerName } = useWords();
-  const { data: all = [] } = useQuery(printersAsked);
+  const { data: all = [] } = useQuery(printersQuery);
   return (
     <MultiSelect
       label={say("admin.page.printers")}

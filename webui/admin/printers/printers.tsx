@@ -1,58 +1,58 @@
-// Page of printers: model, place, price, queues.
+// Printers page: lists each printer with its model, location, price and queues.
 import { Anchor, Button, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
+import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { reasonSentence } from "../../../daemon/words/reasons.ts";
-import { State, toneOfPrinter } from "../../shared/states.tsx";
+import { StatusBadge, toneOfPrinter } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { printersAsked, statusAsked, terminalsAsked } from "../parts/queries.ts";
-import { pricesAsked, queuesAsked } from "./queries.ts";
-import { NewPrinters } from "./new-printers.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { PrinterForm } from "./printer-form.tsx";
-import { Lowest, lowestOf, suppliesText } from "./supplies.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { printersQuery, statusQuery, terminalsQuery } from "../parts/queries.ts";
+import { NewPrintersNotice } from "./new-printers.tsx";
+import { PrinterForm } from "./printer-form.tsx";
 import { PrinterTabs } from "./printer-tabs.tsx";
-import { terminalKinds, useWordOfPrinter } from "./printer-words.ts";
+import { listTerminalDevices, usePrinterStateLabel } from "./printer-words.ts";
+import { pricesQuery, queuesQuery } from "./queries.ts";
+import { findLowestSupply, formatSupplies, LowestSupply } from "./supplies.tsx";
 
-export function Printers() {
+export function PrintersPage() {
   const words = useWords();
   const { say } = words;
-  const wordOf = useWordOfPrinter();
-  const { data: printers, error, refetch } = useQuery(printersAsked);
-  const { data: prices } = useQuery(pricesAsked);
-  const { data: queues } = useQuery(queuesAsked);
-  const { data: terminals } = useQuery(terminalsAsked);
-  const computer = useQuery(statusAsked).data?.name ?? "";
-  const beside = useBeside();
-  const { addressOf } = beside;
+  const describeState = usePrinterStateLabel();
+  const { data: printers, error, refetch } = useQuery(printersQuery);
+  const { data: prices } = useQuery(pricesQuery);
+  const { data: queues } = useQuery(queuesQuery);
+  const { data: terminals } = useQuery(terminalsQuery);
+  const computer = useQuery(statusQuery).data?.name ?? "";
+  const aside = useAside();
+  const { addressOf } = aside;
   const columns = useMemo(
-    () => columnsIn({ words, wordOf, prices, queues, terminals, computer, addressOf }),
-    [words, wordOf, prices, queues, terminals, computer, addressOf],
+    () => buildColumns({ words, wordOf: describeState, prices, queues, terminals, computer, addressOf }),
+    [words, describeState, prices, queues, terminals, computer, addressOf],
   );
-  const chosen = printers?.find(({ name }) => name === beside.open);
-  if (error && !printers) return <Failed error={error} again={() => void refetch()} />;
-  const add = (
+  const selected = printers?.find(({ name }) => name === aside.open);
+  if (error && !printers) return <LoadError error={error} again={() => void refetch()} />;
+  const addButton = (
     <Allowed to="printers.change">
-      <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+      <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
         {say("admin.printers.add")}
       </Button>
     </Allowed>
   );
   return (
     <>
-      <PageHead title={say("admin.page.printers")}>{add}</PageHead>
+      <PageHead title={say("admin.page.printers")}>{addButton}</PageHead>
       <Allowed to="printers.change">
-        <NewPrinters />
+        <NewPrintersNotice />
       </Allowed>
       <DataTable
         name={say("admin.page.printers")}
@@ -62,33 +62,33 @@ export function Printers() {
         isUrgent={({ state }) => toneOfPrinter(state) === "needs"}
         empty={{ title: say("admin.printers.none"), hint: say("admin.printers.none.hint") }}
       />
-      <Aside title={say("admin.printers.add")} opened={beside.adding} close={beside.close}>
-        <PrinterForm done={beside.show} />
+      <Aside title={say("admin.printers.add")} opened={aside.adding} close={aside.close}>
+        <PrinterForm done={aside.show} />
       </Aside>
       <Aside
-        title={chosen?.title ?? chosen?.name ?? ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
         size={640}
       >
-        {chosen && <PrinterTabs key={chosen.name} printer={chosen} gone={beside.close} />}
+        {selected && <PrinterTabs key={selected.name} printer={selected} gone={aside.close} />}
       </Aside>
     </>
   );
 }
 
-interface PrinterWords {
+interface ColumnContext {
   readonly words: Words;
   readonly wordOf: (state: string, uri: string) => string;
   readonly prices: readonly PriceView[] | undefined;
   readonly queues: readonly QueueView[] | undefined;
   readonly terminals: readonly TerminalView[] | undefined;
-  /** Name of the box that the printer is beside. */
+  /** Name of the box that the printer is attached to. */
   readonly computer: string;
   readonly addressOf: AsideControls["addressOf"];
 }
 
-function columnsIn({
+function buildColumns({
   words,
   wordOf,
   prices = [],
@@ -96,17 +96,18 @@ function columnsIn({
   terminals = [],
   computer,
   addressOf,
-}: PrinterWords): Column<PrinterView>[] {
+}: ColumnContext): Column<PrinterView>[] {
   const { say, money, language } = words;
   const costOf = ({ price }: PrinterView): PriceView | undefined => prices.find(({ name }) => name === price);
-  const namesOf = (all: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
-    all
+  const namesOf = (items: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
+    items
       .filter(({ printers }) => printers.includes(name))
-      .map((one) => ("title" in one ? one.title : undefined) ?? one.name)
+      .map((item) => ("title" in item ? item.title : undefined) ?? item.name)
       .join(", ");
   const reasonsOf = ({ reasons }: PrinterView): string =>
     reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ");
-  // Columns for the morning's questions come first: a desk shows no more than half of the table.
+  // The columns needed for a daily check come first, because a desktop screen shows only about half of the
+  // table.
   return [
     {
       key: "name",
@@ -125,7 +126,9 @@ function columnsIn({
         [wordOf(printer.state, printer.uri), reasonsOf(printer)].filter((part) => part !== "").join(", "),
       show: (printer) => (
         <div>
-          <State tone={toneOfPrinter(printer.state, printer.uri)}>{wordOf(printer.state, printer.uri)}</State>
+          <StatusBadge tone={toneOfPrinter(printer.state, printer.uri)}>
+            {wordOf(printer.state, printer.uri)}
+          </StatusBadge>
           {printer.state === "stopped" && (
             <Text size="sm" c="dimmed">
               {reasonsOf(printer)}
@@ -137,9 +140,9 @@ function columnsIn({
     {
       key: "supplies",
       head: say("supplies.head"),
-      text: (printer) => suppliesText(words, printer),
-      sort: (printer) => lowestOf(printer)?.level ?? 101,
-      show: (printer) => <Lowest printer={printer} />,
+      text: (printer) => formatSupplies(words, printer),
+      sort: (printer) => findLowestSupply(printer)?.level ?? 101,
+      show: (printer) => <LowestSupply printer={printer} />,
     },
     { key: "model", head: say("admin.printer.model"), text: ({ makeModel = "" }) => makeModel },
     { key: "comment", head: say("admin.printer.comment"), text: ({ comment = "" }) => comment },
@@ -160,7 +163,7 @@ function columnsIn({
                 {`${money(cost.mono)} / ${money(cost.color)}`}
               </Text>
             ) : (
-              <State tone="needs">{say("admin.printer.no-price")}</State>
+              <StatusBadge tone="needs">{say("admin.printer.no-price")}</StatusBadge>
             )}
             <Text size="sm" c="dimmed">
               {printer.price}
@@ -195,7 +198,7 @@ function columnsIn({
           ...new Set(
             terminals
               .filter(({ printers }) => printers.includes(name))
-              .flatMap((one) => terminalKinds(words, one)),
+              .flatMap((item) => listTerminalDevices(words, item)),
           ),
         ].join(", "),
     },

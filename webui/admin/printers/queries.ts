@@ -1,14 +1,14 @@
 // Queries about queues and prices.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 
-export const queuesAsked = queryOptions({
+export const queuesQuery = queryOptions({
   queryKey: ["queues"],
-  queryFn: () => ask("GET /api/v1/queues"),
+  queryFn: () => callApi("GET /api/v1/queues"),
   select: ({ queues }) => queues,
 });
-export const pricesAsked = queryOptions({
+export const pricesQuery = queryOptions({
   queryKey: ["prices"],
-  queryFn: () => ask("GET /api/v1/prices"),
+  queryFn: () => callApi("GET /api/v1/prices"),
   select: ({ prices }) => prices,
 });

@@ -1,11 +1,11 @@
-// A queue's default options in its form: colour, sides, and whatever its printers have.
+// Fields for a queue's default print options: colour, sides, and any other options that its printers support.
 import { Accordion, Select, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { QueueDefaultsView } from "../../../daemon/features/printers/routes/print-options.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { OptionSelect } from "../../shared/option-select.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { printersAsked } from "../parts/queries.ts";
+import { printersQuery } from "../parts/queries.ts";
 import { collectOptions, type OptionName, unsetValue } from "./print-options.ts";
 
 const sidesKeys = {
@@ -14,7 +14,7 @@ const sidesKeys = {
   "two-sided-short-edge": "portal.two-sided-short",
 } as const;
 
-/** Names the defaults that are set; empty where none is. */
+/** Lists the defaults that are set, or returns "" if there are none. */
 export const describeDefaults = (
   { say, language }: Words,
   { color, sides = "one-sided", options = {} }: QueueDefaultsView = {},
@@ -32,7 +32,7 @@ interface Props {
   readonly onChange: (defaults: QueueDefaultsView) => void;
 }
 
-/** Folded, with the defaults that are set in its heading. */
+/** Collapsed section whose heading summarises the defaults that are set. */
 export function QueueDefaults(props: Props) {
   const words = useWords();
   return (
@@ -55,10 +55,10 @@ export function QueueDefaults(props: Props) {
 
 function DefaultsFields({ printers, defaults, onChange }: Props) {
   const { say } = useWords();
-  const { data: allPrinters = [] } = useQuery(printersAsked);
+  const { data: allPrinters = [] } = useQuery(printersQuery);
   const available = collectOptions(allPrinters.filter(({ name }) => printers.includes(name)));
   const { color, sides, options = {} } = defaults;
-  // A default that no printer has any longer stays in sight, so that it can be removed.
+  // Keep showing a default that no printer supports any more, so that it can be removed.
   const names = [...new Set([...available.keys(), ...(Object.keys(options) as OptionName[])])];
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>

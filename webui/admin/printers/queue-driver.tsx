@@ -1,11 +1,12 @@
-// Part of a queue's form: whether the files of drivers are converted or passed on, and what passing them on risks. And the overruns.
+// Queue form fields that choose whether driver output is converted or passed through, with the risks of
+// passing it through; also the list of overruns.
 import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -28,17 +29,20 @@ export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
   driver: queue?.driver ?? { name: "", language: "application/postscript", printers: [] },
 });
 
-/** The fields to save. An unchanged choice has none: saving a driver ties it to the models that stand there now. */
+/**
+ * Returns the fields to save, or none if the choice is unchanged, because saving a driver ties it to the
+ * printers' current models.
+ */
 export function driverFieldsOf(
   choice: DriverChoice,
   queue: QueueView | undefined,
   printers: readonly string[],
 ) {
   if (JSON.stringify(choice) === JSON.stringify(driverChoiceOf(queue))) return {};
-  const tied = choice.driver.printers.filter((name) => printers.includes(name));
+  const driverPrinters = choice.driver.printers.filter((name) => printers.includes(name));
   return {
     raw: choice.kind === "raw",
-    driver: choice.kind === "driver" && { ...choice.driver, printers: tied },
+    driver: choice.kind === "driver" && { ...choice.driver, printers: driverPrinters },
   };
 }
 
@@ -49,7 +53,7 @@ interface Props {
   readonly printers: string[];
 }
 
-export function DriverFiles({ value: { kind, driver }, change, printers }: Props) {
+export function DriverFields({ value: { kind, driver }, change, printers }: Props) {
   const { say, printerName } = useWords();
   const choose = (chosen: string): void =>
     change({
@@ -104,15 +108,18 @@ export function DriverFiles({ value: { kind, driver }, change, printers }: Props
   );
 }
 
-/** Originals of which a printer counted more than the box. Nothing is shown while there are none. */
+/**
+ * Lists passed-through jobs for which the printer counted more pages than the box did. Renders nothing if
+ * there are none.
+ */
 export function Overruns() {
   const { say, printerName } = useWords();
   const { data, refetch } = useQuery({
     queryKey: ["queues", "overruns"],
-    queryFn: () => ask("GET /api/v1/overruns"),
+    queryFn: () => callApi("GET /api/v1/overruns"),
   });
-  const { mutate, error } = useAct(
-    (job: string) => ask("DELETE /api/v1/overruns/{job}", { params: { job } }),
+  const { mutate, error } = useAction(
+    (job: string) => callApi("DELETE /api/v1/overruns/{job}", { params: { job } }),
     () => void refetch(),
   );
   if (!data?.overruns.length) return null;

@@ -1,30 +1,30 @@
-// Form for a queue: when jobs print, where, and how sure the box must be of their senders.
+// Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
 import { Button, Group, Radio, Select, Stack, Switch } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { type Field, ToldOrConflict } from "../parts/conflict.tsx";
-import { Advanced } from "../parts/advanced.tsx";
-import { TitledNameInput, TitleInput, titleOf } from "../parts/name-input.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { type ConflictField, ProblemOrConflict } from "../parts/conflict.tsx";
+import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
-import { DriverFiles, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
-import { Senders } from "./queue-senders.tsx";
-import { Remove } from "../parts/remove.tsx";
+import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
+import { SenderFields } from "./queue-senders.tsx";
 
-export const modes = ["pull", "direct", "tracked"] as const;
+export const queueModes = ["pull", "direct", "tracked"] as const;
 
 interface Props {
   readonly queue?: QueueView;
-  /** The first queue is the one printing to the box itself arrives in. */
+  /** This is the first queue, so it starts as the default queue, which receives jobs that name no queue. */
   readonly first?: boolean;
   readonly done: () => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
@@ -48,14 +48,14 @@ export const putQueue = (
       readonly driver?: QueueDriverView | false;
     },
 ) =>
-  ask("PUT /api/v1/queues/{queue}", {
+  callApi("PUT /api/v1/queues/{queue}", {
     params: { queue: queue.name },
     body: {
       mode: queue.mode,
       printers: queue.printers,
       least: queue.least,
       makeDefault: queue.default,
-      ...defined({
+      ...omitUndefined({
         title: queue.title,
         trustedComputers: queue.trustedComputers,
         release: queue.release,
@@ -70,8 +70,11 @@ export const putQueue = (
     },
   });
 
-/** The queue for computers that name none. Another takes its place only when it is chosen there. */
-function Default(props: {
+/**
+ * Switch that makes this the default queue, for jobs that name none. It cannot be turned off, only turned on
+ * for another queue.
+ */
+function DefaultQueueSwitch(props: {
   readonly checked: boolean;
   readonly change: (checked: boolean) => void;
   readonly isAlready: boolean;
@@ -96,17 +99,35 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
   const [mode, setMode] = useState<QueueView["mode"]>(queue?.mode ?? "pull");
   const [release, setRelease] = useState<QueueView["release"]>(queue?.release ?? "manual");
   const [printers, setPrinters] = useState(queue?.printers ?? []);
-  const [least, setLeast] = useState<QueueView["least"]>(queue?.least ?? "named");
+  const [minStrength, setMinStrength] = useState<QueueView["least"]>(queue?.least ?? "named");
   const [trustedComputers, setTrusted] = useState(queue?.trustedComputers ?? []);
   const [isDefault, setDefault] = useState(queue?.default ?? first);
   const [closed, setClosed] = useState(queue?.closed ?? false);
   const [paused, setPaused] = useState(queue?.paused ?? false);
   const [defaults, setDefaults] = useState(queue?.defaults ?? {});
-  const [files, setFiles] = useState(driverChoiceOf(queue));
-  const { mutate, error, isPending } = useAct((seen: number) => {
-    const people = { name: naming.name, title: titleOf(naming), least, trustedComputers };
-    const printing = { mode, release, printers, defaults, ...driverFieldsOf(files, queue, printers) };
-    return putQueue({ ...people, ...printing, default: isDefault, closed, paused, version: seen });
+  const [driverChoice, setDriverChoice] = useState(driverChoiceOf(queue));
+  const { mutate, error, isPending } = useAction((baseVersion: number) => {
+    const accessFields = {
+      name: naming.name,
+      title: titleToStore(naming),
+      least: minStrength,
+      trustedComputers,
+    };
+    const printingFields = {
+      mode,
+      release,
+      printers,
+      defaults,
+      ...driverFieldsOf(driverChoice, queue, printers),
+    };
+    return putQueue({
+      ...accessFields,
+      ...printingFields,
+      default: isDefault,
+      closed,
+      paused,
+      version: baseVersion,
+    });
   }, done);
   const [version] = useState(queue?.version ?? 0);
   return (
@@ -119,31 +140,42 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
       <Stack>
         {queue ? (
           <>
-            <Copied label={say("admin.queue.uri")} value={queue.uri} />
+            <CopyField label={say("admin.queue.uri")} value={queue.uri} />
             <TitleInput value={naming.title} change={(title) => setNaming({ ...naming, title })} />
           </>
         ) : (
           <TitledNameInput value={naming} change={setNaming} hint={say("place.title.hint")} />
         )}
-        <Mode mode={mode} change={setMode} atCard={<AtCard release={release} change={setRelease} />} />
+        <ModeField
+          mode={mode}
+          change={setMode}
+          atCard={<ReleaseModeSelect release={release} change={setRelease} />}
+        />
         <PrintersSelect
           hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
           most={64}
           printers={printers}
           change={setPrinters}
         />
-        <Senders least={least} setLeast={setLeast} trusted={trustedComputers} setTrusted={setTrusted} />
+        <SenderFields
+          least={minStrength}
+          setLeast={setMinStrength}
+          trusted={trustedComputers}
+          setTrusted={setTrusted}
+        />
         <QueueDefaults printers={printers} defaults={defaults} onChange={setDefaults} />
-        <Advanced>
-          <Default checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />
-          <DriverFiles value={files} change={setFiles} printers={printers} />
-        </Advanced>
-        {queue && <Standing closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />}
-        <ToldOrConflict
+        <AdvancedSection>
+          <DefaultQueueSwitch checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />
+          <DriverFields value={driverChoice} change={setDriverChoice} printers={printers} />
+        </AdvancedSection>
+        {queue && (
+          <QueueStateSwitches closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />
+        )}
+        <ProblemOrConflict
           error={error}
           fields={compareQueues(
             words,
-            { mode, release, printers, least, trustedComputers, title: naming.title, defaults },
+            { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
             queue,
           )}
           keep={() => queue && mutate(queue.version)}
@@ -153,7 +185,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
           <Button type="submit" loading={isPending} disabled={printers.length === 0}>
             {say(queue ? "page.save" : "admin.queues.add")}
           </Button>
-          {queue && <RemoveQueue queue={queue} done={done} />}
+          {queue && <RemoveQueueButton queue={queue} done={done} />}
         </Group>
       </Stack>
     </form>
@@ -165,10 +197,14 @@ type ComparedQueue = Pick<
   "mode" | "release" | "printers" | "least" | "trustedComputers" | "title" | "defaults"
 >;
 
-/** Lists the form's values beside those that the box has by now. */
-function compareQueues(words: Words, mine: ComparedQueue, theirs: ComparedQueue | undefined): Field[] {
+/** Pairs the form's values with those now stored on the box, for the conflict notice. */
+function compareQueues(
+  words: Words,
+  mine: ComparedQueue,
+  theirs: ComparedQueue | undefined,
+): ConflictField[] {
   const { say } = words;
-  const field = (label: string, show: (queue: ComparedQueue) => string): Field => ({
+  const field = (label: string, show: (queue: ComparedQueue) => string): ConflictField => ({
     label,
     mine: show(mine),
     theirs: theirs ? show(theirs) : "",
@@ -191,7 +227,7 @@ interface QueueStateProps {
   readonly setPaused: (paused: boolean) => void;
 }
 
-function Standing({ closed, setClosed, paused, setPaused }: QueueStateProps) {
+function QueueStateSwitches({ closed, setClosed, paused, setPaused }: QueueStateProps) {
   const { say } = useWords();
   return (
     <>
@@ -210,24 +246,24 @@ function Standing({ closed, setClosed, paused, setPaused }: QueueStateProps) {
   );
 }
 
-interface ModeProps {
+interface ModeFieldProps {
   readonly mode: QueueView["mode"];
   readonly change: (mode: QueueView["mode"]) => void;
-  /** Shown where a card is needed. */
+  /** Extra fields, shown only in pull mode, where a card releases the jobs. */
   readonly atCard: ReactNode;
 }
 
-function Mode({ mode, change, atCard }: ModeProps) {
+function ModeField({ mode, change, atCard }: ModeFieldProps) {
   const { say } = useWords();
   return (
     <>
       <Radio.Group
         label={say("admin.queue.mode")}
         value={mode}
-        onChange={(value) => change(modes.find((each) => each === value) ?? mode)}
+        onChange={(value) => change(queueModes.find((each) => each === value) ?? mode)}
       >
         <Stack gap="xs" mt={4}>
-          {modes.map((each) => (
+          {queueModes.map((each) => (
             <Radio
               key={each}
               value={each}
@@ -242,8 +278,8 @@ function Mode({ mode, change, atCard }: ModeProps) {
   );
 }
 
-/** Effect of a card for people who did not choose it themselves. */
-function AtCard({
+/** Chooses what a card does (manual or automatic release) for users who have no preference of their own. */
+function ReleaseModeSelect({
   release,
   change,
 }: {
@@ -265,13 +301,13 @@ function AtCard({
   );
 }
 
-function RemoveQueue({ queue, done }: { readonly queue: QueueView; readonly done: () => void }) {
+function RemoveQueueButton({ queue, done }: { readonly queue: QueueView; readonly done: () => void }) {
   const { say } = useWords();
-  const { version: _gone, ...back } = queue;
+  const { version: _version, ...restored } = queue;
   return (
-    <Remove
-      act={() => ask("DELETE /api/v1/queues/{queue}", { params: { queue: queue.name } })}
-      back={() => putQueue(back)}
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/queues/{queue}", { params: { queue: queue.name } })}
+      back={() => putQueue(restored)}
       sentence={say("admin.queue.removed", { name: queue.name })}
       done={done}
     />

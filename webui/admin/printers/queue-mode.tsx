@@ -1,22 +1,22 @@
-// Switches a queue's mode in its list with one click, and back with another.
+// Control in the queue list that switches a queue's mode with one click and offers an undo.
 import { SegmentedControl, Text } from "@mantine/core";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { useAct } from "../../shared/act.ts";
+import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useUndo } from "../../shared/undo.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { modes, putQueue } from "./queue-form.tsx";
+import { putQueue, queueModes } from "./queue-form.tsx";
 
-export function QueueMode({ queue }: { readonly queue: QueueView }) {
+export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
   const { say } = useWords();
-  const undo = useUndo();
-  const { version: _seen, ...before } = queue;
-  const { mutate, error, isPending, variables } = useAct(
+  const showToast = useToast();
+  const { version: _version, ...previous } = queue;
+  const { mutate, error, isPending, variables } = useAction(
     (mode: QueueView["mode"]) => putQueue({ ...queue, mode }),
-    (_answer, mode) =>
-      undo({
+    (_response, mode) =>
+      showToast({
         sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }),
-        undo: () => putQueue(before),
+        undo: () => putQueue(previous),
       }),
   );
   const mode = (isPending && variables) || queue.mode;
@@ -28,8 +28,8 @@ export function QueueMode({ queue }: { readonly queue: QueueView }) {
         aria-label={say("admin.queue.mode.of", { name: queue.name })}
         value={mode}
         disabled={isPending}
-        data={modes.map((value) => ({ value, label: say(`mode.${value}`) }))}
-        onChange={(value) => mutate(modes.find((each) => each === value) ?? mode)}
+        data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
+        onChange={(value) => mutate(queueModes.find((each) => each === value) ?? mode)}
       />
       <Text size="sm" c="dimmed" mt={4}>
         {say(`admin.queue.mode.${mode}`)} {isPool && say("admin.queue.mode.shared")}

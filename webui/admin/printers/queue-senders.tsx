@@ -1,4 +1,5 @@
-// Choice of who can print to a queue, and of the computers whose users have nothing to confirm.
+// Fields that set who can print to a queue, and the trusted computers whose users need not confirm their
+// identity.
 import { Radio, Stack, TagsInput } from "@mantine/core";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -8,24 +9,27 @@ const choices = ["named", "bound", "proven"] as const satisfies readonly Identit
 
 interface Props {
   readonly least: IdentityNeeded;
-  readonly setLeast: (least: IdentityNeeded) => void;
+  readonly setLeast: (minStrength: IdentityNeeded) => void;
   readonly trusted: string[];
   readonly setTrusted: (trusted: string[]) => void;
 }
 
-/** Fields for a queue's least strength and its trusted computers. "none" is offered only while it is the value. */
-export function Senders({ least, setLeast, trusted, setTrusted }: Props) {
+/**
+ * Fields for how reliably a sender must be identified, and for the trusted computers. "none" is offered only
+ * if it is the current value.
+ */
+export function SenderFields({ least: minStrength, setLeast, trusted, setTrusted }: Props) {
   const { say } = useWords();
-  const all: readonly IdentityNeeded[] = least === "none" ? ["none", ...choices] : choices;
+  const options: readonly IdentityNeeded[] = minStrength === "none" ? ["none", ...choices] : choices;
   return (
     <>
       <Radio.Group
         label={say("queue.who")}
-        value={least}
-        onChange={(value) => setLeast(all.find((each) => each === value) ?? least)}
+        value={minStrength}
+        onChange={(value) => setLeast(options.find((each) => each === value) ?? minStrength)}
       >
         <Stack gap="xs" mt={4}>
-          {all.map((each) => (
+          {options.map((each) => (
             <Radio
               key={each}
               value={each}
@@ -51,8 +55,11 @@ export function Senders({ least, setLeast, trusted, setTrusted }: Props) {
   );
 }
 
-/** Says who can print to a queue, and that it also trusts computers where it does. */
-export const sendersOf = ({ say }: Words, { least, trustedComputers }: QueueView): string => {
-  const who = say(`queue.who.${least}`);
-  return trustedComputers.length === 0 ? who : say("queue.trusted.also", { who });
+/** Describes who can print to a queue, and mentions trusted computers if there are any. */
+export const describeSenders = (
+  { say }: Words,
+  { least: minStrength, trustedComputers }: QueueView,
+): string => {
+  const label = say(`queue.who.${minStrength}`);
+  return trustedComputers.length === 0 ? label : say("queue.trusted.also", { who: label });
 };

@@ -1,43 +1,43 @@
-// Page of queues: the addresses that users print to, and their modes.
+// Queues page: lists the queues with their modes and the URIs that users print to.
 import { Anchor, Badge, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck, IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { queuesAsked } from "./queries.ts";
-import { Anew } from "../parts/conflict.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { queuesQuery } from "./queries.ts";
 import { Overruns } from "./queue-driver.tsx";
 import { QueueForm } from "./queue-form.tsx";
-import { QueueMode } from "./queue-mode.tsx";
-import { sendersOf } from "./queue-senders.tsx";
+import { QueueModeSwitch } from "./queue-mode.tsx";
+import { describeSenders } from "./queue-senders.tsx";
 
-export function Queues() {
+export function QueuesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: queues, error, refetch } = useQuery(queuesAsked);
-  const beside = useBeside();
-  const [zone, setZone] = useState(false);
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = queues?.find(({ name }) => name === beside.open);
-  if (error && !queues) return <Failed error={error} again={() => void refetch()} />;
+  const { data: queues, error, refetch } = useQuery(queuesQuery);
+  const aside = useAside();
+  const [isZoneOpen, setZoneOpen] = useState(false);
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = queues?.find(({ name }) => name === aside.open);
+  if (error && !queues) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.queues")} hint={say("admin.queues.hint")}>
         <Group gap="sm">
-          <Button variant="default" onClick={() => setZone(true)}>
+          <Button variant="default" onClick={() => setZoneOpen(true)}>
             {say("admin.queues.zone")}
           </Button>
-          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
             {say("admin.queues.add")}
           </Button>
         </Group>
@@ -50,31 +50,35 @@ export function Queues() {
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: say("admin.queues.none.hint") }}
       />
-      <Aside title={say("admin.queues.zone")} opened={zone} close={() => setZone(false)} size={720}>
-        <Zone />
+      <Aside title={say("admin.queues.zone")} opened={isZoneOpen} close={() => setZoneOpen(false)} size={720}>
+        <DnsZone />
       </Aside>
-      <Aside title={say("admin.queues.add")} opened={beside.adding} close={beside.close}>
-        {queues && <QueueForm first={queues.length === 0} done={beside.close} />}
+      <Aside title={say("admin.queues.add")} opened={aside.adding} close={aside.close}>
+        {queues && <QueueForm first={queues.length === 0} done={aside.close} />}
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && (
-          <Anew key={chosen.name}>
-            {(anew) => <QueueForm queue={chosen} done={beside.close} anew={anew} />}
-          </Anew>
+      <Aside
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
+      >
+        {selected && (
+          <ReloadableForm key={selected.name}>
+            {(reload) => <QueueForm queue={selected} done={aside.close} anew={reload} />}
+          </ReloadableForm>
         )}
       </Aside>
     </>
   );
 }
 
-/** Records for name servers, by which devices of other networks find the queues. */
-function Zone() {
+/** Shows the DNS records that let devices on other networks discover the queues. */
+function DnsZone() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["queues", "zone"],
-    queryFn: () => ask("GET /api/v1/queues/zone"),
+    queryFn: () => callApi("GET /api/v1/queues/zone"),
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <Stack>
       <Text>{say("admin.queues.zone.hint")}</Text>
@@ -83,7 +87,7 @@ function Zone() {
           <Text>{say("admin.queues.zone.none")}</Text>
         ) : (
           <>
-            <Copied label={say("admin.queues.zone.lines")} value={data.zone} long />
+            <CopyField label={say("admin.queues.zone.lines")} value={data.zone} long />
             <ZoneCheck />
           </>
         ))}
@@ -91,12 +95,12 @@ function Zone() {
   );
 }
 
-/** Checks the DNS zone at this network's name server, when the administrator presses its button. */
+/** Form that checks whether this network's name server serves those DNS records. */
 function ZoneCheck() {
   const { say } = useWords();
   const [domain, setDomain] = useState("");
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => ask("POST /api/v1/queues/zone/check", { body: { domain } }),
+    mutationFn: () => callApi("POST /api/v1/queues/zone/check", { body: { domain } }),
   });
   return (
     <form
@@ -138,7 +142,7 @@ function ZoneCheck() {
   );
 }
 
-function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<QueueView>[] {
+function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Column<QueueView>[] {
   const { say, printerName } = words;
   return [
     {
@@ -182,14 +186,14 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
       key: "mode",
       head: say("admin.queue.mode"),
       text: ({ mode }) => `${say(`mode.${mode}`)} ${say(`admin.queue.mode.${mode}`)}`,
-      show: (queue) => <QueueMode queue={queue} />,
+      show: (queue) => <QueueModeSwitch queue={queue} />,
     },
     {
       key: "printers",
       head: say("admin.page.printers"),
       text: ({ printers }) => printers.map(printerName).join(", "),
     },
-    { key: "who", head: say("queue.who"), text: (queue) => sendersOf(words, queue) },
+    { key: "who", head: say("queue.who"), text: (queue) => describeSenders(words, queue) },
     { key: "uri", head: say("admin.queue.uri"), text: ({ uri }) => uri, spare: true },
   ];
 }

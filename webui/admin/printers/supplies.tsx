@@ -1,9 +1,10 @@
-// Toner, ink, waste box and paper of a printer: a bar for each, its level in figures, and a word for low ones.
+// Shows a printer's toner, ink, waste box and paper levels as bars with figures, and flags those that are
+// low.
 import { Group, Stack, Text, Title } from "@mantine/core";
 import type { PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printers.ts";
 import { paperLevelText, trayName } from "../../../daemon/words/paper-levels.ts";
 import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./supplies.module.css";
 
@@ -19,14 +20,14 @@ export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
       <Stack gap="xs">
         {supplies.map((supply, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a printer may name two alike, and their place is all that tells them apart
-          <One key={i} supply={supply} />
+          <SupplyRow key={i} supply={supply} />
         ))}
       </Stack>
     </section>
   );
 }
 
-function One({ supply }: { readonly supply: SupplyView }) {
+function SupplyRow({ supply }: { readonly supply: SupplyView }) {
   const { say, language } = useWords();
   const { name, level, colors, low, waste } = supply;
   return (
@@ -37,9 +38,9 @@ function One({ supply }: { readonly supply: SupplyView }) {
         </Text>
         <Group gap="xs" wrap="nowrap">
           {low && (
-            <State tone="waiting">
+            <StatusBadge tone="waiting">
               {say(waste ? "supply.nearly-full" : level === 0 ? "supply.empty" : "supply.low")}
-            </State>
+            </StatusBadge>
           )}
           <Text className="figures" {...(level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
             {supplyLevelText(language, supply)}
@@ -53,11 +54,11 @@ function One({ supply }: { readonly supply: SupplyView }) {
 
 const Bar = ({ level, colors }: { readonly level: number; readonly colors: readonly string[] }) => (
   <div className={classes.bar} aria-hidden>
-    <div className={classes.full} style={{ width: `${level}%`, background: inkOf(colors) }} />
+    <div className={classes.full} style={{ width: `${level}%`, background: toBarBackground(colors) }} />
   </div>
 );
 
-/** Section with a bar for each tray of a printer; nothing where it reports none. */
+/** Section with a bar for each paper tray. Renders nothing if the printer reports none. */
 export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paperLevels"] }) {
   const { say, language } = useWords();
   if (trays.length === 0) return null;
@@ -90,20 +91,20 @@ export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paper
   );
 }
 
-/** Side by side where a cartridge holds several. */
-const inkOf = (colors: readonly string[]): string =>
+/** Returns the bar's CSS background, striped if a cartridge holds several colours. */
+const toBarBackground = (colors: readonly string[]): string =>
   colors.length === 0
     ? "var(--quoin-dimmed)"
     : `linear-gradient(to bottom, ${colors.map((color, i) => `${color} ${(100 * i) / colors.length}% ${(100 * (i + 1)) / colors.length}%`).join(", ")})`;
 
-/** Writes all supplies of a printer as one text, for the filter and the file of a list. */
-export const suppliesText = ({ language }: Pick<Words, "language">, { supplies }: PrinterView): string =>
+/** Formats all of a printer's supplies as one text, for filtering and exporting the printer list. */
+export const formatSupplies = ({ language }: Pick<Words, "language">, { supplies }: PrinterView): string =>
   supplies
     .map((supply) => `${supplyName(language, supply.name)} ${supplyLevelText(language, supply)}`)
     .join(", ");
 
-/** The one that ends first; undefined where none has a level. */
-export const lowestOf = ({ supplies }: PrinterView): SupplyView | undefined =>
+/** Returns the supply that will run out first, or undefined if none reports a level. */
+export const findLowestSupply = ({ supplies }: PrinterView): SupplyView | undefined =>
   supplies
     .filter(({ level }) => level !== undefined)
     .toSorted(
@@ -113,15 +114,15 @@ export const lowestOf = ({ supplies }: PrinterView): SupplyView | undefined =>
         (a.level ?? 0) - (b.level ?? 0),
     )[0];
 
-/** A row is one of many; the record has the whole name. */
-const short = (name: string): string => (name.length > 28 ? `${name.slice(0, 27)}…` : name);
+/** Shortens a name for a table cell. The printer's drawer shows it in full. */
+const truncate = (name: string): string => (name.length > 28 ? `${name.slice(0, 27)}…` : name);
 
-/** Shows the supply that ends first, for the cell of a list. */
-export function Lowest({ printer }: { readonly printer: PrinterView }) {
+/** Table cell that shows the supply that will run out first. */
+export function LowestSupply({ printer }: { readonly printer: PrinterView }) {
   const { say, language } = useWords();
-  const lowest = lowestOf(printer);
+  const lowest = findLowestSupply(printer);
   if (!lowest) return null;
   const { name, level = 0, low } = lowest;
-  const text = say("supplies.lowest", { name: short(supplyName(language, name)), level });
-  return low ? <State tone="waiting">{text}</State> : <Text className="figures">{text}</Text>;
+  const text = say("supplies.lowest", { name: truncate(supplyName(language, name)), level });
+  return low ? <StatusBadge tone="waiting">{text}</StatusBadge> : <Text className="figures">{text}</Text>;
 }

@@ -1,17 +1,18 @@
-// Pages that a printer counted and no job explains, by day. Empty where the printer reports no count.
+// Lists, per day, the pages that a printer counted but no job accounts for. Renders nothing if the printer
+// reports no counter.
 import { Box, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
+import { formatLongDay } from "../parts/day-name.ts";
 import { Facts } from "../parts/facts.tsx";
-import { dayName } from "../parts/day-name.ts";
 
-export function Unexplained({ printer }: { readonly printer: string }) {
+export function UnexplainedPages({ printer }: { readonly printer: string }) {
   const words = useWords();
   const { say, money } = words;
   const { data } = useQuery({
     queryKey: ["printers", printer, "unexplained"],
-    queryFn: () => ask("GET /api/v1/printers/{printer}/unexplained", { params: { printer } }),
+    queryFn: () => callApi("GET /api/v1/printers/{printer}/unexplained", { params: { printer } }),
   });
   if (!data?.counted) return null;
   const { days } = data;
@@ -28,7 +29,7 @@ export function Unexplained({ printer }: { readonly printer: string }) {
           </Text>
           <Facts
             facts={days.map(({ day, pages, amount }) => [
-              dayName(words, { day }),
+              formatLongDay(words, { day }),
               say("unexplained.day", { n: pages, amount: money(amount) }),
             ])}
           />

@@ -1,32 +1,32 @@
-// One person's data: a file of all of it, and its erasure, which cannot be undone.
+// Privacy section of a user's page: exports all of the person's data as a file, or erases it for good.
 import { Alert, Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { address, ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl, callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { privacyAsked } from "./privacy.tsx";
-import { Section } from "../parts/section.tsx";
-import { TypedLogin } from "../parts/typed-login.tsx";
 import { dayMs } from "../../shared/time-units.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { LoginConfirmation } from "../parts/typed-login.tsx";
+import { privacyQuery } from "./privacy.tsx";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {
   const { say } = useWords();
   const { login } = useSession();
   const [isOpen, setOpen] = useState(false);
-  const who = user.login || user.id;
+  const userRef = user.login || user.id;
   return (
     <Section title={say("privacy.person")}>
       <Group>
         <Button
           component="a"
           variant="default"
-          href={address("GET /api/v1/users/{login}/data", { login: who })}
+          href={apiUrl("GET /api/v1/users/{login}/data", { login: userRef })}
           leftSection={<IconDownload size={18} aria-hidden />}
         >
           {say("privacy.export")}
@@ -37,21 +37,21 @@ export function AccountPrivacy({ user }: { readonly user: UserView }) {
           </Button>
         )}
       </Group>
-      {isOpen && <Erase user={user} />}
+      {isOpen && <ErasureForm user={user} />}
     </Section>
   );
 }
 
-function Erase({ user }: { readonly user: UserView }) {
+function ErasureForm({ user }: { readonly user: UserView }) {
   const { say, money, language } = useWords();
-  const day = (at: number): string => formatDay(language, at);
+  const formatDate = (at: number): string => formatDay(language, at);
   const [typed, setTyped] = useState("");
   const [now] = useState(() => Date.now());
-  const { data: kept } = useQuery(privacyAsked);
-  const { mutate, data, error, isPending } = useAct(() =>
-    ask("DELETE /api/v1/users/{login}/data", { params: { login: user.closed ? user.id : user.login } }),
+  const { data: retention } = useQuery(privacyQuery);
+  const { mutate, data, error, isPending } = useAction(() =>
+    callApi("DELETE /api/v1/users/{login}/data", { params: { login: user.closed ? user.id : user.login } }),
   );
-  if (data) return <Text role="status">{say("privacy.erased", { day: day(data.backupsEnd) })}</Text>;
+  if (data) return <Text role="status">{say("privacy.erased", { day: formatDate(data.backupsEnd) })}</Text>;
   if (user.debt !== undefined)
     return (
       <Alert color="yellow">
@@ -73,11 +73,17 @@ function Erase({ user }: { readonly user: UserView }) {
       <List size="sm">
         <List.Item>{say("privacy.erase.what")}</List.Item>
         <List.Item>{say("privacy.erase.totals")}</List.Item>
-        {kept && (
-          <List.Item>{say("privacy.erase.backups", { day: day(now + kept.backups * dayMs) })}</List.Item>
+        {retention && (
+          <List.Item>
+            {say("privacy.erase.backups", { day: formatDate(now + retention.backups * dayMs) })}
+          </List.Item>
         )}
       </List>
-      <TypedLogin label={say("privacy.erase.typed", { login: user.login })} typed={typed} type={setTyped} />
+      <LoginConfirmation
+        label={say("privacy.erase.typed", { login: user.login })}
+        typed={typed}
+        type={setTyped}
+      />
       <ProblemNotice error={error} />
       <Group>
         <Button

@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Privacy = lazySection(() => import("./privacy.tsx").then((file) => file.Privacy));
+const PrivacyPage = lazySection(() => import("./privacy.tsx").then((file) => file.PrivacyPage));
 
 export const privacyPages: readonly ConsolePage[] = [
   {
@@ -12,6 +12,6 @@ export const privacyPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "personal-data#privacy",
     fixes: [],
-    Page: Privacy,
+    Page: PrivacyPage,
   },
 ];

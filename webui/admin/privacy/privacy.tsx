@@ -1,46 +1,49 @@
-// Personal data: how long each kind is kept, as the box really does it, with the settings to change it.
+// Privacy page: shows and sets how long the box keeps each kind of personal data.
 import { Alert, Anchor, Button, Group, List, NumberInput, Skeleton, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
 const kinds = ["titles", "history", "log", "money", "backups"] as const;
 type Days = Partial<Record<(typeof kinds)[number], number>>;
-const longest = 36_525;
+const maxDays = 36_525;
 
-export const privacyAsked = { queryKey: ["privacy"], queryFn: () => ask("GET /api/v1/privacy", {}) };
+export const privacyQuery = { queryKey: ["privacy"], queryFn: () => callApi("GET /api/v1/privacy", {}) };
 
-/** Page with the retention of personal data, the rows that are still in clear, and the papers. */
-export function Privacy() {
+/**
+ * Shows the retention periods, any ledger rows that still hold names in clear text, and the compliance
+ * documents.
+ */
+export function PrivacyPage() {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery(privacyAsked);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const { data, error, refetch } = useQuery(privacyQuery);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.privacy")} hint={say("privacy.hint")} />
       <Stack maw={720}>
-        {data ? <Kept kept={data} /> : <Skeleton h={420} />}
-        {data && data.clear.rows > 0 && <ClearRows clear={data.clear} />}
-        <Papers />
+        {data ? <RetentionForm kept={data} /> : <Skeleton h={420} />}
+        {data && data.clear.rows > 0 && <ClearTextWarning clear={data.clear} />}
+        <ComplianceDocuments />
       </Stack>
     </>
   );
 }
 
-function Kept({ kept }: { readonly kept: PrivacyView }) {
+function RetentionForm({ kept }: { readonly kept: PrivacyView }) {
   const { say } = useWords();
   const [typed, setTyped] = useState<Days>({});
-  const { mutate, error, isPending, isSuccess } = useAct(
-    () => ask("PATCH /api/v1/privacy", { body: typed }),
+  const { mutate, error, isPending, isSuccess } = useAction(
+    () => callApi("PATCH /api/v1/privacy", { body: typed }),
     () => setTyped({}),
   );
   const isChanged = kinds.some((kind) => typed[kind] !== undefined && typed[kind] !== kept[kind]);
@@ -69,7 +72,7 @@ function Kept({ kept }: { readonly kept: PrivacyView }) {
               w={132}
               style={{ flexShrink: 0 }}
               min={1}
-              max={longest}
+              max={maxDays}
               allowDecimal={false}
               suffix={` ${say("privacy.days")}`}
               value={typed[kind] ?? kept[kind]}
@@ -101,8 +104,8 @@ function Kept({ kept }: { readonly kept: PrivacyView }) {
   );
 }
 
-/** Pages in French, made from the settings in force. */
-function Papers() {
+/** Links to the compliance documents, which are generated in French from the current settings. */
+function ComplianceDocuments() {
   const { say } = useWords();
   return (
     <Section title={say("papers.title")}>
@@ -132,8 +135,11 @@ function Papers() {
   );
 }
 
-/** Lines of an earlier version, whose names are part of what proves the ledger. */
-function ClearRows({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
+/**
+ * Warns about ledger rows from an earlier version whose clear-text names are covered by the ledger's
+ * integrity proof.
+ */
+function ClearTextWarning({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
   const { say, language, count } = useWords();
   return (
     <Alert

@@ -1,4 +1,4 @@
-// Bars of a report's largest lines, on its page and where another page shows a part of it.
+// Bar chart of a report's largest rows, used on the report page and in excerpts on other pages.
 import { Text } from "@mantine/core";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -6,26 +6,26 @@ import classes from "./report.module.css";
 
 type Row = ReportView["rows"][number];
 
-const mostBars = 10;
+const maxBars = 10;
 
-/** Bars of the largest lines; black pages come before colour pages. */
-export function Bars({
+/** Draws one bar per row, with black pages stacked before colour pages. */
+export function ReportBars({
   report,
-  most: mostShown = mostBars,
+  most: maxShown = maxBars,
 }: {
   readonly report: ReportView;
   readonly most?: number;
 }) {
   const words = useWords();
   const [first = 0, second] = report.bars;
-  const partOf = ({ values }: Row, at: number | undefined): number =>
-    at === undefined ? 0 : (values[at] ?? 0);
-  const wholeOf = (row: Row): number => partOf(row, first) + partOf(row, second);
-  const most = Math.max(1, ...report.rows.map(wholeOf));
+  const partOf = ({ values }: Row, index: number | undefined): number =>
+    index === undefined ? 0 : (values[index] ?? 0);
+  const totalOf = (row: Row): number => partOf(row, first) + partOf(row, second);
+  const maxValue = Math.max(1, ...report.rows.map(totalOf));
   const isMixed = second !== undefined;
   return (
     <div className={classes.bars}>
-      {report.rows.slice(0, mostShown).map((row) => (
+      {report.rows.slice(0, maxShown).map((row) => (
         <div key={`${row.key} ${row.name}`} className={classes.line}>
           <Text size="sm" truncate>
             {row.name}
@@ -33,23 +33,26 @@ export function Bars({
           <div className={classes.track} aria-hidden>
             <span
               className={isMixed ? classes.mono : classes.color}
-              style={{ width: `${(100 * partOf(row, first)) / most}%` }}
+              style={{ width: `${(100 * partOf(row, first)) / maxValue}%` }}
             />
             {isMixed && (
-              <span className={classes.color} style={{ width: `${(100 * partOf(row, second)) / most}%` }} />
+              <span
+                className={classes.color}
+                style={{ width: `${(100 * partOf(row, second)) / maxValue}%` }}
+              />
             )}
           </div>
           <Text size="sm" className="figures" ta="right">
-            {shown(words, wholeOf(row), report.columns[first + 1]?.kind)}
+            {formatReportValue(words, totalOf(row), report.columns[first + 1]?.kind)}
           </Text>
         </div>
       ))}
       {isMixed && (
         <Text size="sm" c="dimmed" className={classes.legend ?? ""}>
-          {([first, second] as const).map((at) => (
-            <span key={at}>
-              <span className={at === first ? classes.mono : classes.color} aria-hidden />
-              {report.columns[at + 1]?.head}
+          {([first, second] as const).map((index) => (
+            <span key={index}>
+              <span className={index === first ? classes.mono : classes.color} aria-hidden />
+              {report.columns[index + 1]?.head}
             </span>
           ))}
         </Text>
@@ -58,8 +61,8 @@ export function Bars({
   );
 }
 
-/** A figure as people read it. */
-export function shown(
+/** Formats a report value according to its column's kind. */
+export function formatReportValue(
   { count, money, language }: Words,
   value: number | null,
   kind: string | undefined,

@@ -1,11 +1,11 @@
-// Choices of a report beside its period: the subject of its lines, a person, a limit, and what it is narrowed to. All are in the address.
+// A report's options other than its period: grouping, user, threshold and filters. All are kept in the URL.
 import { Group, NumberInput, Pill, Select } from "@mantine/core";
 import type { ReportKey, ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { Narrow } from "./narrow.tsx";
-import { isAboutDevices } from "./report-address.ts";
+import { ReportFilterSelect } from "./filter-select.tsx";
 import classes from "./report.module.css";
+import { isAboutDevices } from "./report-address.ts";
 
 const subjects: readonly Exclude<ReportKey, "source">[] = [
   "department",
@@ -20,9 +20,9 @@ const filters = ["department", "printer", "activity", "group", "box", "cause"] a
 type Cause = NonNullable<ReportView["columns"][number]["cause"]>;
 const causes: readonly Cause[] = ["jam", "paper", "stopped", "supply", "offline"];
 
-/** Reports whose lines may be about anything. */
-const free: ReadonlySet<ReportName> = new Set<ReportName>(["comparison", "savings", "environment"]);
-const usualLimit = 100;
+/** Reports whose grouping the user can choose. */
+const regroupable: ReadonlySet<ReportName> = new Set<ReportName>(["comparison", "savings", "environment"]);
+const defaultThreshold = 100;
 
 interface Props {
   readonly name: ReportName;
@@ -30,21 +30,21 @@ interface Props {
   readonly put: (change: Readonly<Record<string, string | undefined>>) => void;
 }
 
-export function Choices({ name, query, put }: Props) {
+export function ReportOptions({ name, query, put }: Props) {
   const { say, printerName } = useWords();
-  const nameOf = (filter: (typeof filters)[number], value: string): string => {
+  const formatFilterValue = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
     return causes.some((cause) => cause === value) && filter === "cause"
       ? say(`report.column.alert-${value as Cause}`)
       : value;
   };
-  const narrowed = filters.filter((filter) => query[filter] !== undefined);
+  const activeFilters = filters.filter((filter) => query[filter] !== undefined);
   const hasPerson = name === "statement" || name === "transactions" || query["user"] !== undefined;
-  const canNarrow = !hasPerson && name !== "rarely-used" && !isAboutDevices(name);
-  if (!canNarrow && name !== "rarely-used" && !hasPerson && narrowed.length === 0) return null;
+  const canFilter = !hasPerson && name !== "rarely-used" && !isAboutDevices(name);
+  if (!canFilter && name !== "rarely-used" && !hasPerson && activeFilters.length === 0) return null;
   return (
     <Group align="flex-end" mb="md" className={classes.screen ?? ""}>
-      {free.has(name) && (
+      {regroupable.has(name) && (
         <Select
           label={say("report.by")}
           allowDeselect={false}
@@ -57,15 +57,15 @@ export function Choices({ name, query, put }: Props) {
         <NumberInput
           label={say("report.below")}
           min={1}
-          value={Number(query["below"] ?? usualLimit)}
+          value={Number(query["below"] ?? defaultThreshold)}
           onChange={(below) => put({ below: Number(below) >= 1 ? String(below) : undefined })}
         />
       )}
-      {canNarrow && <Narrow put={put} />}
+      {canFilter && <ReportFilterSelect put={put} />}
       {hasPerson && (
         <PersonSelect label={say("report.person")} chosen={query["user"]} choose={(user) => put({ user })} />
       )}
-      {narrowed.map((filter) => (
+      {activeFilters.map((filter) => (
         <Pill
           key={filter}
           size="md"
@@ -73,7 +73,7 @@ export function Choices({ name, query, put }: Props) {
           removeButtonProps={{ "aria-label": say("admin.clear"), "aria-hidden": false, tabIndex: 0 }}
           onRemove={() => put({ [filter]: undefined })}
         >
-          {say("report.only", { name: nameOf(filter, query[filter] ?? "") })}
+          {say("report.only", { name: formatFilterValue(filter, query[filter] ?? "") })}
         </Pill>
       ))}
     </Group>

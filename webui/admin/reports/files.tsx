@@ -1,10 +1,11 @@
-// Files of a report: a short one comes at once; a long one is made in the background, and waits here for a day.
+// Report downloads. A short report downloads at once; a long one is generated in the background and kept for
+// a day.
 import { Anchor, Button, Group, Progress, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReportFileView } from "../../../daemon/features/reports/routes/report-files.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
@@ -17,23 +18,28 @@ interface FileProps {
   readonly isLong: boolean;
 }
 
-/** Button for a report's file in one format: a link for a short report, an order in the background for a long one. */
-export function FileButton({ as, name, query, isLong }: FileProps) {
+/**
+ * Download button for one format: a direct link for a short report, or a request to generate a long one in
+ * the background.
+ */
+export function ReportDownloadButton({ as, name, query, isLong }: FileProps) {
   const { say } = useWords();
-  const make = useAct(() => ask("POST /api/v1/report-files", { body: { report: name, as, query } }));
-  const look = { variant: "default", leftSection: <IconDownload size={18} aria-hidden /> } as const;
+  const generate = useAction(() =>
+    callApi("POST /api/v1/report-files", { body: { report: name, as, query } }),
+  );
+  const buttonProps = { variant: "default", leftSection: <IconDownload size={18} aria-hidden /> } as const;
   if (isLong)
     return (
       <>
-        <Button {...look} loading={make.isPending} onClick={() => make.mutate()}>
+        <Button {...buttonProps} loading={generate.isPending} onClick={() => generate.mutate()}>
           {say(`report.file.${as}`)}
         </Button>
-        <ProblemNotice error={make.error} />
+        <ProblemNotice error={generate.error} />
       </>
     );
   return (
     <Button
-      {...look}
+      {...buttonProps}
       component="a"
       href={`/api/v1/reports/${name}/file?${new URLSearchParams({ ...query, as })}`}
     >
@@ -42,31 +48,31 @@ export function FileButton({ as, name, query, isLong }: FileProps) {
   );
 }
 
-const lookEveryMs = 1_000;
+const pollMs = 1_000;
 
-/** Lists the files that were ordered, and asks again while one is being made. */
+/** Lists the requested report files, and polls while one is being generated. */
 export function ReportFiles() {
   const { say } = useWords();
   const { data } = useQuery({
     queryKey: ["report-files"],
-    queryFn: () => ask("GET /api/v1/report-files"),
-    refetchInterval: ({ state }) => (state.data?.files.some(isUnderWay) ? lookEveryMs : false),
+    queryFn: () => callApi("GET /api/v1/report-files"),
+    refetchInterval: ({ state }) => (state.data?.files.some(isGenerating) ? pollMs : false),
   });
   if (!data || data.files.length === 0) return null;
   return (
     <Section title={say("report.files")}>
       <Stack gap="xs">
         {data.files.map((file) => (
-          <File key={file.id} file={file} />
+          <ReportFileRow key={file.id} file={file} />
         ))}
       </Stack>
     </Section>
   );
 }
 
-const isUnderWay = ({ isReady, sentence }: ReportFileView): boolean => !isReady && sentence === undefined;
+const isGenerating = ({ isReady, sentence }: ReportFileView): boolean => !isReady && sentence === undefined;
 
-function File({ file }: { readonly file: ReportFileView }) {
+function ReportFileRow({ file }: { readonly file: ReportFileView }) {
   const { say, language } = useWords();
   const { id, name, title, part, isReady, sentence } = file;
   if (isReady)

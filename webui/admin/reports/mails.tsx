@@ -1,23 +1,23 @@
-// Recipients of a report by mail, and the form that adds to them.
+// Lists a report's mail subscriptions, with a form that adds one.
 import { Button, Group, Select, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
-/** Names of roles as people read them, in the field and in the list. */
-function useRoles() {
+/** Converts between roles and their translated labels, for the recipient field and the list. */
+function useRoleLabels() {
   const { say } = useWords();
   const names = roles.map((role) => [role, say(`roles.${role}`)] as const);
   return {
     names: names.map(([, name]) => name),
-    /** Role of a chosen name; a typed address stays. */
+    /** Converts a role's label back to the role. An email address is returned as it is. */
     recipientOf: (typed: string): string => names.find(([, name]) => name === typed)?.[0] ?? typed.trim(),
     nameOf: (recipient: string): string => names.find(([role]) => role === recipient)?.[1] ?? recipient,
   };
@@ -28,7 +28,10 @@ const formats = ["xlsx", "csv", "pdf"] as const;
 
 export function ReportMails({ name }: { readonly name: ReportMailView["report"] }) {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["report-mails"], queryFn: () => ask("GET /api/v1/report-mails") });
+  const { data } = useQuery({
+    queryKey: ["report-mails"],
+    queryFn: () => callApi("GET /api/v1/report-mails"),
+  });
   if (!data) return null;
   return (
     <Section title={say("report.mail.title")}>
@@ -53,9 +56,9 @@ export function ReportMails({ name }: { readonly name: ReportMailView["report"] 
 function MailLine({ mail }: { readonly mail: ReportMailView }) {
   const { say } = useWords();
   const params = { mail: mail.id };
-  const send = useAct(() => ask("POST /api/v1/report-mails/{mail}/send", { params }));
-  const stop = useAct(() => ask("DELETE /api/v1/report-mails/{mail}", { params }));
-  const { nameOf } = useRoles();
+  const send = useAction(() => callApi("POST /api/v1/report-mails/{mail}/send", { params }));
+  const stop = useAction(() => callApi("DELETE /api/v1/report-mails/{mail}", { params }));
+  const { nameOf } = useRoleLabels();
   const to = [...mail.to.map(nameOf), ...(mail.heads ? [say("report.mail.heads")] : [])].join(", ");
   return (
     <Group justify="space-between" gap="xs">
@@ -82,16 +85,18 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
 
 function MailForm({ name }: { readonly name: ReportMailView["report"] }) {
   const { say } = useWords();
-  const { names, recipientOf } = useRoles();
+  const { names, recipientOf } = useRoleLabels();
   const [to, setTo] = useState<string[]>([]);
   const [span, setSpan] = useState<ReportMailView["span"]>("month");
   const [as, setAs] = useState<ReportMailView["as"]>("xlsx");
   const [heads, setHeads] = useState(false);
-  const add = useAct(() =>
-    ask("POST /api/v1/report-mails", { body: { report: name, span, as, to: to.map(recipientOf), heads } }),
+  const add = useAction(() =>
+    callApi("POST /api/v1/report-mails", {
+      body: { report: name, span, as, to: to.map(recipientOf), heads },
+    }),
   );
-  const choices = <T extends string>(all: readonly T[], key: "report.mail.span" | "report.file") =>
-    all.map((value) => ({ value, label: say(`${key}.${value}` as "report.file.csv") }));
+  const toOptions = <T extends string>(values: readonly T[], key: "report.mail.span" | "report.file") =>
+    values.map((value) => ({ value, label: say(`${key}.${value}` as "report.file.csv") }));
   return (
     <Stack gap="sm">
       <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
@@ -101,20 +106,20 @@ function MailForm({ name }: { readonly name: ReportMailView["report"] }) {
           data={names}
           value={to}
           onChange={setTo}
-          // Downwards the list would cover the button.
+          // Open the list upwards, or it would cover the button.
           comboboxProps={{ position: "top" }}
         />
         <Select
           label={say("report.mail.span")}
           description={say("report.mail.hint")}
-          data={choices(spans, "report.mail.span")}
+          data={toOptions(spans, "report.mail.span")}
           value={span}
           onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
           allowDeselect={false}
         />
         <Select
           label={say("report.mail.as")}
-          data={choices(formats, "report.file")}
+          data={toOptions(formats, "report.file")}
           value={as}
           onChange={(value) => setAs(formats.find((each) => each === value) ?? as)}
           allowDeselect={false}

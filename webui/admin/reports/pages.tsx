@@ -2,18 +2,18 @@
 import type { HelpAddress } from "../../help/chapters.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, MenuEntry, MenuKey } from "../parts/console-page.ts";
-import { isAboutDevices, type ReportName, reportAt } from "./report-address.ts";
+import { isAboutDevices, type ReportName, reportUrl } from "./report-address.ts";
 
-const Report = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
+const ReportPage = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
 
 const reportPage = (name: ReportName, label: MenuKey, help: HelpAddress): ConsolePage => ({
-  at: reportAt(name),
+  at: reportUrl(name),
   title: `admin.page.report-${name}`,
   label,
   permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
   help,
   fixes: [],
-  Page: Report,
+  Page: ReportPage,
 });
 
 export const reportEntries: readonly MenuEntry[] = [

@@ -1,18 +1,18 @@
-// Addresses of the reports in the console.
+// URLs of the reports in the console.
 import type { ReportName } from "../../../daemon/features/reports/routes/reports.ts";
 
 export type { ReportName };
 
-const folder = "/admin/reports/";
+const basePath = "/admin/reports/";
 
-/** Reports about printers and boxes, which technicians see. */
+/** Says whether a report is about printers and boxes, which technicians may see. */
 export const isAboutDevices = (name: ReportName): boolean => name === "operations" || name === "alerts";
 
-/** Returns the address of a report; the report `users` is at `people`. */
-export const reportAt = (name: ReportName): string => `${folder}${name === "users" ? "people" : name}`;
+/** Returns a report's URL. The report `users` has the path `people`. */
+export const reportUrl = (name: ReportName): string => `${basePath}${name === "users" ? "people" : name}`;
 
-/** Returns the report at an address: the reverse of {@link reportAt}. */
-export const reportOf = (address: string): ReportName => {
-  const last = address.slice(folder.length);
+/** Returns the name of the report at a URL; the inverse of {@link reportUrl}. */
+export const reportNameOf = (address: string): ReportName => {
+  const last = address.slice(basePath.length);
   return last === "people" ? "users" : (last as ReportName);
 };

@@ -1,4 +1,5 @@
-// Page of a report: bars of the largest lines, then the table. Its period and filters are in the address, and each line leads to its jobs.
+// Report page: a bar chart of the largest rows, then the table. The period and filters are in the URL, and
+// each row links to its jobs.
 import { Box, Button, Group, Skeleton, Stack, Table, Text, TextInput } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
@@ -6,29 +7,31 @@ import type { MouseEvent } from "react";
 import { useLocation, useSearchParams } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
-import { Empty } from "../../shared/empty.tsx";
+import { callApi } from "../../shared/api.ts";
+import { EmptyState } from "../../shared/empty.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { Bars, shown } from "./bars.tsx";
-import { addressBehind } from "./behind.ts";
-import { Choices } from "./choices.tsx";
-import { FileButton, ReportFiles } from "./files.tsx";
+import { formatReportValue, ReportBars } from "./bars.tsx";
+import { ReportOptions } from "./choices.tsx";
+import { buildDrillDownUrl } from "./drill-down.ts";
+import { ReportDownloadButton, ReportFiles } from "./files.tsx";
 import { ReportMails } from "./mails.tsx";
-import { isAboutDevices, type ReportName, reportOf } from "./report-address.ts";
 import classes from "./report.module.css";
+import { isAboutDevices, type ReportName, reportNameOf } from "./report-address.ts";
 
 type Row = ReportView["rows"][number];
 
 const formats = ["xlsx", "csv", "pdf"] as const;
-/** Lines on the page: a browser draws more slowly than anybody reads. */
-const mostShown = 1_000;
+/** Maximum rows on the page, because more would be slow to render and nobody would read them. */
+const maxRows = 1_000;
 
-/** Says what an empty report means: of some, not that nothing was printed. */
-const emptyText = (name: ReportName) =>
+/**
+ * Returns the text key for an empty report. For some reports, empty does not mean that nothing was printed.
+ */
+const emptyTextKeyOf = (name: ReportName) =>
   name === "alerts"
     ? "report.alert.none"
     : name === "rarely-used"
@@ -36,7 +39,7 @@ const emptyText = (name: ReportName) =>
       : "report.empty";
 
 export function ReportPage() {
-  const name = reportOf(useLocation()[0]);
+  const name = reportNameOf(useLocation()[0]);
   return <Report key={name} name={name} />;
 }
 
@@ -48,15 +51,15 @@ function Report({ name }: { readonly name: ReportName }) {
   const { data, error, refetch } = useQuery({
     queryKey: ["report", name, query, language],
     queryFn: () =>
-      ask("GET /api/v1/reports/{report}", {
+      callApi("GET /api/v1/reports/{report}", {
         params: { report: name },
-        query: { ...query, limit: mostShown },
+        query: { ...query, limit: maxRows },
       }),
     placeholderData: keepPreviousData,
     enabled: name !== "statement" || query["user"] !== undefined,
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
-  const put = (change: Readonly<Record<string, string | undefined>>): void =>
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const updateQuery = (change: Readonly<Record<string, string | undefined>>): void =>
     setSearch(
       Object.fromEntries(
         Object.entries({ ...query, ...change }).filter((entry): entry is [string, string] =>
@@ -64,13 +67,13 @@ function Report({ name }: { readonly name: ReportName }) {
         ),
       ),
     );
-  const isAsked = name === "statement" && query["user"] === undefined;
+  const needsUser = name === "statement" && query["user"] === undefined;
   return (
     <>
       <PageHead title={say(`admin.page.report-${name}`)}>
         <Group gap="xs" className={classes.screen}>
           {formats.map((as) => (
-            <FileButton
+            <ReportDownloadButton
               key={as}
               as={as}
               name={name}
@@ -87,26 +90,30 @@ function Report({ name }: { readonly name: ReportName }) {
           </Button>
         </Group>
       </PageHead>
-      {data && <Paper report={data} />}
+      {data && <PrintHeading report={data} />}
       <Allowed to="reports.see">
         <Box className={classes.screen ?? ""}>
           <ReportFiles />
         </Box>
       </Allowed>
-      <Choices name={name} query={query} put={put} />
-      {data && <Period from={data.from} to={data.to} put={put} />}
-      {isAsked ? <Empty title={say("report.person.choose")}>{null}</Empty> : !data && <Skeleton h={320} />}
-      {data?.rows.length === 0 && <Empty title={say(emptyText(name))}>{null}</Empty>}
+      <ReportOptions name={name} query={query} put={updateQuery} />
+      {data && <PeriodPicker from={data.from} to={data.to} put={updateQuery} />}
+      {needsUser ? (
+        <EmptyState title={say("report.person.choose")}>{null}</EmptyState>
+      ) : (
+        !data && <Skeleton h={320} />
+      )}
+      {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))}>{null}</EmptyState>}
       {data && data.rows.length > 0 && (
         <Stack>
           {data.bars.length > 0 && (
             <Section
               title={(data.bars.length === 1 && data.columns[(data.bars[0] ?? 0) + 1]?.head) || data.title}
             >
-              <Bars report={data} />
+              <ReportBars report={data} />
             </Section>
           )}
-          <Figures report={data} query={query} />
+          <ReportTable report={data} query={query} />
           {data.left !== undefined && <Text size="sm">{say("report.mail.more", { n: data.left })}</Text>}
           {data.notes.map((note) => (
             <Text key={note} size="sm" c="dimmed">
@@ -124,41 +131,41 @@ function Report({ name }: { readonly name: ReportName }) {
   );
 }
 
-/** Line that only paper has: whose report it is, and of which days. */
-function Paper({ report: { site, from, to } }: { readonly report: ReportView }) {
+/** Heading that appears only when the page is printed: the site and the period. */
+function PrintHeading({ report: { site, from, to } }: { readonly report: ReportView }) {
   const { say, language } = useWords();
-  const dayText = (day: string): string => formatDay(language, Date.parse(day), "UTC");
+  const formatDate = (day: string): string => formatDay(language, Date.parse(day), "UTC");
   return (
     <Text className={classes.paper ?? ""} mb="md">
-      {[site, say("report.period", { from: dayText(from), to: dayText(to) })]
+      {[site, say("report.period", { from: formatDate(from), to: formatDate(to) })]
         .filter((part) => part !== "")
         .join(" · ")}
     </Text>
   );
 }
 
-interface PeriodProps {
+interface PeriodPickerProps {
   readonly from: string;
   readonly to: string;
   readonly put: (period: { readonly from: string; readonly to: string }) => void;
 }
 
-/** Days as `2026-12-01`: the same everywhere in UTC. */
-const dayOf = (year: number, month: number, day: number): string =>
+/** Formats a date as `2026-12-01`, using UTC so that the browser's time zone has no effect. */
+const toIsoDate = (year: number, month: number, day: number): string =>
   new Date(Date.UTC(year, month, day)).toISOString().slice(0, 10);
 
-function Period({ from, to, put }: PeriodProps) {
+function PeriodPicker({ from, to, put }: PeriodPickerProps) {
   const { say } = useWords();
   const now = new Date();
   const year = now.getFullYear();
   const month = now.getMonth();
   const day = now.getDate();
   const presets = [
-    ["report.month", dayOf(year, month, 1), dayOf(year, month, day)],
-    ["report.last-month", dayOf(year, month - 1, 1), dayOf(year, month, 0)],
-    ["report.year", dayOf(year - 1, month, day + 1), dayOf(year, month, day)],
+    ["report.month", toIsoDate(year, month, 1), toIsoDate(year, month, day)],
+    ["report.last-month", toIsoDate(year, month - 1, 1), toIsoDate(year, month, 0)],
+    ["report.year", toIsoDate(year - 1, month, day + 1), toIsoDate(year, month, day)],
   ] as const;
-  const field = (label: string, value: string, change: (day: string) => void) => (
+  const renderDateField = (label: string, value: string, change: (day: string) => void) => (
     <TextInput
       type="date"
       label={label}
@@ -170,8 +177,8 @@ function Period({ from, to, put }: PeriodProps) {
   );
   return (
     <Group align="flex-end" mb="md" className={classes.screen}>
-      {field(say("report.from"), from, (first) => put({ from: first, to }))}
-      {field(say("report.to"), to, (last) => put({ from, to: last }))}
+      {renderDateField(say("report.from"), from, (first) => put({ from: first, to }))}
+      {renderDateField(say("report.to"), to, (last) => put({ from, to: last }))}
       <Button.Group>
         {presets.map(([key, first, last]) => (
           <Button
@@ -187,39 +194,39 @@ function Period({ from, to, put }: PeriodProps) {
   );
 }
 
-interface FiguresProps {
+interface ReportTableProps {
   readonly report: ReportView;
-  /** Facts to which the report is narrowed. */
+  /** The report's active filters. */
   readonly query: Readonly<Record<string, string>>;
 }
 
-function Figures({ report, query }: FiguresProps) {
+function ReportTable({ report, query }: ReportTableProps) {
   const words = useWords();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const { columns, rows, total } = report;
-  const line = (row: Row, strong: boolean) => (
+  const renderRow = (row: Row, strong: boolean) => (
     <Table.Tr key={`${row.key} ${row.name}`} fw={strong ? 650 : undefined}>
       <Table.Th scope="row" fw={strong ? 650 : 450}>
-        <Behind address={addressBehind(report, query, row)}>{row.name}</Behind>
+        <DrillDownLink address={buildDrillDownUrl(report, query, row)}>{row.name}</DrillDownLink>
       </Table.Th>
       {row.values.map((value, i) => (
         <Table.Td key={columns[i + 1]?.head} ta="right">
-          <Behind
-            address={value ? addressBehind(report, query, row, columns[i + 1]) : undefined}
+          <DrillDownLink
+            address={value ? buildDrillDownUrl(report, query, row, columns[i + 1]) : undefined}
             isSame={!columns[i + 1]?.saved && !columns[i + 1]?.cause}
           >
-            {shown(words, value, columns[i + 1]?.kind)}
-          </Behind>
+            {formatReportValue(words, value, columns[i + 1]?.kind)}
+          </DrillDownLink>
         </Table.Td>
       ))}
     </Table.Tr>
   );
-  /** One listener for thousands of figures. */
-  const follow = (event: MouseEvent): void => {
+  /** One delegated click handler, instead of one for each of thousands of links. */
+  const followLink = (event: MouseEvent): void => {
     const address = event.target instanceof Element && event.target.closest("a")?.getAttribute("href");
     if (!address || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    go(address);
+    navigate(address);
   };
   return (
     <Table.ScrollContainer
@@ -232,7 +239,7 @@ function Figures({ report, query }: FiguresProps) {
         highlightOnHover
         verticalSpacing={8}
         aria-label={report.title}
-        onClick={follow}
+        onClick={followLink}
       >
         <Table.Thead>
           <Table.Tr>
@@ -243,22 +250,22 @@ function Figures({ report, query }: FiguresProps) {
             ))}
           </Table.Tr>
         </Table.Thead>
-        <Table.Tbody>{rows.map((row) => line(row, false))}</Table.Tbody>
-        <Table.Tfoot>{line(total, true)}</Table.Tfoot>
+        <Table.Tbody>{rows.map((row) => renderRow(row, false))}</Table.Tbody>
+        <Table.Tfoot>{renderRow(total, true)}</Table.Tfoot>
       </Table>
     </Table.ScrollContainer>
   );
 }
 
-interface BehindProps {
+interface DrillDownLinkProps {
   readonly address: string | undefined;
-  /** Leads where the name of its line leads: the keyboard passes it. */
+  /** The link has the same target as its row's name, so the Tab key skips it. */
   readonly isSame?: boolean;
   readonly children: string;
 }
 
-/** Leads to the jobs behind a line or a figure. */
-function Behind({ address, isSame = false, children }: BehindProps) {
+/** Link from a row or a figure to the jobs behind it. */
+function DrillDownLink({ address, isSame = false, children }: DrillDownLinkProps) {
   if (address === undefined) return children;
   return (
     <a href={address} className={classes.behind} {...(isSame ? { tabIndex: -1 } : {})}>

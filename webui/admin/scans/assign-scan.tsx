@@ -1,17 +1,17 @@
-// Gives an unclaimed scan to a person.
+// Form that assigns an unclaimed scan to a user.
 import { Button, Group, Stack } from "@mantine/core";
 import { useState } from "react";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 
-export function AssignScan({ scan, done }: { readonly scan: string; readonly done: () => void }) {
+export function AssignScanForm({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();
   const [login, setLogin] = useState<string>();
-  const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/scans/{scan}/owner", { params: { scan }, body: { login: login ?? "" } }),
+  const { mutate, error, isPending } = useAction(
+    () => callApi("PUT /api/v1/scans/{scan}/owner", { params: { scan }, body: { login: login ?? "" } }),
     done,
   );
   return (

@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Scans = lazySection(() => import("./scans.tsx").then((file) => file.Scans));
+const ScansPage = lazySection(() => import("./scans.tsx").then((file) => file.ScansPage));
 
 export const scanPages: readonly ConsolePage[] = [
   {
@@ -12,6 +12,6 @@ export const scanPages: readonly ConsolePage[] = [
     permissions: ["queues.change"],
     help: "scans",
     fixes: [],
-    Page: Scans,
+    Page: ScansPage,
   },
 ];

@@ -1,4 +1,4 @@
-// Form for where scans go: for everybody, for groups, and the shared folder with its test.
+// Form for where scans are delivered: the default, exceptions per group, and the shared folder with a test.
 import {
   ActionIcon,
   Button,
@@ -14,8 +14,8 @@ import {
 import { IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -31,21 +31,21 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
     user: scanning.folder?.user ?? "",
     password: "",
   });
-  const [mail, setMail] = useState(scanning.mailBytes / MB);
-  const { mutate, error, isPending } = useAct(() => {
-    const { password, ...place } = folder;
+  const [mailMegabytes, setMailMegabytes] = useState(scanning.mailBytes / MB);
+  const { mutate, error, isPending } = useAction(() => {
+    const { password, ...folderSettings } = folder;
     const body = {
       to,
-      mailBytes: Math.round(mail * MB),
+      mailBytes: Math.round(mailMegabytes * MB),
       version: scanning.version,
       groups: Object.fromEntries(groups.filter(([group]) => group.trim() !== "")),
       ...(folder.path === "" && !scanning.folder
         ? {}
-        : { folder: { ...place, ...(password === "" ? {} : { password }) } }),
+        : { folder: { ...folderSettings, ...(password === "" ? {} : { password }) } }),
     };
-    return ask("PUT /api/v1/scanning", { body });
+    return callApi("PUT /api/v1/scanning", { body });
   });
-  const typed = (key: keyof typeof folder) => ({
+  const bindField = (key: keyof typeof folder) => ({
     value: folder[key],
     onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
       setFolder({ ...folder, [key]: event.currentTarget.value }),
@@ -60,26 +60,26 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
       >
         <Stack>
           <TargetSelect label={say("admin.scans.to")} value={to} change={setTo} />
-          <Groups groups={groups} change={setGroups} />
+          <GroupTargetFields groups={groups} change={setGroups} />
           <TextInput
             label={say("admin.scans.folder")}
             description={say("admin.scans.folder.hint", { login: "{login}" })}
             placeholder="//server/share/{login}"
-            {...typed("path")}
+            {...bindField("path")}
           />
-          <TextInput label={say("admin.scans.user")} autoComplete="off" {...typed("user")} />
+          <TextInput label={say("admin.scans.user")} autoComplete="off" {...bindField("user")} />
           <PasswordInput
             label={say("admin.scans.password")}
             {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
             autoComplete="new-password"
-            {...typed("password")}
+            {...bindField("password")}
           />
           <NumberInput
             label={say("admin.scans.mail")}
             min={1}
             max={50}
-            value={mail}
-            onChange={(value) => setMail(Number(value))}
+            value={mailMegabytes}
+            onChange={(value) => setMailMegabytes(Number(value))}
           />
           <ProblemNotice error={error} />
           <Group>
@@ -119,7 +119,7 @@ function TargetSelect({ label, hidden = false, value, change }: TargetSelectProp
 
 type GroupTargets = readonly [group: string, target: Target][];
 
-function Groups({
+function GroupTargetFields({
   groups,
   change,
 }: {
@@ -127,8 +127,8 @@ function Groups({
   readonly change: (groups: [string, Target][]) => void;
 }) {
   const { say } = useWords();
-  const put = (at: number, changed: [string, Target]): void =>
-    change(groups.map((each, i) => (i === at ? changed : each)));
+  const updateRow = (index: number, changed: [string, Target]): void =>
+    change(groups.map((each, i) => (i === index ? changed : each)));
   return (
     <Fieldset legend={say("admin.scans.groups")}>
       <Stack gap="xs">
@@ -140,20 +140,20 @@ function Groups({
               aria-label={say("admin.scans.group")}
               placeholder={say("admin.scans.group")}
               value={group}
-              onChange={(event) => put(i, [event.currentTarget.value, target])}
+              onChange={(event) => updateRow(i, [event.currentTarget.value, target])}
             />
             <TargetSelect
               hidden
               label={say("admin.scans.to")}
               value={target}
-              change={(next) => put(i, [group, next])}
+              change={(next) => updateRow(i, [group, next])}
             />
             <ActionIcon
               variant="subtle"
               color="gray"
               size={36}
               aria-label={say("admin.remove")}
-              onClick={() => change(groups.filter((_, at) => at !== i))}
+              onClick={() => change(groups.filter((_, index) => index !== i))}
             >
               <IconTrash size={18} aria-hidden />
             </ActionIcon>
@@ -169,12 +169,12 @@ function Groups({
   );
 }
 
-/** Writes a small file where this person's scans would go. */
+/** Tests the shared folder by writing a small file where a given user's scans would go. */
 function FolderTrial() {
   const { say } = useWords();
   const [login, setLogin] = useState("");
-  const { mutate, data, error, isPending } = useAct(() =>
-    ask("POST /api/v1/scanning/trial", { body: { login } }),
+  const { mutate, data, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/scanning/trial", { body: { login } }),
   );
   return (
     <Stack gap="xs">

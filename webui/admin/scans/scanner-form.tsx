@@ -1,14 +1,14 @@
-// Form for a scanner: its location, and the ways by which its scans come.
+// Form for a scanner: its terminal, and how its scans reach the box (eSCL, FTP or mail).
 import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { terminalsAsked } from "../parts/queries.ts";
 import { NameInput } from "../parts/name-input.tsx";
+import { terminalsQuery } from "../parts/queries.ts";
 
 export function ScannerForm({
   scanner,
@@ -27,20 +27,20 @@ export function ScannerForm({
     password: "",
   });
   const [ifax, setIfax] = useState(scanner?.ifax ?? false);
-  const saving = useAct(() => {
+  const save = useAction(() => {
     const { password, ...rest } = typed;
     const body = { ...rest, ifax, ...(password === "" ? {} : { password }) };
-    return ask("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
+    return callApi("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
   }, done);
-  const removing = useAct(
-    () => ask("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }),
+  const remove = useAction(
+    () => callApi("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }),
     done,
   );
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        saving.mutate();
+        save.mutate();
       }}
     >
       <Stack>
@@ -52,17 +52,17 @@ export function ScannerForm({
           checked={ifax}
           onChange={(event) => setIfax(event.currentTarget.checked)}
         />
-        <ProblemNotice error={saving.error ?? removing.error} />
+        <ProblemNotice error={save.error ?? remove.error} />
         <Group>
-          <Button type="submit" loading={saving.isPending}>
+          <Button type="submit" loading={save.isPending}>
             {say(scanner ? "page.save" : "admin.scanner.add")}
           </Button>
           {scanner && (
             <Button
               variant="default"
               c="var(--quoin-danger)"
-              loading={removing.isPending}
-              onClick={() => removing.mutate()}
+              loading={remove.isPending}
+              onClick={() => remove.mutate()}
             >
               {say("admin.remove")}
             </Button>
@@ -84,8 +84,8 @@ interface ConnectionFieldsProps {
 /** Fields for the scanner's terminal and for each way in which its scans reach the box. */
 function ConnectionFields({ values, change, hasPassword }: ConnectionFieldsProps) {
   const { say } = useWords();
-  const { data: terminals = [] } = useQuery(terminalsAsked);
-  const field = (key: keyof Connection) => ({
+  const { data: terminals = [] } = useQuery(terminalsQuery);
+  const bindField = (key: keyof Connection) => ({
     value: values[key],
     onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
       change({ ...values, [key]: event.currentTarget.value }),
@@ -99,29 +99,29 @@ function ConnectionFields({ values, change, hasPassword }: ConnectionFieldsProps
           { value: "", label: say("admin.scanner.terminal.none") },
           ...terminals.map((terminal) => terminal.name),
         ]}
-        {...field("terminal")}
+        {...bindField("terminal")}
       />
       <TextInput
         label={say("admin.scanner.escl")}
         description={say("admin.scanner.escl.hint")}
-        {...field("escl")}
+        {...bindField("escl")}
       />
       <TextInput
         label={say("admin.scanner.address")}
         description={say("admin.scanner.address.hint")}
-        {...field("address")}
+        {...bindField("address")}
       />
       <PasswordInput
         label={say("admin.scanner.password")}
         description={say(hasPassword ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
         autoComplete="new-password"
-        {...field("password")}
+        {...bindField("password")}
       />
       <TextInput
         label={say("admin.scanner.mail")}
         description={say("admin.scanner.mail.hint")}
         type="email"
-        {...field("mail")}
+        {...bindField("mail")}
       />
     </>
   );

@@ -1,46 +1,46 @@
-// Page of scans: the scanners, where their scans go, and the latest ones.
+// Scans page: the scanners, where scans are delivered, and the latest scans.
 import { Anchor, Button, Stack, Text, Title } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
-import { State } from "../../shared/states.tsx";
+import { callApi } from "../../shared/api.ts";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { AssignScan } from "./assign-scan.tsx";
+import { AssignScanForm } from "./assign-scan.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
 
 type Scan = ClientAnswer<Contract["GET /api/v1/scans"]>["scans"][number];
 
-export function Scans() {
+export function ScansPage() {
   const words = useWords();
   const { say } = words;
   const { data, error, refetch } = useQuery({
     queryKey: ["scanning"],
-    queryFn: () => ask("GET /api/v1/scanning"),
+    queryFn: () => callApi("GET /api/v1/scanning"),
   });
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const [isChoosing, setChoosing] = useState(false);
-  const columns = useMemo(() => scannerColumns(words, addressOf), [words, addressOf]);
-  const chosen = data?.scanners.find(({ name }) => name === beside.open);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const aside = useAside();
+  const { addressOf } = aside;
+  const [isEditingTargets, setEditingTargets] = useState(false);
+  const columns = useMemo(() => buildScannerColumns(words, addressOf), [words, addressOf]);
+  const selected = data?.scanners.find(({ name }) => name === aside.open);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.scans")} hint={say("admin.scans.hint")}>
-        <Button variant="default" onClick={() => setChoosing(true)}>
+        <Button variant="default" onClick={() => setEditingTargets(true)}>
           {say("admin.scans.to")}
         </Button>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("admin.scanner.add")}
         </Button>
       </PageHead>
@@ -59,20 +59,27 @@ export function Scans() {
         </Text>
       )}
       <LatestScans />
-      <Aside title={say("admin.scanner.add")} opened={beside.adding} close={beside.close}>
-        <ScannerForm done={beside.close} />
+      <Aside title={say("admin.scanner.add")} opened={aside.adding} close={aside.close}>
+        <ScannerForm done={aside.close} />
       </Aside>
-      <Aside title={chosen?.title ?? chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && <ScannerForm key={chosen.name} scanner={chosen} done={beside.close} />}
+      <Aside
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
+      >
+        {selected && <ScannerForm key={selected.name} scanner={selected} done={aside.close} />}
       </Aside>
-      <Aside title={say("admin.scans.to")} opened={isChoosing} close={() => setChoosing(false)}>
+      <Aside title={say("admin.scans.to")} opened={isEditingTargets} close={() => setEditingTargets(false)}>
         {data && <ScanTargets key={data.version} scanning={data} />}
       </Aside>
     </>
   );
 }
 
-const scannerColumns = ({ say }: Words, addressOf: AsideControls["addressOf"]): Column<ScannerView>[] => [
+const buildScannerColumns = (
+  { say }: Words,
+  addressOf: AsideControls["addressOf"],
+): Column<ScannerView>[] => [
   {
     key: "name",
     head: say("admin.scanner.name"),
@@ -87,7 +94,7 @@ const scannerColumns = ({ say }: Words, addressOf: AsideControls["addressOf"]): 
   { key: "terminal", head: say("admin.scanner.terminal"), text: ({ terminal = "" }) => terminal },
 ];
 
-/** Refresh interval: the box tells pages of changed settings, not of scans. */
+/** Polling interval, because the box sends live events for settings but not for scans. */
 const refreshMs = 10_000;
 
 function LatestScans() {
@@ -95,11 +102,11 @@ function LatestScans() {
   const { say } = words;
   const { data } = useQuery({
     queryKey: ["scans"],
-    queryFn: () => ask("GET /api/v1/scans"),
+    queryFn: () => callApi("GET /api/v1/scans"),
     refetchInterval: refreshMs,
   });
-  const [assigning, setAssigning] = useState<Scan>();
-  const columns = useMemo(() => scanColumns(words, setAssigning), [words]);
+  const [scanToAssign, setScanToAssign] = useState<Scan>();
+  const columns = useMemo(() => buildScanColumns(words, setScanToAssign), [words]);
   return (
     <Stack gap="sm" mt="lg">
       <Title order={2} size="h4">
@@ -114,10 +121,10 @@ function LatestScans() {
       />
       <Aside
         title={say("admin.scans.assign")}
-        opened={assigning !== undefined}
-        close={() => setAssigning(undefined)}
+        opened={scanToAssign !== undefined}
+        close={() => setScanToAssign(undefined)}
       >
-        {assigning && <AssignScan scan={assigning.id} done={() => setAssigning(undefined)} />}
+        {scanToAssign && <AssignScanForm scan={scanToAssign.id} done={() => setScanToAssign(undefined)} />}
       </Aside>
     </Stack>
   );
@@ -126,7 +133,7 @@ function LatestScans() {
 const stateOf = ({ arrivedAt, nextAt, cut }: Scan): "arrived" | "sending" | "cut" | "waiting" =>
   arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : cut ? "cut" : "waiting";
 
-const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => void): Column<Scan>[] => [
+const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
   { key: "scanner", head: say("admin.scans.scanner"), text: ({ scanner }) => scanner },
   {
@@ -155,7 +162,7 @@ const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => voi
     text: (scan) => say(`admin.scans.state.${stateOf(scan)}`),
     show: (scan) => (
       <div>
-        <State
+        <StatusBadge
           tone={
             scan.problem !== undefined || stateOf(scan) === "cut"
               ? "needs"
@@ -165,7 +172,7 @@ const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => voi
           }
         >
           {say(`admin.scans.state.${stateOf(scan)}`)}
-        </State>
+        </StatusBadge>
         {scan.problem !== undefined && (
           <Text size="sm" c="dimmed">
             {say(`detail.${scan.problem}`)}

@@ -1,4 +1,4 @@
-// Second factor of the signed-in operator, beside any page of the console.
+// Button with the signed-in operator's name. It opens a drawer for managing their second factor.
 import { Button } from "@mantine/core";
 import { IconUser } from "@tabler/icons-react";
 import { useState } from "react";
@@ -8,7 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { Section } from "../parts/section.tsx";
 
-export function OwnAccount() {
+export function OwnAccountButton() {
   const { say } = useWords();
   const { name } = useSession();
   const [opened, setOpened] = useState(false);

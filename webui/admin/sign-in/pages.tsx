@@ -2,8 +2,8 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const SignInServices = lazySection(() =>
-  import("./sign-in-services.tsx").then((file) => file.SignInServices),
+const SignInServicesPage = lazySection(() =>
+  import("./sign-in-services.tsx").then((file) => file.SignInServicesPage),
 );
 
 export const signInPages: readonly ConsolePage[] = [
@@ -14,6 +14,6 @@ export const signInPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "sign-in",
     fixes: [],
-    Page: SignInServices,
+    Page: SignInServicesPage,
   },
 ];

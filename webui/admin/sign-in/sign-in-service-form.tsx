@@ -1,4 +1,5 @@
-// Form of a sign-in service: how it is reached, whom it names, and what it has to know of the boxes.
+// Form for a single sign-on service (CAS, OIDC or SAML): how to reach it, how its users map to Quoin's, and
+// the URLs to register with it.
 import {
   Alert,
   Anchor,
@@ -17,27 +18,27 @@ import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
 import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Advanced } from "../parts/advanced.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, titleOf } from "../parts/name-input.tsx";
-import { Remove } from "../parts/remove.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
 
 type Kind = SignInServiceView["kind"];
 
 interface Props {
   readonly service?: SignInServiceView;
   readonly done: () => void;
-  /** Opens a service that has just been added: it has to be registered and tried. */
+  /** Called with a newly added service, so that it can be opened, registered and tested next. */
   readonly added?: (service: SignInServiceView) => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-const draftOf = (service: SignInServiceView | undefined) => ({
+const toDraft = (service: SignInServiceView | undefined) => ({
   kind: service?.kind ?? ("cas" as Kind),
   address: service?.address ?? "",
   client: service?.client ?? "",
@@ -51,10 +52,10 @@ const draftOf = (service: SignInServiceView | undefined) => ({
   addsPeople: service?.addsPeople ?? false,
   offered: service?.offered ?? false,
 });
-type Draft = ReturnType<typeof draftOf>;
+type Draft = ReturnType<typeof toDraft>;
 
-/** Fields that a protocol has; empty ones of another are not sent. */
-function bodyOf({ secret, metadata, client, certificate, signOut, ...draft }: Draft) {
+/** Builds the request body with only the fields that the chosen protocol uses. */
+function toRequestBody({ secret, metadata, client, certificate, signOut, ...draft }: Draft) {
   const { address, ...rest } = draft;
   if (draft.kind === "cas") return draft;
   if (draft.kind === "oidc") return { ...draft, client, ...(secret === "" ? {} : { secret }) };
@@ -67,14 +68,14 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
     name: service?.name ?? "",
     title: service?.title ?? "",
   });
-  const [draft, setDraft] = useState(draftOf(service));
-  const put = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
+  const [draft, setDraft] = useState(toDraft(service));
+  const put = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
   const [version] = useState(service?.version ?? 0);
-  const { mutate, error, isPending } = useAct(
-    (seen: number) =>
-      ask("PUT /api/v1/sign-in-services/{service}", {
+  const { mutate, error, isPending } = useAction(
+    (baseVersion: number) =>
+      callApi("PUT /api/v1/sign-in-services/{service}", {
         params: { service: naming.name },
-        body: { ...bodyOf(draft), title: titleOf(naming), version: seen },
+        body: { ...toRequestBody(draft), title: titleToStore(naming), version: baseVersion },
       }),
     (saved) => (added ? added(saved) : done()),
   );
@@ -86,10 +87,10 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
       }}
     >
       <Stack>
-        <Name naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
-        <Reach draft={draft} put={put} hasSecret={service?.secret ?? false} />
-        {service && <Register service={service} />}
-        <People draft={draft} put={put} />
+        <ServiceNameFields naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
+        <ConnectionFields draft={draft} put={put} hasSecret={service?.secret ?? false} />
+        {service && <RegistrationUrls service={service} />}
+        <UserMatchingFields draft={draft} put={put} />
         {service && (
           <Switch
             label={say("services.offered")}
@@ -97,7 +98,7 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
             onChange={(event) => put({ offered: event.currentTarget.checked })}
           />
         )}
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
           fields={[]}
           keep={() => mutate(service?.version ?? 0)}
@@ -107,7 +108,7 @@ export function SignInServiceForm({ service, done, added, anew }: Props) {
           <Button type="submit" loading={isPending}>
             {say(service ? "page.save" : "services.add")}
           </Button>
-          {service && <ServiceActs service={service} done={done} />}
+          {service && <ServiceActions service={service} done={done} />}
         </Group>
       </Stack>
     </form>
@@ -119,14 +120,16 @@ interface PartProps {
   readonly put: (part: Partial<Draft>) => void;
 }
 
-interface NameProps extends PartProps {
+interface ServiceNameFieldsProps extends PartProps {
   readonly naming: NameAndTitle;
   readonly setNaming: (naming: NameAndTitle) => void;
   readonly isNew: boolean;
 }
 
-/** Name on the button; a new service gets its protocol with it. */
-function Name({ naming, setNaming, draft, put, isNew }: NameProps) {
+/**
+ * Field for the title that users see on the sign-in button. For a new service it also selects the protocol.
+ */
+function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceNameFieldsProps) {
   const { say } = useWords();
   if (!isNew)
     return (
@@ -155,13 +158,13 @@ function Name({ naming, setNaming, draft, put, isNew }: NameProps) {
   );
 }
 
-const plainText = { autoComplete: "off", spellCheck: false, withAsterisk: false } as const;
+const plainTextProps = { autoComplete: "off", spellCheck: false, withAsterisk: false } as const;
 
-/** Address and secrets by which the box reaches the service, and believes it. */
-function Reach({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
+/** Fields for the service's URL and for the secret or certificate that secures the exchange. */
+function ConnectionFields({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
   const { say } = useWords();
   const { kind } = draft;
-  const isDescribed = kind === "saml" && draft.metadata !== "";
+  const hasMetadata = kind === "saml" && draft.metadata !== "";
   return (
     <>
       {kind === "saml" && (
@@ -176,7 +179,7 @@ function Reach({ draft, put, hasSecret }: PartProps & { readonly hasSecret: bool
           spellCheck={false}
         />
       )}
-      {!isDescribed && (
+      {!hasMetadata && (
         <TextInput
           label={say(`services.address.${kind}`)}
           placeholder="https://"
@@ -185,17 +188,17 @@ function Reach({ draft, put, hasSecret }: PartProps & { readonly hasSecret: bool
           type="url"
           maxLength={1024}
           required
-          {...plainText}
+          {...plainTextProps}
         />
       )}
-      {kind === "oidc" && <Client draft={draft} put={put} hasSecret={hasSecret} />}
-      {kind === "saml" && !isDescribed && <Signature draft={draft} put={put} />}
+      {kind === "oidc" && <OidcClientFields draft={draft} put={put} hasSecret={hasSecret} />}
+      {kind === "saml" && !hasMetadata && <SamlFields draft={draft} put={put} />}
     </>
   );
 }
 
-/** Account of the boxes at an OpenID provider. */
-function Client({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
+/** Fields for Quoin's client id and secret at an OpenID provider. */
+function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
   const { say } = useWords();
   return (
     <>
@@ -205,7 +208,7 @@ function Client({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boo
         onChange={(event) => put({ client: event.currentTarget.value })}
         maxLength={256}
         required
-        {...plainText}
+        {...plainTextProps}
       />
       <PasswordInput
         label={say("services.secret")}
@@ -219,8 +222,8 @@ function Client({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boo
   );
 }
 
-/** Certificate of a SAML provider, and its sign-out page. */
-function Signature({ draft, put }: PartProps) {
+/** Fields for a SAML provider's certificate and sign-out URL. */
+function SamlFields({ draft, put }: PartProps) {
   const { say } = useWords();
   return (
     <>
@@ -232,7 +235,7 @@ function Signature({ draft, put }: PartProps) {
         minRows={2}
         maxRows={6}
         required
-        {...plainText}
+        {...plainTextProps}
       />
       <TextInput
         label={say("services.sign-out")}
@@ -240,14 +243,14 @@ function Signature({ draft, put }: PartProps) {
         onChange={(event) => put({ signOut: event.currentTarget.value })}
         type="url"
         maxLength={1024}
-        {...plainText}
+        {...plainTextProps}
       />
     </>
   );
 }
 
-/** Addresses of the boxes, to be copied to the service. */
-function Register({ service: { kind, register } }: { readonly service: SignInServiceView }) {
+/** Shows the URLs that the administrator must register with the service. */
+function RegistrationUrls({ service: { kind, register } }: { readonly service: SignInServiceView }) {
   const { say } = useWords();
   if (!register)
     return (
@@ -261,19 +264,19 @@ function Register({ service: { kind, register } }: { readonly service: SignInSer
   return (
     <Alert color="teal" icon={<IconAddressBook aria-hidden />} title={say("services.register")}>
       <Stack gap="xs">
-        <Copied label={say(`services.register.${kind}`)} value={register.answer} />
-        {kind !== "cas" && <Copied label={say("services.register.sign-out")} value={register.signOut} />}
-        {kind === "saml" && <Copied label={say("services.register.entity")} value={register.entity} />}
+        <CopyField label={say(`services.register.${kind}`)} value={register.answer} />
+        {kind !== "cas" && <CopyField label={say("services.register.sign-out")} value={register.signOut} />}
+        {kind === "saml" && <CopyField label={say("services.register.entity")} value={register.entity} />}
       </Stack>
     </Alert>
   );
 }
 
-/** Rules by which an answer finds its person. */
-function People({ draft, put }: PartProps) {
+/** Fields that decide how an identity from the service is matched to a user. */
+function UserMatchingFields({ draft, put }: PartProps) {
   const { say } = useWords();
   return (
-    <Advanced>
+    <AdvancedSection>
       <Select
         label={say("services.finds")}
         value={draft.finds}
@@ -307,12 +310,21 @@ function People({ draft, put }: PartProps) {
         checked={draft.addsPeople}
         onChange={(event) => put({ addsPeople: event.currentTarget.checked })}
       />
-    </Advanced>
+    </AdvancedSection>
   );
 }
 
-/** Trial and removal. A secret is not told to pages, so a service that had one comes back without it. */
-function ServiceActs({ service, done }: { readonly service: SignInServiceView; readonly done: () => void }) {
+/**
+ * Buttons to test and remove the service. The browser never receives the secret, so undoing a removal
+ * restores the service without it.
+ */
+function ServiceActions({
+  service,
+  done,
+}: {
+  readonly service: SignInServiceView;
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const { name, title = name, register, version: _version, secret: _secret, ...body } = service;
   const params = { service: name };
@@ -323,9 +335,9 @@ function ServiceActs({ service, done }: { readonly service: SignInServiceView; r
           {say("services.try")}
         </Button>
       )}
-      <Remove
-        act={() => ask("DELETE /api/v1/sign-in-services/{service}", { params })}
-        back={() => ask("PUT /api/v1/sign-in-services/{service}", { params, body: { ...body, title } })}
+      <RemoveButton
+        act={() => callApi("DELETE /api/v1/sign-in-services/{service}", { params })}
+        back={() => callApi("PUT /api/v1/sign-in-services/{service}", { params, body: { ...body, title } })}
         sentence={say("services.removed", { name: title })}
         done={done}
       />

@@ -1,44 +1,44 @@
-// Page of the services where people sign in with an account they have elsewhere.
+// Page of single sign-on services, through which users sign in with an account that they have elsewhere.
 import { Anchor, Button, Card, Stack, Table, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { ask } from "../../shared/api.ts";
-import { takeArrival } from "../../shared/arrival.ts";
-import { Needs, State, ProblemNotice } from "../../shared/states.tsx";
+import { callApi } from "../../shared/api.ts";
+import { consumeSignInResult } from "../../shared/sign-in-return.ts";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { Anew } from "../parts/conflict.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 
-const servicesAsked = queryOptions({
+const servicesQuery = queryOptions({
   queryKey: ["sign-in-services"],
-  queryFn: () => ask("GET /api/v1/sign-in-services"),
+  queryFn: () => callApi("GET /api/v1/sign-in-services"),
   select: ({ services }) => services,
 });
 
-export function SignInServices() {
+export function SignInServicesPage() {
   const words = useWords();
   const { say } = words;
-  const { data: services, error, refetch } = useQuery(servicesAsked);
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = services?.find(({ name }) => name === beside.open);
-  if (error && !services) return <Failed error={error} again={() => void refetch()} />;
+  const { data: services, error, refetch } = useQuery(servicesQuery);
+  const aside = useAside();
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = services?.find(({ name }) => name === aside.open);
+  if (error && !services) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.sign-in")} hint={say("services.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("services.add")}
         </Button>
       </PageHead>
-      <Trial services={services ?? []} />
+      <TrialResult services={services ?? []} />
       <DataTable
         name={say("admin.page.sign-in")}
         columns={columns}
@@ -46,26 +46,26 @@ export function SignInServices() {
         keyOf={({ name }) => name}
         empty={{ title: say("services.none"), hint: say("services.none.hint") }}
       />
-      <Aside title={say("services.add")} opened={beside.adding} close={beside.close} size={600}>
-        <SignInServiceForm done={beside.close} added={({ name }) => beside.show(name)} />
+      <Aside title={say("services.add")} opened={aside.adding} close={aside.close} size={600}>
+        <SignInServiceForm done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>
       <Aside
-        title={chosen?.title ?? chosen?.name ?? ""}
-        opened={chosen !== undefined}
-        close={beside.close}
+        title={selected?.title ?? selected?.name ?? ""}
+        opened={selected !== undefined}
+        close={aside.close}
         size={600}
       >
-        {chosen && (
-          <Anew key={chosen.name}>
-            {(anew) => <SignInServiceForm service={chosen} done={beside.close} anew={anew} />}
-          </Anew>
+        {selected && (
+          <ReloadableForm key={selected.name}>
+            {(reload) => <SignInServiceForm service={selected} done={aside.close} anew={reload} />}
+          </ReloadableForm>
         )}
       </Aside>
     </>
   );
 }
 
-const columnsIn = ({ say }: Words, addressOf: AsideControls["addressOf"]): Column<SignInServiceView>[] => [
+const buildColumns = ({ say }: Words, addressOf: AsideControls["addressOf"]): Column<SignInServiceView>[] => [
   {
     key: "name",
     head: say("admin.name"),
@@ -83,20 +83,22 @@ const columnsIn = ({ say }: Words, addressOf: AsideControls["addressOf"]): Colum
     head: say("services.state"),
     text: ({ offered }) => say(offered ? "services.on" : "services.off"),
     show: ({ offered }) => (
-      <State tone={offered ? "ready" : "unknown"}>{say(offered ? "services.on" : "services.off")}</State>
+      <StatusBadge tone={offered ? "ready" : "unknown"}>
+        {say(offered ? "services.on" : "services.off")}
+      </StatusBadge>
     ),
   },
 ];
 
-/** Result of a trial from which the browser has just come back. */
-function Trial({ services }: { readonly services: readonly SignInServiceView[] }) {
+/** Shows the result of a test sign-in when the browser has just returned from the service. */
+function TrialResult({ services }: { readonly services: readonly SignInServiceView[] }) {
   const { say } = useWords();
   const service = useSearchParams()[0].get("trial");
-  const [arrival] = useState(takeArrival);
+  const [arrival] = useState(consumeSignInResult);
   const { data, error } = useQuery({
     queryKey: ["sign-in-services", service, "trial"],
     queryFn: () =>
-      ask("GET /api/v1/sign-in-services/{service}/trial", { params: { service: service ?? "" } }),
+      callApi("GET /api/v1/sign-in-services/{service}/trial", { params: { service: service ?? "" } }),
     enabled: service !== null && (arrival?.proof !== undefined) === true,
     retry: false,
   });
@@ -113,7 +115,7 @@ function Trial({ services }: { readonly services: readonly SignInServiceView[] }
       <Stack gap="sm">
         <Text fw={650}>{say("services.trial", { name: title })}</Text>
         {arrival.refusal && (
-          <Needs role="alert">{`${say(arrival.refusal as "refused.sign-in-over")} ${say("services.trial.failed")}`}</Needs>
+          <ErrorAlert role="alert">{`${say(arrival.refusal as "refused.sign-in-over")} ${say("services.trial.failed")}`}</ErrorAlert>
         )}
         <ProblemNotice error={error} />
         {data && (
@@ -121,7 +123,7 @@ function Trial({ services }: { readonly services: readonly SignInServiceView[] }
             {data.user ? (
               <Text role="status">{say("services.trial.user", data.user)}</Text>
             ) : (
-              <Needs>{say("services.trial.nobody", { named: data.named })}</Needs>
+              <ErrorAlert>{say("services.trial.nobody", { named: data.named })}</ErrorAlert>
             )}
             <Table.ScrollContainer minWidth={280}>
               <Table>

@@ -4,30 +4,30 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { AboutView, PackageView } from "../../../daemon/features/system/routes/about.ts";
 import { formatBytes, formatDuration } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { aboutAsked } from "./queries.ts";
 import { Facts } from "../parts/facts.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import { aboutQuery } from "./queries.ts";
 
-export function About() {
+export function AboutPage() {
   const { say } = useWords();
-  const { data: about, error, refetch } = useQuery(aboutAsked);
-  if (error && !about) return <Failed error={error} again={() => void refetch()} />;
+  const { data: about, error, refetch } = useQuery(aboutQuery);
+  if (error && !about) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.about")} hint={say("about.hint")} />
       <Stack>
         <SimpleGrid cols={{ base: 1, lg: 2 }}>
           <Section title={say("about.quoin")}>
-            {about ? <This about={about} /> : <Skeleton h={260} />}
+            {about ? <VersionFacts about={about} /> : <Skeleton h={260} />}
           </Section>
           <Section title={say("about.place")}>
-            {about ? <Place about={about} /> : <Skeleton h={260} />}
+            {about ? <InstallationFacts about={about} /> : <Skeleton h={260} />}
           </Section>
         </SimpleGrid>
         <Packages />
@@ -36,7 +36,7 @@ export function About() {
   );
 }
 
-function This({ about }: { readonly about: AboutView }) {
+function VersionFacts({ about }: { readonly about: AboutView }) {
   const { say, when, language } = useWords();
   return (
     <Facts
@@ -55,7 +55,7 @@ function This({ about }: { readonly about: AboutView }) {
   );
 }
 
-function Place({ about }: { readonly about: AboutView }) {
+function InstallationFacts({ about }: { readonly about: AboutView }) {
   const { say, language } = useWords();
   const free = formatBytes(language, about.disk.free);
   const total = formatBytes(language, about.disk.total);
@@ -73,15 +73,15 @@ function Place({ about }: { readonly about: AboutView }) {
   );
 }
 
-/** Loads the list on request: hundreds of files are read for it. */
+/** Loads the package list only on request, because the box reads hundreds of files to build it. */
 function Packages() {
   const words = useWords();
   const { say } = words;
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   const { data, error } = useQuery({
     queryKey: ["packages"],
-    queryFn: () => ask("GET /api/v1/about/packages"),
-    enabled: isAsked,
+    queryFn: () => callApi("GET /api/v1/about/packages"),
+    enabled: isRequested,
     staleTime: Number.POSITIVE_INFINITY,
   });
   const columns = useMemo(
@@ -99,13 +99,13 @@ function Packages() {
   return (
     <Section title={say("about.packages")}>
       <Text>{say("about.packages.what")}</Text>
-      {!isAsked && (
-        <Button variant="default" style={{ alignSelf: "flex-start" }} onClick={() => setAsked(true)}>
+      {!isRequested && (
+        <Button variant="default" style={{ alignSelf: "flex-start" }} onClick={() => setRequested(true)}>
           {say("about.packages.show")}
         </Button>
       )}
       <ProblemNotice error={error} />
-      {isAsked && !error && (
+      {isRequested && !error && (
         <DataTable
           name={say("about.packages")}
           columns={columns}

@@ -2,11 +2,13 @@
 import { Text } from "@mantine/core";
 import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
-/** Shows the condition of the box. `brief`: whether it works, without its numbers. */
+/**
+ * Shows the condition of the box. With `brief`, shows only whether it works and omits the detailed figures.
+ */
 export function BoxFacts({
   status,
   brief = false,
@@ -16,31 +18,31 @@ export function BoxFacts({
 }) {
   const { say, date, when, language } = useWords();
   const { store, books, spool } = status;
-  const size = (bytes: number): string => formatBytes(language, bytes);
-  const sound = books.verified?.ok !== false && books.problem === undefined;
-  const checked = books.verified
+  const formatSize = (bytes: number): string => formatBytes(language, bytes);
+  const isLedgerHealthy = books.verified?.ok !== false && books.problem === undefined;
+  const verificationText = books.verified
     ? say("admin.box.verified", { at: when(books.verified.at) })
     : say("admin.box.unverified");
   const accounts =
     store.breaches.length === 0 ? (
-      <State tone="ready">{say("admin.box.accounts.well")}</State>
+      <StatusBadge tone="ready">{say("admin.box.accounts.well")}</StatusBadge>
     ) : (
-      <State tone="needs">{say("admin.box.accounts.ill", { n: store.breaches.length })}</State>
+      <StatusBadge tone="needs">{say("admin.box.accounts.ill", { n: store.breaches.length })}</StatusBadge>
     );
   const ledger = (
     <>
-      <State tone={sound ? "ready" : "needs"}>
-        {say(sound ? "admin.box.books.well" : "admin.box.books.ill")}
-      </State>
+      <StatusBadge tone={isLedgerHealthy ? "ready" : "needs"}>
+        {say(isLedgerHealthy ? "admin.box.books.well" : "admin.box.books.ill")}
+      </StatusBadge>
       <Text size="sm" c="dimmed">
-        {books.problem ?? (books.verified?.ok === false ? books.verified.sentence : checked)}
+        {books.problem ?? (books.verified?.ok === false ? books.verified.sentence : verificationText)}
       </Text>
     </>
   );
   const documents = say("admin.box.spool", {
     n: spool.jobs,
-    size: size(spool.bytes),
-    free: size(spool.free),
+    size: formatSize(spool.bytes),
+    free: formatSize(spool.free),
   });
   if (brief)
     return (
@@ -61,11 +63,11 @@ export function BoxFacts({
         [say("admin.box.started"), when(status.startedAt)],
         [say("admin.box.now"), date(status.now)],
         [say("admin.box.accounts"), accounts],
-        [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: size(store.bytes) })],
+        [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: formatSize(store.bytes) })],
         [say("admin.box.books"), ledger],
         [say("admin.box.rows"), say("admin.box.rows.of", { n: books.rows, behind: books.behind })],
         [say("admin.box.documents"), documents],
-        [say("admin.box.memory"), size(status.memoryBytes)],
+        [say("admin.box.memory"), formatSize(status.memoryBytes)],
         [say("admin.box.http"), status.http],
         [say("admin.box.ipp"), status.ipp],
         [say("admin.box.ipps"), status.ipps ?? say("admin.box.no-ipps")],

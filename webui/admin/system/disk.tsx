@@ -1,13 +1,13 @@
-// Encryption of an appliance's disk: the recovery key to write down, and where the key is.
+// Disk encryption of the appliance: the recovery key to write down, and where the disk key is stored.
 import { Code, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
-import { Acts } from "./first-run/step.tsx";
 import { Section } from "../parts/section.tsx";
+import { StepButtons } from "./first-run/step.tsx";
 
 /** Shows the key until an administrator confirms that it is written down; the box then deletes it. */
 export function RecoveryKey({
@@ -18,7 +18,7 @@ export function RecoveryKey({
   readonly done?: () => void;
 }) {
   const { say } = useWords();
-  const { mutate, error, isPending } = useAct(() => ask("DELETE /api/v1/box/disk/recovery-key"), done);
+  const { mutate, error, isPending } = useAction(() => callApi("DELETE /api/v1/box/disk/recovery-key"), done);
   return (
     <form
       onSubmit={(event) => {
@@ -31,16 +31,18 @@ export function RecoveryKey({
           {text}
         </Code>
         <ProblemNotice error={error} />
-        <Acts act={say("disk.recovery.noted")} loading={isPending} />
+        <StepButtons act={say("disk.recovery.noted")} loading={isPending} />
       </Stack>
     </form>
   );
 }
 
-/** Shows the encryption of the disk; nothing where this machine's own system looks after its disks. */
-export function Disk() {
+/**
+ * Shows the disk's encryption status. Renders nothing if the host system manages the disks instead of Quoin.
+ */
+export function DiskEncryption() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["disk"], queryFn: () => ask("GET /api/v1/box/disk") });
+  const { data } = useQuery({ queryKey: ["disk"], queryFn: () => callApi("GET /api/v1/box/disk") });
   if (data?.key === undefined) return null;
   return (
     <Section title={say("disk.title")} id="disk">

@@ -1,15 +1,15 @@
-// Saves all matching lines of the log as a file: for a spreadsheet, or to read.
+// Saves all matching log lines as a CSV or text file.
 import { Button, Group } from "@mantine/core";
 import { IconFileText, IconTableDown } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import type { LogLine } from "../../../daemon/features/system/routes/log.ts";
-import { address, headers, heard, OutOfReach } from "../../shared/api.ts";
-import { csvOf } from "../../shared/csv.ts";
-import { download, save } from "../../shared/download.ts";
+import { apiHeaders, apiUrl, readApiResponse, UnreachableError } from "../../shared/api.ts";
+import { toCsv } from "../../shared/csv.ts";
+import { downloadBlob, downloadCsv } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 
-/** `since` and `before`: ms since 1970. */
+/** Filter for log lines. `since` and `before` are in ms since 1970. */
 export interface LogFilter {
   readonly level: LogLine["level"];
   readonly part?: string;
@@ -18,14 +18,15 @@ export interface LogFilter {
   readonly before?: number;
 }
 
-export function LogFile({ wanted }: { readonly wanted: LogFilter }) {
+export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
   const words = useWords();
   const { say } = words;
   const { mutate, error, isPending } = useMutation({
-    mutationFn: async (as: "csv" | "text") => {
-      const lines = await allLines(wanted);
-      if (as === "csv") download("quoin-log.csv", csvOf(words.language, tableOf(words, lines)));
-      else save("quoin-log.txt", new Blob([textOf(words, lines)], { type: "text/plain;charset=utf-8" }));
+    mutationFn: async (format: "csv" | "text") => {
+      const lines = await fetchAllLines(wanted);
+      if (format === "csv") downloadCsv("quoin-log.csv", toCsv(words.language, toTable(words, lines)));
+      else
+        downloadBlob("quoin-log.txt", new Blob([toText(words, lines)], { type: "text/plain;charset=utf-8" }));
     },
   });
   return (
@@ -55,43 +56,43 @@ export function LogFile({ wanted }: { readonly wanted: LogFilter }) {
   );
 }
 
-async function allLines(wanted: LogFilter): Promise<LogLine[]> {
-  const answer = await fetch(address("GET /api/v1/log/lines", {}, { ...wanted }), {
+async function fetchAllLines(filter: LogFilter): Promise<LogLine[]> {
+  const response = await fetch(apiUrl("GET /api/v1/log/lines", {}, { ...filter }), {
     credentials: "same-origin",
-    headers: headers(),
+    headers: apiHeaders(),
   }).catch((cause: unknown) => {
-    throw new OutOfReach("no answer", { cause });
+    throw new UnreachableError("no answer", { cause });
   });
-  if (!answer.ok) await heard(answer);
-  const text = await answer.text();
+  if (!response.ok) await readApiResponse(response);
+  const text = await response.text();
   return text
     .split("\n")
     .filter((line) => line !== "")
     .map((line) => JSON.parse(line) as LogLine);
 }
 
-const factsOf = ({ facts }: LogLine): string =>
+const formatFacts = ({ facts }: LogLine): string =>
   Object.entries(facts)
     .map(([name, fact]) => `${name}=${fact}`)
     .join(" ");
 
-const tableOf = ({ say, date }: Words, lines: readonly LogLine[]): string[][] => [
+const toTable = ({ say, date }: Words, lines: readonly LogLine[]): string[][] => [
   [say("admin.statement.at"), say("log.level.head"), say("log.part"), say("log.event"), say("log.facts")],
   ...lines.map((line) => [
     date(line.at),
     say(`log.level.${line.level}`),
     line.part,
     line.event,
-    factsOf(line),
+    formatFacts(line),
   ]),
 ];
 
-/** A line each, the oldest first, as one reads. */
-const textOf = ({ say, date }: Words, lines: readonly LogLine[]): string =>
+/** Formats the log as text, one entry per line, oldest first. */
+const toText = ({ say, date }: Words, lines: readonly LogLine[]): string =>
   lines
     .toReversed()
     .map((line) =>
-      [date(line.at), say(`log.level.${line.level}`), line.part, line.event, factsOf(line)]
+      [date(line.at), say(`log.level.${line.level}`), line.part, line.event, formatFacts(line)]
         .filter((part) => part !== "")
         .join("  ")
         .replaceAll(/\s*\n\s*/g, " | "),

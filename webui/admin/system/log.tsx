@@ -1,55 +1,55 @@
-// Page of the log: newest first, filtered, or followed line by line.
+// Log page: shows the newest lines first, with filters and a live mode.
 import { Badge, Button, Group, NativeSelect, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
 import { IconDownload, IconSearch } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { LogLine, LogView } from "../../../daemon/features/system/routes/log.ts";
-import { address, ask } from "../../shared/api.ts";
-import { Empty } from "../../shared/empty.tsx";
-import { State } from "../../shared/states.tsx";
+import { apiUrl, callApi } from "../../shared/api.ts";
+import { EmptyState } from "../../shared/empty.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { momentIn } from "../../shared/zone.ts";
-import { Failed } from "../parts/failed.tsx";
-import classes from "./log.module.css";
-import { LogFile, type LogFilter } from "./log-file.tsx";
+import { parseLocalTime } from "../../shared/zone.ts";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import classes from "./log.module.css";
+import { LogExportButtons, type LogFilter } from "./log-file.tsx";
 
 const levels = ["debug", "info", "warn", "error"] as const;
 type Level = (typeof levels)[number];
-const usual: Level = "info";
-/** Each time only what is new is read. */
-const followMs = 1_500;
-const atOnce = 200;
-const most = 1_000;
+const defaultLevel: Level = "info";
+/** Polling interval in live mode. Each poll fetches only the new lines. */
+const livePollMs = 1_500;
+const pageSize = 200;
+const maxLines = 1_000;
 
-export function Log() {
+export function LogPage() {
   const { say, date } = useWords();
   const zone = useZone();
-  const { chosen, choose } = useChosen();
+  const { chosen, choose } = useLogSelection();
   const [live, setLive] = useState(true);
-  const [limit, setLimit] = useState(atOnce);
-  const [typed] = useDebouncedValue(chosen, 200);
-  const wanted = asked(typed, zone);
-  const query = { ...wanted, limit };
+  const [limit, setLimit] = useState(pageSize);
+  const [debouncedSelection] = useDebouncedValue(chosen, 200);
+  const filter = toLogFilter(debouncedSelection, zone);
+  const query = { ...filter, limit };
   const { data, error, refetch } = useQuery({
     queryKey: ["log", query],
     queryFn: async ({ signal, client, queryKey }) => {
-      const seen = client.getQueryData<LogView>(queryKey);
-      if (!seen) return ask("GET /api/v1/log", { query, signal });
-      const { lines, more, ...view } = await ask("GET /api/v1/log", {
-        query: { ...query, since: seen.at },
+      const cached = client.getQueryData<LogView>(queryKey);
+      if (!cached) return callApi("GET /api/v1/log", { query, signal });
+      const { lines, more, ...view } = await callApi("GET /api/v1/log", {
+        query: { ...query, since: cached.at },
         signal,
       });
-      const all = more ? lines : [...lines, ...seen.lines.filter(({ at }) => at < seen.at)];
-      return { ...view, more: more || seen.more || all.length > limit, lines: all.slice(0, limit) };
+      const all = more ? lines : [...lines, ...cached.lines.filter(({ at }) => at < cached.at)];
+      return { ...view, more: more || cached.more || all.length > limit, lines: all.slice(0, limit) };
     },
-    refetchInterval: live ? followMs : false,
+    refetchInterval: live ? livePollMs : false,
     placeholderData: keepPreviousData,
   });
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead
@@ -58,7 +58,7 @@ export function Log() {
       >
         <Button
           component="a"
-          href={address("GET /api/v1/diagnostics")}
+          href={apiUrl("GET /api/v1/diagnostics")}
           variant="default"
           leftSection={<IconDownload size={18} aria-hidden />}
         >
@@ -72,15 +72,17 @@ export function Log() {
         title={say("log.lines")}
         aside={<Switch label={say("log.live")} checked={live} onChange={() => setLive(!live)} />}
       >
-        <Filters chosen={chosen} choose={choose} />
-        <LogFile wanted={wanted} />
-        {data?.lines.length === 0 && <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>}
-        <Lines lines={data?.lines ?? []} />
-        {data?.more && limit < most && (
+        <LogFilters chosen={chosen} choose={choose} />
+        <LogExportButtons wanted={filter} />
+        {data?.lines.length === 0 && (
+          <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>
+        )}
+        <LogLines lines={data?.lines ?? []} />
+        {data?.more && limit < maxLines && (
           <Button
             variant="default"
             style={{ alignSelf: "center" }}
-            onClick={() => setLimit(Math.min(most, limit + atOnce))}
+            onClick={() => setLimit(Math.min(maxLines, limit + pageSize))}
           >
             {say("page.more")}
           </Button>
@@ -90,7 +92,7 @@ export function Log() {
   );
 }
 
-/** Filter as the fields and the address have it: a colleague opens the same lines. */
+/** The filter as it appears in the form and in the URL, so that a shared link opens the same lines. */
 interface LogSelection {
   readonly level: Level;
   readonly part: string;
@@ -99,48 +101,48 @@ interface LogSelection {
   readonly until: string;
 }
 
-function useChosen(): {
+function useLogSelection(): {
   readonly chosen: LogSelection;
   readonly choose: (change: Partial<LogSelection>) => void;
 } {
   const [params, setParams] = useSearchParams();
-  const text = (name: string, most: number): string => (params.get(name) ?? "").slice(0, most);
+  const readParam = (name: string, maxLength: number): string => (params.get(name) ?? "").slice(0, maxLength);
   const chosen: LogSelection = {
-    level: levels.find((each) => each === params.get("level")) ?? usual,
-    part: text("part", 40),
-    q: text("q", 100),
-    from: text("from", 16),
-    until: text("until", 16),
+    level: levels.find((each) => each === params.get("level")) ?? defaultLevel,
+    part: readParam("part", 40),
+    q: readParam("q", 100),
+    from: readParam("from", 16),
+    until: readParam("until", 16),
   };
   const choose = (change: Partial<LogSelection>): void =>
     setParams(
-      (before) => {
-        const after = new URLSearchParams(before);
+      (previous) => {
+        const next = new URLSearchParams(previous);
         for (const [name, value] of Object.entries(change))
-          if (value === "" || (name === "level" && value === usual)) after.delete(name);
-          else after.set(name, value);
-        return after;
+          if (value === "" || (name === "level" && value === defaultLevel)) next.delete(name);
+          else next.set(name, value);
+        return next;
       },
       { replace: true },
     );
   return { chosen, choose };
 }
 
-/** Minutes are the place's, as in the lines. */
-function asked({ level, part, q, from, until }: LogSelection, zone: string | undefined): LogFilter {
-  const since = momentIn(zone, from);
-  const minute = momentIn(zone, until);
+/** Converts the form's values to an API filter. Times are in the site's time zone, like those in the log. */
+function toLogFilter({ level, part, q, from, until }: LogSelection, zone: string | undefined): LogFilter {
+  const since = parseLocalTime(zone, from);
+  const minute = parseLocalTime(zone, until);
   return {
     level,
     ...(part === "" ? {} : { part }),
     ...(q === "" ? {} : { text: q }),
     ...(since === undefined ? {} : { since: Math.max(0, since) }),
-    // The minute that is named is wanted, too.
+    // Include the whole of the last minute.
     ...(minute === undefined ? {} : { before: Math.max(0, minute) + 60_000 }),
   };
 }
 
-function Filters({
+function LogFilters({
   chosen,
   choose,
 }: {
@@ -194,14 +196,14 @@ function Filters({
   );
 }
 
-function Lines({ lines }: { readonly lines: readonly LogLine[] }) {
+function LogLines({ lines }: { readonly lines: readonly LogLine[] }) {
   const { say } = useWords();
   if (lines.length === 0) return null;
   return (
     <ul className={classes.lines} aria-label={say("log.lines")}>
       {lines.map((line, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two lines may say the same at the same time
-        <Line key={`${line.at} ${line.event} ${lines.length - at}`} line={line} />
+        <LogEntry key={`${line.at} ${line.event} ${lines.length - at}`} line={line} />
       ))}
     </ul>
   );
@@ -209,12 +211,12 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }) {
 
 const tones = { debug: "unknown", info: "ready", warn: "waiting", error: "needs" } as const;
 
-function Line({ line: { at, level, part, event, facts } }: { readonly line: LogLine }) {
+function LogEntry({ line: { at, level, part, event, facts } }: { readonly line: LogLine }) {
   const { say, date } = useWords();
   return (
     <li className={classes.line}>
       <Text className="figures">{date(at)}</Text>
-      <State tone={tones[level]}>{say(`log.level.${level}`)}</State>
+      <StatusBadge tone={tones[level]}>{say(`log.level.${level}`)}</StatusBadge>
       <Stack gap={2} className={classes.what}>
         <Group gap="xs">
           <Text>{event}</Text>

@@ -2,10 +2,10 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const About = lazySection(() => import("./about.tsx").then((file) => file.About));
-const Log = lazySection(() => import("./log.tsx").then((file) => file.Log), 640);
-const Settings = lazySection(() => import("./settings.tsx").then((file) => file.Settings), 640);
-const System = lazySection(() => import("./system.tsx").then((file) => file.System));
+const AboutPage = lazySection(() => import("./about.tsx").then((file) => file.AboutPage));
+const LogPage = lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640);
+const SettingsPage = lazySection(() => import("./settings.tsx").then((file) => file.SettingsPage), 640);
+const SystemPage = lazySection(() => import("./system.tsx").then((file) => file.SystemPage));
 
 export const statusPages: readonly ConsolePage[] = [
   {
@@ -20,7 +20,7 @@ export const statusPages: readonly ConsolePage[] = [
         label: "admin.fix.system",
       },
     ],
-    Page: System,
+    Page: SystemPage,
   },
 ];
 
@@ -36,7 +36,7 @@ export const settingsPages: readonly ConsolePage[] = [
       { codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" },
       { codes: ["no-tls"], label: "admin.fix.tls", at: () => "/admin/settings?q=listen" },
     ],
-    Page: Settings,
+    Page: SettingsPage,
   },
 ];
 
@@ -48,7 +48,7 @@ export const logPages: readonly ConsolePage[] = [
     permissions: ["box.see"],
     help: "log#log",
     fixes: [],
-    Page: Log,
+    Page: LogPage,
   },
 ];
 
@@ -60,6 +60,6 @@ export const aboutPages: readonly ConsolePage[] = [
     permissions: ["box.see"],
     help: "log#bundle",
     fixes: [],
-    Page: About,
+    Page: AboutPage,
   },
 ];

@@ -1,19 +1,19 @@
 // Queries about the box's settings, version and first run.
 import { queryOptions } from "@tanstack/react-query";
-import { ask } from "../../shared/api.ts";
-import { slowlyMs } from "../parts/queries.ts";
+import { callApi } from "../../shared/api.ts";
+import { slowPollMs } from "../parts/queries.ts";
 
-export const firstRunAsked = queryOptions({
+export const firstRunQuery = queryOptions({
   queryKey: ["first-run"],
-  queryFn: () => ask("GET /api/v1/first-run"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/first-run"),
+  refetchInterval: slowPollMs,
 });
-/** Labels and sections come in the reader's language. */
-export const settingsAsked = (language: string) =>
-  queryOptions({ queryKey: ["settings", language], queryFn: () => ask("GET /api/v1/settings") });
-export const placeAsked = queryOptions({ queryKey: ["place"], queryFn: () => ask("GET /api/v1/place") });
-export const aboutAsked = queryOptions({
+/** Cached per language, because the box translates the labels and section titles. */
+export const settingsQuery = (language: string) =>
+  queryOptions({ queryKey: ["settings", language], queryFn: () => callApi("GET /api/v1/settings") });
+export const placeQuery = queryOptions({ queryKey: ["place"], queryFn: () => callApi("GET /api/v1/place") });
+export const aboutQuery = queryOptions({
   queryKey: ["about"],
-  queryFn: () => ask("GET /api/v1/about"),
-  refetchInterval: slowlyMs,
+  queryFn: () => callApi("GET /api/v1/about"),
+  refetchInterval: slowPollMs,
 });

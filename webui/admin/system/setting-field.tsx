@@ -1,28 +1,28 @@
-// One setting: its field, meaning, limits and source, and the way back to its default.
+// Field for one setting, with its description, allowed values and source, and a button that resets it.
 import { Badge, Button, Group, NativeSelect, Stack, Switch, Text, Textarea, TextInput } from "@mantine/core";
 import { IconArrowBackUp, IconLock } from "@tabler/icons-react";
 import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./settings.module.css";
 
 interface Props {
   readonly setting: SettingView;
-  /** null: its default is wanted; undefined: nothing was typed. */
+  /** The unsaved value: null means reset to the default, undefined means not edited. */
   readonly typed: string | null | undefined;
   readonly error: string | undefined;
-  /** Takes a typed value. undefined: the setting stays as it is. */
+  /** Called with the edited value: null resets the setting to its default, undefined discards the edit. */
   readonly type: (value: string | null | undefined) => void;
 }
 
 export function SettingField({ setting, typed, error, type }: Props) {
   const { say, language } = useWords();
   const { name, what, mustBe, value, source, where } = setting;
-  const shown = typed === undefined ? value : (typed ?? setting.default);
+  const displayedValue = typed === undefined ? value : (typed ?? setting.default);
   const isFixed = source === "file" || source === "flag" || source === "cluster";
   const change = (text: string): void =>
     type(text === value ? undefined : text === "" && setting.default === "" ? null : text);
-  // Everyday settings say their form only where a value was refused.
+  // Simple and everyday settings describe their format only in the error for an invalid value.
   const isPlain = setting.kind === "choice" || setting.kind === "yes" || setting.usual !== undefined;
   const description = isPlain ? (
     what
@@ -38,9 +38,9 @@ export function SettingField({ setting, typed, error, type }: Props) {
   );
   return (
     <Stack gap={4} data-setting={name}>
-      <Field
+      <SettingInput
         setting={setting}
-        shown={shown}
+        shown={displayedValue}
         change={change}
         common={{
           label: setting.label,
@@ -61,21 +61,23 @@ export function SettingField({ setting, typed, error, type }: Props) {
             </Text>
           </Group>
         )}
-        {typed !== undefined && <State tone="waiting">{say("settings.unsaved")}</State>}
-        {typed === undefined && setting.waits && <State tone="waiting">{say("settings.waits")}</State>}
-        {source === "box" && typed === undefined && <Changed setting={setting} />}
-        {typed !== undefined && typed !== null && value !== shown && !setting.secret && (
+        {typed !== undefined && <StatusBadge tone="waiting">{say("settings.unsaved")}</StatusBadge>}
+        {typed === undefined && setting.waits && (
+          <StatusBadge tone="waiting">{say("settings.waits")}</StatusBadge>
+        )}
+        {source === "box" && typed === undefined && <ChangedBadge setting={setting} />}
+        {typed !== undefined && typed !== null && value !== displayedValue && !setting.secret && (
           <Text size="sm" c="dimmed">
-            {say("settings.now", { value: value === "" ? say("settings.nothing") : short(value) })}
+            {say("settings.now", { value: value === "" ? say("settings.nothing") : truncate(value) })}
           </Text>
         )}
-        <Back setting={setting} typed={typed} type={type} />
+        <ResetButton setting={setting} typed={typed} type={type} />
       </Group>
     </Stack>
   );
 }
 
-function Changed({ setting: { changed } }: { readonly setting: SettingView }) {
+function ChangedBadge({ setting: { changed } }: { readonly setting: SettingView }) {
   const { say, when } = useWords();
   return (
     <Badge variant="light" c="var(--mantine-color-text)" tt="none" fw={500} size="lg" maw="100%">
@@ -86,42 +88,45 @@ function Changed({ setting: { changed } }: { readonly setting: SettingView }) {
   );
 }
 
-/** Undoes typing; a saved value gives way to the default. */
-function Back({ setting, typed, type }: Pick<Props, "setting" | "typed" | "type">) {
+/** Button that discards an unsaved edit, or else resets a saved value to the default. */
+function ResetButton({ setting, typed, type }: Pick<Props, "setting" | "typed" | "type">) {
   const { say } = useWords();
   if (typed === undefined && setting.source !== "box") return null;
-  const standard = setting.default === "" ? say("settings.nothing") : short(setting.default);
+  const defaultText = setting.default === "" ? say("settings.nothing") : truncate(setting.default);
   return (
     <Button
       size="compact-sm"
       variant="subtle"
       leftSection={<IconArrowBackUp size={16} aria-hidden />}
-      aria-label={`${setting.label} : ${typed === undefined ? say("settings.default", { value: standard }) : say("settings.undo")}`}
+      aria-label={`${setting.label} : ${typed === undefined ? say("settings.default", { value: defaultText }) : say("settings.undo")}`}
       onClick={() => type(typed === undefined ? null : undefined)}
     >
-      {typed === undefined ? say("settings.default", { value: standard }) : say("settings.undo")}
+      {typed === undefined ? say("settings.default", { value: defaultText }) : say("settings.undo")}
     </Button>
   );
 }
 
-const short = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
-/** An example as it is typed into a field: the quotes around a text and the brackets around plain names belong to the file. */
-const asTyped = (example: string): string => example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
+/**
+ * Converts an example from the config file's syntax to what is typed in a field, by removing enclosing quotes
+ * or brackets.
+ */
+const toFieldExample = (example: string): string => example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
 
-interface FieldProps {
+interface SettingInputProps {
   readonly setting: SettingView;
   readonly shown: string;
   readonly change: (text: string) => void;
   readonly common: object;
 }
 
-function Field({
+function SettingInput({
   setting: { kind, options = [], optionLabels = options, secret, example },
   shown,
   change,
   common,
-}: FieldProps) {
+}: SettingInputProps) {
   switch (kind) {
     case "choice":
       return (
@@ -145,7 +150,7 @@ function Field({
         <Textarea
           {...common}
           value={shown}
-          placeholder={asTyped(example)}
+          placeholder={toFieldExample(example)}
           autosize
           minRows={2}
           maxRows={16}
@@ -162,7 +167,7 @@ function Field({
           autoComplete="off"
           spellCheck={false}
           value={shown}
-          placeholder={asTyped(example)}
+          placeholder={toFieldExample(example)}
           onChange={(event) => change(event.currentTarget.value)}
         />
       );

@@ -1,35 +1,37 @@
-// Keeps unsaved settings over a reload of the page and a restart of the box.
+// Keeps unsaved settings in sessionStorage, so that they survive a page reload and a restart of the box.
 import { useState } from "react";
 
-export interface Draft {
-  /** The revision that was looked at when the first was typed. */
+export interface SettingsDraft {
+  /** The settings revision at the time of the first edit. */
   readonly since: number;
-  /** Setting → what was typed; null: its default. */
+  /** Edited values by setting name. null means reset to the default. */
   readonly values: Readonly<Record<string, string | null>>;
 }
 
-const kept = "quoin-settings";
+const storageKey = "quoin-settings";
 
 /** Says whether a draft has any unsaved value. */
-export const isTyped = ({ values }: Draft): boolean => Object.keys(values).length > 0;
+export const hasEdits = ({ values }: SettingsDraft): boolean => Object.keys(values).length > 0;
 
-/** Keeps the unsaved settings. `secret`: what is typed there stays on the page. */
-export function useDraft(): {
-  readonly draft: Draft;
+/**
+ * Holds the unsaved settings. Values marked `secret` stay in memory and are never written to sessionStorage.
+ */
+export function useSettingsDraft(): {
+  readonly draft: SettingsDraft;
   readonly type: (
     name: string,
     value: string | null | undefined,
-    how: { readonly revision: number; readonly secret: boolean },
+    options: { readonly revision: number; readonly secret: boolean },
   ) => void;
-  readonly keep: (draft: Draft) => void;
+  readonly keep: (draft: SettingsDraft) => void;
 } {
-  const [draft, setDraft] = useState<Draft>(read);
+  const [draft, setDraft] = useState<SettingsDraft>(loadDraft);
   const [secrets] = useState(() => new Set<string>());
-  const keep = (after: Draft): void => {
-    setDraft(after);
-    const values = Object.fromEntries(Object.entries(after.values).filter(([name]) => !secrets.has(name)));
-    if (Object.keys(values).length === 0) sessionStorage.removeItem(kept);
-    else sessionStorage.setItem(kept, JSON.stringify({ ...after, values }));
+  const keep = (next: SettingsDraft): void => {
+    setDraft(next);
+    const values = Object.fromEntries(Object.entries(next.values).filter(([name]) => !secrets.has(name)));
+    if (Object.keys(values).length === 0) sessionStorage.removeItem(storageKey);
+    else sessionStorage.setItem(storageKey, JSON.stringify({ ...next, values }));
   };
   return {
     draft,
@@ -38,20 +40,20 @@ export function useDraft(): {
       if (secret) secrets.add(name);
       const { [name]: _before, ...others } = draft.values;
       keep({
-        since: isTyped(draft) ? draft.since : revision,
+        since: hasEdits(draft) ? draft.since : revision,
         values: value === undefined ? others : { ...others, [name]: value },
       });
     },
   };
 }
 
-function read(): Draft {
+function loadDraft(): SettingsDraft {
   try {
-    const { since, values } = JSON.parse(sessionStorage.getItem(kept) ?? "") as Draft;
+    const { since, values } = JSON.parse(sessionStorage.getItem(storageKey) ?? "") as SettingsDraft;
     if (Number.isSafeInteger(since) && typeof values === "object" && values !== null)
       return { since, values };
   } catch {
-    // nothing was kept
+    // No valid draft is stored.
   }
   return { since: 0, values: {} };
 }

@@ -1,27 +1,33 @@
-// Page of all settings, by group, with a search; changes are saved together, or not at all.
+// Settings page: all settings by section, with a search. Changes are saved atomically.
 import { Button, Group, Paper, SimpleGrid, Skeleton, Stack, Text, TextInput } from "@mantine/core";
 import { IconChevronDown, IconChevronRight, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
-import { plain } from "../../../daemon/words/index.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask, Problem } from "../../shared/api.ts";
-import { Empty } from "../../shared/empty.tsx";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, Problem } from "../../shared/api.ts";
+import { EmptyState } from "../../shared/empty.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useView } from "../../shared/table-view.ts";
+import { useTableView } from "../../shared/table-view.ts";
 import { useWords } from "../../shared/words.tsx";
-import { settingsAsked } from "./queries.ts";
-import { Failed } from "../parts/failed.tsx";
 import { MailTrial } from "../notifications/mail-trial.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { RestartOffer } from "../parts/restart.tsx";
 import { Section } from "../parts/section.tsx";
+import { settingsQuery } from "./queries.ts";
 import { SettingField } from "./setting-field.tsx";
-import { isTyped, useDraft } from "./settings-draft.ts";
 import classes from "./settings.module.css";
+import { hasEdits, useSettingsDraft } from "./settings-draft.ts";
 
-function Search({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
+function SettingsSearch({
+  value,
+  change,
+}: {
+  readonly value: string;
+  readonly change: (value: string) => void;
+}) {
   const { say } = useWords();
   return (
     <TextInput
@@ -37,34 +43,36 @@ function Search({ value, change }: { readonly value: string; readonly change: (v
   );
 }
 
-export function Settings() {
+export function SettingsPage() {
   const { say, language } = useWords();
-  const { filter, setFilter } = useView();
-  const { draft, type, keep } = useDraft();
-  const { data, error: failed, refetch } = useQuery(settingsAsked(language));
-  const { mutate, error, isPending, reset } = useAct(
-    () => ask("PATCH /api/v1/settings", { body: draft }),
+  const { filter, setFilter } = useTableView();
+  const { draft, type, keep } = useSettingsDraft();
+  const { data, error: loadError, refetch } = useQuery(settingsQuery(language));
+  const { mutate, error, isPending, reset } = useAction(
+    () => callApi("PATCH /api/v1/settings", { body: draft }),
     () => keep({ since: 0, values: {} }),
   );
-  if (failed && !data) return <Failed error={failed} again={() => void refetch()} />;
+  if (loadError && !data) return <LoadError error={loadError} again={() => void refetch()} />;
   const errors = new Map(
-    error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail] as const) : [],
+    error instanceof Problem
+      ? error.errors.map(({ field: renderField, detail }) => [renderField, detail] as const)
+      : [],
   );
   const save = (): void =>
     mutate(undefined, {
-      onError: async (why) => {
-        // Another person was faster: the page shows the current values, and the next save is made from those.
-        if (!(why instanceof Problem) || why.code !== "settings-changed") return;
-        const { data: now } = await refetch();
-        if (now) keep({ ...draft, since: now.revision });
+      onError: async (saveError) => {
+        // Someone else saved first. Show the current values and base the next save on their revision.
+        if (!(saveError instanceof Problem) || saveError.code !== "settings-changed") return;
+        const { data: latest } = await refetch();
+        if (latest) keep({ ...draft, since: latest.revision });
       },
     });
-  const found = data?.settings.filter(matching(filter));
-  const usual = (found ?? [])
+  const found = data?.settings.filter(matchesFilter(filter));
+  const everyday = (found ?? [])
     .filter((setting) => setting.usual !== undefined)
     .toSorted((a, b) => (a.usual ?? 0) - (b.usual ?? 0));
-  const others = (found ?? []).filter((setting) => setting.usual === undefined);
-  const field = (setting: SettingView) => (
+  const advanced = (found ?? []).filter((setting) => setting.usual === undefined);
+  const renderField = (setting: SettingView) => (
     <SettingField
       key={setting.name}
       setting={setting}
@@ -80,7 +88,7 @@ export function Settings() {
     <>
       <PageHead title={say("admin.page.settings")} />
       {data?.waits && <RestartOffer />}
-      <Search value={filter} change={setFilter} />
+      <SettingsSearch value={filter} change={setFilter} />
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -89,26 +97,26 @@ export function Settings() {
       >
         <Stack>
           {found === undefined && <Skeleton h={640} />}
-          {found?.length === 0 && <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>}
-          {filter === "" && usual.length > 0 && (
+          {found?.length === 0 && <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>}
+          {filter === "" && everyday.length > 0 && (
             <Section title={say("settings.usual")}>
-              <Fields>{usual.map(field)}</Fields>
+              <FieldGrid>{everyday.map(renderField)}</FieldGrid>
             </Section>
           )}
           {found && found.length > 0 && (
-            <Folded
-              isOpen={filter !== "" || others.some(({ name }) => errors.has(name) || name in draft.values)}
+            <AdvancedSettings
+              isOpen={filter !== "" || advanced.some(({ name }) => errors.has(name) || name in draft.values)}
             >
-              {grouped(filter === "" ? others : found).map(([section, settings]) => (
+              {groupBySection(filter === "" ? advanced : found).map(([section, settings]) => (
                 <Section key={section} title={section}>
-                  <Fields>{settings.map(field)}</Fields>
-                  <TrialFor settings={settings} />
+                  <FieldGrid>{settings.map(renderField)}</FieldGrid>
+                  <SectionMailTrial settings={settings} />
                 </Section>
               ))}
-            </Folded>
+            </AdvancedSettings>
           )}
         </Stack>
-        {isTyped(draft) && (
+        {hasEdits(draft) && (
           <Paper className={classes.bar} shadow="sm" p="sm" withBorder>
             <ProblemNotice error={error} />
             <Group justify="space-between" mt={error ? "sm" : 0}>
@@ -129,58 +137,65 @@ export function Settings() {
   );
 }
 
-const Fields = ({ children }: { readonly children: ReactNode }) => (
+const FieldGrid = ({ children }: { readonly children: ReactNode }) => (
   <SimpleGrid cols={{ base: 1, lg: 2 }} spacing="xl" verticalSpacing="sm">
     {children}
   </SimpleGrid>
 );
 
-/** Settings that few people change, behind a button; shown where something is searched, typed or refused among them. */
-function Folded({ isOpen, children }: { readonly isOpen: boolean; readonly children: ReactNode }) {
+/**
+ * Hides the advanced settings behind a button, unless `isOpen` (there is a search, an edit or an error among
+ * them).
+ */
+function AdvancedSettings({ isOpen, children }: { readonly isOpen: boolean; readonly children: ReactNode }) {
   const { say } = useWords();
-  const [pressed, setPressed] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   return (
     <>
       {!isOpen && (
         <Group>
           <Button
             variant="default"
-            aria-expanded={pressed}
+            aria-expanded={isExpanded}
             leftSection={
-              pressed ? <IconChevronDown size={18} aria-hidden /> : <IconChevronRight size={18} aria-hidden />
+              isExpanded ? (
+                <IconChevronDown size={18} aria-hidden />
+              ) : (
+                <IconChevronRight size={18} aria-hidden />
+              )
             }
-            onClick={() => setPressed(!pressed)}
+            onClick={() => setExpanded(!isExpanded)}
           >
             {say("settings.advanced")}
           </Button>
         </Group>
       )}
-      {(isOpen || pressed) && children}
+      {(isOpen || isExpanded) && children}
     </>
   );
 }
 
-/** Mail servers by the first setting of each. */
+/** Maps the first setting of each mail server to that server's number. */
 const mailServers = { "mail.server": 1, "mail.second.server": 2, "mail.third.server": 3 } as const;
 
-/** Test button for the mail server that a group is about. */
-function TrialFor({ settings }: { readonly settings: readonly SettingView[] }) {
+/** Shows the mail test if this section holds a mail server's settings. */
+function SectionMailTrial({ settings }: { readonly settings: readonly SettingView[] }) {
   const found = Object.entries(mailServers).find(([name]) =>
     settings.some((setting) => setting.name === name),
   );
   return found ? <MailTrial server={found[1]} /> : null;
 }
 
-const matching =
+const matchesFilter =
   (filter: string) =>
   ({ name, label, what, section }: SettingView): boolean => {
-    const text = plain(`${name} ${label} ${what} ${section}`);
-    return plain(filter)
+    const text = foldForSearch(`${name} ${label} ${what} ${section}`);
+    return foldForSearch(filter)
       .split(" ")
       .every((word) => text.includes(word));
   };
 
-function grouped(settings: readonly SettingView[]): [string, SettingView[]][] {
+function groupBySection(settings: readonly SettingView[]): [string, SettingView[]][] {
   const groups = new Map<string, SettingView[]>();
   for (const setting of settings)
     groups.set(setting.section, [...(groups.get(setting.section) ?? []), setting]);

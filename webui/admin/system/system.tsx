@@ -1,30 +1,30 @@
-// Page of the box: its condition and its devices.
+// Status page of this box: its condition and its devices.
 import { Anchor, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
 import { fill, isKey } from "../../../daemon/words/index.ts";
-import { State } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Disk } from "./disk.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { statusAsked } from "../parts/queries.ts";
-import { BoxFacts } from "./box-facts.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Section } from "../parts/section.tsx";
-import { Update } from "./update.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { statusQuery } from "../parts/queries.ts";
+import { Section } from "../parts/section.tsx";
+import { BoxFacts } from "./box-facts.tsx";
+import { DiskEncryption } from "./disk.tsx";
+import { UpdateSection } from "./update.tsx";
 
 type Device = StatusView["devices"][number];
 
-export function System() {
+export function SystemPage() {
   const words = useWords();
   const { say } = words;
-  const { data: status, error, refetch } = useQuery(statusAsked);
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !status) return <Failed error={error} again={() => void refetch()} />;
+  const { data: status, error, refetch } = useQuery(statusQuery);
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !status) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.system")} />
@@ -43,8 +43,8 @@ export function System() {
             />
           </Section>
           <Allowed to="settings.change">
-            <Update />
-            <Disk />
+            <UpdateSection />
+            <DiskEncryption />
           </Allowed>
           <Section title={say("api.programs")}>
             <Text>{say("api.programs.what")}</Text>
@@ -58,23 +58,25 @@ export function System() {
   );
 }
 
-/** A kind or state we have no word for is shown as it is. */
-function wordFor({ language }: Words, of: string): string {
-  const key: string = `device.${of}`;
-  return isKey(key) ? fill(language, key, {}) : of;
+/** Translates a device's kind or state. A keyword without a translation is shown as it is. */
+function translateDeviceKeyword({ language }: Words, keyword: string): string {
+  const key: string = `device.${keyword}`;
+  return isKey(key) ? fill(language, key, {}) : keyword;
 }
 
-function columnsIn(words: Words): Column<Device>[] {
+function buildColumns(words: Words): Column<Device>[] {
   const { say } = words;
   return [
     { key: "name", head: say("admin.name"), text: ({ name }) => name },
-    { key: "kind", head: say("admin.device.kind"), text: ({ kind }) => wordFor(words, kind) },
+    { key: "kind", head: say("admin.device.kind"), text: ({ kind }) => translateDeviceKeyword(words, kind) },
     {
       key: "state",
       head: say("admin.printer.state"),
-      text: ({ state }) => wordFor(words, state),
+      text: ({ state }) => translateDeviceKeyword(words, state),
       show: ({ state }) => (
-        <State tone={state === "ready" ? "ready" : "needs"}>{wordFor(words, state)}</State>
+        <StatusBadge tone={state === "ready" ? "ready" : "needs"}>
+          {translateDeviceKeyword(words, state)}
+        </StatusBadge>
       ),
     },
   ];

@@ -1,26 +1,26 @@
-// Section with the release of an appliance, and the file that updates it.
+// Shows the appliance's software version and installs an update file.
 import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UpdateView } from "../../../daemon/features/system/routes/updates.ts";
-import { useAct } from "../../shared/act.ts";
-import { address, ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { apiUrl, callApi } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
 
-/** Interval at which a box that installs or restarts is asked. */
-const askEveryMs = 5_000;
+/** Polling interval while the box installs an update or restarts. */
+const pollMs = 5_000;
 
-export function Update() {
+export function UpdateSection() {
   const { say, when } = useWords();
   const { data } = useQuery({
     queryKey: ["update"],
-    queryFn: () => ask("GET /api/v1/update"),
-    refetchInterval: ({ state }) => (isUnderWay(state.data) ? askEveryMs : false),
+    queryFn: () => callApi("GET /api/v1/update"),
+    refetchInterval: ({ state }) => (isInstalling(state.data) ? pollMs : false),
   });
   if (data === undefined) return null;
   const { running, last } = data;
@@ -36,23 +36,23 @@ export function Update() {
               ...(last === undefined ? [] : [[say("update.last"), last.sentence] as const]),
             ]}
           />
-          {!isUnderWay(data) && <Install />}
+          {!isInstalling(data) && <UpdateUploadForm />}
         </>
       )}
     </Section>
   );
 }
 
-const isUnderWay = (update: UpdateView | undefined): boolean =>
+const isInstalling = (update: UpdateView | undefined): boolean =>
   update?.last?.state === "writing" || update?.last?.state === "trying";
 
-function Install() {
+function UpdateUploadForm() {
   const { say } = useWords();
   const [file, setFile] = useState<File | null>(null);
   const [percent, setPercent] = useState(0);
-  const { mutate, data, error, isPending } = useAct(
+  const { mutate, data, error, isPending } = useAction(
     (chosen: File) =>
-      sendFile(new XMLHttpRequest(), address("POST /api/v1/update"), chosen, setPercent) as Promise<{
+      sendFile(new XMLHttpRequest(), apiUrl("POST /api/v1/update"), chosen, setPercent) as Promise<{
         readonly version: string;
       }>,
   );

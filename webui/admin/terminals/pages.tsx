@@ -1,12 +1,12 @@
 // Console pages for terminals.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { terminalAt } from "../parts/addresses.ts";
 import type { ConsolePage } from "../parts/console-page.ts";
+import { terminalUrl } from "../parts/urls.ts";
 
-const Terminals = lazySection(() => import("./terminals.tsx").then((file) => file.Terminals));
+const TerminalsPage = lazySection(() => import("./terminals.tsx").then((file) => file.TerminalsPage));
 
 /** A device is named after its terminal: `hall/serial-line`. */
-const terminalOfDevice = (device: string): string => terminalAt(device.split("/")[0] ?? "");
+const terminalOfDevice = (device: string): string => terminalUrl(device.split("/")[0] ?? "");
 
 export const terminalPages: readonly ConsolePage[] = [
   {
@@ -42,6 +42,6 @@ export const terminalPages: readonly ConsolePage[] = [
         at: terminalOfDevice,
       },
     ],
-    Page: Terminals,
+    Page: TerminalsPage,
   },
 ];

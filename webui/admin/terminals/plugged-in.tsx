@@ -1,60 +1,69 @@
-// Offers plugged-in devices that no terminal uses, with what they seem to be: one click where there is one place for them, else a form.
+// Lists plugged-in devices that no terminal uses, with their probable kind. One click assigns a device if
+// only one terminal fits; otherwise a form opens.
 import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconPlugConnected } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
-import { pluggedInAsked } from "./queries.ts";
+import { pluggedInDevicesQuery } from "./queries.ts";
 import { TerminalForm } from "./terminal-form.tsx";
 
-/** Part of a device that its terminal's settings hold. */
-const usedDevice = ({ driver, vendorId, productId, serialNumber, port }: PluggedInView) => ({
+/** Returns the fields of a device that are stored in its terminal's settings. */
+const toDeviceSettings = ({ driver, vendorId, productId, serialNumber, port }: PluggedInView) => ({
   driver,
   vendorId,
   productId,
-  ...defined({ serialNumber, port }),
+  ...omitUndefined({ serialNumber, port }),
 });
 
-/** ACS ACR122U (072f:2200), with its socket where there are two. A reader that is not on USB has only a name. */
-function labelOf({ name, vendorId, productId, port }: PluggedInView): string {
+/**
+ * Formats a device as "ACS ACR122U (072f:2200)", adding the port if two are alike. A reader that is not on
+ * USB has only a name.
+ */
+function formatDevice({ name, vendorId, productId, port }: PluggedInView): string {
   if (name !== undefined && name === port) return name;
   const ids = port === undefined ? `${vendorId}:${productId}` : `${vendorId}:${productId}, ${port}`;
   return name === undefined ? ids : `${name} (${ids})`;
 }
 
-export function PluggedIn({ terminals }: { readonly terminals: readonly TerminalView[] }) {
+export function UnassignedDevices({ terminals }: { readonly terminals: readonly TerminalView[] }) {
   const { say } = useWords();
-  const { data: devices = [] } = useQuery(pluggedInAsked);
-  const [chosen, setChosen] = useState<PluggedInView>();
+  const { data: devices = [] } = useQuery(pluggedInDevicesQuery);
+  const [selected, setSelected] = useState<PluggedInView>();
   return (
     <>
       {devices.map((device) => (
-        <Offer
+        <DeviceOffer
           key={`${device.vendorId} ${device.productId} ${device.serialNumber} ${device.port}`}
           device={device}
           terminals={terminals}
-          choose={setChosen}
+          choose={setSelected}
         />
       ))}
       <Aside
         title={say("admin.plugged-in.use")}
-        opened={chosen !== undefined}
-        close={() => setChosen(undefined)}
+        opened={selected !== undefined}
+        close={() => setSelected(undefined)}
       >
-        {chosen && (
+        {selected && (
           <Stack>
             {terminals.map(({ name }) => (
-              <UseAt key={name} device={chosen} terminal={name} done={() => setChosen(undefined)} />
+              <AssignDeviceButton
+                key={name}
+                device={selected}
+                terminal={name}
+                done={() => setSelected(undefined)}
+              />
             ))}
             <Text>{say("admin.plugged-in.hint")}</Text>
-            <TerminalForm device={chosen} done={() => setChosen(undefined)} />
+            <TerminalForm device={selected} done={() => setSelected(undefined)} />
           </Stack>
         )}
       </Aside>
@@ -62,41 +71,42 @@ export function PluggedIn({ terminals }: { readonly terminals: readonly Terminal
   );
 }
 
-interface OfferProps {
+interface DeviceOfferProps {
   readonly device: PluggedInView;
   readonly terminals: readonly TerminalView[];
   readonly choose: (device: PluggedInView) => void;
 }
 
-function Offer({ device: found, terminals, choose }: OfferProps) {
+function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
   const { say } = useWords();
-  // One that no driver knows may be something else than it seems to be.
-  const [is, setIs] = useState(found.driver);
+  // A device that no driver recognises may have been guessed wrongly, so the administrator can pick another
+  // driver.
+  const [selectedDriver, setSelectedDriver] = useState(found.driver);
   const { could = [] } = found;
-  const device = { ...found, ...could.find(({ driver }) => driver === is) };
+  const device = { ...found, ...could.find(({ driver }) => driver === selectedDriver) };
   const { kind, known } = device;
-  // Its place is clear where a single terminal has none of its kind.
-  const without = terminals.filter((terminal) => !terminal.devices.some((other) => other.kind === kind));
-  const [only] = without.length === 1 ? without : [];
-  const told = { name: labelOf(device) };
+  // If exactly one terminal lacks a device of this kind, suggest that terminal.
+  const candidates = terminals.filter((terminal) => !terminal.devices.some((other) => other.kind === kind));
+  const [suggestedTerminal] = candidates.length === 1 ? candidates : [];
+  const labelValues = { name: formatDevice(device) };
   return (
     <Alert color={known ? "teal" : "gray"} icon={<IconPlugConnected aria-hidden />} mb="md">
       <Group justify="space-between">
-        <Text>{say(known ? `admin.plugged-in.${kind}` : `admin.plugged-in.seems.${kind}`, told)}</Text>
+        <Text>{say(known ? `admin.plugged-in.${kind}` : `admin.plugged-in.seems.${kind}`, labelValues)}</Text>
         <Group gap="xs">
           {could.length > 1 && (
             <Select
               aria-label={say("admin.plugged-in.is")}
               data={could.map((other) => ({ value: other.driver, label: say(`device.${other.kind}`) }))}
-              value={is}
-              onChange={(driver) => driver !== null && setIs(driver)}
+              value={selectedDriver}
+              onChange={(driver) => driver !== null && setSelectedDriver(driver)}
               allowDeselect={false}
               w={170}
             />
           )}
-          {only && <UseAt device={device} terminal={only.name} />}
-          <Button variant={only ? "default" : "filled"} onClick={() => choose(device)}>
-            {say(only ? "admin.plugged-in.elsewhere" : "admin.plugged-in.use")}
+          {suggestedTerminal && <AssignDeviceButton device={device} terminal={suggestedTerminal.name} />}
+          <Button variant={suggestedTerminal ? "default" : "filled"} onClick={() => choose(device)}>
+            {say(suggestedTerminal ? "admin.plugged-in.elsewhere" : "admin.plugged-in.use")}
           </Button>
         </Group>
       </Group>
@@ -104,17 +114,17 @@ function Offer({ device: found, terminals, choose }: OfferProps) {
   );
 }
 
-interface UseAtProps {
+interface AssignDeviceButtonProps {
   readonly device: PluggedInView;
   readonly terminal: string;
   readonly done?: () => void;
 }
 
-function UseAt({ device, terminal, done }: UseAtProps) {
+function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps) {
   const { say } = useWords();
   const params = { terminal };
-  const { mutate, error, isPending } = useAct(
-    () => ask("POST /api/v1/terminals/{terminal}/devices", { params, body: usedDevice(device) }),
+  const { mutate, error, isPending } = useAction(
+    () => callApi("POST /api/v1/terminals/{terminal}/devices", { params, body: toDeviceSettings(device) }),
     () => done?.(),
   );
   return (

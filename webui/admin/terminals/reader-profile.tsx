@@ -1,31 +1,31 @@
-// Profile of a reader: chosen among those that are known, or learnt from a card that is held to it twice.
+// Sets a card reader's profile: either a known one, or one learnt by holding a card to the reader twice.
 import { Button, Group, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReaderProfileView } from "../../../daemon/features/terminals/routes/readers.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { readerProfilesAsked } from "./queries.ts";
 import { NameInput } from "../parts/name-input.tsx";
+import { readerProfilesQuery } from "./queries.ts";
 
 interface Props {
   readonly terminal: string;
-  /** Name of the reader at its terminal: keyboard-wedge. */
+  /** The reader's name within its terminal, such as keyboard-wedge. */
   readonly device: string;
   readonly profile: string | undefined;
 }
 
 export function ReaderProfile({ terminal, device, profile }: Props) {
   const { say, language } = useWords();
-  const { data: profiles = [] } = useQuery(readerProfilesAsked(language));
-  const [learns, setLearns] = useState(false);
+  const { data: profiles = [] } = useQuery(readerProfilesQuery(language));
+  const [isLearning, setLearning] = useState(false);
   const params = { terminal, device };
-  const follow = useAct(
+  const setProfile = useAction(
     (name: string | null) =>
-      ask("PATCH /api/v1/terminals/{terminal}/devices/{device}", { params, body: { profile: name } }),
-    () => setLearns(false),
+      callApi("PATCH /api/v1/terminals/{terminal}/devices/{device}", { params, body: { profile: name } }),
+    () => setLearning(false),
   );
   const current = profiles.find(({ name }) => name === profile);
   return (
@@ -36,15 +36,15 @@ export function ReaderProfile({ terminal, device, profile }: Props) {
         placeholder={say("admin.reader.profile.none")}
         data={profiles.map(({ name }) => name)}
         value={profile ?? null}
-        onChange={(name) => follow.mutate(name)}
+        onChange={(name) => setProfile.mutate(name)}
         clearable
       />
-      <ProblemNotice error={follow.error} />
-      {learns ? (
-        <Learning terminal={terminal} use={(name) => follow.mutate(name)} />
+      <ProblemNotice error={setProfile.error} />
+      {isLearning ? (
+        <ProfileLearning terminal={terminal} use={(name) => setProfile.mutate(name)} />
       ) : (
         <Group>
-          <Button variant="default" onClick={() => setLearns(true)}>
+          <Button variant="default" onClick={() => setLearning(true)}>
             {say("admin.reader.learn")}
           </Button>
         </Group>
@@ -53,12 +53,18 @@ export function ReaderProfile({ terminal, device, profile }: Props) {
   );
 }
 
-function Learning({ terminal, use }: { readonly terminal: string; readonly use: (profile: string) => void }) {
+function ProfileLearning({
+  terminal,
+  use,
+}: {
+  readonly terminal: string;
+  readonly use: (profile: string) => void;
+}) {
   const { say } = useWords();
   const [number, setNumber] = useState("");
   const params = { terminal };
-  const reading = useAct(() =>
-    ask("POST /api/v1/terminals/{terminal}/forms", {
+  const reading = useAction(() =>
+    callApi("POST /api/v1/terminals/{terminal}/forms", {
       params,
       body: number.trim() === "" ? {} : { number: number.trim() },
     }),
@@ -86,38 +92,40 @@ function Learning({ terminal, use }: { readonly terminal: string; readonly use: 
       </Group>
       <ProblemNotice error={reading.error} />
       {found && !reading.isPending && <Text role="status">{found.sentence}</Text>}
-      {found && !reading.isPending && found.forms.length > 0 && <Learnt forms={found.forms} use={use} />}
+      {found && !reading.isPending && found.forms.length > 0 && (
+        <LearntProfileForm forms={found.forms} use={use} />
+      )}
     </Stack>
   );
 }
 
-type Form = Pick<ReaderProfileView, "form" | "sentence">;
+type CardFormat = Pick<ReaderProfileView, "form" | "sentence">;
 
-function Learnt({
+function LearntProfileForm({
   forms,
   use,
 }: {
-  readonly forms: readonly Form[];
+  readonly forms: readonly CardFormat[];
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
-  const [chosen, setChosen] = useState(0);
+  const [selectedIndex, setSelectedIndex] = useState(0);
   const [name, setName] = useState("");
-  const { form } = forms[chosen] ?? { form: {} };
-  const { mutate, error, isPending } = useAct(
-    () => ask("PUT /api/v1/reader-profiles/{profile}", { params: { profile: name }, body: { form } }),
+  const { form } = forms[selectedIndex] ?? { form: {} };
+  const { mutate, error, isPending } = useAction(
+    () => callApi("PUT /api/v1/reader-profiles/{profile}", { params: { profile: name }, body: { form } }),
     () => use(name),
   );
   return (
     <>
       <Radio.Group
-        value={String(chosen)}
-        onChange={(value) => setChosen(Number(value))}
+        value={String(selectedIndex)}
+        onChange={(value) => setSelectedIndex(Number(value))}
         aria-label={say("admin.reader.profile.hint")}
       >
         <Stack gap="xs">
-          {forms.map(({ sentence }, at) => (
-            <Radio key={sentence} value={String(at)} label={sentence} />
+          {forms.map(({ sentence }, index) => (
+            <Radio key={sentence} value={String(index)} label={sentence} />
           ))}
         </Stack>
       </Radio.Group>

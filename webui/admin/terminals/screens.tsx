@@ -1,23 +1,24 @@
-// Screens bound to a terminal. The address that binds one is shown once: a browser that opens it is that terminal.
+// Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
+// opens it acts as that terminal.
 import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconDeviceTablet } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Copied } from "../../shared/copied.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-export function Screens({ terminal }: { readonly terminal: string }) {
+export function TerminalScreens({ terminal }: { readonly terminal: string }) {
   const { say, when } = useWords();
   const params = { terminal };
   const { data } = useQuery({
     queryKey: ["screens", terminal],
-    queryFn: () => ask("GET /api/v1/terminals/{terminal}/screens", { params }),
+    queryFn: () => callApi("GET /api/v1/terminals/{terminal}/screens", { params }),
   });
-  const bind = useAct(() => ask("POST /api/v1/terminals/{terminal}/screens", { params }));
-  const unbind = useAct((screen: string) =>
-    ask("DELETE /api/v1/terminals/{terminal}/screens/{screen}", { params: { terminal, screen } }),
+  const bind = useAction(() => callApi("POST /api/v1/terminals/{terminal}/screens", { params }));
+  const unbind = useAction((screen: string) =>
+    callApi("DELETE /api/v1/terminals/{terminal}/screens/{screen}", { params: { terminal, screen } }),
   );
   return (
     <Stack mt="xl" component="section" gap="sm">
@@ -46,7 +47,7 @@ export function Screens({ terminal }: { readonly terminal: string }) {
         >
           <Stack gap="xs">
             <Text size="sm">{say("admin.screens.address.hint")}</Text>
-            <Copied label={say("admin.screens.address.label")} value={bind.data.address} />
+            <CopyField label={say("admin.screens.address.label")} value={bind.data.address} />
           </Stack>
         </Alert>
       )}

@@ -1,13 +1,13 @@
-// Devices of a terminal, their condition, and when each was last heard. Card numbers are never shown.
+// Lists a terminal's devices with their state and last activity. Card numbers are never shown.
 import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useState } from "react";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { State, ProblemNotice } from "../../shared/states.tsx";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
-import { deviceWord } from "../printers/printer-words.ts";
+import { formatDeviceKind } from "../printers/printer-words.ts";
 import { ReaderProfile } from "./reader-profile.tsx";
 
 const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = {
@@ -28,8 +28,8 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
         ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile }) => (
           <Stack key={name} gap={2}>
             <Group gap="xs">
-              <Text fw={550}>{deviceWord({ say }, kind)}</Text>
-              <State tone={tones[state]}>{say(`device.${state}`)}</State>
+              <Text fw={550}>{formatDeviceKind({ say }, kind)}</Text>
+              <StatusBadge tone={tones[state]}>{say(`device.${state}`)}</StatusBadge>
             </Group>
             <Text size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
               {[
@@ -48,33 +48,33 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
                 : say("admin.terminal.device.heard", { at: date(heardAt) })}
             </Text>
             {droppedAt !== undefined && (
-              <Text size="sm">{say(droppedKey(droppedAs), { at: date(droppedAt) })}</Text>
+              <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: date(droppedAt) })}</Text>
             )}
             {kind === "reader" && (
-              <ReaderProfile terminal={terminal.name} device={deviceOf(name)} profile={profile} />
+              <ReaderProfile terminal={terminal.name} device={shortDeviceNameOf(name)} profile={profile} />
             )}
-            <RemoveDevice terminal={terminal.name} device={deviceOf(name)} />
+            <RemoveDeviceButton terminal={terminal.name} device={shortDeviceNameOf(name)} />
           </Stack>
         ),
       )}
-      <NetworkReader terminal={terminal.name} />
+      <NetworkReaderForm terminal={terminal.name} />
     </Stack>
   );
 }
 
-const droppedKey = (reason: TerminalView["devices"][number]["droppedAs"]) =>
+const droppedTextKeyOf = (reason: TerminalView["devices"][number]["droppedAs"]) =>
   reason === "random-number" || reason === "no-number"
     ? (`admin.terminal.device.dropped.${reason}` as const)
     : "admin.terminal.device.dropped";
 
-/** keyboard-wedge of hall/keyboard-wedge. */
-const deviceOf = (name: string): string => name.slice(name.indexOf("/") + 1);
+/** Strips the terminal from a device's full name: hall/keyboard-wedge becomes keyboard-wedge. */
+const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/") + 1);
 
-function RemoveDevice({ terminal, device }: { readonly terminal: string; readonly device: string }) {
+function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();
   const params = { terminal, device };
-  const { mutate, error, isPending } = useAct(() =>
-    ask("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }),
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params }),
   );
   return (
     <>
@@ -88,14 +88,14 @@ function RemoveDevice({ terminal, device }: { readonly terminal: string; readonl
   );
 }
 
-function NetworkReader({ terminal }: { readonly terminal: string }) {
+function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
   const [address, setAddress] = useState<string>();
-  const { mutate, error, isPending } = useAct(
-    (at: string) =>
-      ask("POST /api/v1/terminals/{terminal}/devices", {
+  const { mutate, error, isPending } = useAction(
+    (readerAddress: string) =>
+      callApi("POST /api/v1/terminals/{terminal}/devices", {
         params: { terminal },
-        body: { address: at.trim() },
+        body: { address: readerAddress.trim() },
       }),
     () => setAddress(undefined),
   );

@@ -1,23 +1,23 @@
-// Form for a terminal: its name and the printers beside it.
+// Form for a terminal: its name and the printers that it serves.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { ToldOrConflict } from "../parts/conflict.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
-import { Remove } from "../parts/remove.tsx";
 
 interface Props {
   readonly terminal?: TerminalView;
-  /** Plugged-in device to be used there. */
+  /** A plugged-in device to assign to the terminal on saving. */
   readonly device?: PluggedInView;
   readonly done: (name: string) => void;
-  /** Begins it again with what the box has by now. */
+  /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
@@ -26,14 +26,14 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
   const [name, setName] = useState(terminal?.name ?? "");
   const [printers, setPrinters] = useState(terminal?.printers ?? []);
   const [version] = useState(terminal?.version ?? 0);
-  const { mutate, error, isPending } = useAct(
-    async (seen: number) => {
+  const { mutate, error, isPending } = useAction(
+    async (baseVersion: number) => {
       const params = { terminal: name };
-      await ask("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version: seen } });
+      await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version: baseVersion } });
       if (!device) return;
       const { driver, vendorId, productId, serialNumber, port } = device;
-      const body = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
-      await ask("POST /api/v1/terminals/{terminal}/devices", { params, body });
+      const body = { driver, vendorId, productId, ...omitUndefined({ serialNumber, port }) };
+      await callApi("POST /api/v1/terminals/{terminal}/devices", { params, body });
     },
     () => done(name),
   );
@@ -53,7 +53,7 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
           printers={printers}
           change={setPrinters}
         />
-        <ToldOrConflict
+        <ProblemOrConflict
           error={error}
           fields={[
             {
@@ -74,15 +74,18 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
           >
             {say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
           </Button>
-          {terminal && !device && <RemoveTerminal terminal={terminal} done={() => done(name)} />}
+          {terminal && !device && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
         </Group>
       </Stack>
     </form>
   );
 }
 
-/** The undo restores the terminal without its screens: their addresses were shown once. */
-function RemoveTerminal({
+/**
+ * Button that removes a terminal. The undo cannot restore its screens, because their pairing URLs were shown
+ * only once.
+ */
+function RemoveTerminalButton({
   terminal: { name, printers, screens },
   done,
 }: {
@@ -92,9 +95,9 @@ function RemoveTerminal({
   const { say } = useWords();
   const params = { terminal: name };
   return (
-    <Remove
-      act={() => ask("DELETE /api/v1/terminals/{terminal}", { params })}
-      back={() => ask("PUT /api/v1/terminals/{terminal}", { params, body: { printers } })}
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/terminals/{terminal}", { params })}
+      back={() => callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers } })}
       sentence={
         screens > 0
           ? say("admin.terminal.removed.screens", { n: screens, name })

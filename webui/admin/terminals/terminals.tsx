@@ -1,41 +1,42 @@
-// Page of terminals: the places for cards, the printers beside each, and the bound screens.
+// Terminals page: lists the stations where users present their cards, with each one's printers and paired
+// screens.
 import { Anchor, Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { RelativeTime } from "../../shared/relative-time.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
-import { When } from "../../shared/when.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
-import { Aside, type AsideControls, useBeside } from "../parts/aside.tsx";
-import { terminalsAsked } from "../parts/queries.ts";
-import { Anew } from "../parts/conflict.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { PluggedIn } from "./plugged-in.tsx";
-import { terminalKinds } from "../printers/printer-words.ts";
-import { Screens } from "./screens.tsx";
+import { terminalsQuery } from "../parts/queries.ts";
+import { listTerminalDevices } from "../printers/printer-words.ts";
+import { UnassignedDevices } from "./plugged-in.tsx";
+import { TerminalScreens } from "./screens.tsx";
 import { TerminalDevices } from "./terminal-devices.tsx";
 import { TerminalForm } from "./terminal-form.tsx";
 
-export function Terminals() {
+export function TerminalsPage() {
   const words = useWords();
   const { say } = words;
-  const { data: terminals, error, refetch } = useQuery(terminalsAsked);
-  const beside = useBeside();
-  const { addressOf } = beside;
-  const columns = useMemo(() => columnsIn(words, addressOf), [words, addressOf]);
-  const chosen = terminals?.find(({ name }) => name === beside.open);
-  if (error && !terminals) return <Failed error={error} again={() => void refetch()} />;
+  const { data: terminals, error, refetch } = useQuery(terminalsQuery);
+  const aside = useAside();
+  const { addressOf } = aside;
+  const columns = useMemo(() => buildColumns(words, addressOf), [words, addressOf]);
+  const selected = terminals?.find(({ name }) => name === aside.open);
+  if (error && !terminals) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.terminals")} hint={say("admin.terminals.hint")}>
-        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={beside.add}>
+        <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("admin.terminals.add")}
         </Button>
       </PageHead>
-      <PluggedIn terminals={terminals ?? []} />
+      <UnassignedDevices terminals={terminals ?? []} />
       <DataTable
         name={say("admin.page.terminals")}
         columns={columns}
@@ -43,17 +44,17 @@ export function Terminals() {
         keyOf={({ name }) => name}
         empty={{ title: say("admin.terminals.none"), hint: say("admin.terminals.none.hint") }}
       />
-      <Aside title={say("admin.terminals.add")} opened={beside.adding} close={beside.close}>
-        <TerminalForm done={beside.show} />
+      <Aside title={say("admin.terminals.add")} opened={aside.adding} close={aside.close}>
+        <TerminalForm done={aside.show} />
       </Aside>
-      <Aside title={chosen?.name ?? ""} opened={chosen !== undefined} close={beside.close}>
-        {chosen && (
+      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close}>
+        {selected && (
           <>
-            <Anew key={chosen.name}>
-              {(anew) => <TerminalForm terminal={chosen} done={beside.close} anew={anew} />}
-            </Anew>
-            <TerminalDevices terminal={chosen} />
-            <Screens key={`${chosen.name} screens`} terminal={chosen.name} />
+            <ReloadableForm key={selected.name}>
+              {(reload) => <TerminalForm terminal={selected} done={aside.close} anew={reload} />}
+            </ReloadableForm>
+            <TerminalDevices terminal={selected} />
+            <TerminalScreens key={`${selected.name} screens`} terminal={selected.name} />
           </>
         )}
       </Aside>
@@ -61,10 +62,10 @@ export function Terminals() {
   );
 }
 
-const lastHeard = ({ devices }: TerminalView): number =>
+const lastActivityOf = ({ devices }: TerminalView): number =>
   Math.max(0, ...devices.map(({ heardAt = 0 }) => heardAt));
 
-function columnsIn(
+function buildColumns(
   { say, date, printerName }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<TerminalView>[] {
@@ -87,20 +88,20 @@ function columnsIn(
     {
       key: "devices",
       head: say("admin.terminal.devices"),
-      text: (terminal) => terminalKinds({ say }, terminal).join(", "),
+      text: (terminal) => listTerminalDevices({ say }, terminal).join(", "),
     },
     {
       key: "heard",
       head: say("admin.terminal.heard"),
       text: (terminal) => {
-        const at = lastHeard(terminal);
+        const at = lastActivityOf(terminal);
         return at === 0 ? "" : date(at);
       },
       show: (terminal) => {
-        const at = lastHeard(terminal);
-        return at === 0 ? null : <When at={at} />;
+        const at = lastActivityOf(terminal);
+        return at === 0 ? null : <RelativeTime at={at} />;
       },
-      sort: lastHeard,
+      sort: lastActivityOf,
     },
   ];
 }

@@ -1,4 +1,5 @@
-// Counts of the tills, and their days, months and years that were closed. The archive of a year verifies without Quoin.
+// Page of the tills' cash counts and their daily, monthly and yearly closings. It also offers the year's
+// archive, which can be verified without Quoin.
 import { Button, Select } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -6,31 +7,31 @@ import { useMemo } from "react";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
-import { ask } from "../../shared/api.ts";
+import { callApi } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { tillsAsked } from "./desk.tsx";
+import { tillsQuery } from "./desk.tsx";
 
-export function Closings() {
+export function ClosingsPage() {
   const words = useWords();
   const { say } = words;
   const [search, setSearch] = useSearchParams();
-  const { data: known } = useQuery(tillsAsked);
-  const till = search.get("till") ?? known?.tills[0]?.name;
+  const { data: tillList } = useQuery(tillsQuery);
+  const till = search.get("till") ?? tillList?.tills[0]?.name;
   const { data, error, refetch } = useQuery({
     queryKey: ["tills", till, "closings"],
     queryFn: () =>
-      ask("GET /api/v1/tills/{till}/lines", {
+      callApi("GET /api/v1/tills/{till}/lines", {
         params: { till: till ?? "" },
         query: { closings: "true", limit: 1_000 },
       }),
     enabled: till !== undefined,
   });
-  const columns = useMemo(() => columnsIn(words), [words]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   const year = new Date().getFullYear();
   return (
     <>
@@ -49,14 +50,14 @@ export function Closings() {
       <DataTable
         name={say("admin.page.closings")}
         columns={columns}
-        rows={known && known.tills.length === 0 ? [] : data?.lines}
+        rows={tillList && tillList.tills.length === 0 ? [] : data?.lines}
         keyOf={({ id }) => id}
         empty={{ title: say("till.closings.none"), hint: say("till.closings.none.hint") }}
         tools={
-          (known?.tills.length ?? 0) > 1 && (
+          (tillList?.tills.length ?? 0) > 1 && (
             <Select
               aria-label={say("till.choose")}
-              data={(known?.tills ?? []).map(({ name, title }) => ({ value: name, label: title }))}
+              data={(tillList?.tills ?? []).map(({ name, title }) => ({ value: name, label: title }))}
               value={till ?? null}
               allowDeselect={false}
               onChange={(name) => name && setSearch({ till: name })}
@@ -68,18 +69,24 @@ export function Closings() {
   );
 }
 
-const sums = ({ closing, counted }: TillLineView) => closing ?? counted ?? { receipts: 0, taken: 0, back: 0 };
+const totalsOf = ({ closing, counted }: TillLineView) =>
+  closing ?? counted ?? { receipts: 0, taken: 0, back: 0 };
 
-const ever = ({ closing }: TillLineView): number => (closing ? closing.ever.taken - closing.ever.back : 0);
+const grandTotalOf = ({ closing }: TillLineView): number =>
+  closing ? closing.ever.taken - closing.ever.back : 0;
 
-function columnsIn({ say, money, count, moment, language }: Words): Column<TillLineView>[] {
-  const amount = (key: string, head: string, of: (line: TillLineView) => number): Column<TillLineView> => ({
+function buildColumns({ say, money, count, moment, language }: Words): Column<TillLineView>[] {
+  const amountColumn = (
+    key: string,
+    head: string,
+    amountOf: (line: TillLineView) => number,
+  ): Column<TillLineView> => ({
     key,
     head,
     figures: true,
-    text: (line) => money(of(line)),
-    sort: of,
-    cell: (line) => of(line) / 10_000,
+    text: (line) => money(amountOf(line)),
+    sort: amountOf,
+    cell: (line) => amountOf(line) / 10_000,
   });
   return [
     {
@@ -96,18 +103,18 @@ function columnsIn({ say, money, count, moment, language }: Words): Column<TillL
       key: "receipts",
       head: say("till.receipts.count"),
       figures: true,
-      text: (line) => count(sums(line).receipts),
-      sort: (line) => sums(line).receipts,
+      text: (line) => count(totalsOf(line).receipts),
+      sort: (line) => totalsOf(line).receipts,
     },
-    amount("taken", say("till.taken"), (line) => sums(line).taken),
-    amount("back", say("till.back"), (line) => sums(line).back),
+    amountColumn("taken", say("till.taken"), (line) => totalsOf(line).taken),
+    amountColumn("back", say("till.back"), (line) => totalsOf(line).back),
     {
       key: "ever",
       head: say("till.ever"),
       figures: true,
-      sort: ever,
-      text: (line) => (line.closing ? money(ever(line)) : ""),
-      cell: (line) => (line.closing ? ever(line) / 10_000 : ""),
+      sort: grandTotalOf,
+      text: (line) => (line.closing ? money(grandTotalOf(line)) : ""),
+      cell: (line) => (line.closing ? grandTotalOf(line) / 10_000 : ""),
     },
   ];
 }

@@ -1,9 +1,10 @@
-// Coin acceptors at terminals: what each holds by the ledger, money without an owner, and the count when one is emptied.
+// Lists the terminals' coin acceptors with their contents according to the ledger and any unclaimed money,
+// and offers the count form for emptying one.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -12,8 +13,8 @@ import { Section } from "../parts/section.tsx";
 
 export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }) {
   const { say, money, moment } = useWords();
-  const [chosen, choose] = useState<string>();
-  const counted = tills.find(({ name }) => name === chosen);
+  const [selectedName, setSelectedName] = useState<string>();
+  const selectedTill = tills.find(({ name }) => name === selectedName);
   if (tills.length === 0) return undefined;
   return (
     <Section title={say("coins.acceptors")}>
@@ -23,7 +24,12 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
             <Text size="sm">
               {[till.title, till.box, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
             </Text>
-            <Button size="xs" variant="default" disabled={!till.here} onClick={() => choose(till.name)}>
+            <Button
+              size="xs"
+              variant="default"
+              disabled={!till.here}
+              onClick={() => setSelectedName(till.name)}
+            >
               {say("coins.count")}
             </Button>
           </Group>
@@ -46,8 +52,14 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
           ))}
         </Stack>
       ))}
-      <Aside title={say("coins.count")} opened={counted !== undefined} close={() => choose(undefined)}>
-        {counted && <CountForm key={counted.name} till={counted} close={() => choose(undefined)} />}
+      <Aside
+        title={say("coins.count")}
+        opened={selectedTill !== undefined}
+        close={() => setSelectedName(undefined)}
+      >
+        {selectedTill && (
+          <CountForm key={selectedTill.name} till={selectedTill} close={() => setSelectedName(undefined)} />
+        )}
       </Aside>
     </Section>
   );
@@ -58,10 +70,10 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   const { say, money } = useWords();
   const [cash, setCash] = useState<number>();
   const [left, setLeft] = useState<number | undefined>(0);
-  const [sure, setSure] = useState(false);
-  const { mutate, error, isPending } = useMoneyAct(
+  const [isConfirming, setConfirming] = useState(false);
+  const { mutate, error, isPending } = useIdempotentAction(
     (body: { cash: number; left: number }, key) =>
-      ask("POST /api/v1/tills/{till}/count", { params: { till: till.name }, body, key }),
+      callApi("POST /api/v1/tills/{till}/count", { params: { till: till.name }, body, key }),
     close,
   );
   const difference = (cash ?? 0) - till.held.cash;
@@ -70,7 +82,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
       onSubmit={(event) => {
         event.preventDefault();
         if (cash === undefined) return;
-        if (difference !== 0 && !sure) setSure(true);
+        if (difference !== 0 && !isConfirming) setConfirming(true);
         else mutate({ cash, left: left ?? 0 });
       }}
     >
@@ -80,7 +92,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
           description={say("till.count.hint")}
           onAmount={(amount) => {
             setCash(amount);
-            setSure(false);
+            setConfirming(false);
           }}
           data-autofocus
         />
@@ -90,7 +102,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
           first={0}
           onAmount={setLeft}
         />
-        {sure && (
+        {isConfirming && (
           <Alert color="yellow" role="alert">
             {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
           </Alert>
@@ -98,7 +110,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
         <ProblemNotice error={error} />
         <Group>
           <Button type="submit" loading={isPending} disabled={cash === undefined}>
-            {say(sure ? "till.count.sure" : "coins.count.act")}
+            {say(isConfirming ? "till.count.sure" : "coins.count.act")}
           </Button>
         </Group>
       </Stack>

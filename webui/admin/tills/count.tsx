@@ -1,17 +1,17 @@
-// Forms that take money out of a till: to the accountant, and the count at the end of the day.
+// Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 
-const forms = ["cash", "cheque", "card"] as const;
-type Amounts = Partial<Record<(typeof forms)[number], number | undefined>>;
+const paymentForms = ["cash", "cheque", "card"] as const;
+type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;
 
 interface Props {
   readonly till: TillView;
@@ -19,26 +19,30 @@ interface Props {
   readonly close: () => void;
 }
 
-const given = (amounts: Amounts): Partial<Record<(typeof forms)[number], number>> =>
+const omitBlankAmounts = (amounts: Amounts): Partial<Record<(typeof paymentForms)[number], number>> =>
   Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== undefined));
 
 /** Drawer with the form that takes money out of a till for the accountant. */
-export function EmptyTill({ till, opened, close }: Props) {
+export function DepositDrawer({ till, opened, close }: Props) {
   const { say } = useWords();
   return (
     <Aside title={say("till.empty")} opened={opened} close={close}>
-      <EmptyForm till={till} close={close} />
+      <DepositForm till={till} close={close} />
     </Aside>
   );
 }
 
-function EmptyForm({ till, close }: Omit<Props, "opened">) {
+function DepositForm({ till, close }: Omit<Props, "opened">) {
   const { say } = useWords();
-  const first: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
-  const [amounts, setAmounts] = useState(first);
-  const { mutate, error, isPending } = useMoneyAct(
+  const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
+  const [amounts, setAmounts] = useState(initialAmounts);
+  const { mutate, error, isPending } = useIdempotentAction(
     (body: Amounts, key) =>
-      ask("POST /api/v1/tills/{till}/deposits", { params: { till: till.name }, body: given(body), key }),
+      callApi("POST /api/v1/tills/{till}/deposits", {
+        params: { till: till.name },
+        body: omitBlankAmounts(body),
+        key,
+      }),
     close,
   );
   return (
@@ -50,11 +54,11 @@ function EmptyForm({ till, close }: Omit<Props, "opened">) {
     >
       <Stack>
         <Text>{say("till.empty.hint")}</Text>
-        {forms.map((form, i) => (
+        {paymentForms.map((form, i) => (
           <MoneyInput
             key={form}
             label={say(`till.form.${form}`)}
-            first={first[form] ?? 0}
+            first={initialAmounts[form] ?? 0}
             onAmount={(amount) => setAmounts({ ...amounts, [form]: amount })}
             {...(i === 0 ? { "data-autofocus": true } : {})}
           />
@@ -71,7 +75,7 @@ function EmptyForm({ till, close }: Omit<Props, "opened">) {
 }
 
 /** Drawer with the form that counts a till. */
-export function CountTill({ till, opened, close }: Props) {
+export function TillCountDrawer({ till, opened, close }: Props) {
   const { say } = useWords();
   return (
     <Aside title={say("till.count")} opened={opened} close={close}>
@@ -86,34 +90,35 @@ function CountForm({ till }: Pick<Props, "till">) {
   const float = till.open?.float ?? 0;
   const [amounts, setAmounts] = useState<Amounts>({});
   const [left, setLeft] = useState<number | undefined>(float);
-  const [sure, setSure] = useState(false);
-  const { mutate, error, isPending } = useMoneyAct((body: Amounts & { left?: number | undefined }, key) =>
-    ask("POST /api/v1/tills/{till}/count", {
-      params: { till: till.name },
-      body: { ...given(body), ...defined({ left: body.left }) },
-      key,
-    }),
+  const [isConfirming, setConfirming] = useState(false);
+  const { mutate, error, isPending } = useIdempotentAction(
+    (body: Amounts & { left?: number | undefined }, key) =>
+      callApi("POST /api/v1/tills/{till}/count", {
+        params: { till: till.name },
+        body: { ...omitBlankAmounts(body), ...omitUndefined({ left: body.left }) },
+        key,
+      }),
   );
-  const counted = forms.reduce((sum, form) => sum + (amounts[form] ?? 0), 0);
-  const difference = counted - forms.reduce((sum, form) => sum + till.held[form], 0);
-  const change = (): void => setSure(false);
+  const counted = paymentForms.reduce((sum, form) => sum + (amounts[form] ?? 0), 0);
+  const difference = counted - paymentForms.reduce((sum, form) => sum + till.held[form], 0);
+  const resetConfirmation = (): void => setConfirming(false);
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (difference !== 0 && !sure) setSure(true);
+        if (difference !== 0 && !isConfirming) setConfirming(true);
         else mutate({ ...amounts, left });
       }}
     >
       <Stack>
-        {forms.map((form, i) => (
+        {paymentForms.map((form, i) => (
           <MoneyInput
             key={form}
             label={say(`till.form.${form}`)}
             description={form === "cash" ? say("till.count.hint") : undefined}
             onAmount={(amount) => {
               setAmounts({ ...amounts, [form]: amount });
-              change();
+              resetConfirmation();
             }}
             {...(i === 0 ? { "data-autofocus": true } : {})}
           />
@@ -124,7 +129,7 @@ function CountForm({ till }: Pick<Props, "till">) {
           first={float}
           onAmount={setLeft}
         />
-        {sure && (
+        {isConfirming && (
           <Alert color="yellow" role="alert">
             {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
           </Alert>
@@ -132,7 +137,7 @@ function CountForm({ till }: Pick<Props, "till">) {
         <ProblemNotice error={error} />
         <Group>
           <Button type="submit" loading={isPending} disabled={amounts.cash === undefined}>
-            {say(sure ? "till.count.sure" : "till.count.act")}
+            {say(isConfirming ? "till.count.sure" : "till.count.act")}
           </Button>
         </Group>
       </Stack>

@@ -1,64 +1,66 @@
-// The cash desk for a queue of people: card or name, amount, Enter. It shows the till of this box that the cashier opened.
+// The cash desk page, built for serving a queue quickly: card or name, amount, Enter.
 import { Alert, Anchor, Button, Group, Select, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { Empty } from "../../shared/empty.tsx";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { EmptyState } from "../../shared/empty.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { CoinAcceptors } from "./coin-acceptors.tsx";
-import { CountTill, EmptyTill } from "./count.tsx";
-import { Payment } from "./payment.tsx";
+import { DepositDrawer, TillCountDrawer } from "./count.tsx";
+import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
-import { Tills } from "./tills.tsx";
+import { TillList } from "./tills.tsx";
 
-export const tillsAsked = { queryKey: ["tills"], queryFn: () => ask("GET /api/v1/tills") };
+export const tillsQuery = { queryKey: ["tills"], queryFn: () => callApi("GET /api/v1/tills") };
 
-/** Page of the cash desk. It shows the till of this box that the address names, else the one that this cashier opened, else the first. */
-export function CashDesk() {
+/**
+ * Shows one of this box's tills: the one named in the URL, else the one this cashier opened, else the first.
+ */
+export function CashDeskPage() {
   const { say } = useWords();
   const { login } = useSession();
   const [search, setSearch] = useSearchParams();
-  const { data, error, refetch } = useQuery(tillsAsked);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
-  const [automatic, manned] = [true, false].map((is) =>
-    (data?.tills ?? []).filter((till) => till.automatic === is),
+  const { data, error, refetch } = useQuery(tillsQuery);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  const [automatic, manned] = [true, false].map((isAutomatic) =>
+    (data?.tills ?? []).filter((till) => till.automatic === isAutomatic),
   );
-  const here = (manned ?? []).filter((till) => till.here);
+  const localTills = (manned ?? []).filter((till) => till.here);
   const till =
-    here.find(({ name }) => name === search.get("till")) ??
-    here.find(({ open }) => open?.by === login) ??
-    here[0];
+    localTills.find(({ name }) => name === search.get("till")) ??
+    localTills.find(({ open }) => open?.by === login) ??
+    localTills[0];
   return (
     <>
       <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
-        {here.length > 1 && (
+        {localTills.length > 1 && (
           <Select
             aria-label={say("till.choose")}
-            data={here.map(({ name, title }) => ({ value: name, label: title }))}
+            data={localTills.map(({ name, title }) => ({ value: name, label: title }))}
             value={till?.name ?? null}
             onChange={(name) => name && setSearch({ till: name })}
             allowDeselect={false}
           />
         )}
-        {till?.open && <Closing till={till} />}
+        {till?.open && <ClosingButtons till={till} />}
       </PageHead>
       <Stack>
-        {data && !till && <Empty title={say("till.none")}>{say("till.none.hint")}</Empty>}
-        {till && !till.open && <Opening key={till.name} till={till} />}
+        {data && !till && <EmptyState title={say("till.none")}>{say("till.none.hint")}</EmptyState>}
+        {till && !till.open && <OpeningForm key={till.name} till={till} />}
         {till?.open && <OpenTill key={till.name} till={till} />}
         <CoinAcceptors tills={automatic ?? []} />
-        <Allowed to="settings.change">{manned && data && <Tills tills={manned} />}</Allowed>
+        <Allowed to="settings.change">{manned && data && <TillList tills={manned} />}</Allowed>
       </Stack>
     </>
   );
@@ -74,7 +76,7 @@ function OpenTill({ till }: { readonly till: TillView }) {
         </Alert>
       )}
       <SimpleGrid cols={{ base: 1, md: 2 }} spacing="md">
-        <Payment till={till} />
+        <TillPayment till={till} />
         <LastReceipts till={till} />
       </SimpleGrid>
       <Text size="sm" c="dimmed">
@@ -84,39 +86,39 @@ function OpenTill({ till }: { readonly till: TillView }) {
   );
 }
 
-function Closing({ till }: { readonly till: TillView }) {
+function ClosingButtons({ till }: { readonly till: TillView }) {
   const { say } = useWords();
-  const [form, open] = useState<"count" | "empty">();
+  const [form, setForm] = useState<"count" | "empty">();
   return (
     <>
-      <Button variant="default" onClick={() => open("empty")}>
+      <Button variant="default" onClick={() => setForm("empty")}>
         {say("till.empty")}
       </Button>
       <Button
         variant="default"
         leftSection={<IconCashRegister size={18} aria-hidden />}
-        onClick={() => open("count")}
+        onClick={() => setForm("count")}
       >
         {say("till.count")}
       </Button>
-      <EmptyTill till={till} opened={form === "empty"} close={() => open(undefined)} />
-      <CountTill till={till} opened={form === "count"} close={() => open(undefined)} />
+      <DepositDrawer till={till} opened={form === "empty"} close={() => setForm(undefined)} />
+      <TillCountDrawer till={till} opened={form === "count"} close={() => setForm(undefined)} />
     </>
   );
 }
 
-function Opening({ till }: { readonly till: TillView }) {
+function OpeningForm({ till }: { readonly till: TillView }) {
   const { say, money } = useWords();
-  const left = till.held.cash;
-  const [float, setFloat] = useState<number | undefined>(left);
-  const [typedTopped, setTopped] = useState<number>();
-  const isMore = left > 0 && (float ?? 0) > left;
-  const topped = isMore ? typedTopped : undefined;
-  const difference = left === 0 || float === undefined ? 0 : float - left - (topped ?? 0);
-  const { mutate, error, isPending } = useMoneyAct((amount: number, key) =>
-    ask("POST /api/v1/tills/{till}/opening", {
+  const previousCash = till.held.cash;
+  const [float, setFloat] = useState<number | undefined>(previousCash);
+  const [typedAddition, setTypedAddition] = useState<number>();
+  const exceedsPreviousCash = previousCash > 0 && (float ?? 0) > previousCash;
+  const addition = exceedsPreviousCash ? typedAddition : undefined;
+  const difference = previousCash === 0 || float === undefined ? 0 : float - previousCash - (addition ?? 0);
+  const { mutate, error, isPending } = useIdempotentAction((amount: number, key) =>
+    callApi("POST /api/v1/tills/{till}/opening", {
       params: { till: till.name },
-      body: { float: amount, ...(topped ? { topped } : {}) },
+      body: { float: amount, ...(addition ? { topped: addition } : {}) },
       key,
     }),
   );
@@ -138,18 +140,18 @@ function Opening({ till }: { readonly till: TillView }) {
             onAmount={setFloat}
             autoFocus
           />
-          {isMore && (
+          {exceedsPreviousCash && (
             <MoneyInput
               w={220}
               label={say("till.topped")}
-              onAmount={setTopped}
-              {...(typedTopped ? { first: typedTopped } : {})}
+              onAmount={setTypedAddition}
+              {...(typedAddition ? { first: typedAddition } : {})}
             />
           )}
           <div role="status">
             {difference !== 0 && (
               <Alert color="yellow">
-                {say("till.float.differs", { left: money(left), amount: money(difference) })}
+                {say("till.float.differs", { left: money(previousCash), amount: money(difference) })}
               </Alert>
             )}
           </div>

@@ -2,8 +2,8 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const CashDesk = lazySection(() => import("./desk.tsx").then((file) => file.CashDesk), 480);
-const Closings = lazySection(() => import("./closings.tsx").then((file) => file.Closings));
+const CashDeskPage = lazySection(() => import("./desk.tsx").then((file) => file.CashDeskPage), 480);
+const ClosingsPage = lazySection(() => import("./closings.tsx").then((file) => file.ClosingsPage));
 
 export const tillPages: readonly ConsolePage[] = [
   {
@@ -13,7 +13,7 @@ export const tillPages: readonly ConsolePage[] = [
     permissions: ["money.add"],
     help: "cash-desk",
     fixes: [{ codes: ["coins-unclaimed"], label: "admin.fix.coins" }],
-    Page: CashDesk,
+    Page: CashDeskPage,
   },
   {
     at: "/admin/cash-desk/closings",
@@ -22,6 +22,6 @@ export const tillPages: readonly ConsolePage[] = [
     permissions: ["money.add"],
     help: "cash-desk#closings",
     fixes: [],
-    Page: Closings,
+    Page: ClosingsPage,
   },
 ];

@@ -1,9 +1,9 @@
-// Gives credit back in cash, at tills that may.
+// Form that pays credit back in cash, at tills that allow pay-outs.
 import { Button, Group, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -14,20 +14,25 @@ interface Props {
   readonly done: (sentence: string) => void;
 }
 
-export function PayOut({ till, person, done }: Props) {
+export function PayOutForm({ till, person, done }: Props) {
   const { say, money } = useWords();
   const [amount, setAmount] = useState<number | undefined>(Math.min(person.own, person.spendable));
   const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useMoneyAct(
-    (given: number, key) =>
-      ask("POST /api/v1/tills/{till}/payouts", {
+  const { mutate, error, isPending } = useIdempotentAction(
+    (paidAmount: number, key) =>
+      callApi("POST /api/v1/tills/{till}/payouts", {
         params: { till: till.name },
-        body: { login: person.login, amount: given, reason: reason.trim() },
+        body: { login: person.login, amount: paidAmount, reason: reason.trim() },
         key,
       }),
-    ({ receipt, balance }, given) =>
+    ({ receipt, balance }, paidAmount) =>
       done(
-        say("till.paid-out", { name: person.name, amount: money(given), balance: money(balance), receipt }),
+        say("till.paid-out", {
+          name: person.name,
+          amount: money(paidAmount),
+          balance: money(balance),
+          receipt,
+        }),
       ),
   );
   const ready = amount !== undefined && amount > 0 && reason.trim() !== "";

@@ -1,4 +1,5 @@
-// One payment: a card reader types the number and Enter, the cashier the amount and Enter. The next person can come at once.
+// Takes one payment: the card reader types the card number and Enter, then the cashier types the amount and
+// Enter. The form is then ready for the next person.
 import {
   Alert,
   Button,
@@ -13,52 +14,52 @@ import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react"
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
+import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
 import classes from "./desk.module.css";
-import { PayOut } from "./pay-out.tsx";
-import { VoucherCode } from "../vouchers/voucher-code.tsx";
+import { PayOutForm } from "./pay-out.tsx";
 
-const forms = ["cash", "cheque", "card"] as const;
-type Form = (typeof forms)[number];
-/** Amounts that people mostly pay, in ten-thousandths. */
-const usual = [50_000, 100_000, 200_000];
+const paymentForms = ["cash", "cheque", "card"] as const;
+type PaymentForm = (typeof paymentForms)[number];
+/** The most common amounts, in ten-thousandths of the currency unit. */
+const presetAmounts = [50_000, 100_000, 200_000];
 
-export function Payment({ till }: { readonly till: TillView }) {
+export function TillPayment({ till }: { readonly till: TillView }) {
   const { say } = useWords();
-  const [person, choose] = useState<TillPersonView>();
-  const [done, setDone] = useState<string>();
+  const [person, setPerson] = useState<TillPersonView>();
+  const [confirmation, setConfirmation] = useState<string>();
   return (
     <Section title={say("till.pay")}>
       {person ? (
-        <Chosen
+        <CustomerPanel
           key={person.login}
           till={till}
           person={person}
-          back={() => choose(undefined)}
+          back={() => setPerson(undefined)}
           done={(sentence) => {
-            setDone(sentence);
-            choose(undefined);
+            setConfirmation(sentence);
+            setPerson(undefined);
           }}
         />
       ) : (
-        <Person
+        <PersonSearch
           till={till}
           choose={(found) => {
-            setDone(undefined);
-            choose(found);
+            setConfirmation(undefined);
+            setPerson(found);
           }}
         />
       )}
       <div role="status">
-        {done !== undefined && (
+        {confirmation !== undefined && (
           <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
-            {done}
+            {confirmation}
           </Alert>
         )}
       </div>
@@ -66,12 +67,12 @@ export function Payment({ till }: { readonly till: TillView }) {
   );
 }
 
-const peopleOf = (till: string, search: string) => ({
+const peopleQuery = (till: string, search: string) => ({
   queryKey: ["tills", till, "people", search],
-  queryFn: () => ask("GET /api/v1/tills/{till}/people", { params: { till }, query: { search } }),
+  queryFn: () => callApi("GET /api/v1/tills/{till}/people", { params: { till }, query: { search } }),
 });
 
-function Person({
+function PersonSearch({
   till,
   choose,
 }: {
@@ -80,27 +81,27 @@ function Person({
 }) {
   const { say, money } = useWords();
   const [typed, setTyped] = useState("");
-  const [isNobody, setNobody] = useState(false);
+  const [isNotFound, setNotFound] = useState(false);
   const search = typed.trim();
   const { data, error } = useQuery({
-    ...peopleOf(till.name, search),
+    ...peopleQuery(till.name, search),
     enabled: search.length > 1,
-    placeholderData: (before) => before,
+    placeholderData: (previous) => previous,
   });
   const people = search.length > 1 ? (data?.people ?? []) : [];
-  // A card reader types faster than the box answers: its Enter asks for just this number.
-  const enter = async (): Promise<void> => {
+  // A card reader types faster than the search responds, so on Enter look up the complete input directly.
+  const chooseFirstMatch = async (): Promise<void> => {
     if (search === "") return;
-    const found = await peopleOf(till.name, search).queryFn();
+    const found = await peopleQuery(till.name, search).queryFn();
     const [first] = found.people;
     if (first) choose(first);
-    else setNobody(true);
+    else setNotFound(true);
   };
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        void enter().catch(() => setNobody(true));
+        void chooseFirstMatch().catch(() => setNotFound(true));
       }}
     >
       <Stack gap="xs">
@@ -112,9 +113,9 @@ function Person({
           value={typed}
           onChange={(event) => {
             setTyped(event.currentTarget.value);
-            setNobody(false);
+            setNotFound(false);
           }}
-          error={isNobody ? say("till.nobody") : undefined}
+          error={isNotFound ? say("till.nobody") : undefined}
           autoComplete="off"
           autoFocus
         />
@@ -137,21 +138,21 @@ function Person({
   );
 }
 
-interface ChosenProps {
+interface CustomerPanelProps {
   readonly till: TillView;
   readonly person: TillPersonView;
   readonly back: () => void;
   readonly done: (sentence: string) => void;
 }
 
-const ways = ["pay", "voucher", "pay-out"] as const;
-type Way = (typeof ways)[number];
+const operations = ["pay", "voucher", "pay-out"] as const;
+type Operation = (typeof operations)[number];
 
-/** Shows the user at the desk, and what they came for. */
-function Chosen({ till, person, back, done }: ChosenProps) {
+/** Shows the user at the desk and the form for their payment, voucher or pay-out. */
+function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
   const { say, money } = useWords();
-  const [way, setWay] = useState<Way>("pay");
-  const possible = ways.filter((each) => each !== "pay-out" || till.paysOut);
+  const [operation, setOperation] = useState<Operation>("pay");
+  const availableOperations = operations.filter((each) => each !== "pay-out" || till.paysOut);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape goes back from any field inside
     <div onKeyDown={(event) => event.key === "Escape" && back()}>
@@ -179,14 +180,14 @@ function Chosen({ till, person, back, done }: ChosenProps) {
             {say("debts.owed", { amount: money(person.debt) })}
           </Text>
         )}
-        {way === "pay" && <Amount till={till} person={person} done={done} />}
-        {way === "voucher" && <VoucherCode person={person} done={done} />}
-        {way === "pay-out" && <PayOut till={till} person={person} done={done} />}
+        {operation === "pay" && <AmountForm till={till} person={person} done={done} />}
+        {operation === "voucher" && <VoucherCodeForm person={person} done={done} />}
+        {operation === "pay-out" && <PayOutForm till={till} person={person} done={done} />}
         <Group gap="xs">
-          {possible
-            .filter((each) => each !== way)
+          {availableOperations
+            .filter((each) => each !== operation)
             .map((each) => (
-              <Button key={each} variant="subtle" size="compact-md" onClick={() => setWay(each)}>
+              <Button key={each} variant="subtle" size="compact-md" onClick={() => setOperation(each)}>
                 {say(`till.way.${each}`)}
               </Button>
             ))}
@@ -196,27 +197,27 @@ function Chosen({ till, person, back, done }: ChosenProps) {
   );
 }
 
-function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
+function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { say, money } = useWords();
   const [amount, setAmount] = useState<number>();
-  const [form, setForm] = useState<Form>("cash");
-  // Raised by each button of an amount: the field begins anew with it.
-  const [chosen, setChosen] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
-  const { mutate, error, isPending, failureCount } = useMoneyAct(
-    (given: number, key) =>
-      ask("POST /api/v1/tills/{till}/payments", {
+  const [form, setForm] = useState<PaymentForm>("cash");
+  // Each preset button increments `times`, which remounts the amount field with `first` as its value.
+  const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
+  const { mutate, error, isPending, failureCount } = useIdempotentAction(
+    (paidAmount: number, key) =>
+      callApi("POST /api/v1/tills/{till}/payments", {
         params: { till: till.name },
-        body: { login: person.login, amount: given, form },
+        body: { login: person.login, amount: paidAmount, form },
         key,
       }),
-    ({ receipt, balance, alone }, given) => {
-      const told = say("till.paid", {
+    ({ receipt, balance, alone }, paidAmount) => {
+      const message = say("till.paid", {
         name: person.name,
-        amount: money(given),
+        amount: money(paidAmount),
         balance: money(balance),
         receipt,
       });
-      done(alone ? `${told} ${say("cluster.paid-in-alone")}` : told);
+      done(alone ? `${message} ${say("cluster.paid-in-alone")}` : message);
     },
   );
   const ready = amount !== undefined && amount > 0;
@@ -230,16 +231,16 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
       <Stack gap="sm">
         <Group gap="xs" align="end">
           <MoneyInput
-            key={chosen.times}
+            key={preset.times}
             size="lg"
             w={150}
             label={say("admin.credit.amount")}
             onAmount={setAmount}
             disabled={isPending}
             autoFocus
-            {...defined({ first: chosen.first })}
+            {...omitUndefined({ first: preset.first })}
           />
-          {usual.map((each) => (
+          {presetAmounts.map((each) => (
             <Button
               key={each}
               variant="default"
@@ -247,7 +248,7 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
               px="sm"
               onClick={() => {
                 setAmount(each);
-                setChosen({ times: chosen.times + 1, first: each });
+                setPreset({ times: preset.times + 1, first: each });
               }}
             >
               {money(each)}
@@ -258,8 +259,8 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
           fullWidth
           aria-label={say("till.form")}
           value={form}
-          onChange={(value) => setForm(forms.find((each) => each === value) ?? "cash")}
-          data={forms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
+          onChange={(value) => setForm(paymentForms.find((each) => each === value) ?? "cash")}
+          data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
         />
         <ProblemNotice error={failureCount > 0 && isPending ? undefined : error} />
         {failureCount > 0 && isPending && (

@@ -1,90 +1,107 @@
-// The last receipts of a till: printed or mailed, and taken back while the till was not counted.
+// Lists a till's latest receipts. Each can be printed, mailed, or reversed until the till is counted.
 import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { Facts } from "../parts/facts.tsx";
-import slip from "../parts/slip.module.css";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import slip from "../parts/slip.module.css";
 import classes from "./desk.module.css";
 
-/** The rest is in the till's lines. */
-const shown = 8;
-/** Receipts of a working day show their time alone. */
+/** Number of receipts listed. Older ones can be found by their number. */
+const maxShown = 8;
+/** Receipts younger than this show only their time, without the date. */
 const todayMs = 12 * 60 * 60_000;
 
 export function LastReceipts({ till }: { readonly till: TillView }) {
   const { say } = useWords();
   const may = usePermissions();
-  const [handed, hand] = useState<HandedReceiptView>();
-  const [asked, askReason] = useState<TillReceiptView>();
-  const [sought, seek] = useState("");
+  const [issuedReceipt, setIssuedReceipt] = useState<HandedReceiptView>();
+  const [receiptToReverse, setReceiptToReverse] = useState<TillReceiptView>();
+  const [searchedNumber, setSearchedNumber] = useState("");
   const params = { till: till.name };
-  const found = useQuery({
-    queryKey: ["tills", till.name, "receipts", sought],
-    queryFn: () => ask("GET /api/v1/tills/{till}/receipts", { params, query: { receipt: sought } }),
-    enabled: sought !== "",
+  const searchResult = useQuery({
+    queryKey: ["tills", till.name, "receipts", searchedNumber],
+    queryFn: () =>
+      callApi("GET /api/v1/tills/{till}/receipts", { params, query: { receipt: searchedNumber } }),
+    enabled: searchedNumber !== "",
     retry: false,
   });
-  const give = useAct(
-    (payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
-    hand,
+  const issue = useAction(
+    (payment: string) => callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
+    setIssuedReceipt,
   );
-  const mail = useAct((payment: string) =>
-    ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
+  const mail = useAction((payment: string) =>
+    callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
   );
-  const undo = useAct(
+  const undo = useAction(
     ({ payment, reason }: { payment: string; reason?: string }) =>
-      ask("POST /api/v1/tills/{till}/reversals", { params, body: { payment, ...defined({ reason }) } }),
-    () => askReason(undefined),
+      callApi("POST /api/v1/tills/{till}/reversals", {
+        params,
+        body: { payment, ...omitUndefined({ reason }) },
+      }),
+    () => setReceiptToReverse(undefined),
   );
   return (
     <Section title={say("till.receipts")}>
       {till.receipts.length === 0 && <Text c="dimmed">{say("till.receipts.none")}</Text>}
       <div>
-        {(found.data?.receipts ?? till.receipts.slice(0, shown)).map((receipt) => (
-          <Line
+        {(searchResult.data?.receipts ?? till.receipts.slice(0, maxShown)).map((receipt) => (
+          <ReceiptRow
             key={receipt.id}
             receipt={receipt}
-            give={() => give.mutate(receipt.id)}
+            give={() => issue.mutate(receipt.id)}
             mail={receipt.email ? () => mail.mutate(receipt.id) : undefined}
             undo={
               receipt.undo
                 ? () => undo.mutate({ payment: receipt.id })
                 : receipt.amount > 0 && !receipt.back && may("money.correct")
-                  ? () => askReason(receipt)
+                  ? () => setReceiptToReverse(receipt)
                   : undefined
             }
           />
         ))}
       </div>
-      {till.ever.receipts > shown && <ReceiptSearch seek={seek} />}
+      {till.ever.receipts > maxShown && <ReceiptSearch seek={setSearchedNumber} />}
       {mail.data && (
         <Text role="status" size="sm">
           {say("till.receipt.mailed", { receipt: mail.data.receipt })}
         </Text>
       )}
-      <ProblemNotice error={give.error ?? mail.error ?? undo.error ?? found.error} />
-      <Aside title={say("till.receipt")} opened={handed !== undefined} close={() => hand(undefined)}>
-        {handed && <Receipt receipt={handed} />}
+      <ProblemNotice error={issue.error ?? mail.error ?? undo.error ?? searchResult.error} />
+      <Aside
+        title={say("till.receipt")}
+        opened={issuedReceipt !== undefined}
+        close={() => setIssuedReceipt(undefined)}
+      >
+        {issuedReceipt && <PrintableReceipt receipt={issuedReceipt} />}
       </Aside>
-      <Aside title={say("till.undo")} opened={asked !== undefined} close={() => askReason(undefined)}>
-        {asked && <Reason receipt={asked} undo={(reason) => undo.mutate({ payment: asked.id, reason })} />}
+      <Aside
+        title={say("till.undo")}
+        opened={receiptToReverse !== undefined}
+        close={() => setReceiptToReverse(undefined)}
+      >
+        {receiptToReverse && (
+          <ReversalForm
+            receipt={receiptToReverse}
+            undo={(reason) => undo.mutate({ payment: receiptToReverse.id, reason })}
+          />
+        )}
       </Aside>
     </Section>
   );
 }
 
-/** Finds an older receipt: a cheque bounces weeks later. */
+/** Finds an older receipt by its number, such as for a cheque that bounces weeks later. */
 function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
@@ -113,18 +130,23 @@ function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
   );
 }
 
-interface LineProps {
+interface ReceiptRowProps {
   readonly receipt: TillReceiptView;
   readonly give: () => void;
   readonly mail: (() => void) | undefined;
   readonly undo: (() => void) | undefined;
 }
 
-function Line({ receipt: { receipt, name, amount, form, at, back }, give, mail, undo }: LineProps) {
+function ReceiptRow({
+  receipt: { receipt, name, amount, form, at, back },
+  give,
+  mail,
+  undo,
+}: ReceiptRowProps) {
   const { say, money, moment, language } = useWords();
   const zone = useZone();
   const time = Date.now() - at < todayMs ? formatTime(language, at, zone) : moment(at);
-  const acts = [
+  const actions = [
     { label: say("till.receipt.print", { receipt }), act: give, Icon: IconReceipt },
     { label: say("till.receipt.send", { receipt }), act: mail, Icon: IconMail },
     { label: say("till.undo.receipt", { receipt }), act: undo, Icon: IconArrowBackUp },
@@ -139,7 +161,7 @@ function Line({ receipt: { receipt, name, amount, form, at, back }, give, mail, 
       </div>
       <span className={`figures ${classes["amount"]}`}>{money(amount)}</span>
       <Group gap={0} wrap="nowrap">
-        {acts.map(({ label, act, Icon }) =>
+        {actions.map(({ label, act, Icon }) =>
           act ? (
             <Tooltip key={label} label={label}>
               <ActionIcon variant="subtle" size={40} aria-label={label} onClick={act}>
@@ -153,7 +175,7 @@ function Line({ receipt: { receipt, name, amount, form, at, back }, give, mail, 
   );
 }
 
-function Reason({
+function ReversalForm({
   receipt,
   undo,
 }: {
@@ -188,7 +210,7 @@ function Reason({
   );
 }
 
-function Receipt({ receipt }: { readonly receipt: HandedReceiptView }) {
+function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) {
   const { say, money, date, language } = useWords();
   const {
     receipt: number,

@@ -2,22 +2,22 @@
 import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/aside.tsx";
 import { Section } from "../parts/section.tsx";
 
-export function Tills({ tills }: { readonly tills: readonly TillView[] }) {
+export function TillList({ tills }: { readonly tills: readonly TillView[] }) {
   const { say, money } = useWords();
-  const [chosen, choose] = useState<TillView | "new">();
+  const [selected, setSelected] = useState<TillView | "new">();
   return (
     <Section
       title={say("till.all")}
       aside={
-        <Button variant={tills.length === 0 ? "filled" : "default"} onClick={() => choose("new")}>
+        <Button variant={tills.length === 0 ? "filled" : "default"} onClick={() => setSelected("new")}>
           {say("till.add")}
         </Button>
       }
@@ -31,26 +31,29 @@ export function Tills({ tills }: { readonly tills: readonly TillView[] }) {
               say("till.holds", { amount: money(till.held.cash + till.held.cheque + till.held.card) }),
             ].join(" · ")}
           </Text>
-          <Button size="xs" variant="default" onClick={() => choose(till)}>
+          <Button size="xs" variant="default" onClick={() => setSelected(till)}>
             {say("till.change")}
           </Button>
         </Group>
       ))}
       <Aside
-        title={say(chosen === "new" ? "till.add" : "till.change")}
-        opened={chosen !== undefined}
-        close={() => choose(undefined)}
+        title={say(selected === "new" ? "till.add" : "till.change")}
+        opened={selected !== undefined}
+        close={() => setSelected(undefined)}
       >
-        {chosen !== undefined && (
-          <TillForm till={chosen === "new" ? undefined : chosen} close={() => choose(undefined)} />
+        {selected !== undefined && (
+          <TillForm till={selected === "new" ? undefined : selected} close={() => setSelected(undefined)} />
         )}
       </Aside>
     </Section>
   );
 }
 
-/** `Accueil 2` is the till `accueil-2`, whose receipts are numbered `accueil-2-1`. */
-const nameOf = (title: string): string =>
+/**
+ * Derives a till's name from its title: `Accueil 2` becomes `accueil-2`, whose first receipt is
+ * `accueil-2-1`.
+ */
+const toTillName = (title: string): string =>
   title
     .normalize("NFKD")
     .toLowerCase()
@@ -62,19 +65,19 @@ const nameOf = (title: string): string =>
 function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
   const { say } = useWords();
   const [title, setTitle] = useState(till?.title ?? "");
-  const [mostHeld, setMost] = useState<number | undefined>(till?.mostHeld);
+  const [cashLimit, setCashLimit] = useState<number | undefined>(till?.mostHeld);
   const [paysOut, setPaysOut] = useState(till?.paysOut ?? false);
-  const name = till?.name ?? nameOf(title);
+  const name = till?.name ?? toTillName(title);
   const version = till?.version ?? 0;
-  const save = useAct(
+  const save = useAction(
     () =>
-      ask("PUT /api/v1/tills/{till}", {
+      callApi("PUT /api/v1/tills/{till}", {
         params: { till: name },
-        body: { title: title.trim(), mostHeld: mostHeld ?? 0, paysOut, version },
+        body: { title: title.trim(), mostHeld: cashLimit ?? 0, paysOut, version },
       }),
     close,
   );
-  const remove = useAct(() => ask("DELETE /api/v1/tills/{till}", { params: { till: name } }), close);
+  const remove = useAction(() => callApi("DELETE /api/v1/tills/{till}", { params: { till: name } }), close);
   return (
     <form
       onSubmit={(event) => {
@@ -95,7 +98,7 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
           <MoneyInput
             label={say("till.most")}
             description={say("till.most.hint")}
-            onAmount={setMost}
+            onAmount={setCashLimit}
             {...(till && till.mostHeld > 0 ? { first: till.mostHeld } : {})}
           />
         </SimpleGrid>

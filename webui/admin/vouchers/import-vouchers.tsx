@@ -1,15 +1,16 @@
-// Imports the vouchers of another program: checked column by column, with their sums, before any card counts.
+// Imports vouchers from another program. The administrator checks the columns and totals in a preview before
+// any voucher becomes valid.
 import { Alert, Button, Group, Select, Stack, Table } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
-import type { Contract } from "../../../daemon/contract.ts";
-import type { ClientAnswer } from "../../../daemon/http/route.ts";
-import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
 import { useState } from "react";
-import { useAct } from "../../shared/act.ts";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
+import type { ClientAnswer } from "../../../daemon/http/route.ts";
+import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { BringList, sendList } from "../parts/bring-list.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
 const dateOrders = ["list", "day-first", "month-first"] as const;
@@ -22,61 +23,68 @@ interface ListChoices {
 
 type ImportedBatch = ClientAnswer<Contract["POST /api/v1/vouchers/file"]>;
 
-const send = (to: string, { file, columns, dates }: ListChoices): Promise<unknown> =>
-  sendList(to, file, {
+const uploadWithChoices = (url: string, { file, columns, dates }: ListChoices): Promise<unknown> =>
+  uploadList(url, file, {
     ...(columns === undefined ? {} : { columns }),
     ...(dates === "list" ? {} : { dates }),
   });
 
-export function ImportVouchers() {
+export function VoucherImport() {
   const { say } = useWords();
-  const [read, setRead] = useState<{ readonly choices: ListChoices; readonly preview: VoucherListPreview }>();
-  const look = useMutation({
+  const [upload, setUpload] = useState<{
+    readonly choices: ListChoices;
+    readonly preview: VoucherListPreview;
+  }>();
+  const previewMutation = useMutation({
     mutationFn: async (choices: ListChoices) =>
-      setRead({ choices, preview: (await send("/api/v1/vouchers/preview", choices)) as VoucherListPreview }),
+      setUpload({
+        choices,
+        preview: (await uploadWithChoices("/api/v1/vouchers/preview", choices)) as VoucherListPreview,
+      }),
   });
-  const bring = useAct(
-    async (choices: ListChoices) => (await send("/api/v1/vouchers/file", choices)) as ImportedBatch,
+  const importMutation = useAction(
+    async (choices: ListChoices) =>
+      (await uploadWithChoices("/api/v1/vouchers/file", choices)) as ImportedBatch,
   );
-  if (bring.data)
+  if (importMutation.data)
     return (
       <Alert color="green" role="status">
-        {say("voucher.brought", { n: bring.data.batch.count })}
+        {say("voucher.brought", { n: importMutation.data.batch.count })}
       </Alert>
     );
-  if (!read)
+  if (!upload)
     return (
       <Stack>
-        <BringList bring={(file) => look.mutate({ file, dates: "list" })} />
-        <ProblemNotice error={look.error} />
+        <ListUpload bring={(file) => previewMutation.mutate({ file, dates: "list" })} />
+        <ProblemNotice error={previewMutation.error} />
       </Stack>
     );
-  const { choices, preview } = read;
+  const { choices, preview } = upload;
   return (
     <Stack>
       <ListColumns
         columns={preview.columns}
         fields={fields}
         labelOf={(field) => say(`import.voucher.${field}`)}
-        choose={(chosen) => look.mutate({ ...choices, columns: chosen.join(",") })}
+        choose={(mapping) => previewMutation.mutate({ ...choices, columns: mapping.join(",") })}
       />
       {preview.columns.some(({ field }) => field === "ends") && (
         <Select
           label={say("import.voucher.dates")}
           value={choices.dates}
           data={dateOrders.map((value) => ({ value, label: say(`import.voucher.dates.${value}`) }))}
-          onChange={(dates) => look.mutate({ ...choices, dates: dates ?? "list" })}
+          onChange={(dates) => previewMutation.mutate({ ...choices, dates: dates ?? "list" })}
           allowDeselect={false}
         />
       )}
-      {preview.count > 0 && <Sums preview={preview} />}
+      {preview.count > 0 && <VoucherTotals preview={preview} />}
       <RefusedRows rows={preview.problems} count={preview.refusedInAll} />
-      <ProblemNotice error={look.error ?? bring.error} />
+      <ProblemNotice error={previewMutation.error ?? importMutation.error} />
       <Group>
         <Button
-          disabled={preview.count === 0 || look.isPending}
-          loading={bring.isPending}
-          onClick={() => bring.mutate(choices)}
+          disabled={preview.count === 0 || previewMutation.isPending}
+          loading={importMutation.isPending}
+          onClick={() => importMutation.mutate(choices)}
         >
           {say("voucher.bring.go", { n: preview.count })}
         </Button>
@@ -85,9 +93,9 @@ export function ImportVouchers() {
   );
 }
 
-function Sums({ preview }: { readonly preview: VoucherListPreview }) {
+function VoucherTotals({ preview }: { readonly preview: VoucherListPreview }) {
   const { say, money, count, language } = useWords();
-  const days = new Intl.DateTimeFormat(language === "fr" ? "fr-FR" : "en-GB", {
+  const dateFormat = new Intl.DateTimeFormat(language === "fr" ? "fr-FR" : "en-GB", {
     dateStyle: "long",
     timeZone: "UTC",
   });
@@ -104,7 +112,7 @@ function Sums({ preview }: { readonly preview: VoucherListPreview }) {
         {preview.kinds.map(({ amount, ends, count: cards }) => (
           <Table.Tr key={`${amount} ${ends}`}>
             <Table.Td>
-              {ends === undefined ? say("import.voucher.no-end") : days.format(Date.parse(ends))}
+              {ends === undefined ? say("import.voucher.no-end") : dateFormat.format(Date.parse(ends))}
             </Table.Td>
             <Table.Td ta="right">{count(cards)}</Table.Td>
             <Table.Td ta="right">{money(amount)}</Table.Td>

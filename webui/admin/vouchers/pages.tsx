@@ -2,7 +2,7 @@
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
-const Vouchers = lazySection(() => import("./vouchers.tsx").then((file) => file.Vouchers));
+const VouchersPage = lazySection(() => import("./vouchers.tsx").then((file) => file.VouchersPage));
 
 export const voucherPages: readonly ConsolePage[] = [
   {
@@ -12,6 +12,6 @@ export const voucherPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "vouchers",
     fixes: [],
-    Page: Vouchers,
+    Page: VouchersPage,
   },
 ];

@@ -2,8 +2,8 @@
 import { Button, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
-import { useMoneyAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -12,12 +12,12 @@ interface Props {
   readonly done: (sentence: string) => void;
 }
 
-export function VoucherCode({ person, done }: Props) {
+export function VoucherCodeForm({ person, done }: Props) {
   const { say, money } = useWords();
   const [code, setCode] = useState("");
-  const { mutate, error, isPending } = useMoneyAct(
+  const { mutate, error, isPending } = useIdempotentAction(
     (typed: string, key) =>
-      ask("POST /api/v1/users/{login}/vouchers", {
+      callApi("POST /api/v1/users/{login}/vouchers", {
         params: { login: person.login },
         body: { code: typed },
         key,

@@ -1,36 +1,42 @@
-// Vouchers: batches, their sheets, and cards of another program.
+// Vouchers page: creates batches, downloads their printable sheets, and imports vouchers from another
+// program.
 import { Alert, Button, Group, NumberInput, Stack, TextInput } from "@mantine/core";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
-import { useAct } from "../../shared/act.ts";
-import { ask } from "../../shared/api.ts";
-import { defined } from "../../shared/defined.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useBeside } from "../parts/aside.tsx";
-import { EndInput } from "../parts/end-input.tsx";
-import { Failed } from "../parts/failed.tsx";
+import { Aside, useAside } from "../parts/aside.tsx";
+import { ExpiryInput } from "../parts/expiry-input.tsx";
+import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { ImportVouchers } from "./import-vouchers.tsx";
+import { VoucherImport } from "./import-vouchers.tsx";
 
-const sheetsOf = (id: string): string => `/api/v1/vouchers/${id}/sheets`;
+const sheetsUrl = (id: string): string => `/api/v1/vouchers/${id}/sheets`;
 
-export function Vouchers() {
+export function VouchersPage() {
   const words = useWords();
   const { say } = words;
-  const beside = useBeside();
+  const aside = useAside();
   const { data, error, refetch } = useQuery({
     queryKey: ["vouchers"],
-    queryFn: () => ask("GET /api/v1/vouchers"),
+    queryFn: () => callApi("GET /api/v1/vouchers"),
   });
-  const end = useAct((batch: string) => ask("DELETE /api/v1/vouchers/{batch}", { params: { batch } }));
+  const cancelBatch = useAction((batch: string) =>
+    callApi("DELETE /api/v1/vouchers/{batch}", { params: { batch } }),
+  );
   const [isImporting, setImporting] = useState(false);
-  const columns = useMemo(() => columnsIn(words, (batch) => end.mutate(batch)), [words, end.mutate]);
-  if (error && !data) return <Failed error={error} again={() => void refetch()} />;
+  const columns = useMemo(
+    () => buildColumns(words, (batch) => cancelBatch.mutate(batch)),
+    [words, cancelBatch.mutate],
+  );
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
       <PageHead title={say("admin.page.vouchers")} hint={say("voucher.hint")}>
@@ -41,9 +47,9 @@ export function Vouchers() {
         >
           {say("voucher.bring")}
         </Button>
-        <Button onClick={beside.add}>{say("voucher.add")}</Button>
+        <Button onClick={aside.add}>{say("voucher.add")}</Button>
       </PageHead>
-      <ProblemNotice error={end.error} />
+      <ProblemNotice error={cancelBatch.error} />
       <DataTable
         name={say("admin.page.vouchers")}
         columns={columns}
@@ -51,11 +57,11 @@ export function Vouchers() {
         keyOf={({ id }) => id}
         empty={{ title: say("voucher.none"), hint: say("voucher.none.hint") }}
       />
-      <Aside title={say("voucher.add")} opened={beside.adding} close={beside.close}>
+      <Aside title={say("voucher.add")} opened={aside.adding} close={aside.close}>
         <BatchForm />
       </Aside>
       <Aside title={say("voucher.bring")} opened={isImporting} close={() => setImporting(false)} size={560}>
-        <ImportVouchers />
+        <VoucherImport />
       </Aside>
     </>
   );
@@ -66,21 +72,21 @@ function BatchForm() {
   const [title, setTitle] = useState("");
   const [amount, setAmount] = useState<number>();
   const [count, setCount] = useState<number | string>(20);
-  const [endsAt, setEnd] = useState<number>();
-  const make = useAct(() =>
-    ask("POST /api/v1/vouchers", {
-      body: { title: title.trim(), amount: amount ?? 0, count: Number(count), ...defined({ endsAt }) },
+  const [endsAt, setEndsAt] = useState<number>();
+  const create = useAction(() =>
+    callApi("POST /api/v1/vouchers", {
+      body: { title: title.trim(), amount: amount ?? 0, count: Number(count), ...omitUndefined({ endsAt }) },
     }),
   );
-  if (make.data)
+  if (create.data)
     return (
       <Stack>
         <Alert color="green" role="status">
-          {say("voucher.made", { n: make.data.batch.count })}
+          {say("voucher.made", { n: create.data.batch.count })}
         </Alert>
         <Button
           component="a"
-          href={sheetsOf(make.data.batch.id)}
+          href={sheetsUrl(create.data.batch.id)}
           leftSection={<IconDownload size={18} aria-hidden />}
         >
           {say("voucher.sheets")}
@@ -91,7 +97,7 @@ function BatchForm() {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        make.mutate();
+        create.mutate();
       }}
     >
       <Stack>
@@ -112,10 +118,14 @@ function BatchForm() {
           max={5_000}
           allowDecimal={false}
         />
-        <EndInput label={say("voucher.until")} change={setEnd} />
-        <ProblemNotice error={make.error} />
+        <ExpiryInput label={say("voucher.until")} change={setEndsAt} />
+        <ProblemNotice error={create.error} />
         <Group>
-          <Button type="submit" loading={make.isPending} disabled={title.trim() === "" || (amount ?? 0) <= 0}>
+          <Button
+            type="submit"
+            loading={create.isPending}
+            disabled={title.trim() === "" || (amount ?? 0) <= 0}
+          >
             {say("voucher.add")}
           </Button>
         </Group>
@@ -124,9 +134,9 @@ function BatchForm() {
   );
 }
 
-function columnsIn(
+function buildColumns(
   { say, money, count, when }: Words,
-  end: (batch: string) => void,
+  cancelBatch: (batch: string) => void,
 ): Column<VoucherBatchView>[] {
   return [
     { key: "title", head: say("voucher.purpose"), text: ({ title }) => title },
@@ -141,7 +151,7 @@ function columnsIn(
       key: "used",
       head: say("voucher.used"),
       figures: true,
-      text: ({ used, count: all }) => `${count(used)} / ${count(all)}`,
+      text: ({ used, count: total }) => `${count(used)} / ${count(total)}`,
       sort: ({ used }) => used,
     },
     {
@@ -165,12 +175,12 @@ function columnsIn(
       show: ({ id, ended, imported }) => (
         <Group gap="xs" wrap="nowrap" justify="flex-end">
           {!imported && !ended && (
-            <Button size="xs" variant="default" component="a" href={sheetsOf(id)}>
+            <Button size="xs" variant="default" component="a" href={sheetsUrl(id)}>
               {say("voucher.sheets")}
             </Button>
           )}
           {!ended && (
-            <Button size="xs" variant="default" onClick={() => end(id)}>
+            <Button size="xs" variant="default" onClick={() => cancelBatch(id)}>
               {say("voucher.end")}
             </Button>
           )}

@@ -1,16 +1,17 @@
 // Commands `backup` and `restore`.
-import { resolve } from "node:path";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
+
 import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { ProblemAnswer } from "../../../cli/client.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { promptLine } from "../../../cli/input.ts";
+import type { RestoredBackup } from "../../../domain/backup.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
 import { formatBytes } from "../../../words/format.ts";
-import type { RestoredBackup } from "../../../domain/backup.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { httpStatus, sentence } from "../../../words/refusals.ts";
-import { ProblemAnswer } from "../../../cli/client.ts";
-import { firstLineOfInput } from "../../../cli/input.ts";
+import { refusalHttpStatus, refusalSentence } from "../../../words/refusals.ts";
 
 export const backupCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -18,34 +19,34 @@ export const backupCommands = (cli: Cli, run: RunCommand, language: Language): C
       "backup <file>",
       say(language, "cli.help.backup"),
       (y) =>
-        withFile(y).option("passphrase", {
+        withFileArgument(y).option("passphrase", {
           type: "boolean",
           describe: say(language, "cli.option.passphrase"),
         }),
-      run((context, args) => backup(context, resolve(args.file), args.passphrase === true)),
+      run((context, args) => writeBackup(context, resolve(args.file), args.passphrase === true)),
     )
     .command(
       "restore <file>",
       say(language, "cli.help.restore"),
       (y) =>
-        withFile(y).option("authority", {
+        withFileArgument(y).option("authority", {
           type: "string",
           requiresArg: true,
           describe: say(language, "cli.option.authority"),
         }),
-      run((context, args) => restore(context, resolve(args.file), args.authority)),
+      run((context, args) => restoreBackup(context, resolve(args.file), args.authority)),
     );
 
-const withFile = (y: Cli) => y.positional("file", { type: "string", demandOption: true });
+const withFileArgument = (y: Cli) => y.positional("file", { type: "string", demandOption: true });
 
-async function backup(context: Context, file: string, asks: boolean): Promise<Output> {
+async function writeBackup(context: Context, file: string, asksPassphrase: boolean): Promise<Output> {
   const { language } = context;
-  if (!context.local) throw new Usage(say(language, "cli.usage.backup"));
-  if (existsSync(file)) throw new Usage(say(language, "cli.usage.exists", { file }));
-  const chosen = asks
-    ? { passphrase: await firstLineOfInput(context, say(language, "cli.passphrase-ask")) }
+  if (!context.local) throw new UsageError(say(language, "cli.usage.backup"));
+  if (existsSync(file)) throw new UsageError(say(language, "cli.usage.exists", { file }));
+  const passphraseField = asksPassphrase
+    ? { passphrase: await promptLine(context, say(language, "cli.passphrase-ask")) }
     : {};
-  const written = await context.client.call("POST /api/v1/backups", { body: { file, ...chosen } });
+  const written = await context.client.call("POST /api/v1/backups", { body: { file, ...passphraseField } });
   const { bytes, key, authority } = written;
   return {
     value: written,
@@ -57,29 +58,32 @@ async function backup(context: Context, file: string, asks: boolean): Promise<Ou
   };
 }
 
-/** Only on a stopped box: what runs would go on writing over it. */
-async function restore(context: Context, file: string, authority: string | undefined): Promise<Output> {
-  if (!context.local) throw new Usage(say(context.language, "cli.usage.backup"));
-  if (!existsSync(file)) throw new Usage(say(context.language, "cli.usage.no-file", { file }));
-  await mustBeStopped(context);
+/** Restores a backup. The box must be stopped, because a running one would overwrite the restored files. */
+async function restoreBackup(context: Context, file: string, authority: string | undefined): Promise<Output> {
+  if (!context.local) throw new UsageError(say(context.language, "cli.usage.backup"));
+  if (!existsSync(file)) throw new UsageError(say(context.language, "cli.usage.no-file", { file }));
+  await assertBoxStopped(context);
   const restored = await context.io.restore(file, context.data, {
     passphrase: () =>
-      firstLineOfInput(context, say(context.language, "cli.passphrase-of", { file })).catch(() => undefined),
+      promptLine(context, say(context.language, "cli.passphrase-of", { file })).catch(() => undefined),
     ...defined({ authority }),
   });
   if (isRefusal(restored)) {
-    const detail = sentence(context.language, restored, "");
+    const detail = refusalSentence(context.language, restored, "");
     throw new ProblemAnswer({
-      status: httpStatus(restored.refused),
+      status: refusalHttpStatus(restored.refused),
       code: restored.refused,
       detail,
       kind: "refusal",
     });
   }
-  return { value: { file, data: context.data, ...restored }, lines: told(context, file, restored) };
+  return {
+    value: { file, data: context.data, ...restored },
+    lines: formatRestoreResult(context, file, restored),
+  };
 }
 
-function told(
+function formatRestoreResult(
   context: Context,
   file: string,
   { madeAt, lastAt, authority, awaited, lost }: RestoredBackup,
@@ -108,10 +112,13 @@ function told(
   ];
 }
 
-/** A box that holds its socket may be slow, or hung: either way its files are not ours to move. */
+/**
+ * How long to wait for the box to answer. A box that times out may be slow or hung, so it still counts as
+ * running.
+ */
 const answerTimeoutMs = 3_000;
 
-async function mustBeStopped(context: Context): Promise<void> {
+async function assertBoxStopped(context: Context): Promise<void> {
   try {
     await context.clientWithin(answerTimeoutMs).call("GET /api/v1/status", {});
   } catch (error) {

@@ -1,18 +1,21 @@
 // Command `nightly-backup`: the backups that the box makes by itself.
 import { resolve } from "node:path";
-import type { NightlyBackupView } from "../routes/nightly-backup.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { promptLine } from "../../../cli/input.ts";
 import { defined } from "../../../domain/defined.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { firstLineOfInput } from "../../../cli/input.ts";
+import type { NightlyBackupView } from "../routes/nightly-backup.ts";
 
 export const nightlyBackupCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("nightly-backup", say(language, "cli.help.nightly-backup"), (backup) =>
-    actVerbs(setVerb(backup, run, language), run, language).demandCommand(1, say(language, "cli.usage.verb")),
+    addActionVerbs(addSetVerb(backup, run, language), run, language).demandCommand(
+      1,
+      say(language, "cli.usage.verb"),
+    ),
   );
 
-const setVerb = (backup: Cli, run: RunCommand, language: Language): Cli =>
+const addSetVerb = (backup: Cli, run: RunCommand, language: Language): Cli =>
   backup.command(
     "set [folder]",
     say(language, "cli.help.nightly-backup.set"),
@@ -31,13 +34,13 @@ const setVerb = (backup: Cli, run: RunCommand, language: Language): Cli =>
           describe: say(language, "cli.option.backup-user"),
         })
         .option("passphrase", { type: "boolean", describe: say(language, "cli.option.backup-passphrase") }),
-    run(async (context, { folder, at, keep, user, passphrase: asks }) => {
-      const ask = (key: "backup.nightly.password" | "backup.nightly.passphrase") =>
-        firstLineOfInput(context, `${say(context.language, key)}: `);
-      const password = user === undefined ? undefined : await ask("backup.nightly.password");
-      const passphrase = asks ? await ask("backup.nightly.passphrase") : undefined;
+    run(async (context, { folder, at, keep, user, passphrase: wantsPassphrase }) => {
+      const prompt = (key: "backup.nightly.password" | "backup.nightly.passphrase") =>
+        promptLine(context, `${say(context.language, key)}: `);
+      const password = user === undefined ? undefined : await prompt("backup.nightly.password");
+      const passphrase = wantsPassphrase ? await prompt("backup.nightly.passphrase") : undefined;
       const body = defined({
-        folder: folder && pathOf(context, folder),
+        folder: folder && resolveFolder(context, folder),
         at,
         keep,
         user,
@@ -47,24 +50,24 @@ const setVerb = (backup: Cli, run: RunCommand, language: Language): Cli =>
       const value = await context.client.call("PUT /api/v1/nightly-backup", { body });
       const key =
         value.key === undefined ? [] : [say(context.language, "cli.nightly-backup.key", { key: value.key })];
-      return { value, lines: [...linesOf(context, value), ...key] };
+      return { value, lines: [...formatNightlyBackup(context, value), ...key] };
     }),
   );
 
-const actVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =>
+const addActionVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =>
   backup
     .command(
       "show",
       say(language, "cli.help.nightly-backup.show"),
       (y) => y,
-      run(async (context) => shown(context, await context.client.call("GET /api/v1/nightly-backup", {}))),
+      run(async (context) => toOutput(context, await context.client.call("GET /api/v1/nightly-backup", {}))),
     )
     .command(
       "run",
       say(language, "cli.help.nightly-backup.run"),
       (y) => y,
       run(async (context) =>
-        shown(context, await context.client.call("POST /api/v1/nightly-backup/run", {})),
+        toOutput(context, await context.client.call("POST /api/v1/nightly-backup/run", {})),
       ),
     )
     .command(
@@ -77,16 +80,19 @@ const actVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =>
       }),
     );
 
-/** Whole path of a folder of this machine. */
-const pathOf = ({ local }: Context, folder: string): string =>
+/** Makes a folder's path absolute if the box is local and the folder is not a network share. */
+const resolveFolder = ({ local }: Context, folder: string): string =>
   local && !/^[/\\]{2}/.test(folder) ? resolve(folder) : folder;
 
-const shown = (context: Context, value: NightlyBackupView): Output => ({
+const toOutput = (context: Context, value: NightlyBackupView): Output => ({
   value,
-  lines: linesOf(context, value),
+  lines: formatNightlyBackup(context, value),
 });
 
-function linesOf(context: Context, { plan, running, last, failure }: NightlyBackupView): string[] {
+function formatNightlyBackup(
+  context: Context,
+  { plan, running, last, failure }: NightlyBackupView,
+): string[] {
   const { language } = context;
   if (!plan) return [say(language, "cli.nightly-backup.none")];
   const { at, folder, paused, sameDisk } = plan;

@@ -5,15 +5,15 @@ import type { backupRoutes } from "../routes/backups.ts";
 import type { BackupContext } from "../service.ts";
 
 export const backupHandlers: Handlers<typeof backupRoutes, BackupContext> = {
-  "POST /api/v1/backup": async (deps, { body: { passphrase }, by, signal }) => {
-    const body = await deps.takeBackup(passphrase, signal);
+  "POST /api/v1/backup": async (context, { body: { passphrase }, by, signal }) => {
+    const body = await context.takeBackup(passphrase, signal);
     if (isRefusal(body)) return body;
-    deps.log.info("a backup was taken away", { by: by.name });
+    context.log.info("a backup was taken away", { by: by.name });
     return { name: "quoin.backup", type: "application/octet-stream", body };
   },
 
-  "POST /api/v1/backups": async (deps, { body }) => {
-    const written = await deps.backup(body.file, body.passphrase);
+  "POST /api/v1/backups": async (context, { body }) => {
+    const written = await context.backup(body.file, body.passphrase);
     return isRefusal(written) ? written : { file: body.file, ...written };
   },
 };

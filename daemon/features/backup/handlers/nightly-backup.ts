@@ -1,22 +1,22 @@
-// Backups that the box makes by itself: when, where, and how the last one went.
+// Handlers for the nightly backup: its schedule, its destination and its last result.
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { nightlyBackupRoutes } from "../routes/nightly-backup.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { BackupContext } from "../service.ts";
+import { buildNightlyBackupView } from "../nightly-backup-view.ts";
 import { saveBackupPlan } from "../nightly-plan.ts";
-import { viewOf } from "../nightly-backup-view.ts";
+import type { nightlyBackupRoutes } from "../routes/nightly-backup.ts";
+import type { BackupContext } from "../service.ts";
 
 export const nightlyBackupHandlers: Handlers<typeof nightlyBackupRoutes, BackupContext> = {
-  "GET /api/v1/nightly-backup": (deps, { language }) => viewOf(deps, language),
+  "GET /api/v1/nightly-backup": (context, { language }) => buildNightlyBackupView(context, language),
 
-  "PUT /api/v1/nightly-backup": async (deps, { by, body, language }) => {
-    const saved = await saveBackupPlan(deps, body, by);
-    return isRefusal(saved) ? saved : { ...viewOf(deps, language), ...saved };
+  "PUT /api/v1/nightly-backup": async (context, { by, body, language }) => {
+    const saved = await saveBackupPlan(context, body, by);
+    return isRefusal(saved) ? saved : { ...buildNightlyBackupView(context, language), ...saved };
   },
 
   "DELETE /api/v1/nightly-backup": ({ accounting }, { by }) =>
     accounting.execute({ name: "remove-nightly-backup", by }),
 
-  "POST /api/v1/nightly-backup/run": async (deps, { language }) =>
-    (await deps.nightlyBackups.run()) ?? viewOf(deps, language),
+  "POST /api/v1/nightly-backup/run": async (context, { language }) =>
+    (await context.nightlyBackups.run()) ?? buildNightlyBackupView(context, language),
 };

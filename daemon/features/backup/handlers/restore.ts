@@ -1,27 +1,28 @@
-// Restores from the console. The administrator confirms it twice: by the name of the box, and by their password.
+// Handlers for restoring a backup from the console. The administrator confirms with the box's name and their
+// own password.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { restoreRoutes } from "../routes/restore.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { restoreRoutes } from "../routes/restore.ts";
 import type { BackupContext } from "../service.ts";
 
 export const restoreHandlers: Handlers<typeof restoreRoutes, BackupContext> = {
   "GET /api/v1/restore": async ({ restores }) => {
-    const brought = await restores.findUploaded();
+    const uploaded = await restores.findUploaded();
     return {
-      ...defined({ brought, failure: restores.failure }),
+      ...defined({ brought: uploaded, failure: restores.failure }),
     };
   },
 
   "POST /api/v1/restore": async ({ restores, log }, { document, passphrase, by }) => {
-    const taken = await restores.upload(document, passphrase);
-    if (isRefusal(taken))
+    const upload = await restores.upload(document, passphrase);
+    if (isRefusal(upload))
       log.warn("a backup that was brought cannot be restored", {
         by: by.name,
-        why: taken.with?.["detail"] ?? taken.refused,
+        why: upload.with?.["detail"] ?? upload.refused,
       });
-    else log.info("a backup was brought", { by: by.name, madeAt: taken.madeAt, bytes: taken.bytes });
-    return taken;
+    else log.info("a backup was brought", { by: by.name, madeAt: upload.madeAt, bytes: upload.bytes });
+    return upload;
   },
 
   "DELETE /api/v1/restore": async ({ restores }) => {
@@ -29,16 +30,17 @@ export const restoreHandlers: Handlers<typeof restoreRoutes, BackupContext> = {
     return isRefusal(refused) ? refused : { done: true };
   },
 
-  "POST /api/v1/restore/start": async (deps, { body, by, me, browser }) => {
-    // Wrong passwords count like those of a sign-in. The token and the socket have none to show.
+  "POST /api/v1/restore/start": async (context, { body, by, me, browser }) => {
+    // A wrong password counts as a failed sign-in. Callers using the API token or the local socket have no
+    // password to check.
     if (me !== undefined) {
-      const proved = await deps.signIn.byPassword(me.login, body.password ?? "", browser.address);
-      if (isRefusal(proved)) return proved;
+      const signIn = await context.signIn.byPassword(me.login, body.password ?? "", browser.address);
+      if (isRefusal(signIn)) return signIn;
     }
-    const { startedAt } = deps;
-    const refused = await deps.restores.begin({ id: body.id, name: body.name, by });
+    const { startedAt } = context;
+    const refused = await context.restores.begin({ id: body.id, name: body.name, by });
     if (isRefusal(refused)) return refused;
-    deps.log.warn("a restore was asked for", { by: by.name });
+    context.log.warn("a restore was asked for", { by: by.name });
     return { startedAt };
   },
 };

@@ -1,4 +1,4 @@
-// Opens the store that a backup is read into.
+// The interface of the store that a backup is loaded into.
 
 /** Store engine, as far as restoring needs it. */
 export interface RestoreEngine<Store extends RestoredStore> {

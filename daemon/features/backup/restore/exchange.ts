@@ -1,145 +1,164 @@
-// Exchanges a stopped box's data for a prepared backup, and back where the box cannot start with it. A note names the current step: each
-// may be repeated, so that a crash anywhere leaves, after the next start, the old data or the new, whole.
+// Swaps a stopped box's data for a prepared backup, and swaps back if the box cannot start with it. A
+// progress file records the current step and every step is idempotent, so after a crash the next start ends
+// with either the old or the new data intact.
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { errorMessage } from "../../../domain/error-message.ts";
+import type { RestoreDecision, RestoreRequest } from "../../../restart-state.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
-import type { Decision, RestoreRequest } from "../../../restart-state.ts";
 
-/** Name of the note, which exists from the decision to the end of a restore. */
-const noteName = "restore.unfinished";
+/** The progress file, which exists from the start of a restore until its end. */
+const progressFileName = "restore.unfinished";
 /** Folder for the uploaded backup and for the data prepared from it. */
-export const besideOf = (data: string): string => join(data, "restoring");
+export const restoreFolderOf = (data: string): string => join(data, "restoring");
 /** Folder in which the data of a backup is prepared. */
-export const newIn = (data: string): string => join(besideOf(data), "new");
+export const preparedDataFolderOf = (data: string): string => join(restoreFolderOf(data), "new");
 
 /**
- * Steps of a restore. away: the present data goes to `replaced-<n>`. place: the new takes its place. prove: the box is to start with it.
- * clear: it did not, and the new goes. back: the old comes back.
+ * The steps of a restore: "away" moves the current data to `replaced-<n>`, "place" moves the new data in, and
+ * "prove" starts the box with it. If that fails, "clear" deletes the new data and "back" restores the old.
  */
 type Phase = "away" | "place" | "prove" | "clear" | "back";
 
-interface Note extends Decision {
+interface RestoreProgress extends RestoreDecision {
   readonly phase: Phase;
   readonly n: number;
-  /** Starts that began with it. */
+  /** How many times the box has tried to start with the new data. */
   readonly starts: number;
-  /** Reason of a failure. */
+  /** Why the restore failed. */
   readonly why?: string;
 }
 
-/** none: no restore is under way. proving: new data is in place, and the box starts with it. undone: the old data is back. */
+/**
+ * "none" means no restore is in progress, "proving" that the box is starting with the new data, and "undone"
+ * that the old data is back.
+ */
 export type RestoreState =
   | { readonly is: "none" }
   | { readonly is: "proving"; readonly asked: RestoreRequest }
   | { readonly is: "undone"; readonly why: string };
 
-/** A power cut amid a start is no proof against the data; three starts that never came to their end are. */
-const mostStarts = 3;
+/** One interrupted start could be a power cut. Three unfinished starts mean that the data is at fault. */
+const maxStarts = 3;
 
-/** Writes the note that decides a restore, whose data must be prepared. Answers where the present data will be kept. */
-export async function decide(data: string, decision: Decision): Promise<string> {
+/**
+ * Commits to a restore by writing its progress file; the new data must be prepared already. Returns where the
+ * current data will be kept.
+ */
+export async function beginRestore(data: string, decision: RestoreDecision): Promise<string> {
   const names = await readdir(data);
   let n = 1;
   while (names.includes(`replaced-${n}`)) n += 1;
-  await write(data, { ...decision, n, phase: "away", starts: 0 });
-  return kept(data, { n });
+  await writeProgress(data, { ...decision, n, phase: "away", starts: 0 });
+  return replacedFolderOf(data, { n });
 }
 
-/** Continues a restore from its noted step until a box may start. Where it cannot be done the old data comes back. */
-export async function carryOn(data: string): Promise<RestoreState> {
-  let note = await read(data);
-  if (note === undefined) {
-    await rm(besideOf(data), { recursive: true, force: true });
+/**
+ * Resumes a restore from its recorded step until the box can start. If that fails, the old data is put back.
+ */
+export async function resumeRestore(data: string): Promise<RestoreState> {
+  let progress = await readProgress(data);
+  if (progress === undefined) {
+    await rm(restoreFolderOf(data), { recursive: true, force: true });
     return { is: "none" };
   }
   try {
-    note = await forward(data, note);
+    progress = await applyRestore(data, progress);
   } catch (error) {
-    return giveUp(data, errorMessage(error));
+    return abortRestore(data, errorMessage(error));
   }
-  if (note.phase === "prove" && note.starts >= mostStarts)
-    return giveUp(data, `${mostStarts} starts with it came to no end`);
-  if (note.phase === "prove" && note.asked !== undefined) {
-    await write(data, { ...note, starts: note.starts + 1 });
-    return { is: "proving", asked: note.asked };
+  if (progress.phase === "prove" && progress.starts >= maxStarts)
+    return abortRestore(data, `${maxStarts} starts with it came to no end`);
+  if (progress.phase === "prove" && progress.asked !== undefined) {
+    await writeProgress(data, { ...progress, starts: progress.starts + 1 });
+    return { is: "proving", asked: progress.asked };
   }
-  if (note.phase === "prove") {
-    await settle(data);
+  if (progress.phase === "prove") {
+    await completeRestore(data);
     return { is: "none" };
   }
-  return backward(data, note);
+  return rollBack(data, progress);
 }
 
-/** Ends any restore in progress: another one replaces everything. */
-export const forget = (data: string): Promise<void> => rm(join(data, noteName), { force: true });
+/** Discards any restore in progress, because a new one is about to replace everything. */
+export const discardRestore = (data: string): Promise<void> =>
+  rm(join(data, progressFileName), { force: true });
 
-/** Ends a restore with which the box runs: what it put aside is kept, but for documents whose keys another box has. */
-export async function settle(data: string): Promise<void> {
-  const note = await read(data);
-  if (note === undefined) return;
-  await rm(join(kept(data, note), "spool"), { recursive: true, force: true });
-  await end(data);
+/**
+ * Completes a restore once the box is running. The old data is kept, except spooled documents, whose keys
+ * belong to the replaced box.
+ */
+export async function completeRestore(data: string): Promise<void> {
+  const progress = await readProgress(data);
+  if (progress === undefined) return;
+  await rm(join(replacedFolderOf(data, progress), "spool"), { recursive: true, force: true });
+  await cleanUp(data);
 }
 
-/** Gives a restore up and brings the old data back. To be called while the box is stopped. */
-export async function giveUp(data: string, why: string): Promise<RestoreState> {
-  const note = await read(data);
-  if (note === undefined) return { is: "none" };
-  // Until all of the old is away there is nothing new in its place.
-  const phase = note.phase === "away" || note.phase === "back" ? "back" : "clear";
-  const undoing: Note = { ...note, why: note.why ?? why, phase };
-  await write(data, undoing);
-  return backward(data, undoing);
+/** Aborts a restore and puts the old data back. Call it only while the box is stopped. */
+export async function abortRestore(data: string, reason: string): Promise<RestoreState> {
+  const progress = await readProgress(data);
+  if (progress === undefined) return { is: "none" };
+  // In these two phases no new data is in place, so there is nothing to clear.
+  const phase = progress.phase === "away" || progress.phase === "back" ? "back" : "clear";
+  const undoing: RestoreProgress = { ...progress, why: progress.why ?? reason, phase };
+  await writeProgress(data, undoing);
+  return rollBack(data, undoing);
 }
 
-async function forward(data: string, start: Note): Promise<Note> {
-  let note = start;
-  if (note.phase === "away") {
-    for (const name of await replacedIn(data, note)) await move(data, kept(data, note), name);
-    note = await reached(data, note, "place");
+async function applyRestore(data: string, start: RestoreProgress): Promise<RestoreProgress> {
+  let progress = start;
+  if (progress.phase === "away") {
+    for (const name of await listReplacedFiles(data, progress))
+      await move(data, replacedFolderOf(data, progress), name);
+    progress = await advanceTo(data, progress, "place");
   }
-  if (note.phase === "place") {
-    for (const name of note.places) {
-      if (existsSync(join(newIn(data), name))) await move(newIn(data), data, name);
+  if (progress.phase === "place") {
+    for (const name of progress.places) {
+      if (existsSync(join(preparedDataFolderOf(data), name)))
+        await move(preparedDataFolderOf(data), data, name);
       else if (!existsSync(join(data, name)))
         throw new Fault("data-damaged", `${name} of the backup is gone from ${data}`, { retry: "never" });
     }
-    note = await reached(data, note, "prove");
+    progress = await advanceTo(data, progress, "prove");
   }
-  return note;
+  return progress;
 }
 
-async function backward(data: string, start: Note): Promise<RestoreState> {
-  let note = start;
-  if (note.phase === "clear") {
-    for (const name of await replacedIn(data, note))
+async function rollBack(data: string, start: RestoreProgress): Promise<RestoreState> {
+  let progress = start;
+  if (progress.phase === "clear") {
+    for (const name of await listReplacedFiles(data, progress))
       await rm(join(data, name), { recursive: true, force: true });
-    note = await reached(data, note, "back");
+    progress = await advanceTo(data, progress, "back");
   }
-  for (const name of await filesIn(kept(data, note))) await move(kept(data, note), data, name);
-  await rm(kept(data, note), { recursive: true, force: true });
-  await end(data);
-  return { is: "undone", why: note.why ?? "" };
+  for (const name of await listSetAsideFiles(replacedFolderOf(data, progress)))
+    await move(replacedFolderOf(data, progress), data, name);
+  await rm(replacedFolderOf(data, progress), { recursive: true, force: true });
+  await cleanUp(data);
+  return { is: "undone", why: progress.why ?? "" };
 }
 
-/** Files of the former cluster membership, which ends with the exchange. */
-const ofThisLife = /^(store|books\.sqlite|first-run\.json$|(cluster|etcd|projection)$)/;
-const ofThisBox = /^(spool|journal)$/;
+/** The state and cluster files that every restore replaces. */
+const stateFilePattern = /^(store|books\.sqlite|first-run\.json$|(cluster|etcd|projection)$)/;
+const boxFilePattern = /^(spool|journal)$/;
 
-/** Files that the backup replaces, or that mean nothing beside it. */
-async function replacedIn(data: string, { places, ofAnother }: Note): Promise<string[]> {
+/** Lists the existing files that the backup replaces or makes meaningless. */
+async function listReplacedFiles(data: string, { places, ofAnother }: RestoreProgress): Promise<string[]> {
   const others = (await readdir(data)).filter(
-    (name) => ofThisLife.test(name) || (ofAnother && ofThisBox.test(name)),
+    (name) => stateFilePattern.test(name) || (ofAnother && boxFilePattern.test(name)),
   );
   const within = places.filter((place) => !others.some((name) => place.startsWith(`${name}/`)));
   return [...new Set([...within, ...others])].filter((name) => existsSync(join(data, name)));
 }
 
-/** Files that were put aside: names as in {@link replacedIn}, with whole directories among them. */
-async function filesIn(directory: string): Promise<string[]> {
+/**
+ * Lists the files that were set aside, named as in {@link listReplacedFiles}; some entries are whole
+ * directories.
+ */
+async function listSetAsideFiles(directory: string): Promise<string[]> {
   const names = await readdir(directory).catch(() => []);
   const found: string[] = [];
   for (const name of names) {
@@ -163,38 +182,39 @@ async function filesBelow(directory: string, name: string): Promise<string[]> {
 async function move(from: string, to: string, name: string): Promise<void> {
   await mkdir(dirname(join(to, name)), { recursive: true, mode: 0o700 });
   await rename(join(from, name), join(to, name));
-  // The new name is durable before the old one's absence.
+  // Sync the new location first, so that a crash cannot lose the file from both.
   await syncDirectory(dirname(join(to, name)));
   await syncDirectory(dirname(join(from, name)));
 }
 
-const kept = (data: string, { n }: Pick<Note, "n">): string => join(data, `replaced-${n}`);
+const replacedFolderOf = (data: string, { n }: Pick<RestoreProgress, "n">): string =>
+  join(data, `replaced-${n}`);
 
-async function reached(data: string, note: Note, phase: Phase): Promise<Note> {
-  const next = { ...note, phase };
-  await write(data, next);
+async function advanceTo(data: string, progress: RestoreProgress, phase: Phase): Promise<RestoreProgress> {
+  const next = { ...progress, phase };
+  await writeProgress(data, next);
   return next;
 }
 
-async function end(data: string): Promise<void> {
-  await rm(join(data, noteName), { force: true });
+async function cleanUp(data: string): Promise<void> {
+  await rm(join(data, progressFileName), { force: true });
   await syncDirectory(data);
-  await rm(besideOf(data), { recursive: true, force: true });
+  await rm(restoreFolderOf(data), { recursive: true, force: true });
 }
 
-const write = (data: string, note: Note): Promise<void> =>
-  replaceFile(join(data, noteName), JSON.stringify(note));
+const writeProgress = (data: string, progress: RestoreProgress): Promise<void> =>
+  replaceFile(join(data, progressFileName), JSON.stringify(progress));
 
-async function read(data: string): Promise<Note | undefined> {
-  const text = await readFile(join(data, noteName), "utf8").catch((error: NodeJS.ErrnoException) => {
+async function readProgress(data: string): Promise<RestoreProgress | undefined> {
+  const text = await readFile(join(data, progressFileName), "utf8").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT" || error.code === "ENOTDIR") return undefined;
     throw error;
   });
   if (text === undefined) return undefined;
   try {
-    return JSON.parse(text) as Note;
+    return JSON.parse(text) as RestoreProgress;
   } catch (cause) {
-    const sentence = `${join(data, noteName)} does not say how far a restore came. What stood there before is in the replaced- directories of ${data}. Restore a backup with: quoin restore FILE`;
+    const sentence = `${join(data, progressFileName)} does not say how far a restore came. What stood there before is in the replaced- directories of ${data}. Restore a backup with: quoin restore FILE`;
     throw new Fault("data-damaged", sentence, { retry: "never", cause });
   }
 }

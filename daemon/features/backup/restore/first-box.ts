@@ -1,5 +1,6 @@
-// Prepares the state of a restored cluster: the box that restores it works alone, and the others are awaited. Credit set aside for them
-// stays so until each is back with its journal, or is declared gone: its work since the backup is not known here.
+// Prepares the state of a restored cluster: the restoring box runs alone and the others are marked as
+// awaited. Their allowances stay reserved until each returns with its journal or is declared dead, since what
+// they printed after the backup is unknown.
 import type { BoxRecord } from "../../../domain/box.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
@@ -7,21 +8,21 @@ import type { NightlyBackup } from "../../../domain/nightly-backup.ts";
 import { keys } from "../../../state/keys.ts";
 import type { RestoredStore } from "./engine.ts";
 
-/** Writes of one transaction; below the store's limit. */
-const writesAtOnce = 200;
+/** Writes per transaction, below the store's limit. */
+const writesPerTransaction = 200;
 
 export interface RestoredBox {
-  /** Box to which this data directory belongs. */
+  /** The box that this data directory belongs to. */
   readonly box: BoxId | undefined;
-  /** Id for a box that the backup does not know. */
+  /** The id to use if the backup does not know this box. */
   readonly newId: BoxId;
 }
 
 /**
- * Begins the next life of the state, and answers this box's id. `undefined`: the backup is of a box that worked alone, and this is that
- * one.
+ * Rewrites the box records for a new incarnation of the state and returns this box's id. Returns undefined if
+ * the backup is of a standalone box, whose identity this box then takes.
  */
-export async function beginAfresh(
+export async function resetClusterMembership(
   store: RestoredStore,
   boxes: readonly BoxRecord[],
   { box, newId }: RestoredBox,
@@ -32,39 +33,42 @@ export async function beginAfresh(
   const record: BoxRecord = {
     id: own,
     name: known?.name ?? "",
-    ...(known ? { revoked: shownBy(known) } : {}),
+    ...(known ? { revoked: allSerialsOf(known) } : {}),
   };
   await write(store, [
     { key: keys.box(own), value: JSON.stringify(record) },
-    // Each box is counted when it says what it can do.
+    // Reset the feature levels; each box reports its own again.
     { key: keys.levels, value: "{}" },
     ...(known ? [] : [{ key: keys.epoch(own), value: JSON.stringify({ epoch: 1 }) }]),
     ...boxes
       .filter(({ id, removed }) => id !== own && !removed)
-      .map((former) => ({ key: keys.box(former.id), value: JSON.stringify(awaited(former)) })),
+      .map((former) => ({ key: keys.box(former.id), value: JSON.stringify(toAwaitedRecord(former)) })),
   ]);
-  await forget(store, "/k/ack/", "/k/trimmed", "/q/join/");
+  await deleteKeysUnder(store, "/k/ack/", "/k/trimmed", "/q/join/");
   return own;
 }
 
-/** Record of an awaited box: its certificates from before are not valid any more. */
-function awaited(former: BoxRecord): BoxRecord {
+/** Builds the record of an awaited box, with its earlier certificates revoked. */
+function toAwaitedRecord(former: BoxRecord): BoxRecord {
   const { id, name, joinedAt, version } = former;
   return {
     id,
     name,
     role: "observer",
     awaited: true,
-    revoked: shownBy(former),
+    revoked: allSerialsOf(former),
     ...defined({ joinedAt, version }),
   };
 }
 
-const shownBy = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] => [
+const allSerialsOf = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] => [
   ...new Set([...serials, ...revoked]),
 ];
 
-/** Pauses the plan of the restored box, which is often a rehearsal: it would delete the backups of the box in use. */
+/**
+ * Pauses nightly backups after a restore. Restores are often rehearsals, and this box would delete the
+ * production box's backups.
+ */
 export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
   for (const { key, value } of store.projection.scan(keys.nightlyBackup)) {
     const { running: _running, ...plan } = JSON.parse(value) as NightlyBackup;
@@ -73,7 +77,7 @@ export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
 }
 
 /** Deletes all keys under these prefixes. */
-export async function forget(store: RestoredStore, ...prefixes: readonly string[]): Promise<void> {
+export async function deleteKeysUnder(store: RestoredStore, ...prefixes: readonly string[]): Promise<void> {
   for (const prefix of prefixes)
     await write(
       store,
@@ -85,6 +89,6 @@ async function write(
   store: RestoredStore,
   writes: readonly { readonly key: string; readonly value: string | undefined }[],
 ): Promise<void> {
-  for (let at = 0; at < writes.length; at += writesAtOnce)
-    await store.commit({ compares: [], writes: writes.slice(at, at + writesAtOnce) });
+  for (let at = 0; at < writes.length; at += writesPerTransaction)
+    await store.commit({ compares: [], writes: writes.slice(at, at + writesPerTransaction) });
 }

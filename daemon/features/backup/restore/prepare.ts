@@ -1,87 +1,95 @@
-// Reads a backup into a directory of its own, and verifies it whole there: everything that a restore exchanges.
+// Unpacks a backup into a separate directory and fully verifies it there, ready to be swapped in.
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type BackupHead, isIdentity } from "../backup-file.ts";
-import { unseal } from "../seal.ts";
-import { type Books, inAccountOrder, openBooks } from "../../../books/index.ts";
+import { type Books, openBooks, sortInAccountOrder } from "../../../books/index.ts";
+import type { Account } from "../../../domain/account.ts";
 import type { BoxRecord } from "../../../domain/box.ts";
 import { defined } from "../../../domain/defined.ts";
-import { isHeld, type Job } from "../../../domain/job.ts";
 import type { BoxId, JobId } from "../../../domain/ids.ts";
+import { isHeld, type Job } from "../../../domain/job.ts";
 import type { Row } from "../../../domain/ledger.ts";
 import { isAdministrator, type User } from "../../../domain/user.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
 import { TitleSeal } from "../../../runtime/title-seal.ts";
-import type { Account } from "../../../domain/account.ts";
 import type { Meta, OutboxRow } from "../../../state/keys.ts";
-import { levelOf, ownLevel, saltedFrom } from "../../../state/levels.ts";
-import { beginAfresh, forget, pauseNightlyBackups, type RestoredBox } from "./first-box.ts";
+import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "../../../state/levels.ts";
+import { type BackupHead, isIdentityFile } from "../backup-file.ts";
+import { unsealBackup } from "../seal.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
+import {
+  deleteKeysUnder,
+  pauseNightlyBackups,
+  type RestoredBox,
+  resetClusterMembership,
+} from "./first-box.ts";
 import { BackupReader } from "./reader.ts";
 
-/** Contents of a backup. */
+/** A summary of an unpacked backup. */
 export interface PreparedBackup {
-  /** Below the data directory: what it puts there. */
+  /** The paths that it replaces, relative to the data directory. */
   readonly places: readonly string[];
-  /** Absent in an older backup, as `authority`: the fingerprint of its signer. */
+  /** The backup's header, and in `authority` its signer's fingerprint. Older backups have neither. */
   readonly about?: BackupHead;
   readonly authority?: string;
   readonly box: BoxId;
   readonly boxName: string;
-  /** Names of the other boxes of its cluster. */
+  /** The names of the other boxes in the backup's cluster. */
   readonly awaited: readonly string[];
   readonly currency: string;
   readonly keys: number;
   /** Number of rows in the ledger, and the hash of the last. */
   readonly rows: number;
   readonly hash?: string;
-  /** Rows on their way to the ledger. */
+  /** The ids of the rows that were still in the outbox. */
   readonly outbox: ReadonlySet<string>;
   /** Time of the last row, ms since 1970. */
   readonly lastAt?: number;
-  /** People who are present. */
+  /** The number of users who are not closed. */
   readonly users: number;
-  /** An administrator could sign in to its console. */
+  /** Whether an administrator could sign in to the console after the restore. */
   readonly hasAdministrator: boolean;
   readonly held: ReadonlySet<JobId>;
-  /** Sum of the balances of people, in ten-thousandths of `currency`. */
+  /** The sum of all users' balances, in ten-thousandths of `currency`. */
   readonly credit: number;
 }
 
 export interface PrepareParts<Store extends RestoredStore> {
   readonly file: string;
-  /** Asks for the passphrase, where the backup is sealed. */
+  /** Prompts for the passphrase, if the backup is encrypted. */
   readonly passphrase: () => Promise<string | undefined>;
-  /** An empty directory beside the data. */
+  /** The empty directory to unpack into. */
   readonly into: string;
-  /** Incarnation of the new store, so that its revisions are not taken for the old one's. */
+  /** The new store's incarnation id, so that its revisions are not confused with the old store's. */
   readonly incarnation: string;
   readonly engine: RestoreEngine<Store>;
   readonly here: RestoredBox;
-  /** Lets others work. */
+  /** Yields to the event loop. */
   readonly breathe: () => Promise<void>;
 }
 
-const rowsAtOnce = 1_000;
+const batchSize = 1_000;
 
-/** Reads identity, state and ledger of a backup into `into`, and verifies them. Throws {@link UnusableBackup}, Fault disk-full. */
-export async function prepare<Store extends RestoredStore>(
+/**
+ * Unpacks a backup's identity, state and ledger into `into` and verifies them. Throws {@link UnusableBackup}
+ * or a disk-full Fault.
+ */
+export async function unpackBackup<Store extends RestoredStore>(
   parts: PrepareParts<Store>,
 ): Promise<PreparedBackup> {
-  const backup = new BackupReader(parts.file, await unseal(parts.file, parts.passphrase));
+  const backup = new BackupReader(parts.file, await unsealBackup(parts.file, parts.passphrase));
   try {
     await backup.begin();
     const names = await readIdentity(backup, parts.into);
     const { about } = backup;
-    const { lastAt: ofState, waiting, level, ...state } = await readState(backup, parts);
-    const { lastAt: ofBooks, ...books } = await readBooks(backup, parts, {
+    const { lastAt: lastInState, waiting, level, ...state } = await readState(backup, parts);
+    const { lastAt: lastInLedger, ...books } = await readBooks(backup, parts, {
       waiting,
-      salts: level >= saltedFrom,
+      salts: level >= saltedRowsFrom,
     });
     await syncDirectory(join(parts.into, "store"));
     await syncDirectory(parts.into);
-    const lastAt = Math.max(ofState, ofBooks);
+    const lastAt = Math.max(lastInState, lastInLedger);
     return {
       ...state,
       ...books,
@@ -101,7 +109,7 @@ async function readIdentity(backup: BackupReader, into: string): Promise<string[
   const names: string[] = [];
   for await (const line of backup.section("identity")) {
     const { name, base64 } = JSON.parse(line) as { name: string; base64: string };
-    if (!isIdentity(name)) throw backup.damaged(`“${name}” is nothing a box is known by`);
+    if (!isIdentityFile(name)) throw backup.damaged(`“${name}” is nothing a box is known by`);
     await mkdir(dirname(join(into, name)), { recursive: true, mode: 0o700 });
     await replaceFile(join(into, name), Buffer.from(base64, "base64"));
     names.push(name);
@@ -118,22 +126,22 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
     const text = (await store.get("/q/meta"))?.value;
     if (text === undefined) throw backup.damaged("the state has no head");
     const meta = JSON.parse(text) as Meta;
-    if (levelOf(meta) > ownLevel)
+    if (featureLevelOf(meta) > ownFeatureLevel)
       throw backup.flawed(
         "backup-newer",
-        `a newer version of Quoin wrote its state (level ${levelOf(meta)}; this one knows ${ownLevel})`,
+        `a newer version of Quoin wrote its state (level ${featureLevelOf(meta)}; this one knows ${ownFeatureLevel})`,
       );
     await store.commit({
       compares: [],
       writes: [{ key: "/q/meta", value: JSON.stringify({ ...meta, incarnation }) }],
     });
-    // A browser that was signed out since, with a lost telephone, must not be signed in again: all users sign in anew.
-    await forget(store, "/q/session/");
+    // Delete all browser sessions, so that one revoked after the backup (a lost phone, say) is not revived.
+    await deleteKeysUnder(store, "/q/session/");
     await pauseNightlyBackups(store);
     const boxes = [...recordsOf<BoxRecord>(store, "/q/box/")];
     const [first] = boxes;
     if (first === undefined) throw backup.damaged("no box stands in its state");
-    const box = await beginAfresh(store, boxes, here);
+    const box = await resetClusterMembership(store, boxes, here);
     if (box !== undefined) await replaceFile(join(into, "box.json"), JSON.stringify({ id: box }));
     const titles = new TitleSeal(into);
     const waiting = Array.from(
@@ -141,7 +149,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
       ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,
     );
     return {
-      ...(await peopleIn(store, breathe)),
+      ...(await summarizeUsers(store, breathe)),
       keys,
       box: box ?? first.id,
       boxName: first.name,
@@ -156,7 +164,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
       ),
       outbox: new Set<string>(waiting.map(({ id }) => id)),
       waiting,
-      level: levelOf(meta),
+      level: featureLevelOf(meta),
       lastAt: waiting.reduce((last, { at }) => Math.max(last, at), 0),
     };
   } finally {
@@ -164,19 +172,19 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
   }
 }
 
-async function peopleIn(store: RestoredStore, breathe: () => Promise<void>) {
+async function summarizeUsers(store: RestoredStore, breathe: () => Promise<void>) {
   let users = 0;
   let credit = 0;
   let hasAdministrator = false;
-  let seen = 0;
+  let scanned = 0;
   for (const user of recordsOf<User>(store, "/q/user/")) {
-    if (++seen % rowsAtOnce === 0) await breathe();
+    if (++scanned % batchSize === 0) await breathe();
     if (user.closed) continue;
     users++;
     hasAdministrator ||= isAdministrator(user) && user.password !== undefined;
   }
   for (const { balance } of recordsOf<Account>(store, "/q/account/user.")) {
-    if (++seen % rowsAtOnce === 0) await breathe();
+    if (++scanned % batchSize === 0) await breathe();
     credit += balance;
   }
   return { users, credit, hasAdministrator };
@@ -187,9 +195,12 @@ function* recordsOf<T>({ projection }: RestoredStore, prefix: string): Generator
 }
 
 interface RestoredRows {
-  /** Rows on their way to the ledger: they go into it now, for the restored store has lost their order. */
+  /**
+   * The rows from the backup's outbox. They go into the ledger now, because the restored store has lost their
+   * commit order.
+   */
   readonly waiting: readonly OutboxRow[];
-  /** Rows from before salts get one: from then on names can be deleted from them, too. */
+  /** Whether to add salts to old rows that lack them, so that names can be erased from those too. */
   readonly salts: boolean;
 }
 
@@ -212,21 +223,21 @@ async function readBooks<Store extends RestoredStore>(
       end = hash;
       rows.push(row as Row);
       lastAt = Math.max(lastAt, row.at);
-      if (rows.length >= rowsAtOnce) await append();
+      if (rows.length >= batchSize) await append();
     }
     await append();
     await backup.end(books.rows);
-    await verified(backup, books, breathe);
-    const { rows: inAll } = books;
-    rows.push(...inAccountOrder(waiting));
+    await verifyLedger(backup, books, breathe);
+    const { rows: rowCount } = books;
+    rows.push(...sortInAccountOrder(waiting));
     await append();
-    return { rows: inAll, lastAt, ...defined({ hash: end }) };
+    return { rows: rowCount, lastAt, ...defined({ hash: end }) };
   } finally {
     books.close();
   }
 }
 
-async function verified(backup: BackupReader, books: Books, breathe: () => Promise<void>): Promise<void> {
+async function verifyLedger(backup: BackupReader, books: Books, breathe: () => Promise<void>): Promise<void> {
   const { verdict } = await books.verifyGently(breathe);
   if (!verdict.ok) throw backup.damaged(verdict.sentence);
 }

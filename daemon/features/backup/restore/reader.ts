@@ -1,26 +1,27 @@
-// Reads the lines of a backup, a section at a time. Each is hashed, so that the signature at the end covers what was read.
+// Reads a backup section by section, hashing every line so that the final signature covers exactly what was
+// read.
 import { createHash } from "node:crypto";
-import { fingerprintOf, isSigned } from "../authority.ts";
-import { type BackupFlaw, UnusableBackup } from "../flaw.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
+import { fingerprintOf, isBackupSignatureValid } from "../authority.ts";
 import {
   type BackupEnd,
-  backupFormat,
   type BackupHead,
+  backupFormat,
+  formatSectionHeader,
   isEndOfBackup,
-  linesIn,
-  sectionHead,
+  splitBackupLines,
 } from "../backup-file.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
+import { type BackupFlaw, UnusableBackup } from "../flaw.ts";
 
-/** The first that is signed. */
+/** The first backup format that is signed. */
 const signedFormat = 2;
 
 export class BackupReader {
-  /** Absent in an older backup. */
+  /** The backup's header. Older backups have none. */
   about: BackupHead | undefined;
-  /** Fingerprint of its signer, once all of it is read. Absent in an older backup. */
+  /** The signer's fingerprint, set once the whole backup is read. Older backups are unsigned. */
   authority: string | undefined;
-  /** The head of the section that comes next, or the end of the backup; undefined where the file ends without one. */
+  /** The next section's header line or the end line. Undefined if the file ends without one. */
   #head: string | undefined;
   #last: string | undefined;
   readonly #hash = createHash("sha256");
@@ -34,13 +35,15 @@ export class BackupReader {
   ) {
     this.#file = file;
     this.#sealed = sealed;
-    this.#lines = linesIn(text);
+    this.#lines = splitBackupLines(text);
   }
 
-  /** Throws {@link UnusableBackup}: another file, chosen by mistake, or a newer version's. */
+  /**
+   * Reads the header. Throws {@link UnusableBackup} if the file is not a backup or is from a newer version.
+   */
   async begin(): Promise<void> {
     const first = await this.#next();
-    this.about = first === undefined ? undefined : headOf(first);
+    this.about = first === undefined ? undefined : parseHeader(first);
     this.#head = this.about === undefined ? first : await this.#next();
     const format = this.about?.format ?? backupFormat;
     if (format > backupFormat)
@@ -48,14 +51,14 @@ export class BackupReader {
         "backup-newer",
         `a newer version of Quoin made it (format ${format}; this one reads ${backupFormat})`,
       );
-    if (this.#head !== sectionHead("identity"))
+    if (this.#head !== formatSectionHeader("identity"))
       throw this.about === undefined
         ? this.flawed("no-backup", "it is not a backup of a box")
         : this.damaged("its first section is not there");
   }
 
-  async *section(name: Parameters<typeof sectionHead>[0]): AsyncGenerator<string> {
-    if (this.#head !== sectionHead(name)) throw this.damaged(`its section “${name}” is not there`);
+  async *section(name: Parameters<typeof formatSectionHeader>[0]): AsyncGenerator<string> {
+    if (this.#head !== formatSectionHeader(name)) throw this.damaged(`its section “${name}” is not there`);
     for (
       this.#head = await this.#next();
       this.#head !== undefined && !this.#head.startsWith('{"section"');
@@ -64,7 +67,7 @@ export class BackupReader {
       yield this.#head;
   }
 
-  /** After the last section: whether it ends as it was written, and was written by whom it says. */
+  /** Call after the last section. Verifies the row count, the hash and the signature. */
   async end(rows: number): Promise<void> {
     const end = JSON.parse(this.#head ?? "{}") as Partial<BackupEnd>;
     const { format = 1, authority } = this.about ?? {};
@@ -72,39 +75,42 @@ export class BackupReader {
     if (end.section !== "end" || end.rows !== rows || end.sha256 !== sha256)
       throw this.damaged(`what was written after row ${rows} of the books is not as it was`);
     if (format >= signedFormat) {
-      if (authority === undefined || !isSigned(sha256 ?? "", end.signature ?? "", authority))
+      if (authority === undefined || !isBackupSignatureValid(sha256 ?? "", end.signature ?? "", authority))
         throw this.damaged("nobody vouches for it");
       this.authority = fingerprintOf(authority);
     }
     if ((await this.#next()) !== undefined) throw this.damaged("it goes on after its end");
   }
 
-  /** Its file, however far it was read. */
+  /** Closes the file, however much of it was read. */
   async close(): Promise<void> {
     await this.#lines.return?.();
   }
 
-  damaged(what: string): UnusableBackup {
-    return this.flawed("backup-damaged", what);
+  damaged(reason: string): UnusableBackup {
+    return this.flawed("backup-damaged", reason);
   }
 
-  flawed(flaw: BackupFlaw, what: string, cause?: unknown): UnusableBackup {
-    return new UnusableBackup(flaw, this.#file, what, cause);
+  flawed(flaw: BackupFlaw, reason: string, cause?: unknown): UnusableBackup {
+    return new UnusableBackup(flaw, this.#file, reason, cause);
   }
 
-  /** Explains an error: a file that lacks its end was cut off, which its owner can mend. */
+  /**
+   * Converts a read error to an UnusableBackup. A missing end line is reported as truncation, which the user
+   * can fix.
+   */
   async explainError(error: unknown): Promise<UnusableBackup> {
-    // A sealed file reports itself where it was cut off.
+    // Decryption already detects truncation in an encrypted file.
     if (error instanceof UnusableBackup && (this.#sealed || error.flaw !== "backup-damaged")) return error;
-    if (this.#sealed) return this.#damagedBy(error);
+    if (this.#sealed) return this.#toDamagedError(error);
     let last = this.#last;
     for (let line = await this.#next(); line !== undefined; line = await this.#next()) last = line;
     if (last === undefined || !isEndOfBackup(last) || !last.endsWith("}"))
       return this.flawed("backup-cut", "it is cut off: its end is not there", error);
-    return error instanceof UnusableBackup ? error : this.#damagedBy(error);
+    return error instanceof UnusableBackup ? error : this.#toDamagedError(error);
   }
 
-  #damagedBy(error: unknown): UnusableBackup {
+  #toDamagedError(error: unknown): UnusableBackup {
     return this.damaged(errorMessage(error));
   }
 
@@ -117,7 +123,7 @@ export class BackupReader {
   }
 }
 
-function headOf(line: string): BackupHead | undefined {
+function parseHeader(line: string): BackupHead | undefined {
   try {
     const head = JSON.parse(line) as BackupHead;
     return head.quoin === "backup" && typeof head.format === "number" ? head : undefined;

@@ -1,29 +1,36 @@
-// Restores a backup by command, in the place of a stopped box's data: read and verified beside it first, then exchanged, and the former
-// data is kept.
+// Restores a backup into a stopped box's data directory. The backup is unpacked and verified in a separate
+// folder, then swapped in; the old data is kept.
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
-import { knownAuthority } from "../authority.ts";
-import { UnusableBackup } from "../flaw.ts";
-import { keyBeside, type RestoredBackup, type RestoreInput } from "../../../domain/backup.ts";
+import { type Books, openBooks } from "../../../books/index.ts";
+import { type RestoredBackup, type RestoreInput, recoveryKeyPath } from "../../../domain/backup.ts";
 import { defined } from "../../../domain/defined.ts";
+import { errorMessage } from "../../../domain/error-message.ts";
 import type { BoxId, CommandId } from "../../../domain/ids.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { keepErased, readErased } from "../../privacy/index.ts";
+import type { RestoreDecision, RestoreRequest } from "../../../restart-state.ts";
 import { makeDirectory } from "../../../runtime/files.ts";
-import { formatDate } from "../../../words/format.ts";
 import type { Log } from "../../../runtime/log.ts";
-import { besideOf, carryOn, decide, forget, newIn, type RestoreState } from "./exchange.ts";
-import type { Decision, RestoreRequest } from "../../../restart-state.ts";
+import { formatDate } from "../../../words/format.ts";
+import { readErasedList, saveErasedList } from "../../privacy/index.ts";
+import { readAuthorityFingerprint } from "../authority.ts";
+import { UnusableBackup } from "../flaw.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
-import { prepare, type PreparedBackup, type PrepareParts } from "./prepare.ts";
-import { type Books, openBooks } from "../../../books/index.ts";
-import { errorMessage } from "../../../domain/error-message.ts";
+import {
+  beginRestore,
+  discardRestore,
+  preparedDataFolderOf,
+  type RestoreState,
+  restoreFolderOf,
+  resumeRestore,
+} from "./exchange.ts";
+import { type PreparedBackup, type PrepareParts, unpackBackup } from "./prepare.ts";
 
-export { besideOf, giveUp, settle, type RestoreState } from "./exchange.ts";
-export type { PreparedBackup } from "./prepare.ts";
 export { UnusableBackup } from "../flaw.ts";
+export { abortRestore, completeRestore, type RestoreState, restoreFolderOf } from "./exchange.ts";
+export type { PreparedBackup } from "./prepare.ts";
 
 export interface RestoreParts<Store extends RestoredStore> {
   readonly engine: RestoreEngine<Store>;
@@ -31,46 +38,54 @@ export interface RestoreParts<Store extends RestoredStore> {
 }
 
 /**
- * Restores a backup into a data directory; the store begins a new incarnation.
- * Throws Fault data-damaged with what is wrong with the backup; data-in-use where a box runs there.
+ * Restores a backup into a data directory, starting a new incarnation of the store. Throws a data-damaged
+ * Fault for a bad backup, and data-in-use if a box is running there.
  */
 export async function restoreBox<Store extends RestoredStore>(
   file: string,
   data: string,
   parts: RestoreParts<Store>,
-  asked: RestoreInput,
+  input: RestoreInput,
 ): Promise<RestoredBackup | Refusal> {
   await makeDirectory(data);
   const locks = lockBox(data, parts.engine);
   try {
-    // A restore that a crash interrupted is finished first: its prepared data is in the same folder.
-    await carryOn(data).catch(() => forget(data));
-    const known = asked.authority ?? (isInUse(data) ? await knownAuthority(data) : undefined);
-    const passphrase = async () => (await drawnKey(file)) ?? asked.passphrase();
-    const prepared = await prepareIn(data, { file, ...parts, passphrase, breathe: async () => undefined });
+    // Finish any restore that a crash interrupted first, because it uses the same working folder.
+    await resumeRestore(data).catch(() => discardRestore(data));
+    const known = input.authority ?? (isInUse(data) ? await readAuthorityFingerprint(data) : undefined);
+    const passphrase = async () => (await readRecoveryKey(file)) ?? input.passphrase();
+    const prepared = await prepareRestore(data, {
+      file,
+      ...parts,
+      passphrase,
+      breathe: async () => undefined,
+    });
     const { places, box, keys, rows, authority, awaited, lastAt, about } = prepared;
     if (authority !== undefined && known !== undefined && known.toUpperCase() !== authority) {
-      await rm(besideOf(data), { recursive: true, force: true });
+      await rm(restoreFolderOf(data), { recursive: true, force: true });
       return refuse("backup-unusable", { detail: "backup-foreign", authority, known });
     }
-    const lost = lostHere(data, prepared);
-    const kept = await decide(data, { places, ofAnother: (await boxIn(data, box)) !== box });
-    const { is, ...told } = await carryOn(data);
-    if (is === "undone") throw new Error("why" in told ? told.why : is);
-    // The box repeats these erasures when it starts.
-    await keepErased(data, await readErased(dirname(file)));
+    const lost = countLostRows(data, prepared);
+    const replacedFolder = await beginRestore(data, {
+      places,
+      ofAnother: (await readBoxId(data, box)) !== box,
+    });
+    const { is, ...rest } = await resumeRestore(data);
+    if (is === "undone") throw new Error("why" in rest ? rest.why : is);
+    // Copy the list of erased users from next to the backup; the box erases them again when it starts.
+    await saveErasedList(data, await readErasedList(dirname(file)));
     return {
       keys,
       rows,
       awaited,
       ...defined({ authority, lastAt }),
       ...(about === undefined ? {} : { madeAt: about.madeAt }),
-      ...(lost === 0 ? {} : { lost: { rows: lost, in: kept } }),
+      ...(lost === 0 ? {} : { lost: { rows: lost, in: replacedFolder } }),
     };
   } catch (error) {
     if (error instanceof UnusableBackup && error.flaw === "no-backup")
       return refuse("bad-input", { field: "file", detail: error.flaw });
-    if (error instanceof UnusableBackup && ofItsSeal.has(error.flaw))
+    if (error instanceof UnusableBackup && passphraseFlaws.has(error.flaw))
       return refuse("backup-unusable", { detail: error.flaw });
     throw error;
   } finally {
@@ -78,14 +93,16 @@ export async function restoreBox<Store extends RestoredStore>(
   }
 }
 
-/** Key beside the backup, where no passphrase was chosen. */
-const drawnKey = (file: string): Promise<string | undefined> =>
-  readFile(keyBeside(file), "utf8").catch(() => undefined);
+/** Reads the recovery key file next to a backup that was made without a passphrase. */
+const readRecoveryKey = (file: string): Promise<string | undefined> =>
+  readFile(recoveryKeyPath(file), "utf8").catch(() => undefined);
 
-/** Not the file's fault. */
-const ofItsSeal: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphrase"]);
+/** Flaws caused by the passphrase rather than by the file. */
+const passphraseFlaws: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphrase"]);
 
-/** Records a restore in the restored ledger: the one that recorded its request is not in force any more. */
+/**
+ * Records the restore in the restored ledger, because the ledger that recorded the request has been replaced.
+ */
 export async function recordRestore(
   accounting: Pick<Accounting, "execute">,
   { id, by, madeAt, rowsLost }: RestoreRequest,
@@ -96,17 +113,23 @@ export async function recordRestore(
   log.warn("a backup was restored", { by: by.name, made, rowsLost });
 }
 
-/** Carries out, before a box starts, the restore that it decided in its last run, or finishes one that a crash left. */
-export async function restoreStateOf(data: string, decision: Decision | undefined): Promise<RestoreState> {
+/**
+ * Runs before a box starts: performs the restore requested in its last run, or finishes one interrupted by a
+ * crash.
+ */
+export async function runPendingRestore(
+  data: string,
+  decision: RestoreDecision | undefined,
+): Promise<RestoreState> {
   try {
-    if (decision !== undefined) await decide(data, decision);
+    if (decision !== undefined) await beginRestore(data, decision);
   } catch (error) {
     return { is: "undone", why: errorMessage(error) };
   }
-  return carryOn(data);
+  return resumeRestore(data);
 }
 
-/** Against a box that starts, and one that runs. */
+/** Takes the locks that keep out both a starting and a running box. */
 function lockBox<Store extends RestoredStore>(
   data: string,
   { lock }: RestoreEngine<Store>,
@@ -120,56 +143,65 @@ function lockBox<Store extends RestoredStore>(
   }
 }
 
-type PrepareHere<Store extends RestoredStore> = Omit<PrepareParts<Store>, "into" | "here" | "incarnation"> &
+type PrepareOptions<Store extends RestoredStore> = Omit<
+  PrepareParts<Store>,
+  "into" | "here" | "incarnation"
+> &
   Pick<RestoreParts<Store>, "newId">;
 
-/** Prepares a backup where {@link decide} expects it; nothing of it stays where it cannot be used. */
-export async function prepareIn<Store extends RestoredStore>(
+/** Unpacks a backup to where {@link beginRestore} expects it, and removes it again if it is unusable. */
+export async function prepareRestore<Store extends RestoredStore>(
   data: string,
-  { newId, ...parts }: PrepareHere<Store>,
+  { newId, ...parts }: PrepareOptions<Store>,
 ): Promise<PreparedBackup> {
-  const into = newIn(data);
+  const into = preparedDataFolderOf(data);
   await rm(into, { recursive: true, force: true });
   await mkdir(into, { recursive: true, mode: 0o700 });
-  const here = { box: await boxIn(data), newId: newId() as BoxId };
+  const here = { box: await readBoxId(data), newId: newId() as BoxId };
   try {
-    return await prepare({ ...parts, into, here, incarnation: newId() });
+    return await unpackBackup({ ...parts, into, here, incarnation: newId() });
   } catch (error) {
-    await rm(besideOf(data), { recursive: true, force: true });
+    await rm(restoreFolderOf(data), { recursive: true, force: true });
     throw error;
   }
 }
 
-/** Box to which the data belongs; where it does not say, it may be `otherwise`. */
-async function boxIn(data: string, otherwise?: BoxId): Promise<BoxId | undefined> {
+/** Reads the box id from a data directory, or returns `fallback` if it has none. */
+async function readBoxId(data: string, fallback?: BoxId): Promise<BoxId | undefined> {
   const text = await readFile(join(data, "box.json"), "utf8").catch(() => "{}");
   try {
-    return (JSON.parse(text) as { id?: BoxId }).id ?? otherwise;
+    return (JSON.parse(text) as { id?: BoxId }).id ?? fallback;
   } catch {
-    return otherwise;
+    return fallback;
   }
 }
 
-/** A box that was only ever switched on has none to speak of. What cannot be read was something. */
+/** Says whether the box's ledger has any rows. An unreadable ledger counts as in use. */
 const isInUse = (data: string): boolean =>
-  existsSync(fileIn(data)) && read(data, ({ rows }) => rows > 0, true);
+  existsSync(ledgerFileIn(data)) && readLedger(data, ({ rows }) => rows > 0, true);
 
-/** Rows that are not in the backup; 0 also where the two are not of one history. */
-const lostHere = (
+/**
+ * Counts this box's ledger rows that the backup lacks. Returns 0 if the two ledgers do not share a history.
+ */
+const countLostRows = (
   data: string,
   { rows, hash, outbox }: Pick<PreparedBackup, "rows" | "hash" | "outbox">,
 ): number =>
-  read(data, (books) => (books.hashOf(rows) === hash ? Math.max(0, books.rows - rows - outbox.size) : 0), 0);
+  readLedger(
+    data,
+    (books) => (books.hashOf(rows) === hash ? Math.max(0, books.rows - rows - outbox.size) : 0),
+    0,
+  );
 
-const fileIn = (data: string): string => join(data, "books.sqlite");
+const ledgerFileIn = (data: string): string => join(data, "books.sqlite");
 
-function read<T>(data: string, look: (books: Books) => T, otherwise: T): T {
+function readLedger<T>(data: string, query: (books: Books) => T, fallback: T): T {
   let books: Books | undefined;
   try {
-    books = openBooks(fileIn(data), { readOnly: true });
-    return look(books);
+    books = openBooks(ledgerFileIn(data), { readOnly: true });
+    return query(books);
   } catch {
-    return otherwise;
+    return fallback;
   } finally {
     books?.close();
   }

@@ -1,21 +1,21 @@
-// Reads a whole backup and changes nothing: its seal, every line, and its signature.
-import { unseal } from "../seal.ts";
+// Verifies a backup without restoring it: its encryption, every line and its signature.
+import { unsealBackup } from "../seal.ts";
 import { BackupReader } from "./reader.ts";
 
 /** Reads a backup to its end. Throws {@link UnusableBackup} for any flaw. */
 export async function verifyBackup(file: string, passphrase: string): Promise<void> {
-  const backup = new BackupReader(file, await unseal(file, async () => passphrase));
+  const backup = new BackupReader(file, await unsealBackup(file, async () => passphrase));
   try {
     await backup.begin();
-    await linesOf(backup, "identity");
-    await linesOf(backup, "state");
-    await backup.end(await linesOf(backup, "books"));
+    await countLines(backup, "identity");
+    await countLines(backup, "state");
+    await backup.end(await countLines(backup, "books"));
   } finally {
     await backup.close();
   }
 }
 
-async function linesOf(
+async function countLines(
   backup: BackupReader,
   section: Parameters<BackupReader["section"]>[0],
 ): Promise<number> {

@@ -1,6 +1,6 @@
-// Backups that the box makes by itself every night.
+// API routes for the backup that the box makes every night.
 import { z } from "zod";
-import { mostKept } from "../../../domain/nightly-backup.ts";
+import { maxBackupsKept } from "../../../domain/nightly-backup.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, longText, passphrase, text, time, version } from "../../../http/schemas/shapes.ts";
 
@@ -8,24 +8,27 @@ const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
 const nightlyBackup = z
   .object({
-    /** Absent: none is made. */
+    /** The schedule and destination; absent if nightly backups are off. */
     plan: z
       .object({
         at: timeOfDay,
         folder: z.string(),
-        /** Account at the file server. */
+        /** User name on the file server. */
         user: z.string().exactOptional(),
         keep: z.int(),
-        /** The folder is on the same disk as the box's data: what destroys one destroys both. */
+        /**
+         * True if the folder is on the same disk as the box's data, so that one disk failure would destroy
+         * both.
+         */
         sameDisk: z.boolean(),
-        /** The box was restored from a backup: nothing is written until the plan is saved again. */
+        /** True after a restore: no backup is written until the plan is saved again. */
         paused: z.boolean(),
       })
       .exactOptional(),
-    /** 0: there is no plan. */
+    /** Version of the plan; 0 if there is none. */
     version,
     running: z.boolean(),
-    /** The last one that is safe in its folder, and how many are there. */
+    /** The last successful backup. `files` is the number of backups in the folder. */
     last: z.object({ at: time, name: z.string(), bytes: z.int(), files: z.int() }).exactOptional(),
     /** Failure of the last try. */
     failure: z
@@ -62,13 +65,13 @@ export const nightlyBackupRoutes = defineRoutes({
     repeat: "runs-again",
     body: z.strictObject({
       at: timeOfDay.exactOptional(),
-      /** Folder of the machine by its whole path, or `//server/share/folder`. */
+      /** An absolute local path, or `//server/share/folder`. */
       folder: longText.exactOptional(),
       user: text.exactOptional(),
       password: z.string().max(256).exactOptional(),
-      /** Seals each backup. Absent: as before. */
+      /** Encrypts each backup. If omitted, the current passphrase is kept. */
       passphrase: passphrase.exactOptional(),
-      keep: z.int().min(1).max(mostKept).exactOptional(),
+      keep: z.int().min(1).max(maxBackupsKept).exactOptional(),
       version: version.exactOptional(),
     }),
     answer: nightlyBackup.extend({ key: z.string().exactOptional() }),

@@ -1,4 +1,5 @@
-// Restores from the console: a backup is uploaded and verified, its contents and the losses are shown, and it is put in force.
+// Restores from the console: a backup is uploaded and verified, its contents and the losses are shown, and it
+// is put in force.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
@@ -7,28 +8,29 @@ const restoreView = z
   .object({
     id: z.string(),
     bytes: z.int(),
-    /** Absent, as `version`, in a backup of an older Quoin. */
+    /** When the backup was made. Backups of older Quoin releases lack both this and `version`. */
     madeAt: time.exactOptional(),
     version: z.string().exactOptional(),
-    /** SHA-256 fingerprint of its signer; absent in a backup of an older Quoin. */
+    /** SHA-256 fingerprint of the backup's signer; absent in backups of older Quoin releases. */
     authority: z.string().exactOptional(),
-    /** Names of the other boxes of its cluster: each comes back by a token, or is removed. */
+    /** Names of the other boxes in the backup's cluster. Each must rejoin with a token, or be removed. */
     awaited: z.array(z.string()),
-    /** Box of the backup; `same`: this one. */
+    /** The box that made the backup; `same` is true if it is this box. */
     box: z.object({ id: z.string(), name: z.string(), same: z.boolean() }),
-    /** Currency of its amounts. */
+    /** Currency of the backup's amounts. */
     currency: z.string(),
     users: z.int(),
-    /** Jobs that waited. */
+    /** Number of held jobs in the backup. */
     jobs: z.int(),
-    /** Number of rows in its ledger. */
+    /** Number of rows in the backup's ledger. */
     rows: z.int(),
-    /** Time of its last row. */
+    /** Time of the backup's last row. */
     lastAt: time.exactOptional(),
     /** Sum of all users' credit. */
     credit: moneyOut,
     /**
-     * Rows that this box's ledger has and the backup lacks. `goesOn`: the ledger continues the backup's; otherwise all its rows are lost.
+     * Ledger rows that the restore would lose. `goesOn` is true if this box's ledger continues the backup's;
+     * otherwise all its rows are lost.
      */
     lost: z.object({
       rows: z.int(),
@@ -38,11 +40,14 @@ const restoreView = z
       since: time.exactOptional(),
       goesOn: z.boolean(),
     }),
-    /** Documents that wait here now, those of them that wait on afterwards, and jobs of the backup whose documents are gone. */
+    /**
+     * Counts of held documents: on this box now (`here`), surviving the restore (`kept`), and listed in the
+     * backup but no longer stored (`missing`).
+     */
     documents: z.object({ here: z.int(), kept: z.int(), missing: z.int() }),
-    /** Jobs that a printer has now. */
+    /** Number of jobs being printed now. */
     printing: z.int(),
-    /** Text that has to be typed. */
+    /** The text that the administrator must type to confirm. */
     confirm: z.string(),
   })
   .meta({ id: "Restore" });

@@ -1,4 +1,4 @@
-// Backups that the box makes by itself every night.
+// English texts for the automatic nightly backup.
 export const nightlyBackup = {
   "backup.nightly": "Every night",
   "backup.nightly.at": "Time",

@@ -1,6 +1,7 @@
-// Les sauvegardes que le boîtier fait chaque nuit.
-import type { nightlyBackup as english } from "./nightly-backup.en.ts";
+// French texts for the automatic nightly backup.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { nightlyBackup as english } from "./nightly-backup.en.ts";
 
 export const nightlyBackup: Translation<typeof english> = {
   "backup.nightly": "Chaque nuit",

@@ -1,4 +1,4 @@
-// A backup brought back in the console: what it holds, what would be lost, and how it ended.
+// English texts for restoring a backup in the console: its contents, what would be lost, and the result.
 
 export const restore = {
   "restore.file": "Backup file",

@@ -1,6 +1,7 @@
-// Une sauvegarde remise en place dans la console : ce qu'elle contient, ce qui serait perdu, et comment cela a fini.
-import type { restore as source } from "./restore.en.ts";
+// French texts for restoring a backup in the console: its contents, what would be lost, and the result.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { restore as source } from "./restore.en.ts";
 
 export const restore: Translation<typeof source> = {
   "restore.file": "Fichier de sauvegarde",

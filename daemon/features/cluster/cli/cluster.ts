@@ -1,22 +1,27 @@
 // Commands `cluster`: the boxes that share one ledger.
-import { type Language, say } from "../../../words/index.ts";
-import { inviting } from "./invitations.ts";
-import { parting } from "./removal.ts";
-import { shown, statusAfterRestart } from "./status.ts";
+
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { addInvitationVerbs } from "./invitations.ts";
+import { addRemovalVerbs } from "./removal.ts";
+import { formatClusterStatus, statusAfterRestart } from "./status.ts";
 
 export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("cluster", say(language, "cli.help.cluster"), (cluster) =>
-    growing(
-      inviting(parting(shrinking(cluster, run, language), run, language), run, language),
+    addGrowthVerbs(
+      addInvitationVerbs(
+        addRemovalVerbs(addDemotionVerbs(cluster, run, language), run, language),
+        run,
+        language,
+      ),
       run,
       language,
     ),
   );
 
-const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withBoxName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
-function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
+function addGrowthVerbs(cluster: Cli, run: RunCommand, language: Language): Cli {
   return cluster
     .command(
       "init",
@@ -36,13 +41,13 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
           requiresArg: true,
           describe: say(language, "cli.option.replaces"),
         }),
-      run(async (context, { replaces }) => token(context, replaces)),
+      run(async (context, { replaces }) => createJoinToken(context, replaces)),
     )
     .command(
       "replace <name>",
       say(language, "cli.help.cluster.replace"),
-      boxNamed,
-      run(async (context, { name }) => token(context, name)),
+      withBoxName,
+      run(async (context, { name }) => createJoinToken(context, name)),
     )
     .command(
       "join <line>",
@@ -58,7 +63,7 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "promote <name>",
       say(language, "cli.help.cluster.promote"),
-      boxNamed,
+      withBoxName,
       run(async (context, { name }) => {
         const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/vote", {
           params: { box: name },
@@ -70,17 +75,19 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
       "status",
       say(language, "cli.help.cluster.status"),
       (y) => y,
-      run(async (context) => shown(context, await context.client.call("GET /api/v1/cluster", {}))),
+      run(async (context) =>
+        formatClusterStatus(context, await context.client.call("GET /api/v1/cluster", {})),
+      ),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 }
 
-function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
+function addDemotionVerbs(cluster: Cli, run: RunCommand, language: Language): Cli {
   return cluster
     .command(
       "demote <name>",
       say(language, "cli.help.cluster.demote"),
-      boxNamed,
+      withBoxName,
       run(async (context, { name }) => {
         const value = await context.client.call("DELETE /api/v1/cluster/boxes/{box}/vote", {
           params: { box: name },
@@ -91,7 +98,7 @@ function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "pass-over <name>",
       say(language, "cli.help.cluster.pass-over"),
-      boxNamed,
+      withBoxName,
       run(async (context, { name }) => {
         const value = await context.client.call("POST /api/v1/cluster/boxes/{box}/passed-over", {
           params: { box: name },
@@ -101,7 +108,7 @@ function shrinking(cluster: Cli, run: RunCommand, language: Language): Cli {
     );
 }
 
-async function token(context: Context, replaces: string | undefined): Promise<Output> {
+async function createJoinToken(context: Context, replaces: string | undefined): Promise<Output> {
   const value = await context.client.call("POST /api/v1/cluster/tokens", {
     body: replaces === undefined ? {} : { replaces },
   });

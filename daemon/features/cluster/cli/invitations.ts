@@ -1,10 +1,10 @@
-// Commands `cluster invite`, `invited` and `uninvite`: many boxes that are expected from one list.
+// Commands `cluster invite`, `invited` and `uninvite`, which invite many boxes from one list.
 import { readFile } from "node:fs/promises";
+import { type Cli, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type RunCommand, Usage } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
 
-export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli =>
+export const addInvitationVerbs = (cluster: Cli, run: RunCommand, language: Language): Cli =>
   cluster
     .command(
       "invite <file>",
@@ -12,7 +12,7 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
       (y) => y.positional("file", { type: "string", demandOption: true }),
       run(async (context, { file }) => {
         const document = await readFile(file).catch(() => {
-          throw new Usage(say(context.language, "cli.usage.file", { file }));
+          throw new UsageError(say(context.language, "cli.usage.file", { file }));
         });
         const value = await context.client.call("POST /api/v1/cluster/invitations", { document });
         const { boxes, until } = value;
@@ -20,7 +20,7 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
         context.io.stderr.write(
           `${say(context.language, "boxes.invite.made", { n: boxes.length, until: context.date(until) })}\n`,
         );
-        return { value, lines: table(headIn(context.language, "boxes.invite.token"), rows) };
+        return { value, lines: formatTable(tableHeader(context.language, "boxes.invite.token"), rows) };
       }),
     )
     .command(
@@ -33,7 +33,7 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
         const lines =
           rows.length === 0
             ? [say(context.language, "boxes.invite.none")]
-            : table(headIn(context.language, "boxes.invite.until"), rows);
+            : formatTable(tableHeader(context.language, "boxes.invite.until"), rows);
         return { value, lines };
       }),
     )
@@ -49,7 +49,7 @@ export const inviting = (cluster: Cli, run: RunCommand, language: Language): Cli
       }),
     );
 
-const headIn = (language: Language, last: "boxes.invite.token" | "boxes.invite.until"): string[] => [
+const tableHeader = (language: Language, last: "boxes.invite.token" | "boxes.invite.until"): string[] => [
   say(language, "admin.name"),
   say(language, "boxes.invite.place"),
   say(language, last),

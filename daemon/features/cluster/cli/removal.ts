@@ -1,43 +1,53 @@
-// Commands `cluster` that part with a box. Each tells first what it will do; it does it once the box is named, or a reason is given.
+// The `cluster` commands that take a box out of service. Each only previews its effect until the user
+// confirms with the box's name or a reason.
+
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import type { ClusterBoxView } from "../../../domain/cluster-view.ts";
 import { fill, type Language, say } from "../../../words/index.ts";
 import { statusAfterRestart } from "./status.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 
-const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const boxTyped = (y: Cli) => y.positional("name", { type: "string" });
+const withBoxName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withOptionalBoxName = (y: Cli) => y.positional("name", { type: "string" });
 
-export function parting(cluster: Cli, run: RunCommand, language: Language): Cli {
-  const why = { type: "string", requiresArg: true, describe: say(language, "cli.option.reason") } as const;
+export function addRemovalVerbs(cluster: Cli, run: RunCommand, language: Language): Cli {
+  const reasonOption = {
+    type: "string",
+    requiresArg: true,
+    describe: say(language, "cli.option.reason"),
+  } as const;
   return cluster
     .command(
       "leave [name]",
       say(language, "cli.help.cluster.leave"),
-      (y) => boxTyped(y).option("forget", { type: "boolean", describe: say(language, "cli.option.forget") }),
+      (y) =>
+        withOptionalBoxName(y).option("forget", {
+          type: "boolean",
+          describe: say(language, "cli.option.forget"),
+        }),
       run(async (context, { name, forget }) => leave(context, name, forget ?? false)),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.cluster.remove"),
-      (y) => boxNamed(y).option("reason", why),
+      (y) => withBoxName(y).option("reason", reasonOption),
       run(async (context, { name, reason }) => remove(context, name, reason)),
     )
     .command(
       "free <name>",
       say(language, "cli.help.cluster.free"),
-      (y) => boxNamed(y).option("reason", why),
+      (y) => withBoxName(y).option("reason", reasonOption),
       run(async (context, { name, reason }) => free(context, name, reason)),
     )
     .command(
       "recover [name]",
       say(language, "cli.help.cluster.recover"),
-      boxTyped,
+      withOptionalBoxName,
       run(async (context, { name }) => recover(context, name)),
     )
     .command(
       "resume",
       say(language, "cli.help.cluster.resume"),
-      (y) => y.option("reason", why),
+      (y) => y.option("reason", reasonOption),
       run(async ({ client, language }, { reason = "older copy" }) => {
         const value = await client.call("POST /api/v1/cluster/resumption", { body: { reason } });
         return { value, lines: [say(language, "cli.cluster.resumed")] };
@@ -48,17 +58,17 @@ export function parting(cluster: Cli, run: RunCommand, language: Language): Cli 
 async function leave(context: Context, name: string | undefined, forget: boolean): Promise<Output> {
   const { language, client } = context;
   if (name === undefined) {
-    const { here } = await boxes(context);
+    const { here } = await fetchBoxes(context);
     const lost = here?.undrained ? [fill(language, "cli.cluster.leave.untold", { n: here.undrained })] : [];
-    const what = [
+    const effects = [
       say(language, "boxes.leave.what"),
       say(language, "boxes.leave.what.new"),
       ...lost,
       say(language, "boxes.leave.needs"),
     ];
-    return told(context, what, `leave ${quoted(here?.name)}${forget ? " --forget" : ""}`);
+    return buildPreview(context, effects, `leave ${quoteForShell(here?.name)}${forget ? " --forget" : ""}`);
   }
-  const refused = await misnamed(context, name);
+  const refused = await checkBoxName(context, name);
   if (refused) return refused;
   const { startedAt } = await client.call("DELETE /api/v1/cluster/membership", {
     query: forget ? { forget } : {},
@@ -71,15 +81,15 @@ async function leave(context: Context, name: string | undefined, forget: boolean
 
 async function remove(context: Context, name: string, reason: string | undefined): Promise<Output> {
   const { language, client } = context;
-  const amount = context.money(heldOf(await boxCalled(context, name)));
+  const amount = context.money(heldAmountOf(await findBox(context, name)));
   if (reason === undefined) {
-    const what = [
+    const effects = [
       say(language, "boxes.remove.what", { name }),
       say(language, "boxes.remove.what.jobs"),
       say(language, "boxes.remove.what.money", { amount }),
       say(language, "boxes.remove.needs"),
     ];
-    return told(context, what, `remove ${quoted(name)} --reason …`);
+    return buildPreview(context, effects, `remove ${quoteForShell(name)} --reason …`);
   }
   const value = await client.call("DELETE /api/v1/cluster/boxes/{box}", {
     params: { box: name },
@@ -97,13 +107,13 @@ async function remove(context: Context, name: string, reason: string | undefined
 async function free(context: Context, name: string, reason: string | undefined): Promise<Output> {
   const { language, client } = context;
   if (reason === undefined) {
-    const amount = context.money(heldOf(await boxCalled(context, name)));
-    const what = [
+    const amount = context.money(heldAmountOf(await findBox(context, name)));
+    const effects = [
       say(language, "boxes.free.what", { name, amount }),
       say(language, "boxes.free.risk", { name, amount }),
       say(language, "boxes.free.late", { name }),
     ];
-    return told(context, what, `free ${quoted(name)} --reason …`);
+    return buildPreview(context, effects, `free ${quoteForShell(name)} --reason …`);
   }
   const value = await client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", {
     params: { box: name },
@@ -118,22 +128,22 @@ async function free(context: Context, name: string, reason: string | undefined):
 
 async function recover(context: Context, name: string | undefined): Promise<Output> {
   const { language, client } = context;
-  const { here, all } = await boxes(context);
+  const { here, all } = await fetchBoxes(context);
   const names = all.filter((box) => box.role === "voter" && !box.here).map((box) => box.name);
   const others =
     names.length > 0
       ? [fill(language, "cli.cluster.recover.others", { n: names.length, names: names.join(", ") })]
       : [];
   if (name === undefined) {
-    const what = [
+    const effects = [
       say(language, "cli.cluster.recover.what"),
       say(language, "cli.cluster.recover.lost"),
       ...others,
     ];
-    return told(
+    return buildPreview(
       context,
-      [...what, say(language, "cli.cluster.recover.needs")],
-      `recover ${quoted(here?.name)}`,
+      [...effects, say(language, "cli.cluster.recover.needs")],
+      `recover ${quoteForShell(here?.name)}`,
     );
   }
   const { startedAt } = await client.call("POST /api/v1/cluster/recovery", { body: { name } });
@@ -141,36 +151,39 @@ async function recover(context: Context, name: string | undefined): Promise<Outp
   return statusAfterRestart(context, startedAt, [say(language, "cli.cluster.recovered"), ...others, ...next]);
 }
 
-/** Nothing was done: what would be, and how it is asked for. */
-function told({ language }: Context, what: readonly string[], command: string): Output {
+/**
+ * Builds the output of a dry run: the effects that the command would have, and the command line that confirms
+ * it.
+ */
+function buildPreview({ language }: Context, effects: readonly string[], command: string): Output {
   const lines = [
     say(language, "boxes.what"),
-    ...what.map((line) => `- ${line}`),
+    ...effects.map((line) => `- ${line}`),
     say(language, "cli.cluster.to-do-it"),
     `quoin cluster ${command}`,
   ];
-  return { value: { done: false, what }, lines };
+  return { value: { done: false, what: effects }, lines };
 }
 
-async function boxes({
+async function fetchBoxes({
   client,
 }: Context): Promise<{ readonly here: ClusterBoxView | undefined; readonly all: readonly ClusterBoxView[] }> {
   const { boxes: known } = await client.call("GET /api/v1/cluster", {});
   return { here: known.find(({ here }) => here), all: known.filter(({ state }) => state !== "removed") };
 }
 
-const isCalled = ({ id, name }: ClusterBoxView, typed: string): boolean =>
+const matchesName = ({ id, name }: ClusterBoxView, typed: string): boolean =>
   id === typed || name.toLowerCase() === typed.trim().toLowerCase();
 
-const boxCalled = async (context: Context, name: string): Promise<ClusterBoxView | undefined> =>
-  (await boxes(context)).all.find((box) => isCalled(box, name));
+const findBox = async (context: Context, name: string): Promise<ClusterBoxView | undefined> =>
+  (await fetchBoxes(context)).all.find((box) => matchesName(box, name));
 
-const heldOf = (box: ClusterBoxView | undefined): number => (box?.setAside ?? 0) + (box?.open ?? 0);
+const heldAmountOf = (box: ClusterBoxView | undefined): number => (box?.setAside ?? 0) + (box?.open ?? 0);
 
-/** Refuses another name than that of the box that is asked: the wrong one would be emptied. */
-async function misnamed(context: Context, name: string): Promise<Output | undefined> {
-  const { here } = await boxes(context);
-  if (!here || isCalled(here, name)) return undefined;
+/** Refuses a name that is not the connected box's, so that the wrong box is not erased. */
+async function checkBoxName(context: Context, name: string): Promise<Output | undefined> {
+  const { here } = await fetchBoxes(context);
+  if (!here || matchesName(here, name)) return undefined;
   return {
     value: { done: false },
     lines: [say(context.language, "cli.cluster.another", { name: here.name })],
@@ -178,4 +191,5 @@ async function misnamed(context: Context, name: string): Promise<Output | undefi
   };
 }
 
-const quoted = (name = ""): string => (/^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`);
+const quoteForShell = (name = ""): string =>
+  /^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`;

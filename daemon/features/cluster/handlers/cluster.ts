@@ -1,8 +1,9 @@
-// Cluster: lists its boxes and starts the acts of `daemon/boxes/`, each logged with its author.
+// Handlers for the cluster: they list its boxes and start the operations in `daemon/boxes/`, which log who
+// requested them.
 import { mayTakeOver } from "../../../domain/cluster-view.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { clusterRoutes } from "../routes/cluster.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { clusterRoutes } from "../routes/cluster.ts";
 import type { ClusterContext } from "../service.ts";
 
 export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
@@ -13,15 +14,15 @@ export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
 
   "GET /api/v1/cluster": ({ cluster }, { language }) => cluster.view(language),
 
-  "POST /api/v1/cluster": (deps, { by }) => begun(deps, () => deps.cluster.found(by)),
+  "POST /api/v1/cluster": (context, { by }) => runWithRestart(context, () => context.cluster.found(by)),
 
   "POST /api/v1/cluster/tokens": ({ cluster }, { body, by }) => cluster.token(by, body.replaces),
 
-  "POST /api/v1/cluster/membership": (deps, { body, by }) =>
-    begun(deps, () => deps.cluster.join(body.token, by)),
+  "POST /api/v1/cluster/membership": (context, { body, by }) =>
+    runWithRestart(context, () => context.cluster.join(body.token, by)),
 
-  "DELETE /api/v1/cluster/membership": (deps, { query, by }) =>
-    begun(deps, () => deps.cluster.leave(by, query.forget)),
+  "DELETE /api/v1/cluster/membership": (context, { query, by }) =>
+    runWithRestart(context, () => context.cluster.leave(by, query.forget)),
 
   "POST /api/v1/cluster/boxes/{box}/vote": async ({ cluster }, { params, by }) =>
     (await cluster.setRole(params.box, "voter", by)) ?? { done: true },
@@ -38,21 +39,27 @@ export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
   "DELETE /api/v1/cluster/boxes/{box}/holdings": ({ cluster }, { params, query, by }) =>
     cluster.free(params.box, query.reason, by),
 
-  "POST /api/v1/cluster/recovery": (deps, { body, by }) =>
-    begun(deps, () => deps.cluster.recover(body.name, by)),
+  "POST /api/v1/cluster/recovery": (context, { body, by }) =>
+    runWithRestart(context, () => context.cluster.recover(body.name, by)),
 
-  "POST /api/v1/cluster/takeover": async (deps, { body, by, language }) => {
-    if (!mayTakeOver(await deps.cluster.view(language))) return refuse("cluster-answers");
-    return begun(deps, () => deps.cluster.recover(body.name, by));
+  "POST /api/v1/cluster/takeover": async (context, { body, by, language }) => {
+    if (!mayTakeOver(await context.cluster.view(language))) return refuse("cluster-answers");
+    return runWithRestart(context, () => context.cluster.recover(body.name, by));
   },
 
   "POST /api/v1/cluster/resumption": async ({ cutOff }, { body, by }) =>
     (await cutOff.resume(by, body.reason)) ?? { done: true },
 };
 
-/** Time at which the box was started: a client that waits for a restart asks until it changes. */
-async function begun(deps: ClusterContext, act: () => ReturnType<ClusterContext["cluster"]["leave"]>) {
-  const { startedAt } = deps; // a moment after the act the box stops
+/**
+ * Runs an operation that restarts the box and returns the current start time. The client polls until that
+ * time changes.
+ */
+async function runWithRestart(
+  context: ClusterContext,
+  act: () => ReturnType<ClusterContext["cluster"]["leave"]>,
+) {
+  const { startedAt } = context; // read first: the box stops just after the operation
   const refused = await act();
   return isRefusal(refused) ? refused : { startedAt };
 }

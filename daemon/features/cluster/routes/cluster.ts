@@ -1,8 +1,9 @@
-// The boxes that share one ledger: every one of them as it is seen from here, and the acts that found, grow and shrink a cluster.
+// API routes for the cluster: the status of each box as this box sees it, and founding, growing and shrinking
+// a cluster.
 import { z } from "zod";
-import { defineRoutes } from "../../../http/route.ts";
-import { longText, text, time, yes } from "../../../http/schemas/shapes.ts";
 import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { longText, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
 
 const boxView = z
   .object({
@@ -45,9 +46,9 @@ const clusterView = z
   })
   .meta({ id: "Cluster" }) satisfies z.ZodType<ClusterView>;
 
-const begun = z.object({ startedAt: time });
+const restartResponse = z.object({ startedAt: time });
 const done = z.object({ done: z.literal(true) });
-const named = z.object({ box: text.max(100) });
+const boxParams = z.object({ box: text.max(100) });
 
 export const clusterRoutes = defineRoutes({
   "GET /api/v1/outage": {
@@ -87,7 +88,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: begun,
+    answer: restartResponse,
   },
   "POST /api/v1/cluster/tokens": {
     summary: {
@@ -115,7 +116,7 @@ export const clusterRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ token: longText }),
-    answer: begun,
+    answer: restartResponse,
   },
   "DELETE /api/v1/cluster/membership": {
     summary: {
@@ -128,8 +129,8 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    query: z.strictObject({ forget: yes.exactOptional() }),
-    answer: begun,
+    query: z.strictObject({ forget: queryBoolean.exactOptional() }),
+    answer: restartResponse,
   },
   "POST /api/v1/cluster/boxes/{box}/vote": {
     summary: {
@@ -142,7 +143,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: named,
+    params: boxParams,
     answer: done,
   },
   "DELETE /api/v1/cluster/boxes/{box}/vote": {
@@ -153,7 +154,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: named,
+    params: boxParams,
     answer: done,
   },
   "DELETE /api/v1/cluster/boxes/{box}": {
@@ -167,7 +168,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: named,
+    params: boxParams,
     query: z.strictObject({ reason: text.max(200) }),
     answer: done,
   },
@@ -182,7 +183,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: named,
+    params: boxParams,
     answer: done,
   },
   "DELETE /api/v1/cluster/boxes/{box}/holdings": {
@@ -196,7 +197,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: named,
+    params: boxParams,
     query: z.strictObject({ reason: text.max(200) }),
     answer: z.object({ freed: z.int() }),
   },
@@ -212,7 +213,7 @@ export const clusterRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ name: text.max(100) }),
-    answer: begun,
+    answer: restartResponse,
   },
   "POST /api/v1/cluster/takeover": {
     summary: {
@@ -226,7 +227,7 @@ export const clusterRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ name: text.max(100) }),
-    answer: begun,
+    answer: restartResponse,
   },
   "POST /api/v1/cluster/resumption": {
     summary: {

@@ -1,9 +1,9 @@
-// Boxes that are expected: a list of names and places, and for each a token of its own.
+// API routes that invite boxes from a list of names and places, with one join token for each.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { text, time } from "../../../http/schemas/shapes.ts";
 
-const invited = z.object({ name: z.string(), place: z.string().exactOptional() });
+const invitedBox = z.object({ name: z.string(), place: z.string().exactOptional() });
 
 export const invitationRoutes = defineRoutes({
   "GET /api/v1/cluster/invitations": {
@@ -17,7 +17,7 @@ export const invitationRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ boxes: z.array(invited.extend({ until: time })) }),
+    answer: z.object({ boxes: z.array(invitedBox.extend({ until: time })) }),
   },
   "POST /api/v1/cluster/invitations": {
     summary: {
@@ -31,7 +31,7 @@ export const invitationRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     document: ["application/octet-stream"],
-    answer: z.object({ until: time, boxes: z.array(invited.extend({ token: z.string() })) }),
+    answer: z.object({ until: time, boxes: z.array(invitedBox.extend({ token: z.string() })) }),
   },
   "DELETE /api/v1/cluster/invitations/{name}": {
     summary: {

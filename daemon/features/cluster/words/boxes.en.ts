@@ -1,4 +1,5 @@
-// The console's page of boxes: what each is, what an act on it will do, needs and takes.
+// English texts for the console's page of boxes: each box's role, and the effect, requirements and duration
+// of each action on it.
 
 export const boxes = {
   "admin.page.boxes": "Boxes",

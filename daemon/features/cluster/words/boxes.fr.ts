@@ -1,6 +1,8 @@
-// La page des boîtiers de la console : ce qu'est chacun, ce que fera un acte, ce qu'il faut, combien de temps.
-import type { boxes as source } from "./boxes.en.ts";
+// French texts for the console's page of boxes: each box's role, and the effect, requirements and duration of
+// each action on it.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { boxes as source } from "./boxes.en.ts";
 
 export const boxes: Translation<typeof source> = {
   "admin.page.boxes": "Boîtiers",

@@ -1,4 +1,4 @@
-// Many boxes, one ledger: what each is and does now, and the acts that change which boxes there are.
+// English texts for the cluster: each box's role and status, and the actions that add or remove boxes.
 
 export const cluster = {
   "cluster.role.alone": "alone",

@@ -1,6 +1,7 @@
-// Plusieurs boîtiers, un seul livre.
-import type { cluster as source } from "./cluster.en.ts";
+// French texts for the cluster: each box's role and status, and the actions that add or remove boxes.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { cluster as source } from "./cluster.en.ts";
 
 export const cluster: Translation<typeof source> = {
   "cluster.role.alone": "seul",

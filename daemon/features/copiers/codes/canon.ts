@@ -1,4 +1,4 @@
-// Canon: department ids, and their page totals as Remote UI saves them.
+// Canon user codes: department ids, and their page totals as exported by Remote UI.
 import type { CodeMaker } from "./contract.ts";
 
 /** Canon's ids and PINs have seven digits at most. */

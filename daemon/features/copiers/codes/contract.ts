@@ -1,25 +1,26 @@
-// Profile of a maker's user codes: the list that its copiers load, and the column that names a user in the counters that they save.
-import type { CounterFeature, Proof } from "../../../domain/copier.ts";
+// Describes a copier manufacturer's user codes: the user list that its copiers import, and the column that
+// identifies a user in their exported counters.
+import type { CounterFeature, ProfileProof } from "../../../domain/copier.ts";
 import type { CopierCode } from "../../../printing/printers/copier-codes.ts";
 
 /** A user on the list that a copier loads. */
-export interface CodedPerson extends CopierCode {
+export interface CopierCodeUser extends CopierCode {
   readonly login: string;
   readonly name: string;
 }
 
 export interface CodeMaker {
-  /** Name in commands and records. */
+  /** The manufacturer's identifier in commands and stored records. */
   readonly name: string;
   readonly title: string;
   /** The copier's panel asks for `id` and `pin`, not for `code`. */
   readonly asksPin?: true;
-  /** Rows of the list, its heads first. */
-  readonly list: (people: readonly CodedPerson[]) => readonly (readonly string[])[];
-  /** Text in the column of `codeHead` for a person. */
-  readonly keyOf: (person: CodedPerson) => string;
+  /** Builds the rows of the user list, starting with the header row. */
+  readonly list: (people: readonly CopierCodeUser[]) => readonly (readonly string[])[];
+  /** Returns the value that identifies a user in the column whose header matches `codeHead`. */
+  readonly keyOf: (person: CopierCodeUser) => string;
   readonly codeHead: RegExp;
-  /** Evidence for the heads of its file, and for each thing that they count. */
-  readonly proof: Proof;
-  readonly proofs: Readonly<Partial<Record<CounterFeature, Proof>>>;
+  /** How well the export's column headers are verified: overall (`proof`) and per counter (`proofs`). */
+  readonly proof: ProfileProof;
+  readonly proofs: Readonly<Partial<Record<CounterFeature, ProfileProof>>>;
 }

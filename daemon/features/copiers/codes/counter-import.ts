@@ -1,21 +1,25 @@
 // Imports a file of counters by user code, and books the pages in it.
-import type { CodeReading } from "./readings.ts";
+
 import type { Core } from "../../../core.ts";
-import { type CounterFile, readCounterFile } from "./counters.ts";
-import { codeMakerNamed } from "./registry.ts";
-import type { CopierPoint } from "../copier-point.ts";
-import { featuresOf } from "../counts.ts";
 import type { Copier } from "../../../domain/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { everyUser, withCodes } from "./code-list.ts";
+import type { CopierPoint } from "../copier-point.ts";
+import { counterFeaturesOf } from "../counts.ts";
+import { userBatches, withCodes } from "./code-list.ts";
+import { type CounterFile, readCounterFile } from "./counters.ts";
+import type { CodeReading } from "./readings.ts";
+import { findCodeMaker } from "./registry.ts";
 
-/** Codes that a refusal names. */
+/** Maximum number of unknown codes listed in a refusal. */
 const maxNamedCodes = 5;
 
-/** Counters by people's codes show that the copier asks for them, so no trial copies are needed. Their columns show what it counts. */
+/**
+ * Records what a counter file proves: the copier asks for user codes, so it needs no trial copies, and the
+ * columns show what it counts.
+ */
 async function learnFromFile(
   { accounting, clock, box, log }: Core,
   copier: Copier,
@@ -27,9 +31,9 @@ async function learnFromFile(
   const saved = copier.trial
     ? copier
     : await accounting.execute({ name: "set-copier", by, copier: { name, trial } });
-  const found = { features: featuresOf(rows[0]?.counts ?? {}) };
+  const found = { features: counterFeaturesOf(rows[0]?.counts ?? {}) };
   if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
-  // The file's pages are booked whether this succeeds or not. The next file reports the counters again.
+  // A failure is only logged: the pages are booked anyway, and the next file reports the counters again.
   await accounting
     .execute({
       name: "report-copier",
@@ -54,18 +58,18 @@ interface CounterUpload {
 
 /** Reads a file of counters by user code, and books each person's new pages. */
 export async function importCounters(
-  deps: Core,
+  core: Core,
   copier: Copier,
   point: CopierPoint,
   { rows, reset, by }: CounterUpload,
 ) {
-  const maker = codeMakerNamed(copier.profile);
+  const maker = findCodeMaker(copier.profile);
   const file = readCounterFile(rows, maker);
   if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
-  // Also of people who have left or may copy no longer: their pages were made.
+  // Include users who have left or may no longer copy, because their earlier pages still count.
   const owners = new Map<string, UserId>();
-  for await (const users of everyUser(deps))
-    for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
+  for await (const users of userBatches(core))
+    for (const person of withCodes(core, users)) owners.set(maker.keyOf(person), person.user);
   const owned = file.rows.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
   const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
   const people = owned.length - unknown.length;
@@ -75,6 +79,6 @@ export async function importCounters(
   if (outcome === "backwards") return refuse("copier-codes-lower");
   if (outcome === "other") return refuse("copier-codes-other");
   if (outcome === "repeat") return { people, pages: 0, unknown, repeat: true as const };
-  await learnFromFile(deps, copier, file, by);
+  await learnFromFile(core, copier, file, by);
   return { people, pages: outcome, unknown, ...unreadParts(file) };
 }

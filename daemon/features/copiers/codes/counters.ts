@@ -1,8 +1,8 @@
-// Reads the counters by user code that a copier's web page or its maker's fleet tool saved. Pure.
+// Parses the per-user counters exported by a copier's web page or its manufacturer's fleet tool. Pure.
 import { defined } from "../../../domain/defined.ts";
 import type { Counts } from "../counts.ts";
 import type { CodeMaker } from "./contract.ts";
-import { type CounterHead, type HeadColor, readHead } from "./heads.ts";
+import { type CounterHeader, type HeaderColor, parseCounterHeader } from "./headers.ts";
 
 export interface CountedCode {
   readonly code: string;
@@ -11,38 +11,43 @@ export interface CountedCode {
 
 export interface CounterFile {
   readonly rows: readonly CountedCode[];
-  /** Heads that were not understood: their columns are not charged. */
+  /** Headers that were not recognised. Their columns are not charged. */
   readonly unreadColumns: readonly string[];
-  /** Codes in whose row a counter is missing or no number. */
+  /** User codes whose row has a missing or non-numeric counter. */
   readonly unreadCodes: readonly string[];
 }
 
-interface Column extends CounterHead {
+interface Column extends CounterHeader {
   readonly place: number;
 }
 
-/** Lines before the heads: the machine's name, its serial number, the date. */
-const searchedRows = 20;
+/**
+ * How many rows to search for the header, which may follow the machine's name, serial number and the date.
+ */
+const maxHeaderSearchRows = 20;
 const maxColumns = 500;
 
-/** undefined: no line has this maker's head for codes beside that of a counter. */
+/**
+ * Parses a counter export. Returns undefined if no row has both this manufacturer's user-code header and a
+ * counter header.
+ */
 export function readCounterFile(
   lines: readonly (readonly string[])[],
   { codeHead }: CodeMaker,
 ): CounterFile | undefined {
-  for (const [at, line] of lines.slice(0, searchedRows).entries()) {
-    const texts = line.slice(0, maxColumns).map(clean);
+  for (const [at, line] of lines.slice(0, maxHeaderSearchRows).entries()) {
+    const texts = line.slice(0, maxColumns).map(cleanCell);
     const codePlace = texts.findIndex((text) => codeHead.test(text));
     if (codePlace < 0) continue;
-    const heads = texts.map((text, place) => (place === codePlace ? "other" : readHead(text)));
+    const heads = texts.map((text, place) => (place === codePlace ? "other" : parseCounterHeader(text)));
     const columns = heads.flatMap((head, place) => (typeof head === "object" ? [{ ...head, place }] : []));
-    if (Object.keys(countsIn(columns, () => 0)).length === 0) continue;
+    if (Object.keys(computeCounts(columns, () => 0)).length === 0) continue;
     const rows: CountedCode[] = [];
     const unreadCodes: string[] = [];
     for (const cells of lines.slice(at + 1)) {
-      const code = clean(cells[codePlace] ?? "");
+      const code = cleanCell(cells[codePlace] ?? "");
       if (code === "") continue;
-      const counts = countsIn(columns, (place) => numberIn(cells[place]));
+      const counts = computeCounts(columns, (place) => parseCount(cells[place]));
       if (Object.values(counts).every(Number.isSafeInteger)) rows.push({ code, counts });
       else unreadCodes.push(code);
     }
@@ -51,11 +56,11 @@ export function readCounterFile(
   return undefined;
 }
 
-/** Sums the columns of one row. A total and its parts stand side by side: only one of the two is taken. */
-function countsIn(columns: readonly Column[], valueAt: (place: number) => number): Counts {
+/** Computes the counts of one row. When both a total and its parts are present, only one of them is used. */
+function computeCounts(columns: readonly Column[], valueAt: (place: number) => number): Counts {
   const cell = (
     kind: Column["function"],
-    color: HeadColor | undefined,
+    color: HeaderColor | undefined,
     size: Column["size"],
   ): number | undefined => {
     const column = columns.find(
@@ -63,7 +68,7 @@ function countsIn(columns: readonly Column[], valueAt: (place: number) => number
     );
     return column && valueAt(column.place);
   };
-  const byColor = (read: (color: HeadColor | undefined) => number | undefined) => {
+  const byColor = (read: (color: HeaderColor | undefined) => number | undefined) => {
     const color = read("color") ?? sum([read("full"), read("single"), read("two")]);
     return { black: read("black"), color, any: read(undefined) };
   };
@@ -76,7 +81,7 @@ function countsIn(columns: readonly Column[], valueAt: (place: number) => number
       // A total that counts large paper twice is replaced by its parts.
       return total === undefined || total === small + 2 * (large ?? 0) ? small + (large ?? 0) : total;
     });
-  const all = (kind: Column["function"]): number | undefined => {
+  const totalOf = (kind: Column["function"]): number | undefined => {
     const { any, black, color } = pages(kind);
     return any ?? sum([black, color]);
   };
@@ -87,33 +92,35 @@ function countsIn(columns: readonly Column[], valueAt: (place: number) => number
   return defined({
     copy: black,
     "copy-color": copies.color,
-    scan: all("scan"),
-    // Beside a column of sent pages, the other fax columns count what was printed.
-    fax: all("fax-sent") ?? all("fax"),
+    scan: totalOf("scan"),
+    // If there is a column for sent faxes, the other fax columns count printed pages and are ignored.
+    fax: totalOf("fax-sent") ?? totalOf("fax"),
     "copy:a3": large.black,
     "copy-color:a3": large.color,
     "copies:a3": large.any,
   });
 }
 
-/** undefined: none of them is known. */
+/** Adds up the defined values. Returns undefined if there are none. */
 function sum(values: readonly (number | undefined)[]): number | undefined {
   const known = values.filter((value) => value !== undefined);
   return known.length === 0 ? undefined : known.reduce((total, value) => total + value, 0);
 }
 
-/** Removes what keeps spreadsheets from dropping zeros: Ricoh's [00123], and the formula ="00123". */
-const clean = (cell: string): string =>
+/**
+ * Strips the wrappers that protect leading zeros in spreadsheets: Ricoh's [00123] and the formula ="00123".
+ */
+const cleanCell = (cell: string): string =>
   cell
     .trim()
     .replace(/^="?|"$/g, "")
     .replace(/^\[(.*)\]$/, "$1")
     .trim();
 
-/** An empty cell and "-" are 0. NaN: the row ends early, or the cell is no whole number. */
-function numberIn(cell: string | undefined): number {
+/** Parses a counter cell. An empty cell or "-" is 0; a missing cell or anything but a whole number is NaN. */
+function parseCount(cell: string | undefined): number {
   if (cell === undefined) return Number.NaN;
-  const text = clean(cell);
+  const text = cleanCell(cell);
   if (/^-*$/.test(text)) return 0;
   return /^(\d+|\d{1,3}([\s,.']\d{3})+)$/.test(text) ? Number(text.replaceAll(/\D/g, "")) : Number.NaN;
 }

@@ -1,4 +1,4 @@
-// Konica Minolta: account track, and its counters as PageScope Web Connection saves them.
+// Konica Minolta user codes: Account Track, and its counters as exported by PageScope Web Connection.
 import type { CodeMaker } from "./contract.ts";
 
 export const konicaMinoltaCodes: CodeMaker = {
@@ -8,7 +8,7 @@ export const konicaMinoltaCodes: CodeMaker = {
     ["No.", "Account Name", "Password"],
     ...people.map(({ code, login }, i) => [String(i + 1), login, code]),
   ],
-  // The password is not told again.
+  // The counter export omits the password, so users are matched by account name.
   keyOf: ({ login }) => login,
   codeHead: /^account name$/i,
   proof: "none",

@@ -1,40 +1,47 @@
-// Compares a file of counters by code with the one before, and gives each user what is new. PURE.
+// Compares a copier's per-user counter export with the previous one and attributes the new pages to each
+// user. Pure.
 import { hash } from "node:crypto";
 import type { CodeReset } from "../../../domain/copier.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import { withPages } from "../attribution.ts";
-import { type CounterAlarm, counterNames, type Counts, hasSizes } from "../counts.ts";
-import { madeBetween, type MadePages } from "../made-pages.ts";
+import { addUnbookedPages } from "../attribution.ts";
+import { type CounterAlarm, type Counts, counterNames, hasSizeCounters } from "../counts.ts";
+import { type MadePages, pagesMadeBetween } from "../made-pages.ts";
 import type { CopierRecord } from "../record.ts";
 import type { CountedCode } from "./counters.ts";
 
-/** A file that the operator brought. */
+/** A counter export uploaded by the operator. */
 export interface CodeReading {
-  /** All its rows. `user` absent: the code is unknown. */
+  /** All rows of the file. `user` is absent if the code is unknown. */
   readonly rows: readonly (CountedCode & { readonly user?: UserId })[];
   readonly reset?: CodeReset;
 }
 
-/** Number of new pages. `repeat`: the file was read before, and others since. An alarm: nothing of it is believed. */
+/**
+ * The result of importing a file: the number of new pages, "repeat" if it is an older file that was already
+ * imported, or an alarm if it was rejected as implausible.
+ */
 export type ReadingOutcome = number | "repeat" | CounterAlarm;
 
-/** Files that are known again: some years of monthly ones. */
-const keptFiles = 60;
+/** How many file hashes are kept to detect repeats: several years of monthly files. */
+const maxRememberedFiles = 60;
 
-/** Record after a file was read. A user without counters so far begins with those of the file, which are not charged. */
-export function afterCodes(
+/**
+ * Returns the copier's record updated with a counter export. A user's first counters become their baseline
+ * and are not charged.
+ */
+export function applyCodeReading(
   record: CopierRecord,
   reading: CodeReading,
   at: number,
 ): { readonly record: CopierRecord; readonly outcome: ReadingOutcome } {
   const { rows } = reading;
-  const { alarm: _cleared, files = [], ...kept } = record;
+  const { alarm: _cleared, files = [], ...rest } = record;
   const file = hash(
     "sha256",
     JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort()),
     "base64url",
   );
-  // Files of nothing but zeros are all the same, after each reset.
+  // An all-zero file is not a repeat, because every counter reset produces the same one.
   const isKnown =
     files.includes(file) && rows.some(({ counts }) => Object.values(counts).some((count) => count !== 0));
   if (isKnown && files.at(-1) !== file) return { record, outcome: "repeat" };
@@ -46,12 +53,12 @@ export function afterCodes(
   let pages = 0;
   for (const { user, counts } of rows) {
     if (user === undefined) continue;
-    const { before, unchecked } = startingPoint(codes[user], counts, reset);
+    const { before, unchecked } = findBaseline(codes[user], counts, reset);
     const made = madeSince(before, counts, reset);
     if (typeof made === "string") return { record: { ...record, alarm: { at, why: made } }, outcome: made };
     codes[user] = reset && isLower(before, counts) ? counts : { ...codes[user], ...counts };
-    unbooked = withPages(
-      withPages(unbooked, made, { user }, at),
+    unbooked = addUnbookedPages(
+      addUnbookedPages(unbooked, made, { user }, at),
       unchecked,
       { review: "copied-unchecked" },
       at,
@@ -60,20 +67,20 @@ export function afterCodes(
   }
   return {
     record: {
-      ...kept,
+      ...rest,
       codes,
       unbooked,
-      files: [...files.filter((each) => each !== file), file].slice(-keptFiles),
+      files: [...files.filter((each) => each !== file), file].slice(-maxRememberedFiles),
     },
     outcome: pages,
   };
 }
 
 /**
- * Counters from which a user's new pages are counted. A column that their earlier files lacked, or that was not understood then, begins
- * with its present value: its pages so far may be of years, and are listed instead of charged.
+ * Returns the baseline for a user's new pages. A column that earlier imports lacked or did not recognise
+ * starts at its current value; its pages may span years, so they are listed for review instead of charged.
  */
-function startingPoint(
+function findBaseline(
   stored: Counts | undefined,
   counts: Counts,
   reset: CodeReset | undefined,
@@ -81,13 +88,14 @@ function startingPoint(
   if (stored === undefined) return { before: counts, unchecked: [] };
   if (Object.keys(stored).length === 0) return { before: zerosOf(counts), unchecked: [] };
   const before = { ...counts, ...stored };
-  // The second release added the columns of large paper to their totals, so its counters can be too high.
-  if (!reset && stored.copy !== undefined && !hasSizes(stored) && hasSizes(counts))
+  // Quoin's second release added the large-paper columns to the totals, so counters that it stored can be too
+  // high.
+  if (!reset && stored.copy !== undefined && !hasSizeCounters(stored) && hasSizeCounters(counts))
     for (const name of counterNames)
       if (name in counts) before[name] = Math.min(before[name] ?? 0, counts[name] ?? 0);
   const isReset = reset !== undefined && isLower(before, counts);
-  const added = Object.fromEntries(Object.entries(counts).filter(([name]) => !(name in stored)));
-  const unchecked = isReset ? [] : madeBetween(zerosOf(added), added);
+  const newColumns = Object.fromEntries(Object.entries(counts).filter(([name]) => !(name in stored)));
+  const unchecked = isReset ? [] : pagesMadeBetween(zerosOf(newColumns), newColumns);
   return { before, unchecked: typeof unchecked === "string" ? [] : unchecked };
 }
 
@@ -100,7 +108,7 @@ function madeSince(
   before: Counts,
   counts: Counts,
   reset: CodeReset | undefined,
-): ReturnType<typeof madeBetween> {
-  if (isLower(before, counts)) return reset ? madeBetween(zerosOf(counts), counts) : "backwards";
-  return madeBetween(before, { ...before, ...counts });
+): ReturnType<typeof pagesMadeBetween> {
+  if (isLower(before, counts)) return reset ? pagesMadeBetween(zerosOf(counts), counts) : "backwards";
+  return pagesMadeBetween(before, { ...before, ...counts });
 }

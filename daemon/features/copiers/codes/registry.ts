@@ -1,4 +1,4 @@
-// Makers whose user codes are known.
+// The copier manufacturers whose user codes are supported.
 import { canonCodes } from "./canon.ts";
 import type { CodeMaker } from "./contract.ts";
 import { konicaMinoltaCodes } from "./konica-minolta.ts";
@@ -6,6 +6,6 @@ import { ricohCodes } from "./ricoh.ts";
 
 export const codeMakers: readonly [CodeMaker, ...CodeMaker[]] = [ricohCodes, konicaMinoltaCodes, canonCodes];
 
-/** Finds a maker of user codes by name; an unknown name gives the first. */
-export const codeMakerNamed = (name: string | undefined): CodeMaker =>
+/** Finds a manufacturer's profile by name, falling back to the first. */
+export const findCodeMaker = (name: string | undefined): CodeMaker =>
   codeMakers.find((maker) => maker.name === name) ?? codeMakers[0];

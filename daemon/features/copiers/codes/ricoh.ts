@@ -1,4 +1,4 @@
-// Ricoh: user codes of the address book, and "Counter per User" of Web Image Monitor.
+// Ricoh user codes: the address book, and the "Counter per User" export of Web Image Monitor.
 import type { CodeMaker } from "./contract.ts";
 
 export const ricohCodes: CodeMaker = {

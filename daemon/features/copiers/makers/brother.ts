@@ -1,9 +1,10 @@
-// Brother MFC and DCP: a table by function whose rows have a type. Black models have only the total of copies.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
-import { selectTypes } from "./tables.ts";
+// SNMP counters of Brother MFC and DCP models: a table with one typed row per function. Monochrome models
+// have only a copy total.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { selectRowsByType } from "./tables.ts";
 
-const functions = `${enterprises}.2435.2.3.9.4.2.1.5.5.52.21.1`;
-const scans = `${enterprises}.2435.2.3.9.4.2.1.5.5.54.2.2.1.3`;
+const functions = `${enterprisesOid}.2435.2.3.9.4.2.1.5.5.52.21.1`;
+const scans = `${enterprisesOid}.2435.2.3.9.4.2.1.5.5.54.2.2.1.3`;
 const types = { faxesPrinted: 2, copies: 3, colorCopies: 4, blackCopies: 9 } as const;
 
 const layout: CounterLayout = {
@@ -12,22 +13,22 @@ const layout: CounterLayout = {
   proofs: { copies: "programs", color: "programs", scans: "programs", faxesReceived: "programs" },
   locate: async (source) => {
     const rows = await source.rows([`${functions}.2`]);
-    const typed = (type: number) => selectTypes(rows, `${functions}.3`, [type]);
+    const selectByType = (type: number) => selectRowsByType(rows, `${functions}.3`, [type]);
     return {
-      copy: typed(types.blackCopies),
-      copies: typed(types.copies),
-      "copy-color": typed(types.colorCopies),
-      // Feeder, glass, and feeder on both sides.
+      copy: selectByType(types.blackCopies),
+      copies: selectByType(types.copies),
+      "copy-color": selectByType(types.colorCopies),
+      // Scans from the feeder, from the glass, and two-sided from the feeder.
       scan: [1, 2, 3].map((row) => `${scans}.${row}`),
-      "fax-in": typed(types.faxesPrinted),
+      "fax-in": selectByType(types.faxesPrinted),
     };
   },
 };
 
-export const brother: Maker = {
+export const brother: CopierMaker = {
   name: "brother",
   title: "Brother",
-  objects: `${enterprises}.2435`,
+  objects: `${enterprisesOid}.2435`,
   lateMs: 10_000,
   layouts: [layout],
 };

@@ -1,13 +1,13 @@
-// Canon. imageRUNNER models index a table by the counter's number: all counters in one, those that the panel shows in another.
-// i-SENSYS and MAXIFY models have a table with names instead.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
-import { selectNamed } from "./tables.ts";
+// SNMP counters of Canon copiers. imageRUNNER models have two tables indexed by counter number: all counters,
+// and those shown on the panel. i-SENSYS and MAXIFY models have a table of named counters.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { selectRowsByName } from "./tables.ts";
 
-const allCounters = `${enterprises}.1602.1.11.1.4.1.4`;
-const panelCounters = `${enterprises}.1602.1.11.1.3.1.4`;
-const namedCounters = `${enterprises}.1602.1.11.2.1.1`;
+const allCounters = `${enterprisesOid}.1602.1.11.1.4.1.4`;
+const panelCounters = `${enterprisesOid}.1602.1.11.1.3.1.4`;
+const namedCounters = `${enterprisesOid}.1602.1.11.2.1.1`;
 
-const numbered = (name: string, table: string): CounterLayout => ({
+const createNumberedLayout = (name: string, table: string): CounterLayout => ({
   name,
   proof: "programs",
   proofs: {
@@ -19,7 +19,7 @@ const numbered = (name: string, table: string): CounterLayout => ({
   },
   locate: async (source) => ({
     copies: [`${table}.201`],
-    // 232 is the sum of 229, large, and 230, small.
+    // Counter 232 is the sum of 229 (large) and 230 (small).
     "copy-color": (await source.has([`${table}.232`])) ? [`${table}.232`] : [`${table}.229`, `${table}.230`],
     "copies:a3": [`${table}.203`],
     "copy:a3": [`${table}.227`],
@@ -29,7 +29,7 @@ const numbered = (name: string, table: string): CounterLayout => ({
   }),
 });
 
-const named: CounterLayout = {
+const namedLayout: CounterLayout = {
   name: "canon-named",
   proof: "programs",
   proofs: {
@@ -41,7 +41,7 @@ const named: CounterLayout = {
   },
   locate: async (source) => {
     const rows = await source.rows([`${namedCounters}.2`]);
-    const select = (pattern: RegExp) => selectNamed(rows, `${namedCounters}.3`, pattern);
+    const select = (pattern: RegExp) => selectRowsByName(rows, `${namedCounters}.3`, pattern);
     return {
       copies: select(/^copy\(total1\)$/),
       "copy-color":
@@ -57,8 +57,8 @@ const named: CounterLayout = {
   },
 };
 
-/** Black and colour sides of any function, large and small, for a panel without a counter of copies. */
-const totals: CounterLayout = {
+/** Fallback for panels without a copy counter: black and colour totals of all functions, large and small. */
+const totalsLayout: CounterLayout = {
   name: "canon-totals",
   proof: "programs",
   proofs: { color: "programs", sizes: "programs" },
@@ -75,10 +75,15 @@ const totals: CounterLayout = {
   },
 };
 
-export const canon: Maker = {
+export const canon: CopierMaker = {
   name: "canon",
   title: "Canon",
-  objects: `${enterprises}.1602`,
+  objects: `${enterprisesOid}.1602`,
   lateMs: 8_000,
-  layouts: [numbered("canon", allCounters), numbered("canon-panel", panelCounters), named, totals],
+  layouts: [
+    createNumberedLayout("canon", allCounters),
+    createNumberedLayout("canon-panel", panelCounters),
+    namedLayout,
+    totalsLayout,
+  ],
 };

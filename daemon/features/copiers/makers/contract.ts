@@ -1,55 +1,74 @@
-// Profile of a maker's counters: where its copiers count copies, scans and faxes by SNMP, and what proves it.
-import type { CounterFeature, LargeSteps, Proof } from "../../../domain/copier.ts";
-import type { Rows } from "../../../printing/printers/snmp/codec.ts";
+// Describes where a manufacturer's copiers expose their copy, scan and fax counters over SNMP, and how well
+// that has been verified.
+import type { CounterFeature, LargeSteps, ProfileProof } from "../../../domain/copier.ts";
+import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import type { AnyCounter, CounterName } from "../counts.ts";
 
-/** `copies`: all copied sides, of which `copy-color` are in colour. It is used where `copy` does not answer. */
+/**
+ * "copies" counts all copied sides, colour included. It is the fallback when the machine has no "copy"
+ * (black) counter.
+ */
 export type MakerCounter = AnyCounter | "copies";
 
-/** Instances whose sum is each counter. A counter is unknown where none of them answers, and 0 where its list is empty. */
-export type CounterPlaces = Readonly<Partial<Record<MakerCounter, readonly string[] | undefined>>>;
+/**
+ * For each counter, the OIDs whose values add up to it. The counter is unknown if none of them responds, and
+ * 0 if the list is empty.
+ */
+export type CounterOids = Readonly<Partial<Record<MakerCounter, readonly string[] | undefined>>>;
 
-/** Questions that a layout can put to a machine. Answers are kept from one look to the next. */
+/** The SNMP queries that a layout can use to locate its counters. Results are cached between readings. */
 export interface CounterSource {
-  /** Reads the rows of some columns of a table, by their index. */
-  rows(columns: readonly string[]): Promise<Rows>;
-  /** The same at every look, for a table that gains a row with the first page of each kind. */
-  freshRows(columns: readonly string[]): Promise<Rows>;
-  /** Says whether all these instances answer. */
+  /** Reads the given columns of a table, keyed by row index. */
+  rows(columns: readonly string[]): Promise<SnmpRows>;
+  /** Like `rows` but uncached, for tables that gain a row with the first page of each kind. */
+  freshRows(columns: readonly string[]): Promise<SnmpRows>;
+  /** Says whether the machine responds to all of these OIDs. */
   has(instances: readonly string[]): Promise<boolean>;
 }
 
-/** One way in which a maker's models arrange their counters. A machine has it where its black or total copies answer. */
+/**
+ * One way in which a manufacturer's models arrange their counters. It matches a machine whose black or total
+ * copy counter responds.
+ */
 export interface CounterLayout {
-  /** Unique among all makers: it is stored with each look. A layout that comes to read other counters needs a new name. */
+  /**
+   * Unique across manufacturers and stored with each reading. Rename a layout whenever it starts reading
+   * different counters.
+   */
   readonly name: string;
-  /** Features that it counts on a model that has all of them, with the evidence for each. */
-  readonly proofs: Readonly<Partial<Record<CounterFeature, Proof>>>;
-  /** Evidence for its black copies. */
-  readonly proof: Proof;
-  /** The counters know no functions: what is printed there moves them, too. */
+  /** The features that this layout counts on a fully equipped model, and how well each is verified. */
+  readonly proofs: Readonly<Partial<Record<CounterFeature, ProfileProof>>>;
+  /** How well the black copy counter is verified. */
+  readonly proof: ProfileProof;
+  /** Set if the counters do not distinguish functions, so prints advance them too. */
   readonly countsPrints?: true;
-  /** Counters that the second release read from the same place under this profile's name. */
+  /**
+   * The counters that Quoin's second release already read from the same OIDs, so that its stored readings
+   * stay comparable.
+   */
   readonly unchanged?: readonly CounterName[];
-  /** Steps of machines that are set to count large paper twice. They are assumed until an A3 trial measures them. */
+  /**
+   * Counts per large side on machines configured to count large paper twice. Assumed until an A3 trial
+   * measures them.
+   */
   readonly assumedSteps?: LargeSteps;
-  locate(source: CounterSource): CounterPlaces | Promise<CounterPlaces>;
+  locate(source: CounterSource): CounterOids | Promise<CounterOids>;
 }
 
-export interface Maker {
-  /** Name in commands and records. */
+export interface CopierMaker {
+  /** The manufacturer's identifier in commands and stored records. */
   readonly name: string;
   readonly title: string;
   /** Other brands that sell the same machines. */
   readonly brands?: readonly string[];
-  /** Beginning of sysObjectID. */
+  /** The prefix of this manufacturer's sysObjectID. */
   readonly objects: string;
-  /** Time by which its counters may lag behind the paper. */
+  /** How long the counters may lag behind the printed pages. */
   readonly lateMs: number;
-  /** The first that a machine has is read. */
+  /** The layouts in order of preference; the first that matches a machine is used. */
   readonly layouts: readonly [CounterLayout, ...CounterLayout[]];
-  /** Layout of most of its models. Absent: the first. */
+  /** The layout of most models. Defaults to the first. */
   readonly usual?: CounterLayout;
 }
 
-export const enterprises = "1.3.6.1.4.1";
+export const enterprisesOid = "1.3.6.1.4.1";

@@ -1,10 +1,10 @@
-// Epson WorkForce: one table by function, and one by paper size that includes prints.
+// SNMP counters of Epson WorkForce models: one table by function, and one by paper size that includes prints.
 import { countedSizes } from "../../../domain/copier.ts";
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
-import { nameIn, selectRows, sizeNamed } from "./tables.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { normalizeCounterName, parsePaperSizeName, selectRows } from "./tables.ts";
 
-const functions = `${enterprises}.1248.1.2.2.27.6.1`;
-const papers = `${enterprises}.1248.1.2.2.6.1.1`;
+const functions = `${enterprisesOid}.1248.1.2.2.27.6.1`;
+const papers = `${enterprisesOid}.1248.1.2.2.6.1.1`;
 const columns = { name: 2, total: 4, color: 5 } as const;
 
 const layout: CounterLayout = {
@@ -13,15 +13,19 @@ const layout: CounterLayout = {
   proofs: { copies: "programs", color: "programs", sizes: "programs", faxesReceived: "programs" },
   locate: async (source) => {
     const rows = await source.rows([`${functions}.${columns.name}`]);
-    // Programs disagree whether the column holds a name or a type number: either is understood.
+    // Other tools disagree on whether this column holds a name or a type number, so accept both.
     const select = (column: number, type: number, pattern: RegExp) =>
-      selectRows(rows, `${functions}.${column}`, ([name]) => name === type || pattern.test(nameIn(name)));
+      selectRows(
+        rows,
+        `${functions}.${column}`,
+        ([name]) => name === type || pattern.test(normalizeCounterName(name)),
+      );
     const copies = (column: number) =>
       rows.size === 0 ? [`${functions}.${column}.1.1.2`] : select(column, 2, /^[ck]op/);
     const paperRows = await source.rows([`${papers}.${columns.name}`]);
     const sizes = countedSizes.flatMap((size) => {
       const instances = (column: number) =>
-        selectRows(paperRows, `${papers}.${column}`, ([name]) => sizeNamed(name) === size);
+        selectRows(paperRows, `${papers}.${column}`, ([name]) => parsePaperSizeName(name) === size);
       return [
         [`machine:${size}`, instances(columns.total)],
         [`machine-color:${size}`, instances(columns.color)],
@@ -37,10 +41,10 @@ const layout: CounterLayout = {
   },
 };
 
-export const epson: Maker = {
+export const epson: CopierMaker = {
   name: "epson",
   title: "Epson",
-  objects: `${enterprises}.1248`,
+  objects: `${enterprisesOid}.1248`,
   lateMs: 10_000,
   layouts: [layout],
 };

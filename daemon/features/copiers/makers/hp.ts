@@ -1,8 +1,9 @@
-// HP LaserJet MFP: all sides and those in colour, whatever made them. HP Laser 1xx and 4xx are built by Samsung, and have its table.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+// SNMP counters of HP LaserJet MFPs: total and colour sides across all functions. HP Laser 1xx and 4xx models
+// are built by Samsung and use its table.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 import { samsungLayout } from "./samsung.ts";
 
-const counters = `${enterprises}.11.2.3.9.4.2.1.4.1.2`;
+const counters = `${enterprisesOid}.11.2.3.9.4.2.1.4.1.2`;
 
 const totals: CounterLayout = {
   name: "hp-totals",
@@ -13,10 +14,10 @@ const totals: CounterLayout = {
   locate: () => ({ copies: [`${counters}.5.0`], "copy-color": [`${counters}.7.0`] }),
 };
 
-export const hp: Maker = {
+export const hp: CopierMaker = {
   name: "hp",
   title: "HP",
-  objects: `${enterprises}.11.2.3.9`,
+  objects: `${enterprisesOid}.11.2.3.9`,
   lateMs: 10_000,
   layouts: [samsungLayout, totals],
   usual: totals,

@@ -1,10 +1,11 @@
-// Konica Minolta bizhub: counters by function and colour, with a second column for large paper.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+// SNMP counters of Konica Minolta bizhub models: by function and colour, with a second column for large
+// paper.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 
-const counters = `${enterprises}.18334.1.1.1.5.7.2`;
+const counters = `${enterprisesOid}.18334.1.1.1.5.7.2`;
 const allSizes = `${counters}.2.1.5`;
 const largeSize = `${counters}.2.1.7`;
-/** Full colour, single colour, two colours. */
+/** The indexes for full colour, single colour and two colours. */
 const colors = [2, 3, 4];
 
 const layout: CounterLayout = {
@@ -22,11 +23,11 @@ const layout: CounterLayout = {
   }),
 };
 
-export const konicaMinolta: Maker = {
+export const konicaMinolta: CopierMaker = {
   name: "konica-minolta",
   title: "Konica Minolta",
   brands: ["Develop"],
-  objects: `${enterprises}.18334`,
+  objects: `${enterprisesOid}.18334`,
   lateMs: 5_000,
   layouts: [layout],
 };

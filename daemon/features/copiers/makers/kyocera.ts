@@ -1,25 +1,29 @@
-// Kyocera TASKalfa and ECOSYS: counters by function, colour and paper size. Black models have only the total of each function.
+// SNMP counters of Kyocera TASKalfa and ECOSYS models: by function, colour and paper size. Monochrome models
+// have only a total per function.
 import { countedSizes } from "../../../domain/copier.ts";
 import {
+  type CopierMaker,
   type CounterLayout,
-  type CounterPlaces,
+  type CounterOids,
   type CounterSource,
-  enterprises,
-  type Maker,
+  enterprisesOid,
 } from "./contract.ts";
-import { selectRows, sizeNamed } from "./tables.ts";
+import { parsePaperSizeName, selectRows } from "./tables.ts";
 
-const counters = `${enterprises}.1347.42.3.1`;
-const paperNames = `${enterprises}.1347.42.2.1.1.1.2.1`;
+const counters = `${enterprisesOid}.1347.42.3.1`;
+const paperNames = `${enterprisesOid}.1347.42.2.1.1.1.2.1`;
 
-/** Copies by size, whose index follows. Colour 1 is any, 2 black, 3 full colour, 4 single colour. */
+/**
+ * OID prefix of the copy counters by size; append the size's index. `color` is 1 for any, 2 black, 3 full
+ * colour, 4 single colour.
+ */
 const bySize = (color: number): string => `${counters}.6.1.${color}.2`;
 
-async function locateAllButCopies(source: CounterSource): Promise<CounterPlaces> {
+async function locateAllButCopies(source: CounterSource): Promise<CounterOids> {
   const papers = await source.rows([paperNames]);
   const sizes = countedSizes.flatMap((size) => {
     const instances = (color: number) =>
-      selectRows(papers, bySize(color), ([name]) => sizeNamed(name) === size);
+      selectRows(papers, bySize(color), ([name]) => parsePaperSizeName(name) === size);
     return [
       [`copies:${size}`, instances(1)],
       [`copy:${size}`, instances(2)],
@@ -27,7 +31,7 @@ async function locateAllButCopies(source: CounterSource): Promise<CounterPlaces>
     ];
   });
   return {
-    // Single colour and full colour; ECOSYS models count all of it in the first.
+    // Single colour plus full colour. ECOSYS models count all colour copies in the first.
     "copy-color": [`${counters}.2.1.1.2.2`, `${counters}.2.1.1.2.3`],
     // Not 46.10.1.1.5.3, which also counts the originals of copies and faxes.
     scan: [`${counters}.4.1.1.1`],
@@ -66,11 +70,11 @@ const blackOnly: CounterLayout = {
   locate: async (source) => ({ copies: [`${counters}.1.1.1.2`], ...(await locateAllButCopies(source)) }),
 };
 
-export const kyocera: Maker = {
+export const kyocera: CopierMaker = {
   name: "kyocera",
   title: "Kyocera",
   brands: ["Copystar", "Utax", "Triumph-Adler"],
-  objects: `${enterprises}.1347`,
+  objects: `${enterprisesOid}.1347`,
   lateMs: 5_000,
   layouts: [byColor, blackOnly],
 };

@@ -1,10 +1,11 @@
-// Lexmark, and the Dells that it builds: the tables of LEXMARK-MPS-MIB, whose rows have a type and differ by model.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
-import { selectRows, selectTypes } from "./tables.ts";
+// SNMP counters of Lexmark and Lexmark-built Dell models: the LEXMARK-MPS-MIB tables, whose typed rows differ
+// by model.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { selectRows, selectRowsByType } from "./tables.ts";
 
-const general = `${enterprises}.641.6.4.2.1.1`;
-const sides = `${enterprises}.641.6.4.2.2.1`;
-const scans = `${enterprises}.641.6.4.3.1.1`;
+const general = `${enterprisesOid}.641.6.4.2.1.1`;
+const sides = `${enterprisesOid}.641.6.4.2.2.1`;
+const scans = `${enterprisesOid}.641.6.4.3.1.1`;
 const types = { allSides: 2, copies: 32, blackCopies: 33, colorCopies: 34, faxesPrinted: 48 } as const;
 const sheetsUnit = 5;
 const papers = { a3: 67, ledger: 14 } as const;
@@ -24,43 +25,43 @@ const layout: CounterLayout = {
   },
   locate: async (source) => {
     const rows = await source.rows([`${general}.2`, `${general}.3`]);
-    // A type can have a row in sides and one in sheets.
-    const typed = (wanted: number) =>
-      selectRows(rows, `${general}.4`, ([type, unit]) => type === wanted && unit !== sheetsUnit) ??
-      selectTypes(rows, `${general}.4`, [wanted]);
+    // A type may have one row counting sides and another counting sheets; prefer sides.
+    const selectByType = (counterType: number) =>
+      selectRows(rows, `${general}.4`, ([type, unit]) => type === counterType && unit !== sheetsUnit) ??
+      selectRowsByType(rows, `${general}.4`, [counterType]);
     if (rows.size === 0) return {};
     const sideRows = await source.freshRows([`${sides}.2`]);
     const scanRows = await source.freshRows([`${scans}.2`]);
-    // A table that lacks the row of some kind has counted none of it so far.
-    const sized = (column: number, paper: number) =>
+    // A missing row means that no page of that kind has been counted yet.
+    const selectBySize = (column: number, paper: number) =>
       sideRows.size === 0
         ? undefined
         : (selectRows(sideRows, `${sides}.${column}`, ([size]) => size === paper) ?? []);
-    const scanned = (wanted: readonly number[]) =>
+    const selectScans = (purposeCodes: readonly number[]) =>
       scanRows.size === 0
         ? undefined
-        : (selectRows(scanRows, `${scans}.4`, ([type]) => wanted.includes(Number(type) % 256)) ?? []);
+        : (selectRows(scanRows, `${scans}.4`, ([type]) => purposeCodes.includes(Number(type) % 256)) ?? []);
     return {
-      copy: typed(types.blackCopies),
-      copies: typed(types.copies),
-      "copy-color": typed(types.colorCopies),
-      machine: typed(types.allSides),
-      "machine-black:a3": sized(6, papers.a3),
-      "machine-color:a3": sized(7, papers.a3),
-      "machine-black:ledger": sized(6, papers.ledger),
-      "machine-color:ledger": sized(7, papers.ledger),
-      scan: scanned(purposes.scan),
-      fax: scanned(purposes.fax),
-      "fax-in": typed(types.faxesPrinted),
+      copy: selectByType(types.blackCopies),
+      copies: selectByType(types.copies),
+      "copy-color": selectByType(types.colorCopies),
+      machine: selectByType(types.allSides),
+      "machine-black:a3": selectBySize(6, papers.a3),
+      "machine-color:a3": selectBySize(7, papers.a3),
+      "machine-black:ledger": selectBySize(6, papers.ledger),
+      "machine-color:ledger": selectBySize(7, papers.ledger),
+      scan: selectScans(purposes.scan),
+      fax: selectScans(purposes.fax),
+      "fax-in": selectByType(types.faxesPrinted),
     };
   },
 };
 
-export const lexmark: Maker = {
+export const lexmark: CopierMaker = {
   name: "lexmark",
   title: "Lexmark",
   brands: ["Dell"],
-  objects: `${enterprises}.641`,
+  objects: `${enterprisesOid}.641`,
   lateMs: 10_000,
   layouts: [layout],
 };

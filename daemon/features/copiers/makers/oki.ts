@@ -1,8 +1,8 @@
-// OKI's own multifunction printers: copies by colour, each large and small.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+// SNMP counters of OKI's own multifunction printers: copies by colour, each split into large and small.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 
 const instances = (...columns: readonly number[]): readonly string[] =>
-  columns.map((column) => `${enterprises}.2001.1.1.1.1.11.1.10.170.1.${column}.1`);
+  columns.map((column) => `${enterprisesOid}.2001.1.1.1.1.11.1.10.170.1.${column}.1`);
 
 const layout: CounterLayout = {
   name: "oki",
@@ -24,10 +24,10 @@ const layout: CounterLayout = {
   }),
 };
 
-export const oki: Maker = {
+export const oki: CopierMaker = {
   name: "oki",
   title: "OKI",
-  objects: `${enterprises}.2001`,
+  objects: `${enterprisesOid}.2001`,
   lateMs: 10_000,
   layouts: [layout],
 };

@@ -1,7 +1,8 @@
-// Makers whose counters are known. The standard counter fits every other machine.
+// The manufacturers whose SNMP counters are supported. All other machines use the standard Printer MIB
+// counter.
 import { brother } from "./brother.ts";
 import { canon } from "./canon.ts";
-import type { CounterLayout, Maker } from "./contract.ts";
+import type { CopierMaker, CounterLayout } from "./contract.ts";
 import { epson } from "./epson.ts";
 import { hp } from "./hp.ts";
 import { konicaMinolta } from "./konica-minolta.ts";
@@ -11,12 +12,12 @@ import { oki } from "./oki.ts";
 import { ricoh } from "./ricoh.ts";
 import { samsung } from "./samsung.ts";
 import { sharp } from "./sharp.ts";
-import { standard } from "./standard.ts";
+import { standardMaker } from "./standard.ts";
 import { toshiba } from "./toshiba.ts";
 import { fujifilm, xerox } from "./xerox.ts";
 
-/** A maker stands before those that borrow its layout. */
-export const makers: readonly Maker[] = [
+/** Order matters: a manufacturer comes before those that reuse its layout. */
+export const copierMakers: readonly CopierMaker[] = [
   brother,
   canon,
   epson,
@@ -31,18 +32,21 @@ export const makers: readonly Maker[] = [
   oki,
   xerox,
   fujifilm,
-  standard,
+  standardMaker,
 ];
 
-/** Finds a maker's profile by name; an unknown name gives the standard counter. */
-export const makerNamed = (name: string | undefined): Maker =>
-  makers.find((maker) => maker.name === name) ?? standard;
+/** Finds a manufacturer's profile by name, falling back to the standard counter. */
+export const findMakerByName = (name: string | undefined): CopierMaker =>
+  copierMakers.find((maker) => maker.name === name) ?? standardMaker;
 
 /** Finds the maker's profile that fits a sysObjectID, or else the standard counter. */
-export const makerOfObjects = (objectId: string): Maker =>
-  makers.find(({ objects }) => `${objectId}.`.startsWith(`${objects}.`)) ?? standard;
+export const findMakerByObjectId = (objectId: string): CopierMaker =>
+  copierMakers.find(({ objects }) => `${objectId}.`.startsWith(`${objects}.`)) ?? standardMaker;
 
-const layouts = new Map(makers.flatMap((maker) => maker.layouts.map((layout) => [layout.name, layout])));
+const layouts = new Map(
+  copierMakers.flatMap((maker) => maker.layouts.map((layout) => [layout.name, layout])),
+);
 
-/** Finds the layout that a look or a report names. */
-export const layoutNamed = (name: string | undefined): CounterLayout | undefined => layouts.get(name ?? "");
+/** Finds a layout by the name stored in a reading or report. */
+export const findLayoutByName = (name: string | undefined): CounterLayout | undefined =>
+  layouts.get(name ?? "");

@@ -1,8 +1,9 @@
-// Ricoh: a table whose rows have a type number and a name, in another order on each model. Black models have a total of copies beside it.
-import { type CounterLayout, type CounterPlaces, enterprises, type Maker } from "./contract.ts";
-import { selectNamed, selectTypes } from "./tables.ts";
+// SNMP counters of Ricoh copiers: a table of rows with a type number and a name, ordered differently on each
+// model. Monochrome models have a separate copy total.
+import { type CopierMaker, type CounterLayout, type CounterOids, enterprisesOid } from "./contract.ts";
+import { selectRowsByName, selectRowsByType } from "./tables.ts";
 
-const counters = `${enterprises}.367.3.2.1.2.19`;
+const counters = `${enterprisesOid}.367.3.2.1.2.19`;
 const values = `${counters}.5.1.9`;
 
 const layout: CounterLayout = {
@@ -21,37 +22,37 @@ const layout: CounterLayout = {
   locate: async (source) => {
     const types = await source.rows([`${counters}.5.1.2`]);
     const names = await source.rows([`${counters}.5.1.5`]);
-    const typed = (...wanted: number[]) => selectTypes(types, values, wanted);
-    const named = (pattern: RegExp) => selectNamed(names, values, pattern);
-    // A model may have several sets of copy counters. Black and colour come from the same.
-    const sets: readonly CounterPlaces[] = [
-      { copy: typed(201), "copy-color": typed(202, 203) },
+    const selectByType = (...typeNumbers: number[]) => selectRowsByType(types, values, typeNumbers);
+    const selectByName = (pattern: RegExp) => selectRowsByName(names, values, pattern);
+    // A model may have several sets of copy counters. Take black and colour from the same set.
+    const sets: readonly CounterOids[] = [
+      { copy: selectByType(201), "copy-color": selectByType(202, 203) },
       {
-        copy: named(/^counter:copy:(black&white|b&w)$/),
-        "copy-color": named(/^counter:copy:(fullcolor|single\/two-col.*|singlecolor|two-color)$/),
+        copy: selectByName(/^counter:copy:(black&white|b&w)$/),
+        "copy-color": selectByName(/^counter:copy:(fullcolor|single\/two-col.*|singlecolor|two-color)$/),
       },
-      { copy: typed(811), "copy-color": typed(810, 812, 813) },
+      { copy: selectByType(811), "copy-color": selectByType(810, 812, 813) },
     ];
     return {
       ...(sets.find(({ copy }) => copy) ?? {
-        copies: typed(200) ?? named(/^counter:copy:total$/) ?? [`${counters}.4.0`],
+        copies: selectByType(200) ?? selectByName(/^counter:copy:total$/) ?? [`${counters}.4.0`],
       }),
-      machine: typed(10),
-      "machine-black:a3": typed(672),
-      "machine-color:a3": typed(671),
-      // The total of transmissions has the faxes in it, too.
-      scan: typed(873, 874) ?? named(/^counter:transmission:(color|b&w)scan$/),
-      fax: typed(872) ?? named(/^counter:transmission:fax$/),
-      "fax-in": typed(300) ?? named(/^counter:fax:?total$/),
+      machine: selectByType(10),
+      "machine-black:a3": selectByType(672),
+      "machine-color:a3": selectByType(671),
+      // The transmission total is not used for scans because it includes faxes.
+      scan: selectByType(873, 874) ?? selectByName(/^counter:transmission:(color|b&w)scan$/),
+      fax: selectByType(872) ?? selectByName(/^counter:transmission:fax$/),
+      "fax-in": selectByType(300) ?? selectByName(/^counter:fax:?total$/),
     };
   },
 };
 
-export const ricoh: Maker = {
+export const ricoh: CopierMaker = {
   name: "ricoh",
   title: "Ricoh",
   brands: ["Gestetner", "Lanier", "Savin", "NRG", "Nashuatec"],
-  objects: `${enterprises}.367`,
+  objects: `${enterprisesOid}.367`,
   lateMs: 8_000,
   layouts: [layout],
 };

@@ -1,17 +1,17 @@
-// Samsung: one row for each kind of job, paper size, side and colour (scmHrDevCountTable).
+// SNMP counters of Samsung copiers: scmHrDevCountTable has one row per job kind, paper size, side and colour.
 import { type CountedSize, countedSizes } from "../../../domain/copier.ts";
-import type { Value } from "../../../printing/printers/snmp/ber.ts";
-import type { Rows } from "../../../printing/printers/snmp/codec.ts";
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
+import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 import { selectRows } from "./tables.ts";
 
-const table = `${enterprises}.236.11.5.11.53.11.2.1`;
+const table = `${enterprisesOid}.236.11.5.11.53.11.2.1`;
 const jobs = { copy: 2, faxIn: 3, faxOut: 4, scan: 5, digitalSend: 11 } as const;
 const sheetsUnit = 8;
-/** Full colour and single colour. */
-const colors: readonly Value[] = [1, 2];
+/** The colour codes for full colour and single colour. */
+const colors: readonly SnmpValue[] = [1, 2];
 
-const paperNumbers: Readonly<Record<CountedSize, readonly Value[]>> = {
+const paperNumbers: Readonly<Record<CountedSize, readonly SnmpValue[]>> = {
   large: [21, 31],
   a3: [2, 20],
   ledger: [19],
@@ -34,15 +34,17 @@ export const samsungLayout: CounterLayout = {
   },
   locate: async (source) => {
     const all = [...(await source.rows([2, 3, 4, 6].map((column) => `${table}.${column}`)))];
-    /** Rows of some kinds of job. Where they count both sides and sheets, the sides are taken. */
-    const rowsOf = (...kinds: readonly Value[]): Rows => {
+    /**
+     * Selects the rows for the given job kinds, preferring rows that count sides over rows that count sheets.
+     */
+    const rowsOf = (...kinds: readonly SnmpValue[]): SnmpRows => {
       const rows = all.filter(([, [job]]) => kinds.includes(job));
       const inSides = rows.filter(([, [, , unit]]) => unit !== sheetsUnit);
       return new Map(inSides.length > 0 ? inSides : rows);
     };
-    const sum = (...kinds: readonly Value[]) => selectRows(rowsOf(...kinds), `${table}.7`, () => true);
+    const sum = (...kinds: readonly SnmpValue[]) => selectRows(rowsOf(...kinds), `${table}.7`, () => true);
     const copyRows = rowsOf(jobs.copy);
-    const copies = (isColor: boolean, papers?: readonly Value[]) =>
+    const copies = (isColor: boolean, papers?: readonly SnmpValue[]) =>
       selectRows(
         copyRows,
         `${table}.7`,
@@ -63,10 +65,10 @@ export const samsungLayout: CounterLayout = {
   },
 };
 
-export const samsung: Maker = {
+export const samsung: CopierMaker = {
   name: "samsung",
   title: "Samsung",
-  objects: `${enterprises}.236`,
+  objects: `${enterprisesOid}.236`,
   lateMs: 10_000,
   layouts: [samsungLayout],
 };

@@ -1,9 +1,10 @@
-// Sharp MX: a table with a name for each counter. Scans stand at another index on each model.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
-import { selectNamed } from "./tables.ts";
+// SNMP counters of Sharp MX models: a table of named counters. The index of the scan counter differs by
+// model.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { selectRowsByName } from "./tables.ts";
 
-const names = `${enterprises}.2385.1.1.19.2.1.4`;
-const values = `${enterprises}.2385.1.1.19.2.1.3`;
+const names = `${enterprisesOid}.2385.1.1.19.2.1.4`;
+const values = `${enterprisesOid}.2385.1.1.19.2.1.3`;
 
 const layout: CounterLayout = {
   name: "sharp",
@@ -17,9 +18,10 @@ const layout: CounterLayout = {
   },
   locate: async (source) => {
     const rows = await source.rows([names]);
-    const select = (pattern: RegExp) => selectNamed(rows, values, pattern);
+    const select = (pattern: RegExp) => selectRowsByName(rows, values, pattern);
     return {
-      // A panel in another language has other names: the recorded models both have their copies at 4.4.
+      // The names follow the panel's language, so fall back to index 4.4, where both recorded models have
+      // their copies.
       copy: select(/^black&whitecopycount$/) ?? [`${values}.4.4.61`],
       "copy-color":
         select(/^(full|two|single)colou?rcopycount$/) ?? [63, 64, 80].map((kind) => `${values}.4.4.${kind}`),
@@ -30,10 +32,10 @@ const layout: CounterLayout = {
   },
 };
 
-export const sharp: Maker = {
+export const sharp: CopierMaker = {
   name: "sharp",
   title: "Sharp",
-  objects: `${enterprises}.2385`,
+  objects: `${enterprisesOid}.2385`,
   lateMs: 8_000,
   layouts: [layout],
 };

@@ -1,5 +1,6 @@
-// Any machine with the Printer MIB (RFC 3805): all sides of its life. No colours, which would be guessed.
-import type { CounterLayout, Maker } from "./contract.ts";
+// The lifetime side count of any machine with the Printer MIB (RFC 3805). Colour is not reported, since it
+// could only be guessed.
+import type { CopierMaker, CounterLayout } from "./contract.ts";
 
 const layout: CounterLayout = {
   name: "standard",
@@ -10,7 +11,7 @@ const layout: CounterLayout = {
   locate: () => ({ copies: ["1.3.6.1.2.1.43.10.2.1.4.1.1"] }),
 };
 
-export const standard: Maker = {
+export const standardMaker: CopierMaker = {
   name: "standard",
   title: "Printer MIB",
   objects: "1.3.6.1",

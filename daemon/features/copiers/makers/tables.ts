@@ -1,12 +1,15 @@
 // Finds counters in tables whose rows differ by model.
 import type { CountedSize } from "../../../domain/copier.ts";
-import type { Value } from "../../../printing/printers/snmp/ber.ts";
-import type { Rows } from "../../../printing/printers/snmp/codec.ts";
+import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
+import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 
 const decoder = new TextDecoder();
 
-/** Text of a name without spaces and capitals, in which models differ. Empty for any other value. */
-export const nameIn = (value: Value): string =>
+/**
+ * Decodes a counter's name and removes spaces and case, which vary by model. Returns "" if the value is not
+ * text.
+ */
+export const normalizeCounterName = (value: SnmpValue): string =>
   value instanceof Uint8Array
     ? decoder
         .decode(value)
@@ -14,30 +17,36 @@ export const nameIn = (value: Value): string =>
         .toLowerCase()
     : "";
 
-/** Instances in `column` of the rows that match. undefined: no row does. */
+/** Returns the OIDs in `column` of the matching rows, or undefined if no row matches. */
 export function selectRows(
-  rows: Rows,
+  rows: SnmpRows,
   column: string,
-  matches: (row: readonly Value[]) => boolean,
+  matches: (row: readonly SnmpValue[]) => boolean,
 ): readonly string[] | undefined {
   const instances = [...rows].filter(([, row]) => matches(row)).map(([index]) => `${column}.${index}`);
   return instances.length === 0 ? undefined : instances;
 }
 
-/** The same by the names in the first cell, as `nameIn` gives them. A name that appears twice is one counter. */
-export function selectNamed(rows: Rows, column: string, pattern: RegExp): readonly string[] | undefined {
+/**
+ * Like `selectRows`, but matches the normalised name in each row's first cell. A repeated name counts once.
+ */
+export function selectRowsByName(
+  rows: SnmpRows,
+  column: string,
+  pattern: RegExp,
+): readonly string[] | undefined {
   const names = new Set<string>();
   return selectRows(rows, column, ([value]) => {
-    const name = nameIn(value);
+    const name = normalizeCounterName(value);
     const isNew = !names.has(name);
     names.add(name);
     return isNew && pattern.test(name);
   });
 }
 
-/** The same by the type numbers in the first cell: the first row of each type. */
-export function selectTypes(
-  rows: Rows,
+/** Like `selectRows`, but picks the first row for each type number, which is in the row's first cell. */
+export function selectRowsByType(
+  rows: SnmpRows,
   column: string,
   types: readonly number[],
 ): readonly string[] | undefined {
@@ -56,9 +65,9 @@ const sizeNames: readonly (readonly [CountedSize, RegExp])[] = [
   ["a5", /^a5/],
 ];
 
-/** Size class of a paper's name. undefined: A4, or no name. */
-export function sizeNamed(value: Value): CountedSize | undefined {
-  const name = nameIn(value);
+/** Maps a paper name to its size class. Returns undefined for A4 or an empty name. */
+export function parsePaperSizeName(value: SnmpValue): CountedSize | undefined {
+  const name = normalizeCounterName(value);
   if (name === "" || name.startsWith("a4")) return undefined;
   return sizeNames.find(([, pattern]) => pattern.test(name))?.[0] ?? "other";
 }

@@ -1,13 +1,14 @@
-// Toshiba e-STUDIO, and the OKI MC7xx that Toshiba builds: one column for each function, one row for each colour.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+// SNMP counters of Toshiba e-STUDIO and the Toshiba-built OKI MC7xx: one column per function, one row per
+// colour.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 
 const columns = { copies: 4, faxesPrinted: 7, networkScans: 8, faxScans: 10, largeCopies: 211 } as const;
 const black = [3];
-/** Full colour and two colours. */
+/** The rows for full colour and two colours. */
 const colors = [1, 2];
 
 const instances = (column: number, rows: readonly number[]): readonly string[] =>
-  rows.map((row) => `${enterprises}.1129.2.3.50.1.3.21.6.1.${column}.1.${row}`);
+  rows.map((row) => `${enterprisesOid}.1129.2.3.50.1.3.21.6.1.${column}.1.${row}`);
 
 const layout: CounterLayout = {
   name: "toshiba",
@@ -32,11 +33,11 @@ const layout: CounterLayout = {
   }),
 };
 
-export const toshiba: Maker = {
+export const toshiba: CopierMaker = {
   name: "toshiba",
   title: "Toshiba",
   brands: ["OKI MC7xx"],
-  objects: `${enterprises}.1129`,
+  objects: `${enterprisesOid}.1129`,
   lateMs: 8_000,
   layouts: [layout],
 };

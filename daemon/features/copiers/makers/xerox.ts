@@ -1,10 +1,14 @@
-// Xerox and Fujifilm: counters by part of the machine. Some models have only the totals, whatever made the sides.
-import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+// SNMP counters of Xerox and Fujifilm copiers, grouped by machine component. Some models have only totals
+// across all functions.
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 
-/** Instances of counters at each index that the part has on some model. A machine answers at one of them. */
+/**
+ * Builds the OIDs of counters for every index that a component has on any model. Each machine responds at
+ * only one index.
+ */
 const instances = (parts: readonly number[], ...counters: readonly number[]): readonly string[] =>
   parts.flatMap((part) =>
-    counters.map((counter) => `${enterprises}.253.8.53.13.2.1.6.${part}.20.${counter}`),
+    counters.map((counter) => `${enterprisesOid}.253.8.53.13.2.1.6.${part}.20.${counter}`),
   );
 
 const engine = [1];
@@ -26,7 +30,7 @@ const byFunction: CounterLayout = {
   locate: () => ({
     copy: instances(copier, 3),
     "copy-color": instances(copier, 25),
-    // The copier's large counters count sheets; the engine's count the backs as well.
+    // The copier component's large-paper counters count sheets, whereas the engine's count both sides.
     "copy:a3": instances(copier, 6),
     "copy-color:a3": instances(copier, 28),
     machine: instances(engine, 1),
@@ -52,20 +56,23 @@ const totals: CounterLayout = {
   }),
 };
 
-export const xerox: Maker = {
+export const xerox: CopierMaker = {
   name: "xerox",
   title: "Xerox",
-  objects: `${enterprises}.253`,
+  objects: `${enterprisesOid}.253`,
   lateMs: 10_000,
   layouts: [byFunction, totals],
 };
 
-/** Its own counters below enterprise 297 are not read: the one program that does takes them for prints. */
-export const fujifilm: Maker = {
+/**
+ * Fujifilm's own counters under enterprise 297 are not read, because the only tool known to read them treats
+ * them as prints.
+ */
+export const fujifilm: CopierMaker = {
   name: "fujifilm",
   title: "Fujifilm",
   brands: ["Fuji Xerox"],
-  objects: `${enterprises}.297`,
+  objects: `${enterprisesOid}.297`,
   lateMs: 10_000,
   layouts: [byFunction, { ...totals, name: "fujifilm-totals", unchanged: [] }],
 };

@@ -1,25 +1,29 @@
-// Asks one copier's SNMP agent for tables and values, in pieces that a small agent can answer, and remembers the tables.
-import type { Value } from "../../../printing/printers/snmp/ber.ts";
-import type { Rows } from "../../../printing/printers/snmp/codec.ts";
-import { type SnmpDeps, SnmpLine } from "../../../printing/printers/snmp/line.ts";
+// Queries a copier's SNMP agent for tables and values, in batches small enough for weak agents, and caches
+// the tables.
+import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
+import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
+import { SnmpConnection, type SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { CounterSource } from "../makers/contract.ts";
 
-/** Rows are kept piece by piece, so that a table which is too long for one look is continued by the next. */
-const rowsPerPiece = 35;
+/**
+ * Tables are fetched and cached in batches, so the next reading can continue a table that was too long for
+ * one.
+ */
+const rowsPerBatch = 35;
 const maxRows = 2_000;
 const maxQuestions = 3_000;
-/** Answers of this many values fit one packet. */
-const valuesPerQuestion = 32;
+/** This many values fit into one response packet. */
+const valuesPerRequest = 32;
 
 interface PartialTable {
-  readonly rows: Map<string, readonly Value[]>;
+  readonly rows: Map<string, readonly SnmpValue[]>;
   isComplete: boolean;
 }
 
-/** Questions of one look. */
-export interface AgentLook extends CounterSource {
-  /** Reads counters. One that does not answer is left out, and so is a negative one, which means "not on this model". */
+/** The SNMP queries available during one reading of the counters. */
+export interface AgentReader extends CounterSource {
+  /** Reads counters, omitting those that do not respond or are negative (which means "not on this model"). */
   counters(instances: readonly string[]): Promise<ReadonlyMap<string, number>>;
 }
 
@@ -29,27 +33,30 @@ export class CopierAgent {
   readonly #tables = new Map<string, PartialTable>();
   readonly #present = new Map<string, boolean>();
 
-  constructor(address: string, deps: SnmpDeps) {
+  constructor(address: string, context: SnmpDeps) {
     this.#address = address;
-    this.#deps = { ...deps, maxQuestions };
+    this.#deps = { ...context, maxQuestions };
   }
 
-  /** Forgets what the machine has: after a restart its rows may have other indexes. */
+  /** Clears the cache, because row indexes may change when the copier restarts. */
   clearCache(): void {
     this.#tables.clear();
     this.#present.clear();
   }
 
-  /** Runs one look over one line: each new line takes over a second to find that an agent speaks only version 1. */
-  look<T>(signal: AbortSignal, act: (look: AgentLook) => Promise<T>): Promise<T> {
-    return SnmpLine.withConnection(this.#address, this.#deps, signal, (line) =>
-      act({
+  /**
+   * Runs a whole reading over one SNMP session, because each new session needs over a second to detect an
+   * SNMPv1-only agent.
+   */
+  look<T>(signal: AbortSignal, action: (look: AgentReader) => Promise<T>): Promise<T> {
+    return SnmpConnection.withConnection(this.#address, this.#deps, signal, (line) =>
+      action({
         rows: (columns) => {
           const table = this.#tables.get(columns.join()) ?? emptyTable();
           this.#tables.set(columns.join(), table);
-          return walk(line, columns, table);
+          return walkTable(line, columns, table);
         },
-        freshRows: (columns) => walk(line, columns, emptyTable()),
+        freshRows: (columns) => walkTable(line, columns, emptyTable()),
         has: async (instances) => {
           const key = instances.join();
           if (!this.#present.has(key))
@@ -65,14 +72,14 @@ export class CopierAgent {
 const emptyTable = (): PartialTable => ({ rows: new Map(), isComplete: false });
 
 async function readCounters(
-  line: SnmpLine,
+  line: SnmpConnection,
   instances: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   const counters = new Map<string, number>();
-  for (let from = 0; from < instances.length; from += valuesPerQuestion) {
-    const piece = instances.slice(from, from + valuesPerQuestion);
-    const values = await line.values(piece);
-    for (const [place, instance] of piece.entries()) {
+  for (let from = 0; from < instances.length; from += valuesPerRequest) {
+    const batch = instances.slice(from, from + valuesPerRequest);
+    const values = await line.values(batch);
+    for (const [place, instance] of batch.entries()) {
       const value = values[place];
       if (typeof value === "number" && value >= 0) counters.set(instance, value);
     }
@@ -80,17 +87,22 @@ async function readCounters(
   return counters;
 }
 
-async function walk(line: SnmpLine, columns: readonly string[], table: PartialTable): Promise<Rows> {
+async function walkTable(
+  line: SnmpConnection,
+  columns: readonly string[],
+  table: PartialTable,
+): Promise<SnmpRows> {
   while (!table.isComplete) {
     if (table.rows.size > maxRows)
       throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
-    const rows = await line.rows(columns, rowsPerPiece, [...table.rows.keys()].at(-1));
-    // The first column has every row. Where another has gaps it runs ahead, and is read again from the last row that is kept.
-    const whole = [...rows]
+    const rows = await line.rows(columns, rowsPerBatch, [...table.rows.keys()].at(-1));
+    // Only the first column has every row. A column with gaps runs ahead of it, so drop those rows and reread
+    // them in the next batch.
+    const completeRows = [...rows]
       .filter(([, [first]]) => first !== undefined)
       .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
-    for (const [index, row] of whole) table.rows.set(index, row);
-    table.isComplete = whole.length < rowsPerPiece;
+    for (const [index, row] of completeRows) table.rows.set(index, row);
+    table.isComplete = completeRows.length < rowsPerBatch;
   }
   return table.rows;
 }

@@ -1,4 +1,5 @@
-// A copier's interface for coin boxes, behind an isolated I/O module: a relay lets it copy, and it sends a pulse for each side.
+// Meters a copier through its coin-box interface and an isolated I/O module: a relay enables copying, and the
+// copier sends one pulse per side.
 import type { IoModule } from "../../../../devices/index.ts";
 import type { CopierFunction } from "../../../domain/copier.ts";
 import type { CounterName } from "../counts.ts";
@@ -11,19 +12,19 @@ interface Wiring {
   readonly outputs: readonly CopierFunction[];
 }
 
-/** The first is the one that a copier without a profile has. */
-export const wirings: readonly [Wiring, ...Wiring[]] = [
+/** The supported wirings. The first is the default. */
+export const coinBoxWirings: readonly [Wiring, ...Wiring[]] = [
   { name: "one-line", inputs: ["copy"], outputs: ["copy"] },
   { name: "two-lines", inputs: ["copy", "copy-color"], outputs: ["copy", "copy-color"] },
 ];
 
-/** Pulses come with the paper. What the copier still has in it when the relay opens follows within this time. */
-const runsOutMs = 3_000;
+/** Sheets already in the copier when the relay locks it come out, with their pulses, within this time. */
+const runOutMs = 3_000;
 
-export function coinBoxMeter(module: IoModule, profile: string | undefined): CopierMeter {
-  const wiring = wirings.find(({ name }) => name === profile) ?? wirings[0];
+export function createCoinBoxMeter(module: IoModule, profile: string | undefined): CopierMeter {
+  const wiring = coinBoxWirings.find(({ name }) => name === profile) ?? coinBoxWirings[0];
   return {
-    lateMs: runsOutMs,
+    lateMs: runOutMs,
     lookMs: 250,
     read: async () => {
       const counts = await module.counts(wiring.inputs.length);

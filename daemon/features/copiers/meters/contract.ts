@@ -1,16 +1,16 @@
-// Meter of a copier: how its counters are read, and how it is opened where that is possible.
+// The interface for reading a copier's counters and, where possible, locking and unlocking it.
 import type { CopierFunction } from "../../../domain/copier.ts";
 import type { Counts } from "../counts.ts";
 
 export interface CopierMeter {
-  /** Counters now. Rejects with a Fault where the copier does not answer. */
+  /** Reads the current counters. Rejects with a Fault if the copier does not respond. */
   read(signal: AbortSignal): Promise<Counts>;
-  /** Opens these functions and closes the others; none: all are closed. Absent: it cannot be locked. */
+  /** Unlocks the given functions and locks all others. Absent if the copier cannot be locked. */
   open?(functions: ReadonlySet<CopierFunction>, signal: AbortSignal): Promise<void>;
-  /** Interval of looks while a user copies. */
+  /** The polling interval while a user is copying. */
   readonly lookMs: number;
-  /** Time by which its counters may lag behind the paper. */
+  /** How long the counters may lag behind the printed pages. */
   readonly lateMs: number;
-  /** The counters know no functions: what is printed there moves them, too. */
+  /** True if the counters do not distinguish functions, so prints advance them too. */
   readonly countsPrints?: boolean;
 }

@@ -1,4 +1,5 @@
-// Records in the state which counters a copier turns out to have, so that every box shows them and books scans accordingly.
+// Records in the state which counters a copier turns out to have, so that every box shows them and books
+// scans accordingly.
 import type { Accounting } from "../../../accounting.ts";
 import type { Copier, FoundCounters } from "../../../domain/copier.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -6,42 +7,48 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import { type Counts, featuresOf } from "../counts.ts";
-import type { Maker } from "../makers/contract.ts";
-import { layoutNamed, makerNamed } from "../makers/registry.ts";
-import { standard } from "../makers/standard.ts";
+import { type Counts, counterFeaturesOf } from "../counts.ts";
+import type { CopierMaker } from "../makers/contract.ts";
+import { findLayoutByName, findMakerByName } from "../makers/registry.ts";
+import { standardMaker } from "../makers/standard.ts";
 import type { CopierMeter } from "./contract.ts";
 
 interface ReportingParts {
   readonly copier: Copier;
   readonly accounting: Pick<Accounting, "execute">;
   readonly by: Actor;
-  readonly proposeMaker: (signal: AbortSignal) => Promise<Maker>;
+  readonly proposeMaker: (signal: AbortSignal) => Promise<CopierMaker>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Pause after a report that failed: the box is cut off, or not every box knows the command yet. */
+/**
+ * Delay after a failed report. Reports fail while the box is cut off from the cluster or some box does not
+ * support the command yet.
+ */
 const retryMs = 60_000;
-const proposalMs = 20_000;
+const detectionTimeoutMs = 20_000;
 
-/** Wraps a meter. Counting never waits for a report. */
-export function reportingMeter(
+/** Wraps a meter so that it reports the counters it finds. Readings never wait for the report. */
+export function withCounterReports(
   meter: CopierMeter,
   { copier, accounting, by, proposeMaker, clock, log }: ReportingParts,
 ): CopierMeter {
   let reported: string | undefined;
   let nextTryAt = Number.NEGATIVE_INFINITY;
   const report = async (counts: Counts): Promise<void> => {
-    const seen = {
+    const detected = {
       ...defined({ layout: counts.layout }),
-      features: featuresOf(counts, layoutNamed(counts.layout)?.countsPrints),
+      features: counterFeaturesOf(counts, findLayoutByName(counts.layout)?.countsPrints),
     };
-    if (JSON.stringify(seen) === reported || clock.monotonic() < nextTryAt) return;
+    if (JSON.stringify(detected) === reported || clock.monotonic() < nextTryAt) return;
     nextTryAt = clock.monotonic() + retryMs;
     const best =
-      makerNamed(copier.profile) === standard ? await proposeMaker(clock.timeout(proposalMs)) : standard;
-    const found: FoundCounters = best === standard ? seen : { ...seen, betterProfile: best.name };
+      findMakerByName(copier.profile) === standardMaker
+        ? await proposeMaker(clock.timeout(detectionTimeoutMs))
+        : standardMaker;
+    const found: FoundCounters =
+      best === standardMaker ? detected : { ...detected, betterProfile: best.name };
     if (reported !== undefined || JSON.stringify(found) !== JSON.stringify(copier.found)) {
       const outcome = await accounting.execute({
         name: "report-copier",
@@ -52,7 +59,7 @@ export function reportingMeter(
       });
       if (isRefusal(outcome)) return;
     }
-    reported = JSON.stringify(seen);
+    reported = JSON.stringify(detected);
   };
   return {
     lateMs: meter.lateMs,

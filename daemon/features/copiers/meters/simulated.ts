@@ -1,16 +1,17 @@
-// A simulated copier, whose panel is played from the demonstration. It obeys as one with an interface for coin boxes does.
+// A simulated copier whose panel is operated from the demo. It locks and unlocks like a copier with a
+// coin-box interface.
 import type { CopierFunction } from "../../../domain/copier.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Counts } from "../counts.ts";
 import type { CopierMeter } from "./contract.ts";
 
 export interface CopierPanel {
-  /** Makes so many pages; refused where no card has opened the function. */
+  /** Makes `pages` pages. Refused unless a signed-in user has unlocked the function. */
   press(function_: CopierFunction, pages: number): Refusal | undefined;
 }
 
-/** `before`: its counters when the box stopped. */
-export function simulatedMeter(before: Counts = {}): CopierMeter & CopierPanel {
+/** Creates a simulated meter. `before` holds its counter values from when the box last stopped. */
+export function createSimulatedMeter(before: Counts = {}): CopierMeter & CopierPanel {
   const counts: Record<CopierFunction, number> = {
     copy: 1_000,
     "copy-color": 200,
@@ -26,9 +27,9 @@ export function simulatedMeter(before: Counts = {}): CopierMeter & CopierPanel {
     open: async (functions) => {
       opened = functions;
     },
-    press: (wanted, pages) => {
-      if (!opened.has(wanted)) return refuse("copier-closed");
-      counts[wanted] += pages;
+    press: (copierFunction, pages) => {
+      if (!opened.has(copierFunction)) return refuse("copier-closed");
+      counts[copierFunction] += pages;
       return undefined;
     },
   };

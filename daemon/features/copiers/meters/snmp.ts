@@ -1,22 +1,31 @@
-// Reads a copier's own counters by SNMP, as the profile of its maker says, and finds the profile that fits a machine.
-import type { SnmpDeps } from "../../../printing/printers/snmp/line.ts";
+// Reads a copier's counters over SNMP using its manufacturer's profile, and detects which profile fits a
+// machine.
+import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Counts } from "../counts.ts";
-import type { CounterLayout, Maker, MakerCounter } from "../makers/contract.ts";
-import { makerOfObjects, makers } from "../makers/registry.ts";
-import { standard } from "../makers/standard.ts";
-import { type AgentLook, CopierAgent } from "./agent.ts";
+import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/contract.ts";
+import { copierMakers, findMakerByObjectId } from "../makers/registry.ts";
+import { standardMaker } from "../makers/standard.ts";
+import { type AgentReader, CopierAgent } from "./agent.ts";
 import type { CopierMeter } from "./contract.ts";
 
 const objectId = "1.3.6.1.2.1.1.2";
 
-/** Creates the meter of the copier at an address. A reading fails where the copier has none of the maker's layouts. */
-export function snmpMeter(address: string, maker: Maker, deps: SnmpDeps, ignoreScans = false): CopierMeter {
-  const agent = new CopierAgent(address, deps);
+/**
+ * Creates the meter of the copier at an address. A reading fails where the copier has none of the maker's
+ * layouts.
+ */
+export function createSnmpMeter(
+  address: string,
+  maker: CopierMaker,
+  context: SnmpDeps,
+  ignoreScans = false,
+): CopierMeter {
+  const agent = new CopierAgent(address, context);
   let current: CounterLayout | undefined;
-  const read = async (look: AgentLook): Promise<Counts> => {
+  const read = async (reader: AgentReader): Promise<Counts> => {
     for (const layout of current ? [current] : maker.layouts) {
-      const counts = await readLayout(look, layout);
+      const counts = await readLayout(reader, layout);
       if (!counts) continue;
       current = layout;
       const { scan: _ignored, ...withoutScans } = counts;
@@ -41,33 +50,37 @@ export function snmpMeter(address: string, maker: Maker, deps: SnmpDeps, ignoreS
 }
 
 /**
- * Finds the profile that counts most at an address. Machines are sold under other brands, so every maker's counters by function are tried,
- * those of the maker that it names first. Totals come last.
+ * Detects the most detailed profile that works at an address. Machines are often rebranded, so every
+ * manufacturer's per-function layouts are tried, starting with the one the machine reports. Totals-only
+ * layouts come last.
  */
-export const proposeMaker = (address: string, deps: SnmpDeps, signal: AbortSignal): Promise<Maker> =>
-  new CopierAgent(address, deps).look(signal, findMaker);
+export const proposeMaker = (address: string, context: SnmpDeps, signal: AbortSignal): Promise<CopierMaker> =>
+  new CopierAgent(address, context).look(signal, findMaker);
 
-async function findMaker(look: AgentLook): Promise<Maker> {
-  const [id] = [...(await look.rows([objectId])).values()].flat();
-  const own = makerOfObjects(typeof id === "string" ? id : "");
-  const layoutsOf = (maker: Maker, areTotals: boolean) =>
+async function findMaker(reader: AgentReader): Promise<CopierMaker> {
+  const [id] = [...(await reader.rows([objectId])).values()].flat();
+  const reportedMaker = findMakerByObjectId(typeof id === "string" ? id : "");
+  const layoutsOf = (maker: CopierMaker, areTotals: boolean) =>
     maker.layouts
       .filter(({ countsPrints = false }) => countsPrints === areTotals)
       .map((layout) => ({ maker, layout }));
   const candidates = [
-    ...[...new Set([own, ...makers])].flatMap((maker) => layoutsOf(maker, false)),
-    ...[own, standard].flatMap((maker) => layoutsOf(maker, true)),
+    ...[...new Set([reportedMaker, ...copierMakers])].flatMap((maker) => layoutsOf(maker, false)),
+    ...[reportedMaker, standardMaker].flatMap((maker) => layoutsOf(maker, true)),
   ];
-  for (const { maker, layout } of candidates) if (await readLayout(look, layout)) return maker;
-  return own;
+  for (const { maker, layout } of candidates) if (await readLayout(reader, layout)) return maker;
+  return reportedMaker;
 }
 
-/** undefined: the machine does not have this layout. */
-async function readLayout(look: AgentLook, layout: CounterLayout): Promise<Counts | undefined> {
-  const places = Object.entries(await layout.locate(look)) as [MakerCounter, readonly string[] | undefined][];
+/** Reads the counters of a layout. Returns undefined if the machine does not have that layout. */
+async function readLayout(reader: AgentReader, layout: CounterLayout): Promise<Counts | undefined> {
+  const places = Object.entries(await layout.locate(reader)) as [
+    MakerCounter,
+    readonly string[] | undefined,
+  ][];
   if (!places.some(([counter, instances]) => (counter === "copy" || counter === "copies") && instances))
     return undefined;
-  const values = await look.counters([...new Set(places.flatMap(([, instances = []]) => instances))]);
+  const values = await reader.counters([...new Set(places.flatMap(([, instances = []]) => instances))]);
   const sums: Partial<Record<MakerCounter, number>> = {};
   for (const [counter, instances] of places) {
     const answers = instances?.flatMap((instance) => values.get(instance) ?? []) ?? [];

@@ -1,9 +1,10 @@
 // Commands `ledger mistakes` and `ledger correct`.
-import type { MistakeView } from "../routes/book-mistakes.ts";
+
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import type { MistakeView } from "../routes/book-mistakes.ts";
 
 export const mistakeCommands = (ledger: Cli, run: RunCommand, language: Language): Cli =>
   ledger
@@ -57,7 +58,7 @@ async function listMistakes(context: Context): Promise<Output> {
     "mistakes.vat",
     "mistakes.row",
   ] as const;
-  const lines = table(
+  const lines = formatTable(
     heads.map((key) => say(language, key)),
     value.mistakes.map(cells),
     ["left", "left", "left", "right", "right"],

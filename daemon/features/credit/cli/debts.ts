@@ -1,14 +1,15 @@
-// Commands `debt`: lists the debts of guests and of people who left, and ends them.
-import { type Language, say } from "../../../words/index.ts";
+// Commands `debt`: list, settle or write off the debts of guests and of people who left.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/table.ts";
+import { type Language, say } from "../../../words/index.ts";
 
 export const debtCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("debt", say(language, "cli.help.debt"), (debt) => debtVerbs(debt, run, language));
 
 function debtVerbs(debt: Cli, run: RunCommand, language: Language): Cli {
-  const ofDebtor = (y: Cli) =>
+  const withDebtorOptions = (y: Cli) =>
     y
       .positional("login", { type: "string", demandOption: true })
       .option("amount", {
@@ -33,13 +34,13 @@ function debtVerbs(debt: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "paid <login>",
       say(language, "cli.help.debt.paid"),
-      ofDebtor,
+      withDebtorOptions,
       run((context, args) => settleDebt(context, "paid", args)),
     )
     .command(
       "write-off <login>",
       say(language, "cli.help.debt.write-off"),
-      ofDebtor,
+      withDebtorOptions,
       run((context, args) => settleDebt(context, "written-off", args)),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
@@ -63,7 +64,7 @@ async function listDebts(context: Context, all: boolean): Promise<Output> {
     context.money(amount),
     id,
   ]);
-  const lines = table(
+  const lines = formatTable(
     heads.map((key) => say(language, key)),
     rows,
     ["left", "left", "left", "right", "left"],
@@ -83,7 +84,7 @@ interface SettlementOptions {
 
 async function settleDebt(
   context: Context,
-  how: "paid" | "written-off",
+  settlement: "paid" | "written-off",
   options: SettlementOptions,
 ): Promise<Output> {
   const { language } = context;
@@ -92,14 +93,17 @@ async function settleDebt(
     login,
     debt = 0,
   } = await context.client.call("GET /api/v1/users/{login}", { params: { login: options.login } });
-  const amount = options.amount === undefined ? debt : amountOf(context, options.amount);
+  const amount = options.amount === undefined ? debt : parseAmountArgument(context, options.amount);
   if (amount === 0 && debt === 0)
     return { value: { settled: 0 }, lines: [say(language, "cli.no-debt", { login })], code: 1 };
   const value = await context.client.call("POST /api/v1/debts/settlements", {
-    body: { people: [{ id, amount }], how, reason: options.reason },
+    body: { people: [{ id, amount }], how: settlement, reason: options.reason },
     once: options.key ?? context.newKey(),
   });
   if (value.failed.length > 0)
     return { value, lines: value.failed.map((each) => say(language, "payouts.failed", each)), code: 1 };
-  return { value, lines: [say(language, `debts.${how}.done`, { amount: context.money(value.amount) })] };
+  return {
+    value,
+    lines: [say(language, `debts.${settlement}.done`, { amount: context.money(value.amount) })],
+  };
 }

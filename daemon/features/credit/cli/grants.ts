@@ -1,12 +1,13 @@
-// Commands `grant`: credit with an end, for one person or regularly for the people of a group.
-import type { GrantPlanView } from "../routes/grants.ts";
+// Commands `grant`: free credit that expires, given once to a person or regularly to a group's members.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { withReason } from "./top-ups.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import type { GrantPlanView } from "../routes/grants.ts";
+import { withMovementOptions } from "./top-ups.ts";
 
 export const grantCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("grant", say(language, "cli.help.grant"), (grant) => grantVerbs(grant, run, language));
@@ -17,23 +18,23 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
       "add <login> <amount>",
       say(language, "cli.help.grant.add"),
       (y) =>
-        withReason(y, language).option("until", {
+        withMovementOptions(y, language).option("until", {
           type: "string",
           demandOption: true,
           requiresArg: true,
           describe: say(language, "cli.option.grant-until"),
         }),
       run(async (context, { login, amount, until, reason, key }) => {
-        const given = amountOf(context, amount);
+        const granted = parseAmountArgument(context, amount);
         const { balance } = await context.client.call("POST /api/v1/users/{login}/grants", {
           params: { login },
-          body: { amount: given, until: dateOf(context, until), reason },
+          body: { amount: granted, until: validateDate(context, until), reason },
           once: key ?? context.newKey(),
         });
-        const told = { login, amount: context.money(given), day: until, balance: context.money(balance) };
+        const values = { login, amount: context.money(granted), day: until, balance: context.money(balance) };
         return {
-          value: { login, amount: given, until, balance },
-          lines: [say(context.language, "cli.granted", told)],
+          value: { login, amount: granted, until, balance },
+          lines: [say(context.language, "cli.granted", values)],
         };
       }),
     )
@@ -41,7 +42,7 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
       "set <group> <amount>",
       say(language, "cli.help.grant.set"),
       (y) =>
-        group(y)
+        withGroup(y)
           .positional("amount", { type: "string", demandOption: true })
           .option("period", {
             choices: spans,
@@ -54,7 +55,7 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.grant-adds"),
           }),
       run(async (context, args) => {
-        const amount = amountOf(context, args.amount);
+        const amount = parseAmountArgument(context, args.amount);
         const body = { amount, span: args.period, adds: args.adds };
         const value = await context.client.call("PUT /api/v1/grants/{group}", {
           params: { group: args.group },
@@ -72,12 +73,12 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
       "list",
       say(language, "cli.help.grant.list"),
       (y) => y,
-      run(async (context) => listed(context, await context.client.call("GET /api/v1/grants", {}))),
+      run(async (context) => formatGrantPlans(context, await context.client.call("GET /api/v1/grants", {}))),
     )
     .command(
       "remove <group>",
       say(language, "cli.help.grant.remove"),
-      group,
+      withGroup,
       run(async (context, { group: name }) => {
         const value = await context.client.call("DELETE /api/v1/grants/{group}", { params: { group: name } });
         return { value, lines: [say(context.language, "cli.grant-removed", { name })] };
@@ -85,14 +86,14 @@ const grantVerbs = (grant: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-const group = (y: Cli) => y.positional("group", { type: "string", demandOption: true });
+const withGroup = (y: Cli) => y.positional("group", { type: "string", demandOption: true });
 
-function dateOf({ language }: Context, text: string): string {
-  if (!/^\d{4}-\d\d-\d\d$/.test(text)) throw new Usage(say(language, "cli.usage.date", { text }));
+function validateDate({ language }: Context, text: string): string {
+  if (!/^\d{4}-\d\d-\d\d$/.test(text)) throw new UsageError(say(language, "cli.usage.date", { text }));
   return text;
 }
 
-function listed(context: Context, value: { readonly plans: readonly GrantPlanView[] }): Output {
+function formatGrantPlans(context: Context, value: { readonly plans: readonly GrantPlanView[] }): Output {
   const { language } = context;
   const head = (["group", "amount", "span", "next"] as const).map((column) =>
     say(language, `grant.head.${column}`),
@@ -103,5 +104,5 @@ function listed(context: Context, value: { readonly plans: readonly GrantPlanVie
     say(language, `quota.span.${span}`),
     next,
   ]);
-  return { value, lines: rows.length === 0 ? [say(language, "cli.no-grants")] : table(head, rows) };
+  return { value, lines: rows.length === 0 ? [say(language, "cli.no-grants")] : formatTable(head, rows) };
 }

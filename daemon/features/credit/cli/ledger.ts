@@ -1,13 +1,13 @@
-// Commands `ledger`: asked of the running box, or read from the data directory of a stopped one.
+// Commands `ledger`. They query the running box, or read the data directory of a stopped one.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { StatementRow } from "../routes/ledger.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { mistakeCommands } from "./book-mistakes.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { rowLabel } from "../../printers/cli.ts";
-import { table } from "../../../cli/table.ts";
+import type { StatementRow } from "../routes/ledger.ts";
+import { mistakeCommands } from "./book-mistakes.ts";
 
 export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("ledger", say(language, "cli.help.ledger"), (ledger) =>
@@ -38,7 +38,7 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
             params: { login },
             query: limit === undefined ? {} : { limit },
           });
-          return { value: found, lines: statement(context, found.rows) };
+          return { value: found, lines: formatStatement(context, found.rows) };
         }),
       )
       .command(
@@ -82,20 +82,20 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-/** Prints one row a line as it comes: the ledger may be larger than memory. */
+/** Streams the ledger one row a line, because it may be larger than memory. */
 async function dump(context: Context): Promise<Output> {
-  for await (const line of rows(context))
-    await context.printSlowly(context.json ? line : described(context, JSON.parse(line) as DumpedRow));
+  for await (const line of streamRows(context))
+    await context.printSlowly(context.json ? line : formatRow(context, JSON.parse(line) as DumpedRow));
   return { value: undefined, lines: [] };
 }
 
-async function* rows(context: Context): AsyncGenerator<string> {
+async function* streamRows(context: Context): AsyncGenerator<string> {
   const live = context.client.rawLines("GET /api/v1/ledger/rows", {});
   try {
     const first = await live.next();
     if (!first.done) yield first.value;
   } catch (error) {
-    const books = await stoppedBooks(context, error);
+    const books = await openStoppedBooks(context, error);
     try {
       yield* books.dump();
     } finally {
@@ -109,7 +109,7 @@ async function* rows(context: Context): AsyncGenerator<string> {
 async function verify(context: Context): Promise<Output> {
   const verdict = await context.client
     .call("GET /api/v1/ledger/verification", {})
-    .catch((error: unknown) => stoppedBooks(context, error).then(verified, brokenFromTheStart));
+    .catch((error: unknown) => openStoppedBooks(context, error).then(verifyAndClose, toDamagedVerdict));
   if (verdict.ok)
     return { value: verdict, lines: [say(context.language, "ledger.right", { n: verdict.rows ?? 0 })] };
   return { value: verdict, lines: [verdict.sentence ?? ""], code: 1 };
@@ -117,7 +117,7 @@ async function verify(context: Context): Promise<Output> {
 
 type Verdict = { readonly ok: boolean; readonly rows?: number; readonly sentence?: string };
 
-function verified(books: StoppedBooks): Verdict {
+function verifyAndClose(books: StoppedBooks): Verdict {
   try {
     return books.verify();
   } finally {
@@ -125,8 +125,8 @@ function verified(books: StoppedBooks): Verdict {
   }
 }
 
-/** Turns a ledger that is too damaged to open into a verdict. */
-function brokenFromTheStart(error: unknown): Verdict {
+/** Converts the fault of a ledger too damaged to open into a failed verdict. */
+function toDamagedVerdict(error: unknown): Verdict {
   if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
   throw error;
 }
@@ -137,8 +137,10 @@ interface StoppedBooks {
   close(): void;
 }
 
-/** Opens the ledger of a stopped box, read only. Throws `error` again where a box runs or there is no ledger. */
-async function stoppedBooks(context: Context, error: unknown): Promise<StoppedBooks> {
+/**
+ * Opens a stopped box's ledger read-only. Rethrows `error` if the box is running or remote, or has no ledger.
+ */
+async function openStoppedBooks(context: Context, error: unknown): Promise<StoppedBooks> {
   const file = join(context.data, "books.sqlite");
   if (!context.local || !isFault(error, "not-running") || !existsSync(file)) throw error;
   const { openBooks } = await import("../../../books/index.ts");
@@ -159,13 +161,16 @@ interface DumpedRow {
   readonly reason?: string;
 }
 
-/** The longest of their labels: a dump is written as it is read, so its columns cannot be measured first. */
-const widestKind = 14;
+/**
+ * Width of the longest row label. It is fixed because a dump is streamed, so its columns cannot be measured
+ * first.
+ */
+const kindColumnWidth = 14;
 
-function described(context: Context, row: DumpedRow): string {
+function formatRow(context: Context, row: DumpedRow): string {
   const { language } = context;
   const moved = row.legs?.find((leg) => leg.n !== undefined)?.amount;
-  const what =
+  const detail =
     row.kind === "job"
       ? say(language, "cli.row-job", { n: row.impressions ?? 0, charged: context.money(row.charged ?? 0) })
       : row.kind === "audit"
@@ -173,16 +178,16 @@ function described(context: Context, row: DumpedRow): string {
         : context.money(moved ?? 0);
   return [
     context.date(row.at),
-    rowLabel(language, row.kind).padEnd(widestKind),
+    rowLabel(language, row.kind).padEnd(kindColumnWidth),
     (row.login ?? row.named ?? row.by.name).padEnd(12),
-    what,
+    detail,
     row.reason ?? "",
   ]
     .join("  ")
     .trimEnd();
 }
 
-function statement(context: Context, found: readonly StatementRow[]): string[] {
+function formatStatement(context: Context, found: readonly StatementRow[]): string[] {
   const { language } = context;
   if (found.length === 0) return [say(language, "cli.no-rows")];
   const head = [
@@ -199,5 +204,5 @@ function statement(context: Context, found: readonly StatementRow[]): string[] {
     context.money(row.balance),
     row.reason ?? "",
   ]);
-  return table(head, rows, ["left", "left", "right", "right"]);
+  return formatTable(head, rows, ["left", "left", "right", "right"]);
 }

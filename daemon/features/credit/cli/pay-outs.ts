@@ -1,7 +1,8 @@
 // Command `payout`: lists the credit of people who left, and records that it was paid back.
-import { type Language, say } from "../../../words/index.ts";
+
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/table.ts";
+import { type Language, say } from "../../../words/index.ts";
 
 export const payOutCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("payout", say(language, "cli.help.payout"), (payout) => payoutVerbs(payout, run, language));
@@ -20,7 +21,7 @@ const payoutVerbs = (payout: Cli, run: RunCommand, language: Language): Cli =>
         const rows = value.people.map(({ login, name, amount }) => [login, name, context.money(amount)]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-payouts")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-payouts")] : formatTable(head, rows),
         };
       }),
     )
@@ -46,13 +47,13 @@ const payoutVerbs = (payout: Cli, run: RunCommand, language: Language): Cli =>
           body: { people: chosen.map(({ id, amount }) => ({ id, amount })), reference },
           once: key ?? context.newKey(),
         });
-        const told = say(context.language, "payouts.done", {
+        const summary = say(context.language, "payouts.done", {
           n: value.paid,
           amount: context.money(value.amount),
         });
         return {
           value,
-          lines: [told, ...value.failed.map((each) => say(context.language, "payouts.failed", each))],
+          lines: [summary, ...value.failed.map((each) => say(context.language, "payouts.failed", each))],
         };
       }),
     )

@@ -1,20 +1,24 @@
 // Command `refund`: lists and decides the refunds that users ask for.
-import { type Language, say } from "../../../words/index.ts";
+
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { type Language, say } from "../../../words/index.ts";
 
 export const refundCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("refund", say(language, "cli.help.refund"), (refund) => refundVerbs(refund, run, language));
 
 const refundVerbs = (refund: Cli, run: RunCommand, language: Language): Cli => {
   const decide =
-    (gives: boolean) =>
+    (isGranted: boolean) =>
     async (
       context: Context,
       { reservation, pages, reason }: { reservation: string; pages?: string | undefined; reason: string },
     ) => {
       const value = await context.client.call("PUT /api/v1/refund-requests/{reservation}", {
         params: { reservation },
-        body: { reason, ...(gives ? (pages === undefined ? {} : { pages: Number(pages) }) : { amount: 0 }) },
+        body: {
+          reason,
+          ...(isGranted ? (pages === undefined ? {} : { pages: Number(pages) }) : { amount: 0 }),
+        },
       });
       const { login, decision } = value;
       const amount = context.money(decision?.amount ?? 0);
@@ -26,13 +30,13 @@ const refundVerbs = (refund: Cli, run: RunCommand, language: Language): Cli => {
       return {
         value,
         lines: [
-          gives
+          isGranted
             ? say(context.language, "cli.refund-decided", { login, amount })
             : say(context.language, "cli.refund-refused", { login }),
         ],
       };
     };
-  const ofRequest = (y: Cli) =>
+  const withRequestOptions = (y: Cli) =>
     y.positional("reservation", { type: "string", demandOption: true }).option("reason", {
       type: "string",
       demandOption: true,
@@ -73,13 +77,18 @@ const refundVerbs = (refund: Cli, run: RunCommand, language: Language): Cli => {
       "give <reservation>",
       say(language, "cli.help.refund.give"),
       (y) =>
-        ofRequest(y).option("pages", {
+        withRequestOptions(y).option("pages", {
           type: "string",
           requiresArg: true,
           describe: say(language, "cli.option.refund-pages"),
         }),
       run(decide(true)),
     )
-    .command("refuse <reservation>", say(language, "cli.help.refund.refuse"), ofRequest, run(decide(false)))
+    .command(
+      "refuse <reservation>",
+      say(language, "cli.help.refund.refuse"),
+      withRequestOptions,
+      run(decide(false)),
+    )
     .demandCommand(1, say(language, "cli.usage.verb"));
 };

@@ -1,13 +1,15 @@
-// Commands that book money on one account, such as `topup` and `adjust`. Each run is one act under one key, however often it has to be sent.
+// Commands that book money on one account, such as `topup` and `adjust`. Each run uses one idempotency key,
+// so retries book only once.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
 import type { RouteName } from "../../../contract.ts";
 import type { MovementWith } from "../../../domain/movement.ts";
 import { type Key, type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
 
 interface ManualCommand {
   readonly command: string;
-  /** Takes a login, an amount and a reason, and answers the new balance. */
+  /** A route that takes a login, an amount and a reason, and returns the new balance. */
   readonly route: RouteName;
   readonly help: Key;
   readonly done: Key;
@@ -35,9 +37,9 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
       parser.command(
         `${command} <login> <amount>`,
         say(language, help),
-        (y) => withReason(y, language),
+        (y) => withMovementOptions(y, language),
         run(async (context, { login, amount: typed, reason, key }) => {
-          const amount = amountOf(context, typed);
+          const amount = parseAmountArgument(context, typed);
           const answer = await context.client.call(route, {
             params: { login },
             body: { amount, reason },
@@ -62,7 +64,7 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
   );
 
 /** Adds the arguments of a command that moves money: login, amount, `--reason` and `--key`. */
-export const withReason = (y: Cli, language: Language) =>
+export const withMovementOptions = (y: Cli, language: Language) =>
   y
     .positional("login", { type: "string", demandOption: true })
     .positional("amount", { type: "string", demandOption: true })

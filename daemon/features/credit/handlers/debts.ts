@@ -1,11 +1,12 @@
 // Debts of guests and of people who left.
-import { bookForEach } from "../bulk-booking.ts";
-import { defined } from "../../../domain/defined.ts";
-import type { DebtorView, debtRoutes } from "../routes/debts.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import { sumOf } from "../../../http/approvals/act-size.ts";
 
-/** People on one list; the smaller debts follow as the larger ones are settled. */
+import { defined } from "../../../domain/defined.ts";
+import { sumMoney } from "../../../http/approvals/act-size.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { bookForEach } from "../bulk-booking.ts";
+import type { DebtorView, debtRoutes } from "../routes/debts.ts";
+
+/** Maximum number of debtors listed. Smaller debts appear as the larger ones are settled. */
 const maxListed = 1_000;
 
 export const debtHandlers: Handlers<typeof debtRoutes> = {
@@ -34,12 +35,12 @@ export const debtHandlers: Handlers<typeof debtRoutes> = {
     measure: (_, { body: { people } }) => ({
       kind: "credit",
       people: people.length,
-      amount: sumOf(people.map(({ amount }) => amount)),
+      amount: sumMoney(people.map(({ amount }) => amount)),
     }),
-    amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
-    handle: async (deps, { body: { people, how, reason }, by, id, language }) => {
-      const { count, ...result } = await bookForEach(deps, { id, people, language }, (booking) =>
-        deps.accounting.execute({ name: "settle-debt", by, ...booking, how, reason }),
+    amount: (_, { body }) => sumMoney(body.people.map(({ amount }) => amount)),
+    handle: async (core, { body: { people, how, reason }, by, id, language }) => {
+      const { count, ...result } = await bookForEach(core, { id, people, language }, (booking) =>
+        core.accounting.execute({ name: "settle-debt", by, ...booking, how, reason }),
       );
       return { settled: count, ...result };
     },

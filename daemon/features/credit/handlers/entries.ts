@@ -1,7 +1,8 @@
 // Searches movements of money: by kind, day, amount, user or reason.
-import type { entryRoutes } from "../routes/entries.ts";
+
 import type { Handlers } from "../../../http/handler.ts";
 import { searchEntries } from "../entries.ts";
+import type { entryRoutes } from "../routes/entries.ts";
 
 export const entryHandlers: Handlers<typeof entryRoutes> = {
   "GET /api/v1/ledger/entries": searchEntries,

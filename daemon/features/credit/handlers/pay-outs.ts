@@ -1,18 +1,19 @@
 // Pay-outs: the credit that people who left get back.
-import { bookForEach } from "../bulk-booking.ts";
+
+import { sumMoney } from "../../../http/approvals/act-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { sumOf } from "../../../http/approvals/act-size.ts";
+import { bookForEach } from "../bulk-booking.ts";
 import { listPayOuts } from "../leavers.ts";
 import type { payOutRoutes } from "../routes/pay-outs.ts";
 
 export const payOutHandlers: Handlers<typeof payOutRoutes> = {
-  "GET /api/v1/pay-outs": (deps) => listPayOuts(deps),
+  "GET /api/v1/pay-outs": (core) => listPayOuts(core),
 
   "POST /api/v1/pay-outs": {
-    amount: (_, { body }) => sumOf(body.people.map(({ amount }) => amount)),
-    handle: async (deps, { body: { people, reference }, by, id, language }) => {
-      const { count, ...result } = await bookForEach(deps, { id, people, language }, (booking) =>
-        deps.accounting.execute({ name: "pay-out", by, ...booking, reason: reference }),
+    amount: (_, { body }) => sumMoney(body.people.map(({ amount }) => amount)),
+    handle: async (core, { body: { people, reference }, by, id, language }) => {
+      const { count, ...result } = await bookForEach(core, { id, people, language }, (booking) =>
+        core.accounting.execute({ name: "pay-out", by, ...booking, reason: reference }),
       );
       return { paid: count, ...result };
     },

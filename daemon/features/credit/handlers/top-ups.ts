@@ -1,16 +1,16 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
-import { creditOf } from "../../../http/approvals/act-size.ts";
-import { withAnybody, withUser } from "../../../http/find-user.ts";
+import { userCreditSize } from "../../../http/approvals/act-size.ts";
+import { withActiveOrClosedUser, withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { topUpRoutes } from "../routes/top-ups.ts";
 
 export const topUpHandlers: Handlers<typeof topUpRoutes> = {
   "POST /api/v1/users/{login}/top-ups": {
-    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
+    measure: (core, { params, body }) => userCreditSize(core, params.login, body.amount),
     amount: (_, { body }) => body.amount,
-    handle: (deps, { params, body, by, id }) =>
-      withUser(deps, params.login, (user) =>
-        deps.accounting.execute({
+    handle: (core, { params, body, by, id }) =>
+      withUser(core, params.login, (user) =>
+        core.accounting.execute({
           name: "top-up",
           by,
           id,
@@ -22,11 +22,11 @@ export const topUpHandlers: Handlers<typeof topUpRoutes> = {
   },
 
   "POST /api/v1/users/{login}/adjustments": {
-    measure: (deps, { params, body }) => creditOf(deps, params.login, body.amount),
+    measure: (core, { params, body }) => userCreditSize(core, params.login, body.amount),
     amount: (_, { body }) => body.amount,
-    handle: (deps, { params, body, by, id }) =>
-      withAnybody(deps, params.login, (user) =>
-        deps.accounting.execute({
+    handle: (core, { params, body, by, id }) =>
+      withActiveOrClosedUser(core, params.login, (user) =>
+        core.accounting.execute({
           name: "adjust",
           by,
           id,

@@ -1,11 +1,12 @@
 // Transfers: credit that users give to each other.
-import type { Handlers } from "../../../http/handler.ts";
+
 import { noSuchUser } from "../../../http/find-user.ts";
+import type { Handlers } from "../../../http/handler.ts";
 import type { transferRoutes } from "../routes/transfers.ts";
 
 export const transferHandlers: Handlers<typeof transferRoutes> = {
   "POST /api/v1/me/transfers": async ({ accounting }, { me, body, by, id }) => {
-    // Only the exact login: no user's name is looked up here.
+    // Match the exact login only, so that users cannot search for other people's names.
     const to = accounting.query({ name: "user-by-login", login: body.to });
     if (!to) return noSuchUser(body.to);
     const reason = `${me.login} → ${to.login}`;

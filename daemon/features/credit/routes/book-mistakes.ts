@@ -1,4 +1,4 @@
-// Rows of the ledger that were written wrongly, and their correcting entries.
+// API routes that list wrongly written ledger rows and add correcting entries.
 import { z } from "zod";
 import { mistakeKinds } from "../../../domain/book-mistakes.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -9,12 +9,12 @@ const mistake = z
     kind: z.enum(mistakeKinds),
     /** Id of the row. */
     row: z.string(),
-    /** Its place in the ledger. */
+    /** The row's sequence number in the ledger. */
     number: z.int(),
     at: time,
     login: z.string().exactOptional(),
     amount: moneyOut.exactOptional(),
-    /** VAT that the correcting entry adds, by rate; below 0: takes out. */
+    /** VAT that the correcting entry adds, by rate; negative if it removes VAT. */
     vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })).exactOptional(),
     till: z.string().exactOptional(),
     receipt: z.string().exactOptional(),

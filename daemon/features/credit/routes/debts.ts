@@ -1,9 +1,9 @@
-// Debts of guests and of people who left: listed, then paid or written off.
+// API routes that list the debts of guests and of people who left, and mark them paid or written off.
 import { z } from "zod";
 import type { UserId } from "../../../domain/ids.ts";
-import { debtorStandings } from "../../../state/debtors.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { amount, moneyOut, text, yes } from "../../../http/schemas/shapes.ts";
+import { amount, moneyOut, queryBoolean, text } from "../../../http/schemas/shapes.ts";
+import { debtorStandings } from "../../../state/debtors.ts";
 
 const debtorView = z
   .object({
@@ -12,14 +12,14 @@ const debtorView = z
     name: z.string(),
     department: z.string().exactOptional(),
     standing: z.enum(debtorStandings),
-    /** False: the account had no limit, and the amount is the price of its prints. */
+    /** False if the account had no credit limit; `amount` is then the price of its prints. */
     limited: z.boolean(),
     amount: moneyOut,
   })
   .meta({ id: "Debtor" });
 export type DebtorView = z.output<typeof debtorView>;
 
-/** People in one request. */
+/** Maximum number of debts settled in one request. */
 const maxSettled = 200;
 
 export const debtRoutes = defineRoutes({
@@ -34,7 +34,7 @@ export const debtRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    query: z.object({ all: yes.default(false) }),
+    query: z.object({ all: queryBoolean.default(false) }),
     answer: z.object({ people: z.array(debtorView), count: z.int(), total: moneyOut }),
   },
   "POST /api/v1/debts/settlements": {

@@ -21,7 +21,7 @@ const entry = z
   .meta({ id: "Entry" });
 export type EntryView = z.output<typeof entry>;
 
-const whole = z.coerce.number().int().min(0);
+const nonNegativeInt = z.coerce.number().int().min(0);
 
 export const entryRoutes = defineRoutes({
   "GET /api/v1/ledger/entries": {
@@ -38,12 +38,12 @@ export const entryRoutes = defineRoutes({
     query: z.strictObject({
       search: z.string().max(64).exactOptional(),
       kind: kind.exactOptional(),
-      from: whole.exactOptional(),
-      to: whole.exactOptional(),
-      least: whole.exactOptional(),
-      most: whole.exactOptional(),
+      from: nonNegativeInt.exactOptional(),
+      to: nonNegativeInt.exactOptional(),
+      least: nonNegativeInt.exactOptional(),
+      most: nonNegativeInt.exactOptional(),
       /** Value of `next` from the page before. */
-      before: whole.exactOptional(),
+      before: nonNegativeInt.exactOptional(),
       limit: count(1000).default(100),
     }),
     answer: z.object({ entries: z.array(entry), next: z.int().exactOptional() }),

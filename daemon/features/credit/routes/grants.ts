@@ -1,16 +1,17 @@
-// Granted money: credit with an end, given to one person once, or to the people of a group each period.
+// API routes for grants: free credit that expires, given once to a person or each period to a group's
+// members.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { amount, done, groupName, moneyOut, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
 /** Parts of a person's credit. */
 export const creditParts = {
-  /** Paid in by the person, and paid out when they leave. */
+  /** The user's own money, which they paid in and get back when they leave. */
   own: moneyOut,
-  /** Owed by the person, whatever was granted. Absent: nothing. */
+  /** What the user owes, regardless of any grants; absent if nothing. */
   debt: moneyOut.exactOptional(),
-  /** Rest of each grant, with the last day on which it can be spent. */
+  /** The unspent amount of each grant, with the last day on which it can be spent. */
   grants: z.array(z.object({ amount: moneyOut, until: z.iso.date() })),
   /** Next regular grant. */
   nextGrant: z.object({ amount: moneyOut, day: z.iso.date() }).exactOptional(),
@@ -21,7 +22,7 @@ const plan = z
     group: z.string(),
     amount: moneyOut,
     span: z.enum(spans),
-    /** Unspent money stays until the school year ends. */
+    /** True if unspent grants accumulate until the school year ends. */
     adds: z.boolean(),
     /** Day of the next grant. */
     next: z.iso.date(),

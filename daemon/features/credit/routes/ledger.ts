@@ -4,7 +4,7 @@ import { paymentMeans } from "../../../domain/movement.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 
-const lineOfBooks = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
+const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
 
 export const statementRow = z
   .object({
@@ -16,7 +16,7 @@ export const statementRow = z
     n: z.int(),
     by: z.string(),
     reason: z.string().exactOptional(),
-    /** Way of the money, where it is not the kind's usual one. */
+    /** The means of payment, if it is not the usual one for this kind of row. */
     means: z.enum(paymentMeans).exactOptional(),
     job: z.string().exactOptional(),
     /** Title of the printed job, where the row pays for one. */
@@ -52,7 +52,7 @@ export const ledgerRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: lineOfBooks,
+    answer: ledgerRow,
     lines: true,
   },
   "GET /api/v1/ledger/verification": {

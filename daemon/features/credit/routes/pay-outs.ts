@@ -15,8 +15,8 @@ const leaverView = z
   .meta({ id: "Leaver" });
 export type LeaverView = z.output<typeof leaverView>;
 
-/** Enough for a page of the list. */
-const mostPaid = 200;
+/** Maximum number of pay-outs in one request, enough for one page of the list. */
+const maxPayOuts = 200;
 
 export const payOutRoutes = defineRoutes({
   "GET /api/v1/pay-outs": {
@@ -47,7 +47,7 @@ export const payOutRoutes = defineRoutes({
       people: z
         .array(z.strictObject({ id: z.uuid().transform((id) => id as UserId), amount }))
         .min(1)
-        .max(mostPaid),
+        .max(maxPayOuts),
       reference: text,
     }),
     answer: z.object({

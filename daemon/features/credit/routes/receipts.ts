@@ -1,12 +1,12 @@
-// Receipts, and the VAT of a month.
+// API routes for a user's receipts and the monthly VAT totals.
 import { z } from "zod";
 import type { RowId } from "../../../domain/ids.ts";
-import { explained } from "../../../http/schemas/price-line.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { priceBreakdownFields } from "../../../http/schemas/price-line.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
 
 const vat = {
-  /** Rate on the net amount: 200 is 20 %. */
+  /** VAT rate in thousandths of the net amount: 200 is 20 %. */
   permille: z.int(),
   net: moneyOut,
   amount: moneyOut,
@@ -14,9 +14,9 @@ const vat = {
 
 const receiptView = z
   .object({
-    /** Its place in the ledger. */
+    /** The row's sequence number in the ledger. */
     number: z.int(),
-    /** Number of the receipt that the cash desk handed out: this one is a duplicate. */
+    /** Number of the original receipt, if the till issued one. This receipt is then a duplicate. */
     till: z.string().exactOptional(),
     at: time,
     kind: z.enum(["charge", "top-up"]),
@@ -25,18 +25,18 @@ const receiptView = z
     login: z.string(),
     title: z.string().exactOptional(),
     printer: z.string().exactOptional(),
-    /** Person who took a top-up, and its reason. */
+    /** Who booked the row, such as the cashier who took a top-up. */
     by: z.string(),
     reason: z.string().exactOptional(),
     total: moneyOut,
     /** Part of the total that is owed on the account. */
     owed: moneyOut.exactOptional(),
-    /** Price beyond the total that was not covered. */
+    /** Part of the price that could not be charged to the user, and is not included in `total`. */
     uncovered: moneyOut.exactOptional(),
-    /** Part of the total that was refunded since then. */
+    /** Part of the total that has been refunded. */
     givenBack: moneyOut.exactOptional(),
     vat: z.object(vat).exactOptional(),
-    ...explained,
+    ...priceBreakdownFields,
   })
   .meta({ id: "Receipt" });
 export type ReceiptView = z.output<typeof receiptView>;

@@ -7,14 +7,17 @@ import { amount, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 const decision = z.object({
   amount: moneyOut,
   pages: z.int().exactOptional(),
-  /** Granted for pages that cost nothing. Otherwise an amount of 0 is a refusal. */
+  /**
+   * True if the refund was granted for free pages. Without this flag, an amount of 0 means that it was
+   * refused.
+   */
   granted: z.literal(true).exactOptional(),
   reason: z.string(),
   by: z.string(),
   at: time,
 });
 const request = {
-  /** Id of the charge, by which it is decided. */
+  /** Id of the charge, which also identifies the refund request. */
   reservation: z.string(),
   job: z.string(),
   title: z.string(),
@@ -33,7 +36,7 @@ const refundRequestView = z
   .meta({ id: "RefundRequest" });
 export type RefundRequestView = z.output<typeof refundRequestView>;
 
-const ofRequest = z.object({
+const requestParams = z.object({
   reservation: z
     .string()
     .max(256)
@@ -97,7 +100,7 @@ export const refundRequestRoutes = defineRoutes({
     freshProof: "large-amounts",
     approval: "never",
     repeat: "runs-again",
-    params: ofRequest,
+    params: requestParams,
     body: z.strictObject({ pages: pages.exactOptional(), amount: amount.exactOptional(), reason: text }),
     answer: refundRequestView,
   },

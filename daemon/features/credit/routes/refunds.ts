@@ -8,11 +8,14 @@ export const jobMoney = z.object({
   lines: z.array(priceLine).exactOptional(),
   /** Refunded part of the charge. */
   givenBack: moneyOut.exactOptional(),
-  /** Amount that its owner paid and can still get back. */
+  /** Amount that the job's owner paid and can still get back. */
   refundable: moneyOut.exactOptional(),
   /** Pages that were refunded. */
   pagesGivenBack: z.int().exactOptional(),
-  /** Pages of the charge that can still be refunded, also where they cost nothing. `colorPrice`: part of the amount for those in colour. */
+  /**
+   * Pages of the charge that can still be refunded, even if they were free. `colorPrice` is the part of the
+   * amount paid for colour pages.
+   */
   refundablePages: z
     .object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut })
     .exactOptional(),

@@ -1,4 +1,5 @@
-// Debts: shown to the person, listed for the accountant, and named when they stop an erasure.
+// English texts for debts: as shown to the user, listed for the accountant, and reported when they block an
+// erasure.
 
 export const debts = {
   "admin.page.debts": "Debts",

@@ -1,6 +1,8 @@
-// Dettes : montrées à la personne, listées pour le comptable, nommées quand elles empêchent un effacement.
-import type { debts as english } from "./debts.en.ts";
+// French texts for debts: as shown to the user, listed for the accountant, and reported when they block an
+// erasure.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { debts as english } from "./debts.en.ts";
 
 export const debts: Translation<typeof english> = {
   "admin.page.debts": "Impayés",

@@ -1,4 +1,4 @@
-// Granted money: credit with an end.
+// English texts for grants, which are free credit with an expiry date.
 
 export const grants = {
   "cli.help.grant": "Free credit with an end date",

@@ -1,6 +1,7 @@
-// Dotations : du crédit qui a une fin.
-import type { grants as english } from "./grants.en.ts";
+// French texts for grants, which are free credit with an expiry date.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { grants as english } from "./grants.en.ts";
 
 export const grants: Translation<typeof english> = {
   "cli.help.grant": "Les dotations : du crédit gratuit qui a une fin",

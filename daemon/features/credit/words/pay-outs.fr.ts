@@ -1,6 +1,7 @@
 // Crédit rendu aux personnes parties.
-import type { payOuts as english } from "./pay-outs.en.ts";
+
 import type { Translation } from "../../../words/shape.ts";
+import type { payOuts as english } from "./pay-outs.en.ts";
 
 export const payOuts: Translation<typeof english> = {
   "money.pay-out": "crédit remboursé",

@@ -1,6 +1,7 @@
 // Remboursements demandés par les utilisateurs.
-import type { refundRequests as english } from "./refund-requests.en.ts";
+
 import type { Translation } from "../../../words/shape.ts";
+import type { refundRequests as english } from "./refund-requests.en.ts";
 
 export const refundRequests: Translation<typeof english> = {
   "thing.refund-request": "demande de remboursement",

@@ -1,6 +1,7 @@
 // Crédit que les utilisateurs se donnent.
-import type { transfers as english } from "./transfers.en.ts";
+
 import type { Translation } from "../../../words/shape.ts";
+import type { transfers as english } from "./transfers.en.ts";
 
 export const transfers: Translation<typeof english> = {
   "refused.transfers-off": "On ne peut pas donner de crédit à d'autres ici.",

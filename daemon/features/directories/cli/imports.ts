@@ -1,11 +1,12 @@
-// Command `import`: users from a list, as a spreadsheet saves it; the last lists, and one of them taken back.
+// Command `import`: imports users from a spreadsheet file, lists recent imports, or undoes one.
+
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { type Span, spans } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type AccountUnit, accountUnits } from "../import/shared-accounts.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
-import { documentIn, leftOutLines } from "../../../cli/list-files.ts";
+import { type AccountUnit, accountUnits } from "../import/shared-accounts.ts";
 
 /** Adds the command `import` to the parser. */
 export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -47,12 +48,12 @@ export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cl
         context,
         { file, columns, from, accounts: kind, period: span, "dry-run": dryRun = false, undo, login },
       ) => {
-        if (file !== undefined && undo !== undefined) throw new Usage(say(language, "cli.usage.import"));
-        if (undo !== undefined) return takeBack(context, undo, login);
+        if (file !== undefined && undo !== undefined) throw new UsageError(say(language, "cli.usage.import"));
+        if (undo !== undefined) return undoImport(context, undo, login);
         if (file !== undefined && kind !== undefined)
           return importAccounts(context, file, { dryRun, kind, span, ...defined({ columns }) });
         return file === undefined
-          ? past(context)
+          ? listPastImports(context)
           : importList(context, file, { dryRun, ...defined({ columns, from }) });
       },
     ),
@@ -70,10 +71,10 @@ async function importList(
   { dryRun, ...query }: ImportOptions,
 ): Promise<Output> {
   const { client, language } = context;
-  const asked = { document: await documentIn(context, file), query };
+  const request = { document: await readFileArgument(context, file), query };
   const answer = dryRun
-    ? await client.call("POST /api/v1/imports/preview", asked)
-    : await client.call("POST /api/v1/imports", asked);
+    ? await client.call("POST /api/v1/imports/preview", request)
+    : await client.call("POST /api/v1/imports", request);
   const { added, changed, unchanged, refused, credit } = answer;
   return {
     value: answer,
@@ -85,7 +86,7 @@ async function importList(
           )
         : []),
       ...("pins" in answer && answer.pins > 0 ? [say(language, "import.pins", { n: answer.pins })] : []),
-      ...leftOutLines(language, answer.ignored, refused),
+      ...formatSkippedInput(language, answer.ignored, refused),
     ],
   };
 }
@@ -101,10 +102,10 @@ async function importAccounts(
   { dryRun, ...query }: AccountOptions,
 ): Promise<Output> {
   const { client, language } = context;
-  const asked = { document: await documentIn(context, file), query };
+  const request = { document: await readFileArgument(context, file), query };
   const answer = dryRun
-    ? await client.call("POST /api/v1/imports/accounts/preview", asked)
-    : await client.call("POST /api/v1/imports/accounts", asked);
+    ? await client.call("POST /api/v1/imports/accounts/preview", request)
+    : await client.call("POST /api/v1/imports/accounts", request);
   const { added, changed, unchanged, members, unlimited, refused, credit } = answer;
   return {
     value: answer,
@@ -116,12 +117,12 @@ async function importAccounts(
       ...(["before", "after"] as const).map(
         (sum) => `${say(language, `import.accounts.credit.${sum}`)}: ${context.money(credit[sum])}`,
       ),
-      ...leftOutLines(language, answer.ignored, refused),
+      ...formatSkippedInput(language, answer.ignored, refused),
     ],
   };
 }
 
-async function past(context: Context): Promise<Output> {
+async function listPastImports(context: Context): Promise<Output> {
   const { client, language } = context;
   const { imports, pins } = await client.call("GET /api/v1/imports", {});
   const rows = imports.map(({ id, at, added, changed, units, partial }) => [
@@ -133,14 +134,14 @@ async function past(context: Context): Promise<Output> {
     partial ? say(language, "import.past.partial") : "",
   ]);
   const head = ["id", say(language, "cli.head.date"), "", ""];
-  const lines = rows.length === 0 ? [say(language, "cli.import.none")] : table(head, rows);
+  const lines = rows.length === 0 ? [say(language, "cli.import.none")] : formatTable(head, rows);
   return {
     value: imports,
     lines: pins === 0 ? lines : [...lines, say(language, "import.pins", { n: pins })],
   };
 }
 
-async function takeBack({ client, language }: Context, id: string, login?: string): Promise<Output> {
+async function undoImport({ client, language }: Context, id: string, login?: string): Promise<Output> {
   const answer = await client.call("DELETE /api/v1/imports/{import}", {
     params: { import: id },
     query: login === undefined ? {} : { login },

@@ -1,11 +1,13 @@
-// Command `school-year`: new classes, leavers, credit and pages from one list.
+// Command `school-year`: starts a school year from one list, updating classes, leavers, credit and page
+// quotas.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { readFileArgument } from "../../../cli/list-files.ts";
+import { parseUntil } from "../../../cli/until.ts";
 import { defined } from "../../../domain/defined.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { documentIn } from "../../../cli/list-files.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { untilOf } from "../../../cli/until.ts";
 
 export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -54,18 +56,21 @@ export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language)
     run(async (context, { file, group, leave, credit, until, pages, columns, "dry-run": dryRun }) => {
       const query = {
         group,
-        ...(leave === undefined ? {} : { leave: untilOf(context, leave) }),
-        ...(credit === undefined ? {} : { amount: amountOf(context, credit) }),
+        ...(leave === undefined ? {} : { leave: parseUntil(context, leave) }),
+        ...(credit === undefined ? {} : { amount: parseAmountArgument(context, credit) }),
         ...defined({ until }),
         ...(pages === undefined ? {} : { pages: Number(pages) }),
         ...defined({ columns }),
       };
       const { client } = context;
-      const asked = { document: await documentIn(context, file), query };
+      const request = { document: await readFileArgument(context, file), query };
       const value = dryRun
-        ? await client.call("POST /api/v1/school-year/preview", asked)
-        : await client.call("POST /api/v1/school-year", asked);
-      return { value, lines: linesOf(context, "leavers" in value ? value.leavers : value.left, value) };
+        ? await client.call("POST /api/v1/school-year/preview", request)
+        : await client.call("POST /api/v1/school-year", request);
+      return {
+        value,
+        lines: formatYearOutcome(context, "leavers" in value ? value.leavers : value.left, value),
+      };
     }),
   );
 
@@ -78,7 +83,7 @@ interface YearOutcome {
   readonly after: { readonly people: number; readonly credit: number };
 }
 
-function linesOf(
+function formatYearOutcome(
   context: Context,
   leavers: number,
   { added, changed, unchanged, refused, ...sums }: YearOutcome,

@@ -1,17 +1,18 @@
-// Commands `sources`, also called `directory`: where people come from.
+// Commands `sources` (alias `directory`): the LDAP directories and list files from which users are
+// synchronised.
 import { readFile } from "node:fs/promises";
-import type { SourceView } from "../routes/sources.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import type { SourceView } from "../routes/sources.ts";
 
 export const sourceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["sources", "directory"], say(language, "cli.help.source"), (source) =>
     sourceVerbs(source, run, language),
   );
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
 const presets = {
   ad: "active-directory",
@@ -26,7 +27,7 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       "add <name>",
       say(language, "cli.help.source.add"),
       (y) =>
-        named(y)
+        withName(y)
           .option("url", {
             type: "string",
             requiresArg: true,
@@ -75,21 +76,21 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/sources", {});
-        return { value, lines: listed(context, value.sources) };
+        return { value, lines: formatSources(context, value.sources) };
       }),
     )
     .command(
       "file <name> <file>",
       say(language, "cli.help.source.file"),
       (y) =>
-        named(y).positional("file", {
+        withName(y).positional("file", {
           type: "string",
           demandOption: true,
           describe: say(language, "cli.option.list"),
         }),
       run(async (context, { name, file }) => {
-        const document = await fileBytes(context, file);
-        return ended(
+        const document = await readFileArgument(context, file);
+        return waitForRun(
           context,
           await context.client.call("POST /api/v1/sources/{source}/file", {
             params: { source: name },
@@ -102,7 +103,7 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       "run <name>",
       say(language, "cli.help.source.run"),
       (y) =>
-        named(y)
+        withName(y)
           .option("dry-run", { type: "boolean", describe: say(language, "cli.option.dry-run") })
           .option("leavers", {
             type: "string",
@@ -112,7 +113,7 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context, { name, "dry-run": dryRun = false, leavers }) => {
         if (dryRun) return preview(context, name);
         const body = leavers === undefined ? {} : { leavers: Number(leavers) };
-        return ended(
+        return waitForRun(
           context,
           await context.client.call("POST /api/v1/sources/{source}/runs", { params: { source: name }, body }),
         );
@@ -121,7 +122,7 @@ const sourceVerbs = (source: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "remove <name>",
       say(language, "cli.help.source.remove"),
-      named,
+      withName,
       run(async (context, { name }) => {
         const value = await context.client.call("DELETE /api/v1/sources/{source}", {
           params: { source: name },
@@ -144,36 +145,38 @@ interface DirectoryArguments {
   readonly every?: string | undefined;
 }
 
-async function fileBytes({ language }: Context, file: string): Promise<Buffer> {
+async function readFileArgument({ language }: Context, file: string): Promise<Buffer> {
   return readFile(file).catch(() => {
-    throw new Usage(say(language, "cli.usage.file", { file }));
+    throw new UsageError(say(language, "cli.usage.file", { file }));
   });
 }
 
-/** Tries the directory first: one that cannot be read is not saved. */
+/** Adds a directory after a test connection. A directory that cannot be read is not saved. */
 async function addDirectory(context: Context, args: DirectoryArguments): Promise<Output> {
   const { client, language } = context;
   const { name, url, base, preset, bind, "password-file": passwordFile, filter, authority, at, every } = args;
   const password =
     passwordFile === undefined
       ? undefined
-      : (await fileBytes(context, passwordFile)).toString().replace(/\r?\n$/, "");
+      : (await readFileArgument(context, passwordFile)).toString().replace(/\r?\n$/, "");
   const directory = {
     address: url,
     base,
     preset: presets[preset],
     ...defined({ account: bind, filter }),
-    ...(authority === undefined ? {} : { authority: (await fileBytes(context, authority)).toString() }),
+    ...(authority === undefined
+      ? {}
+      : { authority: (await readFileArgument(context, authority)).toString() }),
     schedule: { ...defined({ at }), ...(every === undefined ? {} : { everyHours: Number(every) }) },
   };
   const secret = password === undefined ? {} : { password };
-  const tried = await client.call("POST /api/v1/sources/trial", { body: { directory, ...secret } });
-  if (tried.problem) return { value: tried, lines: [tried.problem.sentence], code: 1 };
+  const trial = await client.call("POST /api/v1/sources/trial", { body: { directory, ...secret } });
+  if (trial.problem) return { value: trial, lines: [trial.problem.sentence], code: 1 };
   const value = await client.call("PUT /api/v1/sources/{source}", {
     params: { source: name },
     body: { directory, ...secret },
   });
-  return { value, lines: [say(language, "cli.source.added", { n: tried.people.length })] };
+  return { value, lines: [say(language, "cli.source.added", { n: trial.people.length })] };
 }
 
 async function preview({ client, language }: Context, name: string): Promise<Output> {
@@ -189,16 +192,16 @@ async function preview({ client, language }: Context, name: string): Promise<Out
   return { value, lines };
 }
 
-const lookEveryMs = 300;
+const pollIntervalMs = 300;
 
-/** Waits for the end of the run that has begun, and tells it. */
-async function ended(context: Context, begun: SourceView): Promise<Output> {
+/** Polls until the source's run has ended, and reports its result. */
+async function waitForRun(context: Context, source: SourceView): Promise<Output> {
   const { client, language, io } = context;
   for (;;) {
-    const value = await client.call("GET /api/v1/sources/{source}", { params: { source: begun.name } });
+    const value = await client.call("GET /api/v1/sources/{source}", { params: { source: source.name } });
     const { run } = value.source;
     if (run?.endedAt === undefined) {
-      await io.clock.sleep(lookEveryMs);
+      await io.clock.sleep(pollIntervalMs);
       continue;
     }
     const { counts = { read: 0, added: 0, changed: 0, left: 0 }, problem, awaits } = run;
@@ -206,14 +209,14 @@ async function ended(context: Context, begun: SourceView): Promise<Output> {
     const { read, added, changed, left } = counts;
     const lines = [
       say(language, "cli.source.done", { read, added, changed, left }),
-      ...(awaits === undefined ? [] : [say(language, "cli.source.awaits", { n: awaits, name: begun.name })]),
+      ...(awaits === undefined ? [] : [say(language, "cli.source.awaits", { n: awaits, name: source.name })]),
       ...value.refused.map(({ row, why }) => `${row} · ${why}`),
     ];
     return { value, lines };
   }
 }
 
-const listed = (context: Context, sources: readonly SourceView[]): string[] => {
+const formatSources = (context: Context, sources: readonly SourceView[]): string[] => {
   const { language } = context;
   if (sources.length === 0) return [say(language, "cli.source.none")];
   const head = [
@@ -228,5 +231,5 @@ const listed = (context: Context, sources: readonly SourceView[]): string[] => {
     run ? context.date(run.startedAt) : say(language, "source.state.never"),
     run?.problem?.sentence ?? (run?.counts ? say(language, "source.counts", run.counts) : ""),
   ]);
-  return table(head, rows);
+  return formatTable(head, rows);
 };

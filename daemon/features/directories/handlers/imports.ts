@@ -1,29 +1,29 @@
 // Imports users from a list, for the console and the command line.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { AccountChoices } from "../import/account-importer.ts";
-import { priceListOf } from "../../printers/index.ts";
-import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
-import { say } from "../../../words/index.ts";
-import type { importRoutes } from "../routes/imports.ts";
+import { creditIncreaseOf } from "../../../http/approvals/act-size.ts";
+import { withActiveOrClosedUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { rowSentences } from "../../../http/refused-rows.ts";
-import { withAnybody } from "../../../http/find-user.ts";
+import { describeRefusedRows } from "../../../http/refused-rows.ts";
+import { readSheetInWorker } from "../../../runtime/sheets/sheet-reader.ts";
+import { say } from "../../../words/index.ts";
+import { parsePriceList } from "../../printers/index.ts";
+import type { AccountChoices } from "../import/account-importer.ts";
+import { buildImportPreview, describeRefusedRow, maxShownRows } from "../import-view.ts";
+import type { importRoutes } from "../routes/imports.ts";
 import type { DirectoriesContext } from "../service.ts";
-import { raisedCredit } from "../../../http/approvals/act-size.ts";
-import { mostShown, previewOf, told } from "../import-view.ts";
 
 export const importHandlers: Handlers<typeof importRoutes, DirectoriesContext> = {
   "POST /api/v1/imports/preview": async ({ importer }, { document, query, language }) => {
-    const read = await importer.preview(document, { fields: query.columns, from: query.from });
-    return isRefusal(read) ? read : previewOf(read, language);
+    const preview = await importer.preview(document, { fields: query.columns, from: query.from });
+    return isRefusal(preview) ? preview : buildImportPreview(preview, language);
   },
 
   "POST /api/v1/imports": {
     measure: async ({ importer }, { document, query }) => {
-      const read = await importer.preview(document, { fields: query.columns, from: query.from });
-      if (isRefusal(read)) return undefined;
-      const { plan, credit: sums } = read;
-      return { kind: "import", people: plan.added.length + plan.changed.length, ...raisedCredit(sums) };
+      const preview = await importer.preview(document, { fields: query.columns, from: query.from });
+      if (isRefusal(preview)) return undefined;
+      const { plan, credit: sums } = preview;
+      return { kind: "import", people: plan.added.length + plan.changed.length, ...creditIncreaseOf(sums) };
     },
     handle: async ({ importer }, { document, query, by, language }) => {
       const imported = await importer.run(document, by, {
@@ -36,50 +36,50 @@ export const importHandlers: Handlers<typeof importRoutes, DirectoriesContext> =
         : {
             ...imported,
             ignored: [...imported.ignored],
-            refused: imported.refused.map((row) => told(language, row)),
+            refused: imported.refused.map((row) => describeRefusedRow(language, row)),
           };
     },
   },
 
   "POST /api/v1/imports/accounts/preview": async ({ accountImporter }, { document, query, language }) => {
-    const read = await accountImporter.preview(document, choicesOf(query));
-    if (isRefusal(read)) return read;
+    const preview = await accountImporter.preview(document, toAccountChoices(query));
+    if (isRefusal(preview)) return preview;
     return {
-      ...read,
-      columns: read.columns.map((column) => ({ ...column })),
-      refused: rowSentences(language, "import.account", read.refused),
+      ...preview,
+      columns: preview.columns.map((column) => ({ ...column })),
+      refused: describeRefusedRows(language, "import.account", preview.refused),
     };
   },
 
   "POST /api/v1/imports/accounts": {
     measure: async ({ accountImporter }, { document, query }) => {
-      const read = await accountImporter.preview(document, {
+      const preview = await accountImporter.preview(document, {
         fields: query.columns,
         kind: query.kind,
         span: query.span,
       });
-      return isRefusal(read)
+      return isRefusal(preview)
         ? undefined
-        : { kind: "import", people: read.members, ...raisedCredit(read.credit) };
+        : { kind: "import", people: preview.members, ...creditIncreaseOf(preview.credit) };
     },
     handle: async ({ accountImporter }, { document, query, by, language }) => {
-      const imported = await accountImporter.run(document, by, choicesOf(query));
+      const imported = await accountImporter.run(document, by, toAccountChoices(query));
       return isRefusal(imported)
         ? imported
-        : { ...imported, refused: rowSentences(language, "import.account", imported.refused) };
+        : { ...imported, refused: describeRefusedRows(language, "import.account", imported.refused) };
     },
   },
 
   "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {
-    const rows = await readSheetApart(document, clock);
+    const rows = await readSheetInWorker(document, clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-    const { table, prices, refused } = priceListOf(rows, currency, query.columns);
-    if (prices.length > mostShown)
-      return refuse("bad-input", { field: "file", detail: "too-many", n: mostShown });
+    const { table, prices, refused } = parsePriceList(rows, currency, query.columns);
+    if (prices.length > maxShownRows)
+      return refuse("bad-input", { field: "file", detail: "too-many", n: maxShownRows });
     return {
       columns: [...table.columns],
       prices: prices.map(({ row: _row, ...price }) => price),
-      refused: rowSentences(language, "import.price", refused),
+      refused: describeRefusedRows(language, "import.price", refused),
     };
   },
 
@@ -88,13 +88,14 @@ export const importHandlers: Handlers<typeof importRoutes, DirectoriesContext> =
     pins: pins.waiting,
   }),
 
-  "DELETE /api/v1/imports/{import}": (deps, { params, query, by }) => {
-    const only = query.login === undefined ? undefined : withAnybody(deps, query.login, ({ id }) => id);
-    return isRefusal(only) ? only : deps.schoolYear.undo(params.import, by, only);
+  "DELETE /api/v1/imports/{import}": (context, { params, query, by }) => {
+    const onlyUser =
+      query.login === undefined ? undefined : withActiveOrClosedUser(context, query.login, ({ id }) => id);
+    return isRefusal(onlyUser) ? onlyUser : context.schoolYear.undo(params.import, by, onlyUser);
   },
 };
 
-const choicesOf = ({
+const toAccountChoices = ({
   columns: fields,
   ...rest
 }: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({

@@ -1,44 +1,53 @@
-// Sources of people, for the console and the command line.
+// Handlers for user sources: the LDAP directories and list files from which users are synchronised.
 import type { Core } from "../../../core.ts";
-import { runUploadedList } from "../sources/uploaded-list.ts";
-import { problemView, runPreviewView, sourceView, told, triedPerson } from "../source-view.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
+import { directoryPresets } from "../../../domain/person-fields.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
-import { directoryPresets } from "../../../domain/person-fields.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import type { sourceRoutes } from "../routes/sources.ts";
+import type { DirectoriesContext } from "../service.ts";
+import {
+  buildSourceView,
+  describeProblems,
+  runPreviewView,
+  toProblemView,
+  toTrialPerson,
+} from "../source-view.ts";
 import { presetValues } from "../sources/directory-options.ts";
 import { listOptions } from "../sources/list-options.ts";
+import { measureListedCredit } from "../sources/listed-credit.ts";
 import { isSourceProblem } from "../sources/source-problem.ts";
-import type { sourceRoutes } from "../routes/sources.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import type { DirectoriesContext } from "../service.ts";
-import { listedCredit } from "../sources/listed-credit.ts";
+import { runUploadedList } from "../sources/uploaded-list.ts";
 
 export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> = {
-  "GET /api/v1/sources": (deps, { language }) => ({
-    sources: deps.accounting.query({ name: "sources" }).map((source) => sourceView(deps, source, language)),
+  "GET /api/v1/sources": (context, { language }) => ({
+    sources: context.accounting
+      .query({ name: "sources" })
+      .map((source) => buildSourceView(context, source, language)),
     presets: directoryPresets.map((name) => ({ name, ...presetValues[name] })),
   }),
 
-  "GET /api/v1/sources/{source}": (deps, { params, language }) => {
-    const source = deps.accounting.query({ name: "source", source: params.source });
-    if (!source) return unknown(params.source);
+  "GET /api/v1/sources/{source}": (context, { params, language }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
+    if (!source) return noSuchSource(params.source);
     return {
-      source: sourceView(deps, source, language),
-      refused: told(language, deps.sources.problems(source.name)),
+      source: buildSourceView(context, source, language),
+      refused: describeProblems(language, context.sources.problems(source.name)),
     };
   },
 
   "PUT /api/v1/sources/{source}": {
-    measure: (deps, { params, body }) => body.list && listedCredit(deps, params.source, body.list),
-    handle: async (deps, { params, body, by, language }) => {
-      const before = deps.accounting.query({ name: "source", source: params.source });
+    measure: (context, { params, body }) =>
+      body.list && measureListedCredit(context, params.source, body.list),
+    handle: async (context, { params, body, by, language }) => {
+      const before = context.accounting.query({ name: "source", source: params.source });
       const { directory, list, password, version, ...rest } = body;
-      const options = directory ?? (list && { box: deps.box, ...list });
+      const options = directory ?? (list && { box: context.box, ...list });
       const kind = directory ? "directory" : list ? "list" : before?.kind;
       if (kind === undefined || (directory && list)) return refuse("bad-input", { field: "directory" });
-      const set = await deps.accounting.execute({
+      const set = await context.accounting.execute({
         name: "set-source",
         by,
         source: {
@@ -46,60 +55,67 @@ export const sourceHandlers: Handlers<typeof sourceRoutes, DirectoriesContext> =
           kind,
           ...rest,
           ...(options ? { options } : {}),
-          ...sealed(deps, password),
+          ...sealPassword(context, password),
         },
         ...defined({ version }),
       });
-      return isRefusal(set) ? set : sourceView(deps, set, language);
+      return isRefusal(set) ? set : buildSourceView(context, set, language);
     },
   },
 
-  "DELETE /api/v1/sources/{source}": async (deps, { params, by }) => {
-    const source = deps.accounting.query({ name: "source", source: params.source });
+  "DELETE /api/v1/sources/{source}": async (context, { params, by }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
     return source
-      ? deps.accounting.execute({ name: "remove-source", by, source: source.name })
-      : unknown(params.source);
+      ? context.accounting.execute({ name: "remove-source", by, source: source.name })
+      : noSuchSource(params.source);
   },
 
-  "POST /api/v1/sources/trial": async (deps, { body, language }) => {
+  "POST /api/v1/sources/trial": async (context, { body, language }) => {
     const { directory, password, source = "" } = body;
-    const kept = deps.accounting.query({ name: "source", source: source as SourceName })?.secret;
-    const tried = await deps.sources.try(
+    const storedSecret = context.accounting.query({ name: "source", source: source as SourceName })?.secret;
+    const trial = await context.sources.try(
       directory,
-      password ?? (kept === undefined ? undefined : deps.secrets.unseal(kept)),
+      password ?? (storedSecret === undefined ? undefined : context.secrets.unseal(storedSecret)),
     );
-    if (isSourceProblem(tried)) return { problem: problemView(language, tried), people: [], attributes: [] };
+    if (isSourceProblem(trial))
+      return { problem: toProblemView(language, trial), people: [], attributes: [] };
     return {
-      people: tried.people.map((each) => triedPerson(language, each)),
-      attributes: [...tried.attributes].map(([name, example]) => ({ name, example })),
+      people: trial.people.map((each) => toTrialPerson(language, each)),
+      attributes: [...trial.attributes].map(([name, example]) => ({ name, example })),
     };
   },
 
-  "POST /api/v1/sources/{source}/preview": async (deps, { params, language }) => {
-    const source = deps.accounting.query({ name: "source", source: params.source });
-    if (!source) return unknown(params.source);
-    return runPreviewView(await deps.sources.preview(source), language);
+  "POST /api/v1/sources/{source}/preview": async (context, { params, language }) => {
+    const source = context.accounting.query({ name: "source", source: params.source });
+    if (!source) return noSuchSource(params.source);
+    return runPreviewView(await context.sources.preview(source), language);
   },
 
-  "POST /api/v1/sources/{source}/runs": async (deps, { params, body, by, language }) => {
-    const begun = await deps.sources.run(params.source, { by, ...body });
-    const source = deps.accounting.query({ name: "source", source: params.source });
-    return isRefusal(begun) ? begun : source ? sourceView(deps, source, language) : unknown(params.source);
+  "POST /api/v1/sources/{source}/runs": async (context, { params, body, by, language }) => {
+    const started = await context.sources.run(params.source, { by, ...body });
+    const source = context.accounting.query({ name: "source", source: params.source });
+    return isRefusal(started)
+      ? started
+      : source
+        ? buildSourceView(context, source, language)
+        : noSuchSource(params.source);
   },
 
   "POST /api/v1/sources/{source}/file": {
-    measure: (deps, { params: { source }, document }) => {
-      const options = listOptions.safeParse(deps.accounting.query({ name: "source", source })?.options).data;
-      return listedCredit(deps, source, options ?? { file: source }, document);
+    measure: (context, { params: { source }, document }) => {
+      const options = listOptions.safeParse(
+        context.accounting.query({ name: "source", source })?.options,
+      ).data;
+      return measureListedCredit(context, source, options ?? { file: source }, document);
     },
-    handle: async (deps, { params, by, document, language }) => {
-      const source = await runUploadedList(deps, params.source, document, by);
-      return isRefusal(source) ? source : sourceView(deps, source, language);
+    handle: async (context, { params, by, document, language }) => {
+      const source = await runUploadedList(context, params.source, document, by);
+      return isRefusal(source) ? source : buildSourceView(context, source, language);
     },
   },
 };
 
-const unknown = (name: string) => refuse("no-such-thing", { kind: "source", name });
+const noSuchSource = (name: string) => refuse("no-such-thing", { kind: "source", name });
 
-const sealed = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
+const sealPassword = ({ secrets }: Core, password: string | undefined): Pick<Source, "secret"> | object =>
   password === undefined ? {} : { secret: password === "" ? "" : secrets.seal(password) };

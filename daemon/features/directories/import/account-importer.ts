@@ -1,4 +1,5 @@
-// Imports shared accounts of another product: each becomes a department or an activity, its rest a budget, and its people members.
+// Imports shared accounts from another print-management product. Each becomes a department or an activity,
+// with its remaining balance as a budget and its users as members.
 import type { Accounting } from "../../../accounting.ts";
 import type { Span } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -9,7 +10,10 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
+import { readSheetInWorker } from "../../../runtime/sheets/sheet-reader.ts";
+import { ignoredColumns } from "../../../runtime/sheets/table.ts";
 import { type AccountPlan, planAccounts } from "./account-plan.ts";
+import { forEachConcurrently } from "./concurrency.ts";
 import type { ImportRecords } from "./import-records.ts";
 import type { CreditSums } from "./opening-credit.ts";
 import {
@@ -17,18 +21,15 @@ import {
   type AccountList,
   type AccountRemark,
   type AccountUnit,
-  accountListOf,
+  parseAccountList,
 } from "./shared-accounts.ts";
-import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
-import { ignoredColumns } from "../../../runtime/sheets/table.ts";
-import { together } from "./together.ts";
 
 export interface AccountImporterDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly clock: Clock;
   readonly random: Random;
   readonly records: ImportRecords;
-  /** Place whose midnight begins the period of a budget. */
+  /** The time zone in which budget periods start at midnight. */
   readonly zone: string;
   readonly currency: string;
 }
@@ -36,23 +37,23 @@ export interface AccountImporterDeps {
 export interface AccountChoices {
   readonly fields?: readonly (AccountField | undefined)[] | undefined;
   readonly kind: AccountUnit;
-  /** Period after which a budget begins anew. */
+  /** The period after which a budget resets. */
   readonly span: Span;
 }
 
 export interface AccountCounts {
-  /** Departments or activities that are made, and those that were here and get a budget. */
+  /** `added` counts new departments or activities; `changed` counts existing ones that get a budget. */
   readonly added: number;
   readonly changed: number;
   readonly unchanged: number;
-  /** People who join one of them. */
+  /** How many users join a department or activity. */
   readonly members: number;
-  /** Accounts without a limit, whose rest is not taken over. */
+  /** How many accounts have no limit, so that their balance is not imported. */
   readonly unlimited: number;
   readonly refused: readonly AccountRemark[];
-  /** Filled columns that are left aside. */
+  /** The columns that contain data but are not imported. */
   readonly ignored: string[];
-  /** Budgets: in the list, and here before and after. */
+  /** The budget totals: in the file, and in Quoin before and after the import. */
   readonly credit: CreditSums;
 }
 
@@ -60,25 +61,25 @@ export interface AccountPreview extends AccountCounts {
   readonly columns: AccountList["table"]["columns"];
 }
 
-/** Users asked for at once: others work in between. */
-const usersAtOnce = 500;
+/** Users read per batch before yielding to the event loop. */
+const userBatchSize = 500;
 
 export class AccountImporter {
   readonly #deps: AccountImporterDeps;
 
-  constructor(deps: AccountImporterDeps) {
-    this.#deps = deps;
+  constructor(context: AccountImporterDeps) {
+    this.#deps = context;
   }
 
-  /** Changes nothing. */
+  /** Shows what an import would do, without changing anything. */
   async preview(file: AsyncIterable<Uint8Array>, choices: AccountChoices): Promise<AccountPreview | Refusal> {
-    const read = await this.#read(file, choices);
-    return isRefusal(read)
-      ? read
+    const parsed = await this.#parseAndPlan(file, choices);
+    return isRefusal(parsed)
+      ? parsed
       : {
-          columns: read.list.table.columns,
-          ignored: ignoredColumns(read.list.table),
-          ...countsOf(read.plan),
+          columns: parsed.list.table.columns,
+          ignored: ignoredColumns(parsed.list.table),
+          ...countsOf(parsed.plan),
         };
   }
 
@@ -87,9 +88,9 @@ export class AccountImporter {
     by: Actor,
     choices: AccountChoices,
   ): Promise<(AccountCounts & { readonly id: string }) | Refusal> {
-    const read = await this.#read(file, choices);
-    if (isRefusal(read)) return read;
-    const { plan } = read;
+    const parsed = await this.#parseAndPlan(file, choices);
+    if (isRefusal(parsed)) return parsed;
+    const { plan } = parsed;
     const { accounting, clock, random, records } = this.#deps;
     const id = uuidv7(clock.now(), random);
     const steps = plan.units.filter(({ isNew, quota }) => isNew || quota !== undefined);
@@ -97,31 +98,32 @@ export class AccountImporter {
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
     await records.during(id, { added: [], changed, cards: [], units }, async () => {
-      await together(steps, async ({ row, kind, name, isNew, quota, title, comment, closed }) => {
+      await forEachConcurrently(steps, async ({ row, kind, name, isNew, quota, title, comment, closed }) => {
         const unit = { kind, name, ...defined({ title, comment }), ...(closed ? { closed } : {}) };
-        const made = isNew ? await accounting.execute({ name: "set-unit", by, unit }) : undefined;
-        const limited =
-          quota && !isRefusal(made)
+        const unitOutcome = isNew ? await accounting.execute({ name: "set-unit", by, unit }) : undefined;
+        const quotaOutcome =
+          quota && !isRefusal(unitOutcome)
             ? await accounting.execute({ name: "set-quota", by, quota: quota.after })
             : undefined;
-        if (isRefusal(made) || isRefusal(limited)) refused.push({ row, why: "not-now", what: name });
+        if (isRefusal(unitOutcome) || isRefusal(quotaOutcome))
+          refused.push({ row, why: "not-now", what: name });
       });
-      await together(plan.members, async ({ row, login, user, after }) => {
+      await forEachConcurrently(plan.members, async ({ row, login, user, after }) => {
         const joined = await accounting.execute({ name: "change-user", by, user, change: after });
         if (isRefusal(joined)) refused.push({ row, why: "not-now", what: login });
       });
     });
     return {
       id,
-      ignored: ignoredColumns(read.list.table),
+      ignored: ignoredColumns(parsed.list.table),
       ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }),
     };
   }
 
-  async #read(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
-    const rows = await readSheetApart(file, this.#deps.clock);
+  async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
+    const rows = await readSheetInWorker(file, this.#deps.clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-    const list = accountListOf(rows, this.#deps.currency, fields);
+    const list = parseAccountList(rows, this.#deps.currency, fields);
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))
@@ -134,23 +136,23 @@ export class AccountImporter {
       units: accounting.query({ name: "units", kind }),
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),
       everybody: list.accounts.some(({ groups, isForAll }) => isForAll || groups.length > 0)
-        ? await this.#everybody()
+        ? await this.#listOpenUsers()
         : [],
     });
     return { list, plan };
   }
 
-  async #everybody(): Promise<readonly User[]> {
+  async #listOpenUsers(): Promise<readonly User[]> {
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
       const users = this.#deps.accounting.query({
         name: "users-after",
-        limit: usersAtOnce,
+        limit: userBatchSize,
         ...defined({ after }),
       });
       found.push(...users.filter(({ closed }) => !closed));
       after = users.at(-1)?.id;
-      if (users.length < usersAtOnce) return found;
+      if (users.length < userBatchSize) return found;
       await this.#deps.clock.sleep(0);
     }
   }

@@ -1,8 +1,8 @@
-// Compares a list of shared accounts with the departments or activities that are here. Pure.
+// Plans the import of shared accounts by comparing them with the existing departments or activities. Pure.
 import type { Span } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
-import { plain } from "../../../domain/plain.ts";
 import type { Quota } from "../../../domain/quota.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
 import type { UnitView } from "../../../domain/unit.ts";
 import type { User } from "../../../domain/user.ts";
 import type { ProfileChange, UnitStep } from "./import-records.ts";
@@ -17,7 +17,7 @@ import type {
 
 export interface AccountStep extends UnitStep, Pick<SharedAccount, "row" | "title" | "comment" | "closed"> {}
 
-/** A person who joins. */
+/** A user who joins a department or activity. */
 export interface MemberStep extends ProfileChange {
   readonly row: number;
   readonly login: string;
@@ -31,7 +31,7 @@ export interface AccountPlan {
   readonly credit: CreditSums;
 }
 
-export interface AccountsHere {
+export interface ExistingAccounts {
   readonly kind: AccountUnit;
   readonly span: Span;
   readonly zone: string;
@@ -39,51 +39,54 @@ export interface AccountsHere {
   /** Quotas by the name of their owner. */
   readonly quotas: ReadonlyMap<string, Quota>;
   byLogin(login: string): User | undefined;
-  /** Empty where no account is open to groups. */
+  /** All users. Left empty unless some account is open to groups or to everyone. */
   readonly everybody: readonly User[];
 }
 
-/** Limit of the API, too. */
-const mostActivities = 50;
-/** People named in one remark. */
-const mostNamed = 5;
+/** The most activities per user; the API has the same limit. */
+const maxActivities = 50;
+/** The most logins listed in one remark. */
+const maxListedLogins = 5;
 
-export function planAccounts({ accounts, refused }: AccountList, here: AccountsHere): AccountPlan {
-  const known = new Map(here.units.map(({ unit }) => [plain(unit.name), unit]));
+export function planAccounts({ accounts, refused }: AccountList, existing: ExistingAccounts): AccountPlan {
+  const known = new Map(existing.units.map(({ unit }) => [foldForSearch(unit.name), unit]));
   const units = accounts.map((account): AccountStep => {
-    const unit = known.get(plain(account.name));
+    const unit = known.get(foldForSearch(account.name));
     const name = unit?.name ?? account.name;
     const { row, title, comment, closed } = account;
-    const quota = budgetOf(account, name, here);
+    const quota = budgetOf(account, name, existing);
     return {
       row,
-      kind: here.kind,
+      kind: existing.kind,
       name,
       closed,
       isNew: unit === undefined,
       ...defined({ title, comment, quota }),
     };
   });
-  const remarks = [...refused, ...keptBudgets(accounts, units, here)];
-  const members = joining(accounts, units, here, (remark) => remarks.push(remark));
+  const remarks = [...refused, ...keptBudgetRemarks(accounts, units, existing)];
+  const members = planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
   const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
-  const before = sum(units.map(({ name }) => here.quotas.get(name)?.limits.amount ?? 0));
-  const given = sum(units.map(({ quota }) => quota?.after.limits.amount ?? 0));
+  const before = sum(units.map(({ name }) => existing.quotas.get(name)?.limits.amount ?? 0));
+  const addedBudget = sum(units.map(({ quota }) => quota?.after.limits.amount ?? 0));
   const limited = accounts.filter((account) => account.limited);
   return {
     units,
     members,
     refused: remarks.toSorted((a, b) => a.row - b.row),
     unlimited: accounts.length - limited.length,
-    credit: { listed: sum(limited.map(({ credit }) => credit)), before, after: before + given },
+    credit: { listed: sum(limited.map(({ credit }) => credit)), before, after: before + addedBudget },
   };
 }
 
-/** The rest of an account is a budget once: one that is here stays, since people have printed for it. */
+/**
+ * Turns an account's balance into a budget, unless a budget already exists: users may have printed against
+ * that one.
+ */
 function budgetOf(
   { limited, credit }: SharedAccount,
   name: string,
-  { kind, span, zone, quotas }: AccountsHere,
+  { kind, span, zone, quotas }: ExistingAccounts,
 ): UnitStep["quota"] {
   const before = quotas.get(name);
   if (!limited || before?.limits.amount !== undefined) return undefined;
@@ -99,10 +102,10 @@ function budgetOf(
   return { after, ...defined({ before }) };
 }
 
-const keptBudgets = (
+const keptBudgetRemarks = (
   accounts: readonly SharedAccount[],
   units: readonly AccountStep[],
-  { quotas }: AccountsHere,
+  { quotas }: ExistingAccounts,
 ): AccountRemark[] =>
   accounts.flatMap(({ row, limited, credit }, i) => {
     const name = units[i]?.name ?? "";
@@ -112,14 +115,14 @@ const keptBudgets = (
       : [{ row, why: "kept-budget" as const, what: name }];
   });
 
-/** Everybody whom the list or their groups make a member, once, with all that they join. */
-function joining(
+/** Works out who joins which accounts, by login or by group, with one step per user. */
+function planMemberships(
   accounts: readonly SharedAccount[],
   units: readonly AccountStep[],
-  here: AccountsHere,
+  existing: ExistingAccounts,
   remark: (remark: AccountRemark) => void,
 ): MemberStep[] {
-  const peopleIn = groupsOf(here.everybody);
+  const peopleIn = indexUsersByGroup(existing.everybody);
   const found = new Map<
     User["id"],
     { readonly user: User; readonly row: number; readonly names: string[] }
@@ -127,30 +130,34 @@ function joining(
   for (const [i, { row, closed, logins, groups, isForAll }] of accounts.entries()) {
     const name = units[i]?.name;
     if (closed || name === undefined) continue;
-    const left: Partial<Record<AccountProblem, string[]>> = {};
-    const leave = (why: AccountProblem, login: string): void => void (left[why] ??= []).push(login);
-    const listed = logins.flatMap((login) => here.byLogin(login) ?? []);
-    for (const login of logins) if (!here.byLogin(login)) leave("unknown-people", login);
+    const skipped: Partial<Record<AccountProblem, string[]>> = {};
+    const skip = (problem: AccountProblem, login: string): void => void (skipped[problem] ??= []).push(login);
+    const listed = logins.flatMap((login) => existing.byLogin(login) ?? []);
+    for (const login of logins) if (!existing.byLogin(login)) skip("unknown-people", login);
     for (const user of [
       ...listed,
-      ...(isForAll ? here.everybody : groups.flatMap((group) => peopleIn.get(group) ?? [])),
+      ...(isForAll ? existing.everybody : groups.flatMap((group) => peopleIn.get(group) ?? [])),
     ]) {
       const step = found.get(user.id) ?? { user, row, names: [] };
-      const why = refusesMember(here.kind, [...ownOf(here.kind, user), ...step.names], name);
-      if (why === "member") continue;
-      if (why) leave(why, user.login);
+      const problem = findMembershipProblem(
+        existing.kind,
+        [...membershipsOf(existing.kind, user), ...step.names],
+        name,
+      );
+      if (problem === "member") continue;
+      if (problem) skip(problem, user.login);
       else found.set(user.id, { ...step, names: [...step.names, name] });
     }
-    for (const [why, who] of Object.entries(left))
-      remark({ row, why: why as AccountProblem, what: namesOf(who) });
+    for (const [problem, skippedLogins] of Object.entries(skipped))
+      remark({ row, why: problem as AccountProblem, what: formatLogins(skippedLogins) });
   }
-  return [...found.values()].map((step) => memberStep(here.kind, step));
+  return [...found.values()].map((step) => memberStep(existing.kind, step));
 }
 
-function groupsOf(people: readonly User[]): ReadonlyMap<string, readonly User[]> {
+function indexUsersByGroup(people: readonly User[]): ReadonlyMap<string, readonly User[]> {
   const found = new Map<string, User[]>();
   for (const user of people)
-    for (const group of new Set(user.groups?.map(plain))) {
+    for (const group of new Set(user.groups?.map(foldForSearch))) {
       const members = found.get(group);
       if (members) members.push(user);
       else found.set(group, [user]);
@@ -158,18 +165,21 @@ function groupsOf(people: readonly User[]): ReadonlyMap<string, readonly User[]>
   return found;
 }
 
-const ownOf = (kind: AccountUnit, { department, activities = [] }: User): readonly string[] =>
+const membershipsOf = (kind: AccountUnit, { department, activities = [] }: User): readonly string[] =>
   kind === "activity" ? activities : department === undefined ? [] : [department];
 
-/** `own`: departments or activities that the person has, or is about to join. */
-function refusesMember(
+/**
+ * Returns why a user cannot be added to `name`, if there is a reason. `own` are the departments or activities
+ * they have or are about to join.
+ */
+function findMembershipProblem(
   kind: AccountUnit,
   own: readonly string[],
   name: string,
 ): "member" | "other-department" | "too-many" | undefined {
   if (own.includes(name)) return "member";
   if (kind === "department") return own.length > 0 ? "other-department" : undefined;
-  return own.length >= mostActivities ? "too-many" : undefined;
+  return own.length >= maxActivities ? "too-many" : undefined;
 }
 
 function memberStep(
@@ -184,5 +194,5 @@ function memberStep(
   return { user: id, row, login, ...change };
 }
 
-const namesOf = (who: readonly string[]): string =>
-  `${who.slice(0, mostNamed).join(", ")}${who.length > mostNamed ? "…" : ""}`;
+const formatLogins = (logins: readonly string[]): string =>
+  `${logins.slice(0, maxListedLogins).join(", ")}${logins.length > maxListedLogins ? "…" : ""}`;

@@ -1,9 +1,16 @@
-// Finds out what each column of a list holds: by its head in French or English, or as a person has said. Pure.
-import { amountHead, listedAmount, plainHead } from "../../../runtime/sheets/cells.ts";
-import { isPapercutRow, papercutOrder } from "./papercut-users.ts";
-import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { searchedRows, type Table, type TableColumn, tableOf } from "../../../runtime/sheets/table.ts";
+// Maps each column of a user list to a field, from its French or English header or from the operator's
+// choice. Pure.
+
 import { freeTextFields, mapFields, personFieldNames, personFields } from "../../../domain/person-fields.ts";
+import { normalizeAmountHeader, normalizeHeader, parseAmountCell } from "../../../runtime/sheets/cells.ts";
+import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
+import {
+  buildImportTable,
+  type ImportTable,
+  maxHeaderSearchRows,
+  type TableColumn,
+} from "../../../runtime/sheets/table.ts";
+import { detectPapercutColumns, isPapercutRow } from "./papercut-users.ts";
 
 /** Fields that a column can hold. */
 export const importFields = [
@@ -29,11 +36,11 @@ export const importFields = [
 ] as const;
 export type ImportField = (typeof importFields)[number];
 
-export type Column = TableColumn<ImportField>;
-export type ImportedList = Table<ImportField>;
+export type ImportColumn = TableColumn<ImportField>;
+export type ImportedList = ImportTable<ImportField>;
 
-/** Known heads of each field, in small letters without accents, spaces and signs. */
-const heads: Readonly<Record<ImportField, readonly string[]>> = {
+/** The recognised headers of each field, normalised to lower case without accents, spaces or punctuation. */
+const headersByField: Readonly<Record<ImportField, readonly string[]>> = {
   login:
     "login identifiant utilisateur nomutilisateur nomdutilisateur username user userid uid compte samaccountname logon identifiantreseau".split(
       " ",
@@ -65,21 +72,21 @@ type Fields = readonly (ImportField | undefined)[];
 
 export interface ListChoices {
   readonly currency: string;
-  /** Fields that a person chose for the columns, from the first. They hold also where the list has no heads. */
+  /** The operator's choice of field for each column, in order. It also applies to a list without headers. */
   readonly fields?: Fields | undefined;
-  /** Product that the list comes from. */
+  /** The product that exported the list. */
   readonly from?: string;
 }
 
-export function listOf(
+export function parseUserList(
   rows: readonly SheetRow[],
   { currency, fields: chosen, from }: ListChoices,
 ): ImportedList {
   const fieldOf = (head: string): ImportField | undefined => {
-    const name = amountHead(head, currency);
-    return importFields.find((field) => heads[field].includes(name));
+    const name = normalizeAmountHeader(head, currency);
+    return importFields.find((field) => headersByField[field].includes(name));
   };
-  const isHead = (row: SheetRow): boolean => {
+  const isHeaderRow = (row: SheetRow): boolean => {
     const known = row.cells.map(fieldOf).filter((field) => field !== undefined);
     return (
       (known.includes("login") || known.length >= 2) &&
@@ -87,46 +94,49 @@ export function listOf(
       !row.cells.some((cell) => mailAddress.test(cell))
     );
   };
-  const headAt = rows.slice(0, searchedRows).findIndex(isHead);
+  const headAt = rows.slice(0, maxHeaderSearchRows).findIndex(isHeaderRow);
   const head = rows[headAt]?.cells;
-  const order = head ? undefined : papercutOrder(rows, from === "papercut");
+  const order = head ? undefined : detectPapercutColumns(rows, from === "papercut");
   const fields =
-    chosen ?? (head ? withWholeName(withLogin(head, head.map(fieldOf))) : (order ?? guess(rows)));
+    chosen ?? (head ? withWholeName(withLogin(head, head.map(fieldOf))) : (order ?? guessFields(rows)));
   const isSuspect = (name: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
-    (name === "" || /solde|balance|credit|montant|amount/.test(plainHead(name))) &&
-    cells.some((cell) => listedAmount(cell, currency) !== undefined);
-  return tableOf(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
+    (name === "" || /solde|balance|credit|montant|amount/.test(normalizeHeader(name))) &&
+    cells.some((cell) => parseAmountCell(cell, currency) !== undefined);
+  return buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
 }
 
 const mailAddress = /^[^\s@]+@[^\s@]+$/;
 
-/** A list with "Nom affiché" calls the login "Nom", as Gespage does. */
+/** If a list has a "Nom affiché" column, its "Nom" column is the login, as in Gespage's exports. */
 const withLogin = (head: readonly string[], fields: Fields): Fields =>
-  fields.includes("login") || !head.some((cell) => plainHead(cell) === "nomaffiche")
+  fields.includes("login") || !head.some((cell) => normalizeHeader(cell) === "nomaffiche")
     ? fields
-    : fields.map((field, i) => (plainHead(head[i] ?? "") === "nom" ? "login" : field));
+    : fields.map((field, i) => (normalizeHeader(head[i] ?? "") === "nom" ? "login" : field));
 
-/** "Nom" alone is the whole name. */
+/** Without a first-name column, "Nom" is the full name. */
 const withWholeName = (fields: Fields): Fields =>
   fields.includes("firstName") ? fields : fields.map((field) => (field === "lastName" ? "name" : field));
 
-/** Guesses the columns of a list without heads: logins in the first, the others by their cells. Credit is never guessed. */
-function guess(rows: readonly SheetRow[]): Fields {
-  const all = (i: number, form: RegExp): boolean =>
+/**
+ * Guesses the fields of a list without headers: the first column is the login, and the rest go by their
+ * content. Credit is never guessed.
+ */
+function guessFields(rows: readonly SheetRow[]): Fields {
+  const allMatch = (i: number, form: RegExp): boolean =>
     rows.every(({ cells }) => !cells[i] || form.test(cells[i])) && rows.some(({ cells }) => cells[i]);
   const width = Math.min(
-    Math.max(...rows.slice(0, searchedRows).map(({ cells }) => cells.length)),
+    Math.max(...rows.slice(0, maxHeaderSearchRows).map(({ cells }) => cells.length)),
     importFields.length,
   );
   const found = Array.from({ length: width }, (_, i): ImportField | undefined => {
     if (i === 0) return "login";
-    if (all(i, mailAddress)) return "email";
-    if (all(i, /^[yn]$/i)) return "limited";
-    return all(i, /^(?=.*\d)[0-9a-f]{6,32}$/i) ? "card" : undefined;
+    if (allMatch(i, mailAddress)) return "email";
+    if (allMatch(i, /^[yn]$/i)) return "limited";
+    return allMatch(i, /^(?=.*\d)[0-9a-f]{6,32}$/i) ? "card" : undefined;
   });
-  const behind = found.indexOf("card") + 1;
-  if (behind > 0 && all(behind, /^\d{4,8}$/)) found[behind] = "pin";
-  const name = found.findIndex((field, i) => field === undefined && all(i, /^\D*\p{L}{2}/u));
+  const afterCard = found.indexOf("card") + 1;
+  if (afterCard > 0 && allMatch(afterCard, /^\d{4,8}$/)) found[afterCard] = "pin";
+  const name = found.findIndex((field, i) => field === undefined && allMatch(i, /^\D*\p{L}{2}/u));
   return found.map((field, i) => (i === name ? "name" : field));
 }

@@ -1,40 +1,43 @@
-// Keeps what the last imports changed, in one file for each of them, so that they can be undone.
+// Records what each recent import changed, one file per import, so that it can be undone.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
+import { isPersonField, type PersonFieldName } from "../../../domain/person-fields.ts";
 import type { Quota } from "../../../domain/quota.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
 import type { PrintCode, User } from "../../../domain/user.ts";
-import { isPersonField, type PersonFieldName } from "../../../domain/person-fields.ts";
 import { replaceFile } from "../../../runtime/files.ts";
-import type { GivenCredit } from "./opening-credit.ts";
 import { importFields } from "./columns.ts";
+import type { ImportedCredit } from "./opening-credit.ts";
 
-/** Steps of one import, written before the first of them, so that it can be undone wherever it broke off. */
+/**
+ * The steps of one import. They are written before the first step runs, so that even an interrupted import
+ * can be undone.
+ */
 export interface ImportRecord {
   readonly added: readonly UserId[];
   readonly changed: readonly ProfileChange[];
   readonly cards: readonly { readonly user: UserId; readonly index: string }[];
-  /** Absent in imports recorded by older versions. `before`: absent where they had none. */
+  /** The print codes that were changed. Absent in imports recorded by older versions. */
   readonly codes?: readonly CodeChange[];
-  /** People who were here, and had no PIN. Absent in imports recorded by older versions. */
+  /** Existing users who got their first PIN. Absent in imports recorded by older versions. */
   readonly pins?: readonly UserId[];
-  /** Absent in imports recorded by older versions. */
-  readonly credits?: readonly GivenCredit[];
+  /** The opening balances that were booked. Absent in imports recorded by older versions. */
+  readonly credits?: readonly ImportedCredit[];
   /** Departments or activities of an import of shared accounts. */
   readonly units?: readonly UnitStep[];
-  /** A new school year came with it. */
+  /** Set if the import also started a new school year. */
   readonly year?: YearRecord;
-  /** Absent: it broke off, or is under way. */
+  /** Set once the import has finished; absent if it is running or was interrupted. */
   readonly ended?: true;
 }
 
 export interface YearRecord {
   readonly leaveAt: number;
-  /** `endsAt`: end that they had before. */
+  /** The users who leave. `endsAt` is the end date each had before. */
   readonly leavers: readonly { readonly user: UserId; readonly endsAt?: number }[];
-  readonly grants: readonly (GivenCredit & { readonly next: string })[];
+  readonly grants: readonly (ImportedCredit & { readonly next: string })[];
   readonly quota?: { readonly before?: Quota; readonly after: Quota };
 }
 
@@ -50,25 +53,25 @@ export interface CodeChange {
   readonly after: PrintCode;
 }
 
-/** One department or activity that an import made or gave a budget. */
+/** A department or activity that an import created or gave a budget. */
 export interface UnitStep {
   readonly kind: UnitKind;
   readonly name: string;
   readonly isNew: boolean;
-  /** Absent: its budget stays as it was. `before`: absent where it had none. */
+  /** The budget change, if any. `before` is absent if there was no quota. */
   readonly quota?: { readonly before?: Quota; readonly after: Quota };
 }
 
-/** One of the last imports, newest first. */
+/** A summary of a recent import. */
 export interface PastImport {
   readonly id: string;
-  /** ms since 1970. */
+  /** When the import ran, in ms since 1970. */
   readonly at: number;
   readonly added: number;
   readonly changed: number;
-  /** Departments or activities. Absent: a list of people. */
+  /** How many departments or activities were imported. Absent for an import of users. */
   readonly units?: number;
-  /** Broke off before its end. */
+  /** True if the import was interrupted. */
   readonly partial: boolean;
 }
 
@@ -81,10 +84,13 @@ export const profileKeys = importFields.filter(
   (field): field is ProfileKey => isPersonField(field) || otherKeys.some((key) => key === field),
 );
 
-/** Number of imports that can be undone: they name users, so they are kept no longer than a mistake takes to be noticed. */
-const keptImports = 5;
+/**
+ * How many imports can be undone. The records contain personal data, so only enough are kept to notice a
+ * mistake.
+ */
+const maxUndoableImports = 5;
 
-/** The files of the last imports, and which imports are under way. */
+/** Stores the records of recent imports and tracks which imports are running. */
 export class ImportRecords {
   readonly #directory: string;
   readonly #underWay = new Set<string>();
@@ -93,20 +99,23 @@ export class ImportRecords {
     this.#directory = directory;
   }
 
-  /** Writes the record before `act`, and that it ended after it. Nothing undoes it in between. */
-  async during<T>(id: string, record: ImportRecord, act: () => Promise<T>): Promise<T> {
+  /**
+   * Saves the record, runs `action`, then marks the record as ended. The import cannot be undone while it
+   * runs.
+   */
+  async during<T>(id: string, record: ImportRecord, action: () => Promise<T>): Promise<T> {
     await this.#write(id, record);
     this.#underWay.add(id);
     try {
-      const done = await act();
+      const result = await action();
       await this.#write(id, { ...record, ended: true });
-      return done;
+      return result;
     } finally {
       this.#underWay.delete(id);
     }
   }
 
-  /** undefined: there is none, or it is under way. */
+  /** Reads an import's record. Returns undefined if there is none or the import is still running. */
   async read(id: string): Promise<ImportRecord | undefined> {
     if (this.#underWay.has(id)) return undefined;
     try {
@@ -116,10 +125,10 @@ export class ImportRecords {
     }
   }
 
-  /** Writes more about an import that has ended. */
-  async extend(id: string, more: Partial<ImportRecord>): Promise<void> {
+  /** Adds fields to the record of a finished import. */
+  async extend(id: string, fields: Partial<ImportRecord>): Promise<void> {
     const record = await this.read(id);
-    if (record) await this.#write(id, { ...record, ...more });
+    if (record) await this.#write(id, { ...record, ...fields });
   }
 
   delete = (id: string): Promise<void> => rm(this.#file(id), { force: true });
@@ -158,12 +167,12 @@ export class ImportRecords {
   async #write(id: string, record: ImportRecord): Promise<void> {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     await replaceFile(this.#file(id), JSON.stringify(record));
-    for (const name of (await this.#files()).slice(0, -keptImports))
+    for (const name of (await this.#files()).slice(0, -maxUndoableImports))
       for (const each of [name, name.replace(/json$/, "pins")])
         await rm(join(this.#directory, each), { force: true });
   }
 
-  /** Their names begin with the time. */
+  /** Lists the record files, oldest first: their names start with a timestamp. */
   async #files(): Promise<readonly string[]> {
     const names = await readdir(this.#directory).catch(() => []);
     return names.filter((name) => name.endsWith(".json")).toSorted();

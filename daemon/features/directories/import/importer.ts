@@ -1,11 +1,9 @@
-// Adds and changes users by a list, many at a time, and keeps what is needed to undo all of it.
+// Adds and updates users in bulk from a spreadsheet, and records what is needed to undo the import.
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isOpenPayment } from "../../../domain/open-money.ts";
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { User } from "../../../domain/user.ts";
 import {
   emptyValue,
   fieldsOfKind,
@@ -13,11 +11,16 @@ import {
   personFieldNames,
   pickFields,
 } from "../../../domain/person-fields.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
-import type { ListPins } from "../list-pins.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import { type Column, type ImportField, listOf } from "./columns.ts";
+import { readSheetInWorker } from "../../../runtime/sheets/sheet-reader.ts";
+import { ignoredColumns } from "../../../runtime/sheets/table.ts";
+import type { ImportedPins } from "../imported-pins.ts";
+import { type ImportColumn, type ImportField, parseUserList } from "./columns.ts";
+import { forEachConcurrently } from "./concurrency.ts";
 import {
   type CodeChange,
   type ImportRecord,
@@ -27,7 +30,7 @@ import {
   type ProfilePart,
   profileKeys,
 } from "./import-records.ts";
-import { joinGroup } from "./join-group.ts";
+import { addGroupToPlan } from "./join-group.ts";
 import {
   type CreditSource,
   type CreditSums,
@@ -35,27 +38,24 @@ import {
   OpeningCredits,
 } from "./opening-credit.ts";
 import { type ImportPlan, type KnownPeople, type PersonRow, planImport, type RefusedRow } from "./plan.ts";
-import { readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
-import { ignoredColumns } from "../../../runtime/sheets/table.ts";
-import { together } from "./together.ts";
-import { takeBackUnit } from "./unit-steps.ts";
+import { undoUnitStep } from "./unit-steps.ts";
 
 interface ImporterDeps extends OpeningCreditDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes">;
   readonly clock: Clock;
   readonly random: Random;
-  readonly pins: Pick<ListPins, "add" | "takeBack">;
+  readonly pins: Pick<ImportedPins, "add" | "takeBack">;
   readonly records: ImportRecords;
   readonly currency: string;
 }
 
-export interface Preview {
-  readonly columns: readonly Column[];
-  /** Filled columns that are left aside. */
+export interface ImportPreview {
+  readonly columns: readonly ImportColumn[];
+  /** The columns that contain data but are not imported. */
   readonly ignored: readonly string[];
   readonly plan: ImportPlan;
-  /** Absent: the list brings no credit. */
+  /** The credit totals. Absent if the list has no credit. */
   readonly credit?: CreditSums;
 }
 
@@ -66,32 +66,32 @@ export interface ImportResult {
   readonly unchanged: number;
   readonly refused: readonly RefusedRow[];
   readonly ignored: readonly string[];
-  /** PINs that are set in the background. */
+  /** How many PINs are being set in the background. */
   readonly pins: number;
   readonly credit?: CreditSums;
 }
 
 /** Choices of the operator who imports a list. */
 export interface ImportChoices extends CreditSource {
-  /** Everybody in the list joins this group, where the list names none. */
+  /** A group that users are added to if their row names none. */
   readonly group?: string;
   readonly fields?: readonly (ImportField | undefined)[] | undefined;
 }
 
-export interface TakenBack {
+export interface ImportUndoResult {
   readonly undone: number;
   readonly kept: number;
 }
 
 interface UndoOptions {
-  /** Only what concerns this person; the rest can still be taken back. */
+  /** Undo only this user's changes. The rest of the import can still be undone later. */
   readonly only?: UserId | undefined;
-  /** People of whom something else was taken back, or was not. */
+  /** Users for whom the caller has already undone something (`undone`) or had to leave it (`kept`). */
   readonly undone?: Set<string>;
   readonly kept?: Set<string>;
 }
 
-/** A person of the list, and everything that is to happen to them. */
+/** A user in the list, with all changes planned for them. */
 interface PersonStep {
   readonly row: PersonRow;
   readonly user: UserId;
@@ -102,31 +102,31 @@ interface PersonStep {
   readonly pin?: string;
 }
 
-const lists: ReadonlySet<string> = new Set([...fieldsOfKind("units"), "logins"]);
+const listFields: ReadonlySet<string> = new Set([...fieldsOfKind("units"), "logins"]);
 
 export class PeopleImporter {
   readonly #deps: ImporterDeps;
   readonly #credits: OpeningCredits;
 
-  constructor(deps: ImporterDeps) {
-    this.#deps = deps;
-    this.#credits = new OpeningCredits(deps);
+  constructor(context: ImporterDeps) {
+    this.#deps = context;
+    this.#credits = new OpeningCredits(context);
   }
 
-  /** Changes nothing. `fields`: what a person said of each column. */
+  /** Shows what an import would do, without changing anything. `fields` is the operator's column mapping. */
   async preview(
     file: AsyncIterable<Uint8Array>,
     { fields, from, group = "" }: Omit<ImportChoices, "reason">,
-  ): Promise<Preview | Refusal> {
-    const rows = await readSheetApart(file, this.#deps.clock);
+  ): Promise<ImportPreview | Refusal> {
+    const rows = await readSheetInWorker(file, this.#deps.clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
     const { currency } = this.#deps;
-    const list = listOf(rows, { fields, from, currency });
+    const list = parseUserList(rows, { fields, from, currency });
     if (!list.columns.some(({ field }) => field === "login"))
       return refuse("bad-input", { field: "file", detail: "list-no-login" });
     const people = this.#people();
-    const read = planImport(list, people, currency);
-    const plan = group === "" ? read : joinGroup(read, group, people.byLogin);
+    const listPlan = planImport(list, people, currency);
+    const plan = group === "" ? listPlan : addGroupToPlan(listPlan, group, people.byLogin);
     if (plan.credited.length > 0) await this.#deps.caughtUp();
     const credit = plan.credited.length === 0 ? {} : { credit: this.#credits.sums(plan.credited, from) };
     return { columns: list.columns, ignored: ignoredColumns(list), plan, ...credit };
@@ -137,12 +137,12 @@ export class PeopleImporter {
     by: Actor,
     choices: ImportChoices,
   ): Promise<ImportResult | Refusal> {
-    const read = await this.preview(file, choices);
-    if (isRefusal(read)) return read;
-    const { plan } = read;
+    const preview = await this.preview(file, choices);
+    if (isRefusal(preview)) return preview;
+    const { plan } = preview;
     const steps = [
-      ...plan.added.map((row) => this.#adding(row)),
-      ...plan.changed.map(({ user, to }) => this.#changing(user, to)),
+      ...plan.added.map((row) => this.#planAddition(row)),
+      ...plan.changed.map(({ user, to }) => this.#planChange(user, to)),
     ];
     const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
     const credits = this.#creditsOf(plan, steps, choices.from);
@@ -151,22 +151,22 @@ export class PeopleImporter {
       const refused = [...plan.refused];
       let added = 0;
       let pins = 0;
-      await together(steps, async (step) => {
+      await forEachConcurrently(steps, async (step) => {
         const isDone = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
         if (!isDone) return void refused.push({ row: step.row.row, why: "not-now", what: step.row.login });
         if (step.isNew) added++;
-        refused.push(...(await this.#give(step, by)));
+        refused.push(...(await this.#assignCardsAndCode(step, by)));
         if (!step.pin) return;
         pins++;
         this.#deps.pins.add(step.user, step.pin, step.isNew ? undefined : id);
       });
-      await together(credits, async ({ due, row }) => {
+      await forEachConcurrently(credits, async ({ due, row }) => {
         const isGiven = await this.#credits.give(due, by, choices.reason);
         if (!isGiven) refused.push({ row: row.row, why: "credit-refused", what: row.login });
       });
       const { unchanged } = plan;
       const after = this.#credits.sums(plan.credited, choices.from).before;
-      const credit = read.credit ? { credit: { ...read.credit, after } } : {};
+      const credit = preview.credit ? { credit: { ...preview.credit, after } } : {};
       return {
         ...credit,
         id,
@@ -174,7 +174,7 @@ export class PeopleImporter {
         pins,
         changed: plan.changed.length,
         unchanged,
-        ignored: read.ignored,
+        ignored: preview.ignored,
         refused: refused.toSorted((a, b) => a.row - b.row),
       };
     });
@@ -182,51 +182,57 @@ export class PeopleImporter {
 
   past = (): Promise<readonly PastImport[]> => this.#deps.records.past();
 
-  /** Answers how many people stay as they are, because they printed, have credit or were changed since. */
+  /**
+   * Undoes an import. Users who have since printed, got credit or been edited are left unchanged and counted
+   * as `kept`.
+   */
   async undo(
     id: string,
     by: Actor,
-    { only, undone = new Set(), kept = new Set() }: UndoOptions = {},
-  ): Promise<TakenBack | Refusal> {
+    { only, undone = new Set(), kept: retained = new Set() }: UndoOptions = {},
+  ): Promise<ImportUndoResult | Refusal> {
     const whole = await this.#deps.records.read(id);
     if (!whole) return refuse("no-such-thing", { kind: "import", name: id });
-    const record = only === undefined ? whole : recordOfPeople(whole, (user) => user === only);
+    const record = only === undefined ? whole : filterRecordByUser(whole, (user) => user === only);
     const { accounting, caughtUp } = this.#deps;
     if (record.credits?.length) await caughtUp();
     const count = (user: string, isUndone: boolean | undefined): void => {
-      if (isUndone !== undefined) (isUndone ? undone : kept).add(user);
+      if (isUndone !== undefined) (isUndone ? undone : retained).add(user);
     };
-    await together(record.credits ?? [], async (given) =>
-      count(given.user, await this.#credits.takeBack(given, by, "import undone")),
+    await forEachConcurrently(record.credits ?? [], async (credit) =>
+      count(credit.user, await this.#credits.takeBack(credit, by, "import undone")),
     );
-    await together(
+    await forEachConcurrently(
       record.cards,
       async ({ user, index }) => void (await accounting.execute({ name: "remove-card", by, user, index })),
     );
-    await together(record.codes ?? [], async (change) =>
+    await forEachConcurrently(record.codes ?? [], async (change) =>
       count(change.user, await this.#restoreCode(change, by)),
     );
     if (only === undefined)
       for (const [user, isTaken] of await this.#deps.pins.takeBack(id, by)) count(user, isTaken);
-    await together(record.changed, async (change) => count(change.user, await this.#restore(change, by)));
-    await together(record.added, async (user) => count(user, await this.#remove(user, by)));
-    await together(record.units ?? [], async (step) =>
-      count(`${step.kind} ${step.name}`, await takeBackUnit(accounting, step, by)),
+    await forEachConcurrently(record.changed, async (change) =>
+      count(change.user, await this.#restore(change, by)),
+    );
+    await forEachConcurrently(record.added, async (user) => count(user, await this.#remove(user, by)));
+    await forEachConcurrently(record.units ?? [], async (step) =>
+      count(`${step.kind} ${step.name}`, await undoUnitStep(accounting, step, by)),
     );
     if (only === undefined) await this.#deps.records.delete(id);
     else
       await this.#deps.records.extend(
         id,
-        recordOfPeople(whole, (user) => user !== only),
+        filterRecordByUser(whole, (user) => user !== only),
       );
-    return { undone: [...undone].filter((user) => !kept.has(user)).length, kept: kept.size };
+    return { undone: [...undone].filter((user) => !retained.has(user)).length, kept: retained.size };
   }
 
   #people(): KnownPeople {
     const { accounting, secrets } = this.#deps;
     return {
       byLogin: (login) => accounting.query({ name: "user-by-login", login }),
-      byCard: (number) => accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
+      byCard: (number) =>
+        accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) })?.id,
       byCode: (code) => accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) })?.id,
     };
   }
@@ -241,12 +247,12 @@ export class PeopleImporter {
     });
   }
 
-  #adding(row: PersonRow): PersonStep {
+  #planAddition(row: PersonRow): PersonStep {
     const user = uuidv7(this.#deps.clock.now(), this.#deps.random) as UserId;
-    return { row, user, isNew: true, ...defined({ pin: row.pin }), ...this.#keysOf(row) };
+    return { row, user, isNew: true, ...defined({ pin: row.pin }), ...this.#planCardsAndCode(row) };
   }
 
-  #changing(before: User, row: PersonRow): PersonStep {
+  #planChange(before: User, row: PersonRow): PersonStep {
     const after = Object.fromEntries(
       profileKeys.flatMap((key) =>
         row[key] === undefined || String(row[key]) === String(before[key]) ? [] : [[key, row[key]]],
@@ -257,30 +263,33 @@ export class PeopleImporter {
         ? {}
         : { profile: { user: before.id, before: partOf(before, after), after } };
     const pin = row.pin === undefined || before.pin !== undefined ? {} : { pin: row.pin };
-    return { row, user: before.id, isNew: false, ...profile, ...pin, ...this.#keysOf(row, before) };
+    return { row, user: before.id, isNew: false, ...profile, ...pin, ...this.#planCardsAndCode(row, before) };
   }
 
-  /** Cards that are not theirs yet, and the code where it is another. */
-  #keysOf({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
+  /** Works out a row's new cards, and its code if that differs from the user's current one. */
+  #planCardsAndCode({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
     const { accounting, secrets } = this.#deps;
     const has = (index: string): boolean => owner?.cards.includes(index) ?? false;
-    const given = cards
+    const newCards = cards
       .filter((number) => !secrets.cardIndexes(number).some(has))
       .map((number) => ({ number, index: secrets.cardIndex(number) }));
     if (code === undefined || (owner?.code !== undefined && secrets.codeIndexes(code).includes(owner.code)))
-      return { cards: given };
+      return { cards: newCards };
     const before = owner && accounting.query({ name: "code", user: owner.id });
     const after = { index: secrets.codeIndex(code), digits: code.length };
     return {
-      cards: given,
+      cards: newCards,
       code: { user: owner?.id ?? ("" as UserId), after, ...(before ? { before } : {}) },
     };
   }
 
-  /** Adds the user of a row. false: they were added in another way since the list was read. */
+  /**
+   * Adds a row's user. Returns false if refused, as when the user was added some other way after the list was
+   * read.
+   */
   async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
     const { login, name, limited = true } = row;
-    const made = await this.#deps.accounting.execute({
+    const outcome = await this.#deps.accounting.execute({
       name: "add-user",
       by,
       user,
@@ -289,13 +298,13 @@ export class PeopleImporter {
       displayName: name ?? login,
       ...pickFields(row, personFieldNames),
     });
-    if (isRefusal(made)) return false;
+    if (isRefusal(outcome)) return false;
     const { logins, release } = row;
     const change = {
       ...(logins ? { logins } : {}),
       ...(release && release !== "default" ? { release } : {}),
     };
-    // A further login that another user has stays theirs.
+    // A refusal is ignored: an alias that belongs to another user stays with them.
     if (Object.keys(change).length > 0)
       await this.#deps.accounting.execute({ name: "change-user", by, user, change });
     return true;
@@ -308,29 +317,32 @@ export class PeopleImporter {
     return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user, change }));
   }
 
-  /** Cards and the code. */
-  async #give(
+  /** Assigns a row's cards and code, and returns the refusals. */
+  async #assignCardsAndCode(
     { user, row: { row, code: typed = "" }, cards, code }: PersonStep,
     by: Actor,
   ): Promise<RefusedRow[]> {
     const { accounting } = this.#deps;
     const refused: RefusedRow[] = [];
     for (const { number, index } of cards) {
-      const given = await accounting.execute({
+      const outcome = await accounting.execute({
         name: "add-card",
         by,
         user,
         index,
         ends: number.slice(-2).toUpperCase(),
       });
-      if (isRefusal(given)) refused.push({ row, why: "card-taken", what: number });
+      if (isRefusal(outcome)) refused.push({ row, why: "card-taken", what: number });
     }
     if (code && isRefusal(await accounting.execute({ name: "set-code", by, user, ...code.after })))
       refused.push({ row, why: "code-refused", what: typed });
     return refused;
   }
 
-  /** undefined: the import never came to it. */
+  /**
+   * Restores a user's code. Returns false if it was changed since, and undefined if the import never changed
+   * it.
+   */
   async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
     const user = this.#deps.accounting.query({ name: "user", id });
     const isNow = (part: ProfilePart): boolean =>
@@ -338,14 +350,17 @@ export class PeopleImporter {
     if (isNow(before)) return undefined;
     if (!isNow(after)) return false;
     const none = (key: string): string | boolean | readonly string[] =>
-      isPersonField(key) ? emptyValue(key) : lists.has(key) ? [] : "";
+      isPersonField(key) ? emptyValue(key) : listFields.has(key) ? [] : "";
     const change = Object.fromEntries(
       (Object.keys(after) as (keyof ProfilePart)[]).map((key) => [key, before[key] ?? none(key)]),
     );
     return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user: id, change }));
   }
 
-  /** undefined: the import never came to it. */
+  /**
+   * Restores a user's code. Returns false if it was changed since, and undefined if the import never changed
+   * it.
+   */
   async #restoreCode({ user, before, after }: CodeChange, by: Actor): Promise<boolean | undefined> {
     const { accounting } = this.#deps;
     const now = accounting.query({ name: "code", user })?.index;
@@ -386,26 +401,31 @@ const recordOf = (steps: readonly PersonStep[]): ImportRecord => ({
   pins: steps.flatMap(({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),
 });
 
-/** Record of some of the people. Departments and activities stay with all of them. */
-function recordOfPeople(record: ImportRecord, isMeant: (user: UserId) => boolean): ImportRecord {
-  const theirs = <T extends { readonly user: UserId }>(all: readonly T[] = []): readonly T[] =>
-    all.filter(({ user }) => isMeant(user));
+/**
+ * Filters a record to some of its users. Departments and activities are dropped, since they belong to no
+ * single user.
+ */
+function filterRecordByUser(record: ImportRecord, isSelected: (user: UserId) => boolean): ImportRecord {
+  const filterSelected = <T extends { readonly user: UserId }>(all: readonly T[] = []): readonly T[] =>
+    all.filter(({ user }) => isSelected(user));
   const { added, changed, cards, codes, pins = [], credits, year, units: _units, ...rest } = record;
   return {
     ...rest,
-    added: added.filter(isMeant),
-    changed: theirs(changed),
-    cards: theirs(cards),
-    codes: theirs(codes),
-    pins: pins.filter(isMeant),
-    credits: theirs(credits),
-    ...(year ? { year: { ...year, leavers: theirs(year.leavers), grants: theirs(year.grants) } } : {}),
+    added: added.filter(isSelected),
+    changed: filterSelected(changed),
+    cards: filterSelected(cards),
+    codes: filterSelected(codes),
+    pins: pins.filter(isSelected),
+    credits: filterSelected(credits),
+    ...(year
+      ? { year: { ...year, leavers: filterSelected(year.leavers), grants: filterSelected(year.grants) } }
+      : {}),
   };
 }
 
 const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>
   Object.fromEntries(
     profileKeys.flatMap((key) =>
-      key in keys ? [[key, user[key] ?? (lists.has(key) ? [] : undefined)]] : [],
+      key in keys ? [[key, user[key] ?? (listFields.has(key) ? [] : undefined)]] : [],
     ),
   );

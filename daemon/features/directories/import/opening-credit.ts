@@ -1,4 +1,5 @@
-// Credit that people had in another product: one correction for each of them and each source, however often its list is imported.
+// Books the balances that users had in another product. Each user gets one adjustment per source product,
+// however often its list is imported.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
@@ -10,63 +11,63 @@ export interface OpeningCreditDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   /** Says whether the ledger holds a row of this command. */
   readonly isBooked: (id: CommandId) => boolean;
-  /** Resolves when the ledger holds what was done before. */
+  /** Resolves once the ledger has caught up with all earlier commands. */
   readonly caughtUp: () => Promise<void>;
 }
 
-/** Sums of the people in a list, in ten-thousandths of the currency unit. */
+/** The total credit of the users in a list, in ten-thousandths of the currency unit. */
 export interface CreditSums {
-  /** Sum that the list names. */
+  /** The total according to the list. `before` and `after` are the balances in Quoin around the import. */
   readonly listed: number;
   readonly before: number;
   readonly after: number;
 }
 
 export interface CreditSource {
-  /** Product that the list comes from. */
+  /** The product that exported the list. */
   readonly from: string;
-  /** Reason on people's statements. */
+  /** The reason shown on the users' account statements. */
   readonly reason: string;
 }
 
-/** Credit of one person, as the record of an import keeps it. */
-export interface GivenCredit {
+/** One user's imported credit, as stored in the import's record. */
+export interface ImportedCredit {
   readonly user: UserId;
   readonly id: string;
   readonly amount: number;
 }
 
-/** Gives users the credit of a list, as corrections that are booked once. */
+/** Books users' imported balances as idempotent adjustments. */
 export class OpeningCredits {
   readonly #deps: OpeningCreditDeps;
 
-  constructor(deps: OpeningCreditDeps) {
-    this.#deps = deps;
+  constructor(context: OpeningCreditDeps) {
+    this.#deps = context;
   }
 
-  /** `people`: rows with a credit. What a person was given before is not given again. */
+  /** Computes the totals for the rows in `people`. Credit that was already imported is not counted again. */
   sums(people: readonly PersonRow[], from: string): CreditSums {
     let listed = 0;
     let before = 0;
-    let given = 0;
+    let toBook = 0;
     for (const { login, credit = 0 } of people) {
       const user = this.#deps.accounting.query({ name: "user-by-login", login });
       listed += credit;
       before += user ? this.#balance(user.id) : 0;
-      if (!user || this.#next(from, user.id) !== undefined) given += credit;
+      if (!user || this.#nextCommandId(from, user.id) !== undefined) toBook += credit;
     }
-    return { listed, before, after: before + given };
+    return { listed, before, after: before + toBook };
   }
 
-  /** undefined: they have it already, or there is nothing to give. */
-  due(user: UserId, { credit = 0 }: PersonRow, from: string): GivenCredit | undefined {
-    const id = this.#next(from, user);
+  /** Returns the credit to book for a user, or undefined if it is zero or already booked. */
+  due(user: UserId, { credit = 0 }: PersonRow, from: string): ImportedCredit | undefined {
+    const id = this.#nextCommandId(from, user);
     return id === undefined || credit === 0 ? undefined : { user, id, amount: credit };
   }
 
-  /** Books one credit. false: refused, as a debt of a limited user is. */
-  async give({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean> {
-    const given = await this.#deps.accounting.execute({
+  /** Books one credit. Returns false if it is refused, as a negative balance is for a limited user. */
+  async give({ user, id, amount }: ImportedCredit, by: Actor, reason: string): Promise<boolean> {
+    const outcome = await this.#deps.accounting.execute({
       name: "adjust",
       by,
       id: id as CommandId,
@@ -75,41 +76,54 @@ export class OpeningCredits {
       reason,
       own: true,
     });
-    return !isRefusal(given);
+    return !isRefusal(outcome);
   }
 
-  /** false: they printed or paid since. undefined: it was never given. */
-  async takeBack({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean | undefined> {
+  /**
+   * Reverses an imported credit. Returns false if the user has printed or paid since, and undefined if it was
+   * never booked.
+   */
+  async takeBack(
+    { user, id, amount }: ImportedCredit,
+    by: Actor,
+    reason: string,
+  ): Promise<boolean | undefined> {
     if (!this.#deps.isBooked(id as CommandId)) return undefined;
     const { accounting } = this.#deps;
     const { reserved = 0 } = accounting.query({ name: "user-credit", user }) ?? {};
     if (reserved !== 0 || this.#balance(user) !== amount) return false;
-    const back = {
+    const reversal = {
       name: "adjust",
       by,
       user,
       reason,
-      id: backOf(id),
+      id: reversalIdOf(id),
       amount: money(-amount),
       own: true,
     } as const;
-    return !isRefusal(await accounting.execute(back));
+    return !isRefusal(await accounting.execute(reversal));
   }
 
   #balance = (user: UserId): Money =>
     this.#deps.accounting.query({ name: "user-credit", user })?.balance ?? money(0);
 
-  #next = (from: string, user: UserId): string | undefined =>
-    nextGift(this.#deps.isBooked, `opening.${from}.${user}`);
+  #nextCommandId = (from: string, user: UserId): string | undefined =>
+    nextCreditCommandId(this.#deps.isBooked, `opening.${from}.${user}`);
 }
 
-/** Id of the next gift of this kind; undefined: the last one still counts. */
-export function nextGift(isBooked: OpeningCreditDeps["isBooked"], kind: string): string | undefined {
+/**
+ * Returns the next unused command id with this prefix, or undefined if the last credit is booked and has not
+ * been reversed.
+ */
+export function nextCreditCommandId(
+  isBooked: OpeningCreditDeps["isBooked"],
+  prefix: string,
+): string | undefined {
   for (let nth = 1; ; nth++) {
-    const id = `${kind}.${nth}`;
+    const id = `${prefix}.${nth}`;
     if (!isBooked(id as CommandId)) return id;
-    if (!isBooked(backOf(id))) return undefined;
+    if (!isBooked(reversalIdOf(id))) return undefined;
   }
 }
 
-const backOf = (id: string): CommandId => `${id}.back` as CommandId;
+const reversalIdOf = (id: string): CommandId => `${id}.back` as CommandId;

@@ -1,9 +1,9 @@
-// The order of columns in PaperCut's lists of users, which have no heads. Sources: PaperCut NG/MF manual, "Batch import and update user
-// data" and "Batch internal user import and update". Pure.
+// The column order of PaperCut's user lists, which have no headers. Sources: PaperCut NG/MF manual, "Batch
+// import and update user data" and "Batch internal user import and update". Pure.
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 
-/** The office is left aside. */
-const details = [
+/** The columns common to both formats. `undefined` skips the office column. */
+const commonColumns = [
   "credit",
   "limited",
   "name",
@@ -14,30 +14,33 @@ const details = [
   "pin",
   "comment",
 ] as const;
-/** Further mail addresses are left aside. */
-const users = ["login", ...details, "card", undefined, "logins", "homeFolder"] as const;
-/** The password is left aside, as are the columns that later versions added. */
-const internalUsers = ["login", undefined, ...details] as const;
+/** The columns of a user list. `undefined` skips the additional email addresses. */
+const userColumns = ["login", ...commonColumns, "card", undefined, "logins", "homeFolder"] as const;
+/** The columns of an internal-user list. The password and columns added by later versions are skipped. */
+const internalUserColumns = ["login", undefined, ...commonColumns] as const;
 
-const isLimit = (cell = ""): boolean => /^[yn]$/i.test(cell);
+const isRestrictedFlag = (cell = ""): boolean => /^[yn]$/i.test(cell);
 const isDecimal = (cell = ""): boolean => /^-?\d+[.,]\d{1,4}$/.test(cell);
 
-/** Says whether a row has a balance and `Y` or `N` where PaperCut writes them: it is no row of heads then. */
+/**
+ * Says whether a row has a balance followed by `Y` or `N` in PaperCut's positions, and so cannot be a header.
+ */
 export const isPapercutRow = ({ cells }: SheetRow): boolean =>
-  [1, 2].some((i) => /^$|\d/.test(cells[i] ?? "") && isLimit(cells[i + 1]));
+  [1, 2].some((i) => /^$|\d/.test(cells[i] ?? "") && isRestrictedFlag(cells[i + 1]));
 
 /**
- * The order of this list. `isNamed`: the operator says that it comes from PaperCut. Otherwise most of its rows have to show it: a whole number
- * behind a login may as well be a staff number. undefined: they do not.
+ * Returns the PaperCut column order of a list, or undefined if it is not one. Unless the operator said so
+ * (`isNamed`), most rows must look like PaperCut's, since an integer after a login could also be a staff
+ * number.
  */
-export function papercutOrder(
+export function detectPapercutColumns(
   rows: readonly SheetRow[],
   isNamed: boolean,
-): typeof users | typeof internalUsers | undefined {
+): typeof userColumns | typeof internalUserColumns | undefined {
   const count = (fits: (cells: readonly string[]) => boolean): number =>
     rows.filter(({ cells }) => fits(cells)).length;
-  const asUsers = count((cells) => isLimit(cells[2]) || (isDecimal(cells[1]) && !cells[2]));
-  const asInternal = count((cells) => !isLimit(cells[2]) && isLimit(cells[3]));
+  const asUsers = count((cells) => isRestrictedFlag(cells[2]) || (isDecimal(cells[1]) && !cells[2]));
+  const asInternal = count((cells) => !isRestrictedFlag(cells[2]) && isRestrictedFlag(cells[3]));
   if (!isNamed && 2 * Math.max(asUsers, asInternal) <= rows.length) return undefined;
-  return asInternal > asUsers ? internalUsers : users;
+  return asInternal > asUsers ? internalUserColumns : userColumns;
 }

@@ -1,42 +1,48 @@
-// Compares a list with the users of this site: new ones, changed ones, and rows that cannot be used. Pure.
+// Plans a user import by sorting a list's rows into new users, changed users and unusable rows. Pure.
 import { defined } from "../../../domain/defined.ts";
-import { isLogin, loginOf } from "../../../domain/login.ts";
-import type { ReleaseMode, User } from "../../../domain/user.ts";
+import { isLogin, normalizeLogin } from "../../../domain/login.ts";
 import {
   fieldsOfKind,
   mapFields,
-  personFields,
   type PersonProfile,
+  personFields,
   textFields,
 } from "../../../domain/person-fields.ts";
-import { isPin, isSpoiltNumber, isTotal, listedAmount, listedAnswer } from "../../../runtime/sheets/cells.ts";
-import type { ImportField, ImportedList } from "./columns.ts";
+import type { ReleaseMode, User } from "../../../domain/user.ts";
+import {
+  isPin,
+  isScientificNotation,
+  isTotalLabel,
+  parseAmountCell,
+  parseYesNoCell,
+} from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import {
   type CellProblem,
-  cellsFor,
-  misplacedCell,
+  cellsOfField,
+  findMisplacedCell,
   type RefusedCell,
 } from "../../../runtime/sheets/table.ts";
+import type { ImportedList, ImportField } from "./columns.ts";
 
-/** Fields of a user in a row; an empty cell changes nothing. */
+/** A user's fields as given in one row. An empty cell leaves the field unchanged. */
 export interface PersonRow extends PersonProfile {
   readonly row: number;
   readonly login: string;
   readonly name?: string;
   readonly limited?: boolean;
-  /** Further logins of the person. */
+  /** The user's additional logins (aliases). */
   readonly logins?: readonly string[];
   readonly release?: ReleaseMode;
   readonly cards: readonly string[];
   readonly code?: string;
-  /** First PIN: a user who has one keeps it. */
+  /** An initial PIN, ignored if the user already has one. */
   readonly pin?: string;
   /** Credit, in ten-thousandths of the currency unit. */
   readonly credit?: number;
 }
 
-/** Reasons why a row is refused; each has its sentence. */
+/** The reasons for refusing a row. Each has a translated message. */
 export type RowProblem =
   | CellProblem
   | "no-login"
@@ -49,9 +55,9 @@ export type RowProblem =
   | "credit-refused"
   | "card-twice"
   | "card-taken"
-  | "code-refused" // not four digits at least, or taken: never says which
+  | "code-refused" // too short or already taken; the message never says which
   | "too-long"
-  | "not-now"; // another person changed them since the list was read
+  | "not-now"; // someone else changed the user after the list was read
 
 export type RefusedRow = RefusedCell<RowProblem>;
 
@@ -59,14 +65,14 @@ export interface ImportPlan {
   readonly added: readonly PersonRow[];
   readonly changed: readonly { readonly user: User; readonly to: PersonRow }[];
   readonly unchanged: number;
-  /** Rows of people who stay as they are. */
+  /** The rows that change nothing. */
   readonly same: readonly PersonRow[];
-  /** All of the above who bring a credit. */
+  /** All accepted rows that have a credit. */
   readonly credited: readonly PersonRow[];
   readonly refused: readonly RefusedRow[];
 }
 
-/** People as they are now. */
+/** Lookups of the existing users. */
 export interface KnownPeople {
   byLogin(login: string): User | undefined;
   /** Owner of a card. */
@@ -74,8 +80,8 @@ export interface KnownPeople {
   byCode(code: string): User["id"] | undefined;
 }
 
-const longestText = 200;
-const longestGroup = 64;
+const maxCellLength = 200;
+const maxGroupNameLength = 64;
 
 export function planImport(list: ImportedList, people: KnownPeople, currency: string): ImportPlan {
   const added = [] as PersonRow[];
@@ -86,13 +92,16 @@ export function planImport(list: ImportedList, people: KnownPeople, currency: st
   const credited: PersonRow[] = [];
   const same: PersonRow[] = [];
   for (const each of list.rows) {
-    const read = refusesRow(list, each) ?? personIn(list, each, currency);
-    const problem = "why" in read ? read : (repeated(read, logins, cards) ?? taken(read, people));
+    const parsed = validateRowShape(list, each) ?? parsePersonRow(list, each, currency);
+    const problem =
+      "why" in parsed
+        ? parsed
+        : (findDuplicate(parsed, logins, cards) ?? findTakenCardOrCode(parsed, people));
     if (problem) {
       refused.push(problem);
       continue;
     }
-    const person = read as PersonRow;
+    const person = parsed as PersonRow;
     logins.set(person.login, person.row);
     for (const card of person.cards) cards.set(card, person.row);
     if (person.credit) credited.push(person);
@@ -104,61 +113,67 @@ export function planImport(list: ImportedList, people: KnownPeople, currency: st
   return { added, changed, unchanged: same.length, same, credited, refused };
 }
 
-/** Refuses a row of sums, and one whose cells may have slipped. A person called Total or Sum has more than a login and a balance. */
-export function refusesRow(list: ImportedList, row: SheetRow): RefusedRow | undefined {
+/**
+ * Refuses a totals row or one whose cells may have shifted. A real user called Total or Sum is recognised by
+ * having more than a login and a balance.
+ */
+export function validateRowShape(list: ImportedList, row: SheetRow): RefusedRow | undefined {
   const hasDetails = (["name", "lastName", "email", "card"] as const).some((field) =>
-    cellsFor(list, row, field).some((cell) => !isTotal(cell) && (field === "card" || /^\D/.test(cell))),
+    cellsOfField(list, row, field).some(
+      (cell) => !isTotalLabel(cell) && (field === "card" || /^\D/.test(cell)),
+    ),
   );
-  const labels = (["login", "name", "lastName"] as const).flatMap((field) => cellsFor(list, row, field));
-  if (!hasDetails && labels.slice(0, 1).some(isTotal)) return { row: row.row, why: "total", what: "" };
-  return misplacedCell(list, row, ["credit"]);
+  const labels = (["login", "name", "lastName"] as const).flatMap((field) => cellsOfField(list, row, field));
+  if (!hasDetails && labels.slice(0, 1).some(isTotalLabel)) return { row: row.row, why: "total", what: "" };
+  return findMisplacedCell(list, row, ["credit"]);
 }
 
-function personIn(list: ImportedList, each: SheetRow, currency: string): PersonRow | RefusedRow {
+function parsePersonRow(list: ImportedList, each: SheetRow, currency: string): PersonRow | RefusedRow {
   const { row, cells } = each;
-  const all = (field: ImportField): readonly string[] => cellsFor(list, each, field);
-  const one = (field: ImportField): string | undefined => all(field)[0];
-  const wrong = (why: RowProblem, what = ""): RefusedRow => ({ row, why, what });
-  const login = loginOf(one("login") ?? "");
-  if (login === "") return wrong("no-login");
-  if (!isLogin(login)) return wrong("bad-login", login);
-  const texts = mapFields(textFields, one);
-  const long = cells.find((cell) => cell.length > longestText) ?? findTooLong(texts);
-  if (long !== undefined) return wrong("too-long", `${long.slice(0, 40)}…`);
+  const allCells = (field: ImportField): readonly string[] => cellsOfField(list, each, field);
+  const firstCell = (field: ImportField): string | undefined => allCells(field)[0];
+  const refuseRow = (problem: RowProblem, detail = ""): RefusedRow => ({ row, why: problem, what: detail });
+  const login = normalizeLogin(firstCell("login") ?? "");
+  if (login === "") return refuseRow("no-login");
+  if (!isLogin(login)) return refuseRow("bad-login", login);
+  const texts = mapFields(textFields, firstCell);
+  const long = cells.find((cell) => cell.length > maxCellLength) ?? findTooLong(texts);
+  if (long !== undefined) return refuseRow("too-long", `${long.slice(0, 40)}…`);
   const { email } = texts;
-  if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return wrong("bad-email", email);
-  const cards = all("card").map((card) => card.replace(/\s+/g, ""));
-  const spoilt = cards.find(isSpoiltNumber);
-  if (spoilt !== undefined) return wrong("spoilt-card", spoilt);
+  if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return refuseRow("bad-email", email);
+  const cards = allCells("card").map((card) => card.replace(/\s+/g, ""));
+  const spoilt = cards.find(isScientificNotation);
+  if (spoilt !== undefined) return refuseRow("spoilt-card", spoilt);
   const badCard = cards.find((card) => !/^[\x21-\x7e]{4,64}$/.test(card));
-  if (badCard !== undefined) return wrong("bad-card", badCard);
-  const code = one("code")?.replace(/\s+/g, "");
-  if (code !== undefined && !/^\d{4,16}$/.test(code)) return wrong("code-refused", code);
-  const pin = one("pin")?.replace(/\s+/g, "");
-  if (pin !== undefined && !isPin(pin)) return wrong("bad-pin");
-  const typedCredit = one("credit");
-  const credit = typedCredit === undefined ? undefined : listedAmount(typedCredit, currency);
-  if (typedCredit !== undefined && credit === undefined) return wrong("bad-credit", typedCredit);
+  if (badCard !== undefined) return refuseRow("bad-card", badCard);
+  const code = firstCell("code")?.replace(/\s+/g, "");
+  if (code !== undefined && !/^\d{4,16}$/.test(code)) return refuseRow("code-refused", code);
+  const pin = firstCell("pin")?.replace(/\s+/g, "");
+  if (pin !== undefined && !isPin(pin)) return refuseRow("bad-pin");
+  const typedCredit = firstCell("credit");
+  const credit = typedCredit === undefined ? undefined : parseAmountCell(typedCredit, currency);
+  if (typedCredit !== undefined && credit === undefined) return refuseRow("bad-credit", typedCredit);
   const name =
-    one("name") ?? [one("firstName"), one("lastName")].filter((part) => part !== undefined).join(" ");
-  const several = (field: ImportField): readonly string[] =>
-    all(field)
-      .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, longestGroup)))
+    firstCell("name") ??
+    [firstCell("firstName"), firstCell("lastName")].filter((part) => part !== undefined).join(" ");
+  const splitCells = (field: ImportField): readonly string[] =>
+    allCells(field)
+      .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, maxGroupNameLength)))
       .filter((each) => each !== "" && !each.includes("="));
-  const groups = several("groups");
-  const activities = several("activities");
-  const logins = several("logins")
-    .map(loginOf)
+  const groups = splitCells("groups");
+  const activities = splitCells("activities");
+  const logins = splitCells("logins")
+    .map(normalizeLogin)
     .filter((each) => each !== login);
   const badLogin = logins.find((each) => !isLogin(each));
-  if (badLogin !== undefined) return wrong("bad-login", badLogin);
-  const limited = one("limited");
-  const asksActivity = one("asksActivity");
-  const release = one("release");
+  if (badLogin !== undefined) return refuseRow("bad-login", badLogin);
+  const limited = firstCell("limited");
+  const asksActivity = firstCell("asksActivity");
+  const release = firstCell("release");
   const badAnswer = [limited, asksActivity].find(
-    (cell) => cell !== undefined && listedAnswer(cell) === undefined,
+    (cell) => cell !== undefined && parseYesNoCell(cell) === undefined,
   );
-  if (badAnswer !== undefined) return wrong("bad-answer", badAnswer);
+  if (badAnswer !== undefined) return refuseRow("bad-answer", badAnswer);
   return {
     row,
     login,
@@ -167,9 +182,9 @@ function personIn(list: ImportedList, each: SheetRow, currency: string): PersonR
     ...defined(texts),
     ...(groups.length === 0 ? {} : { groups }),
     ...(activities.length === 0 ? {} : { activities }),
-    ...(limited === undefined ? {} : { limited: listedAnswer(limited) === true }),
+    ...(limited === undefined ? {} : { limited: parseYesNoCell(limited) === true }),
     ...(logins.length === 0 ? {} : { logins }),
-    ...(asksActivity === undefined ? {} : { asksActivity: listedAnswer(asksActivity) === true }),
+    ...(asksActivity === undefined ? {} : { asksActivity: parseYesNoCell(asksActivity) === true }),
     ...(release === undefined ? {} : { release: releaseOf(release) }),
     ...defined({ code, pin, credit }),
   };
@@ -186,18 +201,23 @@ function findTooLong(
 const releaseOf = (cell: string): ReleaseMode =>
   /^man/i.test(cell) ? "manual" : /^auto/i.test(cell) ? "automatic" : "default";
 
-function repeated(
+function findDuplicate(
   { row, login, cards }: PersonRow,
   logins: ReadonlyMap<string, number>,
-  seen: ReadonlyMap<string, number>,
+  seenCards: ReadonlyMap<string, number>,
 ) {
   const before = logins.get(login);
   if (before !== undefined) return { row, why: "twice", what: String(before) } as const;
-  const card = cards.find((each) => seen.has(each));
-  return card === undefined ? undefined : ({ row, why: "card-twice", what: String(seen.get(card)) } as const);
+  const card = cards.find((each) => seenCards.has(each));
+  return card === undefined
+    ? undefined
+    : ({ row, why: "card-twice", what: String(seenCards.get(card)) } as const);
 }
 
-function taken({ row, login, cards, code }: PersonRow, people: KnownPeople): RefusedRow | undefined {
+function findTakenCardOrCode(
+  { row, login, cards, code }: PersonRow,
+  people: KnownPeople,
+): RefusedRow | undefined {
   const own = people.byLogin(login)?.id;
   const isOthers = (holder: User["id"] | undefined): boolean => holder !== undefined && holder !== own;
   const card = cards.find((each) => isOthers(people.byCard(each)));
@@ -214,12 +234,12 @@ function isChange(user: User, to: PersonRow, people: KnownPeople): boolean {
   const groups = ([...fieldsOfKind("units"), "logins"] as const).some(
     (key) => to[key] !== undefined && to[key].join() !== (user[key] ?? []).join(),
   );
-  const ways =
+  const hasNewCardOrCode =
     to.cards.some((card) => people.byCard(card) !== user.id) ||
     (to.code !== undefined && people.byCode(to.code) !== user.id);
   const isFirstPin = to.pin !== undefined && user.pin === undefined;
-  const asks = fieldsOfKind("switch").some(
+  const changesAsksActivity = fieldsOfKind("switch").some(
     (key) => to[key] !== undefined && to[key] !== (user[key] ?? false),
   );
-  return differs || groups || ways || asks || isFirstPin;
+  return differs || groups || hasNewCardOrCode || changesAsksActivity || isFirstPin;
 }

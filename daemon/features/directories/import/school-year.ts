@@ -1,35 +1,45 @@
-// A new school year in one act: a list of everybody who stays or comes, those who leave, credit and a quota; and the way back.
-import { dayAfter, type Span } from "../../../domain/calendar.ts";
+// Starts a new school year in one undoable step: imports the list of current pupils, sets an end date for
+// leavers, and grants credit and a quota.
+import { firstDayOfNextSpan, type Span } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money } from "../../../domain/money.ts";
-import { plain } from "../../../domain/plain.ts";
 import type { Quota } from "../../../domain/quota.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isPresent, type User } from "../../../domain/user.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
+import { isUserActive, type User } from "../../../domain/user.ts";
+import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
+import { forEachConcurrently } from "./concurrency.ts";
 import type { ImportRecords, YearRecord } from "./import-records.ts";
-import type { ImportChoices, ImportResult, PeopleImporter, Preview, TakenBack } from "./importer.ts";
-import { nextGift, type OpeningCreditDeps } from "./opening-credit.ts";
+import type {
+  ImportChoices,
+  ImportPreview,
+  ImportResult,
+  ImportUndoResult,
+  PeopleImporter,
+} from "./importer.ts";
+import { nextCreditCommandId, type OpeningCreditDeps } from "./opening-credit.ts";
 import type { PersonRow } from "./plan.ts";
-import { listBytes } from "../../../runtime/sheets/sheet-reader.ts";
-import { together } from "./together.ts";
 
 export interface YearChoices extends ImportChoices {
-  /** Only people of this group leave, and everybody in the list joins it. */
+  /** The group that everyone in the list joins. Only its members can become leavers. */
   readonly group: string;
-  /** Last moment of those who leave, ms since 1970. Absent: no user leaves. */
+  /** When the leavers' accounts end, in ms since 1970. If absent, nobody leaves. */
   readonly leaveAt?: number | undefined;
-  /** Credit for each person of the list, until the end of a day: once for each of them, however often the year is begun. */
+  /**
+   * Free credit for everyone in the list, valid through the day `until`. Each user gets it once, even if the
+   * import is repeated.
+   */
   readonly grant?: { readonly amount: Money; readonly until: string } | undefined;
-  /** Pages for each person of the group. */
+  /** A page quota for each member of the group. */
   readonly quota?: { readonly pages: number; readonly span: Span } | undefined;
 }
 
 export interface YearSums {
-  /** People of the group, without those who leave. */
+  /** The number of group members, not counting leavers. */
   readonly people: number;
-  /** Credit of the people of the group and the list. */
+  /** The total credit of everyone in the group or the list. */
   readonly credit: number;
 }
 
@@ -39,7 +49,7 @@ interface YearCounts {
   readonly after: YearSums;
 }
 
-export type YearPreview = Preview & YearCounts & { readonly leavers: readonly User[] };
+export type YearPreview = ImportPreview & YearCounts & { readonly leavers: readonly User[] };
 export type YearResult = ImportResult & YearCounts & { readonly left: number };
 
 interface SchoolYearDeps extends OpeningCreditDeps {
@@ -49,50 +59,52 @@ interface SchoolYearDeps extends OpeningCreditDeps {
   readonly zone: string;
 }
 
-/** People of one page of a query. */
-const pageOfPeople = 1_000;
+/** Users read per query. */
+const usersPerPage = 1_000;
 
 export class SchoolYear {
   readonly #deps: SchoolYearDeps;
 
-  constructor(deps: SchoolYearDeps) {
-    this.#deps = deps;
+  constructor(context: SchoolYearDeps) {
+    this.#deps = context;
   }
 
-  /** Changes nothing. */
+  /** Shows what starting the year would do, without changing anything. */
   async preview(file: AsyncIterable<Uint8Array>, choices: YearChoices): Promise<YearPreview | Refusal> {
     const { group, leaveAt, grant } = choices;
-    const read = await this.#deps.importer.preview(file, choices);
-    if (isRefusal(read)) return read;
-    const rows = rowsOf(read);
+    const preview = await this.#deps.importer.preview(file, choices);
+    if (isRefusal(preview)) return preview;
+    const rows = rowsOf(preview);
     const listed = new Set(rows.map(({ login }) => login));
     const members = this.#members(group);
     const leavers =
       leaveAt === undefined ? [] : members.filter((user) => mayLeave(user) && !listed.has(user.login));
     const before = this.#sums(members, rows);
-    const opening = (read.credit?.after ?? 0) - (read.credit?.before ?? 0);
-    const here = new Set(members.map(({ login }) => login));
-    const joining = rows.filter(({ login, groups }) => !here.has(login) && isOf(groups, group)).length;
+    const opening = (preview.credit?.after ?? 0) - (preview.credit?.before ?? 0);
+    const memberLogins = new Set(members.map(({ login }) => login));
+    const joining = rows.filter(
+      ({ login, groups }) => !memberLogins.has(login) && includesGroup(groups, group),
+    ).length;
     const people = before.people + joining - leavers.length;
     if (grant) await this.#deps.caughtUp();
     const granted = grant ? rows.filter(({ login }) => this.#isDue(login, grant.until)).length : 0;
     const after = { people, credit: before.credit + opening + granted * (grant?.amount ?? 0) };
-    return { ...read, leavers, granted, before, after };
+    return { ...preview, leavers, granted, before, after };
   }
 
   async run(file: AsyncIterable<Uint8Array>, by: Actor, choices: YearChoices): Promise<YearResult | Refusal> {
     const { accounting, zone, importer, records } = this.#deps;
-    const bytes = await listBytes(file);
+    const bytes = await readUploadBytes(file);
     if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
-    const read = await this.preview(once(bytes), choices);
-    if (isRefusal(read)) return read;
-    const imported = await importer.run(once(bytes), by, choices);
+    const preview = await this.preview(asSingleChunk(bytes), choices);
+    if (isRefusal(preview)) return preview;
+    const imported = await importer.run(asSingleChunk(bytes), by, choices);
     if (isRefusal(imported)) return imported;
-    const year = this.#recordOf(read, choices);
+    const year = this.#recordOf(preview, choices);
     await records.extend(imported.id, { year });
     let left = 0;
     let granted = 0;
-    await together(year.leavers, async ({ user }) => {
+    await forEachConcurrently(year.leavers, async ({ user }) => {
       const ended = await accounting.execute({
         name: "change-user",
         by,
@@ -101,10 +113,10 @@ export class SchoolYear {
       });
       if (!isRefusal(ended)) left++;
     });
-    await together(year.grants, async ({ user, id, amount, next }) => {
+    await forEachConcurrently(year.grants, async ({ user, id, amount, next }) => {
       const grant = { user, amount: money(amount), next, zone, reason: choices.reason };
-      const given = await accounting.execute({ name: "grant-credit", by, id: id as CommandId, ...grant });
-      if (!isRefusal(given)) granted++;
+      const outcome = await accounting.execute({ name: "grant-credit", by, id: id as CommandId, ...grant });
+      if (!isRefusal(outcome)) granted++;
     });
     if (year.quota)
       await accounting.execute({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
@@ -113,29 +125,32 @@ export class SchoolYear {
     );
     const after = {
       people: stays.length,
-      credit: this.#sums(this.#members(choices.group), rowsOf(read)).credit,
+      credit: this.#sums(this.#members(choices.group), rowsOf(preview)).credit,
     };
-    return { ...imported, left, granted, before: read.before, after };
+    return { ...imported, left, granted, before: preview.before, after };
   }
 
-  /** Takes a school year back. People who printed, paid or were changed since stay as they are. `only`: of one person. */
-  async undo(id: string, by: Actor, only?: UserId): Promise<TakenBack | Refusal> {
+  /**
+   * Undoes a school year, or only one user's part of it (`only`). Users who have since printed, paid or been
+   * edited are left unchanged.
+   */
+  async undo(id: string, by: Actor, only?: UserId): Promise<ImportUndoResult | Refusal> {
     const { accounting, isBooked, caughtUp, importer, records, zone } = this.#deps;
     const year = (await records.read(id))?.year;
     if (!year) return importer.undo(id, by, { only });
     await caughtUp();
     const undone = new Set<string>();
-    const kept = new Set<string>();
-    const isMeant = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
-    await together(year.leavers.filter(isMeant), async ({ user, endsAt = 0 }) => {
+    const retained = new Set<string>();
+    const isSelected = ({ user }: { readonly user: UserId }): boolean => only === undefined || user === only;
+    await forEachConcurrently(year.leavers.filter(isSelected), async ({ user, endsAt = 0 }) => {
       const now = accounting.query({ name: "user", id: user });
       if (now?.endsAt !== year.leaveAt) return;
       const isBack =
         !now.closed &&
         !isRefusal(await accounting.execute({ name: "change-user", by, user, change: { endsAt } }));
-      (isBack ? undone : kept).add(user);
+      (isBack ? undone : retained).add(user);
     });
-    await together(year.grants.filter(isMeant), async ({ user, id: grant, amount, next }) => {
+    await forEachConcurrently(year.grants.filter(isSelected), async ({ user, id: grant, amount, next }) => {
       if (!isBooked(grant as CommandId)) return;
       const taken = { user, amount: money(amount), next, zone, reason: "import undone" };
       const outcome = await accounting.execute({
@@ -144,10 +159,10 @@ export class SchoolYear {
         id: `${grant}.back` as CommandId,
         ...taken,
       });
-      (isRefusal(outcome) ? kept : undone).add(user);
+      (isRefusal(outcome) ? retained : undone).add(user);
     });
     if (year.quota && only === undefined) await this.#restoreQuota(year.quota, by);
-    return importer.undo(id, by, { only, undone, kept });
+    return importer.undo(id, by, { only, undone, kept: retained });
   }
 
   async #restoreQuota({ before, after }: NonNullable<YearRecord["quota"]>, by: Actor): Promise<void> {
@@ -159,16 +174,16 @@ export class SchoolYear {
 
   #isDue(login: string, until: string): boolean {
     const user = this.#deps.accounting.query({ name: "user-by-login", login });
-    return user === undefined || this.#grantOf(user.id, until) !== undefined;
+    return user === undefined || this.#grantIdFor(user.id, until) !== undefined;
   }
 
-  /** undefined: they have the credit of this year already. */
-  #grantOf = (user: UserId, until: string): string | undefined =>
-    nextGift(this.#deps.isBooked, `year.${until}.${user}`);
+  /** The command id for a user's grant, or undefined if they already have this year's. */
+  #grantIdFor = (user: UserId, until: string): string | undefined =>
+    nextCreditCommandId(this.#deps.isBooked, `year.${until}.${user}`);
 
-  #recordOf(read: YearPreview, { group, leaveAt = 0, grant, quota }: YearChoices): YearRecord {
+  #recordOf(preview: YearPreview, { group, leaveAt = 0, grant, quota }: YearChoices): YearRecord {
     const { accounting, zone } = this.#deps;
-    const people = rowsOf(read).flatMap(
+    const people = rowsOf(preview).flatMap(
       ({ login }) => accounting.query({ name: "user-by-login", login }) ?? [],
     );
     const after: Quota | undefined = quota && {
@@ -179,13 +194,13 @@ export class SchoolYear {
     };
     return {
       leaveAt,
-      leavers: read.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
+      leavers: preview.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
       grants: grant
         ? people.flatMap(({ id: user }) => {
-            const id = this.#grantOf(user, grant.until);
+            const id = this.#grantIdFor(user, grant.until);
             return id === undefined
               ? []
-              : [{ user, id, amount: grant.amount, next: dayAfter("day", grant.until) }];
+              : [{ user, id, amount: grant.amount, next: firstDayOfNextSpan("day", grant.until) }];
           })
         : [],
       ...(after ? { quota: { after, ...defined({ before: this.#quotaOf(group) }) } } : {}),
@@ -195,20 +210,21 @@ export class SchoolYear {
   #quotaOf = (group: string): Quota | undefined =>
     this.#deps.accounting
       .query({ name: "quotas" })
-      .find(({ owner }) => owner.kind === "group" && plain(owner.name) === plain(group));
+      .find(({ owner }) => owner.kind === "group" && foldForSearch(owner.name) === foldForSearch(group));
 
   #members(group: string): readonly User[] {
     const { accounting, now } = this.#deps;
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
-      const page = accounting.query({ name: "users-after", limit: pageOfPeople, ...defined({ after }) });
+      const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
       found.push(
         ...page.filter(
-          (user) => isPresent(user, now()) && user.visit === undefined && isOf(user.groups, group),
+          (user) =>
+            isUserActive(user, now()) && user.visit === undefined && includesGroup(user.groups, group),
         ),
       );
       after = page.at(-1)?.id;
-      if (page.length < pageOfPeople) return found;
+      if (page.length < usersPerPage) return found;
     }
   }
 
@@ -224,18 +240,21 @@ export class SchoolYear {
   }
 }
 
-async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-const rowsOf = ({ plan }: Preview): readonly PersonRow[] => [
+const rowsOf = ({ plan }: ImportPreview): readonly PersonRow[] => [
   ...plan.added,
   ...plan.changed.map(({ to }) => to),
   ...plan.same,
 ];
 
-const isOf = (groups: readonly string[] = [], group: string): boolean =>
-  groups.some((each) => plain(each) === plain(group));
+const includesGroup = (groups: readonly string[] = [], group: string): boolean =>
+  groups.some((each) => foldForSearch(each) === foldForSearch(group));
 
-/** Says whether a missing person may leave: those of a directory leave when it says so, and those with a role stay. */
+/**
+ * Says whether a user missing from the list becomes a leaver. Directory users follow their directory, and
+ * users with a role stay.
+ */
 const mayLeave = ({ roles = [], sources = [] }: User): boolean => roles.length === 0 && sources.length === 0;

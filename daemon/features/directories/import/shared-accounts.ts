@@ -1,19 +1,25 @@
-// Reads a list of accounts that several people print for, as another product exports them: one department or activity a row, with its rest and
-// its people. Pure.
+// Parses another product's export of shared accounts: one department or activity per row, with its balance
+// and members. Pure.
 import { defined } from "../../../domain/defined.ts";
-import { loginOf } from "../../../domain/login.ts";
+import { normalizeLogin } from "../../../domain/login.ts";
 import { type Money, money } from "../../../domain/money.ts";
-import { plain } from "../../../domain/plain.ts";
-import { amountHead, isTotal, listedAmount, listedAnswer, plainHead } from "../../../runtime/sheets/cells.ts";
+import { foldForSearch } from "../../../domain/search-text.ts";
+import {
+  isTotalLabel,
+  normalizeAmountHeader,
+  normalizeHeader,
+  parseAmountCell,
+  parseYesNoCell,
+} from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import {
+  buildImportTable,
   type CellProblem,
-  cellsFor,
-  misplacedCell,
+  cellsOfField,
+  findMisplacedCell,
+  type ImportTable,
+  maxHeaderSearchRows,
   type RefusedCell,
-  searchedRows,
-  type Table,
-  tableOf,
 } from "../../../runtime/sheets/table.ts";
 
 export const accountFields = [
@@ -32,7 +38,7 @@ export type AccountField = (typeof accountFields)[number];
 export const accountUnits = ["activity", "department"] as const;
 export type AccountUnit = (typeof accountUnits)[number];
 
-const heads: Readonly<Record<AccountField, string>> = {
+const headersByField: Readonly<Record<AccountField, string>> = {
   name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter name",
   part: "souscompte nomdusouscompte subaccount subaccountname",
   enabled: "actif active enabled",
@@ -43,8 +49,10 @@ const heads: Readonly<Record<AccountField, string>> = {
   comment: "commentaire commentaires remarque notes note comment comments",
 };
 
-/** Columns of PaperCut's own format, which has no heads. The code of the account, and how it is invoiced, are left aside. */
-const papercut: readonly (AccountField | undefined)[] = [
+/**
+ * The columns of PaperCut's format, which has no headers. The account's code and invoice options are skipped.
+ */
+const papercutColumns: readonly (AccountField | undefined)[] = [
   "name",
   "part",
   "enabled",
@@ -60,22 +68,22 @@ const papercut: readonly (AccountField | undefined)[] = [
 
 export interface SharedAccount {
   readonly row: number;
-  /** Word by which people will hold it. */
+  /** The short name that identifies the department or activity. */
   readonly name: string;
-  /** The whole name, where the word could not hold it. */
+  /** The full name, if it differs from `name`. */
   readonly title?: string;
   readonly comment?: string;
   readonly closed: boolean;
   readonly credit: Money;
-  /** Prints for it end with its credit. */
+  /** True if printing stops when the account's credit is used up. */
   readonly limited: boolean;
   readonly logins: readonly string[];
-  /** Names of groups, in plain letters. */
+  /** The member groups' names, normalised for comparison. */
   readonly groups: readonly string[];
   readonly isForAll: boolean;
 }
 
-/** Reasons why a row, or a part of it, is left out; each has its sentence. */
+/** The reasons for skipping a row or part of it. Each has a translated message. */
 export type AccountProblem =
   | CellProblem
   | "no-name"
@@ -90,63 +98,65 @@ export type AccountProblem =
 export type AccountRemark = RefusedCell<AccountProblem>;
 
 export interface AccountList {
-  readonly table: Table<AccountField>;
+  readonly table: ImportTable<AccountField>;
   readonly accounts: readonly SharedAccount[];
   readonly refused: readonly AccountRemark[];
 }
 
-/** `chosen`: fields that a person chose for the columns, from the first. */
-export function accountListOf(
+/** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
+export function parseAccountList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (AccountField | undefined)[],
 ): AccountList {
   const fieldOf = (head: string): AccountField | undefined =>
-    accountFields.find((field) => heads[field].split(" ").includes(amountHead(head, currency)));
-  const isAmount = (cell: string): boolean => listedAmount(cell, currency) !== undefined;
+    accountFields.find((field) =>
+      headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency)),
+    );
+  const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
   const headAt = rows
-    .slice(0, searchedRows)
+    .slice(0, maxHeaderSearchRows)
     .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
-  const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercut;
+  const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercutColumns;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
-    /solde|balance|credit|montant|amount|budget/.test(plainHead(head)) &&
+    /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
     cells.some(isAmount);
-  const table = tableOf(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const accounts = new Map<string, SharedAccount>();
   const refused: AccountRemark[] = [];
   for (const row of table.rows) {
-    const read = misplacedCell(table, row, ["credit"]) ?? accountIn(table, row, currency);
-    const before = "why" in read ? undefined : accounts.get(plain(read.name));
-    if ("why" in read) refused.push(read);
+    const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
+    const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
+    if ("why" in parsed) refused.push(parsed);
     else if (before) refused.push({ row: row.row, why: "twice", what: String(before.row) });
-    else accounts.set(plain(read.name), read);
+    else accounts.set(foldForSearch(parsed.name), parsed);
   }
   return { table, accounts: [...accounts.values()], refused };
 }
 
-const longestName = 64;
-const longestTitle = 200;
-const longestComment = 1_000;
+const maxNameLength = 64;
+const maxTitleLength = 200;
+const maxCommentLength = 1_000;
 
-function accountIn(
-  table: Table<AccountField>,
+function parseAccountRow(
+  table: ImportTable<AccountField>,
   each: SheetRow,
   currency: string,
 ): SharedAccount | AccountRemark {
   const { row } = each;
   const cell = (field: AccountField): string =>
-    (cellsFor(table, each, field)[0] ?? "").replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
-  const several = (field: AccountField): readonly string[] =>
+    (cellsOfField(table, each, field)[0] ?? "").replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
+  const splitCell = (field: AccountField): readonly string[] =>
     cell(field)
       .split(/[,;|]/)
       .map((each) => each.trim())
       .filter((each) => each !== "");
-  const whole = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
+  const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
   if (cell("name") === "") return { row, why: "no-name", what: "" };
-  if (isTotal(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
+  if (isTotalLabel(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
     return { row, why: "total", what: "" };
-  // A list of names and amounts without heads is not in PaperCut's order, whose second column is a name.
+  // Reject a headerless list of names and amounts: in PaperCut's format the second column is a name.
   if (
     table.width === undefined &&
     /^-?\d+([.,]\d+)?$/.test(cell("part")) &&
@@ -154,30 +164,30 @@ function accountIn(
   )
     return { row, why: "unclear-column", what: "2" };
   const badAnswer = [cell("enabled"), cell("limited")].find(
-    (answer) => answer !== "" && listedAnswer(answer) === undefined,
+    (answer) => answer !== "" && parseYesNoCell(answer) === undefined,
   );
   if (badAnswer !== undefined) return { row, why: "bad-answer", what: badAnswer };
-  // Lists of names have commas between them, and prices of groups an equals sign.
-  const name = whole.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
-  if (name === "" || name.length > longestName || whole.length > longestTitle)
-    return { row, why: "long-name", what: whole.slice(0, longestName) };
+  // Remove commas and equals signs, which are separators in name lists and group prices.
+  const name = fullName.replace(/[,=]+/g, " ").replace(/\s+/g, " ").trim();
+  if (name === "" || name.length > maxNameLength || fullName.length > maxTitleLength)
+    return { row, why: "long-name", what: fullName.slice(0, maxNameLength) };
   const typed = cell("credit");
   const limited = cell("limited");
-  const credit = typed === "" ? money(0) : listedAmount(typed, currency);
+  const credit = typed === "" ? money(0) : parseAmountCell(typed, currency);
   if (credit === undefined) return { row, why: "bad-credit", what: typed };
-  const groups = several("groups").map(plain);
+  const groups = splitCell("groups").map(foldForSearch);
   const isAll = (group: string): boolean => /^\W*(all users|tous les utilisateurs)\W*$/.test(group);
   return {
     row,
     name,
     credit,
     ...defined({
-      title: name === whole ? undefined : whole,
-      comment: cell("comment").slice(0, longestComment) || undefined,
+      title: name === fullName ? undefined : fullName,
+      comment: cell("comment").slice(0, maxCommentLength) || undefined,
     }),
-    closed: listedAnswer(cell("enabled")) === false,
-    limited: listedAnswer(limited) ?? typed !== "",
-    logins: several("users").map(loginOf),
+    closed: parseYesNoCell(cell("enabled")) === false,
+    limited: parseYesNoCell(limited) ?? typed !== "",
+    logins: splitCell("users").map(normalizeLogin),
     groups: groups.filter((group) => !isAll(group)),
     isForAll: groups.some(isAll),
   };

@@ -2,12 +2,12 @@
 import { defined } from "../../../domain/defined.ts";
 import { money } from "../../../domain/money.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { YearChoices } from "./school-year.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SchoolYearQuery } from "../routes/school-year.ts";
+import type { YearChoices } from "./school-year.ts";
 
-/** Refuses credit without its last day. */
-export function yearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
+/** Converts the query to the options of a new school year. Refuses credit that has no expiry date. */
+export function toYearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
   const { columns: fields, from, group, leave: leaveAt, amount, until, pages, span } = query;
   if (amount !== undefined && until === undefined)
     return refuse("bad-input", { field: "until", detail: "credit-end" });

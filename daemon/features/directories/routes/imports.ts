@@ -1,12 +1,12 @@
-// Imports of users: read, previewed, applied, and undone.
+// API routes that preview, apply and undo imports of users and shared accounts, and preview price lists.
 import { z } from "zod";
-import { importFields } from "../import/columns.ts";
 import { spans } from "../../../domain/calendar.ts";
-import { accountFields, accountUnits } from "../import/shared-accounts.ts";
-import { priceFields } from "../../printers/routes.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { ignoredColumns, refusedRow } from "../../../http/schemas/list-files.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
-import { ignored, refusedRow } from "../../../http/schemas/list-files.ts";
+import { priceFields } from "../../printers/routes.ts";
+import { importFields } from "../import/columns.ts";
+import { accountFields, accountUnits } from "../import/shared-accounts.ts";
 
 const field = z.enum(importFields);
 export type ImportFieldName = z.output<typeof field>;
@@ -27,16 +27,19 @@ export const importPreview = z
     added: z.int(),
     changed: z.int(),
     unchanged: z.int(),
-    /** The first thousand. */
+    /** The first thousand refused rows. */
     refused: z.array(refusedRow),
     refusedInAll: z.int(),
-    ignored,
+    ignored: ignoredColumns,
     credit,
   })
   .meta({ id: "ImportPreview" });
 export type ImportPreview = z.output<typeof importPreview>;
 
-/** Contents of the columns, from the first, with commas between: `login,name,,card`. Absent: by the heads. */
+/**
+ * `columns` names the field in each column, in order, such as `login,name,,card`. If it is omitted, the
+ * headings decide.
+ */
 export const importQuery = z.strictObject({
   columns: z
     .string()
@@ -88,9 +91,9 @@ const accountCounts = {
         "comptes sans limite : ils ne reçoivent pas de budget",
       ),
     ),
-  /** Also of rows that were taken in without a part. */
+  /** Refused rows, including rows that were only partly imported. */
   refused: z.array(refusedRow),
-  ignored,
+  ignored: ignoredColumns,
   credit: z
     .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
     .meta(
@@ -119,7 +122,7 @@ export type PriceFieldName = z.output<typeof priceField>;
 export const priceListPreview = z
   .object({
     columns: z.array(z.object({ head: z.string(), field: priceField.exactOptional(), example: z.string() })),
-    /** Fields of `PUT /api/v1/prices/{price}`; `a3` is the factor of its sizes. */
+    /** The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3. */
     prices: z.array(
       z.object({
         name: z.string(),
@@ -172,7 +175,7 @@ export const importRoutes = defineRoutes({
       changed: z.int(),
       unchanged: z.int(),
       refused: z.array(refusedRow),
-      ignored,
+      ignored: ignoredColumns,
       pins: z
         .int()
         .meta(

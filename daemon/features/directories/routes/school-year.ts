@@ -1,10 +1,10 @@
-// A new school year: new classes, leavers, credit and a quota in one act.
+// API routes that start a school year in one operation: new classes, leavers, credit and a page quota.
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
-import { importPreview, importQuery } from "./imports.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { refusedRow } from "../../../http/schemas/list-files.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
 import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
+import { importPreview, importQuery } from "./imports.ts";
 
 const document = ["application/octet-stream"] as const;
 const positive = z.coerce.number().int().min(1);
@@ -58,7 +58,7 @@ const preview = importPreview
   .extend({
     ...counts,
     leavers: z.int(),
-    /** The first hundred. */
+    /** The first hundred people who would leave. */
     leaving: z.array(z.object({ login: z.string(), name: z.string() })),
   })
   .meta({ id: "SchoolYearPreview" });

@@ -1,11 +1,11 @@
-// Sources of people: directories and lists, tried, read and watched.
+// API routes that set up, test, run and monitor user sources (LDAP directories and list files).
 import { z } from "zod";
 import { namePattern, type SourceName } from "../../../domain/ids.ts";
 import { directoryPresets } from "../../../domain/person-fields.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { done, text, time, version } from "../../../http/schemas/shapes.ts";
 import { directoryOptions, mappedFields } from "../sources/directory-options.ts";
 import { listOptions } from "../sources/list-options.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
-import { done, text, time, version } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({
   source: z
@@ -102,7 +102,7 @@ export const sourceView = z
   .meta({ id: "Source" });
 export type SourceView = z.output<typeof sourceView>;
 
-const triedPerson = z.object({
+const trialPerson = z.object({
   login: z.string(),
   id: z.string(),
   name: z.string(),
@@ -141,8 +141,8 @@ export const sourcePreview = z
   .meta({ id: "SourcePreview" });
 export type SourcePreview = z.output<typeof sourcePreview>;
 
-const mostOrder = 1_000;
-const longestPassword = 1_024;
+const maxOrder = 1_000;
+const maxPasswordLength = 1_024;
 
 export const sourceRoutes = defineRoutes({
   "GET /api/v1/sources": {
@@ -202,14 +202,14 @@ export const sourceRoutes = defineRoutes({
     params,
     body: z.strictObject({
       title: z.string().trim().max(200).exactOptional(),
-      order: z.int().min(0).max(mostOrder).exactOptional(),
+      order: z.int().min(0).max(maxOrder).exactOptional(),
       domains: z.array(domain).max(50).exactOptional(),
       paused: z.boolean().exactOptional(),
       directory: directoryOptions.exactOptional(),
       list: listOptions.exactOptional(),
       password: z
         .string()
-        .max(longestPassword)
+        .max(maxPasswordLength)
         .exactOptional()
         .meta(note("of the account that reads; empty: none", "du compte qui lit ; vide : aucun")),
       version: version.exactOptional(),
@@ -243,7 +243,7 @@ export const sourceRoutes = defineRoutes({
     repeat: "runs-again",
     body: z.strictObject({
       directory: directoryOptions,
-      password: z.string().max(longestPassword).exactOptional(),
+      password: z.string().max(maxPasswordLength).exactOptional(),
       source: text
         .exactOptional()
         .meta(
@@ -255,7 +255,7 @@ export const sourceRoutes = defineRoutes({
     }),
     answer: z.object({
       problem: problem.exactOptional(),
-      people: z.array(triedPerson),
+      people: z.array(trialPerson),
       attributes: z.array(z.object({ name: z.string(), example: z.string() })),
     }),
   },

@@ -5,7 +5,7 @@ import { type Language, say } from "../../../words/index.ts";
 export const isSupann = ({ kind, options }: Source): boolean =>
   kind === "directory" && options["preset"] === "supann";
 
-/** Vocabulary of eduPersonAffiliation, with what supann adds. */
+/** The values of eduPersonAffiliation, plus those added by SUPANN. */
 const affiliations = [
   "student",
   "faculty",

@@ -1,55 +1,69 @@
-// Reads the fields of a person out of an entry of a directory. Pure.
+// Extracts a user's fields from an LDAP entry. Pure.
 import type { Entry } from "ldapts";
-import { momentOf } from "../../../runtime/clock.ts";
-import type { SyncedFields } from "../../../domain/source.ts";
 import { textFields } from "../../../domain/person-fields.ts";
-import { attributesOf, type DirectoryOptions, type MappedField, unitOfEntry } from "./directory-options.ts";
+import type { SyncedFields } from "../../../domain/source.ts";
+import { parseTimestamp } from "../../../runtime/clock.ts";
+import {
+  type DirectoryOptions,
+  type MappedField,
+  mappedAttributesOf,
+  ouPseudoAttribute,
+} from "./directory-options.ts";
 import { guidText } from "./person-id.ts";
 import type { FoundPerson } from "./source-person.ts";
 
 type Mapping = Pick<DirectoryOptions, "attributes" | "preset" | "groupNames">;
 
-/** Names of the groups of an entry, with those that hold them. `given`: distinguished names that the entry itself has. */
-export type GroupsOf = (dn: string, login: string, given: readonly string[]) => readonly string[];
+/**
+ * Returns the names of an entry's groups, including their parent groups. `groupDns` are the groups that the
+ * entry itself lists.
+ */
+export type GroupLookup = (dn: string, login: string, groupDns: readonly string[]) => readonly string[];
 
-/** Reads a person by the mapping of attributes. A field without an attribute is left out: the source does not give it. */
-export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupsOf): FoundPerson {
+/**
+ * Maps an entry to a user. Fields without a mapped attribute are left out, meaning that the source does not
+ * provide them.
+ */
+export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupLookup): FoundPerson {
   const values = (field: MappedField): readonly string[] =>
-    attributesOf(options, field).flatMap((name) => valuesOf(entry, name));
-  const gives = (field: MappedField): boolean => attributesOf(options, field).length > 0;
+    mappedAttributesOf(options, field).flatMap((name) => ldapValuesOf(entry, name));
+  const isMapped = (field: MappedField): boolean => mappedAttributesOf(options, field).length > 0;
   const [id = "", login = ""] = [values("id")[0], values("login")[0]];
   const fields: SyncedFields = {
     ...Object.fromEntries(
       (["name", ...textFields] as const)
-        .filter(gives)
+        .filter(isMapped)
         .map((field) => [field, values(field)[0] ?? (field === "name" ? login : "")]),
     ),
-    ...(gives("groups")
-      ? { groups: chosen(groupsIn(values("groups"), entry.dn, login, groupsOf), options.groupNames) }
+    ...(isMapped("groups")
+      ? { groups: filterGroups(groupsIn(values("groups"), entry.dn, login, groupsOf), options.groupNames) }
       : {}),
-    ...(gives("activities") ? { activities: values("activities").map(lastName) } : {}),
-    ...endOf(values("endsAt")[0]),
+    ...(isMapped("activities") ? { activities: values("activities").map(leafNameOf) } : {}),
+    ...parseExpiry(values("endsAt")[0]),
   };
   return {
     row: login || entry.dn,
     id,
     login,
     fields,
-    ...(gives("cards") ? { cards: values("cards") } : {}),
-    disabled: attributesOf(options, "disabled").some((name) =>
-      valuesOf(entry, name).some((value) => isOff(name, value)),
+    ...(isMapped("cards") ? { cards: values("cards") } : {}),
+    disabled: mappedAttributesOf(options, "disabled").some((name) =>
+      ldapValuesOf(entry, name).some((value) => meansDisabled(name, value)),
     ),
   };
 }
 
-/** Values of an attribute, whose name servers write with capitals of their own. */
-export function valuesOf(entry: Entry, attribute: string): readonly string[] {
-  if (attribute === unitOfEntry) return unitsIn(entry.dn).slice(0, 1);
-  const known =
+/**
+ * Returns an attribute's values. The name is matched case-insensitively, because servers choose their own
+ * case.
+ */
+export function ldapValuesOf(entry: Entry, attribute: string): readonly string[] {
+  if (attribute === ouPseudoAttribute) return unitsIn(entry.dn).slice(0, 1);
+  const raw =
     entry[attribute] ??
     entry[Object.keys(entry).find((name) => name.toLowerCase() === attribute.toLowerCase()) ?? ""] ??
     [];
-  const all = Array.isArray(known) ? known : [known];
+  const all = Array.isArray(raw) ? raw : [raw];
   return all
     .map((value) =>
       typeof value === "string" ? value : value.length === 16 ? guidText(value) : value.toString("hex"),
@@ -57,45 +71,50 @@ export function valuesOf(entry: Entry, attribute: string): readonly string[] {
     .filter(Boolean);
 }
 
-/** Parts of a distinguished name, the nearest first: `[["cn", "Martin, Amélie"], ["ou", "3B"], …]`. */
-export const partsOf = (dn: string): readonly (readonly [string, string])[] =>
+/**
+ * Splits a distinguished name into its components, leaf first: `[["cn", "Martin, Amélie"], ["ou", "3B"], …]`.
+ */
+export const splitDn = (dn: string): readonly (readonly [string, string])[] =>
   dn.split(/(?<!\\),/).map((part) => {
     const at = part.indexOf("=");
-    return [part.slice(0, at).trim().toLowerCase(), unescaped(part.slice(at + 1).trim())];
+    return [part.slice(0, at).trim().toLowerCase(), unescapeDnValue(part.slice(at + 1).trim())];
   });
 
 /** Undoes escapes: `\2C` and `\,` are a comma; letters beyond ASCII may be written as their bytes. */
-const unescaped = (text: string): string =>
+const unescapeDnValue = (text: string): string =>
   text
     .replace(/(\\[0-9a-fA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll("\\", ""), "hex").toString())
     .replace(/\\(.)/g, "$1");
 
 const unitsIn = (dn: string): readonly string[] =>
-  partsOf(dn).flatMap(([type, value]) => (type === "ou" ? [value] : []));
+  splitDn(dn).flatMap(([type, value]) => (type === "ou" ? [value] : []));
 
 const isDn = (text: string): boolean => /^[A-Za-z][\w.-]*=.+,\s*[A-Za-z][\w.-]*=/.test(text);
-/** Name of a group or activity that is given by its place in the directory. */
-const lastName = (value: string): string => (isDn(value) ? (partsOf(value)[0]?.[1] ?? value) : value);
+/** Returns the first component's value if `value` is a distinguished name, and otherwise `value` itself. */
+const leafNameOf = (value: string): string => (isDn(value) ? (splitDn(value)[0]?.[1] ?? value) : value);
 
 const groupsIn = (
   values: readonly string[],
   dn: string,
   login: string,
-  groupsOf: GroupsOf,
+  groupsOf: GroupLookup,
 ): readonly string[] => [
   ...values.filter((value) => !isDn(value)),
   ...groupsOf(dn, login, values.filter(isDn)),
 ];
 
-/** Groups that an administrator named; `*` matches any letters. */
-function chosen(groups: readonly string[], names: string | undefined): readonly string[] {
+/** Keeps the groups that match the administrator's comma-separated patterns, in which `*` is a wildcard. */
+function filterGroups(groups: readonly string[], names: string | undefined): readonly string[] {
   if (!names) return groups;
-  const wanted = names.split(",").map((name) => name.trim().toLowerCase().split("*"));
-  return groups.filter((group) => wanted.some((parts) => fits(group.toLowerCase(), parts)));
+  const patterns = names.split(",").map((name) => name.trim().toLowerCase().split("*"));
+  return groups.filter((group) => patterns.some((parts) => matchesWildcard(group.toLowerCase(), parts)));
 }
 
-/** Says whether a text is these parts with anything between them: in linear time, whatever was typed. */
-function fits(text: string, parts: readonly string[]): boolean {
+/**
+ * Matches a wildcard pattern, given as its parts between the `*`s. Unlike a regular expression, it takes
+ * linear time on any input.
+ */
+function matchesWildcard(text: string, parts: readonly string[]): boolean {
   const [first = "", ...rest] = parts;
   const last = rest.pop();
   if (last === undefined) return text === first;
@@ -110,10 +129,10 @@ function fits(text: string, parts: readonly string[]): boolean {
   return true;
 }
 
-/** Bit of `userAccountControl` that switches an account off. */
+/** The `userAccountControl` bit that marks a disabled account. */
 const accountDisabled = 2;
 
-const isOff = (attribute: string, value: string): boolean =>
+const meansDisabled = (attribute: string, value: string): boolean =>
   attribute.toLowerCase() === "useraccountcontrol"
     ? (Number(value) & accountDisabled) !== 0
     : !/^(0|false|no|non|active)?$/i.test(value);
@@ -122,16 +141,16 @@ const isOff = (attribute: string, value: string): boolean =>
 const ticksTo1970 = 116_444_736_000_000_000n;
 const ticksPerMs = 10_000n;
 
-function endOf(value: string | undefined): SyncedFields {
+function parseExpiry(value: string | undefined): SyncedFields {
   if (value === undefined) return {};
   const [, year, month, day, hour = "00", minute = "00"] =
     /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?[\d.]*Z?$/.exec(value) ?? [];
   const isTicks = /^\d{16,19}$/.test(value);
-  // 0 and the largest number there is both mean: never.
+  // Both 0 and the largest 64-bit integer mean "never expires".
   if (isTicks)
     return BigInt(value) >= 2n ** 63n - 1n
       ? {}
       : { endsAt: Number((BigInt(value) - ticksTo1970) / ticksPerMs) };
-  const endsAt = momentOf(`${year}-${month}-${day}T${hour}:${minute}:00Z`);
+  const endsAt = parseTimestamp(`${year}-${month}-${day}T${hour}:${minute}:00Z`);
   return Number.isNaN(endsAt) ? {} : { endsAt };
 }

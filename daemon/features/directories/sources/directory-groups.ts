@@ -1,9 +1,9 @@
-// Groups of a directory and the groups that hold them: read once for a run, then looked up for each person.
+// Resolves nested LDAP groups. All groups are read once per synchronisation and then looked up for each user.
 import { type Client, type Entry, FilterParser } from "ldapts";
-import { attributesOf, type DirectoryOptions } from "./directory-options.ts";
-import { type GroupsOf, partsOf, valuesOf } from "./directory-entry.ts";
+import { type GroupLookup, ldapValuesOf, splitDn } from "./directory-entry.ts";
+import { type DirectoryOptions, mappedAttributesOf } from "./directory-options.ts";
 
-/** Attributes of a group that name its members: by these the way goes up from a person. */
+/** The attributes in which a group lists its members. */
 const memberAttributes = ["member", "uniqueMember", "memberUid"];
 const isMemberSide = (attribute: string): boolean =>
   memberAttributes.some((each) => each.toLowerCase() === attribute.toLowerCase());
@@ -13,22 +13,22 @@ const groupsFilter =
 
 interface Group {
   readonly name: string;
-  /** Groups that it belongs to. */
+  /** The groups that this group is a member of. */
   readonly parents: readonly string[];
 }
 
-/** Servers write the same name with other capitals and spaces. */
+/** Normalises a distinguished name, since servers vary its case and spacing. */
 const keyOf = (dn: string): string => dn.toLowerCase().replaceAll(/\s*([,=])\s*/g, "$1");
 
-const noGroups: GroupsOf = () => [];
+const noGroups: GroupLookup = () => [];
 
-/** Throws what the search throws. */
-export async function readGroups(client: Client, options: DirectoryOptions): Promise<GroupsOf> {
-  const [side] = attributesOf(options, "groups").filter(
+/** Reads all groups and returns a lookup function. LDAP errors are thrown. */
+export async function readDirectoryGroups(client: Client, options: DirectoryOptions): Promise<GroupLookup> {
+  const [side] = mappedAttributesOf(options, "groups").filter(
     (name) => isMemberSide(name) || name.toLowerCase() === "memberof",
   );
   if (side === undefined) return noGroups;
-  // Active Directory cuts long lists of members short, so there each group is asked for those above it.
+  // Active Directory truncates long member lists, so there we read each group's `memberOf` instead.
   const attributes = isMemberSide(side) ? ["cn", ...memberAttributes] : ["cn", "memberOf"];
   const entries: Entry[] = [];
   const pages = client.searchPaginated(options.groupBase || options.base, {
@@ -37,43 +37,47 @@ export async function readGroups(client: Client, options: DirectoryOptions): Pro
     paged: { pageSize: 500 },
   });
   for await (const { searchEntries } of pages) entries.push(...searchEntries);
-  return isMemberSide(side) ? byMembers(entries) : byParents(entries);
+  return isMemberSide(side) ? lookupByMembers(entries) : lookupByMemberOf(entries);
 }
 
-const nameOf = (entry: Entry): string => valuesOf(entry, "cn")[0] ?? partsOf(entry.dn)[0]?.[1] ?? entry.dn;
+const nameOf = (entry: Entry): string =>
+  ldapValuesOf(entry, "cn")[0] ?? splitDn(entry.dn)[0]?.[1] ?? entry.dn;
 
-function byParents(entries: readonly Entry[]): GroupsOf {
+function lookupByMemberOf(entries: readonly Entry[]): GroupLookup {
   const groups = new Map(
     entries.map((entry) => [
       keyOf(entry.dn),
-      { name: nameOf(entry), parents: valuesOf(entry, "memberOf").map(keyOf) },
+      { name: nameOf(entry), parents: ldapValuesOf(entry, "memberOf").map(keyOf) },
     ]),
   );
-  return (_dn, _login, given) => withParents(given.map(keyOf), groups);
+  return (_dn, _login, groupDns) => withParents(groupDns.map(keyOf), groups);
 }
 
-function byMembers(entries: readonly Entry[]): GroupsOf {
-  const holders = new Map<string, string[]>();
+function lookupByMembers(entries: readonly Entry[]): GroupLookup {
+  const groupsByMember = new Map<string, string[]>();
   for (const entry of entries)
-    for (const member of memberAttributes.flatMap((attribute) => valuesOf(entry, attribute))) {
+    for (const member of memberAttributes.flatMap((attribute) => ldapValuesOf(entry, attribute))) {
       const key = keyOf(member);
-      const known = holders.get(key);
+      const known = groupsByMember.get(key);
       if (known) known.push(keyOf(entry.dn));
-      else holders.set(key, [keyOf(entry.dn)]);
+      else groupsByMember.set(key, [keyOf(entry.dn)]);
     }
   const groups = new Map(
     entries.map((entry) => [
       keyOf(entry.dn),
-      { name: nameOf(entry), parents: holders.get(keyOf(entry.dn)) ?? [] },
+      { name: nameOf(entry), parents: groupsByMember.get(keyOf(entry.dn)) ?? [] },
     ]),
   );
   return (dn, login) =>
-    withParents([...(holders.get(keyOf(dn)) ?? []), ...(holders.get(keyOf(login)) ?? [])], groups);
+    withParents(
+      [...(groupsByMember.get(keyOf(dn)) ?? []), ...(groupsByMember.get(keyOf(login)) ?? [])],
+      groups,
+    );
 }
 
-/** Groups may hold each other in a circle: each is visited once. */
+/** Expands groups to include all their ancestors. Each is visited once, since groups can form cycles. */
 function withParents(first: readonly string[], groups: ReadonlyMap<string, Group>): readonly string[] {
-  const seen = new Set(first);
-  for (const key of seen) for (const parent of groups.get(key)?.parents ?? []) seen.add(parent);
-  return [...seen].map((key) => groups.get(key)?.name ?? partsOf(key)[0]?.[1] ?? key);
+  const visited = new Set(first);
+  for (const key of visited) for (const parent of groups.get(key)?.parents ?? []) visited.add(parent);
+  return [...visited].map((key) => groups.get(key)?.name ?? splitDn(key)[0]?.[1] ?? key);
 }

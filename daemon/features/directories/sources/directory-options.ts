@@ -1,4 +1,5 @@
-// Options of a directory: how it is reached, whom it is asked for, and the attributes that hold the fields of a person. Pure.
+// The settings of an LDAP directory: how to connect, which entries are users, and which attributes map to
+// which user fields. Pure.
 import { z } from "zod";
 import {
   type DirectoryPreset,
@@ -10,15 +11,18 @@ import {
   textFields,
 } from "../../../domain/person-fields.ts";
 
-const text = (most: number) => z.string().trim().max(most);
-/** Names of attributes with commas between. The first that has a value gives a field; lists take the values of all. */
+const text = (maxLength: number) => z.string().trim().max(maxLength);
+/**
+ * A comma-separated list of attribute names. A single-valued field takes the first that has a value; a list
+ * field takes all values.
+ */
 const attributes = z
   .string()
   .trim()
   .max(200)
   .regex(/^([A-Za-z][\w;.:-]*(\s*,\s*[A-Za-z][\w;.:-]*)*)?$/);
 
-/** Fields of a person that attributes can give. */
+/** The user fields that can be mapped from LDAP attributes. */
 export const mappedFields = [
   "id",
   "login",
@@ -31,47 +35,59 @@ export const mappedFields = [
 ] as const;
 export type MappedField = (typeof mappedFields)[number];
 
-/** Name for the organisational unit that holds an entry, in place of an attribute. */
-export const unitOfEntry = "dn:ou";
+/** A pseudo-attribute that stands for the organisational unit containing the entry. */
+export const ouPseudoAttribute = "dn:ou";
 
 const time = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/);
 
-/** Time of the full pass each night, and the hours between two looks at what changed. */
-export const schedule = z.strictObject({
+/**
+ * `at` is the time of the nightly full synchronisation, and `everyHours` the interval between incremental
+ * ones.
+ */
+export const scheduleSchema = z.strictObject({
   at: time.exactOptional(),
   everyHours: z.int().min(1).max(24).exactOptional(),
 });
-export type Schedule = z.output<typeof schedule>;
+export type SyncSchedule = z.output<typeof scheduleSchema>;
 
 export const directoryOptions = z.strictObject({
-  /** `ldaps://dc1.school.example`, or `ldap://` with a port where it is another. */
+  /** The server's URL, such as `ldaps://dc1.school.example`. `ldap://` and a port are allowed. */
   address: z
     .string()
     .trim()
     .max(300)
     .regex(/^ldaps?:\/\/([\w.-]+|\[[0-9a-fA-F:.]+\])(:\d{1,5})?\/?$/),
-  /** Encrypts a connection to `ldap://` before anything is said. */
+  /** Whether to upgrade an `ldap://` connection with StartTLS before sending anything. */
   startTls: z.boolean().default(true),
-  /** Certificate of the authority that signed the server's, as PEM. Absent: the public ones and the site's. */
+  /** The CA certificate (PEM) for verifying the server. Defaults to the public and the site's authorities. */
   authority: z.string().max(64_000).exactOptional(),
-  /** SHA-256 of the server's own certificate, as an administrator confirmed it. It is trusted regardless of its issuer. */
+  /**
+   * SHA-256 of the server's own certificate, as an administrator confirmed it. It is trusted regardless of
+   * its issuer.
+   */
   fingerprint: z
     .string()
     .regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
     .exactOptional(),
-  /** Account that reads: its distinguished name, or `reader@school.example`. Absent: without signing in. */
+  /**
+   * The bind account, as a distinguished name or `reader@school.example`. If absent, the directory is read
+   * anonymously.
+   */
   account: text(1000).exactOptional(),
   base: text(1000),
-  /** People among the entries. Absent: as the preset has it. */
+  /** The LDAP filter that selects users. Defaults to the preset's. */
   filter: text(4000).exactOptional(),
   preset: z.enum(directoryPresets),
-  /** Attributes by field, where they are others than the preset's. Empty: the directory does not give the field. */
+  /**
+   * Overrides the preset's attributes per field. An empty string means that the directory does not provide
+   * the field.
+   */
   attributes: z.partialRecord(z.enum(mappedFields), attributes).default({}),
-  /** Place of the groups. Absent: `base`. */
+  /** The search base for groups. Defaults to `base`. */
   groupBase: text(1000).exactOptional(),
-  /** Names of the groups that are taken over, with `*`, and commas between. Absent: all. */
+  /** Comma-separated names of the groups to import, with `*` as a wildcard. Defaults to all groups. */
   groupNames: text(1000).exactOptional(),
-  schedule: schedule.default({}),
+  schedule: scheduleSchema.default({}),
 });
 export type DirectoryOptions = z.output<typeof directoryOptions>;
 
@@ -120,8 +136,8 @@ export const presetValues: Readonly<Record<DirectoryPreset, PresetValues>> = {
   },
 };
 
-/** Attributes of a field, the first that counts first. */
-export const attributesOf = (
+/** Returns the attributes mapped to a field, in order of precedence. */
+export const mappedAttributesOf = (
   { attributes, preset }: Pick<DirectoryOptions, "attributes" | "preset">,
   field: MappedField,
 ): readonly string[] =>

@@ -1,22 +1,31 @@
-// Reads the people of a directory page by page: all of them, those who changed, or the first few to try a mapping.
+// Reads users from an LDAP directory page by page: all of them, only the changed ones, or a sample for
+// testing a mapping.
 import { AndFilter, type Client, type Entry, type Filter, GreaterThanEqualsFilter } from "ldapts";
 import { defined } from "../../../domain/defined.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { personOfEntry, valuesOf } from "./directory-entry.ts";
-import { readGroups } from "./directory-groups.ts";
-import { attributesOf, type DirectoryOptions, mappedFields, unitOfEntry } from "./directory-options.ts";
-import { type SourceProblem, isSourceProblem, problemIn } from "./source-problem.ts";
-import { readEntities } from "./supann-entities.ts";
-import { connect, peopleFilter } from "./ldap-connection.ts";
+import { ldapValuesOf, personOfEntry } from "./directory-entry.ts";
+import { readDirectoryGroups } from "./directory-groups.ts";
+import {
+  type DirectoryOptions,
+  mappedAttributesOf,
+  mappedFields,
+  ouPseudoAttribute,
+} from "./directory-options.ts";
+import { connectToDirectory, peopleFilter } from "./ldap-connection.ts";
 import { type CheckedPerson, checkPerson } from "./source-person.ts";
+import { isSourceProblem, type SourceProblem, toSourceProblem } from "./source-problem.ts";
+import { readSupannEntities } from "./supann-entities.ts";
 
 /** Active Directory gives at most 1 000 entries a page. */
 const pageSize = 500;
-/** Entries that are looked at before others get their turn: a page keeps a release waiting for a tenth of a second. */
-const lookedAtAtOnce = 100;
+/** Entries processed before yielding to the event loop. A whole page would delay a job release by 100 ms. */
+const entriesPerYield = 100;
 
 export type ReadPage = readonly CheckedPerson[];
-/** End of a read. `marker`: the next one may ask for what changed since. `titles`: names of the departments that people have by codes. */
+/**
+ * The result of a read. `marker` lets the next read fetch only changes, and `titles` maps department codes to
+ * names.
+ */
 export type ReadEnd =
   | SourceProblem
   | { readonly marker?: string; readonly titles?: ReadonlyMap<string, string> };
@@ -25,18 +34,18 @@ interface ReadParts {
   readonly options: DirectoryOptions;
   readonly password: string | undefined;
   readonly clock: Clock;
-  /** Position of the last read. Absent: everybody. */
+  /** The marker of the previous read, to fetch only changes. If absent, all users are read. */
   readonly since?: string | undefined;
 }
 
-/** Yields people until the end, which says whether they are all. */
+/** Yields pages of users. The return value says whether the read was complete or hit a problem. */
 export async function* readDirectory({
   options,
   password,
   clock,
   since,
 }: ReadParts): AsyncGenerator<ReadPage, ReadEnd> {
-  const connection = await connect(options, password, clock);
+  const connection = await connectToDirectory(options, password, clock);
   if (isSourceProblem(connection)) return connection;
   const { client } = connection;
   try {
@@ -44,20 +53,21 @@ export async function* readDirectory({
     const changes = since === undefined ? undefined : changedSince(since, position);
     const filter = readFilter(options);
     if (isSourceProblem(filter)) return filter;
-    const groupsOf = await readGroups(client, options);
+    const groupsOf = await readDirectoryGroups(client, options);
     const titles =
-      options.preset === "supann" ? await readEntities(client, options) : new Map<string, string>();
+      options.preset === "supann" ? await readSupannEntities(client, options) : new Map<string, string>();
     let newest = position.usn === undefined ? (since ?? "") : "";
     const pages = client.searchPaginated(options.base, {
       filter: changes ? new AndFilter({ filters: [filter, changes] }) : filter,
-      attributes: askedAttributes(options),
+      attributes: requestedAttributes(options),
       explicitBufferAttributes: ["objectGUID"],
       paged: { pageSize },
     });
     for await (const { searchEntries } of pages) {
-      for (const entry of searchEntries) newest = later(newest, valuesOf(entry, "modifyTimestamp")[0]);
-      for (let from = 0; from < searchEntries.length; from += lookedAtAtOnce) {
-        const entries = searchEntries.slice(from, from + lookedAtAtOnce);
+      for (const entry of searchEntries)
+        newest = laterTimestamp(newest, ldapValuesOf(entry, "modifyTimestamp")[0]);
+      for (let from = 0; from < searchEntries.length; from += entriesPerYield) {
+        const entries = searchEntries.slice(from, from + entriesPerYield);
         yield entries.map((entry) => checkPerson(personOfEntry(entry, options, groupsOf)));
         await clock.sleep(0);
       }
@@ -65,13 +75,13 @@ export async function* readDirectory({
     const marker = position.usn === undefined ? newest : `${position.server}:${position.usn}`;
     return marker === "" ? { titles } : { marker, titles };
   } catch (error) {
-    return problemIn(error);
+    return toSourceProblem(error);
   } finally {
     connection.close();
   }
 }
 
-const later = (one: string, other = ""): string => (other > one ? other : one);
+const laterTimestamp = (a: string, b = ""): string => (b > a ? b : a);
 
 function readFilter(options: DirectoryOptions): Filter | SourceProblem {
   try {
@@ -81,16 +91,18 @@ function readFilter(options: DirectoryOptions): Filter | SourceProblem {
   }
 }
 
-const askedAttributes = (options: DirectoryOptions): string[] => [
+const requestedAttributes = (options: DirectoryOptions): string[] => [
   ...new Set(
-    [...mappedFields.flatMap((field) => attributesOf(options, field)), "modifyTimestamp"].filter(
-      (name) => name !== unitOfEntry,
+    [...mappedFields.flatMap((field) => mappedAttributesOf(options, field)), "modifyTimestamp"].filter(
+      (name) => name !== ouPseudoAttribute,
     ),
   ),
 ];
 
 interface Position {
-  /** Domain controller, and its own count of changes. Absent: the server counts none. */
+  /**
+   * The Active Directory domain controller and its update sequence number (USN). Other servers have no `usn`.
+   */
   readonly server: string;
   readonly usn?: string;
 }
@@ -102,11 +114,14 @@ async function positionOf(client: Client, { preset }: DirectoryOptions): Promise
     attributes: ["dnsHostName", "highestCommittedUSN"],
   });
   const [root] = searchEntries;
-  const usn = root && valuesOf(root, "highestCommittedUSN")[0];
-  return { server: (root && valuesOf(root, "dnsHostName")[0]) ?? "", ...defined({ usn }) };
+  const usn = root && ldapValuesOf(root, "highestCommittedUSN")[0];
+  return { server: (root && ldapValuesOf(root, "dnsHostName")[0]) ?? "", ...defined({ usn }) };
 }
 
-/** undefined: this server cannot tell, and everybody is read. Each domain controller has a count of its own. */
+/**
+ * Builds the filter for entries changed since a marker. Returns undefined if everything must be read, as when
+ * the marker is another domain controller's.
+ */
 function changedSince(since: string, { server, usn }: Position): Filter | undefined {
   if (usn === undefined)
     return /^\d{14}(\.\d+)?Z$/.test(since)
@@ -118,51 +133,54 @@ function changedSince(since: string, { server, usn }: Position): Filter | undefi
     : new GreaterThanEqualsFilter({ attribute: "uSNChanged", value: last });
 }
 
-/** Number of real entries by which a mapping is tried. */
-const tried = 10;
+/** How many entries are read to test a mapping. */
+const sampleSize = 10;
 
-export interface TriedDirectory {
+export interface DirectorySample {
   readonly people: ReadPage;
-  /** Attributes that these entries have, by name, with an example of each. */
+  /** Each attribute found in the sample, with an example value. */
   readonly attributes: ReadonlyMap<string, string>;
 }
 
-/** Reads ten people with the mapping, and changes nothing. */
+/** Tests a mapping by reading ten users, without changing anything. */
 export async function tryDirectory({
   options,
   password,
   clock,
-}: ReadParts): Promise<TriedDirectory | SourceProblem> {
+}: ReadParts): Promise<DirectorySample | SourceProblem> {
   const filter = readFilter(options);
   if (isSourceProblem(filter)) return filter;
-  const connection = await connect(options, password, clock);
+  const connection = await connectToDirectory(options, password, clock);
   if (isSourceProblem(connection)) return connection;
   const { client } = connection;
   try {
     const { searchEntries } = await client.search(options.base, {
       filter,
-      attributes: ["*", ...askedAttributes(options)],
+      attributes: ["*", ...requestedAttributes(options)],
       explicitBufferAttributes: ["objectGUID"],
-      sizeLimit: tried,
+      sizeLimit: sampleSize,
     });
-    const groupsOf = await readGroups(client, options);
+    const groupsOf = await readDirectoryGroups(client, options);
     const people = searchEntries.map((entry) => checkPerson(personOfEntry(entry, options, groupsOf)));
-    return { people, attributes: examplesIn(searchEntries) };
+    return { people, attributes: collectExamples(searchEntries) };
   } catch (error) {
-    return problemIn(error);
+    return toSourceProblem(error);
   } finally {
     connection.close();
   }
 }
 
-/** Never shown: what a server should not have told in the first place. */
-const secret = /password|pwd(?!last)|secret|sambantpass/i;
+/** Attributes that look like secrets are never shown, even if the server returns them. */
+const secretAttributePattern = /password|pwd(?!last)|secret|sambantpass/i;
 
-function examplesIn(entries: readonly Entry[]): ReadonlyMap<string, string> {
+function collectExamples(entries: readonly Entry[]): ReadonlyMap<string, string> {
   const examples = new Map<string, string>();
   for (const entry of entries)
     for (const name of Object.keys(entry)) {
-      const [value] = name === "dn" || secret.test(name) || examples.has(name) ? [] : valuesOf(entry, name);
+      const [value] =
+        name === "dn" || secretAttributePattern.test(name) || examples.has(name)
+          ? []
+          : ldapValuesOf(entry, name);
       if (value !== undefined) examples.set(name, value.slice(0, 80));
     }
   return new Map([...examples].toSorted(([a], [b]) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)));

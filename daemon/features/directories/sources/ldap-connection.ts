@@ -1,20 +1,20 @@
-// Connects to a directory, finds one person there and checks their password.
-import { isIP, connect as connectPlain, type Socket } from "node:net";
-import { connect as connectTls, type ConnectionOptions, type TLSSocket } from "node:tls";
+// Connects to an LDAP directory, looks up a single user and checks their password.
+import { connect as connectPlain, isIP, type Socket } from "node:net";
+import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
 import { AndFilter, Client, type Entry, EqualityFilter, type Filter, FilterParser, OrFilter } from "ldapts";
-import { loadSiteAuthorities } from "../../../runtime/outgoing/site-authorities.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { attributesOf, type DirectoryOptions, presetValues } from "./directory-options.ts";
+import { loadSiteAuthorities } from "../../../runtime/outgoing/site-authorities.ts";
+import { type DirectoryOptions, mappedAttributesOf, presetValues } from "./directory-options.ts";
+import { binaryId, idAttributes } from "./person-id.ts";
 import {
   certificateProblem,
-  type SourceProblem,
   isSourceProblem,
-  ownSignInProblem,
-  problemIn,
+  type SourceProblem,
+  toSourceProblem,
+  toUserBindProblem,
 } from "./source-problem.ts";
-import { binaryId, idAttributes } from "./person-id.ts";
 
-/** Parts of the options by which a directory is reached. */
+/** The options needed to connect to a directory. */
 export type DirectoryAccess = Pick<DirectoryOptions, "address" | "startTls"> &
   Partial<Pick<DirectoryOptions, "authority" | "fingerprint" | "account">>;
 
@@ -26,23 +26,29 @@ export interface DirectoryConnection {
 /** A directory on the same campus answers within a second; one behind a VPN needs a few. */
 const connectMs = 10_000;
 /** A page of a large search takes seconds on a busy server. */
-const answerMs = 60_000;
+const responseTimeoutMs = 60_000;
 
-/** Connects, encrypts, and signs in with the account that reads. Nothing secret is sent before the certificate is known to be the right one. */
-export async function connect(
+/**
+ * Connects, sets up TLS and binds with the configured account. No password is sent before the certificate has
+ * been verified.
+ */
+export async function connectToDirectory(
   access: DirectoryAccess,
   password: string | undefined,
   clock: Clock,
 ): Promise<DirectoryConnection | SourceProblem> {
   const opened = await open(access, clock);
   if (isSourceProblem(opened) || access.account === undefined || access.account === "") return opened;
-  const refused = await signIn(opened, access.account, password ?? "");
-  if (refused) opened.close();
-  return refused ?? opened;
+  const bindProblem = await bind(opened, access.account, password ?? "");
+  if (bindProblem) opened.close();
+  return bindProblem ?? opened;
 }
 
-/** A name with an empty password signs in anonymously at most servers, and answers success: it is a wrong one here. */
-async function signIn(
+/**
+ * Binds with a name and password. An empty password is rejected here, because most servers treat it as a
+ * successful anonymous bind.
+ */
+async function bind(
   { client }: DirectoryConnection,
   name: string,
   password: string,
@@ -52,7 +58,7 @@ async function signIn(
     await client.bind(name, password);
     return undefined;
   } catch (error) {
-    return problemIn(error);
+    return toSourceProblem(error);
   }
 }
 
@@ -64,41 +70,44 @@ async function open(access: DirectoryAccess, clock: Clock): Promise<DirectoryCon
   const signal = clock.timeout(connectMs);
   let socket: Socket = connectPlain({ host, port: Number(port || (isTls ? 636 : 389)) });
   try {
-    await happened(socket, "connect", signal);
+    await waitForEvent(socket, "connect", signal);
     socket.setNoDelay(true);
     if (isTls) {
       const secure = connectTls({ ...tlsOptions(access, host), socket });
       socket = secure;
-      await happened(secure, "secureConnect", signal);
-      const distrusted = judge(secure, access);
-      if (distrusted) return closed(socket, distrusted);
+      await waitForEvent(secure, "secureConnect", signal);
+      const distrusted = verifyCertificate(secure, access);
+      if (distrusted) return closeWithProblem(socket, distrusted);
     }
-    return await clientOn(socket, access, host, !isTls && access.startTls);
+    return await createClient(socket, access, host, !isTls && access.startTls);
   } catch (error) {
-    return closed(socket, signal.aborted ? { problem: "silent" } : problemIn(error));
+    return closeWithProblem(socket, signal.aborted ? { problem: "silent" } : toSourceProblem(error));
   }
 }
 
-const closed = (socket: Socket, problem: SourceProblem): SourceProblem => {
+const closeWithProblem = (socket: Socket, problem: SourceProblem): SourceProblem => {
   socket.destroy();
   return problem;
 };
 
-/** The client never connects by itself: on a new connection it would read anonymously, and find fewer people. */
-async function clientOn(
+/**
+ * Creates the LDAP client on an open socket. It must never reconnect by itself, because it would then read
+ * anonymously and find fewer users.
+ */
+async function createClient(
   socket: Socket,
   access: DirectoryAccess,
   host: string,
   startsTls: boolean,
 ): Promise<DirectoryConnection | SourceProblem> {
-  let isGiven = false;
+  let isSocketUsed = false;
   let secure: TLSSocket | undefined;
   const client = new Client({
     url: "ldap://directory",
-    timeout: answerMs,
+    timeout: responseTimeoutMs,
     createConnection: () => {
-      if (isGiven) throw new Error("Connection closed before the end");
-      isGiven = true;
+      if (isSocketUsed) throw new Error("Connection closed before the end");
+      isSocketUsed = true;
       return socket;
     },
     createSecureConnection: ((options: ConnectionOptions) => {
@@ -111,17 +120,20 @@ async function clientOn(
   try {
     await client.startTLS(tlsOptions(access, host));
   } catch (error) {
-    const { problem, ...more } = problemIn(error);
-    return closed(socket, {
+    const { problem, ...rest } = toSourceProblem(error);
+    return closeWithProblem(socket, {
       problem: problem === "refused" || problem === "account-refused" ? "no-tls" : problem,
-      ...more,
+      ...rest,
     });
   }
-  const distrusted = secure && judge(secure, access);
-  return distrusted ? closed(socket, distrusted) : connection;
+  const distrusted = secure && verifyCertificate(secure, access);
+  return distrusted ? closeWithProblem(socket, distrusted) : connection;
 }
 
-/** The certificate is judged by `judge`, which can then say which one the server showed. */
+/**
+ * Node's own rejection is off because `verifyCertificate` does the check, and can report which certificate
+ * the server presented.
+ */
 const tlsOptions = ({ authority }: DirectoryAccess, host: string): ConnectionOptions => ({
   host,
   ...(isIP(host) === 0 ? { servername: host } : {}),
@@ -129,21 +141,28 @@ const tlsOptions = ({ authority }: DirectoryAccess, host: string): ConnectionOpt
   rejectUnauthorized: false,
 });
 
-function judge(socket: TLSSocket, { fingerprint }: DirectoryAccess): SourceProblem | undefined {
-  const shown = socket.getPeerCertificate().fingerprint256 ?? "";
+function verifyCertificate(socket: TLSSocket, { fingerprint }: DirectoryAccess): SourceProblem | undefined {
+  const presented = socket.getPeerCertificate().fingerprint256 ?? "";
   if (fingerprint)
-    return shown === fingerprint ? undefined : { problem: "certificate-changed", detail: shown };
+    return presented === fingerprint ? undefined : { problem: "certificate-changed", detail: presented };
   if (socket.authorized) return undefined;
-  const why = socket.authorizationError as unknown as string | { readonly code?: string };
-  return { problem: certificateProblem(typeof why === "string" ? why : (why.code ?? "")), detail: shown };
+  const reason = socket.authorizationError as unknown as string | { readonly code?: string };
+  return {
+    problem: certificateProblem(typeof reason === "string" ? reason : (reason.code ?? "")),
+    detail: presented,
+  };
 }
 
-function happened(socket: Socket, event: "connect" | "secureConnect", signal: AbortSignal): Promise<void> {
+function waitForEvent(
+  socket: Socket,
+  event: "connect" | "secureConnect",
+  signal: AbortSignal,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const end = (error?: unknown): void => {
       signal.removeEventListener("abort", end);
       socket.off("error", end).off("close", end).off(event, pass);
-      // An error that comes later has no caller to go to, and must not end the process.
+      // Swallow later errors, which would otherwise crash the process.
       socket.on("error", () => undefined);
       reject(error instanceof Error ? error : new Error("Connection closed before the end"));
     };
@@ -157,23 +176,23 @@ function happened(socket: Socket, event: "connect" | "secureConnect", signal: Ab
   });
 }
 
-/** People whom the options mean, as a filter. Throws where an administrator's filter cannot be read. */
+/** Returns the LDAP filter that selects users. Throws if the administrator's filter is invalid. */
 export const peopleFilter = ({ filter, preset }: Pick<DirectoryOptions, "filter" | "preset">): Filter =>
   FilterParser.parseString(filter || presetValues[preset].filter);
 
-export type PersonSought = { readonly login: string } | { readonly id: string };
+export type PersonQuery = { readonly login: string } | { readonly id: string };
 
-/** Entry of the one person with this login or unchanging id. undefined: there is none, or there are several. */
+/** Finds the user with this login or permanent id. Returns undefined unless exactly one entry matches. */
 export async function findPerson(
   { client }: DirectoryConnection,
   options: DirectoryOptions,
-  sought: PersonSought,
+  query: PersonQuery,
 ): Promise<Entry | SourceProblem | undefined> {
   try {
     const { searchEntries } = await client.search(options.base, {
-      // A filter made of values cannot be turned into another one by what a user typed.
+      // The filter is built from objects, not text, to prevent LDAP injection.
       filter: new AndFilter({
-        filters: [peopleFilter(options), new OrFilter({ filters: equals(options, sought) })],
+        filters: [peopleFilter(options), new OrFilter({ filters: equalityFilters(options, query) })],
       }),
       attributes: ["*", ...idAttributes(options)],
       explicitBufferAttributes: ["objectGUID"],
@@ -181,41 +200,41 @@ export async function findPerson(
     });
     return searchEntries.length === 1 ? searchEntries[0] : undefined;
   } catch (error) {
-    return problemIn(error);
+    return toSourceProblem(error);
   }
 }
 
-const equals = (options: DirectoryOptions, sought: PersonSought): Filter[] =>
-  "login" in sought
-    ? attributesOf(options, "login").map(
-        (attribute) => new EqualityFilter({ attribute, value: sought.login }),
+const equalityFilters = (options: DirectoryOptions, query: PersonQuery): Filter[] =>
+  "login" in query
+    ? mappedAttributesOf(options, "login").map(
+        (attribute) => new EqualityFilter({ attribute, value: query.login }),
       )
     : idAttributes(options).map(
-        (attribute) => new EqualityFilter({ attribute, value: binaryId(attribute, sought.id) }),
+        (attribute) => new EqualityFilter({ attribute, value: binaryId(attribute, query.id) }),
       );
 
 /**
- * Says whether the directory knows this person by this password. `password-wrong`: it does not, or has no such person; any other problem is
- * the directory's, and says nothing of the password.
+ * Checks a user's password by binding as them. "password-wrong" also covers an unknown user; any other
+ * problem is the directory's and says nothing about the password.
  */
-export async function checkPassword(
+export async function checkDirectoryPassword(
   options: DirectoryOptions,
   {
     readerPassword,
     password,
-    ...sought
-  }: PersonSought & { readonly password: string; readonly readerPassword?: string | undefined },
+    ...query
+  }: PersonQuery & { readonly password: string; readonly readerPassword?: string | undefined },
   clock: Clock,
 ): Promise<Entry | SourceProblem> {
-  const reader = await connect(options, readerPassword, clock);
+  const reader = await connectToDirectory(options, readerPassword, clock);
   if (isSourceProblem(reader))
     return reader.problem === "password-wrong" ? { problem: "account-refused" } : reader;
-  const entry = await findPerson(reader, options, sought as PersonSought);
+  const entry = await findPerson(reader, options, query as PersonQuery);
   reader.close();
   if (entry === undefined) return { problem: "password-wrong" };
   if (isSourceProblem(entry)) return entry;
-  const own = await connect({ ...options, account: entry.dn }, password, clock);
-  if (isSourceProblem(own)) return ownSignInProblem(own);
-  own.close();
+  const userConnection = await connectToDirectory({ ...options, account: entry.dn }, password, clock);
+  if (isSourceProblem(userConnection)) return toUserBindProblem(userConnection);
+  userConnection.close();
   return entry;
 }

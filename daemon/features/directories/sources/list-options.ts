@@ -1,9 +1,10 @@
-// Options of a list that is read again and again: its file in the box's folder of lists, and what its columns hold. Pure.
+// The settings of a list file used as a recurring source of users: its name in the box's lists folder and its
+// column mapping. Pure.
 import { z } from "zod";
 import { importFields } from "../import/columns.ts";
 
 export const listOptions = z.strictObject({
-  /** Box whose folder holds the file: no other one reads it. */
+  /** The box that has the file. No other box reads it. */
   box: z.string().max(64).exactOptional(),
   /** Name of the file, without a folder. */
   file: z
@@ -11,7 +12,7 @@ export const listOptions = z.strictObject({
     .trim()
     .max(120)
     .regex(/^[\p{L}\p{N}_][\p{L}\p{M}\p{N} ._()+-]*$/u),
-  /** Contents of the columns, from the first. Absent: by their heads. */
+  /** The field of each column, in order. If absent, the headers decide. */
   columns: z
     .array(z.union([z.enum(importFields), z.literal("")]))
     .max(100)

@@ -1,19 +1,19 @@
-// Reads people from a list in the box's folder of lists, by the same columns as a list that is pasted.
+// Reads users from a file in the box's lists folder, with the same column mapping as a one-time import.
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { defined } from "../../../domain/defined.ts";
+import { fieldsOfKind, textFields } from "../../../domain/person-fields.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { SyncedFields } from "../../../domain/source.ts";
-import { fieldsOfKind, textFields } from "../../../domain/person-fields.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import { listedAmount, listedAnswer } from "../../../runtime/sheets/cells.ts";
-import { type ImportedList, type ImportField, listOf } from "../import/columns.ts";
-import { refusesRow } from "../import/plan.ts";
-import { listBytes, readSheetApart } from "../../../runtime/sheets/sheet-reader.ts";
+import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { cellsFor } from "../../../runtime/sheets/table.ts";
+import { readSheetInWorker, readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
+import { cellsOfField } from "../../../runtime/sheets/table.ts";
+import { type ImportedList, type ImportField, parseUserList } from "../import/columns.ts";
+import { validateRowShape } from "../import/plan.ts";
 import type { ReadEnd, ReadPage } from "./directory-reader.ts";
 import type { ListOptions } from "./list-options.ts";
 import { type CheckedPerson, checkPerson, type FoundPerson } from "./source-person.ts";
@@ -26,12 +26,12 @@ interface ListParts {
   readonly currency: string;
 }
 
-/** People that are handed on at once. */
-const atOnce = 500;
+/** Users per yielded page. */
+const pageSize = 500;
 
 /**
- * Yields the checked people of a list's file, or of `document` in its place, a page at a time. Returns the file's marker, and the problem if
- * it is unusable.
+ * Yields pages of validated users from the list's file, or from `document` if given. Returns the file's
+ * change marker, and a problem if the file is unusable.
  */
 export async function* readList(
   { options, folder, clock, currency }: ListParts,
@@ -40,49 +40,52 @@ export async function* readList(
   const path = join(folder, options.file);
   const marker = document ? "" : await fileMarker(folder, options.file);
   if (marker === undefined) return { problem: "file-missing", detail: path };
-  const rows = await readSheetApart(document ?? createReadStream(path), clock);
+  const rows = await readSheetInWorker(document ?? createReadStream(path), clock);
   if (typeof rows === "string") return { problem: `list-${rows}`, marker };
-  const list = listOf(rows, { currency, fields: options.columns?.map((field) => field || undefined) });
-  // Guessed columns are for a person to look at, as with a list that is pasted.
+  const list = parseUserList(rows, { currency, fields: options.columns?.map((field) => field || undefined) });
+  // Refuse guessed columns, because an operator has to review those, as in a one-time import.
   const isGuessed = options.columns === undefined && list.columns.every(({ head }) => head === "");
   if (isGuessed || !list.columns.some(({ field }) => field === "login"))
     return { problem: "list-no-login", marker };
-  for (let start = 0; start < list.rows.length; start += atOnce) {
-    yield list.rows.slice(start, start + atOnce).map((row) => checkRow(list, row, currency));
+  for (let start = 0; start < list.rows.length; start += pageSize) {
+    yield list.rows.slice(start, start + pageSize).map((row) => checkRow(list, row, currency));
     await clock.sleep(0);
   }
   return { marker };
 }
 
-/** Puts a file into the folder in the place of the one before. */
-export async function keepList(
+/** Saves a list file in the folder, replacing the previous version. */
+export async function saveListFile(
   folder: string,
   name: string,
   document: AsyncIterable<Uint8Array>,
 ): Promise<Refusal | undefined> {
-  const bytes = await listBytes(document);
+  const bytes = await readUploadBytes(document);
   if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
   await makeDirectory(folder);
   await replaceFile(join(folder, name), bytes);
   return undefined;
 }
 
-/** Changes whenever the file does. undefined: there is none. */
+/** Returns a marker that changes whenever the file does, or undefined if the file is missing. */
 export async function fileMarker(folder: string, file: string): Promise<string | undefined> {
   const found = await stat(join(folder, file)).catch(() => undefined);
   return found?.isFile() ? `${Math.round(found.mtimeMs)}:${found.size}` : undefined;
 }
 
-/** A row with an unclear amount or answer is a person all the same, without that cell: else they would count as a leaver. */
+/**
+ * Validates a row. A bad amount or yes/no cell is dropped but the user is kept, or they would be treated as
+ * having left.
+ */
 function checkRow(list: ImportedList, row: SheetRow, currency: string): CheckedPerson {
-  const refused = refusesRow(list, row);
+  const refused = validateRowShape(list, row);
   const problems = refused ? [refused] : [];
-  const [typed] = refused ? [] : cellsFor(list, row, "credit");
-  const credit = typed === undefined ? undefined : listedAmount(typed, currency);
+  const [typed] = refused ? [] : cellsOfField(list, row, "credit");
+  const credit = typed === undefined ? undefined : parseAmountCell(typed, currency);
   if (typed !== undefined && credit === undefined)
     problems.push({ row: row.row, why: "bad-credit", what: typed });
-  for (const what of [...cellsFor(list, row, "limited"), ...cellsFor(list, row, "asksActivity")])
-    if (listedAnswer(what) === undefined) problems.push({ row: row.row, why: "bad-answer", what });
+  for (const cell of [...cellsOfField(list, row, "limited"), ...cellsOfField(list, row, "asksActivity")])
+    if (parseYesNoCell(cell) === undefined) problems.push({ row: row.row, why: "bad-answer", what: cell });
   const checked =
     refused?.why === "total"
       ? { problems: [] }
@@ -93,36 +96,44 @@ function checkRow(list: ImportedList, row: SheetRow, currency: string): CheckedP
   };
 }
 
-/** Reads a person out of a row, with only the fields that the list has columns for. Without an id, the login is the id. */
+/**
+ * Maps a row to a user, with only the fields that the list has columns for. The login serves as the id if
+ * there is none.
+ */
 function personOfRow({ columns }: Pick<ImportedList, "columns">, { row, cells }: SheetRow): FoundPerson {
   const has = (field: ImportField): boolean => columns.some((column) => column.field === field);
-  const all = (field: ImportField): readonly string[] =>
+  const allCells = (field: ImportField): readonly string[] =>
     cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
-  const one = (field: ImportField): string => all(field)[0] ?? "";
-  const several = (field: ImportField): readonly string[] =>
-    all(field).flatMap((cell) => cell.split(/[,;|]/));
-  const login = one("login");
-  const name = one("name") || [one("firstName"), one("lastName")].filter((part) => part !== "").join(" ");
+  const firstCell = (field: ImportField): string => allCells(field)[0] ?? "";
+  const splitCells = (field: ImportField): readonly string[] =>
+    allCells(field).flatMap((cell) => cell.split(/[,;|]/));
+  const login = firstCell("login");
+  const name =
+    firstCell("name") ||
+    [firstCell("firstName"), firstCell("lastName")].filter((part) => part !== "").join(" ");
   const fields: SyncedFields = {
     ...(has("name") || has("firstName") || has("lastName") ? { name: name || login } : {}),
-    ...Object.fromEntries(textFields.filter(has).map((field) => [field, one(field)])),
+    ...Object.fromEntries(textFields.filter(has).map((field) => [field, firstCell(field)])),
     ...Object.fromEntries(
       fieldsOfKind("units")
         .filter(has)
-        .map((field) => [field, several(field)]),
+        .map((field) => [field, splitCells(field)]),
     ),
-    ...defined({ limited: listedAnswer(one("limited")), asksActivity: listedAnswer(one("asksActivity")) }),
+    ...defined({
+      limited: parseYesNoCell(firstCell("limited")),
+      asksActivity: parseYesNoCell(firstCell("asksActivity")),
+    }),
   };
   return {
     row: String(row),
-    id: one("id") || login.toLowerCase(),
+    id: firstCell("id") || login.toLowerCase(),
     login,
     fields,
     disabled: false,
-    ...(has("card") ? { cards: all("card") } : {}),
+    ...(has("card") ? { cards: allCells("card") } : {}),
     ...Object.fromEntries(
       (["code", "pin"] as const).flatMap((field) =>
-        one(field) === "" ? [] : [[field, one(field).replace(/\s+/g, "")]],
+        firstCell(field) === "" ? [] : [[field, firstCell(field).replace(/\s+/g, "")]],
       ),
     ),
   };

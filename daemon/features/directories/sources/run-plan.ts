@@ -1,38 +1,40 @@
-// Compares what a source says with the people known from it: who is new, who changed, who left, and whether that many may leave. Pure.
-import type { SourceRun } from "../../../domain/source.ts";
+// Compares a source's current users with those imported from it before, to find who is new, changed or gone,
+// and whether suspiciously many have left. Pure.
+
 import type { UserId } from "../../../domain/ids.ts";
+import type { SourceRun } from "../../../domain/source.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
-/** Person whom the source gave before. */
+/** A user previously imported from the source. */
 export interface KnownPerson {
   readonly user: UserId;
   readonly login: string;
   readonly name: string;
   readonly digest: string;
-  /** Left, or closed: what they were given last holds no more. */
+  /** True if the user has left or is closed, so the stored digest no longer applies. */
   readonly isGone: boolean;
-  /** Left, and something of theirs was still being printed. */
+  /** True if the user has left but is not closed yet, because a job of theirs was printing. */
   readonly isLeaving: boolean;
 }
 
-/** Person to add or change, with the hash by which the next run knows them. */
+/** A user to add or update, with the digest that lets the next run detect changes. */
 export interface ChangedPerson {
   readonly person: FoundPerson;
   readonly digest: string;
   readonly isNew: boolean;
 }
 
-/** Comparison of one run: gathers the changed people and the problems while the source is read. */
-export class Comparison {
+/** Collects the changed users and the problems during one read of a source. */
+export class SourceComparison {
   readonly changed: ChangedPerson[] = [];
   readonly problems: PersonProblem[] = [];
   read = 0;
   readonly #known: ReadonlyMap<string, KnownPerson>;
   readonly #digestOf: (person: FoundPerson) => string;
-  /** Ids of the people whom the source has. */
-  readonly #seen = new Set<string>();
+  /** The ids of all users read so far. */
+  readonly #seenIds = new Set<string>();
   readonly #disabled = new Set<string>();
-  /** Rows by login and by card, for what appears twice. */
+  /** Maps logins and cards to their rows, to detect duplicates. */
   readonly #rows = new Map<string, string>();
 
   constructor(known: ReadonlyMap<string, KnownPerson>, digestOf: (person: FoundPerson) => string) {
@@ -43,13 +45,13 @@ export class Comparison {
   add({ person, problems }: CheckedPerson): void {
     this.problems.push(...problems);
     if (!person) return;
-    if (this.#seen.has(person.id))
-      return void this.#tell(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
-    this.#seen.add(person.id);
+    if (this.#seenIds.has(person.id))
+      return void this.#addProblem(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
+    this.#seenIds.add(person.id);
     this.read += 1;
     if (person.disabled) return void this.#disabled.add(person.id);
     const before = this.#rows.get(`login ${person.login}`);
-    if (before !== undefined) return void this.#tell(person, "twice", before);
+    if (before !== undefined) return void this.#addProblem(person, "twice", before);
     this.#rows.set(`login ${person.login}`, person.row);
     const unique = this.#withOwnCards(person);
     const digest = this.#digestOf(unique);
@@ -58,48 +60,56 @@ export class Comparison {
       this.changed.push({ person: unique, digest, isNew: !known });
   }
 
-  /** Keeps only a person's own cards: one that appears twice belongs to the first who has it. */
+  /** Removes duplicate cards from a user. A card belongs to the first user listed with it. */
   #withOwnCards(person: FoundPerson): FoundPerson {
     if (!person.cards || person.cards.length === 0) return person;
     const cards = person.cards.filter((card) => {
       const before = this.#rows.get(`card ${card}`);
-      if (before !== undefined && before !== person.row) this.#tell(person, "card-twice", before);
+      if (before !== undefined && before !== person.row) this.#addProblem(person, "card-twice", before);
       else this.#rows.set(`card ${card}`, person.row);
       return before === undefined || before === person.row;
     });
     return { ...person, cards };
   }
 
-  #tell({ row }: FoundPerson, why: PersonProblem["why"], what: string): void {
-    this.problems.push({ row, why, what });
+  #addProblem({ row }: FoundPerson, problem: PersonProblem["why"], detail: string): void {
+    this.problems.push({ row, why: problem, what: detail });
   }
 
-  /** People whom the source has no more, or has switched off. `full`: everybody was read. */
+  /**
+   * Lists the users that the source has dropped or disabled. Dropped users are detected only after a `full`
+   * read.
+   */
   leavers(full: boolean): readonly KnownPerson[] {
     return this.#known
       .entries()
-      .filter(([id, { isGone }]) => !isGone && (this.#disabled.has(id) || (full && !this.#seen.has(id))))
+      .filter(([id, { isGone }]) => !isGone && (this.#disabled.has(id) || (full && !this.#seenIds.has(id))))
       .map(([, person]) => person)
       .toArray();
   }
 }
 
-const fewest = 50;
-const share = 0.1;
+const minLeaverLimit = 50;
+const leaverLimitShare = 0.1;
 
 /**
- * Says whether so many may leave without an administrator's yes. Those of the last seven days count, too: 49 people fewer each hour are a
- * broken directory as much as 5 000 at once.
+ * Says whether so many users are leaving that an administrator must confirm. The last seven days count too,
+ * since 49 leavers an hour signal a broken directory as much as 5,000 at once.
  */
-export function isTooMany(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
-  const lately = before.reduce((sum, { people: left }) => sum + left, 0);
-  return leavers > 0 && lately + leavers > Math.max(fewest, Math.floor((people + lately) * share));
+export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
+  const recentLeavers = before.reduce((sum, { people: left }) => sum + left, 0);
+  return (
+    leavers > 0 &&
+    recentLeavers + leavers >
+      Math.max(minLeaverLimit, Math.floor((people + recentLeavers) * leaverLimitShare))
+  );
 }
 
 /**
- * While leavers wait for a yes, newcomers with their logins do, too: a directory whose tree was moved shows everybody as gone and as new.
+ * While leavers await confirmation, holds back new users with the same logins: moving a directory tree makes
+ * everyone look both gone and new.
  */
-export function withoutStandIns(
+export function withoutReplacements(
   changed: readonly ChangedPerson[],
   leavers: readonly KnownPerson[],
 ): readonly ChangedPerson[] {

@@ -1,5 +1,5 @@
-// Reads sources of people: when they are due, when an operator asks, or only to say what would happen. Many people are handed over at a
-// time, behind what people at printers and pages ask.
+// Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
+// written in small batches, so that printing and web requests are not held up.
 import { createHash } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
 import type { Actor } from "../../../domain/actor.ts";
@@ -10,51 +10,57 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { RunCounts, Source, SourceRun } from "../../../domain/source.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import { every } from "../../../runtime/schedule.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { closePerson } from "../../people/index.ts";
-import type { ListPins } from "../list-pins.ts";
+import { runEvery } from "../../../runtime/schedule.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { closeUser } from "../../people/index.ts";
+import type { ImportedPins } from "../imported-pins.ts";
+import { affiliationTitle, isSupann } from "./affiliations.ts";
 import { type DirectoryOptions, directoryOptions } from "./directory-options.ts";
-import type { ReadEnd, ReadPage, TriedDirectory } from "./directory-reader.ts";
+import type { DirectorySample, ReadEnd, ReadPage } from "./directory-reader.ts";
 import { type ListOptions, listOptions } from "./list-options.ts";
-import { fileMarker, keepList, readList } from "./list-reader.ts";
-import { userIdOf } from "./person-id.ts";
-import { type ChangedPerson, Comparison, isTooMany, type KnownPerson, withoutStandIns } from "./run-plan.ts";
+import { fileMarker, readList, saveListFile } from "./list-reader.ts";
+import { deriveUserId } from "./person-id.ts";
+import {
+  type ChangedPerson,
+  hasTooManyLeavers,
+  type KnownPerson,
+  SourceComparison,
+  withoutReplacements,
+} from "./run-plan.ts";
 import { type DueRun, dueRun } from "./schedule.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
 import { SourceUnits } from "./source-units.ts";
-import { affiliationTitle, isSupann } from "./affiliations.ts";
 
 export interface SourceRunsDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "unseal">;
-  readonly pins: Pick<ListPins, "add">;
+  readonly pins: Pick<ImportedPins, "add">;
   /** Says whether the ledger holds a row of this command. */
   readonly isBooked: (id: CommandId) => boolean;
-  /** Language of the site: of reasons on statements, and of names for codes. */
+  /** The site's language, used for statement texts and for the titles of coded groups. */
   readonly language: () => Language;
   readonly box: BoxId;
   readonly clock: Clock;
   readonly log: Log;
-  /** Folder of the lists that are read again and again. */
+  /** The folder of the list files that serve as sources. */
   readonly folder: string;
   /** Time zone of the site. */
   readonly zone: string;
   readonly currency: string;
-  /** Observers read nothing by themselves. */
+  /** False on observer boxes, which run no scheduled synchronisations. */
   readonly mayRead: boolean;
 }
 
-/** Outcome of a run, or what it would be. */
+/** What a synchronisation run would do. */
 export interface RunPreview {
   readonly read: number;
   readonly added: readonly string[];
   readonly changed: readonly string[];
   readonly left: readonly KnownPerson[];
   readonly problems: readonly PersonProblem[];
-  /** That many leave only after an administrator's yes. */
+  /** True if so many users would leave that an administrator must confirm. */
   readonly asks: boolean;
 }
 
@@ -62,24 +68,24 @@ export interface RunPreview {
 export interface RunProgress {
   readonly read: number;
   readonly done: number;
-  /** Absent: still reading. */
+  /** The number of changes to apply. Absent while the source is still being read. */
   readonly total?: number;
 }
 
 interface RunRequest {
   readonly by: Actor;
   readonly full: boolean;
-  /** Number of leavers to whom an administrator said yes. */
+  /** The number of leavers that an administrator has confirmed. */
   readonly leavers?: number;
 }
 
-/** The executor takes many commands in one batch; more at once would keep a release waiting behind them. */
-const atOnce = 16;
-/** Users that are looked through before others get their turn: some 10 ms. */
-const lookedAtAtOnce = 1_000;
-const lookEveryMs = 60_000;
-/** Problems that are kept of a run. */
-const mostProblems = 1_000;
+/** Concurrent commands are committed in one batch; more than this would delay job releases. */
+const concurrency = 16;
+/** Users scanned before yielding to the event loop (about 10 ms). */
+const usersPerYield = 1_000;
+const checkIntervalMs = 60_000;
+/** The most problems kept per run. */
+const maxProblems = 1_000;
 
 const creditId = (source: SourceName, user: UserId): CommandId =>
   `opening.source.${source}.${user}` as CommandId;
@@ -92,20 +98,20 @@ export class SourceRuns {
   readonly #running = new Set<Promise<unknown>>();
   #isStopped = false;
 
-  constructor(deps: SourceRunsDeps) {
-    this.#deps = deps;
-    this.#by = { kind: "box", name: deps.box };
+  constructor(context: SourceRunsDeps) {
+    this.#deps = context;
+    this.#by = { kind: "box", name: context.box };
   }
 
-  /** Begins what is due from now on. The answer ends it, also a run under way. */
+  /** Starts the scheduler. Returns a function that stops it and any run in progress. */
   start(): () => Promise<void> {
     const { clock, log, mayRead } = this.#deps;
-    const look = mayRead
-      ? every(lookEveryMs, "read people from their sources", () => this.runDue(), { clock, log })
+    const task = mayRead
+      ? runEvery(checkIntervalMs, "read people from their sources", () => this.runDue(), { clock, log })
       : undefined;
     return async () => {
       this.#isStopped = true;
-      await look?.stop();
+      await task?.stop();
       await Promise.all(this.#running);
     };
   }
@@ -115,20 +121,20 @@ export class SourceRuns {
     for (const source of this.#deps.accounting.query({ name: "sources" })) {
       const due = source.paused ? undefined : await this.#due(source);
       if (due === undefined || this.#isStopped) continue;
-      const begun = await this.#begin(source, { by: this.#by, full: due === "full" });
-      if (!isRefusal(begun)) await begun.ended;
+      const started = await this.#begin(source, { by: this.#by, full: due === "full" });
+      if (!isRefusal(started)) await started.ended;
     }
   }
 
-  /** Begins a run and answers; it goes on by itself. */
+  /** Starts a run and returns while it continues in the background. */
   async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
     const source = this.#deps.accounting.query({ name: "source", source: name });
     if (!source) return refuse("no-such-thing", { kind: "source", name });
-    const begun = await this.#begin(source, request);
-    return isRefusal(begun) ? begun : begun.run;
+    const started = await this.#begin(source, request);
+    return isRefusal(started) ? started : started.run;
   }
 
-  /** Reads everybody and says what a run would do. Changes nothing. */
+  /** Reads the whole source and returns what a run would do, without changing anything. */
   async preview(source: Source): Promise<RunPreview | SourceProblem> {
     const compared = await this.#compare(source, true).finally(() => this.#progress.delete(source.name));
     if (isSourceProblem(compared)) return compared;
@@ -137,31 +143,34 @@ export class SourceRuns {
     const run = this.#deps.accounting.query({ name: "run", source: source.name });
     return {
       read: comparison.read,
-      added: comparison.changed.filter(({ isNew }) => isNew).map(shownName),
-      changed: comparison.changed.filter(({ isNew }) => !isNew).map(shownName),
+      added: comparison.changed.filter(({ isNew }) => isNew).map(displayNameOf),
+      changed: comparison.changed.filter(({ isNew }) => !isNew).map(displayNameOf),
       left,
       problems: comparison.problems,
-      asks: isTooMany(left.length, presentIn(known), run?.left),
+      asks: hasTooManyLeavers(left.length, countPresent(known), run?.left),
     };
   }
 
-  /** Reads ten people of a directory with options that are not saved yet. */
+  /** Tests unsaved directory options by reading ten users. */
   async try(
     options: DirectoryOptions,
     password: string | undefined,
-  ): Promise<TriedDirectory | SourceProblem> {
-    const { tryDirectory } = await directories();
+  ): Promise<DirectorySample | SourceProblem> {
+    const { tryDirectory } = await loadDirectoryReader();
     return tryDirectory({ options, password, clock: this.#deps.clock });
   }
 
-  /** Amounts that a list would give to people who had none from this source yet. `document`: in the place of its file. Changes nothing. */
+  /**
+   * Returns the opening credits that a list would give to users who have had none from this source, without
+   * booking them. `document` replaces the list's file.
+   */
   async dueCredits(
     source: SourceName,
     options: ListOptions,
     document?: AsyncIterable<Uint8Array>,
   ): Promise<readonly Money[]> {
     const { clock, folder, currency, isBooked } = this.#deps;
-    const { known } = await this.#knownFrom(source);
+    const { known } = await this.#loadKnownUsers(source);
     const due: Money[] = [];
     for await (const page of readList({ options, folder, clock, currency }, document))
       for (const { person } of page) {
@@ -173,16 +182,16 @@ export class SourceRuns {
     return due;
   }
 
-  /** Keeps the file of a list in the folder of lists. */
+  /** Saves an uploaded file in the lists folder. */
   keepFile(name: string, document: AsyncIterable<Uint8Array>): Promise<Refusal | undefined> {
-    return keepList(this.#deps.folder, name, document);
+    return saveListFile(this.#deps.folder, name, document);
   }
 
   progress(source: SourceName): RunProgress | undefined {
     return this.#progress.get(source);
   }
 
-  /** Problems of people in the last run, where it was at this box. */
+  /** The per-user problems of the last run, if it ran on this box. */
   problems(source: SourceName): readonly PersonProblem[] {
     return this.#problems.get(source) ?? [];
   }
@@ -197,8 +206,9 @@ export class SourceRuns {
     const { data } = listOptions.safeParse(options);
     if (!data || (data.box ?? box) !== box) return undefined;
     const marker = await fileMarker(folder, data.file);
-    // A file that is still being copied changes again; it is read when it has been the same for a while.
-    const isSettled = marker !== undefined && clock.now() - Number(marker.split(":")[0]) > lookEveryMs / 2;
+    // Wait until the file has been unchanged for a while, in case it is still being copied.
+    const isSettled =
+      marker !== undefined && clock.now() - Number(marker.split(":")[0]) > checkIntervalMs / 2;
     return isSettled && marker !== run?.marker ? "full" : undefined;
   }
 
@@ -219,19 +229,19 @@ export class SourceRuns {
       full,
     });
     if (isRefusal(run)) return run;
-    const ended = this.#carryOut(source, run, request);
+    const ended = this.#execute(source, run, request);
     this.#running.add(ended);
     void ended.finally(() => this.#running.delete(ended));
     return { run, ended };
   }
 
-  /** Carries a run out. Never rejects: what went wrong is recorded in the run. */
-  async #carryOut(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
+  /** Executes a run. Never rejects; failures are recorded in the run. */
+  async #execute(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
     const { accounting, log } = this.#deps;
     const end = (result: RunResult): Promise<unknown> =>
       accounting.execute({ name: "end-run", by: request.by, source: source.name, run: run.run, ...result });
     try {
-      const result = await this.#runThrough(source, run, request);
+      const result = await this.#synchronize(source, run, request);
       if (result.problem !== undefined)
         log.warn("people could not be read", { source: source.name, problem: result.problem });
       await end(result);
@@ -243,7 +253,7 @@ export class SourceRuns {
     }
   }
 
-  async #runThrough(
+  async #synchronize(
     source: Source,
     run: SourceRun,
     { by, full, leavers = 0 }: RunRequest,
@@ -251,50 +261,57 @@ export class SourceRuns {
     const compared = await this.#compare(source, full, run.marker);
     if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
     const { comparison, known, units, marker, titles } = compared;
-    this.#problems.set(source.name, comparison.problems.slice(0, mostProblems));
+    this.#problems.set(source.name, comparison.problems.slice(0, maxProblems));
     const leaving = comparison.leavers(full);
-    const waits = leaving.length > leavers && isTooMany(leaving.length, presentIn(known), run.left);
-    const changed = waits ? withoutStandIns(comparison.changed, leaving) : comparison.changed;
+    const needsConfirmation =
+      leaving.length > leavers && hasTooManyLeavers(leaving.length, countPresent(known), run.left);
+    const changed = needsConfirmation ? withoutReplacements(comparison.changed, leaving) : comparison.changed;
     const counts = { ...noCounts, read: comparison.read, refused: comparison.problems.length };
-    const count = (what: keyof RunCounts): void => {
-      counts[what] += 1;
+    const count = (counter: keyof RunCounts): void => {
+      counts[counter] += 1;
       this.#progress.set(source.name, {
         read: counts.read,
         done: counts.added + counts.changed + counts.left,
         total,
       });
     };
-    const total = changed.length + (waits ? 0 : leaving.length);
-    const act = { by, source: source.name, run: run.run };
-    // Leavers go first: a login or card of theirs is then free for a newcomer.
-    if (!waits)
-      await together(leaving, async ({ user }) => void ((await this.#leave(act, user)) && count("left")));
-    const back = new Set(changed.map(({ person }) => person.id));
+    const total = changed.length + (needsConfirmation ? 0 : leaving.length);
+    const context = { by, source: source.name, run: run.run };
+    // Process leavers first, so that their logins and cards are free for new users.
+    if (!needsConfirmation)
+      await forEachConcurrently(
+        leaving,
+        async ({ user }) => void ((await this.#leave(context, user)) && count("left")),
+      );
+    const returningIds = new Set(changed.map(({ person }) => person.id));
     const before = known
       .entries()
-      .flatMap(([id, person]) => (person.isLeaving && !back.has(id) ? [person] : []));
+      .flatMap(([id, person]) => (person.isLeaving && !returningIds.has(id) ? [person] : []));
     await this.#closeLeavers(by, [...before, ...leaving]);
-    await together(changed, async (person) => count((await this.#sync(act, person)) ?? "refused"));
+    await forEachConcurrently(changed, async (person) =>
+      count((await this.#sync(context, person)) ?? "refused"),
+    );
     if (this.#isStopped) return { counts, problem: "broken-off" };
     await units.update(this.#deps.accounting, by, source.name);
-    if (isSupann(source)) await this.#giveTitles(by, source.name, titles);
+    if (isSupann(source)) await this.#setUnitTitles(by, source.name, titles);
     return {
       counts,
       ...defined({ marker }),
-      ...(waits ? { awaits: leaving.length } : {}),
-      ...(leavers > 0 && !waits ? { confirmed: true } : {}),
+      ...(needsConfirmation ? { awaits: leaving.length } : {}),
+      ...(leavers > 0 && !needsConfirmation ? { confirmed: true } : {}),
     };
   }
 
   async #compare(source: Source, full: boolean, since?: string): Promise<RunComparison | SourceProblem> {
-    const { known, units } = await this.#knownFrom(source.name);
-    const comparison = new Comparison(known, (person) => this.#digest(person));
+    const { known, units } = await this.#loadKnownUsers(source.name);
+    const comparison = new SourceComparison(known, (person) => this.#digest(person));
     const pages = await this.#read(source, full ? undefined : since);
     for (;;) {
       const { done, value } = await pages.next();
       if (done) {
         if (isSourceProblem(value)) return value;
-        // An answer without people is a broken filter, an empty file or a server that is being restored: never a school without people.
+        // Treat an empty result as an error (a broken filter, an empty file, a server being restored), never
+        // as a site without users.
         if (full && comparison.read === 0)
           return { problem: "nobody-found", ...(source.kind === "list" ? value : {}) };
         return { comparison, known, units, marker: value.marker, titles: value.titles ?? new Map() };
@@ -313,67 +330,76 @@ export class SourceRuns {
     if (kind === "list")
       return readList({ options: listOptions.parse(options), folder, clock, currency: this.#deps.currency });
     const password = secret === undefined ? undefined : secrets.unseal(secret);
-    const { readDirectory } = await directories();
+    const { readDirectory } = await loadDirectoryReader();
     return readDirectory({ options: directoryOptions.parse(options), password, clock, since });
   }
 
-  /** People whom the source gave before, by their ids there, and what they belong to by it. */
-  async #knownFrom(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
+  /**
+   * Collects the users previously imported from a source, by their id there, and the units that it assigned
+   * them to.
+   */
+  async #loadKnownUsers(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
     const { accounting, clock } = this.#deps;
     const known = new Map<string, KnownPerson>();
     const units = new SourceUnits();
     for (let after: UserId | undefined; ; ) {
-      const users = accounting.query({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
+      const users = accounting.query({ name: "users-after", limit: usersPerYield, ...defined({ after }) });
       for (const user of users) {
         const { id, login, name, sources, closed, leavingSince } = user;
-        const mine = sources?.find((each) => each.name === source);
+        const link = sources?.find((each) => each.name === source);
         const isLeaving = !closed && leavingSince !== undefined;
-        if (mine)
-          known.set(mine.id, {
+        if (link)
+          known.set(link.id, {
             user: id,
             login,
             name,
-            digest: mine.digest,
+            digest: link.digest,
             isGone: closed || isLeaving,
             isLeaving,
           });
-        if (mine && !closed) units.add(user, mine);
+        if (link && !closed) units.add(user, link);
       }
       after = users.at(-1)?.id;
-      if (users.length < lookedAtAtOnce || after === undefined) return { known, units };
+      if (users.length < usersPerYield || after === undefined) return { known, units };
       await clock.sleep(0);
     }
   }
 
-  /** Hash of all that a source gives of a person. Cards go into it as they are stored: a copy of the store reveals no number. */
+  /**
+   * Hashes everything a source provides about a user. Cards and codes go in as their HMAC indexes, so the
+   * digest reveals no numbers.
+   */
   #digest({ login, fields, cards, code, pin, credit }: FoundPerson): string {
     const { secrets } = this.#deps;
-    const given: unknown[] = [
+    const parts: unknown[] = [
       login,
       fields,
       cards?.map((card) => secrets.cardIndex(card)),
       code && secrets.codeIndex(code),
     ];
-    // Both are given once: another one changes nothing.
-    if (pin !== undefined || credit !== undefined) given.push(pin !== undefined, credit !== undefined);
-    return createHash("sha256").update(JSON.stringify(given)).digest("base64url").slice(0, 16);
+    // PIN and credit are applied only once, so only their presence counts, not their values.
+    if (pin !== undefined || credit !== undefined) parts.push(pin !== undefined, credit !== undefined);
+    return createHash("sha256").update(JSON.stringify(parts)).digest("base64url").slice(0, 16);
   }
 
-  /** undefined: refused. */
-  async #sync(act: RunAct, { person, digest }: ChangedPerson): Promise<"added" | "changed" | undefined> {
+  /** Adds or updates one user. Returns undefined if refused. */
+  async #sync(
+    context: RunContext,
+    { person, digest }: ChangedPerson,
+  ): Promise<"added" | "changed" | undefined> {
     const { accounting, clock, secrets } = this.#deps;
     const { id: personId, login, fields, cards, code, pin, credit } = person;
     if (this.#isStopped) return undefined;
     const synced = await accounting.execute({
       name: "sync-person",
-      ...act,
-      user: userIdOf(act.source, personId),
+      ...context,
+      user: deriveUserId(context.source, personId),
       personId,
       digest,
       login,
       fields,
       adopts: true,
-      returning: userIdOf(act.source, personId, clock.now()),
+      returning: deriveUserId(context.source, personId, clock.now()),
       ...(cards
         ? {
             cards: cards.map((card) => ({
@@ -388,18 +414,25 @@ export class SourceRuns {
     if (index !== undefined && code !== undefined && synced.user.code !== index)
       await accounting.execute({
         name: "set-code",
-        by: act.by,
+        by: context.by,
         user: synced.user.id,
         index,
         digits: code.length,
       });
     if (pin !== undefined && synced.user.pin === undefined) this.#deps.pins.add(synced.user.id, pin);
-    if (credit !== undefined) await this.#giveCredit(act, synced.user.id, credit);
+    if (credit !== undefined) await this.#giveCredit(context, synced.user.id, credit);
     return synced.change;
   }
 
-  /** Names units that people's records know by codes. A name that an administrator gave stays. */
-  async #giveTitles(by: Actor, source: SourceName, departments: ReadonlyMap<string, string>): Promise<void> {
+  /**
+   * Gives titles to departments and groups that the directory identifies by codes. A title set by an
+   * administrator is kept.
+   */
+  async #setUnitTitles(
+    by: Actor,
+    source: SourceName,
+    departments: ReadonlyMap<string, string>,
+  ): Promise<void> {
     const { accounting, language } = this.#deps;
     const titleOf = {
       department: (code: string) => departments.get(code),
@@ -414,8 +447,11 @@ export class SourceRuns {
       }
   }
 
-  /** One row of the ledger for each source and person: under the same id another amount is refused. */
-  async #giveCredit({ by, source }: RunAct, user: UserId, amount: Money | undefined): Promise<void> {
+  /**
+   * Books a user's opening credit. The command id makes this happen once per source and user, even if the
+   * amount changes.
+   */
+  async #giveCredit({ by, source }: RunContext, user: UserId, amount: Money | undefined): Promise<void> {
     const { accounting, language } = this.#deps;
     const id = creditId(source, user);
     if (amount)
@@ -430,27 +466,27 @@ export class SourceRuns {
       });
   }
 
-  async #leave(act: RunAct, user: UserId): Promise<boolean> {
+  async #leave(context: RunContext, user: UserId): Promise<boolean> {
     if (this.#isStopped) return false;
-    const left = await this.#deps.accounting.execute({ name: "leave-source", ...act, user });
+    const left = await this.#deps.accounting.execute({ name: "leave-source", ...context, user });
     return !isRefusal(left) && left.leavingSince !== undefined;
   }
 
-  /** Closes who left as soon as nothing of theirs is being printed. Their credit stays and is listed. */
+  /** Closes the leavers who have no job printing. Their remaining credit is kept and listed. */
   async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
     const { accounting } = this.#deps;
-    await together(leavers, async ({ user: id }) => {
+    await forEachConcurrently(leavers, async ({ user: id }) => {
       const user = accounting.query({ name: "user", id });
       if (this.#isStopped || user?.leavingSince === undefined || user.closed) return;
-      await closePerson(accounting, user, by, "left");
+      await closeUser(accounting, user, by, "left");
     });
   }
 }
 
-type RunAct = { readonly by: Actor; readonly source: SourceName; readonly run: number };
+type RunContext = { readonly by: Actor; readonly source: SourceName; readonly run: number };
 
 interface RunComparison {
-  readonly comparison: Comparison;
+  readonly comparison: SourceComparison;
   readonly known: ReadonlyMap<string, KnownPerson>;
   readonly units: SourceUnits;
   readonly marker: string | undefined;
@@ -466,20 +502,23 @@ interface RunResult {
   readonly confirmed?: boolean;
 }
 
-/** A box without a directory never loads what speaks LDAP. */
-const directories = () => import("./directory-reader.ts");
+/** Loaded lazily, so that a box without a directory never loads the LDAP library. */
+const loadDirectoryReader = () => import("./directory-reader.ts");
 
 const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
 
-const shownName = ({ person }: ChangedPerson): string => person.fields.name || person.login;
+const displayNameOf = ({ person }: ChangedPerson): string => person.fields.name || person.login;
 
-const presentIn = (known: ReadonlyMap<string, KnownPerson>): number =>
+const countPresent = (known: ReadonlyMap<string, KnownPerson>): number =>
   known.values().reduce((sum, { isGone }) => sum + (isGone ? 0 : 1), 0);
 
-async function together<T>(all: readonly T[], act: (one: T) => Promise<void>): Promise<void> {
-  const waiting = all.values();
+async function forEachConcurrently<T>(
+  items: readonly T[],
+  action: (item: T) => Promise<void>,
+): Promise<void> {
+  const waiting = items.values();
   const worker = async (): Promise<void> => {
-    for (const one of waiting) await act(one);
+    for (const item of waiting) await action(item);
   };
-  await Promise.all(Array.from({ length: atOnce }, worker));
+  await Promise.all(Array.from({ length: concurrency }, worker));
 }

@@ -1,17 +1,19 @@
-// Says when a source is read next. Pure.
-import { lastTime } from "../../../domain/hours.ts";
+// Decides when a source of users is due for synchronisation. Pure.
+import { findLastOccurrence } from "../../../domain/hours.ts";
 import type { SourceRun } from "../../../domain/source.ts";
-import type { Schedule } from "./directory-options.ts";
 import { hourMs, minuteMs } from "../../../domain/time-units.ts";
+import type { SyncSchedule } from "./directory-options.ts";
 
-/** A server that was away is asked again after this; a run that broke off has its place taken by another one after that time, too. */
-const againMs = 30 * minuteMs;
+/** The delay before retrying a run that failed or never finished. */
+const retryDelayMs = 30 * minuteMs;
 
 export type DueRun = "full" | "changes" | undefined;
 
-/** `zone`: of the site, for the hour of the full pass. */
+/**
+ * Returns the kind of run that is due, if any. `zone` is the site's time zone, for the time of the full run.
+ */
 export function dueRun(
-  { at, everyHours }: Schedule,
+  { at, everyHours }: SyncSchedule,
   run: SourceRun | undefined,
   now: number,
   zone: string,
@@ -20,10 +22,10 @@ export function dueRun(
   if (
     hasRun &&
     (run.endedAt === undefined || run.problem !== undefined) &&
-    Math.abs(now - run.startedAt) < againMs
+    Math.abs(now - run.startedAt) < retryDelayMs
   )
     return undefined;
-  if (at !== undefined && (run?.fullAt ?? 0) < lastTime(at, now, zone)) return "full";
+  if (at !== undefined && (run?.fullAt ?? 0) < findLastOccurrence(at, now, zone)) return "full";
   if (everyHours !== undefined && now - (run?.startedAt ?? 0) >= everyHours * hourMs)
     return run?.marker === undefined ? "full" : "changes";
   return undefined;

@@ -1,25 +1,26 @@
-// People as a source has them, checked field by field: what cannot be used is left out and listed, and the person is taken all the same. Pure.
-import { isLogin, loginOf } from "../../../domain/login.ts";
+// Validates the users read from a source, field by field. An unusable field is dropped and reported, but the
+// user is still imported. Pure.
+import { isLogin, normalizeLogin } from "../../../domain/login.ts";
 import type { Money } from "../../../domain/money.ts";
-import type { SyncedFields } from "../../../domain/source.ts";
 import { personFields, textFields } from "../../../domain/person-fields.ts";
-import { isPin, isSpoiltNumber } from "../../../runtime/sheets/cells.ts";
+import type { SyncedFields } from "../../../domain/source.ts";
+import { isPin, isScientificNotation } from "../../../runtime/sheets/cells.ts";
 import type { RowProblem } from "../import/plan.ts";
 
-/** Person as a reader found them, before any check. */
+/** A user as read from a source, before validation. */
 export interface FoundPerson {
-  /** Row of a list, or the login in a directory: the place that people look at. */
+  /** Where an administrator finds this user: the row number in a list, or the login in a directory. */
   readonly row: string;
   readonly id: string;
   readonly login: string;
   readonly fields: SyncedFields;
-  /** Absent: the source gives no cards. */
+  /** The user's cards. Absent if the source does not provide cards. */
   readonly cards?: readonly string[];
   readonly code?: string;
-  /** First PIN, and credit from before: each is given once. */
+  /** An initial PIN and an opening credit. Each is applied only once. */
   readonly pin?: string;
   readonly credit?: Money;
-  /** Known there, and switched off. */
+  /** True if the account is disabled in the source. */
   readonly disabled: boolean;
 }
 
@@ -30,75 +31,79 @@ export interface PersonProblem {
 }
 
 export interface CheckedPerson {
-  /** Absent: without a login or an id a person cannot be told from others. */
+  /** The validated user. Absent if they have no usable login or id. */
   readonly person?: FoundPerson;
   readonly problems: readonly PersonProblem[];
 }
 
-const longestText = 200;
-const longestGroup = 64;
-const mostGroups = 50;
-const shownOf = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+const maxTextLength = 200;
+const maxGroupNameLength = 64;
+const maxGroups = 50;
+const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
 /** The limit of every text from a source, or the field's own where that is lower. */
 function maxLengthOf(field: string): number {
   const name = textFields.find((each) => each === field);
-  return name ? Math.min(longestText, personFields[name].maxLength) : longestText;
+  return name ? Math.min(maxTextLength, personFields[name].maxLength) : maxTextLength;
 }
 
-/** One line without control characters: names are shown on terminals and printed on slips. */
-const clean = (text: string): string => text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
+/**
+ * Reduces a text to one line without control characters, since names appear on terminals and printed slips.
+ */
+const toSingleLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
 
-/** Groups are typed with commas between, and their prices with an equals sign. */
-const groupName = (name: string): string => clean(name).replaceAll(/\s*[,=]\s*/g, " ");
+/**
+ * Removes commas and equals signs from a group name, because they are separators in group lists and prices.
+ */
+const groupName = (name: string): string => toSingleLine(name).replaceAll(/\s*[,=]\s*/g, " ");
 
 export function checkPerson(found: FoundPerson): CheckedPerson {
   const problems: PersonProblem[] = [];
-  const tell = (why: RowProblem, what: string): void =>
-    void problems.push({ row: found.row, why, what: shownOf(what) });
-  const login = loginOf(found.login);
-  if (login === "" || found.id === "") tell("no-login", "");
-  else if (!isLogin(login)) tell("bad-login", login);
+  const report = (reason: RowProblem, detail: string): void =>
+    void problems.push({ row: found.row, why: reason, what: truncate(detail) });
+  const login = normalizeLogin(found.login);
+  if (login === "" || found.id === "") report("no-login", "");
+  else if (!isLogin(login)) report("bad-login", login);
   if (problems.length > 0) return { problems };
   const { email, groups, activities, ...rest } = found.fields;
   const fields: Record<string, unknown> = {};
   for (const [field, value] of Object.entries(rest)) {
-    const text = typeof value === "string" ? clean(value) : value;
-    if (typeof text === "string" && text.length > maxLengthOf(field)) tell("too-long", text);
+    const text = typeof value === "string" ? toSingleLine(value) : value;
+    if (typeof text === "string" && text.length > maxLengthOf(field)) report("too-long", text);
     else fields[field] = text;
   }
   if (email !== undefined && email !== "" && !(email.length <= 254 && /^[^\s@]+@[^\s@]+$/.test(email)))
-    tell("bad-email", email);
+    report("bad-email", email);
   else if (email !== undefined) fields["email"] = email;
   for (const [field, names] of Object.entries({ groups, activities })) {
     if (names === undefined) continue;
     const usable = [...new Set(names.map(groupName))].filter((name) => name !== "").sort();
-    const long = usable.find((name) => name.length > longestGroup);
-    if (long !== undefined) tell("too-long", long);
-    fields[field] = usable.filter((name) => name.length <= longestGroup).slice(0, mostGroups);
+    const long = usable.find((name) => name.length > maxGroupNameLength);
+    if (long !== undefined) report("too-long", long);
+    fields[field] = usable.filter((name) => name.length <= maxGroupNameLength).slice(0, maxGroups);
   }
-  const cards = found.cards && checkCards(found.cards, tell);
-  const { pin, ...known } = found;
-  if (pin !== undefined && !isPin(pin)) tell("bad-pin", "");
+  const cards = found.cards && checkCards(found.cards, report);
+  const { pin, ...withoutPin } = found;
+  if (pin !== undefined && !isPin(pin)) report("bad-pin", "");
   const opening = pin !== undefined && isPin(pin) ? { pin } : {};
-  const person = { ...known, ...opening, login, fields: fields as SyncedFields };
+  const person = { ...withoutPin, ...opening, login, fields: fields as SyncedFields };
   return { person: cards ? { ...person, cards } : person, problems };
 }
 
 function checkCards(
   typed: readonly string[],
-  tell: (why: RowProblem, what: string) => void,
+  report: (reason: RowProblem, detail: string) => void,
 ): readonly string[] {
   return typed.flatMap((text) => {
-    // `{MIFARE}04A1B2C3`: supann names the technology before the number.
+    // Strip the technology prefix that SUPANN puts before the number, as in `{MIFARE}04A1B2C3`.
     const card = text.replace(/^\{[^}]*\}/, "").replace(/\s+/g, "");
     if (card === "") return [];
-    const problem = isSpoiltNumber(card)
+    const problem = isScientificNotation(card)
       ? "spoilt-card"
       : /^[\x21-\x7e]{4,64}$/.test(card)
         ? undefined
         : "bad-card";
-    if (problem) tell(problem, card);
+    if (problem) report(problem, card);
     return problem ? [] : [card];
   });
 }

@@ -1,6 +1,7 @@
-// Problems of a directory or a list, told apart by what an administrator does about them.
+// The problems that a directory or list source can have, classified by what an administrator must do to fix
+// them.
 
-/** Problems on the way to a directory, which has then said nothing of a person. */
+/** Connection problems, which occur before the directory has said anything about a user. */
 const connectionProblems = [
   "name-unknown",
   "unreachable",
@@ -12,7 +13,7 @@ const connectionProblems = [
   "certificate-changed",
   "no-tls",
 ] as const;
-/** Each has its sentence (`daemon/features/directories/words/sources.en.ts`). */
+/** All directory problems. Each has a message in `daemon/features/directories/words/sources.en.ts`. */
 const directoryProblems = [
   ...connectionProblems,
   "tls-needed",
@@ -34,7 +35,7 @@ const listProblems = [
   "list-too-large",
   "list-no-login",
 ] as const;
-/** Problems of a run: no person was read, or its box stopped. */
+/** Problems of a run as a whole: it found no users, or it was interrupted. */
 const runProblems = ["nobody-found", "broken-off"] as const;
 
 export const sourceProblems = [...directoryProblems, ...listProblems, ...runProblems] as const;
@@ -42,9 +43,9 @@ export type SourceProblemCode = (typeof sourceProblems)[number];
 
 export interface SourceProblem {
   readonly problem: SourceProblemCode;
-  /** Fingerprint of the certificate, or what the server said. */
+  /** The certificate's fingerprint, or the server's error message. */
   readonly detail?: string;
-  /** State of the file: it is read again when it is another one. */
+  /** The file's change marker, so that it is read again only after it changes. */
   readonly marker?: string;
 }
 
@@ -53,13 +54,13 @@ export const isSourceProblem = (value: unknown): value is SourceProblem =>
   typeof value === "object" && value !== null && "problem" in value && typeof value.problem === "string";
 
 /**
- * Judges what went wrong as a person signed in with their own password. Each answer of the directory refuses them, since servers have several for
- * accounts that are locked or switched off; without an answer the problem is the connection's.
+ * Classifies a failure to bind with a user's own password. Any rejection counts as a wrong password, since
+ * servers use various codes for locked or disabled accounts; connection problems are passed on.
  */
-export const ownSignInProblem = (found: SourceProblem): SourceProblem =>
+export const toUserBindProblem = (found: SourceProblem): SourceProblem =>
   connectionProblems.some((problem) => problem === found.problem) ? found : { problem: "password-wrong" };
 
-const byNumber: Readonly<Record<number, SourceProblemCode>> = {
+const problemsByResultCode: Readonly<Record<number, SourceProblemCode>> = {
   3: "time-limit",
   4: "size-limit",
   8: "tls-needed",
@@ -70,13 +71,13 @@ const byNumber: Readonly<Record<number, SourceProblemCode>> = {
   48: "account-refused",
   49: "password-wrong",
   50: "account-refused",
-  // Busy and unavailable.
+  // LDAP result codes "busy" and "unavailable".
   51: "silent",
   52: "silent",
   53: "account-refused",
 };
 
-const bySystem: Readonly<Record<string, SourceProblemCode>> = {
+const problemsByErrorCode: Readonly<Record<string, SourceProblemCode>> = {
   ENOTFOUND: "name-unknown",
   EAI_AGAIN: "name-unknown",
   ECONNREFUSED: "unreachable",
@@ -91,24 +92,24 @@ const bySystem: Readonly<Record<string, SourceProblemCode>> = {
   ERR_SSL_WRONG_VERSION_NUMBER: "no-tls",
 };
 
-/** Says by a code of TLS why a certificate is not trusted. */
+/** Maps a TLS error code to the reason why a certificate is not trusted. */
 export const certificateProblem = (code: string): SourceProblemCode =>
-  bySystem[code] ?? "certificate-unknown";
+  problemsByErrorCode[code] ?? "certificate-unknown";
 
-/** Longest text of a server that is shown. */
-const longestDetail = 200;
+/** The longest server message that is shown. */
+const maxDetailLength = 200;
 
-/** Problem that an error of a connection or of the package `ldapts` means. */
-export function problemIn(error: unknown): SourceProblem {
+/** Maps a network or `ldapts` error to a source problem. */
+export function toSourceProblem(error: unknown): SourceProblem {
   const { code, message = "" } = error as { readonly code?: number | string; readonly message?: string };
-  const known = typeof code === "number" ? byNumber[code] : bySystem[code ?? ""];
+  const known = typeof code === "number" ? problemsByResultCode[code] : problemsByErrorCode[code ?? ""];
   if (known)
     return {
       problem: known,
-      ...(known === "account-refused" ? { detail: message.slice(0, longestDetail) } : {}),
+      ...(known === "account-refused" ? { detail: message.slice(0, maxDetailLength) } : {}),
     };
   if (/timed? ?out/i.test(message)) return { problem: "silent" };
   if (/closed before|socket error|not established|already open/i.test(message))
     return { problem: "connection-lost" };
-  return { problem: "refused", detail: message.slice(0, longestDetail) };
+  return { problem: "refused", detail: message.slice(0, maxDetailLength) };
 }

@@ -1,4 +1,5 @@
-// Closes groups, departments and activities that a source no longer has, and opens them again once people have them. Their history stays.
+// Closes groups, departments and activities that a source no longer uses, and reopens them when they have
+// members again. Their history is kept.
 import type { Accounting } from "../../../accounting.ts";
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
@@ -7,7 +8,7 @@ import type { PersonSource, User } from "../../../domain/user.ts";
 
 const kinds = ["group", "department", "activity"] as const;
 
-/** Groups, departments and activities that a source gave to people before it is read. */
+/** The groups, departments and activities that a source had assigned before the current run. */
 export class SourceUnits {
   readonly #names = { group: new Set<string>(), department: new Set<string>(), activity: new Set<string>() };
 
@@ -18,7 +19,10 @@ export class SourceUnits {
       for (const name of activities) if (name !== everyActivity) this.#names.activity.add(name);
   }
 
-  /** Compares them with what people have now. A unit that an administrator closed has no source, and stays closed. */
+  /**
+   * Closes the units that are now empty and reopens those with members. A unit closed by an administrator has
+   * no source and stays closed.
+   */
   async update(
     accounting: Pick<Accounting, "query" | "execute">,
     by: Actor,

@@ -1,11 +1,14 @@
-// Entities of a supann directory: people name theirs by its code, and the names are in entries of their own.
+// Reads the organisational entities of a SUPANN directory. User entries refer to them by code; the names are
+// in separate entries.
 import { type Client, EqualityFilter } from "ldapts";
-import { partsOf, valuesOf } from "./directory-entry.ts";
+import { ldapValuesOf, splitDn } from "./directory-entry.ts";
 import type { DirectoryOptions } from "./directory-options.ts";
 
-/** Root of the tree: entities are beside the people, not below them. */
+/**
+ * Finds the root of the directory tree, because entities are stored next to the users' branch, not under it.
+ */
 const rootOf = (base: string): string => {
-  const parts = partsOf(base);
+  const parts = splitDn(base);
   const first = parts.findIndex(([type]) => type === "dc" || type === "o");
   return first < 0
     ? base
@@ -15,8 +18,8 @@ const rootOf = (base: string): string => {
         .join(",");
 };
 
-/** Code → name. Throws what the search throws. */
-export async function readEntities(
+/** Returns a map from entity code to name. LDAP errors are thrown. */
+export async function readSupannEntities(
   client: Client,
   { base }: Pick<DirectoryOptions, "base">,
 ): Promise<ReadonlyMap<string, string>> {
@@ -28,8 +31,8 @@ export async function readEntities(
   });
   for await (const { searchEntries } of pages)
     for (const entry of searchEntries) {
-      const [code] = valuesOf(entry, "supannCodeEntite");
-      const name = [...valuesOf(entry, "description"), ...valuesOf(entry, "ou")].find(
+      const [code] = ldapValuesOf(entry, "supannCodeEntite");
+      const name = [...ldapValuesOf(entry, "description"), ...ldapValuesOf(entry, "ou")].find(
         (each) => each !== code,
       );
       if (code !== undefined && name !== undefined) names.set(code, name.slice(0, 200));

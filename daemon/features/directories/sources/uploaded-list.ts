@@ -1,8 +1,9 @@
 // Keeps an uploaded list as the file of a source, and starts a run of it.
-import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/source.ts";
+
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Source } from "../../../domain/source.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { listOptions } from "./list-options.ts";
 

@@ -1,4 +1,4 @@
-// Lists of people, taken in from a file or from what was pasted.
+// English texts for importing lists of users from a file or from pasted text.
 
 export const imports = {
   "import.open": "Import a list",

@@ -1,6 +1,7 @@
-// Listes de personnes, prises d'un fichier ou d'un texte collé.
-import type { imports as english } from "./imports.en.ts";
+// French texts for importing lists of users from a file or from pasted text.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { imports as english } from "./imports.en.ts";
 
 export const imports: Translation<typeof english> = {
   "import.open": "Importer une liste",

@@ -1,4 +1,4 @@
-// Directories and lists that people come from.
+// English texts for the directories and lists that users are imported from.
 
 export const sources = {
   "admin.page.sources": "Directories",

@@ -1,6 +1,7 @@
-// Annuaires et listes d'où viennent les personnes.
-import type { sources as english } from "./sources.en.ts";
+// French texts for the directories and lists that users are imported from.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { sources as english } from "./sources.en.ts";
 
 export const sources: Translation<typeof english> = {
   "admin.page.sources": "Annuaires",

@@ -1,12 +1,13 @@
 // Command `api-key`: keys that open the API to other programs.
+
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
+import { parseUntil } from "../../../cli/until.ts";
 import { keyScopes } from "../../../domain/api-key.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
-import { untilOf } from "../../../cli/until.ts";
-import { known } from "./arguments.ts";
+import { parseChoices } from "./arguments.ts";
 
-const name = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
 const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -14,7 +15,7 @@ const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       "add <name>",
       say(language, "cli.help.api-key.add"),
       (y) =>
-        name(y)
+        withName(y)
           .option("scopes", {
             type: "string",
             requiresArg: true,
@@ -27,9 +28,9 @@ const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.until"),
           }),
       run(async (context, { name: key, scopes, until }) => {
-        const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
+        const end = until === undefined ? {} : { endsAt: parseUntil(context, until) };
         const value = await context.client.call("POST /api/v1/api-keys", {
-          body: { name: key, scopes: known(context, scopes, keyScopes), ...end },
+          body: { name: key, scopes: parseChoices(context, scopes, keyScopes), ...end },
         });
         return { value, lines: [value.token] };
       }),
@@ -49,13 +50,13 @@ const keyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
         const heads = (["key.name", "key.scopes", "key.seen", "key.end"] as const).map((key) =>
           say(context.language, key),
         );
-        return { value, lines: table(heads, rows) };
+        return { value, lines: formatTable(heads, rows) };
       }),
     )
     .command(
       "end <name>",
       say(language, "cli.help.api-key.end"),
-      name,
+      withName,
       run(async (context, { name: key }) => {
         const value = await context.client.call("DELETE /api/v1/api-keys/{key}", { params: { key } });
         return { value, lines: [say(context.language, "cli.removed", { name: key })] };

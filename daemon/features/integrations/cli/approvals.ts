@@ -1,9 +1,10 @@
 // Command `approval`: large acts that wait for a second administrator, and their limits.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
 
 const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -26,9 +27,9 @@ const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.approval-people"),
           }),
       run(async (context, { amount, people }) => {
-        const body = { amount: amountOf(context, amount), people: Number(people) };
+        const body = { amount: parseAmountArgument(context, amount), people: Number(people) };
         const value = await context.client.call("PUT /api/v1/approvals", { body });
-        return { value, lines: [limitLine(context, value)] };
+        return { value, lines: [formatApprovalLimits(context, value)] };
       }),
     )
     .command(
@@ -47,7 +48,7 @@ const approvalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       }),
     );
 
-const limitLine = (
+const formatApprovalLimits = (
   context: Context,
   { amount, people }: { readonly amount: number; readonly people: number },
 ): string =>
@@ -70,8 +71,10 @@ async function listApprovals(context: Context): Promise<Output> {
   return {
     value,
     lines: [
-      limitLine(context, value.rule),
-      ...(rows.length === 0 ? [say(language, "approval.none")] : table(["ID", "", "", "", "", ""], rows)),
+      formatApprovalLimits(context, value.rule),
+      ...(rows.length === 0
+        ? [say(language, "approval.none")]
+        : formatTable(["ID", "", "", "", "", ""], rows)),
     ],
   };
 }

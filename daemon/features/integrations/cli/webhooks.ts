@@ -1,12 +1,13 @@
 // Command `webhook`: receivers of events about jobs and money.
-import type { WebhookView } from "../routes/webhooks.ts";
+
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { webhookTopics } from "../../../domain/webhook.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
-import { known } from "./arguments.ts";
+import type { WebhookView } from "../routes/webhooks.ts";
+import { parseChoices } from "./arguments.ts";
 
-const hook = (y: Cli) => y.positional("id", { type: "string", demandOption: true });
+const withWebhookId = (y: Cli) => y.positional("id", { type: "string", demandOption: true });
 
 const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -21,7 +22,7 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
           describe: say(language, "cli.option.topics"),
         }),
       run(async (context, { url, topics }) => {
-        const body = { url, topics: known(context, topics, webhookTopics) };
+        const body = { url, topics: parseChoices(context, topics, webhookTopics) };
         const value = await context.client.call("POST /api/v1/webhooks", { body });
         return { value, lines: [value.secret] };
       }),
@@ -36,22 +37,22 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
           each.id,
           each.url,
           each.topics.join(", "),
-          stateOf(context, each),
+          describeWebhookState(context, each),
         ]);
         return {
           value,
-          lines: table(
+          lines: formatTable(
             ["ID", say(context.language, "hook.url"), say(context.language, "hook.topics"), ""],
             rows,
           ),
         };
       }),
     )
-    .command("test <id>", say(language, "cli.help.webhook.test"), hook, run(testWebhook))
+    .command("test <id>", say(language, "cli.help.webhook.test"), withWebhookId, run(testWebhook))
     .command(
       "remove <id>",
       say(language, "cli.help.webhook.remove"),
-      hook,
+      withWebhookId,
       run(async (context, { id }) => {
         const value = await context.client.call("DELETE /api/v1/webhooks/{hook}", { params: { hook: id } });
         return { value, lines: [say(context.language, "cli.removed", { name: id })] };
@@ -59,27 +60,27 @@ const webhookCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-function stateOf(context: Context, { failure }: WebhookView): string {
+function describeWebhookState(context: Context, { failure }: WebhookView): string {
   const { language } = context;
   if (!failure) return say(language, "hook.works");
-  const why =
+  const reason =
     failure.status === undefined
       ? (failure.problem ?? say(language, "hook.no-answer"))
       : `HTTP ${failure.status}`;
   return say(language, "hook.fails", {
     at: context.date(failure.since),
-    why,
+    why: reason,
     next: context.date(failure.next),
   });
 }
 
 async function testWebhook({ client, language }: Context, { id }: { readonly id: string }): Promise<Output> {
   const value = await client.call("POST /api/v1/webhooks/{hook}/send", { params: { hook: id }, body: {} });
-  const why =
+  const reason =
     value.status === undefined ? (value.problem ?? say(language, "hook.no-answer")) : `HTTP ${value.status}`;
   const line = value.taken
     ? say(language, "hook.taken", { status: value.status ?? "" })
-    : say(language, "hook.not-taken", { why });
+    : say(language, "hook.not-taken", { why: reason });
   return { value, lines: [line], code: value.taken ? 0 : 1 };
 }
 

@@ -1,34 +1,37 @@
-// Large acts that wait for a second administrator.
+// Handlers for large operations that need a second administrator's approval.
+
+import type { Core } from "../../../core.ts";
 import {
-  approvalMs,
   type ApprovalRule,
-  isAwaited,
-  isLooser,
+  approvalTimeoutMs,
+  isAwaitingApproval,
+  isLooserApprovalRule,
   type LargeAct,
 } from "../../../domain/approval.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { approvalRoutes, LargeActView } from "../routes/approvals.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import type { Core } from "../../../core.ts";
+import type { approvalRoutes, LargeActView } from "../routes/approvals.ts";
 
 export const approvalHandlers: Handlers<typeof approvalRoutes> = {
   "GET /api/v1/approvals": ({ accounting, clock }) => ({
-    rule: ruleView(accounting.query({ name: "approval-rule" })),
-    acts: accounting.query({ name: "large-acts" }).map((act) => viewOf(accounting, act, clock.now())),
+    rule: toRuleView(accounting.query({ name: "approval-rule" })),
+    acts: accounting
+      .query({ name: "large-acts" })
+      .map((act) => buildApprovalView(accounting, act, clock.now())),
   }),
 
   "PUT /api/v1/approvals": {
     measure: ({ accounting }, { body: { amount, people } }) => {
       const next = { ...(amount > 0 ? { amount } : {}), ...(people > 0 ? { people } : {}) };
       // A looser rule always needs an approval.
-      return isLooser(accounting.query({ name: "approval-rule" }), next)
+      return isLooserApprovalRule(accounting.query({ name: "approval-rule" }), next)
         ? { kind: "rule", people: 0, rule: next }
         : undefined;
     },
     handle: async ({ accounting }, { body, by }) => {
       const rule = await accounting.execute({ name: "set-approval-rule", by, rule: body });
-      return isRefusal(rule) ? rule : ruleView(rule);
+      return isRefusal(rule) ? rule : toRuleView(rule);
     },
   },
 
@@ -39,27 +42,27 @@ export const approvalHandlers: Handlers<typeof approvalRoutes> = {
       act: params.act,
       approved: body.approved,
     });
-    return isRefusal(judged) ? judged : viewOf(accounting, judged, clock.now());
+    return isRefusal(judged) ? judged : buildApprovalView(accounting, judged, clock.now());
   },
 };
 
-const ruleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({
+const toRuleView = ({ amount = 0, people = 0 }: Partial<Record<keyof ApprovalRule, number>>) => ({
   amount,
   people,
 });
 
-const viewOf = (accounting: Core["accounting"], act: LargeAct, now: number): LargeActView => ({
+const buildApprovalView = (accounting: Core["accounting"], act: LargeAct, now: number): LargeActView => ({
   id: act.id,
   kind: act.kind,
   by: act.by,
   at: act.at,
-  until: act.at + approvalMs,
+  until: act.at + approvalTimeoutMs,
   people: act.people,
-  state: act.state === "waiting" && !isAwaited(act, now) ? "expired" : act.state,
+  state: act.state === "waiting" && !isAwaitingApproval(act, now) ? "expired" : act.state,
   ...defined({
     amount: act.amount,
     judge: act.judge,
     name: act.user && accounting.query({ name: "user", id: act.user })?.name,
-    rule: act.rule && ruleView(act.rule),
+    rule: act.rule && toRuleView(act.rule),
   }),
 });

@@ -1,4 +1,4 @@
-// API keys: each opens the API to one program, within its scopes.
+// API routes for API keys. Each key gives one program access within its scopes.
 import { z } from "zod";
 import { keyScopes } from "../../../domain/api-key.ts";
 import { namePattern } from "../../../domain/ids.ts";
@@ -15,7 +15,7 @@ const apiKey = z
     createdAt: time,
     by: z.string(),
     endsAt: time.exactOptional(),
-    /** To the hour. */
+    /** When the key was last used, to the hour. */
     seenAt: time.exactOptional(),
   })
   .meta({ id: "ApiKey" });

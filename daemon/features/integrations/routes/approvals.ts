@@ -1,7 +1,8 @@
-// Large acts that wait for a second administrator, and the limits above which they do.
+// API routes for large operations that need a second administrator's approval, and for the limits above which
+// they need it.
 import { z } from "zod";
 import { largeActs } from "../../../domain/approval.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { amount, moneyOut, time } from "../../../http/schemas/shapes.ts";
 
 const rule = z.object({ amount: moneyOut, people: z.int() });
@@ -12,13 +13,13 @@ const largeAct = z
     kind: z.enum(largeActs),
     by: z.string(),
     at: time,
-    /** End of the time in which it can be approved. */
+    /** Deadline for the approval. */
     until: time,
     people: z.int(),
     amount: moneyOut.exactOptional(),
-    /** Name of the person it concerns, where it is a single one. */
+    /** Name of the affected user, if there is only one. */
     name: z.string().exactOptional(),
-    /** Limits that it sets. */
+    /** The new limits, if the operation changes the approval rule itself. */
     rule: rule.exactOptional(),
     state: z.enum(["waiting", "approved", "refused", "done", "failed", "expired"]),
     judge: z.string().exactOptional().meta(note("Who approved or refused it", "qui l'a approuvé ou refusé")),

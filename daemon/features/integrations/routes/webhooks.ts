@@ -1,7 +1,7 @@
 // Webhooks: receivers of signed events about jobs and money.
 import { z } from "zod";
 import { webhookTopics } from "../../../domain/webhook.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({ hook: z.uuid() });
@@ -31,7 +31,7 @@ const webhook = z
           "le destinataire ne prend rien ; les événements suivants attendent",
         ),
       ),
-    /** Newest first. */
+    /** The most recent deliveries, newest first. */
     last: z.array(z.object({ id: z.string(), type: z.string(), at: time, status, tries: z.int() })),
   })
   .meta({ id: "Webhook" });

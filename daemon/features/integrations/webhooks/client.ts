@@ -1,15 +1,16 @@
-// Signed requests to receivers of webhooks, as Standard Webhooks has it: HMAC-SHA256 over id, time and body.
+// Sends signed webhook requests following the Standard Webhooks specification: HMAC-SHA256 over id, timestamp
+// and body.
 import { createHmac } from "node:crypto";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
-import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import type { Clock } from "../../../runtime/clock.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
+import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 
 export interface SignedEvent {
   readonly id: string;
   readonly body: string;
 }
 
-/** `status`: the receiver's answer. Absent: none came, for the reason in `problem`. */
+/** The result of a delivery: the receiver's HTTP `status`, or the `problem` if there was no response. */
 export interface WebhookAnswer {
   readonly status?: number;
   readonly problem?: string;
@@ -17,22 +18,22 @@ export interface WebhookAnswer {
 
 export type PostWebhook = (url: string, secret: string, event: SignedEvent) => Promise<WebhookAnswer>;
 
-/** A receiver takes an event, and works on it afterwards. */
-const patienceMs = 15_000;
+/** The request timeout. Receivers should acknowledge an event first and process it afterwards. */
+const timeoutMs = 15_000;
 const secretPrefix = "whsec_";
 
-/** Writes random bytes as the secret of a webhook: its prefix, then base64. */
+/** Formats random bytes as a webhook secret: the prefix followed by base64. */
 export const newWebhookSecret = (bytes: Uint8Array): string =>
   `${secretPrefix}${Buffer.from(bytes).toString("base64")}`;
 
-/** Value of the header `webhook-signature`. `at`: seconds since 1970. */
-export function signature(secret: string, { id, body }: SignedEvent, at: number): string {
+/** Computes the `webhook-signature` header. `at` is in seconds since 1970. */
+export function signWebhook(secret: string, { id, body }: SignedEvent, at: number): string {
   const key = Buffer.from(secret.slice(secretPrefix.length), "base64");
   return `v1,${createHmac("sha256", key).update(`${id}.${at}.${body}`).digest("base64")}`;
 }
 
-/** Redirects are not followed. */
-export const webhookClient =
+/** Creates the function that posts events. It does not follow redirects. */
+export const createWebhookClient =
   ({ clock, http }: { readonly clock: Pick<Clock, "now">; readonly http: HttpClient }): PostWebhook =>
   async (url, secret, event) => {
     const at = Math.floor(clock.now() / 1000);
@@ -40,16 +41,16 @@ export const webhookClient =
       "content-type": "application/json",
       "webhook-id": event.id,
       "webhook-timestamp": String(at),
-      "webhook-signature": signature(secret, event, at),
+      "webhook-signature": signWebhook(secret, event, at),
     };
     try {
       const { status, close } = await http.open(url, {
         method: "POST",
         headers,
         body: event.body,
-        timeoutMs: patienceMs,
+        timeoutMs,
       });
-      // Its text is of no interest.
+      // The response body is ignored.
       close();
       return { status };
     } catch (error) {
@@ -58,13 +59,15 @@ export const webhookClient =
     }
   };
 
-/** A name is looked up with each connection, and judged then. */
-export function refusesReceiver(
+/**
+ * Checks whether a receiver's URL is allowed. Host names are resolved and checked later, on each connection.
+ */
+export function findReceiverProblem(
   guard: Pick<Guard, "refuses">,
   address: string,
 ): "own-address" | "no-receiver" | undefined {
-  const why = guard.refuses(targetOf(new URL(address)), false);
-  return why === undefined || why === "own-address" ? why : "no-receiver";
+  const reason = guard.refuses(targetOf(new URL(address)), false);
+  return reason === undefined || reason === "own-address" ? reason : "no-receiver";
 }
 
 const targetOf = ({ hostname, port, protocol }: URL): { readonly host: string; readonly port: number } => ({

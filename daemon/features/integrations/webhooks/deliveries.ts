@@ -1,4 +1,5 @@
-// Delivers the events of the ledger to webhooks: each receiver gets them in order, and a failed one holds back those after it.
+// Delivers ledger events to webhooks. Each receiver gets them in order, so a failed delivery holds back later
+// ones.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -7,15 +8,15 @@ import type { Row } from "../../../domain/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import {
   type Delivery,
-  senderLostMs,
   type Webhook,
   type WebhookFailure,
+  webhookLeaseMs,
   webhookPauseMs,
 } from "../../../domain/webhook.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { PostWebhook, WebhookAnswer } from "./client.ts";
-import { bodyOf, eventOf } from "./events.ts";
+import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 
 export interface DeliveryParts {
   readonly box: BoxId;
@@ -27,23 +28,26 @@ export interface DeliveryParts {
   readonly log: Log;
 }
 
-const lookEveryMs = 2_000;
-/** Deliveries between two reports of the position: after a crash so many come again, with the ids they had. */
-const reportedAtOnce = 10;
-/** Rows without an event that are passed over before the position is reported. */
-const passedOver = 1_000;
+const pollIntervalMs = 2_000;
+/**
+ * Progress is saved after this many deliveries. After a crash, up to this many are sent again with the same
+ * ids.
+ */
+const deliveriesPerCheckpoint = 10;
+/** Progress is also saved after this many rows, even if they produced no event. */
+const rowsPerCheckpoint = 1_000;
 
-/** Says whether a receiver took a delivery: it answered with a status of 2xx. */
-export const isTaken = ({ status = 0 }: WebhookAnswer): boolean => status >= 200 && status < 300;
+/** Says whether a receiver accepted a delivery with a 2xx status. */
+export const isDeliveryAccepted = ({ status = 0 }: WebhookAnswer): boolean => status >= 200 && status < 300;
 
-/** Id of the event of a row for one receiver: the same at each box and for each try. */
-export const eventId = (hook: string, row: RowId): string =>
+/** Derives an event's id from its webhook and ledger row, so that it is the same on every box and retry. */
+export const webhookEventId = (hook: string, row: RowId): string =>
   hash("sha256", `${hook} ${row}`, "base64url").slice(0, 32);
 
-/** Sender of webhooks: looks for new events at intervals, and delivers them to each receiver independently. */
+/** Polls the ledger for new events and delivers them to each webhook independently. */
 export class WebhookDeliveries {
   readonly #parts: DeliveryParts;
-  /** Running deliveries by receiver: a slow one keeps no other waiting. */
+  /** The running delivery of each webhook, so that a slow receiver does not block the others. */
   readonly #running = new Map<string, Promise<void>>();
   #stopped = false;
   #cancel = (): void => undefined;
@@ -52,9 +56,9 @@ export class WebhookDeliveries {
     this.#parts = parts;
   }
 
-  /** Looks for new events from now on. */
+  /** Starts polling for new events. */
   start(): this {
-    this.#cancel = this.#parts.clock.after(lookEveryMs, () => {
+    this.#cancel = this.#parts.clock.after(pollIntervalMs, () => {
       void this.look();
       if (!this.#stopped) this.start();
     });
@@ -67,14 +71,14 @@ export class WebhookDeliveries {
     await Promise.all(this.#running.values());
   };
 
-  /** Answers when every receiver has what is due, or did not take it. */
+  /** Delivers the due events, and resolves when each receiver has either received them or failed. */
   async look(): Promise<void> {
     const { accounting, clock, box, log } = this.#parts;
     const now = clock.now();
     for (const hook of accounting.query({ name: "webhooks" })) {
       const { id, failure, sender } = hook;
       const isElsewhere =
-        sender !== undefined && sender.box !== box && Math.abs(now - sender.at) < senderLostMs;
+        sender !== undefined && sender.box !== box && Math.abs(now - sender.at) < webhookLeaseMs;
       if (isElsewhere || (failure && now < failure.next) || this.#running.has(id)) continue;
       const running = this.#deliver(hook)
         .catch((error: unknown) => log.error("events were not delivered", { webhook: id, error }))
@@ -91,26 +95,26 @@ export class WebhookDeliveries {
     let reported = hook.upTo;
     let tries = hook.failure?.tries ?? 0;
     let delivered: Delivery[] = [];
-    let isMine = false;
+    let isClaimed = false;
     for (const row of books.rowsAfter(hook.upTo)) {
       if (this.#stopped) break;
-      const event = eventOf(row);
+      const event = toWebhookEvent(row);
       if (event && hook.topics.includes(event.topic)) {
-        // Two boxes must not deliver at once.
-        isMine ||= await this.#report(hook, {});
-        if (!isMine) return;
-        const id = eventId(hook.id, row.id);
-        const answer = await postWebhook(hook.url, secret, { id, body: bodyOf(event) });
+        // Claim the webhook first, so that two boxes never deliver at once.
+        isClaimed ||= await this.#saveProgress(hook, {});
+        if (!isClaimed) return;
+        const id = webhookEventId(hook.id, row.id);
+        const response = await postWebhook(hook.url, secret, { id, body: formatWebhookBody(event) });
         tries++;
-        if (!isTaken(answer)) {
+        if (!isDeliveryAccepted(response)) {
           const since = tries > 1 ? hook.failure?.since : undefined;
           const failure: WebhookFailure = {
             since: since ?? clock.now(),
             tries,
             next: clock.now() + webhookPauseMs(tries),
-            ...answer,
+            ...response,
           };
-          return void (await this.#report(hook, { upTo, delivered, failure }));
+          return void (await this.#saveProgress(hook, { upTo, delivered, failure }));
         }
         delivered.push({
           id,
@@ -118,21 +122,21 @@ export class WebhookDeliveries {
           type: event.type,
           at: clock.now(),
           tries,
-          ...defined({ status: answer.status }),
+          ...defined({ status: response.status }),
         });
         tries = 0;
       }
       upTo++;
-      if (delivered.length < reportedAtOnce && upTo - reported < passedOver) continue;
-      if (!(await this.#report(hook, { upTo, delivered }))) return;
+      if (delivered.length < deliveriesPerCheckpoint && upTo - reported < rowsPerCheckpoint) continue;
+      if (!(await this.#saveProgress(hook, { upTo, delivered }))) return;
       reported = upTo;
       delivered = [];
     }
-    if (delivered.length > 0) await this.#report(hook, { upTo, delivered });
+    if (delivered.length > 0) await this.#saveProgress(hook, { upTo, delivered });
   }
 
-  /** false: another box delivers, or the webhook is gone. */
-  async #report({ id }: Webhook, progress: Progress): Promise<boolean> {
+  /** Saves the delivery progress. Returns false if another box has claimed the webhook or it was deleted. */
+  async #saveProgress({ id }: Webhook, progress: Progress): Promise<boolean> {
     const { accounting, box } = this.#parts;
     const outcome = await accounting.execute({
       name: "report-webhook",

@@ -1,7 +1,7 @@
-// Events of webhooks, out of the rows of the ledger.
+// Converts ledger rows to webhook events.
 import { defined } from "../../../domain/defined.ts";
-import { isMoneyRow, type JobRow, type MoneyRow, movementOfRow, type Row } from "../../../domain/ledger.ts";
 import { userAccount } from "../../../domain/ids.ts";
+import { isMoneyRow, type JobRow, type MoneyRow, movementOfRow, type Row } from "../../../domain/ledger.ts";
 import type { WebhookTopic } from "../../../domain/webhook.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 
@@ -19,8 +19,11 @@ const moneyTypes = {
   adjustment: "corrected",
 } as const;
 
-/** Turns a row of the ledger into an event. undefined: the row tells of neither a job nor money. Titles of documents stay here. */
-export function eventOf(row: Row): WebhookEvent | undefined {
+/**
+ * Converts a ledger row to an event, or undefined if it concerns neither a job nor money. Document titles are
+ * never included.
+ */
+export function toWebhookEvent(row: Row): WebhookEvent | undefined {
   if (row.kind === "job") return { topic: "jobs", type: `job.${row.ended}`, at: row.at, data: jobData(row) };
   if (!isMoneyRow(row)) return undefined;
   return { topic: "money", type: `money.${moneyTypes[row.kind]}`, at: row.at, data: moneyData(row) };
@@ -45,17 +48,17 @@ const jobData = (row: JobRow): object => ({
 });
 
 function moneyData(row: MoneyRow): object {
-  const own = row.legs.find(
+  const userLeg = row.legs.find(
     ({ account, currency }) => currency === "money" && account === userAccount(row.user),
   );
   return {
     row: row.id,
     login: row.login,
-    amount: own?.amount ?? 0,
+    amount: userLeg?.amount ?? 0,
     by: row.by.name,
     ...defined({
       movement: movementOfRow(row),
-      balance: own?.balance,
+      balance: userLeg?.balance,
       reason: row.reason,
       job: row.job,
       corrects: row.corrects,
@@ -63,6 +66,6 @@ function moneyData(row: MoneyRow): object {
   };
 }
 
-/** Body of a request about an event. */
-export const bodyOf = ({ type, at, data }: Omit<WebhookEvent, "topic">): string =>
+/** Serialises an event as the request body. */
+export const formatWebhookBody = ({ type, at, data }: Omit<WebhookEvent, "topic">): string =>
   JSON.stringify({ type, timestamp: dateOf(at).toISOString(), data });

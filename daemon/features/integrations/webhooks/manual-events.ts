@@ -3,23 +3,25 @@ import type { Core } from "../../../core.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Webhook } from "../../../domain/webhook.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
-import { eventId } from "./deliveries.ts";
-import { bodyOf, eventOf } from "./events.ts";
+import { webhookEventId } from "./deliveries.ts";
+import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 
-export const trialOf = ({ clock, random }: Core) => ({
+export const buildTestEvent = ({ clock, random }: Core) => ({
   id: uuidv7(clock.now(), random),
-  body: bodyOf({ type: "test", at: clock.now(), data: {} }),
+  body: formatWebhookBody({ type: "test", at: clock.now(), data: {} }),
 });
 
-/** The same event with its former id. */
-export function eventAgain(
+/** Rebuilds the event of an earlier delivery, with the same id, so that it can be resent. */
+export function rebuildEvent(
   { books }: Core,
   { id: hook, last = [] }: Webhook,
   id: string,
 ): { readonly id: string; readonly body: string } | Refusal {
   const delivery = last.find((each) => each.id === id);
   const [row] = delivery ? books.rowsAfter(delivery.row - 1) : [];
-  // After a restore another row may have this place.
-  const event = row && eventId(hook, row.id) === id ? eventOf(row) : undefined;
-  return event ? { id, body: bodyOf(event) } : refuse("no-such-thing", { kind: "delivery", name: id });
+  // Check the id, because after a restore a different row may have this sequence number.
+  const event = row && webhookEventId(hook, row.id) === id ? toWebhookEvent(row) : undefined;
+  return event
+    ? { id, body: formatWebhookBody(event) }
+    : refuse("no-such-thing", { kind: "delivery", name: id });
 }

@@ -1,4 +1,4 @@
-// The description of the API, as the console shows it.
+// English texts for the API documentation that the console shows.
 export const api = {
   "admin.page.api": "API",
   "api.hint": "Programs can do everything this console does.",

@@ -1,6 +1,7 @@
-// La description de l'API, comme la console la montre.
-import type { api as english } from "./api.en.ts";
+// French texts for the API documentation that the console shows.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { api as english } from "./api.en.ts";
 
 export const api: Translation<typeof english> = {
   "admin.page.api": "API",

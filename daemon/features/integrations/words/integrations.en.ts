@@ -1,4 +1,5 @@
-// API keys, webhooks, extra fields on jobs, approvals by a second administrator, and the new school year.
+// English texts for API keys, webhooks, custom job fields, approvals by a second administrator, and the new
+// school year.
 export const integrations = {
   "thing.api-key": "API key",
   "thing.webhook": "webhook",

@@ -1,6 +1,8 @@
-// Clés d'API, webhooks, champs en plus sur les impressions, accord d'un second administrateur, et la rentrée.
-import type { integrations as english } from "./integrations.en.ts";
+// French texts for API keys, webhooks, custom job fields, approvals by a second administrator, and the new
+// school year.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { integrations as english } from "./integrations.en.ts";
 
 export const integrations: Translation<typeof english> = {
   "thing.api-key": "clé d'API",

@@ -1,16 +1,17 @@
-// Commands `delegation`: who may release the waiting documents of whom.
-import type { DelegationsView } from "../routes/delegations.ts";
-import { type Language, say } from "../../../words/index.ts";
+// Commands `delegation`, which let one user release another user's held jobs.
+
+import { withLogin } from "../../../cli/arguments.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
-import { login } from "../../../cli/arguments.ts";
+import { formatTable } from "../../../cli/table.ts";
+import { type Language, say } from "../../../words/index.ts";
+import type { DelegationsView } from "../routes/delegations.ts";
 
 export const delegationCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("delegation", say(language, "cli.help.delegation"), (delegation) =>
     delegationVerbs(delegation, run, language),
   );
 
-const assistant = (y: Cli) => login(y).positional("to", { type: "string", demandOption: true });
+const withAssistant = (y: Cli) => withLogin(y).positional("to", { type: "string", demandOption: true });
 
 const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): Cli =>
   delegation
@@ -18,14 +19,14 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
       "add <login> <to>",
       say(language, "cli.help.delegation.add"),
       (y) =>
-        assistant(y).option("until", {
+        withAssistant(y).option("until", {
           type: "string",
           requiresArg: true,
           demandOption: true,
           describe: say(language, "cli.option.delegation.until"),
         }),
       run(async (context, { login, to, until }) =>
-        shown(
+        formatDelegations(
           context,
           await context.client.call("PUT /api/v1/users/{login}/delegations/{to}", {
             params: { login, to },
@@ -37,9 +38,9 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
     .command(
       "list <login>",
       say(language, "cli.help.delegation.list"),
-      login,
+      withLogin,
       run(async (context, { login }) =>
-        shown(
+        formatDelegations(
           context,
           await context.client.call("GET /api/v1/users/{login}/delegations", { params: { login } }),
         ),
@@ -48,7 +49,7 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
     .command(
       "remove <login> <to>",
       say(language, "cli.help.delegation.remove"),
-      assistant,
+      withAssistant,
       run(async (context, { login, to }) => {
         const value = await context.client.call("DELETE /api/v1/users/{login}/delegations/{to}", {
           params: { login, to },
@@ -58,7 +59,7 @@ const delegationVerbs = (delegation: Cli, run: RunCommand, language: Language): 
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-function shown(context: Context, value: DelegationsView): Output {
+function formatDelegations(context: Context, value: DelegationsView): Output {
   const { language } = context;
   const { given, received } = value;
   if (given.length + received.length === 0) return { value, lines: [say(language, "delegation.none")] };
@@ -67,5 +68,5 @@ function shown(context: Context, value: DelegationsView): Output {
     ...received.map(({ login, until }) => [say(language, "delegation.received"), login, context.date(until)]),
   ];
   const heads = ["", say(language, "cli.head.login"), say(language, "delegation.until")];
-  return { value, lines: table(heads, rows, ["left", "left", "left"]) };
+  return { value, lines: formatTable(heads, rows, ["left", "left", "left"]) };
 }

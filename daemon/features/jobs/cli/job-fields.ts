@@ -1,11 +1,12 @@
 // Command `job-field`: extra fields that people fill in for a job.
+
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { splitList } from "../../../cli/input.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { table } from "../../../cli/table.ts";
 
-const name = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
 const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -13,7 +14,7 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       "set <name>",
       say(language, "cli.help.job-field.set"),
       (y) =>
-        name(y)
+        withName(y)
           .option("title", {
             type: "string",
             requiresArg: true,
@@ -35,11 +36,11 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
         const after = {
           ...before,
           ...defined({ title, required }),
-          ...(choices === undefined ? {} : { choices: listed(choices) }),
+          ...(choices === undefined ? {} : { choices: splitList(choices) }),
         };
         const isNew = fields.every((each) => each.name !== field);
         const all = isNew ? [...fields, after] : fields.map((each) => (each.name === field ? after : each));
-        return fieldLines(
+        return formatJobFields(
           context,
           await context.client.call("PUT /api/v1/job-fields", { body: { fields: all } }),
         );
@@ -49,16 +50,18 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
       "list",
       say(language, "cli.help.job-field.list"),
       (y) => y,
-      run(async (context) => fieldLines(context, await context.client.call("GET /api/v1/job-fields", {}))),
+      run(async (context) =>
+        formatJobFields(context, await context.client.call("GET /api/v1/job-fields", {})),
+      ),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.job-field.remove"),
-      name,
+      withName,
       run(async (context, { name: field }) => {
         const { fields } = await context.client.call("GET /api/v1/job-fields", {});
         const rest = fields.filter((each) => each.name !== field);
-        return fieldLines(
+        return formatJobFields(
           context,
           await context.client.call("PUT /api/v1/job-fields", { body: { fields: rest } }),
         );
@@ -75,7 +78,7 @@ interface Fields {
   }[];
 }
 
-function fieldLines({ language }: Context, value: Fields): Output {
+function formatJobFields({ language }: Context, value: Fields): Output {
   const heads = (["field.key", "field.title", "field.required", "field.choices"] as const).map((key) =>
     say(language, key),
   );
@@ -85,7 +88,7 @@ function fieldLines({ language }: Context, value: Fields): Output {
     required ? "✓" : "",
     choices.join(", "),
   ]);
-  return { value, lines: table(heads, rows) };
+  return { value, lines: formatTable(heads, rows) };
 }
 
 /** Adds the command `job-field` to the parser. */

@@ -1,21 +1,25 @@
 // Commands `job`: waiting, printing and ended jobs.
-import type { JobView } from "../routes/jobs.ts";
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { BoxUnreachable } from "../../../cli/client.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-options.ts";
+import { type Align, formatPairs, formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { jobEnds } from "../../../domain/ledger.ts";
 import type { Key } from "../../../words/en.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { reviewSentence } from "../../../words/reasons.ts";
 import { fill } from "../../../words/say.ts";
-import { BoxUnreachable } from "../../../cli/client.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import type { JobView } from "../routes/jobs.ts";
 import { jobLabel } from "./labels.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { narrowed, narrowing } from "../../../cli/narrowing.ts";
-import { type Align, facts, table } from "../../../cli/table.ts";
 
-/** The box asks the printer every second or so; more often shows nothing new. */
-const lookAgainMs = 500;
-/** A long job on a slow printer. After it the job goes on, and `job show` tells. */
+/** The box polls the printer about once a second, so polling faster would show nothing new. */
+const pollIntervalMs = 500;
+/**
+ * How long `job release` waits: enough for a long job on a slow printer. After that, printing continues and
+ * `job show` gives the result.
+ */
 const releaseWaitMs = 15 * 60_000;
 
 export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -25,7 +29,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
         "list",
         say(language, "cli.help.job.list"),
         (y) =>
-          narrowed(y, language)
+          withPrinterAndDay(y, language)
             .option("state", { choices: jobEnds, describe: say(language, "cli.option.ended-as") })
             .option("held", { type: "boolean", describe: say(language, "cli.option.held") })
             .option("unclaimed", { type: "boolean", describe: say(language, "cli.option.unclaimed") })
@@ -53,12 +57,12 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
               ...(ended ? { ended } : {}),
               ...(review ? { review } : {}),
               ...defined({ user, state }),
-              ...narrowing(context, { printer, day }),
+              ...toPrinterAndDayQuery(context, { printer, day }),
             },
           });
           return {
             value: found,
-            lines: listed(
+            lines: formatJobList(
               context,
               found.jobs,
               found.total,
@@ -76,7 +80,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
             params: { job: id },
             query: {},
           });
-          return { value: found, lines: shown(context, found) };
+          return { value: found, lines: formatJobDetails(context, found) };
         }),
       )
       .command(
@@ -102,7 +106,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
             params: { job: id },
             query: { printer },
           });
-          return release(context, job, order, wait).catch(goneMeanwhile);
+          return release(context, job, order, wait).catch(rethrowAsUnknownOutcome);
         }),
       )
       .command(
@@ -150,7 +154,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
           });
           return {
             value,
-            lines: [say(context.language, "cli.job-assigned", { number: numberOf(value), login })],
+            lines: [say(context.language, "cli.job-assigned", { number: formatJobNumber(value), login })],
           };
         }),
       )
@@ -217,7 +221,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
 
 const withId = (y: Cli) => y.positional("id", { type: "string", demandOption: true });
 
-/** Releases, then watches the job to its end: what it cost is known only then. */
+/** Releases a job and, with `wait`, polls until it ends, because its cost is known only then. */
 async function release(
   context: Context,
   before: JobView,
@@ -237,38 +241,42 @@ async function release(
       value,
       lines: [say(language, "cli.job-released", { printer, reserved: context.money(reserved.reserved) })],
     };
-  const until = io.clock.monotonic() + releaseWaitMs;
-  while (io.clock.monotonic() < until) {
-    const now = await client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
-    if (now.endedAt !== undefined) return ended(context, now);
-    if (now.held) return { value: now, lines: [say(language, "cli.job-held-again")], code: 1 };
-    await io.clock.sleep(lookAgainMs);
+  const deadline = io.clock.monotonic() + releaseWaitMs;
+  while (io.clock.monotonic() < deadline) {
+    const current = await client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
+    if (current.endedAt !== undefined) return formatEndedJob(context, current);
+    if (current.held) return { value: current, lines: [say(language, "cli.job-held-again")], code: 1 };
+    await io.clock.sleep(pollIntervalMs);
   }
-  return { value, lines: [say(language, "cli.job-still-printing", { number: numberOf(before) })] };
+  return { value, lines: [say(language, "cli.job-still-printing", { number: formatJobNumber(before) })] };
 }
 
-/** Reports a lost connection: the release may have reached the box, and paper may be out. */
-function goneMeanwhile(error: unknown): never {
+/**
+ * Rethrows a lost connection as an unknown outcome: the release may have reached the box, and pages may have
+ * been printed.
+ */
+function rethrowAsUnknownOutcome(error: unknown): never {
   const gone = error instanceof BoxUnreachable && error.how !== "stranger";
   throw gone ? new BoxUnreachable("meanwhile", { where: error.where, cause: error }) : error;
 }
 
-function ended(context: Context, job: JobView): Output {
+function formatEndedJob(context: Context, job: JobView): Output {
   const lines = [
     say(context.language, "cli.job-printed", {
       n: job.impressions ?? 0,
       charged: context.money(job.charged ?? 0),
     }),
   ];
-  if (job.review !== undefined) lines.push(reviewOf(context.language, job.review));
+  if (job.review !== undefined) lines.push(describeReview(context.language, job.review));
   return { value: job, lines, code: job.state === "completed" ? 0 : 1 };
 }
 
-/** The words know each reason; one they do not know is better shown than hidden. */
-const reviewOf = (language: Language, review: string): string => reviewSentence(language, review) ?? review;
+/** Translates the reason for a review. An unknown reason is shown as it is. */
+const describeReview = (language: Language, review: string): string =>
+  reviewSentence(language, review) ?? review;
 
-/** Number of the job, as it is typed. */
-const numberOf = ({ number, box }: JobView): string =>
+/** Formats a job's number as users type it: `12`, or `12@box` for another box's job. */
+const formatJobNumber = ({ number, box }: JobView): string =>
   box === undefined ? String(number) : `${number}@${box}`;
 
 interface Column {
@@ -278,11 +286,11 @@ interface Column {
 }
 
 const liveColumns: readonly Column[] = [
-  { head: "cli.head.number", align: "right", cell: numberOf },
+  { head: "cli.head.number", align: "right", cell: formatJobNumber },
   { head: "thing.user", cell: (job) => job.login ?? `(${job.named})` },
-  { head: "cli.head.title", cell: (job) => shortened(job.title) },
+  { head: "cli.head.title", cell: (job) => shortenTitle(job.title) },
   { head: "cli.head.pages", align: "right", cell: (job) => String(job.impressions ?? "") },
-  { head: "cli.head.price", align: "right", cell: (job, context) => priceOf(context, job) },
+  { head: "cli.head.price", align: "right", cell: (job, context) => formatPrice(context, job) },
   { head: "thing.queue", cell: (job) => job.queue },
   { head: "cli.head.state", cell: (job, { language, client }) => jobLabel(language, job, client.zone) },
 ];
@@ -291,43 +299,43 @@ const endedColumns: readonly Column[] = [
   { head: "cli.head.ended", cell: (job, context) => context.date(job.endedAt ?? 0) },
   {
     head: "cli.head.review",
-    cell: (job, { language }) => (job.review === undefined ? "" : reviewOf(language, job.review)),
+    cell: (job, { language }) => (job.review === undefined ? "" : describeReview(language, job.review)),
   },
 ];
 
-function listed(
+function formatJobList(
   context: Context,
   jobs: readonly JobView[],
   total: number,
-  shown: readonly Column[],
+  columns: readonly Column[],
 ): string[] {
   const { language } = context;
   if (jobs.length === 0) return [say(language, "cli.no-jobs")];
   return [
-    ...table(
-      shown.map(({ head }) => fill(language, head, {})),
-      jobs.map((job) => shown.map(({ cell }) => cell(job, context))),
-      shown.map(({ align }) => align ?? "left"),
+    ...formatTable(
+      columns.map(({ head }) => fill(language, head, {})),
+      jobs.map((job) => columns.map(({ cell }) => cell(job, context))),
+      columns.map(({ align }) => align ?? "left"),
     ),
     ...(total > jobs.length ? [say(language, "cli.and-more", { n: total - jobs.length })] : []),
   ];
 }
 
-/** Price of a job, also of one that a tracked queue only records. */
-function priceOf(context: Context, job: JobView): string {
+/** Formats a job's price or charge, including that of a job that a tracked queue only records. */
+function formatPrice(context: Context, job: JobView): string {
   const amount = job.price ?? job.charged;
   return amount === undefined ? "" : context.money(amount);
 }
 
-/** A line of the list fits a console. */
-const longestTitle = 40;
-const shortened = (title: string): string =>
-  title.length > longestTitle ? `${title.slice(0, longestTitle - 1)}…` : title;
+/** Titles are cut to this length, so that a line of the list fits a terminal. */
+const maxTitleLength = 40;
+const shortenTitle = (title: string): string =>
+  title.length > maxTitleLength ? `${title.slice(0, maxTitleLength - 1)}…` : title;
 
-function shown(context: Context, job: JobView & { readonly givenBack?: number }): string[] {
+function formatJobDetails(context: Context, job: JobView & { readonly givenBack?: number }): string[] {
   const { language } = context;
-  return facts([
-    [say(language, "cli.head.number"), numberOf(job)],
+  return formatPairs([
+    [say(language, "cli.head.number"), formatJobNumber(job)],
     ["ID", job.id],
     [say(language, "cli.head.title"), job.title],
     [say(language, "thing.user"), job.login ?? `(${job.named})`],
@@ -345,7 +353,7 @@ function shown(context: Context, job: JobView & { readonly givenBack?: number })
     job.charged === undefined ? undefined : [say(language, "money.charge"), context.money(job.charged)],
     job.givenBack === undefined ? undefined : [say(language, "money.refund"), context.money(job.givenBack)],
     job.sentence === undefined ? undefined : ["!", job.sentence],
-    job.review === undefined ? undefined : ["!", reviewOf(language, job.review)],
+    job.review === undefined ? undefined : ["!", describeReview(language, job.review)],
   ]);
 }
 
@@ -364,7 +372,7 @@ async function refundJob(
   const count = (typed: string | undefined): number | undefined =>
     typed === undefined ? undefined : Number(typed);
   const size = defined({
-    amount: amount === undefined ? undefined : amountOf(context, amount),
+    amount: amount === undefined ? undefined : parseAmountArgument(context, amount),
     pages: count(pages),
     colorPages: count(color),
   });

@@ -1,7 +1,8 @@
 // Says the state of a job in words, for the command line.
-import type { JobView } from "../routes/jobs.ts";
-import { awayText } from "../../../words/away.ts";
+
+import { unreachableBoxText } from "../../../words/away.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";
+import type { JobView } from "../routes/jobs.ts";
 
 /** Says a job's state in words: how it ended, why it is held, or that it prints. */
 export function jobLabel(language: Language, job: JobView, zone?: string): string {
@@ -10,7 +11,7 @@ export function jobLabel(language: Language, job: JobView, zone?: string): strin
     const problem = `problem.${job.problem}`;
     if (isKey(problem)) return fill(language, problem, {});
     if (job.login === undefined) return say(language, "job.unclaimed");
-    if (job.away) return `${job.away.box}: ${awayText(language, job.away, zone)}`;
+    if (job.away) return `${job.away.box}: ${unreachableBoxText(language, job.away, zone)}`;
     return say(
       language,
       job.impressions === undefined && job.problem === undefined ? "job.checking" : "job.waiting",

@@ -1,23 +1,24 @@
-// The clouds that this site has: signing in there, files of users, and the end of a permission.
+// Manages the site's cloud storage services: signing users in, listing and reading their files, and revoking
+// access.
 import type { Accounting } from "../../../accounting.ts";
 import { type CloudAccess, type CloudKind, cloudKinds } from "../../../domain/cloud.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import { cloudClient, type CloudClientParts } from "./cloud-client.ts";
-import { nextcloud } from "./nextcloud.ts";
-import type { CloudDocument, CloudFile, CloudStorage, OpenAccess } from "./storage.ts";
+import { type CloudClientParts, createCloudClient } from "./cloud-client.ts";
+import { createNextcloudStorage } from "./nextcloud.ts";
+import type { CloudCredentials, CloudDocument, CloudFile, CloudStorage } from "./storage.ts";
 
 export interface CloudsParts extends CloudClientParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "seal" | "unseal">;
-  /** Address of the site's cloud of each kind; undefined: it has none. */
+  /** Returns the URL of the site's cloud of this kind, or undefined if none is configured. */
   readonly addressOf: (kind: CloudKind) => string | undefined;
 }
 
-/** A sign-in that has begun; sealed, so that any box can ask for its end. */
-interface BegunSignIn {
+/** A sign-in in progress. It is encrypted into a ticket so that any box can complete it. */
+interface PendingSignIn {
   readonly user: UserId;
   readonly kind: CloudKind;
   readonly address: string;
@@ -30,18 +31,18 @@ export class Clouds {
 
   constructor(parts: CloudsParts) {
     this.#parts = parts;
-    const client = cloudClient(parts);
-    this.#storages = { nextcloud: nextcloud(client) };
+    const client = createCloudClient(parts);
+    this.#storages = { nextcloud: createNextcloudStorage(client) };
   }
 
   /** Clouds of the site, with the user's permission for each. */
   of(
     user: UserId,
   ): readonly { readonly kind: CloudKind; readonly address: string; readonly access?: CloudAccess }[] {
-    const given = this.#parts.accounting.query({ name: "clouds", user });
+    const accessByKind = this.#parts.accounting.query({ name: "clouds", user });
     return cloudKinds.flatMap((kind) => {
       const address = this.#addressOf(kind);
-      const access = given[kind];
+      const access = accessByKind[kind];
       if (address === undefined) return [];
       return [{ kind, address, ...(access?.address === address ? { access } : {}) }];
     });
@@ -52,43 +53,46 @@ export class Clouds {
     kind: CloudKind,
   ): Promise<{ readonly page: string; readonly ticket: string } | Refusal> {
     const address = this.#addressOf(kind);
-    if (address === undefined) return missing(kind);
-    const begun = await this.#storages[kind].begin(address);
-    if (isRefusal(begun)) return begun;
-    const ticket: BegunSignIn = { user, kind, address, state: begun.state };
-    return { page: begun.page, ticket: this.#parts.secrets.seal(JSON.stringify(ticket)) };
+    if (address === undefined) return refuseUnknownCloud(kind);
+    const signIn = await this.#storages[kind].begin(address);
+    if (isRefusal(signIn)) return signIn;
+    const ticket: PendingSignIn = { user, kind, address, state: signIn.state };
+    return { page: signIn.page, ticket: this.#parts.secrets.seal(JSON.stringify(ticket)) };
   }
 
-  /** Says whether the permission is here. */
+  /** Polls a sign-in and returns true once the user has granted access and it has been stored. */
   async finish(user: UserId, ticket: string, by: Actor): Promise<boolean | Refusal> {
     const { accounting, secrets } = this.#parts;
     const text = secrets.unseal(ticket);
-    const begun = text === undefined ? undefined : (JSON.parse(text) as BegunSignIn);
-    if (begun?.user !== user || begun.address !== this.#addressOf(begun.kind)) return refuse("sign-in-over");
-    const { kind, address, state } = begun;
-    const given = await this.#storages[kind].finish(address, state);
-    if (given === undefined) return false;
-    if (isRefusal(given)) return given;
-    const access = { ...given, kind, secret: secrets.seal(given.secret) };
-    const set = await accounting.execute({ name: "set-cloud-access", by, user, access });
-    return isRefusal(set) ? set : true;
+    const signIn = text === undefined ? undefined : (JSON.parse(text) as PendingSignIn);
+    if (signIn?.user !== user || signIn.address !== this.#addressOf(signIn.kind))
+      return refuse("sign-in-over");
+    const { kind, address, state } = signIn;
+    const credentials = await this.#storages[kind].finish(address, state);
+    if (credentials === undefined) return false;
+    if (isRefusal(credentials)) return credentials;
+    const access = { ...credentials, kind, secret: secrets.seal(credentials.secret) };
+    const outcome = await accounting.execute({ name: "set-cloud-access", by, user, access });
+    return isRefusal(outcome) ? outcome : true;
   }
 
   list(user: UserId, kind: CloudKind, path: readonly string[]): Promise<readonly CloudFile[] | Refusal> {
-    return this.#with(user, kind, (storage, access) => storage.list(access, path));
+    return this.#withAccess(user, kind, (storage, access) => storage.list(access, path));
   }
 
   read(user: UserId, kind: CloudKind, path: readonly string[]): Promise<CloudDocument | Refusal> {
-    return this.#with(user, kind, (storage, access) => storage.read(access, path));
+    return this.#withAccess(user, kind, (storage, access) => storage.read(access, path));
   }
 
-  /** Forgets the permission here in any case; a refusal says that the cloud did not hear of it. */
+  /**
+   * Revokes access. The stored access is removed even if the cloud cannot be reached; a refusal then says so.
+   */
   async end(user: UserId, kind: CloudKind, by: Actor): Promise<Refusal | undefined> {
-    const told = await this.#with(user, kind, (storage, access) => storage.end(access));
+    const revocation = await this.#withAccess(user, kind, (storage, access) => storage.end(access));
     const removed = await this.#parts.accounting.execute({ name: "remove-cloud-access", by, user, kind });
     return isRefusal(removed)
       ? removed
-      : told?.refused === "cloud-silent"
+      : revocation?.refused === "cloud-silent"
         ? refuse("cloud-not-told")
         : undefined;
   }
@@ -97,17 +101,18 @@ export class Clouds {
     return this.#parts.addressOf(kind)?.replace(/\/+$/, "");
   }
 
-  async #with<T>(
+  async #withAccess<T>(
     user: UserId,
     kind: CloudKind,
-    act: (storage: CloudStorage, access: OpenAccess) => Promise<T>,
+    action: (storage: CloudStorage, access: CloudCredentials) => Promise<T>,
   ): Promise<T | Refusal> {
     const access = this.of(user).find((each) => each.kind === kind)?.access;
     const secret = access && this.#parts.secrets.unseal(access.secret);
     return access && secret !== undefined
-      ? act(this.#storages[kind], { ...access, secret })
+      ? action(this.#storages[kind], { ...access, secret })
       : refuse("cloud-access-ended");
   }
 }
 
-const missing = (kind: CloudKind): Refusal => refuse("no-such-thing", { kind: "cloud", name: kind });
+const refuseUnknownCloud = (kind: CloudKind): Refusal =>
+  refuse("no-such-thing", { kind: "cloud", name: kind });

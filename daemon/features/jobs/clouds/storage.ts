@@ -1,9 +1,10 @@
-// Interface of a kind of cloud: how a person gives the box permission to read their files there, and how it reads them.
+// The interface of a cloud storage adapter: how a user grants the box access, and how the box reads their
+// files.
 import type { CloudAccess, CloudKind } from "../../../domain/cloud.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 
-/** Permission that a cloud gave; `secret` in clear. */
-export type OpenAccess = Pick<CloudAccess, "address" | "login" | "account" | "secret">;
+/** A user's credentials for a cloud, with `secret` decrypted. */
+export type CloudCredentials = Pick<CloudAccess, "address" | "login" | "account" | "secret">;
 
 export interface CloudFile {
   readonly name: string;
@@ -15,19 +16,22 @@ export interface CloudDocument {
   /** Media type that the cloud names. */
   readonly type: string;
   readonly document: AsyncIterable<Uint8Array>;
-  /** Ends the connection where the document is not read to its end. */
+  /** Closes the connection. Needed if the document is not read to the end. */
   close(): void;
 }
 
 export interface CloudStorage {
   readonly kind: CloudKind;
-  /** Begins the sign-in at the cloud's own `page`; `state` asks whether it is done. */
+  /**
+   * Starts a sign-in. The user completes it at the URL `page`; pass `state` to `finish` to poll for the
+   * result.
+   */
   begin(address: string): Promise<{ readonly page: string; readonly state: string } | Refusal>;
-  /** undefined: the person has not said yes so far. */
-  finish(address: string, state: string): Promise<OpenAccess | Refusal | undefined>;
-  /** Files of a folder. `path`: names from the root on. */
-  list(access: OpenAccess, path: readonly string[]): Promise<readonly CloudFile[] | Refusal>;
-  read(access: OpenAccess, path: readonly string[]): Promise<CloudDocument | Refusal>;
-  /** Gives the permission back. */
-  end(access: OpenAccess): Promise<Refusal | undefined>;
+  /** Polls a sign-in. Returns undefined while the user has not granted access yet. */
+  finish(address: string, state: string): Promise<CloudCredentials | Refusal | undefined>;
+  /** Lists a folder. `path` is its path segments from the root. */
+  list(access: CloudCredentials, path: readonly string[]): Promise<readonly CloudFile[] | Refusal>;
+  read(access: CloudCredentials, path: readonly string[]): Promise<CloudDocument | Refusal>;
+  /** Revokes the box's access at the cloud. */
+  end(access: CloudCredentials): Promise<Refusal | undefined>;
 }

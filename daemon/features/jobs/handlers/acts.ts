@@ -6,6 +6,6 @@ import type { actRoutes } from "../routes/acts.ts";
 import type { JobsContext } from "../service.ts";
 
 export const actHandlers: Handlers<typeof actRoutes, JobsContext> = {
-  "POST /api/v1/jobs/acts": (deps, { body, ...request }) =>
-    actOnJobs(deps, body.jobs as JobId[], body.what, request),
+  "POST /api/v1/jobs/acts": (context, { body, ...request }) =>
+    actOnJobs(context, body.jobs as JobId[], body.what, request),
 };

@@ -1,38 +1,41 @@
-// Delegations, for their owners and for operators; and the documents that they open.
+// Handlers that let owners and operators manage delegations, and that list the jobs delegated to a user.
 import type { Core } from "../../../core.ts";
 import type { UserId } from "../../../domain/ids.ts";
-import type { delegationRoutes } from "../routes/delegations.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import { myJobView } from "../my-job-view.ts";
 import { withUser } from "../../../http/find-user.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { buildDelegationsView, removeDelegation, setDelegation } from "../delegations.ts";
+import { buildMyJobView } from "../my-job-view.ts";
+import type { delegationRoutes } from "../routes/delegations.ts";
 import type { JobsContext } from "../service.ts";
-import { delegationsOf, end, give } from "../delegations.ts";
 
 export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> = {
-  "GET /api/v1/users/{login}/delegations": (deps, { params }) =>
-    withUser(deps, params.login, (user) => delegationsOf(deps, user)),
+  "GET /api/v1/users/{login}/delegations": (context, { params }) =>
+    withUser(context, params.login, (user) => buildDelegationsView(context, user)),
 
-  "PUT /api/v1/users/{login}/delegations/{to}": (deps, { params, body, by }) =>
-    withUser(deps, params.login, (user) => give(deps, user, { to: params.to, until: body.until, by })),
+  "PUT /api/v1/users/{login}/delegations/{to}": (context, { params, body, by }) =>
+    withUser(context, params.login, (user) =>
+      setDelegation(context, user, { to: params.to, until: body.until, by }),
+    ),
 
-  "DELETE /api/v1/users/{login}/delegations/{to}": (deps, { params, by }) =>
-    withUser(deps, params.login, (user) => end(deps, user, params.to, by)),
+  "DELETE /api/v1/users/{login}/delegations/{to}": (context, { params, by }) =>
+    withUser(context, params.login, (user) => removeDelegation(context, user, params.to, by)),
 
-  "GET /api/v1/me/delegations": (deps, { me }) => delegationsOf(deps, me),
+  "GET /api/v1/me/delegations": (context, { me }) => buildDelegationsView(context, me),
 
-  "PUT /api/v1/me/delegations/{to}": (deps, { me, params, body, by }) =>
-    give(deps, me, { to: params.to, until: body.until, by }),
+  "PUT /api/v1/me/delegations/{to}": (context, { me, params, body, by }) =>
+    setDelegation(context, me, { to: params.to, until: body.until, by }),
 
-  "DELETE /api/v1/me/delegations/{to}": (deps, { me, params, by }) => end(deps, me, params.to, by),
+  "DELETE /api/v1/me/delegations/{to}": (context, { me, params, by }) =>
+    removeDelegation(context, me, params.to, by),
 
-  "GET /api/v1/me/shared-jobs": async (deps, { me, language }) => {
-    const jobs = deps.accounting.query({ name: "shared-jobs", user: me.id, operates: false });
-    const conditions = jobs.length === 0 ? [] : deps.printers.conditions();
+  "GET /api/v1/me/shared-jobs": async (context, { me, language }) => {
+    const jobs = context.accounting.query({ name: "shared-jobs", user: me.id, operates: false });
+    const conditions = jobs.length === 0 ? [] : context.printers.conditions();
     return {
       jobs: jobs.toReversed().map((job) => {
-        // Its picture is for its owner.
-        const { picture: _, ...view } = myJobView(deps, job, language, conditions);
-        return { ...view, owner: nameOf(deps, job.sender.user) };
+        // Only the owner may see the preview of the first page.
+        const { picture: _, ...view } = buildMyJobView(context, job, language, conditions);
+        return { ...view, owner: nameOf(context, job.sender.user) };
       }),
     };
   },

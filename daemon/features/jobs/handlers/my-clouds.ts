@@ -1,10 +1,11 @@
-// A user's files in the site's clouds. No password of the cloud is ever typed at the box.
+// Handlers for printing a user's files from the site's cloud storage. The user's cloud password is never
+// entered on the box.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { myCloudRoutes } from "../routes/my-clouds.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { queueFor } from "../my-documents.ts";
-import { myJobView } from "../my-job-view.ts";
+import { chooseUploadQueue } from "../my-documents.ts";
+import { buildMyJobView } from "../my-job-view.ts";
+import type { myCloudRoutes } from "../routes/my-clouds.ts";
 import type { JobsContext } from "../service.ts";
 
 export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
@@ -19,8 +20,8 @@ export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
   "POST /api/v1/me/clouds/{cloud}/sign-in": ({ clouds }, { me, params }) => clouds.begin(me.id, params.cloud),
 
   "POST /api/v1/me/clouds/{cloud}/permission": async ({ clouds }, { me, body, by }) => {
-    const given = await clouds.finish(me.id, body.ticket, by);
-    return isRefusal(given) ? given : { given };
+    const isGranted = await clouds.finish(me.id, body.ticket, by);
+    return isRefusal(isGranted) ? isGranted : { given: isGranted };
   },
 
   "DELETE /api/v1/me/clouds/{cloud}/permission": async ({ clouds }, { me, params, by }) =>
@@ -37,14 +38,14 @@ export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
     };
   },
 
-  "POST /api/v1/me/clouds/{cloud}/documents": async (deps, { me, params, body, browser, language }) => {
-    const queue = queueFor(deps, me, body.queue);
+  "POST /api/v1/me/clouds/{cloud}/documents": async (context, { me, params, body, browser, language }) => {
+    const queue = chooseUploadQueue(context, me, body.queue);
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: body.queue ?? "" });
-    const file = await deps.clouds.read(me.id, params.cloud, body.path);
+    const file = await context.clouds.read(me.id, params.cloud, body.path);
     if (isRefusal(file)) return file;
     try {
       const title = (body.path.at(-1) ?? "").replace(/(?<=.)\.[^.]{1,8}$/, "");
-      const job = await deps.upload({
+      const job = await context.upload({
         user: me,
         queue,
         title,
@@ -52,7 +53,7 @@ export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
         document: file.document,
         declared: file.type,
       });
-      return isRefusal(job) ? job : myJobView(deps, job, language, deps.printers.conditions());
+      return isRefusal(job) ? job : buildMyJobView(context, job, language, context.printers.conditions());
     } finally {
       file.close();
     }

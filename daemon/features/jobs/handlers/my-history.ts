@@ -1,41 +1,41 @@
-// A user's history from the ledger, with the lines of each charge.
+// Handlers for a user's own job history, statement and usage, read from the ledger.
 import { defined } from "../../../domain/defined.ts";
 import { userAccount } from "../../../domain/ids.ts";
-import type { myHistoryRoutes } from "../routes/my-history.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { endedView } from "../job-view.ts";
-import { ofJob, statementRows } from "../../credit/index.ts";
+import { jobDetailsOf, toStatementRows } from "../../credit/index.ts";
+import { buildEndedJobView } from "../job-view.ts";
 import { chargeOf, summarizeUse } from "../my-history.ts";
+import type { myHistoryRoutes } from "../routes/my-history.ts";
 
 export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
-  "GET /api/v1/me/history": async (deps, { me, query: { before, ...asked } }) => {
-    const seen = before === undefined ? undefined : deps.books.endedJob(before);
-    const { jobs, total } = await deps.books.endedJobs({
+  "GET /api/v1/me/history": async (core, { me, query: { before, ...filter } }) => {
+    const lastSeenJob = before === undefined ? undefined : core.books.endedJob(before);
+    const { jobs, total } = await core.books.endedJobs({
       user: me.id,
-      ...asked,
-      ...(seen ? { before: seen.id } : {}),
+      ...filter,
+      ...(lastSeenJob ? { before: lastSeenJob.id } : {}),
     });
     return {
       jobs: jobs.map((job) => ({
-        ...endedView(deps, job),
-        ...chargeOf(deps, job),
+        ...buildEndedJobView(core, job),
+        ...chargeOf(core, job),
         ...defined({ refunded: job.refunded }),
       })),
       total,
     };
   },
 
-  "GET /api/v1/me/statement": (deps, { me, query, language }) => {
-    const rows = deps.books.statement(userAccount(me.id), query);
+  "GET /api/v1/me/statement": (core, { me, query, language }) => {
+    const rows = core.books.statement(userAccount(me.id), query);
     const lines = new Map(rows.map((row) => [row.id as string, row.lines ?? []]));
     return {
-      rows: statementRows(language, rows, userAccount(me.id)).map((row) => ({
+      rows: toStatementRows(language, rows, userAccount(me.id)).map((row) => ({
         ...row,
         lines: [...(lines.get(row.id) ?? [])],
-        ...ofJob(deps, row),
+        ...jobDetailsOf(core, row),
       })),
     };
   },
 
-  "GET /api/v1/me/use": (deps, { me, query }) => summarizeUse(deps, me.id, query.period),
+  "GET /api/v1/me/use": (core, { me, query }) => summarizeUse(core, me.id, query.period),
 };

@@ -1,30 +1,30 @@
-// A user's own jobs in the portal: listed with their printers, changed, printed, deleted; and uploads.
+// Handlers with which users list, change, release, delete and upload their own jobs in the portal.
 import { defined } from "../../../domain/defined.ts";
 import { isHeld, isUnowned } from "../../../domain/job.ts";
 import { money } from "../../../domain/money.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { myJobRoutes } from "../routes/my-jobs.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { liveJob, unknownJob, withMine } from "../job-refs.ts";
-import { canKeep, deleteSoon, isToBeDeleted, keepJob, stopJob } from "../job-stop.ts";
-import { printerName } from "../../../http/printer-titles.ts";
-import type { JobsContext } from "../service.ts";
-import { myJobView } from "../my-job-view.ts";
-import { findReleasableJob, isNear, releaseView } from "../release.ts";
+import { printerDisplayName } from "../../../http/printer-titles.ts";
 import { changeOwnJob } from "../job-changes.ts";
-import { hasReachedVisitLimit, queueFor } from "../my-documents.ts";
 import { quoteJobs } from "../job-quotes.ts";
+import { findLiveJob, unknownJob, withOwnJob } from "../job-refs.ts";
+import { canUndoDeletion, deleteSoon, isToBeDeleted, keepJob, stopJob } from "../job-stop.ts";
+import { chooseUploadQueue, hasReachedVisitLimit } from "../my-documents.ts";
+import { buildMyJobView } from "../my-job-view.ts";
+import { findReleasableJob, mayReleaseFrom, releaseView } from "../release.ts";
+import type { myJobRoutes } from "../routes/my-jobs.ts";
+import type { JobsContext } from "../service.ts";
 
 export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
-  "GET /api/v1/me/jobs": async (deps, { me, by, language }) => {
-    const conditions = deps.printers.conditions();
+  "GET /api/v1/me/jobs": async (context, { me, by, language }) => {
+    const conditions = context.printers.conditions();
     // Newest first, as at a terminal.
-    const jobs = deps.accounting
+    const jobs = context.accounting
       .query({ name: "jobs", user: me.id })
-      // An administrator's deletion is not theirs to undo.
-      .filter((job) => !isToBeDeleted(deps, job) || canKeep(deps, job, by))
+      // Hide jobs that an administrator is deleting, since the owner cannot undo that.
+      .filter((job) => !isToBeDeleted(context, job) || canUndoDeletion(context, job, by))
       .toReversed();
-    return { jobs: jobs.map((job) => myJobView(deps, job, language, conditions)) };
+    return { jobs: jobs.map((job) => buildMyJobView(context, job, language, conditions)) };
   },
 
   "GET /api/v1/me/unclaimed": ({ accounting }, { browser }) => ({
@@ -38,8 +38,8 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       })),
   }),
 
-  "POST /api/v1/me/unclaimed/{job}": async (deps, { me, params, by, browser, language }) => {
-    const job = liveJob(deps, params.job);
+  "POST /api/v1/me/unclaimed/{job}": async (context, { me, params, by, browser, language }) => {
+    const job = findLiveJob(context, params.job);
     if (!job || job.sender.address !== browser.address) return unknownJob(params.job);
     const sender = {
       strength: "bound",
@@ -47,31 +47,35 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       named: job.sender.named,
       address: browser.address,
     } as const;
-    const claimed = await deps.accounting.execute({ name: "claim-job", by, job: job.id, sender });
-    return isRefusal(claimed) ? claimed : myJobView(deps, claimed, language, deps.printers.conditions());
+    const claimed = await context.accounting.execute({ name: "claim-job", by, job: job.id, sender });
+    return isRefusal(claimed)
+      ? claimed
+      : buildMyJobView(context, claimed, language, context.printers.conditions());
   },
 
-  "GET /api/v1/me/quote": (deps, { me, query }) => ({ places: quoteJobs(deps, me.id, query.jobs) }),
+  "GET /api/v1/me/quote": (context, { me, query }) => ({ places: quoteJobs(context, me.id, query.jobs) }),
 
-  "GET /api/v1/me/jobs/{job}/picture": (deps, { me, params }) =>
-    withMine(deps, me, params.job, async (job) => {
-      const body = deps.locks.of(job) ? undefined : await deps.pictures.read(job.id);
+  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params }) =>
+    withOwnJob(context, me, params.job, async (job) => {
+      const body = context.locks.of(job) ? undefined : await context.pictures.read(job.id);
       return body ? { name: "first-page.png", type: "image/png", body } : unknownJob(params.job);
     }),
 
-  "PATCH /api/v1/me/jobs/{job}": (deps, { me, params, body, by, language }) =>
-    withMine(deps, me, params.job, async (job) => {
-      const outcome = await changeOwnJob(deps, job, body, by);
-      return isRefusal(outcome) ? outcome : myJobView(deps, outcome, language, deps.printers.conditions());
+  "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>
+    withOwnJob(context, me, params.job, async (job) => {
+      const outcome = await changeOwnJob(context, job, body, by);
+      return isRefusal(outcome)
+        ? outcome
+        : buildMyJobView(context, outcome, language, context.printers.conditions());
     }),
 
-  "POST /api/v1/me/jobs/{job}/release": async (deps, { me, params, body, by, id, browser }) => {
-    if (!isNear(deps, browser.address, body))
-      return refuse("not-at-printer", { name: printerName(deps, body.printer) });
-    const job = findReleasableJob(deps, me, params.job);
+  "POST /api/v1/me/jobs/{job}/release": async (context, { me, params, body, by, id, browser }) => {
+    if (!mayReleaseFrom(context, browser.address, body))
+      return refuse("not-at-printer", { name: printerDisplayName(context, body.printer) });
+    const job = findReleasableJob(context, me, params.job);
     if (!job) return unknownJob(params.job);
     const { printer, instead, effect } = body;
-    const reserved = await deps.release({
+    const reserved = await context.release({
       id,
       job: job.id,
       printer,
@@ -82,35 +86,37 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
     return isRefusal(reserved) ? reserved : releaseView(reserved);
   },
 
-  "POST /api/v1/me/jobs/{job}/unlock": (deps, { me, params, body, by, session }) =>
-    withMine(deps, me, params.job, (job) =>
-      deps.locks.unlock(
+  "POST /api/v1/me/jobs/{job}/unlock": (context, { me, params, body, by, session }) =>
+    withOwnJob(context, me, params.job, (job) =>
+      context.locks.unlock(
         job.id,
         body.secret,
         by,
-        () => deps.accounting.query({ name: "session", id: session.id }) !== undefined,
+        () => context.accounting.query({ name: "session", id: session.id }) !== undefined,
       ),
     ),
 
-  "DELETE /api/v1/me/jobs/{job}": (deps, { me, params, query, by, language }) =>
-    withMine(deps, me, params.job, ({ id }) =>
-      deleteSoon(deps, { job: id, by, reason: "deleted by its owner" }, query.undo, language),
+  "DELETE /api/v1/me/jobs/{job}": (context, { me, params, query, by, language }) =>
+    withOwnJob(context, me, params.job, ({ id }) =>
+      deleteSoon(context, { job: id, by, reason: "deleted by its owner" }, query.undo, language),
     ),
 
-  "POST /api/v1/me/jobs/{job}/stop": (deps, { me, params, by, language }) =>
-    withMine(deps, me, params.job, (job) => stopJob(deps, { job: job.id, by }, language)),
+  "POST /api/v1/me/jobs/{job}/stop": (context, { me, params, by, language }) =>
+    withOwnJob(context, me, params.job, (job) => stopJob(context, { job: job.id, by }, language)),
 
-  "POST /api/v1/me/jobs/{job}/keep": (deps, { me, params, by, language }) =>
-    withMine(deps, me, params.job, async ({ id }) => {
-      const kept = await keepJob(deps, id, by);
-      return isRefusal(kept) ? kept : myJobView(deps, kept, language, deps.printers.conditions());
+  "POST /api/v1/me/jobs/{job}/keep": (context, { me, params, by, language }) =>
+    withOwnJob(context, me, params.job, async ({ id }) => {
+      const restored = await keepJob(context, id, by);
+      return isRefusal(restored)
+        ? restored
+        : buildMyJobView(context, restored, language, context.printers.conditions());
     }),
 
-  "POST /api/v1/me/documents": async (deps, { me, query, document, declared, language, browser }) => {
-    const queue = queueFor(deps, me, query.queue);
+  "POST /api/v1/me/documents": async (context, { me, query, document, declared, language, browser }) => {
+    const queue = chooseUploadQueue(context, me, query.queue);
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: query.queue ?? "" });
-    if (hasReachedVisitLimit(deps, me)) return refuse("spool-quota-reached");
-    const job = await deps.upload({
+    if (hasReachedVisitLimit(context, me)) return refuse("spool-quota-reached");
+    const job = await context.upload({
       user: me,
       queue,
       title: query.title,
@@ -118,6 +124,6 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       document,
       declared,
     });
-    return isRefusal(job) ? job : myJobView(deps, job, language, deps.printers.conditions());
+    return isRefusal(job) ? job : buildMyJobView(context, job, language, context.printers.conditions());
   },
 };

@@ -1,26 +1,26 @@
-// Starts the listeners for documents: IPP, open or encrypted. Knows every address of this box.
+// Starts the listeners that receive print jobs: IPP, IPPS, and optionally LPD and a raw port.
 import { join } from "node:path";
 import type { Config, Listen } from "../../../../config/index.ts";
 import type { Accounting } from "../../../accounting.ts";
-import type { Tls } from "../../../runtime/tls.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { keepSubscriptions } from "../../../ipp/server/notify/subscription-file.ts";
 import { openNotify } from "../../../ipp/server/notify/notify.ts";
+import { openSubscriptionStorage } from "../../../ipp/server/notify/subscription-file.ts";
 import { createIppServer } from "../../../ipp/server/server.ts";
-import { byPasswordAlone, type SignedInPeople, type SignIn } from "../../sign-in/index.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
 import type { Printing } from "../../../printing/start.ts";
+import { type Addresses, portOf } from "../../../runtime/addresses.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";
+import type { Secrets } from "../../../runtime/secrets.ts";
 import type { Shutdown } from "../../../runtime/shutdown.ts";
+import type { Tls } from "../../../runtime/tls.ts";
+import { type SignedInPeople, type SignIn, withoutProtectedRoles } from "../../sign-in/index.ts";
+import { createLegacyJobs } from "./legacy-jobs.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
-import { legacyJobs } from "./legacy-jobs.ts";
 import { createPrintService, type PrintServiceParts } from "./print-service.ts";
-import { type Addresses, portOf } from "../../../runtime/addresses.ts";
 
-interface JobDoorsParts {
+interface JobListenerParts {
   readonly box: BoxId;
   readonly version: string;
   readonly config: Config;
@@ -38,14 +38,17 @@ interface JobDoorsParts {
 }
 
 export interface IppListeners {
-  /** `tls`: for the scheme that ends in s. */
+  /** Starts one IPP listener. `tls` is for `ipps`. */
   open(scheme: "ipp" | "ipps", listen: Listen, addresses: Addresses, tls?: Tls): Promise<void>;
-  /** Starts the listeners for machines without IPP, where the settings want them. */
+  /** Starts the LPD and raw listeners, if the settings enable them. */
   openLegacy(): Promise<void>;
 }
 
-/** Opens the listeners for jobs. They share one service: a subscription made at one is served at the other. */
-export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> {
+/**
+ * Prepares the job listeners. They share one service, so a subscription made over IPP is also served over
+ * IPPS.
+ */
+export async function createJobListeners(parts: JobListenerParts): Promise<IppListeners> {
   const { accounting, printing, secrets, signIn, clock, config, shutdown, box, version, identify } = parts;
   const log = parts.log.child("ipp");
   const service = createPrintService({
@@ -62,14 +65,14 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
       const user = await signIn.byPassword(login, password, place);
       if (isRefusal(user)) return user;
       const isOn = accounting.query({ name: "second-factor", user: user.id }) !== undefined;
-      return byPasswordAlone(user, { isOn, isAsked: config.people.secondFactor });
+      return withoutProtectedRoles(user, { isOn, isAsked: config.people.secondFactor });
     },
   });
-  const keeping = await keepSubscriptions(join(parts.data, "subscriptions.json"), log);
-  const notify = openNotify(service, clock, keeping);
+  const subscriptionStore = await openSubscriptionStorage(join(parts.data, "subscriptions.json"), log);
+  const notify = openNotify(service, clock, subscriptionStore);
   shutdown.add("ipp news", () => {
     notify.close();
-    return keeping.close();
+    return subscriptionStore.close();
   });
   return {
     async open(scheme, { host, port }, addresses, tls) {
@@ -82,8 +85,8 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
         log: parts.log.child(scheme),
         identity: box,
         currency: config.currency,
-        sibling: () => endpoint(other, addresses[other]),
-        web: () => endpoint("https", addresses.https) ?? endpoint("http", addresses.http),
+        sibling: () => toEndpoint(other, addresses[other]),
+        web: () => toEndpoint("https", addresses.https) ?? toEndpoint("http", addresses.http),
         ...(tls ? { tls } : {}),
       });
       const bound = await server.listen(host, port);
@@ -91,7 +94,7 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
       addresses[scheme] = `${scheme}://${host.includes(":") ? `[${host}]` : host}:${bound.port}/ipp/print`;
     },
     async openLegacy() {
-      const machines = legacyJobs({
+      const machines = createLegacyJobs({
         ...config.spool,
         ...parts,
         service,
@@ -112,8 +115,8 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
   };
 }
 
-/** Another listener of this box, once it has started. */
-export const endpoint = <S extends string>(
+/** Returns the scheme and port of one of this box's listeners, or undefined until it has started. */
+export const toEndpoint = <S extends string>(
   scheme: S,
   uri: string | undefined,
 ): { scheme: S; port: number } | undefined => (uri ? { scheme, port: portOf(uri) } : undefined);

@@ -1,29 +1,30 @@
-// Takes jobs from machines without IPP: over the same service and limits as IPP, with a name as the only evidence of their sender. The
-// spool records the owner of a job at once, so a document that LPD brings before its control file waits in a sealed file without a name.
-import { type DocumentFormat, mostCopies } from "../../../domain/document.ts";
+// Accepts jobs over LPD and the raw port, with the same service and limits as IPP; the sender is known only
+// by an unverified name. The spool needs the owner up front, so a document that arrives before its LPD
+// control file waits in an encrypted temporary file.
+import { type DocumentFormat, maxTicketCopies } from "../../../domain/document.ts";
 import type { JobId } from "../../../domain/ids.ts";
 import type { JobSource } from "../../../domain/job.ts";
-import { defaultTicket } from "../../../domain/queue-defaults.ts";
 import { formatAsOriginal } from "../../../domain/original.ts";
-import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Queue } from "../../../domain/printing.ts";
-import { mayTouchAs } from "../../../ipp/server/caller.ts";
+import { defaultTicket } from "../../../domain/queue-defaults.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { mayCallerAccessJob } from "../../../ipp/server/caller.ts";
+import { stripControlCharacters } from "../../../ipp/server/ipp-context.ts";
 import type { PrintService } from "../../../ipp/server/print-service.ts";
-import { offerOf } from "../../../ipp/server/queue-offer.ts";
-import { clean } from "../../../ipp/server/ipp-context.ts";
-import { senderOf } from "../../../ipp/server/sender.ts";
-import { queueText } from "../../../lpd/codec.ts";
+import { getQueueOffer } from "../../../ipp/server/queue-offer.ts";
+import { identifySender } from "../../../ipp/server/sender.ts";
+import { formatQueueState } from "../../../lpd/codec.ts";
 import type { LpdService } from "../../../lpd/conversation.ts";
 import type { LpdDocument } from "../../../lpd/received-job.ts";
 import { Scratch } from "../../../printing/documents/convert/scratch.ts";
-import { recognize } from "../../../printing/documents/sniff.ts";
+import { recognizeDocument } from "../../../printing/documents/sniff.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";
 
 export interface LegacyJobsParts {
   readonly service: Pick<PrintService, "query" | "present" | "reads" | "submit" | "notifyRefusal" | "list">;
-  /** Directory for sealed, nameless documents until their control file comes. */
+  /** Directory where encrypted, unlinked documents wait for their control file. */
   readonly directory: string;
   readonly maxDocumentBytes: number;
   readonly keepFreeBytes: number;
@@ -37,11 +38,11 @@ export interface LegacyJobs extends LpdService {
 }
 
 /** RFC 1179 §7: names have 31 characters, titles 99 or 131. CUPS cuts them there, others do not. */
-const longestName = 131;
-/** A page or two of them; `lpq` has no way to turn further. */
-const mostListed = 100;
+const maxNameLength = 131;
+/** Maximum number of jobs in an `lpq` listing, which has no paging. */
+const maxListedJobs = 100;
 
-export function legacyJobs({
+export function createLegacyJobs({
   service,
   directory,
   maxDocumentBytes,
@@ -53,30 +54,34 @@ export function legacyJobs({
 
   const submit = async (
     queue: Queue | undefined,
-    { source = "lpd", partOf, ...said }: LpdDocument & { readonly source?: JobSource },
+    { source = "lpd", partOf, ...details }: LpdDocument & { readonly source?: JobSource },
     bytes: AsyncIterable<Uint8Array>,
     address: string,
   ): Promise<JobId | undefined> => {
     if (queue === undefined) return undefined;
-    const named = clean(said.user).slice(0, longestName);
+    const named = stripControlCharacters(details.user).slice(0, maxNameLength);
     const submission = {
       queue,
-      sender: senderOf({ named, proven: undefined, connection: { address } }, queue, service),
-      title: clean(said.title).slice(0, longestName) || queue.name,
-      ticket: { ...defaultTicket(queue), copies: Math.min(mostCopies, Math.max(1, said.copies)) },
+      sender: identifySender({ named, proven: undefined, connection: { address } }, queue, service),
+      title: stripControlCharacters(details.title).slice(0, maxNameLength) || queue.name,
+      ticket: { ...defaultTicket(queue), copies: Math.min(maxTicketCopies, Math.max(1, details.copies)) },
       heldByClient: false,
       source,
       ...(partOf ? { partOf } : {}),
     };
-    const { isEmpty, format, document, close } = await recognize(bytes);
+    const { isEmpty, format, document, close } = await recognizeDocument(bytes);
     try {
       // An empty connection is a port scan.
       if (isEmpty) return undefined;
-      const known =
+      const acceptedFormat =
         formatAsOriginal(queue, format) ??
-        (isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported"));
-      if (isRefusal(known)) service.notifyRefusal(submission, known);
-      const outcome = isRefusal(known) ? known : await service.submit(submission, known, document);
+        (isRefusal(format) || acceptsFormat(queue, format)
+          ? format
+          : refuse("document-format-not-supported"));
+      if (isRefusal(acceptedFormat)) service.notifyRefusal(submission, acceptedFormat);
+      const outcome = isRefusal(acceptedFormat)
+        ? acceptedFormat
+        : await service.submit(submission, acceptedFormat, document);
       if (isRefusal(outcome))
         log.info("a document was refused", {
           queue: queue.name,
@@ -94,8 +99,8 @@ export function legacyJobs({
     }
   };
 
-  const takes = (queue: Queue, format: DocumentFormat): boolean => {
-    const { formats, oldFormats } = offerOf(queue, service);
+  const acceptsFormat = (queue: Queue, format: DocumentFormat): boolean => {
+    const { formats, oldFormats } = getQueueOffer(queue, service);
     return formats.includes(format) || oldFormats.includes(format);
   };
 
@@ -104,7 +109,7 @@ export function legacyJobs({
       const queue = queueOf(name);
       return queue !== undefined && !queue.closed;
     },
-    submit: (name, said, document, address) => submit(queueOf(name), said, document, address),
+    submit: (name, details, document, address) => submit(queueOf(name), details, document, address),
     submitBare: async (document, address) =>
       (await submit(
         service.query({ name: "default-queue" }),
@@ -114,13 +119,13 @@ export function legacyJobs({
       )) !== undefined,
     async keep(document, bytes) {
       if (bytes > maxDocumentBytes) return undefined;
-      const kept = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });
+      const scratch = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });
       try {
-        for await (const chunk of document) await kept.write(chunk);
-        await kept.end();
-        return kept;
+        for await (const chunk of document) await scratch.write(chunk);
+        await scratch.end();
+        return scratch;
       } catch (error) {
-        await kept.close();
+        await scratch.close();
         if (!isFault(error)) throw error;
         log.warn("a document could not be kept until its control file comes", { error });
         return undefined;
@@ -128,21 +133,24 @@ export function legacyJobs({
     },
     state(name, { long, about, address }) {
       const queue = queueOf(name);
-      if (queue === undefined) return `there is no queue ${clean(name)}\n`;
+      if (queue === undefined) return `there is no queue ${stripControlCharacters(name)}\n`;
       const waiting = service.list({ ended: false }).filter(({ job }) => job.queue === queue.name);
-      const own = waiting.filter(({ job }) => mayTouchAs({ address, named: "" }, job, service));
-      const asked = own.filter(
+      const own = waiting.filter(({ job }) => mayCallerAccessJob({ address, named: "" }, job, service));
+      const matching = own.filter(
         ({ job }) =>
-          about.length === 0 || about.some((one) => one === String(job.number) || one === job.sender.named),
+          about.length === 0 ||
+          about.some((term) => term === String(job.number) || term === job.sender.named),
       );
-      const jobs = asked.slice(0, mostListed).map(({ job: { number, sender, title, document }, state }) => ({
-        number,
-        title,
-        owner: sender.named || "nobody",
-        bytes: document?.bytes ?? 0,
-        state: state === "processing" ? "printing" : "waiting",
-      }));
-      return queueText(
+      const jobs = matching
+        .slice(0, maxListedJobs)
+        .map(({ job: { number, sender, title, document }, state }) => ({
+          number,
+          title,
+          owner: sender.named || "nobody",
+          bytes: document?.bytes ?? 0,
+          state: state === "processing" ? "printing" : "waiting",
+        }));
+      return formatQueueState(
         {
           queue: queue.name,
           open: !queue.closed,

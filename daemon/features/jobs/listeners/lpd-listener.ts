@@ -1,8 +1,8 @@
-// Listeners for machines without IPP, where the settings open them: LPD (RFC 1179), and a raw TCP port that takes a document and answers
-// nothing.
+// Optional listeners for clients without IPP: LPD (RFC 1179), and a raw TCP port that accepts a document and
+// sends no reply.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import type { Listen } from "../../../../config/index.ts";
-import { converse } from "../../../lpd/conversation.ts";
+import { handleLpdConnection } from "../../../lpd/conversation.ts";
 import { ClientGone, LpdConnection } from "../../../lpd/wire.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { ConnectionLimiter } from "../../../runtime/connection-limiter.ts";
@@ -11,16 +11,18 @@ import type { LegacyJobs } from "./legacy-jobs.ts";
 
 export interface LegacyListenerLimits {
   readonly connections: number;
-  /** Limit for one address: a print server that forwards for a floor needs some, none needs all. */
+  /**
+   * Connections per client address. A forwarding print server needs several, but no client may take them all.
+   */
   readonly connectionsPerAddress: number;
-  /** Old programs print while they compute, and pause. */
+  /** Idle timeout. It is long because old programs pause while they compute the next page. */
   readonly idleMs: number;
 }
 
-const usualLimits: LegacyListenerLimits = { connections: 128, connectionsPerAddress: 16, idleMs: 120_000 };
+const defaultLimits: LegacyListenerLimits = { connections: 128, connectionsPerAddress: 16, idleMs: 120_000 };
 
 /** Time for the last answer to arrive before the connection is cut. */
-const partingMs = 5_000;
+const closeGraceMs = 5_000;
 
 export interface LegacyListenerParts {
   readonly machines: LegacyJobs;
@@ -40,14 +42,14 @@ export async function startLegacyListener(
   parts: LegacyListenerParts,
 ): Promise<LegacyListener> {
   const { machines, clock, log } = parts;
-  const limits = { ...usualLimits, ...parts.limits };
+  const limits = { ...defaultLimits, ...parts.limits };
   const limiter = new ConnectionLimiter(limits.connectionsPerAddress);
   const open = new Set<Socket>();
   const serve = async (socket: Socket): Promise<void> => {
     const wire = new LpdConnection(socket, clock, limits.idleMs);
     try {
-      await (protocol === "lpd" ? converse(wire, machines) : takeBare(wire, machines));
-      part(socket, clock);
+      await (protocol === "lpd" ? handleLpdConnection(wire, machines) : receiveRawJob(wire, machines));
+      closeGracefully(socket, clock);
     } catch (error) {
       socket.destroy();
       if (error instanceof ClientGone)
@@ -55,16 +57,16 @@ export async function startLegacyListener(
       else log.error("a connection failed", { address: wire.address, error });
     }
   };
-  // A client that has said everything still waits for an answer.
+  // Allow half-open connections, because a client that has finished sending still waits for the reply.
   const server = createServer({ allowHalfOpen: true }, (socket) => {
-    socket.on("error", () => undefined); // the reader hears of it
+    socket.on("error", () => undefined); // the code reading the socket handles errors
     open.add(socket);
     socket.once("close", () => open.delete(socket));
     limiter.admit(socket);
     if (!socket.destroyed) void serve(socket);
   });
   server.maxConnections = limits.connections;
-  const bound = await listening(server, host, port);
+  const bound = await startListening(server, host, port);
   server.on("error", (error) => log.error("the listener failed", { error }));
   log.info("old machines may print here", { protocol, host, port: bound });
   return {
@@ -77,20 +79,20 @@ export async function startLegacyListener(
   };
 }
 
-/** Takes everything until the client ends as one document. */
-async function takeBare(wire: LpdConnection, machines: LegacyJobs): Promise<void> {
+/** Submits everything that the client sends as one document. */
+async function receiveRawJob(wire: LpdConnection, machines: LegacyJobs): Promise<void> {
   const document = wire.readFile(undefined);
   if (!(await machines.submitBare(document, wire.address))) await document.drain();
 }
 
-function part(socket: Socket, clock: Clock): void {
-  const cut = clock.after(partingMs, () => socket.destroy());
-  socket.once("close", cut);
+function closeGracefully(socket: Socket, clock: Clock): void {
+  const cancelTimer = clock.after(closeGraceMs, () => socket.destroy());
+  socket.once("close", cancelTimer);
   socket.resume();
   socket.end();
 }
 
-const listening = (server: Server, host: string, port: number): Promise<number> =>
+const startListening = (server: Server, host: string, port: number): Promise<number> =>
   new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen(port, host, () => {

@@ -1,11 +1,12 @@
-// Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by SMTP.
+// Receives documents and faxes by mail: fetches them from a mailbox, and takes them from mail servers by
+// SMTP.
 import { resolve } from "node:dns/promises";
-import type { JobsContext } from "../service.ts";
 import type { StartupCore } from "../../../core.ts";
-import type { Tls } from "../../../runtime/tls.ts";
-import { fetchMailToPrint, printMail } from "../mail-print.ts";
 import { startSmtpListener } from "../../../runtime/mail/received/smtp-listener.ts";
-import { faxGateway } from "../../scans/index.ts";
+import type { Tls } from "../../../runtime/tls.ts";
+import { createFaxGateway } from "../../scans/index.ts";
+import { fetchMailToPrint, printMail } from "../mail-print.ts";
+import type { JobsContext } from "../service.ts";
 
 const resolveName = (name: string, type: string): Promise<string[]> =>
   resolve(name, type) as Promise<string[]>;
@@ -21,7 +22,7 @@ export async function receiveMail(
   const listener = await startSmtpListener(listen, {
     address: () => config.mailToPrint.address,
     take: (raw, origin) => printMail(context, raw, origin, resolveName),
-    faxes: faxGateway(context),
+    faxes: createFaxGateway(context),
     tls,
     onlyEncrypted: () => config.mailToPrint.onlyEncrypted,
     log: log.child("smtp"),

@@ -1,13 +1,13 @@
-// Operations of administrators by IPP on a queue, its printers and its jobs.
+// Implements the IPP operations that administrators use on a queue, its printers and its jobs.
 import type { Accounting } from "../../../accounting.ts";
 import { isPool } from "../../../domain/pool.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { OperatorService } from "../../../ipp/server/print-service.ts";
 import type { Delivery } from "../../../printing/jobs/delivery.ts";
 import type { Pools } from "../../../printing/jobs/pools.ts";
-import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
-import type { Progress } from "../../../printing/printers/drivers/contract.ts";
 import type { Releases, RunningRelease } from "../../../printing/jobs/release.ts";
+import type { Progress } from "../../../printing/printers/drivers/contract.ts";
+import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
 import type { Log } from "../../../runtime/log.ts";
 
 export interface OperatorServiceParts {
@@ -33,10 +33,10 @@ export function progressOf(running: RunningRelease): Progress {
 export function createOperatorService(parts: OperatorServiceParts): OperatorService {
   const { forget, accounting, releases, pools, delivery, monitor, log } = parts;
   /**
-   * Says whether a job can be taken back: while it waits for its printer, or from a printer whose count is known to be true while nothing
-   * has come out. With any other the job would be over.
+   * Says whether a released job can return to being held: it still waits for its printer, or a printer with a
+   * trusted counter reports no pages yet. Stopping any other job would end it.
    */
-  const mayTakeBack = (
+  const maySuspend = (
     { reservation: { printer } }: RunningRelease,
     { state, impressions = 0 }: Progress,
   ): boolean =>
@@ -64,7 +64,7 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
     },
     async suspend(id, by) {
       const running = releases.running(id);
-      if (!running || !mayTakeBack(running, progressOf(running))) return refuse("job-not-possible");
+      if (!running || !maySuspend(running, progressOf(running))) return refuse("job-not-possible");
       running.stop();
       const settled = await running.done;
       if (!settled.heldAgain) return refuse("job-not-possible");
@@ -74,7 +74,7 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
       const job = await accounting.execute({ name: "change-job", job: id, heldByClient: false, by });
       const queue = isRefusal(job) ? undefined : accounting.query({ name: "queue", queue: job.queue });
       const [printer] = queue?.printers ?? [];
-      // A queue that waits for cards releases jobs by card only.
+      // On a pull queue the job stays held until a card releases it.
       if (isRefusal(job) || queue?.mode === "pull" || printer === undefined) return job;
       const running = await (queue && isPool(queue)
         ? pools.release({ job, queue, by })

@@ -1,27 +1,28 @@
-// The print service for IPP: over intake while a job arrives, over accounting once it is recorded.
+// The print service behind IPP. It uses the intake while a job is arriving, and accounting once the job is
+// recorded.
 import type { Accounting } from "../../../accounting.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
 import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
 import type { Job, Sender } from "../../../domain/job.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode } from "../../../domain/refusal.ts";
-import { isPresent, type User } from "../../../domain/user.ts";
+import { isUserActive, type User } from "../../../domain/user.ts";
 import type { IppSubmission, JobView, PrintService } from "../../../ipp/server/print-service.ts";
-import type { SignedInPeople } from "../../sign-in/index.ts";
 import { separateDocuments } from "../../../printing/documents/banner-pages.ts";
+import type { DocumentStream } from "../../../printing/documents/document-stream.ts";
 import type { Arrivals } from "../../../printing/jobs/accepted-jobs.ts";
 import type { Delivery } from "../../../printing/jobs/delivery.ts";
+import type { Intake, RequestDocuments } from "../../../printing/jobs/intake.ts";
 import type { Pools } from "../../../printing/jobs/pools.ts";
-import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
-import type { DocumentStream } from "../../../printing/documents/document-stream.ts";
-import type { RequestDocuments, Intake } from "../../../printing/jobs/intake.ts";
-import type { Submission } from "../../../printing/jobs/submission.ts";
 import type { Releases } from "../../../printing/jobs/release.ts";
 import type { Stops } from "../../../printing/jobs/stops.ts";
+import type { Submission } from "../../../printing/jobs/submission.ts";
+import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { EndedJob } from "../../../state/job-index.ts";
+import type { SignedInPeople } from "../../sign-in/index.ts";
 import { createOperatorService, progressOf } from "./operator-service.ts";
 
 export interface PrintServiceParts extends Pick<PrintService, "reads"> {
@@ -40,29 +41,36 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
   readonly tokenHash: (token: string) => string;
   readonly hashSecret: (text: string) => Promise<string>;
   readonly present: Pick<SignedInPeople, "at">;
-  /** Documents are not looked into while one arrives; the answer ends that. */
+  /** Pauses document analysis while a document is arriving. Returns a function that resumes it. */
   readonly giveWay: () => () => void;
-  /** The terminals beside its printers say so. */
+  /** Handles Identify-Printer by signalling on the terminals beside the queue's printers. */
   readonly identify: PrintService["identify"];
   readonly clock: Clock;
   readonly log: Log;
 }
 
-/** Anybody may send jobs with PINs, and each hash takes a fifth of a second: at most one of the two that run at once, or a flood would keep people from signing in. */
-const pinsAtOnce = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
+/**
+ * Limits on hashing job PINs. Anybody can send such jobs and a hash takes 0.2 s, so they get only one of the
+ * two hashing slots; otherwise a flood would block sign-ins.
+ */
+const pinHashLimits = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
 
-/** A printer may take minutes to stop: who cancels waits no longer than this. Once a byte has left, the box never sends it again by itself. */
-const stopPatienceMs = 1_000;
+/**
+ * How long a cancel request waits for the printer, which may take minutes to stop. Answering early is safe:
+ * the box never resends a job by itself once sending has begun.
+ */
+const stopWaitMs = 1_000;
 
 const canceledBySender = "canceled by its sender";
 
 export function createPrintService(parts: PrintServiceParts): PrintService {
   const { accounting, box, intake, arrivals, releases, stops, monitor, clock, log } = parts;
   const { signIn, tokenHash, giveWay, identify } = parts;
-  const live = (id: JobId): Job | undefined => accounting.query({ name: "job", id }) ?? intake.fresh(id);
+  const findLiveJob = (id: JobId): Job | undefined =>
+    accounting.query({ name: "job", id }) ?? intake.fresh(id);
 
   /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */
-  const viewOf = (job: Job): JobView => {
+  const toJobView = (job: Job): JobView => {
     const running = job.state === "processing" ? releases.running(job.id) : undefined;
     const isWaiting = running !== undefined && progressOf(running).state === "waiting";
     return isWaiting
@@ -70,15 +78,18 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       : { job, state: job.state, reasons: job.reasons };
   };
 
-  const change: PrintService["change"] = async (id, what, by) => {
+  const change: PrintService["change"] = async (id, changes, by) => {
     await intake.whenRecorded(id);
-    const changed = await accounting.execute({ name: "change-job", job: id, ...what, by });
-    // A queue that prints without a card goes on where its client had stopped it.
+    const changed = await accounting.execute({ name: "change-job", job: id, ...changes, by });
+    // On a queue that prints without a card, printing resumes once the client lifts its hold.
     if (!isRefusal(changed) && !changed.heldByClient) arrivals.resumeUnheld(changed);
     return changed;
   };
 
-  /** A client may cancel or hold in the breath after its job was taken, before the record is committed. */
+  /**
+   * Cancels one job. It first waits for the job's record to be committed, because a client may cancel right
+   * after submitting.
+   */
   const cancel = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
     await intake.whenRecorded(id);
     if (!accounting.query({ name: "job", id })) {
@@ -88,110 +99,117 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     const running = releases.running(id);
     if (running) {
       running.stop();
-      // One that waits for its printer is over at once: "canceled" is then on disk before it is answered, and no power cut undoes it.
-      await Promise.race([endIfHeldAgain(running.done, id, by), clock.sleep(stopPatienceMs)]);
+      // A job still waiting for its printer ends at once, so its cancellation is on disk before the reply and
+      // survives a power cut.
+      await Promise.race([endIfHeldAgain(running.done, id, by), clock.sleep(stopWaitMs)]);
       return { done: true };
     }
-    if (!stops.isPrinting(id)) return giveUp(id, by);
-    // The job prints at another box, or is where a crash left it.
+    if (!stops.isPrinting(id)) return cancelHeldJob(id, by);
+    // The job is printing on another box, or was left printing by a crash.
     const stopped = await stops.stop({ job: id, by, delete: canceledBySender });
     return isRefusal(stopped) ? stopped : { done: true };
   };
 
-  /** The client knows of one job, so its further documents end with it: the last first, or it would print in place of those before it. */
+  /**
+   * Cancels a job and its further documents, which the client sees as one job. The last goes first, so that
+   * it cannot start printing when an earlier one is cancelled.
+   */
   const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
     for (const further of intake.furtherDocuments(id).toReversed())
-      if (live(further)) await cancel(further, by);
+      if (findLiveJob(further)) await cancel(further, by);
     return cancel(id, by);
   };
 
-  const giveUp = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
+  const cancelHeldJob = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
     accounting.execute({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
-  /** A release of which nothing came out leaves the job held; its sender wanted it gone. */
+  /** A stopped release that printed nothing leaves the job held, so cancel it as the sender asked. */
   const endIfHeldAgain = async (
     done: Promise<{ heldAgain: boolean }>,
     id: JobId,
     by: Actor,
   ): Promise<void> => {
     try {
-      if ((await done).heldAgain) await giveUp(id, by);
+      if ((await done).heldAgain) await cancelHeldJob(id, by);
     } catch (error) {
       log.warn("a job that was to be canceled is held", { job: id, error });
     }
   };
 
   const endedJobs = (): readonly EndedJob[] => accounting.query({ name: "ended-jobs" });
-  /** Times up to which purged queues forget their ended jobs. A restart forgets those anyway. */
-  const forgotten = new Map<QueueName, number>();
+  /**
+   * For each purged queue, the time up to which ended jobs are hidden. Kept in memory only, like the ended
+   * jobs themselves.
+   */
+  const purgedUntil = new Map<QueueName, number>();
 
-  const tell = tellingRefusals(accounting, log);
-  const toldTo = async (
-    whose: Pick<Job, "sender" | "title"> | undefined,
+  const notify = createRefusalNotifier(accounting, log);
+  const notifyIfRefused = async (
+    submitted: Pick<Job, "sender" | "title"> | undefined,
     take: () => Promise<Job | Refusal>,
   ): Promise<Job | Refusal> => {
     const outcome = await take();
-    if (whose) tell(whose, outcome);
+    if (submitted) notify(submitted, outcome);
     return outcome;
   };
 
-  const pins = createBoundedQueue({ name: "PINs of jobs", clock, ...pinsAtOnce });
-  /** Submission with a slow hash in place of the PIN, before it reaches the spool. */
-  const sealed = async ({ password, source = "ipp", ...rest }: IppSubmission): Promise<Submission> => {
+  const pins = createBoundedQueue({ name: "PINs of jobs", clock, ...pinHashLimits });
+  /** Replaces a submission's PIN with a slow hash before it reaches the spool. */
+  const hashPin = async ({ password, source = "ipp", ...rest }: IppSubmission): Promise<Submission> => {
     const submission = { ...rest, source };
     return password === undefined
       ? submission
       : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
   };
 
-  const separated = separating(accounting);
-  const present = (user: User | undefined): User | undefined =>
-    user && isPresent(user, clock.now()) ? user : undefined;
+  const splitDocuments = createDocumentSplitter(accounting);
+  const ifPresent = (user: User | undefined): User | undefined =>
+    user && isUserActive(user, clock.now()) ? user : undefined;
 
   return {
     reads: parts.reads,
     query: (query) => accounting.query(query),
     execute: (command) => accounting.execute(command),
     submit: (submission, format, document) =>
-      toldTo(submission, () =>
+      notifyIfRefused(submission, () =>
         withPriority(giveWay, async () =>
           intake.submit(
-            await sealed(submission),
+            await hashPin(submission),
             format as DocumentFormat,
-            separated(submission.queue.name, format, document),
+            splitDocuments(submission.queue.name, format, document),
           ),
         ),
       ),
-    open: (submission) => toldTo(submission, async () => intake.open(await sealed(submission))),
+    open: (submission) => notifyIfRefused(submission, async () => intake.open(await hashPin(submission))),
     receive: (id, format, document, last) =>
-      toldTo(intake.fresh(id), () =>
+      notifyIfRefused(intake.fresh(id), () =>
         withPriority(giveWay, () =>
           intake.receive(
             id,
             format as DocumentFormat,
-            separated(intake.fresh(id)?.queue, format, document),
+            splitDocuments(intake.fresh(id)?.queue, format, document),
             last,
           ),
         ),
       ),
-    closeJob: (id) => toldTo(intake.fresh(id), () => intake.closeJob(id)),
-    notifyRefusal: tell,
+    closeJob: (id) => notifyIfRefused(intake.fresh(id), () => intake.closeJob(id)),
+    notifyRefusal: notify,
     find: (number) => {
       const job = accounting.query({ name: "job-by-number", number }) ?? intake.fresh(number);
-      if (job) return viewOf(job);
+      if (job) return toJobView(job);
       const ended = accounting.query({ name: "ended-job", number });
-      return ended && endedView(ended);
+      return ended && toEndedJobView(ended);
     },
     list: ({ ended }) =>
       ended
         ? endedJobs()
-            .filter(({ job, endedAt }) => endedAt > (forgotten.get(job.queue) ?? 0))
-            .map(endedView)
+            .filter(({ job, endedAt }) => endedAt > (purgedUntil.get(job.queue) ?? 0))
+            .map(toEndedJobView)
         : [
             ...accounting.query({ name: "jobs" }),
             ...intake.freshJobs().filter((job) => !accounting.query({ name: "job", id: job.id })),
-          ].map(viewOf),
-    cancel: async (id, by) => (live(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
+          ].map(toJobView),
+    cancel: async (id, by) => (findLiveJob(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
     change,
     identify,
     get reprints() {
@@ -200,34 +218,37 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     printed: parts.printed,
     operators: createOperatorService({
       ...parts,
-      forget: ({ name }) => void forgotten.set(name, endedJobs()[0]?.endedAt ?? 0),
+      forget: ({ name }) => void purgedUntil.set(name, endedJobs()[0]?.endedAt ?? 0),
     }),
-    follow: (tell) => {
-      const ends = [
-        // Numbers are each box's own.
+    follow: (notify) => {
+      const unsubscribers = [
+        // Report only this box's jobs, because job numbers are per box.
         accounting.follow((fact) => {
           if (fact.kind === "job" && fact.job.spoolBox === box)
-            tell({ kind: "job", number: fact.job.number });
-          else if (fact.kind === "config") tell({ kind: "queues" });
+            notify({ kind: "job", number: fact.job.number });
+          else if (fact.kind === "config") notify({ kind: "queues" });
         }),
-        monitor.follow(() => tell({ kind: "printers" })),
+        monitor.follow(() => notify({ kind: "printers" })),
       ];
-      return () => ends.forEach((end) => void end());
+      return () => unsubscribers.forEach((end) => void end());
     },
     conditions: ({ printers }) => printers.map((printer) => monitor.condition(printer)),
     signIn,
-    userOfToken: (token) => present(accounting.query({ name: "user-by-token", hash: tokenHash(token) })),
+    userOfToken: (token) => ifPresent(accounting.query({ name: "user-by-token", hash: tokenHash(token) })),
     present: (address) => {
-      const seen = parts.present.at(address);
-      // A browser that was signed out elsewhere counts no more.
-      const session = seen && accounting.query({ name: "session", id: seen.session });
-      return present(session && accounting.query({ name: "user", id: session.user }));
+      const browser = parts.present.at(address);
+      // Ignore a browser whose session has since been signed out.
+      const session = browser && accounting.query({ name: "session", id: browser.session });
+      return ifPresent(session && accounting.query({ name: "user", id: session.user }));
     },
   };
 }
 
-/** Separates the documents of a request, except on a raw queue, which changes no byte. */
-const separating =
+/**
+ * Returns a function that splits a request into its documents, except on a raw queue, which must not change
+ * any byte.
+ */
+const createDocumentSplitter =
   (accounting: Pick<Accounting, "query">) =>
   (queue: QueueName | undefined, format: string, stream: DocumentStream): RequestDocuments =>
   async () =>
@@ -235,7 +256,7 @@ const separating =
       ? { first: stream }
       : separateDocuments(stream, format as DocumentFormat);
 
-const endedView = ({ job, state, endedAt, impressions }: EndedJob): JobView => ({
+const toEndedJobView = ({ job, state, endedAt, impressions }: EndedJob): JobView => ({
   job,
   state,
   endedAt,
@@ -243,23 +264,32 @@ const endedView = ({ job, state, endedAt, impressions }: EndedJob): JobView => (
   reasons: endedReasons[state] ?? [],
 });
 
-/** RFC 8011 §5.3.8. */
+/** The job-state-reasons of ended jobs (RFC 8011 §5.3.8). */
 const endedReasons: Partial<Record<Job["state"], readonly string[]>> = {
   completed: ["job-completed-successfully"],
   aborted: ["aborted-by-system"],
   canceled: ["job-canceled-by-user"],
 };
 
-/** About requests in a wrong order, not about the document. */
-const clientsOwn: ReadonlySet<RefusalCode> = new Set(["job-not-found", "job-not-possible"]);
+/**
+ * Refusals caused by a client's requests arriving out of order. They are not about the document, so the user
+ * is not notified.
+ */
+const clientOrderRefusals: ReadonlySet<RefusalCode> = new Set(["job-not-found", "job-not-possible"]);
 
-type TellRefusal = (to: { readonly sender: Sender; readonly title: string }, outcome: Job | Refusal) => void;
+type RefusalNotifier = (
+  to: { readonly sender: Sender; readonly title: string },
+  outcome: Job | Refusal,
+) => void;
 
-/** Wraps a service with notifications that never delay the client: a box whose store does not answer refuses all the same. */
-const tellingRefusals =
-  (accounting: Pick<Accounting, "execute">, log: Pick<Log, "warn">): TellRefusal =>
+/**
+ * Returns a function that notifies a user of a refused job in the background, so that the client gets its
+ * refusal even if the store does not answer.
+ */
+const createRefusalNotifier =
+  (accounting: Pick<Accounting, "execute">, log: Pick<Log, "warn">): RefusalNotifier =>
   ({ sender: { user, named, strength }, title }, outcome) => {
-    if (user === undefined || !isRefusal(outcome) || clientsOwn.has(outcome.refused)) return;
+    if (user === undefined || !isRefusal(outcome) || clientOrderRefusals.has(outcome.refused)) return;
     accounting
       .execute({
         name: "tell-refusal",

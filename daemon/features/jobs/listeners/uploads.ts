@@ -1,13 +1,13 @@
-// Takes documents that are uploaded on a page: recognised first, then taken like a client's.
+// Accepts uploaded documents: detects their format, then submits them like any print client's.
 
 import type { DocumentFormat } from "../../../domain/document.ts";
 import type { IdentityStrength, Job, JobSource } from "../../../domain/job.ts";
+import type { Queue } from "../../../domain/printing.ts";
 import { defaultTicket } from "../../../domain/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Intake } from "../../../printing/jobs/intake.ts";
-import { recognize } from "../../../printing/documents/sniff.ts";
-import type { Queue } from "../../../domain/printing.ts";
 import type { User } from "../../../domain/user.ts";
+import { recognizeDocument } from "../../../printing/documents/sniff.ts";
+import type { Intake } from "../../../printing/jobs/intake.ts";
 
 export interface UploadParts {
   readonly reads: readonly DocumentFormat[];
@@ -15,8 +15,8 @@ export interface UploadParts {
   readonly giveWay: () => () => void;
 }
 
-/** Takes uploads of a page, which proves who sends them, and documents that came by mail. */
-export const uploadsTo =
+/** Returns a function that submits a document uploaded by a signed-in user or received by mail. */
+export const createUploader =
   ({ intake, reads, giveWay }: UploadParts) =>
   async ({
     user,
@@ -28,9 +28,9 @@ export const uploadsTo =
     mailed,
     source = mailed ? "mail" : "portal",
   }: Upload): Promise<Job | Refusal> => {
-    const goOn = giveWay();
+    const resumeAnalysis = giveWay();
     try {
-      const arriving = await recognize(document, { isPlainText: declared.startsWith("text/plain") });
+      const arriving = await recognizeDocument(document, { isPlainText: declared.startsWith("text/plain") });
       try {
         const { format, isEmpty } = arriving;
         if (isEmpty) return refuse("document-empty");
@@ -54,18 +54,18 @@ export const uploadsTo =
         arriving.close();
       }
     } finally {
-      goOn();
+      resumeAnalysis();
     }
   };
 
 /**
- * Says whether text is plausible: nearly anything can be read as text, also a film that was cut short. Browsers do not know every ending,
- * and on Windows take lists for Excel's.
+ * Says whether the declared media type allows plain text, since almost any file can be read as text. Browsers
+ * send no type for unknown extensions, and on Windows declare CSV as Excel.
  */
 const mayBeText = (declared: string): boolean =>
   /^$|^text\/|^application\/(?:octet-stream|json|xml|vnd\.ms-excel)/.test(declared);
 
-/** A document that a user uploads on a page. */
+/** A document that a user uploads or mails in. */
 export interface Upload {
   readonly user: User;
   readonly queue: Queue;
@@ -74,8 +74,11 @@ export interface Upload {
   readonly document: AsyncIterable<Uint8Array>;
   /** Media type that the sender declared. */
   readonly declared: string | undefined;
-  /** Strength of a sender who mailed it; absent: the page proves them. */
+  /**
+   * For a mailed document, how certain the sender's identity is. Absent for an upload, whose sender is signed
+   * in.
+   */
   readonly mailed?: IdentityStrength;
-  /** Absent: mail, or else a page. */
+  /** Where the job came from. Defaults to `mail` if `mailed` is set, else to `portal`. */
   readonly source?: JobSource;
 }

@@ -1,8 +1,9 @@
-// Acts on many things at once. Each is done or not by itself, and the answer names those that were not.
+// API routes for bulk actions on jobs and users. Each item succeeds or fails on its own, and the response
+// lists the failures.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { printerName, queueName, text, typedLogin, undoSeconds } from "../../../http/schemas/shapes.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/acts.ts";
+import { printerName, queueName, text, typedLogin, undoSeconds } from "../../../http/schemas/shapes.ts";
 
 const jobAct = z.discriminatedUnion("act", [
   z.strictObject({
@@ -10,7 +11,7 @@ const jobAct = z.discriminatedUnion("act", [
     reason: text.exactOptional(),
     undo: undoSeconds.exactOptional(),
   }),
-  /** Takes back a deletion. */
+  /** Undoes a pending deletion. */
   z.strictObject({ act: z.literal("keep") }),
   z.strictObject({ act: z.literal("release"), printer: printerName }),
   z.strictObject({ act: z.literal("assign"), login: typedLogin, reason: text }),

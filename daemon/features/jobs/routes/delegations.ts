@@ -1,13 +1,13 @@
-// Delegations: who may release the waiting documents of whom, and until when.
+// API routes for delegations, which let one user release another user's held jobs until a given day.
 import { z } from "zod";
-import { myJobView } from "./my-jobs.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { myJobView } from "./my-jobs.ts";
 
 const delegationView = z.object({
   login: z.string(),
   name: z.string(),
-  /** Its end, ms since 1970. */
+  /** When the delegation ends, in ms since 1970. */
   until: time,
 });
 const delegationsView = z
@@ -22,7 +22,7 @@ export type DelegationsView = z.output<typeof delegationsView>;
 
 const params = z.object({ login: typedLogin });
 const to = z.object({ to: typedLogin });
-/** Last day, by the clock of the place. */
+/** `until` is the delegation's last day, in the site's time zone. */
 const body = z.strictObject({ until: z.iso.date() });
 
 export const delegationRoutes = defineRoutes({

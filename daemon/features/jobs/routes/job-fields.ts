@@ -1,32 +1,32 @@
-// Extra fields on jobs, such as an order number.
+// API routes for custom fields on jobs, such as an order number.
 import { z } from "zod";
 import { namePattern } from "../../../domain/ids.ts";
-import { longestFieldValue, mostChoices, mostJobFields } from "../../../domain/job-field.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { maxFieldValueLength, maxJobFieldChoices, maxJobFields } from "../../../domain/job-field.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { text } from "../../../http/schemas/shapes.ts";
 
 const name = z.string().regex(namePattern).max(32);
-const value = z.string().trim().max(longestFieldValue);
+const value = z.string().trim().max(maxFieldValueLength);
 
 export const jobFieldValues = z.record(name, value);
 
 export const jobField = z
   .object({
-    /** Head of its column in files. It never changes. */
+    /** The field's key, used as its column heading in exported files. It never changes. */
     name,
     title: text,
     required: z.boolean().meta(note("Jobs print only with a value", "sans valeur, rien ne s'imprime")),
     choices: z
       .array(value.min(1))
       .min(1)
-      .max(mostChoices)
+      .max(maxJobFieldChoices)
       .exactOptional()
       .meta(note("Only these values; absent: any text", "seulement ces valeurs ; absent : tout texte")),
   })
   .meta({ id: "JobField" });
 export type JobFieldView = z.output<typeof jobField>;
 
-const fields = z.object({ fields: z.array(jobField).max(mostJobFields) });
+const fields = z.object({ fields: z.array(jobField).max(maxJobFields) });
 
 export const jobFieldRoutes = defineRoutes({
   "GET /api/v1/job-fields": {

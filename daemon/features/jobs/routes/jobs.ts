@@ -1,39 +1,39 @@
-// Jobs: those that wait, and how the last ones ended.
+// API routes with which operators list and manage live and ended jobs.
 import { z } from "zod";
 import { copierServices } from "../../../domain/copier.ts";
 import { jobEnds } from "../../../domain/ledger.ts";
 import { maxEffectLength } from "../../../domain/rule-effect.ts";
-import { savedBys, savingCauses } from "../../../domain/saving.ts";
-import { jobFieldValues } from "./job-fields.ts";
+import { savingCauses, savingFilters } from "../../../domain/saving.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
 import {
   done,
   jobRef,
-  longestText,
+  maxTextLength,
   moneyOut,
   printerName,
+  queryBoolean,
   queueName,
-  stopped,
+  stoppedView,
   text,
   time,
   typedLogin,
   undoSeconds,
-  yes,
 } from "../../../http/schemas/shapes.ts";
 import { jobMoney } from "../../credit/routes.ts";
+import { jobFieldValues } from "./job-fields.ts";
 
-export type { SavedBy } from "../../../domain/saving.ts";
+export type { SavingFilter } from "../../../domain/saving.ts";
 
 export const jobView = z
   .object({
     id: z.string(),
-    /** Each box counts its own. */
+    /** The job's number, unique only within one box. */
     number: z.int(),
-    /** The box that counts, where it is another one. */
+    /** The box that numbered the job, if it is not this box. */
     box: z.string().exactOptional(),
     queue: z.string(),
-    /** Made at a copier, not printed. */
+    /** Set for a copy, scan or fax made at a copier; absent for a print. */
     service: z.enum(copierServices).exactOptional(),
     title: z.string(),
     state: z.string(),
@@ -42,14 +42,14 @@ export const jobView = z
     login: z.string().exactOptional(),
     named: z.string(),
     strength: z.enum(["none", "named", "bound", "proven"]),
-    /** Absent where only the ledger still knows the job, as are its copies. */
+    /** When the job was submitted. Like `copies`, it is absent once the job exists only in the ledger. */
     createdAt: time.exactOptional(),
-    /** Address of the sender, while the job lives. */
+    /** Network address of the sender, until the job ends. */
     address: z.string().exactOptional(),
     printer: z.string().exactOptional(),
     /** Account or project named by the client. */
     activity: z.string().exactOptional(),
-    /** Code that was sent with an ended job, and that no activity was charged for. */
+    /** For an ended job, an activity code that the client sent but that matched no activity to charge. */
     namedActivity: z.string().exactOptional(),
     fields: jobFieldValues
       .exactOptional()
@@ -59,72 +59,87 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
-    /** Number of impressions that were to be printed, where fewer came out. */
+    /** Number of impressions that should have been printed; present only if fewer were. */
     expected: z.int().exactOptional(),
     sheets: z.int().exactOptional(),
-    /** Price now, or at the end where no user was charged; absent where it is unknown. */
+    /**
+     * The current price of a held job, or the final price of one for which no user was charged. Absent if
+     * unknown.
+     */
     price: moneyOut.exactOptional(),
-    /** The box that keeps a second copy of its document. */
+    /** The box that keeps a second copy of the job's document. */
     copyOn: z.string().exactOptional(),
-    /** No box that has its document answers: the one that took it, and when it did last. */
+    /**
+     * Set if no box that has the document is reachable: the box that received the job, and when it last
+     * answered.
+     */
     away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
-    /** Reason why it cannot be printed as it is. */
+    /** Refusal code that says why the job cannot be printed as it is. */
     problem: z.string().exactOptional(),
     sentence: z.string().exactOptional(),
     endedAt: time.exactOptional(),
     charged: moneyOut.exactOptional(),
-    /** Money that it saved, by cause. */
+    /** Money saved on this job, by cause. */
     saved: z.partialRecord(z.enum([...savingCauses, "declined"]), moneyOut).exactOptional(),
-    /** Reason of its end: keywords, or the words of the person who ended it. */
+    /** Why the job ended: keywords, or the reason typed by the person who ended it. */
     reason: z.string().exactOptional(),
-    /** Name of the actor who deleted or stopped it, or who printed it for its owner. */
+    /** Who deleted or stopped the job, or who released it on the owner's behalf. */
     by: z.string().exactOptional(),
-    /** Deletion in a few seconds, which can be taken back until then. */
+    /** True if the job will be deleted in a few seconds, unless that is undone. */
     deleting: z.literal(true).exactOptional(),
-    /** The printer did not prove what came out. */
+    /** True if the printer's report did not prove how many pages were printed. */
     unproven: z.literal(true).exactOptional(),
-    /** Reason why an administrator should look at it. */
+    /** Why an administrator should review the job. */
     review: z.string().exactOptional(),
   })
   .meta({ id: "Job" });
 export type JobView = z.output<typeof jobView>;
 
-/** Printer for a waiting job: the cheapest that prints it now and as it is comes first, those that cannot last. */
+/**
+ * A printer on which a held job could be printed. Lists start with the cheapest that prints it now and
+ * unchanged, and end with those that cannot print it.
+ */
 export const jobPlace = z.object({
   printer: z.string(),
-  /** Name that people read, where the printer has one. */
+  /** The printer's display title, if it has one. */
   title: z.string().exactOptional(),
   state: z.string(),
   price: moneyOut.exactOptional(),
-  /** Amount that its owner lacks of that price. */
+  /** How much credit the job's owner lacks for this price. */
   missing: moneyOut.exactOptional(),
-  /** Differences to the document as it was sent, in the reader's language. */
+  /** How the print would differ from the document as sent, in the reader's language. */
   otherwise: z.array(z.string()).exactOptional(),
-  /** Changes that the place's rules make to it. */
+  /** Changes that the print rules make to the job at this printer. */
   ruled: z.array(z.enum(["black", "two-sided", "confidential"])).exactOptional(),
-  /** Activity that a rule charges it to. */
+  /** The activity to which a print rule charges the job. */
   ruledActivity: z.string().exactOptional(),
-  /** Stands for all that the rules do there: send it with the release. Absent: `none`. */
+  /**
+   * A token for the combined effect of the print rules at this printer, to send with the release. If it is
+   * absent, send `none`.
+   */
   effect: z.string().exactOptional(),
-  /** Its owner may have the colours back. */
+  /** True if the owner may override a rule that prints the job in black. */
   keepsColor: z.literal(true).exactOptional(),
   /** Cheaper printer that a rule suggests, with the price there. */
   cheaper: z
     .object({ printer: z.string(), price: moneyOut, effect: z.string().exactOptional() })
     .exactOptional(),
-  /** Price in black, where only colour is refused. */
+  /** The black-and-white price, if the printer refuses the job only because of its colour. */
   inBlack: moneyOut.exactOptional(),
-  /** Reason why it cannot be printed there, in the reader's language. */
+  /** Why the job cannot be printed on this printer, in the reader's language. */
   sentence: z.string().exactOptional(),
 });
 
 export type JobPlace = z.output<typeof jobPlace>;
 
-/** `effect` of the place that was shown, or `none`. A release is refused where the rules do something else by now. */
+/**
+ * The `effect` that the user was shown for the printer, or `none`. The release is refused if the rules now
+ * have a different effect.
+ */
 export const shownEffect = z.string().max(maxEffectLength).exactOptional();
 
-const fact = z.string().trim().max(longestText).exactOptional();
-const whole = z.coerce.number().int().min(0);
+const attributeFilter = z.string().trim().max(maxTextLength).exactOptional();
+const nonNegativeInt = z.coerce.number().int().min(0);
 const params = z.object({ job: jobRef });
 
 export const jobRoutes = defineRoutes({
@@ -140,27 +155,29 @@ export const jobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     query: z.strictObject({
-      held: yes.exactOptional(),
-      unclaimed: yes.exactOptional(),
-      ended: yes.exactOptional(),
-      review: yes.exactOptional(),
+      held: queryBoolean.exactOptional(),
+      unclaimed: queryBoolean.exactOptional(),
+      ended: queryBoolean.exactOptional(),
+      review: queryBoolean.exactOptional(),
       user: typedLogin.exactOptional(),
       printer: printerName.exactOptional(),
-      /** End of the jobs. */
+      /** Only jobs that ended in this state. */
       state: z.enum(jobEnds).exactOptional(),
-      /** Only ended jobs of which something came out; `false`: nothing. */
-      printed: yes.exactOptional(),
-      /** ms since 1970: those that came, or ended, from then on, and before `to`. */
-      from: whole.exactOptional(),
-      to: whole.exactOptional(),
-      /** Only ended jobs with these facts, as reports know them; empty: without one. */
-      group: fact,
-      department: fact,
-      activity: fact,
-      format: fact,
-      source: fact,
+      /** Only ended jobs that printed at least one page or, if `false`, none. */
+      printed: queryBoolean.exactOptional(),
+      /** Only jobs submitted (for ended jobs: ended) at or after `from` and before `to`, in ms since 1970. */
+      from: nonNegativeInt.exactOptional(),
+      to: nonNegativeInt.exactOptional(),
+      /**
+       * Only ended jobs with these report attributes. An empty value selects jobs that lack the attribute.
+       */
+      group: attributeFilter,
+      department: attributeFilter,
+      activity: attributeFilter,
+      format: attributeFilter,
+      source: attributeFilter,
       /** Only ended jobs that saved something, by this cause or by any. */
-      saved: z.enum(savedBys).exactOptional(),
+      saved: z.enum(savingFilters).exactOptional(),
       ...listQuery(["number", "title", "user", "state", "queue", "since"], "since"),
     }),
     answer: z.object({ jobs: z.array(jobView), ...pageView }),
@@ -194,11 +211,14 @@ export const jobRoutes = defineRoutes({
     params,
     body: z.strictObject({
       amount: z.int().min(0).exactOptional(),
-      /** Without an amount their price is refunded. Absent: the share of the amount in the price. */
+      /**
+       * Pages to refund; their price is refunded unless `amount` is given. If omitted, they are in proportion
+       * to the amount.
+       */
       pages: z.int().min(0).max(1_000_000).exactOptional(),
-      /** Colour pages among them. Absent: their share. */
+      /** How many of the refunded pages are in colour. If omitted, the same proportion as in the job. */
       colorPages: z.int().min(0).max(1_000_000).exactOptional(),
-      /** One of several charges of the job. Absent: its first. */
+      /** Which charge to refund, if the job has several. Defaults to the first. */
       charge: z.string().max(256).exactOptional(),
       reason: text,
     }),
@@ -252,7 +272,7 @@ export const jobRoutes = defineRoutes({
     repeat: "runs-again",
     params,
     query: z.strictObject({ reason: text.exactOptional(), undo: undoSeconds.exactOptional() }),
-    answer: stopped,
+    answer: stoppedView,
   },
   "POST /api/v1/jobs/{job}/keep": {
     summary: {
@@ -280,7 +300,7 @@ export const jobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
-    answer: stopped,
+    answer: stoppedView,
   },
   "POST /api/v1/jobs/{job}/assignment": {
     summary: {
@@ -309,7 +329,7 @@ export const jobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
-    /** Either names the queue. */
+    /** The target queue, given by its name or by one of its printers. */
     body: z.strictObject({ queue: queueName.exactOptional(), printer: printerName.exactOptional() }),
     answer: jobView,
   },

@@ -1,11 +1,12 @@
-// A user's files in the site's clouds: permission given at the cloud itself, folders, and printing a file of them.
+// API routes for a user's cloud storage: granting access on the cloud's own page, browsing folders and
+// printing a file.
 import { z } from "zod";
-import { myJobView } from "./my-jobs.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, queueName, time } from "../../../http/schemas/shapes.ts";
+import { myJobView } from "./my-jobs.ts";
 
 const params = z.object({ cloud: z.enum(["nextcloud"]) });
-/** Names from the root on; none leads up. */
+/** One segment of a path. It may not be `.` or `..`, or contain a slash. */
 const name = z
   .string()
   .min(1)
@@ -17,7 +18,7 @@ const cloud = z
   .object({
     kind: z.enum(["nextcloud"]),
     address: z.string(),
-    /** Name of the account there; absent: no permission. */
+    /** The user's login at the cloud; absent until they have granted access. */
     login: z.string().exactOptional(),
     since: time.exactOptional(),
   })

@@ -1,22 +1,29 @@
-// A user's history: job by job, row by row, and in sums.
+// API routes for a user's own history: ended jobs, account statement and usage totals.
 import { z } from "zod";
 import type { JobId, RowId } from "../../../domain/ids.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { priceBreakdownFields, priceLine } from "../../../http/schemas/price-line.ts";
+import { count, moneyOut, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
 import { statementRow } from "../../credit/routes.ts";
 import { jobView } from "./jobs.ts";
-import { explained, priceLine } from "../../../http/schemas/price-line.ts";
-import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, text, time, yes } from "../../../http/schemas/shapes.ts";
 
-/** `receipt`: the id of the charge, where there is one. `refundablePages`: pages for which a refund can be asked. */
+/**
+ * `receipt` is the id of the job's charge, if any. `refundablePages` is the number of pages for which a
+ * refund can be requested.
+ */
 const myEndedJob = jobView
-  .extend({ ...explained, receipt: z.string().exactOptional(), refundablePages: z.int().exactOptional() })
+  .extend({
+    ...priceBreakdownFields,
+    receipt: z.string().exactOptional(),
+    refundablePages: z.int().exactOptional(),
+  })
   .meta({ id: "MyEndedJob" });
 export type MyEndedJobView = z.output<typeof myEndedJob>;
 
 const myStatementRow = statementRow.extend({ lines: z.array(priceLine) }).meta({ id: "MyStatementRow" });
 export type MyStatementRow = z.output<typeof myStatementRow>;
 
-const shareOf = z.object({ impressions: z.int(), percent: z.int() });
+const serviceShare = z.object({ impressions: z.int(), percent: z.int() });
 
 export const myHistoryRoutes = defineRoutes({
   "GET /api/v1/me/history": {
@@ -32,7 +39,7 @@ export const myHistoryRoutes = defineRoutes({
     repeat: "runs-again",
     query: z.strictObject({
       search: text.exactOptional(),
-      printed: yes.exactOptional(),
+      printed: queryBoolean.exactOptional(),
       before: z
         .uuid()
         .transform((id) => id as JobId)
@@ -79,10 +86,10 @@ export const myHistoryRoutes = defineRoutes({
       jobs: z.int(),
       mono: z.int(),
       color: z.int(),
-      /** Whole percents that sum to 100. */
-      services: z.object({ copy: shareOf, print: shareOf, scan: shareOf, fax: shareOf }),
+      /** Impressions by service, with whole percentages that sum to 100. */
+      services: z.object({ copy: serviceShare, print: serviceShare, scan: serviceShare, fax: serviceShare }),
       sheets: z.int(),
-      /** Sheets that printing on both sides spared. */
+      /** Sheets saved by two-sided printing. */
       spared: z.int(),
       charged: moneyOut,
       paper: z.object({ trees: z.number(), sheetsPerTree: z.int(), source: z.string() }),

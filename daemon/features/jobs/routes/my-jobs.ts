@@ -1,14 +1,11 @@
-// A user's own jobs: waiting ones with their options, printers and prices; uploads.
+// API routes for a user's own jobs: held jobs with their options, printers and prices, and uploads.
 import { z } from "zod";
 import { layouts } from "../../../domain/document.ts";
 import { finishings } from "../../../domain/finishes.ts";
+import { holdPeriods } from "../../../domain/hold-period.ts";
 import type { ChosenPaper } from "../../../domain/paper.ts";
-import { periods } from "../../../domain/period.ts";
-import { jobField, jobFieldValues } from "./job-fields.ts";
-import { jobPlace, jobView, shownEffect } from "./jobs.ts";
-import { priceLine } from "../../../http/schemas/price-line.ts";
-import { optionChoice, optionValues } from "../../printers/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { priceLine } from "../../../http/schemas/price-line.ts";
 import {
   done,
   jobRef,
@@ -16,11 +13,14 @@ import {
   moneyOut,
   printerName,
   queueName,
-  stopped,
+  stoppedView,
   text,
   time,
   undoSeconds,
 } from "../../../http/schemas/shapes.ts";
+import { optionChoice, optionValues } from "../../printers/routes.ts";
+import { jobField, jobFieldValues } from "./job-fields.ts";
+import { jobPlace, jobView, shownEffect } from "./jobs.ts";
 
 const layout = z.enum(layouts);
 const finishing = z.enum(finishings);
@@ -29,22 +29,25 @@ const papers = ["a5", "a4", "a3", "letter", "legal", "ledger"] as const satisfie
 export const myJobView = jobView
   .extend({
     places: z.array(jobPlace),
-    /** Order of the print room that it waits for. */
+    /** The print room order that this job belongs to. */
     order: z.string().exactOptional(),
     color: z.enum(["auto", "monochrome", "color"]),
     sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]),
-    /** Pages on a side, or a booklet. */
+    /** Pages per side, or booklet. */
     layout,
     finishing,
-    /** Finishing that a printer of its queue offers, or that is chosen already. */
+    /** Finishings to choose from: those that a printer of the job's queue offers, and the current one. */
     finishings: z.array(finishing),
-    /** Trays, paper types, finishes and other options that a printer of its queue has, or that are chosen already. */
+    /**
+     * Trays, paper types and other options to choose from: those that a printer of the job's queue offers,
+     * and the current ones.
+     */
     options: z.array(optionChoice),
-    /** `own`: each page on paper of its size. */
+    /** The paper size. `own` prints each page on paper of that page's size. */
     paper: z.enum(["own", ...papers, "other"]),
-    /** Paper that a printer of its queue has, or that is asked for already. */
+    /** Paper sizes to choose from: those that a printer of the job's queue has, and the current one. */
     papers: z.array(z.enum(["own", ...papers, "other"])),
-    /** Questions that its owner answers before it is printed. */
+    /** Questions that the owner must answer before the job is printed. */
     asked: z
       .object({
         activities: z.array(z.string()).exactOptional(),
@@ -53,25 +56,28 @@ export const myJobView = jobView
       })
       .exactOptional(),
     activity: z.string().exactOptional(),
-    /** Extra fields that it can have. */
+    /** Custom fields that can be filled in for the job. */
     extras: z.array(jobField).exactOptional(),
-    /** There is a picture of its first page. */
+    /** True if a preview of the first page is available. */
     picture: z.literal(true).exactOptional(),
-    /** Some sides of the job, as it is set now, have colour. */
+    /** True if the job has colour pages with its current settings. */
     colored: z.boolean(),
-    /** Page range as it was written; "": all. */
+    /** The page ranges, such as `1-3, 5`; empty for all pages. */
     pages: z.string(),
     /** Number of pages of the document, whatever range is printed. */
     documentPages: z.int().exactOptional(),
-    /** Its owner deleted it, and can still undo that. */
+    /** True if the owner deleted the job and can still undo that. */
     deleting: z.literal(true).exactOptional(),
-    /** The same was sent just before: to be printed only where it is wanted twice. */
+    /**
+     * True if the same document was sent just before, so this job waits for the user to confirm the
+     * duplicate.
+     */
     sentTwice: z.literal(true).exactOptional(),
-    /** Period in which it prints by itself. */
-    later: z.enum(periods).exactOptional(),
-    /** Only its owner prints it, even where delegates may print their other documents. */
+    /** For a scheduled job, the period in which it will print automatically. */
+    later: z.enum(holdPeriods).exactOptional(),
+    /** True if only the owner may release the job, even if they have delegates. */
     confidential: z.literal(true).exactOptional(),
-    /** To be printed once its owner typed what opens it. */
+    /** What the owner must enter before the job prints: the document's password or the job's PIN. */
     lock: z.enum(["document", "pin"]).exactOptional(),
   })
   .meta({ id: "MyJob" });
@@ -79,8 +85,8 @@ export type MyJobView = z.output<typeof myJobView>;
 
 const params = z.object({ job: jobRef });
 
-/** More than anybody keeps waiting and chooses at once. */
-const mostTogether = 100;
+/** Maximum number of jobs in one quote, more than anybody selects at once. */
+const maxQuotedJobs = 100;
 
 export const myJobRoutes = defineRoutes({
   "GET /api/v1/me/jobs": {
@@ -137,21 +143,21 @@ export const myJobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     query: z.strictObject({
-      /** Their ids, with commas between; or numbers, each of a job that this box took. */
+      /** Comma-separated job ids, or numbers of jobs on this box. */
       jobs: z
         .string()
         .transform((text) => [...new Set(text.split(","))])
-        .pipe(z.array(jobRef).max(mostTogether)),
+        .pipe(z.array(jobRef).max(maxQuotedJobs)),
     }),
     answer: z.object({
-      /** Most jobs first, then the cheapest. */
+      /** Printers that can print the most jobs come first, then the cheapest. */
       places: z.array(
         z.object({
           printer: z.string(),
           state: z.string(),
           total: moneyOut,
           missing: moneyOut.exactOptional(),
-          /** `lines`: how the price comes about, where one job is asked about alone. */
+          /** The price of each job. `lines` breaks it down if only one job is quoted. */
           jobs: z.array(
             z.object({
               id: z.string(),
@@ -196,22 +202,22 @@ export const myJobRoutes = defineRoutes({
       copies: z.int().min(1).max(999).exactOptional(),
       color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
-      /** Pages on a side; a booklet's sheets are folded in the middle. */
+      /** Pages per side, or a booklet folded in the middle. */
       layout: layout.exactOptional(),
       finishing: finishing.exactOptional(),
-      /** Values from the job's `options`; others stay as they are. */
+      /** New values for some of the job's `options`; the rest are unchanged. */
       options: optionValues.exactOptional(),
-      /** `own`: each page on paper of its size. */
+      /** The paper size. `own` prints each page on paper of that page's size. */
       paper: z.enum(["own", ...papers]).exactOptional(),
-      /** Like `1-3, 5`; empty: all. */
+      /** Page ranges such as `1-3, 5`; empty for all pages. */
       pages: z.string().max(400).exactOptional(),
-      /** Prints in colour, whatever a rule makes of it: for those who may. */
+      /** Keeps the colours despite a rule that prints in black, if the user is allowed to. */
       asSent: z.boolean().exactOptional(),
-      /** One of mine. */
+      /** One of the user's own activities. */
       activity: text.exactOptional(),
-      /** Extra fields: an empty text takes one away, others stay. */
+      /** Custom fields to set. An empty value clears a field; omitted fields are unchanged. */
       fields: jobFieldValues.exactOptional(),
-      /** Yes to what a rule asks. */
+      /** Confirms the question that a print rule asked. */
       agreed: z.literal(true).exactOptional(),
       confidential: z.boolean().exactOptional(),
     }),
@@ -233,9 +239,13 @@ export const myJobRoutes = defineRoutes({
       printer: printerName,
       shown: z.int().min(0),
       effect: shownEffect,
-      /** Dearer printer that I was about to use, where this one was suggested instead. */
+      /**
+       * The more expensive printer that the user first chose, if they accepted a suggestion to use this one.
+       */
       instead: printerName.exactOptional(),
-      /** Code of the printer's QR code: needed outside the site's network, as the printer's screen shows it now. */
+      /**
+       * The code in the QR code now on the printer's screen. It is required from outside the site's network.
+       */
       code: z.string().max(64).exactOptional(),
     }),
     answer: z.object({ reservation: z.string(), reserved: moneyOut, impressions: z.int() }),
@@ -268,7 +278,7 @@ export const myJobRoutes = defineRoutes({
     repeat: "runs-again",
     params,
     query: z.strictObject({ undo: undoSeconds.exactOptional() }),
-    answer: stopped,
+    answer: stoppedView,
   },
   "POST /api/v1/me/jobs/{job}/stop": {
     summary: {
@@ -282,7 +292,7 @@ export const myJobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
-    answer: stopped,
+    answer: stoppedView,
   },
   "POST /api/v1/me/jobs/{job}/keep": {
     summary: {

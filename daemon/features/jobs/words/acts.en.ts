@@ -1,4 +1,4 @@
-// Acts on several things at once, on jobs that change hands, and what is said when two people change one thing.
+// English texts for bulk actions, giving jobs to another user, and conflicts between two people's edits.
 export const acts = {
   "acts.menu": "More",
   "acts.and-more": { one: "and {n} more", other: "and {n} more" },

@@ -1,6 +1,7 @@
-// Agir sur plusieurs choses à la fois, sur des impressions qui changent de mains, et ce qui est dit quand deux personnes modifient la même chose.
-import type { acts as source } from "./acts.en.ts";
+// French texts for bulk actions, giving jobs to another user, and conflicts between two people's edits.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { acts as source } from "./acts.en.ts";
 
 export const acts: Translation<typeof source> = {
   "acts.menu": "Autres actions",

@@ -1,4 +1,4 @@
-// Printing files of the site's clouds.
+// English texts for printing files from the site's cloud storage.
 
 export const clouds = {
   "thing.cloud": "cloud",

@@ -1,6 +1,7 @@
-// Imprimer des fichiers des clouds du site.
-import type { clouds as source } from "./clouds.en.ts";
+// French texts for printing files from the site's cloud storage.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { clouds as source } from "./clouds.en.ts";
 
 export const clouds: Translation<typeof source> = {
   "thing.cloud": "cloud",

@@ -1,4 +1,5 @@
-// Reasons why a document is not printed: what it is, what that changes for paper and money, what can be done.
+// English texts for the reasons why a document cannot be printed, each with its effect on paper and money and
+// a remedy.
 
 export const documents = {
   "refused.document-damaged": "This document is damaged. Save it again, then resend it.",

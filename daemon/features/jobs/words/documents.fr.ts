@@ -1,6 +1,8 @@
-// Pourquoi un document n'est pas imprimé : ce qu'il a, ce que cela change pour le papier et l'argent, ce qu'on peut faire.
-import type { documents as source } from "./documents.en.ts";
+// French texts for the reasons why a document cannot be printed, each with its effect on paper and money and
+// a remedy.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { documents as source } from "./documents.en.ts";
 
 export const documents: Translation<typeof source> = {
   "refused.document-damaged": "Ce document est abîmé. Enregistrez-le de nouveau, puis renvoyez-le.",

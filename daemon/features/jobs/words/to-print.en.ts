@@ -1,4 +1,4 @@
-// Documents to print, in the portal.
+// English texts for the portal's list of documents to print.
 export const toPrint = {
   "portal.to-print": "To print",
   "portal.to-print.none": "Send a document to print it.",

@@ -1,6 +1,7 @@
-// Documents à imprimer, dans le portail.
-import type { toPrint as source } from "./to-print.en.ts";
+// French texts for the portal's list of documents to print.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { toPrint as source } from "./to-print.en.ts";
 
 export const toPrint: Translation<typeof source> = {
   "portal.to-print": "À imprimer",

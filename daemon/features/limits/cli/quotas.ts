@@ -1,11 +1,12 @@
 // Command `quota`.
-import type { QuotaLineView } from "../routes/quotas.ts";
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import type { QuotaLineView } from "../routes/quotas.ts";
 
 export const quotaCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("quota", say(language, "cli.help.quota"), (quota) => quotaVerbs(quota, run, language));
@@ -45,11 +46,11 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
           .option("sheets", { type: "boolean", default: false, describe: say(language, "cli.option.sheets") })
           .option("now", { type: "boolean", default: false, describe: say(language, "cli.option.now") }),
       run(async (context, { who, pages, color, amount, period, sheets, now }) => {
-        const params = ownerIn(context, who);
+        const params = parseQuotaOwner(context, who);
         const body = {
-          ...(pages === undefined ? {} : { pages: countOf(context, pages) }),
-          ...(color === undefined ? {} : { color: countOf(context, color) }),
-          ...(amount === undefined ? {} : { amount: amountOf(context, amount) }),
+          ...(pages === undefined ? {} : { pages: parseCount(context, pages) }),
+          ...(color === undefined ? {} : { color: parseCount(context, color) }),
+          ...(amount === undefined ? {} : { amount: parseAmountArgument(context, amount) }),
           span: period,
           sheets,
           now,
@@ -67,7 +68,7 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
           demandOption: true,
           describe: say(language, "cli.option.who"),
         }),
-      run(async (context, { who }) => shown(context, who)),
+      run(async (context, { who }) => showQuotas(context, who)),
     )
     .command(
       "reset <who>",
@@ -80,16 +81,18 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
         }),
       run(async (context, { who }) => {
         await context.client.call("POST /api/v1/quotas/{kind}/{name}/reset", {
-          params: ownerIn(context, who),
+          params: parseQuotaOwner(context, who),
         });
-        return shown(context, who);
+        return showQuotas(context, who);
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-/** Its own quotas as one object for programs, and every quota that counts as a table for people. */
-async function shown(context: Context, who: string): Promise<Output> {
-  const params = ownerIn(context, who);
+/**
+ * Shows an owner's quotas: their own in the JSON output, and every quota that applies to them in the table.
+ */
+async function showQuotas(context: Context, owner: string): Promise<Output> {
+  const params = parseQuotaOwner(context, owner);
   const { lines } = await context.client.call("GET /api/v1/quotas/{kind}/{name}", { params });
   const own = lines.filter(({ kind }) => kind === params.kind);
   const value = {
@@ -116,24 +119,25 @@ async function shown(context: Context, who: string): Promise<Output> {
     lines:
       rows.length === 0
         ? [say(language, "cli.no-quota")]
-        : table(head, rows, ["left", "left", "right", "right"]),
+        : formatTable(head, rows, ["left", "left", "right", "right"]),
   };
 }
 
 const kinds = ["user", "group", "department", "activity"] as const;
 
-/** `user:amelie`, `department:Physics`. */
-function ownerIn(
+/** Parses a quota's owner, such as `user:amelie` or `department:Physics`. */
+function parseQuotaOwner(
   { language }: Context,
   text: string,
 ): { readonly kind: (typeof kinds)[number]; readonly name: string } {
   const [, typed, name = ""] = /^([a-z]+):(.+)$/s.exec(text.trim()) ?? [];
   const kind = kinds.find((each) => each === typed);
-  if (kind === undefined || name.trim() === "") throw new Usage(say(language, "cli.usage.who", { text }));
+  if (kind === undefined || name.trim() === "")
+    throw new UsageError(say(language, "cli.usage.who", { text }));
   return { kind, name: name.trim() };
 }
 
-function countOf({ language }: Context, text: string): number {
-  if (!/^\d{1,9}$/.test(text.trim())) throw new Usage(say(language, "cli.usage.count", { text }));
+function parseCount({ language }: Context, text: string): number {
+  if (!/^\d{1,9}$/.test(text.trim())) throw new UsageError(say(language, "cli.usage.count", { text }));
   return Number(text);
 }

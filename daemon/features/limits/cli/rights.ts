@@ -1,9 +1,10 @@
 // Command `right`: what the people of a group may do at printers.
-import { defined } from "../../../domain/defined.ts";
-import { functions } from "../../../domain/right.ts";
-import { type Language, say } from "../../../words/index.ts";
+
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/table.ts";
+import { defined } from "../../../domain/defined.ts";
+import { printerFunctions } from "../../../domain/right.ts";
+import { type Language, say } from "../../../words/index.ts";
 
 export const rightCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("right", say(language, "cli.help.right"), (right) => rightVerbs(right, run, language));
@@ -20,7 +21,7 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
             demandOption: true,
             describe: say(language, "cli.option.right-group"),
           })
-          .positional("function", { choices: functions, demandOption: true })
+          .positional("function", { choices: printerFunctions, demandOption: true })
           .positional("tick", { choices: ["yes", "no", "none"] as const, demandOption: true })
           .option("printer", {
             type: "string",
@@ -33,12 +34,17 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
             conflicts: "printer",
             describe: say(language, "cli.option.right-printer-group"),
           }),
-      run(async (context, { group, function: wanted, tick, printer, "printer-group": printerGroup }) => {
-        const ticks = { [wanted]: tick === "none" ? null : tick === "yes" };
-        const body = { ticks, ...defined({ printer, printerGroup }) };
-        const value = await context.client.call("PUT /api/v1/rights/{group}", { params: { group }, body });
-        return { value, lines: [say(context.language, "cli.right-set", { name: group })] };
-      }),
+      run(
+        async (
+          context,
+          { group, function: printerFunction, tick, printer, "printer-group": printerGroup },
+        ) => {
+          const ticks = { [printerFunction]: tick === "none" ? null : tick === "yes" };
+          const body = { ticks, ...defined({ printer, printerGroup }) };
+          const value = await context.client.call("PUT /api/v1/rights/{group}", { params: { group }, body });
+          return { value, lines: [say(context.language, "cli.right-set", { name: group })] };
+        },
+      ),
     )
     .command(
       "show <login>",
@@ -60,7 +66,7 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
           say(context.language, allowed ? "cli.yes" : "cli.no"),
           group,
         ]);
-        return { value, lines: table(["", "", say(context.language, "right.group")], rows) };
+        return { value, lines: formatTable(["", "", say(context.language, "right.group")], rows) };
       }),
     )
     .command(
@@ -83,7 +89,7 @@ const rightVerbs = (right: Cli, run: RunCommand, language: Language): Cli =>
         const head = [say(context.language, "quota.head.who"), say(context.language, "thing.printer"), ""];
         return {
           value: { rights },
-          lines: rows.length === 0 ? [say(context.language, "cli.no-rights")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-rights")] : formatTable(head, rows),
         };
       }),
     )

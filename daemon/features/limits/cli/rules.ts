@@ -1,30 +1,35 @@
-// Commands `rule`: conditions and actions as people type them, such as `pages>50 group=students` and `two-sided`.
-import type { RulesView } from "../routes/rules.ts";
+// Commands `rule`, which manage print rules from typed conditions such as `pages>50 group=students` and
+// actions such as `two-sided`.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import type { RulesView } from "../routes/rules.ts";
 
 export const ruleCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("rule", say(language, "cli.help.rule"), (rule) => ruleVerbs(rule, run, language));
 
-type RuleIn = RulesView["rules"][number];
+type RuleInput = RulesView["rules"][number];
 
 const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
-  const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-  const changing = (verb: "on" | "off" | "remove", change: (one: RuleIn) => RuleIn | undefined): Cli =>
+  const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+  const addChangeVerb = (
+    verb: "on" | "off" | "remove",
+    change: (each: RuleInput) => RuleInput | undefined,
+  ): Cli =>
     rule.command(
       `${verb} <name>`,
       say(language, `cli.help.rule.${verb}`),
-      named,
+      withName,
       run(async (context, { name }) => {
         const { now } = await context.client.call("GET /api/v1/rules", {});
         if (!now.rules.some(({ id }) => id === name))
-          throw new Usage(say(context.language, "cli.no-such-rule", { name }));
-        return set(
+          throw new UsageError(say(context.language, "cli.no-such-rule", { name }));
+        return saveRules(
           context,
           now,
-          now.rules.flatMap((one) => (one.id === name ? (change(one) ?? []) : [one])),
+          now.rules.flatMap((each) => (each.id === name ? (change(each) ?? []) : [each])),
         );
       }),
     );
@@ -32,7 +37,7 @@ const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
     "add <name>",
     say(language, "cli.help.rule.add"),
     (y) =>
-      named(y)
+      withName(y)
         .option("when", { type: "string", default: "", describe: say(language, "cli.option.when") })
         .option("then", {
           type: "string",
@@ -42,12 +47,12 @@ const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
         }),
     run(async (context, { name, when, then }) => {
       const { now } = await context.client.call("GET /api/v1/rules", {});
-      const added = {
+      const newRule = {
         id: name,
-        when: conditionOf(context, when),
-        action: actionOf(context, then),
-      } as unknown as RuleIn;
-      return set(context, now, [...now.rules.filter(({ id }) => id !== name), added]);
+        when: parseCondition(context, when),
+        action: parseAction(context, then),
+      } as unknown as RuleInput;
+      return saveRules(context, now, [...now.rules.filter(({ id }) => id !== name), newRule]);
     }),
   );
   rule.command(
@@ -56,71 +61,80 @@ const ruleVerbs = (rule: Cli, run: RunCommand, language: Language): Cli => {
     (y) => y,
     run(async (context) => {
       const { now } = await context.client.call("GET /api/v1/rules", {});
-      return listed(context, now);
+      return formatRules(context, now);
     }),
   );
-  changing("on", ({ off: _off, ...one }) => one);
-  changing("off", (one) => ({ ...one, off: true }));
-  changing("remove", () => undefined);
+  addChangeVerb("on", ({ off: _off, ...each }) => each);
+  addChangeVerb("off", (each) => ({ ...each, off: true }));
+  addChangeVerb("remove", () => undefined);
   return rule.demandCommand(1, say(language, "cli.usage.verb"));
 };
 
-async function set(context: Context, { version }: RulesView, rules: readonly RuleIn[]): Promise<Output> {
-  // The box checks them again: what is typed here becomes the same JSON that a page sends.
+async function saveRules(
+  context: Context,
+  { version }: RulesView,
+  rules: readonly RuleInput[],
+): Promise<Output> {
+  // The cast is safe because the box validates the rules, exactly as it does those from the console.
   const body = { rules: rules as never, version };
-  return listed(context, await context.client.call("PUT /api/v1/rules", { body }));
+  return formatRules(context, await context.client.call("PUT /api/v1/rules", { body }));
 }
 
-function listed({ language }: Context, value: RulesView): Output {
+function formatRules({ language }: Context, value: RulesView): Output {
   const rows = value.rules.map(({ id, when, action, off }) => [
     id,
     say(language, off ? "cli.no" : "cli.yes"),
-    shown(when),
-    shown(action),
+    formatRulePart(when),
+    formatRulePart(action),
   ]);
   const head = (["name", "on", "when", "action"] as const).map((column) =>
     say(language, `rule.head.${column}`),
   );
-  return { value, lines: rows.length === 0 ? [say(language, "cli.no-rules")] : table(head, rows) };
+  return { value, lines: rows.length === 0 ? [say(language, "cli.no-rules")] : formatTable(head, rows) };
 }
 
-const shown = (part: Readonly<Record<string, unknown>>): string =>
+const formatRulePart = (part: Readonly<Record<string, unknown>>): string =>
   Object.entries(part)
     .map(([name, value]) =>
       name === "do" ? String(value) : `${name} ${typeof value === "string" ? value : JSON.stringify(value)}`,
     )
     .join(" · ");
 
-const yes = /^(yes|oui|1|true)$/i;
+const yesPattern = /^(yes|oui|1|true)$/i;
 const isCount = (text: string): boolean => /^\d{1,6}$/.test(text);
 
-/** `pages>50 color>10 cost>4.00 color=yes duplex=no group=A,B size=a3 title="*bill*" hour=22:00-07:00`. Quotation marks keep spaces. */
-function conditionOf(context: Context, text: string): Record<string, unknown> {
+/**
+ * Parses conditions such as `pages>50 color>10 cost>4.00 color=yes duplex=no group=A,B size=a3 title="*bill*"
+ * hour=22:00-07:00`. Quoted values may contain spaces.
+ */
+function parseCondition(context: Context, text: string): Record<string, unknown> {
   const when: Record<string, unknown> = {};
   for (const [part, name = "", sign = "", quoted, bare = ""] of text.matchAll(
     /([a-z]+)(>|=)(?:"([^"]*)"|(\S+))|\S+/gi,
   )) {
     const value = quoted ?? bare;
     const read = readers[`${name.toLowerCase()}${sign}`]?.(value, context);
-    if (read === undefined) throw new Usage(say(context.language, "cli.usage.when", { text: part }));
+    if (read === undefined) throw new UsageError(say(context.language, "cli.usage.when", { text: part }));
     Object.assign(when, read);
   }
   return when;
 }
 
-const list = (field: string) => (value: string) => ({ [field]: value.split(",").map((one) => one.trim()) });
+const listReader = (field: string) => (value: string) => ({
+  [field]: value.split(",").map((each) => each.trim()),
+});
 
 const readers: Readonly<Record<string, (value: string, context: Context) => object | undefined>> = {
   "pages>": (value) => (isCount(value) ? { pagesOver: Number(value) } : undefined),
   "color>": (value) => (isCount(value) ? { colorPagesOver: Number(value) } : undefined),
-  "cost>": (value, context) => ({ costOver: amountOf(context, value) }),
-  "color=": (value) => ({ color: yes.test(value) }),
-  "duplex=": (value) => ({ twoSided: yes.test(value) }),
-  "group=": list("groups"),
-  "department=": list("departments"),
-  "user=": list("logins"),
-  "queue=": list("queues"),
-  "printer=": list("printers"),
+  "cost>": (value, context) => ({ costOver: parseAmountArgument(context, value) }),
+  "color=": (value) => ({ color: yesPattern.test(value) }),
+  "duplex=": (value) => ({ twoSided: yesPattern.test(value) }),
+  "group=": listReader("groups"),
+  "department=": listReader("departments"),
+  "user=": listReader("logins"),
+  "queue=": listReader("queues"),
+  "printer=": listReader("printers"),
   "size=": (value) => ({ size: value.toLowerCase() }),
   "format=": (value) => ({ format: value }),
   "title=": (value) => ({ title: value }),
@@ -130,8 +144,11 @@ const readers: Readonly<Record<string, (value: string, context: Context) => obje
   },
 };
 
-/** `black`, `two-sided`, `confidential`, `refuse=WHY`, `ask=QUESTION`, `suggest=PRINTER`, `redirect=PRINTER`, `activity=NAME`, `price=50%`, `mail=ADDRESS`. */
-function actionOf({ language }: Context, text: string): Record<string, unknown> {
+/**
+ * Parses an action: `black`, `two-sided`, `confidential`, `refuse=WHY`, `ask=QUESTION`, `suggest=PRINTER`,
+ * `redirect=PRINTER`, `activity=NAME`, `price=50%` or `mail=ADDRESS`.
+ */
+function parseAction({ language }: Context, text: string): Record<string, unknown> {
   const [, kind = "", value] = /^([a-z-]+)(?:=(.*))?$/s.exec(text.trim()) ?? [];
   if (["black", "two-sided", "confidential"].includes(kind) && value === undefined) return { do: kind };
   if (kind === "refuse" || kind === "ask") return { do: kind, ...(value ? { message: value } : {}) };
@@ -140,5 +157,5 @@ function actionOf({ language }: Context, text: string): Record<string, unknown> 
   if (kind === "mail" && value) return { do: kind, to: value };
   if (kind === "price" && /^\d{1,3}%$/.test(value ?? ""))
     return { do: kind, permille: 10 * Number.parseInt(value ?? "", 10) };
-  throw new Usage(say(language, "cli.usage.then", { text }));
+  throw new UsageError(say(language, "cli.usage.then", { text }));
 }

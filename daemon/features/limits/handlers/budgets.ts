@@ -1,8 +1,9 @@
-// Budgets of departments and activities, for the first page of their managers.
+// Handler for the department and activity budgets shown on a manager's home page.
+
+import type { Handlers } from "../../../http/handler.ts";
 import { listBudgets } from "../budgets.ts";
 import type { budgetRoutes } from "../routes/budgets.ts";
-import type { Handlers } from "../../../http/handler.ts";
 
 export const budgetHandlers: Handlers<typeof budgetRoutes> = {
-  "GET /api/v1/budgets": (deps, { me }) => listBudgets(deps, me),
+  "GET /api/v1/budgets": (core, { me }) => listBudgets(core, me),
 };

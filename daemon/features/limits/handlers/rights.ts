@@ -1,41 +1,41 @@
 // Access rights: what the people of a group may do at printers.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { functions, judgeRight, type PrinterFunction } from "../../../domain/right.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import { knownPrinterGroup } from "../../printers/index.ts";
+import { judgeRight, type PrinterFunction, printerFunctions } from "../../../domain/right.ts";
 import { withUser } from "../../../http/find-user.ts";
-import { rightsRow } from "../views.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import { findPrinterGroup } from "../../printers/index.ts";
 import type { rightRoutes } from "../routes/rights.ts";
+import { toRightsRow } from "../views.ts";
 
 export const rightHandlers: Handlers<typeof rightRoutes> = {
-  "GET /api/v1/rights": (deps) => ({
-    rights: Object.entries(deps.accounting.query({ name: "rights" })).map(([group, row]) =>
-      rightsRow(group, row),
+  "GET /api/v1/rights": (core) => ({
+    rights: Object.entries(core.accounting.query({ name: "rights" })).map(([group, row]) =>
+      toRightsRow(group, row),
     ),
   }),
 
-  "GET /api/v1/users/{login}/rights": (deps, { params, query }) =>
-    withUser(deps, params.login, ({ groups = [] }) => {
-      const rights = deps.accounting.query({ name: "rights" });
-      const printer = query.printer && deps.accounting.query({ name: "printer", printer: query.printer });
+  "GET /api/v1/users/{login}/rights": (core, { params, query }) =>
+    withUser(core, params.login, ({ groups = [] }) => {
+      const rights = core.accounting.query({ name: "rights" });
+      const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
-      return { rights: functions.map((name) => ({ function: name, ...verdict(name) })) };
+      return { rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })) };
     }),
 
-  "PUT /api/v1/rights/{group}": async (deps, { params, body, by }) => {
+  "PUT /api/v1/rights/{group}": async (core, { params, body, by }) => {
     const { printer, printerGroup: typed, ...rest } = body;
-    const printerGroup = typed === undefined ? undefined : knownPrinterGroup(deps, typed);
+    const printerGroup = typed === undefined ? undefined : findPrinterGroup(core, typed);
     if (typed !== undefined && printerGroup === undefined)
       return refuse("no-such-thing", { kind: "printer-group", name: typed });
     const where = defined({ printer, printerGroup });
-    const outcome = await deps.accounting.execute({
+    const outcome = await core.accounting.execute({
       name: "set-right",
       by,
       group: params.group,
       ...rest,
       ...where,
     });
-    return isRefusal(outcome) ? outcome : rightsRow(params.group, outcome);
+    return isRefusal(outcome) ? outcome : toRightsRow(params.group, outcome);
   },
 };

@@ -1,20 +1,21 @@
 // Print rules, and their trial on past jobs.
-import { tryRule } from "../rule-trial.ts";
+
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { rulesView } from "../views.ts";
 import type { ruleRoutes } from "../routes/rules.ts";
+import { tryRule } from "../rule-trial.ts";
+import { toRulesView } from "../views.ts";
 
 export const ruleHandlers: Handlers<typeof ruleRoutes> = {
-  "GET /api/v1/rules": (deps) => ({
-    now: rulesView(deps.accounting.query({ name: "rules" })),
-    before: deps.accounting.query({ name: "former-rules" }).map(rulesView),
+  "GET /api/v1/rules": (core) => ({
+    now: toRulesView(core.accounting.query({ name: "rules" })),
+    before: core.accounting.query({ name: "former-rules" }).map(toRulesView),
   }),
 
-  "POST /api/v1/rules/trial": (deps, { body }) => tryRule(deps, body.rule),
+  "POST /api/v1/rules/trial": (core, { body }) => tryRule(core, body.rule),
 
-  "PUT /api/v1/rules": async (deps, { body, by }) => {
-    const outcome = await deps.accounting.execute({ name: "set-rules", by, zone: deps.zone, ...body });
-    return isRefusal(outcome) ? outcome : rulesView(outcome);
+  "PUT /api/v1/rules": async (core, { body, by }) => {
+    const outcome = await core.accounting.execute({ name: "set-rules", by, zone: core.zone, ...body });
+    return isRefusal(outcome) ? outcome : toRulesView(outcome);
   },
 };

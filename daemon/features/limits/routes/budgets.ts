@@ -1,7 +1,7 @@
-// Budgets of departments and activities, as they are used up.
+// API route for how much of the department and activity budgets is used.
 import { z } from "zod";
-import { quotaLine } from "./quotas.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { quotaLine } from "./quotas.ts";
 
 export const budgetRoutes = defineRoutes({
   "GET /api/v1/budgets": {

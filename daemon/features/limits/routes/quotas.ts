@@ -17,7 +17,7 @@ const quotaView = z
     kind: ownerKind,
     name: z.string(),
     ...limits,
-    /** `pages` counts sheets of paper. */
+    /** True if `pages` counts sheets of paper instead of printed sides. */
     sheets: z.boolean(),
     span,
     version,
@@ -33,17 +33,17 @@ export const quotaLine = z
     limit: z.int(),
     used: z.int(),
     left: z.int(),
-    /** Set aside for boxes, which may print it while they are cut off. */
+    /** Parts of the quota set aside for boxes, to use while they are cut off. */
     aside: z.array(
       z.object({
         box: z.string(),
         amount: z.int(),
-        /** The box does not answer. */
+        /** True if the box is unreachable. */
         cutOff: z.literal(true).exactOptional(),
       }),
     ),
     span,
-    /** Day on which it begins anew. */
+    /** The day on which the quota resets. */
     next: z.iso.date(),
   })
   .meta({ id: "QuotaLine" });
@@ -92,7 +92,7 @@ export const quotaRoutes = defineRoutes({
       ...limits,
       sheets: z.boolean().default(false),
       span: span.default("month"),
-      /** Changed limits hold at once, not from the next day, month or year on. */
+      /** If true, changed limits apply at once instead of from the next day, month or year. */
       now: z.boolean().default(false),
       version: version.exactOptional(),
     }),

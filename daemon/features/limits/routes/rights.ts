@@ -1,14 +1,14 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
-import { functions } from "../../../domain/right.ts";
+import { printerFunctions } from "../../../domain/right.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
-const ticks = z.partialRecord(z.enum(functions), z.boolean());
+const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
 const rightsRow = z.object({
   group: z.string(),
   all: ticks,
-  /** Ticks for the printers of a group. */
+  /** Rights that apply to the printers of a printer group, by group. */
   printerGroups: z.record(z.string(), ticks).exactOptional(),
   printers: z.record(z.string(), ticks),
 });
@@ -43,9 +43,12 @@ export const rightRoutes = defineRoutes({
     answer: z.object({
       rights: z.array(
         z.object({
-          function: z.enum(functions),
+          function: z.enum(printerFunctions),
           allowed: z.boolean(),
-          /** `*`: everybody who is in no other group. Absent: no tick applies. */
+          /**
+           * The group whose right decided; `*` stands for users in no other group. Absent if no right
+           * applies.
+           */
           group: z.string().exactOptional(),
         }),
       ),
@@ -64,7 +67,7 @@ export const rightRoutes = defineRoutes({
     repeat: "runs-again",
     params: z.object({ group: text }),
     body: z.strictObject({
-      ticks: z.partialRecord(z.enum(functions), z.boolean().nullable()),
+      ticks: z.partialRecord(z.enum(printerFunctions), z.boolean().nullable()),
       printer: printerName.exactOptional(),
       printerGroup: text.exactOptional(),
     }),

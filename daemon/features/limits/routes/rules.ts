@@ -1,6 +1,7 @@
 // Print rules, and their trial on past jobs.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
+import { hours } from "../../../http/schemas/hours.ts";
 import {
   amount,
   moneyOut,
@@ -10,13 +11,15 @@ import {
   time,
   version,
 } from "../../../http/schemas/shapes.ts";
-import { hours } from "../../../http/schemas/hours.ts";
 
 const count = z.int().min(0).max(1_000_000);
 const names = z.array(text).min(1).max(50);
 
-/** Conditions and actions with the shapes of names and money: what is read is turned into them, and answers are plain. */
-const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
+/**
+ * Builds the schema of a rule's conditions. Requests pass schemas that parse names and money; responses pass
+ * plain ones.
+ */
+const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
   queue: Q,
   printer: P,
   money: M,
@@ -33,12 +36,12 @@ const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodTy
   twoSided: z.boolean().exactOptional(),
   size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
   format: text.exactOptional(),
-  /** `*` matches anything. */
+  /** A pattern for the job's title, in which `*` matches anything. */
   title: text.exactOptional(),
   hours: hours.exactOptional(),
 });
 
-const actionOf = <P extends z.ZodType>(printer: P) =>
+const actionSchema = <P extends z.ZodType>(printer: P) =>
   z.discriminatedUnion("do", [
     z.strictObject({ do: z.literal("black") }),
     z.strictObject({ do: z.literal("two-sided") }),
@@ -48,26 +51,26 @@ const actionOf = <P extends z.ZodType>(printer: P) =>
     z.strictObject({ do: z.literal("suggest"), printer }),
     z.strictObject({ do: z.literal("redirect"), printer }),
     z.strictObject({ do: z.literal("activity"), activity: text }),
-    /** Mails this address about each such print. */
+    /** Sends a mail to this address for each matching print. */
     z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
     /** Share of the price that is paid, in permille. */
     z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
   ]);
 
-const named = {
+const ruleFields = {
   id: z.string().min(1).max(64),
   title: text.exactOptional(),
   off: z.literal(true).exactOptional(),
 };
 const rule = z.strictObject({
-  ...named,
-  when: z.strictObject(conditionOf(queueName, printerName, amount)),
-  action: actionOf(printerName),
+  ...ruleFields,
+  when: z.strictObject(conditionSchema(queueName, printerName, amount)),
+  action: actionSchema(printerName),
 });
 const ruleView = z.object({
-  ...named,
-  when: z.object(conditionOf(z.string(), z.string(), moneyOut)),
-  action: actionOf(z.string()),
+  ...ruleFields,
+  when: z.object(conditionSchema(z.string(), z.string(), moneyOut)),
+  action: actionSchema(z.string()),
 });
 const rulesView = z
   .object({ rules: z.array(ruleView), version, at: time.exactOptional(), by: z.string().exactOptional() })
@@ -88,11 +91,11 @@ export const ruleRoutes = defineRoutes({
     repeat: "runs-again",
     body: z.strictObject({ rule }),
     answer: z.object({
-      /** Prints it was tried on. */
+      /** Number of past prints that the rule was tested against. */
       looked: z.int(),
       touched: z.int(),
       saved: z.object({ amount: moneyOut, sheets: z.int() }),
-      /** The newest of them. */
+      /** The newest prints that the rule matched. */
       jobs: z.array(
         z.object({ number: z.int(), title: z.string(), at: time, login: z.string().exactOptional() }),
       ),

@@ -1,27 +1,27 @@
 // Checks the settings of an ACME order before it is placed.
 import { X509Certificate } from "node:crypto";
-import type { AcmeSettings } from "./acme.ts";
-import { isDnsName } from "./names.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { NetworkContext } from "../service.ts";
+import type { AcmeSettings } from "./acme.ts";
+import { isDnsName } from "./names.ts";
 
-/** Refusals for values that a schema rejects without a sentence of its own. */
-export function unfit(
+/** Validates ACME settings here, because the schema's own errors would not say what is wrong. */
+export function validateAcmeSettings(
   { certificates }: NetworkContext,
   { directory, email, names, keyId, hmac, root }: AcmeSettings,
 ): Refusal | undefined {
-  const no = (field: string, facts: Record<string, string> = {}): Refusal =>
+  const refuseField = (field: string, facts: Record<string, string> = {}): Refusal =>
     refuse("bad-input", { field: `acme-${field}`, detail: `acme-${field}`, ...facts });
-  if (URL.parse(directory)?.protocol !== "https:") return no("directory");
-  if (!/^[^\s@,]+@[^\s@,]+\.[^\s@,]+$/.test(email)) return no("email");
+  if (URL.parse(directory)?.protocol !== "https:") return refuseField("directory");
+  if (!/^[^\s@,]+@[^\s@,]+\.[^\s@,]+$/.test(email)) return refuseField("email");
   const wrong = names.find((name) => !isDnsName(name));
-  if (wrong !== undefined) return no("names", { name: wrong });
+  if (wrong !== undefined) return refuseField("names", { name: wrong });
   const before = certificates.state().acme;
   const isKnown = before?.directory === directory && before.keyId === keyId;
-  if (keyId !== undefined && hmac === undefined && !isKnown) return no("hmac");
+  if (keyId !== undefined && hmac === undefined && !isKnown) return refuseField("hmac");
   if (hmac !== undefined && (keyId === undefined || !/^[\w+/-]{8,}={0,2}$/.test(hmac)))
-    return no(keyId === undefined ? "key" : "hmac");
-  return root === undefined || isCertificate(root) ? undefined : no("root");
+    return refuseField(keyId === undefined ? "key" : "hmac");
+  return root === undefined || isCertificate(root) ? undefined : refuseField("root");
 }
 
 function isCertificate(pem: string): boolean {

@@ -1,27 +1,28 @@
-// Carries out one order at an ACME server (RFC 8555): an account, perhaps bound to one the school has there, proof over HTTP that the names
-// lead here, and the certificate. Proof by DNS would need a person at each renewal.
+// Orders a certificate from an ACME server (RFC 8555): creates an account (optionally bound to an existing
+// external one), answers the HTTP-01 challenges and downloads the certificate. DNS challenges are not used
+// because each renewal would need manual work.
 import { generateKeyPairSync } from "node:crypto";
 import { asFetch, type HttpClient } from "../../../runtime/outgoing/http-client.ts";
 
 export interface AcmeSettings {
   readonly directory: string;
   readonly email: string;
-  /** The first is the one people are told. */
+  /** The DNS names to certify. The first is the one shown to users. */
   readonly names: readonly string[];
-  /** External account binding: what the server's operator handed out. */
+  /** External account binding: the key id and HMAC key issued by the ACME server's operator. */
   readonly keyId?: string;
   readonly hmac?: string;
-  /** PEM: who vouches for the server itself, where no browser knows them. */
+  /** The root certificate (PEM) for verifying the ACME server, if it is not publicly trusted. */
   readonly root?: string;
 }
 
 export const acmeSteps = ["directory", "account", "order", "proof", "certificate"] as const;
 export type AcmeStep = (typeof acmeSteps)[number];
 
-/** Failure of an order: its step, and the server's own words. */
+/** Why a certificate order failed. */
 export interface AcmeProblem {
   readonly kind: "unreachable" | "untrusted" | "not-acme" | "account" | "order" | "proof" | "certificate";
-  /** The reason, in the server's or the system's own words. */
+  /** The error message from the ACME server or the operating system. */
   readonly detail: string;
 }
 
@@ -35,46 +36,47 @@ export class AcmeFailure extends Error {
   }
 }
 
-export interface OrderParts {
-  /** PEM; the same for as long as the account is meant to be the same. */
+export interface AcmeOrderParts {
+  /** The ACME account's private key in PEM. A different key means a different account. */
   readonly accountKey: string;
-  /** Sets the answer at /.well-known/acme-challenge/<token>; undefined: none any more. */
+  /** Publishes `answer` at /.well-known/acme-challenge/<token>, or removes it if undefined. */
   readonly prove: (token: string, answer: string | undefined) => void;
   readonly reached: (step: AcmeStep) => void;
   readonly http: HttpClient;
 }
 
-/** Longer than any of its answers takes; each is a page of text. */
-const answerMs = 30_000;
-/** While it looks for the proof, or signs: asked again after 1, 2, 4 … 15 seconds, for some two minutes. */
+/** Request timeout. It is generous, since ACME responses are small. */
+const requestTimeoutMs = 30_000;
+/** While the server validates or signs, poll after 1, 2, 4 … 15 seconds, for about two minutes in total. */
 const polling = { backoffAttempts: 12, backoffMin: 1_000, backoffMax: 15_000 };
-/** A server's own words may be a page. */
-const longestDetail = 300;
+/** Error messages are truncated because a server may return a whole page. */
+const maxDetailLength = 300;
 
 /** Makes the key of an ACME account: P-256, in PEM. */
-export const newAccountKey = (): string =>
+export const generateAcmeAccountKey = (): string =>
   String(
     generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ format: "pem", type: "pkcs8" }),
   );
 
-/** Orders a certificate, and answers its chain and its key in PEM. Throws AcmeFailure. */
+/** Orders a certificate and returns its chain and private key in PEM. Throws AcmeFailure. */
 export async function orderCertificate(
   settings: AcmeSettings,
-  { accountKey, prove, reached, http }: OrderParts,
+  { accountKey, prove, reached, http }: AcmeOrderParts,
 ): Promise<{ readonly chain: string; readonly key: string }> {
-  const { Client, axios, crypto } = await library();
+  const { Client, axios, crypto } = await loadAcmeLibrary();
   const transport = {
     adapter: "fetch",
-    env: { fetch: asFetch(http, { timeoutMs: answerMs, authority: settings.root }) },
+    env: { fetch: asFetch(http, { timeoutMs: requestTimeoutMs, authority: settings.root }) },
   };
   Object.assign(axios.defaults, transport);
-  // The library would try an unreachable server for a minute, while a page waits.
+  // By default the library retries an unreachable server for a minute, too long for an administrator waiting
+  // on the page.
   Object.assign(axios.defaults["acmeSettings" as never] as object, {
     retryMaxAttempts: 1,
     retryDefaultDelay: 1,
   });
   let step: AcmeStep = "directory";
-  const at = (next: AcmeStep): void => reached((step = next));
+  const enterStep = (next: AcmeStep): void => reached((step = next));
   const { keyId, hmac, names } = settings;
   const client = new Client({
     directoryUrl: settings.directory,
@@ -85,16 +87,17 @@ export async function orderCertificate(
       : { externalAccountBinding: { kid: keyId, hmacKey: hmac } }),
   });
   try {
-    at("directory");
-    // Fetches the directory with a client of its own: the library loses what an unreachable server answers.
+    enterStep("directory");
+    // Fetch the directory with a separate client, because the library's own client swallows connection
+    // errors.
     const { data } = await axios.create(transport).get(settings.directory);
     if (typeof data?.newNonce !== "string") throw new Error("no newNonce");
-    at("account");
+    enterStep("account");
     await client.createAccount({ termsOfServiceAgreed: true, contact: [`mailto:${settings.email}`] });
-    at("order");
+    enterStep("order");
     const order = await client.createOrder({ identifiers: names.map((value) => ({ type: "dns", value })) });
     const authorizations = await client.getAuthorizations(order);
-    at("proof");
+    enterStep("proof");
     for (const { status, challenges } of authorizations) {
       if (status === "valid") continue;
       const challenge = challenges.find(({ type }) => type === "http-01");
@@ -107,7 +110,7 @@ export async function orderCertificate(
         prove(challenge.token, undefined);
       }
     }
-    at("certificate");
+    enterStep("certificate");
     const [key, request] = await crypto.createCsr(
       { altNames: [...names] },
       await crypto.createPrivateEcdsaKey(),
@@ -115,21 +118,21 @@ export async function orderCertificate(
     const chain = await client.getCertificate(await client.finalizeOrder(order, request));
     return { chain, key: String(key) };
   } catch (error) {
-    throw new AcmeFailure(problemOf(step, error), error);
+    throw new AcmeFailure(toAcmeProblem(step, error), error);
   }
 }
 
-function problemOf(step: AcmeStep, error: unknown): AcmeProblem {
+function toAcmeProblem(step: AcmeStep, error: unknown): AcmeProblem {
   const { code = "", message } = error as { code?: string; message: string };
-  const detail = (message || code).replaceAll(/\s+/g, " ").slice(0, longestDetail);
+  const detail = (message || code).replaceAll(/\s+/g, " ").slice(0, maxDetailLength);
   if (/CERT|SIGNATURE|ISSUER|ERR_TLS/.test(code))
-    return { kind: "untrusted", detail: detail.replace(/;.*/, "") }; // Node's own advice follows
+    return { kind: "untrusted", detail: detail.replace(/;.*/, "") }; // cut off the advice that Node appends
   if (/^(E[A-Z]+|ERR_PROXY_.*|UND_.*)$/.test(code)) return { kind: "unreachable", detail };
   return { kind: step === "directory" ? "not-acme" : step, detail };
 }
 
-/** Loaded only where something is ordered: some 30 MB that a box needs every two months. */
-async function library() {
+/** Loads the ACME library lazily: it takes about 30 MB and is needed only every two months. */
+async function loadAcmeLibrary() {
   await import("reflect-metadata");
   return (await import("acme-client")).default;
 }

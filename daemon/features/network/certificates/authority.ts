@@ -1,22 +1,23 @@
-// The box's own authority: made once, kept as long as the box, and trusted by devices that install it. It signs the box's certificate for
-// all of its names, as often as these change, and is not limited to names itself: new ones would need another authority.
+// The box's own certificate authority, created once and trusted by devices that install it. It reissues the
+// box's certificate whenever the box's names change. It has no name constraints, because a new name would
+// then require a new authority.
 import { createPrivateKey, webcrypto, X509Certificate } from "node:crypto";
 import type { BoxId } from "../../../domain/ids.ts";
+import { dayMs } from "../../../domain/time-units.ts";
 import { type Clock, dateOf } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
-import { type Bundle, bundle } from "./bundle.ts";
-import type { CertificateFiles } from "./kept.ts";
-import { type Names, shortName } from "./names.ts";
-import { dayMs } from "../../../domain/time-units.ts";
+import { type CertificateBundle, createCertificateBundle } from "./bundle.ts";
+import type { CertificateFiles } from "./certificate-files.ts";
+import { type CertificateNames, localNameOfBox } from "./names.ts";
 
-/** Every device of the house trusts it by hand: it must outlive the box. */
-const authorityMs = 20 * 365 * dayMs;
-/** Apple's devices take no longer one from anybody: 398 days. */
-const leafMs = 397 * dayMs;
-/** A client's clock may be behind. */
-const slackMs = dayMs;
-/** Time of the first release, before which no box existed: a clock that says less has not been set yet. */
-const writtenAt = 1_795_651_200_000;
+/** Validity of the authority. It must outlive the box, because it is installed by hand on every device. */
+const authorityValidityMs = 20 * 365 * dayMs;
+/** Validity of the box's certificate. Apple devices reject any longer than 398 days. */
+const leafValidityMs = 397 * dayMs;
+/** Certificates are backdated by this much, in case a client's clock is behind. */
+const clockSkewMs = dayMs;
+/** The date of Quoin's first release. A clock showing an earlier time has not been set yet. */
+const firstReleaseAt = 1_795_651_200_000;
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
@@ -31,33 +32,45 @@ export interface ServerCertificateParts extends CertificateParts {
   readonly boxName: string;
 }
 
-/** Reads the box's authority, or makes it where there is none yet. Throws Fault data-damaged where it cannot be read. */
-export async function ownAuthority(kept: CertificateFiles, making: ServerCertificateParts): Promise<Bundle> {
-  await kept.open();
-  const there = await kept.bundle("authority");
-  if (there) return there;
-  const { box, boxName } = making;
-  const made = await makeAuthority(
-    `Quoin ${shortName(box).replace("quoin-", "").toUpperCase()} (${boxName})`,
-    making,
+/**
+ * Loads the box's certificate authority, creating it if missing. Throws a data-damaged Fault if its file is
+ * unreadable.
+ */
+export async function loadOrCreateAuthority(
+  files: CertificateFiles,
+  parts: ServerCertificateParts,
+): Promise<CertificateBundle> {
+  await files.open();
+  const existing = await files.bundle("authority");
+  if (existing) return existing;
+  const { box, boxName } = parts;
+  const authority = await makeAuthority(
+    `Quoin ${localNameOfBox(box).replace("quoin-", "").toUpperCase()} (${boxName})`,
+    parts,
   );
-  await kept.saveBundle("authority", made);
-  return made;
+  await files.saveBundle("authority", authority);
+  return authority;
 }
 
-/** Makes the key and the self-signed certificate of the box's authority. `name`: as users find it among the authorities of their device. */
-export async function makeAuthority(name: string, { clock, random }: CertificateParts): Promise<Bundle> {
-  const x509 = await library();
+/**
+ * Creates the key and self-signed certificate of the box's authority. `name` is what users see in their
+ * device's trust store.
+ */
+export async function makeAuthority(
+  name: string,
+  { clock, random }: CertificateParts,
+): Promise<CertificateBundle> {
+  const x509 = await loadX509Library();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const now = Math.max(clock.now(), writtenAt);
+  const now = Math.max(clock.now(), firstReleaseAt);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    serialNumber: serial(now, random),
+    serialNumber: generateSerialNumber(now, random),
     name: [{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }],
     keys,
     signingAlgorithm: algorithm,
-    // Also for devices that are behind by years, as one without a battery is.
-    notBefore: dateOf(writtenAt - 5 * 365 * dayMs),
-    notAfter: dateOf(now + authorityMs),
+    // Backdated for devices whose clock is years behind, such as those without a clock battery.
+    notBefore: dateOf(firstReleaseAt - 5 * 365 * dayMs),
+    notAfter: dateOf(now + authorityValidityMs),
     extensions: [
       // The authority signs certificates only, never another authority.
       new x509.BasicConstraintsExtension(true, 0, true),
@@ -65,17 +78,19 @@ export async function makeAuthority(name: string, { clock, random }: Certificate
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
   });
-  return bundle(await pemOf(keys.privateKey), [new X509Certificate(certificate.toString("pem"))]);
+  return createCertificateBundle(await exportPrivateKeyPem(keys.privateKey), [
+    new X509Certificate(certificate.toString("pem")),
+  ]);
 }
 
 /** Issues the box's certificate for these names, with a new key each time. */
-export async function issue(
-  authority: Bundle,
-  names: Names,
+export async function issueCertificate(
+  authority: CertificateBundle,
+  names: CertificateNames,
   { clock, random }: CertificateParts,
-): Promise<Bundle> {
-  const x509 = await library();
-  const above = new x509.X509Certificate(authority.chain);
+): Promise<CertificateBundle> {
+  const x509 = await loadX509Library();
+  const issuerCertificate = new x509.X509Certificate(authority.chain);
   const signingKey = await webcrypto.subtle.importKey(
     "pkcs8",
     createPrivateKey(authority.key).export({ format: "der", type: "pkcs8" }),
@@ -84,16 +99,16 @@ export async function issue(
     ["sign"],
   );
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const now = Math.max(clock.now(), writtenAt);
+  const now = Math.max(clock.now(), firstReleaseAt);
   const certificate = await x509.X509CertificateGenerator.create({
-    serialNumber: serial(now, random),
+    serialNumber: generateSerialNumber(now, random),
     subject: [{ CN: [(names.dns[0] ?? "Quoin").slice(0, 64)] }],
-    issuer: above.subject,
+    issuer: issuerCertificate.subject,
     publicKey: keys.publicKey,
     signingKey,
     signingAlgorithm: algorithm,
-    notBefore: dateOf(now - slackMs),
-    notAfter: dateOf(now - slackMs + leafMs),
+    notBefore: dateOf(now - clockSkewMs),
+    notAfter: dateOf(now - clockSkewMs + leafValidityMs),
     extensions: [
       new x509.SubjectAlternativeNameExtension([
         ...names.dns.map((value) => ({ type: "dns" as const, value })),
@@ -103,33 +118,36 @@ export async function issue(
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
       new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
-      await x509.AuthorityKeyIdentifierExtension.create(above.publicKey),
+      await x509.AuthorityKeyIdentifierExtension.create(issuerCertificate.publicKey),
     ],
   });
-  return bundle(await pemOf(keys.privateKey), [
+  return createCertificateBundle(await exportPrivateKeyPem(keys.privateKey), [
     new X509Certificate(certificate.toString("pem")),
     new X509Certificate(authority.chain),
   ]);
 }
 
-/** Time to renew a certificate, at two thirds of its life: a third is left for whatever may go wrong. */
-export const renewalOf = ({ facts: { from, until } }: Bundle): number =>
+/** When to renew a certificate: after two thirds of its validity, which leaves a third for retries. */
+export const renewalTimeOf = ({ facts: { from, until } }: CertificateBundle): number =>
   Math.round(from + ((until - from) * 2) / 3);
 
-/** Says whether a certificate has to be renewed; also one that has not begun: the clock was set. */
-export const isDue = (bundle: Bundle, now: number): boolean =>
-  now < bundle.facts.from || now >= renewalOf(bundle);
+/**
+ * Says whether a certificate needs renewing. One that is not yet valid does too, because the clock must have
+ * been changed.
+ */
+export const isRenewalDue = (bundle: CertificateBundle, now: number): boolean =>
+  now < bundle.facts.from || now >= renewalTimeOf(bundle);
 
-/** Loaded only where something is signed: 22 MB that a box needs once or twice a year. */
-async function library() {
+/** Loads the X.509 library lazily: it takes 22 MB and is needed once or twice a year. */
+async function loadX509Library() {
   await import("reflect-metadata");
   return import("@peculiar/x509");
 }
 
-/** 122 bits, and above 0 in its first one, as a serial number must be. */
-const serial = (now: number, random: Random): string => uuidv7(now, random).replaceAll("-", "");
+/** Generates a serial number from a UUIDv7, which has 122 variable bits and is positive as X.509 requires. */
+const generateSerialNumber = (now: number, random: Random): string => uuidv7(now, random).replaceAll("-", "");
 
-async function pemOf(key: webcrypto.CryptoKey): Promise<string> {
+async function exportPrivateKeyPem(key: webcrypto.CryptoKey): Promise<string> {
   const pkcs8 = Buffer.from(await webcrypto.subtle.exportKey("pkcs8", key)).toString("base64");
   return `-----BEGIN PRIVATE KEY-----\n${pkcs8.replace(/.{64}/g, "$&\n").trimEnd()}\n-----END PRIVATE KEY-----\n`;
 }

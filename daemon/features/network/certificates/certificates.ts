@@ -1,25 +1,25 @@
-// Chooses the certificate for each client: the box's own for every name it has, and one that was brought or ordered for the names it is
-// for. Both are exchanged under running listeners.
+// Chooses the TLS certificate for each client: an uploaded or ACME certificate for the names it covers,
+// otherwise the box's own. Either can be replaced without restarting the listeners.
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type Server } from "node:tls";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
+import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Random } from "../../../runtime/random.ts";
-import { every, type ScheduledTask } from "../../../runtime/schedule.ts";
-import { type AcmeSettings, newAccountKey } from "./acme.ts";
-import { isDue, issue, ownAuthority } from "./authority.ts";
-import type { Bundle } from "./bundle.ts";
-import { readGiven } from "./given.ts";
-import { type CertificateChoice, CertificateFiles } from "./kept.ts";
-import { covers, namesOfBox, shortName } from "./names.ts";
-import { Orders } from "./orders.ts";
-import { appleProfile } from "./profile.ts";
-import type { CertificateState } from "./state.ts";
+import { runEvery, type ScheduledTask } from "../../../runtime/schedule.ts";
 import type { Tls } from "../../../runtime/tls.ts";
+import { type AcmeSettings, generateAcmeAccountKey } from "./acme.ts";
+import { isRenewalDue, issueCertificate, loadOrCreateAuthority } from "./authority.ts";
+import type { CertificateBundle } from "./bundle.ts";
+import { type CertificateChoice, CertificateFiles } from "./certificate-files.ts";
+import { coversHost, localNameOfBox, namesOfBox } from "./names.ts";
+import { AcmeOrders } from "./orders.ts";
+import { buildAuthorityProfile } from "./profile.ts";
+import type { CertificateState } from "./state.ts";
+import { readCertificateFiles } from "./upload.ts";
 
 export interface CertificatesParts {
   readonly data: string;
@@ -28,9 +28,9 @@ export interface CertificatesParts {
   readonly boxName: string;
   /** Says whether any listener speaks TLS. */
   readonly tls: boolean;
-  /** The box is announced on its own network. */
+  /** Whether the box advertises its ".local" name on the local network. */
   readonly announced: boolean;
-  /** Names that an administrator gave all boxes; the first is the one shown to users. */
+  /** The host names that an administrator configured for all boxes. The first is shown to users. */
   readonly names: () => readonly string[];
   readonly http: HttpClient;
   readonly clock: Clock;
@@ -38,63 +38,70 @@ export interface CertificatesParts {
   readonly log: Log;
 }
 
-/** Addresses come and go; a clock is set; a certificate grows old. */
-const lookEveryMs = 60_000;
+/**
+ * Certificates are checked this often, because IP addresses change, the clock may be set and certificates
+ * expire.
+ */
+const checkIntervalMs = 60_000;
 
-/** The certificates in force, and the TLS listeners that get each new one. */
+/** Holds the active certificates and passes each new one to the TLS listeners. */
 export class Certificates {
   readonly #parts: CertificatesParts;
-  readonly #kept: CertificateFiles;
+  readonly #files: CertificateFiles;
   readonly #listeners = new Set<Pick<Server, "setSecureContext">>();
-  readonly #orders: Orders;
-  #authority: Bundle | undefined;
-  #own: Bundle | undefined;
-  #given: Bundle | undefined;
-  #givenContext: SecureContext | undefined;
+  readonly #orders: AcmeOrders;
+  #authority: CertificateBundle | undefined;
+  #own: CertificateBundle | undefined;
+  #external: CertificateBundle | undefined;
+  #externalContext: SecureContext | undefined;
   #chosen: CertificateChoice = { source: "own" };
   #lost = false;
   #local: string;
-  #looking: ScheduledTask | undefined;
+  #checkTask: ScheduledTask | undefined;
 
   private constructor(parts: CertificatesParts) {
     this.#parts = parts;
-    this.#kept = new CertificateFiles(parts.data);
-    this.#local = shortName(parts.box);
-    this.#orders = new Orders({
+    this.#files = new CertificateFiles(parts.data);
+    this.#local = localNameOfBox(parts.box);
+    this.#orders = new AcmeOrders({
       clock: parts.clock,
       log: parts.log,
       account: () => this.#chosen.acme,
-      ordered: () => (this.#chosen.source === "acme" ? this.#given : undefined),
+      ordered: () => (this.#chosen.source === "acme" ? this.#external : undefined),
       http: parts.http,
       failed: (acme) => this.#choose({ ...this.#chosen, acme }),
-      arrived: (bundle, acme) => this.#put("acme", bundle, { source: "acme", acme }),
+      arrived: (bundle, acme) => this.#install("acme", bundle, { source: "acme", acme }),
     });
   }
 
   /** Throws Fault data-damaged where the box's own authority cannot be read. */
   static async open(parts: CertificatesParts): Promise<Certificates> {
-    const it = new Certificates(parts);
-    if (parts.tls) await it.#load();
-    return it;
+    const certificates = new Certificates(parts);
+    if (parts.tls) await certificates.#load();
+    return certificates;
   }
 
   async #load(): Promise<void> {
     const { clock, log } = this.#parts;
-    this.#authority = await ownAuthority(this.#kept, this.#parts);
-    this.#own = await this.#kept.bundle("own").catch(() => undefined); // it makes another
-    this.#chosen = await this.#kept.chosen();
+    this.#authority = await loadOrCreateAuthority(this.#files, this.#parts);
+    // a damaged certificate is simply reissued
+    this.#own = await this.#files.bundle("own").catch(() => undefined);
+    this.#chosen = await this.#files.chosen();
     await this.#renewOwn();
     if (this.#chosen.source !== "own") {
-      const given = await this.#kept
+      const external = await this.#files
         .bundle(this.#chosen.source)
         .catch((error: unknown) => void log.error("a certificate is lost", { error }));
-      this.#lost = given === undefined;
-      this.#show(given);
+      this.#lost = external === undefined;
+      this.#activate(external);
     }
-    this.#looking = every(lookEveryMs, "look after the certificates", () => this.#look(), { clock, log });
+    this.#checkTask = runEvery(checkIntervalMs, "look after the certificates", () => this.#renewIfDue(), {
+      clock,
+      log,
+    });
   }
 
-  /** undefined: no listener speaks TLS. */
+  /** The TLS options for listeners, or undefined if no listener uses TLS. */
   get tls(): Tls | undefined {
     if (!this.#own) return undefined;
     const { key, chain: cert } = this.#own;
@@ -102,16 +109,19 @@ export class Certificates {
       key,
       cert,
       SNICallback: (name, done) =>
-        done(null, this.#given && covers(this.#given.facts.names, name) ? this.#givenContext : undefined),
+        done(
+          null,
+          this.#external && coversHost(this.#external.facts.names, name) ? this.#externalContext : undefined,
+        ),
       follow: (server) => void this.#listeners.add(server),
     };
   }
 
   state(): CertificateState {
     const acme = this.#orders.state();
-    const inForce = (this.#given ?? this.#own)?.facts;
+    const inForce = (this.#external ?? this.#own)?.facts;
     return {
-      source: this.#given ? this.#chosen.source : "own",
+      source: this.#external ? this.#chosen.source : "own",
       ...(inForce ? { inForce } : {}),
       ...(this.#authority ? { authority: this.#authority.facts } : {}),
       ...(acme ? { acme } : {}),
@@ -121,95 +131,108 @@ export class Certificates {
     };
   }
 
-  /** The certificate of the box's authority, as people install it. */
+  /** The certificate of the box's authority, in the formats that users install. */
   authority(): { readonly pem: string; readonly der: Buffer; readonly profile: string } | undefined {
     if (!this.#authority) return undefined;
     const { chain: pem, facts } = this.#authority;
     const der = new X509Certificate(pem).raw;
-    return { pem, der, profile: appleProfile({ name: facts.subject, der, fingerprint: facts.fingerprint }) };
+    return {
+      pem,
+      der,
+      profile: buildAuthorityProfile({ name: facts.subject, der, fingerprint: facts.fingerprint }),
+    };
   }
 
-  /** Says whether `host` is a name of this box, without its port. */
+  /** Says whether `host` (without a port) is one of this box's names. */
   isOwnName(host: string): boolean {
     const ordered = this.#chosen.acme?.settings.names ?? [];
     const names = [
       ...this.#parts.names(),
       `${this.#local}.local`,
       ...ordered,
-      ...(this.#given?.facts.names ?? []),
+      ...(this.#external?.facts.names ?? []),
     ];
-    return covers(names, host);
+    return coversHost(names, host);
   }
 
-  /** Says whether another authority vouches for the box under this name. */
+  /** Says whether `host` is covered by a certificate from an external authority. */
   hasExternalCertificate(host: string): boolean {
     return (
-      this.#given !== undefined && this.#given.facts.end !== "self" && covers(this.#given.facts.names, host)
+      this.#external !== undefined &&
+      this.#external.facts.end !== "self" &&
+      coversHost(this.#external.facts.names, host)
     );
   }
 
-  /** Name for users to type; undefined: none was given. */
+  /**
+   * The host name that users should type, or undefined if neither the settings nor a certificate provide one.
+   */
   get publicName(): string | undefined {
     const [configured] = this.#parts.names();
     if (configured !== undefined) return configured;
-    if (!this.#given || this.#given.facts.end === "self") return undefined;
-    return this.#given.facts.names.find((name) => name.includes(".") && !/\*|:|^[\d.]+$/.test(name));
+    if (!this.#external || this.#external.facts.end === "self") return undefined;
+    return this.#external.facts.names.find((name) => name.includes(".") && !/\*|:|^[\d.]+$/.test(name));
   }
 
-  /** The network knows it under another name than it wanted: there was one already. */
+  /** Called when the box had to take a different ".local" name because its first choice was in use. */
   renamed(local: string): void {
     this.#local = local;
     void this.checkNow();
   }
 
-  /** Again now, and not at its turn. */
+  /** Checks the certificates now instead of waiting for the timer. */
   async checkNow(): Promise<void> {
-    await this.#looking?.runNow(); // perhaps one that began before what it is to see
-    await this.#looking?.runNow();
+    // the first call may only have joined a check that started before the change
+    await this.#checkTask?.runNow();
+    await this.#checkTask?.runNow();
   }
 
-  /** Puts a certificate that an administrator brought in force; after a refusal the old one stays. */
+  /** Activates a certificate uploaded by an administrator. If it is refused, the old one stays active. */
   async upload(files: readonly Uint8Array[], passphrase: string): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
-    const given = await readGiven(files, {
+    const external = await readCertificateFiles(files, {
       passphrase,
       names: this.#parts.names(),
       now: this.#parts.clock.now(),
     });
-    if (isRefusal(given)) return given;
-    await this.#put("uploaded", given, { source: "uploaded" });
+    if (isRefusal(external)) return external;
+    await this.#install("uploaded", external, { source: "uploaded" });
     return undefined;
   }
 
-  /** Destroys the certificate that was brought or ordered. */
+  /** Switches back to the box's own certificate and deletes the uploaded or ACME one. */
   async backToOwn(): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
     await this.#choose({ source: "own" });
-    this.#show(undefined);
-    await Promise.all([this.#kept.deleteBundle("uploaded"), this.#kept.deleteBundle("acme")]);
+    this.#activate(undefined);
+    await Promise.all([this.#files.deleteBundle("uploaded"), this.#files.deleteBundle("acme")]);
     return undefined;
   }
 
-  /** Orders at once, beside the answer. */
+  /** Saves the ACME settings and starts an order in the background. */
   async order(settings: AcmeSettings): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
     if (this.#orders.isUnderWay) return underWay;
     const before = this.#chosen.acme;
     const isSame =
       before?.settings.directory === settings.directory && before.settings.keyId === settings.keyId;
-    // A secret is not shown, so it is not asked for again.
+    // The form never shows stored secrets, so keep them when they are left out.
     const hmac = settings.hmac ?? (isSame ? before.settings.hmac : undefined);
     const root = settings.root ?? (isSame ? before.settings.root : undefined);
-    const whole = { ...settings, ...defined({ hmac, root }) };
+    const completeSettings = { ...settings, ...defined({ hmac, root }) };
     await this.#choose({
       ...this.#chosen,
-      acme: { settings: whole, accountKey: isSame ? before.accountKey : newAccountKey(), failures: 0 },
+      acme: {
+        settings: completeSettings,
+        accountKey: isSame ? before.accountKey : generateAcmeAccountKey(),
+        failures: 0,
+      },
     });
     void this.#orders.order();
     return undefined;
   }
 
-  /** Again now: what kept it from succeeding was put right. */
+  /** Retries the ACME order now, for use after the cause of a failure has been fixed. */
   orderAgain(): Refusal | undefined {
     if (this.#chosen.acme === undefined) return refuse("no-such-thing", { kind: "acme" });
     if (this.#orders.isUnderWay) return underWay;
@@ -217,16 +240,16 @@ export class Certificates {
     return undefined;
   }
 
-  /** Answer for an ACME server under this token. */
+  /** Returns the response to the ACME challenge with this token. */
   proof(token: string): string | undefined {
     return this.#orders.proof(token);
   }
 
   async close(): Promise<void> {
-    await this.#looking?.stop();
+    await this.#checkTask?.stop();
   }
 
-  async #look(): Promise<void> {
+  async #renewIfDue(): Promise<void> {
     await this.#renewOwn();
     await this.#orders.orderIfDue();
   }
@@ -234,42 +257,50 @@ export class Certificates {
   async #renewOwn(): Promise<void> {
     if (!this.#authority) return;
     const { names, clock, log } = this.#parts;
-    const wanted = namesOfBox(names(), this.#local);
-    const held = new Set(this.#own?.facts.names);
-    // An address that went may come back; a name that went is not ours any more.
-    const isMissing = [...wanted.dns, ...wanted.ip].some((name) => !held.has(name));
-    const isLeft = [...held].some(
-      (name) => /[a-z]/.test(name) && !name.includes(":") && !wanted.dns.includes(name),
+    const boxNames = namesOfBox(names(), this.#local);
+    const certifiedNames = new Set(this.#own?.facts.names);
+    // Reissue if a name or address is missing, or if a DNS name is no longer ours. A stale IP address may
+    // stay, since it can come back.
+    const isMissing = [...boxNames.dns, ...boxNames.ip].some((name) => !certifiedNames.has(name));
+    const hasStaleName = [...certifiedNames].some(
+      (name) => /[a-z]/.test(name) && !name.includes(":") && !boxNames.dns.includes(name),
     );
-    if (this.#own && !isMissing && !isLeft && !isDue(this.#own, clock.now())) return;
-    const own = await issue(this.#authority, wanted, this.#parts);
-    await this.#kept.saveBundle("own", own);
+    if (this.#own && !isMissing && !hasStaleName && !isRenewalDue(this.#own, clock.now())) return;
+    const own = await issueCertificate(this.#authority, boxNames, this.#parts);
+    await this.#files.saveBundle("own", own);
     this.#own = own;
     log.info("the box's own certificate is new", {
-      names: wanted.dns.length,
-      addresses: wanted.ip.length,
+      names: boxNames.dns.length,
+      addresses: boxNames.ip.length,
       until: own.facts.until,
     });
     for (const server of this.#listeners) server.setSecureContext({ key: own.key, cert: own.chain });
   }
 
-  /** Its file first, then that it is meant, then the other goes: a crash between leaves one that is whole. */
-  async #put(source: "uploaded" | "acme", given: Bundle, chosen: CertificateChoice): Promise<void> {
-    await this.#kept.saveBundle(source, given);
+  /**
+   * Saves the new certificate, then records the choice, then deletes the old one, so that a crash at any
+   * point leaves a usable certificate.
+   */
+  async #install(
+    source: "uploaded" | "acme",
+    external: CertificateBundle,
+    chosen: CertificateChoice,
+  ): Promise<void> {
+    await this.#files.saveBundle(source, external);
     await this.#choose(chosen);
-    this.#show(given);
-    await this.#kept.deleteBundle(source === "acme" ? "uploaded" : "acme");
+    this.#activate(external);
+    await this.#files.deleteBundle(source === "acme" ? "uploaded" : "acme");
   }
 
   async #choose(chosen: CertificateChoice): Promise<void> {
-    await this.#kept.saveChoice(chosen);
+    await this.#files.saveChoice(chosen);
     this.#chosen = chosen;
   }
 
-  #show(given: Bundle | undefined): void {
-    this.#given = given;
-    this.#givenContext = given && createSecureContext({ key: given.key, cert: given.chain });
-    if (given) this.#lost = false;
+  #activate(external: CertificateBundle | undefined): void {
+    this.#external = external;
+    this.#externalContext = external && createSecureContext({ key: external.key, cert: external.chain });
+    if (external) this.#lost = false;
   }
 }
 

@@ -1,29 +1,37 @@
-// Names of this box: from its settings, from its machine, on its own network; and whether a certificate covers one.
-import { hostname, networkInterfaces } from "node:os";
+// Collects this box's host names and addresses (configured, from the OS, and ".local"), and matches host
+// names against certificates.
+
 import { isIP } from "node:net";
+import { hostname, networkInterfaces } from "node:os";
 import type { BoxId } from "../../../domain/ids.ts";
 
 /** Names for a certificate of the box. */
-export interface Names {
+export interface CertificateNames {
   readonly dns: readonly string[];
   readonly ip: readonly string[];
 }
 
-/** Limit of addresses: a machine with more has temporary ones among them, which are given to no user. */
-const mostAddresses = 64;
+/**
+ * The most IP addresses in a certificate. A machine with more has temporary addresses, which users never see.
+ */
+const maxAddresses = 64;
 
-/** RFC 1123: letters, digits and dashes; browsers take no other. */
+/** RFC 1123: only letters, digits and dashes. Browsers accept nothing else. */
 const dnsName = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
 
 /** Says whether a text is a valid DNS name, and no IP address. */
 export const isDnsName = (name: string): boolean =>
   name.length <= 253 && dnsName.test(name) && isIP(name) === 0;
 
-/** The box's name on its network, "quoin-ab12": short enough for a label, and told apart from the others in the building. */
-export const shortName = (box: BoxId): string => `quoin-${box.replaceAll("-", "").slice(-4).toLowerCase()}`;
+/**
+ * The box's local network name, such as "quoin-ab12": short enough for a label and distinct from other boxes
+ * on site.
+ */
+export const localNameOfBox = (box: BoxId): string =>
+  `quoin-${box.replaceAll("-", "").slice(-4).toLowerCase()}`;
 
 /** Lists the DNS names and IP addresses of this box. `local`: its name on the network, without ".local". */
-export function namesOfBox(configured: readonly string[], local: string): Names {
+export function namesOfBox(configured: readonly string[], local: string): CertificateNames {
   const host = hostname().toLowerCase();
   const dns = [
     ...configured,
@@ -34,22 +42,28 @@ export function namesOfBox(configured: readonly string[], local: string): Names 
   ];
   const ip = Object.values(networkInterfaces())
     .flatMap((all) => all ?? [])
-    // A link-local address is written with the interface of the client; no certificate can hold that.
+    // Skip IPv6 link-local addresses: clients append their own interface to them, which no certificate can
+    // contain.
     .filter(({ address }) => !/^fe[89ab]/i.test(address))
     .map(({ address }) => address);
-  return { dns: [...new Set(dns.filter(isDnsName))], ip: [...new Set(ip)].slice(0, mostAddresses) };
+  return { dns: [...new Set(dns.filter(isDnsName))], ip: [...new Set(ip)].slice(0, maxAddresses) };
 }
 
-/** Says whether names cover a host: exactly, or by the one star that browsers accept, for the first label. */
-export function covers(names: readonly string[], host: string): boolean {
-  const asked = host.toLowerCase();
+/** Says whether one of `names` matches `host`, exactly or by a wildcard in the first label. */
+export function coversHost(names: readonly string[], host: string): boolean {
+  const lowerHost = host.toLowerCase();
   return names.some(
     (name) =>
-      name === asked ||
-      (name.startsWith("*.") && asked.indexOf(".") > 0 && name.slice(1) === asked.slice(asked.indexOf("."))),
+      name === lowerHost ||
+      (name.startsWith("*.") &&
+        lowerHost.indexOf(".") > 0 &&
+        name.slice(1) === lowerHost.slice(lowerHost.indexOf("."))),
   );
 }
 
-/** Replaces the host of an address: "https://192.0.2.7:8443/admin" → "https://print.school.example:8443/admin". */
-export const atName = (address: string, name: string): string =>
+/**
+ * Replaces the host of an address: "https://192.0.2.7:8443/admin" →
+ * "https://print.school.example:8443/admin".
+ */
+export const replaceUrlHost = (address: string, name: string): string =>
   address.replace(/^(\w+:\/\/)(\[[^\]]*\]|[^:/]+)/, (_, scheme: string) => scheme + name);

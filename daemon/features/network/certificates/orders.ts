@@ -1,39 +1,39 @@
-// Orders certificates at an ACME server: when, with what result, and how long to wait after a failure.
+// Schedules ACME certificate orders, records their results and backs off after failures.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
+import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { AcmeFailure, type AcmeProblem, type AcmeStep, orderCertificate } from "./acme.ts";
-import { renewalOf } from "./authority.ts";
-import type { Bundle } from "./bundle.ts";
-import { readGiven } from "./given.ts";
-import type { AcmeAccount } from "./kept.ts";
+import { renewalTimeOf } from "./authority.ts";
+import type { CertificateBundle } from "./bundle.ts";
+import type { AcmeAccount } from "./certificate-files.ts";
 import type { AcmeState } from "./state.ts";
+import { readCertificateFiles } from "./upload.ts";
 
-export interface OrdersParts {
+export interface AcmeOrdersParts {
   readonly clock: Clock;
   readonly log: Log;
-  /** Chosen account; undefined: nothing is ordered. */
+  /** The configured ACME account, or undefined if ACME is not in use. */
   readonly account: () => AcmeAccount | undefined;
   /** Last ordered certificate. */
-  readonly ordered: () => Bundle | undefined;
+  readonly ordered: () => CertificateBundle | undefined;
   readonly http: HttpClient;
   readonly failed: (account: AcmeAccount) => Promise<void>;
-  readonly arrived: (bundle: Bundle, account: AcmeAccount) => Promise<void>;
+  readonly arrived: (bundle: CertificateBundle, account: AcmeAccount) => Promise<void>;
 }
 
-/** Let's Encrypt lets a name fail five times an hour. */
-const firstPauseMs = 15 * 60_000;
-const longestPauseMs = 24 * 60 * 60_000;
+/** The first retry delay. Let's Encrypt allows only five failures per name per hour. */
+const initialRetryMs = 15 * 60_000;
+const maxRetryMs = 24 * 60 * 60_000;
 
-/** State of the ACME orders: the step under way, its proofs, and the time of the next try. */
-export class Orders {
-  readonly #parts: OrdersParts;
+/** Tracks ACME ordering: the current step, its challenge responses and the time of the next attempt. */
+export class AcmeOrders {
+  readonly #parts: AcmeOrdersParts;
   readonly #proofs = new Map<string, string>();
   #step: AcmeStep | undefined;
 
-  constructor(parts: OrdersParts) {
+  constructor(parts: AcmeOrdersParts) {
     this.#parts = parts;
   }
 
@@ -41,7 +41,7 @@ export class Orders {
     return this.#step !== undefined;
   }
 
-  /** Answer for the server under this token. */
+  /** Returns the response to the ACME challenge with this token. */
   proof(token: string): string | undefined {
     return this.#proofs.get(token);
   }
@@ -50,9 +50,9 @@ export class Orders {
     const account = this.#parts.account();
     if (!account) return undefined;
     const { settings, failures, problem } = account;
-    const { hmac: _secret, root, ...shown } = settings;
+    const { hmac: _secret, root, ...publicSettings } = settings;
     return {
-      ...shown,
+      ...publicSettings,
       root: root !== undefined,
       failures,
       nextAt: this.#nextAt(account),
@@ -67,19 +67,22 @@ export class Orders {
   }
 
   #nextAt({ failures, triedAt = 0 }: AcmeAccount): number {
-    const pause = failures === 0 ? 0 : Math.min(longestPauseMs, firstPauseMs * 2 ** (failures - 1));
+    const pause = failures === 0 ? 0 : Math.min(maxRetryMs, initialRetryMs * 2 ** (failures - 1));
     const ordered = this.#parts.ordered();
-    return Math.max(ordered ? renewalOf(ordered) : 0, triedAt + pause);
+    return Math.max(ordered ? renewalTimeOf(ordered) : 0, triedAt + pause);
   }
 
-  /** Orders a certificate, never two at once. The result is passed to the caller's listener. */
+  /**
+   * Orders a certificate unless an order is already running, and reports the result through `arrived` or
+   * `failed`.
+   */
   async order(): Promise<void> {
     const { clock, log, account, failed, arrived } = this.#parts;
     const chosen = account();
     if (!chosen || this.isUnderWay) return;
     this.#step = "directory";
     try {
-      const bundle = await this.#ordered(chosen);
+      const bundle = await this.#requestBundle(chosen);
       // Another certificate was chosen during the order.
       if (account() !== chosen) return;
       const { settings, accountKey } = chosen;
@@ -97,7 +100,7 @@ export class Orders {
   }
 
   /** Throws AcmeFailure. */
-  async #ordered({ settings, accountKey }: AcmeAccount): Promise<Bundle> {
+  async #requestBundle({ settings, accountKey }: AcmeAccount): Promise<CertificateBundle> {
     const { chain, key } = await orderCertificate(settings, {
       accountKey,
       prove: (token, answer) =>
@@ -106,13 +109,13 @@ export class Orders {
       reached: (step) => (this.#step = step),
     });
     const files = [chain, key].map((text) => Buffer.from(text));
-    const read = await readGiven(files, {
+    const bundle = await readCertificateFiles(files, {
       passphrase: "",
       names: settings.names,
       now: this.#parts.clock.now(),
     });
-    if (isRefusal(read))
-      throw new AcmeFailure({ kind: "certificate", detail: String(read.with?.["detail"]) }, read);
-    return read;
+    if (isRefusal(bundle))
+      throw new AcmeFailure({ kind: "certificate", detail: String(bundle.with?.["detail"]) }, bundle);
+    return bundle;
   }
 }

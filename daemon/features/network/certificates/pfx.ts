@@ -1,5 +1,5 @@
-// Reads PFX (PKCS #12), as Windows exports it. OpenSSL 3, and so Node, no longer reads files of older Windows (RC2); this library reads
-// both.
+// Reads PFX (PKCS #12) files as Windows exports them. It uses node-forge because OpenSSL 3, and so Node,
+// cannot read the RC2-encrypted files of older Windows versions.
 import forge from "node-forge";
 
 /** Reads the certificates and keys of a PFX file as DER, or says what is wrong. */
@@ -7,16 +7,16 @@ export function readPfx(
   file: Uint8Array,
   passphrase: string,
 ): { readonly certificates: Buffer[]; readonly keys: Buffer[] } | "unknown" | "locked" | "passphrase" {
-  let whole: forge.asn1.Asn1;
+  let root: forge.asn1.Asn1;
   try {
-    whole = forge.asn1.fromDer(forge.util.createBuffer(Buffer.from(file).toString("latin1")));
+    root = forge.asn1.fromDer(forge.util.createBuffer(Buffer.from(file).toString("latin1")));
   } catch {
     return "unknown";
   }
   let bags: forge.pkcs12.Bag[];
   try {
     bags = forge.pkcs12
-      .pkcs12FromAsn1(whole, false, passphrase)
+      .pkcs12FromAsn1(root, false, passphrase)
       .safeContents.flatMap(({ safeBags }) => safeBags);
   } catch (error) {
     const isPfx = error instanceof Error && /MAC|password|decrypt/i.test(error.message);
@@ -27,12 +27,12 @@ export function readPfx(
   return {
     certificates: bags
       .filter(({ type }) => type === oids["certBag"])
-      .map(({ cert, asn1 }) => derOf(cert ? certificateToAsn1(cert) : asn1)),
-    // The library hands over keys of other kinds than RSA unparsed.
+      .map(({ cert, asn1 }) => toDer(cert ? certificateToAsn1(cert) : asn1)),
+    // The library leaves non-RSA keys as unparsed ASN.1.
     keys: keys.map(({ key, asn1 }) =>
-      derOf(key ? wrapRsaPrivateKey(privateKeyToAsn1(key as forge.pki.rsa.PrivateKey)) : asn1),
+      toDer(key ? wrapRsaPrivateKey(privateKeyToAsn1(key as forge.pki.rsa.PrivateKey)) : asn1),
     ),
   };
 }
 
-const derOf = (asn1: forge.asn1.Asn1): Buffer => Buffer.from(forge.asn1.toDer(asn1).getBytes(), "latin1");
+const toDer = (asn1: forge.asn1.Asn1): Buffer => Buffer.from(forge.asn1.toDer(asn1).getBytes(), "latin1");

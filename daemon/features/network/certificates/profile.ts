@@ -1,36 +1,39 @@
-// Writes profiles for Apple's devices: opened, they offer to install the box's authority, or a printer.
+// Builds Apple configuration profiles that install the box's certificate authority or a printer.
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replace(/[&<>]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;" })[sign] ?? "");
 
-/** Derived, so that installing it again replaces it. RFC 9562 §5.8: eight hexadecimal digits and so on, of our own. */
+/**
+ * Formats hex digits as a version 8 UUID (RFC 9562 §5.8). The UUID is deterministic so that reinstalling a
+ * profile replaces it.
+ */
 const uuidFrom = (hex: string): string =>
   hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*$/, "$1-$2-8$3-8$4-$5").toUpperCase();
 
 interface Payload {
   readonly kind: "authority" | "printer";
   readonly type: string;
-  /** Name that people read. */
+  /** The display name. */
   readonly name: string;
-  /** Mark of its subject, in 64 hexadecimal digits. */
+  /** 64 hex digits that identify the authority or printer. */
   readonly hex: string;
-  /** Its own keys, as XML. */
+  /** The plist keys specific to this payload type, as XML. */
   readonly keys: string;
 }
 
-/** Has the name and the mark of its first payload. */
-function profile(payloads: readonly [Payload, ...Payload[]]): string {
-  const both = (name: string, identifier: string, uuid: string, type: string): string =>
-    `    <key>PayloadDisplayName</key><string>${escaped(name)}</string>
+/** Builds a profile, named and identified after its first payload. */
+function buildProfile(payloads: readonly [Payload, ...Payload[]]): string {
+  const formatCommonKeys = (name: string, identifier: string, uuid: string, type: string): string =>
+    `    <key>PayloadDisplayName</key><string>${escapeXml(name)}</string>
     <key>PayloadIdentifier</key><string>${identifier}</string>
     <key>PayloadType</key><string>${type}</string>
     <key>PayloadUUID</key><string>${uuid}</string>
     <key>PayloadVersion</key><integer>1</integer>`;
   const [{ name, hex }] = payloads;
   const content = payloads.map(
-    (one) => `<dict>
-${both(one.name, `quoin.${one.kind}.${one.hex.slice(0, 16)}`, uuidFrom(one.hex), one.type)}
-${one.keys}
+    (payload) => `<dict>
+${formatCommonKeys(payload.name, `quoin.${payload.kind}.${payload.hex.slice(0, 16)}`, uuidFrom(payload.hex), payload.type)}
+${payload.keys}
   </dict>`,
   );
   return `<?xml version="1.0" encoding="UTF-8"?>
@@ -39,7 +42,7 @@ ${one.keys}
 <dict>
   <key>PayloadContent</key>
   <array>${content.join("")}</array>
-${both(name, `quoin.profile.${hex.slice(0, 16)}`, uuidFrom(hex.slice(32)), "Configuration")}
+${formatCommonKeys(name, `quoin.profile.${hex.slice(0, 16)}`, uuidFrom(hex.slice(32)), "Configuration")}
 </dict>
 </plist>
 `;
@@ -68,26 +71,28 @@ ${base64}
 }
 
 /** Writes the profile that installs the box's authority alone. */
-export const appleProfile = (authority: Authority): string => profile([authorityPayload(authority)]);
+export const buildAuthorityProfile = (authority: Authority): string =>
+  buildProfile([authorityPayload(authority)]);
 
 /**
- * An AirPrint printer at an address over HTTP or HTTPS. `hex`: 64 digits that are this printer's on this device. `authority`: comes along, for
- * managed devices, which are asked nothing.
+ * Builds the profile for an AirPrint printer at an HTTP or HTTPS URL. `hex` is 64 digits that identify this
+ * printer on this device. `authority` is included for managed devices, which never prompt the user to trust
+ * it.
  */
-export function printerProfile(
+export function buildPrinterProfile(
   name: string,
   { protocol, hostname, port, pathname }: URL,
   hex: string,
   authority?: Authority,
 ): string {
-  const safe = protocol === "https:";
+  const usesTls = protocol === "https:";
   const keys = `    <key>AirPrint</key>
     <array><dict>
-      <key>IPAddress</key><string>${escaped(hostname)}</string>
-      <key>ResourcePath</key><string>${escaped(pathname.slice(1))}</string>
-      <key>Port</key><integer>${port || (safe ? 443 : 80)}</integer>
-      <key>ForceTLS</key><${safe}/>
+      <key>IPAddress</key><string>${escapeXml(hostname)}</string>
+      <key>ResourcePath</key><string>${escapeXml(pathname.slice(1))}</string>
+      <key>Port</key><integer>${port || (usesTls ? 443 : 80)}</integer>
+      <key>ForceTLS</key><${usesTls}/>
     </dict></array>`;
   const printer: Payload = { kind: "printer", type: "com.apple.airprint", name, hex, keys };
-  return profile(authority ? [printer, authorityPayload(authority)] : [printer]);
+  return buildProfile(authority ? [printer, authorityPayload(authority)] : [printer]);
 }

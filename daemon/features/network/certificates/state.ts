@@ -1,11 +1,11 @@
-// State of the box's certificates for listeners, pages and commands.
+// Types that describe the box's certificates to TLS listeners, web pages and the command line.
 import type { AcmeProblem, AcmeSettings, AcmeStep } from "./acme.ts";
 import type { CertificateFacts } from "./bundle.ts";
-import type { Source } from "./kept.ts";
+import type { CertificateSource } from "./certificate-files.ts";
 
 export interface AcmeState extends Omit<AcmeSettings, "hmac" | "root"> {
   readonly root: boolean;
-  /** Under way now. */
+  /** The current step, while an order is running. */
   readonly step?: AcmeStep;
   readonly problem?: AcmeProblem;
   readonly failures: number;
@@ -13,15 +13,15 @@ export interface AcmeState extends Omit<AcmeSettings, "hmac" | "root"> {
 }
 
 export interface CertificateState {
-  readonly source: Source;
-  /** undefined: no listener speaks TLS. */
+  readonly source: CertificateSource;
+  /** The active certificate. Absent if no listener uses TLS. */
   readonly inForce?: CertificateFacts;
   readonly authority?: CertificateFacts;
   readonly acme?: AcmeState;
-  /** Names that an administrator gave all boxes. */
+  /** The host names that an administrator configured for all boxes. */
   readonly names: readonly string[];
-  /** "quoin-ab12.local", where its own network is told. */
+  /** The box's local name, such as "quoin-ab12.local", if it is advertised. */
   readonly local?: string;
-  /** The certificate that was brought or ordered could not be read at the start. */
+  /** True if the uploaded or ACME certificate could not be read at startup. */
   readonly lost: boolean;
 }

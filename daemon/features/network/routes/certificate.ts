@@ -1,11 +1,12 @@
-// The box's certificate: the one in force, the three ways to get one, and what devices need to trust the box's own.
+// API routes for the box's TLS certificate (self-issued, uploaded or from ACME), and for trusting the box's
+// own authority.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { text, time } from "../../../http/schemas/shapes.ts";
 
 const source = z.enum(["own", "uploaded", "acme"]);
 
-const facts = z.object({
+const certificateFacts = z.object({
   subject: z.string(),
   issuer: z.string(),
   names: z.array(z.string()),
@@ -13,7 +14,10 @@ const facts = z.object({
   until: time,
   /** SHA-256 as browsers show it. */
   fingerprint: z.string(),
-  /** End of its chain: itself, an authority every browser knows, one that was given along, or one that is missing here. */
+  /**
+   * Where the certificate's chain ends: at itself (`self`), at a public authority, at an uploaded one
+   * (`given`), or at a missing one (`open`).
+   */
   end: z.enum(["self", "public", "given", "open"]),
 });
 
@@ -22,7 +26,7 @@ const acme = z.object({
   email: z.string(),
   names: z.array(z.string()),
   keyId: z.string().exactOptional(),
-  /** An authority for the server itself was given. */
+  /** True if a root certificate for the ACME server itself was configured. */
   root: z.boolean(),
   /** Current step of the order. */
   step: z.enum(["directory", "account", "order", "proof", "certificate"]).exactOptional(),
@@ -35,19 +39,22 @@ const acme = z.object({
 export const certificateView = z
   .object({
     source,
-    /** Absent: no listener of this box speaks TLS. */
-    inForce: facts.exactOptional(),
-    authority: facts.exactOptional(),
+    /** The certificate in use; absent if no listener of this box uses TLS. */
+    inForce: certificateFacts.exactOptional(),
+    authority: certificateFacts.exactOptional(),
     acme: acme.exactOptional(),
-    /** Names that the operator gave all boxes. */
+    /** Host names that the operator configured for all boxes. */
     names: z.array(z.string()),
-    /** quoin-XXXX.local, where its own network is told. */
+    /** The box's name quoin-XXXX.local, if it is announced on the local network. */
     local: z.string().exactOptional(),
   })
   .meta({ id: "Certificate" });
 export type CertificateView = z.output<typeof certificateView>;
 
-/** A certificate is 2 KB, a chain with its key seldom 10; a request holds 64. */
+/**
+ * One uploaded file. A certificate is about 2 KB and a chain with its key seldom 10 KB; a request may be 64
+ * KB.
+ */
 const file = z.base64().min(1).max(60_000);
 
 export const certificateRoutes = defineRoutes({
@@ -137,9 +144,9 @@ export const certificateRoutes = defineRoutes({
     answer: z.object({
       box: z.string(),
       source,
-      /** Address of the pages with TLS; absent: none. */
+      /** HTTPS address of the web pages; absent if the box has none. */
       https: z.string().exactOptional(),
-      authority: facts.pick({ subject: true, fingerprint: true, until: true }).exactOptional(),
+      authority: certificateFacts.pick({ subject: true, fingerprint: true, until: true }).exactOptional(),
     }),
   },
 });

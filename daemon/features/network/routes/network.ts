@@ -1,9 +1,13 @@
-// The site's network as the box sees it, tests it and, on an appliance, changes it; and whether its clock can be trusted.
+// API routes that show and test the site's network, change it on an appliance, and report whether the clock
+// is trusted.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
-/** Trust in the clock: whether it may close a period, and its source or the reason for distrust. */
+/**
+ * Whether the clock is trusted enough to close an accounting period, with its source (`by`) or the reason for
+ * distrust (`why`).
+ */
 export const clockView = z
   .object({
     trusted: z.boolean(),
@@ -26,9 +30,9 @@ const networkView = z
     syslog: z.string().exactOptional(),
     /** Name by which people reach the boxes. */
     publicName: z.string().exactOptional(),
-    /** The box may change it; otherwise the machine's own system does. */
+    /** True if the box manages the network settings; false if the operating system does. */
     mayChange: z.boolean(),
-    /** Settings of an appliance as they were saved, in the form in which they are changed. */
+    /** An appliance's saved network settings, in the shape that the PUT route takes. */
     plan: z
       .object({
         fixed: z
@@ -39,7 +43,7 @@ const networkView = z
         timeServers: z.array(z.string()),
       })
       .exactOptional(),
-    /** Token that confirms a new address, while the former one would still come back. */
+    /** Token that confirms a new address. It is present while the box would still revert to the old one. */
     unconfirmed: z.string().exactOptional(),
     now: time,
     zone: z.string(),
@@ -117,7 +121,10 @@ export const networkRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
-      /** A name to look for, by `server` or by the machine's own; a time server; a proxy; a syslog server; a name of the boxes. */
+      /**
+       * What to test: a DNS lookup (at `server`, or else the machine's resolver), a time server, a proxy, a
+       * syslog server, or the boxes' public name.
+       */
       try: z.enum(["name", "time", "proxy", "syslog", "box-name"]),
       what: host,
       server: host.exactOptional(),

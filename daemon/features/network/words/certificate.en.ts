@@ -1,4 +1,4 @@
-// The certificate of the box: what is wrong with one, and the page it is set on.
+// English texts for the box's TLS certificate: its possible problems, and its settings page.
 
 export const certificate = {
   "field.certificate": "certificate",

@@ -1,6 +1,7 @@
-// Le certificat du boîtier : ce qui ne va pas, et la page où il se règle.
-import type { certificate as source } from "./certificate.en.ts";
+// French texts for the box's TLS certificate: its possible problems, and its settings page.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { certificate as source } from "./certificate.en.ts";
 
 export const certificate: Translation<typeof source> = {
   "field.certificate": "certificat",

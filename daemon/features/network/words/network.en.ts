@@ -1,4 +1,4 @@
-// The site's network and the box's clock: what is there, what was tried, what may be changed.
+// English texts for the network and clock settings: their current state, test results and options.
 
 export const network = {
   "refused.currency-fixed": "The currency can't change after the first payment.",

@@ -1,6 +1,7 @@
-// Le réseau du site et l'horloge du boîtier : ce qui est là, ce qui a été essayé, ce qui peut être changé.
-import type { network as english } from "./network.en.ts";
+// French texts for the network and clock settings: their current state, test results and options.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { network as english } from "./network.en.ts";
 
 export const network: Translation<typeof english> = {
   "refused.currency-fixed": "La devise ne change plus dès qu'il y a eu un paiement.",

@@ -1,4 +1,5 @@
-// The page that helps a device to trust the box, and what is missing where it does not.
+// English texts for the page that helps a device trust the box's certificate, and what does not work without
+// that.
 
 export const trust = {
   "trust.title": "Trust this box",

@@ -1,6 +1,8 @@
-// La page qui aide un appareil à faire confiance au boîtier, et ce qui manque sans cela.
-import type { trust as source } from "./trust.en.ts";
+// French texts for the page that helps a device trust the box's certificate, and what does not work without
+// that.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { trust as source } from "./trust.en.ts";
 
 export const trust: Translation<typeof source> = {
   "trust.title": "Faire confiance à ce boîtier",

@@ -1,9 +1,9 @@
-// Mail of the box for administrators.
+// Handlers with which administrators inspect, test and retry the box's outgoing mail.
 import { refuse } from "../../../domain/refusal.ts";
+import type { Handlers } from "../../../http/handler.ts";
 import type { MailFailure } from "../../../runtime/mail/smtp.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { mailRoutes } from "../routes/mail.ts";
-import type { Handlers } from "../../../http/handler.ts";
 
 export const mailHandlers: Handlers<typeof mailRoutes> = {
   "GET /api/v1/mail": ({ mailer }, { language }) => ({
@@ -27,14 +27,14 @@ export const mailHandlers: Handlers<typeof mailRoutes> = {
       })),
   }),
 
-  "POST /api/v1/mail/trial": async (deps, { body, language }) => {
+  "POST /api/v1/mail/trial": async (core, { body, language }) => {
     const mail = {
       to: body.to,
       language,
       subject: say(language, "mail.trial.subject"),
       text: say(language, "mail.trial.text"),
     };
-    const failure = await deps.mailer.attempt(mail, body.server);
+    const failure = await core.mailer.attempt(mail, body.server);
     return failure
       ? refuse("mail-failed", { detail: `mail-${failure.problem}`, told: failure.told })
       : { done: true };

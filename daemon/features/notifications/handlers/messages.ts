@@ -1,29 +1,32 @@
-// Messages of the box to a user, in their language, and their preferences.
+// Handlers for a user's notifications, in their language, and their notification preferences.
+
+import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import { isFresh, type Message, noticeEvents } from "../../../domain/message.ts";
+import { isMessageCurrent, type Message, noticeEvents } from "../../../domain/message.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
+import type { Handlers } from "../../../http/handler.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { messageSentence } from "../../../words/messages.ts";
 import type { myMessageRoutes } from "../routes/messages.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import type { Core } from "../../../core.ts";
 
 export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
-  "GET /api/v1/me/messages": (deps, { me, language }) => {
-    const messages = deps.accounting
+  "GET /api/v1/me/messages": (core, { me, language }) => {
+    const messages = core.accounting
       .query({ name: "messages", user: me.id })
-      .filter((message) => isFresh(message, deps.clock.now()));
-    return { messages: messages.map((message) => ({ ...message, sentence: told(deps, language, message) })) };
+      .filter((message) => isMessageCurrent(message, core.clock.now()));
+    return {
+      messages: messages.map((message) => ({ ...message, sentence: formatMessage(core, language, message) })),
+    };
   },
 
-  "DELETE /api/v1/me/messages/{message}": (deps, { me, params, by }) =>
-    deps.accounting.execute({ name: "confirm-message", by, user: me.id, message: params.message }),
+  "DELETE /api/v1/me/messages/{message}": (core, { me, params, by }) =>
+    core.accounting.execute({ name: "confirm-message", by, user: me.id, message: params.message }),
 
-  "GET /api/v1/me/notices": (deps, { me }) => noticesOf(deps, me),
+  "GET /api/v1/me/notices": (core, { me }) => buildNoticePreferences(core, me),
 
-  "PUT /api/v1/me/notices": async (deps, { me, body: { event, notice, mail }, by }) => {
-    const user = await deps.accounting.execute({
+  "PUT /api/v1/me/notices": async (core, { me, body: { event, notice, mail }, by }) => {
+    const user = await core.accounting.execute({
       name: "choose-notice",
       by,
       user: me.id,
@@ -31,11 +34,11 @@ export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
       ...(notice === "usual" ? {} : { notice }),
       ...defined({ mail }),
     });
-    return isRefusal(user) ? user : noticesOf(deps, user);
+    return isRefusal(user) ? user : buildNoticePreferences(core, user);
   },
 };
 
-function noticesOf({ accounting, mailer }: Core, { notices = {}, mailed = [], email }: User) {
+function buildNoticePreferences({ accounting, mailer }: Core, { notices = {}, mailed = [], email }: User) {
   const usual = accounting.query({ name: "notices" })?.events ?? {};
   return {
     events: noticeEvents.map((event) => ({
@@ -49,15 +52,17 @@ function noticesOf({ accounting, mailer }: Core, { notices = {}, mailed = [], em
   };
 }
 
-/** A name that was written from right to left leaves the sentence its direction. */
-const isolated = (title: string): string =>
+/**
+ * Wraps a title in Unicode bidi isolates, so that right-to-left text cannot reorder the sentence around it.
+ */
+const isolateDirection = (title: string): string =>
   `\u2068${title.replace(/[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "")}\u2069`;
 
-const told = ({ currency, zone }: Core, language: Language, message: Message): string =>
+const formatMessage = ({ currency, zone }: Core, language: Language, message: Message): string =>
   messageSentence(
     language,
     message,
     currency,
-    isolated(message.title || say(language, "portal.untitled")),
+    isolateDirection(message.title || say(language, "portal.untitled")),
     zone,
   );

@@ -1,48 +1,49 @@
-// Encrypts a message for one browser (RFC 8291), and signs for its push service that these boxes send it (RFC 8292).
+// Web Push cryptography: encrypts a message for one browser (RFC 8291) and signs requests to its push service
+// (VAPID, RFC 8292).
 import { createCipheriv, createECDH, createPrivateKey, hkdfSync, sign } from "node:crypto";
 import type { PushAddress } from "../../../domain/push-address.ts";
 
 const curve = "prime256v1";
 const recordBytes = 4096;
-const validS = 12 * 60 * 60;
+const tokenValiditySeconds = 12 * 60 * 60;
 
 const bytesOf = (text: string): Buffer => Buffer.from(text, "base64url");
 
-/** `secret`: private key of this message alone; `salt`: 16 bytes. */
-export function encrypted(
+/** Encrypts a push message. `secret` is a private key used for this message only, and `salt` is 16 bytes. */
+export function encryptPushMessage(
   text: string,
   { key, auth }: PushAddress,
   { secret, salt }: { readonly secret: Uint8Array; readonly salt: Uint8Array },
 ): Buffer {
   const own = createECDH(curve);
   own.setPrivateKey(secret);
-  const theirs = bytesOf(key);
-  const ours = own.getPublicKey();
-  const derived = (
+  const browserKey = bytesOf(key);
+  const senderKey = own.getPublicKey();
+  const deriveKey = (
     from: Uint8Array,
     saltedBy: Uint8Array,
     info: Uint8Array | string,
     length: number,
   ): Buffer => Buffer.from(hkdfSync("sha256", from, saltedBy, info, length));
-  const shared = derived(
-    own.computeSecret(theirs),
+  const shared = deriveKey(
+    own.computeSecret(browserKey),
     bytesOf(auth),
-    Buffer.concat([Buffer.from("WebPush: info\0"), theirs, ours]),
+    Buffer.concat([Buffer.from("WebPush: info\0"), browserKey, senderKey]),
     32,
   );
   const cipher = createCipheriv(
     "aes-128-gcm",
-    derived(shared, salt, "Content-Encoding: aes128gcm\0", 16),
-    derived(shared, salt, "Content-Encoding: nonce\0", 12),
+    deriveKey(shared, salt, "Content-Encoding: aes128gcm\0", 16),
+    deriveKey(shared, salt, "Content-Encoding: nonce\0", 12),
   );
   const size = Buffer.alloc(5);
   size.writeUInt32BE(recordBytes);
-  size.writeUInt8(ours.length, 4);
-  // The 2 says that this record is the last.
+  size.writeUInt8(senderKey.length, 4);
+  // The padding delimiter 2 marks the last record.
   return Buffer.concat([
     salt,
     size,
-    ours,
+    senderKey,
     cipher.update(text),
     cipher.update(Buffer.from([2])),
     cipher.final(),
@@ -50,12 +51,15 @@ export function encrypted(
   ]);
 }
 
-/** Key by which push services know the boxes of this site, from a secret that they share. */
+/**
+ * The VAPID key that identifies this site's boxes to push services. It is derived from a secret that they
+ * share.
+ */
 export class PushKey {
   readonly public: string;
   readonly #private: ReturnType<typeof createPrivateKey>;
 
-  /** `secret`: 32 bytes. */
+  /** `secret` is the 32-byte private key. */
   constructor(secret: Uint8Array) {
     const own = createECDH(curve);
     own.setPrivateKey(secret);
@@ -72,12 +76,15 @@ export class PushKey {
     this.#private = createPrivateKey({ key: jwk, format: "jwk" });
   }
 
-  /** Value of the Authorization header. `contact`: address that a push service may write to. `now`: ms since 1970. */
+  /**
+   * Builds the Authorization header. `contact` is an email address for the push service's operator, and `now`
+   * is in ms since 1970.
+   */
   authorization(endpoint: string, contact: string, now: number): string {
     const encode = (part: object): string => Buffer.from(JSON.stringify(part)).toString("base64url");
     const claims = {
       aud: new URL(endpoint).origin,
-      exp: Math.floor(now / 1000) + validS,
+      exp: Math.floor(now / 1000) + tokenValiditySeconds,
       sub: `mailto:${contact}`,
     };
     const signed = `${encode({ typ: "JWT", alg: "ES256" })}.${encode(claims)}`;

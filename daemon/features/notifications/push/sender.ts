@@ -1,23 +1,24 @@
 // Sends a message to a browser through its push service.
-import type { PushAddress } from "../../../domain/push-address.ts";
-import { encrypted, PushKey } from "./encryption.ts";
-import type { Core } from "../../../core.ts";
 
-export const keyOf = ({ secrets }: Pick<Core, "secrets">): PushKey =>
+import type { Core } from "../../../core.ts";
+import type { PushAddress } from "../../../domain/push-address.ts";
+import { encryptPushMessage, PushKey } from "./encryption.ts";
+
+export const derivePushKey = ({ secrets }: Pick<Core, "secrets">): PushKey =>
   new PushKey(Buffer.from(secrets.mac("web push"), "base64url"));
 
-/** Sends a request to a push service; answers its HTTP status. */
+/** Sends a request to a push service and returns the HTTP status. */
 export type PushSender = (
   endpoint: string,
   headers: Readonly<Record<string, string>>,
   body: Uint8Array,
 ) => Promise<number>;
 
-/** A message that a device did not get within an hour is on the page. */
-const livesS = 3_600;
+/** Time to live of a push message. A user who misses it still sees the message in the portal. */
+const ttlSeconds = 3_600;
 
-/** Makes the sender that posts push messages. It answers the HTTP status. */
-export const senderWith =
+/** Creates the sender that posts push messages over HTTP. */
+export const createPushSender =
   ({ http }: Pick<Core, "http">): PushSender =>
   async (endpoint, headers, body) =>
     (await http.send(endpoint, { method: "POST", headers, body })).status;
@@ -25,25 +26,28 @@ export const senderWith =
 export interface PushMessage {
   readonly title: string;
   readonly text: string;
-  /** Page that it opens. */
+  /** The portal page that the notification opens. */
   readonly page: string;
 }
 
-/** Answers `gone` where the browser wants no more. */
-export async function push(
-  deps: Core,
+/** Sends one push message. Returns `gone` if the browser has unsubscribed. */
+export async function sendPush(
+  core: Core,
   to: PushAddress,
   message: PushMessage,
   send: PushSender,
 ): Promise<"sent" | "gone" | "failed"> {
-  const { random, clock, settings, log } = deps;
-  const body = encrypted(JSON.stringify(message), to, { secret: random.bytes(32), salt: random.bytes(16) });
+  const { random, clock, settings, log } = core;
+  const body = encryptPushMessage(JSON.stringify(message), to, {
+    secret: random.bytes(32),
+    salt: random.bytes(16),
+  });
   const contact = settings.config.mail.sender ?? "quoin@localhost";
   const headers = {
     "content-type": "application/octet-stream",
     "content-encoding": "aes128gcm",
-    ttl: String(livesS),
-    authorization: keyOf(deps).authorization(to.endpoint, contact, clock.now()),
+    ttl: String(ttlSeconds),
+    authorization: derivePushKey(core).authorization(to.endpoint, contact, clock.now()),
   };
   try {
     const status = await send(to.endpoint, headers, body);

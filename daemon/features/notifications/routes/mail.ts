@@ -1,4 +1,4 @@
-// Mail of the box: a trial of the settings, and what is on its way or could not be delivered.
+// API routes for outgoing mail: testing the settings, and listing queued and failed mails.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
@@ -10,21 +10,21 @@ const mailView = z
     subject: z.string(),
     at: time,
     tries: z.int(),
-    /** Next try; absent: it was given up. */
+    /** When delivery is next tried; absent if the box has given up. */
     nextAt: time.exactOptional(),
     /** Reason of the last failure, in the reader's language. */
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "Mail" });
 
-/** Mail servers of the settings, from 1. */
+/** Which of the configured mail servers, counting from 1. */
 const serverNumber = z.union([z.literal(1), z.literal(2), z.literal(3)]);
 
 const mailServerView = z
   .object({
     number: serverNumber,
     server: z.string(),
-    /** Reason why it took nothing at the last try. */
+    /** Why the last delivery to this server failed. */
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "MailServer" });
@@ -54,7 +54,7 @@ export const mailRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    /** Without `server` as any mail: the next one takes it where one fails. */
+    /** Without `server`, the test mail falls back from one server to the next like any other mail. */
     body: z.strictObject({ to: z.email().max(254), server: serverNumber.exactOptional() }),
     answer: done,
   },

@@ -1,4 +1,4 @@
-// Messages of the box to a user, and their preferences.
+// API routes for a user's notifications and notification preferences.
 import { z } from "zod";
 import { noticeEvents } from "../../../domain/message.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -6,9 +6,9 @@ import { done, time } from "../../../http/schemas/shapes.ts";
 
 const event = z.enum(noticeEvents);
 const notice = z.enum(["none", "info", "confirm"]);
-/** `mail`: a mail comes, too. */
+/** The user's preference for each event. `mail` is true if they also get a mail. */
 const events = z.array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }));
-/** `mailTo`: address to which mails would go. Absent: this person has none, or the box sends none. */
+/** `mailTo` is the address that mails would go to; absent if the user has none or the box sends no mail. */
 const notices = z.object({ events, mailTo: z.string().exactOptional() });
 
 export const myMessageRoutes = defineRoutes({

@@ -1,14 +1,14 @@
-// Routes of messages on a person's devices while no page is open (web push).
+// API routes for web push subscriptions, which notify a user while no page is open.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
 const endpoint = z.url().max(1_000);
-const secret = (most: number) =>
+const secret = (maxLength: number) =>
   z
     .string()
     .regex(/^[A-Za-z0-9_-]+$/)
-    .max(most);
+    .max(maxLength);
 
 export const pushRoutes = defineRoutes({
   "GET /api/v1/me/push": {

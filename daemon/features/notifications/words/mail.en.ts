@@ -1,4 +1,4 @@
-// Mail of the box, and accounts that people make themselves.
+// English texts for the mails that the box sends, and self-registration.
 
 export const mail = {
   "mail.register.subject": "Your printing account",

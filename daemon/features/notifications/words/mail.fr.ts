@@ -1,6 +1,7 @@
-// Les e-mails du boîtier, et les comptes que chacun crée.
-import type { mail as source } from "./mail.en.ts";
+// French texts for the mails that the box sends, and self-registration.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { mail as source } from "./mail.en.ts";
 
 export const mail: Translation<typeof source> = {
   "mail.register.subject": "Votre compte d'impression",

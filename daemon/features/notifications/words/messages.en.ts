@@ -1,4 +1,4 @@
-// Messages of the box to a user, in the portal and at a terminal.
+// English texts for the box's messages to a user, in the portal and at a terminal.
 export const messages = {
   "message.printed": {
     one: "“{title}” was printed: {n} page, {amount}.",

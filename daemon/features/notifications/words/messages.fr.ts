@@ -1,6 +1,7 @@
-// Ce que le boîtier dit de lui-même à une personne, dans le portail et à un terminal.
-import type { messages as source } from "./messages.en.ts";
+// French texts for the box's messages to a user, in the portal and at a terminal.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { messages as source } from "./messages.en.ts";
 
 export const messages: Translation<typeof source> = {
   "message.printed": {

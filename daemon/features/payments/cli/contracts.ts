@@ -1,12 +1,13 @@
 // Verbs of `payment` for the contracts with providers.
-import type { ContractTrialView } from "../routes/contracts.ts";
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
+import type { ContractTrialView } from "../routes/contracts.ts";
 
-export const named = (y: Cli) => y.positional("contract", { type: "string", demandOption: true });
+export const withContract = (y: Cli) => y.positional("contract", { type: "string", demandOption: true });
 
 export const contractVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
   payment
@@ -26,7 +27,7 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
         ]);
         return {
           value: { contracts },
-          lines: rows.length === 0 ? [say(context.language, "cli.no-contracts")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-contracts")] : formatTable(head, rows),
         };
       }),
     )
@@ -34,7 +35,7 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
       "set <contract>",
       say(language, "cli.help.payment.set"),
       (y) =>
-        named(y)
+        withContract(y)
           .option("provider", {
             type: "string",
             requiresArg: true,
@@ -62,17 +63,19 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
             describe: say(language, "cli.option.contract-site"),
           })
           .option("on", { type: "boolean", describe: say(language, "cli.option.offer") }),
-      run(async (context, { contract, provider, field = [], amounts, site, on, ...given }) => {
-        const fields = fieldsIn(context, [
+      run(async (context, { contract, provider, field = [], amounts, site, on, ...options }) => {
+        const fields = parseFields(context, [
           ...field,
-          ...(given["secrets-stdin"] ? await linesOfInput(context) : []),
+          ...(options["secrets-stdin"] ? await readStdinLines(context) : []),
         ]);
         const value = await context.client.call("PUT /api/v1/payment-contracts/{contract}", {
           params: { contract },
           body: {
             fields,
             ...defined({ provider }),
-            ...(amounts === undefined ? {} : { amounts: amounts.map((amount) => amountOf(context, amount)) }),
+            ...(amounts === undefined
+              ? {}
+              : { amounts: amounts.map((amount) => parseAmountArgument(context, amount)) }),
             ...defined({ site, offered: on }),
           },
         });
@@ -82,14 +85,14 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
     .command(
       "test <contract>",
       say(language, "cli.help.payment.test"),
-      named,
+      withContract,
       run(async (context, { contract }) => {
         const value = await context.client.call("POST /api/v1/payment-contracts/{contract}/trial", {
           params: { contract },
         });
         return {
           value,
-          lines: trialLines(context.language, value),
+          lines: formatTrial(context.language, value),
           code: value.checks.some(({ result }) => result === "failed") ? 1 : 0,
         };
       }),
@@ -97,7 +100,7 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
     .command(
       "remove <contract>",
       say(language, "cli.help.payment.remove"),
-      named,
+      withContract,
       run(async (context, { contract }) => {
         const value = await context.client.call("DELETE /api/v1/payment-contracts/{contract}", {
           params: { contract },
@@ -107,25 +110,25 @@ export const contractVerbs = (payment: Cli, run: RunCommand, language: Language)
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-/** Each `name=value`. */
-const fieldsIn = ({ language }: Context, typed: readonly string[]): Record<string, string> =>
+/** Parses fields given as `name=value`. */
+const parseFields = ({ language }: Context, typed: readonly string[]): Record<string, string> =>
   Object.fromEntries(
     typed.map((text) => {
       const [, name, value] = /^([\w-]+)=(.*)$/s.exec(text.trim()) ?? [];
-      // The text may be a secret that was typed badly.
+      // Quote only the start of the text, because it may be a mistyped secret.
       if (name === undefined || value === undefined)
-        throw new Usage(say(language, "cli.usage.field", { text: text.slice(0, 8) }));
+        throw new UsageError(say(language, "cli.usage.field", { text: text.slice(0, 8) }));
       return [name, value];
     }),
   );
 
-async function linesOfInput({ io }: Context): Promise<string[]> {
+async function readStdinLines({ io }: Context): Promise<string[]> {
   let text = "";
   for await (const chunk of io.stdin) text += String(chunk);
   return text.split(/\r?\n/).filter((line) => line.trim() !== "");
 }
 
-function trialLines(language: Language, { known, checks }: ContractTrialView): string[] {
+function formatTrial(language: Language, { known, checks }: ContractTrialView): string[] {
   const sections = [...Map.groupBy(checks, ({ result }) => result)].flatMap(([result, group]) => [
     "",
     say(language, `contracts.trial.result.${result}`),

@@ -1,9 +1,10 @@
-// Verbs of `payment` for what no box could book by itself: findings, and reversals by hand.
+// The `payment` commands for cases that need an administrator: findings and manual reversals.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { table } from "../../../cli/table.ts";
 
 const withReason = (y: Cli, language: Language) =>
   y.option("reason", {
@@ -23,7 +24,7 @@ export const findingVerbs = (payment: Cli, run: RunCommand, language: Language):
           .positional("payment", { type: "string", demandOption: true })
           .positional("total", { type: "string", demandOption: true }),
       run(async (context, { payment, total: typed, reason }) => {
-        const total = amountOf(context, typed);
+        const total = parseAmountArgument(context, typed);
         const value = await context.client.call("POST /api/v1/payments/{payment}/reversal", {
           params: { payment },
           body: { total, reason },
@@ -52,7 +53,10 @@ export const findingVerbs = (payment: Cli, run: RunCommand, language: Language):
       run(async (context, { finding, credit: login, amount, reason }) => {
         const body = {
           reason,
-          ...defined({ login, amount: amount === undefined ? undefined : amountOf(context, amount) }),
+          ...defined({
+            login,
+            amount: amount === undefined ? undefined : parseAmountArgument(context, amount),
+          }),
         };
         const value = await context.client.call("POST /api/v1/payment-findings/{finding}/settlement", {
           params: { finding },
@@ -94,6 +98,7 @@ async function listFindings(context: Context): Promise<Output> {
   );
   return {
     value,
-    lines: rows.length === 0 ? [say(language, "cli.no-payment-findings")] : table([...head, "ID"], rows),
+    lines:
+      rows.length === 0 ? [say(language, "cli.no-payment-findings")] : formatTable([...head, "ID"], rows),
   };
 }

@@ -1,13 +1,13 @@
 // Command `payment`: payments on the web, and the contracts with their providers.
 import { readFile } from "node:fs/promises";
-import type { StatementComparison } from "../routes/payments.ts";
+import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatSkippedInput } from "../../../cli/list-files.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { leftOutLines } from "../../../cli/list-files.ts";
+import type { StatementComparison } from "../routes/payments.ts";
+import { contractVerbs, withContract } from "./contracts.ts";
 import { findingVerbs } from "./payment-findings.ts";
-import { table } from "../../../cli/table.ts";
-import { contractVerbs, named } from "./contracts.ts";
 
 export const paymentCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("payment", say(language, "cli.help.payment"), (payment) =>
@@ -53,7 +53,7 @@ const paymentVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-payments")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.no-payments")] : formatTable(head, rows),
         };
       }),
     )
@@ -72,10 +72,10 @@ const paymentVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "compare <contract> <file>",
       say(language, "cli.help.payment.compare"),
-      (y) => named(y).positional("file", { type: "string", demandOption: true }),
+      (y) => withContract(y).positional("file", { type: "string", demandOption: true }),
       run(async (context, { contract, file }) => {
         const document = await readFile(file).catch(() => {
-          throw new Usage(say(context.language, "cli.usage.file", { file }));
+          throw new UsageError(say(context.language, "cli.usage.file", { file }));
         });
         const value = await context.client.call("POST /api/v1/payment-contracts/{contract}/statement", {
           params: { contract },
@@ -83,13 +83,13 @@ const paymentVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
         });
         return {
           value,
-          lines: comparisonLines(context, value),
+          lines: formatComparison(context, value),
           code: value.differences.length === 0 ? 0 : 1,
         };
       }),
     );
 
-function comparisonLines(
+function formatComparison(
   context: Context,
   { lines, total, differences, refused, others, inCents }: StatementComparison,
 ): string[] {
@@ -105,6 +105,6 @@ function comparisonLines(
     ...(inCents ? [say(language, "payments.statement.cents")] : []),
     ...(others > 0 ? [say(language, "payments.statement.others", { n: others })] : []),
     ...differences.map(({ kind, payment }) => `${payment}  ${say(language, `payments.difference.${kind}`)}`),
-    ...leftOutLines(language, [], refused),
+    ...formatSkippedInput(language, [], refused),
   ];
 }

@@ -1,40 +1,44 @@
-// PayFiP, the web service for French public bodies with a régie. Nothing is signed: a notification only says which payment to ask for.
+// PayFiP, the payment service for French public bodies with a cash office (régie). Its notifications are
+// unsigned, so they only tell us which payment's status to fetch.
 import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
 import { fromMinorUnits, minorUnit, toMinorUnits } from "../amounts.ts";
 import {
-  type Account,
-  isProviderAway,
-  meaningOf,
-  type PaymentOrder,
+  type CheckoutRequest,
+  isRetryableStatus,
+  lookUpProviderValue,
   type PaymentProvider,
+  type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
   reportWithoutMoney,
-  UnreadableAnswer,
+  UnreadableResponse,
 } from "../provider.ts";
 
-const standard = "https://www.payfip.gouv.fr";
+const defaultBaseUrl = "https://www.payfip.gouv.fr";
 const service =
   "http://securite.service.tpa.cp.finances.gouv.fr/services/mas_securite/contrat_paiement_securise/PaiementSecuriseService";
 const decimals = 2;
 
-/** Faults that are states: P5 until the payer has ended, P1 once the night has purged an operation that nobody paid. */
-const statesOfFaults: Readonly<Record<string, PaymentReport["state"]>> = { P5: "open", P1: "expired" };
-/** P and R are by card, V and Z by direct debit. */
+/**
+ * SOAP fault codes that really mean a state: P5 while the payer has not finished, P1 once the nightly purge
+ * has removed an unpaid operation.
+ */
+const statesByFaultCode: Readonly<Record<string, PaymentReport["state"]>> = { P5: "open", P1: "expired" };
+/** PayFiP's result codes: P and R are for cards, V and Z for direct debits. */
 const results = { P: "paid", V: "paid", R: "refused", Z: "refused", A: "canceled" } as const;
 const modes = { W: "live", X: "activation", T: "test" } as const;
-const badEmail = "A2";
-const passingFaults = ["TechDysfonctionnementErreur", "TechIndisponibiliteErreur"];
+const invalidEmailCode = "A2";
+const transientFaults = ["TechDysfonctionnementErreur", "TechIndisponibiliteErreur"];
 
-/** Characters that the payment's form holds as they are. */
-const escaped = (text: string): string =>
+/** Escapes text for the XML request. */
+const escapeXml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
-const baseOf = ({ address = standard }: Account): string => address.replace(/\/+$/, "");
+const baseOf = ({ address = defaultBaseUrl }: ProviderCredentials): string => address.replace(/\/+$/, "");
 
-const modeOf = ({ saisie }: Account): PaymentMode =>
+const modeOf = ({ saisie }: ProviderCredentials): PaymentMode =>
   saisie === "W" || saisie === "X" ? modes[saisie] : "test";
 
 const textOf = (element: XmlElement, name: string): string => childNamed(element, name)?.text.trim() ?? "";
@@ -45,21 +49,24 @@ function errorOfFault(fault: XmlElement): Error {
   const code = textOf(detail, "code");
   const message =
     `${code} ${textOf(detail, "libelle") || textOf(detail, "descriptif") || detail.name}`.trim();
-  if (passingFaults.includes(detail.name)) return new Error(message);
+  if (transientFaults.includes(detail.name)) return new Error(message);
   return new ProviderRefused(message, detail.name === "FonctionnelleErreur" ? code : "");
 }
 
 type Fields = Readonly<Record<string, string>>;
 
-/** Answers the fields of the result, by their names in lower case: the service's spelling of `idOp` varies. */
-async function call(
+/**
+ * Calls a SOAP operation and returns the result's fields. Names are lower-cased because the service's
+ * spelling of `idOp` varies.
+ */
+async function callService(
   { http }: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   operation: string,
   fields: Fields,
 ): Promise<Fields> {
-  const inner = Object.entries(fields).map(([name, value]) => `<${name}>${escaped(value)}</${name}>`);
-  const { status, text } = await http(`${baseOf(account)}/tpa/services/securite`, {
+  const inner = Object.entries(fields).map(([name, value]) => `<${name}>${escapeXml(value)}</${name}>`);
+  const { status, text } = await http(`${baseOf(credentials)}/tpa/services/securite`, {
     method: "POST",
     headers: { "content-type": "text/xml; charset=utf-8", soapaction: '""' },
     body: `<?xml version="1.0" encoding="UTF-8"?><soapenv:Envelope xmlns:soapenv="http://schemas.xmlsoap.org/soap/envelope/" xmlns:pai="${service}"><soapenv:Header/><soapenv:Body><pai:${operation}><arg0>${inner.join("")}</arg0></pai:${operation}></soapenv:Body></soapenv:Envelope>`,
@@ -69,11 +76,11 @@ async function call(
   if (fault) throw errorOfFault(fault);
   const [result] = root ? elementsNamed(root, "return") : [];
   if (!result)
-    throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
+    throw isRetryableStatus(status) ? new Error(`HTTP ${status}`) : new UnreadableResponse("HTTP", status);
   return Object.fromEntries(result.children.map((child) => [child.name.toLowerCase(), child.text.trim()]));
 }
 
-/** The field `objet` takes fewer than 100 letters without accents, digits and blanks. */
+/** Cleans text for the `objet` field, which takes at most 99 unaccented letters, digits and spaces. */
 const plainSubject = (text: string): string =>
   text
     .normalize("NFKD")
@@ -84,36 +91,36 @@ const plainSubject = (text: string): string =>
 
 const createOperation = (
   tools: ProviderTools,
-  account: Account,
-  order: PaymentOrder,
+  credentials: ProviderCredentials,
+  order: CheckoutRequest,
   mel: string,
 ): Promise<Fields> =>
-  call(tools, account, "creerPaiementSecurise", {
+  callService(tools, credentials, "creerPaiementSecurise", {
     exer: String(dateOf(tools.now()).getFullYear()),
     mel,
     montant: String(toMinorUnits(order.amount, decimals)),
-    numcli: account["numcli"] ?? "",
+    numcli: credentials["numcli"] ?? "",
     objet: plainSubject(order.purpose),
     refdet: order.payment,
-    saisie: account["saisie"] ?? "T",
+    saisie: credentials["saisie"] ?? "T",
     urlnotif: order.notification,
     urlredirect: order.back,
   });
 
 function readResult(
   { numcli, refdet, resultrans, montant, saisie, idop }: Fields,
-  account: Account,
+  credentials: ProviderCredentials,
   reference: string,
 ): PaymentReport {
   if (idop !== undefined && idop.toLowerCase() !== reference.toLowerCase())
-    throw new UnreadableAnswer("idOp", idop);
+    throw new UnreadableResponse("idOp", idop);
   return {
-    // A payment to another régie is none of ours.
-    payment: numcli === account["numcli"] ? (refdet ?? "") : "",
-    state: meaningOf("resultrans", resultrans, results),
+    // Ignore a payment made to another PayFiP client.
+    payment: numcli === credentials["numcli"] ? (refdet ?? "") : "",
+    state: lookUpProviderValue("resultrans", resultrans, results),
     amount: fromMinorUnits(montant, decimals),
     currency: "EUR",
-    mode: meaningOf("saisie", saisie, modes),
+    mode: lookUpProviderValue("saisie", saisie, modes),
   };
 }
 
@@ -151,7 +158,7 @@ export const payfip: PaymentProvider = {
     },
   ],
   minAmount: () => minorUnit(0),
-  // Tests and the activation take whole euros only.
+  // Test and activation modes accept whole euros only.
   step: (_currency, mode) => minorUnit(mode === "live" ? decimals : 0),
   currencies: ["EUR"],
   openMs: 15 * 60_000,
@@ -159,46 +166,50 @@ export const payfip: PaymentProvider = {
   registersAddress: false,
   modeOf,
 
-  createCheckout: async (tools, account, order) => {
-    const { mel = "" } = account;
+  createCheckout: async (tools, credentials, order) => {
+    const { mel = "" } = credentials;
     const { email = "" } = order;
     const address = email.length >= 6 && email.length <= 80 ? email : mel;
-    const { idop: reference } = await createOperation(tools, account, order, address).catch(
+    const { idop: reference } = await createOperation(tools, credentials, order, address).catch(
       (error: unknown) => {
-        if (!(error instanceof ProviderRefused) || error.code !== badEmail || address === mel) throw error;
-        return createOperation(tools, account, order, mel);
+        if (!(error instanceof ProviderRefused) || error.code !== invalidEmailCode || address === mel)
+          throw error;
+        return createOperation(tools, credentials, order, mel);
       },
     );
-    if (!reference) throw new UnreadableAnswer("idOp", reference);
-    return { page: `${baseOf(account)}/tpa/paiementws.web?idop=${encodeURIComponent(reference)}`, reference };
+    if (!reference) throw new UnreadableResponse("idOp", reference);
+    return {
+      page: `${baseOf(credentials)}/tpa/paiementws.web?idop=${encodeURIComponent(reference)}`,
+      reference,
+    };
   },
 
-  fetchStatus: async (tools, account, { id, reference }) => {
+  fetchStatus: async (tools, credentials, { id, reference }) => {
     try {
       return readResult(
-        await call(tools, account, "recupererDetailPaiementSecurise", { idOp: reference }),
-        account,
+        await callService(tools, credentials, "recupererDetailPaiementSecurise", { idOp: reference }),
+        credentials,
         reference,
       );
     } catch (error) {
-      if (!(error instanceof ProviderRefused) || !Object.hasOwn(statesOfFaults, error.code)) throw error;
+      if (!(error instanceof ProviderRefused) || !Object.hasOwn(statesByFaultCode, error.code)) throw error;
       return {
-        ...reportWithoutMoney(id, modeOf(account)),
-        state: meaningOf("fault", error.code, statesOfFaults),
+        ...reportWithoutMoney(id, modeOf(credentials)),
+        state: lookUpProviderValue("fault", error.code, statesByFaultCode),
       };
     }
   },
 
   hear: (_tools, _account, { query, body }) => {
-    const given = [...new URLSearchParams(query), ...new URLSearchParams(body)].find(
+    const idParameter = [...new URLSearchParams(query), ...new URLSearchParams(body)].find(
       ([name]) => name.toLowerCase() === "idop",
     );
-    return given && /^[\w-]{8,64}$/.test(given[1]) ? { reference: given[1] } : "nothing";
+    return idParameter && /^[\w-]{8,64}$/.test(idParameter[1]) ? { reference: idParameter[1] } : "nothing";
   },
 
-  test: async (tools, account) => {
-    const { numcli = "" } = account;
-    const client = await call(tools, account, "recupererDetailClient", { numCli: numcli });
+  test: async (tools, credentials) => {
+    const { numcli = "" } = credentials;
+    const client = await callService(tools, credentials, "recupererDetailClient", { numCli: numcli });
     return (
       [client["libellen1"], client["libellen2"], client["libellen3"]].filter(Boolean).join(", ") || numcli
     );

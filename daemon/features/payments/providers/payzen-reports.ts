@@ -1,14 +1,14 @@
-// Reads PayZen's transactions and notifications, and knows its currencies. Nothing here makes a request.
+// Parses PayZen's transactions and notifications, and lists its currencies. It makes no requests.
 import { type Money, money } from "../../../domain/money.ts";
 import type { PaymentReport } from "../../../domain/payment.ts";
 import { fromMinorUnits } from "../amounts.ts";
-import { type JsonObject, objectIn, objectsIn, textIn } from "../json.ts";
-import { meaningOf, type NotificationResult, UnreadableAnswer } from "../provider.ts";
+import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
+import { lookUpProviderValue, type NotificationResult, UnreadableResponse } from "../provider.ts";
 
 const withDecimals = (decimals: number, codes: string): [string, number][] =>
   codes.split(" ").map((code) => [code, decimals]);
 
-/** By the table in Lyra's own plugins. IDR and KHR differ from ISO 4217. */
+/** Decimals per currency, from the table in Lyra's own plugins. IDR and KHR differ from ISO 4217. */
 const decimalsOfCurrencies: Readonly<Record<string, number>> = Object.fromEntries([
   ...withDecimals(0, "IDR JPY KHR KRW XOF XPF"),
   ...withDecimals(2, "ARS AUD BRL CAD CHF CNY COP CZK DKK EUR GBP HKD HUF INR MAD"),
@@ -18,7 +18,7 @@ const decimalsOfCurrencies: Readonly<Record<string, number>> = Object.fromEntrie
 
 export const payzenCurrencies: readonly string[] = Object.keys(decimalsOfCurrencies).toSorted();
 export const payzenDecimals = (currency: string): number =>
-  meaningOf("currency", currency, decimalsOfCurrencies);
+  lookUpProviderValue("currency", currency, decimalsOfCurrencies);
 
 const modes = { PRODUCTION: "live", TEST: "test" } as const;
 const outcomes = {
@@ -30,7 +30,7 @@ const outcomes = {
 } as const;
 /** A verification checks a card, and moves no money. */
 const operations = { DEBIT: "debit", CREDIT: "refund", VERIFICATION: "verification" } as const;
-/** Ends of a debit that may have been authorised before, and so credited. */
+/** Final statuses of a debit that may earlier have been authorised, and therefore credited. */
 const undoneStatuses: readonly unknown[] = ["CANCELLED", "CAPTURE_FAILED", "EXPIRED"];
 
 interface Transaction {
@@ -41,8 +41,8 @@ interface Transaction {
 }
 
 const readTransaction = (transaction: JsonObject, currency: string): Transaction => ({
-  operation: meaningOf("operationType", transaction["operationType"], operations),
-  outcome: meaningOf("status", transaction["status"], outcomes),
+  operation: lookUpProviderValue("operationType", transaction["operationType"], operations),
+  outcome: lookUpProviderValue("status", transaction["status"], outcomes),
   isUndone: undoneStatuses.includes(transaction["detailedStatus"]),
   amount: fromMinorUnits(transaction["amount"], payzenDecimals(currency)),
 });
@@ -50,16 +50,16 @@ const readTransaction = (transaction: JsonObject, currency: string): Transaction
 const sumOf = (transactions: readonly Transaction[]): Money =>
   money(transactions.reduce((sum, { amount }) => sum + amount, 0));
 
-/** Mode, currency and order are in each transaction, and have to be the same in all. */
+/** Extracts the mode, currency and order id, which must be the same in all transactions. */
 function commonFields(
   orderId: string,
   transactions: readonly JsonObject[],
 ): Pick<PaymentReport, "payment" | "currency" | "mode"> {
   const single = (name: string, values: readonly unknown[]): string => {
-    if (new Set(values).size > 1) throw new UnreadableAnswer(name, values);
-    return textIn(values[0]);
+    if (new Set(values).size > 1) throw new UnreadableResponse(name, values);
+    return asJsonString(values[0]);
   };
-  const details = transactions.map((transaction) => objectIn(transaction["orderDetails"]));
+  const details = transactions.map((transaction) => asJsonObject(transaction["orderDetails"]));
   return {
     payment: single(
       "orderId",
@@ -69,7 +69,7 @@ function commonFields(
       "currency",
       transactions.map((each) => each["currency"]),
     ),
-    mode: meaningOf(
+    mode: lookUpProviderValue(
       "mode",
       single(
         "mode",
@@ -81,8 +81,9 @@ function commonFields(
 }
 
 /**
- * Report of all transactions of an order: each attempt, each part of a split payment and each refund is one. The amount is what the paid debits
- * add up to. `open`: nothing is paid, and the link says whether it still can be. undefined: there is no transaction.
+ * Combines an order's transactions (one per attempt, split payment or refund) into a report whose amount is
+ * the sum of the paid debits. State "open" means nothing is paid; the payment link tells whether it still can
+ * be. Returns undefined if there are no transactions.
  */
 export function readTransactions(orderId: string, listed: readonly JsonObject[]): PaymentReport | undefined {
   if (listed.length === 0) return undefined;
@@ -90,12 +91,12 @@ export function readTransactions(orderId: string, listed: readonly JsonObject[])
   const transactions = listed.map((transaction) => readTransaction(transaction, common.currency));
   const debits = transactions.filter(({ operation }) => operation === "debit");
   const amount = sumOf(debits.filter(({ outcome }) => outcome === "paid"));
-  const total = objectIn(listed[0]?.["orderDetails"])["orderTotalAmount"];
+  const total = asJsonObject(listed[0]?.["orderDetails"])["orderTotalAmount"];
   const isWhole =
     amount > 0 && (total === undefined || amount >= fromMinorUnits(total, payzenDecimals(common.currency)));
   if (!isWhole && debits.some(({ outcome }) => outcome === "running"))
     return { ...common, state: "pending", amount };
-  // A refund counts from its order on, and no longer once it is refused or canceled.
+  // A refund counts as soon as it is requested, unless it is refused or cancelled.
   const refunded = sumOf(
     transactions.filter(({ operation, outcome }) => operation === "refund" && outcome !== "unpaid"),
   );
@@ -104,23 +105,32 @@ export function readTransactions(orderId: string, listed: readonly JsonObject[])
   return { ...common, state: "open", amount, ...(undone > 0 ? { reversed: undone } : {}) };
 }
 
-/** Reads a signed `V4/Payment`. It lists the transactions of one event only, so all but a plain payment needs the whole order. */
+/**
+ * Parses a signed `V4/Payment` notification. It lists only one event's transactions, so anything but a plain
+ * payment requires fetching the whole order.
+ */
 export function readNotifiedPayment(notified: JsonObject): NotificationResult {
-  const details = objectIn(notified["orderDetails"]);
-  const payment = textIn(details["orderId"]);
+  const details = asJsonObject(notified["orderDetails"]);
+  const payment = asJsonString(details["orderId"]);
   if (Object.keys(details).length === 0)
-    throw new UnreadableAnswer("notification without orderDetails", notified["_type"]);
-  // Other programs may use the same shop.
+    throw new UnreadableResponse("notification without orderDetails", notified["_type"]);
+  // A payment without an order id comes from other software that uses the same shop.
   if (payment === "") return "nothing";
   const total = details["orderTotalAmount"];
   const isPlain = ({ operationType, status, amount }: JsonObject): boolean =>
     operationType === "DEBIT" && status === "PAID" && amount === total;
-  const transactions = objectsIn(notified["transactions"]);
+  const transactions = asJsonObjects(notified["transactions"]);
   if (notified["orderStatus"] !== "PAID" || transactions.length > 1 || !transactions.every(isPlain))
     return { subject: payment };
-  const currency = textIn(details["orderCurrency"]);
+  const currency = asJsonString(details["orderCurrency"]);
   const amount = fromMinorUnits(total, payzenDecimals(currency));
   return {
-    report: { payment, state: "paid", amount, currency, mode: meaningOf("mode", details["mode"], modes) },
+    report: {
+      payment,
+      state: "paid",
+      amount,
+      currency,
+      mode: lookUpProviderValue("mode", details["mode"], modes),
+    },
   };
 }

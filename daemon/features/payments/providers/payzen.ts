@@ -1,44 +1,45 @@
-// PayZen, and the other platforms of Lyra (Systempay, Scellius, Sogecommerce): a payment order whose link leads to their page. REST API V4.
+// PayZen and Lyra's other platforms (Systempay, Scellius, Sogecommerce), through REST API V4. Each payment is
+// a payment order whose link opens the provider's checkout page.
 import { type Money, money } from "../../../domain/money.ts";
 import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { minorUnit, toMinorUnits } from "../amounts.ts";
-import { type JsonObject, objectIn, objectsIn, readJsonObject, textIn } from "../json.ts";
+import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
 import {
-  type Account,
-  isProviderAway,
-  meaningOf,
+  isRetryableStatus,
+  lookUpProviderValue,
   type NotificationResult,
   type PaymentProvider,
+  type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
-  readSigned,
+  parseSignedNotification,
   reportWithoutMoney,
-  UnreadableAnswer,
+  UnreadableResponse,
 } from "../provider.ts";
-import { isSigned } from "../signature.ts";
+import { isValidHmac } from "../signature.ts";
 import { payzenCurrencies, payzenDecimals, readNotifiedPayment, readTransactions } from "./payzen-reports.ts";
 
-const standard = "https://api.payzen.eu";
-/** Error of an order that has no transaction yet, or none any more. */
-const noTransaction = "PSP_010";
-/** Too many requests, or a fault of the platform. */
-const passingErrors = /^PSP_(099|106|51[3-6]|525|538|54[01]|999)$/;
+const defaultBaseUrl = "https://api.payzen.eu";
+/** The error code for an order that has no transaction yet, or no longer has one. */
+const noTransactionCode = "PSP_010";
+/** Transient errors: too many requests, or a platform fault. */
+const transientErrorCodes = /^PSP_(099|106|51[3-6]|525|538|54[01]|999)$/;
 const locales = { fr: "fr_FR", en: "en_GB" } as const;
 
-const modeOf = ({ password = "" }: Account): PaymentMode =>
+const modeOf = ({ password = "" }: ProviderCredentials): PaymentMode =>
   password.startsWith("prodpassword_") ? "live" : "test";
 const stepOf = (currency: string): Money =>
   minorUnit(payzenCurrencies.includes(currency) ? payzenDecimals(currency) : 2);
 
-/** The API answers its errors with HTTP 200. */
-async function call(
+/** Calls the API, which returns its errors with HTTP status 200. */
+async function callApi(
   { http }: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   service: string,
   body: object,
 ): Promise<JsonObject> {
-  const { shop = "", password = "", address = standard } = account;
+  const { shop = "", password = "", address = defaultBaseUrl } = credentials;
   const { status, text } = await http(`${address.replace(/\/+$/, "")}/api-payment/V4/${service}`, {
     method: "POST",
     headers: {
@@ -48,29 +49,29 @@ async function call(
     body: JSON.stringify(body),
   });
   const envelope = readJsonObject(text);
-  const answer = objectIn(envelope["answer"]);
+  const answer = asJsonObject(envelope["answer"]);
   if (envelope["status"] === "SUCCESS") return answer;
-  const code = textIn(answer["errorCode"]);
+  const code = asJsonString(answer["errorCode"]);
   if (code === "")
-    throw isProviderAway(status) ? new Error(`HTTP ${status}`) : new UnreadableAnswer("HTTP", status);
-  const message = [code, textIn(answer["errorMessage"]), textIn(answer["detailedErrorMessage"])]
+    throw isRetryableStatus(status) ? new Error(`HTTP ${status}`) : new UnreadableResponse("HTTP", status);
+  const message = [code, asJsonString(answer["errorMessage"]), asJsonString(answer["detailedErrorMessage"])]
     .join(" ")
     .trim();
-  throw passingErrors.test(code) ? new Error(message) : new ProviderRefused(message, code);
+  throw transientErrorCodes.test(code) ? new Error(message) : new ProviderRefused(message, code);
 }
 
-/** Reads Order/Get, a `V4/OrderTransactions`. undefined: nobody has tried to pay. */
+/** Fetches an order's transactions with Order/Get. Returns undefined if nobody has tried to pay. */
 async function fetchOrder(
   tools: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   orderId: string,
 ): Promise<PaymentReport | undefined> {
   try {
-    const { transactions, _type: type } = await call(tools, account, "Order/Get", { orderId });
-    if (!Array.isArray(transactions)) throw new UnreadableAnswer("order without transactions", type);
-    return readTransactions(orderId, objectsIn(transactions));
+    const { transactions, _type: type } = await callApi(tools, credentials, "Order/Get", { orderId });
+    if (!Array.isArray(transactions)) throw new UnreadableResponse("order without transactions", type);
+    return readTransactions(orderId, asJsonObjects(transactions));
   } catch (error) {
-    if (error instanceof ProviderRefused && error.code === noTransaction) return undefined;
+    if (error instanceof ProviderRefused && error.code === noTransactionCode) return undefined;
     throw error;
   }
 }
@@ -84,23 +85,29 @@ const linkStates = {
   CANCELED: "canceled",
 } as const;
 
-/** A link that PayZen will not show, or has forgotten, ends by the box's own clock: the transactions have said that nothing is paid. */
+/**
+ * Fetches the state of a payment link. If PayZen refuses or no longer knows the link, it counts as open and
+ * expires by the box's own clock; the transactions have already shown that nothing was paid.
+ */
 async function fetchLinkState(
   tools: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   paymentOrderId: string,
 ): Promise<PaymentReport["state"]> {
   try {
-    const link = await call(tools, account, "Charge/PaymentOrder/Get", { paymentOrderId });
-    return meaningOf("paymentOrderStatus", link["paymentOrderStatus"], linkStates);
+    const link = await callApi(tools, credentials, "Charge/PaymentOrder/Get", { paymentOrderId });
+    return lookUpProviderValue("paymentOrderStatus", link["paymentOrderStatus"], linkStates);
   } catch (error) {
     if (error instanceof ProviderRefused && error.code !== "") return "open";
     throw error;
   }
 }
 
-/** The hosted form signs `vads_*` fields with a key that contracts do not hold, so they only say which payment to ask for. */
-function readFormNotification(form: URLSearchParams, { shop }: Account): NotificationResult {
+/**
+ * Hosted-form notifications (`vads_*`) are signed with a key that we do not have, so they only tell us which
+ * payment's status to fetch.
+ */
+function readFormNotification(form: URLSearchParams, { shop }: ProviderCredentials): NotificationResult {
   const order = form.get("vads_order_id") ?? "";
   if (form.get("vads_site_id") !== shop) return "forged";
   return /^QN[\dA-F]{26}$/.test(order) ? { reference: order } : "nothing";
@@ -134,8 +141,8 @@ export const payzen: PaymentProvider = {
   registersAddress: true,
   modeOf,
 
-  createCheckout: async (tools, account, { payment, amount, currency, email, language, until, back }) => {
-    const link = await call(tools, account, "Charge/CreatePaymentOrder", {
+  createCheckout: async (tools, credentials, { payment, amount, currency, email, language, until, back }) => {
+    const link = await callApi(tools, credentials, "Charge/CreatePaymentOrder", {
       amount: toMinorUnits(amount, payzenDecimals(currency)),
       currency,
       orderId: payment,
@@ -148,48 +155,50 @@ export const payzen: PaymentProvider = {
       cancelUrl: `${back}?canceled=1`,
       ...(email === undefined ? {} : { customer: { email } }),
     });
-    const page = textIn(link["paymentURL"]);
-    const reference = textIn(link["paymentOrderId"]);
+    const page = asJsonString(link["paymentURL"]);
+    const reference = asJsonString(link["paymentOrderId"]);
     if (page === "" || reference === "")
-      throw new UnreadableAnswer("payment order without a page", link["_type"]);
+      throw new UnreadableResponse("payment order without a page", link["_type"]);
     return { page, reference };
   },
 
-  fetchStatus: async (tools, account, { id, reference }) => {
-    const order = await fetchOrder(tools, account, id);
+  fetchStatus: async (tools, credentials, { id, reference }) => {
+    const order = await fetchOrder(tools, credentials, id);
     if (order && order.state !== "open") return order;
-    const state = await fetchLinkState(tools, account, reference);
-    if (state !== "paid") return { ...(order ?? reportWithoutMoney(id, modeOf(account))), state };
-    // Either it was paid between the two questions, or its debit has been canceled since.
-    const again = await fetchOrder(tools, account, id);
-    if (again && again.state !== "open") return again;
-    if (again?.reversed === undefined)
-      throw new UnreadableAnswer("paid link without a paid transaction", reference);
-    return { ...again, state: "canceled" };
+    const state = await fetchLinkState(tools, credentials, reference);
+    if (state !== "paid") return { ...(order ?? reportWithoutMoney(id, modeOf(credentials))), state };
+    // Either the order was paid between the two requests, or its debit has been cancelled since.
+    const refetched = await fetchOrder(tools, credentials, id);
+    if (refetched && refetched.state !== "open") return refetched;
+    if (refetched?.reversed === undefined)
+      throw new UnreadableResponse("paid link without a paid transaction", reference);
+    return { ...refetched, state: "canceled" };
   },
 
-  hear: (_tools, account, { query, body }): NotificationResult => {
+  hear: (_tools, credentials, { query, body }): NotificationResult => {
     const form = new URLSearchParams(body === "" ? query : body);
     const answer = form.get("kr-answer");
-    if (answer === null) return readFormNotification(form, account);
-    const given = form.get("kr-hash") ?? "";
-    // Some of their servers escape slashes after they signed.
-    const isTheirs = [answer, answer.replaceAll("\\/", "/")].some((text) =>
-      isSigned(text, account["password"] ?? "", given),
+    if (answer === null) return readFormNotification(form, credentials);
+    const signature = form.get("kr-hash") ?? "";
+    // Some PayZen servers escape slashes after signing, so try both forms.
+    const isAuthentic = [answer, answer.replaceAll("\\/", "/")].some((text) =>
+      isValidHmac(text, credentials["password"] ?? "", signature),
     );
-    return isTheirs ? readSigned(() => readNotifiedPayment(readJsonObject(answer))) : "forged";
+    return isAuthentic
+      ? parseSignedNotification(() => readNotifiedPayment(readJsonObject(answer)))
+      : "forged";
   },
 
   fetchSubject: fetchOrder,
 
-  cancel: async (tools, account, { reference }) => {
-    await call(tools, account, "Charge/PaymentOrder/Cancel", { paymentOrderId: reference });
+  cancel: async (tools, credentials, { reference }) => {
+    await callApi(tools, credentials, "Charge/PaymentOrder/Cancel", { paymentOrderId: reference });
   },
 
-  test: async (tools, account) => {
-    const { value } = await call(tools, account, "Charge/SDKTest", { value: "quoin" });
-    if (value !== "quoin") throw new UnreadableAnswer("value", value);
-    return textIn(account["shop"]);
+  test: async (tools, credentials) => {
+    const { value } = await callApi(tools, credentials, "Charge/SDKTest", { value: "quoin" });
+    if (value !== "quoin") throw new UnreadableResponse("value", value);
+    return asJsonString(credentials["shop"]);
   },
 
   checkSetup: async () => [{ name: "chargebacks-unseen" }],

@@ -1,36 +1,37 @@
-// Stripe Checkout: a session of its page for each payment; events are signed with the secret of the endpoint.
+// Stripe Checkout: each payment gets a Checkout Session, and events are signed with the webhook endpoint's
+// secret.
 import { defined } from "../../../domain/defined.ts";
 import type { PaymentReport } from "../../../domain/payment.ts";
 import { toMinorUnits } from "../amounts.ts";
-import { type JsonObject, objectIn, objectsIn, readJsonObject, textIn } from "../json.ts";
+import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
 import {
-  type Account,
-  isProviderAway,
+  type CheckoutRequest,
+  isRetryableStatus,
   type NotificationResult,
-  type PaymentOrder,
   type PaymentProvider,
+  type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
-  readSigned,
+  parseSignedNotification,
   type TrialNote,
-  UnreadableAnswer,
+  UnreadableResponse,
 } from "../provider.ts";
-import { isSigned } from "../signature.ts";
+import { isValidHmac } from "../signature.ts";
 import {
   readCharge,
   readSession,
-  reversedOf,
+  reversedAmountOf,
   stripeDecimals,
-  stripeLeast,
+  stripeMinAmount,
   stripeStep,
 } from "./stripe-reports.ts";
 
-const standard = "https://api.stripe.com";
-/** Without it, each account answers in the version of the day when it was opened. */
+const defaultBaseUrl = "https://api.stripe.com";
+/** Pinned, because otherwise each account responds in the API version that was current when it was opened. */
 const apiVersion = "2026-12-16.endive";
 /** Clocks of the box and of Stripe may differ by this much. */
 const toleranceMs = 5 * 60_000;
-/** Stripe takes an end between 30 minutes and 24 hours after the beginning. */
+/** How long a session stays open. Stripe allows between 30 minutes and 24 hours. */
 const openMs = 2 * 60 * 60_000;
 
 /** Events that the endpoint has to send. */
@@ -51,13 +52,13 @@ interface StripePost {
   readonly idempotencyKey: string;
 }
 
-async function call(
+async function callApi(
   { http }: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   path: string,
   post?: StripePost,
 ): Promise<JsonObject> {
-  const { key = "", address = standard } = account;
+  const { key = "", address = defaultBaseUrl } = credentials;
   const { status, text } = await http(`${address.replace(/\/+$/, "")}/v1/${path}`, {
     method: post ? "POST" : "GET",
     headers: {
@@ -71,24 +72,34 @@ async function call(
   });
   const answer = readJsonObject(text);
   if (status === 200) return answer;
-  const error = objectIn(answer["error"]);
-  const message = textIn(error["message"]) || `HTTP ${status}`;
-  throw isProviderAway(status) ? new Error(message) : new ProviderRefused(message, textIn(error["code"]));
+  const error = asJsonObject(answer["error"]);
+  const message = asJsonString(error["message"]) || `HTTP ${status}`;
+  throw isRetryableStatus(status)
+    ? new Error(message)
+    : new ProviderRefused(message, asJsonString(error["code"]));
 }
 
 async function fetchList(
   tools: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   name: string,
   filter: Record<string, string> = {},
 ): Promise<readonly JsonObject[]> {
-  const list = await call(tools, account, `${name}?${new URLSearchParams({ ...filter, limit: "100" })}`);
+  const list = await callApi(
+    tools,
+    credentials,
+    `${name}?${new URLSearchParams({ ...filter, limit: "100" })}`,
+  );
   if (!Array.isArray(list["data"]) || list["has_more"] === true)
-    throw new UnreadableAnswer(`list of ${name}`, list["object"]);
-  return objectsIn(list["data"]);
+    throw new UnreadableResponse(`list of ${name}`, list["object"]);
+  return asJsonObjects(list["data"]);
 }
 
-function createSession(tools: ProviderTools, account: Account, order: PaymentOrder): Promise<JsonObject> {
+function createSession(
+  tools: ProviderTools,
+  credentials: ProviderCredentials,
+  order: CheckoutRequest,
+): Promise<JsonObject> {
   const { payment, amount, currency, purpose, email, language, back, until } = order;
   const form = {
     mode: "payment",
@@ -98,7 +109,7 @@ function createSession(tools: ProviderTools, account: Account, order: PaymentOrd
     "line_items[0][price_data][currency]": currency.toLowerCase(),
     "line_items[0][price_data][unit_amount]": String(toMinorUnits(amount, stripeDecimals(currency))),
     "line_items[0][price_data][product_data][name]": purpose,
-    // A price in the payer's currency would come back as another amount.
+    // Disabled, because a price converted to the payer's currency would be reported as a different amount.
     "adaptive_pricing[enabled]": "false",
     expires_at: String(Math.floor(until / 1000)),
     locale: language,
@@ -106,77 +117,94 @@ function createSession(tools: ProviderTools, account: Account, order: PaymentOrd
     cancel_url: `${back}?canceled=1`,
     ...defined({ customer_email: email }),
   };
-  return call(tools, account, "checkout/sessions", {
+  return callApi(tools, credentials, "checkout/sessions", {
     form,
     idempotencyKey: email === undefined ? payment : `${payment}-email`,
   });
 }
 
-/** Adds what has been taken back. A charge only says that it was disputed once, so the disputes are fetched. */
+/**
+ * Adds the refunded and disputed amount to a report. A charge only flags that it was ever disputed, so the
+ * disputes are fetched.
+ */
 async function withReversed(
   tools: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   report: PaymentReport,
   charge: JsonObject,
 ): Promise<PaymentReport> {
   const isDisputed = charge["disputed"] === true;
   const disputes = isDisputed
-    ? await fetchList(tools, account, "disputes", { charge: textIn(charge["id"]) })
+    ? await fetchList(tools, credentials, "disputes", { charge: asJsonString(charge["id"]) })
     : [];
   if (isDisputed && disputes.length === 0)
-    throw new UnreadableAnswer("disputed charge without a dispute", charge["id"]);
-  return { ...report, reversed: reversedOf(report, charge, disputes) };
+    throw new UnreadableResponse("disputed charge without a dispute", charge["id"]);
+  return { ...report, reversed: reversedAmountOf(report, charge, disputes) };
 }
 
-/** Our id is in the charge's metadata, unless somebody has changed that in the dashboard. */
-async function findPaymentId(tools: ProviderTools, account: Account, charge: JsonObject): Promise<string> {
-  const named = textIn(objectIn(charge["metadata"])["payment"]);
-  const intent = textIn(charge["payment_intent"]);
-  if (named !== "" || intent === "") return named;
-  const [session] = await fetchList(tools, account, "checkout/sessions", { payment_intent: intent });
-  return textIn(session?.["client_reference_id"]);
+/**
+ * Finds our payment id in the charge's metadata, or through its session if someone removed it in the
+ * dashboard.
+ */
+async function findPaymentId(
+  tools: ProviderTools,
+  credentials: ProviderCredentials,
+  charge: JsonObject,
+): Promise<string> {
+  const metadataId = asJsonString(asJsonObject(charge["metadata"])["payment"]);
+  const intent = asJsonString(charge["payment_intent"]);
+  if (metadataId !== "" || intent === "") return metadataId;
+  const [session] = await fetchList(tools, credentials, "checkout/sessions", { payment_intent: intent });
+  return asJsonString(session?.["client_reference_id"]);
 }
 
 async function fetchSubject(
   tools: ProviderTools,
-  account: Account,
+  credentials: ProviderCredentials,
   subject: string,
 ): Promise<PaymentReport | undefined> {
   const id = encodeURIComponent(subject);
   const charge = subject.startsWith("pi_")
-    ? objectIn(
+    ? asJsonObject(
         (
-          await call(
+          await callApi(
             tools,
-            account,
+            credentials,
             `payment_intents/${id}?expand[]=latest_charge&expand[]=latest_charge.refunds`,
           )
         )["latest_charge"],
       )
-    : await call(tools, account, `charges/${id}?expand[]=refunds`);
-  if (charge["id"] === undefined) throw new UnreadableAnswer("no charge", subject);
-  const payment = charge["paid"] === false ? "" : await findPaymentId(tools, account, charge);
-  return payment === "" ? undefined : withReversed(tools, account, readCharge(charge, payment), charge);
+    : await callApi(tools, credentials, `charges/${id}?expand[]=refunds`);
+  if (charge["id"] === undefined) throw new UnreadableResponse("no charge", subject);
+  const payment = charge["paid"] === false ? "" : await findPaymentId(tools, credentials, charge);
+  return payment === "" ? undefined : withReversed(tools, credentials, readCharge(charge, payment), charge);
 }
 
 /** Finds a payment by our id in its metadata: older rows of the ledger do not hold the session's id. */
-async function searchPayment(tools: ProviderTools, account: Account, id: string): Promise<PaymentReport> {
-  const [intent] = await fetchList(tools, account, "payment_intents/search", {
+async function searchPayment(
+  tools: ProviderTools,
+  credentials: ProviderCredentials,
+  id: string,
+): Promise<PaymentReport> {
+  const [intent] = await fetchList(tools, credentials, "payment_intents/search", {
     query: `metadata['payment']:'${id}'`,
   });
-  const report = intent && (await fetchSubject(tools, account, textIn(intent["id"])));
+  const report = intent && (await fetchSubject(tools, credentials, asJsonString(intent["id"])));
   if (!report) throw new ProviderRefused(`no payment ${id}`);
   return report;
 }
 
-/** Events come in any order, and in the endpoint's version of the API: those on money that goes back only say which charge to fetch. */
+/**
+ * Parses an event. Events arrive in any order and in the endpoint's API version, so refund and dispute events
+ * are used only to tell which charge to fetch.
+ */
 function readEvent(event: JsonObject): NotificationResult {
-  const type = textIn(event["type"]);
-  const object = objectIn(objectIn(event["data"])["object"]);
-  if (type === "") throw new UnreadableAnswer("event type", event["type"]);
+  const type = asJsonString(event["type"]);
+  const object = asJsonObject(asJsonObject(event["data"])["object"]);
+  if (type === "") throw new UnreadableResponse("event type", event["type"]);
   if (type.startsWith("checkout.session.")) {
-    // Other programs may use the same account.
-    if (textIn(object["client_reference_id"]) === "") return "nothing";
+    // A session without our reference comes from other software that uses the same account.
+    if (asJsonString(object["client_reference_id"]) === "") return "nothing";
     const report = readSession(object);
     return {
       report: type === "checkout.session.async_payment_failed" ? { ...report, state: "refused" } : report,
@@ -184,13 +212,18 @@ function readEvent(event: JsonObject): NotificationResult {
   }
   if (!/^(charge\.(refunded|refund\.|dispute\.)|refund\.)/.test(type)) return "nothing";
   const subject =
-    textIn(object[type === "charge.refunded" ? "id" : "charge"]) || textIn(object["payment_intent"]);
-  if (subject === "") throw new UnreadableAnswer("event without a charge", type);
+    asJsonString(object[type === "charge.refunded" ? "id" : "charge"]) ||
+    asJsonString(object["payment_intent"]);
+  if (subject === "") throw new UnreadableResponse("event without a charge", type);
   return { subject };
 }
 
-async function checkEndpoint(tools: ProviderTools, account: Account, address: string): Promise<TrialNote> {
-  const endpoints = await fetchList(tools, account, "webhook_endpoints").catch(() => undefined);
+async function checkEndpoint(
+  tools: ProviderTools,
+  credentials: ProviderCredentials,
+  address: string,
+): Promise<TrialNote> {
+  const endpoints = await fetchList(tools, credentials, "webhook_endpoints").catch(() => undefined);
   if (!endpoints) return { name: "endpoint-unreadable", detail: neededEvents.join(", ") };
   const ours = endpoints.filter(({ url, status }) => url === address && status === "enabled");
   if (ours.length === 0) return { name: "endpoint-missing", detail: address };
@@ -224,38 +257,39 @@ export const stripe: PaymentProvider = {
       optional: true,
     },
   ],
-  minAmount: stripeLeast,
+  minAmount: stripeMinAmount,
   step: stripeStep,
   openMs,
   proof: "signature",
   registersAddress: true,
   modeOf: ({ key = "" }) => (/^(sk|rk)_live_/.test(key) ? "live" : "test"),
 
-  createCheckout: async (tools, account, order) => {
-    const session = await createSession(tools, account, order).catch((error: unknown) => {
+  createCheckout: async (tools, credentials, order) => {
+    const session = await createSession(tools, credentials, order).catch((error: unknown) => {
       if (!(error instanceof ProviderRefused) || error.code !== "email_invalid") throw error;
-      // Stripe's page asks for another address.
+      // Retry without the email address; Stripe's page then asks for one.
       const { email: _, ...withoutEmail } = order;
-      return createSession(tools, account, withoutEmail);
+      return createSession(tools, credentials, withoutEmail);
     });
-    const page = textIn(session["url"]);
-    const reference = textIn(session["id"]);
-    if (page === "" || reference === "") throw new UnreadableAnswer("session without a page", session["id"]);
+    const page = asJsonString(session["url"]);
+    const reference = asJsonString(session["id"]);
+    if (page === "" || reference === "")
+      throw new UnreadableResponse("session without a page", session["id"]);
     return { page, reference };
   },
 
-  fetchStatus: async (tools, account, { id, reference }) => {
-    if (reference === "") return searchPayment(tools, account, id);
+  fetchStatus: async (tools, credentials, { id, reference }) => {
+    if (reference === "") return searchPayment(tools, credentials, id);
     const expand = "expand[]=payment_intent.latest_charge&expand[]=payment_intent.latest_charge.refunds";
-    const session = await call(
+    const session = await callApi(
       tools,
-      account,
+      credentials,
       `checkout/sessions/${encodeURIComponent(reference)}?${expand}`,
     );
     const report = readSession(session);
-    const charge = objectIn(objectIn(session["payment_intent"])["latest_charge"]);
+    const charge = asJsonObject(asJsonObject(session["payment_intent"])["latest_charge"]);
     return report.state === "paid" && Object.keys(charge).length > 0
-      ? withReversed(tools, account, report, charge)
+      ? withReversed(tools, credentials, report, charge)
       : report;
   },
 
@@ -263,36 +297,36 @@ export const stripe: PaymentProvider = {
     const parts = signature.split(",").map((part) => part.trim().split("=", 2) as [string, string?]);
     const time = parts.find(([name]) => name === "t")?.[1] ?? "";
     const isFresh = /^\d{1,12}$/.test(time) && Math.abs(now() - Number(time) * 1000) <= toleranceMs;
-    // While a secret is changed there, an event has a signature for each.
-    const isTheirs = parts.some(
-      ([name, given = ""]) => name === "v1" && isSigned(`${time}.${body}`, endpoint, given),
+    // While the secret is being rotated, an event carries one signature per secret.
+    const isAuthentic = parts.some(
+      ([name, candidate = ""]) => name === "v1" && isValidHmac(`${time}.${body}`, endpoint, candidate),
     );
-    return isFresh && isTheirs ? readSigned(() => readEvent(readJsonObject(body))) : "forged";
+    return isFresh && isAuthentic ? parseSignedNotification(() => readEvent(readJsonObject(body))) : "forged";
   },
 
   fetchSubject,
 
-  cancel: async (tools, account, { id, reference }) => {
-    await call(tools, account, `checkout/sessions/${encodeURIComponent(reference)}/expire`, {
+  cancel: async (tools, credentials, { id, reference }) => {
+    await callApi(tools, credentials, `checkout/sessions/${encodeURIComponent(reference)}/expire`, {
       form: {},
       idempotencyKey: `${id}-expire`,
     });
   },
 
-  test: async (tools, account) => {
-    await call(tools, account, "checkout/sessions?limit=1");
-    return /^[a-z]+_[a-z]+/.exec(account["key"] ?? "")?.[0] ?? "";
+  test: async (tools, credentials) => {
+    await callApi(tools, credentials, "checkout/sessions?limit=1");
+    return /^[a-z]+_[a-z]+/.exec(credentials["key"] ?? "")?.[0] ?? "";
   },
 
-  checkSetup: async (tools, account, address) => {
-    const disputes = await call(tools, account, "disputes?limit=1").then(
+  checkSetup: async (tools, credentials, address) => {
+    const disputes = await callApi(tools, credentials, "disputes?limit=1").then(
       (): TrialNote => ({ name: "disputes-readable" }),
       (): TrialNote => ({ name: "disputes-unreadable" }),
     );
     if (address === undefined) return [disputes];
     return [
       disputes,
-      account["endpoint"] ? await checkEndpoint(tools, account, address) : { name: "secret-missing" },
+      credentials["endpoint"] ? await checkEndpoint(tools, credentials, address) : { name: "secret-missing" },
     ];
   },
 };

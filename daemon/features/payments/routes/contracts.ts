@@ -20,15 +20,18 @@ const contractView = z
     site: z.string().exactOptional(),
     mode: z.enum(paymentModes),
     fields: z.record(z.string(), z.string()),
-    /** Names of the secrets that are set, which are never told. */
+    /** Names of the secrets that are set. Their values are never returned. */
     secrets: z.array(z.string()),
     amounts: z.array(moneyOut),
     offered: z.boolean(),
-    /** Address for notifications, to be entered at the provider; absent: the boxes have no public name, and ask instead. */
+    /**
+     * URL for notifications, to enter at the provider. Absent if the boxes have no public name; they then
+     * poll the provider.
+     */
     notification: z.string().exactOptional(),
     /** Address to which the provider sends people back. */
     back: z.string().exactOptional(),
-    /** The provider's words when it last failed. */
+    /** The provider's last error message. */
     problem: z.string().exactOptional(),
     version,
   })
@@ -40,7 +43,7 @@ const providerView = z
     name: z.string(),
     title: z.string(),
     least: moneyOut,
-    /** Says that the address for notifications has to be entered there. */
+    /** True if the notification URL must be entered in the provider's dashboard. */
     registersAddress: z.boolean(),
     fields: z.array(
       z.object({
@@ -57,13 +60,13 @@ export type PaymentProviderView = z.output<typeof providerView>;
 
 const trialView = z.object({
   known: z.string(),
-  /** Faults first, then what is proven, then what is not. */
+  /** Results of the test: failures first, then what was verified, then what could not be. */
   checks: z.array(z.object({ name: z.string(), result: z.enum(trialResults), text: z.string() })),
 });
 export type ContractTrialView = z.infer<typeof trialView>;
 
 const fieldTexts = z.record(z.string().max(64), z.string().trim().max(1_000));
-const mostAmounts = 8;
+const maxAmounts = 8;
 
 export const contractRoutes = defineRoutes({
   "GET /api/v1/payment-contracts": {
@@ -95,9 +98,9 @@ export const contractRoutes = defineRoutes({
       provider: z.string().max(64).exactOptional(),
       title: z.string().trim().max(64).exactOptional(),
       site: z.string().trim().max(200).exactOptional(),
-      /** All fields of the provider's form, secrets too; an empty secret stays as it is. */
+      /** The fields of the provider's form, including secrets. An empty secret keeps its stored value. */
       fields: fieldTexts.exactOptional(),
-      amounts: z.array(amount).max(mostAmounts).exactOptional(),
+      amounts: z.array(amount).max(maxAmounts).exactOptional(),
       offered: z.boolean().exactOptional(),
       version: version.exactOptional(),
     }),

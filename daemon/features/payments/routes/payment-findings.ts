@@ -1,4 +1,4 @@
-// Findings about payments on the web: their list, and their settlement by an administrator.
+// Handlers that list and settle payment findings: online payments that need an administrator's decision.
 import { z } from "zod";
 import { paymentFindingKinds } from "../../../domain/payment-finding.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -10,9 +10,9 @@ const findingView = z
     kind: z.enum(paymentFindingKinds),
     at: time,
     contract: z.string(),
-    /** Id under which a credit is booked. */
+    /** The payment id under which a credit would be booked. */
     payment: z.string(),
-    /** Provider's own id. */
+    /** The provider's id for the payment. */
     reference: z.string().exactOptional(),
     /** The payer, where they are known and still have an account. */
     login: z.string().exactOptional(),
@@ -20,9 +20,9 @@ const findingView = z
     amount: moneyOut.exactOptional(),
     reversed: moneyOut.exactOptional(),
     doubt: z.string().exactOptional(),
-    /** The provider's words, or an amount in a foreign currency. */
+    /** The provider's message, or an amount in a foreign currency. */
     detail: z.string().exactOptional(),
-    /** Says that it can be settled with credit for a person. */
+    /** True if the finding can be settled by crediting a user. */
     creditable: z.boolean(),
   })
   .meta({ id: "PaymentFinding" });
@@ -57,7 +57,7 @@ export const paymentFindingRoutes = defineRoutes({
     params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),
     body: z.strictObject({
       login: login.exactOptional(),
-      /** Needed where the finding has no amount; else that amount at most. */
+      /** Amount to credit. It is required if the finding has no amount, and may not exceed it otherwise. */
       amount: amount.exactOptional(),
       reason: text,
     }),

@@ -1,23 +1,24 @@
 // Payments on the web with their state, and the comparison with a provider's statement.
 import { z } from "zod";
 import { differenceKinds, paymentStates } from "../../../domain/payment.ts";
-import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
+
 /** Our id of a payment, or the provider's. */
 const paymentName = z.string().trim().min(1).max(255);
-/** The router limits the length of a path's parts. */
-const ofPayment = z.object({ payment: z.string() });
+/** No length check is needed, because the router limits the length of path segments. */
+const paymentParams = z.object({ payment: z.string() });
 
 const payment = {
   id: z.string(),
   at: time,
   amount: moneyOut,
   state: z.enum(paymentStates),
-  /** The provider's own name, for people. */
+  /** The provider's display name. */
   provider: z.string(),
-  /** A trial, which moves no money. */
+  /** True for a test payment, which moves no money. */
   trial: z.boolean(),
   reversed: moneyOut.exactOptional(),
 };
@@ -28,16 +29,16 @@ const paymentView = z
     contract: z.string(),
     login: z.string(),
     name: z.string(),
-    /** Provider's own id. */
+    /** The provider's id for the payment. */
     reference: z.string().exactOptional(),
     doubt: z.string().exactOptional(),
-    /** Amount that the provider reports, where it is another. */
+    /** The amount that the provider reports, if it differs from `amount`. */
     reported: moneyOut.exactOptional(),
   })
   .meta({ id: "Payment" });
 export type PaymentView = z.output<typeof paymentView>;
 
-/** `page`: of the provider, while it can still be paid there. */
+/** `page` is the provider's checkout page, while the payment can still be made there. */
 const myPaymentView = z
   .object({ ...payment, page: z.string().exactOptional(), receipt: z.string().exactOptional() })
   .meta({ id: "MyPayment" });
@@ -56,12 +57,12 @@ export type PaymentDifferenceView = z.output<typeof differenceView>;
 
 const comparison = z.object({
   lines: z.int(),
-  /** Sum of those lines, less their refunds. */
+  /** Sum of the statement's lines, less their refunds. */
   total: moneyOut,
   differences: z.array(differenceView),
-  /** Rows that are not understood; each of their payments is a difference. */
+  /** Rows that could not be parsed. Their payments appear in `differences`. */
   refused: z.array(refusedRow),
-  /** Rows that name no payment of this site. */
+  /** Number of rows that name no payment of this site. */
   others: z.int(),
   inCents: z.boolean(),
 });
@@ -100,7 +101,7 @@ export const paymentRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: ofPayment,
+    params: paymentParams,
     answer: paymentView,
   },
   "POST /api/v1/payments/{payment}/question": {
@@ -114,7 +115,7 @@ export const paymentRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: ofPayment,
+    params: paymentParams,
     answer: paymentView,
   },
   "POST /api/v1/payments/{payment}/reversal": {
@@ -128,7 +129,7 @@ export const paymentRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    params: ofPayment,
+    params: paymentParams,
     body: z.strictObject({ total: amount, reason: text }),
     answer: z.object({ balance: moneyOut }),
   },
@@ -165,14 +166,14 @@ export const paymentRoutes = defineRoutes({
           title: z.string(),
           least: moneyOut,
           amounts: z.array(moneyOut),
-          /** A trial, which moves no money: only administrators see it. */
+          /** True for a contract in test mode, which moves no money and is shown only to administrators. */
           trial: z.boolean(),
         }),
       ),
       payments: z.array(myPaymentView),
-      /** Printers take coins. */
+      /** True if the site has coin machines. */
       coins: z.boolean(),
-      /** I may give credit to others. */
+      /** True if the user may transfer credit to others. */
       transfers: z.boolean(),
     }),
   },

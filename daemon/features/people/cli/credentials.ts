@@ -1,10 +1,12 @@
-// Commands `card`, `code`, `pin`, `password`: credentials. The box keeps hashes of them and shows none.
-import { type Language, say } from "../../../words/index.ts";
+// Commands `card`, `code`, `pin` and `password`, which set users' credentials. The box stores only hashes and
+// never shows them.
+
+import { withLogin } from "../../../cli/arguments.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { firstLineOfInput } from "../../../cli/input.ts";
-import { untilOf } from "../../../cli/until.ts";
-import { person } from "./users.ts";
-import { login } from "../../../cli/arguments.ts";
+import { promptLine } from "../../../cli/input.ts";
+import { parseUntil } from "../../../cli/until.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { toUserOutput } from "./users.ts";
 
 export const credentialCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
@@ -14,13 +16,13 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
         .command(
           "set <login> <code>",
           say(language, "cli.help.code"),
-          (y) => login(y).positional("code", { type: "string", demandOption: true }),
+          (y) => withLogin(y).positional("code", { type: "string", demandOption: true }),
           run(async (context, { login, code: typed }) => {
             const user = await context.client.call("PUT /api/v1/users/{login}/code", {
               params: { login },
               body: { code: typed },
             });
-            return person(context, "cli.code-set", user);
+            return toUserOutput(context, "cli.code-set", user);
           }),
         )
         .demandCommand(1, say(language, "cli.usage.verb")),
@@ -30,13 +32,13 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
         .command(
           "set <login> <pin>",
           say(language, "cli.help.pin"),
-          (y) => login(y).positional("pin", { type: "string", demandOption: true }),
+          (y) => withLogin(y).positional("pin", { type: "string", demandOption: true }),
           run(async (context, { login, pin: typed }) => {
             const user = await context.client.call("PUT /api/v1/users/{login}/pin", {
               params: { login },
               body: { pin: typed },
             });
-            return person(context, "cli.pin-set", user);
+            return toUserOutput(context, "cli.pin-set", user);
           }),
         )
         .demandCommand(1, say(language, "cli.usage.verb")),
@@ -46,17 +48,14 @@ export const credentialCommands = (cli: Cli, run: RunCommand, language: Language
         .command(
           "set <login>",
           say(language, "cli.help.password"),
-          login,
+          withLogin,
           run(async (context, { login }) => {
-            const typed = await firstLineOfInput(
-              context,
-              say(context.language, "cli.password-ask", { login }),
-            );
+            const typed = await promptLine(context, say(context.language, "cli.password-ask", { login }));
             const user = await context.client.call("PUT /api/v1/users/{login}/password", {
               params: { login },
               body: { password: typed },
             });
-            return person(context, "cli.password-set", user);
+            return toUserOutput(context, "cli.password-set", user);
           }),
         )
         .demandCommand(1, say(language, "cli.usage.verb")),
@@ -74,12 +73,12 @@ const cardVerbs = (card: Cli, run: RunCommand, language: Language): Cli =>
           describe: say(language, "cli.option.until"),
         }),
       run(async (context, { login, number, until }) => {
-        const end = until === undefined ? {} : { endsAt: untilOf(context, until) };
+        const end = until === undefined ? {} : { endsAt: parseUntil(context, until) };
         const user = await context.client.call("POST /api/v1/users/{login}/cards", {
           params: { login },
           body: { number, ...end },
         });
-        return person(context, "cli.card-added", user);
+        return toUserOutput(context, "cli.card-added", user);
       }),
     )
     .command(
@@ -91,9 +90,9 @@ const cardVerbs = (card: Cli, run: RunCommand, language: Language): Cli =>
           params: { login },
           body: { number },
         });
-        return person(context, "cli.card-removed", user);
+        return toUserOutput(context, "cli.card-removed", user);
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-const withNumber = (y: Cli) => login(y).positional("number", { type: "string", demandOption: true });
+const withNumber = (y: Cli) => withLogin(y).positional("number", { type: "string", demandOption: true });

@@ -1,10 +1,11 @@
-// Commands `guest`: accounts with an end, and the code to hand over.
+// Commands `guest`: create and list temporary accounts, each with a code to hand to the guest.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { parseUntil } from "../../../cli/until.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { facts, table } from "../../../cli/table.ts";
-import { untilOf } from "../../../cli/until.ts";
 
 export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["guest", "guests"], say(language, "cli.help.guest"), (guest) =>
@@ -29,13 +30,13 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         run(async (context, { name, until, credit }) => {
           const value = await context.client.call("POST /api/v1/guests", {
             body: {
-              endsAt: untilOf(context, until),
+              endsAt: parseUntil(context, until),
               ...defined({ name }),
-              ...(credit === undefined ? {} : { credit: amountOf(context, credit) }),
+              ...(credit === undefined ? {} : { credit: parseAmountArgument(context, credit) }),
             },
           });
           const { user, code, page } = value;
-          const lines = facts([
+          const lines = formatPairs([
             [say(context.language, "guest.slip.login"), user.login],
             [say(context.language, "guest.slip.code"), code],
             [say(context.language, "guest.slip.until"), context.date(user.endsAt ?? 0)],
@@ -72,7 +73,7 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
             lines:
               rows.length === 0
                 ? [say(context.language, "guest.none")]
-                : table(head, rows, ["left", "left", "left", "right"]),
+                : formatTable(head, rows, ["left", "left", "left", "right"]),
           };
         }),
       )

@@ -1,12 +1,12 @@
 // Options for a person's profile fields, derived from their table.
 import type { Argv } from "yargs";
-import { listed } from "../../../cli/input.ts";
+import { splitList } from "../../../cli/input.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
   mapFields,
+  type PersonProfile,
   personFieldNames,
   personFields,
-  type PersonProfile,
 } from "../../../domain/person-fields.ts";
 import { type Language, say } from "../../../words/index.ts";
 
@@ -27,7 +27,7 @@ export function readFieldOptions(args: object): PersonProfile {
   const values = mapFields(personFieldNames, (name) => {
     const { kind, flag } = personFields[name];
     const value: unknown = Reflect.get(args, flag);
-    return kind === "units" && value !== undefined ? listed(value as string) : value;
+    return kind === "units" && value !== undefined ? splitList(value as string) : value;
   });
   return defined(values) as PersonProfile;
 }

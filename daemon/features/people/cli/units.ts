@@ -1,17 +1,18 @@
 // Commands `group`, `department`, `activity` and `site`: the four have the same verbs.
-import type { UnitDetails, UnitView } from "../routes/units.ts";
-import type { UserView } from "../routes/users.ts";
+
+import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
+import { withWords } from "../../../cli/parsing.ts";
+import { formatPairs, formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { withWords } from "../../../cli/parsing.ts";
-import { facts, table } from "../../../cli/table.ts";
+import type { UnitDetails, UnitView } from "../routes/units.ts";
+import type { UserView } from "../routes/users.ts";
 
 const nouns = { group: "groups", department: "departments", activity: "activities", site: "sites" } as const;
 
-/** People listed by `show`. */
-const mostShown = 1000;
+/** Maximum number of members that `show` lists. */
+const maxShownMembers = 1000;
 
 export const unitCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   (["group", "department", "activity", "site"] as const).reduce(
@@ -22,8 +23,8 @@ export const unitCommands = (cli: Cli, run: RunCommand, language: Language): Cli
     cli,
   );
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const withPeople = (y: Cli) => withWords(named(y), "logins");
+const withName = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withPeople = (y: Cli) => withWords(withName(y), "logins");
 
 const unitVerbs = (
   unit: Cli,
@@ -39,29 +40,32 @@ const unitVerbs = (
         const { units } = await context.client.call(`GET /api/v1/${nouns[kind]}` as "GET /api/v1/groups", {
           query: { limit: 1000 },
         });
-        return { value: { units }, lines: tableOf(context, units) };
+        return { value: { units }, lines: formatUnitTable(context, units) };
       }),
     )
     .command(
       "show <name>",
       say(language, "cli.help.unit.show"),
-      named,
+      withName,
       run(async (context, { name }) => {
         const found = await context.client.call(
           `GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}",
           { params: { name } },
         );
         const { users } = await context.client.call("GET /api/v1/users", {
-          query: { limit: mostShown, [kind]: name },
+          query: { limit: maxShownMembers, [kind]: name },
         });
-        return { value: { ...found, users }, lines: [...shown(context, found), ...people(users)] };
+        return {
+          value: { ...found, users },
+          lines: [...formatUnitDetails(context, found), ...formatMembers(users)],
+        };
       }),
     )
     .command(
       "set <name>",
       say(language, "cli.help.unit.set"),
       (y) =>
-        named(y)
+        withName(y)
           .option("title", {
             type: "string",
             requiresArg: true,
@@ -121,18 +125,22 @@ interface Membership {
   readonly unit: string;
 }
 
-async function changeMembers(context: Context, what: Membership, logins: readonly string[]): Promise<Output> {
+async function changeMembers(
+  context: Context,
+  membership: Membership,
+  logins: readonly string[],
+): Promise<Output> {
   const { client, language } = context;
   const users: string[] = [];
   for (const login of logins)
     users.push((await client.call("GET /api/v1/users/{login}", { params: { login } })).id);
   const value = await client.call("POST /api/v1/users/acts", {
-    body: { users, what },
+    body: { users, what: membership },
     once: context.newKey(),
   });
-  const done = say(language, what.act === "join" ? "unit.joined" : "unit.left", {
+  const done = say(language, membership.act === "join" ? "unit.joined" : "unit.left", {
     n: value.done.length,
-    unit: what.unit,
+    unit: membership.unit,
   });
   return {
     value,
@@ -141,10 +149,10 @@ async function changeMembers(context: Context, what: Membership, logins: readonl
   };
 }
 
-function tableOf({ language }: Context, units: readonly UnitView[]): string[] {
+function formatUnitTable({ language }: Context, units: readonly UnitView[]): string[] {
   if (units.length === 0) return [say(language, "cli.unit.none")];
   const heads = ["unit.name", "unit.title", "unit.members", "unit.manager"] as const;
-  return table(
+  return formatTable(
     heads.map((head) => say(language, head)),
     units.map(({ name, title = "", members, manager }) => [
       name,
@@ -156,11 +164,11 @@ function tableOf({ language }: Context, units: readonly UnitView[]): string[] {
   );
 }
 
-function shown({ language }: Context, unit: UnitDetails): string[] {
+function formatUnitDetails({ language }: Context, unit: UnitDetails): string[] {
   const { name, title, comment, manager, source, zone, members, prices } = unit;
   const fact = (key: "title" | "comment" | "manager" | "source" | "zone", value: string | undefined) =>
     value === undefined ? undefined : ([say(language, `unit.${key}`), value] as const);
-  return facts([
+  return formatPairs([
     [say(language, "unit.name"), name],
     fact("title", title),
     fact("comment", comment),
@@ -175,5 +183,5 @@ function shown({ language }: Context, unit: UnitDetails): string[] {
   ]);
 }
 
-const people = (users: readonly UserView[]): string[] =>
+const formatMembers = (users: readonly UserView[]): string[] =>
   users.map(({ login, name }) => (login === name ? login : `${login}  ${name}`));

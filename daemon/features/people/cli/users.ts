@@ -1,24 +1,25 @@
 // Commands `user`.
-import { defined } from "../../../domain/defined.ts";
+
 import type { Argv } from "yargs";
-import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
-import type { UserView } from "../routes/users.ts";
-import type { UnitKind } from "../../../domain/unit.ts";
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { withLogin } from "../../../cli/arguments.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-options.ts";
+import { splitList } from "../../../cli/input.ts";
+import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { parseUntil } from "../../../cli/until.ts";
+import { defined } from "../../../domain/defined.ts";
 import { timelineStates } from "../../../domain/ledger.ts";
-import { roles } from "../../../domain/user.ts";
 import { freeTextFields } from "../../../domain/person-fields.ts";
+import type { UnitKind } from "../../../domain/unit.ts";
+import { roles } from "../../../domain/user.ts";
+import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../../cli/amounts.ts";
-import { narrowed, narrowing } from "../../../cli/narrowing.ts";
-import { facts, table } from "../../../cli/table.ts";
-import { untilOf } from "../../../cli/until.ts";
-import { login } from "../../../cli/arguments.ts";
+import type { UserView } from "../routes/users.ts";
 import { addFieldOptions, readFieldOptions } from "./person-fields.ts";
 
-/** People asked for at once by `user list`: the box's own limit. */
-const pageOfUsers = 1000;
+/** Page size of `user list`, the largest that the API allows. */
+const usersPerPage = 1000;
 
 /** Adds the commands `user` (also `users`) to the parser. */
 export const userCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -29,19 +30,23 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
     .command(
       "add <login>",
       say(language, "cli.help.user.add"),
-      (y) => profile(login(y), language),
+      (y) => withProfileOptions(withLogin(y), language),
       run(async (context, args) => {
-        const made = await context.client.call("POST /api/v1/users", {
-          body: { login: args.login, ...profileOf(context, args), limited: limitedOf(context, args) ?? true },
+        const created = await context.client.call("POST /api/v1/users", {
+          body: {
+            login: args.login,
+            ...parseProfile(context, args),
+            limited: parseLimited(context, args) ?? true,
+          },
         });
-        return person(context, "cli.user-added", made);
+        return toUserOutput(context, "cli.user-added", created);
       }),
     )
     .command(
       "change <login>",
       say(language, "cli.help.user.change"),
       (y) =>
-        profile(login(y), language)
+        withProfileOptions(withLogin(y), language)
           .option("release", {
             choices: ["default", "manual", "automatic"] as const,
             requiresArg: true,
@@ -73,49 +78,51 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           }),
       run(async (context, args) => {
         const { release, administrator, logins, "hide-titles": hideTitles, "more-time": moreTime } = args;
-        const limited = limitedOf(context, args);
+        const limited = parseLimited(context, args);
         const changed = await context.client.call("PATCH /api/v1/users/{login}", {
           params: { login: args.login },
           body: {
-            ...profileOf(context, args),
-            ...(logins === undefined ? {} : { logins: listed(logins) }),
+            ...parseProfile(context, args),
+            ...(logins === undefined ? {} : { logins: splitList(logins) }),
             ...defined({ release, titlesHidden: hideTitles, moreTime }),
             ...(administrator === undefined
               ? {}
               : { roles: administrator ? ["administrator" as const] : [] }),
-            ...givenRoles(context, args),
-            ...(args.overdraft === undefined ? {} : { overdraft: amountOf(context, args.overdraft) }),
+            ...parseRoles(context, args),
+            ...(args.overdraft === undefined
+              ? {}
+              : { overdraft: parseAmountArgument(context, args.overdraft) }),
             ...defined({ limited }),
           },
         });
-        return person(context, "cli.user-changed", changed);
+        return toUserOutput(context, "cli.user-changed", changed);
       }),
     )
     .command(
       "show <login>",
       say(language, "cli.help.user.show"),
-      login,
+      withLogin,
       run(async (context, args) => {
         const user = await context.client.call("GET /api/v1/users/{login}", {
           params: { login: args.login },
         });
-        return { value: user, lines: shown(context, user) };
+        return { value: user, lines: formatUserDetails(context, user) };
       }),
     )
     .command(
       "why <login>",
       say(language, "cli.help.user.why"),
       (y) =>
-        narrowed(login(y), language).option("state", {
+        withPrinterAndDay(withLogin(y), language).option("state", {
           choices: timelineStates,
           describe: say(language, "cli.option.state"),
         }),
-      run(async (context, { login: who, state, ...narrow }) => {
+      run(async (context, { login: userLogin, state, ...filter }) => {
         const found = await context.client.call("GET /api/v1/users/{login}/timeline", {
-          params: { login: who },
-          query: { ...narrowing(context, narrow), ...defined({ state }) },
+          params: { login: userLogin },
+          query: { ...toPrinterAndDayQuery(context, filter), ...defined({ state }) },
         });
-        return { value: found, lines: told(context, found.entries) };
+        return { value: found, lines: formatTimeline(context, found.entries) };
       }),
     )
     .command(
@@ -139,7 +146,7 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
         for (let after: string | undefined; ; ) {
           const page = await context.client.call("GET /api/v1/users", {
             query: {
-              limit: pageOfUsers,
+              limit: usersPerPage,
               ...(args.closed ? { closed: true } : {}),
               ...(args.guests ? { guests: true } : {}),
               ...defined({
@@ -158,7 +165,7 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
         }
         return {
           value: { users },
-          lines: args.closed ? listedClosed(context, users) : tableOf(context, users),
+          lines: args.closed ? formatClosedUsers(context, users) : formatUserTable(context, users),
         };
       }),
     )
@@ -166,7 +173,7 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
       "remove <login>",
       say(language, "cli.help.user.remove"),
       (y) =>
-        login(y).option("reason", {
+        withLogin(y).option("reason", {
           type: "string",
           requiresArg: true,
           describe: say(language, "cli.option.reason"),
@@ -201,14 +208,14 @@ const unitOption = (language: Language, kind: UnitKind) =>
     describe: say(language, "cli.option.unit", { kind: say(language, `thing.${kind}`) }),
   }) as const;
 
-/** Table of a timeline. */
-function told(context: Context, entries: readonly TimelineEntry[]): string[] {
+/** Formats a user's timeline as a table. */
+function formatTimeline(context: Context, entries: readonly TimelineEntry[]): string[] {
   const { language } = context;
   if (entries.length === 0) return [say(language, "timeline.none")];
   const rows = entries.map(
     ({ at, state, service, number = "", title = "", printer = "", price, amount, sentence = "", by }) => {
       const moved = price ?? amount;
-      const why = [sentence, by === undefined ? "" : say(language, "timeline.by", { name: by })]
+      const explanation = [sentence, by === undefined ? "" : say(language, "timeline.by", { name: by })]
         .filter((part) => part !== "")
         .join(" · ");
       return [
@@ -218,7 +225,7 @@ function told(context: Context, entries: readonly TimelineEntry[]): string[] {
         title,
         printer,
         moved === undefined ? "" : context.money(moved),
-        why,
+        explanation,
       ];
     },
   );
@@ -231,14 +238,14 @@ function told(context: Context, entries: readonly TimelineEntry[]): string[] {
     "cli.head.amount",
     "cli.head.reason",
   ] as const;
-  return table(
+  return formatTable(
     heads.map((head) => say(language, head)),
     rows,
     ["left", "left", "right", "left", "left", "right", "left"],
   );
 }
 
-function profile<T>(y: Argv<T>, language: Language) {
+function withProfileOptions<T>(y: Argv<T>, language: Language) {
   const named = y
     .option("name", { type: "string", requiresArg: true, describe: say(language, "cli.option.name") })
     .option("limited", { type: "boolean", describe: say(language, "cli.option.limited") })
@@ -255,12 +262,14 @@ interface ProfileOptions {
   readonly until?: string | undefined;
 }
 
-/** An empty text takes a field away; `--until ""`: no end. */
-const profileOf = (context: Context, args: ProfileOptions) => ({
+/**
+ * Converts the profile options to API fields. An empty value clears a field; `--until ""` removes the expiry.
+ */
+const parseProfile = (context: Context, args: ProfileOptions) => ({
   ...readFieldOptions(args),
   ...defined({
     name: args.name,
-    endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until),
+    endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : parseUntil(context, args.until),
   }),
 });
 
@@ -270,24 +279,27 @@ interface TypedRoles {
   readonly departments?: string | undefined;
 }
 
-/** Roles, and the units within which they hold; one list replaces both. */
-function givenRoles({ language }: Context, { roles: typed, sites, departments }: TypedRoles) {
-  const wanted = typed === undefined ? undefined : listed(typed);
-  const known = roles.filter((role) => wanted?.includes(role));
-  if (wanted && known.length < wanted.length)
-    throw new Usage(say(language, "cli.option.roles", { roles: roles.join(", ") }));
+/**
+ * Parses `--roles`, and the `--sites` and `--departments` that limit them. Giving either list replaces the
+ * whole scope.
+ */
+function parseRoles({ language }: Context, { roles: typed, sites, departments }: TypedRoles) {
+  const requested = typed === undefined ? undefined : splitList(typed);
+  const known = roles.filter((role) => requested?.includes(role));
+  if (requested && known.length < requested.length)
+    throw new UsageError(say(language, "cli.option.roles", { roles: roles.join(", ") }));
   const scope = {
-    ...(sites === undefined ? {} : { sites: listed(sites) }),
-    ...(departments === undefined ? {} : { departments: listed(departments) }),
+    ...(sites === undefined ? {} : { sites: splitList(sites) }),
+    ...(departments === undefined ? {} : { departments: splitList(departments) }),
   };
-  return { ...(wanted ? { roles: known } : {}), ...(Object.keys(scope).length === 0 ? {} : { scope }) };
+  return { ...(requested ? { roles: known } : {}), ...(Object.keys(scope).length === 0 ? {} : { scope }) };
 }
 
-function limitedOf(
+function parseLimited(
   context: Context,
   { limited, unlimited }: { limited: boolean | undefined; unlimited: boolean | undefined },
 ): boolean | undefined {
-  if (limited && unlimited) throw new Usage(say(context.language, "cli.usage.limited"));
+  if (limited && unlimited) throw new UsageError(say(context.language, "cli.usage.limited"));
   return unlimited === undefined ? limited : !unlimited;
 }
 
@@ -300,8 +312,10 @@ type PersonSentence =
   | "cli.pin-set"
   | "cli.password-set";
 
-/** Sentence about an act on a user; programs get the user as they are now. */
-export const person = (context: Context, sentence: PersonSentence, user: UserView): Output => ({
+/**
+ * Builds the output of a command that changed a user: a sentence for people, and the updated user as JSON.
+ */
+export const toUserOutput = (context: Context, sentence: PersonSentence, user: UserView): Output => ({
   value: user,
   lines: [say(context.language, sentence, { login: user.login })],
 });
@@ -309,10 +323,10 @@ export const person = (context: Context, sentence: PersonSentence, user: UserVie
 const fact = (name: string, value: string | undefined): readonly [string, string] | undefined =>
   value === undefined ? undefined : [name, value];
 
-function shown(context: Context, user: UserView): string[] {
+function formatUserDetails(context: Context, user: UserView): string[] {
   const { language } = context;
-  const yes = (given: boolean): string => say(language, given ? "cli.yes" : "cli.no");
-  return facts([
+  const formatYesNo = (flag: boolean): string => say(language, flag ? "cli.yes" : "cli.no");
+  return formatPairs([
     [say(language, "cli.head.login"), user.login],
     [say(language, "cli.head.name"), user.name],
     user.closed ? [say(language, "cli.head.state"), say(language, "cli.closed")] : undefined,
@@ -328,9 +342,11 @@ function shown(context: Context, user: UserView): string[] {
       user.endsAt === undefined ? undefined : context.date(user.endsAt),
     ),
     ...(user.sources ?? []).map(({ title }) => fact(say(language, "unit.source"), title)),
-    [say(language, "cli.head.limited"), yes(user.limited)],
-    user.asksActivity ? [say(language, "admin.account.asksActivity"), yes(true)] : undefined,
-    user.roles.includes("administrator") ? [say(language, "cli.head.administrator"), yes(true)] : undefined,
+    [say(language, "cli.head.limited"), formatYesNo(user.limited)],
+    user.asksActivity ? [say(language, "admin.account.asksActivity"), formatYesNo(true)] : undefined,
+    user.roles.includes("administrator")
+      ? [say(language, "cli.head.administrator"), formatYesNo(true)]
+      : undefined,
     user.roles.length === 0
       ? undefined
       : [say(language, "roles.title"), user.roles.map((role) => say(language, `roles.${role}`)).join(", ")],
@@ -342,13 +358,13 @@ function shown(context: Context, user: UserView): string[] {
     user.reserved === 0 ? undefined : [say(language, "thing.reservation"), context.money(user.reserved)],
     user.limited ? [say(language, "cli.head.spendable"), context.money(user.spendable)] : undefined,
     [say(language, "cli.head.cards"), String(user.cards)],
-    [say(language, "thing.code"), yes(user.code)],
-    ["PIN", yes(user.pin)],
-    [say(language, "cli.head.password"), yes(user.password)],
+    [say(language, "thing.code"), formatYesNo(user.code)],
+    ["PIN", formatYesNo(user.pin)],
+    [say(language, "cli.head.password"), formatYesNo(user.password)],
   ]);
 }
 
-function tableOf(context: Context, users: readonly UserView[]): string[] {
+function formatUserTable(context: Context, users: readonly UserView[]): string[] {
   const { language } = context;
   if (users.length === 0) return [say(language, "cli.no-users")];
   const head = [
@@ -361,11 +377,11 @@ function tableOf(context: Context, users: readonly UserView[]): string[] {
     const balance = context.money(user.balance);
     return [user.login, user.name, user.limited ? balance : `${balance} *`, String(user.cards)];
   });
-  return table(head, rows, ["left", "left", "right", "right"]);
+  return formatTable(head, rows, ["left", "left", "right", "right"]);
 }
 
-/** Lists closed users by id: their logins may be others' today. */
-function listedClosed(context: Context, users: readonly UserView[]): string[] {
+/** Lists closed accounts with their ids, because their logins may have been reused. */
+function formatClosedUsers(context: Context, users: readonly UserView[]): string[] {
   const { language } = context;
   if (users.length === 0) return [say(language, "cli.no-closed")];
   const head = [
@@ -375,5 +391,5 @@ function listedClosed(context: Context, users: readonly UserView[]): string[] {
     say(language, "cli.head.id"),
   ];
   const rows = users.map((user) => [user.login, user.name, context.money(user.balance), user.id]);
-  return table(head, rows, ["left", "left", "right", "left"]);
+  return formatTable(head, rows, ["left", "left", "right", "left"]);
 }

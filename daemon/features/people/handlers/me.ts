@@ -3,69 +3,70 @@ import type { Core } from "../../../core.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/source.ts";
 import type { User } from "../../../domain/user.ts";
-import { giveCode } from "../codes.ts";
-import type { myRoutes } from "../routes/me.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { queueAddresses } from "../../printers/index.ts";
+import { listQueueAddresses } from "../../printers/index.ts";
 import { endSessions } from "../../sign-in/index.ts";
+import { assignUserCode } from "../codes.ts";
+import { buildMeView, ownPrices, toMyPrinterView } from "../me-view.ts";
+import type { myRoutes } from "../routes/me.ts";
 import type { PeopleContext } from "../service.ts";
-import { meView, myPrinterView, ownPrices } from "../me-view.ts";
 
 export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
-  "GET /api/v1/me": (deps, { me }) => meView(deps, me),
+  "GET /api/v1/me": (context, { me }) => buildMeView(context, me),
 
-  "PATCH /api/v1/me": async (deps, { me, body, by }) => {
-    const user = await deps.accounting.execute({ name: "change-user", by, user: me.id, change: body });
-    return isRefusal(user) ? user : meView(deps, user);
+  "PATCH /api/v1/me": async (context, { me, body, by }) => {
+    const user = await context.accounting.execute({ name: "change-user", by, user: me.id, change: body });
+    return isRefusal(user) ? user : buildMeView(context, user);
   },
 
-  "PUT /api/v1/me/password": async (deps, { me, session, body, by, browser }) => {
-    const directory = directoryOf(deps, me);
+  "PUT /api/v1/me/password": async (context, { me, session, body, by, browser }) => {
+    const directory = directoryOf(context, me);
     if (directory)
       return refuse("field-synced", { field: "password", name: directory.title ?? directory.name });
-    // Counted like a sign-in: a browser left open must not be a place to guess at leisure.
-    const proved = await deps.signIn.byPassword(me.login, body.before, browser.address);
-    if (isRefusal(proved)) return proved;
-    const password = await deps.secrets.hashSecret(body.password);
-    const user = await deps.accounting.execute({
+    // Check the old password like a sign-in, with its rate limit, so that nobody can keep guessing from a
+    // browser left open.
+    const signIn = await context.signIn.byPassword(me.login, body.before, browser.address);
+    if (isRefusal(signIn)) return signIn;
+    const password = await context.secrets.hashSecret(body.password);
+    const user = await context.accounting.execute({
       name: "change-user",
       by,
       user: me.id,
       change: { password },
     });
     if (isRefusal(user)) return user;
-    await endSessions(deps, me, by, session.id);
+    await endSessions(context, me, by, session.id);
     return { done: true };
   },
 
-  "POST /api/v1/me/code": async (deps, { me, by }) => {
-    const code = await giveCode(deps, me.id, by);
+  "POST /api/v1/me/code": async (context, { me, by }) => {
+    const code = await assignUserCode(context, me.id, by);
     return isRefusal(code) ? code : { code };
   },
 
-  "PUT /api/v1/me/pin": async (deps, { me, body, by }) => {
-    const pin = await deps.secrets.hashSecret(body.pin);
-    const user = await deps.accounting.execute({ name: "change-user", by, user: me.id, change: { pin } });
-    return isRefusal(user) ? user : meView(deps, user);
+  "PUT /api/v1/me/pin": async (context, { me, body, by }) => {
+    const pin = await context.secrets.hashSecret(body.pin);
+    const user = await context.accounting.execute({ name: "change-user", by, user: me.id, change: { pin } });
+    return isRefusal(user) ? user : buildMeView(context, user);
   },
 
-  "GET /api/v1/me/browsers": (deps, { me, session }) => ({
-    browsers: deps.accounting
+  "GET /api/v1/me/browsers": (context, { me, session }) => ({
+    browsers: context.accounting
       .query({ name: "sessions", user: me.id })
       .map(({ user: _user, ...browser }) => ({ ...browser, current: browser.id === session.id })),
   }),
 
-  "DELETE /api/v1/me/browsers/{browser}": (deps, { me, params, by }) => {
-    const session = deps.accounting.query({ name: "session", id: params.browser });
+  "DELETE /api/v1/me/browsers/{browser}": (context, { me, params, by }) => {
+    const session = context.accounting.query({ name: "session", id: params.browser });
     if (session?.user !== me.id) return refuse("no-such-thing", { kind: "session", name: params.browser });
-    return deps.accounting.execute({ name: "end-session", by, hash: session.id });
+    return context.accounting.execute({ name: "end-session", by, hash: session.id });
   },
 
-  "GET /api/v1/me/printers": async (deps, { me }) => {
-    const printers = deps.printers.conditions();
-    const queues = deps.accounting.query({ name: "queues" });
-    // Printers that are only counted take no documents.
-    const used = deps.accounting
+  "GET /api/v1/me/printers": async (context, { me }) => {
+    const printers = context.printers.conditions();
+    const queues = context.accounting.query({ name: "queues" });
+    // Omit printers whose pages are only counted from logs, since the box cannot print to them.
+    const used = context.accounting
       .query({ name: "printers" })
       .filter(
         ({ name, uri }) =>
@@ -73,15 +74,15 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
       );
     return {
       printers: used.map((printer) => ({
-        ...myPrinterView(printer, queues, printers),
-        ...ownPrices(deps, me, printer),
+        ...toMyPrinterView(printer, queues, printers),
+        ...ownPrices(context, me, printer),
       })),
-      queues: await queueAddresses(deps),
+      queues: await listQueueAddresses(context),
     };
   },
 };
 
-/** Directory that knows the password of a user who has none here. */
+/** Returns the directory that checks the user's password, if the user has no password on the box. */
 const directoryOf = ({ accounting }: Core, { password, sources = [] }: User): Source | undefined =>
   password !== undefined
     ? undefined

@@ -1,8 +1,8 @@
-// Accounts that people make themselves.
+// Handlers for self-registration.
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { registrationRoutes } from "../routes/registration.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { openSession } from "../../sign-in/index.ts";
+import type { registrationRoutes } from "../routes/registration.ts";
 import type { PeopleContext } from "../service.ts";
 
 export const registrationHandlers: Handlers<typeof registrationRoutes, PeopleContext> = {
@@ -14,9 +14,9 @@ export const registrationHandlers: Handlers<typeof registrationRoutes, PeopleCon
   "POST /api/v1/registration": ({ registration }, { body, browser, language }) =>
     registration.begin(body, browser.address, language),
 
-  "POST /api/v1/registration/confirmation": async (deps, { body, browser, language }) => {
+  "POST /api/v1/registration/confirmation": async (context, { body, browser, language }) => {
     const { token, code, password } = body;
-    const user = await deps.registration.finish({ token, code, password }, browser.address, language);
-    return isRefusal(user) ? user : openSession(deps, user, browser, { password });
+    const user = await context.registration.finish({ token, code, password }, browser.address, language);
+    return isRefusal(user) ? user : openSession(context, user, browser, { password });
   },
 };

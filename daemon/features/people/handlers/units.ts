@@ -1,50 +1,50 @@
 // Sites, groups, departments and activities: one set of handlers for the four.
 import type { Core } from "../../../core.ts";
-import { removeUnit, setUnit, unitsOf } from "../units.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { UnitKind } from "../../../domain/unit.ts";
-import type { UnitChange, unitRoutes } from "../routes/units.ts";
 import type { Caller, Handlers } from "../../../http/handler.ts";
-import { type ListQuery, pageOf } from "../../../http/lists.ts";
-import { details, unitView } from "../unit-view.ts";
+import { type ListQuery, paginateRows } from "../../../http/lists.ts";
+import type { UnitChange, unitRoutes } from "../routes/units.ts";
+import { buildUnitDetails, toUnitView } from "../unit-view.ts";
+import { listUnits, removeUnit, setUnit } from "../units.ts";
 
 interface NamedUnit {
   readonly params: { readonly name: string };
 }
 
-const handlersOf = (kind: UnitKind) => ({
-  list: (deps: Core, { query }: { readonly query: ListQuery<"name" | "members"> }) => {
-    const page = pageOf(unitsOf(deps, kind), query, {
+const createUnitHandlers = (kind: UnitKind) => ({
+  list: (core: Core, { query }: { readonly query: ListQuery<"name" | "members"> }) => {
+    const page = paginateRows(listUnits(core, kind), query, {
       id: ({ unit }) => unit.name,
       text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
       columns: { name: ({ unit }) => unit.title ?? unit.name, members: ({ members }) => members },
     });
     if (isRefusal(page)) return page;
     const { rows, ...rest } = page;
-    return { units: rows.map((found) => unitView(deps, found)), ...rest };
+    return { units: rows.map((found) => toUnitView(core, found)), ...rest };
   },
 
-  one: (deps: Core, { params }: NamedUnit) => {
-    const found = unitsOf(deps, kind).find(({ unit }) => unit.name === params.name);
-    return found ? details(deps, found) : refuse("no-such-thing", { kind, name: params.name });
+  one: (core: Core, { params }: NamedUnit) => {
+    const found = listUnits(core, kind).find(({ unit }) => unit.name === params.name);
+    return found ? buildUnitDetails(core, found) : refuse("no-such-thing", { kind, name: params.name });
   },
 
   set: async (
-    deps: Core,
+    core: Core,
     { params, body, by }: NamedUnit & { readonly body: UnitChange } & Pick<Caller, "by">,
   ) => {
-    const found = await setUnit(deps, { kind, name: params.name }, body, by);
-    return isRefusal(found) ? found : details(deps, found);
+    const found = await setUnit(core, { kind, name: params.name }, body, by);
+    return isRefusal(found) ? found : buildUnitDetails(core, found);
   },
 
-  remove: (deps: Core, { params, by }: NamedUnit & Pick<Caller, "by">) =>
-    removeUnit(deps, { kind, name: params.name }, by),
+  remove: (core: Core, { params, by }: NamedUnit & Pick<Caller, "by">) =>
+    removeUnit(core, { kind, name: params.name }, by),
 });
 
-const groups = handlersOf("group");
-const departments = handlersOf("department");
-const activities = handlersOf("activity");
-const sites = handlersOf("site");
+const groups = createUnitHandlers("group");
+const departments = createUnitHandlers("department");
+const activities = createUnitHandlers("activity");
+const sites = createUnitHandlers("site");
 
 export const unitHandlers: Handlers<typeof unitRoutes> = {
   "GET /api/v1/groups": groups.list,

@@ -1,10 +1,11 @@
-// Visits of people without an account.
-import { giveRestAsVoucher } from "../visit-voucher.ts";
+// Handlers for visits, in which somebody prints without an account.
+
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { visitRoutes } from "../routes/visits.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { sessionView } from "../../sign-in/index.ts";
+import { buildSessionView } from "../../sign-in/index.ts";
+import type { visitRoutes } from "../routes/visits.ts";
 import type { PeopleContext } from "../service.ts";
+import { giveRestAsVoucher } from "../visit-voucher.ts";
 
 export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {
   "GET /api/v1/visits": ({ visits, documentFormats }) => ({
@@ -12,13 +13,18 @@ export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {
     documentFormats: [...documentFormats],
   }),
 
-  "POST /api/v1/visits": async (deps, { browser, language }) => {
-    const token = deps.secrets.newToken();
-    const hash = deps.secrets.tokenHash(token);
-    const user = await deps.visits.begin({ hash, address: browser.address, agent: browser.agent, language });
+  "POST /api/v1/visits": async (context, { browser, language }) => {
+    const token = context.secrets.newToken();
+    const hash = context.secrets.tokenHash(token);
+    const user = await context.visits.begin({
+      hash,
+      address: browser.address,
+      agent: browser.agent,
+      language,
+    });
     if (isRefusal(user)) return user;
     browser.remember("session", token);
-    return sessionView(deps, user, hash);
+    return buildSessionView(context, user, hash);
   },
 
   "GET /api/v1/me/visit": ({ visits }, { me }) => {
@@ -28,5 +34,5 @@ export const visitHandlers: Handlers<typeof visitRoutes, PeopleContext> = {
     return { endsAt: me.endsAt, code };
   },
 
-  "POST /api/v1/me/visit/voucher": (deps, { me, by, id }) => giveRestAsVoucher(deps, me.id, by, id),
+  "POST /api/v1/me/visit/voucher": (context, { me, by, id }) => giveRestAsVoucher(context, me.id, by, id),
 };

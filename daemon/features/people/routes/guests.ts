@@ -1,4 +1,4 @@
-// Guests: accounts with an end, and the code on their slip.
+// API route that creates a guest: a temporary account with a code to hand over.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { amount, groupNames, text, time } from "../../../http/schemas/shapes.ts";
@@ -7,7 +7,10 @@ import { userView } from "./users.ts";
 export const guestView = z
   .object({
     user: userView,
-    /** Opens the guest's page as a password, and replaces a card at printers. Told this once. */
+    /**
+     * The guest's code, which serves as their password and replaces a card at printers. It is returned only
+     * once.
+     */
     code: z.string(),
     /** Address of the page where guests sign in. */
     page: z.string(),
@@ -29,7 +32,7 @@ export const guestRoutes = defineRoutes({
     repeat: "runs-again",
     body: z.strictObject({
       name: text.exactOptional(),
-      /** ms since 1970. */
+      /** When the account expires, in ms since 1970. */
       endsAt: time,
       credit: amount.exactOptional(),
       department: text.exactOptional(),

@@ -1,9 +1,9 @@
-// Acts of a user in a browser: signs in, sees credit and jobs, prints them, deletes them.
+// API routes for a user's own account: profile, credentials, signed-in browsers and available printers.
 import { z } from "zod";
-import { creditParts } from "../../credit/routes.ts";
+import { ownFields } from "../../../domain/person-fields.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { digits, done, moneyOut, time } from "../../../http/schemas/shapes.ts";
-import { ownFields } from "../../../domain/person-fields.ts";
+import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const password = z.string().min(8).max(256);
@@ -27,14 +27,17 @@ export const meView = z
     ...fieldViews(ownFields),
     limited: z.boolean(),
     release: z.enum(["default", "manual", "automatic"]),
-    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
+    /**
+     * Preferences for terminals: `titlesHidden` shows only each title's first letter, and `moreTime`
+     * lengthens sessions.
+     */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),
     language: z.string().exactOptional(),
     cards: z.int(),
     code: z.boolean(),
     pin: z.boolean(),
-    /** The largest document I may send. */
+    /** Size of the largest document that the user may send. */
     documentBytes: z.int(),
     /** Formats that this box can print, as media types. */
     documentFormats: z.array(z.string()),
@@ -49,7 +52,7 @@ export type MeView = z.output<typeof meView>;
 export const myPrinterView = z
   .object({
     name: z.string(),
-    /** Name that people read, where the printer has one. */
+    /** The printer's display title, if it has one. */
     title: z.string().exactOptional(),
     makeModel: z.string().exactOptional(),
     color: z.boolean().exactOptional(),
@@ -58,7 +61,7 @@ export const myPrinterView = z
     reasons: z.array(z.string()),
     mono: moneyOut.exactOptional(),
     colorPrice: moneyOut.exactOptional(),
-    /** Beside that, for each sheet of paper. */
+    /** Price per sheet of paper, added to the price per side. */
     sheet: moneyOut.exactOptional(),
     queues: z.array(z.string()),
   })

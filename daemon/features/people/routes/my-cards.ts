@@ -1,4 +1,4 @@
-// A user's own cards: listed, added by number, added at a reader.
+// API routes with which a user lists their cards, and adds one by its number or at a reader.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { cardNumber, cardView, done, terminalName } from "../../../http/schemas/shapes.ts";
@@ -18,7 +18,10 @@ export const myCardRoutes = defineRoutes({
     answer: z.object({
       cards: z.array(cardView),
       terminals: z.array(z.string()),
-      /** `ends`: of the card that was read there, and is mine once I say so. */
+      /**
+       * A card enrolment in progress. `ends` is the last characters of the card just read, awaiting the
+       * user's confirmation.
+       */
       reading: z.object({ terminal: z.string(), ends: z.string().exactOptional() }).exactOptional(),
     }),
   },

@@ -4,8 +4,8 @@ import {
   mapFields,
   type PersonField,
   type PersonFieldName,
-  personFields,
   type PersonValue,
+  personFields,
 } from "../../../domain/person-fields.ts";
 import { email, groupNames } from "../../../http/schemas/shapes.ts";
 

@@ -1,8 +1,8 @@
-// People who make their own account: a code by mail, then the account.
+// API routes for self-registration: the user receives a code by mail, and confirms it to create the account.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, longText, text } from "../../../http/schemas/shapes.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 
 export const registrationRoutes = defineRoutes({
   "GET /api/v1/registration": {
@@ -30,7 +30,7 @@ export const registrationRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({ login, name: text, email: z.email().max(254) }),
-    /** To be sent back with the code from the mail. */
+    /** The client sends `token` back together with the code from the mail. */
     answer: z.object({ token: z.string() }),
   },
   "POST /api/v1/registration/confirmation": {

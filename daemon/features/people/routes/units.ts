@@ -1,20 +1,20 @@
-// Sites, groups, departments and activities: four lists with one set of shapes.
+// API routes for sites, groups, departments and activities, which share one set of schemas.
 import { z } from "zod";
 import { unitKinds } from "../../../domain/unit.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
 
 export const unitView = z
   .object({
     kind: z.enum(unitKinds),
-    /** Word that people and prices hold. */
+    /** The name by which users and prices refer to the unit. */
     name: z.string(),
-    /** Name for people, where it is another. */
+    /** Display title, if it differs from the name. */
     title: z.string().exactOptional(),
     comment: z.string().exactOptional(),
     manager: z.object({ login: z.string(), name: z.string() }).exactOptional(),
-    /** Directory or list that gives it. */
+    /** The directory or list from which the unit is synchronised. */
     source: z.string().exactOptional(),
     /** Time zone of a site. */
     zone: z.string().exactOptional(),
@@ -22,26 +22,26 @@ export const unitView = z
     boxes: z.array(z.string()).exactOptional(),
     closed: z.boolean(),
     members: z.int(),
-    /** 0: nothing was set for it; it is a word on people only. */
+    /** 0 if the unit has no record of its own and exists only as a name on users. */
     version,
   })
   .meta({ id: "Unit" });
 export type UnitView = z.output<typeof unitView>;
 
-const ofOne = unitView.extend({
-  /** Price profiles in which its members pay another price. */
+const unitDetails = unitView.extend({
+  /** Price profiles that give the unit's members a different price. */
   prices: z.array(z.object({ price: z.string(), permille: z.int() })),
 });
-export type UnitDetails = z.output<typeof ofOne>;
+export type UnitDetails = z.output<typeof unitDetails>;
 
-/** Empty text: none any more. */
-const word = z.string().trim().max(200);
+/** A short text field; the empty string clears it. */
+const clearableText = z.string().trim().max(200);
 
 const change = z.strictObject({
-  title: word.exactOptional(),
+  title: clearableText.exactOptional(),
   comment: z.string().trim().max(1_000).exactOptional(),
   manager: z.union([z.literal(""), typedLogin]).exactOptional(),
-  /** Takes no new members; its history stays. */
+  /** A closed unit accepts no new members but keeps its history. */
   closed: z.boolean().exactOptional(),
   version: version.exactOptional(),
 });
@@ -51,7 +51,10 @@ const siteChange = change.extend({
 });
 export type UnitChange = z.output<typeof siteChange>;
 
-/** A group's name appears in lists and prices, where commas and equals signs part names. */
+/**
+ * A unit's name in a path. `groupParams` is stricter, because lists and prices use commas and equals signs as
+ * separators.
+ */
 const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });
 
@@ -59,8 +62,8 @@ const list = {
   query: z.strictObject(listQuery(["name", "members"], "name")),
   answer: z.object({ units: z.array(unitView), ...pageView }),
 };
-const one = { params, answer: ofOne };
-const set = { params, body: change, answer: ofOne };
+const read = { params, answer: unitDetails };
+const set = { params, body: change, answer: unitDetails };
 const remove = { params, answer: done };
 
 export const unitRoutes = defineRoutes({
@@ -82,7 +85,7 @@ export const unitRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    ...one,
+    ...read,
   },
   "PUT /api/v1/groups/{name}": {
     summary: { en: "Add or change a group", fr: "Ajouter ou modifier un groupe" },
@@ -127,7 +130,7 @@ export const unitRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    ...one,
+    ...read,
   },
   "PUT /api/v1/departments/{name}": {
     summary: { en: "Add or change a department", fr: "Ajouter ou modifier un département" },
@@ -171,7 +174,7 @@ export const unitRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    ...one,
+    ...read,
   },
   "PUT /api/v1/activities/{name}": {
     summary: { en: "Add or change an activity", fr: "Ajouter ou modifier une activité" },
@@ -216,7 +219,7 @@ export const unitRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    ...one,
+    ...read,
   },
   "PUT /api/v1/sites/{name}": {
     summary: { en: "Add or change a site", fr: "Ajouter ou modifier un site" },

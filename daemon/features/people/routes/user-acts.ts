@@ -1,15 +1,16 @@
 // One act on many users at once. The answer names those for whom it was refused.
-import { defineRoutes } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/acts.ts";
+
 import { z } from "zod";
 import { unitKinds } from "../../../domain/unit.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { actResult, maxActTargets } from "../../../http/schemas/acts.ts";
 import { amount, groupNames, text } from "../../../http/schemas/shapes.ts";
 
 const userAct = z.discriminatedUnion("act", [
   z.strictObject({ act: z.literal("close"), reason: text.exactOptional() }),
   z.strictObject({ act: z.literal("department"), department: z.string().trim().max(200) }),
   z.strictObject({ act: z.literal("groups"), groups: groupNames }),
-  /** Belongs to a site, group, department or activity from now on, or no longer. */
+  /** Adds the user to a site, group, department or activity, or removes them from it. */
   z.strictObject({ act: z.enum(["join", "leave"]), kind: z.enum(unitKinds), unit: text }),
   z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
   z.strictObject({ act: z.literal("top-up"), amount, reason: text }),

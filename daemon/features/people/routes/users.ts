@@ -1,36 +1,39 @@
 // Users and their credentials.
 import { z } from "zod";
-import { roles as roleNames } from "../../../domain/user.ts";
 import { personFieldNames } from "../../../domain/person-fields.ts";
-import { peopleColumns } from "../../../state/people-index.ts";
-import { listQuery, pageView } from "../../../http/schemas/lists.ts";
-import { creditParts } from "../../credit/routes.ts";
+import { roles as roleNames } from "../../../domain/user.ts";
 import { defineRoutes } from "../../../http/route.ts";
+import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import {
   amount,
-  byUnit,
   cardNumber,
   cardView,
   digits,
   done,
   login,
   moneyOut,
+  queryBoolean,
   queueName,
   text,
   time,
   typedLogin,
+  unitFilter,
   version,
-  yes,
 } from "../../../http/schemas/shapes.ts";
+import { peopleColumns } from "../../../state/people-index.ts";
+import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 
 const release = z.enum(["default", "manual", "automatic"]);
 const roles = z.array(z.enum(roleNames));
 const unitNames = z.array(text).max(50);
-/** Sites and departments within which the roles hold; none: everywhere. */
+/**
+ * The sites and departments to which a user's roles are limited. If there are none, the roles apply
+ * everywhere.
+ */
 const scope = z.strictObject({ sites: unitNames.exactOptional(), departments: unitNames.exactOptional() });
 
-/** Never contains a card number, a code or a hash: only whether there is one. */
+/** A user in the API. It never contains a card number, code or hash, only whether one is set. */
 export const userView = z
   .object({
     id: z.string(),
@@ -40,19 +43,22 @@ export const userView = z
     ...fieldViews(personFieldNames),
     groups: z.array(z.string()),
     release,
-    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
+    /**
+     * Preferences for terminals: `titlesHidden` shows only each title's first letter, and `moreTime`
+     * lengthens sessions.
+     */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),
     roles,
     scope: scope.exactOptional(),
-    /** Further logins that lead to this person. */
+    /** Alternative logins of this user. */
     logins: z.array(z.string()).exactOptional(),
     guest: z.literal(true).exactOptional(),
-    /** End of the account. */
+    /** When the account expires. */
     endsAt: time.exactOptional(),
-    /** Left at this time: nothing of theirs opens anything. */
+    /** When the user left. Since then, none of their credentials work. */
     leavingSince: time.exactOptional(),
-    /** Directories and lists that know this person, and the fields that each gives. */
+    /** The directories and lists that contain this user, and the fields that each supplies. */
     sources: z
       .array(z.object({ name: z.string(), title: z.string(), fields: z.array(z.string()) }))
       .exactOptional(),
@@ -67,14 +73,14 @@ export const userView = z
     reserved: moneyOut,
     spendable: moneyOut,
     ...creditParts,
-    /** Debt that is allowed. */
+    /** How far the user's balance may go below zero. */
     overdraft: moneyOut,
   })
   .meta({ id: "User" });
 export type UserView = z.output<typeof userView>;
 
 const { email, department, groups, ...otherFields } = fieldInputs(personFieldNames);
-/** ms since 1970; 0: no end. */
+/** When the account expires, in ms since 1970; 0 for never. */
 const endsAt = time.min(0).exactOptional();
 
 const params = z.object({ login: typedLogin });
@@ -113,11 +119,11 @@ export const userRoutes = defineRoutes({
     repeat: "runs-again",
     query: z.strictObject({
       ...listQuery(peopleColumns, "login"),
-      closed: yes.default(false),
+      closed: queryBoolean.default(false),
       /** Only guests. */
-      guests: yes.default(false),
-      /** Only the people of this unit; one of the four at a time. */
-      ...byUnit,
+      guests: queryBoolean.default(false),
+      /** Only the members of one site, group, department or activity. At most one of these may be given. */
+      ...unitFilter,
     }),
     answer: z.object({ users: z.array(userView), ...pageView }),
   },
@@ -150,14 +156,14 @@ export const userRoutes = defineRoutes({
       release: release.exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
       moreTime: z.boolean().exactOptional(),
-      /** Further logins that lead to this person, all of them. */
+      /** Replaces all of the user's alternative logins. */
       logins: z.array(login).max(10).exactOptional(),
       ...otherFields,
       endsAt,
       /** Roles; an empty list takes every right away. */
       roles: roles.max(roleNames.length).exactOptional(),
       scope: scope.exactOptional(),
-      /** Debt that a limited person may have. */
+      /** How far a limited user's balance may go below zero. */
       overdraft: amount.exactOptional(),
       version: version.exactOptional(),
     }),
@@ -187,7 +193,7 @@ export const userRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
-    /** `endsAt`: of a card that is lent, ms since 1970. */
+    /** `endsAt` is when a loaned card expires, in ms since 1970. */
     body: z.strictObject({ number: cardNumber, endsAt: time.min(0).exactOptional() }),
     answer: userView,
   },

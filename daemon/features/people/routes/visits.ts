@@ -1,8 +1,8 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 
 export const visitRoutes = defineRoutes({
   "GET /api/v1/visits": {

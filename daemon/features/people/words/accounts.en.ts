@@ -1,4 +1,4 @@
-// The console's users: their accounts, credit, statements and secrets.
+// English texts for the console's user pages: accounts, credit, statements and secrets.
 
 export const accounts = {
   "admin.accounts.hint": "Everybody who prints, and their credit.",

@@ -1,6 +1,7 @@
-// Les personnes dans la console : comptes, crédit, relevés et secrets.
-import type { accounts as source } from "./accounts.en.ts";
+// French texts for the console's user pages: accounts, credit, statements and secrets.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { accounts as source } from "./accounts.en.ts";
 
 export const accounts: Translation<typeof source> = {
   "admin.accounts.hint": "Toutes les personnes qui impriment, et leur crédit.",

@@ -1,4 +1,5 @@
-// The words for each field of a person's profile: in the console, on the command line, in lists, in directories and in the portal.
+// The words for each field of a person's profile: in the console, on the command line, in lists, in
+// directories and in the portal.
 import type { FieldWith, OwnField, PersonFieldName, personFields } from "../../../domain/person-fields.ts";
 
 type FieldKey =

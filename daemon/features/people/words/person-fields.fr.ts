@@ -1,4 +1,5 @@
-// Les mots de chaque champ d'une personne : dans la console, en ligne de commande, dans les listes, les annuaires et le portail.
+// Les mots de chaque champ d'une personne : dans la console, en ligne de commande, dans les listes, les
+// annuaires et le portail.
 import type { Translation } from "../../../words/shape.ts";
 import type { personFieldWords as source } from "./person-fields.en.ts";
 

@@ -1,4 +1,4 @@
-// Roles, their sites and departments, and the release of other people's documents.
+// English texts for roles, their site and department scopes, and releasing other users' documents.
 
 export const roles = {
   "roles.title": "Roles",

@@ -1,6 +1,7 @@
-// Les rôles, leurs sites et départements, et l'impression des documents d'autres personnes.
-import type { roles as source } from "./roles.en.ts";
+// French texts for roles, their site and department scopes, and releasing other users' documents.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { roles as source } from "./roles.en.ts";
 
 export const roles: Translation<typeof source> = {
   "roles.title": "Rôles",

@@ -1,4 +1,4 @@
-// Sites, groups, departments and activities: their lists and pages, and the commands about them.
+// English texts for sites, groups, departments and activities: their lists, pages and commands.
 
 export const units = {
   "admin.page.groups": "Groups",

@@ -1,6 +1,7 @@
-// Sites, groupes, départements et activités : leurs listes et leurs pages, et les commandes.
-import type { units as source } from "./units.en.ts";
+// French texts for sites, groups, departments and activities: their lists, pages and commands.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { units as source } from "./units.en.ts";
 
 export const units: Translation<typeof source> = {
   "admin.page.groups": "Groupes",

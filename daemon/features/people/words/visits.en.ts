@@ -1,4 +1,4 @@
-// Printing without an account.
+// English texts for printing without an account.
 
 export const visits = {
   "thing.visit": "visit",

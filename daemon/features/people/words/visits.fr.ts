@@ -1,6 +1,7 @@
-// Impression sans compte.
-import type { visits as source } from "./visits.en.ts";
+// French texts for printing without an account.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { visits as source } from "./visits.en.ts";
 
 export const visits: Translation<typeof source> = {
   "thing.visit": "visite",

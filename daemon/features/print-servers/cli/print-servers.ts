@@ -1,34 +1,39 @@
-// Commands `print-server`: queues of the CUPS server on this machine print through a box, and as before again.
+// Commands `print-server`: redirect the queues of this machine's CUPS server through a box, and undo that.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { ProblemAnswer } from "../../../cli/client.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { withWords } from "../../../cli/parsing.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type CupsQueue, cupsQueues } from "../cups-queues.ts";
-import { type CupsCall, CupsRefused, cupsAt } from "../cups-socket.ts";
+import { isFault } from "../../../runtime/faults.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { type CupsQueue, listCupsQueues } from "../cups-queues.ts";
+import { type CupsCall, CupsRefused, createCupsCall } from "../cups-socket.ts";
 import { addressOfDevice } from "../device-address.ts";
-import { driverChanges } from "../driverless.ts";
-import { driverTrials } from "../driver-output.ts";
-import { formatsAt, ownAddressFor } from "../queue-formats.ts";
-import { type ClassOutcome, readServer, redirectSelection, returnSelection } from "../redirect-classes.ts";
-import { RedirectRecord } from "../redirect-record.ts";
+import { createDriverTrials } from "../driver-output.ts";
+import { createDriverChanges } from "../driverless.ts";
+import { fetchQueueFormats, ownAddressFor } from "../queue-formats.ts";
 import {
   type BoxQueues,
   type BoxRemovals,
   type DriverOutcome,
   isEstimated,
+  type KeepReason,
   printsAtBox,
   type RedirectDeps,
   type RedirectOutcome,
+  type RestoreOutcome,
   replaceDrivers,
-  type ReturnOutcome,
-  type KeepReason,
 } from "../redirect.ts";
-import { isFault } from "../../../runtime/faults.ts";
-import { type Language, say } from "../../../words/index.ts";
-import { ProblemAnswer } from "../../../cli/client.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { withWords } from "../../../cli/parsing.ts";
-import { describeClassOutcome, describeMembers, listedClass, withPools } from "./classes.ts";
-import { table } from "../../../cli/table.ts";
+import {
+  type ClassOutcome,
+  readCupsServer,
+  redirectSelection,
+  restoreSelection,
+} from "../redirect-classes.ts";
+import { RedirectRecord } from "../redirect-record.ts";
+import { describeClassOutcome, describeMembers, toClassListEntry, withPools } from "./classes.ts";
 
 const modes = ["tracked", "direct", "pull"] as const;
 type Mode = (typeof modes)[number];
@@ -36,10 +41,10 @@ const removalTimeoutMs = 15_000;
 
 export const printServerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("print-server", say(language, "cli.help.print-server"), (server) =>
-    serverVerbs(withPlaces(server, language), run, language),
+    serverVerbs(withServerPaths(server, language), run, language),
   );
 
-const withPlaces = (y: Cli, language: Language) =>
+const withServerPaths = (y: Cli, language: Language) =>
   y
     .option("cups", {
       type: "string",
@@ -54,7 +59,7 @@ const withPlaces = (y: Cli, language: Language) =>
       describe: say(language, "cli.option.print-server.socket"),
     });
 
-const chosen = (y: ReturnType<typeof withPlaces>, language: Language) =>
+const withQueueSelection = (y: ReturnType<typeof withServerPaths>, language: Language) =>
   withWords(y, "queue")
     .option("all", {
       type: "boolean",
@@ -67,19 +72,19 @@ const chosen = (y: ReturnType<typeof withPlaces>, language: Language) =>
       describe: say(language, "cli.option.print-server.now"),
     });
 
-const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, language: Language): Cli =>
+const serverVerbs = (server: ReturnType<typeof withServerPaths>, run: RunCommand, language: Language): Cli =>
   server
     .command(
       "list",
       say(language, "cli.help.print-server.list"),
       (y) => y,
-      run((context, places) => onServer(context, places, (deps) => listed(context, deps))),
+      run((context, paths) => withCupsServer(context, paths, (deps) => listServerQueues(context, deps))),
     )
     .command(
       "redirect [queue..]",
       say(language, "cli.help.print-server.redirect"),
       (y) =>
-        chosen(y, language)
+        withQueueSelection(y, language)
           .option("mode", {
             choices: modes,
             default: "tracked" as Mode,
@@ -102,14 +107,14 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
             describe: say(language, "cli.option.print-server.prefix"),
           }),
       run((context, args) =>
-        onServer(context, args, async (deps) => {
-          const { queues, classes } = await readServer(deps);
-          const names = new Set(queuesNamed(context, [...queues, ...classes], args).map(({ name }) => name));
+        withCupsServer(context, args, async (deps) => {
+          const { queues, classes } = await readCupsServer(deps);
+          const names = new Set(selectQueues(context, [...queues, ...classes], args).map(({ name }) => name));
           const isNamed = ({ name }: { readonly name: string }): boolean => names.has(name);
-          const box = withPools(context, await boxQueues(context, args));
+          const box = withPools(context, await connectBoxQueues(context, args));
           const selection = { queues: queues.filter(isNamed), classes: classes.filter(isNamed) };
           const outcomes = await redirectSelection({ ...deps, socket: args.socket }, box, selection, args);
-          return redirected(context, outcomes.queues, outcomes.classes);
+          return formatRedirectOutcomes(context, outcomes.queues, outcomes.classes);
         }),
       ),
     )
@@ -118,12 +123,12 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       say(language, "cli.help.print-server.driverless"),
       (y) => withWords(y, "queue"),
       run((context, args) =>
-        onServer(context, args, async (deps) => {
-          const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), {
+        withCupsServer(context, args, async (deps) => {
+          const queues = selectQueues(context, await listCupsQueues(deps.cups, deps.directory), {
             ...args,
             all: false,
           });
-          return driverless(
+          return formatDriverOutcomes(
             context,
             await replaceDrivers(deps, queues, (queue) => endRawMode(context, queue)),
           );
@@ -133,13 +138,16 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
     .command(
       "undo [queue..]",
       say(language, "cli.help.print-server.undo"),
-      (y) => chosen(y, language),
+      (y) => withQueueSelection(y, language),
       run((context, args) =>
-        onServer(context, args, async (deps) => {
+        withCupsServer(context, args, async (deps) => {
           const names = args.all ? [...deps.record.classes.keys(), ...deps.record.queues.keys()] : args.queue;
           if (names.length === 0 && !args.all)
-            throw new Usage(say(context.language, "cli.usage.print-server.names"));
-          return returned(context, await returnSelection(deps, boxRemovals(context), names, args));
+            throw new UsageError(say(context.language, "cli.usage.print-server.names"));
+          return formatUndoOutcomes(
+            context,
+            await restoreSelection(deps, createBoxRemovals(context), names, args),
+          );
         }),
       ),
     )
@@ -150,47 +158,47 @@ interface ServerPaths {
   readonly socket: string;
 }
 
-async function onServer(
+async function withCupsServer(
   context: Context,
   { cups, socket }: ServerPaths,
-  act: (deps: RedirectDeps) => Promise<Output>,
+  act: (context: RedirectDeps) => Promise<Output>,
 ): Promise<Output> {
   const { language } = context;
   const file = join(cups, "printers.conf");
   await readFile(file).catch(() => {
-    throw new Usage(say(language, "cli.usage.print-server.root", { file }));
+    throw new UsageError(say(language, "cli.usage.print-server.root", { file }));
   });
-  const drivers = await driverTrials(cups);
+  const drivers = await createDriverTrials(cups);
   try {
-    const call: CupsCall = cupsAt(socket);
+    const call: CupsCall = createCupsCall(socket);
     const { clock } = context.io;
     const record = await RedirectRecord.open(cups);
-    const changes = driverChanges({ directory: cups, socket, record, clock });
+    const changes = createDriverChanges({ directory: cups, socket, record, clock });
     return await act({ cups: call, directory: cups, record, drivers, clock, driverChanges: changes });
   } catch (error) {
     if (error instanceof CupsRefused)
-      throw new Usage(say(language, "cli.usage.print-server.silent", { socket, why: error.message }));
+      throw new UsageError(say(language, "cli.usage.print-server.silent", { socket, why: error.message }));
     throw error;
   } finally {
     await drivers.close();
   }
 }
 
-function queuesNamed<T extends { readonly name: string }>(
+function selectQueues<T extends { readonly name: string }>(
   { language }: Context,
-  there: readonly T[],
+  available: readonly T[],
   { queue: names, all }: { readonly queue: readonly string[]; readonly all: boolean },
 ): readonly T[] {
-  if (all) return there;
-  if (names.length === 0) throw new Usage(say(language, "cli.usage.print-server.names"));
-  const unknown = names.filter((name) => !there.some((queue) => queue.name === name));
+  if (all) return available;
+  if (names.length === 0) throw new UsageError(say(language, "cli.usage.print-server.names"));
+  const unknown = names.filter((name) => !available.some((queue) => queue.name === name));
   if (unknown.length > 0)
-    throw new Usage(say(language, "cli.usage.print-server.unknown", { names: unknown.join(", ") }));
-  return there.filter(({ name }) => names.includes(name));
+    throw new UsageError(say(language, "cli.usage.print-server.unknown", { names: unknown.join(", ") }));
+  return available.filter(({ name }) => names.includes(name));
 }
 
-/** The box over its API. */
-async function boxQueues(
+/** Implements the operations on the box's printers and queues over its API. */
+async function connectBoxQueues(
   context: Context,
   { mode, trust }: { readonly mode: Mode; readonly trust: boolean },
 ): Promise<BoxQueues> {
@@ -199,8 +207,8 @@ async function boxQueues(
     client.call("GET /api/v1/printers", {}),
     client.call("GET /api/v1/queues", {}),
   ]);
-  // A box that listens everywhere names itself as its own network knows it; the address that was typed works from here.
-  const reached = (uri: string): string => {
+  // Use the host that the user typed, because the name that the box reports may work only on its own network.
+  const toReachableUri = (uri: string): string => {
     const at = new URL(uri);
     if ("url" in target) at.hostname = new URL(target.url).hostname;
     return at.href;
@@ -228,22 +236,28 @@ async function boxQueues(
         throw error;
       }),
     async addQueue(queue, { printer, ...about }) {
-      const asked = { params: { queue }, body: { mode, printers: [printer], ...about, makeDefault: false } };
-      const address = reached((await client.call("PUT /api/v1/queues/{queue}", asked)).uri);
+      const request = {
+        params: { queue },
+        body: { mode, printers: [printer], ...about, makeDefault: false },
+      };
+      const address = toReachableUri((await client.call("PUT /api/v1/queues/{queue}", request)).uri);
       own ??= trust ? ownAddressFor(address) : Promise.resolve(undefined);
       const trusted = await own;
       if (trusted !== undefined)
         await client.call("PUT /api/v1/queues/{queue}", {
-          ...asked,
-          body: { ...asked.body, trustedComputers: [trusted] },
+          ...request,
+          body: { ...request.body, trustedComputers: [trusted] },
         });
       return address;
     },
-    ...boxRemovals(context),
+    ...createBoxRemovals(context),
   };
 }
 
-/** Has a raw queue of the box read its documents, and its printers say what they take. */
+/**
+ * Turns off raw mode on a queue of the box, so that it parses documents and asks its printers which formats
+ * they accept.
+ */
 async function endRawMode({ client }: Context, queue: string): Promise<void> {
   const {
     mode,
@@ -263,17 +277,20 @@ async function endRawMode({ client }: Context, queue: string): Promise<void> {
   });
 }
 
-/** A box that does not answer is asked once, not for each of its queues. */
-function boxRemovals(context: Context): BoxRemovals {
+/**
+ * Removes queues and printers on the box. After one connection fault, later calls fail at once instead of
+ * each timing out.
+ */
+function createBoxRemovals(context: Context): BoxRemovals {
   const client = context.clientWithin(removalTimeoutMs);
-  let silence: unknown;
+  let connectionFault: unknown;
   const remove = async (act: () => Promise<unknown>): Promise<void> => {
-    if (silence !== undefined) throw silence;
+    if (connectionFault !== undefined) throw connectionFault;
     try {
       await act();
     } catch (error) {
       if (error instanceof ProblemAnswer && error.problem.status === 404) return;
-      if (isFault(error)) silence = error;
+      if (isFault(error)) connectionFault = error;
       throw error;
     }
   };
@@ -284,13 +301,13 @@ function boxRemovals(context: Context): BoxRemovals {
       ),
     removePrinter: (printer) =>
       remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
-    formatsAt: (address) => formatsAt(address, context.io.clock),
+    formatsAt: (address) => fetchQueueFormats(address, context.io.clock),
   };
 }
 
-async function listed({ language }: Context, deps: RedirectDeps): Promise<Output> {
-  const { directory, drivers, record } = deps;
-  const server = await readServer(deps);
+async function listServerQueues({ language }: Context, context: RedirectDeps): Promise<Output> {
+  const { directory, drivers, record } = context;
+  const server = await readCupsServer(context);
   const isRedirected = (queue: Pick<CupsQueue, "name" | "shown">): boolean => {
     const before = record.queues.get(queue.name);
     return before !== undefined && printsAtBox(queue, before);
@@ -299,7 +316,7 @@ async function listed({ language }: Context, deps: RedirectDeps): Promise<Output
     server.queues.map(async ({ device, ...queue }) => {
       const { writes } = await drivers.tryOut(join(directory, "ppd", `${queue.name}.ppd`));
       const address = addressOfDevice(device ?? "", writes);
-      const why: KeepReason | undefined =
+      const reason: KeepReason | undefined =
         device === undefined
           ? "unsaved"
           : "why" in address
@@ -308,15 +325,15 @@ async function listed({ language }: Context, deps: RedirectDeps): Promise<Output
               ? "driver"
               : undefined;
       const about = { writes, isEstimated: isEstimated(writes), redirected: isRedirected(queue) };
-      return { ...queue, ...about, ...defined({ why }) };
+      return { ...queue, ...about, ...defined({ why: reason }) };
     }),
   );
   const result = (queue: (typeof queues)[number]): string => {
     if (queue.redirected) return say(language, "print-server.redirected");
-    if (queue.why !== undefined) return whyKept(language, queue.why, queue.name);
+    if (queue.why !== undefined) return describeKeepReason(language, queue.why, queue.name);
     return say(language, queue.isEstimated ? "print-server.ready.estimated" : "print-server.ready");
   };
-  const classes = server.classes.map((each) => listedClass(record, each));
+  const classes = server.classes.map((each) => toClassListEntry(record, each));
   const classResult = ({ members, redirected }: (typeof classes)[number]): string => {
     if (redirected) return say(language, "print-server.pooled");
     const isReady = members.every((member) =>
@@ -338,17 +355,17 @@ async function listed({ language }: Context, deps: RedirectDeps): Promise<Output
     lines:
       rows.length === 0
         ? [say(language, "print-server.none")]
-        : [...table(headOf(language), rows), ...howToCount(language, queues)],
+        : [...formatTable(tableHeader(language), rows), ...formatCountingHint(language, queues)],
   };
 }
 
-const whyKept = (language: Language, why: KeepReason, name: string): string =>
-  why === "driver"
-    ? say(language, "print-server.why.driver", { name: shellWord(name) })
-    : say(language, `print-server.why.${why}`);
+const describeKeepReason = (language: Language, reason: KeepReason, name: string): string =>
+  reason === "driver"
+    ? say(language, "print-server.why.driver", { name: quoteForShell(name) })
+    : say(language, `print-server.why.${reason}`);
 
-/** Reasons that no second try removes. */
-const lasting: readonly (KeepReason | undefined)[] = [
+/** Reasons for not redirecting a queue that a retry would not remove. */
+const permanentReasons: readonly (KeepReason | undefined)[] = [
   "cable",
   "password",
   "device",
@@ -360,31 +377,31 @@ const lasting: readonly (KeepReason | undefined)[] = [
   "extra-pages",
 ];
 
-/** The way to count those queues that cannot print through a box. */
-function howToCount(
+/** Returns the hint on how to count the pages of queues that cannot be redirected. */
+function formatCountingHint(
   language: Language,
   queues: readonly { readonly name: string; readonly why?: KeepReason; readonly redirected?: boolean }[],
 ): readonly string[] {
   const names = queues
-    .filter(({ why, redirected }) => !redirected && lasting.includes(why))
-    .map(({ name }) => shellWord(name));
+    .filter(({ why: reason, redirected }) => !redirected && permanentReasons.includes(reason))
+    .map(({ name }) => quoteForShell(name));
   return names.length === 0
     ? []
     : ["", say(language, "print-server.count"), `  sh quoin-count.sh KEY ${names.join(" ")}`];
 }
 
-/** Names of CUPS may hold signs of the shell. */
-const shellWord = (name: string): string =>
+/** Quotes a name for the shell, since CUPS names may contain special characters. */
+const quoteForShell = (name: string): string =>
   /^[\p{L}\d_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
 
-const headOf = (language: Language): readonly string[] => [
+const tableHeader = (language: Language): readonly string[] => [
   say(language, "thing.queue"),
   say(language, "print-server.head.device"),
   say(language, "print-server.head.jobs"),
   say(language, "print-server.head.result"),
 ];
 
-function redirected(
+function formatRedirectOutcomes(
   { language }: Context,
   queues: readonly RedirectOutcome[],
   classes: readonly ClassOutcome[],
@@ -393,17 +410,17 @@ function redirected(
   const done = all.filter((queue) => "to" in queue).length;
   const result = (queue: RedirectOutcome): string => {
     if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
-    if ("why" in queue) return whyKept(language, queue.why, queue.name);
+    if ("why" in queue) return describeKeepReason(language, queue.why, queue.name);
     if (queue.driverless) return say(language, "print-server.driverless");
     return queue.counts === "estimated"
       ? say(language, "print-server.redirected.estimated", { name: queue.name })
       : say(language, queue.passes ? `print-server.redirected.${queue.passes}` : "print-server.redirected");
   };
-  const [queue = "", device = "", , last = ""] = headOf(language);
+  const [queue = "", device = "", , last = ""] = tableHeader(language);
   return {
     value: { queues: all },
     lines: [
-      ...table(
+      ...formatTable(
         [queue, device, last],
         [
           ...queues.map((each) => [each.name, each.shown, result(each)]),
@@ -415,19 +432,19 @@ function redirected(
         ],
       ),
       say(language, "print-server.redirect.done", { n: done, all: all.length }),
-      ...howToCount(language, queues),
+      ...formatCountingHint(language, queues),
     ],
     ...(done === 0 && all.length > 0 ? { code: 1 as const } : {}),
   };
 }
 
-function driverless({ language }: Context, queues: readonly DriverOutcome[]): Output {
+function formatDriverOutcomes({ language }: Context, queues: readonly DriverOutcome[]): Output {
   const result = (queue: DriverOutcome): string =>
     say(language, queue.driverless ? "print-server.driverless" : "print-server.driverless.not");
-  const [queue = "", , , last = ""] = headOf(language);
+  const [queue = "", , , last = ""] = tableHeader(language);
   return {
     value: { queues },
-    lines: table(
+    lines: formatTable(
       [queue, last],
       queues.map((each) => [each.name, result(each)]),
     ),
@@ -435,18 +452,18 @@ function driverless({ language }: Context, queues: readonly DriverOutcome[]): Ou
   };
 }
 
-function returned({ language }: Context, queues: readonly ReturnOutcome[]): Output {
+function formatUndoOutcomes({ language }: Context, queues: readonly RestoreOutcome[]): Output {
   const done = queues.filter((queue) => "device" in queue).length;
-  const result = (queue: ReturnOutcome): string => {
+  const result = (queue: RestoreOutcome): string => {
     if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
     if ("why" in queue) return say(language, `print-server.why.${queue.why}`);
     return say(language, queue.emptied ? "print-server.returned" : "print-server.returned.waiting");
   };
-  const [queue = "", , , last = ""] = headOf(language);
+  const [queue = "", , , last = ""] = tableHeader(language);
   return {
     value: { queues },
     lines: [
-      ...table(
+      ...formatTable(
         [queue, last],
         queues.map((each) => [each.name, result(each)]),
       ),

@@ -1,40 +1,46 @@
-// Reads lists and logs of other print servers.
+// Handlers that read the queue lists and print logs of other print servers, and generate scripts for them.
 import { refuse } from "../../../domain/refusal.ts";
-import { listBytes } from "../../../runtime/sheets/sheet-reader.ts";
-import { linuxScript } from "../linux-script.ts";
-import { readPrintLog } from "../print-log.ts";
-import { countingScript, redirectScript, undoScript } from "../windows-scripts.ts";
-import type { printServerRoutes } from "../routes/print-servers.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { authorityOf } from "../../printers/index.ts";
+import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
+import { findOwnAuthority } from "../../printers/index.ts";
+import { buildLinuxCountingScript } from "../linux-script.ts";
+import { readPrintLog } from "../print-log.ts";
 import { countLog } from "../print-logs.ts";
+import type { printServerRoutes } from "../routes/print-servers.ts";
 import type { PrintServersContext } from "../service.ts";
 import { previewWindowsQueues } from "../windows-preview.ts";
+import { buildRedirectScript, buildUndoScript, buildWindowsCountingScript } from "../windows-scripts.ts";
 
-/** Port of LPR on Windows, where the box has no other. */
-const usualLpd = 515;
+/** The standard LPD port, used in Windows scripts if the box has none configured. */
+const defaultLpdPort = 515;
 
 export const printServerHandlers: Handlers<typeof printServerRoutes, PrintServersContext> = {
-  "POST /api/v1/print-servers/windows/preview": async (deps, { document, language }) => {
-    const bytes = await listBytes(document);
+  "POST /api/v1/print-servers/windows/preview": async (context, { document, language }) => {
+    const bytes = await readUploadBytes(document);
     if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
-    return previewWindowsQueues(deps, bytes, language);
+    return previewWindowsQueues(context, bytes, language);
   },
 
-  "POST /api/v1/print-servers/windows/scripts": (deps, { body: { host, printers } }) => ({
-    redirect: redirectScript(printers, { host, port: deps.settings.config.listen.lpd?.port ?? usualLpd }),
-    undo: undoScript(printers),
+  "POST /api/v1/print-servers/windows/scripts": (context, { body: { host, printers } }) => ({
+    redirect: buildRedirectScript(printers, {
+      host,
+      port: context.settings.config.listen.lpd?.port ?? defaultLpdPort,
+    }),
+    undo: buildUndoScript(printers),
   }),
 
-  "POST /api/v1/print-logs/script": (deps, { body: { address } }) => {
+  "POST /api/v1/print-logs/script": (context, { body: { address } }) => {
     const { origin, protocol } = new URL(address);
-    const authority = protocol === "https:" ? authorityOf(deps) : undefined;
-    return { windows: countingScript(origin, authority?.der), linux: linuxScript(origin, authority?.pem) };
+    const authority = protocol === "https:" ? findOwnAuthority(context) : undefined;
+    return {
+      windows: buildWindowsCountingScript(origin, authority?.der),
+      linux: buildLinuxCountingScript(origin, authority?.pem),
+    };
   },
 
-  "POST /api/v1/print-logs": async (deps, { document, query, by, language }) => {
-    const bytes = await listBytes(document);
+  "POST /api/v1/print-logs": async (context, { document, query, by, language }) => {
+    const bytes = await readUploadBytes(document);
     if (bytes === "too-large") return refuse("bad-input", { field: "file", detail: "list-too-large" });
-    return countLog(deps, readPrintLog(bytes), { by, language, server: query.server });
+    return countLog(context, readPrintLog(bytes), { by, language, server: query.server });
   },
 };

@@ -1,8 +1,8 @@
-// Offers of a cheaper printer for documents that a computer is about to print by itself.
+// API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
+import { maxTicketCopies } from "../../../domain/document.ts";
 import type { JobId } from "../../../domain/ids.ts";
-import { mostCopies } from "../../../domain/document.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { moneyOut, text } from "../../../http/schemas/shapes.ts";
 
 const job = z.object({ job: z.uuid().transform((id) => id as JobId) });
@@ -34,7 +34,7 @@ export const printOfferRoutes = defineRoutes({
       printer: text,
       login: text,
       title: text,
-      copies: z.coerce.number().int().min(1).max(mostCopies).default(1),
+      copies: z.coerce.number().int().min(1).max(maxTicketCopies).default(1),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
       options: z
         .string()

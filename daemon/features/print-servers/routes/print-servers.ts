@@ -1,25 +1,26 @@
-// Windows print servers whose queues print through a box; and logs of what servers and computers print by themselves.
+// API routes that redirect a Windows print server's queues through a box, and import the print logs of
+// servers and computers.
 import { z } from "zod";
 import { skipReasons } from "../../../domain/counted-print.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { queueName, text } from "../../../http/schemas/shapes.ts";
 
 const document = ["application/octet-stream"] as const;
 
 export const windowsQueue = z
   .object({
-    /** Name on the server. */
+    /** The queue's name on the Windows server. */
     name: z.string(),
     port: z.string(),
     driver: z.string(),
     location: z.string(),
-    /** Address by which a box prints there. */
+    /** The URI at which a box can reach the queue's printer. */
     uri: z.string().exactOptional(),
-    /** Reason why it has none. */
+    /** Why there is no `uri`. */
     sentence: z.string().exactOptional(),
-    /** Name that a printer and its queue can have here. */
+    /** A free name for the printer and its queue on the box. */
     suggested: z.string(),
-    /** Printer of the box with this address. */
+    /** The box's existing printer with this URI, if any. */
     added: z.string().exactOptional(),
   })
   .meta({ id: "WindowsQueue" });
@@ -52,7 +53,7 @@ const printLogAnswer = z.object({
 });
 export type PrintLogAnswer = z.output<typeof printLogAnswer>;
 
-/** Names of Windows have at most 220 characters. */
+/** A Windows printer or port name, which has at most 220 characters. */
 const windowsName = z.string().min(1).max(256);
 
 export const printServerRoutes = defineRoutes({

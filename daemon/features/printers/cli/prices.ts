@@ -1,20 +1,20 @@
-// Commands `price`.
+// The `price` commands: set, list and import price profiles.
 import { readFile } from "node:fs/promises";
-import type { PriceView } from "../routes/prices.ts";
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { splitList } from "../../../cli/input.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type Language, say } from "../../../words/index.ts";
 import { formatPercent } from "../../../words/format.ts";
+import { type Language, say } from "../../../words/index.ts";
 import { locales } from "../../../words/say.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../../cli/amounts.ts";
+import type { PriceView } from "../routes/prices.ts";
 import { formatOptionPrices, parseOptionPrices } from "./print-options.ts";
-import { table } from "../../../cli/table.ts";
 
 export const priceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("price", say(language, "cli.help.price"), (price) => priceVerbs(price, run, language));
+  cli.command("price", say(language, "cli.help.price"), (price) => addPriceSubcommands(price, run, language));
 
-const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
+const addPriceSubcommands = (price: Cli, run: RunCommand, language: Language): Cli =>
   price
     .command(
       "set <profile>",
@@ -65,27 +65,27 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
           { profile, mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat, from, ...args },
         ) => {
           const sizes = {
-            ...(a3 === undefined ? {} : { a3: timesOf(context, a3) }),
-            ...(a5 === undefined ? {} : { a5: timesOf(context, a5) }),
+            ...(a3 === undefined ? {} : { a3: parseFactor(context, a3) }),
+            ...(a5 === undefined ? {} : { a5: parseFactor(context, a5) }),
           };
           const value = await context.client.call("PUT /api/v1/prices/{price}", {
             params: { price: profile },
             body: {
-              ...(mono === undefined ? {} : { mono: amountOf(context, mono) }),
-              ...(color === undefined ? {} : { color: amountOf(context, color) }),
-              ...(duplex === undefined ? {} : { duplex: timesOf(context, duplex) }),
-              ...(sheet === undefined ? {} : { sheet: amountOf(context, sheet) }),
-              ...(finishing === undefined ? {} : { finishing: amountOf(context, finishing) }),
-              ...optionPricesOf(context, args),
-              ...(copier === undefined ? {} : { copier: copierPricesOf(context, copier) }),
-              ...(groups === undefined ? {} : { groups: sharesOf(context, groups) }),
-              ...(vat === undefined ? {} : { vat: permilleOf(context, vat) }),
+              ...(mono === undefined ? {} : { mono: parseAmountArgument(context, mono) }),
+              ...(color === undefined ? {} : { color: parseAmountArgument(context, color) }),
+              ...(duplex === undefined ? {} : { duplex: parseFactor(context, duplex) }),
+              ...(sheet === undefined ? {} : { sheet: parseAmountArgument(context, sheet) }),
+              ...(finishing === undefined ? {} : { finishing: parseAmountArgument(context, finishing) }),
+              ...parseOptionPriceArguments(context, args),
+              ...(copier === undefined ? {} : { copier: parseCopierPrices(context, copier) }),
+              ...(groups === undefined ? {} : { groups: parseGroupFactors(context, groups) }),
+              ...(vat === undefined ? {} : { vat: parsePercent(context, vat) }),
               ...defined({ from }),
               sizes,
             },
           });
           const { next } = value;
-          const terms = termsOf(context, value);
+          const terms = describePriceTerms(context, value);
           return {
             value,
             lines: [
@@ -95,8 +95,8 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
                 color: context.money(value.color),
               }),
               ...terms,
-              ...(next ? [say(context.language, "cli.price-set.next", comingIn(context, next))] : []),
-              ...(next ? termsOf(context, next).filter((term) => !terms.includes(term)) : []),
+              ...(next ? [say(context.language, "cli.price-set.next", formatNextPrices(context, next))] : []),
+              ...(next ? describePriceTerms(context, next).filter((term) => !terms.includes(term)) : []),
             ],
           };
         },
@@ -108,12 +108,12 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { prices } = await context.client.call("GET /api/v1/prices", {});
-        const rows = prices.map((one) => [
-          one.name,
-          context.money(one.mono),
-          context.money(one.color),
-          sizesShown(context, one),
-          timesShown(context, one.groups),
+        const rows = prices.map((profile) => [
+          profile.name,
+          context.money(profile.mono),
+          context.money(profile.color),
+          formatSizeFactors(context, profile),
+          formatFactors(context, profile.groups),
         ]);
         const head = [
           say(context.language, "thing.price"),
@@ -127,7 +127,7 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
           lines:
             prices.length === 0
               ? [say(context.language, "cli.no-prices")]
-              : table(head, rows, ["left", "right", "right"]),
+              : formatTable(head, rows, ["left", "right", "right"]),
         };
       }),
     )
@@ -157,7 +157,7 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-const optionPricesOf = (
+const parseOptionPriceArguments = (
   context: Context,
   { finishes, "paper-types": paperTypes }: Readonly<Record<"finishes" | "paper-types", string | undefined>>,
 ): Partial<Pick<PriceView, "finishes" | "paperTypes">> => ({
@@ -179,50 +179,58 @@ async function importPrices(
 ): Promise<Output> {
   const { client, language } = context;
   const document = await readFile(file).catch(() => {
-    throw new Usage(say(language, "cli.usage.file", { file }));
+    throw new UsageError(say(language, "cli.usage.file", { file }));
   });
-  const read = await client.call("POST /api/v1/prices/preview", { document, query });
-  for (const { name, a3, ...prices } of dryRun ? [] : read.prices)
+  const preview = await client.call("POST /api/v1/prices/preview", { document, query });
+  for (const { name, a3, ...prices } of dryRun ? [] : preview.prices)
     await client.call("PUT /api/v1/prices/{price}", {
       params: { price: name },
       body: { ...prices, sizes: a3 === undefined ? {} : { a3 } },
     });
-  const rows = read.prices.map(({ name, mono, color, a3 = 1000 }) => [
+  const rows = preview.prices.map(({ name, mono, color, a3 = 1000 }) => [
     name,
     context.money(mono),
     context.money(color),
-    `A3 × ${timesIn(context, a3)}`,
+    `A3 × ${formatFactor(context, a3)}`,
   ]);
   return {
-    value: read,
+    value: preview,
     lines: [
       ...(rows.length === 0
         ? [say(language, "import.prices.none")]
-        : table(["", "", "", ""], rows, ["left", "right", "right"]).slice(1)),
-      ...read.refused.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
+        : formatTable(["", "", "", ""], rows, ["left", "right", "right"]).slice(1)),
+      ...preview.refused.map(({ row, why }) => `${say(language, "import.row", { row })} · ${why}`),
       ...(dryRun || rows.length === 0 ? [] : [say(language, "import.prices.done", { n: rows.length })]),
     ],
   };
 }
 
-const comingIn = (context: Context, { day, mono, color }: NonNullable<PriceView["next"]>) => ({
+const formatNextPrices = (context: Context, { day, mono, color }: NonNullable<PriceView["next"]>) => ({
   day,
   mono: context.money(mono),
   color: context.money(color),
 });
 
-/** Further terms of a price, a sentence each. */
-function termsOf(context: Context, prices: Omit<PriceView, "name" | "version" | "next">): string[] {
+/**
+ * Describes the terms of a price profile beyond its page prices (sizes, duplex, VAT and so on), one sentence
+ * each.
+ */
+function describePriceTerms(
+  context: Context,
+  prices: Omit<PriceView, "name" | "version" | "next">,
+): string[] {
   const { language } = context;
   const { duplex, sheet, finishing, copier, vat } = prices;
   const atCopiers = Object.entries(copier).map(([name, price = 0]) => `${name} ${context.money(price)}`);
   const finishes = formatOptionPrices(context, prices.finishes);
   const paperTypes = formatOptionPrices(context, prices.paperTypes);
-  const sizes = sizesShown(context, prices);
-  const groups = timesShown(context, prices.groups);
+  const sizes = formatSizeFactors(context, prices);
+  const groups = formatFactors(context, prices.groups);
   return [
     ...(sizes === "" ? [] : [say(language, "cli.price-set.sizes", { times: sizes })]),
-    ...(duplex === 1000 ? [] : [say(language, "cli.price-set.duplex", { times: timesIn(context, duplex) })]),
+    ...(duplex === 1000
+      ? []
+      : [say(language, "cli.price-set.duplex", { times: formatFactor(context, duplex) })]),
     ...(sheet === 0 ? [] : [say(language, "cli.price-set.sheet", { sheet: context.money(sheet) })]),
     ...(finishing === 0
       ? []
@@ -237,57 +245,61 @@ function termsOf(context: Context, prices: Omit<PriceView, "name" | "version" | 
   ];
 }
 
-const sizesShown = (context: Context, { sizes }: Pick<PriceView, "sizes">): string =>
-  timesShown(
+const formatSizeFactors = (context: Context, { sizes }: Pick<PriceView, "sizes">): string =>
+  formatFactors(
     context,
     Object.fromEntries(Object.entries(sizes).map(([size, permille]) => [sizeNames[size] ?? size, permille])),
   );
 
-const timesShown = (context: Context, shares: Readonly<Record<string, number>>): string =>
+const formatFactors = (context: Context, shares: Readonly<Record<string, number>>): string =>
   Object.entries(shares)
-    .map(([name, permille]) => `${name} × ${timesIn(context, permille)}`)
+    .map(([name, permille]) => `${name} × ${formatFactor(context, permille)}`)
     .join(", ");
 
-const timesIn = ({ language }: Context, permille: number): string =>
+const formatFactor = ({ language }: Context, permille: number): string =>
   (permille / 1000).toLocaleString(locales[language]);
 
-/** Sizes as people write them, and as the options that set them are described. */
+/** Display names of the paper sizes. */
 const sizeNames: Readonly<Record<string, string>> = { a3: "A3", a4: "A4", a5: "A5", letter: "Letter" };
 
-/** "staff=0.5, visitor=2"; 0: they pay nothing. */
-function sharesOf(context: Context, text: string): Record<string, number> {
-  const shares = listed(text).map((share): [string, number] => {
-    const [name = "", times = "", ...more] = share.split("=").map((part) => part.trim());
-    if (name === "" || more.length > 0)
-      throw new Usage(say(context.language, "cli.usage.shares", { text: share }));
-    return [name, times === "0" ? 0 : timesOf(context, times)];
+/**
+ * Parses price factors by group, such as "staff=0.5, visitor=2", into permille. A group with 0 pays nothing.
+ */
+function parseGroupFactors(context: Context, text: string): Record<string, number> {
+  const shares = splitList(text).map((share): [string, number] => {
+    const [name = "", times = "", ...extra] = share.split("=").map((part) => part.trim());
+    if (name === "" || extra.length > 0)
+      throw new UsageError(say(context.language, "cli.usage.shares", { text: share }));
+    return [name, times === "0" ? 0 : parseFactor(context, times)];
   });
   return Object.fromEntries(shares);
 }
 
-/** "mono=0.04, scan=0.01"; empty: as prints. */
-function copierPricesOf(context: Context, text: string): PriceView["copier"] {
+/**
+ * Parses copier prices such as "mono=0.04, scan=0.01". With an empty text, copies cost the same as prints.
+ */
+function parseCopierPrices(context: Context, text: string): PriceView["copier"] {
   return Object.fromEntries(
-    listed(text).map((each) => {
+    splitList(text).map((each) => {
       const [, name = "", price = ""] = /^(mono|color|scan|fax)\s*=\s*(.+)$/.exec(each.trim()) ?? [];
-      if (name === "") throw new Usage(say(context.language, "cli.usage.field", { text: each }));
-      return [name, amountOf(context, price)];
+      if (name === "") throw new UsageError(say(context.language, "cli.usage.field", { text: each }));
+      return [name, parseAmountArgument(context, price)];
     }),
   );
 }
 
-/** "20" or "5.5" per cent, in permille. */
-function permilleOf({ language }: Context, text: string): number {
+/** Parses a percentage such as "20" or "5.5" into permille. */
+function parsePercent({ language }: Context, text: string): number {
   const [, whole = "1000", tenth = "0"] = /^(\d{1,3})(?:[.,](\d))?\s*%?$/.exec(text.trim()) ?? [];
   const permille = Number(whole) * 10 + Number(tenth);
-  if (permille > 1000) throw new Usage(say(language, "cli.usage.percent", { text }));
+  if (permille > 1000) throw new UsageError(say(language, "cli.usage.percent", { text }));
   return permille;
 }
 
-/** "2" or "1.5" times a price, in permille; an × or x is forgiven. */
-function timesOf({ language }: Context, text: string): number {
+/** Parses a price factor such as "2" or "1.5" into permille. A leading or trailing × or x is accepted. */
+function parseFactor({ language }: Context, text: string): number {
   const plain = /^[×x]?\s*(\d{1,3}(?:[.,]\d{1,3})?)\s*[×x]?$/.exec(text.trim())?.[1];
   const permille = Math.round(Number(plain?.replace(",", ".") ?? 0) * 1000);
-  if (permille <= 0) throw new Usage(say(language, "cli.usage.times", { text }));
+  if (permille <= 0) throw new UsageError(say(language, "cli.usage.times", { text }));
   return permille;
 }

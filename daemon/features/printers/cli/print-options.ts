@@ -1,21 +1,22 @@
 // Print options on the command line: lists of `name=value`, for a queue's defaults and for prices.
-import type { QueueDefaultsView } from "../routes/print-options.ts";
-import type { QueueView } from "../routes/queues.ts";
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
+import { type Context, UsageError } from "../../../cli/context.ts";
+import { splitList } from "../../../cli/input.ts";
 import { defined } from "../../../domain/defined.ts";
 import { say } from "../../../words/index.ts";
-import { type Context, Usage } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { amountOf } from "../../../cli/amounts.ts";
+import type { QueueDefaultsView } from "../routes/print-options.ts";
+import type { QueueView } from "../routes/queues.ts";
 
 function parsePairs(
   { language }: Context,
   text: string,
   example: string,
 ): readonly (readonly [name: string, value: string])[] {
-  return listed(text).map((pair) => {
-    const [name = "", value = "", ...more] = pair.split("=").map((part) => part.trim());
-    if (name === "" || value === "" || more.length > 0)
-      throw new Usage(say(language, "cli.usage.pair", { text: pair, example }));
+  return splitList(text).map((pair) => {
+    const [name = "", value = "", ...extra] = pair.split("=").map((part) => part.trim());
+    if (name === "" || value === "" || extra.length > 0)
+      throw new UsageError(say(language, "cli.usage.pair", { text: pair, example }));
     return [name, value];
   });
 }
@@ -29,8 +30,8 @@ export function parseQueueDefaults(context: Context, text: string): QueueDefault
   } as QueueDefaultsView;
 }
 
-/** Returns a line for each queue that has defaults, with them as they are typed. */
-export const defaultsLines = ({ language }: Context, queues: readonly QueueView[]): string[] =>
+/** Returns one line for each queue that has default options, listing them in command-line syntax. */
+export const formatQueueDefaults = ({ language }: Context, queues: readonly QueueView[]): string[] =>
   queues.flatMap(({ name, defaults: { options, ...basic } = {} }) => {
     const pairs = Object.entries({ ...basic, ...options }).map(([option, value]) => `${option}=${value}`);
     return pairs.length === 0
@@ -41,10 +42,10 @@ export const defaultsLines = ({ language }: Context, queues: readonly QueueView[
 /** Parses "staple=0.02, fold=0.01". */
 export const parseOptionPrices = (context: Context, text: string, example: string): Record<string, number> =>
   Object.fromEntries(
-    parsePairs(context, text, example).map(([name, price]) => [name, amountOf(context, price)]),
+    parsePairs(context, text, example).map(([name, price]) => [name, parseAmountArgument(context, price)]),
   );
 
-/** Formats prices by name; empty where there are none. */
+/** Formats named prices as a comma-separated list, which is empty if there are no prices. */
 export const formatOptionPrices = (context: Context, prices: Readonly<Record<string, number>> = {}): string =>
   Object.entries(prices)
     .map(([name, price]) => `${name} ${context.money(price)}`)

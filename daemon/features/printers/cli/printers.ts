@@ -1,19 +1,20 @@
-// Commands `printer`.
-import type { PrinterView } from "../routes/printers.ts";
+// The `printer` commands: add, list, show, calibrate and remove printers.
+
+import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { promptLines } from "../../../cli/input.ts";
+import { formatPairs, formatTable } from "../../../cli/table.ts";
 import { type CodeMake, codeMakes } from "../../../domain/accounting-code.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SnmpAuthentication } from "../../../domain/printing.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { paperLevelText, trayName } from "../../../words/paper-levels.ts";
 import { supplyLevelText, supplyName } from "../../../words/supplies.ts";
-import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { linesOfInput } from "../../../cli/input.ts";
+import type { PrinterView } from "../routes/printers.ts";
 import { printerLabel } from "./labels.ts";
-import { facts, table } from "../../../cli/table.ts";
 
 export const printerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("printer", say(language, "cli.help.printer"), (printer) =>
-    printerVerbs(printer, run, language),
+    addPrinterSubcommands(printer, run, language),
   );
 
 interface SecretOptions {
@@ -23,15 +24,15 @@ interface SecretOptions {
   readonly "payers-codes": boolean | undefined;
 }
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withNameArgument = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
-const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
+const addPrinterSubcommands = (printer: Cli, run: RunCommand, language: Language): Cli =>
   printer
     .command(
       "add <name>",
       say(language, "cli.help.printer.add"),
       (y) =>
-        named(y)
+        withNameArgument(y)
           .option("uri", {
             type: "string",
             demandOption: true,
@@ -69,22 +70,22 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context, args) => {
         const { name, uri, price, title, site, groups, pin } = args;
         const secrets = await askSecrets(context, args);
-        const added = await context.client.call("PUT /api/v1/printers/{printer}", {
+        const response = await context.client.call("PUT /api/v1/printers/{printer}", {
           params: { printer: name },
           body: {
             uri,
-            ...defined({ price, title, site, groups: namesIn(groups), pinNeeded: pin }),
+            ...defined({ price, title, site, groups: splitNames(groups), pinNeeded: pin }),
             ...secrets,
           },
         });
-        const model = added.printer.makeModel ?? "";
+        const model = response.printer.makeModel ?? "";
         return {
-          value: added,
+          value: response,
           lines: [
-            added.reached
+            response.reached
               ? say(context.language, "cli.printer-added", { name, model })
               : say(context.language, "cli.printer-added-silent", { name }),
-            ...(added.sentence === undefined ? [] : [added.sentence]),
+            ...(response.sentence === undefined ? [] : [response.sentence]),
           ],
         };
       }),
@@ -95,38 +96,41 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { printers } = await context.client.call("GET /api/v1/printers", {});
-        return { value: { printers }, lines: printersListed(context, printers) };
+        return { value: { printers }, lines: formatPrinterTable(context, printers) };
       }),
     )
     .command(
       "show <name>",
       say(language, "cli.help.printer.show"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
         const view = await context.client.call("GET /api/v1/printers/{printer}", {
           params: { printer: name },
         });
-        return { value: view, lines: printerShown(context, view) };
+        return { value: view, lines: formatPrinterDetails(context, view) };
       }),
     )
     .command(
       "calibrate <name>",
       say(language, "cli.help.printer.calibrate"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
         const view = await context.client.call("POST /api/v1/printers/{printer}/calibration", {
           params: { printer: name },
         });
         return {
           value: view,
-          lines: [say(context.language, "cli.printer-calibrated", { name }), ...printerShown(context, view)],
+          lines: [
+            say(context.language, "cli.printer-calibrated", { name }),
+            ...formatPrinterDetails(context, view),
+          ],
         };
       }),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.printer.remove"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
         const { kept: _, ...value } = await context.client.call("DELETE /api/v1/printers/{printer}", {
           params: { printer: name },
@@ -136,8 +140,8 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
-/** Names between commas. */
-const namesIn = (list: string | undefined): string[] | undefined =>
+/** Splits a comma-separated list of names. */
+const splitNames = (list: string | undefined): string[] | undefined =>
   list
     ?.split(",")
     .map((name) => name.trim())
@@ -159,7 +163,7 @@ async function askSecrets(context: Context, options: SecretOptions) {
       ? [say(language, "printer.accounting.code"), say(language, "printer.accounting.account")]
       : [];
   const questions = [...snmpQuestions, ...codeQuestions];
-  const lines = questions.length === 0 ? [] : await linesOfInput(context, questions);
+  const lines = questions.length === 0 ? [] : await promptLines(context, questions);
   const [password = "", encryption = ""] = lines.slice(0, snmpQuestions.length);
   const [code, account] = lines.slice(snmpQuestions.length);
   return defined({
@@ -169,10 +173,10 @@ async function askSecrets(context: Context, options: SecretOptions) {
   });
 }
 
-const printersListed = ({ language }: Context, printers: readonly PrinterView[]): string[] =>
+const formatPrinterTable = ({ language }: Context, printers: readonly PrinterView[]): string[] =>
   printers.length === 0
     ? [say(language, "cli.no-printers")]
-    : table(
+    : formatTable(
         [
           say(language, "thing.printer"),
           say(language, "cli.head.title"),
@@ -191,14 +195,14 @@ const printersListed = ({ language }: Context, printers: readonly PrinterView[])
         ]),
       );
 
-function printerShown(context: Context, printer: PrinterView): string[] {
+function formatPrinterDetails(context: Context, printer: PrinterView): string[] {
   const { language } = context;
-  const yes = (given: boolean | undefined): string => say(language, given ? "cli.yes" : "cli.no");
+  const formatYesNo = (value: boolean | undefined): string => say(language, value ? "cli.yes" : "cli.no");
   const counts = printer.evidence
     ? say(language, printer.evidence.perCopy ? "cli.counts.copy" : "cli.counts.all") +
       (printer.evidence.countsBlankBacks ? `, ${say(language, "cli.counts.blank")}` : "")
     : say(language, printer.countsNothing ? "admin.printer.counts-nothing" : "cli.counts.unknown");
-  return facts([
+  return formatPairs([
     [say(language, "thing.printer"), printer.name],
     printer.title === undefined ? undefined : [say(language, "cli.head.title"), printer.title],
     [say(language, "cli.head.address"), printer.uri],
@@ -213,8 +217,10 @@ function printerShown(context: Context, printer: PrinterView): string[] {
     printer.formats === undefined
       ? undefined
       : [say(language, "cli.head.formats"), printer.formats.join(" ")],
-    printer.askedAt === undefined ? undefined : [say(language, "cli.head.color"), yes(printer.color)],
-    printer.askedAt === undefined ? undefined : [say(language, "cli.head.duplex"), yes(printer.duplex)],
+    printer.askedAt === undefined ? undefined : [say(language, "cli.head.color"), formatYesNo(printer.color)],
+    printer.askedAt === undefined
+      ? undefined
+      : [say(language, "cli.head.duplex"), formatYesNo(printer.duplex)],
     ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [
       name,
       values.join(", "),
@@ -227,12 +233,12 @@ function printerShown(context: Context, printer: PrinterView): string[] {
       say(language, "admin.printer.copies"),
       say(language, "admin.printer.copies.by-box"),
     ],
-    ...levelFacts(language, printer),
+    ...formatSupplyAndPaperLevels(language, printer),
   ]);
 }
 
 /** A line for each supply and each tray. */
-const levelFacts = (
+const formatSupplyAndPaperLevels = (
   language: Language,
   { supplies, paperLevels = [] }: PrinterView,
 ): (readonly [string, string])[] => [

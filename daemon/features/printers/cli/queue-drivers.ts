@@ -1,10 +1,12 @@
-// Options and commands of `queue` about makers' drivers: tying a queue to one, raw queues, and overruns.
-import type { OverrunView } from "../routes/drivers.ts";
+// The `queue` options and commands for manufacturers' drivers: tying a queue to a driver, raw queues, and
+// overruns (jobs that printed more than was reserved).
+
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { QueueDriver } from "../../../domain/queue-driver.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import type { OverrunView } from "../routes/drivers.ts";
 
 const languages = {
   postscript: "application/postscript",
@@ -14,7 +16,7 @@ const languages = {
 } as const;
 type LanguageName = keyof typeof languages;
 
-export const driverOptionsOf = (language: Language) =>
+export const buildDriverOptions = (language: Language) =>
   ({
     driver: { type: "string", describe: say(language, "cli.option.queue-driver") },
     "driver-language": {
@@ -31,8 +33,8 @@ interface DriverArguments {
   readonly raw: boolean | undefined;
 }
 
-/** The fields of a queue that these options set. */
-export function driverFieldsOf(args: DriverArguments): {
+/** Converts the driver options of the command line to the fields of a queue. */
+export function toDriverFields(args: DriverArguments): {
   driver?: Pick<QueueDriver, "name" | "language"> | false;
   raw?: boolean;
 } {
@@ -51,7 +53,7 @@ export const overrunCommands = (queue: Cli, run: RunCommand, language: Language)
       (y) => y,
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/overruns", {});
-        return { value, lines: overrunLines(context.language, value.overruns) };
+        return { value, lines: formatOverrunTable(context.language, value.overruns) };
       }),
     )
     .command(
@@ -64,7 +66,7 @@ export const overrunCommands = (queue: Cli, run: RunCommand, language: Language)
       }),
     );
 
-function overrunLines(language: Language, overruns: readonly OverrunView[]): string[] {
+function formatOverrunTable(language: Language, overruns: readonly OverrunView[]): string[] {
   if (overruns.length === 0) return [say(language, "cli.no-overruns")];
   const heads = [
     "cli.head.overrun.job",
@@ -73,7 +75,7 @@ function overrunLines(language: Language, overruns: readonly OverrunView[]): str
     "cli.head.overrun.counted",
     "cli.head.overrun.reserved",
   ] as const;
-  return table(
+  return formatTable(
     heads.map((head) => say(language, head)),
     overruns.map(({ job, login = "", printer, counted, reserved }) => [
       job,

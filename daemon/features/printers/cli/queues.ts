@@ -1,28 +1,30 @@
-// Commands `queue`.
-import type { QueueView } from "../routes/queues.ts";
+// The `queue` commands: add, list and remove queues, show their DNS zone, and create personal queue
+// addresses.
+
+import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { splitList } from "../../../cli/input.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { leastLabel, modeLabel } from "./labels.ts";
-import { defaultsLines, parseQueueDefaults } from "./print-options.ts";
-import { driverFieldsOf, driverOptionsOf, overrunCommands } from "./queue-drivers.ts";
-import { table } from "../../../cli/table.ts";
+import type { QueueView } from "../routes/queues.ts";
+import { minStrengthLabel, modeLabel } from "./labels.ts";
+import { formatQueueDefaults, parseQueueDefaults } from "./print-options.ts";
+import { buildDriverOptions, overrunCommands, toDriverFields } from "./queue-drivers.ts";
 
 export const queueCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("queue", say(language, "cli.help.queue"), (queue) =>
-    queueVerbs(overrunCommands(queue, run, language), run, language),
+    addQueueSubcommands(overrunCommands(queue, run, language), run, language),
   );
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withNameArgument = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
-const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
+const addQueueSubcommands = (queue: Cli, run: RunCommand, language: Language): Cli =>
   queue
     .command(
       "add <name>",
       say(language, "cli.help.queue.add"),
       (y) =>
-        named(y)
+        withNameArgument(y)
           .option("printer", {
             type: "string",
             requiresArg: true,
@@ -54,31 +56,32 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             describe: say(language, "cli.option.queue-defaults"),
           })
           .option("default", { type: "boolean", describe: say(language, "cli.option.default") })
-          .options(driverOptionsOf(language))
-          // --direct and --tracked look as if they took the printer's name.
-          .middleware(({ _: typed }) => {
-            const name = typed[2];
-            if (name !== undefined) throw new Usage(say(language, "cli.usage.queue-printer", { name }));
+          .options(buildDriverOptions(language))
+          // Users often put the printer's name after --direct or --tracked, which take no value. Explain that
+          // mistake.
+          .middleware(({ _: positionals }) => {
+            const name = positionals[2];
+            if (name !== undefined) throw new UsageError(say(language, "cli.usage.queue-printer", { name }));
           }, true),
       run(async (context, args) => {
         const { name, least, release, tell, title, trust } = args;
         const view = await context.client.call("PUT /api/v1/queues/{queue}", {
           params: { queue: name },
           body: {
-            ...modeOf(context, args),
+            ...parseQueueMode(context, args),
             makeDefault: args.default ?? false,
             ...defined({ title }),
-            ...(trust === undefined ? {} : { trustedComputers: listed(trust) }),
+            ...(trust === undefined ? {} : { trustedComputers: splitList(trust) }),
             ...defined({ least, release, tell }),
             ...(args.options === undefined ? {} : { defaults: parseQueueDefaults(context, args.options) }),
-            ...driverFieldsOf(args),
+            ...toDriverFields(args),
           },
         });
         return {
           value: view,
           lines: [
             say(context.language, "cli.queue-added", { uri: view.uri }),
-            ...defaultsLines(context, [view]),
+            ...formatQueueDefaults(context, [view]),
           ],
         };
       }),
@@ -91,14 +94,14 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
         const { queues } = await context.client.call("GET /api/v1/queues", {});
         return {
           value: { queues },
-          lines: [...queuesListed(context, queues), ...defaultsLines(context, queues)],
+          lines: [...formatQueueTable(context, queues), ...formatQueueDefaults(context, queues)],
         };
       }),
     )
     .command(
       "remove <name>",
       say(language, "cli.help.queue.remove"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
         const value = await context.client.call("DELETE /api/v1/queues/{queue}", { params: { queue: name } });
         return { value, lines: [say(context.language, "cli.removed", { name })] };
@@ -125,11 +128,11 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
           .positional("login", { type: "string", demandOption: true })
           .positional("queue", { type: "string", demandOption: true }),
       run(async (context, { login, queue: name }) => {
-        const made = await context.client.call("POST /api/v1/users/{login}/queue-tokens", {
+        const token = await context.client.call("POST /api/v1/users/{login}/queue-tokens", {
           params: { login },
           body: { queue: name },
         });
-        return { value: made, lines: [say(context.language, "cli.queue-token", { login }), made.uri] };
+        return { value: token, lines: [say(context.language, "cli.queue-token", { login }), token.uri] };
       }),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
@@ -141,22 +144,26 @@ interface QueueOptions {
   readonly pull: string | undefined;
 }
 
-/** `--printer P` is a direct queue unless `--tracked` says otherwise; `--pull` names the printers a card may choose from. */
-function modeOf(
+/**
+ * Derives the queue's mode and printers. `--printer P` makes a direct queue, or a tracked one with
+ * `--tracked`. `--pull` lists the printers at which users can release jobs.
+ */
+function parseQueueMode(
   { language }: Context,
   { printer, direct, tracked, pull }: QueueOptions,
 ): { mode: "direct" | "pull" | "tracked"; printers: string[] } {
-  if ((printer === undefined) === (pull === undefined)) throw new Usage(say(language, "cli.usage.queue"));
+  if ((printer === undefined) === (pull === undefined))
+    throw new UsageError(say(language, "cli.usage.queue"));
   if ((direct && tracked) || (pull !== undefined && (direct || tracked)))
-    throw new Usage(say(language, "cli.usage.queue"));
-  if (printer !== undefined) return { mode: tracked ? "tracked" : "direct", printers: listed(printer) };
-  return { mode: "pull", printers: listed(pull ?? "") };
+    throw new UsageError(say(language, "cli.usage.queue"));
+  if (printer !== undefined) return { mode: tracked ? "tracked" : "direct", printers: splitList(printer) };
+  return { mode: "pull", printers: splitList(pull ?? "") };
 }
 
-const queuesListed = ({ language }: Context, queues: readonly QueueView[]): string[] =>
+const formatQueueTable = ({ language }: Context, queues: readonly QueueView[]): string[] =>
   queues.length === 0
     ? [say(language, "cli.no-queues")]
-    : table(
+    : formatTable(
         [
           say(language, "thing.queue"),
           say(language, "cli.head.title"),
@@ -171,7 +178,7 @@ const queuesListed = ({ language }: Context, queues: readonly QueueView[]): stri
           queue.title ?? "",
           modeLabel(language, queue.mode),
           queue.printers.join(" "),
-          leastLabel(language, queue.least),
+          minStrengthLabel(language, queue.least),
           queue.trustedComputers.join(" "),
           queue.uri,
         ]),

@@ -1,13 +1,16 @@
-// Printers around the box that are not set up yet, each with a suggested name, or the one it has.
-import type { discoveryRoutes } from "../routes/discovery.ts";
+// Handlers that discover printers near the box. Each printer is listed with a suggested name, or with its
+// name if it is already set up.
+
 import type { Handlers } from "../../../http/handler.ts";
+import { probeAddress, searchPrinters, suggestNames } from "../discovery.ts";
+import type { discoveryRoutes } from "../routes/discovery.ts";
 import type { PrintersContext } from "../service.ts";
-import { found, probeAddress, searched } from "../discovery.ts";
 
 export const discoveryHandlers: Handlers<typeof discoveryRoutes, PrintersContext> = {
-  "GET /api/v1/discovery/printers": async (deps, { query }) => ({
-    printers: found(deps, await searched(deps.discovery, query)),
+  "GET /api/v1/discovery/printers": async (context, { query }) => ({
+    printers: suggestNames(context, await searchPrinters(context.discovery, query)),
   }),
 
-  "POST /api/v1/discovery/printers": (deps, { body, language }) => probeAddress(deps, body.address, language),
+  "POST /api/v1/discovery/printers": (context, { body, language }) =>
+    probeAddress(context, body.address, language),
 };

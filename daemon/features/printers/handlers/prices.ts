@@ -1,32 +1,34 @@
-// Price profiles.
+// Handlers that list, set and remove price profiles.
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { priceRoutes } from "../routes/prices.ts";
-import { beginningOf } from "../../../runtime/days.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { priceView } from "../views.ts";
+import { beginningOf } from "../../../runtime/days.ts";
+import type { priceRoutes } from "../routes/prices.ts";
+import { buildPriceView } from "../views.ts";
 
 export const priceHandlers: Handlers<typeof priceRoutes> = {
-  "GET /api/v1/prices": (deps) => ({
-    prices: deps.accounting.query({ name: "prices" }).map((profile) => priceView(deps, profile)),
+  "GET /api/v1/prices": (core) => ({
+    prices: core.accounting.query({ name: "prices" }).map((profile) => buildPriceView(core, profile)),
   }),
 
-  "PUT /api/v1/prices/{price}": async (deps, { params, body, by }) => {
+  "PUT /api/v1/prices/{price}": async (core, { params, body, by }) => {
     const { version, from: day, ...prices } = body;
-    const seen = version === undefined ? {} : { version };
+    const expectedVersion = version === undefined ? {} : { version };
     const from =
-      day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, deps.zone) } as const);
-    const outcome = await deps.accounting.execute({
+      day === undefined ? {} : ({ from: day === "never" ? "never" : beginningOf(day, core.zone) } as const);
+    const outcome = await core.accounting.execute({
       name: "set-price",
       by,
       profile: { name: params.price, ...prices, ...from },
-      ...seen,
+      ...expectedVersion,
     });
-    return isRefusal(outcome) ? outcome : priceView(deps, outcome);
+    return isRefusal(outcome) ? outcome : buildPriceView(core, outcome);
   },
 
-  "DELETE /api/v1/prices/{price}": (deps, { params, by }) => {
-    const printers = deps.accounting.query({ name: "printers" }).filter(({ price }) => price === params.price);
-    return deps.accounting.execute({
+  "DELETE /api/v1/prices/{price}": (core, { params, by }) => {
+    const printers = core.accounting
+      .query({ name: "printers" })
+      .filter(({ price }) => price === params.price);
+    return core.accounting.execute({
       name: "remove-price",
       by,
       price: params.price,

@@ -1,24 +1,28 @@
-// Queues: what users print to.
+// Handlers for queues, the addresses that users print to.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { queueRoutes } from "../routes/queues.ts";
-import { saveQueue } from "../queue-setup.ts";
-import { queueView, zoneFindingView } from "../views.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { listQueueAddresses } from "../addresses.ts";
+import { saveQueue } from "../queue-setup.ts";
+import type { queueRoutes } from "../routes/queues.ts";
 import type { PrintersContext } from "../service.ts";
-import { queueAddresses } from "../addresses.ts";
+import { buildQueueView, zoneFindingView } from "../views.ts";
 
 export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
-  "GET /api/v1/queues": async (deps) => {
-    const { ipp } = deps.addresses();
-    return { queues: deps.accounting.query({ name: "queues" }).map((queue) => queueView(deps, queue, ipp)) };
+  "GET /api/v1/queues": async (context) => {
+    const { ipp } = context.addresses();
+    return {
+      queues: context.accounting
+        .query({ name: "queues" })
+        .map((queue) => buildQueueView(context, queue, ipp)),
+    };
   },
 
-  "PUT /api/v1/queues/{queue}": async (deps, { params, body, by }) => {
-    const queue = await saveQueue(deps, params.queue, body, by);
-    return isRefusal(queue) ? queue : queueView(deps, queue, deps.addresses().ipp);
+  "PUT /api/v1/queues/{queue}": async (context, { params, body, by }) => {
+    const queue = await saveQueue(context, params.queue, body, by);
+    return isRefusal(queue) ? queue : buildQueueView(context, queue, context.addresses().ipp);
   },
 
-  "GET /api/v1/queues/zone": (deps) => ({ zone: deps.zoneOfQueues() }),
+  "GET /api/v1/queues/zone": (context) => ({ zone: context.zoneOfQueues() }),
 
   "POST /api/v1/queues/zone/check": async ({ checkZone }, { body: { domain }, language }) => {
     const findings = await checkZone(domain);
@@ -26,7 +30,7 @@ export const queueHandlers: Handlers<typeof queueRoutes, PrintersContext> = {
     return { found: lines.every(({ ok }) => ok), lines };
   },
 
-  "GET /api/v1/queues/addresses": async (deps) => ({ queues: await queueAddresses(deps) }),
+  "GET /api/v1/queues/addresses": async (context) => ({ queues: await listQueueAddresses(context) }),
 
   "DELETE /api/v1/queues/{queue}": ({ accounting }, { params: { queue }, query, by }) =>
     query.ifEmpty && accounting.query({ name: "jobs", queue }).length > 0

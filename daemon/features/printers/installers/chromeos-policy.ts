@@ -1,19 +1,19 @@
-// Writes the policies by which managed Chromebooks get a queue, and trust the box that has it.
+// Builds the policies that give managed Chromebooks a print queue and make them trust its box.
 
 interface ChromeosPolicy {
-  /** Mark that is the queue's and never changes. */
+  /** A stable unique id for the queue. */
   readonly id: string;
   readonly name: string;
   readonly uri: string;
-  /** Certificate of the box's authority, as PEM; absent: others vouch for the box. */
+  /** The box's CA certificate in PEM. Undefined if the box uses a certificate from another authority. */
   readonly certificate: string | undefined;
 }
 
 /**
- * Keys are the names of Chromium's policies, with values of their types: `Printers` is a list of texts, each JSON;
- * `OpenNetworkConfiguration` is one text.
+ * Builds the policy JSON with Chromium's policy names and types: `Printers` is a list of JSON strings, and
+ * `OpenNetworkConfiguration` is one JSON string.
  */
-export function chromeosPolicy({ id, name, uri, certificate }: ChromeosPolicy): string {
+export function buildChromeosPolicy({ id, name, uri, certificate }: ChromeosPolicy): string {
   const printer = { id, display_name: name, description: "Quoin", uri, ppd_resource: { autoconf: true } };
   const trusted = certificate && {
     Type: "UnencryptedConfiguration",

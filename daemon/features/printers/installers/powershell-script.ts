@@ -1,21 +1,30 @@
-// Writes the script that adds a queue to Windows: for one person's computer, and as a start script of group policy.
+// Builds the PowerShell script that adds a print queue to Windows, either on a user's computer or as a Group
+// Policy startup script.
 import type { PrinterScript } from "./shell-script.ts";
 
-/** PowerShell takes typographic quotes for plain ones. */
-const quoted = (text: string): string =>
+/**
+ * Quotes a PowerShell string. Typographic quotes are escaped too, because PowerShell treats them as plain
+ * ones.
+ */
+const quotePowershell = (text: string): string =>
   `'${text.replaceAll(/['‘’‚‛]/g, "$&$&").replaceAll(/[\r\n]+/g, " ")}'`;
 
 /** Windows PowerShell reads a file without this mark in the computer's old code page. */
 const byteOrderMark = "\uFEFF";
 
 interface WindowsScript extends PrinterScript {
-  /** Certificate of the box's authority, in DER: the spooler trusts only what the computer trusts. */
+  /**
+   * The box's CA certificate in DER. It is installed machine-wide because the spooler trusts only the
+   * machine's store.
+   */
   readonly certificate: Buffer | undefined;
-  /** Runs with the computer, without anybody to ask: for group policy. */
+  /** True for a Group Policy startup script, which runs without a user to prompt. */
   readonly unattended: boolean;
 }
 
-/** Asks for an administrator's yes, since the certificate and the printer are the computer's. */
+/**
+ * Relaunches the script as administrator, since the certificate and the printer are installed machine-wide.
+ */
 const elevation = `$me = [Security.Principal.WindowsPrincipal][Security.Principal.WindowsIdentity]::GetCurrent()
 if (-not $me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
   Start-Process powershell.exe -Verb RunAs -ArgumentList "-NoProfile -ExecutionPolicy Bypass -NoExit -File \`"$PSCommandPath\`" $($args -join ' ')"
@@ -23,10 +32,10 @@ if (-not $me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
 }
 `;
 
-/** Lines that make the computer trust an authority, given in DER. */
-export const trust = (
+/** Builds the script lines that add a CA certificate (DER) to the machine's trust store. */
+export const buildTrustCommands = (
   certificate: Buffer,
-): string => `$bytes = [Convert]::FromBase64String(${quoted(certificate.toString("base64"))})
+): string => `$bytes = [Convert]::FromBase64String(${quotePowershell(certificate.toString("base64"))})
 $authority = New-Object Security.Cryptography.X509Certificates.X509Certificate2 (, $bytes)
 $store = New-Object Security.Cryptography.X509Certificates.X509Store 'Root', 'LocalMachine'
 $store.Open('ReadWrite')
@@ -34,24 +43,33 @@ $store.Add($authority)
 $store.Close()
 `;
 
-/** Windows names the printer as the queue does, so that one that is there is found again. */
-export function powershellScript({ name, uri, sentences, certificate, unattended }: WindowsScript): string {
+/**
+ * Builds the script. Windows names the printer after the queue, so the script can detect that it is already
+ * installed.
+ */
+export function buildPowershellScript({
+  name,
+  uri,
+  sentences,
+  certificate,
+  unattended,
+}: WindowsScript): string {
   const script = `# Adds a printer of Quoin to this computer. With the word "remove" it takes it away.
 $ErrorActionPreference = 'Stop'
-$printer = ${quoted(name)}
-$address = ${quoted(uri.replace(/^ipp/, "http"))}
+$printer = ${quotePowershell(name)}
+$address = ${quotePowershell(uri.replace(/^ipp/, "http"))}
 ${unattended ? "" : elevation}if ($args -contains 'remove') {
   Remove-Printer -Name $printer
   exit
 }
-${certificate ? trust(certificate) : ""}if (Get-Printer -Name $printer -ErrorAction SilentlyContinue) { exit }
+${certificate ? buildTrustCommands(certificate) : ""}if (Get-Printer -Name $printer -ErrorAction SilentlyContinue) { exit }
 if (-not (Get-Command Add-Printer).Parameters.ContainsKey('IppURL')) {
-  Write-Warning ${quoted(sentences.missing)}
+  Write-Warning ${quotePowershell(sentences.missing)}
   Write-Output $address
   exit 1
 }
 Add-Printer -IppURL $address
-Write-Output ${quoted(sentences.added)}
+Write-Output ${quotePowershell(sentences.added)}
 `;
   return byteOrderMark + script.replaceAll("\n", "\r\n");
 }

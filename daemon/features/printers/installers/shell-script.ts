@@ -1,10 +1,10 @@
-// Writes the script that adds a queue to a computer with macOS or Linux, by the command that CUPS has for it.
+// Builds the shell script that adds a print queue on macOS or Linux with CUPS's `lpadmin`.
 import type { Sides } from "../../../domain/document.ts";
 
 export interface ScriptSentences {
-  /** Said once the printer is there. */
+  /** The message printed after the printer has been added. */
   readonly added: string;
-  /** Said where the system cannot add it by a command. */
+  /** The message printed if the system lacks the command to add a printer. */
   readonly missing: string;
 }
 
@@ -14,14 +14,16 @@ export interface PrinterScript {
   /** Address of the queue, over IPP. */
   readonly uri: string;
   readonly sentences: ScriptSentences;
-  /** Default sides of the queue. CUPS 2.4.2 takes the other defaults from the queue itself, but not this one. */
+  /**
+   * Default sides of the queue. CUPS 2.4.2 takes the other defaults from the queue itself, but not this one.
+   */
   readonly sides?: Sides;
 }
 
-const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+const quoteShell = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 /** CUPS takes no spaces, slashes or number signs in a name, and at most 127 characters. */
-export const cupsName = (name: string): string =>
+export const toCupsName = (name: string): string =>
   `quoin-${name
     .normalize("NFKD")
     .replaceAll(/[^\w-]+/g, "-")
@@ -40,20 +42,20 @@ lpadmin -p "$printer" -o Duplex=${sides === "two-sided-short-edge" ? "DuplexTumb
 `;
 
 /** Writes the script: it adds the queue by `lpadmin`, and removes it when it is called with `remove`. */
-export const shellScript = ({ name, uri, sentences, sides }: PrinterScript): string => `#!/bin/sh
+export const buildShellScript = ({ name, uri, sentences, sides }: PrinterScript): string => `#!/bin/sh
 # Adds a printer of Quoin to this computer. "sh quoin.sh remove" takes it away.
 set -eu
-printer=${quoted(cupsName(name))}
-address=${quoted(uri)}
+printer=${quoteShell(toCupsName(name))}
+address=${quoteShell(uri)}
 PATH="$PATH:/usr/sbin:/sbin"
 if ! command -v lpadmin >/dev/null; then
-  echo ${quoted(sentences.missing)} >&2
+  echo ${quoteShell(sentences.missing)} >&2
   exit 1
 fi
 if [ "\${1:-}" = remove ]; then
   lpadmin -x "$printer"
   exit
 fi
-lpadmin -p "$printer" -E -D ${quoted(name)} -v "$address" -m everywhere
-${setDuplex(sides)}echo ${quoted(sentences.added)}
+lpadmin -p "$printer" -E -D ${quoteShell(name)} -v "$address" -m everywhere
+${setDuplex(sides)}echo ${quoteShell(sentences.added)}
 `;

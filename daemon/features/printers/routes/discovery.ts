@@ -1,20 +1,20 @@
-// Printers and readers that are not set up yet, as the first run and the forms of the console offer them.
+// Routes that discover printers, for the first-run wizard and the console's forms.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { yes } from "../../../http/schemas/shapes.ts";
+import { queryBoolean } from "../../../http/schemas/shapes.ts";
 
 export const foundPrinter = z
   .object({
-    /** Name that it announces, else its address. */
+    /** The name that the printer announces, or else its address. */
     name: z.string(),
     uri: z.string(),
     model: z.string().exactOptional(),
     place: z.string().exactOptional(),
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
-    /** The name it could be given: fit for addresses, and free. */
+    /** A suggested name that is URL-safe and not yet in use. */
     suggested: z.string(),
-    /** The printer it already is. */
+    /** The printer's name, if it is already set up. */
     added: z.string().exactOptional(),
   })
   .meta({ id: "FoundPrinter" });
@@ -32,7 +32,10 @@ export const discoveryRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    query: z.strictObject({ announced: yes.exactOptional(), pluggedIn: yes.exactOptional() }),
+    query: z.strictObject({
+      announced: queryBoolean.exactOptional(),
+      pluggedIn: queryBoolean.exactOptional(),
+    }),
     answer: z.object({ printers: z.array(foundPrinter) }),
   },
   "POST /api/v1/discovery/printers": {

@@ -1,8 +1,9 @@
-// Makers' drivers: the driver of a queue, trial pages, and originals of which a printer counted more than was reserved.
+// Routes for manufacturers' drivers: a queue's driver, trial files, and overruns (unconverted jobs that
+// printed more than was reserved).
 import { z } from "zod";
 import { driverOptions, removedCommands } from "../../../domain/driver-file.ts";
 import { driverColors, driverLanguages } from "../../../domain/queue-driver.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { done, printerName } from "../../../http/schemas/shapes.ts";
 
 const driverFields = {

@@ -1,4 +1,5 @@
-// A user's own addresses of queues: jobs sent to one are theirs for certain, whatever name the device gives.
+// Routes for a user's personal queue addresses. A job sent to such an address belongs to that user, whatever
+// user name the device sends.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, queueName, text, time } from "../../../http/schemas/shapes.ts";
@@ -7,7 +8,7 @@ const address = z
   .object({
     id: z.string(),
     queue: z.string(),
-    /** Name of the device, given by the user; absent: an administrator made it. */
+    /** The user's name for the device. Absent if an administrator created the address. */
     device: z.string().exactOptional(),
     createdAt: time,
   })
@@ -42,7 +43,7 @@ export const myAddressRoutes = defineRoutes({
     answer: z.object({
       id: z.string(),
       uri: z.string(),
-      /** Name of the printer in the devices' lists. */
+      /** The name under which the printer appears on the user's device. */
       name: z.string(),
       /** Address of the profile for Apple's devices. */
       profile: z.string(),

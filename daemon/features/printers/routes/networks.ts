@@ -1,25 +1,27 @@
-// Judges the width of a network that an operator types.
+// Checks that a network typed by an operator is small enough to belong to one organisation.
 
-/** Wider than this is no organisation's network, but everybody's. */
-const widest = { v4: 8, v6: 32 } as const;
-/** Prefix of `::ffff:0:0/96`, in which IPv6 holds all of IPv4 (RFC 4291 §2.5.5.2). */
+/** Shortest accepted prefix lengths. A wider network cannot belong to a single organisation. */
+const minPrefixLength = { v4: 8, v6: 32 } as const;
+/** Prefix length of `::ffff:0:0/96`, the range of IPv4-mapped IPv6 addresses (RFC 4291 §2.5.5.2). */
 const mappedPrefix = 96;
-const mapped = bitsOf("::ffff:0:0");
+const mappedNetworkBits = ipv6ToBits("::ffff:0:0");
 
-/** Says whether an address, or a network like 10.0.0.0/8, can be one organisation's. It has to be well-formed. */
+/**
+ * Says whether an address, or a network like 10.0.0.0/8, can be one organisation's. It has to be well-formed.
+ */
 export function isOneSite(network: string): boolean {
   const [address = "", length] = network.split("/", 2);
-  if (!address.includes(":")) return Number(length ?? 32) >= widest.v4;
+  if (!address.includes(":")) return Number(length ?? 32) >= minPrefixLength.v4;
   const prefix = Number(length ?? 128);
-  const isShared = (bits: number): boolean =>
-    bitsOf(address) >> BigInt(128 - bits) === mapped >> BigInt(128 - bits);
-  if (!isShared(Math.min(prefix, mappedPrefix))) return prefix >= widest.v6;
-  return prefix >= mappedPrefix + widest.v4;
+  const matchesMappedRange = (bits: number): boolean =>
+    ipv6ToBits(address) >> BigInt(128 - bits) === mappedNetworkBits >> BigInt(128 - bits);
+  if (!matchesMappedRange(Math.min(prefix, mappedPrefix))) return prefix >= minPrefixLength.v6;
+  return prefix >= mappedPrefix + minPrefixLength.v4;
 }
 
-/** All 128 of an IPv6 address. */
-function bitsOf(address: string): bigint {
-  // URLs write each address in one way: hexadecimal groups, with one gap at most.
+/** Converts an IPv6 address to a 128-bit integer. */
+function ipv6ToBits(address: string): bigint {
+  // The URL parser normalises the address to hexadecimal groups with at most one `::`.
   const [head = "", tail = ""] = new URL(`http://[${address}]`).hostname.slice(1, -1).split("::", 2);
   const [first, last] = [head, tail].map((part) => (part === "" ? [] : part.split(":"))) as [
     string[],

@@ -1,23 +1,23 @@
 // Routes of price profiles.
 import { z } from "zod";
-import { finishPrices, paperTypePrices } from "./print-options.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { amount, done, groupName, moneyOut, priceName, version } from "../../../http/schemas/shapes.ts";
+import { finishPrices, paperTypePrices } from "./print-options.ts";
 
-const sizesOf = (size: z.ZodExactOptional<z.ZodInt>) =>
+const buildSizeFactorsSchema = (size: z.ZodExactOptional<z.ZodInt>) =>
   z
     .object({ a3: size, a4: size, a5: size, letter: size, other: size })
     .meta(note("permille of the price of A4", "pour mille du prix de l'A4"));
-/** A size is never free: a page that costs nothing is a price of 0, which lists show. */
-const sizesIn = sizesOf(z.int().min(1).max(100_000).exactOptional());
-const sizesOut = sizesOf(z.int().min(0).exactOptional());
-/** 0: they pay nothing. */
+/** A size's factor cannot be 0. Free pages must be set as a price of 0, which is visible in price lists. */
+const sizesIn = buildSizeFactorsSchema(z.int().min(1).max(100_000).exactOptional());
+const sizesOut = buildSizeFactorsSchema(z.int().min(0).exactOptional());
+/** Price factors by user group. A group with 0 pays nothing. */
 const groups = z
   .record(groupName, z.int().min(0).max(100_000))
   .meta(note("permille of the price, by group", "pour mille du prix, par groupe"));
-/** VAT in the prices, in permille of the net amount: 200 is 20 %. 0: receipts show none. */
+/** VAT included in the prices, in permille of the net amount (200 is 20 %). With 0, receipts show no VAT. */
 const vat = z.int().min(0).max(1000);
-const ofCopier = <T extends z.ZodType>(price: T) => {
+const buildCopierPricesSchema = <T extends z.ZodType>(price: T) => {
   const each = price.exactOptional();
   return z.object({ mono: each, color: each, scan: each, fax: each });
 };
@@ -30,8 +30,8 @@ const pricesOut = {
   finishing: moneyOut,
   finishes: finishPrices(moneyOut),
   paperTypes: paperTypePrices(moneyOut),
-  /** Prices at copiers, where they are others than those of prints. */
-  copier: ofCopier(moneyOut),
+  /** Prices at copiers, where they differ from the prices of prints. */
+  copier: buildCopierPricesSchema(moneyOut),
   groups,
   vat,
 };
@@ -41,7 +41,7 @@ export const priceView = z
     name: z.string(),
     ...pricesOut,
     version,
-    /** Prices from the beginning of that day, at the site of the box. */
+    /** Scheduled prices, which apply from the start of `day` in the box's time zone. */
     next: z.object({ day, ...pricesOut }).exactOptional(),
   })
   .meta({ id: "Price" });
@@ -74,22 +74,31 @@ export const priceRoutes = defineRoutes({
       mono: amount.exactOptional(),
       color: amount.exactOptional(),
       sizes: sizesIn.default({}),
-      /** Permille of an impression, where a sheet has two. */
+      /** Price of each side of a two-sided sheet, in permille of the one-sided price. */
       duplex: z.int().min(1).max(1_000).exactOptional(),
       /** Per sheet of paper. */
       sheet: amount.exactOptional(),
       /** Per copy that is stapled, punched or both. */
       finishing: amount.exactOptional(),
-      /** All prices per copy by kind of finish. Staples, holes and booklets without one cost `finishing`. */
+      /**
+       * Prices per copy by kind of finish; replaces all stored ones. Staples, holes and booklets that are not
+       * listed cost `finishing`.
+       */
       finishes: finishPrices(amount).exactOptional(),
-      /** All extras per sheet by paper type, such as `cardstock`. */
+      /** Surcharges per sheet by paper type, such as `cardstock`; replaces all stored ones. */
       paperTypes: paperTypePrices(amount).exactOptional(),
-      /** All prices at copiers: without its own a copy costs what a print does, a scan and a fax nothing. */
-      copier: ofCopier(amount).exactOptional(),
-      /** All groups with their factors: for a user in several of them the cheapest counts. */
+      /**
+       * Prices at copiers; replaces all stored ones. By default a copy costs the same as a print, and scans
+       * and faxes are free.
+       */
+      copier: buildCopierPricesSchema(amount).exactOptional(),
+      /**
+       * Price factors by user group; replaces all stored ones. A user in several groups gets the lowest
+       * factor.
+       */
       groups: groups.exactOptional(),
       vat: vat.exactOptional(),
-      /** Not before that day. `never`: now, and what was to come later does not. */
+      /** The day from which these prices apply. `never` applies them now and cancels any scheduled change. */
       from: z.union([day, z.literal("never")]).exactOptional(),
       version: version.exactOptional(),
     }),

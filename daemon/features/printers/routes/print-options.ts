@@ -1,14 +1,21 @@
-// Print options in the API: what a printer has, what a job or a queue's defaults choose, and what they cost.
+// API schemas for print options: those a printer supports, those a job or a queue's defaults select, and
+// their prices.
 import { z } from "zod";
 import { finishKinds } from "../../../domain/finishes.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
 import { optionName } from "../../../http/schemas/shapes.ts";
+
 const optionValue = z.string().refine(isOptionName);
 
-/** Values by option, as IPP's keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. `auto`, or `none` for a finish, removes one. */
+/**
+ * Option values as IPP keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. The value `auto` (`none`
+ * for a finish) unsets an option.
+ */
 export const optionValues = z.partialRecord(optionName, optionValue);
 
-/** One option with its current value, and all values to choose from. The first of these leaves the option unset. */
+/**
+ * A print option with its current value and all possible values. The first possible value means "not set".
+ */
 export const optionChoice = z.object({ name: optionName, value: z.string(), values: z.array(z.string()) });
 export type OptionChoiceView = z.output<typeof optionChoice>;
 

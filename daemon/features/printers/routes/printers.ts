@@ -1,9 +1,9 @@
-// Printers, queues, prices and terminals as the operator sets them up.
+// Routes with which an operator sets up, inspects and calibrates printers.
 import { z } from "zod";
 import { codeMakes } from "../../../domain/accounting-code.ts";
 import { paperStates } from "../../../domain/paper-level.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
-import { loadedTray } from "./print-options.ts";
 import {
   done,
   moneyOut,
@@ -13,9 +13,12 @@ import {
   time,
   version,
 } from "../../../http/schemas/shapes.ts";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { loadedTray } from "./print-options.ts";
 
-/** Toner, ink, a drum, a waste box, as the printer tells of it. `level`: percent; absent where it does not say. `some`: not empty. */
+/**
+ * A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known.
+ * `some` means that the printer only reports "not empty".
+ */
 const supply = z.object({
   name: z.string(),
   level: z.int().min(0).max(100).exactOptional(),
@@ -43,7 +46,7 @@ const paperLevel = z.object({
 
 const authentication = z.enum(["sha256", "sha1", "md5"]);
 
-/** The name that people read; empty: the one of addresses. */
+/** The display name. If it is empty, the name used in addresses is shown. */
 export const title = z.string().meta(note("name for people", "nom affiché"));
 export const titleIn = z
   .string()
@@ -61,15 +64,18 @@ export const printerView = z
     comment: z.string().exactOptional(),
     /** Site of the printer. */
     site: z.string().exactOptional(),
-    /** Times at which it prints. Absent: always. */
+    /** The hours during which the printer prints. If absent, it always does. */
     hours: z.array(hours).exactOptional(),
-    /** Prints confidential documents. */
+    /** The printer is cleared to print confidential documents. */
     cleared: z.literal(true).exactOptional(),
-    /** Groups of printers that it is in. */
+    /** The printer groups that this printer belongs to. */
     groups: z.array(z.string()).exactOptional(),
-    /** A card prints nothing at its terminals without its owner's PIN or password. */
+    /** The printer's terminals require the user's PIN or password in addition to the card. */
     pinNeeded: z.literal(true).exactOptional(),
-    /** Its jobs carry an accounting code: its own, or with `payers` that of the person who pays. */
+    /**
+     * Jobs sent to this printer carry an accounting code: the printer's own code or, with `payers`, that of
+     * the paying user.
+     */
     accounting: z
       .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
       .exactOptional(),
@@ -79,15 +85,15 @@ export const printerView = z
     color: z.boolean().exactOptional(),
     duplex: z.boolean().exactOptional(),
     askedAt: time.exactOptional(),
-    /** Staples or punches. */
+    /** The printer can staple or punch. */
     finishes: z.literal(true).exactOptional(),
-    /** Its trays, paper types, bins, finishes and other options, as IPP's keywords. */
+    /** The printer's trays, paper types, bins, finishes and other options, as IPP keywords. */
     options: z.partialRecord(optionName, z.array(z.string())).exactOptional(),
-    /** Paper that it reports in its trays. */
+    /** The paper that the printer reports in its trays. */
     loaded: z.array(loadedTray).exactOptional(),
-    /** A print server, which never knows what came out. */
+    /** The device is a print server that forwards jobs, so it never knows what was actually printed. */
     passesOn: z.literal(true).exactOptional(),
-    /** Its own user for SNMP version 3. */
+    /** The SNMP version 3 user that is configured for this printer. */
     snmp: z
       .object({
         user: z.string(),
@@ -98,14 +104,14 @@ export const printerView = z
     evidence: z
       .object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time })
       .exactOptional(),
-    /** Its calibration did not see a second copy come out: the box makes all copies. */
+    /** The printer printed no second copy during calibration, so the box produces the copies itself. */
     singleCopies: z.literal(true).exactOptional(),
-    /** Calibrated, it told of no page: what is sent is charged. */
+    /** The printer reported no pages during calibration, so jobs are charged for the pages sent. */
     countsNothing: z.literal(true).exactOptional(),
     state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),
     reasons: z.array(z.string()),
     supplies: z.array(supply),
-    /** Absent where it reports no trays. */
+    /** Paper level of each tray. Absent if the printer reports no trays. */
     paperLevels: z.array(paperLevel).exactOptional(),
   })
   .meta({ id: "Printer" });
@@ -114,8 +120,11 @@ export type PrinterView = z.output<typeof printerView>;
 const snmpPassword = z.union([z.literal(""), z.string().min(8).max(64)]).default("");
 
 const printer = z.object({ printer: printerName });
-/** Measurements and SNMP user, sealed, to be sent back when the printer is set up again. */
-const removed = done.extend({ kept: z.string() });
+/**
+ * `kept` holds the removed printer's calibration and credentials, sealed. Send it back when adding the
+ * printer again to restore them.
+ */
+const removalResponse = done.extend({ kept: z.string() });
 
 export const printerRoutes = defineRoutes({
   "GET /api/v1/printers": {
@@ -243,7 +252,7 @@ export const printerRoutes = defineRoutes({
     params: printer,
     answer: z.object({
       counted: z.boolean(),
-      /** Newest first; days without any are left out. `amount`: what they would have cost at least. */
+      /** Days with unexplained pages, newest first. `amount` is the least that the pages would have cost. */
       days: z.array(z.object({ day: z.string(), pages: z.int(), amount: moneyOut })),
     }),
   },
@@ -273,7 +282,7 @@ export const printerRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: printer,
-    answer: removed,
+    answer: removalResponse,
   },
   "POST /api/v1/printers/{printer}/test-page": {
     summary: {

@@ -1,10 +1,10 @@
 // Routes of queues: the addresses that users print to.
 import { z } from "zod";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { done, printerName, queryBoolean, queueName, version } from "../../../http/schemas/shapes.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { isOneSite } from "./networks.ts";
 import { queueDefaults } from "./print-options.ts";
-import { defineRoutes, note } from "../../../http/route.ts";
-import { done, printerName, queueName, version, yes } from "../../../http/schemas/shapes.ts";
 import { title, titleIn } from "./printers.ts";
 
 const trustedComputer = z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()]).refine(isOneSite);
@@ -203,7 +203,7 @@ export const queueRoutes = defineRoutes({
     repeat: "runs-again",
     params: queue,
     query: z.object({
-      ifEmpty: yes
+      ifEmpty: queryBoolean
         .exactOptional()
         .meta(
           note(

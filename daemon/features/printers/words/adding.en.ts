@@ -1,4 +1,4 @@
-// A person adds the printer to their own devices.
+// English texts for the instructions with which users add the printer to their own devices.
 
 export const adding = {
   "adding.title": "Print from your devices",

@@ -1,6 +1,7 @@
-// Ajouter l'imprimante à ses propres appareils.
-import type { adding as source } from "./adding.en.ts";
+// French texts for the instructions with which users add the printer to their own devices.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { adding as source } from "./adding.en.ts";
 
 export const adding: Translation<typeof source> = {
   "adding.title": "Imprimer depuis vos appareils",

@@ -1,4 +1,4 @@
-// Finding a printer that is not set up yet.
+// English texts for discovering printers that are not set up yet.
 
 export const discovery = {
   "discovery.silent": "No answer at this address. Check that the printer is on.",

@@ -1,4 +1,4 @@
-// Trouver une imprimante qui n'est pas encore ajoutée.
+// French texts for discovering printers that are not set up yet.
 import type { Translation } from "../../../words/shape.ts";
 import type { discovery as english } from "./discovery.en.ts";
 

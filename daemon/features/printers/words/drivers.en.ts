@@ -1,4 +1,5 @@
-// Makers' drivers: queues that pass their files on, what a conversion loses, and overruns.
+// English texts for vendor drivers: queues that pass their files through, what a conversion loses, and
+// overruns.
 
 export const drivers = {
   "driver.option.user-code": "the user code",

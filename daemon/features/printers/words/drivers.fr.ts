@@ -1,6 +1,8 @@
-// Les pilotes des fabricants : files qui transmettent leurs fichiers, ce qu'une conversion perd, dépassements.
-import type { drivers as english } from "./drivers.en.ts";
+// French texts for vendor drivers: queues that pass their files through, what a conversion loses, and
+// overruns.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { drivers as english } from "./drivers.en.ts";
 
 export const drivers: Translation<typeof english> = {
   "driver.option.user-code": "le code utilisateur",

@@ -1,4 +1,4 @@
-// Names of printers and queues for people, and who can print to a queue.
+// English texts for the display names of printers and queues, and who may print to a queue.
 
 export const places = {
   "place.title": "Display name",

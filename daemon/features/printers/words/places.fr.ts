@@ -1,6 +1,7 @@
-// Noms des imprimantes et des files pour les gens, et qui peut imprimer sur une file.
-import type { places as source } from "./places.en.ts";
+// French texts for the display names of printers and queues, and who may print to a queue.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { places as source } from "./places.en.ts";
 
 export const places: Translation<typeof source> = {
   "place.title": "Nom affiché",

@@ -1,4 +1,5 @@
-// Print options: trays, paper types, bins and finishes, where they are chosen, priced or missing.
+// English texts for print options (trays, paper types, output bins and finishes): choosing them, their
+// prices, and their absence at a printer.
 
 export const printOptions = {
   "option.name.paperType": "Paper type",

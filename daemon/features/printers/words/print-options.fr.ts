@@ -1,6 +1,8 @@
-// Options d'impression : bacs, papiers, sorties et finitions, là où on les choisit, les facture ou en manque.
-import type { printOptions as source } from "./print-options.en.ts";
+// French texts for print options (trays, paper types, output bins and finishes): choosing them, their prices,
+// and their absence at a printer.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { printOptions as source } from "./print-options.en.ts";
 
 export const printOptions: Translation<typeof source> = {
   "option.name.paperType": "Type de papier",

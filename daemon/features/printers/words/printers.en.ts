@@ -1,4 +1,5 @@
-// One printer, in the console and in what the box finds: its toner, its test page.
+// English texts for a printer's page in the console and the box's findings about it, such as toner and the
+// test page.
 export const printer = {
   "test-page": "Print a test page",
   "test-page.printing": "Printing a test page, free of charge.",

@@ -1,6 +1,8 @@
-// Une imprimante, dans la console et dans ce que le boîtier constate : ses consommables, sa page de test.
-import type { printer as source } from "./printers.en.ts";
+// French texts for a printer's page in the console and the box's findings about it, such as toner and the
+// test page.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { printer as source } from "./printers.en.ts";
 
 export const printer: Translation<typeof source> = {
   "test-page": "Imprimer une page de test",

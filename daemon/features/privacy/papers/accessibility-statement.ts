@@ -1,27 +1,29 @@
-// The accessibility statement that French law asks of public bodies (law 2005-102, article 47), in the form of the RGAA's model. Without an
-// audit it must say "non conforme", whatever the pages are like.
-import { type Paper, type PaperSection, toComplete } from "./paper.ts";
+// Generates the accessibility statement that French law requires of public bodies (law 2005-102, article 47),
+// following the RGAA template. Without an audit it must say "non conforme", however accessible the pages are.
+import { type ComplianceDocument, type ComplianceSection, longPlaceholder } from "./paper.ts";
 
 export interface StatementFacts {
   readonly organisation: string | undefined;
-  /** Address of the pages. Absent: none that others can reach. */
+  /** The public URL of the web pages, if there is one. */
   readonly site: string | undefined;
   readonly contact: string | undefined;
   readonly version: string;
   readonly day: string;
 }
 
-/** Receipts name an issuer with address and VAT number. */
+/**
+ * Extracts the organisation's name from the receipt issuer, which also includes its address and VAT number.
+ */
 const nameOf = (issuer: string): string => issuer.split(/[,\n]/)[0] ?? issuer;
 
-export function accessibilityStatement({
-  organisation = toComplete,
-  site = toComplete,
-  contact = toComplete,
+export function buildAccessibilityStatement({
+  organisation = longPlaceholder,
+  site = longPlaceholder,
+  contact = longPlaceholder,
   version,
   day,
-}: StatementFacts): Paper {
-  const sections: readonly PaperSection[] = [
+}: StatementFacts): ComplianceDocument {
+  const sections: readonly ComplianceSection[] = [
     {
       title: "Engagement",
       text: [

@@ -1,40 +1,44 @@
-// Gathers what the papers say from the settings and the state.
+// Serves the accessibility statement and the privacy register, filled in from the current settings and state.
 import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import { accessibilityStatement } from "./accessibility-statement.ts";
-import type { RegisterFacts } from "./privacy-register.ts";
 import { formatDay } from "../../../words/format.ts";
 import { publicOrigin } from "../../network/index.ts";
 import type { PrivacyContext } from "../service.ts";
+import { buildAccessibilityStatement as accessibilityStatement } from "./accessibility-statement.ts";
+import type { RegisterFacts } from "./privacy-register.ts";
 
-export const common = ({ settings, clock, zone }: Core) => ({
+export const buildCommonFacts = ({ settings, clock, zone }: Core) => ({
   organisation: settings.config.receipts.issuer,
   contact: settings.config.mail.sender,
   day: formatDay("fr", clock.now(), zone),
 });
 
-export async function statementOf(deps: PrivacyContext) {
-  const { version } = deps;
-  const { http, https } = deps.addresses();
-  const site = publicOrigin(deps) ?? https ?? http;
-  // The box answers this machine alone, or its own name is not set: no address to print.
-  const isOwn = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
-  return accessibilityStatement({ ...common(deps), site: isOwn ? undefined : site, version });
+export async function buildAccessibilityStatement(context: PrivacyContext) {
+  const { version } = context;
+  const { http, https } = context.addresses();
+  const site = publicOrigin(context) ?? https ?? http;
+  // A loopback or unspecified address means nothing to a reader, so the statement then shows no address.
+  const isLocalOnly = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
+  return accessibilityStatement({
+    ...buildCommonFacts(context),
+    site: isLocalOnly ? undefined : site,
+    version,
+  });
 }
 
 const hostOf = (address: string): string => URL.parse(address)?.host ?? address;
-const named = (name: string, address: string | undefined): string =>
+const formatNameWithHost = (name: string, address: string | undefined): string =>
   address === undefined ? name : `${name} (${hostOf(address)})`;
 
-export function registerFacts(deps: Core): RegisterFacts {
-  const { accounting, settings } = deps;
+export function collectRegisterFacts(core: Core): RegisterFacts {
+  const { accounting, settings } = core;
   const { clouds, mailToPrint, people, spool, visits, listen } = settings.config;
   return {
-    ...common(deps),
-    ...exchangesOf(deps),
+    ...buildCommonFacts(core),
+    ...collectDataExchanges(core),
     people: accounting.query({ name: "user-count" }),
     boxes: accounting.query({ name: "boxes" }).length,
-    clouds: clouds.nextcloud === undefined ? [] : [named("Nextcloud", clouds.nextcloud)],
+    clouds: clouds.nextcloud === undefined ? [] : [formatNameWithHost("Nextcloud", clouds.nextcloud)],
     mailToPrint: mailToPrint.address !== undefined,
     visits: visits.open,
     holdHours: spool.holdHours,
@@ -42,13 +46,13 @@ export function registerFacts(deps: Core): RegisterFacts {
     retention: accounting.query({ name: "retention" }),
     safePages: listen.https !== undefined,
     safePrinting: listen.ipps !== undefined,
-    openWays: openWaysOf(deps),
+    openWays: listUnencryptedChannels(core),
     secondFactor: people.secondFactor,
     alwaysHeld: accounting.query({ name: "queues" }).every(({ mode }) => mode === "pull"),
   };
 }
 
-type Exchanges =
+type ExchangeField =
   | "directories"
   | "signInServices"
   | "paymentProviders"
@@ -58,8 +62,8 @@ type Exchanges =
   | "mailsReports"
   | "scans";
 
-/** Senders and receivers of personal data. */
-function exchangesOf({ accounting, settings, clock }: Core): Pick<RegisterFacts, Exchanges> {
+/** Lists the external systems that send personal data to the box or receive it. */
+function collectDataExchanges({ accounting, settings, clock }: Core): Pick<RegisterFacts, ExchangeField> {
   const { mail, scans } = settings.config;
   const { scanners, folder } = accounting.query({ name: "scanning" });
   const server = folder?.path.split("/").find((part) => part !== "");
@@ -68,7 +72,7 @@ function exchangesOf({ accounting, settings, clock }: Core): Pick<RegisterFacts,
     signInServices: accounting
       .query({ name: "providers" })
       .filter(({ offered }) => offered)
-      .map(({ name, title = name, address }) => named(title, address)),
+      .map(({ name, title = name, address }) => formatNameWithHost(title, address)),
     paymentProviders: accounting
       .query({ name: "payment-contracts" })
       .filter(({ offered }) => offered)
@@ -90,9 +94,9 @@ function exchangesOf({ accounting, settings, clock }: Core): Pick<RegisterFacts,
   };
 }
 
-function openWaysOf({ settings }: Core): readonly string[] {
+function listUnencryptedChannels({ settings }: Core): readonly string[] {
   const { listen, mail, mailToPrint, scans } = settings.config;
-  const ways: readonly (readonly [boolean, string])[] = [
+  const channels: readonly (readonly [boolean, string])[] = [
     [listen.lpd !== undefined, "Envoi par LPD activé"],
     [listen.raw !== undefined, "Envoi direct (port 9100) activé"],
     [
@@ -105,5 +109,5 @@ function openWaysOf({ settings }: Core): readonly string[] {
       "E-mails envoyés sans chiffrement",
     ],
   ];
-  return ways.flatMap(([isOpen, way]) => (isOpen ? [way] : []));
+  return channels.flatMap(([isOpen, label]) => (isOpen ? [label] : []));
 }

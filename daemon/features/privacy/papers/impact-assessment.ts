@@ -1,20 +1,20 @@
-// Template of the impact assessment that article 35 of the GDPR can ask for, in the parts of CNIL's method. What the settings say is filled in;
-// severity, likelihood and the decision are the controller's.
-import { type PaperSection, toComplete, toJudge } from "./paper.ts";
+// A template for the impact assessment of GDPR article 35, structured after CNIL's method. Facts from the
+// settings are filled in; severity, likelihood and the decision are left to the data controller.
+import { type ComplianceSection, longPlaceholder, shortPlaceholder } from "./paper.ts";
 
 export interface AssessedFacts {
   readonly boxes: number;
   readonly secondFactor: boolean;
-  /** Documents of each queue wait for their owner at the printer. */
+  /** True if every queue holds documents until their owner releases them. */
   readonly alwaysHeld: boolean;
 }
 
-export const impactAssessment = (facts: AssessedFacts): readonly PaperSection[] => [
+export const buildImpactAssessment = (facts: AssessedFacts): readonly ComplianceSection[] => [
   {
     title: "Analyse d'impact : faut-il la faire ?",
     text: [
       "Le responsable du traitement en décide, avec son délégué à la protection des données. La CNIL publie la liste des traitements concernés.",
-      `Décision et motif : ${toComplete}`,
+      `Décision et motif : ${longPlaceholder}`,
     ],
   },
   {
@@ -25,13 +25,13 @@ export const impactAssessment = (facts: AssessedFacts): readonly PaperSection[] 
       ["Sont-elles effacées à temps ?", "Oui, selon les durées ci-dessus."],
       [
         "Comment les personnes sont-elles informées ?",
-        `La page d'aide « Vie privée » dit ce qui est gardé. Autre information : ${toComplete}`,
+        `La page d'aide « Vie privée » dit ce qui est gardé. Autre information : ${longPlaceholder}`,
       ],
       [
         "Comment exercent-elles leurs droits ?",
         "Accès : depuis leur page. Rectification et effacement : auprès de l'administrateur, qui le fait dans la console.",
       ],
-      ["Les sous-traitants ont-ils un contrat ?", toComplete],
+      ["Les sous-traitants ont-ils un contrat ?", longPlaceholder],
     ],
   },
   {
@@ -43,10 +43,10 @@ export const impactAssessment = (facts: AssessedFacts): readonly PaperSection[] 
     title: "Analyse d'impact : avis et validation",
     table: [
       ["Étape", "Contenu"],
-      ["Avis du délégué à la protection des données", toComplete],
-      ["Avis des personnes ou de leurs représentants", toComplete],
-      ["Mesures à ajouter, responsable et échéance", toComplete],
-      ["Validation : nom, date et signature", toComplete],
+      ["Avis du délégué à la protection des données", longPlaceholder],
+      ["Avis des personnes ou de leurs représentants", longPlaceholder],
+      ["Mesures à ajouter, responsable et échéance", longPlaceholder],
+      ["Validation : nom, date et signature", longPlaceholder],
     ],
   },
 ];
@@ -62,15 +62,15 @@ const risksOf = ({ alwaysHeld, boxes, secondFactor }: AssessedFacts): readonly (
       "Documents en attente chiffrés.",
       ...(secondFactor ? ["Connexion en deux étapes pour la console."] : []),
     ].join(" "),
-    toJudge,
-    toJudge,
+    shortPlaceholder,
+    shortPlaceholder,
   ],
   [
     "Modification non désirée",
     "Un débit sur le mauvais compte",
     "Écritures liées entre elles : une modification se voit. Chaque correction garde son auteur et son motif.",
-    toJudge,
-    toJudge,
+    shortPlaceholder,
+    shortPlaceholder,
   ],
   [
     "Disparition de données",
@@ -78,7 +78,7 @@ const risksOf = ({ alwaysHeld, boxes, secondFactor }: AssessedFacts): readonly (
     boxes > 1
       ? `Comptes tenus sur ${boxes} boîtiers.`
       : "Un seul boîtier : seule une sauvegarde gardée ailleurs protège les comptes.",
-    toJudge,
-    toJudge,
+    shortPlaceholder,
+    shortPlaceholder,
   ],
 ];

@@ -1,16 +1,16 @@
-// A paper to show as a PDF, to be completed by hand.
+// Renders a compliance document as a PDF whose blanks are filled in by hand.
 import type { Content } from "pdfmake";
-import { bound, type Paper, type PaperSection } from "./paper.ts";
 import { dateOf } from "../../../runtime/clock.ts";
-import { drawn as drawnText, faint, ink, renderPdf } from "../../../runtime/pdf.ts";
+import { faint, ink, renderPdf, toPdfText } from "../../../runtime/pdf.ts";
+import { applyFrenchSpacing, type ComplianceDocument, type ComplianceSection } from "./paper.ts";
 
-export interface PaperOrder {
-  readonly paper: Paper;
-  /** Day for the foot of each page. */
+export interface CompliancePdfRequest {
+  readonly paper: ComplianceDocument;
+  /** The date shown in each page's footer. */
   readonly day: string;
 }
 
-const drawn = (text: string): string => drawnText(bound(text));
+const toPdfLine = (text: string): string => toPdfText(applyFrenchSpacing(text));
 
 interface LaidOutNode {
   readonly headlineLevel?: number;
@@ -20,7 +20,10 @@ interface NodesAround {
   getNodesOnNextPage(): readonly unknown[];
 }
 
-export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promise<Uint8Array> {
+export function renderCompliancePdf({
+  paper: { title, sections },
+  day,
+}: CompliancePdfRequest): Promise<Uint8Array> {
   return renderPdf({
     pageSize: "A4",
     pageMargins: [50, 50, 50, 50],
@@ -28,31 +31,34 @@ export function paperPdf({ paper: { title, sections }, day }: PaperOrder): Promi
     info: { title, creationDate: dateOf(0) },
     footer: (page: number, pages: number) => ({
       columns: [
-        { text: drawn(`${title} · ${day}`) },
+        { text: toPdfLine(`${title} · ${day}`) },
         { text: `${page} / ${pages}`, alignment: "right", width: "auto" },
       ],
       color: faint,
       fontSize: 8,
       margin: [50, 14, 50, 0],
     }),
-    // No heading is the last line of a page.
+    // Never leave a heading as the last line of a page.
     pageBreakBefore: ({ headlineLevel }: LaidOutNode, around: NodesAround) =>
       headlineLevel === 2 &&
       around.getFollowingNodesOnPage().length < 2 &&
       around.getNodesOnNextPage().length > 0,
     content: [
-      { text: drawn(title), fontSize: 18, bold: true, margin: [0, 0, 0, 6] },
+      { text: toPdfLine(title), fontSize: 18, bold: true, margin: [0, 0, 0, 6] },
       ...sections.flatMap(partsOf),
     ],
   });
 }
 
-const partsOf = ({ title, text = [], list = [], table = [] }: PaperSection): Content[] => [
-  { text: drawn(title), fontSize: 13, bold: true, headlineLevel: 2, margin: [0, 12, 0, 4] },
-  ...text.map((line) => ({ text: drawn(line), margin: [0, 0, 0, 4] as [number, number, number, number] })),
+const partsOf = ({ title, text = [], list = [], table = [] }: ComplianceSection): Content[] => [
+  { text: toPdfLine(title), fontSize: 13, bold: true, headlineLevel: 2, margin: [0, 12, 0, 4] },
+  ...text.map((line) => ({
+    text: toPdfLine(line),
+    margin: [0, 0, 0, 4] as [number, number, number, number],
+  })),
   ...(list.length === 0
     ? []
-    : [{ ul: list.map(drawn), margin: [0, 0, 0, 4] as [number, number, number, number] }]),
+    : [{ ul: list.map(toPdfLine), margin: [0, 0, 0, 4] as [number, number, number, number] }]),
   ...(table.length === 0 ? [] : [tableOf(table)]),
 ];
 
@@ -62,7 +68,10 @@ const tableOf = ([heads = [], ...rows]: readonly (readonly string[])[]): Content
     keepWithHeaderRows: 1,
     dontBreakRows: true,
     widths: heads.map((_, i) => (heads.length === 2 ? ["38%", "*"] : ["18%", "22%", "*"])[i] ?? "auto"),
-    body: [heads.map((head) => ({ text: drawn(head), bold: true })), ...rows.map((row) => row.map(drawn))],
+    body: [
+      heads.map((head) => ({ text: toPdfLine(head), bold: true })),
+      ...rows.map((row) => row.map(toPdfLine)),
+    ],
   },
   layout: "lightHorizontalLines",
 });

@@ -1,6 +1,6 @@
 // The worker thread that makes the PDF of a paper.
 import { workerData } from "node:worker_threads";
 import { sendFile } from "../../../runtime/file-threads/worker.ts";
-import { paperPdf } from "./paper-pdf.ts";
+import { renderCompliancePdf } from "./paper-pdf.ts";
 
-await sendFile([await paperPdf(workerData)]);
+await sendFile([await renderCompliancePdf(workerData)]);

@@ -1,58 +1,66 @@
-// A paper that an organisation must be able to show, and its form as a page. Its texts are French, since French law asks for them: they are
-// no part of the catalogues.
+// A compliance document that an organisation must be able to present, and its rendering as HTML. The texts
+// are required by French law, so they are French only and not in the translation catalogues.
 
-export interface PaperSection {
+export interface ComplianceSection {
   readonly title: string;
   readonly text?: readonly string[];
   readonly list?: readonly string[];
-  /** First row: heads. */
+  /** The table's rows, starting with the header row. */
   readonly table?: readonly (readonly string[])[];
 }
 
-export interface Paper {
+export interface ComplianceDocument {
   readonly title: string;
-  readonly sections: readonly PaperSection[];
+  readonly sections: readonly ComplianceSection[];
 }
 
-/** Placeholder for what only the organisation can say. The page has a field there, to be filled in before printing. */
-export const toComplete = "………………………… (à compléter)";
+/**
+ * Placeholder for information that only the organisation has. It is rendered as an editable field, to be
+ * filled in before printing.
+ */
+export const longPlaceholder = "………………………… (à compléter)";
 
-/** Placeholder where a word is enough, such as a severity. */
-export const toJudge = "………";
+/** A short placeholder for a single word, such as a severity. */
+export const shortPlaceholder = "………";
 const blank = /…+(?: \(à compléter\))?/g;
 
-/** Text as it is printed in French: no line begins with a punctuation mark. */
-export const bound = (text: string): string => text.replace(/ (?=[?!:;»])|(?<=[«°]) /g, "\u00a0");
+/** Applies French typography: uses non-breaking spaces around punctuation so that no line starts with it. */
+export const applyFrenchSpacing = (text: string): string =>
+  text.replace(/ (?=[?!:;»])|(?<=[«°]) /g, "\u00a0");
 
-/** Renders a paper as an HTML page, whose blanks can be filled in before printing. */
-export function paperPage({ title, sections }: Paper): string {
+/** Renders a compliance document as an HTML page whose blanks can be filled in before printing. */
+export function renderComplianceDocument({ title, sections }: ComplianceDocument): string {
   return `<!doctype html>
-<html lang="fr"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${safe(title)}</title>
-<style>${style}</style></head><body><main><h1>${safe(title)}</h1>
+<html lang="fr"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${toHtmlText(title)}</title>
+<style>${style}</style></head><body><main><h1>${toHtmlText(title)}</h1>
 <p class="screen">Cliquez sur un champ en pointillés pour le remplir, puis imprimez cette page. Rien n'est enregistré.</p>
-${sections.map(sectionOf).join("\n")}
+${sections.map(renderSection).join("\n")}
 </main></body></html>
 `;
 }
 
-function sectionOf({ title, text = [], list = [], table }: PaperSection): string {
+function renderSection({ title, text = [], list = [], table }: ComplianceSection): string {
   return [
-    `<h2>${safe(title)}</h2>`,
-    ...text.map((line) => `<p>${filled(line)}</p>`),
-    ...(list.length === 0 ? [] : [`<ul>${list.map((line) => `<li>${filled(line)}</li>`).join("")}</ul>`]),
-    ...(table ? [tableOf(table)] : []),
+    `<h2>${toHtmlText(title)}</h2>`,
+    ...text.map((line) => `<p>${renderWithFields(line)}</p>`),
+    ...(list.length === 0
+      ? []
+      : [`<ul>${list.map((line) => `<li>${renderWithFields(line)}</li>`).join("")}</ul>`]),
+    ...(table ? [renderTable(table)] : []),
   ].join("\n");
 }
 
-/** A wide table becomes a list on a phone, where each cell names its column. */
-function tableOf([heads = [], ...rows]: readonly (readonly string[])[]): string {
+/**
+ * Renders a table. On a phone a wide table turns into a list in which each cell shows its column's header.
+ */
+function renderTable([heads = [], ...rows]: readonly (readonly string[])[]): string {
   const isWide = heads.length > 2;
   const cellOf = (cell: string, head: string, row: string): string =>
     isWide
-      ? `<td data-head="${safe(head)}">${filled(cell, `${head} (${row})`)}</td>`
-      : `<td>${filled(cell, row)}</td>`;
+      ? `<td data-head="${toHtmlText(head)}">${renderWithFields(cell, `${head} (${row})`)}</td>`
+      : `<td>${renderWithFields(cell, row)}</td>`;
   return [
-    `<table${isWide ? ' class="wide"' : ""}><thead><tr>${heads.map((head) => `<th scope="col">${safe(head)}</th>`).join("")}</tr></thead><tbody>`,
+    `<table${isWide ? ' class="wide"' : ""}><thead><tr>${heads.map((head) => `<th scope="col">${toHtmlText(head)}</th>`).join("")}</tr></thead><tbody>`,
     ...rows.map(
       (row) => `<tr>${row.map((cell, i) => cellOf(cell, heads[i] ?? "", row[0] ?? "")).join("")}</tr>`,
     ),
@@ -60,15 +68,15 @@ function tableOf([heads = [], ...rows]: readonly (readonly string[])[]): string 
   ].join("\n");
 }
 
-/** Text with a field, named `label`, in each place that is to be completed. The browser edits it without a script. */
-function filled(line: string, label = line.split(" :")[0] ?? ""): string {
+/** Renders text with each placeholder as an editable field named `label`. The fields need no JavaScript. */
+function renderWithFields(line: string, label = line.split(" :")[0] ?? ""): string {
   const field = (text: string): string =>
-    `<span class="field" role="textbox" aria-label="${safe(label)}" contenteditable="plaintext-only">${text}</span>`;
-  return safe(line).replace(blank, field);
+    `<span class="field" role="textbox" aria-label="${toHtmlText(label)}" contenteditable="plaintext-only">${text}</span>`;
+  return toHtmlText(line).replace(blank, field);
 }
 
-const safe = (text: string): string =>
-  bound(text)
+const toHtmlText = (text: string): string =>
+  applyFrenchSpacing(text)
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
     .replaceAll(">", "&gt;")

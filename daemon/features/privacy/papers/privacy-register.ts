@@ -1,8 +1,8 @@
-// The register entry that article 30 of the GDPR asks for, and a template for an impact assessment: written from the settings in force, so that
-// it names only what this box does.
-import { daysOfLeavers, type Retention } from "../../../domain/retention.ts";
-import { impactAssessment } from "./impact-assessment.ts";
-import { type Paper, type PaperSection, toComplete } from "./paper.ts";
+// Generates the record of processing activities required by GDPR article 30, plus an impact assessment
+// template. Both are built from the current settings, so they mention only what this box does.
+import { closedUserRetentionDays, type Retention } from "../../../domain/retention.ts";
+import { buildImpactAssessment } from "./impact-assessment.ts";
+import { type ComplianceDocument, type ComplianceSection, longPlaceholder } from "./paper.ts";
 
 export interface RegisterFacts {
   readonly organisation: string | undefined;
@@ -10,18 +10,18 @@ export interface RegisterFacts {
   readonly day: string;
   readonly people: number;
   readonly boxes: number;
-  /** Names with the host, where data comes from or goes to. */
+  /** The external systems that data comes from or goes to, each with its name and host. */
   readonly directories: readonly string[];
   readonly signInServices: readonly string[];
   readonly paymentProviders: readonly string[];
   readonly mailServers: readonly string[];
   readonly clouds: readonly string[];
-  /** Hosts that are told of each job or payment. */
+  /** The hosts that receive a webhook for each job or payment. */
   readonly webhooks: readonly string[];
-  /** Programs with a key of the API. */
+  /** The programs that have an API key. */
   readonly programs: readonly string[];
   readonly mailsReports: boolean;
-  /** Absent: no scanner is set up. */
+  /** Scan settings. Absent if no scanner is set up. */
   readonly scans?: { readonly days: number; readonly folder?: string; readonly faxes?: true };
   readonly mailToPrint: boolean;
   readonly visits: boolean;
@@ -30,32 +30,33 @@ export interface RegisterFacts {
   readonly retention: Retention;
   readonly safePages: boolean;
   readonly safePrinting: boolean;
-  /** Ways to print that are never encrypted, by name. */
+  /** The names of the printing methods that are never encrypted. */
   readonly openWays: readonly string[];
   readonly secondFactor: boolean;
-  /** Documents of each queue wait for their owner at the printer. */
+  /** True if every queue holds documents until their owner releases them. */
   readonly alwaysHeld: boolean;
 }
 
-const counted = (n: number, unit: string): string => `${n} ${unit}${n > 1 ? "s" : ""}`;
-/** Whole years are told as such. */
-function days(n: number): string {
+const formatCount = (n: number, unit: string): string => `${n} ${unit}${n > 1 ? "s" : ""}`;
+/** Formats a number of days, as years if it is a whole number of years. */
+function formatDays(n: number): string {
   const years = Math.round(n / 365.25);
-  return years > 0 && Math.abs(n - years * 365.25) < 1 ? counted(years, "an") : counted(n, "jour");
+  return years > 0 && Math.abs(n - years * 365.25) < 1 ? formatCount(years, "an") : formatCount(n, "jour");
 }
-const hours = (n: number): string => counted(n, "heure");
-const when = (is: boolean, ...lines: readonly string[]): readonly string[] => (is ? lines : []);
+const formatHours = (n: number): string => formatCount(n, "heure");
+const linesIf = (condition: boolean, ...lines: readonly string[]): readonly string[] =>
+  condition ? lines : [];
 
-export function privacyRegister(facts: RegisterFacts): Paper {
-  const sections: readonly PaperSection[] = [
+export function buildPrivacyRegister(facts: RegisterFacts): ComplianceDocument {
+  const sections: readonly ComplianceSection[] = [
     {
       title: "Responsable du traitement",
       table: [
         ["Rubrique", "Contenu"],
-        ["Organisme", facts.organisation ?? toComplete],
-        ["Contact du service d'impression", facts.contact ?? toComplete],
-        ["Délégué à la protection des données", toComplete],
-        ["Base légale", toComplete],
+        ["Organisme", facts.organisation ?? longPlaceholder],
+        ["Contact du service d'impression", facts.contact ?? longPlaceholder],
+        ["Délégué à la protection des données", longPlaceholder],
+        ["Base légale", longPlaceholder],
         ["Fiche établie le", facts.day],
       ],
     },
@@ -63,12 +64,12 @@ export function privacyRegister(facts: RegisterFacts): Paper {
     retentionOf(facts),
     { title: "Mesures de sécurité", list: measuresOf(facts) },
     { title: "Points à corriger ou à justifier", list: weaknessesOf(facts) },
-    ...impactAssessment(facts),
+    ...buildImpactAssessment(facts),
   ];
   return { title: "Registre des activités de traitement : impression", sections };
 }
 
-function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonly PaperSection[] {
+function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonly ComplianceSection[] {
   return [
     {
       title: "Objectifs",
@@ -76,14 +77,14 @@ function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonl
         "Recevoir des documents, les garder jusqu'au retrait par leur auteur et les imprimer.",
         "Compter les pages et les débiter du crédit de la personne.",
         "Établir des statistiques d'impression.",
-        ...when(scans !== undefined, "Remettre les numérisations à leur auteur."),
+        ...linesIf(scans !== undefined, "Remettre les numérisations à leur auteur."),
       ],
     },
     {
       title: "Personnes concernées",
       list: [
         `Utilisateurs du service d'impression : ${people} compte${people > 1 ? "s" : ""} à ce jour.`,
-        ...when(visits, "Visiteurs sans compte."),
+        ...linesIf(visits, "Visiteurs sans compte."),
       ],
     },
     {
@@ -103,13 +104,13 @@ function contentOf({ people, visits, scans, ...others }: RegisterFacts): readonl
       text: [
         "Les documents et l'historique restent sur les boîtiers de l'organisme.",
         "Les services de notification de Google, Apple, Mozilla et Microsoft peuvent être situés hors de l'Union européenne.",
-        `Pays des autres services cités ci-dessus : ${toComplete}`,
+        `Pays des autres services cités ci-dessus : ${longPlaceholder}`,
       ],
     },
   ];
 }
 
-function originsOf(facts: RegisterFacts): PaperSection {
+function originsOf(facts: RegisterFacts): ComplianceSection {
   const {
     directories,
     signInServices,
@@ -132,35 +133,43 @@ function originsOf(facts: RegisterFacts): PaperSection {
         (name) => `Paiement en ligne par : ${name} (montant et référence du paiement).`,
       ),
       ...mailServers.map((name) => `E-mails envoyés par : ${name}.`),
-      ...when(mailsReports, "Rapports d'impression envoyés par e-mail."),
+      ...linesIf(mailsReports, "Rapports d'impression envoyés par e-mail."),
       ...clouds.map((name) => `Fichiers lus, à la demande de la personne, dans : ${name}.`),
       ...(scans?.folder === undefined ? [] : [`Numérisations déposées sur : ${scans.folder}.`]),
-      ...when(
+      ...linesIf(
         scans?.faxes === true,
         "Fax par Internet envoyés par e-mail au destinataire que choisit la personne.",
       ),
       ...webhooks.map((host) => `Identifiants, pages et montants envoyés à : ${host}.`),
       ...programs.map((name) => `Programme ayant une clé d'accès : ${name}.`),
-      ...when(mailToPrint, "Documents reçus par e-mail."),
+      ...linesIf(mailToPrint, "Documents reçus par e-mail."),
       "Notifications, si la personne les active : service de l'éditeur de son navigateur, avec un contenu chiffré.",
     ],
   };
 }
 
-const retentionOf = ({ holdHours, keepPrintedHours, retention, scans }: RegisterFacts): PaperSection => ({
+const retentionOf = ({
+  holdHours,
+  keepPrintedHours,
+  retention,
+  scans,
+}: RegisterFacts): ComplianceSection => ({
   title: "Durées de conservation",
   text: ["Le boîtier supprime lui-même ce qui dépasse ces durées."],
   table: [
     ["Données", "Durée"],
-    ["Documents non retirés", hours(holdHours)],
-    ["Documents imprimés", keepPrintedHours === 0 ? "supprimés dans la minute" : hours(keepPrintedHours)],
-    ...(scans ? [["Numérisations", days(scans.days)]] : []),
-    ["Titres des documents imprimés", days(retention.titles)],
-    ["Noms dans l'historique des impressions", days(retention.history)],
-    ["Noms dans le journal", days(retention.log)],
-    ["Noms dans les paiements et débits", days(retention.money)],
-    ["Comptes fermés, une fois le crédit soldé", days(daysOfLeavers(retention))],
-    ["Sauvegardes", days(retention.backups)],
+    ["Documents non retirés", formatHours(holdHours)],
+    [
+      "Documents imprimés",
+      keepPrintedHours === 0 ? "supprimés dans la minute" : formatHours(keepPrintedHours),
+    ],
+    ...(scans ? [["Numérisations", formatDays(scans.days)]] : []),
+    ["Titres des documents imprimés", formatDays(retention.titles)],
+    ["Noms dans l'historique des impressions", formatDays(retention.history)],
+    ["Noms dans le journal", formatDays(retention.log)],
+    ["Noms dans les paiements et débits", formatDays(retention.money)],
+    ["Comptes fermés, une fois le crédit soldé", formatDays(closedUserRetentionDays(retention))],
+    ["Sauvegardes", formatDays(retention.backups)],
   ],
 });
 
@@ -169,10 +178,10 @@ const measuresOf = ({ boxes, safePages, safePrinting, secondFactor }: RegisterFa
   "Les mots de passe, codes et numéros de carte ne sont pas conservés en clair.",
   "Les droits dépendent du rôle, et les actes des administrateurs sont enregistrés.",
   "Chacun peut télécharger ses données depuis sa page ; l'effacement se demande à l'administrateur.",
-  ...when(safePages, "Les pages sont proposées en TLS."),
-  ...when(safePrinting, "L'impression est proposée en TLS."),
-  ...when(secondFactor, "Les personnes ayant un rôle se connectent en deux étapes."),
-  ...when(boxes > 1, `Les comptes sont tenus sur ${boxes} boîtiers.`),
+  ...linesIf(safePages, "Les pages sont proposées en TLS."),
+  ...linesIf(safePrinting, "L'impression est proposée en TLS."),
+  ...linesIf(secondFactor, "Les personnes ayant un rôle se connectent en deux étapes."),
+  ...linesIf(boxes > 1, `Les comptes sont tenus sur ${boxes} boîtiers.`),
 ];
 
 function weaknessesOf({
@@ -183,11 +192,11 @@ function weaknessesOf({
   boxes,
 }: RegisterFacts): readonly string[] {
   const found = [
-    ...when(!safePages, "Les pages ne sont pas chiffrées : un mot de passe peut être intercepté."),
-    ...when(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),
+    ...linesIf(!safePages, "Les pages ne sont pas chiffrées : un mot de passe peut être intercepté."),
+    ...linesIf(!safePrinting, "L'impression n'est pas chiffrée : un document peut être intercepté."),
     ...openWays.map((way) => `${way} : ces données circulent en clair.`),
-    ...when(!secondFactor, "Les administrateurs se connectent avec un seul mot de passe."),
-    ...when(boxes === 1, "Un seul boîtier tient les comptes : gardez une sauvegarde ailleurs."),
+    ...linesIf(!secondFactor, "Les administrateurs se connectent avec un seul mot de passe."),
+    ...linesIf(boxes === 1, "Un seul boîtier tient les comptes : gardez une sauvegarde ailleurs."),
   ];
   return found.length === 0 ? ["Aucun point relevé dans les réglages."] : found;
 }

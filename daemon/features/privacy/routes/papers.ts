@@ -1,4 +1,5 @@
-// Papers that an organisation must be able to show, written from the settings in force.
+// Route for the compliance documents (accessibility statement, privacy register), which are generated from
+// the current settings.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 

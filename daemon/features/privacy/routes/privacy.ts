@@ -1,12 +1,12 @@
-// Personal data: how long it is kept, one person's own, and their erasure.
+// Routes for personal data: retention periods, and the export or erasure of one person's data.
 import { z } from "zod";
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { time, typedLogin } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({ login: typedLogin });
 const days = z.int().min(1).max(36_525);
 
-const kinds = {
+const retentionFields = {
   titles: days.meta(note("Titles of printed documents", "titres des documents imprimés")),
   history: days.meta(note("Names in the history of jobs", "noms dans l'historique des impressions")),
   log: days.meta(
@@ -26,7 +26,7 @@ const kinds = {
 
 export const privacyView = z
   .object({
-    ...kinds,
+    ...retentionFields,
     clear: z
       .object({ rows: z.int(), last: time.exactOptional() })
       .meta(

@@ -8,9 +8,9 @@ import type { ReportsContext } from "../service.ts";
 export const reportFileHandlers: Handlers<typeof reportFileRoutes, ReportsContext> = {
   "GET /api/v1/report-files": ({ backgroundFiles }, { by }) => ({ files: backgroundFiles.list(by.name) }),
 
-  "POST /api/v1/report-files": async (deps, { body: { report, as, query = {} }, by, language }) => {
-    const file = await prepareReportFile(deps, report, query, { as, language });
-    return isRefusal(file) ? file : deps.backgroundFiles.start(file, by.name);
+  "POST /api/v1/report-files": async (context, { body: { report, as, query = {} }, by, language }) => {
+    const file = await prepareReportFile(context, report, query, { as, language });
+    return isRefusal(file) ? file : context.backgroundFiles.start(file, by.name);
   },
 
   "GET /api/v1/report-files/{file}": ({ backgroundFiles }, { params, by }) =>

@@ -1,24 +1,28 @@
-// Reports, as tables and as files.
+// Builds reports from the ledger, and serves them as tables or as files.
 import { isRefusal } from "../../../domain/refusal.ts";
-import { mediaTypes, reportStream } from "../files.ts";
-import type { reportRoutes, ReportView } from "../routes/reports.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { siteName } from "../site-name.ts";
-import type { ReportsContext } from "../service.ts";
-import { reportTable } from "../build-report.ts";
+import { buildReportTable } from "../build-report.ts";
+import { reportMediaTypes, streamReportFile } from "../files.ts";
 import { prepareReportFile } from "../long-report.ts";
+import type { ReportView, reportRoutes } from "../routes/reports.ts";
+import type { ReportsContext } from "../service.ts";
+import { getReportSiteName } from "../site-name.ts";
 
 export const reportHandlers: Handlers<typeof reportRoutes, ReportsContext> = {
-  "GET /api/v1/reports/{report}": async (deps, { params, query, language }) => {
-    const table = await reportTable(deps, params.report, query, language);
+  "GET /api/v1/reports/{report}": async (context, { params, query, language }) => {
+    const table = await buildReportTable(context, params.report, query, language);
     return isRefusal(table)
       ? table
-      : ({ ...structuredClone(table), site: await siteName(deps) } as unknown as ReportView);
+      : ({ ...structuredClone(table), site: await getReportSiteName(context) } as unknown as ReportView);
   },
 
-  "GET /api/v1/reports/{report}/file": async (deps, { params, query: { as, ...query }, language }) => {
-    const file = await prepareReportFile(deps, params.report, query, { as, language });
+  "GET /api/v1/reports/{report}/file": async (context, { params, query: { as, ...query }, language }) => {
+    const file = await prepareReportFile(context, params.report, query, { as, language });
     if (isRefusal(file)) return file;
-    return { name: file.name, type: mediaTypes[as], body: await reportStream(file.order, file.more) };
+    return {
+      name: file.name,
+      type: reportMediaTypes[as],
+      body: await streamReportFile(file.order, file.more),
+    };
   },
 };

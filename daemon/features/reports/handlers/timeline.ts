@@ -1,11 +1,12 @@
 // A person's timeline.
-import type { timelineRoutes } from "../routes/timeline.ts";
+
+import { withCurrentOrFormerUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { withFormer } from "../../../http/find-user.ts";
+import type { timelineRoutes } from "../routes/timeline.ts";
 import type { ReportsContext } from "../service.ts";
 import { readTimeline } from "../timeline.ts";
 
 export const timelineHandlers: Handlers<typeof timelineRoutes, ReportsContext> = {
-  "GET /api/v1/users/{login}/timeline": (deps, { params, query, language }) =>
-    withFormer(deps, params.login, (user) => readTimeline(deps, user, query, language)),
+  "GET /api/v1/users/{login}/timeline": (context, { params, query, language }) =>
+    withCurrentOrFormerUser(context, params.login, (user) => readTimeline(context, user, query, language)),
 };

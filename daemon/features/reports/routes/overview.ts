@@ -1,11 +1,11 @@
-// The first page of the console: the last days, each with its pages and its money.
+// Route for the console's home page: the pages and money of each of the last days.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
 
 const day = z
   .object({
-    /** Day by the site's clock, such as `2026-11-26`. */
+    /** The day in the site's time zone, such as `2026-11-26`. */
     day: z.string(),
     from: time,
     jobs: z.int(),

@@ -1,9 +1,10 @@
-// Files of reports that are made in the background: the user who asked for one can go on, and takes it when it is ready.
+// Routes for report files that are generated in the background. The user keeps working, and downloads the
+// file when it is ready.
 import { z } from "zod";
 import { reportFormats, reportNames } from "../../../domain/report.ts";
-import { reportQuery } from "./reports.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
+import { reportQuery } from "./reports.ts";
 
 const params = z.object({ file: z.string().max(100) });
 
@@ -13,10 +14,10 @@ const reportFileView = z
     name: z.string(),
     title: z.string(),
     at: time,
-    /** Part that is done, from 0 to 1. */
+    /** Progress, from 0 to 1. */
     part: z.number(),
     isReady: z.boolean(),
-    /** Reason why it was not made. */
+    /** The error message, if the file could not be generated. */
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "ReportFile" });

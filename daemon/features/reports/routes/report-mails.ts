@@ -1,4 +1,4 @@
-// Reports that go out by mail when a day, a week or a month is over.
+// Routes for reports that are mailed at the end of each day, week or month.
 import { z } from "zod";
 import { mailedReports, reportFormats } from "../../../domain/report.ts";
 import { mailedRoles, mailSpans } from "../../../domain/report-mail.ts";
@@ -6,7 +6,7 @@ import { defineRoutes } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
 const params = z.object({ mail: z.string().max(100) });
-/** An address, or a role: everybody who has it. */
+/** A mail address, or a role, which stands for all users with that role. */
 const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
 const fields = {
   report: z.enum(mailedReports),
@@ -19,7 +19,7 @@ const reportMail = z
   .object({
     id: z.string(),
     ...fields,
-    /** Each head of a department gets the pages of theirs. */
+    /** Also send each head of a department the report for that department. */
     heads: z.boolean(),
     /** First day of the last period that was mailed. */
     sent: z.iso.date(),

@@ -1,43 +1,49 @@
 // Reports: the pages and money of a period, by department, user, printer, activity, group or kind.
 import { z } from "zod";
+import { alertCauses } from "../../../domain/alert.ts";
 import type { Permission } from "../../../domain/permissions.ts";
 import { deviceReports, reportFormats, reportKeys, reportNames } from "../../../domain/report.ts";
+import { savingFilters } from "../../../domain/saving.ts";
 import { defineRoutes, type PathParams } from "../../../http/route.ts";
-import { alertCauses } from "../../../domain/alert.ts";
-import { savedBys } from "../../../domain/saving.ts";
 
 export type { ReportKey, ReportName } from "../../../domain/report.ts";
 
 const params = z.object({ report: z.enum(reportNames) });
 const name = z.string().max(200);
 export const reportQuery = {
-  /** First and last day, both included. Absent: what the report usually covers, such as this month up to today. */
+  /**
+   * First and last day, inclusive. If absent, the report's default period applies, such as this month up to
+   * today.
+   */
   from: z.iso.date().exactOptional(),
   to: z.iso.date().exactOptional(),
   department: name.exactOptional(),
-  /** Login. */
+  /** Login of the user to report on. */
   user: name.exactOptional(),
   printer: name.exactOptional(),
   activity: name.exactOptional(),
   group: name.exactOptional(),
   /** Name of a box, for reports about printers and boxes. */
   box: name.exactOptional(),
-  /** Alerts that are listed, by their cause. */
+  /** Lists only the alerts with this cause. */
   cause: z.enum(alertCauses).exactOptional(),
-  /** Fact by which jobs are put together, where the report lets its reader choose. */
+  /** What to group the jobs by, in reports that offer a choice. */
   by: z.enum(reportKeys).exactOptional(),
-  /** Limit of the rarely used printers: those with fewer pages are listed. */
+  /** Threshold for the report of rarely used printers: printers with fewer pages are listed. */
   below: z.coerce.number().int().min(1).max(1_000_000_000).exactOptional(),
-  /** Lines that are listed, those with the most pages; the others are summed up in one. Absent: all. */
+  /**
+   * Maximum number of rows. The rows with the most pages are listed and the rest are summed up in one row. If
+   * absent, all are listed.
+   */
   limit: z.coerce.number().int().min(1).max(1_000_000).exactOptional(),
-  /** Last row of the ledger that counts: boxes that have it answer the same to the byte. */
+  /** The last ledger row to include. Every box that has this row returns an identical report. */
   upTo: z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER).exactOptional(),
 };
 
 const row = z.object({
-  /** Name by which its jobs are found; empty: those without one. */
+  /** The value that this row groups jobs by, such as a login. Empty for jobs that have no such value. */
   key: z.string(),
-  /** Sum of what has no line of its own. */
+  /** Marks the row that sums up everything not listed separately. */
   isRest: z.literal(true).exactOptional(),
   name: z.string(),
   values: z.array(z.number().nullable()),
@@ -45,9 +51,9 @@ const row = z.object({
 const column = z.object({
   head: z.string(),
   kind: z.enum(["text", "count", "decimal", "percent", "money", "date", "time"]),
-  /** Cause by which the jobs behind its figures saved something. */
-  saved: z.enum(savedBys).exactOptional(),
-  /** Cause of the alerts behind its figures. */
+  /** For a column of savings: the cause of the saving. */
+  saved: z.enum(savingFilters).exactOptional(),
+  /** For a column of alerts: the cause of the alerts that it counts. */
   cause: z.enum(alertCauses).exactOptional(),
 });
 
@@ -57,20 +63,23 @@ export const reportView = z
     site: z.string(),
     from: z.iso.date(),
     to: z.iso.date(),
-    /** Subject of each line. */
+    /** What each row stands for. */
     by: z.enum([...reportKeys, "device", "alert", "transaction", "entry"]),
-    /** Money in ten-thousandths of the unit, percentages as parts of 1, dates and times in ms since 1970. */
+    /**
+     * The columns. Money is in ten-thousandths of the currency unit, percentages are fractions of 1, and
+     * dates and times are in ms since 1970.
+     */
     columns: z.array(column),
     rows: z.array(row),
-    /** Number of lines beyond the limit. */
+    /** Number of rows left out because of `limit`. */
     left: z.int().exactOptional(),
     total: row,
-    /** Places of the values that the bars of a line stack. */
+    /** Indexes of the values that are stacked in each row's bar chart. */
     bars: z.array(z.int()),
     /** Sentences below the table. */
     notes: z.array(z.string()),
     currency: z.string(),
-    /** Last row of the ledger that it covers. */
+    /** The last ledger row that the report covers. */
     upTo: z.int(),
   })
   .meta({ id: "Report" });

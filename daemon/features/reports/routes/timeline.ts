@@ -1,9 +1,10 @@
-// Timeline of a user: the answer to "why could she not print?".
+// Route for a user's timeline of jobs and money, which helps support staff see why the user could not print.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, printerName, typedLogin } from "../../../http/schemas/shapes.ts";
-import { timelineState, timelineEntry } from "../../../http/schemas/timeline.ts";
-const whole = z.coerce.number().int().min(0);
+import { timelineEntry, timelineState } from "../../../http/schemas/timeline.ts";
+
+const nonNegativeInt = z.coerce.number().int().min(0);
 
 export const timelineRoutes = defineRoutes({
   "GET /api/v1/users/{login}/timeline": {
@@ -19,12 +20,12 @@ export const timelineRoutes = defineRoutes({
     repeat: "runs-again",
     params: z.object({ login: typedLogin }),
     query: z.strictObject({
-      from: whole.exactOptional(),
-      to: whole.exactOptional(),
+      from: nonNegativeInt.exactOptional(),
+      to: nonNegativeInt.exactOptional(),
       state: timelineState.exactOptional(),
       printer: printerName.exactOptional(),
-      /** Cursor: `next` of the page before. */
-      before: whole.exactOptional(),
+      /** Paging cursor: the `next` value of the previous page. */
+      before: nonNegativeInt.exactOptional(),
       limit: count(200).default(50),
     }),
     answer: z.object({

@@ -1,4 +1,4 @@
-// Home page of the console: today, the last thirty days, open tasks.
+// English texts for the console's home page: today, the last thirty days, and open tasks.
 export const overview = {
   "overview.today": "Today",
   "overview.jobs": { one: "job printed", other: "jobs printed" },

@@ -1,6 +1,7 @@
-// La première page de la console : aujourd'hui, les trente derniers jours, ce qui attend quelqu'un.
-import type { overview as source } from "./overview.en.ts";
+// French texts for the console's home page: today, the last thirty days, and open tasks.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { overview as source } from "./overview.en.ts";
 
 export const overview: Translation<typeof source> = {
   "overview.today": "Aujourd'hui",

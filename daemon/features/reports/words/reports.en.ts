@@ -1,4 +1,4 @@
-// Reports.
+// English texts for reports.
 
 export const reports = {
   "report.departments": "Volume by department",

@@ -1,6 +1,7 @@
-// Rapports.
-import type { reports as english } from "./reports.en.ts";
+// French texts for reports.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { reports as english } from "./reports.en.ts";
 
 export const reports: Translation<typeof english> = {
   "report.departments": "Volume par département",

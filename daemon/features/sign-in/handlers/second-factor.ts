@@ -1,13 +1,17 @@
-// Second factor: each user sets their own, and an administrator takes away a lost one.
+// Handlers for two-step sign-in. Users set up their own second factor, and an administrator can remove a lost
+// one.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
-import type { secondFactorRoutes } from "../routes/second-factor.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { endSessions } from "../sessions.ts";
+import type { secondFactorRoutes } from "../routes/second-factor.ts";
 import type { SignInContext } from "../service.ts";
+import { endSessions } from "../sessions.ts";
 
-/** The first factor has no code before it that could prove who sits there. */
-const isFirstFactor = ({ secondFactors }: SignInContext, { me }: { readonly me: User }): boolean =>
+/**
+ * A user who sets up their first second factor has no existing code to prove their identity with, so they
+ * must re-authenticate.
+ */
+const hasNoSecondFactor = ({ secondFactors }: SignInContext, { me }: { readonly me: User }): boolean =>
   !secondFactors.isOn(me.id);
 
 export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInContext> = {
@@ -22,38 +26,38 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInCon
   },
 
   "POST /api/v1/me/second-factor": {
-    needsFreshProof: isFirstFactor,
-    handle: async (deps, { me }) => deps.secondFactors.draw(me, deps.config.box.name),
+    needsFreshProof: hasNoSecondFactor,
+    handle: async (context, { me }) => context.secondFactors.draw(me, context.config.box.name),
   },
 
   "PUT /api/v1/me/second-factor": {
-    needsFreshProof: isFirstFactor,
-    handle: async (deps, { me, session, body, by }) => {
-      // A stranger at a forgotten browser must not replace the app of its owner.
-      const refused = await deps.secondFactors.check(me, body.before);
+    needsFreshProof: hasNoSecondFactor,
+    handle: async (context, { me, session, body, by }) => {
+      // Require a code of the current factor, so that a stranger at an unattended browser cannot replace it.
+      const refused = await context.secondFactors.check(me, body.before);
       if (refused) return refused;
-      const recovery = await deps.secondFactors.set(me, by, body);
+      const recovery = await context.secondFactors.set(me, by, body);
       if (isRefusal(recovery)) return recovery;
-      await endSessions(deps, me, by, session.id);
+      await endSessions(context, me, by, session.id);
       return { recovery: [...recovery] };
     },
   },
 
-  "POST /api/v1/me/second-factor/remove": async (deps, { me, body, by }) =>
-    (await deps.secondFactors.check(me, body.code)) ??
-    deps.accounting.execute({ name: "remove-second-factor", by, user: me.id }),
+  "POST /api/v1/me/second-factor/remove": async (context, { me, body, by }) =>
+    (await context.secondFactors.check(me, body.code)) ??
+    context.accounting.execute({ name: "remove-second-factor", by, user: me.id }),
 
   "DELETE /api/v1/users/{login}/second-factor": {
     needsFreshProof: ({ accounting }, { params, me }) => {
       const user = accounting.query({ name: "user-by-name", typed: params.login });
       return user !== undefined && user.id !== me?.id;
     },
-    handle: (deps, { params, me, by }) => {
-      const user = deps.accounting.query({ name: "user-by-name", typed: params.login });
+    handle: (context, { params, me, by }) => {
+      const user = context.accounting.query({ name: "user-by-name", typed: params.login });
       if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
-      // One's own goes with one of its codes.
+      // Administrators must use the route that requires a code to remove their own second factor.
       if (user.id === me?.id) return refuse("second-factor-needed");
-      return deps.accounting.execute({ name: "remove-second-factor", by, user: user.id });
+      return context.accounting.execute({ name: "remove-second-factor", by, user: user.id });
     },
   },
 };

@@ -1,28 +1,31 @@
 // Services outside the box where people sign in: their settings, and the result of a trial.
-import { removeProvider, setProvider } from "../sign-in-services.ts";
+
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { ownAddresses } from "../providers/provider-sign-in.ts";
-import type { SignInServiceView, signInServiceRoutes } from "../routes/sign-in-services.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { publicOrigin } from "../../network/index.ts";
+import { serviceProviderUrls } from "../providers/provider-sign-in.ts";
+import type { SignInServiceView, signInServiceRoutes } from "../routes/sign-in-services.ts";
 import type { SignInContext } from "../service.ts";
+import { removeProvider, setProvider } from "../sign-in-services.ts";
 
 export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInContext> = {
-  "GET /api/v1/sign-in-services": async (deps) => {
-    const origin = publicOrigin(deps);
+  "GET /api/v1/sign-in-services": async (context) => {
+    const origin = publicOrigin(context);
     return {
-      services: deps.accounting.query({ name: "providers" }).map((provider) => serviceView(provider, origin)),
+      services: context.accounting
+        .query({ name: "providers" })
+        .map((provider) => toServiceView(provider, origin)),
     };
   },
 
-  "PUT /api/v1/sign-in-services/{service}": async (deps, { params, body, by }) => {
-    const provider = await setProvider(deps, params.service, body, by);
-    return isRefusal(provider) ? provider : serviceView(provider, publicOrigin(deps));
+  "PUT /api/v1/sign-in-services/{service}": async (context, { params, body, by }) => {
+    const provider = await setProvider(context, params.service, body, by);
+    return isRefusal(provider) ? provider : toServiceView(provider, publicOrigin(context));
   },
 
-  "DELETE /api/v1/sign-in-services/{service}": (deps, { params, by }) =>
-    removeProvider(deps, params.service, by),
+  "DELETE /api/v1/sign-in-services/{service}": (context, { params, by }) =>
+    removeProvider(context, params.service, by),
 
   "GET /api/v1/sign-in-services/{service}/trial": ({ providers, accounting }, { browser }) => {
     const trial = providers.trialOf(browser.shown("sign-in") ?? "");
@@ -36,7 +39,7 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes, SignInC
   },
 };
 
-const serviceView = (
+const toServiceView = (
   { secret, version = 1, ...provider }: IdentityProvider,
   origin: string | undefined,
 ): SignInServiceView => ({
@@ -45,5 +48,5 @@ const serviceView = (
   offered: provider.offered ?? false,
   secret: secret !== undefined,
   version,
-  ...(origin === undefined ? {} : { register: ownAddresses(origin, provider.name) }),
+  ...(origin === undefined ? {} : { register: serviceProviderUrls(origin, provider.name) }),
 });

@@ -1,30 +1,33 @@
-// OpenID Connect: the browser brings a code, and the provider gives signed claims for it.
+// Sign-in with OpenID Connect: the browser returns with a code, which the box exchanges for signed claims.
 import type { Configuration } from "openid-client";
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { asFetch, type HttpClient } from "../../../runtime/outgoing/http-client.ts";
-import { AnswerRefused, isPlainHttp, type PersonFacts, type SignInProtocol } from "./protocol.ts";
+import { isPlainHttp, type PersonFacts, type SignInProtocol, SignInRejected } from "./protocol.ts";
 
-/** Loaded with the first sign-in: most boxes need none. */
-const library = () => import("openid-client");
+/** Loaded lazily, because most boxes never use OpenID Connect. */
+const loadOpenIdClient = () => import("openid-client");
 
-/** Descriptions of providers that are kept; beyond it all are asked for again. */
-const mostKnown = 20;
+/** The most discovered provider configurations to cache. When the cache is full it is cleared. */
+const maxCachedConfigs = 20;
 
-export function oidc(http: HttpClient): SignInProtocol {
-  const known = new Map<string, Configuration>();
-  const describe = async (provider: IdentityProvider, secret: string | undefined): Promise<Configuration> => {
+export function createOidcProtocol(http: HttpClient): SignInProtocol {
+  const configCache = new Map<string, Configuration>();
+  const getConfiguration = async (
+    provider: IdentityProvider,
+    secret: string | undefined,
+  ): Promise<Configuration> => {
     const key = JSON.stringify([provider.name, provider.address, provider.client, secret]);
-    const before = known.get(key);
+    const before = configCache.get(key);
     if (before) return before;
     const config = await discover(http, provider, secret);
-    if (known.size >= mostKnown) known.clear();
-    known.set(key, config);
+    if (configCache.size >= maxCachedConfigs) configCache.clear();
+    configCache.set(key, config);
     return config;
   };
   return {
     begin: async ({ provider, secret, own, state, derive }) => {
-      const { buildAuthorizationUrl, calculatePKCECodeChallenge } = await library();
-      const url = buildAuthorizationUrl(await describe(provider, secret), {
+      const { buildAuthorizationUrl, calculatePKCECodeChallenge } = await loadOpenIdClient();
+      const url = buildAuthorizationUrl(await getConfiguration(provider, secret), {
         redirect_uri: own.answer,
         scope: "openid profile email",
         state,
@@ -36,8 +39,8 @@ export function oidc(http: HttpClient): SignInProtocol {
     },
 
     check: async ({ provider, secret, own, state, derive }, { query }) => {
-      const { authorizationCodeGrant, fetchUserInfo } = await library();
-      const config = await describe(provider, secret);
+      const { authorizationCodeGrant, fetchUserInfo } = await loadOpenIdClient();
+      const config = await getConfiguration(provider, secret);
       const tokens = await authorizationCodeGrant(config, new URL(`${own.answer}?${query}`), {
         expectedState: state,
         expectedNonce: derive("nonce"),
@@ -45,11 +48,11 @@ export function oidc(http: HttpClient): SignInProtocol {
         idTokenExpected: true,
       });
       const claims = tokens.claims();
-      if (!claims) throw new AnswerRefused("no claims came back");
-      const more = config.serverMetadata().userinfo_endpoint
+      if (!claims) throw new SignInRejected("no claims came back");
+      const userInfo = config.serverMetadata().userinfo_endpoint
         ? await fetchUserInfo(config, tokens.access_token, claims.sub)
         : {};
-      const facts = factsOf({ ...more, ...claims });
+      const facts = factsOf({ ...userInfo, ...claims });
       const session = claims["sid"];
       return {
         usual: "preferred_username",
@@ -59,18 +62,19 @@ export function oidc(http: HttpClient): SignInProtocol {
     },
 
     signOut: async ({ provider, secret }, back) => {
-      const config = await describe(provider, secret);
+      const config = await getConfiguration(provider, secret);
       if (!config.serverMetadata().end_session_endpoint) return undefined;
-      const { buildEndSessionUrl } = await library();
+      const { buildEndSessionUrl } = await loadOpenIdClient();
       return buildEndSessionUrl(config, { post_logout_redirect_uri: back }).href;
     },
 
     ended: async ({ provider, secret }, { query, form }) => {
-      // The provider's page asks for this address, in the browser of the user who signs out there.
+      // Front-channel logout: the provider's page loads this URL in the user's browser, with the session id
+      // in `sid`.
       const session = new URLSearchParams(query).get("sid");
       const token = form["logout_token"];
       if (token === undefined) return session === null ? undefined : { tickets: [session] };
-      const { issuer, jwks_uri } = (await describe(provider, secret)).serverMetadata();
+      const { issuer, jwks_uri } = (await getConfiguration(provider, secret)).serverMetadata();
       const { sid, sub } = await readLogoutToken(http, token, {
         issuer,
         keys: jwks_uri ?? "",
@@ -81,34 +85,37 @@ export function oidc(http: HttpClient): SignInProtocol {
   };
 }
 
-const loggedOut = "http://schemas.openid.net/event/backchannel-logout";
-const tokenAge = "10 min";
-const clocksDiffer = "3 min";
+const backchannelLogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
+const maxLogoutTokenAge = "10 min";
+const clockSkew = "3 min";
 
 interface LogoutIssuer {
   readonly issuer: string;
-  /** Address of the provider's keys. */
+  /** The URL of the provider's signing keys (JWKS). */
   readonly keys: string;
   readonly client: string;
 }
 
-/** Claims of a token by which the provider ends sessions. Throws where it is none, or not the provider's. */
+/**
+ * Verifies a back-channel logout token and returns its claims. Throws if it is not a logout token from this
+ * provider.
+ */
 async function readLogoutToken(
   http: HttpClient,
   token: string,
   { issuer, keys, client }: LogoutIssuer,
 ): Promise<Readonly<Record<string, unknown>>> {
   const { createRemoteJWKSet, customFetch, jwtVerify } = await import("jose");
-  const options = { issuer, audience: client, maxTokenAge: tokenAge, clockTolerance: clocksDiffer };
+  const options = { issuer, audience: client, maxTokenAge: maxLogoutTokenAge, clockTolerance: clockSkew };
   const { payload } = await jwtVerify(
     token,
     createRemoteJWKSet(new URL(keys), { [customFetch]: asFetch(http) }),
     options,
   );
   const events = payload["events"];
-  const isLogout = typeof events === "object" && events !== null && loggedOut in events;
-  // An ID token has a nonce, and ends nothing.
-  if (!isLogout || "nonce" in payload) throw new AnswerRefused("this token ends no session");
+  const isLogout = typeof events === "object" && events !== null && backchannelLogoutEvent in events;
+  // Reject tokens with a nonce, so that an ID token cannot be used to end sessions.
+  if (!isLogout || "nonce" in payload) throw new SignInRejected("this token ends no session");
   return payload;
 }
 
@@ -117,7 +124,7 @@ async function discover(
   { address, client = "" }: IdentityProvider,
   secret: string | undefined,
 ): Promise<Configuration> {
-  const openid = await library();
+  const openid = await loadOpenIdClient();
   const {
     allowInsecureRequests,
     ClientSecretBasic,
@@ -133,7 +140,7 @@ async function discover(
     [openid.customFetch]: asFetch(http),
   });
   const server = found.serverMetadata();
-  // Without a list the provider takes what the protocol calls basic.
+  // A provider that lists no authentication methods supports client_secret_basic by default.
   const isPost = server.token_endpoint_auth_methods_supported?.includes("client_secret_post") ?? false;
   const authentication =
     secret === undefined ? None() : isPost ? ClientSecretPost(secret) : ClientSecretBasic(secret);
@@ -144,8 +151,8 @@ async function discover(
   return config;
 }
 
-/** Protocol's own claims, which say nothing about the person. */
-const technical: ReadonlySet<string> = new Set([
+/** Protocol claims, which say nothing about the user. */
+const protocolClaims: ReadonlySet<string> = new Set([
   "iss",
   "aud",
   "exp",
@@ -162,11 +169,12 @@ const technical: ReadonlySet<string> = new Set([
   "sid",
 ]);
 
-/** An address that its owner did not prove is none. */
+/** Converts claims to user attributes. An unverified email address is dropped. */
 function factsOf(claims: Readonly<Record<string, unknown>>): PersonFacts {
   const facts: Record<string, string[]> = {};
   for (const [name, value] of Object.entries(claims)) {
-    if (technical.has(name) || (name === "email" && String(claims["email_verified"]) !== "true")) continue;
+    if (protocolClaims.has(name) || (name === "email" && String(claims["email_verified"]) !== "true"))
+      continue;
     const values = (Array.isArray(value) ? value : [value]).filter((each) =>
       ["string", "number", "boolean"].includes(typeof each),
     );

@@ -1,37 +1,38 @@
-// Interface of the sign-in protocols: the way to a provider's page, and the check of what comes back.
+// The interface of the single sign-on protocols: redirecting to an identity provider and verifying its
+// response.
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 
-/** Addresses of the box that a provider knows. */
-export interface OwnAddresses {
-  /** Page to which the provider sends people back. */
+/** The box's URLs that are registered with a provider. */
+export interface ServiceProviderUrls {
+  /** The callback URL to which the provider redirects users. */
   readonly answer: string;
-  /** Identity of the box, at which its description is found. */
+  /** The box's entity id, which is also the URL of its metadata. */
   readonly entity: string;
-  /** Address that ends sessions which the provider has ended. */
+  /** The URL at which the provider reports that a user signed out. */
   readonly signOut: string;
 }
 
 /** One sign-in under way. */
 export interface SignInRequest {
   readonly provider: IdentityProvider;
-  readonly own: OwnAddresses;
-  /** Text that comes back with the answer. */
+  readonly own: ServiceProviderUrls;
+  /** The state parameter, which the provider returns with its response. */
   readonly state: string;
-  /** Beginning, ms since 1970. */
+  /** When the sign-in began, in ms since 1970. */
   readonly at: number;
-  /** Draws a secret for a purpose of this sign-in: every box draws the same. */
+  /** Derives a secret for this sign-in, such as a nonce. Every box derives the same value. */
   readonly derive: (purpose: string) => string;
-  /** Opened secret of the box at the provider. */
+  /** The box's client secret for this provider, decrypted. */
   readonly secret?: string;
 }
 
-/** Settings of a provider, outside a sign-in. */
+/** A provider's settings, for calls that are not part of a sign-in. */
 export type ProviderRequest = Omit<SignInRequest, "state" | "at" | "derive">;
 
-/** Request with which a browser comes back. */
-export interface ProviderAnswer {
-  /** Without its question mark. */
+/** The request with which the browser returns from the provider. */
+export interface SignInCallback {
+  /** The query string, without the question mark. */
   readonly query: string;
   readonly form: Readonly<Record<string, string>>;
 }
@@ -40,50 +41,58 @@ export interface ProviderAnswer {
 export type PersonFacts = Readonly<Record<string, readonly string[]>>;
 
 export interface ProvenPerson {
-  /** Attribute that names a person where the settings name none. */
+  /** The attribute that identifies the user unless the settings name another. */
   readonly usual: string;
   readonly facts: PersonFacts;
-  /** Name of the session at the provider, by which it is ended. */
+  /** The provider's session id, used for single sign-out. */
   readonly ticket?: string;
 }
 
-/** Request by which a provider says that a user signed out there. */
-export interface SignOutMessage extends ProviderAnswer {
-  /** Body of a message between servers. */
+/** A provider's message that a user has signed out there. */
+export interface SignOutMessage extends SignInCallback {
+  /** The body of a server-to-server message. */
   readonly document?: string;
-  /** ms since 1970. */
+  /** When the message arrived, in ms since 1970. */
   readonly at: number;
 }
 
 export interface EndedSessions {
-  /** Names of the sessions at the provider, or of their person where it gave no other. */
+  /** The provider's session ids, or its user id if it gave no session id. */
   readonly tickets: readonly string[];
-  /** Page to which the browser goes back, which brought the message. */
+  /** Where to redirect the browser, if a browser delivered the message. */
   readonly back?: string;
-  /** Answer to a message between servers. */
+  /** The response body for a server-to-server message. */
   readonly document?: string;
 }
 
 export interface SignInProtocol {
-  /** Address of the page where a person signs in. */
+  /** Returns the URL of the provider's sign-in page. */
   begin(request: SignInRequest): Promise<string>;
-  /** Throws where the provider does not answer, and `AnswerRefused` where the answer proves nothing. */
-  check(request: SignInRequest, answer: ProviderAnswer): Promise<ProvenPerson | Refusal>;
-  /** Page that ends the session at the provider, too. */
+  /**
+   * Verifies the provider's response. Throws a network error if the provider is unreachable, and
+   * `SignInRejected` if the response proves no identity.
+   */
+  check(request: SignInRequest, answer: SignInCallback): Promise<ProvenPerson | Refusal>;
+  /** Returns the URL that also ends the user's session at the provider, if there is one. */
   signOut(request: ProviderRequest, back: string): Promise<string | undefined>;
-  /** Sessions that the provider has ended. undefined: no such message. Throws where it did not send it. */
+  /**
+   * Parses a provider's sign-out message. Returns undefined if it is not one, and throws if it is not
+   * authentic.
+   */
   ended(request: ProviderRequest, message: SignOutMessage): Promise<EndedSessions | undefined>;
 }
 
-/** Error for an answer of a provider that proves no identity. */
-export class AnswerRefused extends Error {}
+/** Thrown when a provider's response proves no identity. */
+export class SignInRejected extends Error {}
 
-/** Without TLS only on this machine: a proxy, or a test. */
+/** Says whether a URL is safe for sign-in: HTTPS, or plain HTTP to localhost (a proxy or a test). */
 export function isSafeAddress(text: string): boolean {
   const url = URL.parse(text);
-  const isHere = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(url?.hostname ?? "");
+  const isLocalhost = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(url?.hostname ?? "");
   return (
-    url !== null && url.username === "" && (url.protocol === "https:" || (url.protocol === "http:" && isHere))
+    url !== null &&
+    url.username === "" &&
+    (url.protocol === "https:" || (url.protocol === "http:" && isLocalhost))
   );
 }
 

@@ -1,47 +1,48 @@
-// Signs people in at services outside the box: leads there, checks what comes back, and finds whom it names.
+// Single sign-on with external identity providers: redirects users there, verifies the response and finds the
+// matching user.
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { ProviderName, UserId } from "../../../domain/ids.ts";
 import type { IdentityProvider, ProviderKind } from "../../../domain/identity-provider.ts";
-import { isLogin, loginOf } from "../../../domain/login.ts";
+import type { ProviderName, UserId } from "../../../domain/ids.ts";
+import { isLogin, normalizeLogin } from "../../../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isPresent, type User } from "../../../domain/user.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
+import { isUserActive, type User } from "../../../domain/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
+import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import { cas } from "./cas.ts";
-import { oidc } from "./oidc.ts";
+import { createCasProtocol } from "./cas.ts";
+import { createOidcProtocol } from "./oidc.ts";
 import type {
   EndedSessions,
-  OwnAddresses,
   PersonFacts,
-  ProviderAnswer,
-  ProviderRequest,
   ProvenPerson,
+  ProviderRequest,
+  ServiceProviderUrls,
+  SignInCallback,
   SignInProtocol,
   SignInRequest,
   SignOutMessage,
 } from "./protocol.ts";
 import { saml } from "./saml.ts";
-import { readState, type SignInPurpose, type SignInState, writeState } from "./state.ts";
+import { decodeSignInState, encodeSignInState, type SignInPurpose, type SignInState } from "./state.ts";
 
-export interface ReceivedAnswer extends ProviderAnswer {
+export interface ReceivedAnswer extends SignInCallback {
   readonly provider: ProviderName;
   /** Public address of the boxes, such as https://print.school.example. */
   readonly origin: string;
-  /** Hash of the proof for the browser that brings the answer. */
+  /** The hash of a token held by the browser that delivered the response. */
   readonly proof: string;
 }
 
-/** Result of a trial: what came back, and whom it would sign in. */
+/** The result of a test sign-in: the attributes received, and the user they would match. */
 export interface SignInTrial {
   readonly named: string;
   readonly facts: PersonFacts;
   readonly user?: UserId;
 }
 
-interface Parts {
+interface ProviderSignInParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "mac" | "seal" | "unseal" | "tokenHash">;
   readonly http: HttpClient;
@@ -50,14 +51,14 @@ interface Parts {
   readonly newId: () => string;
 }
 
-/** Time by which a record of one box is known to all. */
-const lagMs = 2_000;
-const lookEveryMs = 50;
-/** Attributes of a trial that are kept for its page. */
-const longestTrial = 16_000;
+/** How long to wait for a record written by another box to replicate here. */
+const replicationWaitMs = 2_000;
+const pollIntervalMs = 50;
+/** The most characters of attributes stored for a test sign-in's result page. */
+const maxTrialLength = 16_000;
 
-/** Addresses of this box that a provider needs: for its answers, for the metadata, and for signing out. */
-export const ownAddresses = (origin: string, provider: ProviderName): OwnAddresses => ({
+/** Builds the URLs that a provider needs: the callback, the metadata and the sign-out. */
+export const serviceProviderUrls = (origin: string, provider: ProviderName): ServiceProviderUrls => ({
   answer: `${origin}/sign-in/${provider}/answer`,
   entity: `${origin}/sign-in/${provider}/metadata`,
   signOut: `${origin}/sign-in/${provider}/sign-out`,
@@ -65,42 +66,44 @@ export const ownAddresses = (origin: string, provider: ProviderName): OwnAddress
 
 /** Sign-in at identity providers, each by the protocol of its kind. */
 export class ProviderSignIn {
-  readonly #parts: Parts;
+  readonly #parts: ProviderSignInParts;
   readonly #protocols: Readonly<Record<ProviderKind, SignInProtocol>>;
 
-  constructor(parts: Parts) {
+  constructor(parts: ProviderSignInParts) {
     this.#parts = parts;
-    this.#protocols = { cas: cas(parts.http), oidc: oidc(parts.http), saml };
+    this.#protocols = { cas: createCasProtocol(parts.http), oidc: createOidcProtocol(parts.http), saml };
   }
 
-  /** Address of the provider's page. `token`: kept by the browser alone until it is back. */
+  /** Starts a sign-in and returns the provider's URL. Only the browser keeps `token` until it returns. */
   async begin(
     name: ProviderName,
-    asked: { readonly purpose: SignInPurpose; readonly token: string; readonly origin: string },
+    options: { readonly purpose: SignInPurpose; readonly token: string; readonly origin: string },
   ): Promise<string | Refusal> {
     const { accounting, secrets, clock } = this.#parts;
     const provider = accounting.query({ name: "provider", provider: name });
-    if (!provider || (!provider.offered && asked.purpose !== "trial")) return refuse("provider-off");
+    if (!provider || (!provider.offered && options.purpose !== "trial")) return refuse("provider-off");
     const at = clock.now();
-    const state = writeState(secrets, name, {
-      id: secrets.tokenHash(asked.token),
-      purpose: asked.purpose,
+    const state = encodeSignInState(secrets, name, {
+      id: secrets.tokenHash(options.token),
+      purpose: options.purpose,
       at,
     });
     try {
-      return await this.#protocols[provider.kind].begin(this.#request(provider, asked.origin, { state, at }));
+      return await this.#protocols[provider.kind].begin(
+        this.#request(provider, options.origin, { state, at }),
+      );
     } catch (error) {
-      return this.#failed(provider, error);
+      return this.#toRefusal(provider, error);
     }
   }
 
-  /** State that comes back with an answer; undefined: forged, or too old. */
+  /** Parses the state parameter of a response. Returns undefined if it is forged or expired. */
   stateOf({ provider, query, form }: Omit<ReceivedAnswer, "proof">): SignInState | undefined {
     const { secrets, clock } = this.#parts;
-    return readState(secrets, provider, stateIn({ query, form }), clock.now());
+    return decodeSignInState(secrets, provider, stateIn({ query, form }), clock.now());
   }
 
-  /** Checks an answer and records whom it proves. Only a voter may. */
+  /** Verifies a provider's response and records the user it identifies. Only voting boxes may call this. */
   async check(received: ReceivedAnswer): Promise<{ readonly done: true } | Refusal> {
     const { accounting } = this.#parts;
     const provider = accounting.query({ name: "provider", provider: received.provider });
@@ -115,21 +118,28 @@ export class ProviderSignIn {
         received,
       );
     } catch (error) {
-      return this.#failed(provider, error);
+      return this.#toRefusal(provider, error);
     }
     return isRefusal(person) ? person : this.#record(provider, { ...state, proof: received.proof }, person);
   }
 
-  /** User whom an answer proves, for the browser that had asked and that also brought it: `token` shows the one, `proof` the other. */
+  /**
+   * Returns the user of a verified sign-in. The same browser must have started it (shown by `token`) and
+   * delivered the response (shown by `proof`).
+   */
   async entryOf(
     token: string,
     proof: string,
   ): Promise<{ readonly user: User; readonly signIn: string } | Refusal> {
     const { accounting, secrets, clock } = this.#parts;
     const id = secrets.tokenHash(token);
-    // Another box recorded it a moment ago: this one's copy follows.
-    for (let waited = 0; waited < lagMs && !accounting.query({ name: "sign-in", id }); waited += lookEveryMs)
-      await clock.sleep(lookEveryMs);
+    // Another box may have just recorded the sign-in, so wait for it to replicate.
+    for (
+      let waited = 0;
+      waited < replicationWaitMs && !accounting.query({ name: "sign-in", id });
+      waited += pollIntervalMs
+    )
+      await clock.sleep(pollIntervalMs);
     const answer = accounting.query({ name: "sign-in", id });
     if (!answer || answer.used || answer.trial !== undefined || answer.proof !== secrets.tokenHash(proof))
       return refuse("sign-in-over");
@@ -146,7 +156,10 @@ export class ProviderSignIn {
       : undefined;
   }
 
-  /** Ends sessions that the provider has ended. undefined: it was no such message. */
+  /**
+   * Handles a provider's sign-out message by ending the matching sessions. Returns undefined if it is not
+   * such a message.
+   */
   async endByProvider(
     name: ProviderName,
     message: SignOutMessage,
@@ -155,11 +168,14 @@ export class ProviderSignIn {
     const provider = this.#parts.accounting.query({ name: "provider", provider: name });
     if (!provider) return undefined;
     try {
-      const ended = await this.#protocols[provider.kind].ended(this.#lasting(provider, origin), message);
+      const ended = await this.#protocols[provider.kind].ended(
+        this.#providerRequest(provider, origin),
+        message,
+      );
       for (const ticket of ended?.tickets ?? []) await this.#endTicket(name, ticket);
       return ended;
     } catch (error) {
-      return this.#failed(provider, error);
+      return this.#toRefusal(provider, error);
     }
   }
 
@@ -174,16 +190,19 @@ export class ProviderSignIn {
       await accounting.execute({ name: "end-session", by, hash: id });
   }
 
-  /** Page that ends the session at the provider, too; undefined: it has none, or does not answer. */
+  /**
+   * Returns the URL that also signs the user out at the provider, or undefined if there is none or the
+   * provider is unreachable.
+   */
   async signOutAddress(name: ProviderName, origin: string): Promise<string | undefined> {
     const provider = this.#parts.accounting.query({ name: "provider", provider: name });
     if (!provider) return undefined;
     return this.#protocols[provider.kind]
-      .signOut(this.#lasting(provider, origin), `${origin}/`)
+      .signOut(this.#providerRequest(provider, origin), `${origin}/`)
       .catch(() => undefined);
   }
 
-  #lasting(provider: IdentityProvider, origin: string): ProviderRequest {
+  #providerRequest(provider: IdentityProvider, origin: string): ProviderRequest {
     const {
       state: _state,
       at: _at,
@@ -202,7 +221,7 @@ export class ProviderSignIn {
     const secret = provider.secret === undefined ? undefined : secrets.unseal(provider.secret);
     return {
       provider,
-      own: ownAddresses(origin, provider.name),
+      own: serviceProviderUrls(origin, provider.name),
       state,
       at,
       derive: (purpose) => secrets.mac(`${purpose} ${state}`),
@@ -222,8 +241,8 @@ export class ProviderSignIn {
     const user =
       found ?? (provider.addsPeople && !isTrial ? await this.#add(provider, named, person.facts) : undefined);
     if (isRefusal(user)) return user;
-    const isHere = user !== undefined && isPresent(user, clock.now());
-    const trial = isTrial ? secrets.seal(JSON.stringify(fitting(person.facts))) : undefined;
+    const isActive = user !== undefined && isUserActive(user, clock.now());
+    const trial = isTrial ? secrets.seal(JSON.stringify(truncateFacts(person.facts))) : undefined;
     return accounting.execute({
       name: "record-sign-in",
       by: { kind: "box", name: "sign-in" },
@@ -232,7 +251,7 @@ export class ProviderSignIn {
         proof,
         provider: provider.name,
         named: named.slice(0, 256),
-        ...(isHere ? { user: user.id } : {}),
+        ...(isActive ? { user: user.id } : {}),
         ...(person.ticket === undefined ? {} : { ticket: secrets.tokenHash(person.ticket) }),
         ...defined({ trial }),
       },
@@ -245,21 +264,24 @@ export class ProviderSignIn {
     if (finds === "email") return accounting.query({ name: "user-by-email", email: named });
     const login = withoutDomain(named, domain);
     const isShared = accounting.query({ name: "namesakes", login }).length > 0;
-    // The domain of a directory tells several people with one login apart.
+    // If several users share the login, the provider's domain tells them apart.
     const user = isShared
       ? domain && accounting.query({ name: "user-by-name", typed: `${domain}\\${login}` })
       : accounting.query({ name: "user-by-login", login });
-    return user && isCalled(user, login) ? user : undefined;
+    return user && hasCurrentLogin(user, login) ? user : undefined;
   }
 
-  /** Adds the user whom a provider names. undefined: its name for them cannot be a login, or belongs to others or to a closed user. */
+  /**
+   * Creates the user that a provider identified. Returns undefined if the name is not a valid login or is
+   * taken, even by a closed user.
+   */
   async #add(
     { finds, domain }: IdentityProvider,
     named: string,
     facts: PersonFacts,
   ): Promise<User | Refusal | undefined> {
     const { accounting, newId } = this.#parts;
-    const login = loginOf(withoutDomain(named, domain));
+    const login = normalizeLogin(withoutDomain(named, domain));
     if (!isLogin(login) || accounting.query({ name: "namesakes", login }).length > 0) return undefined;
     if (
       accounting.query({ name: "user-by-login", login }) ||
@@ -280,29 +302,36 @@ export class ProviderSignIn {
     });
   }
 
-  /** Turns an error into a refusal. Network errors say that the provider is away; all others that the answer proves no identity. */
-  #failed({ name, title = name }: IdentityProvider, error: unknown): Refusal {
-    const isAway = isNetworkError(error);
+  /**
+   * Logs an error and turns it into a refusal: "provider-silent" for network errors, otherwise
+   * "provider-refused".
+   */
+  #toRefusal({ name, title = name }: IdentityProvider, error: unknown): Refusal {
+    const isUnreachable = isNetworkError(error);
     const problem = error instanceof Error ? [error.message, ...causesOf(error)].join(": ") : String(error);
-    this.#parts.log.warn(isAway ? "a sign-in service does not answer" : "a sign-in service proved nobody", {
-      service: name,
-      problem,
-    });
-    return refuse(isAway ? "provider-silent" : "provider-refused", { name: title });
+    this.#parts.log.warn(
+      isUnreachable ? "a sign-in service does not answer" : "a sign-in service proved nobody",
+      {
+        service: name,
+        problem,
+      },
+    );
+    return refuse(isUnreachable ? "provider-silent" : "provider-refused", { name: title });
   }
 }
 
-const stateIn = ({ query, form }: ProviderAnswer): string =>
+const stateIn = ({ query, form }: SignInCallback): string =>
   form["RelayState"] ?? new URLSearchParams(query).get("state") ?? "";
 
 /**
- * Says whether a login is a person's present one. A former one may be another user's by now, whom their directory has not yet named here.
+ * Says whether `named` is the user's current login. A former login may by now belong to someone who has not
+ * been synchronised from the directory yet.
  */
-function isCalled({ login, sources }: User, named: string): boolean {
-  const present = loginOf(named);
+function hasCurrentLogin({ login, sources }: User, named: string): boolean {
+  const present = normalizeLogin(named);
   return (
     sources === undefined ||
-    [present, ...sources.map(({ name }) => `${present}@${name}`)].includes(loginOf(login))
+    [present, ...sources.map(({ name }) => `${present}@${name}`)].includes(normalizeLogin(login))
   );
 }
 
@@ -320,16 +349,16 @@ function* causesOf({ cause }: Error): Generator<string> {
 const isNetworkError = (error: unknown): boolean => {
   if (!(error instanceof Error)) return false;
   const code = "code" in error ? String(error.code) : "";
-  const isOne =
+  const isNetworkFailure =
     error.name === "TimeoutError" ||
     /^(E[A-Z]+|UND_ERR_\w+|OAUTH_TIMEOUT)$/.test(code) ||
     error.message === "fetch failed";
-  return isOne || isNetworkError(error.cause);
+  return isNetworkFailure || isNetworkError(error.cause);
 };
 
-/** First attributes, up to the room there is. */
-function fitting(facts: PersonFacts): PersonFacts {
-  let room = longestTrial;
+/** Keeps as many leading attributes as fit the size limit. */
+function truncateFacts(facts: PersonFacts): PersonFacts {
+  let room = maxTrialLength;
   return Object.fromEntries(
     Object.entries(facts).filter((fact) => {
       room -= JSON.stringify(fact).length;

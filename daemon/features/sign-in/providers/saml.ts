@@ -1,41 +1,41 @@
-// SAML 2.0: the browser brings a signed answer from the provider's page.
+// Sign-in with SAML 2.0: the browser returns from the identity provider with a signed response.
 import type { Profile, SAML } from "@node-saml/node-saml";
 import { defined } from "../../../domain/defined.ts";
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { elementsNamed, readXml } from "../../../runtime/xml.ts";
 import {
-  AnswerRefused,
-  type OwnAddresses,
   type PersonFacts,
   type ProviderRequest,
+  type ServiceProviderUrls,
   type SignInProtocol,
+  SignInRejected,
   type SignInRequest,
   type SignOutMessage,
 } from "./protocol.ts";
 
-/** Difference of clocks that is forgiven. */
+/** The tolerated clock skew. */
 const skewMs = 3 * 60_000;
 
-/** Ids begin with no digit. */
+/** Prefixes the state, because XML ids must not start with a digit. */
 const requestId = (state: string): string => `_${state}`;
 
-/** Settings of the provider and the box, whatever is asked. */
+/** The SAML options common to all requests. */
 const serviceOptions = ({ provider, own }: ProviderRequest) => ({
   callbackUrl: own.answer,
   issuer: own.entity,
   audience: own.entity,
   entryPoint: provider.address,
-  idpCert: certificatesIn(provider.certificate ?? ""),
+  idpCert: extractSamlCertificates(provider.certificate ?? ""),
   ...defined({ idpIssuer: provider.issuer }),
   acceptedClockSkewMs: skewMs,
 });
 
-/** Loaded with the first sign-in: most boxes need none. */
-async function serviceOf({ state, at, ...request }: SignInRequest): Promise<SAML> {
+/** Creates the SAML client. The library is loaded lazily, because most boxes never use it. */
+async function createSamlClient({ state, at, ...request }: SignInRequest): Promise<SAML> {
   const { SAML, ValidateInResponseTo } = await import("@node-saml/node-saml");
-  // Only an answer to this very request is one; the store remembers that it came.
-  const isAsked = async (id: string): Promise<string | null> =>
+  // Accept only a response to this exact request. The store prevents replays by recording that it arrived.
+  const lookUpRequest = async (id: string): Promise<string | null> =>
     id === requestId(state) ? dateOf(at).toISOString() : null;
   return new SAML({
     ...serviceOptions(request),
@@ -43,28 +43,28 @@ async function serviceOf({ state, at, ...request }: SignInRequest): Promise<SAML
     disableRequestedAuthnContext: true,
     signatureAlgorithm: "sha256",
     digestAlgorithm: "sha256",
-    // Providers sign the answer, or the assertion in it, or both. Without either none is believed.
+    // Providers sign the response, the assertion or both. The library still requires at least one signature.
     wantAssertionsSigned: false,
     wantAuthnResponseSigned: false,
     validateInResponseTo: ValidateInResponseTo.always,
     generateUniqueId: () => requestId(state),
     cacheProvider: {
       saveAsync: async () => null,
-      getAsync: isAsked,
+      getAsync: lookUpRequest,
       removeAsync: async (id) => id,
-      consumeAsync: isAsked,
+      consumeAsync: lookUpRequest,
     },
   });
 }
 
 export const saml: SignInProtocol = {
-  begin: async (request) => (await serviceOf(request)).getAuthorizeUrlAsync(request.state, {}),
+  begin: async (request) => (await createSamlClient(request)).getAuthorizeUrlAsync(request.state, {}),
 
   check: async (request, { form }) => {
     const { SAMLResponse = "" } = form;
-    if (SAMLResponse === "") throw new AnswerRefused("no answer came back");
-    const { profile } = await (await serviceOf(request)).validatePostResponseAsync({ SAMLResponse });
-    if (!profile?.nameID) throw new AnswerRefused("the answer names nobody");
+    if (SAMLResponse === "") throw new SignInRejected("no answer came back");
+    const { profile } = await (await createSamlClient(request)).validatePostResponseAsync({ SAMLResponse });
+    if (!profile?.nameID) throw new SignInRejected("the answer names nobody");
     const { sessionIndex } = profile;
     return {
       usual: "nameID",
@@ -79,12 +79,12 @@ export const saml: SignInProtocol = {
     const { SAML } = await import("@node-saml/node-saml");
     const { signOut } = request.provider;
     const service = new SAML({ ...serviceOptions(request), ...defined({ logoutUrl: signOut }) });
-    const profile = await endedProfile(service, message);
+    const profile = await verifyLogoutRequest(service, message);
     if (!profile) return undefined;
     const { sessionIndex, nameID } = profile;
     const tickets = [sessionIndex, nameID].filter((each) => each !== undefined);
     if (message.document !== undefined)
-      return { tickets, document: soapAnswer(request, String(profile["ID"]), message.at) };
+      return { tickets, document: buildSoapLogoutResponse(request, String(profile["ID"]), message.at) };
     const relay = message.form["RelayState"] ?? new URLSearchParams(message.query).get("RelayState") ?? "";
     return signOut === undefined
       ? { tickets }
@@ -92,33 +92,36 @@ export const saml: SignInProtocol = {
   },
 };
 
-/** Person of a signed request to sign out: by the browser's address, by a form, or from server to server. undefined: no such request. */
-async function endedProfile(
+/**
+ * Verifies a signed logout request sent by redirect, form post or SOAP, and returns its profile. Returns
+ * undefined if the message is not a logout request.
+ */
+async function verifyLogoutRequest(
   service: SAML,
   { query, form, document = "" }: SignOutMessage,
 ): Promise<Profile | undefined> {
   const [sent = ""] =
     /<(?:[\w-]+:)?LogoutRequest[\s>][\s\S]*<\/(?:[\w-]+:)?LogoutRequest>/.exec(document) ?? [];
   const SAMLRequest = sent === "" ? form["SAMLRequest"] : Buffer.from(sent).toString("base64");
-  const asked = new URLSearchParams(query);
-  if (SAMLRequest === undefined && !asked.has("SAMLRequest")) return undefined;
-  if (SAMLRequest === undefined && !asked.get("Signature"))
-    throw new AnswerRefused("the request to sign out is not signed");
-  const read = await (SAMLRequest === undefined
+  const parameters = new URLSearchParams(query);
+  if (SAMLRequest === undefined && !parameters.has("SAMLRequest")) return undefined;
+  if (SAMLRequest === undefined && !parameters.get("Signature"))
+    throw new SignInRejected("the request to sign out is not signed");
+  const validated = await (SAMLRequest === undefined
     ? service.validateRedirectAsync(query)
     : service.validatePostRequestAsync({ SAMLRequest }));
-  return read.profile ?? undefined;
+  return validated.profile ?? undefined;
 }
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replaceAll(/[<>&"']/g, (character) => `&#${character.codePointAt(0)};`);
 
-/** Says between servers that the sessions are ended. */
-const soapAnswer = ({ own }: ProviderRequest, request: string, at: number): string =>
-  `<soap:Envelope xmlns:soap="http://schemas.xmlsoap.org/soap/envelope/"><soap:Body><samlp:LogoutResponse xmlns:samlp="urn:oasis:names:tc:SAML:2.0:protocol" ID="_answer-${escaped(request)}" InResponseTo="${escaped(request)}" IssueInstant="${dateOf(at).toISOString()}" Version="2.0"><saml:Issuer xmlns:saml="urn:oasis:names:tc:SAML:2.0:assertion">${escaped(own.entity)}</saml:Issuer><samlp:Status><samlp:StatusCode Value="urn:oasis:names:tc:SAML:2.0:status:Success"/></samlp:Status></samlp:LogoutResponse></soap:Body></soap:Envelope>`;
+/** Builds the SOAP response that confirms a server-to-server logout. */
+const buildSoapLogoutResponse = ({ own }: ProviderRequest, request: string, at: number): string =>
+  `<soap:Envelope xmlns:soap="http://schemas.xmlsoap.org/soap/envelope/"><soap:Body><samlp:LogoutResponse xmlns:samlp="urn:oasis:names:tc:SAML:2.0:protocol" ID="_answer-${escapeXml(request)}" InResponseTo="${escapeXml(request)}" IssueInstant="${dateOf(at).toISOString()}" Version="2.0"><saml:Issuer xmlns:saml="urn:oasis:names:tc:SAML:2.0:assertion">${escapeXml(own.entity)}</saml:Issuer><samlp:Status><samlp:StatusCode Value="urn:oasis:names:tc:SAML:2.0:status:Success"/></samlp:Status></samlp:LogoutResponse></soap:Body></soap:Envelope>`;
 
-/** Attributes under their usual names, where they come under numbers. */
-const named: Readonly<Record<string, string>> = {
+/** Maps attribute OIDs to their usual names. */
+const attributeNamesByOid: Readonly<Record<string, string>> = {
   "urn:oid:0.9.2342.19200300.100.1.1": "uid",
   "urn:oid:0.9.2342.19200300.100.1.3": "mail",
   "urn:oid:1.3.6.1.4.1.5923.1.1.1.6": "eduPersonPrincipalName",
@@ -133,13 +136,13 @@ function factsOf(nameID: string, attributes: Readonly<Record<string, unknown>>):
   const facts: Record<string, string[]> = { nameID: [nameID] };
   for (const [name, value] of Object.entries(attributes)) {
     const values = (Array.isArray(value) ? value : [value]).filter((each) => typeof each === "string");
-    if (name !== "nameID" && values.length > 0) facts[named[name] ?? name] = values;
+    if (name !== "nameID" && values.length > 0) facts[attributeNamesByOid[name] ?? name] = values;
   }
   return facts;
 }
 
-/** Certificates in PEM, or as bare base64 of metadata. */
-export function certificatesIn(text: string): string[] {
+/** Extracts the base64 certificates from PEM text, or from the bare base64 used in metadata. */
+export function extractSamlCertificates(text: string): string[] {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)].map(
     ([, block = ""]) => block,
   );
@@ -148,8 +151,8 @@ export function certificatesIn(text: string): string[] {
     .filter((block) => block !== "");
 }
 
-/** Description of the box for a provider. */
-export const describeBox = async (own: OwnAddresses): Promise<string> => {
+/** Generates the box's SAML service provider metadata. */
+export const buildSamlMetadata = async (own: ServiceProviderUrls): Promise<string> => {
   const { generateServiceProviderMetadata } = await import("@node-saml/node-saml");
   return generateServiceProviderMetadata({
     issuer: own.entity,
@@ -163,8 +166,11 @@ export const describeBox = async (own: OwnAddresses): Promise<string> => {
 export type DescribedProvider = Pick<IdentityProvider, "address" | "issuer" | "certificate"> &
   Partial<Pick<IdentityProvider, "signOut">>;
 
-/** Settings out of a provider's metadata; undefined: it is none, or of several providers. */
-export function readMetadata(document: string): DescribedProvider | undefined {
+/**
+ * Extracts a provider's settings from its metadata. Returns undefined if that is invalid or describes several
+ * providers.
+ */
+export function parseSamlMetadata(document: string): DescribedProvider | undefined {
   const root = readXml(document);
   const [provider, another] =
     root?.name === "EntityDescriptor" ? elementsNamed(root, "IDPSSODescriptor") : [];
@@ -182,8 +188,8 @@ export function readMetadata(document: string): DescribedProvider | undefined {
   const issuer = root.attributes["entityID"];
   if (address === undefined || issuer === undefined || certificates.length === 0) return undefined;
   const pem = [...new Set(certificates)].map(
-    (one) =>
-      `-----BEGIN CERTIFICATE-----\n${one.replaceAll(/(.{64})(?=.)/g, "$1\n")}\n-----END CERTIFICATE-----`,
+    (certificate) =>
+      `-----BEGIN CERTIFICATE-----\n${certificate.replaceAll(/(.{64})(?=.)/g, "$1\n")}\n-----END CERTIFICATE-----`,
   );
   return { address, issuer, certificate: pem.join("\n") };
 }

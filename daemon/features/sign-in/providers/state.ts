@@ -1,22 +1,23 @@
-// State of a sign-in at a provider: a short text that travels with the browser. Every box of the site can check it, so nothing is stored before
-// the user has proven who they are.
+// The signed state parameter that the browser carries through a sign-in at a provider. Any box can verify it,
+// so nothing is stored until the user is authenticated.
+
+import { providerSignInTimeoutMs } from "../../../domain/identity-provider.ts";
 import type { ProviderName } from "../../../domain/ids.ts";
-import { signInMs } from "../../../domain/identity-provider.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 
-/** Page that asked. A trial signs no user in. */
+/** Where the sign-in started. A "trial" is a test and signs nobody in. */
 export type SignInPurpose = "portal" | "admin" | "trial";
 
 export interface SignInState {
   /** Hash of the token that the browser keeps. */
   readonly id: string;
   readonly purpose: SignInPurpose;
-  /** ms since 1970. */
+  /** When the sign-in began, in ms since 1970. */
   readonly at: number;
 }
 
-const marks: Readonly<Record<SignInPurpose, string>> = { portal: "p", admin: "a", trial: "t" };
-/** 128 bits. The whole text stays below the 80 characters that SAML allows. */
+const purposeLetters: Readonly<Record<SignInPurpose, string>> = { portal: "p", admin: "a", trial: "t" };
+/** A 128-bit MAC keeps the whole state within SAML's limit of 80 characters. */
 const macLength = 22;
 
 type StateSecrets = Pick<Secrets, "mac">;
@@ -25,17 +26,17 @@ const sign = (secrets: StateSecrets, provider: ProviderName, text: string): stri
   secrets.mac(`sign-in ${provider} ${text}`).slice(0, macLength);
 
 /** Writes the state as a text that is signed for one provider; its time is kept in whole seconds. */
-export function writeState(
+export function encodeSignInState(
   secrets: StateSecrets,
   provider: ProviderName,
   { id, purpose, at }: SignInState,
 ): string {
-  const text = `${marks[purpose]}${id}.${Math.floor(at / 1000).toString(36)}`;
+  const text = `${purposeLetters[purpose]}${id}.${Math.floor(at / 1000).toString(36)}`;
   return `${text}.${sign(secrets, provider, text)}`;
 }
 
-/** undefined: forged, of another provider, or too old. */
-export function readState(
+/** Verifies and parses a state. Returns undefined if it is forged, expired or for another provider. */
+export function decodeSignInState(
   secrets: StateSecrets,
   provider: ProviderName,
   text: string,
@@ -45,6 +46,10 @@ export function readState(
     /^(([apt])([\w-]{20,64})\.([\da-z]{1,9}))\.([\w-]+)$/.exec(text) ?? [];
   if (mac === undefined || sign(secrets, provider, signed) !== mac) return undefined;
   const at = Number.parseInt(time, 36) * 1000;
-  const purpose = (Object.keys(marks) as SignInPurpose[]).find((each) => marks[each] === mark);
-  return purpose === undefined || Math.abs(now - at) >= signInMs ? undefined : { id, purpose, at };
+  const purpose = (Object.keys(purposeLetters) as SignInPurpose[]).find(
+    (each) => purposeLetters[each] === mark,
+  );
+  return purpose === undefined || Math.abs(now - at) >= providerSignInTimeoutMs
+    ? undefined
+    : { id, purpose, at };
 }

@@ -1,8 +1,8 @@
-// Second factor of a user: codes of an app after the password.
+// Routes for a user's second factor: an authenticator app whose code is required after the password.
 import { z } from "zod";
-import { factorCode } from "./session.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
+import { factorCode } from "./session.ts";
 
 const secondFactorView = z
   .object({ on: z.boolean(), /** Recovery codes that are left. */ recovery: z.int(), needed: z.boolean() })

@@ -11,23 +11,23 @@ export const sessionView = z
     roles: z.array(z.string()),
     /** The user has a role, and may use it once they have set up a second factor. */
     needsSecondFactor: z.literal(true).exactOptional(),
-    /** Permissions over the affairs of others, by which the console shows its pages. */
+    /** The user's administrative permissions, which decide the pages that the console shows. */
     permissions: z.array(z.enum(permissions)),
-    /** The user has no account, and a page of their own. */
+    /** The user is a visitor without an account, and is shown the visitors' page. */
     visit: z.literal(true).exactOptional(),
-    /** Language of the user; absent: as the page is set. */
+    /** The user's language. If absent, the page keeps its current language. */
     language: z.string().exactOptional(),
-    /** To be sent as the header `quoin-csrf` with everything that changes something. */
+    /** CSRF token. Send it in the `quoin-csrf` header of every request that changes data. */
     csrf: z.string(),
     currency: z.string(),
-    /** The place's time zone. */
+    /** The site's time zone. */
     zone: z.string(),
-    /** Names of printers that people read, by those of their addresses. */
+    /** Display titles of the printers, keyed by printer name. */
     printerTitles: z.record(z.string(), z.string()),
   })
   .meta({ id: "Session" });
 export type SessionView = z.output<typeof sessionView>;
-/** Code of an app, or a recovery code. */
+/** A code from an authenticator app, or a recovery code. */
 export const factorCode = z.string().trim().max(40);
 
 export const sessionRoutes = defineRoutes({
@@ -60,7 +60,7 @@ export const sessionRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    /** `proof`: was behind the # of the address to which the browser was sent back. */
+    /** `proof` comes from the fragment of the URL that the browser was redirected back to. */
     body: z.strictObject({ proof: z.string().min(1).max(100), code: factorCode.exactOptional() }),
     answer: sessionView,
   },
@@ -106,7 +106,7 @@ export const sessionRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    /** `next`: page that ends the session at the sign-in service, too. */
+    /** `next` is the URL to open in order to sign out at the sign-in service as well. */
     answer: done.extend({ next: z.string().exactOptional() }),
   },
 });

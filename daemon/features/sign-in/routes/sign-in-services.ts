@@ -1,7 +1,7 @@
-// Services outside the box where people sign in: CAS, OpenID Connect, SAML.
+// Routes that configure external sign-in services: CAS, OpenID Connect and SAML.
 import { z } from "zod";
-import { namePattern, type ProviderName } from "../../../domain/ids.ts";
 import { matchedFields, providerKinds } from "../../../domain/identity-provider.ts";
+import { namePattern, type ProviderName } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, longText, version } from "../../../http/schemas/shapes.ts";
 
@@ -12,18 +12,18 @@ const params = z.object({
     .transform((value) => value as ProviderName),
 });
 
-const optional = (most: number) => z.string().trim().max(most).exactOptional();
+const optionalText = (maxLength: number) => z.string().trim().max(maxLength).exactOptional();
 
-/** Fields that people type; an empty one is taken away. */
-const changeable = {
-  title: optional(64),
-  client: optional(256),
-  issuer: optional(1024),
-  certificate: optional(20_000),
-  signOut: optional(1024),
-  attribute: optional(256),
+/** The fields that an administrator can edit. An empty string clears a field. */
+const editableFields = {
+  title: optionalText(64),
+  client: optionalText(256),
+  issuer: optionalText(1024),
+  certificate: optionalText(20_000),
+  signOut: optionalText(1024),
+  attribute: optionalText(256),
   finds: z.enum(matchedFields).exactOptional(),
-  domain: optional(253),
+  domain: optionalText(253),
   addsPeople: z.boolean().exactOptional(),
   offered: z.boolean().exactOptional(),
 };
@@ -33,13 +33,13 @@ export const signInServiceView = z
     name: z.string(),
     kind: z.enum(providerKinds),
     address: z.string(),
-    ...changeable,
+    ...editableFields,
     finds: z.enum(matchedFields),
     addsPeople: z.boolean(),
     offered: z.boolean(),
-    /** Says that there is a client secret, which is never told. */
+    /** Whether a client secret is stored. The secret itself is never returned. */
     secret: z.boolean(),
-    /** Addresses of the boxes that the service has to know; absent: they have no public name yet. */
+    /** The box's URLs to register at the service. Absent until the box has a public name. */
     register: z.object({ answer: z.string(), entity: z.string(), signOut: z.string() }).exactOptional(),
     version,
   })
@@ -51,7 +51,7 @@ export const signInTrialView = z
     /** Name that the service gave the person. */
     named: z.string(),
     facts: z.array(z.object({ name: z.string(), values: z.array(z.string()) })),
-    /** User whom it signs in; absent: none. */
+    /** The user that this sign-in maps to. Absent if no user matches. */
     user: z.object({ login: z.string(), name: z.string() }).exactOptional(),
   })
   .meta({ id: "SignInTrial" });
@@ -82,10 +82,10 @@ export const signInServiceRoutes = defineRoutes({
     body: z.strictObject({
       kind: z.enum(providerKinds).exactOptional(),
       address: z.string().trim().max(1024).exactOptional(),
-      /** SAML: the provider's description, from which address, id and certificates are read. */
+      /** The SAML provider's metadata, from which its address, id and certificates are read. */
       metadata: z.string().trim().max(60_000).exactOptional(),
       secret: longText.exactOptional(),
-      ...changeable,
+      ...editableFields,
       version: version.exactOptional(),
     }),
     answer: signInServiceView,

@@ -1,11 +1,13 @@
-// Command `doctor`: faults and remedies, in sentences. Checks this machine itself and asks the box, where one runs, about the rest.
-import type { FindingView, StatusView } from "../routes/status.ts";
+// The `doctor` command, which lists problems and their remedies. It checks the local machine, and asks the
+// running box for its own findings.
+
+import type { Cli, Context, Output, RunCommand, Settings } from "../../../cli/context.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { Key } from "../../../words/en.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { fill } from "../../../words/say.ts";
-import type { Cli, Context, Output, RunCommand, Settings } from "../../../cli/context.ts";
-import { lookAtMachine } from "./doctor-machine.ts";
+import type { FindingView, StatusView } from "../routes/status.ts";
+import { checkMachine } from "./doctor-machine.ts";
 
 export const doctorCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -13,21 +15,21 @@ export const doctorCommand = (cli: Cli, run: RunCommand, language: Language): Cl
     say(language, "cli.help.doctor"),
     (y) =>
       y.option("config", { type: "string", requiresArg: true, describe: say(language, "cli.option.config") }),
-    run((context, { config }) => doctor(context, config)),
+    run((context, { config }) => runDoctor(context, config)),
   );
 
 type Device = StatusView["devices"][number];
 
-interface DoctorAnswers {
+interface BoxReport {
   readonly findings: readonly FindingView[];
   readonly devices: readonly Device[];
 }
 
-async function doctor(context: Context, config: string | undefined): Promise<Output> {
-  const box = await askBox(context);
-  const settings = context.local ? await settingsOf(context, config) : undefined;
+async function runDoctor(context: Context, config: string | undefined): Promise<Output> {
+  const box = await fetchBoxReport(context);
+  const settings = context.local ? await loadSettings(context, config) : undefined;
   const machine = settings
-    ? await lookAtMachine(context, settings, typeof box === "string" ? box : "answers")
+    ? await checkMachine(context, settings, typeof box === "string" ? box : "answers")
     : [];
   const { findings: found, devices } = typeof box === "string" ? { findings: [], devices: [] } : box;
   const findings = [...machine, ...found];
@@ -36,7 +38,7 @@ async function doctor(context: Context, config: string | undefined): Promise<Out
   const advice = findings.filter((finding) => finding.level === "advice");
   const { language } = context;
   const lines = [
-    ...equipment(language, devices, drivers),
+    ...formatEquipment(language, devices, drivers),
     ...needs.flatMap((finding) => [`✗ ${finding.sentence}`, `  → ${finding.remedy}`]),
     ...advice.flatMap((finding) => [`· ${finding.sentence}`, `  → ${finding.remedy}`]),
     findings.length === 0
@@ -52,27 +54,34 @@ async function doctor(context: Context, config: string | undefined): Promise<Out
   };
 }
 
-/** Plugged-in devices, and the drivers for others. */
-function equipment(language: Language, devices: readonly Device[], drivers: readonly string[]): string[] {
-  const shown = devices
+/** Formats the lines that list the attached devices and the available device drivers. */
+function formatEquipment(
+  language: Language,
+  devices: readonly Device[],
+  drivers: readonly string[],
+): string[] {
+  const deviceList = devices
     .map(({ name, state }) => fill(language, `cli.device-${state}` as Key, { name }))
     .join(", ");
   return [
-    ...(devices.length === 0 ? [] : [say(language, "cli.doctor-devices", { devices: shown })]),
+    ...(devices.length === 0 ? [] : [say(language, "cli.doctor-devices", { devices: deviceList })]),
     ...(drivers.length === 0 ? [] : [say(language, "cli.doctor-drivers", { drivers: drivers.join(", ") })]),
   ];
 }
 
-const settingsOf = (context: Context, config: string | undefined): Promise<Settings> =>
+const loadSettings = (context: Context, config: string | undefined): Promise<Settings> =>
   context.io
     .settings(config, context.data)
     .catch((error: unknown) => ({ listens: [], problems: [String(error)], drivers: [] }));
 
-/** A box that hangs must not hang its doctor. */
+/** Timeout for the box's answers, so that a hung box does not hang `quoin doctor`. */
 const answerTimeoutMs = 4_000;
 
-/** Findings of the box about itself. A box that is absent or silent is a finding too; from afar it ends the command. */
-async function askBox(context: Context): Promise<DoctorAnswers | "absent" | "silent"> {
+/**
+ * Fetches the box's own findings. Returns "absent" or "silent" if the local box is not running or times out.
+ * For a remote box, these errors are thrown.
+ */
+async function fetchBoxReport(context: Context): Promise<BoxReport | "absent" | "silent"> {
   const client = context.clientWithin(answerTimeoutMs);
   try {
     const { findings } = await client.call("GET /api/v1/findings", {});

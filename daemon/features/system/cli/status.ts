@@ -1,10 +1,11 @@
 // Command `status`.
-import type { StatusView } from "../routes/status.ts";
+
+import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
+import { formatPairs, formatTable } from "../../../cli/table.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
 import { deviceLabel, printerLabel } from "../../printers/cli.ts";
-import { facts, table } from "../../../cli/table.ts";
+import type { StatusView } from "../routes/status.ts";
 
 export const statusCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -13,13 +14,13 @@ export const statusCommand = (cli: Cli, run: RunCommand, language: Language): Cl
     (y) => y,
     run(async (context) => {
       const status = await context.client.call("GET /api/v1/status", {});
-      return { value: status, lines: shown(context, status) };
+      return { value: status, lines: formatStatus(context, status) };
     }),
   );
 
-function shown(context: Context, status: StatusView): string[] {
+function formatStatus(context: Context, status: StatusView): string[] {
   const { language } = context;
-  const pairs = facts([
+  const pairs = formatPairs([
     [say(language, "thing.box"), `${status.name}  ${status.box}`],
     [say(language, "cli.head.version"), status.version],
     [say(language, "cli.head.since"), context.date(status.startedAt)],
@@ -46,7 +47,7 @@ function shown(context: Context, status: StatusView): string[] {
     [say(language, "cli.head.books"), `${status.books.rows} (+${status.books.behind})`],
     status.books.verified === undefined
       ? undefined
-      : [say(language, "cli.head.verified"), verified(context, status.books.verified)],
+      : [say(language, "cli.head.verified"), formatVerification(context, status.books.verified)],
   ]);
   const printers = status.printers.map((printer) => [printer.name, printerLabel(language, printer)]);
   const devices = status.devices.map((device) => [device.name, deviceLabel(language, device)]);
@@ -54,12 +55,14 @@ function shown(context: Context, status: StatusView): string[] {
     ...pairs,
     ...(printers.length === 0
       ? []
-      : ["", ...table([say(language, "thing.printer"), say(language, "cli.head.state")], printers)]),
+      : ["", ...formatTable([say(language, "thing.printer"), say(language, "cli.head.state")], printers)]),
     ...(devices.length === 0
       ? []
-      : ["", ...table([say(language, "cli.head.device"), say(language, "cli.head.state")], devices)]),
+      : ["", ...formatTable([say(language, "cli.head.device"), say(language, "cli.head.state")], devices)]),
   ];
 }
 
-const verified = (context: Context, { at, sentence }: NonNullable<StatusView["books"]["verified"]>): string =>
-  [context.date(at), ...(sentence === undefined ? [] : [sentence])].join("  ");
+const formatVerification = (
+  context: Context,
+  { at, sentence }: NonNullable<StatusView["books"]["verified"]>,
+): string => [context.date(at), ...(sentence === undefined ? [] : [sentence])].join("  ");

@@ -1,9 +1,9 @@
-// Reads the file with which a new box is set up from a USB stick. PURE.
+// Validates the file that sets up a new box from a USB stick. PURE.
 import { z } from "zod";
 
 /** Name of the file on the stick. */
 export const stickFile = "quoin.yaml";
-export const longestStickFile = 64 * 1024;
+export const maxStickFileLength = 64 * 1024;
 
 const address = z.string().max(64);
 
@@ -15,7 +15,7 @@ const stickPlan = z.strictObject({
     .optional(),
   network: z
     .strictObject({
-      /** Address with the length of the prefix: 10.1.2.3/24. */
+      /** IP address and prefix length, such as 10.1.2.3/24. */
       address: z
         .string()
         .regex(/^[\d.]+\/\d{1,2}$/)
@@ -26,9 +26,12 @@ const stickPlan = z.strictObject({
       timeServers: z.array(address).max(4).default([]),
     })
     .optional(),
-  /** Lets the box into a cluster. */
+  /** Token with which the box joins a cluster. */
   join: z.string().trim().min(1).max(4096).optional(),
-  /** Code that makes the first visitor an administrator, for a box without a screen. */
+  /**
+   * Setup code that the first administrator must enter. For a box that has no screen to show a generated
+   * code.
+   */
   code: z
     .string()
     .transform((text) => text.toUpperCase().replaceAll(/[^A-Z0-9]/g, ""))
@@ -37,10 +40,10 @@ const stickPlan = z.strictObject({
 });
 export type StickPlan = z.output<typeof stickPlan>;
 
-/** Answers what does not fit. */
-export function stickPlanIn(parsed: unknown): StickPlan | string {
-  const read = stickPlan.safeParse(parsed);
-  return read.success
-    ? read.data
-    : read.error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
+/** Validates the parsed file. Returns the plan, or a message that lists the errors. */
+export function parseStickPlan(parsed: unknown): StickPlan | string {
+  const result = stickPlan.safeParse(parsed);
+  return result.success
+    ? result.data
+    : result.error.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
 }

@@ -1,15 +1,15 @@
-// Command `stick`: sets up a new box from the file on a USB stick, and installs an update that lies there. The image runs it for every stick. A
-// box that has an administrator takes nothing but signed updates.
+// The `stick` command, which the appliance runs for every USB stick. It sets up a new box from the stick's
+// file and installs any update on it. A box that already has an administrator accepts only signed updates.
 import { chown, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
+import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { defined } from "../../../domain/defined.ts";
 import { replaceFile } from "../../../runtime/files.ts";
-import { headerIn, type Release } from "../../../update-format/bundle.ts";
-import { isWorthTrying } from "../updates/orders.ts";
+import { parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type RunCommand, Usage } from "../../../cli/context.ts";
-import { longestStickFile, type StickPlan, stickFile, stickPlanIn } from "./stick-plan.ts";
+import { isWorthTrying } from "../updates/orders.ts";
+import { maxStickFileLength, parseStickPlan, type StickPlan, stickFile } from "./stick-plan.ts";
 
 export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -17,21 +17,21 @@ export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli
     say(language, "cli.help.stick"),
     (y) => y.positional("folder", { type: "string", demandOption: true }),
     run(async (context, { folder }) => {
-      if (!context.local) throw new Usage(say(context.language, "cli.usage.backup"));
-      await answers(context);
+      if (!context.local) throw new UsageError(say(context.language, "cli.usage.backup"));
+      await waitForBox(context);
       const names = await readdir(folder);
-      const lines = names.includes(stickFile) ? [await setUp(context, join(folder, stickFile))] : [];
+      const lines = names.includes(stickFile) ? [await setUpFromFile(context, join(folder, stickFile))] : [];
       for (const name of names.filter((each) => each.endsWith(".update")))
-        lines.push(await update(context, join(folder, name)));
+        lines.push(await installUpdate(context, join(folder, name)));
       return { value: { folder }, lines };
     }),
   );
 
-/** Longest wait for the box to start. At its first start it makes its keys in that time. */
-const startMs = 180_000;
+/** How long to wait for the box to start. The first start is slow because it generates keys. */
+const startTimeoutMs = 180_000;
 
-async function answers({ client, io: { clock } }: Context): Promise<void> {
-  const until = clock.monotonic() + startMs;
+async function waitForBox({ client, io: { clock } }: Context): Promise<void> {
+  const until = clock.monotonic() + startTimeoutMs;
   for (;;) {
     try {
       await client.call("GET /api/v1/setup", {});
@@ -43,25 +43,25 @@ async function answers({ client, io: { clock } }: Context): Promise<void> {
   }
 }
 
-async function setUp(context: Context, file: string): Promise<string> {
+async function setUpFromFile(context: Context, file: string): Promise<string> {
   const { language } = context;
   const { open } = await context.client.call("GET /api/v1/setup", {});
   if (!open) return say(language, "stick.claimed");
   const text = await readFile(file, "utf8");
-  const plan = stickPlanIn(text.length > longestStickFile ? undefined : parse(text));
-  if (typeof plan === "string") throw new Usage(say(language, "stick.wrong", { why: plan }));
-  await apply(context, plan);
+  const plan = parseStickPlan(text.length > maxStickFileLength ? undefined : parse(text));
+  if (typeof plan === "string") throw new UsageError(say(language, "stick.wrong", { why: plan }));
+  await applyStickPlan(context, plan);
   return say(language, "stick.done");
 }
 
-async function apply(
+async function applyStickPlan(
   { client, data }: Context,
   { settings, network, join: token, code }: StickPlan,
 ): Promise<void> {
   if (network) await applyNetwork(client, network);
   const codeFile = join(data, "secrets/setup-code");
   const hasNewCode = code !== undefined && (await readFile(codeFile, "utf8").catch(() => "")).trim() !== code;
-  if (hasNewCode) await writeFor(codeFile, `${code}\n`);
+  if (hasNewCode) await writeAsDirectoryOwner(codeFile, `${code}\n`);
   const { waits } = settings
     ? await client.call("PATCH /api/v1/settings", { body: { values: settings } })
     : { waits: false };
@@ -70,14 +70,20 @@ async function apply(
   else if (waits || hasNewCode) await client.call("POST /api/v1/box/restart", {});
 }
 
-/** Writes a file that the box's own user reads: the command is root's. */
-async function writeFor(file: string, text: string): Promise<void> {
+/**
+ * Writes a file and gives it to the directory's owner, because this command runs as root and the box must be
+ * able to read the file.
+ */
+async function writeAsDirectoryOwner(file: string, text: string): Promise<void> {
   const { uid, gid } = await stat(dirname(file));
   await replaceFile(file, text);
   await chown(file, uid, gid);
 }
 
-/** Confirmed at once: who wrote the stick knows the site, and no browser is there to do it. */
+/**
+ * Applies the network settings and confirms them at once, because there is no browser to do so and the
+ * stick's author knows the site.
+ */
 async function applyNetwork(
   client: Context["client"],
   { address, gateway, vlan, ...servers }: NonNullable<StickPlan["network"]>,
@@ -94,18 +100,25 @@ async function applyNetwork(
     });
 }
 
-/** Left in, a stick must not bring the same release at every start, nor one that did not work. */
-async function update({ client, language }: Context, file: string): Promise<string> {
+/**
+ * Installs an update file. Skips a release that is already running or has failed, because a stick may stay
+ * plugged in across restarts.
+ */
+async function installUpdate({ client, language }: Context, file: string): Promise<string> {
   const { running, last } = await client.call("GET /api/v1/update", {});
   if (running === undefined) return say(language, "update.by-system");
   const document = await readFile(file);
-  const release = headerIn(document);
-  const tried = last && { state: last.state, at: last.at, ...(last.release && inSeconds(last.release)) };
-  if (release !== undefined && !isWorthTrying(release, inSeconds(running), tried))
+  const release = parseUnverifiedHeader(document);
+  const lastAttempt = last && {
+    state: last.state,
+    at: last.at,
+    ...(last.release && withBuildTimeInSeconds(last.release)),
+  };
+  if (release !== undefined && !isWorthTrying(release, withBuildTimeInSeconds(running), lastAttempt))
     return say(language, "stick.not-newer", { version: release.version });
   const { version } = await client.call("POST /api/v1/update", { document });
   return say(language, "update.taken", { version });
 }
 
-/** The API tells ms. */
-const inSeconds = ({ version, built }: Release): Release => ({ version, built: built / 1000 });
+/** Converts a release's build time from the API's milliseconds to seconds. */
+const withBuildTimeInSeconds = ({ version, built }: Release): Release => ({ version, built: built / 1000 });

@@ -1,10 +1,10 @@
-// Command `update`: installs a new release on an appliance, or shows what runs there.
+// The `update` command: installs a new release on an appliance, or shows the running release.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
+import { type Cli, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { formatPairs } from "../../../cli/table.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type RunCommand, Usage } from "../../../cli/context.ts";
-import { facts } from "../../../cli/table.ts";
 
 export const updateCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -15,14 +15,14 @@ export const updateCommand = (cli: Cli, run: RunCommand, language: Language): Cl
       const { client, language } = context;
       if (file !== undefined) {
         const path = resolve(file);
-        if (!existsSync(path)) throw new Usage(say(language, "cli.usage.no-update", { file: path }));
-        const taken = await client.call("POST /api/v1/update", { document: await readFile(path) });
-        return { value: taken, lines: [say(language, "update.taken", { version: taken.version })] };
+        if (!existsSync(path)) throw new UsageError(say(language, "cli.usage.no-update", { file: path }));
+        const response = await client.call("POST /api/v1/update", { document: await readFile(path) });
+        return { value: response, lines: [say(language, "update.taken", { version: response.version })] };
       }
       const update = await client.call("GET /api/v1/update", {});
       const { running, last } = update;
       if (running === undefined) return { value: update, lines: [say(language, "update.by-system")] };
-      const lines = facts([
+      const lines = formatPairs([
         [say(language, "update.running"), `${running.version}  ${context.date(running.built)}`],
         last && [say(language, "update.last"), `${context.date(last.at)}  ${last.sentence}`],
       ]);

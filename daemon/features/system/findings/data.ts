@@ -1,18 +1,21 @@
 // Findings about the data of the box: its store, its keys, its disk, backups and restores.
 import type { Core } from "../../../core.ts";
-import { isOverdue } from "../../../domain/nightly-backup.ts";
+import { isBackupOverdue } from "../../../domain/nightly-backup.ts";
 import { backupFailureFacts } from "../../../words/backup-failure.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
-import type { BoxStatus } from "../status.ts";
 import type { SystemContext } from "../service.ts";
+import type { BoxStatus } from "../status.ts";
 import type { FindingFacts } from "./finding.ts";
 
-/** Levels of a full store. It usually stays far below, so that an administrator has weeks. */
+/**
+ * Store usage at which to warn. Usage is normally far lower, so the first warning leaves an administrator
+ * weeks to act.
+ */
 const storeLargePercent = 40;
 const storeFullPercent = 80;
 
-export function* backups({ accounting, clock }: Core, language: Language): Iterable<FindingFacts> {
+export function* checkBackups({ accounting, clock }: Core, language: Language): Iterable<FindingFacts> {
   const backup = accounting.query({ name: "nightly-backup" });
   if (!backup) return;
   const { failure, paused, since, files } = backup;
@@ -20,40 +23,45 @@ export function* backups({ accounting, clock }: Core, language: Language): Itera
   if (paused) yield { level: "needs", code: "backup-paused" };
   else if (failure)
     yield { level: "needs", code: "backup-failed", facts: backupFailureFacts(language, failure.problem) };
-  else if (isOverdue(backup, clock.now()))
+  else if (isBackupOverdue(backup, clock.now()))
     yield { level: "needs", code: "backup-overdue", facts: { at: last } };
 }
 
-/** Without the chip or a stick for its key, an appliance's disk can be read in any computer. */
-export async function disk({ diskKey }: SystemContext): Promise<readonly FindingFacts[]> {
+/**
+ * Reports on disk encryption. Unless the key is in the TPM chip or on a USB stick, any computer can read the
+ * appliance's disk.
+ */
+export async function checkDiskEncryption({ diskKey }: SystemContext): Promise<readonly FindingFacts[]> {
   const [place, recoveryKey] = await Promise.all([diskKey.place(), diskKey.recoveryKey()]);
   if (place === "disk") return [{ level: "advice", code: "disk-readable" }];
   return recoveryKey === undefined ? [] : [{ level: "advice", code: "recovery-key" }];
 }
 
-export function* restored({ restores: { failure } }: SystemContext): Iterable<FindingFacts> {
+export function* checkRestore({ restores: { failure } }: SystemContext): Iterable<FindingFacts> {
   if (failure !== undefined) yield { level: "needs", code: "restore-failed", facts: { problem: failure } };
 }
 
-export function* halted(
+export function* checkHaltedBoxes(
   { accounting, box, cluster, cutOff }: SystemContext,
   status: BoxStatus,
 ): Iterable<FindingFacts> {
   const halt = cutOff.halt();
   const own =
-    halt === undefined ? [] : [{ name: accounting.query({ name: "box", id: box })?.name ?? status.name, halt }];
+    halt === undefined
+      ? []
+      : [{ name: accounting.query({ name: "box", id: box })?.name ?? status.name, halt }];
   for (const { name, halt } of [...own, ...cluster.halted()])
     yield { level: "needs", code: `box-${halt}`, subject: name, facts: { name } };
 }
 
-export function* damaged({ damagedKeys, unreadable }: BoxStatus): Iterable<FindingFacts> {
+export function* checkDamagedFiles({ damagedKeys, unreadable }: BoxStatus): Iterable<FindingFacts> {
   if (damagedKeys.length > 0)
     yield { level: "needs", code: "keys-damaged", facts: { files: damagedKeys.join(", ") } };
   if (unreadable > 0) yield { level: "needs", code: "documents-unreadable", facts: { n: unreadable } };
 }
 
-/** Contradictions in the box's own data. */
-export function* truth({ store, books }: BoxStatus): Iterable<FindingFacts> {
+/** Reports inconsistencies in the box's state or ledger. */
+export function* checkConsistency({ store, books }: BoxStatus): Iterable<FindingFacts> {
   const [breach] = store.breaches;
   if (breach !== undefined)
     yield { level: "needs", code: "state-contradicts", facts: { n: store.breaches.length, breach } };
@@ -61,17 +69,20 @@ export function* truth({ store, books }: BoxStatus): Iterable<FindingFacts> {
     yield { level: "needs", code: "books-unsound", facts: { sentence: books.verified.sentence } };
 }
 
-/** Each voter keeps the whole ledger, and the fullest one refuses for all. */
-export function* storage({ cluster }: SystemContext): Iterable<FindingFacts> {
+/**
+ * Reports the voter with the fullest store. Every voter holds the whole ledger, so one full store blocks
+ * writes for the cluster.
+ */
+export function* checkStoreSize({ cluster }: SystemContext): Iterable<FindingFacts> {
   const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number =>
     Math.round((file * 100) / limit);
   const fullest = cluster.storage().toSorted((a, b) => percentOf(b) - percentOf(a))[0];
   const percent = fullest ? percentOf(fullest) : 0;
   if (!fullest || percent < storeLargePercent) return;
-  const needs = percent >= storeFullPercent;
+  const isUrgent = percent >= storeFullPercent;
   yield {
-    level: needs ? "needs" : "advice",
-    code: needs ? "store-full" : "store-large",
+    level: isUrgent ? "needs" : "advice",
+    code: isUrgent ? "store-full" : "store-large",
     subject: fullest.name,
     facts: { name: fullest.name, percent },
   };

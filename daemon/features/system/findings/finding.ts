@@ -9,8 +9,8 @@ export interface FindingFacts {
   readonly command?: string;
 }
 
-/** Named in one sentence; the others show when these are done. */
-export const mostNamed = 5;
+/** Maximum number of names in one finding. The rest appear once these are fixed. */
+export const maxNamesShown = 5;
 
-/** Command that installs a package on Debian, which the appliance is. */
-export const install = (name: string): string => `apt install ${name}`;
+/** Returns the command that installs a Debian package. The appliance runs Debian. */
+export const buildInstallCommand = (name: string): string => `apt install ${name}`;

@@ -1,61 +1,71 @@
 // Findings about the machine and its services: programs, settings, clock, mail and certificate.
 import type { Core } from "../../../core.ts";
-import { acmeSentence, covers } from "../../network/index.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
-import type { BoxStatus } from "../status.ts";
+import { coversHost, describeAcmeProblem } from "../../network/index.ts";
 import type { SystemContext } from "../service.ts";
-import { type FindingFacts, install } from "./finding.ts";
+import type { BoxStatus } from "../status.ts";
+import { buildInstallCommand, type FindingFacts } from "./finding.ts";
 
-/** Fill of the spool from which it is reported: an administrator has time to act before documents are refused. */
+/** Spool usage at which to warn, early enough for an administrator to act before documents are refused. */
 const spoolFullPercent = 90;
 
-/** The keeper takes a thousand every 20 ms: this many waiting means that it cannot follow, whatever a busy morning left. */
-const mostRowsBehind = 2_000;
+/**
+ * The ledger writer handles 1,000 rows every 20 ms, so a backlog of this size means that it cannot keep up,
+ * not just a busy morning.
+ */
+const maxRowsBehind = 2_000;
 
-/** Warning time before a certificate ends: an issuer wants a week or two. */
-const certificateEndsMs = 30 * 24 * 60 * 60_000;
+/** How long before a certificate expires to warn. An issuer can take a week or two to renew it. */
+const certificateWarningMs = 30 * 24 * 60 * 60_000;
 
-export function* mail({ mailer }: Core): Iterable<FindingFacts> {
+export function* checkMail({ mailer }: Core): Iterable<FindingFacts> {
   const n = mailer.pending().filter(({ failedAt }) => failedAt !== undefined).length;
   if (n > 0) yield { level: "advice", code: "mail-failed", facts: { n } };
   const servers = mailer.servers();
-  // A single one is known by the mails that wait.
+  // Report failing servers only if there are several. With a single server, the failed mails above already
+  // show the problem.
   for (const { server, failure } of servers.length > 1 ? servers : [])
     if (failure) yield { level: "advice", code: "mail-server", subject: server, facts: { server } };
 }
 
-export function* settings({ settings: { undone, waits } }: Core): Iterable<FindingFacts> {
+export function* checkSettings({ settings: { undone, waits } }: Core): Iterable<FindingFacts> {
   if (undone !== undefined) yield { level: "needs", code: "settings-undone", facts: { problem: undone } };
   if (waits) yield { level: "advice", code: "settings-wait" };
 }
 
-/** Reports a clock that is not trusted. It holds nothing up until a period is due; one that was set is looked at before that. */
-export function* clock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
+/**
+ * Reports an untrusted clock. It blocks nothing until an accounting period is due, but a clock that was
+ * changed should be checked before then.
+ */
+export function* checkClock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
   if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };
 }
 
-export function* machine(status: BoxStatus): Iterable<FindingFacts> {
+export function* checkMachine(status: BoxStatus): Iterable<FindingFacts> {
   const { spool, books } = status;
   const percent = spool.most === 0 ? 0 : Math.round((spool.bytes * 100) / spool.most);
   if (percent >= spoolFullPercent) yield { level: "needs", code: "spool-full", facts: { percent } };
   if (books.problem !== undefined)
     yield { level: "needs", code: "books-stopped", facts: { problem: books.problem, rows: books.behind } };
-  else if (books.behind >= mostRowsBehind)
+  else if (books.behind >= maxRowsBehind)
     yield { level: "needs", code: "books-behind", facts: { rows: books.behind } };
   if (status.engines.length === 0)
-    yield { level: "needs", code: "no-engine", command: install("poppler-utils") };
+    yield { level: "needs", code: "no-engine", command: buildInstallCommand("poppler-utils") };
   else if (!status.engines.includes("poppler"))
-    yield { level: "advice", code: "no-poppler", command: install("poppler-utils") };
+    yield { level: "advice", code: "no-poppler", command: buildInstallCommand("poppler-utils") };
   if (status.sandbox === "none")
-    yield { level: "advice", code: "sandbox-none", command: install("util-linux") };
+    yield { level: "advice", code: "sandbox-none", command: buildInstallCommand("util-linux") };
   if (status.sandbox === "limits")
     yield { level: "advice", code: "sandbox-limits", command: "sysctl kernel.unprivileged_userns_clone=1" };
   if (status.ipps === undefined || status.https === undefined) yield { level: "advice", code: "no-tls" };
 }
 
-/** The box's own renews itself; one that is ordered says so where it cannot be. */
-export function* certificate(
+/**
+ * Reports certificate problems. The box's own certificate renews itself, and an ACME certificate is reported
+ * when ordering it fails.
+ */
+export function* checkCertificate(
   { certificates, clock }: SystemContext,
   language: Language,
 ): Iterable<FindingFacts> {
@@ -65,7 +75,7 @@ export function* certificate(
     yield {
       level: "needs",
       code: "certificate-order",
-      facts: { sentence: acmeSentence(language, acme.problem) },
+      facts: { sentence: describeAcmeProblem(language, acme.problem) },
     };
   if (!inForce || source === "own") return;
   const facts = {
@@ -75,11 +85,11 @@ export function* certificate(
   };
   const left = inForce.until - clock.now();
   if (left <= 0) yield { level: "needs", code: "certificate-ended", facts };
-  else if (left < certificateEndsMs && source === "uploaded")
+  else if (left < certificateWarningMs && source === "uploaded")
     yield { level: "needs", code: "certificate-ends", facts };
   if (source === "uploaded" && inForce.end === "open")
     yield { level: "advice", code: "certificate-open", facts };
-  const missing = names.filter((name) => !covers(inForce.names, name));
+  const missing = names.filter((name) => !coversHost(inForce.names, name));
   if (missing.length > 0)
     yield { level: "advice", code: "certificate-names", facts: { names: missing.join(", ") } };
 }

@@ -5,8 +5,10 @@ import type { Language } from "../../../words/say.ts";
 import type { SystemContext } from "../service.ts";
 import type { FindingFacts } from "./finding.ts";
 
-/** Money in coin acceptors whose owner is not known, until a cashier counts it. */
-export function* coins({ accounting }: Core): Iterable<FindingFacts> {
+/**
+ * Reports money in coin acceptors whose owner is unknown. The finding stays until a cashier counts the money.
+ */
+export function* checkCoins({ accounting }: Core): Iterable<FindingFacts> {
   for (const { till, state } of accounting.query({ name: "tills" }))
     if (state?.unclaimed?.length)
       yield {
@@ -17,8 +19,10 @@ export function* coins({ accounting }: Core): Iterable<FindingFacts> {
       };
 }
 
-/** Reports of payment providers that could not be booked, and notifications that wait at this box. */
-export function* payments({ accounting, payments: online }: SystemContext): Iterable<FindingFacts> {
+/**
+ * Reports payments that could not be booked, and providers' notifications that are still queued at this box.
+ */
+export function* checkPayments({ accounting, payments: online }: SystemContext): Iterable<FindingFacts> {
   const n = accounting.query({ name: "payment-findings" }).length;
   if (n > 0)
     yield { level: "needs", code: "payments-unbooked", facts: { n }, command: "quoin payment findings" };
@@ -27,7 +31,7 @@ export function* payments({ accounting, payments: online }: SystemContext): Iter
   else if (overdue > 0) yield { level: "advice", code: "payments-waiting", facts: { n: overdue } };
 }
 
-export function debts({ accounting, currency }: Core, language: Language): readonly FindingFacts[] {
+export function checkDebts({ accounting, currency }: Core, language: Language): readonly FindingFacts[] {
   const { count: n, total } = accounting.query({ name: "debtors", all: false, limit: 0 });
   return n > 0
     ? [

@@ -1,40 +1,43 @@
 // Findings about printers, queues, copiers, the devices of terminals, and jobs.
 import type { Core } from "../../../core.ts";
-import type { PrinterName } from "../../../domain/ids.ts";
 import { defined } from "../../../domain/defined.ts";
 import { hasUnprovenCopies } from "../../../domain/format-support.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
 import { money } from "../../../domain/money.ts";
 import { countingOf, type Printer, type Supply } from "../../../domain/printing.ts";
+import { printerDisplayName } from "../../../http/printer-titles.ts";
 import { formatCount, formatMoney } from "../../../words/format.ts";
 import { fill, type Language } from "../../../words/say.ts";
 import { standstillSentence } from "../../../words/standstill.ts";
 import { supplyName } from "../../../words/supplies.ts";
-import { listOverruns, unexplainedAnywhere } from "../../printers/index.ts";
-import { printerName } from "../../../http/printer-titles.ts";
-import type { BoxStatus } from "../status.ts";
+import { listOverruns, listUnexplainedTotals } from "../../printers/index.ts";
+import { deviceFacts, deviceFindingCode } from "../../terminals/index.ts";
 import type { SystemContext } from "../service.ts";
-import { deviceFacts, deviceFinding } from "../../terminals/index.ts";
-import { type FindingFacts, install, mostNamed } from "./finding.ts";
+import type { BoxStatus } from "../status.ts";
+import { buildInstallCommand, type FindingFacts, maxNamesShown } from "./finding.ts";
 
-/** Time for which an unreviewed job is a finding; the list keeps it. */
-const reviewedForMs = 7 * 24 * 60 * 60_000;
+/** How long a job that awaits review is reported as a finding. It stays in the review list afterwards. */
+const reviewWindowMs = 7 * 24 * 60 * 60_000;
 
-/** Originals of which a printer counted more pages than the box. */
-export function* overruns(deps: Core): Iterable<FindingFacts> {
-  for (const { job, login, printer, counted, reserved } of listOverruns(deps)) {
+/** Reports unconverted jobs for which the printer counted more pages than the box had reserved. */
+export function* checkOverruns(core: Core): Iterable<FindingFacts> {
+  for (const { job, login, printer, counted, reserved } of listOverruns(core)) {
     const facts = {
       job,
       counted,
       reserved,
-      printer: printerName(deps, printer as PrinterName),
+      printer: printerDisplayName(core, printer as PrinterName),
       ...defined({ login }),
     };
     yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
   }
 }
 
-/** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. And those with a poor profile. */
-export function* copiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
+/**
+ * Reports copiers whose pages are not being charged (doubtful counters, or sign-ins at this box do not reach
+ * them), and copiers for which a better profile exists.
+ */
+export function* checkCopiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.query({ name: "copiers" }))
     if (counted.point(subject)?.record.alarm)
       yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
@@ -50,16 +53,16 @@ export function* copiers({ accounting, copiers: counted }: SystemContext): Itera
     yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
 }
 
-export function* setUp(deps: Core): Iterable<FindingFacts> {
-  const prices = deps.accounting.query({ name: "prices" });
-  const all = deps.accounting.query({ name: "printers" });
-  const open = deps.accounting.query({ name: "queues" });
+export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {
+  const prices = core.accounting.query({ name: "prices" });
+  const allPrinters = core.accounting.query({ name: "printers" });
+  const allQueues = core.accounting.query({ name: "queues" });
   if (prices.length === 0) yield { level: "needs", code: "no-price" };
-  if (all.length === 0) yield { level: "needs", code: "no-printer" };
-  if (open.length === 0) yield { level: "needs", code: "no-queue" };
-  else if (!deps.accounting.query({ name: "default-queue" }))
+  if (allPrinters.length === 0) yield { level: "needs", code: "no-printer" };
+  if (allQueues.length === 0) yield { level: "needs", code: "no-queue" };
+  else if (!core.accounting.query({ name: "default-queue" }))
     yield { level: "advice", code: "no-default-queue" };
-  for (const printer of prices.length === 0 ? [] : all) {
+  for (const printer of prices.length === 0 ? [] : allPrinters) {
     if (!prices.some((price) => price.name === printer.price)) {
       yield {
         level: "needs",
@@ -71,13 +74,13 @@ export function* setUp(deps: Core): Iterable<FindingFacts> {
   }
 }
 
-export function* printers(deps: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
-  for (const printer of deps.accounting.query({ name: "printers" })) {
-    const condition = status.printers.find((one) => one.name === printer.name);
+export function* checkPrinters(core: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
+  for (const printer of core.accounting.query({ name: "printers" })) {
+    const condition = status.printers.find((each) => each.name === printer.name);
     const facts = { name: printer.name, uri: printer.uri };
     if (condition?.reasons.includes("certificate-changed"))
       yield { level: "needs", code: "printer-certificate", subject: printer.name, facts };
-    // Its own box tells how it is.
+    // The printer belongs to another box, which reports its condition.
     else if (condition?.reasons.includes("printer-elsewhere")) continue;
     else if (condition?.state === "unreachable")
       yield { level: "needs", code: "printer-unreachable", subject: printer.name, facts };
@@ -99,51 +102,57 @@ export function* printers(deps: Core, status: BoxStatus, language: Language): It
       const reason = standstillSentence(language, [condition.snmp]);
       yield { level: "advice", code: "printer-snmp", subject: printer.name, facts: { ...facts, reason } };
     }
-    if (condition) yield* supplies(condition, language);
+    if (condition) yield* checkSupplies(condition, language);
   }
 }
 
-/** Supplies that are low by their levels, else by the printer's own reasons; one that stops the printer is reported as that. */
-function* supplies(
+/**
+ * Reports low supplies from their levels, or else from the printer's state reasons. A reason that stopped the
+ * printer is already reported as `printer-stopped`.
+ */
+function* checkSupplies(
   { name, state, reasons, supplies = [] }: BoxStatus["printers"][number],
   language: Language,
 ): Iterable<FindingFacts> {
   const low = supplies.filter((supply) => supply.low);
-  const said =
+  const supplyReasons =
     state === "stopped"
       ? []
       : reasons.filter((reason) => /^(?:toner|marker)-.*(?:low|empty|full)/.test(reason));
-  const told =
+  const descriptions =
     low.length > 0
-      ? low.map((supply) => supplySentence(language, supply))
-      : said.map((reason) => standstillSentence(language, [reason]));
-  if (told.length === 0) return;
-  const needs =
+      ? low.map((supply) => describeSupply(language, supply))
+      : supplyReasons.map((reason) => standstillSentence(language, [reason]));
+  if (descriptions.length === 0) return;
+  const isUrgent =
     low.some(({ level, waste }) => level === 0 && !waste) ||
-    (low.length === 0 && said.some((reason) => reason.includes("empty")));
-  const named = told.slice(0, mostNamed).join(", ");
+    (low.length === 0 && supplyReasons.some((reason) => reason.includes("empty")));
+  const shownNames = descriptions.slice(0, maxNamesShown).join(", ");
   yield {
-    level: needs ? "needs" : "advice",
+    level: isUrgent ? "needs" : "advice",
     code: "printer-supply",
     subject: name,
-    facts: { name, supplies: named },
+    facts: { name, supplies: shownNames },
   };
 }
 
-const supplySentence = (language: Language, { name, level = 0, waste }: Supply): string =>
+const describeSupply = (language: Language, { name, level = 0, waste }: Supply): string =>
   fill(language, waste ? "supply.full" : "supply.left", { name: supplyName(language, name), level });
 
-/** Or cannot be: a folder's paper log is exact by itself, and a print server does not know what comes out. */
+/**
+ * Checks whether a printer is calibrated or needs no calibration: a folder's log is exact, and a raw port or
+ * print server cannot report what was printed.
+ */
 const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   countingOf(printer) !== undefined ||
   uri.startsWith("folder:") ||
   uri.includes("takes=RAW") ||
   capabilities?.passesOn === true;
 
-export function* queues(deps: Core): Iterable<FindingFacts> {
-  const names = deps.accounting.query({ name: "printers" }).map((printer) => printer.name);
-  const open = deps.accounting.query({ name: "queues" });
-  for (const queue of open) {
+export function* checkQueues(core: Core): Iterable<FindingFacts> {
+  const names = core.accounting.query({ name: "printers" }).map((printer) => printer.name);
+  const allQueues = core.accounting.query({ name: "queues" });
+  for (const queue of allQueues) {
     if (!queue.printers.some((name) => names.includes(name)))
       yield {
         level: "needs",
@@ -152,46 +161,55 @@ export function* queues(deps: Core): Iterable<FindingFacts> {
         facts: { name: queue.name },
       };
   }
-  for (const name of open.length === 0 ? [] : names) {
-    if (!open.some(({ printers }) => printers.includes(name)))
+  for (const name of allQueues.length === 0 ? [] : names) {
+    if (!allQueues.some(({ printers }) => printers.includes(name)))
       yield { level: "advice", code: "printer-without-queue", subject: name, facts: { name } };
   }
 }
 
-export async function reviews({ books, clock }: Core): Promise<readonly FindingFacts[]> {
-  const { total } = await books.endedJobs({ review: true, since: clock.now() - reviewedForMs, limit: 1 });
+export async function checkReviews({ books, clock }: Core): Promise<readonly FindingFacts[]> {
+  const { total } = await books.endedJobs({ review: true, since: clock.now() - reviewWindowMs, limit: 1 });
   return total > 0 ? [{ level: "advice", code: "reviews", facts: { n: total } }] : [];
 }
 
-/** One for all printers: where people copy at the glass, there are some every day. */
-export async function beyondJobs(deps: SystemContext, language: Language): Promise<readonly FindingFacts[]> {
-  const found = await unexplainedAnywhere(deps);
-  const [most] = found;
-  if (most === undefined) return [];
-  const sum = (of: "pages" | "amount"): number => found.reduce((total, each) => total + each[of], 0);
-  const named = found
-    .slice(0, mostNamed)
+/**
+ * Reports unexplained pages as one finding for all printers, because sites with photocopying have some every
+ * day.
+ */
+export async function checkUnexplainedPages(
+  context: SystemContext,
+  language: Language,
+): Promise<readonly FindingFacts[]> {
+  const found = await listUnexplainedTotals(context);
+  const [worst] = found;
+  if (worst === undefined) return [];
+  const sum = (field: "pages" | "amount"): number => found.reduce((total, each) => total + each[field], 0);
+  const shownNames = found
+    .slice(0, maxNamesShown)
     .map(({ printer, pages }) => `${printer} ${formatCount(language, pages)}`);
   const names =
-    found.length === 1 ? most.printer : [...named, ...(found.length > named.length ? ["…"] : [])].join(", ");
-  const amount = formatMoney(language, money(sum("amount")), deps.currency);
+    found.length === 1
+      ? worst.printer
+      : [...shownNames, ...(found.length > shownNames.length ? ["…"] : [])].join(", ");
+  const amount = formatMoney(language, money(sum("amount")), context.currency);
   return [
     {
       level: "advice",
       code: "unexplained",
-      subject: most.printer,
-      facts: { n: sum("pages"), names, name: most.printer, amount },
+      subject: worst.printer,
+      facts: { n: sum("pages"), names, name: worst.printer, amount },
     },
   ];
 }
 
-export function* devices(status: BoxStatus): Iterable<FindingFacts> {
+export function* checkDevices(status: BoxStatus): Iterable<FindingFacts> {
   for (const device of status.devices) {
     if (device.state === "ready") continue;
-    const command = device.debianPackage === undefined ? {} : { command: install(device.debianPackage) };
+    const command =
+      device.debianPackage === undefined ? {} : { command: buildInstallCommand(device.debianPackage) };
     yield {
       level: "needs",
-      code: deviceFinding(device),
+      code: deviceFindingCode(device),
       subject: device.name,
       facts: deviceFacts(device),
       ...command,

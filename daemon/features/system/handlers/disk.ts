@@ -1,7 +1,8 @@
-// Encryption of an appliance's disk: where its key is, and the recovery key until it is written down.
+// Handlers for an appliance's disk encryption. They report where the key is stored, and show the recovery key
+// until an administrator has written it down.
 import { defined } from "../../../domain/defined.ts";
-import type { diskRoutes } from "../routes/disk.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { diskRoutes } from "../routes/disk.ts";
 import type { SystemContext } from "../service.ts";
 
 export const diskHandlers: Handlers<typeof diskRoutes, SystemContext> = {

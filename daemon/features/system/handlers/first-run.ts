@@ -1,59 +1,61 @@
-// The first run after the first administrator: its progress, a reader for the first printer, a first job to see.
-import { readyReader, setUpFirstTerminal } from "../first-terminal.ts";
+// Handlers for the first-run wizard after the administrator is created: its progress, a card reader for the
+// first printer, and a test print.
+
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { say } from "../../../words/index.ts";
-import type { FirstRunView, firstRunRoutes } from "../routes/first-run.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { say } from "../../../words/index.ts";
+import { findReaderTerminal, setUpFirstTerminal } from "../first-terminal.ts";
+import type { FirstRunView, firstRunRoutes } from "../routes/first-run.ts";
 import type { SystemContext } from "../service.ts";
 
 export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = {
-  "GET /api/v1/first-run": (deps) => viewed(deps),
+  "GET /api/v1/first-run": (context) => buildFirstRunView(context),
 
-  "PUT /api/v1/first-run": async (deps, { body }) => {
+  "PUT /api/v1/first-run": async (context, { body }) => {
     const { step, ...made } = body;
-    if (step === "done") await deps.firstRun.end();
-    else await deps.firstRun.reached({ step, ...made });
-    return viewed(deps);
+    if (step === "done") await context.firstRun.end();
+    else await context.firstRun.reached({ step, ...made });
+    return buildFirstRunView(context);
   },
 
-  "POST /api/v1/first-run/terminal": (deps, { body, by, language }) =>
-    setUpFirstTerminal(deps, body.printer, { by, language }),
+  "POST /api/v1/first-run/terminal": (context, { body, by, language }) =>
+    setUpFirstTerminal(context, body.printer, { by, language }),
 
-  "POST /api/v1/first-run/test-print": async (deps, { body, language, browser }) => {
-    const user = deps.accounting.query({ name: "user-by-login", login: body.login });
+  "POST /api/v1/first-run/test-print": async (context, { body, language, browser }) => {
+    const user = context.accounting.query({ name: "user-by-login", login: body.login });
     if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: body.login });
-    const queue = deps.accounting.query({ name: "default-queue" });
+    const queue = context.accounting.query({ name: "default-queue" });
     if (!queue) return refuse("no-such-thing", { kind: "queue", name: "" });
     const title = say(language, "first-run.test.title");
-    const job = await deps.upload({
+    const job = await context.upload({
       user,
       queue,
       title,
       address: browser.address,
-      document: deps.testDocument(),
+      document: context.testDocument(),
       declared: undefined,
     });
     return isRefusal(job) ? job : { job: job.number };
   },
 
-  "POST /api/v1/terminals/{terminal}/card-readings": async (deps, { params, signal }) => {
-    if (!deps.accounting.query({ name: "terminal", terminal: params.terminal }))
+  "POST /api/v1/terminals/{terminal}/card-readings": async (context, { params, signal }) => {
+    if (!context.accounting.query({ name: "terminal", terminal: params.terminal }))
       return refuse("no-such-thing", { kind: "terminal", name: params.terminal });
-    const number = await deps.terminals.nextCard(
+    const number = await context.terminals.nextCard(
       params.terminal,
-      AbortSignal.any([signal, deps.clock.timeout(cardWaitMs)]),
+      AbortSignal.any([signal, context.clock.timeout(cardWaitMs)]),
     );
     return number === undefined ? {} : { number };
   },
 };
 
-/** Waiting time for a card, which the user may have to find; the page asks again. */
+/** How long one request waits for a card to be shown. The page repeats the request after that. */
 const cardWaitMs = 30_000;
 
-async function viewed(deps: SystemContext): Promise<FirstRunView> {
-  const { step, printer, person } = deps.firstRun.state() ?? {};
-  const reader = await readyReader(deps);
+async function buildFirstRunView(context: SystemContext): Promise<FirstRunView> {
+  const { step, printer, person } = context.firstRun.state() ?? {};
+  const reader = await findReaderTerminal(context);
   return {
     open: step !== undefined,
     ...defined({ step, printer, person, reader }),

@@ -1,21 +1,25 @@
-// Settings: shown in the reader's language, changed, and taken into effect by a restart.
-import type { settingsRoutes } from "../routes/settings.ts";
-import type { Handlers } from "../../../http/handler.ts";
-import type { SystemContext } from "../service.ts";
+// Handlers that list the settings in the reader's language, change them, and restart the box to apply them.
+
 import { changeSettings } from "../../../http/change-settings.ts";
-import { settingsView } from "../settings-view.ts";
+import type { Handlers } from "../../../http/handler.ts";
+import type { settingsRoutes } from "../routes/settings.ts";
+import type { SystemContext } from "../service.ts";
+import { buildSettingsView } from "../settings-view.ts";
 
 export const settingsHandlers: Handlers<typeof settingsRoutes, SystemContext> = {
-  "GET /api/v1/settings": (deps, { language }) => settingsView(deps, language),
+  "GET /api/v1/settings": (context, { language }) => buildSettingsView(context, language),
 
-  "PATCH /api/v1/settings": async (deps, { body, by, language }) => {
-    return (await changeSettings(deps, { ...body, by: by.name }, language)) ?? settingsView(deps, language);
+  "PATCH /api/v1/settings": async (context, { body, by, language }) => {
+    return (
+      (await changeSettings(context, { ...body, by: by.name }, language)) ??
+      buildSettingsView(context, language)
+    );
   },
 
-  "POST /api/v1/box/restart": async (deps, { by }) => {
-    const { startedAt } = deps;
-    deps.log.info("a restart was asked for", { by: by.name });
-    deps.restart();
+  "POST /api/v1/box/restart": async (context, { by }) => {
+    const { startedAt } = context;
+    context.log.info("a restart was asked for", { by: by.name });
+    context.restart();
     return { startedAt };
   },
 };

@@ -16,7 +16,7 @@ export const aboutView = z
     https: z.string().exactOptional(),
     ipp: z.string(),
     ipps: z.string().exactOptional(),
-    /** The data directory, and the bytes of the disk it lies on. */
+    /** Path of the data directory. `disk` gives the free and total bytes of its disk. */
     data: z.string(),
     disk: z.object({ free: z.number(), total: z.number() }),
   })

@@ -4,9 +4,15 @@ import { defineRoutes } from "../../../http/route.ts";
 
 const diskView = z
   .object({
-    /** Place of its key: `disk` protects nothing. Absent: this machine's own system looks after its disks. */
+    /**
+     * Where the disk's key is stored. `disk` gives no protection. Absent if this is not an appliance, so the
+     * host system manages the disks.
+     */
     key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
-    /** Opens the disk in any computer. Absent: it was written down. */
+    /**
+     * The key that unlocks the disk in any computer. Absent once an administrator has confirmed writing it
+     * down.
+     */
     recoveryKey: z.string().exactOptional(),
   })
   .meta({ id: "Disk" });

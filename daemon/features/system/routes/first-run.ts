@@ -1,4 +1,5 @@
-// The first run of a box, after it has its administrator: its progress, and the acts that no page of the console has alone.
+// Routes of the first-run wizard, which follows the creation of the administrator: its progress, and the
+// actions that only the wizard needs.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, printerName, terminalName } from "../../../http/schemas/shapes.ts";
@@ -12,7 +13,7 @@ export const firstRunView = z
     step: step.exactOptional(),
     printer: z.string().exactOptional(),
     person: z.string().exactOptional(),
-    /** The terminal whose reader hears cards now. */
+    /** The name of a terminal that has a working card reader. */
     reader: z.string().exactOptional(),
   })
   .meta({ id: "FirstRun" });

@@ -1,4 +1,4 @@
-// The box's log, as its operator reads it; and a bundle with everything that helps to find a fault.
+// Routes for searching the box's log and for downloading a diagnostics bundle.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, time } from "../../../http/schemas/shapes.ts";
@@ -9,9 +9,9 @@ export const logLine = z
   .object({
     at: time,
     level: z.enum(levels),
-    /** The part of the box that says it; "" for the box itself. */
+    /** The component that wrote the line, or "" for the daemon itself. */
     part: z.string(),
-    /** A fixed phrase, in English. */
+    /** The log message: a fixed phrase in English. */
     event: z.string(),
     /** Facts of the event, by name. */
     facts: z.record(z.string(), z.string()),
@@ -20,19 +20,19 @@ export const logLine = z
 export type LogLine = z.output<typeof logLine>;
 
 const logView = z.object({
-  /** Time of the answer: with this as `since`, the next answer continues it. */
+  /** Time of this response. Pass it as `since` to get only newer lines. */
   at: time,
   /** Newest first. */
   lines: z.array(logLine),
-  /** Older ones fit, too. */
+  /** Whether there are older lines that also match. */
   more: z.boolean(),
-  /** The oldest line that is kept; absent where there is none. */
+  /** Time of the oldest line that the box still keeps. Absent if the log is empty. */
   from: time.exactOptional(),
 });
 export type LogView = z.output<typeof logView>;
 
-const wanted = {
-  /** The least important that is wanted. */
+const logFilter = {
+  /** The lowest level to include. */
   level: z.enum(levels).default("debug"),
   part: z.string().max(40).exactOptional(),
   text: z.string().max(100).exactOptional(),
@@ -52,7 +52,7 @@ export const logRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    query: z.strictObject({ ...wanted, limit: count(1000).default(200) }),
+    query: z.strictObject({ ...logFilter, limit: count(1000).default(200) }),
     answer: logView,
   },
   "GET /api/v1/log/lines": {
@@ -66,7 +66,7 @@ export const logRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    query: z.strictObject(wanted),
+    query: z.strictObject(logFilter),
     answer: logLine,
     lines: true,
   },

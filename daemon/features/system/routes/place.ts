@@ -7,7 +7,7 @@ const placeView = z
     language: z.enum(["fr", "en"]),
     currency: z.string(),
     zone: z.string(),
-    /** Money has moved: amounts would be relabelled, so the currency stays. */
+    /** The currency can no longer change, because money has already been booked in it. */
     currencyFixed: z.boolean(),
   })
   .meta({ id: "Place" });

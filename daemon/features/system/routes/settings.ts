@@ -1,15 +1,16 @@
-// Settings of the box, as data: a form is made of them, a script reads and writes them the same way.
+// Routes for the box's settings. Each setting describes itself, so the console builds its form from the same
+// data that scripts use.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 
-/** A list of a hundred terminals, written out. */
-const longestValue = 60_000;
+/** Length limit of a value, enough for a list of a hundred terminals. */
+const maxValueLength = 60_000;
 
 export const settingView = z
   .object({
     name: z.string(),
-    /** Its group, in the reader's language; `label`, `what` and `mustBe` too. */
+    /** The setting's section. This, `label`, `what` and `mustBe` are in the reader's language. */
     section: z.string(),
     label: z.string(),
     what: z.string(),
@@ -17,20 +18,26 @@ export const settingView = z
     example: z.string(),
     kind: z.enum(["text", "name", "whole", "size", "duration", "choice", "yes", "address", "list"]),
     options: z.array(z.string()).exactOptional(),
-    /** The options as people read them, in the same order. */
+    /** Display labels of `options`, in the same order. */
     optionLabels: z.array(z.string()).exactOptional(),
-    /** Its place among those that are changed first, from 0. */
+    /**
+     * The setting's position, from 0, in the list of commonly changed settings. Absent if it is not in that
+     * list.
+     */
     usual: z.int().exactOptional(),
-    /** Default as a person writes it; "" where there is none. */
+    /** The default as a person would type it, or "" if there is none. */
     default: z.string(),
-    /** Value from the next start; "" where there is none. A secret's is never sent. */
+    /** The value that applies from the next start, or "" if there is none. A secret's value is never sent. */
     value: z.string(),
     secret: z.boolean(),
-    /** `cluster`: shared by all boxes, and set at one that votes. */
+    /**
+     * Where the value comes from. `cluster` means that all boxes share it and that it must be changed at a
+     * voter.
+     */
     source: z.enum(["default", "box", "file", "flag", "cluster"]),
-    /** Place where it is fixed, so that it cannot be changed here. */
+    /** The file or flag that fixes the value, so that the API cannot change it. */
     where: z.string().exactOptional(),
-    /** Changed, and takes effect when the box starts again. */
+    /** The setting was changed, and takes effect at the next restart. */
     waits: z.boolean(),
     changed: z.object({ at: time, by: z.string() }).exactOptional(),
   })
@@ -39,11 +46,11 @@ export type SettingView = z.output<typeof settingView>;
 
 const settingsView = z
   .object({
-    /** Grows with every change. */
+    /** Increases with every change of the settings. */
     revision: z.int(),
-    /** Some take effect when the box starts again. */
+    /** Some changed settings take effect only at the next restart. */
     waits: z.boolean(),
-    /** Another one after a restart. */
+    /** When the box started. A client detects a restart by a change of this value. */
     startedAt: time,
     settings: z.array(settingView),
   })
@@ -76,9 +83,11 @@ export const settingsRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
-      /** The revision that was looked at: a setting that was changed since then is refused. */
+      /**
+       * The revision that the client last read. The request is refused for a setting that has changed since.
+       */
       since: z.int().min(0).exactOptional(),
-      values: z.record(z.string().max(100), z.string().max(longestValue).nullable()),
+      values: z.record(z.string().max(100), z.string().max(maxValueLength).nullable()),
     }),
     answer: settingsView,
   },

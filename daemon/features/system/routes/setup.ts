@@ -1,8 +1,8 @@
-// A box without administrator: the first person who claims it becomes its administrator, once.
+// Routes for claiming a new box: the first person to enter its setup code becomes its administrator.
 import { z } from "zod";
-import { sessionView } from "../../sign-in/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, text } from "../../../http/schemas/shapes.ts";
+import { sessionView } from "../../sign-in/routes.ts";
 
 export const setupRoutes = defineRoutes({
   "GET /api/v1/setup": {

@@ -1,9 +1,9 @@
 // The status of the box, and its findings.
 import { z } from "zod";
-import { clockView } from "../../network/routes.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 import { verification } from "../../credit/routes.ts";
+import { clockView } from "../../network/routes.ts";
 
 export const statusView = z
   .object({
@@ -31,7 +31,7 @@ export const statusView = z
       verified: verification.extend({ at: time }).exactOptional(),
     }),
     spool: z.object({ jobs: z.int(), bytes: z.int(), most: z.int(), free: z.int() }),
-    /** `orders`: of the print room, that wait for a price or for paper. */
+    /** Job counts. `orders` counts the print room's orders that wait to be priced or printed. */
     jobs: z.object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() }),
     users: z.int(),
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
@@ -47,7 +47,10 @@ export const statusView = z
   .meta({ id: "Status" });
 export type StatusView = z.output<typeof statusView>;
 
-/** needs: someone must act. advice: works, could be better. */
+/**
+ * A problem that the box found. Level `needs` means that someone must act, and `advice` that it works but
+ * could be better.
+ */
 export const finding = z
   .object({
     level: z.enum(["needs", "advice"]),
@@ -55,7 +58,7 @@ export const finding = z
     subject: z.string().exactOptional(),
     sentence: z.string(),
     remedy: z.string(),
-    /** Command that repairs it, typed on the machine. */
+    /** A shell command that fixes the problem when run on the box. */
     command: z.string().exactOptional(),
   })
   .meta({ id: "Finding" });

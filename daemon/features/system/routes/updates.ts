@@ -7,7 +7,7 @@ const release = z.object({ version: z.string(), built: time });
 
 const updateView = z
   .object({
-    /** Release that runs; absent: this machine's own system updates the box. */
+    /** The running release. Absent if this is not an appliance, so the host system installs updates. */
     running: release.exactOptional(),
     /** Progress or result of the last update. */
     last: z

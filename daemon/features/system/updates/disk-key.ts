@@ -1,16 +1,19 @@
-// Tells where an appliance keeps the key of its encrypted data partition, and its recovery key until the operator has noted that. Both are
-// files of the image's own system (image/disk/tree/usr/lib/quoin-system/open-data).
+// Reports where an appliance stores the key of its encrypted data partition, and its recovery key until the
+// operator has written that down. Both come from files written by
+// image/disk/tree/usr/lib/quoin-system/open-data.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 
-/** Chip of the computer, a USB stick, or the disk itself, where it protects nothing. */
+/** Where the key can be: the TPM chip, a USB stick, or the disk itself (which gives no protection). */
 export const keyPlaces = ["tpm", "stick", "disk"] as const;
 export type KeyPlace = (typeof keyPlaces)[number];
 
 export interface DiskKey {
-  /** undefined: this machine is no image, and its own system looks after its disks. */
+  /** Where the key is stored, or undefined if this machine is not a Quoin appliance. */
   place(): Promise<KeyPlace | undefined>;
-  /** Opens the disk in any computer; undefined: it was written down, and is here no more. */
+  /**
+   * The key that unlocks the disk on any computer, or undefined once it has been written down and deleted.
+   */
   recoveryKey(): Promise<string | undefined>;
   /** Deletes the recovery key from this box. */
   forget(): Promise<void>;

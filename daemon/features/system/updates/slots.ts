@@ -1,14 +1,15 @@
-// The slots of this machine, as root sees them: writes a system into the one that does not run, and tells the loader.
+// Root-level access to the appliance's two system slots: writes an update into the inactive one and
+// configures the boot loader.
 import { execFile } from "node:child_process";
 import { createHash, createPublicKey, type KeyObject } from "node:crypto";
 import { type FileHandle, mkdir, open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import {
-  type Environment,
-  environmentBlock,
-  environmentIn,
-  runningSlot,
+  formatGrubEnvironment,
+  type GrubEnvironment,
+  parseGrubEnvironment,
+  parseRunningSlot,
   type Slot,
 } from "../../../update-format/boot-choice.ts";
 import type { BundleHeader, Release } from "../../../update-format/bundle.ts";
@@ -20,13 +21,16 @@ const systemFolder = "/usr/lib/quoin-system";
 const partition = (name: string): string => `/dev/disk/by-partlabel/quoin-${name}`;
 const loaderMount = "/run/quoin-boot";
 
-/** Reads the running release, its slot, and whether it is on trial. Throws on a machine that was not started from the image. */
-export async function running(): Promise<{
+/**
+ * Reads the running release, its slot, and whether it is on trial. Throws on a machine that was not started
+ * from the image.
+ */
+export async function readRunningSystem(): Promise<{
   readonly release: Release;
   readonly slot: Slot;
   readonly onTrial: boolean;
 }> {
-  const found = runningSlot(await readFile("/proc/cmdline", "utf8"));
+  const found = parseRunningSlot(await readFile("/proc/cmdline", "utf8"));
   if (found === undefined) throw new Error("this machine was not started from an image of Quoin");
   return {
     ...found,
@@ -34,8 +38,8 @@ export async function running(): Promise<{
   };
 }
 
-/** Public keys of those who make updates for this box. */
-export async function updateKeys(): Promise<readonly KeyObject[]> {
+/** Loads the public keys that are trusted to sign updates. */
+export async function loadUpdateKeys(): Promise<readonly KeyObject[]> {
   const folder = join(systemFolder, "update-keys");
   return Promise.all(
     (await readdir(folder)).map(async (name) => createPublicKey(await readFile(join(folder, name)))),
@@ -44,7 +48,10 @@ export async function updateKeys(): Promise<readonly KeyObject[]> {
 
 const chunkBytes = 1 << 20;
 
-/** Copies the system out of `bundle`, and believes only what the disk gives back. Throws where that is not what was signed. */
+/**
+ * Copies the system image from `bundle` into a slot and verifies it by reading it back. Throws if it does not
+ * match the signed hash.
+ */
 export async function writeSlot(
   slot: Slot,
   bundle: FileHandle,
@@ -74,8 +81,10 @@ export async function writeSlot(
   }
 }
 
-/** Changes what the loader reads at the next start. Written in place: the change lies in one sector. */
-export async function changeLoader(change: (environment: Environment) => Environment): Promise<void> {
+/** Changes the boot loader's environment. Writing in place is safe because the change fits in one sector. */
+export async function changeBootEnvironment(
+  change: (environment: GrubEnvironment) => GrubEnvironment,
+): Promise<void> {
   await mkdir(loaderMount, { recursive: true });
   await run("mount", ["-t", "vfat", "-o", "umask=077,nosuid,nodev,noexec", partition("boot"), loaderMount]);
   try {
@@ -83,7 +92,7 @@ export async function changeLoader(change: (environment: Environment) => Environ
     try {
       const block = Buffer.alloc(1024);
       await file.read(block, 0, block.length, 0);
-      await file.write(environmentBlock(change(environmentIn(block))), 0, block.length, 0);
+      await file.write(formatGrubEnvironment(change(parseGrubEnvironment(block))), 0, block.length, 0);
       await file.sync();
     } finally {
       await file.close();

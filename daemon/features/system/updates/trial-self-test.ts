@@ -1,4 +1,5 @@
-// Runs the self-test of printing while a new system is on trial, for the status by which the updater judges it.
+// Runs the printing self-test while a new system is on trial, so that the updater can judge the system by the
+// result.
 import { isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { SelfTestState } from "./trial.ts";
@@ -10,8 +11,11 @@ interface TrialParts {
   readonly log: Log;
 }
 
-/** Begins the test at once. The answer tells its state without waiting, and repeats a test that failed; undefined: no system is on trial. */
-export function selfTestOnTrial({
+/**
+ * Starts the test and returns a function that reports its state without waiting, rerunning it if it failed.
+ * That function returns undefined if no system is on trial.
+ */
+export function startTrialSelfTest({
   updates,
   selfTest,
   log,
@@ -25,18 +29,18 @@ export function selfTestOnTrial({
       state = "passed";
     } catch (error) {
       log.warn("the self-test of printing failed", { error });
-      // The disk is as full under the former system.
+      // A full disk is not the update's fault; the old system would have it too.
       state = isFault(error, "disk-full") ? "passed" : "failed";
     } finally {
       isRunning = false;
     }
   };
-  const look = async (): Promise<SelfTestState | undefined> => {
+  const getState = async (): Promise<SelfTestState | undefined> => {
     const update = await updates.state().catch(() => undefined);
     if (update?.state !== "trying") return undefined;
     if (state !== "passed" && !isRunning) void run();
     return state;
   };
-  void look();
-  return look;
+  void getState();
+  return getState;
 }

@@ -1,10 +1,10 @@
-// Judges a system on trial by what its box says of itself. Pure.
+// Decides from the box's status whether a newly installed system works. Pure.
 
-/** States of the test that inspects and converts a page. */
+/** The states of the self-test, which inspects and converts a page. */
 export type SelfTestState = "running" | "passed" | "failed";
 
-/** Part of `quoin status --json`. */
-export interface BoxAnswer {
+/** The part of the output of `quoin status --json` that is used here. */
+export interface BoxStatusReport {
   readonly store: { readonly breaches: readonly string[] };
   readonly books: { readonly rows: number; readonly problem?: string };
   readonly users: number;
@@ -13,41 +13,48 @@ export interface BoxAnswer {
   readonly selfTest?: SelfTestState;
 }
 
-/** Condition of the former system in its last minute. */
-export interface BeforeUpdate {
+/** The old system's status just before the update. */
+export interface UpdateBaseline {
   readonly rows: number;
   readonly users: number;
-  /** Printers that answered. One that was off proves nothing. */
+  /** The printers that were reachable. One that was already off says nothing about the update. */
   readonly printers: readonly string[];
 }
 
-const answering = ({ printers }: BoxAnswer): readonly string[] =>
+const reachablePrinters = ({ printers }: BoxStatusReport): readonly string[] =>
   printers.filter(({ state }) => state !== "unreachable" && state !== "unknown").map(({ name }) => name);
 
-/** Takes from the box's status the figures that the new system is compared with. */
-export const beforeUpdate = (answer: BoxAnswer): BeforeUpdate => ({
-  rows: answer.books.rows,
-  users: answer.users,
-  printers: answering(answer),
+/** Extracts from the box's status the baseline that the new system is compared with. */
+export const toUpdateBaseline = (status: BoxStatusReport): UpdateBaseline => ({
+  rows: status.books.rows,
+  users: status.users,
+  printers: reachablePrinters(status),
 });
 
-/** Reason why a system on trial does not count as working. */
-export type Lack =
+/** A reason why a system on trial does not count as working. */
+export type TrialFailure =
   | { readonly is: "silent" | "data" | "documents" }
   | { readonly is: "printer"; readonly name: string };
 
-/** Compares the new system with the former one; undefined `answer`: it does not serve. */
-export function lacksOf(before: BeforeUpdate, answer: BoxAnswer | undefined): readonly Lack[] {
-  if (answer === undefined) return [{ is: "silent" }];
-  const { store, books, users } = answer;
-  // Users may be deleted during the trial, also at other boxes: only the loss of all of them tells of the system.
+/**
+ * Lists what is wrong with the new system compared with the old. `status` is undefined if the box does not
+ * respond.
+ */
+export function findTrialFailures(
+  before: UpdateBaseline,
+  status: BoxStatusReport | undefined,
+): readonly TrialFailure[] {
+  if (status === undefined) return [{ is: "silent" }];
+  const { store, books, users } = status;
+  // Users may be deleted during the trial, also at other boxes: only the loss of all of them tells of the
+  // system.
   const hasUsers = users > 0 || before.users === 0;
   const hasData =
     store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;
-  const reached = new Set(answering(answer));
+  const reached = new Set(reachablePrinters(status));
   return [
     ...(hasData ? [] : [{ is: "data" } as const]),
-    ...(answer.selfTest === "passed" ? [] : [{ is: "documents" } as const]),
+    ...(status.selfTest === "passed" ? [] : [{ is: "documents" } as const]),
     ...before.printers.filter((name) => !reached.has(name)).map((name) => ({ is: "printer", name }) as const),
   ];
 }

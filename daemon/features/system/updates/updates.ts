@@ -1,23 +1,32 @@
-// Takes updates from the console and the command line, and orders them from the part of the image that may write the system.
+// Accepts updates from the console and the command line, and hands them to the root-owned updater for
+// installation.
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { open, readdir, readFile, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
-import { longestHeader, openBundle, type Release, refusesRelease } from "../../../update-format/bundle.ts";
-import { type Order, orderFile, type UpdateState } from "./orders.ts";
+import {
+  findReleaseProblem,
+  maxUpdateHeaderBytes,
+  openBundle,
+  type Release,
+} from "../../../update-format/bundle.ts";
+import { type UpdateRequest, type UpdateState, updateRequestFile } from "./orders.ts";
 
 export interface Updates {
-  /** Release of the image; undefined: this machine's own system updates the box. */
+  /**
+   * The running image's release, or undefined if this machine is not an appliance and is updated by its own
+   * system.
+   */
   running(): Promise<Release | undefined>;
-  /** Result of the last update, or how far it is. */
+  /** The progress or result of the latest update. */
   state(): Promise<UpdateState | undefined>;
-  /** Takes a bundle, and has it installed. The box restarts some minutes later. */
+  /** Verifies an update file and requests its installation. The box reboots a few minutes later. */
   take(document: AsyncIterable<Uint8Array>): Promise<Release | Refusal>;
 }
 
 export interface UpdateParts {
-  /** Folder for orders, in the data; undefined: this machine is no image. */
+  /** The folder for update files and install requests. Undefined if this machine is not an appliance. */
   readonly directory: string | undefined;
   readonly trialMinutes: () => number;
   readonly architecture: string;
@@ -26,9 +35,9 @@ export interface UpdateParts {
   readonly stateFile?: string;
 }
 
-/** A slot, and a header. */
-const mostBytes = 2 ** 31 + longestHeader;
-const leftFree = 256 * 1024 ** 2;
+/** The largest update: a full slot plus the header. */
+const maxUpdateBytes = 2 ** 31 + maxUpdateHeaderBytes;
+const reservedFreeBytes = 256 * 1024 ** 2;
 
 export function openUpdates(parts: UpdateParts): Updates {
   const {
@@ -56,21 +65,21 @@ export function openUpdates(parts: UpdateParts): Updates {
 
   const take = async (
     folder: string,
-    now: Release,
+    current: Release,
     document: AsyncIterable<Uint8Array>,
   ): Promise<Release | Refusal> => {
     await makeDirectory(folder);
     const file = join(folder, "quoin.update");
-    const beginning = await write(file, document);
+    const beginning = await saveUpload(file, document);
     if ("refused" in beginning) return beginning;
     const opened = openBundle(beginning, await keys());
     const problem =
-      typeof opened === "string" ? opened : refusesRelease(opened.header, { ...now, architecture });
+      typeof opened === "string" ? opened : findReleaseProblem(opened.header, { ...current, architecture });
     if (problem !== undefined || typeof opened === "string")
       return refuse("update-unusable", { detail: `update-${problem}` });
     await replaceFile(
-      join(folder, orderFile),
-      JSON.stringify({ file, trialMinutes: trialMinutes() } satisfies Order),
+      join(folder, updateRequestFile),
+      JSON.stringify({ file, trialMinutes: trialMinutes() } satisfies UpdateRequest),
     );
     return { version: opened.header.version, built: opened.header.built };
   };
@@ -79,16 +88,16 @@ export function openUpdates(parts: UpdateParts): Updates {
     running,
     state,
     take: async (document) => {
-      const now = await running();
-      if (directory === undefined || now === undefined) return refuse("update-by-system");
+      const current = await running();
+      if (directory === undefined || current === undefined) return refuse("update-by-system");
       const last = await state();
       if (isUnderWay || last?.state === "writing" || last?.state === "trying")
         return refuse("update-under-way");
       isUnderWay = true;
       try {
-        const taken = await take(directory, now, document);
-        if ("refused" in taken) await rm(join(directory, "quoin.update"), { force: true });
-        return taken;
+        const outcome = await take(directory, current, document);
+        if ("refused" in outcome) await rm(join(directory, "quoin.update"), { force: true });
+        return outcome;
       } finally {
         isUnderWay = false;
       }
@@ -96,26 +105,26 @@ export function openUpdates(parts: UpdateParts): Updates {
   };
 }
 
-/** Answers the beginning of what came. */
-async function write(file: string, document: AsyncIterable<Uint8Array>): Promise<Buffer | Refusal> {
+/** Saves an upload to a file and returns its first bytes, which contain the header. */
+async function saveUpload(file: string, document: AsyncIterable<Uint8Array>): Promise<Buffer | Refusal> {
   await rm(file, { force: true });
   const out = await open(file, "wx", 0o600);
   const { bavail, bsize } = await statfs(file);
-  const room = Math.min(mostBytes, bavail * bsize - leftFree);
+  const room = Math.min(maxUpdateBytes, bavail * bsize - reservedFreeBytes);
   let bytes = 0;
   let beginning = Buffer.alloc(0);
   try {
     for await (const chunk of document) {
       bytes += chunk.length;
-      if (beginning.length < longestHeader)
-        beginning = Buffer.concat([beginning, chunk]).subarray(0, longestHeader);
-      // The rest is read all the same: an earlier answer would not arrive.
+      if (beginning.length < maxUpdateHeaderBytes)
+        beginning = Buffer.concat([beginning, chunk]).subarray(0, maxUpdateHeaderBytes);
+      // Keep reading after running out of room, because the client would not receive an earlier response.
       if (bytes <= room) await out.write(chunk);
     }
     await out.sync();
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === "write") throw error;
-    return refuse("update-unusable", { detail: "update-cut" }); // its sender went
+    return refuse("update-unusable", { detail: "update-cut" }); // the upload was interrupted
   } finally {
     await out.close();
   }

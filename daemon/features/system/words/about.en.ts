@@ -1,4 +1,4 @@
-// A backup to take away, how to restore it, and what runs here.
+// English texts for downloading and restoring a backup, and the box's version information.
 export const about = {
   "admin.page.backup": "Backup",
   "backup.hint": "One file to restore everything, here or on another machine.",

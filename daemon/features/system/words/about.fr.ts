@@ -1,6 +1,7 @@
-// Une sauvegarde à emporter, comment la restaurer, et ce qui tourne ici.
-import type { about as english } from "./about.en.ts";
+// French texts for downloading and restoring a backup, and the box's version information.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { about as english } from "./about.en.ts";
 
 export const about: Translation<typeof english> = {
   "admin.page.backup": "Sauvegarde",

@@ -1,4 +1,5 @@
-// Texts of the box for its administrators: its console, doctor, the home page.
+// English texts for the box's messages to its administrators: on its own console, in `doctor` and on its home
+// page.
 
 export const box = {
   "door.not-authenticated":

@@ -1,6 +1,8 @@
-// Ce que le boîtier dit à ceux qui s'en occupent : à sa porte, dans doctor, sur sa première page.
-import type { box as source } from "./box.en.ts";
+// French texts for the box's messages to its administrators: on its own console, in `doctor` and on its home
+// page.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { box as source } from "./box.en.ts";
 
 export const box: Translation<typeof source> = {
   "door.not-authenticated":

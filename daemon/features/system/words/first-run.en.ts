@@ -1,4 +1,4 @@
-// The first run of a box, page by page.
+// English texts for a new box's setup assistant.
 
 export const firstRun = {
   "first-run.title": "First steps",

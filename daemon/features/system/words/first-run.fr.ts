@@ -1,6 +1,7 @@
-// La première mise en service d'un boîtier, page après page.
-import type { firstRun as english } from "./first-run.en.ts";
+// French texts for a new box's setup assistant.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { firstRun as english } from "./first-run.en.ts";
 
 export const firstRun: Translation<typeof english> = {
   "first-run.title": "Premiers pas",

@@ -1,4 +1,4 @@
-// Settings, prices and the credit of several people, in the console.
+// English texts for the console's pages for settings, prices, and changing several users' credit.
 
 export const settingsPage = {
   "people.credit": "Add credit",

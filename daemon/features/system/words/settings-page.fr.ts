@@ -1,6 +1,7 @@
-// Réglages, prix et crédit de plusieurs personnes, dans la console.
-import type { settingsPage as source } from "./settings-page.en.ts";
+// French texts for the console's pages for settings, prices, and changing several users' credit.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { settingsPage as source } from "./settings-page.en.ts";
 
 export const settingsPage: Translation<typeof source> = {
   "people.credit": "Ajouter du crédit",

@@ -1,4 +1,4 @@
-// Texts of the console's section System, and of settings.
+// English texts for the console's System section and the notes around settings.
 export const system = {
   "admin.fix.settings": "See the settings",
   "admin.page.settings": "Settings",

@@ -1,6 +1,7 @@
-// Ce que dit la console sous sa tête Système, et ce qui accompagne les réglages.
-import type { system as source } from "./system.en.ts";
+// French texts for the console's System section and the notes around settings.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { system as source } from "./system.en.ts";
 
 export const system: Translation<typeof source> = {
   "admin.fix.settings": "Voir les réglages",

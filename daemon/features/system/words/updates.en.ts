@@ -1,4 +1,4 @@
-// Texts of updates of an appliance.
+// English texts for appliance updates.
 export const updates = {
   "refused.update-by-system": "Update the box with this machine's own system.",
   "refused.update-under-way": "An update is already running. Wait for its result.",

@@ -1,6 +1,7 @@
-// Textes des mises à jour d'un boîtier.
-import type { updates as english } from "./updates.en.ts";
+// French texts for appliance updates.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { updates as english } from "./updates.en.ts";
 
 export const updates: Translation<typeof english> = {
   "refused.update-by-system": "Mettez le boîtier à jour avec le système de cette machine.",

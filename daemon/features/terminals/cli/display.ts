@@ -1,11 +1,12 @@
-// Command `display`: a terminal as text on a monitor, for as long as the machine runs. Until there is one, the address and the code of a new
-// box. Keys and cards come from the terminal's own devices.
-import { defined } from "../../../domain/defined.ts";
-import { type Language, languageOf, say } from "../../../words/index.ts";
+// The `display` command, which shows a terminal's screen as text on the box's monitor. Until a terminal
+// exists, it shows a new box's address and setup code. Input comes from the terminal's own devices.
+
 import { Client } from "../../../cli/client.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { drawn, type MonitorPage } from "./monitor-page.ts";
+import { defined } from "../../../domain/defined.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
+import { type Language, languageOf, say } from "../../../words/index.ts";
+import { type MonitorPage, renderMonitorPage } from "./monitor-page.ts";
 
 /** Adds `quoin display [terminal]`. */
 export const displayCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -13,31 +14,37 @@ export const displayCommand = (cli: Cli, run: RunCommand, language: Language): C
     "display [terminal]",
     say(language, "cli.help.display"),
     (y) => y.positional("terminal", { type: "string" }),
-    run(async (context, { terminal, language: chosen }) => show(context, terminal, chosen !== undefined)),
+    run(async (context, { terminal, language: chosenLanguage }) =>
+      runDisplay(context, terminal, chosenLanguage !== undefined),
+    ),
   );
 
-/** Pause before a box without a terminal, or one that restarts, is asked again. */
-const againMs = 3_000;
+/** Delay before polling again when the box has no terminal or is restarting. */
+const retryDelayMs = 3_000;
 const hideCursor = "\u001b[?25l";
 
-/** Speaks the language of the box, unless the command line chose one. */
-async function show(context: Context, named: string | undefined, hasLanguage: boolean): Promise<never> {
+/** Keeps the monitor up to date forever. Uses the box's language unless the command line chose one. */
+async function runDisplay(
+  context: Context,
+  terminalName: string | undefined,
+  hasLanguage: boolean,
+): Promise<never> {
   const { io, target } = context;
   let { language } = context;
   io.stdout.write(hideCursor);
-  let before = "";
+  let previousText = "";
   const draw = (page: MonitorPage): void => {
-    const text = drawn(page, io.stdout);
-    if (text !== before) io.stdout.write(text);
-    before = text;
+    const text = renderMonitorPage(page, io.stdout);
+    if (text !== previousText) io.stdout.write(text);
+    previousText = text;
   };
-  for (; ; await io.clock.sleep(againMs)) {
+  for (; ; await io.clock.sleep(retryDelayMs)) {
     try {
       if (!hasLanguage) language = languageOf((await context.client.call("GET /api/v1/setup", {})).language);
       const client = new Client(target, language, io.clock);
       const { pages, text, link } = await client.call("GET /api/v1/setup/notice", {});
       const foot = pages.join("   ");
-      const terminal = named ?? (await firstTerminal(client));
+      const terminal = terminalName ?? (await findFirstTerminal(client));
       if (terminal !== undefined)
         for await (const { lines } of client.lines("GET /api/v1/terminals/{terminal}/live", {
           params: { terminal },
@@ -50,7 +57,7 @@ async function show(context: Context, named: string | undefined, hasLanguage: bo
           ...defined({ link }),
         });
     } catch (error) {
-      // The box restarts, or is about to: a person may be looking at the screen.
+      // The box is probably restarting. Show a message and retry, because someone may be watching the screen.
       draw({
         lines: [say(language, "cli.display.waits"), errorMessage(error)],
       });
@@ -58,7 +65,7 @@ async function show(context: Context, named: string | undefined, hasLanguage: bo
   }
 }
 
-async function firstTerminal(client: Client): Promise<string | undefined> {
+async function findFirstTerminal(client: Client): Promise<string | undefined> {
   const { terminals } = await client.call("GET /api/v1/terminals", {});
   return (terminals.find(({ devices }) => devices.length > 0) ?? terminals[0])?.name;
 }

@@ -1,23 +1,26 @@
-// Commands `reader`: profiles of how readers write cards, and readers that are plugged in or on the network.
-import type { PluggedInView } from "../routes/readers.ts";
+// The `reader` commands: manage reader profiles (how a reader formats card numbers), and add USB or network
+// readers to terminals.
+
+import type { Cli, RunCommand } from "../../../cli/context.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { table } from "../../../cli/table.ts";
+import type { PluggedInView } from "../routes/readers.ts";
 
 export const readerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("reader", say(language, "cli.help.reader"), (reader) =>
-    profiles(pluggedIn(devices(reader, run, language), run, language), run, language).demandCommand(
-      1,
-      say(language, "cli.usage.verb"),
-    ),
+    addProfileSubcommands(
+      addPluggedInSubcommands(addDeviceSubcommands(reader, run, language), run, language),
+      run,
+      language,
+    ).demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const at = <A>(y: import("yargs").Argv<A>) =>
+const withNameArgument = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+const withTerminalArgument = <A>(y: import("yargs").Argv<A>) =>
   y.positional("terminal", { type: "string", demandOption: true });
 
-function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
+function addProfileSubcommands(reader: Cli, run: RunCommand, language: Language): Cli {
   return reader
     .command(
       "list",
@@ -29,7 +32,7 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
         const head = [say(context.language, "thing.reader-profile"), ""];
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.reader.none")] : table(head, rows),
+          lines: rows.length === 0 ? [say(context.language, "cli.reader.none")] : formatTable(head, rows),
         };
       }),
     )
@@ -37,7 +40,7 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
       "learn <name> <terminal>",
       say(language, "cli.help.reader.learn"),
       (y) =>
-        at(named(y)).option("card", {
+        withTerminalArgument(withNameArgument(y)).option("card", {
           type: "string",
           requiresArg: true,
           describe: say(language, "cli.option.card-number"),
@@ -48,11 +51,11 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
           params: { terminal },
           body: defined({ number: card }),
         });
-        const [fits] = found.forms;
-        if (!fits) return { value: found, lines: [found.sentence], code: 1 };
+        const [bestForm] = found.forms;
+        if (!bestForm) return { value: found, lines: [found.sentence], code: 1 };
         const value = await context.client.call("PUT /api/v1/reader-profiles/{profile}", {
           params: { profile: name },
-          body: { form: fits.form },
+          body: { form: bestForm.form },
         });
         return { value, lines: [say(context.language, "cli.reader.learnt", { name, form: value.sentence })] };
       }),
@@ -60,7 +63,7 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "remove <name>",
       say(language, "cli.help.reader.remove"),
-      named,
+      withNameArgument,
       run(async (context, { name }) => {
         const value = await context.client.call("DELETE /api/v1/reader-profiles/{profile}", {
           params: { profile: name },
@@ -70,12 +73,16 @@ function profiles(reader: Cli, run: RunCommand, language: Language): Cli {
     );
 }
 
-function devices(reader: Cli, run: RunCommand, language: Language): Cli {
+function addDeviceSubcommands(reader: Cli, run: RunCommand, language: Language): Cli {
   return reader
     .command(
       "use <name> <terminal> <device>",
       say(language, "cli.help.reader.use"),
-      (y) => at(named(y)).positional("device", { type: "string", demandOption: true }),
+      (y) =>
+        withTerminalArgument(withNameArgument(y)).positional("device", {
+          type: "string",
+          demandOption: true,
+        }),
       run(async (context, { name, terminal, device }) => {
         const value = await context.client.call("PATCH /api/v1/terminals/{terminal}/devices/{device}", {
           params: { terminal, device },
@@ -90,7 +97,7 @@ function devices(reader: Cli, run: RunCommand, language: Language): Cli {
     .command(
       "connect <terminal> <address>",
       say(language, "cli.help.reader.connect"),
-      (y) => at(y).positional("address", { type: "string", demandOption: true }),
+      (y) => withTerminalArgument(y).positional("address", { type: "string", demandOption: true }),
       run(async (context, { terminal, address }) => {
         const value = await context.client.call("POST /api/v1/terminals/{terminal}/devices", {
           params: { terminal },
@@ -101,11 +108,13 @@ function devices(reader: Cli, run: RunCommand, language: Language): Cli {
     );
 }
 
-/** The shortest text that tells a plugged-in device from the others: 072f:2200. */
-const idOf = ({ port, vendorId, productId, serialNumber }: PluggedInView): string =>
+/**
+ * Returns a short id for a plugged-in device: its port, or its USB ids and serial number, such as 072f:2200.
+ */
+const deviceIdOf = ({ port, vendorId, productId, serialNumber }: PluggedInView): string =>
   port ?? [vendorId, productId, ...(serialNumber === undefined ? [] : [serialNumber])].join(":");
 
-function pluggedIn(reader: Cli, run: RunCommand, language: Language): Cli {
+function addPluggedInSubcommands(reader: Cli, run: RunCommand, language: Language): Cli {
   return reader
     .command(
       "plugged-in",
@@ -113,25 +122,27 @@ function pluggedIn(reader: Cli, run: RunCommand, language: Language): Cli {
       (y) => y,
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/discovery/devices", {});
-        const rows = value.devices.map((device) => [idOf(device), device.driver, device.name ?? ""]);
+        const rows = value.devices.map((device) => [deviceIdOf(device), device.driver, device.name ?? ""]);
         const head = [say(context.language, "cli.reader.id"), say(context.language, "cli.reader.driver"), ""];
         return {
           value,
           lines:
-            rows.length === 0 ? [say(context.language, "cli.reader.none-plugged-in")] : table(head, rows),
+            rows.length === 0
+              ? [say(context.language, "cli.reader.none-plugged-in")]
+              : formatTable(head, rows),
         };
       }),
     )
     .command(
       "add <terminal> <id>",
       say(language, "cli.help.reader.add"),
-      (y) => at(y).positional("id", { type: "string", demandOption: true }),
+      (y) => withTerminalArgument(y).positional("id", { type: "string", demandOption: true }),
       run(async (context, { terminal, id }) => {
-        const listed = await context.client.call("GET /api/v1/discovery/devices", {});
-        const found = listed.devices.find((device) => idOf(device) === id);
+        const response = await context.client.call("GET /api/v1/discovery/devices", {});
+        const found = response.devices.find((device) => deviceIdOf(device) === id);
         if (!found)
           return {
-            value: listed,
+            value: response,
             lines: [say(context.language, "cli.reader.not-plugged-in", { id })],
             code: 1,
           };

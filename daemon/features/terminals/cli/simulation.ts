@@ -1,7 +1,9 @@
-// Commands `sim`: cards and keys for simulated readers and pads, where the settings have any.
-import { type Language, say } from "../../../words/index.ts";
+// The `sim` commands, which send cards, keys and coins to simulated devices. The settings must enable those
+// devices.
+
+import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { amountOf } from "../../../cli/amounts.ts";
+import { type Language, say } from "../../../words/index.ts";
 
 export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("sim", say(language, "cli.help.sim"), (sim) =>
@@ -9,7 +11,7 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
       .command(
         "card <number>",
         say(language, "cli.help.sim.card"),
-        (y) => at(y, language).positional("number", { type: "string", demandOption: true }),
+        (y) => withTerminalOption(y, language).positional("number", { type: "string", demandOption: true }),
         run(async (context, { number, terminal }) => {
           const screen = await context.client.call("POST /api/v1/terminals/{terminal}/card", {
             params: { terminal },
@@ -21,7 +23,7 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
       .command(
         "key <keys>",
         say(language, "cli.help.sim.key"),
-        (y) => at(y, language).positional("keys", { type: "string", demandOption: true }),
+        (y) => withTerminalOption(y, language).positional("keys", { type: "string", demandOption: true }),
         run(async (context, { keys, terminal }) => {
           const screen = await context.client.call("POST /api/v1/terminals/{terminal}/keys", {
             params: { terminal },
@@ -33,9 +35,9 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
       .command(
         "coin <amount>",
         say(language, "cli.help.sim.coin"),
-        (y) => at(y, language).positional("amount", { type: "string", demandOption: true }),
-        run(async (context, { amount: typed, terminal }) => {
-          const amount = amountOf(context, typed);
+        (y) => withTerminalOption(y, language).positional("amount", { type: "string", demandOption: true }),
+        run(async (context, { amount: amountText, terminal }) => {
+          const amount = parseAmountArgument(context, amountText);
           const value = await context.client.call("POST /api/v1/terminals/{terminal}/coins", {
             params: { terminal },
             body: { amount },
@@ -46,7 +48,7 @@ export const simCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-const at = (y: Cli, language: Language) =>
+const withTerminalOption = (y: Cli, language: Language) =>
   y.option("terminal", {
     type: "string",
     demandOption: true,

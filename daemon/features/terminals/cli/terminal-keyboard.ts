@@ -1,22 +1,24 @@
-// Shows a terminal at a keyboard: draws every change as it comes and sends the keys, in the order they were typed.
-import type { ScreenView } from "../routes/terminals.ts";
-import { say } from "../../../words/index.ts";
+// Runs a terminal interactively in a text console: redraws its screen on every change, and sends the keys in
+// the order typed.
+
 import type { Context } from "../../../cli/context.ts";
 import { errorMessage } from "../../../domain/error-message.ts";
+import { say } from "../../../words/index.ts";
+import type { ScreenView } from "../routes/terminals.ts";
 
-const clear = "\u001b[2J\u001b[H";
-const bright = (text: string): string => `\u001b[1m${text}\u001b[0m`;
+const clearScreen = "\u001b[2J\u001b[H";
+const bold = (text: string): string => `\u001b[1m${text}\u001b[0m`;
 const dim = (text: string): string => `\u001b[2m${text}\u001b[0m`;
 
 const enter = "\r";
-const abandon = "\u001b";
-const rubout = "\u007f";
-/** Arrows and their like, as terminals send them (ECMA-48 control sequences); they mean nothing here. */
+const escapeKey = "\u001b";
+const backspace = "\u007f";
+/** Matches arrow keys and other ECMA-48 control sequences, which are ignored. */
 const specialKey = /\u001b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z])/g;
 const interrupt = "\u0003";
 const endOfInput = "\u0004";
 
-/** Enter, Backspace (two codes) and Escape, as keyboards send them, are keys of the pad. */
+/** Maps Enter, Backspace (two codes each) and Escape to the keypad's `#` and `*`. */
 const padKeys: Readonly<Record<string, string>> = {
   "\r": "#",
   "\n": "#",
@@ -26,7 +28,7 @@ const padKeys: Readonly<Record<string, string>> = {
 };
 
 /** Returns the lines to print for a screen: its text, or its two lines of sixteen cells in brackets. */
-export const drawn = (screen: ScreenView, twoLines: boolean): readonly string[] =>
+export const renderScreenLines = (screen: ScreenView, twoLines: boolean): readonly string[] =>
   twoLines ? screen.twoLines.map((line) => `[${line.padEnd(16).slice(0, 16)}]`) : screen.lines;
 
 /** Interactive view of one terminal: draws its screen and sends typed keys and card numbers to the box. */
@@ -34,7 +36,7 @@ export class KeyboardTerminal {
   readonly #context: Context;
   readonly #terminal: string;
   readonly #twoLines: boolean;
-  readonly #left = new AbortController();
+  readonly #quit = new AbortController();
   #screen: ScreenView | undefined;
   /** The card number being typed, after `c`. */
   #card: string | undefined;
@@ -47,51 +49,53 @@ export class KeyboardTerminal {
     this.#twoLines = twoLines;
   }
 
-  /** Until `q`, Ctrl-C or Ctrl-D. */
+  /** Runs until the user presses `q`, Ctrl-C or Ctrl-D. */
   async run(): Promise<void> {
     const { stdin, stdout } = this.#context.io;
-    const typed = (text: string): void => this.#typed(text);
+    const onData = (text: string): void => this.#handleInput(text);
     stdin.setRawMode?.(true);
     stdin.setEncoding("utf8");
-    stdin.on("data", typed);
+    stdin.on("data", onData);
     try {
       const route = "GET /api/v1/terminals/{terminal}/live";
       for await (const screen of this.#context.client.lines(
         route,
         { params: { terminal: this.#terminal } },
-        this.#left.signal,
+        this.#quit.signal,
       )) {
         this.#screen = screen;
         this.#draw();
       }
     } catch (error) {
-      if (!this.#left.signal.aborted) throw error;
+      if (!this.#quit.signal.aborted) throw error;
     } finally {
-      stdin.off("data", typed);
+      stdin.off("data", onData);
       stdin.setRawMode?.(false);
       stdin.pause();
       stdout.write("\r\n");
     }
   }
 
-  /** Several characters at once are a paste, or a reader that types. */
-  #typed(text: string): void {
-    for (const one of text.replaceAll(specialKey, "")) {
-      if (one === interrupt || one === endOfInput) this.#left.abort();
-      else if (this.#card !== undefined) this.#typedCard(this.#card, one);
-      else if (one === "q") this.#left.abort();
-      else if (one === "c") this.#card = "";
-      else this.#press(padKeys[one] ?? (/[0-9#*]/.test(one) ? one : ""));
+  /**
+   * Handles keyboard input. It can hold several characters at once, from a paste or a keyboard-wedge reader.
+   */
+  #handleInput(text: string): void {
+    for (const character of text.replaceAll(specialKey, "")) {
+      if (character === interrupt || character === endOfInput) this.#quit.abort();
+      else if (this.#card !== undefined) this.#handleCardInput(this.#card, character);
+      else if (character === "q") this.#quit.abort();
+      else if (character === "c") this.#card = "";
+      else this.#press(padKeys[character] ?? (/[0-9#*]/.test(character) ? character : ""));
     }
-    if (!this.#left.signal.aborted) this.#draw();
+    if (!this.#quit.signal.aborted) this.#draw();
   }
 
-  #typedCard(number: string, one: string): void {
-    if (one === rubout) this.#card = number.slice(0, -1);
-    else if (one === abandon || one === enter) {
+  #handleCardInput(number: string, character: string): void {
+    if (character === backspace) this.#card = number.slice(0, -1);
+    else if (character === escapeKey || character === enter) {
       this.#card = undefined;
-      if (one === enter && number !== "") this.#show(number);
-    } else this.#card = number + one.replace(/[^\x21-\x7e]/, "");
+      if (character === enter && number !== "") this.#sendCard(number);
+    } else this.#card = number + character.replace(/[^\x21-\x7e]/, "");
   }
 
   #press(keys: string): void {
@@ -104,7 +108,7 @@ export class KeyboardTerminal {
     );
   }
 
-  #show(number: string): void {
+  #sendCard(number: string): void {
     this.#send(() =>
       this.#context.client.call("POST /api/v1/terminals/{terminal}/card", {
         params: { terminal: this.#terminal },
@@ -113,9 +117,9 @@ export class KeyboardTerminal {
     );
   }
 
-  #send(act: () => Promise<unknown>): void {
+  #send(request: () => Promise<unknown>): void {
     this.#problem = "";
-    this.#sending = this.#sending.then(act).catch((error: unknown) => {
+    this.#sending = this.#sending.then(request).catch((error: unknown) => {
       this.#problem = errorMessage(error);
       this.#draw();
     });
@@ -123,16 +127,14 @@ export class KeyboardTerminal {
 
   #draw(): void {
     const { language, io } = this.#context;
-    const [first = "", ...rest] = this.#screen ? drawn(this.#screen, this.#twoLines) : [];
+    const [first = "", ...rest] = this.#screen ? renderScreenLines(this.#screen, this.#twoLines) : [];
     const foot =
       this.#card === undefined
         ? say(language, "cli.terminal-keys")
         : say(language, "cli.terminal-card", { number: this.#card });
     io.stdout.write(
-      clear +
-        [bright(first), ...rest, "", ...(this.#problem === "" ? [] : [this.#problem]), dim(foot)].join(
-          "\r\n",
-        ),
+      clearScreen +
+        [bold(first), ...rest, "", ...(this.#problem === "" ? [] : [this.#problem]), dim(foot)].join("\r\n"),
     );
   }
 }

@@ -1,11 +1,12 @@
-// Commands `terminal`: the list, and a whole visit in text. At a keyboard the keys go to the pad; from a pipe, line by line.
+// The `terminal` commands: add and list terminals, and run a terminal session as text, interactively or line
+// by line from a pipe.
 import { createInterface } from "node:readline";
-import type { ScreenView } from "../routes/terminals.ts";
+import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
+import { splitList } from "../../../cli/input.ts";
+import { formatTable } from "../../../cli/table.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type Cli, type Context, type Output, type RunCommand, Usage } from "../../../cli/context.ts";
-import { listed } from "../../../cli/input.ts";
-import { table } from "../../../cli/table.ts";
-import { drawn, KeyboardTerminal } from "./terminal-keyboard.ts";
+import type { ScreenView } from "../routes/terminals.ts";
+import { KeyboardTerminal, renderScreenLines } from "./terminal-keyboard.ts";
 
 export const terminalCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
@@ -25,7 +26,7 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
               describe: say(language, "cli.option.beside"),
             }),
           run(async (context, { name, printer }) => {
-            const printers = printer.flatMap(listed);
+            const printers = printer.flatMap(splitList);
             const value = await context.client.call("PUT /api/v1/terminals/{terminal}", {
               params: { terminal: name },
               body: { printers },
@@ -39,14 +40,15 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
           (list) => list,
           run(async (context) => {
             const { terminals } = await context.client.call("GET /api/v1/terminals", {});
-            const rows = terminals.map((one) => [one.name, one.printers.join(" ")]);
+            const rows = terminals.map((each) => [each.name, each.printers.join(" ")]);
             const head = [
               say(context.language, "thing.terminal"),
               say(context.language, "cli.head.printers"),
             ];
             return {
               value: { terminals },
-              lines: rows.length === 0 ? [say(context.language, "cli.no-terminals")] : table(head, rows),
+              lines:
+                rows.length === 0 ? [say(context.language, "cli.no-terminals")] : formatTable(head, rows),
             };
           }),
         )
@@ -55,7 +57,7 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
           say(language, "cli.help.terminal.screen"),
           (screen) => screen.positional("name", { type: "string" }),
           run(async (context, { name }) => {
-            const params = { terminal: name ?? (await onlyTerminal(context)) };
+            const params = { terminal: name ?? (await findOnlyTerminal(context)) };
             const value = await context.client.call("POST /api/v1/terminals/{terminal}/screens", { params });
             return { value, lines: [value.address] };
           }),
@@ -63,45 +65,48 @@ export const terminalCommands = (cli: Cli, run: RunCommand, language: Language):
         .positional("name", { type: "string" })
         .option("two-lines", { type: "boolean", describe: say(language, "cli.option.two-lines") }),
     run(async (context, args) => {
-      const name = args.name ?? (await onlyTerminal(context));
+      const name = args.name ?? (await findOnlyTerminal(context));
       const twoLines = args["two-lines"] ?? false;
       if (!context.io.stdin.isTTY || !context.io.stdout.isTTY || context.json)
-        return byLines(context, name, twoLines);
+        return runFromPipe(context, name, twoLines);
       await new KeyboardTerminal(context, name, twoLines).run();
       return { value: undefined, lines: [] };
     }),
   );
 
-async function onlyTerminal(context: Context): Promise<string> {
+async function findOnlyTerminal(context: Context): Promise<string> {
   const { terminals } = await context.client.call("GET /api/v1/terminals", {});
   const [first, ...others] = terminals;
-  if (!first) throw new Usage(say(context.language, "cli.usage.no-terminal"));
+  if (!first) throw new UsageError(say(context.language, "cli.usage.no-terminal"));
   if (others.length > 0)
-    throw new Usage(
+    throw new UsageError(
       say(context.language, "cli.usage.which-terminal", {
-        names: terminals.map((one) => one.name).join(", "),
+        names: terminals.map((each) => each.name).join(", "),
       }),
     );
   return first.name;
 }
 
-/** Each line is `card NUMBER`, or keys; what the terminal shows after each is printed. Ends with the input. */
-async function byLines(context: Context, terminal: string, twoLines: boolean): Promise<Output> {
+/**
+ * Runs a session from standard input until it ends. Each line is `card NUMBER` or keys, and the screen is
+ * printed after each.
+ */
+async function runFromPipe(context: Context, terminal: string, twoLines: boolean): Promise<Output> {
   const show = (screen: ScreenView): void => {
     if (context.json) context.print(JSON.stringify(screen));
-    else context.print(`${drawn(screen, twoLines).join("\n")}\n`);
+    else context.print(`${renderScreenLines(screen, twoLines).join("\n")}\n`);
   };
   show(await context.client.call("GET /api/v1/terminals/{terminal}/screen", { params: { terminal } }));
   for await (const line of createInterface({ input: context.io.stdin })) {
-    const typed = line.trim();
-    if (typed === "") continue;
-    const card = /^card\s+(\S+)$/.exec(typed)?.[1];
+    const input = line.trim();
+    if (input === "") continue;
+    const card = /^card\s+(\S+)$/.exec(input)?.[1];
     const params = { terminal };
     const screen =
       card === undefined
         ? await context.client.call("POST /api/v1/terminals/{terminal}/keys", {
             params,
-            body: { keys: typed },
+            body: { keys: input },
           })
         : await context.client.call("POST /api/v1/terminals/{terminal}/card", {
             params,

@@ -1,18 +1,18 @@
-// Coins at a terminal.
-import { unit } from "../../../domain/money.ts";
-import type { coinRoutes } from "../routes/coins.ts";
+// Handlers that insert simulated coins at a terminal and return a user's coins.
+import { currencyUnit } from "../../../domain/money.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import type { coinRoutes } from "../routes/coins.ts";
 import type { TerminalsContext } from "../service.ts";
 
-const centsOf = (amount: number): number => Math.round((amount * 100) / unit);
+const toCents = (amount: number): number => Math.round((amount * 100) / currencyUnit);
 
 export const coinHandlers: Handlers<typeof coinRoutes, TerminalsContext> = {
-  "POST /api/v1/terminals/{terminal}/coins": async (deps, { params, body }) =>
-    (await deps.terminals.insert(params.terminal, centsOf(body.amount))) ?? { done: true },
+  "POST /api/v1/terminals/{terminal}/coins": async (context, { params, body }) =>
+    (await context.terminals.insert(params.terminal, toCents(body.amount))) ?? { done: true },
 
-  "POST /api/v1/kiosk/coins": async (deps, { terminal, body }) =>
-    (await deps.terminals.insert(terminal, centsOf(body.amount))) ?? { done: true },
+  "POST /api/v1/kiosk/coins": async (context, { terminal, body }) =>
+    (await context.terminals.insert(terminal, toCents(body.amount))) ?? { done: true },
 
-  "POST /api/v1/kiosk/coins/return": (deps, { terminal }) =>
-    deps.terminals.giveBack(terminal) ?? { done: true },
+  "POST /api/v1/kiosk/coins/return": (context, { terminal }) =>
+    context.terminals.giveBack(terminal) ?? { done: true },
 };

@@ -1,50 +1,53 @@
-// The strip below a demonstration's screen. A box without simulated devices refuses all of it.
+// Handlers for the demo controls below a kiosk's screen. They are all refused unless simulated devices are
+// enabled.
 import type { Core } from "../../../core.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { simulationRoutes } from "../routes/simulation.ts";
-import type { Simulation } from "../simulation.ts";
 import type { Call, Handlers } from "../../../http/handler.ts";
+import type { simulationRoutes } from "../routes/simulation.ts";
 import type { TerminalsContext } from "../service.ts";
+import type { Simulation } from "../simulation.ts";
 
 type Routes = typeof simulationRoutes;
 
 export const simulationHandlers: Handlers<Routes, TerminalsContext> = {
-  "GET /api/v1/kiosk/simulation": (deps, call) => {
-    const simulation = played(deps);
+  "GET /api/v1/kiosk/simulation": (context, call) => {
+    const simulation = requireSimulation(context);
     if ("refused" in simulation) return simulation;
     return {
-      coins: deps.terminals.simulated(call.terminal, "cash"),
-      copier: deps.copiers.panel(call.terminal) !== undefined,
+      coins: context.terminals.simulated(call.terminal, "cash"),
+      copier: context.copiers.panel(call.terminal) !== undefined,
       cards: simulation.cards.map(({ name, number }) => ({ name, number })),
       printers: simulation
-        .printers(beside(deps, call))
+        .printers(listTerminalPrinters(context, call))
         .map(({ sides, ...printer }) => ({ ...printer, sides: [...sides] })),
     };
   },
 
-  "PUT /api/v1/kiosk/simulation/printers/{printer}": async (deps, call) => {
-    const simulation = played(deps);
+  "PUT /api/v1/kiosk/simulation/printers/{printer}": async (context, call) => {
+    const simulation = requireSimulation(context);
     if ("refused" in simulation) return simulation;
     const { printer } = call.params;
-    if (!beside(deps, call).includes(printer))
+    if (!listTerminalPrinters(context, call).includes(printer))
       return refuse("no-such-thing", { kind: "printer", name: printer });
     return (await simulation.setTrouble(printer, call.body.trouble)) ?? { done: true };
   },
 
-  "GET /api/v1/kiosk/simulation/sides/{side}": async (deps, call) => {
-    const simulation = played(deps);
+  "GET /api/v1/kiosk/simulation/sides/{side}": async (context, call) => {
+    const simulation = requireSimulation(context);
     if ("refused" in simulation) return simulation;
     const { side } = call.params;
     return (
-      (await simulation.picture(beside(deps, call), side)) ??
+      (await simulation.picture(listTerminalPrinters(context, call), side)) ??
       refuse("no-such-thing", { kind: "side", name: side })
     );
   },
 };
 
-const played = (deps: TerminalsContext): Simulation | Refusal =>
-  deps.simulation ??
+const requireSimulation = (context: TerminalsContext): Simulation | Refusal =>
+  context.simulation ??
   refuse("no-such-thing", { kind: "device", name: "simulation", settings: "devices: { simulated: true }" });
 
-const beside = (deps: Core, { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">) =>
-  deps.accounting.query({ name: "terminal", terminal })?.printers ?? [];
+const listTerminalPrinters = (
+  core: Core,
+  { terminal }: Pick<Call<Routes["GET /api/v1/kiosk/simulation"]>, "terminal">,
+) => core.accounting.query({ name: "terminal", terminal })?.printers ?? [];

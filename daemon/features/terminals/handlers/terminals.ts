@@ -1,47 +1,55 @@
-// Terminals: their places, their screens, and simulated cards and keys.
-import { noTerminal } from "../find-terminal.ts";
+// Handlers that set up terminals, show their screens, and send them simulated cards and keys.
+
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { terminalRoutes } from "../routes/terminals.ts";
-import { follow } from "../follow.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { refuseUnknownTerminal } from "../find-terminal.ts";
+import { streamScreen } from "../follow.ts";
+import type { terminalRoutes } from "../routes/terminals.ts";
 import type { TerminalsContext } from "../service.ts";
-import { shown, terminalView } from "../terminal-view.ts";
+import { buildScreenView, buildTerminalView } from "../terminal-view.ts";
 
 export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext> = {
-  "GET /api/v1/terminals": (deps, { language }) => ({
-    terminals: deps.accounting
+  "GET /api/v1/terminals": (context, { language }) => ({
+    terminals: context.accounting
       .query({ name: "terminals" })
-      .map((terminal) => terminalView(deps, terminal, language)),
+      .map((terminal) => buildTerminalView(context, terminal, language)),
   }),
 
-  "PUT /api/v1/terminals/{terminal}": async (deps, { params, body, by, language }) => {
+  "PUT /api/v1/terminals/{terminal}": async (context, { params, body, by, language }) => {
     const terminal = { name: params.terminal, printers: body.printers };
-    const seen = body.version === undefined ? {} : { version: body.version };
-    const outcome = await deps.accounting.execute({ name: "set-terminal", by, terminal, ...seen });
-    return isRefusal(outcome) ? outcome : terminalView(deps, outcome, language);
+    const expectedVersion = body.version === undefined ? {} : { version: body.version };
+    const outcome = await context.accounting.execute({
+      name: "set-terminal",
+      by,
+      terminal,
+      ...expectedVersion,
+    });
+    return isRefusal(outcome) ? outcome : buildTerminalView(context, outcome, language);
   },
 
-  "DELETE /api/v1/terminals/{terminal}": (deps, { params: { terminal }, by }) => {
-    const screens = deps.accounting.query({ name: "screens", terminal }).map(({ id }) => id);
-    return deps.accounting.execute({ name: "remove-terminal", by, terminal, screens });
+  "DELETE /api/v1/terminals/{terminal}": (context, { params: { terminal }, by }) => {
+    const screens = context.accounting.query({ name: "screens", terminal }).map(({ id }) => id);
+    return context.accounting.execute({ name: "remove-terminal", by, terminal, screens });
   },
 
-  "GET /api/v1/terminals/{terminal}/screen": (deps, { params, language }) =>
-    shown(deps, params.terminal, language),
+  "GET /api/v1/terminals/{terminal}/screen": (context, { params, language }) =>
+    buildScreenView(context, params.terminal, language),
 
-  "GET /api/v1/terminals/{terminal}/live": (deps, { params, language, signal }) => {
-    const first = shown(deps, params.terminal, language);
+  "GET /api/v1/terminals/{terminal}/live": (context, { params, language, signal }) => {
+    const first = buildScreenView(context, params.terminal, language);
     if (isRefusal(first)) return first;
     const draw = (): string | undefined => {
-      const screen = shown(deps, params.terminal, language);
+      const screen = buildScreenView(context, params.terminal, language);
       return isRefusal(screen) ? undefined : JSON.stringify(screen);
     };
-    return follow(deps, params.terminal, draw, signal) ?? noTerminal(params.terminal);
+    return streamScreen(context, params.terminal, draw, signal) ?? refuseUnknownTerminal(params.terminal);
   },
 
-  "POST /api/v1/terminals/{terminal}/card": async (deps, { params, body, language }) =>
-    (await deps.terminals.card(params.terminal, body.number)) ?? shown(deps, params.terminal, language),
+  "POST /api/v1/terminals/{terminal}/card": async (context, { params, body, language }) =>
+    (await context.terminals.card(params.terminal, body.number)) ??
+    buildScreenView(context, params.terminal, language),
 
-  "POST /api/v1/terminals/{terminal}/keys": async (deps, { params, body, language }) =>
-    (await deps.terminals.keys(params.terminal, body.keys)) ?? shown(deps, params.terminal, language),
+  "POST /api/v1/terminals/{terminal}/keys": async (context, { params, body, language }) =>
+    (await context.terminals.keys(params.terminal, body.keys)) ??
+    buildScreenView(context, params.terminal, language),
 };

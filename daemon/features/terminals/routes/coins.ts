@@ -1,4 +1,4 @@
-// Coins at a terminal: given back at its screen, or dropped into a simulated acceptor.
+// Routes that return a user's coins at a terminal, or insert coins into a simulated acceptor.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { amount, done, terminalName } from "../../../http/schemas/shapes.ts";

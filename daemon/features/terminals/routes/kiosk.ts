@@ -1,4 +1,5 @@
-// The screen beside a printer: it is bound to one terminal, by a token of its own, and does what a keypad there does.
+// Routes for kiosks, the touch screens beside printers. A kiosk is bound to one terminal by its own token,
+// and acts as that terminal's keypad.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "../../../http/schemas/shapes.ts";
@@ -7,7 +8,10 @@ import type { Screen } from "../../../terminals/screen.ts";
 const terminal = z.object({ terminal: terminalName });
 const screenId = z.string().min(8).max(128);
 
-/** The session's state as data, drawn by the page: see `Screen` in daemon/terminals/screen.ts. Holds no secret and no digit of a code. */
+/**
+ * The session's state, for the page to draw (see `Screen` in daemon/terminals/screen.ts). It never contains
+ * secrets or the digits of a code.
+ */
 const screen = z
   .custom<Screen>((value) => typeof value === "object" && value !== null)
   .meta({ id: "KioskScreen", type: "object" });
@@ -21,25 +25,26 @@ const printers = z.array(
   }),
 );
 
-/** Number of cards that were shown at the terminal so far. */
+/** Number of cards presented at the terminal so far. */
 const cards = z.int().min(0);
 
 export const kioskView = z
   .object({
     terminal: z.string(),
     currency: z.string(),
-    /** The place's time zone. */
+    /** The site's time zone. */
     zone: z.string(),
     printers,
-    /** Names of printers that people read, by those of their addresses. */
+    /** Display titles of the printers, keyed by printer name. */
     printerTitles: z.record(z.string(), z.string()),
     /** The address people print to. */
     uri: z.string().exactOptional(),
     /**
-     * The portal's address, for phones' cameras; where one printer is here, with that printer chosen. Its code changes every few minutes.
+     * The portal URL for the QR code. If the terminal has one printer, the URL preselects it and includes a
+     * code that changes every few minutes.
      */
     portal: z.string(),
-    /** This box has simulated readers: the demonstration's strip is shown. */
+    /** The terminal has a simulated reader, so the page shows the demo controls. */
     simulated: z.boolean(),
   })
   .meta({ id: "Kiosk" });
@@ -135,7 +140,10 @@ export const kioskRoutes = defineRoutes({
         .min(1)
         .max(64)
         .regex(/^[0-9#*]+$/),
-      /** Number in the screen that was touched: the keys are ignored where a card was shown since. */
+      /**
+       * The `cards` count of the screen that the user touched. The keys are ignored if another card has been
+       * presented since.
+       */
       cards: cards.exactOptional(),
     }),
     answer: done,

@@ -1,7 +1,7 @@
-// Reader profiles, and the devices of terminals: set up, given a profile, taken away.
+// Routes that manage reader profiles, and that add, configure and remove the devices of terminals.
 import { z } from "zod";
 
-import { note, defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
 
 const done = z.object({ done: z.literal(true) });
@@ -10,7 +10,9 @@ const notation = ["hex", "decimal", "facility"] as const;
 const bits = z.int().min(4).max(128);
 const characters = z.int().min(1).max(64);
 
-/** Rules that make a reader's text the number of a card, in their order. Absent: nothing is done. */
+/**
+ * Rules that turn a reader's raw text into a card number, applied in this order. Absent rules are skipped.
+ */
 export const cardForm = z
   .strictObject({
     cutStart: characters.exactOptional(),
@@ -25,8 +27,8 @@ export const cardForm = z
   })
   .meta({ id: "CardForm" });
 
-const described = z.object({ form: cardForm, sentence: z.string() });
-export const readerProfile = described.extend({ name: z.string() }).meta({ id: "ReaderProfile" });
+const describedForm = z.object({ form: cardForm, sentence: z.string() });
+export const readerProfile = describedForm.extend({ name: z.string() }).meta({ id: "ReaderProfile" });
 export type ReaderProfileView = z.output<typeof readerProfile>;
 
 const terminal = z.object({ terminal: terminalName });
@@ -37,21 +39,24 @@ const usbId = z.string().regex(/^[0-9a-f]{4}$/);
 
 const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
 
-/** A device that is plugged in, known by its USB ids, and by its serial number where it has one. */
-const pluggedIn = z
+/** A plugged-in device, identified by its USB ids and, if it has one, its serial number. */
+const pluggedInDevice = z
   .object({
     driver: z.string().min(1).max(64),
     kind: deviceKind,
     vendorId: usbId,
     productId: usbId,
     serialNumber: z.string().min(1).max(126).exactOptional(),
-    /** Socket or name of a PC/SC reader that ids and serial number do not tell from others. One that is not on USB has the ids 0000. */
+    /**
+     * USB socket or name of a PC/SC reader whose ids and serial number are not unique. A reader that is not
+     * on USB has the ids 0000.
+     */
     port: z.string().min(1).max(200).exactOptional(),
-    /** Its maker's name for it. */
+    /** The manufacturer's name for the device. */
     name: z.string().exactOptional(),
-    /** A driver knows its ids; else it only seems to be one. */
+    /** A driver recognises the device's USB ids. If absent, `driver` and `kind` are only a guess. */
     known: z.literal(true).exactOptional(),
-    /** Things that one which is not known could be. */
+    /** For an unrecognised device, the drivers that might fit it. */
     could: z.array(z.object({ driver: z.string(), kind: deviceKind })).exactOptional(),
   })
   .meta({ id: "PluggedIn" });
@@ -68,7 +73,7 @@ export const readerRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ devices: z.array(pluggedIn) }),
+    answer: z.object({ devices: z.array(pluggedInDevice) }),
   },
   "GET /api/v1/reader-profiles": {
     summary: {
@@ -122,7 +127,7 @@ export const readerRoutes = defineRoutes({
     repeat: "runs-again",
     params: terminal,
     body: z.strictObject({ number: cardNumber.exactOptional() }),
-    answer: z.object({ read: z.int(), forms: z.array(described), sentence: z.string() }),
+    answer: z.object({ read: z.int(), forms: z.array(describedForm), sentence: z.string() }),
   },
   "POST /api/v1/terminals/{terminal}/devices": {
     summary: {
@@ -137,7 +142,7 @@ export const readerRoutes = defineRoutes({
     repeat: "runs-again",
     params: terminal,
     body: z.strictObject({
-      ...pluggedIn
+      ...pluggedInDevice
         .pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true })
         .partial().shape,
       address: z
@@ -179,4 +184,4 @@ export const readerRoutes = defineRoutes({
   },
 });
 
-export type PluggedInView = z.output<typeof pluggedIn>;
+export type PluggedInView = z.output<typeof pluggedInDevice>;

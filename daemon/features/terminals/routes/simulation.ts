@@ -1,4 +1,5 @@
-// Acts of the demonstration at a screen: only where the settings enable simulated devices, and for the printers beside that screen.
+// Routes for the demo controls of a kiosk. They work only if simulated devices are enabled, and only on that
+// kiosk's printers.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, printerName, time } from "../../../http/schemas/shapes.ts";
@@ -8,7 +9,7 @@ const trouble = z.enum(["jam", "empty", "off"]);
 export const simulationView = z
   .object({
     cards: z.array(z.object({ name: z.string(), number: z.string() })),
-    /** A simulated acceptor takes coins here. */
+    /** The terminal has a simulated coin acceptor. */
     coins: z.boolean(),
     /** A simulated copier is at this terminal. */
     copier: z.boolean(),
@@ -16,7 +17,7 @@ export const simulationView = z
       z.object({
         name: z.string(),
         trouble: trouble.exactOptional(),
-        /** Sides of paper that came out, newest last. */
+        /** The sides of paper that the printer has printed, newest last. */
         sides: z.array(z.object({ id: z.string(), at: time })),
       }),
     ),

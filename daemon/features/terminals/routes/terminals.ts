@@ -1,23 +1,26 @@
-// Routes of terminals: their places, their screens, and simulated cards and keys.
+// Routes that set up terminals, show their screens, and send them simulated cards and keys.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { cardNumber, done, printerName, terminalName, time, version } from "../../../http/schemas/shapes.ts";
 
 const terminal = z.object({ terminal: terminalName });
 
-/** A reader, keypad or payment device; its times are of this box's life, and none tells which card or key it was. */
+/**
+ * A reader, keypad or payment device. Its times cover only the period since the box started, and no field
+ * reveals which card or key was used.
+ */
 const terminalDevice = z.object({
   name: z.string(),
   kind: z.string(),
   state: z.enum(["ready", "absent", "failed"]),
   /** Fault of the device, in the reader's language. */
   sentence: z.string().exactOptional(),
-  /** Reader profile that it follows. */
+  /** The reader profile that the device uses. */
   profile: z.string().exactOptional(),
-  /** Since when it is as it is. */
+  /** When the device's state last changed. */
   changedAt: time.exactOptional(),
   heardAt: time.exactOptional(),
-  /** Time at which something was read that is no card of ours. */
+  /** When the reader last read something that was not a usable card. */
   droppedAt: time.exactOptional(),
   droppedAs: z.enum(["unreadable", "payment-card", "random-number", "no-number"]).exactOptional(),
 });

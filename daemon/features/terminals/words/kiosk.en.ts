@@ -1,4 +1,5 @@
-// The screen beside a printer, as a page to touch. What a terminal says in text (screen.…) is said here in the same words.
+// English texts for the touch screen beside a printer. They use the same wording as the text terminal
+// (`screen.…`).
 
 export const kiosk = {
   "kiosk.card": "Present your card",

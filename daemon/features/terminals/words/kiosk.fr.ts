@@ -1,6 +1,8 @@
-// L'écran à côté d'une imprimante, comme page à toucher. Ce qu'un terminal dit en texte (screen.…) est dit ici avec les mêmes mots.
-import type { kiosk as source } from "./kiosk.en.ts";
+// French texts for the touch screen beside a printer. They use the same wording as the text terminal
+// (`screen.…`).
+
 import type { Translation } from "../../../words/shape.ts";
+import type { kiosk as source } from "./kiosk.en.ts";
 
 export const kiosk: Translation<typeof source> = {
   "kiosk.card": "Présentez votre carte",

@@ -1,4 +1,4 @@
-// Readers that are plugged in or on the network, and profiles: how they write cards.
+// English texts for USB and network card readers, and the profiles that describe their card number formats.
 export const readers = {
   "thing.reader-profile": "reader profile",
   "field.profile": "reader profile",

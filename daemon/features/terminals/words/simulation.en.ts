@@ -1,4 +1,4 @@
-// The strip below a demonstration's screen: hands for people who have neither card nor printer.
+// English texts for the demo's simulation bar, which stands in for a card and a printer.
 export const simulation = {
   "kiosk.simulation": "Simulation",
   "kiosk.simulation.card": "Card number",

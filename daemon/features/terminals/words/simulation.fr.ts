@@ -1,6 +1,7 @@
-// La bande de simulation sous l'écran d'une démonstration.
-import type { simulation as source } from "./simulation.en.ts";
+// French texts for the demo's simulation bar, which stands in for a card and a printer.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { simulation as source } from "./simulation.en.ts";
 
 export const simulation: Translation<typeof source> = {
   "kiosk.simulation": "Simulation",

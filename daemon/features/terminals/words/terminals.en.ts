@@ -1,4 +1,5 @@
-// Texts of a terminal: on a screen of text (screen.…) and on two lines of sixteen cells (pad.…), where every line must fit.
+// English texts for terminals: a text screen (`screen.…`) and a two-line display of sixteen characters
+// (`pad.…`), which every line must fit.
 
 export const terminal = {
   "screen.idle": "Hold up your card, or type your code and press #.",

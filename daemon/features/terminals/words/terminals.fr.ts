@@ -1,6 +1,8 @@
-// Ce que dit un terminal : sur un écran de texte (screen.…) et sur deux lignes de seize cases (pad.…), où chaque ligne doit tenir.
-import type { terminal as source } from "./terminals.en.ts";
+// French texts for terminals: a text screen (`screen.…`) and a two-line display of sixteen characters
+// (`pad.…`), which every line must fit.
+
 import type { Translation } from "../../../words/shape.ts";
+import type { terminal as source } from "./terminals.en.ts";
 
 export const terminal: Translation<typeof source> = {
   "screen.idle": "Présentez votre carte, ou tapez votre code puis #.",

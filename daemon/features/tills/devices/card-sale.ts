@@ -1,33 +1,34 @@
-// Sells cards at a terminal. The buyer's coins fall into a visit, as those of people without an account do. Once a card came out and was read,
-// the visit becomes its account. One file knows the sale that is under way, so that a box that is killed ends it as soon as it is back.
+// Sells cards from a dispenser at a terminal. The buyer's coins are credited to a visit (a temporary
+// anonymous user), which becomes the card's account once the card is dispensed and read. The current sale is
+// saved to a file so that the box can finish it after a crash.
 import type { DispenserControls, DispenserReports } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
-import { type Money, money, unit, zero } from "../../../domain/money.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { isPresent, type User } from "../../../domain/user.ts";
-import { drawDigits } from "../../people/index.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
+import { isUserActive, type User } from "../../../domain/user.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";
+import type { Secrets } from "../../../runtime/secrets.ts";
+import { randomDigits } from "../../people/index.ts";
 import type { CardSale, CashFile } from "./cash-record.ts";
 
 export interface CardSalesParts {
   readonly file: Pick<CashFile, "record" | "change">;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly by: Actor;
-  /** Reason of the price in statements. */
+  /** The text shown for the card's price on account statements. */
   readonly title: string;
-  /** Name of an account until its owner gives another one. */
+  /** Builds the initial display name of a new card's account. */
   readonly nameOf: (number: string) => string;
   readonly beginVisit: () => Promise<User | Refusal>;
   readonly secrets: Pick<Secrets, "cardIndex">;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** Called when cards can be bought, or no longer. */
+  /** Called when cards become available or unavailable for sale. */
   readonly changed: () => void;
 }
 
@@ -36,21 +37,27 @@ export interface SoldCard {
   readonly credit: Money;
 }
 
-/** Time from the dispenser's relay to the number of the card. */
-export const cardMs = 15_000;
-/** Time for which a card that still lies in the slot signs no user in: its buyer reads what they bought. */
-const liesMs = 10_000;
-/** A visit that ends sooner is no longer begun with. */
-const leastMs = 20 * 60_000;
-/** Money that a killed box left in a sale is offered for this long to the person who goes on; then it is listed as that of a visit. */
-const goesOnMs = 5 * 60_000;
-/** Coins become credit within this time, or something is broken. */
-const creditedMs = 5_000;
-const lookMs = 100;
-/** Pause before a sale is looked at again that could not be ended. */
-const againMs = 5_000;
+/** How long to wait for the card's number after triggering the dispenser. */
+export const cardReadTimeoutMs = 15_000;
+/**
+ * How long a just-sold card is ignored for sign-in while it lies in the slot, so that the buyer can read the
+ * confirmation.
+ */
+const ignoreSoldCardMs = 10_000;
+/** A visit is reused for a new sale only if it has at least this long left. */
+const minVisitRemainingMs = 20 * 60_000;
+/**
+ * After a crash, the coins of an unfinished sale are offered to the next buyer for this long. After that they
+ * are listed as a visit's leftover credit.
+ */
+const resumeSaleWindowMs = 5 * 60_000;
+/** The longest wait for inserted coins to be credited. */
+const creditTimeoutMs = 5_000;
+const pollIntervalMs = 100;
+/** Delay before retrying a sale that could not be finished. */
+const retryDelayMs = 5_000;
 const loginDigits = 6;
-const mostDraws = 20;
+const maxLoginAttempts = 20;
 
 /** Sells the cards of one dispenser, one sale at a time. */
 export class CardSales {
@@ -58,8 +65,8 @@ export class CardSales {
   #controls: DispenserControls | undefined;
   #hasCards = false;
   #busy = false;
-  #take: ((number: string) => void) | undefined;
-  #last: { readonly number: string; readonly until: number } | undefined;
+  #onCardRead: ((number: string) => void) | undefined;
+  #lastSoldCard: { readonly number: string; readonly until: number } | undefined;
 
   constructor(parts: CardSalesParts) {
     this.#parts = parts;
@@ -68,7 +75,7 @@ export class CardSales {
   readonly reports: Omit<DispenserReports, "lost"> = {
     ready: (controls) => {
       this.#controls = controls;
-      this.#goOn();
+      this.#resumeSale();
     },
     stocked: (hasCards) => {
       this.#hasCards = hasCards;
@@ -81,10 +88,10 @@ export class CardSales {
     this.#parts.changed();
   }
 
-  /** undefined: there is no card to buy now. */
+  /** The price of a card, or undefined if none can be bought now. */
   get price(): Money | undefined {
     if (!this.#controls || !this.#hasCards || this.#busy || this.#parts.file.record.card) return undefined;
-    return money((this.#controls.cents * unit) / 100);
+    return money((this.#controls.cents * currencyUnit) / 100);
   }
 
   get trouble(): "cards-empty" | "card-lost" | undefined {
@@ -92,18 +99,18 @@ export class CardSales {
     return this.#parts.file.record.cardLost ? "card-lost" : undefined;
   }
 
-  /** Answers the visit into which the coins fall, and what is in it already. */
+  /** Starts a sale. Returns the visit that the coins are credited to and the amount already paid. */
   async begin(): Promise<{ readonly user: User; readonly paid: Money } | Refusal> {
     const { file, accounting, clock } = this.#parts;
     const last = file.record.buyer;
     const before = last && accounting.query({ name: "user", id: last.user });
     const paid = last ? this.#creditOf(last.user) : zero;
-    const isOurs = before?.visit !== undefined && isPresent(before, clock.now() + leastMs);
-    const goesOn = isOurs && (paid === 0 || clock.now() - last!.at < goesOnMs);
-    const user = goesOn ? before : await this.#parts.beginVisit();
+    const isReusable = before?.visit !== undefined && isUserActive(before, clock.now() + minVisitRemainingMs);
+    const canResume = isReusable && (paid === 0 || clock.now() - last!.at < resumeSaleWindowMs);
+    const user = canResume ? before : await this.#parts.beginVisit();
     if (isRefusal(user)) return user;
     await file.change((record) => ({ ...record, buyer: { user: user.id, at: clock.now() } }));
-    return { user, paid: goesOn ? paid : zero };
+    return { user, paid: canResume ? paid : zero };
   }
 
   async sell(user: UserId): Promise<SoldCard | Refusal> {
@@ -113,12 +120,12 @@ export class CardSales {
     if (!controls || amount === undefined) return refuse("card-not-given");
     this.#busy = true;
     try {
-      await this.#credited(user, amount);
+      await this.#waitForCredit(user, amount);
       const sale = { n: file.record.next, user, amount, given: await controls.countDispensed() };
       await file.change((record) => ({ ...record, next: sale.n + 1, card: sale }));
-      return await this.#end(sale, controls, true);
+      return await this.#finishSale(sale, controls, true);
     } catch (error) {
-      clock.after(againMs, () => this.#goOn());
+      clock.after(retryDelayMs, () => this.#resumeSale());
       throw error;
     } finally {
       this.#busy = false;
@@ -126,23 +133,24 @@ export class CardSales {
     }
   }
 
-  /** Takes the number of a card that was read. false: it has nothing to do with a sale. */
+  /** Handles a card read. Returns false if the card is unrelated to a sale. */
   read(reader: string, number: string): boolean {
     if (this.#controls?.reader !== undefined && this.#controls.reader !== reader) return false;
-    const lies = this.#last?.number === number && this.#parts.clock.monotonic() < this.#last.until;
-    this.#take?.(number);
-    return lies || this.#take !== undefined;
+    const isJustSold =
+      this.#lastSoldCard?.number === number && this.#parts.clock.monotonic() < this.#lastSoldCard.until;
+    this.#onCardRead?.(number);
+    return isJustSold || this.#onCardRead !== undefined;
   }
 
-  #goOn(): void {
-    this.#endLast().catch((error: unknown) => {
+  #resumeSale(): void {
+    this.#finishInterruptedSale().catch((error: unknown) => {
       this.#parts.log.warn("a sale of a card was not ended", { error });
-      this.#parts.clock.after(againMs, () => this.#goOn());
+      this.#parts.clock.after(retryDelayMs, () => this.#resumeSale());
     });
   }
 
-  /** Ends the sale during which the box was killed. */
-  async #endLast(): Promise<void> {
+  /** Finishes a sale that was interrupted by a crash or an error. */
+  async #finishInterruptedSale(): Promise<void> {
     const { file, accounting } = this.#parts;
     const controls = this.#controls;
     const sale = file.record.card;
@@ -150,36 +158,44 @@ export class CardSales {
     this.#busy = true;
     try {
       const isSold = accounting.query({ name: "user", id: sale.user })?.visit === undefined;
-      if (isSold) await this.#forget(false);
-      else await this.#end(sale, controls, false);
+      if (isSold) await this.#clearSale(false);
+      else await this.#finishSale(sale, controls, false);
     } finally {
       this.#busy = false;
       this.#parts.changed();
     }
   }
 
-  /** `gives`: otherwise it only waits for the card that came out before. */
-  async #end(sale: CardSale, controls: DispenserControls, gives: boolean): Promise<SoldCard | Refusal> {
+  /**
+   * Charges the price, reads the card and opens its account. If `shouldDispense` is false, it only waits for
+   * a card dispensed earlier.
+   */
+  async #finishSale(
+    sale: CardSale,
+    controls: DispenserControls,
+    shouldDispense: boolean,
+  ): Promise<SoldCard | Refusal> {
     const { log } = this.#parts;
     const paid = await this.#pay(sale, -1);
     if (isRefusal(paid)) {
-      await this.#forget(false);
+      await this.#clearSale(false);
       return paid;
     }
-    const card = (sale.failed ? undefined : sale.card) ?? (await this.#readCard(sale, controls, gives));
-    const sold = isRefusal(card) ? card : await this.#open(sale.user, card);
+    const card =
+      (sale.failed ? undefined : sale.card) ?? (await this.#readCard(sale, controls, shouldDispense));
+    const sold = isRefusal(card) ? card : await this.#openAccount(sale.user, card);
     if (isRefusal(sold)) {
-      // A card that is read after this belongs to no user: its price goes back.
+      // Mark the sale as failed before refunding, so that a card read later is not given to any user.
       await this.#parts.file.change((record) => ({ ...record, card: { ...sale, failed: true } }));
-      const back = await this.#pay(sale, 1);
-      if (isRefusal(back))
-        log.warn("the price of a card that was not sold could not be paid back", { refused: back.refused });
+      const refund = await this.#pay(sale, 1);
+      if (isRefusal(refund))
+        log.warn("the price of a card that was not sold could not be paid back", { refused: refund.refused });
     }
-    await this.#forget(isRefusal(sold));
+    await this.#clearSale(isRefusal(sold));
     return isRefusal(sold) ? sold : { login: sold.login, credit: this.#creditOf(sold.id) };
   }
 
-  /** Takes the price, or gives it back. The same again is the same. */
+  /** Debits the price (`sign` -1) or refunds it (`sign` 1). Idempotent. */
   async #pay({ n, user, amount }: CardSale, sign: 1 | -1): Promise<unknown> {
     const { accounting, by, title: reason, file } = this.#parts;
     const id = `card.${file.record.id}.${n}${sign > 0 ? ".back" : ""}` as CommandId;
@@ -188,63 +204,72 @@ export class CardSales {
       : accounting.execute({ name: "adjust", by, id, user, amount: money(sign * amount), reason, own: true });
   }
 
-  /** The card that came out, or why there is none. Durable when it resolves: it is not read a second time. */
+  /**
+   * Returns the dispensed card or a refusal. The card is saved to disk first, so it need not be read again
+   * after a crash.
+   */
   async #readCard(
     sale: CardSale,
     controls: DispenserControls,
-    gives: boolean,
+    shouldDispense: boolean,
   ): Promise<NonNullable<CardSale["card"]> | Refusal> {
     const { log, clock, secrets, file } = this.#parts;
-    const number = await this.#cardOf(sale, controls, gives).catch((error: unknown) => {
+    const number = await this.#readCardNumber(sale, controls, shouldDispense).catch((error: unknown) => {
       log.warn("the card dispenser failed", { error });
       return refuse("card-not-given");
     });
     if (typeof number !== "string") return number;
-    this.#last = { number, until: clock.monotonic() + liesMs };
+    this.#lastSoldCard = { number, until: clock.monotonic() + ignoreSoldCardMs };
     const card = { index: secrets.cardIndex(number), ends: number.slice(-2).toUpperCase() };
     await file.change((record) => ({ ...record, card: { ...sale, card } }));
     return card;
   }
 
-  /** Number of the card that came out, or why there is none. */
-  async #cardOf(sale: CardSale, controls: DispenserControls, gives: boolean): Promise<string | Refusal> {
+  /** Returns the number of the dispensed card, or a refusal if none was dispensed or read. */
+  async #readCardNumber(
+    sale: CardSale,
+    controls: DispenserControls,
+    shouldDispense: boolean,
+  ): Promise<string | Refusal> {
     if (sale.failed) return refuse("card-not-given");
-    const cameOut = async (): Promise<boolean> => (await controls.countDispensed()) > sale.given;
-    if (!gives && !(await cameOut())) return refuse("card-not-given");
+    const wasDispensed = async (): Promise<boolean> => (await controls.countDispensed()) > sale.given;
+    if (!shouldDispense && !(await wasDispensed())) return refuse("card-not-given");
     const { promise, resolve } = Promise.withResolvers<string | undefined>();
-    const cancel = this.#parts.clock.after(cardMs, () => resolve(undefined));
-    this.#take = resolve;
+    const cancel = this.#parts.clock.after(cardReadTimeoutMs, () => resolve(undefined));
+    this.#onCardRead = resolve;
     try {
-      const own = gives ? await controls.give() : undefined;
-      return own ?? (await promise) ?? refuse((await cameOut()) ? "card-unread" : "card-not-given");
+      const own = shouldDispense ? await controls.give() : undefined;
+      return own ?? (await promise) ?? refuse((await wasDispensed()) ? "card-unread" : "card-not-given");
     } finally {
-      this.#take = undefined;
+      this.#onCardRead = undefined;
       cancel();
     }
   }
 
-  async #open(user: UserId, card: NonNullable<CardSale["card"]>): Promise<User | Refusal> {
+  async #openAccount(user: UserId, card: NonNullable<CardSale["card"]>): Promise<User | Refusal> {
     const { accounting, by, random, nameOf } = this.#parts;
-    for (let draw = 0; ; draw++) {
-      const drawn = drawDigits(random, loginDigits);
-      const named = { login: `card-${drawn}`, displayName: nameOf(drawn) };
+    for (let attempt = 0; ; attempt++) {
+      const digits = randomDigits(random, loginDigits);
+      const named = { login: `card-${digits}`, displayName: nameOf(digits) };
       const sold = await accounting.execute({ name: "sell-card", by, user, ...named, ...card });
-      if (!isRefusal(sold) || sold.refused !== "already-exists" || draw === mostDraws) return sold;
+      if (!isRefusal(sold) || sold.refused !== "already-exists" || attempt === maxLoginAttempts) return sold;
     }
   }
 
-  /** A coin is shown a moment before it is credit. */
-  async #credited(user: UserId, amount: Money): Promise<void> {
+  /**
+   * Waits for the credit to reach `amount`, because a coin appears on screen slightly before it is credited.
+   */
+  async #waitForCredit(user: UserId, amount: Money): Promise<void> {
     const { clock } = this.#parts;
-    const until = clock.monotonic() + creditedMs;
-    while (this.#creditOf(user) < amount && clock.monotonic() < until) await clock.sleep(lookMs);
+    const until = clock.monotonic() + creditTimeoutMs;
+    while (this.#creditOf(user) < amount && clock.monotonic() < until) await clock.sleep(pollIntervalMs);
   }
 
   #creditOf(user: UserId): Money {
     return this.#parts.accounting.query({ name: "user-credit", user })?.spendable ?? zero;
   }
 
-  #forget(isLost: boolean): Promise<void> {
+  #clearSale(isLost: boolean): Promise<void> {
     return this.#parts.file.change(({ card: _, cardLost: _before, ...record }) => ({
       ...record,
       ...(isLost ? { cardLost: true as const } : {}),

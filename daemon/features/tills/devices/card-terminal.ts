@@ -1,25 +1,25 @@
-// Lets a card pay for one print: the amount is approved when it is released, whole or not at all. The printer's result decides the end: if
-// nothing was spent, the whole goes back onto the card. Each step is on the disk before the reader hears of it, so that a box that restarts
-// can end the sale that the reader still holds.
+// Pays for one print by payment card. The full amount is authorised when the job is released, and reverted if
+// none of it was spent. Each step is saved to disk before it is sent to the reader, so that after a restart
+// the box can finish a sale the reader still has open.
 import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../devices/index.ts";
-import { type CommandId, rowId, takenBackOf, type UserId } from "../../../domain/ids.ts";
-import { type Money, money, unit, zero } from "../../../domain/money.ts";
+import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { CardPaymentRecord } from "./cash-record.ts";
-import { type CashlessParts, listInterrupted, retryMs } from "./interrupted.ts";
+import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
-/** A payment that the reader holds open. */
+/** A card payment that is authorised but not yet captured or reverted. */
 export interface CardPayment {
-  /** The print is over, or its owner has left. */
+  /** Call when the print has finished or its owner has left. */
   done(): Promise<void>;
 }
 
-const wholeCents = (amount: Money): number => Math.ceil((amount * 100) / unit);
+const roundUpToCents = (amount: Money): number => Math.ceil((amount * 100) / currencyUnit);
 
 export class CardTerminal {
   readonly #parts: CashlessParts;
   #controls: CardPayControls | undefined;
-  /** Number of the payment whose print is under way. */
+  /** Sequence number of the payment whose job is printing. */
   #printing: number | undefined;
   #request = new AbortController();
   #queue: Promise<unknown> = Promise.resolve();
@@ -44,7 +44,7 @@ export class CardTerminal {
     return this.#controls?.trouble;
   }
 
-  /** Withdraws the request for a card, and forgets a card that has not paid. */
+  /** Cancels the prompt for a card, and drops a card that was presented but has not paid. */
   cancel(): void {
     this.#request.abort();
     if (this.#controls?.isConnected) this.#controls.dropCard().catch(() => undefined);
@@ -55,12 +55,12 @@ export class CardTerminal {
     this.#cancelRetry();
   }
 
-  async pay(user: UserId, wanted: Money): Promise<CardPayment | Refusal> {
+  async pay(user: UserId, amount: Money): Promise<CardPayment | Refusal> {
     this.#request = new AbortController();
     const { signal } = this.#request;
     if (!(await this.#parts.hasTill())) return refuse("card-not-paid");
     try {
-      return await this.#enqueue(() => this.#pay(user, wholeCents(wanted), signal));
+      return await this.#enqueue(() => this.#pay(user, roundUpToCents(amount), signal));
     } catch (error) {
       void this.#settleOrRetry();
       throw error;
@@ -73,7 +73,12 @@ export class CardTerminal {
     const controls = this.#controls;
     if (!controls || !this.isReady || this.#printing !== undefined) return refuse("card-not-paid");
     const before = this.#spendable(user);
-    const payment = { n: file.record.next, user, amount: money((cents * unit) / 100), at: clock.now() };
+    const payment = {
+      n: file.record.next,
+      user,
+      amount: money((cents * currencyUnit) / 100),
+      at: clock.now(),
+    };
     await file.change((record) => ({
       ...record,
       next: payment.n + 1,
@@ -81,7 +86,7 @@ export class CardTerminal {
     }));
     const result = await controls.authorise(cents, signal);
     if (result !== "approved") {
-      if (result === "unknown") await listInterrupted(this.#parts, this.#id(payment), payment);
+      if (result === "unknown") await reportInterruptedPayment(this.#parts, this.#id(payment), payment);
       await this.#forget(payment);
       return refuse("card-not-paid");
     }
@@ -110,11 +115,14 @@ export class CardTerminal {
       log.warn("card payments are looked at again later", { error });
       this.#cancelRetry();
       if (this.#controls?.isConnected)
-        this.#cancelRetry = clock.after(retryMs, () => void this.#settleOrRetry());
+        this.#cancelRetry = clock.after(bookingRetryMs, () => void this.#settleOrRetry());
     }
   }
 
-  /** Ends the payments that no print waits for. The reader holds one sale at most, which is the last of the file. */
+  /**
+   * Settles all payments unless a print is still running. The reader has at most one open sale, which is the
+   * last payment in the file.
+   */
   async #settleAll(): Promise<void> {
     const controls = this.#controls;
     if (!controls?.isConnected || this.#printing !== undefined) return;
@@ -123,13 +131,16 @@ export class CardTerminal {
       const isHeld = payment === payments.at(-1) && controls.openSale !== undefined;
       const stage = await this.#decideEnd(payment, isHeld);
       const isConfirmed = isHeld && (await controls.finish(stage === "take"));
-      if (!isConfirmed) await listInterrupted(this.#parts, this.#id(payment), payment);
+      if (!isConfirmed) await reportInterruptedPayment(this.#parts, this.#id(payment), payment);
       await this.#forget(payment);
     }
     if (controls.openSale !== undefined) await controls.finish(false);
   }
 
-  /** Credit that is still there goes back onto the card, where the reader holds the sale. Otherwise the card counts as debited. */
+  /**
+   * Decides how a payment ends. It is reverted if the reader still has the sale open and the credit is
+   * unspent; otherwise the card counts as debited.
+   */
   async #decideEnd(payment: CardPaymentRecord, isHeld: boolean): Promise<"take" | "revert"> {
     const { stage = "approved" } = payment;
     if (stage !== "approved") return stage === "take" ? "take" : "revert";
@@ -139,7 +150,7 @@ export class CardTerminal {
     return end;
   }
 
-  /** Books the payment; once, however often it is called. */
+  /** Credits the payment to the user. Idempotent. */
   async #credit(payment: CardPaymentRecord): Promise<Refusal | undefined> {
     const { accounting, till, title, by } = this.#parts;
     const { user, amount } = payment;
@@ -157,7 +168,7 @@ export class CardTerminal {
     return isRefusal(paid) && paid.refused !== "command-conflict" ? paid : undefined;
   }
 
-  /** Takes the credit of a payment back, where it is still there. */
+  /** Reverses a payment's credit if it is still unspent, and returns whether that worked. */
   async #takeBack(record: CardPaymentRecord): Promise<boolean> {
     const { accounting, by, till, title } = this.#parts;
     const payment = rowId(this.#id(record), 0);
@@ -165,7 +176,7 @@ export class CardTerminal {
       await accounting.execute({
         name: "take-back",
         by,
-        id: takenBackOf(payment),
+        id: takeBackCommandId(payment),
         till,
         payment,
         reason: title,

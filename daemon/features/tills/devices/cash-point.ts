@@ -1,61 +1,64 @@
-// A device that takes money at a terminal: its slot is open while a user is signed in there. Each coin is on the disk before anybody hears
-// of it, and becomes credit by a command with an id of its own, once.
+// Runs a coin acceptor at a terminal. Its slot is open while a user is signed in. Each coin is saved to disk
+// before it is reported, then credited exactly once by a command with a unique id.
 import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId, CommandId, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
-import { type Money, money, unit } from "../../../domain/money.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { CashFile, CashMovement, HopperOrder } from "./cash-record.ts";
-import { giveCoins, type GivingBack, ordersFor } from "./giving-back.ts";
+import { type CoinPayOutParts, payOutCoins, planHopperOrders } from "./coin-pay-out.ts";
 
 export interface CashPointParts {
   readonly file: CashFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly till: TillName;
-  /** Name of the till for people; it appears in statements. */
+  /** The till's display name, shown on account statements. */
   readonly title: string;
   readonly clock: Clock;
   readonly log: Log;
-  /** Sets up the till. Answers whether this box may use it. */
+  /** Creates the till if needed, and returns whether this box may use it. */
   readonly hasTill: () => Promise<boolean>;
 }
 
-/** Money in the slot while one person is signed in. */
-export interface CashVisit {
-  /** Coins can be given back. */
+/** The coin slot as used by one signed-in user. */
+export interface CashSession {
+  /** Whether the device can return coins. */
   readonly givesBack: boolean;
-  /** Gives back what the hoppers can make of it. Answers how much. */
+  /** Pays out as much of `amount` as the hoppers can, and returns the amount paid. */
   giveBack(amount: Money): Promise<Money>;
   end(): void;
 }
 
-interface Visitor {
+interface CashCustomer {
   readonly user: UserId;
   readonly heard: (amount: Money) => void;
   readonly backAsked: () => void;
 }
 
-/** Pause before a movement without an answer is sent again. */
-const againMs = 5_000;
+/** Delay before retrying cash movements that could not be booked. */
+const retryDelayMs = 5_000;
 
-const centsToMoney = (cents: number): Money => money((cents * unit) / 100);
+const centsToMoney = (cents: number): Money => money((cents * currencyUnit) / 100);
 
 export class CashPoint {
   readonly #parts: CashPointParts;
   #controls: CashControls | undefined;
-  #visitor: Visitor | undefined;
-  /** The slot is open. */
+  #customer: CashCustomer | undefined;
+  /** Whether the coin slot is open. */
   #open = false;
-  #turning: Promise<void> = Promise.resolve();
+  #slotQueue: Promise<void> = Promise.resolve();
   #booking = false;
-  /** Orders that a person waits for; others are only looked after. */
-  readonly #giving = new Set<number>();
-  #cancelAgain: () => void = () => undefined;
+  /**
+   * Sequence numbers of the pay-outs running for a waiting user. The booking loop skips these and only
+   * reconciles the rest.
+   */
+  readonly #activePayOuts = new Set<number>();
+  #cancelRetry: () => void = () => undefined;
   #closed = false;
 
   constructor(parts: CashPointParts) {
@@ -65,12 +68,12 @@ export class CashPoint {
 
   readonly reports: Omit<CashReports, "lost"> = {
     position: () => this.#parts.file.record.position,
-    taken: (taken) => this.#taken(taken),
-    backAsked: () => this.#visitor?.backAsked(),
+    taken: (taken) => this.#recordCoins(taken),
+    backAsked: () => this.#customer?.backAsked(),
     ready: (controls) => {
       this.#controls = controls;
       this.#open = false;
-      this.#turn();
+      this.#queueSlotUpdate();
       this.#book();
     },
   };
@@ -87,49 +90,53 @@ export class CashPoint {
     return this.#controls?.hoppers.filter(({ canGive }) => canGive) ?? [];
   }
 
-  /** Opens the slot for this person. undefined: no till here takes their money. */
-  visit(visitor: Visitor): CashVisit {
-    this.#visitor = visitor;
-    this.#turn();
-    const gives = (): boolean => this.#workingHoppers.length > 0;
+  /** Opens the coin slot for a user who has signed in. */
+  visit(customer: CashCustomer): CashSession {
+    this.#customer = customer;
+    this.#queueSlotUpdate();
+    const canPayOut = (): boolean => this.#workingHoppers.length > 0;
     return {
       get givesBack() {
-        return gives();
+        return canPayOut();
       },
-      giveBack: (amount) => this.#giveBack(visitor.user, amount),
+      giveBack: (amount) => this.#payOut(customer.user, amount),
       end: () => {
-        if (this.#visitor !== visitor) return;
-        this.#visitor = undefined;
-        this.#turn();
+        if (this.#customer !== customer) return;
+        this.#customer = undefined;
+        this.#queueSlotUpdate();
       },
     };
   }
 
   close(): void {
     this.#closed = true;
-    this.#cancelAgain();
+    this.#cancelRetry();
   }
 
-  #turn(): void {
-    this.#turning = this.#turning
+  #queueSlotUpdate(): void {
+    this.#slotQueue = this.#slotQueue
       .then(() => this.#setSlot())
       .catch((error: unknown) => this.#parts.log.warn("the coin slot could not be turned", { error }));
   }
 
-  /** Closes the slot for one person before it opens for the next. While its device is away, its money is the last one's. */
+  /**
+   * Closes the slot for the previous user before opening it for the next. While the device is disconnected,
+   * its coins still belong to the previous user.
+   */
   async #setSlot(): Promise<void> {
     const { file } = this.#parts;
     for (;;) {
       const controls = this.#controls;
-      const wanted = this.#visitor?.user;
+      const nextOwner = this.#customer?.user;
       const { owner } = file.record;
-      if (!controls || this.#closed || (wanted === owner && this.#open === (wanted !== undefined))) return;
+      if (!controls || this.#closed || (nextOwner === owner && this.#open === (nextOwner !== undefined)))
+        return;
       try {
         if (this.#open) await controls.admit(false);
         this.#open = false;
-        if (wanted !== owner)
-          await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: wanted }) }));
-        if (wanted === undefined || !(await this.#parts.hasTill())) return;
+        if (nextOwner !== owner)
+          await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: nextOwner }) }));
+        if (nextOwner === undefined || !(await this.#parts.hasTill())) return;
         await controls.admit(true);
         this.#open = true;
       } catch (error) {
@@ -143,12 +150,12 @@ export class CashPoint {
     return { kind: "box", name: this.#parts.box };
   }
 
-  async #taken({ position, amounts, unseen }: CashTaken): Promise<void> {
+  async #recordCoins({ position, amounts, unseen }: CashTaken): Promise<void> {
     const { file, clock } = this.#parts;
     const at = clock.now();
     const { owner } = file.record;
     await file.change((record) => {
-      const fresh = [
+      const movements = [
         ...amounts.map((cents) => {
           const amount = centsToMoney(cents);
           return owner === undefined
@@ -162,16 +169,19 @@ export class CashPoint {
       return {
         ...record,
         position,
-        next: record.next + fresh.length,
-        waiting: [...record.waiting, ...fresh],
+        next: record.next + movements.length,
+        waiting: [...record.waiting, ...movements],
       };
     });
-    const visitor = this.#visitor;
-    if (visitor && visitor.user === owner) for (const cents of amounts) visitor.heard(centsToMoney(cents));
+    const customer = this.#customer;
+    if (customer && customer.user === owner) for (const cents of amounts) customer.heard(centsToMoney(cents));
     this.#book();
   }
 
-  /** Takes the movements into the state, oldest first. One whose hoppers are away lets the others pass. */
+  /**
+   * Books pending cash movements, oldest first. A pay-out whose hoppers are disconnected is skipped so that
+   * it does not block the rest.
+   */
   #book(): void {
     if (this.#booking || this.#closed) return;
     this.#booking = true;
@@ -186,29 +196,30 @@ export class CashPoint {
   }
 
   #bookLater(): void {
-    this.#cancelAgain();
-    if (!this.#closed) this.#cancelAgain = this.#parts.clock.after(againMs, () => this.#book());
+    this.#cancelRetry();
+    if (!this.#closed) this.#cancelRetry = this.#parts.clock.after(retryDelayMs, () => this.#book());
   }
 
   async #bookAll(): Promise<void> {
     const { file } = this.#parts;
-    const answers = ({ hopper }: HopperOrder): boolean =>
+    const isHopperConnected = ({ hopper }: HopperOrder): boolean =>
       this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
     const isNext = (movement: CashMovement): boolean =>
-      movement.kind !== "back" || (movement.orders.every(answers) && !this.#giving.has(movement.n));
+      movement.kind !== "back" ||
+      (movement.orders.every(isHopperConnected) && !this.#activePayOuts.has(movement.n));
     for (
       let next = file.record.waiting.find(isNext);
       next && !this.#closed;
       next = file.record.waiting.find(isNext)
     ) {
-      if (next.kind === "back") await giveCoins(this.#givingBack(), next, false);
+      if (next.kind === "back") await payOutCoins(this.#payOutParts(), next, false);
       else await this.#bookOne(next);
-      await this.#done(next);
+      await this.#removeMovement(next);
     }
     if (file.record.waiting.length > 0) this.#bookLater();
   }
 
-  #done({ n }: CashMovement): Promise<void> {
+  #removeMovement({ n }: CashMovement): Promise<void> {
     return this.#parts.file.change((record) => ({
       ...record,
       waiting: record.waiting.filter((movement) => movement.n !== n),
@@ -236,17 +247,17 @@ export class CashPoint {
       at,
       ...defined({ amount: movement.amount, coins: movement.kind === "paid" ? 1 : movement.coins }),
     };
-    const told = await accounting.execute({
+    const outcome = await accounting.execute({
       name: "report-unclaimed",
       by: this.#by,
       id: `${id}.unclaimed` as CommandId,
       till,
       unclaimed,
     });
-    if (isRefusal(told)) throw new Error(`money without an owner cannot be listed: ${told.refused}`);
+    if (isRefusal(outcome)) throw new Error(`money without an owner cannot be listed: ${outcome.refused}`);
   }
 
-  #givingBack(): GivingBack {
+  #payOutParts(): CoinPayOutParts {
     const { accounting, till, title, file } = this.#parts;
     return {
       accounting,
@@ -258,21 +269,21 @@ export class CashPoint {
     };
   }
 
-  async #giveBack(user: UserId, amount: Money): Promise<Money> {
+  async #payOut(user: UserId, amount: Money): Promise<Money> {
     const { file, clock } = this.#parts;
-    const orders = await ordersFor(this.#workingHoppers, Math.floor((amount * 100) / unit));
+    const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
     const sum = centsToMoney(orders.reduce((cents, order) => cents + order.cents * order.coins, 0));
     if (sum === 0) return sum;
     const n = file.record.next;
     const order = { n, at: clock.now(), kind: "back", user, amount: sum, orders } as const;
-    this.#giving.add(n);
+    this.#activePayOuts.add(n);
     try {
       await file.change((record) => ({ ...record, next: n + 1, waiting: [...record.waiting, order] }));
-      const given = await giveCoins(this.#givingBack(), order, true);
-      await this.#done(order);
-      return given;
+      const paidOut = await payOutCoins(this.#payOutParts(), order, true);
+      await this.#removeMovement(order);
+      return paidOut;
     } finally {
-      this.#giving.delete(n);
+      this.#activePayOuts.delete(n);
       this.#book();
     }
   }

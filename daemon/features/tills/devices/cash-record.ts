@@ -1,5 +1,5 @@
-// File of a device that takes money: its counters, whose money falls in, and movements that are not in the state yet. One small file, replaced
-// as a whole, so that a box that is killed finds all of it or what was before.
+// The on-disk state of a payment device: its counters, the current user, and movements not yet booked. The
+// file is replaced atomically, so a crash leaves either the old or the new version.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { CashPosition, VendingOutcome } from "../../../../devices/index.ts";
@@ -8,7 +8,10 @@ import type { Money } from "../../../domain/money.ts";
 import { makeDirectory, replaceFile } from "../../../runtime/files.ts";
 import { newSalt, type Random } from "../../../runtime/random.ts";
 
-/** Coins that a hopper is to give, and how many it had given in its life before. */
+/**
+ * An instruction to a hopper to pay out `coins` coins. `before` is the hopper's lifetime coin count before
+ * the pay-out.
+ */
 export interface HopperOrder {
   readonly hopper: string;
   readonly cents: number;
@@ -21,11 +24,11 @@ export interface CardSale {
   readonly n: number;
   readonly user: UserId;
   readonly amount: Money;
-  /** Cards that the dispenser had given in its life before. */
+  /** The dispenser's lifetime card count before this sale. */
   readonly given: number;
-  /** Card that came out and was read. */
+  /** The card, once it has been dispensed and read. */
   readonly card?: { readonly index: string; readonly ends: string };
-  /** No card was sold: the price goes back. */
+  /** Set when the sale failed and the price must be refunded. */
   readonly failed?: true;
 }
 
@@ -34,7 +37,10 @@ export interface CardPaymentRecord {
   readonly user: UserId;
   readonly amount: Money;
   readonly at?: number;
-  /** "take" and "revert": the end that the reader is told. Absent: approved. */
+  /**
+   * How far the payment has got; defaults to "approved". "take" and "revert" are the final decision to send
+   * to the reader.
+   */
   readonly stage?: "requested" | "approved" | "take" | "revert";
 }
 
@@ -44,7 +50,9 @@ export interface VendingSale {
   readonly amount: Money;
   readonly reason: string;
   readonly at?: number;
-  /** Absent: the sale is paid and approved, and the machine has not told its end. */
+  /**
+   * How the sale ended. Absent while the sale is paid and approved but the machine has not reported a result.
+   */
   readonly outcome?: VendingOutcome;
 }
 
@@ -60,23 +68,23 @@ export type CashMovement = { readonly n: number; readonly at: number } & (
 );
 
 export interface CashRecord {
-  /** First part of the ids of its movements. */
+  /** Prefix of the command ids of this device's movements. */
   readonly id: string;
   /** Number of the next movement. */
   readonly next: number;
   readonly position?: CashPosition;
-  /** Person for whom the slot was opened last. Absent: it was closed since. */
+  /** The user for whom the coin slot is open. Absent once the slot has been closed. */
   readonly owner?: UserId;
-  /** Oldest first. */
+  /** Cash movements not yet booked, oldest first. */
   readonly waiting: readonly CashMovement[];
-  /** Payments by card whose end the reader does not know yet. */
+  /** Card payments whose final outcome has not been sent to the reader yet. */
   readonly cards?: readonly CardPaymentRecord[];
-  /** Visit into which the coins of the last buyer of a card fell, and since when. */
+  /** The visit that the last card buyer's coins were credited to, and when that sale began. */
   readonly buyer?: { readonly user: UserId; readonly at: number };
   readonly card?: CardSale;
-  /** The last sale of a card failed. */
+  /** Set if the last attempt to sell a card failed. */
   readonly cardLost?: true;
-  /** Sale that a vending machine has not ended. */
+  /** The vending sale in progress. */
   readonly sale?: VendingSale;
 }
 
@@ -90,7 +98,7 @@ export class CashFile {
     this.#record = record;
   }
 
-  /** A file that is damaged stops the box: it may hold money of people. */
+  /** Loads the file or starts a new one. A damaged file stops the box, because it may record users' money. */
   static open(path: string, random: Random): CashFile {
     const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
     return new CashFile(
@@ -103,7 +111,10 @@ export class CashFile {
     return this.#record;
   }
 
-  /** Resolves once the change is durable. Should the disk refuse it, the next change takes it along. */
+  /**
+   * Updates the record and resolves once it is on disk. If the write fails, the next write includes this
+   * change.
+   */
   change(change: (record: CashRecord) => CashRecord): Promise<void> {
     this.#record = change(this.#record);
     const written = this.#writing.then(async () => {

@@ -1,5 +1,5 @@
-// Lists a card payment or a vending sale whose end the device did not confirm. It stands with the terminal's till until that is counted, to be
-// compared with the device's own report.
+// Reports card payments and vending sales whose result the device never confirmed. They stay listed on the
+// terminal's till until it is counted, so that staff can compare them with the device's own report.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
@@ -9,7 +9,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { CashFile } from "./cash-record.ts";
 
-/** Parts that a card terminal and a vending machine have in common. */
+/** Dependencies shared by card terminals and vending machines. */
 export interface CashlessParts {
   readonly file: CashFile;
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -18,15 +18,18 @@ export interface CashlessParts {
   readonly title: string;
   readonly clock: Clock;
   readonly log: Log;
-  /** Sets up the till. Answers whether this box may use it. */
+  /** Creates the till if needed, and returns whether this box may use it. */
   readonly hasTill: () => Promise<boolean>;
 }
 
 /** Pause before a step that could not be booked is tried again. */
-export const retryMs = 5_000;
+export const bookingRetryMs = 5_000;
 
-/** `at`: the start of the payment; records of earlier versions have none. */
-export async function listInterrupted(
+/**
+ * Lists an unconfirmed payment on the till. `at` is when the payment began; records written by older versions
+ * lack it.
+ */
+export async function reportInterruptedPayment(
   parts: CashlessParts,
   id: CommandId,
   payment: { amount: Money; at?: number },

@@ -1,21 +1,22 @@
-// Devices for payments at the terminals of this box: coin acceptors, card readers, and vending machines that people pay from their credit.
+// Manages the payment devices at this box's terminals: coin acceptors, card readers, and vending machines
+// that users pay from their credit.
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import type { BoxId, CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money, zero } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { mostTakenADay } from "../../../domain/takings.ts";
+import { dailyTakingsLimit } from "../../../domain/takings.ts";
 import type { User } from "../../../domain/user.ts";
-import { shownCode } from "../../../domain/voucher.ts";
-import type { Secrets } from "../../../runtime/secrets.ts";
-import { restCode, voucherIndex } from "../../vouchers/index.ts";
+import { formatVoucherCode } from "../../../domain/voucher.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
+import type { Secrets } from "../../../runtime/secrets.ts";
+import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
-import { CashPoint, type CashVisit } from "./cash-point.ts";
+import { CashPoint, type CashSession } from "./cash-point.ts";
 import { CashFile } from "./cash-record.ts";
 import { VendingPoint } from "./vending.ts";
 
@@ -29,36 +30,41 @@ interface PaymentDevicesParts {
   readonly zone: string;
   readonly clock: Clock;
   readonly log: Log;
-  /** Name of a terminal's till, and of its vending machine. It appears in statements. */
+  /**
+   * Returns the name shown on account statements for a terminal's till, vending machine or card dispenser.
+   */
   readonly titleOf: (terminal: TerminalName, kind: "till" | "vending" | "cards") => string;
-  /** Name of an account that was opened by buying a card. */
+  /** Builds the display name of an account opened by buying a card. */
   readonly nameOf: (number: string) => string;
-  /** Begins the visit of a buyer, which becomes their account. Absent: this box sells none. */
+  /**
+   * Starts a visit for a card buyer, which later becomes their account. Absent if this box sells no cards.
+   */
   readonly beginVisit?: () => Promise<User | Refusal>;
 }
 
-/** Money at a terminal while one person is signed in. */
-interface PaymentVisit extends Pick<CashVisit, "givesBack" | "end"> {
-  /** Answers the code of a voucher for what no coins could be given. */
+/** A terminal's payment devices as used by one signed-in user. */
+interface PaymentSession extends Pick<CashSession, "givesBack" | "end"> {
+  /** Pays out coins. If some of the amount is issued as a voucher instead, returns its code and value. */
   giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
 }
 
-interface At<T> {
+interface TerminalDevice<T> {
   readonly terminal: TerminalName;
   readonly point: T;
 }
 
-/** Names of tills are short: they are printed on receipts. */
-const mostLetters = 32;
+/** Till names are kept short because they are printed on receipts. */
+const maxTillNameLength = 32;
 
-/** Till of a terminal's devices. */
-const tillOf = (terminal: TerminalName): TillName => `coins-${terminal}`.slice(0, mostLetters) as TillName;
+/** The name of the till shared by a terminal's payment devices. */
+const tillOf = (terminal: TerminalName): TillName =>
+  `coins-${terminal}`.slice(0, maxTillNameLength) as TillName;
 
 export class PaymentDevices {
-  readonly #cash = new Map<string, At<CashPoint>>();
-  readonly #cards = new Map<string, At<CardTerminal>>();
-  readonly #vending = new Map<string, At<VendingPoint>>();
-  readonly #dispensers = new Map<string, At<CardSales>>();
+  readonly #cash = new Map<string, TerminalDevice<CashPoint>>();
+  readonly #cards = new Map<string, TerminalDevice<CardTerminal>>();
+  readonly #vending = new Map<string, TerminalDevice<VendingPoint>>();
+  readonly #dispensers = new Map<string, TerminalDevice<CardSales>>();
   readonly #followers = new Set<() => void>();
   readonly #parts: PaymentDevicesParts;
 
@@ -66,23 +72,35 @@ export class PaymentDevices {
     this.#parts = parts;
   }
 
-  /** Receiver of a device's reports. One that is plugged in again, or set up anew, goes on where it was. */
+  /**
+   * Returns the handlers for a coin device's events. A device that is reconnected or reconfigured keeps its
+   * state.
+   */
   cash(device: string, terminal: TerminalName): CashPoint["reports"] {
-    return opened(this.#cash, device, terminal, () => new CashPoint(this.#shared(device, terminal))).reports;
+    return getOrOpenDevice(
+      this.#cash,
+      device,
+      terminal,
+      () => new CashPoint(this.#deviceParts(device, terminal)),
+    ).reports;
   }
 
   cardTerminal(device: string, terminal: TerminalName): CardTerminal["reports"] {
-    return opened(this.#cards, device, terminal, () => new CardTerminal(this.#shared(device, terminal)))
-      .reports;
+    return getOrOpenDevice(
+      this.#cards,
+      device,
+      terminal,
+      () => new CardTerminal(this.#deviceParts(device, terminal)),
+    ).reports;
   }
 
   vending(device: string, terminal: TerminalName): VendingPoint["reports"] {
     const title = this.#parts.titleOf(terminal, "vending");
-    return opened(
+    return getOrOpenDevice(
       this.#vending,
       device,
       terminal,
-      () => new VendingPoint({ ...this.#shared(device, terminal), title }),
+      () => new VendingPoint({ ...this.#deviceParts(device, terminal), title }),
     ).reports;
   }
 
@@ -92,11 +110,11 @@ export class PaymentDevices {
       for (const follower of this.#followers) follower();
     };
     const parts = { title: titleOf(terminal, "cards"), beginVisit, changed };
-    return opened(
+    return getOrOpenDevice(
       this.#dispensers,
       device,
       terminal,
-      () => new CardSales({ ...this.#shared(device, terminal), ...parts }),
+      () => new CardSales({ ...this.#deviceParts(device, terminal), ...parts }),
     ).reports;
   }
 
@@ -104,7 +122,7 @@ export class PaymentDevices {
     this.#dispensers.get(device)?.point.away();
   }
 
-  /** Reason why a device that is open cannot do its job. */
+  /** Returns the fault that keeps a connected device from working, if any. */
   troubleOf(device: string): { readonly fault: string; readonly problem?: string } | undefined {
     const fault = (this.#cash.get(device) ?? this.#cards.get(device) ?? this.#vending.get(device))?.point
       .trouble;
@@ -113,57 +131,67 @@ export class PaymentDevices {
     return code && { fault: code };
   }
 
-  /** Price of a card there. undefined: none is sold now. */
+  /** The price of a card at this terminal, or undefined if none can be bought now. */
   cardPrice(terminal: TerminalName): Money | undefined {
-    const takesCoins = this.#parts.beginVisit !== undefined && at(this.#cash, terminal)?.isReady === true;
-    return takesCoins ? at(this.#dispensers, terminal)?.price : undefined;
+    const takesCoins =
+      this.#parts.beginVisit !== undefined && findDeviceAt(this.#cash, terminal)?.isReady === true;
+    return takesCoins ? findDeviceAt(this.#dispensers, terminal)?.price : undefined;
   }
 
-  /** Calls `changed` whenever cards are sold somewhere, or no longer. The answer ends it. */
+  /**
+   * Calls `changed` whenever cards become available or unavailable at any terminal. Returns an unsubscribe
+   * function.
+   */
   followSales(changed: () => void): () => void {
     this.#followers.add(changed);
     return () => void this.#followers.delete(changed);
   }
 
   async beginSale(terminal: TerminalName): ReturnType<CardSales["begin"]> {
-    return at(this.#dispensers, terminal)?.begin() ?? refuse("card-not-given");
+    return findDeviceAt(this.#dispensers, terminal)?.begin() ?? refuse("card-not-given");
   }
 
   async sellCard(terminal: TerminalName, user: UserId): Promise<SoldCard | Refusal> {
-    return at(this.#dispensers, terminal)?.sell(user) ?? refuse("card-not-given");
+    return findDeviceAt(this.#dispensers, terminal)?.sell(user) ?? refuse("card-not-given");
   }
 
-  /** Takes a card that comes out of a dispenser. false: a user showed their own. */
+  /**
+   * Offers a card read to the terminal's dispenser. Returns false if it is not a dispensed card but a user's
+   * own.
+   */
   cardRead(terminal: TerminalName, reader: string, number: string): boolean {
-    return at(this.#dispensers, terminal)?.read(reader, number) === true;
+    return findDeviceAt(this.#dispensers, terminal)?.read(reader, number) === true;
   }
 
-  #shared(device: string, terminal: TerminalName) {
+  #deviceParts(device: string, terminal: TerminalName) {
     const { data, random, titleOf, box } = this.#parts;
     const till = tillOf(terminal);
     const title = titleOf(terminal, "till");
     const file = CashFile.open(join(data, "cash", `${encodeURIComponent(device)}.json`), random);
     const by: Actor = { kind: "box", name: box };
-    return { ...this.#parts, file, by, till, title, hasTill: () => hasTill(this.#parts, till, title) };
+    return { ...this.#parts, file, by, till, title, hasTill: () => ensureTill(this.#parts, till, title) };
   }
 
-  /** Opens the slot, and the vending machine, at a terminal for the person who is signed in there. undefined: no coins are taken. */
+  /**
+   * Enables a terminal's coin slot and vending machine for the signed-in user. Returns undefined if the
+   * terminal has no payment device.
+   */
   visit(
     terminal: TerminalName,
-    visitor: { user: UserId; heard: (amount: Money) => void; backAsked: () => void },
-  ): PaymentVisit | undefined {
-    const cash = at(this.#cash, terminal);
-    const vending = at(this.#vending, terminal);
-    const slot = cash?.visit(visitor);
-    vending?.visit(visitor.user);
-    if (!cash && !vending && !at(this.#cards, terminal)) return undefined;
+    customer: { user: UserId; heard: (amount: Money) => void; backAsked: () => void },
+  ): PaymentSession | undefined {
+    const cash = findDeviceAt(this.#cash, terminal);
+    const vending = findDeviceAt(this.#vending, terminal);
+    const slot = cash?.visit(customer);
+    vending?.visit(customer.user);
+    if (!cash && !vending && !findDeviceAt(this.#cards, terminal)) return undefined;
     return {
       get givesBack() {
         return slot?.givesBack ?? false;
       },
       giveBack: async (amount) => {
-        const given = (await slot?.giveBack(amount)) ?? zero;
-        return this.#restOf(terminal, visitor.user, money(amount - given));
+        const paidOut = (await slot?.giveBack(amount)) ?? zero;
+        return this.#issueVoucherForRest(terminal, customer.user, money(amount - paidOut));
       },
       end: () => {
         slot?.end();
@@ -173,8 +201,11 @@ export class PaymentDevices {
     };
   }
 
-  /** A visit without an account ends soon: what no coins could be given for becomes a voucher. Others keep it as credit. */
-  async #restOf(
+  /**
+   * Issues a voucher for the amount that could not be paid out in coins. Only visits get one, because they
+   * expire soon; other users keep the credit.
+   */
+  async #issueVoucherForRest(
     terminal: TerminalName,
     user: UserId,
     amount: Money,
@@ -182,10 +213,10 @@ export class PaymentDevices {
     const { accounting, random, secrets, titleOf, box, clock } = this.#parts;
     if (amount <= 0 || accounting.query({ name: "user", id: user })?.visit === undefined) return {};
     const id = `rest.${uuidv7(clock.now(), random)}` as CommandId;
-    const code = restCode(secrets, id);
+    const code = deriveLeftoverVoucherCode(secrets, id);
     const batch = { id: tillOf(terminal), title: titleOf(terminal, "till") };
     const by: Actor = { kind: "box", name: box };
-    const given = await accounting.execute({
+    const outcome = await accounting.execute({
       name: "give-voucher",
       by,
       id,
@@ -193,20 +224,20 @@ export class PaymentDevices {
       batch,
       voucher: voucherIndex(secrets, code),
     });
-    return isRefusal(given) ? {} : { code: shownCode(code), amount: given.amount };
+    return isRefusal(outcome) ? {} : { code: formatVoucherCode(code), amount: outcome.amount };
   }
 
-  /** Cards can pay for a print there. */
+  /** Says whether this terminal can take card payments now. */
   takesCards(terminal: TerminalName): boolean {
-    return at(this.#cards, terminal)?.isReady === true;
+    return findDeviceAt(this.#cards, terminal)?.isReady === true;
   }
 
   async payByCard(terminal: TerminalName, user: UserId, amount: Money): Promise<CardPayment | Refusal> {
-    return at(this.#cards, terminal)?.pay(user, amount) ?? refuse("card-not-paid");
+    return findDeviceAt(this.#cards, terminal)?.pay(user, amount) ?? refuse("card-not-paid");
   }
 
   cancelCard(terminal: TerminalName): void {
-    at(this.#cards, terminal)?.cancel();
+    findDeviceAt(this.#cards, terminal)?.cancel();
   }
 
   close(): void {
@@ -215,30 +246,40 @@ export class PaymentDevices {
   }
 }
 
-function opened<T>(points: Map<string, At<T>>, device: string, terminal: TerminalName, open: () => T): T {
+function getOrOpenDevice<T>(
+  points: Map<string, TerminalDevice<T>>,
+  device: string,
+  terminal: TerminalName,
+  open: () => T,
+): T {
   const before = points.get(device);
   const point = before?.terminal === terminal ? before.point : open();
   points.set(device, { terminal, point });
   return point;
 }
 
-const at = <T>(points: ReadonlyMap<string, At<T>>, terminal: TerminalName): T | undefined =>
-  [...points.values()].find((each) => each.terminal === terminal)?.point;
+const findDeviceAt = <T>(
+  points: ReadonlyMap<string, TerminalDevice<T>>,
+  terminal: TerminalName,
+): T | undefined => [...points.values()].find((each) => each.terminal === terminal)?.point;
 
-/** Sets up the till of a terminal, where its box may; elsewhere an administrator does. */
-async function hasTill(
+/**
+ * Creates a terminal's till if it is missing and returns whether this box may use it. If the box may not
+ * create it, an administrator has to.
+ */
+async function ensureTill(
   { accounting, box, zone, log }: PaymentDevicesParts,
   name: TillName,
   title: string,
 ): Promise<boolean> {
   const before = accounting.query({ name: "till", till: name })?.till;
   if (before) return before.box === box && before.automatic === true;
-  const till = { name, title, box, zone, mostADay: mostTakenADay, automatic: true } as const;
-  const set = await accounting.execute({ name: "set-till", by: { kind: "box", name: box }, till });
-  if (isRefusal(set))
+  const till = { name, title, box, zone, mostADay: dailyTakingsLimit, automatic: true } as const;
+  const outcome = await accounting.execute({ name: "set-till", by: { kind: "box", name: box }, till });
+  if (isRefusal(outcome))
     log.warn("an administrator has to add the till of this terminal's coin acceptor", {
       till: name,
-      refused: set.refused,
+      refused: outcome.refused,
     });
-  return !isRefusal(set);
+  return !isRefusal(outcome);
 }

@@ -1,5 +1,6 @@
-// A vending machine that takes from the credit of the person who is signed in beside it. The money goes before the machine moves, and comes
-// back if nothing came out. A sale whose end is not known stays paid, and is listed.
+// Lets a vending machine charge the user signed in at its terminal. The user is debited before the machine
+// vends and refunded if nothing came out. A sale with an unknown result stays charged and is listed on the
+// till.
 import type {
   DeviceFault,
   VendingControls,
@@ -8,10 +9,10 @@ import type {
 } from "../../../../devices/index.ts";
 import { sumOfGrants } from "../../../domain/grant.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
-import { money, unit } from "../../../domain/money.ts";
+import { currencyUnit, money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { VendingSale } from "./cash-record.ts";
-import { type CashlessParts, listInterrupted, retryMs } from "./interrupted.ts";
+import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
 export class VendingPoint {
   readonly #parts: CashlessParts;
@@ -51,7 +52,7 @@ export class VendingPoint {
 
   visit(user: UserId | undefined): void {
     this.#user = user;
-    this.#present();
+    this.#showCredit();
   }
 
   close(): void {
@@ -59,30 +60,36 @@ export class VendingPoint {
     this.#cancelRetry();
   }
 
-  #present(): void {
+  #showCredit(): void {
     const { accounting } = this.#parts;
     const found =
       this.#user === undefined ? undefined : accounting.query({ name: "user-credit", user: this.#user });
-    // Granted money buys nothing here.
+    // Grants (free credit) cannot be spent at vending machines.
     const credit = found ? Math.max(0, found.spendable - sumOfGrants(found.grants)) : 0;
-    this.#controls?.present(Math.floor((credit * 100) / unit));
+    this.#controls?.present(Math.floor((credit * 100) / currencyUnit));
   }
 
-  /** The sale is written down as failed until it is paid: a box that dies in between has approved nothing, and gives the money back. */
+  /** The sale is recorded as failed until it is paid, so that a crash before approval leads to a refund. */
   async #sell(cents: number, item: string): Promise<boolean> {
     const { file, title, clock } = this.#parts;
     const user = this.#user;
     await this.#settle();
     if (user === undefined || file.record.sale) return false;
     const reason = item === "" ? title : `${title} · ${item}`;
-    const sale = { n: file.record.next, user, amount: money((cents * unit) / 100), reason, at: clock.now() };
+    const sale = {
+      n: file.record.next,
+      user,
+      amount: money((cents * currencyUnit) / 100),
+      reason,
+      at: clock.now(),
+    };
     await file.change((record) => ({ ...record, next: sale.n + 1, sale: { ...sale, outcome: "failed" } }));
     const isPaid = await this.#debit(sale);
     await file.change(({ sale: _, ...record }) => (isPaid ? { ...record, sale } : record));
     return isPaid;
   }
 
-  /** Debits the buyer's account. A repeated call for the same sale debits nothing more. false: refused. */
+  /** Debits the buyer's account, idempotently. Returns false if the debit was refused. */
   async #debit(sale: VendingSale): Promise<boolean> {
     const { accounting, by } = this.#parts;
     const { user, amount, reason } = sale;
@@ -112,12 +119,12 @@ export class VendingPoint {
     } catch (error) {
       log.warn("a sale is looked at again later", { error });
       this.#cancelRetry();
-      if (this.#controls) this.#cancelRetry = clock.after(retryMs, () => void this.#settleOrRetry());
+      if (this.#controls) this.#cancelRetry = clock.after(bookingRetryMs, () => void this.#settleOrRetry());
     }
-    this.#present();
+    this.#showCredit();
   }
 
-  /** The person has the benefit of the doubt where the machine was reset amid the sale. */
+  /** Closes a finished sale. The user is refunded if it failed or if the machine was reset during it. */
   async #settle(): Promise<void> {
     const { file } = this.#parts;
     const { sale } = file.record;
@@ -125,11 +132,14 @@ export class VendingPoint {
     const isOwed = sale.outcome === "failed" || sale.outcome === "reset";
     const isRefundRefused = isOwed && !(await this.#refund(sale));
     if (isRefundRefused || sale.outcome === "reset" || sale.outcome === "unknown")
-      await listInterrupted(this.#parts, this.#id(sale), sale);
+      await reportInterruptedPayment(this.#parts, this.#id(sale), sale);
     await file.change(({ sale: _, ...record }) => record);
   }
 
-  /** Returns whether the person owes nothing for the sale now. The debit comes first, since it may not have been booked. */
+  /**
+   * Refunds a sale and returns whether the user ends up uncharged. The idempotent debit is repeated first,
+   * because it may never have been booked.
+   */
   async #refund(sale: VendingSale): Promise<boolean> {
     const { accounting, by } = this.#parts;
     const { user, amount, reason } = sale;

@@ -1,4 +1,4 @@
-// Cards sold at a terminal by a dispenser.
+// English texts for selling cards from a dispenser at a terminal.
 export const cardSales = {
   "coins.card": "Card {number}",
   "coins.cards": "Card, {terminal}",

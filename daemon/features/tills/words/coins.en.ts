@@ -1,4 +1,4 @@
-// Coins at a terminal: acceptors, change, and the count when they are emptied.
+// English texts for coin payment at a terminal: acceptors, change, and the count when they are emptied.
 export const coins = {
   "coins.till": "Coins, {terminal}",
   "coins.vending": "Vending machine, {terminal}",

@@ -1,14 +1,14 @@
-// Turns the box's own news into IPP's events (RFC 3995 §5.3.3.4), for subscribers.
+// Converts changes in the print service to IPP events for subscribers (RFC 3995 §5.3.3.4).
 import type { QueueName } from "../../../domain/ids.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import type { JobView, ServiceEvent, PrintService } from "../print-service.ts";
-import { type QueueOffer, offerOf } from "../queue-offer.ts";
+import type { JobView, PrintService, ServiceEvent } from "../print-service.ts";
 import type { QueueCount } from "../queue-counts.ts";
-import { type QueueState, queueState } from "../queue-state.ts";
+import { getQueueOffer, type QueueOffer } from "../queue-offer.ts";
+import { computeQueueState, type QueueState } from "../queue-state.ts";
 
-export const events = [
+export const eventNames = [
   "job-created",
   "job-completed",
   "job-stopped",
@@ -19,19 +19,22 @@ export const events = [
   "printer-state-changed",
   "printer-config-changed",
 ] as const;
-export type EventName = (typeof events)[number];
+export type EventName = (typeof eventNames)[number];
 
 export interface QueueEvent {
   /** ms since 1970. */
   readonly at: number;
   readonly queue: QueueName;
-  /** Names of the event, most telling first: a subscriber hears of it once, by the first of these it asked for. */
+  /**
+   * The names that apply to this event, most specific first. A subscriber is notified once, under the first
+   * name it subscribed to.
+   */
   readonly events: readonly EventName[];
   readonly printerState: QueueState;
   readonly job?: JobView;
 }
 
-export interface QueueEventsParts {
+export interface QueueEventsDeps {
   readonly service: Pick<PrintService, "query" | "conditions" | "find" | "follow" | "list" | "reads">;
   readonly clock: Pick<Clock, "now">;
   readonly jobsOf: (queue: QueueName) => QueueCount;
@@ -47,48 +50,54 @@ interface KnownQueue {
 
 /** Follows the print service, and reports each change of a job or a queue as an event. */
 export class QueueEvents {
-  readonly #parts: QueueEventsParts;
-  readonly #since: number;
+  readonly #deps: QueueEventsDeps;
+  readonly #startedAt: number;
   readonly #queues = new Map<QueueName, KnownQueue>();
-  /** Jobs as they were last reported; only while there are subscribers. */
+  /** Each job as last reported; undefined while there are no subscribers. */
   #jobs: Map<number, JobView> | undefined;
   readonly #unfollow: () => void;
 
-  constructor(parts: QueueEventsParts) {
-    this.#parts = parts;
-    this.#since = parts.clock.now();
-    this.#unfollow = parts.service.follow((news) => this.#heard(news));
+  constructor(deps: QueueEventsDeps) {
+    this.#deps = deps;
+    this.#startedAt = deps.clock.now();
+    this.#unfollow = deps.service.follow((event) => this.#onServiceEvent(event));
   }
 
   close(): void {
     this.#unfollow();
   }
 
-  /** Jobs are compared with their former state only while there are subscribers. */
-  listen(wanted: boolean): void {
-    if (!wanted) this.#jobs = undefined;
+  /**
+   * Turns job tracking on or off. Jobs are compared with their previous state only while there are
+   * subscribers.
+   */
+  listen(isEnabled: boolean): void {
+    if (!isEnabled) this.#jobs = undefined;
     else
       this.#jobs ??= new Map(
-        this.#parts.service.list({ ended: false }).map((view) => [view.job.number, view]),
+        this.#deps.service.list({ ended: false }).map((view) => [view.job.number, view]),
       );
   }
 
-  /** Since when a queue is as it is, ms since 1970. */
+  /** When the queue's state and configuration last changed, in ms since 1970. */
   changes(queue: QueueName): Pick<KnownQueue, "stateAt" | "configAt"> {
-    return this.#queues.get(queue) ?? { stateAt: this.#since, configAt: this.#since };
+    return this.#queues.get(queue) ?? { stateAt: this.#startedAt, configAt: this.#startedAt };
   }
 
-  /** Looks at a queue, and at one job, now: whether a queue has jobs is counted once a second, and not every job leaves news. */
+  /**
+   * Checks a queue, and optionally one job, for changes right now. This is needed because a queue's jobs are
+   * counted only once a second, and not every job emits a service event.
+   */
   checkNow(queue: Queue, job?: number): void {
-    this.#lookAtQueue(queue);
-    if (job !== undefined) this.#lookAtJob(job);
+    this.#checkQueue(queue);
+    if (job !== undefined) this.#checkJob(job);
   }
 
   /** Tells subscribers from before the restart that they may have missed events. */
   announceRestart(): void {
-    const { service, clock, tell } = this.#parts;
+    const { service, clock, tell } = this.#deps;
     for (const queue of service.query({ name: "queues" })) {
-      this.#lookAtQueue(queue);
+      this.#checkQueue(queue);
       const known = this.#queues.get(queue.name);
       if (known)
         tell({
@@ -100,62 +109,66 @@ export class QueueEvents {
     }
   }
 
-  #heard(news: ServiceEvent): void {
-    if (news.kind === "job") return this.#lookAtJob(news.number);
-    for (const queue of this.#parts.service.query({ name: "queues" })) this.#lookAtQueue(queue);
+  #onServiceEvent(event: ServiceEvent): void {
+    if (event.kind === "job") return this.#checkJob(event.number);
+    for (const queue of this.#deps.service.query({ name: "queues" })) this.#checkQueue(queue);
   }
 
-  #lookAtQueue(queue: Queue): void {
-    const { service, clock, jobsOf, tell } = this.#parts;
-    const offer = offerOf(queue, service);
-    const printerState = queueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
+  #checkQueue(queue: Queue): void {
+    const { service, clock, jobsOf, tell } = this.#deps;
+    const offer = getQueueOffer(queue, service);
+    const printerState = computeQueueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
     const before = this.#queues.get(queue.name);
     const at = clock.now();
-    const same =
+    const isUnchanged =
       before &&
       before.printerState.state === printerState.state &&
       before.printerState.reasons.join() === printerState.reasons.join();
     const [stateAt, configAt] = before
-      ? [same ? before.stateAt : at, before.offer === offer ? before.configAt : at]
-      : [this.#since, this.#since];
+      ? [isUnchanged ? before.stateAt : at, before.offer === offer ? before.configAt : at]
+      : [this.#startedAt, this.#startedAt];
     this.#queues.set(queue.name, { offer, printerState, stateAt, configAt });
     if (!before) return;
-    const what = { at, queue: queue.name, printerState };
-    if (!same)
+    const baseEvent = { at, queue: queue.name, printerState };
+    if (!isUnchanged)
       tell({
-        ...what,
+        ...baseEvent,
         events: [
           ...(printerState.state === "stopped" ? (["printer-stopped"] as const) : []),
           "printer-state-changed",
         ],
       });
-    if (before.offer !== offer) tell({ ...what, events: ["printer-config-changed"] });
+    if (before.offer !== offer) tell({ ...baseEvent, events: ["printer-config-changed"] });
   }
 
-  #lookAtJob(number: number): void {
+  #checkJob(number: number): void {
     const jobs = this.#jobs;
-    const job = jobs && this.#parts.service.find(number);
+    const job = jobs && this.#deps.service.find(number);
     if (!jobs || !job) return;
     const before = jobs.get(number);
-    const named = eventsOf(before, job);
+    const jobEvents = diffJobEvents(before, job);
     if (isEnded(job.state)) jobs.delete(number);
     else jobs.set(number, job);
-    const queue = this.#parts.service.query({ name: "queue", queue: job.job.queue });
-    if (named.length === 0 || !queue) return;
-    const printerState = queueState(queue, this.#parts.service.conditions(queue), job.state === "processing");
-    this.#parts.tell({ at: this.#parts.clock.now(), queue: queue.name, events: named, printerState, job });
+    const queue = this.#deps.service.query({ name: "queue", queue: job.job.queue });
+    if (jobEvents.length === 0 || !queue) return;
+    const printerState = computeQueueState(
+      queue,
+      this.#deps.service.conditions(queue),
+      job.state === "processing",
+    );
+    this.#deps.tell({ at: this.#deps.clock.now(), queue: queue.name, events: jobEvents, printerState, job });
   }
 }
 
-function eventsOf(before: JobView | undefined, now: JobView): readonly EventName[] {
-  if (before?.state === now.state) {
-    const same =
-      before.job.title === now.job.title &&
-      JSON.stringify(before.job.ticket) === JSON.stringify(now.job.ticket);
-    return same ? [] : ["job-config-changed"];
+function diffJobEvents(before: JobView | undefined, current: JobView): readonly EventName[] {
+  if (before?.state === current.state) {
+    const isUnchanged =
+      before.job.title === current.job.title &&
+      JSON.stringify(before.job.ticket) === JSON.stringify(current.job.ticket);
+    return isUnchanged ? [] : ["job-config-changed"];
   }
-  // The end of a job that is not known any more was reported before.
-  if (isEnded(now.state)) return before === undefined ? [] : ["job-completed", "job-state-changed"];
+  // An ended job that is no longer tracked has already been reported.
+  if (isEnded(current.state)) return before === undefined ? [] : ["job-completed", "job-state-changed"];
   if (before === undefined) return ["job-created", "job-state-changed"];
-  return [...(now.state === "processing-stopped" ? (["job-stopped"] as const) : []), "job-state-changed"];
+  return [...(current.state === "processing-stopped" ? (["job-stopped"] as const) : []), "job-state-changed"];
 }

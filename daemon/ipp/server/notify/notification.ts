@@ -1,8 +1,7 @@
-// Writes an event for its subscriber (RFC 3995 §9): subscription, event, state of the job or the queue.
+// Builds the attributes of an event notification (RFC 3995 §9): the subscription, the event, and the state of
+// the job or queue.
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
-import { fill, type Key, languageOf } from "../../../words/index.ts";
-import { shorten } from "../answer.ts";
 import {
   attribute,
   boolean,
@@ -17,33 +16,41 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { jobStates, printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, tags } from "../../../ipp-protocol/message.ts";
-import { queuePath } from "../target.ts";
+import { fill, type Key, languageOf } from "../../../words/index.ts";
+import { truncateUtf8 } from "../answer.ts";
 import { stateForClient } from "../client-quirks.ts";
+import { queuePath } from "../target.ts";
 import type { QueueEvent } from "./events.ts";
-import type { Notice, Subscription } from "./subscriptions.ts";
+import type { EventNotification, Subscription } from "./subscriptions.ts";
 
-/** Builds the event notification group for a subscriber. `base`: `ipp://host:port`, as this client reaches the box. */
-export function noticeGroup(
+/**
+ * Builds the event notification group for a subscriber. `base` is `ipp://host:port` as this client reaches
+ * the box.
+ */
+export function buildNotificationGroup(
   subscription: Subscription,
-  { sequence, event, queueEvent }: Notice,
+  { sequence, event, queueEvent }: EventNotification,
   base: string,
   queue: Queue,
 ): Group {
   const language = languageOf(subscription.language);
   const { at, job, printerState } = queueEvent;
-  // A subscriber to any change of state hears which one it was.
-  const [exactly = event] = queueEvent.events;
-  const said = fill(language, `event.${exactly}` as Key, { title: job?.job.title ?? "", queue: queue.name });
+  // Report the most specific event name, even if the client subscribed to a general one.
+  const [specificEvent = event] = queueEvent.events;
+  const message = fill(language, `event.${specificEvent}` as Key, {
+    title: job?.job.title ?? "",
+    queue: queue.name,
+  });
   return group(tags.eventNotification, [
     attribute("notify-charset", tags.charset, "utf-8"),
     attribute("notify-natural-language", tags.naturalLanguage, language),
     integer("notify-subscription-id", subscription.id),
     uri("notify-printer-uri", base + queuePath(queue.name)),
     keyword("notify-subscribed-event", event),
-    keyword("notify-event", exactly),
+    keyword("notify-event", specificEvent),
     integer("notify-sequence-number", sequence),
     subscription.userData && attribute("notify-user-data", tags.octetString, subscription.userData),
-    text("notify-text", shorten(said, 1_023)),
+    text("notify-text", truncateUtf8(message, 1_023)),
     integer("printer-up-time", Math.floor(at / 1000)),
     dateTime("printer-current-time", at),
     enumeration("printer-state", printerStates[printerState.state]),

@@ -1,8 +1,9 @@
-// Joins events and subscriptions for all listeners of a box: a subscription made at one is served at the other.
+// Connects queue events to subscriptions. All IPP listeners of a box share them, so a subscription made over
+// ipp also works over ipps.
 import type { QueueName } from "../../../domain/ids.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { PrintService } from "../print-service.ts";
-import { type QueueCount, queueCounts } from "../queue-counts.ts";
+import { createQueueCountCache, type QueueCount } from "../queue-counts.ts";
 import { QueueEvents } from "./events.ts";
 import type { SubscriptionStorage } from "./subscription-file.ts";
 import { Subscriptions } from "./subscriptions.ts";
@@ -10,15 +11,18 @@ import { Subscriptions } from "./subscriptions.ts";
 export interface Notify {
   readonly queueEvents: QueueEvents;
   readonly subscriptions: Subscriptions;
-  /** Number of a queue's jobs that have not ended, and whether one is being printed. Counted now and then. */
+  /**
+   * Returns how many of a queue's jobs have not ended, and whether one is printing. The counts are cached
+   * briefly.
+   */
   readonly jobsOf: (queue: QueueName) => QueueCount;
   close(): void;
 }
 
-/** Starts subscriptions and their events. Without `keeping`, subscriptions end when the box stops. */
-export function openNotify(service: PrintService, clock: Clock, keeping?: SubscriptionStorage): Notify {
-  const jobsOf = queueCounts(service, clock);
-  const subscriptions = new Subscriptions(clock, service, keeping);
+/** Starts subscriptions and their events. Without `storage`, subscriptions end when the box stops. */
+export function openNotify(service: PrintService, clock: Clock, storage?: SubscriptionStorage): Notify {
+  const jobsOf = createQueueCountCache(service, clock);
+  const subscriptions = new Subscriptions(clock, service, storage);
   const queueEvents = new QueueEvents({
     service,
     clock,

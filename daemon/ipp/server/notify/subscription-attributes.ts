@@ -1,37 +1,44 @@
-// Reads a group of subscription attributes, or answers the status that says why it cannot be (RFC 3995 §5.3).
+// Parses a group of subscription attributes into a request, or returns the IPP status that refuses it (RFC
+// 3995 §5.3).
 import { defined } from "../../../domain/defined.ts";
-import { find, firstOf, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import { findAttribute, firstValueOf, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import type { Group } from "../../../ipp-protocol/message.ts";
-import { type EventName, events } from "./events.ts";
+import { type EventName, eventNames } from "./events.ts";
 import type { SubscriptionRequest } from "./subscriptions.ts";
 
-/** RFC 3995 §5.3.3.4: where a client names none. */
-export const usualEvents = ["job-completed"] as const satisfies readonly EventName[];
-export const mostEvents = events.length;
-/** RFC 3995 §5.3.3.6. */
-const mostUserData = 63;
+/** The events to subscribe to when a client names none (RFC 3995 §5.3.3.4). */
+export const defaultEvents = ["job-completed"] as const satisfies readonly EventName[];
+export const maxEvents = eventNames.length;
+/** Maximum length of `notify-user-data` (RFC 3995 §5.3.3.6). */
+const maxUserDataBytes = 63;
 
-/** Reads the subscription that a client asks for; a number is the status that refuses it. Only `ippget` is offered. */
-export function readWish(
+/**
+ * Parses the subscription that a client asks for. A numeric result is the IPP status that refuses it. Only
+ * `ippget` (polling) is supported.
+ */
+export function parseSubscriptionRequest(
   from: Group,
-  about: Pick<SubscriptionRequest, "queue" | "job" | "userAgent">,
+  target: Pick<SubscriptionRequest, "queue" | "job" | "userAgent">,
   language: string,
 ): SubscriptionRequest | number {
-  // Push is refused: with an address to call, a client could make the box connect to any host.
-  if (find(from, "notify-recipient-uri") !== undefined) return statuses.uriSchemeNotSupported;
+  // Push notifications are refused, because a client could use them to make the box connect to any host.
+  if (findAttribute(from, "notify-recipient-uri") !== undefined) return statuses.uriSchemeNotSupported;
   if (textOf(from, "notify-pull-method") !== "ippget") return statuses.attributesOrValuesNotSupported;
-  const asked = find(from, "notify-events") === undefined ? usualEvents : textsOf(from, "notify-events");
-  const wanted = events.filter((event) => (asked as readonly string[]).includes(event));
-  if (wanted.length === 0) return statuses.attributesOrValuesNotSupported;
-  const userData = firstOf(from, "notify-user-data")?.value;
+  const requestedEvents =
+    findAttribute(from, "notify-events") === undefined ? defaultEvents : textsOf(from, "notify-events");
+  const supportedEvents = eventNames.filter((event) =>
+    (requestedEvents as readonly string[]).includes(event),
+  );
+  if (supportedEvents.length === 0) return statuses.attributesOrValuesNotSupported;
+  const userData = firstValueOf(from, "notify-user-data")?.value;
   const lease = numberOf(from, "notify-lease-duration");
   if (lease !== undefined && lease < 0) return statuses.badRequest;
   return {
-    ...about,
-    events: wanted,
+    ...target,
+    events: supportedEvents,
     language: textOf(from, "notify-natural-language") ?? language,
     ...defined({ lease }),
-    ...(userData instanceof Uint8Array ? { userData: userData.slice(0, mostUserData) } : {}),
+    ...(userData instanceof Uint8Array ? { userData: userData.slice(0, maxUserDataBytes) } : {}),
   };
 }

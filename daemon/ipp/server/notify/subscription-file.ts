@@ -1,18 +1,18 @@
-// Keeps subscriptions in one small file of this box, so that they outlast its restarts as their leases and jobs do (RFC 3995). A client
-// whose subscription was made in the moment of a crash hears that it is gone, and makes a new one.
+// Stores IPP subscriptions in a small local file, so that they survive a restart of the box (RFC 3995). A
+// subscription made just before a crash may be lost; its client gets "not found" and subscribes again.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { isName, type QueueName, type UserId } from "../../../domain/ids.ts";
 import { writeBehind } from "../../../runtime/files.ts";
 import type { Log } from "../../../runtime/log.ts";
-import { events } from "./events.ts";
+import { eventNames } from "./events.ts";
 
-const lasting = z.object({
+const storedSubscriptionSchema = z.object({
   id: z.int(),
   queue: z.custom<QueueName>((name) => typeof name === "string" && isName(name)),
-  /** Its number, of a subscription to one job. */
+  /** The job's number, if the subscription is to one job. */
   job: z.int().exactOptional(),
-  events: z.array(z.enum(events)),
+  events: z.array(z.enum(eventNames)),
   language: z.string(),
   /** The client's `notify-user-data`, in base64. */
   userData: z.string().exactOptional(),
@@ -25,32 +25,34 @@ const lasting = z.object({
   granted: z.int(),
   /** ms since 1970. */
   endsAt: z.number(),
-  /** Higher than any that was given. */
+  /** Higher than any sequence number issued so far. */
   sequence: z.int(),
 });
-export type StoredSubscription = z.output<typeof lasting>;
+export type StoredSubscription = z.output<typeof storedSubscriptionSchema>;
 
 export interface SubscriptionStorage {
-  /** Subscriptions from before the start. */
+  /** The subscriptions stored by the previous run. */
   readonly earlier: readonly StoredSubscription[];
-  save(all: () => readonly StoredSubscription[]): void;
+  save(getSubscriptions: () => readonly StoredSubscription[]): void;
   close(): Promise<void>;
 }
 
-/** Opens the file of subscriptions: reads those of the last run, and writes changes in the background. */
-export async function keepSubscriptions(path: string, log: Log): Promise<SubscriptionStorage> {
+/**
+ * Opens the subscription file: loads the previous run's subscriptions, and writes changes in the background.
+ */
+export async function openSubscriptionStorage(path: string, log: Log): Promise<SubscriptionStorage> {
   const text = await readFile(path, "utf8").catch(() => "[]");
   const file = writeBehind(path, (error) => log.warn("subscriptions cannot be written", { error }));
   return {
-    earlier: read(text, log),
-    save: (all) => file.write(() => JSON.stringify(all())),
+    earlier: parseSubscriptions(text, log),
+    save: (getSubscriptions) => file.write(() => JSON.stringify(getSubscriptions())),
     close: () => file.written(),
   };
 }
 
-function read(text: string, log: Log): readonly StoredSubscription[] {
+function parseSubscriptions(text: string, log: Log): readonly StoredSubscription[] {
   try {
-    return z.array(lasting).parse(JSON.parse(text));
+    return z.array(storedSubscriptionSchema).parse(JSON.parse(text));
   } catch (error) {
     log.warn("subscriptions cannot be read: their clients make new ones", { error });
     return [];

@@ -1,187 +1,212 @@
-// Subscriptions and their notifications until they are fetched (RFC 3995, RFC 3996). Those are kept in memory: after a restart the numbers
-// show the gap.
+// Holds subscriptions and their notifications until clients fetch them (RFC 3995, RFC 3996). Notifications
+// live only in memory; after a restart, a gap in the sequence numbers shows that some may be lost.
 import type { QueueName } from "../../../domain/ids.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { type Caller, type KnownCaller, mayTouchAs } from "../caller.ts";
+import { type Caller, type CallerLookup, mayCallerAccessJob } from "../caller.ts";
 import type { EventName, QueueEvent } from "./events.ts";
-import type { SubscriptionStorage, StoredSubscription } from "./subscription-file.ts";
+import type { StoredSubscription, SubscriptionStorage } from "./subscription-file.ts";
 
 export interface SubscriptionRequest {
   readonly queue: QueueName;
-  /** Job of the subscription, with which it ends. */
+  /** The number of the job subscribed to, if any. The subscription ends with that job. */
   readonly job?: number;
   readonly events: readonly EventName[];
-  /** Seconds; undefined: the usual. */
+  /** Requested lease in seconds; undefined for the default. */
   readonly lease?: number;
   readonly language: string;
-  /** Given back with each event, as it came. */
+  /** The client's `notify-user-data`, echoed unchanged with each event. */
   readonly userData?: Uint8Array;
   readonly userAgent?: string;
 }
 
-export interface Notice {
+export interface EventNotification {
   readonly sequence: number;
   readonly event: EventName;
   readonly queueEvent: QueueEvent;
-  /** Monotonic ms. */
+  /** When the subscription expires, in ms on the monotonic clock. */
   readonly until: number;
 }
 
 export interface Subscription extends SubscriptionRequest {
   readonly id: number;
   readonly by: Caller;
-  /** Seconds; 0 for those of a job. */
+  /** The granted lease in seconds; 0 for a subscription to a job. */
   readonly granted: number;
-  /** Monotonic ms. */
+  /** When the subscription expires, in ms on the monotonic clock. */
   readonly endsAt: number;
   readonly sequence: number;
-  readonly notices: readonly Notice[];
+  readonly notices: readonly EventNotification[];
 }
 
-/** Seconds. A client that went away is forgotten within the day it was last heard; one that is there renews. */
-export const leases = { least: 60, usual: 3_600, most: 86_400 } as const;
-/** Seconds a subscription of a job lasts at most: longer than any job waits. */
-const longestJob = 30 * 86_400;
-/** Seconds an event is kept for clients that poll. */
-export const eventLife = 300;
-/** Limit for one address: a print server has one for each queue. */
-const mostEach = 50;
-const mostInAll = 1_000;
-/** Limit of notifications: old ones make room for new ones, and the numbers show the gap. */
-const mostNotices = 64;
-/** Numbers of events that are written down ahead: so many are heard without a write. */
-const ahead = 500;
+/** Minimum, default and maximum lease in seconds. A client that stops renewing is forgotten within a day. */
+export const leaseSeconds = { least: 60, usual: 3_600, most: 86_400 } as const;
+/** Maximum lifetime of a subscription to a job: longer than any job is held. */
+const maxJobSubscriptionSeconds = 30 * 86_400;
+/** How many seconds an event is kept for clients that poll. */
+export const eventLifeSeconds = 300;
+/** Limit per client address. A print server needs one subscription for each queue. */
+const maxSubscriptionsPerAddress = 50;
+const maxSubscriptions = 1_000;
+/**
+ * Limit per subscription. The oldest notifications are dropped, which clients see as a gap in the sequence
+ * numbers.
+ */
+const maxNotifications = 64;
+/**
+ * Sequence numbers are reserved on disk in advance, so the file is written only once per this many events.
+ */
+const sequenceReserve = 500;
 
-type MutableSubscription = { -readonly [K in keyof Subscription]: Subscription[K] } & { notices: Notice[] };
+type MutableSubscription = { -readonly [K in keyof Subscription]: Subscription[K] } & {
+  notices: EventNotification[];
+};
 
 /** The subscriptions of a box, each with its lease and its waiting notifications. */
 export class Subscriptions {
   readonly #clock: Pick<Clock, "now" | "monotonic">;
-  readonly #service: KnownCaller;
-  readonly #kept = new Map<number, MutableSubscription>();
-  readonly #keeping: SubscriptionStorage | undefined;
-  #next: number;
+  readonly #service: CallerLookup;
+  readonly #subscriptions = new Map<number, MutableSubscription>();
+  readonly #storage: SubscriptionStorage | undefined;
+  #nextId: number;
 
-  constructor(clock: Pick<Clock, "now" | "monotonic">, service: KnownCaller, keeping?: SubscriptionStorage) {
+  constructor(clock: Pick<Clock, "now" | "monotonic">, service: CallerLookup, storage?: SubscriptionStorage) {
     this.#clock = clock;
     this.#service = service;
-    this.#keeping = keeping;
-    for (const each of keeping?.earlier ?? []) {
-      const { endsAt, userData, ...same } = each;
-      // A clock that was set makes no lease longer.
-      const left = Math.min(each.granted || longestJob, (endsAt - clock.now()) / 1000);
+    this.#storage = storage;
+    for (const each of storage?.earlier ?? []) {
+      const { endsAt, userData, ...rest } = each;
+      // Cap at the granted lease, so that setting the clock back cannot extend it.
+      const secondsLeft = Math.min(each.granted || maxJobSubscriptionSeconds, (endsAt - clock.now()) / 1000);
       const data = userData === undefined ? {} : { userData: Buffer.from(userData, "base64") };
-      this.#kept.set(each.id, { ...same, ...data, endsAt: this.#after(left), notices: [] });
+      this.#subscriptions.set(each.id, {
+        ...rest,
+        ...data,
+        endsAt: this.#deadlineAfter(secondsLeft),
+        notices: [],
+      });
     }
-    // Seconds since 1970: no number of an earlier life is given again.
-    this.#next = Math.max(Math.floor(clock.now() / 1000), ...[...this.#kept.keys()].map((id) => id + 1));
-    if (this.#kept.size > 0) this.#keep();
+    // Start ids at the current Unix time, so that ids from before a restart are not reused.
+    this.#nextId = Math.max(
+      Math.floor(clock.now() / 1000),
+      ...[...this.#subscriptions.keys()].map((id) => id + 1),
+    );
+    if (this.#subscriptions.size > 0) this.#save();
   }
 
   get any(): boolean {
-    this.#forget();
-    return this.#kept.size > 0;
+    this.#removeExpired();
+    return this.#subscriptions.size > 0;
   }
 
-  /** undefined: too many, of this address or in all. */
-  add(by: Caller, wish: SubscriptionRequest): Subscription | undefined {
-    this.#forget();
-    const own = [...this.#kept.values()].filter((each) => each.by.address === by.address);
-    if (own.length >= mostEach || this.#kept.size >= mostInAll) return undefined;
-    const granted = wish.job === undefined ? grant(wish.lease) : 0;
-    const endsAt = this.#after(wish.job === undefined ? granted : longestJob);
-    const kept: MutableSubscription = {
-      ...wish,
-      id: this.#next++,
-      by,
+  /** Adds a subscription. Returns undefined if the limit per address or the total limit is reached. */
+  add(caller: Caller, request: SubscriptionRequest): Subscription | undefined {
+    this.#removeExpired();
+    const own = [...this.#subscriptions.values()].filter((each) => each.by.address === caller.address);
+    if (own.length >= maxSubscriptionsPerAddress || this.#subscriptions.size >= maxSubscriptions)
+      return undefined;
+    const granted = request.job === undefined ? clampLease(request.lease) : 0;
+    const endsAt = this.#deadlineAfter(request.job === undefined ? granted : maxJobSubscriptionSeconds);
+    const subscription: MutableSubscription = {
+      ...request,
+      id: this.#nextId++,
+      by: caller,
       granted,
       endsAt,
       sequence: 0,
       notices: [],
     };
-    this.#kept.set(kept.id, kept);
-    this.#keep();
-    return kept;
+    this.#subscriptions.set(subscription.id, subscription);
+    this.#save();
+    return subscription;
   }
 
-  /** Subscription of this subscriber; those of others are hidden. */
-  find(by: Caller, id: number): Subscription | undefined {
-    this.#forget();
-    const kept = this.#kept.get(id);
-    return kept && isSame(kept.by, by) ? kept : undefined;
+  /** Finds a subscription by id, but only if it belongs to this caller. */
+  find(caller: Caller, id: number): Subscription | undefined {
+    this.#removeExpired();
+    const subscription = this.#subscriptions.get(id);
+    return subscription && isSameCaller(subscription.by, caller) ? subscription : undefined;
   }
 
-  list(by: Caller, queue: QueueName, job?: number): readonly Subscription[] {
-    this.#forget();
-    return [...this.#kept.values()].filter(
-      (each) => isSame(each.by, by) && each.queue === queue && each.job === job,
+  list(caller: Caller, queue: QueueName, job?: number): readonly Subscription[] {
+    this.#removeExpired();
+    return [...this.#subscriptions.values()].filter(
+      (each) => isSameCaller(each.by, caller) && each.queue === queue && each.job === job,
     );
   }
 
   renew({ id }: Subscription, lease: number | undefined): number {
-    const kept = this.#kept.get(id);
-    const granted = grant(lease);
-    if (kept) Object.assign(kept, { granted, endsAt: this.#after(granted) });
-    this.#keep();
+    const subscription = this.#subscriptions.get(id);
+    const granted = clampLease(lease);
+    if (subscription) Object.assign(subscription, { granted, endsAt: this.#deadlineAfter(granted) });
+    this.#save();
     return granted;
   }
 
   cancel({ id }: Subscription): void {
-    this.#kept.delete(id);
-    this.#keep();
+    this.#subscriptions.delete(id);
+    this.#save();
   }
 
-  /** To each who asked for it, and may know of the job it is about. */
+  /** Queues the event for every subscriber who asked for it and may access the job concerned. */
   tell(queueEvent: QueueEvent): void {
     const { queue, job, events } = queueEvent;
-    this.#forget();
-    for (const kept of this.#kept.values()) {
-      if (kept.queue !== queue || (kept.job !== undefined && kept.job !== job?.job.number)) continue;
-      if (job && !mayTouchAs(kept.by, job.job, this.#service)) continue;
-      const event = events.find((each) => kept.events.includes(each));
+    this.#removeExpired();
+    for (const subscription of this.#subscriptions.values()) {
+      if (
+        subscription.queue !== queue ||
+        (subscription.job !== undefined && subscription.job !== job?.job.number)
+      )
+        continue;
+      if (job && !mayCallerAccessJob(subscription.by, job.job, this.#service)) continue;
+      const event = events.find((each) => subscription.events.includes(each));
       if (event !== undefined)
-        kept.notices.push({ sequence: ++kept.sequence, event, queueEvent, until: this.#after(eventLife) });
-      if (kept.notices.length > mostNotices) kept.notices.shift();
-      const isLast = kept.job !== undefined && job !== undefined && isEnded(job.state);
-      if (isLast) kept.endsAt = this.#after(eventLife);
-      if (isLast || (event !== undefined && kept.sequence % ahead === 0)) this.#keep();
+        subscription.notices.push({
+          sequence: ++subscription.sequence,
+          event,
+          queueEvent,
+          until: this.#deadlineAfter(eventLifeSeconds),
+        });
+      if (subscription.notices.length > maxNotifications) subscription.notices.shift();
+      const isLast = subscription.job !== undefined && job !== undefined && isEnded(job.state);
+      if (isLast) subscription.endsAt = this.#deadlineAfter(eventLifeSeconds);
+      if (isLast || (event !== undefined && subscription.sequence % sequenceReserve === 0)) this.#save();
     }
   }
 
-  #after(seconds: number): number {
+  #deadlineAfter(seconds: number): number {
     return this.#clock.monotonic() + seconds * 1000;
   }
 
-  #keep(): void {
-    this.#keeping?.save(() => [...this.#kept.values()].map((each) => this.#lasting(each)));
+  #save(): void {
+    this.#storage?.save(() => [...this.#subscriptions.values()].map((each) => this.#toStored(each)));
   }
 
-  #lasting({ notices: _, userData, endsAt, sequence, ...same }: MutableSubscription): StoredSubscription {
+  #toStored({ notices: _, userData, endsAt, sequence, ...rest }: MutableSubscription): StoredSubscription {
     return {
-      ...same,
-      events: [...same.events],
+      ...rest,
+      events: [...rest.events],
       ...(userData === undefined ? {} : { userData: Buffer.from(userData).toString("base64") }),
       endsAt: this.#clock.now() + endsAt - this.#clock.monotonic(),
-      sequence: sequence + 2 * ahead,
+      sequence: sequence + 2 * sequenceReserve,
     };
   }
 
-  #forget(): void {
+  #removeExpired(): void {
     const now = this.#clock.monotonic();
-    for (const kept of this.#kept.values()) {
-      if (kept.endsAt <= now) this.cancel(kept);
-      else if ((kept.notices[0]?.until ?? now) < now)
-        kept.notices = kept.notices.filter(({ until }) => until >= now);
+    for (const subscription of this.#subscriptions.values()) {
+      if (subscription.endsAt <= now) this.cancel(subscription);
+      else if ((subscription.notices[0]?.until ?? now) < now)
+        subscription.notices = subscription.notices.filter(({ until }) => until >= now);
     }
   }
 }
 
-/** 0 asks for an endless lease, which is never granted. */
-const grant = (lease: number = leases.usual): number =>
-  lease === 0 ? leases.most : Math.min(leases.most, Math.max(leases.least, lease));
+/** Clamps a requested lease to the limits. 0 asks for an endless lease and gets the maximum. */
+const clampLease = (lease: number = leaseSeconds.usual): number =>
+  lease === 0 ? leaseSeconds.most : Math.min(leaseSeconds.most, Math.max(leaseSeconds.least, lease));
 
-const isSame = (a: Caller, b: Caller): boolean =>
+const isSameCaller = (a: Caller, b: Caller): boolean =>
   a.user !== undefined || b.user !== undefined
     ? a.user === b.user
     : a.address === b.address && a.named === b.named;

@@ -1,7 +1,7 @@
-// Get-Documents and Get-Document-Attributes (PWG 5100.5): a job's one document. Jobs of others show a number and a state.
+// The operations on a job's single document (PWG 5100.5). For other people's jobs, only the document's number
+// and state are shown.
 import { impressionsInCopy } from "../../../domain/document.ts";
 import type { JobState } from "../../../domain/job.ts";
-import { type Answer, ok, say, shorten, unsupported } from "../answer.ts";
 import {
   enumeration,
   group,
@@ -16,15 +16,28 @@ import {
   uri,
 } from "../../../ipp-protocol/build.ts";
 import { documentStates, statuses } from "../../../ipp-protocol/codes.ts";
-import type { JobView } from "../print-service.ts";
-import { baseOf } from "../job-attributes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { type Call, clean, type IppContext } from "../ipp-context.ts";
-import { selectAttributes, type AttributeDeclaration } from "../requested-attributes.ts";
-import { actorOf, mayTouch } from "../sender.ts";
+import {
+  type IppResponse,
+  okResponse,
+  statusResponse,
+  truncateUtf8,
+  unsupportedResponse,
+} from "../answer.ts";
+import { type Call, type IppContext, stripControlCharacters } from "../ipp-context.ts";
+import { baseUriOf } from "../job-attributes.ts";
+import type { JobView } from "../print-service.ts";
+import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
+import { actorOfCall, mayAccessJob } from "../sender.ts";
 import { jobPath, queuePath } from "../target.ts";
-import { type AddressedJob, addressed, isAddressed, owned, tellJob } from "./target-job.ts";
 import { cancelJob } from "./changes.ts";
+import {
+  type AddressedJob,
+  buildJobResponse,
+  findAddressedJob,
+  findOwnedJob,
+  isAddressedJob,
+} from "./target-job.ts";
 
 interface DocumentSubject {
   readonly job: JobView["job"];
@@ -33,101 +46,118 @@ interface DocumentSubject {
   readonly base: string;
 }
 
-const description = (
+const declareAttribute = (
   name: string,
-  tell: AttributeDeclaration<DocumentSubject, "document-description">["tell"],
-) => ({ name, kind: "document-description", tell }) as const;
+  compute: AttributeDeclaration<DocumentSubject, "document-description">["tell"],
+) => ({ name, kind: "document-description", tell: compute }) as const;
 
-/** A job has one. */
-const only = 1;
+/** A job has exactly one document, so its number is always 1. */
+const documentNumber = 1;
 
-const stateOf = (state: JobState): number =>
+const toDocumentState = (state: JobState): number =>
   state === "pending-held"
     ? documentStates.pending
     : documentStates[state === "processing-stopped" ? "processing" : state];
 
-const open: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
-  description("document-number", () => integer("document-number", only)),
-  description("document-state", ({ state }) => enumeration("document-state", stateOf(state))),
+const publicAttributes: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
+  declareAttribute("document-number", () => integer("document-number", documentNumber)),
+  declareAttribute("document-state", ({ state }) => enumeration("document-state", toDocumentState(state))),
 ];
 
-const closed: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
-  description("document-state-reasons", () => keyword("document-state-reasons", "none")),
-  description("document-job-id", ({ job }) => integer("document-job-id", job.number)),
-  description("document-job-uri", ({ job, base }) => uri("document-job-uri", base + jobPath(job.number))),
-  description("document-printer-uri", ({ job, base }) =>
+const privateAttributes: readonly AttributeDeclaration<DocumentSubject, "document-description">[] = [
+  declareAttribute("document-state-reasons", () => keyword("document-state-reasons", "none")),
+  declareAttribute("document-job-id", ({ job }) => integer("document-job-id", job.number)),
+  declareAttribute("document-job-uri", ({ job, base }) =>
+    uri("document-job-uri", base + jobPath(job.number)),
+  ),
+  declareAttribute("document-printer-uri", ({ job, base }) =>
     uri("document-printer-uri", base + queuePath(job.queue)),
   ),
-  description("document-name", ({ job }) => nameValue("document-name", shorten(job.title, 255))),
-  description("document-format", ({ document }) => mime("document-format", document.format)),
-  description("k-octets", ({ document }) => integer("k-octets", Math.ceil(document.bytes / 1024))),
-  description(
+  declareAttribute("document-name", ({ job }) => nameValue("document-name", truncateUtf8(job.title, 255))),
+  declareAttribute("document-format", ({ document }) => mime("document-format", document.format)),
+  declareAttribute("k-octets", ({ document }) => integer("k-octets", Math.ceil(document.bytes / 1024))),
+  declareAttribute(
     "impressions",
     ({ job, document: { facts } }) => facts && integer("impressions", impressionsInCopy(facts, job.ticket)),
   ),
-  description("last-document", () => ({
+  declareAttribute("last-document", () => ({
     name: "last-document",
     values: [{ tag: tags.boolean, value: true }],
   })),
 ];
 
-function documentGroup(
+function buildDocumentGroup(
   call: Call,
   context: IppContext,
   { view: { job }, state }: AddressedJob,
-  absent: readonly string[],
+  defaultNames: readonly string[],
 ): Group | undefined {
   if (job.document === undefined) return undefined;
-  const subject = { job, document: job.document, state: state.state, base: baseOf(call) };
+  const subject = { job, document: job.document, state: state.state, base: baseUriOf(call) };
   return group(
     tags.document,
     selectAttributes(
       call.operation,
-      absent,
-      mayTouch(call, job, context.service) ? [...open, ...closed] : open,
+      defaultNames,
+      mayAccessJob(call, job, context.service)
+        ? [...publicAttributes, ...privateAttributes]
+        : publicAttributes,
       subject,
     ),
   );
 }
 
-/** Cancel-Document: cancels the whole job, since a job without its document is none (PWG 5100.5 §5.1.2). */
-export function cancelDocument(call: Call, context: IppContext): Answer | Promise<Answer> {
-  return numberOf(call.operation, "document-number") === only
+/** Cancel-Document: cancels the whole job, because it has no other document (PWG 5100.5 §5.1.2). */
+export function cancelDocument(call: Call, context: IppContext): IppResponse | Promise<IppResponse> {
+  return numberOf(call.operation, "document-number") === documentNumber
     ? cancelJob(call, context)
-    : say(statuses.notFound, "The job has no such document.");
+    : statusResponse(statuses.notFound, "The job has no such document.");
 }
 
-/** Set-Document-Attributes: sets the name, which is the job's; the rest cannot be changed. */
-export async function setDocumentAttributes(call: Call, context: IppContext): Promise<Answer> {
-  const found = owned(call, context);
-  if (!isAddressed(found)) return found;
-  const wanted = groupOf(call.message, tags.document)?.attributes ?? [];
-  const fixed = wanted.filter(({ name }) => name !== "document-name");
-  if (fixed.length > 0) {
-    const named = fixed.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupported(statuses.attributesNotSettable, named, "Only the name of a document can be changed.");
+/**
+ * Set-Document-Attributes: sets the document's name, which is also the job's title. Nothing else can be
+ * changed.
+ */
+export async function setDocumentAttributes(call: Call, context: IppContext): Promise<IppResponse> {
+  const found = findOwnedJob(call, context);
+  if (!isAddressedJob(found)) return found;
+  const requested = groupOf(call.message, tags.document)?.attributes ?? [];
+  const readOnly = requested.filter(({ name }) => name !== "document-name");
+  if (readOnly.length > 0) {
+    const notSettable = readOnly.map(({ name }) => outOfBand(name, tags.notSettable));
+    return unsupportedResponse(
+      statuses.attributesNotSettable,
+      notSettable,
+      "Only the name of a document can be changed.",
+    );
   }
-  const title = shorten(clean(textOf(wanted, "document-name") ?? ""), 255);
-  if (title === "") return say(statuses.badRequest, "There is no document-name.");
-  return tellJob(call, context, await context.service.change(found.view.job.id, { title }, actorOf(call)));
+  const title = truncateUtf8(stripControlCharacters(textOf(requested, "document-name") ?? ""), 255);
+  if (title === "") return statusResponse(statuses.badRequest, "There is no document-name.");
+  return buildJobResponse(
+    call,
+    context,
+    await context.service.change(found.view.job.id, { title }, actorOfCall(call)),
+  );
 }
 
-/** Get-Documents: lists a job's one document, or none where it has not come yet. */
-export function getDocuments(call: Call, context: IppContext): Answer {
-  const found = addressed(call, context);
-  if (!isAddressed(found)) return found;
-  if ((numberOf(call.operation, "limit") ?? only) < 1)
-    return say(statuses.badRequest, "The limit is not at least 1.");
-  const document = documentGroup(call, context, found, ["document-number"]);
-  return document === undefined ? ok() : ok(document);
+/** Get-Documents: lists the job's single document, or nothing if it has not arrived yet. */
+export function getDocuments(call: Call, context: IppContext): IppResponse {
+  const found = findAddressedJob(call, context);
+  if (!isAddressedJob(found)) return found;
+  if ((numberOf(call.operation, "limit") ?? documentNumber) < 1)
+    return statusResponse(statuses.badRequest, "The limit is not at least 1.");
+  const document = buildDocumentGroup(call, context, found, ["document-number"]);
+  return document === undefined ? okResponse() : okResponse(document);
 }
 
 /** Get-Document-Attributes: describes the document with `document-number`, which can only be 1. */
-export function getDocumentAttributes(call: Call, context: IppContext): Answer {
-  const found = addressed(call, context);
-  if (!isAddressed(found)) return found;
+export function getDocumentAttributes(call: Call, context: IppContext): IppResponse {
+  const found = findAddressedJob(call, context);
+  if (!isAddressedJob(found)) return found;
   const number = numberOf(call.operation, "document-number");
-  if (number === undefined) return say(statuses.badRequest, "There is no document-number.");
-  const document = number === only ? documentGroup(call, context, found, ["all"]) : undefined;
-  return document === undefined ? say(statuses.notFound, "The job has no such document.") : ok(document);
+  if (number === undefined) return statusResponse(statuses.badRequest, "There is no document-number.");
+  const document = number === documentNumber ? buildDocumentGroup(call, context, found, ["all"]) : undefined;
+  return document === undefined
+    ? statusResponse(statuses.notFound, "The job has no such document.")
+    : okResponse(document);
 }

@@ -1,48 +1,53 @@
-// Decides the format of a document: the one its client declared, or the one its first bytes show.
+// Determines a document's format, from what the client declared or from its first bytes.
 import type { DocumentFormat } from "../../../domain/document.ts";
 import { formatAsOriginal } from "../../../domain/original.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { type Answer, refused, unsupportedOf } from "../answer.ts";
 import { textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
+import { type RecognizedDocument, recognizeDocument } from "../../../printing/documents/sniff.ts";
+import { type IppResponse, refusalResponse, unsupportedAttributeResponse } from "../answer.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
-import type { QueueOffer } from "../queue-offer.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
-import { type RecognizedDocument, recognize } from "../../../printing/documents/sniff.ts";
+import type { QueueOffer } from "../queue-offer.ts";
 
 /** Normalises a declared format: lower case, without parameters. */
-export const formatOf = (declared: string | undefined): string | undefined =>
+export const normalizeFormat = (declared: string | undefined): string | undefined =>
   declared?.split(";")[0]?.trim().toLowerCase();
 
 export interface DeclaredFormat {
   readonly compression: Compression;
-  /** undefined: look. */
+  /** Undefined if the format must be detected from the content. */
   readonly format: DocumentFormat | undefined;
 }
 
-/** Format declared by the client, or the refusal of an impossible one, before a byte of the document is read. */
-export function declaredOf(call: Call, offer: QueueOffer): DeclaredFormat | Answer | Refusal {
+/**
+ * Reads the declared format and compression, and refuses unsupported ones before any of the document is read.
+ */
+export function readDeclaredFormat(call: Call, offer: QueueOffer): DeclaredFormat | IppResponse | Refusal {
   const { operation } = call;
   const compression = textOf(operation, "compression") ?? "none";
   if (!isCompression(compression)) {
-    return unsupportedOf(
+    return unsupportedAttributeResponse(
       statuses.compressionNotSupported,
       operation,
       "compression",
       "Documents come as they are, or as gzip or deflate.",
     );
   }
-  const wanted = formatOf(textOf(operation, "document-format")) ?? "application/octet-stream";
-  // Print servers name the files of drivers in many ways; the bytes decide.
-  if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(wanted)))
+  const requestedFormat = normalizeFormat(textOf(operation, "document-format")) ?? "application/octet-stream";
+  // Print servers label driver output inconsistently, so detect the format from the content.
+  if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(requestedFormat)))
     return { compression, format: undefined };
-  const format = offer.formats.find((each) => each.toLowerCase() === wanted);
-  if (format === undefined) return refuse(printedElsewhere[wanted] ?? unknownFormat.refused);
-  return { compression, format: format === "application/octet-stream" ? undefined : heldAs(format) };
+  const format = offer.formats.find((each) => each.toLowerCase() === requestedFormat);
+  if (format === undefined) return refuse(refusalByFormat[requestedFormat] ?? unknownFormat.refused);
+  return { compression, format: format === "application/octet-stream" ? undefined : toStoredFormat(format) };
 }
 
-/** Formats that people try, and that only their own program shows as they are meant. */
-const printedElsewhere: Readonly<Record<string, RefusalCode>> = {
+/**
+ * Formats that people try to print but only their own application renders correctly, each with the refusal
+ * that says so.
+ */
+const refusalByFormat: Readonly<Record<string, RefusalCode>> = {
   "application/xhtml+xml": "document-for-browser",
   "multipart/related": "document-for-browser",
   "text/html": "document-for-browser",
@@ -52,42 +57,54 @@ const printedElsewhere: Readonly<Record<string, RefusalCode>> = {
   "text/vcard": "document-for-program",
 };
 
-/** PCLm is PDF with a comment, written for printers that read no other (PWG 5102.3 is its elder kin). */
-const heldAs = (format: DocumentFormat): DocumentFormat =>
+/**
+ * PCLm is stored as PDF: it is a PDF subset, marked by a comment, for printers that read no other PDF (PWG
+ * 5102.3 is an older relative).
+ */
+const toStoredFormat = (format: DocumentFormat): DocumentFormat =>
   format === "application/PCLm" ? "application/pdf" : format;
 
 export interface IncomingDocument extends RecognizedDocument {
   readonly format: DocumentFormat;
 }
 
-/** The document unpacked, its format known; or why it is none that the queue takes. */
-export async function arriving(
+/**
+ * Decompresses the document and determines its format. Returns a refusal if the queue does not accept that
+ * format.
+ */
+export async function openIncomingDocument(
   call: Call,
   context: IppContext,
   declared: DeclaredFormat,
   offer: QueueOffer,
 ): Promise<IncomingDocument | Refusal> {
-  const { format, ...found } = await recognize(
+  const { format, ...found } = await recognizeDocument(
     unpack(call.document, declared.compression, context.unpack),
     declared,
   );
   if (found.isEmpty) return { ...found, format: declared.format ?? "application/octet-stream" };
   const original = formatAsOriginal(offer.queue, format);
   if (original) return { ...found, format: original };
-  // Print servers send what their drivers write without naming it.
-  const taken = declared.format !== format ? [...offer.formats, ...offer.oldFormats] : offer.formats;
-  if (!isRefusal(format) && taken.includes(format)) return { ...found, format };
+  // Print servers send driver output without declaring its format, so a detected format may also be one of
+  // `oldFormats`.
+  const acceptedFormats =
+    declared.format !== format ? [...offer.formats, ...offer.oldFormats] : offer.formats;
+  if (!isRefusal(format) && acceptedFormats.includes(format)) return { ...found, format };
   found.close();
   return isRefusal(format) ? format : unknownFormat;
 }
 
-/** Tells an answer, which ends the operation, from any other result. */
-export const isAnswer = (value: object): value is Answer => "status" in value;
+/** Distinguishes a response, which ends the operation, from any other result. */
+export const isIppResponse = (value: object): value is IppResponse => "status" in value;
 
 const unknownFormat = refuse("document-format-not-supported");
 
-/** Refuses a document's format, with a sentence that `lp` shows to its user. */
-export function notTaken({ operation, language }: Call, { currency }: IppContext, refusal: Refusal): Answer {
-  const answer = refused(refusal, language, currency);
-  return { ...unsupportedOf(answer.status, operation, "document-format", ""), ...answer };
+/** Builds the response that refuses a document's format, with a message that `lp` shows to its user. */
+export function formatRefusalResponse(
+  { operation, language }: Call,
+  { currency }: IppContext,
+  refusal: Refusal,
+): IppResponse {
+  const answer = refusalResponse(refusal, language, currency);
+  return { ...unsupportedAttributeResponse(answer.status, operation, "document-format", ""), ...answer };
 }

@@ -1,50 +1,61 @@
-// Prints a printed job again (RFC 8011 §4.3.7, RFC 3998 §4.1, PWG 5100.11 §5.6), where the box keeps printed documents for a while. It is a
-// new job, with a price of its own: the first one is in the ledger.
-import { alongWith, isEnded } from "../../../domain/job.ts";
-import { type Answer, say, unsupported } from "../answer.ts";
+// Reprints a finished job (RFC 8011 §4.3.7, RFC 3998 §4.1, PWG 5100.11 §5.6), if the box is set to keep
+// printed documents for a while. The reprint is a new job with its own charge; the first stays in the ledger.
+import { isEnded, pickCarriedFields } from "../../../domain/job.ts";
 import { booleanOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
-import { offerOf } from "../queue-offer.ts";
+import { type IppResponse, statusResponse, unsupportedResponse } from "../answer.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
-import { senderOf } from "../sender.ts";
+import { getQueueOffer } from "../queue-offer.ts";
+import { identifySender } from "../sender.ts";
 import { readTicket } from "../ticket.ts";
-import { isAddressed, owned, tellJob } from "./target-job.ts";
+import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
-/** `asks`: the client may want it otherwise than it was. */
-const again =
+/** Creates a reprint operation. If `asks` is true, the client may request different job options. */
+const createReprintOperation =
   ({ asks }: { readonly asks: boolean }) =>
-  async (call: Call, context: IppContext): Promise<Answer> => {
+  async (call: Call, context: IppContext): Promise<IppResponse> => {
     if (!context.service.reprints)
-      return say(statuses.operationNotSupported, "Documents are destroyed here once they are printed.");
-    const found = owned(call, context);
-    if (!isAddressed(found)) return found;
+      return statusResponse(
+        statuses.operationNotSupported,
+        "Documents are destroyed here once they are printed.",
+      );
+    const found = findOwnedJob(call, context);
+    if (!isAddressedJob(found)) return found;
     const { view, queue } = found;
     const { job } = view;
-    if (!isEnded(view.state)) return say(statuses.notPossible, "The job has not ended yet.");
-    const sender = queue && senderOf(call, queue, context.service);
-    // At a shared computer the caller may be another user, who would get the document as their own.
+    if (!isEnded(view.state)) return statusResponse(statuses.notPossible, "The job has not ended yet.");
+    const sender = queue && identifySender(call, queue, context.service);
+    // At a shared computer the caller may be a different user, who must not get this document as their own
+    // job.
     if (sender && sender.user !== job.sender.user)
-      return say(statuses.notAuthorized, "This job is somebody else's.");
+      return statusResponse(statuses.notAuthorized, "This job is somebody else's.");
     const document = context.service.printed(job.id);
     if (queue === undefined || sender === undefined || document === undefined || job.document === undefined)
-      return say(statuses.notPossible, "The document is gone: it was destroyed after it was printed.");
+      return statusResponse(
+        statuses.notPossible,
+        "The document is gone: it was destroyed after it was printed.",
+      );
     const before = { ticket: job.ticket, heldByClient: false };
-    const wanted = readTicket(asks ? call.template : [], offerOf(queue, context.service), before);
-    const { ticket, heldByClient, unsupported: ignored } = wanted;
+    const requested = readTicket(asks ? call.template : [], getQueueOffer(queue, context.service), before);
+    const { ticket, heldByClient, unsupported: ignored } = requested;
     if (ignored.length > 0 && booleanOf(call.operation, "ipp-attribute-fidelity") === true)
-      return unsupported(statuses.attributesOrValuesNotSupported, ignored, "This queue cannot do all of it.");
-    // A time that was asked for the first one is over.
-    const { holdUntil: _, ...along } = alongWith(job);
+      return unsupportedResponse(
+        statuses.attributesOrValuesNotSupported,
+        ignored,
+        "This queue cannot do all of it.",
+      );
+    // Drop the original job's hold-until time, which has passed.
+    const { holdUntil: _, ...carriedOver } = pickCarriedFields(job);
     const submission = {
       queue,
       sender,
       ticket,
       heldByClient,
       title: job.title,
-      ...along,
-      ...alongWith(wanted),
+      ...carriedOver,
+      ...pickCarriedFields(requested),
     };
-    return tellJob(
+    return buildJobResponse(
       call,
       context,
       await context.service.submit(submission, job.document.format, document),
@@ -52,6 +63,6 @@ const again =
     );
   };
 
-export const resubmitJob = again({ asks: true });
+export const resubmitJob = createReprintOperation({ asks: true });
 /** Restart-Job and Reprocess-Job. */
-export const reprocessJob = again({ asks: false });
+export const reprocessJob = createReprintOperation({ asks: false });

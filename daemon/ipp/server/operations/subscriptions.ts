@@ -1,8 +1,8 @@
-// Makes subscriptions and answers their notifications (RFC 3995 §11, RFC 3996). Subscriptions and jobs of others stay hidden.
+// The operations that manage subscriptions and return their notifications (RFC 3995 §11, RFC 3996). Other
+// people's subscriptions and jobs stay hidden.
 import { defined } from "../../../domain/defined.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
-import { type Answer, ok, say } from "../answer.ts";
 import {
   attribute,
   enumeration,
@@ -16,181 +16,206 @@ import {
   uri,
 } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
-import { baseOf } from "../job-attributes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { noticeGroup } from "../notify/notification.ts";
-import type { Subscription } from "../notify/subscriptions.ts";
-import { readWish } from "../notify/subscription-attributes.ts";
+import { type IppResponse, okResponse, statusResponse } from "../answer.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
-import { selectAttributes, type AttributeDeclaration } from "../requested-attributes.ts";
+import { baseUriOf } from "../job-attributes.ts";
+import { buildNotificationGroup } from "../notify/notification.ts";
+import { parseSubscriptionRequest } from "../notify/subscription-attributes.ts";
+import type { Subscription } from "../notify/subscriptions.ts";
+import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
 import { callerOf } from "../sender.ts";
 import { queuePath } from "../target.ts";
-import { isAddressed, owned } from "./target-job.ts";
+import { findOwnedJob, isAddressedJob } from "./target-job.ts";
 
-const nowhere = say(statuses.badRequest, "There is no printer-uri.");
-const unknown = say(statuses.notFound, "There is no such subscription, or it has run out.");
+const noQueueResponse = statusResponse(statuses.badRequest, "There is no printer-uri.");
+const notFoundResponse = statusResponse(
+  statuses.notFound,
+  "There is no such subscription, or it has run out.",
+);
 
 /** Create-Printer-Subscriptions: subscribes the caller to the events of a queue. */
-export function createPrinterSubscriptions(call: Call, context: IppContext): Answer {
-  return call.queue === undefined ? nowhere : answerFor(subscribe(call, context, call.queue), call);
+export function createPrinterSubscriptions(call: Call, context: IppContext): IppResponse {
+  return call.queue === undefined
+    ? noQueueResponse
+    : buildSubscribeResponse(createSubscriptions(call, context, call.queue), call);
 }
 
 /** Create-Job-Subscriptions: subscribes the caller to the events of a job that it may change. */
-export function createJobSubscriptions(call: Call, context: IppContext): Answer {
+export function createJobSubscriptions(call: Call, context: IppContext): IppResponse {
   const job = numberOf(call.operation, "notify-job-id") ?? call.jobNumber;
-  const found = owned({ ...call, jobNumber: job }, context);
-  if (!isAddressed(found)) return found;
-  if (found.queue === undefined) return say(statuses.notFound, "The job's queue is gone.");
-  return answerFor(subscribe(call, context, found.queue, found.view.job.number), call);
+  const found = findOwnedJob({ ...call, jobNumber: job }, context);
+  if (!isAddressedJob(found)) return found;
+  if (found.queue === undefined) return statusResponse(statuses.notFound, "The job's queue is gone.");
+  return buildSubscribeResponse(createSubscriptions(call, context, found.queue, found.view.job.number), call);
 }
 
-function answerFor(made: readonly Group[], call: Call): Answer {
-  if (made.length === 0) return say(statuses.badRequest, "There are no subscription attributes.");
-  const refused = made.filter(({ attributes }) =>
+function buildSubscribeResponse(groups: readonly Group[], call: Call): IppResponse {
+  if (groups.length === 0)
+    return statusResponse(statuses.badRequest, "There are no subscription attributes.");
+  const refusedCount = groups.filter(({ attributes }) =>
     attributes.some(({ name }) => name === "notify-status-code"),
   ).length;
-  if (refused === 0) return ok(...made);
+  if (refusedCount === 0) return okResponse(...groups);
   const status =
-    refused === groupsOf(call.message, tags.subscription).length
+    refusedCount === groupsOf(call.message, tags.subscription).length
       ? statuses.ignoredAllSubscriptions
       : statuses.okIgnoredSubscriptions;
-  return { status, groups: made };
+  return { status, groups };
 }
 
 /**
- * Makes the subscriptions of a request, and answers a group for each: its number, or why it is none.
- * A job may bring its subscriptions along.
+ * Creates the subscriptions in a request, which may also be a job submission. Returns one group for each,
+ * with its id or the status that refused it.
  */
-export function subscribe(
+export function createSubscriptions(
   call: Call,
   { queueEvents, subscriptions }: IppContext,
   queue: Queue,
   job?: number,
 ): readonly Group[] {
   const { userAgent } = call.connection;
-  const about = { queue: queue.name, ...defined({ job, userAgent }) };
-  const made = groupsOf(call.message, tags.subscription).map((each) => {
-    const wish = readWish(each, about, call.language);
+  const target = { queue: queue.name, ...defined({ job, userAgent }) };
+  const groups = groupsOf(call.message, tags.subscription).map((each) => {
+    const request = parseSubscriptionRequest(each, target, call.language);
     const subscription =
-      typeof wish === "number"
-        ? wish
-        : (subscriptions.add(callerOf(call), wish) ?? statuses.tooManySubscriptions);
+      typeof request === "number"
+        ? request
+        : (subscriptions.add(callerOf(call), request) ?? statuses.tooManySubscriptions);
     if (typeof subscription === "number")
       return group(tags.subscription, [enumeration("notify-status-code", subscription)]);
     const lease = job === undefined ? integer("notify-lease-duration", subscription.granted) : undefined;
     return group(tags.subscription, [integer("notify-subscription-id", subscription.id), lease]);
   });
   queueEvents.listen(subscriptions.any);
-  if (made.length > 0) queueEvents.checkNow(queue, job);
-  return made;
+  if (groups.length > 0) queueEvents.checkNow(queue, job);
+  return groups;
 }
 
 interface SubscriptionSubject {
   readonly subscription: Subscription;
   readonly base: string;
-  /** Seconds since 1970, and monotonic ms. */
+  /** The current time: `now` in seconds since 1970, `monotonic` in ms on the monotonic clock. */
   readonly now: number;
   readonly monotonic: number;
 }
 
-type Line = AttributeDeclaration<SubscriptionSubject, "subscription-template" | "subscription-description">;
-const wished = (name: string, tell: Line["tell"]): Line => ({ name, kind: "subscription-template", tell });
-const described = (name: string, tell: Line["tell"]): Line => ({
+type SubscriptionAttribute = AttributeDeclaration<
+  SubscriptionSubject,
+  "subscription-template" | "subscription-description"
+>;
+const declareTemplate = (name: string, compute: SubscriptionAttribute["tell"]): SubscriptionAttribute => ({
+  name,
+  kind: "subscription-template",
+  tell: compute,
+});
+const declareDescription = (name: string, compute: SubscriptionAttribute["tell"]): SubscriptionAttribute => ({
   name,
   kind: "subscription-description",
-  tell,
+  tell: compute,
 });
 
-const lines: readonly Line[] = [
-  described("notify-subscription-id", ({ subscription }) =>
+const subscriptionAttributes: readonly SubscriptionAttribute[] = [
+  declareDescription("notify-subscription-id", ({ subscription }) =>
     integer("notify-subscription-id", subscription.id),
   ),
-  described("notify-printer-uri", ({ subscription, base }) =>
+  declareDescription("notify-printer-uri", ({ subscription, base }) =>
     uri("notify-printer-uri", base + queuePath(subscription.queue)),
   ),
-  described("notify-job-id", ({ subscription: { job } }) =>
+  declareDescription("notify-job-id", ({ subscription: { job } }) =>
     job === undefined ? undefined : integer("notify-job-id", job),
   ),
-  described("notify-sequence-number", ({ subscription }) =>
+  declareDescription("notify-sequence-number", ({ subscription }) =>
     integer("notify-sequence-number", subscription.sequence),
   ),
-  described("notify-subscriber-user-name", ({ subscription }) =>
+  declareDescription("notify-subscriber-user-name", ({ subscription }) =>
     attribute("notify-subscriber-user-name", tags.name, subscription.by.named || "anonymous"),
   ),
-  described("notify-lease-expiration-time", ({ subscription: { job, endsAt }, now, monotonic }) =>
+  declareDescription("notify-lease-expiration-time", ({ subscription: { job, endsAt }, now, monotonic }) =>
     job === undefined
       ? integer("notify-lease-expiration-time", now + Math.round((endsAt - monotonic) / 1000))
       : undefined,
   ),
-  described("notify-printer-up-time", ({ now }) => integer("notify-printer-up-time", now)),
-  wished("notify-pull-method", () => keyword("notify-pull-method", "ippget")),
-  wished("notify-events", ({ subscription }) => setOf("notify-events", tags.keyword, subscription.events)),
-  wished("notify-lease-duration", ({ subscription: { job, granted } }) =>
+  declareDescription("notify-printer-up-time", ({ now }) => integer("notify-printer-up-time", now)),
+  declareTemplate("notify-pull-method", () => keyword("notify-pull-method", "ippget")),
+  declareTemplate("notify-events", ({ subscription }) =>
+    setOf("notify-events", tags.keyword, subscription.events),
+  ),
+  declareTemplate("notify-lease-duration", ({ subscription: { job, granted } }) =>
     job === undefined ? integer("notify-lease-duration", granted) : undefined,
   ),
-  wished("notify-charset", () => attribute("notify-charset", tags.charset, "utf-8")),
-  wished("notify-natural-language", ({ subscription }) =>
+  declareTemplate("notify-charset", () => attribute("notify-charset", tags.charset, "utf-8")),
+  declareTemplate("notify-natural-language", ({ subscription }) =>
     attribute("notify-natural-language", tags.naturalLanguage, subscription.language),
   ),
-  wished(
+  declareTemplate(
     "notify-user-data",
     ({ subscription: { userData } }) => userData && attribute("notify-user-data", tags.octetString, userData),
   ),
 ];
 
-function tellOf(
+function buildSubscriptionGroup(
   call: Call,
   { clock }: IppContext,
   subscription: Subscription,
-  absent: readonly string[],
+  defaultNames: readonly string[],
 ): Group {
   const subject = {
     subscription,
-    base: baseOf(call),
+    base: baseUriOf(call),
     now: Math.floor(clock.now() / 1000),
     monotonic: clock.monotonic(),
   };
-  return group(tags.subscription, selectAttributes(call.operation, absent, lines, subject));
+  return group(
+    tags.subscription,
+    selectAttributes(call.operation, defaultNames, subscriptionAttributes, subject),
+  );
 }
 
 /** Get-Subscriptions: lists the caller's subscriptions at a queue, or for one job. */
-export function getSubscriptions(call: Call, context: IppContext): Answer {
-  if (call.queue === undefined) return nowhere;
+export function getSubscriptions(call: Call, context: IppContext): IppResponse {
+  if (call.queue === undefined) return noQueueResponse;
   const all = context.subscriptions.list(
     callerOf(call),
     call.queue.name,
     numberOf(call.operation, "notify-job-id"),
   );
   const limit = numberOf(call.operation, "limit") ?? all.length;
-  return ok(
+  return okResponse(
     ...all
       .slice(0, Math.max(0, limit))
-      .map((each) => tellOf(call, context, each, ["notify-subscription-id"])),
+      .map((each) => buildSubscriptionGroup(call, context, each, ["notify-subscription-id"])),
   );
 }
 
-/** The one that is named, if it is the caller's. */
-function named(call: Call, context: IppContext): Subscription | undefined {
+/** Finds the subscription named by `notify-subscription-id`, if it belongs to the caller. */
+function findSubscription(call: Call, context: IppContext): Subscription | undefined {
   return context.subscriptions.find(callerOf(call), numberOf(call.operation, "notify-subscription-id") ?? 0);
 }
 
 /** Get-Subscription-Attributes: describes one of the caller's subscriptions. */
-export function getSubscriptionAttributes(call: Call, context: IppContext): Answer {
-  const subscription = named(call, context);
-  return subscription === undefined ? unknown : ok(tellOf(call, context, subscription, ["all"]));
+export function getSubscriptionAttributes(call: Call, context: IppContext): IppResponse {
+  const subscription = findSubscription(call, context);
+  return subscription === undefined
+    ? notFoundResponse
+    : okResponse(buildSubscriptionGroup(call, context, subscription, ["all"]));
 }
 
-/** Renew-Subscription: gives a queue's subscription a new lease; a job's lives as long as the job. */
-export function renewSubscription(call: Call, context: IppContext): Answer {
-  const subscription = named(call, context);
-  if (subscription === undefined) return unknown;
+/**
+ * Renew-Subscription: gives a queue subscription a new lease. A job subscription lasts as long as its job and
+ * cannot be renewed.
+ */
+export function renewSubscription(call: Call, context: IppContext): IppResponse {
+  const subscription = findSubscription(call, context);
+  if (subscription === undefined) return notFoundResponse;
   if (subscription.job !== undefined)
-    return say(statuses.notPossible, "A job's subscription lives as long as the job.");
-  const [asked] = groupsOf(call.message, tags.subscription);
-  const lease = numberOf(asked, "notify-lease-duration") ?? numberOf(call.operation, "notify-lease-duration");
+    return statusResponse(statuses.notPossible, "A job's subscription lives as long as the job.");
+  const [subscriptionGroup] = groupsOf(call.message, tags.subscription);
+  const lease =
+    numberOf(subscriptionGroup, "notify-lease-duration") ?? numberOf(call.operation, "notify-lease-duration");
   if (lease !== undefined && lease < 0)
-    return say(statuses.badRequest, "The notify-lease-duration is less than 0.");
-  return ok(
+    return statusResponse(statuses.badRequest, "The notify-lease-duration is less than 0.");
+  return okResponse(
     group(tags.subscription, [
       integer("notify-lease-duration", context.subscriptions.renew(subscription, lease)),
     ]),
@@ -198,48 +223,51 @@ export function renewSubscription(call: Call, context: IppContext): Answer {
 }
 
 /** Cancel-Subscription: ends one of the caller's subscriptions. */
-export function cancelSubscription(call: Call, context: IppContext): Answer {
-  const subscription = named(call, context);
-  if (subscription === undefined) return unknown;
+export function cancelSubscription(call: Call, context: IppContext): IppResponse {
+  const subscription = findSubscription(call, context);
+  if (subscription === undefined) return notFoundResponse;
   context.subscriptions.cancel(subscription);
   context.queueEvents.listen(context.subscriptions.any);
-  return ok();
+  return okResponse();
 }
 
-/** Seconds until a client should ask again. */
-const askAgain = 10;
+/** How long a client should wait before it polls again. */
+const pollIntervalSeconds = 10;
 
-/** Says whether a subscription is over: its job has ended, perhaps long ago. */
-const isOver = ({ job }: Subscription, { service }: IppContext): boolean =>
+/** Says whether a subscription's job has ended. A job that can no longer be found ended long ago. */
+const hasJobEnded = ({ job }: Subscription, { service }: IppContext): boolean =>
   job !== undefined && isEnded(service.find(job)?.state ?? "completed");
 
-/** Answers at once, also to `notify-wait`: a client that waits would keep a connection that other jobs need. */
-export function getNotifications(call: Call, context: IppContext): Answer {
+/**
+ * Get-Notifications: responds at once even if `notify-wait` is set, because a waiting client would tie up a
+ * connection that other jobs need.
+ */
+export function getNotifications(call: Call, context: IppContext): IppResponse {
   const ids = numbersOf(call.operation, "notify-subscription-ids");
-  if (ids.length === 0) return say(statuses.badRequest, "There are no notify-subscription-ids.");
+  if (ids.length === 0) return statusResponse(statuses.badRequest, "There are no notify-subscription-ids.");
   const from = numbersOf(call.operation, "notify-sequence-numbers");
   const found = ids.map((id, i) => ({
     subscription: context.subscriptions.find(callerOf(call), id),
     from: from[i] ?? 1,
   }));
-  if (found.every(({ subscription }) => subscription === undefined)) return unknown;
-  const heard = found.flatMap(({ subscription, from: first }) => {
+  if (found.every(({ subscription }) => subscription === undefined)) return notFoundResponse;
+  const notificationGroups = found.flatMap(({ subscription, from: first }) => {
     const queue = subscription && context.service.query({ name: "queue", queue: subscription.queue });
     if (!queue) return [];
     context.queueEvents.checkNow(queue, subscription.job);
     return subscription.notices
       .filter(({ sequence }) => sequence >= first)
-      .map((notice) => noticeGroup(subscription, notice, baseOf(call), queue));
+      .map((notice) => buildNotificationGroup(subscription, notice, baseUriOf(call), queue));
   });
   const complete = found.every(
-    ({ subscription }) => subscription === undefined || isOver(subscription, context),
+    ({ subscription }) => subscription === undefined || hasJobEnded(subscription, context),
   );
   return {
     status: complete ? statuses.okEventsComplete : statuses.ok,
     operation: [
       integer("printer-up-time", Math.floor(context.clock.now() / 1000)),
-      ...(complete ? [] : [integer("notify-get-interval", askAgain)]),
+      ...(complete ? [] : [integer("notify-get-interval", pollIntervalSeconds)]),
     ],
-    groups: heard,
+    groups: notificationGroups,
   };
 }

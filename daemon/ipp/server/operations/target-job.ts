@@ -1,16 +1,16 @@
-// Finds the job that a request is about, and whether its caller may change it.
+// Finds the job that a request refers to, and checks whether the caller may change it.
 import type { Job } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import { type Answer, ok, refused, say } from "../answer.ts";
-import { statuses } from "../../../ipp-protocol/codes.ts";
-import type { JobView } from "../print-service.ts";
-import { jobBriefly, queueOf, stateFor } from "../job-attributes.ts";
-import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { group } from "../../../ipp-protocol/build.ts";
-import type { Call, IppContext } from "../ipp-context.ts";
-import { mayTouch } from "../sender.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
+import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+import { type IppResponse, okResponse, refusalResponse, statusResponse } from "../answer.ts";
 import type { ClientJobState } from "../client-quirks.ts";
+import type { Call, IppContext } from "../ipp-context.ts";
+import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import type { JobView } from "../print-service.ts";
+import { mayAccessJob } from "../sender.ts";
 
 export interface AddressedJob {
   readonly view: JobView;
@@ -18,58 +18,69 @@ export interface AddressedJob {
   readonly state: ClientJobState;
 }
 
-/** Tells a job that was found from the answer that refuses the request. */
-export const isAddressed = (value: AddressedJob | Answer): value is AddressedJob => "view" in value;
+/** Distinguishes a found job from an error response. */
+export const isAddressedJob = (value: AddressedJob | IppResponse): value is AddressedJob => "view" in value;
 
-/** Finds the job of a request by job-uri, or by printer-uri and job-id. A job is found only at its own queue. */
-export function addressed(call: Call, context: IppContext): AddressedJob | Answer {
-  if (call.jobNumber === undefined) return say(statuses.badRequest, "There is no job-id.");
+/**
+ * Finds the job of a request by job-uri, or by printer-uri and job-id. A job is found only at its own queue.
+ */
+export function findAddressedJob(call: Call, context: IppContext): AddressedJob | IppResponse {
+  if (call.jobNumber === undefined) return statusResponse(statuses.badRequest, "There is no job-id.");
   const view = context.service.find(call.jobNumber);
   if (view === undefined || (call.queue !== undefined && view.job.queue !== call.queue.name))
-    return say(statuses.notFound, "There is no such job.");
-  const queue = queueOf(view, context);
-  return { view, queue, state: stateFor(call, view, queue) };
+    return statusResponse(statuses.notFound, "There is no such job.");
+  const queue = findJobQueue(view, context);
+  return { view, queue, state: jobStateForCall(call, view, queue) };
 }
 
-/** Finds the job of a request that changes it. */
-export function owned(call: Call, context: IppContext): AddressedJob | Answer {
-  const found = addressed(call, context);
-  if (!isAddressed(found) || mayTouch(call, found.view.job, context.service)) return found;
-  return say(statuses.notAuthorized, "This job is somebody else's.");
+/** Finds the request's job, and refuses unless the caller may change it. */
+export function findOwnedJob(call: Call, context: IppContext): AddressedJob | IppResponse {
+  const found = findAddressedJob(call, context);
+  if (!isAddressedJob(found) || mayAccessJob(call, found.view.job, context.service)) return found;
+  return statusResponse(statuses.notAuthorized, "This job is somebody else's.");
 }
 
 /**
- * Finds the job of a request that brings its document. A job that began with a user's proof is charged to them, so only that proof goes on
- * with it, not their address.
+ * Finds the job to which a request adds a document. If its sender signed in, the job is charged to that user,
+ * so the same user must sign in again; a matching address is not enough.
  */
-export function fillable(call: Call, context: IppContext): AddressedJob | Answer {
-  const found = owned(call, context);
-  if (!isAddressed(found) || !needsProof(found.view.job) || call.proven?.id === found.view.job.sender.user)
+export function findJobForDocument(call: Call, context: IppContext): AddressedJob | IppResponse {
+  const found = findOwnedJob(call, context);
+  if (
+    !isAddressedJob(found) ||
+    !needsSignIn(found.view.job) ||
+    call.proven?.id === found.view.job.sender.user
+  )
     return found;
-  return say(
+  return statusResponse(
     statuses.notAuthenticated,
     "Its sender signed in for this job; its document comes the same way.",
   );
 }
 
-/** Says whether a job's sender signed in for it: its document then needs a sign-in, too. */
-export const needsProof = ({ sender }: Job): boolean => sender.strength === "proven";
+/**
+ * Says whether the job's sender signed in to create it. If so, sending its document also requires a sign-in.
+ */
+export const needsSignIn = ({ sender }: Job): boolean => sender.strength === "proven";
 
-/** The answer after a job was made or changed. What could not be had is named, and the job goes on without it. */
-export function tellJob(
+/**
+ * Builds the response after a job was created or changed. It lists the unsupported attributes that were
+ * ignored.
+ */
+export function buildJobResponse(
   call: Call,
   context: IppContext,
   outcome: Job | Refusal,
   ignored: readonly Attribute[] = [],
-): Answer {
-  if (isRefusal(outcome)) return refused(outcome, call.language, context.currency);
+): IppResponse {
+  if (isRefusal(outcome)) return refusalResponse(outcome, call.language, context.currency);
   const view = context.service.find(outcome.number) ?? {
     job: outcome,
     state: outcome.state,
     reasons: outcome.reasons,
   };
-  const job = jobBriefly(call, view, stateFor(call, view, queueOf(view, context)));
-  if (ignored.length === 0) return ok(job);
+  const job = buildShortJobGroup(call, view, jobStateForCall(call, view, findJobQueue(view, context)));
+  if (ignored.length === 0) return okResponse(job);
   return {
     status: statuses.okIgnoredOrSubstituted,
     sentence: `Not possible here, so left out: ${ignored.map((each) => each.name).join(", ")}.`,

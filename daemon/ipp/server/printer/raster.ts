@@ -1,20 +1,28 @@
-// Attributes for rasters that clients draw themselves: phones, and every system without a driver. Colours and resolutions are those that
-// all printers of the queue take.
+// Printer attributes for clients that render to raster themselves: phones and other driverless systems. They
+// list the colour types and resolutions that all of the queue's printers accept.
 import { attribute, keyword, setOf } from "../../../ipp-protocol/build.ts";
 import { type Attribute, type Resolution, tags } from "../../../ipp-protocol/message.ts";
-import { description, type PrinterAttribute, type PrinterSubject, template } from "./line.ts";
+import {
+  declareDescription,
+  declareTemplate,
+  type PrinterAttribute,
+  type PrinterSubject,
+} from "./declarations.ts";
 
-/** Among what its printers take: 300 dpi where they do, for it is the smallest spool that looks well. */
-const usual = 300;
+/**
+ * The default resolution, if the printers support it: 300 dpi gives the smallest spool file that still looks
+ * good.
+ */
+const preferredDpi = 300;
 
-const inDots = (dpi: number): Resolution => ({ x: dpi, y: dpi, units: 3 });
-const resolutions = (name: string, { offer }: PrinterSubject): Attribute | undefined =>
-  setOf(name, tags.resolution, offer.raster.dpi.map(inDots));
-const ifPwg = (subject: PrinterSubject, tell: () => Attribute | undefined): Attribute | undefined =>
-  subject.offer.formats.includes("image/pwg-raster") ? tell() : undefined;
+const toResolution = (dpi: number): Resolution => ({ x: dpi, y: dpi, units: 3 });
+const resolutionsAttribute = (name: string, { offer }: PrinterSubject): Attribute | undefined =>
+  setOf(name, tags.resolution, offer.raster.dpi.map(toResolution));
+const ifPwg = (subject: PrinterSubject, compute: () => Attribute | undefined): Attribute | undefined =>
+  subject.offer.formats.includes("image/pwg-raster") ? compute() : undefined;
 
-export const raster: readonly PrinterAttribute[] = [
-  template(
+export const rasterAttributes: readonly PrinterAttribute[] = [
+  declareTemplate(
     "printer-resolution-default",
     ({
       offer: {
@@ -24,28 +32,35 @@ export const raster: readonly PrinterAttribute[] = [
       attribute(
         "printer-resolution-default",
         tags.resolution,
-        inDots(dpi.includes(usual) ? usual : (dpi[0] ?? usual)),
+        toResolution(dpi.includes(preferredDpi) ? preferredDpi : (dpi[0] ?? preferredDpi)),
       ),
   ),
-  template("printer-resolution-supported", (subject) => resolutions("printer-resolution-supported", subject)),
-  description("pwg-raster-document-resolution-supported", (subject) =>
-    ifPwg(subject, () => resolutions("pwg-raster-document-resolution-supported", subject)),
+  declareTemplate("printer-resolution-supported", (subject) =>
+    resolutionsAttribute("printer-resolution-supported", subject),
   ),
-  description("pwg-raster-document-sheet-back", (subject) =>
+  declareDescription("pwg-raster-document-resolution-supported", (subject) =>
+    ifPwg(subject, () => resolutionsAttribute("pwg-raster-document-resolution-supported", subject)),
+  ),
+  declareDescription("pwg-raster-document-sheet-back", (subject) =>
     ifPwg(subject, () => keyword("pwg-raster-document-sheet-back", "normal")),
   ),
-  description("pwg-raster-document-type-supported", (subject) =>
+  declareDescription("pwg-raster-document-type-supported", (subject) =>
     ifPwg(subject, () =>
       setOf("pwg-raster-document-type-supported", tags.keyword, subject.offer.raster.types),
     ),
   ),
-  description("urf-supported", ({ offer }) =>
-    offer.formats.includes("image/urf") ? setOf("urf-supported", tags.keyword, urf(offer)) : undefined,
+  declareDescription("urf-supported", ({ offer }) =>
+    offer.formats.includes("image/urf")
+      ? setOf("urf-supported", tags.keyword, listUrfValues(offer))
+      : undefined,
   ),
 ];
 
-/** Lists the values of `urf-supported`: version, copies, resolution, gray and colour, duplex. iOS lists no printer without it. */
-export const urf = ({ color, duplex }: PrinterSubject["offer"]): readonly string[] => [
+/**
+ * Lists the values of `urf-supported`: version, copies, resolution, gray and colour, duplex. iOS lists no
+ * printer without it.
+ */
+export const listUrfValues = ({ color, duplex }: PrinterSubject["offer"]): readonly string[] => [
   "V1.4",
   "CP999",
   "RS300",

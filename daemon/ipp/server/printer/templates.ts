@@ -1,5 +1,6 @@
-// Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): options of a job at this queue, and their defaults. Clients switch their
-// options on by them, so only those are listed that are carried through to a printer.
+// Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): the options that a job may have at this queue,
+// and their defaults. Clients show users what is listed here, so only options that Quoin passes on to a
+// printer are listed.
 import { finishesOf, finishNumbers } from "../../../domain/finishes.ts";
 import { orientations, plainPaper } from "../../../domain/print-options.ts";
 import {
@@ -18,15 +19,32 @@ import {
   noFinishing,
   orientationNumber,
 } from "../../../ipp-protocol/finishings.ts";
-import { keywordOrName, margin, type Media, mediaCol, mediaSize } from "../../../ipp-protocol/media.ts";
+import {
+  defaultMargin,
+  keywordOrName,
+  type Media,
+  mediaCol,
+  mediaSize,
+} from "../../../ipp-protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { coverSheets, holdsOffered, sidesOffered } from "../ticket.ts";
-import { choice, type PrinterAttribute, type PrinterSubject, template } from "./line.ts";
+import {
+  declareChoice,
+  declareTemplate,
+  type PrinterAttribute,
+  type PrinterSubject,
+} from "./declarations.ts";
 
 const mediaNames = ({ offer }: PrinterSubject): readonly string[] => offer.media.map((each) => each.name);
 
-/** Entries of `media-col` for these sizes: the queue's default paper first, then plain paper, then the special paper that is loaded. */
-function mediaColumns({ offer }: PrinterSubject, sizes: readonly Media[]): readonly (readonly Attribute[])[] {
+/**
+ * Entries of `media-col` for these sizes: the queue's default paper first, then plain paper, then the special
+ * paper that is loaded.
+ */
+function listMediaCols(
+  { offer }: PrinterSubject,
+  sizes: readonly Media[],
+): readonly (readonly Attribute[])[] {
   const { usualMedia, defaults, options } = offer;
   const columns = [
     ...(defaults.tray === undefined && defaults.paperType === undefined
@@ -51,9 +69,9 @@ const mediaColNames = [
   "media-type",
 ] as const;
 
-/** A word that changes nothing: the printer does as it thinks best. */
-const leftToThePrinter = (name: string): readonly PrinterAttribute[] =>
-  choice(name, (suffixed) => ({
+/** Declares an option whose only value is `auto`, which leaves the choice to the printer. */
+const declareAutoOnly = (name: string): readonly PrinterAttribute[] =>
+  declareChoice(name, (suffixed) => ({
     default: () => keyword(suffixed, "auto"),
     supported: () => keyword(suffixed, "auto"),
   }));
@@ -64,33 +82,34 @@ const finishingTemplates = ({ offer }: PrinterSubject): readonly string[] => [
 ];
 const finishingCol = (name: string): readonly Attribute[] => [keyword("finishing-template", name)];
 
-const layout: readonly PrinterAttribute[] = [
-  ...choice("copies", (name) => ({
+const layoutAttributes: readonly PrinterAttribute[] = [
+  ...declareChoice("copies", (name) => ({
     default: () => integer(name, 1),
     supported: ({ offer }) => range(name, 1, offer.copies),
   })),
-  ...choice("sides", (name) => ({
+  ...declareChoice("sides", (name) => ({
     default: ({ offer }) => keyword(name, offer.defaults.sides),
     supported: ({ offer }) => setOf(name, tags.keyword, sidesOffered(offer)),
   })),
-  ...choice("print-color-mode", (name) => ({
+  ...declareChoice("print-color-mode", (name) => ({
     default: ({ offer }) => keyword(name, offer.defaults.color),
     supported: ({ offer }) => setOf(name, tags.keyword, offer.colorModes),
   })),
-  ...choice("number-up", (name) => ({
+  ...declareChoice("number-up", (name) => ({
     default: () => integer(name, 1),
     supported: ({ offer }) => setOf(name, tags.integer, offer.numberUp),
   })),
-  template("page-ranges-supported", ({ offer }) => boolean("page-ranges-supported", offer.pageRanges)),
-  // Overrides may name their purpose, but none is supported. The suite of IPP Everywhere asks for the first word in the singular.
-  template("overrides-supported", () =>
+  declareTemplate("page-ranges-supported", ({ offer }) => boolean("page-ranges-supported", offer.pageRanges)),
+  // Only the selectors are listed, because no attribute can actually be overridden. The IPP Everywhere test
+  // suite expects the singular `document-number` too.
+  declareTemplate("overrides-supported", () =>
     keyword("overrides-supported", "document-number", "document-numbers", "pages"),
   ),
-  ...choice("print-quality", (name) => ({
+  ...declareChoice("print-quality", (name) => ({
     default: () => enumeration(name, 4),
     supported: ({ offer }) => setOf(name, tags.enum, offer.qualities),
   })),
-  ...choice("orientation-requested", (name) => ({
+  ...declareChoice("orientation-requested", (name) => ({
     default: ({ offer: { defaults } }) =>
       defaults.orientation
         ? enumeration(name, orientationNumber(defaults.orientation))
@@ -104,38 +123,40 @@ const layout: readonly PrinterAttribute[] = [
           .map(orientationNumber),
       ),
   })),
-  ...choice("print-scaling", (name) => ({
+  ...declareChoice("print-scaling", (name) => ({
     default: ({ offer }) => keyword(name, offer.defaults.scaling ?? "auto"),
     supported: ({ offer }) => keyword(name, "auto", ...offer.options.scalings),
   })),
-  ...leftToThePrinter("print-content-optimize"),
-  ...leftToThePrinter("print-rendering-intent"),
+  ...declareAutoOnly("print-content-optimize"),
+  ...declareAutoOnly("print-rendering-intent"),
 ];
 
-const finishing: readonly PrinterAttribute[] = [
-  ...choice("finishings", (name) => ({
+const finishingAttributes: readonly PrinterAttribute[] = [
+  ...declareChoice("finishings", (name) => ({
     default: ({ offer }) => enumeration(name, ...finishingNumbers(finishesOf(offer.defaults))),
     supported: ({ offer }) =>
       enumeration(name, noFinishing, ...offer.options.finishes.map((finish) => finishNumbers[finish])),
   })),
-  template("finishing-template-supported", (subject) =>
+  declareTemplate("finishing-template-supported", (subject) =>
     setOf("finishing-template-supported", tags.keyword, finishingTemplates(subject)),
   ),
-  template("finishings-col-default", ({ offer }) => {
-    const [first = "none", ...more] = finishesOf(offer.defaults);
-    return collection("finishings-col-default", finishingCol(first), ...more.map(finishingCol));
+  declareTemplate("finishings-col-default", ({ offer }) => {
+    const [first = "none", ...rest] = finishesOf(offer.defaults);
+    return collection("finishings-col-default", finishingCol(first), ...rest.map(finishingCol));
   }),
-  template("finishings-col-supported", () => keyword("finishings-col-supported", "finishing-template")),
+  declareTemplate("finishings-col-supported", () =>
+    keyword("finishings-col-supported", "finishing-template"),
+  ),
   ...["finishings-col-database", "finishings-col-ready"].map((name) =>
-    template(name, (subject) =>
+    declareTemplate(name, (subject) =>
       setOf(name, tags.begCollection, finishingTemplates(subject).map(finishingCol)),
     ),
   ),
-  ...choice("output-bin", (name) => ({
+  ...declareChoice("output-bin", (name) => ({
     default: ({ offer }) => keywordOrName(name, offer.defaults.outputBin ?? "auto"),
     supported: ({ offer }) => keywordOrName(name, "auto", ...offer.options.outputBins),
   })),
-  ...choice("multiple-document-handling", (name) => ({
+  ...declareChoice("multiple-document-handling", (name) => ({
     default: ({ offer }) =>
       keyword(name, collationKeywords[offer.defaults.uncollated ? "uncollated" : "collated"]),
     supported: ({ offer }) =>
@@ -148,59 +169,66 @@ const finishing: readonly PrinterAttribute[] = [
   })),
 ];
 
-const handling: readonly PrinterAttribute[] = [
-  ...choice("job-hold-until", (name) => ({
+const handlingAttributes: readonly PrinterAttribute[] = [
+  ...declareChoice("job-hold-until", (name) => ({
     default: () => keyword(name, "no-hold"),
     supported: ({ offer }) => setOf(name, tags.keyword, holdsOffered(offer.queue)),
   })),
-  // One level: users at the printer are served in turn.
-  ...choice("job-priority", (name) => ({
+  // There is only one priority level: users at the printer are served in turn.
+  ...declareChoice("job-priority", (name) => ({
     default: () => integer(name, 50),
     supported: () => integer(name, 1),
   })),
-  ...choice("job-sheets", (name) => ({
+  ...declareChoice("job-sheets", (name) => ({
     default: () => keyword(name, "none"),
     supported: () => keyword(name, ...coverSheets),
   })),
 ];
 
-const media: readonly PrinterAttribute[] = [
-  ...choice("media", (name) => ({
+const mediaAttributes: readonly PrinterAttribute[] = [
+  ...declareChoice("media", (name) => ({
     default: ({ offer }) => keyword(name, offer.usualMedia.name),
     supported: (subject) => setOf(name, tags.keyword, mediaNames(subject)),
   })),
-  template("media-ready", ({ offer }) =>
+  declareTemplate("media-ready", ({ offer }) =>
     setOf(
       "media-ready",
       tags.keyword,
       offer.ready.map(({ name }) => name),
     ),
   ),
-  ...choice("media-col", (name) => ({
+  ...declareChoice("media-col", (name) => ({
     default: ({ offer }) => collection(name, mediaCol(offer.usualMedia, offer.defaults)),
     supported: () => keyword(name, ...mediaColNames),
   })),
-  template("media-col-ready", (subject) =>
-    setOf("media-col-ready", tags.begCollection, mediaColumns(subject, subject.offer.ready)),
+  declareTemplate("media-col-ready", (subject) =>
+    setOf("media-col-ready", tags.begCollection, listMediaCols(subject, subject.offer.ready)),
   ),
   {
     name: "media-col-database",
     kind: "explicit",
     tell: (subject) =>
-      setOf("media-col-database", tags.begCollection, mediaColumns(subject, subject.offer.media)),
+      setOf("media-col-database", tags.begCollection, listMediaCols(subject, subject.offer.media)),
   },
-  template("media-size-supported", ({ offer }) =>
+  declareTemplate("media-size-supported", ({ offer }) =>
     setOf("media-size-supported", tags.begCollection, offer.media.map(mediaSize)),
   ),
-  template("media-source-supported", ({ offer }) =>
+  declareTemplate("media-source-supported", ({ offer }) =>
     keywordOrName("media-source-supported", "auto", ...offer.options.trays),
   ),
-  template("media-type-supported", ({ offer }) =>
+  declareTemplate("media-type-supported", ({ offer }) =>
     keywordOrName("media-type-supported", plainPaper, ...offer.options.paperTypes),
   ),
   ...["bottom", "left", "right", "top"].map((side) =>
-    template(`media-${side}-margin-supported`, () => integer(`media-${side}-margin-supported`, margin)),
+    declareTemplate(`media-${side}-margin-supported`, () =>
+      integer(`media-${side}-margin-supported`, defaultMargin),
+    ),
   ),
 ];
 
-export const templates: readonly PrinterAttribute[] = [...layout, ...finishing, ...handling, ...media];
+export const templateAttributes: readonly PrinterAttribute[] = [
+  ...layoutAttributes,
+  ...finishingAttributes,
+  ...handlingAttributes,
+  ...mediaAttributes,
+];

@@ -1,5 +1,6 @@
-// Converts a document for a printer that does not take its format, whole and checked before a byte of it is sent.
-import { type ConversionOrder, isRasterRewrite } from "../../../domain/conversion.ts";
+// Converts a document for a printer that does not accept its format. The result is complete and checked
+// before any of it is sent.
+import { type ConversionSpec, isRasterRewrite } from "../../../domain/conversion.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
 import { isRaster, type RasterFormat } from "../../../domain/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
@@ -7,19 +8,19 @@ import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
-import { type HeldDocument, holdDocument, memoryFiles } from "../inspect/held-document.ts";
-import { withoutCommands } from "../driver-files/bare-document.ts";
-import { findMachine, type ConversionTools } from "./engines.ts";
-import { liesAcross, type GhostscriptRun, runsFor } from "./ghostscript.ts";
-import { input, runGhostscript } from "./ghostscript-run.ts";
-import { orderPcl5, type PclOrder } from "./order-pcl5.ts";
-import { orderPclXl } from "./order-pclxl.ts";
-import { rasterCopies } from "./raster-copies.ts";
+import { stripDriverCommands } from "../driver-files/bare-document.ts";
+import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+import { type ConversionTools, findConversionTools } from "./engines.ts";
+import { type GhostscriptRun, needsLandscape, planGhostscriptRuns } from "./ghostscript.ts";
+import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
+import { repeatRasterCopies } from "./raster-copies.ts";
+import { type PclOrder, rewritePcl5 } from "./rewrite-pcl5.ts";
+import { rewritePclXl } from "./rewrite-pclxl.ts";
 import { rewriteRaster } from "./rewrite-raster.ts";
 import { Scratch } from "./scratch.ts";
 
-export interface Original {
-  /** Absent: PDF. */
+export interface SourceDocument {
+  /** The document's MIME type; PDF if omitted. */
   readonly format?: string;
   readonly document: () => AsyncIterable<Uint8Array>;
 }
@@ -32,134 +33,154 @@ export interface ConvertedDocument {
 }
 
 export interface Conversion {
-  /** Throws Fault engine-failed, disk-full or overloaded, what the document's stream throws, or the signal's reason. */
-  make(making: ConversionOrder, original: Original, signal: AbortSignal): Promise<ConvertedDocument>;
-  /** A document in a printer's own language that asks for what was ordered. Throws what the document's stream throws, and Fault disk-full. */
-  order(format: DocumentFormat, original: Original, order: PclOrder): Promise<ConvertedDocument>;
-  /** Writes a document out as it is, which gives its length. Throws as `order` does. */
+  /**
+   * Converts a document. Throws Fault engine-failed, disk-full or overloaded, any error of the document's
+   * stream, or the signal's reason.
+   */
+  make(order: ConversionSpec, original: SourceDocument, signal: AbortSignal): Promise<ConvertedDocument>;
+  /**
+   * Rewrites a PCL document so that its own commands match the ordered sides, copies and paper. Throws Fault
+   * disk-full, or any error of the document's stream.
+   */
+  order(format: DocumentFormat, original: SourceDocument, pclOrder: PclOrder): Promise<ConvertedDocument>;
+  /**
+   * Writes a document to a scratch file unchanged, so that its length is known. Throws Fault disk-full, or
+   * any error of the document's stream.
+   */
   keep(document: AsyncIterable<Uint8Array>): Promise<ConvertedDocument>;
   close(): Promise<void>;
 }
 
-export interface ConversionParts {
+export interface ConversionOptions {
   /** Directory for converted documents until they are sent. */
   readonly directory: string;
   readonly keepFreeBytes: number;
   readonly clock: Clock;
   readonly random: Random;
-  /** Default: what this machine offers. */
+  /** The programs to convert with; by default, those found on this machine. */
   readonly machine?: ConversionTools;
 }
 
-/** Limit of conversions: a small box has as many processors for everything. Later ones wait for seconds, without a notice. */
-const mostAtOnce = 2;
-const mostWaiting = 200;
-/** Limit, as for inspection: the document is in memory while it is read. */
-const mostBytes = 256 * 1024 * 1024;
-/** 4 000 sides of photographs at 300 dpi. */
-const mostMadeBytes = 8 * 1024 * 1024 * 1024;
+/**
+ * A small box has only this many processors in all. Further conversions wait a few seconds, and the user is
+ * not notified.
+ */
+const maxConcurrent = 2;
+const maxWaiting = 200;
+/** The same limit as for inspection, because the document is held in memory while it is read. */
+const maxInputBytes = 256 * 1024 * 1024;
+/** Enough for 4 000 sides of photographs at 300 dpi. */
+const maxOutputBytes = 8 * 1024 * 1024 * 1024;
 
-async function hold(document: AsyncIterable<Uint8Array>): Promise<HeldDocument> {
-  const held = await holdDocument(document, { mostBytes, directory: memoryFiles });
+async function loadIntoMemory(document: AsyncIterable<Uint8Array>): Promise<HeldDocument> {
+  const held = await holdDocument(document, { mostBytes: maxInputBytes, directory: tmpfsDirectory });
   if (isRefusal(held))
     throw new Fault("engine-failed", "the document is too large to be made anew", { retry: "never" });
   return held;
 }
 
-/** Ghostscript's drivers for PCL 5 ask for both sides always, or never; the one for colour begins anew for each page, and so on a new sheet, and calls its pages upright. */
-const asOrdered = (making: ConversionOrder, made: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> => {
-  const { target, gray, sides } = making;
-  if (target !== "application/vnd.hp-PCL") return made;
+/**
+ * Corrects Ghostscript's PCL 5 output. Its drivers ask for duplex either always or never. The colour driver
+ * also resets before each page, which starts a new sheet, and labels its rotated pages as portrait.
+ */
+const correctPcl5Output = (
+  order: ConversionSpec,
+  output: AsyncIterable<Uint8Array>,
+): AsyncIterable<Uint8Array> => {
+  const { target, gray, sides } = order;
+  if (target !== "application/vnd.hp-PCL") return output;
   const isJoined = !gray && sides !== "one-sided";
-  return orderPcl5(made, {
+  return rewritePcl5(output, {
     sides,
     ...(isJoined ? { isJoined } : {}),
-    ...(liesAcross(making) ? { liesAcross: true } : {}),
+    ...(needsLandscape(order) ? { liesAcross: true } : {}),
   });
 };
 
-/** Creates the converter: a bounded queue of conversions, each into a sealed scratch file. */
-export function createConversion(parts: ConversionParts): Conversion {
+/** Creates the converter: a bounded queue of conversions, each writing to an encrypted scratch file. */
+export function createConversion(parts: ConversionOptions): Conversion {
   const { clock, random, directory, keepFreeBytes } = parts;
   const queue = createBoundedQueue({
     name: "conversion",
     clock,
-    mostRunning: mostAtOnce,
-    mostWaiting,
+    mostRunning: maxConcurrent,
+    mostWaiting: maxWaiting,
     patienceMs: 0,
   });
   const closing = new AbortController();
   let machine: Promise<ConversionTools> | undefined;
 
-  /** Ghostscript's result; its last run is read while it draws. */
-  async function* draw(
-    making: ConversionOrder,
-    { document }: Original,
+  /** Runs the Ghostscript passes and streams the output of the last one while it renders. */
+  async function* render(
+    order: ConversionSpec,
+    { document }: SourceDocument,
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
-    machine ??= parts.machine ? Promise.resolve(parts.machine) : findMachine();
+    machine ??= parts.machine ? Promise.resolve(parts.machine) : findConversionTools();
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
-    const runs = [...runsFor(making, input)];
+    const runs = [...planGhostscriptRuns(order, ghostscriptInputPath)];
     const last = runs.pop() as GhostscriptRun;
-    const run = (each: GhostscriptRun, of: HeldDocument) =>
-      runGhostscript({ gs, sandbox, clock }, each, of.file(), signal);
-    let held = await hold(document());
+    const runPass = (each: GhostscriptRun, source: HeldDocument) =>
+      runGhostscript({ gs, sandbox, clock }, each, source.file(), signal);
+    let held = await loadIntoMemory(document());
     try {
       for (const each of runs) {
-        const before = held;
-        held = await hold(run(each, before));
-        before.close();
+        const previous = held;
+        held = await loadIntoMemory(runPass(each, previous));
+        previous.close();
       }
-      yield* asOrdered(making, run(last, held));
+      yield* correctPcl5Output(order, runPass(last, held));
     } finally {
       held.close();
     }
   }
 
-  const make = async (
-    making: ConversionOrder,
-    original: Original,
+  const convert = async (
+    order: ConversionSpec,
+    original: SourceDocument,
     signal: AbortSignal,
   ): Promise<ConvertedDocument> => {
-    const { target, copies, impressions, pageRanges: _, ...drawn } = making;
-    if (!isRaster(target)) return keep(draw(making, original, signal));
-    // One copy of a raster is kept, and repeated while it is sent.
+    const { target, copies, impressions, pageRanges: _, ...renderOptions } = order;
+    if (!isRaster(target)) return writeToScratch(render(order, original, signal));
+    // Only one copy of a raster is stored; it is repeated while being sent.
     const pageEnds: number[] = [];
     const parts = { clock, signal, pageEnded: (offset: number) => void pageEnds.push(offset) };
-    const oneCopy = { ...making, copies: 1, impressions: impressions / copies };
-    const pages = isRasterRewrite(making, original.format ?? "")
-      ? rewriteRaster(original.document(), original.format as RasterFormat, making, parts)
+    const oneCopy = { ...order, copies: 1, impressions: impressions / copies };
+    const pages = isRasterRewrite(order, original.format ?? "")
+      ? rewriteRaster(original.document(), original.format as RasterFormat, order, parts)
       : rewriteRaster(
-          draw(oneCopy, original, signal),
+          render(oneCopy, original, signal),
           target,
-          { ...drawn, target, copies, impressions },
+          { ...renderOptions, target, copies, impressions },
           parts,
         );
-    return rasterCopies(await keep(pages), pageEnds, making);
+    return repeatRasterCopies(await writeToScratch(pages), pageEnds, order);
   };
 
-  const keep = async (document: AsyncIterable<Uint8Array>): Promise<Scratch> => {
-    const made = await Scratch.open(directory, random, { mostBytes: mostMadeBytes, keepFreeBytes });
+  const writeToScratch = async (document: AsyncIterable<Uint8Array>): Promise<Scratch> => {
+    const output = await Scratch.open(directory, random, { mostBytes: maxOutputBytes, keepFreeBytes });
     try {
-      for await (const chunk of document) await made.write(chunk);
-      await made.end();
-      return made;
+      for await (const chunk of document) await output.write(chunk);
+      await output.end();
+      return output;
     } catch (error) {
-      await made.close();
+      await output.close();
       throw error;
     }
   };
 
   return {
-    keep,
-    order(format, { document }, order) {
-      const bare = withoutCommands(document());
-      return keep(format === "application/vnd.hp-PCLXL" ? orderPclXl(bare, order) : orderPcl5(bare, order));
+    keep: writeToScratch,
+    order(format, { document }, pclOrder) {
+      const bare = stripDriverCommands(document());
+      return writeToScratch(
+        format === "application/vnd.hp-PCLXL" ? rewritePclXl(bare, pclOrder) : rewritePcl5(bare, pclOrder),
+      );
     },
-    make(making, original, signal) {
-      const either = AbortSignal.any([signal, closing.signal]);
-      return queue.run(() => make(making, original, either), { signal: either });
+    make(order, original, signal) {
+      const combinedSignal = AbortSignal.any([signal, closing.signal]);
+      return queue.run(() => convert(order, original, combinedSignal), { signal: combinedSignal });
     },
     async close() {
       closing.abort(new Fault("overloaded", "the box stops", { retry: "later" }));

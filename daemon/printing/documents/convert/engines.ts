@@ -1,20 +1,26 @@
 // Finds the converters that this machine has.
-import type { Engine } from "../../../domain/conversion.ts";
+import type { ConversionEngine } from "../../../domain/conversion.ts";
 import { findProgram, findSandbox, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
-import { hasMemoryFiles, memoryFiles } from "../inspect/held-document.ts";
+import { supportsUnnamedFiles, tmpfsDirectory } from "../inspect/held-document.ts";
 
 export interface ConversionTools {
   readonly sandbox: Sandbox;
-  /** Full path of Ghostscript; undefined as well where its files, and the document it reads from any place, could not stay in memory. */
+  /**
+   * Full path of Ghostscript. Undefined if it is not installed, or if its temporary files and its seekable
+   * input cannot be kept in memory.
+   */
   readonly gs: string | undefined;
 }
 
-/** Finds the sandbox and Ghostscript, which counts only where its files can stay in memory. */
-export async function findMachine(): Promise<ConversionTools> {
+/** Finds the sandbox and Ghostscript. Ghostscript is used only if its files can be kept in memory. */
+export async function findConversionTools(): Promise<ConversionTools> {
   const [sandbox, gs] = await Promise.all([findSandbox(), findProgram("gs")]);
-  return { sandbox, gs: hasScratch(sandbox) && hasMemoryFiles(memoryFiles) ? gs : undefined };
+  return { sandbox, gs: hasScratch(sandbox) && supportsUnnamedFiles(tmpfsDirectory) ? gs : undefined };
 }
 
-/** Lists the engines that these tools give: rasters always, Ghostscript where it is usable. */
-export const enginesOf = ({ gs }: ConversionTools): readonly Engine[] =>
+/**
+ * Lists the conversion engines available with these tools: always the built-in raster rewriter, and
+ * Ghostscript if it is usable.
+ */
+export const enginesOf = ({ gs }: ConversionTools): readonly ConversionEngine[] =>
   gs === undefined ? ["rasters"] : ["rasters", "ghostscript"];

@@ -1,9 +1,10 @@
-// Runs Ghostscript on one document, confined as inspection is: no network, little memory, a time limit, killed with whatever it started.
+// Runs Ghostscript on one document in the same kind of sandbox as inspection: no network, limited memory and
+// time, and killed together with its child processes.
 import { once } from "node:events";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
-import { type GhostscriptRun, sideDone } from "./ghostscript.ts";
+import { type GhostscriptRun, sideDoneMarker } from "./ghostscript.ts";
 
 export interface GhostscriptParts {
   readonly gs: string;
@@ -11,24 +12,26 @@ export interface GhostscriptParts {
   readonly clock: Clock;
 }
 
-/** A page of A3 at 600 dpi in colour is 210 MB, and with see-through parts it is drawn twice. */
-const addressBytes = 1536 * 1024 * 1024;
-/** Limit of its temporary files, in memory: bands of large pages, an unfinished PDF. */
-const fileBytes = 512 * 1024 * 1024;
-const openFiles = 64;
+/** An A3 colour page at 600 dpi is 210 MB, and with transparency it is rendered twice. */
+const maxAddressBytes = 1536 * 1024 * 1024;
+/**
+ * Size limit of Ghostscript's in-memory temporary files, such as bands of large pages or an unfinished PDF.
+ */
+const maxFileBytes = 512 * 1024 * 1024;
+const maxOpenFiles = 64;
 
-/** A minute for any document, and two seconds a side: ten times what a Raspberry Pi needs for a page of text. */
+/** One minute plus two seconds per side, which is ten times what a Raspberry Pi needs for a page of text. */
 const timeoutFor = (sides: number): number => 60_000 + 2_000 * sides;
 
-/** Its last words, for the log. */
-const mostWords = 2_000;
+/** How much of the end of Ghostscript's stderr is kept for the log. */
+const maxStderrChars = 2_000;
 
-/** Path at which it finds its document. */
-export const input = "/proc/self/fd/3";
+/** The path at which Ghostscript reads its input document. */
+export const ghostscriptInputPath = "/proc/self/fd/3";
 
 /**
- * Runs Ghostscript and yields its output as it comes. Throws Fault engine-failed where it ends badly, takes too long, or makes another
- * number of sides than is paid for, and the signal's reason.
+ * Runs Ghostscript and streams its output. Throws Fault engine-failed if it fails, times out or produces a
+ * different number of sides than was paid for. Throws the signal's reason on abort.
  */
 export async function* runGhostscript(
   { gs, sandbox, clock }: GhostscriptParts,
@@ -38,9 +41,14 @@ export async function* runGhostscript(
 ): AsyncGenerator<Uint8Array> {
   const timeoutMs = timeoutFor(sides);
   const child = startConfined(sandbox, gs, args, {
-    limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(timeoutMs / 1000) },
+    limits: {
+      addressBytes: maxAddressBytes,
+      fileBytes: maxFileBytes,
+      openFiles: maxOpenFiles,
+      cpuSeconds: Math.ceil(timeoutMs / 1000),
+    },
     stdio: ["ignore", "pipe", "pipe", document],
-    scratchBytes: fileBytes,
+    scratchBytes: maxFileBytes,
   });
   const ended = once(child, "close").then(
     ([code]) => code === 0,
@@ -49,14 +57,14 @@ export async function* runGhostscript(
   const stop = (): void => killGroup(child);
   const cancelTimeout = clock.after(timeoutMs, stop);
   signal.addEventListener("abort", stop, { once: true });
-  const said = listen(child.stderr);
+  const stderr = watchStderr(child.stderr);
   try {
     if (signal.aborted) stop();
     for await (const chunk of child.stdout ?? []) yield chunk as Uint8Array;
-    const isWell = await ended;
+    const hasSucceeded = await ended;
     signal.throwIfAborted();
-    if (!isWell) throw failed(`Ghostscript failed: ${said.words()}`);
-    if (said.sides() !== sides) throw failed(`Ghostscript made ${said.sides()} sides of ${sides}`);
+    if (!hasSucceeded) throw engineFault(`Ghostscript failed: ${stderr.words()}`);
+    if (stderr.sides() !== sides) throw engineFault(`Ghostscript made ${stderr.sides()} sides of ${sides}`);
   } finally {
     stop();
     cancelTimeout();
@@ -65,21 +73,21 @@ export async function* runGhostscript(
   }
 }
 
-const failed = (why: string): Fault => new Fault("engine-failed", why, { retry: "later" });
+const engineFault = (message: string): Fault => new Fault("engine-failed", message, { retry: "later" });
 
-function listen(output: NodeJS.ReadableStream | null): { sides(): number; words(): string } {
+function watchStderr(output: NodeJS.ReadableStream | null): { sides(): number; words(): string } {
   let sides = 0;
   let rest = "";
-  let words = "";
+  let tail = "";
   output?.setEncoding("latin1");
   output?.on("data", (text: string) => {
     const lines = (rest + text).split("\n");
-    rest = (lines.pop() ?? "").slice(-mostWords);
-    sides += lines.filter((line) => line === sideDone).length;
-    words =
-      `${words}${lines.filter((line) => line !== sideDone && !line.startsWith("INFO:")).join("\n")}`.slice(
-        -mostWords,
+    rest = (lines.pop() ?? "").slice(-maxStderrChars);
+    sides += lines.filter((line) => line === sideDoneMarker).length;
+    tail =
+      `${tail}${lines.filter((line) => line !== sideDoneMarker && !line.startsWith("INFO:")).join("\n")}`.slice(
+        -maxStderrChars,
       );
   });
-  return { sides: () => sides, words: () => words };
+  return { sides: () => sides, words: () => tail };
 }

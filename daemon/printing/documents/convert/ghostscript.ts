@@ -1,58 +1,62 @@
-// Builds Ghostscript's arguments for each conversion (its manual: Use.htm, Devices.htm). Pure; `daemon/printing/documents/convert/ghostscript-run.ts`
-// runs it. Pages are fitted by PostScript's own rule (`-dPSFitPage`): with `-dPDFFitPage` Ghostscript 10.0 moves what is cut out of a
-// larger page, and a part of it is lost.
-import type { ConversionOrder, Target } from "../../../domain/conversion.ts";
-import { backTransform, isRaster, upright } from "../../../domain/raster.ts";
-import { layoutLine } from "./layout.ts";
+// Builds Ghostscript's arguments for each conversion (see Use.htm and Devices.htm in its manual). Pure;
+// `daemon/printing/documents/convert/ghostscript-run.ts` runs them. Pages are fitted with `-dPSFitPage`,
+// because with `-dPDFFitPage` Ghostscript 10.0 shifts cropped pages and cuts part of them off.
+import type { ConversionSpec, TargetFormat } from "../../../domain/conversion.ts";
+import { backTransform, isRaster, uprightTransform } from "../../../domain/raster.ts";
+import { buildLayoutProgram } from "./layout.ts";
 
-/** Printed once for each side that is done, on the error output: what it makes is counted by it. */
-export const sideDone = "quoin: side";
+/** The line that Ghostscript is made to print on stderr after each side, so that the sides can be counted. */
+export const sideDoneMarker = "quoin: side";
 
-/** A page of A4 in colour at 600 dpi is drawn at once; larger ones in bands, which takes a quarter longer. */
-const mostBitmapBytes = 128 * 1024 * 1024;
+/**
+ * Large enough to render an A4 colour page at 600 dpi in one piece. Larger pages are rendered in bands, which
+ * takes 25 % longer.
+ */
+const maxBitmapBytes = 128 * 1024 * 1024;
 
-const resolution = ({ dpi }: ConversionOrder): string => `-r${dpi}`;
+const resolutionArgument = ({ dpi }: ConversionSpec): string => `-r${dpi}`;
 
-/** PWG 5102.4 §4.3.2.3: 18 is sGray, 19 sRGB. */
-const raster = (making: ConversionOrder): string[] => [
-  `-dcupsColorSpace=${making.gray ? 18 : 19}`,
+/** Options for the raster devices. Colour space 18 is sGray and 19 is sRGB (PWG 5102.4 §4.3.2.3). */
+const rasterArguments = (conversion: ConversionSpec): string[] => [
+  `-dcupsColorSpace=${conversion.gray ? 18 : 19}`,
   "-dcupsBitsPerColor=8",
-  resolution(making),
+  resolutionArgument(conversion),
 ];
 
-/** PCL of both kinds: text keeps its shape at this resolution, which every printer since 1993 has. */
-const finePcl = "-r600";
+/** Resolution for PCL 5 and PCL XL: 600 dpi keeps text sharp, and every printer since 1993 supports it. */
+const pclResolution = "-r600";
 
-const devices: Readonly<Record<Target, (making: ConversionOrder) => readonly string[]>> = {
+const devices: Readonly<Record<TargetFormat, (conversion: ConversionSpec) => readonly string[]>> = {
   "application/pdf": ({ gray }) => [
     "pdfwrite",
     ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
   ],
-  "image/pwg-raster": (making) => ["pwgraster", ...raster(making)],
-  "image/urf": (making) => ["appleraster", ...raster(making)],
-  "application/vnd.hp-PCLXL": ({ gray }) => [gray ? "pxlmono" : "pxlcolor", finePcl],
+  "image/pwg-raster": (conversion) => ["pwgraster", ...rasterArguments(conversion)],
+  "image/urf": (conversion) => ["appleraster", ...rasterArguments(conversion)],
+  "application/vnd.hp-PCLXL": ({ gray }) => [gray ? "pxlmono" : "pxlcolor", pclResolution],
   "application/postscript": ({ gray }) => [
     "ps2write",
     ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
   ],
-  "application/PCLm": (making) => [
-    making.gray ? "pclm8" : "pclm",
-    resolution(making),
-    `-dStripHeight=${making.stripHeight ?? 16}`,
+  "application/PCLm": (conversion) => [
+    conversion.gray ? "pclm8" : "pclm",
+    resolutionArgument(conversion),
+    `-dStripHeight=${conversion.stripHeight ?? 16}`,
   ],
-  // Colour in PCL 5 is a picture of 300 dpi that lies across the paper (see lyingSheet). Only ljet4d leaves the size of the paper unsaid on backs, which would begin a new sheet.
+  // Colour PCL 5 is a 300 dpi image in landscape (see `landscapeSheetArguments`). For duplex use ljet4d, the
+  // only device that omits the paper size on backs, where it would start a new sheet.
   "application/vnd.hp-PCL": ({ gray, sides }) =>
-    gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", finePcl] : ["cljet5pr", "-r300"],
+    gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", pclResolution] : ["cljet5pr", "-r300"],
 };
 
-/** One start of Ghostscript. */
+/** One invocation of Ghostscript. */
 export interface GhostscriptRun {
   readonly args: readonly string[];
-  /** Sides that must come of it. */
+  /** The number of sides that this run must produce. */
   readonly sides: number;
 }
 
-const common = [
+const commonArguments = [
   "-q",
   "-dSAFER",
   "-dBATCH",
@@ -61,94 +65,120 @@ const common = [
   "-sstdout=%stderr",
   "-sOutputFile=-",
   "-dUseCropBox",
-  `-dMaxBitmap=${mostBitmapBytes}`,
+  `-dMaxBitmap=${maxBitmapBytes}`,
 ];
 
 /**
- * Lists the runs of Ghostscript for a conversion. Each reads the path `document`, which holds the result of the one before; for the first,
- * the PDF that came. The result goes to the standard output.
+ * Lists the Ghostscript runs for a conversion. Each reads the path `document` and writes to stdout. The first
+ * run reads the original PDF, and each later one the output of the run before.
  */
-export function runsFor(making: ConversionOrder, document: string): readonly GhostscriptRun[] {
-  const { layout, pageRanges: _, ...rest } = making;
-  if (!layout) return [{ args: finalArguments(making, document), sides: making.impressions }];
-  const paper = sheetArguments(making);
+export function planGhostscriptRuns(conversion: ConversionSpec, document: string): readonly GhostscriptRun[] {
+  const { layout, pageRanges: _, ...rest } = conversion;
+  if (!layout) return [{ args: finalArguments(conversion, document), sides: conversion.impressions }];
+  const paper = sheetArguments(conversion);
   const flat = [
     "-sDEVICE=ps2write",
     "-dPSFitPage",
-    ...(layout.order ? [`--permit-file-read=${document}`] : rangeArguments(making)),
+    ...(layout.order ? [`--permit-file-read=${document}`] : rangeArguments(conversion)),
   ];
-  const pages = layout.order ? inOrder(layout.order, document) : ["-f", document];
+  const pages = layout.order ? pageOrderArguments(layout.order, document) : ["-f", document];
   return [
     {
-      args: [...common, ...flat, ...paper, "-c", `<< ${counting} >> setpagedevice`, ...pages],
+      args: [
+        ...commonArguments,
+        ...flat,
+        ...paper,
+        "-c",
+        `<< ${countSidesProcedure} >> setpagedevice`,
+        ...pages,
+      ],
       sides: layout.pages,
     },
     {
-      args: [...common, "-sDEVICE=pdfwrite", ...paper, "-c", layoutLine(making, sideDone), "-f", document],
-      sides: making.impressions / making.copies,
+      args: [
+        ...commonArguments,
+        "-sDEVICE=pdfwrite",
+        ...paper,
+        "-c",
+        buildLayoutProgram(conversion, sideDoneMarker),
+        "-f",
+        document,
+      ],
+      sides: conversion.impressions / conversion.copies,
     },
-    { args: finalArguments(rest, document), sides: making.impressions },
+    { args: finalArguments(rest, document), sides: conversion.impressions },
   ];
 }
 
-const counting = `/EndPage { exch pop 2 ne dup { (${sideDone}\\n) print flush } if }`;
+const countSidesProcedure = `/EndPage { exch pop 2 ne dup { (${sideDoneMarker}\\n) print flush } if }`;
 
-/** Its list of pages takes them upwards only. Each number is an argument: the system takes 128 KB in one. */
-const inOrder = (order: readonly number[], document: string): string[] => [
+/**
+ * Arguments that print pages in any order, which `-sPageList` cannot do. Each page number is a separate
+ * argument, because the system limits one argument to 128 KB.
+ */
+const pageOrderArguments = (order: readonly number[], document: string): string[] => [
   `(${document}) (r) file runpdfbegin [`,
   ...order.map(String),
   "] { dup 0 eq { pop showpage } { pdfgetpage pdfshowpage } ifelse } forall runpdfend",
 ];
 
-const sheetArguments = ({ sheet }: Pick<ConversionOrder, "sheet">): string[] =>
+const sheetArguments = ({ sheet }: Pick<ConversionSpec, "sheet">): string[] =>
   sheet ? ["-dFIXEDMEDIA", `-dDEVICEWIDTHPOINTS=${sheet[0]}`, `-dDEVICEHEIGHTPOINTS=${sheet[1]}`] : [];
 
 /**
- * Says whether pages lie across. The driver for colour in PCL 5 takes paper with its long edge first only: pages are turned to the left,
- * and the document says so (conversion.ts).
+ * Says whether pages must be rendered in landscape. The colour PCL 5 driver only takes paper long edge first,
+ * so pages are rotated to the left and conversion.ts marks the document accordingly.
  */
-export const liesAcross = ({ target, gray }: ConversionOrder): boolean =>
+export const needsLandscape = ({ target, gray }: ConversionSpec): boolean =>
   target === "application/vnd.hp-PCL" && !gray;
 
-const lyingSheet = ({ sheet }: ConversionOrder): string[] =>
+const landscapeSheetArguments = ({ sheet }: ConversionSpec): string[] =>
   sheetArguments(sheet ? { sheet: [sheet[1], sheet[0]] } : {});
 
-/** Makes pages a little smaller: that driver leaves out 109 dots at the head of a page, where printers leave out 50, and 68 at its left. */
-const whole = "/BeginPage { pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix concatmatrix setmatrix }";
+/**
+ * Shrinks pages slightly, because the colour PCL 5 driver clips 109 dots at the top (printers clip only 50)
+ * and 68 at the left.
+ */
+const shrinkProcedure =
+  "/BeginPage { pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix concatmatrix setmatrix }";
 
-const rangeArguments = ({ pageRanges }: ConversionOrder): string[] =>
+const rangeArguments = ({ pageRanges }: ConversionSpec): string[] =>
   pageRanges ? [`-sPageList=${pageRanges.map(([from, to]) => `${from}-${to}`).join(",")}`] : [];
 
-function finalArguments(making: ConversionOrder, document: string): readonly string[] {
-  const { target, sheet, sides, copies } = making;
-  const [device, ...options] = devices[target](making);
+function finalArguments(conversion: ConversionSpec, document: string): readonly string[] {
+  const { target, sheet, sides, copies } = conversion;
+  const [device, ...options] = devices[target](conversion);
   return [
-    ...common,
+    ...commonArguments,
     `-sDEVICE=${device}`,
     ...options,
     `-dDuplex=${sides !== "one-sided"}`,
-    // With Tumble the device for PCLm turns backs by itself, whatever the printer wants.
+    // No Tumble for PCLm: that device would rotate the backs itself, whatever the printer expects.
     `-dTumble=${sides === "two-sided-short-edge" && target !== "application/PCLm"}`,
-    // The page is turned and shrunk to fit: what lies across comes out of a printer that takes upright sheets only.
+    // Rotate and shrink pages to fit, so that landscape pages print on printers that take only portrait
+    // sheets.
 
-    ...(liesAcross(making) ? lyingSheet(making) : sheetArguments(making)),
+    ...(needsLandscape(conversion) ? landscapeSheetArguments(conversion) : sheetArguments(conversion)),
     ...(sheet ? ["-dPSFitPage"] : []),
-    ...rangeArguments(making),
+    ...rangeArguments(conversion),
     "-c",
-    `<< ${counting} ${liesAcross(making) ? whole : turnBacks(making)} >> setpagedevice`,
+    `<< ${countSidesProcedure} ${needsLandscape(conversion) ? shrinkProcedure : buildFlipBacksProcedure(conversion)} >> setpagedevice`,
     "-f",
     ...Array.from({ length: copies }, () => document),
   ];
 }
 
-/** Backs of PWG and Apple raster are turned afterwards, by `rewrite-raster.ts`. */
-function turnBacks({ target, sides, back }: ConversionOrder): string {
+/**
+ * Returns the PostScript that flips back sides as the printer expects. Empty for PWG and Apple raster, whose
+ * backs `rewrite-raster.ts` flips later.
+ */
+function buildFlipBacksProcedure({ target, sides, back }: ConversionSpec): string {
   const transform = backTransform(back, sides);
-  if (isRaster(target) || transform === upright) return "";
+  if (isRaster(target) || transform === uprightTransform) return "";
   const [across, down] = transform;
-  // The edges are in the sheet's own dots, whichever way the page lies on it.
-  const [right, bottom] = [across, down].map((way, i) =>
-    way === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`,
+  // The offsets are in device pixels, so they do not depend on the page's orientation.
+  const [right, bottom] = [across, down].map((direction, i) =>
+    direction === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`,
   );
   const turned = `matrix currentmatrix [ ${across} 0 0 ${down} ${right} ${bottom} ] matrix concatmatrix setmatrix`;
   return `/BeginPage { 2 mod 1 eq { ${turned} } if }`;

@@ -1,7 +1,7 @@
-// Turns glyphs of any kind of font into outlines that every PDF reader draws (ISO 32000-1 §9.6.5): only those that a text has, 256 to a
-// font.
+// Converts glyphs from any kind of font to Type 3 outlines, which every PDF reader can draw (ISO 32000-1
+// §9.6.5). Only the glyphs in use are embedded, 256 per font.
 import type { Font } from "harfbuzzjs";
-import { packed, type PdfStream } from "./write-pdf.ts";
+import { compressStream, type PdfStream } from "./write-pdf.ts";
 
 interface Glyph {
   readonly font: Font;
@@ -9,14 +9,14 @@ interface Glyph {
   readonly text: string;
 }
 
-const inFont = 256;
+const glyphsPerFont = 256;
 
 /** Collects the glyphs that a text uses, and writes them as Type 3 fonts. */
 export class GlyphFonts {
   readonly #glyphs: Glyph[] = [];
   readonly #codes = new Map<string, number>();
 
-  /** The name of the font and the code in it under which a glyph is drawn. */
+  /** Registers a glyph, and returns the font name and character code that draw it. */
   place(
     font: Font,
     number: number,
@@ -26,22 +26,29 @@ export class GlyphFonts {
     const key = `${number}.${glyph}`;
     const at = this.#codes.get(key) ?? this.#glyphs.push({ font, glyph, text }) - 1;
     this.#codes.set(key, at);
-    return { name: `G${Math.floor(at / inFont)}`, code: at % inFont };
+    return { name: `G${Math.floor(at / glyphsPerFont)}`, code: at % glyphsPerFont };
   }
 
-  /** Entries of the pages' dictionary of fonts, and the objects that they name, from the number `first` on. */
+  /**
+   * Returns the entries for the pages' font dictionary and the PDF objects that they refer to, numbered from
+   * `first`.
+   */
   objects(first: number): { readonly names: string; readonly objects: readonly (string | PdfStream)[] } {
     const objects: (string | PdfStream)[] = [];
     const names: string[] = [];
-    for (let from = 0; from < this.#glyphs.length; from += inFont) {
-      const glyphs = this.#glyphs.slice(from, from + inFont);
+    for (let from = 0; from < this.#glyphs.length; from += glyphsPerFont) {
+      const glyphs = this.#glyphs.slice(from, from + glyphsPerFont);
       const outlines = glyphs.map((_, i) => `/g${i} ${first + objects.length + i} 0 R`).join("");
-      const widths = glyphs.map(({ font, glyph }) => thousandths(font, font.glyphHAdvance(glyph))).join(" ");
-      objects.push(...glyphs.map(({ font, glyph }) => packed(Buffer.from(drawing(font, glyph)))));
+      const widths = glyphs
+        .map(({ font, glyph }) => toThousandthsOfEm(font, font.glyphHAdvance(glyph)))
+        .join(" ");
       objects.push(
-        packed(
+        ...glyphs.map(({ font, glyph }) => compressStream(Buffer.from(buildGlyphStream(font, glyph)))),
+      );
+      objects.push(
+        compressStream(
           Buffer.from(
-            unicodeMap(
+            buildUnicodeMap(
               glyphs.map(({ text }, code) => [code, text]),
               1,
             ),
@@ -60,12 +67,12 @@ export class GlyphFonts {
   }
 }
 
-const thousandths = (font: Font, value: number): number => Math.round((value * 1000) / font.face.upem);
+const toThousandthsOfEm = (font: Font, value: number): number => Math.round((value * 1000) / font.face.upem);
 
-/** Its outline, after how wide it is and where it lies. */
-function drawing(font: Font, glyph: number): string {
+/** Builds a glyph's content stream: its width and bounding box, then its outline. */
+function buildGlyphStream(font: Font, glyph: number): string {
   const scaled = (values: readonly number[]): string =>
-    values.map((value) => thousandths(font, value)).join(" ");
+    values.map((value) => toThousandthsOfEm(font, value)).join(" ");
   const { xBearing = 0, yBearing = 0, width = 0, height = 0 } = font.glyphExtents(glyph) ?? {};
   const box = scaled([xBearing, yBearing + height, xBearing + width, yBearing]);
   const lines = [`${scaled([font.glyphHAdvance(glyph)])} 0 ${box} d1`];
@@ -76,7 +83,7 @@ function drawing(font: Font, glyph: number): string {
     if (type === "M") lines.push(`${scaled(values)} m`);
     else if (type === "L") lines.push(`${scaled(values)} l`);
     else if (type === "C") lines.push(`${scaled(values)} c`);
-    // PDF has curves of the third order only.
+    // PDF has only cubic curves, so convert quadratic ones.
     else if (type === "Q")
       lines.push(
         `${scaled([x + ((a - x) * 2) / 3, y + ((b - y) * 2) / 3, c + ((a - c) * 2) / 3, d + ((b - d) * 2) / 3, c, d])} c`,
@@ -87,8 +94,11 @@ function drawing(font: Font, glyph: number): string {
   return [...lines, "f"].join("\n");
 }
 
-/** Map from codes to letters, for searching and copying text (ISO 32000-1 §9.10.3). Codes have `bytes` bytes. */
-export function unicodeMap(
+/**
+ * Builds the ToUnicode map, which makes text searchable and copyable (ISO 32000-1 §9.10.3). Each code is
+ * `bytes` bytes long.
+ */
+export function buildUnicodeMap(
   letters: readonly (readonly [code: number, text: string])[],
   bytes: 1 | 2,
 ): string {
@@ -97,9 +107,9 @@ export function unicodeMap(
   const lines = known.map(
     ([code, text]) => `<${hex(code)}> <${Buffer.from(text, "utf16le").swap16().toString("hex")}>`,
   );
-  const most = 100; // in one list
-  const lists = Array.from({ length: Math.ceil(lines.length / most) }, (_, i) =>
-    lines.slice(i * most, (i + 1) * most),
+  const maxEntries = 100; // PDF's limit for one `bfchar` list
+  const lists = Array.from({ length: Math.ceil(lines.length / maxEntries) }, (_, i) =>
+    lines.slice(i * maxEntries, (i + 1) * maxEntries),
   );
   return [
     "/CIDInit/ProcSet findresource begin 12 dict begin begincmap/CMapName/letters def/CMapType 2 def",

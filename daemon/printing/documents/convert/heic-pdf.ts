@@ -1,35 +1,47 @@
-// Converts pictures of phones (HEIF with HEVC) with libheif's own converter, which only writes files: into the inspector's folder in
-// memory.
+// Converts phone photos (HEIF with HEVC) to PDF with libheif's converter. That program can only write to
+// files, so it writes into the inspector's in-memory folder.
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
-import { jpegPicture } from "./jpeg-pdf.ts";
-import { type MakerLimits, runMaker } from "./maker-program.ts";
-import { picturePdf } from "./picture-pdf.ts";
+import { type ConverterLimits, runConverter } from "./converter-program.ts";
+import { readJpegPicture } from "./jpeg-pdf.ts";
+import { writePicturePdf } from "./picture-pdf.ts";
 
 const folder = join(scratchFolder, "heic");
-/** Names of its output: several pictures in one file each get a number; the first is the one that phones show. */
-const only = join(folder, "picture.jpg");
-const first = join(folder, "picture-1.jpg");
+/**
+ * The converter's output paths. If a file holds several pictures they are numbered, and the first is the one
+ * that phones show.
+ */
+const singlePicturePath = join(folder, "picture.jpg");
+const firstPicturePath = join(folder, "picture-1.jpg");
 
-const quality = "92"; // of 100: more is not seen on paper
+const quality = "92"; // JPEG quality out of 100; higher makes no visible difference on paper
 
-export async function heicPdf(
+export async function convertHeicToPdf(
   document: HeldDocument,
   program: string,
   sandbox: Sandbox,
-  limits: MakerLimits,
+  limits: ConverterLimits,
 ): Promise<Iterable<Uint8Array> | Refusal> {
   try {
     mkdirSync(folder);
-    const said = await runMaker(sandbox, program, ["-q", quality, "/proc/self/fd/3", only], document, limits);
-    if (isRefusal(said)) return said;
-    said.close();
-    const picture = jpegPicture(readFileSync(existsSync(only) ? only : first));
-    // The picture is turned already, as the file says it for every reader (ISO/IEC 23008-12 §6.5.10); its Exif orientation is ignored.
-    return picture ? picturePdf({ ...picture, orientation: 1 }) : refuse("document-unreadable");
+    const output = await runConverter(
+      sandbox,
+      program,
+      ["-q", quality, "/proc/self/fd/3", singlePicturePath],
+      document,
+      limits,
+    );
+    if (isRefusal(output)) return output;
+    output.close();
+    const picture = readJpegPicture(
+      readFileSync(existsSync(singlePicturePath) ? singlePicturePath : firstPicturePath),
+    );
+    // The converter has already applied the file's rotation (ISO/IEC 23008-12 §6.5.10), so ignore the Exif
+    // orientation.
+    return picture ? writePicturePdf({ ...picture, orientation: 1 }) : refuse("document-unreadable");
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -1,28 +1,30 @@
-// Wraps a JPEG in a PDF: its bytes as they are, on the paper they were priced for.
-import { sheets } from "../../../domain/paper.ts";
+// Wraps a JPEG in a PDF without re-encoding it, on the paper size that it was priced for.
+import { paperSizes } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { inspectJpeg } from "../inspect/jpeg.ts";
 import { inspectDefaults } from "../inspect/settings.ts";
-import { type PlacedPicture, picturePdf } from "./picture-pdf.ts";
-import { tags, tiffPages } from "./tiff-pages.ts";
+import { type PlacedPicture, writePicturePdf } from "./picture-pdf.ts";
+import { readTiffPages, tiffTags } from "./tiff-pages.ts";
 
 /** Makes a PDF of one page from a JPEG, or refuses one that cannot be read. */
-export function jpegPdf(bytes: Uint8Array): Iterable<Uint8Array> | Refusal {
+export function convertJpegToPdf(bytes: Uint8Array): Iterable<Uint8Array> | Refusal {
   const found = inspectJpeg(bytes, inspectDefaults);
   if (isRefusal(found)) return found;
-  const picture = jpegPicture(bytes);
-  const sheet = sheets[found.pages[0]?.size ?? "other"];
-  return picture ? picturePdf({ ...picture, ...(sheet ? { sheet } : {}) }) : refuse("document-unreadable");
+  const picture = readJpegPicture(bytes);
+  const sheet = paperSizes[found.pages[0]?.size ?? "other"];
+  return picture
+    ? writePicturePdf({ ...picture, ...(sheet ? { sheet } : {}) })
+    : refuse("document-unreadable");
 }
 
-const spaces: Readonly<Record<number, string>> = {
+const colorSpaces: Readonly<Record<number, string>> = {
   1: "/ColorSpace/DeviceGray",
   3: "/ColorSpace/DeviceRGB",
   4: "/ColorSpace/DeviceCMYK",
 };
 
-/** Programs that write Adobe's segment write four colours upside down: 255 is no ink. */
-const upsideDown = "/Decode[1 0 1 0 1 0 1 0]";
+/** JPEGs with an Adobe segment store CMYK inverted: 255 means no ink. */
+const invertedCmyk = "/Decode[1 0 1 0 1 0 1 0]";
 
 const exif = 0xe1;
 const adobe = 0xee;
@@ -30,20 +32,27 @@ const firstFrame = 0xc0;
 const lastFrame = 0xc2;
 const exifStart = "Exif\0\0";
 
-/** Reads a JPEG as a picture for a PDF: by its frame header (ITU T.81 §B.2.2), turned as its camera was held (Exif 2.32 §4.5.4). */
-export function jpegPicture(jpeg: Uint8Array): PlacedPicture | undefined {
+/**
+ * Reads a JPEG's size and colour space from its frame header (ITU T.81 §B.2.2), and its orientation from Exif
+ * (Exif 2.32 §4.5.4).
+ */
+export function readJpegPicture(jpeg: Uint8Array): PlacedPicture | undefined {
   const bytes = Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length);
   let orientation = 1;
   let isAdobe = false;
   for (let at = 2; at + 10 < bytes.length; at += 2 + bytes.readUInt16BE(at + 2)) {
     const marker = bytes[at + 1] ?? 0;
     if (marker === exif)
-      orientation = orientationIn(bytes.subarray(at + 4, at + 2 + bytes.readUInt16BE(at + 2))) ?? orientation;
+      orientation =
+        readExifOrientation(bytes.subarray(at + 4, at + 2 + bytes.readUInt16BE(at + 2))) ?? orientation;
     if (marker === adobe) isAdobe = bytes.toString("latin1", at + 4, at + 9) === "Adobe";
     if (marker < firstFrame || marker > lastFrame) continue;
     const colours = bytes[at + 9] ?? 0;
-    const space = spaces[colours];
-    const stream = { about: `${space}${isAdobe && colours === 4 ? upsideDown : ""}/Filter/DCTDecode`, bytes };
+    const space = colorSpaces[colours];
+    const stream = {
+      about: `${space}${isAdobe && colours === 4 ? invertedCmyk : ""}/Filter/DCTDecode`,
+      bytes,
+    };
     return space === undefined
       ? undefined
       : { height: bytes.readUInt16BE(at + 5), width: bytes.readUInt16BE(at + 7), stream, orientation };
@@ -51,9 +60,9 @@ export function jpegPicture(jpeg: Uint8Array): PlacedPicture | undefined {
   return undefined;
 }
 
-/** Exif is a TIFF without a picture. */
-function orientationIn(segment: Buffer): number | undefined {
+/** Reads the orientation from an Exif segment, which has the structure of a TIFF file without an image. */
+function readExifOrientation(segment: Buffer): number | undefined {
   if (segment.toString("latin1", 0, exifStart.length) !== exifStart) return undefined;
-  const [about] = tiffPages(segment.subarray(exifStart.length), 1) ?? [];
-  return about?.numbers(tags.orientation)[0];
+  const [directory] = readTiffPages(segment.subarray(exifStart.length), 1) ?? [];
+  return directory?.numbers(tiffTags.orientation)[0];
 }

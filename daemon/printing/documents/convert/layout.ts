@@ -1,10 +1,11 @@
-// Lays several pages on a side with Ghostscript: it draws each where a line of PostScript puts it, and outputs a side once it is full.
-// Pure. The PostScript is Ghostscript's own: given a PDF it clears the side before each page, and its n-up device leaves half of the paper
-// white.
-import type { ConversionOrder } from "../../../domain/conversion.ts";
-import { assert } from "../../../domain/bug.ts";
+// Generates the PostScript that makes Ghostscript print several pages per side (n-up): it positions each page
+// and outputs a side once it is full. Pure. The input must be Ghostscript's own PostScript, because with a
+// PDF it clears the side before each page, and its n-up device leaves half the paper blank.
 
-/** Columns and rows of a side held so that its pages are upright; of pages that lie across, the other way round. */
+import { assert } from "../../../domain/bug.ts";
+import type { ConversionSpec } from "../../../domain/conversion.ts";
+
+/** Columns and rows for each n-up count, for portrait pages. For landscape pages they are swapped. */
 const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> = {
   2: [2, 1],
   4: [2, 2],
@@ -16,24 +17,24 @@ const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> 
 type Matrix = readonly [number, number, number, number, number, number];
 
 /**
- * Place of each page on an upright sheet of this size, from left to right and down as a reader holds it. Each is as large as fits; one that
- * lies `across` is turned to the left for that.
+ * Returns the matrix that places each page on a portrait sheet of this size, in reading order and as large as
+ * fits. If `isLandscape`, the pages are rotated to the left.
  */
-export function placesOf(
+export function computePagePlacements(
   numberUp: number,
   [width, height]: readonly [number, number],
-  across = false,
+  isLandscape = false,
 ): readonly Matrix[] {
-  const [more, fewer] = grids[numberUp] ?? [1, 1];
-  const [columns, rows] = across ? [fewer, more] : [more, fewer];
-  const isHeldTurned = (columns !== rows) !== across;
+  const [longCount, shortCount] = grids[numberUp] ?? [1, 1];
+  const [columns, rows] = isLandscape ? [shortCount, longCount] : [longCount, shortCount];
+  const isHeldTurned = (columns !== rows) !== isLandscape;
   const [sideWidth, sideHeight] = isHeldTurned ? [height, width] : [width, height];
-  const [pageWidth, pageHeight] = across ? [height, width] : [width, height];
+  const [pageWidth, pageHeight] = isLandscape ? [height, width] : [width, height];
   const scale = Math.min(sideWidth / columns / pageWidth, sideHeight / rows / pageHeight);
   return Array.from({ length: columns * rows }, (_, i): Matrix => {
     const x = ((i % columns) + 0.5) * (sideWidth / columns) - (pageWidth * scale) / 2;
     const y = sideHeight - (Math.floor(i / columns) + 0.5) * (sideHeight / rows) - (pageHeight * scale) / 2;
-    if (across)
+    if (isLandscape)
       return isHeldTurned
         ? [scale, 0, 0, scale, width - y - width * scale, x]
         : [0, -scale, scale, 0, x, y + width * scale];
@@ -42,13 +43,14 @@ export function placesOf(
 }
 
 /**
- * PostScript that puts each page of a document in its place. The document is Ghostscript's own (ps2write): its pages set no paper and begin
- * with a save, so counters are in global memory, which no restore resets. `done`: printed for each side.
+ * Builds the PostScript that positions each page. Its input comes from ps2write, whose pages set no paper
+ * size and start with `save`, so the counters live in global memory, which `restore` does not reset.
+ * `doneMarker` is printed after each side.
  */
-export function layoutLine({ layout, sheet }: ConversionOrder, done: string): string {
+export function buildLayoutProgram({ layout, sheet }: ConversionSpec, doneMarker: string): string {
   assert(layout !== undefined && sheet !== undefined, "pages are laid on a sheet");
   const { numberUp, pages, across } = layout;
-  const places = placesOf(numberUp, sheet, across).map(
+  const places = computePagePlacements(numberUp, sheet, across).map(
     (matrix) => `[${matrix.map((number) => number.toFixed(4)).join(" ")}]`,
   );
   return [
@@ -57,6 +59,6 @@ export function layoutLine({ layout, sheet }: ConversionOrder, done: string): st
     `/save { systemdict /save get exec Drawn /fresh get { Drawn /fresh false put Places Drawn /n get ${numberUp} mod get concat } if } def`,
     "<< /EndPage { exch pop 2 eq { false } {",
     "Drawn /fresh true put Drawn /n get 1 add dup Drawn /n 3 -1 roll put",
-    `dup ${numberUp} mod 0 eq exch ${pages} eq or dup { (${done}\\n) print flush } if } ifelse } >> setpagedevice`,
+    `dup ${numberUp} mod 0 eq exch ${pages} eq or dup { (${doneMarker}\\n) print flush } if } ifelse } >> setpagedevice`,
   ].join(" ");
 }

@@ -1,6 +1,6 @@
-// Places a picture on a PDF page the way up that it was taken, by its orientation in TIFF 6.0 and Exif (tag 274).
+// Rotates and mirrors a picture on a PDF page according to its TIFF 6.0 or Exif orientation (tag 274).
 
-/** Says whether the columns of the stored picture run down or up the page. */
+/** Says whether this orientation swaps the picture's width and height. */
 export const isOnItsSide = (orientation: number): boolean => orientation >= 5 && orientation <= 8;
 
 interface Box {
@@ -10,8 +10,11 @@ interface Box {
   readonly height: number;
 }
 
-/** The matrix that draws the unit square of a picture into `box`, as the operands of `cm`. An unknown orientation is taken for upright. */
-export function placement(orientation: number, { left, bottom, width, height }: Box): string {
+/**
+ * Returns the operands of `cm` that draw a picture's unit square into the box. An unknown orientation is
+ * treated as upright.
+ */
+export function buildPlacementMatrix(orientation: number, { left, bottom, width, height }: Box): string {
   const right = left + width;
   const top = bottom + height;
   const matrices: Readonly<Record<number, readonly number[]>> = {

@@ -1,7 +1,8 @@
-// Packs the lines of a picture as zlib does (RFC 1950), some at a time, so that the whole of it is never in memory unpacked.
+// Compresses the lines of a picture to zlib format (RFC 1950) in strips, so that the whole picture is never
+// in memory uncompressed.
 import { constants, deflateRawSync } from "node:zlib";
 
-/** Pixels that are packed at once. */
+/** Bytes of pixel data that are compressed at a time. */
 const stripBytes = 1024 * 1024;
 
 export class PackedLines {
@@ -14,7 +15,7 @@ export class PackedLines {
     this.#strip = new Uint8Array(Math.max(stripBytes, lineBytes));
   }
 
-  /** `line`, `times` after each other. */
+  /** Appends `line`, repeated `times` times. */
   add(line: Uint8Array, times = 1): void {
     this.#sum.add(line, times);
     for (let i = 0; i < times; i++) {
@@ -26,7 +27,7 @@ export class PackedLines {
 
   end(): Uint8Array {
     this.#pack();
-    // An empty last block, and the sum of all that was packed.
+    // Finish with an empty final block and the Adler-32 checksum.
     return Buffer.concat([...this.#packed, Uint8Array.of(0x03, 0x00), this.#sum.bytes()]);
   }
 
@@ -41,32 +42,35 @@ export class PackedLines {
   }
 }
 
-const base = 65_521;
-/** So many bytes cannot overflow 53 bits before the rest is taken. */
-const atOnce = 1 << 20;
+const adlerModulus = 65_521;
+/** This many bytes can be summed without overflowing 53 bits before the modulo is taken. */
+const bytesPerModulo = 1 << 20;
 
-/** Checksum at the end of zlib's format (RFC 1950 §8.2) for lines that mostly repeat: one is added up, the others follow from it. */
+/**
+ * Adler-32, the checksum of the zlib format (RFC 1950 §8.2), optimised for repeated lines: a line is summed
+ * once and its repeats are computed from that.
+ */
 class Adler {
   #a = 1;
   #b = 0;
 
-  /** `bytes`, `times` after each other. */
+  /** Adds `bytes` to the checksum, repeated `times` times. */
   add(bytes: Uint8Array, times: number): void {
     let sum = 0;
-    let weighted = 0; // as from 0, 0: a is the sum of the bytes, b that of the sums
-    for (let from = 0; from < bytes.length; from += atOnce) {
-      const end = Math.min(bytes.length, from + atOnce);
+    let weighted = 0; // Adler's a and b for one repeat, both starting at 0
+    for (let from = 0; from < bytes.length; from += bytesPerModulo) {
+      const end = Math.min(bytes.length, from + bytesPerModulo);
       for (let i = from; i < end; i++) {
         sum += bytes[i] as number;
         weighted += sum;
       }
-      sum %= base;
-      weighted %= base;
+      sum %= adlerModulus;
+      weighted %= adlerModulus;
     }
-    const length = bytes.length % base;
+    const length = bytes.length % adlerModulus;
     for (let i = 0; i < times; i++) {
-      this.#b = (this.#b + length * this.#a + weighted) % base;
-      this.#a = (this.#a + sum) % base;
+      this.#b = (this.#b + length * this.#a + weighted) % adlerModulus;
+      this.#a = (this.#a + sum) % adlerModulus;
     }
   }
 

@@ -1,43 +1,48 @@
 // Places a picture on a page: as large as the paper allows, its long side along the paper's.
-import { isOnItsSide, placement } from "./orientation.ts";
-import { picturesPdf } from "./pictures-pdf.ts";
-import { paper, type PdfStream } from "./write-pdf.ts";
+import { buildPlacementMatrix, isOnItsSide } from "./orientation.ts";
+import { writePicturesPdf } from "./pictures-pdf.ts";
+import { a4Points, type PdfStream } from "./write-pdf.ts";
 
 export interface PlacedPicture {
   readonly width: number;
   readonly height: number;
-  /** The picture's bytes, with what PDF must know of them but their size. */
+  /** The picture's bytes and its PDF image dictionary entries, except for the size. */
   readonly stream: PdfStream;
   /** Width and height of the paper in points, upright. Default: A4. */
   readonly sheet?: readonly [number, number];
-  /** Orientation of Exif, 1 to 8; 1: not turned. */
+  /** The Exif orientation, 1 to 8; 1 is upright. */
   readonly orientation?: number;
 }
 
-/** Most printers leave 4 mm white. */
+/** In points. Most printers cannot print on the outer 4 mm. */
 const margin = 12;
 
-/** A0, the long way, in points. */
-export const largestPaper = 3371;
+/** The long side of A0, in points. */
+export const maxPaperPoints = 3371;
 
-/** The paper, turned as the picture lies, and the place on it of a picture of this shape. */
-export function pictureBox(
+/** Returns the sheet, rotated to match the picture, and the box on it that a picture of this size fills. */
+export function fitPictureOnSheet(
   width: number,
   height: number,
-  sheet: readonly [number, number] = [paper.width, paper.height],
+  sheet: readonly [number, number] = [a4Points.width, a4Points.height],
 ) {
-  const [across, up] = width > height ? [sheet[1], sheet[0]] : sheet;
-  const scale = Math.min((across - 2 * margin) / width, (up - 2 * margin) / height);
-  const wide = width * scale;
-  const high = height * scale;
+  const [sheetWidth, sheetHeight] = width > height ? [sheet[1], sheet[0]] : sheet;
+  const scale = Math.min((sheetWidth - 2 * margin) / width, (sheetHeight - 2 * margin) / height);
+  const boxWidth = width * scale;
+  const boxHeight = height * scale;
   return {
-    sheet: [across, up],
-    box: { left: (across - wide) / 2, bottom: (up - high) / 2, width: wide, height: high },
+    sheet: [sheetWidth, sheetHeight],
+    box: {
+      left: (sheetWidth - boxWidth) / 2,
+      bottom: (sheetHeight - boxHeight) / 2,
+      width: boxWidth,
+      height: boxHeight,
+    },
   } as const;
 }
 
 /** Writes a PDF of one page with this picture, turned by its orientation. */
-export function picturePdf({
+export function writePicturePdf({
   width,
   height,
   stream,
@@ -45,14 +50,14 @@ export function picturePdf({
   orientation = 1,
 }: PlacedPicture): Generator<Uint8Array> {
   const turned = isOnItsSide(orientation) ? ([height, width] as const) : ([width, height] as const);
-  const place = pictureBox(...turned, sheet);
-  const about = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
-  return picturesPdf([
+  const place = fitPictureOnSheet(...turned, sheet);
+  const dictionary = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
+  return writePicturesPdf([
     {
-      picture: { about, bytes: stream.bytes },
+      picture: { about: dictionary, bytes: stream.bytes },
       width: place.sheet[0],
       height: place.sheet[1],
-      matrix: placement(orientation, place.box),
+      matrix: buildPlacementMatrix(orientation, place.box),
     },
   ]);
 }

@@ -1,4 +1,5 @@
-// Writes a PDF of pictures, one on each page, which is as large as its picture says. Only one picture is in memory.
+// Writes a PDF with one picture per page, each page with its own size. Only one picture is in memory at a
+// time.
 import { type PdfStream, writePdf } from "./write-pdf.ts";
 
 export interface PicturePage {
@@ -10,12 +11,15 @@ export interface PicturePage {
   readonly matrix?: string;
 }
 
-/** Writes the PDF piece by piece, and takes each page only when it is written. */
-export const picturesPdf = (pages: Iterable<PicturePage>): Generator<Uint8Array> =>
-  writePdf(objectsOf(pages), "last");
+/** Writes the PDF in pieces, pulling each page from `pages` only when it is needed. */
+export const writePicturesPdf = (pages: Iterable<PicturePage>): Generator<Uint8Array> =>
+  writePdf(generateObjects(pages), "last");
 
-/** PDF objects: for each page its picture and place; then the pages and the catalog, when their number is known. */
-function* objectsOf(pictures: Iterable<PicturePage>): Generator<string | PdfStream> {
+/**
+ * Yields the PDF objects: each page's picture and content stream, then the page tree and the catalog once the
+ * page count is known.
+ */
+function* generateObjects(pictures: Iterable<PicturePage>): Generator<string | PdfStream> {
   const sizes: string[] = [];
   for (const { picture, width, height, matrix } of pictures) {
     const wide = width.toFixed(3);

@@ -1,14 +1,18 @@
-// Makes the copies of a raster for a printer that makes none: the pages of one copy are read again for each, so that 999 take no more room.
-import type { ConversionOrder } from "../../../domain/conversion.ts";
+// Makes copies of a raster for a printer that cannot. The pages of one copy are re-read for each, so 999
+// copies take no extra disk space.
+import type { ConversionSpec } from "../../../domain/conversion.ts";
 import type { RasterFormat } from "../../../domain/raster.ts";
 import type { Scratch } from "./scratch.ts";
 import { writeFileHeader } from "./write-raster.ts";
 
-/** Returns the whole file. `pages` holds one copy without the file's header; `pageEnds` are the offsets at which its pages end. */
-export function rasterCopies(
+/**
+ * Returns the whole file. `pages` holds one copy without the file's header; `pageEnds` are the offsets at
+ * which its pages end.
+ */
+export function repeatRasterCopies(
   pages: Scratch,
   pageEnds: readonly number[],
-  { target, copies, uncollated, sides, impressions }: ConversionOrder,
+  { target, copies, uncollated, sides, impressions }: ConversionSpec,
 ): Pick<Scratch, "bytes" | "read" | "close"> {
   const header = writeFileHeader(target as RasterFormat, impressions);
   const sheetEnds = sides === "one-sided" ? pageEnds : pageEnds.filter((_, i) => i % 2 === 1);

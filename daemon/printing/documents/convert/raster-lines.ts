@@ -1,11 +1,12 @@
-// Works on single lines of a raster page: puts them together from their runs, reads their pixels as grey or RGB, and scales them.
-import type { Cells, RasterPage } from "../inspect/raster.ts";
+// Line-by-line processing of a raster page: assembles lines from their runs, converts pixels to grey or RGB,
+// and scales.
+import type { PixelSink, RasterPage } from "../inspect/raster.ts";
 
-/** Takes a line that comes `repeat` times. The buffer is used again for the next line. */
+/** Receives a line that occurs `repeat` times in a row. The buffer is reused for the next line. */
 export type LineHandler = (line: Uint8Array, repeat: number, isLast: boolean) => void;
 
-/** Puts the runs of one page together to lines. */
-export class LineAssembler implements Cells {
+/** Assembles the decoded runs of one page into lines. */
+export class LineAssembler implements PixelSink {
   readonly #page: RasterPage;
   readonly #handle: LineHandler;
   readonly #line: Uint8Array;
@@ -46,14 +47,17 @@ export class LineAssembler implements Cells {
   }
 
   color(): boolean {
-    return false; // not needed: it was inspected before
+    return false; // no need to detect colour: the document has already been inspected
   }
 }
 
-/** Changes a line. The result is valid until the next call. */
+/** Transforms a line. The result is valid only until the next call. */
 export type LineFilter = (line: Uint8Array) => Uint8Array;
 
-/** Creates the filter that turns a page's lines into 8 bits of light for each of 1 (grey) or 3 (RGB) channels. */
+/**
+ * Creates the filter that converts a page's lines to 8-bit brightness values, with 1 (grey) or 3 (RGB)
+ * channels.
+ */
 export function createPixelReader(page: RasterPage, channels: 1 | 3): LineFilter {
   const { width, bits, unitBytes, bytesPerSample: step, color, isInk } = page;
   if (bits === 8 && !isInk && unitBytes === channels) return (line) => line;
@@ -91,7 +95,10 @@ export function createPixelReader(page: RasterPage, channels: 1 | 3): LineFilter
   };
 }
 
-/** The first source pixel of a scaled one, and the one after its last. Enlarging repeats pixels; reducing averages them, so that thin lines stay. */
+/**
+ * The range of source pixels (end exclusive) that make up one scaled pixel. Enlarging repeats pixels;
+ * reducing averages them, so that thin lines stay visible.
+ */
 const spanStart = (index: number, from: number, to: number): number => Math.floor((index * from) / to);
 const spanEnd = (index: number, from: number, to: number): number =>
   Math.max(spanStart(index, from, to) + 1, spanStart(index + 1, from, to));
@@ -130,13 +137,19 @@ export function createLineScaler(
 
 type RowHandler = (line: Uint8Array, repeat: number) => void;
 
-/** Creates the handler that scales a page from one height to another, and passes the resulting lines to `next`. */
+/**
+ * Creates the handler that scales a page from one height to another, and passes the resulting lines to
+ * `next`.
+ */
 export function createRowScaler(from: number, to: number, lineBytes: number, next: RowHandler): RowHandler {
   const sums = new Uint32Array(to < from ? lineBytes : 0);
   const average = new Uint8Array(sums.length);
   let read = 0;
   let written = 0;
-  /** Adds the part of the source lines `first` to `read` that lies in the next output line, and passes that line on if it is complete. */
+  /**
+   * Adds the part of the source lines `first` to `read` that lies in the next output line, and passes that
+   * line on if it is complete.
+   */
   const blend = (line: Uint8Array, first: number): void => {
     const start = spanStart(written, from, to);
     const end = spanEnd(written, from, to);

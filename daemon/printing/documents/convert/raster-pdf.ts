@@ -1,12 +1,12 @@
-// Converts PWG and Apple raster to PDF, for printers that take neither: each page is one picture, packed while it is decoded, so that only
-// the packed one is in memory.
-import type { Drawing, RasterColor, RasterDecoder, RasterPage } from "../inspect/raster.ts";
+// Converts PWG and Apple raster to PDF, for printers that accept neither. Each page becomes one image,
+// compressed while it is decoded so that only compressed data is in memory.
+import type { PixelSinkFactory, RasterColor, RasterDecoder, RasterPage } from "../inspect/raster.ts";
 import { PackedLines } from "./packed-lines.ts";
-import { type PicturePage, picturesPdf } from "./pictures-pdf.ts";
+import { type PicturePage, writePicturesPdf } from "./pictures-pdf.ts";
 import { LineAssembler } from "./raster-lines.ts";
 import type { PdfStream } from "./write-pdf.ts";
 
-/** Size of the pieces for a decoder: a white page takes no more than a thousand bytes. */
+/** Size of the pieces fed to the decoder. A blank page takes at most a thousand bytes. */
 const pieceBytes = 64 * 1024;
 
 interface Source {
@@ -14,46 +14,55 @@ interface Source {
   slice(start: number, end: number): Uint8Array;
 }
 
-/** Converts a raster. A page that cannot be decoded ends the document, and the caller notices the missing pages. */
-export const rasterPdf = (
+/**
+ * Converts a raster. A page that cannot be decoded ends the document, and the caller notices the missing
+ * pages.
+ */
+export const convertRasterToPdf = (
   document: Source,
-  open: (drawing: Drawing) => RasterDecoder,
-): Generator<Uint8Array> => picturesPdf(pagesOf(document, open));
+  createDecoder: (drawing: PixelSinkFactory) => RasterDecoder,
+): Generator<Uint8Array> => writePicturesPdf(decodePages(document, createDecoder));
 
-function* pagesOf(document: Source, open: (drawing: Drawing) => RasterDecoder): Generator<PicturePage> {
-  const drawn: PicturePage[] = [];
-  const decoder = open((page) => {
+function* decodePages(
+  document: Source,
+  createDecoder: (drawing: PixelSinkFactory) => RasterDecoder,
+): Generator<PicturePage> {
+  const finishedPages: PicturePage[] = [];
+  const decoder = createDecoder((page) => {
     const packed = new PackedLines(page.unitsPerLine * page.unitBytes);
     return new LineAssembler(page, (line, repeat, isLast) => {
       packed.add(line, repeat);
-      if (isLast) drawn.push(placePicture(page, packed.end()));
+      if (isLast) finishedPages.push(placePicture(page, packed.end()));
     });
   });
   for (let at = 0; at < document.length; at += pieceBytes) {
-    const goesOn = decoder.push(document.slice(at, at + pieceBytes));
-    yield* drawn.splice(0);
-    if (!goesOn) break;
+    const canContinue = decoder.push(document.slice(at, at + pieceBytes));
+    yield* finishedPages.splice(0);
+    if (!canContinue) break;
   }
 }
 
-const spaces: Readonly<Record<RasterColor, { name: string; samples: number }>> = {
+const colorSpaces: Readonly<Record<RasterColor, { name: string; samples: number }>> = {
   gray: { name: "DeviceGray", samples: 1 },
   rgb: { name: "DeviceRGB", samples: 3 },
   cmy: { name: "DeviceRGB", samples: 3 },
   cmyk: { name: "DeviceCMYK", samples: 4 },
 };
 
-/** Lays the packed lines of a page over a page of their size, upright also where the client turned a back. */
+/**
+ * Builds a PDF page from a raster page's compressed lines, undoing any flip that the client applied to a back
+ * side.
+ */
 function placePicture(page: RasterPage, bytes: PdfStream["bytes"]): PicturePage {
-  const { name, samples } = spaces[page.color];
+  const { name, samples } = colorSpaces[page.color];
   const decode = page.isInk && page.color !== "cmyk" ? `/Decode[${"1 0 ".repeat(samples)}]` : "";
-  const about = `/Type/XObject/Subtype/Image/Width ${page.width}/Height ${page.height}/ColorSpace/${name}/BitsPerComponent ${page.bits}${decode}/Filter/FlateDecode`;
+  const dictionary = `/Type/XObject/Subtype/Image/Width ${page.width}/Height ${page.height}/ColorSpace/${name}/BitsPerComponent ${page.bits}${decode}/Filter/FlateDecode`;
   const width = (page.width * 72) / page.dpiX;
   const height = (page.height * 72) / page.dpiY;
-  if (!page.transform) return { picture: { about, bytes }, width, height };
+  if (!page.transform) return { picture: { about: dictionary, bytes }, width, height };
   const [across, down] = page.transform;
   const matrix = [across * width, 0, 0, down * height, across < 0 ? width : 0, down < 0 ? height : 0].map(
     (each) => each.toFixed(3),
   );
-  return { picture: { about, bytes }, width, height, matrix: matrix.join(" ") };
+  return { picture: { about: dictionary, bytes }, width, height, matrix: matrix.join(" ") };
 }

@@ -1,4 +1,4 @@
-// Decodes PNG (ISO/IEC 15948) to red, green and blue, as it looks on white paper.
+// Decodes PNG (ISO/IEC 15948) to RGB, blending transparency onto white.
 import { inflateSync } from "node:zlib";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 
@@ -9,10 +9,10 @@ export interface Pixels {
   readonly rgb: Uint8Array;
 }
 
-/** A4 at 600 dpi is 35 million; with 16 bits of four colours that is 280 MB on the way. */
-const mostPixels = 40_000_000;
+/** A4 at 600 dpi is 35 million pixels, which as 16-bit RGBA takes 280 MB while decoding. */
+const maxPixels = 40_000_000;
 
-/** Passes of an interlaced picture: beginning and steps (§8.2). */
+/** The Adam7 interlace passes, each as start x, start y, step x and step y (§8.2). */
 const passes = [
   [0, 0, 8, 8],
   [4, 0, 8, 8],
@@ -25,7 +25,7 @@ const passes = [
 const wholePicture = [[0, 0, 1, 1]] as const;
 
 /** Colour type → samples a pixel (§11.2.2). */
-const samplesOf: Readonly<Record<number, number>> = { 0: 1, 2: 3, 3: 1, 4: 2, 6: 4 };
+const samplesByColorType: Readonly<Record<number, number>> = { 0: 1, 2: 3, 3: 1, 4: 2, 6: 4 };
 
 interface Header {
   readonly width: number;
@@ -33,9 +33,9 @@ interface Header {
   readonly bits: number;
   readonly type: number;
   readonly samples: number;
-  /** Red, green and blue of each palette entry, on white. */
+  /** The RGB value of each palette entry, blended onto white. */
   readonly palette: Uint8Array;
-  /** The samples of the one colour that is see-through (§11.3.2.1); none where there is no such colour. */
+  /** The samples of the colour that is marked as transparent (§11.3.2.1); empty if there is none. */
   readonly unseen: readonly number[];
 }
 
@@ -46,16 +46,16 @@ export function readPng(bytes: Uint8Array): Pixels | Refusal {
     PLTE: palette,
     tRNS: alphas,
     data,
-  } = chunksOf(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+  } = parseChunks(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
   const width = head.readUInt32BE(0);
   const height = head.readUInt32BE(4);
   const bits = head[8] ?? 0;
   const type = head[9] ?? 0;
-  const samples = samplesOf[type];
+  const samples = samplesByColorType[type];
   if (samples === undefined || ![1, 2, 4, 8, 16].includes(bits) || width * height === 0)
     return refuse("document-damaged");
-  if (width * height > mostPixels) return refuse("document-too-large", { page: 1 });
-  const unseen =
+  if (width * height > maxPixels) return refuse("document-too-large", { page: 1 });
+  const transparentColor =
     alphas && (type === 0 || type === 2) && alphas.length >= samples * 2
       ? Array.from({ length: samples }, (_, i) => alphas.readUInt16BE(i * 2))
       : [];
@@ -65,25 +65,31 @@ export function readPng(bytes: Uint8Array): Pixels | Refusal {
     bits,
     type,
     samples,
-    palette: onWhite(palette, type === 3 ? alphas : undefined),
-    unseen,
+    palette: blendPalette(palette, type === 3 ? alphas : undefined),
+    unseen: transparentColor,
   };
-  // Each line has a byte that says how it was filtered, and is rounded up; an interlaced picture has twice as many.
-  const most = (Math.ceil((width * bits * samples) / 8) + 16) * (height * 2 + 16);
+  // Upper bound of the inflated size: each line has a filter byte and padding, and an interlaced picture has
+  // up to twice as many lines.
+  const maxInflatedBytes = (Math.ceil((width * bits * samples) / 8) + 16) * (height * 2 + 16);
   try {
     return {
       width,
       height,
-      rgb: unfold(inflateSync(Buffer.concat(data), { maxOutputLength: most }), header, head[12] === 1),
+      rgb: decodePixels(
+        inflateSync(Buffer.concat(data), { maxOutputLength: maxInflatedBytes }),
+        header,
+        head[12] === 1,
+      ),
     };
   } catch (error) {
-    if (error instanceof Error && "code" in error) return refuse("document-damaged"); // zlib's, or no more than `most`
+    // a zlib error, or output beyond `maxInflatedBytes`
+    if (error instanceof Error && "code" in error) return refuse("document-damaged");
     throw error;
   }
 }
 
-function chunksOf(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer; data: Buffer[] } {
-  const chunks: ReturnType<typeof chunksOf> = { data: [] };
+function parseChunks(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer; data: Buffer[] } {
+  const chunks: ReturnType<typeof parseChunks> = { data: [] };
   for (let at = 8; at + 12 <= bytes.length; ) {
     const length = bytes.readUInt32BE(at);
     const type = bytes.toString("latin1", at + 4, at + 8);
@@ -95,7 +101,7 @@ function chunksOf(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer;
   return chunks;
 }
 
-function onWhite(
+function blendPalette(
   palette: Uint8Array = new Uint8Array(0),
   alphas: Uint8Array = new Uint8Array(0),
 ): Uint8Array {
@@ -104,24 +110,24 @@ function onWhite(
 
 const blend = (value: number, alpha: number): number => 255 - Math.round(((255 - value) * alpha) / 255);
 
-function unfold(data: Uint8Array, header: Header, interlaced: boolean): Uint8Array {
+function decodePixels(data: Uint8Array, header: Header, interlaced: boolean): Uint8Array {
   const { width, height, bits, samples } = header;
   const rgb = new Uint8Array(width * height * 3).fill(255);
-  const back = Math.max(1, (bits * samples) >> 3);
+  const bytesPerPixel = Math.max(1, (bits * samples) >> 3);
   let at = 0;
-  for (const [left, top, across, down] of interlaced ? passes : wholePicture) {
-    const columns = Math.ceil((width - left) / across);
+  for (const [left, top, stepX, stepY] of interlaced ? passes : wholePicture) {
+    const columns = Math.ceil((width - left) / stepX);
     if (columns <= 0) continue;
     const length = Math.ceil((columns * bits * samples) / 8);
     let above: Uint8Array = new Uint8Array(length);
-    for (let y = top; y < height; y += down) {
+    for (let y = top; y < height; y += stepY) {
       const line = data.subarray(at + 1, at + 1 + length);
-      unfilter(data[at] ?? 0, line, above, back);
-      paint(
+      unfilter(data[at] ?? 0, line, above, bytesPerPixel);
+      decodeLine(
         line,
         header,
         (column, r, g, b) => {
-          const to = (y * width + left + column * across) * 3;
+          const to = (y * width + left + column * stepX) * 3;
           rgb[to] = r;
           rgb[to + 1] = g;
           rgb[to + 2] = b;
@@ -135,15 +141,15 @@ function unfold(data: Uint8Array, header: Header, interlaced: boolean): Uint8Arr
   return rgb;
 }
 
-/** §9.2. */
-function unfilter(filter: number, line: Uint8Array, above: Uint8Array, back: number): void {
+/** Reverses the PNG filter of one line, in place (§9.2). */
+function unfilter(filter: number, line: Uint8Array, above: Uint8Array, bytesPerPixel: number): void {
   if (filter === 0) return;
   for (let i = 0; i < line.length; i++) {
-    const a = i < back ? 0 : (line[i - back] as number);
+    const a = i < bytesPerPixel ? 0 : (line[i - bytesPerPixel] as number);
     const b = above[i] ?? 0;
-    const c = i < back ? 0 : (above[i - back] ?? 0);
-    const guess = filter === 1 ? a : filter === 2 ? b : filter === 3 ? (a + b) >> 1 : paeth(a, b, c);
-    line[i] = (line[i] as number) + guess;
+    const c = i < bytesPerPixel ? 0 : (above[i - bytesPerPixel] ?? 0);
+    const prediction = filter === 1 ? a : filter === 2 ? b : filter === 3 ? (a + b) >> 1 : paeth(a, b, c);
+    line[i] = (line[i] as number) + prediction;
   }
 }
 
@@ -155,34 +161,35 @@ function paeth(a: number, b: number, c: number): number {
   return toB <= toC ? b : c;
 }
 
-type Dot = (column: number, r: number, g: number, b: number) => void;
+type PixelHandler = (column: number, r: number, g: number, b: number) => void;
 
-function paint(
+function decodeLine(
   line: Uint8Array,
   { bits, type, samples, palette, unseen }: Header,
-  dot: Dot,
+  setPixel: PixelHandler,
   columns: number,
 ): void {
-  const most = 2 ** Math.min(bits, 8) - 1;
-  /** 0 to `most`; of 16 bits the upper eight. */
+  const maxSample = 2 ** Math.min(bits, 8) - 1;
+  /** Reads one sample as 0 to `maxSample`. Of a 16-bit sample, only the high byte is used. */
   const sample = (i: number): number => {
     if (bits >= 8) return line[(i * bits) >> 3] ?? 0;
-    return ((line[(i * bits) >> 3] ?? 0) >> (8 - bits - ((i * bits) & 7))) & most;
+    return ((line[(i * bits) >> 3] ?? 0) >> (8 - bits - ((i * bits) & 7))) & maxSample;
   };
-  const whole = (i: number): number =>
+  const fullSample = (i: number): number =>
     bits === 16 ? ((line[i * 2] ?? 0) << 8) | (line[i * 2 + 1] ?? 0) : sample(i);
   for (let column = 0; column < columns; column++) {
     const at = column * samples;
     const first = sample(at);
-    if (unseen.length > 0 && unseen.every((value, i) => whole(at + i) === value)) dot(column, 255, 255, 255);
+    if (unseen.length > 0 && unseen.every((value, i) => fullSample(at + i) === value))
+      setPixel(column, 255, 255, 255);
     else if (type === 3)
-      dot(column, palette[first * 3] ?? 0, palette[first * 3 + 1] ?? 0, palette[first * 3 + 2] ?? 0);
+      setPixel(column, palette[first * 3] ?? 0, palette[first * 3 + 1] ?? 0, palette[first * 3 + 2] ?? 0);
     else if (samples < 3) {
-      const gray = blend((first * 255) / most, samples === 2 ? sample(at + 1) : 255);
-      dot(column, gray, gray, gray);
+      const gray = blend((first * 255) / maxSample, samples === 2 ? sample(at + 1) : 255);
+      setPixel(column, gray, gray, gray);
     } else {
       const alpha = samples === 4 ? sample(at + 3) : 255;
-      dot(column, blend(first, alpha), blend(sample(at + 1), alpha), blend(sample(at + 2), alpha));
+      setPixel(column, blend(first, alpha), blend(sample(at + 1), alpha), blend(sample(at + 2), alpha));
     }
   }
 }

@@ -1,11 +1,12 @@
-// Rewrites a PWG or Apple raster as a printer wants it: format, resolution, pixel type, sides and backs. Needs no other program.
-import type { ConversionOrder } from "../../../domain/conversion.ts";
-import { backTransform, isColorType, type RasterFormat, upright } from "../../../domain/raster.ts";
+// Rewrites a PWG or Apple raster to suit a printer: format, resolution, pixel type, sides and the flip of
+// back sides. Needs no external program.
+import type { ConversionSpec } from "../../../domain/conversion.ts";
+import { backTransform, isColorType, type RasterFormat, uprightTransform } from "../../../domain/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
-import type { Cells, RasterPage } from "../inspect/raster.ts";
+import type { PixelSink, RasterPage } from "../inspect/raster.ts";
 import { inspectDefaults } from "../inspect/settings.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
 import { createLineScaler, createPixelReader, createRowScaler, LineAssembler } from "./raster-lines.ts";
@@ -18,79 +19,85 @@ export interface RewriteParts {
   readonly pageEnded: (offset: number) => void;
 }
 
-/** A few bytes can stand for a whole page, so the decoder gets small pieces, and other work gets its turn between them. */
+/**
+ * A few bytes can expand to a whole page, so the decoder is fed small pieces and the event loop can run
+ * between them.
+ */
 const pieceBytes = 512;
 const maxBusyMs = 10;
 /** A0 at 1200 dpi is 39 732 by 56 173 dots. */
 const maxDots = 65_536;
-/** A back that is turned upside down waits in memory, coded. A photograph on A4 at 600 dpi takes 105 MB. */
+/**
+ * A back side that must be flipped vertically is buffered in memory, encoded. An A4 photograph at 600 dpi
+ * takes 105 MB.
+ */
 const maxTurnedBytes = 128 * 1024 * 1024;
 
-const failed = (why: string): Fault => new Fault("engine-failed", why, { retry: "never" });
+const engineFault = (message: string): Fault => new Fault("engine-failed", message, { retry: "never" });
 
 /**
- * Yields the pages of one copy, without the file's header. Throws Fault engine-failed for a raster that is damaged, too large or has another
- * number of pages than is paid for, and the signal's reason.
+ * Yields the pages of one copy, without the file header. Throws Fault engine-failed if the raster is damaged,
+ * too large or has a different page count than was paid for. Throws the signal's reason on abort.
  */
 export async function* rewriteRaster(
   document: AsyncIterable<Uint8Array>,
   format: RasterFormat,
-  order: ConversionOrder,
+  order: ConversionSpec,
   { clock, signal, pageEnded }: RewriteParts,
 ): AsyncGenerator<Uint8Array> {
   const writer = new PageWriter(order, format === order.target, pageEnded);
   const createDecoder = format === "image/urf" ? createUrfDecoder : createPwgDecoder;
   const decoder = createDecoder(inspectDefaults, (page, header) => writer.open(page, header));
-  let restedAt = clock.monotonic();
+  let yieldedAt = clock.monotonic();
   for await (const chunk of document) {
     for (let at = 0; at < chunk.length; at += pieceBytes) {
-      if (!decoder.push(chunk.subarray(at, at + pieceBytes))) throw failed("the raster cannot be read");
-      if (clock.monotonic() - restedAt < maxBusyMs) continue;
+      if (!decoder.push(chunk.subarray(at, at + pieceBytes))) throw engineFault("the raster cannot be read");
+      if (clock.monotonic() - yieldedAt < maxBusyMs) continue;
       yield* writer.output.splice(0);
       await clock.sleep(0);
       signal.throwIfAborted();
-      restedAt = clock.monotonic();
+      yieldedAt = clock.monotonic();
     }
     yield* writer.output.splice(0);
   }
-  if (isRefusal(decoder.finish())) throw failed("the raster is cut short");
+  if (isRefusal(decoder.finish())) throw engineFault("the raster is cut short");
   const expected = order.impressions / order.copies;
-  if (writer.pages !== expected) throw failed(`the raster has ${writer.pages} sides of ${expected}`);
+  if (writer.pages !== expected) throw engineFault(`the raster has ${writer.pages} sides of ${expected}`);
 }
 
 /** Writes the chosen pages of a raster while they are decoded. */
 class PageWriter {
-  /** Bytes that are ready to be taken. */
+  /** Output chunks that the caller has not collected yet. */
   readonly output: Uint8Array[] = [];
   /** Pages begun so far. */
   pages = 0;
-  readonly #order: ConversionOrder;
+  readonly #order: ConversionSpec;
   readonly #keepsHeaders: boolean;
   readonly #pageEnded: RewriteParts["pageEnded"];
   #pageNumber = 0;
   #bytes = 0;
 
-  constructor(order: ConversionOrder, keepsHeaders: boolean, pageEnded: RewriteParts["pageEnded"]) {
+  constructor(order: ConversionSpec, keepsHeaders: boolean, pageEnded: RewriteParts["pageEnded"]) {
     this.#order = order;
     this.#keepsHeaders = keepsHeaders;
     this.#pageEnded = pageEnded;
   }
 
-  /** Begins the next page of the source; undefined skips one that is not in the ranges. */
-  open(page: RasterPage, original: Uint8Array): Cells | undefined {
+  /** Starts the next source page. Returns undefined to skip a page outside the requested ranges. */
+  open(page: RasterPage, original: Uint8Array): PixelSink | undefined {
     const { target, pageRanges, dpi, gray, sides, back, impressions } = this.#order;
     const number = ++this.#pageNumber;
     if (pageRanges && !pageRanges.some(([from, to]) => number >= from && number <= to)) return undefined;
     const width = Math.max(1, Math.round((page.width * dpi) / page.dpiX));
     const height = Math.max(1, Math.round((page.height * dpi) / page.dpiY));
     if (Math.max(width, height, page.width, page.height) > maxDots)
-      throw failed(`page ${number} of the raster is too large`);
+      throw engineFault(`page ${number} of the raster is too large`);
     const type = this.#order.rasterType ?? (gray ? "sgray_8" : "srgb_8");
-    const transform = this.pages++ % 2 === 1 ? backTransform(back, sides) : upright;
+    const transform = this.pages++ % 2 === 1 ? backTransform(back, sides) : uprightTransform;
     const header = { width, height, dpi, size: page.size, type, sides, transform, pages: impressions };
     this.#write(writePageHeader(target as RasterFormat, header, this.#keepsHeaders ? original : undefined));
 
-    const [across, down] = page.transform ?? upright;
+    const [across, down] = page.transform ?? uprightTransform;
     const channels = isColorType(type) ? 3 : 1;
     const readPixels =
       gray && channels === 3 ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
@@ -108,19 +115,23 @@ class PageWriter {
     });
   }
 
-  /** Takes the coded lines of a page, and writes them in their order or, at the page's end, in reverse. */
-  #createLineSink(isReversed: boolean): { add(coded: Uint8Array): void; end(): void } {
+  /**
+   * Collects a page's encoded lines. They are written immediately or, if `isReversed`, in reverse order at
+   * the end of the page.
+   */
+  #createLineSink(isReversed: boolean): { add(encoded: Uint8Array): void; end(): void } {
     const waiting: Uint8Array[] = [];
     let waitingBytes = 0;
     return {
-      add: (coded) => {
-        if (!isReversed) return this.#write(coded.slice());
-        waitingBytes += coded.length;
-        if (waitingBytes > maxTurnedBytes) throw failed("a back of the raster is too large to be turned");
-        waiting.push(coded.slice());
+      add: (encoded) => {
+        if (!isReversed) return this.#write(encoded.slice());
+        waitingBytes += encoded.length;
+        if (waitingBytes > maxTurnedBytes)
+          throw engineFault("a back of the raster is too large to be turned");
+        waiting.push(encoded.slice());
       },
       end: () => {
-        for (const coded of waiting.reverse()) this.#write(coded);
+        for (const encoded of waiting.reverse()) this.#write(encoded);
         this.#pageEnded(this.#bytes);
       },
     };

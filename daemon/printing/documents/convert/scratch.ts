@@ -1,31 +1,31 @@
-// Keeps a converted document until it is sent: in a file without a name, sealed with a key of this process alone. Nothing is left of it
-// when the process ends, however it ends.
+// Stores a converted document until it is sent, in an unlinked file encrypted with a key that only this
+// process has. Nothing remains when the process ends, even by a crash.
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { readdir, statfs, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import type { Random } from "../../../runtime/random.ts";
 import { Fault } from "../../../runtime/faults.ts";
+import type { Random } from "../../../runtime/random.ts";
 import { close, type Descriptor, diskFault, open, readUpTo, writeAll } from "../../spool/disk.ts";
 import { chunkBytes, openChunk, SealedBytes, sealedChunkBytes } from "../../spool/format.ts";
 
-/** Written at once: a call for each chunk would cost more than sealing it. */
+/** Writes are batched, because a system call per chunk would cost more than encrypting it. */
 const batchBytes = 1024 * 1024;
-/** The disk is asked this often. */
-const askEveryBytes = 32 * batchBytes;
+/** Free disk space is checked each time this much has been written. */
+const spaceCheckBytes = 32 * batchBytes;
 
 export interface ScratchLimits {
   readonly mostBytes: number;
-  /** Left free on the disk, as by the spool. */
+  /** Disk space to leave free, as the spool does. */
   readonly keepFreeBytes: number;
 }
 
-/** Removes empty files that a crash left in the moment before they lost their name. */
+/** Removes empty scratch files left by a crash between creating and unlinking them. */
 export async function sweepScratch(directory: string): Promise<void> {
-  const left = (await readdir(directory)).filter((name) => /^made-[0-9a-f]{16}$/.test(name));
-  await Promise.all(left.map((name) => unlink(join(directory, name))));
+  const leftovers = (await readdir(directory)).filter((name) => /^made-[0-9a-f]{16}$/.test(name));
+  await Promise.all(leftovers.map((name) => unlink(join(directory, name))));
 }
 
-/** A sealed file without a name: written once, then read for the printer. */
+/** An encrypted, unlinked temporary file that is written once and then read for the printer. */
 export class Scratch {
   readonly #file: Descriptor;
   readonly #directory: string;
@@ -33,7 +33,7 @@ export class Scratch {
   readonly #key: KeyObject;
   readonly #out: SealedBytes;
   #written = 0;
-  #askAt = 0;
+  #nextSpaceCheckAt = 0;
   bytes = 0;
 
   private constructor(file: Descriptor, directory: string, key: KeyObject, limits: ScratchLimits) {
@@ -55,7 +55,7 @@ export class Scratch {
     }
   }
 
-  /** Throws Fault disk-full, or engine-failed for what grows without end. */
+  /** Appends bytes. Throws Fault disk-full, or engine-failed if the size limit is exceeded. */
   async write(plain: Uint8Array): Promise<void> {
     this.bytes += plain.length;
     if (this.bytes > this.#limits.mostBytes)
@@ -69,7 +69,7 @@ export class Scratch {
     await this.#flush();
   }
 
-  /** Reads the bytes from `start` to before `end`. */
+  /** Reads the bytes from `start` up to, but not including, `end`. */
   async *read(start = 0, end = this.bytes): AsyncGenerator<Uint8Array> {
     for (let index = Math.floor(start / chunkBytes); index * chunkBytes < end; index++) {
       const offset = index * chunkBytes;
@@ -88,17 +88,17 @@ export class Scratch {
 
   async #flush(): Promise<void> {
     try {
-      if (this.#written >= this.#askAt) await this.#askRoom();
+      if (this.#written >= this.#nextSpaceCheckAt) await this.#checkFreeSpace();
       this.#written += await writeAll(this.#file, this.#out.take(), this.#written);
     } catch (error) {
       throw diskFault(error, "making a document for a printer");
     }
   }
 
-  async #askRoom(): Promise<void> {
+  async #checkFreeSpace(): Promise<void> {
     const { bavail, bsize } = await statfs(this.#directory);
-    if (bavail * bsize - askEveryBytes < this.#limits.keepFreeBytes)
+    if (bavail * bsize - spaceCheckBytes < this.#limits.keepFreeBytes)
       throw new Fault("disk-full", "no room to make a document for a printer", { retry: "later" });
-    this.#askAt = this.#written + askEveryBytes;
+    this.#nextSpaceCheckAt = this.#written + spaceCheckBytes;
   }
 }

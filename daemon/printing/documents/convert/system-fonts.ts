@@ -1,7 +1,7 @@
-// Finds fonts of this machine for a letter, with fontconfig.
+// Uses fontconfig to find installed fonts that contain a given character.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { confine, type Sandbox } from "../../../runtime/sandbox.ts";
+import { buildConfinedCommand, type Sandbox } from "../../../runtime/sandbox.ts";
 
 export interface FontFile {
   readonly path: string;
@@ -9,25 +9,33 @@ export interface FontFile {
   readonly index: number;
 }
 
-/** Its caches are there already; making them anew for hundreds of fonts takes seconds. */
+/**
+ * Limits for `fc-list`. They assume that its caches exist; rebuilding them for hundreds of fonts takes
+ * seconds.
+ */
 const limits = { addressBytes: 512 * 1024 * 1024, cpuSeconds: 10, fileBytes: 1024 * 1024, openFiles: 256 };
 
-/** Font folders of Linux; an inspector may read nothing else. */
+/** Linux's font folders. An inspector process may not read fonts from anywhere else. */
 export const fontFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"] as const;
 
-/** Usual font, of the same package as the font of text: it has Hebrew letters and many symbols. */
-const usual = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
+/**
+ * The first fallback font. It comes in the same package as the text font and adds Hebrew and many symbols.
+ */
+const fallbackFont = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
 
-/** Fonts that may have a letter, the best first. */
-export function* fontsFor(sandbox: Sandbox, codePoint: number, language: string): Generator<FontFile> {
-  if (existsSync(usual)) yield { path: usual, index: 0 };
-  yield* fontsWith(sandbox, codePoint, language);
+/** Yields the fonts that may contain a character, best first. */
+export function* findFontsFor(sandbox: Sandbox, codePoint: number, language: string): Generator<FontFile> {
+  if (existsSync(fallbackFont)) yield { path: fallbackFont, index: 0 };
+  yield* queryFontconfig(sandbox, codePoint, language);
 }
 
-/** Upright ones of ordinary weight, first those for the language in question. None where fontconfig is not installed. */
-function fontsWith(sandbox: Sandbox, codePoint: number, language: string): readonly FontFile[] {
-  const found = (pattern: string): FontFile[] => {
-    const [command = "", ...args] = confine(
+/**
+ * Lists the regular-style fonts that contain a character, those for `language` first. Empty if fontconfig is
+ * not installed.
+ */
+function queryFontconfig(sandbox: Sandbox, codePoint: number, language: string): readonly FontFile[] {
+  const listFonts = (pattern: string): FontFile[] => {
+    const [command = "", ...args] = buildConfinedCommand(
       sandbox,
       "fc-list",
       ["-f", "%{file}\t%{index}\t%{style}\n", pattern],
@@ -45,8 +53,8 @@ function fontsWith(sandbox: Sandbox, codePoint: number, language: string): reado
       .toSorted((a, b) => a.path.localeCompare(b.path));
   };
   try {
-    const letter = `:charset=${codePoint.toString(16)}`;
-    return [...found(`${letter}:lang=${language}`), ...found(letter)];
+    const charsetPattern = `:charset=${codePoint.toString(16)}`;
+    return [...listFonts(`${charsetPattern}:lang=${language}`), ...listFonts(charsetPattern)];
   } catch {
     return [];
   }

@@ -1,36 +1,39 @@
-// Decodes text files of any encoding: by their mark, by their bytes, or by the language that results.
+// Decodes text files of unknown encoding, using the byte order mark, byte patterns, or which decoding gives
+// plausible language.
 import { isUtf8 } from "node:buffer";
 
 const western = "windows-1252";
 
-/** The encoding a mark names, or that of 16-bit letters by their zeros: every space and line end has one. */
-export function wideEncoding(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
+/** Detects UTF-16 from its byte order mark or from its zero bytes, which every space and line end has. */
+export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  const looked = Math.min(bytes.length, evidenceBytes) & ~1;
+  const sampleLength = Math.min(bytes.length, sampleBytes) & ~1;
   const zeros = [0, 0];
-  for (let at = 0; at < looked; at++) if (bytes[at] === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
+  for (let at = 0; at < sampleLength; at++) if (bytes[at] === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  if (Math.min(even, odd) > 0 || Math.max(even, odd) * oneZeroIn * 2 < looked) return undefined;
+  if (Math.min(even, odd) > 0 || Math.max(even, odd) * oneZeroIn * 2 < sampleLength) return undefined;
   return odd > 0 ? "utf-16le" : even > 0 ? "utf-16be" : undefined;
 }
 
-/** Least share of zeros in text whose letters have two bytes: one in so many. */
+/** Text counts as UTF-16 only if at least one character in this many has a zero byte. */
 const oneZeroIn = 12;
 
-/** Decodes a text file: as UTF-16, as UTF-8, also with stray bytes, or in the older encoding that fits best. */
+/**
+ * Decodes a text file as UTF-16, as UTF-8 (tolerating stray bytes), or in the legacy encoding that fits best.
+ */
 export async function decodeText(bytes: Uint8Array): Promise<string> {
-  const wide = wideEncoding(bytes);
+  const wide = detectUtf16(bytes);
   if (wide) return new TextDecoder(wide).decode(bytes);
   if (isUtf8(bytes)) return new TextDecoder().decode(bytes);
   const { text, whole, stray } = decodeMixed(bytes);
-  return whole > stray ? text : decodeAs(await legacyEncoding(bytes), bytes);
+  return whole > stray ? text : decodeAs(await detectLegacyEncoding(bytes), bytes);
 }
 
 /**
- * UTF-8 in which some bytes are none, as after pasting files together: each of them is one Western letter. `whole`: letters of several bytes, which other
- * encodings make by accident only.
+ * Decodes UTF-8 with some invalid bytes, as in concatenated files, reading each such `stray` byte as
+ * Windows-1252. `whole` counts valid multi-byte characters, which other encodings produce only by accident.
  */
 function decodeMixed(bytes: Uint8Array): {
   readonly text: string;
@@ -42,14 +45,14 @@ function decodeMixed(bytes: Uint8Array): {
   let from = 0;
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   for (let at = 0; at < bytes.length; ) {
-    const length = letterBytes(bytes, at);
+    const length = utf8LengthAt(bytes, at);
     if (length > 1) counts.whole++;
     if (length > 0) {
       at += length;
       continue;
     }
     counts.stray++;
-    if (counts.stray > counts.whole + mostStrayAhead) break;
+    if (counts.stray > counts.whole + maxStrayExcess) break;
     parts.push(decoder.decode(bytes.subarray(from, at)), decodeAs(western, bytes.subarray(at, at + 1)));
     from = ++at;
   }
@@ -57,18 +60,24 @@ function decodeMixed(bytes: Uint8Array): {
   return { text: parts.join("").replace(/^\ufeff/, ""), ...counts };
 }
 
-/** A text in another encoding is given up here soon, not after a string for each of its letters. */
-const mostStrayAhead = 1_000;
+/**
+ * Give up once stray bytes outnumber multi-byte characters by this much, so that a file in another encoding
+ * is not decoded byte by byte.
+ */
+const maxStrayExcess = 1_000;
 
-/** Number of bytes of the UTF-8 letter at this place; 0: there is none. */
-function letterBytes(bytes: Uint8Array, at: number): number {
+/** The length in bytes of the UTF-8 character at this offset; 0 if it is invalid. */
+function utf8LengthAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] ?? 0;
   if (first < 0x80) return 1;
   const length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
   return isUtf8(bytes.subarray(at, at + length)) && at + length <= bytes.length ? length : 0;
 }
 
-/** Encodings of one byte, or of two in East Asia, by the name under which they are found; `latin`: they differ in accented letters only; `old`: of DOS and Macs. */
+/**
+ * Legacy encodings, keyed by jschardet's name. `latin` marks those that differ only in accented letters,
+ * `old` those of DOS and classic Mac OS.
+ */
 const encodings: Readonly<
   Record<string, { readonly name: string; readonly latin?: true; readonly old?: true }>
 > = {
@@ -93,49 +102,62 @@ const encodings: Readonly<
   CP949: { name: "euc-kr" },
 };
 
-/** Enough to know a language by. */
-const evidenceBytes = 64 * 1024;
+/** A sample of this size is enough to recognise the language. */
+const sampleBytes = 64 * 1024;
 
-/** Western letters are the most common by far: another encoding is taken only where its text is so much more of a language. */
-const clearly = 1.5;
+/**
+ * Windows-1252 is by far the most common, so another encoding must score this many times higher to be chosen.
+ */
+const minConfidenceRatio = 1.5;
 
-/** Signs within words: accented letters of DOS and old Macs look like that in the Western encoding. */
-const signInWord = /\p{L}[\x81\x8d\x8f\x90\x9d‚ƒ„…†‡ˆ‰‹•˜“”™]\p{L}|\p{Ll}[ŠŒŽŸ]/u;
+/**
+ * Matches symbols inside words, which is how DOS and Mac accented letters look when decoded as Windows-1252.
+ */
+const symbolInWord = /\p{L}[\x81\x8d\x8f\x90\x9d‚ƒ„…†‡ˆ‰‹•˜“”™]\p{L}|\p{Ll}[ŠŒŽŸ]/u;
 
-const order = Object.keys(encodings);
-const asWell = 0.99;
+const encodingOrder = Object.keys(encodings);
+const tieRatio = 0.99;
 
-async function legacyEncoding(bytes: Uint8Array): Promise<string> {
-  const evidence = linesWithLetters(bytes);
-  // Accented letters and signs come singly between others; whole words of such bytes are another script.
-  const together = evidence.filter((byte, at) => byte >= 0x80 && (evidence[at + 1] ?? 0) >= 0x80).length;
-  const isLatin = evidence.filter(isLetter).length >= together;
-  const isOld = signInWord.test(decodeAs(western, evidence));
+async function detectLegacyEncoding(bytes: Uint8Array): Promise<string> {
+  const sample = sampleNonAsciiLines(bytes);
+  // In Latin scripts, non-ASCII bytes occur singly among ASCII letters. Whole words of them indicate another
+  // script.
+  const adjacentHighBytes = sample.filter((byte, at) => byte >= 0x80 && (sample[at + 1] ?? 0) >= 0x80).length;
+  const isLatin = sample.filter(isLetter).length >= adjacentHighBytes;
+  const isOld = symbolInWord.test(decodeAs(western, sample));
   const possible = Object.entries(encodings).filter(
     ([, { latin, old }]) => (latin || !isLatin) && (isOld || !old),
   );
   const { detectAll } = await import("jschardet");
-  const found = detectAll(evidence, { detectEncodings: possible.map(([name]) => name), minimumThreshold: 0 });
-  const most = found[0]?.confidence ?? 0;
-  // The encoding of Windows comes first in the list, and wins among equals.
+  const found = detectAll(sample, { detectEncodings: possible.map(([name]) => name), minimumThreshold: 0 });
+  const maxConfidence = found[0]?.confidence ?? 0;
+  // Among near-equal scores take the first in `encodings`, which lists the Windows encodings first.
   const best = found
-    .filter(({ confidence }) => confidence >= most * asWell)
-    .toSorted((a, b) => order.indexOf(a.encoding ?? "") - order.indexOf(b.encoding ?? ""))[0];
-  const usual = signInWord.test(decodeAs(western, evidence))
+    .filter(({ confidence }) => confidence >= maxConfidence * tieRatio)
+    .toSorted((a, b) => encodingOrder.indexOf(a.encoding ?? "") - encodingOrder.indexOf(b.encoding ?? ""))[0];
+  const westernConfidence = symbolInWord.test(decodeAs(western, sample))
     ? 0
     : (found.find(({ encoding }) => encoding === "Windows-1252")?.confidence ?? 0);
-  return (best && best.confidence > usual * clearly && encodings[best.encoding ?? ""]?.name) || western;
+  return (
+    (best &&
+      best.confidence > westernConfidence * minConfidenceRatio &&
+      encodings[best.encoding ?? ""]?.name) ||
+    western
+  );
 }
 
 const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
 
-/** The first lines that tell anything: a long list may have its only accents at the end. */
-function linesWithLetters(bytes: Uint8Array): Uint8Array {
+/**
+ * Samples the first lines that contain non-ASCII bytes, because a long list may have its only accents at the
+ * end.
+ */
+function sampleNonAsciiLines(bytes: Uint8Array): Uint8Array {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const lines: Buffer[] = [];
-  for (let at = 0, length = 0; at < all.length && length < evidenceBytes; ) {
+  for (let at = 0, length = 0; at < all.length && length < sampleBytes; ) {
     const end = all.indexOf("\n", at) + 1 || all.length;
-    const line = all.subarray(at, Math.min(end, at + evidenceBytes));
+    const line = all.subarray(at, Math.min(end, at + sampleBytes));
     if (line.some((byte) => byte >= 0x80)) length += lines[lines.push(line) - 1]?.length ?? 0;
     at = end;
   }
@@ -143,7 +165,7 @@ function linesWithLetters(bytes: Uint8Array): Uint8Array {
 }
 
 /** Upper halves of the encodings of DOS, which TextDecoder lacks. */
-const dos: Readonly<Record<string, string>> = {
+const dosUpperHalves: Readonly<Record<string, string>> = {
   cp850:
     "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0",
   cp852:
@@ -151,8 +173,8 @@ const dos: Readonly<Record<string, string>> = {
 };
 
 function decodeAs(encoding: string, bytes: Uint8Array): string {
-  const upper = dos[encoding];
+  const upper = dosUpperHalves[encoding];
   if (upper === undefined) return new TextDecoder(encoding).decode(bytes);
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
-  return text.replaceAll(/[\x80-\xff]/g, (sign) => upper.charAt(sign.charCodeAt(0) - 0x80));
+  return text.replaceAll(/[\x80-\xff]/g, (character) => upper.charAt(character.charCodeAt(0) - 0x80));
 }

@@ -1,65 +1,66 @@
-// Sets plain text on A4, in a monospaced font with Latin, Greek and Cyrillic letters and the lines of tables, which printers' own fonts
-// lack. Lines with other scripts are set letter by letter, in the fonts that the machine has for them.
+// Typesets plain text on A4 in a monospaced font that has Latin, Greek, Cyrillic and box-drawing characters,
+// which printers' own fonts lack. Lines in other scripts are shaped glyph by glyph with the machine's
+// installed fonts.
 import { readFileSync } from "node:fs";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Sandbox } from "../../../runtime/sandbox.ts";
-import { GlyphFonts, unicodeMap } from "./glyph-fonts.ts";
-import { fontsFor } from "./system-fonts.ts";
+import { buildUnicodeMap, GlyphFonts } from "./glyph-fonts.ts";
+import { findFontsFor } from "./system-fonts.ts";
 import { decodeText } from "./text-encoding.ts";
 import { paginate } from "./text-lines.ts";
-import { withColumns } from "./text-table.ts";
-import type { SetGlyph, TextShaper } from "./text-shaping.ts";
-import { packed, paper, type PdfStream, writePdf } from "./write-pdf.ts";
+import type { ShapedGlyph, TextShaper } from "./text-shaping.ts";
+import { alignColumns } from "./text-table.ts";
+import { a4Points, compressStream, type PdfStream, writePdf } from "./write-pdf.ts";
 
-/** 80 columns, as text for terminals has; 10 points are 6.02 wide. */
+/** 80 columns, like a terminal. At 10 points a character is 6.02 points wide. */
 const sheet = { columns: 80, lines: 62 };
-const size = 10;
+const packetBytes = 10;
 const leading = 12;
 const left = 56.7;
 const top = 784;
-const lineWidth = paper.width - 2 * left;
+const lineWidth = a4Points.width - 2 * left;
 
-/** Thousands of full pages. Held three times while it is set. */
-const mostBytes = 32 * 1024 * 1024;
+/** Enough for thousands of full pages. The text is in memory three times during typesetting. */
+const maxTextBytes = 32 * 1024 * 1024;
 
-/** Limit of missing signs, one in so many: beyond, the text cannot be read. */
-const oneInMissing = 10;
+/** A text is refused as unreadable if more than one character in this many has no glyph. */
+const missingGlyphRatio = 10;
 
-/** Lines whose letters join, carry marks or run from the right. */
-const shaped = /[\p{M}\p{Cf}\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff]/u;
+/** Matches lines that need shaping: joined letters, combining marks or right-to-left text. */
+const needsShaping = /[\p{M}\p{Cf}\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff]/u;
 
-export async function textPdf(
+export async function convertTextToPdf(
   bytes: Uint8Array,
   fontFile: string,
   sandbox: Sandbox,
-  mostPages: number,
+  maxPages: number,
 ): Promise<Iterable<Uint8Array> | Refusal> {
-  if (bytes.length > mostBytes) return refuse("document-too-large", { bytes: bytes.length });
+  if (bytes.length > maxTextBytes) return refuse("document-too-large", { bytes: bytes.length });
   const text = await decodeText(bytes);
-  const pages = paginate(withColumns(text, sheet.columns), sheet, mostPages);
+  const pages = paginate(alignColumns(text, sheet.columns), sheet, maxPages);
   if (pages === undefined) return refuse("document-too-large");
   if (pages.length === 0) return refuse("document-empty");
   const font = readFileSync(fontFile);
-  const glyph = glyphsOf(font);
+  const glyph = readGlyphMap(font);
   if (glyph === undefined) return refuse("document-unreadable");
   const setter = new TextSetter(glyph);
-  // Most texts need no engine for scripts, which has megabytes.
+  // Load the shaping engine only when needed, because it takes megabytes.
   if (!pages.flat().every((line) => setter.isPlain(line))) {
     const { TextShaper } = await import("./text-shaping.ts");
-    setter.shaper = new TextShaper(font, (codePoint, language) => fontsFor(sandbox, codePoint, language));
+    setter.shaper = new TextShaper(font, (codePoint, language) => findFontsFor(sandbox, codePoint, language));
     setter.shaper.detectLanguage(text);
   }
-  const contents = pages.map((lines) => packed(Buffer.from(setter.page(lines))));
+  const contents = pages.map((lines) => compressStream(Buffer.from(setter.page(lines))));
   if (setter.shaper && setter.shaper.missing > 0) return refuse("document-font-missing");
-  return setter.missing * oneInMissing > setter.signs
+  return setter.missing * missingGlyphRatio > setter.signs
     ? refuse("document-unreadable")
-    : writePdf(objectsOf(contents, font, setter));
+    : writePdf(generateObjects(contents, font, setter));
 }
 
 class TextSetter {
   shaper: TextShaper | undefined;
   readonly others = new GlyphFonts();
-  /** Letters of the glyphs in the text's own font. */
+  /** The character for each glyph of the main font that is in use. */
   readonly letters = new Map<number, string>();
   readonly #glyph: (codePoint: number) => number;
   signs = 0;
@@ -70,26 +71,27 @@ class TextSetter {
   }
 
   page(lines: readonly string[]): string {
-    const shown = lines.map((line, i) => {
+    const operators = lines.map((line, i) => {
       if (line === "") return "T*";
       return `${this.shaper && !this.isPlain(line) ? this.#shapedLine(this.shaper, line, top - i * leading) : this.#plainLine(line)} T*`;
     });
-    return `BT /F ${size} Tf ${leading} TL ${left} ${top} Td\n${shown.join("\n")}\nET`;
+    return `BT /F ${packetBytes} Tf ${leading} TL ${left} ${top} Td\n${operators.join("\n")}\nET`;
   }
 
-  /** There is no more to it than a glyph for each letter. */
+  /** Says whether a line needs no shaping and the main font has all its characters. */
   isPlain(line: string): boolean {
     return (
-      !shaped.test(line) && Array.from(line).every((sign) => this.#glyph(sign.codePointAt(0) ?? 0) !== 0)
+      !needsShaping.test(line) &&
+      Array.from(line).every((character) => this.#glyph(character.codePointAt(0) ?? 0) !== 0)
     );
   }
 
   #plainLine(line: string): string {
     let out = "";
-    for (const sign of line) {
-      const glyph = this.#glyph(sign.codePointAt(0) ?? 0);
-      this.letters.set(glyph, sign);
-      out += hex(glyph, 2);
+    for (const character of line) {
+      const glyph = this.#glyph(character.codePointAt(0) ?? 0);
+      this.letters.set(glyph, character);
+      out += toHex(glyph, 2);
     }
     this.signs += line.length;
     return `<${out}> Tj`;
@@ -97,71 +99,74 @@ class TextSetter {
 
   #shapedLine(shaper: TextShaper, line: string, y: number): string {
     const { glyphs, width, isRightToLeft } = shaper.shapeLine(line);
-    // Letters of other fonts may be wider than a column.
-    const scale = Math.min(1, lineWidth / (width * size));
-    const start = isRightToLeft ? paper.width - left - width * size * scale : left;
+    // Shrink the line if necessary, because glyphs from other fonts may be wider than a column.
+    const scale = Math.min(1, lineWidth / (width * packetBytes));
+    const start = isRightToLeft ? a4Points.width - left - width * packetBytes * scale : left;
     let out = "";
-    let open: { readonly name: string; codes: string; x: number } | undefined;
-    const close = (): string => (open ? `<${open.codes}> Tj ` : "");
+    let run: { readonly name: string; codes: string; x: number } | undefined;
+    const closeRun = (): string => (run ? `<${run.codes}> Tj ` : "");
     for (const each of glyphs) {
       this.signs++;
       if (each.glyph === 0) this.missing++;
       const { name, code, advance } = this.#place(shaper, each);
-      const isNext = open?.name === name && each.y === 0 && Math.abs(open.x - each.x) < 0.001;
-      if (!isNext || open === undefined) {
-        out += `${close()}/${name} ${size} Tf ${fixed(scale)} 0 0 ${fixed(scale)} ${fixed(start + each.x * size * scale)} ${fixed(y + each.y * size * scale)} Tm `;
-        open = { name, codes: "", x: each.x };
+      const isNext = run?.name === name && each.y === 0 && Math.abs(run.x - each.x) < 0.001;
+      if (!isNext || run === undefined) {
+        out += `${closeRun()}/${name} ${packetBytes} Tf ${formatNumber(scale)} 0 0 ${formatNumber(scale)} ${formatNumber(start + each.x * packetBytes * scale)} ${formatNumber(y + each.y * packetBytes * scale)} Tm `;
+        run = { name, codes: "", x: each.x };
       }
-      open.codes += code;
-      // A letter that is raised, or wider than its font says, ends the run.
-      open.x = each.y === 0 ? open.x + advance : Number.NaN;
+      run.codes += code;
+      // A glyph that is raised, or wider than its font says, ends the current run of glyphs.
+      run.x = each.y === 0 ? run.x + advance : Number.NaN;
     }
-    return `${out}${close()}/F ${size} Tf 1 0 0 1 ${left} ${fixed(y)} Tm`;
+    return `${out}${closeRun()}/F ${packetBytes} Tf 1 0 0 1 ${left} ${formatNumber(y)} Tm`;
   }
 
   #place(
     shaper: TextShaper,
-    { font, glyph, text }: SetGlyph,
+    { font, glyph, text }: ShapedGlyph,
   ): { readonly name: string; readonly code: string; readonly advance: number } {
-    const own = shaper.fonts[font];
-    const advance = own ? own.glyphHAdvance(glyph) / own.face.upem : 0;
-    if (font === 0 || own === undefined) {
+    const shapedFont = shaper.fonts[font];
+    const advance = shapedFont ? shapedFont.glyphHAdvance(glyph) / shapedFont.face.upem : 0;
+    if (font === 0 || shapedFont === undefined) {
       if (text !== "" && !this.letters.has(glyph)) this.letters.set(glyph, text);
-      return { name: "F", code: hex(glyph, 2), advance };
+      return { name: "F", code: toHex(glyph, 2), advance };
     }
-    const { name, code } = this.others.place(own, font, glyph, text);
-    return { name, code: hex(code, 1), advance };
+    const { name, code } = this.others.place(shapedFont, font, glyph, text);
+    return { name, code: toHex(code, 1), advance };
   }
 }
 
-const hex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
-const fixed = (value: number): string => String(Number(value.toFixed(3)));
+const toHex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
+const formatNumber = (value: number): string => String(Number(value.toFixed(3)));
 
-function* objectsOf(
+function* generateObjects(
   contents: readonly PdfStream[],
   font: Uint8Array,
   { others, letters }: TextSetter,
 ): Generator<string | PdfStream> {
-  const before = 8;
-  const kids = contents.map((_, i) => `${before + 2 * i} 0 R`).join(" ");
-  const { names, objects } = others.objects(before + 2 * contents.length);
+  const firstPageObject = 8;
+  const kids = contents.map((_, i) => `${firstPageObject + 2 * i} 0 R`).join(" ");
+  const { names, objects } = others.objects(firstPageObject + 2 * contents.length);
   yield "<</Type/Catalog/Pages 2 0 R>>";
-  yield `<</Type/Pages/Kids[${kids}]/Count ${contents.length}/MediaBox[0 0 ${paper.width} ${paper.height}]/Resources<</Font<</F 3 0 R${names}>>>>>>`;
+  yield `<</Type/Pages/Kids[${kids}]/Count ${contents.length}/MediaBox[0 0 ${a4Points.width} ${a4Points.height}]/Resources<</Font<</F 3 0 R${names}>>>>>>`;
   yield "<</Type/Font/Subtype/Type0/BaseFont/DejaVuSansMono/Encoding/Identity-H/DescendantFonts[4 0 R]/ToUnicode 7 0 R>>";
   yield "<</Type/Font/Subtype/CIDFontType2/BaseFont/DejaVuSansMono/CIDSystemInfo<</Registry(Adobe)/Ordering(Identity)/Supplement 0>>/FontDescriptor 5 0 R/DW 602/CIDToGIDMap/Identity>>";
   yield "<</Type/FontDescriptor/FontName/DejaVuSansMono/Flags 5/FontBBox[-558 -375 718 1028]/ItalicAngle 0/Ascent 928/Descent -236/CapHeight 729/StemV 80/FontFile2 6 0 R>>";
-  yield packed(font, `/Length1 ${font.length}`);
-  yield packed(Buffer.from(unicodeMap([...letters], 2)));
+  yield compressStream(font, `/Length1 ${font.length}`);
+  yield compressStream(Buffer.from(buildUnicodeMap([...letters], 2)));
   for (const [i, content] of contents.entries()) {
-    yield `<</Type/Page/Parent 2 0 R/Contents ${before + 1 + 2 * i} 0 R>>`;
+    yield `<</Type/Page/Parent 2 0 R/Contents ${firstPageObject + 1 + 2 * i} 0 R>>`;
     yield content;
   }
   yield* objects;
 }
 
-/** Glyph of a code point; 0: the font has none. Undefined: not a font that we can read. */
-function glyphsOf(font: Buffer): ((codePoint: number) => number) | undefined {
-  const table = tableOf(font, "cmap");
+/**
+ * Returns a function that maps a code point to its glyph (0 if the font lacks it), or undefined if the font
+ * cannot be parsed.
+ */
+function readGlyphMap(font: Buffer): ((codePoint: number) => number) | undefined {
+  const table = findFontTable(font, "cmap");
   if (table === undefined) return undefined;
   const subtables = Array.from(
     { length: font.readUInt16BE(table + 2) },
@@ -179,7 +184,7 @@ function glyphsOf(font: Buffer): ((codePoint: number) => number) | undefined {
   return (codePoint) => glyphs.get(codePoint) ?? 0;
 }
 
-function tableOf(font: Buffer, name: string): number | undefined {
+function findFontTable(font: Buffer, name: string): number | undefined {
   for (let i = 0; i < font.readUInt16BE(4); i++) {
     const record = 12 + i * 16;
     if (font.toString("latin1", record, record + 4) === name) return font.readUInt32BE(record + 8);

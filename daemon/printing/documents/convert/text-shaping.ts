@@ -1,26 +1,26 @@
-// Turns lines of text into glyphs in their places, for scripts in which a letter is more than its own picture: from right to left
-// (Unicode's UAX #9, by bidi-js), joined, with marks above and below (HarfBuzz), each letter in the first font that has it.
+// Shapes lines of text into positioned glyphs, for complex scripts: right-to-left order (Unicode's UAX #9, by
+// bidi-js), joined letters and combining marks (HarfBuzz). Each character uses the first font that has it.
 import { readFileSync } from "node:fs";
 import bidiFactory from "bidi-js";
-import { Blob, Buffer as Letters, Direction, Face, Font, shape } from "harfbuzzjs";
+import { Blob, Direction, Face, Font, Buffer as Letters, shape } from "harfbuzzjs";
 import type { FontFile } from "./system-fonts.ts";
-import { cellsOf, graphemes } from "./text-lines.ts";
+import { graphemeWidthOf, splitGraphemes } from "./text-lines.ts";
 
-export interface SetGlyph {
-  /** Number of the font in the order in which they were opened; 0: the text's own. */
+export interface ShapedGlyph {
+  /** Index into the shaper's fonts, in the order they were loaded; 0 is the main font. */
   readonly font: number;
   readonly glyph: number;
-  /** Distance from the beginning of the line, in parts of the font's size. */
+  /** Distance from the start of the line, in em. */
   readonly x: number;
   readonly y: number;
-  /** To the next one. */
+  /** Distance to the next glyph, in em. */
   readonly advance: number;
-  /** Text of the glyph: empty where it is a part of the letter before. */
+  /** The text that this glyph stands for; empty if the glyph is part of the previous character. */
   readonly text: string;
 }
 
-export interface SetLine {
-  readonly glyphs: readonly SetGlyph[];
+export interface ShapedLine {
+  readonly glyphs: readonly ShapedGlyph[];
   readonly width: number;
   /** The line begins at the right. */
   readonly isRightToLeft: boolean;
@@ -33,11 +33,13 @@ interface Run {
   text: string;
 }
 
-/** Its types say that the function is a part of what the package exports; it is all of it. */
+/** The package's types declare the factory as a `default` property, but the import is the factory itself. */
 const bidi = (bidiFactory as unknown as typeof bidiFactory.default)();
 
-/** Scripts whose letters depend on their neighbours: a run of glyphs is shaped by the rules of one. */
-const shaped = [
+/**
+ * Scripts whose letters depend on their neighbours. A run of text is shaped by the rules of a single script.
+ */
+const shapedScripts = [
   "Arabic",
   "Hebrew",
   "Syriac",
@@ -51,7 +53,7 @@ const shaped = [
   "Tamil",
   "Telugu",
 ];
-const alsoShaped = [
+const moreShapedScripts = [
   "Kannada",
   "Malayalam",
   "Sinhala",
@@ -64,15 +66,15 @@ const alsoShaped = [
   "Khmer",
   "Mongolian",
 ];
-const scripts = [...shaped, ...alsoShaped].map(
+const scripts = [...shapedScripts, ...moreShapedScripts].map(
   (name) => [name, new RegExp(`\\p{Script=${name}}`, "u")] as const,
 );
 const scriptOf = (text: string): string => scripts.find(([, test]) => test.test(text))?.[0] ?? "";
 
-/** Each costs a start of fontconfig's program. */
-const mostSearches = 40;
+/** Limit on font searches per text, because each one starts `fc-list`. */
+const maxFontSearches = 40;
 
-/** Shapes the lines of one text, and loads further fonts for letters that its own lacks. */
+/** Shapes the lines of one text, and loads more fonts for characters that the main font lacks. */
 export class TextShaper {
   readonly fonts: Font[] = [];
   readonly #find: (codePoint: number, language: string) => Iterable<FontFile>;
@@ -80,87 +82,93 @@ export class TextShaper {
   readonly #fontOf = new Map<string, number | undefined>();
   #language = "zh-cn";
   #searches = 0;
-  /** Letters that no font has. */
+  /** Number of characters that no font has. */
   missing = 0;
 
-  constructor(own: Uint8Array, find: (codePoint: number, language: string) => Iterable<FontFile>) {
-    this.fonts.push(new Font(new Face(new Blob(own))));
+  constructor(mainFont: Uint8Array, find: (codePoint: number, language: string) => Iterable<FontFile>) {
+    this.fonts.push(new Font(new Face(new Blob(mainFont))));
     this.#find = find;
   }
 
-  /** The same Chinese letter is drawn otherwise in Japan and Korea: their own script tells where a text is from. */
+  /**
+   * Han characters are drawn differently in Japan and Korea, so detect the language from any kana or Hangul
+   * in the text.
+   */
   detectLanguage(text: string): void {
     if (/[\u3040-\u30ff]/.test(text)) this.#language = "ja";
     else if (/\p{Script=Hangul}/u.test(text)) this.#language = "ko";
   }
 
-  shapeLine(line: string): SetLine {
+  shapeLine(line: string): ShapedLine {
     const { levels, paragraphs } = bidi.getEmbeddingLevels(line, "auto");
-    const glyphs: SetGlyph[] = [];
+    const glyphs: ShapedGlyph[] = [];
     let pen = 0;
-    for (const run of visually(this.#runsOf(line, levels))) pen = this.#shape(run, pen, glyphs);
+    for (const run of reorderVisually(this.#splitIntoRuns(line, levels))) pen = this.#shape(run, pen, glyphs);
     return { glyphs, width: pen, isRightToLeft: (paragraphs[0]?.level ?? 0) % 2 === 1 };
   }
 
-  #runsOf(line: string, levels: Uint8Array): Run[] {
+  #splitIntoRuns(line: string, levels: Uint8Array): Run[] {
     const runs: Run[] = [];
     let at = 0;
-    for (const cluster of graphemes(line)) {
+    for (const cluster of splitGraphemes(line)) {
       const level = levels[at] ?? 0;
       at += cluster.length;
       const last = runs.at(-1);
-      // Spaces and signs that any font has stay with the joined letters before them. Beside others they are as wide as a column.
+      // Spaces and punctuation after a complex script stay in that script's font. Elsewhere they use the main
+      // font and are one column wide.
       const isCommon = /^[\p{Script=Common}\p{Script=Inherited}]+$/u.test(cluster);
       const script = isCommon && last ? last.script : scriptOf(cluster);
-      const stays =
+      const keepsFont =
         isCommon &&
         last !== undefined &&
         last.script !== "" &&
         last.level === level &&
-        this.#has(last.font, cluster);
-      const font = stays ? last.font : this.#fontFor(cluster);
+        this.#hasGlyphs(last.font, cluster);
+      const font = keepsFont ? last.font : this.#fontFor(cluster);
       if (last && last.font === font && last.script === script && last.level === level) last.text += cluster;
       else runs.push({ font, script, level, text: cluster });
     }
     return runs;
   }
 
-  #shape({ font, level, text }: Run, start: number, into: SetGlyph[]): number {
-    const own = this.fonts[font] as Font;
+  #shape({ font, level, text }: Run, start: number, glyphs: ShapedGlyph[]): number {
+    const runFont = this.fonts[font] as Font;
     const buffer = new Letters();
     buffer.addText(text);
     buffer.setDirection(level % 2 === 1 ? Direction.RTL : Direction.LTR);
     buffer.guessSegmentProperties();
-    shape(own, buffer);
-    const set = buffer.getGlyphInfosAndPositions();
-    const clusters = [...new Set(set.map(({ cluster }) => cluster))].toSorted((a, b) => a - b);
+    shape(runFont, buffer);
+    const positions = buffer.getGlyphInfosAndPositions();
+    const clusters = [...new Set(positions.map(({ cluster }) => cluster))].toSorted((a, b) => a - b);
     let pen = start;
-    let before: number | undefined;
-    for (const { codepoint: glyph, cluster, xAdvance = 0, xOffset = 0, yOffset = 0 } of set) {
+    let previousCluster: number | undefined;
+    for (const { codepoint: glyph, cluster, xAdvance = 0, xOffset = 0, yOffset = 0 } of positions) {
       const next = clusters[clusters.indexOf(cluster) + 1];
       const letters = text.slice(cluster, next).replaceAll(/\p{Cf}/gu, "");
-      const itself = Array.from(letters).find((sign) => own.glyph(sign.codePointAt(0) ?? 0) === glyph);
-      const isFirst = cluster !== before;
-      before = cluster;
-      const size = 1 / own.face.upem;
-      // East Asian letters fill two columns, so that what follows them in a table is in its place.
-      const advance = isFirst && cellsOf(letters) === 2 ? 2 * this.#cell : xAdvance * size;
-      into.push({
+      const ownCharacter = Array.from(letters).find(
+        (character) => runFont.glyph(character.codePointAt(0) ?? 0) === glyph,
+      );
+      const isFirst = cluster !== previousCluster;
+      previousCluster = cluster;
+      const size = 1 / runFont.face.upem;
+      // East Asian characters take exactly two columns, so that tables stay aligned.
+      const advance = isFirst && graphemeWidthOf(letters) === 2 ? 2 * this.#columnWidth : xAdvance * size;
+      glyphs.push({
         font,
         glyph,
         x: pen + xOffset * size,
         y: yOffset * size,
         advance,
-        text: itself ?? (isFirst ? letters : ""),
+        text: ownCharacter ?? (isFirst ? letters : ""),
       });
       pen += advance;
     }
     return pen;
   }
 
-  get #cell(): number {
-    const own = this.fonts[0] as Font;
-    return own.glyphHAdvance(own.glyph(0x20) ?? 0) / own.face.upem;
+  get #columnWidth(): number {
+    const mainFont = this.fonts[0] as Font;
+    return mainFont.glyphHAdvance(mainFont.glyph(0x20) ?? 0) / mainFont.face.upem;
   }
 
   #fontFor(cluster: string): number {
@@ -171,36 +179,40 @@ export class TextShaper {
   }
 
   #search(cluster: string): number | undefined {
-    const opened = this.fonts.findIndex((_, font) => this.#has(font, cluster));
+    const opened = this.fonts.findIndex((_, font) => this.#hasGlyphs(font, cluster));
     if (opened >= 0) return opened;
     const lacking = Array.from(cluster).find(
-      (sign) => !this.fonts.some((font) => font.glyph(sign.codePointAt(0) ?? 0)),
+      (character) => !this.fonts.some((font) => font.glyph(character.codePointAt(0) ?? 0)),
     );
-    if (++this.#searches > mostSearches) return undefined;
+    if (++this.#searches > maxFontSearches) return undefined;
     const code = (lacking ?? cluster).codePointAt(0) ?? 0;
     for (const { path, index } of this.#find(code, this.#language)) {
       if (this.#tried.has(`${path}#${index}`)) continue;
       this.#tried.add(`${path}#${index}`);
       const font = new Font(new Face(new Blob(readFileSync(path)), index));
-      // Emoji are often pictures instead of outlines: those are passed over.
+      // Skip fonts without an outline for this character, such as bitmap emoji fonts.
       if (font.glyphToPath(font.glyph(code) ?? 0) === "") continue;
       this.fonts.push(font);
-      if (this.#has(this.fonts.length - 1, cluster)) return this.fonts.length - 1;
+      if (this.#hasGlyphs(this.fonts.length - 1, cluster)) return this.fonts.length - 1;
     }
     return undefined;
   }
 
-  /** Signs without a picture of their own (joiners, marks of direction) are in no font, and need not be. */
-  #has(font: number, cluster: string): boolean {
+  /**
+   * Says whether the font has every character of the cluster. Invisible ones, such as joiners and direction
+   * marks, need no glyph.
+   */
+  #hasGlyphs(font: number, cluster: string): boolean {
     return Array.from(cluster).every(
-      (sign) =>
-        /[\p{Cf}\p{Variation_Selector}]/u.test(sign) || this.fonts[font]?.glyph(sign.codePointAt(0) ?? 0),
+      (character) =>
+        /[\p{Cf}\p{Variation_Selector}]/u.test(character) ||
+        this.fonts[font]?.glyph(character.codePointAt(0) ?? 0),
     );
   }
 }
 
 /** Orders runs from left to right as they are drawn (UAX #9, rule L2). */
-function visually(runs: readonly Run[]): readonly Run[] {
+function reorderVisually(runs: readonly Run[]): readonly Run[] {
   const order = [...runs];
   const highest = Math.max(0, ...runs.map(({ level }) => level));
   for (let level = highest; level > 0; level--) {

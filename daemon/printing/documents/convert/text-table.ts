@@ -1,68 +1,82 @@
-// Sets lists with separators, as spreadsheets export them, in columns.
-import { columnsOf, wrap } from "./text-lines.ts";
+// Lays out delimited text (CSV and the like, as spreadsheets export it) in aligned columns.
+import { textWidthOf, wrapLine } from "./text-lines.ts";
 
-/** Number of fields that make a list: many notes have one comma a line. In prose a space follows each sign, in lists seldom. */
+/**
+ * Each separator with the minimum fields per row that make a table; many plain notes have one comma per line.
+ * `spaced` is the minimum if a space follows the separator, as it does in prose.
+ */
 const separators = [
   { sign: ";", fields: 2, spaced: 3 },
   { sign: "\t", fields: 2, spaced: 2 },
   { sign: ",", fields: 3, spaced: Number.POSITIVE_INFINITY },
 ] as const;
 
-const leastRows = 3;
-const lookedAt = 200;
-/** Some programs leave empty fields out at the end of a row. */
-const mostAlike = 0.8;
+const minRows = 3;
+const sniffBytes = 200;
+/**
+ * The share of rows that must have the same number of fields. Not all, because some programs omit trailing
+ * empty fields.
+ */
+const minUniformShare = 0.8;
 
-/** Limit of text: over a thousand pages are no list to read on paper. */
-const mostLetters = 8 * 1024 * 1024;
+/** Longer text is left as it is: nobody reads a table of over a thousand pages on paper. */
+const maxTextLength = 8 * 1024 * 1024;
 
 const gap = "  ";
-/** Least width of a column: those that no longer fit side by side follow on pages of their own, as spreadsheets print them. */
-const narrowest = 12;
+/**
+ * Minimum column width. Columns that then do not fit side by side continue on separate pages, as spreadsheets
+ * print them.
+ */
+const minColumnWidth = 12;
 
-/** The text with its columns below each other, for lines of so many signs; the same text where it is no list. */
-export function withColumns(text: string, columns: number): string {
-  if (text.length > mostLetters) return text;
+/** Aligns delimited text in columns, for lines of `columns` characters. Other text is returned unchanged. */
+export function alignColumns(text: string, columns: number): string {
+  if (text.length > maxTextLength) return text;
   const [, hint, list = text] = /^sep=(.)\r?\n([\s\S]*)$/.exec(text) ?? [];
-  const beginning = list.split(/\r\n?|\n/, lookedAt).join("\n");
-  const found = hint ? { sign: hint } : separators.find((each) => isList(rowsOf(beginning, each.sign), each));
+  const beginning = list.split(/\r\n?|\n/, sniffBytes).join("\n");
+  const found = hint
+    ? { sign: hint }
+    : separators.find((each) => isTable(parseRows(beginning, each.sign), each));
   if (found === undefined) return text;
-  const rows = rowsOf(list, found.sign).map((row) => row.map((cell) => cell.trim()));
+  const rows = parseRows(list, found.sign).map((row) => row.map((cell) => cell.trim()));
   const widths = Array.from(
-    { length: Math.max(...rows.slice(0, lookedAt).map(({ length }) => length)) },
+    { length: Math.max(...rows.slice(0, sniffBytes).map(({ length }) => length)) },
     () => 0,
   );
   for (const row of rows.filter((each) => !isTitle(each)))
-    for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, columnsOf(cell));
-  return groupsOf(widths, columns)
+    for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, textWidthOf(cell));
+  return groupColumns(widths, columns)
     .map(({ from, widths: group }) =>
       rows
         .map((row) =>
-          isTitle(row) ? (row[from] ?? "") : lineOf(row.slice(from, from + group.length), group),
+          isTitle(row) ? (row[from] ?? "") : formatRow(row.slice(from, from + group.length), group),
         )
         .join("\n"),
     )
     .join("\f");
 }
 
-/** Nothing but its first cell is written: it may be longer than the column below it. */
+/** A row with only its first cell filled is a title, and may be wider than its column. */
 const isTitle = (row: readonly string[]): boolean => row.slice(1).every((cell) => cell === "");
 
-function isList(
+function isTable(
   rows: readonly (readonly string[])[],
   { fields, spaced }: { readonly fields: number; readonly spaced: number },
 ): boolean {
-  const written = rows.filter((row) => !isTitle(row));
-  const usual = Math.max(0, ...written.map(({ length }) => length));
-  const alike = written.filter(({ length }) => length === usual);
-  const isSpaced = alike.some((row) => row.slice(1).some((cell) => cell.startsWith(" ")));
+  const dataRows = rows.filter((row) => !isTitle(row));
+  const fieldCount = Math.max(0, ...dataRows.map(({ length }) => length));
+  const fullRows = dataRows.filter(({ length }) => length === fieldCount);
+  const isSpaced = fullRows.some((row) => row.slice(1).some((cell) => cell.startsWith(" ")));
   return (
-    usual >= (isSpaced ? spaced : fields) && alike.length >= Math.max(leastRows, written.length * mostAlike)
+    fieldCount >= (isSpaced ? spaced : fields) &&
+    fullRows.length >= Math.max(minRows, dataRows.length * minUniformShare)
   );
 }
 
-/** RFC 4180: a field in quotes may hold separators, line ends and, twice, quotes. */
-function rowsOf(text: string, separator: string): string[][] {
+/**
+ * Parses delimited text by RFC 4180: a quoted field may contain separators, line breaks and doubled quotes.
+ */
+function parseRows(text: string, separator: string): string[][] {
   const sign = separator === "\t" ? "\\t" : `\\u{${separator.codePointAt(0)?.toString(16)}}`;
   const field = new RegExp(`(?:"((?:[^"]|"")*)"|([^${sign}\\r\\n]*))(${sign}|\\r\\n?|\\n|$)`, "uy");
   const rows: string[][] = [[]];
@@ -76,22 +90,25 @@ function rowsOf(text: string, separator: string): string[][] {
   return rows;
 }
 
-interface Group {
+interface ColumnGroup {
   readonly from: number;
   readonly widths: readonly number[];
 }
 
-/** All columns side by side, long ones folded; or as many as fit on each page. */
-function groupsOf(natural: readonly number[], columns: number): readonly Group[] {
-  const room = (widths: readonly number[]): number =>
+/**
+ * Fits all columns on one page by wrapping long cells or, failing that, splits them into groups that each fit
+ * a page.
+ */
+function groupColumns(natural: readonly number[], columns: number): readonly ColumnGroup[] {
+  const totalWidth = (widths: readonly number[]): number =>
     widths.reduce((sum, width) => sum + width, gap.length * (widths.length - 1));
-  const folded = (most: number): number[] => natural.map((width) => Math.min(width, most));
-  for (let most = columns; most >= narrowest; most--)
-    if (room(folded(most)) <= columns) return [{ from: 0, widths: folded(most) }];
-  const groups: Group[] = [];
-  for (const [i, width] of folded(2 * narrowest).entries()) {
+  const capWidths = (maxWidth: number): number[] => natural.map((width) => Math.min(width, maxWidth));
+  for (let maxWidth = columns; maxWidth >= minColumnWidth; maxWidth--)
+    if (totalWidth(capWidths(maxWidth)) <= columns) return [{ from: 0, widths: capWidths(maxWidth) }];
+  const groups: ColumnGroup[] = [];
+  for (const [i, width] of capWidths(2 * minColumnWidth).entries()) {
     const last = groups.at(-1);
-    if (last && room([...last.widths, width]) <= columns)
+    if (last && totalWidth([...last.widths, width]) <= columns)
       groups[groups.length - 1] = { ...last, widths: [...last.widths, width] };
     else groups.push({ from: i, widths: [width] });
   }
@@ -100,16 +117,16 @@ function groupsOf(natural: readonly number[], columns: number): readonly Group[]
 
 const isNumber = (cell: string): boolean => /^[-+]?[\d\s.,']*\d(?:\s?[€$£%])?$/.test(cell);
 
-/** One row: as many lines as its longest cell needs. */
-function lineOf(row: readonly string[], widths: readonly number[]): string {
-  const cells = widths.map((width, i) => wrap(row[i] ?? "", width));
+/** Formats one row, on as many lines as its longest cell needs. */
+function formatRow(row: readonly string[], widths: readonly number[]): string {
+  const cells = widths.map((width, i) => wrapLine(row[i] ?? "", width));
   const height = Math.max(...cells.map(({ length }) => length));
   return Array.from({ length: height }, (_, line) =>
     cells
       .map((pieces, i) => {
         const piece = pieces[line] ?? "";
-        const rest = " ".repeat(Math.max(0, (widths[i] ?? 0) - columnsOf(piece)));
-        return isNumber(row[i] ?? "") ? rest + piece : piece + rest;
+        const padding = " ".repeat(Math.max(0, (widths[i] ?? 0) - textWidthOf(piece)));
+        return isNumber(row[i] ?? "") ? padding + piece : piece + padding;
       })
       .join(gap)
       .trimEnd(),

@@ -1,114 +1,124 @@
-// Converts scans, faxes and pictures in TIFF to PDF. Faxes by libtiff's own converter; JPEG as it is; everything else is decoded to plain
-// colours by libtiff, which knows every kind of sample, and packed here.
+// Converts TIFF scans, faxes and pictures to PDF. Faxes go through libtiff's `tiff2pdf`, and JPEG pages are
+// embedded unchanged. Everything else is decoded to RGBA by libtiff, which supports every sample format, and
+// compressed here.
 import { closeSync, openSync, readSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inflateSync } from "node:zlib";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
-import { type HeldDocument, holdDocument, memoryFiles } from "../inspect/held-document.ts";
+import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import type { ByteSource } from "../inspect/pdf-syntax.ts";
-import { type MakerLimits, runMaker } from "./maker-program.ts";
-import { isOnItsSide, placement } from "./orientation.ts";
+import { type ConverterLimits, runConverter } from "./converter-program.ts";
+import { buildPlacementMatrix, isOnItsSide } from "./orientation.ts";
 import { PackedLines } from "./packed-lines.ts";
-import { largestPaper, pictureBox } from "./picture-pdf.ts";
-import { type PicturePage, picturesPdf } from "./pictures-pdf.ts";
-import { joinedJpeg } from "./tiff-jpeg.ts";
-import { first, type TiffPage, tags, tiffPages } from "./tiff-pages.ts";
+import { fitPictureOnSheet, maxPaperPoints } from "./picture-pdf.ts";
+import { type PicturePage, writePicturesPdf } from "./pictures-pdf.ts";
+import { joinJpegStrips } from "./tiff-jpeg.ts";
+import { firstTagValue, readTiffPages, type TiffPage, tiffTags } from "./tiff-pages.ts";
 import type { PdfStream } from "./write-pdf.ts";
 
-type Limits = MakerLimits & { readonly mostPages: number };
+type Limits = ConverterLimits & { readonly mostPages: number };
 
-const plain = join(scratchFolder, "plain.tiff");
+const decodedPath = join(scratchFolder, "plain.tiff");
 
-/** Without a resolution of its own a picture is taken for a scan. */
-const usualDpi = 300;
+/** A picture that states no resolution is assumed to be a scan. */
+const defaultDpi = 300;
 
-/** Measurements have more, and are no pictures to libtiff. */
-const mostBits = 16;
+/** TIFFs with deeper samples hold measurement data, which libtiff cannot render. */
+const maxBitsPerSample = 16;
 
-/** Decoded and packed: handed on as it is, what is not coded as a fax comes out white. */
-const faxArguments = ["-n", "-z", "-x", String(usualDpi), "-y", String(usualDpi), "/proc/self/fd/3"];
-/** Packed, in strips of so many rows: seven plain pages are as much as a document may be. */
-const colourArguments = ["-c", "zip", "-r", "64", "/proc/self/fd/3", plain];
+/** Make `tiff2pdf` decode and recompress. In pass-through mode, anything not fax-coded comes out white. */
+const faxArguments = ["-n", "-z", "-x", String(defaultDpi), "-y", String(defaultDpi), "/proc/self/fd/3"];
+/**
+ * Make `tiff2rgba` write compressed strips of 64 rows. Uncompressed, seven pages would reach the document
+ * size limit.
+ */
+const colourArguments = ["-c", "zip", "-r", "64", "/proc/self/fd/3", decodedPath];
 
-export async function tiffPdf(
+export async function convertTiffToPdf(
   document: HeldDocument,
   program: string,
   sandbox: Sandbox,
   limits: Limits,
 ): Promise<Iterable<Uint8Array> | HeldDocument | Refusal> {
-  const all = tiffPages(document, limits.mostPages);
-  if (!all?.every((page) => isInside(page, document))) return refuse("document-damaged");
-  const pages = all.filter(isPage);
+  const directories = readTiffPages(document, limits.mostPages);
+  if (!directories?.every((page) => isWithinFile(page, document))) return refuse("document-damaged");
+  const pages = directories.filter(isPage);
   if (pages.length === 0) return refuse("document-empty");
-  if (pages.some((page) => first(page, tags.bits, 1) > mostBits)) return refuse("document-unreadable");
+  if (pages.some((page) => firstTagValue(page, tiffTags.bits, 1) > maxBitsPerSample))
+    return refuse("document-unreadable");
   if (pages.every(isFax)) {
-    const made = await runMaker(sandbox, program, faxArguments, document, limits);
-    if (!isRefusal(made)) return made;
+    const pdf = await runConverter(sandbox, program, faxArguments, document, limits);
+    if (!isRefusal(pdf)) return pdf;
   }
-  if (pages.every((page) => joinedJpeg(page, document) !== undefined))
-    return picturesPdf(jpegPages(pages, document));
+  if (pages.every((page) => joinJpegStrips(page, document) !== undefined))
+    return writePicturesPdf(jpegPages(pages, document));
   try {
-    const said = await runMaker(
+    const output = await runConverter(
       sandbox,
       join(dirname(program), "tiff2rgba"),
       colourArguments,
       document,
       limits,
     );
-    if (isRefusal(said)) return said;
-    said.close();
-    return await decodedPdf(all, document, limits);
+    if (isRefusal(output)) return output;
+    output.close();
+    return await buildPdfFromDecoded(directories, document, limits);
   } finally {
-    rmSync(plain, { force: true });
+    rmSync(decodedPath, { force: true });
   }
 }
 
-/** Bits of NewSubfileType (TIFF 6.0 §8): small versions for previews, and masks, are no pages. */
-const smaller = 1;
+/** The NewSubfileType bits for thumbnails and masks, which are not pages (TIFF 6.0 §8). */
+const thumbnail = 1;
 const mask = 4;
-const isPage = (page: TiffPage): boolean => (first(page, tags.subfile, 0) & (smaller | mask)) === 0;
+const isPage = (page: TiffPage): boolean =>
+  (firstTagValue(page, tiffTags.subfile, 0) & (thumbnail | mask)) === 0;
 
-/** A part that lies outside would come out white. */
-function isInside(page: TiffPage, document: ByteSource): boolean {
-  const offsets = page.numbers(tags.stripOffsets);
-  const lengths = page.numbers(tags.stripBytes);
+/** Says whether all of a page's strips lie within the file. A missing strip would print white. */
+function isWithinFile(page: TiffPage, document: ByteSource): boolean {
+  const offsets = page.numbers(tiffTags.stripOffsets);
+  const lengths = page.numbers(tiffTags.stripBytes);
   return offsets.every((offset, i) => offset + (lengths[i] ?? 0) <= document.length);
 }
 
-/** One bit a pixel, in white and black. */
+/** A fax page is black and white, with one bit per pixel. */
 const isFax = (page: TiffPage): boolean =>
-  first(page, tags.bits, 1) === 1 &&
-  first(page, tags.samples, 1) === 1 &&
-  first(page, tags.photometric, 0) <= 1;
+  firstTagValue(page, tiffTags.bits, 1) === 1 &&
+  firstTagValue(page, tiffTags.samples, 1) === 1 &&
+  firstTagValue(page, tiffTags.photometric, 0) <= 1;
 
 function* jpegPages(pages: Iterable<TiffPage>, document: ByteSource): Generator<PicturePage> {
   for (const page of pages) {
-    const jpeg = joinedJpeg(page, document);
-    if (jpeg) yield placed(page, pictureOf(page, isGray(page), { about: "/Filter/DCTDecode", bytes: jpeg }));
+    const jpeg = joinJpegStrips(page, document);
+    if (jpeg)
+      yield placeOnPage(
+        page,
+        buildImageStream(page, isGray(page), { about: "/Filter/DCTDecode", bytes: jpeg }),
+      );
   }
 }
 
-/** PDF of decoded pages: JPEG as it is, all others as libtiff decoded them. */
-async function decodedPdf(
+/** Builds the PDF from libtiff's decoded file. JPEG pages are embedded from the original instead. */
+async function buildPdfFromDecoded(
   pages: readonly TiffPage[],
   document: ByteSource,
   limits: Limits,
 ): Promise<HeldDocument | Refusal> {
-  const file = openSync(plain, "r");
-  const colours: ByteSource = {
-    length: statSync(plain).size,
+  const file = openSync(decodedPath, "r");
+  const decodedFile: ByteSource = {
+    length: statSync(decodedPath).size,
     slice(start, end) {
       const bytes = new Uint8Array(Math.max(0, end - start));
       return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, start));
     },
   };
   try {
-    const decoded = tiffPages(colours, limits.mostPages) ?? [];
+    const decoded = readTiffPages(decodedFile, limits.mostPages) ?? [];
     if (decoded.length !== pages.length) return refuse("document-damaged");
-    return await holdDocument(picturesPdf(decodedPages(pages, decoded, document, colours)), {
+    return await holdDocument(writePicturesPdf(decodedPages(pages, decoded, document, decodedFile)), {
       mostBytes: limits.mostBytes,
-      directory: memoryFiles,
+      directory: tmpfsDirectory,
     });
   } finally {
     closeSync(file);
@@ -119,22 +129,27 @@ function* decodedPages(
   pages: readonly TiffPage[],
   decoded: readonly TiffPage[],
   document: ByteSource,
-  colours: ByteSource,
+  decodedFile: ByteSource,
 ): Generator<PicturePage> {
   for (const [i, page] of pages.entries()) {
-    const plainPage = decoded[i];
-    if (!plainPage || !isPage(page)) continue;
-    const isKept = joinedJpeg(page, document) !== undefined;
-    if (isKept) yield* jpegPages([page], document);
-    else yield placed(page, pictureOf(page, isGray(page), packedOf(page, plainPage, colours)), leftToTurn);
+    const decodedPage = decoded[i];
+    if (!decodedPage || !isPage(page)) continue;
+    const isJpeg = joinJpegStrips(page, document) !== undefined;
+    if (isJpeg) yield* jpegPages([page], document);
+    else
+      yield placeOnPage(
+        page,
+        buildImageStream(page, isGray(page), compressPage(page, decodedPage, decodedFile)),
+        remainingOrientation,
+      );
   }
 }
 
-const isGray = (page: TiffPage): boolean => first(page, tags.photometric, 0) <= 1;
+const isGray = (page: TiffPage): boolean => firstTagValue(page, tiffTags.photometric, 0) <= 1;
 
-const pictureOf = (page: TiffPage, gray: boolean, { about, bytes }: PdfStream): PdfStream => {
-  const width = first(page, tags.width, 0);
-  const height = first(page, tags.height, 0);
+const buildImageStream = (page: TiffPage, gray: boolean, { about, bytes }: PdfStream): PdfStream => {
+  const width = firstTagValue(page, tiffTags.width, 0);
+  const height = firstTagValue(page, tiffTags.height, 0);
   const space = gray ? "DeviceGray" : "DeviceRGB";
   return {
     about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/${space}/BitsPerComponent 8${about}`,
@@ -142,60 +157,82 @@ const pictureOf = (page: TiffPage, gray: boolean, { about, bytes }: PdfStream): 
   };
 };
 
-/** The turn that is left to do, by a page's orientation: tiff2rgba mirrors what lies mirrored, and turns nothing. */
-const leftToTurn: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
+/**
+ * Maps a page's orientation to the one that is still to be applied after `tiff2rgba`, which mirrors but does
+ * not rotate.
+ */
+const remainingOrientation: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
 
-function placed(page: TiffPage, picture: PdfStream, left?: Readonly<Record<number, number>>): PicturePage {
-  const orientation = first(page, tags.orientation, 1);
-  const across = (first(page, tags.width, 1) * 72) / dpiOf(page, tags.resolutionAcross, tags.resolutionDown);
-  const down = (first(page, tags.height, 1) * 72) / dpiOf(page, tags.resolutionDown, tags.resolutionAcross);
+function placeOnPage(
+  page: TiffPage,
+  picture: PdfStream,
+  remaining?: Readonly<Record<number, number>>,
+): PicturePage {
+  const orientation = firstTagValue(page, tiffTags.orientation, 1);
+  const across =
+    (firstTagValue(page, tiffTags.width, 1) * 72) /
+    dpiOf(page, tiffTags.resolutionAcross, tiffTags.resolutionDown);
+  const down =
+    (firstTagValue(page, tiffTags.height, 1) * 72) /
+    dpiOf(page, tiffTags.resolutionDown, tiffTags.resolutionAcross);
   const [width, height] = isOnItsSide(orientation) ? [down, across] : [across, down];
-  const turn = left ? (left[orientation] ?? 1) : orientation;
-  // A camera's 72 dots an inch are a screen's: pictures of two metres are not meant.
-  if (Math.max(width, height) > largestPaper) {
-    const { sheet, box } = pictureBox(width, height);
-    return { picture, width: sheet[0], height: sheet[1], matrix: placement(turn, box) };
+  const turn = remaining ? (remaining[orientation] ?? 1) : orientation;
+  // Cameras state 72 dpi, which would make a photo two metres wide, so fit oversized pictures onto a normal
+  // sheet.
+  if (Math.max(width, height) > maxPaperPoints) {
+    const { sheet, box } = fitPictureOnSheet(width, height);
+    return { picture, width: sheet[0], height: sheet[1], matrix: buildPlacementMatrix(turn, box) };
   }
-  return { picture, width, height, matrix: placement(turn, { left: 0, bottom: 0, width, height }) };
+  return {
+    picture,
+    width,
+    height,
+    matrix: buildPlacementMatrix(turn, { left: 0, bottom: 0, width, height }),
+  };
 }
 
-/** ResolutionUnit: inches where it is not said. Without a unit the numbers are a pixel's shape only. */
+/**
+ * Converts a resolution to dots per inch, by ResolutionUnit (2 is inch, the default; 3 is cm). Unit 1 gives
+ * only the pixel's aspect ratio.
+ */
 const perInch: Readonly<Record<number, number>> = { 2: 1, 3: 2.54 };
 
 function dpiOf(page: TiffPage, tag: number, other: number): number {
   const dots =
     (page.numbers(tag)[0] || page.numbers(other)[0] || 0) *
-    (perInch[first(page, tags.resolutionUnit, 2)] ?? 0);
-  return dots >= 1 && Number.isFinite(dots) ? dots : usualDpi;
+    (perInch[firstTagValue(page, tiffTags.resolutionUnit, 2)] ?? 0);
+  return dots >= 1 && Number.isFinite(dots) ? dots : defaultDpi;
 }
 
-/** ExtraSamples: colours that were multiplied with their coverage, and others; a mask beside the picture is neither. */
-const multiplied = 1;
-const separate = 2;
+/**
+ * ExtraSamples values for premultiplied and for straight alpha. Any other extra sample is not transparency.
+ */
+const premultipliedAlpha = 1;
+const straightAlpha = 2;
 
-/** The picture on white paper, in one or three colours. */
-function packedOf(page: TiffPage, decoded: TiffPage, colours: ByteSource): PdfStream {
+/** Blends a decoded page onto white and compresses it, as grey or RGB. */
+function compressPage(page: TiffPage, decoded: TiffPage, decodedFile: ByteSource): PdfStream {
   const gray = isGray(page);
-  const width = first(decoded, tags.width, 0);
-  const height = first(decoded, tags.height, 0);
-  const extra = page.numbers(tags.extraSamples)[0] ?? 0;
-  const isSeenThrough = extra === multiplied || extra === separate;
-  // libtiff multiplies colours, and leaves greys as they are.
-  const isToMultiply = gray && extra === separate;
-  const lengths = decoded.numbers(tags.stripBytes);
+  const width = firstTagValue(decoded, tiffTags.width, 0);
+  const height = firstTagValue(decoded, tiffTags.height, 0);
+  const extra = page.numbers(tiffTags.extraSamples)[0] ?? 0;
+  const hasAlpha = extra === premultipliedAlpha || extra === straightAlpha;
+  // libtiff premultiplies colour pixels by their alpha, but not grey ones.
+  const needsPremultiply = gray && extra === straightAlpha;
+  const lengths = decoded.numbers(tiffTags.stripBytes);
   const lines = new PackedLines(width * (gray ? 1 : 3));
   const line = new Uint8Array(width * (gray ? 1 : 3));
   let rows = 0;
-  for (const [i, offset] of decoded.numbers(tags.stripOffsets).entries()) {
-    const rgba = inflateSync(colours.slice(offset, offset + (lengths[i] ?? 0)));
+  for (const [i, offset] of decoded.numbers(tiffTags.stripOffsets).entries()) {
+    const rgba = inflateSync(decodedFile.slice(offset, offset + (lengths[i] ?? 0)));
     for (let at = 0; at + width * 4 <= rgba.length && rows < height; rows++) {
       for (let to = 0; to < line.length; at += 4) {
-        const alpha = isSeenThrough ? (rgba[at + 3] as number) : 255;
+        const alpha = hasAlpha ? (rgba[at + 3] as number) : 255;
         for (let sample = 0; sample < (gray ? 1 : 3); sample++) {
           const value = rgba[at + sample] as number;
           line[to++] = Math.min(
             255,
-            (isToMultiply ? Math.round((value * alpha) / 255) : value) + 255 - alpha,
+            (needsPremultiply ? Math.round((value * alpha) / 255) : value) + 255 - alpha,
           );
         }
       }

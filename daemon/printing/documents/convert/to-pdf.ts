@@ -1,35 +1,36 @@
-// Converts any document that is not PDF or raster to PDF: before it is inspected, and once more when it is printed. Called by an inspector,
-// which has no network and little memory; each program gets less, and files of its own only in the inspector's folder in memory.
+// Converts a document to PDF, once for inspection and again for printing. Runs in an inspector process, which
+// has no network and little memory. Each converter it starts gets tighter limits and can write only to the
+// inspector's in-memory folder.
 import { type DocumentFormat, officeFormats } from "../../../domain/document.ts";
 import type { PaperSize } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Sandbox } from "../../../runtime/sandbox.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
 import {
+  buildTolerantRun,
+  readReportedSettings,
   recordRequests,
   reportRequests,
-  runWithoutPrinter,
-  settingsInReport,
 } from "../driver-files/postscript-run.ts";
-import { type HeldDocument, holdDocument, memoryFiles } from "../inspect/held-document.ts";
+import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
 import { inspectDefaults } from "../inspect/settings.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
-import { heicPdf } from "./heic-pdf.ts";
-import { jpegPdf } from "./jpeg-pdf.ts";
-import { type MakerLimits, runMaker } from "./maker-program.ts";
-import { officePdf } from "./office-pdf.ts";
-import type { PdfMakers } from "./pdf-makers.ts";
-import { picturePdf } from "./picture-pdf.ts";
-import { rasterPdf } from "./raster-pdf.ts";
+import { type ConverterLimits, runConverter } from "./converter-program.ts";
+import { convertHeicToPdf } from "./heic-pdf.ts";
+import { convertJpegToPdf } from "./jpeg-pdf.ts";
+import { convertOfficeToPdf } from "./office-pdf.ts";
+import type { PdfConverters } from "./pdf-converters.ts";
+import { writePicturePdf } from "./picture-pdf.ts";
+import { convertRasterToPdf } from "./raster-pdf.ts";
 import { readPng } from "./read-png.ts";
-import { textPdf } from "./text-pdf.ts";
-import { tiffPdf } from "./tiff-pdf.ts";
-import { packed } from "./write-pdf.ts";
+import { convertTextToPdf } from "./text-pdf.ts";
+import { convertTiffToPdf } from "./tiff-pdf.ts";
+import { compressStream } from "./write-pdf.ts";
 
-export type PdfLimits = Omit<MakerLimits, "hear"> & {
+export type PdfLimits = Omit<ConverterLimits, "hear"> & {
   readonly mostPages: number;
-  /** Called with what the document asks for itself, where that is not in the PDF. */
+  /** Called with the print settings that the document itself requests and that the PDF does not carry. */
   readonly asks?: (settings: FileSettings) => void;
   /** Width and height in points of pages that name no size themselves. Default: A4. */
   readonly paper?: PaperSize;
@@ -37,93 +38,102 @@ export type PdfLimits = Omit<MakerLimits, "hear"> & {
 
 type ConversionOutput = Iterable<Uint8Array> | HeldDocument | Refusal;
 
-type Maker = (
+type Converter = (
   document: HeldDocument,
-  found: string,
+  path: string,
   sandbox: Sandbox,
   limits: PdfLimits,
-  others: PdfMakers["found"],
+  converterPaths: PdfConverters["found"],
 ) => ConversionOutput | Promise<ConversionOutput>;
 
-const wholeOf = (document: HeldDocument): Uint8Array => document.slice(0, document.length);
+const readAll = (document: HeldDocument): Uint8Array => document.slice(0, document.length);
 
-/** Exit code for a document that draws nothing. Ghostscript ends with 1 for every other number but -1. */
-const emptyCode = 255;
+/**
+ * The exit code that signals a document without pages. It must be -1 (255), because Ghostscript turns every
+ * other code into 1.
+ */
+const emptyExitCode = 255;
 
-const input = "/proc/self/fd/3";
+const inputPath = "/proc/self/fd/3";
 
-const ghostscript = (run: readonly string[]): readonly string[] => [
-  // -dSAFER: a document reads and writes nothing but the inspector's folder, where temporary files are.
+const ghostscriptArguments = (run: readonly string[]): readonly string[] => [
+  // With -dSAFER, a document can access only the inspector's temporary folder.
   ..."-q -dSAFER -dBATCH -dNOPAUSE -sDEVICE=pdfwrite -dAutoRotatePages=/None -dPDFSETTINGS=/prepress".split(
     " ",
   ),
-  // Messages that it prints to its standard output must not get into the PDF.
+  // Redirect the document's own messages, so that they do not end up in the PDF on stdout.
   ..."-sstdout=%stderr -sOutputFile=%stdout%".split(" "),
-  `--permit-file-read=${input}`,
+  `--permit-file-read=${inputPath}`,
   "-c",
   recordRequests,
   ...run,
-  // Without this, pdfwrite makes one empty page of a document without pages.
+  // Without this check, pdfwrite turns a document without pages into one blank page.
   "-c",
   "currentpagedevice /PageCount get 0 eq { null -1 .quit } if",
   reportRequests,
 ];
 
-/** A file that fails may only have called a procedure of its printer, so it runs once more without those. */
-const postScript: Maker = async (document, gs, sandbox, limits) => {
-  const hear = (report: string): void => limits.asks?.(settingsInReport(report));
+/**
+ * Converts PostScript. A failure may only mean that the file called a printer-specific procedure, so it is
+ * retried without those.
+ */
+const convertPostScript: Converter = async (document, gs, sandbox, limits) => {
+  const onStderr = (report: string): void => limits.asks?.(readReportedSettings(report));
   const [width, height] = limits.paper ?? [];
   const paper =
     width && height ? [`-dDEVICEWIDTHPOINTS=${width}`, `-dDEVICEHEIGHTPOINTS=${height}`] : ["-sPAPERSIZE=a4"];
   const run = (...args: string[]): Promise<HeldDocument | Refusal> =>
-    runMaker(
+    runConverter(
       sandbox,
       gs,
-      [...paper, ...ghostscript(args)],
+      [...paper, ...ghostscriptArguments(args)],
       document,
-      { ...limits, hear },
-      { [emptyCode]: "document-empty" },
+      { ...limits, hear: onStderr },
+      { [emptyExitCode]: "document-empty" },
     );
-  const made = await run("-f", input);
-  return isRefusal(made) && made.refused === "document-damaged" ? run("-c", runWithoutPrinter(input)) : made;
+  const output = await run("-f", inputPath);
+  return isRefusal(output) && output.refused === "document-damaged"
+    ? run("-c", buildTolerantRun(inputPath))
+    : output;
 };
 
-const office: Maker = (document, soffice, sandbox, limits, others) =>
-  officePdf(document, soffice, sandbox, limits, (format) => others[format] !== undefined);
+const convertOffice: Converter = (document, soffice, sandbox, limits, converterPaths) =>
+  convertOfficeToPdf(document, soffice, sandbox, limits, (format) => converterPaths[format] !== undefined);
 
-const makers: Readonly<Partial<Record<DocumentFormat, Maker>>> = {
-  ...Object.fromEntries(officeFormats.map((format) => [format, office])),
-  "application/postscript": postScript,
-  "image/tiff": tiffPdf,
-  "image/heic": heicPdf,
-  "image/jpeg": (document) => jpegPdf(wholeOf(document)),
+const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
+  ...Object.fromEntries(officeFormats.map((format) => [format, convertOffice])),
+  "application/postscript": convertPostScript,
+  "image/tiff": convertTiffToPdf,
+  "image/heic": convertHeicToPdf,
+  "image/jpeg": (document) => convertJpegToPdf(readAll(document)),
   "image/pwg-raster": (document) =>
-    rasterPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
-  "image/urf": (document) => rasterPdf(document, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
+    convertRasterToPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
+  "image/urf": (document) =>
+    convertRasterToPdf(document, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
   "image/png": (document) => {
-    const pixels = readPng(wholeOf(document));
+    const pixels = readPng(readAll(document));
     return isRefusal(pixels)
       ? pixels
-      : picturePdf({ ...pixels, stream: packed(pixels.rgb, "/ColorSpace/DeviceRGB") });
+      : writePicturePdf({ ...pixels, stream: compressStream(pixels.rgb, "/ColorSpace/DeviceRGB") });
   },
   "text/plain": (document, font, sandbox, { mostPages }) =>
-    textPdf(wholeOf(document), font, sandbox, mostPages),
+    convertTextToPdf(readAll(document), font, sandbox, mostPages),
 };
 
-/** Converts a document to a PDF, which the caller closes. The document stays as it is. */
+/** Converts a document to a PDF, which the caller must close. The input is not changed. */
 export async function toPdf(
   format: DocumentFormat,
   document: HeldDocument,
-  { sandbox, found }: PdfMakers,
+  { sandbox, found }: PdfConverters,
   limits: PdfLimits,
 ): Promise<HeldDocument | Refusal> {
-  // A copy, to which the inspection appends its corrections.
+  // Copy the PDF, because inspection appends its corrections to it.
   if (format === "application/pdf")
-    return holdDocument([wholeOf(document)], { mostBytes: limits.mostBytes, directory: memoryFiles });
+    return holdDocument([readAll(document)], { mostBytes: limits.mostBytes, directory: tmpfsDirectory });
   const path = found[format];
-  const maker = makers[format];
-  if (path === undefined || maker === undefined) return refuse("document-format-not-supported");
-  const made = await maker(document, path, sandbox, limits, found);
-  if (isRefusal(made) || "append" in made) return made;
-  return holdDocument(made, { mostBytes: limits.mostBytes, directory: memoryFiles });
+  const converter = converters[format];
+  if (path === undefined || converter === undefined) return refuse("document-format-not-supported");
+  const output = await converter(document, path, sandbox, limits, found);
+  if (isRefusal(output) || "append" in output) return output;
+  return holdDocument(output, { mostBytes: limits.mostBytes, directory: tmpfsDirectory });
 }

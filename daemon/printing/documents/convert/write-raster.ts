@@ -15,7 +15,7 @@ export interface PageHeader {
   readonly type: RasterType;
   readonly sides: Sides;
   readonly transform: Transform;
-  /** Pages of the whole file. */
+  /** Number of pages in the whole file. */
   readonly pages: number;
 }
 
@@ -28,7 +28,10 @@ export function writeFileHeader(format: RasterFormat, pages: number): Uint8Array
   return header;
 }
 
-/** Writes a page's header. One of the same format in `original` keeps its other fields, such as quality and media type. */
+/**
+ * Writes a page header. Given an `original` header of the same format, its other fields (such as quality and
+ * media type) are kept.
+ */
 export const writePageHeader = (format: RasterFormat, page: PageHeader, original?: Uint8Array): Uint8Array =>
   format === "image/urf" ? writeUrfHeader(page, original) : writePwgHeader(page, original);
 
@@ -48,7 +51,7 @@ function writePwgHeader(
   const header = original ? Buffer.from(original) : Buffer.alloc(1796);
   const { number, samples, bits } = colorSpaceOf(type, pwgColorSpaces);
   header.fill(0, 0, 64).write("PwgRaster");
-  // Four zeros: the box round the ink is not known.
+  // An ImageBox of zeros means that the inked area is unknown.
   header.fill(0, pwgOffsets.imageBox, pwgOffsets.alternatePrimary);
   const fields: Omit<Record<keyof typeof pwgOffsets, number>, "imageBox"> = {
     duplex: Number(sides !== "one-sided"),
@@ -95,19 +98,22 @@ function writeUrfHeader({ width, height, dpi, type, sides }: PageHeader, origina
 const maxLineRepeat = 256;
 const maxRun = 128;
 
-/** Creates the encoder for a page's lines, which come as light: three bytes a pixel for the RGB types, else one. */
+/**
+ * Creates the encoder for a page's lines. Its input is brightness values: three bytes per pixel for RGB
+ * types, otherwise one.
+ */
 export function createLineEncoder(
   width: number,
   type: RasterType,
-  write: (coded: Uint8Array) => void,
+  write: (encoded: Uint8Array) => void,
 ): (line: Uint8Array, repeat: number) => void {
   const unitBytes = type.includes("rgb") ? 3 : 1;
-  const coded = new Uint8Array(1 + width * (unitBytes + 1));
+  const encoded = new Uint8Array(1 + width * (unitBytes + 1));
   const encode = (units: Uint8Array, repeat: number): void => {
-    const length = packLine(units, unitBytes, coded);
+    const length = packLine(units, unitBytes, encoded);
     for (let left = repeat; left > 0; left -= maxLineRepeat) {
-      coded[0] = Math.min(left, maxLineRepeat) - 1;
-      write(coded.subarray(0, length));
+      encoded[0] = Math.min(left, maxLineRepeat) - 1;
+      write(encoded.subarray(0, length));
     }
   };
   if (!type.startsWith("black")) return encode;
@@ -123,7 +129,7 @@ export function createLineEncoder(
   };
 }
 
-/** Bayer's matrix of 4 by 4, as levels of light. */
+/** The 4 × 4 Bayer dither matrix, as brightness thresholds. */
 const thresholds: readonly number[] = [0, 8, 2, 10, 12, 4, 14, 6, 3, 11, 1, 9, 15, 7, 13, 5].map(
   (level) => level * 16 + 8,
 );
@@ -136,8 +142,8 @@ function dither(line: Uint8Array, row: number, bits: Uint8Array): Uint8Array {
   return bits;
 }
 
-/** Codes a line into `coded` from its second byte on, and returns where it ends. */
-function packLine(line: Uint8Array, unitBytes: number, coded: Uint8Array): number {
+/** Run-length encodes a line into `encoded`, starting at its second byte, and returns the end offset. */
+function packLine(line: Uint8Array, unitBytes: number, encoded: Uint8Array): number {
   const { length } = line;
   let to = 1;
   for (let start = 0; start < length; ) {
@@ -148,9 +154,9 @@ function packLine(line: Uint8Array, unitBytes: number, coded: Uint8Array): numbe
     const isRun = end > start + unitBytes;
     if (!isRun) while (end < limit && !startsRun(line, end, unitBytes)) end += unitBytes;
     const count = (end - start) / unitBytes;
-    coded[to++] = isRun || count === 1 ? count - 1 : 257 - count;
+    encoded[to++] = isRun || count === 1 ? count - 1 : 257 - count;
     for (let i = start, stop = isRun ? start + unitBytes : end; i < stop; i++)
-      coded[to++] = line[i] as number;
+      encoded[to++] = line[i] as number;
     start = end;
   }
   return to;

@@ -1,5 +1,5 @@
-// Understands the names that makers give to options and their choices, in PJL and in the feature comments of PostScript. They are those of
-// the PPD files in Debian's openprinting-ppds. Pure.
+// Interprets the names that printer makers give to options and their choices, in PJL and in PostScript
+// feature comments. The names come from the PPD files in Debian's openprinting-ppds. Pure.
 import type { Finish } from "../../../domain/finishes.ts";
 
 const switchedOff = /^(?:|0|FALSE|NO|OFF|NOTINSTALLED|[A-Z]+(?:OFF|NO|0)|[A-Z]*NONE)$/;
@@ -12,7 +12,7 @@ export function isDefaultChoice(choice: string): boolean {
   return switchedOff.test(word) || leftToPrinter.test(word);
 }
 
-const staplePlaces: readonly (readonly [choice: RegExp, finish: Finish])[] = [
+const staplePositions: readonly (readonly [choice: RegExp, finish: Finish])[] = [
   [/BOOKLET|SADDLE|^CENTERW$/, "saddle-stitch"],
   [/^(?:LEFTTOP|UPPERLEFT|TOPLEFT|STAPLELEFT)/, "staple-top-left"],
   [/^(?:RIGHTTOP|UPPERRIGHT|TOPRIGHT)/, "staple-top-right"],
@@ -21,15 +21,18 @@ const staplePlaces: readonly (readonly [choice: RegExp, finish: Finish])[] = [
   [/^(?:TOP2|UPPERW)/, "staple-dual-top"],
 ];
 
-/** Finds the finish that an option in capitals orders by a choice other than its default. */
+/**
+ * Returns the finish (staple, punch or fold) that an option requests. Both arguments are upper case, and
+ * `choice` is not the default.
+ */
 export function finishOfOption(name: string, choice: string): Finish | undefined {
-  // Such names say what is installed.
+  // These prefixes name installed hardware, not a request.
   if (/^(?:OPT|KO)/.test(name)) return undefined;
   if (
     /^(?:[A-Z]{0,3}STAPLER?|STAPLELOCATION|STAPLEOPTION|STAPLEJOB|STPL)$/.test(name) ||
     (name === "FINISH" && choice === "STAPLE")
   )
-    return staplePlaces.find(([place]) => place.test(choice))?.[1] ?? "staple";
+    return staplePositions.find(([place]) => place.test(choice))?.[1] ?? "staple";
   if (/^(?:[A-Z]{0,3}(?:HOLE)?PUNCH|PUNC)$/.test(name)) return "punch";
   return /^(?:[A-Z]{0,2}FOLD(?:ING)?|RIFOLDTYPE)$/.test(name) ? "fold" : undefined;
 }
@@ -48,6 +51,6 @@ const paperTypes: readonly (readonly [choice: RegExp, paperType: string])[] = [
   [/COATED/, "stationery-coated"],
 ];
 
-/** IPP's keyword for a maker's name of a paper type, in capitals; undefined where it has none. */
+/** Maps a maker's upper-case name of a paper type to IPP's keyword; undefined if there is none. */
 export const paperTypeOf = (choice: string): string | undefined =>
   paperTypes.find(([name]) => name.test(choice))?.[1];

@@ -1,29 +1,38 @@
-// Takes a driver's file apart for the inspection: hands on its documents for counting, and adds what its commands ask for to the facts.
+// Splits a driver's file for inspection: passes its documents on to be counted, and adds the settings from
+// its commands to the document's facts.
 import { findBlankBacks } from "../../../domain/blank-backs.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentFacts, type DocumentFormat, drawnByPrinters, pack } from "../../../domain/document.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  packFacts,
+  passThroughFormats,
+} from "../../../domain/document.ts";
 import type { DriverSettings } from "../../../domain/driver-file.ts";
 import { type Finish, kindOfFinish } from "../../../domain/finishes.ts";
 import { mediaSize } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type FileSettings, HeaderReader } from "./header-settings.ts";
-import { settingsInComments, withRecordedRequests } from "./postscript-run.ts";
+import { readCommentSettings, withRecordedRequests } from "./postscript-run.ts";
 import { PostScriptReader, WholeLines } from "./postscript-text.ts";
-import { type DocumentPiece, hasHeader, type Piece, Splitter } from "./splitter.ts";
+import { type DocumentPiece, type DriverFilePiece, DriverFileSplitter, hasDriverHeader } from "./splitter.ts";
 
-/** Bytes at the start of a document in which its first comments lie. */
+/** How much of a document's start is searched for header comments. */
 const commentBytes = 64 * 1024;
 
-/** Says whether a document may follow another in one file: it is counted with it, and printed with it. */
-export const mayFollow = (first: DocumentFormat | undefined, next: DocumentFormat | undefined): boolean =>
+/** Says whether a document may follow another in the same file, to be counted and printed with it. */
+export const mayFollowDocument = (
+  first: DocumentFormat | undefined,
+  next: DocumentFormat | undefined,
+): boolean =>
   first === "application/postscript"
     ? next === first
-    : [first, next].every((format) => drawnByPrinters.some((each) => each === format));
+    : [first, next].every((format) => passThroughFormats.some((each) => each === format));
 
 /** Reads one file of the given format: feed it with `push`, then call `end`, then `describe`. */
 export class DriverFileReader {
   readonly #format: DocumentFormat;
-  readonly #splitter = new Splitter();
+  readonly #splitter = new DriverFileSplitter();
   readonly #header = new HeaderReader();
   readonly #postScript = new PostScriptReader();
   #settings: FileSettings | undefined;
@@ -48,7 +57,7 @@ export class DriverFileReader {
     return this.#read(this.#splitter.end());
   }
 
-  #read(pieces: readonly Piece[]): readonly DocumentPiece[] {
+  #read(pieces: readonly DriverFilePiece[]): readonly DocumentPiece[] {
     const documents: DocumentPiece[] = [];
     for (const piece of pieces) {
       if (piece.kind !== "document") {
@@ -65,13 +74,16 @@ export class DriverFileReader {
     return documents;
   }
 
-  /** The first document's settings hold for all; a later one can only make the job dearer. */
+  /**
+   * The first document's settings apply to all. A later document can only raise the price, by more copies or
+   * colour.
+   */
   #beginDocument({ format }: DocumentPiece): void {
     const first = this.#settings;
     const next = this.#header.settings();
     this.#settings = next;
     if (first === undefined) return;
-    this.#hasUncounted ||= !mayFollow(this.#format, format);
+    this.#hasUncounted ||= !mayFollowDocument(this.#format, format);
     const gray = first.gray && next.gray;
     this.#settings = {
       ...first,
@@ -81,19 +93,19 @@ export class DriverFileReader {
   }
 
   /**
-   * Adds the file's settings to what counting found. `inDocument`: the requests of the document itself, which win over the header's;
-   * `blanks`: numbers of its white pages.
+   * Adds the file's settings to the counted facts. `inDocument` holds the document's own requests, which
+   * override the header's; `blanks` lists the numbers of its blank pages.
    */
   describe(
-    found: DocumentFacts | Refusal,
+    facts: DocumentFacts | Refusal,
     inDocument: FileSettings,
     blanks: readonly number[] = [],
   ): DocumentFacts | Refusal {
-    if (isRefusal(found)) return found;
+    if (isRefusal(facts)) return facts;
     if (this.#hasUncounted) return refuse("document-format-not-supported");
     const header = this.#settings ?? {};
     const text = this.#postScript.settings();
-    const comments = this.#format === "application/postscript" ? settingsInComments(this.#start) : {};
+    const comments = this.#format === "application/postscript" ? readCommentSettings(this.#start) : {};
     const orderedCopies = inDocument.copies ?? header.copies;
     const orderedSides = inDocument.sides ?? header.sides;
     const sides = orderedSides ?? comments.sides;
@@ -102,40 +114,48 @@ export class DriverFileReader {
       (orderedSides === undefined && sides !== undefined && !this.#postScript.hasDuplexFeature);
     const flag = (isSet: boolean | undefined): true | undefined => isSet || undefined;
     const driver: DriverSettings = {
-      ...optionsOf([header, text, { removed: this.#header.settings().removed ?? [] }]),
+      ...mergeOptions([header, text, { removed: this.#header.settings().removed ?? [] }]),
       ...defined({
         gray: flag(inDocument.gray ?? header.gray),
         hasHeader: flag(this.#hasHeader),
         needsServer: flag(needsServer),
         copiesInDocument: flag(inDocument.copies !== undefined && this.#format === "application/vnd.hp-PCL"),
         copiesIncluded: flag(this.#hasHeader && /^%%PDFTOPDFNumCopies/m.test(this.#start)),
-        blankBackEvery: findBlankBacks(pack(found).pages, blanks),
+        blankBackEvery: findBlankBacks(packFacts(facts).pages, blanks),
       }),
     };
     return {
-      ...found,
+      ...facts,
       copiesInside: orderedCopies ?? comments.copies ?? 1,
-      ...defined({ sidesInside: sides, mediaInside: this.#mediaOf(found) }),
+      ...defined({ sidesInside: sides, mediaInside: this.#mediaOf(facts) }),
       ...(Object.keys(driver).length > 0 ? { driver } : {}),
     };
   }
 
-  /** PostScript has drawn its pages on the header's paper already, where they name none. PCL needs it again when it is printed. */
+  /**
+   * The header's paper, if it is still needed at print time. PCL needs it; PostScript has already been
+   * rendered on it.
+   */
   #mediaOf({ pages }: DocumentFacts): string | undefined {
     const { media } = this;
     if (media === undefined || this.#format === "application/postscript") return undefined;
-    return drawnByPrinters.includes(this.#format) || pages.some(({ size }) => size !== mediaSize(media))
+    return passThroughFormats.includes(this.#format) || pages.some(({ size }) => size !== mediaSize(media))
       ? media
       : undefined;
   }
 }
 
-/** Joins the lists of several sources. Of two finishes of one kind the one with a place is kept. */
-function optionsOf(
+/**
+ * Merges the options of several sources. Of two finishes of the same kind, the one that names a position
+ * wins.
+ */
+function mergeOptions(
   sources: readonly FileSettings[],
 ): Pick<DriverSettings, "options" | "removed" | "finishes" | "paperType"> {
-  const isExact = (finish: Finish): number => Number(finish.includes("-"));
-  const all = sources.flatMap(({ finishes = [] }) => finishes).toSorted((a, b) => isExact(a) - isExact(b));
+  const hasPosition = (finish: Finish): number => Number(finish.includes("-"));
+  const all = sources
+    .flatMap(({ finishes = [] }) => finishes)
+    .toSorted((a, b) => hasPosition(a) - hasPosition(b));
   const finishes = [...new Map(all.map((finish) => [kindOfFinish(finish), finish])).values()];
   const options = [
     ...new Set(sources.flatMap(({ options = [] }) => options)),
@@ -152,8 +172,8 @@ function optionsOf(
   });
 }
 
-/** Streams the copy of a PostScript or PDF file that is counted: its documents, without the commands around them. */
-export async function* countedCopy(
+/** Streams a PostScript or PDF file for counting: only its documents, without the commands around them. */
+export async function* streamForCounting(
   format: DocumentFormat,
   file: AsyncIterable<Uint8Array>,
   reader: DriverFileReader,
@@ -176,6 +196,9 @@ export async function* countedCopy(
   yield Buffer.from(lines.end(), "latin1");
 }
 
-/** Says whether a file of this format, which begins with these bytes, may hold a driver's commands. PCL has a reader of its own. */
+/**
+ * Says whether a file with this format and start may contain a driver's commands. PCL is not included,
+ * because it has its own reader.
+ */
 export const isDriverFile = (format: DocumentFormat, start: Uint8Array): boolean =>
-  format === "application/postscript" || (format === "application/pdf" && hasHeader(start));
+  format === "application/postscript" || (format === "application/pdf" && hasDriverHeader(start));

@@ -1,29 +1,33 @@
-// Parses the commands in a driver's header, and tells which of them must not reach a printer. Names and values are those of HP's PJL
-// Technical Reference Manual, Kyocera's PRESCRIBE manuals and the makers' PPD files in Debian's openprinting-ppds. Pure.
+// Parses the commands in a driver's header, and tells which of them must not reach a printer. Names and
+// values are those of HP's PJL Technical Reference Manual, Kyocera's PRESCRIBE manuals and the makers' PPD
+// files in Debian's openprinting-ppds. Pure.
 import type { RemovedCommand } from "../../../domain/driver-file.ts";
 import type { CommandPiece } from "./splitter.ts";
 
-/** One command in capitals: `@PJL SET TRAY=TRAY2` is the verb `SET`, the name `TRAY` and the value `TRAY2`. */
+/**
+ * One parsed command, in upper case: `@PJL SET TRAY=TRAY2` has the verb `SET`, the name `TRAY` and the value
+ * `TRAY2`.
+ */
 export interface HeaderCommand {
   readonly verb: string;
   readonly name: string;
   readonly value: string;
-  /** The command as it stands in the file. */
+  /** The command exactly as written in the file. */
   readonly text: string;
 }
 
-/** The verb of Kyocera's commands, whose name is the command itself. */
-export const prescribe = "!R!";
+/** The `verb` given to all of Kyocera's PRESCRIBE commands; their `name` is the command itself. */
+export const prescribeVerb = "!R!";
 
-const unquoted = (value: string): string => value.trim().replace(/^["']|["']$/g, "");
+const unquote = (value: string): string => value.trim().replace(/^["']|["']$/g, "");
 
 function parsePjl(text: string): HeaderCommand {
   const line = text.toUpperCase().replace(/^@[PE]JL\s*/, "");
   const [, verb = "", rest = ""] = /^(\w*)\s*(.*)$/s.exec(line) ?? [];
   // Brother writes `@PJL COPIES=2`, without SET.
-  if (rest.startsWith("=")) return { verb: "SET", name: verb, value: unquoted(rest.slice(1)), text };
+  if (rest.startsWith("=")) return { verb: "SET", name: verb, value: unquote(rest.slice(1)), text };
   const [, name = "", value = ""] = /^(?:[LI]PARM\s*:\s*\w+\s+)?([\w-]*)\s*=?(.*)$/s.exec(rest) ?? [];
-  return { verb, name, value: unquoted(value), text };
+  return { verb, name, value: unquote(value), text };
 }
 
 function parsePrescribe(text: string): readonly HeaderCommand[] {
@@ -31,23 +35,26 @@ function parsePrescribe(text: string): readonly HeaderCommand[] {
   return commands.map((command) => {
     const [, name = "", value = ""] =
       /^([A-Z]{3,4})?(.*?);?$/s.exec(command.toUpperCase().replaceAll(/\s+|!R!/g, "")) ?? [];
-    return { verb: prescribe, name, value, text: command };
+    return { verb: prescribeVerb, name, value, text: command };
   });
 }
 
-/** Lists the commands in a piece of a header. Their texts add up to the piece. */
-export function commandsOf({ kind, text }: CommandPiece): readonly HeaderCommand[] {
+/** Parses a piece of a header into commands. Concatenating their `text` gives the piece back. */
+export function parseHeaderCommands({ kind, text }: CommandPiece): readonly HeaderCommand[] {
   if (kind === "prescribe") return parsePrescribe(text);
   if (kind === "pjl" || text.startsWith("@EJL")) return [parsePjl(text)];
   return [{ verb: "", name: "", value: "", text }];
 }
 
-/** Number of copies that a command asks for; undefined for other commands, and for a placeholder that a driver left unfilled. */
-export function copiesIn({ verb, name, value }: HeaderCommand): number | undefined {
+/**
+ * Number of copies that a command asks for; undefined for other commands, and for a placeholder that a driver
+ * left unfilled.
+ */
+export function copiesRequestedBy({ verb, name, value }: HeaderCommand): number | undefined {
   const isCopies =
     verb === "SET"
       ? /^(?:QTY|COPIES|NUMCOPIES|JOBCOPIES)$/.test(name)
-      : verb === prescribe && name === "COPY";
+      : verb === prescribeVerb && name === "COPY";
   const number = Number.parseInt(value, 10);
   return isCopies && number >= 0 ? number : undefined;
 }
@@ -58,7 +65,10 @@ const permanentVerbs =
   /^(?:DEFAULT|INITIALIZE|FS\w+|(?:RDY|OP|ST)MSG|DM(?:CMD|INFO)|UPGRADE|LPROGRAM\w*|L(?:DELETE|FORMAT|RESET)\w*)$/;
 const permanentNames =
   /^(?:SERVICEMODE|PAGES|PAGECOUNT|PASSWORD|CPLOCK|DISKLOCK|DIAGNOSTICS|SERIALNUMBER|COLDRESET\w*)$/;
-/** `USTATUS` would silence the reports by which the box counts the pages. */
+/**
+ * Commands that print extra pages, plus `USTATUS`, which could silence the reports that the box counts pages
+ * with.
+ */
 const pageVerbs = /^(?:EXECUTE|USTATUS(?:OFF)?|LPRINT\w+)$/;
 const pageNames = /^(?:TESTPAGE|BANNERPAGE(?:PRINT)?|MINSERTCOPY)$/;
 const storingNames = /^(?:DISKIMAGE|SAVEMODE|FILING|JOBRETENTION|BOXHOLD)$/;
@@ -66,9 +76,12 @@ const storingNames = /^(?:DISKIMAGE|SAVEMODE|FILING|JOBRETENTION|BOXHOLD)$/;
 const permanentPrescribe = /^(?:FRPO|RWER|RWRF|KCFG|MCRO|DELM|DELF|DAF|DAM|VMPW)$/;
 const pagePrescribe = /^(?:PAGE|STAT|FLST|FDIR|CCPY|CALL|AMCR|[CR]?TEXT|[CR]TXT|BOX|BLK|CIR|BARC|RVCD|RVRD)$/;
 
-/** Tells why a command is taken out; undefined: it stays. Copies and `HOLD` depend on the whole header (`original.ts`). */
-export function removalOf({ verb, name, value }: HeaderCommand): RemovedCommand | undefined {
-  if (verb === prescribe) {
+/**
+ * Returns why a command must be removed, or undefined if it stays. Copies and `HOLD` depend on the whole
+ * header and are handled in `original.ts`.
+ */
+export function removalReasonOf({ verb, name, value }: HeaderCommand): RemovedCommand | undefined {
+  if (verb === prescribeVerb) {
     if (permanentPrescribe.test(name) || (name === "ACNT" && !/^["']CODE/.test(value))) return "permanent";
     if (name === "JOBO") return "storing";
     return pagePrescribe.test(name) ? "extra-pages" : undefined;
@@ -83,6 +96,9 @@ export function removalOf({ verb, name, value }: HeaderCommand): RemovedCommand 
   return storingNames.test(name) && isOn(value) ? "storing" : undefined;
 }
 
-/** Says whether a command makes the printer keep the job: for a PIN where the header has one, else for reprints. */
-export const isHold = ({ verb, name, value }: HeaderCommand): boolean =>
+/**
+ * Says whether a command makes the printer store the job: for PIN release if the header has a PIN, otherwise
+ * for reprints.
+ */
+export const isHoldCommand = ({ verb, name, value }: HeaderCommand): boolean =>
   verb === "SET" && name === "HOLD" && isOn(value);

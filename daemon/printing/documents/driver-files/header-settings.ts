@@ -1,16 +1,24 @@
-// Reads what the header of a driver's file asks for: copies, sides, paper and grey, and the options that only its printer carries out.
+// Reads what the header of a driver's file asks for: copies, sides, paper and grey, and the options that only
+// its printer carries out.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, mostCopies } from "../../../domain/document.ts";
+import { type DocumentCommands, maxTicketCopies } from "../../../domain/document.ts";
 import type { DriverOption, RemovedCommand } from "../../../domain/driver-file.ts";
 import type { Finish } from "../../../domain/finishes.ts";
-import { mediaOf } from "../../printers/drivers/pjl-paper.ts";
+import { fromPjlPaper } from "../../printers/drivers/pjl-paper.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
-import { commandsOf, copiesIn, type HeaderCommand, isHold, prescribe, removalOf } from "./header-commands.ts";
+import {
+  copiesRequestedBy,
+  type HeaderCommand,
+  isHoldCommand,
+  parseHeaderCommands,
+  prescribeVerb,
+  removalReasonOf,
+} from "./header-commands.ts";
 import type { CommandPiece } from "./splitter.ts";
 
 /** Settings of one source in a file: its header, its comments, or its program. */
 export interface FileSettings extends DocumentCommands {
-  /** False: colour is asked for. */
+  /** True if greyscale is requested, false if colour is. */
   readonly gray?: boolean;
   readonly options?: readonly DriverOption[];
   readonly removed?: readonly RemovedCommand[];
@@ -25,7 +33,7 @@ const optionNames: readonly (readonly [name: RegExp, option: DriverOption])[] = 
   [/^(?:M?OUTBIN|STAK|SSTK)$/, "output-bin"],
 ];
 
-/** The header has a few hundred different settings at most; a file with more does not make the reader grow. */
+/** A real header has at most a few hundred settings. The cap bounds the reader's memory. */
 const maxSettings = 2_000;
 
 /** Collects the commands of a file. A later value replaces an earlier one. */
@@ -37,24 +45,25 @@ export class HeaderReader {
   #isHeld = false;
 
   read(piece: CommandPiece): void {
-    for (const command of commandsOf(piece)) this.#readCommand(command);
+    for (const command of parseHeaderCommands(piece)) this.#readCommand(command);
   }
 
   #readCommand(command: HeaderCommand): void {
     const { verb, name, value } = command;
-    const removal = removalOf(command);
-    // CUPS ends each job by emptying the display, and many drivers switch reports on: neither is worth a word.
+    const removal = removalReasonOf(command);
+    // Remove these silently: CUPS clears the display after every job, and many drivers turn status reports
+    // on.
     if (removal !== undefined && !/^(?:RDYMSG|USTATUS)/.test(verb)) this.#removed.add(removal);
     if (removal !== undefined) return;
-    const copies = copiesIn(command);
-    if (copies !== undefined) this.#copies.set(name, Math.min(mostCopies, Math.max(1, copies)));
-    this.#isHeld ||= isHold(command);
+    const copies = copiesRequestedBy(command);
+    if (copies !== undefined) this.#copies.set(name, Math.min(maxTicketCopies, Math.max(1, copies)));
+    this.#isHeld ||= isHoldCommand(command);
     this.#isLocked ||= verb === "SECUREJOB" || verb === "PAUSEDJOB";
-    if ((verb === "SET" || verb === prescribe) && this.#values.size < maxSettings)
+    if ((verb === "SET" || verb === prescribeVerb) && this.#values.size < maxSettings)
       this.#values.set(name, value);
   }
 
-  /** The settings for a document that begins now. */
+  /** Returns the settings read so far, which apply to the next document. */
   settings(): FileSettings {
     const value = (name: string): string | undefined => this.#values.get(name);
     const hasPin =
@@ -71,7 +80,7 @@ export class HeaderReader {
       ...defined({
         copies: this.#copies.size === 0 ? undefined : Math.max(...this.#copies.values()),
         sides: duplex === undefined ? undefined : duplex === "ON" ? twoSided : "one-sided",
-        media: mediaOf(value("FITTOPAGESIZE") ?? "") ?? mediaOf(value("PAPER") ?? ""),
+        media: fromPjlPaper(value("FITTOPAGESIZE") ?? "") ?? fromPjlPaper(value("PAPER") ?? ""),
         gray: this.#isGray(),
         paperType: paperTypeOf(value("MEDIATYPE") ?? value("PAPERTYPE") ?? ""),
       }),
@@ -81,7 +90,7 @@ export class HeaderReader {
     };
   }
 
-  /** Makers name the colour mode differently; grey counts only where no line asks for colour. */
+  /** Makers use different names for the colour mode. The job is grey only if none of them asks for colour. */
   #isGray(): boolean | undefined {
     const modes = ["RENDERMODE", "DATAMODE", "COLORMODE", "PLANESINUSE"].flatMap(
       (name) => this.#values.get(name) ?? [],

@@ -1,54 +1,67 @@
-// Streams a driver's file as its printer gets it: byte for byte, but for the commands that are taken out and the box's own orders.
-import { copiesIn, commandsOf, type HeaderCommand, isHold, removalOf } from "./header-commands.ts";
-import { disarm, WholeLines } from "./postscript-text.ts";
-import { type CommandPiece, type DocumentPiece, piecesOfFile } from "./splitter.ts";
+// Streams a driver's file to its printer byte for byte, except that unsafe commands are removed and the box's
+// own commands are added.
+import {
+  copiesRequestedBy,
+  type HeaderCommand,
+  isHoldCommand,
+  parseHeaderCommands,
+  removalReasonOf,
+} from "./header-commands.ts";
+import { disarmPostScript, WholeLines } from "./postscript-text.ts";
+import { type CommandPiece, type DocumentPiece, splitDriverFile } from "./splitter.ts";
 
-export interface OriginalOrders {
+export interface OriginalOptions {
   /** Copies that the header may ask for. */
   readonly headerCopies: number;
-  /** The file is a locked print, so its `HOLD` stays. */
+  /** The file is a PIN-protected print, so its `HOLD` command is kept. */
   readonly isLocked: boolean;
-  /** Brother and Dell lock a print by `HOLD=STORE`; at other printers that keeps it for reprints. */
+  /**
+   * True for printers (Brother, Dell) where `HOLD=STORE` means PIN protection. On others it stores the job
+   * for reprints.
+   */
   readonly locksByStoring: boolean;
   readonly gray: boolean;
-  /** PJL lines of the box, without `@PJL`, for the end of each header. */
+  /** The box's own PJL lines, without `@PJL`, to append to each header. */
   readonly pjl: readonly string[];
-  /** Lines of the box for the start of each PostScript document. */
+  /** The box's own PostScript, to insert at the start of each PostScript document. */
   readonly postScript: string;
 }
 
-/** A printer that does not know a maker's line prints it as text. So many fit on a page; known drivers write fewer. */
+/**
+ * A printer prints vendor lines that it does not understand as text. This many fit on one page, and known
+ * drivers write fewer.
+ */
 const maxMakerLines = 60;
 
 const grayByPjl = "SET RENDERMODE=GRAYSCALE";
 const grayByPostScript = "mark { << /ProcessColorModel /DeviceGray >> setpagedevice } stopped cleartomark\n";
 
 class OriginalWriter {
-  readonly #orders: OriginalOrders;
+  readonly #options: OriginalOptions;
   readonly #lines = new WholeLines();
-  /** The variable by which the header asks for its copies. A second one would multiply them. */
+  /** The name of the one copies command that is kept. A second one would multiply the copies. */
   #copiesName: string | undefined;
   #makerLines = 0;
   #isInPjl = false;
   #isPostScriptDue = false;
 
-  constructor(orders: OriginalOrders) {
-    this.#orders = orders;
+  constructor(options: OriginalOptions) {
+    this.#options = options;
   }
 
   command(piece: CommandPiece): string {
-    const before = this.end();
+    const flushed = this.end();
     if (
       piece.kind === "maker" &&
       !/^(?:%|\x1b\x01|@EJL)/.test(piece.text) &&
       ++this.#makerLines > maxMakerLines
     )
-      return before;
+      return flushed;
     if (piece.kind === "exit") this.#isInPjl = true;
-    const kept = commandsOf(piece).map(
-      (command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#keep(command),
+    const texts = parseHeaderCommands(piece).map(
+      (command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#filterCommand(command),
     );
-    return before + kept.join("");
+    return flushed + texts.join("");
   }
 
   *document({ bytes, format, isFirst }: DocumentPiece): Iterable<Uint8Array | string> {
@@ -57,54 +70,56 @@ class OriginalWriter {
     yield format === "application/postscript" ? this.#postScript(this.#lines.push(bytes)) : bytes;
   }
 
-  /** The rest of a document whose last line has no end. */
+  /** Flushes the last line of a document that does not end with a newline. */
   end(): string {
     return this.#postScript(this.#lines.end());
   }
 
-  #keep(command: HeaderCommand): string {
+  #filterCommand(command: HeaderCommand): string {
     const { verb, name, text } = command;
-    const { headerCopies, isLocked, locksByStoring } = this.#orders;
-    if (removalOf(command) !== undefined) return "";
-    // The password of a job unlocks the printer's settings.
+    const { headerCopies, isLocked, locksByStoring } = this.#options;
+    if (removalReasonOf(command) !== undefined) return "";
+    // Remove the job password, which would unlock the printer's settings.
     if (verb === "JOB") return text.replace(/\s+PASSWORD\s*=\s*\d+/gi, "");
-    if (isHold(command))
+    if (isHoldCommand(command))
       return !isLocked ? "" : locksByStoring ? text : text.replace(/\b(?:STORE|PROOF)\b/i, "ON");
-    const copies = copiesIn(command) ?? 1;
+    const copies = copiesRequestedBy(command) ?? 1;
     if (copies <= 1) return text;
     if (copies === headerCopies) this.#copiesName ??= name;
     return copies === headerCopies && name === this.#copiesName ? text : "";
   }
 
-  /** The box's lines come last in a header, where they win over the driver's. */
+  /** The box's lines come last in a header, so that they override the driver's. */
   #endPjl(): string {
-    const lines = this.#isInPjl ? [...this.#orders.pjl, ...(this.#orders.gray ? [grayByPjl] : [])] : [];
+    const lines = this.#isInPjl ? [...this.#options.pjl, ...(this.#options.gray ? [grayByPjl] : [])] : [];
     this.#isInPjl = false;
     return lines.map((line) => `@PJL ${line}\r\n`).join("");
   }
 
-  /** The box's lines follow the first comments, which some printers read as the job's ticket. */
+  /**
+   * Inserts the box's lines after the leading comments, because some printers read those as the job ticket.
+   */
   #postScript(lines: string): string {
-    const text = disarm(lines);
+    const text = disarmPostScript(lines);
     const firstCode = this.#isPostScriptDue ? text.search(/^(?![\x04\s]*%|\s*$)/m) : -1;
     if (firstCode < 0) return text;
     this.#isPostScriptDue = false;
     return (
       text.slice(0, firstCode) +
-      this.#orders.postScript +
-      (this.#orders.gray ? grayByPostScript : "") +
+      this.#options.postScript +
+      (this.#options.gray ? grayByPostScript : "") +
       text.slice(firstCode)
     );
   }
 }
 
 /** Streams the original for its printer. */
-export async function* originalOf(
+export async function* streamOriginal(
   file: AsyncIterable<Uint8Array>,
-  orders: OriginalOrders,
+  options: OriginalOptions,
 ): AsyncGenerator<Uint8Array> {
-  const writer = new OriginalWriter(orders);
-  for await (const piece of piecesOfFile(file))
+  const writer = new OriginalWriter(options);
+  for await (const piece of splitDriverFile(file))
     for (const part of piece.kind === "document" ? writer.document(piece) : [writer.command(piece)])
       if (part.length > 0) yield typeof part === "string" ? Buffer.from(part, "latin1") : part;
   const rest = writer.end();

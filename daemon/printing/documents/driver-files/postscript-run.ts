@@ -1,36 +1,41 @@
-// Learns what a PostScript file asks of its printer. PostScript is a program, so that is known when it has run (Adobe, PostScript Language
-// Reference, 6.2.2): Ghostscript runs it between the procedures here, and reports on its error output.
+// Finds out which settings a PostScript file requests from its printer. PostScript is a program, so it must
+// be run (Adobe, PostScript Language Reference, 6.2.2): Ghostscript runs it between the procedures in this
+// file, which report the requests on stderr.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, mostCopies, type Sides } from "../../../domain/document.ts";
+import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/document.ts";
 import type { FileSettings } from "./header-settings.ts";
 
-const sidesOf = (isDuplex: boolean, isShort: boolean): Sides =>
-  isDuplex ? (isShort ? "two-sided-short-edge" : "two-sided-long-edge") : "one-sided";
+const toSides = (isDuplex: boolean, isShortEdge: boolean): Sides =>
+  isDuplex ? (isShortEdge ? "two-sided-short-edge" : "two-sided-long-edge") : "one-sided";
 
-const possibleCopies = (copies: number): number => Math.min(mostCopies, Math.max(1, Math.trunc(copies) || 1));
+const clampCopies = (copies: number): number =>
+  Math.min(maxTicketCopies, Math.max(1, Math.trunc(copies) || 1));
 
 /**
- * Copies and sides that the first comments of PostScript name (Adobe, Document Structuring Conventions 3.0, "%%Requirements:"). Printers pass over them and print servers
- * fulfil them, so they count where neither PJL nor the program says anything.
+ * Reads copies and sides from the `%%Requirements:` header comment (Adobe, Document Structuring Conventions
+ * 3.0). Printers ignore it but print servers honour it, so it applies when neither PJL nor the program sets
+ * them.
  */
-export function settingsInComments(text: string): DocumentCommands {
+export function readCommentSettings(text: string): DocumentCommands {
   const begin = text.search(/^%!PS-Adobe-/m);
   if (begin < 0) return {};
   const [, ...lines] = text.slice(begin).split(/\r\n?|\n/);
   const end = lines.findIndex((line) => !/^%\S/.test(line) || line.startsWith("%%EndComments"));
   const header = (end < 0 ? lines : lines.slice(0, end)).join("\n").replaceAll("\n%%+", " ");
-  const [, wanted = ""] = /^%%Requirements:(.*)$/m.exec(header) ?? [];
-  const [, copies] = /\bnumcopies\s*\(\s*(\d{1,9})\s*\)/i.exec(wanted) ?? [];
-  const [isDuplex, style = ""] = /\bduplex\b(?:\s*\(\s*(\w+)\s*\))?/i.exec(wanted) ?? [];
+  const [, requirements = ""] = /^%%Requirements:(.*)$/m.exec(header) ?? [];
+  const [, copies] = /\bnumcopies\s*\(\s*(\d{1,9})\s*\)/i.exec(requirements) ?? [];
+  const [isDuplex, style = ""] = /\bduplex\b(?:\s*\(\s*(\w+)\s*\))?/i.exec(requirements) ?? [];
   return {
-    ...(copies === undefined ? {} : { copies: possibleCopies(Number(copies)) }),
-    ...(isDuplex === undefined ? {} : { sides: sidesOf(true, /^tumble$/i.test(style)) }),
+    ...(copies === undefined ? {} : { copies: clampCopies(Number(copies)) }),
+    ...(isDuplex === undefined ? {} : { sides: toSides(true, /^tumble$/i.test(style)) }),
   };
 }
 
 /**
- * Runs before the file, and notes its requests in global memory, which no `restore` takes back. Lasting changes do nothing, as in an original.
- * Ghostscript is not told the colour model, a change of which can make it fail later. OKI's drivers ask for both sides only if a tray is known.
+ * PostScript that runs before the file and records its requests in global memory, which `restore` does not
+ * reset. Permanent changes become no-ops, as they do when the file is printed. The colour model is withheld
+ * from Ghostscript, because changing it can cause a later failure. A paper tray is faked, because OKI's
+ * drivers request duplex only if one is known.
  */
 export const recordRequests = `
 currentglobal true setglobal globaldict begin
@@ -65,18 +70,21 @@ statusdict /papertray 0 put
   systemdict /showpage get exec
 } bind def`;
 
-/** Runs after the file, and prints what was noted. */
+/** PostScript that runs after the file and prints the recorded requests. */
 export const reportRequests = "OwnWishes { exch (own wish: ) print =only ( ) print == } forall flush";
 
-/** Canon's drivers take the operator straight from `systemdict`. The copy that is counted takes the one that records. */
+/**
+ * Redirects `systemdict /setpagedevice` to the recording hook, because Canon's drivers would otherwise bypass
+ * it. Applied only to the copy that is counted.
+ */
 export const withRecordedRequests = (lines: string): string =>
   lines.replaceAll(/systemdict(?= ?\/setpagedevice get exec\s*$)/gm, "OwnHooks  ");
 
 /**
- * Runs a file that has failed once, and passes over calls of procedures that only its printer has: those of a procedure set that is missing
- * here, and of `statusdict`. Any other error ends the run, as it does at a printer.
+ * PostScript that reruns a failed file, skipping calls to printer-specific procedures (in `statusdict` or in
+ * a missing procedure set). Any other error ends the run, as it would on a printer.
  */
-export const runWithoutPrinter = (path: string): string => `
+export const buildTolerantRun = (path: string): string => `
 currentglobal true setglobal
 globaldict /OwnFile (${path}) (r) file put
 globaldict /OwnMissingSet 1 dict put
@@ -96,17 +104,17 @@ setglobal
   } ifelse
 } bind loop`;
 
-/** Reads a file's requests from Ghostscript's error output, as {@link reportRequests} prints them. */
-export function settingsInReport(report: string): FileSettings {
+/** Reads a file's requests from Ghostscript's stderr, as {@link reportRequests} prints them. */
+export function readReportedSettings(report: string): FileSettings {
   const values = new Map(
     [...report.matchAll(/^own wish: (\w+) (\w+)$/gm)].map(([, name = "", value = ""]) => [name, value]),
   );
-  const copies = possibleCopies(Number(values.get("NumCopies") ?? values.get("Copies")));
+  const copies = clampCopies(Number(values.get("NumCopies") ?? values.get("Copies")));
   return defined({
-    // One copy is also what a file has that asks for nothing.
+    // One copy is the default, so it cannot be told apart from no request.
     copies: copies === 1 ? undefined : copies,
     sides: values.has("Duplex")
-      ? sidesOf(values.get("Duplex") === "true", values.get("Tumble") === "true")
+      ? toSides(values.get("Duplex") === "true", values.get("Tumble") === "true")
       : undefined,
     gray: values.has("Gray") ? values.get("Gray") === "true" && !values.has("PageNotGray") : undefined,
   });

@@ -1,34 +1,39 @@
-// Reads a driver's options in the text of a PostScript file, and disarms the commands that must not reach a printer. This knows how drivers
-// write (the PPD files in Debian's openprinting-ppds); a program that hides its commands is not caught here. Pure.
+// Reads driver options from the text of a PostScript file, and replaces commands that must not reach a
+// printer with harmless ones. It matches what real drivers write (the PPD files in Debian's
+// openprinting-ppds), so it does not catch deliberately hidden commands. Pure.
 import type { DriverOption, RemovedCommand } from "../../../domain/driver-file.ts";
 import type { Finish } from "../../../domain/finishes.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
 import type { FileSettings } from "./header-settings.ts";
 
-interface Disarming {
+interface DisarmRule {
   readonly removal: RemovedCommand;
   readonly command: RegExp;
-  /** Takes the same operands. Padded to the command's length, since the line may lie in data whose length is announced. */
+  /**
+   * A harmless replacement that consumes the same operands. It is padded to the command's length, because the
+   * line may be inside data of a declared length.
+   */
   readonly instead: string;
-  /** The line has to match this, too. */
+  /** The rule applies only to lines that also match this pattern. */
   readonly within?: RegExp;
   readonly unless?: RegExp;
 }
 
-const operator = (name: string): RegExp => new RegExp(`(?<![^\\s{})>\\]])${name}(?![^\\s{}(</%\\[])`, "g");
-const lookedUp = (name: string): RegExp => new RegExp(`/${name}(?=\\s+(?:get|load)\\b)`, "g");
+const operatorPattern = (name: string): RegExp =>
+  new RegExp(`(?<![^\\s{})>\\]])${name}(?![^\\s{}(</%\\[])`, "g");
+const lookupPattern = (name: string): RegExp => new RegExp(`/${name}(?=\\s+(?:get|load)\\b)`, "g");
 
-const disarmings: readonly Disarming[] = [
-  { removal: "permanent", command: operator("exitserver"), instead: "pop end" },
-  { removal: "permanent", command: lookedUp("exitserver"), instead: "/pop" },
-  // A boolean never equals a password, so this answers false as a printer does that refuses.
-  { removal: "permanent", command: operator("startjob"), instead: "eq" },
-  { removal: "permanent", command: lookedUp("startjob"), instead: "/eq" },
-  { removal: "permanent", command: operator("setdevparams"), instead: "pop pop" },
-  // Some of Ricoh's drivers order covers and two-colour printing this way.
+const disarmRules: readonly DisarmRule[] = [
+  { removal: "permanent", command: operatorPattern("exitserver"), instead: "pop end" },
+  { removal: "permanent", command: lookupPattern("exitserver"), instead: "/pop" },
+  // A boolean never equals a password, so `eq` yields false, just as a printer that refuses `startjob` does.
+  { removal: "permanent", command: operatorPattern("startjob"), instead: "eq" },
+  { removal: "permanent", command: lookupPattern("startjob"), instead: "/eq" },
+  { removal: "permanent", command: operatorPattern("setdevparams"), instead: "pop pop" },
+  // Exception: some Ricoh drivers use `setsystemparams` to request covers and two-colour printing.
   {
     removal: "permanent",
-    command: operator("setsystemparams"),
+    command: operatorPattern("setsystemparams"),
     instead: "pop",
     unless: /^\s*<<\s*\/(?:FrontCover|TwoColorPrint)\w+ \w+\s*>>/,
   },
@@ -44,8 +49,8 @@ const disarmings: readonly Disarming[] = [
 const mayNeedDisarming =
   /exitserver|startjob|set(?:dev|system)params|(?:stored|proof)print|\/JobType [24]|\/JobAttr|\/Hold [1-3]|UICollateDetails|PRINTMODE=|BannerPageMode true/;
 
-/** Says whether a place in a line is in a comment or in a string, where a command is only a word of the document. */
-function isText(line: string, at: number, { removal }: Disarming): boolean {
+/** Says whether an offset in a line is inside a comment or a string, where a command's name is only text. */
+function isText(line: string, at: number, { removal }: DisarmRule): boolean {
   const before = line
     .slice(0, at)
     .replaceAll(/\\./g, "")
@@ -53,32 +58,35 @@ function isText(line: string, at: number, { removal }: Disarming): boolean {
   return before.includes("%") || (removal === "permanent" && before.includes("("));
 }
 
-/** Returns the lines with their commands disarmed. `found` hears the kind of each. */
-export function disarm(lines: string, found: (removal: RemovedCommand) => void = () => undefined): string {
+/** Returns the lines with unsafe commands replaced. `onRemoval` is called with the kind of each. */
+export function disarmPostScript(
+  lines: string,
+  onRemoval: (removal: RemovedCommand) => void = () => undefined,
+): string {
   if (!mayNeedDisarming.test(lines)) return lines;
   return lines.replaceAll(/[^\r\n]+/g, (line) =>
-    mayNeedDisarming.test(line) ? disarmLine(line, found) : line,
+    mayNeedDisarming.test(line) ? disarmLine(line, onRemoval) : line,
   );
 }
 
-/** A longer line is data; looking at each of its words would take quadratic time. */
+/** A longer line is data, and checking each match in it would take quadratic time. */
 const maxCommandLine = 2_000;
 
-function disarmLine(original: string, found: (removal: RemovedCommand) => void): string {
+function disarmLine(original: string, onRemoval: (removal: RemovedCommand) => void): string {
   let line = original;
-  for (const disarming of disarmings) {
-    const { removal, command, instead, within, unless } = disarming;
+  for (const rule of disarmRules) {
+    const { removal, command, instead, within, unless } = rule;
     if (within?.test(line) === false || unless?.test(line)) continue;
     line = line.replaceAll(command, (text: string, at: number, whole: string) => {
-      if (whole.length <= maxCommandLine && isText(whole, at, disarming)) return text;
-      found(removal);
+      if (whole.length <= maxCommandLine && isText(whole, at, rule)) return text;
+      onRemoval(removal);
       return instead.padEnd(text.length);
     });
   }
   return line;
 }
 
-/** Limit of an unfinished line that is kept back. */
+/** Limit on how much of an unfinished line is buffered. */
 const maxLineLength = 64 * 1024;
 
 /** Cuts a stream of text at line ends, so that no command is split. */
@@ -100,7 +108,7 @@ export class WholeLines {
   }
 }
 
-const optionSigns: readonly (readonly [sign: RegExp, option: DriverOption])[] = [
+const optionPatterns: readonly (readonly [sign: RegExp, option: DriverOption])[] = [
   [/\/usrcode ?\([^)]|\/setmanagementnumber get|\(DSSC PRINT ACCESSCODE=/, "user-code"],
   [
     /\{secureprint\}|^\s*\/JobType [13]\s*$|\/BRHold 2|\/HoldType 1|PRINTMODE=PRIVATE|\/TrustPrint true/m,
@@ -117,16 +125,19 @@ const optionNames: readonly (readonly [name: RegExp, option: DriverOption])[] = 
 
 const featureComment = /^%%BeginFeature: \*(\w{1,40}) (\S{1,40})[^\r\n]{0,80}\s{0,80}(%%EndFeature|.?)/gms;
 
-/** Collects the options of a PostScript file from its feature comments, and from commands that drivers write without one. */
+/**
+ * Collects the options of a PostScript file from its feature comments, and from commands that drivers write
+ * without such a comment.
+ */
 export class PostScriptReader {
   readonly #lines = new WholeLines();
   readonly #options = new Set<DriverOption>();
   readonly #removed = new Set<RemovedCommand>();
   readonly #finishes = new Set<Finish>();
   #paperType: string | undefined;
-  /** A feature comment whose code has not come yet. */
+  /** A feature comment at the end of the previous chunk, whose code has not been read yet. */
   #openFeature = "";
-  /** A feature orders both sides, perhaps by commands that only the printer knows. */
+  /** True if a feature requests duplex, possibly by commands that only the printer understands. */
   hasDuplexFeature = false;
 
   read(bytes: Buffer): void {
@@ -145,8 +156,8 @@ export class PostScriptReader {
   }
 
   #scan(lines: string): void {
-    const text = disarm(lines, (removal) => this.#removed.add(removal));
-    for (const [sign, option] of optionSigns) if (sign.test(text)) this.#options.add(option);
+    const text = disarmPostScript(lines, (removal) => this.#removed.add(removal));
+    for (const [pattern, option] of optionPatterns) if (pattern.test(text)) this.#options.add(option);
     const features = this.#openFeature + text;
     this.#openFeature = "";
     for (const [comment, name = "", choice = "", next] of features.matchAll(featureComment)) {

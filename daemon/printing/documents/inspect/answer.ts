@@ -1,8 +1,8 @@
-// Checks an inspector's answer strictly: the inspector has read a stranger's document, which may have taken it over.
+// Strictly validates an inspector's result, because the untrusted document it read may have compromised it.
 import { defined } from "../../../domain/defined.ts";
 import {
   type DocumentFacts,
-  mostCopies,
+  maxTicketCopies,
   type Page,
   type RasterFacts,
   type Sides,
@@ -10,21 +10,21 @@ import {
 } from "../../../domain/document.ts";
 import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
 import { allFinishes } from "../../../domain/finishes.ts";
+import { type PaperSize, paperSizes } from "../../../domain/paper.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
-import { type PaperSize, sheets } from "../../../domain/paper.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { paperOf } from "../../printers/drivers/pjl-paper.ts";
+import { toPjlPaper } from "../../printers/drivers/pjl-paper.ts";
 
-export interface Answer {
+export interface InspectorResult {
   readonly found: DocumentFacts | Refusal;
-  /** End this inspector: an engine in it crashed. */
+  /** True if this inspector must not be reused, for example because an engine in it crashed. */
   readonly spent: boolean;
-  /** Its memory now, in bytes. */
+  /** The inspector's current memory use, in bytes. */
   readonly resident: number;
 }
 
 const sizes: ReadonlySet<unknown> = new Set<SizeClass>([
-  ...(Object.keys(sheets) as SizeClass[]),
+  ...(Object.keys(paperSizes) as SizeClass[]),
   "large",
   "other",
 ]);
@@ -44,22 +44,22 @@ const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
   "document-unreadable",
 ]);
 
-const longestEngine = 32;
+const maxEngineNameLength = 32;
 
-/** Parses an inspector's answer; undefined: it does not have the agreed form. */
-export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | undefined {
+/** Parses an inspector's result; undefined if it is malformed. */
+export function parseInspectorResult(payload: Uint8Array, maxPages: number): InspectorResult | undefined {
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(payload));
     if (!isObject(value) || typeof value.resident !== "number" || typeof value.spent !== "boolean")
       return undefined;
-    const found = parseFound(value.found, mostPages);
+    const found = parseFactsOrRefusal(value.found, maxPages);
     return found && { found, spent: value.spent, resident: value.resident };
   } catch {
     return undefined;
   }
 }
 
-function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal | undefined {
+function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | Refusal | undefined {
   if (!isObject(value)) return undefined;
   if ("refused" in value)
     return refusals.has(value.refused)
@@ -77,13 +77,13 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
     needsCorrection,
     engine,
   } = value;
-  if (!Array.isArray(pages) || pages.length < 1 || pages.length > mostPages || !pages.every(isPage))
+  if (!Array.isArray(pages) || pages.length < 1 || pages.length > maxPages || !pages.every(isPage))
     return undefined;
-  if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > mostCopies)
+  if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > maxTicketCopies)
     return undefined;
-  if (typeof engine !== "string" || engine.length > longestEngine) return undefined;
+  if (typeof engine !== "string" || engine.length > maxEngineNameLength) return undefined;
   if (sidesInside !== undefined && !sides.has(sidesInside)) return undefined;
-  if (mediaInside !== undefined && (typeof mediaInside !== "string" || paperOf(mediaInside) === undefined))
+  if (mediaInside !== undefined && (typeof mediaInside !== "string" || toPjlPaper(mediaInside) === undefined))
     return undefined;
   const raster = parseRaster(value.raster);
   if (value.raster !== undefined && raster === undefined) return undefined;
@@ -102,14 +102,14 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
 }
 
 function parseDriver(value: Record<string, unknown>, pages: number): DriverSettings {
-  const among = <T>(known: readonly T[], list: unknown): readonly T[] | undefined =>
+  const filterKnown = <T>(known: readonly T[], list: unknown): readonly T[] | undefined =>
     Array.isArray(list) ? known.filter((each) => list.includes(each)) : undefined;
   const flag = (name: keyof DriverSettings): true | undefined => value[name] === true || undefined;
   const { paperType, blankBackEvery: length } = value;
   return defined({
-    options: among(driverOptions, value["options"]),
-    removed: among(removedCommands, value["removed"]),
-    finishes: among(allFinishes, value["finishes"]),
+    options: filterKnown(driverOptions, value["options"]),
+    removed: filterKnown(removedCommands, value["removed"]),
+    finishes: filterKnown(allFinishes, value["finishes"]),
     paperType: typeof paperType === "string" && isOptionName(paperType) ? paperType : undefined,
     gray: flag("gray"),
     hasHeader: flag("hasHeader"),
@@ -143,7 +143,7 @@ function parseRaster(value: unknown): RasterFacts | undefined {
   };
 }
 
-/** Facts of a refusal: numbers only, such as the page that is too large. */
+/** Parses a refusal's details. Only numbers are accepted, such as the number of a page that is too large. */
 function parseNumbers(value: unknown): Record<string, number> | undefined {
   if (!isObject(value)) return undefined;
   return Object.fromEntries(

@@ -1,7 +1,8 @@
-// Finds pages that were drawn white though the picture on them is not: an engine, and so a printer, cannot read the converted document.
+// Detects pages that rendered blank although their picture is not blank. That means the renderer, and so
+// probably the printer, cannot read the converted document.
 import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { isWhiteJpeg, specks, white } from "./jpeg.ts";
+import { isWhiteJpeg, pixelsPerSpeck, whiteLevel } from "./jpeg.ts";
 import { PdfFile } from "./pdf-file.ts";
 import {
   type ByteSource,
@@ -14,31 +15,31 @@ import {
 } from "./pdf-syntax.ts";
 import type { ColorRule } from "./settings.ts";
 
-/** Backs of scanned sheets are white; more of them than this say nothing new. */
-const mostPages = 20;
+/** The backs of scanned sheets are often blank, and checking more than this many adds nothing. */
+const maxPages = 20;
 
 /** A4 at 1200 dpi in colour. */
-const mostPixelBytes = 420_000_000;
+const maxPixelBytes = 420_000_000;
 
 /**
- * Says whether one of these white pages has a picture that is not white.
- * `pages`: each from 1, in a PDF that was made here of pictures, whose pages are in one list.
+ * Says whether any of these blank-rendered pages has a picture that is not blank. `pages` are numbered from
+ * 1. The PDF must be one that the box made from pictures, with a flat page list.
  */
-export function hidesPicture(pdf: ByteSource, pages: readonly number[], rule: ColorRule): boolean {
+export function hasUnrenderedPicture(pdf: ByteSource, pages: readonly number[], rule: ColorRule): boolean {
   if (pages.length === 0) return false;
   const file = new PdfFile(pdf);
   const kids = file.resolve(file.pages()?.get("Kids"));
-  return pages.slice(0, mostPages).some((page) => {
+  return pages.slice(0, maxPages).some((page) => {
     const dict = Array.isArray(kids) ? file.resolve(kids[page - 1]) : null;
     const resources = isDict(dict) ? file.resolve(dict.get("Resources")) : null;
-    const drawn = isDict(resources) ? file.resolve(resources.get("XObject")) : null;
+    const images = isDict(resources) ? file.resolve(resources.get("XObject")) : null;
     return (
-      isDict(drawn) && [...drawn.values()].some((value) => isRef(value) && !isWhite(file, value.ref, rule))
+      isDict(images) && [...images.values()].some((value) => isRef(value) && !isWhite(file, value.ref, rule))
     );
   });
 }
 
-/** Says whether a page is white; also where that cannot be told: faxes keep their own coding. */
+/** Says whether a picture is blank. Also true when that cannot be determined, as for fax-coded pictures. */
 function isWhite(file: PdfFile, ref: number, rule: ColorRule): boolean {
   const picture = file.resolve({ ref, gen: 0 });
   if (!isDict(picture)) return true;
@@ -48,20 +49,21 @@ function isWhite(file: PdfFile, ref: number, rule: ColorRule): boolean {
       const white = isWhiteJpeg(file.readEncodedStream(ref), rule);
       return !isRefusal(white) && white;
     }
-    if (!isName(filter, "FlateDecode") || !isLight(file, picture)) return true;
-    const samples = inflateSync(file.readEncodedStream(ref), { maxOutputLength: mostPixelBytes });
+    if (!isName(filter, "FlateDecode") || !hasBrightnessSamples(file, picture)) return true;
+    const samples = inflateSync(file.readEncodedStream(ref), { maxOutputLength: maxPixelBytes });
     let dark = 0;
-    for (const sample of samples) if (sample < white) dark += 1;
-    return dark * specks <= samples.length;
+    for (const sample of samples) if (sample < whiteLevel) dark += 1;
+    return dark * pixelsPerSpeck <= samples.length;
   } catch (error) {
     if (error instanceof PdfDamage || error instanceof PdfTooLarge) return true;
-    if (error instanceof Error && "code" in error) return false; // zlib's: not even unpacked
+    // a zlib error: the picture cannot even be decompressed
+    if (error instanceof Error && "code" in error) return false;
     throw error;
   }
 }
 
-/** Whole bytes that say how much light there is. */
-function isLight(file: PdfFile, picture: PdfDict): boolean {
+/** Says whether the picture's samples are plain 8-bit brightness values. */
+function hasBrightnessSamples(file: PdfFile, picture: PdfDict): boolean {
   const space = file.resolve(picture.get("ColorSpace"));
   return (
     file.resolve(picture.get("BitsPerComponent")) === 8 &&

@@ -1,26 +1,29 @@
-// Frames between the daemon and an inspector: a length, a kind, bytes. The inspector may have been taken over by the document it reads, so
-// its frames are limited here and checked in `daemon/printing/documents/inspect/answer.ts`.
+// The framing protocol between the daemon and an inspector process: length, kind, payload. A document may
+// have compromised the inspector, so frame sizes are limited here and results are validated in
+// `daemon/printing/documents/inspect/answer.ts`.
 
-export const kinds = {
-  /** To the inspector, once: how to work (JSON). */
+export const frameKinds = {
+  /** To the inspector, once at the start: its settings (JSON). */
   hello: 1,
-  /** A document begins (JSON: format, engine to avoid, the one page to draw). */
+  /** To the inspector: a document starts (JSON: format, engine to avoid, page to render). */
   begin: 2,
-  /** Some of its bytes; from the inspector, of the PDF that was made of it. */
+  /** To the inspector: bytes of the document. From the inspector: bytes of the converted PDF. */
   bytes: 3,
   /** The document is complete. */
   end: 4,
-  /** The document will never be complete: forget it. */
+  /** The document will not be completed, so the inspector should discard it. */
   abort: 5,
-  /** Sent by the inspector: the name of an engine that is about to begin. */
+  /** From the inspector: the name of the PDF engine that it is about to run. */
   trying: 6,
-  /** Result as JSON. One for each `begin`, after all its bytes were taken. */
+  /**
+   * From the inspector: the result as JSON. One for each `begin`, after all the document's bytes were read.
+   */
   answer: 7,
-  /** The page that `begin` asked for, or the first one, as PNG. Before its answer. */
+  /** From the inspector, before the result: the requested page (or the first) as PNG. */
   picture: 8,
 } as const;
 
-export type FrameKind = (typeof kinds)[keyof typeof kinds];
+export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds];
 
 export interface Frame {
   readonly kind: number;
@@ -29,30 +32,32 @@ export interface Frame {
 
 const headerBytes = 5;
 
-/** Facts of 20 000 pages are 600 kB of JSON. Bytes of documents are handed on in pieces and have no such limit. */
-export const mostPayloadBytes = 2 * 1024 * 1024;
+/**
+ * The facts of 20 000 pages are 600 kB of JSON. `bytes` frames are streamed in pieces and have no such limit.
+ */
+export const maxFramePayloadBytes = 2 * 1024 * 1024;
 
 /** The header to write before a payload of that length. */
-export function frameHeader(kind: FrameKind, length: number): Uint8Array {
+export function encodeFrameHeader(kind: FrameKind, length: number): Uint8Array {
   const header = new Uint8Array(headerBytes);
   new DataView(header.buffer).setUint32(0, length);
   header[4] = kind;
   return header;
 }
 
-/** Builds a frame whose payload is a value as JSON. */
-export const jsonFrame = (kind: FrameKind, value: unknown): Uint8Array => {
+/** Builds a frame with a JSON payload. */
+export const encodeJsonFrame = (kind: FrameKind, value: unknown): Uint8Array => {
   const payload = new TextEncoder().encode(JSON.stringify(value));
   const frame = new Uint8Array(headerBytes + payload.length);
-  frame.set(frameHeader(kind, payload.length));
+  frame.set(encodeFrameHeader(kind, payload.length));
   frame.set(payload, headerBytes);
   return frame;
 };
 
-/** A frame announces more bytes than its reader allows. */
+/** Thrown when a frame declares a longer payload than the reader allows. */
 export class FrameTooLong extends Error {}
 
-/** Cuts a stream into frames; those of kind `bytes` come in as many pieces as they arrive. */
+/** Splits a stream into frames. A `bytes` frame is passed on in pieces as they arrive. */
 export function createFrameReader(): { push(chunk: Uint8Array): Frame[] } {
   let pending: Uint8Array = new Uint8Array(0);
   let bytesLeft = 0;
@@ -70,7 +75,7 @@ export function createFrameReader(): { push(chunk: Uint8Array): Frame[] } {
       while (at < data.length) {
         if (bytesLeft > 0) {
           const piece = data.subarray(at, Math.min(data.length, at + bytesLeft));
-          frames.push({ kind: kinds.bytes, payload: piece });
+          frames.push({ kind: frameKinds.bytes, payload: piece });
           bytesLeft -= piece.length;
           at += piece.length;
           continue;
@@ -78,12 +83,12 @@ export function createFrameReader(): { push(chunk: Uint8Array): Frame[] } {
         if (data.length - at < headerBytes) break;
         const length = new DataView(data.buffer, data.byteOffset + at).getUint32(0);
         const kind = data[at + 4] ?? 0;
-        if (kind === kinds.bytes) {
+        if (kind === frameKinds.bytes) {
           bytesLeft = length;
           at += headerBytes;
           continue;
         }
-        if (length > mostPayloadBytes) throw new FrameTooLong(`${length} bytes in one frame`);
+        if (length > maxFramePayloadBytes) throw new FrameTooLong(`${length} bytes in one frame`);
         if (data.length - at < headerBytes + length) break;
         frames.push({ kind, payload: data.subarray(at + headerBytes, at + headerBytes + length) });
         at += headerBytes + length;

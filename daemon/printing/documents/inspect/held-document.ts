@@ -1,5 +1,5 @@
-// Holds a document's plain bytes during inspection: in memory while small, then in a file without a name in memory (tmpfs). Nothing is left
-// after kill −9, and nothing reaches a disk.
+// Holds a document's unencrypted bytes during inspection: in process memory while small, then in an unnamed
+// tmpfs file. Nothing reaches a disk, and nothing is left after kill -9.
 import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ByteSource } from "./pdf-syntax.ts";
@@ -9,29 +9,35 @@ export interface HeldDocument extends ByteSource {
   slice(start: number, end: number): Uint8Array;
   copyTo(target: Uint8Array): void;
   append(bytes: Uint8Array): void;
-  /** Takes back what was appended beyond this length. */
+  /** Discards everything beyond this length. */
   truncate(length: number): void;
-  /** A file that can be read from any place, for programs that open /proc/self/fd/N. Throws when the machine has no memory file system. */
+  /**
+   * Returns the descriptor of a seekable file, for programs that open /proc/self/fd/N. Throws if the machine
+   * has no memory file system.
+   */
   file(): number;
   close(): void;
 }
 
 export interface HoldingLimits {
   readonly mostBytes: number;
-  /** Directory for memory files; undefined: none, everything stays in this process. */
+  /** The tmpfs directory for large documents. If undefined, everything stays in process memory. */
   readonly directory: string | undefined;
 }
 
-/** Linux O_TMPFILE is this bit and O_DIRECTORY, whose value differs by processor (open(2)); Node names only the latter. */
+/**
+ * Linux's O_TMPFILE, which Node does not export. It is this bit plus O_DIRECTORY, whose value depends on the
+ * architecture (open(2)).
+ */
 const unnamedFile = 0o20000000 | constants.O_DIRECTORY;
 
-/** Below this a copy in the process costs less than the calls to write and read it. */
-const memoryBytes = 8 * 1024 * 1024;
+/** Below this size, keeping the bytes in the process is cheaper than the system calls for a file. */
+const maxInProcessBytes = 8 * 1024 * 1024;
 
-export const memoryFiles = "/dev/shm";
+export const tmpfsDirectory = "/dev/shm";
 
-/** Says whether unnamed files can be made there. */
-export function hasMemoryFiles(directory: string): boolean {
+/** Says whether unnamed files can be created in this directory. */
+export function supportsUnnamedFiles(directory: string): boolean {
   try {
     closeSync(openUnnamed(directory));
     return true;
@@ -45,7 +51,7 @@ export async function holdDocument(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   limits: HoldingLimits,
 ): Promise<HeldDocument | Refusal> {
-  const held = emptyDocument(limits.directory);
+  const held = createHeldDocument(limits.directory);
   try {
     for await (const chunk of chunks) {
       if (held.length + chunk.length > limits.mostBytes) {
@@ -62,7 +68,7 @@ export async function holdDocument(
 }
 
 /** Creates an empty held document, to be filled piece by piece. */
-export const emptyDocument = (directory: string | undefined): HeldDocument =>
+export const createHeldDocument = (directory: string | undefined): HeldDocument =>
   new BufferedHeldDocument(directory);
 
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);
@@ -82,7 +88,11 @@ class BufferedHeldDocument implements HeldDocument {
   }
 
   append(bytes: Uint8Array): void {
-    if (this.#fd === undefined && this.#length + bytes.length > memoryBytes && this.#directory !== undefined)
+    if (
+      this.#fd === undefined &&
+      this.#length + bytes.length > maxInProcessBytes &&
+      this.#directory !== undefined
+    )
       this.file();
     if (this.#fd !== undefined) writeAll(this.#fd, bytes, this.#length);
     else {
@@ -142,10 +152,10 @@ function writeAll(fd: number, bytes: Uint8Array, at: number): void {
     done += writeSync(fd, bytes, done, bytes.length - done, at + done);
 }
 
-function readAll(fd: number, into: Uint8Array, at: number): void {
-  for (let done = 0; done < into.length; ) {
-    const got = readSync(fd, into, done, into.length - done, at + done);
-    if (got === 0) throw new Error("memory file is shorter than it was");
-    done += got;
+function readAll(fd: number, target: Uint8Array, at: number): void {
+  for (let done = 0; done < target.length; ) {
+    const bytesRead = readSync(fd, target, done, target.length - done, at + done);
+    if (bytesRead === 0) throw new Error("memory file is shorter than it was");
+    done += bytesRead;
   }
 }

@@ -1,5 +1,6 @@
-// Inspects documents: bytes in, facts or a refusal out, later. A small pool of inspector processes behind a bounded queue, which gives way
-// while documents arrive; nothing a document does reaches further than its inspector.
+// Inspects documents asynchronously, yielding their facts or a refusal. A small pool of inspector processes
+// works behind a bounded queue, which pauses while documents are arriving. A malicious document can affect
+// only its own inspector.
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
@@ -7,61 +8,76 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
-import { findPdfMakers, type PdfMakers } from "../convert/pdf-makers.ts";
-import { emptyDocument, type HeldDocument, memoryFiles } from "./held-document.ts";
-import { type Inspector, InspectorLost, startInspector, type Task } from "./inspector-process.ts";
+import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
+import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
+import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
 import { type InspectSettings, inspectDefaults } from "./settings.ts";
 
-export interface InspectionParts {
+export interface InspectionOptions {
   readonly clock: Clock;
   readonly log: Pick<Log, "warn">;
   readonly settings?: Partial<InspectSettings>;
-  /** Default: what this machine offers. */
+  /** The sandbox to use; by default, the one found on this machine. */
   readonly sandbox?: Sandbox;
 }
 
 export interface Inspection {
-  /** `open` may be called twice. `firstPage` gets a small picture of that, as PNG, where it can be drawn. Throws Fault overloaded when too many wait, the signal's reason, or what `open`'s stream throws. */
+  /**
+   * Inspects a document. `open` may be called twice. `onFirstPage` receives a PNG thumbnail of page 1 if it
+   * can be rendered. Throws Fault overloaded if the queue is full, the signal's reason, or any error of the
+   * stream.
+   */
   inspect(
     format: DocumentFormat,
     open: () => AsyncIterable<Uint8Array>,
     size: number,
     signal?: AbortSignal,
-    firstPage?: (png: Uint8Array) => void,
+    onFirstPage?: (png: Uint8Array) => void,
   ): Promise<DocumentFacts | Refusal>;
   /**
-   * Converts a document for a printer that does not take its format, and inspects the result: a program (PostScript is one) may draw
-   * something else than when it was priced. To be closed. It does not wait behind inspections: a user waits at the printer.
+   * Converts a document to a PDF for printing and inspects the result, because PostScript may draw something
+   * other than what was priced. The caller closes the PDF. This does not queue behind inspections, because a
+   * user is waiting at the printer.
    */
   toPdf(
     format: DocumentFormat,
     open: () => AsyncIterable<Uint8Array>,
     size: number,
     signal?: AbortSignal,
-  ): Promise<MadePdf | Refusal>;
-  /** A PDF that opens with this password, as one that needs none. To be closed. */
-  unlock(open: () => AsyncIterable<Uint8Array>, size: number, password: string): Promise<MadePdf | Refusal>;
+  ): Promise<ConvertedPdf | Refusal>;
+  /** Decrypts a password-protected PDF. The caller closes the result. */
+  unlock(
+    open: () => AsyncIterable<Uint8Array>,
+    size: number,
+    password: string,
+  ): Promise<ConvertedPdf | Refusal>;
   /** Formats that this machine can inspect. */
   formats(): Promise<readonly DocumentFormat[]>;
-  /** One page of a PDF, from 1, as PNG; undefined where it cannot be drawn. Throws as `inspect` does. */
+  /**
+   * Renders one page of a PDF (numbered from 1) as PNG; undefined if it cannot be rendered. Throws as
+   * `inspect` does.
+   */
   picture(open: () => AsyncIterable<Uint8Array>, size: number, page: number): Promise<Uint8Array | undefined>;
-  /** Gives way, to intake for instance, until the answer is called. */
+  /** Pauses inspections, for example during an upload, until the returned function is called. */
   pause(): () => void;
   idle(): Promise<void>;
-  /** Ends the inspectors at once: what waits or runs is refused as overloaded, and is looked at after the next start. */
+  /**
+   * Kills the inspectors at once. Queued and running work fails as overloaded, and is inspected after the
+   * next start.
+   */
   close(): Promise<void>;
   /** Process ids, for status pages and tests. */
   inspectors(): readonly number[];
 }
 
-export interface MadePdf {
+export interface ConvertedPdf {
   readonly facts: DocumentFacts;
   readonly pdf: HeldDocument;
 }
 
-/** Without anything installed. */
-const always: readonly DocumentFormat[] = [
+/** Formats that can be inspected without any external program. */
+const builtInFormats: readonly DocumentFormat[] = [
   "application/pdf",
   "application/PCLm",
   "image/jpeg",
@@ -69,19 +85,19 @@ const always: readonly DocumentFormat[] = [
   "image/urf",
 ];
 
-/** A document whose inspector is lost gets one more, with the other engine where there is one. */
-const tries = 2;
+/** If an inspector dies, the document gets one more attempt, with the other PDF engine if there is one. */
+const maxAttempts = 2;
 
-interface Machine {
+interface InstalledTools {
   readonly sandbox: Sandbox;
   readonly pdftoppm: string | undefined;
-  readonly makers: PdfMakers;
+  readonly makers: PdfConverters;
 }
 
 /** Creates the inspection service, with its queues and its pool of inspectors. */
-export function createInspection(parts: InspectionParts): Inspection {
-  const { clock, log } = parts;
-  const settings: InspectSettings = { ...inspectDefaults, ...parts.settings };
+export function createInspection(options: InspectionOptions): Inspection {
+  const { clock, log } = options;
+  const settings: InspectSettings = { ...inspectDefaults, ...options.settings };
   const queue = createBoundedQueue({
     name: "inspection",
     clock,
@@ -90,7 +106,7 @@ export function createInspection(parts: InspectionParts): Inspection {
     mostWeight: settings.mostBytesAtOnce,
     patienceMs: settings.patienceMs,
   });
-  const printing = createBoundedQueue({
+  const printingQueue = createBoundedQueue({
     name: "documents for printers",
     clock,
     mostRunning: 1,
@@ -98,57 +114,63 @@ export function createInspection(parts: InspectionParts): Inspection {
     mostWeight: settings.mostBytesAtOnce,
     patienceMs: 0,
   });
-  /** Office documents take as long as a hundred others, and 300 MB: one at a time, in a queue of their own. */
-  const offices = createBoundedQueue({
+  /**
+   * An office document takes 300 MB and as long as a hundred others, so they run one at a time in their own
+   * queue.
+   */
+  const officeQueue = createBoundedQueue({
     name: "office documents",
     clock,
     mostRunning: 1,
     mostWaiting: settings.mostWaiting,
     patienceMs: 0,
   });
-  const living = new Set<Inspector>();
-  const resting: { inspector: Inspector; cancel: () => void }[] = [];
-  let machine: Promise<Machine> | undefined;
+  const allInspectors = new Set<Inspector>();
+  const idleInspectors: { inspector: Inspector; cancel: () => void }[] = [];
+  let tools: Promise<InstalledTools> | undefined;
   let closing = false;
 
-  const look = async (): Promise<Machine> => {
-    const [sandbox, pdftoppm] = await Promise.all([parts.sandbox ?? findSandbox(), findProgram("pdftoppm")]);
-    return { sandbox, pdftoppm, makers: await findPdfMakers(sandbox) };
+  const findTools = async (): Promise<InstalledTools> => {
+    const [sandbox, pdftoppm] = await Promise.all([
+      options.sandbox ?? findSandbox(),
+      findProgram("pdftoppm"),
+    ]);
+    return { sandbox, pdftoppm, makers: await findPdfConverters(sandbox) };
   };
-  const known = (): Promise<Machine> => (machine ??= look());
+  const getTools = (): Promise<InstalledTools> => (tools ??= findTools());
 
-  const take = async (): Promise<Inspector> => {
-    for (let rested = resting.pop(); rested !== undefined; rested = resting.pop()) {
-      rested.cancel();
-      if (rested.inspector.fit) return rested.inspector;
+  const acquireInspector = async (): Promise<Inspector> => {
+    for (let idleEntry = idleInspectors.pop(); idleEntry !== undefined; idleEntry = idleInspectors.pop()) {
+      idleEntry.cancel();
+      if (idleEntry.inspector.fit) return idleEntry.inspector;
     }
-    const found = await known();
+    const found = await getTools();
     if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later" });
     const inspector = startInspector({ clock, settings, ...found });
-    living.add(inspector);
-    void inspector.gone.then(() => living.delete(inspector));
+    allInspectors.add(inspector);
+    void inspector.gone.then(() => allInspectors.delete(inspector));
     return inspector;
   };
 
-  const rest = (inspector: Inspector): void => {
+  const releaseInspector = (inspector: Inspector): void => {
     if (!inspector.fit) {
       inspector.kill();
       return;
     }
     const cancel = clock.after(settings.idleMs, () => {
-      resting.splice(
-        resting.findIndex((rested) => rested.inspector === inspector),
+      idleInspectors.splice(
+        idleInspectors.findIndex((idleEntry) => idleEntry.inspector === inspector),
         1,
       );
       inspector.kill();
     });
-    resting.push({ inspector, cancel });
+    idleInspectors.push({ inspector, cancel });
   };
 
-  const inspect = async (task: Omit<Task, "avoid">, signal: AbortSignal | undefined) => {
+  const inspect = async (task: Omit<InspectionTask, "avoid">, signal: AbortSignal | undefined) => {
     let avoid: PdfEngineName | undefined;
-    for (let attempt = 1; attempt <= tries; attempt++) {
-      const inspector = await take();
+    for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+      const inspector = await acquireInspector();
       try {
         return await inspector.inspect({ ...task, avoid }, signal);
       } catch (error) {
@@ -162,25 +184,25 @@ export function createInspection(parts: InspectionParts): Inspection {
           inspector: inspector.pid,
         });
       } finally {
-        rest(inspector);
+        releaseInspector(inspector);
       }
     }
     return refuse("document-unreadable");
   };
 
-  const draw = async (
+  const renderPage = async (
     open: () => AsyncIterable<Uint8Array>,
     page: number,
   ): Promise<Uint8Array | undefined> => {
     let png: Uint8Array | undefined;
-    const inspector = await take();
+    const inspector = await acquireInspector();
     try {
       await inspector.inspect(
         {
           format: "application/pdf",
           open,
           avoid: undefined,
-          picture: { page, take: (drawn) => (png = drawn) },
+          picture: { page, take: (image) => (png = image) },
         },
         undefined,
       );
@@ -189,16 +211,19 @@ export function createInspection(parts: InspectionParts): Inspection {
       if (error instanceof InspectorLost && !closing) return undefined;
       throw error;
     } finally {
-      rest(inspector);
+      releaseInspector(inspector);
     }
   };
 
-  const make = async (task: Pick<Task, "format" | "open" | "password">, signal: AbortSignal | undefined) => {
-    let made: HeldDocument | undefined;
+  const convert = async (
+    task: Pick<InspectionTask, "format" | "open" | "password">,
+    signal: AbortSignal | undefined,
+  ) => {
+    let converted: HeldDocument | undefined;
     const pdf = () => {
-      made?.close(); // of a try whose inspector was lost
-      const document = emptyDocument(memoryFiles);
-      made = document;
+      converted?.close(); // left from an attempt whose inspector died
+      const document = createHeldDocument(tmpfsDirectory);
+      converted = document;
       return (piece: Uint8Array): void => {
         if (document.length + piece.length > settings.mostBytes) throw new RangeError("a PDF without end");
         document.append(piece);
@@ -206,11 +231,11 @@ export function createInspection(parts: InspectionParts): Inspection {
     };
     try {
       const facts = await inspect({ ...task, pdf }, signal);
-      if (!isRefusal(facts) && made) return { facts, pdf: made };
-      made?.close();
+      if (!isRefusal(facts) && converted) return { facts, pdf: converted };
+      converted?.close();
       return isRefusal(facts) ? facts : refuse("document-unreadable");
     } catch (error) {
-      made?.close();
+      converted?.close();
       throw error;
     }
   };
@@ -218,65 +243,74 @@ export function createInspection(parts: InspectionParts): Inspection {
   return {
     async picture(open, size, page) {
       if (size > settings.mostBytes) return undefined;
-      return queue.run(() => draw(open, page), { weight: size, signal: undefined });
+      return queue.run(() => renderPage(open, page), { weight: size, signal: undefined });
     },
-    async inspect(format, open, size, signal, firstPage) {
+    async inspect(format, open, size, signal, onFirstPage) {
       if (isHeldWhole(format) && size > settings.mostBytes)
         return refuse("document-too-large", { bytes: size });
-      return (isOffice(format) ? offices : queue).run(() => inspect({ format, open, firstPage }, signal), {
-        weight: isHeldWhole(format) ? size : 0,
-        signal,
-      });
+      return (isOffice(format) ? officeQueue : queue).run(
+        () => inspect({ format, open, firstPage: onFirstPage }, signal),
+        {
+          weight: isHeldWhole(format) ? size : 0,
+          signal,
+        },
+      );
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
-      return (isOffice(format) ? offices : printing).run(() => make({ format, open }, signal), {
+      return (isOffice(format) ? officeQueue : printingQueue).run(() => convert({ format, open }, signal), {
         weight: size,
         signal,
       });
     },
     async unlock(open, size, password) {
       if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
-      return printing.run(() => make({ format: "application/pdf", open, password }, undefined), {
+      return printingQueue.run(() => convert({ format: "application/pdf", open, password }, undefined), {
         weight: size,
         signal: undefined,
       });
     },
     formats: async () => [
-      ...new Set([...always, ...(Object.keys((await known()).makers.found) as DocumentFormat[])]),
+      ...new Set([...builtInFormats, ...(Object.keys((await getTools()).makers.found) as DocumentFormat[])]),
     ],
     pause: queue.pause,
     idle: queue.idle,
     async close() {
       closing = true;
-      const closed = Promise.all([queue.close(), printing.close(), offices.close()]);
-      for (const { cancel } of resting.splice(0)) cancel();
-      for (const inspector of living) inspector.kill();
+      const closed = Promise.all([queue.close(), printingQueue.close(), officeQueue.close()]);
+      for (const { cancel } of idleInspectors.splice(0)) cancel();
+      for (const inspector of allInspectors) inspector.kill();
       await closed;
-      const ending = [...living];
+      const ending = [...allInspectors];
       for (const inspector of ending) inspector.kill();
       await Promise.all(ending.map(({ gone }) => gone));
     },
-    inspectors: () => [...living].flatMap(({ pid }) => (pid === undefined ? [] : [pid])),
+    inspectors: () => [...allInspectors].flatMap(({ pid }) => (pid === undefined ? [] : [pid])),
   };
 }
 
 const isOffice = (format: DocumentFormat): boolean => officeFormats.some((each) => each === format);
 
 /** Rasters and PCL are decoded as they stream. */
-const streamed: readonly DocumentFormat[] = [
+const streamedFormats: readonly DocumentFormat[] = [
   "application/vnd.hp-PCL",
   "application/vnd.hp-PCLXL",
   "image/pwg-raster",
   "image/urf",
 ];
-const isHeldWhole = (format: DocumentFormat): boolean => !streamed.includes(format);
+const isHeldWhole = (format: DocumentFormat): boolean => !streamedFormats.includes(format);
 
-/** A client that sends one document after the other leaves gaps; starting to look into one in each would slow them all. */
+/**
+ * How long inspections stay paused after an upload. A client that sends documents back to back leaves short
+ * gaps, and inspecting in each gap would slow all its uploads.
+ */
 const gapMs = 200;
 
-/** Pauses inspections while a document arrives. The answer ends the pause a moment later, in case another one follows. */
-export function giveWay(inspection: Pick<Inspection, "pause">, clock: Clock): () => void {
-  const goOn = inspection.pause();
-  return () => void clock.after(gapMs, goOn);
+/**
+ * Pauses inspections while a document arrives. The returned function ends the pause after a short delay, in
+ * case another document follows.
+ */
+export function pauseForUpload(inspection: Pick<Inspection, "pause">, clock: Clock): () => void {
+  const resume = inspection.pause();
+  return () => void clock.after(gapMs, resume);
 }

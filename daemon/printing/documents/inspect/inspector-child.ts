@@ -1,29 +1,37 @@
-// The program of an inspector process. It has no network, no files but its own code and little memory, and may be killed at any time; it
-// reads one document after the other from its input and answers what it found.
+// The entry point of an inspector process. It reads documents from stdin one at a time and reports what it
+// finds. It has no network, no files except its own code, and little memory, and it may be killed at any
+// time.
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
-import { type DocumentFacts, type DocumentFormat, printedAs } from "../../../domain/document.ts";
+import { type DocumentFacts, type DocumentFormat, toPrintFormat } from "../../../domain/document.ts";
 import { sizeOfMedia } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { memoryBytes } from "../../../runtime/memory.ts";
 import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
-import type { PdfMakers } from "../convert/pdf-makers.ts";
+import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { toPdf } from "../convert/to-pdf.ts";
 import { peek } from "../document-stream.ts";
-import { countedCopy, DriverFileReader, isDriverFile } from "../driver-files/file-reader.ts";
+import { DriverFileReader, isDriverFile, streamForCounting } from "../driver-files/file-reader.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
-import { startBytes } from "../driver-files/splitter.ts";
-import type { Answer } from "./answer.ts";
-import { hidesPicture } from "./blank-pages.ts";
-import { createFrameReader, type Frame, frameHeader, jsonFrame, kinds, mostPayloadBytes } from "./frames.ts";
+import { headerSearchBytes } from "../driver-files/splitter.ts";
+import type { InspectorResult } from "./answer.ts";
+import { hasUnrenderedPicture } from "./blank-pages.ts";
 import {
-  emptyDocument,
-  hasMemoryFiles,
+  createFrameReader,
+  encodeFrameHeader,
+  encodeJsonFrame,
+  type Frame,
+  frameKinds,
+  maxFramePayloadBytes,
+} from "./frames.ts";
+import {
+  createHeldDocument,
   type HeldDocument,
   holdDocument,
-  memoryFiles,
+  supportsUnnamedFiles,
+  tmpfsDirectory,
 } from "./held-document.ts";
 import { inspectJpeg } from "./jpeg.ts";
 import { createPclDecoder } from "./pcl.ts";
@@ -36,35 +44,38 @@ import type { RasterDecoder } from "./raster.ts";
 import type { InspectSettings } from "./settings.ts";
 import { createUrfDecoder } from "./urf.ts";
 
-/** The first frame. */
+/** The payload of the first frame, which configures the inspector. */
 export interface InspectorSetup {
   readonly settings: InspectSettings;
   readonly poppler?: Poppler;
-  readonly makers: PdfMakers;
+  readonly makers: PdfConverters;
 }
 
-/** Begins a document. */
+/** The payload of the frame that starts a document. */
 export interface InspectionRequest {
   readonly format: DocumentFormat;
   readonly avoid?: PdfEngineName;
-  /** Nothing is looked for: this page of a PDF, from 1, is drawn. */
+  /** If set, the PDF is not inspected; only this page (numbered from 1) is rendered. */
   readonly picture?: number;
-  /** Sends a small picture of the first page before the answer, where it can be drawn. */
+  /** Send a thumbnail of the first page before the result, if it can be rendered. */
   readonly firstPage?: true;
-  /** The PDF that is made of it is handed over, too. */
+  /** Also send back the PDF that the document was converted to. */
   readonly pdf?: true;
-  /** Password that opens the document: the PDF that is made of it needs none. */
+  /** The password that opens the document. The PDF sent back is decrypted. */
   readonly password?: string;
 }
 
 const pieceBytes = 256 * 1024;
 
-/** A sheet as wide as a thumb on a phone's screen. */
-const pictureDpi = 30;
-/** Larger documents are drawn by poppler, and would be copied into PDFium's memory for their picture alone. */
-const mostPictureBytes = 32 * 1024 * 1024;
+/** Thumbnail resolution: a sheet comes out about a thumb's width on a phone. */
+const thumbnailDpi = 30;
+/**
+ * Larger documents get no thumbnail: poppler renders them, and PDFium would have to copy them into its memory
+ * just for this.
+ */
+const maxThumbnailSourceBytes = 32 * 1024 * 1024;
 
-/** Answers leave here: engines print their complaints on the standard output. */
+/** Results go to this file descriptor, because the engines print their warnings to stdout. */
 export const answerDescriptor = 3;
 
 class InspectionAborted extends Error {}
@@ -72,19 +83,19 @@ class InspectionAborted extends Error {}
 class InspectorProcess {
   readonly #frames: AsyncGenerator<Frame>;
   readonly #out = new Socket({ fd: answerDescriptor, readable: false, writable: true });
-  #hello: InspectorSetup | undefined;
+  #setup: InspectorSetup | undefined;
   #pdfium: Promise<Pdfium> | undefined;
-  #spent = false;
+  #isSpent = false;
 
   constructor(input: AsyncIterable<Uint8Array>) {
-    this.#frames = framesOf(input);
+    this.#frames = readFrames(input);
   }
 
   async run(): Promise<void> {
     for (let frame = await this.#next(); frame !== undefined; frame = await this.#next()) {
-      if (frame.kind === kinds.hello) this.#hello = JSON.parse(text(frame)) as InspectorSetup;
-      else if (frame.kind === kinds.begin && this.#hello)
-        await this.#document(JSON.parse(text(frame)) as InspectionRequest, this.#hello);
+      if (frame.kind === frameKinds.hello) this.#setup = JSON.parse(payloadTextOf(frame)) as InspectorSetup;
+      else if (frame.kind === frameKinds.begin && this.#setup)
+        await this.#handleDocument(JSON.parse(payloadTextOf(frame)) as InspectionRequest, this.#setup);
     }
   }
 
@@ -93,144 +104,155 @@ class InspectorProcess {
     return done ? undefined : value;
   }
 
-  async #document(begin: InspectionRequest, hello: InspectorSetup): Promise<void> {
+  async #handleDocument(request: InspectionRequest, setup: InspectorSetup): Promise<void> {
     const bytes = new FramedDocument(() => this.#next());
     let found: DocumentFacts | Refusal;
     try {
-      found = await this.#look(begin, hello, bytes);
+      found = await this.#inspect(request, setup, bytes);
       await bytes.drain();
     } catch (error) {
       if (!(error instanceof InspectionAborted)) throw error;
-      found = refuse("document-damaged"); // not read: the daemon has its own reason
+      found = refuse("document-damaged"); // ignored: the daemon aborted and knows why
     }
-    const answer: Answer = { found, spent: this.#spent, resident: memoryBytes() };
-    this.#out.write(jsonFrame(kinds.answer, answer));
+    const result: InspectorResult = { found, spent: this.#isSpent, resident: memoryBytes() };
+    this.#out.write(encodeJsonFrame(frameKinds.answer, result));
   }
 
-  async #look(
-    begin: InspectionRequest,
-    hello: InspectorSetup,
+  async #inspect(
+    request: InspectionRequest,
+    setup: InspectorSetup,
     bytes: FramedDocument,
   ): Promise<DocumentFacts | Refusal> {
-    if (begin.pdf) return this.#held(begin, hello, bytes);
-    switch (begin.format) {
+    if (request.pdf) return this.#inspectBuffered(request, setup, bytes);
+    switch (request.format) {
       case "image/pwg-raster":
-        return decodeRaster(createPwgDecoder(hello.settings), bytes);
+        return decodeRaster(createPwgDecoder(setup.settings), bytes);
       case "image/urf":
-        return decodeRaster(createUrfDecoder(hello.settings), bytes);
+        return decodeRaster(createUrfDecoder(setup.settings), bytes);
       case "application/vnd.hp-PCL":
       case "application/vnd.hp-PCLXL":
-        return decodeRaster(createPclDecoder(begin.format, hello.settings), bytes);
+        return decodeRaster(createPclDecoder(request.format, setup.settings), bytes);
       case "application/octet-stream":
         return refuse("document-format-not-supported");
       default:
-        return this.#held(begin, hello, bytes);
+        return this.#inspectBuffered(request, setup, bytes);
     }
   }
 
-  async #held(
-    begin: InspectionRequest,
+  async #inspectBuffered(
+    request: InspectionRequest,
     { settings, poppler, makers }: InspectorSetup,
     bytes: FramedDocument,
   ): Promise<DocumentFacts | Refusal> {
-    const directory = hasMemoryFiles(memoryFiles) ? memoryFiles : undefined;
-    const { start, document: file } = await peek(bytes.chunks(), startBytes);
-    const driver = isDriverFile(begin.format, start) ? new DriverFileReader(begin.format) : undefined;
-    const counted = driver ? countedCopy(begin.format, file, driver) : file;
+    const directory = supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined;
+    const { start, document: file } = await peek(bytes.chunks(), headerSearchBytes);
+    const driver = isDriverFile(request.format, start) ? new DriverFileReader(request.format) : undefined;
+    const counted = driver ? streamForCounting(request.format, file, driver) : file;
     const document = await holdDocument(counted, { mostBytes: settings.mostBytes, directory });
     if (isRefusal(document)) return document;
     try {
-      if (begin.picture !== undefined) return await this.#picture(document, settings, begin.picture);
-      if (begin.format === "image/jpeg" && !begin.pdf) {
+      if (request.picture !== undefined) return await this.#sendPicture(document, settings, request.picture);
+      if (request.format === "image/jpeg" && !request.pdf) {
         const found = inspectJpeg(document.slice(0, document.length), settings);
-        if (begin.firstPage && !isRefusal(found)) await this.#pictureOfJpeg(document, makers, settings);
+        if (request.firstPage && !isRefusal(found)) await this.#sendJpegThumbnail(document, makers, settings);
         return found;
       }
       const tools: PdfTools = {
         settings,
         poppler: directory === undefined ? undefined : poppler,
-        pdfium: () => this.#engine(),
-        avoid: begin.avoid,
-        trying: (engine) => this.#out.write(jsonFrame(kinds.trying, engine)),
+        pdfium: () => this.#getPdfium(),
+        avoid: request.avoid,
+        trying: (engine) => this.#out.write(encodeJsonFrame(frameKinds.trying, engine)),
       };
-      if (printedAs(begin.format) !== begin.format || begin.pdf)
-        return await this.#made(begin, document, makers, tools, driver);
+      if (toPrintFormat(request.format) !== request.format || request.pdf)
+        return await this.#convertAndInspect(request, document, makers, tools, driver);
       const { found } = await inspectWithDriver(document, tools, driver, {});
-      if (begin.firstPage && !isRefusal(found)) await this.#firstPage(document, tools);
+      if (request.firstPage && !isRefusal(found)) await this.#sendThumbnail(document, tools);
       return found;
     } finally {
       document.close();
     }
   }
 
-  /** Looks into the PDF that is made of it: that is what will be printed. */
-  async #made(
-    begin: InspectionRequest,
+  /** Converts the document to PDF and inspects that, because the PDF is what will be printed. */
+  async #convertAndInspect(
+    request: InspectionRequest,
     document: HeldDocument,
-    makers: PdfMakers,
+    makers: PdfConverters,
     tools: PdfTools,
     driver: DriverFileReader | undefined,
   ): Promise<DocumentFacts | Refusal> {
-    // A program draws on the header's paper where it names none, and then its pages have that size.
+    // PostScript that names no paper is rendered on the paper from the driver's header.
     const paper = sizeOfMedia(driver?.media ?? "");
     let requests: FileSettings = {};
-    const asks = (own: FileSettings): void => void (requests = own);
+    const onRequests = (requested: FileSettings): void => void (requests = requested);
     const { mostBytes, mostPages, timeoutMs } = tools.settings;
     const limits = {
       mostBytes,
       mostPages,
       cpuSeconds: Math.ceil(timeoutMs / 2_000),
-      asks,
+      asks: onRequests,
       ...(paper ? { paper } : {}),
     };
     const pdf =
-      begin.password === undefined
-        ? await toPdf(begin.format, document, makers, limits)
-        : await this.#unlocked(document, begin.password);
-    // Files that a program or a document left behind go with this inspector.
-    if (readdirSync(scratchFolder).length > 0) this.#spent = true;
+      request.password === undefined
+        ? await toPdf(request.format, document, makers, limits)
+        : await this.#unlock(document, request.password);
+    // If a converter or document left files behind, retire this inspector so that they are deleted with it.
+    if (readdirSync(scratchFolder).length > 0) this.#isSpent = true;
     if (isRefusal(pdf)) return pdf;
     try {
       const { found, white } = await inspectWithDriver(pdf, tools, driver, requests);
-      // Paid for, and nothing on the paper: the document waits instead.
-      if (begin.format.startsWith("image/") && !isRefusal(found) && hidesPicture(pdf, white, tools.settings))
+      // Refuse an image that would print blank, so that nobody pays for an empty page.
+      if (
+        request.format.startsWith("image/") &&
+        !isRefusal(found) &&
+        hasUnrenderedPicture(pdf, white, tools.settings)
+      )
         return refuse("document-unreadable");
-      if (begin.firstPage && !isRefusal(found)) await this.#firstPage(pdf, tools);
-      if (begin.pdf && !isRefusal(found)) await this.#handOver(pdf);
+      if (request.firstPage && !isRefusal(found)) await this.#sendThumbnail(pdf, tools);
+      if (request.pdf && !isRefusal(found)) await this.#sendPdf(pdf);
       return found;
     } finally {
       pdf.close();
     }
   }
 
-  async #unlocked(document: HeldDocument, password: string): Promise<HeldDocument | Refusal> {
-    const engine = await this.#engine();
-    const pdf = emptyDocument(hasMemoryFiles(memoryFiles) ? memoryFiles : undefined);
-    const refused = engine.unlock(document, password, (piece) => pdf.append(piece));
-    this.#spent = true; // a password ends with the process that heard it
-    if (refused) pdf.close();
-    return refused ?? pdf;
+  async #unlock(document: HeldDocument, password: string): Promise<HeldDocument | Refusal> {
+    const engine = await this.#getPdfium();
+    const pdf = createHeldDocument(supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined);
+    const refusal = engine.unlock(document, password, (piece) => pdf.append(piece));
+    this.#isSpent = true; // retire this process, so that the password does not stay in memory
+    if (refusal) pdf.close();
+    return refusal ?? pdf;
   }
 
-  async #handOver(pdf: HeldDocument): Promise<void> {
+  async #sendPdf(pdf: HeldDocument): Promise<void> {
     for (let at = 0; at < pdf.length; at += pieceBytes) {
-      const piece = pdf.slice(at, at + pieceBytes).slice(); // the document may be closed before the pipe took it
-      this.#out.write(frameHeader(kinds.bytes, piece.length));
+      // copy: the document may be closed before the pipe has sent it
+      const piece = pdf.slice(at, at + pieceBytes).slice();
+      this.#out.write(encodeFrameHeader(frameKinds.bytes, piece.length));
       if (!this.#out.write(piece)) await once(this.#out, "drain");
     }
   }
 
-  /** Goes before the answer. A document that PDFium died of is looked into once more, without a picture. */
-  async #firstPage(
+  /**
+   * Sends the thumbnail, before the result. Skipped when this is the retry of a document that crashed PDFium.
+   */
+  async #sendThumbnail(
     pdf: HeldDocument,
     { settings, avoid, trying }: Pick<PdfTools, "settings" | "avoid" | "trying">,
   ): Promise<void> {
-    if (avoid === "pdfium" || pdf.length > mostPictureBytes) return;
+    if (avoid === "pdfium" || pdf.length > maxThumbnailSourceBytes) return;
     trying("pdfium");
-    await this.#picture(pdf, { ...settings, dpi: pictureDpi }, 1);
+    await this.#sendPicture(pdf, { ...settings, dpi: thumbnailDpi }, 1);
   }
 
-  async #pictureOfJpeg(document: HeldDocument, makers: PdfMakers, settings: InspectSettings): Promise<void> {
+  async #sendJpegThumbnail(
+    document: HeldDocument,
+    makers: PdfConverters,
+    settings: InspectSettings,
+  ): Promise<void> {
     const { mostBytes, mostPages, timeoutMs } = settings;
     const pdf = await toPdf("image/jpeg", document, makers, {
       mostBytes,
@@ -240,32 +262,32 @@ class InspectorProcess {
     });
     if (isRefusal(pdf)) return;
     try {
-      await this.#firstPage(pdf, { settings, avoid: undefined, trying: () => undefined });
+      await this.#sendThumbnail(pdf, { settings, avoid: undefined, trying: () => undefined });
     } finally {
       pdf.close();
     }
   }
 
-  /** Answers with what is always refused: the picture, where there is one, went before it. */
-  async #picture(document: HeldDocument, settings: InspectSettings, page: number): Promise<Refusal> {
-    const png = (await this.#engine()).picture(document, settings, page);
-    if (png && png.length <= mostPayloadBytes)
-      this.#out.write(Buffer.concat([frameHeader(kinds.picture, png.length), png]));
+  /** Renders a page and sends it as a `picture` frame. The returned refusal is only a placeholder result. */
+  async #sendPicture(document: HeldDocument, settings: InspectSettings, page: number): Promise<Refusal> {
+    const png = (await this.#getPdfium()).picture(document, settings, page);
+    if (png && png.length <= maxFramePayloadBytes)
+      this.#out.write(Buffer.concat([encodeFrameHeader(frameKinds.picture, png.length), png]));
     return refuse("document-unreadable");
   }
 
-  async #engine(): Promise<Pdfium> {
+  async #getPdfium(): Promise<Pdfium> {
     this.#pdfium ??= loadPdfium();
     const engine = await this.#pdfium;
     return {
       draw: (...args) => {
         const drawing = engine.draw(...args);
-        this.#spent = engine.spent;
+        this.#isSpent = engine.spent;
         return drawing;
       },
       picture: (...args) => {
         const png = engine.picture(...args);
-        this.#spent = engine.spent;
+        this.#isSpent = engine.spent;
         return png;
       },
       unlock: engine.unlock,
@@ -274,7 +296,10 @@ class InspectorProcess {
   }
 }
 
-/** Inspects a PDF, and adds what its driver asked for. `white`: numbers of the pages without ink. */
+/**
+ * Inspects a PDF, and adds the settings that its driver requested. `white` lists the numbers of the blank
+ * pages.
+ */
 async function inspectWithDriver(
   pdf: HeldDocument,
   tools: PdfTools,
@@ -286,10 +311,10 @@ async function inspectWithDriver(
   return { found: driver ? driver.describe(found, requests, white) : found, white };
 }
 
-/** The bytes of one document among the frames. */
+/** Reads the bytes of one document from the frame stream. */
 class FramedDocument {
   readonly #next: () => Promise<Frame | undefined>;
-  #over = false;
+  #isDone = false;
 
   constructor(next: () => Promise<Frame | undefined>) {
     this.#next = next;
@@ -299,17 +324,17 @@ class FramedDocument {
     for (let chunk = await this.#chunk(); chunk !== undefined; chunk = await this.#chunk()) yield chunk;
   }
 
-  /** Drops input that is not needed any more. */
+  /** Reads and discards the rest of the document. */
   async drain(): Promise<void> {
     while ((await this.#chunk()) !== undefined);
   }
 
   async #chunk(): Promise<Uint8Array | undefined> {
-    if (this.#over) return undefined;
+    if (this.#isDone) return undefined;
     const frame = await this.#next();
-    if (frame?.kind === kinds.bytes) return frame.payload;
-    this.#over = true;
-    if (frame?.kind !== kinds.end) throw new InspectionAborted();
+    if (frame?.kind === frameKinds.bytes) return frame.payload;
+    this.#isDone = true;
+    if (frame?.kind !== frameKinds.end) throw new InspectionAborted();
     return undefined;
   }
 }
@@ -321,15 +346,16 @@ async function decodeRaster(decoder: RasterDecoder, bytes: FramedDocument): Prom
   return decoder.finish();
 }
 
-async function* framesOf(input: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
+async function* readFrames(input: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
   const reader = createFrameReader();
   for await (const chunk of input) yield* reader.push(chunk);
 }
 
-const text = (frame: Frame): string => new TextDecoder().decode(frame.payload);
+const payloadTextOf = (frame: Frame): string => new TextDecoder().decode(frame.payload);
 
 if (import.meta.main) {
-  // The wrappers of the sandbox may have been quicker than the daemon's own call. A box that runs at a lower priority may not raise it.
+  // Lower our own priority, in case the sandbox started this process before the daemon reniced it. An already
+  // lower priority is left alone, because it cannot be raised.
   if (getPriority() < niceness) setPriority(niceness);
   await new InspectorProcess(process.stdin).run();
   process.exit(0);

@@ -1,5 +1,5 @@
-// Runs one inspector process: starts it confined, feeds it one document at a time, checks all its answers, and kills it when it takes too
-// long.
+// Manages one inspector process: starts it in the sandbox, feeds it one document at a time, validates its
+// results, and kills it on timeout.
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
@@ -8,44 +8,52 @@ import { defined } from "../../../domain/defined.ts";
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { fontFolders } from "../convert/system-fonts.ts";
-import type { PdfMakers } from "../convert/pdf-makers.ts";
 import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
 import { killGroup, ownNode, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
-import { parseAnswer } from "./answer.ts";
-import { createFrameReader, type Frame, frameHeader, jsonFrame, kinds } from "./frames.ts";
-import { memoryFiles } from "./held-document.ts";
+import type { PdfConverters } from "../convert/pdf-converters.ts";
+import { fontFolders } from "../convert/system-fonts.ts";
+import { parseInspectorResult } from "./answer.ts";
+import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
+import { tmpfsDirectory } from "./held-document.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
 import type { InspectSettings } from "./settings.ts";
 
-export interface Task {
+export interface InspectionTask {
   readonly format: DocumentFormat;
   readonly open: () => AsyncIterable<Uint8Array>;
   readonly avoid: PdfEngineName | undefined;
-  /** Draws this page, from 1, and hands it over as PNG, if it can; what `look` then answers means nothing. */
+  /**
+   * Renders this page (numbered from 1) and passes it to `take` as PNG, if possible. The result of `inspect`
+   * is then meaningless.
+   */
   readonly picture?: { readonly page: number; readonly take: (png: Uint8Array) => void };
-  /** Takes a small picture of the first page, as PNG, before what is found; it may not come. */
+  /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */
   readonly firstPage?: ((png: Uint8Array) => void) | undefined;
-  /** Called when a try begins; takes the pieces of the PDF that is made of the document. */
+  /**
+   * Called at the start of each attempt. The function it returns receives the pieces of the converted PDF.
+   */
   readonly pdf?: () => (piece: Uint8Array) => void;
   readonly password?: string;
 }
 
 export interface Inspector {
   readonly pid: number | undefined;
-  /** Ready for another document. */
+  /** True while the inspector can be given another document. */
   readonly fit: boolean;
-  /** Rejects with InspectorLost when the process is gone, with the source's own error when the source fails, with the signal's reason. */
-  inspect(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal>;
+  /**
+   * Inspects one document. Rejects with InspectorLost if the process dies, with the source's error if the
+   * source fails, or with the signal's reason.
+   */
+  inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal>;
   kill(): void;
-  /** Resolves when the process is gone. */
+  /** Resolves when the process has exited. */
   readonly gone: Promise<void>;
 }
 
-/** An inspector ended or was killed before it answered. */
+/** Thrown when an inspector exits or is killed before it sends a result. */
 export class InspectorLost extends Error {
-  /** The engine that was at work. */
+  /** The PDF engine that was running at the time. */
   readonly trying: PdfEngineName | undefined;
   constructor(reason: string, trying: PdfEngineName | undefined) {
     super(reason);
@@ -53,62 +61,79 @@ export class InspectorLost extends Error {
   }
 }
 
-export interface InspectorParts {
+export interface InspectorOptions {
   readonly clock: Clock;
   readonly sandbox: Sandbox;
   readonly settings: InspectSettings;
   /** Full path of pdftoppm, if installed. */
   readonly pdftoppm: string | undefined;
-  readonly makers: PdfMakers;
+  readonly makers: PdfConverters;
 }
 
-/** PDFium's own memory: a page of 8 million pixels is 32 MB, an image of A4 at 600 dpi in CMYK 140 MB. In pages of 64 KiB. */
+/**
+ * Limit of PDFium's WebAssembly memory, in pages of 64 KiB. A page of 8 million pixels takes 32 MB, an A4
+ * CMYK image at 600 dpi 140 MB.
+ */
 const wasmPages = 6144;
 
-/** JavaScript's memory: page trees and cross-references of the largest document we take. */
+/**
+ * Limit of the JavaScript heap: enough for the page tree and cross-references of the largest document
+ * accepted.
+ */
 const heapMegabytes = 256;
 
-/** Both of the above, and what Node sets aside without using it (measured: it starts from 800 MB on). */
+/**
+ * Limit of the data segment: the WebAssembly memory, the JavaScript heap, and what Node reserves without
+ * using (measured: it needs 800 MB to start).
+ */
 const dataBytes = 1536 * 1024 * 1024;
 
-/** A day's documents; one that loops is ended by the clock long before. */
+/** CPU time for a day's documents. A document that loops hits the wall-clock timeout long before. */
 const cpuSeconds = 3_600;
 
 const openFiles = 256;
 
-/** Office documents may take so many times as long: a busy box starts LibreOffice in a minute. */
-const officePatience = 3;
+/**
+ * The timeout is this many times longer for office documents, because a busy box can take a minute to start
+ * LibreOffice.
+ */
+const officeTimeoutFactor = 3;
 
-/** An inspector that has grown beyond this is replaced after its document: WebAssembly gives no memory back. */
-const mostResidentBytes = 300 * 1024 * 1024;
+/**
+ * An inspector that has grown beyond this is replaced after its current document, because WebAssembly never
+ * returns memory.
+ */
+const maxResidentBytes = 300 * 1024 * 1024;
 
-/** And after so many documents in any case: leaks of an engine stay small. */
-const mostDocuments = 2_000;
+/** An inspector is also replaced after this many documents, so that an engine's leaks stay small. */
+const maxDocuments = 2_000;
 
 const program = fileURLToPath(new URL("./inspector-child.ts", import.meta.url));
 const packages = join(packagesFolder, "node_modules");
 
 /** Starts an inspector in the sandbox, with limits on memory, processor time and files. */
-export function startInspector(parts: InspectorParts): Inspector {
-  const { settings, sandbox, pdftoppm, makers } = parts;
+export function startInspector(options: InspectorOptions): Inspector {
+  const { settings, sandbox, pdftoppm, makers } = options;
   const child = startConfined(sandbox, ownNode, [...nodeFlags, program], {
     limits: { dataBytes, cpuSeconds, fileBytes: settings.mostBytes * 2, openFiles },
     stdio: ["pipe", "ignore", "ignore", "pipe"],
-    // A document, the PDF that is made of it, and what its maker writes on the way.
+    // Room for a document, its converted PDF, and the converter's temporary files.
     scratchBytes: settings.mostBytes * 2,
     sees: [ownNode, join(productFolder, "daemon"), packages, join(productFolder, "package.json")],
   });
-  const hello: InspectorSetup = { settings, makers, ...(pdftoppm ? { poppler: { pdftoppm, sandbox } } : {}) };
-  return new RunningInspector(child, hello, parts.clock);
+  const setup: InspectorSetup = { settings, makers, ...(pdftoppm ? { poppler: { pdftoppm, sandbox } } : {}) };
+  return new RunningInspector(child, setup, options.clock);
 }
 
-/** Node's permissions: its own code and fonts to read, memory files to write, and programs to start. */
+/**
+ * Node's permissions for an inspector: read its own code and the fonts, write to tmpfs, and start programs.
+ */
 const nodeFlags = [
   "--permission",
   `--allow-fs-read=${productFolder}/`,
   `--allow-fs-read=${packages}/`,
-  `--allow-fs-read=${memoryFiles}`,
-  `--allow-fs-write=${memoryFiles}`,
+  `--allow-fs-read=${tmpfsDirectory}`,
+  `--allow-fs-write=${tmpfsDirectory}`,
   ...fontFolders.map((folder) => `--allow-fs-read=${folder}`),
   "--allow-child-process",
   "--no-warnings",
@@ -121,24 +146,24 @@ class RunningInspector implements Inspector {
   readonly #child: ChildProcess;
   readonly #input: Writable;
   readonly #timeoutMs: number;
-  readonly #mostPages: number;
+  readonly #maxPages: number;
   readonly #clock: Clock;
-  #hear: ((frame: Frame) => void) | undefined;
-  #lost: ((error: Error) => void) | undefined;
+  #onFrame: ((frame: Frame) => void) | undefined;
+  #onLost: ((error: Error) => void) | undefined;
   #documents = 0;
   #fit = true;
 
-  constructor(child: ChildProcess, hello: InspectorSetup, clock: Clock) {
+  constructor(child: ChildProcess, setup: InspectorSetup, clock: Clock) {
     this.#child = child;
     this.#clock = clock;
-    this.#timeoutMs = hello.settings.timeoutMs;
-    this.#mostPages = hello.settings.mostPages;
+    this.#timeoutMs = setup.settings.timeoutMs;
+    this.#maxPages = setup.settings.mostPages;
     this.#input = child.stdin as Writable;
-    this.#input.on("error", () => this.kill()); // EPIPE: it is gone or going
+    this.#input.on("error", () => this.kill()); // EPIPE: the process has exited or is exiting
     this.gone = new Promise((resolve) => {
       const end = (): void => {
         this.#fit = false;
-        this.#lost?.(new Error("ended"));
+        this.#onLost?.(new Error("ended"));
         resolve();
       };
       child.once("exit", end);
@@ -149,12 +174,12 @@ class RunningInspector implements Inspector {
     output?.on("error", () => this.kill());
     output?.on("data", (chunk: Uint8Array) => {
       try {
-        for (const frame of reader.push(chunk)) this.#hear?.(frame);
+        for (const frame of reader.push(chunk)) this.#onFrame?.(frame);
       } catch {
         this.kill();
       }
     });
-    this.#input.write(jsonFrame(kinds.hello, hello));
+    this.#input.write(encodeJsonFrame(frameKinds.hello, setup));
   }
 
   get pid(): number | undefined {
@@ -170,58 +195,61 @@ class RunningInspector implements Inspector {
     killGroup(this.#child);
   }
 
-  async inspect(task: Task, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
+  async inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
     let trying: PdfEngineName | undefined;
     const takePdf = task.pdf?.();
     const takePicture = task.picture?.take ?? task.firstPage;
-    const answered = Promise.withResolvers<void>();
+    const resultReceived = Promise.withResolvers<void>();
     const stop = (): void => this.kill();
     const cancelTimeout = this.#clock.after(
-      this.#timeoutMs * (officeFormats.some((each) => each === task.format) ? officePatience : 1),
+      this.#timeoutMs * (officeFormats.some((each) => each === task.format) ? officeTimeoutFactor : 1),
       stop,
     );
     signal?.addEventListener("abort", stop, { once: true });
-    const answer = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
-      this.#lost = (): void => reject(new InspectorLost("inspector ended amid a document", trying));
-      this.#hear = (frame): void => {
-        if (frame.kind === kinds.trying) trying = engineName(frame);
-        else if (frame.kind === kinds.bytes && takePdf) takePdf(frame.payload);
-        else if (frame.kind === kinds.picture && takePicture) takePicture(frame.payload.slice());
-        else if (frame.kind === kinds.answer) {
-          answered.resolve();
-          const found = this.#answer(frame);
+    const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
+      this.#onLost = (): void => reject(new InspectorLost("inspector ended amid a document", trying));
+      this.#onFrame = (frame): void => {
+        if (frame.kind === frameKinds.trying) trying = parseEngineName(frame);
+        else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);
+        else if (frame.kind === frameKinds.picture && takePicture) takePicture(frame.payload.slice());
+        else if (frame.kind === frameKinds.answer) {
+          resultReceived.resolve();
+          const found = this.#acceptResult(frame);
           if (found) resolve(found);
           else this.kill();
         } else this.kill();
       };
     });
-    answer.catch(() => {}); // not awaited yet while the bytes are still being sent
-    if (!this.#fit) this.#lost?.(new Error("ended"));
+    result.catch(() => {}); // not awaited yet while the bytes are still being sent
+    if (!this.#fit) this.#onLost?.(new Error("ended"));
     try {
-      await this.#send(task, answered.promise);
-      return await answer;
+      await this.#send(task, resultReceived.promise);
+      return await result;
     } catch (error) {
       signal?.throwIfAborted();
       throw error;
     } finally {
       cancelTimeout();
       signal?.removeEventListener("abort", stop);
-      this.#hear = undefined;
-      this.#lost = undefined;
+      this.#onFrame = undefined;
+      this.#onLost = undefined;
     }
   }
 
-  #answer(frame: Frame): DocumentFacts | Refusal | undefined {
-    const answer = parseAnswer(frame.payload, this.#mostPages);
-    if (answer === undefined) return undefined;
+  #acceptResult(frame: Frame): DocumentFacts | Refusal | undefined {
+    const result = parseInspectorResult(frame.payload, this.#maxPages);
+    if (result === undefined) return undefined;
     this.#documents += 1;
-    if (answer.spent || answer.resident > mostResidentBytes || this.#documents >= mostDocuments)
+    if (result.spent || result.resident > maxResidentBytes || this.#documents >= maxDocuments)
       this.#fit = false;
-    return answer.found;
+    return result.found;
   }
 
-  /** Sends the bytes as they come, until they end, an answer is there, or the process is gone: a source that stalls is not waited for. */
-  async #send(task: Task, enough: Promise<void>): Promise<void> {
+  /**
+   * Streams the document until it ends, the result arrives or the process exits. In the last two cases a
+   * stalled source is not awaited.
+   */
+  async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
     const { format, avoid, picture, firstPage, pdf, password } = task;
     const begin: InspectionRequest = {
@@ -232,31 +260,32 @@ class RunningInspector implements Inspector {
       ...(pdf ? { pdf: true } : {}),
       ...defined({ password }),
     };
-    this.#input.write(jsonFrame(kinds.begin, begin));
-    const over = Promise.race([enough, this.gone]).then(
+    this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
+    const stopped = Promise.race([resultReceived, this.gone]).then(
       (): IteratorResult<Uint8Array> => ({ done: true, value: undefined }),
     );
     try {
       for (;;) {
-        const { done, value } = await Promise.race([source.next(), over]);
+        const { done, value } = await Promise.race([source.next(), stopped]);
         if (done) break;
         this.#input.cork();
-        this.#input.write(frameHeader(kinds.bytes, value.length));
-        const room = this.#input.write(value);
+        this.#input.write(encodeFrameHeader(frameKinds.bytes, value.length));
+        const hasRoom = this.#input.write(value);
         this.#input.uncork();
-        if (!room) await Promise.race([new Promise((resolve) => this.#input.once("drain", resolve)), over]);
+        if (!hasRoom)
+          await Promise.race([new Promise((resolve) => this.#input.once("drain", resolve)), stopped]);
       }
     } catch (error) {
-      this.kill(); // the source failed: for the inspector this document has no end
+      this.kill(); // the source failed, so the inspector would wait for the end forever
       throw error;
     } finally {
       void Promise.resolve(source.return?.()).catch(() => {}); // a stalled source may never answer
     }
-    if (this.#fit) this.#input.write(frameHeader(kinds.end, 0));
+    if (this.#fit) this.#input.write(encodeFrameHeader(frameKinds.end, 0));
   }
 }
 
-function engineName(frame: Frame): PdfEngineName | undefined {
+function parseEngineName(frame: Frame): PdfEngineName | undefined {
   const name = new TextDecoder().decode(frame.payload);
   return name === '"poppler"' ? "poppler" : name === '"pdfium"' ? "pdfium" : undefined;
 }

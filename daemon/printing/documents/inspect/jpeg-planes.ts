@@ -1,5 +1,5 @@
-// Decodes one component of a JPEG, no finer than the question needs: each block of 8 × 8 becomes 1, 2, 4 or 8 squared pixels by an inverse
-// DCT of its lowest frequencies only, as libjpeg's scaled decoding does.
+// Decodes one component of a JPEG at no higher resolution than needed. Each 8 × 8 block becomes 1, 2, 4 or 8
+// pixels square, by an inverse DCT of only its lowest frequencies, like libjpeg's scaled decoding.
 
 export interface DeclaredComponent {
   readonly id: number;
@@ -11,29 +11,32 @@ export interface DeclaredComponent {
 }
 
 export interface JpegComponent extends DeclaredComponent {
-  /** Blocks across and down that carry picture, as scans of this component alone count them (T.81 §A.2.2). */
+  /** Blocks across and down that contain image data, as a non-interleaved scan counts them (T.81 §A.2.2). */
   readonly blocksAcross: number;
   readonly blocksDown: number;
-  /** Blocks across and down with the filling of interleaved scans. */
+  /** Blocks across and down including the padding of interleaved scans. */
   readonly storedAcross: number;
   readonly storedDown: number;
   quantization: Uint16Array | undefined;
-  /** Predictor of the running scan. */
+  /** The DC predictor of the current scan. */
   predictor: number;
-  /** Coefficients in zigzag order, 64 a block; only where scans refine them and more than their mean is wanted. */
+  /**
+   * Coefficients in zigzag order, 64 per block. Kept only for progressive images decoded at more than 1/8
+   * scale.
+   */
   readonly coefficients: Int16Array | undefined;
-  /** Mean of each block, undivided: progressive images looked at in 1/8. */
+  /** The DC coefficient of each block. Kept only for progressive images decoded at 1/8 scale. */
   readonly means: Int16Array | undefined;
-  /** Only the mean of each block is wanted. */
+  /** True if only each block's mean (its DC coefficient) is needed. */
   readonly meansOnly: boolean;
-  /** A block of a sequential scan is complete. */
+  /** Stores a finished block of a sequential scan. */
   put(column: number, row: number, block: Int16Array): void;
-  /** The picture averaged into `grid`. */
+  /** Returns the plane downsampled to `grid` by averaging. */
   downsample(grid: { width: number; height: number }, width: number, height: number): Float32Array;
 }
 
-/** More than this many stored coefficients (150 MB) and a progressive image is looked at in 1/8, whatever its size. */
-const mostCoefficients = 75_000_000;
+/** A progressive image with more coefficients than this (150 MB) is always decoded at 1/8 scale. */
+const maxCoefficients = 75_000_000;
 
 /** Allocates the planes of a JPEG's components, each no finer than `grid` needs. */
 export function createJpegPlanes(
@@ -43,18 +46,18 @@ export function createJpegPlanes(
   declared: readonly DeclaredComponent[],
   grid: { width: number; height: number },
 ): JpegComponent[] {
-  const hMost = Math.max(...declared.map(({ h }) => h));
-  const vMost = Math.max(...declared.map(({ v }) => v));
-  const unitsAcross = Math.ceil(width / (8 * hMost));
-  const unitsDown = Math.ceil(height / (8 * vMost));
+  const maxH = Math.max(...declared.map(({ h }) => h));
+  const maxV = Math.max(...declared.map(({ v }) => v));
+  const unitsAcross = Math.ceil(width / (8 * maxH));
+  const unitsDown = Math.ceil(height / (8 * maxV));
   const stored = declared.reduce((sum, { h, v }) => sum + unitsAcross * h * unitsDown * v * 64, 0);
   return declared.map((component) => {
-    const across = Math.ceil((width * component.h) / hMost);
-    const down = Math.ceil((height * component.v) / vMost);
+    const across = Math.ceil((width * component.h) / maxH);
+    const down = Math.ceil((height * component.v) / maxV);
     const need = Math.max(grid.width / (across / 8), grid.height / (down / 8));
     const gray = declared.length < 3;
     const scale =
-      gray || need <= 1 || (progressive && stored > mostCoefficients) ? 1 : need <= 2 ? 2 : need <= 4 ? 4 : 8;
+      gray || need <= 1 || (progressive && stored > maxCoefficients) ? 1 : need <= 2 ? 2 : need <= 4 ? 4 : 8;
     return createPlane(component, {
       across,
       down,
@@ -97,7 +100,7 @@ function createPlane(component: DeclaredComponent, shape: PlaneShape): JpegCompo
     },
     downsample(grid, width, height) {
       if (progressive) finishProgressive();
-      return average(
+      return downsample(
         pixels,
         stride,
         { across: (shape.across * scale) / 8, down: (shape.down * scale) / 8 },
@@ -199,10 +202,13 @@ type Transform = (
   stride: number,
 ) => void;
 
-/** Limits a value to the range of a byte. */
-export const clamp = (value: number): number => Math.max(0, Math.min(255, value));
+/** Clamps a value to 0–255. */
+export const clampToByte = (value: number): number => Math.max(0, Math.min(255, value));
 
-/** An orthonormal inverse DCT of the lowest n × n frequencies, scaled by n/8 so that means stay means. */
+/**
+ * An orthonormal inverse DCT of the lowest n × n frequencies, scaled by n/8 so that a block's mean brightness
+ * is preserved.
+ */
 function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
   const basis = new Float32Array(n * n); // [pixel × n + frequency]
   for (let x = 0; x < n; x++) {
@@ -215,7 +221,7 @@ function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
   if (n === 1) {
     return (block, from, quantization, out, at) => {
       const value = ((block[from] ?? 0) * (quantization?.[0] ?? 1)) / 8 + 128.5;
-      out[at] = clamp(value);
+      out[at] = clampToByte(value);
     };
   }
   return (block, from, quantization, out, at, stride) => {
@@ -229,7 +235,7 @@ function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
     }
     if (flat) {
       const value = (frequencies[0] ?? 0) / 8 + 128.5;
-      for (let y = 0; y < n; y++) out.fill(clamp(value), at + y * stride, at + y * stride + n);
+      for (let y = 0; y < n; y++) out.fill(clampToByte(value), at + y * stride, at + y * stride + n);
       return;
     }
     for (let v = 0; v < n; v++) {
@@ -243,14 +249,17 @@ function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
       for (let x = 0; x < n; x++) {
         let sum = 128.5;
         for (let v = 0; v < n; v++) sum += (rows[v * n + x] ?? 0) * (basis[y * n + v] ?? 0);
-        out[at + y * stride + x] = clamp(sum);
+        out[at + y * stride + x] = clampToByte(sum);
       }
     }
   };
 }
 
-/** Each cell of the grid: the mean of the plane's pixels whose centres fall into it, or the nearest one where the plane is coarser. */
-function average(
+/**
+ * Downsamples a plane to the grid. Each cell is the mean of the pixels that fall into it, or the nearest
+ * pixel if the plane is coarser than the grid.
+ */
+function downsample(
   pixels: Uint8Array,
   stride: number,
   plane: { across: number; down: number },

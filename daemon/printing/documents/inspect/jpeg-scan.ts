@@ -1,7 +1,8 @@
-// Decodes the entropy coded part of a JPEG (ITU T.81 annexes F and G): Huffman codes, sequential and progressive scans, restart markers.
+// Decodes the entropy coded part of a JPEG (ITU T.81 annexes F and G): Huffman codes, sequential and
+// progressive scans, restart markers.
 import type { JpegComponent } from "./jpeg-planes.ts";
 
-/** The bytes contradict the format, or (`known`) are a kind of JPEG we know but do not decode. */
+/** Thrown for a malformed JPEG or, if `known` is set, for a valid kind of JPEG that is not supported. */
 export class JpegDamage extends Error {
   readonly known: boolean;
   constructor(message: string, known = false) {
@@ -10,11 +11,15 @@ export class JpegDamage extends Error {
   }
 }
 
-/** Entry for each possible 16 bits that come next: length << 8 | symbol; 0 where no code fits. */
+/**
+ * A lookup table indexed by the next 16 bits. Each entry is `length << 8 | symbol`, or 0 if no code matches.
+ */
 export type HuffmanTable = Uint16Array;
 
-/** Builds the table that finds length and symbol of a code by the next 16 bits. Throws JpegDamage where the codes overflow. */
-export function huffmanTable(counts: Uint8Array, symbols: Uint8Array): HuffmanTable {
+/**
+ * Builds a Huffman lookup table from the code counts and symbols. Throws JpegDamage if the codes overflow.
+ */
+export function buildHuffmanTable(counts: Uint8Array, symbols: Uint8Array): HuffmanTable {
   const table = new Uint16Array(65_536);
   let code = 0;
   let symbol = 0;
@@ -46,7 +51,10 @@ export interface Scan {
   readonly low: number;
 }
 
-/** Bits asked for past the end of the data are damage, with this much grace: the last code may be looked up in more bits than it has. */
+/**
+ * How far the decoder may read past the end of the data before that counts as damage. Looking up the last
+ * code can need more bits than the code has.
+ */
 const graceBytes = 4;
 
 /** Creates the decoder of one scan, whose data begins at `start`. */
@@ -66,7 +74,7 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
       if (byte === 0xff) {
         if (bytes[at + 1] === 0) at += 2;
         else {
-          // A marker, or the end: zeros from here on.
+          // At a marker or the end of the data, supply zeros.
           byte = 0;
           missing += 1;
           if (missing > graceBytes) throw new JpegDamage("scan ends early");
@@ -84,13 +92,13 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     return (bits >>> count) & ((1 << length) - 1);
   };
 
-  /** T.81 §F.2.2.1: receive and extend. */
-  const signed = (length: number): number => {
+  /** Reads a signed value: RECEIVE and EXTEND in T.81 §F.2.2.1. */
+  const readSigned = (length: number): number => {
     const value = receive(length);
     return value < 1 << (length - 1) ? value - (1 << length) + 1 : value;
   };
 
-  const symbol = (table: HuffmanTable | undefined): number => {
+  const readSymbol = (table: HuffmanTable | undefined): number => {
     if (table === undefined) throw new JpegDamage("missing huffman table");
     if (count < 16) fill();
     const entry = table[(bits >>> (count - 16)) & 0xffff] ?? 0;
@@ -99,14 +107,14 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     return entry & 0xff;
   };
 
-  const mean = (component: JpegComponent, dc: HuffmanTable | undefined): number => {
-    const length = symbol(dc);
+  const decodeDc = (component: JpegComponent, dc: HuffmanTable | undefined): number => {
+    const length = readSymbol(dc);
     if (length > 15) throw new JpegDamage("mean too large");
-    component.predictor += length === 0 ? 0 : signed(length);
+    component.predictor += length === 0 ? 0 : readSigned(length);
     return component.predictor;
   };
 
-  const sequential = (
+  const decodeSequential = (
     component: JpegComponent,
     dc: HuffmanTable | undefined,
     ac: HuffmanTable | undefined,
@@ -114,9 +122,9 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     row: number,
   ): void => {
     block.fill(0);
-    block[0] = mean(component, dc);
+    block[0] = decodeDc(component, dc);
     for (let k = 1; k < 64; k++) {
-      const code = symbol(ac);
+      const code = readSymbol(ac);
       const length = code & 15;
       if (length === 0) {
         if (code !== 0xf0) break;
@@ -124,20 +132,20 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
         continue;
       }
       k += code >> 4;
-      const value = signed(length);
+      const value = readSigned(length);
       if (k < 64) block[k] = value;
     }
     component.put(column, row, block);
   };
 
   /** The first pass over a band of one block (G.1.2.2). */
-  const firstBand = (into: Int16Array, base: number, ac: HuffmanTable | undefined): void => {
+  const decodeFirstBand = (coefficients: Int16Array, base: number, ac: HuffmanTable | undefined): void => {
     if (endOfBandRun > 0) {
       endOfBandRun -= 1;
       return;
     }
     for (let k = from; k <= until; k++) {
-      const code = symbol(ac);
+      const code = readSymbol(ac);
       const length = code & 15;
       const run = code >> 4;
       if (length === 0) {
@@ -149,45 +157,45 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
         continue;
       }
       k += run;
-      const value = signed(length) << low;
-      if (k < 64) into[base + k] = value;
+      const value = readSigned(length) << low;
+      if (k < 64) coefficients[base + k] = value;
     }
   };
 
-  /** A later pass adds one bit to what is there and may bring new ones (G.1.2.3). */
-  const refineBand = (into: Int16Array, base: number, ac: HuffmanTable | undefined): void => {
+  /** A refinement pass adds one bit to the existing coefficients and may introduce new ones (G.1.2.3). */
+  const refineBand = (coefficients: Int16Array, base: number, ac: HuffmanTable | undefined): void => {
     const step = 1 << low;
     const correct = (index: number): void => {
-      const value = into[index] ?? 0;
-      if (receive(1) === 1 && (value & step) === 0) into[index] = value + (value > 0 ? step : -step);
+      const value = coefficients[index] ?? 0;
+      if (receive(1) === 1 && (value & step) === 0) coefficients[index] = value + (value > 0 ? step : -step);
     };
     let k = from;
     if (endOfBandRun === 0) {
       for (; k <= until; k++) {
-        const code = symbol(ac);
+        const code = readSymbol(ac);
         let run = code >> 4;
-        let fresh = 0;
+        let newValue = 0;
         if ((code & 15) === 0) {
           if (run < 15) {
             endOfBandRun = (1 << run) + receive(run);
             break;
           }
-        } else fresh = receive(1) === 1 ? step : -step;
+        } else newValue = receive(1) === 1 ? step : -step;
         for (; k <= until; k++) {
-          if (into[base + k] !== 0) correct(base + k);
+          if (coefficients[base + k] !== 0) correct(base + k);
           else if (run === 0) break;
           else run -= 1;
         }
-        if (fresh !== 0 && k < 64) into[base + k] = fresh;
+        if (newValue !== 0 && k < 64) coefficients[base + k] = newValue;
       }
     }
     if (endOfBandRun > 0) {
-      for (; k <= until; k++) if (into[base + k] !== 0) correct(base + k);
+      for (; k <= until; k++) if (coefficients[base + k] !== 0) correct(base + k);
       endOfBandRun -= 1;
     }
   };
 
-  const progressive = (
+  const decodeProgressive = (
     component: JpegComponent,
     dc: HuffmanTable | undefined,
     ac: HuffmanTable | undefined,
@@ -195,13 +203,14 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     row: number,
   ): void => {
     const index = row * component.storedAcross + column;
-    const into = component.coefficients ?? component.means;
-    if (into === undefined) return;
+    const coefficients = component.coefficients ?? component.means;
+    if (coefficients === undefined) return;
     const base = component.coefficients ? index * 64 : index;
     if (from === 0) {
-      if (high === 0) into[base] = mean(component, dc) << low;
-      else if (receive(1) === 1) into[base] = (into[base] ?? 0) | (1 << low);
-    } else if (component.coefficients) high === 0 ? firstBand(into, base, ac) : refineBand(into, base, ac);
+      if (high === 0) coefficients[base] = decodeDc(component, dc) << low;
+      else if (receive(1) === 1) coefficients[base] = (coefficients[base] ?? 0) | (1 << low);
+    } else if (component.coefficients)
+      high === 0 ? decodeFirstBand(coefficients, base, ac) : refineBand(coefficients, base, ac);
   };
 
   const restart = (): void => {
@@ -217,7 +226,7 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
     at += 2;
   };
 
-  const units = (): { across: number; down: number } => {
+  const countUnits = (): { across: number; down: number } => {
     const [only] = scan.chosen;
     if (scan.chosen.length === 1 && only)
       return { across: only.component.blocksAcross, down: only.component.blocksDown };
@@ -229,14 +238,14 @@ export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan):
 
   return {
     decode() {
-      // Scans of other frequencies are skipped where only means are wanted: the caller looks for the next marker.
+      // Skip AC scans if only block means are needed; the caller searches for the next marker.
       if (scan.frame.progressive && from > 0 && scan.chosen.every(({ component }) => component.meansOnly))
         return at;
       if (from > until || until > 63 || low > 13) throw new JpegDamage("scan parameters");
       for (const { component } of scan.chosen) component.predictor = 0;
-      const { across, down } = units();
+      const { across, down } = countUnits();
       const single = scan.chosen.length === 1;
-      const decodeBlock = scan.frame.progressive ? progressive : sequential;
+      const decodeBlock = scan.frame.progressive ? decodeProgressive : decodeSequential;
       for (let unit = 0; unit < across * down; unit++) {
         if (scan.restartInterval > 0 && unit > 0 && unit % scan.restartInterval === 0) restart();
         const column = unit % across;

@@ -1,17 +1,18 @@
-// Inspects a JPEG (ITU T.81, JFIF 1.02), which is one page: its colour and size. Decoded only as finely as that needs.
+// Inspects a JPEG (ITU T.81, JFIF 1.02) as one page, to find its colour and size. It is decoded only at the
+// resolution needed for that.
 import type { DocumentFacts, SizeClass } from "../../../domain/document.ts";
 import { sizeClass } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { clamp, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";
-import { createScanDecoder, type HuffmanTable, huffmanTable, JpegDamage } from "./jpeg-scan.ts";
+import { clampToByte, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";
+import { buildHuffmanTable, createScanDecoder, type HuffmanTable, JpegDamage } from "./jpeg-scan.ts";
 import type { ColorRule } from "./settings.ts";
 
 export type JpegRule = ColorRule & { readonly imageSize: SizeClass };
 
-/** 20 000 × 15 000: larger than any camera or scanner of an office; four times an A0 scan at 300 dpi is more. */
-export const mostJpegPixels = 300_000_000;
+/** 20 000 × 15 000 pixels: more than any office camera or scanner produces. */
+export const maxJpegPixels = 300_000_000;
 
-/** A4 in inches: an image without its own size is printed as large as this paper lets it. */
+/** A4 in inches. An image without a stated size is scaled to fit this paper. */
 const paperInches = { short: 8.27, long: 11.69 };
 
 /** Finds the colour and size of a JPEG's page, or refuses it as damaged or unreadable. */
@@ -24,7 +25,7 @@ export function inspectJpeg(bytes: Uint8Array, rule: JpegRule): DocumentFacts | 
   }
 }
 
-/** Says whether nothing of it would be seen on paper. */
+/** Says whether the JPEG would print as a blank page. */
 export function isWhiteJpeg(bytes: Uint8Array, rule: ColorRule): boolean | Refusal {
   try {
     return new JpegReader(bytes, { ...rule, imageSize: "a4" }).isWhite();
@@ -34,9 +35,12 @@ export function isWhiteJpeg(bytes: Uint8Array, rule: ColorRule): boolean | Refus
   }
 }
 
-/** Paper is a little darker where a scanner saw it, and a speck of dust may vanish when it is drawn: one in so many is nothing. */
-export const white = 240;
-export const specks = 1_000;
+/**
+ * A pixel counts as white from this brightness up, because scanned paper is slightly dark. A page is still
+ * blank if at most one pixel in `pixelsPerSpeck` is darker, because dust specks can vanish in rendering.
+ */
+export const whiteLevel = 240;
+export const pixelsPerSpeck = 1_000;
 
 interface Frame {
   readonly width: number;
@@ -68,19 +72,19 @@ class JpegReader {
     let scans = 0;
     for (;;) {
       const marker = this.#nextMarker();
-      // Some programs write no end: each scan so far is whole, and every viewer shows it.
+      // Tolerate a missing end-of-image marker, as viewers do, if the scans so far are complete.
       if (marker === 0xd9 || (marker === undefined && scans > 0)) break;
       if (marker === undefined) throw new JpegDamage("no picture");
-      const segment = this.#segment();
+      const segment = this.#readSegment();
       if (marker === 0xda) {
         scans += 1;
-        this.#scan(segment);
-      } else this.#table(marker, segment);
+        this.#readScan(segment);
+      } else this.#readMetadata(marker, segment);
       if (this.#refusal) return this.#refusal;
     }
     if (this.#frame === undefined || scans === 0) return refuse("document-empty");
     return {
-      pages: [{ color: this.#color(this.#frame), size: this.#size(this.#frame) }],
+      pages: [{ color: this.#hasColor(this.#frame), size: this.#sizeClassOf(this.#frame) }],
       copiesInside: 1,
       engine: "jpeg",
     };
@@ -91,11 +95,11 @@ class JpegReader {
     if (isRefusal(found) || this.#frame === undefined) return found as Refusal;
     const { length, at } = this.#pixels(this.#frame);
     let dark = 0;
-    for (let i = 0; i < length; i++) if (Math.min(...at(i)) < white) dark += 1;
-    return dark * specks <= length;
+    for (let i = 0; i < length; i++) if (Math.min(...at(i)) < whiteLevel) dark += 1;
+    return dark * pixelsPerSpeck <= length;
   }
 
-  /** The next marker code; fill bytes and what a finished scan left over are skipped. */
+  /** Returns the next marker code, skipping fill bytes and any leftovers of the previous scan. */
   #nextMarker(): number | undefined {
     const bytes = this.#bytes;
     for (; this.#at + 1 < bytes.length; this.#at++) {
@@ -107,7 +111,7 @@ class JpegReader {
     return undefined;
   }
 
-  #segment(): Uint8Array {
+  #readSegment(): Uint8Array {
     const length = ((this.#bytes[this.#at] ?? 0) << 8) | (this.#bytes[this.#at + 1] ?? 0);
     if (length < 2 || this.#at + length > this.#bytes.length)
       throw new JpegDamage("segment runs past the end");
@@ -116,21 +120,21 @@ class JpegReader {
     return segment;
   }
 
-  #table(marker: number, segment: Uint8Array): void {
-    if (marker === 0xdb) this.#quantizationTables(segment);
-    else if (marker === 0xc4) this.#huffmanTables(segment);
+  #readMetadata(marker: number, segment: Uint8Array): void {
+    if (marker === 0xdb) this.#readQuantizationTables(segment);
+    else if (marker === 0xc4) this.#readHuffmanTables(segment);
     else if (marker === 0xdd) this.#restartInterval = ((segment[0] ?? 0) << 8) | (segment[1] ?? 0);
-    else if (marker === 0xe0 && ascii(segment, "JFIF\0")) this.#jfif(segment);
-    else if (marker === 0xee && ascii(segment, "Adobe") && segment.length >= 12)
+    else if (marker === 0xe0 && startsWithAscii(segment, "JFIF\0")) this.#readJfif(segment);
+    else if (marker === 0xee && startsWithAscii(segment, "Adobe") && segment.length >= 12)
       this.#adobeTransform = segment[11] ?? 0;
     else if (marker === 0xc0 || marker === 0xc1 || marker === 0xc2)
-      this.#frameHeader(segment, marker === 0xc2);
-    // Lossless, hierarchical and arithmetic coded frames: no printer takes them either.
+      this.#readFrameHeader(segment, marker === 0xc2);
+    // Lossless, hierarchical and arithmetic-coded frames are unsupported; no printer accepts them either.
     else if (marker > 0xc2 && marker <= 0xcf && marker !== 0xc8 && marker !== 0xcc)
       throw new JpegDamage("frame type", true);
   }
 
-  #quantizationTables(segment: Uint8Array): void {
+  #readQuantizationTables(segment: Uint8Array): void {
     for (let at = 0; at < segment.length; ) {
       const spec = segment[at++] ?? 0;
       const wide = spec >> 4 !== 0;
@@ -144,19 +148,19 @@ class JpegReader {
     }
   }
 
-  #huffmanTables(segment: Uint8Array): void {
+  #readHuffmanTables(segment: Uint8Array): void {
     for (let at = 0; at + 17 <= segment.length; ) {
       const spec = segment[at] ?? 0;
       const counts = segment.subarray(at + 1, at + 17);
       const total = counts.reduce((sum, count) => sum + count, 0);
       if (at + 17 + total > segment.length) throw new JpegDamage("huffman table");
-      const table = huffmanTable(counts, segment.subarray(at + 17, at + 17 + total));
+      const table = buildHuffmanTable(counts, segment.subarray(at + 17, at + 17 + total));
       (spec >> 4 === 0 ? this.#dc : this.#ac)[spec & 3] = table;
       at += 17 + total;
     }
   }
 
-  #jfif(segment: Uint8Array): void {
+  #readJfif(segment: Uint8Array): void {
     const unit = segment[7] ?? 0;
     const x = ((segment[8] ?? 0) << 8) | (segment[9] ?? 0);
     const y = ((segment[10] ?? 0) << 8) | (segment[11] ?? 0);
@@ -164,7 +168,7 @@ class JpegReader {
     if (perInch > 0 && x > 0 && y > 0) this.#density = { x: x * perInch, y: y * perInch };
   }
 
-  #frameHeader(segment: Uint8Array, progressive: boolean): void {
+  #readFrameHeader(segment: Uint8Array, progressive: boolean): void {
     if (this.#frame) throw new JpegDamage("second frame");
     const [precision = 0, h1 = 0, h0 = 0, w1 = 0, w0 = 0, count = 0] = segment;
     if (precision !== 8) throw new JpegDamage("precision", true);
@@ -172,7 +176,7 @@ class JpegReader {
     const width = (w1 << 8) | w0;
     if (segment.length < 6 + count * 3 || count === 0 || count > 4 || width === 0 || height === 0)
       throw new JpegDamage("frame header");
-    if (width * height > mostJpegPixels) {
+    if (width * height > maxJpegPixels) {
       this.#refusal = refuse("document-too-large", { pixels: width * height });
       return;
     }
@@ -191,7 +195,7 @@ class JpegReader {
     };
   }
 
-  /** The picture on its paper at the inspection's resolution; never larger than the picture. */
+  /** The picture's size in pixels when fitted to A4 at the inspection resolution. It is never scaled up. */
   #grid(width: number, height: number): { width: number; height: number } {
     const { dpi } = this.#rule;
     const portrait = width <= height;
@@ -201,7 +205,7 @@ class JpegReader {
     return { width: Math.max(1, Math.round(width * scale)), height: Math.max(1, Math.round(height * scale)) };
   }
 
-  #scan(header: Uint8Array): void {
+  #readScan(header: Uint8Array): void {
     const frame = this.#frame;
     if (frame === undefined) throw new JpegDamage("scan before frame");
     const count = header[0] ?? 0;
@@ -225,7 +229,7 @@ class JpegReader {
     }).decode();
   }
 
-  #color(frame: Frame): boolean {
+  #hasColor(frame: Frame): boolean {
     if (frame.components.length < 3) return false;
     const { length, at } = this.#pixels(frame);
     let coloured = 0;
@@ -236,11 +240,11 @@ class JpegReader {
     return coloured > this.#rule.colorPixels;
   }
 
-  /** Red, green and blue as they are seen, at the inspection's resolution. */
+  /** Gives access to the picture's pixels as RGB, at the inspection resolution. */
   #pixels(frame: Frame): { readonly length: number; at(i: number): readonly [number, number, number] } {
     const planes = frame.components;
     const ids = planes.map(({ id }) => String.fromCharCode(id)).join("");
-    const luma =
+    const isYCbCr =
       planes.length === 4
         ? this.#adobeTransform === 2
         : this.#adobeTransform === undefined
@@ -253,9 +257,12 @@ class JpegReader {
       at: (i) => {
         const first = a?.[i] ?? 0;
         if (!b || !c) return [first, first, first];
-        const rgb = luma ? fromLuma(first, b[i] ?? 0, c[i] ?? 0) : ([first, b[i] ?? 0, c[i] ?? 0] as const);
+        const rgb = isYCbCr
+          ? yCbCrToRgb(first, b[i] ?? 0, c[i] ?? 0)
+          : ([first, b[i] ?? 0, c[i] ?? 0] as const);
         if (!k) return rgb;
-        // Adobe writes CMYK inverted (255: no ink), so the product of colour and black is light already; others write ink.
+        // Adobe stores CMYK inverted (255 is no ink), so colour times black is already a brightness. Other
+        // programs store ink amounts.
         const ink = k[i] ?? 0;
         return this.#adobeTransform === undefined
           ? mapThree(rgb, (v) => ((255 - v) * (255 - ink)) / 255)
@@ -264,17 +271,20 @@ class JpegReader {
     };
   }
 
-  #size(frame: Frame): SizeClass {
+  #sizeClassOf(frame: Frame): SizeClass {
     if (this.#density === undefined) return this.#rule.imageSize;
-    const own = sizeClass((frame.width / this.#density.x) * 72, (frame.height / this.#density.y) * 72);
-    return ofPictures.includes(own) ? own : this.#rule.imageSize;
+    const statedSize = sizeClass((frame.width / this.#density.x) * 72, (frame.height / this.#density.y) * 72);
+    return plausibleSizes.includes(statedSize) ? statedSize : this.#rule.imageSize;
   }
 }
 
-/** Cameras say 72 dots per inch of anything: a photograph is no poster for that. */
-const ofPictures: readonly SizeClass[] = ["a5", "letter", "a4", "a3"];
+/**
+ * The only sizes accepted from a JPEG's stated density. Cameras always state 72 dpi, which would turn a photo
+ * into a poster.
+ */
+const plausibleSizes: readonly SizeClass[] = ["a5", "letter", "a4", "a3"];
 
-const ascii = (bytes: Uint8Array, text: string): boolean =>
+const startsWithAscii = (bytes: Uint8Array, text: string): boolean =>
   [...text].every((char, i) => bytes[i] === char.charCodeAt(0));
 
 const mapThree = (
@@ -282,9 +292,9 @@ const mapThree = (
   f: (v: number) => number,
 ): readonly [number, number, number] => [f(a), f(b), f(c)];
 
-/** JFIF 1.02 §7. */
-const fromLuma = (y: number, cb: number, cr: number): readonly [number, number, number] => [
-  clamp(y + 1.402 * (cr - 128)),
-  clamp(y - 0.344136 * (cb - 128) - 0.714136 * (cr - 128)),
-  clamp(y + 1.772 * (cb - 128)),
+/** Converts YCbCr to RGB (JFIF 1.02 §7). */
+const yCbCrToRgb = (y: number, cb: number, cr: number): readonly [number, number, number] => [
+  clampToByte(y + 1.402 * (cr - 128)),
+  clampToByte(y - 0.344136 * (cb - 128) - 0.714136 * (cr - 128)),
+  clampToByte(y + 1.772 * (cb - 128)),
 ];

@@ -1,22 +1,28 @@
-// Interface of the readers of printer languages: the pages they report, and how they are fed.
+// The interfaces shared by the PCL 5 and PCL XL readers: how they are fed, and how they report pages.
 import type { Page, Sides, SizeClass } from "../../../domain/document.ts";
 
-/** Receiver of pages, as they end. */
+/** Receives each page when it ends. */
 export interface PclPages {
   add(page: Page): void;
-  /** Copies that a page asks for. Where pages differ the largest number counts for all: no more is printed than was set aside. */
+  /**
+   * Reports the copies that a page requests. If pages differ, the highest number applies to all, so that no
+   * more is printed than was reserved.
+   */
   copies(copies: number): void;
   sides(sides: Sides): void;
   /** Size class of a page, from its width and height in points. */
   classOf(width: number, height: number): SizeClass;
-  /** Width and height in points of a page that names no paper: as PJL says, or A4. */
+  /** Width and height in points of a page that names no paper: the size from PJL, or A4. */
   readonly paper: readonly [number, number];
 }
 
-/** Takes one thing off the front. 0: it is not whole yet, or another reader's. Data after it may be more than is there. */
+/**
+ * A reader of one printer language. `take` parses one token at `at` and returns its length, or 0 if it is
+ * incomplete or in another language. The length includes any binary data, and may reach beyond the buffer.
+ */
 export interface PclReader {
   take(bytes: Buffer, at: number): number;
-  /** Ends the language, and with it a page that has marks. */
+  /** Ends the document, and the current page if anything was drawn on it. */
   end(): void;
 }
 

@@ -1,10 +1,10 @@
-// Counts the pages of PCL 5 and PCL XL as old machines' drivers send them, within PJL or without, and never draws them. Form feeds, page
-// starts, sizes, copies and sides are read from commands; colour counts as used where a page asks for it. The result is marked as
-// estimated.
+// Counts the pages of PCL 5 and PCL XL, with or without a PJL wrapper, without rendering them. Page breaks,
+// sizes, copies and sides are read from the commands, and a page counts as colour if it selects colour. The
+// result is marked as estimated.
 import {
   type DocumentFacts,
   type DocumentFormat,
-  mostCopies,
+  maxTicketCopies,
   type Page,
   type Sides,
 } from "../../../domain/document.ts";
@@ -19,18 +19,18 @@ import type { RasterDecoder } from "./raster.ts";
 
 export function createPclDecoder(
   format: DocumentFormat,
-  { mostPages }: { readonly mostPages: number },
+  { mostPages: maxPages }: { readonly mostPages: number },
 ): RasterDecoder {
   const file = new DriverFileReader(format);
   const pages: Page[] = [];
   const sizes = new OddSizes();
-  const found: { copies?: number; sides?: Sides } = {};
-  const told: PclPages = {
+  const requested: { copies?: number; sides?: Sides } = {};
+  const pageSink: PclPages = {
     add: (page) => pages.push(page),
     copies(copies) {
-      if (copies > 1) found.copies = Math.min(mostCopies, Math.max(found.copies ?? 1, copies));
+      if (copies > 1) requested.copies = Math.min(maxTicketCopies, Math.max(requested.copies ?? 1, copies));
     },
-    sides: (sides) => (found.sides = sides),
+    sides: (sides) => (requested.sides = sides),
     classOf: (width, height) => sizes.classOf(width, height),
     get paper() {
       return sizeOfMedia(file.media ?? "") ?? defaultPaper;
@@ -40,23 +40,24 @@ export function createPclDecoder(
   let rest: Buffer = Buffer.alloc(0);
   let skip = 0;
 
-  const read = ({ bytes, isFirst, format: own = format }: DocumentPiece): void => {
+  const read = ({ bytes, isFirst, format: pieceFormat = format }: DocumentPiece): void => {
     if (isFirst || reader === undefined) {
       reader?.end();
-      reader = own === "application/vnd.hp-PCLXL" ? createPclXlReader(told) : createPcl5Reader(told);
+      reader =
+        pieceFormat === "application/vnd.hp-PCLXL" ? createPclXlReader(pageSink) : createPcl5Reader(pageSink);
       rest = Buffer.alloc(0);
       skip = 0;
     }
     rest = Buffer.concat([rest, bytes]);
     let at = 0;
-    while (pages.length <= mostPages) {
+    while (pages.length <= maxPages) {
       const skipped = Math.min(skip, rest.length - at);
       at += skipped;
       skip -= skipped;
-      const taken = at < rest.length ? reader.take(rest, at) : 0;
-      if (taken === 0) break;
-      skip = Math.max(0, at + taken - rest.length);
-      at = Math.min(rest.length, at + taken);
+      const tokenLength = at < rest.length ? reader.take(rest, at) : 0;
+      if (tokenLength === 0) break;
+      skip = Math.max(0, at + tokenLength - rest.length);
+      at = Math.min(rest.length, at + tokenLength);
     }
     rest = rest.subarray(at);
   };
@@ -64,18 +65,24 @@ export function createPclDecoder(
   return {
     push(chunk) {
       file.push(chunk).forEach(read);
-      return pages.length <= mostPages && rest.length <= longestThing;
+      return pages.length <= maxPages && rest.length <= maxTokenBytes;
     },
     finish(): DocumentFacts | Refusal {
-      if (rest.length <= longestThing) file.end().forEach(read);
+      if (rest.length <= maxTokenBytes) file.end().forEach(read);
       reader?.end();
-      if (pages.length > mostPages) return refuse("document-too-large", { pages: pages.length });
-      if (rest.length > longestThing) return refuse("document-damaged");
+      if (pages.length > maxPages) return refuse("document-too-large", { pages: pages.length });
+      if (rest.length > maxTokenBytes) return refuse("document-damaged");
       if (pages.length === 0) return refuse("document-empty");
-      return file.describe({ pages, copiesInside: 1, ...sizes.facts, engine: "pcl", estimated: true }, found);
+      return file.describe(
+        { pages, copiesInside: 1, ...sizes.facts, engine: "pcl", estimated: true },
+        requested,
+      );
     },
   };
 }
 
-/** An escape, or an array of a page's head; data is never held. */
-const longestThing = 64 * 1024;
+/**
+ * Limit on a buffered, incomplete token, such as an escape sequence or an array. Binary data is skipped,
+ * never buffered.
+ */
+const maxTokenBytes = 64 * 1024;

@@ -1,13 +1,13 @@
-// Follows the commands of PCL 5 on a page, as far as they end it or change its price (HP, PCL 5 Printer Language Technical Reference
-// Manual).
+// Interprets the PCL 5 commands that end a page or affect its price (HP, PCL 5 Printer Language Technical
+// Reference Manual).
 import { isSameSize } from "../../../domain/paper.ts";
 import type { PclPages } from "./pcl-pages.ts";
-import { inch, Pcl5Text } from "./pcl5-text.ts";
+import { Pcl5Text, unitsPerInch } from "./pcl5-text.ts";
 
 type Size = readonly [width: number, height: number];
 
-/** ESC & l # A, in points. */
-const papers: Readonly<Record<number, Size>> = {
+/** Paper sizes in points, by their number in ESC & l # A. */
+const paperSizes: Readonly<Record<number, Size>> = {
   1: [522, 756],
   2: [612, 792],
   3: [612, 1008],
@@ -27,35 +27,40 @@ const papers: Readonly<Record<number, Size>> = {
 
 const customPaper = 101;
 
-/** Number of that paper in PCL 5, if it has one. */
-export function paperNumber(size: Size): number | undefined {
-  const [number] = Object.entries(papers).find(([, each]) => isSameSize(size, each)) ?? [];
+/** The PCL 5 number of this paper size, if it has one. */
+export function toPclPaperNumber(size: Size): number | undefined {
+  const [number] = Object.entries(paperSizes).find(([, each]) => isSameSize(size, each)) ?? [];
   return number === undefined ? undefined : Number(number);
 }
 
-/** Size of the paper with this number in PCL 5; undefined: unknown. */
-export const paperOfNumber = (number: number): Size | undefined => papers[number];
+/** The paper size for a PCL 5 paper number; undefined if the number is unknown. */
+export const fromPclPaperNumber = (number: number): Size | undefined => paperSizes[number];
 
-/** Margins on which no printer draws text, at the left and at the right of an upright page, and of one that lies across. */
-const besideUpright = inch / 4;
-const besideAcross = inch / 5;
+/** The unprintable left and right margin of a portrait page and of a landscape page. */
+const portraitMargin = unitsPerInch / 4;
+const landscapeMargin = unitsPerInch / 5;
 
-const usualRow = inch / 75;
+const defaultRowHeight = unitsPerInch / 75;
 
 /** The current page of a PCL 5 document: its paper, its orientation, and whether it has marks or colour. */
 export class Pcl5Page {
   readonly #pages: PclPages;
   readonly text: Pcl5Text;
   #paper: Size;
-  /** ESC & f # I and J. */
+  /** The custom paper size, set by ESC & f # I and J. */
   #custom: Size;
   #orientation = 0;
   #color = false;
-  /** The page has marks: only then does a command that needs a new sheet end it. */
+  /**
+   * True once something is drawn on the page. Only then does a command that needs a new sheet end the page.
+   */
   #isMarked = false;
-  /** ESC & k # G: 1, a carriage return feeds a line, too; 2, a feed returns. */
-  #endings = 0;
-  #rowHeight = usualRow;
+  /**
+   * The line termination mode (ESC & k # G). Bit 1: CR also feeds a line. Bit 2: LF and FF also return the
+   * carriage.
+   */
+  #lineTermination = 0;
+  #rowHeight = defaultRowHeight;
 
   constructor(pages: PclPages) {
     this.#pages = pages;
@@ -64,26 +69,27 @@ export class Pcl5Page {
     this.text = new Pcl5Text(this.#area, () => this.#eject());
   }
 
-  /** Applies a command or a character; most do not concern pages. */
-  do(what: string, value: number, isRelative: boolean): void {
+  /** Applies a command or a character. Most have no effect on page counting. */
+  do(command: string, value: number, isRelative: boolean): void {
     const { text } = this;
-    actions[what]?.(this, value);
-    moves[what]?.(text, value, isRelative);
+    pageCommands[command]?.(this, value);
+    cursorCommands[command]?.(text, value, isRelative);
   }
 
-  static handles = (what: string): boolean => Object.hasOwn(actions, what) || Object.hasOwn(moves, what);
+  static handles = (command: string): boolean =>
+    Object.hasOwn(pageCommands, command) || Object.hasOwn(cursorCommands, command);
 
   reset(): void {
     this.endPage();
     this.#paper = this.#pages.paper;
     this.#orientation = 0;
     this.#color = false;
-    this.#endings = 0;
-    this.#rowHeight = usualRow;
+    this.#lineTermination = 0;
+    this.#rowHeight = defaultRowHeight;
     this.text.reset(this.#area);
   }
 
-  /** Ends the page: the next mark needs a new sheet, or its other side. */
+  /** Ends the page if anything is drawn on it, so that further output goes on the next side. */
   endPage(): void {
     if (this.#isMarked) this.#eject();
     this.text.home();
@@ -95,7 +101,7 @@ export class Pcl5Page {
 
   setPaper(number: number): void {
     this.endPage();
-    this.#paper = number === customPaper ? this.#custom : (papers[number] ?? this.#paper);
+    this.#paper = number === customPaper ? this.#custom : (paperSizes[number] ?? this.#paper);
     this.text.resize(this.#area);
   }
 
@@ -130,23 +136,23 @@ export class Pcl5Page {
     this.#color = color;
   }
 
-  setEndings(endings: number): void {
-    this.#endings = endings;
+  setEndings(mode: number): void {
+    this.#lineTermination = mode;
   }
 
   return(): void {
     this.text.return();
-    if (this.#endings & 1) this.text.lineFeed();
+    if (this.#lineTermination & 1) this.text.lineFeed();
   }
 
   feed(isForm: boolean): void {
-    if (this.#endings & 2) this.text.return();
+    if (this.#lineTermination & 2) this.text.return();
     if (isForm) this.text.formFeed();
     else this.text.lineFeed();
   }
 
-  setRows(toTheInch: number): void {
-    if (toTheInch > 0) this.#rowHeight = inch / toTheInch;
+  setRows(rowsPerInch: number): void {
+    if (rowsPerInch > 0) this.#rowHeight = unitsPerInch / rowsPerInch;
   }
 
   moveRows(rows: number): void {
@@ -154,10 +160,10 @@ export class Pcl5Page {
   }
 
   get #area(): Size {
-    const [width, height] = this.#paper.map((points) => (points * inch) / 72) as [number, number];
+    const [width, height] = this.#paper.map((points) => (points * unitsPerInch) / 72) as [number, number];
     return this.#orientation % 2 === 1
-      ? [height - 2 * besideAcross, width]
-      : [width - 2 * besideUpright, height];
+      ? [height - 2 * landscapeMargin, width]
+      : [width - 2 * portraitMargin, height];
   }
 
   #eject(): void {
@@ -166,7 +172,7 @@ export class Pcl5Page {
   }
 }
 
-const actions: Readonly<Record<string, (page: Pcl5Page, value: number) => void>> = {
+const pageCommands: Readonly<Record<string, (page: Pcl5Page, value: number) => void>> = {
   text: (page) => page.mark(),
   drawn: (page) => page.mark(),
   return: (page) => page.return(),
@@ -193,36 +199,37 @@ const actions: Readonly<Record<string, (page: Pcl5Page, value: number) => void>>
     page.mark(value);
     page.moveRows(1);
   },
-  "*rU": (page, value) => page.setColor(value !== 1), // one plane is black
-  "*vW": (page) => page.setColor(true), // a colour space of its own
+  "*rU": (page, value) => page.setColor(value !== 1), // a single plane means monochrome
+  "*vW": (page) => page.setColor(true), // configures a colour space
 };
 
-const moves: Readonly<Record<string, (text: Pcl5Text, value: number, isRelative: boolean) => void>> = {
-  text: (text, characters) => text.write(characters),
-  space: (text) => text.write(1),
-  "&pX": (text, characters) => text.write(characters),
-  tab: (text) => text.tab(),
-  "=": (text) => text.lineFeed(0.5),
-  "9": (text) => text.clearSides(),
-  "&lC": (text, value) => text.setSpacing((value * inch) / 48),
-  "&lD": (text, value) => {
-    if (48 % (value || 12) === 0) text.setSpacing(inch / (value || 12));
-  },
-  "&lF": (text, value) => text.setLength(value),
-  "&lL": (text, value) => text.setSkip(value === 1),
-  "&sC": (text, value) => text.setWrap(value === 0),
-  "&kH": (text, value) => text.setPitch((value * inch) / 120),
-  "&kS": (text, value) => text.setPitch(inch / (value === 2 ? 16.67 : value === 4 ? 12 : 10)),
-  "(sH": (text, value) => {
-    if (value > 0) text.setPitch(inch / value);
-  },
-  "&aL": (text, value) => text.setLeft(value),
-  "&aM": (text, value) => text.setRight(value),
-  "&aR": (text, value, isRelative) => text.moveRows(value, isRelative),
-  "&aV": (text, value, isRelative) => text.moveDown((value * inch) / 720, isRelative),
-  "*pY": (text, value, isRelative) => text.moveDown((value * inch) / 300, isRelative),
-  "&aC": (text, value, isRelative) => text.moveColumns(value, isRelative),
-  "&aH": (text, value, isRelative) => text.moveAcross((value * inch) / 720, isRelative),
-  "*pX": (text, value, isRelative) => text.moveAcross((value * inch) / 300, isRelative),
-  "&fS": (text, value) => (value === 0 ? text.pushCursor() : text.popCursor()),
-};
+const cursorCommands: Readonly<Record<string, (text: Pcl5Text, value: number, isRelative: boolean) => void>> =
+  {
+    text: (text, characters) => text.write(characters),
+    space: (text) => text.write(1),
+    "&pX": (text, characters) => text.write(characters),
+    tab: (text) => text.tab(),
+    "=": (text) => text.lineFeed(0.5),
+    "9": (text) => text.clearSides(),
+    "&lC": (text, value) => text.setSpacing((value * unitsPerInch) / 48),
+    "&lD": (text, value) => {
+      if (48 % (value || 12) === 0) text.setSpacing(unitsPerInch / (value || 12));
+    },
+    "&lF": (text, value) => text.setLength(value),
+    "&lL": (text, value) => text.setSkip(value === 1),
+    "&sC": (text, value) => text.setWrap(value === 0),
+    "&kH": (text, value) => text.setPitch((value * unitsPerInch) / 120),
+    "&kS": (text, value) => text.setPitch(unitsPerInch / (value === 2 ? 16.67 : value === 4 ? 12 : 10)),
+    "(sH": (text, value) => {
+      if (value > 0) text.setPitch(unitsPerInch / value);
+    },
+    "&aL": (text, value) => text.setLeft(value),
+    "&aM": (text, value) => text.setRight(value),
+    "&aR": (text, value, isRelative) => text.moveRows(value, isRelative),
+    "&aV": (text, value, isRelative) => text.moveDown((value * unitsPerInch) / 720, isRelative),
+    "*pY": (text, value, isRelative) => text.moveDown((value * unitsPerInch) / 300, isRelative),
+    "&aC": (text, value, isRelative) => text.moveColumns(value, isRelative),
+    "&aH": (text, value, isRelative) => text.moveAcross((value * unitsPerInch) / 720, isRelative),
+    "*pX": (text, value, isRelative) => text.moveAcross((value * unitsPerInch) / 300, isRelative),
+    "&fS": (text, value) => (value === 0 ? text.pushCursor() : text.popCursor()),
+  };

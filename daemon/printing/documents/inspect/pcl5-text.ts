@@ -1,20 +1,20 @@
-// Follows the position of text on a page of PCL 5, and finds where the next page begins (HP, PCL 5 Printer Language Technical Reference
-// Manual, chapters 5 and 6). Pure.
+// Tracks the text cursor on a PCL 5 page, to find where text overflows onto the next page (HP, PCL 5 Printer
+// Language Technical Reference Manual, chapters 5 and 6). Pure.
 
-/** Units of an inch: 1/7200 inch divides all units of the language. */
-export const inch = 7200;
+/** Positions are in 1/7200 inch, of which every PCL unit is a multiple. */
+export const unitsPerInch = 7200;
 
-/** Above and below the text, unless the document says otherwise. */
-const usualMargin = inch / 2;
-/** Six lines to the inch, ten characters. */
-const usualSpacing = inch / 6;
-const usualPitch = inch / 10;
+/** The default margin above and below the text. */
+const defaultMargin = unitsPerInch / 2;
+/** The defaults: six lines and ten characters per inch. */
+const defaultSpacing = unitsPerInch / 6;
+const defaultPitch = unitsPerInch / 10;
 const tabColumns = 8;
 
-/** ESC & p # X takes no more. */
-const mostCharacters = 32_767;
+/** The most characters that ESC & p # X accepts. */
+const maxCharacters = 32_767;
 
-/** Settings that a macro may change for itself only. */
+/** The layout settings, which are restored after a called macro ends. */
 interface Layout {
   readonly width: number;
   readonly height: number;
@@ -24,7 +24,7 @@ interface Layout {
   readonly right: number;
   readonly spacing: number;
   readonly pitch: number;
-  /** Text leaves out what lies between the last line of a page and the first of the next. */
+  /** Perforation skip: text jumps from the last line of the text area to the top margin of the next page. */
   readonly skips: boolean;
   readonly wraps: boolean;
 }
@@ -35,32 +35,32 @@ export class Pcl5Text {
   #layout: Layout;
   #x = 0;
   #y = 0;
-  readonly #kept: [x: number, y: number][] = [];
+  readonly #cursorStack: [x: number, y: number][] = [];
 
-  /** `eject`: called where text goes on, on the next page. */
+  /** `eject` is called when text overflows onto the next page. */
   constructor([width, height]: readonly [number, number], eject: () => void) {
     this.#eject = eject;
-    this.#layout = layoutOf(width, height);
+    this.#layout = defaultLayout(width, height);
     this.home();
   }
 
-  /** A printer reset, or another page: nothing that was set before holds. */
+  /** Restores the default layout for this page size, as a printer reset does. */
   reset([width, height]: readonly [number, number]): void {
-    this.#layout = layoutOf(width, height);
+    this.#layout = defaultLayout(width, height);
     this.home();
   }
 
-  /** Another size or orientation keeps how lines follow each other. */
+  /** Changes the page size, keeping line spacing, pitch, perforation skip and wrapping. */
   resize([width, height]: readonly [number, number]): void {
     const { spacing, pitch, skips, wraps } = this.#layout;
-    this.#layout = { ...layoutOf(width, height), spacing, pitch, skips, wraps };
+    this.#layout = { ...defaultLayout(width, height), spacing, pitch, skips, wraps };
     this.home();
   }
 
-  /** Across or upright: lines follow each other as at first. */
+  /** Changes the orientation, which also resets line spacing and pitch. */
   turn(size: readonly [number, number]): void {
     this.resize(size);
-    this.#set({ spacing: usualSpacing, pitch: usualPitch });
+    this.#set({ spacing: defaultSpacing, pitch: defaultPitch });
     this.home();
   }
 
@@ -78,11 +78,11 @@ export class Pcl5Text {
     this.#layout = layout;
   }
 
-  /** `characters` that take room, printed or not. */
+  /** Advances the cursor by this many characters, including spaces, and wraps if that is on. */
   write(characters: number): void {
     const { wraps, right, pitch, left } = this.#layout;
     if (!wraps || pitch <= 0) return;
-    for (let i = 0; i < Math.min(characters, mostCharacters); i++) {
+    for (let i = 0; i < Math.min(characters, maxCharacters); i++) {
       if (this.#x + pitch > right && this.#x > left) {
         this.return();
         this.lineFeed();
@@ -101,7 +101,10 @@ export class Pcl5Text {
       this.#x = left + (Math.floor((this.#x - left) / (tabColumns * pitch)) + 1) * tabColumns * pitch;
   }
 
-  /** Moves down by lines. A line below the text is the first of the next page; without the skip, one below the page. */
+  /**
+   * Moves down by lines. Moving below the text area starts a new page; with perforation skip off, only moving
+   * below the page does.
+   */
   lineFeed(lines = 1): void {
     const { top, length, height, skips, spacing } = this.#layout;
     this.#y += lines * spacing;
@@ -115,7 +118,7 @@ export class Pcl5Text {
     this.#y = this.#layout.top + this.#firstLine;
   }
 
-  /** Moves the cursor by rows; it may leave the page, to the next one at most. */
+  /** Moves the cursor by rows. A relative move may overflow onto the next page, but no further. */
   moveRows(rows: number, isRelative: boolean): void {
     const { top, spacing, height } = this.#layout;
     this.#y = (isRelative ? this.#y : top + this.#firstLine) + rows * spacing;
@@ -139,13 +142,13 @@ export class Pcl5Text {
     this.moveAcross(columns * this.#layout.pitch, isRelative);
   }
 
-  /** The manual: twenty positions are kept. */
+  /** Pushes the cursor position. The manual limits the stack to twenty. */
   pushCursor(): void {
-    if (this.#kept.length < 20) this.#kept.push([this.#x, this.#y]);
+    if (this.#cursorStack.length < 20) this.#cursorStack.push([this.#x, this.#y]);
   }
 
   popCursor(): void {
-    [this.#x, this.#y] = this.#kept.pop() ?? [this.#x, this.#y];
+    [this.#x, this.#y] = this.#cursorStack.pop() ?? [this.#x, this.#y];
   }
 
   setSpacing(spacing: number): void {
@@ -168,19 +171,22 @@ export class Pcl5Text {
     this.#set({ wraps });
   }
 
-  /** Sets the top margin, and the length anew. `isBlank`: the page has no marks, so that the first line goes down with the margin. */
+  /**
+   * Sets the top margin and resets the text length. If the page `isBlank`, a cursor on the first line moves
+   * with the margin.
+   */
   setTop(lines: number, isBlank: boolean): void {
     const { spacing, height, top } = this.#layout;
-    const wanted = lines * spacing;
-    if (spacing === 0 || wanted > height) return;
+    const newTop = lines * spacing;
+    if (spacing === 0 || newTop > height) return;
     const isFirstLine = this.#y === top + this.#firstLine;
-    this.#set({ top: wanted, length: lengthOf(height - wanted) });
-    if (isBlank && isFirstLine) this.#y = wanted + this.#firstLine;
+    this.#set({ top: newTop, length: textLengthFor(height - newTop) });
+    if (isBlank && isFirstLine) this.#y = newTop + this.#firstLine;
   }
 
   setLength(lines: number): void {
     const { spacing, height, top } = this.#layout;
-    const length = lines === 0 ? lengthOf(height - top) : lines * spacing;
+    const length = lines === 0 ? textLengthFor(height - top) : lines * spacing;
     if (top + length <= height) this.#set({ length });
   }
 
@@ -204,7 +210,7 @@ export class Pcl5Text {
     this.#layout = { ...this.#layout, ...change };
   }
 
-  /** Offset of the first baseline: characters rest three quarters of the spacing below the line before. */
+  /** Offset of the first baseline from the top margin: three quarters of the line spacing. */
   get #firstLine(): number {
     return this.#layout.spacing * 0.75;
   }
@@ -214,17 +220,18 @@ export class Pcl5Text {
   }
 }
 
-const layoutOf = (width: number, height: number): Layout => ({
+const defaultLayout = (width: number, height: number): Layout => ({
   width,
   height,
-  top: usualMargin,
-  length: lengthOf(height - usualMargin),
+  top: defaultMargin,
+  length: textLengthFor(height - defaultMargin),
   left: 0,
   right: width,
-  spacing: usualSpacing,
-  pitch: usualPitch,
+  spacing: defaultSpacing,
+  pitch: defaultPitch,
   skips: true,
   wraps: false,
 });
 
-const lengthOf = (below: number): number => (below > usualMargin ? below - usualMargin : below);
+const textLengthFor = (heightBelowTop: number): number =>
+  heightBelowTop > defaultMargin ? heightBelowTop - defaultMargin : heightBelowTop;

@@ -1,5 +1,6 @@
-// Counts the pages of PCL 5 as a printer ends them (HP, PCL 5 Printer Language Technical Reference Manual): by form feeds, by lines that no
-// longer fit, and by commands that need a new sheet. Nothing is drawn; colour counts as used where a page asks for it.
+// Counts PCL 5 pages the way a printer ends them (HP, PCL 5 Printer Language Technical Reference Manual): at
+// form feeds, at lines that no longer fit, and at commands that need a new sheet. Nothing is rendered; a page
+// counts as colour if it selects colour.
 import type { PclPages, PclReader } from "./pcl-pages.ts";
 import { Pcl5Page } from "./pcl5-page.ts";
 import { escapeByte, Pcl5Syntax, type Pcl5Token } from "./pcl5-syntax.ts";
@@ -20,7 +21,7 @@ export function createPcl5Reader(pages: PclPages): PclReader {
     showsControls = false;
   };
 
-  const see = (token: Pcl5Token): void => {
+  const handleToken = (token: Pcl5Token): void => {
     const { what, length } = token;
     if (what === "E") reset();
     else if (what === "%A" || what === "%B") plotter = what === "%B" ? new Plotter() : undefined;
@@ -36,7 +37,7 @@ export function createPcl5Reader(pages: PclPages): PclReader {
       }
       const token = syntax.next(bytes, at);
       if (token === undefined) return 0;
-      see(token);
+      handleToken(token);
       return token.length + token.data;
     },
     end() {
@@ -46,81 +47,85 @@ export function createPcl5Reader(pages: PclPages): PclReader {
   };
 }
 
-/** Limits of macros: bytes that are kept, and steps when they are called. More is an attack. */
-const mostKept = 100_000;
-const mostCalled = 1_000_000;
-/** The manual: a macro may call one that calls one. */
-const deepestCall = 3;
+/** Limits on the macro steps stored and executed. Only a malicious document exceeds them. */
+const maxRemembered = 100_000;
+const maxExecutedSteps = 1_000_000;
+/** The manual allows macro calls to nest three deep. */
+const maxCallDepth = 3;
 
-/** ESC & f # X. While a macro is defined, nothing is done but to remember. */
+/** Records and runs PCL macros (ESC & f # X). While a macro is being defined, commands are only stored. */
 class Macros {
   readonly #page: Pcl5Page;
-  readonly #all = new Map<number, Step[]>();
+  readonly #macros = new Map<number, Step[]>();
   #defining: Step[] | undefined;
   #id = 0;
-  #kept = 0;
-  #called = 0;
+  #storedSteps = 0;
+  #executedSteps = 0;
 
   constructor(page: Pcl5Page) {
     this.#page = page;
   }
 
   reset(): void {
-    this.#all.clear();
+    this.#macros.clear();
     this.#defining = undefined;
   }
 
   take({ what, value, isRelative }: Step): void {
-    // Page commands take a size or a number: a sign there means nothing.
+    // Page-control commands take a size or a count, so ignore any sign.
     const step = { what, value: what.startsWith("&l") ? Math.abs(value) : value, isRelative };
-    if (this.#defining === undefined) this.#do(step, 0);
+    if (this.#defining === undefined) this.#execute(step, 0);
     else if (what === "&fX" && value === 1) {
-      this.#all.set(this.#id, this.#defining);
+      this.#macros.set(this.#id, this.#defining);
       this.#defining = undefined;
-    } else if ((isAboutMacros(what) || Pcl5Page.handles(what)) && this.#kept++ < mostKept)
+    } else if ((isMacroCommand(what) || Pcl5Page.handles(what)) && this.#storedSteps++ < maxRemembered)
       this.#defining.push(step);
   }
 
-  #do({ what, value, isRelative }: Step, depth: number): void {
+  #execute({ what, value, isRelative }: Step, depth: number): void {
     if (what === "&fY") this.#id = value;
     else if (what !== "&fX") this.#page.do(what, value, isRelative);
     else if (value === 2 || value === 3) this.#call(depth + 1, value === 3);
     else if (depth === 0 && value === 0) this.#defining = [];
-    else if (depth === 0 && (value === 6 || value === 7)) this.#all.clear();
+    else if (depth === 0 && (value === 6 || value === 7)) this.#macros.clear();
   }
 
-  /** `isForItself`: what it sets holds until its end. */
-  #call(depth: number, isForItself: boolean): void {
-    if (depth > deepestCall) return;
+  /** Runs the current macro. If `restoresLayout`, its layout changes last only until it ends. */
+  #call(depth: number, restoresLayout: boolean): void {
+    if (depth > maxCallDepth) return;
     const { text } = this.#page;
     const { layout } = text;
-    for (const step of this.#all.get(this.#id) ?? []) if (this.#called++ < mostCalled) this.#do(step, depth);
-    if (isForItself) text.restore(layout);
+    for (const step of this.#macros.get(this.#id) ?? [])
+      if (this.#executedSteps++ < maxExecutedSteps) this.#execute(step, depth);
+    if (restoresLayout) text.restore(layout);
   }
 }
 
-const isAboutMacros = (what: string): boolean => what === "&fX" || what === "&fY";
+const isMacroCommand = (command: string): boolean => command === "&fX" || command === "&fY";
 
-/** Instructions of HP-GL/2 that leave something on the page. */
-const drawing = /^(?:A[ART]|BR|BZ|CI|E[APRW]|FP|LB|P[DE]|R[AR]|RT|WG)$/;
+/** The HP-GL/2 instructions that draw on the page. */
+const drawingInstructions = /^(?:A[ART]|BR|BZ|CI|E[APRW]|FP|LB|P[DE]|R[AR]|RT|WG)$/;
 
-/** HP-GL/2 within PCL: instructions of two letters, whose control characters end no line and no page. */
+/**
+ * Scans HP-GL/2 embedded in PCL. Its instructions have two letters, and control characters in it end neither
+ * a line nor a page.
+ */
 class Plotter {
   #letters = "";
-  /** End of the text of a label, or of lines written in letters. */
-  #until: number | undefined;
+  /** The terminator byte of the label text (LB) or encoded polyline (PE) being skipped. */
+  #terminator: number | undefined;
 
-  /** Says whether an instruction that draws has just begun. */
+  /** Consumes one byte, and says whether it completes the name of a drawing instruction. */
   draws(byte: number): boolean {
-    if (this.#until !== undefined) {
-      if (byte === this.#until) this.#until = undefined;
+    if (this.#terminator !== undefined) {
+      if (byte === this.#terminator) this.#terminator = undefined;
       return false;
     }
     const letter = String.fromCharCode(byte).toUpperCase();
     if (letter < "A" || letter > "Z") return false;
     this.#letters = this.#letters.length === 2 ? letter : this.#letters + letter;
-    if (this.#letters === "LB") this.#until = 0x03;
-    if (this.#letters === "PE") this.#until = 0x3b;
-    return drawing.test(this.#letters);
+    if (this.#letters === "LB") this.#terminator = 0x03;
+    if (this.#letters === "PE") this.#terminator = 0x3b;
+    return drawingInstructions.test(this.#letters);
   }
 }

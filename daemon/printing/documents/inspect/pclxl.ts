@@ -1,9 +1,9 @@
-// Reads PCL XL (HP, PCL XL Feature Reference Protocol Class 2.0): a line that says how numbers are written, then values, the meaning of
-// each, and operators.
+// Parses PCL XL (HP, PCL XL Feature Reference Protocol Class 2.0): a header line that gives the byte order,
+// then values, attribute ids and operators.
 import type { SizeClass } from "../../../domain/document.ts";
 import type { PclPages, PclReader } from "./pcl-pages.ts";
 
-/** Bytes of a number by its tag's last digit: ubyte, uint16, uint32, sint16, sint32, real32. */
+/** Size in bytes of a number, by the low bits of its tag: ubyte, uint16, uint32, sint16, sint32, real32. */
 const widths = [1, 2, 4, 2, 4, 4] as const;
 
 const attributes = {
@@ -36,9 +36,10 @@ const sizes: Readonly<Record<string, SizeClass>> = {
   A5: "a5",
 };
 
-/** The number of a paper size in MediaSize; undefined where the language has none. */
-export function mediaNumber(size: SizeClass): number | undefined {
-  const [number] = Object.entries(sizes).find(([, each]) => each === size) ?? []; // numbers come before names
+/** The MediaSize number for a paper size; undefined if PCL XL has none. */
+export function toPclXlMediaNumber(size: SizeClass): number | undefined {
+  // numeric keys are listed before the names
+  const [number] = Object.entries(sizes).find(([, each]) => each === size) ?? [];
   return number === undefined ? undefined : Number(number);
 }
 
@@ -46,56 +47,57 @@ export function mediaNumber(size: SizeClass): number | undefined {
 export function createPclXlReader(pages: PclPages): PclReader {
   let littleEndian: boolean | undefined;
   let value: number | Buffer = 0;
-  let said = new Map<number, number | Buffer>();
+  let attributeValues = new Map<number, number | Buffer>();
   let size: SizeClass | undefined;
   let color = false;
   let inColor = false;
-  let open = false;
+  let isPageOpen = false;
 
-  const number = (bytes: Buffer, at: number, width: number): number =>
+  const readNumber = (bytes: Buffer, at: number, width: number): number =>
     littleEndian ? bytes.readUIntLE(at, width) : bytes.readUIntBE(at, width);
 
-  const end = (): void => {
-    if (open) pages.add({ color, size: size ?? pages.classOf(...pages.paper) });
-    open = false;
+  const endPage = (): void => {
+    if (isPageOpen) pages.add({ color, size: size ?? pages.classOf(...pages.paper) });
+    isPageOpen = false;
   };
 
-  const operate = (operator: number): void => {
-    const space = said.get(attributes.colorSpace);
+  const applyOperator = (operator: number): void => {
+    const space = attributeValues.get(attributes.colorSpace);
     if (typeof space === "number") inColor = space !== gray;
-    const ink = said.get(attributes.rgbColor);
+    const ink = attributeValues.get(attributes.rgbColor);
     if (ink instanceof Buffer && !isGray(ink)) color = true;
     if (operator === operators.beginPage) {
-      end();
-      open = true;
+      endPage();
+      isPageOpen = true;
       color = false;
-      const media = said.get(attributes.mediaSize);
+      const media = attributeValues.get(attributes.mediaSize);
       if (media !== undefined) size = sizes[String(media).toUpperCase()] ?? "other";
-      const turned = said.get(attributes.duplex);
-      if (turned !== undefined) pages.sides(turned === 0 ? "two-sided-short-edge" : "two-sided-long-edge");
-      else if (said.has(attributes.simplex)) pages.sides("one-sided");
+      const duplexMode = attributeValues.get(attributes.duplex);
+      if (duplexMode !== undefined)
+        pages.sides(duplexMode === 0 ? "two-sided-short-edge" : "two-sided-long-edge");
+      else if (attributeValues.has(attributes.simplex)) pages.sides("one-sided");
     }
     if (operator === operators.beginImage && inColor) color = true;
     if (operator === operators.endPage) {
-      const copies = said.get(attributes.pageCopies);
+      const copies = attributeValues.get(attributes.pageCopies);
       if (typeof copies === "number") pages.copies(copies);
-      end();
+      endPage();
     }
-    said = new Map();
+    attributeValues = new Map();
   };
 
-  /** Undefined: not whole yet. */
+  /** Reads one value and returns its length; undefined if it is incomplete. */
   const takeValue = (bytes: Buffer, at: number, tag: number): number | undefined => {
     const width = widths[tag & 7] ?? 1;
-    const many = { 192: 1, 208: 2, 224: 4 }[tag & 0xf0] ?? 1;
+    const count = { 192: 1, 208: 2, 224: 4 }[tag & 0xf0] ?? 1;
     if ((tag & 0xf8) !== 0xc8) {
-      if (at + 1 + width * many > bytes.length) return undefined;
-      value = many === 1 ? number(bytes, at + 1, width) : 0;
-      return 1 + width * many;
+      if (at + 1 + width * count > bytes.length) return undefined;
+      value = count === 1 ? readNumber(bytes, at + 1, width) : 0;
+      return 1 + width * count;
     }
-    const head = bytes[at + 1] === 0xc1 ? 4 : 3; // the array's length is a number of its own
+    const head = bytes[at + 1] === 0xc1 ? 4 : 3; // the array's length is itself a tagged number
     if (at + head > bytes.length) return undefined;
-    const length = number(bytes, at + 2, head - 2) * width;
+    const length = readNumber(bytes, at + 2, head - 2) * width;
     if (at + head + length > bytes.length) return undefined;
     value = Buffer.from(bytes.subarray(at + head, at + head + length));
     return head + length;
@@ -106,30 +108,30 @@ export function createPclXlReader(pages: PclPages): PclReader {
     if (littleEndian === undefined) {
       const line = bytes.indexOf("\n", at);
       if (line < 0) return 0;
-      littleEndian = tag === 0x29; // ")"; "(" the other way round
+      littleEndian = tag === 0x29; // ")" is little-endian, "(" big-endian
       return line - at + 1;
     }
     if (tag >= 0xc0 && tag < 0xf0) return takeValue(bytes, at, tag) ?? 0;
     const head = { [oneByteAttribute]: 2, [twoByteAttribute]: 3, [data]: 5, [shortData]: 2 }[tag] ?? 1;
     if (at + head > bytes.length) return 0;
     if (tag === oneByteAttribute || tag === twoByteAttribute)
-      said.set(number(bytes, at + 1, head - 1), value);
-    else if (tag === data || tag === shortData) return head + number(bytes, at + 1, head - 1);
-    else if (tag > 0x40) operate(tag);
+      attributeValues.set(readNumber(bytes, at + 1, head - 1), value);
+    else if (tag === data || tag === shortData) return head + readNumber(bytes, at + 1, head - 1);
+    else if (tag > 0x40) applyOperator(tag);
     return head;
   };
 
   return {
     take,
     end() {
-      end();
+      endPage();
       littleEndian = undefined;
       size = undefined;
     },
   };
 }
 
-/** Three bytes or three numbers that are the same. */
+/** Says whether the three components of an RGB colour are equal. */
 function isGray(ink: Buffer): boolean {
   const width = Math.trunc(ink.length / 3);
   const [red, green, blue] = [0, 1, 2].map((i) => ink.subarray(i * width, (i + 1) * width));

@@ -1,14 +1,18 @@
-// Finds the colour of an annotation or form field that has no appearance stream, from the entries by which Ghostscript draws it
-// (ISO 32000-1 §12.5.6, §12.7.3.3). A shade is the difference between the largest and smallest of red, green and blue, from 0 to 255.
+// Estimates the colour of an annotation or form field without an appearance stream, from the entries that
+// Ghostscript draws it by (ISO 32000-1 §12.5.6, §12.7.3.3). A "shade" is the largest of red, green and blue
+// minus the smallest, from 0 (grey) to 255.
 import type { PdfFile } from "./pdf-file.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
 
 /** Readers draw the standard stamps in red, green or blue, whatever colour the annotation names. */
 const stampShade = 255;
-/** Levels of fields above a widget that are searched. */
+/** How many levels of parent fields are searched above a widget. */
 const maxFieldDepth = 32;
 
-/** `annotation`: as the page lists it; `dict`: its entries. Notes, attachments, sounds and unknown kinds print nothing of themselves. */
+/**
+ * Measures an annotation's shade. `annotation` is the entry in the page's list, and `dict` its resolved
+ * dictionary. Notes, attachments, sounds and unknown kinds print nothing, so they give 0.
+ */
 export function measureAnnotationShade(file: PdfFile, annotation: PdfValue, dict: PdfDict): number {
   const kind = file.lookUp(dict, "Subtype");
   const shadeOf = (...path: readonly string[]): number =>
@@ -46,7 +50,7 @@ export function measureAnnotationShade(file: PdfFile, annotation: PdfValue, dict
   }
 }
 
-/** An entry of a field, which it may inherit from the fields above it (§12.7.3.1). */
+/** Reads an entry of a form field, which may be inherited from its parents (§12.7.3.1). */
 export function readFieldEntry(file: PdfFile, field: PdfValue, key: string): PdfValue {
   return file.lookUp(findFieldWith(file, field, key), key);
 }
@@ -69,7 +73,10 @@ function showsText(file: PdfFile, field: PdfDict): boolean {
   return value instanceof Uint8Array ? value.length > 0 : value !== null;
 }
 
-/** Shade of the last fill colour in the default appearance string: the annotation's own, that of a field above it, or the form's. */
+/**
+ * The shade of the last fill colour in the default appearance string (`DA`) of the annotation, a parent field
+ * or the form.
+ */
 function measureTextShade(file: PdfFile, annotation: PdfValue): number {
   const root = file.xref.trailer.get("Root");
   const catalog = file.lookUp(root);
@@ -86,7 +93,9 @@ function measureTextShade(file: PdfFile, annotation: PdfValue): number {
   return at < operands ? 0 : measureShade(words.slice(at - operands, at).map(Number));
 }
 
-/** §12.5.4: a border style goes before the older array, and either is one point wide unless it says otherwise. */
+/**
+ * The border style (`BS`) overrides the older `Border` array, and the default width is one point (§12.5.4).
+ */
 function readBorderWidth(file: PdfFile, annotation: PdfDict): number {
   const style = file.lookUp(annotation, "BS");
   if (isDict(style)) {
@@ -110,7 +119,7 @@ function readNumbers(file: PdfFile, list: PdfValue): readonly number[] {
   return values.filter((value) => typeof value === "number");
 }
 
-/** Measures a colour of three components (RGB) or four (CMYK); any other number of them is grey or transparent. */
+/** Measures the shade of an RGB or CMYK colour. Any other number of components means grey or transparent. */
 function measureShade(components: readonly number[]): number {
   if (components.length !== 3 && components.length !== 4) return 0;
   const [first = 0, second = 0, third = 0, black = 0] = components.map((value) =>

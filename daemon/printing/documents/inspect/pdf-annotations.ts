@@ -1,5 +1,6 @@
-// Decides which annotations and form fields of a page are printed (ISO 32000-1 §12.5), and hands the engines only what both draw alike:
-// appearance streams. Where an annotation has none, each reader makes up its own, so its colour is read from its entries instead.
+// Decides which annotations and form fields of a page are printed (ISO 32000-1 §12.5). The rendering engines
+// get only appearance streams, which both draw alike. For an annotation without one each PDF reader invents
+// its own, so its colour is read from its entries instead.
 import { measureAnnotationShade, readFieldEntry } from "./pdf-annotation-shade.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import type { PdfLayers } from "./pdf-layers.ts";
@@ -13,37 +14,40 @@ export interface PageBox {
 }
 
 export interface PageAnnotations {
-  /** The page's annotations for a reader that prints it. */
+  /** The annotations that are to be printed. */
   readonly printed: readonly PdfValue[];
   /** `printed` differs from the original annotations in a way that changes what Ghostscript prints. */
   readonly isRepaired: boolean;
-  /** The printed ones that have an appearance, each as a plain stamp. */
+  /** The printed annotations that have an appearance stream, each rewritten as a plain stamp. */
   readonly stamps: readonly PdfDict[];
-  /** Strongest colour of the others, from 0 (grey) to 255; undefined where there are none. */
+  /**
+   * The strongest colour among printed annotations without an appearance, from 0 (grey) to 255; undefined if
+   * there are none.
+   */
   readonly shade: number | undefined;
 }
 
-/** §12.5.3, table 165. */
+/** Annotation flags (§12.5.3, table 165). */
 const hiddenFlag = 2;
 const printFlag = 4;
 
-/** Entries by which an annotation is drawn whatever its rectangle says. */
+/** Entries that position an annotation regardless of its `Rect`. */
 const ownCoordinates = ["L", "Vertices", "InkList", "QuadPoints"];
 
-/** Sorts the annotations of a page; undefined where it has none. */
+/** Classifies the annotations of a page for printing; undefined if it has none. */
 export function readAnnotations(
   file: PdfFile,
   page: PdfDict,
   box: PageBox,
   layers: PdfLayers,
 ): PageAnnotations | undefined {
-  const all = file.lookUp(page, "Annots");
-  if (!isArray(all) || all.length === 0) return undefined;
+  const annotations = file.lookUp(page, "Annots");
+  if (!isArray(annotations) || annotations.length === 0) return undefined;
   const printed: PdfValue[] = [];
   const stamps: PdfDict[] = [];
   let isRepaired = false;
   let shade: number | undefined;
-  for (const annotation of all) {
+  for (const annotation of annotations) {
     const dict = file.lookUp(annotation);
     if (!isDict(dict) || !hasPrintFlag(file, dict)) continue;
     const appearance = findAppearance(file, dict);
@@ -56,10 +60,10 @@ export function readAnnotations(
     isRepaired ||= replacement !== undefined;
     printed.push(replacement ?? annotation);
     if (stamp) stamps.push(stamp);
-    // Readers draw the border of a link beside its appearance.
-    const isMadeUp =
+    // PDF readers draw a link's border in addition to its appearance.
+    const isDrawnByReader =
       appearance === undefined || (!replacement && isName(file.lookUp(dict, "Subtype"), "Link"));
-    if (isMadeUp && isOnPage(file, dict, box))
+    if (isDrawnByReader && isOnPage(file, dict, box))
       shade = Math.max(shade ?? 0, measureAnnotationShade(file, annotation, dict));
   }
   return { printed, isRepaired, stamps, shade };
@@ -77,7 +81,10 @@ function isTransparent(file: PdfFile, annotation: PdfDict): boolean {
 
 const isStream = (dict: PdfDict): boolean => dict.has("Length");
 
-/** The stream of the normal appearance (§12.5.5). null: its present state has none, and nothing is drawn; undefined: it has none at all. */
+/**
+ * Finds the normal appearance stream (§12.5.5). Returns null if the current state has none, so that nothing
+ * is drawn, and undefined if there is no appearance at all.
+ */
 function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | undefined {
   const appearances = file.lookUp(annotation, "AP");
   const normal = isDict(appearances) ? appearances.get("N") : undefined;
@@ -90,7 +97,10 @@ function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | und
   return isRef(chosen) ? chosen : null;
 }
 
-/** Ghostscript passes over an annotation without a kind or a state, and over a field without a type. Other readers draw them. */
+/**
+ * Ghostscript skips an annotation without a subtype or a state, and a field without a type, although other
+ * readers draw them.
+ */
 function lacksRequiredEntry(file: PdfFile, annotation: PdfDict): boolean {
   const kind = file.lookUp(annotation, "Subtype");
   const normal = file.lookUp(annotation, "AP", "N");
@@ -121,7 +131,7 @@ function isOnPage(file: PdfFile, annotation: PdfDict, page: PageBox): boolean {
   );
 }
 
-/** Reads a rectangle (§7.9.5); undefined where it is none, or has no area. */
+/** Reads a rectangle (§7.9.5); undefined if it is invalid or has no area. */
 export function readBox(file: PdfFile, value: PdfValue): PageBox | undefined {
   if (!isArray(value) || value.length < 4) return undefined;
   const [a, b, c, d] = value.slice(0, 4).map((corner) => file.lookUp(corner));

@@ -5,14 +5,14 @@ export type PdfEngineName = "poppler" | "pdfium";
 
 export interface DrawnPage {
   readonly color: boolean;
-  /** Another engine, whose pixels are a little different, may find otherwise. */
+  /** True if the page is so near the colour threshold that another engine might decide differently. */
   readonly isClose?: boolean;
-  /** Nothing at all is on it. */
+  /** True if nothing is drawn on the page. */
   readonly isBlank?: boolean;
-  /** Points, as far as the engine knows them. */
+  /** The page size in points, as precisely as the engine knows it. */
   readonly width: number;
   readonly height: number;
 }
 
-/** All pages, a refusal that it is sure of, or nothing: another engine may do better. */
+/** An engine's result: all pages, a definite refusal, or `gave-up` if another engine may do better. */
 export type Drawing = readonly DrawnPage[] | Refusal | "gave-up";

@@ -1,8 +1,9 @@
-// Finds the objects of a PDF: cross-reference tables and streams with their chain of updates (ISO 32000-1 §7.5), object streams, and a
-// search through the whole file where those are broken. Only what the page tree needs; pages are drawn by an engine.
+// Locates the objects of a PDF through its cross-reference tables and streams, their updates (ISO 32000-1
+// §7.5) and its object streams, or by searching the whole file if those are broken. It reads only what the
+// page tree needs; an engine renders the pages.
 import { inflateSync } from "node:zlib";
-import { openWithoutPassword, type StreamOpener } from "./pdf-crypt.ts";
-import { unfiltered } from "./pdf-filters.ts";
+import { openWithoutPassword, type StreamDecryptor } from "./pdf-crypt.ts";
+import { decodeStreamFilters } from "./pdf-filters.ts";
 import {
   type ByteSource,
   isArray,
@@ -18,34 +19,47 @@ import {
   PdfTooLarge,
   type PdfValue,
 } from "./pdf-syntax.ts";
-import { findXref, type ObjectReader, type Pack, type PdfObject, searchXref, type Xref } from "./pdf-xref.ts";
+import {
+  findXref,
+  type ObjectReader,
+  type ObjectStream,
+  type PdfObject,
+  searchXref,
+  type Xref,
+} from "./pdf-xref.ts";
 
-/** Object streams and cross-references unpacked, all together. A report of 20 000 pages has about 60 MB. */
-const mostUnpackedBytes = 192 * 1024 * 1024;
+/**
+ * Limit on the total decompressed size of object streams and cross-references. A report of 20 000 pages has
+ * about 60 MB.
+ */
+const maxUnpackedBytes = 192 * 1024 * 1024;
 
-/** The first window over an object, and the largest: an array of 100 000 pages is about 1 MB. */
+/**
+ * The initial and the maximum number of bytes read to parse one object. An array of 100 000 pages is about 1
+ * MB.
+ */
 const firstWindowBytes = 4096;
 const lastWindowBytes = 16 * 1024 * 1024;
 
-/** References to references. */
-const mostHops = 32;
+/** Limit on a chain of references to references. */
+const maxHops = 32;
 
-/** A keyword may follow an object; a window that ends right behind it cannot tell. */
+/** Bytes needed after an object to see whether the keyword `stream` follows. */
 const keywordBytes = 16;
 
 export class PdfFile implements ObjectReader {
   readonly source: ByteSource;
   xref: Xref = { kind: "searched", entries: new Map(), trailer: new Map(), startxref: 0, base: 0 };
-  #open: StreamOpener | undefined;
+  #decrypt: StreamDecryptor | undefined;
   #unpacked = 0;
-  readonly #packs = new Map<number, Pack>();
+  readonly #objectStreams = new Map<number, ObjectStream>();
 
-  /** Throws PdfLocked, PdfTooLarge, or PdfDamage when not even a search finds a catalog. */
+  /** Throws PdfLocked, PdfTooLarge, or PdfDamage if even a full search finds no catalog. */
   constructor(source: ByteSource) {
     this.source = source;
     this.xref = findXref(this) ?? searchXref(this);
     if (this.pages() === undefined && this.xref.kind !== "searched") {
-      this.#packs.clear();
+      this.#objectStreams.clear();
       this.xref = searchXref(this);
     }
     if (this.pages() === undefined) throw new PdfDamage("no page tree");
@@ -66,26 +80,29 @@ export class PdfFile implements ObjectReader {
 
   #unlock(): void {
     const encrypt = this.resolve(this.xref.trailer.get("Encrypt"));
-    this.#open = undefined;
+    this.#decrypt = undefined;
     if (!isDict(encrypt)) return;
     const ids = this.resolve(this.xref.trailer.get("ID"));
     const id = isArray(ids) && ids[0] instanceof Uint8Array ? ids[0] : new Uint8Array(0);
-    const answer = openWithoutPassword(encrypt, id, (value) => this.resolve(value));
-    if (answer === "password") throw new PdfLocked();
-    if (answer !== "unknown") this.#open = answer;
+    const result = openWithoutPassword(encrypt, id, (value) => this.resolve(value));
+    if (result === "password") throw new PdfLocked();
+    if (result !== "unknown") this.#decrypt = result;
   }
 
-  /** Follows a reference to its value; null where nothing is there (§7.3.10). */
+  /** Follows a reference to its value; null if the object does not exist (§7.3.10). */
   resolve(value: PdfValue | undefined): PdfValue {
     let at: PdfValue = value ?? null;
     for (let hops = 0; isRef(at); hops++) {
-      if (hops >= mostHops) throw new PdfDamage("references in a circle");
+      if (hops >= maxHops) throw new PdfDamage("references in a circle");
       at = this.#load(at.ref);
     }
     return at;
   }
 
-  /** Follows a path of keys from a value. null where an entry is missing or cannot be read: engines pass over those, too. */
+  /**
+   * Follows a path of keys from a value. Returns null if an entry is missing or unreadable, because the
+   * engines skip such entries too.
+   */
   lookUp(start: PdfValue | undefined, ...path: readonly string[]): PdfValue {
     try {
       return path.reduce<PdfValue>(
@@ -98,11 +115,14 @@ export class PdfFile implements ObjectReader {
     }
   }
 
-  /** The plain bytes of a string in the object `holder`. Strings in object streams were decrypted with their stream (§7.6.1). */
+  /**
+   * Decrypts a string of the object `holder`. Strings in object streams were already decrypted with their
+   * stream (§7.6.1).
+   */
   decryptString(bytes: Uint8Array, holder: PdfRef | undefined): Uint8Array {
     const entry = holder && this.xref.entries.get(holder.ref);
-    return this.#open && holder && entry && entry.pack === undefined
-      ? this.#open(holder.ref, entry.gen, bytes)
+    return this.#decrypt && holder && entry && entry.pack === undefined
+      ? this.#decrypt(holder.ref, entry.gen, bytes)
       : bytes;
   }
 
@@ -110,7 +130,7 @@ export class PdfFile implements ObjectReader {
     const entry = this.xref.entries.get(ref);
     if (entry === undefined) return null;
     if (entry.pack === undefined) return this.objectAt(entry.at, ref).value;
-    const pack = this.#pack(entry.pack);
+    const pack = this.#loadObjectStream(entry.pack);
     const offset = pack.offsets.get(ref);
     return offset === undefined ? null : new PdfScanner(pack.bytes, offset).value();
   }
@@ -143,13 +163,16 @@ export class PdfFile implements ObjectReader {
     }
   }
 
-  /** The unpacked bytes of a stream. `sealed`: object streams of encrypted documents are encrypted, cross-references never. */
-  streamBytes(dict: PdfDict, streamAt: number, sealed?: { ref: number; gen: number }): Uint8Array {
+  /**
+   * Returns the decompressed bytes of a stream. Pass `encryptedAs` for an object stream, which may be
+   * encrypted; cross-reference streams never are.
+   */
+  streamBytes(dict: PdfDict, streamAt: number, encryptedAs?: { ref: number; gen: number }): Uint8Array {
     const length = this.resolve(dict.get("Length"));
     if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
       throw new PdfDamage("stream length");
     let bytes = this.source.slice(streamAt, streamAt + length);
-    if (sealed && this.#open) bytes = this.#open(sealed.ref, sealed.gen, bytes);
+    if (encryptedAs && this.#decrypt) bytes = this.#decrypt(encryptedAs.ref, encryptedAs.gen, bytes);
     const filter = this.resolve(dict.get("Filter"));
     const filters = isArray(filter) ? filter : filter === null ? [] : [filter];
     const first = this.resolve(filters[0]);
@@ -160,17 +183,20 @@ export class PdfFile implements ObjectReader {
     return unpredict(this.#inflate(bytes), isArray(parameters) ? this.resolve(parameters[0]) : parameters);
   }
 
-  /** Instructions of a stream. Throws PdfDamage where it cannot be read, PdfTooLarge beyond `mostBytes`. */
-  readContentStream(ref: number, mostBytes: number): Uint8Array {
+  /**
+   * Returns a decoded content stream. Throws PdfDamage if it cannot be read, and PdfTooLarge beyond
+   * `maxBytes`.
+   */
+  readContentStream(ref: number, maxBytes: number): Uint8Array {
     const { value, bytes } = this.#stream(ref);
     const filter = this.resolve(value.get("Filter"));
     const names = (isArray(filter) ? filter.map((each) => this.resolve(each)) : [filter]).flatMap((each) =>
       isName(each) ? [each.name] : [],
     );
-    return unfiltered(bytes, names, mostBytes);
+    return decodeStreamFilters(bytes, names, maxBytes);
   }
 
-  /** The bytes of a stream, its filters not undone. */
+  /** Returns the bytes of a stream, decrypted but with its filters still applied. */
   readEncodedStream(ref: number): Uint8Array {
     return this.#stream(ref).bytes;
   }
@@ -184,14 +210,14 @@ export class PdfFile implements ObjectReader {
     if (typeof length !== "number" || length < 0 || streamAt + length > this.source.length)
       throw new PdfDamage("stream length");
     const bytes = this.source.slice(streamAt, streamAt + length);
-    return { value, bytes: this.#open ? this.#open(ref, entry.gen, bytes) : bytes };
+    return { value, bytes: this.#decrypt ? this.#decrypt(ref, entry.gen, bytes) : bytes };
   }
 
   #inflate(bytes: Uint8Array): Uint8Array {
     try {
-      // Z_SYNC_FLUSH (2): a stream cut short gives what it has.
+      // With Z_SYNC_FLUSH (2), a truncated stream yields what it has instead of failing.
       const out = inflateSync(bytes, {
-        maxOutputLength: Math.max(1, mostUnpackedBytes - this.#unpacked),
+        maxOutputLength: Math.max(1, maxUnpackedBytes - this.#unpacked),
         finishFlush: 2,
       });
       this.#unpacked += out.length;
@@ -202,18 +228,18 @@ export class PdfFile implements ObjectReader {
     }
   }
 
-  /** An object stream (§7.5.7): pairs of object number and offset, then the objects. */
-  #pack(ref: number): Pack {
-    const known = this.#packs.get(ref);
-    if (known) return known;
+  /** Loads and caches an object stream (§7.5.7): pairs of object number and offset, then the objects. */
+  #loadObjectStream(ref: number): ObjectStream {
+    const cached = this.#objectStreams.get(ref);
+    if (cached) return cached;
     const entry = this.xref.entries.get(ref);
     if (entry === undefined || entry.pack !== undefined) throw new PdfDamage("object stream missing");
     const pack = this.readPack(entry.at, ref, entry.gen);
-    this.#packs.set(ref, pack);
+    this.#objectStreams.set(ref, pack);
     return pack;
   }
 
-  readPack(offset: number, ref: number, gen: number): Pack {
+  readPack(offset: number, ref: number, gen: number): ObjectStream {
     const { value, streamAt } = this.objectAt(offset, ref);
     if (!isDict(value) || streamAt === undefined) throw new PdfDamage("object stream is none");
     const bytes = this.streamBytes(value, streamAt, { ref, gen });
@@ -237,9 +263,9 @@ export class PdfFile implements ObjectReader {
 function unpredict(bytes: Uint8Array, parameters: PdfValue): Uint8Array {
   const predictor = isDict(parameters) ? parameters.get("Predictor") : undefined;
   if (!isDict(parameters) || typeof predictor !== "number" || predictor < 2) return bytes;
-  const number = (key: string, otherwise: number): number => {
+  const number = (key: string, fallback: number): number => {
     const value = parameters.get(key);
-    return typeof value === "number" && value > 0 ? value : otherwise;
+    return typeof value === "number" && value > 0 ? value : fallback;
   };
   if (predictor < 10) throw new PdfDamage("predictor");
   const pixel = Math.max(1, (number("Colors", 1) * number("BitsPerComponent", 8)) >> 3);
@@ -253,7 +279,7 @@ function unpredict(bytes: Uint8Array, parameters: PdfValue): Uint8Array {
       const left = x >= pixel ? (out[y * row + x - pixel] ?? 0) : 0;
       const up = y > 0 ? (out[(y - 1) * row + x] ?? 0) : 0;
       const corner = x >= pixel && y > 0 ? (out[(y - 1) * row + x - pixel] ?? 0) : 0;
-      const guess =
+      const prediction =
         type === 1
           ? left
           : type === 2
@@ -263,16 +289,16 @@ function unpredict(bytes: Uint8Array, parameters: PdfValue): Uint8Array {
               : type === 4
                 ? paeth(left, up, corner)
                 : 0;
-      out[y * row + x] = raw + guess;
+      out[y * row + x] = raw + prediction;
     }
   }
   return out;
 }
 
 function paeth(left: number, up: number, corner: number): number {
-  const guess = left + up - corner;
-  const a = Math.abs(guess - left);
-  const b = Math.abs(guess - up);
-  const c = Math.abs(guess - corner);
+  const prediction = left + up - corner;
+  const a = Math.abs(prediction - left);
+  const b = Math.abs(prediction - up);
+  const c = Math.abs(prediction - corner);
   return a <= b && a <= c ? left : b <= c ? up : corner;
 }

@@ -1,10 +1,14 @@
-// Decides which layers of a PDF are printed (ISO 32000-1 §8.11), and says so in the plainest form. Readers differ about the others:
-// poppler and Ghostscript pass over what a layer says of print, and Ghostscript draws forms and annotations of hidden layers.
+// Decides which layers of a PDF are printed (ISO 32000-1 §8.11), and rewrites them in the simplest form,
+// which all readers agree on. Otherwise poppler and Ghostscript ignore a layer's print state, and Ghostscript
+// draws forms and annotations of hidden layers.
 import type { PdfFile } from "./pdf-file.ts";
 import type { Correction } from "./pdf-mend.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
-/** Terms of one visibility expression that are evaluated; the nesting check refuses a document whose expressions do not end. */
+/**
+ * Limit on the terms evaluated in one visibility expression. The nesting check refuses documents with endless
+ * expressions.
+ */
 const maxTerms = 1_000;
 
 const emptyForm: PdfDict = new Map<string, PdfValue>([
@@ -39,7 +43,10 @@ export class PdfLayers {
     }
   }
 
-  /** Says whether what has this /OC entry is printed: a layer, a membership dictionary, or nothing. */
+  /**
+   * Says whether content with this /OC entry is printed. The entry is a layer, a membership dictionary, or
+   * absent.
+   */
   isPrinted(content: PdfValue | undefined): boolean {
     if (this.#layers.length === 0) return true;
     const known = isRef(content) ? this.#printed.get(content.ref) : undefined;
@@ -51,8 +58,9 @@ export class PdfLayers {
   }
 
   /**
-   * Rewrites the catalog, layers and memberships, and empties the forms and pictures that are not printed.
-   * `usesLayers`: pages name layers, which the catalog of a merged document may have lost. Those are printed.
+   * Lists the corrections that rewrite the catalog, layers and memberships, and that empty unprinted forms
+   * and images. `usesLayers` says that pages refer to layers, which a merged document's catalog may have
+   * lost; such layers are printed.
    */
   listCorrections(usesLayers: boolean): Correction[] {
     const root = this.#file.xref.trailer.get("Root");
@@ -89,7 +97,7 @@ export class PdfLayers {
       : undefined;
   }
 
-  /** A membership with the same result that depends on the first layer alone. */
+  /** Builds an equivalent membership dictionary that depends only on the first layer. */
   #simplifyMembership(membership: PdfDict): PdfDict {
     const plain = new Map<string, PdfValue>([["Type", { name: "OCMD" }]]);
     const [first] = this.#layers;
@@ -98,7 +106,10 @@ export class PdfLayers {
     return plain.set("OCGs", [first]).set("P", { name: policy });
   }
 
-  /** §8.11.2.2: an expression goes before the list of layers; a membership of no layer hides nothing. */
+  /**
+   * A visibility expression overrides the list of layers, and a membership without layers hides nothing
+   * (§8.11.2.2).
+   */
   #evaluateMembership(membership: PdfDict): boolean {
     const expression = this.#file.lookUp(membership, "VE");
     if (isArray(expression)) return this.#evaluateExpression(expression, { terms: maxTerms });

@@ -1,10 +1,11 @@
-// Mends a PDF for the engines: they believe /Count and stop there, and some do not search for objects whose cross-reference is broken. An
-// update with the right values is appended (ISO 32000-1 §7.5.6), for the engines and Ghostscript; the spool keeps the document as it came.
+// Repairs a PDF for the rendering engines and Ghostscript by appending an incremental update (ISO 32000-1
+// §7.5.6); the spool keeps the original. Without it they would stop at a wrong /Count, and some would not
+// search for objects whose cross-reference is broken.
 import type { PdfFile } from "./pdf-file.ts";
-import { type PdfDict, type PdfRef, type PdfValue, writePdf } from "./pdf-syntax.ts";
+import { type PdfDict, type PdfRef, type PdfValue, serializePdfValue } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";
 
-/** An object as readers are to see it. Of several for one object, the last counts. */
+/** The replacement for one object. If there are several for the same object, the last wins. */
 export interface Correction {
   readonly ref: PdfRef;
   readonly dict: PdfDict;
@@ -12,10 +13,10 @@ export interface Correction {
 }
 
 /**
- * Writes the bytes to append to a PDF for these corrections.
- * After a search, the update lists every object found, so that no engine has to search again.
+ * Builds the bytes to append to a PDF for these corrections. If the objects had to be found by searching, the
+ * update lists them all, so that no engine has to search again.
  */
-export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint8Array {
+export function buildPdfUpdate(file: PdfFile, corrections: readonly Correction[]): Uint8Array {
   const { xref, source } = file;
   const rows = new Map<number, Row>();
   if (xref.kind === "searched") for (const [ref, entry] of xref.entries) rows.set(ref, entry);
@@ -23,8 +24,8 @@ export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint
   for (const { ref, dict, isEmptyStream } of corrections) {
     rows.set(ref.ref, { at: source.length + text.length, gen: ref.gen });
     const body = isEmptyStream
-      ? `${writePdf(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream`
-      : writePdf(dict);
+      ? `${serializePdfValue(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream`
+      : serializePdfValue(dict);
     text += `${ref.ref} ${ref.gen} obj\n${body}\nendobj\n`;
   }
   const at = source.length + text.length;
@@ -32,41 +33,48 @@ export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint
   for (const key of ["Root", "Encrypt", "ID", "Info"])
     if (xref.trailer.has(key)) trailer.set(key, xref.trailer.get(key) ?? null);
   const size = xref.trailer.get("Size");
-  // One number more than any in use: a stream section is an object itself.
-  const self = [...rows.keys()].reduce(
-    (most, ref) => Math.max(most, ref + 1),
+  // Take an unused object number, because a cross-reference stream is itself an object.
+  const xrefNumber = [...rows.keys()].reduce(
+    (highest, ref) => Math.max(highest, ref + 1),
     typeof size === "number" ? size : 0,
   );
-  trailer.set("Size", self + 1);
+  trailer.set("Size", xrefNumber + 1);
   if (xref.kind !== "searched") trailer.set("Prev", xref.startxref);
   text +=
     xref.kind === "table"
-      ? tableSection(trailer, rows, xref.base)
-      : streamSection(trailer, rows.set(self, { at, gen: 0 }), self, xref.base);
+      ? writeXrefTable(trailer, rows, xref.base)
+      : writeXrefStream(trailer, rows.set(xrefNumber, { at, gen: 0 }), xrefNumber, xref.base);
   return Buffer.from(`${text}startxref\n${at - xref.base}\n%%EOF\n`, "latin1");
 }
 
 type Row = Pick<XrefEntry, "at" | "gen" | "pack" | "index">;
 
-function tableSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: number): string {
+function writeXrefTable(trailer: PdfDict, rows: ReadonlyMap<number, Row>, base: number): string {
   const lines = [...rows].map(
     ([ref, { at, gen }]) =>
       `${ref} 1\n${String(at - base).padStart(10, "0")} ${String(gen).padStart(5, "0")} n \n`,
   );
-  return `xref\n${lines.join("")}trailer\n${writePdf(trailer)}\n`;
+  return `xref\n${lines.join("")}trailer\n${serializePdfValue(trailer)}\n`;
 }
 
-/** A file of cross-reference streams goes on with one: readers do not expect a table to follow. */
-function streamSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, self: number, base: number): string {
-  const big = (value: number, bytes: number): string =>
+/**
+ * Writes the update as a cross-reference stream, because readers do not expect a table after such streams.
+ */
+function writeXrefStream(
+  trailer: PdfDict,
+  rows: ReadonlyMap<number, Row>,
+  xrefNumber: number,
+  base: number,
+): string {
+  const toBigEndian = (value: number, bytes: number): string =>
     Array.from({ length: bytes }, (_, i) =>
       String.fromCharCode(Math.floor(value / 256 ** (bytes - 1 - i)) % 256),
     ).join("");
   const data = [...rows.values()]
     .map(({ at, gen, pack, index }) =>
       pack === undefined
-        ? big(1, 1) + big(at - base, 4) + big(gen, 2)
-        : big(2, 1) + big(pack, 4) + big(index ?? 0, 2),
+        ? toBigEndian(1, 1) + toBigEndian(at - base, 4) + toBigEndian(gen, 2)
+        : toBigEndian(2, 1) + toBigEndian(pack, 4) + toBigEndian(index ?? 0, 2),
     )
     .join("");
   const dict = new Map<string, PdfValue>([
@@ -76,5 +84,5 @@ function streamSection(trailer: PdfDict, rows: ReadonlyMap<number, Row>, self: n
     ["Index", [...rows.keys()].flatMap((ref) => [ref, 1])],
     ["Length", data.length],
   ]);
-  return `${self} 0 obj\n${writePdf(dict)}\nstream\n${data}\nendstream\nendobj\n`;
+  return `${xrefNumber} 0 obj\n${serializePdfValue(dict)}\nstream\n${data}\nendstream\nendobj\n`;
 }

@@ -1,5 +1,6 @@
-// Finds drawings that contain themselves: forms within forms (ISO 32000-1 §8.10), cells of patterns, glyphs made of drawings, soft masks
-// and the appearance of annotations. Engines follow each for minutes; here each is read once.
+// Detects PDF drawings that contain themselves or multiply without bound: nested forms (ISO 32000-1 §8.10),
+// pattern cells, Type 3 glyphs, soft masks and annotation appearances. A rendering engine would follow them
+// for minutes; this check reads each only once.
 import type { PdfFile } from "./pdf-file.ts";
 import {
   isArray,
@@ -13,24 +14,33 @@ import {
   type PdfValue,
 } from "./pdf-syntax.ts";
 
-/** Programs nest drawings a dozen deep. */
-const deepest = 100;
+/** Real programs nest drawings about a dozen deep. */
+const maxDepth = 100;
 
-/** Drawings that one of a page's own may lead to: an engine takes a tenth of a millisecond for each, or more. */
-const mostDrawn = 250_000;
-/** So many are drawn in a second, however few words ask for them. */
-const fewDrawn = 10_000;
-/** A map draws each of its symbols by a word; where so many drawings come of one, they multiply each other. */
-const mostOfOne = 100;
+/**
+ * Limit on the nested drawings that one drawing on a page may expand to. An engine needs at least 0.1 ms for
+ * each.
+ */
+const maxDrawings = 250_000;
+/** This many drawings render in a second, so they are allowed however few operators cause them. */
+const alwaysAllowedDrawings = 10_000;
+/**
+ * A map uses one operator per symbol. More drawings per operator than this means that drawings multiply each
+ * other.
+ */
+const maxDrawingsPerOperator = 100;
 
-/** Words of an expression that says when a layer is seen (§8.11.2.2); people choose among a handful. */
-const mostTerms = 10_000;
+/** Limit on the terms in a layer's visibility expression (§8.11.2.2). Real ones have a handful. */
+const maxTerms = 10_000;
 
-/** Instructions of nested drawings that are read, all together. Beyond that a document is as large as it looks, and its engine has a time limit. */
-const mostReadBytes = 128 * 1024 * 1024;
+/**
+ * Limit on the total content of nested drawings that is read. A document beyond it is really that large, and
+ * is left to the engine's timeout.
+ */
+const maxReadBytes = 128 * 1024 * 1024;
 
-/** An operator that draws something with a name, and the category that lists its name. Text with such words in it does no harm. */
-const uses = /\/([^\s()<>[\]{}/%]+)(?:\s+[-+.\d]+)?\s+(Do|gs|scn|SCN|Tf)(?![A-Za-z])/g;
+/** Matches an operator that draws a named resource. A false match inside text does no harm. */
+const drawOperatorPattern = /\/([^\s()<>[\]{}/%]+)(?:\s+[-+.\d]+)?\s+(Do|gs|scn|SCN|Tf)(?![A-Za-z])/g;
 const categories: Readonly<Record<string, string>> = {
   Do: "XObject",
   gs: "ExtGState",
@@ -39,11 +49,11 @@ const categories: Readonly<Record<string, string>> = {
   Tf: "Font",
 };
 
-const drawing = new Set(Object.values(categories));
+const drawingCategories = new Set(Object.values(categories));
 
 /**
- * Follows the drawings of all pages, and says whether any belongs to a layer.
- * Throws PdfEndless where one draws itself, or more than any engine ends with.
+ * Follows the nested drawings of all pages, and reports whether any belongs to a layer. Throws PdfEndless if
+ * one draws itself or expands to more than an engine could finish.
  */
 export function checkNesting(
   file: PdfFile,
@@ -53,7 +63,8 @@ export function checkNesting(
   try {
     for (const page of pages) nesting.check(...page);
   } catch (error) {
-    if (!(error instanceof PdfTooLarge)) throw error; // so much is packed into it that it is not drawn quickly, whatever it is
+    // a document with this much content is slow to render anyway
+    if (!(error instanceof PdfTooLarge)) throw error;
   }
   return { usesLayers: nesting.usesLayers };
 }
@@ -61,55 +72,58 @@ export function checkNesting(
 class Nesting {
   usesLayers = false;
   readonly #file: PdfFile;
-  /** Number of drawings that a stream leads to, itself included, by its object number; undefined while it is followed. */
+  /**
+   * How many drawings each stream expands to, itself included, by object number; undefined while the stream
+   * is being visited.
+   */
   readonly #weights = new Map<number, number | undefined>();
-  /** Resources that many pages and forms share are looked through once. */
+  /** Object numbers of resources already checked, because many pages and forms share them. */
   readonly #checked = new Set<number>();
-  readonly #drawings = new Map<number, boolean>();
-  #left = mostReadBytes;
-  /** Words that draw something, as far as they were read. */
-  #words = 0;
+  readonly #hasDrawingsCache = new Map<number, boolean>();
+  #bytesLeft = maxReadBytes;
+  /** Number of drawing operators read so far. */
+  #operatorCount = 0;
 
   constructor(file: PdfFile) {
     this.#file = file;
   }
 
   check(resources: PdfValue, annotations: PdfValue | undefined): void {
-    if (!this.#isKnown(resources)) {
+    if (!this.#wasChecked(resources)) {
       const page = this.#dict(resources);
       this.#checkLayers(page);
-      for (const category of drawing) {
-        const named = page?.get(category) ?? null;
-        if (!this.#isKnown(named))
-          for (const value of this.#dict(named)?.values() ?? []) this.#weigh(category, value, page, 1);
+      for (const category of drawingCategories) {
+        const entries = page?.get(category) ?? null;
+        if (!this.#wasChecked(entries))
+          for (const value of this.#dict(entries)?.values() ?? []) this.#weigh(category, value, page, 1);
       }
     }
-    const all = this.#resolve(annotations);
-    for (const annotation of isArray(all) ? all : []) {
+    const annotationList = this.#resolve(annotations);
+    for (const annotation of isArray(annotationList) ? annotationList : []) {
       this.#checkExpression(this.#dict(annotation)?.get("OC"));
-      const look = this.#dict(this.#dict(annotation)?.get("AP"))?.get("N") ?? null;
-      const states = this.#dict(look);
-      for (const each of states && !states.has("Subtype") ? states.values() : [look])
+      const appearance = this.#dict(this.#dict(annotation)?.get("AP"))?.get("N") ?? null;
+      const states = this.#dict(appearance);
+      for (const each of states && !states.has("Subtype") ? states.values() : [appearance])
         this.#weigh("XObject", each, undefined, 1);
     }
   }
 
-  #isKnown(value: PdfValue): boolean {
+  #wasChecked(value: PdfValue): boolean {
     if (!isRef(value)) return false;
     const isKnown = this.#checked.has(value.ref);
     this.#checked.add(value.ref);
     return isKnown;
   }
 
-  /** Weight of the resources under a name in a category; a font counts as its heaviest glyph. */
+  /** The weight (number of nested drawings) of one resource. A font counts as its heaviest glyph. */
   #weigh(category: string, value: PdfValue, outer: PdfDict | undefined, depth: number): number {
     return this.#streamsOf(category, value).reduce(
-      (most, ref) => Math.max(most, this.#follow(ref, outer, depth)),
+      (heaviest, ref) => Math.max(heaviest, this.#follow(ref, outer, depth)),
       0,
     );
   }
 
-  /** Numbers of the streams with instructions that it draws. */
+  /** The object numbers of the content streams that a resource draws. */
   #streamsOf(category: string, value: PdfValue): readonly number[] {
     if (category === "XObject" || category === "Pattern") return isRef(value) ? [value.ref] : [];
     const dict = this.#dict(value);
@@ -125,79 +139,85 @@ class Nesting {
     const known = this.#weights.get(ref);
     if (known !== undefined) return known;
     if (this.#weights.has(ref)) throw new PdfEndless("a drawing draws itself");
-    if (depth > deepest) throw new PdfEndless("drawings are nested too deeply");
+    if (depth > maxDepth) throw new PdfEndless("drawings are nested too deeply");
     this.#weights.set(ref, undefined);
-    const weight = 1 + this.#within(ref, outer, depth);
-    if (weight > Math.min(mostDrawn, Math.max(fewDrawn, mostOfOne * this.#words)))
+    const weight = 1 + this.#weighContent(ref, outer, depth);
+    if (
+      weight >
+      Math.min(maxDrawings, Math.max(alwaysAllowedDrawings, maxDrawingsPerOperator * this.#operatorCount))
+    )
       throw new PdfEndless("drawings multiply each other");
     this.#weights.set(ref, weight);
     return weight;
   }
 
-  #within(ref: number, outer: PdfDict | undefined, depth: number): number {
+  #weighContent(ref: number, outer: PdfDict | undefined, depth: number): number {
     const dict = this.#dict({ ref, gen: 0 });
     this.#checkExpression(dict?.get("OC"));
     if (!dict || isPicture(dict)) return 0;
-    const own = this.#dict(dict.get("Resources"));
-    this.#checkLayers(own);
-    const resources = own ?? outer;
+    const ownResources = this.#dict(dict.get("Resources"));
+    this.#checkLayers(ownResources);
+    const resources = ownResources ?? outer;
     if (
       !resources ||
-      ![...drawing].some((category) => this.#hasDrawings(category, resources.get(category) ?? null))
+      ![...drawingCategories].some((category) => this.#hasDrawings(category, resources.get(category) ?? null))
     )
       return 0;
     const instructions = this.#instructionsOf(ref);
     let weight = 0;
-    for (const [, name = "", operator = ""] of instructions.matchAll(uses)) {
-      this.#words += 1;
+    for (const [, name = "", operator = ""] of instructions.matchAll(drawOperatorPattern)) {
+      this.#operatorCount += 1;
       const category = categories[operator] ?? "";
-      const used = this.#dict(resources.get(category))?.get(plainName(name));
+      const used = this.#dict(resources.get(category))?.get(unescapeName(name));
       const each = used === undefined ? 0 : this.#weigh(category, used, resources, depth + 1);
-      // The amount of text in a font is not known: at most all instructions.
+      // The amount of text in this font is unknown, so assume one glyph per byte of the content stream.
       weight += category === "Font" && each > 1 ? each * instructions.length : each;
-      if (weight > mostDrawn) break;
+      if (weight > maxDrawings) break;
     }
     return weight;
   }
 
   #checkLayers(resources: PdfDict | undefined): void {
-    const named = resources?.get("Properties");
-    if (named !== undefined && !this.#isKnown(named))
-      for (const layer of this.#dict(named)?.values() ?? []) this.#checkExpression(layer);
+    const entries = resources?.get("Properties");
+    if (entries !== undefined && !this.#wasChecked(entries))
+      for (const layer of this.#dict(entries)?.values() ?? []) this.#checkExpression(layer);
   }
 
-  /** An expression may name itself, too, and is worked out each time that something is drawn. */
+  /** A visibility expression can also refer to itself, and engines evaluate it for everything they draw. */
   #checkExpression(layer: PdfValue | undefined): void {
     const dict = this.#dict(layer);
     this.usesLayers ||= isName(dict?.get("Type"), "OCG") || isName(dict?.get("Type"), "OCMD");
     const terms: PdfValue[] = [dict?.get("VE") ?? null];
-    for (let seen = 0; terms.length > 0; seen++) {
-      if (seen + terms.length > mostTerms) throw new PdfEndless("a layer's expression has no end");
+    for (let visited = 0; terms.length > 0; visited++) {
+      if (visited + terms.length > maxTerms) throw new PdfEndless("a layer's expression has no end");
       const term = this.#resolve(terms.pop());
-      if (isArray(term)) terms.push(...term.slice(0, mostTerms + 1));
+      if (isArray(term)) terms.push(...term.slice(0, maxTerms + 1));
     }
   }
 
-  /** Most forms hold text, lines and pictures only, and need not be read. */
-  #hasDrawings(category: string, named: PdfValue): boolean {
-    const known = isRef(named) ? this.#drawings.get(named.ref) : undefined;
+  /**
+   * Says whether these resources include nested drawings. Most forms have only text, lines and images, and
+   * need not be read.
+   */
+  #hasDrawings(category: string, entries: PdfValue): boolean {
+    const known = isRef(entries) ? this.#hasDrawingsCache.get(entries.ref) : undefined;
     if (known !== undefined) return known;
-    const has = [...(this.#dict(named)?.values() ?? [])].some((value) =>
+    const has = [...(this.#dict(entries)?.values() ?? [])].some((value) =>
       this.#streamsOf(category, value).some(
         (ref) => this.#weights.has(ref) || !isPicture(this.#dict({ ref, gen: 0 })),
       ),
     );
-    if (isRef(named)) this.#drawings.set(named.ref, has);
+    if (isRef(entries)) this.#hasDrawingsCache.set(entries.ref, has);
     return has;
   }
 
   #instructionsOf(ref: number): string {
     try {
-      const bytes = this.#file.readContentStream(ref, this.#left);
-      this.#left -= bytes.length;
+      const bytes = this.#file.readContentStream(ref, this.#bytesLeft);
+      this.#bytesLeft -= bytes.length;
       return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
     } catch (error) {
-      // A drawing that cannot be read here draws nothing, or its engine knows better.
+      // An unreadable stream either draws nothing or is left to the engine.
       if (error instanceof PdfDamage || error instanceof PdfTooLarge) return "";
       throw error;
     }
@@ -220,5 +240,5 @@ class Nesting {
 
 const isPicture = (dict: PdfDict | undefined): boolean => isName(dict?.get("Subtype"), "Image");
 
-const plainName = (name: string): string =>
+const unescapeName = (name: string): string =>
   name.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));

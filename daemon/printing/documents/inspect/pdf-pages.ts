@@ -1,5 +1,6 @@
-// Walks the page tree of a PDF: the real number and size of its pages. /Count is not believed: a document may say 1 and print 100. A leaf
-// that some reader prints counts as a page, also one whose /Kids is empty.
+// Walks the page tree of a PDF to find the real number and size of its pages. /Count is not trusted, because
+// a document can say 1 and print 100. Any leaf that some reader would print counts as a page, even one with
+// an empty /Kids.
 import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type PageAnnotations, type PageBox, readAnnotations, readBox } from "./pdf-annotations.ts";
@@ -10,22 +11,31 @@ import { checkNesting } from "./pdf-nesting.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
 export interface PdfPage {
-  /** Width of the crop box, in points of 1/72 inch, before rotation and user unit: what engines draw. */
+  /** Width of the crop box, which is what engines render, in points before rotation and user unit. */
   readonly width: number;
   readonly height: number;
-  /** Points × this is what comes out on paper (§7.7.3.3). */
+  /** The factor from these points to the printed size (§7.7.3.3). */
   readonly userUnit: number;
-  /** Strongest colour, from 0 to 255, of its annotations that the engines do not draw; absent where it has none. */
+  /**
+   * The strongest colour, from 0 to 255, among the page's annotations that the engines do not render; absent
+   * if there are none.
+   */
   readonly annotationShade?: number;
 }
 
 export interface PdfPageTree {
   readonly pages: readonly PdfPage[];
-  /** Nodes whose /Count is not the number of pages under them, pages with more on them than is printed, and layers. */
+  /**
+   * Replacements for nodes with a wrong /Count, for pages with annotations that are not printed, and for
+   * layers.
+   */
   readonly corrections: readonly Correction[];
-  /** Further corrections for finding colour, and not for print: pages whose annotations are reduced to their appearances. */
+  /**
+   * Extra corrections used only for colour detection: pages whose annotations are reduced to their appearance
+   * streams.
+   */
   readonly colorCorrections: readonly Correction[];
-  /** Ghostscript prints what was priced only with `corrections`. */
+  /** True if Ghostscript needs `corrections` in order to print what was priced. */
   readonly needsCorrection: boolean;
 }
 
@@ -34,14 +44,16 @@ interface AnnotatedPage extends Correction {
   readonly annotations: PageAnnotations;
 }
 
-/** Nodes above pages: a tree of two children each has as many as pages; more are empty on purpose. */
+/**
+ * Limit on inner nodes per page. A binary tree has about one per page, so many more are deliberate padding.
+ */
 const nodesPerPage = 2;
-const fewestNodes = 10_000;
+const minNodeLimit = 10_000;
 
 interface InheritedBoxes {
   readonly media: PdfValue;
   readonly crop: PdfValue;
-  /** Resources, unresolved: a reference is followed once for all pages that share it. */
+  /** The resources, left unresolved so that a shared reference is followed only once for all pages. */
   readonly resources: PdfValue;
 }
 
@@ -60,9 +72,12 @@ interface CountedNode {
   pages: number;
 }
 
-/** Lists the pages of a PDF with their sizes, or refuses it. Throws PdfEndless where a page would never be drawn. */
-export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refusal {
-  const drawn: (readonly [resources: PdfValue, annotations: PdfValue | undefined])[] = [];
+/**
+ * Lists the pages of a PDF with their sizes, or refuses it. Throws PdfEndless if a page would never finish
+ * rendering.
+ */
+export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusal {
+  const pageContents: (readonly [resources: PdfValue, annotations: PdfValue | undefined])[] = [];
   const root = file.resolve(file.xref.trailer.get("Root"));
   const catalog: PdfDict = isDict(root) ? root : new Map();
   const pages: PdfPage[] = [];
@@ -79,39 +94,40 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
   ];
   for (let step = steps.pop(); step !== undefined; step = steps.pop()) {
     const dict = file.resolve(step.value);
-    if (!isDict(dict)) return refuse("document-damaged"); // a branch that is nothing: some readers print a blank page for it
+    // some readers print a blank page for a missing branch
+    if (!isDict(dict)) return refuse("document-damaged");
     const inherited = {
-      media: own(file, dict, "MediaBox") ?? step.inherited.media,
-      crop: own(file, dict, "CropBox") ?? step.inherited.crop,
+      media: resolveOwnEntry(file, dict, "MediaBox") ?? step.inherited.media,
+      crop: resolveOwnEntry(file, dict, "CropBox") ?? step.inherited.crop,
       resources: dict.get("Resources") ?? step.inherited.resources,
     };
     const kids = kidsOf(file, dict, step.above === undefined);
     if (kids === "contradictory") return refuse("document-damaged");
     if (kids === undefined) {
-      if (pages.length >= mostPages) return refuse("document-too-large", { pages: pages.length + 1 });
+      if (pages.length >= maxPages) return refuse("document-too-large", { pages: pages.length + 1 });
       const box = findVisibleBox(file, inherited);
       const annotations = readAnnotations(file, dict, box, layers);
-      pages.push({ ...pageOf(file, dict, box), ...defined({ annotationShade: annotations?.shade }) });
-      drawn.push([inherited.resources, dict.get("Annots")]);
+      pages.push({ ...measurePage(file, dict, box), ...defined({ annotationShade: annotations?.shade }) });
+      pageContents.push([inherited.resources, dict.get("Annots")]);
       if (annotations && isRef(step.value)) annotated.push({ ref: step.value, dict, annotations });
       for (let node: CountedNode | undefined = step.above; node; node = node.above) node.pages += 1;
       continue;
     }
     const ref = isRef(step.value) ? step.value : undefined;
     if (ref && step.path.has(ref.ref)) return refuse("document-damaged");
-    if (nodes.length >= Math.max(fewestNodes, mostPages * nodesPerPage))
+    if (nodes.length >= Math.max(minNodeLimit, maxPages * nodesPerPage))
       return refuse("document-too-large", { nodes: nodes.length });
-    if (steps.length + kids.length > mostPages * nodesPerPage + fewestNodes)
+    if (steps.length + kids.length > maxPages * nodesPerPage + minNodeLimit)
       return refuse("document-too-large", { pages: kids.length });
     const node: CountedNode = { above: step.above, ref, dict, pages: 0 };
     nodes.push(node);
     const path = ref ? new Set(step.path).add(ref.ref) : step.path;
-    if (path.size > deepestTree) return refuse("document-damaged");
+    if (path.size > maxTreeDepth) return refuse("document-damaged");
     for (let i = kids.length - 1; i >= 0; i--)
       steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }
   if (pages.length === 0) return refuse("document-empty");
-  const { usesLayers } = checkNesting(file, drawn);
+  const { usesLayers } = checkNesting(file, pageContents);
   return { pages, ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)) };
 }
 
@@ -140,9 +156,10 @@ function listCorrections(
 }
 
 /**
- * The branches under a node; undefined for a page. Readers disagree about a dictionary that is neither quite: some go by /Kids, some by /Type.
- * What any of them would print is a page here (seen: Ghostscript and poppler print a /Type /Page whose /Kids is empty, or whose /Type is unknown),
- * and a page with branches under it is refused. The root is a node for all of them.
+ * Returns a node's children, or undefined for a page. Readers disagree on ambiguous dictionaries: some go by
+ * /Kids, some by /Type. Whatever any of them would print counts as a page (Ghostscript and poppler print a
+ * /Page with empty /Kids, and an unknown /Type). A page that has children is `contradictory`. The root is
+ * always a node.
  */
 function kidsOf(
   file: PdfFile,
@@ -158,14 +175,15 @@ function kidsOf(
   return isNode || type === null ? kids : "contradictory";
 }
 
-/** A balanced tree of 10 000 pages is 14 deep; a chain of nodes is not a tree. */
-const deepestTree = 256;
+/** A balanced tree of 10 000 pages is 14 deep, so anything deeper than this is a degenerate chain. */
+const maxTreeDepth = 256;
 
-const own = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined =>
+const resolveOwnEntry = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined =>
   dict.has(key) ? file.resolve(dict.get(key)) : undefined;
 
 function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
-  const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 }; // engines assume Letter
+  // engines assume Letter
+  const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 };
   const crop = readBox(file, inherited.crop) ?? media;
   const box = {
     left: Math.max(media.left, crop.left),
@@ -177,7 +195,7 @@ function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
   return box.right > box.left && box.top > box.bottom ? box : media;
 }
 
-function pageOf(file: PdfFile, dict: PdfDict, box: PageBox): PdfPage {
+function measurePage(file: PdfFile, dict: PdfDict, box: PageBox): PdfPage {
   const unit = file.resolve(dict.get("UserUnit"));
   const userUnit = typeof unit === "number" && unit > 0 && unit <= 1_000 ? unit : 1;
   return { width: box.right - box.left, height: box.top - box.bottom, userUnit };

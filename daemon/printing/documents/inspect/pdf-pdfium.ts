@@ -1,22 +1,22 @@
-// Draws PDF pages with PDFium compiled to WebAssembly: no process to start, so it is quick for small documents, and it needs no Debian
-// package.
+// Renders PDF pages with PDFium compiled to WebAssembly. It needs no Debian package and no extra process, so
+// it is fast for small documents.
 import { type PDFiumLibrary as Library, PDFiumLibrary } from "@hyzyla/pdfium";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
-import type { DrawnPage, Drawing } from "./pdf-engine.ts";
-import { writeOpen } from "./pdf-unlock.ts";
-import { isWhite } from "./ppm.ts";
-import { pngOf } from "./png.ts";
+import type { Drawing, DrawnPage } from "./pdf-engine.ts";
+import { writeDecryptedCopy } from "./pdf-unlock.ts";
+import { encodePng } from "./png.ts";
+import { isAllWhite } from "./ppm.ts";
 import type { InspectSettings } from "./settings.ts";
 
 export interface Pdfium {
-  /** `pages`: how many there are, if the page tree could be read. */
+  /** Renders all pages to find their colour. `pages` is the page count, if the page tree could be read. */
   draw(document: HeldDocument, settings: InspectSettings, pages: number | undefined): Drawing;
-  /** One page, from 1, as PNG; undefined where it cannot be drawn. */
+  /** Renders one page (numbered from 1) as PNG; undefined if it cannot be rendered. */
   picture(document: HeldDocument, settings: InspectSettings, page: number): Uint8Array | undefined;
-  /** The same document without its password, piece by piece; a refusal where it is the wrong one. */
+  /** Writes a decrypted copy of the document in pieces. Returns a refusal if the password is wrong. */
   unlock(document: HeldDocument, password: string, write: (piece: Uint8Array) => void): Refusal | undefined;
-  /** Crashed once: its memory is not to be trusted any more. */
+  /** True once PDFium has crashed, after which its memory cannot be trusted. */
   readonly spent: boolean;
 }
 
@@ -24,43 +24,43 @@ type Module = Library["module"];
 
 /** fpdfview.h: error codes, the BGRx bitmap format, and the flags for annotations as they are printed. */
 const wrongFormat = 3;
-const wantsPassword = 4;
+const passwordRequired = 4;
 const bgrx = 3;
 const printedAnnotations = 0x01 | 0x800;
 
-/** fpdf_flatten.h. */
+/** FLATTEN_SUCCESS and FLAT_PRINT from fpdf_flatten.h. */
 const flattened = 1;
 const forPrint = 1;
 
-/** Loads PDFium, which takes about 80 ms and 30 MB: once a process. */
+/** Loads PDFium. This takes about 80 ms and 30 MB, so do it once per process. */
 export async function loadPdfium(): Promise<Pdfium> {
   const library = await PDFiumLibrary.init();
   const module: Module = library["module"];
   let spent = false;
-  const guarded = <T, E>(otherwise: E, act: () => T): T | E => {
-    if (spent) return otherwise;
+  const runGuarded = <T, E>(fallback: E, action: () => T): T | E => {
+    if (spent) return fallback;
     try {
-      return act();
+      return action();
     } catch {
-      // A trap of WebAssembly, an abort of its runtime, or no more memory.
+      // A WebAssembly trap, a runtime abort, or out of memory.
       spent = true;
-      return otherwise;
+      return fallback;
     }
   };
   return {
     draw: (document, settings, pages) =>
-      guarded("gave-up", () => drawDocument(module, document, settings, pages)),
+      runGuarded("gave-up", () => drawDocument(module, document, settings, pages)),
     picture: (document, settings, page) =>
-      guarded(undefined, () => picture(module, document, settings, page)),
+      runGuarded(undefined, () => renderPng(module, document, settings, page)),
     unlock: (document, password, write) =>
-      guarded(unreadable, () => unlock(module, document, password, write)),
+      runGuarded(unreadable, () => unlock(module, document, password, write)),
     get spent() {
       return spent;
     },
   };
 }
 
-/** Answers what `use` does with the opened document, or PDFium's number of why it cannot be opened. */
+/** Opens the document and returns the result of `use`, or PDFium's error code if it cannot be opened. */
 function withDocument<T>(
   module: Module,
   document: HeldDocument,
@@ -90,7 +90,7 @@ interface OpenError {
 }
 
 const refusalOf = ({ error }: OpenError): Refusal | undefined =>
-  error === wantsPassword
+  error === passwordRequired
     ? refuse("document-password-error")
     : error === wrongFormat
       ? refuse("document-damaged")
@@ -98,19 +98,26 @@ const refusalOf = ({ error }: OpenError): Refusal | undefined =>
 
 const unreadable = refuse("document-unreadable");
 
-/** Without a password, and open to anybody, it is written as well: that is what was wanted. */
+/**
+ * Writes a decrypted copy. A document that needs no password is simply copied, which also counts as success.
+ */
 function unlock(
   module: Module,
   document: HeldDocument,
   password: string,
   write: (piece: Uint8Array) => void,
 ): Refusal | undefined {
-  const written = withDocument(module, document, (opened) => writeOpen(module, opened, write), password);
+  const written = withDocument(
+    module,
+    document,
+    (opened) => writeDecryptedCopy(module, opened, write),
+    password,
+  );
   if (typeof written === "object") return refusalOf(written) ?? unreadable;
   return written ? undefined : unreadable;
 }
 
-/** Nothing of it stays in the engine's memory. */
+/** Passes a string to PDFium, and wipes it from PDFium's memory afterwards. */
 function withText<T>(module: Module, text: string, use: (at: number) => T): T {
   const bytes = new TextEncoder().encode(`${text}\0`);
   const at = allocate(module, bytes.length);
@@ -123,7 +130,7 @@ function withText<T>(module: Module, text: string, use: (at: number) => T): T {
   }
 }
 
-function picture(
+function renderPng(
   module: Module,
   document: HeldDocument,
   settings: InspectSettings,
@@ -131,7 +138,7 @@ function picture(
 ): Uint8Array | undefined {
   const drawn = withDocument(module, document, (opened) =>
     drawPage(module, opened, page - 1, true, settings, ({ pixels, columns, rows }) =>
-      pngOf(pixels, columns, rows),
+      encodePng(pixels, columns, rows),
     ),
   );
   return drawn instanceof Uint8Array ? drawn : undefined;
@@ -153,8 +160,8 @@ function drawDocument(
     const drawn: DrawnPage[] = [];
     for (let index = 0; index < count; index++) {
       const page = drawPage(module, opened, index, hasForm, settings, ({ pixels, width, height }) => ({
-        ...colourOf(new Uint32Array(pixels.buffer, pixels.byteOffset, pixels.length / 4), settings),
-        isBlank: isWhite(pixels),
+        ...detectColour(new Uint32Array(pixels.buffer, pixels.byteOffset, pixels.length / 4), settings),
+        isBlank: isAllWhite(pixels),
         width,
         height,
       }));
@@ -171,7 +178,7 @@ interface RenderedPage {
   readonly pixels: Uint8Array;
   readonly columns: number;
   readonly rows: number;
-  /** Points. */
+  /** The page size in points. */
   readonly width: number;
   readonly height: number;
 }
@@ -182,9 +189,9 @@ function drawPage<T>(
   index: number,
   hasForm: boolean,
   settings: InspectSettings,
-  look: (drawn: RenderedPage) => T,
+  examine: (drawn: RenderedPage) => T,
 ): T | "too-large" | undefined {
-  const page = hasForm ? loadFlat(module, opened, index) : module._FPDF_LoadPage(opened, index);
+  const page = hasForm ? loadFlattenedPage(module, opened, index) : module._FPDF_LoadPage(opened, index);
   if (page === 0) return undefined;
   try {
     const width = module._FPDF_GetPageWidth(page);
@@ -197,8 +204,8 @@ function drawPage<T>(
     try {
       module._FPDFBitmap_FillRect(bitmap, 0, 0, columns, rows, 0xffffffff);
       module._FPDF_RenderPageBitmap(bitmap, page, 0, 0, columns, rows, 0, printedAnnotations);
-      // The heap may have grown and moved: look at it only now.
-      return look({
+      // Create the view only now, because rendering may have grown and moved the heap.
+      return examine({
         pixels: new Uint8Array(module.HEAPU8.buffer, pixels, columns * rows * 4),
         columns,
         rows,
@@ -215,20 +222,21 @@ function drawPage<T>(
 }
 
 /**
- * Engines differ in how they mix inks, most of all dark ones: of 252 mixtures poppler sees colour where PDFium's shade is 4 below what counts, and none
- * where it is 26 above. A spot of a millimetre covers a few pixels more or fewer.
+ * Margins within which a colour decision counts as close. Engines mix inks differently, especially dark ones:
+ * in 252 mixtures, poppler saw colour where PDFium's shade was 4 below the threshold, and none where it was
+ * 26 above. A 1 mm spot also varies by a few pixels.
  */
 const closeBelow = 8;
 const closeAbove = 28;
 const closePixels = 12;
 
-function colourOf(
+function detectColour(
   pixels: Uint32Array,
   { colorThreshold, colorPixels }: InspectSettings,
 ): Pick<DrawnPage, "color" | "isClose"> {
   let coloured = 0;
-  let clearly = 0;
-  let nearly = 0;
+  let clearlyColoured = 0;
+  let nearlyColoured = 0;
   for (let i = 0; i < pixels.length; i++) {
     const pixel = pixels[i] as number;
     const b = pixel & 255;
@@ -237,21 +245,22 @@ function colourOf(
     if (r === g && g === b) continue;
     const shade = Math.max(r, g, b) - Math.min(r, g, b);
     if (shade <= colorThreshold - closeBelow) continue;
-    nearly += 1;
+    nearlyColoured += 1;
     if (shade > colorThreshold) coloured += 1;
-    if (shade > colorThreshold + closeAbove && ++clearly > colorPixels + closePixels) return { color: true };
+    if (shade > colorThreshold + closeAbove && ++clearlyColoured > colorPixels + closePixels)
+      return { color: true };
   }
-  return { color: coloured > colorPixels, isClose: nearly > 0 };
+  return { color: coloured > colorPixels, isClose: nearlyColoured > 0 };
 }
 
 /**
- * Form fields are drawn only where they are part of the page, as they are in print. PDFium's other way is for filling them in: with arrows, and with text whose
- * edges are coloured for a screen.
+ * Loads a page with its form fields flattened into it, as they print. PDFium's interactive form rendering
+ * would add arrows and colour-fringed screen text.
  */
-function loadFlat(module: Module, opened: number, index: number): number {
+function loadFlattenedPage(module: Module, opened: number, index: number): number {
   const page = module._FPDF_LoadPage(opened, index);
   if (page === 0) return page;
-  // Drawn once, however small, fields get the looks that their document leaves to its reader.
+  // Rendering once, even at 1 × 1, makes PDFium generate the field appearances that the document omits.
   const bitmap = module._FPDFBitmap_Create(1, 1, 0);
   module._FPDF_RenderPageBitmap(bitmap, page, 0, 0, 1, 1, 0, printedAnnotations);
   module._FPDFBitmap_Destroy(bitmap);

@@ -1,5 +1,5 @@
-// Draws PDF pages with poppler's pdftoppm: one process for each document, fed with a memory file, its pictures read from a pipe as they
-// come.
+// Renders PDF pages with poppler's pdftoppm. Each document gets one process, which reads a tmpfs file and
+// streams its page images through a pipe.
 import type { ChildProcess } from "node:child_process";
 import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "./held-document.ts";
@@ -13,15 +13,20 @@ export interface Poppler {
   readonly sandbox: Sandbox;
 }
 
-/** A4 at 600 dpi in CMYK is 140 MB and poppler holds it once; pages with several such images stay below this. */
+/**
+ * An A4 CMYK image at 600 dpi is 140 MB and poppler holds one copy, so pages with several such images stay
+ * below this.
+ */
 const addressBytes = 768 * 1024 * 1024;
 
-/** Limit of its files: it writes none, but some font libraries try to keep a cache of a few kB. */
+/** pdftoppm writes no files, but some font libraries try to keep a cache of a few kB. */
 const fileBytes = 1024 * 1024;
 
 const openFiles = 64;
 
-/** Draws the pages of a PDF to find their colour. `pages`: how many there are, if the page tree could be read. */
+/**
+ * Renders the pages of a PDF to find their colour. `pages` is the page count, if the page tree could be read.
+ */
 export async function drawWithPoppler(
   document: HeldDocument,
   poppler: Poppler,
@@ -29,22 +34,22 @@ export async function drawWithPoppler(
   pages: number | undefined,
 ): Promise<Drawing> {
   const { dpi, mostPages, mostPagePixels } = settings;
-  // The crop box, at this resolution, no matter how long the document says it is.
+  // Render the crop box at this resolution, and cap the last page whatever length the document claims.
   const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? mostPages + 1), "/proc/self/fd/3"];
   const child = startConfined(poppler.sandbox, poppler.pdftoppm, args, {
     limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(settings.timeoutMs / 1000) },
     stdio: ["ignore", "pipe", "ignore", document.file()],
     nested: true,
   });
-  const ended = exitOf(child);
-  // Rounding up may add a row and a column to what was allowed.
+  const ended = waitForExit(child);
+  // Allow 10 % extra, because rounding up may add a row and a column.
   const reader = createPpmReader(settings, { pictures: pages ?? mostPages, pixels: mostPagePixels * 1.1 });
   try {
     for await (const chunk of child.stdout ?? []) {
       if (!reader.push(chunk)) return "gave-up";
     }
-    const clean = await ended;
-    if (!clean || !reader.complete || reader.pictures.length === 0) return "gave-up";
+    const hasSucceeded = await ended;
+    if (!hasSucceeded || !reader.complete || reader.pictures.length === 0) return "gave-up";
     if (pages !== undefined && reader.pictures.length !== pages) return "gave-up";
     return reader.pictures.map(({ width, height, color, isBlank }) => ({
       color,
@@ -58,8 +63,8 @@ export async function drawWithPoppler(
   }
 }
 
-/** Resolves to whether it ended by itself and well; never rejects. */
-function exitOf(child: ChildProcess): Promise<boolean> {
+/** Resolves to whether the process exited with code 0; never rejects. */
+function waitForExit(child: ChildProcess): Promise<boolean> {
   return new Promise((resolve) => {
     child.once("error", () => resolve(false));
     child.once("exit", (code) => resolve(code === 0));

@@ -1,4 +1,5 @@
-// Parses PDF objects (ISO 32000-1 §7.2–7.3), as far as the page tree needs them. Bytes in, values out; every loop and depth is bounded.
+// Parses PDF objects (ISO 32000-1 §7.2–7.3), as far as the page tree needs them. Every loop and nesting depth
+// is bounded.
 
 export type PdfValue =
   | null
@@ -18,37 +19,38 @@ export interface PdfRef {
   readonly gen: number;
 }
 
-/** The document's bytes, wherever they lie. */
+/** Random access to a document's bytes, in memory or in a file. */
 export interface ByteSource {
   readonly length: number;
   slice(start: number, end: number): Uint8Array;
 }
 
-/** The document opens only with a password. */
+/** Thrown when the document opens only with a password. */
 export class PdfLocked extends Error {}
 
-/** The document is larger than a real one needs: it is built to exhaust its reader. */
+/** Thrown when the document exceeds limits that no real one reaches, so it is built to exhaust its reader. */
 export class PdfTooLarge extends Error {}
 
-/** The document draws itself, or so much that no reader ends. */
+/** Thrown when a drawing contains itself, or expands so far that no reader would finish. */
 export class PdfEndless extends Error {}
 
-/** The bytes are not what the format says. */
+/** Thrown when the bytes violate the PDF format. */
 export class PdfDamage extends Error {}
 
 /**
- * The document contradicts itself about its pages, and each reader believes another statement: the number of printed pages cannot be known.
+ * Thrown when the document contradicts itself about its pages, so that different readers would print
+ * different numbers of them.
  */
 export class PdfContradiction extends Error {}
 
-/** The window over the file ends inside the object: read more and try again. */
+/** Thrown when the bytes read so far end inside an object. The caller reads more and tries again. */
 export class PdfCutShort extends PdfDamage {}
 
 /**
- * Keys that lead to pages. Of one that is there twice some readers use the first, others the last; where these differ, so does the number
- * of pages.
+ * Keys on the path to the pages. If one occurs twice, some readers use the first value and others the last,
+ * so the page count would be ambiguous.
  */
-const leadsToPages: ReadonlySet<string> = new Set(["Root", "Pages", "Kids", "Type"]);
+const pageTreeKeys: ReadonlySet<string> = new Set(["Root", "Pages", "Kids", "Type"]);
 
 /** Says whether a PDF value is a dictionary. */
 export const isDict = (value: PdfValue | undefined): value is PdfDict => value instanceof Map;
@@ -57,15 +59,15 @@ export const isArray = (value: PdfValue | undefined): value is readonly PdfValue
 /** Says whether a PDF value is a reference to an object. */
 export const isRef = (value: PdfValue | undefined): value is PdfRef =>
   typeof value === "object" && value !== null && "ref" in value;
-/** Says whether a PDF value is a name; with `name`, that very name. */
+/** Says whether a PDF value is a name and, if `name` is given, equal to it. */
 export const isName = (value: PdfValue | undefined, name?: string): value is PdfName =>
   typeof value === "object" &&
   value !== null &&
   "name" in value &&
   (name === undefined || value.name === name);
 
-/** Real documents nest a handful deep; each level is a call of ours. */
-const deepest = 64;
+/** Real documents nest only a few levels, and each level is a recursive call. */
+const maxDepth = 64;
 
 const space = new Set([0, 9, 10, 12, 13, 32]);
 const delimiters = new Set([..."()<>[]{}/%"].map((char) => char.charCodeAt(0)));
@@ -74,7 +76,7 @@ const isRegular = (byte: number | undefined): byte is number =>
   byte !== undefined && !space.has(byte) && !delimiters.has(byte);
 const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= 0x30 && byte <= 0x39;
 
-/** Reads words and values from the bytes of a PDF, from `at` on. */
+/** Reads tokens and values from the bytes of a PDF, starting at offset `at`. */
 export class PdfScanner {
   readonly bytes: Uint8Array;
   at: number;
@@ -103,7 +105,7 @@ export class PdfScanner {
     return Buffer.from(this.bytes.buffer, this.bytes.byteOffset + start, this.at - start).toString("latin1");
   }
 
-  /** Takes the keyword if it comes next. */
+  /** Consumes the keyword if it comes next, and says whether it did. */
   keyword(expected: string): boolean {
     const before = this.at;
     if (this.word() === expected) return true;
@@ -111,7 +113,7 @@ export class PdfScanner {
     return false;
   }
 
-  /** A plain unsigned integer, or undefined with nothing taken. */
+  /** Reads an unsigned integer. If none comes next, consumes nothing and returns undefined. */
   integer(): number | undefined {
     const before = this.at;
     const word = this.word();
@@ -121,7 +123,7 @@ export class PdfScanner {
   }
 
   value(depth = 0): PdfValue {
-    if (depth > deepest) throw new PdfDamage("nested too deeply");
+    if (depth > maxDepth) throw new PdfDamage("nested too deeply");
     this.skipSpace();
     const byte = this.bytes[this.at];
     if (byte === undefined) throw new PdfCutShort("ends inside an object");
@@ -197,8 +199,8 @@ export class PdfScanner {
       if (byte !== 0x2f) throw new PdfDamage("a dictionary key is no name");
       const key = this.#name().name;
       const value = this.value(depth + 1);
-      const before = leadsToPages.has(key) ? entries.get(key) : undefined;
-      if (before !== undefined && writePdf(before) !== writePdf(value))
+      const before = pageTreeKeys.has(key) ? entries.get(key) : undefined;
+      if (before !== undefined && serializePdfValue(before) !== serializePdfValue(value))
         throw new PdfContradiction(`two values of ${key}`);
       entries.set(key, value);
     }
@@ -206,12 +208,12 @@ export class PdfScanner {
 
   #literal(): Uint8Array {
     const out: number[] = [];
-    let open = 1;
+    let openParentheses = 1;
     for (this.at += 1; ; this.at++) {
       let byte = this.bytes[this.at];
       if (byte === undefined) throw new PdfCutShort("ends inside a string");
-      if (byte === 0x28) open += 1;
-      else if (byte === 0x29 && --open === 0) break;
+      if (byte === 0x28) openParentheses += 1;
+      else if (byte === 0x29 && --openParentheses === 0) break;
       else if (byte === 0x5c) {
         const escaped = this.#escape();
         if (escaped === undefined) continue;
@@ -223,7 +225,10 @@ export class PdfScanner {
     return Uint8Array.from(out);
   }
 
-  /** Reads the escape whose backslash is at `at`, and leaves `at` on its last byte. Undefined: a line continued. */
+  /**
+   * Reads the escape whose backslash is at `at`, and leaves `at` on its last byte. Returns undefined for a
+   * line continuation.
+   */
   #escape(): number | undefined {
     const byte = this.bytes[++this.at];
     if (byte === undefined) throw new PdfCutShort("ends inside a string");
@@ -255,16 +260,16 @@ export class PdfScanner {
   }
 }
 
-/** Writes a value as PDF; strings as hex. */
-export function writePdf(value: PdfValue): string {
+/** Serialises a value in PDF syntax, with strings in hex. */
+export function serializePdfValue(value: PdfValue): string {
   if (value === null) return "null";
   if (typeof value === "boolean") return String(value);
   if (typeof value === "number") return Number.isInteger(value) ? String(value) : value.toFixed(5);
   if (value instanceof Uint8Array) return `<${Buffer.from(value).toString("hex")}>`;
-  if (isArray(value)) return `[${value.map(writePdf).join(" ")}]`;
+  if (isArray(value)) return `[${value.map(serializePdfValue).join(" ")}]`;
   if (isRef(value)) return `${value.ref} ${value.gen} R`;
   if (isDict(value))
-    return `<<${[...value].map(([key, item]) => `${writeName(key)} ${writePdf(item)}`).join(" ")}>>`;
+    return `<<${[...value].map(([key, item]) => `${writeName(key)} ${serializePdfValue(item)}`).join(" ")}>>`;
   return writeName(value.name);
 }
 

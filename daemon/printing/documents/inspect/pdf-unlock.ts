@@ -1,19 +1,22 @@
-// Writes a PDF that opens with a password once more without one, so that the password need not be kept.
+// Writes a decrypted copy of a password-protected PDF, so that the password need not be stored.
 import type { PDFiumLibrary } from "@hyzyla/pdfium";
 
-/** The part of WebAssembly that is needed; browsers' types would bring everything else. */
+/** Declares only the part of the WebAssembly API used here, to avoid pulling in all the browser types. */
 declare const WebAssembly: {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object, imports: object) => { readonly exports: { readonly f: unknown } };
 };
 
-/** fpdf_save.h, FPDF_SaveAsCopy. */
+/** The FPDF_SaveAsCopy flag that removes encryption (fpdf_save.h). */
 const removeSecurity = 3;
 
-/** FPDF_FILEWRITE: a version number and the function that takes the bytes. */
+/** Size of the FPDF_FILEWRITE struct: a version number and a pointer to the write callback. */
 const fileWriteBytes = 8;
 
-/** `(func (import "e" "f") (export "f") (param i32 i32 i32) (result i32))`: WebAssembly calls only functions of its own kind. */
+/**
+ * A tiny module that wraps a JavaScript function so that WebAssembly can call it: `(func (import "e" "f")
+ * (export "f") (param i32 i32 i32) (result i32))`.
+ */
 const wrapper = new WebAssembly.Module(
   Uint8Array.from([
     0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 8, 1, 0x60, 3, 0x7f, 0x7f, 0x7f, 1, 0x7f, 2, 7, 1, 1, 0x65, 1,
@@ -21,35 +24,35 @@ const wrapper = new WebAssembly.Module(
   ]),
 );
 
-/** The library names neither in its types. */
+/** Two exports that the library's type definitions omit. */
 interface PdfiumExports {
-  readonly _FPDF_SaveAsCopy: (document: number, to: number, flags: number) => number;
+  readonly _FPDF_SaveAsCopy: (document: number, fileWrite: number, flags: number) => number;
   readonly wasmExports: { readonly __indirect_function_table: { set(place: number, call: unknown): void } };
 }
 
-/** Writes the open copy. Says whether all of it was written. */
-export function writeOpen(
+/** Writes the decrypted copy, and says whether all of it was written. */
+export function writeDecryptedCopy(
   module: PDFiumLibrary["module"],
   opened: number,
   write: (piece: Uint8Array) => void,
 ): boolean {
   const { _FPDF_SaveAsCopy: save, wasmExports } = module as unknown as PdfiumExports;
   const table = wasmExports.__indirect_function_table;
-  const take = (_to: number, at: number, length: number): number => {
+  const onWrite = (_to: number, at: number, length: number): number => {
     write(module.HEAPU8.slice(at, at + length));
     return 1;
   };
-  const to = module.wasmExports.malloc(fileWriteBytes);
-  if (to === 0) return false;
+  const fileWrite = module.wasmExports.malloc(fileWriteBytes);
+  if (fileWrite === 0) return false;
   const view = new DataView(module.HEAPU8.buffer);
-  view.setInt32(to, 1, true);
-  view.setInt32(to + 4, 0, true);
-  // The table cannot grow, and its first place is unused: a null pointer.
-  table.set(0, new WebAssembly.Instance(wrapper, { e: { f: take } }).exports.f);
+  view.setInt32(fileWrite, 1, true);
+  view.setInt32(fileWrite + 4, 0, true);
+  // The function table cannot grow, so borrow slot 0, which is the unused null pointer.
+  table.set(0, new WebAssembly.Instance(wrapper, { e: { f: onWrite } }).exports.f);
   try {
-    return save(opened, to, removeSecurity) !== 0;
+    return save(opened, fileWrite, removeSecurity) !== 0;
   } finally {
     table.set(0, null);
-    module.wasmExports.free(to);
+    module.wasmExports.free(fileWrite);
   }
 }

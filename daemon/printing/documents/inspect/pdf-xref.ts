@@ -1,4 +1,5 @@
-// Finds the place of each object in a PDF: by its cross-references (ISO 32000-1 §7.5.4, §7.5.8), or by searching when they are broken.
+// Finds the location of each object in a PDF from its cross-references (ISO 32000-1 §7.5.4, §7.5.8), or by
+// searching when they are broken.
 import {
   type ByteSource,
   isArray,
@@ -14,34 +15,34 @@ import {
 } from "./pdf-syntax.ts";
 
 export interface XrefEntry {
-  /** Offset in the file; meaningless in a pack. */
+  /** Offset in the file; unused for an object in an object stream. */
   readonly at: number;
   readonly gen: number;
-  /** The object stream that holds it, and as which of its objects. */
+  /** The number of the object stream that holds this object; `index` is its position in that stream. */
   readonly pack?: number;
   readonly index?: number;
 }
 
 export interface PdfObject {
   readonly value: PdfValue;
-  /** Offset of its stream's bytes, if it is one. */
+  /** Offset of the stream's bytes, if the object is a stream. */
   readonly streamAt: number | undefined;
 }
 
-/** An object stream, unpacked. */
-export interface Pack {
+/** A decompressed object stream. */
+export interface ObjectStream {
   readonly bytes: Uint8Array;
-  /** Object number → where it starts, in the stream's order. */
+  /** The start offset of each object by object number, in the stream's order. */
   readonly offsets: ReadonlyMap<number, number>;
 }
 
-/** Access to the file that reading cross-references needs. */
+/** The access to a PDF file that is needed to read its cross-references. */
 export interface ObjectReader {
   readonly source: ByteSource;
   xref: Xref;
   objectAt(offset: number, ref?: number): PdfObject;
   streamBytes(dict: PdfDict, streamAt: number): Uint8Array;
-  readPack(offset: number, ref: number, gen: number): Pack;
+  readPack(offset: number, ref: number, gen: number): ObjectStream;
   pages(): PdfDict | undefined;
 }
 
@@ -49,23 +50,29 @@ export interface Xref {
   readonly kind: "table" | "stream" | "searched";
   readonly entries: Map<number, XrefEntry>;
   readonly trailer: PdfDict;
-  /** Last cross-reference, as the file itself names it. */
+  /** Offset of the last cross-reference section, as the file's `startxref` states it. */
   readonly startxref: number;
-  /** Offsets count from here: some files begin with other bytes. */
+  /** The position from which offsets count, because some files have other bytes before the PDF header. */
   readonly base: number;
 }
 
 /** A report of 20 000 pages has some 120 000 objects. */
-const mostObjects = 1_000_000;
+const maxObjects = 1_000_000;
 
-/** Updates saved one after the other. */
-const mostSections = 1_000;
+/** Limit on cross-reference sections; each incremental update adds one. */
+const maxSections = 1_000;
 
-/** Bytes searched at the end: "startxref" is in the last 1024 bytes (implementation note 18 of the reference); some writers add more. */
+/**
+ * How much of the file's end is searched for "startxref". It should be in the last 1024 bytes (implementation
+ * note 18 of the PDF Reference), but some writers append more.
+ */
 const tailBytes = 4096;
 const headBytes = 1024;
 
-/** The first window over a table; an entry is 20 bytes, and what follows it may be cut by the window too. */
+/**
+ * The initial number of bytes read for a cross-reference table, at 20 bytes per entry. More is read if they
+ * end inside it.
+ */
 const firstTableBytes = 32 * 1024;
 const entryBytes = 64;
 
@@ -76,9 +83,9 @@ const overlapBytes = 64;
 /** Follows startxref and the chain of updates; undefined when anything in it is broken. */
 export function findXref(file: ObjectReader): Xref | undefined {
   const { source } = file;
-  const tail = latin1(source, Math.max(0, source.length - tailBytes), source.length);
+  const tail = readLatin1(source, Math.max(0, source.length - tailBytes), source.length);
   const found = /startxref\s+(\d{1,12})(?![\s\S]*startxref)/.exec(tail)?.[1];
-  const header = latin1(source, 0, Math.min(source.length, headBytes)).indexOf("%PDF-");
+  const header = readLatin1(source, 0, Math.min(source.length, headBytes)).indexOf("%PDF-");
   if (found === undefined) return undefined;
   for (const base of header > 0 ? [header, 0] : [0]) {
     try {
@@ -92,16 +99,16 @@ export function findXref(file: ObjectReader): Xref | undefined {
 
 function readChain(file: ObjectReader, startxref: number, base: number): Xref {
   const entries = new Map<number, XrefEntry>();
-  const seen = new Set<number>();
+  const visited = new Set<number>();
   const queue = [startxref];
   let first: { kind: Xref["kind"]; trailer: PdfDict } | undefined;
   for (let offset = queue.shift(); offset !== undefined; offset = queue.shift()) {
-    if (seen.has(offset)) continue;
-    seen.add(offset);
-    if (seen.size > mostSections) throw new PdfTooLarge("too many updates");
+    if (visited.has(offset)) continue;
+    visited.add(offset);
+    if (visited.size > maxSections) throw new PdfTooLarge("too many updates");
     const section = readSection(file, offset + base, base, entries);
     first ??= section;
-    // A hybrid file (§7.5.8.4): the stream named in the table comes before older sections.
+    // In a hybrid file (§7.5.8.4), the stream that the table names takes precedence over older sections.
     for (const key of ["XRefStm", "Prev"]) {
       const next = section.trailer.get(key);
       if (typeof next === "number" && next >= 0) queue.push(next);
@@ -131,46 +138,55 @@ function readSection(
   }
 }
 
-/** A table and its trailer. Throws PdfCutShort, with no entry added, when the window may end inside it. */
+/**
+ * Reads a cross-reference table and returns its trailer. Throws PdfCutShort, without adding entries, if
+ * `bytes` may end inside it.
+ */
 function readTable(
   bytes: Uint8Array,
   base: number,
   entries: Map<number, XrefEntry>,
-  whole: boolean,
+  reachesEnd: boolean,
 ): PdfDict {
   const scanner = new PdfScanner(bytes);
   scanner.keyword("xref");
   const found: { ref: number; entry: XrefEntry }[] = [];
-  const broken = (what: string): PdfDamage =>
-    !whole && scanner.at + entryBytes >= bytes.length ? new PdfCutShort(what) : new PdfDamage(what);
+  const tableError = (message: string): PdfDamage =>
+    !reachesEnd && scanner.at + entryBytes >= bytes.length
+      ? new PdfCutShort(message)
+      : new PdfDamage(message);
   while (!scanner.keyword("trailer")) {
     const from = scanner.integer();
     const count = scanner.integer();
-    if (from === undefined || count === undefined) throw broken("cross-reference table");
+    if (from === undefined || count === undefined) throw tableError("cross-reference table");
     for (let i = 0; i < count; i++) {
-      const quick = fixedEntry(bytes, scanner.at);
-      if (quick) {
-        if (quick.used) found.push({ ref: from + i, entry: { at: quick.at + base, gen: quick.gen } });
-        scanner.at = quick.end;
+      const standardEntry = readStandardEntry(bytes, scanner.at);
+      if (standardEntry) {
+        if (standardEntry.used)
+          found.push({ ref: from + i, entry: { at: standardEntry.at + base, gen: standardEntry.gen } });
+        scanner.at = standardEntry.end;
         continue;
       }
       const at = scanner.integer();
       const gen = scanner.integer();
       const kind = scanner.word();
       if (at === undefined || gen === undefined || (kind !== "n" && kind !== "f"))
-        throw broken("cross-reference entry");
+        throw tableError("cross-reference entry");
       if (kind === "n") found.push({ ref: from + i, entry: { at: at + base, gen } });
-      if (found.length > mostObjects) throw new PdfTooLarge("too many objects");
+      if (found.length > maxObjects) throw new PdfTooLarge("too many objects");
     }
   }
   const trailer = scanner.value();
   if (!isDict(trailer)) throw new PdfDamage("trailer");
-  for (const { ref, entry } of found) add(entries, ref, entry);
+  for (const { ref, entry } of found) addEntry(entries, ref, entry);
   return trailer;
 }
 
-/** An entry exactly as the standard writes it, "nnnnnnnnnn ggggg n" with one line end before and after; undefined: read it the patient way. */
-function fixedEntry(
+/**
+ * Fast path for an entry in the exact standard form, "nnnnnnnnnn ggggg n". Returns undefined if the general
+ * scanner must read it.
+ */
+function readStandardEntry(
   bytes: Uint8Array,
   from: number,
 ): { at: number; gen: number; used: boolean; end: number } | undefined {
@@ -184,14 +200,14 @@ function fixedEntry(
     start + 20 > bytes.length
   )
     return undefined;
-  const at = digits(bytes, start, 10);
-  const gen = digits(bytes, start + 11, 5);
+  const at = parseDigits(bytes, start, 10);
+  const gen = parseDigits(bytes, start + 11, 5);
   return at === undefined || gen === undefined
     ? undefined
     : { at, gen, used: kind === 0x6e, end: start + 18 };
 }
 
-function digits(bytes: Uint8Array, from: number, count: number): number | undefined {
+function parseDigits(bytes: Uint8Array, from: number, count: number): number | undefined {
   let value = 0;
   for (let i = from; i < from + count; i++) {
     const digit = (bytes[i] ?? 0) - 0x30;
@@ -210,16 +226,16 @@ function readStreamSection(
   const { value, streamAt } = file.objectAt(offset);
   if (!isDict(value) || streamAt === undefined || !isName(value.get("Type"), "XRef"))
     throw new PdfDamage("cross-reference stream");
-  // Length must be direct here: there is no cross-reference yet to follow.
+  // Length must be a direct value, because no cross-reference exists yet to resolve it.
   if (isRef(value.get("Length"))) throw new PdfDamage("cross-reference length");
   const bytes = file.streamBytes(value, streamAt);
-  const widths = numbers(value.get("W"));
+  const widths = numbersIn(value.get("W"));
   const [w0 = 0, w1 = 0, w2 = 0] = widths;
   const row = w0 + w1 + w2;
   if (widths.length < 3 || row < 1 || row > 24 || Math.min(w0, w1, w2) < 0)
     throw new PdfDamage("cross-reference widths");
   const size = value.get("Size");
-  const index = value.has("Index") ? numbers(value.get("Index")) : [0, typeof size === "number" ? size : 0];
+  const index = value.has("Index") ? numbersIn(value.get("Index")) : [0, typeof size === "number" ? size : 0];
   const field = (at: number, width: number): number => {
     let result = 0;
     for (let i = 0; i < width; i++) result = result * 256 + (bytes[at + i] ?? 0);
@@ -231,30 +247,33 @@ function readStreamSection(
       const type = w0 === 0 ? 1 : field(at, w0);
       const second = field(at + w0, w1);
       const third = field(at + w0 + w1, w2);
-      if (type === 1) add(entries, (index[pair] ?? 0) + i, { at: second + base, gen: third });
+      if (type === 1) addEntry(entries, (index[pair] ?? 0) + i, { at: second + base, gen: third });
       else if (type === 2)
-        add(entries, (index[pair] ?? 0) + i, { at: 0, gen: 0, pack: second, index: third });
+        addEntry(entries, (index[pair] ?? 0) + i, { at: 0, gen: 0, pack: second, index: third });
     }
   }
   return value;
 }
 
-/** The newest section comes first, so what is there stays. */
-function add(entries: Map<number, XrefEntry>, ref: number, entry: XrefEntry): void {
+/** Adds an entry unless it exists. Sections are read newest first, so the first entry wins. */
+function addEntry(entries: Map<number, XrefEntry>, ref: number, entry: XrefEntry): void {
   if (entries.has(ref)) return;
-  if (entries.size >= mostObjects) throw new PdfTooLarge("too many objects");
+  if (entries.size >= maxObjects) throw new PdfTooLarge("too many objects");
   entries.set(ref, entry);
 }
 
-const numbers = (value: PdfValue | undefined): readonly number[] =>
+const numbersIn = (value: PdfValue | undefined): readonly number[] =>
   isArray(value) ? value.filter((item) => typeof item === "number") : [];
 
-/** Reads the whole file for "n g obj" and trailers, the last one winning, and opens every object stream it meets. */
+/**
+ * Rebuilds the cross-reference by searching the whole file for "n g obj" and trailers, and opening every
+ * object stream. The last occurrence wins.
+ */
 export function searchXref(file: ObjectReader): Xref {
   const { source } = file;
   const entries = new Map<number, XrefEntry>();
   const trailer = new Map<string, PdfValue>();
-  const packs: { ref: number; at: number; gen: number }[] = [];
+  const objectStreams: { ref: number; at: number; gen: number }[] = [];
   let catalog: PdfValue | undefined;
   file.xref = { kind: "searched", entries, trailer, startxref: 0, base: 0 };
   const takeTrailer = (dict: PdfValue): void => {
@@ -262,7 +281,7 @@ export function searchXref(file: ObjectReader): Xref {
       for (const key of ["Root", "Encrypt", "ID", "Info"])
         if (dict.has(key)) trailer.set(key, dict.get(key) ?? null);
   };
-  for (const found of landmarks(source)) {
+  for (const found of findObjectsAndTrailers(source)) {
     try {
       if (found.ref === undefined) {
         takeTrailer(
@@ -270,20 +289,20 @@ export function searchXref(file: ObjectReader): Xref {
         );
         continue;
       }
-      if (entries.size >= mostObjects) throw new PdfTooLarge("too many objects");
+      if (entries.size >= maxObjects) throw new PdfTooLarge("too many objects");
       entries.set(found.ref, { at: found.at, gen: found.gen });
       const { value } = file.objectAt(found.at, found.ref);
       const type = isDict(value) ? value.get("Type") : undefined;
       if (isName(type, "Catalog")) catalog = { ref: found.ref, gen: found.gen };
       else if (isName(type, "XRef")) takeTrailer(value);
-      else if (isName(type, "ObjStm")) packs.push({ ref: found.ref, at: found.at, gen: found.gen });
+      else if (isName(type, "ObjStm")) objectStreams.push({ ref: found.ref, at: found.at, gen: found.gen });
     } catch (error) {
       if (!(error instanceof PdfDamage)) throw error;
     }
   }
   if (catalog && !trailer.has("Root")) trailer.set("Root", catalog);
-  file.pages(); // learns how to open encrypted object streams, if it can already
-  for (const pack of packs) {
+  file.pages(); // for its side effect: sets up decryption of object streams, if already possible
+  for (const pack of objectStreams) {
     try {
       const refs = [...file.readPack(pack.at, pack.ref, pack.gen).offsets.keys()];
       for (const [index, ref] of refs.entries())
@@ -295,11 +314,11 @@ export function searchXref(file: ObjectReader): Xref {
   return file.xref;
 }
 
-/** Object starts and trailers, in file order. */
-function* landmarks(source: ByteSource): Generator<{ at: number; ref?: number; gen: number }> {
+/** Yields the offsets of objects and trailers, in file order. */
+function* findObjectsAndTrailers(source: ByteSource): Generator<{ at: number; ref?: number; gen: number }> {
   const pattern = /(?<![0-9])(\d{1,10})[\s\0]{1,8}(\d{1,5})[\s\0]{1,8}obj(?![a-z])|\btrailer(?=[\s<])/g;
   for (let start = 0; start < source.length; start += pieceBytes) {
-    const text = latin1(source, start, Math.min(source.length, start + pieceBytes + overlapBytes));
+    const text = readLatin1(source, start, Math.min(source.length, start + pieceBytes + overlapBytes));
     for (const match of text.matchAll(pattern)) {
       if (match.index >= pieceBytes) break;
       const at = start + match.index;
@@ -309,7 +328,7 @@ function* landmarks(source: ByteSource): Generator<{ at: number; ref?: number; g
   }
 }
 
-function latin1(source: ByteSource, start: number, end: number): string {
+function readLatin1(source: ByteSource, start: number, end: number): string {
   const bytes = source.slice(start, end);
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("latin1");
 }

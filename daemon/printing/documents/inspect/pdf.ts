@@ -1,12 +1,13 @@
-// Inspects a PDF: the page tree by our own reader, colour by drawing. Size and installed programs decide which engine draws: PDFium up to
-// 200 pages, 1 MB and 256 kB a page, which is where it is faster; poppler beyond.
+// Inspects a PDF: reads the page tree with our own parser, and finds colour by rendering. PDFium renders
+// documents of up to 200 pages, 1 MB and 256 kB per page, where it is faster; poppler, if installed, renders
+// the rest.
 import type { DocumentFacts, Page } from "../../../domain/document.ts";
 import { OddSizes } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
 import type { Drawing, PdfEngineName } from "./pdf-engine.ts";
 import { PdfFile } from "./pdf-file.ts";
-import { mendPdf } from "./pdf-mend.ts";
+import { buildPdfUpdate } from "./pdf-mend.ts";
 import { type PdfPageTree, walkPages } from "./pdf-pages.ts";
 import type { Pdfium } from "./pdf-pdfium.ts";
 import { drawWithPoppler, type Poppler } from "./pdf-poppler.ts";
@@ -15,31 +16,31 @@ import type { InspectSettings } from "./settings.ts";
 
 export interface PdfTools {
   readonly settings: InspectSettings;
-  /** Undefined: not installed, or no memory file to give it. */
+  /** Undefined if poppler is not installed, or there is no tmpfs for its input. */
   readonly poppler: Poppler | undefined;
   readonly pdfium: () => Promise<Pdfium>;
-  /** The engine an inspector died with, looking at this document before. */
+  /** The engine that crashed an inspector on an earlier attempt at this document. */
   readonly avoid: PdfEngineName | undefined;
-  /** Called before an engine begins: if this process dies, that one is to be avoided. */
+  /** Called before an engine starts, so that a retry can avoid that engine if this process dies. */
   readonly trying: (engine: PdfEngineName) => void;
-  /** Called with the pages, from 1, that came out white. */
+  /** Called with the numbers (from 1) of the pages that rendered blank. */
   readonly blank?: (pages: readonly number[]) => void;
 }
 
 /**
- * Finds the size and colour of each page of a PDF, or refuses it. Where one engine gives up, the next draws.
- * Afterwards the document has the corrections appended with which it prints as it was priced.
+ * Finds the size and colour of each page of a PDF, or refuses it. If one engine gives up, the next is tried.
+ * Appends to `document` the corrections that make it print as it was priced.
  */
 export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promise<DocumentFacts | Refusal> {
-  const read = readTree(document, tools.settings);
-  if (isRefusal(read)) return read;
+  const parsed = readTree(document, tools.settings);
+  if (isRefusal(parsed)) return parsed;
   const { length } = document;
-  if (read?.colorUpdate) document.append(read.colorUpdate);
+  if (parsed?.colorUpdate) document.append(parsed.colorUpdate);
   try {
-    return await drawPages(document, read?.tree, tools);
+    return await drawPages(document, parsed?.tree, tools);
   } finally {
     document.truncate(length);
-    if (read?.printUpdate) document.append(read.printUpdate);
+    if (parsed?.printUpdate) document.append(parsed.printUpdate);
   }
 }
 
@@ -49,8 +50,8 @@ async function drawPages(
   tools: PdfTools,
 ): Promise<DocumentFacts | Refusal> {
   let refusal: Refusal | undefined;
-  let close: DocumentFacts | undefined;
-  for (const engine of enginesFor(document, tree?.pages.length, tools)) {
+  let closeCallFacts: DocumentFacts | undefined;
+  for (const engine of chooseEngines(document, tree?.pages.length, tools)) {
     tools.trying(engine);
     const drawing = await draw(engine, document, tree, tools);
     if (drawing === "gave-up") continue;
@@ -58,43 +59,47 @@ async function drawPages(
     else {
       tools.blank?.(drawing.flatMap(({ isBlank }, i) => (isBlank ? [i + 1] : [])));
       const found: DocumentFacts = {
-        ...pagesOf(drawing, tree),
+        ...toPageFacts(drawing, tree),
         copiesInside: 1,
-        ...(isAcross(drawing) ? { across: true } : {}),
+        ...(isMostlyLandscape(drawing) ? { across: true } : {}),
         ...(tree?.needsCorrection ? { needsCorrection: true } : {}),
         engine,
       };
-      // Long documents are drawn by poppler: where a short one's colour is a close call, it is asked as well, so that a page costs the same in both.
+      // If PDFium's colour decision is close, ask poppler too. Poppler renders long documents, and a page
+      // must cost the same in a short one.
       if (!drawing.some(({ isClose }) => isClose)) return found;
-      close ??= found;
+      closeCallFacts ??= found;
     }
   }
-  if (close) return close;
+  if (closeCallFacts) return closeCallFacts;
   return refusal ?? refuse(tree === undefined ? "document-damaged" : "document-unreadable");
 }
 
-interface ReadTree {
+interface ParsedTree {
   readonly tree: PdfPageTree;
-  /** Bytes to append to the document for print, or instead for finding its colour. */
+  /**
+   * Updates to append to the document: `printUpdate` for printing, or `colorUpdate` instead for colour
+   * detection.
+   */
   readonly printUpdate: Uint8Array | undefined;
   readonly colorUpdate: Uint8Array | undefined;
 }
 
-/** Undefined: the tree cannot be read; an engine may know better. */
-function readTree(document: HeldDocument, settings: InspectSettings): ReadTree | Refusal | undefined {
+/** Reads the page tree. Returns undefined if it is damaged, because an engine may still cope. */
+function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree | Refusal | undefined {
   try {
     const file = new PdfFile(document);
     const tree = walkPages(file, settings.mostPages);
     if (isRefusal(tree)) return tree;
-    const absurd = tree.pages.findIndex(
+    const oversizedIndex = tree.pages.findIndex(
       ({ width, height }) => ((width * height) / (72 * 72)) * settings.dpi ** 2 > settings.mostPagePixels,
     );
-    if (absurd >= 0) return refuse("document-too-large", { page: absurd + 1 });
+    if (oversizedIndex >= 0) return refuse("document-too-large", { page: oversizedIndex + 1 });
     const { corrections, colorCorrections } = tree;
     const printUpdate =
-      corrections.length > 0 || file.xref.kind === "searched" ? mendPdf(file, corrections) : undefined;
+      corrections.length > 0 || file.xref.kind === "searched" ? buildPdfUpdate(file, corrections) : undefined;
     const colorUpdate =
-      colorCorrections.length > 0 ? mendPdf(file, [...corrections, ...colorCorrections]) : printUpdate;
+      colorCorrections.length > 0 ? buildPdfUpdate(file, [...corrections, ...colorCorrections]) : printUpdate;
     return { tree, printUpdate, colorUpdate };
   } catch (error) {
     if (error instanceof PdfLocked) return refuse("document-password-error");
@@ -106,8 +111,8 @@ function readTree(document: HeldDocument, settings: InspectSettings): ReadTree |
 }
 
 /**
- * Up to here PDFium in this process is as quick as a process of poppler, or quicker (measured: README); pictures, which make many bytes a
- * page, poppler decodes sooner, and long documents' memory it gives back.
+ * Up to these sizes, in-process PDFium was measured to be at least as fast as starting poppler. Poppler
+ * decodes image-heavy pages faster, and frees the memory of long documents.
  */
 const smallPages = 200;
 const smallBytes = 1024 * 1024;
@@ -116,7 +121,7 @@ const pictureBytes = 256 * 1024;
 const isSmall = (bytes: number, pages: number): boolean =>
   pages <= smallPages && bytes <= smallBytes && bytes / pages <= pictureBytes;
 
-function enginesFor(document: HeldDocument, pages: number | undefined, tools: PdfTools): PdfEngineName[] {
+function chooseEngines(document: HeldDocument, pages: number | undefined, tools: PdfTools): PdfEngineName[] {
   const { engine } = tools.settings;
   const installed = tools.poppler !== undefined;
   if (engine === "pdfium" || !installed) return ["pdfium"];
@@ -145,18 +150,21 @@ async function draw(
   });
 }
 
-const isAcross = (drawing: Exclude<Drawing, Refusal | "gave-up">): boolean =>
+const isMostlyLandscape = (drawing: Exclude<Drawing, Refusal | "gave-up">): boolean =>
   drawing.filter(({ width, height }) => width > height).length * 2 > drawing.length;
 
-/** Sizes by the tree where it and the drawing agree on the number of pages, else as drawn. */
-function pagesOf(
+/**
+ * Takes page sizes from the tree if it agrees with the engine on the page count, otherwise from the
+ * rendering.
+ */
+function toPageFacts(
   drawing: Exclude<Drawing, Refusal | "gave-up">,
   tree: PdfPageTree | undefined,
 ): Pick<DocumentFacts, "pages" | "odd"> {
-  const known = tree?.pages.length === drawing.length ? tree.pages : undefined;
+  const treePages = tree?.pages.length === drawing.length ? tree.pages : undefined;
   const sizes = new OddSizes();
   const pages = drawing.map(({ color, width, height }, i): Page => {
-    const page = known?.[i] ?? { width, height, userUnit: 1 };
+    const page = treePages?.[i] ?? { width, height, userUnit: 1 };
     return { color, size: sizes.classOf(page.width * page.userUnit, page.height * page.userUnit) };
   });
   return { pages, ...sizes.facts };

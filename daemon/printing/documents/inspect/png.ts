@@ -1,11 +1,13 @@
-// Writes a picture of pixels as PNG (ISO/IEC 15948): eight bits of red, green and blue, rows unfiltered. PURE but for zlib.
+// Encodes pixels as PNG (ISO/IEC 15948): 8-bit RGB, with unfiltered rows. Pure except for zlib.
 import { crc32, deflateSync } from "node:zlib";
 
 const signature = Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a);
 const trueColour = 2;
 
-/** Encodes a picture as PNG. `pixels`: rows of blue, green, red and an unused byte each, as PDFium draws them. */
-export function pngOf(pixels: Uint8Array, columns: number, rows: number): Uint8Array {
+/**
+ * Encodes a picture as PNG. `pixels` holds rows of BGRx (blue, green, red, unused), as PDFium renders them.
+ */
+export function encodePng(pixels: Uint8Array, columns: number, rows: number): Uint8Array {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(columns, 0);
   header.writeUInt32BE(rows, 4);
@@ -22,17 +24,17 @@ export function pngOf(pixels: Uint8Array, columns: number, rows: number): Uint8A
   }
   return Buffer.concat([
     signature,
-    chunk("IHDR", header),
-    chunk("IDAT", deflateSync(lines)),
-    chunk("IEND", Buffer.alloc(0)),
+    buildChunk("IHDR", header),
+    buildChunk("IDAT", deflateSync(lines)),
+    buildChunk("IEND", Buffer.alloc(0)),
   ]);
 }
 
-function chunk(type: string, data: Buffer): Buffer {
-  const named = Buffer.concat([Buffer.from(type, "latin1"), data]);
-  const whole = Buffer.alloc(named.length + 8);
+function buildChunk(type: string, data: Buffer): Buffer {
+  const typeAndData = Buffer.concat([Buffer.from(type, "latin1"), data]);
+  const whole = Buffer.alloc(typeAndData.length + 8);
   whole.writeUInt32BE(data.length, 0);
-  whole.set(named, 4);
-  whole.writeUInt32BE(crc32(named), named.length + 4);
+  whole.set(typeAndData, 4);
+  whole.writeUInt32BE(crc32(typeAndData), typeAndData.length + 4);
   return whole;
 }

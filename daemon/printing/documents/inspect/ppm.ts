@@ -1,5 +1,5 @@
-// Reads a stream of binary PPM pictures (netpbm P6, 8 bits), one for each page, as pdftoppm writes them, and counts coloured pixels on the
-// way.
+// Reads the stream of binary PPM images (netpbm P6, 8 bits) that pdftoppm writes, one per page, and counts
+// their coloured pixels.
 import type { ColorRule } from "./settings.ts";
 
 export interface PpmPicture {
@@ -9,47 +9,50 @@ export interface PpmPicture {
   readonly isBlank: boolean;
 }
 
-const paper = Buffer.alloc(64 * 1024, 255);
+const whiteBytes = Buffer.alloc(64 * 1024, 255);
 
 /**
- * Says whether all bytes are white, by the processor's quickest comparison: most pages end at their first line of text, the others are
- * white.
+ * Says whether all bytes are 255. Uses a native buffer comparison, which on most pages stops at the first
+ * line of text.
  */
-export function isWhite(bytes: Uint8Array): boolean {
-  for (let at = 0; at < bytes.length; at += paper.length) {
-    const piece = bytes.subarray(at, at + paper.length);
-    if (paper.compare(piece, 0, piece.length, 0, piece.length) !== 0) return false;
+export function isAllWhite(bytes: Uint8Array): boolean {
+  for (let at = 0; at < bytes.length; at += whiteBytes.length) {
+    const piece = bytes.subarray(at, at + whiteBytes.length);
+    if (whiteBytes.compare(piece, 0, piece.length, 0, piece.length) !== 0) return false;
   }
   return true;
 }
 
 export interface PpmReader {
-  /** False when this is no PPM, or more or larger pictures than allowed. */
+  /** Adds a chunk. Returns false if the input is not PPM, or has more or larger pictures than allowed. */
   push(chunk: Uint8Array): boolean;
   readonly pictures: readonly PpmPicture[];
-  /** The stream ended between two pictures. */
+  /** True if the input so far ends exactly after a picture. */
   readonly complete: boolean;
 }
 
-/** "P6 99999 99999 255 " and some room. */
-const longestHeader = 64;
+/** Room for a header such as "P6 99999 99999 255 ", with some to spare. */
+const maxHeaderLength = 64;
 
-/** Creates a reader that notes each picture's size, and whether it is coloured or blank, without keeping its pixels. */
+/**
+ * Creates a reader that notes each picture's size, and whether it is coloured or blank, without keeping its
+ * pixels.
+ */
 export function createPpmReader(rule: ColorRule, limits: { pictures: number; pixels: number }): PpmReader {
   const pictures: PpmPicture[] = [];
   let header = "";
   let size: { width: number; height: number } | undefined;
-  let left = 0; // bytes of this picture still to come
+  let bytesLeft = 0; // bytes of this picture still to come
   let phase = 0; // bytes of the current pixel already seen
   let first = 0;
   let second = 0;
   let coloured = 0;
   let isBlank = true;
 
-  const count = (bytes: Uint8Array, from: number, until: number): void => {
+  const countColoured = (bytes: Uint8Array, from: number, until: number): void => {
     const { colorThreshold, colorPixels } = rule;
     let at = from;
-    // The pixel cut by the end of the last chunk.
+    // First finish the pixel that the previous chunk cut off.
     for (; phase > 0 && at < until; at++) {
       const byte = bytes[at] ?? 0;
       if (phase === 1) second = byte;
@@ -83,7 +86,10 @@ export function createPpmReader(rule: ColorRule, limits: { pictures: number; pix
     if (phase > 1) second = bytes[whole + 1] ?? 0;
   };
 
-  /** Takes header bytes until the one white space before the pixels. Undefined: more is needed; false: no PPM. */
+  /**
+   * Reads header bytes, up to the single white space before the pixels. Returns the new offset, or false if
+   * the header is invalid or over the limits.
+   */
   const readHeader = (bytes: Uint8Array, from: number): number | false => {
     let at = from;
     while (at < bytes.length) {
@@ -91,14 +97,16 @@ export function createPpmReader(rule: ColorRule, limits: { pictures: number; pix
       const match = /^P6\s+(\d{1,6})\s+(\d{1,6})\s+255\s$/.exec(header);
       if (match) {
         size = { width: Number(match[1]), height: Number(match[2]) };
-        left = size.width * size.height * 3;
+        bytesLeft = size.width * size.height * 3;
         phase = 0;
         coloured = 0;
         isBlank = true;
         header = "";
-        return left > 0 && left <= limits.pixels * 3 && pictures.length < limits.pictures ? at : false;
+        return bytesLeft > 0 && bytesLeft <= limits.pixels * 3 && pictures.length < limits.pictures
+          ? at
+          : false;
       }
-      if (header.length > longestHeader) return false;
+      if (header.length > maxHeaderLength) return false;
     }
     return at;
   };
@@ -113,12 +121,12 @@ export function createPpmReader(rule: ColorRule, limits: { pictures: number; pix
           at = next;
           continue;
         }
-        const until = Math.min(chunk.length, at + left);
-        count(chunk, at, until);
-        isBlank &&= isWhite(chunk.subarray(at, until));
-        left -= until - at;
+        const until = Math.min(chunk.length, at + bytesLeft);
+        countColoured(chunk, at, until);
+        isBlank &&= isAllWhite(chunk.subarray(at, until));
+        bytesLeft -= until - at;
         at = until;
-        if (left > 0) continue;
+        if (bytesLeft > 0) continue;
         pictures.push({ ...size, color: coloured > rule.colorPixels, isBlank });
         size = undefined;
       }

@@ -1,9 +1,10 @@
-// Reads PWG raster, image/pwg-raster (PWG 5102.4): "RaS2", then for each page a big-endian header of 1796 bytes and its lines.
+// Reads PWG raster, image/pwg-raster (PWG 5102.4): "RaS2", then for each page a big-endian header of 1796
+// bytes and its lines.
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
-  type Drawing,
+  type PixelSinkFactory,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
@@ -11,7 +12,7 @@ import {
 } from "./raster.ts";
 
 /** Creates a streaming decoder of PWG raster. */
-export const createPwgDecoder = (limits: RasterLimits, drawing?: Drawing): RasterDecoder =>
+export const createPwgDecoder = (limits: RasterLimits, drawing?: PixelSinkFactory): RasterDecoder =>
   createRasterDecoder(pwgDialect, limits, drawing);
 
 /** Offsets of the fields that are needed (PWG 5102.4 table 2). */
@@ -38,8 +39,8 @@ export const pwgOffsets = {
   alternatePrimary: 480,
 } as const;
 
-/** The same bound as IPP's copies (domain mostCopies): a header with more is nonsense. */
-const mostCopiesInside = 999;
+/** The same limit as on IPP's copies. A header with more is invalid. */
+const maxHeaderCopies = 999;
 
 /** Colour spaces by their numbers in a page header. */
 export const pwgColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
@@ -53,8 +54,8 @@ export const pwgColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
   [20, { name: "adobe-rgb", color: "rgb", samples: 3 }],
 ]);
 
-/** Colour spaces of inks, in which 0 is white. */
-const inks: readonly number[] = [3, 4, 6];
+/** The colour spaces that measure ink, in which 0 is white. */
+const inkColorSpaces: readonly number[] = [3, 4, 6];
 
 const pwgDialect: RasterDialect = {
   engine: "pwg-raster",
@@ -70,43 +71,50 @@ const pwgDialect: RasterDialect = {
 
 function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   const view = new DataView(header.buffer, header.byteOffset, header.byteLength);
-  const at = (offset: keyof typeof pwgOffsets): number => view.getUint32(pwgOffsets[offset]);
-  const space = pwgColorSpaces.get(at("colorSpace"));
-  if (space === undefined) return refuse("document-unreadable", { colorSpace: at("colorSpace") });
-  if (at("colorOrder") !== 0) return refuse("document-unreadable", { colorOrder: at("colorOrder") });
-  const bits = at("bitsPerColor");
+  const readField = (offset: keyof typeof pwgOffsets): number => view.getUint32(pwgOffsets[offset]);
+  const space = pwgColorSpaces.get(readField("colorSpace"));
+  if (space === undefined) return refuse("document-unreadable", { colorSpace: readField("colorSpace") });
+  if (readField("colorOrder") !== 0)
+    return refuse("document-unreadable", { colorOrder: readField("colorOrder") });
+  const bits = readField("bitsPerColor");
   const fits =
-    at("bitsPerPixel") === bits * space.samples &&
+    readField("bitsPerPixel") === bits * space.samples &&
     (bits === 8 || bits === 16 || (space.color === "gray" && [1, 2, 4].includes(bits)));
-  if (!fits) return refuse("document-unreadable", { bitsPerPixel: at("bitsPerPixel") });
-  const width = at("width");
-  const unitBytes = Math.max(1, at("bitsPerPixel") / 8);
-  const bytesPerLine = Math.ceil((width * at("bitsPerPixel")) / 8);
-  if (at("bytesPerLine") !== bytesPerLine) return refuse("document-damaged");
-  const dpiX = at("resolutionX");
-  const dpiY = at("resolutionY");
-  const points = at("pageWidth") > 0 && at("pageHeight") > 0;
+  if (!fits) return refuse("document-unreadable", { bitsPerPixel: readField("bitsPerPixel") });
+  const width = readField("width");
+  const unitBytes = Math.max(1, readField("bitsPerPixel") / 8);
+  const bytesPerLine = Math.ceil((width * readField("bitsPerPixel")) / 8);
+  if (readField("bytesPerLine") !== bytesPerLine) return refuse("document-damaged");
+  const dpiX = readField("resolutionX");
+  const dpiY = readField("resolutionY");
+  const hasPageSize = readField("pageWidth") > 0 && readField("pageHeight") > 0;
   const direction = (field: "crossFeedTransform" | "feedTransform"): 1 | -1 =>
     view.getInt32(pwgOffsets[field]) === -1 ? -1 : 1;
   const transform = [direction("crossFeedTransform"), direction("feedTransform")] as const;
-  // Some programs write the transform of backs into the headers of fronts, too.
-  const isTurned = isEven && at("duplex") !== 0 && transform.includes(-1);
+  // Apply the transform to backs only, because some programs also write it into the headers of fronts.
+  const isTurned = isEven && readField("duplex") !== 0 && transform.includes(-1);
   return {
     width,
-    height: at("height"),
+    height: readField("height"),
     dpiX,
     dpiY,
     color: space.color,
     type: `${space.name}_${bits}`,
     bytesPerSample: bits === 16 ? 2 : 1,
     bits,
-    isInk: inks.includes(at("colorSpace")),
+    isInk: inkColorSpaces.includes(readField("colorSpace")),
     unitBytes,
     unitsPerLine: bytesPerLine / unitBytes,
-    size: points ? [at("pageWidth"), at("pageHeight")] : [(width * 72) / dpiX, (at("height") * 72) / dpiY],
+    size: hasPageSize
+      ? [readField("pageWidth"), readField("pageHeight")]
+      : [(width * 72) / dpiX, (readField("height") * 72) / dpiY],
     sides:
-      at("duplex") === 0 ? "one-sided" : at("tumble") === 0 ? "two-sided-long-edge" : "two-sided-short-edge",
-    copies: Math.min(Math.max(1, at("numCopies")), mostCopiesInside),
+      readField("duplex") === 0
+        ? "one-sided"
+        : readField("tumble") === 0
+          ? "two-sided-long-edge"
+          : "two-sided-short-edge",
+    copies: Math.min(Math.max(1, readField("numCopies")), maxHeaderCopies),
     ...(isTurned ? { transform } : {}),
   };
 }

@@ -1,4 +1,5 @@
-// Sums up how the pages of a raster were drawn, which decides whether a printer can take it as it is.
+// Summarises the resolutions, pixel types and sides of a raster's pages, which decide whether a printer can
+// take it unchanged.
 import type { RasterFacts, Sides } from "../../../domain/document.ts";
 
 interface SurveyedPage {
@@ -20,7 +21,7 @@ export class RasterSurvey {
   #copies = 1;
   #hasTurnedBacks = false;
 
-  /** Adds a page; `checksum` is that of its coded lines. */
+  /** Adds a page; `checksum` is the CRC of its encoded lines. */
   add(page: SurveyedPage, checksum: number): void {
     this.#resolutions.add(page.dpiX).add(page.dpiY);
     this.#types.add(page.type);
@@ -49,7 +50,7 @@ export class RasterSurvey {
   }
 }
 
-/** Counts how often the shortest run of pages follows itself: 3 for A B A B A B. */
+/** Counts collated copies, as repeats of the shortest page sequence: 3 for A B A B A B. */
 function countCollated(pages: readonly number[]): number {
   for (let length = 1; length <= pages.length / 2; length++)
     if (pages.length % length === 0 && pages.every((page, i) => page === pages[i % length]))
@@ -57,7 +58,7 @@ function countCollated(pages: readonly number[]): number {
   return 1;
 }
 
-/** Counts how often every sheet comes before the next: 3 for A A A B B B. */
+/** Counts uncollated copies, as repeats of each sheet: 3 for A A A B B B. */
 function countUncollated(pages: readonly number[], pagesPerSheet: number): number {
   if (pages.length % pagesPerSheet !== 0) return 1;
   let count = pages.length / pagesPerSheet;

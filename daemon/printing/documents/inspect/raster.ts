@@ -1,6 +1,6 @@
-// Decodes the pages that PWG raster and Apple raster share: run-length coded lines (PWG 5102.4 §4.4, the PackBits of CUPS raster). Decoded
-// as they stream; only coloured pixels are added up, in cells of one pixel at the inspection's resolution, so grey and white cost next to
-// nothing.
+// A streaming decoder for the run-length coded lines that PWG raster and Apple raster share (PWG 5102.4
+// §4.4). To detect colour it sums only coloured pixels, in cells of one pixel at the inspection resolution,
+// so grey and white cost almost nothing.
 import { crc32 } from "node:zlib";
 import type { DocumentFacts, Page, Sides } from "../../../domain/document.ts";
 import { OddSizes, type PaperSize } from "../../../domain/paper.ts";
@@ -12,7 +12,7 @@ import type { ColorRule } from "./settings.ts";
 export type RasterColor = "gray" | "rgb" | "cmy" | "cmyk";
 
 export interface ColorSpace {
-  /** First part of IPP's keywords for its pixels. */
+  /** The prefix of IPP's raster type keywords, such as `srgb` in `srgb_8`. */
   readonly name: string;
   readonly color: RasterColor;
   readonly samples: number;
@@ -24,54 +24,65 @@ export interface RasterPage {
   readonly dpiX: number;
   readonly dpiY: number;
   readonly color: RasterColor;
-  /** IPP's keyword for its pixels, such as `srgb_8`. */
+  /** IPP's raster type keyword, such as `srgb_8`. */
   readonly type: string;
   readonly bytesPerSample: 1 | 2;
   /** Bits of one sample. */
   readonly bits: number;
-  /** Samples say how much ink there is, not how much light. */
+  /** True if samples measure ink (0 is white) instead of brightness. */
   readonly isInk: boolean;
-  /** Bytes that one code repeats: a pixel, or a byte where pixels are smaller. */
+  /** Size of the unit that a run repeats: one pixel, or one byte if pixels are smaller. */
   readonly unitBytes: number;
   readonly unitsPerLine: number;
   /** Width and height of the paper, in points. */
   readonly size: PaperSize;
   readonly sides: Sides;
   readonly copies: number;
-  /** Direction of its pixels and lines; absent: upright. Only backs have one. */
+  /**
+   * How the page is flipped horizontally and vertically; absent if it is upright. Only back sides are
+   * flipped.
+   */
   readonly transform?: Transform;
 }
 
 export interface RasterDialect {
   readonly engine: string;
   readonly fileHeaderBytes: number;
-  /** Undefined when it is one of ours. */
+  /** Checks the file header. Returns a refusal if it is not this format. */
   readFile(header: Uint8Array): Refusal | undefined;
   readonly pageHeaderBytes: number;
   readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal;
-  /** Code 128: Apple raster fills the line with white; PWG keeps it unused. */
+  /**
+   * True if code 128 fills the rest of the line with white, as in Apple raster. In PWG raster that code is
+   * invalid.
+   */
   readonly fillsLines: boolean;
 }
 
 export type RasterLimits = ColorRule & { readonly mostPages: number; readonly mostPagePixels: number };
 
 export interface RasterDecoder {
-  /** False when the rest need not be read: it is refused already. */
+  /** Adds a chunk. Returns false once the document is refused and the rest need not be read. */
   push(chunk: Uint8Array): boolean;
   finish(): DocumentFacts | Refusal;
 }
 
-/** Thirteen metres at 600 dpi, sixteen bits, four colours: no line of a printable page is longer. */
-const longestLineBytes = 2_500_000;
+/** Enough for thirteen metres of 16-bit CMYK at 600 dpi; no printable page has a longer line. */
+const maxLineBytes = 2_500_000;
 
-/** Takes the pixels of a page as they are decoded; by default they are looked at for colour. Undefined skips the page. */
-export type Drawing = (page: RasterPage, header: Uint8Array) => Cells | undefined;
+/**
+ * Creates the receiver of a page's decoded pixels, or returns undefined to skip the page. Without one, the
+ * decoder only detects colour.
+ */
+export type PixelSinkFactory = (page: RasterPage, header: Uint8Array) => PixelSink | undefined;
 
-/** Creates a streaming decoder for one dialect of raster, which finds pages, their colour, copies and sides. */
+/**
+ * Creates a streaming decoder for one raster format, which finds the pages, their colour, copies and sides.
+ */
 export function createRasterDecoder(
   dialect: RasterDialect,
   limits: RasterLimits,
-  drawing?: Drawing,
+  createSink?: PixelSinkFactory,
 ): RasterDecoder {
   let rest: Uint8Array = new Uint8Array(0);
   let fileSeen = false;
@@ -87,20 +98,20 @@ export function createRasterDecoder(
     if (pages.length >= limits.mostPages) return refuse("document-too-large", { pages: pages.length + 1 });
     const page = dialect.readPage(bytes, pages.length % 2 === 1);
     if (isRefusal(page)) return page;
-    const absurd = checkPage(page, limits);
-    if (absurd) return absurd;
+    const sizeRefusal = checkPage(page, limits);
+    if (sizeRefusal) return sizeRefusal;
     header = page;
     checksum = 0;
-    const cells = drawing
-      ? drawing(page, bytes)
+    const sink = createSink
+      ? createSink(page, bytes)
       : page.color === "gray"
         ? undefined
-        : createCells(page, limits);
-    lines = createLineDecoder(page, dialect.fillsLines, cells);
+        : createColorDetector(page, limits);
+    lines = createLineDecoder(page, dialect.fillsLines, sink);
     return undefined;
   };
 
-  /** Takes what it can from `bytes`; the answer is how much. */
+  /** Decodes as much of `bytes` as possible, and returns how many were consumed. */
   const take = (bytes: Uint8Array): number => {
     let at = 0;
     while (refusal === undefined) {
@@ -162,28 +173,28 @@ function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined 
   if (page.width < 1 || page.height < 1 || page.dpiX < 1 || page.dpiY < 1) return refuse("document-damaged");
   const pixels =
     (page.width / Math.max(1, page.dpiX / limits.dpi)) * (page.height / Math.max(1, page.dpiY / limits.dpi));
-  if (pixels > limits.mostPagePixels || page.unitsPerLine * page.unitBytes > longestLineBytes)
+  if (pixels > limits.mostPagePixels || page.unitsPerLine * page.unitBytes > maxLineBytes)
     return refuse("document-too-large", { pixels: Math.round(pixels) });
   return undefined;
 }
 
 interface LineDecoder {
-  /** Decodes whole codes from `at` on; the answer is the first byte not taken. */
+  /** Decodes complete runs starting at `at`, and returns the offset of the first unconsumed byte. */
   take(bytes: Uint8Array, at: number): number;
   color(): boolean;
   readonly done: boolean;
   readonly damaged: boolean;
 }
 
-function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells | undefined): LineDecoder {
+function createLineDecoder(page: RasterPage, fillsLines: boolean, sink: PixelSink | undefined): LineDecoder {
   const { unitBytes, unitsPerLine, height } = page;
   let line = 0;
-  let repeat = 0; // times that the current line comes; 0: its repeat code comes next
+  let repeat = 0; // how often the current line repeats; 0 means its repeat byte comes next
   let unit = 0;
   let damaged = false;
 
   const endLine = (): void => {
-    cells?.endLine(line, repeat);
+    sink?.endLine(line, repeat);
     line += repeat;
     repeat = 0;
     unit = 0;
@@ -205,13 +216,13 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells |
           at += 1;
           unit = unitsPerLine;
         } else {
-          const same = code < 128;
-          const count = same ? code + 1 : 257 - code;
-          const length = same ? unitBytes : count * unitBytes;
+          const isRun = code < 128;
+          const count = isRun ? code + 1 : 257 - code;
+          const length = isRun ? unitBytes : count * unitBytes;
           if (end - at < 1 + length) return at;
           if (unit + count > unitsPerLine) damaged = true;
-          else if (cells)
-            same ? cells.run(bytes, at + 1, unit, count) : cells.literal(bytes, at + 1, unit, count);
+          else if (sink)
+            isRun ? sink.run(bytes, at + 1, unit, count) : sink.literal(bytes, at + 1, unit, count);
           at += 1 + length;
           unit += count;
         }
@@ -219,7 +230,7 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells |
       }
       return at;
     },
-    color: () => cells?.color() ?? false,
+    color: () => sink?.color() ?? false,
     get done() {
       return line >= height && !damaged;
     },
@@ -229,17 +240,20 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells |
   };
 }
 
-export interface Cells {
-  /** The unit at `at`, `count` times from the unit `x` of the line on. */
+export interface PixelSink {
+  /** Adds a run: the unit at `bytes[at]`, repeated `count` times from position `x` of the line. */
   run(bytes: Uint8Array, at: number, x: number, count: number): void;
   literal(bytes: Uint8Array, at: number, x: number, count: number): void;
-  /** Ends a line, which comes `repeat` times from `line` on; what was not given is white. */
+  /** Ends a line, which repeats `repeat` times from row `line`. Any unfilled rest of it is white. */
   endLine(line: number, repeat: number): void;
   color(): boolean;
 }
 
-/** Adds up red−green and green−blue for each cell. Averages of a cell then differ by sum ÷ area, and grey pixels add nothing. */
-function createCells(page: RasterPage, rule: ColorRule): Cells {
+/**
+ * Creates the colour detector. It sums red−green and green−blue in each cell, so sum ÷ area is the cell's
+ * mean channel difference and grey pixels add nothing.
+ */
+function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
   const { unitBytes, bytesPerSample: step, color: kind } = page;
   const perX = Math.min(1, rule.dpi / page.dpiX);
   const perY = Math.min(1, rule.dpi / page.dpiY);
@@ -282,8 +296,8 @@ function createCells(page: RasterPage, rule: ColorRule): Cells {
       for (let cell = 0; cell < columns; cell++) {
         const rg = bandSums[cell * 2] ?? 0;
         const gb = bandSums[cell * 2 + 1] ?? 0;
-        const most = Math.max(Math.abs(rg), Math.abs(gb), Math.abs(rg + gb));
-        if (most > rule.colorThreshold * (cellWidth[cell] ?? 1) * bandLines) coloured += 1;
+        const spread = Math.max(Math.abs(rg), Math.abs(gb), Math.abs(rg + gb));
+        if (spread > rule.colorThreshold * (cellWidth[cell] ?? 1) * bandLines) coloured += 1;
       }
       bandSums.fill(0);
       bandDirty = false;
@@ -291,20 +305,20 @@ function createCells(page: RasterPage, rule: ColorRule): Cells {
     bandLines = 0;
   };
 
-  const enough = (): boolean => coloured > rule.colorPixels;
+  const hasEnoughColor = (): boolean => coloured > rule.colorPixels;
 
   return {
     run(bytes, at, x, count) {
-      if (!enough()) add(bytes, at, x, count);
+      if (!hasEnoughColor()) add(bytes, at, x, count);
     },
     literal(bytes, at, x, count) {
-      if (enough()) return;
+      if (hasEnoughColor()) return;
       for (let i = 0; i < count; i++) add(bytes, at + i * unitBytes, x + i, 1);
     },
     endLine(line, repeat) {
       let from = line;
       while (from < line + repeat) {
-        // The band of this line ends at the first line that falls into the next one.
+        // A band is one row of cells. Find the first line that belongs to the next band.
         const band = Math.floor(from * perY);
         let until = Math.max(from + 1, Math.ceil((band + 1) / perY));
         while (Math.floor((until - 1) * perY) > band) until -= 1;
@@ -322,6 +336,6 @@ function createCells(page: RasterPage, rule: ColorRule): Cells {
       if (lineDirty) lineSums.fill(0);
       lineDirty = false;
     },
-    color: enough,
+    color: hasEnoughColor,
   };
 }

@@ -1,34 +1,49 @@
 // Settings and limits of inspection. Passed as arguments; nothing here is read from the environment.
-import { mostPages, type SizeClass } from "../../../domain/document.ts";
+import { maxDocumentPages, type SizeClass } from "../../../domain/document.ts";
 
 export interface InspectSettings {
-  /** `auto`: PDFium for small documents, poppler for large ones where it is installed, the other one when the first gives up. */
+  /**
+   * `auto` uses PDFium for small documents and poppler (if installed) for large ones, and falls back to the
+   * other engine.
+   */
   readonly engine: "auto" | "poppler" | "pdfium";
-  /** Pages are looked at in this resolution. */
+  /** The resolution at which pages are rendered for inspection. */
   readonly dpi: number;
   /** More than this many coloured pixels make a page a colour page. */
   readonly colorPixels: number;
-  /** A pixel is coloured when its largest and smallest of red, green and blue differ by more than this. */
+  /** A pixel is coloured when its largest and smallest RGB channels differ by more than this. */
   readonly colorThreshold: number;
-  /** The size class of an image that does not say how large it is: printers scale it to their paper. */
+  /** The size class assumed for an image that states no size, because printers scale it to their paper. */
   readonly imageSize: SizeClass;
-  /** No more than a record of facts holds. */
+  /** Maximum pages per document, which is as many as a record of facts can hold. */
   readonly mostPages: number;
-  /** Pixels of one page at `dpi`. Twice A0 (3370 × 4768 pt) is 7.8 million at 50 dpi; a 14 400 pt page would be 100 million. */
+  /**
+   * Maximum pixels of one page at `dpi`. Twice A0 (3370 × 4768 pt) is 7.8 million at 50 dpi; a 14 400 pt page
+   * would be 100 million.
+   */
   readonly mostPagePixels: number;
-  /** A larger PDF or JPEG would not fit into a small box's memory beside everything else. Rasters stream and have no such limit. */
+  /**
+   * Maximum size of a PDF or JPEG, which must fit into a small box's memory. Rasters are streamed and have no
+   * such limit.
+   */
   readonly mostBytes: number;
-  /** Bytes of documents looked at at the same time, all together. */
+  /** Maximum total size of the documents being inspected at the same time. */
   readonly mostBytesAtOnce: number;
-  /** Wall clock for one try at one document; it gets two, the second with the other engine. */
+  /**
+   * Wall-clock timeout for one attempt at a document. There are two attempts, the second with the other
+   * engine.
+   */
   readonly timeoutMs: number;
-  /** Inspector processes at most, each 115–130 MB while at work (measured). */
+  /** Maximum number of inspector processes. Each uses 115–130 MB while working (measured). */
   readonly inspectors: number;
-  /** An inspector without work for so long is ended. */
+  /** An inspector that has been idle this long is stopped. */
   readonly idleMs: number;
-  /** Documents that may wait; each is a few hundred bytes. The next is refused as overloaded and asked for again later. */
+  /**
+   * Maximum queued documents, at a few hundred bytes each. Further ones are refused as overloaded and retried
+   * later.
+   */
   readonly mostWaiting: number;
-  /** Longest time for which inspection gives way to intake. */
+  /** The longest time that inspection stays paused for incoming uploads. */
   readonly patienceMs: number;
 }
 
@@ -38,7 +53,7 @@ export const inspectDefaults: InspectSettings = {
   colorPixels: 2,
   colorThreshold: 24,
   imageSize: "a4",
-  mostPages,
+  mostPages: maxDocumentPages,
   mostPagePixels: 8_000_000,
   mostBytes: 256 * 1024 * 1024,
   mostBytesAtOnce: 320 * 1024 * 1024,

@@ -1,19 +1,20 @@
-// Reads Apple raster, image/urf: "UNIRAST\0", a page count (0: unknown, so pages are walked), then a header of 32 bytes and lines for each
-// page. The layout is that of CUPS' cups/raster-stream.c, cups_raster_read_header() for CUPS_RASTER_SYNC_APPLE.
+// Reads Apple raster (image/urf): "UNIRAST\0", a page count (ignored, because it may be 0), then a 32-byte
+// header and the lines of each page. The layout follows cups_raster_read_header() for CUPS_RASTER_SYNC_APPLE
+// in CUPS' cups/raster-stream.c.
 import type { Sides } from "../../../domain/document.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
-  type Drawing,
+  type PixelSinkFactory,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
   type RasterPage,
 } from "./raster.ts";
 
-export const createUrfDecoder = (limits: RasterLimits, drawing?: Drawing): RasterDecoder =>
-  createRasterDecoder(urfDialect, limits, drawing);
+export const createUrfDecoder = (limits: RasterLimits, createSink?: PixelSinkFactory): RasterDecoder =>
+  createRasterDecoder(urfDialect, limits, createSink);
 
 const magic = [0x55, 0x4e, 0x49, 0x52, 0x41, 0x53, 0x54, 0x00];
 
@@ -61,10 +62,10 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
     unitBytes: bitsPerPixel / 8,
     unitsPerLine: width,
     size: [(width * 72) / dpi, (height * 72) / dpi],
-    sides: sidesOf(view.getUint8(2)),
+    sides: toSides(view.getUint8(2)),
     copies: 1,
   };
 }
 
-const sidesOf = (duplex: number): Sides =>
+const toSides = (duplex: number): Sides =>
   duplex === 3 ? "two-sided-long-edge" : duplex === 2 ? "two-sided-short-edge" : "one-sided";

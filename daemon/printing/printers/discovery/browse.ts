@@ -1,4 +1,4 @@
-// Asks on the given interfaces which printers are there (multicast DNS, RFC 6762).
+// Finds printers on the given interfaces by multicast DNS (RFC 6762).
 import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import type { MulticastDNS, Options } from "multicast-dns";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -6,9 +6,14 @@ import type { Log } from "../../../runtime/log.ts";
 import type { SearchedInterfaces } from "./interfaces.ts";
 import { type AnnouncedPrinter, Announcements, browseQuestions } from "./records.ts";
 
-/** RFC 6762 §5.2: again after a second, then ever later. Printers asleep answer the second question. */
-const askedAtMs = [0, 500, 1_000, 1_000];
-/** After the last question: an answer may be held back for 120 ms, a slow printer's comes later. */
+/**
+ * The delay before each query, growing as RFC 6762 §5.2 requires. Sleeping printers respond only to the
+ * second query.
+ */
+const queryDelaysMs = [0, 500, 1_000, 1_000];
+/**
+ * How long to wait after the last query. A responder may delay by 120 ms, and a slow printer takes longer.
+ */
 const lastWaitMs = 700;
 
 interface BrowseDeps {
@@ -16,66 +21,69 @@ interface BrowseDeps {
   readonly log: Log;
 }
 
-/** Lists the printers that answer a question by multicast DNS. */
-export async function browse(
+/** Lists the printers that respond to multicast DNS queries. */
+export async function browsePrinters(
   { clock, log }: BrowseDeps,
   interfaces: SearchedInterfaces,
 ): Promise<AnnouncedPrinter[]> {
-  const heard = new Announcements();
-  // One socket for each interface: a question sent without one leaves by the default route only.
-  const lines = await Promise.all(
+  const announcements = new Announcements();
+  // Use one socket per interface, because otherwise queries leave only by the default route.
+  const sockets = await Promise.all(
     interfaces().map(async ({ address }): Promise<MulticastDNS> => {
-      const line = await openLine(createSocket({ type: "udp4", reuseAddr: true }), {
+      const mdns = await openMulticastDns(createSocket({ type: "udp4", reuseAddr: true }), {
         interface: address,
         bind: "0.0.0.0",
       });
-      const note = (error: unknown): void => log.debug("no multicast here", { address, error });
-      line.on("error", note);
-      line.on("warning", note);
-      line.on("response", ({ answers = [], additionals = [] }, { address: from }) =>
-        heard.add([...answers, ...additionals], from),
+      const logError = (error: unknown): void => log.debug("no multicast here", { address, error });
+      mdns.on("error", logError);
+      mdns.on("warning", logError);
+      mdns.on("response", ({ answers = [], additionals = [] }, { address: from }) =>
+        announcements.add([...answers, ...additionals], from),
       );
-      return line;
+      return mdns;
     }),
   );
   try {
-    for (const wait of askedAtMs) {
+    for (const wait of queryDelaysMs) {
       await clock.sleep(wait);
-      const questions = [...browseQuestions, ...heard.missing()].slice(0, mostQuestions);
-      for (const line of lines) line.query({ questions: [...questions] });
+      const questions = [...browseQuestions, ...announcements.missing()].slice(0, maxQuestions);
+      for (const mdns of sockets) mdns.query({ questions: [...questions] });
     }
     await clock.sleep(lastWaitMs);
   } finally {
-    for (const line of lines) line.destroy();
+    for (const mdns of sockets) mdns.destroy();
   }
-  return heard.printers();
+  return announcements.printers();
 }
 
-/** A question takes some 60 bytes, and a packet 1 400. */
-const mostQuestions = 20;
+/** A question takes about 60 bytes, and a packet holds 1 400. */
+const maxQuestions = 20;
 
 type PacketHandler = (packet: Buffer, from: RemoteInfo) => void;
 
 /**
- * Speaks multicast DNS on one network, on a socket of its own. The library reserves room for as many records as a packet claims to hold, half
- * a megabyte for twelve bytes: such packets are dropped before it reads them.
+ * Runs multicast DNS on the given socket. Packets that claim more records than they can hold are dropped
+ * first, because the library allocates for the claim: half a megabyte for a 12-byte packet.
  */
-export async function openLine(socket: Socket, options: Options = {}): Promise<MulticastDNS> {
+export async function openMulticastDns(socket: Socket, options: Options = {}): Promise<MulticastDNS> {
   const { default: multicast } = await import("multicast-dns");
-  const line = multicast({ ...options, socket });
-  const [hear] = socket.listeners("message") as [PacketHandler];
-  socket.off("message", hear).on("message", (packet, from) => {
-    if (holdsItsRecords(packet)) hear(packet, from);
+  const mdns = multicast({ ...options, socket });
+  const [libraryListener] = socket.listeners("message") as [PacketHandler];
+  socket.off("message", libraryListener).on("message", (packet, from) => {
+    if (hasPlausibleCounts(packet)) libraryListener(packet, from);
   });
-  return line;
+  return mdns;
 }
 
-/** RFC 1035 §4.1: the head with four counts; a question has at least 5 octets, a record 11. */
-const headBytes = 12;
-const leastBytes = 5;
+/**
+ * The size of the DNS header, and the minimum size of an entry: 5 bytes for a question, 11 for a record (RFC
+ * 1035 §4.1).
+ */
+const maxHeaderBytes = 12;
+const minEntryBytes = 5;
 
-function holdsItsRecords(packet: Buffer): boolean {
-  if (packet.length < headBytes) return false;
+function hasPlausibleCounts(packet: Buffer): boolean {
+  if (packet.length < maxHeaderBytes) return false;
   const records = [4, 6, 8, 10].reduce((sum, at) => sum + packet.readUInt16BE(at), 0);
-  return records * leastBytes <= packet.length - headBytes;
+  return records * minEntryBytes <= packet.length - maxHeaderBytes;
 }

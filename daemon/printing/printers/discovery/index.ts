@@ -1,32 +1,35 @@
-// Finds printers that are not set up yet: on a cable, announced on the network, answering SNMP there, or at an address that a person typed.
+// Finds printers that are not set up yet: on USB, by DNS-SD, by SNMP, or at an address that a person typed.
 import type { Log } from "../../../runtime/log.ts";
 import { pluggedInPrinters, type UsbPlaces } from "../drivers/usb.ts";
-import { askAround } from "../snmp/network-search.ts";
-import type { SnmpDeps } from "../snmp/line.ts";
+import type { SnmpDeps } from "../snmp/connection.ts";
+import { searchSnmpPrinters } from "../snmp/network-search.ts";
 import type { SnmpUser } from "../snmp/user.ts";
-import { browse } from "./browse.ts";
-import { loopback, type SearchedInterfaces } from "./interfaces.ts";
-import { candidates, type ProbedAddress, probeAddress } from "./probe.ts";
+import { browsePrinters } from "./browse.ts";
+import { loopbackInterfaces, type SearchedInterfaces } from "./interfaces.ts";
+import { listCandidateUris, type ProbedAddress, probeAddress } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";
-import { unannounced } from "./unannounced.ts";
+import { findUnannouncedPrinters } from "./unannounced.ts";
 
 export interface Discovery {
-  /** Printers on a cable of this box; sends nothing beyond this machine. */
+  /** Lists the USB printers of this box, without sending anything onto the network. */
   pluggedIn(): Promise<readonly AnnouncedPrinter[]>;
-  /** Printers on a cable and those that announce themselves on the searched interfaces. */
+  /** Lists the USB printers and those that announce themselves on the searched interfaces. */
   announced(): Promise<readonly AnnouncedPrinter[]>;
-  /** The same and those that answer SNMP alone. Takes some seconds; two callers at once share one search. */
+  /**
+   * Lists the USB and announced printers, plus those that respond only to SNMP. Takes a few seconds;
+   * concurrent callers share one search.
+   */
   around(): Promise<readonly AnnouncedPrinter[]>;
-  /** undefined: this is no address. */
+  /** Probes an address that a person typed; undefined if it is not a valid address. */
   at(typed: string): Promise<readonly ProbedAddress[] | undefined>;
 }
 
 interface DiscoveryDeps extends SnmpDeps {
   readonly log: Log;
   readonly interfaces: SearchedInterfaces;
-  /** Absent: where Linux has them. */
+  /** Where to look for USB devices; defaults to Linux's standard paths. */
   readonly usb?: UsbPlaces;
-  /** Users for printers that speak SNMP version 3 only. */
+  /** SNMP credentials for printers that support only version 3. */
   readonly readers?: () => readonly SnmpUser[];
 }
 
@@ -39,22 +42,25 @@ export function createDiscovery({
   ...snmp
 }: DiscoveryDeps): Discovery {
   const { clock } = snmp;
-  let looking: Promise<readonly AnnouncedPrinter[]> | undefined;
-  const searchedOn = async (on: SearchedInterfaces): Promise<readonly AnnouncedPrinter[]> => [
+  let runningSearch: Promise<readonly AnnouncedPrinter[]> | undefined;
+  const searchOn = async (searched: SearchedInterfaces): Promise<readonly AnnouncedPrinter[]> => [
     ...pluggedInPrinters(usb),
-    ...(await browse({ clock, log }, on)),
+    ...(await browsePrinters({ clock, log }, searched)),
   ];
-  const announced = (): Promise<readonly AnnouncedPrinter[]> => searchedOn(interfaces);
-  const look = async (): Promise<readonly AnnouncedPrinter[]> => {
-    const [known, answering] = await Promise.all([announced(), askAround(snmp, readers(), interfaces())]);
-    return [...known, ...(await unannounced(answering, known, snmp))];
+  const announced = (): Promise<readonly AnnouncedPrinter[]> => searchOn(interfaces);
+  const searchAll = async (): Promise<readonly AnnouncedPrinter[]> => {
+    const [known, answering] = await Promise.all([
+      announced(),
+      searchSnmpPrinters(snmp, readers(), interfaces()),
+    ]);
+    return [...known, ...(await findUnannouncedPrinters(answering, known, snmp))];
   };
   return {
-    pluggedIn: () => searchedOn(loopback),
+    pluggedIn: () => searchOn(loopbackInterfaces),
     announced,
-    around: () => (looking ??= look().finally(() => (looking = undefined))),
+    around: () => (runningSearch ??= searchAll().finally(() => (runningSearch = undefined))),
     at: async (typed) => {
-      const rounds = candidates(typed);
+      const rounds = listCandidateUris(typed);
       return rounds && probeAddress(rounds, snmp);
     },
   };

@@ -1,10 +1,13 @@
-// Network interfaces on which printers are searched: a search never leaves by another one.
+// Lists the network interfaces on which to search for printers. A search never uses any other.
 import { type NetworkInterfaceInfo, networkInterfaces } from "node:os";
 
 export type SearchedInterfaces = () => readonly NetworkInterfaceInfo[];
 
 export const allInterfaces: SearchedInterfaces = () =>
-  Object.values(networkInterfaces()).flatMap((all) => (all ?? []).filter(({ family }) => family === "IPv4"));
+  Object.values(networkInterfaces()).flatMap((addresses) =>
+    (addresses ?? []).filter(({ family }) => family === "IPv4"),
+  );
 
-/** Loopback interface: ipp-usb announces printers on a cable there. */
-export const loopback: SearchedInterfaces = () => allInterfaces().filter(({ internal }) => internal);
+/** The loopback interface, on which ipp-usb announces USB printers. */
+export const loopbackInterfaces: SearchedInterfaces = () =>
+  allInterfaces().filter(({ internal }) => internal);

@@ -1,19 +1,19 @@
-// Assembles printers' DNS-SD announcements (RFC 6763, Bonjour Printing Specification 1.2 §9) from the records of any number of answers. A
-// ready-made library sees only printers whose records are all in one packet. Everything read is cut to size: any machine on the network may
-// answer.
+// Assembles printers' DNS-SD announcements (RFC 6763, Bonjour Printing Specification 1.2 §9) from records
+// spread over many responses; existing libraries see only printers whose records share one packet. All input
+// is size-limited, because any machine on the network can respond.
 import { defined } from "../../../domain/defined.ts";
 
-/** One resource record as it was decoded; `data` is judged here. */
+/** One decoded DNS resource record. Its `data` has not been validated yet. */
 export interface DnsRecord {
   readonly name: string;
   readonly type: string;
-  /** Seconds; 0 is a goodbye (RFC 6762 §10.1). */
+  /** In seconds; 0 withdraws the record (a goodbye, RFC 6762 §10.1). */
   readonly ttl?: number | undefined;
   readonly data?: unknown;
 }
 
 export interface AnnouncedPrinter {
-  /** Name given by its owner. */
+  /** The name under which the printer announces itself. */
   readonly name: string;
   readonly uri: string;
   readonly model?: string;
@@ -27,7 +27,7 @@ export interface Question {
   readonly type: "PTR" | "SRV" | "TXT" | "A";
 }
 
-/** Service types, the one with TLS first: a printer that announces both is spoken to encrypted. */
+/** The service types, TLS first, so that a printer that announces both is used encrypted. */
 const services = [
   { type: "_ipps._tcp.local", scheme: "ipps" },
   { type: "_ipp._tcp.local", scheme: "ipp" },
@@ -35,17 +35,17 @@ const services = [
 
 export const browseQuestions: readonly Question[] = services.map(({ type }) => ({ name: type, type: "PTR" }));
 
-/** Limit on announcements, more than any real network has: a host that announces without end fills no memory. */
-const mostInstances = 500;
-const longestText = 127;
+/** More announcements than any real network has, so that a host that floods them cannot exhaust memory. */
+const maxInstances = 500;
+const maxTextLength = 127;
 
 interface Instance {
-  /** Name as written in the pointer record: compared without case, and shown with it. */
+  /** The instance name with its original case, for display. */
   readonly name: string;
   readonly scheme: "ipp" | "ipps";
   server?: { readonly host: string; readonly port: number };
   facts?: ReadonlyMap<string, string>;
-  /** Address of the sender, for a host that sends no address record. */
+  /** The sender's IP address, used if the host sends no A record. */
   from: string;
 }
 
@@ -54,40 +54,40 @@ export class Announcements {
   readonly #instances = new Map<string, Instance>();
   readonly #hosts = new Map<string, string>();
 
-  /** The records of one answer. `from`: the address it came from. */
+  /** Adds the records of one response, which came from the address `from`. */
   add(records: readonly DnsRecord[], from: string): void {
-    for (const record of records) if (record.type === "PTR") this.#point(record, from);
-    for (const record of records) this.#tell(record, from);
+    for (const record of records) if (record.type === "PTR") this.#addPointer(record, from);
+    for (const record of records) this.#addDetails(record, from);
   }
 
-  #point({ name, ttl, data }: DnsRecord, from: string): void {
+  #addPointer({ name, ttl, data }: DnsRecord, from: string): void {
     const service = services.find(({ type }) => type === name.toLowerCase());
     if (service === undefined || typeof data !== "string" || !data.toLowerCase().endsWith(`.${service.type}`))
       return;
     const key = data.toLowerCase();
     if (ttl === 0) this.#instances.delete(key);
-    else if (!this.#instances.has(key) && this.#instances.size < mostInstances)
+    else if (!this.#instances.has(key) && this.#instances.size < maxInstances)
       this.#instances.set(key, {
-        name: clean(data.slice(0, -service.type.length - 1)),
+        name: sanitizeText(data.slice(0, -service.type.length - 1)),
         scheme: service.scheme,
         from,
       });
   }
 
-  #tell({ name, type, data }: DnsRecord, from: string): void {
+  #addDetails({ name, type, data }: DnsRecord, from: string): void {
     const key = name.toLowerCase();
-    if (type === "A" && typeof data === "string" && this.#hosts.size < mostInstances)
+    if (type === "A" && typeof data === "string" && this.#hosts.size < maxInstances)
       this.#hosts.set(key, data);
     const instance = this.#instances.get(key);
     if (instance === undefined) return;
     if (type === "SRV") {
-      const server = serverOf(data);
+      const server = parseSrvData(data);
       if (server) Object.assign(instance, { server, from });
     }
-    if (type === "TXT") instance.facts = factsOf(data);
+    if (type === "TXT") instance.facts = parseTxtData(data);
   }
 
-  /** Records that are missing for a printer that was heard of: they are asked for by name. */
+  /** Lists questions for the records that known printers are still missing. */
   missing(): Question[] {
     const questions: Question[] = [];
     for (const [name, { server, facts }] of this.#instances) {
@@ -98,14 +98,14 @@ export class Announcements {
     return questions;
   }
 
-  /** Each once, by name. */
+  /** Lists the printers without duplicates, sorted by name. */
   printers(): AnnouncedPrinter[] {
     const found = new Map<string, AnnouncedPrinter>();
     for (const { scheme } of services) {
       for (const instance of this.#instances.values()) {
-        const printer = instance.scheme === scheme ? this.#printerOf(instance) : undefined;
+        const printer = instance.scheme === scheme ? this.#toPrinter(instance) : undefined;
         if (printer === undefined) continue;
-        // The same name on the same machine is the same printer, also without TLS.
+        // The same name on the same host is one printer, whether it is announced with or without TLS.
         const key = `${new URL(printer.uri.replace(/^ipps?:/, "http:")).hostname} ${printer.name}`;
         if (!found.has(key)) found.set(key, printer);
       }
@@ -113,18 +113,18 @@ export class Announcements {
     return [...found.values()].toSorted((a, b) => a.name.localeCompare(b.name));
   }
 
-  #printerOf({ name, scheme, server, facts, from }: Instance): AnnouncedPrinter | undefined {
+  #toPrinter({ name, scheme, server, facts, from }: Instance): AnnouncedPrinter | undefined {
     if (server === undefined) return undefined;
-    // Announcements from this machine itself are printers on USB, served by `ipp-usb` on loopback only. Others are reached by their number:
-    // few machines resolve names under .local for a daemon.
+    // Announcements from this machine are USB printers, which `ipp-usb` serves only on loopback. Other
+    // printers are addressed by IP, because daemons can rarely resolve .local names.
     const host = from.startsWith("127.") ? "localhost" : (this.#hosts.get(server.host) ?? from);
     const path = (facts?.get("rp") ?? "ipp/print").replace(/^\/+/, "");
     const uri = `${scheme}://${host.includes(":") ? `[${host}]` : host}${server.port === 631 ? "" : `:${server.port}`}/${path}`;
     if (!URL.canParse(uri)) return undefined;
-    const model = clean(facts?.get("ty") ?? "");
-    const place = clean(facts?.get("note") ?? "");
-    const color = yesNo(facts?.get("color"));
-    const duplex = yesNo(facts?.get("duplex"));
+    const model = sanitizeText(facts?.get("ty") ?? "");
+    const place = sanitizeText(facts?.get("note") ?? "");
+    const color = parseTxtBoolean(facts?.get("color"));
+    const duplex = parseTxtBoolean(facts?.get("duplex"));
     return {
       name: name === "" ? host : name,
       uri,
@@ -135,15 +135,15 @@ export class Announcements {
   }
 }
 
-function serverOf(data: unknown): Instance["server"] {
+function parseSrvData(data: unknown): Instance["server"] {
   const { target, port } = (data ?? {}) as { target?: unknown; port?: unknown };
   return typeof target === "string" && typeof port === "number" && port > 0
     ? { host: target.toLowerCase(), port }
     : undefined;
 }
 
-/** RFC 6763 §6.4: keys without case, the first of each counts. */
-function factsOf(data: unknown): ReadonlyMap<string, string> {
+/** Parses a TXT record. Keys are case-insensitive, and the first occurrence wins (RFC 6763 §6.4). */
+function parseTxtData(data: unknown): ReadonlyMap<string, string> {
   const facts = new Map<string, string>();
   for (const part of Array.isArray(data) ? data : [data]) {
     const [, key, value] =
@@ -154,12 +154,12 @@ function factsOf(data: unknown): ReadonlyMap<string, string> {
   return facts;
 }
 
-/** T, F, U: yes, no, unknown. */
-const yesNo = (value: string | undefined): boolean | undefined =>
+/** Parses a Bonjour boolean: T is true, F is false, and U is unknown. */
+const parseTxtBoolean = (value: string | undefined): boolean | undefined =>
   value === "T" ? true : value === "F" ? false : undefined;
 
-const clean = (text: string): string =>
+const sanitizeText = (text: string): string =>
   text
     .replace(/[\p{C}\p{Z}]+/gu, " ")
     .trim()
-    .slice(0, longestText);
+    .slice(0, maxTextLength);

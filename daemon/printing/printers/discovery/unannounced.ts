@@ -1,38 +1,39 @@
-// Finds printers that answer SNMP and announce themselves nowhere, each with the address at which it takes jobs.
+// Finds the print URIs of printers that respond to SNMP but do not announce themselves.
 import { defined } from "../../../domain/defined.ts";
 import type { AnsweringPrinter } from "../snmp/network-search.ts";
-import { candidates, type ProbedAddress, probeAddress, type ProbeDeps } from "./probe.ts";
+import { listCandidateUris, type ProbeDeps, type ProbedAddress, probeAddress } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";
 
 /**
- * Finds the address for jobs of each answering printer that is not `announced`: those are known already, and better.
- * Printers that take jobs in no way of ours are left out.
+ * Finds a print URI for each SNMP responder that is not already `announced`. Printers that support none of
+ * our protocols are left out.
  */
-export async function unannounced(
-  answering: readonly AnsweringPrinter[],
+export async function findUnannouncedPrinters(
+  responders: readonly AnsweringPrinter[],
   announced: readonly AnnouncedPrinter[],
   deps: ProbeDeps,
 ): Promise<AnnouncedPrinter[]> {
   const known = new Set(announced.map(({ uri }) => new URL(uri.replace(/^ipps?:/, "http:")).hostname));
   const found = await Promise.all(
-    answering.filter(({ address }) => !known.has(address)).map((printer) => addressed(printer, deps)),
+    responders.filter(({ address }) => !known.has(address)).map((printer) => findPrintUri(printer, deps)),
   );
   return found.filter((printer) => printer !== undefined);
 }
 
-async function addressed(
+async function findPrintUri(
   { address, model, place }: AnsweringPrinter,
   deps: ProbeDeps,
 ): Promise<AnnouncedPrinter | undefined> {
-  // That it is a printer is known, so port 9100 is believed where it takes a connection and says nothing.
-  const rounds = [candidates(address) ?? [], [[`socket://${address}`]]];
-  let heard: ProbedAddress | undefined;
+  // SNMP has shown that this is a printer, so accept port 9100 even if it only takes the connection and
+  // reports nothing.
+  const rounds = [listCandidateUris(address) ?? [], [[`socket://${address}`]]];
+  let probed: ProbedAddress | undefined;
   for (const round of rounds)
-    heard ??= (await probeAddress(round, deps)).find(({ printer }) => printer !== undefined);
-  if (heard?.printer === undefined) return undefined;
-  const { uri, printer } = heard;
+    probed ??= (await probeAddress(round, deps)).find(({ printer }) => printer !== undefined);
+  if (probed?.printer === undefined) return undefined;
+  const { uri, printer } = probed;
   const name = printer.makeModel || model;
-  // One that said nothing of itself is asked again once it is added.
+  // A printer that reported no capabilities is queried again once it is added.
   const { color, duplex } = printer.makeModel === "" ? {} : printer;
   return {
     name: name === "" ? address : name,

@@ -1,15 +1,21 @@
-// Writes a job's accounting code as each make reads it. Pure.
+// Formats a job's accounting code for each printer make. Pure.
 import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import { nameValue } from "../../../ipp-protocol/build.ts";
 import type { Attribute } from "../../../ipp-protocol/message.ts";
 
-/** A Konica Minolta account is named by a login, which may hold signs that end a PJL string. */
-const plain = (text: string): string => text.replaceAll(/[^\x20-\x7e]|["();\\]/g, "");
+/**
+ * Removes characters that would end a PJL string. A login, which names a Konica Minolta account, may contain
+ * them.
+ */
+const sanitize = (text: string): string => text.replaceAll(/[^\x20-\x7e]|["();\\]/g, "");
 
-/** PJL commands for a code, without `@PJL ` and line ends. None for makes that read no code there. */
+/**
+ * The PJL commands for a code, without `@PJL ` and line ends. Empty for makes that do not read codes from
+ * PJL.
+ */
 export function pjlCodeCommands(accounting: AccountingCode | undefined): readonly string[] {
-  const code = plain(accounting?.code ?? "");
-  const account = plain(accounting?.account ?? "");
+  const code = sanitize(accounting?.code ?? "");
+  const account = sanitize(accounting?.account ?? "");
   switch (accounting?.make) {
     case "ricoh":
       return [`SET USERCODE="${code}"`];
@@ -29,9 +35,12 @@ export function pjlCodeCommands(accounting: AccountingCode | undefined): readonl
 
 /** The line that Kyocera's drivers put into their PostScript; undefined for other makes. */
 export const postScriptCodeLine = ({ make, code }: AccountingCode): string | undefined =>
-  make === "kyocera" ? `(${plain(code)}) statusdict /setmanagementnumber get exec\n` : undefined;
+  make === "kyocera" ? `(${sanitize(code)}) statusdict /setmanagementnumber get exec\n` : undefined;
 
-/** Job attributes for a code (PWG 5100.7). Xerox takes the account for a second identity, so it gets none that was not set. */
+/**
+ * The IPP job attributes for a code (PWG 5100.7). The account defaults to the code, except on Xerox, which
+ * would treat it as a second identity.
+ */
 export function ippCodeAttributes(accounting: AccountingCode | undefined): readonly Attribute[] {
   if (accounting === undefined) return [];
   const { make, code, account = make === "xerox" ? undefined : code } = accounting;

@@ -1,4 +1,5 @@
-// Interface of a printer's driver, whatever the protocol. A driver reports what the device said; it decides nothing about money.
+// The interface that every printer driver implements, whatever its protocol. A driver reports what the device
+// said and decides nothing about money.
 import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
@@ -12,86 +13,110 @@ export interface PrinterStatus {
   readonly state: "idle" | "processing" | "stopped";
   /** The device's own reasons, such as media-empty or media-jam. */
   readonly reasons: readonly string[];
-  /** Absent where it tells of none. */
+  /** Toner, ink and waste levels; absent if the printer reports none. */
   readonly supplies?: readonly Supply[];
-  /** Levels of its trays; absent where it does not say. */
+  /** Paper levels by tray; absent if the printer does not report them. */
   readonly paperLevels?: readonly PaperLevel[];
-  /** Paper that lies in it; absent where it does not say. */
+  /** Names of the loaded paper sizes; absent if the printer does not report them. */
   readonly mediaReady?: readonly string[];
-  /** Paper in each tray; absent: not reported. */
+  /** The paper in each tray; absent if the printer does not report it. */
   readonly loaded?: readonly LoadedTray[];
-  /** Absent where it tells none, or is printing for this box. */
+  /** The printer's lifetime page counter; absent if it reports none, or is printing for this box. */
   readonly lifeCount?: LifeCount;
-  /** Reason why it reported less than it could: its SNMP agent refuses the user. */
+  /** Set if the status is incomplete because the printer's SNMP agent rejected the credentials. */
   readonly snmp?: PrinterTrouble;
 }
 
 export interface PrintOrder {
-  /** Identity of this attempt; also written into the device's job name where it can be searched for after a crash. */
+  /**
+   * Identifies this attempt. It also goes into the device's job name, so that the job can be found after a
+   * crash.
+   */
   readonly reference: ReservationId;
   readonly title: string;
   /** Shown on the device as the job's owner. */
   readonly user: string;
-  /** Format as the printer spells it. */
+  /** The document's MIME type, spelled as the printer lists it. */
   readonly format: string;
   readonly ticket: Ticket;
-  /** Absent: the printer asks for none. */
+  /** The accounting code to send; absent if the printer requires none. */
   readonly accountingCode?: AccountingCode;
   readonly bytes: number;
   readonly expected: ExpectedPages;
   /** The box has written every copy into the document. */
   readonly repeated?: true;
-  /** The printer is asked for all copies at once, whatever is on record about it: calibration tests that. */
+  /**
+   * Requests all copies in a single printer job, regardless of the printer's recorded limits. Calibration
+   * uses this.
+   */
   readonly inOneJob?: true;
-  /** The document says everything itself, and passes with its own commands: the printer is told nothing of the ticket. */
+  /**
+   * Set for a driver's original file, which carries its own commands. The ticket is then not sent to the
+   * printer.
+   */
   readonly original?: {
-    /** Nothing at all is added to it. */
+    /** Send the file without adding anything. */
     readonly raw?: true;
-    /** The printer is told to print in grey. */
+    /** Tell the printer to print in greyscale. */
     readonly gray?: true;
-    /** The printer keeps it until its owner types a PIN there: it is done once the printer has it. */
+    /**
+     * The printer holds the job until its owner types a PIN there, so it counts as done once the printer has
+     * it.
+     */
     readonly locked?: true;
   };
   readonly document: () => AsyncIterable<Uint8Array>;
 }
 
 export interface Progress {
-  /** `waiting`: another job has this printer. */
+  /** `waiting` means that another job is using the printer. */
   readonly state: "waiting" | "sending" | "printing" | "stopped";
-  /** Impressions the device says are out so far. */
+  /** Impressions printed so far, according to the device. */
   readonly impressions?: number;
-  /** Reasons why the printer has stopped: for this job, or for the one before it. */
+  /** Why the printer has stopped, during this job or the one before it. */
   readonly reasons?: readonly string[];
-  /** Jobs before this one at this box, while it waits; absent: the printer has another sender's job. */
+  /**
+   * While waiting: the number of this box's jobs ahead. Absent if the printer is busy with another sender's
+   * job.
+   */
   readonly ahead?: number;
-  /** Said by delivery once a printer has been stopped for long: the user may wait, or stop and be refunded. */
+  /**
+   * Set by delivery once the printer has been stopped for a long time. The user may then wait, or stop the
+   * job and be refunded.
+   */
   readonly mayStop?: boolean;
-  /** The printer has stopped with the whole document, and cannot be told to drop it. */
+  /** Set if the printer has stopped with the whole document in its memory, and cannot be told to drop it. */
   readonly keeps?: true;
 }
 
 export interface JobWatcher {
-  /** Called before the first byte of the document, with what finds the job again after a restart; waited for (it is fsynced). The last handle counts. */
+  /**
+   * Called and awaited before the first byte is sent, to fsync a handle that finds the job again after a
+   * restart. If called again, the last handle wins.
+   */
   readonly started: (handle: string) => Promise<void>;
   readonly progress: (progress: Progress) => void;
-  /** Aborting asks the device to cancel, confirms it, and still answers with the evidence. */
+  /** Aborting this cancels the job at the device. The driver confirms that and still returns the evidence. */
   readonly signal: AbortSignal;
 }
 
 export interface PrinterDevice {
   capabilities(signal: AbortSignal): Promise<Capabilities>;
   status(signal: AbortSignal): Promise<PrinterStatus>;
-  /** Sends and watches to the final state. Never throws after the first byte: what went wrong is in the evidence. Throws Fault printer-failed before it. */
-  print(order: PrintOrder, following: JobWatcher): Promise<Evidence>;
   /**
-   * After a restart: what became of a job that was being sent, watched to its end if it still prints. Never sends; a job whose document had
-   * not arrived in full is canceled, and so is one still printing when the signal aborts. `handle` is undefined when `started` was never
-   * answered: then no byte left, and `sent` is false. `final: "unknown"` when the device answers and cannot tell, or was lost again while it
-   * printed. Throws Fault printer-failed while the device cannot be reached at all: ask again.
+   * Sends the job and watches it to its final state. Throws Fault printer-failed only before the first byte;
+   * later failures are reported in the evidence.
+   */
+  print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence>;
+  /**
+   * After a restart, finds out what became of a job that was being sent, and watches it to its end. Never
+   * resends. Cancels the job if its document is incomplete or the signal aborts. An undefined `handle` means
+   * that `started` never completed, so nothing was sent. Returns `final: "unknown"` if the device cannot tell
+   * or is lost again. Throws Fault printer-failed if the device is unreachable; retry later.
    */
   recall(
     reference: ReservationId,
     handle: string | undefined,
-    following: Pick<JobWatcher, "progress" | "signal">,
+    watcher: Pick<JobWatcher, "progress" | "signal">,
   ): Promise<Evidence>;
 }

@@ -1,4 +1,5 @@
-// Printer that no box prints to: a print server or a computer does, and its log is counted. It has a name, a price and its place in reports.
+// A placeholder driver for a printer that no box prints to. A print server or computer does, and its log is
+// imported, so the printer only has a name, a price and a place in reports.
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice } from "./contract.ts";
@@ -6,9 +7,9 @@ import type { PrinterDevice } from "./contract.ts";
 /** Says whether the path of a counted printer's address has exactly two parts. */
 export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.test(pathname);
 
-/** Creates a device that is always idle, takes no format, and fails every print. */
+/** Creates a device that is always idle, accepts no format, and fails every print. */
 export function createCountedPrinter(clock: Clock): PrinterDevice {
-  const notHere = (): Promise<never> =>
+  const rejectPrint = (): Promise<never> =>
     Promise.reject(
       new Fault("printer-failed", "this printer is only counted", {
         retry: "never",
@@ -16,7 +17,7 @@ export function createCountedPrinter(clock: Clock): PrinterDevice {
       }),
     );
   return {
-    // Without a format it takes no document.
+    // With no formats listed, no document can be sent to it.
     capabilities: async () => ({
       makeModel: "",
       formats: [],
@@ -27,7 +28,7 @@ export function createCountedPrinter(clock: Clock): PrinterDevice {
       askedAt: clock.now(),
     }),
     status: async () => ({ state: "idle", reasons: [] }),
-    print: notHere,
-    recall: notHere,
+    print: rejectPrint,
+    recall: rejectPrint,
   };
 }

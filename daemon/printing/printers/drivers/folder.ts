@@ -1,18 +1,18 @@
-// A folder that behaves as a printer: a file for each job and a paper log. For the demonstration, for trying a box without hardware, and
-// for archives. The document's bytes are copied as they are, and the expected impressions "come out" one durable line each. It makes its
-// own folder and none above it, so that a typing mistake in the path is refused.
+// A driver that prints to a folder, for demos, for trying a box without hardware, and for archives. Each
+// document is copied to a file unchanged, and each expected impression becomes a durable line in a paper log.
+// It creates only the last folder of the path, so that a typo is refused.
 import { constants } from "node:fs";
 import { access, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { mostCopies, type Ticket } from "../../../domain/document.ts";
+import { maxTicketCopies, type Ticket } from "../../../domain/document.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./contract.ts";
-import { openPaperLog, type PaperLog, whatCame } from "./paper-log.ts";
+import { openPaperLog, type PaperLog, readPaperCount } from "./paper-log.ts";
 
-const endings: Readonly<Partial<Record<string, string>>> = {
+const fileExtensions: Readonly<Partial<Record<string, string>>> = {
   "application/pdf": "pdf",
   "image/jpeg": "jpg",
   "image/pwg-raster": "pwg",
@@ -21,8 +21,8 @@ const endings: Readonly<Partial<Record<string, string>>> = {
 
 const media = ["iso_a4_210x297mm", "iso_a3_297x420mm", "iso_a5_148x210mm", "na_letter_8.5x11in"];
 
-/** A side that came out. */
-export interface Side {
+/** One printed side. */
+export interface PrintedSide {
   readonly reference: ReservationId;
   readonly impression: number;
   /** Impressions of one copy. */
@@ -32,12 +32,12 @@ export interface Side {
   readonly ticket: Ticket;
 }
 
-/** Controls of a simulated printer: see `daemon/printing/printers/drivers/simulated.ts`. */
+/** Hooks through which `daemon/printing/printers/drivers/simulated.ts` simulates a real printer. */
 export interface SimulatedControls {
-  /** Throws Fault printer-failed where it is switched off. */
+  /** Throws Fault printer-failed if the simulated printer is switched off. */
   status(): PrinterStatus;
   turn(stopped: (reasons: readonly string[]) => void, signal: AbortSignal): Promise<void>;
-  came(side: Side): void;
+  came(side: PrintedSide): void;
 }
 
 interface FolderDeps {
@@ -50,33 +50,36 @@ export function createFolderPrinter(directory: string, deps: FolderDeps): Printe
   const { clock, controls } = deps;
   return {
     async capabilities() {
-      await prepare(directory);
+      await ensureDirectory(directory);
       return {
         makeModel: "Quoin folder printer",
-        formats: Object.keys(endings),
+        formats: Object.keys(fileExtensions),
         color: true,
         duplex: true,
-        copies: mostCopies,
+        copies: maxTicketCopies,
         media,
         colorModes: ["auto", "monochrome", "color"],
         numberUp: [1, 2, 4, 6, 9, 16],
         pageRanges: true,
-        byFormat: { "image/pwg-raster": { copies: mostCopies }, "image/urf": { copies: mostCopies } },
+        byFormat: {
+          "image/pwg-raster": { copies: maxTicketCopies },
+          "image/urf": { copies: maxTicketCopies },
+        },
         askedAt: clock.now(),
       };
     },
     async status() {
-      await prepare(directory);
+      await ensureDirectory(directory);
       return controls?.status() ?? { state: "idle", reasons: [] };
     },
-    print: (order, following) => print(directory, deps, order, following),
+    print: (order, watcher) => print(directory, deps, order, watcher),
     recall: (reference, handle) => recall(directory, reference, handle),
   };
 }
 
-async function prepare(directory: string): Promise<void> {
+async function ensureDirectory(directory: string): Promise<void> {
   try {
-    // Only the last folder is made: a mistake in the path would make a printer that is never found.
+    // Create only the last folder, so that a typo in the path fails instead of printing where nobody looks.
     await mkdir(directory).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== "EEXIST") throw error;
     });
@@ -90,39 +93,41 @@ async function prepare(directory: string): Promise<void> {
   }
 }
 
-/** References are derived from ids; this keeps any other text from naming a place outside the folder. */
+/**
+ * References normally come from ids. This check keeps any other text from naming a path outside the folder.
+ */
 const isFileName = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9._-]{0,200}$/.test(text);
 
 async function print(
   directory: string,
   deps: FolderDeps,
   order: PrintOrder,
-  following: JobWatcher,
+  watcher: JobWatcher,
 ): Promise<Evidence> {
-  const ending = endings[order.format];
-  if (ending === undefined)
+  const extension = fileExtensions[order.format];
+  if (extension === undefined)
     throw new Fault("printer-failed", `a folder printer does not take ${order.format}`, { retry: "never" });
   if (!isFileName(order.reference))
     throw new Fault("printer-failed", "the job's reference is no file name", { retry: "never" });
-  await prepare(directory);
+  await ensureDirectory(directory);
   deps.controls?.status();
-  const name = `${order.reference}.${ending}`;
+  const name = `${order.reference}.${extension}`;
   const file = path.join(directory, name);
-  if ((await exists(file)) || (await whatCame(directory, order.reference)) !== undefined) {
+  if ((await exists(file)) || (await readPaperCount(directory, order.reference)) !== undefined) {
     throw new Fault("printer-failed", `${name} was printed before`, { retry: "never" });
   }
-  following.signal.throwIfAborted();
-  await following.started(name);
+  watcher.signal.throwIfAborted();
+  await watcher.started(name);
   let log: PaperLog | undefined;
   try {
-    await copyDurably(order, file, following.signal);
+    await copyDurably(order, file, watcher.signal);
     log = await openPaperLog(directory);
-    const final = await comeOut(log, deps, order, following, file);
-    return await evidenceOf(directory, order.reference, final);
+    const final = await logImpressions(log, deps, order, watcher, file);
+    return await readEvidence(directory, order.reference, final);
   } catch (error) {
-    const reasons = [following.signal.aborted ? "job-canceled-by-user" : reasonOf(error)];
+    const reasons = [watcher.signal.aborted ? "job-canceled-by-user" : reasonOf(error)];
     return {
-      ...(await evidenceOf(directory, order.reference, following.signal.aborted ? "canceled" : "aborted")),
+      ...(await readEvidence(directory, order.reference, watcher.signal.aborted ? "canceled" : "aborted")),
       reasons,
     };
   } finally {
@@ -130,7 +135,7 @@ async function print(
   }
 }
 
-/** The disk's own word (such as ENOSPC), which an operator can act on. */
+/** The system's error code (such as ENOSPC), which an operator can act on. */
 const reasonOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? "document-access-error";
 
 const exists = (file: string): Promise<boolean> =>
@@ -159,58 +164,60 @@ async function copyDurably(order: PrintOrder, file: string, signal: AbortSignal)
   await folder.sync().finally(() => folder.close());
 }
 
-/** Copies collated, sides of a copy on its own sheets. */
-async function comeOut(
+/** Logs the impressions one by one, with copies collated and each copy starting on a new sheet. */
+async function logImpressions(
   log: PaperLog,
   { clock, controls }: FolderDeps,
   order: PrintOrder,
-  following: JobWatcher,
+  watcher: JobWatcher,
   file: string,
 ): Promise<"completed" | "canceled"> {
   const { reference, format, ticket } = order;
   const { impressions, copies, duplex } = order.expected;
   const sides = Math.max(1, Math.ceil(impressions / copies));
   const sheetsOfCopy = duplex ? Math.ceil(sides / 2) : sides;
-  let out = 0;
-  while (out < impressions && !following.signal.aborted) {
+  let printed = 0;
+  while (printed < impressions && !watcher.signal.aborted) {
     await controls?.turn(
-      (reasons) => following.progress({ state: "stopped", impressions: out, reasons }),
-      following.signal,
+      (reasons) => watcher.progress({ state: "stopped", impressions: printed, reasons }),
+      watcher.signal,
     );
-    if (following.signal.aborted) break;
-    const copy = Math.floor(out / sides);
-    const side = out % sides;
+    if (watcher.signal.aborted) break;
+    const copy = Math.floor(printed / sides);
+    const side = printed % sides;
     const sheet = copy * sheetsOfCopy + (duplex ? Math.floor(side / 2) : side) + 1;
-    out += 1;
+    printed += 1;
     await log.append({
       reference,
-      impression: out,
+      impression: printed,
       copy: copy + 1,
       side: duplex && side % 2 === 1 ? "back" : "front",
       sheet,
       at: clock.now(),
     });
-    controls?.came({ reference, impression: out, sides, file, format, ticket });
-    following.progress({ state: "printing", impressions: out });
+    controls?.came({ reference, impression: printed, sides, file, format, ticket });
+    watcher.progress({ state: "printing", impressions: printed });
   }
-  const final = out < impressions ? "canceled" : "completed";
-  await log.append({ reference, final, impressions: out, at: clock.now() });
+  const final = printed < impressions ? "canceled" : "completed";
+  await log.append({ reference, final, impressions: printed, at: clock.now() });
   return final;
 }
 
-/** After a failed write too, the log itself is asked: its lines are this printer's paper. */
-async function evidenceOf(
+/**
+ * Reads the evidence from the paper log, even after a failed write, because the log is this printer's output.
+ */
+async function readEvidence(
   directory: string,
   reference: ReservationId,
   final: Evidence["final"],
 ): Promise<Evidence> {
   try {
-    const came = await whatCame(directory, reference);
+    const logged = await readPaperCount(directory, reference);
     return {
       source: "paper-log",
-      final: came?.final ?? final,
-      impressions: came?.impressions ?? 0,
-      sheets: came?.sheets ?? 0,
+      final: logged?.final ?? final,
+      impressions: logged?.impressions ?? 0,
+      sheets: logged?.sheets ?? 0,
       sent: true,
     };
   } catch {
@@ -218,7 +225,10 @@ async function evidenceOf(
   }
 }
 
-/** The folder printed inside the process that died: a job without its last line was cut off at the last page that came out. */
+/**
+ * This printer runs inside the daemon, so a job without a final log line was cut off by the crash, after its
+ * last logged page.
+ */
 async function recall(
   directory: string,
   reference: ReservationId,
@@ -226,5 +236,5 @@ async function recall(
 ): Promise<Evidence> {
   if (handle === undefined) return { source: "paper-log", final: "aborted", impressions: 0, sent: false };
   if (!(await exists(directory))) return { source: "paper-log", final: "unknown", sent: true };
-  return evidenceOf(directory, reference, "aborted");
+  return readEvidence(directory, reference, "aborted");
 }

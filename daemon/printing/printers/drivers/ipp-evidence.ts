@@ -1,4 +1,4 @@
-// Sums up a printer's answers about one job. Pure: readings in, evidence out.
+// Turns an IPP printer's successive reports (readings) about one job into evidence. Pure.
 import { defined } from "../../../domain/defined.ts";
 import type { Evidence, FinalState } from "../../../domain/evidence.ts";
 import type { JobState } from "../../../domain/job.ts";
@@ -17,47 +17,58 @@ interface Counter {
   readonly wentBack: boolean;
 }
 
-export const nothingSeen: ReadingSummary = {
+export const emptyReadingSummary: ReadingSummary = {
   last: undefined,
   impressions: { wentBack: false },
   sheets: { wentBack: false },
 };
 
-/** Adds a reading of a job to the summary of those before. */
-export const see = (seen: ReadingSummary, reading: JobReading): ReadingSummary => ({
+/** Adds a reading to the summary of the earlier ones. */
+export const addReading = (summary: ReadingSummary, reading: JobReading): ReadingSummary => ({
   last: reading,
-  impressions: counted(seen.impressions, reading.impressions),
-  sheets: counted(seen.sheets, reading.sheets),
+  impressions: updateCounter(summary.impressions, reading.impressions),
+  sheets: updateCounter(summary.sheets, reading.sheets),
 });
 
-function counted(before: Counter, now: number | undefined): Counter {
-  if (now === undefined) return before;
+function updateCounter(before: Counter, value: number | undefined): Counter {
+  if (value === undefined) return before;
   return {
-    last: now,
-    highest: Math.max(before.highest ?? 0, now),
-    wentBack: before.wentBack || now < (before.last ?? 0),
+    last: value,
+    highest: Math.max(before.highest ?? 0, value),
+    wentBack: before.wentBack || value < (before.last ?? 0),
   };
 }
 
 /**
- * Reason in the evidence, beside the printer's own words, for the operator's report. A lower last count is believed; 0 after a higher
- * number is a reset, and the highest number counts.
+ * The reason added to the evidence, for the operator's report, when the printer's impression counter
+ * decreased.
  */
-export const counterWentBack = "quoin-counter-went-back";
+export const counterWentBackReason = "quoin-counter-went-back";
 
 /**
- * The printer's last word counts, as long as it says something: some reset the counter to 0 when the job leaves, and then the highest
- * number shown before is what came out. A last number lower than an earlier one is believed: a page that the printer takes back is not
- * charged.
+ * The final value of a counter. Normally that is the last reading, even if it is lower than an earlier one,
+ * so a page that the printer retracts is not charged. Some printers reset to 0 when the job ends; then the
+ * highest reading counts.
  */
-const settled = ({ last, highest }: Counter): number | undefined =>
+const finalCountOf = ({ last, highest }: Counter): number | undefined =>
   last !== undefined && last > 0 ? last : highest !== undefined && highest > 0 ? highest : last;
 
-/** Turns the readings of a job into evidence. `keeps`: the printer was asked to drop the job, and has it still. */
-export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolean, keeps = false): Evidence {
-  const impressions = settled(seen.impressions);
-  const sheets = settled(seen.sheets);
-  const reasons = [...(seen.last?.reasons ?? []), ...(seen.impressions.wentBack ? [counterWentBack] : [])];
+/**
+ * Turns the readings of a job into evidence. `keeps` means that the printer still has the job although it was
+ * asked to cancel it.
+ */
+export function buildIppEvidence(
+  summary: ReadingSummary,
+  final: FinalState,
+  sent: boolean,
+  keeps = false,
+): Evidence {
+  const impressions = finalCountOf(summary.impressions);
+  const sheets = finalCountOf(summary.sheets);
+  const reasons = [
+    ...(summary.last?.reasons ?? []),
+    ...(summary.impressions.wentBack ? [counterWentBackReason] : []),
+  ];
   return {
     source: "ipp",
     final,
@@ -68,18 +79,21 @@ export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolea
   };
 }
 
-/** The final state that a job's state means; undefined: the job is not over. */
-export const finalOf = (state: JobState | undefined): Exclude<FinalState, "unknown"> | undefined =>
+/** Maps a job state to a final state; undefined if the job has not ended. */
+export const finalStateOf = (state: JobState | undefined): Exclude<FinalState, "unknown"> | undefined =>
   state === "completed" || state === "aborted" || state === "canceled" ? state : undefined;
 
-/** Says whether the document has not arrived in full (RFC 8011 §5.3.8): such a job can only be canceled, never completed by us. */
+/**
+ * Says whether the printer has only part of the document (RFC 8011 §5.3.8). We can only cancel such a job,
+ * never complete it.
+ */
 export const isIncomplete = ({ state, reasons }: JobReading): boolean =>
-  finalOf(state) === undefined &&
+  finalStateOf(state) === undefined &&
   (state === "pending-held" || reasons.includes("job-incoming") || reasons.includes("job-data-insufficient"));
 
 /**
- * Says whether a job is stopped.
- * Many printers leave it at `processing` when paper runs out and say it in its reasons, or in the printer's own state only.
+ * Says whether a job is stopped. When paper runs out, many printers leave it at `processing` and report the
+ * stop only in its reasons or in the printer's state.
  */
 export const isStopped = ({ state, reasons }: JobReading): boolean =>
   state === "processing-stopped" || reasons.includes("printer-stopped");

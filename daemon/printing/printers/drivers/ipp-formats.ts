@@ -1,9 +1,16 @@
-// Reads what an IPP printer announces about single formats: its rasters (PWG 5102.4, Apple's `urf-supported`, PCLm), and the answers that
-// depend on `document-format` (RFC 8011 §4.2.5.1). Pure.
+// Reads an IPP printer's per-format capabilities: its rasters (PWG 5102.4, Apple's `urf-supported`, PCLm),
+// and the attributes that depend on `document-format` (RFC 8011 §4.2.5.1). Pure.
 import { defined } from "../../../domain/defined.ts";
 import { type FormatSupport, isStreamed } from "../../../domain/format-support.ts";
 import type { Capabilities, SheetBack } from "../../../domain/printing.ts";
-import { booleanOf, find, numbersOf, rangesOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import {
+  booleanOf,
+  findAttribute,
+  numbersOf,
+  rangesOf,
+  textOf,
+  textsOf,
+} from "../../../ipp-protocol/build.ts";
 import { type Group, type Resolution, tags } from "../../../ipp-protocol/message.ts";
 
 /** The printer attributes that {@link readRasters} needs. */
@@ -31,10 +38,10 @@ const maxDpi = 4_800;
 const maxValues = 32;
 const maxStripHeight = 1_024;
 
-/** In the order of Apple's DM1 to DM4. */
+/** The back-side transforms, in the order of Apple's DM1 to DM4. */
 const sheetBacks: readonly SheetBack[] = ["normal", "flipped", "rotated", "manual-tumble"];
 
-/** Apple's colour spaces with the names that PWG gives them. Apple counts the bits of a pixel, PWG those of a sample. */
+/** Apple's colour spaces with their PWG names. Apple counts bits per pixel, PWG bits per sample. */
 const urfSpaces = new Map([
   ["W", { name: "sgray", samples: 1 }],
   ["DEVW", { name: "gray", samples: 1 }],
@@ -57,9 +64,9 @@ function readUrf(printer: Group | undefined): ReadonlyMap<string, readonly numbe
 
 const isUsableDpi = (dpi: number): boolean => dpi >= minDpi && dpi <= maxDpi;
 
-/** Reads the resolutions that are the same both ways, in dots per inch. */
+/** Reads the resolutions that are equal in both directions, in dots per inch. */
 const readDpi = (printer: Group | undefined, name: string): readonly number[] =>
-  (find(printer, name)?.values ?? [])
+  (findAttribute(printer, name)?.values ?? [])
     .filter(({ tag }) => tag === tags.resolution)
     .map(({ value }) => value as Resolution)
     .filter(({ x, y, units }) => x === y && units === 3 && isUsableDpi(x))
@@ -69,7 +76,10 @@ const readDpi = (printer: Group | undefined, name: string): readonly number[] =>
 const readBack = (printer: Group | undefined, name: string): SheetBack | undefined =>
   sheetBacks.find((back) => back === textOf(printer, name)?.toLowerCase());
 
-/** Reads the pixel types, resolutions and backs that a printer wants. Epson writes its keywords with capitals. */
+/**
+ * Reads the pixel types, resolutions and back-side transforms that a printer accepts. Keywords are
+ * lower-cased, because Epson capitalises them.
+ */
 export function readRasters(
   printer: Group | undefined,
 ): Pick<Capabilities, "raster" | "urfDpi" | "urfTypes" | "pclm" | "backs"> {
@@ -107,7 +117,10 @@ function readPclm(printer: Group | undefined): Capabilities["pclm"] {
   return dpi.length > 0 || stripHeight !== undefined ? { dpi, ...defined({ stripHeight }) } : undefined;
 }
 
-/** Reads the copies of Apple raster, `CP` in `urf-supported`. A print server announces them and prints one (OpenPrinting/cups 1143). */
+/**
+ * Reads the copies supported for Apple raster (`CP` in `urf-supported`). Ignored for print servers, which
+ * announce copies but print one (OpenPrinting/cups 1143).
+ */
 export function readUrfCopies(
   printer: Group | undefined,
   general: Pick<Capabilities, "copies" | "passesOn">,
@@ -116,7 +129,9 @@ export function readUrfCopies(
   return copies > 1 && !general.passesOn ? { byFormat: { "image/urf": { copies } } } : {};
 }
 
-/** Reads the attributes that may depend on the format. Those that the answer leaves out are absent. */
+/**
+ * Reads the attributes that may depend on the format. Any that the response omits are absent from the result.
+ */
 export function readFormatSupport(printer: Group | undefined): FormatSupport {
   const copies = [
     ...rangesOf(printer, "copies-supported").map(({ to }) => to),
@@ -135,13 +150,13 @@ export function readFormatSupport(printer: Group | undefined): FormatSupport {
   });
 }
 
-/** number-up may be announced as a range (PWG 5100.3 §3.2); more than 16 pages on a side are not offered. */
+/** Expands a `number-up` range (PWG 5100.3 §3.2), up to 16 pages per side. */
 const layoutsBetween = (from: number, to: number): number[] =>
   Array.from({ length: 16 }, (_, i) => i + 1).filter((pages) => pages >= from && pages <= to);
 
 /**
- * Adds a printer's answer about one format to its capabilities, where it takes something away. It never adds: a printer that ignores the
- * format in the question repeats its general answer, with copies that it does not make of a raster.
+ * Narrows a printer's capabilities by its response about one format. It never widens them, because a printer
+ * that ignores the format repeats its general response, including copies that it does not make of a raster.
  */
 export function withFormatSupport<T extends Capabilities>(
   printer: T,

@@ -1,5 +1,5 @@
-// Requests to IPP printers and what is read in their answers (RFC 8011). Pure. Everything read is cut to size and to its alphabet here: a
-// printer's words end up in stores, logs and on screens.
+// Builds requests to IPP printers and reads their responses (RFC 8011). Pure. Everything read is limited in
+// size and character set, because a printer's text ends up in stores, in logs and on screens.
 import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
@@ -8,12 +8,12 @@ import type { Capabilities } from "../../../domain/printing.ts";
 import {
   boolean,
   booleanOf,
+  charsetAndLanguage,
   group,
   groupOf,
   groupsOf,
   integer,
   keyword,
-  languageOf,
   mime,
   nameValue,
   numberOf,
@@ -26,8 +26,6 @@ import { jobStates, operations, printerStates } from "../../../ipp-protocol/code
 import { type Attribute, type Group, type Message, tags } from "../../../ipp-protocol/message.ts";
 import { ippCodeAttributes } from "./accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
-import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
-import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
 import {
   formatAttributes,
   rasterAttributes,
@@ -35,61 +33,69 @@ import {
   readRasters,
   readUrfCopies,
 } from "./ipp-formats.ts";
-import { cut, printable } from "./printer-text.ts";
-import { pricedAttributes, orderAttributes } from "./ticket.ts";
+import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
+import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
+import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
+import { orderAttributes, pricedAttributes } from "./ticket.ts";
 
-/** Newest first, in the order in which a printer is tried (RFC 8011 §4.1.8); old ones, and some print servers, speak only the last. */
-export const versions = [
+/**
+ * The IPP versions to try, newest first (RFC 8011 §4.1.8). Old printers and some print servers support only
+ * 1.0.
+ */
+export const ippVersions = [
   [2, 0],
   [1, 1],
   [1, 0],
 ] as const;
-export type Version = (typeof versions)[number];
+export type IppVersion = (typeof ippVersions)[number];
 
 /**
- * Token in the job's name, which finds the job after a crash and tells it from a reused id: 64 bits of the reference's hash. It comes
- * first, so that cutting the name short does not lose it.
+ * The token put in a job's name (64 bits of the reference's hash), which finds the job after a crash and
+ * detects a reused id. It comes first in the name, so that truncation does not lose it.
  */
-export const tokenOf = (reference: ReservationId): string =>
+export const jobTokenOf = (reference: ReservationId): string =>
   `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
 
 /** RFC 8011 §5.1.4: a name has at most 255 octets. */
-const longestName = 255;
+const maxNameBytes = 255;
 
-/** Requester and printer. Every request about a job has the same user name: printers hide and protect jobs from others (RFC 8011 §9.3). */
+/**
+ * The printer's URI and the requesting user. All requests about a job use the same user name, because
+ * printers hide and protect jobs from other users (RFC 8011 §9.3).
+ */
 export interface Requester {
   readonly uri: string;
   readonly user: string;
 }
 
-function request(
+function buildRequest(
   code: number,
   { uri: printerUri, user }: Requester,
-  more: { job?: number; operation?: readonly Attribute[]; template?: readonly Attribute[] },
+  contents: { job?: number; operation?: readonly Attribute[]; template?: readonly Attribute[] },
 ): Message {
-  const target = more.job === undefined ? [] : [integer("job-id", more.job)];
+  const target = contents.job === undefined ? [] : [integer("job-id", contents.job)];
   const operation = group(tags.operation, [
-    ...languageOf("en"),
+    ...charsetAndLanguage("en"),
     uri("printer-uri", printerUri),
     ...target,
     nameValue("requesting-user-name", user),
-    ...(more.operation ?? []),
+    ...(contents.operation ?? []),
   ]);
   return {
-    version: versions[0],
+    version: ippVersions[0],
     code,
     requestId: 1,
-    groups: more.template?.length ? [operation, group(tags.job, more.template)] : [operation],
+    groups: contents.template?.length ? [operation, group(tags.job, contents.template)] : [operation],
   };
 }
 
 export interface AnnouncedCapabilities extends Capabilities {
   readonly operations: readonly number[];
-  /** false: not now. Other jobs fill its memory, or it was closed. */
+  /** False if the printer is not accepting jobs now, because its memory is full or it was disabled. */
   readonly accepting: boolean;
 }
 
-const described: readonly [string, ...string[]] = [
+const capabilityAttributes: readonly [string, ...string[]] = [
   "operations-supported",
   "document-format-supported",
   ...formatAttributes,
@@ -107,10 +113,10 @@ const described: readonly [string, ...string[]] = [
   "cups-version",
 ];
 
-const asking = (...names: readonly [string, ...string[]]): readonly Attribute[] => [
+const requestedAttributes = (...names: readonly [string, ...string[]]): readonly Attribute[] => [
   keyword("requested-attributes", ...names),
 ];
-const jobWords = asking(
+const jobStatusAttributes = requestedAttributes(
   "job-id",
   "job-name",
   "job-state",
@@ -120,27 +126,32 @@ const jobWords = asking(
 );
 
 /** Builds the Get-Printer-Attributes request for a printer's capabilities. */
-export const askPrinter = (asker: Requester): Message =>
-  request(operations.getPrinterAttributes, asker, { operation: asking(...described) });
+export const buildCapabilitiesRequest = (requester: Requester): Message =>
+  buildRequest(operations.getPrinterAttributes, requester, {
+    operation: requestedAttributes(...capabilityAttributes),
+  });
 /** Builds the Get-Printer-Attributes request for what a printer can do with one format. */
-export const askFormat = (asker: Requester, format: string): Message =>
-  request(operations.getPrinterAttributes, asker, {
-    operation: [mime("document-format", format), ...asking(...formatAttributes)],
+export const buildFormatRequest = (requester: Requester, format: string): Message =>
+  buildRequest(operations.getPrinterAttributes, requester, {
+    operation: [mime("document-format", format), ...requestedAttributes(...formatAttributes)],
   });
 /** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
-export const askStatus = (asker: Requester): Message =>
-  request(operations.getPrinterAttributes, asker, {
-    operation: asking(
+export const buildStatusRequest = (requester: Requester): Message =>
+  buildRequest(operations.getPrinterAttributes, requester, {
+    operation: requestedAttributes(
       "printer-state",
       "printer-state-reasons",
       "media-ready",
       "media-col-ready",
-      ...supplyWords,
+      ...supplyAttributes,
     ),
   });
 
 const jobName = (order: PrintOrder): Attribute =>
-  nameValue("job-name", cut(`${tokenOf(order.reference)} ${printable(order.title)}`, longestName));
+  nameValue(
+    "job-name",
+    truncateToBytes(`${jobTokenOf(order.reference)} ${toPrintableLine(order.title)}`, maxNameBytes),
+  );
 
 const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): readonly Attribute[] => [
   ...orderAttributes(order, announced),
@@ -148,37 +159,48 @@ const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): reado
 ];
 
 /** Builds the Create-Job request, with the job's name and its ticket. */
-export const createJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
-  request(operations.createJob, asker, {
+export const buildCreateJob = (
+  requester: Requester,
+  order: PrintOrder,
+  announced: AnnouncedCapabilities,
+): Message =>
+  buildRequest(operations.createJob, requester, {
     operation: [jobName(order)],
     template: jobTemplate(order, announced),
   });
 /** Builds the Print-Job request, with the job's name, its format and its ticket. */
-export const printJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
-  request(operations.printJob, asker, {
+export const buildPrintJob = (
+  requester: Requester,
+  order: PrintOrder,
+  announced: AnnouncedCapabilities,
+): Message =>
+  buildRequest(operations.printJob, requester, {
     operation: [jobName(order), mime("document-format", order.format)],
     template: jobTemplate(order, announced),
   });
-/** Builds the Send-Document request for a job's one and last document. */
-export const sendDocument = (asker: Requester, job: number, order: PrintOrder): Message =>
-  request(operations.sendDocument, asker, {
+/** Builds the Send-Document request for a job's only document. */
+export const buildSendDocument = (requester: Requester, job: number, order: PrintOrder): Message =>
+  buildRequest(operations.sendDocument, requester, {
     job,
     operation: [mime("document-format", order.format), boolean("last-document", true)],
   });
 /** Builds the Cancel-Job request. */
-export const cancelJob = (asker: Requester, job: number): Message =>
-  request(operations.cancelJob, asker, { job });
+export const buildCancelJob = (requester: Requester, job: number): Message =>
+  buildRequest(operations.cancelJob, requester, { job });
 /** Builds the Get-Job-Attributes request for a job's state and counters. */
-export const askJob = (asker: Requester, job: number): Message =>
-  request(operations.getJobAttributes, asker, { job, operation: jobWords });
+export const buildGetJobAttributes = (requester: Requester, job: number): Message =>
+  buildRequest(operations.getJobAttributes, requester, { job, operation: jobStatusAttributes });
 
-/** Deeper histories are not searched: ours is among the newest (RFC 8011 §4.2.6.2 orders them so), and an answer has a limit too. */
-const mostJobs = 500;
+/**
+ * Limit on jobs listed. Ours is among the newest, which come first (RFC 8011 §4.2.6.2), and the response size
+ * is limited too.
+ */
+const maxListedJobs = 500;
 
 /** Builds the Get-Jobs request for a limited number of completed, or of not completed, jobs. */
-export const askJobs = (asker: Requester, which: "completed" | "not-completed"): Message =>
-  request(operations.getJobs, asker, {
-    operation: [integer("limit", mostJobs), keyword("which-jobs", which), ...jobWords],
+export const buildGetJobs = (requester: Requester, whichJobs: "completed" | "not-completed"): Message =>
+  buildRequest(operations.getJobs, requester, {
+    operation: [integer("limit", maxListedJobs), keyword("which-jobs", whichJobs), ...jobStatusAttributes],
   });
 
 export interface JobReading {
@@ -199,62 +221,68 @@ export function readJob(from: Group | undefined): JobReading {
   const id = numberOf(from, "job-id");
   const name = textOf(from, "job-name");
   const state = stateNames.get(numberOf(from, "job-state") ?? 0);
-  const impressions = count(from, "job-impressions-completed");
-  const sheets = count(from, "job-media-sheets-completed");
+  const impressions = readCount(from, "job-impressions-completed");
+  const sheets = readCount(from, "job-media-sheets-completed");
   return {
-    reasons: keywords(from, "job-state-reasons", mostReasons),
+    reasons: readKeywords(from, "job-state-reasons", maxReasons),
     ...(id !== undefined && id > 0 ? { id } : {}),
     ...defined({ name, state, impressions, sheets }),
   };
 }
-/** Reads the first job of an answer. */
-export const readTheJob = (answer: Message): JobReading => readJob(groupOf(answer, tags.job));
+/** Reads the first job of a response. */
+export const readFirstJob = (response: Message): JobReading => readJob(groupOf(response, tags.job));
 
-/** The job that carries this token in its name, newest id first. */
-export const findJob = (answer: Message, token: string): JobReading | undefined =>
-  groupsOf(answer, tags.job)
+/** Finds the job with this token in its name; of several, the one with the highest id. */
+export const findJobByToken = (response: Message, token: string): JobReading | undefined =>
+  groupsOf(response, tags.job)
     .map(readJob)
     .filter((job) => job.name?.includes(token))
     .toSorted((a, b) => (b.id ?? 0) - (a.id ?? 0))[0];
 
-/** Priced attributes of the order that the printer reports as ignored or changed. */
-export const leftAside = (answer: Message): readonly string[] =>
-  (groupOf(answer, tags.unsupported)?.attributes ?? [])
+/** The order's price-relevant attributes that the printer reports as ignored or substituted. */
+export const listIgnoredAttributes = (response: Message): readonly string[] =>
+  (groupOf(response, tags.unsupported)?.attributes ?? [])
     .map(({ name }) => name)
     .filter((name) => pricedAttributes.includes(name));
 
-const count = (from: Group | undefined, name: string): number | undefined =>
+const readCount = (from: Group | undefined, name: string): number | undefined =>
   numbersOf(from, name).find((each) => each >= 0);
 
-/** Limits, generous to any real printer and small enough to be replicated: a store's value stays below 64 KB. */
-const mostReasons = 16;
-const mostModes = 32;
-const mostKeywords = 300;
-const longestKeyword = 100;
+/**
+ * Limits that are generous for any real printer, yet keep its replicated record below the store's 64 KB per
+ * value.
+ */
+const maxReasons = 16;
+const maxModes = 32;
+const maxKeywords = 300;
+const maxKeywordLength = 100;
 
-/** RFC 8011 §5.1.5 allows lower case only; printers add capitals. Anything else is no keyword. */
-const keywords = (from: Group | undefined, name: string, most: number): readonly string[] =>
+/**
+ * Reads valid keywords only. RFC 8011 §5.1.5 allows only lower case, but capitals are accepted because
+ * printers use them.
+ */
+const readKeywords = (from: Group | undefined, name: string, maxCount: number): readonly string[] =>
   textsOf(from, name)
     .filter(
       (each) =>
-        each !== "none" && each.length <= longestKeyword && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each),
+        each !== "none" && each.length <= maxKeywordLength && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each),
     )
-    .slice(0, most);
+    .slice(0, maxCount);
 
-/** Reads a printer's capabilities from its answer to {@link askPrinter}. */
-export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabilities {
-  const from = groupOf(answer, tags.printer);
-  const modes = keywords(from, "print-color-mode-supported", mostModes);
+/** Reads a printer's capabilities from its response to {@link buildCapabilitiesRequest}. */
+export function readAnnouncedCapabilities(response: Message, askedAt: number): AnnouncedCapabilities {
+  const from = groupOf(response, tags.printer);
+  const modes = readKeywords(from, "print-color-mode-supported", maxModes);
   const { copies = 1, duplex = false, numberUp, pageRanges } = readFormatSupport(from);
   const server = isPrintServer(textOf(from, "cups-version")) ? { passesOn: true as const } : {};
   return {
-    makeModel: cut(printable(textOf(from, "printer-make-and-model") ?? ""), 127),
-    formats: keywords(from, "document-format-supported", mostKeywords),
+    makeModel: truncateToBytes(toPrintableLine(textOf(from, "printer-make-and-model") ?? ""), 127),
+    formats: readKeywords(from, "document-format-supported", maxKeywords),
     color: booleanOf(from, "color-supported") ?? modes.includes("color"),
     duplex,
     copies,
-    media: keywords(from, "media-supported", mostKeywords),
-    ...mediaInside(from),
+    media: readKeywords(from, "media-supported", maxKeywords),
+    ...readLoadedMedia(from),
     ...(modes.length === 0 ? {} : { colorModes: modes }),
     ...defined({ numberUp }),
     ...(pageRanges ? { pageRanges } : {}),
@@ -265,44 +293,53 @@ export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabi
     ...server,
     askedAt,
     operations: numbersOf(from, "operations-supported"),
-    accepting: (booleanOf(from, "printer-is-accepting-jobs") ?? true) && !isFull(from),
+    accepting: (booleanOf(from, "printer-is-accepting-jobs") ?? true) && !isSpoolFull(from),
   };
 }
 
-/** Some printers answer the name of the attribute where they have none: CUPS knows them, too (backend/ipp.c). */
+/**
+ * A `cups-version` marks a print server. Some printers echo the attribute's name as its value, which CUPS
+ * also allows for (backend/ipp.c).
+ */
 const isPrintServer = (cupsVersion: string | undefined): boolean =>
   cupsVersion !== undefined && cupsVersion !== "cups-version";
 
-/** Says whether the printer's spool is full, with or without a severity, such as `spool-area-full-report` (RFC 8011 §5.4.12). */
-const isFull = (from: Group | undefined): boolean =>
-  keywords(from, "printer-state-reasons", mostReasons).some((each) => /^spool-area-full(-|$)/.test(each));
+/**
+ * Says whether the printer's spool is full, with or without a severity, such as `spool-area-full-report` (RFC
+ * 8011 §5.4.12).
+ */
+const isSpoolFull = (from: Group | undefined): boolean =>
+  readKeywords(from, "printer-state-reasons", maxReasons).some((each) => /^spool-area-full(-|$)/.test(each));
 
-function mediaInside(from: Group | undefined): Pick<Capabilities, "mediaDefault" | "mediaReady"> {
-  const [usual] = keywords(from, "media-default", 1);
-  const ready = keywords(from, "media-ready", mostModes);
-  return { ...defined({ mediaDefault: usual }), ...(ready.length === 0 ? {} : { mediaReady: ready }) };
+function readLoadedMedia(from: Group | undefined): Pick<Capabilities, "mediaDefault" | "mediaReady"> {
+  const [defaultMedia] = readKeywords(from, "media-default", 1);
+  const ready = readKeywords(from, "media-ready", maxModes);
+  return { ...defined({ mediaDefault: defaultMedia }), ...(ready.length === 0 ? {} : { mediaReady: ready }) };
 }
 
 function readQualities(from: Group | undefined): Pick<Capabilities, "qualities"> {
-  const told = numbersOf(from, "print-quality-supported");
-  const qualities = ([3, 4, 5] as const).filter((each) => told.includes(each));
+  const supported = numbersOf(from, "print-quality-supported");
+  const qualities = ([3, 4, 5] as const).filter((each) => supported.includes(each));
   return qualities.length === 0 ? {} : { qualities };
 }
 
-/** Reads a printer's status from its answer to {@link askStatus}; undefined: the printer did not say its state. */
-export function readStatus(answer: Message): PrinterStatus | undefined {
-  const from = groupOf(answer, tags.printer);
+/**
+ * Reads a printer's status from its response to {@link buildStatusRequest}; undefined if it did not report
+ * its state.
+ */
+export function readStatus(response: Message): PrinterStatus | undefined {
+  const from = groupOf(response, tags.printer);
   const number = numberOf(from, "printer-state");
   const state = Object.entries(printerStates).find(([, each]) => each === number)?.[0] as
     | PrinterStatus["state"]
     | undefined;
-  const { mediaReady } = mediaInside(from);
+  const { mediaReady } = readLoadedMedia(from);
   const loaded = readLoadedTrays(from);
-  const reasons = keywords(from, "printer-state-reasons", mostReasons);
+  const reasons = readKeywords(from, "printer-state-reasons", maxReasons);
   const paper = {
-    ...readPaperLevels(answer),
+    ...readPaperLevels(response),
     ...defined({ mediaReady }),
     ...(loaded.length > 0 ? { loaded } : {}),
   };
-  return state && { state, reasons, supplies: readSupplies(answer), ...paper };
+  return state && { state, reasons, supplies: readSupplies(response), ...paper };
 }

@@ -1,6 +1,7 @@
-// Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1, 5100.2, 5100.7, 5100.13). Pure.
+// Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1,
+// 5100.2, 5100.7, 5100.13). Pure.
 import { defined } from "../../../domain/defined.ts";
-import { finishByNumber, type Finisher, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
+import { type Finisher, finishByNumber, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
 import {
   isOptionName,
   type LoadedTray,
@@ -45,17 +46,20 @@ export function readOptions(printer: Group | undefined): OptionCapabilities {
     ),
     loaded: readLoadedTrays(printer),
   };
-  const filled = Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0));
-  return { ...filled, ...readFinishes(numbersOf(printer, "finishings-supported")) };
+  const nonEmpty = Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0));
+  return { ...nonEmpty, ...readFinishes(numbersOf(printer, "finishings-supported")) };
 }
 
-/** Printers send these as keywords or as names. `auto` is no choice: a ticket without the option means the same. */
+/**
+ * Reads values that printers send as keywords or as names. `auto` is dropped, because a ticket without the
+ * option means the same.
+ */
 const readNames = (printer: Group | undefined, attribute: string): readonly string[] =>
   [...new Set(textsOf(printer, attribute))]
     .filter((name) => name !== "auto" && isOptionName(name))
     .slice(0, maxNames);
 
-/** A printer that cannot be told to leave the sheets loose is asked for no finish at all. */
+/** Reads the supported finishes. A printer that does not list `none` is never asked for any finish. */
 function readFinishes(numbers: readonly number[]): Pick<OptionCapabilities, "finishes" | "finishings"> {
   const finishes = [...new Set(numbers)].flatMap((number) => finishByNumber(number) ?? []);
   if (!numbers.includes(noFinishing) || finishes.length === 0) return {};

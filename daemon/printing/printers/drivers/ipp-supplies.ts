@@ -1,14 +1,14 @@
-// Reads toner, ink and waste boxes of an IPP printer: the marker-… lists (CUPS, and most printers since), else printer-supply (PWG 5100.13
-// §5.6.37); and its paper from printer-input-tray. Pure.
+// Reads an IPP printer's toner, ink and waste levels from the `marker-…` lists (CUPS and most printers) or
+// else `printer-supply` (PWG 5100.13 §5.6.37), and its paper levels from `printer-input-tray`. Pure.
 import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { Supply } from "../../../domain/printing.ts";
-import { find, groupOf, plainText } from "../../../ipp-protocol/build.ts";
+import { findAttribute, groupOf, plainText } from "../../../ipp-protocol/build.ts";
 import { type Group, type Message, tags, type Value } from "../../../ipp-protocol/message.ts";
 import { maxTrays, paperLevelsOf } from "./paper-level.ts";
-import { mostSupplies, namedColors, supplyOf } from "./supply.ts";
+import { maxSupplies, namedColors, toSupply } from "./supply.ts";
 
-/** Attributes requested beside the state. */
-export const supplyWords = [
+/** The supply attributes, which are requested together with the printer's state. */
+export const supplyAttributes = [
   "marker-names",
   "marker-colors",
   "marker-types",
@@ -21,28 +21,31 @@ export const supplyWords = [
 ] as const;
 
 /** PWG 5100.13: an octetString has at most 1023 octets. */
-const longestValue = 1_023;
+const maxValueBytes = 1_023;
 
-/** Reads the supplies from an answer to Get-Printer-Attributes; empty where it has neither list. */
-export function readSupplies(answer: Message): readonly Supply[] {
-  const from = groupOf(answer, tags.printer);
-  const markers = fromMarkers(from);
-  return markers.length > 0 ? markers : fromSupplies(from);
+/** Reads the supplies from a Get-Printer-Attributes response; empty if it has neither list. */
+export function readSupplies(response: Message): readonly Supply[] {
+  const from = groupOf(response, tags.printer);
+  const markers = readMarkerLists(from);
+  return markers.length > 0 ? markers : readPrinterSupply(from);
 }
 
-/** Each list has a value for each supply. One of another length says nothing of which value is whose, so it is passed over. */
-function fromMarkers(from: Group | undefined): Supply[] {
+/**
+ * Reads the parallel `marker-…` lists. A list of a different length cannot be matched to the supplies and is
+ * ignored.
+ */
+function readMarkerLists(from: Group | undefined): Supply[] {
   const names = valuesOf(from, "marker-names");
   const list = <T>(name: string, read: (value: Value) => T): readonly T[] | undefined => {
     const values = valuesOf(from, name);
-    return values.length === names.length ? values.slice(0, mostSupplies).map(read) : undefined;
+    return values.length === names.length ? values.slice(0, maxSupplies).map(read) : undefined;
   };
   const [levels, lows, highs] = (["levels", "low-levels", "high-levels"] as const).map((word) =>
     list(`marker-${word}`, numberIn),
   );
   const [types, colors] = (["types", "colors"] as const).map((word) => list(`marker-${word}`, textIn));
-  return names.slice(0, mostSupplies).map((name, i) =>
-    supplyOf({
+  return names.slice(0, maxSupplies).map((name, i) =>
+    toSupply({
       name: textIn(name) || (types?.[i] ?? ""),
       level: levels?.[i],
       low: lows?.[i],
@@ -53,52 +56,58 @@ function fromMarkers(from: Group | undefined): Supply[] {
   );
 }
 
-/** `index=1;class=supplyThatIsConsumed;type=toner;unit=percent;maxcapacity=100;level=72;colorantname=black;` */
-function fromSupplies(from: Group | undefined): Supply[] {
+/**
+ * Reads `printer-supply` values such as
+ * `index=1;class=supplyThatIsConsumed;type=toner;unit=percent;maxcapacity=100;level=72;colorantname=black;`.
+ */
+function readPrinterSupply(from: Group | undefined): Supply[] {
   const values = valuesOf(from, "printer-supply");
-  const described = valuesOf(from, "printer-supply-description");
-  return values.slice(0, mostSupplies).map((value, i) => {
-    const told = fieldsIn(value);
-    const number = (key: string): number | undefined => integerIn(told.get(key));
+  const descriptions = valuesOf(from, "printer-supply-description");
+  return values.slice(0, maxSupplies).map((value, i) => {
+    const fields = parseFields(value);
+    const number = (key: string): number | undefined => parseInteger(fields.get(key));
     const level = number("level");
-    const most = number("maxcapacity");
-    const share = (each: number | undefined): number | undefined => {
-      if (each === undefined || each < 0 || told.get("unit") === "percent") return each;
-      return most !== undefined && most > 0 ? Math.round((each * 100) / most) : undefined;
+    const capacity = number("maxcapacity");
+    const toPercent = (each: number | undefined): number | undefined => {
+      if (each === undefined || each < 0 || fields.get("unit") === "percent") return each;
+      return capacity !== undefined && capacity > 0 ? Math.round((each * 100) / capacity) : undefined;
     };
-    const color = namedColors[told.get("colorantname")?.toLowerCase() ?? ""];
-    return supplyOf({
+    const color = namedColors[fields.get("colorantname")?.toLowerCase() ?? ""];
+    return toSupply({
       name:
-        (described.length === values.length && textIn(described[i])) ||
-        `${told.get("type") ?? ""} ${told.get("colorantname") ?? ""}`,
-      level: share(level),
-      low: share(number("lowlevel")),
-      high: share(number("highlevel")),
+        (descriptions.length === values.length && textIn(descriptions[i])) ||
+        `${fields.get("type") ?? ""} ${fields.get("colorantname") ?? ""}`,
+      level: toPercent(level),
+      low: toPercent(number("lowlevel")),
+      high: toPercent(number("highlevel")),
       colors: color === undefined ? [] : [color],
-      waste: told.get("class") === "receptacleThatIsFilled",
+      waste: fields.get("class") === "receptacleThatIsFilled",
     });
   });
 }
 
-/** Reads the trays, each such as `type=sheetFeedManual;maxcapacity=50;level=-3;status=0;name=manual;`; nothing where it lists none. */
-export function readPaperLevels(answer: Message): { readonly paperLevels?: readonly PaperLevel[] } {
-  const trays = valuesOf(groupOf(answer, tags.printer), "printer-input-tray")
+/**
+ * Reads tray levels from values such as `type=sheetFeedManual;maxcapacity=50;level=-3;status=0;name=manual;`.
+ * Empty if the printer lists none.
+ */
+export function readPaperLevels(response: Message): { readonly paperLevels?: readonly PaperLevel[] } {
+  const trays = valuesOf(groupOf(response, tags.printer), "printer-input-tray")
     .slice(0, maxTrays)
-    .map(fieldsIn);
+    .map(parseFields);
   const paperLevels = paperLevelsOf(
     trays
       .filter((fields) => fields.has("name") || fields.has("level"))
       .map((fields) => ({
         name: fields.get("name") ?? "",
-        level: integerIn(fields.get("level")),
-        capacity: integerIn(fields.get("maxcapacity")),
+        level: parseInteger(fields.get("level")),
+        capacity: parseInteger(fields.get("maxcapacity")),
         unit: (["sheets", "percent"] as const).find((unit) => unit === fields.get("unit")),
       })),
   );
   return paperLevels.length > 0 ? { paperLevels } : {};
 }
 
-const fieldsIn = (value: Value): ReadonlyMap<string, string> =>
+const parseFields = (value: Value): ReadonlyMap<string, string> =>
   new Map(
     textIn(value)
       .split(";")
@@ -106,16 +115,17 @@ const fieldsIn = (value: Value): ReadonlyMap<string, string> =>
       .map(([key, word = ""]) => [key.trim().toLowerCase(), word.trim()]),
   );
 
-const integerIn = (text = ""): number | undefined => (/^-?\d{1,9}$/.test(text) ? Number(text) : undefined);
-const valuesOf = (from: Group | undefined, name: string): readonly Value[] => find(from, name)?.values ?? [];
+const parseInteger = (text = ""): number | undefined => (/^-?\d{1,9}$/.test(text) ? Number(text) : undefined);
+const valuesOf = (from: Group | undefined, name: string): readonly Value[] =>
+  findAttribute(from, name)?.values ?? [];
 const numberIn = ({ value }: Value): number | undefined => (typeof value === "number" ? value : undefined);
 
-const loose = new TextDecoder();
+const lenientDecoder = new TextDecoder();
 function textIn(value: Value | undefined): string {
   if (value === undefined) return "";
   const bytes =
     value.value instanceof Uint8Array && value.tag === tags.octetString
-      ? value.value.subarray(0, longestValue)
+      ? value.value.subarray(0, maxValueBytes)
       : undefined;
-  return (bytes ? loose.decode(bytes) : (plainText(value) ?? "")).slice(0, longestValue);
+  return (bytes ? lenientDecoder.decode(bytes) : (plainText(value) ?? "")).slice(0, maxValueBytes);
 }

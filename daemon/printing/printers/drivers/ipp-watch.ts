@@ -1,118 +1,152 @@
-// Follows one job at an IPP printer to its end: asks at a widening interval, reports when nothing moves, cancels and confirms, waits for
-// late counters.
+// Watches one job at an IPP printer until it ends: polls with backoff, reports stalls, cancels with
+// confirmation, and waits for late counters.
 import { defined } from "../../../domain/defined.ts";
 import type { FinalState } from "../../../domain/evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterStatus, Progress } from "./contract.ts";
-import { finalOf, isStopped, type ReadingSummary, see } from "./ipp-evidence.ts";
+import { addReading, finalStateOf, isStopped, type ReadingSummary } from "./ipp-evidence.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
-/** `unseen`: not in the printer's list yet, its document is still on the way. `gone`: the printer answers and does not know the job. */
+/**
+ * The result of one poll. `unseen`: not listed yet, because its document is still being sent. `gone`: the
+ * printer responds but does not know the job.
+ */
 export type JobSighting = JobReading | "unseen" | "gone";
 
-export interface JobView {
-  /** Throws Fault printer-failed when the printer does not answer, or answers nonsense. */
+export interface WatchedJob {
+  /** Polls the job. Throws Fault printer-failed if the printer does not respond, or responds with garbage. */
   poll(signal: AbortSignal): Promise<JobSighting>;
-  /** Asks the printer to stop the job. Throws like `ask`; false when it says that it cannot. */
+  /**
+   * Asks the printer to cancel the job. Throws Fault printer-failed if that fails; returns false if the job
+   * cannot be found.
+   */
   cancel(signal: AbortSignal): Promise<boolean>;
   status(signal: AbortSignal): Promise<PrinterStatus>;
-  /** Time at which the network last took a byte (monotonic ms), while the document is being sent; undefined when it is not. */
+  /**
+   * When the network last accepted a byte of the document (monotonic ms); undefined unless it is being sent.
+   */
   lastByteAt(): number | undefined;
-  /** A print server has it, which sets a job aside that its filters cannot read, and goes on with the next. */
+  /**
+   * True if the device is a print server, which skips a job that its filters cannot read and continues with
+   * the next.
+   */
   readonly mayBeSetAside: boolean;
 }
 
 export interface WatchDeps {
   readonly clock: Clock;
-  readonly view: JobView;
+  readonly view: WatchedJob;
   readonly progress: JobWatcher["progress"];
-  /** Says whether the printer has the whole of a locked print, which it may keep for days. */
+  /**
+   * Says whether this is a PIN-protected print that the printer has fully received, and may hold for days.
+   */
   readonly isLocked?: () => boolean;
 }
 
 export interface WatchResult {
   readonly seen: ReadingSummary;
-  /** undefined: the signal aborted before the job ended. */
+  /** The job's final state; undefined if watching stopped before the job ended. */
   readonly final?: FinalState;
-  /** The printer was asked to drop the job, and still has it. */
+  /** True if the printer still has the job although it was asked to cancel it. */
   readonly keeps?: boolean;
-  /** Nothing will come of it, though it has not ended there. */
+  /** True if a print server has skipped the job: it has not ended there, but will never print. */
   readonly isSetAside?: boolean;
 }
 
-/** Range of the polling interval: short, so that the user soon hears of a short job's end; long, to spare the printer's small processor. */
-const shortestPollMs = 100;
-const longestPollMs = 2_000;
-/** Longer than any pause between two pages of a working printer that we saw; then its own state is asked too. */
-const unmovedMs = 5_000;
-/** Two missed answers are a busy printer; 10 s of silence is a printer that is gone. */
+/**
+ * The polling interval starts short, so that a short job's end is seen quickly, and grows to spare the
+ * printer's slow processor.
+ */
+const minPollMs = 100;
+const maxPollMs = 2_000;
+/**
+ * After this long without progress, the printer's own state is polled too. No working printer was seen to
+ * pause longer between pages.
+ */
+const stallMs = 5_000;
+/**
+ * A printer that is silent this long counts as unreachable. A couple of missed responses only mean that it is
+ * busy.
+ */
 const silentMs = 10_000;
-/** A printer may list a job a moment after it took it; not known for so long is not known. */
+/**
+ * A job must be unknown to the printer this long to count as gone, because printers may list a new job with a
+ * delay.
+ */
 const goneMs = 3_000;
 
 /**
- * Watches until the job has ended, the signal aborts, or the printer was silent for `lostAfterMs` (default: for ever, the signal ends it).
+ * Watches until the job ends, the signal aborts, or the printer has been silent for `lostAfterMs` (unlimited
+ * by default).
  */
 export async function watchJob(
   { clock, view, progress, isLocked }: WatchDeps,
   signal: AbortSignal,
-  from: ReadingSummary,
+  initial: ReadingSummary,
   lostAfterMs = Number.POSITIVE_INFINITY,
 ): Promise<WatchResult> {
-  let seen = from;
-  let pollMs = shortestPollMs;
+  let summary = initial;
+  let pollMs = minPollMs;
   let goneSince: number | undefined;
   let answeredAt = clock.monotonic();
   let movedAt = clock.monotonic();
   while (!signal.aborted) {
-    const found = await readable(view, signal);
+    const found = await tryPoll(view, signal);
     if (signal.aborted) break;
     const now = clock.monotonic();
-    const heard = Math.max(answeredAt, view.lastByteAt() ?? 0);
+    const lastContactAt = Math.max(answeredAt, view.lastByteAt() ?? 0);
     if (found === undefined) {
-      if (now - heard > lostAfterMs) return { seen, final: "unknown" };
-      if (now - heard > silentMs) progress(saying(seen, "stopped", ["printer-unreachable"]));
+      if (now - lastContactAt > lostAfterMs) return { seen: summary, final: "unknown" };
+      if (now - lastContactAt > silentMs) progress(toProgress(summary, "stopped", ["printer-unreachable"]));
     } else answeredAt = now;
     if (found !== undefined) goneSince = found === "gone" ? (goneSince ?? now) : undefined;
-    if (goneSince !== undefined && now - goneSince >= goneMs) return { seen, final: "unknown" };
+    if (goneSince !== undefined && now - goneSince >= goneMs) return { seen: summary, final: "unknown" };
     let moved = false;
     if (typeof found === "object") {
-      moved = found.state !== seen.last?.state || (found.impressions ?? 0) > (seen.impressions.highest ?? 0);
-      seen = see(seen, found);
-      const final = finalOf(found.state);
-      if (final !== undefined) return { seen, final };
+      moved =
+        found.state !== summary.last?.state || (found.impressions ?? 0) > (summary.impressions.highest ?? 0);
+      summary = addReading(summary, found);
+      const final = finalStateOf(found.state);
+      if (final !== undefined) return { seen: summary, final };
     }
     if (moved) movedAt = now;
-    if (isLocked?.() && waitsForPin(seen, now - movedAt)) return { seen, final: "completed" };
-    if (view.mayBeSetAside && now - movedAt > asideMs && (await isSetAside(view, signal, seen)))
-      return { seen, isSetAside: true };
-    if (found !== undefined) progress(await howItGoes(view, signal, seen, now, movedAt));
-    pollMs = moved ? shortestPollMs : Math.min(longestPollMs, pollMs * 1.5);
+    if (isLocked?.() && waitsForPin(summary, now - movedAt)) return { seen: summary, final: "completed" };
+    if (view.mayBeSetAside && now - movedAt > setAsideAfterMs && (await isSetAside(view, signal, summary)))
+      return { seen: summary, isSetAside: true };
+    if (found !== undefined) progress(await determineProgress(view, signal, summary, now, movedAt));
+    pollMs = moved ? minPollMs : Math.min(maxPollMs, pollMs * 1.5);
     await clock.sleep(pollMs, signal).catch(() => undefined);
   }
-  return { seen };
+  return { seen: summary };
 }
 
-/** Printers show a locked print as held, as waiting for its password, or as pending for ever. */
+/** Printers show a PIN-protected print as held, as waiting for its password, or as pending indefinitely. */
 const waitsForPin = ({ last }: ReadingSummary, unmovedForMs: number): boolean =>
   last?.state === "pending-held" ||
   last?.reasons.includes("job-password-wait") ||
-  (last?.state === "pending" && unmovedForMs > unmovedMs);
-
-/** Between two tries of one job CUPS shows it as stopped for a moment, too. */
-const asideMs = 2_000;
+  (last?.state === "pending" && unmovedForMs > stallMs);
 
 /**
- * Says whether the printer set a job aside: CUPS leaves it at processing-stopped and stays ready, while a stopped printer says so itself.
+ * How long a job must stay stopped to count as skipped, because CUPS also shows it as stopped briefly between
+ * two attempts.
  */
-async function isSetAside(view: JobView, signal: AbortSignal, { last }: ReadingSummary): Promise<boolean> {
+const setAsideAfterMs = 2_000;
+
+/**
+ * Says whether a print server skipped the job: CUPS leaves it `processing-stopped` while the queue is idle,
+ * whereas a jammed printer reports itself as stopped.
+ */
+async function isSetAside(view: WatchedJob, signal: AbortSignal, { last }: ReadingSummary): Promise<boolean> {
   if (last?.state !== "processing-stopped") return false;
   return (await view.status(signal).catch(() => undefined))?.state === "idle";
 }
 
-/** undefined: no answer, or one without a state. Only a Fault is expected; anything else is our bug and goes up. */
-async function readable(view: JobView, signal: AbortSignal): Promise<JobSighting | undefined> {
+/**
+ * Polls the job; undefined if there is no response or it lacks a state. Errors other than Fault
+ * printer-failed are bugs and propagate.
+ */
+async function tryPoll(view: WatchedJob, signal: AbortSignal): Promise<JobSighting | undefined> {
   try {
     const found = await view.poll(signal);
     return typeof found === "object" && found.state === undefined ? undefined : found;
@@ -122,92 +156,108 @@ async function readable(view: JobView, signal: AbortSignal): Promise<JobSighting
   }
 }
 
-const saying = (seen: ReadingSummary, state: Progress["state"], reasons: readonly string[]): Progress => ({
+const toProgress = (
+  summary: ReadingSummary,
+  state: Progress["state"],
+  reasons: readonly string[],
+): Progress => ({
   state,
-  ...defined({ impressions: seen.impressions.highest }),
+  ...defined({ impressions: summary.impressions.highest }),
   ...(reasons.length === 0 ? {} : { reasons }),
 });
 
-/** A printer out of paper may say so in the job's state, in the job's reasons, only in its own state, or only by taking no more bytes. */
-async function howItGoes(
-  view: JobView,
+/**
+ * Determines the job's progress. A printer out of paper may show that in the job's state, the job's reasons,
+ * its own state, or only by not accepting more bytes.
+ */
+async function determineProgress(
+  view: WatchedJob,
   signal: AbortSignal,
-  seen: ReadingSummary,
+  summary: ReadingSummary,
   now: number,
   movedAt: number,
 ): Promise<Progress> {
   const sentAt = view.lastByteAt();
-  const reasons = seen.last?.reasons ?? [];
-  const stopped = seen.last !== undefined && isStopped(seen.last);
-  const quiet = now - Math.max(movedAt, sentAt ?? 0);
-  if (stopped || quiet > unmovedMs) {
+  const reasons = summary.last?.reasons ?? [];
+  const stopped = summary.last !== undefined && isStopped(summary.last);
+  const quietMs = now - Math.max(movedAt, sentAt ?? 0);
+  if (stopped || quietMs > stallMs) {
     const status = await view.status(signal).catch(() => undefined);
     if (stopped || status?.state === "stopped")
-      return saying(seen, "stopped", [...(status?.reasons ?? []), ...reasons]);
+      return toProgress(summary, "stopped", [...(status?.reasons ?? []), ...reasons]);
   }
   if (sentAt !== undefined && now - sentAt > silentMs)
-    return saying(seen, "stopped", ["quoin-not-taking-data"]);
-  return saying(seen, sentAt === undefined ? "printing" : "sending", []);
+    return toProgress(summary, "stopped", ["quoin-not-taking-data"]);
+  return toProgress(summary, sentAt === undefined ? "printing" : "sending", []);
 }
 
-/** A printer that cancels at a page's end needs some seconds; one that does not within this is reported as unknown, and its owner listed. */
-const cancelLimitMs = 30_000;
-const cancelAgainMs = 5_000;
+/**
+ * Cancelling at the end of a page takes a few seconds. If it is not confirmed within this time, the outcome
+ * is `unknown` and listed for review.
+ */
+const cancelTimeoutMs = 30_000;
+const cancelRetryMs = 5_000;
 const confirmPollMs = 250;
 
-/** Cancels and waits until the printer says that the job has ended. `unknown`: it did not say so in time, or does not know the job. */
+/**
+ * Cancels the job and waits until the printer reports that it has ended. The result is `unknown` if it does
+ * not in time, or does not know the job.
+ */
 export async function cancelJobAndConfirm(
   { clock, view }: Pick<WatchDeps, "clock" | "view">,
-  from: ReadingSummary,
+  initial: ReadingSummary,
 ): Promise<WatchResult & { readonly final: FinalState }> {
-  let seen = from;
-  const limit = clock.timeout(cancelLimitMs);
-  let askedAt = Number.NEGATIVE_INFINITY;
+  let summary = initial;
+  const limit = clock.timeout(cancelTimeoutMs);
+  let canceledAt = Number.NEGATIVE_INFINITY;
   let goneSince: number | undefined;
   let keeps = false;
   while (!limit.aborted) {
     const now = clock.monotonic();
-    if (now - askedAt >= cancelAgainMs && (await view.cancel(limit).catch(() => false))) askedAt = now;
-    const found = await readable(view, limit);
+    if (now - canceledAt >= cancelRetryMs && (await view.cancel(limit).catch(() => false))) canceledAt = now;
+    const found = await tryPoll(view, limit);
     if (typeof found === "object") {
-      seen = see(seen, found);
-      const final = finalOf(found.state);
-      if (final !== undefined) return { seen, final };
+      summary = addReading(summary, found);
+      const final = finalStateOf(found.state);
+      if (final !== undefined) return { seen: summary, final };
     }
     if (found !== undefined) goneSince = typeof found === "object" ? undefined : (goneSince ?? now);
-    // A printer that does not answer leaves this unknown.
+    // Only a response shows whether the printer still has the job.
     if (found !== undefined) keeps = goneSince === undefined;
     if (goneSince !== undefined && now - goneSince >= goneMs) break;
     await clock.sleep(confirmPollMs, limit).catch(() => undefined);
   }
-  return { seen, final: "unknown", keeps };
+  return { seen: summary, final: "unknown", keeps };
 }
 
-/** Counters were seen to lag the final state by up to a page's time; 2 s without change is taken for the end of it, 15 s for the limit. */
+/**
+ * Counters can lag the final state by up to a page's time. They count as final after 2 s without change, or
+ * after 15 s in all.
+ */
 const steadyMs = 2_000;
 const lagLimitMs = 15_000;
 
-/** Asks on after the final state until the counter stops moving, or shows what was sent. */
-export async function lateCounters(
+/** Keeps polling after the final state, until the counter stops changing or reaches the expected number. */
+export async function waitForLateCounters(
   { clock, view }: Pick<WatchDeps, "clock" | "view">,
-  from: ReadingSummary,
+  initial: ReadingSummary,
   expected: number | undefined,
 ): Promise<ReadingSummary> {
-  let seen = from;
+  let summary = initial;
   const limit = clock.timeout(lagLimitMs);
   let changedAt = clock.monotonic();
   while (
     !limit.aborted &&
     clock.monotonic() - changedAt < steadyMs &&
-    (expected === undefined || seen.impressions.last !== expected)
+    (expected === undefined || summary.impressions.last !== expected)
   ) {
     await clock.sleep(confirmPollMs, limit).catch(() => undefined);
-    const found = await readable(view, limit);
+    const found = await tryPoll(view, limit);
     if (found === "gone" || found === "unseen") break;
     if (found === undefined) continue;
-    if (found.impressions !== undefined && found.impressions !== seen.impressions.last)
+    if (found.impressions !== undefined && found.impressions !== summary.impressions.last)
       changedAt = clock.monotonic();
-    seen = see(seen, found);
+    summary = addReading(summary, found);
   }
-  return seen;
+  return summary;
 }

@@ -1,7 +1,8 @@
-// The driver for ipp: and ipps: printers. Creates the job before it sends a byte where the printer allows it, watches while it sends and
-// after, and turns every way a printer can fail into evidence, or into a fault while nothing was sent. Each call has a connection of its
-// own: a kept one that dies would leave open whether a request was carried out.
-import { makeable } from "../../../domain/conversion.ts";
+// The driver for ipp: and ipps: printers. It creates the job before sending any byte if the printer allows
+// that, and watches it during and after sending. Every failure becomes evidence, or a Fault if nothing was
+// sent. Each request has its own connection, because when a kept-alive one dies it is unclear whether the
+// request was carried out.
+import { producibleFormats } from "../../../domain/conversion.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
@@ -10,63 +11,76 @@ import { operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./contract.ts";
-import { evidenceOf, isIncomplete, nothingSeen, type ReadingSummary, see } from "./ipp-evidence.ts";
+import { type IppDeps, IppPrinterClient, PrinterRefusal, printerFault, RemoteJob } from "./ipp-client.ts";
+import {
+  addReading,
+  buildIppEvidence,
+  emptyReadingSummary,
+  isIncomplete,
+  type ReadingSummary,
+} from "./ipp-evidence.ts";
 import { readFormatSupport, withFormatSupport } from "./ipp-formats.ts";
-import { failed, type IppDeps, Line, PrinterRefusal, RemoteJob } from "./ipp-line.ts";
 import {
   type AnnouncedCapabilities,
-  askFormat,
-  askPrinter,
-  createJob,
-  leftAside,
-  printJob,
-  readAnnounced,
-  readTheJob,
-  sendDocument,
+  buildCapabilitiesRequest,
+  buildCreateJob,
+  buildFormatRequest,
+  buildPrintJob,
+  buildSendDocument,
+  listIgnoredAttributes,
+  readAnnouncedCapabilities,
+  readFirstJob,
 } from "./ipp-messages.ts";
-import { cut, inPlainLetters } from "./printer-text.ts";
-import { cancelJobAndConfirm, lateCounters, type WatchResult, watchJob } from "./ipp-watch.ts";
+import { cancelJobAndConfirm, type WatchResult, waitForLateCounters, watchJob } from "./ipp-watch.ts";
+import { toPlainAscii, truncateToBytes } from "./printer-text.ts";
 import { missingFeatures } from "./ticket.ts";
 
 export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
-  const line = new Line(uri, deps);
+  const client = new IppPrinterClient(uri, deps);
   return {
     async capabilities(signal) {
-      const general = await announcedBy(line, signal);
+      const general = await fetchCapabilities(client, signal);
       const formats = sentFormats.flatMap(
         (format) => general.formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? [],
       );
-      return capabilitiesOf(await askAboutFormats(line, general, formats, signal));
+      return capabilitiesOf(await narrowByFormats(client, general, formats, signal));
     },
-    status: (signal) => line.status(signal),
-    print: async (order, following) => {
-      const unlessBusy = patience(line, following);
-      const general = await unlessBusy(() => readyToTake(line, following.signal));
-      const announced = await askAboutFormats(
-        line,
+    status: (signal) => client.status(signal),
+    print: async (order, watcher) => {
+      const retryWhileBusy = createBusyRetry(client, watcher);
+      const general = await retryWhileBusy(() => fetchIfAccepting(client, watcher.signal));
+      const announced = await narrowByFormats(
+        client,
         general,
         dependsOnFormat(order) ? [order.format] : [],
-        following.signal,
+        watcher.signal,
       );
-      return proven(await print({ line, announced, following, unlessBusy }, order), announced);
+      return dropPrintServerCounts(
+        await print({ line: client, announced, following: watcher, unlessBusy: retryWhileBusy }, order),
+        announced,
+      );
     },
-    async recall(reference, handle, following) {
-      const evidence = await recall(line, reference, handle, following);
+    async recall(reference, handle, watcher) {
+      const evidence = await recall(client, reference, handle, watcher);
       if (!evidence.impressions && !evidence.sheets) return evidence;
-      // The signal may have ended the job, not the question whose it was.
-      return proven(evidence, await announcedBy(line, line.clock.timeout(recalledMs)));
+      // Use a fresh timeout: the signal may have canceled the job, but we still need to know whether a print
+      // server counted it.
+      return dropPrintServerCounts(
+        evidence,
+        await fetchCapabilities(client, client.clock.timeout(recallTimeoutMs)),
+      );
     },
   };
 }
 
-/** Short limit: the printer answered a moment ago. */
-const recalledMs = 30_000;
+/** A short timeout, because the printer responded a moment ago. */
+const recallTimeoutMs = 30_000;
 
 /**
- * A print server counts what it passes on, and nothing that comes out: a raw queue of CUPS says 1 for any document, also while its printer is off. That it
- * passed on nothing is believed.
+ * Discards a print server's counts, which reflect what it forwarded and not what printed: a raw CUPS queue
+ * reports 1 for any document, even with its printer off. A count of zero is trusted.
  */
-function proven(evidence: Evidence, { passesOn }: AnnouncedCapabilities): Evidence {
+function dropPrintServerCounts(evidence: Evidence, { passesOn }: AnnouncedCapabilities): Evidence {
   if (!passesOn) return evidence;
   const { impressions, sheets, ...rest } = evidence;
   return { ...(impressions || sheets ? rest : evidence), source: "quote" };
@@ -81,24 +95,34 @@ function capabilitiesOf({
 }
 
 /**
- * Capabilities that the printer announces; one without any way to print (operations-supported is required, RFC 8011 §5.4.15) is no printer.
+ * Fetches the printer's capabilities. A device that lists no way to print in `operations-supported` (required
+ * by RFC 8011 §5.4.15) is rejected.
  */
-async function announcedBy(line: Line, signal: AbortSignal): Promise<AnnouncedCapabilities> {
-  const announced = readAnnounced(await line.send(askPrinter(line.requester("quoin")), signal), line.clock.now());
+async function fetchCapabilities(
+  client: IppPrinterClient,
+  signal: AbortSignal,
+): Promise<AnnouncedCapabilities> {
+  const announced = readAnnouncedCapabilities(
+    await client.send(buildCapabilitiesRequest(client.requester("quoin")), signal),
+    client.clock.now(),
+  );
   if (!createsJobs(announced) && !announced.operations.includes(operations.printJob))
-    throw failed("what answers there does not say that it prints", "never", "printer-cannot");
+    throw printerFault("what answers there does not say that it prints", "never", "printer-cannot");
   return announced;
 }
 
-/** Formats that a printer may get from the box. */
-const sentFormats: readonly string[] = [...makeable, "image/jpeg"];
+/** The formats that the box may send to a printer. */
+const sentFormats: readonly string[] = [...producibleFormats, "image/jpeg"];
 
 const dependsOnFormat = ({ ticket }: PrintOrder): boolean =>
   ticket.copies > 1 || ticket.sides !== "one-sided" || ticket.numberUp > 1 || ticket.pageRanges !== undefined;
 
-/** Narrows a printer's general answer by its answers about single formats. The general one stands where it refuses the question or is silent. */
-async function askAboutFormats(
-  line: Line,
+/**
+ * Narrows a printer's general capabilities by querying each format. If a query is refused or unanswered, the
+ * general values stand.
+ */
+async function narrowByFormats(
+  client: IppPrinterClient,
   general: AnnouncedCapabilities,
   formats: readonly string[],
   signal: AbortSignal,
@@ -106,7 +130,7 @@ async function askAboutFormats(
   let announced = general;
   for (const format of formats) {
     try {
-      const response = await line.send(askFormat(line.requester("quoin"), format), signal);
+      const response = await client.send(buildFormatRequest(client.requester("quoin"), format), signal);
       announced = withFormatSupport(announced, format, readFormatSupport(groupOf(response, tags.printer)));
     } catch (error) {
       if (!isFault(error, "printer-failed")) throw error;
@@ -116,10 +140,14 @@ async function askAboutFormats(
   return announced;
 }
 
-/** Throws Fault printer-failed also while it takes no jobs. */
-async function readyToTake(line: Line, signal: AbortSignal): Promise<AnnouncedCapabilities> {
-  const announced = await announcedBy(line, signal);
-  if (!announced.accepting) throw failed("the printer takes no jobs now", "later", "printer-not-accepting");
+/** Fetches the capabilities, and throws Fault printer-failed if the printer is not accepting jobs. */
+async function fetchIfAccepting(
+  client: IppPrinterClient,
+  signal: AbortSignal,
+): Promise<AnnouncedCapabilities> {
+  const announced = await fetchCapabilities(client, signal);
+  if (!announced.accepting)
+    throw printerFault("the printer takes no jobs now", "later", "printer-not-accepting");
   return announced;
 }
 
@@ -127,7 +155,10 @@ const createsJobs = (announced: AnnouncedCapabilities): boolean =>
   announced.operations.includes(operations.createJob) &&
   announced.operations.includes(operations.sendDocument);
 
-/** Handle that finds the job after a restart: its id, empty where the printer told none, and the name under which it was requested. */
+/**
+ * Builds the handle that finds the job after a restart: its id (empty if unknown) and the requesting user
+ * name.
+ */
 const handleOf = (id: number | undefined, user: string): string => `${id ?? ""}:${user}`;
 
 function parseHandle(handle: string): { id?: number; user: string } {
@@ -135,115 +166,139 @@ function parseHandle(handle: string): { id?: number; user: string } {
   return { user: user ?? "quoin", ...(id ? { id: Number(id) } : {}) };
 }
 
-/** RFC 8011 §5.1.4. */
-const ownerOf = (user: string): string => cut(user, 255) || "quoin";
+/** A name has at most 255 bytes (RFC 8011 §5.1.4). */
+const toOwnerName = (user: string): string => truncateToBytes(user, 255) || "quoin";
 
-/** Time for which a user waits while the printer takes another job, before they hear that it is busy. */
+/** How long to wait for a busy printer before telling the user that it is busy. */
 const busyLimitMs = 120_000;
-const shortestBusyWaitMs = 250;
-const longestBusyWaitMs = 5_000;
+const minBusyWaitMs = 250;
+const maxBusyWaitMs = 5_000;
 
-/** Does something again while the printer says that it is busy. Only for what throws before a byte of the document was taken. */
-type UnlessBusy = <T>(act: () => Promise<T>) => Promise<T>;
+/**
+ * Retries an action while the printer reports that it is busy. Use it only for actions that throw before any
+ * of the document is sent.
+ */
+type BusyRetry = <T>(action: () => Promise<T>) => Promise<T>;
 
 const isBusy = (error: unknown): boolean =>
   isFault(error, "printer-failed") &&
   (error.trouble === "printer-busy" || error.trouble === "printer-not-accepting");
 
-/** One for all steps of a job: the person waits no longer where each of them is refused for a while. */
-function patience(line: Line, following: JobWatcher): UnlessBusy {
-  const startedAt = line.clock.monotonic();
-  return async (act) => {
-    for (let waitMs = shortestBusyWaitMs; ; waitMs = Math.min(longestBusyWaitMs, waitMs * 2)) {
+/** Creates one retry budget for all steps of a job, so that the user's total wait stays within the limit. */
+function createBusyRetry(client: IppPrinterClient, watcher: JobWatcher): BusyRetry {
+  const startedAt = client.clock.monotonic();
+  return async (action) => {
+    for (let waitMs = minBusyWaitMs; ; waitMs = Math.min(maxBusyWaitMs, waitMs * 2)) {
       try {
-        return await act();
+        return await action();
       } catch (error) {
-        if (!isBusy(error) || line.clock.monotonic() - startedAt > busyLimitMs) throw error;
-        following.progress({ state: "waiting" });
-        await line.clock.sleep(waitMs, following.signal).catch(() => undefined);
-        if (following.signal.aborted) throw error; // given up: its last word is why
+        if (!isBusy(error) || client.clock.monotonic() - startedAt > busyLimitMs) throw error;
+        watcher.progress({ state: "waiting" });
+        await client.clock.sleep(waitMs, watcher.signal).catch(() => undefined);
+        if (watcher.signal.aborted) throw error; // canceled: report the printer's last error
       }
     }
   };
 }
 
-interface Printing {
-  readonly line: Line;
+interface PrintContext {
+  readonly line: IppPrinterClient;
   readonly announced: AnnouncedCapabilities;
   readonly following: JobWatcher;
-  readonly unlessBusy: UnlessBusy;
+  readonly unlessBusy: BusyRetry;
 }
 
-async function print(printing: Printing, order: PrintOrder): Promise<Evidence> {
-  // The price depends on capabilities announced some time ago: a feature that is gone by now would come out otherwise than it is paid for.
-  const lacks = missingFeatures(order, printing.announced);
-  if (lacks.length > 0) throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-  const named = { ...order, user: ownerOf(order.user), format: formatFor(order, printing.announced) };
-  const plain = {
-    ...named,
-    user: ownerOf(inPlainLetters(named.user).trim()),
-    title: inPlainLetters(order.title),
+async function print(context: PrintContext, order: PrintOrder): Promise<Evidence> {
+  // The price was based on earlier capabilities. If a feature has gone since, the print would differ from
+  // what was paid for.
+  const lacks = missingFeatures(order, context.announced);
+  if (lacks.length > 0)
+    throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
+  const preparedOrder = {
+    ...order,
+    user: toOwnerName(order.user),
+    format: formatFor(order, context.announced),
+  };
+  const asciiOrder = {
+    ...preparedOrder,
+    user: toOwnerName(toPlainAscii(preparedOrder.user).trim()),
+    title: toPlainAscii(order.title),
   };
   try {
-    return await printAs(printing, named);
+    return await printAs(context, preparedOrder);
   } catch (error) {
-    // Some printers refuse a whole job for a letter in a name, with one of these.
-    const isForNames =
+    // Some printers refuse a job with one of these statuses because of a non-ASCII letter in its user or
+    // title.
+    const mayBeNameProblem =
       error instanceof PrinterRefusal &&
       (error.status === statuses.badRequest || error.status === statuses.internalError);
-    if (!isForNames || (plain.user === named.user && plain.title === named.title)) throw error;
-    return printAs(printing, plain);
+    if (
+      !mayBeNameProblem ||
+      (asciiOrder.user === preparedOrder.user && asciiOrder.title === preparedOrder.title)
+    )
+      throw error;
+    return printAs(context, asciiOrder);
   }
 }
 
-/** A printer finds out itself what an original is where it does not list the format, or where PJL stands before a PDF. */
+/**
+ * Picks the format to declare. For an original, let the printer auto-detect if it does not list the format,
+ * or if PJL precedes a PDF.
+ */
 function formatFor({ original, format }: PrintOrder, { formats }: Capabilities): string {
-  const sensed = "application/octet-stream";
+  const autoDetected = "application/octet-stream";
   if (!original) return format;
   const isPdfInPjl = format === "application/pdf" && !original.raw;
-  return !formats.includes(format) || (isPdfInPjl && formats.includes(sensed)) ? sensed : format;
+  return !formats.includes(format) || (isPdfInPjl && formats.includes(autoDetected)) ? autoDetected : format;
 }
 
 async function printAs(
-  { line, announced, following, unlessBusy }: Printing,
+  { line: client, announced, following: watcher, unlessBusy: retryWhileBusy }: PrintContext,
   order: PrintOrder,
 ): Promise<Evidence> {
   const { user } = order;
-  const asker = line.requester(user);
-  const job = new RemoteJob(line, user, order.reference);
+  const requester = client.requester(user);
+  const job = new RemoteJob(client, user, order.reference);
   job.mayBeSetAside = announced.passesOn === true;
   try {
     if (!createsJobs(announced)) {
-      await following.started(handleOf(undefined, user));
-      return await unlessBusy(() => transfer(line, job, order, following, printJob(asker, order, announced)));
+      await watcher.started(handleOf(undefined, user));
+      return await retryWhileBusy(() =>
+        transfer(client, job, order, watcher, buildPrintJob(requester, order, announced)),
+      );
     }
-    const created = await unlessBusy(() => line.send(createJob(asker, order, announced), following.signal));
-    job.id = readTheJob(created).id;
+    const created = await retryWhileBusy(() =>
+      client.send(buildCreateJob(requester, order, announced), watcher.signal),
+    );
+    job.id = readFirstJob(created).id;
     if (job.id === undefined)
-      throw failed("the printer created a job and told no id", "later", "printer-garbled");
-    const aside = leftAside(created);
-    if (aside.length > 0)
-      throw failed(`the printer would leave aside ${aside.join(", ")}`, "never", "printer-cannot");
-    await following.started(handleOf(job.id, user));
-    following.signal.throwIfAborted();
-    return await transfer(line, job, order, following, sendDocument(asker, job.id, order));
+      throw printerFault("the printer created a job and told no id", "later", "printer-garbled");
+    const ignored = listIgnoredAttributes(created);
+    if (ignored.length > 0)
+      throw printerFault(`the printer would leave aside ${ignored.join(", ")}`, "never", "printer-cannot");
+    await watcher.started(handleOf(job.id, user));
+    watcher.signal.throwIfAborted();
+    return await transfer(client, job, order, watcher, buildSendDocument(requester, job.id, order));
   } catch (error) {
     await job.clear();
-    throw following.signal.aborted && !isFault(error)
-      ? failed("given up before anything was sent", "later", undefined, error)
+    throw watcher.signal.aborted && !isFault(error)
+      ? printerFault("given up before anything was sent", "later", undefined, error)
       : error;
   }
 }
 
-/** Sends the document and watches at the same time, for a printer out of paper stops taking bytes. Throws only when no byte was pulled. */
+/**
+ * Sends the document while watching the job, because a printer out of paper stops accepting bytes. Throws
+ * only if no byte was sent.
+ */
 async function transfer(
-  line: Line,
+  client: IppPrinterClient,
   job: RemoteJob,
   order: PrintOrder,
-  following: JobWatcher,
+  watcher: JobWatcher,
   message: Message,
 ): Promise<Evidence> {
-  const { clock } = line;
+  const { clock } = client;
   const dropped = new AbortController();
   const broken = new AbortController();
   const sent = { any: false, all: false };
@@ -258,17 +313,18 @@ async function transfer(
     job.byteAt = undefined;
   }
   let fault: unknown;
-  const sending = line
+  const sending = client
     .send(message, dropped.signal, {
       document: document(),
       taken: () => (job.byteAt = clock.monotonic()),
-      answerTimeoutMs: documentAnswerMs,
+      answerTimeoutMs: documentResponseTimeoutMs,
     })
-    .then((answer) => {
-      job.id ??= readTheJob(answer).id;
+    .then((response) => {
+      job.id ??= readFirstJob(response).id;
     })
     .catch((error: unknown) => {
-      // All bytes are there and only the answer was lost: the job may well be printing, so it is watched, not canceled.
+      // All bytes were sent and only the response was lost. The job may be printing, so keep watching instead
+      // of cancelling.
       if (sent.all && !(error instanceof PrinterRefusal)) return;
       fault = error;
       broken.abort(error);
@@ -279,68 +335,77 @@ async function transfer(
     });
 
   const isLocked = (): boolean => order.original?.locked === true && sent.all && !job.unanswered;
-  const watching = { clock, view: job, progress: following.progress, isLocked };
-  const watched = await watchJob(watching, AbortSignal.any([following.signal, broken.signal]), nothingSeen);
+  const watchDeps = { clock, view: job, progress: watcher.progress, isLocked };
+  const watched = await watchJob(
+    watchDeps,
+    AbortSignal.any([watcher.signal, broken.signal]),
+    emptyReadingSummary,
+  );
   if (watched.final !== undefined)
-    await Promise.race([sending, clock.sleep(lateAnswerMs, dropped.signal).catch(() => undefined)]);
+    await Promise.race([sending, clock.sleep(lateResponseMs, dropped.signal).catch(() => undefined)]);
   dropped.abort();
   await sending;
-  if (!sent.any && fault !== undefined && !following.signal.aborted) throw fault;
+  if (!sent.any && fault !== undefined && !watcher.signal.aborted) throw fault;
   const ended =
     watched.final === undefined
-      ? await cancelJobAndConfirm(watching, watched.seen)
+      ? await cancelJobAndConfirm(watchDeps, watched.seen)
       : { ...watched, final: watched.final };
-  // The printer said no to the whole job and lists none: that is its answer, not its silence.
+  // The printer refused the job and does not list it, so it is known to be aborted.
   const final =
     ended.final === "unknown" && fault instanceof PrinterRefusal && ended.seen.last === undefined
       ? "aborted"
       : ended.final;
-  const seen =
-    final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, order.expected.impressions);
-  const evidence = evidenceOf(seen, final, sent.any, ended.keeps);
+  const summary =
+    final === "unknown"
+      ? ended.seen
+      : await waitForLateCounters(watchDeps, ended.seen, order.expected.impressions);
+  const evidence = buildIppEvidence(summary, final, sent.any, ended.keeps);
   return watched.isSetAside && final === "canceled"
-    ? { ...evidence, final: "aborted", reasons: [refuses] }
+    ? { ...evidence, final: "aborted", reasons: [refusedReason] }
     : evidence;
 }
 
-/** Among the reasons, beside the printer's own. */
-const refuses: PrinterTrouble = "printer-refuses";
+/** The reason recorded for a job that a print server skipped. */
+const refusedReason: PrinterTrouble = "printer-refuses";
 
 /**
- * Time limit for the answer to a document: ippeveprinter and others answer when the job is printed.
- * The job is watched during that time, so this limit delays no user.
+ * Timeout for the response to a document, long because ippeveprinter and others respond only after printing.
+ * The job is watched meanwhile, so no user is delayed.
  */
-const documentAnswerMs = 10 * 60_000;
-/** Time limit from a job's end to the answer of the request that brought it. */
-const lateAnswerMs = 5_000;
+const documentResponseTimeoutMs = 10 * 60_000;
+/** How long to wait, after the job has ended, for the response to the request that sent it. */
+const lateResponseMs = 5_000;
 
-/** Time for which a printer is awaited that was lost again while a recalled job printed; then what is proven counts. */
+/**
+ * How long to wait for a printer that becomes unreachable again while a recalled job prints. After that, only
+ * the proven pages count.
+ */
 const lostAfterMs = 15 * 60_000;
 
 async function recall(
-  line: Line,
+  client: IppPrinterClient,
   reference: ReservationId,
   handle: string | undefined,
-  following: Pick<JobWatcher, "progress" | "signal">,
+  watcher: Pick<JobWatcher, "progress" | "signal">,
 ): Promise<Evidence> {
   const { id, user } = parseHandle(handle ?? "");
-  const job = new RemoteJob(line, user, reference, id);
+  const job = new RemoteJob(client, user, reference, id);
   if (handle === undefined) {
-    // `started` was never answered, so no byte left; an empty job may have stayed behind.
+    // `started` never completed, so no byte was sent, but an empty job may have been left at the printer.
     await job.clear();
     return { source: "ipp", final: "canceled", sent: false };
   }
-  const found = await job.pollVerified(following.signal);
+  const found = await job.pollVerified(watcher.signal);
   if (typeof found !== "object") return { source: "ipp", final: "unknown", sent: true };
-  const watching = { clock: line.clock, view: job, progress: following.progress };
-  const seen: ReadingSummary = see(nothingSeen, found);
+  const watchDeps = { clock: client.clock, view: job, progress: watcher.progress };
+  const summary: ReadingSummary = addReading(emptyReadingSummary, found);
   const watched: WatchResult = isIncomplete(found)
-    ? { seen }
-    : await watchJob(watching, following.signal, seen, lostAfterMs);
-  const ended = watched.final !== undefined ? watched : await cancelJobAndConfirm(watching, watched.seen);
+    ? { seen: summary }
+    : await watchJob(watchDeps, watcher.signal, summary, lostAfterMs);
+  const ended = watched.final !== undefined ? watched : await cancelJobAndConfirm(watchDeps, watched.seen);
   const final = ended.final ?? "unknown";
-  return evidenceOf(
-    final === "unknown" ? ended.seen : await lateCounters(watching, ended.seen, undefined),
+  return buildIppEvidence(
+    final === "unknown" ? ended.seen : await waitForLateCounters(watchDeps, ended.seen, undefined),
     final,
     true,
     ended.keeps,

@@ -1,29 +1,34 @@
-// Turns a printer's messages about an original into messages about one job. The original has jobs of its own within the box's, and each
-// JOB and EOJ resets the printer's page numbers (HP, PJL Technical Reference Manual, "USTATUS"). Pure.
-import type { PjlAnswer } from "./pjl-answers.ts";
+// Rewrites a printer's PJL messages about a driver's original file so that they describe a single job. The
+// file nests its own jobs inside the box's, and each JOB and EOJ resets the printer's page numbers (HP, PJL
+// Technical Reference Manual, "USTATUS"). Pure.
+import type { PjlMessage } from "./pjl-messages.ts";
 
 export class NestedJobs {
   readonly #token: string;
-  /** Pages of the inner jobs that are over. */
-  #before = 0;
-  #last = 0;
+  /** Total pages of the inner jobs that have ended. */
+  #earlierPages = 0;
+  #lastPage = 0;
 
   constructor(token: string) {
     this.#token = token;
   }
 
-  /** Undefined: the message is about an inner job. PostScript can write such messages itself, but does not know the box's token. */
-  translate(answer: PjlAnswer): PjlAnswer | undefined {
-    if (answer.kind === "page") {
-      if (answer.page < this.#last || (answer.page === 1 && this.#last === 1)) this.#before += this.#last;
-      this.#last = answer.page;
-      return { ...answer, page: this.#before + answer.page };
+  /**
+   * Returns the message with cumulative page numbers, or undefined if it is about an inner job. PostScript
+   * can forge such messages, but does not know the box's token.
+   */
+  translate(message: PjlMessage): PjlMessage | undefined {
+    if (message.kind === "page") {
+      if (message.page < this.#lastPage || (message.page === 1 && this.#lastPage === 1))
+        this.#earlierPages += this.#lastPage;
+      this.#lastPage = message.page;
+      return { ...message, page: this.#earlierPages + message.page };
     }
-    if (answer.kind !== "job") return answer;
-    if (!answer.name?.includes(this.#token)) return undefined;
-    if (answer.event === "start") this.#before = this.#last = 0;
-    return answer.event === "end"
-      ? { ...answer, pages: Math.max(answer.pages ?? 0, this.#before + this.#last) }
-      : answer;
+    if (message.kind !== "job") return message;
+    if (!message.name?.includes(this.#token)) return undefined;
+    if (message.event === "start") this.#earlierPages = this.#lastPage = 0;
+    return message.event === "end"
+      ? { ...message, pages: Math.max(message.pages ?? 0, this.#earlierPages + this.#lastPage) }
+      : message;
   }
 }

@@ -1,10 +1,11 @@
-// The paper log of a folder printer: one durable line for each impression, so that a crash does not lose what "came out".
+// The paper log of a folder printer: one durable line per impression, so that a crash does not lose what was
+// "printed".
 import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
 import type { ReservationId } from "../../../domain/ids.ts";
 import { Fault } from "../../../runtime/faults.ts";
 
-/** A line says that a side came out, or (`final`) that the job ended. */
+/** One log line: either a printed side or, with `final`, the end of a job. */
 export type PaperLine =
   | {
       readonly reference: ReservationId;
@@ -27,27 +28,36 @@ export interface PaperCount {
   readonly final?: "completed" | "canceled" | "aborted";
 }
 
-/** Read through at every job and recall: 10 years of 200 pages a day at 150 bytes. */
-const largestLog = 128 * 1024 * 1024;
+/**
+ * Size limit, because the log is read in full for every job. It holds 10 years of 200 pages a day at 150
+ * bytes each.
+ */
+const maxLogBytes = 128 * 1024 * 1024;
 
 const fileOf = (directory: string): string => path.join(directory, "paper.jsonl");
 
-/** Impressions that the log proves for one job. A line cut short by a crash proves nothing: its page had not come out yet. */
-export async function whatCame(directory: string, reference: ReservationId): Promise<PaperCount | undefined> {
+/**
+ * Counts one job's impressions in the log. A line cut short by a crash is ignored, because its page had not
+ * been printed yet.
+ */
+export async function readPaperCount(
+  directory: string,
+  reference: ReservationId,
+): Promise<PaperCount | undefined> {
   const file = await openToRead(directory);
   if (file === undefined) return undefined;
-  let came: PaperCount | undefined;
+  let count: PaperCount | undefined;
   try {
     for await (const line of file.readLines()) {
-      const entry = line.includes(reference) ? parse(line) : undefined;
+      const entry = line.includes(reference) ? parseLine(line) : undefined;
       if (entry?.reference !== reference) continue;
-      const before = came ?? { impressions: 0, sheets: 0 };
-      came =
+      const before = count ?? { impressions: 0, sheets: 0 };
+      count =
         "final" in entry
           ? { ...before, final: entry.final }
           : { ...before, impressions: before.impressions + 1, sheets: Math.max(before.sheets, entry.sheet) };
     }
-    return came;
+    return count;
   } finally {
     await file.close();
   }
@@ -64,16 +74,16 @@ async function openToRead(directory: string): Promise<FileHandle | undefined> {
       cause: error,
     });
   }
-  if ((await file.stat()).size <= largestLog) return file;
+  if ((await file.stat()).size <= maxLogBytes) return file;
   await file.close();
   throw new Fault(
     "printer-failed",
-    `the paper log in ${directory} is over ${largestLog} bytes; move it away`,
+    `the paper log in ${directory} is over ${maxLogBytes} bytes; move it away`,
     { retry: "never" },
   );
 }
 
-function parse(line: string): PaperLine | undefined {
+function parseLine(line: string): PaperLine | undefined {
   try {
     return JSON.parse(line) as PaperLine;
   } catch {
@@ -90,7 +100,7 @@ export interface PaperLog {
 /** Opens the paper log for appending; each line is synced. */
 export async function openPaperLog(directory: string): Promise<PaperLog> {
   const file = await open(fileOf(directory), "a+");
-  // A line that a crash cut short must not swallow the next one.
+  // End any line that a crash cut short, so that it does not merge with the next.
   const { size } = await file.stat();
   if (size > 0) {
     const { buffer } = await file.read(Buffer.alloc(1), 0, 1, size - 1);

@@ -1,20 +1,21 @@
-// Reads a printer's capabilities from its PJL answers. Pure. Where it reports nothing, the options of its address count.
+// Derives a printer's capabilities from its PJL responses. Pure. For anything it does not report, the options
+// in its URI apply.
 import { defined } from "../../../domain/defined.ts";
-import { mostCopies } from "../../../domain/document.ts";
+import { maxTicketCopies } from "../../../domain/document.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
-import type { PjlEntries } from "./pjl-answers.ts";
-import { capabilitiesOf, type PjlOptions, readPjlOptions } from "./pjl-options.ts";
-import { mediaOf } from "./pjl-paper.ts";
-import { cut } from "./printer-text.ts";
+import type { PjlEntries } from "./pjl-messages.ts";
+import { type PjlOptions, readPjlOptions, toOptionCapabilities } from "./pjl-options.ts";
+import { fromPjlPaper } from "./pjl-paper.ts";
+import { truncateToBytes } from "./printer-text.ts";
 
 export interface PjlAbilities {
   readonly capabilities: Capabilities;
-  /** Format → the printer's own name for it; empty: it named none. */
+  /** The printer's language name for each format; empty if it listed none. */
   readonly languages: ReadonlyMap<string, string>;
-  /** Command that makes copies: QTY whole ones, COPIES each page several times. */
+  /** The PJL variable that sets copies: QTY repeats the whole document, COPIES each page. */
   readonly quantity?: "QTY" | "COPIES";
   readonly binding: boolean;
-  /** Absent: it listed no variables. */
+  /** Trays, bins and other options; absent if the printer listed no variables. */
   readonly options?: PjlOptions;
 }
 
@@ -31,21 +32,21 @@ const formats: Readonly<Record<string, string>> = {
   JPEG: "image/jpeg",
 };
 
-/** The format behind a printer's word for a language. */
-export const languageOf = (name: string): string | undefined =>
+/** The MIME type for a PJL language name. */
+export const formatOfPjlLanguage = (name: string): string | undefined =>
   Object.hasOwn(formats, name) ? formats[name] : undefined;
 
 /**
- * Capabilities of a printer that reports none: PDF and what every printer does, as for one that was never asked
- * (`daemon/domain/printing.ts`).
+ * The capabilities assumed for a printer that reports none: PDF and the common features, as for one never
+ * queried (`daemon/domain/printing.ts`).
  */
-export const believed: PjlAbilities = {
+export const defaultPjlAbilities: PjlAbilities = {
   capabilities: {
     makeModel: "",
     formats: ["application/pdf"],
     color: true,
     duplex: true,
-    copies: mostCopies,
+    copies: maxTicketCopies,
     media: [],
     askedAt: 0,
   },
@@ -60,44 +61,44 @@ export interface PjlReport {
   readonly variables?: PjlEntries;
 }
 
-/** Reads capabilities from a printer's PJL report. `known`: those believed before it said anything. */
-export function abilitiesOf(
+/** Derives capabilities from a printer's PJL report. `fallback` supplies whatever the report omits. */
+export function readPjlAbilities(
   { model = "", config = new Map(), variables = new Map() }: PjlReport,
   askedAt: number,
-  known: PjlAbilities = believed,
+  fallback: PjlAbilities = defaultPjlAbilities,
 ): PjlAbilities {
-  const makeModel = cut(model, 127) || known.capabilities.makeModel;
-  // Some name their languages in one place only, and AUTO is none.
-  const named = [
+  const makeModel = truncateToBytes(model, 127) || fallback.capabilities.makeModel;
+  // Some printers list their languages in only one of these places. AUTO is not a language.
+  const languageNames = [
     ...(config.get("LANGUAGES")?.options ?? []),
     ...(variables.get("PERSONALITY")?.options ?? []),
   ];
   const languages = new Map(
-    named
+    languageNames
       .map((name) => name.toUpperCase())
       .flatMap((name) => {
-        const format = languageOf(name);
+        const format = formatOfPjlLanguage(name);
         return format === undefined ? [] : [[format, name] as const];
       }),
   );
-  const says = named.some((name) => name.toUpperCase() !== "AUTO");
+  const listsLanguages = languageNames.some((name) => name.toUpperCase() !== "AUTO");
   // Without variables nothing is known of copies, sides and colour.
   if (variables.size === 0) {
-    const { formats } = known.capabilities;
-    const learnt = {
+    const { formats } = fallback.capabilities;
+    const reported = {
       makeModel,
-      formats: says ? [...languages.keys()] : formats,
-      media: mediaIn(config),
+      formats: listsLanguages ? [...languages.keys()] : formats,
+      media: listMedia(config),
       askedAt,
     };
-    return { ...known, capabilities: { ...known.capabilities, ...learnt }, languages };
+    return { ...fallback, capabilities: { ...fallback.capabilities, ...reported }, languages };
   }
   const modes = variables.get("RENDERMODE")?.options.map((mode) => mode.toUpperCase()) ?? [];
   const color = modes.includes("COLOR") || (modes.length === 0 && /colou?r/i.test(model));
-  // PCL 5 says itself how often a page comes, which only QTY multiplies.
-  const isOld = languages.size === 1 && languages.has("application/vnd.hp-PCL");
-  const mediaDefault = mediaOf(variables.get("PAPER")?.value ?? "");
-  const quantities = (["QTY", ...(isOld ? [] : (["COPIES"] as const))] as const).filter((name) =>
+  // PCL 5 documents set their own page copies, so only QTY has any effect on them.
+  const isPcl5Only = languages.size === 1 && languages.has("application/vnd.hp-PCL");
+  const mediaDefault = fromPjlPaper(variables.get("PAPER")?.value ?? "");
+  const quantities = (["QTY", ...(isPcl5Only ? [] : (["COPIES"] as const))] as const).filter((name) =>
     variables.has(name),
   );
   const [quantity] = quantities;
@@ -105,14 +106,14 @@ export function abilitiesOf(
   return {
     capabilities: {
       makeModel,
-      formats: says ? [...languages.keys()] : known.capabilities.formats,
+      formats: listsLanguages ? [...languages.keys()] : fallback.capabilities.formats,
       color,
       duplex: variables.get("DUPLEX")?.options.some((option) => option.toUpperCase() === "ON") ?? false,
-      copies: quantity === undefined ? 1 : mostOf(variables.get(quantity)?.options[1]),
-      media: mediaIn(config, variables),
+      copies: quantity === undefined ? 1 : parseMaxCopies(variables.get(quantity)?.options[1]),
+      media: listMedia(config, variables),
       ...defined({ mediaDefault }),
       ...(color && modes.includes("GRAYSCALE") ? { colorModes: ["auto", "monochrome", "color"] } : {}),
-      ...capabilitiesOf(options),
+      ...toOptionCapabilities(options),
       ...(quantity
         ? { collations: quantities.map((name) => (name === "QTY" ? "collated" : "uncollated")) }
         : {}),
@@ -125,10 +126,10 @@ export function abilitiesOf(
   };
 }
 
-const mostOf = (told: string | undefined): number =>
-  Math.max(1, Math.min(mostCopies, /^\d{1,9}$/.test(told ?? "") ? Number(told) : 1));
+const parseMaxCopies = (text: string | undefined): number =>
+  Math.max(1, Math.min(maxTicketCopies, /^\d{1,9}$/.test(text ?? "") ? Number(text) : 1));
 
-const mediaIn = (config: PjlEntries, variables?: PjlEntries): readonly string[] => {
+const listMedia = (config: PjlEntries, variables?: PjlEntries): readonly string[] => {
   const papers = [...(config.get("PAPERS")?.options ?? []), ...(variables?.get("PAPER")?.options ?? [])];
-  return [...new Set(papers.flatMap((paper) => mediaOf(paper) ?? []))];
+  return [...new Set(papers.flatMap((paper) => fromPjlPaper(paper) ?? []))];
 };

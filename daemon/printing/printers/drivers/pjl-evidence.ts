@@ -1,17 +1,17 @@
-// Sums up a printer's PJL messages about one job. Pure: answers in, evidence out.
+// Turns a printer's PJL messages about one job into evidence. Pure.
 import { defined } from "../../../domain/defined.ts";
-import { type Evidence, type FinalState, stoppedByPerson } from "../../../domain/evidence.ts";
+import { canceledByUserReason, type Evidence, type FinalState } from "../../../domain/evidence.ts";
 import type { PrinterStatus } from "./contract.ts";
-import type { PjlAnswer } from "./pjl-answers.ts";
-import { conditionOf } from "./pjl-conditions.ts";
+import { translatePjlStatus } from "./pjl-conditions.ts";
+import type { PjlMessage } from "./pjl-messages.ts";
 
 export interface PjlJobReport {
-  /** The printer's own counter of pages before the job. */
+  /** The printer's page counter before the job. */
   readonly before?: number;
   readonly counter?: number;
-  /** The last page told to be out. */
+  /** The number of the last page that the printer reported as printed. */
   readonly page?: number;
-  /** A connection was lost, and with it what it would have told of pages. */
+  /** Set if a connection was lost, so some page messages may be missing. */
   readonly missed?: true;
   readonly condition?: PrinterStatus;
   readonly end?: {
@@ -19,76 +19,82 @@ export interface PjlJobReport {
     readonly pages?: number;
     readonly reasons: readonly string[];
   };
-  /** Number of questions that were answered. */
+  /** How many of our queries the printer has answered. */
   readonly answers: number;
 }
 
-export const nothingHeard: PjlJobReport = { answers: 0 };
+export const emptyPjlReport: PjlJobReport = { answers: 0 };
 
-/** The manual, "Job Cancellation"; a printer that names no result completed the job. */
+/**
+ * Job results from the PJL manual ("Job Cancellation"). If the printer names no result, the job completed.
+ */
 const results: Readonly<Record<string, Pick<NonNullable<PjlJobReport["end"]>, "final" | "reasons">>> = {
-  USER_CANCELED: { final: "canceled", reasons: [stoppedByPerson] },
+  USER_CANCELED: { final: "canceled", reasons: [canceledByUserReason] },
   HOST_CANCELED: { final: "canceled", reasons: ["job-canceled-by-operator"] },
   RESOURCE_CANCELED: { final: "aborted", reasons: ["resources-are-not-ready"] },
 };
 
-/** Adds one answer of the printer to the report on the job that has `token` in its name. */
-export function hear(heard: PjlJobReport, answer: PjlAnswer, token: string): PjlJobReport {
-  switch (answer.kind) {
+/** Applies one PJL message to the report on the job that has `token` in its name. */
+export function applyPjlMessage(report: PjlJobReport, message: PjlMessage, token: string): PjlJobReport {
+  switch (message.kind) {
     case "echo":
-      return { ...heard, answers: heard.answers + 1 };
+      return { ...report, answers: report.answers + 1 };
     case "pagecount":
-      return { ...heard, counter: answer.pages };
+      return { ...report, counter: message.pages };
     case "page":
-      // A page that comes out ends a stop that was reported before.
+      // A printed page means that any earlier stop is over.
       return {
-        ...heard,
-        page: Math.max(heard.page ?? 0, answer.page),
+        ...report,
+        page: Math.max(report.page ?? 0, message.page),
         condition: { state: "processing", reasons: [] },
       };
     case "status": {
-      const condition = conditionOf(answer.code, answer.online);
-      return condition ? { ...heard, condition } : heard;
+      const condition = translatePjlStatus(message.code, message.online);
+      return condition ? { ...report, condition } : report;
     }
     case "job": {
-      // A job before this one may end after this one began; pages told until then were its own.
-      if (answer.name !== undefined && !answer.name.includes(token)) return heard;
-      if (answer.event === "start") return { ...heard, page: 0 };
-      if (answer.event !== "end") return heard;
-      const result = Object.hasOwn(results, answer.result ?? "") ? results[answer.result ?? ""] : undefined;
-      const pages = answer.pages === undefined ? {} : { pages: answer.pages };
-      return { ...heard, end: { ...(result ?? { final: "completed", reasons: [] }), ...pages } };
+      // Ignore other jobs' messages. The previous job may still be ending, so page reports count only from
+      // this job's start.
+      if (message.name !== undefined && !message.name.includes(token)) return report;
+      if (message.event === "start") return { ...report, page: 0 };
+      if (message.event !== "end") return report;
+      const result = Object.hasOwn(results, message.result ?? "") ? results[message.result ?? ""] : undefined;
+      const pages = message.pages === undefined ? {} : { pages: message.pages };
+      return { ...report, end: { ...(result ?? { final: "completed", reasons: [] }), ...pages } };
     }
     default:
-      return heard;
+      return report;
   }
 }
 
-/** Pages since the job began by the printer's own counter, which counts whatever else it printed in that time. */
-const difference = ({ before, counter }: PjlJobReport): number | undefined =>
+/**
+ * How far the printer's counter has advanced since the job began. This includes anything else printed in that
+ * time.
+ */
+const counterDelta = ({ before, counter }: PjlJobReport): number | undefined =>
   before !== undefined && counter !== undefined && counter >= before ? counter - before : undefined;
 
 /**
- * Counts a job's impressions, by the best source first: what the printer says of the whole job, the last page it told of, its counter.
- * Many say 0 where they do not count, so any number proves more than a 0 does.
+ * Counts a job's impressions from the best source: the job's end message, the last page message, or the
+ * counter. Many printers report 0 when they do not count, so any positive number beats a 0.
  */
-export function impressionsOf(heard: PjlJobReport): number | undefined {
-  const counted = difference(heard);
-  const page = heard.missed && counted !== undefined ? Math.max(heard.page ?? 0, counted) : heard.page;
-  const told = [heard.end?.pages, page, counted].filter((pages) => pages !== undefined);
-  return told.find((pages) => pages > 0) ?? told[0];
+export function countPjlImpressions(report: PjlJobReport): number | undefined {
+  const counted = counterDelta(report);
+  const page = report.missed && counted !== undefined ? Math.max(report.page ?? 0, counted) : report.page;
+  const counts = [report.end?.pages, page, counted].filter((pages) => pages !== undefined);
+  return counts.find((pages) => pages > 0) ?? counts[0];
 }
 
-/** Turns the report on a job into evidence; without a count of impressions its source is the quote. */
-export function evidenceOf(heard: PjlJobReport, final: FinalState, sent: boolean): Evidence {
-  const impressions = impressionsOf(heard);
-  const reasons = heard.end?.reasons ?? [];
+/** Turns a job's report into evidence. Without an impression count, its source is the quote. */
+export function buildPjlEvidence(report: PjlJobReport, final: FinalState, sent: boolean): Evidence {
+  const impressions = countPjlImpressions(report);
+  const reasons = report.end?.reasons ?? [];
   return {
     source: impressions === undefined ? "quote" : "pjl",
     final,
     sent,
     ...defined({ impressions }),
     ...(reasons.length === 0 ? {} : { reasons }),
-    ...(final === "unknown" && heard.condition?.state === "stopped" ? { keeps: true } : {}),
+    ...(final === "unknown" && report.condition?.state === "stopped" ? { keeps: true } : {}),
   };
 }

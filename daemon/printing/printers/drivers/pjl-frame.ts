@@ -1,27 +1,35 @@
-// The PJL around a document on a bare connection or in an LPD job, and the document as it may stand inside.
-import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
+// Wraps a document in PJL for a raw connection or an LPD job, stripping the document's own commands unless it
+// is an original.
+import { stripDriverCommands } from "../../documents/driver-files/bare-document.ts";
 import type { PrintOrder } from "./contract.ts";
+import { buildAccountingHeader, buildJobHeader, buildJobTrailer, buildOuterJobHeader } from "./pjl.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { closeJob, openCodedJob, openJob, openOuterJob } from "./pjl.ts";
 
 export interface DocumentFrame {
   readonly before: string;
   readonly document: () => AsyncIterable<Uint8Array>;
-  /** `longer` pads it by so many bytes. Absent: nothing follows the document. */
-  readonly after?: (longer?: number) => string;
+  /** Builds the trailer, with `padding` extra bytes. Absent if nothing follows the document. */
+  readonly after?: (padding?: number) => string;
 }
 
-/** Frames an order. `able` is undefined for a printer that gets no PJL from the box but its accounting code. */
-export function frameOf(order: PrintOrder, token: string, able: PjlAbilities | undefined): DocumentFrame {
-  const document = order.original ? order.document : () => withoutCommands(order.document());
+/**
+ * Builds the frame for an order. If `abilities` is undefined, the printer gets no PJL except its accounting
+ * code.
+ */
+export function buildDocumentFrame(
+  order: PrintOrder,
+  token: string,
+  abilities: PjlAbilities | undefined,
+): DocumentFrame {
+  const document = order.original ? order.document : () => stripDriverCommands(order.document());
   const job = { ...order, token };
   const before =
-    able === undefined
-      ? openCodedJob(token, order.accountingCode)
+    abilities === undefined
+      ? buildAccountingHeader(token, order.accountingCode)
       : order.original
-        ? openOuterJob(job)
-        : openJob(job, able);
+        ? buildOuterJobHeader(job)
+        : buildJobHeader(job, abilities);
   return before === undefined
     ? { before: "", document }
-    : { before, document, after: (longer) => closeJob(token, longer) };
+    : { before, document, after: (padding) => buildJobTrailer(token, padding) };
 }

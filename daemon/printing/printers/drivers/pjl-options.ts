@@ -1,6 +1,6 @@
-// Trays, paper types, bins, finishes and orientation in PJL. A printer has exactly those that its INFO VARIABLES list. Pure.
-// Variables and values are those of HP's "Printer Job Language Technical Reference Manual" and of the makers' PPD files in Debian's
-// openprinting-ppds.
+// Maps trays, paper types, bins, finishes and orientation to PJL. A printer supports exactly what its INFO
+// VARIABLES lists. Pure. The names come from HP's "Printer Job Language Technical Reference Manual" and the
+// PPD files in Debian's openprinting-ppds.
 import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishes.ts";
 import {
   isOptionName,
@@ -8,9 +8,9 @@ import {
   type Orientation,
   type PrintOptions,
 } from "../../../domain/print-options.ts";
-import type { PjlEntries } from "./pjl-answers.ts";
+import type { PjlEntries } from "./pjl-messages.ts";
 
-/** The `VARIABLE=VALUE` that selects each value of an option, by IPP's keyword. */
+/** Maps each IPP keyword of an option to the PJL `VARIABLE=VALUE` that selects it. */
 type Assignments = ReadonlyMap<string, string>;
 
 /** The assignments for all options of a printer. */
@@ -48,7 +48,7 @@ const paperKeywords: Keywords = {
 };
 const orientationKeywords: Keywords = { PORTRAIT: "portrait", LANDSCAPE: "landscape" };
 
-/** Finishes by variable and value. A value that is not here is not offered: where its staple goes is unknown. */
+/** Finishes by PJL variable and value. Other values are not offered, because their position is unknown. */
 const finishKeywords: Readonly<Record<string, Readonly<Record<string, Finish>>>> = {
   STAPLE: {
     ON: "staple",
@@ -74,7 +74,10 @@ const automatic = /^(?:AUTO|AUTOSELECT|ALL|DEFAULT|SYSDEFAULT|UNSPECIFIED|OFF|NO
 const lookUp = (keywords: Keywords, value: string): string | undefined =>
   Object.hasOwn(keywords, value) ? keywords[value] : undefined;
 
-/** Only single words are sent back to a printer. */
+/**
+ * Lists a variable's allowed values. Only single words are accepted, because they are sent back to the
+ * printer in commands.
+ */
 const valuesOf = (variables: PjlEntries, name: string): readonly string[] =>
   (variables.get(name)?.options ?? [])
     .map((value) => value.trim().toUpperCase())
@@ -95,8 +98,8 @@ function readAssignments(
   return assignments;
 }
 
-/** IPP's keyword where there is one, such as `tray-2` for TRAY2; else the printer's own word in small letters. */
-const keywordIn =
+/** Maps a PJL value to IPP's keyword, such as TRAY2 to `tray-2`, or else just lower-cases it. */
+const createKeywordMapper =
   (keywords: Keywords) =>
   (value: string): string =>
     lookUp(keywords, value) ?? value.toLowerCase().replace(/^(?:in)?tray(\d+)$/, "tray-$1");
@@ -105,9 +108,13 @@ const keywordIn =
 export function readPjlOptions(variables: PjlEntries): PjlOptions {
   const finishers = Object.keys(finishKeywords);
   return {
-    trays: readAssignments(variables, ["MEDIASOURCE", "TRAY", "SOURCETRAY"], keywordIn(trayKeywords)),
-    paperTypes: readAssignments(variables, ["MEDIATYPE"], keywordIn(paperKeywords)),
-    outputBins: readAssignments(variables, ["OUTBIN"], keywordIn(binKeywords)),
+    trays: readAssignments(
+      variables,
+      ["MEDIASOURCE", "TRAY", "SOURCETRAY"],
+      createKeywordMapper(trayKeywords),
+    ),
+    paperTypes: readAssignments(variables, ["MEDIATYPE"], createKeywordMapper(paperKeywords)),
+    outputBins: readAssignments(variables, ["OUTBIN"], createKeywordMapper(binKeywords)),
     orientations: readAssignments(variables, ["ORIENTATION"], (value) => lookUp(orientationKeywords, value)),
     finishes: readAssignments(variables, finishers, (value, name) =>
       lookUp(finishKeywords[name] ?? {}, value),
@@ -119,8 +126,8 @@ export function readPjlOptions(variables: PjlEntries): PjlOptions {
   };
 }
 
-/** Lists these options as a printer's capabilities. */
-export function capabilitiesOf({
+/** Converts PJL options to printer capabilities. */
+export function toOptionCapabilities({
   trays,
   paperTypes,
   outputBins,
@@ -136,8 +143,11 @@ export function capabilitiesOf({
   };
 }
 
-/** Builds the SET commands for a ticket's options. A finisher that was not ordered is switched off, whatever the printer's own default is. */
-export function optionCommands(ticket: PrintOptions, options: PjlOptions): readonly string[] {
+/**
+ * Builds the SET commands for a ticket's options. A finisher that was not ordered is switched off, whatever
+ * the printer's own default is.
+ */
+export function buildOptionCommands(ticket: PrintOptions, options: PjlOptions): readonly string[] {
   const available = [...options.finishes.keys()] as Finish[];
   const chosen = [
     options.trays.get(ticket.tray ?? ""),

@@ -1,4 +1,4 @@
-// Names of paper in PJL and in PWG 5101.1. Pure.
+// Maps paper names between PJL and PWG 5101.1. Pure.
 
 const names: readonly (readonly [pjl: string, pwg: string])[] = [
   ["A4", "iso_a4_210x297mm"],
@@ -13,8 +13,8 @@ const names: readonly (readonly [pjl: string, pwg: string])[] = [
   ["JISB5", "jis_b5_182x257mm"],
 ];
 
-/** PJL's name of a paper, by its PWG name. */
-export const paperOf = (media: string): string | undefined => names.find(([, pwg]) => pwg === media)?.[0];
-/** The PWG name of a paper, by PJL's name in any case. */
-export const mediaOf = (paper: string): string | undefined =>
+/** The PJL name for a PWG paper name. */
+export const toPjlPaper = (media: string): string | undefined => names.find(([, pwg]) => pwg === media)?.[0];
+/** The PWG name for a PJL paper name, ignoring case. */
+export const fromPjlPaper = (paper: string): string | undefined =>
   names.find(([pjl]) => pjl === paper.toUpperCase())?.[1];

@@ -1,55 +1,55 @@
-// Writes commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
-// Names given by users are put between quotes, so a quote or a line end in one would start a command.
+// Builds commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
+// Names from users are sanitised, because a quote or line break in one could inject a command.
 import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import { pjlCodeCommands } from "./accounting-code.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { optionCommands } from "./pjl-options.ts";
-import { paperOf } from "./pjl-paper.ts";
+import { buildOptionCommands } from "./pjl-options.ts";
+import { toPjlPaper } from "./pjl-paper.ts";
 
-/** Universal Exit Language: whatever the printer was doing, commands follow. */
+/** Universal Exit Language: ends whatever the printer was interpreting and returns it to PJL. */
 export const uel = "\x1b%-12345X";
 
-/** The manual: a job's name has at most 80 characters that count. */
-const longestText = 80;
+/** Only the first 80 characters of a job name are significant (PJL manual). */
+const maxTextLength = 80;
 
-/** Text that every printer shows: accents are dropped, other scripts become spaces. */
-export const quoted = (text: string): string => {
+/** Quotes text in ASCII that every printer can show: accents are dropped, and other scripts become spaces. */
+export const quotePjlText = (text: string): string => {
   const plain = text.normalize("NFKD").replace(/\p{M}/gu, "").replace(/["`]/g, "'");
   return `"${plain
     .replace(/[^\x20-\x7e]+/g, " ")
     .trim()
-    .slice(0, longestText)}"`;
+    .slice(0, maxTextLength)}"`;
 };
 
-const commands = (...lines: readonly string[]): string =>
+const wrapCommands = (...lines: readonly string[]): string =>
   `${uel}@PJL\r\n${lines.map((line) => `@PJL ${line}\r\n`).join("")}`;
 
-export type Category = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
+export type PjlInfoCategory = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
 
 /**
- * Builds INFO questions, which are answered in order, and an echo.
- * Text before the echo may be left over from others (the manual, "ECHO").
+ * Builds INFO queries followed by an ECHO, which marks the end of their responses. Earlier output may be left
+ * over from other clients (PJL manual, "ECHO").
  */
-export const question = (echo: string, ...about: readonly Category[]): string =>
-  `${commands(...about.map((category) => `INFO ${category}`), `ECHO ${echo}`)}${uel}`;
+export const buildInfoQuery = (echo: string, ...categories: readonly PjlInfoCategory[]): string =>
+  `${wrapCommands(...categories.map((category) => `INFO ${category}`), `ECHO ${echo}`)}${uel}`;
 
-/** Seconds between two words of a printer with nothing new to say; 5 is the least it takes. */
+/** Interval of the printer's periodic status messages. The minimum it accepts is 5. */
 const timedSeconds = 10;
 
-/** Every change of the device, of jobs and of pages is told unasked. */
-const listening = [
+/** Commands that make the printer report every device, job and page change unsolicited. */
+const statusCommands = [
   "USTATUSOFF",
   "USTATUS DEVICE=ON",
   "USTATUS JOB=ON",
   "USTATUS PAGE=ON",
   `USTATUS TIMED=${timedSeconds}`,
 ] as const;
-/** The commands that make a printer report its status, jobs and pages unasked. */
-export const listen = (): string => `${commands(...listening)}${uel}`;
+/** Builds the commands that turn on unsolicited status, job and page messages. */
+export const buildStatusSubscription = (): string => `${wrapCommands(...statusCommands)}${uel}`;
 
 export interface PjlJob {
-  /** Token that begins the job's name, and tells its messages from others'. */
+  /** The token at the start of the job's name, which identifies the messages about this job. */
   readonly token: string;
   readonly title: string;
   readonly user: string;
@@ -58,21 +58,24 @@ export interface PjlJob {
   readonly accountingCode?: AccountingCode;
 }
 
-/** Commands before the document. They set everything that was priced, which would otherwise come from the printer's own defaults. */
-export function openJob(
+/**
+ * Builds the commands that precede a document. They set every priced option, which would otherwise come from
+ * the printer's defaults.
+ */
+export function buildJobHeader(
   { token, title, user, ticket, format, accountingCode }: PjlJob,
-  able: PjlAbilities,
+  abilities: PjlAbilities,
 ): string {
-  const { capabilities, languages, binding, options } = able;
+  const { capabilities, languages, binding, options } = abilities;
   const language = languages.get(format);
-  const paper = ticket.media === undefined ? undefined : paperOf(ticket.media);
+  const paper = ticket.media === undefined ? undefined : toPjlPaper(ticket.media);
   const twoSided = ticket.sides !== "one-sided";
-  const told: readonly (string | false | undefined)[] = [
-    ...listening,
-    `JOB NAME=${quoted(`${token} ${title}`)}`,
-    `SET USERNAME=${quoted(user)}`,
+  const lines: readonly (string | false | undefined)[] = [
+    ...statusCommands,
+    `JOB NAME=${quotePjlText(`${token} ${title}`)}`,
+    `SET USERNAME=${quotePjlText(user)}`,
     ...pjlCodeCommands(accountingCode),
-    ...copyCommands(ticket, able),
+    ...copyCommands(ticket, abilities),
     capabilities.duplex && `SET DUPLEX=${twoSided ? "ON" : "OFF"}`,
     capabilities.duplex &&
       twoSided &&
@@ -81,11 +84,11 @@ export function openJob(
     capabilities.colorModes?.includes("monochrome") &&
       `SET RENDERMODE=${ticket.color === "monochrome" ? "GRAYSCALE" : "COLOR"}`,
     paper && `SET PAPER=${paper}`,
-    ...(options ? optionCommands(ticket, options) : []),
-    // Without it the printer finds out by itself, which those that name no languages must.
+    ...(options ? buildOptionCommands(ticket, options) : []),
+    // Without ENTER LANGUAGE the printer auto-detects, which is the only option if it listed no languages.
     language && `ENTER LANGUAGE=${language}`,
   ];
-  return commands(...(told.filter((line) => typeof line === "string" && line !== "") as string[]));
+  return wrapCommands(...(lines.filter((line) => typeof line === "string" && line !== "") as string[]));
 }
 
 /** QTY repeats the whole document and COPIES each page. A printer with both multiplies them. */
@@ -98,22 +101,36 @@ function copyCommands(
   return quantity ? [`SET ${quantity}=${copies}`] : [];
 }
 
-/** Commands before an original, which sets everything itself. Its own JOB and EOJ lie within these: printers count nested jobs. */
-export const openOuterJob = ({
+/**
+ * Builds the commands that precede a driver's original file, which sets its own options. Its JOB and EOJ nest
+ * inside ours, which printers support.
+ */
+export const buildOuterJobHeader = ({
   token,
   title,
   accountingCode,
 }: Pick<PjlJob, "token" | "title" | "accountingCode">): string =>
-  commands(...listening, `JOB NAME=${quoted(`${token} ${title}`)}`, ...pjlCodeCommands(accountingCode));
+  wrapCommands(
+    ...statusCommands,
+    `JOB NAME=${quotePjlText(`${token} ${title}`)}`,
+    ...pjlCodeCommands(accountingCode),
+  );
 
 /**
- * The commands that end a job, after its document or in place of the rest of one that is given up. `longer` pads them by so many spaces.
+ * Builds the commands that end a job, after the document or in place of its rest when it is canceled.
+ * `padding` adds that many spaces.
  */
-export const closeJob = (token: string, longer = 0): string =>
-  `${commands(`EOJ ${" ".repeat(longer)}NAME=${quoted(token)}`)}${uel}`;
+export const buildJobTrailer = (token: string, padding = 0): string =>
+  `${wrapCommands(`EOJ ${" ".repeat(padding)}NAME=${quotePjlText(token)}`)}${uel}`;
 
-/** Commands before a document for a printer that answers no PJL, and still needs its accounting code. undefined: it needs none. */
-export function openCodedJob(token: string, accountingCode: AccountingCode | undefined): string | undefined {
+/**
+ * Builds the commands for a printer that does not answer PJL but still needs its accounting code; undefined
+ * if it needs none.
+ */
+export function buildAccountingHeader(
+  token: string,
+  accountingCode: AccountingCode | undefined,
+): string | undefined {
   const code = pjlCodeCommands(accountingCode);
-  return code.length === 0 ? undefined : commands(`JOB NAME=${quoted(token)}`, ...code);
+  return code.length === 0 ? undefined : wrapCommands(`JOB NAME=${quotePjlText(token)}`, ...code);
 }

@@ -1,10 +1,10 @@
-// Cleans texts from printers for stores, logs and screens, and texts from users for printers. Pure.
+// Sanitises text from printers for stores, logs and screens, and text from users for printers. Pure.
 
-/** Puts a text on one line, without what cannot be seen or turns the direction of writing. */
-export const printable = (text: string): string => text.replace(/[\p{C}\p{Z}]+/gu, " ").trim();
+/** Puts text on one line, replacing invisible and direction-changing characters with spaces. */
+export const toPrintableLine = (text: string): string => text.replace(/[\p{C}\p{Z}]+/gu, " ").trim();
 
-/** Cuts a text to a number of UTF-8 octets, between two characters. */
-export function cut(text: string, octets: number): string {
+/** Truncates text to at most this many UTF-8 bytes, never inside a character. */
+export function truncateToBytes(text: string, octets: number): string {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length <= octets) return text;
   let end = octets;
@@ -12,12 +12,18 @@ export function cut(text: string, octets: number): string {
   return new TextDecoder().decode(bytes.subarray(0, end));
 }
 
-/** A sender's name without its Windows domain or its host: some Kyoceras stop, and their queue with them, at `SCHOOL\amelie`. */
+/**
+ * Strips the Windows domain or host from a sender's name, because a name like `SCHOOL\amelie` halts some
+ * Kyoceras and their queue.
+ */
 export const withoutDomain = (name: string): string =>
-  (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(printable(name)) ?? [])[1] ?? "";
+  (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(toPrintableLine(name)) ?? [])[1] ?? "";
 
-/** Reduces a text to the letters that every printer takes; accents are left out, all else becomes a `_`. */
-export const inPlainLetters = (text: string): string =>
+/**
+ * Reduces text to the characters that every printer accepts: accents are dropped, and anything but ASCII
+ * letters, digits and spaces becomes `_`.
+ */
+export const toPlainAscii = (text: string): string =>
   text
     .normalize("NFKD")
     .replace(/\p{M}+/gu, "")

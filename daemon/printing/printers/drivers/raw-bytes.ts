@@ -1,70 +1,82 @@
-// Sends a document to a bare connection and nothing else: no PJL before it, no question after it. Label printers and tills would print those.
-import { type Evidence, stoppedByPerson } from "../../../domain/evidence.ts";
-import { isFault, unreachable } from "../../../runtime/faults.ts";
+// Sends a document over a raw connection with no PJL and no queries, which label and receipt printers would
+// print as text.
+import { canceledByUserReason, type Evidence } from "../../../domain/evidence.ts";
+import { createUnreachableFault, isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrintOrder } from "./contract.ts";
-import type { RawLine } from "./raw-line.ts";
-import { handleOf } from "./raw-recall.ts";
-import type { RawConnection } from "./raw-wire.ts";
+import type { RawConnection } from "./raw-connection.ts";
+import type { RawPrinterPort } from "./raw-port.ts";
+import { buildCounterHandle } from "./raw-recall.ts";
 
 const tickMs = 500;
-/** Time after which a printer that takes no byte counts as stopped. */
-const notTakingMs = 10_000;
-/** Time for which the printer's end of the connection is awaited. Some never close it, and the next label must not wait for long. */
-const closeMs = 5_000;
-/** Time for which the network goes on delivering what it has taken. */
+/** A printer that accepts no bytes for this long counts as stopped. */
+const stallMs = 10_000;
+/**
+ * How long to wait for the printer to close the connection. Some never do, and the next label should not wait
+ * long.
+ */
+const closeTimeoutMs = 5_000;
+/** How long the socket stays open so that buffered bytes can still be delivered. */
 const lingerMs = 180_000;
 
-/** Prints the document as it is. It is charged as sent: nothing counts its pages. */
-export async function printBytes(line: RawLine, order: PrintOrder, following: JobWatcher): Promise<Evidence> {
-  const wire = await line.open(following.signal);
+/** Prints the document unchanged. It is charged as sent, because nothing counts its pages. */
+export async function printBytes(
+  line: RawPrinterPort,
+  order: PrintOrder,
+  watcher: JobWatcher,
+): Promise<Evidence> {
+  const connection = await line.open(watcher.signal);
   const sent = { any: false, all: false };
   let fault: unknown;
   line.job = { state: "processing", reasons: [] };
   try {
-    await following.started(handleOf(undefined));
+    await watcher.started(buildCounterHandle(undefined));
     const send = async (): Promise<void> => {
       for await (const chunk of order.document()) {
-        following.signal.throwIfAborted();
+        watcher.signal.throwIfAborted();
         sent.any = true;
-        await wire.send(chunk);
+        await connection.send(chunk);
       }
       sent.all = true;
     };
-    const over = new AbortController();
+    const finished = new AbortController();
     send()
       .catch((error: unknown) => (fault = error))
-      .finally(() => over.abort());
-    await reportUntil(line, wire, following, AbortSignal.any([over.signal, following.signal]));
-    if (sent.all) return await awaitClose(line, wire, following.signal);
-    if (following.signal.aborted)
-      return { source: "quote", final: "canceled", sent: sent.any, reasons: [stoppedByPerson] };
+      .finally(() => finished.abort());
+    await reportUntil(line, connection, watcher, AbortSignal.any([finished.signal, watcher.signal]));
+    if (sent.all) return await awaitClose(line, connection, watcher.signal);
+    if (watcher.signal.aborted)
+      return { source: "quote", final: "canceled", sent: sent.any, reasons: [canceledByUserReason] };
     if (sent.any) return { source: "quote", final: "aborted", sent: true };
-    throw isFault(fault) ? fault : unreachable("the connection broke", fault);
+    throw isFault(fault) ? fault : createUnreachableFault("the connection broke", fault);
   } finally {
     line.job = undefined;
-    if (!sent.all) wire.drop();
+    if (!sent.all) connection.drop();
   }
 }
 
 async function reportUntil(
-  { clock }: RawLine,
-  wire: RawConnection,
+  { clock }: RawPrinterPort,
+  connection: RawConnection,
   { progress }: JobWatcher,
   end: AbortSignal,
 ): Promise<void> {
   while (!end.aborted) {
-    const isStalled = clock.monotonic() - wire.takenAt > notTakingMs;
+    const isStalled = clock.monotonic() - connection.takenAt > stallMs;
     progress(isStalled ? { state: "stopped", reasons: ["quoin-not-taking-data"] } : { state: "sending" });
     await clock.sleep(tickMs, end).catch(() => undefined);
   }
 }
 
-async function awaitClose({ clock }: RawLine, wire: RawConnection, signal: AbortSignal): Promise<Evidence> {
-  wire.finish(lingerMs);
-  const limit = AbortSignal.any([signal, clock.timeout(closeMs)]);
-  while (wire.state === "open" && !limit.aborted) {
-    wire.takeMessages();
-    await wire.waitForMessage(tickMs, limit);
+async function awaitClose(
+  { clock }: RawPrinterPort,
+  connection: RawConnection,
+  signal: AbortSignal,
+): Promise<Evidence> {
+  connection.finish(lingerMs);
+  const limit = AbortSignal.any([signal, clock.timeout(closeTimeoutMs)]);
+  while (connection.state === "open" && !limit.aborted) {
+    connection.takeMessages();
+    await connection.waitForMessage(tickMs, limit);
   }
-  return { source: "quote", final: wire.state === "broken" ? "unknown" : "completed", sent: true };
+  return { source: "quote", final: connection.state === "broken" ? "unknown" : "completed", sent: true };
 }

@@ -1,137 +1,159 @@
-// The driver for socket: printers: a document on a bare TCP connection, port 9100 by custom, between PJL commands. A printer that answers
-// reports what came out; for one that does not, the document is charged as sent, unverified.
-import { type Evidence, stoppedByPerson } from "../../../domain/evidence.ts";
+// The driver for socket: printers, which take a document wrapped in PJL over a raw TCP connection (usually
+// port 9100). A printer that answers PJL reports what it printed; otherwise the document is charged as sent,
+// unverified.
+import { canceledByUserReason, type Evidence } from "../../../domain/evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault, isFault, type PrinterTrouble, unreachable } from "../../../runtime/faults.ts";
+import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./contract.ts";
-import { tokenOf } from "./ipp-messages.ts";
+import { jobTokenOf } from "./ipp-messages.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { evidenceOf } from "./pjl-evidence.ts";
-import { type DocumentFrame, frameOf } from "./pjl-frame.ts";
+import { buildPjlEvidence } from "./pjl-evidence.ts";
+import { buildDocumentFrame, type DocumentFrame } from "./pjl-frame.ts";
 import { printBytes } from "./raw-bytes.ts";
+import { openSocket, type PrinterAddress, type RawConnection } from "./raw-connection.ts";
 import { RawJob } from "./raw-job.ts";
-import { handleOf, recall } from "./raw-recall.ts";
-import { answerMs, everything, RawLine, type PjlAnswers } from "./raw-line.ts";
-import { type Address, openSocket, type RawConnection } from "./raw-wire.ts";
+import { allInfoCategories, type PjlResponse, pjlResponseTimeoutMs, RawPrinterPort } from "./raw-port.ts";
+import { buildCounterHandle, recallRawJob } from "./raw-recall.ts";
 import { missingFeatures } from "./ticket.ts";
-import { asSaid, takesRaw } from "./uri-capabilities.ts";
+import { applyUriCapabilities, takesRaw } from "./uri-capabilities.ts";
 
-/** Creates the device for a socket: address. `said`: the capabilities in that address. */
+/** Creates the device for a socket: address. `said` is the URI's query, which can declare capabilities. */
 export function createRawPrinter(
-  address: Address,
+  address: PrinterAddress,
   { clock, said }: { readonly clock: Clock; readonly said?: URLSearchParams },
 ): PrinterDevice {
-  const line = new RawLine((signal) => openSocket(address, clock, signal), clock);
-  line.believed = { ...line.believed, capabilities: asSaid(line.believed.capabilities, said) };
-  line.isMute = takesRaw(said);
-  return createPrinterAt(line);
+  const port = new RawPrinterPort((signal) => openSocket(address, clock, signal), clock);
+  port.believed = { ...port.believed, capabilities: applyUriCapabilities(port.believed.capabilities, said) };
+  port.isMute = takesRaw(said);
+  return createRawDevice(port);
 }
 
-/** Printer at a given line, of TCP or USB. */
-export function createPrinterAt(line: RawLine): PrinterDevice {
+/** Creates the device for a raw printer port, over TCP or USB. */
+export function createRawDevice(port: RawPrinterPort): PrinterDevice {
   return {
     async capabilities(signal) {
-      // Most take one connection at a time; the job asked when it began.
-      if (line.job) return (line.able ?? line.believed).capabilities;
-      const wire = await line.open(signal);
+      // Most printers accept one connection at a time, so use the capabilities that the running job fetched.
+      if (port.job) return (port.able ?? port.believed).capabilities;
+      const connection = await port.open(signal);
       try {
-        if (line.isMute) return line.believed.capabilities;
-        return (await line.readAbilities(wire, line.sendQuery(wire, ...everything), answerMs, signal)).capabilities;
+        if (port.isMute) return port.believed.capabilities;
+        return (
+          await port.readAbilities(
+            connection,
+            port.sendQuery(connection, ...allInfoCategories),
+            pjlResponseTimeoutMs,
+            signal,
+          )
+        ).capabilities;
       } finally {
-        wire.finish();
+        connection.finish();
       }
     },
-    status: (signal) => line.status(signal),
-    print: (order, following) =>
-      (order.original?.raw || (order.original && line.isMute) ? printBytes : print)(line, order, following),
-    recall: (reference, handle, following) => recall(line, reference, handle, following),
+    status: (signal) => port.status(signal),
+    print: (order, watcher) =>
+      (order.original?.raw || (order.original && port.isMute) ? printBytes : print)(port, order, watcher),
+    recall: (reference, handle, watcher) => recallRawJob(port, reference, handle, watcher),
   };
 }
 
-const failed = (message: string, retry: Fault["retry"], trouble: PrinterTrouble): Fault =>
+const printerFault = (message: string, retry: Fault["retry"], trouble: PrinterTrouble): Fault =>
   new Fault("printer-failed", message, { retry, trouble });
 
-/** Time limit for the first answer: the printer may have to wake. */
-const firstAnswerMs = 5_000;
-/** Time for which a user waits while the printer takes another job, before they hear that it is busy. */
+/** Timeout for the first response, long enough for the printer to wake up. */
+const firstResponseTimeoutMs = 5_000;
+/** How long to wait for a busy printer before telling the user that it is busy. */
 const busyLimitMs = 120_000;
 
-/** Capabilities of the printer now. One that has answered before is awaited: it has another job. */
-async function attention(
-  line: RawLine,
-  wire: RawConnection,
+/**
+ * Fetches the printer's current capabilities. If it has answered before but is silent now, it is busy with
+ * another job, so this waits for it.
+ */
+async function awaitCapabilities(
+  port: RawPrinterPort,
+  connection: RawConnection,
   order: PrintOrder,
-  following: JobWatcher,
-): Promise<PjlAbilities & { readonly told: PjlAnswers }> {
-  // One that never answered is not waited for where what is believed of it will do; if it talks by now, the job hears it.
-  if (line.talks === false && missingFeatures(order, line.believed.capabilities).length === 0)
-    return { ...line.believed, told: undefined };
-  const echo = line.sendQuery(wire, ...everything);
-  const able = await line.readAbilities(wire, echo, firstAnswerMs, following.signal);
-  if (able.told || !line.talks) return able;
-  following.progress({ state: "waiting" });
-  const later = await line.readAbilities(wire, echo, busyLimitMs, following.signal);
+  watcher: JobWatcher,
+): Promise<PjlAbilities & { readonly told: PjlResponse }> {
+  // Do not wait for a printer that has never answered if its assumed capabilities suffice. Should it answer
+  // now, the job still receives its messages.
+  if (port.talks === false && missingFeatures(order, port.believed.capabilities).length === 0)
+    return { ...port.believed, told: undefined };
+  const echo = port.sendQuery(connection, ...allInfoCategories);
+  const abilities = await port.readAbilities(connection, echo, firstResponseTimeoutMs, watcher.signal);
+  if (abilities.told || !port.talks) return abilities;
+  watcher.progress({ state: "waiting" });
+  const later = await port.readAbilities(connection, echo, busyLimitMs, watcher.signal);
   if (later.told) return later;
-  throw failed("another job has the printer", "later", "printer-busy");
+  throw printerFault("another job has the printer", "later", "printer-busy");
 }
 
-async function print(line: RawLine, order: PrintOrder, following: JobWatcher): Promise<Evidence> {
-  const wire = await line.open(following.signal);
-  const progress = (now: Progress): void => {
-    line.job = { state: now.state === "stopped" ? "stopped" : "processing", reasons: now.reasons ?? [] };
-    following.progress(now);
+async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
+  const connection = await port.open(watcher.signal);
+  const progress = (update: Progress): void => {
+    port.job = {
+      state: update.state === "stopped" ? "stopped" : "processing",
+      reasons: update.reasons ?? [],
+    };
+    watcher.progress(update);
   };
-  const job = new RawJob(line, tokenOf(order.reference), progress, wire);
-  line.job = { state: "processing", reasons: [] };
+  const job = new RawJob(port, jobTokenOf(order.reference), progress, connection);
+  port.job = { state: "processing", reasons: [] };
   try {
-    const able = await attention(line, wire, order, { ...following, progress });
-    // The price depends on capabilities reported some time ago: a feature that is gone by now would come out otherwise than it is paid for.
-    const lacks = missingFeatures(order, able.capabilities);
+    const abilities = await awaitCapabilities(port, connection, order, { ...watcher, progress });
+    // The price was based on earlier capabilities. If a feature has gone since, the print would differ from
+    // what was paid for.
+    const lacks = missingFeatures(order, abilities.capabilities);
     if (lacks.length > 0)
-      throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-    job.begin(able.told ?? []);
+      throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
+    job.begin(abilities.told ?? []);
     const { before } = job.heard;
-    line.firstCount ??= before;
-    await following.started(handleOf(before));
-    if (following.signal.aborted) throw failed("given up before anything was sent", "later", "printer-busy");
-    // A printer that has never answered may not know PJL, and its driver knows best.
-    const frame = frameOf(order, job.token, order.original && !line.talks ? undefined : able);
+    port.firstCount ??= before;
+    await watcher.started(buildCounterHandle(before));
+    if (watcher.signal.aborted)
+      throw printerFault("given up before anything was sent", "later", "printer-busy");
+    // Add no PJL to an original if the printer has never answered: it may not support PJL, and its own driver
+    // knows best.
+    const frame = buildDocumentFrame(order, job.token, order.original && !port.talks ? undefined : abilities);
     job.original = order.original;
-    return await transfer(job, wire, frame, following.signal);
+    return await transfer(job, connection, frame, watcher.signal);
   } finally {
-    line.job = undefined;
+    port.job = undefined;
     job.close();
   }
 }
 
-/** Sends the document and watches at the same time, for a printer out of paper stops taking bytes. Throws only when no byte was pulled. */
+/**
+ * Sends the document while watching the job, because a printer out of paper stops accepting bytes. Throws
+ * only if no byte was sent.
+ */
 async function transfer(
   job: RawJob,
-  wire: RawConnection,
+  connection: RawConnection,
   frame: DocumentFrame,
   signal: AbortSignal,
 ): Promise<Evidence> {
   const broken = new AbortController();
   const stop = AbortSignal.any([signal, broken.signal]);
   const send = async (): Promise<void> => {
-    await wire.send(frame.before);
+    await connection.send(frame.before);
     for await (const chunk of frame.document()) {
       if (stop.aborted) return;
       job.sent.any = true;
-      await wire.send(chunk);
+      await connection.send(chunk);
     }
-    await wire.send(frame.after?.() ?? "");
+    await connection.send(frame.after?.() ?? "");
     if (!stop.aborted) job.markAllSent();
   };
   send().catch((error: unknown) => broken.abort(error));
   const final = await job.watch(stop);
-  if (final !== undefined) return evidenceOf(job.heard, final, job.sent.any);
+  if (final !== undefined) return buildPjlEvidence(job.heard, final, job.sent.any);
   if (job.sent.any) {
-    const given = await job.giveUp(signal.aborted);
-    return evidenceOf(job.heard, given, true);
+    const finalState = await job.giveUp(signal.aborted);
+    return buildPjlEvidence(job.heard, finalState, true);
   }
-  if (signal.aborted) return { source: "pjl", final: "canceled", sent: false, reasons: [stoppedByPerson] };
+  if (signal.aborted)
+    return { source: "pjl", final: "canceled", sent: false, reasons: [canceledByUserReason] };
   throw isFault(broken.signal.reason)
     ? broken.signal.reason
-    : unreachable("the connection broke", broken.signal.reason);
+    : createUnreachableFault("the connection broke", broken.signal.reason);
 }

@@ -1,38 +1,38 @@
-// Finds the driver for a printer's address. A new protocol is a new line here.
+// Picks the driver for a printer's URI. To add a protocol, add an entry to `builtInSchemes`.
 import path from "node:path";
 import type { BoxId } from "../../../domain/ids.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { AgentDeps } from "../snmp/agent.ts";
-import { besideSnmp } from "../snmp/companion.ts";
-import type { SnmpAccess } from "../snmp/line.ts";
+import { withSnmpAgent } from "../snmp/companion.ts";
+import type { SnmpAccess } from "../snmp/connection.ts";
 import type { PrinterDevice } from "./contract.ts";
 import { createCountedPrinter, isCountedPath } from "./counted.ts";
 import { createFolderPrinter } from "./folder.ts";
-import type { Guard } from "../../../runtime/outgoing/guard.ts";
 import { createIppPrinter } from "./ipp.ts";
 import { createLpdPrinter } from "./lpd.ts";
 import { createRawPrinter } from "./raw.ts";
-import type { Address } from "./raw-wire.ts";
-import { isSaid } from "./uri-capabilities.ts";
+import type { PrinterAddress } from "./raw-connection.ts";
 import { isSimulatedQuery, type SimulatedPrinters, simulatedScheme } from "./simulated.ts";
 import type { CertificateTrust } from "./trust.ts";
+import { isCapabilityQuery } from "./uri-capabilities.ts";
 import { createUsbPrinter, isUsbPath, isUsbQuery, type UsbPlaces } from "./usb.ts";
 
 export interface DeviceDeps {
   readonly clock: Clock;
-  /** Absent: it has no printers of its own. */
+  /** This box's id. If omitted, no printer on `localhost` counts as this box's own. */
   readonly box?: BoxId;
-  /** Absent: every address is allowed. */
+  /** Restricts the addresses that may be reached. If omitted, all are allowed. */
   readonly guard?: Guard;
   readonly trust: CertificateTrust;
-  /** Absent: the settings enable none, and no address is theirs. */
+  /** The simulated printers. Omitted unless the settings enable them; `simulated:` URIs are then refused. */
   readonly simulated?: SimulatedPrinters;
-  /** Absent: where Linux has them. */
+  /** Where to look for USB devices; defaults to Linux's standard paths. */
   readonly usb?: UsbPlaces;
-  /** Absent: no printer is asked by SNMP. */
+  /** SNMP access to printers. If omitted, SNMP is not used. */
   readonly snmp?: { readonly access: SnmpAccess; readonly random: Random } & Pick<
     AgentDeps,
     "user" | "isOwnUser"
@@ -41,17 +41,23 @@ export interface DeviceDeps {
 
 type Opener = (uri: URL, deps: DeviceDeps) => PrinterDevice;
 
-/** Each box has a `localhost` of its own, so the address of a printer there tells whose it is: one that ipp-usb or CUPS serves. */
-const ownerOf = ({ hostname, search }: URL): string | undefined =>
+/**
+ * Reads the box id from a `localhost` printer's URI (ipp-usb or CUPS). It is needed because every box has its
+ * own `localhost`.
+ */
+const owningBoxOf = ({ hostname, search }: URL): string | undefined =>
   hostname === "localhost" ? /^\?box=([\w-]{1,64})$/.exec(search)?.[1] : undefined;
 
-/** Address for all boxes, made from one that is valid at this box. */
-export function addressFrom(box: BoxId, uri: string): string {
-  const at = URL.canParse(uri) ? new URL(uri) : undefined;
-  return at?.hostname === "localhost" && at.search === "" ? `${uri}?box=${box}` : uri;
+/**
+ * Turns a URI that is valid at this box into one for the whole cluster, by adding the box id to `localhost`
+ * URIs.
+ */
+export function toClusterUri(box: BoxId, uri: string): string {
+  const parsed = URL.canParse(uri) ? new URL(uri) : undefined;
+  return parsed?.hostname === "localhost" && parsed.search === "" ? `${uri}?box=${box}` : uri;
 }
 
-const elsewhere = (): Promise<never> =>
+const rejectAsElsewhere = (): Promise<never> =>
   Promise.reject(
     new Fault("printer-failed", "the printer is connected to another box", {
       retry: "never",
@@ -60,28 +66,33 @@ const elsewhere = (): Promise<never> =>
   );
 
 /**
- * Checks an address on the network, names and numbers of hosts only: a URI is shown, logged and replicated, so a password has no place in
- * it.
+ * Validates a network URI and returns what is wrong with it, if anything. Passwords are refused, because URIs
+ * are shown, logged and replicated.
  */
-const network = (uri: URL): string | undefined =>
+const checkNetworkUri = (uri: URL): string | undefined =>
   uri.hostname === ""
     ? "host"
     : uri.username !== "" || uri.password !== ""
       ? "password"
       : uri.hash !== "" ||
-          (uri.search !== "" && ownerOf(uri) === undefined && !(isBare(uri) && isSaid(uri.searchParams)))
+          (uri.search !== "" &&
+            owningBoxOf(uri) === undefined &&
+            !(isRawProtocol(uri) && isCapabilityQuery(uri.searchParams)))
         ? "query"
         : undefined;
 
-/** Checks an address with a queue, whose name is sent in a line of words (RFC 1179 §2). */
-const queue = (uri: URL): string | undefined =>
-  network(uri) ?? (/^\/[\w.~-]{1,100}$/.test(uri.pathname) ? undefined : "queue");
+/**
+ * Validates an lpd: URI. The queue name is restricted because it is sent in a space-separated command (RFC
+ * 1179 §2).
+ */
+const checkLpdUri = (uri: URL): string | undefined =>
+  checkNetworkUri(uri) ?? (/^\/[\w.~-]{1,100}$/.test(uri.pathname) ? undefined : "queue");
 
-/** A bare connection leads nowhere but to the port. */
-const socket = (uri: URL): string | undefined =>
-  network(uri) ?? (uri.pathname === "" || uri.pathname === "/" ? undefined : "no-path");
+/** Validates a socket: URI, which must not have a path. */
+const checkSocketUri = (uri: URL): string | undefined =>
+  checkNetworkUri(uri) ?? (uri.pathname === "" || uri.pathname === "/" ? undefined : "no-path");
 
-const directory = (uri: URL): string | undefined =>
+const checkDirectoryUri = (uri: URL): string | undefined =>
   uri.host !== ""
     ? "host"
     : !uri.pathname.startsWith("/") || uri.pathname.length < 2
@@ -90,22 +101,23 @@ const directory = (uri: URL): string | undefined =>
         ? "query"
         : undefined;
 
-/** No other file is ever opened. */
-const usb = (uri: URL): string | undefined =>
+/** Validates a usb: URI, so that no file other than a USB printer device is ever opened. */
+const checkUsbUri = (uri: URL): string | undefined =>
   uri.host === "" && isUsbPath(uri.pathname)
     ? isUsbQuery(uri.search) && uri.hash === ""
       ? undefined
       : "query"
     : "usb";
 
-/** Print server or computer, and its name for the printer. */
-const counted = (uri: URL): string | undefined =>
+/** Validates a counted: URI, whose path is the print server or computer and its name for the printer. */
+const checkCountedUri = (uri: URL): string | undefined =>
   uri.host === "" && isCountedPath(uri.pathname) && uri.search === "" ? undefined : "path";
-const folder = (uri: URL): string | undefined => directory(uri) ?? (uri.search === "" ? undefined : "query");
-const simulated = (uri: URL): string | undefined =>
-  directory(uri) ?? (isSimulatedQuery(uri.searchParams) ? undefined : "query");
+const checkFolderUri = (uri: URL): string | undefined =>
+  checkDirectoryUri(uri) ?? (uri.search === "" ? undefined : "query");
+const checkSimulatedUri = (uri: URL): string | undefined =>
+  checkDirectoryUri(uri) ?? (isSimulatedQuery(uri.searchParams) ? undefined : "query");
 
-const usualPorts: Readonly<Record<string, number>> = {
+const defaultPorts: Readonly<Record<string, number>> = {
   "ipp:": 631,
   "ipps:": 631,
   "socket:": 9100,
@@ -113,14 +125,14 @@ const usualPorts: Readonly<Record<string, number>> = {
 };
 
 /** Host and port of a printer on the network, without the brackets that an IPv6 address has in a URI. */
-const addressOf = (uri: URL): Address => ({
+const addressOf = (uri: URL): PrinterAddress => ({
   host: uri.hostname.replace(/^\[|\]$/g, ""),
-  port: uri.port === "" ? (usualPorts[uri.protocol] ?? 0) : Number(uri.port),
+  port: uri.port === "" ? (defaultPorts[uri.protocol] ?? 0) : Number(uri.port),
 });
 
-const isBare = ({ protocol }: URL): boolean => protocol === "socket:" || protocol === "lpd:";
+const isRawProtocol = ({ protocol }: URL): boolean => protocol === "socket:" || protocol === "lpd:";
 
-const guarded = (uri: URL, { guard }: DeviceDeps): Address => ({
+const guardedAddressOf = (uri: URL, { guard }: DeviceDeps): PrinterAddress => ({
   ...addressOf(uri),
   ...(guard ? { guard } : {}),
 });
@@ -131,68 +143,85 @@ interface Scheme {
 }
 
 const builtInSchemes: Readonly<Record<string, Scheme>> = {
-  "ipp:": { wrong: network, open: (uri, deps) => createIppPrinter(uri.href, deps) },
-  "ipps:": { wrong: network, open: (uri, deps) => createIppPrinter(uri.href, deps) },
+  "ipp:": { wrong: checkNetworkUri, open: (uri, deps) => createIppPrinter(uri.href, deps) },
+  "ipps:": { wrong: checkNetworkUri, open: (uri, deps) => createIppPrinter(uri.href, deps) },
   "socket:": {
-    wrong: socket,
-    open: (uri, deps) => createRawPrinter(guarded(uri, deps), { ...deps, said: uri.searchParams }),
+    wrong: checkSocketUri,
+    open: (uri, deps) => createRawPrinter(guardedAddressOf(uri, deps), { ...deps, said: uri.searchParams }),
   },
   "lpd:": {
-    wrong: queue,
+    wrong: checkLpdUri,
     open: (uri, deps) =>
-      createLpdPrinter(guarded(uri, deps), uri.pathname.slice(1), { ...deps, said: uri.searchParams }),
+      createLpdPrinter(guardedAddressOf(uri, deps), uri.pathname.slice(1), {
+        ...deps,
+        said: uri.searchParams,
+      }),
   },
-  "usb:": { wrong: usb, open: (uri, deps) => createUsbPrinter(uri, deps) },
-  "counted:": { wrong: counted, open: (_, { clock }) => createCountedPrinter(clock) },
+  "usb:": { wrong: checkUsbUri, open: (uri, deps) => createUsbPrinter(uri, deps) },
+  "counted:": { wrong: checkCountedUri, open: (_, { clock }) => createCountedPrinter(clock) },
   "folder:": {
-    wrong: folder,
+    wrong: checkFolderUri,
     open: (uri, deps) => createFolderPrinter(path.resolve(decodeURIComponent(uri.pathname)), deps),
   },
 };
 
 const schemesOf = (deps: DeviceDeps): Readonly<Record<string, Scheme>> => {
-  const played = deps.simulated;
-  return played
-    ? { ...builtInSchemes, [simulatedScheme]: { wrong: simulated, open: (uri) => played.open(uri) } }
+  const simulatedPrinters = deps.simulated;
+  return simulatedPrinters
+    ? {
+        ...builtInSchemes,
+        [simulatedScheme]: { wrong: checkSimulatedUri, open: (uri) => simulatedPrinters.open(uri) },
+      }
     : builtInSchemes;
 };
 
-/** Schemes that people type: a counted printer comes from a log. */
-const typed = (schemes: Readonly<Record<string, Scheme>>): readonly string[] =>
+/** The schemes that people can type. Counted printers are created only from logs. */
+const listTypeableSchemes = (schemes: Readonly<Record<string, Scheme>>): readonly string[] =>
   Object.keys(schemes).filter((each) => each !== "counted:");
 
 /** RFC 8011 §5.1.6: a uri value has at most 1023 octets. */
-const longestUri = 1023;
+const maxUriLength = 1023;
 
-/** The device behind a printer's URI, or why there is none: `detail` is scheme, host, path, no-path, queue, usb, query, password, syntax, own-address, no-printer or other-port; `known` the schemes. */
+/**
+ * Returns the device for a printer's URI, or a refusal. Its `detail` is scheme, host, path, no-path, queue,
+ * usb, query, password, syntax, own-address, no-printer or other-port; `known` lists the schemes.
+ */
 export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refusal {
   const schemes = schemesOf(deps);
-  const wrong = (detail: string): Refusal =>
-    refuse("bad-input", { field: "uri", detail, known: typed(schemes).join(", ") });
-  const parsed = uri.length <= longestUri && URL.canParse(uri) ? new URL(uri) : undefined;
-  if (parsed === undefined) return wrong("syntax");
+  const refuseUri = (detail: string): Refusal =>
+    refuse("bad-input", { field: "uri", detail, known: listTypeableSchemes(schemes).join(", ") });
+  const parsed = uri.length <= maxUriLength && URL.canParse(uri) ? new URL(uri) : undefined;
+  if (parsed === undefined) return refuseUri("syntax");
   const scheme = Object.hasOwn(schemes, parsed.protocol) ? schemes[parsed.protocol] : undefined;
-  if (scheme === undefined) return wrong("scheme");
+  if (scheme === undefined) return refuseUri("scheme");
   const detail =
     scheme.wrong(parsed) ??
-    (isDecodable(parsed.pathname) ? deps.guard?.refuses(addressOf(parsed), isBare(parsed)) : "path");
-  if (detail !== undefined) return wrong(detail);
-  const owner = ownerOf(parsed);
-  if (owner === undefined) return withAgent(scheme.open(parsed, deps), parsed, deps);
+    (isDecodable(parsed.pathname) ? deps.guard?.refuses(addressOf(parsed), isRawProtocol(parsed)) : "path");
+  if (detail !== undefined) return refuseUri(detail);
+  const owner = owningBoxOf(parsed);
+  if (owner === undefined) return withSnmp(scheme.open(parsed, deps), parsed, deps);
   parsed.search = "";
   return owner === deps.box
     ? scheme.open(parsed, deps)
-    : { capabilities: elsewhere, status: elsewhere, print: elsewhere, recall: elsewhere };
+    : {
+        capabilities: rejectAsElsewhere,
+        status: rejectAsElsewhere,
+        print: rejectAsElsewhere,
+        recall: rejectAsElsewhere,
+      };
 }
 
-/** Adds the SNMP agent that a printer on the network has at the same address. Only IPP tells why a printer stopped whatever its make. */
-function withAgent(
+/**
+ * Adds SNMP monitoring to a network printer. IPP is the only protocol that reports why a printer of any make
+ * has stopped.
+ */
+function withSnmp(
   device: PrinterDevice,
   { hostname: host, protocol }: URL,
   { clock, snmp, guard }: DeviceDeps,
 ): PrinterDevice {
   if (snmp === undefined || host === "") return device;
-  return besideSnmp(
+  return withSnmpAgent(
     device,
     { host, tellsState: /^ipps?:$/.test(protocol) },
     { clock, ...snmp, ...(guard ? { guard } : {}) },

@@ -1,23 +1,23 @@
-// Simulated printers, where the settings enable simulated devices: folder printers that take their time, jam, run out of paper or are
-// switched off by command, and remember the sides that came out. Jam, paper and switch are all that differs from a folder printer.
+// Simulated printers, available if the settings enable them. They are folder printers that print slowly,
+// remember their printed sides, and can be told to jam, run out of paper or switch off.
 import path from "node:path";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { type Capabilities, lowPercent, type Supply } from "../../../domain/printing.ts";
+import { type Capabilities, lowSupplyPercent, type Supply } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice, PrinterStatus } from "./contract.ts";
-import { createFolderPrinter, type Side } from "./folder.ts";
+import { createFolderPrinter, type PrintedSide as Side } from "./folder.ts";
 
-export type Trouble = "jam" | "empty" | "off";
+export type SimulatedTrouble = "jam" | "empty" | "off";
 
-/** A side of paper that came out, as far as a picture of it needs. */
+/** A printed side, with what is needed to show a picture of it. */
 export interface PrintedSide {
-  /** Reference of its job's attempt. */
+  /** The reference of the attempt that printed it. */
   readonly reference: ReservationId;
   readonly impression: number;
   readonly file: string;
   readonly format: string;
-  /** The document's page on it, from 1; the first of those that share it. */
+  /** The document's page on this side, numbered from 1; with n-up, the first of them. */
   readonly page: number;
   readonly monochrome: boolean;
   readonly at: number;
@@ -25,31 +25,31 @@ export interface PrintedSide {
 
 export interface SimulatedPrinters {
   open(uri: URL): PrinterDevice;
-  /** undefined: no simulated printer has this address. */
+  /** Finds the simulated printer with this URI, if there is one. */
   find(uri: string): SimulatedPrinter | undefined;
 }
 
 export interface SimulatedPrinter {
-  readonly trouble: Trouble | undefined;
-  /** Newest last. */
+  readonly trouble: SimulatedTrouble | undefined;
+  /** The most recently printed sides, newest last. */
   readonly sides: readonly PrintedSide[];
-  setTrouble(trouble: Trouble | undefined): void;
+  setTrouble(trouble: SimulatedTrouble | undefined): void;
 }
 
-/** Slow enough to be watched, quick enough to be waited for. */
+/** Time per side: slow enough to watch, but quick enough to wait for. */
 const sideMs = 400;
-/** Sides that the strip of the terminal's page has room for. */
-const mostSides = 24;
+/** As many sides as the simulated terminal's page can show. */
+const maxSides = 24;
 
-const reasons: Readonly<Record<Trouble, string>> = {
+const reasons: Readonly<Record<SimulatedTrouble, string>> = {
   jam: "media-jam",
   empty: "media-empty",
   off: "connecting-to-device",
 };
 
 /**
- * Scheme of simulated printers.
- * The address says what one cannot do, and how full its toner is in percent: `simulated:/directory?color=no&duplex=no&a3=no&black=8`.
+ * The URI scheme of simulated printers. The query turns features off and sets toner levels in percent:
+ * `simulated:/directory?color=no&duplex=no&a3=no&black=8`.
  */
 export const simulatedScheme = "simulated:";
 const abilities: readonly string[] = ["color", "duplex", "a3"];
@@ -67,20 +67,20 @@ export const isSimulatedQuery = (query: URLSearchParams): boolean =>
       : abilities.includes(name) && (value === "no" || value === "yes"),
   );
 
-/** Creates the simulated printers of a box: one state for each directory, however often it is opened. */
+/** Creates a box's simulated printers. Each directory has one shared state, however often it is opened. */
 export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
-  const played = new Map<string, PlayedPrinter>();
+  const printersByDirectory = new Map<string, SimulatedPrinterState>();
   return {
     open(uri) {
       const directory = directoryOf(uri);
-      const hand = played.get(directory) ?? new PlayedPrinter(clock);
-      played.set(directory, hand);
-      const device = createFolderPrinter(directory, { clock, controls: hand });
+      const printer = printersByDirectory.get(directory) ?? new SimulatedPrinterState(clock);
+      printersByDirectory.set(directory, printer);
+      const device = createFolderPrinter(directory, { clock, controls: printer });
       return {
         ...device,
         async capabilities(signal) {
-          hand.status();
-          return able(await device.capabilities(signal), uri.searchParams);
+          printer.status();
+          return applyUriFeatures(await device.capabilities(signal), uri.searchParams);
         },
         status: async (signal) => ({
           ...(await device.status(signal)),
@@ -88,48 +88,49 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
         }),
       };
     },
-    find: (uri) => (uri.startsWith(simulatedScheme) ? played.get(directoryOf(new URL(uri))) : undefined),
+    find: (uri) =>
+      uri.startsWith(simulatedScheme) ? printersByDirectory.get(directoryOf(new URL(uri))) : undefined,
   };
 }
 
 const directoryOf = (uri: URL): string => path.resolve(decodeURIComponent(uri.pathname));
 
-function able(all: Capabilities, query: URLSearchParams): Capabilities {
-  const can = (ability: string): boolean => query.get(ability) !== "no";
+function applyUriFeatures(capabilities: Capabilities, query: URLSearchParams): Capabilities {
+  const hasFeature = (ability: string): boolean => query.get(ability) !== "no";
   return {
-    ...all,
+    ...capabilities,
     makeModel: "Quoin simulated printer",
-    color: can("color"),
-    colorModes: can("color") ? ["auto", "monochrome", "color"] : ["monochrome"],
-    duplex: can("duplex"),
-    media: all.media.filter((name) => can("a3") || !name.includes("_a3_")),
+    color: hasFeature("color"),
+    colorModes: hasFeature("color") ? ["auto", "monochrome", "color"] : ["monochrome"],
+    duplex: hasFeature("duplex"),
+    media: capabilities.media.filter((name) => hasFeature("a3") || !name.includes("_a3_")),
   };
 }
 
 const suppliesOf = (query: URLSearchParams): Supply[] =>
   Object.entries(toners)
     .filter(([name]) => name === "black" || query.get("color") !== "no")
-    .map(([name, [color, usual]]) => {
-      const level = Number(query.get(name) ?? usual);
+    .map(([name, [color, defaultLevel]]) => {
+      const level = Number(query.get(name) ?? defaultLevel);
       return {
         name: `${name[0]?.toUpperCase()}${name.slice(1)} toner`,
         level,
-        ...(level <= lowPercent ? { low: true } : {}),
+        ...(level <= lowSupplyPercent ? { low: true } : {}),
         colors: [color],
       };
     });
 
-class PlayedPrinter implements SimulatedPrinter {
+class SimulatedPrinterState implements SimulatedPrinter {
   readonly #clock: Clock;
   readonly #sides: PrintedSide[] = [];
   readonly #waiting = new Set<() => void>();
-  #trouble: Trouble | undefined;
+  #trouble: SimulatedTrouble | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  get trouble(): Trouble | undefined {
+  get trouble(): SimulatedTrouble | undefined {
     return this.#trouble;
   }
 
@@ -137,9 +138,9 @@ class PlayedPrinter implements SimulatedPrinter {
     return this.#sides;
   }
 
-  setTrouble(trouble: Trouble | undefined): void {
+  setTrouble(trouble: SimulatedTrouble | undefined): void {
     this.#trouble = trouble;
-    for (const again of this.#waiting) again();
+    for (const wake of this.#waiting) wake();
   }
 
   status(): PrinterStatus {
@@ -153,12 +154,12 @@ class PlayedPrinter implements SimulatedPrinter {
       : { state: "idle", reasons: [] };
   }
 
-  /** Until the next side may come out, or the signal aborts. */
+  /** Waits until the next side may be printed, or the signal aborts. */
   async turn(stopped: (reasons: readonly string[]) => void, signal: AbortSignal): Promise<void> {
     await this.#clock.sleep(sideMs, signal).catch(() => undefined);
     while (this.#trouble && !signal.aborted) {
-      // The change is listened for before the jam is reported, which may be repaired at once.
-      const changed = this.#changed(signal);
+      // Subscribe before reporting the jam, because it may be cleared at once.
+      const changed = this.#waitForChange(signal);
       stopped([reasons[this.#trouble]]);
       await changed;
     }
@@ -168,7 +169,7 @@ class PlayedPrinter implements SimulatedPrinter {
     const { reference, impression, ticket, file, format, sides } = side;
     const first = ((impression - 1) % sides) * ticket.numberUp + 1;
     const { pageRanges = [[1, Number.MAX_SAFE_INTEGER]], color } = ticket;
-    const page = nth(first, pageRanges);
+    const page = nthSelectedPage(first, pageRanges);
     this.#sides.push({
       reference,
       impression,
@@ -178,24 +179,24 @@ class PlayedPrinter implements SimulatedPrinter {
       monochrome: color === "monochrome",
       at: this.#clock.now(),
     });
-    if (this.#sides.length > mostSides) this.#sides.shift();
+    if (this.#sides.length > maxSides) this.#sides.shift();
   }
 
-  #changed(signal: AbortSignal): Promise<void> {
+  #waitForChange(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
-      const again = (): void => {
-        this.#waiting.delete(again);
-        signal.removeEventListener("abort", again);
+      const wake = (): void => {
+        this.#waiting.delete(wake);
+        signal.removeEventListener("abort", wake);
         resolve();
       };
-      this.#waiting.add(again);
-      signal.addEventListener("abort", again, { once: true });
+      this.#waiting.add(wake);
+      signal.addEventListener("abort", wake, { once: true });
     });
   }
 }
 
-/** The nth page among those that were chosen. */
-function nth(n: number, ranges: readonly (readonly [number, number])[]): number {
+/** Returns the number of the n-th page within the selected ranges. */
+function nthSelectedPage(n: number, ranges: readonly (readonly [number, number])[]): number {
   let left = n;
   for (const [from, to] of ranges) {
     if (left <= to - from + 1) return from + left - 1;

@@ -1,14 +1,14 @@
-// Turns a printer's report of one toner, ink or waste box into a supply as users see it. Pure. Levels below 0 are no levels (RFC 3805,
-// prtMarkerSuppliesLevel): -1 other, -2 unknown, -3 some is left.
+// Converts a printer's report of one toner, ink or waste container to a supply as users see it. Pure. A
+// negative level is a code (RFC 3805, prtMarkerSuppliesLevel): -1 other, -2 unknown, -3 some left.
 import { defined } from "../../../domain/defined.ts";
-import { lowPercent, type Supply } from "../../../domain/printing.ts";
-import { cut, printable } from "./printer-text.ts";
+import { lowSupplyPercent, type Supply } from "../../../domain/printing.ts";
+import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
-/** A press has a dozen; more is no printer's, and would be kept and shown for each. */
-export const mostSupplies = 32;
-const longestName = 80;
+/** Even a press has only a dozen supplies, and each one is stored and shown. */
+export const maxSupplies = 32;
+const maxNameBytes = 80;
 /** Limit of colours, for a cartridge that holds several. */
-const mostColors = 4;
+const maxColors = 4;
 
 export const namedColors: Readonly<Record<string, string>> = {
   black: "#000000",
@@ -28,19 +28,26 @@ export interface ReportedSupply {
 }
 
 /**
- * Makes a supply of a printer's report. A waste box is judged only by a printer that says from which level on it is full: some count what
- * is in it, others the room that is left (RFC 3805).
+ * Builds a supply from a printer's report. A waste container is flagged only if the printer states its full
+ * threshold, because some report the fill level and others the space left (RFC 3805).
  */
-export function supplyOf({ name, level, low = lowPercent, high, colors, waste }: ReportedSupply): Supply {
+export function toSupply({
+  name,
+  level,
+  low = lowSupplyPercent,
+  high,
+  colors,
+  waste,
+}: ReportedSupply): Supply {
   const percent = level !== undefined && level >= 0 && level <= 100 ? level : undefined;
   const isLow =
     percent !== undefined && (waste ? high !== undefined && high > 0 && percent >= high : percent <= low);
   return {
-    name: cut(printable(name), longestName),
+    name: truncateToBytes(toPrintableLine(name), maxNameBytes),
     ...defined({ level: percent }),
     ...(level === -3 ? { some: true } : {}),
     ...(isLow ? { low: true } : {}),
     ...(waste ? { waste: true } : {}),
-    colors: colors.slice(0, mostColors).map((color) => color.toLowerCase()),
+    colors: colors.slice(0, maxColors).map((color) => color.toLowerCase()),
   };
 }

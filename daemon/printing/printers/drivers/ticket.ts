@@ -1,23 +1,29 @@
-// Translates a ticket into a printer's attributes. Pure; an attribute that a printer does not announce is never sent, so features that it
-// lacks are refused before (`daemon/domain/printing.ts`).
+// Translates a ticket into IPP job attributes for a printer. Pure. Attributes that the printer does not
+// announce are never sent, so missing features must be refused earlier (`daemon/domain/printing.ts`).
 import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/finishes.ts";
 import { finishesAt } from "../../../domain/print-options.ts";
-import { type Capabilities, type Feature, lacking } from "../../../domain/printing.ts";
+import { type Capabilities, type Feature, listUnsupportedFeatures } from "../../../domain/printing.ts";
 import { attribute, enumeration, integer, keyword } from "../../../ipp-protocol/build.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp-protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../../ipp-protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import type { PrintOrder } from "./contract.ts";
 
-/** Lists the features of an order that a printer lacks. The driver of an original has settled that with its printer. */
+/**
+ * Lists the features of an order that a printer lacks. Always empty for an original, whose own driver knows
+ * the printer.
+ */
 export const missingFeatures = (
   { original, ticket, format }: PrintOrder,
   capabilities: Capabilities,
-): readonly Feature[] => (original ? [] : lacking(ticket, format, capabilities));
+): readonly Feature[] => (original ? [] : listUnsupportedFeatures(ticket, format, capabilities));
 
-/** Job template attributes of an order. Beside an original they would overrule its driver. */
+/**
+ * The job template attributes for an order. An original gets at most the grey mode, because others would
+ * override its driver's settings.
+ */
 export function orderAttributes(
   { original, ticket }: PrintOrder,
   capabilities: Capabilities,
@@ -28,12 +34,15 @@ export function orderAttributes(
     : [];
 }
 
-/** Job template attributes (RFC 8011 §5.2, PWG 5100.13 §6.2), all of them explicit: a printer's own defaults are not what was priced. */
+/**
+ * The job template attributes for a ticket (RFC 8011 §5.2, PWG 5100.13 §6.2). All are explicit, because the
+ * printer's defaults may differ from what was priced.
+ */
 export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): readonly Attribute[] {
   const { pageRanges, quality, outputBin, orientation, scaling } = ticket;
   const collation = ticket.uncollated ? "uncollated" : "collated";
   const [firstRange, ...otherRanges] = (pageRanges ?? []).map(([from, to]) => ({ from, to }));
-  const wanted: readonly (Attribute | false | undefined)[] = [
+  const attributes: readonly (Attribute | false | undefined)[] = [
     capabilities.copies > 1 && integer("copies", ticket.copies),
     capabilities.duplex && keyword("sides", ticket.sides),
     capabilities.colorModes?.includes(ticket.color) && keyword("print-color-mode", ticket.color),
@@ -57,10 +66,13 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
       capabilities.collations?.includes(collation) &&
       keyword("multiple-document-handling", collationKeywords[collation]),
   ];
-  return wanted.filter((each) => each !== false && each !== undefined);
+  return attributes.filter((each) => each !== false && each !== undefined);
 }
 
-/** `media` and `media-col` exclude each other (PWG 5100.7), so the size moves into the collection where a tray or a paper type is named. */
+/**
+ * `media` and `media-col` exclude each other (PWG 5100.7), so the size goes into `media-col` when a tray or
+ * paper type is named.
+ */
 function mediaAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
   const media = capabilities.media.find((name) => name === ticket.media);
   const tray = capabilities.trays?.find((name) => name === ticket.tray);
@@ -80,7 +92,10 @@ function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attrib
   );
 }
 
-/** Attributes that change the print and its price: a printer that ignores one of these would print what was not paid for. */
+/**
+ * Attributes that affect the price. A printer that ignores one would print something other than what was paid
+ * for.
+ */
 export const pricedAttributes: readonly string[] = [
   "copies",
   "print-color-mode",

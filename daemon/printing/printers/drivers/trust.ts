@@ -1,38 +1,44 @@
-// Remembers the certificate of each printer: trusted when first seen, and required ever after. Printers sign their own certificates, so no
-// authority can vouch for them (as CUPS and ssh do; PWG 5100.13 leaves it to the site).
+// Pins each printer's certificate on first use, as CUPS and ssh do. Printers sign their own certificates, so
+// no authority can vouch for them (PWG 5100.13 leaves this to the site).
 import { mkdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { Fault } from "../../../runtime/faults.ts";
 import { replaceFile } from "../../../runtime/files.ts";
 
 export interface CertificateTrust {
-  /** Says whether the SHA-256 fingerprint may speak for `authority` (host:port); the first one may, once that is durable. */
+  /**
+   * Says whether this SHA-256 fingerprint is trusted for `authority` (host:port). The first one seen is saved
+   * durably and trusted.
+   */
   accept(authority: string, fingerprint: string): Promise<boolean>;
-  /** After the operator said that the printer was replaced or reset. */
+  /** Removes the pinned certificate, when an operator has replaced or reset the printer. */
   forget(authority: string): Promise<void>;
 }
 
-/** More printers than a box may ever know: addresses typed wrong are remembered too. */
-const mostKnown = 10_000;
+/** Far more than a box has printers, because mistyped addresses are pinned too. */
+const maxPins = 10_000;
 
-/** Opens the trusted certificates of printers: one JSON file, host:port → fingerprint, replaced as a whole. */
+/**
+ * Opens the store of pinned certificates: one JSON file that maps host:port to a fingerprint, rewritten as a
+ * whole.
+ */
 export async function openTrust(file: string): Promise<CertificateTrust> {
-  const known = await read(file);
-  let last: Promise<void> = Promise.resolve();
+  const pins = await readPins(file);
+  let lastSave: Promise<void> = Promise.resolve();
   const save = (): Promise<void> => {
-    last = last.catch(() => undefined).then(() => write(file, known));
-    return last;
+    lastSave = lastSave.catch(() => undefined).then(() => writePins(file, pins));
+    return lastSave;
   };
   return {
     async accept(authority, fingerprint) {
-      const before = known.get(authority);
-      if (before !== undefined) return before === fingerprint;
-      if (known.size >= mostKnown) return false;
-      known.set(authority, fingerprint);
+      const pinned = pins.get(authority);
+      if (pinned !== undefined) return pinned === fingerprint;
+      if (pins.size >= maxPins) return false;
+      pins.set(authority, fingerprint);
       try {
         await save();
       } catch (error) {
-        known.delete(authority);
+        pins.delete(authority);
         throw new Fault("disk-full", "the printer's certificate could not be written down", {
           retry: "later",
           cause: error,
@@ -41,12 +47,12 @@ export async function openTrust(file: string): Promise<CertificateTrust> {
       return true;
     },
     async forget(authority) {
-      if (known.delete(authority)) await save();
+      if (pins.delete(authority)) await save();
     },
   };
 }
 
-async function read(file: string): Promise<Map<string, string>> {
+async function readPins(file: string): Promise<Map<string, string>> {
   let text: string;
   try {
     text = await readFile(file, "utf8");
@@ -58,7 +64,7 @@ async function read(file: string): Promise<Map<string, string>> {
     const entries = Object.entries(JSON.parse(text) as Record<string, unknown>);
     return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === "string"));
   } catch (error) {
-    // Trusting anew in silence would let anyone in who can damage a file.
+    // Do not silently start over, or anyone who can damage the file could get a new certificate trusted.
     throw new Fault("data-damaged", `${file} is not what was written; remove it to trust printers anew`, {
       retry: "never",
       cause: error,
@@ -66,7 +72,7 @@ async function read(file: string): Promise<Map<string, string>> {
   }
 }
 
-async function write(file: string, known: ReadonlyMap<string, string>): Promise<void> {
+async function writePins(file: string, pins: ReadonlyMap<string, string>): Promise<void> {
   await mkdir(path.dirname(file), { recursive: true });
-  await replaceFile(file, JSON.stringify(Object.fromEntries(known), undefined, 1));
+  await replaceFile(file, JSON.stringify(Object.fromEntries(pins), undefined, 1));
 }

@@ -1,11 +1,12 @@
-// Reads the IEEE 1284 device id of a USB printer, such as `MFG:Hewlett-Packard;MDL:LaserJet 400;CMD:PJL,PCL,PDF;`. Pure.
-import { believed, languageOf, type PjlAbilities } from "./pjl-abilities.ts";
-import { cut, printable } from "./printer-text.ts";
+// Reads the IEEE 1284 device id of a USB printer, such as `MFG:Hewlett-Packard;MDL:LaserJet
+// 400;CMD:PJL,PCL,PDF;`. Pure.
+import { defaultPjlAbilities, formatOfPjlLanguage, type PjlAbilities } from "./pjl-abilities.ts";
+import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
 export interface DeviceId {
-  /** Make and model, as people call it; may be empty. */
+  /** The make and model, for display; may be empty. */
   readonly model: string;
-  /** The command sets it takes, by their names in PJL where they have one. */
+  /** The printer's command sets, normalised to their PJL names where they have one. */
   readonly commands: readonly string[];
 }
 
@@ -18,20 +19,26 @@ const keys = [
 
 /** Reads the model, with its make, and the command sets from a device id. */
 export function readDeviceId(text: string): DeviceId {
-  const told = new Map<string, string>();
+  const fields = new Map<string, string>();
   for (const part of text.slice(0, 4096).split(";")) {
     const [, key = "", value = ""] = /^([^:]+):(.*)$/s.exec(part) ?? [];
-    if (key !== "") told.set(key.trim().toUpperCase(), printable(value));
+    if (key !== "") fields.set(key.trim().toUpperCase(), toPrintableLine(value));
   }
   const [make = "", model = "", commands = ""] = keys.map((names) =>
-    names.map((key) => told.get(key)).find(Boolean),
+    names.map((key) => fields.get(key)).find(Boolean),
   );
-  const named = model.toLowerCase().startsWith(make.toLowerCase()) ? model : `${make} ${model}`;
-  return { model: cut(named.trim(), 127), commands: commands.split(",").map(plain).filter(Boolean) };
+  const fullName = model.toLowerCase().startsWith(make.toLowerCase()) ? model : `${make} ${model}`;
+  return {
+    model: truncateToBytes(fullName.trim(), 127),
+    commands: commands.split(",").map(normalizeCommandSet).filter(Boolean),
+  };
 }
 
-/** Makers write PCL 6 Emulation, PCL5e or PostScript Level 3. */
-const plain = (command: string): string =>
+/**
+ * Normalises a command set's name, because makers write variants such as "PCL 6 Emulation", "PCL5e" or
+ * "PostScript Level 3".
+ */
+const normalizeCommandSet = (command: string): string =>
   command
     .trim()
     .toUpperCase()
@@ -39,24 +46,27 @@ const plain = (command: string): string =>
     .replace(/^PCL ?5[CE]?\b.*/, "PCL")
     .replace(/^(POSTSCRIPT|PS ?[23]?)\b.*/, "POSTSCRIPT");
 
-/** A photo printer's pictures are no way to print a document. */
+/** The MIME types of the command sets that the box knows. */
 const formatsOf = ({ commands }: DeviceId): readonly string[] => [
-  ...new Set(commands.flatMap((name) => languageOf(name) ?? [])),
+  ...new Set(commands.flatMap((name) => formatOfPjlLanguage(name) ?? [])),
 ];
 
 /**
- * Says whether the printer needs its maker's driver. One without PJL does, too: it would print the commands as text, and report nothing.
- * One that names no command sets is asked.
+ * Says whether the printer needs its maker's driver: it lacks PJL (and would print the commands as text), or
+ * takes no format but JPEG. A printer that lists no command sets is queried instead.
  */
 export const needsDriver = (id: DeviceId): boolean =>
   id.commands.length > 0 &&
   !(id.commands.includes("PJL") && formatsOf(id).some((format) => format !== "image/jpeg"));
 
-/** Capabilities until the printer reports more itself. Duplex and colour that the id does not name are not offered. */
-export function abilitiesById(id: DeviceId): PjlAbilities {
+/**
+ * The capabilities to assume until the printer reports its own. Duplex and colour are offered only if the
+ * device id shows them.
+ */
+export function abilitiesFromDeviceId(id: DeviceId): PjlAbilities {
   const formats = formatsOf(id);
-  const { capabilities } = believed;
+  const { capabilities } = defaultPjlAbilities;
   const color = /colou?r/i.test(id.model);
-  const learnt = { makeModel: id.model, ...(formats.length > 0 ? { formats, color, duplex: false } : {}) };
-  return { ...believed, capabilities: { ...capabilities, ...learnt } };
+  const derived = { makeModel: id.model, ...(formats.length > 0 ? { formats, color, duplex: false } : {}) };
+  return { ...defaultPjlAbilities, capabilities: { ...capabilities, ...derived } };
 }

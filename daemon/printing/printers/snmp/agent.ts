@@ -1,14 +1,14 @@
-// Access to one printer's SNMP agent: asked within limits, and left alone for a while once it was silent.
+// Queries one printer's SNMP agent with timeouts, and backs off for a while after it fails to respond.
 import type { LifeCount } from "../../../domain/printing.ts";
-import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { type SnmpDeps, SnmpLine } from "./line.ts";
+import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import { SnmpConnection, type SnmpDeps } from "./connection.ts";
 import {
   type Levels,
   readComplement,
   readCondition,
   readCounters,
-  readMoment,
+  readStateAndCount,
   type SnmpComplement,
   type SnmpCondition,
   type SnmpMoment,
@@ -16,88 +16,105 @@ import {
 import { SnmpSession } from "./session.ts";
 import type { SnmpUser } from "./user.ts";
 
-/** Time limit for the state: the caller waits for the driver, and for this no longer than that. */
-const conditionMs = 2_500;
-/** Time limit for the count, while a user waits at the printer for their first page. */
-const countMs = 500;
-/** Most printers without SNMP never get it; one that was asleep has its toner shown within the five minutes promised. */
-const silentForMs = 3 * 60_000;
+/** Timeout for reading the state. It adds to the time that the caller already waits for the driver. */
+const statusTimeoutMs = 2_500;
+/**
+ * Timeout for reading the page count, short because a user is waiting at the printer for their first page.
+ */
+const countTimeoutMs = 500;
+/**
+ * Backoff after no response. Most such printers have no SNMP at all, but one that was asleep still gets its
+ * toner shown within the promised five minutes.
+ */
+const backoffMs = 3 * 60_000;
 
 export interface AgentDeps extends SnmpDeps {
-  /** Absent: by the community. */
+  /** SNMP v3 credentials. If omitted, the community string is used. */
   readonly user?: SnmpUser;
-  /** The user belongs to this printer: answers by community, which any machine could send, are not accepted for it. */
+  /**
+   * Set if `user` was configured for this printer. There is then no fallback to the community string, whose
+   * responses any machine could forge.
+   */
   readonly isOwnUser?: true;
 }
 
-/** The SNMP agent at one host, asked as a user of version 3 or by the community. */
-export class Agent {
+/** The SNMP agent of one host, queried with v3 credentials or the community string. */
+export class SnmpAgent {
   readonly #host: string;
   readonly #clock: Clock;
-  /** Each way to speak to it, the one that may answer first. */
-  #ways: readonly SnmpDeps[];
-  #hasTold = false;
-  #silentUntil = Number.NEGATIVE_INFINITY;
+  /** The access methods to try (v3 user, community), the likeliest first. */
+  #accessMethods: readonly SnmpDeps[];
+  #hasResponded = false;
+  #backoffUntil = Number.NEGATIVE_INFINITY;
   #refusal: PrinterTrouble | undefined;
 
   constructor(host: string, deps: AgentDeps) {
     this.#host = host;
     this.#clock = deps.clock;
     const asUser = deps.user ? [{ ...deps, session: new SnmpSession(deps.user, deps) }] : [];
-    this.#ways = deps.user && deps.isOwnUser ? asUser : [...asUser, deps];
+    this.#accessMethods = deps.user && deps.isOwnUser ? asUser : [...asUser, deps];
   }
 
-  /** Reason why it refused the last question, where it gave one. */
+  /** Why the agent refused the last query, if it gave a reason. */
   get refusal(): PrinterTrouble | undefined {
     return this.#refusal;
   }
 
-  /** undefined, as in the next two: it does not answer, or not as a printer does. */
+  /**
+   * Reads the printer's condition. Like the other queries, returns undefined if the agent does not respond or
+   * is not a printer.
+   */
   condition(known: Pick<Levels, "paperLevels">, signal: AbortSignal): Promise<SnmpCondition | undefined> {
-    return this.#ask((line) => readCondition(line, known), conditionMs, signal);
+    return this.#query((connection) => readCondition(connection, known), statusTimeoutMs, signal);
   }
 
-  /** State and counters of the printer. */
+  /** Reads the printer's current state and counters. */
   moment(): Promise<SnmpMoment | undefined> {
-    return this.#ask(readMoment, conditionMs);
+    return this.#query(readStateAndCount, statusTimeoutMs);
   }
 
   count(signal: AbortSignal): Promise<LifeCount | undefined> {
-    return this.#ask(readCounters, countMs, signal);
+    return this.#query(readCounters, countTimeoutMs, signal);
   }
 
-  /** Life count with its colours, and the levels that the driver lacks, when no user waits. */
+  /**
+   * Reads the page counters (including colour) and the levels that the driver lacks. Used when no user is
+   * waiting.
+   */
   complement(known: Levels, signal: AbortSignal): Promise<SnmpComplement | undefined> {
-    return this.#ask((line) => readComplement(line, known), conditionMs, signal);
+    return this.#query((connection) => readComplement(connection, known), statusTimeoutMs, signal);
   }
 
-  async #ask<T>(
-    read: (line: SnmpLine) => Promise<T | undefined>,
+  async #query<T>(
+    read: (connection: SnmpConnection) => Promise<T | undefined>,
     limitMs: number,
     signal?: AbortSignal,
   ): Promise<T | undefined> {
-    if (this.#clock.monotonic() < this.#silentUntil) return undefined;
+    if (this.#clock.monotonic() < this.#backoffUntil) return undefined;
     const limit = this.#clock.timeout(limitMs);
-    const over = signal ? AbortSignal.any([signal, limit]) : limit;
+    const combinedSignal = signal ? AbortSignal.any([signal, limit]) : limit;
     const refusals: PrinterTrouble[] = [];
-    for (const way of this.#ways) {
-      const told = await SnmpLine.withConnection(this.#host, way, over, read).catch((error: unknown) => {
-        if (isFault(error) && error.trouble?.startsWith("snmp-")) refusals.push(error.trouble);
-        return undefined;
-      });
-      if (told !== undefined) {
-        this.#ways = [way, ...this.#ways.filter((other) => other !== way)];
-        this.#hasTold = true;
+    for (const method of this.#accessMethods) {
+      const result = await SnmpConnection.withConnection(this.#host, method, combinedSignal, read).catch(
+        (error: unknown) => {
+          if (isFault(error) && error.trouble?.startsWith("snmp-")) refusals.push(error.trouble);
+          return undefined;
+        },
+      );
+      if (result !== undefined) {
+        this.#accessMethods = [method, ...this.#accessMethods.filter((other) => other !== method)];
+        this.#hasResponded = true;
         this.#refusal = undefined;
-        return told;
+        return result;
       }
-      if (over.aborted) break;
+      if (combinedSignal.aborted) break;
     }
     if (signal?.aborted === true) return undefined;
-    this.#silentUntil = this.#clock.monotonic() + silentForMs;
+    this.#backoffUntil = this.#clock.monotonic() + backoffMs;
     this.#refusal = refusals.find((refusal) => refusal !== "snmp-locked") ?? refusals[0];
-    // A way that is met with silence leaves the next one little time: an old print server is read at the second look.
-    if (!this.#hasTold) this.#ways = this.#ways.toReversed();
+    // Swap the order for next time, because a method that times out leaves the other little time. An old
+    // print server is thus read on the second attempt.
+    if (!this.#hasResponded) this.#accessMethods = this.#accessMethods.toReversed();
     return undefined;
   }
 }

@@ -1,18 +1,19 @@
-// The part of BER that SNMP uses (X.690, RFC 3417 §8), strict where it is read: any machine may answer at a printer's address. PURE.
+// The subset of BER encoding that SNMP uses (X.690, RFC 3417 §8). Decoding is strict, because any machine may
+// respond at a printer's address. Pure.
 
-/** A string is an object identifier; undefined says that there is nothing (null, or one of v2c's exceptions). */
-export type Value = number | string | Uint8Array | undefined;
+/** A decoded value. A string is an object identifier; undefined is null or one of v2c's exceptions. */
+export type SnmpValue = number | string | Uint8Array | undefined;
 
-export const tags = { integer: 2, octets: 4, nothing: 5, oid: 6, sequence: 0x30 } as const;
-/** Counter32, Gauge32, TimeTicks, Counter64. */
-const counters: ReadonlySet<number> = new Set([0x41, 0x42, 0x43, 0x46]);
-/** IpAddress, Opaque. */
-const opaque: ReadonlySet<number> = new Set([0x40, 0x44]);
-/** noSuchObject, noSuchInstance, endOfMibView. */
-const exceptions: ReadonlySet<number> = new Set([0x80, 0x81, 0x82]);
+export const berTags = { integer: 2, octets: 4, nothing: 5, oid: 6, sequence: 0x30 } as const;
+/** The tags of Counter32, Gauge32, TimeTicks and Counter64. */
+const counterTags: ReadonlySet<number> = new Set([0x41, 0x42, 0x43, 0x46]);
+/** The tags of IpAddress and Opaque. */
+const opaqueTags: ReadonlySet<number> = new Set([0x40, 0x44]);
+/** The tags of noSuchObject, noSuchInstance and endOfMibView. */
+const exceptionTags: ReadonlySet<number> = new Set([0x80, 0x81, 0x82]);
 
 /** Encodes one element: its tag, its length, and the parts as its body. */
-export function wrap(tag: number, ...parts: readonly (Uint8Array | readonly number[])[]): number[] {
+export function encodeElement(tag: number, ...parts: readonly (Uint8Array | readonly number[])[]): number[] {
   const body = parts.flatMap((part) => [...part]);
   const { length } = body;
   const size =
@@ -20,15 +21,19 @@ export function wrap(tag: number, ...parts: readonly (Uint8Array | readonly numb
   return [tag, ...size, ...body];
 }
 
-/** Encodes 0 to 2³¹ − 1 in the fewest octets that hold it with its sign: agents of BSD ignore any other form (X.690 §8.3.2). */
-export function integer(value: number): number[] {
+/**
+ * Encodes an integer from 0 to 2³¹ − 1 in the fewest bytes, because BSD agents ignore any other form (X.690
+ * §8.3.2).
+ */
+export function encodeInteger(value: number): number[] {
   const body = [value & 0xff];
   for (let left = value >>> 8; left > 0 || (body[0] ?? 0) >= 0x80; left >>>= 8) body.unshift(left & 0xff);
-  return wrap(tags.integer, body);
+  return encodeElement(berTags.integer, body);
 }
 
 /** Encodes an OCTET STRING. */
-export const octets = (bytes: Uint8Array | readonly number[]): number[] => wrap(tags.octets, bytes);
+export const encodeOctets = (bytes: Uint8Array | readonly number[]): number[] =>
+  encodeElement(berTags.octets, bytes);
 
 /** Encodes an OBJECT IDENTIFIER from its dotted form. */
 export function encodeOid(oid: string): number[] {
@@ -39,13 +44,13 @@ export function encodeOid(oid: string): number[] {
       groups.unshift((left & 0x7f) | 0x80);
     return groups;
   });
-  return wrap(tags.oid, arcs);
+  return encodeElement(berTags.oid, arcs);
 }
 
-/** Runs `read` over BER bytes; undefined: they are malformed. */
-export function readStrictly<T>(bytes: Uint8Array, read: (reader: Reader) => T): T | undefined {
+/** Runs `read` over BER bytes; undefined if they are malformed. */
+export function readStrictly<T>(bytes: Uint8Array, read: (reader: BerReader) => T): T | undefined {
   try {
-    return read(new Reader(bytes));
+    return read(new BerReader(bytes));
   } catch (error) {
     if (error instanceof Malformed) return undefined;
     throw error;
@@ -55,10 +60,10 @@ export function readStrictly<T>(bytes: Uint8Array, read: (reader: Reader) => T):
 class Malformed extends Error {}
 
 /** RFC 2578 §3.5: an object identifier has at most 128 arcs. */
-const mostArcs = 128;
+const maxArcs = 128;
 
-/** Reads BER elements one after the other; throws where a tag or a length is wrong. */
-export class Reader {
+/** Reads BER elements in sequence, and throws on a wrong tag or length. */
+export class BerReader {
   readonly #bytes: Uint8Array;
   #at = 0;
 
@@ -70,7 +75,7 @@ export class Reader {
     return this.#at < this.#bytes.length;
   }
 
-  /** Tag of the next element; 0: there is none. */
+  /** The tag of the next element; 0 at the end. */
   get tag(): number {
     return this.#bytes[this.#at] ?? 0;
   }
@@ -79,8 +84,8 @@ export class Reader {
     return this.#bytes.subarray(this.#at);
   }
 
-  inside(tag: number): Reader {
-    return new Reader(this.body(tag));
+  inside(tag: number): BerReader {
+    return new BerReader(this.body(tag));
   }
 
   /** Body of the next element, which must have this tag. */
@@ -90,24 +95,24 @@ export class Reader {
   }
 
   number(tag: number): number {
-    return numberIn(this.body(tag));
+    return decodeInteger(this.body(tag));
   }
 
   oid(): string {
-    return oidIn(this.body(tags.oid));
+    return decodeOid(this.body(berTags.oid));
   }
 
-  value(): Value {
+  value(): SnmpValue {
     const { tag } = this;
-    if (tag === tags.integer || counters.has(tag)) return numberIn(this.body(tag));
-    if (tag === tags.oid) return this.oid();
-    if (tag === tags.octets || opaque.has(tag)) return this.body(tag);
-    if (tag !== tags.nothing && !exceptions.has(tag)) throw new Malformed();
+    if (tag === berTags.integer || counterTags.has(tag)) return decodeInteger(this.body(tag));
+    if (tag === berTags.oid) return this.oid();
+    if (tag === berTags.octets || opaqueTags.has(tag)) return this.body(tag);
+    if (tag !== berTags.nothing && !exceptionTags.has(tag)) throw new Malformed();
     this.body(tag);
     return undefined;
   }
 
-  /** Some agents write four octets of length for whatever they say. */
+  /** Accepts non-minimal lengths, because some agents always write four length bytes. */
   #length(): number {
     const first = this.#take(1)[0] ?? 0;
     if (first < 0x80) return first;
@@ -124,20 +129,23 @@ export class Reader {
   }
 }
 
-/** Two's complement. Counters that fill their octets come with a zero before them; agents that forget it show one below zero. */
-function numberIn(body: Uint8Array): number {
+/**
+ * Decodes a two's complement integer. A counter with its top bit set needs a leading zero byte, so it comes
+ * out negative if an agent omits that.
+ */
+function decodeInteger(body: Uint8Array): number {
   if (body.length === 0 || body.length > 9) throw new Malformed();
   const value = body.reduce((sum, byte) => sum * 0x100 + byte, (body[0] ?? 0) >= 0x80 ? -1 : 0);
   if (!Number.isSafeInteger(value)) throw new Malformed();
   return value;
 }
 
-function oidIn(body: Uint8Array): string {
+function decodeOid(body: Uint8Array): string {
   const arcs: number[] = [];
   let arc = 0;
   for (const byte of body) {
     arc = arc * 0x80 + (byte & 0x7f);
-    if (arc > 0xffff_ffff || arcs.length >= mostArcs) throw new Malformed();
+    if (arc > 0xffff_ffff || arcs.length >= maxArcs) throw new Malformed();
     if (byte >= 0x80) continue;
     if (arcs.length === 0)
       arcs.push(Math.min(2, Math.floor(arc / 40)), arc - 40 * Math.min(2, Math.floor(arc / 40)));

@@ -1,22 +1,29 @@
-// Reads toner and ink of Brother printers, which report only "some is left" in the Printer MIB and keep the levels in records of their own.
-// Pure. The layout is not published; it is taken from the recordings of the project bieniu/brother.
+// Reads toner and ink levels of Brother printers, which report only "some left" in the Printer MIB and keep
+// the real levels in private records. Pure. The layout is unpublished; it is taken from the recordings of the
+// project bieniu/brother.
 import type { Supply } from "../../../domain/printing.ts";
-import { mostSupplies, namedColors, supplyOf } from "../drivers/supply.ts";
-import type { Value } from "./ber.ts";
+import { maxSupplies, namedColors, toSupply } from "../drivers/supply.ts";
+import type { SnmpValue } from "./ber.ts";
 
-/** One octet string of records: a tag, the byte 01, a length, and a value of that length. FF ends it. */
-export const brotherMaintenance = "1.3.6.1.4.1.2435.2.3.9.4.2.1.5.5.8.0";
+/**
+ * The OID of Brother's maintenance data. It is one octet string of records (tag, byte 01, length, value),
+ * ending with FF.
+ */
+export const brotherMaintenanceOid = "1.3.6.1.4.1.2435.2.3.9.4.2.1.5.5.8.0";
 
 const colors = ["black", "cyan", "magenta", "yellow"] as const;
 
 /** Percent left, by colour. */
 export type TonerLevels = ReadonlyMap<(typeof colors)[number], number>;
 
-/** Tags of the black level; the other colours follow in their order. Older inkjets use the second. */
+/**
+ * The tags of the black level; cyan, magenta and yellow have the following tags. Older inkjets use the second
+ * set.
+ */
 const blackTags = [0x6f, 0xa1] as const;
 
-/** Reads the levels among the maintenance records; empty for another maker's printer, and for models that keep none. */
-export function readBrotherLevels(records: Value): TonerLevels {
+/** Reads the levels from the maintenance records; empty for other makes, and for models that have none. */
+export function readBrotherLevels(records: SnmpValue): TonerLevels {
   const levels = new Map<(typeof colors)[number], number>();
   if (!(records instanceof Uint8Array)) return levels;
   for (let at = 0; records[at + 1] === 1; ) {
@@ -24,39 +31,42 @@ export function readBrotherLevels(records: Value): TonerLevels {
     const end = at + 3 + (records[at + 2] ?? 0);
     if (end > records.length) break;
     const color = blackTags.map((black) => colors[tag - black]).find((each) => each !== undefined);
-    const percent = percentIn(Buffer.from(records.subarray(at + 3, end)));
+    const percent = decodePercent(Buffer.from(records.subarray(at + 3, end)));
     if (color !== undefined && percent <= 100) levels.set(color, Math.round(percent));
     at = end;
   }
   return levels;
 }
 
-/** Four bytes are hundredths of a percent; two are steps left and steps of a full cartridge. Any other length is not a level. */
-function percentIn(value: Buffer): number {
+/**
+ * A four-byte value is in hundredths of a percent. A two-byte value is the steps left and the steps of a full
+ * cartridge. Any other length is not a level.
+ */
+function decodePercent(value: Buffer): number {
   if (value.length === 4) return value.readUInt32BE() / 100;
   return value.length === 2 ? (value.readUInt8(0) * 100) / value.readUInt8(1) : Number.NaN;
 }
 
 const isCartridge = ({ name, waste }: Supply): boolean => !waste && !/drum|belt|fuser|waste/i.test(name);
 
-/** Says whether the printer's own list leaves a cartridge without a level. */
+/** Says whether the standard supply list has no cartridge, or one without a level. */
 export const lacksTonerLevel = (supplies: readonly Supply[]): boolean =>
   !supplies.some(isCartridge) || supplies.some((supply) => isCartridge(supply) && supply.level === undefined);
 
-/** Gives each cartridge without a level that of its colour, and adds the cartridges that the list lacks. */
+/** Fills in the missing cartridge levels by colour, and adds cartridges that the list lacks. */
 export function withTonerLevels(supplies: readonly Supply[], levels: TonerLevels): readonly Supply[] {
-  let all = supplies;
+  let merged = supplies;
   for (const [color, level] of levels) {
     const ink = namedColors[color] ?? "";
     const isOfColor = (supply: Supply): boolean =>
       isCartridge(supply) && (supply.colors.join() === ink || supply.name.toLowerCase().includes(color));
-    const measured = (name: string): Supply =>
-      supplyOf({ name, level, low: undefined, high: undefined, colors: [ink], waste: false });
-    all = all.some(isOfColor)
-      ? all.map((supply) =>
-          isOfColor(supply) && supply.level === undefined ? measured(supply.name) : supply,
+    const buildSupply = (name: string): Supply =>
+      toSupply({ name, level, low: undefined, high: undefined, colors: [ink], waste: false });
+    merged = merged.some(isOfColor)
+      ? merged.map((supply) =>
+          isOfColor(supply) && supply.level === undefined ? buildSupply(supply.name) : supply,
         )
-      : [...all, measured(`${color} cartridge`)];
+      : [...merged, buildSupply(`${color} cartridge`)];
   }
-  return all.slice(0, mostSupplies);
+  return merged.slice(0, maxSupplies);
 }

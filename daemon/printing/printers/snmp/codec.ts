@@ -1,66 +1,87 @@
-// Encodes SNMP questions and reads the answers (RFC 1157, RFC 3416): GetNext out, a response in, for v1 and v2c;
-// `daemon/printing/printers/snmp/session.ts` has v3. PURE. The npm package `net-snmp` is not used: a changed byte in an answer ends its process.
-import { encodeOid, integer, octets, type Reader, readStrictly, tags, type Value, wrap } from "./ber.ts";
+// Encodes SNMP v1 and v2c GetNext requests and decodes their responses (RFC 1157, RFC 3416); v3 is in
+// `daemon/printing/printers/snmp/session.ts`. Pure. The npm package `net-snmp` is not used, because one
+// corrupted byte in a response crashes its process.
+import {
+  type BerReader,
+  berTags,
+  encodeElement,
+  encodeInteger,
+  encodeOctets,
+  encodeOid,
+  readStrictly,
+  type SnmpValue,
+} from "./ber.ts";
 
-/** Versions as the protocol numbers them. */
-export const versions = { v1: 0, v2c: 1 } as const;
-export type Version = (typeof versions)[keyof typeof versions];
+/** The version numbers used on the wire. */
+export const snmpVersions = { v1: 0, v2c: 1 } as const;
+export type SnmpVersion = (typeof snmpVersions)[keyof typeof snmpVersions];
 
-/** Rows of a table, by the part of their identifiers behind the column, each with its columns in the order they were asked for. */
-export type Rows = ReadonlyMap<string, readonly Value[]>;
+/**
+ * A table's rows by index (the part of the OID after the column), each with its values in the order of the
+ * requested columns.
+ */
+export type SnmpRows = ReadonlyMap<string, readonly SnmpValue[]>;
 
 export interface Binding {
   readonly oid: string;
-  readonly value: Value;
+  readonly value: SnmpValue;
 }
 
-export interface Answer {
+export interface SnmpResponse {
   readonly requestId: number;
-  /** 0: none. 2, noSuchName, is how v1 says that nothing follows. */
+  /** The error status: 0 for none. 2 (noSuchName) is how v1 signals the end of the MIB. */
   readonly error: number;
   readonly bindings: readonly Binding[];
 }
 
 const getNext = 0xa1;
-/** A report says why v3 gives no response. */
-export const pdus = { response: 0xa2, report: 0xa8 } as const;
+/** PDU tags. In v3, a report is sent instead of a response and says what was wrong. */
+export const pduTags = { response: 0xa2, report: 0xa8 } as const;
 
-/** Asks for the instance after each of these, in the printer's order. */
+/** Encodes a GetNext request, which asks for the instance that follows each of these OIDs. */
 export function encodeGetNext(
-  version: Version,
+  version: SnmpVersion,
   community: string,
   requestId: number,
   oids: readonly string[],
 ): Uint8Array {
-  const name = octets(new TextEncoder().encode(community));
-  return Uint8Array.from(wrap(tags.sequence, integer(version), name, getNextPdu(requestId, oids)));
+  const name = encodeOctets(new TextEncoder().encode(community));
+  return Uint8Array.from(
+    encodeElement(berTags.sequence, encodeInteger(version), name, encodeGetNextPdu(requestId, oids)),
+  );
 }
 
 /** Encodes the PDU of a GetNext request for these OIDs. */
-export function getNextPdu(requestId: number, oids: readonly string[]): number[] {
-  const bindings = oids.map((oid) => wrap(tags.sequence, encodeOid(oid), [tags.nothing, 0]));
-  return wrap(getNext, integer(requestId), integer(0), integer(0), wrap(tags.sequence, ...bindings));
+export function encodeGetNextPdu(requestId: number, oids: readonly string[]): number[] {
+  const bindings = oids.map((oid) => encodeElement(berTags.sequence, encodeOid(oid), [berTags.nothing, 0]));
+  return encodeElement(
+    getNext,
+    encodeInteger(requestId),
+    encodeInteger(0),
+    encodeInteger(0),
+    encodeElement(berTags.sequence, ...bindings),
+  );
 }
 
-/** Decodes a response of v1 or v2c; undefined: this is no answer to a question. */
-export const decodeAnswer = (bytes: Uint8Array): Answer | undefined =>
+/** Decodes a v1 or v2c response; undefined if the bytes are not one. */
+export const decodeSnmpResponse = (bytes: Uint8Array): SnmpResponse | undefined =>
   readStrictly(bytes, (reader) => {
-    const message = reader.inside(tags.sequence);
-    message.number(tags.integer);
-    message.body(tags.octets);
-    return readPdu(message, pdus.response);
+    const message = reader.inside(berTags.sequence);
+    message.number(berTags.integer);
+    message.body(berTags.octets);
+    return readPdu(message, pduTags.response);
   });
 
 /** Reads a PDU with this tag: its request id, its error status and its bindings. */
-export function readPdu(message: Reader, tag: number): Answer {
+export function readPdu(message: BerReader, tag: number): SnmpResponse {
   const pdu = message.inside(tag);
-  const requestId = pdu.number(tags.integer);
-  const error = pdu.number(tags.integer);
-  pdu.number(tags.integer);
-  const list = pdu.inside(tags.sequence);
+  const requestId = pdu.number(berTags.integer);
+  const error = pdu.number(berTags.integer);
+  pdu.number(berTags.integer);
+  const list = pdu.inside(berTags.sequence);
   const bindings: Binding[] = [];
   while (list.more) {
-    const binding = list.inside(tags.sequence);
+    const binding = list.inside(berTags.sequence);
     bindings.push({ oid: binding.oid(), value: binding.value() });
   }
   return { requestId, error, bindings };

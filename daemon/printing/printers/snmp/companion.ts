@@ -1,106 +1,117 @@
-// Adds a printer's SNMP agent to its driver: reports what the driver cannot tell, and never contradicts it.
+// Supplements a printer's driver with its SNMP agent, which fills in what the driver cannot report and never
+// overrides it.
 import { defined } from "../../../domain/defined.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import { countRange, paperOf } from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/contract.ts";
-import { Agent, type AgentDeps } from "./agent.ts";
+import { type AgentDeps, SnmpAgent } from "./agent.ts";
+import { ForeignPageDetector } from "./foreign-pages.ts";
 import { isCounted, LifeCountEvidence } from "./page-evidence.ts";
 import type { SnmpCondition } from "./reader.ts";
-import { ForeignPageDetector } from "./foreign-pages.ts";
 
 export interface SnmpCompanion {
   readonly host: string;
-  /** The driver reports why the printer has stopped; otherwise the agent does. */
+  /** True if the driver itself reports why the printer has stopped. Otherwise that is taken from SNMP. */
   readonly tellsState: boolean;
 }
 
-/** Wraps a device, so that SNMP completes its status and counts the pages that it does not. */
-export function besideSnmp(
+/** Wraps a device, so that SNMP completes its status and counts pages when the driver does not. */
+export function withSnmpAgent(
   device: PrinterDevice,
   { host, tellsState }: SnmpCompanion,
   deps: AgentDeps,
 ): PrinterDevice {
-  const pages = new Pages(device, new Agent(host, deps), deps);
-  const completed = async (told: PrinterStatus, signal: AbortSignal): Promise<PrinterStatus> => {
-    const { supplies = [] } = told;
+  const tracker = new PageCounterTracker(device, new SnmpAgent(host, deps), deps);
+  const supplementStatus = async (
+    driverStatus: PrinterStatus,
+    signal: AbortSignal,
+  ): Promise<PrinterStatus> => {
+    const { supplies = [] } = driverStatus;
     if (supplies.length > 0) {
-      const { count, ...levels } = (await pages.agent.complement({ ...told, supplies }, signal)) ?? {};
-      return { ...told, ...levels, ...pages.between(count) };
+      const { count, ...levels } =
+        (await tracker.agent.complement({ ...driverStatus, supplies }, signal)) ?? {};
+      return { ...driverStatus, ...levels, ...tracker.between(count) };
     }
-    const heard = await pages.agent.condition(told, signal);
-    return heard === undefined
-      ? told
-      : { ...complete(told, heard, tellsState), ...pages.between(heard.count) };
+    const snmpCondition = await tracker.agent.condition(driverStatus, signal);
+    return snmpCondition === undefined
+      ? driverStatus
+      : {
+          ...mergeCondition(driverStatus, snmpCondition, tellsState),
+          ...tracker.between(snmpCondition.count),
+        };
   };
   return {
     async capabilities(signal) {
-      const able = await device.capabilities(signal);
-      const makeModel = able.makeModel === "" ? (await pages.agent.moment())?.model : undefined;
-      return makeModel === undefined ? able : { ...able, makeModel };
+      const capabilities = await device.capabilities(signal);
+      const makeModel = capabilities.makeModel === "" ? (await tracker.agent.moment())?.model : undefined;
+      return makeModel === undefined ? capabilities : { ...capabilities, makeModel };
     },
     async status(signal) {
-      const told = await device.status(signal);
-      const full = await completed(told, signal);
-      const { refusal } = pages.agent;
-      // A printer that reports its toner by its driver need not answer SNMP as well.
-      const isMissed = refusal !== undefined && (refusal !== "snmp-locked" || !full.supplies?.length);
-      return isMissed ? { ...full, snmp: refusal } : full;
+      const driverStatus = await device.status(signal);
+      const full = await supplementStatus(driverStatus, signal);
+      const { refusal } = tracker.agent;
+      // A locked SNMP agent is not reported as a problem if the driver already reports the toner.
+      const shouldReport = refusal !== undefined && (refusal !== "snmp-locked" || !full.supplies?.length);
+      return shouldReport ? { ...full, snmp: refusal } : full;
     },
-    print: (order, following) => pages.print(order, following),
-    recall: (reference, handle, following) => device.recall(reference, handle, following),
+    print: (order, watcher) => tracker.print(order, watcher),
+    recall: (reference, handle, watcher) => device.recall(reference, handle, watcher),
   };
 }
 
-function complete(
-  told: PrinterStatus,
+function mergeCondition(
+  driverStatus: PrinterStatus,
   { state, reasons, supplies, paperLevels }: SnmpCondition,
   tellsState: boolean,
 ): PrinterStatus {
-  const isSure = tellsState || told.state !== "idle" || told.reasons.length > 0;
-  return { ...(isSure ? told : { state, reasons }), supplies, ...defined({ paperLevels }) };
+  const trustsDriver = tellsState || driverStatus.state !== "idle" || driverStatus.reasons.length > 0;
+  return { ...(trustsDriver ? driverStatus : { state, reasons }), supplies, ...defined({ paperLevels }) };
 }
 
-/** Follows the life count around the jobs of this box. */
-class Pages {
+/** Tracks the printer's lifetime page counter around this box's jobs. */
+class PageCounterTracker {
   readonly #device: PrinterDevice;
-  readonly agent: Agent;
+  readonly agent: SnmpAgent;
   readonly #lifeCount: LifeCountEvidence;
   readonly #foreignPages: ForeignPageDetector;
   #printing = 0;
-  /** The driver heard a number of its own last time. */
+  /** True if the driver reported its own page count for the last job. */
   #driverCounts = false;
-  /** Count that did not move through a whole job of ours; while it stays there, no job waits for it again. */
+  /**
+   * A counter value that did not move during a whole job. While the counter stays there, later jobs do not
+   * wait for it.
+   */
   #stuckAt: number | undefined;
 
-  constructor(device: PrinterDevice, agent: Agent, deps: AgentDeps) {
+  constructor(device: PrinterDevice, agent: SnmpAgent, deps: AgentDeps) {
     this.#device = device;
     this.agent = agent;
     this.#lifeCount = new LifeCountEvidence(agent, deps.clock);
     this.#foreignPages = new ForeignPageDetector(deps.clock);
   }
 
-  /** A count that was read between the jobs of this box. */
+  /** Records a counter value and returns it for the status, unless one of this box's jobs is printing. */
   between(lifeCount: LifeCount | undefined): Pick<PrinterStatus, "lifeCount"> {
     if (lifeCount === undefined || this.#printing > 0) return {};
     this.#foreignPages.recordCount(lifeCount);
     return { lifeCount };
   }
 
-  async print(order: PrintOrder, following: JobWatcher): Promise<Evidence> {
+  async print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
     let before: LifeCount | undefined;
     const started = async (handle: string): Promise<void> => {
-      [before] = await Promise.all([this.#before(following.signal), following.started(handle)]);
+      [before] = await Promise.all([this.#readCountBefore(watcher.signal), watcher.started(handle)]);
     };
     this.#printing++;
     try {
-      const evidence = await this.#device.print(order, { ...following, started });
+      const evidence = await this.#device.print(order, { ...watcher, started });
       if (!evidence.sent) return evidence;
       this.#foreignPages.printed(countRange(paperOf(order.expected)).max);
       this.#driverCounts = isCounted(evidence);
       if (this.#driverCounts || before === undefined) return evidence;
       const full = await this.#lifeCount.addPages(evidence, {
-        ...following,
+        ...watcher,
         before,
         expected: order.expected,
       });
@@ -111,12 +122,15 @@ class Pages {
     }
   }
 
-  /** Reads the life count before a job; undefined also where it would prove nothing: it is stuck, or others print there, too. */
-  async #before(signal: AbortSignal): Promise<LifeCount | undefined> {
+  /**
+   * Reads the lifetime counter before a job. Returns undefined if it would prove nothing, because it is stuck
+   * or others also print there.
+   */
+  async #readCountBefore(signal: AbortSignal): Promise<LifeCount | undefined> {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;
-    const wereNone = this.#foreignPages.none;
-    return this.#foreignPages.recordCount(count) === 0 && wereNone && count.count !== this.#stuckAt
+    const hadNoForeignPages = this.#foreignPages.none;
+    return this.#foreignPages.recordCount(count) === 0 && hadNoForeignPages && count.count !== this.#stuckAt
       ? count
       : undefined;
   }

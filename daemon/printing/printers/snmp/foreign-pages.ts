@@ -1,46 +1,49 @@
-// Detects pages from other senders: the life count then moves between the box's own jobs, and a difference of that count proves nothing
-// about a job.
+// Detects pages from other senders, by the lifetime counter moving between the box's own jobs. At such a
+// printer the counter proves nothing about a job.
 import { maxCounterLagMs } from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 
-/** Time for which such a page is remembered: users who copy there today will copy there tomorrow. */
+/** How long a foreign page is remembered, because people who make copies there today will do so tomorrow. */
 const rememberedMs = 24 * 60 * 60_000;
 
 export class ForeignPageDetector {
   readonly #clock: Clock;
-  #known: LifeCount | undefined;
-  /** Pages of ours that the count has not shown yet. */
-  #ours = 0;
+  #lastCount: LifeCount | undefined;
+  /** The box's own pages that the counter has not shown yet. */
+  #pendingOwnPages = 0;
   #endedAt = Number.NEGATIVE_INFINITY;
-  #seenAt = Number.NEGATIVE_INFINITY;
+  #foreignSeenAt = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Says whether this box has been the only sender for as long as it knows the printer. */
+  /** True if the counter has been read and no foreign page was seen in the last day. */
   get none(): boolean {
-    return this.#known !== undefined && this.#clock.monotonic() - this.#seenAt > rememberedMs;
+    return this.#lastCount !== undefined && this.#clock.monotonic() - this.#foreignSeenAt > rememberedMs;
   }
 
-  /** Count between two jobs of ours. Answers how many pages came from other senders. */
+  /**
+   * Records a counter value read between the box's jobs, and returns how many of the new pages came from
+   * other senders.
+   */
   recordCount(count: LifeCount): number {
-    const before = this.#known;
-    this.#known = count;
+    const before = this.#lastCount;
+    this.#lastCount = count;
     if (before?.unit !== count.unit || count.count < before.count) return 0;
     const now = this.#clock.monotonic();
-    if (now - this.#endedAt > maxCounterLagMs) this.#ours = 0;
+    if (now - this.#endedAt > maxCounterLagMs) this.#pendingOwnPages = 0;
     const moved = count.count - before.count;
-    const strange = Math.max(0, moved - this.#ours);
-    this.#ours = Math.max(0, this.#ours - moved);
-    if (strange > 0) this.#seenAt = now;
-    return strange;
+    const foreignPages = Math.max(0, moved - this.#pendingOwnPages);
+    this.#pendingOwnPages = Math.max(0, this.#pendingOwnPages - moved);
+    if (foreignPages > 0) this.#foreignSeenAt = now;
+    return foreignPages;
   }
 
-  /** A job of ours is over, of which the count may show so many pages. */
-  printed(most: number): void {
-    this.#ours += most;
+  /** Notes that one of the box's jobs has ended and may add up to `maxPages` to the counter. */
+  printed(maxPages: number): void {
+    this.#pendingOwnPages += maxPages;
     this.#endedAt = this.#clock.monotonic();
   }
 }

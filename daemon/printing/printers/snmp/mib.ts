@@ -1,11 +1,11 @@
-// Reads the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790) by their columns. Pure.
+// Interprets table rows of the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790). Pure.
 import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { LifeCount, Supply } from "../../../domain/printing.ts";
 import { paperLevelsOf, type ReportedTray } from "../drivers/paper-level.ts";
-import { cut, printable } from "../drivers/printer-text.ts";
-import { namedColors, supplyOf } from "../drivers/supply.ts";
-import type { Value } from "./ber.ts";
-import type { Rows } from "./codec.ts";
+import { toPrintableLine, truncateToBytes } from "../drivers/printer-text.ts";
+import { namedColors, toSupply } from "../drivers/supply.ts";
+import type { SnmpValue } from "./ber.ts";
+import type { SnmpRows } from "./codec.ts";
 
 const device = "1.3.6.1.2.1.25.3.2.1";
 const printer = "1.3.6.1.2.1.25.3.5.1";
@@ -15,20 +15,20 @@ const colorants = "1.3.6.1.2.1.43.12.1.1";
 const alerts = "1.3.6.1.2.1.43.18.1.1";
 
 /** Each table's columns, in the order in which they are read below. */
-export const columns = {
-  /** hrDeviceDescr, hrDeviceStatus, hrPrinterStatus, hrPrinterDetectedErrorState */
+export const mibColumns = {
+  /** The columns hrDeviceDescr, hrDeviceStatus, hrPrinterStatus and hrPrinterDetectedErrorState. */
   state: [`${device}.3`, `${device}.5`, `${printer}.1`, `${printer}.2`],
-  /** prtMarkerCounterUnit, prtMarkerLifeCount */
+  /** The columns prtMarkerCounterUnit and prtMarkerLifeCount. */
   counters: [`${marker}.3`, `${marker}.4`],
-  /** sysObjectID */
+  /** sysObjectID, which identifies the maker. */
   maker: ["1.3.6.1.2.1.1.2"],
-  /** ColorantIndex, Class, Description, MaxCapacity, Level */
+  /** The prtMarkerSuppliesTable columns ColorantIndex, Class, Description, MaxCapacity and Level. */
   supplies: [3, 4, 6, 8, 9].map((column) => `${supplies}.${column}`),
-  /** prtMarkerColorantValue */
+  /** The column prtMarkerColorantValue: the name of each colour. */
   colorants: [`${colorants}.4`],
   /** prtInputTable: CapacityUnit, MaxCapacity, CurrentLevel, Name, Description */
   trays: [8, 9, 10, 13, 18].map((column) => `1.3.6.1.2.1.43.8.2.1.${column}`),
-  /** SeverityLevel, Code, Description */
+  /** The prtAlertTable columns SeverityLevel, Code and Description. */
   alerts: [2, 7, 8].map((column) => `${alerts}.${column}`),
 } as const;
 
@@ -38,8 +38,8 @@ export interface PrinterState {
   readonly reasons: readonly string[];
 }
 
-/** hrPrinterDetectedErrorState, bit by bit, in IPP's words (PWG 5100.9). */
-const errors: readonly (string | undefined)[] = [
+/** The IPP state reason for each bit of hrPrinterDetectedErrorState (PWG 5100.9). */
+const reasonsByErrorBit: readonly (string | undefined)[] = [
   "media-low",
   "media-empty",
   "toner-low",
@@ -57,44 +57,49 @@ const errors: readonly (string | undefined)[] = [
   undefined,
 ];
 
-/** hrDeviceStatus: what only warns prints on. */
-const down = 5;
-/** hrPrinterStatus. */
+/** The hrDeviceStatus value `down`. A device with only a warning keeps printing. */
+const deviceDown = 5;
+/** The hrPrinterStatus values for printing and warming up. */
 const printing = 4;
 const warmingUp = 5;
 
 /**
- * Reads a printer's state from the rows of its devices; undefined: none is a printer. Where there are several, the first is what users see.
+ * Reads a printer's state from the rows of the device table; undefined if none is a printer. If several are,
+ * the first is used.
  */
-export function readState(rows: Rows): PrinterState | undefined {
+export function readState(rows: SnmpRows): PrinterState | undefined {
   const row = [...rows.values()].find(([, , status, error]) => status !== undefined || error !== undefined);
   if (row === undefined) return undefined;
   const [model, condition, status, error] = row;
   const bits = error instanceof Uint8Array ? error : new Uint8Array();
-  const reasons = errors
+  const reasons = reasonsByErrorBit
     .filter((_, bit) => ((bits[bit >> 3] ?? 0) & (0x80 >> (bit & 7))) !== 0)
     .filter((word) => word !== undefined);
   const state =
-    condition === down ? "stopped" : status === printing || status === warmingUp ? "processing" : "idle";
-  return { model: textIn(model, 127), state, reasons: [...new Set(reasons)] };
+    condition === deviceDown
+      ? "stopped"
+      : status === printing || status === warmingUp
+        ? "processing"
+        : "idle";
+  return { model: decodeText(model, 127), state, reasons: [...new Set(reasons)] };
 }
 
-/** prtMarkerSuppliesClass: a receptacle that is filled. */
-const filled = 4;
+/** The prtMarkerSuppliesClass of a receptacle that fills up, such as a waste toner box. */
+const receptacleClass = 4;
 
-/** Reads supplies from the rows of the supplies' table, with their colours from those of the colorants' table. */
-export function readSupplies(rows: Rows, colors: Rows): Supply[] {
-  return [...rows].flatMap(([index, [colorant, kind, description, most, level]]): Supply[] => {
+/** Reads supplies from the rows of the supplies table, with their colours from the colorants table. */
+export function readSupplies(rows: SnmpRows, colors: SnmpRows): Supply[] {
+  return [...rows].flatMap(([index, [colorant, kind, description, capacity, level]]): Supply[] => {
     if (typeof level !== "number") return [];
     const device = index.split(".")[0];
-    const color = namedColors[textIn(colors.get(`${device}.${colorant}`)?.[0], 40).toLowerCase()];
-    const waste = kind === filled;
-    const share = shareOf(level, most);
+    const color = namedColors[decodeText(colors.get(`${device}.${colorant}`)?.[0], 40).toLowerCase()];
+    const waste = kind === receptacleClass;
+    const percent = toPercent(level, capacity);
     return [
-      supplyOf({
-        name: textIn(description, 255),
-        // A receptacle reports the room that is left.
-        level: waste && share !== undefined && share >= 0 ? 100 - share : share,
+      toSupply({
+        name: decodeText(description, 255),
+        // A receptacle reports the space left, so convert that to its fill level.
+        level: waste && percent !== undefined && percent >= 0 ? 100 - percent : percent,
         low: undefined,
         high: undefined,
         waste,
@@ -104,42 +109,49 @@ export function readSupplies(rows: Rows, colors: Rows): Supply[] {
   });
 }
 
-/** A level in percent; one below 0 is a code, and stays as it is. */
-function shareOf(level: number, most: Value): number | undefined {
+/** Converts a level to percent. A negative level is a code and is returned unchanged. */
+function toPercent(level: number, capacity: SnmpValue): number | undefined {
   if (level < 0) return level;
-  return typeof most === "number" && most > 0 ? Math.min(100, Math.round((level * 100) / most)) : undefined;
+  return typeof capacity === "number" && capacity > 0
+    ? Math.min(100, Math.round((level * 100) / capacity))
+    : undefined;
 }
 
-/** PrtCapacityUnitTC; rolls are measured in lengths. */
+/** The supported values of PrtCapacityUnitTC. The others are lengths, for rolls. */
 const capacityUnits: Readonly<Record<number, ReportedTray["unit"]>> = { 8: "sheets", 19: "percent" };
 
-/** Reads paper levels from the rows of the input trays' table. Kyocera names its trays in their description only. */
-export const readTrays = (rows: Rows): PaperLevel[] =>
+/**
+ * Reads paper levels from the rows of the input tray table. Kyocera names its trays only in the description.
+ */
+export const readTrays = (rows: SnmpRows): PaperLevel[] =>
   paperLevelsOf(
     [...rows]
       .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
       .map(([, [unit, capacity, level, name, description]]) => ({
-        name: textIn(name, 63).trim() || textIn(description, 255),
+        name: decodeText(name, 63).trim() || decodeText(description, 255),
         level: typeof level === "number" ? level : undefined,
         capacity: typeof capacity === "number" ? capacity : undefined,
         unit: typeof unit === "number" ? capacityUnits[unit] : undefined,
       })),
   );
 
-/** prtMarkerCounterUnit; others count ink dots, lines or hours. */
-const units: Readonly<Record<number, LifeCount["unit"]>> = { 7: "impressions", 8: "sheets" };
+/** The supported values of prtMarkerCounterUnit. The others count ink dots, lines or hours. */
+const counterUnits: Readonly<Record<number, LifeCount["unit"]>> = { 7: "impressions", 8: "sheets" };
 
-/** Life count of the first marker that counts: a printer with several counts every page at each. */
-export function readLifeCount(rows: Rows): LifeCount | undefined {
+/**
+ * Reads the lifetime page count of the first marker that has one. They are not summed, because each marker
+ * counts every page.
+ */
+export function readLifeCount(rows: SnmpRows): LifeCount | undefined {
   for (const [unit, count] of rows.values()) {
-    const word = typeof unit === "number" ? units[unit] : undefined;
+    const word = typeof unit === "number" ? counterUnits[unit] : undefined;
     if (word !== undefined && typeof count === "number" && count >= 0) return { unit: word, count };
   }
   return undefined;
 }
 
-/** prtAlertCode, as far as it says more than the error state does. */
-const codes: Readonly<Record<number, string>> = {
+/** IPP state reasons for the prtAlertCode values that say more than the error state does. */
+const reasonsByAlertCode: Readonly<Record<number, string>> = {
   3: "cover-open",
   5: "interlock-open",
   8: "media-jam",
@@ -162,19 +174,21 @@ const codes: Readonly<Record<number, string>> = {
   1110: "marker-waste-full",
 };
 
-/** prtAlertSeverityLevel: what stops the printer. */
-const critical = 3;
+/** The prtAlertSeverityLevel of an alert that stops the printer. */
+const criticalSeverity = 3;
 
-/** Alerts in IPP's words; one that stops the printer and has no such word is given in its own. */
-export function readAlerts(rows: Rows): string[] {
-  const told = [...rows.values()].flatMap(([severity, code, description]) => {
-    const word = typeof code === "number" ? codes[code] : undefined;
-    return word ?? (severity === critical ? textIn(description, 80) : "");
+/** Converts alerts to IPP state reasons. A critical alert without one is reported by its own description. */
+export function readAlerts(rows: SnmpRows): string[] {
+  const reasons = [...rows.values()].flatMap(([severity, code, description]) => {
+    const word = typeof code === "number" ? reasonsByAlertCode[code] : undefined;
+    return word ?? (severity === criticalSeverity ? decodeText(description, 80) : "");
   });
-  return [...new Set(told)].filter((word) => word !== "");
+  return [...new Set(reasons)].filter((word) => word !== "");
 }
 
-const loose = new TextDecoder();
-/** Cut before it is read: the printer chose its length. */
-const textIn = (value: Value, octets: number): string =>
-  value instanceof Uint8Array ? cut(printable(loose.decode(value.subarray(0, octets))), octets) : "";
+const lenientDecoder = new TextDecoder();
+/** Decodes a text value, truncating it first because the printer controls its length. */
+const decodeText = (value: SnmpValue, octets: number): string =>
+  value instanceof Uint8Array
+    ? truncateToBytes(toPrintableLine(lenientDecoder.decode(value.subarray(0, octets))), octets)
+    : "";

@@ -1,142 +1,173 @@
-// Finds printers that answer SNMP on the networks of the given interfaces, also those that announce themselves nowhere. Each address near
-// its own is asked, and each network as a whole: net-snmp 5.9 receives broadcasts but cannot reply.
+// Finds printers that respond to SNMP on the networks of the given interfaces, including those that do not
+// announce themselves. It queries each nearby address as well as the broadcast address, because net-snmp 5.9
+// receives broadcasts but cannot reply to them.
 import { createSocket, type Socket } from "node:dgram";
 import type { NetworkInterfaceInfo } from "node:os";
-import { cut, printable } from "../drivers/printer-text.ts";
-import type { Value } from "./ber.ts";
-import { type Answer, decodeAnswer, encodeGetNext, versions } from "./codec.ts";
-import { type SnmpDeps, SnmpLine } from "./line.ts";
-import { columns, readState } from "./mib.ts";
+import { toPrintableLine, truncateToBytes } from "../drivers/printer-text.ts";
+import type { SnmpValue } from "./ber.ts";
+import { decodeSnmpResponse, encodeGetNext, type SnmpResponse, snmpVersions } from "./codec.ts";
+import { SnmpConnection, type SnmpDeps } from "./connection.ts";
+import { mibColumns, readState } from "./mib.ts";
 import { decodePacket } from "./packet.ts";
-import { mostDevices } from "./reader.ts";
+import { maxDeviceRows } from "./reader.ts";
 import { SnmpSession } from "./session.ts";
 import type { SnmpUser } from "./user.ts";
 
 export interface AnsweringPrinter {
   readonly address: string;
   readonly model: string;
-  /** sysLocation, where it is filled in. */
+  /** The printer's sysLocation; empty if it is not set. */
   readonly place: string;
 }
 
-/** sysLocation */
-const location = "1.3.6.1.2.1.1.6";
-/** Every agent knows v1 unless it was forbidden; asked twice, for packets are lost. */
-const asked = [versions.v1, versions.v2c];
-/** After the last question of a round; a round takes a third of a second more. */
+/** The OID of sysLocation. */
+const sysLocationOid = "1.3.6.1.2.1.1.6";
+/** One round per version, which also covers lost packets. Every agent supports v1 unless it was disabled. */
+const searchVersions = [snmpVersions.v1, snmpVersions.v2c];
+/** How long to wait after the last request of a round. Sending a round takes another third of a second. */
 const waitMs = 1_000;
-/** A few questions at a time: a switch has others to serve. */
-const atOnce = 16;
+/** Requests go out in small batches, so as not to flood the switch. */
+const batchSize = 16;
 const gapMs = 20;
-/** Limit of unanswered packets: those to unused addresses wait for seconds, and a socket holds some 250. Later ones would not leave. */
-const mostWaiting = 128;
-/** Each is knocked at next: more than that is not one hall's printers. */
-const mostPrinters = 64;
-/** A site has one, or two while it changes them; printers lock out who tries many. */
-const mostUsers = 3;
-const userMs = 2_000;
+/**
+ * Use a new socket after this many packets. Those to unused addresses wait for seconds, and a socket queues
+ * only about 250 before blocking later ones.
+ */
+const maxPacketsPerSocket = 128;
+/** Limit on printers found, because each is probed afterwards. No single network has more. */
+const maxPrinters = 64;
+/**
+ * Limit on v3 users tried. A site has one, or two during a change, and printers lock out clients that try
+ * many.
+ */
+const maxUsers = 3;
+const v3TimeoutMs = 2_000;
 
-/** Lists the printers that answer SNMP on these interfaces. `users`: as whom those are asked that speak version 3 alone. */
-export async function askAround(
+/**
+ * Lists the printers that respond to SNMP on these interfaces. `users` are the credentials to try on agents
+ * that support only v3.
+ */
+export async function searchSnmpPrinters(
   deps: SnmpDeps,
   users: readonly SnmpUser[],
   interfaces: readonly NetworkInterfaceInfo[],
 ): Promise<AnsweringPrinter[]> {
   const { clock, random, access } = deps;
   const found = new Map<string, AnsweringPrinter>();
-  const guarded = new Set<string>();
+  const v3Addresses = new Set<string>();
   const requestId = new DataView(Uint8Array.from(random.bytes(4)).buffer).getUint32(0) >>> 1;
   const sockets: Socket[] = [];
-  const opened = async (): Promise<Socket> => {
+  const openSocket = async (): Promise<Socket> => {
     const socket = createSocket("udp4");
     sockets.push(socket);
     socket.on("error", () => undefined);
     socket.on("message", (bytes, { address }) => {
-      const answer = decodeAnswer(bytes);
-      const printer = answer?.requestId === requestId ? printerIn(answer, address) : undefined;
-      if (decodePacket(bytes)?.id === requestId && guarded.size < mostPrinters) guarded.add(address);
-      if (printer && found.size < mostPrinters) found.set(address, printer);
+      const response = decodeSnmpResponse(bytes);
+      const printer = response?.requestId === requestId ? toAnsweringPrinter(response, address) : undefined;
+      if (decodePacket(bytes)?.id === requestId && v3Addresses.size < maxPrinters) v3Addresses.add(address);
+      if (printer && found.size < maxPrinters) found.set(address, printer);
     });
     await new Promise<void>((resolve) => socket.bind(0, resolve));
     socket.setBroadcast(true);
     return socket;
   };
   try {
-    const questions = asked.map((version) =>
-      encodeGetNext(version, access.community, requestId, [...columns.state, location]),
+    const requests = searchVersions.map((version) =>
+      encodeGetNext(version, access.community, requestId, [...mibColumns.state, sysLocationOid]),
     );
-    for (const user of users.slice(0, 1)) questions.push(new SnmpSession(user, deps).buildRequest(requestId, []));
-    for (const question of questions) {
-      let socket = await opened();
+    for (const user of users.slice(0, 1))
+      requests.push(new SnmpSession(user, deps).buildRequest(requestId, []));
+    for (const request of requests) {
+      let socket = await openSocket();
       for (const [i, address] of addressesOn(interfaces).entries()) {
-        if (i > 0 && i % mostWaiting === 0) socket = await opened();
-        // A network that is down says so, and the others are asked all the same.
-        if (!found.has(address)) socket.send(question, access.port, address, () => undefined);
-        if (i % atOnce === atOnce - 1) await clock.sleep(gapMs);
+        if (i > 0 && i % maxPacketsPerSocket === 0) socket = await openSocket();
+        // Ignore send errors, so that one network that is down does not stop the others from being searched.
+        if (!found.has(address)) socket.send(request, access.port, address, () => undefined);
+        if (i % batchSize === batchSize - 1) await clock.sleep(gapMs);
       }
       await clock.sleep(waitMs);
     }
   } finally {
     for (const socket of sockets) socket.close();
   }
-  const asUsers = [...guarded]
+  const v3Queries = [...v3Addresses]
     .filter((address) => !found.has(address))
-    .map((address) => asOneOf(users.slice(0, mostUsers), address, deps));
-  return [...found.values(), ...(await Promise.all(asUsers)).filter((printer) => printer !== undefined)];
+    .map((address) => queryWithUsers(users.slice(0, maxUsers), address, deps));
+  return [...found.values(), ...(await Promise.all(v3Queries)).filter((printer) => printer !== undefined)];
 }
 
-async function asOneOf(
+async function queryWithUsers(
   users: readonly SnmpUser[],
   address: string,
   deps: SnmpDeps,
 ): Promise<AnsweringPrinter | undefined> {
   for (const user of users) {
     const session = new SnmpSession(user, deps);
-    const read = async (line: SnmpLine): Promise<AnsweringPrinter | undefined> => {
-      const state = readState(await line.rows(columns.state, mostDevices));
-      const [place] = [...(await line.rows([location], 1)).values()].flat();
-      return state && { address, model: state.model, place: placeIn(place) };
+    const read = async (connection: SnmpConnection): Promise<AnsweringPrinter | undefined> => {
+      const state = readState(await connection.rows(mibColumns.state, maxDeviceRows));
+      const [place] = [...(await connection.rows([sysLocationOid], 1)).values()].flat();
+      return state && { address, model: state.model, place: decodeLocation(place) };
     };
-    const printer = await SnmpLine.withConnection(address, { ...deps, session }, deps.clock.timeout(userMs), read).catch(
-      () => undefined,
-    );
+    const printer = await SnmpConnection.withConnection(
+      address,
+      { ...deps, session },
+      deps.clock.timeout(v3TimeoutMs),
+      read,
+    ).catch(() => undefined);
     if (printer) return printer;
   }
   return undefined;
 }
 
-/** Only what answers in a printer's own columns is one; others answer with what they have further on. */
-function printerIn({ error, bindings }: Answer, address: string): AnsweringPrinter | undefined {
+/**
+ * Recognises a printer by values within the printer columns. Other devices answer GetNext with OIDs beyond
+ * them.
+ */
+function toAnsweringPrinter(
+  { error, bindings }: SnmpResponse,
+  address: string,
+): AnsweringPrinter | undefined {
   if (error !== 0) return undefined;
-  const told = [...columns.state, location].map((column, i): Value => {
+  const values = [...mibColumns.state, sysLocationOid].map((column, i): SnmpValue => {
     const binding = bindings[i];
     return binding?.oid.startsWith(`${column}.`) ? binding.value : undefined;
   });
-  const state = readState(new Map([["", told]]));
-  return state && { address, model: state.model, place: placeIn(told.at(-1)) };
+  const state = readState(new Map([["", values]]));
+  return state && { address, model: state.model, place: decodeLocation(values.at(-1)) };
 }
 
-const placeIn = (place: Value): string =>
-  place instanceof Uint8Array ? cut(printable(new TextDecoder().decode(place.subarray(0, 127))), 127) : "";
+const decodeLocation = (place: SnmpValue): string =>
+  place instanceof Uint8Array
+    ? truncateToBytes(toPrintableLine(new TextDecoder().decode(place.subarray(0, 127))), 127)
+    : "";
 
 const addressesOn = (interfaces: readonly NetworkInterfaceInfo[]): string[] => [
   ...new Set(interfaces.flatMap((own) => (own.internal ? [own.address] : addressesAround(own)))),
 ];
 
-/** Lists the others among the 256 addresses around this one that lie in its network, and the network as a whole. */
+/**
+ * Lists the broadcast address, and the other hosts of this network that share the address's first three
+ * bytes.
+ */
 export function addressesAround({
   address,
   netmask,
 }: Pick<NetworkInterfaceInfo, "address" | "netmask">): string[] {
-  const own = numberOf(address);
-  const mask = numberOf(netmask);
-  const whole = (own | ~mask) >>> 0;
+  const own = ipv4ToNumber(address);
+  const mask = ipv4ToNumber(netmask);
+  const broadcast = (own | ~mask) >>> 0;
   const near = Array.from({ length: 256 }, (_, last) => ((own & 0xffff_ff00) | last) >>> 0);
   const others = near.filter(
-    (one) => ((one ^ own) & mask) === 0 && one !== own && one !== whole && one !== (own & mask) >>> 0,
+    (candidate) =>
+      ((candidate ^ own) & mask) === 0 &&
+      candidate !== own &&
+      candidate !== broadcast &&
+      candidate !== (own & mask) >>> 0,
   );
-  return [whole, ...others].map((one) => [24, 16, 8, 0].map((shift) => (one >>> shift) & 255).join("."));
+  return [broadcast, ...others].map((candidate) =>
+    [24, 16, 8, 0].map((shift) => (candidate >>> shift) & 255).join("."),
+  );
 }
 
-const numberOf = (address: string): number =>
+const ipv4ToNumber = (address: string): number =>
   address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);

@@ -1,18 +1,34 @@
-// Counts a job's pages by the printer's life count, where its driver has no number: the count before, and the count once it stops moving.
+// Counts a job's pages from the printer's lifetime counter when its driver has no count: the difference
+// between the value before the job and the value once it stops moving.
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
-import { type CountingWay, countingWays, countOf, countRange, paperOf } from "../../../domain/life-count.ts";
+import {
+  type CountingWay,
+  computeCounterIncrement,
+  countingWays,
+  countRange,
+  paperOf,
+} from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { JobWatcher } from "../drivers/contract.ts";
-import type { Agent } from "./agent.ts";
+import type { SnmpAgent } from "./agent.ts";
 
-const lookEveryMs = 1_000;
-/** Some count a sheet once it lies in the tray, and rest between two copies. */
+const pollIntervalMs = 1_000;
+/**
+ * How long the counter must stand still. Some printers count a sheet only once it is in the tray, and pause
+ * between copies.
+ */
 const stillMs = 10_000;
-/** Time limit for bytes that were taken long ago and bring no page: cleaning, warming up, or a fault. */
-const patienceMs = 3 * 60_000;
+/**
+ * How long to wait when the printer has the job but no page appears, because of cleaning, warming up or a
+ * fault.
+ */
+const noProgressTimeoutMs = 3 * 60_000;
 
-/** Says whether the driver knows how many pages came out. A 0 counts only for a job that was stopped. */
+/**
+ * Says whether the driver knows how many pages were printed. A count of 0 is trusted only for a job that was
+ * stopped.
+ */
 export const isCounted = ({ impressions, sheets = 0, final }: Evidence): boolean =>
   (impressions ?? 0) > 0 ||
   sheets > 0 ||
@@ -23,37 +39,42 @@ export interface CountedJob extends Pick<JobWatcher, "progress" | "signal"> {
   readonly expected: ExpectedPages;
 }
 
-interface Movement {
+interface CounterMovement {
   readonly pages: number;
-  /** The count no longer moves and the printer rests, or all pages are out. */
+  /** True if all pages are printed, or the printer is idle and its counter has stopped moving. */
   readonly over: boolean;
-  /** The printer was stopped at the last look. */
+  /** True if the printer was stopped at the last poll. */
   readonly isStopped?: boolean;
 }
 
 const countsSheets = ({ counts }: CountingWay): boolean => counts === "sheets";
 
-/** Reads one printer's life count as evidence, and learns from complete jobs how it runs. */
+/** Uses one printer's lifetime counter as evidence, and learns from completed jobs how it counts. */
 export class LifeCountEvidence {
-  readonly #agent: Pick<Agent, "moment">;
+  readonly #agent: Pick<SnmpAgent, "moment">;
   readonly #clock: Clock;
-  /** Ways that explain all complete jobs so far. */
-  #learnt: readonly CountingWay[] | undefined;
+  /** The ways of counting that explain all completed jobs so far. */
+  #learntWays: readonly CountingWay[] | undefined;
 
-  constructor(agent: Pick<Agent, "moment">, clock: Clock) {
+  constructor(agent: Pick<SnmpAgent, "moment">, clock: Clock) {
     this.#agent = agent;
     this.#clock = clock;
   }
 
-  /** The driver's evidence with the number that it lacks; as it was where the count says nothing. */
+  /**
+   * Adds the page count to the driver's evidence, or returns the evidence unchanged if the counter proves
+   * nothing.
+   */
   async addPages(evidence: Evidence, job: CountedJob): Promise<Evidence> {
     const paper = paperOf(job.expected);
-    // Only a calibration shows that a counter of impressions counts sheets: half a count is otherwise half a job.
+    // Only calibration can show that an impression counter really counts sheets. Without it, half the count
+    // means half the job.
     const possible = countingWays.filter((way) => job.before.unit === "sheets" || !countsSheets(way));
-    const ways = this.#learnt ?? possible;
+    const ways = this.#learntWays ?? possible;
     const highest = countRange(paper, ways).max;
     const moved = await this.#watch(job, highest);
-    // The driver knows only that it sent the job, and the printer stopped before its first sheet.
+    // The driver only knows that it sent the job, but the printer stopped before the first sheet, so the
+    // outcome is unknown.
     if (
       moved?.pages === 0 &&
       moved.isStopped &&
@@ -61,7 +82,7 @@ export class LifeCountEvidence {
       evidence.final === "completed"
     )
       return { ...evidence, final: "unknown", keeps: true };
-    // One that never moved counts nothing, or much later.
+    // A counter that never moved either does not count or updates much later.
     if (moved === undefined || moved.pages === 0) return evidence;
     const isAllOut = moved.pages >= highest;
     const final = !moved.over
@@ -70,11 +91,12 @@ export class LifeCountEvidence {
         ? "completed"
         : evidence.final;
     const fitting = (moved.pages > highest ? possible : ways).filter(
-      (way) => countOf(way, paper) === moved.pages,
+      (way) => computeCounterIncrement(way, paper) === moved.pages,
     );
     const isWhole = final === "completed" && fitting.length > 0;
-    // A complete job that fits none of them may show that they were learnt from a job with a stranger's page in it.
-    if (final === "completed") this.#learnt = isWhole ? fitting : undefined;
+    // If a completed job fits no learnt way of counting, forget them: they may come from a job with a foreign
+    // page mixed in.
+    if (final === "completed") this.#learntWays = isWhole ? fitting : undefined;
     const likely = isWhole ? fitting : ways;
     const hasTwoSides = paper.sheets < paper.sides;
     const unit = !paper.duplex
@@ -82,40 +104,41 @@ export class LifeCountEvidence {
       : hasTwoSides && likely.every(countsSheets)
         ? "sheets"
         : "impressions";
-    // Sheets or sides: the count proves as many sides, and twice as many may have come out.
-    const isOpen =
+    // If the counter may count sheets, it proves that many sides, but twice as many may have been printed.
+    const isAmbiguous =
       final !== "completed" && hasTwoSides && unit === "impressions" && likely.some(countsSheets);
-    return { ...evidence, source: "snmp", final: isOpen ? "unknown" : final, [unit]: moved.pages };
+    return { ...evidence, source: "snmp", final: isAmbiguous ? "unknown" : final, [unit]: moved.pages };
   }
 
   /**
-   * Follows the count until it shows `highest`, the whole job, or rests below that. A lower count that would fit another way of counting is
-   * no end: the printer may be half-way. undefined: the count jumped back, or shows more than the job has. Neither says anything.
+   * Polls the counter until it shows the whole job (`highest`) or comes to rest below that. A lower value
+   * that fits another way of counting is not enough, because the printer may be halfway. Returns undefined if
+   * the counter goes back or exceeds the job.
    */
   async #watch(
     { before, expected, progress, signal }: CountedJob,
     highest: number,
-  ): Promise<Movement | undefined> {
+  ): Promise<CounterMovement | undefined> {
     const clock = this.#clock;
     const limit = countRange(paperOf(expected)).max;
     let pages = 0;
-    for (let movedAt = clock.monotonic(); ; await clock.sleep(lookEveryMs)) {
-      const now = await this.#agent.moment();
-      const out = now?.count?.unit === before.unit ? now.count.count - before.count : pages;
-      if (out < pages || out > limit) return undefined;
-      if (out > pages) movedAt = clock.monotonic();
-      pages = out;
-      const stoodMs = clock.monotonic() - movedAt;
-      const isIdle = now?.state === "idle";
-      const isStill = stoodMs >= stillMs;
+    for (let movedAt = clock.monotonic(); ; await clock.sleep(pollIntervalMs)) {
+      const snapshot = await this.#agent.moment();
+      const printed = snapshot?.count?.unit === before.unit ? snapshot.count.count - before.count : pages;
+      if (printed < pages || printed > limit) return undefined;
+      if (printed > pages) movedAt = clock.monotonic();
+      pages = printed;
+      const unchangedMs = clock.monotonic() - movedAt;
+      const isIdle = snapshot?.state === "idle";
+      const isStill = unchangedMs >= stillMs;
       if (pages === limit || (pages >= highest ? isIdle || isStill : isIdle && isStill))
         return { pages, over: true };
-      if (now === undefined || stoodMs >= patienceMs || (signal.aborted && isStill))
-        return { pages, over: false, isStopped: now?.state === "stopped" };
+      if (snapshot === undefined || unchangedMs >= noProgressTimeoutMs || (signal.aborted && isStill))
+        return { pages, over: false, isStopped: snapshot?.state === "stopped" };
       const impressions = Math.min(pages, expected.impressions);
       progress(
-        now.state === "stopped"
-          ? { state: "stopped", impressions, reasons: now.reasons }
+        snapshot.state === "stopped"
+          ? { state: "stopped", impressions, reasons: snapshot.reasons }
           : { state: "printing", impressions },
       );
     }

@@ -1,14 +1,15 @@
-// Reads one printer by SNMP: state, supplies, paper and life count. undefined: the agent is not a printer's.
+// Reads one printer over SNMP: its state, supplies, paper and lifetime page count. The functions return
+// undefined if the agent is not a printer's.
 import { defined } from "../../../domain/defined.ts";
 import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { LifeCount, Supply } from "../../../domain/printing.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
-import { mostSupplies } from "../drivers/supply.ts";
-import { brotherMaintenance, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
-import type { SnmpLine } from "./line.ts";
+import { maxSupplies } from "../drivers/supply.ts";
+import { brotherMaintenanceOid, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
+import type { SnmpConnection } from "./connection.ts";
 import {
-  columns,
+  mibColumns,
   type PrinterState,
   readAlerts,
   readLifeCount,
@@ -18,7 +19,7 @@ import {
 } from "./mib.ts";
 
 export interface SnmpMoment extends PrinterState {
-  /** Absent: it counts in no unit of ours. */
+  /** The lifetime page count; absent if the printer counts in a unit that we do not support. */
   readonly count?: LifeCount;
 }
 
@@ -33,20 +34,20 @@ export interface SnmpComplement extends Levels {
   readonly count?: LifeCount;
 }
 
-/** Limit of devices: beside its printer a machine may list disks, memory and network cards. */
-export const mostDevices = 32;
-const mostColorants = 16;
-const mostAlerts = 16;
-const mostMarkers = 4;
+/** Limit of rows read from the device table, which may also list disks, memory and network cards. */
+export const maxDeviceRows = 32;
+const maxColorants = 16;
+const maxAlerts = 16;
+const maxMarkers = 4;
 
-/** Reads the life count from the table of markers. */
-export const readCounters = async (line: SnmpLine): Promise<LifeCount | undefined> =>
-  readLifeCount(await line.rows(columns.counters, mostMarkers));
+/** Reads the lifetime page count from the marker table. */
+export const readCounters = async (line: SnmpConnection): Promise<LifeCount | undefined> =>
+  readLifeCount(await line.rows(mibColumns.counters, maxMarkers));
 
-/** Reads the life count, with its colours where the printer's maker is known to count them. */
-async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
+/** Reads the lifetime page count, with the colour count if the printer's maker has a known counter for it. */
+async function readCountWithColor(line: SnmpConnection): Promise<LifeCount | undefined> {
   const count = await readCounters(line);
-  const [maker] = count ? [...(await line.rows(columns.maker, 1)).values()].flat() : [];
+  const [maker] = count ? [...(await line.rows(mibColumns.maker, 1)).values()].flat() : [];
   const profile = typeof maker === "string" ? profileOf(maker) : undefined;
   if (count === undefined || profile === undefined) return count;
   const colors = await line.values(profile.color);
@@ -57,29 +58,32 @@ async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
   return Number.isSafeInteger(color) && color <= count.count ? { ...count, color } : count;
 }
 
-/** Reads a printer's state with its life count, where it has one. */
-export async function readMoment(line: SnmpLine): Promise<SnmpMoment | undefined> {
-  const state = readState(await line.rows(columns.state, mostDevices));
+/** Reads a printer's state, with its lifetime page count if it has one. */
+export async function readStateAndCount(line: SnmpConnection): Promise<SnmpMoment | undefined> {
+  const state = readState(await line.rows(mibColumns.state, maxDeviceRows));
   if (state === undefined) return undefined;
   const count = await readCounters(line);
   return count === undefined ? state : { ...state, count };
 }
 
-/** Reads all that a printer's status shows: state, alerts, supplies, paper and count. `known`: what its driver reported. */
+/**
+ * Reads everything that a printer's status shows: state, alerts, supplies, paper and count. `known` is what
+ * its driver has already reported.
+ */
 export async function readCondition(
-  line: SnmpLine,
+  line: SnmpConnection,
   known?: Pick<Levels, "paperLevels">,
 ): Promise<SnmpCondition | undefined> {
-  const moment = await readMoment(line);
-  if (moment === undefined) return undefined;
-  const supplies = await line.rows(columns.supplies, mostSupplies);
-  const colorants = supplies.size > 0 ? await line.rows(columns.colorants, mostColorants) : new Map();
-  const count = await readMeter(line);
-  const alerts = readAlerts(await line.rows(columns.alerts, mostAlerts));
+  const stateAndCount = await readStateAndCount(line);
+  if (stateAndCount === undefined) return undefined;
+  const supplies = await line.rows(mibColumns.supplies, maxSupplies);
+  const colorants = supplies.size > 0 ? await line.rows(mibColumns.colorants, maxColorants) : new Map();
+  const count = await readCountWithColor(line);
+  const alerts = readAlerts(await line.rows(mibColumns.alerts, maxAlerts));
   return {
-    ...moment,
+    ...stateAndCount,
     ...defined({ count }),
-    reasons: [...new Set([...moment.reasons, ...alerts])],
+    reasons: [...new Set([...stateAndCount.reasons, ...alerts])],
     ...(await completeLevels(line, {
       ...defined({ paperLevels: known?.paperLevels }),
       supplies: readSupplies(supplies, colorants),
@@ -87,23 +91,32 @@ export async function readCondition(
   };
 }
 
-/** Reads what a driver that reports supplies leaves open: the life count, and the levels that it lacks. undefined: there is nothing. */
-export async function readComplement(line: SnmpLine, known: Levels): Promise<SnmpComplement | undefined> {
-  const count = await readMeter(line);
+/**
+ * For a printer whose driver reports supplies, reads what the driver lacks: the lifetime page count and
+ * missing levels. Returns undefined if SNMP adds nothing.
+ */
+export async function readComplement(
+  line: SnmpConnection,
+  known: Levels,
+): Promise<SnmpComplement | undefined> {
+  const count = await readCountWithColor(line);
   const levels = await completeLevels(line, known);
   const isSame = levels.supplies === known.supplies && levels.paperLevels === known.paperLevels;
   return count === undefined && isSame ? undefined : { ...levels, ...defined({ count }) };
 }
 
-/** Adds Brother's toner and the paper in trays. They are asked last: a slow agent that runs out of time loses only these. */
-async function completeLevels(line: SnmpLine, known: Levels): Promise<Levels> {
+/**
+ * Adds Brother's toner levels and the paper levels of trays. They are read last, so that a slow agent that
+ * times out loses only these.
+ */
+async function completeLevels(line: SnmpConnection, known: Levels): Promise<Levels> {
   let { supplies, paperLevels } = known;
   try {
     const toner = readBrotherLevels(
-      lacksTonerLevel(supplies) ? (await line.values([brotherMaintenance]))[0] : undefined,
+      lacksTonerLevel(supplies) ? (await line.values([brotherMaintenanceOid]))[0] : undefined,
     );
     if (toner.size > 0) supplies = withTonerLevels(supplies, toner);
-    const trays = hasKnownLevel(paperLevels) ? [] : readTrays(await line.rows(columns.trays, maxTrays));
+    const trays = hasKnownLevel(paperLevels) ? [] : readTrays(await line.rows(mibColumns.trays, maxTrays));
     if (hasKnownLevel(trays) || (trays.length > 0 && paperLevels === undefined)) paperLevels = trays;
   } catch (error) {
     if (!isFault(error)) throw error;
@@ -113,19 +126,22 @@ async function completeLevels(line: SnmpLine, known: Levels): Promise<Levels> {
 
 interface VendorProfile {
   readonly maker: string;
-  /** Beginning of sysObjectID. */
+  /** The prefix of sysObjectID that identifies the maker. */
   readonly fits: string;
-  /** Instances whose sum is every coloured side that came out. */
+  /** OIDs whose values add up to the number of colour impressions. */
   readonly color: readonly string[];
 }
 
 const enterprises = "1.3.6.1.4.1";
 
-/** Objects in which each maker counts colour pages, for which the Printer MIB has no place. For other makers pages are counted, not colours. */
+/**
+ * Each maker's own counters of colour pages, which the Printer MIB lacks. For other makers only the total is
+ * counted.
+ */
 const profiles: readonly VendorProfile[] = [
   // HP-LASERJET-COMMON-MIB, total-color-page-count
   { maker: "HP", fits: `${enterprises}.11.2.3.9`, color: [`${enterprises}.11.2.3.9.4.2.1.4.1.2.7.0`] },
-  // Copied, and printed
+  // Colour copies plus colour prints
   {
     maker: "Konica Minolta",
     fits: `${enterprises}.18334.1.1.1.2`,

@@ -1,43 +1,63 @@
-// An SNMP v3 session with one agent: learns its engine id and time, signs and encrypts questions, and accepts only answers that are signed
-// and encrypted as well. It sends nothing itself.
+// An SNMPv3 session with one agent: learns its engine id and time, signs and encrypts requests, and accepts
+// only responses with the same protection. It does no I/O itself.
 import type { Clock } from "../../../runtime/clock.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
-import { octets, readStrictly, tags, wrap } from "./ber.ts";
-import { type Answer, getNextPdu, pdus, readPdu } from "./codec.ts";
+import { berTags, encodeElement, encodeOctets, readStrictly } from "./ber.ts";
+import { encodeGetNextPdu, pduTags, readPdu, type SnmpResponse } from "./codec.ts";
 import { decodePacket, encodePacket, type Packet } from "./packet.ts";
-import { decrypt, encrypt, isSignedBy, type Keys, keysAt, saltOctets, sign, type SnmpUser } from "./user.ts";
+import {
+  decryptPdu,
+  encodeSignedPacket,
+  encryptPdu,
+  isSignedBy,
+  localizeKeys,
+  type SnmpKeys,
+  type SnmpUser,
+  saltOctets,
+} from "./user.ts";
 
-/** Ask again: it said what was missing. A trouble: it refuses. */
-export type SecureAnswer = Answer | "again" | PrinterTrouble;
+/**
+ * A response; "again" if the agent supplied its engine id or time and the request must be resent; or the
+ * trouble for which it refuses.
+ */
+export type SecureAnswer = SnmpResponse | "again" | PrinterTrouble;
 
-interface Engine extends Keys {
+interface Engine extends SnmpKeys {
   readonly id: Uint8Array;
   readonly boots: number;
-  /** Its seconds since it started, and our monotonic ms when it said so. */
+  /** `time` is the engine's uptime in seconds, and `at` our monotonic time in ms when it reported that. */
   readonly time: number;
   readonly at: number;
 }
 
-/** RFC 3411, SnmpEngineID. */
-const leastId = 5;
-const mostId = 32;
-/** RFC 3416: this user may not read here. */
+/** Length limits of an SnmpEngineID (RFC 3411). */
+const minEngineIdLength = 5;
+const maxEngineIdLength = 32;
+/** The error status for a user without read access (RFC 3416). */
 const authorizationError = 16;
 /** usmStats (RFC 3414 §5). */
-const stats = "1.3.6.1.6.3.15.1.1";
-const wrongTime = `${stats}.2.0`;
-const unknownEngine = `${stats}.4.0`;
+const usmStats = "1.3.6.1.6.3.15.1.1";
+const wrongTime = `${usmStats}.2.0`;
+const unknownEngine = `${usmStats}.4.0`;
 const troubles: Readonly<Record<string, PrinterTrouble>> = {
-  [`${stats}.1.0`]: "snmp-level",
-  [`${stats}.3.0`]: "snmp-user",
-  [`${stats}.5.0`]: "snmp-password",
-  [`${stats}.6.0`]: "snmp-encryption",
+  [`${usmStats}.1.0`]: "snmp-level",
+  [`${usmStats}.3.0`]: "snmp-user",
+  [`${usmStats}.5.0`]: "snmp-password",
+  [`${usmStats}.6.0`]: "snmp-encryption",
 };
-const none = new Uint8Array();
-const nobody = { user: "", boots: 0, time: 0, digest: none, salt: none, isSigned: false, isEncrypted: false };
+const noBytes = new Uint8Array();
+const discoveryFields = {
+  user: "",
+  boots: 0,
+  time: 0,
+  digest: noBytes,
+  salt: noBytes,
+  isSigned: false,
+  isEncrypted: false,
+};
 
-/** One user's session with one agent: makes the packets of questions and checks those of answers. */
+/** One user's session with one agent: builds request packets and verifies response packets. */
 export class SnmpSession {
   readonly #user: SnmpUser;
   readonly #clock: Clock;
@@ -51,82 +71,98 @@ export class SnmpSession {
     this.#random = random;
   }
 
-  /** Reason for its silence: agents that accepted the signature ignore what they cannot decrypt. */
+  /**
+   * The likely reason why the agent does not answer: an agent that accepted our signature silently ignores
+   * what it cannot decrypt.
+   */
   get silence(): PrinterTrouble | undefined {
-    const isMet = (this.#engine?.boots ?? 0) > 0;
-    return isMet && this.#user.encrypts && !this.#hasAnswered ? "snmp-encryption" : undefined;
+    const hasAcceptedSignature = (this.#engine?.boots ?? 0) > 0;
+    return hasAcceptedSignature && this.#user.encrypts && !this.#hasAnswered ? "snmp-encryption" : undefined;
   }
 
-  /** `id`: new each time, for by it an answer is known to be none of yesterday's. */
+  /**
+   * Builds a GetNext request. `id` must be new each time, because it is what protects against replayed
+   * responses.
+   */
   buildRequest(id: number, oids: readonly string[]): Uint8Array {
     const engine = this.#engine;
     const plain = Uint8Array.from(
-      wrap(
-        tags.sequence,
-        octets(engine?.id ?? none),
-        octets(none),
-        getNextPdu(id, engine === undefined ? [] : oids),
+      encodeElement(
+        berTags.sequence,
+        encodeOctets(engine?.id ?? noBytes),
+        encodeOctets(noBytes),
+        encodeGetNextPdu(id, engine === undefined ? [] : oids),
       ),
     );
-    if (engine === undefined) return encodePacket({ ...nobody, id, engine: none, data: plain });
+    if (engine === undefined) return encodePacket({ ...discoveryFields, id, engine: noBytes, data: plain });
     const now = {
       boots: engine.boots,
       time: engine.time + Math.floor((this.#clock.monotonic() - engine.at) / 1000),
     };
     const { signs, encrypts } = engine;
-    const salt = encrypts ? this.#random.bytes(saltOctets) : none;
-    const data = encrypts ? encrypt(plain, encrypts, { ...now, salt }) : plain;
-    const told = { ...now, id, engine: engine.id, user: this.#user.name, salt, data };
-    return sign({ ...told, isSigned: signs !== undefined, isEncrypted: encrypts !== undefined }, signs);
+    const salt = encrypts ? this.#random.bytes(saltOctets) : noBytes;
+    const data = encrypts ? encryptPdu(plain, encrypts, { ...now, salt }) : plain;
+    const fields = { ...now, id, engine: engine.id, user: this.#user.name, salt, data };
+    return encodeSignedPacket(
+      { ...fields, isSigned: signs !== undefined, isEncrypted: encrypts !== undefined },
+      signs,
+    );
   }
 
-  /** undefined: this answers no question of that id, or not as it must. */
+  /**
+   * Verifies and decodes a response. Returns undefined if it does not match request `id` or lacks the
+   * required protection.
+   */
   hear(bytes: Uint8Array, id: number): SecureAnswer | undefined {
     const packet = decodePacket(bytes);
     if (packet?.id !== id) return undefined;
-    const engine = this.#known(packet.engine);
+    const engine = this.#engineWithId(packet.engine);
     if (packet.isSigned && !(engine?.signs && isSignedBy(bytes, packet, engine.signs))) return undefined;
     if (packet.isEncrypted && !(packet.isSigned && engine?.encrypts)) return undefined;
-    const data = packet.isEncrypted && engine?.encrypts ? decrypt(packet, engine.encrypts) : packet.data;
+    const data = packet.isEncrypted && engine?.encrypts ? decryptPdu(packet, engine.encrypts) : packet.data;
     return readStrictly(data, (reader) => {
-      const scoped = reader.inside(tags.sequence);
-      scoped.body(tags.octets);
-      scoped.body(tags.octets);
-      if (scoped.tag === pdus.report)
-        return this.#report(packet, readPdu(scoped, pdus.report).bindings[0]?.oid ?? "");
-      const answer = readPdu(scoped, pdus.response);
-      const isAsAsked =
+      const scoped = reader.inside(berTags.sequence);
+      scoped.body(berTags.octets);
+      scoped.body(berTags.octets);
+      if (scoped.tag === pduTags.report)
+        return this.#handleReport(packet, readPdu(scoped, pduTags.report).bindings[0]?.oid ?? "");
+      const answer = readPdu(scoped, pduTags.response);
+      const hasExpectedSecurity =
         packet.isSigned === (engine?.signs !== undefined) &&
         packet.isEncrypted === (engine?.encrypts !== undefined);
-      if (engine === undefined || !isAsAsked || answer.requestId !== id) return undefined;
-      this.#learn(packet);
+      if (engine === undefined || !hasExpectedSecurity || answer.requestId !== id) return undefined;
+      this.#updateEngine(packet);
       this.#hasAnswered = true;
       return answer.error === authorizationError ? "snmp-access" : answer;
     });
   }
 
-  #report(packet: Packet, why: string): SecureAnswer | undefined {
-    const isKnown = this.#known(packet.engine) !== undefined;
-    if (why === unknownEngine) {
-      if (isKnown || packet.engine.length < leastId || packet.engine.length > mostId) return undefined;
-      this.#learn({ engine: packet.engine, boots: 0, time: 0 });
+  #handleReport(packet: Packet, reportOid: string): SecureAnswer | undefined {
+    const isKnown = this.#engineWithId(packet.engine) !== undefined;
+    if (reportOid === unknownEngine) {
+      if (isKnown || packet.engine.length < minEngineIdLength || packet.engine.length > maxEngineIdLength)
+        return undefined;
+      this.#updateEngine({ engine: packet.engine, boots: 0, time: 0 });
       return "again";
     }
-    if (why !== wrongTime) return isKnown ? troubles[why] : undefined;
-    // Only who knows the password sets our clock.
+    if (reportOid !== wrongTime) return isKnown ? troubles[reportOid] : undefined;
+    // Accept a new time only from a signed packet.
     if (!packet.isSigned) return undefined;
-    this.#learn(packet);
+    this.#updateEngine(packet);
     return "again";
   }
 
-  /** A clock that went back is believed, too: printers forget theirs, and this packet answers a question of just now. */
-  #learn({ engine, boots, time }: Pick<Packet, "engine" | "boots" | "time">): void {
+  /**
+   * Stores the engine's id and time. Accepts a time that went backwards too: printers forget their clock, and
+   * this packet answers a fresh request.
+   */
+  #updateEngine({ engine, boots, time }: Pick<Packet, "engine" | "boots" | "time">): void {
     const id = Uint8Array.from(engine);
-    const known = this.#known(id) ?? { id, ...keysAt(this.#user, id) };
+    const known = this.#engineWithId(id) ?? { id, ...localizeKeys(this.#user, id) };
     this.#engine = { ...known, boots, time, at: this.#clock.monotonic() };
   }
 
-  #known(id: Uint8Array): Engine | undefined {
+  #engineWithId(id: Uint8Array): Engine | undefined {
     return this.#engine && Buffer.from(id).equals(this.#engine.id) ? this.#engine : undefined;
   }
 }

@@ -1,18 +1,19 @@
-// Fetches new mail from a mailbox by IMAP. What was handled is marked as read, and stays there for its owner to delete.
+// Fetches new mail from an IMAP mailbox. Handled mail is marked as read and left for the mailbox's owner to
+// delete.
 import type { Config } from "../../../../config/index.ts";
 import { loadSiteAuthorities } from "../../outgoing/site-authorities.ts";
-import { mostMailBytes, type MailOutcome } from "./smtp-listener.ts";
+import { type MailOutcome, maxMailBytes } from "./smtp-listener.ts";
 
-const patienceMs = 30_000;
-/** Mails of one look. */
-const mostAtOnce = 50;
+const timeoutMs = 30_000;
+/** The most mails fetched per poll. */
+const maxMailsPerPoll = 50;
 
 type MailboxSettings = Pick<Config["mailToPrint"], "server" | "port" | "encryption" | "user" | "password">;
 
-/** Answers how many were handled. Throws what the mail server or the network says. */
+/** Passes unread mail to `handle` and returns how many were handled. Server and network errors are thrown. */
 export async function fetchMail(
   { server, port, encryption, user, password }: MailboxSettings,
-  take: (raw: Buffer) => Promise<MailOutcome>,
+  handle: (raw: Buffer) => Promise<MailOutcome>,
 ): Promise<number> {
   if (server === undefined) return 0;
   const { ImapFlow } = await import("imapflow");
@@ -24,11 +25,11 @@ export async function fetchMail(
     doSTARTTLS: encryption === "starttls",
     auth: { user, pass: password },
     logger: false,
-    connectionTimeout: patienceMs,
-    greetingTimeout: patienceMs,
-    socketTimeout: patienceMs,
+    connectionTimeout: timeoutMs,
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
   });
-  // A broken connection also rejects the call that waits for an answer.
+  // Ignore the error event, because a broken connection also rejects the pending call.
   client.on("error", () => undefined);
   await client.connect();
   let handled = 0;
@@ -36,11 +37,11 @@ export async function fetchMail(
     const lock = await client.getMailboxLock("INBOX");
     try {
       const found = (await client.search({ seen: false }, { uid: true })) || [];
-      for (const uid of found.slice(0, mostAtOnce)) {
+      for (const uid of found.slice(0, maxMailsPerPoll)) {
         const size = await client.fetchOne(String(uid), { size: true }, { uid: true });
-        const isTooLarge = size !== false && (size.size ?? 0) > mostMailBytes;
+        const isTooLarge = size !== false && (size.size ?? 0) > maxMailBytes;
         const mail = isTooLarge ? false : await client.fetchOne(String(uid), { source: true }, { uid: true });
-        if (mail !== false && mail.source && (await take(mail.source)) === "later") continue;
+        if (mail !== false && mail.source && (await handle(mail.source)) === "later") continue;
         await client.messageFlagsAdd(String(uid), ["\\Seen"], { uid: true });
         handled++;
       }

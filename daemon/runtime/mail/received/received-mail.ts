@@ -1,8 +1,8 @@
-// Reads a mail that was sent to be printed: its sender, its documents, and whether a program wrote it.
+// Parses a mail sent for printing: its sender, its attachments, and whether it was generated automatically.
 import { hash } from "node:crypto";
 import type { AddressObject } from "mailparser";
 
-/** Server that brought a mail by SMTP. Of one that was fetched nothing is known. */
+/** The SMTP client that delivered a mail. Not available for mail fetched over IMAP. */
 export interface MailOrigin {
   readonly address: string;
   readonly hello: string;
@@ -11,24 +11,24 @@ export interface MailOrigin {
 
 export interface ReceivedDocument {
   readonly title: string;
-  /** Media type that the sender's program gave. */
+  /** The media type declared by the sender's mail program. */
   readonly declared: string;
   readonly content: Uint8Array;
 }
 
 export interface ReceivedMail {
-  /** The same for every copy of one mail. */
+  /** A hash that is the same for every copy of a mail. */
   readonly id: string;
-  /** Address of the only author; undefined: there are several, or none. */
+  /** The sender's address. Undefined unless the mail has exactly one author. */
   readonly from: string | undefined;
   readonly subject: string;
   readonly documents: readonly ReceivedDocument[];
-  /** True where a program wrote the mail, such as an out-of-office reply: an answer to it would go round for ever. */
+  /** True for automatic mail such as an out-of-office reply. Answering it could cause a mail loop. */
   readonly isAutomatic: boolean;
 }
 
-/** The head, with lines that were folded put together. */
-function headOf(raw: Buffer): { readonly lines: readonly string[]; readonly body: Buffer } {
+/** Splits a mail into its unfolded header lines and its body. */
+function splitHeaders(raw: Buffer): { readonly lines: readonly string[]; readonly body: Buffer } {
   const end = [raw.indexOf("\r\n\r\n"), raw.indexOf("\n\n")].filter((at) => at >= 0);
   const at = end.length === 0 ? raw.length : Math.min(...end);
   const lines = raw
@@ -39,17 +39,17 @@ function headOf(raw: Buffer): { readonly lines: readonly string[]; readonly body
   return { lines, body: raw.subarray(at) };
 }
 
-export async function readMail(raw: Buffer): Promise<ReceivedMail> {
-  const { lines, body } = headOf(raw);
+export async function parseReceivedMail(raw: Buffer): Promise<ReceivedMail> {
+  const { lines, body } = splitHeaders(raw);
   const field = (name: string): string | undefined =>
     lines
       .find((line) => line.toLowerCase().startsWith(`${name}:`))
       ?.slice(name.length + 1)
       .trim();
-  // Loaded with the first mail, as are the other parts of this folder: most boxes get none.
+  // Loaded lazily, like the other mail libraries, because most boxes never receive mail.
   const { simpleParser } = await import("mailparser");
   const mail = await simpleParser(raw, { skipHtmlToText: true, skipTextToHtml: true, skipImageLinks: true });
-  // A parser shows one of two authors, and mail programs perhaps the other.
+  // Count the From headers: with two, the parser and a mail client might pick different senders.
   const authors = lines.filter((line) => /^from\s*:/i.test(line)).length;
   const [author, another] = (mail.from as AddressObject | undefined)?.value ?? [];
   return {
@@ -57,7 +57,7 @@ export async function readMail(raw: Buffer): Promise<ReceivedMail> {
     from:
       authors === 1 && another === undefined && author?.address ? author.address.toLowerCase() : undefined,
     subject: mail.subject ?? "",
-    // Pictures that the text shows are part of a signature.
+    // Skip inline images, which usually belong to a signature.
     documents: mail.attachments
       .filter(({ related, contentDisposition }) => !related || contentDisposition === "attachment")
       .map(({ filename, contentType, content }) => ({

@@ -1,37 +1,38 @@
-// Judges whether a mail is from whom it says, by DMARC: its domain signed it, or sent it from a server that may.
+// Verifies a mail's sender with DMARC: the sender's domain must have signed the mail (DKIM) or authorised the
+// sending server (SPF).
 import type { Clock } from "../../clock.ts";
 import type { MailOrigin, ReceivedMail } from "./received-mail.ts";
 
-/** `named`: it bears a name, and that is all. `unknown`: name servers do not answer now. */
+/** "named" means the sender address is unverified. "unknown" means DNS is not responding at the moment. */
 export type SenderProof = "proven" | "named" | "unknown";
 
-/** Answers as `dns.promises.resolve`. */
+/** A DNS resolver with the signature of `dns.promises.resolve`. */
 export type MailResolver = (name: string, type: string) => Promise<string[][] | string[]>;
 
-const patienceMs = 10_000;
+const dnsTimeoutMs = 10_000;
 
 interface ProofParts {
   readonly resolver: MailResolver;
   readonly clock: Pick<Clock, "sleep">;
 }
 
-export async function proofOf(
+export async function verifyMailSender(
   raw: Buffer,
   { from }: Pick<ReceivedMail, "from">,
   origin: MailOrigin | undefined,
   { resolver, clock }: ProofParts,
 ): Promise<SenderProof> {
-  // One of two authors may have signed, and the other be shown.
+  // Without exactly one author nothing is proven, since one author could sign while another is displayed.
   if (from === undefined) return "named";
-  let isAway = false;
-  const bounded: MailResolver = async (name, type) => {
+  let hasDnsFailed = false;
+  const resolveWithTimeout: MailResolver = async (name, type) => {
     try {
       return await Promise.race([
         resolver(name, type),
-        clock.sleep(patienceMs).then(() => Promise.reject(away())),
+        clock.sleep(dnsTimeoutMs).then(() => Promise.reject(dnsTimeoutError())),
       ]);
     } catch (error) {
-      isAway ||= !/^(?:ENODATA|ENOTFOUND|NXDOMAIN)$/.test(String((error as { code?: string }).code));
+      hasDnsFailed ||= !/^(?:ENODATA|ENOTFOUND|NXDOMAIN)$/.test(String((error as { code?: string }).code));
       throw error;
     }
   };
@@ -39,15 +40,16 @@ export async function proofOf(
   const { dkim, dmarc } = await authenticate(raw, {
     ...(origin ? { ip: origin.address, helo: origin.hello, sender: origin.returnPath } : {}),
     mta: "quoin",
-    resolver: bounded,
+    resolver: resolveWithTimeout,
     disableBimi: true,
   });
   const result = dmarc ? dmarc.status.result : "none";
   if (result === "pass") return "proven";
-  // Domains without a policy sign their mail all the same.
+  // Accept an aligned DKIM signature from domains that have no DMARC policy.
   const isSigned = dkim.results.some(({ status }) => status.result === "pass" && Boolean(status.aligned));
-  if (result === "none" && isSigned && !isAway) return "proven";
-  return isAway ? "unknown" : "named";
+  if (result === "none" && isSigned && !hasDnsFailed) return "proven";
+  return hasDnsFailed ? "unknown" : "named";
 }
 
-const away = (): Error => Object.assign(new Error("the name server does not answer"), { code: "ETIMEOUT" });
+const dnsTimeoutError = (): Error =>
+  Object.assign(new Error("the name server does not answer"), { code: "ETIMEOUT" });

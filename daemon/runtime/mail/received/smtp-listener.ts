@@ -1,22 +1,25 @@
-// Receives mail by SMTP for the one address to which people send documents. Mail to other addresses is taken only as an Internet fax
-// of a scanner that is set up for it.
+// An SMTP server that accepts mail for the mail-to-print address. Mail to any other address is accepted only
+// as an Internet fax from a scanner configured for that.
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import type { Listen } from "../../../../config/index.ts";
-import type { Tls } from "../../tls.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { Log } from "../../log.ts";
+import type { Tls } from "../../tls.ts";
 import type { MailOrigin } from "./received-mail.ts";
 
-/** Mail servers take 10 to 50 MB; the sender's own server says so to them. */
-export const mostMailBytes = 50 * 1024 * 1024;
-const mostClients = 20;
+/**
+ * The size limit, in line with the 10 to 50 MB that mail servers accept. The sender's own server tells them
+ * if a mail exceeds it.
+ */
+export const maxMailBytes = 50 * 1024 * 1024;
+const maxClients = 20;
 const idleMs = 60_000;
 
-/** `later`: the sender's server tries again. */
+/** "later" is a temporary failure, so the mail is retried. */
 export type MailOutcome = "done" | "later";
 
-/** Replies that refuse a mail, by outcome: a scanner shows them on its panel or in its report. */
+/** The SMTP error reply for each outcome. Scanners show these on their panel or in their report. */
 const replies = {
   later: [451, "4.3.0 try again later"],
   "no-sender": [550, "5.7.1 sign in at the terminal, and send the fax a minute after the person before you"],
@@ -25,30 +28,32 @@ const replies = {
   "too-large": [552, "5.3.4 the mail is too large"],
 } as const;
 
-/** Outcome of an Internet fax: taken, or the reason why not. */
+/** The outcome of an Internet fax: accepted, or the reason for refusing it. */
 export type FaxOutcome = "done" | keyof typeof replies;
 
-/** Taker of Internet faxes. `address`: the network address of the client. */
+/** Handles Internet faxes. `address` is the network address of the SMTP client. */
 export interface FaxGateway {
   serves(address: string): Promise<boolean>;
   take(raw: Buffer, address: string, to: string): Promise<FaxOutcome>;
 }
 
 export interface SmtpListenerParts {
-  /** Address for documents, read at each mail. */
+  /** Returns the mail-to-print address. Called for each mail. */
   readonly address: () => string | undefined;
   readonly take: (raw: Buffer, origin: MailOrigin) => Promise<MailOutcome>;
-  /** Absent: mail to other addresses is refused from every client. */
+  /** Without a fax gateway, mail to other addresses is always refused. */
   readonly faxes?: FaxGateway;
-  /** Certificate for STARTTLS; undefined: it is not offered. */
+  /** The certificate for STARTTLS. Without it, STARTTLS is not offered. */
   readonly tls?: Tls | undefined;
   /** Says whether mail without TLS is refused, read at each mail. */
   readonly onlyEncrypted: () => boolean;
   readonly log: Log;
 }
 
-const refusal = (code: number, text: string): Error => Object.assign(new Error(text), { responseCode: code });
-const refusalOf = (outcome: keyof typeof replies): Error => refusal(replies[outcome][0], replies[outcome][1]);
+const smtpError = (code: number, text: string): Error =>
+  Object.assign(new Error(text), { responseCode: code });
+const smtpErrorFor = (outcome: keyof typeof replies): Error =>
+  smtpError(replies[outcome][0], replies[outcome][1]);
 
 export async function startSmtpListener(
   { host, port }: Listen,
@@ -59,53 +64,56 @@ export async function startSmtpListener(
     to.address.toLowerCase() === address()?.toLowerCase();
   const server = new SMTPServer({
     banner: "Quoin",
-    size: mostMailBytes,
-    maxClients: mostClients,
+    size: maxMailBytes,
+    maxClients,
     socketTimeout: idleMs,
     logger: false,
     disableReverseLookup: true,
     disabledCommands: tls ? ["AUTH"] : ["AUTH", "STARTTLS"],
     ...(tls ? { key: tls.key, cert: tls.cert, ...defined({ SNICallback: tls.SNICallback }) } : {}),
-    onMailFrom: (_from, session, answer) =>
-      answer(
-        onlyEncrypted() && !session.secure ? refusal(530, "5.7.0 must issue a STARTTLS command first") : null,
+    onMailFrom: (_from, session, callback) =>
+      callback(
+        onlyEncrypted() && !session.secure
+          ? smtpError(530, "5.7.0 must issue a STARTTLS command first")
+          : null,
       ),
-    onRcptTo: (to, { remoteAddress, envelope }, answer) => {
-      const judge = async (): Promise<Error | null> => {
+    onRcptTo: (to, { remoteAddress, envelope }, callback) => {
+      const checkRecipient = async (): Promise<Error | null> => {
         if (!isForDocuments(to) && !(await faxes?.serves(remoteAddress)))
-          return refusal(550, "5.1.1 nobody here has this address");
-        // Each recipient of a fax is judged and charged by itself: the client sends to the next one in another mail (RFC 5321, 4.5.3.1.10).
+          return smtpError(550, "5.1.1 nobody here has this address");
+        // Allow one recipient per fax, since each is checked and charged separately. The client sends to the
+        // rest in further mails (RFC 5321, 4.5.3.1.10).
         const isAlone = envelope.rcptTo.length === 0 || [...envelope.rcptTo, to].every(isForDocuments);
-        return isAlone ? null : refusal(452, "4.5.3 one recipient for each fax");
+        return isAlone ? null : smtpError(452, "4.5.3 one recipient for each fax");
       };
-      judge().then(answer, () => answer(refusalOf("later")));
+      checkRecipient().then(callback, () => callback(smtpErrorFor("later")));
     },
-    onData: (stream, session, answer) => {
+    onData: (stream, session, callback) => {
       const chunks: Buffer[] = [];
       let bytes = 0;
       stream.on("data", (chunk: Buffer) => {
         bytes += chunk.length;
-        if (bytes <= mostMailBytes) chunks.push(chunk);
+        if (bytes <= maxMailBytes) chunks.push(chunk);
       });
       stream.on("end", () => {
-        if (bytes > mostMailBytes) return answer(refusalOf("too-large"));
+        if (bytes > maxMailBytes) return callback(smtpErrorFor("too-large"));
         const { remoteAddress, hostNameAppearsAs, envelope } = session;
         const returnPath = envelope.mailFrom ? envelope.mailFrom.address : "";
         const raw = Buffer.concat(chunks);
         const fax = envelope.rcptTo.find((to) => !isForDocuments(to));
         const origin = { address: remoteAddress, hello: String(hostNameAppearsAs || ""), returnPath };
         (fax && faxes ? faxes.take(raw, remoteAddress, fax.address) : take(raw, origin)).then(
-          (outcome) => answer(outcome === "done" ? null : refusalOf(outcome)),
+          (outcome) => callback(outcome === "done" ? null : smtpErrorFor(outcome)),
           (error: unknown) => {
             log.error("a mail could not be taken", { error });
-            answer(refusalOf("later"));
+            callback(smtpErrorFor("later"));
           },
         );
       });
     },
   });
   server.on("error", (error) => log.info("a mail connection failed", { error }));
-  // Its own list of certificates, since TLS begins within a connection.
+  // Pass renewed certificates to smtp-server, which keeps its own TLS contexts for STARTTLS.
   tls?.follow?.({ setSecureContext: ({ key, cert }) => server.updateSecureContext({ key, cert }) });
   server.listen(port, host);
   await once(server.server, "listening");

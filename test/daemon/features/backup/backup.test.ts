@@ -1,4 +1,5 @@
-// Tests a backup made while the box works, and its restore: the ledger goes on where the state goes on.
+// Tests taking a backup while the box is working, and restoring it: the ledger and the state must continue
+// from the same point.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -6,30 +7,30 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
-import { UnusableBackup } from "../../../../daemon/features/backup/flaw.ts";
-import { authorityOf, fingerprintOf } from "../../../../daemon/features/backup/authority.ts";
+import { dumpStore, restoreEngine, type StateStore } from "../../../../cluster/index.ts";
+import { Keeper } from "../../../../daemon/books/index.ts";
+import type { RestoreInput } from "../../../../daemon/domain/backup.ts";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { fingerprintOf, loadBackupAuthority } from "../../../../daemon/features/backup/authority.ts";
 import {
-  backupBox,
-  type BackupParts,
   type BackupEnd,
   type BackupHead,
-  linesIn,
+  type BackupParts,
+  backupBox,
+  splitBackupLines,
 } from "../../../../daemon/features/backup/backup-file.ts";
-import { unseal } from "../../../../daemon/features/backup/seal.ts";
-import { carryOn } from "../../../../daemon/features/backup/restore/exchange.ts";
-import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { UnusableBackup } from "../../../../daemon/features/backup/flaw.ts";
+import { resumeRestore } from "../../../../daemon/features/backup/restore/exchange.ts";
 import { restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
-import type { RestoreInput } from "../../../../daemon/domain/backup.ts";
+import { unsealBackup } from "../../../../daemon/features/backup/seal.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { dump, restoring, type StateStore } from "../../../../cluster/index.ts";
-import { Keeper } from "../../../../daemon/books/index.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../../daemon/runtime/log.ts";
-import { sentence } from "../../../../daemon/words/refusals.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { refusalSentence } from "../../../../daemon/words/refusals.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ann, incarnation, openPlace, type BooksFixture } from "../../books/keeping.ts";
+import { ann, type BooksFixture, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-backup-"));
 after(() => rmSync(root, { recursive: true }));
@@ -37,7 +38,7 @@ after(() => rmSync(root, { recursive: true }));
 const made = { madeAt: 1_700_000_000_000, box: "b-1", name: "corridor", version: "0.1.0" };
 const passphrase = "correct horse battery";
 
-/** Parts of a backup, as the box with this store makes it. */
+/** Returns the inputs of a backup, as a box with this store provides them. */
 const partsOf = (
   data: string,
   { store, books }: Pick<BooksFixture, "store" | "books">,
@@ -47,21 +48,26 @@ const partsOf = (
   books,
   moment: async () => {
     const { rows } = books;
-    return { rows, journals: [], state: dump(slow, (await store.status()).revision) };
+    return { rows, journals: [], state: dumpStore(slow, (await store.status()).revision) };
   },
   made: () => made,
   authority: () =>
-    authorityOf(data, { box: "b-1" as BoxId, boxName: "corridor", clock: systemClock, random: systemRandom }),
+    loadBackupAuthority(data, {
+      box: "b-1" as BoxId,
+      boxName: "corridor",
+      clock: systemClock,
+      random: systemRandom,
+    }),
   random: systemRandom,
 });
 
 let ids = 0;
-const restore = (file: string, data: string, asked: Partial<RestoreInput> = {}) =>
+const restore = (file: string, data: string, overrides: Partial<RestoreInput> = {}) =>
   restoreBox(
     file,
     data,
-    { engine: restoring, newId: () => `i-${++ids}` },
-    { passphrase: async () => passphrase, ...asked },
+    { engine: restoreEngine, newId: () => `i-${++ids}` },
+    { passphrase: async () => passphrase, ...overrides },
   );
 
 const silent: Log = {
@@ -74,7 +80,7 @@ const silent: Log = {
 const keeperOf = ({ accounting, books }: BooksFixture): Keeper =>
   new Keeper({ books: books.file, outbox: accounting, incarnation, clock: new ManualClock(), log: silent });
 
-/** A box's directory with who it is, and what its cards mean. */
+/** Creates a box's data directory with its identity and its card secret. */
 function boxAt(name: string): string {
   const data = join(root, name);
   mkdirSync(join(data, "secrets"), { recursive: true });
@@ -85,26 +91,26 @@ function boxAt(name: string): string {
 
 test("where there is no directory for it, the backup says which", async () => {
   const file = join(root, "nowhere", "b");
-  const place = await openPlace(boxAt("nowhere-to"));
+  const place = await openBooksFixture(boxAt("nowhere-to"));
   const refused = await backupBox(file, partsOf(join(root, "nowhere-to"), place));
   await place.close();
   assert.ok(isRefusal(refused));
   const whole = "“file” isn't valid: there is no folder";
   assert.equal(
-    sentence("en", refused, "EUR").slice(0, whole.length + root.length + 10),
+    refusalSentence("en", refused, "EUR").slice(0, whole.length + root.length + 10),
     `${whole} ${join(root, "nowhere")}.`,
   );
 });
 
 describe("a backup of a box that works on meanwhile", () => {
   test("holds one moment of state and books, and what is done after the restore finds its place in both", async () => {
-    const place = await openPlace(boxAt("busy"));
+    const place = await openBooksFixture(boxAt("busy"));
     const keeper = keeperOf(place);
     await Promise.all(Array.from({ length: 30 }, (_, i) => place.topUp(`before-${i}`, 100)));
     await keeper.settled();
     await place.topUp("in-the-outbox", 100);
     const file = join(root, "busy.backup");
-    // The state's revision is pinned, then people go on paying, and the keeper keeping, before the keys are read.
+    // Between pinning the revision and reading the keys, let users pay and the keeper write the ledger.
     const slow: StateStore = Object.assign(Object.create(place.store) as StateStore, {
       range: async (...which: Parameters<StateStore["range"]>) => {
         for (let i = 0; i < 20; i++) await place.topUp(`later-${i}`, 7);
@@ -120,13 +126,14 @@ describe("a backup of a box that works on meanwhile", () => {
     mkdirSync(data);
     writeFileSync(join(data, "restore.unfinished"), "what another restore left, and nobody can read");
     await assert.rejects(
-      carryOn(data),
+      resumeRestore(data),
       (error: Error) => isFault(error, "data-damaged") && /quoin restore FILE/.test(error.message),
     );
     await restore(file, data);
-    const restored = await openPlace(data);
+    const restored = await openBooksFixture(data);
     const again = keeperOf(restored);
-    // The clock of this place begins anew, so these rows are not those of the same id that came after the backup.
+    // The fixture's clock restarts, so these rows differ from the ones with the same ids that were written
+    // after the backup.
     for (let i = 0; i < 20; i++) await restored.topUp(`later-${i}`, 7);
     await again.settled();
     assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");
@@ -146,14 +153,14 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("payments that wait for the ledger come out of it in their order, whatever their ids", async () => {
-    const place = await openPlace(boxAt("waiting"));
+    const place = await openBooksFixture(boxAt("waiting"));
     for (const id of ["z-first", "m-second", "a-third"]) await place.topUp(id, 100);
     const file = join(root, "waiting.backup");
     await backupBox(file, partsOf(join(root, "waiting"), place), passphrase);
     await place.close();
     const data = join(root, "waiting-restored");
     await restore(file, data);
-    const restored = await openPlace(data);
+    const restored = await openBooksFixture(data);
     const keeper = keeperOf(restored);
     await restored.topUp("later", 100);
     await keeper.settled();
@@ -165,7 +172,7 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("names in rows from before they were hashed can be deleted after a restore", async () => {
-    const place = await openPlace(boxAt("clear"));
+    const place = await openBooksFixture(boxAt("clear"));
     await place.topUp("in-clear", 100);
     const clear = (value: string): string =>
       JSON.stringify({ ...(JSON.parse(value) as object), salt: undefined });
@@ -191,13 +198,13 @@ describe("a backup of a box that works on meanwhile", () => {
     await place.close();
     const data = join(root, "clear-restored");
     await restore(file, data);
-    const restored = await openPlace(data);
+    const restored = await openBooksFixture(data);
     assert.deepEqual(deleteNames(restored), []);
     await restored.close();
   });
 
   test("a crash amid a backup leaves half of one; the next to that name replaces it, and only one is written at a time", async () => {
-    const place = await openPlace(boxAt("half"));
+    const place = await openBooksFixture(boxAt("half"));
     const file = join(root, "half.backup");
     writeFileSync(`${file}.partial`, "half", { mode: 0o644 });
     const backup = () => backupBox(file, partsOf(join(root, "half"), place));
@@ -213,17 +220,17 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("cut, altered, with another passphrase or without: each has its sentence, and nothing is put in place", async () => {
-    const { file, data } = await ours();
+    const { file, data } = await getOurBackup();
     const whole = readFileSync(file);
-    const flaws = async (bytes: Buffer, asked?: Partial<RestoreInput>): Promise<string> => {
+    const flaws = async (bytes: Buffer, overrides?: Partial<RestoreInput>): Promise<string> => {
       writeFileSync(file, bytes);
       const into = join(root, "cut-into");
-      const told = await restore(file, into, asked).catch((error: unknown) => error);
-      assert.equal(existsSync(join(into, "box.json")), "keys" in (told as object));
-      return told instanceof UnusableBackup
-        ? told.flaw
-        : isRefusal(told)
-          ? String(told.with?.["detail"])
+      const result = await restore(file, into, overrides).catch((error: unknown) => error);
+      assert.equal(existsSync(join(into, "box.json")), "keys" in (result as object));
+      return result instanceof UnusableBackup
+        ? result.flaw
+        : isRefusal(result)
+          ? String(result.with?.["detail"])
           : "none";
     };
     const altered = (at: number): Buffer => Buffer.from(whole).fill((whole[at] ?? 0) ^ 1, at, at + 1);
@@ -252,7 +259,7 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("without a passphrase a key is drawn, lies beside it, and opens it also by hand", async () => {
-    const { file, key = "" } = await theirs();
+    const { file, key = "" } = await getForeignBackup();
     assert.match(readFileSync(key, "utf8"), /^([A-Z0-9]{6}-){4}[A-Z0-9]{6}\n$/);
     assert.equal(statSync(key).mode & 0o777, 0o600);
     const none = { passphrase: () => assert.fail("nobody is asked") };
@@ -266,8 +273,8 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("one that another authority signed is refused where a box knows its own, unless its fingerprint is given", async () => {
-    const own = await ours();
-    const foreign = await theirs();
+    const own = await getOurBackup();
+    const foreign = await getForeignBackup();
     const refused = await restore(foreign.file, own.data);
     assert.ok(isRefusal(refused));
     assert.deepEqual(
@@ -292,9 +299,9 @@ describe("a backup of a box that works on meanwhile", () => {
   });
 
   test("one of before backups were sealed and signed is restored as it was", async () => {
-    const { file } = await ours();
-    const { text } = await unseal(file, async () => passphrase);
-    const lines = await Readable.from(linesIn(text)).toArray();
+    const { file } = await getOurBackup();
+    const { text } = await unsealBackup(file, async () => passphrase);
+    const lines = await Readable.from(splitBackupLines(text)).toArray();
     const { authority: certificate = "", ...head } = JSON.parse(lines.shift() ?? "") as BackupHead;
     const { rows } = JSON.parse(lines.pop() ?? "") as BackupEnd;
     const before = [JSON.stringify({ ...head, format: 1 }), ...lines].map((line) => `${line}\n`).join("");
@@ -317,20 +324,20 @@ test("lines end where a line feed is, wherever the chunks were cut", async () =>
     const given = (async function* () {
       yield* chunks;
     })();
-    assert.deepEqual(await Readable.from(linesIn(given)).toArray(), lines);
+    assert.deepEqual(await Readable.from(splitBackupLines(given)).toArray(), lines);
   }
 });
 
-type SmallBackup = Awaited<ReturnType<typeof small>>;
-const kept: { ours?: Promise<SmallBackup>; theirs?: Promise<SmallBackup> } = {};
-const ours = () => (kept.ours ??= small("ours"));
-/** Under a key that was drawn. */
-const theirs = () => (kept.theirs ??= small("theirs", null));
+type SmallBackup = Awaited<ReturnType<typeof createSmallBackup>>;
+const cachedBackups: { ours?: Promise<SmallBackup>; theirs?: Promise<SmallBackup> } = {};
+const getOurBackup = () => (cachedBackups.ours ??= createSmallBackup("ours"));
+/** Another box's backup, encrypted with a random key instead of a passphrase. */
+const getForeignBackup = () => (cachedBackups.theirs ??= createSmallBackup("theirs", null));
 
-/** A backup of a box with some payments. */
-async function small(name: string, under: string | null = passphrase) {
+/** Creates a backup of a box with a few payments. */
+async function createSmallBackup(name: string, under: string | null = passphrase) {
   const data = boxAt(name);
-  const place = await openPlace(data);
+  const place = await openBooksFixture(data);
   const keeper = keeperOf(place);
   for (let i = 0; i < 5; i++) await place.topUp(`c-${i}`, 100);
   await keeper.settled();

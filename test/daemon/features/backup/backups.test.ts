@@ -1,4 +1,5 @@
-// Tests a backup to download: whole before its first byte leaves, one at a time, and nothing of it stays on the disk.
+// Tests downloading a backup: it is complete before the first byte is sent, only one runs at a time, and no
+// file is left on disk.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -7,28 +8,28 @@ import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { backupsOf } from "../../../../daemon/features/backup/backups.ts";
+import { createBackups } from "../../../../daemon/features/backup/backups.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 
-const whole = Buffer.alloc(1_000_000, "sealed");
+const backupBytes = Buffer.alloc(1_000_000, "sealed");
 
 const journals = [{ box: "b-1" as BoxId, held: 7, safe: 5 }];
 const quiet = createLog({ level: "error", sink: { write: () => {} } });
 
-const telling = (recorded: unknown[]) =>
+const recordingAccounting = (recorded: unknown[]) =>
   ({ ask: () => [], propose: async (command: object) => recorded.push(command) }) as unknown as Parameters<
-    typeof backupsOf
+    typeof createBackups
   >[0]["accounting"];
 
-const all = async (read: AsyncIterable<Buffer>): Promise<Buffer> =>
+const readAll = async (read: AsyncIterable<Buffer>): Promise<Buffer> =>
   Buffer.concat(await Readable.from(read).toArray());
 
-async function place(t: TestContext) {
+async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-backups-"));
   t.after(() => rm(data, { recursive: true }));
   const made = Promise.withResolvers<void>();
   const backup = async (file: string) => {
-    await writeFile(file, whole);
+    await writeFile(file, backupBytes);
     await made.promise;
     return { bytes: 1, authority: "AB", journals };
   };
@@ -37,21 +38,27 @@ async function place(t: TestContext) {
     data,
     made,
     recorded,
-    backups: backupsOf({ data, backup, accounting: telling(recorded), log: quiet, clock: { now: () => 0 } }),
+    backups: createBackups({
+      data,
+      backup,
+      accounting: recordingAccounting(recorded),
+      log: quiet,
+      clock: { now: () => 0 },
+    }),
   };
 }
 
 test("it is read from a file that has no name any more", async (t) => {
-  const { data, made, backups } = await place(t);
+  const { data, made, backups } = await setUp(t);
   made.resolve();
   const lines = await backups.takeBackup("passphrase", new AbortController().signal);
   assert.ok(!isRefusal(lines));
   assert.deepEqual(await readdir(data), []);
-  assert.ok(whole.equals(await all(lines)));
+  assert.ok(backupBytes.equals(await readAll(lines)));
 });
 
 test("a second one meanwhile is told so; afterwards there may be another", async (t) => {
-  const { made, backups } = await place(t);
+  const { made, backups } = await setUp(t);
   const { signal } = new AbortController();
   const first = backups.takeBackup("passphrase", signal);
   assert.deepEqual(await backups.takeBackup("passphrase", signal), refuse("backup-under-way"));
@@ -61,7 +68,7 @@ test("a second one meanwhile is told so; afterwards there may be another", async
 });
 
 test("what stands on a disk lets the boxes forget; of what was taken away nobody knows whether it arrived", async (t) => {
-  const { data, made, recorded, backups } = await place(t);
+  const { data, made, recorded, backups } = await setUp(t);
   made.resolve();
   assert.ok(!isRefusal(await backups.takeBackup("passphrase", new AbortController().signal)));
   assert.deepEqual(recorded, []);
@@ -72,14 +79,14 @@ test("what stands on a disk lets the boxes forget; of what was taken away nobody
 });
 
 test("a reader who leaves, before or while it is read, leaves nothing behind", async (t) => {
-  const { data, made, backups } = await place(t);
+  const { data, made, backups } = await setUp(t);
   const gone = new AbortController();
-  const asked = backups.takeBackup("passphrase", gone.signal);
+  const download = backups.takeBackup("passphrase", gone.signal);
   gone.abort();
   made.resolve();
-  const never = await asked;
+  const never = await download;
   assert.ok(!isRefusal(never));
-  await assert.rejects(all(never), "no part of a backup passes for a whole one");
+  await assert.rejects(readAll(never), "no part of a backup passes for a whole one");
   const later = new AbortController();
   const lines = await backups.takeBackup("passphrase", later.signal);
   assert.ok(!isRefusal(lines));
@@ -91,9 +98,9 @@ test("a reader who leaves, before or while it is read, leaves nothing behind", a
 
 test("a backup that cannot be made says why, and the next one may try", async () => {
   const backup = async () => refuse("bad-input", { field: "file", detail: "not-writable" });
-  const backups = backupsOf({
+  const backups = createBackups({
     data: "nowhere",
-    accounting: telling([]),
+    accounting: recordingAccounting([]),
     log: quiet,
     backup,
     clock: { now: () => 0 },

@@ -1,13 +1,14 @@
-// Tests the state of a cluster restored by one box: the identities afterwards, and the return of a box that survived.
+// Tests restoring a cluster's state on one box: the boxes' identities afterwards, and the return of a
+// surviving box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxRecord } from "../../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
-import { beginAfresh } from "../../../../daemon/features/backup/restore/first-box.ts";
 import type { RestoredStore } from "../../../../daemon/features/backup/restore/engine.ts";
+import { resetClusterMembership } from "../../../../daemon/features/backup/restore/first-box.ts";
 import type { Prefix } from "../../../../daemon/state/keys.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/levels.ts";
 import { World } from "../../state/world.ts";
-import { ownLevel } from "../../../../daemon/state/levels.ts";
 
 const by = { kind: "operator", name: "odile" } as const;
 const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as BoxId[] as [
@@ -17,7 +18,7 @@ const [first, second, third, fresh] = ["box-1", "box-2", "box-3", "box-new"] as 
   BoxId,
 ];
 
-const joining = (box: BoxId, hash: string, returns = false) =>
+const joinCommand = (box: BoxId, hash: string, returns = false) =>
   ({
     name: "join-box",
     by,
@@ -28,12 +29,14 @@ const joining = (box: BoxId, hash: string, returns = false) =>
     serial: box,
     addresses: [],
     version: "1",
-    level: ownLevel,
+    level: ownFeatureLevel,
     returns,
   }) as const;
 
-/** Two that vote, one that was removed; the second's journal is booked up to its seventh entry. */
-function cluster(): World {
+/**
+ * Builds a cluster with two voters and one removed box. The second voter's journal is booked up to entry 7.
+ */
+function createCluster(): World {
   const world = new World();
   world.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
   world.must({
@@ -45,7 +48,7 @@ function cluster(): World {
   });
   for (const box of [second, third]) {
     world.must({ name: "add-join-token", by, hash: box });
-    world.must(joining(box, box));
+    world.must(joinCommand(box, box));
   }
   world.must({ name: "remove-box", by, box: third, reason: "stolen" });
   world.apply(new Map([[`/q/epoch/${second}`, { epoch: 2, drained: 7, head: "seven" }]]));
@@ -70,16 +73,19 @@ const storeOf = (world: World): RestoredStore => ({
 const boxesIn = (world: World): BoxRecord[] => [...world.scan("/q/box/" as Prefix)] as BoxRecord[];
 
 test("on a new box: it is a new one that works alone; the others are awaited, without a voice; what was removed stays so", async () => {
-  const world = cluster();
-  assert.equal(await beginAfresh(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }), fresh);
-  const told = boxesIn(world).map(({ id, role, awaited, fingerprint, removed }) => [
+  const world = createCluster();
+  assert.equal(
+    await resetClusterMembership(storeOf(world), boxesIn(world), { box: undefined, newId: fresh }),
+    fresh,
+  );
+  const summaries = boxesIn(world).map(({ id, role, awaited, fingerprint, removed }) => [
     id,
     role,
     awaited,
     fingerprint,
     removed !== undefined,
   ]);
-  assert.deepEqual(told, [
+  assert.deepEqual(summaries, [
     [first, "observer", true, undefined, false],
     [second, "observer", true, undefined, false],
     [third, "observer", undefined, `f-${third}`, true],
@@ -90,26 +96,31 @@ test("on a new box: it is a new one that works alone; the others are awaited, wi
 });
 
 test("on a box that the backup knows: it is who it was; of a box that worked alone nothing is changed", async () => {
-  const world = cluster();
-  assert.equal(await beginAfresh(storeOf(world), boxesIn(world), { box: second, newId: fresh }), second);
+  const world = createCluster();
+  assert.equal(
+    await resetClusterMembership(storeOf(world), boxesIn(world), { box: second, newId: fresh }),
+    second,
+  );
   assert.deepEqual(world.get(`/q/epoch/${second}`), { epoch: 2, drained: 7, head: "seven" });
   assert.equal(world.get(`/q/box/${fresh}`), undefined);
   const alone = new World();
   alone.must({ name: "init-box", by, box: first, boxName: "hall", incarnation: "i", currency: "EUR" });
   assert.equal(
-    await beginAfresh(storeOf(alone), boxesIn(alone), { box: undefined, newId: fresh }),
+    await resetClusterMembership(storeOf(alone), boxesIn(alone), { box: undefined, newId: fresh }),
     undefined,
   );
 });
 
 test("one that is awaited comes back by a token as who it was, once; a box of another cluster does not", async () => {
-  const world = cluster();
-  await beginAfresh(storeOf(world), boxesIn(world), { box: undefined, newId: fresh });
+  const world = createCluster();
+  await resetClusterMembership(storeOf(world), boxesIn(world), { box: undefined, newId: fresh });
   world.from = fresh;
   world.must({ name: "init-box", by, box: fresh, boxName: "new", incarnation: "i2", currency: "EUR" });
   world.must({ name: "add-join-token", by, hash: "t" });
-  assert.deepEqual(world.execute(joining("box-other" as BoxId, "t", true)), { refused: "box-not-awaited" });
-  const back = world.must(joining(second, "t", true));
+  assert.deepEqual(world.execute(joinCommand("box-other" as BoxId, "t", true)), {
+    refused: "box-not-awaited",
+  });
+  const back = world.must(joinCommand(second, "t", true));
   assert.deepEqual([back.awaited, back.revoked, back.fingerprint], [undefined, [second], `f-${second}`]);
   assert.deepEqual(
     world.get(`/q/epoch/${second}`),
@@ -117,6 +128,6 @@ test("one that is awaited comes back by a token as who it was, once; a box of an
     "its journal goes on where the backup has it",
   );
   world.must({ name: "add-join-token", by, hash: "u" });
-  assert.deepEqual(world.execute(joining(second, "u", true)), { refused: "box-not-awaited" });
+  assert.deepEqual(world.execute(joinCommand(second, "u", true)), { refused: "box-not-awaited" });
   assert.deepEqual(world.breaches(), []);
 });

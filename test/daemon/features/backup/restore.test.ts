@@ -1,4 +1,5 @@
-// Tests the exchange of a restore, killed at any of its renames and removals: the next start finds the old data or the new, whole.
+// Tests killing a restore's data swap at each rename and removal: the next start must find either all the old
+// data or all the new.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -7,12 +8,17 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { carryOn, decide, giveUp, settle } from "../../../../daemon/features/backup/restore/exchange.ts";
-import type { Decision } from "../../../../daemon/restart-state.ts";
+import {
+  abortRestore,
+  beginRestore,
+  completeRestore,
+  resumeRestore,
+} from "../../../../daemon/features/backup/restore/exchange.ts";
+import type { RestoreDecision } from "../../../../daemon/restart-state.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const run = promisify(execFile);
-const room = join(import.meta.dirname, "../../../../daemon/features/backup/restore/exchange.ts");
+const exchangeModule = join(import.meta.dirname, "../../../../daemon/features/backup/restore/exchange.ts");
 
 const old: Readonly<Record<string, string>> = {
   "box.json": "old",
@@ -36,8 +42,8 @@ const fresh: Readonly<Record<string, string>> = {
   "secrets/card-index-1.key": "new",
   "secrets/tls/authority.pem": "new",
 };
-const asked = { id: "r-1", by: { kind: "operator", name: "odile" }, rowsLost: 3 } as const;
-const decision: Decision = {
+const request = { id: "r-1", by: { kind: "operator", name: "odile" }, rowsLost: 3 } as const;
+const decision: RestoreDecision = {
   places: [
     "store",
     "books.sqlite",
@@ -47,10 +53,10 @@ const decision: Decision = {
     "secrets/tls/authority.pem",
   ],
   ofAnother: false,
-  asked,
+  asked: request,
 };
 const stays = Object.fromEntries(Object.entries(old).filter(([, text]) => text === "stays"));
-/** Files that the backup lacks stay, except those that belong to a replaced part. */
+/** Expected files afterwards: files that the backup lacks are kept, unless they belong to a replaced part. */
 const after = { ...stays, "settings.yaml": "old", ...fresh };
 
 async function files(data: string): Promise<Record<string, string>> {
@@ -58,7 +64,7 @@ async function files(data: string): Promise<Record<string, string>> {
   const found = names
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(data.length + 1))
-    // A note that was being written and says nothing.
+    // Ignore the replaced data and the half-written marker file, which has no effect.
     .filter((name) => !name.startsWith("replaced-") && name !== "restore.unfinished.new")
     .sort();
   return Object.fromEntries(
@@ -73,7 +79,7 @@ async function put(directory: string, all: Readonly<Record<string, string>>): Pr
   }
 }
 
-async function prepared(t: TestContext): Promise<string> {
+async function prepareRestore(t: TestContext): Promise<string> {
   const data = await mkdtemp(join(tmpdir(), "quoin-restore-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   await put(data, old);
@@ -81,46 +87,46 @@ async function prepared(t: TestContext): Promise<string> {
   return data;
 }
 
-const sorted = (all: Readonly<Record<string, string>>): Record<string, string> =>
+const sortByName = (all: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 test("what the backup brings is put in place, the box's other certificates, token and documents stay, and what stood there is kept", async (t) => {
-  const data = await prepared(t);
-  await decide(data, decision);
-  assert.deepEqual(await carryOn(data), { is: "proving", asked });
-  await settle(data);
-  assert.deepEqual(sorted(await files(data)), sorted(after));
+  const data = await prepareRestore(t);
+  await beginRestore(data, decision);
+  assert.deepEqual(await resumeRestore(data), { is: "proving", asked: request });
+  await completeRestore(data);
+  assert.deepEqual(sortByName(await files(data)), sortByName(after));
   const kept = await files(join(data, "replaced-1"));
   assert.deepEqual(
     [kept["store/store.lmdb"], kept["secrets/pepper.key"], kept["first-run.json"]],
     ["old", "old", "old"],
   );
-  assert.deepEqual(await carryOn(data), { is: "none" });
+  assert.deepEqual(await resumeRestore(data), { is: "none" });
 });
 
 test("another box's documents go with its keys, and come back where the restore comes to nothing", async (t) => {
-  const data = await prepared(t);
-  await decide(data, { ...decision, ofAnother: true });
-  await carryOn(data);
+  const data = await prepareRestore(t);
+  await beginRestore(data, { ...decision, ofAnother: true });
+  await resumeRestore(data);
   assert.ok(!existsSync(join(data, "spool")));
   await put(data, { "spool/two.job": "new" });
-  assert.deepEqual(await giveUp(data, "why"), { is: "undone", why: "why" });
-  assert.deepEqual(sorted(await files(data)), sorted(old));
+  assert.deepEqual(await abortRestore(data, "why"), { is: "undone", why: "why" });
+  assert.deepEqual(sortByName(await files(data)), sortByName(old));
   assert.ok(!existsSync(join(data, "replaced-1")));
 });
 
 test("three starts that came to no end are given up, and so is what somebody took away", async (t) => {
-  const data = await prepared(t);
-  await decide(data, decision);
+  const data = await prepareRestore(t);
+  await beginRestore(data, decision);
   for (let start = 1; start <= 3; start++)
-    assert.equal((await carryOn(data)).is, "proving", `start ${start}`);
-  assert.equal((await carryOn(data)).is, "undone");
-  assert.deepEqual(sorted(await files(data)), sorted(old));
+    assert.equal((await resumeRestore(data)).is, "proving", `start ${start}`);
+  assert.equal((await resumeRestore(data)).is, "undone");
+  assert.deepEqual(sortByName(await files(data)), sortByName(old));
   await put(join(data, "restoring", "new"), { ...fresh, "box.json": "new" });
   await rm(join(data, "restoring", "new", "books.sqlite"));
-  await decide(data, decision);
-  assert.equal((await carryOn(data)).is, "undone");
-  assert.deepEqual(sorted(await files(data)), sorted(old));
+  await beginRestore(data, decision);
+  assert.equal((await resumeRestore(data)).is, "undone");
+  assert.deepEqual(sortByName(await files(data)), sortByName(old));
 });
 
 for (const { story, act, first } of [
@@ -133,14 +139,14 @@ for (const { story, act, first } of [
     story: "put back",
     act: "await room.giveUp(data, 'why')",
     first: async (data: string) => {
-      await decide(data, decision);
-      await carryOn(data);
+      await beginRestore(data, decision);
+      await resumeRestore(data);
       await put(data, { "books.sqlite-wal": "new", "store/store.witness": "new" });
     },
   },
 ]) {
   test(`killed at any rename or removal while it is ${story}`, { skip: needs("strace") }, async (t) => {
-    const start = await prepared(t);
+    const start = await prepareRestore(t);
     await first(start);
     const calls = "rename,unlink,rmdir,unlinkat";
     const ends = { old: 0, new: 0 };
@@ -149,7 +155,7 @@ for (const { story, act, first } of [
       const data = await mkdtemp(join(tmpdir(), "quoin-restore-"));
       t.after(() => rm(data, { recursive: true, force: true }));
       await cp(start, data, { recursive: true });
-      const script = `const room = await import(${JSON.stringify(room)}); const data = ${JSON.stringify(data)}; const decision = ${JSON.stringify(decision)}; ${act}`;
+      const script = `const room = await import(${JSON.stringify(exchangeModule)}); const data = ${JSON.stringify(data)}; const decision = ${JSON.stringify(decision)}; ${act}`;
       const kill = [
         "-f",
         "-qq",
@@ -166,13 +172,13 @@ for (const { story, act, first } of [
         () => false,
         () => true,
       );
-      const { is } = await carryOn(data);
-      if (is === "proving") await settle(data);
-      const found = sorted(await files(data));
+      const { is } = await resumeRestore(data);
+      if (is === "proving") await completeRestore(data);
+      const found = sortByName(await files(data));
       const isNew = is === "proving" || found["box.json"] === "new";
-      // Files that a start wrote beside the new data belong to it.
+      // Ignore the files that the start itself wrote next to the new data.
       const { "books.sqlite-wal": _wal, "store/store.witness": _witness, ...rest } = found;
-      assert.deepEqual(isNew ? rest : found, sorted(isNew ? after : old), `${is} at call ${nth}`);
+      assert.deepEqual(isNew ? rest : found, sortByName(isNew ? after : old), `${is} at call ${nth}`);
       ends[isNew ? "new" : "old"]++;
     }
     assert.ok(ends.old + ends.new > 10, JSON.stringify(ends));

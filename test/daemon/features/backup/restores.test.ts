@@ -1,4 +1,5 @@
-// Tests uploads of a backup to the console: one at a time, compared with the current data, begun by typing the name of the box.
+// Tests uploading a backup in the console: one at a time, compared with the current data, and confirmed by
+// typing the box's name.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -8,15 +9,15 @@ import { type TestContext, test } from "node:test";
 import type { BoxId, JobId } from "../../../../daemon/domain/ids.ts";
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { type RestoreParts, restoresOf } from "../../../../daemon/features/backup/restores.ts";
 import { type PreparedBackup, UnusableBackup } from "../../../../daemon/features/backup/restore/restore.ts";
-import type { Decision } from "../../../../daemon/restart-state.ts";
+import { createRestores, type RestoreParts } from "../../../../daemon/features/backup/restores.ts";
+import type { RestoreDecision } from "../../../../daemon/restart-state.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 
 const box = "b-1" as BoxId;
 const by = { kind: "operator", name: "odile" } as const;
-const held = (id: string) => ({ id, state: "pending-held" });
+const heldJob = (id: string) => ({ id, state: "pending-held" });
 
 const prepared: PreparedBackup = {
   places: ["store", "books.sqlite", "box.json"],
@@ -35,33 +36,33 @@ const prepared: PreparedBackup = {
   credit: 70_000,
 };
 
-/** Rows after the second. */
-const since = [
+/** Ledger rows that come after the second one. */
+const laterRows = [
   { id: "late", at: 3, kind: "top-up", legs: [{ amount: 1 }] },
   { id: "paid", at: 4, kind: "top-up", legs: [{ amount: 50_000 }] },
   { id: "printed", at: 5, kind: "job", charged: 3_000 },
   { id: "charge", at: 5, kind: "charge", legs: [{ amount: -3_000 }] },
 ] as unknown as Row[];
 
-async function place(t: TestContext, more: Partial<RestoreParts> = {}) {
+async function setUp(t: TestContext, more: Partial<RestoreParts> = {}) {
   const data = await mkdtemp(join(tmpdir(), "quoin-restores-"));
   t.after(() => rm(data, { recursive: true, force: true }));
-  const decisions: Decision[] = [];
-  const { restores } = restoresOf({
+  const decisions: RestoreDecision[] = [];
+  const { restores } = createRestores({
     data,
     box,
     config: { box: { name: "Corridor" } },
     accounting: {
       query: (() => [
-        held("j-1"),
-        held("j-new"),
+        heldJob("j-1"),
+        heldJob("j-new"),
         { id: "j-out", state: "processing", reservation: "r" },
       ]) as never,
     },
     books: {
       rows: 6,
       hashOf: (seq) => (seq === 2 ? "two" : undefined),
-      rowsAfter: (seq) => (seq === 2 ? since : [...since, ...since]),
+      rowsAfter: (seq) => (seq === 2 ? laterRows : [...laterRows, ...laterRows]),
     },
     keeper: { settled: async () => undefined },
     clock: systemClock,
@@ -79,7 +80,7 @@ async function* bytes(text = "a backup") {
 }
 
 test("what is in it, what the books say that it does not, and what becomes of documents", async (t) => {
-  const { restores } = await place(t);
+  const { restores } = await setUp(t);
   const view = await restores.upload(bytes());
   assert.ok(!isRefusal(view));
   assert.deepEqual(
@@ -92,7 +93,7 @@ test("what is in it, what the books say that it does not, and what becomes of do
 });
 
 test("another box's: all that stands here goes, and so do the documents", async (t) => {
-  const { restores, decisions } = await place(t, {
+  const { restores, decisions } = await setUp(t, {
     prepareRestore: async () => ({ ...prepared, box: "b-2" as BoxId, hash: "of other books" }),
   });
   const view = await restores.upload(bytes());
@@ -104,7 +105,7 @@ test("another box's: all that stands here goes, and so do the documents", async 
 });
 
 test("begun by the name of this box only, once, and what was brought stays until then", async (t) => {
-  const { restores, decisions } = await place(t);
+  const { restores, decisions } = await setUp(t);
   assert.deepEqual(
     await restores.begin({ id: "none", name: "corridor", by }),
     refuse("backup-unusable", { detail: "backup-gone" }),
@@ -131,7 +132,7 @@ test("one at a time; what cannot be used, is empty or stops amid it leaves nothi
     throw new UnusableBackup("backup-newer", "upload", "newer");
   };
   const checked = Promise.withResolvers<void>();
-  const { data, restores } = await place(t, { prepareRestore: () => checked.promise.then(newer) });
+  const { data, restores } = await setUp(t, { prepareRestore: () => checked.promise.then(newer) });
   const first = restores.upload(bytes());
   assert.deepEqual(await restores.upload(bytes()), refuse("restore-under-way"));
   checked.resolve();
@@ -147,7 +148,7 @@ test("one at a time; what cannot be used, is empty or stops amid it leaves nothi
 });
 
 test("one in which nobody could sign in is refused, and the last failure is told", async (t) => {
-  const { restores } = await place(t, {
+  const { restores } = await setUp(t, {
     prepareRestore: async () => ({ ...prepared, hasAdministrator: false }),
     restored: { is: "undone", why: "the currency" },
   });

@@ -1,17 +1,18 @@
-// Tests user codes: the list that a copier loads, and its counters by code out of the files that three makers' pages save.
+// Tests copier user codes: the list that a copier imports, and the per-code counter files that three vendors'
+// web pages export.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readCounterFile } from "../../../../daemon/features/copiers/codes/counters.ts";
-import { afterCodes } from "../../../../daemon/features/copiers/codes/readings.ts";
-import { codeMakerNamed, codeMakers } from "../../../../daemon/features/copiers/codes/registry.ts";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 import type { CodeReset } from "../../../../daemon/domain/copier.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { readCounterFile } from "../../../../daemon/features/copiers/codes/counters.ts";
+import { applyCodeReading } from "../../../../daemon/features/copiers/codes/readings.ts";
+import { codeMakers, findCodeMaker } from "../../../../daemon/features/copiers/codes/registry.ts";
+import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 
 const amelie = { login: "amelie", name: "Amélie Martin", code: "41234567", id: "4123456", pin: "7000001" };
 
-/** Files as each page saves them, with lines about the machine before the heads. */
+/** Sample export of each vendor, with lines about the machine before the column headings. */
 const files: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ricoh: [
     ["Machine", "RICOH IM C3000"],
@@ -72,13 +73,13 @@ test("a file without codes is none", () => {
         ["Name", "Pages"],
         ["Amélie", "3"],
       ],
-      codeMakerNamed("ricoh"),
+      findCodeMaker("ricoh"),
     ),
     undefined,
   );
 });
 
-/** Reads files one after the other, each with the copies of two users, and answers what came of each. */
+/** Reads a series of files, each with the copy counts of two users, and returns the outcome of each. */
 function outcomes(
   listed: boolean,
   ...readings: readonly (readonly [number, number, CodeReset?])[]
@@ -91,7 +92,7 @@ function outcomes(
   };
   return readings.map(([first, second, reset]) => {
     const rows = users.map((user, i) => ({ code: user, user, counts: { copy: i === 0 ? first : second } }));
-    const read = afterCodes({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1);
+    const read = applyCodeReading({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1);
     record = read.record;
     const pages = record.unbooked.reduce((sum, { mono }) => sum + mono, 0);
     assert.equal(pages, typeof read.outcome === "number" ? read.outcome : 0);
@@ -124,7 +125,7 @@ test("counters that the operator has reset count from 0, once", () => {
 const readLines = (maker: string, ...lines: readonly string[]) =>
   readCounterFile(
     lines.map((line) => line.split(";")),
-    codeMakerNamed(maker),
+    findCodeMaker(maker),
   );
 
 test("Ricoh's file is read with the function last, brackets and dashes; totals, parts and prints count once", () => {
@@ -183,7 +184,7 @@ test("columns and rows that are not understood are named; large paper is part of
 test("columns that the second release did not read, or read twice, charge no jump", () => {
   const user = "u1" as UserId;
   const after = (stored: Counts, counts: Counts) => {
-    const { record, outcome } = afterCodes(
+    const { record, outcome } = applyCodeReading(
       { visits: [], unbooked: [], codes: { [user]: stored } },
       { rows: [{ code: "1", user, counts }] },
       1,

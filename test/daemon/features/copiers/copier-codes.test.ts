@@ -1,27 +1,28 @@
-// Tests copiers with codes of their own: from the list that is downloaded to the charge for a file that is uploaded.
+// Tests copiers with their own user codes, from downloading the code list to charging an uploaded counter
+// file.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { copierCodeOf, giveCopierCodes } from "../../../../daemon/printing/printers/copier-codes.ts";
 import type { BoxId, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
+import { assignCopierCodes, copierCodeOf } from "../../../../daemon/printing/printers/copier-codes.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
-import { quoinHere } from "../../cli/quoin.ts";
-import { servedCopier } from "./served-copiers.ts";
-import { ask, browser } from "../../http/asking.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { requestApi, signInBrowser } from "../../http/api-fixture.ts";
+import { startCopierBox } from "./copier-fixture.ts";
 
 const path = "/api/v1/copiers/library/codes";
 
-/** A Ricoh that is the printer in the hall, with Ann's code loaded into it. */
-async function ricoh(t: TestContext) {
-  const place = await servedCopier(t, {
+/** Sets up a Ricoh as the hall's printer, with Ann's code loaded into it. */
+async function startRicoh(t: TestContext) {
+  const place = await startCopierBox(t, {
     interface: "codes",
     profile: "ricoh",
     printer: "hall" as PrinterName,
   });
-  const list = async (): Promise<string> => (await ask(place.it.web, "GET", path)).text;
+  const list = async (): Promise<string> => (await requestApi(place.it.web, "GET", path)).text;
   const code = /^(\d{8}),Ann Martin/m.exec(await list())?.[1] ?? assert.fail("Ann is on no list");
   const upload = (copies: number, query = "") =>
-    ask(place.it.web, "POST", `${path}${query}`, {
+    requestApi(place.it.web, "POST", `${path}${query}`, {
       raw: `User,Name,Copier Black & White\r\n${code},Ann Martin,${copies}\r\n99,Service,7\r\n`,
       headers: { "content-type": "application/octet-stream" },
     });
@@ -29,7 +30,7 @@ async function ricoh(t: TestContext) {
 }
 
 test("an uploaded file is charged; an older one is refused with an alarm, until the operator tells of a reset", async (t) => {
-  const { upload, booked, call } = await ricoh(t);
+  const { upload, booked, call } = await startRicoh(t);
   const view = async () => (await call("GET", "copiers")).json.copiers[0];
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, unknown: ["99"] });
   const november = ["copy", 30, "ann", 15_000, undefined];
@@ -48,10 +49,10 @@ test("an uploaded file is charged; an older one is refused with an alarm, until 
 });
 
 test("a file in which nothing is understood is refused and changes nothing; A3 in a good one costs A3", async (t) => {
-  const { it, list, booked, call } = await ricoh(t);
+  const { it, list, booked, call } = await startRicoh(t);
   const code = /^\d{8}/m.exec(await list())?.[0];
   const send = (...lines: readonly string[]) =>
-    ask(it.web, "POST", path, {
+    requestApi(it.web, "POST", path, {
       raw: lines.join("\r\n"),
       headers: { "content-type": "application/octet-stream" },
     });
@@ -77,7 +78,7 @@ test("a file in which nothing is understood is refused and changes nothing; A3 i
 });
 
 test("outside the printer's hours the list is whole, and a file is charged without a review", async (t) => {
-  const { world, by, list, upload, booked } = await ricoh(t);
+  const { world, by, list, upload, booked } = await startRicoh(t);
   const inThreeDays = ((new Date().getUTCDay() + 2) % 7) + 1;
   const open = { hours: [{ from: "08:00", to: "09:00", days: [inThreeDays] }], zone: "UTC" };
   world.must({ name: "set-printer", by, printer: "hall" as PrinterName, uri: "folder:/srv/hall", open });
@@ -87,7 +88,7 @@ test("outside the printer's hours the list is whole, and a file is charged witho
 });
 
 test("a user who left is on no list, and their last pages are booked", async (t) => {
-  const { world, by, ann, list, upload, booked } = await ricoh(t);
+  const { world, by, ann, list, upload, booked } = await startRicoh(t);
   world.must({ name: "close-user", by, user: ann, jobs: [], reason: "left" });
   assert.doesNotMatch(await list(), /Ann Martin/);
   await upload(3);
@@ -95,7 +96,7 @@ test("a user who left is on no list, and their last pages are booked", async (t)
 });
 
 test("a box that takes a copier over charges none of the pages that the box before has read", async (t) => {
-  const { it, world, list, upload, booked, passUntil, record } = await ricoh(t);
+  const { it, world, list, upload, booked, passUntil, record } = await startRicoh(t);
   await upload(30);
   await booked(1);
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
@@ -104,7 +105,7 @@ test("a box that takes a copier over charges none of the pages that the box befo
       [keys.box(annex), { ...(world.get(keys.box(it.box.deps.box)) as object), id: annex, name: "annex" }],
     ]),
   );
-  const moved = await quoinHere([
+  const moved = await runQuoinInProcess([
     "copier",
     "set",
     "library",
@@ -129,42 +130,44 @@ test("a box that takes a copier over charges none of the pages that the box befo
 
 test("users whose codes would be the same get different ones, and keep them", async () => {
   const { accounting } = fakeBox().deps;
-  // Everybody's first code is the same.
+  // Force a collision: every user's first code is the same.
   const parts = {
     accounting,
     secrets: { mac: (text: string) => text.replace(/^copier code u\d+$/, "copier code") },
   };
   const users = Array.from({ length: 120 }, (_, i) => `u${i}` as UserId);
   const by = { kind: "operator", name: "test" } as const;
-  await giveCopierCodes(parts, users.slice(60), by);
+  await assignCopierCodes(parts, users.slice(60), by);
   const first = users.map((user) => copierCodeOf(parts, user));
-  await giveCopierCodes(parts, users, by);
+  await assignCopierCodes(parts, users, by);
   const all = users.map((user) => copierCodeOf(parts, user));
   assert.deepEqual(first, [...Array(60).fill(undefined), ...all.slice(60)]);
   assert.equal(new Set(all.map((code) => code?.id ?? assert.fail("no code"))).size, users.length);
 });
 
 test("a user's page shows what each copier asks for: Canon's id and PIN, or the code of the others", async (t) => {
-  const { it, call } = await servedCopier(t, { interface: "codes", profile: "canon" });
-  const own = await browser(it, "ann");
-  const shown = async () => (await ask(own, "GET", "/api/v1/me/copier-code")).json;
+  const { it, call } = await startCopierBox(t, { interface: "codes", profile: "canon" });
+  const own = await signInBrowser(it, "ann");
+  const shown = async () => (await requestApi(own, "GET", "/api/v1/me/copier-code")).json;
   assert.deepEqual(await shown(), {}, "on no list yet");
   const [, id, pin] =
-    /^(\d{7}),(\d{7})\r$/m.exec((await ask(it.web, "GET", path)).text) ?? assert.fail("no line");
+    /^(\d{7}),(\d{7})\r$/m.exec((await requestApi(it.web, "GET", path)).text) ?? assert.fail("no line");
   assert.deepEqual(await shown(), { department: { id, pin } });
   await call("PUT", "copiers/library", { profile: "ricoh" });
-  assert.deepEqual(await shown(), { code: /^\d{8}/m.exec((await ask(it.web, "GET", path)).text)?.[0] });
+  assert.deepEqual(await shown(), {
+    code: /^\d{8}/m.exec((await requestApi(it.web, "GET", path)).text)?.[0],
+  });
 });
 
 test("an operator of one site sees the codes of its people alone", async (t) => {
-  const { it, call } = await servedCopier(t, { interface: "codes", profile: "ricoh" });
+  const { it, call } = await startCopierBox(t, { interface: "codes", profile: "ricoh" });
   for (const [login, site] of Object.entries({ bob: "north", eve: "south" })) {
     await call("PUT", `sites/${site}`, {});
     await call("POST", "users", { login, site });
   }
-  const clerk = await browser(it, "clerk", ["operator"], { sites: ["north"] });
-  const list = (await ask(clerk, "GET", path)).text;
+  const clerk = await signInBrowser(it, "clerk", ["operator"], { sites: ["north"] });
+  const list = (await requestApi(clerk, "GET", path)).text;
   assert.match(list, /bob/);
   assert.doesNotMatch(list, /eve|ann/);
-  assert.match((await ask(it.web, "GET", path)).text, /eve/);
+  assert.match((await requestApi(it.web, "GET", path)).text, /eve/);
 });

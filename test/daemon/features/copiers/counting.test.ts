@@ -1,12 +1,13 @@
-// Tests what a running copier charges and what it must not: prints, faxes that came in, counters that dip, a trial that failed.
+// Tests what a copier charges, and what it must not charge: prints, incoming faxes, counters that go
+// backwards, and a failed trial.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { needs } from "../../../setup/tools.ts";
-import { printed } from "../../state/school.ts";
-import { goodTrial, library, servedCopier, servedMachine } from "./served-copiers.ts";
+import { printedEvidence } from "../../state/school.ts";
+import { goodTrial, library, startCopierBox, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");
 const hall = "hall" as PrinterName;
@@ -14,20 +15,17 @@ const terminal = "hall" as TerminalName;
 
 const findingsOf = async ({
   call,
-}: Pick<Awaited<ReturnType<typeof servedCopier>>, "call">): Promise<string> =>
+}: Pick<Awaited<ReturnType<typeof startCopierBox>>, "call">): Promise<string> =>
   (await call("GET", "findings")).text;
 
 for (const profile of ["hp", "xerox-totals", "standard"] as const)
   test(`${profile}: a print that begins and ends between two looks is no copy, and the next visitor pays only theirs`, {
     skip,
   }, async (t) => {
-    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await servedMachine(
-      t,
-      profile,
-      {
+    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } =
+      await startSnmpCopierBox(t, profile, {
         profile: profile.replace("-totals", ""),
-      },
-    );
+      });
     const { id } = it.box.hold("Essay", ann);
     const reservation = world.must({
       name: "reserve",
@@ -38,7 +36,7 @@ for (const profile of ["hp", "xerox-totals", "standard"] as const)
     }).id;
     const job = world.get(keys.job(id)) as Job;
     it.box.tell({ kind: "job", revision: world.revision, job, ended: false });
-    world.must({ name: "settle", by, reservation, evidence: printed(2) });
+    world.must({ name: "settle", by, reservation, evidence: printedEvidence(2) });
     it.box.tell({ kind: "job", revision: world.revision, job, ended: true });
     const countedBy = clock.now() + 10_000;
     await machine.press({ print: 2 });
@@ -55,7 +53,7 @@ for (const profile of ["hp", "xerox-totals", "standard"] as const)
 test("a counter that dips and returns is an alarm while it is low, and charges only what was made", {
   skip,
 }, async (t) => {
-  const place = await servedMachine(t, "kyocera");
+  const place = await startSnmpCopierBox(t, "kyocera");
   const { machine, signIn, passUntil, record, booked, status } = place;
   await signIn();
   await machine.set({ copy: 0 });
@@ -70,10 +68,8 @@ test("a counter that dips and returns is an alarm while it is low, and charges o
 test("counters that stay low are believed after trial copies; the pages in between are listed", {
   skip,
 }, async (t) => {
-  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await servedMachine(
-    t,
-    "kyocera",
-  );
+  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } =
+    await startSnmpCopierBox(t, "kyocera");
   await machine.set({ copy: 0 });
   await passUntil("the alarm", () => record()?.alarm !== undefined);
   await machine.press({ copy: 4 });
@@ -94,7 +90,7 @@ test("counters that stay low are believed after trial copies; the pages in betwe
 });
 
 test("a fax that is sent is the visitor's; one that comes in is counted for no user", { skip }, async (t) => {
-  const { machine, signIn, booked, call, jobs } = await servedMachine(t, "kyocera");
+  const { machine, signIn, booked, call, jobs } = await startSnmpCopierBox(t, "kyocera");
   await call("PUT", "prices/default", { copier: { fax: 1_000 } });
   await signIn();
   await machine.press({ fax: 2 });
@@ -110,7 +106,7 @@ test("a fax that is sent is the visitor's; one that comes in is counted for no u
 test("a copier that miscounted its trial copies charges no user, and its pages are listed", {
   skip,
 }, async (t) => {
-  const { machine, signIn, booked, status } = await servedMachine(t, "kyocera", {
+  const { machine, signIn, booked, status } = await startSnmpCopierBox(t, "kyocera", {
     trial: { ...goodTrial, counted: 6 },
   });
   assert.equal((await status()).control, "none");
@@ -126,10 +122,10 @@ const locked = {
 } as const;
 
 test("credit closes a copier as many sheets early as it runs on", async (t) => {
-  const { copiers, signIn, passUntil, booked } = await servedCopier(t, locked);
+  const { copiers, signIn, passUntil, booked } = await startCopierBox(t, locked);
   const press = (pages: number): boolean => copiers.panel(terminal)?.press("copy", pages) === undefined;
   await signIn();
-  // Five euros are a hundred copies.
+  // Five euros pay for a hundred copies.
   assert.ok(press(97));
   await booked(1);
   assert.ok(press(1), "three are left, and two would follow");
@@ -138,7 +134,7 @@ test("credit closes a copier as many sheets early as it runs on", async (t) => {
 });
 
 test("a copier that does not stop in a second test of its lock is locked no longer", async (t) => {
-  const { copiers, call, passUntil, during } = await servedCopier(t, locked);
+  const { copiers, call, passUntil, during } = await startCopierBox(t, locked);
   const trial = call("POST", "copiers/library/trial", { part: "stopped", made: 10 });
   await passUntil("all ten copies", () => copiers.panel(terminal)?.press("copy", 10) === undefined);
   const { json } = await during(trial);
@@ -146,7 +142,7 @@ test("a copier that does not stop in a second test of its lock is locked no long
 });
 
 test("a sign-in beside a copier that another box counts is a finding, until the copier is given to this box", async (t) => {
-  const place = await servedCopier(t, locked);
+  const place = await startCopierBox(t, locked);
   const { it, world, by, ann, copiers, call, signIn, passUntil, record } = place;
   const annex = "0199a0c0-0000-7000-8000-000000000002" as BoxId;
   world.apply(
@@ -173,7 +169,7 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
 });
 
 test("a card that comes while the copier is being saved opens it", async (t) => {
-  const { it, by, copiers, signIn, booked } = await servedCopier(t, locked);
+  const { it, by, copiers, signIn, booked } = await startCopierBox(t, locked);
   await it.box.deps.accounting.execute({
     name: "set-copier",
     by,

@@ -1,15 +1,19 @@
-// Tests how copiers are read: the counters of each maker by SNMP, and pulses behind an I/O module.
+// Tests reading copiers: each vendor's SNMP counters, and pulses from an I/O module.
 import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
-import { afterLook } from "../../../../daemon/features/copiers/attribution.ts";
-import { featuresOf } from "../../../../daemon/features/copiers/counts.ts";
-import { type MadePages, madeBetween, tallyOf } from "../../../../daemon/features/copiers/made-pages.ts";
-import { layoutNamed, makerNamed } from "../../../../daemon/features/copiers/makers/registry.ts";
-import { coinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
-import { proposeMaker, snmpMeter } from "../../../../daemon/features/copiers/meters/snmp.ts";
+import { applyCounterReading } from "../../../../daemon/features/copiers/attribution.ts";
+import { counterFeaturesOf } from "../../../../daemon/features/copiers/counts.ts";
+import {
+  type MadePages,
+  pagesMadeBetween,
+  tallySides,
+} from "../../../../daemon/features/copiers/made-pages.ts";
+import { findLayoutByName, findMakerByName } from "../../../../daemon/features/copiers/makers/registry.ts";
+import { createCoinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
+import { createSnmpMeter, proposeMaker } from "../../../../daemon/features/copiers/meters/snmp.ts";
 import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
-import { tryCopier } from "../../../../daemon/features/copiers/trial.ts";
+import { runCopierTrial } from "../../../../daemon/features/copiers/trial.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { openIoModule } from "../../../../devices/index.ts";
@@ -30,7 +34,10 @@ const bySize = "5 a4, 2 colour a4, 3 a3, 1 colour a3";
 const byColor = "8 a4, 3 colour a4";
 const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
 
-/** Profile that is proposed for each machine, and what it makes of `pages`. Totals take the faxes that came in for copies. */
+/**
+ * The profile proposed for each machine, and how it counts `pages`. Profiles that read only totals count
+ * incoming faxes as copies.
+ */
 const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
   kyocera: ["kyocera", everything],
   "kyocera-black": ["kyocera", "11 a4; 4 scan; 3 fax; 6 fax in"],
@@ -73,18 +80,24 @@ for (const [machine, [profile, counted]] of Object.entries(expected))
     };
     const proposed = await proposeMaker("127.0.0.1", deps, signal);
     assert.equal(proposed.name, profile);
-    const meter = snmpMeter("127.0.0.1", proposed, deps);
+    const meter = createSnmpMeter("127.0.0.1", proposed, deps);
     let counts = await meter.read(signal);
-    const { proofs } = layoutNamed(counts.layout) ?? assert.fail("no layout");
-    for (const feature of featuresOf(counts, meter.countsPrints))
+    const { proofs } = findLayoutByName(counts.layout) ?? assert.fail("no layout");
+    for (const feature of counterFeaturesOf(counts, meter.countsPrints))
       assert.ok(proofs[feature], `no evidence is named for ${feature}`);
-    /** Makes pages, and describes what is counted. */
+    /** Produces pages and describes what was counted. */
     const make = async (...presses: readonly Parameters<typeof copier.press>[0][]): Promise<string> => {
       let record: CopierRecord = { visits: [], unbooked: [], look: { at: 0, counts } };
       for (const press of presses) {
         await copier.press(press);
         counts = await meter.read(signal);
-        record = afterLook(record, { at: 1, counts, lateMs: 0, control: "counted", hasPrinted: false });
+        record = applyCounterReading(record, {
+          at: 1,
+          counts,
+          lateMs: 0,
+          control: "counted",
+          hasPrinted: false,
+        });
       }
       return record.unbooked.map(describePages).join("; ");
     };
@@ -95,12 +108,12 @@ for (const [machine, [profile, counted]] of Object.entries(expected))
         "2 a4",
       );
     await copier.set({ copy: 3 });
-    assert.equal(madeBetween(counts, await meter.read(signal)), "backwards");
+    assert.equal(pagesMadeBetween(counts, await meter.read(signal)), "backwards");
   });
 
 function describePages(made: MadePages): string {
   if (made.service !== "copy") return `${made.mono} ${made.service}${made.received ? " in" : ""}`;
-  return tallyOf(made)
+  return tallySides(made)
     .map(({ count, color, size }) => `${count} ${color ? "colour " : ""}${size}`)
     .join(", ");
 }
@@ -113,7 +126,7 @@ test("an agent that speaks only version 1 is recognised and read", { skip: needs
     random: systemRandom,
     access: { community: "public", port: copier.port },
   };
-  const { layout, copy, scan } = await snmpMeter(
+  const { layout, copy, scan } = await createSnmpMeter(
     "127.0.0.1",
     await proposeMaker("127.0.0.1", deps, signal),
     deps,
@@ -130,19 +143,21 @@ test("the profile of another maker finds no counters, and says so", { skip: need
     access: { community: "public", port: copier.port },
   };
   await assert.rejects(
-    snmpMeter("127.0.0.1", makerNamed("kyocera"), deps).read(signal),
+    createSnmpMeter("127.0.0.1", findMakerByName("kyocera"), deps).read(signal),
     /no counters of Kyocera/,
   );
 });
 
 test("counters that wrap go on, one that goes down is an alarm, and another machine is told", () => {
   const end = 2 ** 32;
-  assert.deepEqual(madeBetween({ copy: end - 2 }, { copy: 3 }), [{ service: "copy", mono: 5, color: 0 }]);
-  assert.equal(madeBetween({ copy: 500 }, { copy: 400 }), "backwards");
-  assert.equal(madeBetween({ copy: 500 }, { copy: 900_000 }), "other");
-  assert.equal(madeBetween({ copy: 500 }, { copy: 501, scan: 3 }), "other");
-  // A side is counted before its colour is.
-  assert.deepEqual(madeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [
+  assert.deepEqual(pagesMadeBetween({ copy: end - 2 }, { copy: 3 }), [
+    { service: "copy", mono: 5, color: 0 },
+  ]);
+  assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 400 }), "backwards");
+  assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 900_000 }), "other");
+  assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 501, scan: 3 }), "other");
+  // A machine may count a side first and its colour later, so the black count can go down.
+  assert.deepEqual(pagesMadeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [
     { service: "copy", mono: 0, color: 1 },
   ]);
 });
@@ -152,16 +167,18 @@ test("an I/O module counts pulses while the box is away, opens the copier, and i
   t.after(() => module.close());
   const io = openIoModule(module.address, () => new BlockList());
   t.after(async () => io.close());
-  const meter = coinBoxMeter(io, "one-line");
+  const meter = createCoinBoxMeter(io, "one-line");
   module.pulse(70_000);
   const before = await meter.read(signal);
   assert.deepEqual(before, { copy: 70_000 });
   io.close();
   module.pulse(7);
-  assert.deepEqual(madeBetween(before, await meter.read(signal)), [{ service: "copy", mono: 7, color: 0 }]);
+  assert.deepEqual(pagesMadeBetween(before, await meter.read(signal)), [
+    { service: "copy", mono: 7, color: 0 },
+  ]);
   assert.equal(module.isOpen(), false);
 
-  // The copier makes ten copies as long as it may, and has two sheets in its path when it is stopped.
+  // The copier makes up to ten copies while it is enabled, and two more sheets come out after it is stopped.
   const copying = (async () => {
     while (!module.isOpen()) await systemClock.sleep(20);
     for (let page = 0; page < 10 && module.isOpen(); page++) {
@@ -170,7 +187,7 @@ test("an I/O module counts pulses while the box is away, opens the copier, and i
     }
     module.pulse(2);
   })();
-  const trial = await tryCopier(meter, { part: "stopped", made: 10, clock: systemClock, signal });
+  const trial = await runCopierTrial(meter, { part: "stopped", made: 10, clock: systemClock, signal });
   await copying;
   assert.ok(trial && "locked" in trial);
   assert.ok((trial.runsOn ?? 0) >= 2, `${trial.runsOn} sheets after the stop`);

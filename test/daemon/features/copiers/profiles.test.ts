@@ -1,30 +1,30 @@
-// Tests what is shown of a copier's profile, and copiers whose counters the second release stored.
+// Tests how a copier's profile is shown, and copiers whose counters were stored by Quoin's second release.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { afterLook } from "../../../../daemon/features/copiers/attribution.ts";
+import { counterFeatures } from "../../../../daemon/domain/copier.ts";
+import { applyCounterReading } from "../../../../daemon/features/copiers/attribution.ts";
 import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
 import { copierProfiles } from "../../../../daemon/features/copiers/profiles.ts";
 import { CopierFile } from "../../../../daemon/features/copiers/record.ts";
-import { counterFeatures } from "../../../../daemon/domain/copier.ts";
-import { countsScans } from "../../../../daemon/features/scans/scanners.ts";
+import { isCountedByCopier } from "../../../../daemon/features/scans/scanners.ts";
 import { needs } from "../../../setup/tools.ts";
-import { quoinHere } from "../../cli/quoin.ts";
-import { library, servedMachine } from "./served-copiers.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { library, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");
 
-/** Waits until the box has reported what it found in the machine. */
-const reported = ({ it, passUntil }: Awaited<ReturnType<typeof servedMachine>>): Promise<void> =>
+/** Waits until the box has reported the copier's detected counters. */
+const waitForReport = ({ it, passUntil }: Awaited<ReturnType<typeof startSnmpCopierBox>>): Promise<void> =>
   passUntil("the report", () => it.box.deps.accounting.query({ name: "copiers" })[0]?.found !== undefined);
 
 test("what a model lacks of its profile is shown as unknown, and its scans are booked when they arrive", {
   skip,
 }, async (t) => {
-  const place = await servedMachine(t, "xerox-totals", { profile: "xerox" });
-  await reported(place);
+  const place = await startSnmpCopierBox(t, "xerox-totals", { profile: "xerox" });
+  await waitForReport(place);
   const { proof, counters, countersFound, version } = await place.status();
   assert.deepEqual([proof, countersFound, version], ["programs", true, 1]);
   assert.deepEqual(Object.values(counters), [
@@ -35,18 +35,18 @@ test("what a model lacks of its profile is shown as unknown, and its scans are b
     "unknown",
     "unknown",
   ]);
-  assert.equal(countsScans(place.it.box.deps.accounting, library, false), false);
-  const { stdout } = await quoinHere(["copier", "list", "--data", place.it.data]);
+  assert.equal(isCountedByCopier(place.it.box.deps.accounting, library, false), false);
+  const { stdout } = await runQuoinInProcess(["copier", "list", "--data", place.it.data]);
   assert.match(stdout, /Other programs only +Copies apart from prints, Scans, Faxes sent, Faxes received/);
-  const profiles = await quoinHere(["copier", "profiles", "--data", place.it.data]);
+  const profiles = await runQuoinInProcess(["copier", "profiles", "--data", place.it.data]);
   assert.match(profiles.stdout, /^sharp +counters +Sharp +Recording of a real device +Paper size$/m);
 });
 
 test("a Sharp that is counted by the life counter is a finding; a brand names its profile, and a typing error is refused", {
   skip,
 }, async (t) => {
-  const place = await servedMachine(t, "sharp", { profile: "standard" });
-  await reported(place);
+  const place = await startSnmpCopierBox(t, "sharp", { profile: "standard" });
+  await waitForReport(place);
   assert.match((await place.call("GET", "findings")).text, /Choose the profile sharp/);
   const typo = await place.call("PUT", "copiers/library", { profile: "shrap" });
   assert.deepEqual([typo.status, /Choose from: brother, canon/.test(typo.text)], [400, true]);
@@ -54,10 +54,10 @@ test("a Sharp that is counted by the life counter is a finding; a brand names it
   assert.deepEqual([json.profile, json.betterProfile, json.control], ["kyocera", undefined, "none"]);
 });
 
-/** Pages and alarm of the first look after one that the second release stored. */
+/** Returns the pages and the alarm of the first reading that follows one stored by the second release. */
 function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
   const record = { visits: [], unbooked: [], look: { at: 0, counts: stored } };
-  const { alarm, unbooked } = afterLook(record, {
+  const { alarm, unbooked } = applyCounterReading(record, {
     at: 1,
     counts,
     lateMs: 0,
@@ -84,7 +84,7 @@ test("after an upgrade, counters that are read from the same place go on, and th
     undefined,
     "copy 4+0",
   ]);
-  // The profile's name was unknown then, and gave the life counter.
+  // The second release did not know this profile, and stored the lifetime counter instead.
   assert.deepEqual(afterUpgrade({ copy: 500 }, { layout: "sharp", copy: 900, "copy-color": 40 }), [
     undefined,
   ]);

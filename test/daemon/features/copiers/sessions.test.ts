@@ -1,14 +1,14 @@
-// Tests 200 visits at a copier: random pages, counters that lag, cables that are pulled, a box that is killed. What is booked was made by
-// that person, and everything else that came out is listed.
+// Simulates 200 copier sessions with random pages, lagging counters, pulled cables and box crashes. Each user
+// must be charged only for their own pages, and all other pages must be listed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CopierPoint, type CopierVisitHandle } from "../../../../daemon/features/copiers/copier-point.ts";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
-import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
 import type { CopierName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { CopierPoint, type CopierSessionHandle } from "../../../../daemon/features/copiers/copier-point.ts";
+import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
+import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
@@ -24,16 +24,16 @@ const terms: CopierTerms = {
   prices: { copy: price, "copy-color": price, scan: price, fax: price },
 };
 
-/** Numbers that are random, and the same in each run. */
-function numbers(seed: number): (most: number) => number {
+/** Returns a seeded random generator, so that every run is the same. */
+function createRandom(seed: number): (max: number) => number {
   let state = seed;
-  return (most) => {
+  return (max) => {
     state = (state * 1_103_515_245 + 12_345) % 2 ** 31;
-    return Math.floor((state / 2 ** 31) * most);
+    return Math.floor((state / 2 ** 31) * max);
   };
 }
 
-/** A copier whose counters show each page some time after it came out. */
+/** A simulated copier whose counters include each page only after a delay. */
 class LateCopier {
   readonly #pages: { readonly shownAt: number; readonly color: boolean }[] = [];
   isPulled = false;
@@ -54,19 +54,19 @@ interface Booking {
   readonly pages: number;
 }
 
-/** Disk of the box: a change is on it, or is not, when the power goes before it was answered. */
+/** The box's simulated disk. A write that is interrupted by a power cut may or may not persist. */
 interface Disk {
   record: CopierRecord;
 }
 
-/** Everything that one life of the box does ends with it, in the middle of whatever it was doing. */
-function life(parts: {
+/** Starts one run of the box. A crash stops all of its work at once, wherever it is. */
+function startBoxRun(parts: {
   readonly disk: Disk;
   readonly clock: ManualClock;
   readonly copier: LateCopier;
   readonly isLocked: boolean;
   readonly books: Map<string, Booking>;
-  readonly chance: (most: number) => number;
+  readonly chance: (max: number) => number;
 }) {
   const { disk, clock, copier, isLocked, books, chance } = parts;
   let isDead = false;
@@ -101,7 +101,7 @@ function life(parts: {
   };
   const propose = (command: Command<"book-copies">) =>
     unlessDead(() => {
-      // Its answer is lost now and then, whether it was booked or not.
+      // Sometimes lose the response, whether or not the booking succeeded.
       const luck = chance(10);
       if (luck === 0) throw new Error("no answer");
       const pages = command.sides.reduce((sum, { count }) => sum + count, 0);
@@ -133,14 +133,14 @@ function life(parts: {
   return { point, kill: () => void (isDead = true) };
 }
 
-async function play(seed: number, isLocked: boolean, visits: number) {
+async function simulateSessions(seed: number, isLocked: boolean, sessionCount: number) {
   const disk: Disk = { record: { visits: [], unbooked: [] } };
   const clock = new ManualClock();
-  const chance = numbers(seed);
+  const chance = createRandom(seed);
   const copier = new LateCopier();
   const books = new Map<string, Booking>();
   const made = new Map<UserId, number>();
-  let now = life({ disk, clock, copier, isLocked, books, chance });
+  let now = startBoxRun({ disk, clock, copier, isLocked, books, chance });
   const pass = async (ms: number): Promise<void> => {
     for (let left = ms; left > 0; left -= 250) {
       clock.advance(250);
@@ -148,10 +148,10 @@ async function play(seed: number, isLocked: boolean, visits: number) {
     }
   };
   await pass(2_000);
-  for (let visit = 0; visit < visits; visit++) {
+  for (let visit = 0; visit < sessionCount; visit++) {
     const user = people[chance(people.length)] as UserId;
     let isOpen = !isLocked;
-    let visited: CopierVisitHandle | undefined = now.point.visit({ user, copied: () => (isOpen = true) });
+    let visited: CopierSessionHandle | undefined = now.point.visit({ user, copied: () => (isOpen = true) });
     await pass(1_000 + 250 * chance(8));
     for (let page = chance(12); page > 0; page--) {
       if (isOpen) {
@@ -164,12 +164,12 @@ async function play(seed: number, isLocked: boolean, visits: number) {
     if (chance(12) === 0) {
       now.kill();
       await pass(1_000 * (1 + chance(90)));
-      now = life({ disk, clock, copier, isLocked, books, chance });
+      now = startBoxRun({ disk, clock, copier, isLocked, books, chance });
       visited = undefined;
     }
     visited?.end();
     copier.isPulled = copier.isPulled && chance(3) > 0;
-    // The next person waits behind this one, or comes much later.
+    // The next user either comes right away or much later.
     await pass(chance(3) === 0 ? 250 : 250 * chance(60));
   }
   copier.isPulled = false;
@@ -180,13 +180,13 @@ async function play(seed: number, isLocked: boolean, visits: number) {
   return { made, of, total: [...made.values()].reduce((sum, pages) => sum + pages, 0) };
 }
 
-/** Seeds of the lives that are played: `npm run sweeps -- sessions` plays more of them. */
+/** Seeds to simulate; `npm run sweeps -- sessions` runs more of them. */
 const seeds = isSweep ? Array.from({ length: 20 }, (_, i) => i + 1) : [11];
 
 for (const isLocked of [false, true])
   test(`200 visits at a copier that is ${isLocked ? "locked" : "only counted"}: booked is made, or listed`, async (t) => {
     for (const seed of seeds) {
-      const { made, of, total } = await play(seed, isLocked, 200);
+      const { made, of, total } = await simulateSessions(seed, isLocked, 200);
       const booked = people.map((user) => of(user));
       for (const [i, user] of people.entries())
         assert.ok(

@@ -1,23 +1,27 @@
-// Tests copies by paper size: what A3 costs, and what it does to rules, quotas and a box that is cut off.
+// Tests copies by paper size: the price of A3, and its effect on rules, quotas and a cut-off box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import { madeBetween, type SizeRule, tallyOf } from "../../../../daemon/features/copiers/made-pages.ts";
-import { refundOf, type TerminalName } from "../../../../daemon/domain/ids.ts";
+import { refundCommandId, type TerminalName } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
+import {
+  pagesMadeBetween,
+  type SizeRule,
+  tallySides,
+} from "../../../../daemon/features/copiers/made-pages.ts";
 import { needs } from "../../../setup/tools.ts";
-import { servedMachine } from "./served-copiers.ts";
+import { startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");
 
-/** Describes the copies that these movements of the counters stand for. */
+/** Describes the copies that these counter changes represent. */
 function copiesFor(moved: Counts, rule?: SizeRule): string {
-  const made = madeBetween(Object.fromEntries(Object.keys(moved).map((name) => [name, 0])), moved, rule);
+  const made = pagesMadeBetween(Object.fromEntries(Object.keys(moved).map((name) => [name, 0])), moved, rule);
   assert.ok(typeof made !== "string");
   return made
-    .flatMap(tallyOf)
+    .flatMap(tallySides)
     .map(({ count, color, size }) => `${count} ${color ? "colour " : ""}${size}`)
     .join(", ");
 }
@@ -49,7 +53,7 @@ test("a machine that may count A3 twice is charged the fewest sides until a tria
 test("A3 copies cost A3 at the terminal and in the ledger, and count as one side each in a quota", {
   skip,
 }, async (t) => {
-  const { machine, copiers, ann, world, by, passUntil, record, booked, jobs } = await servedMachine(
+  const { machine, copiers, ann, world, by, passUntil, record, booked, jobs } = await startSnmpCopierBox(
     t,
     "kyocera",
   );
@@ -80,7 +84,7 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
   const refund = {
     name: "refund",
     by,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user: ann,
     reservation,
     reason: "streaks",
@@ -93,7 +97,10 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
 test("A3 that a rule refuses is charged and listed, and waits with its size while the box is cut off", {
   skip,
 }, async (t) => {
-  const { it, machine, world, by, signIn, passUntil, record, booked } = await servedMachine(t, "kyocera");
+  const { it, machine, world, by, signIn, passUntil, record, booked } = await startSnmpCopierBox(
+    t,
+    "kyocera",
+  );
   world.must({
     name: "set-rules",
     by,

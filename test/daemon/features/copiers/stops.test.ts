@@ -1,15 +1,16 @@
-// Tests copiers around a stop: none stays open while nobody counts, and pages that are being booked are booked once.
+// Tests stopping the copier service: no copier stays enabled while it is not counted, and pages being booked
+// are booked once.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { CopierPoint } from "../../../../daemon/features/copiers/copier-point.ts";
-import { Copiers, type CopiersParts } from "../../../../daemon/features/copiers/copiers.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
 import type { BoxId, CopierName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { CopierPoint } from "../../../../daemon/features/copiers/copier-point.ts";
+import { Copiers, type CopiersParts } from "../../../../daemon/features/copiers/copiers.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
@@ -25,7 +26,7 @@ const terms: CopierTerms = {
 const amelie = "amelie" as UserId;
 const box = "box" as BoxId;
 
-/** Lets time pass until it is so: files are written in between. */
+/** Advances the clock until the condition holds, giving real file writes time to finish. */
 async function passUntil(clock: ManualClock, isSo: () => boolean): Promise<void> {
   for (let turn = 0; !isSo(); turn++) {
     assert.ok(turn < 400);
@@ -87,7 +88,7 @@ test("pages that are being booked while somebody changes the copier are booked o
   let changed = (): void => undefined;
   const booked = new Map<string, number>();
   const number = Promise.withResolvers<number>();
-  let asked = 0;
+  let callCount = 0;
   const copiers = new Copiers({
     data,
     box,
@@ -97,7 +98,7 @@ test("pages that are being booked while somebody changes the copier are booked o
     simulated: true,
     titleOf: () => "Copies",
     nextNumber: () => {
-      asked += 1;
+      callCount += 1;
       return number.promise;
     },
     accounting: {
@@ -117,7 +118,7 @@ test("pages that are being booked while somebody changes the copier are booked o
   } as unknown as CopiersParts);
   const visit = copiers.visit("hall" as TerminalName, { user: amelie, copied: () => undefined });
   await passUntil(clock, () => copiers.panel("hall" as TerminalName)?.press("copy", 3) === undefined);
-  await passUntil(clock, () => asked === 1);
+  await passUntil(clock, () => callCount === 1);
   copier = { ...copier, title: "Library" };
   changed();
   let turns = 0;

@@ -1,24 +1,24 @@
-// Tests the trial of a copier through its API: each act has to move its own price, and no other.
+// Tests a copier's trial through the API: each step must move only the counter of its own price.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
-import { tryCopier, withPart } from "../../../../daemon/features/copiers/trial.ts";
 import { controlOf, type TrialPart } from "../../../../daemon/domain/copier.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { countsScans } from "../../../../daemon/features/scans/scanners.ts";
+import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
+import { mergeTrialPart, runCopierTrial } from "../../../../daemon/features/copiers/trial.ts";
+import { isCountedByCopier } from "../../../../daemon/features/scans/scanners.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import type { PlayedCounts } from "../../../fakes/copier-layouts.ts";
+import type { CopierCounts } from "../../../fakes/copier-layouts.ts";
 import { needs } from "../../../setup/tools.ts";
-import { quoinHere } from "../../cli/quoin.ts";
-import { goodTrial, library, servedMachine } from "./served-copiers.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { goodTrial, library, startSnmpCopierBox } from "./copier-fixture.ts";
 
 const skip = needs("snmpd");
-type ServedMachine = Awaited<ReturnType<typeof servedMachine>>;
+type ServedMachine = Awaited<ReturnType<typeof startSnmpCopierBox>>;
 
-/** Runs an act that starts a trial, and makes pages once the trial has taken its first look. */
+/** Starts a trial, and produces pages once the trial has taken its first reading. */
 async function duringTrial<T>(
   { copiers, machine, during }: ServedMachine,
-  pages: Partial<PlayedCounts>,
+  pages: Partial<CopierCounts>,
   act: () => Promise<T>,
 ): Promise<T> {
   const point = (await during(copiers.running(library))) ?? assert.fail("not counted here");
@@ -35,15 +35,15 @@ async function duringTrial<T>(
   return during(act());
 }
 
-const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<PlayedCounts>) =>
+const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<CopierCounts>) =>
   (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
 
 test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", {
   skip,
 }, async (t) => {
-  const place = await servedMachine(t, "konica-minolta");
+  const place = await startSnmpCopierBox(t, "konica-minolta");
   const { stdout } = await duringTrial(place, { "copy-color": 1 }, () =>
-    quoinHere(["copier", "try", "library", "--part", "color", "--data", place.it.data]),
+    runQuoinInProcess(["copier", "try", "library", "--part", "color", "--data", place.it.data]),
   );
   assert.match(stdout, /Colour is counted as colour\. Counted only\.\n.*--part scan\n.*--part a3/);
   await tryPart(place, "scan", 1, { scan: 1 });
@@ -58,7 +58,7 @@ test("a colour copy, a scan and an A3 copy each move their own price; the comman
 test("copies that also move the scan counter fail the trial, and pass once that counter is ignored", {
   skip,
 }, async (t) => {
-  const place = await servedMachine(t, "canon-scanning-copies", { profile: "canon" });
+  const place = await startSnmpCopierBox(t, "canon-scanning-copies", { profile: "canon" });
   const { call, it, machine, signIn, booked } = place;
   const failed = await tryPart(place, "counted", 3, { copy: 3 });
   assert.deepEqual([failed.control, failed.trial.counted, failed.trial.alsoMoved], ["none", 3, ["scan"]]);
@@ -70,7 +70,7 @@ test("copies that also move the scan counter fail the trial, and pass once that 
   const passed = await tryPart(place, "counted", 3, { copy: 3 });
   assert.deepEqual([passed.control, passed.counters.scans], ["counted", "unknown"]);
   assert.equal(
-    countsScans(it.box.deps.accounting, library, false),
+    isCountedByCopier(it.box.deps.accounting, library, false),
     false,
     "scans are booked when they arrive",
   );
@@ -80,7 +80,7 @@ test("copies that also move the scan counter fail the trial, and pass once that 
   assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
 });
 
-/** Control of a copier after a part in which its counters moved so. */
+/** Returns the copier's control mode after a trial step in which its counters changed by `moved`. */
 async function controlAfter(part: TrialPart, moved: Record<string, number>): Promise<string> {
   const clock = new ManualClock();
   clock.sleep = async (ms) => clock.advance(ms);
@@ -91,13 +91,13 @@ async function controlAfter(part: TrialPart, moved: Record<string, number>): Pro
     lookMs: 1_000,
     read: async () => (looks++ === 0 ? before : { ...before, ...moved }),
   };
-  const result = await tryCopier(meter, { part, made: 1, clock, signal: new AbortController().signal });
+  const result = await runCopierTrial(meter, { part, made: 1, clock, signal: new AbortController().signal });
   assert.ok(result && !isRefusal(result));
-  // Good black copies do not make up for another part.
-  const trial = withPart(goodTrial, part, result);
+  // A successful step with black copies must not make up for another failed step.
+  const trial = mergeTrialPart(goodTrial, part, result);
   return controlOf({
     interface: "counters",
-    trial: part === "counted" ? trial : withPart(trial, "counted", goodTrial),
+    trial: part === "counted" ? trial : mergeTrialPart(trial, "counted", goodTrial),
   });
 }
 

@@ -1,4 +1,5 @@
-// Tests books that were written wrongly: their rows are found and named, corrected once by entries of their own, and the archive verifies.
+// Tests ledgers with wrong rows: the rows are found and reported, corrected once by new entries, and the
+// archive still verifies.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -7,19 +8,19 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import { archiveOf } from "../../../../daemon/features/tills/archive.ts";
 import { BookReview, type Books, openBooks } from "../../../../daemon/books/index.ts";
-import { correctionFor } from "../../../../daemon/domain/book-mistakes.ts";
+import { buildBookCorrection } from "../../../../daemon/domain/book-mistakes.ts";
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { vatGivenBack, vatIn } from "../../../../daemon/domain/vat.ts";
+import { reversedVatIn, vatIn } from "../../../../daemon/domain/vat.ts";
+import { buildYearArchive } from "../../../../daemon/features/tills/archive.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { quoinHere } from "../../cli/quoin.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 import { operator as by } from "../../state/school.ts";
 import type { World } from "../../state/world.ts";
-import { ask, furnished } from "../../http/asking.ts";
 
 const at = Date.UTC(2025, 5, 10);
 const base = { at, by, box: "box-1" };
@@ -32,7 +33,7 @@ const rule = (id: string, subject: string, detail: string) => ({
   detail,
 });
 
-function moved(id: string, euros: number, against: string, more: object): object {
+function moneyRow(id: string, euros: number, against: string, more: object): object {
   const amount = euros * 10_000;
   const legs = [
     { account: "user.u-old", currency: "money", amount, n: 1, balance: 0 },
@@ -49,10 +50,10 @@ function moved(id: string, euros: number, against: string, more: object): object
   };
 }
 
-const onWeb = (payment: string, euros: number): object =>
-  moved(`payment.${payment}/0`, euros, "online", { means: "online", payment });
-const atDesk = (line: number, receipt: string, euros: number, more: object = {}): object =>
-  moved(`desk.${line}/0`, euros, "till.desk", {
+const onlinePaymentRow = (payment: string, euros: number): object =>
+  moneyRow(`payment.${payment}/0`, euros, "online", { means: "online", payment });
+const tillPaymentRow = (line: number, receipt: string, euros: number, more: object = {}): object =>
+  moneyRow(`desk.${line}/0`, euros, "till.desk", {
     kind: "top-up",
     till: {
       name: "desk",
@@ -66,27 +67,27 @@ const atDesk = (line: number, receipt: string, euros: number, more: object = {})
 
 /** Rows as a box of feature level 2 wrote them. */
 const oldRows = [
-  onWeb("QN0", 7),
+  onlinePaymentRow("QN0", 7),
   rule("rule.1/0", "payment", "20 %"),
-  onWeb("QN1", 12),
-  onWeb("QN2", 24),
-  atDesk(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) }),
+  onlinePaymentRow("QN1", 12),
+  onlinePaymentRow("QN2", 24),
+  tillPaymentRow(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) }),
   rule("rule.2/0", "payment", "10 %"),
-  moved("reversal.QN1.60000/0", -6, "online", { means: "reversal", payment: "QN1" }),
-  atDesk(2, "desk-2", -6, { corrects: "desk.1/0", vat: vatGivenBack(money(60_000), 100) }),
-  moved("out/0", -18, "payouts", { means: "pay-out" }),
-  atDesk(3, "desk-2", 11, { vat: vatIn(money(110_000), 100) }),
-  atDesk(4, "desk-5", 11, { vat: vatIn(money(110_000), 100) }),
+  moneyRow("reversal.QN1.60000/0", -6, "online", { means: "reversal", payment: "QN1" }),
+  tillPaymentRow(2, "desk-2", -6, { corrects: "desk.1/0", vat: reversedVatIn(money(60_000), 100) }),
+  moneyRow("out/0", -18, "payouts", { means: "pay-out" }),
+  tillPaymentRow(3, "desk-2", 11, { vat: vatIn(money(110_000), 100) }),
+  tillPaymentRow(4, "desk-5", 11, { vat: vatIn(money(110_000), 100) }),
 ] as Row[];
 
 const write = (world: World, rows: readonly Row[]): void =>
   world.apply(new Map(rows.map((row) => [keys.row(row.id), row])));
 
 test("wrong VAT and receipt numbers are findings until each row has its correcting entry, which it gets once", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   write(it.box.world, oldRows);
-  const get = async (path: string) => (await ask(it.socket, "GET", `/api/v1/${path}`)).json;
-  const quoin = async (...args: string[]) => (await quoinHere([...args, "--data", it.data])).stdout;
+  const get = async (path: string) => (await requestApi(it.socket, "GET", `/api/v1/${path}`)).json;
+  const quoin = async (...args: string[]) => (await runQuoinInProcess([...args, "--data", it.data])).stdout;
   assert.match(
     await quoin("doctor"),
     /5 entries have wrong VAT: €1\.5455 to add[\s\S]*does not verify.*desk-2, desk-5/,
@@ -108,7 +109,7 @@ test("wrong VAT and receipt numbers are findings until each row has its correcti
   assert.match(await quoin("ledger", "mistakes"), /Receipt desk-2 appears twice +old +desk\.3\/0/);
   assert.match(await quoin("ledger", "correct", "out/0"), /^1 correcting entry added/);
   const presses = await Promise.all(
-    [1, 2].map(() => ask(it.socket, "POST", "/api/v1/ledger/corrections", { body: {} })),
+    [1, 2].map(() => requestApi(it.socket, "POST", "/api/v1/ledger/corrections", { body: {} })),
   );
   assert.equal(presses[0]?.json.corrected + presses[1]?.json.corrected, 6);
   assert.deepEqual((await get("ledger/vat?year=2025")).months, [
@@ -139,7 +140,7 @@ test("the archive of a year verifies once an entry of a later year explains its 
   const { books, folder } = booksWith(t, oldRows);
   const { deps, world } = fakeBox(new ManualClock());
   const verify = async (): Promise<string> => {
-    const { body } = await archiveOf(
+    const { body } = await buildYearArchive(
       { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
       2025,
     );
@@ -156,7 +157,7 @@ test("the archive of a year verifies once an entry of a later year explains its 
   world.must({
     name: "correct-books",
     by,
-    corrections: (await review.mistakes()).flatMap((mistake) => correctionFor(mistake) ?? []),
+    corrections: (await review.mistakes()).flatMap((mistake) => buildBookCorrection(mistake) ?? []),
   });
   books.file.append(world.rows.slice(written), { incarnation: "i", revision: 2 });
   assert.match(
@@ -167,13 +168,13 @@ test("the archive of a year verifies once an entry of a later year explains its 
 });
 
 test("a rule whose words were deleted has the rate of the next payment at another door, else the one that still holds", async (t) => {
-  const taxed = atDesk(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
+  const taxed = tillPaymentRow(1, "desk-1", 6, { vat: vatIn(money(60_000), 200) });
   const { books } = booksWith(t, [
     rule("r.1/0", "", ""),
-    onWeb("QN1", 12),
+    onlinePaymentRow("QN1", 12),
     taxed,
     rule("r.2/0", "", ""),
-    onWeb("QN2", 12),
+    onlinePaymentRow("QN2", 12),
   ]);
   assert.deepEqual(
     (await reviewOf(books).mistakes()).map(({ vat }) => vat?.[0]?.permille),
@@ -191,15 +192,20 @@ test("a review lets other work run, reads no row twice, and names lines and clos
     legs: [],
     till: { name: "desk", line: 4, act: "closing", closing },
   };
-  const others = Array.from({ length: 2_500 }, (_, n) => onWeb(`QN${n}`, 1));
-  const { books } = booksWith(t, [atDesk(1, "desk-1", 1), ...others, atDesk(3, "desk-2", 1), closed]);
+  const others = Array.from({ length: 2_500 }, (_, n) => onlinePaymentRow(`QN${n}`, 1));
+  const { books } = booksWith(t, [
+    tillPaymentRow(1, "desk-1", 1),
+    ...others,
+    tillPaymentRow(3, "desk-2", 1),
+    closed,
+  ]);
   let pauses = 0;
   const review = reviewOf(books, async () => {
     pauses += 1;
   });
   await review.mistakes();
   assert.deepEqual(
-    (await review.mistakes()).map((mistake) => [mistake.kind, correctionFor(mistake)]),
+    (await review.mistakes()).map((mistake) => [mistake.kind, buildBookCorrection(mistake)]),
     [
       ["line-missing", undefined],
       ["closing-wrong", undefined],

@@ -1,13 +1,13 @@
-// Tests the search for movements of money over HTTP: each filter finds its rows and no other, a page at a time.
+// Tests searching ledger entries over HTTP: each filter finds exactly its rows, with pagination.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished } from "../../http/asking.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("entries are found by kind, amount, person and reason, newest first, and go on where a page ended", async () => {
-  await using it = await furnished();
-  await ask(it.socket, "POST", "/api/v1/users", { body: { login: "bob", limited: false } });
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", limited: false } });
   const move = (path: string, amount: number, reason: string) =>
-    ask(it.socket, "POST", `/api/v1/users/${path}`, {
+    requestApi(it.socket, "POST", `/api/v1/users/${path}`, {
       body: { amount, reason },
       headers: { "idempotency-key": `key-of-${amount}` },
     });
@@ -15,7 +15,7 @@ test("entries are found by kind, amount, person and reason, newest first, and go
   await move("bob/adjustments", -2_500, "lost book");
   await move("ann/top-ups", 10_000, "cash again");
   const reasons = async (query: string): Promise<string[]> =>
-    (await ask(it.socket, "GET", `/api/v1/ledger/entries?${query}`)).json.entries.map(
+    (await requestApi(it.socket, "GET", `/api/v1/ledger/entries?${query}`)).json.entries.map(
       ({ reason }: { reason: string }) => reason,
     );
   assert.deepEqual(await reasons("search=bob"), ["lost book", "Dotation d'été"]);
@@ -31,7 +31,7 @@ test("entries are found by kind, amount, person and reason, newest first, and go
     "whichever way it went",
   );
   assert.deepEqual(await reasons(`to=${it.box.world.now - 1}`), []);
-  const { json } = await ask(it.socket, "GET", "/api/v1/ledger/entries?limit=2");
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/ledger/entries?limit=2");
   assert.deepEqual((await reasons(`limit=2&before=${json.next}`)).at(0), "Dotation d'été");
-  assert.equal((await ask(it.socket, "GET", "/api/v1/ledger/entries?kind=audit")).status, 400);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/ledger/entries?kind=audit")).status, 400);
 });

@@ -1,7 +1,7 @@
 // Tests imports of users over the API: previewed, applied, undone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const list = (lines: readonly string[]) => ({
   raw: lines.join("\n"),
@@ -9,14 +9,16 @@ const list = (lines: readonly string[]) => ({
 });
 
 test("a list is previewed without a change, taken in as one act, and taken back whole", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const people = async (): Promise<string[]> => {
-    const { users } = (await ask(it.web, "GET", "/api/v1/users")).json;
+    const { users } = (await requestApi(it.web, "GET", "/api/v1/users")).json;
     return users.map(({ login, name, department = "", cards }: Record<string, unknown>) =>
       [login, name, department, cards].join(),
     );
   };
-  await ask(it.web, "POST", "/api/v1/users", { body: { login: "ann", name: "Ann", department: "2a" } });
+  await requestApi(it.web, "POST", "/api/v1/users", {
+    body: { login: "ann", name: "Ann", department: "2a" },
+  });
   const before = await people();
   const file = list([
     "login;nom complet;classe;carte",
@@ -27,7 +29,7 @@ test("a list is previewed without a change, taken in as one act, and taken back 
     "eve;Eve;3b;9,1E+15",
   ]);
 
-  const preview = (await ask(it.web, "POST", "/api/v1/imports/preview", file)).json;
+  const preview = (await requestApi(it.web, "POST", "/api/v1/imports/preview", file)).json;
   assert.deepEqual(
     preview.columns.map(({ field }: { field: string }) => field),
     ["login", "name", "department", "card"],
@@ -37,50 +39,53 @@ test("a list is previewed without a change, taken in as one act, and taken back 
   assert.match(preview.refused[1].why, /Excel shortened this card number \(9,1E\+15\)/);
   assert.deepEqual(await people(), before);
 
-  const done = (await ask(it.web, "POST", "/api/v1/imports", file)).json;
+  const done = (await requestApi(it.web, "POST", "/api/v1/imports", file)).json;
   assert.deepEqual([done.added, done.changed, done.refused.length], [1, 1, 2]);
   assert.deepEqual(await people(), ["ann,Ann,3a,0", "bob,Bob Lee,3a,1"]);
-  const again = (await ask(it.web, "POST", "/api/v1/imports", file)).json;
+  const again = (await requestApi(it.web, "POST", "/api/v1/imports", file)).json;
   assert.deepEqual(
     [again.added, again.changed, again.unchanged],
     [0, 0, 2],
     "the same list again changes nothing",
   );
 
-  const undone = await ask(it.web, "DELETE", `/api/v1/imports/${done.id}`);
+  const undone = await requestApi(it.web, "DELETE", `/api/v1/imports/${done.id}`);
   assert.deepEqual(undone.json, { undone: 2, kept: 0 });
   assert.deepEqual(await people(), before);
-  assert.equal((await ask(it.web, "DELETE", `/api/v1/imports/${done.id}`)).status, 404, "once");
+  assert.equal((await requestApi(it.web, "DELETE", `/api/v1/imports/${done.id}`)).status, 404, "once");
 });
 
 test("who has credit or was changed since stays when an import is taken back", async () => {
-  await using it = await served();
-  const done = (await ask(it.web, "POST", "/api/v1/imports", list(["login", "bob", "eve"]))).json;
+  await using it = await startTestApi();
+  const done = (await requestApi(it.web, "POST", "/api/v1/imports", list(["login", "bob", "eve"]))).json;
   const paid = { body: { amount: 50_000, reason: "cash" }, headers: { "idempotency-key": "import-test-1" } };
-  await ask(it.web, "POST", "/api/v1/users/bob/top-ups", paid);
-  assert.deepEqual((await ask(it.web, "DELETE", `/api/v1/imports/${done.id}`)).json, { undone: 1, kept: 1 });
+  await requestApi(it.web, "POST", "/api/v1/users/bob/top-ups", paid);
+  assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${done.id}`)).json, {
+    undone: 1,
+    kept: 1,
+  });
 });
 
 test("columns can be said; a file that is no list is refused with the way out", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const headless = list(["3a,Bob Lee,bob", "3a,Eve,eve"]);
   const { added } = (
-    await ask(it.web, "POST", "/api/v1/imports/preview?columns=department,name,login", headless)
+    await requestApi(it.web, "POST", "/api/v1/imports/preview?columns=department,name,login", headless)
   ).json;
   assert.equal(added, 2);
-  const wrong = await ask(it.web, "POST", "/api/v1/imports", { ...headless, raw: "\0\0" });
+  const wrong = await requestApi(it.web, "POST", "/api/v1/imports", { ...headless, raw: "\0\0" });
   assert.equal(wrong.status, 400);
   assert.match(wrong.json.detail, /neither Excel nor CSV/);
 });
 
 test("the same list taken in twice at once adds everybody once, and says who was quicker", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const file = list(["login", "bob", "eve"]);
   const [one, two] = await Promise.all(
-    [1, 2].map(async () => (await ask(it.web, "POST", "/api/v1/imports", file)).json),
+    [1, 2].map(async () => (await requestApi(it.web, "POST", "/api/v1/imports", file)).json),
   );
   assert.equal(one.added + two.added, 2);
   for (const { why } of [...one.refused, ...two.refused])
     assert.match(why, /^(bob|eve) was just changed by someone else\.$/);
-  assert.equal((await ask(it.web, "GET", "/api/v1/users")).json.total, 2);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/users")).json.total, 2);
 });

@@ -1,7 +1,8 @@
-// Tests a new school year: sums before and after, everything in one act, and the way back, also for one person.
+// Tests starting a new school year: totals before and after, applying everything as one action, and undoing
+// it for all users or one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, served, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 
 const dayMs = 24 * 60 * 60_000;
 const people = [
@@ -10,17 +11,17 @@ const people = [
   ["eve", "3B"],
 ] as const;
 
-async function school(): Promise<ServedBox> {
-  const it = await served();
+async function startSchool(): Promise<ServedBox> {
+  const it = await startTestApi();
   for (const [login, department] of people)
-    await ask(it.web, "POST", "/api/v1/users", { body: { login, department, groups: ["students"] } });
-  await ask(it.web, "POST", "/api/v1/users", { body: { login: "teacher" } });
+    await requestApi(it.web, "POST", "/api/v1/users", { body: { login, department, groups: ["students"] } });
+  await requestApi(it.web, "POST", "/api/v1/users", { body: { login: "teacher" } });
   await pay(it, "ann", 20_000);
   return it;
 }
 
 const pay = (it: ServedBox, login: string, amount: number) =>
-  ask(it.web, "POST", `/api/v1/users/${login}/top-ups`, {
+  requestApi(it.web, "POST", `/api/v1/users/${login}/top-ups`, {
     body: { amount, reason: "cash" },
     headers: { "idempotency-key": `year-${login}-${amount}` },
   });
@@ -39,7 +40,7 @@ const query = (it: ServedBox): URLSearchParams =>
   });
 
 const stateOf = async (it: ServedBox) => {
-  const { users } = (await ask(it.web, "GET", "/api/v1/users")).json;
+  const { users } = (await requestApi(it.web, "GET", "/api/v1/users")).json;
   const quotas = it.box.deps.accounting.query({ name: "quotas" }).map(({ limits }) => limits);
   return JSON.stringify([
     users.map(({ login, department, balance, groups, endsAt }: Record<string, unknown>) => [
@@ -54,9 +55,9 @@ const stateOf = async (it: ServedBox) => {
 };
 
 test("the dry run tells the sums that the act then has, and one press takes all of it back", async () => {
-  await using it = await school();
+  await using it = await startSchool();
   const before = await stateOf(it);
-  const tried = (await ask(it.web, "POST", `/api/v1/school-year/preview?${query(it)}`, list)).json;
+  const tried = (await requestApi(it.web, "POST", `/api/v1/school-year/preview?${query(it)}`, list)).json;
   assert.deepEqual([tried.added, tried.changed, tried.leavers, tried.granted], [1, 2, 1, 3]);
   assert.deepEqual(tried.leaving, [{ login: "eve", name: "eve" }], "the teacher is not of the group");
   assert.deepEqual(
@@ -68,55 +69,69 @@ test("the dry run tells the sums that the act then has, and one press takes all 
   );
   assert.equal(await stateOf(it), before);
 
-  const begun = (await ask(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
+  const begun = (await requestApi(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
   assert.deepEqual([begun.left, begun.granted, begun.before, begun.after], [1, 3, tried.before, tried.after]);
   assert.notEqual(await stateOf(it), before);
-  const undone = await ask(it.web, "DELETE", `/api/v1/imports/${begun.id}`);
+  const undone = await requestApi(it.web, "DELETE", `/api/v1/imports/${begun.id}`);
   assert.deepEqual(undone.json, { undone: 4, kept: 0 });
   assert.equal(await stateOf(it), before);
 });
 
 test("everybody in the list joins the group, and credit without its last day is refused", async () => {
-  await using it = await school();
-  const groupsOf = async (login: string) => (await ask(it.web, "GET", `/api/v1/users/${login}`)).json.groups;
+  await using it = await startSchool();
+  const groupsOf = async (login: string) =>
+    (await requestApi(it.web, "GET", `/api/v1/users/${login}`)).json.groups;
   const choices = new URLSearchParams({ group: "pupils" });
-  const begun = (await ask(it.web, "POST", `/api/v1/school-year?${choices}`, list)).json;
+  const begun = (await requestApi(it.web, "POST", `/api/v1/school-year?${choices}`, list)).json;
   assert.deepEqual([begun.before.people, begun.after.people], [0, 3]);
   assert.deepEqual(
     [await groupsOf("ann"), await groupsOf("new"), await groupsOf("eve")],
     [["students", "pupils"], ["pupils"], ["students"]],
   );
-  await ask(it.web, "DELETE", `/api/v1/imports/${begun.id}`);
+  await requestApi(it.web, "DELETE", `/api/v1/imports/${begun.id}`);
   assert.deepEqual(await groupsOf("ann"), ["students"]);
-  const refused = await ask(it.web, "POST", `/api/v1/school-year/preview?${choices}&amount=50000`, list);
+  const refused = await requestApi(
+    it.web,
+    "POST",
+    `/api/v1/school-year/preview?${choices}&amount=50000`,
+    list,
+  );
   assert.deepEqual([refused.status, refused.json.code], [400, "bad-input"]);
 });
 
 test("one person can be taken back alone; who paid since stays", async () => {
-  await using it = await school();
-  const { id } = (await ask(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
-  assert.deepEqual((await ask(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, {
+  await using it = await startSchool();
+  const { id } = (await requestApi(it.web, "POST", `/api/v1/school-year?${query(it)}`, list)).json;
+  assert.deepEqual((await requestApi(it.web, "DELETE", `/api/v1/imports/${id}?login=bob`)).json, {
     undone: 1,
     kept: 0,
   });
-  const bob = (await ask(it.web, "GET", "/api/v1/users/bob")).json;
+  const bob = (await requestApi(it.web, "GET", "/api/v1/users/bob")).json;
   assert.deepEqual([bob.department, bob.balance], ["2A", 0]);
-  assert.equal((await ask(it.web, "GET", "/api/v1/users/ann")).json.department, "3A");
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/users/ann")).json.department, "3A");
   await pay(it, "new", 10_000);
-  const rest = (await ask(it.web, "DELETE", `/api/v1/imports/${id}`)).json;
+  const rest = (await requestApi(it.web, "DELETE", `/api/v1/imports/${id}`)).json;
   assert.deepEqual(rest, { undone: 2, kept: 1 });
-  assert.equal((await ask(it.web, "GET", "/api/v1/users/new")).status, 200, "whoever paid keeps the account");
+  assert.equal(
+    (await requestApi(it.web, "GET", "/api/v1/users/new")).status,
+    200,
+    "whoever paid keeps the account",
+  );
 });
 
 test("a year that is begun again, as after a lost answer, gives nobody its credit twice", async () => {
-  await using it = await school();
+  await using it = await startSchool();
   const path = `/api/v1/school-year?${query(it)}`;
-  const { id } = (await ask(it.web, "POST", path, list)).json;
+  const { id } = (await requestApi(it.web, "POST", path, list)).json;
   const once = await stateOf(it);
-  assert.equal((await ask(it.web, "POST", path.replace("?", "/preview?"), list)).json.granted, 0);
-  const again = (await ask(it.web, "POST", path, list)).json;
+  assert.equal((await requestApi(it.web, "POST", path.replace("?", "/preview?"), list)).json.granted, 0);
+  const again = (await requestApi(it.web, "POST", path, list)).json;
   assert.equal(again.granted, 0);
   assert.equal(await stateOf(it), once);
-  await ask(it.web, "DELETE", `/api/v1/imports/${id}`);
-  assert.equal((await ask(it.web, "POST", path, list)).json.granted, 3, "taken back, it is given anew");
+  await requestApi(it.web, "DELETE", `/api/v1/imports/${id}`);
+  assert.equal(
+    (await requestApi(it.web, "POST", path, list)).json.granted,
+    3,
+    "taken back, it is given anew",
+  );
 });

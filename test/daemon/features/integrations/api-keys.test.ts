@@ -1,38 +1,48 @@
-// Tests API keys: what each scope opens at every route, their one token, their end, and acts beyond their scopes.
+// Tests API keys: what each scope allows at every route, their single token, their expiry, and actions beyond
+// their scopes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract, type RouteName } from "../../../../daemon/contract.ts";
 import { type KeyScope, keyScopes } from "../../../../daemon/domain/api-key.ts";
-import { ask, browser, type Endpoint, furnished, type ServedBox, served } from "../../http/asking.ts";
+import {
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+  startTestApi,
+} from "../../http/api-fixture.ts";
 import { routeCallers } from "../../http/callers.ts";
 
-async function keyed(
+async function createKeyEndpoint(
   it: ServedBox,
   scopes: readonly KeyScope[],
   name = scopes.join("."),
 ): Promise<Endpoint & { readonly token: string }> {
-  const made = await ask(it.socket, "POST", "/api/v1/api-keys", { body: { name, scopes } });
+  const made = await requestApi(it.socket, "POST", "/api/v1/api-keys", { body: { name, scopes } });
   assert.equal(made.status, 200, made.text);
   return { url: it.api.addresses.http, token: made.json.token };
 }
 
-/** The letter of each resource scope in `routeCallers`. No route has that of `read`, which changes nothing. */
+/**
+ * The letter of each resource scope in `routeCallers`. No route has that of `read`, which changes nothing.
+ */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 
 test("every route knows its scopes: a resource opens just its own changes, a role what its people may do", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {
     const isRole = !Object.hasOwn(letters, scope);
     doors.set(scope, [
-      await keyed(it, [scope]),
-      ...(isRole ? [await browser(it, `a-${scope}`, [scope as "operator"])] : []),
+      await createKeyEndpoint(it, [scope]),
+      ...(isRole ? [await signInBrowser(it, `a-${scope}`, [scope as "operator"])] : []),
     ]);
   }
   const isShut = async (door: Endpoint, name: RouteName): Promise<boolean> => {
     const [method = "", path = ""] = name.split(" ");
     const options = method === "GET" || method === "DELETE" ? { leave: true } : { body: {} };
-    const { status } = await ask(door, method, path.replace(/\{\w+\}/g, "nobody"), options);
+    const { status } = await requestApi(door, method, path.replace(/\{\w+\}/g, "nobody"), options);
     return status === 401 || status === 403;
   };
   for (const name of Object.keys(contract) as RouteName[]) {
@@ -58,49 +68,50 @@ test("every route knows its scopes: a resource opens just its own changes, a rol
 });
 
 test("a key is shown once, kept as a hash, and worth nothing once taken back or over", async () => {
-  await using it = await served();
-  const key = await keyed(it, ["read"], "dashboard");
+  await using it = await startTestApi();
+  const key = await createKeyEndpoint(it, ["read"], "dashboard");
   assert.match(key.token, /^quoin_[\w-]{32,}$/);
-  const users = async (): Promise<number> => (await ask(key, "GET", "/api/v1/users")).status;
+  const users = async (): Promise<number> => (await requestApi(key, "GET", "/api/v1/users")).status;
   assert.equal(await users(), 200);
-  const listed = await ask(it.socket, "GET", "/api/v1/api-keys");
+  const listed = await requestApi(it.socket, "GET", "/api/v1/api-keys");
   assert.equal(listed.json.keys[0].name, "dashboard");
   assert.equal(typeof listed.json.keys[0].seenAt, "number", "its use is recorded");
   const state = JSON.stringify([...it.box.world.records.values()]);
   assert.ok(!listed.text.includes(key.token) && !state.includes(key.token), "the token is kept nowhere");
-  const again = await ask(it.socket, "POST", "/api/v1/api-keys", {
+  const again = await requestApi(it.socket, "POST", "/api/v1/api-keys", {
     body: { name: "dashboard", scopes: ["money"] },
   });
   assert.equal(again.json.code, "already-exists");
-  await ask(it.socket, "DELETE", "/api/v1/api-keys/dashboard");
+  await requestApi(it.socket, "DELETE", "/api/v1/api-keys/dashboard");
   assert.equal(await users(), 401);
-  const short = await ask(it.socket, "POST", "/api/v1/api-keys", {
+  const short = await requestApi(it.socket, "POST", "/api/v1/api-keys", {
     body: { name: "short", scopes: ["read"], endsAt: 1 },
   });
-  assert.equal((await ask({ ...key, token: short.json.token }, "GET", "/api/v1/users")).status, 401);
+  assert.equal((await requestApi({ ...key, token: short.json.token }, "GET", "/api/v1/users")).status, 401);
 });
 
 test("what a key does bears its name, and it takes over nobody who has a role", async () => {
-  await using it = await furnished();
-  await browser(it, "boss", ["administrator"]);
-  const money = await keyed(it, ["money"]);
-  const people = await keyed(it, ["people"]);
+  await using it = await startFurnishedApi();
+  await signInBrowser(it, "boss", ["administrator"]);
+  const money = await createKeyEndpoint(it, ["money"]);
+  const people = await createKeyEndpoint(it, ["people"]);
   const paid = {
     body: { amount: 10_000, reason: "canteen" },
     headers: { "idempotency-key": "canteen-0001" },
   };
-  assert.equal((await ask(money, "POST", "/api/v1/users/ann/top-ups", paid)).status, 200);
+  assert.equal((await requestApi(money, "POST", "/api/v1/users/ann/top-ups", paid)).status, 200);
   assert.equal(it.box.world.rows.findLast(({ kind }) => kind === "top-up")?.by.name, "key:money");
   const password = { body: { password: "a long enough secret" } };
-  assert.equal((await ask(people, "PUT", "/api/v1/users/ann/password", password)).status, 200);
-  assert.equal((await ask(people, "PUT", "/api/v1/users/boss/password", password)).status, 403);
+  assert.equal((await requestApi(people, "PUT", "/api/v1/users/ann/password", password)).status, 200);
+  assert.equal((await requestApi(people, "PUT", "/api/v1/users/boss/password", password)).status, 403);
   assert.equal(
-    (await ask(people, "PATCH", "/api/v1/users/ann", { body: { roles: ["administrator"] } })).status,
+    (await requestApi(people, "PATCH", "/api/v1/users/ann", { body: { roles: ["administrator"] } })).status,
     403,
   );
-  // A directory of its own would say that any password is the administrator's.
+  // A key must not add a directory, which it could make accept any password for the administrator.
   assert.equal(
-    (await ask(people, "PUT", "/api/v1/sources/school", { body: { list: { path: "people.csv" } } })).status,
+    (await requestApi(people, "PUT", "/api/v1/sources/school", { body: { list: { path: "people.csv" } } }))
+      .status,
     403,
   );
 });

@@ -1,24 +1,25 @@
-// Tests large acts: held back above the limits, carried out once when another administrator approves, dropped after a week.
+// Tests approvals: actions above the limits are held, run once when another administrator approves, and
+// expire after a week.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { approvalMs } from "../../../../daemon/domain/approval.ts";
+import { approvalTimeoutMs } from "../../../../daemon/domain/approval.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { until } from "../../../e2e/box-process.ts";
-import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
 import { carryOutApprovedActs } from "../../../fakes/api-parts.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
-async function ruled() {
-  const it = await furnished();
+async function startWithApprovalRule() {
+  const it = await startFurnishedApi();
   Object.assign(it.box.deps, { data: it.data });
-  const boss = await browser(it, "boss", ["administrator"]);
-  const other = await browser(it, "other", ["administrator"]);
-  const set = await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 1_000_000, people: 2 } });
+  const boss = await signInBrowser(it, "boss", ["administrator"]);
+  const other = await signInBrowser(it, "other", ["administrator"]);
+  const set = await requestApi(boss, "PUT", "/api/v1/approvals", { body: { amount: 1_000_000, people: 2 } });
   assert.deepEqual(set.json, { amount: 1_000_000, people: 2 });
-  const acts = async () => (await ask(boss, "GET", "/api/v1/approvals")).json.acts;
+  const acts = async () => (await requestApi(boss, "GET", "/api/v1/approvals")).json.acts;
   const judge = async (who: typeof boss, approved: boolean) =>
-    ask(
+    requestApi(
       who,
       "POST",
       `/api/v1/approvals/${(await acts()).find(({ state }: { state: string }) => state === "waiting")?.id}`,
@@ -30,32 +31,38 @@ async function ruled() {
 }
 
 const balance = async (it: ServedBox): Promise<number> =>
-  (await ask(it.web, "GET", "/api/v1/users/ann")).json.balance;
+  (await requestApi(it.web, "GET", "/api/v1/users/ann")).json.balance;
 const topUp = (amount: number, key: string) => ({
   body: { amount, reason: "prize" },
   headers: { "idempotency-key": `prize-${key}-1` },
 });
 
 test("money above the limit waits for another administrator, and is given once", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);
   assert.equal(
-    (await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_000, "small"))).status,
+    (await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_000, "small"))).status,
     200,
     "up to the limit at once",
   );
   const large = topUp(1_000_001, "large");
   for (let i = 0; i < 2; i++)
-    assert.equal((await ask(boss, "POST", "/api/v1/users/ann/top-ups", large)).json.code, "approval-needed");
+    assert.equal(
+      (await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", large)).json.code,
+      "approval-needed",
+    );
   assert.equal((await acts()).length, 1, "sent twice, it is one request");
   assert.equal((await acts())[0].name, "Ann Martin", "the other one sees whom it is for");
-  const found = (await ask(boss, "GET", "/api/v1/findings")).json.findings;
+  const found = (await requestApi(boss, "GET", "/api/v1/findings")).json.findings;
   assert.ok(found.some(({ code }: { code: string }) => code === "approvals-wait"));
   assert.equal((await judge(boss, true)).json.code, "approval-own");
   assert.equal(
-    (await ask(it.web, "POST", `/api/v1/approvals/${(await acts())[0].id}`, { body: { approved: true } }))
-      .status,
+    (
+      await requestApi(it.web, "POST", `/api/v1/approvals/${(await acts())[0].id}`, {
+        body: { approved: true },
+      })
+    ).status,
     403,
   );
   await carryOutApprovedActs(it.box.deps);
@@ -67,24 +74,24 @@ test("money above the limit waits for another administrator, and is given once",
 });
 
 test("a long list waits with its file; limits are not lifted alone", async () => {
-  const { it, boss, other, judge, acts } = await ruled();
+  const { it, boss, other, judge, acts } = await startWithApprovalRule();
   await using _it = it;
   const list = { raw: "login\nbob\neve\nzoe", headers: { "content-type": "application/octet-stream" } };
-  assert.equal((await ask(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
-  const login = async () => (await ask(it.web, "GET", "/api/v1/users/zoe")).status;
+  assert.equal((await requestApi(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
+  const login = async () => (await requestApi(it.web, "GET", "/api/v1/users/zoe")).status;
   assert.equal(await login(), 404);
   await judge(other, true);
   await carryOutApprovedActs(it.box.deps);
   assert.equal(await login(), 200);
   assert.equal(
-    (await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 0, people: 0 } })).json.code,
+    (await requestApi(boss, "PUT", "/api/v1/approvals", { body: { amount: 0, people: 0 } })).json.code,
     "approval-needed",
   );
-  const asked = (await acts()).find(({ kind }: { kind: string }) => kind === "rule");
-  assert.deepEqual(asked.rule, { amount: 0, people: 0 });
+  const args = (await acts()).find(({ kind }: { kind: string }) => kind === "rule");
+  assert.deepEqual(args.rule, { amount: 0, people: 0 });
   assert.equal((await judge(boss, false)).json.state, "refused", "whoever asked may take it back");
   assert.equal(
-    (await ask(boss, "PUT", "/api/v1/approvals", { body: { amount: 500, people: 1 } })).status,
+    (await requestApi(boss, "PUT", "/api/v1/approvals", { body: { amount: 500, people: 1 } })).status,
     200,
     "a lower one holds at once",
   );
@@ -92,21 +99,21 @@ test("a long list waits with its file; limits are not lifted alone", async () =>
 });
 
 test("an act that nobody approves within a week is over", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
-  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(5_000_000, "late"));
-  it.box.world.now += approvalMs + 1;
+  await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", topUp(5_000_000, "late"));
+  it.box.world.now += approvalTimeoutMs + 1;
   assert.equal((await judge(other, true)).status, 404);
   assert.equal((await acts()).length, 1);
 });
 
 test("another request under the same key is another act: nobody approves a sum that they did not see", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const before = await balance(it);
-  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_001, "same"));
+  await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", topUp(1_000_001, "same"));
   await judge(other, true);
-  await ask(boss, "POST", "/api/v1/users/ann/top-ups", topUp(90_000_000, "same"));
+  await requestApi(boss, "POST", "/api/v1/users/ann/top-ups", topUp(90_000_000, "same"));
   await carryOutApprovedActs(it.box.deps);
   assert.equal(await balance(it), before + 1_000_001);
   assert.deepEqual(
@@ -116,14 +123,14 @@ test("another request under the same key is another act: nobody approves a sum t
 });
 
 test("nobody approves what their own API key asked for", async () => {
-  const { it, boss, other, judge } = await ruled();
+  const { it, boss, other, judge } = await startWithApprovalRule();
   await using _it = it;
   const { token } = (
-    await ask(boss, "POST", "/api/v1/api-keys", { body: { name: "mine", scopes: ["administrator"] } })
+    await requestApi(boss, "POST", "/api/v1/api-keys", { body: { name: "mine", scopes: ["administrator"] } })
   ).json;
   const key = { url: it.api.addresses.http, token } as const;
   assert.equal(
-    (await ask(key, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "key"))).json.code,
+    (await requestApi(key, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "key"))).json.code,
     "approval-needed",
   );
   assert.equal((await judge(boss, true)).json.code, "approval-own");
@@ -131,20 +138,20 @@ test("nobody approves what their own API key asked for", async () => {
 });
 
 test("a cashier's sum above the limit waits, too, and so do vouchers", async () => {
-  const { it, boss, acts } = await ruled();
+  const { it, boss, acts } = await startWithApprovalRule();
   await using _it = it;
-  const cashier = await browser(it, "desk", ["cashier"]);
+  const cashier = await signInBrowser(it, "desk", ["cashier"]);
   assert.equal(
-    (await ask(cashier, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "desk"))).json.code,
+    (await requestApi(cashier, "POST", "/api/v1/users/ann/top-ups", topUp(2_000_000, "desk"))).json.code,
     "approval-needed",
   );
   const vouchers = { body: { title: "Prize", amount: 600_000, count: 2 } };
-  assert.equal((await ask(boss, "POST", "/api/v1/vouchers", vouchers)).json.code, "approval-needed");
+  assert.equal((await requestApi(boss, "POST", "/api/v1/vouchers", vouchers)).json.code, "approval-needed");
   assert.equal((await acts()).length, 2);
 });
 
 test("a list that waits is sealed, stays while others are carried out, and is never taken in twice", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const { deps } = it.box;
   const list = {
@@ -152,13 +159,13 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
     headers: { "content-type": "application/octet-stream" },
   };
   const { execute: propose } = deps.accounting;
-  // The upkeep comes just when the request is kept, and the state does not know it yet.
-  const asking = async (...asked: Parameters<typeof propose>) => {
-    if (asked[0].name === "ask-approval") await carryOutApprovedActs(deps);
-    return propose(...asked);
+  // Run the upkeep at the moment when the request is saved but not yet in the state.
+  const asking = async (...args: Parameters<typeof propose>) => {
+    if (args[0].name === "ask-approval") await carryOutApprovedActs(deps);
+    return propose(...args);
   };
   Object.assign(deps.accounting, { propose: asking });
-  assert.equal((await ask(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
+  assert.equal((await requestApi(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
   const files = await readdir(join(it.data, "approvals"));
   assert.equal(files.length, 1);
   assert.doesNotMatch(
@@ -173,7 +180,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
   assert.equal((await acts())[0].state, "failed");
 });
 
-/** Three pupils: one more than the rule lets pass. */
+/** Adds three pupils, one more than the rule allows without approval. */
 function pupilsOf({ box }: ServedBox, groups: readonly string[] = []): readonly string[] {
   return ["bob", "eve", "zoe"].map((login) => {
     const user = `u-${login}` as UserId;
@@ -201,36 +208,43 @@ const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount
 ];
 
 test("credit for many people waits, and each is given it once; so does lifting their limits", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);
   const balances = () =>
     Promise.all(
       ["bob", "eve", "zoe"].map(
-        async (login) => (await ask(boss, "GET", `/api/v1/users/${login}`)).json.balance,
+        async (login) => (await requestApi(boss, "GET", `/api/v1/users/${login}`)).json.balance,
       ),
     );
   const gift = actOn(users, { act: "top-up", amount: 10_000, reason: "gift" }, "gift");
-  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
+  assert.equal((await requestApi(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
   assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);
   assert.deepEqual(await balances(), [0, 0, 0]);
   await judge(other, true);
   await carryOutApprovedActs(it.box.deps);
-  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
+  assert.equal((await requestApi(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
   assert.deepEqual(await balances(), [10_000, 10_000, 10_000]);
   const limit = (limited: boolean) =>
-    ask(boss, "POST", "/api/v1/users/acts", actOn(users, { act: "limit", limited }, `limit-${limited}`));
+    requestApi(
+      boss,
+      "POST",
+      "/api/v1/users/acts",
+      actOn(users, { act: "limit", limited }, `limit-${limited}`),
+    );
   assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
 });
 
 test("a regular grant for a group waits with its sum for a year; a smaller one holds at once", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   pupilsOf(it, ["Élèves"]);
   const plan = (amount: number, span = "month") =>
-    ask(boss, "PUT", "/api/v1/grants/eleves", { body: { amount, span } });
+    requestApi(boss, "PUT", "/api/v1/grants/eleves", { body: { amount, span } });
   const plans = async () =>
-    (await ask(boss, "GET", "/api/v1/grants")).json.plans.map(({ amount }: { amount: number }) => amount);
+    (await requestApi(boss, "GET", "/api/v1/grants")).json.plans.map(
+      ({ amount }: { amount: number }) => amount,
+    );
   assert.equal((await plan(20_000)).json.code, "approval-needed");
   assert.deepEqual([(await acts()).map(sizeOf), await plans()], [[["grant", 3, 720_000]], []]);
   await judge(other, true);
@@ -241,35 +255,42 @@ test("a regular grant for a group waits with its sum for a year; a smaller one h
 });
 
 test("many people do not join a group with a grant, and no guest is given a large sum, without approval", async () => {
-  const { it, boss, acts } = await ruled();
+  const { it, boss, acts } = await startWithApprovalRule();
   await using _it = it;
   const users = pupilsOf(it);
   assert.equal(
-    (await ask(boss, "PUT", "/api/v1/grants/club", { body: { amount: 10_000, span: "month" } })).status,
+    (await requestApi(boss, "PUT", "/api/v1/grants/club", { body: { amount: 10_000, span: "month" } }))
+      .status,
     200,
   );
   const act = async (what: object, key: string) =>
-    (await ask(boss, "POST", "/api/v1/users/acts", actOn(users, what, key))).json.code;
+    (await requestApi(boss, "POST", "/api/v1/users/acts", actOn(users, what, key))).json.code;
   assert.equal(await act({ act: "join", kind: "group", unit: "Club" }, "join"), "approval-needed");
   assert.deepEqual((await acts()).map(sizeOf), [["grant", 3, 360_000]]);
   assert.equal(await act({ act: "groups", groups: ["club"] }, "groups"), "approval-needed");
   assert.equal(await act({ act: "join", kind: "group", unit: "choir" }, "choir"), undefined);
-  const guest = { endsAt: it.box.world.now + approvalMs, credit: 2_000_000 };
-  assert.equal((await ask(boss, "POST", "/api/v1/guests", { body: guest })).json.code, "approval-needed");
+  const guest = { endsAt: it.box.world.now + approvalTimeoutMs, credit: 2_000_000 };
+  assert.equal(
+    (await requestApi(boss, "POST", "/api/v1/guests", { body: guest })).json.code,
+    "approval-needed",
+  );
 });
 
 test("credit in a list that comes each night waits once", async () => {
-  const { it, boss, other, acts, judge } = await ruled();
+  const { it, boss, other, acts, judge } = await startWithApprovalRule();
   await using _it = it;
   const send = async (head: string) => {
     const list = {
       raw: `login;${head}\nbob;5\neve;5\nzoe;5`,
       headers: { "content-type": "application/octet-stream" },
     };
-    return (await ask(boss, "POST", "/api/v1/sources/paying/file", list)).json.code;
+    return (await requestApi(boss, "POST", "/api/v1/sources/paying/file", list)).json.code;
   };
   const ended = () =>
-    until("the run", async () => (await ask(boss, "GET", "/api/v1/sources/paying")).json.source.run?.endedAt);
+    until(
+      "the run",
+      async () => (await requestApi(boss, "GET", "/api/v1/sources/paying")).json.source.run?.endedAt,
+    );
   assert.equal(await send("comment"), undefined);
   await ended();
   assert.equal(await send("credit"), "approval-needed");
@@ -277,12 +298,12 @@ test("credit in a list that comes each night waits once", async () => {
   await judge(other, true);
   const list = { file: "paying", columns: ["login", "credit"] };
   assert.equal(
-    (await ask(boss, "PUT", "/api/v1/sources/paying", { body: { list } })).json.code,
+    (await requestApi(boss, "PUT", "/api/v1/sources/paying", { body: { list } })).json.code,
     "approval-needed",
   );
   await carryOutApprovedActs(it.box.deps);
   await ended();
-  assert.equal((await ask(boss, "GET", "/api/v1/users/zoe")).json.balance, 50_000);
+  assert.equal((await requestApi(boss, "GET", "/api/v1/users/zoe")).json.balance, 50_000);
   assert.equal(await send("credit"), undefined);
   await ended();
 });

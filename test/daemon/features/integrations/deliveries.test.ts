@@ -1,4 +1,5 @@
-// Tests webhooks against a receiver on loopback: signed events, in order and once, after an hour without an answer; and who delivers.
+// Tests webhooks against a receiver on loopback: events are signed and arrive once and in order, even after
+// an hour's outage. Also tests which box delivers.
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { createServer, type Server } from "node:http";
@@ -6,13 +7,16 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import type { BoxId, CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
-import { refusesReceiver, webhookClient } from "../../../../daemon/features/integrations/webhooks/client.ts";
+import {
+  createWebhookClient,
+  findReceiverProblem,
+} from "../../../../daemon/features/integrations/webhooks/client.ts";
 import { WebhookDeliveries } from "../../../../daemon/features/integrations/webhooks/deliveries.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 interface ReceivedEvent {
   readonly id: string;
@@ -21,7 +25,9 @@ interface ReceivedEvent {
   readonly isSigned: boolean;
 }
 
-/** A receiver that checks signatures as Standard Webhooks describes them; `up` false: it answers 503. */
+/**
+ * A receiver that verifies signatures as Standard Webhooks specifies. While `up` is false, it responds 503.
+ */
 class Receiver implements AsyncDisposable {
   readonly heard: ReceivedEvent[] = [];
   readonly tried: string[] = [];
@@ -58,17 +64,17 @@ class Receiver implements AsyncDisposable {
 const by = { kind: "operator", name: "test" } as const;
 const ann = "u-ann" as UserId;
 
-async function school() {
+async function setUp() {
   const clock = new ManualClock();
   const receiver = new Receiver();
   const url = await receiver.open();
   const box = fakeBox(clock);
-  const it = await served(() => undefined, box);
+  const it = await startTestApi(() => undefined, box);
   box.world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: true });
-  const made = await ask(it.socket, "POST", "/api/v1/webhooks", { body: { url, topics: ["money"] } });
+  const made = await requestApi(it.socket, "POST", "/api/v1/webhooks", { body: { url, topics: ["money"] } });
   assert.equal(made.status, 200, made.text);
   receiver.secret = made.json.secret;
-  const postWebhook = webhookClient({ clock, http: testHttpClient() });
+  const postWebhook = createWebhookClient({ clock, http: testHttpClient() });
   const deliveries = new WebhookDeliveries({ ...box.deps, postWebhook });
   let paid = 0;
   const pay = (): void => {
@@ -96,7 +102,7 @@ async function school() {
 }
 
 test("a receiver that is down for an hour gets everything once, signed and in order", async () => {
-  const { receiver, it, id, pay, later, close } = await school();
+  const { receiver, it, id, pay, later, close } = await setUp();
   try {
     pay();
     await later(0);
@@ -108,7 +114,7 @@ test("a receiver that is down for an hour gets everything once, signed and in or
     const tries = receiver.tried.length;
     assert.ok(tries > 5 && tries < 25, `${tries} tries in an hour`);
     assert.equal(new Set(receiver.tried).size, 2, "nothing overtakes the first that failed");
-    const failing = (await ask(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
+    const failing = (await requestApi(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
     assert.equal(failing.failure.status, 503);
     receiver.up = true;
     await later(5 * 60_000);
@@ -117,9 +123,9 @@ test("a receiver that is down for an hour gets everything once, signed and in or
       Array.from({ length: 61 }, (_, i) => (i + 1) * 100),
     );
     assert.ok(receiver.heard.every(({ isSigned, type }) => isSigned && type === "money.added"));
-    const now = (await ask(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
+    const now = (await requestApi(it.socket, "GET", "/api/v1/webhooks")).json.webhooks[0];
     assert.equal(now.failure, undefined);
-    const again = await ask(it.socket, "POST", `/api/v1/webhooks/${id}/send`, {
+    const again = await requestApi(it.socket, "POST", `/api/v1/webhooks/${id}/send`, {
       body: { delivery: now.last[0].id },
     });
     assert.deepEqual(again.json, { taken: true, status: 204 });
@@ -130,7 +136,7 @@ test("a receiver that is down for an hour gets everything once, signed and in or
 });
 
 test("one box delivers; another takes over once it is silent", async () => {
-  const { receiver, box, id, pay, later, close } = await school();
+  const { receiver, box, id, pay, later, close } = await setUp();
   try {
     const other = { name: "report-webhook", by, hook: id, box: "box-2" as BoxId } as const;
     assert.deepEqual(box.world.must(other), { mine: true });
@@ -148,16 +154,16 @@ test("one box delivers; another takes over once it is silent", async () => {
 test("the box itself and what no receiver is are refused before anything is sent", async () => {
   const guard = new Guard();
   guard.addOwnPorts([8080]);
-  assert.equal(refusesReceiver(guard, "http://127.0.0.1:8080/api"), "own-address");
-  assert.equal(refusesReceiver(guard, "http://169.254.169.254/latest"), "no-receiver");
-  assert.equal(refusesReceiver(guard, "http://10.1.2.3:25/"), "no-receiver");
+  assert.equal(findReceiverProblem(guard, "http://127.0.0.1:8080/api"), "own-address");
+  assert.equal(findReceiverProblem(guard, "http://169.254.169.254/latest"), "no-receiver");
+  assert.equal(findReceiverProblem(guard, "http://10.1.2.3:25/"), "no-receiver");
   assert.equal(
-    refusesReceiver(guard, "https://10.1.2.3/events"),
+    findReceiverProblem(guard, "https://10.1.2.3/events"),
     undefined,
     "servers of the site are allowed",
   );
-  await using it = await served();
-  const refused = await ask(it.socket, "POST", "/api/v1/webhooks", {
+  await using it = await startTestApi();
+  const refused = await requestApi(it.socket, "POST", "/api/v1/webhooks", {
     body: { url: "file:///etc/passwd", topics: ["jobs"] },
   });
   assert.equal(refused.status, 400);

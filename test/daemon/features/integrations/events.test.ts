@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { isMoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { findMovement, movements } from "../../../../daemon/domain/movement.ts";
-import { eventOf } from "../../../../daemon/features/integrations/webhooks/events.ts";
-import { Bursary, euro, page } from "../../state/pockets.ts";
+import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
+import { Bursary, euro, pagePrice } from "../../state/pockets.ts";
 import { operator as by } from "../../state/school.ts";
 
 test("no two movements have the same kind of row and the same account", () => {
@@ -24,7 +24,7 @@ test("each event about money names its movement", () => {
   site.giveVoucher(visitor, "rest");
   site.redeem(ann, "rest");
   site.reverse(ann, site.payOnline(ann, 5 * euro), euro);
-  site.refund(ann, site.print(ann, 1), page);
+  site.refund(ann, site.print(ann, 1), pagePrice);
   site.grant(ann, euro);
   site.payOut(ann, euro);
   site.payOutCash(ann, euro);
@@ -34,7 +34,7 @@ test("each event about money names its movement", () => {
   const events = site.world.rows
     .slice(before)
     .filter(isMoneyRow)
-    .flatMap((row) => eventOf(row) ?? []);
+    .flatMap((row) => toWebhookEvent(row) ?? []);
   assert.deepEqual(
     events.map(({ type, data }) => `${type} ${"movement" in data ? data.movement : ""}`),
     [

@@ -1,14 +1,18 @@
-// A release at a printer whose QR code was read: from the site's network, or with the code that its screen shows now.
+// Tests releasing at a printer by its QR code: allowed from the site's network, or with the code currently on
+// its screen.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs.ts";
-import { isOnSite } from "../../../../daemon/http/on-site.ts";
-import { isShownNow, presenceCode } from "../../../../daemon/features/terminals/presence-code.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs.ts";
+import {
+  currentPresenceCode,
+  isValidPresenceCode,
+} from "../../../../daemon/features/terminals/presence-code.ts";
+import { isOnSite } from "../../../../daemon/http/on-site.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 
 const own = [
@@ -76,7 +80,7 @@ test("from outside the site's network a document is printed with the code on the
   const refused = refuse("not-at-printer", { name: "Hall, ground floor" });
   assert.deepEqual(await release("90.12.33.4"), refused, "chosen from the list");
   assert.deepEqual(await release("90.12.33.4", ""), refused, "chosen by a printed code");
-  assert.equal(await release("90.12.33.4", presenceCode(deps, hall)), "printed");
+  assert.equal(await release("90.12.33.4", currentPresenceCode(deps, hall)), "printed");
   assert.equal(await release("192.168.1.20"), "printed");
   const config = {
     ...deps.settings.config,
@@ -91,13 +95,13 @@ test("a code is good for a quarter of an hour at most, and at its own printer", 
   const parts = {
     clock: { now: () => now },
     secrets: { codeIndex: (text: string) => `1.${createHash("sha256").update(text).digest("base64url")}` },
-  } as unknown as Parameters<typeof presenceCode>[0];
+  } as unknown as Parameters<typeof currentPresenceCode>[0];
   const [hall, attic] = ["hall", "attic"] as PrinterName[] as [PrinterName, PrinterName];
-  const code = presenceCode(parts, hall);
+  const code = currentPresenceCode(parts, hall);
   now += 9 * 60_000;
-  assert.equal(isShownNow(parts, hall, code), true);
-  assert.equal(isShownNow(parts, hall, ""), false, "printed on paper");
-  assert.equal(isShownNow(parts, attic, code), false);
+  assert.equal(isValidPresenceCode(parts, hall, code), true);
+  assert.equal(isValidPresenceCode(parts, hall, ""), false, "printed on paper");
+  assert.equal(isValidPresenceCode(parts, attic, code), false);
   now += 6 * 60_000;
-  assert.equal(isShownNow(parts, hall, code), false);
+  assert.equal(isValidPresenceCode(parts, hall, code), false);
 });

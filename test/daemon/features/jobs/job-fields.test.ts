@@ -1,9 +1,10 @@
-// Tests extra fields on jobs: a required one holds the document until it is filled in, and its value goes into the history.
+// Tests custom job fields: a required one holds the document until it is filled in, and its value is recorded
+// in the history.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { ask, browser, furnished } from "../../http/asking.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const fields = [
   { name: "order", title: "Order no.", required: true },
@@ -11,19 +12,19 @@ const fields = [
 ];
 
 test("a required field is asked for, checked, and kept in the history", async () => {
-  await using it = await furnished();
-  assert.equal((await ask(it.web, "PUT", "/api/v1/job-fields", { body: { fields } })).status, 200);
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  assert.equal((await requestApi(it.web, "PUT", "/api/v1/job-fields", { body: { fields } })).status, 200);
+  const ann = await signInBrowser(it, "ann");
   const user = (it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id as UserId;
   const job = it.box.hold("Essay", user);
-  const mine = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
+  const mine = async () => (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
   assert.equal((await mine()).asked.fields, true);
   assert.deepEqual(
     (await mine()).extras.map(({ title }: { title: string }) => title),
     ["Order no.", "Cost centre"],
   );
   const print = (key: string) =>
-    ask(ann, "POST", `/api/v1/me/jobs/${job.id}/release`, {
+    requestApi(ann, "POST", `/api/v1/me/jobs/${job.id}/release`, {
       body: { printer: "hall", shown: 1000 },
       headers: { "idempotency-key": `field-${key}-1` },
     });
@@ -31,13 +32,13 @@ test("a required field is asked for, checked, and kept in the history", async ()
   assert.deepEqual([refused.status, refused.json.code], [409, "job-field-needed"]);
   assert.match(refused.json.detail, /Order no\./);
   const fill = (values: object) =>
-    ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { fields: values } });
+    requestApi(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { fields: values } });
   assert.equal((await fill({ cost: "C" })).status, 400, "only its choices");
   assert.equal((await fill({ colour: "red" })).status, 404, "no field of that name");
   assert.equal((await fill({ order: "PO-4711", cost: "B" })).status, 200);
   assert.equal((await fill({ cost: "" })).status, 200);
   assert.equal((await mine()).asked, undefined);
   assert.equal((await print("filled")).status, 200);
-  const ended = (await ask(it.web, "GET", "/api/v1/jobs?ended=true")).json.jobs[0];
+  const ended = (await requestApi(it.web, "GET", "/api/v1/jobs?ended=true")).json.jobs[0];
   assert.deepEqual(ended.fields, { order: "PO-4711" });
 });

@@ -1,17 +1,17 @@
-// Tests deletions that can be undone: what an administrator is told is true, and stays true.
+// Tests undoable job deletions: the result reported to the administrator is accurate and stays so.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
 import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { Deletions } from "../../../../daemon/printing/jobs/deletions.ts";
+import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
+import { PendingJobDeletions } from "../../../../daemon/printing/jobs/deletions.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { quiet } from "../../printing/spool-fixture.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { discardingLog } from "../../printing/spool-fixture.ts";
 
 const by = { kind: "operator", name: "desk" } as const;
 const asAnn = { kind: "user", name: "ann" } as const;
@@ -19,7 +19,7 @@ const ann = "u-ann" as UserId;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
-function waiting() {
+function setUpHeldJob() {
   const clock = new ManualClock();
   const fake = fakeBox(clock);
   const { world } = fake;
@@ -45,51 +45,51 @@ function waiting() {
     reason: "cash",
   });
   const { id: job } = fake.hold("letter", ann);
-  const deps: BoxParts = { ...fake.deps, log: quiet };
+  const deps: BoxParts = { ...fake.deps, log: discardingLog };
   const isThere = (): boolean => deps.accounting.query({ name: "job", id: job }) !== undefined;
   return { clock, fake, deps, job, isThere, deletion: { job, by, reason: "sent twice" } };
 }
 
-const settled = async (): Promise<void> => {
+const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
 test("a deletion is undone in time, and refused to be once the document is destroyed", async () => {
-  const { clock, deps, job, isThere, deletion } = waiting();
+  const { clock, deps, job, isThere, deletion } = setUpHeldJob();
   assert.deepEqual(await deleteSoon(deps, deletion, 10, "en"), { done: true, pending: true });
   assert.deepEqual(await keepJob(deps, job, asAnn), refuse("job-not-possible"), "its owner cannot");
   assert.ok(!isRefusal(await keepJob(deps, job, by)));
   assert.ok(!isRefusal(await keepJob(deps, job, by)), "asked again after a lost answer");
   await deleteSoon(deps, deletion, 10, "en");
   clock.advance(10_000);
-  await settled();
+  await flushPromises();
   assert.deepEqual([isThere(), await keepJob(deps, job, by)], [false, refuse("job-not-found")]);
 });
 
-/** Another box of the cluster: the same records, and nothing that this one remembers. */
-const elsewhere = (deps: BoxParts, clock: ManualClock): BoxParts => ({
+/** Simulates another box of the cluster, with the same records but none of this box's in-memory state. */
+const asOtherBox = (deps: BoxParts, clock: ManualClock): BoxParts => ({
   ...deps,
-  deletions: new Deletions(clock),
+  deletions: new PendingJobDeletions(clock),
 });
 
 test("no other box releases a job while its deletion can be undone; undone there, it waits again", async () => {
-  const { clock, deps, job, isThere, deletion } = waiting();
-  const other = elsewhere(deps, clock);
+  const { clock, deps, job, isThere, deletion } = setUpHeldJob();
+  const other = asOtherBox(deps, clock);
   const release = () => deps.release({ id: `c-${clock.now()}` as CommandId, job, printer: hall, by: asAnn });
   await deleteSoon(deps, deletion, 10, "en");
   assert.deepEqual(await release(), refuse("job-not-found"));
   assert.deepEqual(await keepJob(other, job, asAnn), refuse("job-not-possible"), "its owner cannot");
   assert.ok(!isRefusal(await keepJob(other, job, by)));
   clock.advance(10_000);
-  await settled();
+  await flushPromises();
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, false]);
   assert.ok(!isRefusal(await release()));
 });
 
 test("a job that another box released meanwhile is stopped and deleted", async () => {
-  const { clock, fake, deps: linked, job, isThere, deletion } = waiting();
+  const { clock, fake, deps: linked, job, isThere, deletion } = setUpHeldJob();
   fake.cameOut = 0;
-  // Cut off, a box tells no other of its deletion.
+  // A cut-off box cannot tell the other boxes about its pending deletion.
   const propose = (async (command: Command) =>
     command.name === "delete-later"
       ? refuse("box-cut-off")
@@ -97,14 +97,14 @@ test("a job that another box released meanwhile is stopped and deleted", async (
   const deps: BoxParts = { ...linked, accounting: { ...linked.accounting, execute: propose } };
   await deleteSoon(deps, deletion, 10, "en");
   assert.ok(!isRefusal(await deps.release({ id: "c-2" as CommandId, job, printer: hall, by: asAnn })));
-  assert.deepEqual(await keepJob(elsewhere(deps, clock), job, by), refuse("job-not-possible"));
+  assert.deepEqual(await keepJob(asOtherBox(deps, clock), job, by), refuse("job-not-possible"));
   clock.advance(10_000);
-  await settled();
+  await flushPromises();
   assert.equal(isThere(), false);
 });
 
 test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
-  const { deps, job, isThere, deletion } = waiting();
+  const { deps, job, isThere, deletion } = setUpHeldJob();
   const silent: BoxParts = { ...deps, away: () => ({ box: "south" }) };
   const cutOff: BoxParts = {
     ...silent,
@@ -117,18 +117,18 @@ test("a document at a silent box is decided at once: a box that is cut off says 
 });
 
 test("a store that does not answer when the time is over is asked again", async () => {
-  const { clock, deps, job, isThere, deletion } = waiting();
-  let asked = 0;
+  const { clock, deps, job, isThere, deletion } = setUpHeldJob();
+  let attempts = 0;
   const propose = (async (command: Command) => {
-    if (command.name === "cancel-job" && asked++ === 0)
+    if (command.name === "cancel-job" && attempts++ === 0)
       throw new Fault("store-unavailable", "no answer", { retry: "later" });
     return deps.accounting.execute(command);
   }) as BoxParts["accounting"]["execute"];
   await deleteSoon({ ...deps, accounting: { ...deps.accounting, execute: propose } }, deletion, 10, "en");
   clock.advance(10_000);
-  await settled();
+  await flushPromises();
   assert.deepEqual([isThere(), deps.deletions.has(job)], [true, true]);
   clock.advance(10_000);
-  await settled();
-  assert.deepEqual([isThere(), deps.deletions.has(job), asked], [false, false, 2]);
+  await flushPromises();
+  assert.deepEqual([isThere(), deps.deletions.has(job), attempts], [false, false, 2]);
 });

@@ -1,32 +1,35 @@
-// Tests documents that come by mail, signed as a real domain signs them, over SMTP and from a mailbox.
+// Tests printing by mail, with real DKIM signatures, over SMTP and from a mailbox.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import { createTransport } from "nodemailer";
 import type Mail from "nodemailer/lib/mailer/index.js";
 import type { Options as SMTPOptions } from "nodemailer/lib/smtp-transport/index.js";
-import { printMail } from "../../../../daemon/features/jobs/mail-print.ts";
-import type { Upload } from "../../../../daemon/features/jobs/listeners/uploads.ts";
-import { issue, makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import type { Tls } from "../../../../daemon/runtime/tls.ts";
 import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/scan.ts";
+import type { Upload } from "../../../../daemon/features/jobs/listeners/uploads.ts";
+import { printMail } from "../../../../daemon/features/jobs/mail-print.ts";
+import {
+  issueCertificate,
+  makeAuthority,
+} from "../../../../daemon/features/network/certificates/authority.ts";
+import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
 import { fetchMail } from "../../../../daemon/runtime/mail/received/mailbox.ts";
 import type { MailResolver } from "../../../../daemon/runtime/mail/received/sender-proof.ts";
 import { startSmtpListener } from "../../../../daemon/runtime/mail/received/smtp-listener.ts";
-import { textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { fakeBox, type FakeBox } from "../../../fakes/api-box.ts";
+import type { Tls } from "../../../../daemon/runtime/tls.ts";
+import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { noScans } from "../../../fakes/api-scans.ts";
 import { startDovecot } from "../../../fakes/dovecot.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { needs } from "../../../setup/tools.ts";
-import { amelie, operator, pages, school } from "../../state/school.ts";
-import type { BoxParts } from "../../../fakes/api-parts.ts";
+import { amelie, createSchool, operator, pages } from "../../state/school.ts";
 
 const address = "documents@school.example";
 const { publicKey, privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
@@ -58,7 +61,7 @@ const letter: Mail.Options = {
   ],
 };
 
-async function written(mail: Mail.Options, signed: boolean): Promise<Buffer> {
+async function composeMail(mail: Mail.Options, signed: boolean): Promise<Buffer> {
   const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail({
     ...mail,
     ...(signed ? { dkim } : {}),
@@ -69,11 +72,11 @@ async function written(mail: Mail.Options, signed: boolean): Promise<Buffer> {
 function boxWithAmelie(port: number): FakeBox {
   const fake = fakeBox();
   fake.world.records.clear();
-  for (const [key, record] of school().records) fake.world.records.set(key, record);
+  for (const [key, record] of createSchool().records) fake.world.records.set(key, record);
   const change = { email: "amelie@school.example", enteredEmail: "amelie@school.example", language: "en" };
   fake.world.must({ name: "change-user", by: operator, user: amelie, change });
   fake.config.mail = mailSettings(port, { sender: address });
-  // Jobs wait in the school's own queue, whose printer has prices.
+  // Send uploads to the school's queue, whose printer has prices.
   const deps = { ...fake.deps, upload: (one: Upload) => uploadTo(fake, one) };
   return { ...fake, deps };
 }
@@ -84,9 +87,13 @@ async function uploadTo(fake: FakeBox, { document, title, user }: Upload) {
   return bytes === 0 ? refuse("document-empty") : fake.hold(title, user.id, { queue: pages });
 }
 
-const taking = { address: () => address, onlyEncrypted: () => false, log: createLog({ level: "error" }) };
+const intakeOptions = {
+  address: () => address,
+  onlyEncrypted: () => false,
+  log: createLog({ level: "error" }),
+};
 
-const held = ({ deps }: FakeBox, user: UserId = amelie) =>
+const heldTitles = ({ deps }: FakeBox, user: UserId = amelie) =>
   deps.accounting.query({ name: "jobs", user }).map(({ title }) => title);
 
 test("a signed mail becomes a job for each document, once, and the answer says price, place and what was wrong", async (t) => {
@@ -94,14 +101,14 @@ test("a signed mail becomes a job for each document, once, and the answer says p
   const fake = boxWithAmelie(answers.port);
   const listener = await startSmtpListener(
     { host: "127.0.0.1", port: 0 },
-    { ...taking, take: (raw, origin) => printMail(fake.deps, raw, origin, resolver) },
+    { ...intakeOptions, take: (raw, origin) => printMail(fake.deps, raw, origin, resolver) },
   );
   t.after(() => listener.close());
   const transport = createTransport({ host: "127.0.0.1", port: listener.port, ignoreTLS: true, dkim });
   const mail = { ...letter, messageId: "<one@school.example>", date: new Date(0) };
   await transport.sendMail(mail);
   await transport.sendMail(mail);
-  assert.deepEqual(held(fake).toSorted(), ["CV.pdf", "Letter.pdf"]);
+  assert.deepEqual(heldTitles(fake).toSorted(), ["CV.pdf", "Letter.pdf"]);
   const { to, text } = await answers.mail();
   assert.deepEqual(to, ["amelie@school.example"]);
   const plain = text.replaceAll(/=\n/g, "").replaceAll("=E2=82=AC", "€");
@@ -118,7 +125,7 @@ test("a mail server hands documents over with TLS, also with a later certificate
   const making = { clock: systemClock, random: systemRandom };
   const authority = await makeAuthority("the school", making);
   const names = { dns: ["quoin.school.example"], ip: [] };
-  const { key, chain: cert } = await issue(authority, names, making);
+  const { key, chain: cert } = await issueCertificate(authority, names, making);
   const renew: ((options: { key: string; cert: string }) => void)[] = [];
   const tls: Tls = {
     key,
@@ -132,7 +139,7 @@ test("a mail server hands documents over with TLS, also with a later certificate
   };
   const listener = await startSmtpListener(
     { host: "127.0.0.1", port: 0 },
-    { ...taking, take, tls, onlyEncrypted: () => true },
+    { ...intakeOptions, take, tls, onlyEncrypted: () => true },
   );
   t.after(() => listener.close());
   const sent = (how: SMTPOptions) =>
@@ -140,7 +147,7 @@ test("a mail server hands documents over with TLS, also with a later certificate
   await assert.rejects(sent({ ignoreTLS: true }), /must issue a STARTTLS command first/);
   const trusting = { requireTLS: true, tls: { ca: authority.chain, servername: "quoin.school.example" } };
   await sent(trusting);
-  const later = await issue(await makeAuthority("another", making), names, making);
+  const later = await issueCertificate(await makeAuthority("another", making), names, making);
   for (const each of renew) each({ key: later.key, cert: later.chain });
   await assert.rejects(sent(trusting), /certificate/);
   assert.equal(taken.length, 1);
@@ -159,15 +166,18 @@ test("an unsigned mail, or one with a second author, waits for its owner's word,
   };
   const deps = { ...fake.deps, upload: watched };
   const one = { ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] };
-  assert.equal(await printMail(deps, await written(one, false), undefined, resolver), "done");
+  assert.equal(await printMail(deps, await composeMail(one, false), undefined, resolver), "done");
   assert.deepEqual(uploads, ["named"]);
   assert.equal(strengths().length, 1);
   assert.match((await answers.mail()).text, /Confirm the documents/);
-  const twoAuthors = Buffer.concat([Buffer.from("From: boss@school.example\r\n"), await written(one, true)]);
+  const twoAuthors = Buffer.concat([
+    Buffer.from("From: boss@school.example\r\n"),
+    await composeMail(one, true),
+  ]);
   await printMail(deps, twoAuthors, undefined, resolver);
   await printMail(
     deps,
-    await written({ ...one, headers: { "Auto-Submitted": "auto-replied" } }, true),
+    await composeMail({ ...one, headers: { "Auto-Submitted": "auto-replied" } }, true),
     undefined,
     resolver,
   );
@@ -175,7 +185,7 @@ test("an unsigned mail, or one with a second author, waits for its owner's word,
   const silent: MailResolver = () =>
     Promise.reject(Object.assign(new Error("timeout"), { code: "ETIMEOUT" }));
   assert.equal(
-    await printMail(deps, await written({ ...one, subject: "later" }, true), undefined, silent),
+    await printMail(deps, await composeMail({ ...one, subject: "later" }, true), undefined, silent),
     "later",
   );
   assert.deepEqual(uploads, ["named"]);
@@ -188,7 +198,7 @@ test("two boxes that read one mailbox make one job of each document", {
   await using mailbox = await startDovecot();
   const fake = boxWithAmelie(answers.port);
   await mailbox.deliver(
-    await written({ ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] }, true),
+    await composeMail({ ...letter, attachments: [{ filename: "CV.pdf", content: "%PDF" }] }, true),
   );
   const settings = {
     server: "127.0.0.1",
@@ -200,10 +210,10 @@ test("two boxes that read one mailbox make one job of each document", {
   const look = (): Promise<number> =>
     fetchMail(settings, (raw) => printMail(fake.deps, raw, undefined, resolver));
   await Promise.all([look(), look()]);
-  assert.deepEqual(held(fake), ["CV.pdf"]);
+  assert.deepEqual(heldTitles(fake), ["CV.pdf"]);
   await look();
   assert.equal(await mailbox.unread(), 0);
-  assert.deepEqual(held(fake), ["CV.pdf"]);
+  assert.deepEqual(heldTitles(fake), ["CV.pdf"]);
 });
 
 test("a scanner's mails in a mailbox are scans, each taken once; a mail that only bears its address is dropped", {
@@ -215,10 +225,10 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
   const scanner = { name: "copier" as ScannerName, mail: "Copier@school.example" };
   fake.world.must({ name: "set-scanning", by: operator, scanning: { ...noScanning, scanners: [scanner] } });
   const scans: string[] = [];
-  // The first time there is no room for it.
+  // The spool is full on the first attempt.
   let isFull = true;
   const take: BoxParts["scans"]["take"] = async ({ scanner: from, name, document }) => {
-    const text = await textOf(document);
+    const text = await readBodyText(document);
     if (isFull) return refuse("spool-full");
     scans.push(`${from} ${name} ${text}`);
     return { id: "s1" } as never;
@@ -229,9 +239,11 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
     from: "copier@school.example",
     attachments: [{ filename: "Scan001.pdf", content: "%PDF scanned" }],
   };
-  await mailbox.deliver(await written({ ...scan, headers: { "Auto-Submitted": "auto-generated" } }, true));
   await mailbox.deliver(
-    await written({ ...scan, attachments: [{ filename: "Forged.pdf", content: "%PDF forged" }] }, false),
+    await composeMail({ ...scan, headers: { "Auto-Submitted": "auto-generated" } }, true),
+  );
+  await mailbox.deliver(
+    await composeMail({ ...scan, attachments: [{ filename: "Forged.pdf", content: "%PDF forged" }] }, false),
   );
   const settings = {
     server: "127.0.0.1",
@@ -244,10 +256,10 @@ test("a scanner's mails in a mailbox are scans, each taken once; a mail that onl
   await look();
   assert.deepEqual([scans, await mailbox.unread()], [[], 1]);
   isFull = false;
-  // Another box could be taking it until then.
+  // Let the ten minutes pass in which another box could still be processing the mail.
   fake.world.now += 10 * 60_000;
   await look();
   await look();
   assert.deepEqual([scans, await mailbox.unread()], [["copier Scan001.pdf %PDF scanned"], 0]);
-  assert.deepEqual([held(fake), answers.mails.length], [[], 0]);
+  assert.deepEqual([heldTitles(fake), answers.mails.length], [[], 0]);
 });

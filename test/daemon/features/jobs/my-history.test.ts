@@ -1,16 +1,22 @@
-// Tests a user's history: job by job with its lines, row by row, page after page, in shares.
+// Tests a user's history: jobs with their price lines, ledger rows, pagination, and usage shares.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { ask, browser, type Endpoint, furnished, type ServedBox } from "../../http/asking.ts";
+import {
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "../../http/api-fixture.ts";
 
 const annOf = ({ box }: ServedBox): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
 
-async function print(it: ServedBox, door: Endpoint, title: string): Promise<void> {
+async function print(it: ServedBox, endpoint: Endpoint, title: string): Promise<void> {
   const job = it.box.hold(title, annOf(it));
-  const printed = await ask(door, "POST", `/api/v1/me/jobs/${job.id}/release`, {
+  const printed = await requestApi(endpoint, "POST", `/api/v1/me/jobs/${job.id}/release`, {
     body: { printer: "hall", shown: 1000 },
     headers: { "idempotency-key": `print-${title}-now` },
   });
@@ -19,12 +25,12 @@ async function print(it: ServedBox, door: Endpoint, title: string): Promise<void
 }
 
 test("each job with the lines of its charge, newest first, a page at a time, without those that did not come out", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   for (const title of ["One", "Two", "Three"]) await print(it, ann, title);
   const given = it.box.hold("Never", annOf(it));
-  assert.equal((await ask(ann, "DELETE", `/api/v1/me/jobs/${given.id}`)).status, 200);
-  const all = (await ask(ann, "GET", "/api/v1/me/history")).json;
+  assert.equal((await requestApi(ann, "DELETE", `/api/v1/me/jobs/${given.id}`)).status, 200);
+  const all = (await requestApi(ann, "GET", "/api/v1/me/history")).json;
   assert.deepEqual(
     [all.total, all.jobs.map(({ title }: { title: string }) => title)],
     [4, ["", "Three", "Two", "One"]],
@@ -32,19 +38,20 @@ test("each job with the lines of its charge, newest first, a page at a time, wit
   assert.equal(all.jobs[0].reason, "deleted by its owner");
   const line = { color: false, size: "a4", impressions: 2, unitPrice: 500, permille: 1000, amount: 1000 };
   assert.deepEqual([all.jobs[1].lines, all.jobs[0].lines], [[line], []]);
-  const printed = (await ask(ann, "GET", "/api/v1/me/history?printed=true&limit=1")).json;
+  const printed = (await requestApi(ann, "GET", "/api/v1/me/history?printed=true&limit=1")).json;
   assert.deepEqual([printed.total, printed.jobs[0].title], [3, "Three"]);
-  const next = (await ask(ann, "GET", `/api/v1/me/history?printed=true&limit=1&before=${printed.jobs[0].id}`))
-    .json;
+  const next = (
+    await requestApi(ann, "GET", `/api/v1/me/history?printed=true&limit=1&before=${printed.jobs[0].id}`)
+  ).json;
   assert.equal(next.jobs[0].title, "Two");
 });
 
 test("the statement tells what each charge was for, with the balance after it", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   await print(it, ann, "Essay");
-  const { rows } = (await ask(ann, "GET", "/api/v1/me/statement")).json;
-  const told = rows.map(({ kind, amount, balance, title, printer, lines }: Record<string, unknown>) => [
+  const { rows } = (await requestApi(ann, "GET", "/api/v1/me/statement")).json;
+  const summaries = rows.map(({ kind, amount, balance, title, printer, lines }: Record<string, unknown>) => [
     kind,
     amount,
     balance,
@@ -52,21 +59,21 @@ test("the statement tells what each charge was for, with the balance after it", 
     printer,
     (lines as unknown[]).length,
   ]);
-  assert.deepEqual(told, [
+  assert.deepEqual(summaries, [
     ["charge", -1000, 49_000, "Essay", "hall", 1],
     ["top-up", 50_000, 50_000, undefined, undefined, 0],
   ]);
 });
 
 test("use is told in shares, in sheets and in trees, for a month, thirty days or a year", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   await print(it, ann, "Essay");
   for (const period of ["month", "days", "year"]) {
-    const used = (await ask(ann, "GET", `/api/v1/me/use?period=${period}`)).json;
+    const used = (await requestApi(ann, "GET", `/api/v1/me/use?period=${period}`)).json;
     assert.deepEqual(used.services.print, { impressions: 2, percent: 100 }, period);
     assert.deepEqual([used.sheets, used.spared, used.charged], [2, 0, 1000]);
     assert.deepEqual(used.paper, { trees: 2 / 8333, sheetsPerTree: 8333, source: "Conservatree" });
   }
-  assert.equal((await ask(ann, "GET", "/api/v1/me/use?period=decade")).json.code, "bad-input");
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/use?period=decade")).json.code, "bad-input");
 });

@@ -1,19 +1,19 @@
 // Tests a user's own jobs: page ranges, missing credit, and the price of several together.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pack } from "../../../../daemon/domain/document.ts";
+import { packFacts } from "../../../../daemon/domain/document.ts";
 import type { PriceName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { neverAsked } from "../../../../daemon/domain/printing.ts";
+import { defaultCapabilities } from "../../../../daemon/domain/printing.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login }) as User).id;
 
 test("pages are written as people write them; what is none of the document's is told, and nothing changes", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const capabilities = {
     makeModel: "Test",
@@ -31,7 +31,7 @@ test("pages are written as people write them; what is none of the document's is 
     printer: "hall" as PrinterName,
     capabilities,
   });
-  const change = (body: object) => ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body });
+  const change = (body: object) => requestApi(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body });
   const second = (await change({ pages: "2-" })).json;
   assert.deepEqual([second.pages, second.impressions, second.price, second.documentPages], ["2-", 1, 500, 2]);
   assert.equal((await change({ copies: 3 })).json.price, 1500, "what is not named stays");
@@ -43,18 +43,18 @@ test("pages are written as people write them; what is none of the document's is 
     assert.deepEqual([refused.status, refused.json.code], [400, "bad-input"]);
     assert.match(refused.json.detail, says);
   }
-  assert.equal((await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].pages, "2-");
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].pages, "2-");
   assert.deepEqual((await change({ pages: "" })).json.impressions, 6, "all of them again");
 });
 
 test("a printer without colour says that it prints my coloured pages in black, before anybody presses", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
-  const facts = pack({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" });
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const facts = packFacts({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" });
   it.box.hold("Poster", userOf(it, "ann"), {
     document: { format: "application/pdf", bytes: 4321, hash: "00", facts },
   });
-  const places = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].places;
+  const places = async () => (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].places;
   const able = (color: boolean) => ({
     name: "report-printer" as const,
     by: { kind: "box" as const, name: "test" },
@@ -79,10 +79,10 @@ test("a printer without colour says that it prints my coloured pages in black, b
 });
 
 test("the printer proposed first works, keeps the colours and is covered by my credit; among those, it is the cheapest", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const { world, conditions, hold } = it.box;
-  const put = (path: string, body: object) => ask(it.socket, "PUT", `/api/v1/${path}`, { body });
+  const put = (path: string, body: object) => requestApi(it.socket, "PUT", `/api/v1/${path}`, { body });
   await put("prices/cheap", { mono: 100, color: 100 });
   await put("prices/gold", { mono: 60_000, color: 60_000 });
   const formats = ["application/pdf"];
@@ -109,12 +109,12 @@ test("the printer proposed first works, keeps the colours and is covered by my c
     });
   }
   await put("queues/main", { mode: "pull", printers: ["gold", "grey", "hall"], makeDefault: true });
-  const facts = pack({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" });
+  const facts = packFacts({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" });
   const job = hold("Poster", userOf(it, "ann"), {
     document: { format: "application/pdf", bytes: 4321, hash: "00", facts },
   });
   const proposed = async (path: string) => {
-    const { jobs, places } = (await ask(ann, "GET", `/api/v1/me/${path}`)).json;
+    const { jobs, places } = (await requestApi(ann, "GET", `/api/v1/me/${path}`)).json;
     return (places ?? jobs[0].places).map(({ printer }: { printer: string }) => printer);
   };
   assert.deepEqual(await proposed("jobs"), ["hall", "grey", "gold"]);
@@ -129,27 +129,27 @@ test("the printer proposed first works, keeps the colours and is covered by my c
 });
 
 test("what credit lacks is told before anybody presses; several jobs have one price, and only mine are in it", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
-  const ben = await browser(it, "ben");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const ben = await signInBrowser(it, "ben");
   const held = it.box.hold("One", userOf(it, "ann"));
-  // Taken by another box, which counts its own; of one millisecond, either may be the first.
+  // A job from another box can have the same number. Within one millisecond, either job may sort first.
   const other = it.box.hold("Two", userOf(it, "ann"), { number: held.number });
   const [one, two] = held.id < other.id ? [held, other] : [other, held];
   const bens = it.box.hold("Bens", userOf(it, "ben"));
-  const mine = (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs;
+  const mine = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs;
   assert.deepEqual(
     mine.map(({ id }: { id: string }) => id),
     [two.id, one.id],
     "what was just sent stands first",
   );
-  const asked = [two.id, one.id, bens.number].join();
+  const jobList = [two.id, one.id, bens.number].join();
   const quote = async (door: typeof ann) =>
-    (await ask(door, "GET", `/api/v1/me/quote?jobs=${asked}`)).json.places;
-  // Printed together they come out as they were sent.
+    (await requestApi(door, "GET", `/api/v1/me/quote?jobs=${jobList}`)).json.places;
+  // Jobs that are printed together come out in the order in which they were sent.
   const jobs = [one, two].map(({ id, number }) => ({ id, number, price: 1000 }));
   assert.deepEqual(await quote(ann), [{ printer: "hall", state: "unknown", total: 2000, jobs }]);
-  // A job asked about alone is explained, too.
+  // A price request for a single job also returns its price lines.
   const lines = [{ color: false, size: "a4", impressions: 2, unitPrice: 500, permille: 1000, amount: 1000 }];
   assert.deepEqual(await quote(ben), [
     {
@@ -160,48 +160,49 @@ test("what credit lacks is told before anybody presses; several jobs have one pr
       jobs: [{ id: bens.id, number: bens.number, price: 1000, lines }],
     },
   ]);
-  assert.equal((await ask(ben, "GET", "/api/v1/me/jobs")).json.jobs[0].places[0].missing, 1000);
-  assert.equal((await ask(ann, "GET", "/api/v1/me/quote?jobs=1;2")).json.code, "bad-input");
+  assert.equal((await requestApi(ben, "GET", "/api/v1/me/jobs")).json.jobs[0].places[0].missing, 1000);
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/quote?jobs=1;2")).json.code, "bad-input");
 });
 
 test("a deletion can be undone for as long as I asked; nobody else can, and without that it is done at once", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
-  const ben = await browser(it, "ben");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const ben = await signInBrowser(it, "ben");
   const one = it.box.hold("One", userOf(it, "ann"));
   const two = it.box.hold("Two", userOf(it, "ann"));
   const waiting = async () => {
-    const jobs: { title: string; deleting?: true }[] = (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs;
-    // Both came within one millisecond: their order is anybody's.
+    const jobs: { title: string; deleting?: true }[] = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json
+      .jobs;
+    // Sort, because both jobs arrived within one millisecond and their order is undefined.
     return jobs.map(({ title, deleting }) => [title, deleting]).sort();
   };
-  assert.equal((await ask(ann, "DELETE", `/api/v1/me/jobs/${one.id}?undo=60`)).status, 200);
+  assert.equal((await requestApi(ann, "DELETE", `/api/v1/me/jobs/${one.id}?undo=60`)).status, 200);
   assert.deepEqual(await waiting(), [
     ["One", true],
     ["Two", undefined],
   ]);
-  assert.equal((await ask(ben, "POST", `/api/v1/me/jobs/${one.id}/keep`)).json.code, "no-such-thing");
-  assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${one.id}/keep`)).json.deleting, undefined);
-  assert.equal((await ask(ann, "DELETE", `/api/v1/me/jobs/${two.id}`)).status, 200);
+  assert.equal((await requestApi(ben, "POST", `/api/v1/me/jobs/${one.id}/keep`)).json.code, "no-such-thing");
+  assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${one.id}/keep`)).json.deleting, undefined);
+  assert.equal((await requestApi(ann, "DELETE", `/api/v1/me/jobs/${two.id}`)).status, 200);
   assert.deepEqual(await waiting(), [["One", undefined]]);
-  assert.equal((await ask(ann, "DELETE", `/api/v1/me/jobs/${one.id}?undo=61`)).json.code, "bad-input");
+  assert.equal((await requestApi(ann, "DELETE", `/api/v1/me/jobs/${one.id}?undo=61`)).json.code, "bad-input");
 });
 
 test("a document that an administrator deletes leaves my page, and I cannot take that back", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const { id } = it.box.hold("One", userOf(it, "ann"));
-  await ask(ann, "DELETE", `/api/v1/me/jobs/${id}?undo=60`);
-  await ask(it.socket, "DELETE", `/api/v1/jobs/${id}?undo=60&reason=double`);
-  assert.deepEqual((await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs, []);
-  assert.equal((await ask(ann, "POST", `/api/v1/me/jobs/${id}/keep`)).json.code, "job-not-possible");
-  assert.equal((await ask(it.socket, "POST", `/api/v1/jobs/${id}/keep`)).status, 200);
-  assert.equal((await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs.length, 1);
+  await requestApi(ann, "DELETE", `/api/v1/me/jobs/${id}?undo=60`);
+  await requestApi(it.socket, "DELETE", `/api/v1/jobs/${id}?undo=60&reason=double`);
+  assert.deepEqual((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs, []);
+  assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${id}/keep`)).json.code, "job-not-possible");
+  assert.equal((await requestApi(it.socket, "POST", `/api/v1/jobs/${id}/keep`)).status, 200);
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs.length, 1);
 });
 
 test("of a document that was sent twice the second says so, and only while it waits for me", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const one = it.box.hold("Essay", userOf(it, "ann"));
   const two = it.box.hold("Essay", userOf(it, "ann"));
   assert.ok(two.document);
@@ -212,11 +213,12 @@ test("of a document that was sent twice the second says so, and only while it wa
     job: two.id,
     document,
   });
-  const jobs: { id: string; sentTwice?: true }[] = (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs;
-  const said = new Map(jobs.map(({ id, sentTwice }) => [id, sentTwice]));
-  assert.deepEqual([said.get(one.id), said.get(two.id)], [undefined, true]);
+  const jobs: { id: string; sentTwice?: true }[] = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json
+    .jobs;
+  const sentTwiceById = new Map(jobs.map(({ id, sentTwice }) => [id, sentTwice]));
+  assert.deepEqual([sentTwiceById.get(one.id), sentTwiceById.get(two.id)], [undefined, true]);
   const body = { printer: "hall", shown: 1000 };
-  const released = await ask(ann, "POST", `/api/v1/me/jobs/${two.id}/release`, {
+  const released = await requestApi(ann, "POST", `/api/v1/me/jobs/${two.id}/release`, {
     body,
     headers: { "idempotency-key": "wanted-twice" },
   });
@@ -224,8 +226,8 @@ test("of a document that was sent twice the second says so, and only while it wa
 });
 
 test("a job sent for later says when it prints by itself, where it is surely mine: by a mere name it never does", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const sent = it.box.hold("Poster", userOf(it, "ann"));
   const queue = { name: sent.queue, mode: "direct", printers: ["hall" as PrinterName] } as const;
   it.box.world.must({ name: "set-queue", by: { kind: "operator", name: "test" }, makeDefault: true, queue });
@@ -244,7 +246,8 @@ test("a job sent for later says when it prints by itself, where it is surely min
     sender: { ...job.sender, strength: "named" },
   } as const;
   await it.box.deps.accounting.execute({ name: "accept-job", by: change.by, job: named });
-  const jobs: { number: number; later?: string }[] = (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs;
+  const jobs: { number: number; later?: string }[] = (await requestApi(ann, "GET", "/api/v1/me/jobs")).json
+    .jobs;
   assert.deepEqual(
     new Map(jobs.map(({ number, later }) => [number, later])),
     new Map([
@@ -255,12 +258,12 @@ test("a job sent for later says when it prints by itself, where it is surely min
 });
 
 test("where a card prints, or a word of mine is awaited, no job says that it prints by itself later", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const by = { kind: "operator", name: "test" } as const;
   const { execute: propose } = it.box.deps.accounting;
-  const later = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].later;
+  const later = async () => (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].later;
   const printing = (mode: "direct" | "pull") =>
     propose({
       name: "set-queue",
@@ -285,12 +288,12 @@ test("where a card prints, or a word of mine is awaited, no job says that it pri
 });
 
 test("a staple is offered where a printer of the queue has a stapler, priced by the copy, and taken back", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const { world } = it.box;
   const by = { kind: "box", name: "test" } as const;
-  const waiting = async () => (await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
+  const waiting = async () => (await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0];
   assert.deepEqual(
     [(await waiting()).finishing, (await waiting()).finishings],
     ["none", ["none"]],
@@ -315,7 +318,7 @@ test("a staple is offered where a printer of the queue has a stapler, priced by 
   const { price, finishings } = await waiting();
   assert.deepEqual(finishings, ["none", "staple"]);
   const change = async (body: object) =>
-    (await ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body })).json;
+    (await requestApi(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body })).json;
   const stapled = await change({ finishing: "staple", copies: 2 });
   assert.deepEqual([stapled.finishing, stapled.price], ["staple", 2 * (price + 200)]);
   assert.equal((await change({ finishing: "none" })).price, 2 * price);
@@ -332,12 +335,12 @@ test("a staple is offered where a printer of the queue has a stapler, priced by 
 });
 
 test("a job's options are those of its queue's printers; a change is priced, and a value that none has is refused", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const by = { kind: "box", name: "test" } as const;
   const capabilities = {
-    ...neverAsked,
+    ...defaultCapabilities,
     trays: ["main"],
     paperTypes: ["stationery", "cardstock"],
     finishes: ["fold-half"] as const,
@@ -348,7 +351,8 @@ test("a job's options are those of its queue's printers; a change is priced, and
     by,
     profile: { name: "default" as PriceName, finishes: { fold: money(300) } },
   });
-  const change = (options: object) => ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { options } });
+  const change = (options: object) =>
+    requestApi(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { options } });
   const plain = (await change({})).json;
   assert.deepEqual(plain.options, [
     { name: "paperType", value: "auto", values: ["auto", "cardstock"] },
@@ -367,8 +371,8 @@ test("a job's options are those of its queue's printers; a change is priced, and
 });
 
 test("what I type on my page counts until I sign out there", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Contract", userOf(it, "ann"));
   let lasts = (): boolean => assert.fail("nothing was typed");
   Object.assign(it.box.deps.locks, {
@@ -378,33 +382,33 @@ test("what I type on my page counts until I sign out there", async () => {
     },
   });
   assert.equal(
-    (await ask(ann, "POST", `/api/v1/me/jobs/${job.id}/unlock`, { body: { secret: "2468" } })).status,
+    (await requestApi(ann, "POST", `/api/v1/me/jobs/${job.id}/unlock`, { body: { secret: "2468" } })).status,
     200,
   );
   assert.equal(lasts(), true);
-  assert.equal((await ask(ann, "DELETE", "/api/v1/session")).status, 200);
+  assert.equal((await requestApi(ann, "DELETE", "/api/v1/session")).status, 200);
   assert.equal(lasts(), false);
 });
 
 test("the first page of my document is shown to me alone, and to nobody while it is locked", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
-  const eve = await browser(it, "eve");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const eve = await signInBrowser(it, "eve");
   const job = it.box.hold("Contract", userOf(it, "ann"));
   Object.assign(it.box.deps.pictures, { has: () => true, read: async () => Buffer.from("a picture") });
   const path = `/api/v1/me/jobs/${job.id}/picture`;
-  const seen = await ask(ann, "GET", path);
+  const seen = await requestApi(ann, "GET", path);
   assert.deepEqual([seen.status, seen.headers["content-type"], seen.text], [200, "image/png", "a picture"]);
-  assert.equal((await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].picture, true);
-  assert.equal((await ask(eve, "GET", path)).status, 404);
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].picture, true);
+  assert.equal((await requestApi(eve, "GET", path)).status, 404);
   Object.assign(it.box.deps.locks, { of: () => "pin" });
-  assert.equal((await ask(ann, "GET", path)).status, 404);
-  assert.equal((await ask(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].picture, undefined);
+  assert.equal((await requestApi(ann, "GET", path)).status, 404);
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/jobs")).json.jobs[0].picture, undefined);
 });
 
 test("another paper size is priced and can be taken back", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const job = it.box.hold("Essay", userOf(it, "ann"));
   const capabilities = {
     makeModel: "Test",
@@ -423,7 +427,7 @@ test("another paper size is priced and can be taken back", async () => {
     capabilities,
   });
   const change = async (paper: string) =>
-    (await ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { paper } })).json;
+    (await requestApi(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { paper } })).json;
   const own = await change("own");
   assert.deepEqual([own.paper, own.papers], ["own", ["own", "a4", "a3"]]);
   const large = await change("a3");

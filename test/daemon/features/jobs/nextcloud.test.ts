@@ -1,19 +1,26 @@
-// Tests printing a file from a cloud: permission at the cloud's own page, folders, a document, and the end of the permission on either side.
+// Tests printing from Nextcloud: granting access on its page, browsing folders, fetching a document, and
+// revoking access on either side.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Clouds } from "../../../../daemon/features/jobs/clouds/clouds.ts";
-import { mostFiles } from "../../../../daemon/features/jobs/clouds/nextcloud.ts";
+import { maxCloudFiles } from "../../../../daemon/features/jobs/clouds/nextcloud.ts";
 import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
 import { type Nextcloud, startNextcloud } from "../../../fakes/nextcloud.ts";
 import { needs } from "../../../setup/tools.ts";
-import { ask, browser, type Endpoint, furnished, type ServedBox } from "../../http/asking.ts";
+import {
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startFurnishedApi,
+} from "../../http/api-fixture.ts";
 
 const skip = needs("apache2");
-const at = "/api/v1/me/clouds/nextcloud";
+const cloudPath = "/api/v1/me/clouds/nextcloud";
 
 function withCloud({ box }: ServedBox, address: string, guard = new Guard()): void {
   const { accounting, secrets } = box.deps;
@@ -28,10 +35,11 @@ function withCloud({ box }: ServedBox, address: string, guard = new Guard()): vo
   });
 }
 
-/** Lets the box read Amélie's files, as she does it with her browser. */
+/** Grants the box access to Amélie's files, as she would in her browser. */
 async function permit(person: Endpoint, cloud: Nextcloud): Promise<void> {
-  const { json: begun } = await ask(person, "POST", `${at}/sign-in`, { body: {} });
-  const asks = () => ask(person, "POST", `${at}/permission`, { body: { ticket: begun.ticket } });
+  const { json: begun } = await requestApi(person, "POST", `${cloudPath}/sign-in`, { body: {} });
+  const asks = () =>
+    requestApi(person, "POST", `${cloudPath}/permission`, { body: { ticket: begun.ticket } });
   assert.deepEqual((await asks()).json, { given: false });
   assert.ok(begun.page.startsWith(cloud.address));
   cloud.allow(begun.page);
@@ -42,15 +50,18 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   skip,
 }, async () => {
   await using cloud = await startNextcloud();
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   withCloud(it, `${cloud.address}/`);
   await mkdir(join(cloud.files, "Cours & TD", "été"), { recursive: true });
   await writeFile(join(cloud.files, "Cours & TD", "100 % prêt #2.pdf"), "%PDF-1.7 essay");
-  const ann = await browser(it, "ann");
-  const folder = (...path: string[]) => ask(ann, "POST", `${at}/folder`, { body: { path } });
+  const ann = await signInBrowser(it, "ann");
+  const folder = (...path: string[]) => requestApi(ann, "POST", `${cloudPath}/folder`, { body: { path } });
   assert.equal((await folder()).json.code, "cloud-access-ended", "nothing is read before she says yes");
   await permit(ann, cloud);
-  assert.equal((await ask(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login, "amelie@school.example");
+  assert.equal(
+    (await requestApi(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login,
+    "amelie@school.example",
+  );
   assert.doesNotMatch(
     JSON.stringify([...it.box.world.records]),
     new RegExp([...cloud.passwords].join("|")),
@@ -60,12 +71,12 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   assert.deepEqual((await folder()).json.files, [{ name: "Cours & TD", folder: true }]);
   const file = { name: "100 % prêt #2.pdf", folder: false, bytes: 14 };
   assert.deepEqual((await folder("Cours & TD")).json.files, [{ name: "été", folder: true }, file]);
-  const { json: job } = await ask(ann, "POST", `${at}/documents`, {
+  const { json: job } = await requestApi(ann, "POST", `${cloudPath}/documents`, {
     body: { path: ["Cours & TD", file.name] },
   });
   assert.deepEqual([job.title, job.held], ["100 % prêt #2", true]);
   assert.equal(
-    (await ask(ann, "POST", `${at}/documents`, { body: { path: ["gone.pdf"] } })).json.code,
+    (await requestApi(ann, "POST", `${cloudPath}/documents`, { body: { path: ["gone.pdf"] } })).json.code,
     "cloud-file-missing",
   );
   for (const path of [[".."], ["a/b"], [""]]) assert.equal((await folder(...path)).status, 400, `${path}`);
@@ -74,21 +85,21 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   cloud.passwords.clear();
   assert.equal((await folder()).json.code, "cloud-access-ended", "taken back at the cloud");
   cloud.passwords.add(given);
-  assert.equal((await ask(ann, "DELETE", `${at}/permission`)).status, 200);
+  assert.equal((await requestApi(ann, "DELETE", `${cloudPath}/permission`)).status, 200);
   assert.deepEqual([...cloud.passwords], [], "taken back here, it is worth nothing there either");
-  assert.equal((await ask(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login, undefined);
+  assert.equal((await requestApi(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login, undefined);
 });
 
 test("a folder of 50,000 files is refused with a sentence, and not read to its end", { skip }, async () => {
   await using cloud = await startNextcloud();
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   withCloud(it, cloud.address);
   execFileSync("sh", ["-c", "seq -f scan-%06.0f.pdf 50000 | xargs touch"], { cwd: cloud.files });
-  const ann = await browser(it, "ann");
+  const ann = await signInBrowser(it, "ann");
   await permit(ann, cloud);
-  const { json } = await ask(ann, "POST", `${at}/folder`, { body: { path: [] } });
+  const { json } = await requestApi(ann, "POST", `${cloudPath}/folder`, { body: { path: [] } });
   assert.equal(json.code, "cloud-folder-too-large");
-  assert.match(json.detail, new RegExp(mostFiles.toLocaleString("en")));
+  assert.match(json.detail, new RegExp(maxCloudFiles.toLocaleString("en")));
   assert.ok(cloud.sent.bytes < 20_000_000, `${cloud.sent.bytes} bytes of some 30 million`);
 });
 
@@ -96,12 +107,12 @@ test("a cloud whose address is the box's own is not spoken to, and one that is a
   skip,
 }, async () => {
   const cloud = await startNextcloud();
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const guard = new Guard();
   guard.addOwnPorts([Number(new URL(cloud.address).port)]);
   withCloud(it, cloud.address, guard);
-  const ann = await browser(it, "ann");
-  const begin = async () => (await ask(ann, "POST", `${at}/sign-in`, { body: {} })).json.code;
+  const ann = await signInBrowser(it, "ann");
+  const begin = async () => (await requestApi(ann, "POST", `${cloudPath}/sign-in`, { body: {} })).json.code;
   assert.equal(await begin(), "cloud-address");
   withCloud(it, cloud.address);
   assert.equal(await begin(), undefined);

@@ -1,10 +1,11 @@
-// Tests clients that change their mind: a canceled job stays canceled, also right after a hold was lifted, and while its printer is busy.
+// Tests that a job canceled by its client stays canceled, even right after its hold was lifted or while its
+// printer is busy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";
 import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import {
   createPrintService,
   type PrintServiceParts,
@@ -18,9 +19,9 @@ import { ManualClock } from "../../../fakes/clock.ts";
 
 const quiet = createLog({ level: "error", sink: { write: () => {} } });
 const by = { kind: "user", name: "somebody at 192.0.2.7" } as const;
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-function stage(
+function setUp(
   running: PrintServiceParts["releases"]["running"] = () => undefined,
   refusal: Refusal = { refused: "job-not-possible" },
   hashSecret = async (text: string) => text,
@@ -75,13 +76,13 @@ function stage(
 }
 
 test("a job let go and canceled at once does not come back", async () => {
-  const { clock, arrivals, accounting, service, job } = stage();
+  const { clock, arrivals, accounting, service, job } = setUp();
   await service.change(job.id, { heldByClient: true }, by);
   await service.change(job.id, { heldByClient: false }, by);
   assert.deepEqual(await service.cancel(job.id, by), { done: true });
   for (let turns = 0; turns < 10; turns++) {
     clock.advance(50);
-    await turn();
+    await nextTick();
   }
   await arrivals.idle();
   assert.equal(accounting.query({ name: "job", id: job.id }), undefined);
@@ -101,20 +102,24 @@ test("a job canceled while it waits for a busy printer is gone, not held again",
       }),
   };
   let prints = true;
-  const { accounting, service, job } = stage(() =>
+  const { accounting, service, job } = setUp(() =>
     prints ? ({ ...running, done: release.promise } as unknown as RunningRelease) : undefined,
   );
   const canceling = service.cancel(job.id, by);
   prints = false;
   assert.deepEqual(await canceling, { done: true });
-  assert.equal(accounting.query({ name: "ended-job", id: job.id })?.state, "canceled", "before it is answered");
+  assert.equal(
+    accounting.query({ name: "ended-job", id: job.id })?.state,
+    "canceled",
+    "before it is answered",
+  );
 });
 
 test("a printer that takes long to stop keeps nobody who cancels waiting", async () => {
   const running = { stop: () => undefined, done: new Promise<SettlementAnswer>(() => undefined) };
-  const { clock, accounting, service, job } = stage(() => running as unknown as RunningRelease);
+  const { clock, accounting, service, job } = setUp(() => running as unknown as RunningRelease);
   const canceling = service.cancel(job.id, by);
-  await turn();
+  await nextTick();
   clock.advance(1_000);
   assert.deepEqual(await canceling, { done: true });
   assert.equal(accounting.query({ name: "job", id: job.id })?.id, job.id);
@@ -123,11 +128,11 @@ test("a printer that takes long to stop keeps nobody who cancels waiting", async
 test("whoever sent a job that is not taken, or not printed at once, is told why; nobody else, and nothing of a request in a wrong order", async () => {
   const by = { kind: "operator", name: "test" } as const;
   const ann = "user-ann" as UserId;
-  for (const [refusal, told] of [
+  for (const [refusal, expected] of [
     [{ refused: "document-too-large", with: { limit: 1 } }, ["document-too-large", "account-limit-reached"]],
     [{ refused: "job-not-possible" }, ["account-limit-reached"]],
   ] as const) {
-    const { accounting, service, job } = stage(undefined, refusal);
+    const { accounting, service, job } = setUp(undefined, refusal);
     await accounting.execute({
       name: "set-notices",
       by,
@@ -156,10 +161,10 @@ test("whoever sent a job that is not taken, or not printed at once, is told why;
       { sender: { ...sender, user: ann }, title: "Essay" },
       { refused: "account-limit-reached", with: { missing: 1 } },
     );
-    await turn();
+    await nextTick();
     assert.deepEqual(
       accounting.query({ name: "messages", user: ann }).map(({ problem, title }) => [problem, title]),
-      told.map((problem) => [problem, "Essay"]),
+      expected.map((problem) => [problem, "Essay"]),
     );
   }
 });
@@ -171,11 +176,11 @@ test("however many jobs with PINs come at once, their hashes leave room for peop
   let most = 0;
   const hashSecret = async (text: string): Promise<string> => {
     most = Math.max(most, ++now);
-    await turn();
+    await nextTick();
     now -= 1;
     return text;
   };
-  const { service } = stage(undefined, { refused: "queue-closed" }, hashSecret);
+  const { service } = setUp(undefined, { refused: "queue-closed" }, hashSecret);
   const sender = { strength: "none", named: "", address: "192.0.2.7" } as const;
   const queue = {
     name: "main" as QueueName,

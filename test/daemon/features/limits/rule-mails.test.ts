@@ -1,15 +1,16 @@
-// Tests a rule that mails the office about long prints: once for each, with who prints what, and nothing for a short one.
+// Tests a rule that mails the office about long prints: one mail per print, naming the user and the document,
+// and none for short prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mailRules } from "../../../../daemon/features/limits/rule-mails.ts";
 import type { PriceName, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { startRuleMails } from "../../../../daemon/features/limits/rule-mails.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
-import { box } from "../../state/world.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { box } from "../../state/world.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const hall = "hall" as PrinterName;
@@ -36,7 +37,7 @@ test("the office is mailed about each print that a rule names, once", async (t) 
   const action = { do: "mail", to: "office@school.example" } as const;
   const rules = [{ id: "long", title: "Long prints", when: { title: "Thesis*" }, action }];
   world.must({ name: "set-rules", by, zone: "UTC", rules });
-  t.after(mailRules(deps));
+  t.after(startRuleMails(deps));
   for (const title of ["Letter", "Thesis of Ann"]) {
     const { id } = hold(title, user);
     world.must({ name: "reserve", by, job: id, printer: hall, settler: box });

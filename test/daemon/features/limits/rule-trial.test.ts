@@ -1,41 +1,41 @@
-// Tries print rules on what was printed.
+// Tests trying out print rules on past prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished } from "../../http/asking.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("rules of before are brought back as they were, and count as the newest", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const put = (rules: readonly object[], version: number) =>
-    ask(it.socket, "PUT", "/api/v1/rules", { body: { rules, version } });
+    requestApi(it.socket, "PUT", "/api/v1/rules", { body: { rules, version } });
   const black = { id: "black", when: { color: true }, action: { do: "black" } };
   assert.equal((await put([black], 0)).json.version, 1);
   assert.equal((await put([], 1)).json.version, 2);
   assert.equal((await put([black], 1)).json.code, "changed-meanwhile");
-  const { before } = (await ask(it.socket, "GET", "/api/v1/rules")).json;
+  const { before } = (await requestApi(it.socket, "GET", "/api/v1/rules")).json;
   assert.deepEqual((await put(before[0].rules, 2)).json.rules, [black]);
-  const { now } = (await ask(it.socket, "GET", "/api/v1/rules")).json;
+  const { now } = (await requestApi(it.socket, "GET", "/api/v1/rules")).json;
   assert.deepEqual([now.version, now.rules], [3, [black]]);
 });
 
 test("a rule is tried on the last prints, and changes none", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   assert.ok(ann);
   for (const title of ["Report", "Recipe"]) {
     const { id } = it.box.hold(title, ann.id);
-    const released = await ask(it.socket, "POST", `/api/v1/jobs/${id}/release`, {
+    const released = await requestApi(it.socket, "POST", `/api/v1/jobs/${id}/release`, {
       body: { printer: "hall" },
       headers: { "idempotency-key": `release-${title}` },
     });
     assert.equal(released.status, 200, released.text);
   }
   const trial = (when: object) =>
-    ask(it.socket, "POST", "/api/v1/rules/trial", {
+    requestApi(it.socket, "POST", "/api/v1/rules/trial", {
       body: { rule: { id: "r", when, action: { do: "two-sided" }, off: true } },
     });
   const { looked, touched, jobs, saved } = (await trial({ title: "rep*", pagesOver: 1 })).json;
   assert.equal(saved.sheets, 1);
   assert.deepEqual([looked, touched, jobs.map((job: { title: string }) => job.title)], [2, 1, ["Report"]]);
   assert.equal((await trial({ pagesOver: 2 })).json.touched, 0);
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/rules")).json.now.rules, []);
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/rules")).json.now.rules, []);
 });

@@ -1,16 +1,17 @@
-// Tests names, certificates and the fixed addresses for devices that are to trust the box.
+// Tests the API for the box's names and certificates, and the fixed URLs from which devices learn to trust
+// it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CertificateFacts } from "../../../../daemon/features/network/certificates/bundle.ts";
 import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import { covers } from "../../../../daemon/features/network/certificates/names.ts";
+import type { CertificateFacts } from "../../../../daemon/features/network/certificates/bundle.ts";
+import { coversHost } from "../../../../daemon/features/network/certificates/names.ts";
 import type { CertificateState } from "../../../../daemon/features/network/certificates/state.ts";
 import { startApi } from "../../../../daemon/http/api.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
-import { ask, served } from "../../http/asking.ts";
 import { webAppOf } from "../../../fakes/api-parts.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const day = 24 * 60 * 60_000;
 const name = "print.school.example";
@@ -23,7 +24,7 @@ const facts: CertificateFacts = {
   fingerprint: "AA:BB",
   end: "given",
 };
-const state = (of: Partial<CertificateState>): CertificateState => ({
+const buildState = (of: Partial<CertificateState>): CertificateState => ({
   source: "own",
   names: [],
   local: "quoin-ab12.local",
@@ -32,21 +33,24 @@ const state = (of: Partial<CertificateState>): CertificateState => ({
 });
 
 test("one name for all boxes is answered to, and stands where people are told an address", async () => {
-  await using it = await served((box) => {
-    Object.assign(box.deps.certificates, { knows: (host: string) => covers([name], host), publicName: name });
+  await using it = await startTestApi((box) => {
+    Object.assign(box.deps.certificates, {
+      knows: (host: string) => coversHost([name], host),
+      publicName: name,
+    });
     box.status = { https: `https://${name}:8443` };
   });
   assert.equal(
-    (await ask(it.web, "GET", "/api/v1/status", { headers: { host: `${name}:8080` } })).status,
+    (await requestApi(it.web, "GET", "/api/v1/status", { headers: { host: `${name}:8080` } })).status,
     200,
   );
   assert.equal(
-    (await ask(it.web, "GET", "/api/v1/status", { headers: { host: `evil.${name}` } })).json.code,
+    (await requestApi(it.web, "GET", "/api/v1/status", { headers: { host: `evil.${name}` } })).json.code,
     "unknown-host",
   );
-  await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
-  await ask(it.socket, "PUT", "/api/v1/terminals/hall", { body: { printers: ["hall"] } });
-  const { json } = await ask(it.web, "POST", "/api/v1/terminals/hall/screens", { body: {} });
+  await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
+  await requestApi(it.socket, "PUT", "/api/v1/terminals/hall", { body: { printers: ["hall"] } });
+  const { json } = await requestApi(it.web, "POST", "/api/v1/terminals/hall/screens", { body: {} });
   assert.match(json.address, /^https:\/\/print\.school\.example:8443\/kiosk#/);
 });
 
@@ -57,7 +61,7 @@ test("a browser is told to come over TLS only where somebody else vouches for th
     isVouched: (host: string) => host === name,
   });
   const { key, chain: cert } = await makeAuthority("x", { clock: systemClock, random: systemRandom });
-  await using it = await served(() => undefined, box);
+  await using it = await startTestApi(() => undefined, box);
   const at = { host: "127.0.0.1", port: 0 };
   const api = await startApi(box.deps, webAppOf(box.deps), {
     data: it.data,
@@ -95,8 +99,12 @@ test("a browser is told to come over TLS only where somebody else vouches for th
 
 test("what is to be done about a certificate is found: its end, names it lacks, an order that fails", async () => {
   const found = async (of: Partial<CertificateState>): Promise<string[]> => {
-    await using it = await served((box) => Object.assign(box.deps.certificates, { state: () => state(of) }));
-    const { json } = await ask(it.web, "GET", "/api/v1/findings", { headers: { "accept-language": "fr" } });
+    await using it = await startTestApi((box) =>
+      Object.assign(box.deps.certificates, { state: () => buildState(of) }),
+    );
+    const { json } = await requestApi(it.web, "GET", "/api/v1/findings", {
+      headers: { "accept-language": "fr" },
+    });
     for (const { sentence, remedy } of json.findings) assert.doesNotMatch(sentence + remedy, /\{/);
     return json.findings
       .map(({ code }: { code: string }) => code)
@@ -130,7 +138,7 @@ test("what is to be done about a certificate is found: its end, names it lacks, 
 });
 
 test("an order that cannot succeed is refused with the field that is wrong", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const right = {
     directory: "https://ca.example/dir",
     email: "print@school.example",
@@ -138,7 +146,7 @@ test("an order that cannot succeed is refused with the field that is wrong", asy
     agreed: true,
   };
   const put = (body: object) =>
-    ask(it.web, "PUT", "/api/v1/certificate/acme", { body: { ...right, ...body } });
+    requestApi(it.web, "PUT", "/api/v1/certificate/acme", { body: { ...right, ...body } });
   assert.equal((await put({})).status, 200);
   for (const [body, field] of [
     [{ directory: "http://ca.example" }, "acme-directory"],
@@ -156,10 +164,12 @@ test("an order that cannot succeed is refused with the field that is wrong", asy
     const { status, json } = await put(body);
     assert.deepEqual([status, json.with?.field], [400, field], JSON.stringify(body));
   }
-  const big = await ask(it.web, "PUT", "/api/v1/certificate", { body: { files: ["A".repeat(70_000)] } });
+  const big = await requestApi(it.web, "PUT", "/api/v1/certificate", {
+    body: { files: ["A".repeat(70_000)] },
+  });
   assert.equal(big.status, 413);
   assert.equal(
-    (await ask(it.web, "PUT", "/api/v1/certificate", { body: { files: ["not base64"] } })).status,
+    (await requestApi(it.web, "PUT", "/api/v1/certificate", { body: { files: ["not base64"] } })).status,
     400,
   );
 });

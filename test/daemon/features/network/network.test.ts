@@ -1,16 +1,21 @@
-// Tests a change of the network: refused in words, written as systemd reads it, and undone without a confirmation.
+// Tests changing the network: invalid plans are refused with a message, valid ones are written for systemd,
+// and unconfirmed ones are rolled back.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { confirmAutomaticMs, confirmMs, openNetwork } from "../../../../daemon/features/network/network.ts";
 import {
-  linkText,
+  confirmDhcpAddressMs,
+  confirmFixedAddressMs,
+  openNetwork,
+} from "../../../../daemon/features/network/network.ts";
+import {
+  formatLinkFile,
+  formatTimeFile,
   type NetworkPlan,
-  refusesPlan,
-  timeText,
+  validateNetworkPlan,
 } from "../../../../daemon/features/network/plan.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
@@ -25,7 +30,7 @@ const fixed: NetworkPlan = {
 };
 const automatic: NetworkPlan = { nameServers: [], timeServers: [] };
 
-async function appliance(t: TestContext) {
+async function setUpAppliance(t: TestContext) {
   const directory = await mkdtemp(join(tmpdir(), "quoin-network-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const clock = new ManualClock();
@@ -36,21 +41,21 @@ async function appliance(t: TestContext) {
 
 test("what systemd is told", () => {
   assert.match(
-    linkText(fixed),
+    formatLinkFile(fixed),
     /\[Network\]\nAddress=192\.0\.2\.20\/24\nGateway=192\.0\.2\.1\nDNS=192\.0\.2\.1\n$/,
   );
-  assert.match(linkText(automatic), /\[Network\]\nDHCP=yes\n$/);
+  assert.match(formatLinkFile(automatic), /\[Network\]\nDHCP=yes\n$/);
   assert.match(
-    linkText({ ...automatic, nameServers: ["192.0.2.1"] }),
+    formatLinkFile({ ...automatic, nameServers: ["192.0.2.1"] }),
     /DNS=192\.0\.2\.1\n\n\[DHCPv4\]\nUseDNS=no\n$/,
   );
-  assert.match(linkText({ ...fixed, vlan: 20 }), /^# .*\n# VLAN=20\n\[Match\]\n/);
-  assert.match(linkText({ ...automatic, vlan: 20 }), /^# VLAN=20$.*^DHCP=yes$/ms);
-  assert.match(timeText(fixed), /\[Time\]\nNTP=ntp\.example 2001:db8::5\n$/);
+  assert.match(formatLinkFile({ ...fixed, vlan: 20 }), /^# .*\n# VLAN=20\n\[Match\]\n/);
+  assert.match(formatLinkFile({ ...automatic, vlan: 20 }), /^# VLAN=20$.*^DHCP=yes$/ms);
+  assert.match(formatTimeFile(fixed), /\[Time\]\nNTP=ntp\.example 2001:db8::5\n$/);
 });
 
 test("what cannot be right is refused, and nothing that ends a line gets into a file", () => {
-  assert.equal(refusesPlan(fixed), undefined);
+  assert.equal(validateNetworkPlan(fixed), undefined);
   const with_ = (more: object): NetworkPlan => ({
     ...fixed,
     fixed: { address: "192.0.2.20", prefix: 24, ...more },
@@ -73,17 +78,17 @@ test("what cannot be right is refused, and nothing that ends a line gets into a 
     [{ ...fixed, timeServers: ["a b"] }, "timeServers"],
   ];
   for (const [plan, field] of wrong)
-    assert.equal(refusesPlan(plan)?.with?.["field"], field, JSON.stringify(plan));
+    assert.equal(validateNetworkPlan(plan)?.with?.["field"], field, JSON.stringify(plan));
 });
 
 test("a fixed address nobody confirms goes back after a minute and a half; confirmed it stays", async (t) => {
-  const { directory, clock, open, link } = await appliance(t);
+  const { directory, clock, open, link } = await setUpAppliance(t);
   const network = await open();
   const applied = await network.apply(fixed);
   assert.ok(!isRefusal(applied) && applied.confirm);
   assert.deepEqual([applied.confirm.address, network.pending()], ["192.0.2.20", applied.confirm.token]);
   assert.deepEqual(await network.confirm("wrong"), { refused: "network-not-pending" });
-  clock.advance(confirmMs - 1);
+  clock.advance(confirmFixedAddressMs - 1);
   assert.match((await link()) ?? "", /192\.0\.2\.20/);
   clock.advance(1);
   await until("the old network", async () => (network.pending() ? undefined : true));
@@ -93,7 +98,7 @@ test("a fixed address nobody confirms goes back after a minute and a half; confi
   const again = await network.apply(fixed);
   assert.ok(!isRefusal(again) && again.confirm);
   assert.equal(await network.confirm(again.confirm.token), undefined);
-  clock.advance(confirmMs * 2);
+  clock.advance(confirmFixedAddressMs * 2);
   assert.match((await link()) ?? "", /192\.0\.2\.20/);
   assert.deepEqual((await readdir(directory)).sort(), ["quoin-timesyncd.conf", "quoin.network"]);
   assert.deepEqual(
@@ -104,7 +109,7 @@ test("a fixed address nobody confirms goes back after a minute and a half; confi
 });
 
 test("tried twice it goes back to what stood before the first; so does a box that was started anew meanwhile", async (t) => {
-  const { open, link } = await appliance(t);
+  const { open, link } = await setUpAppliance(t);
   const network = await open();
   await network.apply({ ...automatic, nameServers: ["192.0.2.53"] });
   const before = await link();
@@ -117,7 +122,7 @@ test("tried twice it goes back to what stood before the first; so does a box tha
 });
 
 test("a saved plan is read back after a restart, and other servers need no confirmation", async (t) => {
-  const { open } = await appliance(t);
+  const { open } = await setUpAppliance(t);
   const network = await open();
   assert.deepEqual(await network.plan(), automatic);
   for (const plan of [{ ...fixed, vlan: 20 }, { ...automatic, vlan: 30 }, fixed]) {
@@ -135,7 +140,7 @@ test("a saved plan is read back after a restart, and other servers need no confi
 });
 
 test("an unconfirmed change to DHCP or to another VLAN goes back, also when it is applied twice", async (t) => {
-  const { clock, open, link } = await appliance(t);
+  const { clock, open, link } = await setUpAppliance(t);
   const network = await open();
   for (const [from, to] of [
     [fixed, automatic],
@@ -148,13 +153,13 @@ test("an unconfirmed change to DHCP or to another VLAN goes back, also when it i
     await network.confirm(network.pending() ?? "");
     await network.apply(to);
     assert.deepEqual(await network.apply(to), {
-      confirm: { token: network.pending(), withinMs: confirmAutomaticMs },
+      confirm: { token: network.pending(), withinMs: confirmDhcpAddressMs },
     });
-    clock.advance(confirmAutomaticMs - 1);
-    assert.equal(await link(), linkText(to));
+    clock.advance(confirmDhcpAddressMs - 1);
+    assert.equal(await link(), formatLinkFile(to));
     clock.advance(1);
     await until("the old network", async () => (network.pending() ? undefined : true));
-    assert.equal(await link(), linkText(from));
+    assert.equal(await link(), formatLinkFile(from));
   }
 });
 

@@ -1,9 +1,10 @@
-// Tests the check of the records for other networks, at a real name server that has them, lacks some, or is away.
+// Tests verifying the DNS-SD records for other subnets against a real DNS server that has them, lacks some,
+// or is down.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkZone, type ExpectedService } from "../../../../daemon/features/network/zone-check.ts";
-import { zoneLines } from "../../../../daemon/ipp/server/advertise.ts";
-import { nameServer } from "../../../fakes/dnsmasq.ts";
+import { checkDiscoveryZone, type ExpectedService } from "../../../../daemon/features/network/zone-check.ts";
+import { formatZoneLines } from "../../../../daemon/ipp/server/advertise.ts";
+import { startNameServer } from "../../../fakes/dnsmasq.ts";
 import { freePort } from "../../../fakes/free-port.ts";
 import { needs } from "../../../setup/tools.ts";
 
@@ -12,7 +13,7 @@ const domain = "school.example";
 const service: ExpectedService = { name: "school", type: "ipp", port: 8631, path: "ipp/print/school" };
 const school = { ...service, mark: "1", txt: { txtvers: "1", rp: service.path, ty: "Acme 9000" } };
 
-/** The lines that people paste, as options of dnsmasq, which has no zone files. */
+/** Converts the zone file lines that users paste into dnsmasq options, because dnsmasq has no zone files. */
 function optionsOf(zone: string): string[] {
   const full = (name: string): string =>
     name === "@" ? domain : name.endsWith(".") ? name.slice(0, -1) : `${name}.${domain}`;
@@ -26,18 +27,18 @@ function optionsOf(zone: string): string[] {
 }
 
 const problemsAt = async (server: string, wanted = service) =>
-  (await checkZone(domain, [wanted], [server])).map(({ problem }) => problem);
+  (await checkDiscoveryZone(domain, [wanted], [server])).map(({ problem }) => problem);
 
 test("the lines as they are shown are found; what is missing or old is named", { skip }, async (t) => {
   const host = "--host-record=box.school.example,192.0.2.7";
-  const options = optionsOf(zoneLines([school], "box.school.example"));
-  const whole = await nameServer(t, domain, host, ...options);
+  const options = optionsOf(formatZoneLines([school], "box.school.example"));
+  const whole = await startNameServer(t, domain, host, ...options);
   assert.deepEqual(await problemsAt(whole), [undefined, undefined]);
   assert.deepEqual(await problemsAt(whole, { ...service, port: 631 }), [undefined, "port"]);
   assert.deepEqual(await problemsAt(whole, { ...service, path: "ipp/print/lycee" }), [undefined, "path"]);
   assert.deepEqual(await problemsAt(whole, { ...service, type: "ipps" }), [undefined, "missing"]);
-  assert.deepEqual(await problemsAt(await nameServer(t, domain, ...options)), [undefined, "host"]);
-  assert.deepEqual(await problemsAt(await nameServer(t, domain, host)), ["browse", "missing"]);
+  assert.deepEqual(await problemsAt(await startNameServer(t, domain, ...options)), [undefined, "host"]);
+  assert.deepEqual(await problemsAt(await startNameServer(t, domain, host)), ["browse", "missing"]);
 });
 
 test("a name server that is away is not taken for one without printers", async () => {

@@ -1,26 +1,30 @@
-// Tests the report about printers and boxes: alerts as boxes see them, their rows in a real ledger, and the sums of a period.
+// Tests the operations report on printers and boxes: detecting alerts, their rows in a real ledger, and the
+// totals of a period.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { AlertWatch } from "../../../../daemon/features/notifications/alerts.ts";
-import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
-import { alerts, deviceAlerts } from "../../../../daemon/books/alerts.ts";
+import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";
 import { BooksFile } from "../../../../daemon/books/books.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import type { AlertRow } from "../../../../daemon/domain/ledger.ts";
 import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
+import type { AlertRow } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { AlertWatch } from "../../../../daemon/features/notifications/alerts.ts";
+import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
-import { fakeBox, type FakeBox } from "../../../fakes/api-box.ts";
+import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { byBox, hall, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
-import type { BoxParts } from "../../../fakes/api-parts.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const start = Date.UTC(2026, 2, 9, 8);
 
-/** A box with one printer, whose condition the test sets; `pass` lets it look until so much time went by. */
+/**
+ * Creates a box with one printer whose condition the test sets. `pass` advances the time while the box checks
+ * the printer.
+ */
 function boxWithPrinter() {
   const clock = new ManualClock(start);
   const fake = fakeBox(clock);
@@ -40,14 +44,14 @@ function boxWithPrinter() {
 
 const rowsOf = ({ world }: FakeBox): AlertRow[] =>
   world.rows.filter((row): row is AlertRow => row.kind === "alert");
-const shown = (rows: readonly AlertRow[]) =>
+const summarizeAlerts = (rows: readonly AlertRow[]) =>
   rows.map(({ cause, since, until }) => [
     cause,
     (since - start) / minuteMs,
     ...(until === undefined ? [] : [(until - start) / minuteMs]),
   ]);
 
-/** Answers of a ledger on disk with the rows that the state left. */
+/** Builds an on-disk ledger from the rows that the fake box wrote. */
 function ledgerOf(fake: FakeBox): BooksFile {
   const books = new BooksFile(":memory:");
   books.append(fake.world.rows, { incarnation: "i", revision: 1 });
@@ -65,7 +69,7 @@ test("a jam leaves a row when it begins and one when it is over, however often t
     await pass(minuteMs);
   }
   await pass(6 * minuteMs);
-  assert.deepEqual(shown(rowsOf(fake)), [
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
     ["jam", 2],
     ["jam", 2, 7],
   ]);
@@ -83,7 +87,7 @@ test("what a cut-off box saw begin and end is in the ledger when it is linked ag
   assert.deepEqual(rowsOf(fake), []);
   fake.deps.accounting.execute = propose;
   await pass(minuteMs);
-  assert.deepEqual(shown(rowsOf(fake)), [
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
     ["paper", 0],
     ["paper", 0, 10],
   ]);
@@ -92,7 +96,7 @@ test("what a cut-off box saw begin and end is in the ledger when it is linked ag
 test("a printer that two boxes miss is offline once, until both have it again", () => {
   const { fake, clock } = boxWithPrinter();
   const other = "box-2" as BoxId;
-  const told = (by: BoxId, id: string, until?: number): void =>
+  const reportAlert = (by: BoxId, id: string, until?: number): void =>
     void fake.world.must({
       name: "report-alert",
       by: byBox,
@@ -103,11 +107,11 @@ test("a printer that two boxes miss is offline once, until both have it again", 
       since: clock.now(),
       ...defined({ until }),
     });
-  told(box, "a1");
-  told(other, "a2");
-  told(box, "a3", clock.now());
+  reportAlert(box, "a1");
+  reportAlert(other, "a2");
+  reportAlert(box, "a3", clock.now());
   assert.equal(rowsOf(fake).length, 1);
-  told(other, "a4", clock.now());
+  reportAlert(other, "a4", clock.now());
   assert.equal(rowsOf(fake).length, 2);
 });
 
@@ -129,8 +133,8 @@ test("the report sums up a period's alerts by printer, and each number is that o
     ...fake.deps,
     books: {
       ...fake.deps.books,
-      alerts: async (asked, limit) => alerts(books, asked, limit),
-      deviceAlerts: async (asked, now) => deviceAlerts(books, asked, now),
+      alerts: async (query, limit) => listAlerts(books, query, limit),
+      deviceAlerts: async (query, now) => sumDeviceAlerts(books, query, now),
     },
   };
   const ask = async (report: "operations" | "alerts", query: object) => {
@@ -160,7 +164,7 @@ test("the report sums up a period's alerts by printer, and each number is that o
   for (const [i, { cause }] of columns.slice(1).entries())
     if (cause)
       assert.equal((await ask("alerts", { printer: "hall", cause })).rows.length, printer?.values[i], cause);
-  // The day after, only what goes on counts, from midnight on.
+  // On the next day only the ongoing alerts count, starting at midnight.
   clock.advance(20 * hourMs);
   const next = (await ask("operations", { from: "2026-03-10", to: "2026-03-10" })).rows.find(
     ({ key }) => key === "printer hall",
@@ -200,7 +204,7 @@ test("what a box charged while the others did not hear it stands beside its hour
     incarnation: "i",
     revision: 2,
   });
-  const { devices } = deviceAlerts(books, { from: start - 24 * hourMs, to: start + hourMs }, start);
+  const { devices } = sumDeviceAlerts(books, { from: start - 24 * hourMs, to: start + hourMs }, start);
   assert.deepEqual(devices, [
     { device, counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 1 }, outMs: hourMs, charged: 100 },
   ]);
@@ -212,7 +216,7 @@ test("a printer that is removed leaves no alert that goes on for ever", async ()
   stands("unreachable");
   await pass(minuteMs);
   fake.world.must({ name: "remove-printer", by: operator, printer: hall, usedBy: [] });
-  assert.deepEqual(shown(rowsOf(fake)), [
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
     ["offline", 0],
     ["offline", 0, 1],
   ]);

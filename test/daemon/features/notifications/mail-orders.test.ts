@@ -1,26 +1,26 @@
-// Tests mails about incidents and messages by mail: one for each, however many boxes see or could send it.
+// Tests that each incident and each message is mailed once, however many boxes see it or could send it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
-import { reportIncidents } from "../../../../daemon/features/system/incidents.ts";
 import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-orders.ts";
+import { reportIncidents } from "../../../../daemon/features/system/incidents.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import {
-  arrive,
+  acceptTestJob,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
-  printed,
-  school,
+  printedEvidence,
 } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
 
@@ -58,14 +58,14 @@ test("paper that runs out is one mail to each who is told, one when it is over, 
       clock.advance(5_000);
       world.now = clock.now();
     }
-    await sendOrdered(deps);
-    await sendOrdered(deps);
+    await sendQueuedMessages(deps);
+    await sendQueuedMessages(deps);
     while (deps.mailer.pending().length > 0) await systemClock.sleep(5);
   };
   const mailsTo = (to: string): number => server.mails.filter((mail) => mail.to.includes(to)).length;
   await look("stopped");
   assert.deepEqual([mailsTo("office@school.example"), mailsTo("tech@school.example")], [1, 1]);
-  // Another box sees the same, and sees it end.
+  // Another box sees the same incident, and then its end.
   const other = "box-2" as BoxId;
   const [incident = ""] = Object.keys(deps.accounting.query({ name: "incidents" }));
   const texts = { en: { sentence: "hall stands still", remedy: "-" } };
@@ -89,7 +89,7 @@ test("a person who chose mail for low credit gets one, in their language, with t
   Object.assign(deps.certificates, { publicName: "print.school.example" });
   config.mail = mailSettings(server.port, { anomalies });
   world.records.clear();
-  for (const [key, record] of school(money(600)).records) world.records.set(key, record);
+  for (const [key, record] of createSchool(money(600)).records) world.records.set(key, record);
   const user = "u-amelie" as UserId;
   world.must({
     name: "change-user",
@@ -104,7 +104,7 @@ test("a person who chose mail for low credit gets one, in their language, with t
   });
   const choice = { name: "choose-notice", by: asAmelie, user, event: "credit-low" } as const;
   world.must({ ...choice, mail: true });
-  arrive(world, jobOf("j1", facts(1)));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(1)));
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
@@ -113,9 +113,9 @@ test("a person who chose mail for low credit gets one, in their language, with t
     settler: box,
   });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(1) });
-  await sendOrdered(deps);
-  await sendOrdered(deps);
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(1) });
+  await sendQueuedMessages(deps);
+  await sendQueuedMessages(deps);
   const mail = await server.mail();
   assert.equal(server.mails.length, 1);
   assert.deepEqual(mail.to, ["amelie@school.example"]);

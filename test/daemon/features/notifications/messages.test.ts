@@ -1,24 +1,25 @@
-// Tests messages about a user's prints: with the price, the missing credit, and never to another user.
+// Tests messages about a user's prints: they state the price or the missing credit, and never reach another
+// user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const annOf = ({ box }: ServedBox): UserId =>
   (box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id;
-const plain = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
+const stripIsolates = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
 
 test("printed, low on credit, forgotten, unreadable: each told once, in a sentence, and closed one by one", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const events = { printed: "info", "credit-low": "confirm", expired: "info", refused: "info" } as const;
   it.box.world.must({ name: "set-notices", by, notices: { events, lowCredit: money(49_500) } });
-  const ann = await browser(it, "ann");
-  const ben = await browser(it, "ben");
+  const ann = await signInBrowser(it, "ann");
+  const ben = await signInBrowser(it, "ben");
   const job = it.box.hold("Essay \u202Efdp", annOf(it));
-  const printed = await ask(ann, "POST", `/api/v1/me/jobs/${job.id}/release`, {
+  const printed = await requestApi(ann, "POST", `/api/v1/me/jobs/${job.id}/release`, {
     body: { printer: "hall", shown: 1000 },
     headers: { "idempotency-key": "print-the-essay" },
   });
@@ -39,10 +40,11 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
     const { facts: _facts, ...document } = job.document as NonNullable<typeof job.document>;
     it.box.world.must({ name: "describe-document", by, job: job.id, document: { ...document, problem } });
   }
-  const messages = async (door: typeof ann) => (await ask(door, "GET", "/api/v1/me/messages")).json.messages;
-  const heard: { id: string; notice: string; sentence: string }[] = await messages(ann);
+  const messages = async (door: typeof ann) =>
+    (await requestApi(door, "GET", "/api/v1/me/messages")).json.messages;
+  const received: { id: string; notice: string; sentence: string }[] = await messages(ann);
   assert.deepEqual(
-    heard.map(({ notice, sentence }) => [notice, plain(sentence).slice(0, 46)]),
+    received.map(({ notice, sentence }) => [notice, stripIsolates(sentence).slice(0, 46)]),
     [
       ["confirm", "You have €4.90 left. Add credit before you pri"],
       ["info", "“Essay fdp” was printed at hall: 2 pages, €0.1"],
@@ -53,24 +55,27 @@ test("printed, low on credit, forgotten, unreadable: each told once, in a senten
   );
   assert.deepEqual(await messages(ben), []);
   assert.equal(
-    (await ask(ben, "DELETE", `/api/v1/me/messages/${encodeURIComponent(heard[0]?.id ?? "")}`)).status,
+    (await requestApi(ben, "DELETE", `/api/v1/me/messages/${encodeURIComponent(received[0]?.id ?? "")}`))
+      .status,
     200,
   );
   assert.equal((await messages(ann)).length, 5, "nobody else's to confirm");
-  for (const { id } of heard) await ask(ann, "DELETE", `/api/v1/me/messages/${encodeURIComponent(id)}`);
+  for (const { id } of received)
+    await requestApi(ann, "DELETE", `/api/v1/me/messages/${encodeURIComponent(id)}`);
   assert.deepEqual(await messages(ann), []);
 });
 
 test("each event has the box's choice until I make mine, and has it again when I give mine up", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   it.box.world.must({
     name: "set-notices",
     by,
     notices: { events: { printed: "info" }, lowCredit: money(0) },
   });
-  const ann = await browser(it, "ann");
+  const ann = await signInBrowser(it, "ann");
   const choose = async (notice: string) =>
-    (await ask(ann, "PUT", "/api/v1/me/notices", { body: { event: "printed", notice } })).json.events[0];
+    (await requestApi(ann, "PUT", "/api/v1/me/notices", { body: { event: "printed", notice } })).json
+      .events[0];
   assert.deepEqual(await choose("confirm"), {
     event: "printed",
     notice: "confirm",
@@ -86,7 +91,8 @@ test("each event has the box's choice until I make mine, and has it again when I
     mail: false,
   });
   assert.equal(
-    (await ask(ann, "PUT", "/api/v1/me/notices", { body: { event: "rain", notice: "info" } })).json.code,
+    (await requestApi(ann, "PUT", "/api/v1/me/notices", { body: { event: "rain", notice: "info" } })).json
+      .code,
     "bad-input",
   );
 });

@@ -1,29 +1,30 @@
-// Tests messages on people's devices: encrypted as the standard's own example, and read by a browser behind a push service on loopback.
+// Tests Web Push: the encryption matches the standard's example, and a simulated browser can read messages
+// sent through a push service on loopback.
 import assert from "node:assert/strict";
 import { createDecipheriv, createECDH, createPublicKey, hkdfSync, verify } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
-import { test, type TestContext } from "node:test";
-import { sendOrdered } from "../../../../daemon/features/notifications/mail-orders.ts";
-import type { PushMessage, PushSender } from "../../../../daemon/features/notifications/push/sender.ts";
+import { type TestContext, test } from "node:test";
 import type { NoticeDefaults } from "../../../../daemon/domain/message.ts";
-import { isPushService } from "../../../../daemon/domain/push-address.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { isPushService } from "../../../../daemon/domain/push-address.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { encrypted } from "../../../../daemon/features/notifications/push/encryption.ts";
+import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-orders.ts";
+import { encryptPushMessage } from "../../../../daemon/features/notifications/push/encryption.ts";
+import type { PushMessage, PushSender } from "../../../../daemon/features/notifications/push/sender.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import {
+  acceptTestJob,
   amelie,
-  arrive,
   asAmelie,
+  buildDocumentFacts,
   byBox,
-  facts,
+  createSchool,
   hall,
   jobOf,
   operator,
-  printed,
-  school,
+  printedEvidence,
 } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
 
@@ -40,7 +41,7 @@ test("a message is encrypted as in the example of RFC 8291, to the byte", () => 
     salt: bytes("DGv6ra1nlYgDCS1FRnbzlw"),
   };
   assert.equal(
-    encrypted("When I grow up, I want to be a watermelon", to, given).toString("base64url"),
+    encryptPushMessage("When I grow up, I want to be a watermelon", to, given).toString("base64url"),
     "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN",
   );
 });
@@ -64,7 +65,7 @@ interface PushRequest {
   readonly body: Buffer;
 }
 
-/** Push service of its own: keeps what comes, and says that one browser is gone. */
+/** Starts a fake push service that records requests and reports one subscription as gone. */
 async function pushService(t: TestContext) {
   const received: PushRequest[] = [];
   const server = createServer((request, response) => {
@@ -89,8 +90,8 @@ async function pushService(t: TestContext) {
   return { received, send };
 }
 
-/** Reads a message as its browser does. */
-function read(body: Buffer, browser: ReturnType<typeof createECDH>, auth: Buffer): string {
+/** Decrypts a message as a browser does. */
+function decryptMessage(body: Buffer, browser: ReturnType<typeof createECDH>, auth: Buffer): string {
   const salt = body.subarray(0, 16);
   const sender = body.subarray(21, 86);
   const sealed = body.subarray(86);
@@ -109,12 +110,15 @@ function read(body: Buffer, browser: ReturnType<typeof createECDH>, auth: Buffer
     .replace(/\u0002$/, "");
 }
 
-/** Amélie prints two pages for 0.10, with these notices, a phone and a browser that is gone. */
-async function printedWith(t: TestContext, notices: NoticeDefaults) {
+/**
+ * Amélie prints two pages for 0.10 with these notification settings. She has a subscribed phone and an
+ * expired subscription.
+ */
+async function printWithNotices(t: TestContext, notices: NoticeDefaults) {
   const { received, send } = await pushService(t);
   const { deps, world } = fakeBox();
   world.records.clear();
-  for (const [key, record] of school(money(50_000)).records) world.records.set(key, record);
+  for (const [key, record] of createSchool(money(50_000)).records) world.records.set(key, record);
   world.must({ name: "change-user", by: operator, user: amelie, change: { language: "en" } });
   world.must({ name: "set-notices", by: byBox, notices });
   const phone = createECDH("prime256v1");
@@ -128,7 +132,7 @@ async function printedWith(t: TestContext, notices: NoticeDefaults) {
       user: amelie,
       push: { endpoint: `https://fcm.googleapis.com/${path}`, ...keys },
     });
-  arrive(world, jobOf("j1", facts(2)));
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(2)));
   const reserved = world.must({
     name: "reserve",
     by: asAmelie,
@@ -137,15 +141,15 @@ async function printedWith(t: TestContext, notices: NoticeDefaults) {
     settler: box,
   });
   assert.ok(!isRefusal(reserved));
-  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printed(2) });
-  await sendOrdered(deps, send);
-  await sendOrdered(deps, send);
-  const messageIn = (body: Buffer) => JSON.parse(read(body, phone, auth)) as PushMessage;
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(2) });
+  await sendQueuedMessages(deps, send);
+  await sendQueuedMessages(deps, send);
+  const messageIn = (body: Buffer) => JSON.parse(decryptMessage(body, phone, auth)) as PushMessage;
   return { deps, received, messageIn };
 }
 
 test("low credit reaches the phone with the page where credit is added", async (t) => {
-  const { received, messageIn } = await printedWith(t, {
+  const { received, messageIn } = await printWithNotices(t, {
     events: { "credit-low": "info" },
     lowCredit: money(49_500),
   });
@@ -157,7 +161,7 @@ test("low credit reaches the phone with the page where credit is added", async (
 });
 
 test("after a print the price reaches the person's phone, and a browser that is gone is forgotten", async (t) => {
-  const { deps, received, messageIn } = await printedWith(t, {
+  const { deps, received, messageIn } = await printWithNotices(t, {
     events: { printed: "info" },
     lowCredit: money(0),
   });

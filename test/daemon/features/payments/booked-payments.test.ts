@@ -1,4 +1,5 @@
-// Tests payments that the store has forgotten, with a real store and ledger: they are found, reversed once, and trimmed only when that is safe.
+// Tests payments that were trimmed from the store, with a real store and ledger: they can still be found, are
+// reversed once, and are trimmed only when that is safe.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,10 +10,10 @@ import { reversalRound } from "../../../../daemon/domain/booked-payment.ts";
 import {
   type BoxId,
   type ContractName,
-  creditOf,
   type PaymentId,
+  paymentCreditCommandId,
   paymentPrefixAt,
-  reversalOf,
+  reversalCommandId,
 } from "../../../../daemon/domain/ids.ts";
 import { type Actor, isMoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
@@ -21,7 +22,7 @@ import { PaymentRecords } from "../../../../daemon/features/payments/payment-rec
 import type { Log } from "../../../../daemon/runtime/log.ts";
 import { trimStore } from "../../../../daemon/trimming.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ann, incarnation, openPlace } from "../../books/keeping.ts";
+import { ann, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
 
 const operator: Actor = { kind: "operator", name: "test" };
 const byBox: Actor = { kind: "box", name: "box" };
@@ -32,10 +33,10 @@ const yearMs = 365 * 24 * 60 * 60_000;
 const idOf = (n: number): PaymentId => `${paymentPrefixAt(start + n)}70008000000000` as PaymentId;
 const first = idOf(0);
 
-/** Ann has paid 12.00, with 20 % of VAT, `count` times. */
+/** Opens a site at which Ann has paid 12.00, including 20 % VAT, `count` times. */
 async function openSite(t: TestContext, count = 1) {
   const folder = await mkdtemp(join(tmpdir(), "quoin-booked-"));
-  const place = await openPlace(folder);
+  const place = await openBooksFixture(folder);
   t.after(() => place.close().then(() => rm(folder, { recursive: true })));
   const { accounting, books } = place;
   await accounting.execute({ name: "set-vat", by: operator, vat: { due: "payment", permille: 200 } });
@@ -63,7 +64,7 @@ async function openSite(t: TestContext, count = 1) {
     await accounting.execute({
       name: "credit-payment",
       by: byBox,
-      id: creditOf(idOf(n)),
+      id: paymentCreditCommandId(idOf(n)),
       payment: idOf(n),
       ...paid,
       reason: "Stripe",
@@ -94,7 +95,7 @@ async function openSite(t: TestContext, count = 1) {
       return accounting.execute({
         name: "reverse-payment",
         by,
-        id: reversalOf(first, total, round),
+        id: reversalCommandId(first, total, round),
         payment: first,
         user: ann,
         total,
@@ -214,7 +215,7 @@ test("a box whose copy lags cannot call a credited payment unknown, and no findi
 test("a reversal that arrives after a later notification was found right is refused", async (t) => {
   const { accounting, balance } = await openSite(t);
   const reversal = { name: "reverse-payment", by: byBox, payment: first, user: ann, reason: "bank" } as const;
-  const disputed = { ...reversal, id: reversalOf(first, money(120_000), 0), total: money(120_000) };
+  const disputed = { ...reversal, id: reversalCommandId(first, money(120_000), 0), total: money(120_000) };
   await accounting.execute({ ...reversal, total: money(0) });
   assert.partialDeepStrictEqual(await accounting.execute({ ...disputed, after: 0 }), {
     refused: "changed-meanwhile",

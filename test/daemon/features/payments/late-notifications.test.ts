@@ -1,4 +1,5 @@
-// Tests that an acknowledged notification is booked once or is a finding: late, unknown, after a restore, and at a box that does not vote.
+// Tests that an acknowledged notification is either booked once or reported as a finding, even if it is late,
+// unknown, follows a restore, or reaches an observer.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,18 +14,25 @@ import { NotificationInbox } from "../../../../daemon/features/payments/notifica
 import type { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { until } from "../../../cluster/until.ts";
-import { amelie, by, contract, received, type Stage, stripeStage } from "./stage.ts";
+import {
+  amelie,
+  by,
+  contract,
+  createStripeFixture,
+  type PaymentFixture,
+  toNotification,
+} from "./payment-fixture.ts";
 
 const dayMs = 24 * 60 * 60_000;
 
-interface Shop extends Stage {
+interface Shop extends PaymentFixture {
   readonly stripe: StripeServer;
-  /** Begins a payment and pays it at the provider; no box hears of it. */
+  /** Begins a payment and pays it at the provider, without notifying any box. */
   pay(cents: number): Promise<ProviderPayment>;
   event(payment: ProviderPayment, type?: string): SentNotification;
-  /** Delivers an event to the first box, and waits until it is worked off. */
+  /** Delivers an event to the first box, and waits until it is processed. */
   notify(payment: ProviderPayment, type?: string): Promise<void>;
-  /** Deletes what trimming deletes. */
+  /** Deletes the records that trimming would delete. */
   forget(): void;
   findings(): readonly (readonly unknown[])[];
 }
@@ -32,7 +40,7 @@ interface Shop extends Stage {
 async function openShop(t: TestContext): Promise<Shop> {
   const stripe = await startStripe();
   t.after(() => stripe[Symbol.asyncDispose]());
-  const stage = await stripeStage(t, stripe);
+  const stage = await createStripeFixture(t, stripe);
   const { world, deps } = stage.box;
   const event: Shop["event"] = (payment, type) =>
     stripe.event(payment, { at: stage.now(), ...(type ? { type } : {}) });
@@ -45,7 +53,7 @@ async function openShop(t: TestContext): Promise<Shop> {
       return Object.assign(stripe.payments.at(-1) ?? assert.fail("nobody pays"), { end: "paid" } as const);
     },
     notify: async (payment, type) => {
-      assert.equal(await stage.boxes[0].receive(contract, received(event(payment, type))), "heard");
+      assert.equal(await stage.boxes[0].receive(contract, toNotification(event(payment, type))), "heard");
       await stage.waitForNotifications();
     },
     forget: () => {
@@ -110,12 +118,15 @@ test("a notification waits at a box whose old copy of the state shows its total 
     answers.push(outcome);
     return outcome;
   };
-  const lagging = shop.open("box-3", { accounting: { query: ask, execute: propose } });
+  const lagging = shop.open("box-3", { accounting: { query, execute } });
   payment.disputes = [{ cents: 2_000, status: "won" }];
   await shop.notify(payment, "charge.dispute.funds_reinstated");
 
   payment.refunded = 2_000;
-  assert.equal(await lagging.receive(contract, received(shop.event(payment, "charge.refunded"))), "heard");
+  assert.equal(
+    await lagging.receive(contract, toNotification(shop.event(payment, "charge.refunded"))),
+    "heard",
+  );
   await until("the voters' answer", () => answers.length > 0);
   assert.deepEqual(
     [answers, shop.balance()],
@@ -153,7 +164,7 @@ test("an unknown payment is one finding; credited by an administrator, it is kno
   const shop = await openShop(t);
   const payment = await shop.pay(2_000);
   shop.forget();
-  await Promise.all(shop.boxes.map((box) => box.receive(contract, received(shop.event(payment)))));
+  await Promise.all(shop.boxes.map((box) => box.receive(contract, toNotification(shop.event(payment)))));
   payment.refunded = 500;
   await shop.notify(payment, "charge.refunded");
   await shop.notify(payment);
@@ -194,7 +205,7 @@ test("a refund whose provider is away is a finding until it answers, and stays o
   const refundWhileAway = async (cents: number): Promise<void> => {
     payment.refunded = cents;
     shop.stripe.away = true;
-    await shop.boxes[0].receive(contract, received(shop.event(payment, "charge.refunded")));
+    await shop.boxes[0].receive(contract, toNotification(shop.event(payment, "charge.refunded")));
     await until("a finding", () => shop.findings()[0]?.[0] === "unconfirmed");
   };
   await refundWhileAway(500);
@@ -252,7 +263,7 @@ test("after a restore, payments and a refund that the backup lacks are booked ag
   }
 });
 
-/** Starts a box that does not vote, and whose copy of the contract is that of now. Until `link` is called it is cut off. */
+/** Starts an observer with a snapshot of the current contract. It is cut off until `link` is called. */
 function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePayments; link(): Promise<void> } {
   const { accounting } = shop.box.deps;
   const answers: Readonly<Record<string, unknown>> = {
@@ -261,7 +272,7 @@ function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePaymen
   };
   const ask = ((query: { name: string }) =>
     answers[query.name] ?? accounting.query(query as never)) as Accounting["query"];
-  const parts = { accounting: { ask, execute: () => assert.fail("only voters decide") }, skewMs };
+  const parts = { accounting: { query: ask, execute: () => assert.fail("only voters decide") }, skewMs };
   return {
     observer: shop.open("observer", parts),
     link: async () => {
@@ -284,7 +295,7 @@ test("an observer with a wrong clock keeps notifications sealed for weeks and ov
     secret: "whsec_guessed0by0somebody",
   });
   for (const event of [shop.event(payment), forged])
-    assert.equal(await observer.receive(contract, received(event)), "heard");
+    assert.equal(await observer.receive(contract, toNotification(event)), "heard");
   const inbox = join(shop.folder, "observer", "payments");
   for (const name of await readdir(inbox))
     assert.doesNotMatch(await readFile(join(inbox, name), "utf8"), /checkout\.session/);
@@ -305,7 +316,7 @@ test("when the secret changes while an observer is cut off, a known payment is a
   shop.forget();
   const known = await shop.pay(2_000);
   const { observer, link } = openObserver(shop);
-  for (const payment of [lost, known]) await observer.receive(contract, received(shop.event(payment)));
+  for (const payment of [lost, known]) await observer.receive(contract, toNotification(shop.event(payment)));
   const secrets = { endpoint: shop.box.deps.secrets.seal("whsec_another0secret") };
   shop.box.world.must({
     name: "set-payment-contract",

@@ -1,6 +1,9 @@
-// Tests payments from the button to the credit, with simulated providers that sign, repeat, reorder, lie, or say nothing.
+// Tests online payments from checkout to credit, with simulated providers whose notifications are signed,
+// repeated, reordered, false or missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
+import { startStripe, stripeWebhookSecret } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
@@ -8,23 +11,28 @@ import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { until } from "../../../cluster/until.ts";
 import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
 import { payzenPassword, payzenShop, startPayzen } from "../../../fakes/payments/payzen-server.ts";
-import type { SentNotification } from "../../../../daemon/demo/payments/provider-server.ts";
-import { startStripe, stripeEndpoint } from "../../../../daemon/demo/payments/stripe-server.ts";
-import { amelie, contract, onlyPayment, received, stage, stripeStage } from "./stage.ts";
+import {
+  amelie,
+  contract,
+  createPaymentFixture,
+  createStripeFixture,
+  onlyPayment,
+  toNotification,
+} from "./payment-fixture.ts";
 
 const minuteMs = 60_000;
 
 test("a notification five times, two of them at once at two boxes, and one forged with 100.00: exactly 10.00", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   const page = await it.begin(1_000);
   const payment = onlyPayment(stripe);
   assert.equal(page, `${stripe.address}/pay/${payment.reference}`);
   payment.end = "paid";
   const [one, two] = it.boxes;
   const forged = stripe.event(payment, { cents: 10_000, secret: "whsec_guessed0by0somebody" });
-  assert.equal(await one.receive(contract, received(forged)), "forged");
-  const event = received(stripe.event(payment));
+  assert.equal(await one.receive(contract, toNotification(forged)), "forged");
+  const event = toNotification(stripe.event(payment));
   assert.deepEqual(await Promise.all([one.receive(contract, event), two.receive(contract, event)]), [
     "heard",
     "heard",
@@ -37,11 +45,11 @@ test("a notification five times, two of them at once at two boxes, and one forge
 
 test("a signed notification with another amount gives nothing, and is listed; the end that comes before the payment changes nothing", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
   const hear = async (sent: SentNotification): Promise<void> => {
-    assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
+    assert.equal(await it.boxes[0].receive(contract, toNotification(sent)), "heard");
     await it.waitForNotifications();
   };
   await hear(stripe.event({ ...payment, end: "canceled" }, { type: "checkout.session.expired" }));
@@ -58,12 +66,12 @@ test("a signed notification with another amount gives nothing, and is listed; th
 
 test("a payment is credited after an cutOff: its notification was written down and answered", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   await it.begin(500);
   const payment = onlyPayment(stripe);
   payment.end = "paid";
   it.box.failNext = new Fault("store-unavailable", "nobody decides", { retry: "later" });
-  assert.equal(await it.boxes[0].receive(contract, received(stripe.event(payment))), "heard");
+  assert.equal(await it.boxes[0].receive(contract, toNotification(stripe.event(payment))), "heard");
   await until("the credit", async () => {
     await it.boxes[0].workOff();
     return it.balance() === 50_000;
@@ -73,19 +81,20 @@ test("a payment is credited after an cutOff: its notification was written down a
 
 test("a provider that says nothing is asked: every three seconds for who came back, and until the page has ended", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
-  const asked = (): number => stripe.requests.filter(({ path }) => path.endsWith(payment.reference)).length;
+  const countQueries = (): number =>
+    stripe.requests.filter(({ path }) => path.endsWith(payment.reference)).length;
   await it.boxes[0].pollDuePayments();
-  assert.equal(asked(), 0, "nobody has had the time to pay");
+  assert.equal(countQueries(), 0, "nobody has had the time to pay");
   it.wait(4_000);
   await it.boxes[0].act("await", { user: amelie });
   payment.end = "paid";
   await it.boxes[0].pollDuePayments();
-  assert.deepEqual([asked(), it.balance()], [1, 100_000]);
+  assert.deepEqual([countQueries(), it.balance()], [1, 100_000]);
   await it.boxes[0].pollDuePayments();
-  assert.equal(asked(), 1, "a credited payment is not asked for");
+  assert.equal(countQueries(), 1, "a credited payment is not asked for");
   stripe.payments.length = 0;
   await it.begin(700);
   it.wait(5 * minuteMs);
@@ -98,7 +107,7 @@ test("a provider that says nothing is asked: every three seconds for who came ba
 
 test("money that Stripe gives back later is taken from the credit", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
   const payment = onlyPayment(stripe);
   payment.end = "paid";
@@ -112,7 +121,7 @@ test("money that Stripe gives back later is taken from the credit", async (t) =>
 
 test("whoever presses twice gets the same page, and pays once; too small an amount is refused before the provider is asked", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   assert.equal(await it.begin(1_000), await it.begin(1_000));
   assert.equal(stripe.payments.length, 1);
   const start = {
@@ -134,7 +143,12 @@ test("a provider's words about a wrong key do not repeat the key", async (t) => 
   await using stripe = await startStripe();
   const wrong = "sk_live_wrong0key0that0nobody0may0read";
   stripe.alter = (answer) => ({ ...answer, body: answer.body.replace("sk_live_****read", wrong) });
-  const it = await stage(t, "stripe", { address: stripe.address }, { key: wrong, endpoint: stripeEndpoint });
+  const it = await createPaymentFixture(
+    t,
+    "stripe",
+    { address: stripe.address },
+    { key: wrong, endpoint: stripeWebhookSecret },
+  );
   const outcome = await it.boxes[0].act("test", { contract });
   assert.ok(isRefusal(outcome) && outcome.refused === "payment-refused");
   assert.match(String(outcome.with?.["told"]), /Invalid API Key/);
@@ -143,7 +157,7 @@ test("a provider's words about a wrong key do not repeat the key", async (t) => 
 
 test("PayZen: a link to pay, a signed notification, and the order itself when it is asked for", async (t) => {
   await using payzen = await startPayzen();
-  const it = await stage(
+  const it = await createPaymentFixture(
     t,
     "payzen",
     { shop: payzenShop, address: payzen.address },
@@ -158,11 +172,11 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
   assert.equal(
     await it.boxes[0].receive(
       contract,
-      received(payzen.notification(payment, { password: "testpassword_guess" })),
+      toNotification(payzen.notification(payment, { password: "testpassword_guess" })),
     ),
     "forged",
   );
-  assert.equal(await it.boxes[0].receive(contract, received(payzen.notification(payment))), "heard");
+  assert.equal(await it.boxes[0].receive(contract, toNotification(payzen.notification(payment))), "heard");
   await it.waitForNotifications();
   assert.equal(it.balance(), 100_000);
   payzen.payments.length = 0;
@@ -175,7 +189,7 @@ test("PayZen: a link to pay, a signed notification, and the order itself when it
 
 test("PayZen: a notification in vads fields is only believed once asked for, and a debit canceled before its capture is taken back", async (t) => {
   await using payzen = await startPayzen();
-  const it = await stage(
+  const it = await createPaymentFixture(
     t,
     "payzen",
     { shop: payzenShop, address: payzen.address },
@@ -184,7 +198,7 @@ test("PayZen: a notification in vads fields is only believed once asked for, and
   await it.begin(1_000);
   const payment = onlyPayment(payzen);
   const balanceAfter = async (sent: SentNotification): Promise<number> => {
-    assert.equal(await it.boxes[0].receive(contract, received(sent)), "heard");
+    assert.equal(await it.boxes[0].receive(contract, toNotification(sent)), "heard");
     await it.waitForNotifications();
     return it.balance();
   };
@@ -200,7 +214,7 @@ test("PayZen: a notification in vads fields is only believed once asked for, and
 
 test("Stripe: a dispute takes the credit, and gives it back when it is won", async (t) => {
   await using stripe = await startStripe();
-  const it = await stripeStage(t, stripe);
+  const it = await createStripeFixture(t, stripe);
   await it.begin(1_000);
   const payment = Object.assign(onlyPayment(stripe), { end: "paid" });
   for (const [status, balance] of [
@@ -209,7 +223,10 @@ test("Stripe: a dispute takes the credit, and gives it back when it is won", asy
     ["won", 100_000],
   ] as const) {
     payment.disputes = [{ cents: 1_000, status }];
-    await it.boxes[0].receive(contract, received(stripe.event(payment, { type: "charge.dispute.updated" })));
+    await it.boxes[0].receive(
+      contract,
+      toNotification(stripe.event(payment, { type: "charge.dispute.updated" })),
+    );
     await it.waitForNotifications();
     assert.equal(it.balance(), balance, status);
   }
@@ -217,7 +234,7 @@ test("Stripe: a dispute takes the credit, and gives it back when it is won", asy
 
 test("PayFiP: anybody may name a payment, and only the service says that it is paid; a test never pays", async (t) => {
   await using payfip = await startPayfip();
-  const it = await stage(t, "payfip", {
+  const it = await createPaymentFixture(t, "payfip", {
     numcli: payfipClient,
     saisie: "W",
     mel: "regie@school.example",
@@ -228,7 +245,7 @@ test("PayFiP: anybody may name a payment, and only the service says that it is p
   assert.equal(page, `${payfip.address}/tpa/paiementws.web?idop=${payment.reference}`);
   assert.equal(payment.notification, `https://print.school.example/payments/${contract}/notification`);
   const named = async (): Promise<void> => {
-    assert.equal(await it.boxes[1].receive(contract, received(payfip.notification(payment))), "heard");
+    assert.equal(await it.boxes[1].receive(contract, toNotification(payfip.notification(payment))), "heard");
     await it.waitForNotifications();
   };
   await named();
@@ -244,7 +261,7 @@ test("PayFiP: anybody may name a payment, and only the service says that it is p
 
 test("a payment of somebody whose provider is away stays open, and is credited when it answers", async (t) => {
   await using payfip = await startPayfip();
-  const it = await stage(t, "payfip", {
+  const it = await createPaymentFixture(t, "payfip", {
     numcli: payfipClient,
     saisie: "W",
     mel: "regie@school.example",

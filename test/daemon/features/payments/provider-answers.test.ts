@@ -1,21 +1,26 @@
-// Tests each provider's code against its simulator: every end of a payment, money that goes back, currencies, faults, and the contract's trial.
+// Tests each provider's adapter against its simulator: every payment outcome, refunds and chargebacks,
+// currencies, faults, and the contract's connection test.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type {
-  Answer,
   ProviderPayment,
+  ProviderResponse,
   ProviderServer,
   SentNotification,
 } from "../../../../daemon/demo/payments/provider-server.ts";
-import { startStripe, stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
+import {
+  startStripe,
+  stripeKey,
+  stripeWebhookSecret,
+} from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { ContractName, PaymentId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import type { PaymentReport } from "../../../../daemon/domain/payment.ts";
-import { tryContract } from "../../../../daemon/features/payments/contract-trial.ts";
+import { testContract } from "../../../../daemon/features/payments/contract-trial.ts";
 import {
-  type Account,
-  type PaymentOrder,
+  type CheckoutRequest,
   type PaymentProvider,
+  type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
 } from "../../../../daemon/features/payments/provider.ts";
@@ -39,14 +44,14 @@ const tools: ProviderTools = {
   },
 };
 const origin = "https://print.school.example";
-const accounts: Readonly<Record<string, Account>> = {
-  Stripe: { key: stripeKey, endpoint: stripeEndpoint },
+const accounts: Readonly<Record<string, ProviderCredentials>> = {
+  Stripe: { key: stripeKey, endpoint: stripeWebhookSecret },
   PayZen: { shop: payzenShop, password: payzenPassword },
   PayFiP: { numcli: payfipClient, saisie: "W", mel: "regie@school.example" },
 };
 
-/** A box's side of one contract. Amounts of reports are in whole units of the currency. */
-function contractWith(provider: PaymentProvider, server: ProviderServer, fields: Account = {}) {
+/** Returns a box's client for one contract. Reported amounts are in whole units of the currency. */
+function contractWith(provider: PaymentProvider, server: ProviderServer, fields: ProviderCredentials = {}) {
   server.now = now;
   const account = { ...accounts[provider.title], address: server.address, ...fields };
   const nextId = (): PaymentId => `QN${String(server.payments.length).padStart(26, "0")}` as PaymentId;
@@ -65,7 +70,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
   return {
     report,
     hear,
-    begin: async (change: Partial<PaymentOrder> = {}): Promise<ProviderPayment> => {
+    begin: async (change: Partial<CheckoutRequest> = {}): Promise<ProviderPayment> => {
       const order = {
         payment: nextId(),
         amount: money(200_000),
@@ -83,7 +88,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
       return server.payments.at(-1) ?? assert.fail("no payment");
     },
     ask: async (payment: ProviderPayment) => brief(await report(payment)),
-    /** Report that a notification leads to. */
+    /** Returns the report that a notification results in. */
     follow: async (sent: SentNotification) => {
       const result = hear(sent);
       assert.ok(
@@ -96,7 +101,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
     },
     trial: async (request: { readonly notified?: string } = { notified: origin }) => {
       const trial = { tools, provider, account, payment: nextId(), currency: "EUR" };
-      const { known, notes = [] } = await tryContract(trial, {
+      const { known, notes = [] } = await testContract(trial, {
         contract: "cards" as ContractName,
         ...request,
       });
@@ -105,10 +110,11 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
   };
 }
 
-const replacing =
+const replaceInBody =
   (word: string, other: string) =>
-  (answer: Answer): Answer => ({ ...answer, body: answer.body.replaceAll(word, other) });
-const isAway = (error: unknown): boolean => error instanceof Error && !(error instanceof ProviderRefused);
+  (answer: ProviderResponse): ProviderResponse => ({ ...answer, body: answer.body.replaceAll(word, other) });
+const isUnreachable = (error: unknown): boolean =>
+  error instanceof Error && !(error instanceof ProviderRefused);
 
 test("Stripe: a refused card leaves the page open, and a debit is pending until the bank pays or refuses it", async () => {
   await using server = await startStripe();
@@ -170,7 +176,7 @@ test("Stripe: an inquiry takes nothing, a dispute its amount until it is won, an
       reversed,
     ]);
   }
-  server.alter = replacing('"metadata":{"payment"', '"metadata":{"renamed"');
+  server.alter = replaceInBody('"metadata":{"payment"', '"metadata":{"renamed"');
   assert.deepEqual(
     await box.follow(server.event(payment, { type: "charge.dispute.closed" })),
     ["paid", 20, 20],
@@ -284,7 +290,7 @@ test("PayFiP: each result by card and by debit, P5 while the payer is there, P1 
       payment.end = end;
       assert.deepEqual(await box.ask(payment), [end, 20, undefined]);
     }
-  server.alter = replacing("idOp>", "idop>");
+  server.alter = replaceInBody("idOp>", "idop>");
   assert.equal((await box.begin()).cents, 2_000, "the other spelling");
   payment.end = "purged";
   assert.deepEqual(await box.ask(payment), ["expired", 0, undefined]);
@@ -347,7 +353,7 @@ test("a word or an amount that is not understood is named, and is never a state"
       disputes: [{ cents: 100, status: "lost" }],
     });
     for (const [word, other] of words) {
-      server.alter = replacing(word, other);
+      server.alter = replaceInBody(word, other);
       await assert.rejects(
         box.ask(payment),
         new RegExp(`not understood: .*${other.replaceAll(/["<>:]/g, "")}`),
@@ -358,7 +364,7 @@ test("a word or an amount that is not understood is named, and is never a state"
       await assert.rejects(box.ask(payment), /not understood/);
     }
     server.away = true;
-    await assert.rejects(box.ask(payment), isAway);
+    await assert.rejects(box.ask(payment), isUnreachable);
   }
   const event = stripeServer.event(stripeServer.payments[0] ?? assert.fail(), { cents: -1 });
   assert.deepEqual(contractWith(stripe, stripeServer).hear(event), { unreadable: "amount -1" });
@@ -379,7 +385,7 @@ test("a provider's passing fault is no refusal, and another fault with a like co
     const box = contractWith(provider, server);
     const payment = await box.begin();
     server.alter = () => passing;
-    await assert.rejects(box.ask(payment), isAway);
+    await assert.rejects(box.ask(payment), isUnreachable);
     server.alter = () => lasting;
     await assert.rejects(box.ask(payment), { name: "ProviderRefused", message: /^P(SP_100 REST|10 Autre)/ });
   }

@@ -1,14 +1,14 @@
-// Tests the protocols of payment providers against signatures that others made, and against bad input.
+// Tests the payment providers' protocols against independently generated signatures, and against bad input.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgePayment, type PaymentReport } from "../../../../daemon/domain/payment.ts";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { judgePayment, type PaymentReport } from "../../../../daemon/domain/payment.ts";
 import type { NotificationResult } from "../../../../daemon/features/payments/provider.ts";
-import { paymentProviders } from "../../../../daemon/features/payments/registry.ts";
 import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
 import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";
 import { stripe } from "../../../../daemon/features/payments/providers/stripe.ts";
+import { paymentProviders } from "../../../../daemon/features/payments/registry.ts";
 
 const payment = "QN0123456789ABCDEF0123456789" as PaymentId;
 const report: PaymentReport = {
@@ -18,11 +18,11 @@ const report: PaymentReport = {
   currency: "EUR",
   mode: "live",
 };
-const reportIn = (heard: NotificationResult): PaymentReport | undefined =>
-  typeof heard === "object" && "report" in heard ? heard.report : undefined;
+const reportIn = (result: NotificationResult): PaymentReport | undefined =>
+  typeof result === "object" && "report" in result ? result.report : undefined;
 
 test("Stripe: an event signed by its own library is believed for five minutes, and not with a changed letter", () => {
-  // generateTestHeaderString of the npm package stripe 23.4.0.
+  // Generated with generateTestHeaderString of the npm package stripe 23.4.0.
   const signature = "t=1700000000,v1=4c04fbe9faccd64f4f2457b9955585f5378b76f560774565ab4b08b88d94a81e";
   const body = `{"id":"evt_1","object":"event","type":"checkout.session.completed","data":{"object":{"id":"cs_1","amount_total":1000,"client_reference_id":"${payment}","currency":"eur","livemode":true,"payment_status":"paid","status":"complete"}}}`;
   const hear = (
@@ -71,21 +71,21 @@ test("PayFiP: a notification only names a payment, in any spelling", () => {
   const hear = (query: string, body = ""): NotificationResult =>
     payfip.hear({ now: () => 0 }, {}, { query, body, signature: "" });
   const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";
-  for (const heard of [hear(`idop=${reference}`), hear(`IDOP=${reference}`), hear("", `idOp=${reference}`)])
-    assert.deepEqual(heard, { reference });
+  for (const result of [hear(`idop=${reference}`), hear(`IDOP=${reference}`), hear("", `idOp=${reference}`)])
+    assert.deepEqual(result, { reference });
   assert.equal(hear("idop=%3Cscript%3E"), "nothing");
 });
 
 test("a report of another amount, currency, mode or payment is a doubt, and no credit", () => {
-  const asked = { id: payment, amount: money(100_000), mode: "live" } as const;
-  assert.deepEqual(judgePayment(asked, report, "EUR"), { state: "paid" });
+  const expected = { id: payment, amount: money(100_000), mode: "live" } as const;
+  assert.deepEqual(judgePayment(expected, report, "EUR"), { state: "paid" });
   for (const [wrong, doubt] of [
     [{ amount: money(1_000_000) }, "amount"],
     [{ currency: "CHF" }, "currency"],
     [{ mode: "test" }, "mode"],
     [{ payment: "QN1" }, "payment"],
   ] as const)
-    assert.equal(judgePayment(asked, { ...report, ...wrong }, "EUR").doubt, doubt);
+    assert.equal(judgePayment(expected, { ...report, ...wrong }, "EUR").doubt, doubt);
 });
 
 test("whatever is sent to a provider's address is refused or ignored, and nothing is thrown", () => {
@@ -104,11 +104,11 @@ test("whatever is sent to a provider's address is refused or ignored, and nothin
   for (const provider of Object.values(paymentProviders))
     for (const body of texts)
       for (const signature of ["", "t=1,v1=", "t=,v1=zz", `t=1,v1=${"0".repeat(64)}`]) {
-        const heard = provider.hear(
+        const result = provider.hear(
           { now: () => 1_000 },
           { password: "p", endpoint: "e" },
           { query: body, body, signature },
         );
-        assert.ok(heard === "forged" || heard === "nothing", `${provider.title}: ${body.slice(0, 20)}`);
+        assert.ok(result === "forged" || result === "nothing", `${provider.title}: ${body.slice(0, 20)}`);
       }
 });

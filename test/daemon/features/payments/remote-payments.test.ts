@@ -1,26 +1,34 @@
-// Tests payments at a box that does not vote: a voter orders them, believes the notification, and asks the provider.
+// Tests online payments at an observer: a voter creates the checkout, verifies the notification, and queries
+// the provider.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { paymentsThrough, servePayments } from "../../../../daemon/features/payments/remote-payments.ts";
+import { StoreUnavailable } from "../../../../cluster/index.ts";
+import {
+  startStripe,
+  stripeKey,
+  stripeWebhookSecret,
+} from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
-import { StoreUnavailable } from "../../../../cluster/index.ts";
+import {
+  forwardPaymentsToVoters,
+  servePayments,
+} from "../../../../daemon/features/payments/remote-payments.ts";
 import { until } from "../../../cluster/until.ts";
 import { fakePaymentBooks } from "../../../fakes/api-books.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
-import { startStripe, stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const amelie = "u-amelie" as UserId;
 const contract = "cards" as ContractName;
 
-type Voters = Parameters<typeof paymentsThrough>[0];
+type Voters = Parameters<typeof forwardPaymentsToVoters>[0];
 type Handler = Parameters<Parameters<typeof servePayments>[0]["serve"]>[1];
 
 test("an observer has no secrets: a voter begins the payment and credits what the observer heard", async (t) => {
@@ -35,7 +43,7 @@ test("an observer has no secrets: a voter begins the payment and credits what th
     displayName: "Amélie",
     limited: true,
   });
-  const sealed = { key: secrets.seal(stripeKey), endpoint: secrets.seal(stripeEndpoint) };
+  const sealed = { key: secrets.seal(stripeKey), endpoint: secrets.seal(stripeWebhookSecret) };
   const cards = {
     name: contract,
     provider: "stripe",
@@ -79,9 +87,12 @@ test("an observer has no secrets: a voter begins the payment and credits what th
     secrets,
     books: fakePaymentBooks(voter.world),
   });
-  // The test works off by itself, and its timer would write the same note at the same time.
+  // Stop the timer, because the test processes notifications itself and both would write the same file at
+  // once.
   await observer
-    .start(paymentsThrough({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] }))
+    .start(
+      forwardPaymentsToVoters({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] }),
+    )
     .stop();
 
   const order = {

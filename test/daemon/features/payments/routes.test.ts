@@ -1,22 +1,26 @@
-// Tests payments on the web, refunds and pay-outs over HTTP, as pages and providers use them.
+// Tests online payments, refunds and pay-outs over HTTP, as pages and providers use them.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { test } from "node:test";
-import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
-import { deliver } from "../../../../daemon/demo/payments/provider-server.ts";
-import { startStripe, stripeEndpoint, stripeKey } from "../../../../daemon/demo/payments/stripe-server.ts";
-import { until } from "../../../cluster/until.ts";
-import { ask, browser, furnished, served } from "../../http/asking.ts";
 import { join } from "node:path";
-import { quoinHere } from "../../cli/quoin.ts";
+import { test } from "node:test";
+import { deliverNotification } from "../../../../daemon/demo/payments/provider-server.ts";
+import {
+  startStripe,
+  stripeKey,
+  stripeWebhookSecret,
+} from "../../../../daemon/demo/payments/stripe-server.ts";
+import { until } from "../../../cluster/until.ts";
+import { payfipClient, startPayfip } from "../../../fakes/payments/payfip-server.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { requestApi, signInBrowser, startFurnishedApi, startTestApi } from "../../http/api-fixture.ts";
 
 const cards = "/api/v1/payment-contracts/cards";
 
 test("a contract is set and tested, its secrets are never told, and people pay by it once it is open", async () => {
   await using stripe = await startStripe();
-  await using it = await served();
-  const fields = { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address };
-  const set = await ask(it.socket, "PUT", cards, {
+  await using it = await startTestApi();
+  const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
+  const set = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "stripe", fields, amounts: [50_000, 100_000] },
   });
   assert.equal(set.status, 200, set.text);
@@ -24,14 +28,14 @@ test("a contract is set and tested, its secrets are never told, and people pay b
     [set.json.mode, set.json.secrets, set.json.fields],
     ["live", ["key", "endpoint"], { address: stripe.address }],
   );
-  const told = [
+  const exposed = [
     set.text,
-    (await ask(it.socket, "GET", "/api/v1/payment-contracts")).text,
+    (await requestApi(it.socket, "GET", "/api/v1/payment-contracts")).text,
     JSON.stringify(it.box.proposals),
   ];
-  for (const secret of [stripeKey, stripeEndpoint])
-    assert.ok(!told.join().includes(secret), "no secret in an answer or the state");
-  const trial = (await ask(it.socket, "POST", `${cards}/trial`)).json;
+  for (const secret of [stripeKey, stripeWebhookSecret])
+    assert.ok(!exposed.join().includes(secret), "no secret in an answer or the state");
+  const trial = (await requestApi(it.socket, "POST", `${cards}/trial`)).json;
   assert.deepEqual(
     [trial.known, trial.checks.at(-1)],
     [
@@ -41,35 +45,38 @@ test("a contract is set and tested, its secrets are never told, and people pay b
   );
   assert.equal(stripe.payments.pop()?.end, "expired", "the trial's page is ended");
 
-  const amelie = await browser(it, "amelie");
+  const amelie = await signInBrowser(it, "amelie");
   const start = { body: { contract: "cards", amount: 100_000 } };
   assert.equal(
-    (await ask(amelie, "POST", "/api/v1/me/payments", start)).json.code,
+    (await requestApi(amelie, "POST", "/api/v1/me/payments", start)).json.code,
     "payment-off",
     "it is not open yet",
   );
-  await ask(it.socket, "PUT", cards, { body: { offered: true } });
-  const { ways } = (await ask(amelie, "GET", "/api/v1/me/payments")).json;
+  await requestApi(it.socket, "PUT", cards, { body: { offered: true } });
+  const { ways } = (await requestApi(amelie, "GET", "/api/v1/me/payments")).json;
   assert.deepEqual(ways, [
     { contract: "cards", title: "Stripe", least: 5_000, amounts: [50_000, 100_000], trial: false },
   ]);
-  const begun = await ask(amelie, "POST", "/api/v1/me/payments", start);
+  const begun = await requestApi(amelie, "POST", "/api/v1/me/payments", start);
   assert.equal(begun.status, 200, begun.text);
   const [payment] = stripe.payments;
   assert.ok(payment && begun.json.page.startsWith(stripe.address));
   payment.end = "paid";
   const notified = `${it.api.addresses.http}/payments/cards/notification`;
-  assert.equal(await deliver(notified, stripe.event(payment, { secret: "whsec_wrong", cents: 10_000 })), 400);
-  assert.equal(await deliver(notified, stripe.event(payment)), 200);
+  assert.equal(
+    await deliverNotification(notified, stripe.event(payment, { secret: "whsec_wrong", cents: 10_000 })),
+    400,
+  );
+  assert.equal(await deliverNotification(notified, stripe.event(payment)), 200);
   await until(
     "the credit comes",
-    async () => (await ask(amelie, "GET", "/api/v1/me")).json.balance === 100_000,
+    async () => (await requestApi(amelie, "GET", "/api/v1/me")).json.balance === 100_000,
   );
-  const { payments } = (await ask(amelie, "GET", "/api/v1/me/payments")).json;
+  const { payments } = (await requestApi(amelie, "GET", "/api/v1/me/payments")).json;
   assert.deepEqual([payments[0].state, payments[0].receipt], ["paid", `payment.${payments[0].id}/0`]);
 
   const statement = `Amount;Status;client_reference_id\n10,00;Paid;${payment.order}\n`;
-  const compared = await ask(it.socket, "POST", `${cards}/statement`, {
+  const compared = await requestApi(it.socket, "POST", `${cards}/statement`, {
     raw: statement,
     headers: { "content-type": "text/csv" },
   });
@@ -80,36 +87,38 @@ test("a contract is set and tested, its secrets are never told, and people pay b
   );
   const file = join(it.data, "statement.csv");
   await writeFile(file, statement);
-  const onCommandLine = await quoinHere(["payment", "compare", "cards", file, "--data", it.data], {});
+  const onCommandLine = await runQuoinInProcess(["payment", "compare", "cards", file, "--data", it.data], {});
   assert.equal(onCommandLine.code, 0, onCommandLine.stderr);
   assert.match(onCommandLine.stdout, /10[.,]00/);
 });
 
 test("people pay by the contract of their site, and where theirs has none by that for everybody", async () => {
   await using stripe = await startStripe();
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const body = {
     provider: "stripe",
     offered: true,
-    fields: { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address },
+    fields: { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address },
   };
   for (const [name, site] of [
     ["cards", ""],
     ["lyon", "Lyon"],
   ] as const) {
-    const set = await ask(it.socket, "PUT", `/api/v1/payment-contracts/${name}`, { body: { ...body, site } });
+    const set = await requestApi(it.socket, "PUT", `/api/v1/payment-contracts/${name}`, {
+      body: { ...body, site },
+    });
     assert.equal(set.status, 200, set.text);
   }
-  const ann = await browser(it, "ann");
+  const ann = await signInBrowser(it, "ann");
   const waysAt = async (site: string): Promise<readonly string[]> => {
-    const moved = await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { site } });
+    const moved = await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body: { site } });
     assert.equal(moved.status, 200, moved.text);
-    return (await ask(ann, "GET", "/api/v1/me/payments")).json.ways.map(
+    return (await requestApi(ann, "GET", "/api/v1/me/payments")).json.ways.map(
       ({ contract }: { contract: string }) => contract,
     );
   };
   assert.deepEqual([await waysAt("Lyon"), await waysAt("Paris")], [["lyon"], ["cards"]]);
-  const elsewhere = await ask(ann, "POST", "/api/v1/me/payments", {
+  const elsewhere = await requestApi(ann, "POST", "/api/v1/me/payments", {
     body: { contract: "lyon", amount: 100_000 },
   });
   assert.equal(elsewhere.json.code, "payment-off");
@@ -117,19 +126,19 @@ test("people pay by the contract of their site, and where theirs has none by tha
 });
 
 test("a field that the provider would not know is named, and a browser's return only leads to the page", async () => {
-  await using it = await served();
-  const wrong = await ask(it.socket, "PUT", cards, {
+  await using it = await startTestApi();
+  const wrong = await requestApi(it.socket, "PUT", cards, {
     body: { provider: "payfip", fields: { numcli: "12", mel: "regie@school.example" } },
   });
   assert.deepEqual([wrong.status, wrong.json.with], [400, { field: "numcli", detail: "characters" }]);
-  assert.equal((await ask(it.socket, "PUT", cards, { body: { provider: "none" } })).status, 400);
+  assert.equal((await requestApi(it.socket, "PUT", cards, { body: { provider: "none" } })).status, 400);
   const address = {
     provider: "payfip",
     fields: { numcli: payfipClient, mel: "regie@school.example", address: "http://payfip.example" },
   };
-  assert.equal((await ask(it.socket, "PUT", cards, { body: address })).json.with.detail, "https");
+  assert.equal((await requestApi(it.socket, "PUT", cards, { body: address })).json.with.detail, "https");
   for (const method of ["GET", "POST"]) {
-    const back = await ask({ url: it.api.addresses.http }, method, "/payments/cards/return?idop=1", {
+    const back = await requestApi({ url: it.api.addresses.http }, method, "/payments/cards/return?idop=1", {
       headers: { origin: "https://www.payfip.gouv.fr", "content-type": "application/x-www-form-urlencoded" },
       ...(method === "POST" ? { raw: "idop=1" } : {}),
     });
@@ -140,33 +149,36 @@ test("a field that the provider would not know is named, and a browser's return 
 
 test("a trial is seen by administrators alone, and moves no money", async () => {
   await using payfip = await startPayfip();
-  await using it = await served();
+  await using it = await startTestApi();
   const fields = { numcli: payfipClient, saisie: "T", mel: "regie@school.example", address: payfip.address };
   assert.equal(
-    (await ask(it.socket, "PUT", cards, { body: { provider: "payfip", fields, offered: true } })).json.mode,
+    (await requestApi(it.socket, "PUT", cards, { body: { provider: "payfip", fields, offered: true } })).json
+      .mode,
     "test",
   );
-  const amelie = await browser(it, "amelie");
-  const head = await browser(it, "head", ["administrator"]);
-  assert.deepEqual((await ask(amelie, "GET", "/api/v1/me/payments")).json.ways, []);
-  const begun = await ask(head, "POST", "/api/v1/me/payments", {
+  const amelie = await signInBrowser(it, "amelie");
+  const head = await signInBrowser(it, "head", ["administrator"]);
+  assert.deepEqual((await requestApi(amelie, "GET", "/api/v1/me/payments")).json.ways, []);
+  const begun = await requestApi(head, "POST", "/api/v1/me/payments", {
     body: { contract: "cards", amount: 20_000 },
   });
   assert.equal(begun.status, 200, begun.text);
   const [payment] = payfip.payments;
   assert.ok(payment);
   payment.end = "paid";
-  const asked = await ask(it.socket, "POST", `/api/v1/payments/${begun.json.payment}/question`, { body: {} });
-  assert.deepEqual([asked.json.state, asked.json.trial], ["paid", true], asked.text);
-  assert.equal((await ask(head, "GET", "/api/v1/me")).json.balance, 0);
+  const response = await requestApi(it.socket, "POST", `/api/v1/payments/${begun.json.payment}/question`, {
+    body: {},
+  });
+  assert.deepEqual([response.json.state, response.json.trial], ["paid", true], response.text);
+  assert.equal((await requestApi(head, "GET", "/api/v1/me")).json.balance, 0);
 });
 
 test("a person asks for some pages back, and a cashier decides; an ended print of somebody else is nobody's to ask for", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
   const user = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
   const job = it.box.hold("Report", user?.id);
-  const released = await ask(it.socket, "POST", `/api/v1/jobs/${job.id}/release`, {
+  const released = await requestApi(it.socket, "POST", `/api/v1/jobs/${job.id}/release`, {
     body: { printer: "hall" },
     headers: { "idempotency-key": "release-for-refund" },
   });
@@ -174,54 +186,65 @@ test("a person asks for some pages back, and a cashier decides; an ended print o
   await until("it is charged", () => it.box.world.rows.some((row) => row.kind === "charge"));
   const body = { job: job.id, pages: 1, reason: "a page is blank" };
   assert.equal(
-    (await ask(await browser(it, "hugo"), "POST", "/api/v1/me/refund-requests", { body })).status,
+    (await requestApi(await signInBrowser(it, "hugo"), "POST", "/api/v1/me/refund-requests", { body }))
+      .status,
     409,
   );
-  const asked = await ask(ann, "POST", "/api/v1/me/refund-requests", { body });
-  assert.deepEqual([asked.json.pages, asked.json.printed, asked.json.amount], [1, 2, 500], asked.text);
-  const cashier = await browser(it, "carol", ["cashier"]);
-  const [request] = (await ask(cashier, "GET", "/api/v1/refund-requests")).json.requests;
+  const response = await requestApi(ann, "POST", "/api/v1/me/refund-requests", { body });
+  assert.deepEqual(
+    [response.json.pages, response.json.printed, response.json.amount],
+    [1, 2, 500],
+    response.text,
+  );
+  const cashier = await signInBrowser(it, "carol", ["cashier"]);
+  const [request] = (await requestApi(cashier, "GET", "/api/v1/refund-requests")).json.requests;
   const path = `/api/v1/refund-requests/${encodeURIComponent(request.reservation)}`;
-  const decided = await ask(cashier, "PUT", path, { body: { reason: "we saw it" } });
+  const decided = await requestApi(cashier, "PUT", path, { body: { reason: "we saw it" } });
   assert.deepEqual([decided.json.decision.amount, decided.json.decision.by], [500, "carol"], decided.text);
-  const mine = (await ask(ann, "GET", "/api/v1/me/refund-requests")).json.requests[0];
+  const mine = (await requestApi(ann, "GET", "/api/v1/me/refund-requests")).json.requests[0];
   assert.equal(mine.decision.reason, "we saw it");
 });
 
 test("people who left are listed with their credit, and recorded as paid once", async () => {
-  await using it = await furnished();
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);
-  const { people, total } = (await ask(it.socket, "GET", "/api/v1/pay-outs")).json;
+  await using it = await startFurnishedApi();
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann")).status, 200);
+  const { people, total } = (await requestApi(it.socket, "GET", "/api/v1/pay-outs")).json;
   assert.deepEqual([people[0].login, total], ["ann", 50_000]);
   const body = { people: [{ id: people[0].id, amount: 50_000 }], reference: "SEPA 118" };
   const pay = () =>
-    ask(it.socket, "POST", "/api/v1/pay-outs", { body, headers: { "idempotency-key": "the-accountant-1" } });
+    requestApi(it.socket, "POST", "/api/v1/pay-outs", {
+      body,
+      headers: { "idempotency-key": "the-accountant-1" },
+    });
   const first = await pay();
   assert.deepEqual(first.json, { paid: 1, amount: 50_000, failed: [] }, first.text);
   assert.deepEqual((await pay()).json, first.json, "sent again");
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/pay-outs")).json, { people: [], total: 0 });
 });
 
 test("credit is given to others where that is allowed", async () => {
-  await using it = await furnished();
-  const [ann] = [await browser(it, "ann"), await browser(it, "hugo")];
+  await using it = await startFurnishedApi();
+  const [ann] = [await signInBrowser(it, "ann"), await signInBrowser(it, "hugo")];
   const give = (key: string) =>
-    ask(ann, "POST", "/api/v1/me/transfers", {
+    requestApi(ann, "POST", "/api/v1/me/transfers", {
       body: { to: "hugo", amount: 20_000 },
       headers: { "idempotency-key": key },
     });
   assert.equal((await give("gift-number-1")).json.code, "transfers-off");
-  assert.equal((await ask(it.socket, "PUT", "/api/v1/transfers", { body: { open: true } })).status, 200);
+  assert.equal(
+    (await requestApi(it.socket, "PUT", "/api/v1/transfers", { body: { open: true } })).status,
+    200,
+  );
   assert.deepEqual((await give("gift-number-2")).json, { balance: 30_000 });
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
 });
 
 test("an unknown payment stands among the findings until an administrator credits it, and is then known to every route", async () => {
   await using stripe = await startStripe();
-  await using it = await furnished();
-  const fields = { key: stripeKey, endpoint: stripeEndpoint, address: stripe.address };
-  await ask(it.socket, "PUT", cards, { body: { provider: "stripe", fields } });
+  await using it = await startFurnishedApi();
+  const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
+  await requestApi(it.socket, "PUT", cards, { body: { provider: "stripe", fields } });
   const order = "QN019B000000007000800000000A";
   const paid = {
     reference: "cs_live_lost",
@@ -233,10 +256,11 @@ test("an unknown payment stands among the findings until an administrator credit
     end: "paid",
   } as const;
   assert.equal(
-    await deliver(`${it.api.addresses.http}/payments/cards/notification`, stripe.event(paid)),
+    await deliverNotification(`${it.api.addresses.http}/payments/cards/notification`, stripe.event(paid)),
     200,
   );
-  const listFindings = async () => (await ask(it.socket, "GET", "/api/v1/payment-findings")).json.findings;
+  const listFindings = async () =>
+    (await requestApi(it.socket, "GET", "/api/v1/payment-findings")).json.findings;
   await until("a finding", async () => (await listFindings()).length === 1);
   const [finding] = await listFindings();
   assert.partialDeepStrictEqual(finding, {
@@ -246,14 +270,14 @@ test("an unknown payment stands among the findings until an administrator credit
     creditable: true,
   });
   const isOnHome = async (): Promise<boolean> =>
-    (await ask(it.socket, "GET", "/api/v1/findings")).text.includes("payments-unbooked");
+    (await requestApi(it.socket, "GET", "/api/v1/findings")).text.includes("payments-unbooked");
   assert.ok(await isOnHome());
 
   const settle = (body: object, caller = it.socket) =>
-    ask(caller, "POST", `/api/v1/payment-findings/${finding.id}/settlement`, {
+    requestApi(caller, "POST", `/api/v1/payment-findings/${finding.id}/settlement`, {
       body: { reason: "her bank statement", ...body },
     });
-  assert.equal((await settle({ login: "ann" }, await browser(it, "carol", ["cashier"]))).status, 403);
+  assert.equal((await settle({ login: "ann" }, await signInBrowser(it, "carol", ["cashier"]))).status, 403);
   assert.equal((await settle({ login: "nobody" })).status, 404);
   assert.equal((await settle({ login: "ann", amount: 100_001 })).status, 400);
   assert.deepEqual((await settle({ login: "ann" })).json, { balance: 150_000 });
@@ -262,13 +286,13 @@ test("an unknown payment stands among the findings until an administrator credit
 
   for (const key of [...it.box.world.records.keys()])
     if (key.startsWith("/q/paid/")) it.box.world.records.delete(key);
-  assert.partialDeepStrictEqual((await ask(it.socket, "GET", `/api/v1/payments/${order}`)).json, {
+  assert.partialDeepStrictEqual((await requestApi(it.socket, "GET", `/api/v1/payments/${order}`)).json, {
     state: "paid",
     login: "ann",
   });
-  assert.equal((await ask(it.socket, "GET", "/api/v1/payments")).json.total, 1);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/payments")).json.total, 1);
   const raw = `Amount;Status;client_reference_id\n10,00;Paid;${order}\n`;
-  const compared = await ask(it.socket, "POST", `${cards}/statement`, {
+  const compared = await requestApi(it.socket, "POST", `${cards}/statement`, {
     raw,
     headers: { "content-type": "text/csv" },
   });

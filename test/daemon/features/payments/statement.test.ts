@@ -1,4 +1,4 @@
-// Tests the comparison with a provider's statement: what differs is listed, and what is not understood is named.
+// Tests reconciling a provider's statement: differences are listed, and unreadable lines are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PaymentId } from "../../../../daemon/domain/ids.ts";
@@ -15,7 +15,7 @@ const paid = (n: number, euros: number, more: { at?: number; reversed?: number }
   reversed: money((more.reversed ?? 0) * 10_000),
 });
 
-/** `#3` in a line stands for the id of payment 3. */
+/** Compares statement lines with credited payments. `#3` in a line stands for the id of payment 3. */
 function compare(lines: readonly string[], credited: readonly ReturnType<typeof paid>[]) {
   const rows = lines.map((line, i) => ({
     row: i + 1,

@@ -1,8 +1,9 @@
-// Commands and queries of signing in, over maps: no store, no executor.
+// Test double for the commands and queries that sign-in uses, backed by maps instead of a store and an
+// executor.
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { personNamed } from "../../../../daemon/domain/login.ts";
-import { afterWrongTry, type Lock, type User } from "../../../../daemon/domain/user.ts";
+import { findPersonByName } from "../../../../daemon/domain/login.ts";
+import { type Lock, type User, withWrongTry } from "../../../../daemon/domain/user.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 
@@ -13,7 +14,7 @@ export class AccountingDouble {
   /** Number of users that the box reports. */
   userCount = 1;
   away = false;
-  /** Logins that a directory has given to another person, too: such a name alone means nobody. */
+  /** Logins that a directory has also given to another user. Such a login alone identifies nobody. */
   readonly namesakes = new Set<string>();
 
   constructor(clock: Clock) {
@@ -39,7 +40,7 @@ export class AccountingDouble {
     return this.locks.get(subject)?.tries.length ?? 0;
   }
 
-  /** Closed: no login, card or code leads to them any more. */
+  /** Closes the user, who can then no longer be found through a login, card or code. */
   close(user: User): void {
     this.users[this.users.indexOf(user)] = { ...user, closed: true };
   }
@@ -53,7 +54,7 @@ export class AccountingDouble {
       await new Promise((resolve) => setImmediate(resolve));
       if (this.away) throw new Fault("store-unavailable", "away", { retry: "later" });
       for (const { subject, limit } of command.subjects ?? [])
-        this.locks.set(subject, afterWrongTry(this.locks.get(subject), limit, this.#clock.now()));
+        this.locks.set(subject, withWrongTry(this.locks.get(subject), limit, this.#clock.now()));
       if (command.name === "forgive-tries") this.locks.delete(command.subject ?? "");
       return { done: true };
     };
@@ -70,7 +71,7 @@ export class AccountingDouble {
         case "user":
           return this.users.find((user) => user.id === query.id);
         case "user-by-name":
-          return personNamed(query.typed ?? "", "any", {
+          return findPersonByName(query.typed ?? "", "any", {
             byLogin: (login) =>
               this.namesakes.has(login) ? undefined : open().find((user) => user.login === login),
             byEmail: () => undefined,

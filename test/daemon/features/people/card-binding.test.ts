@@ -1,4 +1,4 @@
-// Tests that an unknown card becomes its owner's after one sign-in, and nobody else's.
+// Tests that an unknown card is bound to the user who signs in after tapping it, and to no other user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
@@ -11,7 +11,7 @@ const [hall, attic] = ["hall", "attic"] as unknown as [TerminalName, TerminalNam
 const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];
 const by = { kind: "user", name: "ann" } as const;
 
-function stage(outcome: object = { id: ann }) {
+function setUp(outcome: object = { id: ann }) {
   const clock = new ManualClock();
   const proposed: unknown[] = [];
   const claims = new CardClaims(clock, { warn: () => undefined });
@@ -30,7 +30,7 @@ function stage(outcome: object = { id: ann }) {
 }
 
 test("who signs in right after an unknown card is asked about it, and a yes makes it theirs", async () => {
-  const { binding, proposed } = stage();
+  const { binding, proposed } = setUp();
   binding.seen(hall, "C0FFEE");
   binding.signedIn(hall, ann);
   const [question] = binding.question(ann);
@@ -42,7 +42,7 @@ test("who signs in right after an unknown card is asked about it, and a yes make
 });
 
 test("a card of another terminal, of a minute ago, or of whom somebody else followed, is offered to nobody", () => {
-  const { binding, clock } = stage();
+  const { binding, clock } = setUp();
   binding.seen(attic, "C0FFEE");
   binding.signedIn(hall, ann);
   assert.deepEqual(binding.question(ann), []);
@@ -57,7 +57,7 @@ test("a card of another terminal, of a minute ago, or of whom somebody else foll
 });
 
 test("a card that belongs to somebody by now is refused, and administrators are told for a week", async () => {
-  const { binding, claims, clock } = stage(refuse("card-taken"));
+  const { binding, claims, clock } = setUp(refuse("card-taken"));
   binding.seen(hall, "C0FFEE");
   binding.signedIn(hall, ann);
   await binding.confirm(ann, binding.question(ann)[0]?.id ?? "", by);

@@ -1,4 +1,5 @@
-// Tests a card read for a user at a page: the first unknown one only, for a short while, for one user at a time.
+// Tests enrolling a card from the portal: only the first unknown card counts, for a short time, for one user
+// at a time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
@@ -9,13 +10,13 @@ const ben = "ben" as UserId;
 const hall = "hall" as TerminalName;
 const door = "door" as TerminalName;
 
-function reading() {
+function setUp() {
   const clock = { at: 0, monotonic: () => clock.at };
   return { clock, cards: new CardReading(clock) };
 }
 
 test("what is read where somebody waits is kept for them alone; the next card is not taken for it", () => {
-  const { cards } = reading();
+  const { cards } = setUp();
   assert.equal(cards.seen(hall, "C0FFEE"), false, "nobody waits");
   assert.equal(cards.begin(ann, hall), true);
   assert.equal(cards.begin(ben, hall), false, "one at a time");
@@ -29,7 +30,7 @@ test("what is read where somebody waits is kept for them alone; the next card is
 });
 
 test("who waits elsewhere waits here no longer; after a while nobody waits", () => {
-  const { clock, cards } = reading();
+  const { clock, cards } = setUp();
   cards.begin(ann, hall);
   cards.begin(ann, door);
   assert.equal(cards.seen(hall, "C0FFEE"), false);

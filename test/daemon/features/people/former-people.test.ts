@@ -1,13 +1,14 @@
-// Tests people who were removed since they left: the ledger still finds their money, and they can be erased from it.
+// Tests users who were removed after leaving: their rows can still be found in the ledger, and erased from
+// it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
-import { ask, furnished } from "../../http/asking.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("somebody who was removed has a statement, their data and an erasure by their login, until another has it", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const { world, deps } = it.box;
   const by = { kind: "operator", name: "test" } as const;
   const user = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
@@ -29,26 +30,28 @@ test("somebody who was removed has a statement, their data and an erasure by the
   assert.deepEqual(world.breaches(), []);
   assert.equal(world.get(keys.user(user)), undefined);
 
-  const statement = await ask(it.web, "GET", "/api/v1/ledger/statements/ann");
+  const statement = await requestApi(it.web, "GET", "/api/v1/ledger/statements/ann");
   assert.deepEqual(
     [statement.status, statement.json.login, statement.json.rows[0]?.reason],
     [200, "ann", "paid out"],
     statement.text,
   );
-  const report = await ask(it.web, "GET", "/api/v1/reports/statement?user=ann&from=1970-01-02");
+  const report = await requestApi(it.web, "GET", "/api/v1/reports/statement?user=ann&from=1970-01-02");
   assert.equal(report.status, 200, report.text);
   assert.match(`${report.json.title} ${report.json.rows[0]?.name}`, /ann .*paid out/);
-  assert.equal((await ask(it.web, "GET", "/api/v1/reports/statement?user=nobody")).status, 404);
-  assert.equal((await ask(it.web, "GET", "/api/v1/users/ann/data")).status, 200);
-  assert.equal((await ask(it.web, "GET", "/api/v1/users/ann")).status, 404);
-  const erased = await ask(it.web, "DELETE", "/api/v1/users/ann/data");
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/reports/statement?user=nobody")).status, 404);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/users/ann/data")).status, 200);
+  assert.equal((await requestApi(it.web, "GET", "/api/v1/users/ann")).status, 404);
+  const erased = await requestApi(it.web, "DELETE", "/api/v1/users/ann/data");
   assert.equal(erased.status, 200, erased.text);
   assert.ok(world.get(keys.erased(user)));
-  assert.equal((await ask(it.web, "DELETE", "/api/v1/users/nobody/data")).status, 404);
+  assert.equal((await requestApi(it.web, "DELETE", "/api/v1/users/nobody/data")).status, 404);
 
-  await ask(it.web, "POST", "/api/v1/users", { body: { login: "ann", name: "Another", limited: true } });
+  await requestApi(it.web, "POST", "/api/v1/users", {
+    body: { login: "ann", name: "Another", limited: true },
+  });
   assert.deepEqual(
-    (await ask(it.web, "GET", "/api/v1/ledger/statements/ann")).json.rows,
+    (await requestApi(it.web, "GET", "/api/v1/ledger/statements/ann")).json.rows,
     [],
     "another person's",
   );

@@ -1,19 +1,19 @@
-// Tests guests and lent cards: they open what they should until their end, and nothing from then on.
+// Tests that guest accounts and loaned cards give the intended access until they expire, and none afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { closeEnded } from "../../../../daemon/features/people/closing.ts";
+import { closeEndedUsersOnce } from "../../../../daemon/features/people/closing.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const hour = 3_600_000;
 
 test("a guest signs in with the code on the slip until the end, then is closed with their money kept", async () => {
   const clock = new ManualClock(Date.now());
-  await using it = await served(undefined, fakeBox(clock));
+  await using it = await startTestApi(undefined, fakeBox(clock));
   const endsAt = clock.now() + hour;
-  const made = await ask(it.socket, "POST", "/api/v1/guests", {
+  const made = await requestApi(it.socket, "POST", "/api/v1/guests", {
     body: { name: "<script>alert(1)</script>", endsAt, credit: 20_000 },
   });
   assert.equal(made.status, 200, made.text);
@@ -25,38 +25,39 @@ test("a guest signs in with the code on the slip until the end, then is closed w
     ["<script>alert(1)</script>", true, 20_000, endsAt],
   );
   const enter = () =>
-    ask({ url: it.api.addresses.http }, "POST", "/api/v1/session", {
+    requestApi({ url: it.api.addresses.http }, "POST", "/api/v1/session", {
       body: { login: user.login, password: code },
     });
   const session = await enter();
   assert.equal(session.status, 200, session.text);
   const cookie = String(session.headers["set-cookie"]).split(";")[0] ?? "";
-  const me = () => ask({ url: it.api.addresses.http, headers: { cookie } }, "GET", "/api/v1/me");
+  const me = () => requestApi({ url: it.api.addresses.http, headers: { cookie } }, "GET", "/api/v1/me");
   assert.equal((await me()).status, 200);
   it.box.hold("forgotten", user.id);
-  const close = () => closeEnded({ ...it.box.deps, box: it.box.deps.box });
+  const close = () => closeEndedUsersOnce({ ...it.box.deps, box: it.box.deps.box });
   await close();
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users?guests=true")).json.total, 1);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users?guests=true")).json.total, 1);
 
   clock.advance(hour);
   it.box.world.now = clock.now();
   assert.equal((await me()).status, 401, "the open browser is out");
   await close();
-  const left = (await ask(it.socket, "GET", "/api/v1/users?closed=true")).json.users;
+  const left = (await requestApi(it.socket, "GET", "/api/v1/users?closed=true")).json.users;
   assert.deepEqual([left.length, left[0].login, left[0].balance], [1, user.login, 20_000]);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/jobs?held=true")).json.total, 0);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?held=true")).json.total, 0);
   assert.equal(
-    (await ask(it.socket, "POST", "/api/v1/guests", { body: { endsAt: clock.now() } })).status,
+    (await requestApi(it.socket, "POST", "/api/v1/guests", { body: { endsAt: clock.now() } })).status,
     400,
   );
 });
 
 test("a lent card belongs to its holder until its end, and may then be given to somebody else", async () => {
   const clock = new ManualClock(Date.now());
-  await using it = await served(undefined, fakeBox(clock));
-  for (const login of ["ann", "bob"]) await ask(it.socket, "POST", "/api/v1/users", { body: { login } });
+  await using it = await startTestApi(undefined, fakeBox(clock));
+  for (const login of ["ann", "bob"])
+    await requestApi(it.socket, "POST", "/api/v1/users", { body: { login } });
   const give = (login: string, endsAt?: number) =>
-    ask(it.socket, "POST", `/api/v1/users/${login}/cards`, {
+    requestApi(it.socket, "POST", `/api/v1/users/${login}/cards`, {
       body: { number: "C0FFEE", ...defined({ endsAt }) },
     });
   const indexes = [it.box.deps.secrets.cardIndex("C0FFEE")];
@@ -65,12 +66,12 @@ test("a lent card belongs to its holder until its end, and may then be given to 
   assert.equal((await give("ann", endsAt)).status, 200);
   assert.equal((await give("bob")).json.code, "card-taken");
   assert.equal(holder(), "ann");
-  const findings = (await ask(it.socket, "GET", "/api/v1/findings")).json.findings;
+  const findings = (await requestApi(it.socket, "GET", "/api/v1/findings")).json.findings;
   assert.match(
     findings.find(({ code }: { code: string }) => code === "card-claimed").sentence,
     /^bob wanted .* EE.* belongs to ann/,
   );
-  const { cards } = (await ask(it.socket, "GET", "/api/v1/users/ann/cards")).json;
+  const { cards } = (await requestApi(it.socket, "GET", "/api/v1/users/ann/cards")).json;
   assert.deepEqual([cards[0].ends, cards[0].endsAt], ["EE", endsAt]);
 
   clock.advance(hour);
@@ -78,7 +79,7 @@ test("a lent card belongs to its holder until its end, and may then be given to 
   assert.equal(holder(), undefined);
   assert.equal((await give("bob")).status, 200);
   assert.equal(holder(), "bob");
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users/ann")).json.cards, 0);
-  const own = (await ask(it.socket, "GET", "/api/v1/users/bob/cards")).json.cards[0].id;
-  assert.equal((await ask(it.socket, "DELETE", `/api/v1/users/bob/cards/${own}`)).json.cards, 0);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/ann")).json.cards, 0);
+  const own = (await requestApi(it.socket, "GET", "/api/v1/users/bob/cards")).json.cards[0].id;
+  assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/users/bob/cards/${own}`)).json.cards, 0);
 });

@@ -1,21 +1,23 @@
-// Tests groups, departments, activities and sites over HTTP: words on people are there by themselves, and members join and leave together.
+// Tests groups, departments, activities and sites over HTTP: a unit exists as soon as a user names it, and
+// members can be added and removed in bulk.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
 
-const get = async (it: ServedBox, path: string) => (await ask(it.socket, "GET", `/api/v1/${path}`)).json;
+const get = async (it: ServedBox, path: string) =>
+  (await requestApi(it.socket, "GET", `/api/v1/${path}`)).json;
 const act = (it: ServedBox, users: string[], what: unknown, key: string) =>
-  ask(it.socket, "POST", "/api/v1/users/acts", {
+  requestApi(it.socket, "POST", "/api/v1/users/acts", {
     body: { users, what },
     headers: { "idempotency-key": key },
   });
 
 test("words on people and in prices are units, and get a title, a manager and members", async () => {
-  await using it = await furnished();
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", {
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "PATCH", "/api/v1/users/ann", {
     body: { department: "Physique / chimie", groups: ["staff"] },
   });
-  await ask(it.socket, "PUT", "/api/v1/prices/default", {
+  await requestApi(it.socket, "PUT", "/api/v1/prices/default", {
     body: { mono: 500, color: 2000, groups: { staff: 500, visitor: 2000 } },
   });
   const { units, total } = await get(it, "groups?sort=-members");
@@ -30,7 +32,7 @@ test("words on people and in prices are units, and get a title, a manager and me
     ],
   );
   const at = `/api/v1/departments/${encodeURIComponent("Physique / chimie")}`;
-  const set = await ask(it.socket, "PUT", at, {
+  const set = await requestApi(it.socket, "PUT", at, {
     body: { title: "Sciences", manager: "ann", comment: "<b>2nd</b>", version: 0 },
   });
   assert.equal(set.status, 200, set.text);
@@ -38,17 +40,20 @@ test("words on people and in prices are units, and get a title, a manager and me
     [set.json.title, set.json.manager.login, set.json.members, set.json.comment],
     ["Sciences", "ann", 1, "<b>2nd</b>"],
   );
-  assert.equal((await ask(it.socket, "PUT", at, { body: { title: "Other", version: 0 } })).status, 412);
+  assert.equal(
+    (await requestApi(it.socket, "PUT", at, { body: { title: "Other", version: 0 } })).status,
+    412,
+  );
   assert.deepEqual((await get(it, "groups/staff")).prices, [{ price: "default", permille: 500 }]);
-  assert.equal((await ask(it.socket, "DELETE", at)).status, 409, "somebody belongs to it");
+  assert.equal((await requestApi(it.socket, "DELETE", at)).status, 409, "somebody belongs to it");
   const found = await get(it, `users?department=${encodeURIComponent("Physique / chimie")}`);
   assert.deepEqual([found.total, found.users[0].login], [1, "ann"]);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users?department=a&group=b")).status, 400);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users?department=a&group=b")).status, 400);
 });
 
 test("people join and leave a unit together, each once, and what is empty can be deleted", async () => {
-  await using it = await furnished();
-  await ask(it.socket, "POST", "/api/v1/users", { body: { login: "bob", groups: ["chess"] } });
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "bob", groups: ["chess"] } });
   const ids = [(await get(it, "users/ann")).id, (await get(it, "users/bob")).id];
   for (const [kind, noun] of [
     ["group", "groups"],
@@ -59,30 +64,30 @@ test("people join and leave a unit together, each once, and what is empty can be
     const joined = await act(it, ids, { act: "join", kind, unit: "A-7" }, `join-${kind}`);
     assert.deepEqual(joined.json, { done: ids, failed: [] });
     assert.equal((await get(it, `${noun}/A-7`)).members, 2);
-    await ask(it.socket, "PUT", `/api/v1/${noun}/A-7`, { body: { comment: "for a test" } });
+    await requestApi(it.socket, "PUT", `/api/v1/${noun}/A-7`, { body: { comment: "for a test" } });
     await act(it, ids, { act: "leave", kind, unit: "A-7" }, `leave-${kind}`);
-    assert.equal((await ask(it.socket, "DELETE", `/api/v1/${noun}/A-7`)).status, 200);
-    assert.equal((await ask(it.socket, "GET", `/api/v1/${noun}/A-7`)).status, 404);
+    assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/${noun}/A-7`)).status, 200);
+    assert.equal((await requestApi(it.socket, "GET", `/api/v1/${noun}/A-7`)).status, 404);
   }
   assert.deepEqual((await get(it, "users/bob")).groups, ["chess"]);
   assert.equal(
-    (await ask(it.socket, "PUT", "/api/v1/sites/lyon", { body: { zone: "Europe/Nowhere" } })).status,
+    (await requestApi(it.socket, "PUT", "/api/v1/sites/lyon", { body: { zone: "Europe/Nowhere" } })).status,
     400,
   );
 });
 
 test("a unit that an administrator closes or renames is no more its directory's", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const unit = { kind: "activity", name: "P-2026", source: "lycee" as never } as const;
   it.box.world.must({ name: "set-unit", by: { kind: "box", name: "test" }, unit });
   const sourceAfter = async (body: object): Promise<unknown> =>
-    (await ask(it.socket, "PUT", "/api/v1/activities/P-2026", { body })).json.source;
+    (await requestApi(it.socket, "PUT", "/api/v1/activities/P-2026", { body })).json.source;
   assert.equal(await sourceAfter({ comment: "Ends in June", title: "", closed: false }), "lycee");
   assert.equal(await sourceAfter({ closed: true }), undefined);
 });
 
 test("the sixteen fields of a person are set and read, and further logins lead to them", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const body = {
     comment: "Asks for paper",
     homeFolder: "\\\\10.0.0.3\\UserShares\\ann",
@@ -93,17 +98,17 @@ test("the sixteen fields of a person are set and read, and further logins lead t
     release: "manual",
     limited: false,
   };
-  const changed = await ask(it.socket, "PATCH", "/api/v1/users/ann", { body });
+  const changed = await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body });
   assert.equal(changed.status, 200, changed.text);
   const ann = await get(it, "users/ann.martin");
   assert.deepEqual(
     [ann.login, ann.comment, ann.homeFolder, ann.logins, ann.activities, ann.asksActivity, ann.site],
     ["ann", body.comment, body.homeFolder, ["ann.martin"], ["P-2026"], true, "Lyon"],
   );
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", {
+  await requestApi(it.socket, "PATCH", "/api/v1/users/ann", {
     body: { comment: "", logins: [], activities: [], asksActivity: false, site: "" },
   });
   const { comment, logins, activities, site } = await get(it, "users/ann");
   assert.deepEqual([comment, logins, activities, site], [undefined, undefined, undefined, undefined]);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users/ann.martin")).status, 404);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/ann.martin")).status, 404);
 });

@@ -1,21 +1,28 @@
-// Tests visits of people without an account: what they may ask for, their codes, their end, and the limits against floods.
+// Tests visits (printing without an account): allowed requests, codes, expiry, and rate limits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { mostVisits } from "../../../../daemon/domain/visit.ts";
-import { closeEnded } from "../../../../daemon/features/people/closing.ts";
+import { maxVisits } from "../../../../daemon/domain/visit.ts";
+import { closeEndedUsersOnce } from "../../../../daemon/features/people/closing.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ask, cookieOf, type Endpoint, furnished, type ServedBox, served } from "../../http/asking.ts";
+import {
+  cookieOf,
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  startFurnishedApi,
+  startTestApi,
+} from "../../http/api-fixture.ts";
 
 const minute = 60_000;
 
 async function visitAt({ api }: ServedBox): Promise<Endpoint> {
   const url = api.addresses.http;
-  const begun = await ask({ url }, "POST", "/api/v1/visits", { body: {} });
+  const begun = await requestApi({ url }, "POST", "/api/v1/visits", { body: {} });
   assert.equal(begun.status, 200, begun.text);
   return { url, headers: { cookie: cookieOf(begun), "quoin-csrf": begun.json.csrf } };
 }
@@ -26,25 +33,25 @@ const userOf = ({ box }: ServedBox, code: string) =>
 
 test("a visit opens its own documents alone, for less than an hour; its money stays and is listed", async () => {
   const clock = new ManualClock(Date.now());
-  await using it = await served(undefined, fakeBox(clock));
+  await using it = await startTestApi(undefined, fakeBox(clock));
   const url = it.api.addresses.http;
-  assert.deepEqual((await ask({ url }, "GET", "/api/v1/visits")).json.open, false);
-  assert.equal((await ask({ url }, "POST", "/api/v1/visits", { body: {} })).json.code, "visits-off");
+  assert.deepEqual((await requestApi({ url }, "GET", "/api/v1/visits")).json.open, false);
+  assert.equal((await requestApi({ url }, "POST", "/api/v1/visits", { body: {} })).json.code, "visits-off");
   it.box.config.visits = { open: true, queue: "", group: "visitor" };
   const one = await visitAt(it);
   const other = await visitAt(it);
-  const { code, endsAt } = (await ask(one, "GET", "/api/v1/me/visit")).json;
+  const { code, endsAt } = (await requestApi(one, "GET", "/api/v1/me/visit")).json;
   assert.match(code, /^\d{6}$/);
-  assert.notEqual((await ask(other, "GET", "/api/v1/me/visit")).json.code, code);
+  assert.notEqual((await requestApi(other, "GET", "/api/v1/me/visit")).json.code, code);
   const user = userOf(it, code);
   assert.deepEqual(user.groups, ["visitor"]);
   const job = it.box.hold("Essay", user.id);
-  assert.equal((await ask(one, "GET", "/api/v1/me/jobs")).json.jobs.length, 1);
-  assert.deepEqual((await ask(other, "GET", "/api/v1/me/jobs")).json.jobs, []);
-  assert.equal((await ask(other, "DELETE", `/api/v1/me/jobs/${job.id}`)).status, 404);
+  assert.equal((await requestApi(one, "GET", "/api/v1/me/jobs")).json.jobs.length, 1);
+  assert.deepEqual((await requestApi(other, "GET", "/api/v1/me/jobs")).json.jobs, []);
+  assert.equal((await requestApi(other, "DELETE", `/api/v1/me/jobs/${job.id}`)).status, 404);
   for (const path of ["me/printers", "me/data", "me/browsers", "users", "jobs"])
-    assert.equal((await ask(one, "GET", `/api/v1/${path}`)).status, 403, path);
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users")).json.total, 0);
+    assert.equal((await requestApi(one, "GET", `/api/v1/${path}`)).status, 403, path);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users")).json.total, 0);
   assert.deepEqual(it.box.world.breaches(), []);
 
   const paid = { name: "top-up", by: { kind: "operator", name: "cli" }, id: "paid-1" as CommandId } as const;
@@ -52,10 +59,10 @@ test("a visit opens its own documents alone, for less than an hour; its money st
   clock.advance(endsAt - clock.now());
   assert.ok(endsAt < clock.now() + 60 * minute);
   it.box.world.now = clock.now();
-  assert.equal((await ask(one, "GET", "/api/v1/me/jobs")).status, 401);
-  await closeEnded({ ...it.box.deps, box: it.box.deps.box });
-  assert.equal((await ask(it.socket, "GET", "/api/v1/jobs?held=true")).json.total, 0);
-  const left = (await ask(it.socket, "GET", "/api/v1/users?closed=true")).json.users;
+  assert.equal((await requestApi(one, "GET", "/api/v1/me/jobs")).status, 401);
+  await closeEndedUsersOnce({ ...it.box.deps, box: it.box.deps.box });
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?held=true")).json.total, 0);
+  const left = (await requestApi(it.socket, "GET", "/api/v1/users?closed=true")).json.users;
   assert.deepEqual([left.length, left[0].balance], [1, 4_000]);
   assert.deepEqual(it.box.world.breaches(), []);
 });
@@ -86,16 +93,16 @@ test("floods: one address begins twenty in a quarter of an hour, all together ha
   const visit = await begin("192.0.2.2", 1);
   assert.ok(!isRefusal(visit));
   assert.match(it.deps.visits.codeOf(visit) ?? "", /^\d{7}$/);
-  it.world.records.set("/q/count/visit", { value: mostVisits, revision: 1 });
+  it.world.records.set("/q/count/visit", { value: maxVisits, revision: 1 });
   const full = await begin("192.0.2.2", 2);
   assert.equal(isRefusal(full) && full.refused, "visits-full");
 });
 
 test("what is left becomes one voucher, whatever is repeated, and somebody else's credit does not", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   it.box.config.visits = { open: true, queue: "", group: "" };
   const door = await visitAt(it);
-  const { code } = (await ask(door, "GET", "/api/v1/me/visit")).json;
+  const { code } = (await requestApi(door, "GET", "/api/v1/me/visit")).json;
   const by = { kind: "operator", name: "cli" } as const;
   const user = userOf(it, code);
   it.box.world.must({
@@ -107,7 +114,9 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
     reason: "coins",
   });
   const give = () =>
-    ask(door, "POST", "/api/v1/me/visit/voucher", { headers: { "idempotency-key": "the-same-press" } });
+    requestApi(door, "POST", "/api/v1/me/visit/voucher", {
+      headers: { "idempotency-key": "the-same-press" },
+    });
   const first = await give();
   const again = await give();
   assert.equal(first.status, 200, first.text);
@@ -123,7 +132,10 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
     limited: true,
   });
   const redeem = { body: { code: first.json.code }, headers: { "idempotency-key": "redeemed-at-desk" } };
-  assert.equal((await ask(it.socket, "POST", "/api/v1/users/ann/vouchers", redeem)).json.balance, 1_000);
+  assert.equal(
+    (await requestApi(it.socket, "POST", "/api/v1/users/ann/vouchers", redeem)).json.balance,
+    1_000,
+  );
   const batch = { id: "b", title: "B" };
   const refused = it.box.world.execute({
     name: "give-voucher",
@@ -137,12 +149,12 @@ test("what is left becomes one voucher, whatever is repeated, and somebody else'
 });
 
 test("at the desk six digits are enough to pay for a visit, and tell nothing of people with an account", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   it.box.config.visits = { open: true, queue: "", group: "" };
-  const { code } = (await ask(await visitAt(it), "GET", "/api/v1/me/visit")).json;
-  await ask(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
+  const { code } = (await requestApi(await visitAt(it), "GET", "/api/v1/me/visit")).json;
+  await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
   const people = async (search: string) =>
-    (await ask(it.socket, "GET", `/api/v1/tills/desk/people?search=${search}`)).json.people;
+    (await requestApi(it.socket, "GET", `/api/v1/tills/desk/people?search=${search}`)).json.people;
   const [visit, ...others] = await people(code);
   assert.deepEqual([visit.spendable, others.length], [0, 0]);
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" });
@@ -155,7 +167,7 @@ test("at the desk six digits are enough to pay for a visit, and tell nothing of 
   });
   assert.deepEqual(await people("1234567"), []);
   const paying = (path: string, body: object) =>
-    ask(it.socket, "POST", `/api/v1/tills/desk/${path}`, {
+    requestApi(it.socket, "POST", `/api/v1/tills/desk/${path}`, {
       body,
       headers: { "idempotency-key": `desk-${path}` },
     });

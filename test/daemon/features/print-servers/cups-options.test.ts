@@ -1,4 +1,4 @@
-// Tests options of jobs, as CUPS hands them to a backend.
+// Tests parsing the job options that CUPS passes to a backend.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";

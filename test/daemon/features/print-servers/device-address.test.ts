@@ -1,11 +1,11 @@
-// Tests which devices of CUPS a box can print to, and at which address.
+// Tests which CUPS device URIs a box can print to, and the address that it uses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { parseDeviceUris } from "../../../../daemon/features/print-servers/cups-queues.ts";
 import {
   addressOfDevice,
   withoutPassword,
 } from "../../../../daemon/features/print-servers/device-address.ts";
-import { devicesIn } from "../../../../daemon/features/print-servers/cups-queues.ts";
 
 test("devices on the network keep their printer, without the options of CUPS", () => {
   const addresses = [
@@ -52,7 +52,10 @@ test("other devices are left alone, each with its reason", () => {
 test("passwords are found in printers.conf, and not shown", () => {
   const conf =
     "<DefaultPrinter hall>\nDeviceURI ipp://bob:a%40b@h/ipp\\#x\nState Idle\n</DefaultPrinter>\n<Printer b>\nDeviceURI usb://HP/1\n</Printer>\n";
-  assert.deepEqual(Object.fromEntries(devicesIn(conf)), { hall: "ipp://bob:a%40b@h/ipp#x", b: "usb://HP/1" });
+  assert.deepEqual(Object.fromEntries(parseDeviceUris(conf)), {
+    hall: "ipp://bob:a%40b@h/ipp#x",
+    b: "usb://HP/1",
+  });
   assert.equal(withoutPassword("ipp://bob:a%40b@h/ipp#x"), "ipp://h/ipp#x");
   assert.equal(withoutPassword("usb://HP/a@b"), "usb://HP/a@b");
 });

@@ -1,4 +1,4 @@
-// Tests logs of print servers as people save them.
+// Tests parsing print servers' logs in the formats that people export.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readPrintLog } from "../../../../daemon/features/print-servers/print-log.ts";
@@ -27,7 +27,7 @@ test("event 307 names the document, its sender and its pages", () => {
       "14",
     ),
     event(805, "12", "1"),
-    // Counted by the box already.
+    // This job went through the box, which has already counted it.
     event(307, "13", "Essai", "amelie", "\\\\PC-12", "Salle 2", "Quoin_salle-2", "100", "3"),
     event(307, "14", "Essai", "amelie", "\\\\PC-12", "HP DeskJet", "USB001", "100", "0"),
     event(307, "15", "Cut off"),

@@ -1,7 +1,7 @@
-// Tests what the sender of a print log is told, and that a log that grows counts each page once.
+// Tests the response to an uploaded print log, and that a growing log counts each page once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, type ServedBox, served } from "../../http/asking.ts";
+import { requestApi, type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 
 const dayMs = 86_400_000;
 
@@ -12,11 +12,11 @@ function lineOf(number: number, at: number, pages: string): string {
 
 async function send({ socket }: ServedBox, lines: readonly string[]) {
   const headers = { "content-type": "application/octet-stream", "accept-language": "en" };
-  return (await ask(socket, "POST", "/api/v1/print-logs", { raw: lines.join("\n"), headers })).json;
+  return (await requestApi(socket, "POST", "/api/v1/print-logs", { raw: lines.join("\n"), headers })).json;
 }
 
 test("lines that are not counted are named with their reason; a clock that is a little ahead loses nothing", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const now = it.box.deps.clock.now();
   const old = lineOf(1, now - 401 * dayMs, "total 1");
   const future = lineOf(3, now + 2 * dayMs, "total 1");
@@ -44,7 +44,7 @@ test("lines that are not counted are named with their reason; a clock that is a 
 });
 
 test("a job that went on after its log was sent counts only its new pages", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const now = it.box.deps.clock.now();
   const tries = ["total 3", "total 6", "total 6", "total 9"].map((pages, i) =>
     lineOf(1, now - 60_000 + i * 1000, pages),

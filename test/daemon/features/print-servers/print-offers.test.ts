@@ -1,19 +1,20 @@
-// Tests offers of a cheaper printer, as a computer with a key of its own makes them: they keep the order, and no other job is within reach.
+// Tests cheaper-printer offers that a computer requests with its own key: the job's options are preserved,
+// and no other job is accessible.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";
-import { ask, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
 
-async function office() {
-  const it = await furnished();
-  const put = (path: string, body: unknown) => ask(it.web, "PUT", `/api/v1/${path}`, { body });
-  for (const heard of [
+async function setUpOffice() {
+  const it = await startFurnishedApi();
+  const put = (path: string, body: unknown) => requestApi(it.web, "PUT", `/api/v1/${path}`, { body });
+  for (const response of [
     await put("prices/dear", { mono: 5_000, color: 9_000 }),
     await put("printers/desk", { uri: "counted:/pc-1/Laser", price: "dear" }),
     await put("queues/main", { mode: "pull", printers: ["hall", "desk"] }),
   ])
-    assert.equal(heard.status, 200, heard.text);
-  const made = await ask(it.web, "POST", "/api/v1/api-keys", {
+    assert.equal(response.status, 200, response.text);
+  const made = await requestApi(it.web, "POST", "/api/v1/api-keys", {
     body: { name: "pc-1", scopes: ["counting"] },
   });
   const key = { url: it.api.addresses.http, token: made.json.token as string };
@@ -21,7 +22,7 @@ async function office() {
 }
 
 const offerOf = (key: ServedBox["web"], options = "") =>
-  ask(
+  requestApi(
     key,
     "POST",
     `/api/v1/print-offers?server=pc-1&printer=Laser&login=ann&title=Course&copies=30&sides=two-sided-long-edge&options=${options}`,
@@ -32,26 +33,26 @@ const offerOf = (key: ServedBox["web"], options = "") =>
   );
 
 test("an offered document keeps its copies and sides", async () => {
-  const { it, key } = await office();
+  const { it, key } = await setUpOffice();
   await using _it = it;
   const { job } = (await offerOf(key)).json;
   const { ticket } = it.box.deps.accounting.query({ name: "job", id: job }) ?? {};
   assert.deepEqual([ticket?.copies, ticket?.sides], [30, "two-sided-long-edge"]);
-  assert.equal((await ask(key, "GET", `/api/v1/print-offers/${job}`)).json.state, "waiting");
-  assert.equal((await ask(key, "DELETE", `/api/v1/print-offers/${job}`)).json.state, "declined");
+  assert.equal((await requestApi(key, "GET", `/api/v1/print-offers/${job}`)).json.state, "waiting");
+  assert.equal((await requestApi(key, "DELETE", `/api/v1/print-offers/${job}`)).json.state, "declined");
 });
 
 test("the key of a computer deletes no job that somebody sent", async () => {
-  const { it, key } = await office();
+  const { it, key } = await setUpOffice();
   await using _it = it;
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id } = it.box.hold("Letter", ann);
-  assert.equal((await ask(key, "DELETE", `/api/v1/print-offers/${id}`)).status, 404);
+  assert.equal((await requestApi(key, "DELETE", `/api/v1/print-offers/${id}`)).status, 404);
   assert.ok(it.box.deps.accounting.query({ name: "job", id: id as JobId }));
 });
 
 test("a job whose options cannot be passed on is offered nowhere", async () => {
-  const { it, key } = await office();
+  const { it, key } = await setUpOffice();
   await using _it = it;
   for (const options of ["page-set=odd", "number-up=3"])
     assert.deepEqual((await offerOf(key, options)).json, {}, options);
@@ -59,10 +60,10 @@ test("a job whose options cannot be passed on is offered nowhere", async () => {
 });
 
 test("the key of a computer sees no printers, queues or people, and removes nothing", async () => {
-  const { it, key } = await office();
+  const { it, key } = await setUpOffice();
   await using _it = it;
   for (const path of ["printers", "queues", "users", "jobs", "status"])
-    assert.equal((await ask(key, "GET", `/api/v1/${path}`)).status, 403);
+    assert.equal((await requestApi(key, "GET", `/api/v1/${path}`)).status, 403);
   for (const path of ["printers/desk", "queues/main"])
-    assert.equal((await ask(key, "DELETE", `/api/v1/${path}`)).status, 403);
+    assert.equal((await requestApi(key, "DELETE", `/api/v1/${path}`)).status, 403);
 });

@@ -1,15 +1,15 @@
-// Tests the reader of page_log on what Debian's cupsd writes with its default format.
+// Tests parsing the page_log that Debian's cupsd writes in its default format.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { readPrintLog } from "../../../../daemon/features/print-servers/print-log.ts";
-import { plainPdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
-import { startPrintServer, untilRuns } from "../../../fakes/cups-server.ts";
+import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
+import { retryUntilSuccess, startPrintServer } from "../../../fakes/cups-server.ts";
 import { noCupsd } from "../../../fakes/cupsd.ts";
 
-/** Reports three pages, or none for the title "silent". */
+/** A CUPS backend that reports three pages, or none if the title is "silent". */
 const backend = `#!/bin/sh
 [ $# -eq 0 ] || [ "$3" = silent ] || printf 'PAGE: 1 1\\nPAGE: 2 2\\n' >&2
 `;
@@ -20,14 +20,14 @@ test("every line that cupsd writes is counted, or named as a job without pages",
   const server = await startPrintServer([]);
   t.after(() => server.close());
   await writeFile(server.at("bin/backend/paper"), backend, { mode: 0o700 });
-  await writeFile(server.at("page.pdf"), plainPdf([""]));
+  await writeFile(server.at("page.pdf"), writeSimplePdf([""]));
   await appendFile(server.at("etc/cupsd.conf"), "LogTimeFormat usecs\n");
   await server.kill();
   await server.restart({ TZ: "NST3:30" });
   const run = (program: string, ...args: string[]) =>
     promisify(execFile)(program, ["-h", server.at("socket"), ...args]);
   const print = (...args: string[]) => run("lp", "-d", "salle", "-U", "hugo", ...args, server.at("page.pdf"));
-  const idle = () => untilRuns("lpstat", ["-h", server.at("socket"), "-o"], /^$/);
+  const idle = () => retryUntilSuccess("lpstat", ["-h", server.at("socket"), "-o"], /^$/);
   await run("lpadmin", "-p", "salle", "-E", "-v", "paper:/");
   await run("lpadmin", "-p", "salle", "-c", "etage");
   await run("lpadmin", "-p", "etage", "-E");

@@ -1,25 +1,25 @@
-// Tests that queues of a print server are never lost when its box stops half-way.
+// Tests that no queue of a print server is lost if the box stops during the redirection.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { group, nameValue, textOf, uri } from "../../../../daemon/ipp-protocol/build.ts";
-import { operations } from "../../../../daemon/ipp-protocol/codes.ts";
-import { tags } from "../../../../daemon/ipp-protocol/message.ts";
-import { cupsQueues } from "../../../../daemon/features/print-servers/cups-queues.ts";
+import { listCupsQueues } from "../../../../daemon/features/print-servers/cups-queues.ts";
 import type { CupsCall } from "../../../../daemon/features/print-servers/cups-socket.ts";
-import { RedirectRecord } from "../../../../daemon/features/print-servers/redirect-record.ts";
 import {
   type BoxQueues,
   type RedirectDeps,
   redirectQueues,
-  returnQueues,
+  restoreQueues,
 } from "../../../../daemon/features/print-servers/redirect.ts";
+import { RedirectRecord } from "../../../../daemon/features/print-servers/redirect-record.ts";
+import { group, nameValue, textOf, uri } from "../../../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../../daemon/ipp-protocol/message.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 
-/** CUPS with three queues, as far as redirecting needs it. */
+/** A minimal fake CUPS server with three queues. */
 function printServer() {
   const devices = new Map(["a", "b", "c"].map((name) => [name, `ipp://printer.example/${name}`]));
   const call: CupsCall = async (_operation, attributes, changed) => {
@@ -36,7 +36,7 @@ function printServer() {
   return { call, devices };
 }
 
-/** Box that answers so many requests, and none after that. */
+/** A fake box that answers the first `requests` requests and then fails. */
 function boxFor(requests: number, queues: readonly string[] = []): BoxQueues {
   const answer = async (): Promise<void> => {
     if (requests-- <= 0) throw new Fault("not-running", "gone", { retry: "later" });
@@ -72,7 +72,7 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
   });
   const redirected = async (box: BoxQueues) => {
     const now = await deps();
-    return redirectQueues(now, box, await cupsQueues(call, directory), { prefix: "", now: true });
+    return redirectQueues(now, box, await listCupsQueues(call, directory), { prefix: "", now: true });
   };
 
   const first = await redirected(boxFor(4));
@@ -86,12 +86,12 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
     again.map((queue) => "to" in queue),
     [true, true, true],
   );
-  const silent = await returnQueues(await deps(), boxFor(0), ["a", "b", "c"], { now: true });
+  const silent = await restoreQueues(await deps(), boxFor(0), ["a", "b", "c"], { now: true });
   assert.deepEqual(
     [silent.map((queue) => "emptied" in queue && queue.emptied), [...devices]],
     [[false, false, false], before],
   );
-  const cleaned = await returnQueues(await deps(), boxFor(100), [...(await deps()).record.queues.keys()], {
+  const cleaned = await restoreQueues(await deps(), boxFor(100), [...(await deps()).record.queues.keys()], {
     now: true,
   });
   assert.deepEqual([cleaned.length, (await deps()).record.queues.size], [3, 0]);
@@ -124,7 +124,7 @@ test("stopped while a driver is replaced, the queue keeps its jobs back until it
   });
   const redirected = async () =>
     (
-      await redirectQueues(await deps(), boxFor(100), (await cupsQueues(call, directory)).slice(0, 1), {
+      await redirectQueues(await deps(), boxFor(100), (await listCupsQueues(call, directory)).slice(0, 1), {
         prefix: "",
         now: true,
         driverless: true,
@@ -133,6 +133,6 @@ test("stopped while a driver is replaced, the queue keeps its jobs back until it
 
   assert.deepEqual(await redirected(), { name: "a", shown: before, refused: "disk full" });
   assert.deepEqual(await redirected(), { name: "a", shown: devices.get("a"), why: "half-way" });
-  await returnQueues(await deps(), boxFor(100), ["a"], { now: true });
+  await restoreQueues(await deps(), boxFor(100), ["a"], { now: true });
   assert.deepEqual(steps, ["pause", "restore", `resume at ${before}`]);
 });

@@ -1,31 +1,38 @@
-// Tests lists of Windows print servers as people save them, and the scripts that are made of them.
+// Tests parsing exported queue lists of Windows print servers, and the scripts generated from them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readSheetRows } from "../../../../daemon/runtime/sheets/sheet.ts";
 import {
   rowsOfJson,
   rowsOfSheet,
-  windowsQueues,
+  toWindowsQueues,
 } from "../../../../daemon/features/print-servers/windows-list.ts";
 import {
-  countingScript,
-  redirectScript,
-  undoScript,
+  buildRedirectScript,
+  buildUndoScript,
+  buildWindowsCountingScript,
 } from "../../../../daemon/features/print-servers/windows-scripts.ts";
+import { readSheetRows } from "../../../../daemon/runtime/sheets/sheet.ts";
 import { decodeText } from "../../../../daemon/runtime/text.ts";
 
 const utf16 = (text: string): Uint8Array => Buffer.from(`\ufeff${text}`, "utf16le");
 
 async function queuesIn(bytes: Uint8Array) {
   const json = rowsOfJson(decodeText(bytes));
-  if (json) return windowsQueues(json);
+  if (json) return toWindowsQueues(json);
   const rows = await readSheetRows(bytes);
   assert.ok(typeof rows !== "string", String(rows));
-  return windowsQueues(rowsOfSheet(rows));
+  return toWindowsQueues(rowsOfSheet(rows));
 }
 
-const short = ({ name, uri, why }: { readonly name: string; readonly uri?: string; readonly why?: string }) =>
-  `${name}: ${uri ?? why}`;
+const summarize = ({
+  name,
+  uri,
+  why,
+}: {
+  readonly name: string;
+  readonly uri?: string;
+  readonly why?: string;
+}) => `${name}: ${uri ?? why}`;
 
 test("two exports after each other, with semicolons and #TYPE, in UTF-16", async () => {
   const list = [
@@ -43,7 +50,7 @@ test("two exports after each other, with semicolons and #TYPE, in UTF-16", async
     '"USB001";"Virtual printer port for USB";"";"";"";""',
   ].join("\r\n");
   const queues = await queuesIn(utf16(list));
-  assert.deepEqual(queues.map(short), [
+  assert.deepEqual(queues.map(summarize), [
     "Salle des élèves: socket://10.0.0.5?takes=PCLXL",
     "Compta: lpd://compta.lycee.fr/PASS",
     "Bureau: cable",
@@ -56,25 +63,25 @@ test("two exports after each other, with semicolons and #TYPE, in UTF-16", async
 test("one table with the addresses, and JSON with both lists", async () => {
   const csv =
     '"Name","DriverName","PortName","Location","PrinterHostAddress"\n"Hall","Kyocera","Port 1","","10.0.0.7"\n';
-  assert.deepEqual((await queuesIn(Buffer.from(csv))).map(short), ["Hall: socket://10.0.0.7"]);
+  assert.deepEqual((await queuesIn(Buffer.from(csv))).map(summarize), ["Hall: socket://10.0.0.7"]);
   const json = {
     Printers: [
       { Name: "Hall", DriverName: "Ricoh PCL5e", PortName: "p", CimClass: { CimClassName: "MSFT_Printer" } },
     ],
     Ports: [{ Name: "p", PrinterHostAddress: "fe80::1", PortNumber: 9101 }],
   };
-  assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(short), [
+  assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(summarize), [
     "Hall: socket://[fe80::1]:9101?takes=PCL",
   ]);
 });
 
 test("an LPR port keeps its queue and its driver's language, and never becomes a raw one", () => {
   const port = { drivername: "Ricoh PCL6", portname: "p", printerhostaddress: "10.0.0.7", protocol: "LPR" };
-  const queues = windowsQueues([
+  const queues = toWindowsQueues([
     { ...port, name: "Hall", lprqueuename: "lp" },
     { ...port, name: "Odd", lprqueuename: "a b" },
   ]);
-  assert.deepEqual(queues.map(short), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
+  assert.deepEqual(queues.map(summarize), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
 });
 
 test("a list of something else has no queues", async () => {
@@ -84,17 +91,17 @@ test("a list of something else has no queues", async () => {
 
 test("names of printers stay text in PowerShell", () => {
   const printers = [{ name: "L'atelier ’; Remove-Item C:\\", port: "IP_10.0.0.5", queue: "atelier" }];
-  const script = redirectScript(printers, { host: "10.0.0.2", port: 515 });
+  const script = buildRedirectScript(printers, { host: "10.0.0.2", port: 515 });
   assert.match(script, /^\ufeff# Quoin/);
   assert.ok(
     script.includes("Name = 'L''atelier ’’; Remove-Item C:\\'; Port = 'IP_10.0.0.5'; New = 'Quoin_atelier'"),
     script,
   );
   assert.ok(script.includes("HostAddress = '10.0.0.2'; Protocol = [uint32]2; PortNumber = [uint32]515"));
-  assert.match(undoScript(printers), /Set-Printer -Name \$printer\.Name -PortName \$printer\.Port\r\n/);
-  assert.match(countingScript("http://box:8080"), /\[string\]\$Box = 'http:\/\/box:8080'/);
+  assert.match(buildUndoScript(printers), /Set-Printer -Name \$printer\.Name -PortName \$printer\.Port\r\n/);
+  assert.match(buildWindowsCountingScript("http://box:8080"), /\[string\]\$Box = 'http:\/\/box:8080'/);
   assert.match(
-    countingScript("https://box:8443", Buffer.from("authority")),
+    buildWindowsCountingScript("https://box:8443", Buffer.from("authority")),
     /FromBase64String\('YXV0aG9yaXR5'\)\r\n.*\$store\.Add.*Invoke-RestMethod/s,
   );
 });

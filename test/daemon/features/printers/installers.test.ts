@@ -1,18 +1,22 @@
-// Tests the files that add a queue to a computer: readable by the systems' own formats, with the box's certificate where it signs itself.
+// Tests the installer files that add a queue to a computer: they are valid in each system's format, and
+// include the box's certificate if it is self-signed.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
 import type { Certificates } from "../../../../daemon/features/network/certificates/certificates.ts";
-import { powershellScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
-import { cupsName, shellScript } from "../../../../daemon/features/printers/installers/shell-script.ts";
+import { buildPowershellScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
+import {
+  buildShellScript,
+  toCupsName,
+} from "../../../../daemon/features/printers/installers/shell-script.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { needs } from "../../../setup/tools.ts";
-import { ask, browser, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
-/** A box that vouches for itself; the certificate that its devices must have. */
+/** Gives the box its own CA, and returns the certificate that devices must trust. */
 async function ownAuthority({ box }: ServedBox): Promise<X509Certificate> {
   const { chain: pem, facts } = await makeAuthority("corridor", { clock: systemClock, random: systemRandom });
   const certificate = new X509Certificate(pem);
@@ -22,7 +26,7 @@ async function ownAuthority({ box }: ServedBox): Promise<X509Certificate> {
   return certificate;
 }
 
-/** Payloads of a profile, as Python's reader of property lists has them. */
+/** Parses a profile with Python's property list reader, and returns its payloads. */
 function payloadsOf(profile: string): readonly Record<string, unknown>[] {
   const reads = `import base64, json, plistlib, sys
 print(json.dumps(plistlib.loads(sys.stdin.buffer.read()), default=lambda data: base64.b64encode(data).decode()))`;
@@ -33,10 +37,10 @@ print(json.dumps(plistlib.loads(sys.stdin.buffer.read()), default=lambda data: b
 test("managed devices get the printer with the box's certificate, in each system's own format", {
   skip: needs("python3"),
 }, async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const certificate = await ownAuthority(it);
   const file = async (name: string): Promise<string> =>
-    (await ask({ url: it.api.addresses.http }, "GET", `/add/main/${name}`)).text;
+    (await requestApi({ url: it.api.addresses.http }, "GET", `/add/main/${name}`)).text;
 
   const [printer, authority] = payloadsOf(await file("quoin.mobileconfig"));
   const [airPrint = {}] = (printer?.["AirPrint"] ?? []) as Record<string, unknown>[];
@@ -60,39 +64,39 @@ test("managed devices get the printer with the box's certificate, in each system
 });
 
 test("where others vouch for the box its certificate is left out; unknown queues, files and tokens have no page", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   await ownAuthority(it);
   const state = { ...it.box.deps.certificates.state(), source: "given" as const };
   Object.assign(it.box.deps.certificates, { state: () => state });
   const door = { url: it.api.addresses.http };
-  const { text } = await ask(door, "GET", "/add/main/chromeos.json");
+  const { text } = await requestApi(door, "GET", "/add/main/chromeos.json");
   assert.deepEqual(Object.keys(JSON.parse(text)), ["Printers"]);
   for (const path of ["/add/cellar/quoin.sh", "/add/main/constructor", "/add/main/wrong/quoin.sh"])
-    assert.equal((await ask(door, "GET", path)).status, 404, path);
+    assert.equal((await requestApi(door, "GET", path)).status, 404, path);
 });
 
 test("a person's own files lead to their own address, until they remove it", async () => {
-  await using it = await furnished();
-  const ann = await browser(it, "ann");
-  const { json: made } = await ask(ann, "POST", "/api/v1/me/addresses", {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const { json: made } = await requestApi(ann, "POST", "/api/v1/me/addresses", {
     body: { queue: "main", device: "Mac" },
   });
   const door = { url: it.api.addresses.http };
   const token = made.uri.split("/").at(-1);
   for (const path of [made.profile, made.scripts.shell, made.scripts.powershell])
-    assert.match((await ask(door, "GET", path)).text, new RegExp(token), path);
-  await ask(ann, "DELETE", `/api/v1/me/addresses/${made.id}`);
-  assert.equal((await ask(door, "GET", made.scripts.shell)).status, 404);
+    assert.match((await requestApi(door, "GET", path)).text, new RegExp(token), path);
+  await requestApi(ann, "DELETE", `/api/v1/me/addresses/${made.id}`);
+  assert.equal((await requestApi(door, "GET", made.scripts.shell)).status, 404);
 });
 
 test("names cannot end a script's quotes, nor be more than CUPS takes", () => {
   const name = `it's "new" $(exit 3) ’; exit`;
   const sentences = { added: name, missing: name };
-  const script = shellScript({ name, uri: "ipp://box/ipp/print/a", sentences });
-  const said = execFileSync("sh", ["-s"], { input: `lpadmin() { :; }\n${script}`, encoding: "utf8" });
-  assert.equal(said, `${name}\n`);
-  assert.match(cupsName(`${"é".repeat(200)} / #1`), /^quoin-[\w-]{1,121}$/);
-  const windows = powershellScript({
+  const script = buildShellScript({ name, uri: "ipp://box/ipp/print/a", sentences });
+  const output = execFileSync("sh", ["-s"], { input: `lpadmin() { :; }\n${script}`, encoding: "utf8" });
+  assert.equal(output, `${name}\n`);
+  assert.match(toCupsName(`${"é".repeat(200)} / #1`), /^quoin-[\w-]{1,121}$/);
+  const windows = buildPowershellScript({
     name,
     uri: "ipp://box/ipp/print/a",
     sentences,

@@ -1,13 +1,13 @@
 // Tests lists of prices as other products and spreadsheets save them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { priceListOf } from "../../../../daemon/features/printers/price-list.ts";
+import { parsePriceList } from "../../../../daemon/features/printers/price-list.ts";
 import { readSheetRows } from "../../../../daemon/runtime/sheets/sheet.ts";
 
 const read = async (text: string) => {
   const rows = await readSheetRows(Buffer.from(text));
   assert.ok(typeof rows !== "string", String(rows));
-  return priceListOf(rows, "EUR");
+  return parsePriceList(rows, "EUR");
 };
 
 test("a row of prices is one profile, with the factor of A3 from its price", async () => {

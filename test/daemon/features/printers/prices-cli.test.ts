@@ -1,13 +1,13 @@
-// Tests prices by command: by the sheet, on both sides, and from a day on; and refunds.
+// Tests the price commands (per sheet, two-sided, and from a future date), and refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { furnished, served } from "../../http/asking.ts";
-import { quoinHere } from "../../cli/quoin.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { startFurnishedApi, startTestApi } from "../../http/api-fixture.ts";
 
 test("a price for later is told with its day, and called off with one word", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const set = async (...options: readonly string[]) => {
-    const { code, stdout, json } = await quoinHere([
+    const { code, stdout, json } = await runQuoinInProcess([
       "price",
       "set",
       "default",
@@ -19,7 +19,7 @@ test("a price for later is told with its day, and called off with one word", asy
     return json ?? stdout;
   };
   await set("--mono", "0.05", "--color", "0.20");
-  const said = await set(
+  const output = await set(
     "--mono",
     "0.06",
     "--duplex",
@@ -32,7 +32,7 @@ test("a price for later is told with its day, and called off with one word", asy
     "2099-01-01",
   );
   assert.match(
-    said,
+    output,
     /€0\.05 in black.*\nFrom 2099-01-01: €0\.06 in black, €0\.20 in colour\.\n.*Two-sided.* × 0\.9\.\nPer sheet: €0\.005 more\.\n.*copy: €0\.02 more\./,
   );
   const { mono, sheet, next } = await set("--color", "0.30", "--json");
@@ -46,9 +46,9 @@ test("a price for later is told with its day, and called off with one word", asy
 });
 
 test("a group pays its share, whose people are told by command as well", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
-    const { code, stdout, json } = await quoinHere([...command, "--data", it.data]);
+    const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);
     return { code, said: stdout, json };
   };
   const set = await quoin(
@@ -76,9 +76,9 @@ test("a group pays its share, whose people are told by command as well", async (
 });
 
 test("the VAT in a price is told in per cent", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const set = (vat: string) =>
-    quoinHere([
+    runQuoinInProcess([
       "price",
       "set",
       "default",
@@ -97,8 +97,8 @@ test("the VAT in a price is told in per cent", async () => {
 });
 
 test("what a print cost is given back, a part or all of it, once", async () => {
-  await using it = await furnished();
-  const quoin = (...command: readonly string[]) => quoinHere([...command, "--data", it.data]);
+  await using it = await startFurnishedApi();
+  const quoin = (...command: readonly string[]) => runQuoinInProcess([...command, "--data", it.data]);
   const job = it.box.hold("Stained", (await quoin("user", "show", "ann", "--json")).json.id);
   assert.equal((await quoin("job", "release", String(job.number), "--printer", "hall")).code, 0);
   const refund = ["job", "refund", String(job.number), "--reason", "a stain"];

@@ -1,15 +1,15 @@
-// Tests print options by command: prices of finishes and paper, and a queue's defaults.
+// Tests the commands for print options: prices of finishes and paper, and a queue's defaults.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";
-import { neverAsked } from "../../../../daemon/domain/printing.ts";
-import { furnished } from "../../http/asking.ts";
-import { quoinHere } from "../../cli/quoin.ts";
+import { defaultCapabilities } from "../../../../daemon/domain/printing.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("finishes and paper types get prices, which stay until their list is replaced", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const setPrice = (...options: readonly string[]) =>
-    quoinHere(["price", "set", "default", ...options, "--data", it.data]);
+    runQuoinInProcess(["price", "set", "default", ...options, "--data", it.data]);
   const { stdout } = await setPrice(
     "--finishes",
     "staple=0.02, fold=0.03",
@@ -34,8 +34,8 @@ test("finishes and paper types get prices, which stay until their list is replac
 });
 
 test("a queue's defaults are set, kept, refused with the valid values, and removed", async () => {
-  await using it = await furnished();
-  const capabilities = { ...neverAsked, trays: ["tray-1", "tray-2"] };
+  await using it = await startFurnishedApi();
+  const capabilities = { ...defaultCapabilities, trays: ["tray-1", "tray-2"] };
   it.box.world.must({
     name: "report-printer",
     by: { kind: "box", name: "test" },
@@ -43,7 +43,7 @@ test("a queue's defaults are set, kept, refused with the valid values, and remov
     capabilities,
   });
   const addQueue = (...options: readonly string[]) =>
-    quoinHere(["queue", "add", "letters", "--pull", "hall", ...options, "--data", it.data]);
+    runQuoinInProcess(["queue", "add", "letters", "--pull", "hall", ...options, "--data", it.data]);
   assert.match(
     (await addQueue("--options", "color=monochrome, tray=tray-2")).stdout,
     /start from: color=monochrome, tray=tray-2\./,
@@ -56,7 +56,7 @@ test("a queue's defaults are set, kept, refused with the valid values, and remov
   });
   assert.deepEqual((await addQueue("--options", "", "--json")).json.defaults, {});
   assert.match(
-    (await quoinHere(["printer", "show", "hall", "--data", it.data])).stdout,
+    (await runQuoinInProcess(["printer", "show", "hall", "--data", it.data])).stdout,
     /tray +tray-1, tray-2/i,
   );
 });

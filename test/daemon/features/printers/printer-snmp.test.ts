@@ -1,16 +1,17 @@
-// Tests a printer's own SNMP version 3 user: given by page or command, with passwords that neither shows.
+// Tests setting a printer's SNMPv3 user through the API or the command line, neither of which shows the
+// passwords.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { quoinHere } from "../../cli/quoin.ts";
-import { ask, furnished } from "../../http/asking.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const password = "correct horse";
 const encryption = "battery staple";
 
 test("a user is given by command with its passwords on standard input, shown without them, and taken away again", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const add = (user: string, input = "") =>
-    quoinHere(
+    runQuoinInProcess(
       [
         "printer",
         "add",
@@ -28,12 +29,12 @@ test("a user is given by command with its passwords on standard input, shown wit
   const { json, stdout } = await add("quoin", `${password}\n${encryption}\n`);
   assert.deepEqual(json.printer.snmp, { user: "quoin", authentication: "sha256", encrypts: true });
   assert.doesNotMatch(stdout, /sealed|keys/);
-  const again = await ask(it.socket, "PUT", "/api/v1/printers/hall", {
+  const again = await requestApi(it.socket, "PUT", "/api/v1/printers/hall", {
     body: { uri: "folder:/srv/hall", comment: "by the stairs" },
   });
   assert.equal(again.json.printer.snmp.user, "quoin", "what is not given stays");
   assert.match(
-    (await quoinHere(["printer", "show", "hall", "--data", it.data])).stdout,
+    (await runQuoinInProcess(["printer", "show", "hall", "--data", it.data])).stdout,
     /SNMP version 3 +quoin/,
   );
   assert.deepEqual((await add("open")).json.printer.snmp, { user: "open" }, "one without passwords");
@@ -46,13 +47,13 @@ test("a user is given by command with its passwords on standard input, shown wit
 });
 
 test("no command to the store holds a password; a refusal is told with what can be done", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const body = {
     uri: "folder:/srv/hall",
     snmp: { user: "quoin", authentication: "sha1", password, encryption },
   };
   it.box.conditions.set("hall", { name: "hall", state: "idle", reasons: [], snmp: "snmp-password" });
-  const { json } = await ask(it.socket, "PUT", "/api/v1/printers/hall", { body });
+  const { json } = await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body });
   assert.equal(json.reached, true);
   assert.match(json.sentence, /^hall doesn't report all its details: SNMP password refused/);
   assert.match(
@@ -60,16 +61,16 @@ test("no command to the store holds a password; a refusal is told with what can 
     /"user":"quoin","authentication":"sha1"/,
   );
   assert.doesNotMatch(JSON.stringify(it.box.proposals), /horse|staple/);
-  const { json: told } = await ask(it.socket, "GET", "/api/v1/findings");
-  const finding = told.findings.find(({ code }: { code: string }) => code === "printer-snmp");
+  const { json: findingsBody } = await requestApi(it.socket, "GET", "/api/v1/findings");
+  const finding = findingsBody.findings.find(({ code }: { code: string }) => code === "printer-snmp");
   assert.match(finding.remedy, /--snmp-user/);
 });
 
 test("a printer that was removed by mistake comes back with its user and its calibration, at its own address alone", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const annex = "/api/v1/printers/annex";
   const uri = "folder:/srv/annex";
-  await ask(it.socket, "PUT", annex, { body: { uri, snmp: { user: "quoin", password, encryption } } });
+  await requestApi(it.socket, "PUT", annex, { body: { uri, snmp: { user: "quoin", password, encryption } } });
   const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 7 };
   it.box.world.must({
     name: "report-printer",
@@ -79,13 +80,13 @@ test("a printer that was removed by mistake comes back with its user and its cal
   } as never);
   const known = () => it.box.deps.accounting.query({ name: "printer", printer: "annex" as never });
   const before = known();
-  const { json } = await ask(it.socket, "DELETE", annex);
+  const { json } = await requestApi(it.socket, "DELETE", annex);
   assert.doesNotMatch(JSON.stringify(json), /quoin/);
   assert.equal(known(), undefined);
-  await ask(it.socket, "PUT", annex, { body: { uri: "folder:/srv/other", kept: json.kept } });
+  await requestApi(it.socket, "PUT", annex, { body: { uri: "folder:/srv/other", kept: json.kept } });
   assert.deepEqual([known()?.snmp, known()?.evidence], [undefined, undefined]);
-  await ask(it.socket, "DELETE", annex);
-  await ask(it.socket, "PUT", annex, { body: { uri, kept: json.kept } });
+  await requestApi(it.socket, "DELETE", annex);
+  await requestApi(it.socket, "PUT", annex, { body: { uri, kept: json.kept } });
   assert.deepEqual([known()?.snmp, known()?.evidence], [before?.snmp, evidence]);
   assert.ok(before?.snmp?.keys);
 });

@@ -1,17 +1,17 @@
 // Tests settings of printers over the API.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished } from "../../http/asking.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("a printer has opening hours, is cleared for confidential documents, needs a PIN beside the card, until all are taken back", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const put = (body: object) =>
-    ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall", ...body } });
+    requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall", ...body } });
   const hours = [{ from: "07:00", to: "19:00", days: [1, 2] }];
   assert.equal((await put({ hours: [{ from: "7h", to: "19:00" }] })).status, 400);
   await put({ hours, cleared: true, pinNeeded: true });
   await put({ comment: "by the stairs" });
-  const { json } = await ask(it.socket, "GET", "/api/v1/printers/hall");
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/printers/hall");
   assert.deepEqual([json.hours, json.cleared, json.pinNeeded], [hours, true, true]);
   const { printer } = (await put({ hours: [], cleared: false, pinNeeded: false })).json;
   assert.deepEqual([printer.hours, printer.cleared, printer.pinNeeded], [undefined, undefined, undefined]);

@@ -1,14 +1,15 @@
-// Tests pages sent past the box: reported by day, with their price; those of jobs are not.
+// Tests that pages printed without going through the box are reported by day with their price, and that the
+// pages of known jobs are not.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../../daemon/domain/money.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const dayMs = 24 * 60 * 60_000;
 
 test("twenty pages past the box are told as twenty, four of them in colour, beside the job that is explained", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     const { world, deps } = box;
     const profile = { name: "default" as never, mono: money(500), color: money(2_000), sizes: {} };
     world.must({ name: "set-price", by, profile });
@@ -27,21 +28,21 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
     const stretches = [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 23, color: 5 }];
     box.counted.set("hall.example", { stretches });
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained");
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/printers/hall/unexplained");
   assert.equal(json.counted, true);
   assert.deepEqual(
     json.days.map(({ pages, amount }: { pages: number; amount: number }) => [pages, amount]),
     [[20, 16 * 500 + 4 * 2_000]],
   );
   const { findings } = (
-    await ask(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
+    await requestApi(it.socket, "GET", "/api/v1/findings", { headers: { "accept-language": "en" } })
   ).json;
-  const told = findings.find(({ code }: { code: string }) => code === "unexplained");
+  const reported = findings.find(({ code }: { code: string }) => code === "unexplained");
   assert.deepEqual(
-    [told.subject, told.sentence],
+    [reported.subject, reported.sentence],
     ["hall", "20 pages printed without Quoin in seven days (hall): at least €1.60."],
   );
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/printers/mute/unexplained")).json, {
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/printers/mute/unexplained")).json, {
     counted: false,
     days: [],
   });
@@ -49,7 +50,7 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
 
 test("consoles that ask again and again have the books read once", async () => {
   let read = 0;
-  await using it = await served(({ world, deps, counted }) => {
+  await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
     const now = deps.clock.now();
     counted.set("hall.example", {
@@ -62,15 +63,17 @@ test("consoles that ask again and again have the books read once", async () => {
     };
     Object.assign(deps.books, { printed: counting });
   });
-  const told = async () =>
-    (await ask(it.socket, "GET", "/api/v1/findings")).json.findings.map(({ code }: { code: string }) => code);
-  assert.ok((await told()).includes("unexplained"));
-  assert.ok((await told()).includes("unexplained"));
+  const reported = async () =>
+    (await requestApi(it.socket, "GET", "/api/v1/findings")).json.findings.map(
+      ({ code }: { code: string }) => code,
+    );
+  assert.ok((await reported()).includes("unexplained"));
+  assert.ok((await reported()).includes("unexplained"));
   assert.equal(read, 1);
 });
 
 test("copies of a copier at the printer's address explain its pages, although it is tied to no printer", async () => {
-  await using it = await served(({ world, deps, counted }) => {
+  await using it = await startTestApi(({ world, deps, counted }) => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
     world.must({
       name: "set-copier",
@@ -89,5 +92,8 @@ test("copies of a copier at the printer's address explain its pages, although it
     } as never);
     counted.set("hall.example", { stretches: [{ since: at, until: at + 60_000, pages: 27, color: 0 }] });
   });
-  assert.equal((await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained")).json.days[0].pages, 20);
+  assert.equal(
+    (await requestApi(it.socket, "GET", "/api/v1/printers/hall/unexplained")).json.days[0].pages,
+    20,
+  );
 });

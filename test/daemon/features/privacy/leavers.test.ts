@@ -1,4 +1,5 @@
-// Tests that people who left long ago leave the store, on a real store and ledger: who stays, and what becomes of somebody who returns.
+// Tests removing long-closed users from the store, with a real store and ledger: who is kept, and what
+// happens when one returns.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,21 +12,21 @@ import {
   type PrinterName,
   type QueueName,
   type SourceName,
-  userAccount,
   type UserId,
+  userAccount,
 } from "../../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { userIdOf } from "../../../../daemon/features/directories/sources/person-id.ts";
+import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
 import { removeLeavers } from "../../../../daemon/features/privacy/leavers.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
-import { breaches } from "../../../../daemon/state/invariants.ts";
-import { ownLevel } from "../../../../daemon/state/levels.ts";
-import { recordsOf } from "../../../../daemon/state/records.ts";
+import { findViolations } from "../../../../daemon/state/invariants.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/levels.ts";
+import { createRecordReader } from "../../../../daemon/state/records.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { incarnation, openPlace } from "../../books/keeping.ts";
+import { incarnation, openBooksFixture } from "../../books/books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-leavers-"));
 after(() => rmSync(root, { recursive: true }));
@@ -36,14 +37,14 @@ const day = 24 * 60 * 60_000;
 /** Time of a store's first command. */
 const start = 1_750_000_000_000;
 const school = "school" as SourceName;
-const zoe = userIdOf(school, "7");
+const zoe = deriveUserId(school, "7");
 
 type Answer<N extends CommandName> = Exclude<Outcome<N>, { refused: unknown }>;
 
-/** A school whose directory has Zoé, with a card, a quota and the address of a device. */
-async function opened(name: string) {
+/** Opens a school whose directory contains Zoé, with a card, a quota and a device address. */
+async function openSchool(name: string) {
   let passed = 0;
-  const place = await openPlace(join(root, name), () => passed);
+  const place = await openBooksFixture(join(root, name), () => passed);
   const { accounting, books, store } = place;
   const must = async <N extends CommandName>(command: Command<N>): Promise<Answer<N>> => {
     const outcome = await accounting.execute(command);
@@ -68,7 +69,7 @@ async function opened(name: string) {
     if (run > 0) await must({ name: "end-run", by, source: school, run, counts });
     run += 1;
     await must({ name: "begin-run", by, source: school, run, box, full: true });
-    const returning = userIdOf(school, "7", clock.now());
+    const returning = deriveUserId(school, "7", clock.now());
     const person = {
       user: zoe,
       personId: "7",
@@ -115,11 +116,11 @@ async function opened(name: string) {
     pay,
     pass: (days: number) => void (passed += days * day),
     remove: () => removeLeavers({ accounting, books, box, clock }),
-    /** Keys that name a person. */
+    /** Returns the records that mention a user. */
     keysOf: async (user: UserId) =>
       (await store.range("/q/")).items.filter(({ key, value }) => `${key} ${value}`.includes(user)),
     sound: async () => {
-      assert.deepEqual([...breaches(recordsOf(store.projection))], []);
+      assert.deepEqual([...findViolations(createRecordReader(store.projection))], []);
       const verified = await new Verifier(books, accounting, new ManualClock()).run();
       assert.ok(verified.ok, JSON.stringify(verified));
     },
@@ -128,7 +129,7 @@ async function opened(name: string) {
 }
 
 test("who left without money is removed with all that is theirs after a year, and returns as another person with another account", async () => {
-  const here = await opened("returns");
+  const here = await openSchool("returns");
   await here.pay(zoe, "one", 500);
   await here.pay(zoe, "two", -500);
   await here.leave(zoe);
@@ -167,7 +168,7 @@ test("who left without money is removed with all that is theirs after a year, an
 });
 
 test("people with money, with a late movement, or whom their directory still has, stay", async () => {
-  const here = await opened("stay");
+  const here = await openSchool("stay");
   await here.pay(zoe, "one", 500);
   await here.leave(zoe);
   here.pass(800);
@@ -198,7 +199,7 @@ test("people with money, with a late movement, or whom their directory still has
 });
 
 test("nobody goes who was closed since a box was heard last: it may still tell of their prints", async () => {
-  const here = await opened("away");
+  const here = await openSchool("away");
   await here.must({ name: "add-join-token", by, hash: "h" });
   const facts = {
     boxName: "annex",
@@ -206,7 +207,7 @@ test("nobody goes who was closed since a box was heard last: it may still tell o
     serial: "1",
     addresses: [],
     version: "1",
-    level: ownLevel,
+    level: ownFeatureLevel,
   };
   const annex = "annex" as BoxId;
   await here.must({ name: "join-box", by, hash: "h", box: annex, ...facts });

@@ -1,18 +1,19 @@
-// Tests the papers to show: each sentence about this box follows its settings.
+// Tests that the generated legal documents (the data processing register and the accessibility statement)
+// follow this box's settings.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import type { Config } from "../../../../config/index.ts";
 import { needs } from "../../../setup/tools.ts";
-import { ask, furnished, type ServedBox } from "../../http/asking.ts";
+import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
 
-const paper = async ({ socket }: ServedBox, name: string): Promise<string> => {
-  const { status, text } = await ask(socket, "GET", `/api/v1/papers/${name}`);
+const fetchPaper = async ({ socket }: ServedBox, name: string): Promise<string> => {
+  const { status, text } = await requestApi(socket, "GET", `/api/v1/papers/${name}`);
   assert.equal(status, 200, text);
   return text.replaceAll("\u00a0", " ");
 };
 
-function set({ box }: ServedBox, change: (config: Config) => object): void {
+function changeConfig({ box }: ServedBox, change: (config: Config) => object): void {
   const { settings } = box.deps;
   Object.assign(box.deps, {
     settings: { ...settings, config: { ...settings.config, ...change(settings.config) } },
@@ -20,14 +21,14 @@ function set({ box }: ServedBox, change: (config: Config) => object): void {
 }
 
 test("the register says how long this box keeps what, who gets data, and what its settings leave open", async () => {
-  await using it = await furnished();
-  await ask(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
-  const before = await paper(it, "privacy-register");
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
+  const before = await fetchPaper(it, "privacy-register");
   assert.match(before, /Titres des documents imprimés<\/td><td>7 jours/);
   assert.match(before, /Les pages ne sont pas chiffrées/);
   assert.doesNotMatch(before, /Nextcloud|LPD|deux étapes|Visiteurs/);
   const at = { host: "0.0.0.0", port: 1 };
-  set(it, ({ listen, people, spool, visits }) => ({
+  changeConfig(it, ({ listen, people, spool, visits }) => ({
     clouds: { nextcloud: "https://cloud.school.example/nc" },
     listen: { ...listen, https: at, ipps: at, lpd: at },
     people: { ...people, secondFactor: true },
@@ -35,12 +36,12 @@ test("the register says how long this box keeps what, who gets data, and what it
     visits: { ...visits, open: true },
     receipts: { issuer: "Université <Ada>" },
   }));
-  await ask(it.socket, "POST", "/api/v1/webhooks", {
+  await requestApi(it.socket, "POST", "/api/v1/webhooks", {
     body: { url: "https://intranet.school.example/events", topics: ["jobs"] },
   });
-  await ask(it.socket, "POST", "/api/v1/api-keys", { body: { name: "timetable", scopes: ["read"] } });
-  const after = await paper(it, "privacy-register");
-  for (const told of [
+  await requestApi(it.socket, "POST", "/api/v1/api-keys", { body: { name: "timetable", scopes: ["read"] } });
+  const after = await fetchPaper(it, "privacy-register");
+  for (const pattern of [
     /Nextcloud \(cloud\.school\.example\)/,
     /Envoi par LPD activé/,
     /montants envoyés à : intranet\.school\.example\./,
@@ -50,15 +51,15 @@ test("the register says how long this box keeps what, who gets data, and what it
     /72 heures/,
     /Université &lt;Ada&gt;/,
   ])
-    assert.match(after, told);
+    assert.match(after, pattern);
   assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
 });
 
 test("the register downloads as a PDF in French, with this box's own times", {
   skip: needs("pdftoppm"),
 }, async () => {
-  await using it = await furnished();
-  await ask(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
   const answer = await fetch(new URL("/api/v1/papers/privacy-register?as=pdf", it.api.addresses.http), {
     headers: { authorization: `Bearer ${it.token}` },
   });
@@ -70,8 +71,8 @@ test("the register downloads as a PDF in French, with this box's own times", {
 });
 
 test("without an audit the accessibility statement says so, and leaves open what it does not know", async () => {
-  await using it = await furnished();
-  const text = await paper(it, "accessibility");
+  await using it = await startFurnishedApi();
+  const text = await fetchPaper(it, "accessibility");
   assert.match(text, /État de conformité : non conforme/);
   assert.match(text.replace(/<\/?span[^>]*>/g, ""), /Contact : …+ \(à compléter\)/);
   assert.match(
@@ -79,10 +80,10 @@ test("without an audit the accessibility statement says so, and leaves open what
     /role="textbox" aria-label="Contact" contenteditable/,
     "it can be typed in before printing",
   );
-  const { headers } = await ask(it.socket, "GET", "/api/v1/papers/accessibility");
+  const { headers } = await requestApi(it.socket, "GET", "/api/v1/papers/accessibility");
   assert.match(String(headers["content-security-policy"]), /default-src 'none'/);
   assert.equal(headers["content-disposition"], undefined, "the browser shows it");
-  const pdf = await ask(it.socket, "GET", "/api/v1/papers/accessibility?as=pdf");
+  const pdf = await requestApi(it.socket, "GET", "/api/v1/papers/accessibility?as=pdf");
   assert.match(pdf.text, /^%PDF-/);
   assert.match(String(pdf.headers["content-disposition"]), /accessibility\.pdf/);
 });

@@ -1,9 +1,9 @@
-// Tests that the file of a person's data holds what they copied and scanned.
+// Tests that a user's data export includes their copies and scans.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../../daemon/domain/ledger.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { type PersonData, personFile } from "../../../../daemon/features/privacy/person-file.ts";
+import { type PersonData, renderPersonalDataPage } from "../../../../daemon/features/privacy/person-file.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
 
 const at = Date.UTC(2026, 0, 5, 8);
@@ -39,7 +39,7 @@ test("copies and scans stand in the tables and in the data for programs, without
     payments: [],
   };
   const data: PersonData = { ...none, user, scans: [scan], rows: [copies] };
-  const file = personFile(data, { language: "en", currency: "EUR", zone: "UTC", now: at });
+  const file = renderPersonalDataPage(data, { language: "en", currency: "EUR", zone: "UTC", now: at });
   assert.match(file, /<td>copied<\/td><td>Copies<\/td><td>library<\/td><td>7<\/td><td>€0\.28<\/td>/);
   assert.match(file, /<td>Contract &lt;1&gt;\.pdf<\/td><td>copier<\/td><td>3<\/td>/);
   assert.doesNotMatch(file, /a hash/);

@@ -1,4 +1,4 @@
-// Tests the deletion of personal data at one box, on a real store, ledger and log: by age, and of people who were erased.
+// Tests deleting personal data at one box, by age and after an erasure, with a real store, ledger and log.
 import assert from "node:assert/strict";
 import {
   existsSync,
@@ -13,26 +13,31 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { dueWords, ErasedPeople, Keeper, marksOf } from "../../../../daemon/books/index.ts";
-import { type BoxId, type CommandId, madeAt, type UserId } from "../../../../daemon/domain/ids.ts";
+import {
+  ErasedPeople,
+  findFieldsDueForDeletion,
+  hashUserIdentifiers,
+  Keeper,
+} from "../../../../daemon/books/index.ts";
+import { type BoxId, type CommandId, type UserId, uuidTimeOf } from "../../../../daemon/domain/ids.ts";
 import type { Actor, Row } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { defaultRetention } from "../../../../daemon/domain/retention.ts";
 import {
-  erasePerson,
-  keepErased,
-  readErased,
+  eraseUser,
+  readErasedList,
   repeatErasures,
+  saveErasedList,
 } from "../../../../daemon/features/privacy/erasing.ts";
 import { PrivacyUpkeep } from "../../../../daemon/features/privacy/upkeep.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
-import { keepLog } from "../../../../daemon/runtime/log-files.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
+import { openLogFiles } from "../../../../daemon/runtime/log-files.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { trimStore } from "../../../../daemon/trimming.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { type BooksFixture, incarnation, openPlace } from "../../books/keeping.ts";
+import { type BooksFixture, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-privacy-"));
 after(() => rmSync(root, { recursive: true }));
@@ -43,8 +48,8 @@ const day = 24 * 60 * 60_000;
 const start = 1_750_000_000_000;
 const zoe = "u-zoe" as UserId;
 
-/** Every file below a directory that holds the text, in any of the encodings that a file may have. */
-const holding = (directory: string, text: string): string[] =>
+/** Lists the files under a directory that contain the text in any likely encoding. */
+const findFilesContaining = (directory: string, text: string): string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
@@ -59,7 +64,7 @@ async function withZoe(name: string): Promise<
 > {
   const data = join(root, name);
   mkdirSync(data);
-  const place = await openPlace(data);
+  const place = await openBooksFixture(data);
   const must = async (command: Command): Promise<void> => {
     const outcome = await place.accounting.execute(command);
     assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
@@ -89,7 +94,7 @@ async function withZoe(name: string): Promise<
     amount: money(-500),
     reason: "Paid out",
   });
-  const kept = await keepLog(data);
+  const kept = await openLogFiles(data);
   kept.write(
     `${JSON.stringify({ level: 30, time: new Date(start).toISOString(), msg: "signed in", by: "zoe.quartz" })}\n`,
   );
@@ -133,23 +138,23 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
   const end = books.hashOf(books.rows);
-  assert.ok(holding(data, "zoe.quartz").length >= 3, "store, ledger and log");
-  assert.deepEqual(await erasePerson(accounting, { user, by, formerLogins: [], salt: "box", now: 0 }), {
+  assert.ok(findFilesContaining(data, "zoe.quartz").length >= 3, "store, ledger and log");
+  assert.deepEqual(await eraseUser(accounting, { user, by, formerLogins: [], salt: "box", now: 0 }), {
     done: true,
   });
   await place.keep();
   await place.upkeepAt(start + 60_000);
-  assert.deepEqual(holding(data, "Quartz"), []);
-  // Answers of commands are kept for a day, with the reason that somebody typed.
+  assert.deepEqual(findFilesContaining(data, "Quartz"), []);
+  // Skip a day, because idempotency records keep the typed reason for that long.
   const clock = { now: () => start + 25 * 60 * 60_000, sleep: async () => undefined };
   await trimStore({ accounting, books, clock });
   await place.upkeepAt(start + 3 * day);
   for (const word of ["zoe.quartz", "Zoé", "Quartz", "zoe@school.example"])
-    assert.deepEqual(holding(data, word), [], word);
+    assert.deepEqual(findFilesContaining(data, word), [], word);
   assert.equal(books.verify().ok, true);
   assert.equal(books.hashOf(books.rows - 2), end, "the chain is the same");
   assert.equal(books.balances().find(({ account }) => account.includes(zoe))?.balance, 0);
-  assert.deepEqual(await readErased(data), [
+  assert.deepEqual(await readErasedList(data), [
     { user: zoe, at: accounting.query({ name: "user", id: zoe })?.erasedAt },
   ]);
   const next = {
@@ -180,7 +185,7 @@ test("a box whose copy of the state lags behind the closing erases nobody: it ma
     query: (query) => (query.name === "user" ? (user as never) : accounting.query(query)),
     execute: (command) => accounting.execute(command),
   };
-  const refused = await erasePerson(lagging, { user, by, formerLogins: [], salt: "box", now: 0 });
+  const refused = await eraseUser(lagging, { user, by, formerLogins: [], salt: "box", now: 0 });
   assert.deepEqual(refused, { refused: "changed-meanwhile", with: { kind: "user", name: user.login } });
   assert.equal(accounting.query({ name: "user", id: zoe })?.erasedAt, undefined);
   await place.close();
@@ -198,7 +203,7 @@ test("nobody with credit is erased", async () => {
   });
   const user = place.accounting.query({ name: "user", id: zoe });
   assert.ok(user);
-  const refused = await erasePerson(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  const refused = await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
   assert.deepEqual(refused, { refused: "credit-left", with: { balance: 70 } });
   assert.equal(place.accounting.query({ name: "user", id: zoe })?.closed, false);
   await place.close();
@@ -241,7 +246,7 @@ test("names go by their age: of acts after a year, of money after ten, and a sho
   );
   await place.upkeepAt(start + 370 * day);
   assert.deepEqual([new Set(names("audit")), new Set(names("top-up"))], [new Set([""]), new Set(["odile"])]);
-  assert.deepEqual(holding(join(place.data, "log"), "zoe"), []);
+  assert.deepEqual(findFilesContaining(join(place.data, "log"), "zoe"), []);
   const changed = await accounting.execute({ name: "set-retention", by, retention: { money: 300 } });
   assert.deepEqual(changed, { ...defaultRetention, money: 300 });
   await place.upkeepAt(start + 370 * day);
@@ -268,7 +273,7 @@ test("former data of a restore, and imported lists, are deleted with their time;
 });
 
 test("marks say nothing of a name without it", () => {
-  const { hashes } = marksOf("salt", {
+  const { hashes } = hashUserIdentifiers("salt", {
     user: zoe,
     logins: [],
     names: ["Zoé Quartz", undefined, "", "zoe quartz"],
@@ -283,11 +288,11 @@ test("an erasure takes no words from others who have, or had, the same name", ()
     "0197b000-0000-7000-8000-000000000002",
   ] as UserId[];
   assert.ok(first !== undefined && second !== undefined);
-  const later = madeAt(second);
-  const marks = marksOf("box", { user: second, logins: ["amelie"], names: ["odile"] });
+  const later = uuidTimeOf(second);
+  const marks = hashUserIdentifiers("box", { user: second, logins: ["amelie"], names: ["odile"] });
   const erased = new ErasedPeople([{ user: second, at: later + 10 * day, marks }]);
   const due = (row: object, at: number): readonly string[] =>
-    dueWords({ at, by: { kind: "operator", name: "paul" }, ...row } as unknown as Row, {
+    findFieldsDueForDeletion({ at, by: { kind: "operator", name: "paul" }, ...row } as unknown as Row, {
       retention: defaultRetention,
       erased,
       now: later,
@@ -347,7 +352,7 @@ test("an erased person leaves the records of imports at once, and their marks st
   await accounting.execute(other);
   const user = accounting.query({ name: "user", id: zoe });
   assert.ok(user);
-  await erasePerson(accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  await eraseUser(accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
   await place.keep();
   await place.upkeepAt(start + 60_000);
   const left = JSON.parse(readFileSync(join(imports, "1.json"), "utf8")) as typeof record;
@@ -369,9 +374,9 @@ test("an erased person leaves the records of imports at once, and their marks st
 test("somebody who came back after an erasure and was erased again is erased after a restore, too", async () => {
   const place = await withZoe("again");
   const { data } = place;
-  await keepErased(data, [{ user: zoe, at: start }]);
-  await keepErased(data, [{ user: zoe, at: start + 2 * day }]);
-  await keepErased(data, [{ user: zoe, at: start + day }]);
-  assert.deepEqual(await readErased(data), [{ user: zoe, at: start + 2 * day }]);
+  await saveErasedList(data, [{ user: zoe, at: start }]);
+  await saveErasedList(data, [{ user: zoe, at: start + 2 * day }]);
+  await saveErasedList(data, [{ user: zoe, at: start + day }]);
+  assert.deepEqual(await readErasedList(data), [{ user: zoe, at: start + 2 * day }]);
   await place.close();
 });

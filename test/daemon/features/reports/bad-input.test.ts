@@ -1,23 +1,23 @@
-// Tests reports of what is odd: thousands of departments with names that people should not have given, an empty month, a PDF that is too
-// long, and somebody who was erased. Text stays text, and totals stay right.
+// Tests reports on unusual data: thousands of departments with malicious names, an empty month, an overlong
+// PDF and an erased user. Names stay plain text, and totals stay right.
 import assert from "node:assert/strict";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import { reportFile, reportStream } from "../../../../daemon/features/reports/files.ts";
-import { reportTexts } from "../../../../daemon/features/reports/mail-texts.ts";
-import { reports } from "../../../../daemon/features/reports/definitions.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import {
   noSums,
-  type SumsQuery,
   type ReportLine,
   type ReportResult,
+  type SumsQuery,
 } from "../../../../daemon/domain/report.ts";
-import { tableOf } from "../../../../daemon/features/reports/table.ts";
-import { buffer } from "node:stream/consumers";
-import { ask, served } from "../../http/asking.ts";
+import { jobReportDefinitions } from "../../../../daemon/features/reports/definitions.ts";
+import { generateReportFile, streamReportFile } from "../../../../daemon/features/reports/files.ts";
+import { buildReportMail } from "../../../../daemon/features/reports/mail-texts.ts";
+import { buildJobReportTable } from "../../../../daemon/features/reports/table.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-const odd = [
+const maliciousNames = [
   "=cmd|' /C calc'!A0",
   "<script>alert(1)</script>",
   "a\r\nBcc: x@y.example",
@@ -26,11 +26,11 @@ const odd = [
   "+33 1",
   "@SUM(A1)",
 ];
-/** More than a PDF takes, and more than one page of a file. */
+/** More lines than a PDF accepts, and more than one page of an export. */
 const count = isSweep ? 10_000 : 2_500;
 const lines: readonly ReportLine[] = Array.from({ length: count }, (_, n) => ({
   ...noSums,
-  key: n < odd.length ? (odd[n] ?? "") : `d${n}`,
+  key: n < maliciousNames.length ? (maliciousNames[n] ?? "") : `d${n}`,
   jobs: 1,
   mono: n + 1,
   charged: 100 * n,
@@ -38,9 +38,9 @@ const lines: readonly ReportLine[] = Array.from({ length: count }, (_, n) => ({
 const sum = (count * (count + 1)) / 2;
 
 const tableWith = (some: readonly ReportLine[]) =>
-  tableOf({
+  buildJobReportTable({
     name: "departments",
-    definition: reports.departments,
+    definition: jobReportDefinitions.departments,
     by: "department",
     dayOf: (at) => at,
     nameOf: (key) => key,
@@ -59,18 +59,20 @@ const tableWith = (some: readonly ReportLine[]) =>
 test("thousands of departments with odd names are text in every file and in the mail, and add up", async () => {
   const table = tableWith(lines);
   assert.equal(table.total.values[2], sum);
-  const csv = Buffer.from(await reportFile({ table, as: "csv", language: "fr", site: "" })).toString();
+  const csv = Buffer.from(
+    await generateReportFile({ table, as: "csv", language: "fr", site: "" }),
+  ).toString();
   assert.match(csv, /\r\n'=cmd\|/);
   assert.match(csv, /\r\n"a\r\nBcc: x@y\.example";/);
   assert.match(csv, /\r\n'@SUM\(A1\);/);
-  const streamed = await buffer(await reportStream({ table, as: "xlsx", language: "fr", site: "" }));
+  const streamed = await buffer(await streamReportFile({ table, as: "xlsx", language: "fr", site: "" }));
   assert.deepEqual(
     streamed,
-    Buffer.from(await reportFile({ table, as: "xlsx", language: "fr", site: "" })),
+    Buffer.from(await generateReportFile({ table, as: "xlsx", language: "fr", site: "" })),
     "in pieces or whole",
   );
-  const { subject, html } = reportTexts(
-    tableWith(lines.slice(0, odd.length)),
+  const { subject, html } = buildReportMail(
+    tableWith(lines.slice(0, maliciousNames.length)),
     "fr",
     "Lycée\r\nBcc: x@y.example",
   );
@@ -83,11 +85,11 @@ test("an empty month is a table with a total of nothing, in each format", async 
   const table = tableWith([]);
   assert.deepEqual([table.rows, table.total.values[2]], [[], 0]);
   for (const as of ["csv", "xlsx", "pdf"] as const)
-    assert.ok((await reportFile({ table, as, language: "en", site: "" })).length > 100, as);
+    assert.ok((await generateReportFile({ table, as, language: "en", site: "" })).length > 100, as);
 });
 
 test("a PDF that nobody could read is refused with what to take instead, and a long file is made while its reader goes on", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const sorted = lines.toReversed();
   const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {
     const n = Math.max(0, count - skip - most);
@@ -101,16 +103,16 @@ test("a PDF that nobody could read is refused with what to take instead, and a l
     };
   };
   Object.assign(it.box.deps.books, { report });
-  const pdf = await ask(it.socket, "GET", "/api/v1/reports/departments/file?as=pdf");
+  const pdf = await requestApi(it.socket, "GET", "/api/v1/reports/departments/file?as=pdf");
   assert.equal(pdf.status, 400);
   assert.match(pdf.text, /Excel/);
-  const begun = await ask(it.socket, "POST", "/api/v1/report-files", {
+  const begun = await requestApi(it.socket, "POST", "/api/v1/report-files", {
     body: { report: "departments", as: "csv" },
   });
   assert.equal(begun.json.isReady, false);
-  const file = async () => (await ask(it.socket, "GET", "/api/v1/report-files")).json.files[0];
+  const file = async () => (await requestApi(it.socket, "GET", "/api/v1/report-files")).json.files[0];
   while (!(await file()).isReady) await systemClock.sleep(50);
-  const taken = await ask(it.socket, "GET", `/api/v1/report-files/${begun.json.id}`);
+  const taken = await requestApi(it.socket, "GET", `/api/v1/report-files/${begun.json.id}`);
   assert.match(taken.text, /\r\nd200,201,0,201,/);
   assert.equal(taken.text.split("\r\n").length, count + 4, "a name with a line end, the head and the total");
 });

@@ -1,15 +1,15 @@
-// Tests reports by command: shown, narrowed, and mailed.
+// Tests the commands that show, filter and mail reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { served } from "../../http/asking.ts";
-import { quoinHere } from "../../cli/quoin.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { startTestApi } from "../../http/api-fixture.ts";
 
 test("a report is shown, and a mail with it set up, listed, sent and stopped, all by command", async () => {
   await using server = await startSmtpServer();
-  await using it = await served();
+  await using it = await startTestApi();
   const quoin = async (...command: readonly string[]) => {
-    const { code, stdout, json } = await quoinHere([...command, "--data", it.data]);
+    const { code, stdout, json } = await runQuoinInProcess([...command, "--data", it.data]);
     return { code, said: stdout, json };
   };
   assert.match((await quoin("report", "comparison", "--by", "user")).said, /Person +All pages +Pages before/);

@@ -1,4 +1,4 @@
-// Tests the names of movements: people read where credit came from, and never the ledger's own account.
+// Tests that reports name each movement by the source of the credit, never by the ledger's internal account.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { movements } from "../../../../daemon/domain/movement.ts";

@@ -1,4 +1,5 @@
-// Tests every report about jobs as a file: LibreOffice adds its columns up, and poppler reads its words.
+// Tests every job report as a file: LibreOffice must be able to sum its columns, and poppler to read its
+// text.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,11 +8,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { jobReports, noSums, type ReportLine } from "../../../../daemon/domain/report.ts";
-import { reports } from "../../../../daemon/features/reports/definitions.ts";
-import { reportFile } from "../../../../daemon/features/reports/files.ts";
-import { pdfOf } from "../../../../daemon/features/reports/pdf.ts";
-import { type ReportTable, tableOf } from "../../../../daemon/features/reports/table.ts";
-import { xlsxOf } from "../../../../daemon/features/reports/xlsx.ts";
+import { jobReportDefinitions } from "../../../../daemon/features/reports/definitions.ts";
+import { generateReportFile } from "../../../../daemon/features/reports/files.ts";
+import { renderReportPdf } from "../../../../daemon/features/reports/pdf.ts";
+import { buildJobReportTable, type ReportTable } from "../../../../daemon/features/reports/table.ts";
+import { reportToXlsx } from "../../../../daemon/features/reports/xlsx.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const run = promisify(execFile);
@@ -36,10 +37,10 @@ const line = (key: string, n: number): ReportLine => ({
 const lines = [line("one", 1), line("=SUM(A1)", 2), line("trois", 4)];
 
 const tables: readonly ReportTable[] = jobReports.map((name) => {
-  const definition = reports[name];
+  const definition = jobReportDefinitions[name];
   const { key: _key, last: _last, ...total } = line("", 7);
   const result = { lines, total, unknown: noSums, upTo: 9 };
-  return tableOf({
+  return buildJobReportTable({
     name,
     definition,
     by: definition.by,
@@ -55,10 +56,13 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
   });
 });
 
-/** The first file comes from a thread, as a box makes it. The others are made here: a thread reads its modules anew for each file. */
+/**
+ * Renders the first table in a worker thread, as a box does, and the others in this thread, because each
+ * worker reloads its modules.
+ */
 async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
-  if (table === tables[0]) return reportFile({ table, as, language: "en", site: "School" });
-  return as === "pdf" ? pdfOf(table, "en", "School") : xlsxOf(table);
+  if (table === tables[0]) return generateReportFile({ table, as, language: "en", site: "School" });
+  return as === "pdf" ? renderReportPdf(table, "en", "School") : reportToXlsx(table);
 }
 
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";

@@ -1,15 +1,15 @@
-// Tests reports by mail: once for each month that ends, to addresses and to the heads of departments.
+// Tests mailed reports: sent once after each month, to listed addresses and to department heads.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mailDue } from "../../../../daemon/features/reports/report-mails.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
 import { noSums } from "../../../../daemon/domain/report.ts";
+import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
+import { sendDueReports } from "../../../../daemon/features/reports/report-mails.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "cli" } as const;
 const monthly = {
@@ -38,11 +38,11 @@ test("the report of a month goes out once when it is over, and a department's he
   });
   world.must({ name: "set-unit", by, unit: { kind: "department", name: "Physique", manager: head } });
   world.must({ name: "set-report-mail", by, mail: { ...monthly, id: "m1", language: "fr", zone: "UTC" } });
-  await mailDue(deps);
+  await sendDueReports(deps);
   assert.equal(server.mails.length, 0, "October was over when it was set up");
   clock.advance(12 * 24 * 60 * 60_000);
-  await mailDue(deps);
-  await mailDue(deps);
+  await sendDueReports(deps);
+  await sendDueReports(deps);
   const first = await server.mail(({ to }) => to.includes("head@school.example"));
   const second = await server.mail(({ to }) => to.includes(email));
   assert.equal(server.mails.length, 2);
@@ -51,9 +51,9 @@ test("the report of a month goes out once when it is over, and a department's he
 
 test("a report is sent at once by a button, and an address that is none is refused", async () => {
   await using server = await startSmtpServer();
-  await using it = await served();
+  await using it = await startTestApi();
   const post = (path: string, body: object = {}) =>
-    ask(it.socket, "POST", `/api/v1/report-mails${path}`, { body });
+    requestApi(it.socket, "POST", `/api/v1/report-mails${path}`, { body });
   assert.equal((await post("", { ...monthly, to: ["a@b.example\r\nBcc: c@d.example"] })).status, 400);
   const made = await post("", { ...monthly, as: "xlsx" });
   assert.equal(made.status, 200, made.text);
@@ -61,8 +61,8 @@ test("a report is sent at once by a button, and an address that is none is refus
   it.box.config.mail = mailSettings(server.port);
   assert.deepEqual((await post(`/${made.json.id}/send`)).json, { mails: 1 });
   assert.match((await server.mail()).text, /\.xlsx/);
-  assert.equal((await ask(it.socket, "DELETE", `/api/v1/report-mails/${made.json.id}`)).status, 200);
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/report-mails")).json.mails, []);
+  assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/report-mails/${made.json.id}`)).status, 200);
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/report-mails")).json.mails, []);
 });
 
 const dayMs = 24 * 60 * 60_000;
@@ -111,12 +111,12 @@ test("people with a role get the report in their language, and those whose role 
     });
   }
   const narrowed: (string | undefined)[] = [];
-  const report: typeof deps.books.report = (asked) => {
-    narrowed.push(asked.only?.department);
-    return deps.books.report(asked);
+  const report: typeof deps.books.report = (query) => {
+    narrowed.push(query.only?.department);
+    return deps.books.report(query);
   };
   pass(12 * dayMs);
-  await mailDue({ ...deps, books: { ...deps.books, report } });
+  await sendDueReports({ ...deps, books: { ...deps.books, report } });
   const ann = await server.mail(({ to }) => to.includes("ann@school.example"));
   const luc = await server.mail(({ to }) => to.includes("luc@school.example"));
   assert.match(ann.text, /Volume by department/);
@@ -135,13 +135,13 @@ test("a report whose box was lost before its mails were safe is sent by another 
     first: "2026-11-01",
   } as const;
   assert.equal(world.must(lost).mine, true);
-  await mailDue(deps);
+  await sendDueReports(deps);
   assert.equal(world.must(lost).mine, false);
   pass(10 * minuteMs);
-  await mailDue(deps);
+  await sendDueReports(deps);
   await server.mail();
   pass(30 * minuteMs);
-  await mailDue(deps);
+  await sendDueReports(deps);
   assert.equal(server.mails.length, 1);
 });
 
@@ -149,30 +149,30 @@ test("what a box told late about a month that was mailed stands in the next mail
   const { server, pass, deps } = await monthlyMail();
   await using _ = server;
   let upTo = 9;
-  const asked: unknown[] = [];
+  const query: unknown[] = [];
   const books: typeof deps.books = {
     ...deps.books,
     report: async () => ({ lines: [], total: noSums, unknown: noSums, upTo }),
     lateJobs: async (late) => {
-      asked.push(late);
+      query.push(late);
       return { ...noSums, jobs: 1, mono: 7, charged: 3_500 };
     },
   };
   pass(12 * dayMs);
-  await mailDue({ ...deps, books });
+  await sendDueReports({ ...deps, books });
   await server.mail();
-  assert.deepEqual(asked, [], "the first mail is late with nothing");
+  assert.deepEqual(query, [], "the first mail is late with nothing");
   upTo = 20;
   pass(31 * dayMs);
-  await mailDue({ ...deps, books });
+  await sendDueReports({ ...deps, books });
   const { text } = await server.mail(({ text: one }) => one.includes("2026-12-31"));
-  // Midnight in Paris.
-  assert.deepEqual(asked, [{ before: Date.UTC(2026, 10, 30, 23), after: 9, upTo: 20 }]);
+  // The month ends at midnight, Paris time.
+  assert.deepEqual(query, [{ before: Date.UTC(2026, 10, 30, 23), after: 9, upTo: 20 }]);
   assert.match(text.replaceAll("=\n", ""), /re=C3=A7u en retard/);
 });
 
 test("a report says which box was not heard since, and not where it is of the rows up to one", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const view = it.box.deps.cluster.view;
   Object.assign(it.box.deps.cluster, {
     view: async (language: "en") => ({
@@ -181,7 +181,7 @@ test("a report says which box was not heard since, and not where it is of the ro
     }),
   });
   const notes = async (query: string): Promise<string[]> =>
-    (await ask(it.socket, "GET", `/api/v1/reports/departments${query}`)).json.notes;
+    (await requestApi(it.socket, "GET", `/api/v1/reports/departments${query}`)).json.notes;
   assert.match((await notes(""))[0] ?? "", /branch/);
   assert.deepEqual(await notes("?upTo=1"), []);
 });

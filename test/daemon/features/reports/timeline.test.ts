@@ -1,15 +1,16 @@
-// Tests the act that a timeline offers beside a refusal: the setting that stood in the way, or more credit, and nothing once the job is over.
+// Tests the action that a timeline suggests for a refusal: changing the blocking setting or adding credit,
+// and none once the job has ended.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { TimelineEntry } from "../../../../daemon/http/schemas/timeline.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { type Refusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { ask, furnished } from "../../http/asking.ts";
+import type { TimelineEntry } from "../../../../daemon/http/schemas/timeline.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 
 test("a document that was never fetched is told as expired, with the pages that it saved", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
   await it.box.deps.accounting.execute({
@@ -18,14 +19,14 @@ test("a document that was never fetched is told as expired, with the pages that 
     job,
     reason: "retention",
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/users/ann/timeline");
   const entry = (json.entries as TimelineEntry[]).find((each) => each.job === job);
   assert.deepEqual([entry?.state, entry?.by, entry?.remedy], ["expired", undefined, undefined]);
   assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
 });
 
 test("each refusal leads to what mends it, as long as the document waits", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const { world } = it.box;
   const ann = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
   const { id: job } = it.box.hold("letter", ann);
@@ -41,7 +42,7 @@ test("each refusal leads to what mends it, as long as the document waits", async
     world.now += 1;
   }
   const remedies = async (): Promise<unknown[]> => {
-    const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
+    const { json } = await requestApi(it.socket, "GET", "/api/v1/users/ann/timeline");
     const refused = (json.entries as { state: string; remedy?: string }[]).filter(
       ({ state }) => state === "refused",
     );
@@ -51,7 +52,7 @@ test("each refusal leads to what mends it, as long as the document waits", async
     await remedies(),
     expected.map(([, remedy]) => remedy),
   );
-  assert.equal((await ask(it.socket, "DELETE", `/api/v1/jobs/${job}?reason=double`)).status, 200);
+  assert.equal((await requestApi(it.socket, "DELETE", `/api/v1/jobs/${job}?reason=double`)).status, 200);
   assert.deepEqual(
     await remedies(),
     expected.map(() => undefined),

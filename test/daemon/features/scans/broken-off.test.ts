@@ -1,4 +1,4 @@
-// Tests scans that break off, are stopped or cannot be booked yet: nothing stays open, and nothing is forgotten.
+// Tests scans that are interrupted, stopped or not yet bookable: none stays open, and none is lost.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { BlockList } from "node:net";
@@ -8,15 +8,15 @@ import { test } from "node:test";
 import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/scan.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
 import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-bookings.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { type Scan, ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { until } from "../../../e2e/box-process.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
 import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
@@ -91,7 +91,7 @@ test("a scan that the state cannot book now is booked later, also when its owner
   const kept = await take("kept.pdf");
   const deleted = await take("deleted.pdf");
   await store.remove(deleted.id);
-  // The box was switched off before the document was gone, and starts again before it reaches the others.
+  // Simulate a shutdown before the document was deleted, and a restart before the box reaches the others.
   await writeFile(join(directory, `${deleted.id}.scan`), "sealed");
   store = await opened();
   assert.ok(!(await readdir(directory)).includes(`${deleted.id}.scan`));

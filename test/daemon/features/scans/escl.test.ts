@@ -9,20 +9,20 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { PDFDocument } from "@cantoo/pdf-lib";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
-import type { ScanWish } from "../../../../daemon/features/scans/escl-messages.ts";
+import type { ScanOptions } from "../../../../daemon/features/scans/escl-messages.ts";
 import { ScanCutOff } from "../../../../daemon/features/scans/scan-cut-off.ts";
-import { scanPdf } from "../../../../daemon/features/scans/scan-pdf.ts";
+import { streamScanPdf } from "../../../../daemon/features/scans/scan-pdf.ts";
+import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { type EsclScannerFake, type ScannerModel, startEsclScanner } from "../../../fakes/escl-scanner.ts";
 import { scannedPage } from "../../../fakes/scanned-page.ts";
 import { needs } from "../../../setup/tools.ts";
 
-/** Pauses between requests take no time. */
+/** A clock whose pauses between requests take no time. */
 const clock: Clock = { ...systemClock, sleep: async () => undefined };
 const parts = { clock, closed: () => new BlockList(), accept: async () => true };
 const never = new AbortController().signal;
-const wish = { color: "color", duplex: false } as const;
+const scanOptions = { color: "color", duplex: false } as const;
 
 test("sane-airscan, as on any Linux computer, gets all pages of the simulated scanner, also a late one", {
   skip: needs("scanimage", "airscan-discover"),
@@ -57,38 +57,41 @@ test("sane-airscan, as on any Linux computer, gets all pages of the simulated sc
   }
 });
 
-async function scanned(
+async function runScan(
   device: EsclScanner,
-  order: ScanWish = wish,
+  order: ScanOptions = scanOptions,
 ): Promise<{ pages: number; pdf: Buffer; broken: unknown }> {
   const found = await device.scan(order, never);
   assert(!isRefusal(found), JSON.stringify(found));
-  const told = { pages: 0, broken: undefined as unknown };
+  const outcome = { pages: 0, broken: undefined as unknown };
   const pieces: Uint8Array[] = [];
-  const hear = { counted: () => void told.pages++, broken: (error: unknown) => void (told.broken = error) };
-  for await (const piece of scanPdf(found, { ...hear, hasRoom: async () => true })) pieces.push(piece);
-  return { ...told, pdf: Buffer.concat(pieces) };
+  const hear = {
+    counted: () => void outcome.pages++,
+    broken: (error: unknown) => void (outcome.broken = error),
+  };
+  for await (const piece of streamScanPdf(found, { ...hear, hasRoom: async () => true })) pieces.push(piece);
+  return { ...outcome, pdf: Buffer.concat(pieces) };
 }
 
 test("the feeder's sheets become one PDF, a page as large as its paper", async () => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   device.sheets = 5;
   const scanner = new EsclScanner(device.address, parts);
-  const { pages, pdf, broken } = await scanned(scanner, { ...wish, duplex: true });
+  const { pages, pdf, broken } = await runScan(scanner, { ...scanOptions, duplex: true });
   assert.deepEqual({ pages, broken }, { pages: 10, broken: undefined });
   const document = await PDFDocument.load(pdf);
   assert.equal(document.getPageCount(), 10);
   const { width, height } = document.getPage(0).getSize();
   assert(Math.abs(width - 595) < 2 && Math.abs(height - 842) < 2, `${width} × ${height} points`);
-  // Nothing in the feeder: the glass.
-  assert.equal((await scanned(scanner)).pages, 1);
+  // With an empty feeder, the scanner uses the flatbed.
+  assert.equal((await runScan(scanner)).pages, 1);
   assert.match(device.orders[1] ?? "", /InputSource>Platen</);
 });
 
 test("a scanner that breaks off leaves the pages that came as a whole PDF", async () => {
   await using device = await startEsclScanner((number) => scannedPage(number));
   Object.assign(device, { sheets: 5, breaksAfter: 2 });
-  const { pages, pdf, broken } = await scanned(new EsclScanner(device.address, parts));
+  const { pages, pdf, broken } = await runScan(new EsclScanner(device.address, parts));
   assert.equal(pages, 2);
   assert(broken instanceof Error);
   assert.equal((await PDFDocument.load(pdf)).getPageCount(), 2);
@@ -98,17 +101,17 @@ test("why no scan begins is told apart: busy, stuck paper, no answer", async () 
   const device = await startEsclScanner((number) => scannedPage(number));
   const scanner = new EsclScanner(device.address, parts);
   device.trouble = "busy";
-  assert.deepEqual(await scanner.scan(wish, never), {
+  assert.deepEqual(await scanner.scan(scanOptions, never), {
     refused: "scan-not-made",
     with: { detail: "scan-busy" },
   });
   device.trouble = "jam";
-  assert.deepEqual(await scanner.scan(wish, never), {
+  assert.deepEqual(await scanner.scan(scanOptions, never), {
     refused: "scan-not-made",
     with: { detail: "scan-jam" },
   });
   await device[Symbol.asyncDispose]();
-  assert.deepEqual(await scanner.scan(wish, never), {
+  assert.deepEqual(await scanner.scan(scanOptions, never), {
     refused: "scan-not-made",
     with: { detail: "scan-silent" },
   });
@@ -116,7 +119,7 @@ test("why no scan begins is told apart: busy, stuck paper, no answer", async () 
 
 const page = scannedPage(1, 50);
 
-/** Scans five sheets. Answers the number of pages, and why the scan was cut off. */
+/** Scans five sheets, and returns the number of pages and the reason if the scan was interrupted. */
 async function scanFive(
   model: ScannerModel,
   habits: Partial<EsclScannerFake>,
@@ -124,7 +127,7 @@ async function scanFive(
 ): Promise<[number, unknown]> {
   await using device = await startEsclScanner(() => page, model);
   Object.assign(device, { sheets: 5 }, habits);
-  const { pages, broken } = await scanned(new EsclScanner(device.address, { ...parts, maxPages }));
+  const { pages, broken } = await runScan(new EsclScanner(device.address, { ...parts, maxPages }));
   return [pages, broken instanceof ScanCutOff ? broken.reason : broken];
 }
 
@@ -164,7 +167,7 @@ test("scanners with habits of their own scan whole, one job after another", asyn
     await using device = await startEsclScanner(() => page, model);
     for (const sheets of [2, 3]) {
       device.sheets = sheets;
-      const { pages, broken } = await scanned(new EsclScanner(device.address, parts));
+      const { pages, broken } = await runScan(new EsclScanner(device.address, parts));
       assert.deepEqual([pages, broken], [sheets, undefined], JSON.stringify(model));
     }
   }
@@ -185,7 +188,7 @@ test("a scan that ends early says why", async () => {
 test("half a page is left out with a warning, and the scanner's job is canceled", async () => {
   await using device = await startEsclScanner((number) => (number === 2 ? page.subarray(0, -100) : page));
   device.sheets = 3;
-  const { pages, broken } = await scanned(new EsclScanner(device.address, parts));
+  const { pages, broken } = await runScan(new EsclScanner(device.address, parts));
   assert.deepEqual([pages, broken instanceof Error, device.canceled], [1, true, 1]);
 });
 
@@ -194,15 +197,19 @@ test("a page whose length is given at its end has that length", async () => {
   const lines = Buffer.concat([Buffer.from([0xff, 0xdc, 0, 4]), page.subarray(frame + 5, frame + 7)]);
   const late = Buffer.concat([page.subarray(0, -2), lines, page.subarray(-2)]).fill(0, frame + 5, frame + 7);
   await using device = await startEsclScanner(() => late);
-  const { pdf } = await scanned(new EsclScanner(device.address, parts));
+  const { pdf } = await runScan(new EsclScanner(device.address, parts));
   assert.equal(Math.round((await PDFDocument.load(pdf)).getPage(0).getHeight()), 842);
 });
 
-/** Left edge, width and height of the area that is ordered; or the refusal's detail. */
-async function orderedArea(model: ScannerModel, sheets: number, size?: ScanWish["size"]): Promise<unknown> {
+/** Returns the left edge, width and height of the requested scan area, or the refusal's detail. */
+async function orderedArea(
+  model: ScannerModel,
+  sheets: number,
+  size?: ScanOptions["size"],
+): Promise<unknown> {
   await using device = await startEsclScanner(() => page, { ...model, listsJobs: true });
   device.sheets = sheets;
-  const found = await new EsclScanner(device.address, parts).scan({ ...wish, size }, never);
+  const found = await new EsclScanner(device.address, parts).scan({ ...scanOptions, size }, never);
   if (isRefusal(found)) return found.with?.detail;
   return ["XOffset", "Width", "Height"].map((name) =>
     Number(new RegExp(`<pwg:${name}>(\\d+)`).exec(device.orders[0] ?? "")?.[1]),

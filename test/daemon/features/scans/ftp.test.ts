@@ -1,22 +1,26 @@
-// Tests the FTP listener with curl and Python's ftplib, which send as copiers do, into a real store.
+// Tests the FTP listener and a real scan store with curl and Python's ftplib, which upload as copiers do.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, BlockList, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { isClientsOwn, parseExtendedPort, parsePort } from "../../../../daemon/features/scans/ftp-data.ts";
+import {
+  isAllowedDataAddress,
+  parseExtendedPort,
+  parsePort,
+} from "../../../../daemon/features/scans/ftp-data.ts";
 import { type FtpListenerParts, startFtpListener } from "../../../../daemon/features/scans/ftp-listener.ts";
+import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { needs } from "../../../setup/tools.ts";
-import { amelie, hall, hugo, pdf, scanner, site, until } from "./site.ts";
+import { amelie, createScanFixture, hall, hugo, pdf, scanner, until } from "./scan-fixture.ts";
 
 const skip = needs("curl", "python3");
 const log = createLog({ level: "error", sink: { write: () => undefined } });
 
-/** Signs in, and defines `put`, `refusal` and the document `pdf`. */
+/** Python code that signs in and defines `put`, `refusal` and the document `pdf`. */
 const prelude = `
 import ftplib, io, json, socket, struct, sys
 def sign_in(encoding="utf-8"):
@@ -33,10 +37,10 @@ pdf = sys.argv[2].encode()
 ftp = sign_in()
 `;
 
-/** Amélie is at the terminal, and her scans go by mail. */
+/** Starts a site at which Amélie is signed in at the terminal and gets her scans by mail. */
 async function startSite(t: TestContext, more: Partial<FtpListenerParts> = {}) {
   const clock = new ManualClock();
-  const made = await site(t, clock);
+  const made = await createScanFixture(t, clock);
   made.scanning = { ...made.scanning, to: "mail" };
   const leave = made.visits.begin(hall, amelie);
   const listener = await startFtpListener(
@@ -62,7 +66,7 @@ async function startSite(t: TestContext, more: Partial<FtpListenerParts> = {}) {
     ]);
     return JSON.parse(stdout || "[]");
   };
-  /** Lets time pass, and answers the names of the files in the first `count` mails. */
+  /** Advances the clock, and returns the attachment names of the first `count` mails. */
   const mailedAfter = async (ms: number, count: number): Promise<unknown> => {
     clock.advance(ms);
     await until(
@@ -81,7 +85,7 @@ async function startSite(t: TestContext, more: Partial<FtpListenerParts> = {}) {
   };
 }
 
-/** Answers curl's exit code. */
+/** Runs curl and returns its exit code. */
 async function curl(
   args: readonly string[],
   input: Uint8Array = pdf,
@@ -122,7 +126,7 @@ test("active mode goes to the client's own address only, and to no system port",
     refusal(lambda: ftp.sendcmd("PORT nonsense")))`);
   assert.deepEqual([refusals, connections], [["504", "425", "504", "425", "501"], 0]);
   const allows = (address: ReturnType<typeof parsePort>, client: string): boolean =>
-    address !== undefined && isClientsOwn(address, client);
+    address !== undefined && isAllowedDataAddress(address, client);
   assert.equal(allows(parsePort("192,0,2,9,4,0"), "192.0.2.9"), true);
   assert.equal(allows(parsePort("192,0,2,9,3,255"), "192.0.2.9"), false);
   assert.equal(allows(parsePort("192,0,2,9,256,25"), "192.0.2.9"), false);
@@ -182,7 +186,7 @@ answer(sizes, unlocked, lock, refusal(lambda: ftp.cwd("DOC.LCK")), refusal(lambd
   assert.deepEqual(seen, [[0, 560], "550", ["copier 1"], "550", "550"]);
   assert.deepEqual(made.store.unbooked(), [], "nothing is booked while the copier may take it back");
   assert.deepEqual(await mailedAfter(15_000, 2), ["DOC.pdf", "Letter.txt"]);
-  // Too late: it is its owner's now.
+  // This delete comes too late: the scan already belongs to its owner.
   await python(`ftp.delete("DOC.pdf")`);
   assert.deepEqual([made.scans.all().length, made.store.unbooked().length], [2, 2]);
 });
@@ -218,7 +222,7 @@ answer(wrong, ftp.size("a.pdf"))`);
   const scans = made.scans.all();
   assert.equal(scans.length, 2);
   for (const { id, owner, isCut } of scans)
-    assert.deepEqual([await textOf(made.scans.read(id)), owner, isCut], [`${pdf}`, amelie, undefined]);
+    assert.deepEqual([await readBodyText(made.scans.read(id)), owner, isCut], [`${pdf}`, amelie, undefined]);
   assert.deepEqual(await mailedAfter(3_000, 2), ["a.pdf", "b.pdf"]);
   assert.deepEqual(await python(`answer(refusal(lambda: put("a.pdf", b"more", "APPE")))`), ["550"]);
 });

@@ -1,13 +1,14 @@
-// Tests a person's scans on other boxes: an observer reads those of people whose browsers it shows, and of nobody else.
+// Tests reading a user's scans from other boxes: an observer may read them only if it presents that user's
+// browser session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, ScanId, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
-import { type DocumentPeers, textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
 import { PersonalScans, type PersonalScansParts } from "../../../../daemon/features/scans/personal-scans.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import { type DocumentPeers, readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
 const office = "office" as BoxId;
@@ -20,8 +21,8 @@ async function* bytes(text: string): AsyncGenerator<Uint8Array> {
   yield Buffer.from(text);
 }
 
-/** Two boxes that reach each other: a voter with a scan of Ann's, and an observer. */
-function site(session: object) {
+/** Sets up two connected boxes: a voter that has a scan of Ann's, and an observer. */
+function setUpBoxes(session: object) {
   const served = new Map<string, Parameters<DocumentPeers["serve"]>[1]>();
   const ask = ({ name, id }: { name: string; id?: string }): unknown => {
     if (name === "boxes") return [{ id: office }, { id: branch, role: "observer" }];
@@ -75,17 +76,17 @@ function site(session: object) {
 }
 
 test("an observer has a person's scans from other boxes with their browser alone", async () => {
-  const there = site({});
+  const there = setUpBoxes({});
   assert.equal((await there.list(ann, "token")).scans.length, 1);
   const read = await there.read(ann, letter.id, "token");
-  assert.equal(!isRefusal(read) && (await textOf(read.document)), "the letter");
+  assert.equal(!isRefusal(read) && (await readBodyText(read.document)), "the letter");
   for (const shown of [undefined, "another"]) {
     assert.equal((await there.list(ann, shown)).scans.length, 0);
     assert.ok(isRefusal(await there.read(ann, letter.id, shown)));
     assert.ok(isRefusal(await there.act(ann, letter.id, { act: "remove" }, shown)));
   }
   assert.equal(
-    (await site({ onlyAt: branch }).list(ann, "token")).scans.length,
+    (await setUpBoxes({ onlyAt: branch }).list(ann, "token")).scans.length,
     0,
     "a session that it opened itself proves nothing",
   );

@@ -1,15 +1,15 @@
-// Tests that a scan is charged once: by the copier's own counters where they count scans, else when it is taken in.
+// Tests that a scan is charged once: through the copier's counters if they count scans, otherwise on arrival.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Copier } from "../../../../daemon/domain/copier.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
 import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-bookings.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
-/** Commands that are proposed for one scan from the scanner of this copier. */
-async function proposedFor(
+/** Returns the commands that one scan from this copier's scanner causes. */
+async function commandsForScan(
   copier: Partial<Copier>,
   scan: Partial<Scan> = {},
 ): Promise<readonly Command<"book-copies">[]> {
@@ -42,17 +42,17 @@ async function proposedFor(
 }
 
 test("a scan that the copier's counters or codes count is not booked a second time", async () => {
-  assert.deepEqual(await proposedFor({ interface: "counters", profile: "kyocera" }), []);
-  assert.deepEqual(await proposedFor({ interface: "codes", profile: "ricoh" }), []);
+  assert.deepEqual(await commandsForScan({ interface: "counters", profile: "kyocera" }), []);
+  assert.deepEqual(await commandsForScan({ interface: "codes", profile: "ricoh" }), []);
 });
 
 test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
   assert.equal(
-    (await proposedFor({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
+    (await commandsForScan({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
     1,
   );
   assert.deepEqual(
-    await proposedFor({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }),
+    await commandsForScan({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }),
     [],
   );
 });
@@ -64,12 +64,12 @@ test("where the copier counts no scans, their pages are booked when they are tak
     { interface: "none" },
   ] as const)
     assert.deepEqual(
-      (await proposedFor(copier)).map(({ service, sides, review }) => [service, sides[0]?.count, review]),
+      (await commandsForScan(copier)).map(({ service, sides, review }) => [service, sides[0]?.count, review]),
       [["scan", 5, undefined]],
     );
 });
 
 test("a scan that may go nowhere is booked and listed", async () => {
-  const [booked] = await proposedFor({ interface: "none" }, { problem: "right-missing" });
+  const [booked] = await commandsForScan({ interface: "none" }, { problem: "right-missing" });
   assert.equal(booked?.review, "copied-without-right");
 });

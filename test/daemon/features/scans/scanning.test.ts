@@ -1,15 +1,16 @@
-// Tests where scans go, as it is set up: the password of a file server is for that server alone. And mailed scans, which come once.
+// Tests scan destinations: a stored password is sent only to its own file server, and a mailed scan is
+// accepted once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
-import type { Scanner } from "../../../../daemon/domain/scan.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { ask, furnished } from "../../http/asking.ts";
+import type { Scanner } from "../../../../daemon/domain/scan.ts";
+import { takeMailedScans } from "../../../../daemon/features/scans/mail-scans.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("a kept password goes to no other file server", async () => {
-  await using it = await furnished();
-  const put = (folder: object) => ask(it.web, "PUT", "/api/v1/scanning", { body: { folder } });
+  await using it = await startFurnishedApi();
+  const put = (folder: object) => requestApi(it.web, "PUT", "/api/v1/scanning", { body: { folder } });
   assert.equal((await put({ path: "//files/scans/{login}", user: "scan", password: "secret" })).status, 200);
   assert.equal((await put({ path: "//files/other/{login}" })).json.folder.password, true);
   assert.equal((await put({ path: "//elsewhere/scans" })).status, 400);

@@ -1,21 +1,31 @@
-// Tests whose a scan is, where it goes, and that nobody reads it on the disk meanwhile.
+// Tests who owns a scan, where it is delivered, and that it is encrypted on disk meanwhile.
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { BlockList } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { textOf } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
 import type { Scans } from "../../../../daemon/features/scans/scans.ts";
 import { TerminalScans } from "../../../../daemon/features/scans/terminal-scans.ts";
+import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
 import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
 import { scannedPage } from "../../../fakes/scanned-page.ts";
 import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
 import { needs } from "../../../setup/tools.ts";
-import { amelie, hall, hugo, marker, pdf, people, scanner, site, until } from "./site.ts";
+import {
+  amelie,
+  createScanFixture,
+  hall,
+  hugo,
+  marker,
+  pdf,
+  people,
+  scanner,
+  until,
+} from "./scan-fixture.ts";
 
 async function* pieces(...all: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
   yield* all;
@@ -27,32 +37,32 @@ async function take(scans: Scans, document = pdf): Promise<Scan> {
   return scan;
 }
 
-async function liesSealed(directory: string): Promise<void> {
+async function assertEncryptedOnDisk(directory: string): Promise<void> {
   for (const name of await readdir(directory)) {
-    // Records are replaced meanwhile.
+    // The file may be replaced while this loop runs.
     const bytes = await readFile(join(directory, name)).catch(() => Buffer.alloc(0));
     assert(!bytes.includes(marker), name);
   }
 }
 
-const documentOf = async (scans: Scans, { id }: Scan): Promise<string> => textOf(scans.read(id));
+const documentOf = async (scans: Scans, { id }: Scan): Promise<string> => readBodyText(scans.read(id));
 
 test("a scan belongs to the person who is signed in beside its scanner, also after a restart, and lies sealed", async (t) => {
-  const { scans, visits, directory, again } = await site(t);
+  const { scans, visits, directory, again } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const scan = await take(scans);
   assert.equal(scan.owner, amelie);
   await until(() => scans.of(amelie)[0]?.pages === 1);
-  await liesSealed(directory);
+  await assertEncryptedOnDisk(directory);
   const after = await again();
   assert.equal(await documentOf(after, scan), pdf.toString());
   await after.remove(scan.id);
-  // Its record waits for the booking.
+  // The scan's record stays until it is booked.
   assert.deepEqual(await readdir(directory), [`${scan.id}.about`]);
 });
 
 test("a scan whose pages were being counted when the box stopped is counted, sent and up for booking after the start", async (t) => {
-  const made = await site(t);
+  const made = await createScanFixture(t);
   made.scanning = { ...made.scanning, to: "mail" };
   made.visits.begin(hall, amelie);
   made.isCountStuck = true;
@@ -67,7 +77,7 @@ test("a scan whose pages were being counted when the box stopped is counted, sen
 
 test("a scan at the terminal is held until its owner sends or discards it; leaving, the next scan and a restart send it", async (t) => {
   await using device = await startEsclScanner((number) => scannedPage(number));
-  const made = await site(t);
+  const made = await createScanFixture(t);
   const { scans, visits, mails } = made;
   const terminal = new TerminalScans({
     scans,
@@ -114,7 +124,7 @@ test("a scan at the terminal is held until its owner sends or discards it; leavi
   await sent(2);
   leave();
   await sent(3);
-  // She leaves while the pages are still coming.
+  // She signs out while pages are still arriving.
   leave = visits.begin(hall, amelie);
   start(5);
   leave();
@@ -137,7 +147,7 @@ test("a scan at the terminal is held until its owner sends or discards it; leavi
 });
 
 test("scans of an erased person are deleted, with their names", async (t) => {
-  const { scans, visits, directory, again } = await site(t);
+  const { scans, visits, directory, again } = await createScanFixture(t);
   visits.begin(hall, hugo);
   await take(scans);
   await until(() => scans.of(hugo)[0]?.pages === 1);
@@ -151,7 +161,7 @@ test("scans of an erased person are deleted, with their names", async (t) => {
 });
 
 test("a scan that two people could have made is nobody's, until one of them claims it", async (t) => {
-  const { scans, visits } = await site(t);
+  const { scans, visits } = await createScanFixture(t);
   visits.begin(hall, amelie)();
   visits.begin(hall, hugo);
   const scan = await take(scans);
@@ -163,7 +173,7 @@ test("a scan that two people could have made is nobody's, until one of them clai
 });
 
 test("where nobody was signed in, the next person there may claim it", async (t) => {
-  const { scans, visits } = await site(t);
+  const { scans, visits } = await createScanFixture(t);
   const scan = await take(scans);
   assert.deepEqual(scans.claimable(amelie), []);
   visits.begin(hall, amelie);
@@ -171,7 +181,7 @@ test("where nobody was signed in, the next person there may claim it", async (t)
 });
 
 test("a scan is mailed; one that is too large stays on its owner's page, and says so", async (t) => {
-  const made = await site(t);
+  const made = await createScanFixture(t);
   made.visits.begin(hall, amelie);
   made.scanning = { ...made.scanning, to: "mail", mailBytes: 100 };
   const scan = await take(made.scans);
@@ -187,7 +197,7 @@ test("a scan is mailed; one that is too large stays on its owner's page, and say
 });
 
 test("rights decide where a scan goes; without any, its owner reads why", async (t) => {
-  const made = await site(t);
+  const made = await createScanFixture(t);
   made.rights = { guests: { all: { "scan-mail": false, "scan-efile": false, "scan-file": false } } };
   made.visits.begin(hall, hugo);
   await take(made.scans);
@@ -196,7 +206,7 @@ test("rights decide where a scan goes; without any, its owner reads why", async 
 });
 
 test("a scan that was cut off is kept with a warning, and goes nowhere by itself", async (t) => {
-  const made = await site(t);
+  const made = await createScanFixture(t);
   made.visits.begin(hall, amelie);
   made.scanning = { ...made.scanning, to: "mail" };
   const scan = await take(made.scans, pdf.subarray(0, 20));
@@ -204,7 +214,7 @@ test("a scan that was cut off is kept with a warning, and goes nowhere by itself
   await until(() => made.scans.of(amelie)[0]?.to === "mail");
   assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined);
   assert.deepEqual(made.store.unbooked(), []);
-  // Its owner has it mailed all the same.
+  // The owner has the incomplete scan mailed anyway.
   await made.scans.send(scan.id, "mail");
   const mail = await until(() => made.mails[0]);
   assert.deepEqual(
@@ -217,7 +227,7 @@ test("a scan that was cut off is kept with a warning, and goes nowhere by itself
 test("a scan at the terminal that outgrows the limit keeps the pages that fit, and says so", async (t) => {
   const page = scannedPage(1);
   await using device = await startEsclScanner(() => page);
-  const { scans, visits } = await site(t, systemClock, page.length * 3.5);
+  const { scans, visits } = await createScanFixture(t, systemClock, page.length * 3.5);
   const log = createLog({ level: "error" });
   const closed = () => new BlockList();
   const terminal = new TerminalScans({
@@ -246,7 +256,7 @@ test("a scan at the terminal that outgrows the limit keeps the pages that fit, a
 });
 
 test("more than there is room for is refused, and leaves nothing", async (t) => {
-  const { scans, directory } = await site(t);
+  const { scans, directory } = await createScanFixture(t);
   const refused = await scans.take({ scanner, document: pieces(Buffer.alloc(2e6)) });
   assert(isRefusal(refused) && refused.refused === "document-too-large");
   assert.deepEqual(await readdir(directory), []);
@@ -257,7 +267,7 @@ test("while the file server is away scans wait sealed; each arrives once when it
 }, async (t) => {
   await using server: FileServer = await startFileServer({ password: "secret" });
   await mkdir(join(server.folder, "amelie"));
-  const made = await site(t);
+  const made = await createScanFixture(t);
   made.scanning = {
     ...made.scanning,
     to: "folder",
@@ -268,12 +278,12 @@ test("while the file server is away scans wait sealed; each arrives once when it
   await take(made.scans);
   await take(made.scans);
   await until(() => made.scans.of(amelie).every(({ problem }) => problem === "folder-away"));
-  await liesSealed(made.directory);
+  await assertEncryptedOnDisk(made.directory);
   await server.start();
   await until(() => made.scans.of(amelie).every(({ arrived }) => arrived));
   assert.deepEqual((await readdir(join(server.folder, "amelie"))).sort(), ["Scan (2).pdf", "Scan.pdf"]);
   assert.equal(await readFile(join(server.folder, "amelie", "Scan.pdf"), "utf8"), pdf.toString());
-  // Its documents are destroyed here.
+  // The box no longer keeps the scan's documents.
   assert.deepEqual(
     (await readdir(made.directory)).filter((name) => name.endsWith(".scan")),
     [],
@@ -281,7 +291,7 @@ test("while the file server is away scans wait sealed; each arrives once when it
 });
 
 test("a scan that is deleted before its booking keeps what decides the charge and the review", async (t) => {
-  const { scans, visits, store } = await site(t);
+  const { scans, visits, store } = await createScanFixture(t);
   visits.begin(hall, amelie);
   const { id } = await take(scans);
   await until(() => scans.of(amelie)[0]?.pages === 1);

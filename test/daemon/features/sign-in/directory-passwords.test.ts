@@ -1,4 +1,5 @@
-// Tests passwords that a directory knows: checked there, remembered for a week at this box, and never for people with a role.
+// Tests directory passwords: they are checked by the directory and cached at the box for a week, except for
+// users with a role.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
@@ -8,9 +9,12 @@ import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { DirectoryPasswords, rememberedMs } from "../../../../daemon/features/sign-in/directory-passwords.ts";
+import { createPasswordDirectories } from "../../../../daemon/features/directories/source-directories.ts";
+import {
+  DirectoryPasswords,
+  passwordCacheMs,
+} from "../../../../daemon/features/sign-in/directory-passwords.ts";
 import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
-import { sourceDirectories } from "../../../../daemon/features/directories/source-directories.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
@@ -26,7 +30,7 @@ const secrets = {
   bucket: () => "00",
 };
 
-interface Stage {
+interface Fixture {
   readonly clock: ManualClock;
   readonly state: AccountingDouble;
   readonly directory: { password: string; isAway: boolean; asked: string[] };
@@ -34,7 +38,7 @@ interface Stage {
   readonly start: () => Promise<{ readonly signIn: SignIn; readonly passwords: DirectoryPasswords }>;
 }
 
-async function stage(t: TestContext): Promise<Stage> {
+async function setUp(t: TestContext): Promise<Fixture> {
   const data = await mkdtemp(join(tmpdir(), "quoin-passwords-"));
   const written: DirectoryPasswords[] = [];
   t.after(async () => {
@@ -71,26 +75,26 @@ async function stage(t: TestContext): Promise<Stage> {
   return { clock, state, directory, data, start };
 }
 
-const outcome = (found: User | Refusal): string => (isRefusal(found) ? found.refused : found.login);
+const describeOutcome = (found: User | Refusal): string => (isRefusal(found) ? found.refused : found.login);
 
 test("a password of the directory signs in, at pages and at printers; the box's own comes first", async (t) => {
-  const { state, directory, start } = await stage(t);
+  const { state, directory, start } = await setUp(t);
   state.add({ login: "amelie", pin: hashOf("2580") });
   state.add({ login: "guest", password: hashOf("own password") });
   const { signIn } = await start();
-  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
-  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "right horse", "hall")), "amelie");
-  assert.equal(outcome(await signIn.byPassword("amelie", "wrong", "desk")), "sign-in-failed");
-  assert.equal(outcome(await signIn.byPassword("guest", "own password", "desk")), "guest");
-  assert.equal(outcome(await signIn.byPassword("guest", "right horse", "desk")), "sign-in-failed");
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
+  assert.equal(describeOutcome(await signIn.byPasswordOrPin("amelie", "right horse", "hall")), "amelie");
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "wrong", "desk")), "sign-in-failed");
+  assert.equal(describeOutcome(await signIn.byPassword("guest", "own password", "desk")), "guest");
+  assert.equal(describeOutcome(await signIn.byPassword("guest", "right horse", "desk")), "sign-in-failed");
   directory.asked = [];
-  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "2580", "hall")), "amelie");
-  assert.equal(outcome(await signIn.byPasswordOrPin("amelie", "2581", "hall")), "sign-in-failed");
+  assert.equal(describeOutcome(await signIn.byPasswordOrPin("amelie", "2580", "hall")), "amelie");
+  assert.equal(describeOutcome(await signIn.byPasswordOrPin("amelie", "2581", "hall")), "sign-in-failed");
   assert.deepEqual(directory.asked, [], "a PIN is not shown to a directory, nor a mistyped one");
 });
 
 test("while the directory is away the last right password counts for a week, also after a restart, and a wrong one is not a wrong try", async (t) => {
-  const { clock, state, directory, start, data } = await stage(t);
+  const { clock, state, directory, start, data } = await setUp(t);
   state.add({ login: "amelie" });
   state.add({ login: "bruno" });
   const first = await start();
@@ -99,25 +103,25 @@ test("while the directory is away the last right password counts for a week, als
   assert.ok(!(await readFile(join(data, "remembered-passwords.json"), "utf8")).includes("right horse"));
   directory.isAway = true;
   const { signIn } = await start();
-  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", "desk")), "amelie");
   for (let tries = 0; tries < 6; tries++)
-    assert.equal(outcome(await signIn.byPassword("bruno", "right horse", "desk")), "directory-away");
-  clock.advance(rememberedMs);
-  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
+    assert.equal(describeOutcome(await signIn.byPassword("bruno", "right horse", "desk")), "directory-away");
+  clock.advance(passwordCacheMs);
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
 });
 
 test("a password that the directory has refused since is forgotten, and none of somebody with a role is kept", async (t) => {
-  const { state, directory, start } = await stage(t);
+  const { state, directory, start } = await setUp(t);
   state.add({ login: "amelie" });
   state.add({ login: "ann", roles: ["administrator"] });
   const { signIn } = await start();
   await signIn.byPassword("amelie", "right horse", "desk");
   directory.password = "new horse";
-  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "sign-in-failed");
-  assert.equal(outcome(await signIn.byPassword("ann", "new horse", "desk")), "ann");
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", "desk")), "sign-in-failed");
+  assert.equal(describeOutcome(await signIn.byPassword("ann", "new horse", "desk")), "ann");
   directory.isAway = true;
-  assert.equal(outcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
-  assert.equal(outcome(await signIn.byPassword("ann", "new horse", "desk")), "directory-away");
+  assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", "desk")), "directory-away");
+  assert.equal(describeOutcome(await signIn.byPassword("ann", "new horse", "desk")), "directory-away");
 });
 
 test("a directory that does not answer is not asked again for half a minute", async (t) => {
@@ -125,7 +129,7 @@ test("a directory that does not answer is not asked again for half a minute", as
   let connections = 0;
   const server = createServer(() => {
     connections += 1;
-    // The box's own patience is over: it waits for nothing else.
+    // Advance the clock past the box's timeout, the only thing that it still waits for.
     setImmediate(() => clock.advance(10_000));
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -137,12 +141,12 @@ test("a directory that does not answer is not asked again for half a minute", as
     account: "cn=reader",
     preset: "supann",
   };
-  const directories = sourceDirectories({
+  const directories = createPasswordDirectories({
     clock,
     log: createLog({ level: "error" }),
     secrets: { unseal: (text) => text },
     accounting: { ask: () => ({ kind: "directory", options }) } as unknown as Parameters<
-      typeof sourceDirectories
+      typeof createPasswordDirectories
     >[0]["accounting"],
   });
   const user = { sources: [{ name: "school", id: "7", fields: [], digest: "" }] } as unknown as User;

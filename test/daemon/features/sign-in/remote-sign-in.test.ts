@@ -1,16 +1,16 @@
-// Tests signing in at an observer: a voter checks the password, the second factor and what a sign-in service answered, and opens the session that
-// all boxes believe.
+// Tests signing in at an observer: a voter checks the password, the second factor or the sign-in service's
+// response, and opens a session that all boxes accept.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProviderName, UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import {
-  checkAnswerThere,
+  checkAnswerAtVoter,
   type SignInProof,
   serveSignIn,
-  signInThere,
+  signInAtVoter,
 } from "../../../../daemon/features/sign-in/remote-sign-in.ts";
-import { codeAt, fromBase32, periodAt } from "../../../../daemon/features/sign-in/totp.ts";
+import { fromBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
 
@@ -18,10 +18,10 @@ const by = { kind: "operator", name: "test" } as const;
 const amelie = "u-amelie" as UserId;
 const password = "a long enough secret";
 
-type Voters = Parameters<typeof signInThere>[0];
+type Voters = Parameters<typeof signInAtVoter>[0];
 
-/** Calls that reach the voter as they would over the network. */
-function reaching(voter: FakeBox): Voters {
+/** Returns a connection that delivers calls to the voter as the network would. */
+function connectToVoter(voter: FakeBox): Voters {
   type Handler = Parameters<Parameters<typeof serveSignIn>[0]["serve"]>[1];
   const handlers = new Map<string, Handler>();
   serveSignIn({ serve: (path, handler) => void handlers.set(path, handler) }, voter.deps);
@@ -38,7 +38,7 @@ function reaching(voter: FakeBox): Voters {
   return { peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] };
 }
 
-async function voter(): Promise<FakeBox> {
+async function createVoter(): Promise<FakeBox> {
   const box = fakeBox();
   box.world.must({
     name: "add-user",
@@ -58,33 +58,33 @@ async function voter(): Promise<FakeBox> {
 }
 
 let sessions = 0;
-async function outcome(voters: Voters, proof: SignInProof): Promise<string> {
+async function trySignIn(voters: Voters, proof: SignInProof): Promise<string> {
   const session = { hash: `session-${sessions++}`, address: "192.0.2.9", agent: "test" };
-  const answer = await signInThere(voters, { login: "amelie", ...proof, session });
+  const answer = await signInAtVoter(voters, { login: "amelie", ...proof, session });
   return isRefusal(answer) ? answer.refused : session.hash;
 }
 
 test("a password and the code after it are checked by the voter, and the code counts once", async () => {
-  const box = await voter();
-  const voters = reaching(box);
-  assert.equal(await outcome(voters, { password: "wrong" }), "sign-in-failed");
-  const id = await outcome(voters, { password });
+  const box = await createVoter();
+  const voters = connectToVoter(box);
+  assert.equal(await trySignIn(voters, { password: "wrong" }), "sign-in-failed");
+  const id = await trySignIn(voters, { password });
   const session = box.deps.accounting.query({ name: "session", id });
   assert.deepEqual([session?.user, session?.onlyAt], [amelie, undefined], "believed by all boxes");
   const { secret } = box.deps.secondFactors.draw({ login: "amelie" }, "box");
   const code = (periods: number): string =>
-    codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+    totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(Date.now()) + periods);
   const user = box.deps.accounting.query({ name: "user", id: amelie });
   assert.ok(user && !isRefusal(await box.deps.secondFactors.set(user, by, { secret, code: code(0) })));
-  assert.equal(await outcome(voters, { password }), "second-factor-needed");
+  assert.equal(await trySignIn(voters, { password }), "second-factor-needed");
   const next = code(1);
-  assert.match(await outcome(voters, { password, code: next }), /^session-/);
-  assert.equal(await outcome(voters, { password, code: next }), "code-wrong");
+  assert.match(await trySignIn(voters, { password, code: next }), /^session-/);
+  assert.equal(await trySignIn(voters, { password, code: next }), "code-wrong");
 });
 
 test("a service's answer that an observer received is checked and spent by the voter", async (t) => {
-  const box = await voter();
-  const voters = reaching(box);
+  const box = await createVoter();
+  const voters = connectToVoter(box);
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   const provider = "cas" as ProviderName;
@@ -110,12 +110,15 @@ test("a service's answer that an observer received is checked and spent by the v
     query: new URL(headers.get("location") ?? "").search.slice(1),
     form: {},
   };
-  assert.equal(await outcome(voters, { token, proof }), "sign-in-over", "before the answer");
-  assert.deepEqual(await checkAnswerThere(voters, answer), { done: true });
-  assert.deepEqual(await checkAnswerThere(voters, answer), { refused: "sign-in-over" });
-  assert.equal(await outcome(voters, { token: "another browser's", proof }), "sign-in-over");
-  assert.equal(await outcome(voters, { token }), "sign-in-over", "another browser brought the answer");
-  const session = box.deps.accounting.query({ name: "session", id: await outcome(voters, { token, proof }) });
+  assert.equal(await trySignIn(voters, { token, proof }), "sign-in-over", "before the answer");
+  assert.deepEqual(await checkAnswerAtVoter(voters, answer), { done: true });
+  assert.deepEqual(await checkAnswerAtVoter(voters, answer), { refused: "sign-in-over" });
+  assert.equal(await trySignIn(voters, { token: "another browser's", proof }), "sign-in-over");
+  assert.equal(await trySignIn(voters, { token }), "sign-in-over", "another browser brought the answer");
+  const session = box.deps.accounting.query({
+    name: "session",
+    id: await trySignIn(voters, { token, proof }),
+  });
   assert.deepEqual([session?.user, session?.provider, session?.onlyAt], [amelie, provider, undefined]);
-  assert.equal(await outcome(voters, { token, proof }), "sign-in-over", "used once");
+  assert.equal(await trySignIn(voters, { token, proof }), "sign-in-over", "used once");
 });

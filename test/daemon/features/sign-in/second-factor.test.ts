@@ -1,50 +1,61 @@
-// Tests two-step sign-in: codes of an app and recovery codes, each of which counts once.
+// Tests two-factor sign-in with authenticator codes and recovery codes, each of which works once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { byPasswordAlone } from "../../../../daemon/features/sign-in/second-factor.ts";
-import { codeAt, fromBase32, periodAt, toBase32 } from "../../../../daemon/features/sign-in/totp.ts";
-import { provenMs } from "../../../../daemon/features/sign-in/recent-proofs.ts";
+import { reauthenticationValidMs } from "../../../../daemon/features/sign-in/recent-proofs.ts";
+import { withoutProtectedRoles } from "../../../../daemon/features/sign-in/second-factor.ts";
+import { fromBase32, toBase32, totpCodeAt, totpPeriodAt } from "../../../../daemon/features/sign-in/totp.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ask, browser, type ApiAnswer, type Endpoint, served, type ServedBox } from "../../http/asking.ts";
+import {
+  type ApiAnswer,
+  type Endpoint,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startTestApi,
+} from "../../http/api-fixture.ts";
 
 const password = "a long enough secret";
 const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
-  ask({ url: api.addresses.http }, "POST", "/api/v1/session", {
+  requestApi({ url: api.addresses.http }, "POST", "/api/v1/session", {
     body: { login: "ann", password, ...defined({ code }) },
   });
 
-/** Code of the app, some periods from now. */
+/** Returns the authenticator's code `periods` time steps from now. */
 const codeIn = (secret: string, periods = 0): string =>
-  codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
+  totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(Date.now()) + periods);
 
-async function switchedOn(
-  door: Endpoint,
+async function enableSecondFactor(
+  endpoint: Endpoint,
 ): Promise<{ readonly secret: string; readonly recovery: readonly string[] }> {
-  const drawn = await ask(door, "POST", "/api/v1/me/second-factor", { body: {} });
+  const drawn = await requestApi(endpoint, "POST", "/api/v1/me/second-factor", { body: {} });
   const { secret, address } = drawn.json;
   assert.equal(address, `otpauth://totp/corridor%3Aann?secret=${secret}&issuer=corridor`);
-  const wrong = await ask(door, "PUT", "/api/v1/me/second-factor", { body: { secret, code: "000000x" } });
+  const wrong = await requestApi(endpoint, "PUT", "/api/v1/me/second-factor", {
+    body: { secret, code: "000000x" },
+  });
   assert.equal(wrong.json.code, "code-wrong");
-  const on = await ask(door, "PUT", "/api/v1/me/second-factor", { body: { secret, code: codeIn(secret) } });
+  const on = await requestApi(endpoint, "PUT", "/api/v1/me/second-factor", {
+    body: { secret, code: codeIn(secret) },
+  });
   assert.equal(on.status, 200, on.text);
   return { secret, recovery: on.json.recovery };
 }
 
 test("codes are those of RFC 6238, and a secret survives its spelling for people", () => {
   const secret = Buffer.from("12345678901234567890");
-  const at = (seconds: number): string => codeAt(secret, periodAt(seconds * 1000));
+  const at = (seconds: number): string => totpCodeAt(secret, totpPeriodAt(seconds * 1000));
   assert.deepEqual([at(59), at(1111111109), at(2000000000)], ["287082", "081804", "279037"]);
   assert.equal(toBase32(secret), "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
   assert.deepEqual(Buffer.from(fromBase32(toBase32(secret)) ?? []), secret);
 });
 
 test("the password alone no longer signs in; a code does, once; a recovery code, too", async () => {
-  await using it = await served();
-  const door = await browser(it, "ann", ["administrator"]);
-  const { secret, recovery } = await switchedOn(door);
+  await using it = await startTestApi();
+  const endpoint = await signInBrowser(it, "ann", ["administrator"]);
+  const { secret, recovery } = await enableSecondFactor(endpoint);
   assert.equal(recovery.length, 8);
   assert.equal((await signIn(it)).json.code, "second-factor-needed");
   const next = codeIn(secret, 1);
@@ -53,70 +64,75 @@ test("the password alone no longer signs in; a code does, once; a recovery code,
   const [first = ""] = recovery;
   assert.equal((await signIn(it, first.toUpperCase().replaceAll("-", " "))).status, 200);
   assert.equal((await signIn(it, first)).json.code, "code-wrong");
-  assert.equal((await ask(door, "GET", "/api/v1/me/second-factor")).json.recovery, 7);
+  assert.equal((await requestApi(endpoint, "GET", "/api/v1/me/second-factor")).json.recovery, 7);
 });
 
 test("codes cannot be guessed: five wrong ones lock, also with the right password between them", async () => {
-  await using it = await served();
-  await switchedOn(await browser(it, "ann", ["administrator"]));
+  await using it = await startTestApi();
+  await enableSecondFactor(await signInBrowser(it, "ann", ["administrator"]));
   for (let wrong = 0; wrong < 5; wrong++) assert.equal((await signIn(it, "abcdef")).json.code, "code-wrong");
   assert.equal((await signIn(it, "abcdef")).json.code, "locked");
 });
 
 test("another app needs a code of the present one; an administrator takes a lost one away", async () => {
-  await using it = await served();
-  const door = await browser(it, "ann", ["administrator"]);
-  const { recovery } = await switchedOn(door);
-  const { secret } = (await ask(door, "POST", "/api/v1/me/second-factor", { body: {} })).json;
+  await using it = await startTestApi();
+  const endpoint = await signInBrowser(it, "ann", ["administrator"]);
+  const { recovery } = await enableSecondFactor(endpoint);
+  const { secret } = (await requestApi(endpoint, "POST", "/api/v1/me/second-factor", { body: {} })).json;
   const body = { secret, code: codeIn(secret) };
   assert.equal(
-    (await ask(door, "PUT", "/api/v1/me/second-factor", { body })).json.code,
+    (await requestApi(endpoint, "PUT", "/api/v1/me/second-factor", { body })).json.code,
     "second-factor-needed",
   );
   assert.equal(
-    (await ask(door, "PUT", "/api/v1/me/second-factor", { body: { ...body, before: recovery[0] } })).status,
+    (
+      await requestApi(endpoint, "PUT", "/api/v1/me/second-factor", {
+        body: { ...body, before: recovery[0] },
+      })
+    ).status,
     200,
   );
   assert.equal(
-    (await ask(door, "POST", "/api/v1/me/second-factor/remove", { body: { code: "000000" } })).json.code,
+    (await requestApi(endpoint, "POST", "/api/v1/me/second-factor/remove", { body: { code: "000000" } })).json
+      .code,
     "code-wrong",
   );
-  assert.equal((await ask(it.socket, "GET", "/api/v1/users/ann")).json.secondFactor, true);
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/users/ann/second-factor")).status, 200);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/ann")).json.secondFactor, true);
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/users/ann/second-factor")).status, 200);
   assert.equal((await signIn(it)).status, 200);
 });
 
 test("where the settings ask for it, a role is worth nothing before the second factor is set", async () => {
-  await using it = await served((box) => Object.assign(box.deps, { asksSecondFactor: true }));
-  const door = await browser(it, "ann", ["administrator"]);
-  assert.equal((await ask(door, "GET", "/api/v1/users")).status, 403);
-  const session = (await ask(door, "GET", "/api/v1/session")).json;
+  await using it = await startTestApi((box) => Object.assign(box.deps, { asksSecondFactor: true }));
+  const endpoint = await signInBrowser(it, "ann", ["administrator"]);
+  assert.equal((await requestApi(endpoint, "GET", "/api/v1/users")).status, 403);
+  const session = (await requestApi(endpoint, "GET", "/api/v1/session")).json;
   assert.deepEqual([session.roles, session.needsSecondFactor], [[], true]);
-  await switchedOn(door);
-  assert.equal((await ask(door, "GET", "/api/v1/users")).status, 200);
+  await enableSecondFactor(endpoint);
+  assert.equal((await requestApi(endpoint, "GET", "/api/v1/users")).status, 200);
 });
 
 test("a large amount at a page left open asks again who is there; a program is not asked", async () => {
   const clock = new ManualClock();
-  await using it = await served(undefined, fakeBox(clock));
-  const door = await browser(it, "ann", ["administrator"]);
+  await using it = await startTestApi(undefined, fakeBox(clock));
+  const endpoint = await signInBrowser(it, "ann", ["administrator"]);
   let acts = 0;
-  const pay = (amount: number, from: Endpoint = door): Promise<ApiAnswer> =>
-    ask(from, "POST", "/api/v1/users/ann/top-ups", {
+  const pay = (amount: number, from: Endpoint = endpoint): Promise<ApiAnswer> =>
+    requestApi(from, "POST", "/api/v1/users/ann/top-ups", {
       body: { amount, reason: "cash" },
       headers: { "idempotency-key": `payment-${acts++}` },
     });
   assert.equal((await pay(600_000)).status, 200, "just signed in");
-  clock.advance(provenMs);
+  clock.advance(reauthenticationValidMs);
   assert.equal((await pay(500_000)).status, 200, "fifty exactly");
   assert.equal((await pay(500_100)).json.code, "proof-needed");
   assert.equal((await pay(500_100, it.web)).status, 200);
   assert.equal(
-    (await ask(door, "POST", "/api/v1/session/proof", { body: { secret: "wrong" } })).json.code,
+    (await requestApi(endpoint, "POST", "/api/v1/session/proof", { body: { secret: "wrong" } })).json.code,
     "sign-in-failed",
   );
   assert.equal(
-    (await ask(door, "POST", "/api/v1/session/proof", { body: { secret: password } })).status,
+    (await requestApi(endpoint, "POST", "/api/v1/session/proof", { body: { secret: password } })).status,
     200,
   );
   assert.equal((await pay(500_100)).status, 200);
@@ -124,30 +140,30 @@ test("a large amount at a page left open asks again who is there; a program is n
 
 test("the first factor, and taking one away from somebody else, ask again who is there; nobody takes away their own without a code", async () => {
   const clock = new ManualClock(Date.now());
-  await using it = await served(undefined, fakeBox(clock));
-  const door = await browser(it, "ben", ["administrator"]);
-  const ann = await browser(it, "ann", ["administrator"]);
-  await switchedOn(ann);
-  clock.advance(provenMs);
+  await using it = await startTestApi(undefined, fakeBox(clock));
+  const endpoint = await signInBrowser(it, "ben", ["administrator"]);
+  const ann = await signInBrowser(it, "ann", ["administrator"]);
+  await enableSecondFactor(ann);
+  clock.advance(reauthenticationValidMs);
   const { secret } = it.box.deps.secondFactors.draw({ login: "ben" }, "corridor");
   const set = (): Promise<ApiAnswer> =>
-    ask(door, "PUT", "/api/v1/me/second-factor", {
-      body: { secret, code: codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(clock.now())) },
+    requestApi(endpoint, "PUT", "/api/v1/me/second-factor", {
+      body: { secret, code: totpCodeAt(fromBase32(secret) ?? new Uint8Array(), totpPeriodAt(clock.now())) },
     });
   const take = (login: string): Promise<ApiAnswer> =>
-    ask(door, "DELETE", `/api/v1/users/${login}/second-factor`);
+    requestApi(endpoint, "DELETE", `/api/v1/users/${login}/second-factor`);
   assert.deepEqual(
     [(await set()).json.code, (await take("ann")).json.code],
     ["proof-needed", "proof-needed"],
   );
-  await ask(door, "POST", "/api/v1/session/proof", { body: { secret: password } });
+  await requestApi(endpoint, "POST", "/api/v1/session/proof", { body: { secret: password } });
   assert.deepEqual([(await set()).status, (await take("ann")).status], [200, 200]);
   assert.equal((await take("ben")).json.code, "second-factor-needed");
 });
 
 test("a password alone gives no role that a second factor protects", () => {
   const user = { login: "ann", roles: ["administrator"] } as unknown as User;
-  const roles = (isOn: boolean, isAsked: boolean) => byPasswordAlone(user, { isOn, isAsked }).roles;
+  const roles = (isOn: boolean, isAsked: boolean) => withoutProtectedRoles(user, { isOn, isAsked }).roles;
   assert.deepEqual(
     [roles(false, false), roles(true, false), roles(false, true)],
     [["administrator"], [], []],

@@ -1,24 +1,30 @@
-// Tests signing in at services outside the box, which are spoken to over HTTP: each protocol from the button to the session, and every answer that
-// must not be believed.
+// Tests single sign-on with external services over HTTP: each protocol from the button to the session, and
+// every response that must be rejected.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { providerSignInTimeoutMs } from "../../../../daemon/domain/identity-provider.ts";
 import type { ProviderName, SourceName, UserId } from "../../../../daemon/domain/ids.ts";
-import { signInMs } from "../../../../daemon/domain/identity-provider.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { writeState } from "../../../../daemon/features/sign-in/providers/state.ts";
+import { encodeSignInState } from "../../../../daemon/features/sign-in/providers/state.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { macOf } from "../../../fakes/api-box.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
 import { noCertificates } from "../../../fakes/certificates.ts";
 import { startOidcProvider } from "../../../fakes/oidc-provider.ts";
 import { startSamlProvider } from "../../../fakes/saml-provider.ts";
-import { type ApiAnswer, ask, browser, type ServedBox, served } from "../../http/asking.ts";
+import {
+  type ApiAnswer,
+  requestApi,
+  type ServedBox,
+  signInBrowser,
+  startTestApi,
+} from "../../http/api-fixture.ts";
 
-/** Browser with its cookies, which follows no redirect by itself. */
+/** A simulated browser that keeps cookies and does not follow redirects. */
 class Visitor {
   readonly #cookies = new Map<string, string>();
   readonly origin: string;
-  /** Proof that it brought a service's answer. */
+  /** Token that proves that this browser delivered the service's response. */
   proof = "none";
 
   constructor(origin: string) {
@@ -31,41 +37,41 @@ class Visitor {
     options: { body?: unknown; raw?: string; headers?: Record<string, string> } = {},
   ): Promise<ApiAnswer> {
     const cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join("; ");
-    const heard = await ask({ url: this.origin }, method, path, {
+    const response = await requestApi({ url: this.origin }, method, path, {
       ...options,
       headers: { ...options.headers, cookie },
     });
-    for (const set of [heard.headers["set-cookie"] ?? []].flat()) {
+    for (const set of [response.headers["set-cookie"] ?? []].flat()) {
       const [, name = "", value = ""] = /^([^=]+)=([^;]*)/.exec(set) ?? [];
       if (value === "") this.#cookies.delete(name);
       else this.#cookies.set(name, value);
     }
-    return heard;
+    return response;
   }
 
-  /** Comes back from a service: the outcome that stands behind the page's address. */
+  /** Returns from a service to the box, and reads the outcome from the URL that the box redirects to. */
   async back(answer: URL, form?: Readonly<Record<string, string>>): Promise<string> {
     const path = answer.pathname + answer.search;
     const headers = { "content-type": "application/x-www-form-urlencoded", origin: "http://localhost:1" };
-    const heard = form
+    const response = form
       ? await this.ask("POST", path, { raw: String(new URLSearchParams(form)), headers })
       : await this.ask("GET", path);
-    assert.equal(heard.status, 303, heard.text);
-    const address = String(heard.headers["location"]);
+    assert.equal(response.status, 303, response.text);
+    const address = String(response.headers["location"]);
     const [, outcome = address, proof = this.proof] =
       /#sign-in=([\w-]+)(?:&proof=([\w-]+))?$/.exec(address) ?? [];
     this.proof = proof;
     return outcome;
   }
 
-  /** The page that the service shows, with all it was told. */
+  /** Starts a sign-in, and returns the service's URL with all its parameters. */
   async leave(service: string, purpose = "portal"): Promise<URL> {
-    const heard = await this.ask("GET", `/sign-in/${service}?for=${purpose}`);
-    return new URL(String(heard.headers["location"]), this.origin);
+    const response = await this.ask("GET", `/sign-in/${service}?for=${purpose}`);
+    return new URL(String(response.headers["location"]), this.origin);
   }
 }
 
-/** A person who logs in at a CAS server or an OpenID provider: the address to which they are sent back. */
+/** Logs in at a CAS server or an OpenID provider, and returns the URL that it redirects back to. */
 async function logIn(page: URL, field: string, user: string): Promise<URL> {
   const { headers, status } = await fetch(page, {
     method: "POST",
@@ -76,30 +82,30 @@ async function logIn(page: URL, field: string, user: string): Promise<URL> {
   return new URL(headers.get("location") ?? "");
 }
 
-interface Stage extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly it: ServedBox;
   readonly visitor: () => Visitor;
-  /** Sets a service that is offered. */
+  /** Configures a sign-in service and offers it to users. */
   readonly offer: (name: string, settings: object) => Promise<void>;
 }
 
-async function stage(): Promise<Stage> {
-  const it = await served((box) =>
+async function setUp(): Promise<Fixture> {
+  const it = await startTestApi((box) =>
     Object.assign(box.deps, { certificates: { ...noCertificates(), publicName: "localhost" } }),
   );
   const origin = it.api.addresses.http.replace("127.0.0.1", "localhost");
   it.box.status = { http: origin };
   for (const login of ["amelie", "bruno"])
-    await ask(it.socket, "POST", "/api/v1/users", { body: { login, name: login } });
+    await requestApi(it.socket, "POST", "/api/v1/users", { body: { login, name: login } });
   return {
     it,
     visitor: () => new Visitor(origin),
     offer: async (name, settings) => {
-      const heard = await ask(it.socket, "PUT", `/api/v1/sign-in-services/${name}`, {
+      const response = await requestApi(it.socket, "PUT", `/api/v1/sign-in-services/${name}`, {
         body: { ...settings, offered: true },
       });
-      assert.equal(heard.status, 200, heard.text);
-      assert.equal(heard.json.register.answer, `${origin}/sign-in/${name}/answer`);
+      assert.equal(response.status, 200, response.text);
+      assert.equal(response.json.register.answer, `${origin}/sign-in/${name}/answer`);
     },
     [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
   };
@@ -109,7 +115,7 @@ const enter = (visitor: Visitor): Promise<ApiAnswer> =>
   visitor.ask("POST", "/api/v1/session/entry", { body: { proof: visitor.proof } });
 
 test("CAS: a ticket signs its person in, once; the server's log-out ends the session", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: { mail: "amelie@school.example" } });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address, title: "School" });
@@ -131,7 +137,7 @@ test("CAS: a ticket signs its person in, once; the server's log-out ends the ses
 });
 
 test("whoever sends the service's page to somebody else gets no session of theirs", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
@@ -144,7 +150,7 @@ test("whoever sends the service's page to somebody else gets no session of their
 });
 
 test("CAS: signing out of the box leads to the server's own log-out", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
@@ -156,7 +162,7 @@ test("CAS: signing out of the box leads to the server's own log-out", async (t) 
 });
 
 test("CAS: a made-up ticket, a late answer, another's state and a service that is off are refused", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
@@ -175,24 +181,28 @@ test("CAS: a made-up ticket, a late answer, another's state and a service that i
     await visitor.back(withState(state.replace(/.$/, (last) => (last === "A" ? "B" : "A")))),
     "sign-in-over",
   );
-  const late = { id: "a".repeat(43), purpose: "portal", at: Date.now() - signInMs - 1000 } as const;
+  const late = {
+    id: "a".repeat(43),
+    purpose: "portal",
+    at: Date.now() - providerSignInTimeoutMs - 1000,
+  } as const;
   assert.equal(
-    await visitor.back(withState(writeState({ mac: macOf }, "cas" as ProviderName, late))),
+    await visitor.back(withState(encodeSignInState({ mac: macOf }, "cas" as ProviderName, late))),
     "sign-in-over",
   );
   assert.equal(
     await visitor.back(
-      withState(writeState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() })),
+      withState(encodeSignInState({ mac: macOf }, "other" as ProviderName, { ...late, at: Date.now() })),
     ),
     "sign-in-over",
   );
-  await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", { body: { offered: false } });
+  await requestApi(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", { body: { offered: false } });
   assert.equal(await visitor.back(answer), "provider-off");
   assert.equal((await visitor.leave("cas")).hash, "#sign-in=provider-off");
 });
 
 test("somebody whom the service knows and the box does not is told so, or gets an account where the service may add people", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ chloe: { displayName: "Chloé Petit", mail: "chloe@school.example" } });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
@@ -207,7 +217,7 @@ test("somebody whom the service knows and the box does not is told so, or gets a
 });
 
 test("a login that several people have, a former one and that of a closed person sign nobody in", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: {}, bruno: {}, chloe: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address, addsPeople: true });
@@ -243,7 +253,7 @@ test("a login that several people have, a former one and that of a closed person
 });
 
 test("a service that is removed ends its sessions, and its answers open none", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ amelie: {}, bruno: {} });
   t.after(() => cas.close());
   await here.offer("cas", { kind: "cas", address: cas.address });
@@ -252,17 +262,17 @@ test("a service that is removed ends its sessions, and its answers open none", a
   await amelie.back(await logIn(await amelie.leave("cas"), "username", "amelie"));
   assert.equal((await enter(amelie)).status, 200);
   await bruno.back(await logIn(await bruno.leave("cas"), "username", "bruno"));
-  assert.equal((await ask(here.it.socket, "DELETE", "/api/v1/sign-in-services/cas")).status, 200);
+  assert.equal((await requestApi(here.it.socket, "DELETE", "/api/v1/sign-in-services/cas")).status, 200);
   assert.equal((await amelie.ask("GET", "/api/v1/me")).status, 401);
   assert.equal((await enter(bruno)).json.code, "provider-off");
 });
 
 test("OpenID Connect: a mail address counts only where the provider says that it is proven", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const email = "amelie@school.example";
   const oidc = await startOidcProvider({ "1": { email }, "2": { email, email_verified: "true" } });
   t.after(() => oidc.close());
-  await ask(here.it.socket, "PATCH", "/api/v1/users/amelie", { body: { email } });
+  await requestApi(here.it.socket, "PATCH", "/api/v1/users/amelie", { body: { email } });
   const settings = {
     kind: "oidc",
     address: oidc.issuer,
@@ -280,7 +290,7 @@ test("OpenID Connect: a mail address counts only where the provider says that it
 });
 
 test("OpenID Connect: a code signs its person in; forged, foreign and replayed tokens do not", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const oidc = await startOidcProvider({
     "1": { preferred_username: "amelie", email: "amelie@school.example" },
   });
@@ -314,7 +324,7 @@ test("OpenID Connect: a code signs its person in; forged, foreign and replayed t
 });
 
 test("SAML: a signed answer signs its person in; unsigned, changed, late and foreign ones do not", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const saml = await startSamlProvider({ amelie: { mail: "amelie@school.example" } });
   t.after(() => saml.close());
   await here.offer("idp", { kind: "saml", metadata: saml.metadata });
@@ -352,22 +362,24 @@ test("SAML: a signed answer signs its person in; unsigned, changed, late and for
 });
 
 test("a trial shows an administrator what came back, and signs nobody in", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({ bruno: { employeeType: "staff" } });
   t.after(() => cas.close());
-  const put = await ask(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", {
+  const put = await requestApi(here.it.socket, "PUT", "/api/v1/sign-in-services/cas", {
     body: { kind: "cas", address: cas.address },
   });
   assert.equal(put.json.offered, false);
   const visitor = here.visitor();
   assert.equal((await visitor.leave("cas", "trial")).hash, "#sign-in=sign-in-over", "nobody is signed in");
-  const door = await browser(here.it, "ann", ["administrator"]);
+  const door = await signInBrowser(here.it, "ann", ["administrator"]);
   const { cookie = "", ...headers } = "headers" in door ? (door.headers ?? {}) : {};
-  const begun = await ask({ url: visitor.origin }, "GET", "/sign-in/cas?for=trial", { headers: { cookie } });
+  const begun = await requestApi({ url: visitor.origin }, "GET", "/sign-in/cas?for=trial", {
+    headers: { cookie },
+  });
   const kept = `${cookie}; ${String(begun.headers["set-cookie"]).split(";")[0]}`;
   const answer = await logIn(new URL(String(begun.headers["location"])), "username", "bruno");
   await here.visitor().back(answer);
-  const trial = await ask({ url: visitor.origin }, "GET", "/api/v1/sign-in-services/cas/trial", {
+  const trial = await requestApi({ url: visitor.origin }, "GET", "/api/v1/sign-in-services/cas/trial", {
     headers: { ...headers, cookie: kept },
   });
   assert.deepEqual(trial.json, {
@@ -378,7 +390,7 @@ test("a trial shows an administrator what came back, and signs nobody in", async
     ],
     user: { login: "bruno", name: "bruno" },
   });
-  const entry = await ask({ url: visitor.origin }, "POST", "/api/v1/session/entry", {
+  const entry = await requestApi({ url: visitor.origin }, "POST", "/api/v1/session/entry", {
     body: { proof: "none" },
     headers: { cookie: kept },
   });
@@ -386,9 +398,9 @@ test("a trial shows an administrator what came back, and signs nobody in", async
 });
 
 test("settings with which nobody could sign in are refused; without a public name no service is offered", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const put = (body: object): Promise<ApiAnswer> =>
-    ask(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
+    requestApi(it.socket, "PUT", "/api/v1/sign-in-services/x", { body });
   const field = async (body: object): Promise<string> => (await put(body)).json.with?.field;
   assert.equal(await field({ address: "https://cas.example" }), "kind");
   assert.equal(await field({ kind: "cas", address: "http://cas.example" }), "address");
@@ -402,12 +414,12 @@ test("settings with which nobody could sign in are refused; without a public nam
   );
   const set = await put({ kind: "oidc", address: "https://sso.example", client: "quoin", secret: "hush" });
   assert.deepEqual([set.json.secret, set.text.includes("hush")], [true, false]);
-  assert.equal((await ask(it.socket, "DELETE", "/api/v1/sign-in-services/x")).status, 200);
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/sign-in-services")).json.services, []);
+  assert.equal((await requestApi(it.socket, "DELETE", "/api/v1/sign-in-services/x")).status, 200);
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/sign-in-services")).json.services, []);
 });
 
 test("people are found by the mail address that a directory gives, and never by one that somebody chose for themselves", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const cas = await startCasServer({
     zoe: { mail: "zoe@school.example" },
     leo: { mail: "leo@school.example" },
@@ -443,7 +455,7 @@ test("people are found by the mail address that a directory gives, and never by 
 });
 
 test("OpenID Connect: the provider ends a session from server to server, by a token that only it can sign", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const oidc = await startOidcProvider({ "7": { preferred_username: "amelie" } });
   t.after(() => oidc.close());
   const { issuer: address, client, secret } = oidc;
@@ -481,7 +493,7 @@ test("OpenID Connect: the provider ends a session from server to server, by a to
 });
 
 test("SAML: a signed request ends the session, from server to server and by a form", async (t) => {
-  await using here = await stage();
+  await using here = await setUp();
   const saml = await startSamlProvider({ amelie: {} });
   t.after(() => saml.close());
   await here.offer("idp", { kind: "saml", metadata: saml.metadata, signOut: `${saml.address}/out` });
@@ -500,8 +512,8 @@ test("SAML: a signed request ends the session, from server to server and by a fo
   const xml = { "content-type": "text/xml" };
   const forged = await send(envelope(saml.logoutRequest("bruno").replaceAll("bruno", "amelie")), xml);
   assert.deepEqual([forged.status, await isIn()], [400, true]);
-  const told = await send(envelope(saml.logoutRequest("amelie")), xml);
-  assert.match(await told.text(), /LogoutResponse.*status:Success/);
+  const logoutResponse = await send(envelope(saml.logoutRequest("amelie")), xml);
+  assert.match(await logoutResponse.text(), /LogoutResponse.*status:Success/);
   assert.equal(await isIn(), false);
   await signedIn();
   const form = new URLSearchParams({

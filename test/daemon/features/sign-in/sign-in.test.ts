@@ -1,4 +1,4 @@
-// Tests signing in, and every limit for a person who guesses.
+// Tests signing in, and all the limits on guessing.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { afterWrongTry, lockedUntil, type User } from "../../../../daemon/domain/user.ts";
-import { openSecrets, type Secrets } from "../../../../daemon/runtime/secrets.ts";
+import { lockedUntil, type User, withWrongTry } from "../../../../daemon/domain/user.ts";
 import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { openSecrets, type Secrets } from "../../../../daemon/runtime/secrets.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { AccountingDouble } from "../people/accounting-double.ts";
 
@@ -31,17 +31,20 @@ before(async () => {
 });
 after(() => rm(directory, { recursive: true, force: true }));
 
-interface Stage {
+interface Fixture {
   readonly clock: ManualClock;
   readonly state: AccountingDouble;
   readonly signIn: SignIn;
   readonly ann: User;
-  /** The same box after a restart: only what the store holds is known. */
+  /** Simulates a restart, after which the box knows only what is in the store. */
   readonly restarted: () => SignIn;
 }
 
-/** scrypt is real where `slow` is; elsewhere a stand-in compares, so that a hundred guesses take no minute. */
-function stage({ slow = false } = {}): Stage {
+/**
+ * Creates the fixture. With `slow` it uses real scrypt; otherwise a fast stand-in, so that a hundred guesses
+ * stay quick.
+ */
+function setUp({ slow = false } = {}): Fixture {
   const clock = new ManualClock();
   const state = new AccountingDouble(clock);
   const verifySecret: Secrets["verifySecret"] = async (text, hash) => {
@@ -64,12 +67,12 @@ function stage({ slow = false } = {}): Stage {
   return { clock, state, ann, signIn: createSignIn(parts), restarted: () => createSignIn(parts) };
 }
 
-const refusal = (outcome: User | Refusal): string =>
+const describeOutcome = (outcome: User | Refusal): string =>
   isRefusal(outcome) ? outcome.refused : `signed in as ${outcome.login}`;
 const failed: Refusal = { refused: "sign-in-failed" };
 
 test("each proof opens for its person, and says nothing about what was wrong", async () => {
-  const { state, signIn, ann } = stage({ slow: true });
+  const { state, signIn, ann } = setUp({ slow: true });
   assert.equal(await signIn.byPassword(" Ann ", "right horse", "10.0.0.1"), ann);
   assert.equal(await signIn.byCard("04:a1:b2:c3", "hall"), ann);
   assert.equal(await signIn.byCode("25469", "hall"), ann);
@@ -87,20 +90,20 @@ test("each proof opens for its person, and says nothing about what was wrong", a
 });
 
 test("who has a password of this box signs in, though a directory has somebody of the same login", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   state.namesakes.add("ann");
   assert.equal(await signIn.byPassword("ann", "right horse", "10.0.0.1"), ann);
   assert.deepEqual(await signIn.byPassword("ann", "wrong", "10.0.0.1"), failed);
 });
 
 test("an unknown login costs the same work as a known one", async () => {
-  const asked: (string | undefined)[] = [];
+  const checkedHashes: (string | undefined)[] = [];
   const clock = new ManualClock();
   const state = new AccountingDouble(clock);
   state.add({ login: "ann", password: passwordHash });
   state.add({ login: "directory" });
   const verifySecret: Secrets["verifySecret"] = async (_text, hash) => {
-    asked.push(hash);
+    checkedHashes.push(hash);
     return false;
   };
   const signIn = createSignIn({
@@ -110,11 +113,11 @@ test("an unknown login costs the same work as a known one", async () => {
     box: "box-1" as BoxId,
   });
   for (const login of ["ann", "nobody", "directory"]) await signIn.byPassword(login, "guess", "10.0.0.1");
-  assert.deepEqual(asked, [passwordHash, undefined, undefined]);
+  assert.deepEqual(checkedHashes, [passwordHash, undefined, undefined]);
 });
 
 test("five wrong tries lock the account for 15 minutes, also after a restart, whatever half they guessed", async () => {
-  const { clock, state, signIn, ann, restarted } = stage();
+  const { clock, state, signIn, ann, restarted } = setUp();
   await signIn.checkPin(ann, "0001", "hall");
   clock.advance(minute);
   for (const password of ["a", "b", "c"])
@@ -132,7 +135,7 @@ test("five wrong tries lock the account for 15 minutes, also after a restart, wh
   );
   assert.equal(state.tries(`user.${ann.id}`), 5, "tries at a locked door are not counted");
   clock.advance(14 * minute - 1);
-  assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
+  assert.equal(describeOutcome(await signIn.checkPin(ann, "2580", "hall")), "locked");
   clock.advance(1);
   assert.equal(await signIn.checkPin(ann, "2580", "hall"), ann);
   assert.equal(state.tries(`user.${ann.id}`), 0, "the right PIN forgives");
@@ -140,15 +143,15 @@ test("five wrong tries lock the account for 15 minutes, also after a restart, wh
 });
 
 test("a login nobody has locks in the same way", async () => {
-  const { signIn } = stage();
+  const { signIn } = setUp();
   const answers: string[] = [];
   for (let tried = 0; tried < 6; tried++)
-    answers.push(refusal(await signIn.byPassword("nobody", "x", "10.0.0.1")));
+    answers.push(describeOutcome(await signIn.byPassword("nobody", "x", "10.0.0.1")));
   assert.deepEqual(answers, [...Array(5).fill("sign-in-failed"), "locked"]);
 });
 
 test("the card of a person with a PIN forgives nothing: it is half a proof", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   for (let tried = 0; tried < 4; tried++) {
     assert.equal(await signIn.byCard("04A1B2C3", "hall"), ann);
     await signIn.checkPin(ann, "0000", "hall");
@@ -157,11 +160,11 @@ test("the card of a person with a PIN forgives nothing: it is half a proof", asy
 });
 
 test("20 wrong cards or codes lock the reader, 100 the box", async () => {
-  const { signIn } = stage();
+  const { signIn } = setUp();
   const answers: string[] = [];
   for (let tried = 0; tried < 21; tried++) {
     answers.push(
-      refusal(
+      describeOutcome(
         await (tried % 2 === 0
           ? signIn.byCard(`DEAD${tried}`, "hall")
           : signIn.byCode(String(70_000 + tried), "hall")),
@@ -170,75 +173,85 @@ test("20 wrong cards or codes lock the reader, 100 the box", async () => {
   }
   assert.deepEqual(answers, [...Array(20).fill("sign-in-failed"), "locked"]);
   assert.equal(
-    refusal(await signIn.byCard("04A1B2C3", "hall")),
+    describeOutcome(await signIn.byCard("04A1B2C3", "hall")),
     "locked",
     "the right card too: or a guesser would hear it",
   );
-  assert.equal(refusal(await signIn.byCard("04A1B2C3", "library")), "signed in as ann");
+  assert.equal(describeOutcome(await signIn.byCard("04A1B2C3", "library")), "signed in as ann");
   for (let tried = 20; tried < 100; tried++)
-    assert.equal(refusal(await signIn.byCard(`DEAD${tried}`, `reader-${tried % 7}`)), "sign-in-failed");
-  assert.equal(refusal(await signIn.byCard("04A1B2C3", "library")), "locked");
+    assert.equal(
+      describeOutcome(await signIn.byCard(`DEAD${tried}`, `reader-${tried % 7}`)),
+      "sign-in-failed",
+    );
+  assert.equal(describeOutcome(await signIn.byCard("04A1B2C3", "library")), "locked");
 });
 
 test("a hundred guesses at once are no more than five", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   const pins = Array.from({ length: 100 }, (_, n) => String(n).padStart(4, "0"));
-  const answers = await Promise.all(pins.map((pin) => signIn.checkPin(ann, pin, "hall").then(refusal)));
+  const answers = await Promise.all(
+    pins.map((pin) => signIn.checkPin(ann, pin, "hall").then(describeOutcome)),
+  );
   assert.equal(answers.filter((answer) => answer === "sign-in-failed").length, 5);
   assert.equal(answers.filter((answer) => answer === "locked").length, 95);
   assert.equal(state.tries(`user.${ann.id}`), 5);
 });
 
 test("thirty right passwords at once are all right: waiting is not locking", async () => {
-  const { state, signIn } = stage();
+  const { state, signIn } = setUp();
   const answers = await Promise.all(
-    Array.from({ length: 30 }, () => signIn.byPassword("ann", "right horse", "10.0.0.1").then(refusal)),
+    Array.from({ length: 30 }, () =>
+      signIn.byPassword("ann", "right horse", "10.0.0.1").then(describeOutcome),
+    ),
   );
   assert.deepEqual([...new Set(answers)], ["signed in as ann"]);
   assert.equal(state.locks.size, 0);
 });
 
 test("while the store is away a wrong try is not told, and guessing is no freer", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   state.away = true;
   for (let tried = 0; tried < 5; tried++)
     await assert.rejects(signIn.checkPin(ann, `000${tried}`, "hall"), (error) =>
       isFault(error, "store-unavailable"),
     );
-  assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
+  assert.equal(describeOutcome(await signIn.checkPin(ann, "2580", "hall")), "locked");
   state.away = false;
-  assert.equal(refusal(await signIn.checkPin(ann, "2580", "hall")), "locked");
+  assert.equal(describeOutcome(await signIn.checkPin(ann, "2580", "hall")), "locked");
 });
 
 test("a right password is enough even when forgiving cannot be written", async () => {
-  const { state, signIn } = stage();
+  const { state, signIn } = setUp();
   await signIn.byPassword("ann", "wrong", "10.0.0.1");
   state.away = true;
-  assert.equal(refusal(await signIn.byPassword("ann", "right horse", "10.0.0.1")), "signed in as ann");
+  assert.equal(
+    describeOutcome(await signIn.byPassword("ann", "right horse", "10.0.0.1")),
+    "signed in as ann",
+  );
 });
 
 test("at a screen a login goes with the password or the PIN, and five wrong ones of either lock it", async () => {
-  const { signIn } = stage();
+  const { signIn } = setUp();
   for (const secret of ["right horse", "2580"])
-    assert.equal(refusal(await signIn.byPasswordOrPin("Ann", secret, "hall")), "signed in as ann");
+    assert.equal(describeOutcome(await signIn.byPasswordOrPin("Ann", secret, "hall")), "signed in as ann");
   assert.deepEqual(await signIn.byPasswordOrPin("ann", "", "hall"), failed);
   for (let wrong = 1; wrong < 5; wrong++)
     assert.deepEqual(await signIn.byPasswordOrPin("ann", "0000", "hall"), failed);
-  assert.equal(refusal(await signIn.byPasswordOrPin("ann", "2580", "hall")), "locked");
-  assert.equal(refusal(await signIn.byPassword("ann", "right horse", "elsewhere")), "locked");
+  assert.equal(describeOutcome(await signIn.byPasswordOrPin("ann", "2580", "hall")), "locked");
+  assert.equal(describeOutcome(await signIn.byPassword("ann", "right horse", "elsewhere")), "locked");
 });
 
 test("a code alone needs as many digits as there are people to hit", async () => {
-  const { state, signIn } = stage();
+  const { state, signIn } = setUp();
   state.userCount = 10;
-  assert.equal(refusal(await signIn.byCode("25469", "hall")), "signed in as ann");
+  assert.equal(describeOutcome(await signIn.byCode("25469", "hall")), "signed in as ann");
   state.userCount = 11;
-  assert.equal(refusal(await signIn.byCode("25469", "hall")), "sign-in-failed");
+  assert.equal(describeOutcome(await signIn.byCode("25469", "hall")), "sign-in-failed");
   assert.equal(state.tries("place.hall"), 1);
 });
 
 test("who left is nobody, by password, card and code", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   state.close(ann);
   assert.deepEqual(await signIn.byPassword("ann", "right horse", "10.0.0.1"), failed);
   assert.deepEqual(await signIn.byCard("04A1B2C3", "hall"), failed);
@@ -246,7 +259,7 @@ test("who left is nobody, by password, card and code", async () => {
 });
 
 test("a person closed between their card and their PIN is told so, once the PIN proved who they are", async () => {
-  const { state, signIn, ann } = stage();
+  const { state, signIn, ann } = setUp();
   const shown = (await signIn.byCard("04A1B2C3", "hall")) as User;
   state.close(ann);
   assert.deepEqual(await signIn.checkPin(shown, "1111", "hall"), failed);
@@ -257,7 +270,7 @@ test("a clock set back a day locks nobody for a day, a quarter of an hour counts
   const limit = { most: 5, withinMs: 15 * minute };
   const now = Date.UTC(2026, 10, 22);
   let lock = { tries: [] as readonly number[] };
-  for (let i = 0; i < 5; i++) lock = afterWrongTry(lock, limit, now + i);
+  for (let i = 0; i < 5; i++) lock = withWrongTry(lock, limit, now + i);
   assert.equal(lockedUntil(lock, limit, now + minute), now + 15 * minute);
   assert.equal(lockedUntil(lock, limit, now - 5 * minute), now + 15 * minute);
   assert.equal(lockedUntil(lock, limit, now - 24 * 60 * minute), undefined);

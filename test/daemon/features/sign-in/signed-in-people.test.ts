@@ -1,4 +1,4 @@
-// Tests the user known at an address: one with a page open, and none as soon as there is a doubt.
+// Tests identifying a user by IP address: the one who has a page open there, or none if that is ambiguous.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
@@ -7,15 +7,15 @@ import { ManualClock } from "../../../fakes/clock.ts";
 
 const [ann, ben] = ["ann", "ben"] as UserId[] as [UserId, UserId];
 
-const of = (user: UserId) => ({ user, id: `session of ${user}` });
+const sessionOf = (user: UserId) => ({ user, id: `session of ${user}` });
 
 test("an address is a person's while their page is open there, alone, and for five minutes after", () => {
   const clock = new ManualClock();
   const present = new SignedInPeople(clock);
   assert.equal(present.at("10.0.0.1")?.user, undefined);
-  present.seen("10.0.0.1", of(ann));
+  present.seen("10.0.0.1", sessionOf(ann));
   assert.deepEqual([present.at("10.0.0.1")?.user, present.at("10.0.0.2")?.user], [ann, undefined]);
-  present.seen("10.0.0.1", of(ben));
+  present.seen("10.0.0.1", sessionOf(ben));
   assert.equal(present.at("10.0.0.1")?.user, undefined, "two behind one address");
   present.left("10.0.0.1", ben);
   assert.equal(present.at("10.0.0.1")?.user, ann);
@@ -27,9 +27,9 @@ test("an address is a person's while their page is open there, alone, and for fi
 
 test("ten thousand addresses are remembered, and the longest quiet one is forgotten first", () => {
   const present = new SignedInPeople(new ManualClock());
-  present.seen("first", of(ann));
-  present.seen("second", of(ann));
-  present.seen("first", of(ann));
-  for (let i = 0; i < 9_999; i++) present.seen(`address ${i}`, of(ben));
+  present.seen("first", sessionOf(ann));
+  present.seen("second", sessionOf(ann));
+  present.seen("first", sessionOf(ann));
+  for (let i = 0; i < 9_999; i++) present.seen(`address ${i}`, sessionOf(ben));
   assert.deepEqual([present.at("first")?.user, present.at("second")?.user], [ann, undefined]);
 });

@@ -1,14 +1,14 @@
-// Tests the box's report about itself, its packages, and its backup as an answer.
+// Tests the API's information about the box and its packages, and the backup download.
 import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
+import { listInstalledPackages } from "../../../../daemon/features/system/packages.ts";
 import own from "../../../../package.json" with { type: "json" };
-import { installedPackages } from "../../../../daemon/features/system/packages.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 test("it says which Quoin runs, on what, and where its data lies", async () => {
-  await using it = await served();
-  const { json } = await ask(it.web, "GET", "/api/v1/about");
+  await using it = await startTestApi();
+  const { json } = await requestApi(it.web, "GET", "/api/v1/about");
   assert.deepEqual(
     [json.name, json.node, json.license, json.data],
     ["corridor", process.versions.node, own.license, tmpdir()],
@@ -19,21 +19,21 @@ test("it says which Quoin runs, on what, and where its data lies", async () => {
 });
 
 test("a backup comes as its file, under a passphrase that is not guessed in a day", async () => {
-  await using it = await served();
-  const { text, headers } = await ask(it.web, "POST", "/api/v1/backup", {
+  await using it = await startTestApi();
+  const { text, headers } = await requestApi(it.web, "POST", "/api/v1/backup", {
     body: { passphrase: "correct horse" },
   });
   assert.equal(text, "sealed under 13 letters");
   assert.equal(headers["cache-control"], "no-store");
   assert.equal(
-    (await ask(it.web, "POST", "/api/v1/backup", { body: { passphrase: "horse" } })).json.code,
+    (await requestApi(it.web, "POST", "/api/v1/backup", { body: { passphrase: "horse" } })).json.code,
     "bad-input",
   );
 });
 
 test("packages are what npm installed for the box and its pages, each once with its licence, and no tool", async () => {
-  await using it = await served();
-  const { json } = await ask(it.web, "GET", "/api/v1/about/packages");
+  await using it = await startTestApi();
+  const { json } = await requestApi(it.web, "GET", "/api/v1/about/packages");
   const packages: { name: string; version: string; license: string }[] = json.packages;
   const find = (name: string) => packages.find((one) => one.name === name);
   assert.deepEqual(find("fastify"), { name: "fastify", version: own.dependencies.fastify, license: "MIT" });
@@ -45,5 +45,5 @@ test("packages are what npm installed for the box and its pages, each once with 
   );
   const ids = packages.map(({ name, version }) => `${name}@${version}`);
   assert.equal(new Set(ids).size, ids.length);
-  assert.deepEqual(await installedPackages("/nowhere"), []);
+  assert.deepEqual(await listInstalledPackages("/nowhere"), []);
 });

@@ -1,10 +1,11 @@
-// Tests findings about damage that would otherwise show only when users are refused: keys, documents, and boxes with an older copy.
+// Tests findings about damage that would otherwise show only when users are refused: keys, documents, and
+// boxes with an outdated replica.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Halt } from "../../../../daemon/domain/cut-off.ts";
 import type { FindingView } from "../../../../daemon/features/system/routes/status.ts";
 import type { BoxStatus } from "../../../../daemon/features/system/status.ts";
-import type { Halt } from "../../../../daemon/domain/cut-off.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 interface Damage {
   readonly status?: Partial<BoxStatus>;
@@ -12,15 +13,18 @@ interface Damage {
   readonly others?: readonly { readonly name: string; readonly halt: Halt }[];
 }
 
-async function found({ status = {}, own, others = [] }: Damage, language = "en"): Promise<readonly string[]> {
-  await using it = await served((box) => {
+async function fetchFindings(
+  { status = {}, own, others = [] }: Damage,
+  language = "en",
+): Promise<readonly string[]> {
+  await using it = await startTestApi((box) => {
     box.status = status;
     Object.assign(box.deps, {
       cutOff: { ...box.deps.cutOff, halt: () => own },
       cluster: { ...box.deps.cluster, halted: () => others },
     });
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
     headers: { "accept-language": language },
   });
   const damage = (json.findings as FindingView[]).filter(({ code }) => /damaged|unreadable|^box-/.test(code));
@@ -28,32 +32,35 @@ async function found({ status = {}, own, others = [] }: Damage, language = "en")
   return damage.map(({ sentence, remedy }) => `${sentence} ${remedy}`);
 }
 
-test("a whole box has none of them", async () => assert.deepEqual(await found({}), []));
+test("a whole box has none of them", async () => assert.deepEqual(await fetchFindings({}), []));
 
 test("a damaged key is named, with the way to get it back", async () => {
   const status = { damagedKeys: ["secrets/pepper.key"] };
   assert.match(
-    (await found({ status })).join(),
+    (await fetchFindings({ status })).join(),
     /^Cards, .* don't work: .*\(secrets\/pepper\.key\)\. Put the file back/,
   );
   assert.match(
-    (await found({ status }, "fr")).join(),
+    (await fetchFindings({ status }, "fr")).join(),
     /fichier de clés abîmé \(secrets\/pepper\.key\)\. Remettez/,
   );
 });
 
 test("documents that cannot be decrypted are counted", async () => {
-  assert.match((await found({ status: { unreadable: 3 } })).join(), /^3 waiting documents can't be read/);
+  assert.match(
+    (await fetchFindings({ status: { unreadable: 3 } })).join(),
+    /^3 waiting documents can't be read/,
+  );
 });
 
 test("a box with an older copy is found there and at the others", async () => {
   assert.match(
-    (await found({ own: "copy" })).join(),
+    (await fetchFindings({ own: "copy" })).join(),
     /has stopped printing: its data is an old copy\. .* resume printing in the console of /,
   );
   const others = [{ name: "attic", halt: "damaged" }] as const;
   assert.match(
-    (await found({ others })).join(),
+    (await fetchFindings({ others })).join(),
     /^attic has stopped printing: its offline log .* Resume printing in the console of attic/,
   );
 });

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DeviceCondition } from "../../../../daemon/features/terminals/terminal-access.ts";
 import { paymentFaultCodes } from "../../../../devices/index.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-const wrong: readonly (readonly [string, Omit<DeviceCondition, "name" | "kind">])[] = [
+const faultyConditions: readonly (readonly [string, Omit<DeviceCondition, "name" | "kind">])[] = [
   ["device-absent", { state: "absent", fault: "gone", problem: "/dev/ttyUSB0" }],
   ["device-ambiguous", { state: "failed", fault: "ambiguous", problem: "/dev/hidraw0, /dev/hidraw1" }],
   ["device-not-allowed", { state: "failed", fault: "not-allowed", problem: "/dev/hidraw0" }],
@@ -19,27 +19,31 @@ const wrong: readonly (readonly [string, Omit<DeviceCondition, "name" | "kind">]
 ];
 
 test("each fault of a device has its sentence and its remedy, every hole filled", async () => {
-  await using it = await served((box) => {
+  await using it = await startTestApi((box) => {
     box.status = {
       devices: [
-        ...wrong.map(([code, condition]) => ({ name: `hall/${code}`, kind: "reader", ...condition })),
+        ...faultyConditions.map(([code, condition]) => ({
+          name: `hall/${code}`,
+          kind: "reader",
+          ...condition,
+        })),
         { name: "hall/good", kind: "keypad", state: "ready" },
       ],
     };
   });
   for (const language of ["fr", "en"]) {
-    const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+    const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
       headers: { "accept-language": language },
     });
-    const told = json.findings.filter(({ code }: { code: string }) => code.startsWith("device-"));
+    const deviceFindings = json.findings.filter(({ code }: { code: string }) => code.startsWith("device-"));
     assert.deepEqual(
-      told.map(({ code, subject }: { code: string; subject: string }) => [code, subject]),
-      wrong.map(([code]) => [code, `hall/${code}`]),
+      deviceFindings.map(({ code, subject }: { code: string; subject: string }) => [code, subject]),
+      faultyConditions.map(([code]) => [code, `hall/${code}`]),
     );
-    for (const { sentence, remedy } of told) {
+    for (const { sentence, remedy } of deviceFindings) {
       assert.doesNotMatch(`${sentence} ${remedy}`, /\{\w+\}/);
       assert.ok(sentence.includes("hall/") && remedy.length > 10);
     }
-    assert.match(told[3].remedy, /apt install udev/);
+    assert.match(deviceFindings[3].remedy, /apt install udev/);
   }
 });

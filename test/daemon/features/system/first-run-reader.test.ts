@@ -1,10 +1,11 @@
-// Tests the first run with a reader that was just plugged in: it serves the first printer, without a restart and without a question.
+// Tests that a card reader plugged in during the first run is assigned to the first printer, without a
+// restart or a prompt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, furnished } from "../../http/asking.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 test("a reader that a driver knows gets a terminal beside the first printer; something that only seems to be one does not", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const { deps } = it.box;
   const plugged: Awaited<ReturnType<typeof deps.terminals.unused>>[number][] = [
     { driver: "keyboard-wedge", kind: "reader", vendorId: "046d", productId: "c31c" },
@@ -13,7 +14,7 @@ test("a reader that a driver knows gets a terminal beside the first printer; som
   const given: unknown[] = [];
   deps.settings.change = async ({ values }) => void given.push(JSON.parse(values["terminals"] ?? ""));
   const printer = deps.accounting.query({ name: "printers" })[0]?.name;
-  const use = () => ask(it.socket, "POST", "/api/v1/first-run/terminal", { body: { printer } });
+  const use = () => requestApi(it.socket, "POST", "/api/v1/first-run/terminal", { body: { printer } });
   assert.deepEqual((await use()).json, { restarts: false });
   plugged.push({
     driver: "keyboard-wedge",

@@ -1,4 +1,5 @@
-// Tests the progress of the first run: kept over restarts, never back, and absent where a box was not claimed here.
+// Tests the setup assistant's progress: it survives restarts, never goes backwards, and does not exist on a
+// box that was not claimed locally.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,11 +1,11 @@
-// Tests the routes of the first run: printers around, the network and its tests, the clock.
+// Tests the first-run routes: printer discovery, network settings and tests, and the clock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { freeName } from "../../../../daemon/domain/free-name.ts";
+import { suggestUnusedName } from "../../../../daemon/domain/free-name.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
-const around = [
+const nearbyPrinters = [
   {
     name: "HP LaserJet (Salle 12)",
     uri: "ipps://192.0.2.7/ipp/print",
@@ -24,12 +24,12 @@ const around = [
 ];
 
 test("a found printer has a free name fit for addresses, or the name it has; this box's own queues are none", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   Object.assign(it.box.deps, {
     discovery: {
-      pluggedIn: async () => around.slice(3),
-      announced: async () => around.slice(0, 1),
-      around: async () => around,
+      pluggedIn: async () => nearbyPrinters.slice(3),
+      announced: async () => nearbyPrinters.slice(0, 1),
+      around: async () => nearbyPrinters,
       at: async () => undefined,
     },
     printers: {
@@ -37,11 +37,13 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
       refuses: (uri: string) => (uri.includes(":8631") ? refuse("bad-input") : undefined),
     },
   });
-  await ask(it.web, "PUT", "/api/v1/printers/hall", { body: { uri: "ipp://192.0.2.8:631/ipp/print" } });
-  await ask(it.web, "PUT", "/api/v1/printers/office", { body: { uri: "usb:/dev/usb/lp0?serial=B2" } });
-  const heard = await ask(it.web, "GET", "/api/v1/discovery/printers");
+  await requestApi(it.web, "PUT", "/api/v1/printers/hall", {
+    body: { uri: "ipp://192.0.2.8:631/ipp/print" },
+  });
+  await requestApi(it.web, "PUT", "/api/v1/printers/office", { body: { uri: "usb:/dev/usb/lp0?serial=B2" } });
+  const response = await requestApi(it.web, "GET", "/api/v1/discovery/printers");
   assert.deepEqual(
-    heard.json.printers.map(({ suggested, added }: { suggested: string; added?: string }) => [
+    response.json.printers.map(({ suggested, added }: { suggested: string; added?: string }) => [
       suggested,
       added,
     ]),
@@ -52,17 +54,19 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
       ["office", "office"],
     ],
   );
-  const announced = (await ask(it.web, "GET", "/api/v1/discovery/printers?announced=true")).json.printers;
+  const announced = (await requestApi(it.web, "GET", "/api/v1/discovery/printers?announced=true")).json
+    .printers;
   assert.deepEqual([announced.length, announced[0].suggested], [1, "salle-des-profs"]);
-  const pluggedIn = (await ask(it.web, "GET", "/api/v1/discovery/printers?pluggedIn=true")).json.printers;
+  const pluggedIn = (await requestApi(it.web, "GET", "/api/v1/discovery/printers?pluggedIn=true")).json
+    .printers;
   assert.deepEqual([pluggedIn.length, pluggedIn[1].added], [2, "office"]);
-  const wrong = await ask(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "a b" } });
+  const wrong = await requestApi(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "a b" } });
   assert.equal(wrong.status, 400);
   assert.match(wrong.json.detail, /neither a machine's name nor its address/);
 });
 
 test("what was heard at an address instead of a printer is told in words", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const hears = (troubles: readonly string[]) =>
     Object.assign(it.box.deps, {
       discovery: {
@@ -70,54 +74,56 @@ test("what was heard at an address instead of a printer is told in words", async
         at: async () => troubles.map((trouble) => ({ uri: "ipp://a/", trouble })),
       },
     });
-  const told = async (): Promise<string> =>
-    (await ask(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "printer.example" } })).json
-      .sentence;
+  const probe = async (): Promise<string> =>
+    (await requestApi(it.web, "POST", "/api/v1/discovery/printers", { body: { address: "printer.example" } }))
+      .json.sentence;
   hears(["printer-unreachable", "printer-unreachable"]);
-  assert.match(await told(), /^No answer at this address/);
+  assert.match(await probe(), /^No answer at this address/);
   hears(["printer-unreachable", "printer-refuses"]);
-  assert.match(await told(), /^No IPP printer at this address.*it refuses the job/);
+  assert.match(await probe(), /^No IPP printer at this address.*it refuses the job/);
   const needsDriver = refuse("bad-input", { field: "uri", detail: "needs-driver" });
   Object.assign(it.box.deps, { printers: { ...it.box.deps.printers, refuses: () => needsDriver } });
   hears(["printer-needs-driver"]);
-  const refused = await ask(it.web, "POST", "/api/v1/discovery/printers", {
+  const refused = await requestApi(it.web, "POST", "/api/v1/discovery/printers", {
     body: { address: "usb:/dev/usb/lp0" },
   });
   assert.match(refused.json.detail, /it needs its maker's driver\. Add it to CUPS/);
 });
 
 test("names out of what people write", () => {
-  assert.equal(freeName("Salle des Profs, 1er étage", new Set()), "salle-des-profs-1er-etage");
-  assert.equal(freeName("Hall", new Set(["hall", "hall-2"])), "hall-3");
-  assert.equal(freeName("打印机", new Set()), "printer");
-  assert.match(freeName(`a${"-".repeat(80)}b`, new Set()), /^a-b$/);
+  assert.equal(suggestUnusedName("Salle des Profs, 1er étage", new Set()), "salle-des-profs-1er-etage");
+  assert.equal(suggestUnusedName("Hall", new Set(["hall", "hall-2"])), "hall-3");
+  assert.equal(suggestUnusedName("打印机", new Set()), "printer");
+  assert.match(suggestUnusedName(`a${"-".repeat(80)}b`, new Set()), /^a-b$/);
 });
 
 test("the network is shown and tried; a time server's distance is told with the side it is on", async () => {
-  await using it = await served();
-  const network = (await ask(it.web, "GET", "/api/v1/network")).json;
+  await using it = await startTestApi();
+  const network = (await requestApi(it.web, "GET", "/api/v1/network")).json;
   assert.deepEqual(
     [network.mayChange, network.zone, network.clock],
     [false, "Europe/Paris", { trusted: true, by: "network" }],
   );
-  const trial = await ask(it.web, "POST", "/api/v1/network/trial", {
+  const trial = await requestApi(it.web, "POST", "/api/v1/network/trial", {
     body: { try: "time", what: "ntp.example" },
   });
   assert.deepEqual(trial.json, { ok: true, sentence: "The box is 90 seconds slow, says ntp.example." });
-  const change = await ask(it.web, "PUT", "/api/v1/network", { body: { nameServers: [], timeServers: [] } });
+  const change = await requestApi(it.web, "PUT", "/api/v1/network", {
+    body: { nameServers: [], timeServers: [] },
+  });
   assert.equal(change.status, 409);
   assert.match(change.json.detail, /in this machine's own system/);
 });
 
 test("a clock nobody vouched for is found, and every answer names the zone of the place", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   it.box.status = { clock: { trusted: false, why: "stepped", byMs: 86_400_000 } };
-  const findings = await ask(it.web, "GET", "/api/v1/findings");
+  const findings = await requestApi(it.web, "GET", "/api/v1/findings");
   const found = findings.json.findings.find(({ code }: { code: string }) => code === "time-stepped");
   assert.equal(found?.level, "needs");
   assert.match(found.sentence, /jumped by more than five minutes/);
   assert.equal(findings.headers["quoin-zone"], "Europe/Paris");
-  assert.deepEqual((await ask(it.web, "GET", "/api/v1/status")).json.clock, {
+  assert.deepEqual((await requestApi(it.web, "GET", "/api/v1/status")).json.clock, {
     trusted: false,
     why: "stepped",
   });

@@ -1,4 +1,5 @@
-// Tests the first administrator: a code only a person at the box reads, valid once, counted when wrong, dead afterwards.
+// Tests the setup code for the first administrator: readable only at the box, valid once, and with wrong
+// guesses counted.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -12,7 +13,7 @@ import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { box } from "../../state/world.ts";
 
-async function opened(t: TestContext) {
+async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-setup-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const { deps, world } = fakeBox();
@@ -31,7 +32,7 @@ async function opened(t: TestContext) {
 }
 
 test("a new box has a code, the same after a restart, in a file of the owner's", async (t) => {
-  const { file, open } = await opened(t);
+  const { file, open } = await setUp(t);
   const first = (await open()).code();
   assert.match(first ?? "", /^[A-Z0-9]{5}-[A-Z0-9]{5}$/);
   assert.equal((await open()).code(), first);
@@ -42,7 +43,7 @@ test("a new box has a code, the same after a restart, in a file of the owner's",
 });
 
 test("the code is taken as people type it; a wrong one is told, and the twenty-first must wait", async (t) => {
-  const { open } = await opened(t);
+  const { open } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
   assert.equal(await setup.check(` ${code.toLowerCase().replace("-", " ")} `, "192.0.2.9"), undefined);
@@ -57,7 +58,7 @@ test("the code is taken as people type it; a wrong one is told, and the twenty-f
 });
 
 test("an administrator made by command is one, too: the code opens the box to nobody else", async (t) => {
-  const { open, claim, world } = await opened(t);
+  const { open, claim, world } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
   const by = { kind: "operator", name: "cli" } as const;
@@ -76,7 +77,7 @@ test("an administrator made by command is one, too: the code opens the box to no
 });
 
 test("claimed once: the second is refused, the code is gone, and stays gone", async (t) => {
-  const { file, open, claim, world } = await opened(t);
+  const { file, open, claim, world } = await setUp(t);
   const setup = await open();
   const code = setup.code() ?? "";
   const user = claim("bernard");

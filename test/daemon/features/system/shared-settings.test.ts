@@ -1,9 +1,9 @@
-// Tests settings that all boxes share, as a box shows them that may not change them.
+// Tests how cluster-wide settings appear at a box that may not change them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SettingsView } from "../../../../daemon/features/system/routes/settings.ts";
-import { settingsHandlers } from "../../../../daemon/features/system/handlers/settings.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { settingsHandlers } from "../../../../daemon/features/system/handlers/settings.ts";
+import type { SettingsView } from "../../../../daemon/features/system/routes/settings.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { box } from "../../state/world.ts";
 

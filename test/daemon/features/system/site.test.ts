@@ -4,9 +4,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { placesOf } from "../../../../daemon/listen-addresses.ts";
-import { searchedBy } from "../../../../daemon/features/printers/printer-access.ts";
-import { allInterfaces, loopback } from "../../../../daemon/printing/printers/discovery/interfaces.ts";
+import { chooseSearchInterfaces } from "../../../../daemon/features/printers/printer-access.ts";
+import { chooseListenAddresses } from "../../../../daemon/listen-addresses.ts";
+import {
+  allInterfaces,
+  loopbackInterfaces,
+} from "../../../../daemon/printing/printers/discovery/interfaces.ts";
 import { readSettings } from "../../../../daemon/settings.ts";
 
 const data = mkdtempSync(join(tmpdir(), "quoin-site-"));
@@ -16,10 +19,13 @@ test("a box that only its own machine reaches never searches the network; one op
   const { config } = await readSettings({ data, flags: {}, judge: () => [] });
   const own = { host: "127.0.0.1", port: 0 };
   const open = { host: "0.0.0.0", port: 0 };
-  const searched = (flags: Parameters<typeof placesOf>[0], listen = config.listen) =>
-    searchedBy({ listen: placesOf(flags, { ...config, listen }), config: { ...config, listen } });
-  assert.equal(searched({ http: own, ipp: own }), loopback);
-  assert.ok(loopback().every(({ internal }) => internal));
+  const searched = (flags: Parameters<typeof chooseListenAddresses>[0], listen = config.listen) =>
+    chooseSearchInterfaces({
+      listen: chooseListenAddresses(flags, { ...config, listen }),
+      config: { ...config, listen },
+    });
+  assert.equal(searched({ http: own, ipp: own }), loopbackInterfaces);
+  assert.ok(loopbackInterfaces().every(({ internal }) => internal));
   assert.equal(searched({ http: own, ipp: open }), allInterfaces);
   assert.equal(searched({ http: own, ipp: own, ipps: open }), allInterfaces);
   assert.equal(searched({ http: own, ipp: own }, { ...config.listen, lpd: open }), allInterfaces);

@@ -1,14 +1,15 @@
-// Tests findings about toner: in time, in both languages; other supplies are shown as the printer reports them.
+// Tests that low toner is reported in time and in both languages, and that other supplies are shown as the
+// printer reports them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
-import type { PlayedCondition } from "../../../fakes/api-box.ts";
-import { ask, served } from "../../http/asking.ts";
+import type { FakeCondition } from "../../../fakes/api-box.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const idle = { name: "hall", state: "idle", reasons: [] } as const;
 
-async function told(condition: PlayedCondition, language = "en") {
-  await using it = await served((box) => {
+async function fetchFindings(condition: FakeCondition, language = "en") {
+  await using it = await startTestApi((box) => {
     box.world.must({
       name: "set-printer",
       by: { kind: "operator", name: "test" },
@@ -17,10 +18,10 @@ async function told(condition: PlayedCondition, language = "en") {
     });
     box.status = { printers: [condition as PrinterCondition] };
   });
-  const { json } = await ask(it.socket, "GET", "/api/v1/findings", {
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/findings", {
     headers: { "accept-language": language },
   });
-  const view = await ask(it.socket, "GET", "/api/v1/printers/hall");
+  const view = await requestApi(it.socket, "GET", "/api/v1/printers/hall");
   const [found, stopped] = ["printer-supply", "printer-stopped"].map((code) =>
     json.findings.find((finding: { code: string }) => finding.code === code),
   );
@@ -33,39 +34,48 @@ test("low toner is advice, none is a need, and both name what to buy", async () 
     { name: "Yellow", level: 7, low: true, colors: ["#ffff00"] },
     { name: "Waste", level: 95, low: true, waste: true, colors: [] },
   ] as const;
-  const low = await told({ ...idle, supplies });
+  const low = await fetchFindings({ ...idle, supplies });
   assert.deepEqual([low.found.level, low.found.subject], ["advice", "hall"]);
   assert.match(low.found.sentence, /hall: replace soon, Yellow \(7% left\), Waste \(95% full\)\.$/);
   assert.deepEqual(low.supplies, supplies);
-  const empty = await told({ ...idle, supplies: [{ name: "Noir", level: 0, low: true, colors: [] }] }, "fr");
+  const empty = await fetchFindings(
+    { ...idle, supplies: [{ name: "Noir", level: 0, low: true, colors: [] }] },
+    "fr",
+  );
   assert.equal(empty.found.level, "needs");
   assert.match(empty.found.sentence, /à remplacer bientôt, Noir \(reste 0\s%\)\.$/);
 });
 
 test("a printer that tells no level is believed when it says that its toner is low; one that tells nothing is left alone", async () => {
-  const low = await told({ ...idle, reasons: ["toner-low-report"] });
+  const low = await fetchFindings({ ...idle, reasons: ["toner-low-report"] });
   assert.match(low.found.sentence, /replace soon, the toner is low\.$/);
-  assert.equal((await told({ ...idle, supplies: [{ name: "Black", colors: [] }] })).found, undefined);
   assert.equal(
-    (await told({ ...idle, state: "stopped", reasons: ["toner-empty-error"] })).found,
+    (await fetchFindings({ ...idle, supplies: [{ name: "Black", colors: [] }] })).found,
+    undefined,
+  );
+  assert.equal(
+    (await fetchFindings({ ...idle, state: "stopped", reasons: ["toner-empty-error"] })).found,
     undefined,
     "that is why it stopped, and told so",
   );
 });
 
 test("why it stopped is told in words, without the keywords a printer adds for programs", async () => {
-  const jam = await told(
+  const jam = await fetchFindings(
     { ...idle, state: "stopped", reasons: ["media-jam-error", "printer-stopped", "resources-are-not-ready"] },
     "fr",
   );
   assert.match(jam.stopped.sentence, /hall est arrêtée\s: bourrage de papier\./);
-  const odd = await told({ ...idle, state: "stopped", reasons: ["fuser-over-temp"] });
+  const odd = await fetchFindings({ ...idle, state: "stopped", reasons: ["fuser-over-temp"] });
   assert.match(odd.stopped.sentence, /fuser-over-temp/, "better than nothing");
 });
 
 test("a name out of a printer is words, whatever it looks like", async () => {
   const name = "<img src=x onerror=alert(1)> {name}";
-  const { found, supplies } = await told({ ...idle, supplies: [{ name, level: 1, low: true, colors: [] }] });
+  const { found, supplies } = await fetchFindings({
+    ...idle,
+    supplies: [{ name, level: 1, low: true, colors: [] }],
+  });
   assert.ok(found.sentence.includes(name));
   assert.equal(supplies[0].name, name);
 });

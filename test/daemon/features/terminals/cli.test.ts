@@ -1,15 +1,16 @@
-// Tests `quoin terminal` at a real keyboard: a pseudo-terminal, keys and cards typed into it, the screen drawn as the box changes it.
+// Tests `quoin terminal` in a pseudo-terminal: keys and cards are typed in, and the screen follows the box's
+// changes.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { test } from "node:test";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { boxProgram } from "../../../runner/joined-box.ts";
-import { ask, served } from "../../http/asking.ts";
+import { boxProgram } from "../../../runner/box-program.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const main = boxProgram();
-const patienceMs = 20_000;
+const timeoutMs = 20_000;
 
-/** util-linux `script` gives its command a terminal of its own and passes what is typed. */
+/** Runs a command in a pseudo-terminal, using util-linux `script`. */
 function onTerminal(command: string): {
   type(text: string): void;
   shows(text: string): Promise<void>;
@@ -28,7 +29,7 @@ function onTerminal(command: string): {
     type: (text) => void child.stdin.write(text),
     shows: (text) =>
       new Promise((resolve, reject) => {
-        const cancel = systemClock.after(patienceMs, () =>
+        const cancel = systemClock.after(timeoutMs, () =>
           reject(new Error(`never showed ${text}; showed ${seen}`)),
         );
         const look = (): void => {
@@ -47,9 +48,9 @@ function onTerminal(command: string): {
 }
 
 test("keys go to the pad, c types a card, changes from elsewhere appear by themselves, q leaves the terminal as it was", async () => {
-  await using it = await served();
-  await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
-  await ask(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
+  await using it = await startTestApi();
+  await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
+  await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
   const screen = onTerminal(`${process.execPath} ${main} terminal door --data ${it.data} --language en`);
   await screen.shows("q leave");
   screen.type("1\r");
@@ -64,16 +65,16 @@ test("keys go to the pad, c types a card, changes from elsewhere appear by thems
   await screen.shows("card 041235");
   screen.type("\u007f");
   await screen.shows("card 041235 *");
-  await ask(it.socket, "POST", "/api/v1/terminals/door/card", { body: { number: "99887766" } });
+  await requestApi(it.socket, "POST", "/api/v1/terminals/door/card", { body: { number: "99887766" } });
   await screen.shows("card 99887766");
   screen.type("q");
   assert.equal(await screen.end, 0);
 });
 
 test("a box that goes away ends the terminal with a sentence and 3", async () => {
-  await using it = await served();
-  await ask(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
-  await ask(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
+  await using it = await startTestApi();
+  await requestApi(it.socket, "PUT", "/api/v1/printers/hall", { body: { uri: "folder:/srv/hall" } });
+  await requestApi(it.socket, "PUT", "/api/v1/terminals/door", { body: { printers: ["hall"] } });
   const screen = onTerminal(`${process.execPath} ${main} terminal --data ${it.data} --language en`);
   await screen.shows("q leave");
   await it.api.stop();

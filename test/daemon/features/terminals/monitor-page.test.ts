@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { renderUnicodeCompact } from "uqr";
-import { drawn } from "../../../../daemon/features/terminals/cli/monitor-page.ts";
+import { renderMonitorPage } from "../../../../daemon/features/terminals/cli/monitor-page.ts";
 
 const link = "https://192.168.100.200/admin#code=ABCDE-23467";
 const sentence =
@@ -18,7 +18,7 @@ test("a new box's page fits every monitor, with its code in one piece, and with 
     [64, 24, true],
     [50, 18, false],
   ] as const) {
-    const shown = rowsOf(drawn(page, { columns, rows }));
+    const shown = rowsOf(renderMonitorPage(page, { columns, rows }));
     assert.ok(shown.length <= rows && shown.every((row) => row.length <= columns), `${columns} × ${rows}`);
     assert.ok(shown.some((row) => row.includes("ABCDE-23467")));
     const hasPicture = renderUnicodeCompact(link, { border: 2 })
@@ -30,7 +30,7 @@ test("a new box's page fits every monitor, with its code in one piece, and with 
 
 test("the addresses are in the last row", () => {
   const shown = rowsOf(
-    drawn(
+    renderMonitorPage(
       { lines: ["Show your card", "or type a code"], foot: "https://10.1.2.3" },
       { columns: 80, rows: 25 },
     ),
@@ -40,6 +40,6 @@ test("the addresses are in the last row", () => {
 
 test("a terminal's lines of 80 letters keep their rows on a narrower monitor, in letters that its font has", () => {
   const lines = [`${"Quoin".padEnd(59)}Amélie · Credit €5.00`, "─".repeat(80), "À bientôt…"];
-  const shown = rowsOf(drawn({ lines }, { columns: 64, rows: 3 })).map((row) => row.trim());
+  const shown = rowsOf(renderMonitorPage({ lines }, { columns: 64, rows: 3 })).map((row) => row.trim());
   assert.deepEqual(shown, [`${"Quoin".padEnd(36)}Amélie · Credit EUR 5.00`, "─".repeat(60), "A bientôt..."]);
 });

@@ -1,8 +1,8 @@
-// Tests the demonstration's strip: a box without simulated devices refuses it, whoever asks.
+// Tests that a box without simulated devices refuses the demo's simulation routes for every caller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Simulation } from "../../../../daemon/features/terminals/simulation.ts";
-import { ask, furnished, screenOf } from "../../http/asking.ts";
+import { bindScreen, requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const routes = [
   ["GET", "/api/v1/kiosk/simulation", undefined],
@@ -11,17 +11,17 @@ const routes = [
 ] as const;
 
 test("without simulated devices each route refuses and names the setting", async () => {
-  await using it = await furnished();
-  const screen = await screenOf(it, "hall");
+  await using it = await startFurnishedApi();
+  const screen = await bindScreen(it, "hall");
   for (const [method, path, body] of routes) {
-    const heard = await ask(screen, method, path, body === undefined ? {} : { body });
-    assert.deepEqual([heard.status, heard.json.code], [404, "no-such-thing"], path);
-    assert.match(heard.json.detail, /devices: \{ simulated: true \}/, path);
+    const response = await requestApi(screen, method, path, body === undefined ? {} : { body });
+    assert.deepEqual([response.status, response.json.code], [404, "no-such-thing"], path);
+    assert.match(response.json.detail, /devices: \{ simulated: true \}/, path);
   }
 });
 
 test("with them a hand is laid on a printer beside that screen, and on no other", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const hindered: unknown[] = [];
   const simulation: Simulation = {
     cards: [],
@@ -30,10 +30,10 @@ test("with them a hand is laid on a printer beside that screen, and on no other"
     picture: async () => undefined,
   };
   Object.assign(it.box.deps, { simulation });
-  const screen = await screenOf(it, "hall");
+  const screen = await bindScreen(it, "hall");
   const jam = (printer: string) =>
-    ask(screen, "PUT", `/api/v1/kiosk/simulation/printers/${printer}`, { body: { trouble: "jam" } });
-  assert.deepEqual((await ask(screen, "GET", "/api/v1/kiosk/simulation")).json, {
+    requestApi(screen, "PUT", `/api/v1/kiosk/simulation/printers/${printer}`, { body: { trouble: "jam" } });
+  assert.deepEqual((await requestApi(screen, "GET", "/api/v1/kiosk/simulation")).json, {
     cards: [],
     coins: true,
     copier: false,

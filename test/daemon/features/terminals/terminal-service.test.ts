@@ -1,17 +1,17 @@
-// Tests the service behind a terminal: whose documents it lists, and what a card alone may print.
+// Tests the terminal service: whose documents it lists, and which may be printed with a card alone.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createTerminalService } from "../../../../daemon/features/terminals/terminal-service.ts";
 import type { PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Printer, Terminal } from "../../../../daemon/domain/printing.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { browser, furnished } from "../../http/asking.ts";
+import { createTerminalService } from "../../../../daemon/features/terminals/terminal-service.ts";
+import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 
 test("an operator sees others' documents after a PIN or password, not by a card alone, nor without the factor that is asked for", async () => {
-  await using it = await furnished();
-  await browser(it, "odile", ["operator"]);
+  await using it = await startFurnishedApi();
+  await signInBrowser(it, "odile", ["operator"]);
   const { accounting, clock } = it.box.deps;
   const [ann, odile] = ["ann", "odile"].map(
     (login) => accounting.query({ name: "user-by-login", login }) as User,
@@ -58,7 +58,7 @@ test("an operator sees others' documents after a PIN or password, not by a card 
 });
 
 test("at a printer that needs a PIN, a card that was copied prints nothing; with the PIN it does", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const { accounting, clock } = it.box.deps;
   const ann = accounting.query({ name: "user-by-login", login: "ann" }) as User;
   const by = { kind: "operator", name: "odile" } as const;

@@ -1,40 +1,51 @@
-// Tests the cash desk over the API and the command line: a cashier's queue, receipts, a count, vouchers, and an archive that verifies.
+// Tests the cash desk over the API and the command line: serving customers, receipts, a count, vouchers, and
+// verifying the archive.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
 import type { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import { archiveOf } from "../../../../daemon/features/tills/archive.ts";
-import { closeDue } from "../../../../daemon/features/tills/period-closing.ts";
 import { openBooks } from "../../../../daemon/books/index.ts";
 import type { Row } from "../../../../daemon/domain/ledger.ts";
+import { buildYearArchive } from "../../../../daemon/features/tills/archive.ts";
+import { closeEndedTillPeriods } from "../../../../daemon/features/tills/period-closing.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
-import { quoinHere } from "../../cli/quoin.ts";
-import { ask, type ApiAnswer, browser, type Endpoint, furnished, served } from "../../http/asking.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import {
+  type ApiAnswer,
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+  startTestApi,
+} from "../../http/api-fixture.ts";
 
 let key = 0;
-const post = (door: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
-  ask(door, "POST", `/api/v1/${path}`, { body, headers: { "idempotency-key": `till-test-${++key}` } });
+const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
+  requestApi(endpoint, "POST", `/api/v1/${path}`, {
+    body,
+    headers: { "idempotency-key": `till-test-${++key}` },
+  });
 
 test("a cashier finds people by card and name, takes money, hands out receipts, undoes one and counts", async () => {
   await using server = await startSmtpServer();
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   it.box.config.mail = mailSettings(server.port, { sender: "desk@school.example" });
   await post(it.socket, "users/ann/cards", { number: "04A1B2C3" });
-  await ask(it.socket, "PATCH", "/api/v1/users/ann", { body: { email: "ann@school.example" } });
-  const made = await ask(it.socket, "PUT", "/api/v1/tills/library", {
+  await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body: { email: "ann@school.example" } });
+  const made = await requestApi(it.socket, "PUT", "/api/v1/tills/library", {
     body: { title: "Library", mostHeld: 550_000 },
   });
   assert.equal(made.status, 200, made.text);
-  const carl = await browser(it, "carl", ["cashier"]);
+  const carl = await signInBrowser(it, "carl", ["cashier"]);
   const people = async (search: string) =>
-    (await ask(carl, "GET", `/api/v1/tills/library/people?search=${search}`)).json.people;
+    (await requestApi(carl, "GET", `/api/v1/tills/library/people?search=${search}`)).json.people;
   assert.deepEqual(await people("04a1b2c3"), [
     { login: "ann", name: "Ann Martin", spendable: 50_000, own: 50_000 },
   ]);
@@ -46,7 +57,7 @@ test("a cashier finds people by card and name, takes money, hands out receipts, 
   assert.equal((await post(carl, "tills/library/opening", { float: 500_000 })).json.open.by, "carl");
   const paid = await post(carl, "tills/library/payments", { login: "ann", amount: 100_000 });
   assert.deepEqual(paid.json, { receipt: "library-1", balance: 150_000 });
-  const till = async () => (await ask(carl, "GET", "/api/v1/tills")).json.tills[0];
+  const till = async () => (await requestApi(carl, "GET", "/api/v1/tills")).json.tills[0];
   const { receipts, beyond } = await till();
   assert.deepEqual(
     [beyond, receipts[0].receipt, receipts[0].undo, receipts[0].handed],
@@ -63,7 +74,7 @@ test("a cashier finds people by card and name, takes money, hands out receipts, 
   assert.deepEqual(back.json, { receipt: "library-2", balance: 50_000 });
   const closed = await post(carl, "tills/library/count", { cash: 499_900, left: 499_900 });
   assert.deepEqual([closed.json.open, closed.json.held.cash], [undefined, 499_900]);
-  const { lines } = (await ask(carl, "GET", "/api/v1/tills/library/lines")).json;
+  const { lines } = (await requestApi(carl, "GET", "/api/v1/tills/library/lines")).json;
   assert.deepEqual(
     lines.map(({ line, act }: { line: number; act: string }) => `${line} ${act}`),
     ["5 counted", "4 difference", "3 taken-back", "2 paid", "1 opened"],
@@ -71,12 +82,13 @@ test("a cashier finds people by card and name, takes money, hands out receipts, 
 });
 
 test("a receipt that is no longer among the last ones is found by its number, and says that it was taken back", async () => {
-  await using it = await furnished();
-  await ask(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
+  await using it = await startFurnishedApi();
+  await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
   await post(it.socket, "tills/desk/opening", { float: 0 });
   for (let n = 0; n < 41; n++)
     await post(it.socket, "tills/desk/payments", { login: "ann", amount: 10_000, form: "cheque" });
-  const find = (receipt: string) => ask(it.socket, "GET", `/api/v1/tills/desk/receipts?receipt=${receipt}`);
+  const find = (receipt: string) =>
+    requestApi(it.socket, "GET", `/api/v1/tills/desk/receipts?receipt=${receipt}`);
   const [first] = (await find("desk-1")).json.receipts;
   assert.deepEqual([first.login, first.form, first.back], ["ann", "cheque", false]);
   await post(it.socket, "tills/desk/reversals", { payment: first.id });
@@ -85,12 +97,12 @@ test("a receipt that is no longer among the last ones is found by its number, an
 });
 
 test("vouchers are made, printed on sheets, redeemed once, and taken over from another program's list", async () => {
-  await using it = await furnished();
+  await using it = await startFurnishedApi();
   const made = await post(it.socket, "vouchers", { title: "Prize", amount: 50_000, count: 20 });
   assert.equal(made.status, 200, made.text);
   const [first, second] = made.json.codes as string[];
   assert.match(first ?? "", /^[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}$/);
-  const ann = await browser(it, "ann");
+  const ann = await signInBrowser(it, "ann");
   assert.deepEqual(
     (await post(ann, "me/vouchers", { code: first?.toLowerCase().replaceAll("-", " ") })).json,
     {
@@ -101,11 +113,11 @@ test("vouchers are made, printed on sheets, redeemed once, and taken over from a
   assert.equal((await post(ann, "me/vouchers", { code: first })).json.code, "voucher-used");
   const both = await Promise.all([1, 2].map(() => post(it.socket, "users/ann/vouchers", { code: second })));
   assert.deepEqual(both.map(({ status }) => status).sort(), [200, 409], "credited once");
-  const sheets = await ask(it.socket, "GET", `/api/v1/vouchers/${made.json.batch.id}/sheets`);
+  const sheets = await requestApi(it.socket, "GET", `/api/v1/vouchers/${made.json.batch.id}/sheets`);
   assert.match(sheets.text, /^%PDF-/);
   const list =
     "Card Number,Value,Expires\nP0409-1945-4833-5750-4452,5.00,2099-12-31\nP0409-1945-4833-5750-4453,10.00,2099-12-31\n";
-  const file = await ask(it.socket, "POST", "/api/v1/vouchers/file", {
+  const file = await requestApi(it.socket, "POST", "/api/v1/vouchers/file", {
     raw: list,
     headers: { "content-type": "application/octet-stream" },
   });
@@ -118,11 +130,11 @@ test("vouchers are made, printed on sheets, redeemed once, and taken over from a
 });
 
 test("a till and a voucher by commands alone", async () => {
-  await using it = await served();
+  await using it = await startTestApi();
   const quoin = async (
     ...args: string[]
-  ): Promise<ReturnType<typeof quoinHere> extends Promise<infer R> ? R : never> => {
-    const ran = await quoinHere([...args, "--data", it.data]);
+  ): Promise<ReturnType<typeof runQuoinInProcess> extends Promise<infer R> ? R : never> => {
+    const ran = await runQuoinInProcess([...args, "--data", it.data]);
     assert.equal(ran.code, 0, `${args.join(" ")}\n${ran.stdout}${ran.stderr}`);
     return ran;
   };
@@ -182,7 +194,7 @@ test("the archive of a year verifies without Quoin, and not once a row was chang
     });
     clock.advance(24 * 60 * 60_000);
     world.now = clock.now();
-    await closeDue(deps);
+    await closeEndedTillPeriods(deps);
   }
   const books = openBooks(join(folder, "books.sqlite"), { salts: true });
   t.after(() => books.close());
@@ -191,7 +203,7 @@ test("the archive of a year verifies without Quoin, and not once a row was chang
     return row as Row;
   });
   books.file.append(rows, { incarnation: "i", revision: 1 });
-  const { body } = await archiveOf(
+  const { body } = await buildYearArchive(
     { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
     2026,
   );

@@ -1,10 +1,10 @@
-// Tests lists of vouchers: each card has its own value and end, and a row that is not understood is refused by name.
+// Tests voucher lists: each card has its own value and expiry, and an unreadable row is refused and reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readVoucherList, type VoucherChoices } from "../../../../daemon/features/vouchers/voucher-list.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { ask, served } from "../../http/asking.ts";
+import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const code = (n: number): string => `P0409-1945-4833-5750-${4450 + n}`;
 
@@ -96,12 +96,12 @@ test("a list without heads is read only where it leaves no choice", () => {
 
 test("the preview changes nothing; imported cards end each on its own day; a second import adds none", async () => {
   const clock = new ManualClock(Date.UTC(2027, 0, 10, 12));
-  await using it = await served(undefined, fakeBox(clock));
+  await using it = await startTestApi(undefined, fakeBox(clock));
   const day = (days: number): string => new Date(clock.now() + days * 86_400_000).toISOString().slice(0, 10);
   const raw = `code,value,expires,shelf\n${code(1)},5.00,${day(1)},A\n${code(2)},10.00,${day(9)},A\n${code(3)},2.00,,B\nTotal,17.00,,\n`;
   const send = async (route: string) =>
     (
-      await ask(it.socket, "POST", `/api/v1/vouchers/${route}`, {
+      await requestApi(it.socket, "POST", `/api/v1/vouchers/${route}`, {
         raw,
         headers: { "content-type": "application/octet-stream" },
       })
@@ -112,15 +112,15 @@ test("the preview changes nothing; imported cards end each on its own day; a sec
     [3, 170_000, 3, ["shelf"]],
   );
   assert.deepEqual(preview.problems, [{ row: 5, why: "This row is a total." }]);
-  assert.deepEqual((await ask(it.socket, "GET", "/api/v1/vouchers")).json.batches, []);
+  assert.deepEqual((await requestApi(it.socket, "GET", "/api/v1/vouchers")).json.batches, []);
   assert.equal((await send("file")).batch.open, 170_000);
   const again = await send("file");
   assert.deepEqual([again.batch.count, again.refused], [0, [2, 3, 4, 5]]);
 
-  await ask(it.socket, "POST", "/api/v1/users", { body: { login: "zoe" } });
+  await requestApi(it.socket, "POST", "/api/v1/users", { body: { login: "zoe" } });
   const redeem = async (n: number) => {
     const headers = { "idempotency-key": `voucher-number-${n}` };
-    const { json } = await ask(it.socket, "POST", "/api/v1/users/zoe/vouchers", {
+    const { json } = await requestApi(it.socket, "POST", "/api/v1/users/zoe/vouchers", {
       body: { code: code(n) },
       headers,
     });

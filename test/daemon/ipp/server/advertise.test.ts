@@ -1,4 +1,4 @@
-// Tests a queue's entry in lists of printers, and the same as records that a name server takes.
+// Tests a queue's DNS-SD advertisement, and the same data as records for a DNS server.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { type DocumentFormat, officeFormats } from "../../../../daemon/domain/document.ts";
 import type { Capabilities, Printer, Queue } from "../../../../daemon/domain/printing.ts";
-import { advertised, zoneLines } from "../../../../daemon/ipp/server/advertise.ts";
+import { buildAdvertisement, formatZoneLines } from "../../../../daemon/ipp/server/advertise.ts";
+import { getQueueOffer } from "../../../../daemon/ipp/server/queue-offer.ts";
 import { parseMedia } from "../../../../daemon/ipp-protocol/media.ts";
-import { offerOf } from "../../../../daemon/ipp/server/queue-offer.ts";
 import { needs, toolPath } from "../../../setup/tools.ts";
 
 const capabilities: Capabilities = {
@@ -26,14 +26,14 @@ const offer = (
   leastStrength: Queue["leastStrength"] = "named",
   reads: readonly DocumentFormat[] = ["application/pdf", "image/urf"],
 ) =>
-  offerOf({ name, printers: ["hall"], mode: "pull", leastStrength, tell: "auto" } as unknown as Queue, {
+  getQueueOffer({ name, printers: ["hall"], mode: "pull", leastStrength, tell: "auto" } as unknown as Queue, {
     reads,
     query: ((query: { name: string }) =>
       query.name === "printer" ? ({ name: "hall", capabilities } as unknown as Printer) : undefined) as never,
   });
 
 test("a queue says what AirPrint and Mopria look for, and over TLS that it wants a name and a password", () => {
-  const { txt, mark } = advertised(
+  const { txt, mark } = buildAdvertisement(
     offer("Salle des profs", "proven"),
     "box-1",
     { type: "ipps", port: 8632 },
@@ -55,29 +55,29 @@ test("a queue says what AirPrint and Mopria look for, and over TLS that it wants
   assert.match(txt["URF"] ?? "", /^V1\.4,.*SRGB24,DM1/);
   assert.notEqual(
     mark,
-    advertised(offer("Salle des profs"), "box-1", { type: "ipp", port: 8631 }, undefined).mark,
+    buildAdvertisement(offer("Salle des profs"), "box-1", { type: "ipp", port: 8631 }, undefined).mark,
   );
   assert.equal(
     mark,
-    advertised(offer("Salle des profs"), "box-1", { type: "ipps", port: 1 }, undefined).mark,
+    buildAdvertisement(offer("Salle des profs"), "box-1", { type: "ipps", port: 1 }, undefined).mark,
     "the same for ever",
   );
 });
 
 test("the largest paper is told in the specification's words", () => {
-  const told = (...names: string[]) => {
+  const advertisedFor = (...names: string[]) => {
     const media = names.map((name) => parseMedia(name)).filter((each) => each !== undefined);
-    return advertised({ ...offer("hall"), media }, "box-1", { type: "ipp", port: 1 }, undefined).txt[
+    return buildAdvertisement({ ...offer("hall"), media }, "box-1", { type: "ipp", port: 1 }, undefined).txt[
       "PaperMax"
     ];
   };
-  assert.equal(told("iso_a5_148x210mm", "na_index-4x6_4x6in"), "<legal-A4");
+  assert.equal(advertisedFor("iso_a5_148x210mm", "na_index-4x6_4x6in"), "<legal-A4");
   for (const name of ["iso_a4_210x297mm", "na_letter_8.5x11in", "na_legal_8.5x14in"])
-    assert.equal(told("iso_a5_148x210mm", name), "legal-A4", name);
+    assert.equal(advertisedFor("iso_a5_148x210mm", name), "legal-A4", name);
   for (const name of ["iso_a3_297x420mm", "na_ledger_11x17in"])
-    assert.equal(told("iso_a4_210x297mm", name), "tabloid-A3", name);
-  assert.equal(told("iso_a2_420x594mm", "iso_a4_210x297mm"), "isoC-A2");
-  assert.equal(told("iso_a0_841x1189mm"), ">isoC-A2");
+    assert.equal(advertisedFor("iso_a4_210x297mm", name), "tabloid-A3", name);
+  assert.equal(advertisedFor("iso_a2_420x594mm", "iso_a4_210x297mm"), "isoC-A2");
+  assert.equal(advertisedFor("iso_a0_841x1189mm"), ">isoC-A2");
 });
 
 test("a queue with the longest name, on a box that reads all there is, is still found: no record is too long for DNS", () => {
@@ -97,7 +97,7 @@ test("a queue with the longest name, on a box that reads all there is, is still 
     "application/vnd.hp-PCLXL",
     ...officeFormats,
   ];
-  const { txt } = advertised(
+  const { txt } = buildAdvertisement(
     offer(longest, "named", reads),
     "box-1",
     { type: "ipps", port: 8632 },
@@ -113,13 +113,13 @@ test("a name server takes the records as they are, whatever the queue is called"
   skip: needs("named-checkzone"),
 }, (t) => {
   const all = ["school", "Salle des profs", 'Élèves "A.B" \\ 3;4'].map((name) =>
-    advertised(offer(name), "box-1", { type: "ipp", port: 8631 }, undefined),
+    buildAdvertisement(offer(name), "box-1", { type: "ipp", port: 8631 }, undefined),
   );
   const head = "$TTL 3600\n@ IN SOA ns.example. root.example. 1 1 1 1 1\n@ IN NS ns.example.\n";
   const directory = mkdtempSync(join(tmpdir(), "quoin-zone-"));
   t.after(() => rmSync(directory, { recursive: true }));
   const file = join(directory, "zone");
-  writeFileSync(file, `${head}${zoneLines(all, "box.example")}`);
+  writeFileSync(file, `${head}${formatZoneLines(all, "box.example")}`);
   const checked = execFileSync(toolPath("named-checkzone") as string, [
     "-D",
     "-i",

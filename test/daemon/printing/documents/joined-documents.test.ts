@@ -1,4 +1,4 @@
-// Streams in which a print server has joined several documents and its banner pages.
+// Tests splitting streams in which a print server has joined several documents and banner pages.
 import assert from "node:assert/strict";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";

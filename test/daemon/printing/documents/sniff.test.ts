@@ -1,15 +1,15 @@
-// Tests the recognition of formats without a word from the client: every generated document, however it is cut on its way.
+// Tests detecting the format of every generated document from its content alone, for any chunking.
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { recognize, sniff } from "../../../../daemon/printing/documents/sniff.ts";
+import { recognizeDocument, sniffFormat } from "../../../../daemon/printing/documents/sniff.ts";
 import { fixture, fixtureNames } from "../../../fixtures/make.ts";
 import { type Entries, letterEntries, noise, openLetterEntries } from "../../../fixtures/office-bytes.ts";
 import { zipFile } from "../../../fixtures/zip-bytes.ts";
 
-/** Documents that say nothing of themselves, or lie. */
+/** Documents whose content does not match their name, or is empty. */
 const disguised = ["not-a.pdf", "empty.txt"];
 
 test("every made document is known by its beginning", async () => {
@@ -19,7 +19,7 @@ test("every made document is known by its beginning", async () => {
   assert.ok(names.length > 90);
   for (const name of names) {
     const { path, format } = await fixture(name);
-    const found = await recognize(createReadStream(path));
+    const found = await recognizeDocument(createReadStream(path));
     found.close();
     assert.equal(found.format, format, name);
   }
@@ -48,7 +48,7 @@ test("an office document is what it is whichever part comes first, however it is
   ];
   for (const [i, [format, bytes]] of documents.entries()) {
     for (const size of [i === 0 ? 1 : 100, 1_448, bytes.length]) {
-      const found = await recognize(inPieces(bytes, size));
+      const found = await recognizeDocument(inPieces(bytes, size));
       assert.equal(found.format, format, `document ${i} in pieces of ${size}`);
       assert.ok(bytes.equals(await buffer(found.document)), `document ${i} in pieces of ${size}`);
     }
@@ -60,20 +60,20 @@ test("tables and slides that hold each other are told apart; other archives are 
     zipFile([["[Content_Types].xml", types], ...names.map((name) => [name, "x"] as const)]);
   const slides = "presentationml.presentation.main+xml";
   assert.equal(
-    sniff(typed(`${openxml}.spreadsheetml.sheet ${openxml}.${slides}`, "ppt/x.xml")),
+    sniffFormat(typed(`${openxml}.spreadsheetml.sheet ${openxml}.${slides}`, "ppt/x.xml")),
     `${openxml}.presentationml.presentation`,
   );
-  assert.equal(sniff(typed("", "xl\\workbook.xml")), `${openxml}.spreadsheetml.sheet`);
+  assert.equal(sniffFormat(typed("", "xl\\workbook.xml")), `${openxml}.spreadsheetml.sheet`);
   const photos = zipFile([
     ["word.jpg", noise(100)],
     ["letter.docx", zipFile(letterEntries("Dear Sir"))],
   ]);
-  assert.equal(sniff(photos), undefined);
+  assert.equal(sniffFormat(photos), undefined);
 });
 
 test("programs and archives are no plain text", () => {
   for (const start of ["\x7fELF\x02\x01\x01\0", "PK\x03\x04\x14\0", "GIF89a\x01\0"]) {
-    assert.equal(sniff(Buffer.from(start, "latin1")), undefined, start);
+    assert.equal(sniffFormat(Buffer.from(start, "latin1")), undefined, start);
   }
 });
 
@@ -97,7 +97,7 @@ test("what people read in a browser or a mail program is refused with the way to
   };
   for (const [text, reader] of Object.entries(shownElsewhere)) {
     for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`, "utf16le")]) {
-      const { format } = await recognize(inPieces(bytes, 10));
+      const { format } = await recognizeDocument(inPieces(bytes, 10));
       assert.deepEqual(format, { refused: `document-for-${reader}` }, text);
     }
   }
@@ -111,32 +111,36 @@ test("notes that look a little like mails or pages are text, and so is a page's 
     "a < b\n",
     "[ ] milk\n",
   ];
-  for (const note of notes) assert.equal(sniff(Buffer.from(note)), "text/plain", note);
-  const source = await recognize(inPieces(Buffer.from("<!DOCTYPE html>\n"), 5), { isPlainText: true });
+  for (const note of notes) assert.equal(sniffFormat(Buffer.from(note)), "text/plain", note);
+  const source = await recognizeDocument(inPieces(Buffer.from("<!DOCTYPE html>\n"), 5), {
+    isPlainText: true,
+  });
   assert.equal(source.format, "text/plain");
-  const pdf = await recognize(inPieces(Buffer.from("%PDF-1.7\n"), 5), { isPlainText: true });
+  const pdf = await recognizeDocument(inPieces(Buffer.from("%PDF-1.7\n"), 5), { isPlainText: true });
   assert.equal(pdf.format, "application/pdf");
 });
 
 test("a stray byte that no text has makes no program of it", () => {
-  assert.equal(sniff(Buffer.from(`${"A list from an old program ".repeat(4)}\0\n`)), "text/plain");
+  assert.equal(sniffFormat(Buffer.from(`${"A list from an old program ".repeat(4)}\0\n`)), "text/plain");
 });
 
 test("office documents in one XML file are no text", () => {
   const flat =
     '<?xml version="1.0"?>\n<office:document xmlns:office="x" office:mimetype="application/vnd.oasis.opendocument.text">';
-  assert.equal(sniff(Buffer.from(flat)), opendocument);
+  assert.equal(sniffFormat(Buffer.from(flat)), opendocument);
   assert.equal(
-    sniff(Buffer.from(flat.replace("office:mimetype", `${'xmlns:a="urn:a" '.repeat(400)}office:mimetype`))),
+    sniffFormat(
+      Buffer.from(flat.replace("office:mimetype", `${'xmlns:a="urn:a" '.repeat(400)}office:mimetype`)),
+    ),
     opendocument,
   );
   assert.equal(
-    sniff(Buffer.from('<?xml version="1.0"?>\r\n<?mso-application progid="Word.Document"?>')),
+    sniffFormat(Buffer.from('<?xml version="1.0"?>\r\n<?mso-application progid="Word.Document"?>')),
     word,
   );
 });
 
 test("of an empty document nothing is said but that", async () => {
-  const { isEmpty, format } = await recognize(inPieces(Buffer.alloc(0), 1));
+  const { isEmpty, format } = await recognizeDocument(inPieces(Buffer.alloc(0), 1));
   assert.deepEqual([isEmpty, isRefusal(format)], [true, false]);
 });

@@ -1,24 +1,28 @@
-// Tests the test page: one side, free of charge, a note of who asked, and a true result.
+// Tests the test page: it is one side, free of charge, logged with who requested it, and its result is
+// accurate.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import { operations, statuses } from "../../../../daemon/ipp-protocol/codes.ts";
+import { printTestPage } from "../../../../daemon/printing/documents/test-page.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
-import { printTestPage } from "../../../../daemon/printing/documents/test-page.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { sentence } from "../../../../daemon/words/refusals.ts";
+import { refusalSentence } from "../../../../daemon/words/refusals.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
 
 const hall = "hall" as PrinterName;
 const trust = { accept: async () => true };
-/** Waits that are a minute long for people are two seconds here. */
-const hasty = { ...systemClock, timeout: (ms: number) => AbortSignal.timeout(Math.min(ms, 2_000)) };
+/** A clock that caps all timeouts at two seconds. */
+const shortTimeoutClock = {
+  ...systemClock,
+  timeout: (ms: number) => AbortSignal.timeout(Math.min(ms, 2_000)),
+};
 
-async function pressed(
+async function requestTestPage(
   t: TestContext,
   options: FakePrinterOptions = {},
   before: (printer: FakePrinter) => void | Promise<void> = () => undefined,
@@ -27,9 +31,9 @@ async function pressed(
   t.after(() => printer.close());
   const lines: Record<string, unknown>[] = [];
   const log = createLog({ level: "debug", sink: { write: (line) => void lines.push(JSON.parse(line)) } });
-  const device = createIppPrinter(printer.uri, { clock: hasty, trust });
+  const device = createIppPrinter(printer.uri, { clock: shortTimeoutClock, trust });
   const delivery = createDelivery({
-    clock: hasty,
+    clock: shortTimeoutClock,
     log,
     addressOf: () => printer.uri,
     deviceFor: () => device,
@@ -39,7 +43,7 @@ async function pressed(
     },
   });
   await before(printer);
-  const parts = { delivery, clock: hasty, random: systemRandom, log };
+  const parts = { delivery, clock: shortTimeoutClock, random: systemRandom, log };
   const outcome = await printTestPage(parts, hall, { kind: "operator", name: "odile (1)" });
   const noted = lines
     .filter(({ msg }) => msg === "test page")
@@ -47,10 +51,10 @@ async function pressed(
   return { printer, outcome, noted, delivery };
 }
 
-const told = (refused: unknown): string => sentence("en", refused as Refusal, "EUR");
+const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
 
 test("one page comes out, and who asked stands on it and in the log", async (t) => {
-  const { printer, outcome, noted } = await pressed(t);
+  const { printer, outcome, noted } = await requestTestPage(t);
   assert.deepEqual(outcome, { done: true });
   assert.equal(printer.paper.length, 1);
   const page = printer.documents[0]?.toString("latin1") ?? "";
@@ -60,35 +64,35 @@ test("one page comes out, and who asked stands on it and in the log", async (t) 
 });
 
 test("a printer that refuses, that is off, or that takes no PDF is told as that", async (t) => {
-  const refusing = await pressed(t, {}, (printer) =>
+  const refusing = await requestTestPage(t, {}, (printer) =>
     printer.refuse(operations.createJob, statuses.notAcceptingJobs, 9),
   );
-  assert.match(told(refusing.outcome), /didn't print at hall: it isn't accepting jobs now/);
+  assert.match(toSentence(refusing.outcome), /didn't print at hall: it isn't accepting jobs now/);
   assert.deepEqual(refusing.noted, [["hall", "odile (1)", "printer-not-accepting"]]);
-  const off = await pressed(t, {}, (printer) => printer.close());
-  assert.match(told(off.outcome), /it does not answer/);
-  const old = await pressed(t, { formats: ["image/urf"] });
-  assert.match(told(old.outcome), /it doesn't accept PDF/);
+  const off = await requestTestPage(t, {}, (printer) => printer.close());
+  assert.match(toSentence(off.outcome), /it does not answer/);
+  const old = await requestTestPage(t, { formats: ["image/urf"] });
+  assert.match(toSentence(old.outcome), /it doesn't accept PDF/);
   assert.equal(old.printer.jobs.length, 0);
 });
 
 test("of a jam it is told, and the page is taken back", async (t) => {
-  const { printer, outcome } = await pressed(t, {}, (fake) => fake.jam(0));
-  assert.match(told(outcome), /didn't print at hall: the paper is jammed/);
+  const { printer, outcome } = await requestTestPage(t, {}, (fake) => fake.jam(0));
+  assert.match(toSentence(outcome), /didn't print at hall: the paper is jammed/);
   assert.deepEqual([printer.paper.length, printer.jobs.map(({ state }) => state)], [0, ["canceled"]]);
 });
 
 test("where somebody else's job has the printer, the page waits, and then says so", async (t) => {
   const held = Promise.withResolvers<void>();
-  const { printer, outcome, delivery } = await pressed(t);
+  const { printer, outcome, delivery } = await requestTestPage(t);
   assert.deepEqual(outcome, { done: true });
   const job = delivery.runExclusive(hall, new AbortController().signal, () => held.promise);
   const log = createLog({ level: "error" });
-  const busy = await printTestPage({ delivery, clock: hasty, random: systemRandom, log }, hall, {
+  const busy = await printTestPage({ delivery, clock: shortTimeoutClock, random: systemRandom, log }, hall, {
     kind: "operator",
     name: "odile",
   });
-  assert.match(told(busy), /too many jobs are waiting/);
+  assert.match(toSentence(busy), /too many jobs are waiting/);
   held.resolve();
   await job;
   assert.equal(printer.paper.length, 1, "it does not come out later");

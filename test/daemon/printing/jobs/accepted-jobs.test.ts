@@ -1,31 +1,36 @@
-// Tests jobs that print without a card after failed tries: they go on as soon as they can, and never once a byte may have left.
+// Tests retries of jobs that print without a card: they resume as soon as possible, but never after a byte
+// may have reached the printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pack, plainTicket } from "../../../../daemon/domain/document.ts";
-import { stoppedByPerson } from "../../../../daemon/domain/evidence.ts";
+import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
+import { canceledByUserReason } from "../../../../daemon/domain/evidence.ts";
 import type { JobId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { localTime } from "../../../../daemon/runtime/clock.ts";
+import { localHourAndWeekday } from "../../../../daemon/runtime/clock.ts";
 import { box } from "../../state/world.ts";
 import {
   ann,
-  operator,
   byBox,
+  createArrivalsFixture,
   hall,
-  second,
   minute,
   onePage,
-  out,
+  onePagePrinted,
+  operator,
+  printerOffFault,
+  second,
   unreadable,
-  off,
-  stage,
-} from "../arrivals-stage.ts";
+} from "../arrivals-fixture.ts";
 
 for (const mode of ["direct", "tracked"] as const) {
   test(`${mode}: a printer that was off for a moment prints the job when it is back, once`, async () => {
-    const { begin, job, live, still, tried, accounting } = stage(mode, [off, off, out]);
+    const { begin, job, live, still, tried, accounting } = createArrivalsFixture(mode, [
+      printerOffFault,
+      printerOffFault,
+      onePagePrinted,
+    ]);
     const arrivals = begin();
     arrivals.accepted(job);
     await live(arrivals, 3 * minute);
@@ -39,9 +44,9 @@ for (const mode of ["direct", "tracked"] as const) {
   });
 
   test(`${mode}: a job a byte of which left waits for a person, though nothing came out`, async () => {
-    const { begin, job, live, still, tried } = stage(mode, [
-      { ...out, final: "aborted", impressions: 0 },
-      out,
+    const { begin, job, live, still, tried } = createArrivalsFixture(mode, [
+      { ...onePagePrinted, final: "aborted", impressions: 0 },
+      onePagePrinted,
     ]);
     const arrivals = begin();
     arrivals.accepted(job);
@@ -50,9 +55,9 @@ for (const mode of ["direct", "tracked"] as const) {
   });
 
   test(`${mode}: a try its sender stopped before a byte left waits for a person, also after a restart`, async () => {
-    const { begin, job, live, still, tried } = stage(mode, [
-      { source: "quote", final: "aborted", sent: false, reasons: [stoppedByPerson] },
-      out,
+    const { begin, job, live, still, tried } = createArrivalsFixture(mode, [
+      { source: "quote", final: "aborted", sent: false, reasons: [canceledByUserReason] },
+      onePagePrinted,
     ]);
     const arrivals = begin();
     arrivals.accepted(job);
@@ -64,11 +69,11 @@ for (const mode of ["direct", "tracked"] as const) {
   });
 
   test(`${mode}: what a crash before SENDING left goes on`, async () => {
-    const { begin, job, live, still, tried, act } = stage(mode, [out]);
+    const { begin, job, live, still, tried, act } = createArrivalsFixture(mode, [onePagePrinted]);
     await act({
       name: "accept-job",
       by: byBox,
-      job: { ...job, document: { ...job.document, facts: pack(onePage) } as Job["document"] & {} },
+      job: { ...job, document: { ...job.document, facts: packFacts(onePage) } as Job["document"] & {} },
     });
     const reserved = await act({
       name: "reserve",
@@ -100,7 +105,7 @@ test("a person who wants to choose what is printed finds it waiting, but on a tr
     ["tracked", "manual", true],
     ["pull", "automatic", false],
   ] as const) {
-    const { act, begin, job, live, tried } = stage(mode, [out]);
+    const { act, begin, job, live, tried } = createArrivalsFixture(mode, [onePagePrinted]);
     await act({ name: "change-user", by: operator, user: ann, change: { release } });
     const arrivals = begin();
     arrivals.accepted(job);
@@ -114,7 +119,10 @@ test("a silent printer is not tried; a tracked job goes on when it answers, hour
     ["tracked", true],
     ["direct", false],
   ] as const) {
-    const { begin, job, live, still, tried, printer } = stage(mode, [off, out]);
+    const { begin, job, live, still, tried, printer } = createArrivalsFixture(mode, [
+      printerOffFault,
+      onePagePrinted,
+    ]);
     const arrivals = begin();
     printer.answers = false;
     arrivals.accepted(job);
@@ -127,7 +135,7 @@ test("a silent printer is not tried; a tracked job goes on when it answers, hour
 });
 
 test("a printer that answers and takes nothing all day is tried ever rarer, below what a job may be tried", async () => {
-  const { begin, job, live, tried } = stage("tracked", [off]);
+  const { begin, job, live, tried } = createArrivalsFixture("tracked", [printerOffFault]);
   const arrivals = begin();
   arrivals.accepted(job);
   await live(arrivals, 24 * 60 * minute);
@@ -135,11 +143,11 @@ test("a printer that answers and takes nothing all day is tried ever rarer, belo
 });
 
 test("what a person released and stopped before anything was sent is not printed behind their back", async () => {
-  const { begin, job, live, act, still, tried } = stage("direct", [out]);
+  const { begin, job, live, act, still, tried } = createArrivalsFixture("direct", [onePagePrinted]);
   await act({
     name: "accept-job",
     by: byBox,
-    job: { ...job, document: { ...job.document, facts: pack(onePage) } as Job["document"] & {} },
+    job: { ...job, document: { ...job.document, facts: packFacts(onePage) } as Job["document"] & {} },
   });
   const reserved = await act({
     name: "reserve",
@@ -157,12 +165,16 @@ test("what a person released and stopped before anything was sent is not printed
 });
 
 test("an engine that gave up is asked twice more; then its word stands", async () => {
-  const better = stage("tracked", [out], [unreadable, unreadable, onePage]);
+  const better = createArrivalsFixture("tracked", [onePagePrinted], [unreadable, unreadable, onePage]);
   const arrivals = better.begin();
   arrivals.accepted(better.job);
   await better.live(arrivals, 2 * minute);
   assert.equal(better.still(), undefined);
-  const never = stage("tracked", [out], [unreadable, unreadable, unreadable, onePage]);
+  const never = createArrivalsFixture(
+    "tracked",
+    [onePagePrinted],
+    [unreadable, unreadable, unreadable, onePage],
+  );
   const others = never.begin();
   others.accepted(never.job);
   await never.live(others, 20 * minute);
@@ -176,7 +188,11 @@ for (const [mode, prints] of [
   const goesOn = prints ? "goes on" : "waits for a card";
 
   test(`${mode}: a job that can be read only hours later, after a restart, ${goesOn}`, async () => {
-    const { begin, job, live, still, tried, clock } = stage(mode, [out], [unreadable, unreadable, onePage]);
+    const { begin, job, live, still, tried, clock } = createArrivalsFixture(
+      mode,
+      [onePagePrinted],
+      [unreadable, unreadable, onePage],
+    );
     const evening = begin();
     evening.accepted(job);
     await live(evening, 15 * second);
@@ -190,9 +206,13 @@ for (const [mode, prints] of [
   });
 
   test(`${mode}: a job whose document the disk gives out only a quarter of an hour later ${goesOn}`, async () => {
-    // Asked once a second, a round of five seconds each.
-    const busy = Array.from({ length: 180 }, () => off);
-    const { begin, job, live, still, tried } = stage(mode, [out], [...busy, onePage]);
+    // Fail the first 180 inspections. Each retry takes one round of five seconds.
+    const busy = Array.from({ length: 180 }, () => printerOffFault);
+    const { begin, job, live, still, tried } = createArrivalsFixture(
+      mode,
+      [onePagePrinted],
+      [...busy, onePage],
+    );
     const arrivals = begin();
     arrivals.accepted(job);
     await live(arrivals, 30 * minute);
@@ -201,7 +221,7 @@ for (const [mode, prints] of [
   });
 
   test(`${mode}: a job nobody looked into before a stop of hours ${goesOn}`, async () => {
-    const { act, begin, job, live, still, tried, clock } = stage(mode, [out]);
+    const { act, begin, job, live, still, tried, clock } = createArrivalsFixture(mode, [onePagePrinted]);
     await act({ name: "accept-job", by: byBox, job });
     clock.advance(180 * minute);
     const arrivals = begin();
@@ -211,7 +231,7 @@ for (const [mode, prints] of [
   });
 
   test(`${mode}: a job that was only in the spool when the box stopped for hours ${goesOn}`, async () => {
-    const { begin, job, live, still, tried, clock } = stage(mode, [out]);
+    const { begin, job, live, still, tried, clock } = createArrivalsFixture(mode, [onePagePrinted]);
     clock.advance(180 * minute);
     const arrivals = begin();
     arrivals.accepted(job, "found");
@@ -221,7 +241,11 @@ for (const [mode, prints] of [
 }
 
 test("direct: a job that can be read at the second look, minutes after it came, prints by itself", async () => {
-  const { begin, job, live, still, clock } = stage("direct", [out], [unreadable, onePage]);
+  const { begin, job, live, still, clock } = createArrivalsFixture(
+    "direct",
+    [onePagePrinted],
+    [unreadable, onePage],
+  );
   const evening = begin();
   evening.accepted(job);
   await live(evening, 5 * second);
@@ -239,7 +263,12 @@ for (const [mode, marksTwice, alone] of [
   ["tracked", true, 2],
 ] as const)
   test(`${mode}, sent twice, ${marksTwice ? "" : "not "}marked: ${alone} of 2 print by themselves, also after a restart`, async () => {
-    const { accounting, begin, job, live, tried } = stage(mode, [out], [onePage], marksTwice);
+    const { accounting, begin, job, live, tried } = createArrivalsFixture(
+      mode,
+      [onePagePrinted],
+      [onePage],
+      marksTwice,
+    );
     const arrivals = begin();
     arrivals.accepted(job);
     await live(arrivals, 20 * second);
@@ -254,8 +283,8 @@ for (const [mode, marksTwice, alone] of [
 
 for (const mode of ["direct", "tracked"] as const)
   test(`${mode}: a job sent for the night goes out in the night, hours after its sender left, also after a restart`, async () => {
-    const { begin, job, live, still, tried, clock } = stage(mode, [out]);
-    while (localTime(clock.now(), "UTC").hour !== 20) clock.advance(60 * minute);
+    const { begin, job, live, still, tried, clock } = createArrivalsFixture(mode, [onePagePrinted]);
+    while (localHourAndWeekday(clock.now(), "UTC").hour !== 20) clock.advance(60 * minute);
     const arrivals = begin();
     arrivals.accepted({ ...job, createdAt: clock.now(), holdUntil: "night" });
     await live(arrivals, minute);
@@ -271,8 +300,10 @@ for (const mode of ["direct", "tracked"] as const)
   });
 
 test("what its owner deleted, and could still have back, does not go out when its hour strikes or its printer answers", async () => {
-  const { begin, job, live, still, tried, clock, leaving } = stage("direct", [out]);
-  while (localTime(clock.now(), "UTC").hour !== 21) clock.advance(60 * minute);
+  const { begin, job, live, still, tried, clock, leaving } = createArrivalsFixture("direct", [
+    onePagePrinted,
+  ]);
+  while (localHourAndWeekday(clock.now(), "UTC").hour !== 21) clock.advance(60 * minute);
   const arrivals = begin();
   arrivals.accepted({ ...job, createdAt: clock.now(), holdUntil: "night" });
   await live(arrivals, minute);
@@ -286,13 +317,13 @@ test("what its owner deleted, and could still have back, does not go out when it
 });
 
 test("whoever sent a job for the night hears once why it did not go out", async () => {
-  const { accounting, act, begin, job, live, clock } = stage("direct", [out]);
+  const { accounting, act, begin, job, live, clock } = createArrivalsFixture("direct", [onePagePrinted]);
   await act({
     name: "set-notices",
     by: operator,
     notices: { events: { refused: "info" }, lowCredit: money(0) },
   });
-  while (localTime(clock.now(), "UTC").hour !== 21) clock.advance(60 * minute);
+  while (localHourAndWeekday(clock.now(), "UTC").hour !== 21) clock.advance(60 * minute);
   const arrivals = begin();
   arrivals.accepted({
     ...job,
@@ -301,9 +332,10 @@ test("whoever sent a job for the night hears once why it did not go out", async 
     holdUntil: "night",
   });
   await live(arrivals, minute);
-  const told = () => accounting.query({ name: "messages", user: ann }).map((one) => [one.problem, one.job]);
-  assert.deepEqual(told(), []);
+  const readMessages = () =>
+    accounting.query({ name: "messages", user: ann }).map((one) => [one.problem, one.job]);
+  assert.deepEqual(readMessages(), []);
   clock.advance(60 * minute);
   await live(arrivals, 30 * minute);
-  assert.deepEqual(told(), [["account-limit-reached", job.id]]);
+  assert.deepEqual(readMessages(), [["account-limit-reached", job.id]]);
 });

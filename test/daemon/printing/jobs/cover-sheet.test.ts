@@ -1,25 +1,26 @@
-// Tests cover sheets: on request only, with the owner's name as it is written, and never in the document's way.
+// Tests cover sheets: printed only on request, with the owner's name spelled correctly, and never blocking
+// the document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
-import { coverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
+import { createCoverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import type { PrinterDevice, PrintOrder } from "../../../../daemon/printing/printers/drivers/contract.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import type { Language } from "../../../../daemon/words/index.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { follow, orderOf } from "../printers/drivers/setting.ts";
-import { quiet } from "../spool-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../printers/drivers/driver-fixture.ts";
+import { discardingLog } from "../spool-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const printer = "hall" as PrinterName;
 
-/** Behaviour of the printer with a sheet or a document. */
-type Fate = "printed" | "refused" | "stopped";
+/** The printer's response to a cover sheet or a document. */
+type PrinterOutcome = "printed" | "refused" | "stopped";
 
-function stage() {
+function setUp() {
   let language: Language = "fr";
   const clock = new ManualClock();
   const { deps, world, hold } = fakeBox(clock);
@@ -34,7 +35,7 @@ function stage() {
   });
   const steps: string[] = [];
   const printed: PrintOrder[] = [];
-  let fates: { sheet: Fate; document: Fate };
+  let fates: { sheet: PrinterOutcome; document: PrinterOutcome };
   const device = {
     print: async (order: PrintOrder) => {
       steps.push(order.reference);
@@ -49,18 +50,18 @@ function stage() {
   const own = () => void steps.push("of no job");
   const delivery = createDelivery({
     clock,
-    log: quiet,
+    log: discardingLog,
     addressOf: () => "ipp://p",
     deviceFor: () => device,
     record: { sending: async () => void steps.push("sending"), handle: async () => undefined },
-    cover: coverSheets({
+    cover: createCoverSheets({
       accounting,
       language: () => language,
       zone: "Europe/Paris",
       taking: (same) => same,
       own,
       clock,
-      log: quiet,
+      log: discardingLog,
     }),
   });
 
@@ -70,15 +71,20 @@ function stage() {
     await accounting.execute({ name: "accept-job", by, job });
     return job;
   };
-  /** Answers what happened, in order. */
+  /** Releases a job and returns the events, in order. */
   const release = async (
     job: Job,
-    document: Fate = "printed",
-    sheet: Fate = "printed",
+    document: PrinterOutcome = "printed",
+    sheet: PrinterOutcome = "printed",
   ): Promise<readonly string[]> => {
     fates = { sheet, document };
     await delivery
-      .deliver(orderOf(1, { reference: "r" }), job, { id: "r" as never, printer }, follow())
+      .deliver(
+        buildPrintOrder(1, { reference: "r" }),
+        job,
+        { id: "r" as never, printer },
+        createRecordingWatcher(),
+      )
       .catch(() => undefined);
     return steps.splice(0);
   };
@@ -86,7 +92,7 @@ function stage() {
 }
 
 test("it comes right before the document, in its turn, with name and title; nobody gets one who did not ask", async () => {
-  const { send, release, printed } = stage();
+  const { send, release, printed } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job), [`cover.${job.id}`, "of no job", "sending", "r"]);
   let text = "";
@@ -96,7 +102,7 @@ test("it comes right before the document, in its turn, with name and title; nobo
 });
 
 test("its date follows the language of the box without a restart", async () => {
-  const { send, release, printed, speak } = stage();
+  const { send, release, printed, speak } = setUp();
   const texts: string[] = [];
   for (const language of ["fr", "en"] as const) {
     speak(language);
@@ -110,20 +116,20 @@ test("its date follows the language of the box without a restart", async () => {
 });
 
 test("one that the printer refuses is left away", async () => {
-  const { send, release } = stage();
+  const { send, release } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job, "printed", "refused"), [`cover.${job.id}`, "sending", "r"]);
 });
 
 test("a document that the printer refuses again and again has one sheet before it, not one for each try", async () => {
-  const { send, release } = stage();
+  const { send, release } = setUp();
   const job = await send({ coverSheet: true });
   assert.deepEqual(await release(job, "refused"), [`cover.${job.id}`, "of no job", "sending", "r"]);
   assert.deepEqual(await release(job, "refused"), ["sending", "r"]);
 });
 
 test("whoever stops a document after its sheet has the next one only behind a page of their own", async () => {
-  const { send, release } = stage();
+  const { send, release } = setUp();
   const jobs = [
     await send({ coverSheet: true }),
     await send({ coverSheet: true }),

@@ -1,4 +1,4 @@
-// Tests deliveries under a clock that a test moves, with a simulated driver.
+// Tests deliveries with a manual clock and a simulated driver.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Evidence } from "../../../../daemon/domain/evidence.ts";
@@ -14,16 +14,20 @@ import type {
 import { Fault, isFault } from "../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { follow, orderOf, type RecordingWatcher } from "../printers/drivers/setting.ts";
+import {
+  buildPrintOrder,
+  createRecordingWatcher,
+  type RecordingWatcher,
+} from "../printers/drivers/driver-fixture.ts";
 
-/** Lets what was resolved run on. */
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** Lets pending promise callbacks run. */
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 const done: Evidence = { source: "ipp", final: "completed", impressions: 3, sent: true };
 const canceled: Evidence = { source: "ipp", final: "canceled", impressions: 1, sent: true };
 const minute = 60_000;
 
-/** Call of the driver, and the way to end it. */
+/** One call to the driver, with the functions that end it. */
 interface Call {
   readonly order?: PrintOrder;
   readonly following: Pick<JobWatcher, "progress" | "signal">;
@@ -31,7 +35,7 @@ interface Call {
   readonly fail: (error: unknown) => void;
 }
 
-function stage() {
+function setUp() {
   const clock = new ManualClock();
   const calls: Call[] = [];
   const steps: string[] = [];
@@ -58,15 +62,15 @@ function stage() {
       handle: async (job, handle) => void steps.push(`handle ${job} ${handle}`),
     },
   });
-  const deliver = (name: string, following: DeliveryObserver = follow()): Promise<Evidence> =>
+  const deliver = (name: string, following: DeliveryObserver = createRecordingWatcher()): Promise<Evidence> =>
     delivery.deliver(
-      orderOf(3, { reference: `${name}.r` }),
+      buildPrintOrder(3, { reference: `${name}.r` }),
       { id: name as JobId },
       { id: `${name}.r` as ReservationId, printer: "p" as PrinterName },
       following,
     );
   const nth = async (index: number): Promise<Call> => {
-    for (let i = 0; i < 100 && calls.length <= index; i++) await turn();
+    for (let i = 0; i < 100 && calls.length <= index; i++) await flushPromises();
     const call = calls[index];
     assert.ok(call, `driver call ${index}`);
     return call;
@@ -75,7 +79,7 @@ function stage() {
 }
 
 test("SENDING is on disk before the driver is called, and the handle before the first byte", async () => {
-  const { steps, deliver, nth } = stage();
+  const { steps, deliver, nth } = setUp();
   const delivering = deliver("a");
   const call = await nth(0);
   assert.deepEqual(steps, ["sending a a.r", "print"]);
@@ -86,12 +90,12 @@ test("SENDING is on disk before the driver is called, and the handle before the 
 });
 
 test("a second job waits, says so, and is recorded as being sent only when its turn comes", async () => {
-  const { steps, deliver, nth, delivery } = stage();
+  const { steps, deliver, nth, delivery } = setUp();
   const first = deliver("a");
-  const following = follow();
+  const following = createRecordingWatcher();
   await nth(0);
   const second = deliver("b", following);
-  await turn();
+  await flushPromises();
   assert.deepEqual(
     [following.told, delivery.waitingAt("p" as PrinterName)],
     [[{ state: "waiting", ahead: 1 }], 2],
@@ -108,8 +112,8 @@ test("a job stopped at a jam ends with the jam among its reasons; one that went 
     evidence: Evidence,
     ...states: Progress["state"][]
   ): Promise<readonly string[] | undefined> => {
-    const { deliver, nth } = stage();
-    const following = follow();
+    const { deliver, nth } = setUp();
+    const following = createRecordingWatcher();
     const delivering = deliver("a", following);
     const call = await nth(0);
     for (const state of states)
@@ -126,16 +130,16 @@ test("a job stopped at a jam ends with the jam among its reasons; one that went 
 });
 
 test("those who wait behind a jam are told of it, whenever they came, and when it is over", async () => {
-  const { deliver, nth } = stage();
+  const { deliver, nth } = setUp();
   const first = deliver("a");
-  const early = follow();
-  const late = follow();
+  const early = createRecordingWatcher();
+  const late = createRecordingWatcher();
   const { following, end } = await nth(0);
   const second = deliver("b", early);
   following.progress({ state: "stopped", reasons: ["media-jam-error"] });
   following.progress({ state: "stopped", reasons: ["media-jam-error"] });
   const third = deliver("c", late);
-  await turn();
+  await flushPromises();
   following.progress({ state: "stopped" });
   following.progress({ state: "printing", impressions: 1 });
   assert.deepEqual(early.told, [
@@ -161,7 +165,7 @@ test("those who wait behind a jam are told of it, whenever they came, and when i
 });
 
 test("a record that cannot be written ends the delivery with nothing sent", async () => {
-  const { delivery, calls, clock } = stage();
+  const { delivery, calls, clock } = setUp();
   const full = createDelivery({
     clock,
     log: createLog({ level: "error" }),
@@ -172,13 +176,13 @@ test("a record that cannot be written ends the delivery with nothing sent", asyn
       handle: async () => undefined,
     },
   });
-  const told = full.deliver(
-    orderOf(1),
+  const overflowing = full.deliver(
+    buildPrintOrder(1),
     { id: "a" as JobId },
     { id: "r" as ReservationId, printer: "p" as PrinterName },
-    follow(),
+    createRecordingWatcher(),
   );
-  await assert.rejects(told, (error) => isFault(error, "disk-full"));
+  await assert.rejects(overflowing, (error) => isFault(error, "disk-full"));
   assert.deepEqual(
     [calls.length, full.waitingAt("p" as PrinterName), delivery.waitingAt("p" as PrinterName)],
     [0, 0, 0],
@@ -186,7 +190,7 @@ test("a record that cannot be written ends the delivery with nothing sent", asyn
 });
 
 test("a fault before the first byte goes up; after it, the job's end is unknown, never a fault", async () => {
-  const { deliver, nth, logged } = stage();
+  const { deliver, nth, logged } = setUp();
   const first = deliver("a");
   (await nth(0)).fail(new Fault("printer-failed", "not there", { retry: "later" }));
   await assert.rejects(first, (error) => isFault(error, "printer-failed"));
@@ -203,15 +207,15 @@ test("a fault before the first byte goes up; after it, the job's end is unknown,
   assert.match(logged.join(), /after bytes were sent/);
 });
 
-/** A delivery to a printer that has been standing for `ms`. */
-async function standing(
+/** Starts a delivery to a printer that has then been stopped for `ms`. */
+async function startStalledDelivery(
   ms: number,
   more: { left?: AbortSignal } = {},
 ): Promise<
-  ReturnType<typeof stage> & { call: Call; following: RecordingWatcher; delivering: Promise<Evidence> }
+  ReturnType<typeof setUp> & { call: Call; following: RecordingWatcher; delivering: Promise<Evidence> }
 > {
-  const on = stage();
-  const following = follow();
+  const on = setUp();
+  const following = createRecordingWatcher();
   const delivering = on.deliver("a", { ...following, ...more });
   const call = await on.nth(0);
   call.following.progress({ state: "stopped", reasons: ["media-jam"], impressions: 1 });
@@ -220,12 +224,12 @@ async function standing(
 }
 
 test("after 2 minutes the person may stop, and by doing so cancels", async () => {
-  const before = await standing(2 * minute - 1);
+  const before = await startStalledDelivery(2 * minute - 1);
   assert.equal(
     before.following.told.some(({ mayStop }) => mayStop),
     false,
   );
-  const { call, following, delivering } = await standing(2 * minute);
+  const { call, following, delivering } = await startStalledDelivery(2 * minute);
   assert.deepEqual(following.told.at(-1), {
     state: "stopped",
     reasons: ["media-jam"],
@@ -240,7 +244,7 @@ test("after 2 minutes the person may stop, and by doing so cancels", async () =>
 });
 
 test("after 5 minutes it is canceled, whoever waits", async () => {
-  const { call, delivering } = await standing(5 * minute);
+  const { call, delivering } = await startStalledDelivery(5 * minute);
   assert.equal(call.following.signal.aborted, true);
   call.end(canceled);
   assert.deepEqual(await delivering, { ...canceled, reasons: ["media-jam"] });
@@ -248,19 +252,19 @@ test("after 5 minutes it is canceled, whoever waits", async () => {
 
 test("who leaves a printer that has stood for 2 minutes has the job canceled at once; before that, at 2 minutes", async () => {
   const leaving = new AbortController();
-  const late = await standing(3 * minute, { left: leaving.signal });
+  const late = await startStalledDelivery(3 * minute, { left: leaving.signal });
   assert.equal(late.call.following.signal.aborted, false);
   leaving.abort();
   assert.equal(late.call.following.signal.aborted, true);
-  const early = await standing(2 * minute - 1, { left: AbortSignal.abort() });
+  const early = await startStalledDelivery(2 * minute - 1, { left: AbortSignal.abort() });
   assert.equal(early.call.following.signal.aborted, false);
   early.clock.advance(1);
   assert.equal(early.call.following.signal.aborted, true);
 });
 
 test("who leaves a printer that works is printed for", async () => {
-  const { deliver, nth, clock } = stage();
-  const delivering = deliver("a", { ...follow(), left: AbortSignal.abort() });
+  const { deliver, nth, clock } = setUp();
+  const delivering = deliver("a", { ...createRecordingWatcher(), left: AbortSignal.abort() });
   const call = await nth(0);
   call.following.progress({ state: "printing", impressions: 1 });
   clock.advance(10 * minute);
@@ -270,7 +274,7 @@ test("who leaves a printer that works is printed for", async () => {
 });
 
 test("a driver that does not end is given up, gets no further byte, and the next job goes on", async () => {
-  const { deliver, nth, clock, logged } = stage();
+  const { deliver, nth, clock, logged } = setUp();
   const first = deliver("a");
   const second = deliver("b");
   const call = await nth(0);
@@ -290,7 +294,7 @@ test("a driver that does not end is given up, gets no further byte, and the next
 });
 
 test("a recalled job is asked about at once, whoever has the printer, and is under the same policy", async () => {
-  const { delivery, deliver, nth, clock } = stage();
+  const { delivery, deliver, nth, clock } = setUp();
   const first = deliver("b");
   const printing = await nth(0);
   const recalling = delivery.recall(

@@ -1,4 +1,4 @@
-// Tests intake over a real spool: answers to the client, waiting jobs and vanished ones.
+// Tests intake over a real spool: responses to the client, held jobs, and abandoned ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
@@ -7,16 +7,34 @@ import { createIntake } from "../../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../../daemon/printing/jobs/submission.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { asked, jobFiles, pdf, slowly, stage, streamed } from "../intake-fixture.ts";
-import { aDocument, quiet, readAll, sha256, taken, wide } from "../spool-fixture.ts";
+import {
+  buildSubmission,
+  createIntakeFixture,
+  createPausedStream,
+  listJobFiles,
+  pdf,
+  streamOfChunks,
+} from "../intake-fixture.ts";
+import {
+  assertAccepted,
+  discardingLog,
+  generousSpoolLimits,
+  randomDocument,
+  readAll,
+  sha256,
+} from "../spool-fixture.ts";
 
 const seconds = 1000;
 
 test("a document taken whole is a held job, told once, and fresh until its record is committed", async (t) => {
-  const { spool, intake, accepted, clock } = await stage(t);
-  const document = aDocument(100_000);
-  const job = taken(
-    await intake.submit(asked(), pdf, streamed(document.subarray(0, 50_000), document.subarray(50_000))),
+  const { spool, intake, accepted, clock } = await createIntakeFixture(t);
+  const document = randomDocument(100_000);
+  const job = assertAccepted(
+    await intake.submit(
+      buildSubmission(),
+      pdf,
+      streamOfChunks(document.subarray(0, 50_000), document.subarray(50_000)),
+    ),
   );
   assert.deepEqual(accepted, [job]);
   assert.deepEqual(
@@ -36,20 +54,20 @@ test("a document taken whole is a held job, told once, and fresh until its recor
 });
 
 test("a closed queue takes nothing", async (t) => {
-  const { spool, intake, accepted } = await stage(t);
-  const { queue } = asked();
-  const closed = { ...asked(), queue: { ...queue, closed: true } };
+  const { spool, intake, accepted } = await createIntakeFixture(t);
+  const { queue } = buildSubmission();
+  const closed = { ...buildSubmission(), queue: { ...queue, closed: true } };
   const refusal = { refused: "queue-closed", with: { name: queue.name } };
   assert.deepEqual(
-    [await intake.submit(closed, pdf, streamed(aDocument(100))), await intake.open(closed)],
+    [await intake.submit(closed, pdf, streamOfChunks(randomDocument(100))), await intake.open(closed)],
     [refusal, refusal],
   );
   assert.deepEqual([accepted, await spool.ids()], [[], []]);
 });
 
 test("waiting for a commit that does not come ends", async (t) => {
-  const { intake, clock } = await stage(t);
-  const job = taken(await intake.submit(asked(), pdf, streamed(aDocument(10))));
+  const { intake, clock } = await createIntakeFixture(t);
+  const job = assertAccepted(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))));
   const before = clock.waiting;
   const settling = intake.whenRecorded(job.id);
   clock.advance(5 * seconds);
@@ -58,70 +76,88 @@ test("waiting for a commit that does not come ends", async (t) => {
 });
 
 test("what a held job waits for is said: an owner, its client, its release", async (t) => {
-  const { intake } = await stage(t);
+  const { intake } = await createIntakeFixture(t);
   const nobody: Sender = { strength: "named", named: "mobile", address: "10.0.0.7" };
   const reasons = async (more: Partial<Submission>): Promise<readonly string[]> =>
-    taken(await intake.submit(asked(more), pdf, streamed(aDocument(10)))).reasons;
+    assertAccepted(await intake.submit(buildSubmission(more), pdf, streamOfChunks(randomDocument(10))))
+      .reasons;
   assert.deepEqual(await reasons({ sender: nobody }), ["account-info-needed"]);
   assert.deepEqual(await reasons({ heldByClient: true }), ["job-release-wait", "job-hold-until-specified"]);
 });
 
 test("an empty document, a client that breaks off and a full quota leave no job and no file", async (t) => {
-  const { intake, accepted, directory } = await stage(t, { limits: { ...wide, personBytes: 50_000 } });
-  assert.deepEqual(await intake.submit(asked(), pdf, streamed()), { refused: "document-empty" });
-  const { stream, go } = slowly(aDocument(30_000));
-  const broken = intake.submit(asked(), pdf, stream);
+  const { intake, accepted, directory } = await createIntakeFixture(t, {
+    limits: { ...generousSpoolLimits, personBytes: 50_000 },
+  });
+  assert.deepEqual(await intake.submit(buildSubmission(), pdf, streamOfChunks()), {
+    refused: "document-empty",
+  });
+  const { stream, go } = createPausedStream(randomDocument(30_000));
+  const broken = intake.submit(buildSubmission(), pdf, stream);
   go(new Error("the client is gone"));
   await assert.rejects(broken, /the client is gone/);
-  assert.deepEqual(await intake.submit(asked(), pdf, streamed(aDocument(40_000), aDocument(20_000))), {
+  assert.deepEqual(
+    await intake.submit(
+      buildSubmission(),
+      pdf,
+      streamOfChunks(randomDocument(40_000), randomDocument(20_000)),
+    ),
+    {
+      refused: "spool-quota-reached",
+      with: { limit: 50_000 },
+    },
+  );
+  assert.deepEqual(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(1)), 60_000), {
     refused: "spool-quota-reached",
     with: { limit: 50_000 },
   });
-  assert.deepEqual(await intake.submit(asked(), pdf, streamed(aDocument(1)), 60_000), {
-    refused: "spool-quota-reached",
-    with: { limit: 50_000 },
-  });
-  assert.deepEqual([accepted, await jobFiles(directory), intake.freshJobs()], [[], [], []]);
+  assert.deepEqual([accepted, await listJobFiles(directory), intake.freshJobs()], [[], [], []]);
 });
 
 test("Create-Job, Send-Document: open until the last document, then held", async (t) => {
-  const { intake, accepted, clock } = await stage(t);
-  const opened = taken(await intake.open(asked()));
+  const { intake, accepted, clock } = await createIntakeFixture(t);
+  const opened = assertAccepted(await intake.open(buildSubmission()));
   assert.deepEqual(opened.reasons, ["job-incoming"]);
   assert.equal(intake.fresh(opened.number), opened);
-  const job = taken(await intake.receive(opened.id, "image/jpeg", streamed(aDocument(5000)), true));
+  const job = assertAccepted(
+    await intake.receive(opened.id, "image/jpeg", streamOfChunks(randomDocument(5000)), true),
+  );
   assert.deepEqual(
     [job.id, job.number, job.reasons, job.document?.bytes],
     [opened.id, opened.number, ["job-release-wait"], 5000],
   );
   assert.deepEqual(accepted, [job]);
   assert.equal(clock.waiting, 0);
-  assert.deepEqual(await intake.receive(opened.id, pdf, streamed(aDocument(10)), true), {
+  assert.deepEqual(await intake.receive(opened.id, pdf, streamOfChunks(randomDocument(10)), true), {
     refused: "job-not-possible",
   });
-  assert.deepEqual(await intake.receive("no-such-job" as JobId, pdf, streamed(aDocument(10)), true), {
-    refused: "job-not-found",
-  });
+  assert.deepEqual(
+    await intake.receive("no-such-job" as JobId, pdf, streamOfChunks(randomDocument(10)), true),
+    {
+      refused: "job-not-found",
+    },
+  );
 });
 
 test("a document that is not the last waits for Close-Job, an empty Send-Document, or the end of patience", async (t) => {
-  const { intake, accepted, clock } = await stage(t);
+  const { intake, accepted, clock } = await createIntakeFixture(t);
   const jobs = [
-    taken(await intake.open(asked())),
-    taken(await intake.open(asked())),
-    taken(await intake.open(asked())),
+    assertAccepted(await intake.open(buildSubmission())),
+    assertAccepted(await intake.open(buildSubmission())),
+    assertAccepted(await intake.open(buildSubmission())),
   ] as [Job, Job, Job];
   for (const job of jobs)
-    assert.deepEqual(taken(await intake.receive(job.id, pdf, streamed(aDocument(700)), false)).reasons, [
-      "job-incoming",
-    ]);
-  assert.deepEqual(await intake.receive(jobs[0].id, pdf, streamed(aDocument(700)), true), {
+    assert.deepEqual(
+      assertAccepted(await intake.receive(job.id, pdf, streamOfChunks(randomDocument(700)), false)).reasons,
+      ["job-incoming"],
+    );
+  assert.deepEqual(await intake.receive(jobs[0].id, pdf, streamOfChunks(randomDocument(700)), true), {
     refused: "job-not-possible",
     with: { job: jobs[0].number },
   });
   assert.equal(accepted.length, 0);
   await intake.closeJob(jobs[0].id);
-  await intake.receive(jobs[1].id, pdf, streamed(), true);
+  await intake.receive(jobs[1].id, pdf, streamOfChunks(), true);
   assert.deepEqual(
     accepted.map((job) => job.id),
     [jobs[0].id, jobs[1].id],
@@ -135,11 +171,11 @@ test("a document that is not the last waits for Close-Job, an empty Send-Documen
 });
 
 test("an open job nobody sends to vanishes after four minutes, and says why when asked", async (t) => {
-  const { spool, intake, accepted, clock } = await stage(t);
-  const silent = taken(await intake.open(asked()));
-  const slow = taken(await intake.open(asked()));
+  const { spool, intake, accepted, clock } = await createIntakeFixture(t);
+  const silent = assertAccepted(await intake.open(buildSubmission()));
+  const slow = assertAccepted(await intake.open(buildSubmission()));
   clock.advance(239 * seconds);
-  const { stream, go } = slowly(aDocument(300_000));
+  const { stream, go } = createPausedStream(randomDocument(300_000));
   const receiving = intake.receive(slow.id, pdf, stream, true);
   clock.advance(2 * seconds);
   assert.deepEqual(
@@ -150,13 +186,13 @@ test("an open job nobody sends to vanishes after four minutes, and says why when
     intake.freshJobs().map((job) => job.id),
     [slow.id],
   );
-  assert.deepEqual(await intake.receive(silent.id, pdf, streamed(aDocument(1)), true), {
+  assert.deepEqual(await intake.receive(silent.id, pdf, streamOfChunks(randomDocument(1)), true), {
     refused: "job-not-possible",
   });
-  // While bytes flow, patience does not run.
+  // The timeout does not run while a document is being received.
   clock.advance(500 * seconds);
-  go(aDocument(1000));
-  assert.equal(taken(await receiving).document?.bytes, 301_000);
+  go(randomDocument(1000));
+  assert.equal(assertAccepted(await receiving).document?.bytes, 301_000);
   assert.deepEqual(
     accepted.map((job) => job.id),
     [slow.id],
@@ -166,31 +202,33 @@ test("an open job nobody sends to vanishes after four minutes, and says why when
 });
 
 test("Close-Job, or a last Send-Document, without any document ends the job", async (t) => {
-  const { intake, directory } = await stage(t);
-  const closed = taken(await intake.open(asked()));
-  const sent = taken(await intake.open(asked()));
-  const patient = taken(await intake.open(asked()));
+  const { intake, directory } = await createIntakeFixture(t);
+  const closed = assertAccepted(await intake.open(buildSubmission()));
+  const sent = assertAccepted(await intake.open(buildSubmission()));
+  const patient = assertAccepted(await intake.open(buildSubmission()));
   assert.deepEqual(await intake.closeJob(closed.id), { refused: "document-empty" });
-  assert.deepEqual(await intake.receive(sent.id, pdf, streamed(new Uint8Array()), true), {
+  assert.deepEqual(await intake.receive(sent.id, pdf, streamOfChunks(new Uint8Array()), true), {
     refused: "document-empty",
   });
-  assert.deepEqual(await intake.receive(patient.id, pdf, streamed(), false), { refused: "document-empty" });
+  assert.deepEqual(await intake.receive(patient.id, pdf, streamOfChunks(), false), {
+    refused: "document-empty",
+  });
   assert.deepEqual(intake.freshJobs(), [patient], "an empty document that is not the last changes nothing");
-  assert.deepEqual(await jobFiles(directory), [`${patient.id}.job`]);
+  assert.deepEqual(await listJobFiles(directory), [`${patient.id}.job`]);
 });
 
 test("a Send-Document that breaks ends its job; two at once do not mix", async (t) => {
-  const { intake, accepted, directory } = await stage(t);
-  const broken = taken(await intake.open(asked()));
-  const busy = taken(await intake.open(asked()));
-  const cut = slowly(aDocument(400_000));
+  const { intake, accepted, directory } = await createIntakeFixture(t);
+  const broken = assertAccepted(await intake.open(buildSubmission()));
+  const busy = assertAccepted(await intake.open(buildSubmission()));
+  const cut = createPausedStream(randomDocument(400_000));
   const breaking = intake.receive(broken.id, pdf, cut.stream, true);
   cut.go(new Error("the client is gone"));
   await assert.rejects(breaking, /the client is gone/);
   assert.equal(intake.fresh(broken.id)?.state, "aborted");
-  const first = slowly(aDocument(10));
+  const first = createPausedStream(randomDocument(10));
   const receiving = intake.receive(busy.id, pdf, first.stream, true);
-  assert.deepEqual(await intake.receive(busy.id, pdf, streamed(aDocument(10)), true), {
+  assert.deepEqual(await intake.receive(busy.id, pdf, streamOfChunks(randomDocument(10)), true), {
     refused: "job-not-possible",
     with: { job: busy.number },
   });
@@ -204,31 +242,31 @@ test("a Send-Document that breaks ends its job; two at once do not mix", async (
     accepted.map((job) => job.id),
     [busy.id],
   );
-  assert.deepEqual(await jobFiles(directory), [`${busy.id}.job`]);
+  assert.deepEqual(await listJobFiles(directory), [`${busy.id}.job`]);
 });
 
 test("an open job is canceled, even while its document comes in; an accepted one is not intake's to cancel", async (t) => {
-  const { intake, accepted, directory } = await stage(t);
-  const idle = taken(await intake.open(asked()));
-  const busy = taken(await intake.open(asked()));
-  assert.equal(taken(await intake.abandon(idle.id)).state, "canceled");
-  const { stream, go } = slowly(aDocument(400_000));
+  const { intake, accepted, directory } = await createIntakeFixture(t);
+  const idle = assertAccepted(await intake.open(buildSubmission()));
+  const busy = assertAccepted(await intake.open(buildSubmission()));
+  assert.equal(assertAccepted(await intake.abandon(idle.id)).state, "canceled");
+  const { stream, go } = createPausedStream(randomDocument(400_000));
   const receiving = intake.receive(busy.id, pdf, stream, true);
-  while ((await jobFiles(directory)).length > 1) await new Promise((resolve) => setImmediate(resolve));
-  assert.deepEqual(taken(await intake.abandon(busy.id)).reasons, ["job-canceled-by-user"]);
-  go(aDocument(1000));
+  while ((await listJobFiles(directory)).length > 1) await new Promise((resolve) => setImmediate(resolve));
+  assert.deepEqual(assertAccepted(await intake.abandon(busy.id)).reasons, ["job-canceled-by-user"]);
+  go(randomDocument(1000));
   assert.deepEqual(await receiving, { refused: "job-not-possible" });
-  assert.deepEqual([accepted, await jobFiles(directory)], [[], []]);
-  const job = taken(await intake.submit(asked(), pdf, streamed(aDocument(10))));
+  assert.deepEqual([accepted, await listJobFiles(directory)], [[], []]);
+  const job = assertAccepted(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))));
   assert.deepEqual(await intake.abandon(job.id), { refused: "job-not-possible" });
   assert.deepEqual(await intake.abandon("none" as JobId), { refused: "job-not-found" });
 });
 
 test("vanished jobs are remembered, but not without end", async (t) => {
-  const { intake } = await stage(t);
+  const { intake } = await createIntakeFixture(t);
   const numbers: number[] = [];
   for (let count = 0; count < 205; count++) {
-    const job = taken(await intake.open(asked()));
+    const job = assertAccepted(await intake.open(buildSubmission()));
     numbers.push(job.number);
     await intake.abandon(job.id);
   }
@@ -237,44 +275,44 @@ test("vanished jobs are remembered, but not without end", async (t) => {
 });
 
 test("a crowd is told to come back, not taken in", async (t) => {
-  const { spool, clock } = await stage(t);
+  const { spool, clock } = await createIntakeFixture(t);
   const intake = createIntake({
     spool,
     clock,
     random: systemRandom,
     box: "box-1" as BoxId,
-    log: quiet,
+    log: discardingLog,
     accepted: () => {},
     limits: { mostIncoming: 2, mostIncomingEach: 2, mostOpenJobs: 1 },
   });
   const overloaded = (error: unknown): boolean => isFault(error, "overloaded");
-  const clients = [slowly(aDocument(10)), slowly(aDocument(10))];
-  const submitting = clients.map((client) => intake.submit(asked(), pdf, client.stream));
-  await assert.rejects(intake.submit(asked(), pdf, streamed(aDocument(10))), overloaded);
+  const clients = [createPausedStream(randomDocument(10)), createPausedStream(randomDocument(10))];
+  const submitting = clients.map((client) => intake.submit(buildSubmission(), pdf, client.stream));
+  await assert.rejects(intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))), overloaded);
   for (const client of clients) client.go();
-  for (const job of await Promise.all(submitting)) taken(job);
-  taken(await intake.submit(asked(), pdf, streamed(aDocument(10))));
-  await intake.open(asked());
-  await assert.rejects(intake.open(asked()), overloaded);
+  for (const job of await Promise.all(submitting)) assertAccepted(job);
+  assertAccepted(await intake.submit(buildSubmission(), pdf, streamOfChunks(randomDocument(10))));
+  await intake.open(buildSubmission());
+  await assert.rejects(intake.open(buildSubmission()), overloaded);
   intake.stop();
 });
 
 test("a client with as many open jobs and documents as it may have leaves the others theirs, and gets its own back", async (t) => {
-  const { spool, clock } = await stage(t);
+  const { spool, clock } = await createIntakeFixture(t);
   const limits = { mostOpenJobsEach: 2, mostIncomingEach: 1 };
   const intake = createIntake({
     spool,
     clock,
     random: systemRandom,
     box: "box-1" as BoxId,
-    log: quiet,
+    log: discardingLog,
     accepted: () => {},
     limits,
   });
   t.after(() => intake.stop());
   const overloaded = (error: unknown): boolean => isFault(error, "overloaded");
   const anybody = (named: string, address: string): Submission =>
-    asked({ sender: { strength: "named", named, address } });
+    buildSubmission({ sender: { strength: "named", named, address } });
   const opening = ["a", "b", "c"].map((named) => intake.open(anybody(named, "10.0.0.66")));
   const opened = await Promise.allSettled(opening);
   assert.deepEqual(
@@ -282,22 +320,27 @@ test("a client with as many open jobs and documents as it may have leaves the ot
     ["fulfilled", "fulfilled", "rejected"],
     "three at once under three names",
   );
-  taken(await intake.open(anybody("ann", "10.0.0.7")));
-  taken(
+  assertAccepted(await intake.open(anybody("ann", "10.0.0.7")));
+  assertAccepted(
     await intake.open(
-      asked({ sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.66" } }),
+      buildSubmission({
+        sender: { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "10.0.0.66" },
+      }),
     ),
   );
-  taken(await intake.abandon(taken(await (opening[0] as Promise<Job>)).id));
-  taken(await intake.open(anybody("d", "10.0.0.66")));
+  assertAccepted(await intake.abandon(assertAccepted(await (opening[0] as Promise<Job>)).id));
+  assertAccepted(await intake.open(anybody("d", "10.0.0.66")));
   await assert.rejects(intake.open(anybody("e", "10.0.0.66")), overloaded);
   clock.advance(240 * seconds);
-  taken(await intake.open(anybody("f", "10.0.0.66")));
+  assertAccepted(await intake.open(anybody("f", "10.0.0.66")));
 
-  const slow = slowly(aDocument(10));
+  const slow = createPausedStream(randomDocument(10));
   const sending = intake.submit(anybody("a", "10.0.0.66"), pdf, slow.stream);
-  await assert.rejects(intake.submit(anybody("b", "10.0.0.66"), pdf, streamed(aDocument(10))), overloaded);
-  taken(await intake.submit(anybody("ann", "10.0.0.7"), pdf, streamed(aDocument(10))));
+  await assert.rejects(
+    intake.submit(anybody("b", "10.0.0.66"), pdf, streamOfChunks(randomDocument(10))),
+    overloaded,
+  );
+  assertAccepted(await intake.submit(anybody("ann", "10.0.0.7"), pdf, streamOfChunks(randomDocument(10))));
   slow.go();
-  taken(await sending);
+  assertAccepted(await sending);
 });

@@ -1,4 +1,5 @@
-// Tests secrets of jobs. A document's password: an open copy replaces it, and the password is nowhere afterwards. A PIN: for a visit.
+// Tests locked jobs. A password-protected document is replaced by an unlocked copy, and the password is not
+// kept. A PIN unlocks a job for one session.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -7,24 +8,24 @@ import type { BoxId, QueueName, UserId } from "../../../../daemon/domain/ids.ts"
 import type { Job } from "../../../../daemon/domain/job.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
-import { SignInAttempts } from "../../../../daemon/sign-in-attempts.ts";
-import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { emptyDocument } from "../../../../daemon/printing/documents/inspect/held-document.ts";
+import { createHeldDocument } from "../../../../daemon/printing/documents/inspect/held-document.ts";
 import type { Inspection } from "../../../../daemon/printing/documents/inspect/inspection.ts";
 import { Locks } from "../../../../daemon/printing/jobs/locks.ts";
+import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { SignInAttempts } from "../../../../daemon/sign-in-attempts.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import type { World } from "../../state/world.ts";
-import { asked, pdf, stage, streamed } from "../intake-fixture.ts";
+import { buildSubmission, createIntakeFixture, pdf, streamOfChunks } from "../intake-fixture.ts";
 
 const ann: Actor = { kind: "user", name: "ann" };
 const box = "box-1" as BoxId;
-/** The user stays signed in. */
+/** Stub check that the user is still signed in. */
 const always = (): boolean => true;
 
-/** Knows one word; what is in the document is what comes out of it. */
+/** A fake inspection that accepts one password and returns the document's content unchanged. */
 const inspection: Pick<Inspection, "unlock"> = {
   unlock: async (open, _size, password) => {
-    const document = emptyDocument(undefined);
+    const document = createHeldDocument(undefined);
     for await (const piece of open()) document.append(piece);
     if (password !== "sésame") return refuse("document-password-error");
     return {
@@ -35,7 +36,7 @@ const inspection: Pick<Inspection, "unlock"> = {
 };
 
 async function lockedJob(t: TestContext) {
-  const { spool, intake, accepted, clock, directory } = await stage(t);
+  const { spool, intake, accepted, clock, directory } = await createIntakeFixture(t);
   const { deps, world } = fakeBox(clock);
   const { accounting } = deps;
   const accept = (job: Job) =>
@@ -47,7 +48,11 @@ async function lockedJob(t: TestContext) {
     queue: { name: "hall" as QueueName, mode: "pull", printers: ["hall" as never] },
     makeDefault: true,
   });
-  const job = (await intake.submit(asked(), pdf, streamed(Buffer.from("%PDF locked")))) as Job;
+  const job = (await intake.submit(
+    buildSubmission(),
+    pdf,
+    streamOfChunks(Buffer.from("%PDF locked")),
+  )) as Job;
   const document = {
     ...(job.document as NonNullable<Job["document"]>),
     problem: "document-password-error",
@@ -64,7 +69,7 @@ async function lockedJob(t: TestContext) {
     clock,
     box,
   };
-  /** Waits for the arrival of the copy. */
+  /** Awaits `under`, accepting the unlocked copy when it arrives. */
   const settled = async <T>(under: Promise<T>): Promise<T> => {
     const over = under.then(() => true);
     while (accepted.length < 2)
@@ -110,23 +115,23 @@ test("five wrong words, and the right one waits for a quarter of an hour, too", 
 test("a job of another box is opened there; one that is silent says that it has the document", async (t) => {
   const { parts, job, settled } = await lockedJob(t);
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
-  const heard: string[] = [];
+  const calls: string[] = [];
   const peers: DocumentPeers = {
     serve: (path, handler) => {
-      heard.push(path);
+      calls.push(path);
       serve = handler;
     },
     call: async (node, path, { body }) => {
-      heard.push(`${node} ${path}`);
+      calls.push(`${node} ${path}`);
       if (!serve) throw new Error("silent");
       const call = {
         node: "box-2",
         query: new URLSearchParams(),
-        body: streamed(Buffer.from(JSON.stringify(body))),
+        body: streamOfChunks(Buffer.from(JSON.stringify(body))),
         signal: t.signal,
       };
       const { body: answered } = await serve(call);
-      return { body: streamed(Buffer.from(JSON.stringify(answered))) };
+      return { body: streamOfChunks(Buffer.from(JSON.stringify(answered))) };
     },
   };
   const elsewhere = new Locks({ ...parts, box: "box-2" as BoxId, peers });
@@ -134,13 +139,17 @@ test("a job of another box is opened there; one that is silent says that it has 
   assert.deepEqual(await elsewhere.unlock(job.id, "sésame", ann, always), refuse("job-not-here"));
   new Locks({ ...parts, peers });
   assert.deepEqual(await settled(elsewhere.unlock(job.id, "sésame", ann, always)), { done: true });
-  assert.deepEqual(heard, ["unlock", "box-1 unlock", "unlock", "box-1 unlock"]);
+  assert.deepEqual(calls, ["unlock", "box-1 unlock", "unlock", "box-1 unlock"]);
 });
 
 test("a job sent with a PIN is opened by it for a visit, and by nothing after five guesses", async (t) => {
   const { parts, clock } = await lockedJob(t);
   const pin = `slowly ${createHash("sha256").update("2468").digest("hex")}`;
-  const job = (await parts.intake.submit(asked({ pin }), pdf, streamed(Buffer.from("%PDF")))) as Job;
+  const job = (await parts.intake.submit(
+    buildSubmission({ pin }),
+    pdf,
+    streamOfChunks(Buffer.from("%PDF")),
+  )) as Job;
   assert.deepEqual(job.reasons, ["job-release-wait", "job-password-wait"]);
   await parts.accounting.execute({ name: "accept-job", by: ann, job });
   const locks = new Locks(parts);
@@ -173,7 +182,7 @@ test("what is deleted, or given to somebody else, while its password is tried do
       limited: false,
     });
     const slow: typeof inspection = {
-      unlock: async (...asked) => {
+      unlock: async (...args) => {
         const { execute: propose } = parts.accounting;
         if (meanwhile === "deleted")
           await propose({ name: "cancel-job", by: ann, job: job.id, reason: "deleted by its owner" });
@@ -185,7 +194,7 @@ test("what is deleted, or given to somebody else, while its password is tried do
             user: "u-ben" as UserId,
             reason: "it is his",
           });
-        return inspection.unlock(...asked);
+        return inspection.unlock(...args);
       },
     };
     const answer = await settled(
@@ -202,7 +211,11 @@ test("guesses at one PIN are counted over all jobs of its owner", async (t) => {
   const pin = `slowly ${createHash("sha256").update("2468").digest("hex")}`;
   const sent: Job[] = [];
   for (let number = 0; number < 6; number++) {
-    const job = (await parts.intake.submit(asked({ pin }), pdf, streamed(Buffer.from("%PDF")))) as Job;
+    const job = (await parts.intake.submit(
+      buildSubmission({ pin }),
+      pdf,
+      streamOfChunks(Buffer.from("%PDF")),
+    )) as Job;
     sent.push({ ...job, sender: { ...job.sender, user: "u-ann" as UserId } });
     await parts.accounting.execute({ name: "accept-job", by: ann, job: sent.at(-1) as Job });
   }

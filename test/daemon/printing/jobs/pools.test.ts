@@ -1,33 +1,42 @@
-// Pools and the order of documents, with real decisions and releases, and printers that the test plays.
+// Tests printer pools and the order of documents, with real decisions and releases and simulated printers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DocumentFacts } from "../../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
-import { standsStill } from "../../../../daemon/domain/pool.ts";
+import { isPrinterStalled } from "../../../../daemon/domain/pool.ts";
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import { Pools } from "../../../../daemon/printing/jobs/pools.ts";
 import { type Deliver, Releases } from "../../../../daemon/printing/jobs/release.ts";
 import type { PrinterCondition } from "../../../../daemon/printing/printers/printer-monitor.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { box } from "../../state/world.ts";
-import { ann, hall, main, onePage, operator, out, second, stage } from "../arrivals-stage.ts";
-import { quiet } from "../spool-fixture.ts";
+import {
+  ann,
+  createArrivalsFixture,
+  hall,
+  main,
+  onePage,
+  onePagePrinted,
+  operator,
+  second,
+} from "../arrivals-fixture.ts";
+import { discardingLog } from "../spool-fixture.ts";
 
 const attic = "attic" as PrinterName;
 
-async function poolStage(
+async function setUpPool(
   printers: readonly PrinterName[],
-  deliver: Deliver = async () => out,
+  deliver: Deliver = async () => onePagePrinted,
   mode: "direct" | "pull" = "direct",
 ) {
-  const { accounting, act, job, live, clock } = stage(mode, []);
+  const { accounting, act, job, live, clock } = createArrivalsFixture(mode, []);
   await act({ name: "set-printer", by: operator, printer: attic, uri: "folder:/attic", title: "Attic" });
   await act({ name: "set-queue", by: operator, makeDefault: false, queue: { name: main, mode, printers } });
   const stopped = new Set<PrinterName>();
   const sent: string[] = [];
-  /** Inspections that the test ends, by the document's size. */
+  /** Inspections that the test finishes itself, keyed by document size. */
   const slow = new Map<number, Promise<DocumentFacts>>();
   const releases = new Releases({
     accounting,
@@ -38,7 +47,7 @@ async function poolStage(
       return evidence;
     },
     clock,
-    log: quiet,
+    log: discardingLog,
     box,
   });
   const condition = (name: PrinterName): PrinterCondition => ({
@@ -55,7 +64,7 @@ async function poolStage(
     answers: () => true,
     recorded: () => undefined,
     clock,
-    log: quiet,
+    log: discardingLog,
     box,
   });
   const send = (number: number, more: Partial<Job> = {}): void =>
@@ -95,12 +104,12 @@ test("an empty tray is no standstill while the printer only warns of it", () => 
     "toner-empty",
     "none",
   ];
-  const still = reasons.map((reason) => standsStill({ state: "idle", reasons: [reason] }));
+  const still = reasons.map((reason) => isPrinterStalled({ state: "idle", reasons: [reason] }));
   assert.deepEqual(still, [true, true, false, false, true, false]);
 });
 
 test("the owner hears that a pool stands still, and then where the document came out, though they turned that message off", async () => {
-  const { act, stopped, sent, send, wait, messages } = await poolStage([hall, attic]);
+  const { act, stopped, sent, send, wait, messages } = await setUpPool([hall, attic]);
   await act({ name: "choose-notice", by: operator, user: ann, event: "printed", notice: "none" });
   await act({ name: "choose-notice", by: operator, user: ann, event: "refused", notice: "info" });
   stopped.add(hall).add(attic);
@@ -114,18 +123,18 @@ test("the owner hears that a pool stands still, and then where the document came
 
 test("jobs that arrive together go to different printers", async () => {
   const printing = Promise.withResolvers<Evidence>();
-  const { sent, send, wait } = await poolStage([hall, attic], () => printing.promise);
+  const { sent, send, wait } = await setUpPool([hall, attic], () => printing.promise);
   send(1);
   send(2);
   await wait();
-  printing.resolve(out);
+  printing.resolve(onePagePrinted);
   await wait();
   assert.deepEqual(sent, ["j1 hall", "j2 attic"]);
 });
 
 test("a job of which a byte has left is not tried at another printer", async () => {
-  const { accounting, sent, send, wait } = await poolStage([hall, attic], async () => ({
-    ...out,
+  const { accounting, sent, send, wait } = await setUpPool([hall, attic], async () => ({
+    ...onePagePrinted,
     final: "aborted",
     impressions: 0,
   }));
@@ -138,10 +147,10 @@ test("a job of which a byte has left is not tried at another printer", async () 
 });
 
 test("a job that waits behind a jammed one moves to a printer that works", async () => {
-  const { sent, send, wait } = await poolStage(
+  const { sent, send, wait } = await setUpPool(
     [hall, attic],
     async (_order, _job, { printer }, { progress, signal }) => {
-      if (printer === attic) return out;
+      if (printer === attic) return onePagePrinted;
       progress({ state: "waiting", ahead: 1, reasons: ["media-jam"] });
       await new Promise((resolve) => signal.addEventListener("abort", resolve));
       throw new Fault("printer-failed", "given up", { retry: "later" });
@@ -153,9 +162,9 @@ test("a job that waits behind a jammed one moves to a printer that works", async
 });
 
 test("a small second document waits for the inspection of the first, and follows it to its printer", async () => {
-  const { accounting, stopped, sent, slow, send, wait } = await poolStage([hall, attic], async () => {
+  const { accounting, stopped, sent, slow, send, wait } = await setUpPool([hall, attic], async () => {
     stopped.clear();
-    return out;
+    return onePagePrinted;
   });
   const inspection = Promise.withResolvers<DocumentFacts>();
   slow.set(1, inspection.promise);
@@ -175,10 +184,10 @@ test("a small second document waits for the inspection of the first, and follows
 
 test("documents keep their order when the printer is off for the first", async () => {
   let tries = 0;
-  const { sent, send, wait } = await poolStage([hall], async () => {
+  const { sent, send, wait } = await setUpPool([hall], async () => {
     if (tries++ === 0)
       throw new Fault("printer-failed", "no answer", { retry: "later", trouble: "printer-unreachable" });
-    return out;
+    return onePagePrinted;
   });
   for (const number of [1, 2, 3]) send(number, number === 1 ? {} : further);
   await wait(40 * second);
@@ -187,9 +196,9 @@ test("documents keep their order when the printer is off for the first", async (
 
 test("documents that a card prints together keep their order while the first is being converted", async () => {
   const conversion = Promise.withResolvers<Evidence>();
-  const { releases, sent, send, wait, job } = await poolStage(
+  const { releases, sent, send, wait, job } = await setUpPool(
     [hall],
-    async (_order, { number }) => (number === 1 ? conversion.promise : out),
+    async (_order, { number }) => (number === 1 ? conversion.promise : onePagePrinted),
     "pull",
   );
   send(1);
@@ -198,7 +207,7 @@ test("documents that a card prints together keep their order while the first is 
   for (const id of ["j1", "j2"])
     await releases.release({ job: id as JobId, printer: hall, ticket: job.ticket, by: operator });
   await wait();
-  conversion.resolve(out);
+  conversion.resolve(onePagePrinted);
   await releases.idle();
   assert.deepEqual(sent, ["j1 hall", "j2 hall"]);
 });

@@ -1,11 +1,11 @@
-// Tests which documents count as sent twice by mistake, and which are wanted twice.
+// Tests telling a document sent twice by mistake from an intended repeat.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
-import { isSentTwice, twiceWithinMs } from "../../../../daemon/domain/twice.ts";
-import { SentLately } from "../../../../daemon/printing/jobs/recent-jobs.ts";
+import { duplicateWindowMs, isSentTwice } from "../../../../daemon/domain/sent-twice.ts";
+import { DuplicateDetector } from "../../../../daemon/printing/jobs/recent-jobs.ts";
 
 const document = { format: "application/pdf", bytes: 1, hash: "aa" } as const;
 const ann = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "192.0.2.7" } as const;
@@ -27,55 +27,66 @@ const first: Job = {
   document,
 };
 
-/** Says whether the second is taken for the first, sent once more. */
-function isTaken(change: Partial<Job>, before: Partial<Job> = {}): boolean {
-  const lately = new SentLately();
-  assert.equal(isSentTwice(lately.markDuplicate({ ...first, ...before })), false, "the first is never marked");
+/** Tells whether the second job is treated as a duplicate of the first. */
+function isDuplicate(change: Partial<Job>, before: Partial<Job> = {}): boolean {
+  const lately = new DuplicateDetector();
+  assert.equal(
+    isSentTwice(lately.markDuplicate({ ...first, ...before })),
+    false,
+    "the first is never marked",
+  );
   return isSentTwice(
-    lately.markDuplicate({ ...first, id: "j2" as JobId, number: 2, createdAt: first.createdAt + 5_000, ...change }),
+    lately.markDuplicate({
+      ...first,
+      id: "j2" as JobId,
+      number: 2,
+      createdAt: first.createdAt + 5_000,
+      ...change,
+    }),
   );
 }
 
 test("the same person, document, title and options within half a minute is one thing sent twice; anything else is not", () => {
-  assert.equal(isTaken({}), true);
-  assert.equal(isTaken({ createdAt: first.createdAt + twiceWithinMs }), true);
-  assert.equal(isTaken({ createdAt: first.createdAt + twiceWithinMs + 1 }), false);
+  assert.equal(isDuplicate({}), true);
+  assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs }), true);
+  assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs + 1 }), false);
   assert.equal(
-    isTaken({ sender: { ...ann, address: "192.0.2.8" } }),
+    isDuplicate({ sender: { ...ann, address: "192.0.2.8" } }),
     true,
     "a person is the same at another device",
   );
-  assert.equal(isTaken({ sender: { ...ann, user: "u-ben" as UserId } }), false);
-  assert.equal(isTaken({ document: { ...document, hash: "bb" } }), false);
-  assert.equal(isTaken({ title: "Essay 2" }), false);
-  assert.equal(isTaken({ ticket: { ...plainTicket, copies: 2 } }), false);
-  assert.equal(isTaken({ activity: "chess club" }), false);
-  assert.equal(isTaken({ ticket: { ...plainTicket, pageRanges: [[1, 2]] } }), false);
+  assert.equal(isDuplicate({ sender: { ...ann, user: "u-ben" as UserId } }), false);
+  assert.equal(isDuplicate({ document: { ...document, hash: "bb" } }), false);
+  assert.equal(isDuplicate({ title: "Essay 2" }), false);
+  assert.equal(isDuplicate({ ticket: { ...plainTicket, copies: 2 } }), false);
+  assert.equal(isDuplicate({ activity: "chess club" }), false);
+  assert.equal(isDuplicate({ ticket: { ...plainTicket, pageRanges: [[1, 2]] } }), false);
 });
 
 test("where nobody is known to own it, the address is who sent it", () => {
-  assert.equal(isTaken({ sender: stranger }, { sender: stranger }), true);
-  assert.equal(isTaken({ sender: { ...stranger, address: "192.0.2.8" } }, { sender: stranger }), false);
-  assert.equal(isTaken({ sender: stranger }), false, "ann's and a stranger's are two people's");
+  assert.equal(isDuplicate({ sender: stranger }, { sender: stranger }), true);
+  assert.equal(isDuplicate({ sender: { ...stranger, address: "192.0.2.8" } }, { sender: stranger }), false);
+  assert.equal(isDuplicate({ sender: stranger }), false, "ann's and a stranger's are two people's");
 });
 
 test("one job that is told of again is one job; a third is taken for the second", () => {
-  const lately = new SentLately();
+  const lately = new DuplicateDetector();
   const at = (id: string, ms: number): Job => ({
     ...first,
     id: id as JobId,
     createdAt: first.createdAt + ms,
   });
-  const told = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map((job) =>
-    isSentTwice(lately.markDuplicate(job)),
+  const results = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map(
+    (job) => isSentTwice(lately.markDuplicate(job)),
   );
-  assert.deepEqual(told, [false, false, true, true, false]);
+  assert.deepEqual(results, [false, false, true, true, false]);
 });
 
 test("what is remembered has an end: the oldest go first", () => {
-  const lately = new SentLately();
+  const lately = new DuplicateDetector();
   lately.markDuplicate(first);
-  for (let n = 0; n < 2_000; n++) lately.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
+  for (let n = 0; n < 2_000; n++)
+    lately.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
   assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "j2" as JobId })), false);
   assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })), true);
 });

@@ -1,18 +1,18 @@
-// Tests that no reservation stays open for ever, whatever became of its delivery record.
+// Tests that no reservation stays open forever, whatever happened to its delivery record.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";
 import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { Recovery } from "../../../../daemon/printing/jobs/recovery.ts";
 import { Releases } from "../../../../daemon/printing/jobs/release.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { box } from "../../state/world.ts";
-import { openSpool, quiet, temporary } from "../spool-fixture.ts";
+import { createTempDirectory, discardingLog, openSpool } from "../spool-fixture.ts";
 
 const operator = { kind: "operator", name: "test" } as const;
 const ann = "u-ann" as UserId;
@@ -49,14 +49,22 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
   const reservation = await accounting.execute<"reserve">(reserve);
   assert.ok(!isRefusal(reservation));
 
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   await spool.markSending(job.id, { reservation: reservation.id, at: clock.now() });
   await writeFile(join(directory, `${job.id}.delivery`), "xxxxxxxx not what was written\n");
   const never = async (): Promise<never> =>
     assert.fail("without a handle nobody is asked, and nothing is sent");
-  const releases = new Releases({ accounting, spool, deliver: never, clock, log: quiet, box });
-  const recovery = new Recovery({ accounting, spool, releases, recall: never, clock, log: quiet, box });
+  const releases = new Releases({ accounting, spool, deliver: never, clock, log: discardingLog, box });
+  const recovery = new Recovery({
+    accounting,
+    spool,
+    releases,
+    recall: never,
+    clock,
+    log: discardingLog,
+    box,
+  });
   await recovery.pass();
 
   assert.deepEqual(accounting.query({ name: "reservations" }), []);

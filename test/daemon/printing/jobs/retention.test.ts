@@ -1,4 +1,5 @@
-// Tests retention: forgotten jobs are canceled by age, documents of ended jobs go within a minute, those still needed never.
+// Tests retention: old held jobs are canceled, documents of ended jobs are destroyed within a minute, and
+// needed ones never are.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,16 +8,28 @@ import type { ClockTrust } from "../../../../daemon/domain/clock-trust.ts";
 import type { JobId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { HoldTimes } from "../../../../daemon/printing/jobs/hold-times.ts";
-import { createRetention, overdue, unneeded } from "../../../../daemon/printing/jobs/retention.ts";
+import {
+  createRetention,
+  findOverdueJobs,
+  findUnneededFiles,
+} from "../../../../daemon/printing/jobs/retention.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { asked, pdf, slowly, stage } from "../intake-fixture.ts";
-import { aDocument, aJob, openSpool, put, quiet, taken, temporary } from "../spool-fixture.ts";
+import { buildSubmission, createIntakeFixture, createPausedStream, pdf } from "../intake-fixture.ts";
+import {
+  assertAccepted,
+  buildSpoolJob,
+  createTempDirectory,
+  discardingLog,
+  openSpool,
+  putDocument,
+  randomDocument,
+} from "../spool-fixture.ts";
 
 const hour = 3_600_000;
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Hold times over a clock that a test turns by hand; `wall` may be another one. */
+/** Opens the hold times on a manual clock; `wall` can supply a different wall clock. */
 async function holdTimes(
   t: TestContext,
   clock: Clock,
@@ -25,9 +38,9 @@ async function holdTimes(
   const anchor = { now: 0, up: 0, by: "network" } as const;
   const trust = (): ClockTrust => (trusted ? { trusted, by: "network", anchor } : { trusted, why: "unset" });
   return HoldTimes.open({
-    data: data || (await temporary(t)),
+    data: data || (await createTempDirectory(t)),
     clock: wall,
-    log: quiet,
+    log: discardingLog,
     time: { boot, up: () => clock.monotonic(), trust },
   });
 }
@@ -35,7 +48,7 @@ async function holdTimes(
 test("only held jobs grow too old, the one that waited longest goes first", () => {
   const hours = new Map<JobId, number>();
   const aged = (waited: number, more: Partial<Job> = {}): Job => {
-    const job = aJob(more);
+    const job = buildSpoolJob(more);
     hours.set(job.id, waited);
     return job;
   };
@@ -45,28 +58,28 @@ test("only held jobs grow too old, the one that waited longest goes first", () =
   const older = aged(30);
   const printing = aged(40, { state: "processing", reservation: "r" as never });
   const waitingForRecovery = aged(40, { reservation: "r" as never });
-  assert.deepEqual(overdue([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [
+  assert.deepEqual(findOverdueJobs([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [
     older,
     old,
   ]);
-  assert.deepEqual(overdue([aged(24)], 24 * hour, waited), []);
+  assert.deepEqual(findOverdueJobs([aged(24)], 24 * hour, waited), []);
 });
 
 test("a file is destroyed at the second look that finds it unneeded", () => {
   const [a, b, c] = ["a", "b", "c"] as JobId[] as [JobId, JobId, JobId];
-  const first = unneeded([a, b, c], (id) => id === a, new Set());
+  const first = findUnneededFiles([a, b, c], (id) => id === a, new Set());
   assert.deepEqual(first, { destroy: [], watch: new Set([b, c]) });
-  const second = unneeded([a, b, c], (id) => id !== c, first.watch);
+  const second = findUnneededFiles([a, b, c], (id) => id !== c, first.watch);
   assert.deepEqual(second, { destroy: [c], watch: new Set() });
 });
 
 test("the bytes of a job that ended are gone within a minute, those of a held one stay, a cancel that fails is tried again", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
-  const held = aJob();
-  const ended = aJob();
-  const forgotten = aJob();
-  for (const job of [held, ended, forgotten]) await put(spool, job, aDocument(1000));
+  const held = buildSpoolJob();
+  const ended = buildSpoolJob();
+  const forgotten = buildSpoolJob();
+  for (const job of [held, ended, forgotten]) await putDocument(spool, job, randomDocument(1000));
   const live = new Map([held, forgotten].map((job) => [job.id, job]));
   let cancels = 0;
   const holds = await holdTimes(t, clock);
@@ -76,7 +89,7 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
     spool,
     holds,
     clock,
-    log: quiet,
+    log: discardingLog,
     holdMs: () => 72 * hour,
     keepPrintedMs: () => 0,
     jobs: () => [...live.values()],
@@ -92,9 +105,9 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
   const left = async (): Promise<JobId[]> => (await spool.ids()).sort();
   const passes = async (ms: number, until: () => Promise<boolean>): Promise<void> => {
     clock.advance(ms);
-    // Files are really destroyed, and a busy disk takes its time.
+    // Wait in real time, because the files are really destroyed and the disk may be busy.
     const endAt = performance.now() + 10_000;
-    while (performance.now() < endAt && !((await until()) && clock.waiting > 0)) await turn();
+    while (performance.now() < endAt && !((await until()) && clock.waiting > 0)) await flushPromises();
   };
   await passes(20_000, async () => cancels === 1);
   assert.deepEqual(await left(), [held.id, ended.id, forgotten.id].sort());
@@ -110,16 +123,16 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
 });
 
 test("a printed document stays as long as it may, one that was canceled does not", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
-  const printed = aJob();
-  const canceled = aJob();
-  for (const job of [printed, canceled]) await put(spool, job, aDocument(1000));
+  const printed = buildSpoolJob();
+  const canceled = buildSpoolJob();
+  for (const job of [printed, canceled]) await putDocument(spool, job, randomDocument(1000));
   const retention = createRetention({
     spool,
     holds: await holdTimes(t, clock),
     clock,
-    log: quiet,
+    log: discardingLog,
     holdMs: () => hour,
     keepPrintedMs: () => hour,
     jobs: () => [],
@@ -142,15 +155,15 @@ test("a printed document stays as long as it may, one that was canceled does not
 });
 
 test("a document that arrives for longer than two looks is left alone", async (t) => {
-  const { spool, intake, accepted, clock } = await stage(t);
-  const line = slowly(aDocument(1000));
-  const answer = intake.submit(asked(), pdf, line.stream);
-  while ((await spool.ids()).length === 0) await turn();
+  const { spool, intake, accepted, clock } = await createIntakeFixture(t);
+  const line = createPausedStream(randomDocument(1000));
+  const answer = intake.submit(buildSubmission(), pdf, line.stream);
+  while ((await spool.ids()).length === 0) await flushPromises();
   const retention = createRetention({
     spool,
     holds: await holdTimes(t, clock),
     clock,
-    log: quiet,
+    log: discardingLog,
     holdMs: () => 72 * hour,
     keepPrintedMs: () => 0,
     jobs: () => [],
@@ -159,13 +172,13 @@ test("a document that arrives for longer than two looks is left alone", async (t
     warn: async () => undefined,
   });
   for (let looks = 0; looks < 3; looks++) await retention.sweep();
-  line.go(aDocument(1000));
-  const job = taken(await answer);
+  line.go(randomDocument(1000));
+  const job = assertAccepted(await answer);
   assert.deepEqual([accepted.length, await spool.ids()], [1, [job.id]]);
 });
 
 test("a clock set by months, ahead or back, makes no job old; the time that passes does", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   const month = 30 * 24 * hour;
   for (const [atFirst, later] of [
     [-9 * month, 0],
@@ -176,14 +189,14 @@ test("a clock set by months, ahead or back, makes no job old; the time that pass
     const clock = new ManualClock();
     let ahead: number = atFirst;
     const set: Clock = Object.assign(Object.create(clock) as Clock, { now: () => clock.now() + ahead });
-    const before = aJob({ createdAt: set.now() });
-    const after = aJob({ createdAt: clock.now() + later });
+    const before = buildSpoolJob({ createdAt: set.now() });
+    const after = buildSpoolJob({ createdAt: clock.now() + later });
     const jobs = [before];
     const canceled: JobId[] = [];
     const retention = createRetention({
       spool,
       clock: set,
-      log: quiet,
+      log: discardingLog,
       holdMs: () => 24 * hour,
       keepPrintedMs: () => 0,
       holds: await holdTimes(t, clock, { wall: set }),
@@ -215,20 +228,20 @@ test("how long a document has waited outlasts restarts; the hours that the machi
     [true, 10 * hour],
     [false, 4 * hour],
   ] as const) {
-    const data = await temporary(t);
+    const data = await createTempDirectory(t);
     const clock = new ManualClock();
     const first = await holdTimes(t, clock, { data, trusted });
     first.count([job]);
     clock.advance(hour);
     first.count([job]);
     await first.keep(true);
-    // The box was stopped for two hours, and the machine went on.
+    // The box was stopped for two hours while the machine kept running.
     clock.advance(2 * hour);
     const second = await holdTimes(t, clock, { data, trusted });
     second.count([job]);
     assert.equal(second.of(job), 3 * hour);
     await second.keep(true);
-    // Now the machine was off for six.
+    // This time the machine itself was off, for six hours.
     clock.advance(6 * hour);
     const third = await holdTimes(t, clock, { data, trusted, boot: "run 2" });
     clock.advance(hour);
@@ -238,7 +251,7 @@ test("how long a document has waited outlasts restarts; the hours that the machi
 });
 
 test("a damaged record of hold times destroys nothing", async (t) => {
-  const data = await temporary(t);
+  const data = await createTempDirectory(t);
   const clock = new ManualClock();
   await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');
   const holds = await holdTimes(t, clock, { data });
@@ -248,30 +261,30 @@ test("a damaged record of hold times destroys nothing", async (t) => {
 });
 
 test("the owner of a document that waits a day is warned after twenty hours, once, and it goes at the end of the day", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   const clock = new ManualClock();
-  const job = aJob();
-  const told: [string, number][] = [];
+  const job = buildSpoolJob();
+  const notified: [string, number][] = [];
   const retention = createRetention({
     spool,
     clock,
-    log: quiet,
+    log: discardingLog,
     holdMs: () => 24 * hour,
     keepPrintedMs: () => 0,
     holds: await holdTimes(t, clock),
-    jobs: () => [{ ...job, ...(told.length > 0 ? { warned: true } : {}) }],
+    jobs: () => [{ ...job, ...(notified.length > 0 ? { warned: true } : {}) }],
     needed: () => true,
-    cancel: async () => void told.push(["canceled", 0]),
-    warn: async (_job, leftMs) => void told.push(["warned", leftMs / hour]),
+    cancel: async () => void notified.push(["canceled", 0]),
+    warn: async (_job, leftMs) => void notified.push(["warned", leftMs / hour]),
   });
   await retention.sweep();
   for (let hours = 1; hours <= 24; hours++) {
     clock.advance(hour);
     await retention.sweep();
-    if (hours === 19) assert.deepEqual(told, []);
+    if (hours === 19) assert.deepEqual(notified, []);
   }
-  assert.deepEqual(told, [["warned", 4]]);
+  assert.deepEqual(notified, [["warned", 4]]);
   clock.advance(1);
   await retention.sweep();
-  assert.deepEqual(told.slice(1), [["canceled", 0]]);
+  assert.deepEqual(notified.slice(1), [["canceled", 0]]);
 });

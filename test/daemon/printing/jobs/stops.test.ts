@@ -1,4 +1,4 @@
-// Tests stopping a job wherever it prints, and the answer about paper and money.
+// Tests stopping a job at whichever box prints it, and the reported pages and charge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";
@@ -6,21 +6,24 @@ import type { BoxId, CommandId, PrinterName, QueueName, UserId } from "../../../
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
-import { Stops, type StopsParts } from "../../../../daemon/printing/jobs/stops.ts";
+import { Stops, type StopsDeps } from "../../../../daemon/printing/jobs/stops.ts";
 import type { SettlementAnswer } from "../../../../daemon/state/decide/settle.ts";
 import { stoppedSentence } from "../../../../daemon/words/stopped.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { box } from "../../state/world.ts";
-import { streamed } from "../intake-fixture.ts";
+import { streamOfChunks } from "../intake-fixture.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 const ann = "u-ann" as UserId;
 const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
-/** A job of two sides at 0.05 that stands at the printer; `out`: how many are out when it is stopped. */
-async function printing({ out = 0 } = {}) {
+/**
+ * Starts a job of two sides at 0.05 that is stuck at the printer. `out` sides have printed when it is
+ * stopped.
+ */
+async function startStuckJob({ out = 0 } = {}) {
   const clock = new ManualClock();
   const fake = fakeBox(clock);
   const { accounting } = fake.deps;
@@ -62,7 +65,7 @@ async function printing({ out = 0 } = {}) {
     assert.ok(!isRefusal(settled));
     return settled;
   };
-  const parts: StopsParts = {
+  const parts: StopsDeps = {
     accounting,
     clock,
     box,
@@ -75,7 +78,7 @@ async function printing({ out = 0 } = {}) {
 }
 
 test("what came out is charged, the rest refunded, and the answer says both", async () => {
-  const { parts, job, spendable } = await printing({ out: 1 });
+  const { parts, job, spendable } = await startStuckJob({ out: 1 });
   const stopped = await new Stops(parts).stop({ job: job.id, by });
   assert.ok(!isRefusal(stopped));
   assert.equal(stoppedSentence("en", stopped, "EUR"), "Stopped after 1 page: €0.05 charged, €0.05 refunded.");
@@ -88,7 +91,7 @@ test("what came out is charged, the rest refunded, and the answer says both", as
 });
 
 test("where nothing had come out, a stopped job waits again, and a deleted one is gone", async () => {
-  const stopped = await printing();
+  const stopped = await startStuckJob();
   assert.match(
     stoppedSentence("en", (await new Stops(stopped.parts).stop({ job: stopped.job.id, by })) as never, "EUR"),
     /still waiting/,
@@ -98,7 +101,7 @@ test("where nothing had come out, a stopped job waits again, and a deleted one i
     await new Stops(stopped.parts).stop({ job: stopped.job.id, by }),
     refuse("job-not-printing"),
   );
-  const deleted = await printing();
+  const deleted = await startStuckJob();
   const answer = await new Stops(deleted.parts).stop({ job: deleted.job.id, by, delete: "a mistake" });
   assert.ok(!isRefusal(answer) && answer.deleted);
   assert.equal(deleted.accounting.query({ name: "job", id: deleted.job.id }), undefined);
@@ -106,13 +109,13 @@ test("where nothing had come out, a stopped job waits again, and a deleted one i
 });
 
 test("a printer that takes its time is told of as that: no amount is said before it is known, and the job is deleted once it is", async () => {
-  const { parts, job, accounting, clock } = await printing();
+  const { parts, job, accounting, clock } = await startStuckJob();
   const { promise, resolve } = Promise.withResolvers<void>();
   const slow = { stop: (id: never) => promise.then(() => parts.recovery.stop(id, by)) };
   const stopping = new Stops({ ...parts, recovery: slow }).stop({ job: job.id, by, delete: "a mistake" });
   clock.advance(10_000);
-  const told = await stopping;
-  assert.deepEqual(told, { printer: hall });
+  const result = await stopping;
+  assert.deepEqual(result, { printer: hall });
   assert.equal(
     stoppedSentence("en", { printer: hall }, "EUR"),
     "hall was told to stop. Only the pages that come out are charged.",
@@ -122,7 +125,7 @@ test("a printer that takes its time is told of as that: no amount is said before
 });
 
 test("a job that another box prints is stopped there; where that box is silent, its printer is named", async (t) => {
-  const { parts, job, spendable } = await printing({ out: 1 });
+  const { parts, job, spendable } = await startStuckJob({ out: 1 });
   let serve: Parameters<DocumentPeers["serve"]>[1] | undefined;
   const peers: DocumentPeers = {
     serve: (_path, handler) => void (serve = handler),
@@ -131,10 +134,10 @@ test("a job that another box prints is stopped there; where that box is silent, 
       const call = {
         node: "box-2",
         query: new URLSearchParams(),
-        body: streamed(Buffer.from(JSON.stringify(body))),
+        body: streamOfChunks(Buffer.from(JSON.stringify(body))),
         signal: t.signal,
       };
-      return { body: streamed(Buffer.from(JSON.stringify((await serve(call)).body))) };
+      return { body: streamOfChunks(Buffer.from(JSON.stringify((await serve(call)).body))) };
     },
   };
   const elsewhere = new Stops({

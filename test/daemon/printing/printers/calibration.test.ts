@@ -1,14 +1,14 @@
-// Tests what a calibration print teaches about a printer's way of counting.
+// Tests deriving a printer's counting behaviour from a calibration print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { type Evidence, judge } from "../../../../daemon/domain/evidence.ts";
+import { type Evidence, judgeEvidence } from "../../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../../daemon/domain/ids.ts";
 import {
-  calibrate,
+  buildCalibrationPdf,
   type Calibration,
+  calibrate,
   deriveProfile,
-  testDocument,
 } from "../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
 import {
@@ -17,9 +17,9 @@ import {
   type Quirks,
   startFakePrinter,
 } from "../../../fakes/printer.ts";
-import { fast, follow, orderOf } from "./drivers/setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
-const counted = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
+const evidenceWith = (impressions: number | undefined, final: Evidence["final"] = "completed"): Evidence => ({
   source: "ipp",
   final,
   sent: true,
@@ -58,8 +58,8 @@ const table: readonly [
 ];
 for (const [impressions, copies, duplex, derived] of table) {
   test(`${impressions} for ${copies} copies ${duplex ? "on both sides" : "one-sided"}: ${JSON.stringify(derived)}`, () => {
-    assert.deepEqual(deriveProfile(counted(impressions), { copies, duplex }), derived);
-    assert.equal(deriveProfile(counted(impressions, "canceled"), { copies, duplex }), "not-finished");
+    assert.deepEqual(deriveProfile(evidenceWith(impressions), { copies, duplex }), derived);
+    assert.equal(deriveProfile(evidenceWith(impressions, "canceled"), { copies, duplex }), "not-finished");
   });
 }
 
@@ -71,20 +71,23 @@ test("of one that counts its sheets and no sides, these are enough", () => {
 });
 
 test("the test page is a PDF of three pages and less than a kilobyte", () => {
-  assert.equal(countPages(Buffer.from(testDocument())), 3);
-  assert.ok(testDocument().length < 1024);
+  assert.equal(countPages(Buffer.from(buildCalibrationPdf())), 3);
+  assert.ok(buildCalibrationPdf().length < 1024);
 });
 
-async function calibrated(
+async function calibrateFakePrinter(
   options: FakePrinterOptions,
   then?: (device: ReturnType<typeof createIppPrinter>, calibration: Calibration) => Promise<void>,
 ) {
   const printer = await startFakePrinter({ pageMs: 1, ...options });
-  const device = createIppPrinter(printer.uri, { clock: fast(20), trust: { accept: async () => true } });
+  const device = createIppPrinter(printer.uri, {
+    clock: createFastClock(20),
+    trust: { accept: async () => true },
+  });
   let prints = 0;
   const calibration = await calibrate(
-    { device, clock: fast(1), reference: () => `calibration.${prints++}` as ReservationId },
-    follow(),
+    { device, clock: createFastClock(1), reference: () => `calibration.${prints++}` as ReservationId },
+    createRecordingWatcher(),
   );
   await then?.(device, calibration);
   await printer.close();
@@ -104,18 +107,18 @@ const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"
 ];
 for (const [quirks, profile, prints] of printers) {
   test(`a printer with ${JSON.stringify(quirks)} is learnt, and its next job charged for what came out`, async () => {
-    const result = await calibrated({ quirks }, async (device, { profile: learnt }) => {
-      const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
+    const result = await calibrateFakePrinter({ quirks }, async (device, { profile: learnt }) => {
+      const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
       const evidence = await device.print(
         {
           ...order,
           document: async function* () {
-            yield testDocument();
+            yield buildCalibrationPdf();
           },
         },
-        follow(),
+        createRecordingWatcher(),
       );
-      assert.deepEqual(judge(evidence, order.expected, learnt), {
+      assert.deepEqual(judgeEvidence(evidence, order.expected, learnt), {
         impressions: 6,
         verified: true,
         none: false,
@@ -128,19 +131,19 @@ for (const [quirks, profile, prints] of printers) {
 }
 
 test("a printer that puts out one copy of two is not taken for one that counts one copy", async () => {
-  const { printer, calibration } = await calibrated({ ignoresCopies: true });
+  const { printer, calibration } = await calibrateFakePrinter({ ignoresCopies: true });
   assert.equal(printer.paper.length, 3);
   assert.partialDeepStrictEqual(calibration.profile, single);
 });
 
 test("a printer that counts nothing, or too many, stays uncalibrated", async () => {
-  const why = async (quirks: Quirks) => (await calibrated({ quirks })).calibration;
+  const why = async (quirks: Quirks) => (await calibrateFakePrinter({ quirks })).calibration;
   assert.equal((await why({ counts: "none" })).why, "nothing-counted");
   assert.equal((await why({ overcount: 1 })).profile, undefined);
 });
 
 test("one copy where there are no more, on one side where there is one", async () => {
-  const { printer, calibration } = await calibrated({ mostCopies: 1, duplex: false, color: false });
+  const { printer, calibration } = await calibrateFakePrinter({ mostCopies: 1, duplex: false, color: false });
   assert.deepEqual(
     [printer.paper.length, calibration.profile && { ...calibration.profile, calibratedAt: 0 }],
     [3, { ...total, calibratedAt: 0, source: "ipp" }],
@@ -148,6 +151,6 @@ test("one copy where there are no more, on one side where there is one", async (
 });
 
 test("a printer without PDF says what it lacks and prints nothing", async () => {
-  const { printer, calibration } = await calibrated({ formats: ["image/urf"] });
+  const { printer, calibration } = await calibrateFakePrinter({ formats: ["image/urf"] });
   assert.deepEqual([calibration, printer.paper.length], [{ why: "lacks", lacks: ["document-format"] }, 0]);
 });

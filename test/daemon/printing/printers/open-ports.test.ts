@@ -1,27 +1,27 @@
-// Tests the report about a printer that takes documents from any sender, by port.
+// Tests the report on a printer's other open ports, through which anyone could print without the box.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
-import { otherWaysIn } from "../../../../daemon/printing/printers/open-ports.ts";
+import { findOtherOpenPorts } from "../../../../daemon/printing/printers/open-ports.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
 
 test("port 9100 is told of a printer at ipp:, not of one that is spoken to by it, and of a folder nothing", async (t) => {
-  // An address of loopback that no other test listens on.
+  // A loopback address that no other test listens on.
   const host = "127.0.91.1";
   const guard = new Guard();
   const raw = createServer().listen(9100, host);
   await once(raw, "listening");
   t.after(() => raw.close());
-  assert.deepEqual(await otherWaysIn({ uri: `ipp://${host}/ipp/print` }, guard, systemClock), [
+  assert.deepEqual(await findOtherOpenPorts({ uri: `ipp://${host}/ipp/print` }, guard, systemClock), [
     { port: 9100, protocol: "RAW" },
   ]);
-  assert.deepEqual(await otherWaysIn({ uri: `socket://${host}` }, guard, systemClock), []);
-  assert.deepEqual(await otherWaysIn({ uri: "folder:/var/spool/paper" }, guard, systemClock), []);
+  assert.deepEqual(await findOtherOpenPorts({ uri: `socket://${host}` }, guard, systemClock), []);
+  assert.deepEqual(await findOtherOpenPorts({ uri: "folder:/var/spool/paper" }, guard, systemClock), []);
   guard.addOwnPorts([9100]);
   assert.deepEqual(
-    await otherWaysIn({ uri: `ipp://${host}/ipp/print` }, guard, systemClock),
+    await findOtherOpenPorts({ uri: `ipp://${host}/ipp/print` }, guard, systemClock),
     [],
     "the box's own port is not probed",
   );

@@ -1,4 +1,4 @@
-// Tests a printer's counter between jobs, kept over a restart.
+// Tests tracking a printer's page counter between jobs, also across a restart.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,15 +6,15 @@ import { type TestContext, test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import { PageCounts } from "../../../../daemon/printing/printers/page-counts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { quiet, temporary } from "../spool-fixture.ts";
+import { createTempDirectory, discardingLog } from "../spool-fixture.ts";
 
 const hour = 60 * 60_000;
 
-async function counter(t: TestContext) {
-  const file = join(await temporary(t), "page-counts.json");
+async function setUpCounter(t: TestContext) {
+  const file = join(await createTempDirectory(t), "page-counts.json");
   const clock = new ManualClock(1_000 * hour);
   const state = { busy: false };
-  const open = () => PageCounts.open(file, { clock, log: quiet, isBusy: () => state.busy });
+  const open = () => PageCounts.open(file, { clock, log: discardingLog, isBusy: () => state.busy });
   const pages = await open();
   const note = (count: number, color?: number): void =>
     pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
@@ -30,7 +30,7 @@ async function counter(t: TestContext) {
 }
 
 test("pages are told by the hour they came in, colours beside them, and last over a restart", async (t) => {
-  const { clock, open, pages, note, seen } = await counter(t);
+  const { clock, open, pages, note, seen } = await setUpCounter(t);
   assert.equal(pages.of("hall"), undefined);
   note(500, 100);
   assert.deepEqual(seen(), [], "where it stood says nothing of what came");
@@ -48,7 +48,7 @@ test("pages are told by the hour they came in, colours beside them, and last ove
 });
 
 test("what comes while a job is there is told once it is over, and what the box printed for itself is not", async (t) => {
-  const { state, pages, note, seen } = await counter(t);
+  const { state, pages, note, seen } = await setUpCounter(t);
   note(500);
   state.busy = true;
   note(505);
@@ -63,7 +63,7 @@ test("what comes while a job is there is told once it is over, and what the box 
 });
 
 test("one sheet of the box's own among the pages of jobs hides none of them: their rows explain as many", async (t) => {
-  const { pages, note, seen } = await counter(t);
+  const { pages, note, seen } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });
   pages.printedOwn("hall", { min: 1, max: 1 });
@@ -73,7 +73,7 @@ test("one sheet of the box's own among the pages of jobs hides none of them: the
 });
 
 test("a count that goes back begins anew, as does a damaged file", async (t) => {
-  const { file, open, pages, note, seen } = await counter(t);
+  const { file, open, pages, note, seen } = await setUpCounter(t);
   note(500);
   note(3);
   note(4);
@@ -84,7 +84,7 @@ test("a count that goes back begins anew, as does a damaged file", async (t) => 
 });
 
 test("a test page that the counter shows late, even after a restart, is still the box's own; one that never shows hides nothing", async (t) => {
-  const { clock, open, pages, note } = await counter(t);
+  const { clock, open, pages, note } = await setUpCounter(t);
   note(500);
   pages.printedOwn("hall", { min: 1, max: 1 });
   note(500);

@@ -1,4 +1,4 @@
-// Tests reports about a printer that is out of reach: its own reason, not another's.
+// Tests that an unreachable printer is reported with its own failure reason, and not another printer's.
 import assert from "node:assert/strict";
 import { createServer } from "node:net";
 import { join } from "node:path";
@@ -6,33 +6,33 @@ import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../../daemon/domain/document.ts";
 import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { countingOf, type Printer } from "../../../../daemon/domain/printing.ts";
-import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { Quote } from "../../../../daemon/domain/price.ts";
+import { countingOf, type Printer } from "../../../../daemon/domain/printing.ts";
+import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
+import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
+import { integer, keyword, nameValue, range } from "../../../../daemon/ipp-protocol/build.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
-import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
+import { Releases } from "../../../../daemon/printing/jobs/release.ts";
 import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts";
+import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
 import {
-  readerOf,
+  deriveSnmpUser,
   type SnmpPasswords,
   type SnmpUser,
-  snmpUser,
+  sealSnmpUser,
 } from "../../../../daemon/printing/printers/snmp/user.ts";
-import { Releases } from "../../../../daemon/printing/jobs/release.ts";
-import { keys } from "../../../../daemon/state/keys.ts";
-import { integer, keyword, nameValue, range } from "../../../../daemon/ipp-protocol/build.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { sentence } from "../../../../daemon/words/refusals.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { refusalSentence } from "../../../../daemon/words/refusals.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
 import { startSnmpAgent } from "../../../fakes/snmp-agent.ts";
 import { needs } from "../../../setup/tools.ts";
 import { box } from "../../state/world.ts";
-import { follow, orderOf } from "./drivers/setting.ts";
-import { quiet, temporary } from "../spool-fixture.ts";
+import { createTempDirectory, discardingLog } from "../spool-fixture.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./drivers/driver-fixture.ts";
 
 const seal = (text: string) => `sealed ${text}`;
 const unseal = (text: string) => text.slice(7);
@@ -46,7 +46,7 @@ interface MonitorOptions {
   readonly user?: SnmpUser;
 }
 
-async function stage(
+async function setUp(
   t: TestContext,
   uri: string,
   snmpPort?: number,
@@ -63,9 +63,9 @@ async function stage(
   const queue = { name: main, mode: "pull", printers: [hall], leastStrength: "named", tell: "auto" } as const;
   world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
   world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: false });
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const trust = await openTrust(join(directory, "certificates.json"));
-  const parts = { accounting, trust, clock, random: systemRandom, log: quiet, box };
+  const parts = { accounting, trust, clock, random: systemRandom, log: discardingLog, box };
   const access = { community: "public", port: snmpPort ?? 0 };
   const monitor = new PrinterMonitor(
     snmpPort === undefined
@@ -75,7 +75,7 @@ async function stage(
   const sent = { uri: "", handle: "" };
   const delivery = createDelivery({
     clock: systemClock,
-    log: quiet,
+    log: discardingLog,
     addressOf: (name) => monitor.addressOf(name),
     deviceFor: (name, at) => monitor.deviceFor(name, at),
     record: {
@@ -89,14 +89,14 @@ async function stage(
     spool,
     deliver: delivery.deliver,
     clock: systemClock,
-    log: quiet,
+    log: discardingLog,
     box,
   });
   return { world, accounting, monitor, delivery, releases, hold, sent };
 }
 
-/** Address without a listener. */
-async function nobodyAt(): Promise<string> {
+/** Returns an address at which nothing listens. */
+async function findUnusedAddress(): Promise<string> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as { port: number };
@@ -110,30 +110,30 @@ async function printerAt(t: TestContext, options: FakePrinterOptions): Promise<s
   return printer.uri;
 }
 
-const told = (refused: unknown): string => sentence("en", refused as Refusal, "EUR");
+const toSentence = (refused: unknown): string => refusalSentence("en", refused as Refusal, "EUR");
 
 test("calibrating a printer that is off says that it does not answer", async (t) => {
-  const { monitor, delivery } = await stage(t, await nobodyAt());
+  const { monitor, delivery } = await setUp(t, await findUnusedAddress());
   const refused = await monitor.calibrate(hall, delivery);
   assert.deepEqual(refused, {
     refused: "printer-not-calibrated",
     with: { name: "hall", reason: "printer-unreachable" },
   });
-  assert.match(told(refused), /Calibrating hall failed: it does not answer/);
+  assert.match(toSentence(refused), /Calibrating hall failed: it does not answer/);
 });
 
 test("a copier that takes its time for each answer is not told as one that is off", async (t) => {
   let limit = new AbortController();
-  const { monitor } = await stage(t, await printerAt(t, {}), undefined, {
+  const { monitor } = await setUp(t, await printerAt(t, {}), undefined, {
     clock: { ...systemClock, timeout: () => limit.signal },
   });
   const device = monitor.deviceFor(hall);
   const capabilities = device.capabilities.bind(device);
   t.mock.method(device, "capabilities", async (signal: AbortSignal) => {
-    const told = await capabilities(signal);
+    const reported = await capabilities(signal);
     limit.abort();
     limit = new AbortController();
-    return told;
+    return reported;
   });
   assert.ok(!isRefusal(await monitor.probe(hall)));
   assert.equal(monitor.condition(hall).state, "idle");
@@ -141,7 +141,7 @@ test("a copier that takes its time for each answer is not told as one that is of
 
 test("a sleeping printer that needs 18 s for its first answer is added", async (t) => {
   const clock = new ManualClock();
-  const { monitor } = await stage(t, await printerAt(t, {}), undefined, {
+  const { monitor } = await setUp(t, await printerAt(t, {}), undefined, {
     clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) },
   });
   const probed = monitor.probeAnew(hall);
@@ -163,7 +163,7 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   t.after(() => silent.close());
   const { port } = silent.address() as { port: number };
-  const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, {
+  const { monitor } = await setUp(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, {
     clock: new ManualClock(),
   });
   await monitor.pollAll();
@@ -171,7 +171,7 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
 });
 
 test("a job that ends after the box has stopped reads nothing from its store", async (t) => {
-  const { monitor, accounting } = await stage(t, await printerAt(t, {}));
+  const { monitor, accounting } = await setUp(t, await printerAt(t, {}));
   monitor.close();
   const ask = t.mock.method(accounting, "query");
   await monitor.pollNow(hall);
@@ -182,7 +182,7 @@ test("a printer on record from before is asked about each format in the first ro
   const byFormat = {
     "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")],
   };
-  const { monitor, world } = await stage(
+  const { monitor, world } = await setUp(
     t,
     await printerAt(t, { urf: ["CP1", "RS600", "W8-16", "SRGB24", "DM3"], byFormat }),
   );
@@ -203,13 +203,13 @@ test("a printer on record from before is asked about each format in the first ro
 });
 
 test("calibrating a printer that takes no PDF says that", async (t) => {
-  const { monitor, delivery } = await stage(t, await printerAt(t, { formats: ["image/urf"] }));
-  assert.match(told(await monitor.calibrate(hall, delivery)), /it doesn't accept PDF/);
+  const { monitor, delivery } = await setUp(t, await printerAt(t, { formats: ["image/urf"] }));
+  assert.match(toSentence(await monitor.calibrate(hall, delivery)), /it doesn't accept PDF/);
 });
 
 test("that a printer counts nothing is learnt by calibrating it, until it counts", async (t) => {
   const quirks = { counts: "none" as "none" | "total" };
-  const { monitor, delivery, world } = await stage(t, await printerAt(t, { pageMs: 1, quirks }));
+  const { monitor, delivery, world } = await setUp(t, await printerAt(t, { pageMs: 1, quirks }));
   const known = () => countingOf(world.get(keys.printer(hall)) as Printer);
   assert.deepEqual([await monitor.calibrate(hall, delivery), known()], ["none", "none"]);
   await monitor.probe(hall);
@@ -220,7 +220,7 @@ test("that a printer counts nothing is learnt by calibrating it, until it counts
 });
 
 test("a release at a printer that is off waits again and says why", async (t) => {
-  const { releases, hold } = await stage(t, await nobodyAt());
+  const { releases, hold } = await setUp(t, await findUnusedAddress());
   const { id: job } = hold("letter", ann);
   const running = await releases.release({ job, printer: hall, ticket: plainTicket, by: operator });
   assert.ok(!isRefusal(running));
@@ -228,7 +228,7 @@ test("a release at a printer that is off waits again and says why", async (t) =>
   assert.deepEqual([heldAgain, reasons], [true, ["printer-unreachable"]]);
 });
 
-/** Certificate as printers sign it themselves. */
+/** Generates a self-signed certificate, as printers have. */
 async function selfSigned(): Promise<{ key: string; cert: string }> {
   const { key, chain: cert } = await makeAuthority("hall", { clock: systemClock, random: systemRandom });
   return { key, cert };
@@ -236,7 +236,7 @@ async function selfSigned(): Promise<{ key: string; cert: string }> {
 
 test("a printer with another certificate is told as that, and trusted again once the operator sets it again", async (t) => {
   const first = await startFakePrinter({ tls: await selfSigned() });
-  const { monitor } = await stage(t, first.uri);
+  const { monitor } = await setUp(t, first.uri);
   assert.ok(!isRefusal(await monitor.probeAnew(hall)));
   await first.close();
   const second = await startFakePrinter({ port: first.port, tls: await selfSigned() });
@@ -254,13 +254,13 @@ test("a printer with another certificate is told as that, and trusted again once
 
 test("what became of a job is asked of the device it was sent to, whatever address its printer has by then", async (t) => {
   const sentTo = await printerAt(t, { pages: 2 });
-  const { delivery, world, sent } = await stage(t, sentTo);
+  const { delivery, world, sent } = await setUp(t, sentTo);
   const reservation = { id: "j1.r" as ReservationId, printer: hall, quote: { impressions: 2 } as Quote };
   await delivery.deliver(
-    orderOf(2, { reference: reservation.id }),
+    buildPrintOrder(2, { reference: reservation.id }),
     { id: "j1" as JobId },
     reservation,
-    follow(),
+    createRecordingWatcher(),
   );
   assert.equal(sent.uri, sentTo);
   world.must({ name: "set-printer", by: operator, printer: hall, uri: await printerAt(t, {}) });
@@ -271,7 +271,7 @@ test("what became of a job is asked of the device it was sent to, whatever addre
 
 test("what a printer says of its toner is known after a look, and stays so while it prints or is silent", async (t) => {
   const supplies = [nameValue("marker-names", "Black"), integer("marker-levels", 4)];
-  const { monitor } = await stage(t, await printerAt(t, { supplies }));
+  const { monitor } = await setUp(t, await printerAt(t, { supplies }));
   let changes = 0;
   monitor.follow(() => changes++);
   const black = [{ name: "Black", level: 4, low: true, colors: [] }];
@@ -288,7 +288,7 @@ test("other paper that somebody loads is known from the round after next", async
   const letter = "na_letter_8.5x11in";
   const printer = await startFakePrinter({ ready: [a4] });
   t.after(() => printer.close());
-  const { monitor, world } = await stage(t, printer.uri);
+  const { monitor, world } = await setUp(t, printer.uri);
   const ready = () => (world.get(keys.printer(hall)) as Printer).capabilities?.mediaReady;
   await monitor.pollAll();
   assert.deepEqual(ready(), [a4]);
@@ -303,7 +303,7 @@ test("toner at 9 % that only the printer's SNMP agent knows of is told as low", 
 }, async (t) => {
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9, color: "black" }] });
   t.after(() => agent.close());
-  const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port);
+  const { monitor } = await setUp(t, await printerAt(t, { supplies: [] }), agent.port);
   await monitor.pollAll();
   assert.deepEqual(monitor.condition(hall), {
     name: hall,
@@ -325,9 +325,9 @@ test("a printer is read as its own user, else as everybody's; and who is refused
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] }, [who]);
   t.after(() => agent.close());
   const uri = await printerAt(t, { supplies: [] });
-  const { monitor, world } = await stage(t, uri, agent.port, { user: snmpUser(who) });
-  const told = async (snmp?: SnmpPasswords | "none") => {
-    const reader = snmp && (snmp === "none" ? snmp : readerOf(snmpUser(snmp), seal));
+  const { monitor, world } = await setUp(t, uri, agent.port, { user: deriveSnmpUser(who) });
+  const reported = async (snmp?: SnmpPasswords | "none") => {
+    const reader = snmp && (snmp === "none" ? snmp : sealSnmpUser(deriveSnmpUser(snmp), seal));
     world.must({
       name: "set-printer",
       by: operator,
@@ -339,12 +339,12 @@ test("a printer is read as its own user, else as everybody's; and who is refused
     const { supplies = [], snmp: refusal } = monitor.condition(hall);
     return refusal ?? supplies[0]?.level;
   };
-  assert.equal(await told(), 9, "as everybody's");
-  assert.equal(await told({ ...who, password: "wrong horse" }), "snmp-password");
-  assert.equal(await told(), "snmp-password", "what is not given stays");
-  assert.equal(await told(who), 9);
-  assert.equal(await told({ ...who, user: "nobody" }), "snmp-user");
-  assert.equal(await told("none"), 9);
+  assert.equal(await reported(), 9, "as everybody's");
+  assert.equal(await reported({ ...who, password: "wrong horse" }), "snmp-password");
+  assert.equal(await reported(), "snmp-password", "what is not given stays");
+  assert.equal(await reported(who), 9);
+  assert.equal(await reported({ ...who, user: "nobody" }), "snmp-user");
+  assert.equal(await reported("none"), 9);
 });
 
 test("a printer that knows no user of the site is read by the community, as before there was one", {
@@ -358,8 +358,8 @@ test("a printer that knows no user of the site is read by the community, as befo
   } as const;
   const agent = await startSnmpAgent({ supplies: [{ name: "Black", level: 9 }] });
   t.after(() => agent.close());
-  const { monitor, world } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
-    user: snmpUser(who),
+  const { monitor, world } = await setUp(t, await printerAt(t, { supplies: [] }), agent.port, {
+    user: deriveSnmpUser(who),
   });
   await monitor.pollAll();
   assert.deepEqual(
@@ -367,7 +367,13 @@ test("a printer that knows no user of the site is read by the community, as befo
     [undefined, 9],
   );
   const uri = monitor.addressOf(hall);
-  world.must({ name: "set-printer", by: operator, printer: hall, uri, snmp: readerOf(snmpUser(who), seal) });
+  world.must({
+    name: "set-printer",
+    by: operator,
+    printer: hall,
+    uri,
+    snmp: sealSnmpUser(deriveSnmpUser(who), seal),
+  });
   await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user", "one with a user of its own is read as that alone");
 });
@@ -385,8 +391,8 @@ test("an agent that refused is asked at once when somebody asks its printer agai
     { ...who, user: "other" },
   ]);
   t.after(() => agent.close());
-  const { monitor } = await stage(t, await printerAt(t, { supplies: [] }), agent.port, {
-    user: snmpUser(who),
+  const { monitor } = await setUp(t, await printerAt(t, { supplies: [] }), agent.port, {
+    user: deriveSnmpUser(who),
   });
   await monitor.pollAll();
   assert.equal(monitor.condition(hall).snmp, "snmp-user");
@@ -401,7 +407,7 @@ test("an agent that refused is asked at once when somebody asks its printer agai
 test("a printer that counts nothing over IPP is calibrated by the life count of its agent", {
   skip: needs("snmpd"),
 }, async (t) => {
-  const paperFile = join(await temporary(t), "paper");
+  const paperFile = join(await createTempDirectory(t), "paper");
   const agent = await startSnmpAgent({ paperFile });
   t.after(() => agent.close());
   const printer = {
@@ -410,7 +416,7 @@ test("a printer that counts nothing over IPP is calibrated by the life count of 
     supplies: [],
     paperFile,
   } as const;
-  const { monitor, delivery } = await stage(t, await printerAt(t, printer), agent.port);
+  const { monitor, delivery } = await setUp(t, await printerAt(t, printer), agent.port);
   await monitor.pollAll();
   const profile = await monitor.calibrate(hall, delivery);
   assert.partialDeepStrictEqual(profile, { perCopy: false, countsBlankBacks: false, source: "snmp" });

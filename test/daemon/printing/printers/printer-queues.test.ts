@@ -1,16 +1,16 @@
-// Tests that each printer has one job at a time.
+// Tests that each printer gets one job at a time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   createPrinterQueues,
-  longestWaitMs,
-  mostWaiting,
+  maxPrinterWaitMs,
+  maxWaitingPerPrinter,
 } from "../../../../daemon/printing/printers/printer-queues.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
-/** Lets what was resolved run on. */
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** Lets pending promise callbacks run. */
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 const never = new AbortController().signal;
 
@@ -23,7 +23,7 @@ function gate(): { open: () => void; passed: Promise<void> } {
 test("in the order they came, each told how many are before it", async () => {
   const lanes = createPrinterQueues<string>(new ManualClock());
   const gates: ReturnType<typeof gate>[] = [gate(), gate(), gate()];
-  const told: string[] = [];
+  const notices: string[] = [];
   const ran: number[] = [];
   const run = (i: number, passed: Promise<void>): Promise<void> => {
     ran.push(i);
@@ -33,11 +33,11 @@ test("in the order they came, each told how many are before it", async () => {
     lanes.runExclusive(
       "p",
       never,
-      (ahead) => told.push(`${i}:${ahead}`),
+      (ahead) => notices.push(`${i}:${ahead}`),
       () => run(i, passed),
     ),
   );
-  await turn();
+  await flushPromises();
   assert.deepEqual([ran, lanes.length("p")], [[0], 3]);
   await lanes.runExclusive(
     "other",
@@ -48,9 +48,9 @@ test("in the order they came, each told how many are before it", async () => {
   for (const [i, { open }] of gates.entries()) {
     open();
     await running[i];
-    await turn();
+    await flushPromises();
   }
-  assert.deepEqual([ran, told, lanes.length("p")], [[0, 1, 2], ["1:1", "2:2", "2:1"], 0]);
+  assert.deepEqual([ran, notices, lanes.length("p")], [[0, 1, 2], ["1:1", "2:2", "2:1"], 0]);
 });
 
 test("one that fails, or gives up waiting, frees its place", async () => {
@@ -104,7 +104,7 @@ test("bounded in number and in time", async () => {
     () => undefined,
     () => first.passed,
   );
-  const waiting = Array.from({ length: mostWaiting }, () =>
+  const waiting = Array.from({ length: maxWaitingPerPrinter }, () =>
     lanes.runExclusive(
       "p",
       never,
@@ -122,7 +122,7 @@ test("bounded in number and in time", async () => {
     ),
     (error) => isFault(error, "overloaded"),
   );
-  clock.advance(longestWaitMs);
+  clock.advance(maxPrinterWaitMs);
   assert.ok(
     (await outcomes).every((each) => each.status === "rejected" && isFault(each.reason, "overloaded")),
   );
@@ -135,12 +135,12 @@ test("one who waits comes next, or after somebody else; whoever runs stays", asy
   const lanes = createPrinterQueues<string>(new ManualClock());
   const first = gate();
   const ran: string[] = [];
-  const told: string[] = [];
+  const notices: string[] = [];
   const running = ["a", "b", "c", "d"].map((who) =>
     lanes.runExclusive(
       "p",
       never,
-      (ahead) => told.push(`${who}:${ahead}`),
+      (ahead) => notices.push(`${who}:${ahead}`),
       async () => {
         ran.push(who);
         await first.passed;
@@ -148,12 +148,12 @@ test("one who waits comes next, or after somebody else; whoever runs stays", asy
       who,
     ),
   );
-  await turn();
+  await flushPromises();
   assert.deepEqual(
     [lanes.next("p", "d"), lanes.next("p", "b", "c"), lanes.next("p", "a"), lanes.next("p", "b", "x")],
     [true, true, false, false],
   );
-  assert.deepEqual(told.slice(3), ["d:1", "b:2", "c:3", "c:2", "b:3"]);
+  assert.deepEqual(notices.slice(3), ["d:1", "b:2", "c:3", "c:2", "b:3"]);
   first.open();
   await Promise.all(running);
   assert.deepEqual(ran, ["a", "d", "c", "b"]);

@@ -1,4 +1,5 @@
-// Tests the spool's limits for each document, sender and disk, told early; and the small records beside the documents.
+// Tests that the spool's limits per document, sender and disk are reported early, and tests the small records
+// stored next to the documents.
 import assert from "node:assert/strict";
 import { appendFile, readdir, readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,8 +7,16 @@ import { test } from "node:test";
 import type { JobId, ReservationId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Sender } from "../../../../daemon/domain/job.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
-import { aDocument, aJob, openSpool, put, taken, temporary, wide } from "../spool-fixture.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
+import {
+  assertAccepted,
+  buildSpoolJob,
+  createTempDirectory,
+  generousSpoolLimits,
+  openSpool,
+  putDocument,
+  randomDocument,
+} from "../spool-fixture.ts";
 
 const kib = 1024;
 const sender = (more: Partial<Sender>): Sender => ({
@@ -19,69 +28,78 @@ const sender = (more: Partial<Sender>): Sender => ({
 });
 
 test("a document over the limit is refused while it streams, or before when its size is announced", async (t) => {
-  const directory = await temporary(t);
-  const spool = await openSpool(t, directory, { limits: { ...wide, documentBytes: 1000 * kib } });
+  const directory = await createTempDirectory(t);
+  const spool = await openSpool(t, directory, {
+    limits: { ...generousSpoolLimits, documentBytes: 1000 * kib },
+  });
   const tooLarge = { refused: "document-too-large", with: { limit: 1000 * kib } };
-  assert.deepEqual(await spool.create(aJob(), 1000 * kib + 1), tooLarge);
-  const file = taken(await spool.create(aJob(), 1000 * kib));
-  assert.equal(await file.write(aDocument(600 * kib)), undefined);
-  assert.deepEqual(await file.write(aDocument(401 * kib)), tooLarge);
-  assert.deepEqual(await file.write(aDocument(1)), tooLarge);
+  assert.deepEqual(await spool.create(buildSpoolJob(), 1000 * kib + 1), tooLarge);
+  const file = assertAccepted(await spool.create(buildSpoolJob(), 1000 * kib));
+  assert.equal(await file.write(randomDocument(600 * kib)), undefined);
+  assert.deepEqual(await file.write(randomDocument(401 * kib)), tooLarge);
+  assert.deepEqual(await file.write(randomDocument(1)), tooLarge);
   assert.deepEqual(await file.finish({ format: "application/pdf" }), tooLarge);
   assert.deepEqual(await readdir(directory), ["numbers"]);
   assert.equal(spool.usage().bytes, 0);
 });
 
 test("a forged name fills its forger's quota, never its victim's", async (t) => {
-  const limits = { ...wide, personBytes: 100 * kib };
-  const spool = await openSpool(t, await temporary(t), { limits });
+  const limits = { ...generousSpoolLimits, personBytes: 100 * kib };
+  const spool = await openSpool(t, await createTempDirectory(t), { limits });
   const forged = sender({ strength: "named", address: "10.0.0.66" });
-  await put(spool, aJob({ sender: forged }), aDocument(90 * kib));
+  await putDocument(spool, buildSpoolJob({ sender: forged }), randomDocument(90 * kib));
   const full = { refused: "spool-quota-reached", with: { limit: 100 * kib } };
-  const more = taken(await spool.create(aJob({ sender: forged })));
-  assert.deepEqual(await more.write(aDocument(20 * kib)), full);
-  // Another name from the same address is the same forger.
+  const more = assertAccepted(await spool.create(buildSpoolJob({ sender: forged })));
+  assert.deepEqual(await more.write(randomDocument(20 * kib)), full);
+  // Another unproven name from the same address counts as the same sender.
   assert.deepEqual(
-    await spool.create(aJob({ sender: { ...forged, user: "u-bob" as UserId } }), 20 * kib),
+    await spool.create(buildSpoolJob({ sender: { ...forged, user: "u-bob" as UserId } }), 20 * kib),
     full,
   );
-  const own = aJob({ sender: sender({}) });
-  await put(spool, own, aDocument(60 * kib));
-  // A proven person's jobs count together, wherever they come from.
-  assert.deepEqual(await spool.create(aJob({ sender: sender({ address: "10.0.0.2" }) }), 60 * kib), full);
+  const own = buildSpoolJob({ sender: sender({}) });
+  await putDocument(spool, own, randomDocument(60 * kib));
+  // A proven user's jobs count together, whatever address they come from.
+  assert.deepEqual(
+    await spool.create(buildSpoolJob({ sender: sender({ address: "10.0.0.2" }) }), 60 * kib),
+    full,
+  );
   await spool.destroy(own.id);
-  await put(spool, aJob({ sender: sender({ address: "10.0.0.2" }) }), aDocument(60 * kib));
+  await putDocument(
+    spool,
+    buildSpoolJob({ sender: sender({ address: "10.0.0.2" }) }),
+    randomDocument(60 * kib),
+  );
 });
 
 test("jobs are counted, too: for each sender and for the box, over a restart, and given back one by one", async (t) => {
-  const directory = await temporary(t);
-  const limits = { ...wide, personJobs: 2, totalJobs: 3 };
+  const directory = await createTempDirectory(t);
+  const limits = { ...generousSpoolLimits, personJobs: 2, totalJobs: 3 };
   const first = await openSpool(t, directory, { limits });
-  const jobs = [aJob(), aJob()];
-  for (const job of jobs) await put(first, job, aDocument(10));
+  const jobs = [buildSpoolJob(), buildSpoolJob()];
+  for (const job of jobs) await putDocument(first, job, randomDocument(10));
   const tooMany = { refused: "spool-quota-reached", with: { jobs: 2 } };
-  assert.deepEqual(await first.create(aJob()), tooMany);
+  assert.deepEqual(await first.create(buildSpoolJob()), tooMany);
   await first.close();
 
   const again = await openSpool(t, directory, { limits });
   await again.counted;
-  assert.deepEqual(await again.createDurable(aJob()), tooMany);
+  assert.deepEqual(await again.createDurable(buildSpoolJob()), tooMany);
   const bob = sender({ user: "u-bob" as UserId });
-  await put(again, aJob({ sender: bob }), aDocument(10));
-  assert.deepEqual(await again.create(aJob({ sender: bob })), { refused: "spool-full" });
+  await putDocument(again, buildSpoolJob({ sender: bob }), randomDocument(10));
+  assert.deepEqual(await again.create(buildSpoolJob({ sender: bob })), { refused: "spool-full" });
   await again.destroy(jobs[0]?.id as JobId);
-  const open = taken(await again.create(aJob()));
-  assert.deepEqual(await again.create(aJob()), tooMany);
+  const open = assertAccepted(await again.create(buildSpoolJob()));
+  assert.deepEqual(await again.create(buildSpoolJob()), tooMany);
   await open.abort();
-  await put(again, aJob(), aDocument(10));
-  assert.deepEqual(await again.create(aJob()), tooMany);
+  await putDocument(again, buildSpoolJob(), randomDocument(10));
+  assert.deepEqual(await again.create(buildSpoolJob()), tooMany);
 });
 
 test("many small jobs cost whole blocks, and quotas stand again after a restart", async (t) => {
-  const directory = await temporary(t);
-  const limits = { ...wide, personBytes: 41 * kib, totalBytes: 80 * kib };
+  const directory = await createTempDirectory(t);
+  const limits = { ...generousSpoolLimits, personBytes: 41 * kib, totalBytes: 80 * kib };
   const first = await openSpool(t, directory, { limits });
-  for (let count = 0; count < 9; count++) await put(first, aJob(), aDocument(10));
+  for (let count = 0; count < 9; count++) await putDocument(first, buildSpoolJob(), randomDocument(10));
   const { files, bytes } = first.usage();
   assert.deepEqual({ files, bytes }, { files: 9, bytes: 36 * kib });
   await first.close();
@@ -89,19 +107,25 @@ test("many small jobs cost whole blocks, and quotas stand again after a restart"
   const again = await openSpool(t, directory, { limits });
   await again.counted;
   assert.deepEqual({ ...again.usage(), freeBytes: 0 }, { files: 9, bytes: 36 * kib, freeBytes: 0 });
-  await put(again, aJob(), aDocument(10));
-  assert.deepEqual(await again.create(aJob()), { refused: "spool-quota-reached", with: { limit: 41 * kib } });
-  const other = (): Sender => sender({ user: "u-bob" as UserId });
-  await put(again, aJob({ sender: other() }), aDocument(30 * kib));
-  assert.deepEqual(await again.create(aJob({ sender: sender({ user: "u-eve" as UserId }) }), 10 * kib), {
-    refused: "spool-full",
+  await putDocument(again, buildSpoolJob(), randomDocument(10));
+  assert.deepEqual(await again.create(buildSpoolJob()), {
+    refused: "spool-quota-reached",
+    with: { limit: 41 * kib },
   });
+  const other = (): Sender => sender({ user: "u-bob" as UserId });
+  await putDocument(again, buildSpoolJob({ sender: other() }), randomDocument(30 * kib));
+  assert.deepEqual(
+    await again.create(buildSpoolJob({ sender: sender({ user: "u-eve" as UserId }) }), 10 * kib),
+    {
+      refused: "spool-full",
+    },
+  );
 });
 
 test("a delivery is on the disk before it is acknowledged, with its handle; a later attempt replaces it", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const id = aJob().id;
+  const id = buildSpoolJob().id;
   const attempt = (n: number) => ({ reservation: `res.${n}` as ReservationId, at: 1000 + n });
   assert.equal(await spool.deliveryOf(id), undefined);
   await spool.markSending(id, attempt(1));
@@ -119,7 +143,7 @@ test("a delivery is on the disk before it is acknowledged, with its handle; a la
 });
 
 test("a closed spool records no delivery, so that nothing is sent after the box has stopped", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   await spool.close();
   const sending = { reservation: "res" as ReservationId, at: 5 };
@@ -128,7 +152,7 @@ test("a closed spool records no delivery, so that nothing is sent after the box 
 });
 
 test("a torn delivery line was never acknowledged; any other damage is a fault, never a silent 'nothing was sent'", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
   const id = "0-job" as JobId;
   const path = join(directory, `${id}.delivery`);
@@ -165,10 +189,10 @@ test("a torn delivery line was never acknowledged; any other damage is a fault, 
 
 test("thousands of files do not make the start slow: they are counted after it", async (t) => {
   const copies = isSweep ? 20_000 : 2_000;
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const first = await openSpool(t, directory);
-  const job = aJob();
-  await put(first, job, aDocument(1500));
+  const job = buildSpoolJob();
+  await putDocument(first, job, randomDocument(1500));
   const bytes = await readFile(join(directory, `${job.id}.job`));
   await first.close();
   const names = Array.from({ length: copies }, (_, n) => `copy-${n}.job`).values();
@@ -182,7 +206,7 @@ test("thousands of files do not make the start slow: they are counted after it",
   const opened = performance.now() - before;
   assert.ok(spool.usage().bytes < copies * 4096, "the start does not wait for the count");
   assert.equal((await spool.ids()).length, copies + 1);
-  await put(spool, aJob(), aDocument(1000));
+  await putDocument(spool, buildSpoolJob(), randomDocument(1000));
   await spool.counted;
   t.diagnostic(
     `opened in ${opened.toFixed(0)} ms, counted after ${(performance.now() - before).toFixed(0)} ms`,

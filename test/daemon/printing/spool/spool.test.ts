@@ -1,4 +1,4 @@
-// Tests that a document comes out of the spool unchanged, reveals nothing on the disk, and is gone for good once destroyed.
+// Tests that the spool returns a document unchanged, stores it encrypted, and destroys it irrecoverably.
 import assert from "node:assert/strict";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,25 +7,25 @@ import fc from "fast-check";
 import type { JobId, ReservationId } from "../../../../daemon/domain/ids.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import {
-  aDocument,
-  aJob,
+  assertAccepted,
   boxKey,
+  buildSpoolJob,
+  createTempDirectory,
   openSpool,
-  put,
+  putDocument,
+  randomDocument,
   readAll,
   sha256,
-  taken,
-  temporary,
 } from "../spool-fixture.ts";
 
-const damaged = (error: unknown): boolean => isFault(error, "data-damaged");
+const isDamageFault = (error: unknown): boolean => isFault(error, "data-damaged");
 
 test("documents of every awkward size come back whole, with their size, hash and job", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   for (const bytes of [1, 65_535, 65_536, 65_537, 131_072, 262_144, 300_000, 1_048_576, 20_000_003]) {
-    const job = aJob();
-    const document = aDocument(bytes);
-    await put(spool, job, document, bytes > 1e6 ? 60_000 : 997);
+    const job = buildSpoolJob();
+    const document = randomDocument(bytes);
+    await putDocument(spool, job, document, bytes > 1e6 ? 60_000 : 997);
     assert.equal(sha256(await readAll(spool.read(job.id))), sha256(document), `${bytes} bytes`);
     assert.deepEqual(await spool.header(job.id), {
       job,
@@ -35,16 +35,16 @@ test("documents of every awkward size come back whole, with their size, hash and
 });
 
 test("any cutting into pieces gives the same document", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
+  const spool = await openSpool(t, await createTempDirectory(t));
   const pieces = fc.array(fc.integer({ min: 0, max: 90_000 }), { minLength: 1, maxLength: 12 });
   await fc.assert(
     fc.asyncProperty(pieces, async (sizes) => {
       fc.pre(sizes.some((size) => size > 0));
-      const job = aJob();
-      const parts = sizes.map((size) => aDocument(size));
-      const file = taken(await spool.create(job));
+      const job = buildSpoolJob();
+      const parts = sizes.map((size) => randomDocument(size));
+      const file = assertAccepted(await spool.create(job));
       for (const part of parts) assert.equal(await file.write(part), undefined);
-      taken(await file.finish({ format: "image/jpeg" }));
+      assertAccepted(await file.finish({ format: "image/jpeg" }));
       assert.equal(sha256(await readAll(spool.read(job.id))), sha256(Buffer.concat(parts)));
       await spool.destroy(job.id);
     }),
@@ -53,10 +53,10 @@ test("any cutting into pieces gives the same document", async (t) => {
 });
 
 test("neither title nor document nor sender stand anywhere in the spool's files", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const job = aJob();
-  await put(spool, job, Buffer.from("MARKER-91af ".repeat(30_000)));
+  const job = buildSpoolJob();
+  await putDocument(spool, job, Buffer.from("MARKER-91af ".repeat(30_000)));
   await spool.markSending(job.id, { reservation: "r" as ReservationId, at: 1 });
   const found = Buffer.concat(
     await Promise.all((await readdir(directory)).map((name) => readFile(join(directory, name)))),
@@ -71,12 +71,12 @@ test("neither title nor document nor sender stand anywhere in the spool's files"
 });
 
 test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const job = aJob();
-  const other = aJob();
-  await put(spool, job, aDocument(200_000));
-  await put(spool, other, aDocument(200_000));
+  const job = buildSpoolJob();
+  const other = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(200_000));
+  await putDocument(spool, other, randomDocument(200_000));
   const path = join(directory, `${job.id}.job`);
   const whole = await readFile(path);
   const chunk = 65_536 + 16;
@@ -97,7 +97,7 @@ test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t)
     "only zeros": Buffer.alloc(whole.length),
   };
   for (let at = 0; at < whole.length; at += at < start + 64 ? 1 : 3571) {
-    // The slot's padding carries nothing.
+    // Skip the slot's padding, which holds no data.
     if (at >= 10 && at < 12) continue;
     if (at >= 80 && at < 128) continue;
     const flipped = Buffer.from(whole);
@@ -106,30 +106,30 @@ test("every flipped bit, cut, exchanged or repeated piece is noticed", async (t)
   }
   for (const [name, bytes] of Object.entries(variants)) {
     await writeFile(path, bytes);
-    await assert.rejects(readAll(spool.read(job.id)), damaged, name);
+    await assert.rejects(readAll(spool.read(job.id)), isDamageFault, name);
   }
   await writeFile(path, whole);
   assert.equal((await readAll(spool.read(job.id))).length, 200_000);
 });
 
 test("another box's key opens nothing", async (t) => {
-  const directory = await temporary(t);
-  const job = aJob();
+  const directory = await createTempDirectory(t);
+  const job = buildSpoolJob();
   const own = await openSpool(t, directory);
-  await put(own, job, aDocument(1000));
+  await putDocument(own, job, randomDocument(1000));
   await own.close();
   const stolen = await openSpool(t, directory, { boxKey: Buffer.from(boxKey).fill(8) });
   assert.equal(await stolen.header(job.id), undefined);
-  await assert.rejects(readAll(stolen.read(job.id)), damaged);
+  await assert.rejects(readAll(stolen.read(job.id)), isDamageFault);
 });
 
 test("destruction overwrites the key in place, and only then removes the file: a copy of the bytes is worth nothing", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const job = aJob();
-  await put(spool, job, aDocument(5000));
+  const job = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(5000));
   const path = join(directory, `${job.id}.job`);
-  // A second name keeps the file's blocks, as an undelete would.
+  // A hard link keeps the file's blocks, as an undelete tool would find them.
   const { link } = await import("node:fs/promises");
   await link(path, join(directory, "kept"));
   const before = await readFile(path);
@@ -141,24 +141,24 @@ test("destruction overwrites the key in place, and only then removes the file: a
   assert.ok(!before.subarray(12, 72).every((byte) => byte === 0));
   assert.deepEqual((await readdir(directory)).sort(), ["kept", "numbers", "write-ahead"]);
   await writeFile(path, kept);
-  await assert.rejects(readAll(spool.read(job.id)), damaged);
+  await assert.rejects(readAll(spool.read(job.id)), isDamageFault);
   await spool.destroy("01-not-there" as JobId);
 });
 
 test("two that destroy one document at once both have it gone", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const job = aJob();
-  await put(spool, job, aDocument(5000));
+  const job = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(5000));
   await Promise.all([spool.destroy(job.id), spool.destroy(job.id), spool.destroy(job.id)]);
   assert.ok(!(await readdir(directory)).includes(`${job.id}.job`));
 });
 
 test("a document being read is not cut short by its destruction", async (t) => {
-  const spool = await openSpool(t, await temporary(t));
-  const job = aJob();
-  const document = aDocument(400_000);
-  await put(spool, job, document);
+  const spool = await openSpool(t, await createTempDirectory(t));
+  const job = buildSpoolJob();
+  const document = randomDocument(400_000);
+  await putDocument(spool, job, document);
   const chunks: Uint8Array[] = [];
   for await (const chunk of spool.read(job.id)) {
     if (chunks.length === 0) await spool.destroy(job.id);
@@ -168,39 +168,39 @@ test("a document being read is not cut short by its destruction", async (t) => {
 });
 
 test("an aborted, an empty and an unfinished document leave no job", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const aborted = aJob();
-  const empty = aJob();
-  const unfinished = aJob();
-  const first = taken(await spool.create(aborted));
-  await first.write(aDocument(900_000));
+  const aborted = buildSpoolJob();
+  const empty = buildSpoolJob();
+  const unfinished = buildSpoolJob();
+  const first = assertAccepted(await spool.create(aborted));
+  await first.write(randomDocument(900_000));
   await first.abort();
-  assert.deepEqual(await first.write(aDocument(10)), { refused: "job-not-possible" });
-  const second = taken(await spool.create(empty));
+  assert.deepEqual(await first.write(randomDocument(10)), { refused: "job-not-possible" });
+  const second = assertAccepted(await spool.create(empty));
   assert.deepEqual(await second.finish({ format: "application/pdf" }), { refused: "document-empty" });
-  const third = taken(await spool.createDurable(unfinished));
-  await third.write(aDocument(900_000));
+  const third = assertAccepted(await spool.createDurable(unfinished));
+  await third.write(randomDocument(900_000));
   assert.deepEqual(await readdir(directory), [`${unfinished.id}.job`, "numbers"].sort());
   assert.deepEqual(await spool.header(unfinished.id), { job: unfinished });
-  await assert.rejects(readAll(spool.read(unfinished.id)), damaged);
+  await assert.rejects(readAll(spool.read(unfinished.id)), isDamageFault);
   await spool.destroy(unfinished.id);
   assert.deepEqual(await spool.ids(), []);
   assert.equal(spool.usage().bytes, 0);
 });
 
 test("aborting while the file is being made leaves nothing either", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const spool = await openSpool(t, directory);
-  const file = taken(await spool.create(aJob()));
-  const writing = file.write(aDocument(900_000));
+  const file = assertAccepted(await spool.create(buildSpoolJob()));
+  const writing = file.write(randomDocument(900_000));
   await file.abort();
   assert.ok(await writing);
   assert.deepEqual(await readdir(directory), ["numbers"]);
 });
 
 test("after a clean stop job numbers go on where they were", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const given: number[] = [];
   for (let start = 0; start < 4; start++) {
     const spool = await openSpool(t, directory);
@@ -211,7 +211,7 @@ test("after a clean stop job numbers go on where they were", async (t) => {
 });
 
 test("job numbers are never given twice, across restarts and a spoiled mark", async (t) => {
-  const directory = await temporary(t);
+  const directory = await createTempDirectory(t);
   const seen = new Set<number>();
   for (let start = 0; start < 6; start++) {
     const spool = await openSpool(t, directory);
@@ -225,14 +225,14 @@ test("job numbers are never given twice, across restarts and a spoiled mark", as
     await spool.close();
     const path = join(directory, "numbers");
     const marks = await readFile(path);
-    // Each start spoils one slot: now the newer, now the older one.
+    // Corrupt one slot before each start, alternating between the newer and the older.
     marks.write("?", (start % 2) * 4096 + 6);
     await writeFile(path, marks);
   }
-  const restored = await openSpool(t, await temporary(t));
+  const restored = await openSpool(t, await createTempDirectory(t));
   await restored.passOver(4711);
   await restored.passOver(17);
   assert.equal(await restored.nextNumber(), 4712, "above what the box remembers of another life");
   await writeFile(join(directory, "numbers"), "x".repeat(8192));
-  await assert.rejects(openSpool(t, directory), damaged);
+  await assert.rejects(openSpool(t, directory), isDamageFault);
 });

@@ -1,14 +1,14 @@
-// Tests delivery into folders against Samba's own server.
+// Tests delivering scans into folders on a real Samba server.
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { folderOf } from "../../../../daemon/domain/scan.ts";
+import { resolveScanFolder } from "../../../../daemon/domain/scan.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import {
   deliverToFolder,
-  fileName,
   type FolderOutcome,
+  toSafeFileName,
 } from "../../../../daemon/runtime/outgoing/smb-client.ts";
 import { type FileServer, startFileServer } from "../../../fakes/smbd.ts";
 import { needs } from "../../../setup/tools.ts";
@@ -21,14 +21,14 @@ function deliver(
   folder: string,
   { name = "Scan.pdf", password = "secret" } = {},
 ): Promise<FolderOutcome> {
-  const place = folderOf({ path: `${share}${folder}` }, "amelie");
+  const place = resolveScanFolder({ path: `${share}${folder}` }, "amelie");
   assert(place);
   const open = async function* () {
     for (let at = 0; at < document.length; at += 65_536) yield document.subarray(at, at + 65_536);
   };
   return deliverToFolder(
     { ...place, user, password },
-    { name: fileName(name), id: "0001", bytes: document.length, open },
+    { name: toSafeFileName(name), id: "0001", bytes: document.length, open },
     systemClock,
   );
 }
@@ -53,9 +53,9 @@ test("a scan is saved in the person's folder, and never replaces a file of its n
 });
 
 test("names that would be commands or paths become plain ones", () => {
-  assert.equal(fileName('a";rm x;"../b.pdf'), "a-rm x-..-b.pdf");
-  assert.equal(fileName("..\\..\\"), "scan");
-  assert.equal(fileName("Été 2.pdf"), "Été 2.pdf");
+  assert.equal(toSafeFileName('a";rm x;"../b.pdf'), "a-rm x-..-b.pdf");
+  assert.equal(toSafeFileName("..\\..\\"), "scan");
+  assert.equal(toSafeFileName("Été 2.pdf"), "Été 2.pdf");
 });
 
 test("each failure of the server has its own problem", { skip }, async () => {

@@ -1,4 +1,4 @@
-// Actions of people at a simulated site, and the ways in which they insist.
+// Types and helpers for the actions of simulated users, including retries.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../../daemon/domain/money.ts";
 import type { Command, CommandName, Outcome } from "../../../../daemon/state/commands.ts";
@@ -6,7 +6,7 @@ import type { SiteBox } from "../box.ts";
 import type { Person } from "../school.ts";
 import type { Site } from "../site.ts";
 
-/** Place and person of an action, both by chance. */
+/** The randomly chosen box and person of an action. */
 export interface Scene {
   readonly site: Site;
   readonly box: SiteBox;
@@ -22,8 +22,8 @@ export interface Action {
 export const actorOf = ({ login }: Person) => ({ kind: "user", name: login }) as const;
 export const boxActor = ({ id }: SiteBox) => ({ kind: "box", name: id }) as const;
 
-/** Sends a command, and after no answer most often again with the same id. */
-export async function insist<N extends CommandName>(
+/** Sends a command and, if there is no response, usually retries it with the same id. */
+export async function executeWithRetries<N extends CommandName>(
   { site, box }: Omit<Scene, "person">,
   command: Command<N>,
 ): Promise<Outcome<N> | undefined> {
@@ -34,10 +34,10 @@ export async function insist<N extends CommandName>(
   }
 }
 
-/** Own money as a box shows it. */
+/** Returns the user's own money as this box shows it. */
 export const ownMoneyAt = (box: SiteBox, user: UserId): Money =>
   box.run?.accounting.query({ name: "user-credit", user })?.own ?? money(0);
 
 /** Picks the amount that a simulated person asks for: all of `amount`, half of it, or too much. */
-export const partOf = ({ chance }: Site, amount: number): Money =>
+export const pickAmount = ({ chance }: Site, amount: number): Money =>
   money(chance.pick([amount, amount, Math.ceil(amount / 200) * 100, amount + 5_000]));

@@ -1,16 +1,16 @@
-// Grants, overdrafts, corrections, transfers, pay-outs and vouchers.
+// Simulated actions on credit: grants, overdrafts, corrections, transfers, pay-outs and vouchers.
 import type { Span } from "../../../../daemon/domain/calendar.ts";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dateOf, dayMs } from "../audit/calendar.ts";
 import { admin, euros, groups, zone } from "../school.ts";
-import { type Action, actorOf, insist, ownMoneyAt, partOf, type Scene } from "./action.ts";
+import { type Action, actorOf, executeWithRetries, ownMoneyAt, pickAmount, type Scene } from "./action.ts";
 
 function grant(scene: Scene): Promise<unknown> {
   const { site, person } = scene;
   const next = dateOf(site.now + site.chance.pick([1, 10, 40, 200]) * dayMs);
   const amount = euros(site.chance.pick([0.5, 1, 3]));
-  return insist(scene, {
+  return executeWithRetries(scene, {
     name: "grant-credit",
     by: admin,
     id: site.nextId("grant"),
@@ -26,7 +26,7 @@ async function takeGrantBack(scene: Scene): Promise<void> {
   const { site, person } = scene;
   const given = site.office.query({ name: "user-credit", user: person.id })?.grants.at(-1);
   if (given)
-    await insist(scene, {
+    await executeWithRetries(scene, {
       name: "take-back-grant",
       by: admin,
       id: site.nextId("ungrant"),
@@ -68,7 +68,7 @@ function allowOverdraft({ site, person }: Scene): Promise<unknown> {
 function correct(scene: Scene): Promise<unknown> {
   const { site, person } = scene;
   const amount = euros(site.chance.pick(person.neverPays ? [-0.5] : [-1, -0.5, 0.5]));
-  return insist(scene, {
+  return executeWithRetries(scene, {
     name: "adjust",
     by: admin,
     id: site.nextId("adjust"),
@@ -81,7 +81,7 @@ function correct(scene: Scene): Promise<unknown> {
 async function topUp(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (person.neverPays) return;
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "top-up",
     by: admin,
     id: site.nextId("top-up"),
@@ -93,8 +93,8 @@ async function topUp(scene: Scene): Promise<void> {
 
 export function payOut(scene: Scene): Promise<unknown> {
   const { site, box, person } = scene;
-  const amount = partOf(site, ownMoneyAt(box, person.id));
-  return insist(scene, {
+  const amount = pickAmount(site, ownMoneyAt(box, person.id));
+  return executeWithRetries(scene, {
     name: "pay-out",
     by: admin,
     id: site.nextId("pay-out"),
@@ -108,10 +108,10 @@ export async function transfer(scene: Scene): Promise<void> {
   const { site, box, person } = scene;
   const friend = site.chance.pick(site.people);
   if (friend === person || friend.neverPays) return;
-  const amount = partOf(site, ownMoneyAt(box, person.id));
+  const amount = pickAmount(site, ownMoneyAt(box, person.id));
   const isLent = (site.office.query({ name: "user-credit", user: person.id })?.spendable ?? 0) < amount;
   const id = site.nextId("transfer");
-  const outcome = await insist(scene, {
+  const outcome = await executeWithRetries(scene, {
     name: "transfer",
     by: actorOf(person),
     id,
@@ -123,7 +123,7 @@ export async function transfer(scene: Scene): Promise<void> {
   if (isLent && outcome && !isRefusal(outcome)) site.events.count("transfer of credit that was lent");
 }
 
-/** Redeems a new card, or one that is about: that of a guest, or one that was used before. */
+/** Redeems a new voucher or an existing one, which may be a guest's or already used. */
 export async function redeemVoucher(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (person.neverPays) return;
@@ -138,7 +138,7 @@ export async function redeemVoucher(scene: Scene): Promise<void> {
     site.vouchers.push(index);
   }
   const voucher = site.chance.pick(site.vouchers.slice(-2));
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "redeem-voucher",
     by: actorOf(person),
     id: site.nextId("redeem"),

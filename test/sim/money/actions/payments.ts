@@ -1,4 +1,5 @@
-// Payments on the web: people who pay, banks that take money back and return it, and notifications that come twice, out of order or late.
+// Simulated online payments: users pay, banks reverse payments and reinstate them, and notifications arrive
+// twice, out of order or late.
 import type { ProviderPayment } from "../../../../daemon/demo/payments/provider-server.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dayMs } from "../audit/calendar.ts";
@@ -31,13 +32,13 @@ async function deliver(site: Site, event: ProviderEvent): Promise<void> {
   event.wasAcknowledged = true;
 }
 
-/** One notification in four is not delivered now. */
+/** Records a payment's change and notifies a box. One notification in four is held back. */
 async function announce(site: Site, payment: ProviderPayment, type: string): Promise<void> {
   const event = site.provider.record(payment, type);
   if (site.chance.is(0.75)) await deliver(site, event);
 }
 
-/** Begins a payment, and leaves its page open. */
+/** Begins a payment and leaves its checkout page open. */
 export async function beginWebPayment({ site, box, person }: Scene): Promise<ProviderPayment | undefined> {
   if (person.neverPays) return undefined;
   const origin = "https://quoin.invalid";

@@ -1,17 +1,18 @@
-// People who arrive, change places, leave and are erased, and guests without an account.
+// Simulated actions on users, who join, change group or department, leave and are erased, and on guests
+// without an account.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { closePerson } from "../../../../daemon/features/people/closing.ts";
-import { erasePerson } from "../../../../daemon/features/privacy/erasing.ts";
-import { activities, admin, departments, enrolment, groups, type Person } from "../school.ts";
+import { closeUser } from "../../../../daemon/features/people/closing.ts";
+import { eraseUser } from "../../../../daemon/features/privacy/erasing.ts";
+import { activities, admin, departments, enrolmentCommand, groups, type Person } from "../school.ts";
 import type { Site } from "../site.ts";
-import { type Action, actorOf, boxActor, insist, type Scene } from "./action.ts";
+import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";
 import { redeemVoucher } from "./credit.ts";
 import { beginWebPayment, payOnWeb } from "./payments.ts";
 import { print } from "./printing.ts";
 import { atTill, takePayment } from "./tills.ts";
 
-/** Opens a browser session, with which a person may also act at the observer. */
+/** Opens a browser session, which the person needs in order to act at the observer. */
 export async function signIn(site: Site, { id: user, login }: Person): Promise<void> {
   const hash = site.nextId<string>("session");
   await site.execute({ name: "open-session", by: admin, user, hash, address: "", agent: "" });
@@ -21,7 +22,7 @@ export async function signIn(site: Site, { id: user, login }: Person): Promise<v
 export async function enrol(site: Site, traits: Pick<Person, "neverPays"> = {}): Promise<void> {
   const login = site.nextId<string>("person");
   const person = { id: `u-${login}` as UserId, login, ...traits };
-  const outcome = await site.execute(enrolment(site.chance, person));
+  const outcome = await site.execute(enrolmentCommand(site.chance, person));
   if (outcome === undefined || isRefusal(outcome)) return;
   site.people.push(person);
   await signIn(site, person);
@@ -39,12 +40,12 @@ function changePlace({ site, person }: Scene): Promise<unknown> {
   return site.execute({ name: "change-user", by: admin, user: person.id, change: changes[what] });
 }
 
-/** Some leave in the middle of a payment, and ask to be erased at once. */
+/** Closes a user. Some leave during a payment and ask to be erased at once. */
 async function leave(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (site.chance.is(0.3)) await beginWebPayment(scene);
   const user = site.office.query({ name: "user", id: person.id });
-  const outcome = user && (await site.atOffice((office) => closePerson(office, user, admin)));
+  const outcome = user && (await site.atOffice((office) => closeUser(office, user, admin)));
   if (outcome === undefined || isRefusal(outcome) || !site.people.includes(person)) return;
   site.people.splice(site.people.indexOf(person), 1);
   site.leavers.push(person);
@@ -52,7 +53,7 @@ async function leave(scene: Scene): Promise<void> {
   if (site.chance.is(0.5)) await erase(scene, person);
 }
 
-/** Pays a leaver or a former guest what is theirs, perhaps settles their debt, and tries to erase them. */
+/** Pays out a leaver's or former guest's money, sometimes settles their debt, and tries to erase them. */
 async function erase(scene: Scene, leaver?: Person): Promise<void> {
   const { site, box } = scene;
   const id = (leaver ?? (site.leavers.length > 0 ? site.chance.pick(site.leavers) : undefined))?.id;
@@ -60,21 +61,21 @@ async function erase(scene: Scene, leaver?: Person): Promise<void> {
   if (!user || user.erasedAt !== undefined) return;
   const { own, debt } = site.office.query({ name: "user-credit", user: user.id }) ?? {};
   const about = { by: admin, id: site.nextId("leaver"), user: user.id, reason: "SEPA" };
-  if (own) await insist(scene, { name: "pay-out", ...about, amount: own });
+  if (own) await executeWithRetries(scene, { name: "pay-out", ...about, amount: own });
   if (debt && site.chance.is(0.5))
-    await insist(scene, {
+    await executeWithRetries(scene, {
       name: "settle-debt",
       ...about,
       amount: debt,
       how: site.chance.pick(["paid", "written-off"] as const),
     });
   const erasure = { user, by: admin, formerLogins: [], salt: "sim", now: site.now };
-  const outcome = await box.request(({ accounting }) => erasePerson(accounting, erasure));
+  const outcome = await box.request(({ accounting }) => eraseUser(accounting, erasure));
   if (outcome && isRefusal(outcome) && outcome.refused !== "box-cut-off")
     site.events.count("erasure refused");
 }
 
-/** A guest pays or is granted something, prints, and takes the rest as a voucher. */
+/** A guest pays or gets a grant, prints, and takes the remainder as a voucher. */
 async function visit({ site, box }: Scene): Promise<void> {
   const login = site.nextId<string>("guest");
   const person: Person = { id: `u-${login}` as UserId, login };
@@ -89,7 +90,7 @@ async function visit({ site, box }: Scene): Promise<void> {
     digits: 6,
     session,
   };
-  const begun = await insist(scene, {
+  const begun = await executeWithRetries(scene, {
     name: "begin-visit",
     by: boxActor(box),
     ...guest,
@@ -102,7 +103,7 @@ async function visit({ site, box }: Scene): Promise<void> {
   await print(scene);
   const voucher = site.nextId<string>("card");
   const batch = { id: "guests", title: "Guests" };
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "give-voucher",
     by: actorOf(person),
     id: site.nextId("rest"),

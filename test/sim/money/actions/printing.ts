@@ -1,6 +1,6 @@
-// Prints, copies and orders of the print room. Their paper is shown to the auditor as it comes out.
+// Simulated prints, copies and print room orders. The auditor is told of all paper as it comes out.
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { pack, plainTicket } from "../../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
 import type { JobId, OrderId, ReservationId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
@@ -10,7 +10,7 @@ import { newJob } from "../../boxes/jobs.ts";
 import { hall } from "../../boxes/wallets.ts";
 import type { Paper } from "../audit/observations.ts";
 import { activities, admin, copier, euros } from "../school.ts";
-import { type Action, actorOf, boxActor, insist, type Scene } from "./action.ts";
+import { type Action, actorOf, boxActor, executeWithRetries, type Scene } from "./action.ts";
 
 interface Document {
   readonly job: JobId;
@@ -27,7 +27,7 @@ const paperOf = ({ person }: Scene, { job, isColor, isTwoSided }: Document, side
   sheets: isTwoSided ? Math.ceil(sides / 2) : sides,
 });
 
-/** Any client can name any activity. */
+/** Picks the activity that the client claims, which need not be one of the person's. */
 function nameActivity({ site, person }: Scene): string | undefined {
   const activity = site.chance.is(0.5) ? site.chance.pick(activities) : undefined;
   const own = site.office.query({ name: "user", id: person.id })?.activities ?? [];
@@ -56,17 +56,20 @@ async function sendDocument(scene: Scene): Promise<Document | undefined> {
       format: "application/pdf",
       bytes: 1,
       hash: "00",
-      facts: pack({ pages, copiesInside: 1, engine: "sim" }),
+      facts: packFacts({ pages, copiesInside: 1, engine: "sim" }),
     },
     ...defined({ activity: nameActivity(scene) }),
   };
-  const outcome = await insist(scene, { name: "accept-job", by: boxActor(box), job });
+  const outcome = await executeWithRetries(scene, { name: "accept-job", by: boxActor(box), job });
   box.announcePresence(person.id);
   return outcome === undefined || isRefusal(outcome) ? undefined : document;
 }
 
-/** Sends a report until a box answers it, as the box does from its disk after a crash. */
-async function report<N extends CommandName>({ site, box }: Scene, command: Command<N>): Promise<Outcome<N>> {
+/** Retries a report until the box answers, as a real box does from its disk after a crash. */
+async function reportWithRetries<N extends CommandName>(
+  { site, box }: Scene,
+  command: Command<N>,
+): Promise<Outcome<N>> {
   for (;;) {
     const outcome = await box.execute(command);
     if (outcome !== undefined) return outcome;
@@ -74,7 +77,7 @@ async function report<N extends CommandName>({ site, box }: Scene, command: Comm
   }
 }
 
-/** The box prints only once its own copy of the state shows the reservation. */
+/** Waits until the box's replica shows the reservation, because a box prints only then. */
 async function awaitReservation({ site, box }: Scene, id: ReservationId): Promise<boolean> {
   for (let tries = 0; tries < 10; tries++) {
     if (box.run?.offline.replica.get(`/q/reservation/${id}`)) return true;
@@ -83,7 +86,9 @@ async function awaitReservation({ site, box }: Scene, id: ReservationId): Promis
   return false;
 }
 
-/** Releases a document, and says whether paper came out. One print in five jams, unless it `isWhole`. */
+/**
+ * Releases a document and returns whether paper came out. One print in five jams, unless `isWhole` is set.
+ */
 async function release(scene: Scene, document: Document, by: Actor, isWhole = false): Promise<boolean> {
   const { site, box } = scene;
   const reserved = await box.execute({
@@ -106,7 +111,7 @@ async function release(scene: Scene, document: Document, by: Actor, isWhole = fa
     sent: true,
     impressions: sides,
   } as const;
-  await report(scene, { name: "settle", by: boxActor(box), reservation: reserved.id, evidence });
+  await reportWithRetries(scene, { name: "settle", by: boxActor(box), reservation: reserved.id, evidence });
   return true;
 }
 
@@ -115,7 +120,7 @@ export async function print(scene: Scene): Promise<void> {
   if (!document) return;
   await scene.site.clock.sleep(scene.site.chance.below(2_000));
   if (await release(scene, document, actorOf(scene.person))) return;
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "cancel-job",
     by: actorOf(scene.person),
     job: document.job,
@@ -132,7 +137,7 @@ async function copy(scene: Scene): Promise<void> {
     isTwoSided: false,
   };
   site.auditor.observe({ kind: "paper", ...paperOf(scene, document, document.sides) });
-  await report(scene, {
+  await reportWithRetries(scene, {
     name: "book-copies",
     by: boxActor(box),
     copier,
@@ -148,8 +153,11 @@ async function copy(scene: Scene): Promise<void> {
 
 const succeeded = (outcome: Outcome | undefined): boolean => outcome !== undefined && !isRefusal(outcome);
 
-/** An order that does not get through is canceled at the day's end, with its document. */
-async function order(scene: Scene): Promise<void> {
+/**
+ * Places a print room order. An order that does not complete is canceled with its document at the end of the
+ * day.
+ */
+async function placeOrder(scene: Scene): Promise<void> {
   const { site, person } = scene;
   const document = await sendDocument(scene);
   if (!document) return;
@@ -157,7 +165,7 @@ async function order(scene: Scene): Promise<void> {
   const price = euros(site.chance.pick([0, 0.5, 0.5, 1]));
   const isAccepted =
     succeeded(
-      await insist(scene, {
+      await executeWithRetries(scene, {
         name: "place-order",
         by: actorOf(person),
         ...about,
@@ -165,8 +173,10 @@ async function order(scene: Scene): Promise<void> {
         wish: { copies: 1 },
       }),
     ) &&
-    succeeded(await insist(scene, { name: "quote-order", by: admin, ...about, price })) &&
-    succeeded(await insist(scene, { name: "answer-order", by: actorOf(person), ...about, price }));
+    succeeded(await executeWithRetries(scene, { name: "quote-order", by: admin, ...about, price })) &&
+    succeeded(
+      await executeWithRetries(scene, { name: "answer-order", by: actorOf(person), ...about, price }),
+    );
   if (!isAccepted) return;
   await site.clock.sleep(site.chance.below(8_000));
   if (site.chance.is(0.5)) {
@@ -174,12 +184,12 @@ async function order(scene: Scene): Promise<void> {
     return;
   }
   site.auditor.observe({ kind: "paper", ...paperOf(scene, document, document.sides) });
-  await insist(scene, { name: "finish-order", by: admin, ...about, state: "printed" });
+  await executeWithRetries(scene, { name: "finish-order", by: admin, ...about, state: "printed" });
 }
 
 export const printingActions: readonly Action[] = [
   { weight: 22, run: print },
   { weight: 4, run: copy },
-  { weight: 4, run: order },
+  { weight: 4, run: placeOrder },
   { weight: 4, run: async ({ box, person }) => box.announcePresence(person.id) },
 ];

@@ -1,4 +1,4 @@
-// Administrators who set, change and reset quotas.
+// Simulated administrators who set, change and reset quotas.
 import type { Span } from "../../../../daemon/domain/calendar.ts";
 import type { Quota, QuotaOwner } from "../../../../daemon/domain/quota.ts";
 import { activities, admin, departments, euros, zone } from "../school.ts";
@@ -7,7 +7,7 @@ import type { Action, Scene } from "./action.ts";
 
 type Terms = Pick<Quota, "limits" | "span" | "sheets">;
 
-/** `interns` have no quota. */
+/** Owners of the shared quotas. The group `interns` has none on purpose. */
 export const sharedOwners: readonly QuotaOwner[] = [
   { kind: "group", name: "pupils" },
   { kind: "group", name: "staff" },

@@ -1,14 +1,15 @@
-// Operators who refund prints, copies and orders: whole, some money or some pages, and now and then too much or a second time.
+// Simulated refunds of prints, copies and orders: in full, by amount or by pages, and sometimes too large or
+// repeated.
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { type OrderId, refundOf, type ReservationId } from "../../../../daemon/domain/ids.ts";
+import { type OrderId, type ReservationId, refundCommandId } from "../../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { actOf } from "../audit/observations.ts";
+import { commandIdOf } from "../audit/observations.ts";
 import type { EventName } from "../events.ts";
 import { admin } from "../school.ts";
 import type { Site } from "../site.ts";
-import { type Action, insist, type Scene } from "./action.ts";
+import { type Action, executeWithRetries, type Scene } from "./action.ts";
 
 interface RefundSize {
   readonly amount: number;
@@ -44,13 +45,13 @@ async function refund(scene: Scene): Promise<void> {
   const { job, user, reservation = `job.${job}` as ReservationId } = ending;
   if (user === undefined) return;
   const charge = site.ledger.rows.find((row) => row.kind === "charge" && row.job === job);
-  const order = charge && /^order\.(.+)/.exec(actOf(charge))?.[1];
+  const order = charge && /^order\.(.+)/.exec(commandIdOf(charge))?.[1];
   const { amount, pages, event } = pickSize(site, ending);
   const size = { amount: money(amount), ...defined({ pages, order: order as OrderId | undefined }) };
-  const outcome = await insist(scene, {
+  const outcome = await executeWithRetries(scene, {
     name: "refund",
     by: admin,
-    id: refundOf(reservation),
+    id: refundCommandId(reservation),
     user,
     reservation,
     reason: "stains",

@@ -1,11 +1,12 @@
-// Cashiers at their tills, whether or not the box is linked, and the administrator who moves a till.
-import { takenBackOf, type TillName } from "../../../../daemon/domain/ids.ts";
+// Simulated cashiers, who work whether or not their box is linked, and the administrator who moves a till to
+// another box.
+import { type TillName, takeBackCommandId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { noAmounts, type TillState } from "../../../../daemon/domain/till.ts";
 import type { SiteBox } from "../box.ts";
 import { admin, euros, tills } from "../school.ts";
-import { type Action, insist, ownMoneyAt, partOf, type Scene } from "./action.ts";
+import { type Action, executeWithRetries, ownMoneyAt, pickAmount, type Scene } from "./action.ts";
 
 /** An open till, as its box shows it. */
 interface TillScene extends Scene {
@@ -15,7 +16,10 @@ interface TillScene extends Scene {
 
 const viewAt = (box: SiteBox, till: TillName) => box.run?.accounting.query({ name: "till", till });
 
-/** Runs a cashier's act at a box that believes it has the till, after opening it. Two boxes may believe so after a move. */
+/**
+ * Opens a till at a box that believes it has the till, and runs a cashier's action there. After a move, two
+ * boxes may believe so.
+ */
 export const atTill =
   (act: (scene: TillScene) => Promise<unknown>) =>
   async (scene: Scene): Promise<void> => {
@@ -28,7 +32,10 @@ export const atTill =
     if (!before?.open) {
       const left = before?.held.cash ?? 0;
       const float = money(site.chance.pick([left, left, left + euros(1), euros(10)]));
-      await insist({ site, box }, { name: "open-till", by: admin, id: site.nextId("open"), till, float });
+      await executeWithRetries(
+        { site, box },
+        { name: "open-till", by: admin, id: site.nextId("open"), till, float },
+      );
     }
     const state = viewAt(box, till)?.state;
     if (state?.open) await act({ ...scene, box, till, state });
@@ -39,7 +46,7 @@ export async function takePayment(scene: TillScene): Promise<void> {
   if (person.neverPays) return;
   const till = { name, form: site.chance.is(0.25) ? "cheque" : "cash" } as const;
   const amount = euros(site.chance.pick([1, 2, 5]));
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "top-up",
     by: admin,
     id: site.nextId("paid"),
@@ -55,20 +62,23 @@ async function takeBack(scene: TillScene): Promise<void> {
   const payments = state.recent.filter(({ amount }) => amount > 0);
   if (payments.length === 0) return;
   const payment = site.chance.pick(payments).row;
-  await insist(scene, {
+  await executeWithRetries(scene, {
     name: "take-back",
     by: admin,
-    id: takenBackOf(payment),
+    id: takeBackCommandId(payment),
     till,
     payment,
     reason: "mistake",
   });
 }
 
-/** The next customer pays at once: a pay-out whose outcome is unknown may still be under way. */
+/**
+ * Pays out cash. The next customer pays immediately, while a pay-out with an unknown outcome may still be in
+ * flight.
+ */
 async function payOutCash(scene: TillScene): Promise<void> {
   const { site, box, person, till } = scene;
-  const amount = partOf(site, ownMoneyAt(box, person.id));
+  const amount = pickAmount(site, ownMoneyAt(box, person.id));
   await box.execute({
     name: "pay-out-cash",
     by: admin,
@@ -88,7 +98,13 @@ function deposit(scene: TillScene): Promise<unknown> {
     cash: money(Math.min(state.held.cash, euros(2))),
     cheque: state.held.cheque,
   };
-  return insist(scene, { name: "empty-till", by: admin, id: site.nextId("deposit"), till, amounts });
+  return executeWithRetries(scene, {
+    name: "empty-till",
+    by: admin,
+    id: site.nextId("deposit"),
+    till,
+    amounts,
+  });
 }
 
 function count(scene: TillScene): Promise<unknown> {
@@ -96,7 +112,14 @@ function count(scene: TillScene): Promise<unknown> {
   const cash = money(Math.max(0, state.held.cash + euros(site.chance.pick([0, 0, -1, 0.5]))));
   const counted = { ...noAmounts, cash, cheque: money(Math.max(0, state.held.cheque)) };
   const left = money(Math.min(cash, euros(site.chance.pick([0, 5, 5]))));
-  return insist(scene, { name: "close-till", by: admin, id: site.nextId("count"), till, counted, left });
+  return executeWithRetries(scene, {
+    name: "close-till",
+    by: admin,
+    id: site.nextId("count"),
+    till,
+    counted,
+    left,
+  });
 }
 
 async function moveTill({ site, box }: Scene): Promise<void> {

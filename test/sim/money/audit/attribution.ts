@@ -1,4 +1,5 @@
-// Rule 45: the department and activity in a row are those that were checked and charged, never a word that a client sent.
+// Checks that a row's department and activity are the ones that were checked and charged, never just a
+// client's claim.
 import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Check, Observation, Report } from "./observations.ts";
 import type { Records } from "./records.ts";
@@ -33,7 +34,8 @@ export class AttributionCheck implements Check {
   #checkRow(row: JobRow | MoneyRow, department: string | undefined): void {
     const { windows, paper, profiles, now } = this.#records;
     const { job = "", user = "", activity } = row;
-    // A canceled job was charged to no department, even if a box that was cut off has printed it: that print has a row of its own.
+    // A canceled job was charged to no department. If a cut-off box printed it anyway, that print has its own
+    // row.
     const isPrinted = paper.has(job) && (row.kind !== "job" || row.ended !== "canceled");
     const window = isPrinted ? windows.get(job) : undefined;
     const checked = profiles.of(user).during(window?.start ?? 0, window?.end ?? now());

@@ -1,7 +1,7 @@
-// The auditor of a site's money. It checks each rule by its own sums, and shares no code with the product.
+// The money simulation's auditor. It checks each rule with its own sums, and shares no code with the product.
 import { AttributionCheck } from "./attribution.ts";
 import { ErasureAndTransferCheck, type Obligations } from "./erasures-and-transfers.ts";
-import type { Ask, Check, Observation, Report } from "./observations.ts";
+import type { Check, Observation, Report, RunQuery } from "./observations.ts";
 import { OwnMoneyCheck } from "./own-money.ts";
 import { QuotaCheck } from "./quotas.ts";
 import { Records } from "./records.ts";
@@ -44,12 +44,14 @@ export class Auditor {
     for (const check of this.#checks) check.observe?.(observation);
   }
 
-  /** Compares the product's answers with the auditor's sums, while every box is linked and nothing is under way. */
-  audit(ask: Ask): void {
-    for (const check of this.#checks) check.atRest?.(ask);
+  /**
+   * Compares the product's query results with the auditor's sums. Call it when every box is linked and idle.
+   */
+  audit(query: RunQuery): void {
+    for (const check of this.#checks) check.atRest?.(query);
   }
 
-  /** Records an exception that is no fault of a disk or a line. */
+  /** Records an exception that is not a simulated disk or network fault. */
   reportError(error: unknown): void {
     this.findings.add(`error: ${error instanceof Error ? error.stack : String(error)}`);
   }

@@ -7,11 +7,11 @@ const offsetMs = 9 * hourMs;
 
 export interface Period {
   readonly start: number;
-  /** First moment after it. */
+  /** End of the period, exclusive. */
   readonly end: number;
 }
 
-/** The day, week, month, term or school year that holds a time. */
+/** Returns the day, week, month, term or school year that contains a time. */
 export function periodAt(span: Span, at: number): Period {
   const local = new Date(at + offsetMs);
   const month = local.getUTCMonth();
@@ -32,5 +32,5 @@ export function periodAt(span: Span, at: number): Period {
   return month < 8 ? months(3, 8) : months(8, 12);
 }
 
-/** `2026-12-22`. */
+/** Formats a time as a local date, such as `2026-12-22`. */
 export const dateOf = (at: number): string => new Date(at + offsetMs).toISOString().slice(0, 10);

@@ -1,29 +1,29 @@
-// Rule 44: a person with a debt or an open payment is not erased without a word. A transfer first recalls what is lent to linked boxes,
-// and never gives what a box that is cut off holds.
+// Checks that a person with a debt or an open payment is not erased silently, and that a transfer first
+// recalls the allowances of linked boxes and never gives away a cut-off box's allowance.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
   type Answer,
-  type Ask,
   type Check,
   creditIn,
   moneyRows,
   type Observation,
   type Report,
+  type RunQuery,
   refusalOf,
 } from "./observations.ts";
 import type { Records } from "./records.ts";
 
-/** Sums that other checks keep. */
+/** Sums that the other checks provide. */
 export interface Obligations {
   readonly debtOf: (user: UserId) => number;
   readonly hasOpenPayment: (user: UserId) => boolean;
 }
 
 export class ErasureAndTransferCheck implements Check {
-  /** Own money of each person as it was shown at the last rest. */
+  /** Each person's own money, as shown the last time that all boxes were linked and idle. */
   readonly #shownOwn = new Map<UserId, number>();
-  /** Time at which each person last gave credit away, and at which a reversal last took some. */
+  /** Time of each person's last outgoing transfer. The next map holds the last reversal. */
   readonly #transferredAt = new Map<UserId, number>();
   readonly #reversedAt = new Map<UserId, number>();
   readonly #records: Records;
@@ -48,7 +48,7 @@ export class ErasureAndTransferCheck implements Check {
     }
   }
 
-  atRest(ask: Ask): void {
+  atRest(ask: RunQuery): void {
     for (const user of this.#records.logins.keys())
       this.#shownOwn.set(user, ask({ name: "user-credit", user })?.own ?? 0);
   }
@@ -63,7 +63,7 @@ export class ErasureAndTransferCheck implements Check {
   #checkTransfer({ command, outcome }: Answer): void {
     const refusal = refusalOf(outcome);
     if (command.name !== "transfer" || !refusal || command.amount <= 0) return;
-    // A sign-in can be lost like any request.
+    // This refusal is legitimate, because the sign-in may have been lost like any request.
     if (refusal === "browser-needed") return;
     const own = this.#shownOwn.get(command.user) ?? 0;
     if (command.amount <= own)
@@ -73,7 +73,10 @@ export class ErasureAndTransferCheck implements Check {
       );
   }
 
-  /** A print that its box had been lent the money for is covered, unless a reversal took that money. */
+  /**
+   * Checks an uncovered charge. A print paid from a box's allowance must be covered, unless a reversal took
+   * that money.
+   */
   #checkUncovered({ id, user, job = "" as never }: MoneyRow): void {
     const lentAt = this.#records.lastRestBefore(this.#records.windows.get(job)?.start ?? 0);
     if ((this.#reversedAt.get(user) ?? -1) >= lentAt) return;

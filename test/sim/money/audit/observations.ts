@@ -1,11 +1,12 @@
-// All that the auditor believes: requests and their answers, paper, and rows of the ledger. It imports nothing of the product but types.
+// Types of everything that the auditor observes: requests and responses, paper, and ledger rows. It imports
+// only types from the product.
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow, Row } from "../../../../daemon/domain/ledger.ts";
 import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../../daemon/state/commands.ts";
 
-/** A committed command with the rows that it left. */
+/** A committed command with the rows that it wrote. */
 export interface Booking {
   readonly command: Command;
   readonly outcome: Outcome;
@@ -15,17 +16,17 @@ export interface Booking {
 export interface Request {
   readonly box: BoxId;
   readonly command: Command;
-  /** ms since 1970. */
+  /** Time sent, in ms since 1970. */
   readonly sentAt: number;
-  /** Time up to which the box had heard of every change. */
+  /** Time up to which the box had received every change. */
   readonly knownAt: number;
 }
 
 export interface Answer extends Request {
   readonly outcome: Outcome;
-  /** The box may have decided alone. */
+  /** The box may have decided offline. */
   readonly isCutOff: boolean;
-  /** All lines were up, no message was lost, and no other person was acting. */
+  /** All links were up, no message was lost, and no other person was acting. */
   readonly isQuiet: boolean;
 }
 
@@ -38,27 +39,27 @@ export interface Paper {
   readonly sheets: number;
 }
 
-/** A payment on the web as its provider has it, after each change. */
+/** The state of an online payment at its provider, recorded after each change. */
 export interface ProviderEntry {
   readonly payment: string;
   readonly user: UserId;
-  /** Money that the school keeps of it. */
+  /** Amount that the school keeps, after refunds and disputes. */
   readonly kept: number;
-  /** Time until which it may still be paid; 0 once it is paid or has failed. */
+  /** Time until which the payment can still be made; 0 once it is paid or has failed. */
   readonly openUntil: number;
 }
 
 export type Observation =
   | ({ readonly kind: "provider" } & ProviderEntry)
-  /** A box answered 200 to the notification of a payment's change, counted from 0. */
+  /** A box responded 200 to the notification of a payment's change; changes are numbered from 0. */
   | { readonly kind: "acknowledgement"; readonly payment: string; readonly change: number }
   | ({ readonly kind: "booking" } & Booking)
   | ({ readonly kind: "request" } & Request)
   | ({ readonly kind: "answer" } & Answer)
   | ({ readonly kind: "paper" } & Paper);
 
-/** Asks the product a question, as its pages do. */
-export type Ask = Accounting["query"];
+/** Runs a query against the product, as its pages do. */
+export type RunQuery = Accounting["query"];
 
 /** The rules that the auditor checks; test/README.md says what each demands. */
 export const rules = [
@@ -73,13 +74,13 @@ export const rules = [
 ] as const;
 export type Rule = (typeof rules)[number];
 
-/** Records a broken rule. `books` stands for the sums that all rules rest on. */
+/** Records a violation of a rule, or of the basic sums (`books`) that all rules depend on. */
 export type Report = (rule: Rule | "books", text: string) => void;
 
 export interface Check {
   observe?(observation: Observation): void;
-  /** Called when every box is linked and nothing is under way. */
-  atRest?(ask: Ask): void;
+  /** Called when every box is linked and idle. */
+  atRest?(query: RunQuery): void;
 }
 
 export const refusalOf = (outcome: Outcome): Refusal["refused"] | undefined =>
@@ -94,11 +95,11 @@ export const legOn = (row: Row, account: string): number =>
     ? row.legs.reduce((sum: number, leg) => sum + (leg.account === account ? leg.amount : 0), 0)
     : 0;
 
-/** Change of the credit of a row's user. */
+/** Returns the change that a row makes to its user's credit. */
 export const creditIn = (row: MoneyRow): number => legOn(row, `user.${row.user}`);
 
-/** Id of the command that left a row. */
-export const actOf = ({ id }: Row): string => id.slice(0, id.lastIndexOf("/"));
+/** Returns the id of the command that wrote a row. */
+export const commandIdOf = ({ id }: Row): string => id.slice(0, id.lastIndexOf("/"));
 
 export const sum = (amounts: Iterable<number>): number =>
   [...amounts].reduce((total, amount) => total + amount, 0);

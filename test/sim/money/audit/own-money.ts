@@ -1,25 +1,26 @@
-// Rule 38: granted money never becomes own money. The auditor keeps two pockets for each person, and decides every doubt in the person's
-// favour: the result is the most own money that any correct product can show or pay out.
+// Checks that granted credit never becomes own money. The auditor tracks both balances for each person and
+// resolves every doubt in the person's favour, which gives an upper bound on the own money that a correct
+// product can show or pay out.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
-  type Ask,
   type Check,
   creditIn,
   legOn,
   moneyRows,
   type Observation,
   type Report,
+  type RunQuery,
 } from "./observations.ts";
 import type { Records } from "./records.ts";
 
 class Pockets {
   granted = 0;
-  /** Below 0: a debt. */
+  /** Own money; negative for a debt. */
   own = 0;
-  /** Part of the debt that prints made, which a grant may pay. A reversal's debt is not. */
+  /** Part of the debt that comes from prints, which a grant may pay off, unlike debt from a reversal. */
   #overdrawn = 0;
-  /** Own money and overdraft spent on prints: no more can come back as own money. */
+  /** Own money and overdraft spent on prints, which is the most that refunds can return as own money. */
   #spent = 0;
 
   grant(amount: number): void {
@@ -30,7 +31,7 @@ class Pockets {
     this.granted += amount - repaid;
   }
 
-  /** Takes granted money first. Answers the part that was not granted. */
+  /** Spends granted credit first. Returns the part that granted credit did not cover. */
   spend(amount: number): number {
     const rest = Math.max(0, amount - this.granted);
     this.granted -= amount - rest;
@@ -40,7 +41,7 @@ class Pockets {
     return rest;
   }
 
-  /** Gives back own money first, up to `maxOwn`. Answers that part. */
+  /** Refunds to own money first, up to `maxOwn`, and returns that part. */
   refund(amount: number, maxOwn: number): number {
     const own = Math.min(amount, maxOwn, this.#spent);
     this.#spent -= own;
@@ -54,7 +55,7 @@ class Pockets {
     this.#overdrawn = Math.min(this.#overdrawn, Math.max(0, -this.own));
   }
 
-  /** An administrator's correction downwards takes own money, and then granted money. */
+  /** Applies an administrator's correction. A negative one takes own money first, then granted credit. */
   correct(amount: number): void {
     const own = Math.min(amount, Math.max(0, this.own));
     this.own -= own;
@@ -70,7 +71,7 @@ const leavesTheAccount = (row: MoneyRow): boolean =>
 
 export class OwnMoneyCheck implements Check {
   readonly #pockets = new Map<UserId, Pockets>();
-  /** Part of each charge that may come back as own money. */
+  /** Part of each charge that may be refunded as own money. */
   readonly #ownParts = new Map<string, number>();
   readonly #records: Records;
   readonly #report: Report;
@@ -80,7 +81,7 @@ export class OwnMoneyCheck implements Check {
     this.#report = report;
   }
 
-  /** Least debt of a person that any correct product knows. */
+  /** Returns a lower bound on the debt that a correct product shows for the user. */
   debtOf(user: UserId): number {
     return Math.max(0, -(this.#pockets.get(user)?.own ?? 0));
   }
@@ -89,7 +90,7 @@ export class OwnMoneyCheck implements Check {
     if (observation.kind === "booking") for (const row of moneyRows(observation.rows)) this.#post(row);
   }
 
-  atRest(ask: Ask): void {
+  atRest(ask: RunQuery): void {
     const { debtors } = ask({ name: "debtors", all: false, limit: 1_000 });
     for (const [user, { own, granted }] of this.#pockets) {
       const credit = ask({ name: "user-credit", user });

@@ -1,10 +1,11 @@
-// The quotas that may hold for an owner at a time. A change without `now` may wait for the next period, so there can be several.
+// Lists the quota terms that may apply to an owner at a given time. There can be several, because a change
+// without `now` may wait for the next period.
 import type { Quota } from "../../../../daemon/domain/quota.ts";
 import { periodAt } from "./calendar.ts";
 import type { Records } from "./records.ts";
 import type { Timeline } from "./timeline.ts";
 
-/** undefined: no quota. */
+/** A quota's terms, or undefined for no quota. */
 export type Terms = Quota | undefined;
 
 function versionsAt(timeline: Timeline<Terms>, at: number): readonly Terms[] {
@@ -21,7 +22,10 @@ function versionsAt(timeline: Timeline<Terms>, at: number): readonly Terms[] {
     .map(({ value }) => (value && Object.keys(value.limits).length > 0 ? value : undefined));
 }
 
-/** `owner` is `user:ID`, `department:NAME` or `activity:NAME`. A person without a quota has that of their group, at once. */
+/**
+ * Lists the terms that may apply at `at`. `owner` is `user:ID`, `department:NAME` or `activity:NAME`. A
+ * person without a quota immediately gets their group's.
+ */
 export function termsAt({ quotas, profiles }: Records, owner: string, at: number): readonly Terms[] {
   const own = versionsAt(quotas.of(owner), at);
   if (!owner.startsWith("user:") || !own.includes(undefined)) return own;

@@ -1,4 +1,5 @@
-// Use of a quota by the auditor's own sums of paper and refunds. Where the rules leave a choice, the sum is a range.
+// Computes a quota's usage from the auditor's own records of paper and refunds. The result is a range if the
+// rules allow several answers.
 import type { JobRow } from "../../../../daemon/domain/ledger.ts";
 import type { Quota, QuotaUnit } from "../../../../daemon/domain/quota.ts";
 import { periodAt } from "./calendar.ts";
@@ -12,7 +13,7 @@ export interface Range {
 }
 
 export interface QuotaUse extends Range {
-  /** The owner's terms changed since the first of these pages. */
+  /** The owner's terms have changed since the first of the counted jobs. */
   readonly hasChanged: boolean;
   readonly hasRefundOrOrder: boolean;
 }
@@ -22,7 +23,7 @@ type Measure = QuotaUnit | "sheets";
 interface PrintedJob {
   readonly paper: Paper;
   readonly window: CheckWindow;
-  /** Absent: the job ended otherwise while a box that was cut off printed it. */
+  /** The job's ledger row; undefined if the job ended in another way while a cut-off box printed it. */
   readonly row: JobRow | undefined;
   readonly refund: Refund | undefined;
 }
@@ -30,7 +31,10 @@ interface PrintedJob {
 export const measureOf = (unit: QuotaUnit, { sheets }: Pick<Quota, "sheets">): Measure =>
   unit === "pages" && sheets ? "sheets" : unit;
 
-/** Copies beyond a person's credit may count with what was charged, or with their price. */
+/**
+ * Returns a job's size in a unit. Copies beyond a person's credit may count at the amount charged or at their
+ * full price.
+ */
 function sizeOf({ paper, row }: PrintedJob, measure: Measure): Range {
   if (measure === "amount")
     return {
@@ -41,7 +45,7 @@ function sizeOf({ paper, row }: PrintedJob, measure: Measure): Range {
   return { min: size, max: size };
 }
 
-/** A refund of some money leaves open how many pages it is for. */
+/** Returns the refunded part of a job. A refund by amount does not determine how many pages it covers. */
 function refundedOf(job: PrintedJob, measure: Measure): Range {
   const { refund, paper } = job;
   if (!refund) return { min: 0, max: 0 };
@@ -75,13 +79,13 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
   }
 }
 
-/** Use of one unit in the running period of `quota`. */
+/** Returns the usage of one unit in the current period of `quota`. */
 export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: QuotaUnit): QuotaUse {
   const now = records.now();
   const { start } = periodAt(quota.span, now);
   const measure = measureOf(unit, quota);
   const earlier = termsDuring(records, owner, start, now);
-  // After a change of period, all of the former period may still count.
+  // After the period's length has changed, the whole previous period may still count.
   const earliest = Math.min(
     start,
     ...earlier.flatMap((terms) => (terms ? [periodAt(terms.span, start).start] : [])),
@@ -101,7 +105,7 @@ export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: 
     const isCounted = row !== undefined && wasLimited && takenFrom >= start;
     const max = size.max - (isCounted ? refunded.min : 0);
     if (isCounted && takenFrom > resetAt) return { min: size.min - Math.min(size.min, refunded.max), max };
-    // Pages from before a reset may come off what was used since.
+    // Refunded pages from before a reset may be deducted from the usage since the reset.
     return { min: refund && takenFrom <= resetAt && refund.at >= resetAt ? -refunded.max : 0, max };
   });
   return {

@@ -1,14 +1,14 @@
-// Rule 42, and the quotas' part of rules 41 and 45: a quota follows the person, shows terms that an administrator set, and has counted the
-// pages of its period once, less those that were refunded.
+// Checks that a quota follows the person, shows terms that an administrator set, and counts each page of its
+// period once, minus refunds.
 import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/quota.ts";
 import type { ReservationAnswer } from "../../../../daemon/domain/reservation.ts";
 import { dateOf, periodAt } from "./calendar.ts";
 import {
   type Answer,
-  type Ask,
   type Check,
   type Observation,
   type Report,
+  type RunQuery,
   refusalOf,
 } from "./observations.ts";
 import { type Terms, termsAt, termsDuring } from "./quota-terms.ts";
@@ -32,7 +32,7 @@ export class QuotaCheck implements Check {
       this.#checkRelease(observation);
   }
 
-  atRest(ask: Ask): void {
+  atRest(ask: RunQuery): void {
     const { logins, closed, guests, quotas } = this.#records;
     const people = [...logins.keys()]
       .filter((user) => !closed.has(user) && !guests.has(user))
@@ -79,7 +79,10 @@ export class QuotaCheck implements Check {
     );
   }
 
-  /** A release that a voter allowed fits into the person's own quota, by one of the terms that may hold. */
+  /**
+   * Checks that a release approved by a voter fits the person's own quota, under at least one of the terms
+   * that may apply.
+   */
   #checkRelease({ command, outcome, sentAt }: Answer): void {
     const records = this.#records;
     const user =

@@ -1,16 +1,17 @@
-// The auditor's records, which all its checks read: settings as administrators made them, and balances as the rows add up.
+// The auditor's records, shared by all its checks: the settings that administrators made, and the balances
+// that the rows add up to.
 import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { JobRow, Row } from "../../../../daemon/domain/ledger.ts";
 import type { Quota } from "../../../../daemon/domain/quota.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import {
-  type Ask,
   type Check,
   creditIn,
   type Observation,
   type Paper,
   type Report,
+  type RunQuery,
   refusalOf,
   sum,
 } from "./observations.ts";
@@ -22,47 +23,47 @@ export interface Profile {
   readonly activities: readonly string[];
 }
 
-/** Times between which a job was checked against its owner's profile and quotas. */
+/** Time range in which a job may have been checked against its owner's profile and quotas. */
 export interface CheckWindow {
   readonly start: number;
   readonly end: number;
-  /** Its pages may have been lent to the box in an earlier period. */
+  /** The box was cut off, so the job may have used pages lent to it in an earlier period. */
   readonly isCutOff: boolean;
 }
 
 export interface Refund {
   readonly at: number;
   readonly amount: number;
-  /** Absent: the request named money only. */
+  /** Refunded pages; undefined if the request gave only an amount. */
   readonly pages: number | undefined;
 }
 
 export class Records implements Check {
-  /** Rate of payments in permille; 0 while VAT is due with prints. */
+  /** VAT rate on payments, in permille; 0 while VAT is charged on prints instead. */
   readonly paymentVat = new Timeline(0);
   readonly profiles = new Timelines<Profile>({ activities: [] });
-  /** By `kind:name` of the owner. */
+  /** Quota history, by the owner's `kind:name`. */
   readonly quotas = new Timelines<Quota | undefined>(undefined);
-  /** By group. */
+  /** Grant plan history, by group. */
   readonly plans = new Timelines<Omit<GrantPlan, "group"> | undefined>(undefined);
   readonly logins = new Map<UserId, string>();
-  /** Times of all changes of quotas and profiles. */
+  /** Times of all changes to quotas and profiles. */
   readonly changeTimes: number[] = [];
-  /** Last reset of each owner's quota. */
+  /** Time of the last reset of each owner's quota. */
   readonly resets = new Map<string, number>();
   readonly guests = new Set<UserId>();
   readonly closed = new Set<UserId>();
   readonly erased = new Set<UserId>();
   readonly rows = new Map<string, Row>();
-  /** By job. */
+  /** Printed paper, by job. */
   readonly paper = new Map<string, Paper>();
   readonly windows = new Map<string, CheckWindow>();
   readonly owners = new Map<string, UserId>();
   readonly endings = new Map<string, JobRow>();
   readonly refunds = new Map<string, Refund>();
-  /** Jobs that were given to the print room, with the time up to which their box had heard of every change. */
+  /** Jobs ordered from the print room, each with the time up to which its box had received every change. */
   readonly orders = new Map<string, number>();
-  /** Time at which the last row of a job was booked. */
+  /** Time at which the latest job row was booked. */
   lastEndingAt = 0;
   readonly #restTimes: number[] = [];
   readonly now: () => number;
@@ -95,12 +96,15 @@ export class Records implements Check {
     this.#applySetting(observation.command, observation.rows[0]?.at ?? this.now());
   }
 
-  /** The last time before another at which all boxes were linked and idle: what they hold of credit and pages was lent since. */
+  /**
+   * Returns the last time before `at` when all boxes were linked and idle. Any credit and pages that they
+   * hold were lent after it.
+   */
   lastRestBefore(at: number): number {
     return this.#restTimes.findLast((rest) => rest <= at) ?? 0;
   }
 
-  atRest(ask: Ask): void {
+  atRest(ask: RunQuery): void {
     this.#restTimes.push(this.now());
     for (const user of this.logins.keys()) {
       const shown = ask({ name: "user-credit", user })?.balance ?? 0;
@@ -109,7 +113,10 @@ export class Records implements Check {
     }
   }
 
-  /** An order is checked at some time between its placing and its print, a copy between its first report and its row. */
+  /**
+   * Opens a job's check window. An order is checked between its placing and its print, and a copy between its
+   * first report and its row.
+   */
   #openWindow(command: Command, knownAt: number): void {
     if (command.name === "place-order") this.orders.set(command.job, knownAt);
     if (command.name === "accept-job" && command.job.sender.user)

@@ -1,5 +1,5 @@
-// Rule 41 apart from the sums of quotas: every charge can be refunded, to the account that paid and never beyond what it paid, and an
-// accepted order is not refused for a quota.
+// Checks that every charge can be refunded, to the account that paid and never beyond the amount paid, and
+// that a quota never refuses an accepted order.
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { dayMs } from "./calendar.ts";
@@ -16,13 +16,13 @@ import {
 import { termsDuring } from "./quota-terms.ts";
 import type { Records } from "./records.ts";
 
-/** Refusals that are about the box, and not about the charge. */
+/** Refusals that are caused by the box's state and not by the charge. */
 const refusalsOfBoxes: ReadonlySet<string> = new Set(["box-cut-off", "browser-needed", "box-takes-no-more"]);
 
 export class RefundCheck implements Check {
-  /** Money that each job's payer may still get back. */
+  /** Amount that can still be refunded to each job's payer. */
   readonly #refundable = new Map<string, number>();
-  /** Orders and their jobs. */
+  /** Ids of accepted orders and of their jobs. */
   readonly #accepted = new Set<string>();
   readonly #records: Records;
   readonly #report: Report;
@@ -69,7 +69,9 @@ export class RefundCheck implements Check {
       );
   }
 
-  /** The first refund of a job, for its payer and within its size. */
+  /**
+   * Tells whether a refund must succeed: it is the job's first, goes to its payer, and does not exceed it.
+   */
   #isDue({ reservation, user, amount, pages }: Command<"refund">): boolean {
     const { paper, refunds, erased } = this.#records;
     const printed = reservation.split(".").flatMap((part) => paper.get(part) ?? [])[0];
@@ -88,13 +90,16 @@ export class RefundCheck implements Check {
     );
   }
 
-  /** The empty account of a guest is deleted after two months. */
+  /** Tells whether the payer may be a deleted guest. A guest's empty account is deleted after two months. */
   #isForgottenGuest({ job, user }: Paper): boolean {
     const { guests, endings, now } = this.#records;
     return guests.has(user) && now() - (endings.get(job)?.at ?? 0) >= 60 * dayMs;
   }
 
-  /** The pages of an order that no box printed exist only in the quotas that counted them. */
+  /**
+   * Tells whether the job may have no pages to refund. The pages of an order that no box printed are recorded
+   * only in the quotas that counted them.
+   */
   #hasNoPages({ job, user }: Paper): boolean {
     const records = this.#records;
     const ending = records.endings.get(job);

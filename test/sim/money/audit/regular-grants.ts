@@ -1,11 +1,12 @@
-// Rule 42 for regular grants: that of a new group holds at once, with what was given already, and no days are granted twice.
+// Checks recurring grants: a new group's plan applies at once, counting what was already granted, and no day
+// is granted twice.
 import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { dateOf, type Period, periodAt } from "./calendar.ts";
 import {
-  actOf,
   type Check,
+  commandIdOf,
   creditIn,
   legOn,
   moneyRows,
@@ -21,7 +22,10 @@ const cent = 100;
 
 interface Instalment {
   readonly at: number;
-  /** Periods that it may be for: while a change may wait for the next period, there are several. */
+  /**
+   * Periods that the instalment may be for. There are several while a plan change may be waiting for the next
+   * period.
+   */
   readonly periods: readonly Period[];
   readonly amount: number;
   /** Amount of the grant that was taken back before its period ended. */
@@ -29,8 +33,9 @@ interface Instalment {
 }
 
 /**
- * Least part of an instalment that is for the days of a period. One for a longer time is spread evenly over its days, in whole cents,
- * unless it `mayBeCut`: the part that a person kept may stand for any of them.
+ * Returns the minimum part of an instalment that belongs to a period. An instalment for a longer time is
+ * spread evenly over its days, in whole cents. With `mayBeCut` that minimum is 0, because the part that the
+ * person kept may be for any of the days.
  */
 function shareIn(
   { start, end }: Period,
@@ -62,7 +67,7 @@ export class RegularGrantCheck implements Check {
     for (const row of moneyRows(observation.rows))
       if (
         legOn(row, "grants") !== 0 &&
-        actOf(row) !== observation.command.id &&
+        commandIdOf(row) !== observation.command.id &&
         !this.#records.guests.has(row.user)
       )
         this.#post(row);
@@ -74,7 +79,7 @@ export class RegularGrantCheck implements Check {
     for (const user of logins.keys()) {
       if (closed.has(user) || guests.has(user)) continue;
       const instalments = this.#instalments.get(user) ?? [];
-      // Under a later plan an instalment may have become one for a longer period.
+      // A later plan may have extended an instalment to a longer period.
       const mayLastUntil = ({ at }: Instalment): number =>
         Math.max(...periodsOf(this.#plansOf(user, at, now), at).map(({ end }) => end));
       const lacks = (plan: Plan): boolean => {
@@ -88,7 +93,7 @@ export class RegularGrantCheck implements Check {
     }
   }
 
-  /** The plan of the person's group, and former ones whose period still runs. */
+  /** Returns the plan of the person's group, and earlier plans whose period is still running. */
   #plansOf(user: UserId, start: number, end: number): readonly Plan[] {
     const { profiles, plans } = this.#records;
     return profiles
@@ -114,10 +119,10 @@ export class RegularGrantCheck implements Check {
         instalments,
         sum((row.grants ?? []).filter(({ next }) => next > dateOf(at)).map(({ amount }) => amount)),
       );
-    // The row of a journal bears the time at which its box acted.
+    // A row from a journal carries the time at which its box acted, so consider all plans since then.
     const plans = this.#plansOf(row.user, at, this.#records.now()).filter((plan) => plan !== undefined);
     instalments.push({ at, periods: periodsOf(plans, at), amount: creditIn(row), returned: 0 });
-    // A plan whose grants add up ends them with the year, and can take the place of a yearly grant without a row.
+    // A cumulative plan ends its grants with the year, and can replace a yearly grant without writing a row.
     const mayBeCut = ({ at: since }: Instalment): boolean =>
       instalments.some((each) => each.at >= since && each.returned > 0) ||
       this.#plansOf(row.user, since, at).some((plan) => plan?.adds);
@@ -134,7 +139,7 @@ export class RegularGrantCheck implements Check {
 const periodsOf = (plans: readonly Plan[], at: number): readonly Period[] =>
   plans.map((plan) => periodAt(plan?.span ?? "day", at));
 
-/** Takes an amount off the newest instalments. */
+/** Deducts an amount from the instalments, newest first. */
 function takeBack(instalments: readonly Instalment[], amount: number): void {
   let rest = amount;
   for (const instalment of instalments.toReversed()) {

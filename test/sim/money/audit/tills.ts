@@ -1,12 +1,12 @@
-// Rule 40: a receipt's number is given once, no float and no count is dropped, a float that differs from what was left is a difference, and
-// the lines of a till verify.
+// Checks tills: each receipt number is used once, no float or count is lost, a float that differs from the
+// remaining cash is booked as a difference, and the till's lines verify.
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import type { Till, TillLine } from "../../../../daemon/domain/till.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import {
   type Answer,
-  actOf,
   type Check,
+  commandIdOf,
   legOn,
   type Observation,
   type Report,
@@ -18,15 +18,18 @@ type LineRow = Row & { readonly till: TillLine };
 
 interface Content {
   readonly cash: number;
-  /** Cash, cheques and slips. */
+  /** Total of cash, cheques and slips. */
   readonly total: number;
 }
 
 interface Drawer {
   readonly lines: TillLine[];
-  /** Sum of all lines. */
+  /** The drawer's content according to the sum of all lines. */
   content: Content;
-  /** After a move, a box that was cut off may go on with the content that it knew: these are the further contents that each may mean. */
+  /**
+   * Other contents that each box may assume. After a till has moved, a cut-off box may continue from the
+   * content that it knew.
+   */
   readonly byBox: Map<string, readonly Content[]>;
   wasCounted: boolean;
 }
@@ -43,10 +46,13 @@ const contentAfter = ({ cash, total }: Content, rows: readonly LineRow[]): Conte
 export class TillCheck implements Check {
   readonly #drawers = new Map<string, Drawer>();
   readonly #commands = new Map<string, Command>();
-  /** Command by receipt's number: on paper, and in the ledger. */
+  /** Command id by receipt number, for printed receipts. The next map holds the same for the ledger. */
   readonly #onPaper = new Map<string, string>();
   readonly #inLedger = new Map<string, string>();
-  /** Openings, deposits and counts that a cashier saw confirmed, and those that have a row. */
+  /**
+   * Openings, deposits and counts that were confirmed to a cashier. The next set holds the ones that have a
+   * row.
+   */
   readonly #confirmed = new Set<string>();
   readonly #booked = new Set<string>();
   readonly #report: Report;
@@ -62,9 +68,10 @@ export class TillCheck implements Check {
     if (observation.kind !== "booking") return;
     if (observation.command.name === "set-till") this.#move(observation.command.till);
     const lines = observation.rows.filter((row): row is LineRow => "till" in row && row.till !== undefined);
-    // A closing may stand amid the rows of an act, and moves nothing.
+    // Add the lines first, then post them by command, because a closing can fall between one command's rows
+    // and moves no money.
     for (const row of lines) this.#addLine(row);
-    for (const [act, rows] of Map.groupBy(lines, actOf)) this.#post(act, rows);
+    for (const [act, rows] of Map.groupBy(lines, commandIdOf)) this.#post(act, rows);
   }
 
   atRest(): void {
@@ -106,7 +113,7 @@ export class TillCheck implements Check {
     if (line !== lines.length + 1)
       this.#report("tills", `line ${line} of ${name} follows line ${lines.length}`);
     lines.push(row.till);
-    if (receipt !== undefined) this.#useNumber(this.#inLedger, receipt, actOf(row));
+    if (receipt !== undefined) this.#useNumber(this.#inLedger, receipt, commandIdOf(row));
     if (legOn(row, `till.${name}`) !== -totalOf(row.till))
       this.#report("tills", `line ${line} of ${name} moves another amount than its row`);
     if (!closing) return;
@@ -127,7 +134,8 @@ export class TillCheck implements Check {
     const { till, box } = rows[0] as LineRow;
     const drawer = this.#drawer(till.name);
     const command = this.#commands.get(act);
-    // Money that a former box reports after this box's count did not find it is missing: a line before the opening says so.
+    // A former box may report money that this box's count did not find. A difference line before the opening
+    // books it as missing.
     const [first, ...rest] = rows;
     if (command?.name === "open-till" && first?.till.act === "difference" && drawer.wasCounted) {
       const after = contentAfter(drawer.content, [first]);
@@ -136,7 +144,7 @@ export class TillCheck implements Check {
         return this.#post(act, rest);
       }
     }
-    // A line behind a count at a former box brings the present box's drawer into line with it.
+    // After a count at a former box, a further line aligns the current box's drawer with that count.
     const counted = rows.findIndex((row) => row.till.act === "counted");
     const own = counted < 0 ? rows : rows.slice(0, counted + 1);
     const add = (before: Content): Content => contentAfter(before, own);
@@ -147,7 +155,7 @@ export class TillCheck implements Check {
           surplus === sum(Object.values(command.counted)) - before.total && add(before).total === command.left
         );
       if (command?.name !== "open-till") return true;
-      // The accountant gives the first float, and that of an empty drawer.
+      // The first float, and the float of an empty drawer, come from the accountant and are not differences.
       const isDifference = drawer.wasCounted && before.cash > 0;
       return add(before).cash === command.float && (!isDifference || surplus === command.float - before.cash);
     };

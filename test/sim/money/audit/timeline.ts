@@ -1,7 +1,7 @@
-// A setting with every value that it had.
+// Records the history of a setting's values.
 
 export interface Version<T> {
-  /** ms since 1970. */
+  /** Time from which the value applied, in ms since 1970. */
   readonly from: number;
   readonly value: T;
 }
@@ -13,7 +13,7 @@ export class Timeline<T> {
     this.#versions = [{ from: Number.NEGATIVE_INFINITY, value: first }];
   }
 
-  /** Oldest first. */
+  /** All versions, oldest first. */
   get versions(): readonly Version<T>[] {
     return this.#versions;
   }
@@ -26,7 +26,7 @@ export class Timeline<T> {
     this.#versions.push({ from, value });
   }
 
-  /** Values that held at some moment between two times, both included. */
+  /** Returns the values that applied at any moment from `start` to `end`, inclusive. */
   during(start: number, end: number): readonly T[] {
     const all = this.#versions;
     return all
@@ -35,7 +35,7 @@ export class Timeline<T> {
   }
 }
 
-/** Timelines by name, each made when it is first asked for. */
+/** Timelines by name, each created on first use. */
 export class Timelines<T> {
   readonly #timelines = new Map<string, Timeline<T>>();
   readonly #first: T;

@@ -1,8 +1,9 @@
-// Rule 39: every row of money in carries VAT by the rule of its day, and a reversal takes the rate of the row that it names.
+// Checks that every incoming payment carries the VAT rate of its day, and that a reversal has the rate of the
+// row that it reverses.
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
-  actOf,
   type Check,
+  commandIdOf,
   creditIn,
   legOn,
   moneyRows,
@@ -15,9 +16,12 @@ const rateOf = (row: MoneyRow): number => row.vat?.permille ?? 0;
 const taxedIn = ({ vat }: MoneyRow): number => (vat ? vat.net + vat.amount : 0);
 
 export class VatCheck implements Check {
-  /** Earliest state that a box knew when it was sent each payment: cut off, it goes by the rule that it last had. */
+  /**
+   * Time of the oldest state that a box may have used for each payment. A cut-off box applies the last VAT
+   * rule that it received.
+   */
   readonly #knownAt = new Map<string, number>();
-  /** First credit of each payment on the web. */
+  /** First credit row of each online payment. */
   readonly #credits = new Map<string, MoneyRow>();
   readonly #records: Records;
   readonly #report: Report;
@@ -52,12 +56,15 @@ export class VatCheck implements Check {
 
   #ratesOf(row: MoneyRow, isLate: boolean): readonly number[] {
     return this.#records.paymentVat.during(
-      isLate ? (this.#knownAt.get(actOf(row)) ?? row.at) : row.at,
+      isLate ? (this.#knownAt.get(commandIdOf(row)) ?? row.at) : row.at,
       row.at,
     );
   }
 
-  /** A charge may be taxed in part only: credit that bore VAT when it was paid in bears none again. */
+  /**
+   * Checks a refund's VAT. A charge may be only partly taxed, because credit that was taxed when paid in is
+   * not taxed again.
+   */
   #checkRefund(refund: MoneyRow, charge: MoneyRow): void {
     const untaxed = -creditIn(charge) - taxedIn(charge);
     const taxed = -taxedIn(refund);

@@ -1,19 +1,20 @@
-// Rule 43: a notification that was answered with 200 is booked or is a finding, however late it came, and nothing is credited twice.
+// Checks that every notification acknowledged with 200 is either booked or reported as a finding, however
+// late it came, and that nothing is credited twice.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import {
-  type Ask,
   type Check,
   creditIn,
   moneyRows,
   type Observation,
   type ProviderEntry,
   type Report,
+  type RunQuery,
 } from "./observations.ts";
 
 interface PaymentHistory {
-  /** Oldest first. */
+  /** The payment's states at the provider, oldest first. */
   readonly changes: ProviderEntry[];
-  /** Newest change whose notification a box acknowledged. */
+  /** Index of the newest change whose notification a box acknowledged. */
   acknowledged: number;
   credited: number;
 }
@@ -52,9 +53,12 @@ export class WebPaymentCheck implements Check {
     }
   }
 
-  /** The books may be ahead of the notifications, since boxes also ask, but never behind them. */
-  atRest(ask: Ask): void {
-    const findings = ask({ name: "payment-findings" });
+  /**
+   * The ledger may be ahead of the notifications, because boxes also poll the provider, but never behind
+   * them.
+   */
+  atRest(query: RunQuery): void {
+    const findings = query({ name: "payment-findings" });
     for (const [payment, { changes, acknowledged, credited }] of this.#payments) {
       const since = changes.slice(acknowledged).map(({ kept }) => kept);
       if (!since.includes(credited) && !findings.some((finding) => finding.payment === payment))

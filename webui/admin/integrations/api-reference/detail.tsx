@@ -1,27 +1,27 @@
-// One API call in full: input, answer, refusals, and a way to try it.
+// Details of one API call: parameters, request body, response, refusals and a curl example.
 import { Code, Stack, Text, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ApiDocument, Content } from "../../../../daemon/http/openapi-document.ts";
-import { Copied } from "../../../shared/copied.tsx";
+import { CopyField } from "../../../shared/copy-field.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import classes from "./api.module.css";
-import { exampleOf } from "./example.ts";
-import { Fields, Parameters, typeOf } from "./fields.tsx";
-import { type Call, resolved } from "./reading.ts";
+import { buildCurlExample } from "./example.ts";
+import { CallParameters, describeType, SchemaFields } from "./fields.tsx";
+import { type Call, resolveSchema } from "./openapi.ts";
 
 interface Props {
   readonly document: ApiDocument;
   readonly call: Call;
 }
 
-export function Detail({ document, call }: Props) {
+export function CallDetail({ document, call }: Props) {
   const { say } = useWords();
   const body = call.requestBody?.content;
   return (
     <Stack gap="md">
       {call.parameters.length > 0 && (
         <Part title={say("api.parameters")}>
-          <Parameters document={document} parameters={call.parameters} />
+          <CallParameters document={document} parameters={call.parameters} />
         </Part>
       )}
       {body && (
@@ -32,9 +32,13 @@ export function Detail({ document, call }: Props) {
       <Part title={say("api.answer")}>
         <Body document={document} content={call.responses["200"]?.content ?? {}} isAnswer />
       </Part>
-      <Refused call={call} />
+      <Refusals call={call} />
       <Part title={say("api.example")}>
-        <Copied long label={say("api.shell")} value={exampleOf(document, call, window.location.origin)} />
+        <CopyField
+          long
+          label={say("api.shell")}
+          value={buildCurlExample(document, call, window.location.origin)}
+        />
       </Part>
     </Stack>
   );
@@ -61,7 +65,7 @@ function Body({ document, content, isAnswer = false }: BodyProps) {
   const words = useWords();
   const { say } = words;
   const [[type, { schema }] = ["", { schema: {} }]] = Object.entries(content);
-  // Bytes have a type, and no shape.
+  // A binary body has a content type but no schema.
   if (Object.keys(schema).length === 0)
     return <Text size="sm">{say("api.file", { types: Object.keys(content).join(", ") })}</Text>;
   return (
@@ -69,32 +73,32 @@ function Body({ document, content, isAnswer = false }: BodyProps) {
       {type === "application/x-ndjson" && <Text size="sm">{say("api.lines")}</Text>}
       {!schema.properties && (
         <Text size="sm" className={classes.holds}>
-          {typeOf(words, document, schema)}
+          {describeType(words, document, schema)}
         </Text>
       )}
-      <Fields document={document} schema={schema} isAnswer={isAnswer} />
+      <SchemaFields document={document} schema={schema} isAnswer={isAnswer} />
       <details className={classes.raw}>
         <summary>{say("api.schema")}</summary>
         <Code block className={classes.json}>
-          {JSON.stringify(resolved(document, schema).schema, null, 2)}
+          {JSON.stringify(resolveSchema(document, schema).schema, null, 2)}
         </Code>
       </details>
     </>
   );
 }
 
-function Refused({ call }: { readonly call: Call }) {
+function Refusals({ call }: { readonly call: Call }) {
   const { say } = useWords();
-  const refused = Object.entries(call.responses).filter(([, answer]) => answer["x-quoin-codes"]);
+  const refusals = Object.entries(call.responses).filter(([, response]) => response["x-quoin-codes"]);
   return (
     <Part title={say("api.refused")}>
       <ul className={classes.fields}>
-        {refused.map(([status, answer]) => (
+        {refusals.map(([status, response]) => (
           <li key={status} className={classes.field}>
             <Text component="span" className="figures" fw={550} size="sm">
               {status}
             </Text>
-            <code className={classes.codes}>{answer["x-quoin-codes"]?.join(", ")}</code>
+            <code className={classes.codes}>{response["x-quoin-codes"]?.join(", ")}</code>
           </li>
         ))}
       </ul>

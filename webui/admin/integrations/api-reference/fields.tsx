@@ -1,39 +1,49 @@
-// Table of a schema's fields, each with its type, and below it the fields of that.
+// Lists a schema's fields with their types, and nested fields below their parent.
 import { Badge, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { ApiDocument, Parameter, Schema } from "../../../../daemon/http/openapi-document.ts";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import classes from "./api.module.css";
-import { range, resolved } from "./reading.ts";
+import { formatRange, resolveSchema } from "./openapi.ts";
 
 interface Props {
   readonly document: ApiDocument;
   readonly schema: Schema;
-  /** Names of the shapes that enclose this one: none is shown inside itself. */
+  /** Names of the enclosing schemas, so that a recursive schema is not expanded inside itself. */
   readonly within?: readonly string[];
-  /** The schema is an answer: fields that may be absent are marked, instead of those that have to be sent. */
+  /** The schema describes a response, so optional fields get a badge instead of required ones. */
   readonly isAnswer?: boolean;
 }
 
-/** Fields of an object, of each of a list's objects, or of the shapes there is a choice of. Nothing where there are none. */
-export function Fields({ document, schema: given, within = [], isAnswer = false }: Props): ReactNode {
+/**
+ * Lists the fields of an object, of an array's items, or of each alternative of a union. Renders nothing if
+ * there are no fields.
+ */
+export function SchemaFields({
+  document,
+  schema: schemaOrRef,
+  within = [],
+  isAnswer = false,
+}: Props): ReactNode {
   const { say } = useWords();
-  const { schema, name } = resolved(document, given);
+  const { schema, name } = resolveSchema(document, schemaOrRef);
   if (name !== undefined && within.includes(name)) return null;
-  const inside = name === undefined ? within : [...within, name];
+  const enclosing = name === undefined ? within : [...within, name];
   if (schema.items)
-    return <Fields document={document} schema={schema.items} within={inside} isAnswer={isAnswer} />;
-  const choice = choiceOf(schema)?.filter((one) => resolved(document, one).schema.properties);
-  if (choice && choice.length > 0)
+    return <SchemaFields document={document} schema={schema.items} within={enclosing} isAnswer={isAnswer} />;
+  const alternatives = alternativesOf(schema)?.filter(
+    (alternative) => resolveSchema(document, alternative).schema.properties,
+  );
+  if (alternatives && alternatives.length > 0)
     return (
       <ol className={classes.choice}>
-        {choice.map((one, at) => (
+        {alternatives.map((alternative, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice has no names, and stays as it is
-          <li key={at}>
+          <li key={index}>
             <Text size="sm" c="dimmed">
-              {say("api.choice", { n: at + 1 })}
+              {say("api.choice", { n: index + 1 })}
             </Text>
-            <Fields document={document} schema={one} within={inside} isAnswer={isAnswer} />
+            <SchemaFields document={document} schema={alternative} within={enclosing} isAnswer={isAnswer} />
           </li>
         ))}
       </ol>
@@ -41,14 +51,14 @@ export function Fields({ document, schema: given, within = [], isAnswer = false 
   if (!schema.properties) return null;
   return (
     <ul className={classes.fields}>
-      {Object.entries(schema.properties).map(([field, of]) => (
+      {Object.entries(schema.properties).map(([field, fieldSchema]) => (
         <Field
           key={field}
           name={field}
           required={schema.required?.includes(field) ?? false}
           document={document}
-          schema={of}
-          within={inside}
+          schema={fieldSchema}
+          within={enclosing}
           isAnswer={isAnswer}
         />
       ))}
@@ -56,8 +66,8 @@ export function Fields({ document, schema: given, within = [], isAnswer = false 
   );
 }
 
-/** Parameters in the address or a header. */
-export function Parameters({
+/** Lists a call's path, query and header parameters. */
+export function CallParameters({
   document,
   parameters,
 }: {
@@ -85,18 +95,20 @@ function Field({
   name,
   place,
   required,
-  ...of
+  ...props
 }: Props & { readonly name: string; readonly place?: string; readonly required: boolean }) {
   const words = useWords();
-  const note = of.schema.description ?? resolved(of.document, of.schema).schema.description;
+  const note = props.schema.description ?? resolveSchema(props.document, props.schema).schema.description;
   return (
     <li>
       <div className={classes.field}>
         <code className={classes.name}>{name}</code>
         <Text size="sm" component="span" className={classes.holds}>
-          {[typeOf(words, of.document, of.schema), place].filter((part) => part !== undefined).join(" · ")}
+          {[describeType(words, props.document, props.schema), place]
+            .filter((part) => part !== undefined)
+            .join(" · ")}
         </Text>
-        {required !== (of.isAnswer ?? false) && (
+        {required !== (props.isAnswer ?? false) && (
           <Badge variant="light" color="gray" c="var(--mantine-color-text)" tt="none" fw={550}>
             {words.say(required ? "api.required" : "api.absent")}
           </Badge>
@@ -107,47 +119,54 @@ function Field({
           {note}
         </Text>
       )}
-      <Fields {...of} />
+      <SchemaFields {...props} />
     </li>
   );
 }
 
-const choiceOf = ({ anyOf, oneOf }: Schema): readonly Schema[] | undefined => anyOf ?? oneOf;
+const alternativesOf = ({ anyOf, oneOf }: Schema): readonly Schema[] | undefined => anyOf ?? oneOf;
 
-/** Type of a value in the reader's language: "text, 1–200 characters", "list of whole numbers", "one of: idle, stopped". */
-export function typeOf(words: Words, document: ApiDocument, given: Schema): string {
+/**
+ * Type of a value in the reader's language: "text, 1–200 characters", "list of whole numbers", "one of: idle,
+ * stopped".
+ */
+export function describeType(words: Words, document: ApiDocument, schemaOrRef: Schema): string {
   const { say } = words;
-  const { schema, name } = resolved(document, given);
+  const { schema, name } = resolveSchema(document, schemaOrRef);
   if (name !== undefined) return name;
-  const choice = choiceOf(schema);
-  if (choice)
-    return [...new Set(choice.map((one) => typeOf(words, document, one)))].join(` ${say("api.or")} `);
+  const alternatives = alternativesOf(schema);
+  if (alternatives)
+    return [...new Set(alternatives.map((alternative) => describeType(words, document, alternative)))].join(
+      ` ${say("api.or")} `,
+    );
   if (schema.const !== undefined) return JSON.stringify(schema.const);
-  const left =
+  const defaultText =
     schema.default === undefined ? undefined : say("api.default", { value: JSON.stringify(schema.default) });
-  return [...holds(words, document, schema), left].filter((part) => part !== undefined).join(", ");
+  return [...describeConstraints(words, document, schema), defaultText]
+    .filter((part) => part !== undefined)
+    .join(", ");
 }
 
-function holds(words: Words, document: ApiDocument, schema: Schema): (string | undefined)[] {
+function describeConstraints(words: Words, document: ApiDocument, schema: Schema): (string | undefined)[] {
   const { say } = words;
   if (schema.enum) return [say("api.one-of", { values: schema.enum.join(", ") })];
   switch (schema.type) {
     case "string": {
-      const characters = range(schema.minLength, schema.maxLength);
+      const characters = formatRange(schema.minLength, schema.maxLength);
       return [say("api.text"), schema.format, characters && say("api.characters", { range: characters })];
     }
     case "integer":
     case "number":
       return [
         say(schema.type === "integer" ? "api.whole" : "api.number"),
-        range(schema.minimum, schema.maximum),
+        formatRange(schema.minimum, schema.maximum),
       ];
     case "boolean":
       return [say("api.yes")];
     case "array": {
-      const n = range(schema.minItems, schema.maxItems);
-      const what = schema.items ? typeOf(words, document, schema.items) : say("api.anything");
-      return [say("api.list", { what }), n && say("api.items", { range: n })];
+      const n = formatRange(schema.minItems, schema.maxItems);
+      const itemType = schema.items ? describeType(words, document, schema.items) : say("api.anything");
+      return [say("api.list", { what: itemType }), n && say("api.items", { range: n })];
     }
     case "object":
       return [say("api.object")];

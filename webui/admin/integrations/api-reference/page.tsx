@@ -1,52 +1,53 @@
-// Page of the API: every call by its subject, searched, opened in place.
+// API reference page: lists all calls by subject, with a search; each call expands in place.
 import { Accordion, Anchor, Group, Skeleton, Stack, Text, TextInput } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ApiDocument } from "../../../../daemon/http/openapi-document.ts";
-import { headers, heard, OutOfReach } from "../../../shared/api.ts";
-import { Empty } from "../../../shared/empty.tsx";
-import { useView } from "../../../shared/table-view.ts";
+import type { Language } from "../../../../daemon/words/index.ts";
+import { apiHeaders, readApiResponse, UnreachableError } from "../../../shared/api.ts";
+import { EmptyState } from "../../../shared/empty.tsx";
+import { useTableView } from "../../../shared/table-view.ts";
 import { useWords } from "../../../shared/words.tsx";
-import { aboutAsked } from "../../system/queries.ts";
-import { useBeside } from "../../parts/aside.tsx";
-import { Failed } from "../../parts/failed.tsx";
+import { useAside } from "../../parts/aside.tsx";
+import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Section } from "../../parts/section.tsx";
+import { aboutQuery } from "../../system/queries.ts";
 import classes from "./api.module.css";
-import { Detail } from "./detail.tsx";
-import type { Language } from "../../../../daemon/words/index.ts";
-import { type Call, callsBySubject, type SubjectCalls } from "./reading.ts";
+import { CallDetail } from "./detail.tsx";
+import { type Call, findCallsBySubject, type SubjectCalls } from "./openapi.ts";
 
-const address = "/api/openapi.json";
+const openApiUrl = "/api/openapi.json";
 
 const documentQuery = (language: Language) => ({
   queryKey: ["openapi", language],
   queryFn: async ({ signal }: { readonly signal: AbortSignal }) => {
-    const answer = await fetch(`${address}?language=${language}`, {
+    const response = await fetch(`${openApiUrl}?language=${language}`, {
       credentials: "same-origin",
-      headers: headers(),
+      headers: apiHeaders(),
       signal,
     }).catch((cause: unknown) => {
-      throw new OutOfReach("no answer", { cause });
+      throw new UnreachableError("no answer", { cause });
     });
-    return (await heard(answer)) as ApiDocument;
+    return (await readApiResponse(response)) as ApiDocument;
   },
-  // The description changes with the program, and then the page begins anew.
+  // The OpenAPI document changes only with an update, which reloads the page anyway.
   staleTime: Number.POSITIVE_INFINITY,
 });
 
-export function Api() {
+export function ApiPage() {
   const words = useWords();
   const { say } = words;
-  const { filter, setFilter } = useView();
+  const { filter, setFilter } = useTableView();
   const { data: document, error, refetch } = useQuery(documentQuery(words.language));
-  if (error && !document) return <Failed error={error} again={() => void refetch()} />;
-  const whoSays = (call: Call): string => say(`api.who.${call["x-quoin-who"]}`);
-  const found = document && callsBySubject(document, filter, (call) => `${call.summary} ${whoSays(call)}`);
+  if (error && !document) return <LoadError error={error} again={() => void refetch()} />;
+  const describeAudience = (call: Call): string => say(`api.who.${call["x-quoin-who"]}`);
+  const found =
+    document && findCallsBySubject(document, filter, (call) => `${call.summary} ${describeAudience(call)}`);
   return (
     <>
       <PageHead title={say("admin.page.api")} hint={say("api.hint")}>
-        <Anchor href={address} target="_blank">
+        <Anchor href={openApiUrl} target="_blank">
           {say("api.raw")}
         </Anchor>
       </PageHead>
@@ -66,45 +67,49 @@ export function Api() {
             {found && say("api.calls", { n: found.reduce((sum, { calls }) => sum + calls.length, 0) })}
           </Text>
         </Group>
-        {filter === "" && <Token />}
+        {filter === "" && <TokenHelp />}
         {!found && <Skeleton h={640} />}
-        {found?.length === 0 && <Empty title={say("table.none")}>{say("table.none.hint")}</Empty>}
+        {found?.length === 0 && <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>}
         {document &&
-          found?.map((each) => <Calls key={each.subject} document={document} whoSays={whoSays} {...each} />)}
+          found?.map((each) => (
+            <SubjectSection key={each.subject} document={document} whoSays={describeAudience} {...each} />
+          ))}
       </Stack>
     </>
   );
 }
 
 /** Explains the token, and the two variables of every example. */
-function Token() {
+function TokenHelp() {
   const { say } = useWords();
-  const { data: about } = useQuery(aboutAsked);
-  const data = about?.data ?? "";
+  const { data: about } = useQuery(aboutQuery);
+  const dataDirectory = about?.data ?? "";
   return (
     <Section title={say("api.in")}>
-      <Text>{say("api.in.token", { file: `${data}/secrets/api-token`, variable: "QUOIN_TOKEN" })}</Text>
+      <Text>
+        {say("api.in.token", { file: `${dataDirectory}/secrets/api-token`, variable: "QUOIN_TOKEN" })}
+      </Text>
       <Text>{say("api.in.page")}</Text>
       <Text>{say("api.in.key")}</Text>
     </Section>
   );
 }
 
-function Calls({
+function SubjectSection({
   document,
   subject,
   calls,
   whoSays,
 }: SubjectCalls & { readonly document: ApiDocument; readonly whoSays: (call: Call) => string }) {
   const words = useWords();
-  const beside = useBeside();
+  const aside = useAside();
   return (
     <Section title={words.say(`api.subject.${subject}`)}>
       <Accordion
         order={3}
         variant="filled"
-        value={beside.open ?? null}
-        onChange={(opened) => (opened === null ? beside.close() : beside.show(opened))}
+        value={aside.open ?? null}
+        onChange={(opened) => (opened === null ? aside.close() : aside.show(opened))}
         classNames={{ item: classes.item ?? "", control: classes.control ?? "" }}
       >
         {calls.map((call) => (
@@ -118,7 +123,7 @@ function Calls({
               </span>
             </Accordion.Control>
             <Accordion.Panel>
-              {beside.open === call.operationId && <Detail document={document} call={call} />}
+              {aside.open === call.operationId && <CallDetail document={document} call={call} />}
             </Accordion.Panel>
           </Accordion.Item>
         ))}

@@ -1,23 +1,24 @@
-// Step of the first run: calibrates the first printer with a few sheets, so that users pay exactly what came out.
+// Setup wizard step that calibrates the first printer with a few sheets, so that users pay for exactly what
+// was printed.
 import { Alert, List, Stack, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
-import { useAct } from "../../../shared/act.ts";
-import { ask } from "../../../shared/api.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { Acts, Step } from "./step.tsx";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-export function Calibration({ run, step, next, back }: StepProps) {
+export function CalibrationStep({ run, step, next, back }: StepProps) {
   const { say } = useWords();
   const printer = run.printer ?? "";
-  const { mutate, data, error, isPending } = useAct(() =>
-    ask("POST /api/v1/printers/{printer}/calibration", { params: { printer } }),
+  const { mutate, data, error, isPending } = useAction(() =>
+    callApi("POST /api/v1/printers/{printer}/calibration", { params: { printer } }),
   );
-  const seconds = useSeconds(isPending);
+  const seconds = useElapsedSeconds(isPending);
   return (
-    <Step title={say("first-run.calibration", { printer })} step={step} {...(back ? { back } : {})}>
+    <WizardStep title={say("first-run.calibration", { printer })} step={step} {...(back ? { back } : {})}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -44,24 +45,24 @@ export function Calibration({ run, step, next, back }: StepProps) {
             </Alert>
           )}
           <ProblemNotice error={error} />
-          <Acts
+          <StepButtons
             act={say(data ? "first-run.next" : "first-run.calibration.print")}
             loading={isPending}
             {...(data ? {} : { skip: { word: say("first-run.skip"), go: () => next() } })}
           />
         </Stack>
       </form>
-    </Step>
+    </WizardStep>
   );
 }
 
-/** Seconds since the beginning. */
-function useSeconds(running: boolean): number {
+/** Counts the seconds since `running` became true. */
+function useElapsedSeconds(running: boolean): number {
   const [seconds, setSeconds] = useState(0);
   useEffect(() => {
     if (!running) return;
     setSeconds(0);
-    const timer = setInterval(() => setSeconds((before) => before + 1), 1_000);
+    const timer = setInterval(() => setSeconds((previous) => previous + 1), 1_000);
     return () => clearInterval(timer);
   }, [running]);
   return seconds;

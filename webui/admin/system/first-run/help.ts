@@ -1,7 +1,7 @@
 // Places in the manual for the first run.
 import type { HelpAddress } from "../../../help/chapters.ts";
 
-/** Places for the steps of the first run, in their order. */
-export const helpOfStep: readonly HelpAddress[] = (
+/** Help sections for the steps of the setup wizard, in order. */
+export const helpByStep: readonly HelpAddress[] = (
   ["code", "place", "network", "printer", "calibration", "prices", "person", "ready"] as const
 ).map((heading): HelpAddress => `first-run#${heading}`);

@@ -1,13 +1,13 @@
-// Step of the first run: network and clock, which can be changed.
+// Setup wizard step that shows the network and clock settings and lets the administrator change them.
 import { useWords } from "../../../shared/words.tsx";
 import { NetworkPanel } from "../../network/network-panel.tsx";
-import { Acts, Step } from "./step.tsx";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-export function Network({ step, next, back }: StepProps) {
+export function NetworkStep({ step, next, back }: StepProps) {
   const { say } = useWords();
   return (
-    <Step
+    <WizardStep
       title={say("first-run.network")}
       hint={say("first-run.network.hint")}
       step={step}
@@ -20,8 +20,8 @@ export function Network({ step, next, back }: StepProps) {
           next();
         }}
       >
-        <Acts act={say("first-run.next")} />
+        <StepButtons act={say("first-run.next")} />
       </form>
-    </Step>
+    </WizardStep>
   );
 }

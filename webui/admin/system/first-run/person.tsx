@@ -1,39 +1,39 @@
-// Step of the first run: the first user, with name, login, credit, and a card that is held to the reader.
+// Setup wizard step that adds the first user, with a name, a login, credit, and a card held to the reader.
 import { SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
-import { newKey, ask } from "../../../shared/api.ts";
-import { useAct } from "../../../shared/act.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { Acts, Step } from "./step.tsx";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-const creditFirst = 50_000;
+const defaultCredit = 50_000;
 
-export function Person({ run, step, next, back }: StepProps) {
+export function PersonStep({ run, step, next, back }: StepProps) {
   const { say } = useWords();
   return (
-    <Step
+    <WizardStep
       title={say("first-run.person")}
       hint={say("first-run.person.hint")}
       step={step}
       {...(back ? { back } : {})}
     >
-      <Form run={run} next={next} />
-    </Step>
+      <FirstUserForm run={run} next={next} />
+    </WizardStep>
   );
 }
 
-function Form({ run, next }: Pick<StepProps, "run" | "next">) {
+function FirstUserForm({ run, next }: Pick<StepProps, "run" | "next">) {
   const { say } = useWords();
   const [name, setName] = useState("");
   const [typedLogin, setLogin] = useState<string>();
-  const [credit, setCredit] = useState<number | undefined>(creditFirst);
+  const [credit, setCredit] = useState<number | undefined>(defaultCredit);
   const [card, setCard] = useState("");
-  const login = typedLogin ?? loginOf(name);
-  const { mutate, error, isPending } = useAdding({ name, login, credit, card }, () =>
+  const login = typedLogin ?? suggestLogin(name);
+  const { mutate, error, isPending } = useAddPerson({ name, login, credit, card }, () =>
     next({ person: login }),
   );
   return (
@@ -54,7 +54,7 @@ function Form({ run, next }: Pick<StepProps, "run" | "next">) {
             required
             withAsterisk={false}
           />
-          <MoneyInput label={say("first-run.person.credit")} first={creditFirst} onAmount={setCredit} />
+          <MoneyInput label={say("first-run.person.credit")} first={defaultCredit} onAmount={setCredit} />
         </SimpleGrid>
         <TextInput
           label={say("first-run.person.login")}
@@ -70,7 +70,7 @@ function Form({ run, next }: Pick<StepProps, "run" | "next">) {
         />
         <CardInput reader={run.reader} card={card} change={setCard} />
         <ProblemNotice error={error} />
-        <Acts
+        <StepButtons
           act={say("first-run.person.add")}
           loading={isPending}
           disabled={credit === undefined || credit < 0}
@@ -90,12 +90,12 @@ interface CardProps {
 /** Field for a card's number: typed, or read by the reader while the page is open. */
 function CardInput({ reader, card, change }: CardProps) {
   const { say } = useWords();
-  const [read, setRead] = useState<string>();
-  useReader(reader, (number) => {
+  const [scannedCard, setScannedCard] = useState<string>();
+  useCardReader(reader, (number) => {
     change(number);
-    setRead(number);
+    setScannedCard(number);
   });
-  const isRead = read !== undefined && read === card;
+  const isScanned = scannedCard !== undefined && scannedCard === card;
   return (
     <>
       <TextInput
@@ -108,10 +108,10 @@ function CardInput({ reader, card, change }: CardProps) {
         autoCapitalize="none"
         spellCheck={false}
         rightSection={
-          isRead ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined
+          isScanned ? <IconCircleCheck color="var(--mantine-color-green-text)" aria-hidden /> : undefined
         }
       />
-      {isRead && <Text role="status">{say("first-run.person.card.read")}</Text>}
+      {isScanned && <Text role="status">{say("first-run.person.card.read")}</Text>}
     </>
   );
 }
@@ -123,30 +123,33 @@ interface NewPerson {
   readonly card: string;
 }
 
-/** Adds the user, their credit and their card in three requests; what was done before one of them failed is not done twice. */
-function useAdding({ name, login, credit = 0, card }: NewPerson, done: () => void) {
+/**
+ * Adds the user, their credit and their card in three requests. A retry after a failure does not repeat the
+ * steps that succeeded.
+ */
+function useAddPerson({ name, login, credit = 0, card }: NewPerson, done: () => void) {
   const { say } = useWords();
-  const key = useRef(newKey());
-  const made = useRef<string>(undefined);
+  const key = useRef(newIdempotencyKey());
+  const createdLogin = useRef<string>(undefined);
   const params = { login };
-  return useAct(async () => {
-    if (made.current !== login) {
-      await ask("POST /api/v1/users", { body: { login, name, limited: true } });
-      made.current = login;
+  return useAction(async () => {
+    if (createdLogin.current !== login) {
+      await callApi("POST /api/v1/users", { body: { login, name, limited: true } });
+      createdLogin.current = login;
     }
     if (credit > 0)
-      await ask("POST /api/v1/users/{login}/top-ups", {
+      await callApi("POST /api/v1/users/{login}/top-ups", {
         params,
         key: key.current,
         body: { amount: credit, reason: say("first-run.person.reason") },
       });
     if (card.trim() !== "")
-      await ask("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
+      await callApi("POST /api/v1/users/{login}/cards", { params, body: { number: card.trim() } });
   }, done);
 }
 
-/** Amélie Brunel → amelie.brunel */
-const loginOf = (name: string): string =>
+/** Derives a login from a name: Amélie Brunel → amelie.brunel */
+const suggestLogin = (name: string): string =>
   name
     .normalize("NFD")
     .replace(/\p{M}+/gu, "")
@@ -155,24 +158,24 @@ const loginOf = (name: string): string =>
     .replace(/^\.+|\.+$/g, "")
     .slice(0, 64);
 
-/** Asks for the next card at the reader for as long as the page is open. */
-function useReader(terminal: string | undefined, read: (number: string) => void): void {
-  const tell = useRef(read);
-  tell.current = read;
+/** Long-polls the terminal's reader for cards while the page is open. */
+function useCardReader(terminal: string | undefined, onCard: (number: string) => void): void {
+  const onCardRef = useRef(onCard);
+  onCardRef.current = onCard;
   useEffect(() => {
     if (terminal === undefined) return;
-    const leaving = new AbortController();
+    const controller = new AbortController();
     const listen = async (): Promise<void> => {
-      while (!leaving.signal.aborted) {
-        const { number } = await ask("POST /api/v1/terminals/{terminal}/card-readings", {
+      while (!controller.signal.aborted) {
+        const { number } = await callApi("POST /api/v1/terminals/{terminal}/card-readings", {
           params: { terminal },
-          signal: leaving.signal,
+          signal: controller.signal,
         });
-        if (number !== undefined && !leaving.signal.aborted) tell.current(number);
+        if (number !== undefined && !controller.signal.aborted) onCardRef.current(number);
       }
     };
-    // Without a reader the number is typed.
+    // Ignore reader errors, because the number can still be typed.
     void listen().catch(() => undefined);
-    return () => leaving.abort();
+    return () => controller.abort();
   }, [terminal]);
 }

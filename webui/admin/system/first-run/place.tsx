@@ -1,50 +1,51 @@
-// Step of the first run: language, currency and time zone, as the box and the browser found them.
+// Setup wizard step for the language, currency and time zone, prefilled from the box and the browser.
 import { Select, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { LocaleView } from "../../../../daemon/features/system/routes/place.ts";
 import { formatTime } from "../../../../daemon/words/format.ts";
-import { useAct } from "../../../shared/act.ts";
-import { ask } from "../../../shared/api.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
 import { languageNames } from "../../../shared/language-names.ts";
-import { Opening, ProblemNotice } from "../../../shared/states.tsx";
+import { PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
 import { languages, useWords } from "../../../shared/words.tsx";
-import { placeAsked } from "../queries.ts";
-import { backAgain } from "./back-again.ts";
-import { Acts, Step } from "./step.tsx";
+import { placeQuery } from "../queries.ts";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
+import { waitForRestart } from "./wait-for-restart.ts";
 
-export function Place(props: StepProps) {
+export function LocaleStep(props: StepProps) {
   const { say } = useWords();
-  const { data: place } = useQuery(placeAsked);
+  const { data: place } = useQuery(placeQuery);
   const { step, back } = props;
   return (
-    <Step
+    <WizardStep
       title={say("first-run.place")}
       hint={say("first-run.place.hint")}
       step={step}
       {...(back ? { back } : {})}
     >
-      {place ? <Form place={place} {...props} /> : <Opening />}
-    </Step>
+      {place ? <LocaleForm place={place} {...props} /> : <PageSpinner />}
+    </WizardStep>
   );
 }
 
-function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) {
-  const { say, language: read } = useWords();
-  // On the first visit what the browser knows is likelier than what a new box was born with.
+function LocaleForm({ place, run, next }: StepProps & { readonly place: LocaleView }) {
+  const { say, language: uiLanguage } = useWords();
+  // The first time through, the browser's language and time zone are a better guess than the box's factory
+  // defaults.
   const isFirst = run.step === "place";
-  const [language, setLanguage] = useState(isFirst ? read : place.language);
+  const [language, setLanguage] = useState(isFirst ? uiLanguage : place.language);
   const [currency, setCurrency] = useState(place.currency);
   const [zone, setZone] = useState(
     isFirst ? (Intl.DateTimeFormat().resolvedOptions().timeZone ?? place.zone) : place.zone,
   );
-  const currencies = useCurrencies(read);
+  const currencies = useCurrencies(uiLanguage);
   const zones = useMemo(() => [...new Set([zone, ...Intl.supportedValuesOf("timeZone")])], [zone]);
-  const { mutate, error, isPending } = useAct(
+  const { mutate, error, isPending } = useAction(
     async () => {
-      const { restarts } = await ask("PUT /api/v1/place", { body: { language, currency, zone } });
-      if (restarts) await backAgain();
+      const { restarts } = await callApi("PUT /api/v1/place", { body: { language, currency, zone } });
+      if (restarts) await waitForRestart();
     },
     () => next(),
   );
@@ -79,7 +80,7 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
         />
         <Select
           label={say("first-run.zone")}
-          description={say("first-run.zone.hint", { time: formatTime(read, Date.now(), zone) })}
+          description={say("first-run.zone.hint", { time: formatTime(uiLanguage, Date.now(), zone) })}
           value={zone}
           onChange={(value) => setZone(value ?? zone)}
           data={zones}
@@ -88,7 +89,7 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
         />
         <ProblemNotice error={error} />
         {isPending && <Text role="status">{say("first-run.waits")}</Text>}
-        <Acts
+        <StepButtons
           act={say("first-run.next")}
           loading={isPending}
           skip={{ word: say("first-run.skip"), go: () => next() }}
@@ -98,7 +99,7 @@ function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) 
   );
 }
 
-/** ISO 4217, the euro first, each with its name. */
+/** Lists the ISO 4217 currencies with their names, the euro first. */
 function useCurrencies(language: string): { value: string; label: string }[] {
   return useMemo(() => {
     const names = new Intl.DisplayNames([language], { type: "currency" });

@@ -1,47 +1,54 @@
-// Step of the first run: the prices of a page in black and in colour.
+// Setup wizard step for the price of a black page and a colour page.
 import { SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PriceView } from "../../../../daemon/features/printers/routes/prices.ts";
-import { useAct } from "../../../shared/act.ts";
-import { ask } from "../../../shared/api.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
-import { Opening, ProblemNotice } from "../../../shared/states.tsx";
+import { PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { pricesAsked } from "../../printers/queries.ts";
-import { Acts, Step } from "./step.tsx";
+import { pricesQuery } from "../../printers/queries.ts";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-/** The one every printer has that names no other. */
-const usual = "default";
-/** Usual prices of schools, in ten-thousandths. */
-const monoFirst = 500;
-const colorFirst = 2000;
+/** Name of the price profile used by every printer that has no other. */
+const defaultProfile = "default";
+/** Typical school prices, in ten-thousandths of the currency unit. */
+const defaultMonoPrice = 500;
+const defaultColorPrice = 2000;
 
-export function Prices(props: StepProps) {
+export function PricesStep(props: StepProps) {
   const { say } = useWords();
-  const { data: prices } = useQuery(pricesAsked);
+  const { data: prices } = useQuery(pricesQuery);
   const { step, back } = props;
   return (
-    <Step
+    <WizardStep
       title={say("first-run.prices")}
       hint={say("first-run.prices.hint")}
       step={step}
       {...(back ? { back } : {})}
     >
-      {prices ? <Form price={prices.find(({ name }) => name === usual)} {...props} /> : <Opening />}
-    </Step>
+      {prices ? (
+        <PricesForm price={prices.find(({ name }) => name === defaultProfile)} {...props} />
+      ) : (
+        <PageSpinner />
+      )}
+    </WizardStep>
   );
 }
 
-function Form({ price, next }: StepProps & { readonly price: PriceView | undefined }) {
+function PricesForm({ price, next }: StepProps & { readonly price: PriceView | undefined }) {
   const { say } = useWords();
-  const [mono, setMono] = useState<number | undefined>(price?.mono ?? monoFirst);
-  const [color, setColor] = useState<number | undefined>(price?.color ?? colorFirst);
+  const [mono, setMono] = useState<number | undefined>(price?.mono ?? defaultMonoPrice);
+  const [color, setColor] = useState<number | undefined>(price?.color ?? defaultColorPrice);
   const isReady = mono !== undefined && color !== undefined && mono >= 0 && color >= 0;
-  const { mutate, error, isPending } = useAct(
+  const { mutate, error, isPending } = useAction(
     () =>
-      ask("PUT /api/v1/prices/{price}", { params: { price: usual }, body: isReady ? { mono, color } : {} }),
+      callApi("PUT /api/v1/prices/{price}", {
+        params: { price: defaultProfile },
+        body: isReady ? { mono, color } : {},
+      }),
     () => next(),
   );
   return (
@@ -55,13 +62,13 @@ function Form({ price, next }: StepProps & { readonly price: PriceView | undefin
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
           <MoneyInput
             label={say("admin.price.mono")}
-            first={price?.mono ?? monoFirst}
+            first={price?.mono ?? defaultMonoPrice}
             onAmount={setMono}
             size="md"
           />
           <MoneyInput
             label={say("admin.price.color")}
-            first={price?.color ?? colorFirst}
+            first={price?.color ?? defaultColorPrice}
             onAmount={setColor}
             size="md"
           />
@@ -70,7 +77,7 @@ function Form({ price, next }: StepProps & { readonly price: PriceView | undefin
           {say("first-run.prices.free")}
         </Text>
         <ProblemNotice error={error} />
-        <Acts
+        <StepButtons
           act={say("first-run.next")}
           loading={isPending}
           disabled={!isReady}

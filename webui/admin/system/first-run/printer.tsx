@@ -1,51 +1,53 @@
-// Step of the first run: the first printer, chosen from those that announce themselves, or found at an address; with a queue and a reader.
+// Setup wizard step that adds the first printer, discovered on the network or entered by address, along with
+// a queue and a card reader.
 import { Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { useAct } from "../../../shared/act.ts";
-import { ask } from "../../../shared/api.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { FindPrinter } from "../../printers/find-printer.tsx";
-import { TitledNameInput, titleOf } from "../../parts/name-input.tsx";
-import { PrinterAnswered } from "../../printers/printer-form.tsx";
-import { Acts, Step } from "./step.tsx";
+import { TitledNameInput, titleToStore } from "../../parts/name-input.tsx";
+import { PrinterSearch } from "../../printers/find-printer.tsx";
+import { PrinterContactNotice } from "../../printers/printer-form.tsx";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-export function Printer({ run, step, next, back }: StepProps) {
+export function PrinterStep({ run, step, next, back }: StepProps) {
   const { say } = useWords();
   const [uri, setUri] = useState("");
   const [naming, setNaming] = useState({ name: "", title: "" });
   const { name } = naming;
-  const { mutate, data, error, isPending } = useAct(
+  const { mutate, data, error, isPending } = useAction(
     async () => {
-      const added = await ask("PUT /api/v1/printers/{printer}", {
+      const added = await callApi("PUT /api/v1/printers/{printer}", {
         params: { printer: name },
-        body: { uri, title: titleOf(naming) },
+        body: { uri, title: titleToStore(naming) },
       });
-      const { queues } = await ask("GET /api/v1/queues");
-      const usual = queues.find((queue) => queue.default);
-      // One queue for the house: a second printer joins it.
-      const printers = [...new Set([...(usual?.mode === "pull" ? usual.printers : []), name])];
-      const queue = usual?.mode === "pull" ? usual.name : say("first-run.queue");
-      await ask("PUT /api/v1/queues/{queue}", {
+      const { queues } = await callApi("GET /api/v1/queues");
+      const defaultQueue = queues.find((queue) => queue.default);
+      // The site gets a single pull queue, so a second printer is added to the existing one.
+      const printers = [...new Set([...(defaultQueue?.mode === "pull" ? defaultQueue.printers : []), name])];
+      const queue = defaultQueue?.mode === "pull" ? defaultQueue.name : say("first-run.queue");
+      await callApi("PUT /api/v1/queues/{queue}", {
         params: { queue },
         body: { mode: "pull", printers, makeDefault: true },
       });
-      await ask("POST /api/v1/first-run/terminal", { body: { printer: name } });
+      await callApi("POST /api/v1/first-run/terminal", { body: { printer: name } });
       return added;
     },
     (added) => added.reached && next({ printer: name }),
   );
   const skip = () => (data ? next({ printer: name }) : next());
-  const word = run.printer === undefined && !data ? say("first-run.printer.without") : say("first-run.next");
+  const skipLabel =
+    run.printer === undefined && !data ? say("first-run.printer.without") : say("first-run.next");
   return (
-    <Step
+    <WizardStep
       title={say("first-run.printer")}
       hint={say("first-run.printer.hint")}
       step={step}
       {...(back ? { back } : {})}
     >
-      <FindPrinter
+      <PrinterSearch
         chosen={uri}
         choose={(found) => {
           setUri(found.uri);
@@ -70,18 +72,18 @@ export function Printer({ run, step, next, back }: StepProps) {
           <ProblemNotice error={error} />
           {data && !data.reached && (
             <>
-              <PrinterAnswered {...data} />
+              <PrinterContactNotice {...data} />
               <Text>{say("first-run.printer.anyway")}</Text>
             </>
           )}
-          <Acts
+          <StepButtons
             act={say("first-run.printer.add")}
             loading={isPending}
             disabled={uri === ""}
-            skip={{ word, go: skip }}
+            skip={{ word: skipLabel, go: skip }}
           />
         </Stack>
       </form>
-    </Step>
+    </WizardStep>
   );
 }

@@ -1,30 +1,30 @@
-// Last step of the first run: what works, how users print, and a first page to see it.
+// Last step of the setup wizard: lists what is set up, explains how users print, and offers a test print.
 import { Anchor, Group, Stack, Text, Title } from "@mantine/core";
 import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { StatusView } from "../../../../daemon/features/system/routes/status.ts";
-import Code from "../../../shared/code.tsx";
-import { Opening } from "../../../shared/states.tsx";
+import Code from "../../../shared/qr-code.tsx";
+import { PageSpinner } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { statusAsked, terminalsAsked } from "../../parts/queries.ts";
-import { pricesAsked, queuesAsked } from "../../printers/queries.ts";
+import { statusQuery, terminalsQuery } from "../../parts/queries.ts";
+import { pricesQuery, queuesQuery } from "../../printers/queries.ts";
 import classes from "./step.module.css";
-import { Acts, Step } from "./step.tsx";
-import { TestPrint } from "./test-print.tsx";
+import { StepButtons, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
+import { TestPrint } from "./test-print.tsx";
 
-export function Ready({ run, step, next, back }: StepProps) {
+export function ReadyStep({ run, step, next, back }: StepProps) {
   const { say } = useWords();
-  const { data: status } = useQuery(statusAsked);
-  const { data: queues } = useQuery(queuesAsked);
-  const usual = queues?.find((queue) => queue.default);
-  if (!status || !queues) return <Opening />;
+  const { data: status } = useQuery(statusQuery);
+  const { data: queues } = useQuery(queuesQuery);
+  const defaultQueue = queues?.find((queue) => queue.default);
+  if (!status || !queues) return <PageSpinner />;
   return (
-    <Step title={say("first-run.ready")} step={step} {...(back ? { back } : {})}>
-      <Works run={run} status={status} />
-      {usual && <How status={status} uri={usual.uri} />}
-      {usual && run.person !== undefined && run.printer !== undefined && (
+    <WizardStep title={say("first-run.ready")} step={step} {...(back ? { back } : {})}>
+      <SetupChecklist run={run} status={status} />
+      {defaultQueue && <PrintingInstructions status={status} uri={defaultQueue.uri} />}
+      {defaultQueue && run.person !== undefined && run.printer !== undefined && (
         <TestPrint person={run.person} printer={run.printer} />
       )}
       <div>
@@ -52,19 +52,19 @@ export function Ready({ run, step, next, back }: StepProps) {
           next();
         }}
       >
-        <Acts act={say("first-run.finish")} />
+        <StepButtons act={say("first-run.finish")} />
       </form>
-    </Step>
+    </WizardStep>
   );
 }
 
-function Works({ run, status }: { readonly run: StepProps["run"]; readonly status: StatusView }) {
+function SetupChecklist({ run, status }: { readonly run: StepProps["run"]; readonly status: StatusView }) {
   const { say, money } = useWords();
-  const { data: prices = [] } = useQuery(pricesAsked);
-  const { data: terminals = [] } = useQuery(terminalsAsked);
+  const { data: prices = [] } = useQuery(pricesQuery);
+  const { data: terminals = [] } = useQuery(terminalsQuery);
   const { printer, person, reader } = run;
   const price = prices.find(({ name }) => name === "default") ?? prices[0];
-  const served = terminals.find(({ name }) => name === reader);
+  const readerTerminal = terminals.find(({ name }) => name === reader);
   const lines: readonly (readonly [works: boolean, sentence: string])[] = [
     printer === undefined
       ? [false, say("first-run.ready.no-printer")]
@@ -75,8 +75,8 @@ function Works({ run, status }: { readonly run: StepProps["run"]; readonly statu
     person === undefined
       ? [false, say("first-run.ready.no-person")]
       : [true, say("first-run.ready.person", { person })],
-    served
-      ? [true, say("first-run.ready.terminal", { terminal: served.name })]
+    readerTerminal
+      ? [true, say("first-run.ready.terminal", { terminal: readerTerminal.name })]
       : [false, say("first-run.ready.no-reader")],
     [status.clock.trusted, say(status.clock.trusted ? "first-run.ready.time" : "first-run.ready.no-time")],
   ];
@@ -96,7 +96,7 @@ function Works({ run, status }: { readonly run: StepProps["run"]; readonly statu
   );
 }
 
-function How({ status, uri }: { readonly status: StatusView; readonly uri: string }) {
+function PrintingInstructions({ status, uri }: { readonly status: StatusView; readonly uri: string }) {
   const { say } = useWords();
   const page = status.https ?? status.http;
   return (

@@ -1,11 +1,11 @@
-// Properties of every step of the first run.
+// Props that every step of the setup wizard receives.
 import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
 
 export interface StepProps {
   readonly run: FirstRunView;
-  /** Its place among the steps, from 1. */
+  /** Number of this step, starting at 1. */
   readonly step: number;
-  /** Goes on to the next step, with what was made in this one. */
-  readonly next: (made?: { readonly printer?: string; readonly person?: string }) => void;
+  /** Advances to the next step, passing on the printer or user that this step created. */
+  readonly next: (created?: { readonly printer?: string; readonly person?: string }) => void;
   readonly back?: () => void;
 }

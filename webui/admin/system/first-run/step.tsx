@@ -1,15 +1,15 @@
-// Frame of every step of the first run: progress, language, one act.
+// Layout shared by all steps of the setup wizard.
 import { Button, Card, Group, Progress, Stack, Text, Title } from "@mantine/core";
 import { IconArrowLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { HelpLink } from "../../../shared/help.tsx";
 import { LanguageChoice } from "../../../shared/language-choice.tsx";
-import { Mark } from "../../../shared/mark.tsx";
+import { Logo } from "../../../shared/logo.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { helpOfStep } from "./help.ts";
+import { helpByStep } from "./help.ts";
 import classes from "./step.module.css";
 
-const steps = 8;
+const stepCount = 8;
 
 interface Props {
   readonly title: string;
@@ -20,28 +20,28 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Page around one step: its title, the progress, help, the choice of language and the way back. */
-export function Step({ title, hint, step, back, children }: Props) {
+/** Page around one step: title, progress bar, help link, language choice and back button. */
+export function WizardStep({ title, hint, step, back, children }: Props) {
   const { say } = useWords();
   return (
     <main className={classes.page}>
       <Group justify="space-between" wrap="nowrap">
         <Group c="teal" gap="xs" wrap="nowrap">
-          <Mark size={32} />
+          <Logo size={32} />
           <Text fw={650} size="lg" c="var(--mantine-color-text)">
             Quoin
           </Text>
         </Group>
         <Group gap="sm" wrap="nowrap">
-          <HelpLink place={helpOfStep[step - 1] ?? "first-run"} />
+          <HelpLink place={helpByStep[step - 1] ?? "first-run"} />
           <LanguageChoice />
         </Group>
       </Group>
       <Stack gap={6}>
         <Text size="sm" c="dimmed" className="figures">
-          {say("first-run.of", { step, steps })}
+          {say("first-run.of", { step, steps: stepCount })}
         </Text>
-        <Progress value={(step / steps) * 100} size="sm" aria-hidden />
+        <Progress value={(step / stepCount) * 100} size="sm" aria-hidden />
       </Stack>
       <Card bg="var(--quoin-card)" shadow="sm" p="lg">
         <Stack>
@@ -74,16 +74,16 @@ export function Step({ title, hint, step, back, children }: Props) {
   );
 }
 
-interface ActsProps {
+interface StepButtonsProps {
   readonly act: string;
   readonly loading?: boolean;
   readonly disabled?: boolean;
-  /** The other way, with its word. */
+  /** Optional skip button: its label and its click handler. */
   readonly skip?: { readonly word: string; readonly go: () => void };
 }
 
-/** Buttons of a step: its act, and the way to skip it. */
-export function Acts({ act, loading = false, disabled = false, skip }: ActsProps) {
+/** A step's submit button and optional skip button. */
+export function StepButtons({ act, loading = false, disabled = false, skip }: StepButtonsProps) {
   return (
     <Group justify="space-between" mt="xs" className={classes.acts}>
       <Button type="submit" size="md" loading={loading} disabled={disabled}>

@@ -1,43 +1,44 @@
-// Prints the first page as the first user: taken, priced, released, charged.
+// Prints a test page as the first user, through the normal path: the job is submitted, priced, released and
+// charged.
 import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { useAct } from "../../../shared/act.ts";
-import { ask, newKey } from "../../../shared/api.ts";
+import { useAction } from "../../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 
-const lookEveryMs = 500;
+const pollMs = 500;
 
 export function TestPrint({ person, printer }: { readonly person: string; readonly printer: string }) {
   const { say, money } = useWords();
   const [job, setJob] = useState<string>();
-  const key = useRef(newKey());
-  const print = useAct(
-    () => ask("POST /api/v1/first-run/test-print", { body: { login: person } }),
-    (made) => setJob(String(made.job)),
+  const key = useRef(newIdempotencyKey());
+  const print = useAction(
+    () => callApi("POST /api/v1/first-run/test-print", { body: { login: person } }),
+    (submitted) => setJob(String(submitted.job)),
   );
-  const { data: now } = useQuery({
+  const { data: currentJob } = useQuery({
     queryKey: ["test-print", job],
-    queryFn: () => ask("GET /api/v1/jobs/{job}", { params: { job: job ?? "" }, query: { printer } }),
+    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: job ?? "" }, query: { printer } }),
     enabled: job !== undefined,
-    refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? lookEveryMs : false),
+    refetchInterval: ({ state }) => (state.data?.endedAt === undefined ? pollMs : false),
   });
-  const release = useAct((shown: number) =>
-    ask("POST /api/v1/jobs/{job}/release", {
+  const release = useAction((shownPrice: number) =>
+    callApi("POST /api/v1/jobs/{job}/release", {
       params: { job: job ?? "" },
       key: key.current,
-      body: { printer, shown },
+      body: { printer, shown: shownPrice },
     }),
   );
   const { mutate, isIdle } = release;
-  const price = now?.held === true ? now.price : undefined;
+  const price = currentJob?.held === true ? currentJob.price : undefined;
   useEffect(() => {
     if (price !== undefined && isIdle) mutate(price);
   }, [price, isIdle, mutate]);
-  const problem = now?.held === true ? now.sentence : undefined;
-  const isOver = now?.endedAt !== undefined || problem !== undefined;
+  const problem = currentJob?.held === true ? currentJob.sentence : undefined;
+  const isOver = currentJob?.endedAt !== undefined || problem !== undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver && !release.error);
   return (
     <Stack gap="xs">
@@ -50,7 +51,7 @@ export function TestPrint({ person, printer }: { readonly person: string; readon
           variant="default"
           loading={isUnderWay}
           onClick={() => {
-            key.current = newKey();
+            key.current = newIdempotencyKey();
             release.reset();
             setJob(undefined);
             print.mutate();
@@ -60,15 +61,19 @@ export function TestPrint({ person, printer }: { readonly person: string; readon
         </Button>
       </Group>
       {isUnderWay && <Text role="status">{say("first-run.test.waits")}</Text>}
-      {now?.endedAt !== undefined && (
+      {currentJob?.endedAt !== undefined && (
         <Alert
           role="status"
-          color={(now.impressions ?? 0) > 0 && now.review === undefined ? "green" : "red"}
+          color={(currentJob.impressions ?? 0) > 0 && currentJob.review === undefined ? "green" : "red"}
           icon={
-            now.review === undefined ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />
+            currentJob.review === undefined ? (
+              <IconCircleCheck aria-hidden />
+            ) : (
+              <IconAlertTriangle aria-hidden />
+            )
           }
         >
-          {now.sentence ?? say("first-run.test.printed", { amount: money(now.charged ?? 0) })}
+          {currentJob.sentence ?? say("first-run.test.printed", { amount: money(currentJob.charged ?? 0) })}
         </Alert>
       )}
       {problem !== undefined && (

@@ -1,86 +1,89 @@
-// The first run after the first administrator: a page for each step with its own address; the box remembers the progress.
+// Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
+// stores the progress.
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ComponentType, useEffect, useState } from "react";
 import { useLocation } from "wouter";
 import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
-import { ask } from "../../../shared/api.ts";
-import { Lost, Opening } from "../../../shared/states.tsx";
-import { firstRunAsked } from "../queries.ts";
-import { Calibration } from "./calibration.tsx";
-import { Network } from "./network.tsx";
-import { Person } from "./person.tsx";
-import { Place } from "./place.tsx";
-import { Prices } from "./prices.tsx";
-import { Printer } from "./printer.tsx";
-import { Ready } from "./ready.tsx";
+import { callApi } from "../../../shared/api.ts";
+import { PageSpinner, UnreachableNotice } from "../../../shared/states.tsx";
+import { firstRunQuery } from "../queries.ts";
+import { CalibrationStep } from "./calibration.tsx";
+import { NetworkStep } from "./network.tsx";
+import { PersonStep } from "./person.tsx";
+import { LocaleStep } from "./place.tsx";
+import { PricesStep } from "./prices.tsx";
+import { PrinterStep } from "./printer.tsx";
+import { ReadyStep } from "./ready.tsx";
 import type { StepProps } from "./step-props.ts";
 
 type StepName = NonNullable<FirstRunView["step"]>;
 
 const steps: readonly { readonly name: StepName; readonly Page: ComponentType<StepProps> }[] = [
-  { name: "place", Page: Place },
-  { name: "network", Page: Network },
-  { name: "printer", Page: Printer },
-  { name: "calibration", Page: Calibration },
-  { name: "prices", Page: Prices },
-  { name: "person", Page: Person },
-  { name: "ready", Page: Ready },
+  { name: "place", Page: LocaleStep },
+  { name: "network", Page: NetworkStep },
+  { name: "printer", Page: PrinterStep },
+  { name: "calibration", Page: CalibrationStep },
+  { name: "prices", Page: PricesStep },
+  { name: "person", Page: PersonStep },
+  { name: "ready", Page: ReadyStep },
 ];
 
 const root = "/admin/first-run";
-const addressOf = (name: StepName): string => `${root}/${name}`;
+const stepUrl = (name: StepName): string => `${root}/${name}`;
 
-export function Wizard() {
-  const { data: run, isPending, refetch } = useQuery(firstRunAsked);
-  if (isPending) return <Opening />;
-  if (!run) return <Lost again={() => void refetch()} />;
-  return <Walk run={run} />;
+export function SetupWizard() {
+  const { data: run, isPending, refetch } = useQuery(firstRunQuery);
+  if (isPending) return <PageSpinner />;
+  if (!run) return <UnreachableNotice again={() => void refetch()} />;
+  return <WizardSteps run={run} />;
 }
 
-function Walk({ run }: { readonly run: FirstRunView }) {
+function WizardSteps({ run }: { readonly run: FirstRunView }) {
   const client = useQueryClient();
-  const [at, go] = useLocation();
-  const index = steps.findIndex(({ name }) => addressOf(name) === at);
-  // Step that this page opened itself: the box's answer may be shown a moment after the address changed.
-  const [went, setWent] = useState(0);
+  const [path, navigate] = useLocation();
+  const index = steps.findIndex(({ name }) => stepUrl(name) === path);
+  // Index of the step that this page last navigated to. The cached progress may lag a moment behind the URL.
+  const [visitedIndex, setVisitedIndex] = useState(0);
   const furthest = Math.max(
-    went,
+    visitedIndex,
     steps.findIndex(({ name }) => name === run.step),
   );
   const { mutate } = useMutation({
     mutationFn: (body: { step: StepName | "done"; printer?: string; person?: string }) =>
-      ask("PUT /api/v1/first-run", { body }),
-    onSuccess: async (after) => {
-      // An answer on its way tells where the box was before.
-      await client.cancelQueries({ queryKey: firstRunAsked.queryKey });
-      client.setQueryData(firstRunAsked.queryKey, after);
+      callApi("PUT /api/v1/first-run", { body }),
+    onSuccess: async (updated) => {
+      // Cancel any fetch in flight, because it would return the previous step.
+      await client.cancelQueries({ queryKey: firstRunQuery.queryKey });
+      client.setQueryData(firstRunQuery.queryKey, updated);
     },
   });
-  // An unknown step, or one too far, leads to the current one.
-  const lost = run.open && (index < 0 || index > furthest);
+  // An unknown step, or one not reached yet, redirects to the current step.
+  const isInvalidStep = run.open && (index < 0 || index > furthest);
   useEffect(() => {
-    if (!run.open) go("/admin", { replace: true });
-    else if (lost) go(addressOf(run.step ?? "place"), { replace: true });
-  }, [run, lost, go]);
-  const here = steps[index];
-  if (!run.open || lost || here === undefined) return <Opening />;
-  const passes = ({ name }: { readonly name: StepName }, printer = run.printer): boolean =>
+    if (!run.open) navigate("/admin", { replace: true });
+    else if (isInvalidStep) navigate(stepUrl(run.step ?? "place"), { replace: true });
+  }, [run, isInvalidStep, navigate]);
+  const current = steps[index];
+  if (!run.open || isInvalidStep || current === undefined) return <PageSpinner />;
+  const isSkipped = ({ name }: { readonly name: StepName }, printer = run.printer): boolean =>
     name === "calibration" && printer === undefined;
-  const before = steps.slice(0, index).findLast((step) => !passes(step));
+  const previousStep = steps.slice(0, index).findLast((step) => !isSkipped(step));
   return (
-    <here.Page
-      key={here.name}
+    <current.Page
+      key={current.name}
       run={run}
       step={index + 2}
-      {...(before ? { back: () => go(addressOf(before.name)) } : {})}
-      next={(made = {}) => {
-        const after = steps.slice(index + 1).find((step) => !passes(step, made.printer ?? run.printer));
+      {...(previousStep ? { back: () => navigate(stepUrl(previousStep.name)) } : {})}
+      next={(created = {}) => {
+        const nextStep = steps
+          .slice(index + 1)
+          .find((step) => !isSkipped(step, created.printer ?? run.printer));
         mutate(
-          { step: after?.name ?? "done", ...made },
+          { step: nextStep?.name ?? "done", ...created },
           {
             onSuccess: () => {
-              setWent(after ? steps.indexOf(after) : 0);
-              go(after ? addressOf(after.name) : "/admin");
+              setVisitedIndex(nextStep ? steps.indexOf(nextStep) : 0);
+              navigate(nextStep ? stepUrl(nextStep.name) : "/admin");
             },
           },
         );

@@ -1,4 +1,5 @@
-// Tests shared accounts of another product: what each becomes, with whom and how much, and that one step takes all of it back.
+// Tests importing another product's shared accounts: what each becomes, its members and its amount, and
+// undoing the import in one step.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,11 +11,11 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { AccountImporter } from "../../../../../daemon/features/directories/import/account-importer.ts";
 import { ImportRecords } from "../../../../../daemon/features/directories/import/import-records.ts";
 import { PeopleImporter } from "../../../../../daemon/features/directories/import/importer.ts";
-import { accountListOf } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
-import { readSheetRows } from "../../../../../daemon/runtime/sheets/sheet.ts";
+import { parseAccountList } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
-import { openPlace } from "../../../books/keeping.ts";
+import { readSheetRows } from "../../../../../daemon/runtime/sheets/sheet.ts";
+import { openBooksFixture } from "../../../books/books-fixture.ts";
 
 const by: Actor = { kind: "operator", name: "test" };
 const list = (rows: readonly string[]) =>
@@ -24,7 +25,10 @@ const list = (rows: readonly string[]) =>
 const index = (number: string): string => `1.${number}`;
 const indexes = (number: string): readonly string[] => [index(number)];
 
-/** Name, part, enabled, code, credit, restricted, users, groups, invoice, comments, notes: PaperCut's own order, without heads. */
+/**
+ * PaperCut's export, without a header row: name, part, enabled, code, credit, restricted, users, groups,
+ * invoice, comments, notes.
+ */
 const exported = [
   "Physics\t\tY\t1001\t120.00\tY\tbob\tstaff\tUSER_CHOICE_OFF\tNO_COMMENT\tEvery lab",
   "Physics\tLab 2\tY\t1002\t30.50\tY\tbob, ghost\t\t\t\t",
@@ -35,9 +39,9 @@ const exported = [
   "physics\t\tY\t\t1.00\tY\t\t\t\t\t",
 ];
 
-async function place(t: TestContext) {
+async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-accounts-"));
-  const { accounting, close } = await openPlace(data);
+  const { accounting, close } = await openBooksFixture(data);
   t.after(async () => {
     await close();
     await rm(data, { recursive: true, force: true });
@@ -83,7 +87,7 @@ async function place(t: TestContext) {
 const choices = { kind: "activity", span: "year" } as const;
 
 test("PaperCut's shared accounts become activities, with their rest as a budget and their people", async (t) => {
-  const { accounting, accounts, people, of, budgets } = await place(t);
+  const { accounting, accounts, people, of, budgets } = await setUp(t);
   const looked = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(looked));
   const { added, members, unlimited, credit } = looked;
@@ -142,7 +146,7 @@ test("PaperCut's shared accounts become activities, with their rest as a budget 
 });
 
 test("a person has one department, and a budget of this site stays", async (t) => {
-  const { accounting, accounts, people, of, budgets } = await place(t);
+  const { accounting, accounts, people, of, budgets } = await setUp(t);
   const owner = { kind: "department", name: "Letters" } as const;
   await accounting.execute({
     name: "set-quota",
@@ -187,7 +191,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
     ["x".repeat(10_000), "1,00"],
     [`a${",".repeat(999)}`, "1,00"],
   ];
-  const { accounts, refused } = accountListOf(
+  const { accounts, refused } = parseAccountList(
     rows.map((cells, i) => ({ row: i + 1, cells })),
     "EUR",
   );
@@ -207,7 +211,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
 test("columns that a person chose count, whatever their heads are", async () => {
   const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
   assert.ok(typeof rows !== "string");
-  const { accounts, refused } = accountListOf(rows, "EUR", ["name", "credit"]);
+  const { accounts, refused } = parseAccountList(rows, "EUR", ["name", "credit"]);
   assert.deepEqual(
     accounts.map(({ name, credit }) => [name, credit]),
     [["Chor", 120_000]],

@@ -1,4 +1,5 @@
-// Imports are taken back whole: cards and codes too, and also where the box was killed in the middle of one.
+// Tests that an import can be undone completely, including cards and codes, even if the box was killed during
+// it.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,11 +11,11 @@ import type { Actor } from "../../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../../daemon/domain/money.ts";
 import { ImportRecords } from "../../../../../daemon/features/directories/import/import-records.ts";
 import { PeopleImporter } from "../../../../../daemon/features/directories/import/importer.ts";
-import { ListPins } from "../../../../../daemon/features/directories/list-pins.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
+import { ImportedPins } from "../../../../../daemon/features/directories/imported-pins.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
-import { ann, openPlace } from "../../../books/keeping.ts";
+import { ann, openBooksFixture } from "../../../books/books-fixture.ts";
 
 const by: Actor = { kind: "operator", name: "test" };
 const list = (text: string) =>
@@ -31,9 +32,9 @@ const sealing = {
   hashSecret: async (text: string) => `hash ${text}`,
 };
 
-async function place(t: TestContext) {
+async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-import-"));
-  const { accounting, close } = await openPlace(data);
+  const { accounting, close } = await openBooksFixture(data);
   const booked = {
     isBooked: (id: string) =>
       accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.id === `${id}/0`),
@@ -44,7 +45,7 @@ async function place(t: TestContext) {
     await close();
     await rm(data, { recursive: true, force: true });
   });
-  const pins = new ListPins({
+  const pins = new ImportedPins({
     accounting,
     secrets: sealing,
     clock,
@@ -75,11 +76,11 @@ async function place(t: TestContext) {
 
 const choices = { from: "list", reason: "Opening credit" };
 const people = "login;name;department;card;code\nann;Ann B;3eA;C0FFEE;87654321\nbob;Bob;3eA;BEEF01;\n";
-/** Ann's name, card and code; Bob and his card. */
+/** Number of commands in the import: Ann's name, card and code, and Bob and his card. */
 const commands = 5;
 
 test("an import taken back gives people their name, cards and code of before", async (t) => {
-  const { accounting, importer } = await place(t);
+  const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   const one = importer();
   const done = await one.run(list(people), by, choices);
@@ -102,7 +103,7 @@ test("an import taken back gives people their name, cards and code of before", a
 });
 
 test("a code that an import gave to somebody who had none is taken back, unless they have another by now", async (t) => {
-  const { accounting, importer } = await place(t);
+  const { accounting, importer } = await setUp(t);
   const one = importer();
   for (const [later, left, kept] of [
     [undefined, undefined, 0],
@@ -118,7 +119,7 @@ test("a code that an import gave to somebody who had none is taken back, unless 
 });
 
 test("what a killed import did is listed by the next life of the box, and taken back", async (t) => {
-  const { accounting, importer } = await place(t);
+  const { accounting, importer } = await setUp(t);
   await accounting.execute({ name: "set-code", by, user: ann, index: index("12345678"), digits: 8 });
   for (let steps = 0; steps < commands; steps++) {
     let left = steps;
@@ -138,13 +139,17 @@ test("what a killed import did is listed by the next life of the box, and taken 
     await next.undo(id, by);
     const { code, cards, name } = accounting.query({ name: "user", id: ann }) ?? {};
     assert.deepEqual([code, cards, name], [index("12345678"), [], "Ann\u2028"], `after ${steps} steps`);
-    assert.equal(accounting.query({ name: "user-by-login", login: "bob" }), undefined, `after ${steps} steps`);
+    assert.equal(
+      accounting.query({ name: "user-by-login", login: "bob" }),
+      undefined,
+      `after ${steps} steps`,
+    );
     assert.deepEqual(await next.past(), []);
   }
 });
 
 test("credit of another product is given once, adds up, and goes with the import; who paid since keeps it", async (t) => {
-  const { accounting, importer } = await place(t);
+  const { accounting, importer } = await setUp(t);
   const balance = (login: string): number => {
     const user = accounting.query({ name: "user-by-login", login });
     return (user && accounting.query({ name: "user-credit", user: user.id })?.balance) ?? 0;
@@ -186,7 +191,7 @@ test("credit of another product is given once, adds up, and goes with the import
 });
 
 test("PaperCut's list has no heads: logins, credit, limits, names and mail addresses are read by its order", async (t) => {
-  const { importer } = await place(t);
+  const { importer } = await setUp(t);
   const preview = await importer().preview(
     list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"),
     choices,
@@ -200,7 +205,7 @@ test("PaperCut's list has no heads: logins, credit, limits, names and mail addre
 });
 
 test("Gespage's columns are known by their names, with a person's other login and how their jobs are released", async (t) => {
-  const { accounting, importer } = await place(t);
+  const { accounting, importer } = await setUp(t);
   const heads = [
     "Nom",
     "Commentaire",
@@ -258,8 +263,9 @@ test("Gespage's columns are known by their names, with a person's other login an
 });
 
 test("first PINs follow in the background, and an import taken back takes only those that are still its own", async (t) => {
-  const { accounting, importer, pins } = await place(t);
-  const pinOf = (login: string): string | undefined => accounting.query({ name: "user-by-login", login })?.pin;
+  const { accounting, importer, pins } = await setUp(t);
+  const pinOf = (login: string): string | undefined =>
+    accounting.query({ name: "user-by-login", login })?.pin;
   const arrived = async (): Promise<void> => {
     while (pins.waiting > 0) await clock.sleep(5);
   };

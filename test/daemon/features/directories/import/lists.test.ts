@@ -1,9 +1,10 @@
-// Tests lists of users as spreadsheets save them: read, understood by their heads, and judged row by row.
+// Tests user lists as spreadsheets save them: parsing, recognising the column headings, and validating each
+// row.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../../daemon/domain/user.ts";
-import { listOf } from "../../../../../daemon/features/directories/import/columns.ts";
+import { parseUserList } from "../../../../../daemon/features/directories/import/columns.ts";
 import { type KnownPeople, planImport } from "../../../../../daemon/features/directories/import/plan.ts";
 import { readSheetRows } from "../../../../../daemon/runtime/sheets/sheet.ts";
 import { workbook } from "../../../../fixtures/workbook.ts";
@@ -25,10 +26,10 @@ const people: KnownPeople = {
   byCode: () => undefined,
 };
 
-const planned = async (file: Uint8Array) => {
+const planFromFile = async (file: Uint8Array) => {
   const rows = await readSheetRows(file);
   assert.ok(typeof rows !== "string", String(rows));
-  return planImport(listOf(rows, { currency: "EUR" }), people, "EUR");
+  return planImport(parseUserList(rows, { currency: "EUR" }), people, "EUR");
 };
 
 const lines = [
@@ -59,7 +60,7 @@ test("a list is the same list in every form in which people save it", async () =
     XLSX: await workbook(lines.map((line) => line.split(";"))),
   };
   for (const [form, file] of Object.entries(forms)) {
-    const { added, changed, unchanged, refused } = await planned(file);
+    const { added, changed, unchanged, refused } = await planFromFile(file);
     const [karim, ...others] = added;
     assert.deepEqual([others.length, changed.length, unchanged], [0, 0, 1], form);
     assert.deepEqual(
@@ -83,7 +84,7 @@ test("a list is the same list in every form in which people save it", async () =
 });
 
 test("the row that is named is the row that a spreadsheet shows", async () => {
-  const { refused } = await planned(Buffer.from(text));
+  const { refused } = await planFromFile(Buffer.from(text));
   assert.deepEqual(
     refused.map(({ row }) => row),
     [3, 4, 6, 7, 8, 9],
@@ -91,7 +92,7 @@ test("the row that is named is the row that a spreadsheet shows", async () => {
 });
 
 test("a number of sixteen digits that Excel kept as a number is lost, and told as that", async () => {
-  const { refused } = await planned(
+  const { refused } = await planFromFile(
     await workbook([
       ["login", "card"],
       ["karim", 4563218765432198],
@@ -101,13 +102,15 @@ test("a number of sixteen digits that Excel kept as a number is lost, and told a
 });
 
 test("what changes is what the list says otherwise; an empty cell takes nothing away", async () => {
-  const { changed, unchanged } = await planned(Buffer.from("login,department,email\namelie,2nde4,\n"));
+  const { changed, unchanged } = await planFromFile(Buffer.from("login,department,email\namelie,2nde4,\n"));
   assert.deepEqual([changed.length, unchanged], [1, 0]);
   assert.deepEqual(changed[0]?.to, { row: 2, login: "amelie", cards: [], department: "2nde4" });
 });
 
 test("a list without heads: logins first, then names and cards by how they look", async () => {
-  const { added } = await planned(Buffer.from("karim\tKarim Benali\t04A1B2C3\nzoe\tZoé Petit\t04A1B2C4"));
+  const { added } = await planFromFile(
+    Buffer.from("karim\tKarim Benali\t04A1B2C3\nzoe\tZoé Petit\t04A1B2C4"),
+  );
   assert.deepEqual(
     added.map(({ login, name, cards }) => [login, name, cards]),
     [

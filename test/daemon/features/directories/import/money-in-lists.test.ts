@@ -1,11 +1,14 @@
-// Tests that balances, budgets and prices in a list are read as they stand, or their row is refused by name.
+// Tests that balances, budgets and prices in a list are either read exactly or refused with their row.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeXlsxFile from "write-excel-file/node";
-import { type ImportField, listOf } from "../../../../../daemon/features/directories/import/columns.ts";
+import {
+  type ImportField,
+  parseUserList,
+} from "../../../../../daemon/features/directories/import/columns.ts";
 import { planImport } from "../../../../../daemon/features/directories/import/plan.ts";
-import { priceListOf } from "../../../../../daemon/features/printers/price-list.ts";
-import { accountListOf } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
+import { parseAccountList } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
+import { parsePriceList } from "../../../../../daemon/features/printers/price-list.ts";
 import { readSheetRows, type SheetRow } from "../../../../../daemon/runtime/sheets/sheet.ts";
 import { ignoredColumns, type RefusedCell } from "../../../../../daemon/runtime/sheets/table.ts";
 
@@ -22,7 +25,7 @@ async function people(
   file: string | Uint8Array,
   choices: { from?: string; fields?: (ImportField | undefined)[] } = {},
 ) {
-  const list = listOf(await rowsOf(file), { currency: "EUR", ...choices });
+  const list = parseUserList(await rowsOf(file), { currency: "EUR", ...choices });
   const { added, refused } = planImport(list, nobody, "EUR");
   const credits = Object.fromEntries(added.map(({ login, credit = 0 }) => [login, credit / 10_000]));
   return { added, credits, refused: reasons(refused), ignored: ignoredColumns(list) };
@@ -128,7 +131,7 @@ test("a spreadsheet's computed balance and its percentages are read as they are 
     ["b", 0.05, 5.5],
   ]);
   assert.deepEqual(
-    priceListOf(await rowsOf(prices), "EUR").prices.map(({ vat }) => vat),
+    parsePriceList(await rowsOf(prices), "EUR").prices.map(({ vat }) => vat),
     [200, 55],
   );
 });
@@ -142,7 +145,7 @@ test("a price that cannot be read never takes that of another column", async () 
     "d;0;0,25;0,10;;",
     "e;0,05;;;-1;",
   ];
-  const { prices, refused } = priceListOf(
+  const { prices, refused } = parsePriceList(
     await rowsOf([...lines, "f;0,05;;;;normal", "Total;1;2;;;", "g;0,05;;;;"].join("\n")),
     "EUR",
   );
@@ -157,23 +160,23 @@ test("a price that cannot be read never takes that of another column", async () 
     "8 total",
   ]);
   assert.deepEqual(
-    reasons(priceListOf(await rowsOf("Tarif;N&B;Page en couleur\na;0,05;0,25"), "EUR").refused),
+    reasons(parsePriceList(await rowsOf("Tarif;N&B;Page en couleur\na;0,05;0,25"), "EUR").refused),
     ["2 unclear-column"],
   );
   assert.equal(
-    priceListOf(await rowsOf("a;0,05\nb;0,06"), "EUR", ["name", "mono"]).prices.length,
+    parsePriceList(await rowsOf("a;0,05\nb;0,06"), "EUR", ["name", "mono"]).prices.length,
     2,
     "a first row with a price is no head",
   );
 });
 
 test("a total is no shared account, and a balance is no sub-account", async () => {
-  const headed = accountListOf(
+  const headed = parseAccountList(
     await rowsOf("Compte;Solde;Limité\nPhysique;120;oui\nChimie;5;peut-être\nTotal;125;"),
     "EUR",
   );
   assert.deepEqual([headed.accounts.length, reasons(headed.refused)], [1, ["3 bad-answer", "4 total"]]);
-  assert.deepEqual(reasons(accountListOf(await rowsOf("Physique;120,00"), "EUR").refused), [
+  assert.deepEqual(reasons(parseAccountList(await rowsOf("Physique;120,00"), "EUR").refused), [
     "1 unclear-column",
   ]);
 });

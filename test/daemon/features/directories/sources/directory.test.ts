@@ -1,4 +1,4 @@
-// Tests reading a real OpenLDAP server: encrypted, page by page, with groups in groups, and what is said when something is wrong.
+// Tests reading a real OpenLDAP server: encryption, paging, nested groups, and error messages.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import {
@@ -10,8 +10,8 @@ import {
   tryDirectory,
 } from "../../../../../daemon/features/directories/sources/directory-reader.ts";
 import {
-  checkPassword,
-  connect,
+  checkDirectoryPassword,
+  connectToDirectory,
   findPerson,
 } from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
 import type {
@@ -20,8 +20,8 @@ import type {
 } from "../../../../../daemon/features/directories/sources/source-person.ts";
 import {
   isSourceProblem,
-  ownSignInProblem,
-  problemIn,
+  toSourceProblem,
+  toUserBindProblem,
 } from "../../../../../daemon/features/directories/sources/source-problem.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { controller, type Domain, guidOf, newestChange } from "../../../../fakes/active-directory.ts";
@@ -29,8 +29,8 @@ import {
   baseOf,
   domainOf,
   limitedReaderOf,
-  readerOf,
   readerPassword as password,
+  readerOf,
   type Slapd,
   startSlapd,
 } from "../../../../fakes/slapd.ts";
@@ -56,7 +56,7 @@ const groups = [
 ];
 
 test("each answer of a directory to a person's own sign-in refuses them; without one it is away", () => {
-  const problem = (code: number | string): string => ownSignInProblem(problemIn({ code })).problem;
+  const problem = (code: number | string): string => toUserBindProblem(toSourceProblem({ code })).problem;
   for (const code of [19, 49, 50, 53]) assert.equal(problem(code), "password-wrong", `${code}`);
   assert.deepEqual(
     [problem(52), problem("ECONNREFUSED"), problem("ETIMEDOUT")],
@@ -149,7 +149,11 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
 
   test("knows people by their password, whatever signs their login has", async () => {
     const check = async (login: string, typed: string): Promise<string> => {
-      const found = await checkPassword(options, { login, password: typed, readerPassword: password }, clock);
+      const found = await checkDirectoryPassword(
+        options,
+        { login, password: typed, readerPassword: password },
+        clock,
+      );
       return isSourceProblem(found) ? found.problem : found.dn;
     };
     assert.match(await check("amelie", "amelie secret"), /^uid=amelie,ou=3B/);
@@ -162,7 +166,7 @@ describe("a directory", { skip: needs("slapd", "openssl") }, () => {
       ["nobody", "x"],
     ] as const)
       assert.equal(await check(login, typed), "password-wrong", `${login}/${typed}`);
-    const connection = await connect(options, password, clock);
+    const connection = await connectToDirectory(options, password, clock);
     assert.ok(!isSourceProblem(connection));
     const amelie = await findPerson(connection, options, { login: "amelie" });
     assert.ok(amelie && !isSourceProblem(amelie));
@@ -258,7 +262,11 @@ describe("an Active Directory", { skip: needs("slapd", "openssl") }, () => {
   test("knows people by their password and their id of sixteen bytes", async () => {
     const { found } = await read();
     const signIn = async (id: string, typed: string): Promise<string> => {
-      const answer = await checkPassword(options, { readerPassword: password, password: typed, id }, clock);
+      const answer = await checkDirectoryPassword(
+        options,
+        { readerPassword: password, password: typed, id },
+        clock,
+      );
       return isSourceProblem(answer) ? answer.problem : answer.dn;
     };
     const id = found[0]?.id ?? "";

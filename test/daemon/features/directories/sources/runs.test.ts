@@ -1,4 +1,5 @@
-// Tests readings of a source from the list to the accounts: who comes, who goes, and what keeps a broken list from closing a school.
+// Tests syncing a source's list to the users: who is added, who leaves, and the safeguard that keeps a broken
+// list from closing everyone.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,16 +16,16 @@ import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { openPlace } from "../../../books/keeping.ts";
+import { openBooksFixture } from "../../../books/books-fixture.ts";
 
 const by: Actor = { kind: "operator", name: "test" };
 const school = "school" as SourceName;
 const index = (number: string): string => `1.${number}`;
 const secrets = { cardIndex: index, codeIndex: index, unseal: (text: string) => text };
 
-async function place(t: TestContext) {
+async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-sources-"));
-  const { accounting, close } = await openPlace(data);
+  const { accounting, close } = await openBooksFixture(data);
   const folder = join(data, "lists");
   await mkdir(folder);
   const log = createLog({ level: "error", sink: { write: () => undefined } });
@@ -59,7 +60,7 @@ async function place(t: TestContext) {
       await clock.sleep(5);
     }
   };
-  /** Reads a list as a whole, and answers how it ended. */
+  /** Runs a full sync of a list, and returns the finished run. */
   const read = async (list: string | Uint8Array, leavers?: number, source = school): Promise<SourceRun> => {
     await writeFile(join(folder, source), list);
     if (!accounting.query({ name: "source", source }))
@@ -87,7 +88,7 @@ const rows = (from: number, to: number, more = ""): string =>
   ].join("\n");
 
 test("people come from a list, change with it, and are left alone when it says the same", async (t) => {
-  const { read, named, accounting } = await place(t);
+  const { read, named, accounting } = await setUp(t);
   assert.deepEqual((await read(rows(0, 20))).counts, {
     read: 20,
     added: 20,
@@ -103,7 +104,7 @@ test("people come from a list, change with it, and are left alone when it says t
 });
 
 test("a list gives credit and PIN once, whatever it says later", async (t) => {
-  const { read, named, accounting, given } = await place(t);
+  const { read, named, accounting, given } = await setUp(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
   const balance = (): number | undefined =>
     accounting.query({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
@@ -115,7 +116,7 @@ test("a list gives credit and PIN once, whatever it says later", async (t) => {
 });
 
 test("a list that a program put there is read by itself, once, whoever looks", async (t) => {
-  const { reader, folder, accounting, named } = await place(t);
+  const { reader, folder, accounting, named } = await setUp(t);
   const file = "export.csv";
   await accounting.execute({
     name: "set-source",
@@ -138,7 +139,7 @@ test("a list that a program put there is read by itself, once, whoever looks", a
 });
 
 test("a list that comes empty, damaged or without logins closes nobody", async (t) => {
-  const { read, named } = await place(t);
+  const { read, named } = await setUp(t);
   await read(rows(0, 5));
   for (const [list, problem] of [
     ["", "list-empty"],
@@ -153,7 +154,7 @@ test("a list that comes empty, damaged or without logins closes nobody", async (
 });
 
 test("half a school is gone: they stay until an administrator says yes, and their credit stays for ever", async (t) => {
-  const { read, named, accounting, runs } = await place(t);
+  const { read, named, accounting, runs } = await setUp(t);
   await read(rows(0, 200));
   const gone = named("p150");
   assert.ok(gone);
@@ -183,7 +184,7 @@ test("half a school is gone: they stay until an administrator says yes, and thei
 });
 
 test("49 people fewer each hour are noticed at the second hour", async (t) => {
-  const { read } = await place(t);
+  const { read } = await setUp(t);
   await read(rows(0, 300));
   assert.equal((await read(rows(49, 300))).counts?.left, 49);
   const second = await read(rows(98, 300));
@@ -191,7 +192,7 @@ test("49 people fewer each hour are noticed at the second hour", async (t) => {
 });
 
 test("an activity that the source has no more is closed and keeps its name; it opens again with the first who has it", async (t) => {
-  const { accounting, read } = await place(t);
+  const { accounting, read } = await setUp(t);
   const list = (...activities: string[]): string =>
     [
       "login;matricule;activité;groupe",
@@ -226,7 +227,7 @@ test("an activity that the source has no more is closed and keeps its name; it o
 });
 
 test("a list with other ids for the same logins brings no second school", async (t) => {
-  const { read, accounting } = await place(t);
+  const { read, accounting } = await setUp(t);
   await read(rows(0, 100));
   const moved = rows(0, 100).replaceAll(/;(\d+)$/gm, ";new$1");
   const run = await read(moved);
@@ -235,7 +236,7 @@ test("a list with other ids for the same logins brings no second school", async 
 });
 
 test("of two sources that claim one card the first keeps it, and the second has it once it is free", async (t) => {
-  const { read, accounting } = await place(t);
+  const { read, accounting } = await setUp(t);
   const letters = "letters" as SourceName;
   await read(`${head}\nann.b;Ann;C0FFEE;1`);
   await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
@@ -248,7 +249,7 @@ test("of two sources that claim one card the first keeps it, and the second has 
 });
 
 test("what people typed stays text, and what cannot be used is told with its row", async (t) => {
-  const { read, named, runs } = await place(t);
+  const { read, named, runs } = await setUp(t);
   const list = [
     "Élèves de l'année;;;",
     head,
@@ -285,7 +286,7 @@ test("what people typed stays text, and what cannot be used is told with its row
 test("three directories have a paul each, and nobody has another's card", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
-  const { accounting, runs, ended } = await place(t);
+  const { accounting, runs, ended } = await setUp(t);
   const realms = ["sciences", "letters", "staff"];
   await using server = await startSlapd(
     Object.fromEntries(
@@ -314,7 +315,8 @@ test("three directories have a paul each, and nobody has another's card", {
     assert.ok(!isRefusal(begun));
     assert.deepEqual([(await ended(begun)).problem, (await ended(begun)).counts?.added], [undefined, 1]);
   }
-  const nameOf = (typed: string): string | undefined => accounting.query({ name: "user-by-name", typed })?.name;
+  const nameOf = (typed: string): string | undefined =>
+    accounting.query({ name: "user-by-name", typed })?.name;
   assert.deepEqual(
     realms.map((realm) => nameOf(`paul@${realm}.example`)),
     realms.map((realm) => `Paul of ${realm}`),
@@ -329,7 +331,7 @@ test("three directories have a paul each, and nobody has another's card", {
 test("codes of a supann directory get the names of their entities, and keep those that an administrator gave", {
   skip: needs("slapd", "openssl"),
 }, async (t) => {
-  const { accounting, runs, ended } = await place(t);
+  const { accounting, runs, ended } = await setUp(t);
   const realm = {
     entities: { HS4: "UFR Sciences", HS5: "UFR Lettres" },
     people: [{ uid: "amelie", entity: "HS4", affiliation: "student" }],

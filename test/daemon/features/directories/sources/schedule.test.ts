@@ -1,4 +1,4 @@
-// Tests when a source is read: once a night by the clock of its place, and in between as often as was chosen.
+// Tests when a source is synced: once a night in local time, and at the chosen interval in between.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, SourceName } from "../../../../../daemon/domain/ids.ts";

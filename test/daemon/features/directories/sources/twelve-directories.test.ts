@@ -1,5 +1,6 @@
-// Tests a university: twelve directories with 20 000 people, one login in two of them, and a directory that answers empty one night.
-// `npm run sweeps` reads all of them; everywhere else each directory has just more people than may leave it unasked.
+// Tests a university with twelve directories and 20 000 users, a login that exists in two of them, and a
+// directory that returns nothing one night. Outside `npm run sweeps`, each directory has just enough users
+// that losing all of them needs confirmation.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,21 +14,21 @@ import type { SourceRun } from "../../../../../daemon/domain/source.ts";
 import { SourceRuns } from "../../../../../daemon/features/directories/sources/runs.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { baseOf, readerOf, readerPassword, type Realm, startSlapd } from "../../../../fakes/slapd.ts";
+import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { openPlace } from "../../../books/keeping.ts";
+import { openBooksFixture } from "../../../books/books-fixture.ts";
 
 const by: Actor = { kind: "operator", name: "test" };
 const realms = Array.from({ length: 12 }, (_, n) => `realm${n}`);
-const each = isSweep ? 1_667 : 55;
+const usersPerRealm = isSweep ? 1_667 : 55;
 const index = (number: string): string => `1.${number}`;
 
-/** Paul is in the first two. */
+/** Builds a directory. Paul exists in the first two. */
 const realmOf = (realm: string): Realm => ({
   people: [
     ...(realms.indexOf(realm) < 2 ? [{ uid: "paul", name: `Paul of ${realm}` }] : []),
-    ...Array.from({ length: each }, (_, n) => ({ uid: `${realm}-${n}`, name: `Person ${n}` })),
+    ...Array.from({ length: usersPerRealm }, (_, n) => ({ uid: `${realm}-${n}`, name: `Person ${n}` })),
   ],
 });
 
@@ -35,7 +36,7 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   skip: needs("slapd", "openssl"),
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-twelve-"));
-  const { accounting, close } = await openPlace(data);
+  const { accounting, close } = await openBooksFixture(data);
   await mkdir(join(data, "lists"));
   const log = createLog({ level: "error", sink: { write: () => undefined } });
   const runs = new SourceRuns({
@@ -84,8 +85,9 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   }
   const people = (): number => accounting.query({ name: "user-count" });
   const everybody = people();
-  assert.equal(everybody, realms.length * each + 3, "with Ann, and two people called paul");
-  const nameOf = (typed: string): string | undefined => accounting.query({ name: "user-by-name", typed })?.name;
+  assert.equal(everybody, realms.length * usersPerRealm + 3, "with Ann, and two people called paul");
+  const nameOf = (typed: string): string | undefined =>
+    accounting.query({ name: "user-by-name", typed })?.name;
   assert.deepEqual(["paul@realm0.example", "paul@realm1.example", "paul"].map(nameOf), [
     "Paul of realm0",
     "Paul of realm1",
@@ -111,7 +113,7 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   await server.replace({ ...all, realm5: { people: [] }, realm6: half });
   assert.equal((await read("realm5")).problem, "nobody-found");
   const { awaits, counts } = await read("realm6");
-  assert.deepEqual([awaits, counts?.left], [each - 2, 0], "an administrator is asked");
+  assert.deepEqual([awaits, counts?.left], [usersPerRealm - 2, 0], "an administrator is asked");
   assert.equal(people(), everybody);
   assert.deepEqual(["paul@realm0.example", "paul@realm1.example"].map(creditOf), [20_000, 0]);
   assert.equal((await read("realm7")).counts?.changed, 0, "the others go on");

@@ -1,4 +1,5 @@
-// Tests orders at a real ACME server that wants an account binding and checks the proof itself.
+// Tests ordering certificates from a real ACME server that requires external account binding and validates
+// the challenge.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -6,10 +7,10 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import type { AcmeSettings } from "../../../../../daemon/features/network/certificates/acme.ts";
 import { Certificates } from "../../../../../daemon/features/network/certificates/certificates.ts";
 import type { CertificateState } from "../../../../../daemon/features/network/certificates/state.ts";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
@@ -17,15 +18,15 @@ import { ManualClock } from "../../../../fakes/clock.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { startPebble } from "../../../../fakes/pebble.ts";
 import { type SiteService, startProxy } from "../../../../fakes/site-servers.ts";
-import { needs } from "../../../../setup/tools.ts";
 import { DeadlineError } from "../../../../runner/deadline.ts";
+import { needs } from "../../../../setup/tools.ts";
 
 const skip = needs("openssl", "pebble");
 const minute = 60_000;
 const day = 24 * 60 * minute;
 const withinMs = 60_000;
 
-async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
+async function setUp(t: TestContext, validDays = 60, proxy?: SiteService) {
   const data = await mkdtemp(join(tmpdir(), "quoin-acme-"));
   const clock = new ManualClock(systemClock.now());
   const lines: string[] = [];
@@ -38,7 +39,7 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
     tls: true,
     announced: true,
     names: () => [],
-    // Behind a proxy the box knows no name of the internet.
+    // Behind a proxy, the box cannot resolve internet host names.
     http: testHttpClient(
       proxy && {
         settings: () => ({ proxy: proxy.at, withoutProxy: [] }),
@@ -98,7 +99,7 @@ async function stage(t: TestContext, validDays = 60, proxy?: SiteService) {
 test("ordered, in force, renewed at two thirds of its life; its secrets stand in no log and in no answer", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   assert.equal(
     await it.certificates.order({
       ...it.settings,
@@ -124,9 +125,9 @@ test("ordered, in force, renewed at two thirds of its life; its secrets stand in
   it.clock.advance(41 * day);
   await it.until(({ inForce }) => inForce?.fingerprint !== first.inForce?.fingerprint);
 
-  const told = it.lines.join("") + JSON.stringify(it.certificates.state());
-  assert.doesNotMatch(told, new RegExp(it.settings.hmac ?? ""));
-  assert.doesNotMatch(told, /PRIVATE KEY/);
+  const exposed = it.lines.join("") + JSON.stringify(it.certificates.state());
+  assert.doesNotMatch(exposed, new RegExp(it.settings.hmac ?? ""));
+  assert.doesNotMatch(exposed, /PRIVATE KEY/);
   assert.match(
     await readFile(join(it.data, "secrets/tls/chosen.json"), "utf8"),
     new RegExp(it.settings.hmac ?? ""),
@@ -136,7 +137,7 @@ test("ordered, in force, renewed at two thirds of its life; its secrets stand in
 test("why there is none is told, tried again ever more rarely, and what is in force stays", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   const own = it.certificates.state().inForce?.fingerprint;
   const { root: _root, ...rootless } = it.settings;
   const { keyId: _keyId, hmac: _hmac, ...unbound } = it.settings;
@@ -170,7 +171,7 @@ test("why there is none is told, tried again ever more rarely, and what is in fo
 test("ordered through the site's proxy, and only there; one that refuses is told", { skip }, async (t) => {
   const proxy = await startProxy();
   t.after(() => proxy.close());
-  const it = await stage(t, 60, proxy);
+  const it = await setUp(t, 60, proxy);
   const directory = it.settings.directory.replace("localhost", "acme.example");
   assert.equal(await it.certificates.order({ ...it.settings, directory }), undefined);
   await it.until(({ source }) => source === "acme");

@@ -1,4 +1,5 @@
-// Makes foreign certificates with openssl: a school's authority, one below it, and certificates that they sign.
+// Generates third-party certificates with openssl: a school's root CA, an intermediate CA, and leaf
+// certificates.
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,27 +16,27 @@ export interface Leaf {
   readonly extensions?: readonly string[];
 }
 
-export interface School {
+export interface SchoolCa {
   readonly directory: string;
-  /** The file of this name. */
+  /** Reads a generated file. */
   file(name: string): Promise<Buffer>;
   openssl(...args: string[]): Promise<string>;
-  /** <name>.key and <name>.pem, signed by the one below the school's authority. */
+  /** Creates <name>.key and <name>.pem, signed by the intermediate CA. */
   leaf(name: string, leaf?: Leaf): Promise<void>;
 }
 
-const elliptic = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"];
-export const rsa = (bits: number): string[] => ["-newkey", `rsa:${bits}`];
+const ellipticKeyArgs = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"];
+export const rsaKeyArgs = (bits: number): string[] => ["-newkey", `rsa:${bits}`];
 
-/** root.pem signs middle.pem signs every leaf. */
-export async function school(t: TestContext): Promise<School> {
+/** Creates the CAs: root.pem signs middle.pem, which signs every leaf. */
+export async function createSchoolCa(t: TestContext): Promise<SchoolCa> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-school-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
   const openssl = async (...args: string[]): Promise<string> =>
     (await run("openssl", args, { cwd: directory })).stdout;
   const make = async (
     name: string,
-    { names = [], key = elliptic, days, extensions = [] }: Leaf,
+    { names = [], key = ellipticKeyArgs, days, extensions = [] }: Leaf,
     above?: string,
   ): Promise<void> => {
     const lines = [

@@ -1,4 +1,5 @@
-// Tests the box's own authority and its certificates with curl and openssl: for every name, renewed under a running listener.
+// Tests the box's own CA and certificates with curl and openssl: they cover every name, and are renewed while
+// the listener runs.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -9,20 +10,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { isKept } from "../../../../../daemon/features/network/certificates/kept.ts";
+import type { BoxId } from "../../../../../daemon/domain/ids.ts";
+import { isCertificateFile } from "../../../../../daemon/features/network/certificates/certificate-files.ts";
 import {
   Certificates,
   type CertificatesParts,
 } from "../../../../../daemon/features/network/certificates/certificates.ts";
-import { shortName } from "../../../../../daemon/features/network/certificates/names.ts";
-import type { BoxId } from "../../../../../daemon/domain/ids.ts";
+import { localNameOfBox } from "../../../../../daemon/features/network/certificates/names.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { school } from "./openssl.ts";
+import { createSchoolCa } from "./openssl.ts";
 
 const skip = needs("openssl", "curl");
 const run = promisify(execFile);
@@ -30,21 +31,21 @@ const day = 24 * 60 * 60_000;
 const box = "0193a5b2-1111-7222-8333-44445555ab12" as BoxId;
 const begin = systemClock.now();
 
-interface Stage {
+interface Fixture {
   readonly data: string;
   readonly clock: ManualClock;
   readonly certificates: Certificates;
   readonly server: Server;
   names: string[];
-  /** A box on the same data again. */
+  /** Restarts the certificate service on the same data. */
   again(): Promise<Certificates>;
-  /** curl, with the box's authority alone, at this name. */
+  /** Runs curl against this host name, trusting only the box's CA. */
   curl(host: string, ...more: string[]): Promise<string>;
-  /** Fingerprint of the certificate for this name; undefined: for none. */
+  /** Returns the fingerprint of the certificate served for `host`, or for a client that sends no name. */
   shown(host?: string): Promise<string>;
 }
 
-async function stage(t: TestContext, clock = new ManualClock(begin)): Promise<Stage> {
+async function setUp(t: TestContext, clock = new ManualClock(begin)): Promise<Fixture> {
   const data = await mkdtemp(join(tmpdir(), "quoin-certificates-"));
   t.after(() => rm(data, { recursive: true, force: true }));
   const it: { names: string[] } = { names: [] };
@@ -98,9 +99,9 @@ async function stage(t: TestContext, clock = new ManualClock(begin)): Promise<St
     },
     shown: async (host?: string) => {
       const name = host === undefined ? ["-noservername"] : ["-servername", host];
-      const asked = run("openssl", ["s_client", "-connect", `127.0.0.1:${port}`, ...name]);
-      asked.child.stdin?.end();
-      const [pem = ""] = /-----BEGIN[\s\S]+?-----END CERTIFICATE-----/.exec((await asked).stdout) ?? [];
+      const handshake = run("openssl", ["s_client", "-connect", `127.0.0.1:${port}`, ...name]);
+      handshake.child.stdin?.end();
+      const [pem = ""] = /-----BEGIN[\s\S]+?-----END CERTIFICATE-----/.exec((await handshake).stdout) ?? [];
       return new X509Certificate(pem).fingerprint256;
     },
   });
@@ -109,7 +110,7 @@ async function stage(t: TestContext, clock = new ManualClock(begin)): Promise<St
 test("curl trusts it by every name and address once it knows the authority, and openssl finds nothing to say", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   for (const host of ["localhost", "127.0.0.1", "quoin-ab12.local"])
     assert.equal(await it.curl(host), "here", host);
   await assert.rejects(it.curl("evil.example"), /60|subject name/);
@@ -131,14 +132,14 @@ test("curl trusts it by every name and address once it knows the authority, and 
   assert.ok(inForce && authority);
   assert.ok(inForce.until - inForce.from <= 398 * day, "Apple's devices take no longer one");
   assert.ok(authority.until - begin > 19 * 365 * day);
-  assert.equal(local, `${shortName(box)}.local`);
+  assert.equal(local, `${localNameOfBox(box)}.local`);
   assert.equal(new X509Certificate(it.certificates.tls?.cert ?? "").keyUsage?.join(), "1.3.6.1.5.5.7.3.1");
 });
 
 test("a new name, and age, make a new one under the running listener; the authority and what was trusted stay", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   const first = await it.shown("localhost");
   await it.certificates.checkNow();
   assert.equal(await it.shown("localhost"), first, "nothing changed, nothing is made");
@@ -169,7 +170,7 @@ test("a new name, and age, make a new one under the running listener; the author
 });
 
 test("a box that starts in 1970 is trusted once its clock is right", { skip }, async (t) => {
-  const it = await stage(t, new ManualClock(5_000));
+  const it = await setUp(t, new ManualClock(5_000));
   const { authority } = it.certificates.state();
   assert.ok(authority && authority.from < begin && authority.until > begin + 15 * 365 * day);
   it.clock.advance(begin + 300 * day);
@@ -181,9 +182,9 @@ test("a box that starts in 1970 is trusted once its clock is right", { skip }, a
 test("one that was brought is shown for its names only; going back destroys it; a damaged one leaves the box its own", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   const own = await it.shown("localhost");
-  const from = await school(t);
+  const from = await createSchoolCa(t);
   await from.leaf("print", { names: ["print.school.example", "*.school.example"] });
   const files = await Promise.all(["print.pem", "print.key", "middle.pem"].map((name) => from.file(name)));
   assert.equal(await it.certificates.upload(files, ""), undefined);
@@ -206,7 +207,7 @@ test("one that was brought is shown for its names only; going back destroys it; 
   const kept = join(it.data, "secrets", "tls");
   for (const name of await readdir(kept)) {
     assert.equal((await stat(join(kept, name))).mode & 0o777, 0o600, name);
-    assert.ok(isKept(`secrets/tls/${name}`), `a backup carries ${name}`);
+    assert.ok(isCertificateFile(`secrets/tls/${name}`), `a backup carries ${name}`);
   }
   const again = await it.again();
   assert.equal(again.state().source, "uploaded");
@@ -225,7 +226,7 @@ test("one that was brought is shown for its names only; going back destroys it; 
 test("a damaged authority keeps the box from starting, rather than have everybody trust another one in silence", {
   skip,
 }, async (t) => {
-  const it = await stage(t);
+  const it = await setUp(t);
   const file = join(it.data, "secrets", "tls", "authority.pem");
   await writeFile(file, (await readFile(file, "utf8")).slice(0, 300));
   await assert.rejects(it.again(), /authority.pem is damaged/);

@@ -1,4 +1,4 @@
-// Tests what a box knows of its encrypted disk: the files that the image's own system writes.
+// Tests reading the disk encryption status from the files that the appliance's system writes.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,19 +1,20 @@
-// Tests the self-test of a system on trial, with the real inspectors and converters and with broken ones.
+// Tests the self-test that a newly updated system runs, with the real inspectors and converters and with
+// broken ones.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { findMachine } from "../../../../../daemon/printing/documents/convert/engines.ts";
+import type { UpdateState } from "../../../../../daemon/features/system/updates/orders.ts";
+import { startTrialSelfTest } from "../../../../../daemon/features/system/updates/trial-self-test.ts";
+import { findConversionTools } from "../../../../../daemon/printing/documents/convert/engines.ts";
 import {
   createInspection,
   type Inspection,
 } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
-import { selfTest } from "../../../../../daemon/printing/documents/self-test.ts";
+import { runDocumentSelfTest } from "../../../../../daemon/printing/documents/self-test.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
-import type { UpdateState } from "../../../../../daemon/features/system/updates/orders.ts";
-import { selfTestOnTrial } from "../../../../../daemon/features/system/updates/trial-self-test.ts";
 import { until } from "../../../../e2e/box-process.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { conversionFor } from "../../../printing/documents/convert/made.ts";
+import { createTestConversion } from "../../../printing/documents/convert/conversion-fixture.ts";
 
 const log = createLog({ level: "error" });
 const updateIs = (state: UpdateState["state"]) => ({ state: async () => ({ state, at: 1 }) });
@@ -28,7 +29,7 @@ function inspectionFor(
 }
 
 function verdictOn(run: () => Promise<void>): Promise<string> {
-  const look = selfTestOnTrial({ updates: updateIs("trying"), selfTest: run, log });
+  const look = startTrialSelfTest({ updates: updateIs("trying"), selfTest: run, log });
   return until("the end of the self-test", async () => {
     const state = await look();
     return state === "running" ? undefined : state;
@@ -39,19 +40,19 @@ test("a working system passes, also with a full disk; one with a broken converte
   skip: needs("gs"),
 }, async (t) => {
   const inspection = inspectionFor(t);
-  const conversion = await conversionFor(t);
-  const machine = await findMachine();
-  assert.equal(await verdictOn(() => selfTest(inspection, conversion)), "passed");
-  const full = await conversionFor(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
-  assert.equal(await verdictOn(() => selfTest(inspection, full)), "passed");
+  const conversion = await createTestConversion(t);
+  const machine = await findConversionTools();
+  assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, conversion)), "passed");
+  const full = await createTestConversion(t, { keepFreeBytes: Number.MAX_SAFE_INTEGER });
+  assert.equal(await verdictOn(() => runDocumentSelfTest(inspection, full)), "passed");
   for (const gs of [undefined, "/usr/bin/false", "/usr/bin/true"])
     await assert.rejects(
-      selfTest(inspection, await conversionFor(t, { machine: { ...machine, gs } })),
+      runDocumentSelfTest(inspection, await createTestConversion(t, { machine: { ...machine, gs } })),
       Error,
       String(gs),
     );
   const unconfinable = inspectionFor(t, { sandbox: { ...machine.sandbox, prlimit: "/usr/bin/false" } });
-  await assert.rejects(selfTest(unconfinable, conversion), /application\/pdf was refused/);
+  await assert.rejects(runDocumentSelfTest(unconfinable, conversion), /application\/pdf was refused/);
 });
 
 test("the self-test begins unasked on trial only, and is repeated until it passes", async () => {
@@ -61,9 +62,9 @@ test("the self-test begins unasked on trial only, and is repeated until it passe
     runs++;
     if (isBroken) throw new Error("broken");
   };
-  assert.equal(await selfTestOnTrial({ updates: updateIs("installed"), selfTest: run, log })(), undefined);
+  assert.equal(await startTrialSelfTest({ updates: updateIs("installed"), selfTest: run, log })(), undefined);
   assert.equal(runs, 0);
-  const look = selfTestOnTrial({ updates: updateIs("trying"), selfTest: run, log });
+  const look = startTrialSelfTest({ updates: updateIs("trying"), selfTest: run, log });
   await until("the first run", async () => (runs === 1 ? true : undefined));
   assert.equal(await look(), "failed");
   isBroken = false;

@@ -1,27 +1,30 @@
-// Tests how a box takes updates: from people, a stick and the site's own server.
+// Tests receiving updates by upload, from a USB stick, and from the site's own server.
 import assert from "node:assert/strict";
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../../daemon/domain/refusal.ts";
+import { openNetwork } from "../../../../../daemon/features/network/network.ts";
+import { parseStickPlan } from "../../../../../daemon/features/system/cli/stick-plan.ts";
+import { isWorthTrying, parseUpdateRequest } from "../../../../../daemon/features/system/updates/orders.ts";
+import {
+  checkForServerUpdate,
+  isUpdateTurnOf,
+} from "../../../../../daemon/features/system/updates/server-updates.ts";
+import { openUpdates } from "../../../../../daemon/features/system/updates/updates.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { stickPlanIn } from "../../../../../daemon/features/system/cli/stick-plan.ts";
-import { headerOf } from "../../../../../daemon/update-format/bundle.ts";
-import { isWorthTrying, orderIn } from "../../../../../daemon/features/system/updates/orders.ts";
-import { isTurnOf, lookAtServer } from "../../../../../daemon/features/system/updates/server-updates.ts";
-import { openUpdates } from "../../../../../daemon/features/system/updates/updates.ts";
-import { openNetwork } from "../../../../../daemon/features/network/network.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
+import { signUpdateHeader } from "../../../../../daemon/update-format/bundle.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
-import { served } from "../../../http/asking.ts";
-import { quoinHere } from "../../../cli/quoin.ts";
+import { runQuoinInProcess } from "../../../cli/quoin.ts";
+import { startTestApi } from "../../../http/api-fixture.ts";
 
 const payload = Buffer.from("a whole system");
 const release = { version: "0.2.0", built: 1_800_000_000 };
@@ -31,7 +34,7 @@ async function* chunks(bytes: Uint8Array): AsyncIterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 100) yield bytes.subarray(at, at + 100);
 }
 
-async function appliance(t: TestContext) {
+async function setUpAppliance(t: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "quoin-updates-"));
   t.after(() => rm(folder, { recursive: true }));
   const { privateKey, publicKey } = generateKeyPairSync("ed25519");
@@ -44,7 +47,7 @@ async function appliance(t: TestContext) {
   const bundle = (more = {}, key = privateKey): Buffer => {
     const sha256 = createHash("sha256").update(payload).digest("hex");
     return Buffer.concat([
-      headerOf({ ...release, architecture: "x64", bytes: payload.length, sha256, ...more }, key),
+      signUpdateHeader({ ...release, architecture: "x64", bytes: payload.length, sha256, ...more }, key),
       payload,
     ]);
   };
@@ -55,7 +58,7 @@ async function appliance(t: TestContext) {
 }
 
 test("an update that fits is kept for the installer, with the time it has to prove itself", async (t) => {
-  const { bundle, directory, updates } = await appliance(t);
+  const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   assert.deepEqual(await updates.take(chunks(bundle(newer))), newer);
   const { file, trialMinutes } = JSON.parse(await readFile(join(directory, "order.json"), "utf8"));
@@ -64,7 +67,7 @@ test("an update that fits is kept for the installer, with the time it has to pro
 });
 
 test("unsigned, older and foreign updates are refused, and leave nothing behind", async (t) => {
-  const { bundle, directory, updates, parts } = await appliance(t);
+  const { bundle, directory, updates, parts } = await setUpAppliance(t);
   const unusable = (detail: string) => refuse("update-unusable", { detail });
   const other = generateKeyPairSync("ed25519").privateKey;
   assert.deepEqual(await updates.take(chunks(bundle({}, other))), unusable("update-unsigned"));
@@ -81,21 +84,21 @@ test("unsigned, older and foreign updates are refused, and leave nothing behind"
 });
 
 test("while an update is tried, no other one is taken", async (t) => {
-  const { bundle, stateFile, updates } = await appliance(t);
+  const { bundle, stateFile, updates } = await setUpAppliance(t);
   await writeFile(stateFile, JSON.stringify({ state: "trying", at: 1 }));
   assert.deepEqual(await updates.take(chunks(bundle())), refuse("update-under-way"));
 });
 
 test("an order names a file of the daemon's folder, and a trial ends before the former version is too old", () => {
   const file = "/var/lib/quoin/updates/quoin.update";
-  assert.deepEqual(orderIn(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
-  assert.deepEqual(orderIn(JSON.stringify({ file })), { file, trialMinutes: 5 });
+  assert.deepEqual(parseUpdateRequest(JSON.stringify({ file, trialMinutes: 60 })), { file, trialMinutes: 8 });
+  assert.deepEqual(parseUpdateRequest(JSON.stringify({ file })), { file, trialMinutes: 5 });
   for (const wrong of ["/etc/shadow", "/var/lib/quoin/updates/../secrets", ""])
-    assert.throws(() => orderIn(JSON.stringify({ file: wrong })), /names no update/);
+    assert.throws(() => parseUpdateRequest(JSON.stringify({ file: wrong })), /names no update/);
 });
 
 test("a stick's file is read as it is meant, or refused with what does not fit", () => {
-  const plan = stickPlanIn({
+  const plan = parseStickPlan({
     settings: { language: "fr", "cluster.standIn": true },
     network: { address: "10.1.2.3/24" },
     code: "abcde-23467",
@@ -112,7 +115,7 @@ test("a stick's file is read as it is meant, or refused with what does not fit",
     { network: { address: "10.1.2.3" } },
     { passwords: [] },
   ])
-    assert.equal(typeof stickPlanIn(wrong), "string", JSON.stringify(wrong));
+    assert.equal(typeof parseStickPlan(wrong), "string", JSON.stringify(wrong));
 });
 
 test("every box has a turn every night, and a voter's is its own, far from the next voter's", () => {
@@ -129,10 +132,12 @@ test("every box has a turn every night, and a voter's is its own, far from the n
       { length: count },
       (_, i) => ({ id: `box-${i}` as BoxId, role: i < voters ? "voter" : "observer" }) as const,
     );
-    // Midnights of following days in Paris, Kathmandu and New York.
+    // Midnight on consecutive days in Paris, Kathmandu and New York, in minutes.
     for (const midnight of [-60, 1440 - 345, 2880 + 300]) {
       const looks = Array.from({ length: 30 }, (_, i) => midnight + 10 * i);
-      const inTurn = looks.map((at) => boxes.filter(({ id }) => isTurnOf(id, boxes, (at + 1440) * minute)));
+      const inTurn = looks.map((at) =>
+        boxes.filter(({ id }) => isUpdateTurnOf(id, boxes, (at + 1440) * minute)),
+      );
       assert.equal(new Set(inTurn.flat()).size, count, `all of ${count} boxes`);
       for (const [i, together] of inTurn.entries()) {
         assert.ok(together.length <= Math.ceil(count / 7), "most boxes print");
@@ -160,7 +165,7 @@ test("boxes leave alone what runs, what is older and what did not work", () => {
 });
 
 test("the site's server brings an update at night, and is asked for no more than its beginning otherwise", async (t) => {
-  const { bundle, directory, updates } = await appliance(t);
+  const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   let offered = bundle(newer);
   const server = createServer((_, response) => void response.end(offered)).listen(0, "127.0.0.1");
@@ -169,7 +174,7 @@ test("the site's server brings an update at night, and is asked for no more than
   const address = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
   const look = (now: number): Promise<void> => {
     const clock = { ...systemClock, now: () => now };
-    return lookAtServer({
+    return checkForServerUpdate({
       address,
       updates,
       box: "a" as BoxId,
@@ -192,7 +197,7 @@ test("the site's server brings an update at night, and is asked for no more than
 });
 
 test("a stick sets the network of a new box and joins it; a claimed box takes its update only, and only once", async (t) => {
-  const { folder, bundle, directory, stateFile, updates } = await appliance(t);
+  const { folder, bundle, directory, stateFile, updates } = await setUpAppliance(t);
   const stick = join(folder, "stick");
   const settings = join(folder, "network");
   await Promise.all([mkdir(stick), mkdir(settings)]);
@@ -200,7 +205,7 @@ test("a stick sets the network of a new box and joins it; a claimed box takes it
   t.after(() => network.stop());
   const joined: string[] = [];
   let isNew = true;
-  await using it = await served(({ deps }) => {
+  await using it = await startTestApi(({ deps }) => {
     const cluster = { ...deps.cluster, join: async (token: string) => void joined.push(token) };
     Object.assign(deps, {
       updates,
@@ -211,7 +216,7 @@ test("a stick sets the network of a new box and joins it; a claimed box takes it
   });
   const plugIn = async (text: string): Promise<string> => {
     await writeFile(join(stick, "quoin.yaml"), text);
-    const { code, stdout, stderr } = await quoinHere(["stick", stick, "--data", it.data]);
+    const { code, stdout, stderr } = await runQuoinInProcess(["stick", stick, "--data", it.data]);
     assert.equal(code, 0, stderr);
     return stdout;
   };

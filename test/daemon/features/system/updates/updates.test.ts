@@ -1,26 +1,26 @@
-// Tests the rules of updates: signatures, releases, slots, and what a new system must prove.
+// Tests the update rules: signatures, releases, slots, and the checks that a new system must pass.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
 import {
-  environmentBlock,
-  environmentIn,
-  proven,
-  runningSlot,
-  trying,
+  type BoxStatusReport,
+  findTrialFailures,
+  toUpdateBaseline,
+} from "../../../../../daemon/features/system/updates/trial.ts";
+import {
+  formatGrubEnvironment,
+  parseGrubEnvironment,
+  parseRunningSlot,
+  withDefaultSlot,
+  withTrialSlot,
 } from "../../../../../daemon/update-format/boot-choice.ts";
 import {
   type BundleHeader,
-  headerOf,
-  isOlder,
+  findReleaseProblem,
+  isOlderRelease,
   openBundle,
-  refusesRelease,
+  signUpdateHeader,
 } from "../../../../../daemon/update-format/bundle.ts";
-import {
-  type BoxAnswer,
-  beforeUpdate,
-  lacksOf,
-} from "../../../../../daemon/features/system/updates/trial.ts";
 
 const header: BundleHeader = {
   version: "0.2.0",
@@ -34,7 +34,7 @@ const running = { version: "0.2.0", built: 1_800_000_000, architecture: "x64" };
 test("a bundle opens under its key alone, and only as it was signed", () => {
   const ours = generateKeyPairSync("ed25519");
   const theirs = generateKeyPairSync("ed25519");
-  const signed = headerOf(header, ours.privateKey);
+  const signed = signUpdateHeader(header, ours.privateKey);
   const bundle = Buffer.concat([signed, Buffer.from("hello")]);
   assert.deepEqual(openBundle(bundle, [theirs.publicKey, ours.publicKey]), { header, start: signed.length });
   assert.equal(openBundle(bundle, [theirs.publicKey]), "unsigned");
@@ -43,7 +43,7 @@ test("a bundle opens under its key alone, and only as it was signed", () => {
     const bent = Buffer.from(bundle);
     bent[at] = (bent[at] ?? 0) ^ 4;
     const opened = openBundle(bent, [ours.publicKey]);
-    // Some characters of base64 stand for the same bytes.
+    // A changed bundle may still open, because different base64 characters can decode to the same bytes.
     if (typeof opened !== "string") assert.deepEqual(opened.header, header, `byte ${at}`);
   }
   for (const other of ["", "quoin update 1", "quoin update 1\n{}", "PK\u0003\u0004"])
@@ -51,13 +51,13 @@ test("a bundle opens under its key alone, and only as it was signed", () => {
 });
 
 test("an older release and one for another machine are refused, the same one is not", () => {
-  assert.equal(refusesRelease(header, running), undefined);
-  assert.equal(refusesRelease(header, { ...running, built: running.built + 1 }), "older");
-  assert.equal(refusesRelease(header, { ...running, version: "0.10.0", built: 0 }), "older");
-  assert.equal(refusesRelease(header, { ...running, architecture: "arm64" }), "other-machine");
-  assert.equal(refusesRelease(header, { ...running, edition: "office" }), "other-edition");
-  assert.equal(isOlder({ version: "1.0", built: 9 }, { version: "1.0.1", built: 1 }), true);
-  assert.equal(isOlder({ version: "2.0.0", built: 1 }, { version: "1.9.9", built: 9 }), false);
+  assert.equal(findReleaseProblem(header, running), undefined);
+  assert.equal(findReleaseProblem(header, { ...running, built: running.built + 1 }), "older");
+  assert.equal(findReleaseProblem(header, { ...running, version: "0.10.0", built: 0 }), "older");
+  assert.equal(findReleaseProblem(header, { ...running, architecture: "arm64" }), "other-machine");
+  assert.equal(findReleaseProblem(header, { ...running, edition: "office" }), "other-edition");
+  assert.equal(isOlderRelease({ version: "1.0", built: 9 }, { version: "1.0.1", built: 1 }), true);
+  assert.equal(isOlderRelease({ version: "2.0.0", built: 1 }, { version: "1.9.9", built: 9 }), false);
 });
 
 test("a slot is tried once, and proven for good; other words of the loader stay", () => {
@@ -65,56 +65,61 @@ test("a slot is tried once, and proven for good; other words of the loader stay"
     ["slot", "a"],
     ["arguments", "console=ttyS0"],
   ]);
-  const tried = environmentIn(environmentBlock(trying(before, "b")));
+  const tried = parseGrubEnvironment(formatGrubEnvironment(withTrialSlot(before, "b")));
   assert.deepEqual(Object.fromEntries(tried), { slot: "a", arguments: "console=ttyS0", trial: "b" });
-  const block = environmentBlock(proven(tried, "b"));
+  const block = formatGrubEnvironment(withDefaultSlot(tried, "b"));
   assert.equal(block.length, 1024);
-  assert.deepEqual(Object.fromEntries(environmentIn(block)), {
+  assert.deepEqual(Object.fromEntries(parseGrubEnvironment(block)), {
     slot: "b",
     arguments: "console=ttyS0",
     trial: "",
   });
-  assert.equal(environmentIn(Buffer.from("")).size, 0);
-  assert.throws(() => environmentBlock(new Map([["arguments", "x".repeat(600)]])));
-  assert.deepEqual(runningSlot("BOOT_IMAGE=x quiet quoin.slot=b quoin.trial\n"), {
+  assert.equal(parseGrubEnvironment(Buffer.from("")).size, 0);
+  assert.throws(() => formatGrubEnvironment(new Map([["arguments", "x".repeat(600)]])));
+  assert.deepEqual(parseRunningSlot("BOOT_IMAGE=x quiet quoin.slot=b quoin.trial\n"), {
     slot: "b",
     onTrial: true,
   });
-  assert.deepEqual(runningSlot("quoin.slot=a"), { slot: "a", onTrial: false });
-  assert.equal(runningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
+  assert.deepEqual(parseRunningSlot("quoin.slot=a"), { slot: "a", onTrial: false });
+  assert.equal(parseRunningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
 });
 
 test("a system on trial must serve, have the data, prepare documents, and reach the printers that answered before", () => {
-  const answer = (printers: BoxAnswer["printers"], rows = 7): BoxAnswer => ({
+  const answer = (printers: BoxStatusReport["printers"], rows = 7): BoxStatusReport => ({
     store: { breaches: [] },
     books: { rows },
     users: 2,
     selfTest: "passed",
     printers,
   });
-  const before = beforeUpdate(
+  const before = toUpdateBaseline(
     answer([
       { name: "hall", state: "idle" },
       { name: "attic", state: "unreachable" },
     ]),
   );
-  assert.deepEqual(lacksOf(before, undefined), [{ is: "silent" }]);
-  assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "stopped" }])), []);
-  assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "unreachable" }])), [
+  assert.deepEqual(findTrialFailures(before, undefined), [{ is: "silent" }]);
+  assert.deepEqual(findTrialFailures(before, answer([{ name: "hall", state: "stopped" }])), []);
+  assert.deepEqual(findTrialFailures(before, answer([{ name: "hall", state: "unreachable" }])), [
     { is: "printer", name: "hall" },
   ]);
-  assert.deepEqual(lacksOf(before, answer([], 6)), [{ is: "data" }, { is: "printer", name: "hall" }]);
+  assert.deepEqual(findTrialFailures(before, answer([], 6)), [
+    { is: "data" },
+    { is: "printer", name: "hall" },
+  ]);
   const { selfTest: _, ...untested } = answer([{ name: "hall", state: "idle" }]);
   for (const broken of [
     untested,
     { ...untested, selfTest: "running" },
     { ...untested, selfTest: "failed" },
   ] as const)
-    assert.deepEqual(lacksOf(before, broken), [{ is: "documents" }]);
+    assert.deepEqual(findTrialFailures(before, broken), [{ is: "documents" }]);
   assert.deepEqual(
-    lacksOf(before, { ...untested, selfTest: "passed", users: 1 }),
+    findTrialFailures(before, { ...untested, selfTest: "passed", users: 1 }),
     [],
     "a user was deleted during the trial",
   );
-  assert.deepEqual(lacksOf(before, { ...untested, selfTest: "passed", users: 0 }), [{ is: "data" }]);
+  assert.deepEqual(findTrialFailures(before, { ...untested, selfTest: "passed", users: 0 }), [
+    { is: "data" },
+  ]);
 });

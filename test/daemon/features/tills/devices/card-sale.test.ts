@@ -1,13 +1,14 @@
-// Tests the sale of a card: what becomes of the money and the card wherever the box is killed, and wherever no card comes.
+// Tests selling a card: what happens to the money and the card if the box is killed at any step, or no card
+// comes out.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CardSales, cardMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
-import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
 import type { CommandId, UserId } from "../../../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../../daemon/domain/user.ts";
 import { Visits } from "../../../../../daemon/features/people/visits.ts";
+import { CardSales, cardReadTimeoutMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
+import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";
@@ -16,28 +17,28 @@ const paid = money(20_000);
 const price = money(15_000);
 const by = { kind: "box", name: "box-1" } as never;
 
-const goOn = async (): Promise<void> => {
+const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-/** A terminal whose disk, state and dispenser outlive its processes. */
-class Corner {
+/** A terminal whose disk, state and dispenser survive simulated restarts. */
+class DispenserTerminal {
   readonly clock = new ManualClock();
   readonly box = fakeBox(this.clock);
   disk: CashRecord = { id: "file", next: 1, waiting: [] };
   cards = ["CARD-1", "CARD-2"];
   given = 0;
-  /** A card that came out can be read. */
+  /** If true, the reader reads a dispensed card. */
   reads = true;
-  /** Steps until the process is killed. */
+  /** Number of steps left before the simulated kill. */
   left = Number.POSITIVE_INFINITY;
-  /** A process that is killed does nothing more. */
-  #life = 0;
+  /** Counts restarts, so that a killed process can do nothing more. */
+  #generation = 0;
 
   start(): CardSales {
-    const life = ++this.#life;
+    const life = ++this.#generation;
     const step = async (): Promise<void> => {
-      if (life !== this.#life || this.left-- <= 0) await new Promise(() => undefined);
+      if (life !== this.#generation || this.left-- <= 0) await new Promise(() => undefined);
     };
     const around = async <T>(act: () => T | Promise<T>): Promise<T> => {
       await step();
@@ -58,14 +59,14 @@ class Corner {
       random: systemRandom,
     };
     const visits = new Visits({ ...shared, config, box: "box-1" as never });
-    const corner = this;
+    const terminal = this;
     const sales = new CardSales({
       ...shared,
       file: {
         get record() {
-          return corner.disk;
+          return terminal.disk;
         },
-        change: (change) => around(() => void (corner.disk = structuredClone(change(corner.disk)))),
+        change: (change) => around(() => void (terminal.disk = structuredClone(change(terminal.disk)))),
       },
       by,
       title: "Card",
@@ -96,9 +97,9 @@ class Corner {
   }
 
   async pass(): Promise<void> {
-    for (let s = 0; s < 2 * (cardMs / 1_000); s++) {
+    for (let s = 0; s < 2 * (cardReadTimeoutMs / 1_000); s++) {
       this.clock.advance(1_000);
-      await goOn();
+      await flushPromises();
     }
   }
 
@@ -113,7 +114,7 @@ class Corner {
     });
   }
 
-  /** The card belongs to somebody already. */
+  /** Assigns the card to another user beforehand. */
   giveAway(card: string): void {
     const by = { kind: "operator", name: "cli" } as const;
     const user = "u-zoe" as UserId;
@@ -132,25 +133,25 @@ class Corner {
   }
 }
 
-async function begun(sales: CardSales): Promise<UserId> {
+async function beginSale(sales: CardSales): Promise<UserId> {
   const sale = await sales.begin();
   assert.ok(!isRefusal(sale));
   return sale.user.id;
 }
 
 test("a card costs its price, opens its own account, and the rest is its credit", async () => {
-  const corner = new Corner();
-  const sales = corner.start();
+  const terminal = new DispenserTerminal();
+  const sales = terminal.start();
   assert.equal(sales.price, price);
-  const user = await begun(sales);
-  corner.pay(user);
+  const user = await beginSale(sales);
+  terminal.pay(user);
   const sold = await sales.sell(user);
   assert.ok(!isRefusal(sold));
   assert.match(sold.login, /^card-\d{6}$/);
   assert.equal(sold.credit, paid - price);
-  const found = corner.box.deps.accounting.query({
+  const found = terminal.box.deps.accounting.query({
     name: "user-by-card",
-    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+    indexes: [terminal.box.deps.secrets.cardIndex("CARD-1")],
   });
   assert.deepEqual(
     [found?.id, found?.limited, found?.visit, found?.endsAt],
@@ -158,51 +159,51 @@ test("a card costs its price, opens its own account, and the rest is its credit"
   );
   assert.equal(sales.read("reader", "CARD-1"), true, "it still lies in the slot");
   assert.equal(sales.read("reader", "C0FFEE"), false);
-  assert.notEqual(await begun(sales), user);
-  assert.deepEqual(corner.box.world.breaches(), []);
+  assert.notEqual(await beginSale(sales), user);
+  assert.deepEqual(terminal.box.world.breaches(), []);
 });
 
 for (const [what, refused, prepare] of [
-  ["no card comes", "card-not-given", (corner: Corner) => void (corner.cards = [])],
-  ["a card cannot be read", "card-unread", (corner: Corner) => void (corner.reads = false)],
-  ["its card is somebody's", "card-taken", (corner: Corner) => corner.giveAway("CARD-1")],
+  ["no card comes", "card-not-given", (terminal: DispenserTerminal) => void (terminal.cards = [])],
+  ["a card cannot be read", "card-unread", (terminal: DispenserTerminal) => void (terminal.reads = false)],
+  ["its card is somebody's", "card-taken", (terminal: DispenserTerminal) => terminal.giveAway("CARD-1")],
 ] as const)
   test(`where ${what}, the price comes back, and the console tells`, async () => {
-    const corner = new Corner();
-    prepare(corner);
-    const sales = corner.start();
-    const user = await begun(sales);
-    corner.pay(user);
+    const terminal = new DispenserTerminal();
+    prepare(terminal);
+    const sales = terminal.start();
+    const user = await beginSale(sales);
+    terminal.pay(user);
     const selling = sales.sell(user);
-    await corner.pass();
+    await terminal.pass();
     const sold = await selling;
     assert.equal(isRefusal(sold) && sold.refused, refused);
-    assert.equal(corner.creditOf(user), paid);
+    assert.equal(terminal.creditOf(user), paid);
     assert.equal(sales.trouble, "card-lost");
-    assert.deepEqual(corner.box.world.breaches(), []);
+    assert.deepEqual(terminal.box.world.breaches(), []);
   });
 
 test("a card that was read as the box was cut off is its buyer's once the box is back", async () => {
-  const corner = new Corner();
-  const sales = corner.start();
-  const user = await begun(sales);
-  corner.pay(user);
-  const { accounting } = corner.box.deps;
+  const terminal = new DispenserTerminal();
+  const sales = terminal.start();
+  const user = await beginSale(sales);
+  terminal.pay(user);
+  const { accounting } = terminal.box.deps;
   const { execute: propose } = accounting;
   let isCut = true;
-  const propose2: typeof propose = async (...asked) => {
-    if (isCut && asked[0].name === "sell-card") throw new Error("cut off");
-    return propose(...asked);
+  const propose2: typeof propose = async (...args) => {
+    if (isCut && args[0].name === "sell-card") throw new Error("cut off");
+    return propose(...args);
   };
   Object.assign(accounting, { propose: propose2 });
   await assert.rejects(sales.sell(user), /cut off/);
   isCut = false;
-  await corner.pass();
+  await terminal.pass();
   const found = accounting.query({
     name: "user-by-card",
-    indexes: [corner.box.deps.secrets.cardIndex("CARD-1")],
+    indexes: [terminal.box.deps.secrets.cardIndex("CARD-1")],
   });
-  assert.deepEqual([found?.id, corner.creditOf(user)], [user, paid - price]);
+  assert.deepEqual([found?.id, terminal.creditOf(user)], [user, paid - price]);
 });
 
 test("wherever the box is killed, there is one account at most, and no coin is lost", async (t) => {
@@ -210,28 +211,28 @@ test("wherever the box is killed, there is one account at most, and no coin is l
   let accounts = 0;
   for (const reads of [true, false])
     for (let steps = 0; ; steps++) {
-      const corner = new Corner();
-      const first = corner.start();
-      const user = await begun(first);
-      corner.pay(user);
-      corner.left = steps;
+      const terminal = new DispenserTerminal();
+      const first = terminal.start();
+      const user = await beginSale(first);
+      terminal.pay(user);
+      terminal.left = steps;
       let ended = false;
       void first.sell(user).then(() => void (ended = true));
-      await goOn();
+      await flushPromises();
       if (ended) break;
       kills++;
-      corner.left = Number.POSITIVE_INFINITY;
-      const second = corner.start();
-      // The reader starts anew, too, and finds what lies in the slot.
-      await goOn();
-      if (reads && corner.given > 0) second.read("reader", "CARD-1");
-      await corner.pass();
+      terminal.left = Number.POSITIVE_INFINITY;
+      const second = terminal.start();
+      // The reader restarts too, and reads the card that is still in the slot.
+      await flushPromises();
+      if (reads && terminal.given > 0) second.read("reader", "CARD-1");
+      await terminal.pass();
       const where = `killed after ${steps} steps, ${reads ? "read" : "not read"} again`;
-      const [account, ...others] = corner.users();
+      const [account, ...others] = terminal.users();
       assert.deepEqual([account?.id, others.length], [user, 0], where);
       const isSold = account?.visit === undefined;
       if (isSold) accounts++;
-      assert.equal(corner.creditOf(user), isSold ? paid - price : paid, where);
+      assert.equal(terminal.creditOf(user), isSold ? paid - price : paid, where);
       assert.equal(second.price, price, `${where}: cards are sold again`);
       const next = await second.begin();
       assert.ok(!isRefusal(next));
@@ -240,7 +241,7 @@ test("wherever the box is killed, there is one account at most, and no coin is l
         isSold ? [false, 0] : [true, paid],
         `${where}: who goes on has their money`,
       );
-      assert.deepEqual(corner.box.world.breaches(), [], where);
+      assert.deepEqual(terminal.box.world.breaches(), [], where);
     }
   assert.ok(accounts > 0 && accounts < kills);
   t.diagnostic(`killed ${kills} times: ${accounts} accounts, and the money of the others is there`);

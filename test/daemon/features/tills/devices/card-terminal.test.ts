@@ -1,21 +1,22 @@
-// Tests cards that pay for a print, with the real driver and each simulated reader: denials, requests that are given up, errors of the
-// adapter, and a box that is killed at each step. In the end the card has paid what was credited or printed.
+// Tests paying for a print by bank card, with the real driver and each simulated reader: denials, abandoned
+// requests, adapter errors, and a kill at each step. The card must end up debited exactly what was credited
+// or printed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { money } from "../../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import {
   type CardPayment,
   CardTerminal,
 } from "../../../../../daemon/features/tills/devices/card-terminal.ts";
-import { money } from "../../../../../daemon/domain/money.ts";
-import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { mdbCardTerminal } from "../../../../../devices/payments/mdb/card-terminal.ts";
 import { CardOnReader, type ReaderProfile, readers } from "../../../../fakes/mdb-adapter.ts";
-import { PaymentHall, user } from "./payment-hall.ts";
+import { PaymentTerminal, user } from "./payment-terminal.ts";
 
-class Hall extends PaymentHall {
+class CardTerminalFixture extends PaymentTerminal {
   readonly reader: CardOnReader;
   terminal!: CardTerminal;
-  /** Result of the last request; undefined while it is under way. */
+  /** Result of the last request; undefined while it is pending. */
   result: CardPayment | "refused" | undefined;
 
   constructor(profile?: ReaderProfile) {
@@ -30,7 +31,7 @@ class Hall extends PaymentHall {
     return this;
   }
 
-  /** Asks for 30 cents. */
+  /** Requests a payment of 30 cents. */
   async request(): Promise<void> {
     this.result = undefined;
     this.terminal.pay(user, money(3_000)).then(
@@ -52,7 +53,9 @@ class Hall extends PaymentHall {
     await this.pass(200);
   }
 
-  /** The card's balance, the credit, and what is listed. */
+  /**
+   * The card's balance, the user's credit, and the payments listed for comparison with the device's report.
+   */
   get money(): readonly unknown[] {
     return [this.reader.balance, this.credit, this.listed];
   }
@@ -60,7 +63,7 @@ class Hall extends PaymentHall {
 
 for (const [name, profile] of Object.entries(readers)) {
   test(`${name} pays for a print once, gets an unused payment back, and goes on after a denial or another amount`, async () => {
-    const hall = await new Hall(profile).start();
+    const hall = await new CardTerminalFixture(profile).start();
     hall.reader.balance = 10;
     assert.equal(await hall.pay(), false);
     Object.assign(hall.reader, { balance: 1_000, reports: 99_900 });
@@ -76,7 +79,7 @@ for (const [name, profile] of Object.entries(readers)) {
   });
 
   test(`${name} charges no card after a request was cancelled or ran out`, async () => {
-    const hall = await new Hall(profile).start();
+    const hall = await new CardTerminalFixture(profile).start();
     await hall.request();
     hall.terminal.cancel();
     await hall.pass(200);
@@ -91,7 +94,7 @@ for (const [name, profile] of Object.entries(readers)) {
     let kills = 0;
     for (const prints of [true, false])
       for (let steps = 0; ; steps++) {
-        const hall = await new Hall(profile).start();
+        const hall = await new CardTerminalFixture(profile).start();
         hall.stepsLeft = steps;
         const isPrinted = (await hall.pay()) && prints;
         if (isPrinted) hall.adjust(-30);
@@ -113,7 +116,7 @@ for (const [name, profile] of Object.entries(readers)) {
 }
 
 test("an approval that crosses the withdrawal of its request goes back onto the card", async () => {
-  const hall = await new Hall().start();
+  const hall = await new CardTerminalFixture().start();
   await hall.request();
   hall.reader.beforeLine = (line) => line === "D,REQ,-1" && hall.reader.hold();
   hall.terminal.cancel();
@@ -126,7 +129,7 @@ test("an approval that crosses the withdrawal of its request goes back onto the 
 
 test("a request is withdrawn when the box stops, and when it starts after a kill", async () => {
   for (const stop of ["close", "kill"]) {
-    const hall = await new Hall().start();
+    const hall = await new CardTerminalFixture().start();
     await hall.request();
     if (stop === "close") void hall.device?.close();
     await hall.pass(200);
@@ -137,7 +140,7 @@ test("a request is withdrawn when the box stops, and when it starts after a kill
 });
 
 test("a card that was presented first pays, but not for the next person", async () => {
-  const hall = await new Hall(readers["a private purse"]).start();
+  const hall = await new CardTerminalFixture(readers["a private purse"]).start();
   for (const leave of [() => hall.terminal.cancel(), () => hall.pass(70_000), () => hall.start()]) {
     hall.reader.hold();
     await hall.pass(100);
@@ -151,7 +154,7 @@ test("a card that was presented first pays, but not for the next person", async 
 });
 
 test("an approval that is lost with the line goes back onto the card when the line is back", async () => {
-  const hall = await new Hall().start();
+  const hall = await new CardTerminalFixture().start();
   await hall.request();
   hall.isHeard = false;
   hall.reader.hold();
@@ -163,7 +166,7 @@ test("an approval that is lost with the line goes back onto the card when the li
 });
 
 test("a cable that is plugged in again during a print leaves the payment open", async () => {
-  const hall = await new Hall().start();
+  const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   await hall.device?.close();
   await hall.open(mdbCardTerminal, hall.terminal.reports, 7_000);
@@ -174,7 +177,7 @@ test("a cable that is plugged in again during a print leaves the payment open", 
 });
 
 test("a payment that the adapter forgot with its power stays credit, and is listed", async () => {
-  const hall = await new Hall().start();
+  const hall = await new CardTerminalFixture().start();
   assert.ok(await hall.pay());
   hall.reader.reboot();
   await hall.start();
@@ -182,7 +185,7 @@ test("a payment that the adapter forgot with its power stays credit, and is list
 });
 
 test("a payment that cannot be booked goes back onto the card once the box is linked again", async () => {
-  const hall = await new Hall().start();
+  const hall = await new CardTerminalFixture().start();
   hall.isCutOff = true;
   assert.equal(await hall.pay(), false);
   hall.isCutOff = false;
@@ -191,7 +194,7 @@ test("a payment that cannot be booked goes back onto the card once the box is li
 });
 
 test("a reader that is missing, set to francs or in error is not offered, and comes back by itself", async () => {
-  const hall = new Hall();
+  const hall = new CardTerminalFixture();
   const condition = () => [hall.terminal.isReady, hall.terminal.trouble?.code];
   hall.reader.connect(false);
   await hall.start(3_000);

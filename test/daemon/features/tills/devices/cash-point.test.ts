@@ -1,13 +1,14 @@
-// Tests change from a hopper that fails: the credit follows the coins that came out, and later coins are not held up.
+// Tests paying change from a failing hopper: the credit reflects the coins that really came out, and later
+// coins are still accepted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CashPoint } from "../../../../../daemon/features/tills/devices/cash-point.ts";
 import { money } from "../../../../../daemon/domain/money.ts";
+import { CashPoint } from "../../../../../daemon/features/tills/devices/cash-point.ts";
 import type { Hopper } from "../../../../../devices/index.ts";
-import { PaymentHall, user } from "./payment-hall.ts";
+import { PaymentTerminal, user } from "./payment-terminal.ts";
 
 test("a hopper that falls silent amid a payout is no longer offered, and what it kept is credited when it is back", async () => {
-  const hall = new PaymentHall();
+  const hall = new PaymentTerminal();
   const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
   let given = 0;
   const hopper: Hopper = {

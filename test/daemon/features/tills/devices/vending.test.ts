@@ -1,13 +1,13 @@
-// Tests a vending machine that takes from a person's credit, with the real driver and a simulated adapter: each end of a sale, and a box that
-// is killed at each step.
+// Tests a vending machine that charges a user's credit, with the real driver and a simulated adapter: each
+// outcome of a sale, and a kill at each step.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { VendingPoint } from "../../../../../daemon/features/tills/devices/vending.ts";
 import { mdbVending } from "../../../../../devices/payments/mdb/vending.ts";
 import { VendingMachine } from "../../../../fakes/mdb-adapter.ts";
-import { PaymentHall, user } from "./payment-hall.ts";
+import { PaymentTerminal, user } from "./payment-terminal.ts";
 
-class Hall extends PaymentHall {
+class VendingFixture extends PaymentTerminal {
   readonly machine: VendingMachine;
   point!: VendingPoint;
 
@@ -24,7 +24,7 @@ class Hall extends PaymentHall {
     return this;
   }
 
-  /** Signs in, and chooses something for 80 cents. */
+  /** Signs in and selects a product for 80 cents. */
   async buy(): Promise<void> {
     this.point.visit(user);
     await this.pass(100);
@@ -40,12 +40,12 @@ for (const [outcome, credit, listed] of [
   ["reset", 500, [80]],
 ] as const)
   test(`a sale that ends in ${outcome} leaves ${credit} cents, which the machine shows, also where the box restarted amid it`, async () => {
-    const hall = await new Hall().start();
+    const hall = await new VendingFixture().start();
     hall.machine.outcome = outcome;
     await hall.buy();
     assert.deepEqual([hall.credit, hall.machine.credit, hall.listed], [credit, credit, listed]);
 
-    const other = await new Hall().start();
+    const other = await new VendingFixture().start();
     other.machine.outcome = undefined;
     await other.buy();
     await other.device?.close();
@@ -60,7 +60,7 @@ for (const [outcome, credit, listed] of [
 
 for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
   test(`an approval that is answered with ${error} is paid back`, async () => {
-    const hall = await new Hall().start();
+    const hall = await new VendingFixture().start();
     hall.machine.outcome = undefined;
     await hall.buy();
     hall.machine.say(error);
@@ -69,7 +69,7 @@ for (const error of ['c,ERR,"VEND -2"', 'c,ERR,"VEND -3"', "c,ERR,-3"])
   });
 
 test("a request that the machine gives up while it is booked is not approved", async () => {
-  const hall = await new Hall().start();
+  const hall = await new VendingFixture().start();
   hall.point.visit(user);
   await hall.pass(100);
   const { asked } = hall.point.reports;
@@ -86,7 +86,7 @@ test("a request that the machine gives up while it is booked is not approved", a
 });
 
 test("a sale whose end was told while the box was down stays paid and is listed, and the next one works", async () => {
-  const hall = await new Hall().start();
+  const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();
   hall.kill();
@@ -100,7 +100,7 @@ test("a sale whose end was told while the box was down stays paid and is listed,
 test("wherever the box is killed, the person has paid for what came out or the sale is listed, and no credit stays on the machine", async () => {
   let kills = 0;
   for (let steps = 0; ; steps++) {
-    const hall = await new Hall().start();
+    const hall = await new VendingFixture().start();
     hall.stepsLeft = steps;
     await hall.buy();
     if (!hall.isKilled) break;
@@ -119,7 +119,7 @@ test("wherever the box is killed, the person has paid for what came out or the s
 });
 
 test("a refund that cannot be booked is made once the box is linked again, and signing out does not stop a sale", async () => {
-  const hall = await new Hall().start();
+  const hall = await new VendingFixture().start();
   hall.machine.outcome = undefined;
   await hall.buy();
   hall.point.visit(undefined);
@@ -134,7 +134,7 @@ test("a refund that cannot be booked is made once the box is linked again, and s
 });
 
 test("a machine out of service, an unknown error and a silent adapter are faults", async () => {
-  const hall = new Hall();
+  const hall = new VendingFixture();
   hall.machine.setInService(false);
   await hall.start(3_000);
   hall.point.visit(user);

@@ -1,4 +1,4 @@
-// Tests conversions by a real Ghostscript, read back by the readers of inspection.
+// Tests conversions with a real Ghostscript, checking the output with the inspection code.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { createReadStream } from "node:fs";
@@ -6,29 +6,36 @@ import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import type { ConversionOrder } from "../../../../../daemon/domain/conversion.ts";
+import type { ConversionSpec } from "../../../../../daemon/domain/conversion.ts";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { quietLog } from "../inspect/looking.ts";
-import { bytesOf, conversionFor, makeOf, plain, whiteLinesAtTop } from "./made.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
+import {
+  convertFixture,
+  createTestConversion,
+  plainConversion,
+  readConverted,
+  whiteLinesAtTop,
+} from "./conversion-fixture.ts";
 
 const skip = needs("gs");
-const word = ({ pages }: DocumentFacts): string => pages.map(({ color }) => (color ? "c" : "m")).join("");
+const colorPattern = ({ pages }: DocumentFacts): string =>
+  pages.map(({ color }) => (color ? "c" : "m")).join("");
 
 test("a PDF becomes what each printer takes, as many sides in the colours asked for", { skip }, async (t) => {
-  const conversion = await conversionFor(t);
+  const conversion = await createTestConversion(t);
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   const look = async (
     format: DocumentFormat,
-    making: Partial<ConversionOrder>,
+    making: Partial<ConversionSpec>,
     name = "document-a4.pdf",
   ): Promise<DocumentFacts> => {
-    const bytes = await bytesOf(await makeOf(conversion, name, making));
+    const bytes = await readConverted(await convertFixture(conversion, name, making));
     const found = await inspection.inspect(
       format,
       async function* () {
@@ -40,15 +47,22 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
     return found;
   };
   const pwg = await look("image/pwg-raster", { sides: "two-sided-short-edge" });
-  assert.deepEqual([word(pwg), pwg.sidesInside], ["mcmm", "two-sided-short-edge"]);
+  assert.deepEqual([colorPattern(pwg), pwg.sidesInside], ["mcmm", "two-sided-short-edge"]);
   assert.equal(
-    word(await look("image/urf", { target: "image/urf", pageRanges: [[2, 3]], copies: 2, impressions: 4 })),
+    colorPattern(
+      await look("image/urf", { target: "image/urf", pageRanges: [[2, 3]], copies: 2, impressions: 4 }),
+    ),
     "cmcm",
   );
-  assert.equal(word(await look("image/urf", { target: "image/urf", gray: true })), "mmmm");
-  assert.equal(word(await look("application/pdf", { target: "application/pdf", gray: true })), "mmmm");
+  assert.equal(colorPattern(await look("image/urf", { target: "image/urf", gray: true })), "mmmm");
   assert.equal(
-    word(await look("application/pdf", { target: "application/PCLm", pageRanges: [[1, 2]], impressions: 2 })),
+    colorPattern(await look("application/pdf", { target: "application/pdf", gray: true })),
+    "mmmm",
+  );
+  assert.equal(
+    colorPattern(
+      await look("application/pdf", { target: "application/PCLm", pageRanges: [[1, 2]], impressions: 2 }),
+    ),
     "mc",
   );
   const twoUp = {
@@ -58,19 +72,19 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
     impressions: 4,
   };
   assert.equal(
-    word(await look("image/pwg-raster", twoUp)),
+    colorPattern(await look("image/pwg-raster", twoUp)),
     "cmcm",
     "page 4 stands alone on its side in each copy",
   );
   const booklet = { layout: { numberUp: 2, pages: 4, order: [0, 1, 2, 3] }, impressions: 2 };
-  assert.equal(word(await look("image/pwg-raster", booklet)), "mc", "an empty half takes its place");
+  assert.equal(colorPattern(await look("image/pwg-raster", booklet)), "mc", "an empty half takes its place");
   const onA4 = await look("image/pwg-raster", {}, "mixed-a3-a4.pdf");
   assert.deepEqual(
     [...new Set(onA4.pages.map(({ size }) => size))],
     ["a4"],
     "A3 across and A5 are laid on the sheet asked for",
   );
-  const own = { sheet: undefined } as unknown as Partial<ConversionOrder>;
+  const own = { sheet: undefined } as unknown as Partial<ConversionSpec>;
   const asTheyAre = await look("image/pwg-raster", own, "mixed-a3-a4.pdf");
   assert.deepEqual(
     asTheyAre.pages.map(({ size }) => size),
@@ -79,8 +93,8 @@ test("a PDF becomes what each printer takes, as many sides in the colours asked 
 });
 
 test("slides are read from left to right and down, however the sheet is held for it", { skip }, async (t) => {
-  const conversion = await conversionFor(t);
-  /** Position of the first page from the top of an upright sheet, in tenths. */
+  const conversion = await createTestConversion(t);
+  /** Returns the first page's distance from the top of a portrait sheet, in tenths of its height. */
   const firstOf = async (numberUp: number): Promise<number> => {
     const making = {
       layout: { numberUp, pages: 4, across: true },
@@ -88,7 +102,8 @@ test("slides are read from left to right and down, however the sheet is held for
       dpi: 75,
     } as const;
     return Math.floor(
-      (10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, "slides.pdf", making)), 0)) / 877,
+      (10 * whiteLinesAtTop(await readConverted(await convertFixture(conversion, "slides.pdf", making)), 0)) /
+        877,
     );
   };
   assert.deepEqual(
@@ -99,13 +114,13 @@ test("slides are read from left to right and down, however the sheet is held for
 });
 
 test("the languages of older printers begin as they must", { skip }, async (t) => {
-  const conversion = await conversionFor(t);
-  const start = async (making: Partial<ConversionOrder>): Promise<string> =>
-    (await bytesOf(await makeOf(conversion, "onepage-color.pdf", { impressions: 1, ...making }))).toString(
-      "latin1",
-      0,
-      400,
-    );
+  const conversion = await createTestConversion(t);
+  const start = async (making: Partial<ConversionSpec>): Promise<string> =>
+    (
+      await readConverted(
+        await convertFixture(conversion, "onepage-color.pdf", { impressions: 1, ...making }),
+      )
+    ).toString("latin1", 0, 400);
   assert.match(
     await start({ target: "application/vnd.hp-PCLXL" }),
     /ENTER LANGUAGE = PCLXL\s+\) HP-PCL XL;1;1/,
@@ -118,13 +133,17 @@ test("the languages of older printers begin as they must", { skip }, async (t) =
 test("PCL 5 asks for the sides that were ordered, in black and in colour, and a back is no new sheet", {
   skip,
 }, async (t) => {
-  const conversion = await conversionFor(t);
+  const conversion = await createTestConversion(t);
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
   for (const gray of [true, false]) {
     for (const sides of ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] as const) {
-      const bytes = await bytesOf(
-        await makeOf(conversion, "document-a4.pdf", { target: "application/vnd.hp-PCL", gray, sides }),
+      const bytes = await readConverted(
+        await convertFixture(conversion, "document-a4.pdf", {
+          target: "application/vnd.hp-PCL",
+          gray,
+          sides,
+        }),
       );
       const found = await inspection.inspect(
         "application/vnd.hp-PCL",
@@ -140,9 +159,9 @@ test("PCL 5 asks for the sides that were ordered, in black and in colour, and a 
 });
 
 test("the back of a sheet lies as the printer wants it", { skip }, async (t) => {
-  const conversion = await conversionFor(t);
-  /** Distance by which the text of the second side begins lower. */
-  const lower = async (back: ConversionOrder["back"]): Promise<number> => {
+  const conversion = await createTestConversion(t);
+  /** Returns how many raster lines lower the text starts on the second side than on the first. */
+  const lower = async (back: ConversionSpec["back"]): Promise<number> => {
     const making = {
       back,
       sides: "two-sided-long-edge",
@@ -150,7 +169,7 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
       pageRanges: [[3, 4]],
       impressions: 2,
     } as const;
-    const bytes = await bytesOf(await makeOf(conversion, "document-a4.pdf", making));
+    const bytes = await readConverted(await convertFixture(conversion, "document-a4.pdf", making));
     return whiteLinesAtTop(bytes, 1) - whiteLinesAtTop(bytes, 0);
   };
   assert.equal(await lower("normal"), 0);
@@ -158,10 +177,14 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
 });
 
 test("of a page that is cut out of a larger one that part is printed", { skip }, async (t) => {
-  const conversion = await conversionFor(t);
-  const whiteAbove = async (name: string, page: number, making: Partial<ConversionOrder>): Promise<number> =>
+  const conversion = await createTestConversion(t);
+  const whiteAbove = async (name: string, page: number, making: Partial<ConversionSpec>): Promise<number> =>
     Math.round(
-      (10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, name, { dpi: 75, ...making })), page)) /
+      (10 *
+        whiteLinesAtTop(
+          await readConverted(await convertFixture(conversion, name, { dpi: 75, ...making })),
+          page,
+        )) /
         877,
     );
   assert.equal(await whiteAbove("middle.pdf", 0, { impressions: 1 }), 9);
@@ -170,7 +193,7 @@ test("of a page that is cut out of a larger one that part is printed", { skip },
 test("a page of another size than the paper is on it to its edges, in its own proportions", {
   skip,
 }, async (t) => {
-  const conversion = await conversionFor(t);
+  const conversion = await createTestConversion(t);
   const gs = (...args: string[]) =>
     spawnSync("gs", ["-q", "-dSAFER", "-dBATCH", "-dNOPAUSE", ...args], { encoding: "latin1" });
   for (const [width, height] of [
@@ -187,8 +210,8 @@ test("a page of another size than the paper is on it to its edges, in its own pr
       "-c",
       `<</PageSize[${width} ${height}]>>setpagedevice 0 0 ${width} ${height} rectstroke showpage`,
     );
-    const making: ConversionOrder = { ...plain, target: "application/pdf", impressions: 1 };
-    const made = await bytesOf(
+    const making: ConversionSpec = { ...plainConversion, target: "application/pdf", impressions: 1 };
+    const made = await readConverted(
       await conversion.make(making, { document: () => createReadStream(path) }, new AbortController().signal),
     );
     await writeFile(path, made);
@@ -206,14 +229,17 @@ test("a page of another size than the paper is on it to its edges, in its own pr
 test("what cannot be made is a fault that leaves nothing behind", { skip }, async (t) => {
   const hurried: Clock = { ...systemClock, after: (_, act) => systemClock.after(300, act) };
   const failed = (error: unknown): boolean => isFault(error, "engine-failed");
-  const conversion = await conversionFor(t);
-  await assert.rejects(makeOf(conversion, "document-a4.pdf", { impressions: 3 }), /made 4 sides of 3/);
-  await assert.rejects(makeOf(conversion, "not-a.pdf", {}), failed);
-  await assert.rejects(makeOf(conversion, "self-referring.pdf", {}), failed);
-  const slow = await conversionFor(t, { clock: hurried });
-  await assert.rejects(makeOf(slow, "mixed-100.pdf", { impressions: 100, dpi: 600 }), failed);
+  const conversion = await createTestConversion(t);
+  await assert.rejects(
+    convertFixture(conversion, "document-a4.pdf", { impressions: 3 }),
+    /made 4 sides of 3/,
+  );
+  await assert.rejects(convertFixture(conversion, "not-a.pdf", {}), failed);
+  await assert.rejects(convertFixture(conversion, "self-referring.pdf", {}), failed);
+  const slow = await createTestConversion(t, { clock: hurried });
+  await assert.rejects(convertFixture(slow, "mixed-100.pdf", { impressions: 100, dpi: 600 }), failed);
   const stop = new AbortController();
-  const stopped = makeOf(conversion, "mixed-100.pdf", { impressions: 100, dpi: 600 }, stop.signal);
+  const stopped = convertFixture(conversion, "mixed-100.pdf", { impressions: 100, dpi: 600 }, stop.signal);
   stop.abort(new Error("the person left"));
   await assert.rejects(stopped, /the person left/);
   assert.deepEqual([await readdir(conversion.directory), await readdir(slow.directory)], [[], []]);

@@ -1,31 +1,31 @@
-// Tests copies and sides that a document asks for itself, in PJL, PostScript or PCL: done once, together with what its client asked, never
-// on top of it.
+// Tests copies and sides that a document requests itself, in PJL, PostScript or PCL. They are merged with the
+// client's request and applied once, never twice.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { wayToPrint } from "../../../../../daemon/domain/conversion.ts";
+import { planPrint } from "../../../../../daemon/domain/conversion.ts";
 import {
-  asAsked,
   type DocumentFormat,
-  drawnByPrinters,
-  pack,
+  mergeDocumentSettings,
   type PackedFacts,
+  packFacts,
+  passThroughFormats,
   plainTicket,
   type Ticket,
 } from "../../../../../daemon/domain/document.ts";
 import type { Capabilities } from "../../../../../daemon/domain/printing.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { makeFirst } from "../../../../../daemon/printing/documents/convert/conversion-order.ts";
-import { settingsInComments } from "../../../../../daemon/printing/documents/driver-files/postscript-run.ts";
+import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
+import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-run.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { quietLog } from "../inspect/looking.ts";
-import { follow, orderOf } from "../../printers/drivers/setting.ts";
-import { conversionFor } from "./made.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
+import { createTestConversion } from "./conversion-fixture.ts";
 
 const a4 = "iso_a4_210x297mm";
 const a3 = "iso_a3_297x420mm";
@@ -35,21 +35,22 @@ const long = "two-sided-long-edge";
 const short = "two-sided-short-edge";
 
 test("the first comments of PostScript say copies and sides", () => {
-  const said = (...lines: string[]) => settingsInComments(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`);
-  assert.deepEqual(said("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), {
+  const settingsIn = (...lines: string[]) =>
+    readCommentSettings(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`);
+  assert.deepEqual(settingsIn("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), {
     copies: 3,
     sides: short,
   });
-  assert.deepEqual(said("%%Requirements: color", "%%+ duplex", "%%EndComments"), { sides: long });
-  assert.deepEqual(said("%%EndComments", "%%Requirements: duplex"), {});
-  assert.deepEqual(said("", "%%Requirements: duplex"), {});
-  assert.deepEqual(said("%%Title: %%Requirements: duplex"), {});
-  assert.deepEqual(settingsInComments("%PDF-1.4\n%%Requirements: duplex\n"), {});
+  assert.deepEqual(settingsIn("%%Requirements: color", "%%+ duplex", "%%EndComments"), { sides: long });
+  assert.deepEqual(settingsIn("%%EndComments", "%%Requirements: duplex"), {});
+  assert.deepEqual(settingsIn("", "%%Requirements: duplex"), {});
+  assert.deepEqual(settingsIn("%%Title: %%Requirements: duplex"), {});
+  assert.deepEqual(readCommentSettings("%PDF-1.4\n%%Requirements: duplex\n"), {});
 });
 
 const body = (setup: string): string =>
   `%!PS-Adobe-3.0\n${setup}\nsave 72 72 100 100 rectfill showpage restore\n`;
-const written: readonly (readonly [
+const cases: readonly (readonly [
   what: string,
   document: string,
   copies: number,
@@ -87,7 +88,7 @@ const written: readonly (readonly [
 test("PostScript asks its printer while it runs", { skip: needs("gs") }, async (t) => {
   const inspection = createInspection({ clock: systemClock, log: quietLog });
   t.after(() => inspection.close());
-  for (const [what, document, copies, sides, size = "a4"] of written) {
+  for (const [what, document, copies, sides, size = "a4"] of cases) {
     const bytes = Buffer.from(document, "latin1");
     const found = await inspection.inspect(
       "application/postscript",
@@ -112,42 +113,46 @@ const facts = (more: Partial<PackedFacts>): PackedFacts => ({
 });
 
 test("two copies in the document and two of its client are two; what the client leaves open the document says", () => {
-  const asked = (
+  const requested = (
     ticket: Partial<Ticket>,
     own: Partial<PackedFacts>,
     format: DocumentFormat = "application/postscript",
   ) => {
-    const { ticket: together, facts: left } = asAsked({ ...plainTicket, ...ticket }, format, facts(own));
+    const { ticket: together, facts: left } = mergeDocumentSettings(
+      { ...plainTicket, ...ticket },
+      format,
+      facts(own),
+    );
     return [together.copies, together.sides, left.copiesInside];
   };
-  assert.deepEqual(asked({ copies: 2 }, { copiesInside: 2 }), [2, "one-sided", 1]);
-  assert.deepEqual(asked({ copies: 2 }, { copiesInside: 5, sidesInside: long }), [2, long, 1]);
-  assert.deepEqual(asked({}, { copiesInside: 5 }), [5, "one-sided", 1]);
-  assert.deepEqual(asked({ sides: short }, { sidesInside: long }), [1, short, 1]);
+  assert.deepEqual(requested({ copies: 2 }, { copiesInside: 2 }), [2, "one-sided", 1]);
+  assert.deepEqual(requested({ copies: 2 }, { copiesInside: 5, sidesInside: long }), [2, long, 1]);
+  assert.deepEqual(requested({}, { copiesInside: 5 }), [5, "one-sided", 1]);
+  assert.deepEqual(requested({ sides: short }, { sidesInside: long }), [1, short, 1]);
   assert.deepEqual(
-    asked({ copies: 3 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"),
+    requested({ copies: 3 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"),
     [3, long, 1],
     "NumCopies of a raster",
   );
 });
 
 test("paper that PJL names is the job's, unless its client named another; PCL goes on naming its own", () => {
-  const asked = (format: DocumentFormat, media?: string) => {
-    const { ticket, facts: left } = asAsked(
+  const requested = (format: DocumentFormat, media?: string) => {
+    const { ticket, facts: left } = mergeDocumentSettings(
       { ...plainTicket, ...(media ? { media } : {}) },
       format,
       facts({ mediaInside: a3 }),
     );
     return [ticket.media, left.mediaInside];
   };
-  assert.deepEqual(asked("application/pdf"), [a3, undefined]);
-  assert.deepEqual(asked("application/pdf", letter), [letter, undefined]);
-  assert.deepEqual(asked("application/vnd.hp-PCL"), [undefined, a3]);
+  assert.deepEqual(requested("application/pdf"), [a3, undefined]);
+  assert.deepEqual(requested("application/pdf", letter), [letter, undefined]);
+  assert.deepEqual(requested("application/vnd.hp-PCL"), [undefined, a3]);
 });
 
 const able: Capabilities = {
   makeModel: "",
-  formats: [...drawnByPrinters, "application/pdf"],
+  formats: [...passThroughFormats, "application/pdf"],
   color: true,
   duplex: true,
   copies: 99,
@@ -158,14 +163,17 @@ const able: Capabilities = {
 test("sides that only the document asked for are left aside by a printer without them; a person's are not", () => {
   const simplex = { ...able, duplex: false };
   const way = (own: Partial<PackedFacts>) =>
-    wayToPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);
+    planPrint({ ...plainTicket, sides: long }, facts(own), "application/pdf", simplex);
   assert.deepEqual(way({}), { lacks: ["sides"] });
   assert.equal((way({ ownSides: long }) as { ticket: Ticket }).ticket.sides, "one-sided");
 });
 
-/** A document as a printer gets it, with what it is told: pages, copies inside and told, sides inside. */
+/**
+ * Converts a document, and returns what the printer gets: its pages, the copies inside the document and in
+ * the ticket, and its sides.
+ */
 async function atPrinter(
-  t: Parameters<typeof conversionFor>[0],
+  t: Parameters<typeof createTestConversion>[0],
   document: Buffer,
   format: DocumentFormat,
   wanted: Partial<Ticket>,
@@ -178,12 +186,12 @@ async function atPrinter(
     assert.ok(!isRefusal(found), JSON.stringify(found));
     return found;
   };
-  const asked = asAsked(plainTicket, format, pack(look(document)));
-  const conversion = await conversionFor(t);
+  const requested = mergeDocumentSettings(plainTicket, format, packFacts(look(document)));
+  const conversion = await createTestConversion(t);
   const ask = ({ name }: { name: string }) => (name === "engines" ? [] : { capabilities: has });
-  let told: unknown[] = [];
+  let delivered: unknown[] = [];
   let papers = "";
-  const deliver = makeFirst(
+  const deliver = withConversion(
     { accounting: { query: ask as never }, conversion, toPdf: () => assert.fail(), log: quietLog },
     async (order) => {
       const parts: Uint8Array[] = [];
@@ -191,23 +199,23 @@ async function atPrinter(
       const came = Buffer.concat(parts);
       assert.equal(came.length, order.bytes);
       const found = look(came);
-      told = [found.pages.length, found.copiesInside, order.ticket.copies, found.sidesInside];
-      papers = pack(found).pages;
+      delivered = [found.pages.length, found.copiesInside, order.ticket.copies, found.sidesInside];
+      papers = packFacts(found).pages;
       return { source: "ipp", final: "completed", sent: true };
     },
   );
   const order = {
-    ...orderOf(2),
+    ...buildPrintOrder(2),
     format,
     bytes: document.length,
     document: () => Readable.from([document.subarray(0, 700), document.subarray(700)]),
   };
-  const reservation = { ticket: { ...asked.ticket, ...wanted }, facts: asked.facts, printer: "hall" };
+  const reservation = { ticket: { ...requested.ticket, ...wanted }, facts: requested.facts, printer: "hall" };
   await deliver(order as never, { id: "j" } as never, reservation as never, {
-    ...follow(),
+    ...createRecordingWatcher(),
     left: new AbortController().signal,
   });
-  return { told, papers };
+  return { told: delivered, papers };
 }
 
 test("PCL 5 goes to its printer with the copies and sides of its job, told once", async (t) => {
@@ -275,7 +283,7 @@ test("so does PCL XL", { skip: needs("gs") }, async (t) => {
 });
 
 test("PCL that would be cut is not printed there; what is smaller is", () => {
-  const way = (pages: string) => wayToPrint(plainTicket, facts({ pages }), "application/vnd.hp-PCL", onlyA4);
+  const way = (pages: string) => planPrint(plainTicket, facts({ pages }), "application/vnd.hp-PCL", onlyA4);
   assert.deepEqual(way("b"), { lacks: ["media"] });
   assert.deepEqual(way("x"), { lacks: ["media"] });
   for (const pages of ["a", "l", "c", "o"]) assert.equal("lacks" in way(pages), false, pages);

@@ -1,7 +1,8 @@
-// Tests that charged ink is on the paper: the same picture in a document of every kind, and read back from the printer's format.
+// Tests that what is charged really reaches the paper: the same picture is put into every document format and
+// read back from the printer's format.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { Target } from "../../../../../daemon/domain/conversion.ts";
+import type { TargetFormat } from "../../../../../daemon/domain/conversion.ts";
 import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
@@ -10,7 +11,7 @@ import {
   blocks,
   colourOf,
   grayBlocks,
-  inked,
+  inkedBlocks,
   type Pixels,
   readBlocks,
   uprightPlace,
@@ -23,10 +24,15 @@ import { heicBlocks } from "../../../../fixtures/recorded-heic.ts";
 import { inkBlocks, plainInkBlocks } from "../../../../fixtures/recorded-jpegs.ts";
 import { tiffKinds } from "../../../../fixtures/tiff-kinds.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { quietLog } from "../inspect/looking.ts";
-import { bytesOf, conversionFor, plain, rasterPage } from "./made.ts";
-import { pcl5Paper, pclXlPaper } from "../../convert/pcl-paper.ts";
-import { assertBlocks, pagesOf, type ExpectedPrint, whole } from "./printed.ts";
+import { renderPcl5, renderPclXl } from "../../convert/pcl-renderer.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
+import { asSingleChunk, assertBlocks, type ExpectedPrint, renderPages } from "./assert-blocks.ts";
+import {
+  createTestConversion,
+  decodeRasterPage,
+  plainConversion,
+  readConverted,
+} from "./conversion-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -43,9 +49,11 @@ const pixel = (x: number, y: number): readonly [number, number, number] =>
   colourOf(blockAt((x + 0.5) / side, (y + 0.5) / side));
 const raster: RasterPageToWrite = { width: side, height: side, dpi: 25, kind: "srgb", pixel };
 
-/** One after the other as lines of a program: the block's colour and place on a page of 600 × 700 points. */
-const drawn = (line: (colour: string, place: string) => string): string =>
-  inked
+/**
+ * Builds one line of drawing code per block, from its colour and its position on a page of 600 × 700 points.
+ */
+const drawBlocks = (line: (colour: string, place: string) => string): string =>
+  inkedBlocks
     .map(({ letter, x, y }) =>
       line(
         colourOf(letter)
@@ -56,7 +64,7 @@ const drawn = (line: (colour: string, place: string) => string): string =>
     )
     .join("\n");
 
-/** A column of text six signs wide and three lines high for each block. */
+/** Draws the picture as text, six characters wide and three lines high per block. */
 const text = (): Buffer =>
   Buffer.from(
     grayBlocks
@@ -66,7 +74,7 @@ const text = (): Buffer =>
       .join(""),
   );
 
-/** Exif with nothing but an orientation (Exif 2.32 §4.5.4), behind the start of a JPEG. */
+/** Builds a JPEG whose Exif segment holds only an orientation (Exif 2.32 §4.5.4). */
 function turnedJpeg(orientation: number): Buffer {
   const turn = uprightPlace[orientation] as (x: number, y: number) => readonly [number, number];
   const bytes = jpegOf(
@@ -78,9 +86,12 @@ function turnedJpeg(orientation: number): Buffer {
   return Buffer.concat([bytes.subarray(0, 2), exif, bytes.subarray(2)]);
 }
 
-const turns = Object.keys(uprightPlace).map(Number);
+const orientations = Object.keys(uprightPlace).map(Number);
 
-/** By name. A format without one reaches printers as it came; office documents have a file of their own (office-ink.test.ts). */
+/**
+ * Samples by format and name. A format without samples reaches printers unconverted; office formats are in
+ * office-ink.test.ts.
+ */
 const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly<Record<string, Sample>>>> = {
   "application/pdf": {},
   "application/PCLm": {},
@@ -91,13 +102,15 @@ const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly
     PostScript: {
       skip: needs("gs"),
       bytes: () =>
-        Buffer.from(`%!\n${drawn((colour, place) => `${colour} setrgbcolor ${place} rectfill`)}\nshowpage\n`),
+        Buffer.from(
+          `%!\n${drawBlocks((colour, place) => `${colour} setrgbcolor ${place} rectfill`)}\nshowpage\n`,
+        ),
     },
   },
   "image/heic": { HEIC: { skip: needs("heif-convert"), bytes: heicBlocks } },
   "image/jpeg": {
     ...Object.fromEntries(
-      turns.map((turn) => [`JPEG, orientation ${turn}`, { bytes: () => turnedJpeg(turn) }]),
+      orientations.map((turn) => [`JPEG, orientation ${turn}`, { bytes: () => turnedJpeg(turn) }]),
     ),
     "JPEG in four inks": { bytes: inkBlocks },
     "JPEG in four inks, without Adobe's word": { bytes: plainInkBlocks },
@@ -129,32 +142,35 @@ for (const [format, samples] of Object.entries(documents) as [
 const drawnPdf = (content: string): Buffer =>
   pdfBytes({ objects: flatTree([content], { page: "/MediaBox [0 0 600 700]" }) });
 
-/** The first page of each language that a PDF is made into, as a printer draws it. */
-const printers: Readonly<Record<Target, (document: Buffer) => Pixels | Promise<Pixels | undefined>>> = {
-  "application/pdf": async (made) => (await pagesOf(made))[0],
-  "application/PCLm": async (made) => (await pagesOf(made))[0],
-  "application/postscript": async (made) => (await pagesOf(made, "gs"))[0],
-  "image/pwg-raster": (made) => rasterPage(made, 0),
-  "image/urf": (made) => rasterPage(made, 0),
-  "application/vnd.hp-PCL": pcl5Paper,
-  "application/vnd.hp-PCLXL": pclXlPaper,
+/** Renderers that draw the first page of each target language as a printer would. */
+const printers: Readonly<Record<TargetFormat, (document: Buffer) => Pixels | Promise<Pixels | undefined>>> = {
+  "application/pdf": async (made) => (await renderPages(made))[0],
+  "application/PCLm": async (made) => (await renderPages(made))[0],
+  "application/postscript": async (made) => (await renderPages(made, "gs"))[0],
+  "image/pwg-raster": (made) => decodeRasterPage(made, 0),
+  "image/urf": (made) => decodeRasterPage(made, 0),
+  "application/vnd.hp-PCL": renderPcl5,
+  "application/vnd.hp-PCLXL": renderPclXl,
 };
 
 test("a printer without PDF gets the same picture, in colour or without", {
   skip: needs("gs", "pdftoppm"),
 }, async (t) => {
-  const conversion = await conversionFor(t);
-  const pdf = drawnPdf(drawn((colour, place) => `${colour} rg ${place} re f`));
-  for (const [target, paperOf] of Object.entries(printers) as [Target, (typeof printers)[Target]][]) {
+  const conversion = await createTestConversion(t);
+  const pdf = drawnPdf(drawBlocks((colour, place) => `${colour} rg ${place} re f`));
+  for (const [target, paperOf] of Object.entries(printers) as [
+    TargetFormat,
+    (typeof printers)[TargetFormat],
+  ][]) {
     for (const gray of [false, true]) {
-      if (gray && !target.includes("PCL")) continue; // the others are drawn in the same way
-      const making = { ...plain, target, gray, dpi: 100, impressions: 1 };
+      if (gray && !target.includes("PCL")) continue; // the other targets render grey the same way as colour
+      const making = { ...plainConversion, target, gray, dpi: 100, impressions: 1 };
       const made = await conversion.make(
         making,
-        { document: () => whole(pdf) },
+        { document: () => asSingleChunk(pdf) },
         new AbortController().signal,
       );
-      const page = await paperOf(await bytesOf(made));
+      const page = await paperOf(await readConverted(made));
       assert.deepEqual(
         page && readBlocks(page, gray),
         gray ? grayBlocks : blocks,

@@ -1,4 +1,4 @@
-// Tests that letters, spreadsheets and slides come out of a printer as their program drew them, whichever kind of file they were kept in.
+// Tests that text documents, spreadsheets and slides print as their program drew them, in every file format.
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,10 +9,10 @@ import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { blocks, colourOf } from "../../../../fixtures/blocks.ts";
 import { flatSlide, flatTable } from "../../../../fixtures/office-bytes.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
-import { needs, toolPath } from "../../../../setup/tools.ts";
-import { quietLog } from "../inspect/looking.ts";
-import { assertBlocks, run } from "./printed.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
+import { needs, toolPath } from "../../../../setup/tools.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
+import { assertBlocks, run } from "./assert-blocks.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -21,14 +21,17 @@ type OfficeFormat = (typeof officeFormats)[number];
 
 type Source = keyof typeof sources;
 
-/** Flat files by their ending, of which LibreOffice makes every other kind; each part of it is a package of its own. */
+/**
+ * Flat source files by extension, from which LibreOffice generates all other formats. Each needs its own
+ * LibreOffice package.
+ */
 const sources = {
   fodt: { of: () => flatTable("text", blocks, colourOf), part: "soffice" },
   fods: { of: () => flatTable("spreadsheet", blocks, colourOf), part: "localc" },
   fodp: { of: () => flatSlide(blocks, colourOf), part: "loimpress" },
 } as const;
 
-/** By the ending of their files. */
+/** The source of each format's samples, by file extension. */
 const kinds: Readonly<Record<OfficeFormat, Readonly<Record<string, Source>>>> = {
   "application/msword": { doc: "fodt", xls: "fods", ppt: "fodp" },
   "application/rtf": { rtf: "fodt" },
@@ -44,11 +47,11 @@ const skip =
   needs("soffice", "pdftoppm") ||
   ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 
-/** LibreOffice sets up its profile at its first start, and has it at the others. */
+/** A folder shared by all tests, so that LibreOffice creates its profile only once. */
 const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));
 after(() => rm(folder, { recursive: true }));
 
-/** Each starts LibreOffice twice: a kind of each source here, the others in the sweep. */
+/** Each format starts LibreOffice twice, so only one per source runs outside the sweeps. */
 const fewKinds: ReadonlySet<string> = new Set(["docx", "xls", "odp"]);
 
 for (const [format, endings] of Object.entries(kinds) as [OfficeFormat, Readonly<Record<string, Source>>][]) {

@@ -1,8 +1,8 @@
-// Tests that a printer is sent a PDF of what it would not read, and never another one than was priced.
+// Tests that a format the printer cannot read is sent as a PDF, and only if that PDF matches what was priced.
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { after, test } from "node:test";
-import { pack, plainTicket } from "../../../../../daemon/domain/document.ts";
+import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../../../daemon/domain/evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/printable.ts";
@@ -12,7 +12,7 @@ import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { inspectFixture, quietLog } from "../inspect/looking.ts";
+import { inspectFixture, quietLog } from "../inspect/inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -20,8 +20,8 @@ after(() => inspection.close());
 const completed: Evidence = { source: "quote", final: "completed", sent: true, reasons: [] };
 type Arguments = Parameters<Deliver>;
 
-/** Document for the printer, made of one that was priced as `pages`. */
-async function delivered(
+/** Delivers a document that was priced as `pages`, and returns what the printer gets. */
+async function deliverFixture(
   name: string,
   pages: string,
 ): Promise<{ format: string; bytes: number; document: Buffer }> {
@@ -57,7 +57,7 @@ test("PostScript and TIFF come to the printer as PDF, with the pages that were p
   for (const name of ["document-a4.ps", "scan-color.tiff"]) {
     const { facts } = await fixture(name);
     assert.ok(facts);
-    const sent = await delivered(name, pack(facts).pages);
+    const sent = await deliverFixture(name, packFacts(facts).pages);
     assert.equal(sent.format, "application/pdf");
     assert.equal(sent.bytes, sent.document.length);
     const again = await inspection.inspect(
@@ -68,16 +68,16 @@ test("PostScript and TIFF come to the printer as PDF, with the pages that were p
       sent.bytes,
     );
     assert.ok(!isRefusal(again));
-    assert.equal(pack(again).pages, pack(facts).pages);
+    assert.equal(packFacts(again).pages, packFacts(facts).pages);
   }
 });
 
 test("a PDF goes as it came", async () => {
-  const sent = await delivered("onepage-a4.pdf", "a");
+  const sent = await deliverFixture("onepage-a4.pdf", "a");
   assert.deepEqual([sent.format, sent.bytes], ["application/pdf", 1]);
 });
 
 test("a program that prints more than was priced is not printed", { skip: needs("gs") }, async () => {
-  await assert.rejects(delivered("document-a4.ps", "a"), (error) => isFault(error, "data-damaged"));
+  await assert.rejects(deliverFixture("document-a4.ps", "a"), (error) => isFault(error, "data-damaged"));
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("onepage-a4.ps"))));
 });

@@ -1,10 +1,10 @@
-// Tests rasters and pictures as PDF: read back as what they were, and packed so that any reader of zlib's format takes it.
+// Tests wrapping rasters and pictures in a PDF: they read back unchanged, and their streams are valid zlib.
 import assert from "node:assert/strict";
 import { createReadStream, readFileSync, statSync } from "node:fs";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { rasterPdf } from "../../../../../daemon/printing/documents/convert/raster-pdf.ts";
+import { convertRasterToPdf } from "../../../../../daemon/printing/documents/convert/raster-pdf.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { createPwgDecoder } from "../../../../../daemon/printing/documents/inspect/pwg.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
@@ -12,7 +12,7 @@ import { createUrfDecoder } from "../../../../../daemon/printing/documents/inspe
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { pwgFile, urfFile } from "../../../../fixtures/raster-bytes.ts";
-import { quietLog } from "../inspect/looking.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
 
 const pictures = [
   "color.pwg",
@@ -38,7 +38,7 @@ test("each becomes a PDF of as many pages, as large and in the same colours", as
   }
 });
 
-/** The pixels of the first picture; throws where the sum at its end is wrong. */
+/** Returns the pixels of the first picture; throws if its zlib checksum is wrong. */
 function pixelsOf(pdf: Buffer): Buffer {
   const [, length = "0"] = /\/FlateDecode\/Length (\d+)>>stream\n/.exec(pdf.toString("latin1")) ?? [];
   const start = pdf.indexOf("stream\n") + 7;
@@ -60,15 +60,17 @@ test("every pixel is where it was, also where a line ends early and is white", (
     [pwgFile([page]), createPwgDecoder],
     [urfFile([page]), createUrfDecoder],
   ] as const) {
-    const pdf = Buffer.concat([...rasterPdf(file, (drawing) => open(inspectDefaults, drawing))]);
+    const pdf = Buffer.concat([...convertRasterToPdf(file, (drawing) => open(inspectDefaults, drawing))]);
     assert.ok(pixelsOf(pdf).equals(wanted));
   }
-  // One grey line of 8 pixels, twice: two black ones, then code 128.
+  // A line of 8 grey pixels, repeated twice: two black pixels, then code 128 (the rest is white).
   const short = Buffer.concat([
     urfFile([{ width: 8, height: 2, dpi: 72, kind: "sgray", pixel: () => [0] }]).subarray(0, 44),
     Buffer.from([1, 1, 0, 128]),
   ]);
-  const pdf = Buffer.concat([...rasterPdf(short, (drawing) => createUrfDecoder(inspectDefaults, drawing))]);
+  const pdf = Buffer.concat([
+    ...convertRasterToPdf(short, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
+  ]);
   assert.deepEqual(
     [...pixelsOf(pdf)],
     [0, 0, 255, 255, 255, 255, 255, 255, 0, 0, 255, 255, 255, 255, 255, 255],
@@ -78,7 +80,7 @@ test("every pixel is where it was, also where a line ends early and is white", (
 test("a raster that breaks off has the pages that were whole", async () => {
   const { path } = await fixture("half.pwg");
   const pdf = Buffer.concat([
-    ...rasterPdf(readFileSync(path), (drawing) => createPwgDecoder(inspectDefaults, drawing)),
+    ...convertRasterToPdf(readFileSync(path), (drawing) => createPwgDecoder(inspectDefaults, drawing)),
   ]);
   assert.match(pdf.toString("latin1"), /\/Count 0\//);
 });

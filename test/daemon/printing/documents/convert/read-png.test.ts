@@ -1,4 +1,4 @@
-// Tests every pixel of a PNG, on white paper.
+// Tests decoding every pixel of a PNG, composited onto white.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";

@@ -1,17 +1,22 @@
-// Tests rewritten rasters dot by dot, read back by a decoder of the tests' own.
+// Tests rewritten rasters pixel by pixel, using the tests' own decoder.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { Readable } from "node:stream";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import fc from "fast-check";
-import type { ConversionOrder } from "../../../../../daemon/domain/conversion.ts";
+import type { ConversionSpec } from "../../../../../daemon/domain/conversion.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { bytesOf, conversionFor, makeOf, rasterPage } from "./made.ts";
+import {
+  convertFixture,
+  createTestConversion,
+  decodeRasterPage,
+  readConverted,
+} from "./conversion-fixture.ts";
 
 const pwg = "image/pwg-raster";
-const order: ConversionOrder = {
+const order: ConversionSpec = {
   target: pwg,
   gray: false,
   copies: 1,
@@ -21,7 +26,7 @@ const order: ConversionOrder = {
   impressions: 1,
 };
 
-/** A page of greys, written as rows of digits. */
+/** Builds a grey page from rows of digits. */
 const pageOf = (...rows: string[]): RasterPageToWrite => ({
   width: rows[0]?.length ?? 0,
   height: rows.length,
@@ -31,7 +36,7 @@ const pageOf = (...rows: string[]): RasterPageToWrite => ({
 });
 
 function rowsOf(bytes: Buffer, page = 0): string[] {
-  const { width, height, rgb } = rasterPage(bytes, page);
+  const { width, height, rgb } = decodeRasterPage(bytes, page);
   return Array.from({ length: height }, (_, y) =>
     Array.from({ length: width }, (_, x) => (rgb[(y * width + x) * 3] ?? 0) / 20).join(""),
   );
@@ -40,18 +45,18 @@ function rowsOf(bytes: Buffer, page = 0): string[] {
 /** Returns a function that rewrites a raster on a box without Ghostscript. */
 async function rewriter(
   t: TestContext,
-): Promise<(file: Buffer, more: Partial<ConversionOrder>) => Promise<Buffer>> {
-  const conversion = await conversionFor(t, { machine: { gs: undefined } as never });
+): Promise<(file: Buffer, more: Partial<ConversionSpec>) => Promise<Buffer>> {
+  const conversion = await createTestConversion(t, { machine: { gs: undefined } as never });
   return async (file, more) => {
     const source = { format: file[0] === 0x52 ? pwg : "image/urf", document: () => Readable.from([file]) };
     const made = await conversion.make({ ...order, ...more }, source, new AbortController().signal);
-    const bytes = await bytesOf(made);
+    const bytes = await readConverted(made);
     assert.equal(bytes.length, made.bytes);
     return bytes;
   };
 }
 
-/** CrossFeedTransform and FeedTransform of each page. */
+/** Returns each page's CrossFeedTransform and FeedTransform. */
 const transformsOf = (bytes: Buffer): number[][] =>
   [...bytes.toString("latin1").matchAll(/PwgRaster/g)].map(({ index }) => [
     bytes.readInt32BE(index + 456),
@@ -116,11 +121,11 @@ test("any page keeps its dots through both formats, and its size at any resoluti
     ];
     const source = pwgFile([{ width, height, dpi: 72, kind: "srgb", pixel }]);
     assert.deepEqual(
-      rasterPage(await rewrite(await rewrite(source, { target: "image/urf" }), {}), 0),
-      rasterPage(source, 0),
+      decodeRasterPage(await rewrite(await rewrite(source, { target: "image/urf" }), {}), 0),
+      decodeRasterPage(source, 0),
     );
     const scaled = await rewrite(source, { dpi });
-    const again = rasterPage(await rewrite(scaled, { dpi }), 0);
+    const again = decodeRasterPage(await rewrite(scaled, { dpi }), 0);
     assert.deepEqual(
       [again.width, again.height],
       [width, height].map((dots) => Math.max(1, Math.round((dots * dpi) / 72))),
@@ -137,7 +142,7 @@ test("colour becomes the grey or black that a printer names", async (t) => {
     [255, 0, 0],
   ];
   const file = urfFile([{ width: 3, height: 1, dpi: 72, kind: "srgb", pixel: (x) => colors[x] ?? [] }]);
-  const written = async (rasterType: ConversionOrder["rasterType"] & string): Promise<number[]> => {
+  const written = async (rasterType: ConversionSpec["rasterType"] & string): Promise<number[]> => {
     const bytes = await rewrite(file, { gray: true, rasterType });
     return [bytes.readUInt32BE(4 + 400), bytes.readUInt32BE(4 + 388), ...bytes.subarray(4 + 1796 + 2)];
   };
@@ -146,13 +151,13 @@ test("colour becomes the grey or black that a printer names", async (t) => {
   assert.deepEqual(await written("black_1"), [3, 1, 0b0100_0000]);
   assert.deepEqual(await written("srgb_8"), [19, 24, 255, 255, 255, 0, 0, 0, 76, 76, 76]);
   const bits = pwgFile([{ width: 2, height: 1, dpi: 72, kind: "black1", pixel: () => [0b1000_0000] }]);
-  assert.deepEqual([...rasterPage(await rewrite(bits, {}), 0).rgb], [0, 0, 0, 255, 255, 255]);
+  assert.deepEqual([...decodeRasterPage(await rewrite(bits, {}), 0).rgb], [0, 0, 0, 255, 255, 255]);
 });
 
 test("copies follow each other whole or sheet by sheet, and no header asks for more", async (t) => {
   const rewrite = await rewriter(t);
   const file = pwgFile(["1", "2", "3", "4"].map((dot) => ({ ...pageOf(dot), copies: 5 })));
-  const pagesOf = async (more: Partial<ConversionOrder>): Promise<string> => {
+  const pagesOf = async (more: Partial<ConversionSpec>): Promise<string> => {
     const bytes = await rewrite(file, { copies: 2, impressions: 8, ...more });
     assert.equal(bytes.readUInt32BE(4 + 340), 1, "NumCopies");
     return transformsOf(bytes)
@@ -179,10 +184,10 @@ test("a raster that is cut short, or has other pages than were priced, is not se
 });
 
 test("PCLm has the printer's strips, and backs that are turned once", { skip: needs("gs") }, async (t) => {
-  const conversion = await conversionFor(t);
-  const draw = async (more: Partial<ConversionOrder>): Promise<Buffer> => {
-    const pclm = await bytesOf(
-      await makeOf(conversion, "document-a4.pdf", {
+  const conversion = await createTestConversion(t);
+  const draw = async (more: Partial<ConversionSpec>): Promise<Buffer> => {
+    const pclm = await readConverted(
+      await convertFixture(conversion, "document-a4.pdf", {
         target: "application/PCLm",
         dpi: 30,
         stripHeight: 32,

@@ -1,10 +1,11 @@
-// Tests text of every program: in Unicode, in the encodings of Windows, DOS, old Macs and East Asia, and damaged.
+// Tests detecting the encoding of plain text: Unicode, Windows, DOS, old Mac and East Asian encodings, and
+// damaged text.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeText } from "../../../../../daemon/printing/documents/convert/text-encoding.ts";
 
-/** The bytes of a text in an encoding that Node only reads: found among all that it has. */
-function encoded(text: string, encoding: string): Buffer {
+/** Encodes text by searching the decoder's byte sequences, because Node can only decode these encodings. */
+function encodeText(text: string, encoding: string): Buffer {
   const decoder = new TextDecoder(encoding);
   const bytes = new Map<string, number[]>();
   for (let first = 0xff; first >= 0; first--) {
@@ -34,7 +35,11 @@ test("a byte from another file spoils no other letter", async () => {
   const text = "Fermé à Noël, 3,50 € – merci\n";
   for (const letter of ["é", "ë", "€"]) {
     const [before = "", after = ""] = text.split(letter);
-    const mixed = Buffer.concat([Buffer.from(before), encoded(letter, "windows-1252"), Buffer.from(after)]);
+    const mixed = Buffer.concat([
+      Buffer.from(before),
+      encodeText(letter, "windows-1252"),
+      Buffer.from(after),
+    ]);
     assert.equal(await decodeText(mixed), text, letter);
   }
 });
@@ -67,9 +72,9 @@ test("other encodings are told by the language that they make, after any number 
   for (const [encoding, ...texts] of saved) {
     for (const text of texts) {
       const long = "one two three\n".repeat(10_000);
-      assert.equal(await decodeText(encoded(text, encoding)), text, encoding);
+      assert.equal(await decodeText(encodeText(text, encoding)), text, encoding);
       assert.equal(
-        await decodeText(Buffer.concat([Buffer.from(long), encoded(text, encoding)])),
+        await decodeText(Buffer.concat([Buffer.from(long), encodeText(text, encoding)])),
         long + text,
         encoding,
       );

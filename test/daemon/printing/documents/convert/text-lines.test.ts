@@ -1,4 +1,4 @@
-// Tests plain text on pages: as on the screen, on as many pages as it needs and none more.
+// Tests paginating plain text: it is laid out as on a screen, without extra pages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

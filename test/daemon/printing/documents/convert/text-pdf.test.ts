@@ -1,11 +1,12 @@
-// Tests text in the scripts that people write: each letter in its form and its place, and ink where a reader begins.
+// Tests rendering text in different scripts: each letter has the right form and position, and lines start on
+// the correct side.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { textFont } from "../../../../../daemon/printing/documents/convert/pdf-makers.ts";
-import { textPdf } from "../../../../../daemon/printing/documents/convert/text-pdf.ts";
+import { textFont } from "../../../../../daemon/printing/documents/convert/pdf-converters.ts";
+import { convertTextToPdf } from "../../../../../daemon/printing/documents/convert/text-pdf.ts";
 import { TextShaper } from "../../../../../daemon/printing/documents/convert/text-shaping.ts";
 import { needs } from "../../../../setup/tools.ts";
 
@@ -13,13 +14,13 @@ const sans = { path: "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf", index: 0
 const shaper = new TextShaper(readFileSync(textFont), () => [sans]);
 const glyphsOf = (text: string, font = 0): (number | undefined)[] =>
   Array.from(text, (sign) => shaper.fonts[font]?.glyph(sign.codePointAt(0) ?? 0));
-const set = (text: string) => shaper.shapeLine(text);
-const places = (text: string): number[] => set(text).glyphs.map(({ x }) => Math.round(x * 1000));
+const shape = (text: string) => shaper.shapeLine(text);
+const places = (text: string): number[] => shape(text).glyphs.map(({ x }) => Math.round(x * 1000));
 
 test("Arabic letters stand from right to left, joined", () => {
-  const { glyphs, isRightToLeft } = set("سلام");
+  const { glyphs, isRightToLeft } = shape("سلام");
   assert.ok(isRightToLeft);
-  // Unicode has the joined forms as letters of their own: seen at its beginning, lam and alif as one, and alone.
+  // Compare with Unicode's presentation forms: initial seen, the lam-alif ligature, and an isolated meem.
   assert.deepEqual(
     glyphs.map(({ glyph }) => glyph),
     glyphsOf("م\ufefc\ufeb3"),
@@ -28,7 +29,7 @@ test("Arabic letters stand from right to left, joined", () => {
 });
 
 test("Hebrew stands from right to left, its brackets and numbers as they are read", () => {
-  const { glyphs } = set("חדר (12)");
+  const { glyphs } = shape("חדר (12)");
   assert.equal(glyphs.map(({ text }) => text).join(""), ")12( רדח");
   assert.deepEqual(
     glyphs.filter(({ text }) => /\p{Script=Hebrew}/u.test(text)).map(({ glyph }) => glyph),
@@ -37,7 +38,7 @@ test("Hebrew stands from right to left, its brackets and numbers as they are rea
 });
 
 test("within a French line a word from the right keeps its place", () => {
-  const { glyphs, isRightToLeft } = set("mot שלום ici");
+  const { glyphs, isRightToLeft } = shape("mot שלום ici");
   assert.equal(isRightToLeft, false);
   assert.equal(glyphs.map(({ text }) => text).join(""), "mot םולש ici");
 });
@@ -46,13 +47,13 @@ test("marks stand on their letters", () => {
   assert.deepEqual(places("q\u0301b"), [0, 0, 602]);
 });
 
-const made = async (text: string): Promise<Buffer> => {
-  const pdf = await textPdf(Buffer.from(text), textFont, {}, 100);
+const renderPdf = async (text: string): Promise<Buffer> => {
+  const pdf = await convertTextToPdf(Buffer.from(text), textFont, {}, 100);
   assert.ok(!isRefusal(pdf), JSON.stringify(pdf));
   return Buffer.concat([...pdf]);
 };
 
-/** Beginning and end of the ink on a page, in hundredths of its width. */
+/** Returns where the ink on a page begins and ends, in percent of its width. */
 function inkOf(pdf: Buffer): readonly [from: number, to: number] {
   const picture = execFileSync("pdftoppm", ["-q", "-r", "72", "-gray", "-"], { input: pdf });
   const [head = "", width = 0, height = 0] =
@@ -77,7 +78,7 @@ test("a page's text begins where its readers begin, and can be searched", {
     ["مرحبا", 86, 90],
     ["שלום", 87, 90],
   ] as const) {
-    const pdf = await made(`${text}\n`);
+    const pdf = await renderPdf(`${text}\n`);
     assert.deepEqual(inkOf(pdf), [from, to], text);
     const found = execFileSync("pdftotext", ["-", "-"], { input: pdf, encoding: "utf8" });
     assert.equal(found.replaceAll(/[\p{Cf}\s]/gu, ""), text);
@@ -85,8 +86,8 @@ test("a page's text begins where its readers begin, and can be searched", {
 });
 
 test("text with letters that no font here has is refused; a sign without a picture spoils nothing", async () => {
-  assert.deepEqual(await textPdf(Buffer.from("Dear Sir, \u{12000}\n"), textFont, {}, 100), {
+  assert.deepEqual(await convertTextToPdf(Buffer.from("Dear Sir, \u{12000}\n"), textFont, {}, 100), {
     refused: "document-font-missing",
   });
-  await made("Dear Sir, hello and thank you \ue000\n");
+  await renderPdf("Dear Sir, hello and thank you \ue000\n");
 });

@@ -1,9 +1,9 @@
-// Tests lists saved by a spreadsheet, which come out in columns; other text stays as it is.
+// Tests that text exported from a spreadsheet prints in columns, and that other text is unchanged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withColumns } from "../../../../../daemon/printing/documents/convert/text-table.ts";
+import { alignColumns } from "../../../../../daemon/printing/documents/convert/text-table.ts";
 
-const lines = (text: string, columns = 40): string[] => withColumns(text, columns).split("\n");
+const lines = (text: string, columns = 40): string[] => alignColumns(text, columns).split("\n");
 
 test("columns stand below each other, numbers at the right, whatever separates them", () => {
   const people = [
@@ -42,7 +42,7 @@ test("a long column is folded; columns that do not fit follow on pages of their 
   const wide = Array(3)
     .fill(["a".repeat(12), "b".repeat(12), "c".repeat(12)].join(";"))
     .join("\n");
-  const pages = withColumns(wide, 30).split("\f");
+  const pages = alignColumns(wide, 30).split("\f");
   assert.deepEqual(
     pages.map((page) => page.split("\n")[0]),
     [`${"a".repeat(12)}  ${"b".repeat(12)}`, "c".repeat(12)],
@@ -58,5 +58,5 @@ test("letters, poems, programs and notes are no lists", () => {
     'He said: "no;\nnot ; me\nor;you\n',
     "",
   ];
-  for (const text of texts) assert.equal(withColumns(text, 40), text);
+  for (const text of texts) assert.equal(alignColumns(text, 40), text);
 });

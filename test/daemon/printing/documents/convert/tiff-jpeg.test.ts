@@ -1,22 +1,22 @@
-// Tests strips of JPEG out of scanners' files, whole and spoilt.
+// Tests extracting JPEG strips from scanners' TIFF files, both intact and corrupted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import jpeg from "jpeg-js";
-import { joinedJpeg } from "../../../../../daemon/printing/documents/convert/tiff-jpeg.ts";
-import { tiffPages } from "../../../../../daemon/printing/documents/convert/tiff-pages.ts";
+import { joinJpegStrips } from "../../../../../daemon/printing/documents/convert/tiff-jpeg.ts";
+import { readTiffPages } from "../../../../../daemon/printing/documents/convert/tiff-pages.ts";
 import { blocks, readBlocks } from "../../../../fixtures/blocks.ts";
 import { tiffKinds } from "../../../../fixtures/tiff-kinds.ts";
 
 const scan = (): Buffer => (tiffKinds["JPEG in BigTIFF"] as { bytes: () => Buffer }).bytes();
 
-const joined = (tiff: Buffer): readonly (Uint8Array | undefined)[] => {
+const extractJpegs = (tiff: Buffer): readonly (Uint8Array | undefined)[] => {
   const document = { length: tiff.length, slice: (start: number, end: number) => tiff.subarray(start, end) };
-  return (tiffPages(document, 10) ?? []).map((page) => joinedJpeg(page, document));
+  return (readTiffPages(document, 10) ?? []).map((page) => joinJpegStrips(page, document));
 };
 
 test("fourteen strips are one JPEG, for a reader that knows nothing of TIFF", () => {
-  const [bytes] = joined(scan());
+  const [bytes] = extractJpegs(scan());
   assert.ok(bytes);
   const { width, height, data } = jpeg.decode(bytes, { useTArray: true });
   assert.deepEqual([width, height], [192, 224]);
@@ -32,9 +32,10 @@ test("a scan changed or cut anywhere is joined or left to libtiff, and never end
       fc.nat(),
       (changes, atEnd, cut) => {
         const bytes = Buffer.from(whole);
-        // Directories stand at the end, tables of the strips at their start.
+        // Corrupt the end too, because that is where the directories are; the strips' tables are at their
+        // start.
         for (const [at, to] of changes) bytes[atEnd ? bytes.length - 1 - (at % 600) : at % bytes.length] = to;
-        for (const each of joined(cut % 5 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes))
+        for (const each of extractJpegs(cut % 5 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes))
           assert.ok(!each || each.length > 20);
       },
     ),

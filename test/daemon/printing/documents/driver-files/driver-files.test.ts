@@ -1,4 +1,5 @@
-// Files as printer drivers write them: what is read in them, and what reaches the printer of an original.
+// Tests files from printer drivers: what the box reads from them, and what the printer gets when the original
+// is passed through.
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -6,18 +7,18 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { withoutCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
+import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
 import {
-  type OriginalOrders,
-  originalOf,
+  type OriginalOptions,
+  streamOriginal,
 } from "../../../../../daemon/printing/documents/driver-files/original.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
-import { recognize } from "../../../../../daemon/printing/documents/sniff.ts";
+import { recognizeDocument } from "../../../../../daemon/printing/documents/sniff.ts";
 import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { quietLog } from "../inspect/looking.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
 
 const exit = "\x1b%-12345X";
 const postScript = "application/postscript";
@@ -39,7 +40,7 @@ const textOf = async (chunks: AsyncIterable<Uint8Array>): Promise<string> =>
 
 test("a document is recognised behind any header, and never taken for its source text", async () => {
   const formatOf = async (file: string, declared?: DocumentFormat) => {
-    const { format } = await recognize(stream(file), { format: declared });
+    const { format } = await recognizeDocument(stream(file), { format: declared });
     return isRefusal(format) ? format.refused : format;
   };
   const files: readonly (readonly [file: string, format: string])[] = [
@@ -144,7 +145,7 @@ test("features with code are options; those without only describe the printer", 
   });
 });
 
-const plain: OriginalOrders = {
+const plain: OriginalOptions = {
   headerCopies: 1,
   isLocked: false,
   locksByStoring: false,
@@ -152,8 +153,11 @@ const plain: OriginalOrders = {
   pjl: [],
   postScript: "",
 };
-const original = (file: string, orders: Partial<OriginalOrders> = {}, chunkBytes?: number): Promise<string> =>
-  textOf(originalOf(stream(file, chunkBytes), { ...plain, ...orders }));
+const original = (
+  file: string,
+  orders: Partial<OriginalOptions> = {},
+  chunkBytes?: number,
+): Promise<string> => textOf(streamOriginal(stream(file, chunkBytes), { ...plain, ...orders }));
 
 test("an original keeps every byte of a harmless file, however it is cut into pieces", async () => {
   const parts = [
@@ -236,7 +240,7 @@ test("the box's order for grey comes after the driver's lines, in PJL and in Pos
 test("without its commands a file keeps all of its PCL documents", async () => {
   const both = inPjl(pjl("SET QTY=9"), "\x1bEone\f", "PCL") + inPjl("", "\x1bEtwo\f", "PCL");
   assert.equal(
-    await textOf(withoutCommands(stream(both))),
+    await textOf(stripDriverCommands(stream(both))),
     `\x1bEone\f${exit}@PJL ENTER LANGUAGE=PCL\r\n\x1bEtwo\f`,
   );
 });

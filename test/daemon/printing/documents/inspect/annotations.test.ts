@@ -6,11 +6,11 @@ import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
 import {
   type DocumentFacts,
   type DocumentFormat,
-  pack,
+  packFacts,
   plainTicket,
 } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { makeFirst } from "../../../../../daemon/printing/documents/convert/conversion-order.ts";
+import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
 import {
   createInspection,
   type Inspection,
@@ -20,9 +20,9 @@ import { inspectDefaults } from "../../../../../daemon/printing/documents/inspec
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { markupDocuments, markupPdf } from "../../../../fixtures/pdf-markup.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { follow, orderOf } from "../../printers/drivers/setting.ts";
-import { conversionFor } from "../convert/made.ts";
-import { quietLog } from "./looking.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
+import { createTestConversion } from "../convert/conversion-fixture.ts";
+import { quietLog } from "./inspection-fixture.ts";
 
 const skip = needs("pdftoppm", "gs");
 const pdfium = createInspection({ clock: systemClock, log: quietLog, settings: { engine: "pdfium" } });
@@ -44,7 +44,7 @@ async function inspect(
   return facts;
 }
 
-/** Finds which pages have colour when Ghostscript draws what the box would hand it. */
+/** Returns which pages have colour when Ghostscript renders the document as the box would pass it. */
 async function printColors(original: Uint8Array, { needsCorrection }: DocumentFacts): Promise<boolean[]> {
   let input = original;
   if (needsCorrection) {
@@ -69,7 +69,7 @@ async function printColors(original: Uint8Array, { needsCorrection }: DocumentFa
   return reader.pictures.map(({ color }) => color);
 }
 
-/** Pages whose price follows from the standard, whatever the engines say. */
+/** Pages whose colour follows from the PDF standard, independently of the engines. */
 const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
   annotations: {
     "flags 4, link": true,
@@ -119,7 +119,7 @@ test("the red letters of a note are found in an encrypted document, too", async 
     for (const color of ["0 g", "1 0 0 rg"]) {
       const ref = document.context.nextRef();
       const plain = Buffer.from(`/Helv 12 Tf ${color}`);
-      // pdf-lib encrypts streams only.
+      // Encrypt this value explicitly, because pdf-lib encrypts only streams.
       const stored = useObjectStreams
         ? plain
         : document.context.security?.getEncryptFn(ref.objectNumber, 0)(plain);
@@ -145,7 +145,7 @@ test("a hidden layer does not come out of a raster printer", { skip }, async (t)
     Object.entries(layers.pages).filter(([title]) => /^form in (on|off) $/.test(title)),
   );
   const bytes = markupPdf({ ...layers, pages });
-  const facts = pack(await inspect(pdfium, bytes));
+  const facts = packFacts(await inspect(pdfium, bytes));
   const capabilities = {
     makeModel: "",
     color: true,
@@ -159,23 +159,23 @@ test("a hidden layer does not come out of a raster printer", { skip }, async (t)
   const raster: Uint8Array[] = [];
   const parts = {
     accounting: { query: ask as never },
-    conversion: await conversionFor(t),
+    conversion: await createTestConversion(t),
     toPdf: pdfium.toPdf,
     log: quietLog,
   };
-  const deliver = makeFirst(parts, async (order) => {
+  const deliver = withConversion(parts, async (order) => {
     for await (const piece of order.document()) raster.push(piece);
     return { source: "ipp", final: "completed", impressions: 2, sent: true };
   });
   const order = {
-    ...orderOf(2),
+    ...buildPrintOrder(2),
     format: "application/pdf" as const,
     bytes: bytes.length,
     document: streamOf(bytes),
   };
   const reservation = { ticket: plainTicket, facts, printer: "hall" };
   await deliver(order, { id: "j" } as never, reservation as never, {
-    ...follow(),
+    ...createRecordingWatcher(),
     left: new AbortController().signal,
   });
   const printed = await inspect(pdfium, Buffer.concat(raster), "image/pwg-raster");

@@ -1,15 +1,16 @@
-// Tests that an inspector's answer is accepted only in its one form: it has read a stranger's document.
+// Tests that an inspector's response is strictly validated, because the inspector has processed an untrusted
+// document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { parseAnswer } from "../../../../../daemon/printing/documents/inspect/answer.ts";
+import { parseInspectorResult } from "../../../../../daemon/printing/documents/inspect/answer.ts";
 import {
   createFrameReader,
-  FrameTooLong,
+  encodeFrameHeader,
+  encodeJsonFrame,
   type Frame,
-  frameHeader,
-  jsonFrame,
-  kinds,
+  FrameTooLong,
+  frameKinds,
 } from "../../../../../daemon/printing/documents/inspect/frames.ts";
 
 const facts = {
@@ -22,9 +23,9 @@ const answer = (found: unknown): Uint8Array =>
   Buffer.from(JSON.stringify({ found, spent: false, resident: 1 }));
 
 test("facts and refusals come through as they are, without anything added", () => {
-  assert.deepEqual(parseAnswer(answer({ ...facts, extra: 1 }), 10)?.found, facts);
+  assert.deepEqual(parseInspectorResult(answer({ ...facts, extra: 1 }), 10)?.found, facts);
   const refused = { refused: "document-too-large", with: { page: 3, path: "/etc/passwd" } };
-  assert.deepEqual(parseAnswer(answer(refused), 10)?.found, {
+  assert.deepEqual(parseInspectorResult(answer(refused), 10)?.found, {
     refused: "document-too-large",
     with: { page: 3 },
   });
@@ -47,18 +48,19 @@ test("anything else is no answer", () => {
     { ...facts, engine: "x".repeat(33) },
     { ...facts, sidesInside: "all" },
   ];
-  for (const found of wrong) assert.equal(parseAnswer(answer(found), 10), undefined, JSON.stringify(found));
-  assert.equal(parseAnswer(Buffer.from("{"), 10), undefined);
+  for (const found of wrong)
+    assert.equal(parseInspectorResult(answer(found), 10), undefined, JSON.stringify(found));
+  assert.equal(parseInspectorResult(Buffer.from("{"), 10), undefined);
 });
 
 test("frames arrive whole however they are cut; bytes may come in pieces", () => {
   const document = Buffer.from("0123456789".repeat(50));
   const stream = Buffer.concat([
-    jsonFrame(kinds.begin, { format: "image/urf" }),
-    frameHeader(kinds.bytes, document.length),
+    encodeJsonFrame(frameKinds.begin, { format: "image/urf" }),
+    encodeFrameHeader(frameKinds.bytes, document.length),
     document,
-    frameHeader(kinds.end, 0),
-    jsonFrame(kinds.trying, "poppler"),
+    encodeFrameHeader(frameKinds.end, 0),
+    encodeJsonFrame(frameKinds.trying, "poppler"),
   ]);
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: stream.length }), { maxLength: 60 }), (cuts) => {
@@ -71,13 +73,16 @@ test("frames arrive whole however they are cut; bytes may come in pieces", () =>
             .push(stream.subarray(edges[i - 1], edges[i]))
             .map(({ kind, payload }) => ({ kind, payload: Buffer.from(payload) })),
         );
-      const bytes = frames.filter(({ kind }) => kind === kinds.bytes).map(({ payload }) => payload);
+      const bytes = frames.filter(({ kind }) => kind === frameKinds.bytes).map(({ payload }) => payload);
       assert.ok(Buffer.concat(bytes).equals(document));
       assert.deepEqual(
-        frames.filter(({ kind }) => kind !== kinds.bytes).map(({ kind }) => kind),
-        [kinds.begin, kinds.end, kinds.trying],
+        frames.filter(({ kind }) => kind !== frameKinds.bytes).map(({ kind }) => kind),
+        [frameKinds.begin, frameKinds.end, frameKinds.trying],
       );
     }),
   );
-  assert.throws(() => createFrameReader().push(frameHeader(kinds.answer, 0x7fffffff)), FrameTooLong);
+  assert.throws(
+    () => createFrameReader().push(encodeFrameHeader(frameKinds.answer, 0x7fffffff)),
+    FrameTooLong,
+  );
 });

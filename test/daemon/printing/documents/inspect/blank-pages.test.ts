@@ -1,9 +1,10 @@
-// Tests blank pages: a picture that no engine can read is not charged as a white page; a white sheet is.
+// Tests that a really white page is charged, but a picture that no engine can read is not charged as a white
+// page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { picturePdf } from "../../../../../daemon/printing/documents/convert/picture-pdf.ts";
-import { packed } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
-import { hidesPicture } from "../../../../../daemon/printing/documents/inspect/blank-pages.ts";
+import { writePicturePdf } from "../../../../../daemon/printing/documents/convert/picture-pdf.ts";
+import { compressStream } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
+import { hasUnrenderedPicture } from "../../../../../daemon/printing/documents/inspect/blank-pages.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
 import { jpegOf, photo, picture } from "../../../../fixtures/images.ts";
 
@@ -16,8 +17,8 @@ const white = jpegOf(
 
 test("what a page hides is known by its picture", () => {
   const hides = (about: string, bytes: Uint8Array): boolean => {
-    const pdf = Buffer.concat([...picturePdf({ width: side, height: side, stream: { about, bytes } })]);
-    return hidesPicture(
+    const pdf = Buffer.concat([...writePicturePdf({ width: side, height: side, stream: { about, bytes } })]);
+    return hasUnrenderedPicture(
       { length: pdf.length, slice: (start, end) => pdf.subarray(start, end) },
       [1],
       inspectDefaults,
@@ -28,7 +29,11 @@ test("what a page hides is known by its picture", () => {
   assert.equal(hides(jpeg, white), false);
   assert.equal(hides(jpeg, jpegOf(photo(), 80)), true);
   assert.equal(hides(jpeg, white.subarray(0, 100)), true, "damaged: nobody can say that it is white");
-  assert.equal(hides(colours, packed(samples).bytes), false);
-  assert.equal(hides(colours, packed(Buffer.from(samples).fill(0, 0, 3)).bytes), false, "a speck of dust");
-  assert.equal(hides(colours, packed(samples.fill(0, 0, 300)).bytes), true);
+  assert.equal(hides(colours, compressStream(samples).bytes), false);
+  assert.equal(
+    hides(colours, compressStream(Buffer.from(samples).fill(0, 0, 3)).bytes),
+    false,
+    "a speck of dust",
+  );
+  assert.equal(hides(colours, compressStream(samples.fill(0, 0, 300)).bytes), true);
 });

@@ -1,4 +1,5 @@
-// Tests every generated document with each engine alone and both together: pages, colour, sizes, copies, sides, or the right refusal.
+// Tests every generated document with each engine alone and both together: pages, colour, sizes, copies,
+// sides, or the right refusal.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
@@ -9,16 +10,18 @@ import {
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
-import { needs } from "../../../../setup/tools.ts";
-import { scratchFiles } from "../../../../setup/scratch.ts";
-import { inspectFixture, quietLog } from "./looking.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
+import { scratchFiles } from "../../../../setup/scratch.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { inspectFixture, quietLog } from "./inspection-fixture.ts";
 
-/** A bomb is given up after this; an honest document has a minute. */
+/** Timeout for decompression bombs; normal documents get a minute. */
 const bombTimeoutMs = 4_000;
 
-/** Inspects an honest document among bombs. A busy machine may need more than their time for it, so it is sent again. */
+/**
+ * Inspects a normal document under the bombs' short timeout, retrying because a busy machine may exceed it.
+ */
 async function inspectHonest(inspection: Inspection, name: string): ReturnType<typeof inspectFixture> {
   const deadline = systemClock.monotonic() + 120_000;
   for (;;) {
@@ -30,14 +33,23 @@ async function inspectHonest(inspection: Inspection, name: string): ReturnType<t
 
 const names = fixtureNames();
 const honest = names.filter((name) => !name.includes("bomb"));
-/** The long documents, and those that the reader of the page tree refuses before any engine begins, meet each engine alone in the sweep. */
+/**
+ * Matches the long documents, and those that the page tree parser refuses before any engine runs. Only the
+ * sweep tests them with each engine.
+ */
 const isLongOrUndrawn = (name: string): boolean =>
   /^(scan-48mb|mixed-100|pages-100000|wide-tree|long-xref)\.pdf$/.test(name) || name.startsWith("endless-");
 const pdfs = honest.filter((name) => name.endsWith(".pdf") && (isSweep || !isLongOrUndrawn(name)));
 const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
-/** A program without end takes two time limits. The one that also writes pages stands for the one that only loops. */
+/**
+ * An endless program takes two timeouts, so outside the sweep the one that also writes pages covers the one
+ * that only loops.
+ */
 const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
-/** By the ending of a file: the program that makes a PDF of it. */
+/**
+ * Reason to skip office documents, which need LibreOffice and its sandbox. `makers` holds the skip reason for
+ * each file extension.
+ */
 const office =
   needs("soffice") ||
   ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
@@ -48,7 +60,7 @@ const makers: Readonly<Record<string, string | false>> = {
   ".ps": needs("gs"),
   ".tiff": needs("tiff2pdf"),
 };
-const missing = (name: string): string | false => makers[name.slice(name.lastIndexOf("."))] ?? false;
+const skipReasonFor = (name: string): string | false => makers[name.slice(name.lastIndexOf("."))] ?? false;
 const poppler = await findProgram("pdftoppm");
 
 for (const engine of ["auto", "pdfium", "poppler"] as const) {
@@ -60,10 +72,10 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     after(() => inspection.close());
 
     for (const name of engine === "auto" ? honest : pdfs) {
-      test(name, { skip: missing(name) }, async () => {
+      test(name, { skip: skipReasonFor(name) }, async () => {
         const made = await fixture(name);
         let found = await inspectFixture(inspection, made);
-        // A program that crashed gets another try, as accepted-jobs.ts gives it.
+        // Retry once after a converter crash, as accepted-jobs.ts does.
         if (made.facts && isRefusal(found) && found.refused === "document-unreadable")
           found = await inspectFixture(inspection, made);
         if (isRefusal(found)) {
@@ -81,7 +93,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     }
   });
 
-  // With both engines, each has one of the two tries at a bomb.
+  // Outside the sweep only "auto" runs, which gives each engine one of its two attempts.
   if (engine !== "auto" && !isSweep) continue;
   test(`a document that unpacks without end is refused by ${engine}`, {
     skip: engine === "poppler" && poppler === undefined,
@@ -107,7 +119,7 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
 }
 
 test("a scan of 16 bits may be as long as any other: its plain pages are packed", {
-  skip: missing("deep.tiff"),
+  skip: skipReasonFor("deep.tiff"),
 }, async () => {
   const inspection = createInspection({
     clock: systemClock,
@@ -125,9 +137,9 @@ test("a scan of 16 bits may be as long as any other: its plain pages are packed"
 
 for (const name of psBombs) {
   test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, {
-    skip: missing(name),
+    skip: skipReasonFor(name),
   }, async () => {
-    // The one that writes files ends at a full scratch folder. On a busy machine a short time limit would come first.
+    // The file bomb must end on a full scratch folder. On a busy machine, the short timeout would come first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
     const inspection = createInspection({
       clock: systemClock,

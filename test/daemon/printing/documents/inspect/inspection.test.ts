@@ -1,4 +1,5 @@
-// Tests that one document's crash, bomb or stall affects no other: real inspector processes, really killed.
+// Tests that a crash, bomb or stall on one document does not affect others, by really killing inspector
+// processes.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
@@ -12,9 +13,16 @@ import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { findProgram, findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
-import { scratchFiles } from "../../../../setup/scratch.ts";
-import { eventually, familyOf, inspectFixture, isRunning, openFilesOf, quietLog } from "./looking.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
+import { scratchFiles } from "../../../../setup/scratch.ts";
+import {
+  eventually,
+  inspectFixture,
+  isRunning,
+  listProcessTree,
+  openFilesOf,
+  quietLog,
+} from "./inspection-fixture.ts";
 
 const open: Inspection[] = [];
 
@@ -28,7 +36,7 @@ afterEach(async () => {
   for (const inspection of open.splice(0)) await inspection.close();
 });
 
-/** An inspector takes a second to start: tests that need any one share these. */
+/** Shared by the tests that do not need their own, because an inspector takes a second to start. */
 const single = createInspection({ clock: systemClock, log: quietLog, settings: { inspectors: 1 } });
 const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { mostBytes: 1_000 } });
 after(() => Promise.all([single.close(), narrow.close()]));
@@ -37,12 +45,12 @@ const hasPoppler = (await findProgram("pdftoppm")) !== undefined;
 const hasSetpriv = (await machineSandbox()).setpriv !== undefined;
 
 /** Sends half of a document and then waits for ever. */
-async function* stalled(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* stallHalfway(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes.subarray(0, bytes.length >> 1);
   await new Promise(() => {});
 }
 
-async function* whole(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
@@ -64,7 +72,7 @@ test("a document whose inspector is killed is looked at again, the others never 
   let opened = 0;
   const looking = inspection.inspect(
     "application/pdf",
-    () => (++opened === 1 ? stalled(bytes) : whole(bytes)),
+    () => (++opened === 1 ? stallHalfway(bytes) : asSingleChunk(bytes)),
     bytes.length,
   );
   const victim = await eventually(() => inspection.inspectors()[0]);
@@ -86,7 +94,7 @@ test("a document whose inspector is killed is looked at again, the others never 
 test("a document whose inspector dies twice is unreadable", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
-  const looking = inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
+  const looking = inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   const first = (await eventually(() => inspection.inspectors()[0])) as number;
   process.kill(first, "SIGKILL");
   const second = await eventually(() => inspection.inspectors().find((pid) => pid !== first));
@@ -99,7 +107,7 @@ test("a document whose inspector dies twice is unreadable", async () => {
 test("an inspector that says nothing is killed in time", async () => {
   const inspection = inspectionWith({ inspectors: 1, timeoutMs: 300 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
-  const found = await inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
+  const found = await inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   assert.deepEqual(found, { refused: "document-unreadable" });
 });
 
@@ -110,7 +118,7 @@ test("poppler ends with the inspector that started it", { skip: !hasPoppler || !
     const [inspector] = inspection.inspectors();
     return inspector === undefined
       ? undefined
-      : familyOf(inspector).find(({ command }) => /^\S*pdftoppm -q/.test(command));
+      : listProcessTree(inspector).find(({ command }) => /^\S*pdftoppm -q/.test(command));
   });
   process.kill(inspection.inspectors()[0] as number, "SIGKILL");
   await eventually(() => !isRunning(poppler.pid));
@@ -121,11 +129,11 @@ test("plain bytes have no name: a large document leaves nothing behind, even aft
   const inspection = inspectionWith({ inspectors: 1 });
   const before = scratchFiles();
   const bytes = Buffer.alloc(40 * 1024 * 1024, "%PDF-1.4\n");
-  const looking = inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
+  const looking = inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   for (let life = 0; life < 2; life++) {
     const inspector = await eventually(() => inspection.inspectors()[0]);
     const file = await eventually(() =>
-      familyOf(inspector)
+      listProcessTree(inspector)
         .flatMap(({ pid }) => openFilesOf(pid))
         .find((path) => path.startsWith("/dev/shm/")),
     );
@@ -154,7 +162,7 @@ test("who gives up is answered at once, waiting or amid work", async () => {
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const stop = new AbortController();
   const look = (): Promise<unknown> =>
-    inspection.inspect("application/pdf", () => stalled(bytes), bytes.length, stop.signal);
+    inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length, stop.signal);
   const both = Promise.all([assert.rejects(look(), /job canceled/), assert.rejects(look(), /job canceled/)]);
   await eventually(() => inspection.inspectors().length === 1);
   stop.abort(new Error("job canceled"));
@@ -166,7 +174,7 @@ test("closing waits for nobody: what runs and what waits is told to come again l
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const look = (): Promise<unknown> =>
-    inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
+    inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   const isLater = (error: unknown): boolean => isFault(error, "overloaded") && error.retry === "later";
   const both = Promise.all([assert.rejects(look(), isLater), assert.rejects(look(), isLater)]);
   const pid = await eventually(() => inspection.inspectors()[0]);
@@ -228,7 +236,7 @@ test("a document too large to hold is refused before a byte is read, a raster is
 test("a document longer than it was said to be is refused by the inspector", async () => {
   const inspection = narrow;
   const bytes = Buffer.alloc(50_000, "%PDF-1.4\n");
-  const found = await inspection.inspect("application/pdf", () => whole(bytes), 10);
+  const found = await inspection.inspect("application/pdf", () => asSingleChunk(bytes), 10);
   assert.ok(isRefusal(found) && found.refused === "document-too-large");
 });
 
@@ -244,11 +252,11 @@ test("an inspector reads no file of ours and reaches nobody", { skip: !hasPopple
     environment
       .split("\0")
       .map((line) => line.split("=")[0])
-      .filter((name) => name && name !== "PWD") // a shell on the way sets it
+      .filter((name) => name && name !== "PWD") // set by an intermediate shell
       .sort(),
     ["HOME", "LANG", "PATH", "TMPDIR"],
   );
-  const [innermost] = familyOf(pid).toReversed();
+  const [innermost] = listProcessTree(pid).toReversed();
   assert.ok(innermost);
   const sandbox = await findSandbox();
   if (sandbox.network || sandbox.bubblewrap)

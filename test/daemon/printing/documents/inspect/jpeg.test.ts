@@ -1,4 +1,4 @@
-// Tests JPEG against jpeg-js, which decodes every pixel: the same colour at the same scale, for every kind of coding.
+// Compares our JPEG colour detection with jpeg-js, which decodes every pixel, for every kind of coding.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -20,7 +20,7 @@ const isColor = (
   return found.pages[0]?.color === true;
 };
 
-/** The largest and the n-th largest difference between colours of a pixel, of all pixels. */
+/** Returns each pixel's largest difference between its colour channels, sorted in descending order. */
 function differences(bytes: Uint8Array): number[] {
   const { data } = jpeg.decode(bytes, { useTArray: true });
   return Array.from({ length: data.length / 4 }, (_, i) => {
@@ -43,7 +43,8 @@ for (const [name, bytes] of [
 ] as const) {
   test(`${name}: a picture smaller than its paper at 50 dpi is decoded in full, like jpeg-js`, () => {
     const sorted = differences(bytes);
-    // Chroma is halved and smoothed differently, so the count may be off near the threshold; far from it never.
+    // The decoders upsample chroma differently, so counts may differ near the threshold but never far from
+    // it.
     for (const share of [0.05, 0.25, 0.5, 0.75]) {
       const count = Math.floor(sorted.length * share);
       const there = sorted[count] ?? 0;

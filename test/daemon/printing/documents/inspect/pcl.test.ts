@@ -1,4 +1,4 @@
-// Tests counts of printer languages: documents of Ghostscript's own drivers, and those that old programs write by hand.
+// Tests counting pages in printer languages, both from Ghostscript's drivers and as old programs write them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type DocumentFacts, pack } from "../../../../../daemon/domain/document.ts";
+import { type DocumentFacts, packFacts } from "../../../../../daemon/domain/document.ts";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
 
-function look(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | Refusal {
+function decodePcl(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | Refusal {
   const bytes = typeof document === "string" ? Buffer.from(document, "latin1") : document;
   const decoder = createPclDecoder("application/vnd.hp-PCL", { mostPages: 50 });
   for (let at = 0; at < bytes.length; at += pieceBytes)
@@ -20,20 +20,20 @@ function look(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | 
   return decoder.finish();
 }
 
-/** "ab x2 two-sided-long-edge": pages as they are kept, copies, sides. */
-function told(document: string | Buffer, pieceBytes?: number): string {
-  const found = look(document, pieceBytes);
+/** Summarises a document as its packed pages, copies and sides, such as "ab x2 two-sided-long-edge". */
+function summarize(document: string | Buffer, pieceBytes?: number): string {
+  const found = decodePcl(document, pieceBytes);
   if (isRefusal(found)) return found.refused;
   assert.equal(found.estimated, true);
   return [
-    pack(found).pages,
+    packFacts(found).pages,
     `x${found.copiesInside}`,
     ...(found.sidesInside ? [found.sidesInside] : []),
   ].join(" ");
 }
 
 const drivers = [
-  // One colour space for all pages: each may have colour.
+  // Some drivers set one colour space for the whole job, so every page may have colour.
   ["ljet4d", [], "aaaa x1 two-sided-long-edge"],
   ["ljet4", ["-dNumCopies=3"], "aaaa x3"],
   ["cljet5", [], "AAAA x1"],
@@ -56,16 +56,16 @@ for (const [device, more, expected] of drivers) {
       path,
     ];
     const document = execFileSync("gs", args, { maxBuffer: 1e8 });
-    for (const pieceBytes of [100_000, 4_093, 7]) assert.equal(told(document, pieceBytes), expected);
+    for (const pieceBytes of [100_000, 4_093, 7]) assert.equal(summarize(document, pieceBytes), expected);
   });
 }
 
 test("text by hand: form feeds end pages, a reset ends one that is written on", () => {
-  assert.equal(told("\x1bEone\ftwo\f\x1bE"), "aa x1");
-  assert.equal(told("\x1bEone\ftwo\x1bE"), "aa x1");
-  assert.equal(told("\x1bE\x1b&l27A\x1b&l2x1Splan\f"), "b x2 two-sided-long-edge");
-  assert.equal(told("\x1bE\x1b&l2S\x1b&l2Aletter\x1b&l26Aa4"), "la x1 two-sided-short-edge");
-  assert.equal(told("\x1bE \r\n\x1bE"), "document-empty");
+  assert.equal(summarize("\x1bEone\ftwo\f\x1bE"), "aa x1");
+  assert.equal(summarize("\x1bEone\ftwo\x1bE"), "aa x1");
+  assert.equal(summarize("\x1bE\x1b&l27A\x1b&l2x1Splan\f"), "b x2 two-sided-long-edge");
+  assert.equal(summarize("\x1bE\x1b&l2S\x1b&l2Aletter\x1b&l26Aa4"), "la x1 two-sided-short-edge");
+  assert.equal(summarize("\x1bE \r\n\x1bE"), "document-empty");
 });
 
 const lines = (many: number, line = "line"): string => `${line}\r\n`.repeat(many);
@@ -84,9 +84,13 @@ const perPage: readonly (readonly [what: string, setup: string, lines: number])[
 for (const [what, setup, most] of perPage) {
   test(`a line that no longer fits begins the next page: ${what}`, () => {
     const wide = setup.includes("&s0C") ? "x".repeat(150) : "line";
-    assert.equal(told(`\x1bE${setup}${lines(most, wide)}\x1bE`).split(" ")[0]?.length, 1, `${most} lines`);
     assert.equal(
-      told(`\x1bE${setup}${lines(most, wide)}one more\x1bE`).split(" ")[0]?.length,
+      summarize(`\x1bE${setup}${lines(most, wide)}\x1bE`).split(" ")[0]?.length,
+      1,
+      `${most} lines`,
+    );
+    assert.equal(
+      summarize(`\x1bE${setup}${lines(most, wide)}one more\x1bE`).split(" ")[0]?.length,
       2,
       `${most} and one`,
     );
@@ -94,41 +98,41 @@ for (const [what, setup, most] of perPage) {
 }
 
 test("the feed of a last line that fits ends its page, and a form feed then leaves a blank one", () => {
-  assert.equal(told(`\x1bE${lines(3 * 64)}\x1bE`), "aaa x1");
-  assert.equal(told(`\x1bE${lines(3 * 64)}\f\x1bE`), "aaaa x1");
+  assert.equal(summarize(`\x1bE${lines(3 * 64)}\x1bE`), "aaa x1");
+  assert.equal(summarize(`\x1bE${lines(3 * 64)}\f\x1bE`), "aaaa x1");
 });
 
 test("a carriage return may end the line, and rows and columns are no lines", () => {
-  assert.equal(told(`\x1bE\x1b&k1G${"line\r".repeat(65)}\x1bE`), "aa x1");
-  assert.equal(told(`\x1bE${"line\r".repeat(65)}\x1bE`), "a x1");
-  assert.equal(told(`\x1bE\x1b&a60Rlow${lines(5)}\x1bE`), "aa x1");
-  assert.equal(told(`\x1bE\x1b*p3300Yat the foot\nnext\x1bE`), "aa x1");
+  assert.equal(summarize(`\x1bE\x1b&k1G${"line\r".repeat(65)}\x1bE`), "aa x1");
+  assert.equal(summarize(`\x1bE${"line\r".repeat(65)}\x1bE`), "a x1");
+  assert.equal(summarize(`\x1bE\x1b&a60Rlow${lines(5)}\x1bE`), "aa x1");
+  assert.equal(summarize(`\x1bE\x1b*p3300Yat the foot\nnext\x1bE`), "aa x1");
 });
 
 test("a page ends where the other side, another paper, source or orientation is asked for, unless nothing stands on it", () => {
-  assert.equal(told("\x1bE\x1b&l1Sfront\x1b&a2Gback\x1b&a1Gfront\x1bE"), "aaa x1 two-sided-long-edge");
+  assert.equal(summarize("\x1bE\x1b&l1Sfront\x1b&a2Gback\x1b&a1Gfront\x1bE"), "aaa x1 two-sided-long-edge");
   for (const command of ["&l26A", "&l1O", "&l4H", "&l0S", "&a0G"]) {
-    assert.equal(told(`\x1bEone\x1b${command}two\x1bE`).split(" ")[0], "aa", command);
-    assert.equal(told(`\x1bE\x1b${command}one\x1bE`).split(" ")[0], "a", command);
+    assert.equal(summarize(`\x1bEone\x1b${command}two\x1bE`).split(" ")[0], "aa", command);
+    assert.equal(summarize(`\x1bE\x1b${command}one\x1bE`).split(" ")[0], "a", command);
   }
-  assert.equal(told("\x1bEone\x1b&l0Otwo\x1bE"), "a x1", "it is upright already");
+  assert.equal(summarize("\x1bEone\x1b&l0Otwo\x1bE"), "a x1", "it is upright already");
 });
 
 test("what a macro says happens where it is called; drawings and shown control characters end no page", () => {
   const macro = "\x1b&f7Y\x1b&f0Xhead\fbody\x1b&f1X";
-  assert.equal(told(`\x1bE${macro}\x1bE`), "document-empty");
-  assert.equal(told(`\x1bE${macro}\x1b&f7y2X\x1b&f2X\x1bE`), "aaa x1");
-  assert.equal(told("\x1bE\x1b%0BIN;SP1;PU0,0;\f\n\x1b%0A\x1bE"), "document-empty");
-  assert.equal(told("\x1bE\x1b%0BIN;SP1;PD9,9;\f\f\x1b%0A\x1bE"), "a x1");
-  assert.equal(told("\x1bE\x1bYshown\f\f\x1bZ\x1bE"), "a x1");
+  assert.equal(summarize(`\x1bE${macro}\x1bE`), "document-empty");
+  assert.equal(summarize(`\x1bE${macro}\x1b&f7y2X\x1b&f2X\x1bE`), "aaa x1");
+  assert.equal(summarize("\x1bE\x1b%0BIN;SP1;PU0,0;\f\n\x1b%0A\x1bE"), "document-empty");
+  assert.equal(summarize("\x1bE\x1b%0BIN;SP1;PD9,9;\f\f\x1b%0A\x1bE"), "a x1");
+  assert.equal(summarize("\x1bE\x1bYshown\f\f\x1bZ\x1bE"), "a x1");
 });
 
 test("a picture may come in one long escape, and rows without a dot leave the page blank", () => {
-  assert.equal(told("\x1bE\x1b*r1A\x1b*b3v\f\f\f2v\f\f1W\f\x1b*rC\x1bE"), "a x1");
-  assert.equal(told("\x1bE\x1b*r1A\x1b*b0W\x1b*b0W\x1b*rC\x1bE"), "document-empty");
+  assert.equal(summarize("\x1bE\x1b*r1A\x1b*b3v\f\f\f2v\f\f1W\f\x1b*rC\x1bE"), "a x1");
+  assert.equal(summarize("\x1bE\x1b*r1A\x1b*b0W\x1b*b0W\x1b*rC\x1bE"), "document-empty");
 });
 
-/** Description of a printer, as much as the driver reads. */
+/** A minimal PPD with only what the driver reads. */
 const description =
   '*PPD-Adobe: "4.3"\n*DefaultPageSize: A4\n*PageSize A4: ""\n*PaperDimension A4: "595 842"\n';
 const rastertohp = "/usr/lib/cups/filter/rastertohp";
@@ -169,26 +173,26 @@ test("four pages by the driver of CUPS are four, on one side or both", {
       maxBuffer: 1e8,
       stdio: ["pipe", "pipe", "ignore"],
     });
-    assert.equal(told(document), `aaaa x1 ${sides}`);
+    assert.equal(summarize(document), `aaaa x1 ${sides}`);
   }
 });
 
 test("form feeds among the bytes of fonts and pictures are no pages", () => {
-  assert.equal(told("\x1bE\x1b(s4W\f\f\f\f\x1b)s2W\f\f\x1b&p3X\f\f\fa\x1b*b5W\f\f\f\f\f\f"), "a x1");
+  assert.equal(summarize("\x1bE\x1b(s4W\f\f\f\f\x1b)s2W\f\f\x1b&p3X\f\f\fa\x1b*b5W\f\f\f\f\f\f"), "a x1");
 });
 
 test("what PJL says before the document counts, and a document may go on in another language", () => {
   const pjl =
     "\x1b%-12345X@PJL JOB\r\n@PJL SET DUPLEX=ON\r\n@PJL SET BINDING=SHORTEDGE\r\n@PJL SET QTY=4\r\n";
   assert.equal(
-    told(`${pjl}@PJL ENTER LANGUAGE=PCL\r\n\x1bEone\f\x1bE\x1b%-12345X@PJL EOJ\r\n\x1b%-12345X`),
+    summarize(`${pjl}@PJL ENTER LANGUAGE=PCL\r\n\x1bEone\f\x1bE\x1b%-12345X@PJL EOJ\r\n\x1b%-12345X`),
     "a x4 two-sided-short-edge",
   );
-  assert.equal(told(`${pjl}\x1bEone\f`), "a x4 two-sided-short-edge");
+  assert.equal(summarize(`${pjl}\x1bEone\f`), "a x4 two-sided-short-edge");
 });
 
 test("too many pages are given up", () => {
-  assert.equal(told("x\f".repeat(1_000)), "document-too-large");
+  assert.equal(summarize("x\f".repeat(1_000)), "document-too-large");
 });
 
 test("any bytes are answered", () => {
@@ -213,7 +217,7 @@ test("any bytes are answered", () => {
     .map((parts) => parts.join(""));
   fc.assert(
     fc.property(bytes, fc.integer({ min: 1, max: 50 }), (document, pieceBytes) =>
-      assert.deepEqual(look(document, pieceBytes), look(document)),
+      assert.deepEqual(decodePcl(document, pieceBytes), decodePcl(document)),
     ),
   );
 });

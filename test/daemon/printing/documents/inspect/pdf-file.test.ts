@@ -1,4 +1,4 @@
-// Tests the page tree by our own reader: the real pages, whatever the document says of itself.
+// Tests that our page tree parser finds the real pages, whatever counts the document claims.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { PdfFile } from "../../../../../daemon/printing/documents/inspect/pdf-file.ts";
-import { mendPdf } from "../../../../../daemon/printing/documents/inspect/pdf-mend.ts";
+import { buildPdfUpdate } from "../../../../../daemon/printing/documents/inspect/pdf-mend.ts";
 import { walkPages } from "../../../../../daemon/printing/documents/inspect/pdf-pages.ts";
 import {
   type ByteSource,
@@ -16,11 +16,17 @@ import {
   PdfScanner,
   PdfTooLarge,
   type PdfValue,
-  writePdf,
+  serializePdfValue,
 } from "../../../../../daemon/printing/documents/inspect/pdf-syntax.ts";
 import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
-import { brokenXref, hiddenPages, lyingBranch, lyingLow, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
+import {
+  brokenXref,
+  hiddenPages,
+  pageCountTooLow,
+  pdfBytes,
+  wrongBranchCount,
+} from "../../../../fixtures/pdf-bytes.ts";
 import { pagesPdf } from "../../../../fixtures/pdf-documents.ts";
 
 const sourceOf = (bytes: Uint8Array): ByteSource => ({
@@ -51,7 +57,10 @@ test("what is written is read back", () => {
   }));
   fc.assert(
     fc.property(value, (written) =>
-      assert.deepEqual(new PdfScanner(Buffer.from(`${writePdf(written)} `, "latin1")).value(), written),
+      assert.deepEqual(
+        new PdfScanner(Buffer.from(`${serializePdfValue(written)} `, "latin1")).value(),
+        written,
+      ),
     ),
   );
 });
@@ -77,8 +86,8 @@ test("mended counts are what poppler then counts", async (t) => {
   if (pdfinfo === undefined) return t.skip("poppler-utils is not installed");
   const packed = Buffer.from(await pagesPdf([{}, {}, {}]));
   for (const [name, bytes, pages] of [
-    ["lying low", lyingLow(), 5],
-    ["lying branch", lyingBranch(), 3],
+    ["lying low", pageCountTooLow(), 5],
+    ["lying branch", wrongBranchCount(), 3],
     ["searched", brokenXref(), 3],
     [
       "searched, in object streams",
@@ -89,12 +98,12 @@ test("mended counts are what poppler then counts", async (t) => {
     const file = new PdfFile(sourceOf(bytes));
     const tree = walkPages(file, 100);
     assert.ok(!isRefusal(tree), name);
-    const mended = Buffer.concat([bytes, mendPdf(file, tree.corrections)]);
-    const said = execFileSync(pdfinfo, ["-"], {
+    const mended = Buffer.concat([bytes, buildPdfUpdate(file, tree.corrections)]);
+    const pdfinfoOutput = execFileSync(pdfinfo, ["-"], {
       input: mended,
       stdio: ["pipe", "pipe", "ignore"],
     }).toString();
-    assert.match(said, new RegExp(`Pages: +${pages}\n`), name);
+    assert.match(pdfinfoOutput, new RegExp(`Pages: +${pages}\n`), name);
     assert.equal(pagesIn(mended), pages, name);
     assert.deepEqual(
       (walkPages(new PdfFile(sourceOf(mended)), 100) as { corrections: unknown }).corrections,
@@ -191,7 +200,7 @@ test("pages in a tree of any shape are counted once each", () => {
 
 test("a PDF changed or cut anywhere is read, refused or damaged, and never loops", async () => {
   const samples = [
-    lyingBranch(),
+    wrongBranchCount(),
     brokenXref(),
     Buffer.from(await pagesPdf([{}, {}])),
     readFileSync((await fixture("owner-aes256.pdf")).path),

@@ -1,11 +1,12 @@
-// Tests the filters of PDF instructions: the examples of ISO 32000-1 where it has some.
+// Tests the PDF stream filters, using the examples of ISO 32000-1 if there are any.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
-import { unfiltered } from "../../../../../daemon/printing/documents/inspect/pdf-filters.ts";
+import { decodeStreamFilters } from "../../../../../daemon/printing/documents/inspect/pdf-filters.ts";
 import { PdfDamage, PdfTooLarge } from "../../../../../daemon/printing/documents/inspect/pdf-syntax.ts";
 
-const read = (bytes: Uint8Array, ...names: string[]): Buffer => Buffer.from(unfiltered(bytes, names, 10_000));
+const read = (bytes: Uint8Array, ...names: string[]): Buffer =>
+  Buffer.from(decodeStreamFilters(bytes, names, 10_000));
 
 test("each filter gives back what was written, one after the other, too", () => {
   const lzw = Buffer.from("800b6050220c0c8501", "hex");

@@ -1,24 +1,24 @@
-// Tests a page of a document as a picture, drawn by an inspector.
+// Tests rendering a document's page as a picture in an inspector.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";
-import { quietLog } from "./looking.ts";
+import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
 
-async function* whole(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 const picture = (bytes: Uint8Array, page: number) =>
-  inspection.picture(() => whole(bytes), bytes.length, page);
+  inspection.picture(() => asSingleChunk(bytes), bytes.length, page);
 
 test("a page of A4 is a PNG of its size; another page is another picture", async () => {
-  const document = testDocument();
+  const document = buildCalibrationPdf();
   const first = await picture(document, 1);
   const second = await picture(document, 2);
   assert.ok(first && second);
@@ -29,7 +29,7 @@ test("a page of A4 is a PNG of its size; another page is another picture", async
 });
 
 test("a page that is not there, and what is no PDF, have no picture; the next document has", async () => {
-  assert.equal(await picture(testDocument(), 99), undefined);
+  assert.equal(await picture(buildCalibrationPdf(), 99), undefined);
   assert.equal(await picture(await readFile((await fixture("color.urf")).path), 1), undefined);
-  assert.ok(await picture(testDocument(), 3));
+  assert.ok(await picture(buildCalibrationPdf(), 3));
 });

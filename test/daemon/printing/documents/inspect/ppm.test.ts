@@ -1,4 +1,4 @@
-// Tests the stream of pictures that pdftoppm writes: counted the same however it is cut, and never trusted.
+// Tests parsing pdftoppm's untrusted output: the result must not depend on how the stream is chunked.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,5 @@
-// Tests the raster decoders against a plain one that keeps every pixel, however the bytes are cut, and against bytes that lie.
+// Compares the raster decoders with a simple one that keeps every pixel, for any chunking, and tests them on
+// malformed data.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -68,7 +69,10 @@ test("every byte in a chunk of its own", async () => {
   }
 });
 
-/** Cells of the page at 50 dpi whose average differs by more than the threshold, the plain way. */
+/**
+ * Reference implementation: counts the 50 dpi cells whose average colour channels differ by more than the
+ * threshold.
+ */
 function colouredCells({ width, height, dpi, pixel }: RasterPageToWrite): number {
   const per = Math.min(1, inspectDefaults.dpi / dpi);
   const sums = new Map<string, { count: number; r: number; g: number; b: number }>();

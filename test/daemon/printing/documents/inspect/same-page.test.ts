@@ -1,4 +1,4 @@
-// Tests that a page costs the same in a letter and in a thick book, though another engine draws each.
+// Tests that a page costs the same in a short and in a long document, although different engines render them.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
@@ -6,7 +6,7 @@ import { createInspection } from "../../../../../daemon/printing/documents/inspe
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { pdfBytes, stream } from "../../../../fixtures/pdf-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { quietLog } from "./looking.ts";
+import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -18,7 +18,10 @@ const resources = `<< /ExtGState << /Faint << /ca 0.1 >> /Unseen << /ca 0 >> >>
   /ColorSpace << /Gray [/Separation /CoolGray ${tint(".1 .08 .1 .6")}] /Red [/Separation /Warm ${tint("0 1 1 0")}] >>
   /Properties << /Screen 5 0 R /Paper 6 0 R >> >>`;
 
-/** Drawing, and whether it is charged as colour; undefined: a close call, which may go either way but not both. */
+/**
+ * Each page's content, and whether it is charged as colour. Undefined marks a borderline page, on which the
+ * engines only have to agree.
+ */
 const pages: Readonly<Record<string, readonly [content: string, color?: boolean]>> = {
   "grey in red, green and blue": [`.5 .5 .5 rg ${square}`, false],
   "nearly grey": [`.5 .54 .5 rg ${square}`, false],
@@ -85,9 +88,9 @@ test("each page alone is paid as amid 250 others", { skip: needs("pdftoppm") }, 
   assert.equal(thick.engine, "poppler");
   const alone: boolean[] = [];
   for (const content of contents) alone.push(...(await coloursOf([content])).colours);
-  const told = (colours: readonly boolean[]) =>
+  const byName = (colours: readonly boolean[]) =>
     Object.fromEntries(names.map((name, i) => [name, colours[i]]));
-  assert.deepEqual(told(alone), told(thick.colours));
+  assert.deepEqual(byName(alone), byName(thick.colours));
   for (const [name, [, color]] of Object.entries(pages))
-    if (color !== undefined) assert.equal(told(alone)[name], color, name);
+    if (color !== undefined) assert.equal(byName(alone)[name], color, name);
 });

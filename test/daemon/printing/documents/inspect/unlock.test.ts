@@ -1,5 +1,5 @@
-// Tests a PDF that opens with a password: with the right one it is counted, and printable by anything that prints PDF; no inspector keeps
-// the password.
+// Tests unlocking a password-protected PDF: with the right password it is counted and becomes an ordinary
+// PDF, and no inspector keeps the password.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
@@ -7,24 +7,24 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";
-import { eventually, quietLog } from "./looking.ts";
+import { eventually, quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { idleMs: 50 } });
 after(() => inspection.close());
 
-async function* whole(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-const unlocked = async (name: string, password: string) => {
+const unlockFixture = async (name: string, password: string) => {
   const bytes = readFileSync((await fixture(name)).path);
-  return inspection.unlock(() => whole(bytes), bytes.length, password);
+  return inspection.unlock(() => asSingleChunk(bytes), bytes.length, password);
 };
 
 for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
   test(`${name} opens with its password, as it stands, and with no other`, async () => {
-    assert.deepEqual(await unlocked(name, "Secret"), { refused: "document-password-error" });
-    const open = await unlocked(name, "secret");
+    assert.deepEqual(await unlockFixture(name, "Secret"), { refused: "document-password-error" });
+    const open = await unlockFixture(name, "secret");
     assert.ok(!isRefusal(open));
     assert.deepEqual(
       open.facts.pages.map(({ color }) => color),
@@ -32,14 +32,14 @@ for (const name of ["user-aes256.pdf", "user-aes128.pdf", "user-rc4-40.pdf"]) {
     );
     const bytes = open.pdf.slice(0, open.pdf.length);
     open.pdf.close();
-    const again = await inspection.inspect("application/pdf", () => whole(bytes), bytes.length);
+    const again = await inspection.inspect("application/pdf", () => asSingleChunk(bytes), bytes.length);
     assert.ok(!isRefusal(again) && again.pages.length === 3, "it needs none any more");
   });
 }
 
 test("whoever heard a password is gone with its document", async () => {
   await inspection.idle();
-  const open = await unlocked("user-aes256.pdf", "secret");
+  const open = await unlockFixture("user-aes256.pdf", "secret");
   assert.ok(!isRefusal(open));
   open.pdf.close();
   await eventually(() => inspection.inspectors().length === 0);

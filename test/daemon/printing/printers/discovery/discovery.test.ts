@@ -1,5 +1,4 @@
-// Tests the search for printers on a real network: CUPS's own sample, announced by a real Avahi; and probes of addresses as people type
-// them.
+// Tests discovering CUPS's sample printer through a real Avahi, and probing addresses as people type them.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -9,26 +8,26 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createDiscovery } from "../../../../../daemon/printing/printers/discovery/index.ts";
-import { loopback } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { candidates } from "../../../../../daemon/printing/printers/discovery/probe.ts";
+import { loopbackInterfaces } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
+import { listCandidateUris } from "../../../../../daemon/printing/printers/discovery/probe.ts";
 import { addressesAround } from "../../../../../daemon/printing/printers/snmp/network-search.ts";
-import { type SnmpUser, snmpUser } from "../../../../../daemon/printing/printers/snmp/user.ts";
+import { deriveSnmpUser, type SnmpUser } from "../../../../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
-import { needs } from "../../../../setup/tools.ts";
 import { noIppeveprinter, startIppeveprinter } from "../../../../fakes/ippeveprinter.ts";
 import { startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { tellDeviceId, usbPlacesIn } from "../../../../fakes/usb-printer.ts";
-import { createLog } from "../../../../../daemon/runtime/log.ts";
+import { startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
+import { usbPlacesIn, writeDeviceId } from "../../../../fakes/usb-printer.ts";
+import { needs } from "../../../../setup/tools.ts";
 
 const parts = (port: number) => ({
   clock: systemClock,
   random: systemRandom,
   access: { community: "public", port },
   log: createLog({ level: "error" }),
-  interfaces: loopback,
+  interfaces: loopbackInterfaces,
 });
 const discoveryBy = (port: number) => createDiscovery(parts(port));
 const discovery = discoveryBy(161);
@@ -43,8 +42,8 @@ test("a printer that announces itself is found with its model, and its address p
   assert.ok(found, "found");
   assert.equal(found.name, `Quoin test ${port}`);
   assert.equal(found.model, "Example Printer");
-  const [heard] = (await discovery.at(found.uri)) ?? [];
-  assert.equal(heard?.printer?.makeModel, "Example Printer");
+  const [probed] = (await discovery.at(found.uri)) ?? [];
+  assert.equal(probed?.printer?.makeModel, "Example Printer");
 });
 
 test("a printer on a cable of this box is found beside those of the network", async (t) => {
@@ -53,7 +52,7 @@ test("a printer on a cable of this box is found beside those of the network", as
   const usb = usbPlacesIn(folder);
   await mkdir(usb.devices);
   await writeFile(join(usb.devices, "lp3"), "");
-  await tellDeviceId(usb, "lp3", "MFG:Example;MDL:Desk 2;CMD:PJL,PDF;");
+  await writeDeviceId(usb, "lp3", "MFG:Example;MDL:Desk 2;CMD:PJL,PDF;");
   const found = await createDiscovery({ ...parts(161), usb }).around();
   assert.deepEqual(found[0], { name: "Example Desk 2", uri: "usb:/dev/usb/lp3", model: "Example Desk 2" });
 });
@@ -62,25 +61,25 @@ test("an address without a path is tried until a printer answers", async (t) => 
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const { host } = new URL(printer.uri.replace("ipp:", "http:"));
-  const [heard] = (await discovery.at(` http://${host}/some/page `)) ?? [];
-  assert.ok(heard?.printer, JSON.stringify(heard));
-  assert.match(heard.uri, new RegExp(`^ipps?://${host}/`));
+  const [probed] = (await discovery.at(` http://${host}/some/page `)) ?? [];
+  assert.ok(probed?.printer, JSON.stringify(probed));
+  assert.match(probed.uri, new RegExp(`^ipps?://${host}/`));
 });
 
 test("a machine that is no printer says so, and one that is silent is silent", async (t) => {
   const web = createServer((_request, response) => void response.writeHead(404).end()).listen(0, "127.0.0.1");
   await once(web, "listening");
   const { port } = web.address() as { port: number };
-  const heard = (await discovery.at(`127.0.0.1:${port}`)) ?? [];
-  assert.ok(heard.length > 2 && heard.every(({ printer }) => printer === undefined));
-  assert.ok(heard.some(({ trouble }) => trouble === "printer-refuses"));
+  const probed = (await discovery.at(`127.0.0.1:${port}`)) ?? [];
+  assert.ok(probed.length > 2 && probed.every(({ printer }) => printer === undefined));
+  assert.ok(probed.some(({ trouble }) => trouble === "printer-refuses"));
   const closed = once(web, "close");
   web.close();
   await closed;
   const silent = (await discovery.at(`127.0.0.1:${port}`)) ?? [];
   assert.deepEqual(new Set(silent.map(({ trouble }) => trouble)), new Set(["printer-unreachable"]));
   assert.equal(silent.length, 2, "other paths of a machine that is off are not tried");
-  t.diagnostic(`${heard.length} paths were tried`);
+  t.diagnostic(`${probed.length} paths were tried`);
 });
 
 test("an old printer that speaks no IPP is found where it takes documents; a port that says nothing only if it is named", async (t) => {
@@ -102,17 +101,17 @@ test("an old printer that speaks no IPP is found where it takes documents; a por
 });
 
 test("what is typed is an address, or is said to be none", () => {
-  const first = (typed: string) => candidates(typed)?.[0];
+  const first = (typed: string) => listCandidateUris(typed)?.[0];
   assert.deepEqual(first("192.0.2.7"), ["ipps://192.0.2.7/ipp/print", "ipp://192.0.2.7/ipp/print"]);
   assert.deepEqual(first("2001:db8::7"), ["ipps://[2001:db8::7]/ipp/print", "ipp://[2001:db8::7]/ipp/print"]);
   assert.deepEqual(first("printer.example:6310/x"), [
     "ipps://printer.example:6310/ipp/print",
     "ipp://printer.example:6310/ipp/print",
   ]);
-  assert.deepEqual(candidates("192.0.2.7")?.at(-1), ["socket://192.0.2.7"]);
-  assert.deepEqual(candidates("usb:/dev/usb/lp0"), [["usb:/dev/usb/lp0"]]);
-  assert.deepEqual(candidates("socket://192.0.2.7:9101"), [["socket://192.0.2.7:9101"]]);
-  assert.deepEqual(candidates("lpd://192.0.2.7/hall"), [["lpd://192.0.2.7/hall"]]);
+  assert.deepEqual(listCandidateUris("192.0.2.7")?.at(-1), ["socket://192.0.2.7"]);
+  assert.deepEqual(listCandidateUris("usb:/dev/usb/lp0"), [["usb:/dev/usb/lp0"]]);
+  assert.deepEqual(listCandidateUris("socket://192.0.2.7:9101"), [["socket://192.0.2.7:9101"]]);
+  assert.deepEqual(listCandidateUris("lpd://192.0.2.7/hall"), [["lpd://192.0.2.7/hall"]]);
   assert.deepEqual(first("ipp://printer.example/odd/path"), ["ipp://printer.example/odd/path"]);
   assert.deepEqual(first("ipp://printer.example"), [
     "ipps://printer.example/ipp/print",
@@ -128,7 +127,7 @@ test("what is typed is an address, or is said to be none", () => {
     "socket://",
     "host:port:more",
   ])
-    assert.equal(candidates(wrong), undefined, wrong);
+    assert.equal(listCandidateUris(wrong), undefined, wrong);
 });
 
 test("a printer that announces itself nowhere is found by its SNMP agent, once, with the address that prints", {
@@ -183,8 +182,10 @@ test("one that speaks SNMP version 3 alone is found as a user whom another print
     return found.filter(({ place }) => place === "Room 13").map(({ uri, model }) => [uri, model]);
   };
   assert.deepEqual(await around([]), []);
-  const others = snmpUser({ ...who, user: "other" });
-  assert.deepEqual(await around([others, snmpUser(who)]), [["socket://127.0.0.1", "Heidelberg Tiegel 400"]]);
+  const others = deriveSnmpUser({ ...who, user: "other" });
+  assert.deepEqual(await around([others, deriveSnmpUser(who)]), [
+    ["socket://127.0.0.1", "Heidelberg Tiegel 400"],
+  ]);
 });
 
 test("of a small network each other address is asked, of a large one those around and the whole", () => {

@@ -1,21 +1,21 @@
-// Tests a printer that speaks IPP over its USB cable, as ipp-usb serves it: reached by the one name it answers to, and mistaken for no
-// other box's.
+// Tests an IPP-over-USB printer as ipp-usb serves it: it is reached under the only host name that it accepts,
+// and not confused with another box's printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
+import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createDiscovery } from "../../../../../daemon/printing/printers/discovery/index.ts";
-import { loopback } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
-import { addressFrom, openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
+import { loopbackInterfaces } from "../../../../../daemon/printing/printers/discovery/interfaces.ts";
+import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
 import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
 import { startIppUsb } from "../../../../fakes/ipp-usb.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { follow, orderOf } from "../drivers/setting.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../drivers/driver-fixture.ts";
 
 const here = "box-1" as BoxId;
 const there = "box-2" as BoxId;
@@ -34,7 +34,7 @@ test("it is found under localhost, whatever address this machine's name has, and
     access,
     guard,
     log,
-    interfaces: loopback,
+    interfaces: loopbackInterfaces,
   }).pluggedIn();
   const uri = `ipp://localhost:${cable.port}/ipp/print`;
   assert.deepEqual(
@@ -43,25 +43,25 @@ test("it is found under localhost, whatever address this machine's name has, and
   );
 
   const trust = { accept: async () => true, forget: async () => undefined };
-  const address = addressFrom(here, uri);
-  assert.equal(addressFrom(there, address), address, "set again at another box, it stays where it is");
+  const address = toClusterUri(here, uri);
+  assert.equal(toClusterUri(there, address), address, "set again at another box, it stays where it is");
   const device = openPrinter(address, { clock, trust, guard, box: here });
   assert.ok(!isRefusal(device));
-  const document = testDocument("On a cable");
+  const document = buildCalibrationPdf("On a cable");
   const order = {
-    ...orderOf(3),
+    ...buildPrintOrder(3),
     bytes: document.length,
     document: async function* () {
       yield document;
     },
   };
-  const evidence = await device.print(order, follow());
+  const evidence = await device.print(order, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions, printer.paper.length], ["completed", 3, 3]);
 
   const elsewhere = openPrinter(address, { clock, trust, guard, box: there });
   assert.ok(!isRefusal(elsewhere));
   await assert.rejects(
-    elsewhere.print(order, follow()),
+    elsewhere.print(order, createRecordingWatcher()),
     (error) => isFault(error) && error.trouble === "printer-elsewhere",
   );
   assert.equal(printer.paper.length, 3);

@@ -1,4 +1,4 @@
-// Tests announcements: printers, each once, whatever order or share of their records arrives.
+// Tests assembling DNS-SD records into printers, each listed once, whichever records arrive and in any order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -6,7 +6,7 @@ import { Announcements, type DnsRecord } from "../../../../../daemon/printing/pr
 
 const service = "_ipp._tcp.local";
 const txt = (...facts: string[]) => facts.map((fact) => Buffer.from(fact));
-const hall = (type = service): DnsRecord[] => [
+const hallRecords = (type = service): DnsRecord[] => [
   { name: type, type: "PTR", ttl: 4500, data: `Hall printer.${type}` },
   {
     name: `Hall printer.${type}`,
@@ -23,9 +23,9 @@ const hall = (type = service): DnsRecord[] => [
 ];
 
 test("name, model, place, address and what it can do, from one answer", () => {
-  const heard = new Announcements();
-  heard.add(hall(), "192.0.2.20");
-  assert.deepEqual(heard.printers(), [
+  const announcements = new Announcements();
+  announcements.add(hallRecords(), "192.0.2.20");
+  assert.deepEqual(announcements.printers(), [
     {
       name: "Hall printer",
       uri: "ipp://192.0.2.20/ipp/print",
@@ -34,54 +34,54 @@ test("name, model, place, address and what it can do, from one answer", () => {
       color: true,
     },
   ]);
-  assert.deepEqual(heard.missing(), []);
+  assert.deepEqual(announcements.missing(), []);
 });
 
 test("what an answer left out is asked for, and the printer is there once it came", () => {
-  const [pointer, server, facts, address] = hall() as [DnsRecord, DnsRecord, DnsRecord, DnsRecord];
-  const heard = new Announcements();
-  heard.add([pointer], "192.0.2.20");
-  assert.deepEqual(heard.printers(), []);
+  const [pointer, server, facts, address] = hallRecords() as [DnsRecord, DnsRecord, DnsRecord, DnsRecord];
+  const announcements = new Announcements();
+  announcements.add([pointer], "192.0.2.20");
+  assert.deepEqual(announcements.printers(), []);
   assert.deepEqual(
-    heard.missing().map(({ type }) => type),
+    announcements.missing().map(({ type }) => type),
     ["SRV", "TXT"],
   );
-  heard.add([server, facts], "192.0.2.20");
-  assert.deepEqual(heard.missing(), [{ name: "brw1234.local", type: "A" }]);
+  announcements.add([server, facts], "192.0.2.20");
+  assert.deepEqual(announcements.missing(), [{ name: "brw1234.local", type: "A" }]);
   assert.equal(
-    heard.printers()[0]?.uri,
+    announcements.printers()[0]?.uri,
     "ipp://192.0.2.20/ipp/print",
     "without an address, where the answer came from",
   );
-  heard.add([{ ...address, data: "192.0.2.99" }], "192.0.2.20");
-  assert.equal(heard.printers()[0]?.uri, "ipp://192.0.2.99/ipp/print");
+  announcements.add([{ ...address, data: "192.0.2.99" }], "192.0.2.20");
+  assert.equal(announcements.printers()[0]?.uri, "ipp://192.0.2.99/ipp/print");
 });
 
 test("with and without TLS it is one printer, and TLS is taken; two of one name on two machines are two", () => {
-  const heard = new Announcements();
-  heard.add([...hall(), ...hall("_ipps._tcp.local")], "192.0.2.20");
+  const announcements = new Announcements();
+  announcements.add([...hallRecords(), ...hallRecords("_ipps._tcp.local")], "192.0.2.20");
   assert.deepEqual(
-    heard.printers().map(({ uri }) => uri),
+    announcements.printers().map(({ uri }) => uri),
     ["ipps://192.0.2.20/ipp/print"],
   );
-  const other = hall().map(
+  const other = hallRecords().map(
     (record) => JSON.parse(JSON.stringify(record).replaceAll("Hall printer", "Hall (2)")) as DnsRecord,
   );
-  heard.add(other, "192.0.2.21");
-  assert.equal(heard.printers().length, 2);
+  announcements.add(other, "192.0.2.21");
+  assert.equal(announcements.printers().length, 2);
 });
 
 test("a goodbye takes it away", () => {
-  const heard = new Announcements();
-  heard.add(hall(), "192.0.2.20");
-  heard.add([{ ...(hall()[0] as DnsRecord), ttl: 0 }], "192.0.2.20");
-  assert.deepEqual(heard.printers(), []);
+  const announcements = new Announcements();
+  announcements.add(hallRecords(), "192.0.2.20");
+  announcements.add([{ ...(hallRecords()[0] as DnsRecord), ttl: 0 }], "192.0.2.20");
+  assert.deepEqual(announcements.printers(), []);
 });
 
 test("names that carry scripts, marks or nothing stay short and on one line; other ports and paths stand in the address", () => {
-  const heard = new Announcements();
+  const announcements = new Announcements();
   const name = `<script>\u202e\n${"x".repeat(500)}.${service}`;
-  heard.add(
+  announcements.add(
     [
       { name: service, type: "PTR", data: name },
       { name, type: "SRV", data: { target: "a.local", port: 60631 } },
@@ -89,7 +89,7 @@ test("names that carry scripts, marks or nothing stay short and on one line; oth
     ],
     "192.0.2.1",
   );
-  const [printer] = heard.printers();
+  const [printer] = announcements.printers();
   assert.match(printer?.name ?? "", /^<script> x+$/);
   assert.ok((printer?.name.length ?? 999) <= 127);
   assert.equal(printer?.uri, "ipp://192.0.2.1:60631/printers/a b");
@@ -105,10 +105,10 @@ test("no record at all, whatever it holds, ends the search", () => {
   });
   fc.assert(
     fc.property(fc.array(anything), (records) => {
-      const heard = new Announcements();
-      heard.add(records, "192.0.2.1");
-      heard.missing();
-      for (const { name, uri } of heard.printers()) assert.ok(name !== "" && URL.canParse(uri));
+      const announcements = new Announcements();
+      announcements.add(records, "192.0.2.1");
+      announcements.missing();
+      for (const { name, uri } of announcements.printers()) assert.ok(name !== "" && URL.canParse(uri));
     }),
   );
 });

@@ -1,18 +1,18 @@
-// Tests a queue of a real CUPS server as the printer.
+// Tests printing to a queue of a real CUPS server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judge } from "../../../../../daemon/domain/evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { text } from "../../../../../daemon/ipp-protocol/build.ts";
-import { calibrate, testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
+import { buildCalibrationPdf, calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { addressFrom, openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
+import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
 import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 test("the bytes arrive, the job is found again by id and by name, and its count is not believed", {
   skip: noCupsd(),
@@ -22,26 +22,32 @@ test("the bytes arrive, the job is found again by id and by name, and its count 
   const device = createIppPrinter(cupsd.uri, { clock: systemClock, trust: { accept: async () => true } });
   assert.ok((await device.capabilities(AbortSignal.timeout(5_000))).formats.includes("application/pdf"));
   const order = {
-    ...orderOf(3),
+    ...buildPrintOrder(3),
     document: async function* () {
-      yield testDocument();
+      yield buildCalibrationPdf();
     },
   };
-  const following = follow();
+  const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
-  assert.deepEqual(cupsd.paper(), Buffer.from(testDocument()));
+  assert.deepEqual(cupsd.paper(), Buffer.from(buildCalibrationPdf()));
   assert.equal(evidence.final, "completed");
-  // Its socket backend says "PAGE: 1 1" for any raw job (CUPS 2.4.2): one impression of three.
+  // CUPS's socket backend reports "PAGE: 1 1" for any raw job (CUPS 2.4.2), so its count must be ignored.
   assert.equal(evidence.impressions, undefined);
-  assert.deepEqual(judge(evidence, order.expected, undefined), {
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), {
     impressions: 3,
     verified: false,
     none: false,
   });
   for (const handle of [following.handles[0], ":ann"])
-    assert.equal((await device.recall(order.reference, handle, follow())).final, "completed");
+    assert.equal((await device.recall(order.reference, handle, createRecordingWatcher())).final, "completed");
   assert.equal(
-    (await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final,
+    (
+      await device.recall(
+        buildPrintOrder(1, { reference: "never.sent" }).reference,
+        ":ann",
+        createRecordingWatcher(),
+      )
+    ).final,
     "unknown",
   );
 });
@@ -52,18 +58,18 @@ test("a queue of this machine with its maker's driver prints for a printer that 
   const cupsd = await startCupsd(undefined, "drv:///sample.drv/laserjet.ppd");
   t.after(cupsd.close);
   const box = "box-1" as BoxId;
-  const uri = addressFrom(box, cupsd.uri.replace("127.0.0.1", "localhost"));
+  const uri = toClusterUri(box, cupsd.uri.replace("127.0.0.1", "localhost"));
   const trust = { accept: async () => true, forget: async () => undefined };
   const device = openPrinter(uri, { clock: systemClock, trust, guard: new Guard(), box });
   assert.ok(!isRefusal(device));
-  const document = testDocument();
+  const document = buildCalibrationPdf();
   const order = {
-    ...orderOf(3),
+    ...buildPrintOrder(3),
     document: async function* () {
       yield document;
     },
   };
-  const evidence = await device.print(order, follow());
+  const evidence = await device.print(order, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", undefined]);
   assert.equal(
     cupsd.paper().subarray(0, 2).toString("latin1"),
@@ -71,7 +77,7 @@ test("a queue of this machine with its maker's driver prints for a printer that 
     "what came out of the cable is the driver's",
   );
   const calibration = { device, clock: systemClock, reference: () => order.reference };
-  assert.equal((await calibrate(calibration, follow())).why, "passes-on");
+  assert.equal((await calibrate(calibration, createRecordingWatcher())).why, "passes-on");
 });
 
 test("a document that a print server's filters cannot read is given up there at once, and the next one prints", {
@@ -84,23 +90,26 @@ test("a document that a print server's filters cannot read is given up there at 
     const document = async function* () {
       yield bytes;
     };
-    return device.print({ ...orderOf(3, { reference }), document }, follow());
+    return device.print({ ...buildPrintOrder(3, { reference }), document }, createRecordingWatcher());
   };
   const broken = await print(
     "a.b.1.1",
     Buffer.from("%PDF-1.4\nnothing that any reader of PDF could make a page of\n"),
   );
   assert.deepEqual([broken.final, broken.sent, broken.reasons], ["aborted", true, ["printer-refuses"]]);
-  assert.equal((await print("a.b.1.2", testDocument())).final, "completed");
+  assert.equal((await print("a.b.1.2", buildCalibrationPdf())).final, "completed");
 });
 
 test("of a print server's job that is stopped nobody knows what came out: what it passed on is no page", async (t) => {
   const printer = await startFakePrinter({ pages: 5, pageMs: 5, supplies: [text("cups-version", "2.4.2")] });
   t.after(() => printer.close());
-  const device = createIppPrinter(printer.uri, { clock: fast(10), trust: { accept: async () => true } });
+  const device = createIppPrinter(printer.uri, {
+    clock: createFastClock(10),
+    trust: { accept: async () => true },
+  });
   printer.jam(2);
-  const order = orderOf(5);
-  const following = follow();
+  const order = buildPrintOrder(5);
+  const following = createRecordingWatcher();
   const printing = device.print(order, following);
   await following.until(({ state }) => state === "stopped");
   following.stop();
@@ -110,7 +119,7 @@ test("of a print server's job that is stopped nobody knows what came out: what i
     ["canceled", undefined, undefined],
   );
   const listed = { impressions: 0, verified: false, none: false, review: "stopped-without-count" };
-  assert.deepEqual(judge(evidence, order.expected, undefined), listed);
-  const recalled = await device.recall(order.reference, following.handles[0], follow());
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), listed);
+  const recalled = await device.recall(order.reference, following.handles[0], createRecordingWatcher());
   assert.deepEqual([recalled.final, recalled.impressions], ["canceled", undefined], "nor after a restart");
 });

@@ -1,8 +1,9 @@
-// Tests the sum of readings of one job.
+// Tests combining successive readings of one job into its evidence.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { defined } from "../../../../../daemon/domain/defined.ts";
+import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import {
   attribute,
   enumeration,
@@ -13,22 +14,21 @@ import {
 } from "../../../../../daemon/ipp-protocol/build.ts";
 import { tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import {
-  counterWentBack,
-  evidenceOf,
+  addReading,
+  buildIppEvidence,
+  counterWentBackReason,
+  emptyReadingSummary,
   isIncomplete,
   isStopped,
-  nothingSeen,
-  see,
 } from "../../../../../daemon/printing/printers/drivers/ipp-evidence.ts";
-import { readJob, tokenOf } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
-import { cut } from "../../../../../daemon/printing/printers/drivers/printer-text.ts";
-import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
+import { jobTokenOf, readJob } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
+import { truncateToBytes } from "../../../../../daemon/printing/printers/drivers/printer-text.ts";
 
-const after = (...counts: (number | undefined)[]) =>
-  evidenceOf(
+const evidenceAfter = (...counts: (number | undefined)[]) =>
+  buildIppEvidence(
     counts.reduce(
-      (seen, impressions) => see(seen, { reasons: [], ...defined({ impressions }) }),
-      nothingSeen,
+      (seen, impressions) => addReading(seen, { reasons: [], ...defined({ impressions }) }),
+      emptyReadingSummary,
     ),
     "completed",
     true,
@@ -47,16 +47,16 @@ const table: readonly [counts: (number | undefined)[], impressions: number | und
   ];
 for (const [counts, impressions, wentBack] of table) {
   test(`a counter that shows ${counts.join(", ") || "nothing"} proves ${impressions}`, () => {
-    const evidence = after(...counts);
+    const evidence = evidenceAfter(...counts);
     assert.equal(evidence.impressions, impressions);
-    assert.equal(evidence.reasons?.includes(counterWentBack) ?? false, wentBack);
+    assert.equal(evidence.reasons?.includes(counterWentBackReason) ?? false, wentBack);
   });
 }
 
 test("never more than the printer ever showed, whatever the order", () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.nat(), { nil: undefined })), (counts) => {
-      const { impressions } = after(...counts);
+      const { impressions } = evidenceAfter(...counts);
       const shown = counts.filter((each) => each !== undefined);
       return shown.length === 0 ? impressions === undefined : shown.includes(impressions ?? -1);
     }),
@@ -103,7 +103,7 @@ test("stopped and incomplete as IPP tells them", () => {
 test("names are cut between characters, and tokens differ", () => {
   fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), fc.nat(40), (text, octets) => {
-      const short = cut(text, octets);
+      const short = truncateToBytes(text, octets);
       return (
         text.startsWith(short) &&
         Buffer.byteLength(short) <= octets &&
@@ -111,5 +111,5 @@ test("names are cut between characters, and tokens differ", () => {
       );
     }),
   );
-  assert.notEqual(tokenOf("job.box.1.1" as ReservationId), tokenOf("job.box.1.2" as ReservationId));
+  assert.notEqual(jobTokenOf("job.box.1.1" as ReservationId), jobTokenOf("job.box.1.2" as ReservationId));
 });

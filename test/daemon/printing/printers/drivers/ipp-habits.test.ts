@@ -1,23 +1,26 @@
-// Tests old and odd IPP printers, which print all the same.
+// Tests that old and non-conforming IPP printers still print.
 import assert from "node:assert/strict";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { boolean, keyword, text } from "../../../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type FakePrinter, type FakePrinterOptions, startFakePrinter } from "../../../../fakes/printer.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 10) => {
   const printer = await startFakePrinter({ pages: 1, ...options });
   t.after(() => printer.close());
   return {
     printer,
-    device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }),
+    device: createIppPrinter(printer.uri, {
+      clock: createFastClock(times),
+      trust: { accept: async () => true },
+    }),
   };
 };
 
-const inAll = (): AbortSignal => AbortSignal.timeout(20_000);
+const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 
 for (const [major, minor] of [[1, 1] as const, [1, 0] as const])
   for (const [toOthers, how] of [
@@ -31,40 +34,46 @@ for (const [major, minor] of [[1, 1] as const, [1, 0] as const])
         toOthers,
         createsJobs: minor === 1,
       });
-      assert.equal((await device.capabilities(inAll())).makeModel, "Quoin Fake Printer");
+      assert.equal((await device.capabilities(testTimeout())).makeModel, "Quoin Fake Printer");
       const formats = 4;
       const tries = (minor === 1 ? 2 : 3) + formats;
       assert.deepEqual(
         printer.asked,
         Array.from({ length: tries }, () => operations.getPrinterAttributes),
       );
-      assert.equal((await device.status(inAll())).state, "idle");
+      assert.equal((await device.status(testTimeout())).state, "idle");
       assert.equal(printer.asked.length, tries + 1);
       assert.deepEqual(
-        [(await device.print(orderOf(1), follow())).final, printer.paper.length],
+        [(await device.print(buildPrintOrder(1), createRecordingWatcher())).final, printer.paper.length],
         ["completed", 1],
       );
     });
 
 test("a job at a printer of IPP/1.1 is found again after a restart, too", async (t) => {
   const { printer, device } = await start(t, { speaks: [1, 1], toOthers: statuses.ok });
-  const order = orderOf(1);
-  const following = follow();
+  const order = buildPrintOrder(1);
+  const following = createRecordingWatcher();
   await device.print(order, following);
-  const later = createIppPrinter(printer.uri, { clock: fast(10), trust: { accept: async () => true } });
-  assert.equal((await later.recall(order.reference, following.handles[0], follow())).final, "completed");
+  const later = createIppPrinter(printer.uri, {
+    clock: createFastClock(10),
+    trust: { accept: async () => true },
+  });
+  assert.equal(
+    (await later.recall(order.reference, following.handles[0], createRecordingWatcher())).final,
+    "completed",
+  );
 });
 
 test("a printer whose cups-version is cups-version is no print server: its count is believed", async (t) => {
   const { device } = await start(t, { pages: 10, supplies: [text("cups-version", "cups-version")] });
-  assert.equal((await device.capabilities(inAll())).passesOn, undefined);
-  assert.partialDeepStrictEqual(await device.print(orderOf(10), follow()), {
+  assert.equal((await device.capabilities(testTimeout())).passesOn, undefined);
+  assert.partialDeepStrictEqual(await device.print(buildPrintOrder(10), createRecordingWatcher()), {
     source: "ipp",
     impressions: 10,
   });
 });
 
-const notNow: Record<string, (printer: FakePrinter, times: number) => void> = {
+const temporaryRefusals: Record<string, (printer: FakePrinter, times: number) => void> = {
   "not accepting jobs": (printer, times) =>
     printer.refuse(operations.createJob, statuses.notAcceptingJobs, times),
   "not possible": (printer, times) => printer.refuse(operations.createJob, statuses.notPossible, times),
@@ -77,12 +86,12 @@ const notNow: Record<string, (printer: FakePrinter, times: number) => void> = {
   "HTTP 204": (printer, times) => printer.refuseHttp(204, times),
   "HTTP 503": (printer, times) => printer.refuseHttp(503, times),
 };
-for (const [how, say] of Object.entries(notNow)) {
+for (const [how, say] of Object.entries(temporaryRefusals)) {
   test(`a printer that says "not now" as ${how} is waited for`, async (t) => {
     const { printer, device } = await start(t);
     say(printer, 3);
-    const following = follow();
-    assert.equal((await device.print(orderOf(1), following)).final, "completed");
+    const following = createRecordingWatcher();
+    assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
     assert.equal(following.told.filter(({ state }) => state === "waiting").length, 3);
     assert.equal(printer.paper.length, 1);
   });
@@ -90,9 +99,9 @@ for (const [how, say] of Object.entries(notNow)) {
   test(`and one that goes on saying ${how} is given up, with nothing sent`, async (t) => {
     const { printer, device } = await start(t, {}, 200);
     say(printer, 1_000_000);
-    const order = orderOf(1);
+    const order = buildPrintOrder(1);
     await assert.rejects(
-      device.print(order, follow()),
+      device.print(order, createRecordingWatcher()),
       (error) => isFault(error, "printer-failed") && error.retry === "later",
     );
     assert.equal(order.pulled, 0);
@@ -103,8 +112,8 @@ test("a printer that refuses a job for the letters in its names gets it once mor
   for (const status of [statuses.badRequest, statuses.internalError]) {
     const { printer, device } = await start(t);
     printer.refuse(operations.createJob, status, 1);
-    const following = follow();
-    await device.print(orderOf(1, { user: "amélie", title: "Été : n° 1" }), following);
+    const following = createRecordingWatcher();
+    await device.print(buildPrintOrder(1, { user: "amélie", title: "Été : n° 1" }), following);
     assert.match(printer.jobs[0]?.name ?? "", /^Q[0-9a-f]{16} Ete _ n_ 1$/);
     assert.deepEqual(
       [printer.jobs[0]?.user, following.handles, printer.paper.length],
@@ -116,6 +125,9 @@ test("a printer that refuses a job for the letters in its names gets it once mor
 test("a printer that refuses a job under plain names refuses it", async (t) => {
   const { printer, device } = await start(t);
   printer.refuse(operations.createJob, statuses.badRequest, 1);
-  await assert.rejects(device.print(orderOf(1, { title: "Report" }), follow()), /0x0400/);
+  await assert.rejects(
+    device.print(buildPrintOrder(1, { title: "Report" }), createRecordingWatcher()),
+    /0x0400/,
+  );
   assert.equal(printer.asked.filter((each) => each === operations.createJob).length, 1);
 });

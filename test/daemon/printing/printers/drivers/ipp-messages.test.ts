@@ -1,15 +1,16 @@
-// Tests a printer's answers with bytes changed, left out and put in: read or refused, never a crash, and never out of bounds.
+// Tests a printer's responses with bytes changed, removed and inserted: they are parsed or refused, and never
+// cause a crash or an out-of-range value.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
   attribute,
   boolean,
+  charsetAndLanguage,
   enumeration,
   group,
   integer,
   keyword,
-  languageOf,
   mime,
   nameValue,
   range,
@@ -18,11 +19,11 @@ import {
 import { BadMessage, decode, encode } from "../../../../../daemon/ipp-protocol/codec.ts";
 import { type Message, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import {
-  findJob,
-  leftAside,
-  readAnnounced,
+  findJobByToken,
+  listIgnoredAttributes,
+  readAnnouncedCapabilities,
+  readFirstJob,
   readStatus,
-  readTheJob,
 } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
 
 const answer: Message = {
@@ -30,7 +31,7 @@ const answer: Message = {
   code: 0,
   requestId: 1,
   groups: [
-    group(tags.operation, languageOf("en")),
+    group(tags.operation, charsetAndLanguage("en")),
     group(tags.unsupported, [integer("copies", 3)]),
     group(tags.job, [
       integer("job-id", 7),
@@ -60,7 +61,7 @@ const answer: Message = {
 const good = encode(answer);
 
 test("read as it was meant", () => {
-  assert.deepEqual(readAnnounced(answer, 9), {
+  assert.deepEqual(readAnnouncedCapabilities(answer, 9), {
     makeModel: "Make Model",
     formats: ["application/pdf", "image/urf"],
     color: true,
@@ -79,7 +80,11 @@ test("read as it was meant", () => {
     supplies: [{ name: "Black", level: 7, low: true, colors: ["#000000"] }],
   });
   assert.deepEqual(
-    [findJob(answer, "Q0123456789abcdef")?.id, findJob(answer, "Qfff"), leftAside(answer)],
+    [
+      findJobByToken(answer, "Q0123456789abcdef")?.id,
+      findJobByToken(answer, "Qfff"),
+      listIgnoredAttributes(answer),
+    ],
     [7, undefined, ["copies"]],
   );
 });
@@ -113,11 +118,11 @@ test("mutated answers are read within bounds, or refused", () => {
       } catch (error) {
         return error instanceof BadMessage;
       }
-      const job = readTheJob(message);
-      const announced = readAnnounced(message, 0);
+      const job = readFirstJob(message);
+      const announced = readAnnouncedCapabilities(message, 0);
       const status = readStatus(message);
-      findJob(message, "Q");
-      leftAside(message);
+      findJobByToken(message, "Q");
+      listIgnoredAttributes(message);
       const supplies = status?.supplies ?? [];
       const words = [...job.reasons, ...(status?.reasons ?? []), ...announced.formats, ...announced.media];
       return (
@@ -135,7 +140,7 @@ test("mutated answers are read within bounds, or refused", () => {
 
 test("a printer that announces without end is cut to what a store can hold", () => {
   const many = Array.from({ length: 5_000 }, (_, i) => `media-${i}`) as [string, ...string[]];
-  const announced = readAnnounced(
+  const announced = readAnnouncedCapabilities(
     {
       ...answer,
       groups: [

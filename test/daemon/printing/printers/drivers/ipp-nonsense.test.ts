@@ -1,20 +1,23 @@
-// Tests printers that answer nonsense, at every point of a job: a fault while nothing was sent, evidence after, never a crash and never
-// without end.
+// Tests malformed printer responses at every point of a job. The result is a fault if nothing was sent yet
+// and evidence otherwise, never a crash or a hang.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judge } from "../../../../../daemon/domain/evidence.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { kindsOfNonsense } from "../../../../fakes/printer-nonsense.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const open = async () => {
   const printer = await startFakePrinter({ pages: 3 });
   return {
     printer,
-    device: createIppPrinter(printer.uri, { clock: fast(50), trust: { accept: async () => true } }),
+    device: createIppPrinter(printer.uri, {
+      clock: createFastClock(50),
+      trust: { accept: async () => true },
+    }),
   };
 };
 
@@ -22,8 +25,8 @@ for (const kind of kindsOfNonsense) {
   test(`${kind} to everything: nothing is sent`, async () => {
     const { printer, device } = await open();
     printer.answer(kind);
-    const order = orderOf(3);
-    const following = follow();
+    const order = buildPrintOrder(3);
+    const following = createRecordingWatcher();
     await assert.rejects(device.print(order, following), (error) => isFault(error, "printer-failed"));
     assert.deepEqual([order.pulled, printer.paper.length], [0, 0]);
     for (const ask of [device.capabilities, device.status])
@@ -34,8 +37,8 @@ for (const kind of kindsOfNonsense) {
   test(`${kind} to the document: the job is watched or stopped, and judged on what it says`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.sendDocument]);
-    const order = orderOf(3);
-    const evidence = await device.print(order, follow());
+    const order = buildPrintOrder(3);
+    const evidence = await device.print(order, createRecordingWatcher());
     assert.equal(evidence.sent, true);
     assert.equal(printer.documents.length, 1);
     assert.deepEqual([evidence.final, evidence.impressions], ["completed", printer.paper.length]);
@@ -45,14 +48,14 @@ for (const kind of kindsOfNonsense) {
   test(`${kind} to every question after it: unknown once stopped, and nothing charged without proof`, async () => {
     const { printer, device } = await open();
     printer.answer(kind, [operations.getJobAttributes, operations.getJobs]);
-    const order = orderOf(3);
-    const following = follow();
+    const order = buildPrintOrder(3);
+    const following = createRecordingWatcher();
     const printing = device.print(order, following);
     await following.until(({ reasons }) => reasons?.includes("printer-unreachable") ?? false);
     following.stop();
     const evidence = await printing;
     assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["unknown", undefined, true]);
-    assert.deepEqual(judge(evidence, order.expected, undefined), {
+    assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), {
       impressions: 0,
       verified: false,
       none: false,

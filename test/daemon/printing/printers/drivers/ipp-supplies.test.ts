@@ -1,4 +1,5 @@
-// Tests printers' reports of toner: read as they were meant, unknown where nothing is said, harmless where they are nonsense.
+// Tests parsing printers' supply levels: valid ones are read correctly, missing ones are unknown, and
+// malformed ones are harmless.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -17,7 +18,7 @@ import {
   readSupplies,
 } from "../../../../../daemon/printing/printers/drivers/ipp-supplies.ts";
 
-/** Through the codec, as a printer's bytes come. */
+/** Builds a response and passes it through the codec, like a real printer's bytes. */
 const answerWith = (attributes: readonly (Attribute | undefined)[]) =>
   decode(encode({ version: [2, 0], code: 0, requestId: 1, groups: [group(tags.printer, attributes)] }))
     .message;
@@ -105,7 +106,7 @@ test("of lists that do not fit together nothing is made up", () => {
     ],
   );
   assert.deepEqual(read(integer("marker-levels", 3, 4)), [], "levels of nothing");
-  // A value of another kind keeps its place: what comes after it is not shifted onto its neighbour.
+  // A value of the wrong type keeps its position, so that later values stay with the right supply.
   const mixed: Attribute = {
     name: "marker-levels",
     values: [{ tag: tags.name, value: "full" } as never, { tag: tags.integer, value: 50 }],

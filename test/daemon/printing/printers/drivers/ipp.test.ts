@@ -1,6 +1,7 @@
-// Tests one job at an IPP printer, well and badly: the evidence is what came out, and nothing is sent twice.
+// Tests successful and failing jobs at an IPP printer: the evidence matches the paper, and nothing is sent
+// twice.
 import assert from "node:assert/strict";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
@@ -10,14 +11,17 @@ import {
   type Quirks,
   startFakePrinter,
 } from "../../../../fakes/printer.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const start = async (t: TestContext, options: FakePrinterOptions = {}, times = 10) => {
   const printer = await startFakePrinter(options);
   t.after(() => printer.close());
   return {
     printer,
-    device: createIppPrinter(printer.uri, { clock: fast(times), trust: { accept: async () => true } }),
+    device: createIppPrinter(printer.uri, {
+      clock: createFastClock(times),
+      trust: { accept: async () => true },
+    }),
   };
 };
 
@@ -26,8 +30,8 @@ const beforeTheDocument = (printer: FakePrinter): readonly number[] =>
 
 test("the job exists and its handle is kept before a byte of the document is asked for", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
-  const order = orderOf(3);
-  const following = follow();
+  const order = buildPrintOrder(3);
+  const following = createRecordingWatcher();
   let pulledWhenStarted = -1;
   const evidence = await device.print(order, {
     ...following,
@@ -64,7 +68,7 @@ test("copies, sides, colour, number-up and page ranges reach the paper", async (
     ],
     media: "iso_a4_210x297mm",
   } as const;
-  const evidence = await device.print(orderOf(6, { ticket }), follow());
+  const evidence = await device.print(buildPrintOrder(6, { ticket }), createRecordingWatcher());
   assert.deepEqual(
     printer.paper.map(({ pages, side, sheet, copy }) => [copy, sheet, side, ...pages]),
     [
@@ -86,15 +90,15 @@ test("a staple and holes are asked of a printer that announces them, and of no o
     staple: 20,
     punch: 5,
   });
-  await device.print(orderOf(2, { ticket: { finishing: "staple-punch" } }), follow());
-  await device.print(orderOf(2, { reference: "0197-job.0197-box.1.2" }), follow());
+  await device.print(buildPrintOrder(2, { ticket: { finishing: "staple-punch" } }), createRecordingWatcher());
+  await device.print(buildPrintOrder(2, { reference: "0197-job.0197-box.1.2" }), createRecordingWatcher());
   assert.deepEqual(
     printer.jobs.map(({ ticket }) => ticket.finishings),
     [[20, 5], [3]],
   );
   const without = await start(t, { pages: 2 });
   await assert.rejects(
-    without.device.print(orderOf(2, { ticket: { finishing: "staple" } }), follow()),
+    without.device.print(buildPrintOrder(2, { ticket: { finishing: "staple" } }), createRecordingWatcher()),
     /cannot do finishings/,
   );
   assert.deepEqual(without.printer.jobs, []);
@@ -102,15 +106,15 @@ test("a staple and holes are asked of a printer that announces them, and of no o
 
 test("what the printer no longer announces since the job was priced is said before a job is created there", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mostCopies: 1 });
-  const order = orderOf(4, { ticket: { copies: 2, numberUp: 16 } });
-  const following = follow();
+  const order = buildPrintOrder(4, { ticket: { copies: 2, numberUp: 16 } });
+  const following = createRecordingWatcher();
   await assert.rejects(device.print(order, following), /cannot do copies, number-up/);
   assert.deepEqual([order.pulled, following.handles.length, printer.jobs.length], [0, 0, 0]);
 });
 
 test("the title follows the token in the job's name, without control characters and cut between characters", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
-  await device.print(orderOf(1, { title: `a\u0000b\n${"é".repeat(300)}` }), follow());
+  await device.print(buildPrintOrder(1, { title: `a\u0000b\n${"é".repeat(300)}` }), createRecordingWatcher());
   const name = printer.jobs[0]?.name ?? "";
   assert.match(name, /^Q[0-9a-f]{16} a b é+$/);
   assert.ok(Buffer.byteLength(name) <= 255 && Buffer.byteLength(name) > 250);
@@ -118,8 +122,8 @@ test("the title follows the token in the job's name, without control characters 
 
 test("a printer with Print-Job only gets the document once, under a name that finds it", async (t) => {
   const { printer, device } = await start(t, { pages: 2, createsJobs: false });
-  const order = orderOf(2);
-  const following = follow();
+  const order = buildPrintOrder(2);
+  const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
   assert.deepEqual(following.handles, [":ann"]);
   assert.deepEqual([evidence.final, evidence.impressions, printer.documents.length], ["completed", 2, 1]);
@@ -140,8 +144,8 @@ const counting: readonly [name: string, quirks: Quirks, impressions: number | un
 for (const [name, quirks, expected, reason] of counting) {
   test(`a printer that counts ${name} is reported as it counts`, async (t) => {
     const { printer, device } = await start(t, { pages: 3, pageMs: 30, quirks }, 5);
-    const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
-    const evidence = await device.print(order, follow());
+    const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
+    const evidence = await device.print(order, createRecordingWatcher());
     assert.equal(printer.paper.length, 6);
     if (quirks.zeroAtEnd)
       assert.ok(
@@ -155,7 +159,7 @@ for (const [name, quirks, expected, reason] of counting) {
 
 test("a printer that never shows a number ends completed with 0, as it said", async (t) => {
   const { device } = await start(t, { pages: 1, quirks: { zeroAtEnd: true } });
-  const evidence = await device.print(orderOf(1), follow());
+  const evidence = await device.print(buildPrintOrder(1), createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["completed", 0]);
 });
 
@@ -163,8 +167,8 @@ for (const tellsJam of ["job", "reasons", "printer"] as const) {
   test(`a jam told by the ${tellsJam} is told on; stopped there, exactly what came out is evidence`, async (t) => {
     const { printer, device } = await start(t, { pages: 5, pageMs: 5, quirks: { tellsJam } });
     printer.jam(2);
-    const following = follow();
-    const printing = device.print(orderOf(5), following);
+    const following = createRecordingWatcher();
+    const printing = device.print(buildPrintOrder(5), following);
     const stopped = await following.until(({ state }) => state === "stopped");
     assert.equal(stopped.impressions, 2);
     assert.ok(stopped.reasons?.includes("media-jam-error"));
@@ -178,8 +182,8 @@ test("a jammed printer that does not drop the job when it is told to: the rest m
   const { printer, device } = await start(t, { pages: 5, pageMs: 5 });
   printer.jam(2);
   printer.refuse(operations.cancelJob, statuses.notPossible, 1_000_000);
-  const following = follow();
-  const printing = device.print(orderOf(5), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(5), following);
   await following.until(({ state }) => state === "stopped");
   following.stop();
   assert.partialDeepStrictEqual(await printing, { final: "unknown", impressions: 2, keeps: true });
@@ -188,8 +192,8 @@ test("a jammed printer that does not drop the job when it is told to: the rest m
 test("a jam that is cleared ends in one evidence for the whole job", async (t) => {
   const { printer, device } = await start(t, { pages: 5, pageMs: 5 });
   printer.jam(3);
-  const following = follow();
-  const printing = device.print(orderOf(5), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(5), following);
   await following.until(({ state }) => state === "stopped");
   printer.resume();
   const evidence = await printing;
@@ -199,8 +203,8 @@ test("a jam that is cleared ends in one evidence for the whole job", async (t) =
 test("a printer that takes no more bytes is told on as stopped, and canceled with nothing out", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 20);
   printer.stall(200_000);
-  const order = orderOf(5, { chunks: 1000 });
-  const following = follow();
+  const order = buildPrintOrder(5, { chunks: 1000 });
+  const following = createRecordingWatcher();
   const printing = device.print(order, following);
   await following.until(
     ({ state, reasons }) => state === "stopped" && (reasons?.includes("quoin-not-taking-data") ?? false),
@@ -217,8 +221,8 @@ test("a printer that takes no more bytes is told on as stopped, and canceled wit
 test("a printer that is not there is a fault before the first byte", async (t) => {
   const { printer, device } = await start(t, {}, 50);
   printer.vanish();
-  const order = orderOf(1);
-  const following = follow();
+  const order = buildPrintOrder(1);
+  const following = createRecordingWatcher();
   await assert.rejects(
     device.print(order, following),
     (error) => isFault(error, "printer-failed") && error.retry === "later",
@@ -229,7 +233,7 @@ test("a printer that is not there is a fault before the first byte", async (t) =
 test("a connection that breaks amid the bytes is evidence, never a fault, and is not tried again", async (t) => {
   const { printer, device } = await start(t, { pages: 3 }, 50);
   printer.vanish({ bytes: 300_000 });
-  const evidence = await device.print(orderOf(3, { chunks: 500 }), follow());
+  const evidence = await device.print(buildPrintOrder(3, { chunks: 500 }), createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.sent, printer.paper.length], ["unknown", true, 0]);
   await printer.comeBack();
   assert.equal(printer.asked.filter((each) => each === operations.sendDocument).length, 0);
@@ -238,8 +242,8 @@ test("a connection that breaks amid the bytes is evidence, never a fault, and is
 test("a printer that vanishes while it prints and comes back is asked on", async (t) => {
   const { printer, device } = await start(t, { pages: 6, pageMs: 20 }, 50);
   printer.vanish({ impressions: 2 });
-  const following = follow();
-  const printing = device.print(orderOf(6), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(6), following);
   const stopped = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(stopped.reasons, ["printer-unreachable"]);
   await printer.comeBack();
@@ -249,8 +253,8 @@ test("a printer that vanishes while it prints and comes back is asked on", async
 
 test("a printer that vanishes for good leaves what it proved, and the rest unknown", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 50);
-  const following = follow();
-  const printing = device.print(orderOf(60), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(60), following);
   const seen = await following.until(({ impressions }) => (impressions ?? 0) >= 2);
   printer.vanish();
   await following.until(({ reasons }) => reasons?.includes("printer-unreachable") ?? false);
@@ -265,8 +269,8 @@ test("a printer that vanishes for good leaves what it proved, and the rest unkno
 
 test("a printer that forgets the job leaves what it proved", async (t) => {
   const { printer, device } = await start(t, { pages: 60, pageMs: 50 }, 20);
-  const following = follow();
-  const printing = device.print(orderOf(60), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(60), following);
   await following.until(({ impressions }) => (impressions ?? 0) >= 2);
   printer.forget();
   const evidence = await printing;
@@ -277,16 +281,16 @@ test("a printer that forgets the job leaves what it proved", async (t) => {
 test("a busy printer is waited for", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   printer.refuse(operations.createJob, statuses.busy, 2);
-  const following = follow();
-  assert.equal((await device.print(orderOf(1), following)).final, "completed");
+  const following = createRecordingWatcher();
+  assert.equal((await device.print(buildPrintOrder(1), following)).final, "completed");
   assert.equal(following.told.filter(({ state }) => state === "waiting").length, 2);
 });
 
 test("a printer that stays busy is a fault with nothing sent", async (t) => {
   const { printer, device } = await start(t, {}, 100);
   printer.refuse(operations.createJob, statuses.busy, 1_000_000);
-  const order = orderOf(1);
-  const following = follow();
+  const order = buildPrintOrder(1);
+  const following = createRecordingWatcher();
   await assert.rejects(
     device.print(order, following),
     (error) => isFault(error, "printer-failed") && error.retry === "later",
@@ -302,7 +306,7 @@ test("a document refused after it was sent is not sent again, and nothing came o
       statuses.documentFormatError,
       1,
     );
-    const evidence = await device.print(orderOf(1), follow());
+    const evidence = await device.print(buildPrintOrder(1), createRecordingWatcher());
     assert.deepEqual(
       [evidence.final, evidence.sent, evidence.impressions ?? 0, printer.paper.length],
       [createsJobs ? "canceled" : "aborted", true, 0, 0],
@@ -312,8 +316,8 @@ test("a document refused after it was sent is not sent again, and nothing came o
 
 test("a printer that would leave copies aside is refused before a byte, and its job removed", async (t) => {
   const { printer, device } = await start(t, { leavesAside: ["copies"] });
-  const order = orderOf(2, { ticket: { copies: 2 } });
-  const following = follow();
+  const order = buildPrintOrder(2, { ticket: { copies: 2 } });
+  const following = createRecordingWatcher();
   await assert.rejects(
     device.print(order, following),
     (error) => isFault(error, "printer-failed") && error.retry === "never",
@@ -326,16 +330,16 @@ test("a printer that would leave copies aside is refused before a byte, and its 
 
 test("when the handle cannot be kept nothing is sent", async (t) => {
   const { printer, device } = await start(t);
-  const order = orderOf(1);
-  const following = { ...follow(), started: () => Promise.reject(new Error("disk full")) };
+  const order = buildPrintOrder(1);
+  const following = { ...createRecordingWatcher(), started: () => Promise.reject(new Error("disk full")) };
   await assert.rejects(device.print(order, following), /disk full/);
   assert.deepEqual([order.pulled, printer.jobs.map(({ state }) => state)], [0, ["canceled"]]);
 });
 
 test("stopped before the first byte, nothing is sent", async (t) => {
   const { printer, device } = await start(t);
-  const order = orderOf(1);
-  const following = follow();
+  const order = buildPrintOrder(1);
+  const following = createRecordingWatcher();
   await assert.rejects(
     device.print(order, { ...following, started: async () => following.stop() }),
     (error) => isFault(error, "printer-failed"),
@@ -349,7 +353,7 @@ test("stopped before the first byte, nothing is sent", async (t) => {
 test("a printer that ignores Expect, or refuses it, gets the document all the same", async (t) => {
   for (const expect of ["silence", 417] as const) {
     const { printer, device } = await start(t, { pages: 1, expect });
-    assert.equal((await device.print(orderOf(1), follow())).impressions, 1);
+    assert.equal((await device.print(buildPrintOrder(1), createRecordingWatcher())).impressions, 1);
     assert.equal(printer.documents.length, 1);
   }
 });

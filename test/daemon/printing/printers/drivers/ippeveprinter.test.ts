@@ -1,30 +1,31 @@
-// Tests CUPS's own sample printer, once with a command that reports its impressions, once with one that does not.
+// Tests printing to CUPS's sample printer, with a print command that reports impressions and with one that
+// does not.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { judge } from "../../../../../daemon/domain/evidence.ts";
-import { testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
+import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { noIppeveprinter, startIppeveprinter } from "../../../../fakes/ippeveprinter.ts";
-import { follow, orderOf, type TestOrder } from "./setting.ts";
+import { buildPrintOrder, createRecordingWatcher, type TestOrder } from "./driver-fixture.ts";
 
 const skip = noIppeveprinter();
 const deviceOf = (uri: string, accept = async () => true) =>
   createIppPrinter(uri, { clock: systemClock, trust: { accept } });
-const real = (impressions: number, more: Parameters<typeof orderOf>[1] = {}): TestOrder => ({
-  ...orderOf(impressions, more),
+const real = (impressions: number, more: Parameters<typeof buildPrintOrder>[1] = {}): TestOrder => ({
+  ...buildPrintOrder(impressions, more),
   document: async function* () {
-    yield testDocument();
+    yield buildCalibrationPdf();
   },
 });
 
 const documents = async (spool: string): Promise<string[]> =>
   (await readdir(spool)).filter((name) => name.endsWith(".pdf"));
 
-/** Counts as a good printer does: pages × copies. */
+/** A print command that reports pages × copies, as a good printer does. */
 const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
 
 test("with a command that reports, the job is charged by evidence", { skip }, async (t) => {
@@ -39,11 +40,11 @@ test("with a command that reports, the job is charged by evidence", { skip }, as
   assert.ok(capabilities.formats.includes("application/pdf"));
 
   const order = real(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
-  const following = follow();
+  const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
   assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["completed", 6, true]);
   assert.deepEqual(
-    judge(evidence, order.expected, { perCopy: false, countsBlankBacks: false, calibratedAt: 1 }),
+    judgeEvidence(evidence, order.expected, { perCopy: false, countsBlankBacks: false, calibratedAt: 1 }),
     {
       impressions: 6,
       verified: true,
@@ -51,14 +52,20 @@ test("with a command that reports, the job is charged by evidence", { skip }, as
     },
   );
   const [file] = await documents(printer.spool);
-  assert.deepEqual(await readFile(path.join(printer.spool, file ?? "")), Buffer.from(testDocument()));
+  assert.deepEqual(await readFile(path.join(printer.spool, file ?? "")), Buffer.from(buildCalibrationPdf()));
 
-  const recalled = await device.recall(order.reference, following.handles[0], follow());
+  const recalled = await device.recall(order.reference, following.handles[0], createRecordingWatcher());
   assert.deepEqual([recalled.final, recalled.impressions], ["completed", 6]);
-  const byName = await device.recall(order.reference, ":ann", follow());
+  const byName = await device.recall(order.reference, ":ann", createRecordingWatcher());
   assert.deepEqual([byName.final, byName.impressions], ["completed", 6]);
   assert.equal(
-    (await device.recall(orderOf(1, { reference: "never.sent" }).reference, ":ann", follow())).final,
+    (
+      await device.recall(
+        buildPrintOrder(1, { reference: "never.sent" }).reference,
+        ":ann",
+        createRecordingWatcher(),
+      )
+    ).final,
     "unknown",
   );
   assert.equal((await device.status(AbortSignal.timeout(5_000))).state, "idle");
@@ -68,9 +75,9 @@ test("with /bin/true it completes and counts nothing: charged by quote, unverifi
   const printer = await startIppeveprinter();
   t.after(printer.close);
   const order = real(3);
-  const evidence = await deviceOf(printer.uri).print(order, follow());
+  const evidence = await deviceOf(printer.uri).print(order, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions ?? 0], ["completed", 0]);
-  assert.deepEqual(judge(evidence, order.expected, undefined), {
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), {
     impressions: 3,
     verified: false,
     none: false,
@@ -82,8 +89,8 @@ test("a second job waits while the first prints", { skip }, async (t) => {
   const printer = await startIppeveprinter({ command: "sleep 3" });
   t.after(printer.close);
   const device = deviceOf(printer.uri);
-  const first = follow();
-  const second = follow();
+  const first = createRecordingWatcher();
+  const second = createRecordingWatcher();
   const printing = device.print(real(3, { reference: "first.1" }), first);
   await first.until(({ state }) => state === "printing");
   const waiting = device.print(real(3, { reference: "second.1" }), second);
@@ -103,10 +110,10 @@ test("over TLS its self-signed certificate goes through trust on first use", { s
     clock: systemClock,
     trust: { accept: async (_, fingerprint) => seen.push(fingerprint) > 0 },
   });
-  assert.equal((await trusting.print(real(3), follow())).impressions, 3);
+  assert.equal((await trusting.print(real(3), createRecordingWatcher())).impressions, 3);
   assert.match(seen[0] ?? "", /^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   assert.equal(new Set(seen).size, 1);
-  await assert.rejects(deviceOf(uri, async () => false).print(real(3), follow()), (error) =>
+  await assert.rejects(deviceOf(uri, async () => false).print(real(3), createRecordingWatcher()), (error) =>
     isFault(error, "printer-failed"),
   );
 });

@@ -1,14 +1,15 @@
-// Tests kill −9 of the sending process, with the printer in another one: the recalled evidence is what lies in the tray, sent once.
+// Tests kill -9 of the sending process, with the printer in another process: the job is sent once, and the
+// recalled evidence matches the paper.
 import assert from "node:assert/strict";
-import { spawn, type ChildProcess } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { operations } from "../../../../../daemon/ipp-protocol/codes.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const root = path.join(import.meta.dirname, "../../../../..");
 
@@ -27,12 +28,12 @@ async function* linesOf(t: TestContext, args: readonly string[]): AsyncGenerator
 const sender = (uri: string): string => `
   import { createIppPrinter } from "${root}/daemon/printing/printers/drivers/ipp.ts";
   import { systemClock } from "${root}/daemon/runtime/clock.ts";
-  import { follow, orderOf } from "${root}/test/daemon/printing/printers/drivers/setting.ts";
+  import { buildPrintOrder, createRecordingWatcher } from "${root}/test/daemon/printing/printers/drivers/driver-fixture.ts";
   const device = createIppPrinter(${JSON.stringify(uri)}, { clock: systemClock, trust: { accept: async () => true } });
-  const order = orderOf(40, { chunks: 40 });
+  const order = buildPrintOrder(40, { chunks: 40 });
   await device.print({ ...order, document: async function* () {
     for await (const chunk of order.document()) { console.log("pulled"); yield chunk; }
-  } }, { ...follow(), started: async (handle) => console.log("handle " + handle), progress: ({ impressions }) => console.log("out " + (impressions ?? 0)) });
+  } }, { ...createRecordingWatcher(), started: async (handle) => console.log("handle " + handle), progress: ({ impressions }) => console.log("out " + (impressions ?? 0)) });
   console.log("done");`;
 
 for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
@@ -58,9 +59,9 @@ for (const until of [/^handle/, /^pulled/, /^out [1-9]/, /^done/]) {
     }
 
     const evidence = await createIppPrinter(ready.uri, {
-      clock: fast(10),
+      clock: createFastClock(10),
       trust: { accept: async () => true },
-    }).recall(orderOf(40).reference, handle, follow());
+    }).recall(buildPrintOrder(40).reference, handle, createRecordingWatcher());
     const paper = (await readFile(paperFile, "utf8")).split("\n").filter(Boolean);
     const { asked } = (await (await fetch(ready.control)).json()) as { asked: number[] };
     assert.ok(asked.filter((each) => each === operations.sendDocument).length <= 1, "never sent again");

@@ -1,20 +1,20 @@
-// Tests one job at a print server that speaks LPD, well and badly: the evidence is no more than it reports.
+// Tests successful and failing jobs at an LPD server: the evidence claims no more than the server reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judge } from "../../../../../daemon/domain/evidence.ts";
-import { testDocument } from "../../../../../daemon/printing/printers/calibration.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
+import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createLpdPrinter } from "../../../../../daemon/printing/printers/drivers/lpd.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
 import { freePort } from "../../../../fakes/free-port.ts";
 import { startCupsLpd, startLpdServer } from "../../../../fakes/lpd-server.ts";
 import { startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
-const soon = (): AbortSignal => AbortSignal.timeout(20_000);
+const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 const deviceOf = async ({ port }: { port: number }, pjlPort?: number, times = 20) =>
   createLpdPrinter({ host: "127.0.0.1", port }, "lp", {
-    clock: fast(times),
+    clock: createFastClock(times),
     pjlPort: pjlPort ?? (await freePort()),
   });
 
@@ -22,17 +22,17 @@ test("the document arrives as it is, printed as often as asked, by a name that c
   const server = await startLpdServer();
   t.after(() => server.close());
   const device = await deviceOf(server);
-  const able = await device.capabilities(soon());
+  const able = await device.capabilities(testTimeout());
   assert.deepEqual([able.formats, able.duplex, able.askedAt], [["application/pdf"], false, 0]);
-  const order = orderOf(2, {
+  const order = buildPrintOrder(2, {
     ticket: { copies: 2 },
     title: "Plan\nldfA999evil\nU/etc/passwd",
     user: "ann lee",
     chunks: 3,
   });
-  const evidence = await device.print(order, follow());
+  const evidence = await device.print(order, createRecordingWatcher());
   assert.deepEqual(evidence, { source: "quote", final: "completed", sent: true });
-  assert.deepEqual(judge(evidence, order.expected, undefined), {
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), {
     impressions: 2,
     verified: false,
     none: false,
@@ -51,9 +51,9 @@ test("where the printer behind it speaks PJL, that counts and prints on both sid
   const server = await startLpdServer({ arrived: (document) => printer.feed(document) });
   t.after(() => server.close());
   const device = await deviceOf(server, printer.port);
-  assert.equal((await device.capabilities(soon())).makeModel, "Example LaserPrinter 400");
-  const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
-  const following = follow();
+  assert.equal((await device.capabilities(testTimeout())).makeModel, "Example LaserPrinter 400");
+  const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" } });
+  const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
   assert.deepEqual(evidence, { source: "pjl", final: "completed", sent: true, impressions: 6 });
   assert.ok(printer.paper.every(({ duplex }) => duplex));
@@ -64,16 +64,19 @@ test("a server that says no gets no byte of the document; one that hangs up amid
   for (const refuses of [0, 2, 3] as const) {
     const server = await startLpdServer({ refuses });
     t.after(() => server.close());
-    const order = orderOf(1);
+    const order = buildPrintOrder(1);
     await assert.rejects(
-      (await deviceOf(server)).print(order, follow()),
+      (await deviceOf(server)).print(order, createRecordingWatcher()),
       (error) => isFault(error, "printer-failed") && error.trouble === "printer-refuses",
     );
     assert.equal(order.pulled, 0, `subcommand ${refuses}`);
   }
   const server = await startLpdServer({ hangsUpAfter: 100_000 });
   t.after(() => server.close());
-  const evidence = await (await deviceOf(server)).print(orderOf(1, { chunks: 300 }), follow());
+  const evidence = await (await deviceOf(server)).print(
+    buildPrintOrder(1, { chunks: 300 }),
+    createRecordingWatcher(),
+  );
   assert.deepEqual([evidence, server.jobs.length], [{ source: "quote", final: "aborted", sent: true }, 0]);
 });
 
@@ -86,13 +89,16 @@ test("a document made for the printer arrives without what was put around it, as
   const page = ") HP-PCL XL;2;0;a page";
   const document = Buffer.from(`${uel}@PJL SET RENDERMODE=COLOR\n@PJL ENTER LANGUAGE = PCLXL\n${page}${uel}`);
   const order = {
-    ...orderOf(1, { format: "application/vnd.hp-PCLXL" }),
+    ...buildPrintOrder(1, { format: "application/vnd.hp-PCLXL" }),
     bytes: document.length,
     document: async function* () {
       yield document;
     },
   };
-  assert.equal((await (await deviceOf(server, printer.port)).print(order, follow())).impressions, 1);
+  assert.equal(
+    (await (await deviceOf(server, printer.port)).print(order, createRecordingWatcher())).impressions,
+    1,
+  );
   assert.deepEqual(printer.documents.map(String), [page]);
   assert.ok(printer.commands.includes("ENTER LANGUAGE=PCLXL"));
 });
@@ -102,13 +108,13 @@ test("a document with commands of its own is not printed", async (t) => {
   t.after(() => server.close());
   const document = Buffer.from("%PDF-1.7 %%EOF\u001b%-12345X@PJL ENTER LANGUAGE=PCL\r\nfree pages");
   const order = {
-    ...orderOf(1),
+    ...buildPrintOrder(1),
     bytes: document.length,
     document: async function* () {
       yield document;
     },
   };
-  const evidence = await (await deviceOf(server)).print(order, follow());
+  const evidence = await (await deviceOf(server)).print(order, createRecordingWatcher());
   assert.deepEqual([evidence.final, server.jobs.length], ["aborted", 0]);
 });
 
@@ -116,9 +122,9 @@ test("a queue that stands still says so, and one that is off is a fault", async 
   const server = await startLpdServer({ state: "lp is not ready\nRank Owner Job\n" });
   t.after(() => server.close());
   const device = await deviceOf(server);
-  assert.equal((await device.status(soon())).state, "stopped");
+  assert.equal((await device.status(testTimeout())).state, "stopped");
   server.close();
-  await assert.rejects(device.status(soon()), (error) => isFault(error, "printer-failed"));
+  await assert.rejects(device.status(testTimeout()), (error) => isFault(error, "printer-failed"));
 });
 
 test("CUPS's own LPD server takes the job and prints it", { skip: noCupsd() }, async (t) => {
@@ -127,19 +133,23 @@ test("CUPS's own LPD server takes the job and prints it", { skip: noCupsd() }, a
   const lpd = await startCupsLpd(Number(new URL(cupsd.uri.replace("ipp:", "http:")).port));
   t.after(() => lpd.close());
   const device = createLpdPrinter({ host: "127.0.0.1", port: lpd.port }, "queue", {
-    clock: fast(1),
+    clock: createFastClock(1),
     pjlPort: await freePort(),
   });
-  assert.equal((await device.status(soon())).state, "idle");
-  const document = testDocument();
+  assert.equal((await device.status(testTimeout())).state, "idle");
+  const document = buildCalibrationPdf();
   const order = {
-    ...orderOf(3),
+    ...buildPrintOrder(3),
     bytes: document.length,
     document: async function* () {
       yield document;
     },
   };
-  assert.deepEqual(await device.print(order, follow()), { source: "quote", final: "completed", sent: true });
+  assert.deepEqual(await device.print(order, createRecordingWatcher()), {
+    source: "quote",
+    final: "completed",
+    sent: true,
+  });
   while (cupsd.paper().length < document.length) await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(cupsd.paper(), Buffer.from(document));
 });

@@ -1,8 +1,9 @@
-// Tests how a printer's trays, paper types, bins and finishes are read, and how it is told them, in IPP and in PJL.
+// Tests reading a printer's trays, paper types, output bins and finishes, and requesting them, in IPP and in
+// PJL.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
-import { lacking, neverAsked } from "../../../../../daemon/domain/printing.ts";
+import { defaultCapabilities, listUnsupportedFeatures } from "../../../../../daemon/domain/printing.ts";
 import {
   attribute,
   collection,
@@ -13,14 +14,14 @@ import {
 } from "../../../../../daemon/ipp-protocol/build.ts";
 import { type Attribute, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import { readOptions } from "../../../../../daemon/printing/printers/drivers/ipp-options.ts";
+import { buildJobHeader } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
 import {
-  abilitiesOf,
   type PjlAbilities,
+  readPjlAbilities,
 } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
-import { readAnswer } from "../../../../../daemon/printing/printers/drivers/pjl-answers.ts";
-import { openJob } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
+import { parsePjlMessage } from "../../../../../daemon/printing/printers/drivers/pjl-messages.ts";
 import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ticket.ts";
-import { finisherVariables, variables } from "../../../../fakes/pjl-printer-words.ts";
+import { finisherVariables, variables } from "../../../../fakes/pjl-printer-info.ts";
 
 const format = "application/pdf";
 const read = (...attributes: Attribute[]) => readOptions(group(tags.printer, attributes));
@@ -54,19 +55,20 @@ test("paper types come as names and as makers' keywords, and a tray that is list
 
 test("a printer that names only places can staple and punch, at the usual ones", () => {
   const printer = {
-    ...neverAsked,
+    ...defaultCapabilities,
     copies: 1,
     duplex: false,
     ...read(enumeration("finishings-supported", 3, 22, 20, 78, 74, 9999)),
   };
   const both: Ticket = { ...plainTicket, finishing: "staple-punch" };
   assert.deepEqual(
-    [lacking(both, format, printer), ticketAttributes(both, printer)],
+    [listUnsupportedFeatures(both, format, printer), ticketAttributes(both, printer)],
     [[], [enumeration("finishings", 20, 74)]],
   );
-  assert.deepEqual(lacking({ ...plainTicket, finishes: ["staple-dual-left"] }, format, printer), [
-    "finishings",
-  ]);
+  assert.deepEqual(
+    listUnsupportedFeatures({ ...plainTicket, finishes: ["staple-dual-left"] }, format, printer),
+    ["finishings"],
+  );
   assert.deepEqual(
     read(enumeration("finishings-supported", 4, 5)),
     {},
@@ -75,7 +77,7 @@ test("a printer that names only places can staple and punch, at the usual ones",
 });
 
 test("copies are ordered collated where a printer has both orders, for its own default may be the other", () => {
-  const printer = { ...neverAsked, duplex: false, collations: ["collated", "uncollated"] } as const;
+  const printer = { ...defaultCapabilities, duplex: false, collations: ["collated", "uncollated"] } as const;
   const handling = (ticket: Ticket) => ticketAttributes(ticket, printer).at(-1)?.values[0]?.value;
   assert.equal(handling({ ...plainTicket, copies: 2 }), "separate-documents-collated-copies");
   assert.equal(
@@ -85,14 +87,14 @@ test("copies are ordered collated where a printer has both orders, for its own d
 });
 
 function pjlPrinter(text: string): PjlAbilities {
-  const answer = readAnswer(`@PJL INFO VARIABLES\r\n${text}\r\n`);
+  const answer = parsePjlMessage(`@PJL INFO VARIABLES\r\n${text}\r\n`);
   assert.equal(answer?.kind, "variables");
-  return abilitiesOf({ variables: answer.entries }, 1);
+  return readPjlAbilities({ variables: answer.entries }, 1);
 }
 
 const settings = (options: Partial<Ticket>, printer: PjlAbilities): string[] =>
   [
-    ...openJob(
+    ...buildJobHeader(
       { token: "Q1", title: "", user: "ann", format, ticket: { ...plainTicket, ...options } },
       printer,
     ).matchAll(/SET (?!USERNAME)(\S+)/g),
@@ -141,14 +143,15 @@ test("what a PJL printer's variables do not list is lacking", () => {
     outputBin: "top",
     finishing: "punch",
   };
-  assert.deepEqual(lacking(ticket, format, pjlPrinter(variables).capabilities), [
+  assert.deepEqual(listUnsupportedFeatures(ticket, format, pjlPrinter(variables).capabilities), [
     "finishings",
     "media-source",
     "media-type",
     "output-bin",
   ]);
   const collatesOnly = pjlPrinter("QTY=1 [2 RANGE]\r\n\t1\r\n\t99").capabilities;
-  assert.deepEqual(lacking({ ...plainTicket, copies: 2, uncollated: true }, format, collatesOnly), [
-    "multiple-document-handling",
-  ]);
+  assert.deepEqual(
+    listUnsupportedFeatures({ ...plainTicket, copies: 2, uncollated: true }, format, collatesOnly),
+    ["multiple-document-handling"],
+  );
 });

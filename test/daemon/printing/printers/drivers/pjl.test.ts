@@ -1,27 +1,27 @@
-// Tests PJL answers from HP's manual and from real printers, and any other bytes from their port.
+// Tests parsing PJL responses from HP's manual and from real printers, and arbitrary bytes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { abilitiesOf } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
-import { type PjlAnswer, PjlReader } from "../../../../../daemon/printing/printers/drivers/pjl-answers.ts";
-import { conditionOf } from "../../../../../daemon/printing/printers/drivers/pjl-conditions.ts";
-import { withoutCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
+import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
+import { quotePjlText, uel } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
+import { readPjlAbilities } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
+import { translatePjlStatus } from "../../../../../daemon/printing/printers/drivers/pjl-conditions.ts";
 import {
-  evidenceOf,
-  hear,
-  nothingHeard,
+  applyPjlMessage,
+  buildPjlEvidence,
+  emptyPjlReport,
 } from "../../../../../daemon/printing/printers/drivers/pjl-evidence.ts";
-import { quoted, uel } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
-import { config, variables } from "../../../../fakes/pjl-printer-words.ts";
+import { type PjlMessage, PjlReader } from "../../../../../daemon/printing/printers/drivers/pjl-messages.ts";
+import { config, variables } from "../../../../fakes/pjl-printer-info.ts";
 import { Chance } from "../../../../fuzz/chance.ts";
 
-const read = (text: string): PjlAnswer[] => new PjlReader().read(Buffer.from(text, "latin1"));
+const read = (text: string): PjlMessage[] => new PjlReader().read(Buffer.from(text, "latin1"));
 const entriesIn = (text: string) => {
   const [answer] = read(text);
   assert.ok(answer?.kind === "config" || answer?.kind === "variables");
   return answer.entries;
 };
 
-const answers: readonly [text: string, answer: PjlAnswer][] = [
+const answers: readonly [text: string, answer: PjlMessage][] = [
   ["@PJL ECHO quoin 1 2\r\n", { kind: "echo", words: "quoin 1 2" }],
   ['@PJL INFO ID\r\n"LASERJET 4"\r\n', { kind: "id", model: "LASERJET 4" }],
   ["@PJL INFO PAGECOUNT\r\nPAGECOUNT=183933\r\n", { kind: "pagecount", pages: 183_933 }],
@@ -73,15 +73,15 @@ test("lists of what it can are read with and without indentation", () => {
 
 test("a printer for one system's driver only takes no document of ours; one that names no language is believed to take PDF", () => {
   const hostBased = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [2 ENUMERATED]\r\n\tZJS\r\n\tPJL\r\n\f");
-  assert.deepEqual(abilitiesOf({ config: hostBased }, 1).capabilities.formats, []);
-  assert.deepEqual(abilitiesOf({ model: "x" }, 1).capabilities.formats, ["application/pdf"]);
+  assert.deepEqual(readPjlAbilities({ config: hostBased }, 1).capabilities.formats, []);
+  assert.deepEqual(readPjlAbilities({ model: "x" }, 1).capabilities.formats, ["application/pdf"]);
 });
 
 test("a printer of PCL 5 alone makes copies only where it multiplies whole jobs", () => {
   const old = entriesIn("@PJL INFO CONFIG\r\nLANGUAGES [1 ENUMERATED]\r\n\tPCL\r\n\f");
   const copies = (name: string): number => {
-    const told = entriesIn(`@PJL INFO VARIABLES\r\n${name}=1 [2 RANGE]\r\n\t1\r\n\t99\r\n\f`);
-    return abilitiesOf({ config: old, variables: told }, 1).capabilities.copies;
+    const parsed = entriesIn(`@PJL INFO VARIABLES\r\n${name}=1 [2 RANGE]\r\n\t1\r\n\t99\r\n\f`);
+    return readPjlAbilities({ config: old, variables: parsed }, 1).capabilities.copies;
   };
   assert.deepEqual([copies("COPIES"), copies("QTY")], [1, 99]);
 });
@@ -108,9 +108,9 @@ const conditions: readonly [
 ];
 for (const [code, online, state, ...reasons] of conditions)
   test(`status ${code}, ${online === undefined ? "not saying whether on line" : online ? "on line" : "off line"}, is ${state} ${reasons}`, () =>
-    assert.deepEqual(conditionOf(code, online), { state, reasons }));
+    assert.deepEqual(translatePjlStatus(code, online), { state, reasons }));
 test("a command that was not understood is no state", () =>
-  assert.equal(conditionOf(27_002, true), undefined));
+  assert.equal(translatePjlStatus(27_002, true), undefined));
 
 test("nonsense is passed over, and a good answer after it understood", () => {
   const nonsense = [
@@ -129,9 +129,9 @@ test("nonsense is passed over, and a good answer after it understood", () => {
     `@PJL ECHO ${"@PJL ".repeat(40_000)}`,
   ];
   for (const each of nonsense) {
-    const told = read(`${each}\f@PJL USTATUS PAGE\r\n7\r\n\f`);
-    assert.deepEqual(told.at(-1), { kind: "page", page: 7 }, each.slice(0, 40));
-    assert.ok(JSON.stringify(told).length < 1_000, each.slice(0, 40));
+    const parsed = read(`${each}\f@PJL USTATUS PAGE\r\n7\r\n\f`);
+    assert.deepEqual(parsed.at(-1), { kind: "page", page: 7 }, each.slice(0, 40));
+    assert.ok(JSON.stringify(parsed).length < 1_000, each.slice(0, 40));
   }
   const crowd = entriesIn(
     `@PJL INFO VARIABLES\r\n${Array.from({ length: 9_000 }, (_, i) => `V${i}=1`).join("\r\n")}\f`,
@@ -150,29 +150,29 @@ test("what is left of good answers when bytes are changed, lost and doubled is r
     for (let i = chance.below(20); i >= 0; i--) bytes[chance.below(bytes.length)] = chance.below(256);
     const from = chance.below(bytes.length);
     const to = chance.below(bytes.length);
-    const told = new PjlReader().read(Buffer.concat([bytes.subarray(0, from), bytes.subarray(to)]));
-    for (const answer of told) {
-      const heard = hear(nothingHeard, answer, "JOB");
-      const { impressions = 0 } = evidenceOf(heard, "completed", true);
+    const parsed = new PjlReader().read(Buffer.concat([bytes.subarray(0, from), bytes.subarray(to)]));
+    for (const answer of parsed) {
+      const report = applyPjlMessage(emptyPjlReport, answer, "JOB");
+      const { impressions = 0 } = buildPjlEvidence(report, "completed", true);
       assert.ok(Number.isSafeInteger(impressions) && impressions >= 0, `seed ${seed}`);
       if (answer.kind !== "config" && answer.kind !== "variables") continue;
-      const { copies, formats } = abilitiesOf({ [answer.kind]: answer.entries }, 1).capabilities;
+      const { copies, formats } = readPjlAbilities({ [answer.kind]: answer.entries }, 1).capabilities;
       assert.ok(copies >= 1 && copies <= 999 && formats.length <= 10, `seed ${seed}`);
     }
   }
 });
 
 test("between quotes stands nothing but text", () => {
-  assert.equal(quoted('É "x"\r\n@PJL\u0000\u001b%-12345X\u202e漢'), `"E 'x' @PJL %-12345X"`);
-  assert.ok(quoted("y".repeat(500)).length <= 82);
+  assert.equal(quotePjlText('É "x"\r\n@PJL\u0000\u001b%-12345X\u202e漢'), `"E 'x' @PJL %-12345X"`);
+  assert.ok(quotePjlText("y".repeat(500)).length <= 82);
 });
 
-async function sent(document: Buffer, pieceBytes: number): Promise<string> {
+async function encodeForPrinter(document: Buffer, pieceBytes: number): Promise<string> {
   const pieces: Buffer[] = [];
   async function* come(): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < document.length; at += pieceBytes) yield document.subarray(at, at + pieceBytes);
   }
-  for await (const piece of withoutCommands(come())) pieces.push(Buffer.from(piece));
+  for await (const piece of stripDriverCommands(come())) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces).toString("latin1");
 }
 
@@ -188,5 +188,9 @@ const documents: readonly [name: string, document: string][] = [
 for (const [name, document] of documents)
   test(`a document ${name}`, async () => {
     for (const pieceBytes of [1, 2, 7, 64, 100_000])
-      assert.equal(await sent(Buffer.from(document, "latin1"), pieceBytes), body, `${pieceBytes}`);
+      assert.equal(
+        await encodeForPrinter(Buffer.from(document, "latin1"), pieceBytes),
+        body,
+        `${pieceBytes}`,
+      );
   });

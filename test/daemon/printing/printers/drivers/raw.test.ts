@@ -1,25 +1,25 @@
-// Tests one job at a printer behind a raw connection, well and badly: the evidence is what came out.
+// Tests successful and failing jobs at a printer on a raw TCP port: the evidence matches the paper.
 import assert from "node:assert/strict";
-import { test, type TestContext } from "node:test";
-import { judge } from "../../../../../daemon/domain/evidence.ts";
+import { type TestContext, test } from "node:test";
+import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
 import { createRawPrinter } from "../../../../../daemon/printing/printers/drivers/raw.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type PjlPrinter, type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
-import { plainVariables } from "../../../../fakes/pjl-printer-words.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { plainVariables } from "../../../../fakes/pjl-printer-info.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const deviceOf = ({ port }: PjlPrinter, times = 20) =>
-  createRawPrinter({ host: "127.0.0.1", port }, { clock: fast(times) });
+  createRawPrinter({ host: "127.0.0.1", port }, { clock: createFastClock(times) });
 const start = async (t: TestContext, options: PjlPrinterOptions = {}, times = 20) => {
   const printer = await startPjlPrinter(options);
   t.after(() => printer.close());
   return { printer, device: deviceOf(printer, times) };
 };
-const soon = (): AbortSignal => AbortSignal.timeout(20_000);
+const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 
 test("it says what it can, and how it is", async (t) => {
   const { printer, device } = await start(t);
-  const { askedAt, ...capabilities } = await device.capabilities(soon());
+  const { askedAt, ...capabilities } = await device.capabilities(testTimeout());
   assert.ok(askedAt > 0);
   assert.deepEqual(capabilities, {
     makeModel: "Example LaserPrinter 400",
@@ -37,9 +37,9 @@ test("it says what it can, and how it is", async (t) => {
     media: ["na_letter_8.5x11in", "iso_a4_210x297mm", "iso_a5_148x210mm"],
     mediaDefault: "iso_a4_210x297mm",
   });
-  assert.deepEqual(await device.status(soon()), { state: "idle", reasons: [] });
+  assert.deepEqual(await device.status(testTimeout()), { state: "idle", reasons: [] });
   printer.jam(0, 41_002);
-  assert.deepEqual(await device.status(soon()), { state: "stopped", reasons: ["media-empty"] });
+  assert.deepEqual(await device.status(testTimeout()), { state: "stopped", reasons: ["media-empty"] });
 });
 
 test("copies, sides and colour reach the paper, between the job's own commands; its handle is kept before the document is asked for", async (t) => {
@@ -50,8 +50,8 @@ test("copies, sides and colour reach the paper, between the job's own commands; 
     color: "monochrome",
     media: "iso_a4_210x297mm",
   } as const;
-  const order = orderOf(6, { ticket, chunks: 3 });
-  const following = follow();
+  const order = buildPrintOrder(6, { ticket, chunks: 3 });
+  const following = createRecordingWatcher();
   let pulledWhenStarted = -1;
   const evidence = await device.print(order, {
     ...following,
@@ -74,7 +74,7 @@ test("copies, sides and colour reach the paper, between the job's own commands; 
 test("names and titles command nothing", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
   const title = 'Plan"\r\n@PJL SET QTY=99\r\n@PJL RDYMSG DISPLAY="é\u0000\u001b%-12345X';
-  await device.print(orderOf(1, { title, user: 'ann"\n@PJL INITIALIZE' }), follow());
+  await device.print(buildPrintOrder(1, { title, user: 'ann"\n@PJL INITIALIZE' }), createRecordingWatcher());
   const [job = ""] = printer.commands.filter((command) => command.startsWith("JOB"));
   assert.match(job, /^JOB NAME="Q[0-9a-f]{16} Plan' @PJL SET QTY=99 @PJL RDYMSG DISPLAY='e %-12345X"$/);
   assert.ok(printer.commands.includes(`SET USERNAME="ann' @PJL INITIALIZE"`));
@@ -91,38 +91,41 @@ const counting: readonly [name: string, options: PjlPrinterOptions, impressions:
 for (const [name, options, impressions] of counting) {
   test(`a printer that says pages ${name}, is evidence all the same`, async (t) => {
     const { device } = await start(t, { pages: 3, pageMs: 5, ...options });
-    const evidence = await device.print(orderOf(6, { ticket: { copies: 2 } }), follow());
+    const evidence = await device.print(
+      buildPrintOrder(6, { ticket: { copies: 2 } }),
+      createRecordingWatcher(),
+    );
     assert.deepEqual(evidence, { source: "pjl", final: "completed", sent: true, impressions });
   });
 }
 
 test("a document it throws away is not taken for printed", async (t) => {
   const { device } = await start(t, { pages: 0, untold: ["JOB"] });
-  const evidence = await device.print(orderOf(2), follow());
+  const evidence = await device.print(buildPrintOrder(2), createRecordingWatcher());
   assert.deepEqual(evidence, { source: "pjl", final: "aborted", sent: true, impressions: 0 });
 });
 
 test("one that never says a word prints what is believed of it, and is charged what was sent, unverified", async (t) => {
   const { printer, device } = await start(t, { pages: 2, mute: true }, 40);
-  const capabilities = await device.capabilities(soon());
+  const capabilities = await device.capabilities(testTimeout());
   assert.deepEqual(
     [capabilities.formats, capabilities.makeModel, capabilities.askedAt],
     [["application/pdf"], "", 0],
   );
-  assert.deepEqual(await device.status(soon()), { state: "idle", reasons: [] });
-  const order = orderOf(4, { ticket: { copies: 2 } });
-  const following = follow();
+  assert.deepEqual(await device.status(testTimeout()), { state: "idle", reasons: [] });
+  const order = buildPrintOrder(4, { ticket: { copies: 2 } });
+  const following = createRecordingWatcher();
   const evidence = await device.print(order, following);
   assert.deepEqual(
     [evidence, printer.paper.length],
     [{ source: "quote", final: "completed", sent: true }, 4],
   );
-  assert.deepEqual(judge(evidence, order.expected, undefined), {
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined), {
     impressions: 4,
     verified: false,
     none: false,
   });
-  assert.deepEqual(await device.recall(order.reference, following.handles[0], follow()), {
+  assert.deepEqual(await device.recall(order.reference, following.handles[0], createRecordingWatcher()), {
     source: "quote",
     final: "unknown",
     sent: true,
@@ -132,17 +135,20 @@ test("one that never says a word prints what is believed of it, and is charged w
 test("of one that never says a word its operator says what it can; one that speaks is heard", async (t) => {
   for (const mute of [true, false]) {
     const { printer } = await start(t, { mute });
-    const said = new URLSearchParams("takes=PCL&color=no");
-    const device = createRawPrinter({ host: "127.0.0.1", port: printer.port }, { clock: fast(20), said });
-    const { formats, color, duplex } = await device.capabilities(soon());
+    const query = new URLSearchParams("takes=PCL&color=no");
+    const device = createRawPrinter(
+      { host: "127.0.0.1", port: printer.port },
+      { clock: createFastClock(20), said: query },
+    );
+    const { formats, color, duplex } = await device.capabilities(testTimeout());
     assert.deepEqual([formats.length, color, duplex], mute ? [1, false, true] : [4, true, true]);
   }
 });
 
 test("what a printer without colour, second sides or copies lacks is said before anything is sent", async (t) => {
   const { printer, device } = await start(t, { variables: plainVariables });
-  const order = orderOf(4, { ticket: { copies: 2, sides: "two-sided-long-edge", color: "color" } });
-  const following = follow();
+  const order = buildPrintOrder(4, { ticket: { copies: 2, sides: "two-sided-long-edge", color: "color" } });
+  const following = createRecordingWatcher();
   await assert.rejects(device.print(order, following), /cannot do copies, sides, print-color-mode/);
   assert.deepEqual([order.pulled, following.handles.length, printer.documents.length], [0, 0, 0]);
 });
@@ -150,19 +156,19 @@ test("what a printer without colour, second sides or copies lacks is said before
 test("a jam is told with its reason while the job waits, and over when it is mended", async (t) => {
   const { printer, device } = await start(t, { pages: 5 });
   printer.jam(2);
-  const following = follow();
-  const printing = device.print(orderOf(5), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(5), following);
   const stopped = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(stopped, { state: "stopped", impressions: 2, reasons: ["media-jam"], keeps: true });
-  assert.deepEqual(await device.status(soon()), { state: "stopped", reasons: ["media-jam"] });
+  assert.deepEqual(await device.status(testTimeout()), { state: "stopped", reasons: ["media-jam"] });
   printer.resume();
   assert.deepEqual(await printing, { source: "pjl", final: "completed", sent: true, impressions: 5 });
 });
 
 test("canceled while the document is on its way, the rest is not sent and what came out is evidence", async (t) => {
   const { printer, device } = await start(t, { pageBytes: 64 * 1024, pageMs: 2 });
-  const following = follow();
-  const order = orderOf(500, { chunks: 500 });
+  const following = createRecordingWatcher();
+  const order = buildPrintOrder(500, { chunks: 500 });
   const slow = {
     ...order,
     document: async function* () {
@@ -183,13 +189,13 @@ test("canceled while the document is on its way, the rest is not sent and what c
 test("a jam that nobody mends: the job is given up, what came out is told, and that there may be more", async (t) => {
   const { printer, device } = await start(t, { pages: 5 }, 50);
   printer.jam(2);
-  const following = follow();
-  const printing = device.print(orderOf(5), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(5), following);
   await following.until(({ state }) => state === "stopped");
   following.stop();
   const evidence = await printing;
   assert.deepEqual(evidence, { source: "pjl", final: "unknown", sent: true, impressions: 2, keeps: true });
-  const { impressions, review } = judge(evidence, orderOf(5).expected, undefined);
+  const { impressions, review } = judgeEvidence(evidence, buildPrintOrder(5).expected, undefined);
   assert.deepEqual([impressions, review], [2, "may-come-out"]);
   printer.resume();
   while (printer.paper.length < 5) await new Promise((resolve) => setImmediate(resolve));
@@ -198,8 +204,8 @@ test("a jam that nobody mends: the job is given up, what came out is told, and t
 test("a printer that takes no more bytes is told as standing still, and none arrive once it is given up", async (t) => {
   const { printer, device } = await start(t, { pages: 1 }, 50);
   printer.stall(100_000);
-  const order = orderOf(1, { chunks: 400 });
-  const following = follow();
+  const order = buildPrintOrder(1, { chunks: 400 });
+  const following = createRecordingWatcher();
   const printing = device.print(order, following);
   const stopped = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(stopped.reasons, ["quoin-not-taking-data"]);
@@ -211,15 +217,15 @@ test("a printer that takes no more bytes is told as standing still, and none arr
 test("one that hangs up amid the document is asked again what came out", async (t) => {
   const { printer, device } = await start(t, { pageBytes: 64 * 1024 });
   printer.hangUp(200_000);
-  const evidence = await device.print(orderOf(100, { chunks: 100 }), follow());
+  const evidence = await device.print(buildPrintOrder(100, { chunks: 100 }), createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["aborted", printer.paper.length]);
   assert.ok(printer.paper.length >= 3);
 });
 
 test("lost while it prints, it is asked by its counter once it is back", async (t) => {
   const { printer, device } = await start(t, { pages: 6, pageMs: 20 });
-  const following = follow();
-  const printing = device.print(orderOf(6), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(6), following);
   await following.until(({ impressions = 0 }) => impressions >= 2);
   printer.vanish();
   await following.until(({ reasons }) => reasons?.includes("printer-unreachable") ?? false);
@@ -230,8 +236,8 @@ test("lost while it prints, it is asked by its counter once it is back", async (
 test("one that talks without end is no longer listened to, and asked anew what came out", async (t) => {
   const { printer, device } = await start(t, { pages: 3 }, 50);
   printer.jam(1);
-  const following = follow();
-  const printing = device.print(orderOf(3), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(3), following);
   await following.until(({ state }) => state === "stopped");
   const noise = Buffer.alloc(1024 * 1024, '@PJL USTATUS DEVICE\r\nCODE=10023\r\n\f@PJL INFO ID\r\n"\u0000');
   for (let i = 0; i < 20; i++) printer.say(noise);
@@ -242,25 +248,25 @@ test("one that talks without end is no longer listened to, and asked anew what c
 test("one that cannot be reached is a fault, and nothing was sent", async (t) => {
   const { printer, device } = await start(t);
   printer.vanish();
-  const order = orderOf(1);
+  const order = buildPrintOrder(1);
   await assert.rejects(
-    device.print(order, follow()),
+    device.print(order, createRecordingWatcher()),
     (error) => isFault(error, "printer-failed") && error.trouble === "printer-unreachable",
   );
-  await assert.rejects(device.status(soon()), (error) => isFault(error, "printer-failed"));
+  await assert.rejects(device.status(testTimeout()), (error) => isFault(error, "printer-failed"));
   assert.equal(order.pulled, 0);
 });
 
 test("while another has it, a printer known to talk is waited for", async (t) => {
   const { printer, device } = await start(t, { pages: 1 });
-  await device.capabilities(soon());
+  await device.capabilities(testTimeout());
   const other = deviceOf(printer);
-  const first = follow();
-  const second = follow();
+  const first = createRecordingWatcher();
+  const second = createRecordingWatcher();
   printer.jam(0);
-  const printing = other.print(orderOf(1, { reference: "other.1" }), first);
+  const printing = other.print(buildPrintOrder(1, { reference: "other.1" }), first);
   await first.until(({ state }) => state === "stopped");
-  const waiting = device.print(orderOf(1), second);
+  const waiting = device.print(buildPrintOrder(1), second);
   await second.until(({ state }) => state === "waiting");
   assert.equal(second.handles.length, 0);
   printer.resume();
@@ -270,34 +276,42 @@ test("while another has it, a printer known to talk is waited for", async (t) =>
 
 test("after a restart its counter tells how many pages came out, never that these were all", async (t) => {
   const { printer } = await start(t, { pages: 8, pageMs: 30, untold: ["JOB"] });
-  const order = orderOf(8);
-  const following = follow();
-  // A life that ends: nothing it waits for comes any more.
-  const life = new AbortController();
+  const order = buildPrintOrder(8);
+  const following = createRecordingWatcher();
+  // Simulates a crash: once this is aborted, the driver's sleeps never end.
+  const crash = new AbortController();
   const mortal = {
-    ...fast(1),
+    ...createFastClock(1),
     sleep: (ms: number, signal?: AbortSignal) =>
-      life.signal.aborted ? new Promise<void>(() => undefined) : fast(1).sleep(ms, signal),
+      crash.signal.aborted ? new Promise<void>(() => undefined) : createFastClock(1).sleep(ms, signal),
   };
   void createRawPrinter({ host: "127.0.0.1", port: printer.port }, { clock: mortal }).print(order, following);
   await following.until(({ impressions = 0 }) => impressions >= 1);
-  life.abort();
+  crash.abort();
   printer.vanish();
-  await assert.rejects(deviceOf(printer).recall(order.reference, following.handles[0], follow()), (error) =>
-    isFault(error, "printer-failed"),
+  await assert.rejects(
+    deviceOf(printer).recall(order.reference, following.handles[0], createRecordingWatcher()),
+    (error) => isFault(error, "printer-failed"),
   );
   await printer.comeBack();
-  const evidence = await deviceOf(printer).recall(order.reference, following.handles[0], follow());
+  const evidence = await deviceOf(printer).recall(
+    order.reference,
+    following.handles[0],
+    createRecordingWatcher(),
+  );
   assert.deepEqual(evidence, { source: "pjl", final: "unknown", sent: true, impressions: 8 });
-  assert.deepEqual(judge(evidence, order.expected, undefined).review, "never-confirmed");
-  assert.equal((await deviceOf(printer).recall(order.reference, undefined, follow())).sent, false);
+  assert.deepEqual(judgeEvidence(evidence, order.expected, undefined).review, "never-confirmed");
+  assert.equal(
+    (await deviceOf(printer).recall(order.reference, undefined, createRecordingWatcher())).sent,
+    false,
+  );
   assert.equal(printer.documents.length, 1);
 });
 
 test("pages of a later job are not those of the life before", async (t) => {
   const { printer, device } = await start(t, { pages: 3 });
   const before = `counter:${printer.counter - 2}`;
-  await device.print(orderOf(3), follow());
-  const evidence = await device.recall(orderOf(1).reference, before, follow());
+  await device.print(buildPrintOrder(3), createRecordingWatcher());
+  const evidence = await device.recall(buildPrintOrder(1).reference, before, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions], ["unknown", 2]);
 });

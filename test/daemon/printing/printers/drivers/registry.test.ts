@@ -1,4 +1,4 @@
-// Tests the driver for each address, or the sentence about what is wrong with it.
+// Tests which driver each printer URI selects, and the error message for invalid URIs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";

@@ -1,9 +1,9 @@
-// Tests a simulated printer: missing features, reasons to stop, and the pages in its tray.
+// Tests the simulated printer: missing features, stop reasons, and the pages in its tray.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type {
   PrinterDevice,
@@ -17,21 +17,21 @@ import {
 } from "../../../../../daemon/printing/printers/drivers/simulated.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
-import { follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
-const hasty = { ...systemClock, sleep: async () => undefined };
+const instantClock = { ...systemClock, sleep: async () => undefined };
 const trust = { accept: async () => true, forget: async () => undefined };
 const soon = AbortSignal.timeout(10_000);
 
-async function played(
+async function openSimulated(
   t: TestContext,
   query = "",
 ): Promise<{ device: PrinterDevice; hand: SimulatedPrinter; uri: string }> {
   const directory = await mkdtemp(path.join(tmpdir(), "quoin-simulated-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
-  const simulated = createSimulatedPrinters(hasty);
+  const simulated = createSimulatedPrinters(instantClock);
   const uri = `simulated:${directory}${query}`;
-  const device = openPrinter(uri, { clock: hasty, trust, simulated });
+  const device = openPrinter(uri, { clock: instantClock, trust, simulated });
   assert.ok(!isRefusal(device));
   const hand = simulated.find(uri);
   assert.ok(hand);
@@ -44,29 +44,29 @@ async function stateOf(device: PrinterDevice): Promise<Pick<PrinterStatus, "stat
 }
 
 test("a box without simulated devices knows no such address", async (t) => {
-  const { uri } = await played(t);
-  const refused = openPrinter(uri, { clock: hasty, trust });
+  const { uri } = await openSimulated(t);
+  const refused = openPrinter(uri, { clock: instantClock, trust });
   assert.ok(isRefusal(refused));
   assert.deepEqual([refused.refused, refused.with?.["detail"]], ["bad-input", "scheme"]);
   assert.doesNotMatch(String(refused.with?.["known"]), /simulated/);
 });
 
 test("what it cannot do stands in its address; anything else there is a mistake", async (t) => {
-  const { device } = await played(t, "?color=no&a3=no");
+  const { device } = await openSimulated(t, "?color=no&a3=no");
   const { color, colorModes, duplex, media } = await device.capabilities(soon);
   assert.deepEqual({ color, colorModes, duplex }, { color: false, colorModes: ["monochrome"], duplex: true });
   assert.ok(media.some((name) => name.includes("_a4_")) && !media.some((name) => name.includes("_a3_")));
   const wrong = openPrinter("simulated:/tray?colour=no", {
-    clock: hasty,
+    clock: instantClock,
     trust,
-    simulated: createSimulatedPrinters(hasty),
+    simulated: createSimulatedPrinters(instantClock),
   });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 
 test("its toner stands in its address; one without colour has black alone", async (t) => {
   const levels = async (query: string) =>
-    (await (await played(t, query)).device.status(soon)).supplies?.map(({ name, level, low }) => [
+    (await (await openSimulated(t, query)).device.status(soon)).supplies?.map(({ name, level, low }) => [
       name,
       level,
       low,
@@ -74,28 +74,28 @@ test("its toner stands in its address; one without colour has black alone", asyn
   assert.deepEqual(await levels("?color=no&black=100"), [["Black toner", 100, undefined]]);
   assert.deepEqual((await levels("?yellow=7"))?.at(-1), ["Yellow toner", 7, true]);
   const wrong = openPrinter("simulated:/tray?black=101", {
-    clock: hasty,
+    clock: instantClock,
     trust,
-    simulated: createSimulatedPrinters(hasty),
+    simulated: createSimulatedPrinters(instantClock),
   });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
 
 test("a jam holds the next side back until it is mended, and says why", async (t) => {
-  const { device, hand } = await played(t);
-  const following = follow();
-  const heard: Progress[] = [];
+  const { device, hand } = await openSimulated(t);
+  const following = createRecordingWatcher();
+  const reports: Progress[] = [];
   const stopped = Promise.withResolvers<void>();
-  const printing = device.print(orderOf(3), {
+  const printing = device.print(buildPrintOrder(3), {
     ...following,
     progress: (now) => {
-      heard.push(now);
+      reports.push(now);
       if (now.impressions === 2 && now.state === "printing") hand.setTrouble("jam");
       if (now.state === "stopped") stopped.resolve();
     },
   });
   await stopped.promise;
-  assert.deepEqual(heard.at(-1), { state: "stopped", impressions: 2, reasons: ["media-jam"] });
+  assert.deepEqual(reports.at(-1), { state: "stopped", impressions: 2, reasons: ["media-jam"] });
   assert.deepEqual(await stateOf(device), { state: "stopped", reasons: ["media-jam"] });
   assert.equal(hand.sides.length, 2);
   hand.setTrouble(undefined);
@@ -105,10 +105,10 @@ test("a jam holds the next side back until it is mended, and says why", async (t
 });
 
 test("out of paper, the job can be stopped, and what came out is the evidence", async (t) => {
-  const { device, hand } = await played(t);
+  const { device, hand } = await openSimulated(t);
   const stop = new AbortController();
-  const evidence = await device.print(orderOf(5), {
-    ...follow(),
+  const evidence = await device.print(buildPrintOrder(5), {
+    ...createRecordingWatcher(),
     signal: stop.signal,
     progress: ({ state, impressions }) => {
       if (state === "stopped") stop.abort();
@@ -119,17 +119,19 @@ test("out of paper, the job can be stopped, and what came out is the evidence", 
 });
 
 test("switched off, it takes nothing and answers nothing", async (t) => {
-  const { device, hand } = await played(t);
+  const { device, hand } = await openSimulated(t);
   hand.setTrouble("off");
-  const following = follow();
-  await assert.rejects(device.print(orderOf(1), following), (error) => isFault(error, "printer-failed"));
+  const following = createRecordingWatcher();
+  await assert.rejects(device.print(buildPrintOrder(1), following), (error) =>
+    isFault(error, "printer-failed"),
+  );
   await assert.rejects(device.status(soon), (error) => isFault(error, "printer-failed"));
   assert.deepEqual(following.handles, []);
 });
 
 test("each side in the tray names its page, whatever copies and ranges were asked for", async (t) => {
-  const { device, hand } = await played(t);
-  const order = orderOf(4, {
+  const { device, hand } = await openSimulated(t);
+  const order = buildPrintOrder(4, {
     ticket: {
       copies: 2,
       pageRanges: [
@@ -139,7 +141,7 @@ test("each side in the tray names its page, whatever copies and ranges were aske
       color: "monochrome",
     },
   });
-  await device.print(order, follow());
+  await device.print(order, createRecordingWatcher());
   assert.deepEqual(
     hand.sides.map(({ page, monochrome }) => [page, monochrome]),
     [

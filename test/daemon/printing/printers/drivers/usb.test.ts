@@ -1,39 +1,39 @@
-// Tests a printer on a USB cable: its device id, one job, and a cable that is pulled.
+// Tests a USB printer: its device id, printing one job, and unplugging the cable.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test, type TestContext } from "node:test";
+import { type TestContext, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { isHostBased, pluggedInPrinters } from "../../../../../daemon/printing/printers/drivers/usb.ts";
 import {
-  abilitiesById,
+  abilitiesFromDeviceId,
   needsDriver,
   readDeviceId,
 } from "../../../../../daemon/printing/printers/drivers/usb-id.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { type PjlPrinterOptions, startPjlPrinter } from "../../../../fakes/pjl-printer.ts";
-import { plugInPrinter, tellDeviceId, usbPlacesIn } from "../../../../fakes/usb-printer.ts";
+import { plugInPrinter, usbPlacesIn, writeDeviceId } from "../../../../fakes/usb-printer.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { fast, follow, orderOf } from "./setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";
 
 const skip = needs("socat");
 const laser = "MFG:Example;CMD:PJL,PCL,PCLXL,POSTSCRIPT,PDF;MDL:LaserPrinter 400;CLS:PRINTER;";
 const hostBased = "MFG:Example;MDL:Cheap 1000;CMD:PJL,ZJS,ACL;CLS:PRINTER;";
-const soon = (): AbortSignal => AbortSignal.timeout(20_000);
+const testTimeout = (): AbortSignal => AbortSignal.timeout(20_000);
 
 async function usbIn(t: TestContext, uri = "usb:/dev/usb/lp0") {
   const folder = await mkdtemp(join(tmpdir(), "quoin-usb-"));
   t.after(() => rm(folder, { recursive: true }));
   const usb = usbPlacesIn(folder);
   const trust = { accept: async () => true, forget: async () => undefined };
-  const device = openPrinter(uri, { clock: fast(20), trust, usb });
+  const device = openPrinter(uri, { clock: createFastClock(20), trust, usb });
   assert.ok(!isRefusal(device));
   return { usb, device };
 }
 
-async function plugged(t: TestContext, options: PjlPrinterOptions = {}, id = laser) {
+async function plugInFakePrinter(t: TestContext, options: PjlPrinterOptions = {}, id = laser) {
   const { usb, device } = await usbIn(t);
   const printer = await startPjlPrinter(options);
   t.after(() => printer.close());
@@ -45,7 +45,7 @@ async function plugged(t: TestContext, options: PjlPrinterOptions = {}, id = las
   return { usb, device, printer, plugIn, pull: await plugIn() };
 }
 
-const trouble = (expected: string) => (error: unknown) =>
+const hasTrouble = (expected: string) => (error: unknown) =>
   isFault(error, "printer-failed") && error.trouble === expected;
 
 test("a device id tells make, model and languages, however its maker writes them", () => {
@@ -57,14 +57,14 @@ test("a device id tells make, model and languages, however its maker writes them
     "MANUFACTURER:HP;MODEL:HP Color LaserJet;COMMAND SET: PCL 6 Emulation, PCL5e,PostScript Level 3 Emulation,pjl;",
   );
   assert.deepEqual(long, { model: "HP Color LaserJet", commands: ["PCLXL", "PCL", "POSTSCRIPT", "PJL"] });
-  const { capabilities } = abilitiesById(long);
+  const { capabilities } = abilitiesFromDeviceId(long);
   assert.deepEqual(capabilities.formats, [
     "application/vnd.hp-PCLXL",
     "application/vnd.hp-PCL",
     "application/postscript",
   ]);
   assert.deepEqual([capabilities.color, capabilities.duplex, capabilities.askedAt], [true, false, 0]);
-  assert.equal(abilitiesById(readDeviceId(laser)).capabilities.color, false);
+  assert.equal(abilitiesFromDeviceId(readDeviceId(laser)).capabilities.color, false);
   assert.deepEqual(readDeviceId("\u0000;;:x;MDL"), { model: "", commands: [] });
 });
 
@@ -81,11 +81,11 @@ test("one without PJL, or with no language but its maker's, needs a driver", () 
 });
 
 test("a document arrives whole, and what came out is told", { skip }, async (t) => {
-  const { device, printer } = await plugged(t, { pages: 3 });
-  assert.equal((await device.capabilities(soon())).makeModel, "Example LaserPrinter 400");
-  assert.deepEqual(await device.status(soon()), { state: "idle", reasons: [] });
-  const order = orderOf(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 10 });
-  assert.deepEqual(await device.print(order, follow()), {
+  const { device, printer } = await plugInFakePrinter(t, { pages: 3 });
+  assert.equal((await device.capabilities(testTimeout())).makeModel, "Example LaserPrinter 400");
+  assert.deepEqual(await device.status(testTimeout()), { state: "idle", reasons: [] });
+  const order = buildPrintOrder(6, { ticket: { copies: 2, sides: "two-sided-long-edge" }, chunks: 10 });
+  assert.deepEqual(await device.print(order, createRecordingWatcher()), {
     source: "pjl",
     final: "completed",
     sent: true,
@@ -98,10 +98,10 @@ test("a document arrives whole, and what came out is told", { skip }, async (t) 
 });
 
 test("a printer that takes no more bytes is told of, and the event loop goes on", { skip }, async (t) => {
-  const { device, printer } = await plugged(t, { pages: 1 });
+  const { device, printer } = await plugInFakePrinter(t, { pages: 1 });
   printer.stall(64 * 1024);
-  const following = follow();
-  const order = orderOf(1, { chunks: 200 });
+  const following = createRecordingWatcher();
+  const order = buildPrintOrder(1, { chunks: 200 });
   const printing = device.print(order, following);
   const { reasons } = await following.until(({ state }) => state === "stopped");
   assert.deepEqual(reasons, ["quoin-not-taking-data"]);
@@ -113,40 +113,40 @@ test("a printer that takes no more bytes is told of, and the event loop goes on"
 test("one that never says a word is what its device id says, and its job ends with the last byte, unproven", {
   skip,
 }, async (t) => {
-  const { device, printer } = await plugged(t, { pages: 1, mute: true });
-  const { makeModel, formats, color, askedAt } = await device.capabilities(soon());
+  const { device, printer } = await plugInFakePrinter(t, { pages: 1, mute: true });
+  const { makeModel, formats, color, askedAt } = await device.capabilities(testTimeout());
   assert.deepEqual([makeModel, formats.length, color, askedAt], ["Example LaserPrinter 400", 4, false, 0]);
-  const order = orderOf(1, { chunks: 3 });
-  const evidence = await device.print(order, follow());
+  const order = buildPrintOrder(1, { chunks: 3 });
+  const evidence = await device.print(order, createRecordingWatcher());
   assert.deepEqual([evidence.final, evidence.impressions, evidence.sent], ["completed", undefined, true]);
-  for (let i = 0; printer.documents.length === 0 && i < 200; i++) await fast(1).sleep(10);
+  for (let i = 0; printer.documents.length === 0 && i < 200; i++) await createFastClock(1).sleep(10);
   assert.equal(printer.documents[0]?.length, order.bytes);
 });
 
 test("unplugged it is unreachable, plugged in again it is fine; a job that was there ends by its counter", {
   skip,
 }, async (t) => {
-  const { device, printer, plugIn, pull } = await plugged(t, { pages: 3 });
+  const { device, printer, plugIn, pull } = await plugInFakePrinter(t, { pages: 3 });
   printer.jam(1);
-  const following = follow();
-  const printing = device.print(orderOf(3), following);
+  const following = createRecordingWatcher();
+  const printing = device.print(buildPrintOrder(3), following);
   await following.until(({ state, reasons }) => state === "stopped" && reasons?.[0] === "media-jam");
   await pull();
   await following.until(({ reasons }) => reasons?.[0] === "printer-unreachable");
   printer.resume();
   await plugIn();
   assert.deepEqual(await printing, { source: "pjl", final: "completed", sent: true, impressions: 3 });
-  assert.equal((await device.status(soon())).state, "idle");
+  assert.equal((await device.status(testTimeout())).state, "idle");
 });
 
 test("another printer on the same cable is not taken for the one before", { skip }, async (t) => {
-  const { usb, device, pull } = await plugged(t);
-  assert.equal((await device.capabilities(soon())).duplex, true);
+  const { usb, device, pull } = await plugInFakePrinter(t);
+  assert.equal((await device.capabilities(testTimeout())).duplex, true);
   await pull();
   const other = await startPjlPrinter({ mute: true });
   t.after(() => other.close());
   t.after(await plugInPrinter(usb, "lp0", other.port, "MFG:Example;MDL:Desk 2;CMD:PJL,PDF;"));
-  const { makeModel, formats, duplex } = await device.capabilities(soon());
+  const { makeModel, formats, duplex } = await device.capabilities(testTimeout());
   assert.deepEqual([makeModel, formats, duplex], ["Example Desk 2", ["application/pdf"], false]);
 });
 
@@ -158,13 +158,16 @@ test("one that is known by its serial number is found at any socket, and no othe
   const second = await startPjlPrinter({ pages: 1 });
   t.after(() => Promise.all([first.close(), second.close()]));
   t.after(await plugInPrinter(usb, "lp0", first.port, laser));
-  await tellDeviceId(usb, "lp0", laser, "A1");
-  await assert.rejects(device.print(orderOf(1), follow()), trouble("printer-unreachable"));
+  await writeDeviceId(usb, "lp0", laser, "A1");
+  await assert.rejects(
+    device.print(buildPrintOrder(1), createRecordingWatcher()),
+    hasTrouble("printer-unreachable"),
+  );
   t.after(await plugInPrinter(usb, "lp1", second.port, laser));
-  await tellDeviceId(usb, "lp1", laser, "B2");
-  assert.equal((await device.print(orderOf(1), follow())).final, "completed");
+  await writeDeviceId(usb, "lp1", laser, "B2");
+  assert.equal((await device.print(buildPrintOrder(1), createRecordingWatcher())).final, "completed");
   assert.deepEqual([first.paper.length, first.commands.length, second.paper.length], [0, 0, 1]);
-  await tellDeviceId(usb, "lp1", hostBased, "B2");
+  await writeDeviceId(usb, "lp1", hostBased, "B2");
   assert.deepEqual(
     ["B2", "A1"].map((serial) => isHostBased(`usb:/dev/usb/lp0?serial=${serial}`, usb)),
     [true, false],
@@ -173,12 +176,15 @@ test("one that is known by its serial number is found at any socket, and no othe
 
 test("without a cable it is unreachable, and a file in its place is never written to", async (t) => {
   const { usb, device } = await usbIn(t);
-  await assert.rejects(device.status(soon()), trouble("printer-unreachable"));
+  await assert.rejects(device.status(testTimeout()), hasTrouble("printer-unreachable"));
   await mkdir(usb.devices);
   const file = join(usb.devices, "lp0");
   await writeFile(file, "a letter");
-  await assert.rejects(device.status(soon()), trouble("printer-unreachable"));
-  await assert.rejects(device.print(orderOf(1), follow()), trouble("printer-unreachable"));
+  await assert.rejects(device.status(testTimeout()), hasTrouble("printer-unreachable"));
+  await assert.rejects(
+    device.print(buildPrintOrder(1), createRecordingWatcher()),
+    hasTrouble("printer-unreachable"),
+  );
   assert.equal(await readFile(file, "utf8"), "a letter");
 });
 
@@ -186,14 +192,14 @@ test("a host-based printer is refused and not proposed; others are, by their mod
   const { usb, device } = await usbIn(t);
   await mkdir(usb.devices);
   for (const name of ["lp0", "lp1", "lp2", "hiddev0"]) await writeFile(join(usb.devices, name), "");
-  await tellDeviceId(usb, "lp0", hostBased);
-  await tellDeviceId(usb, "lp1", laser, "VNB3-K1");
-  await tellDeviceId(usb, "lp2", "", "no & serial");
+  await writeDeviceId(usb, "lp0", hostBased);
+  await writeDeviceId(usb, "lp1", laser, "VNB3-K1");
+  await writeDeviceId(usb, "lp2", "", "no & serial");
   assert.deepEqual(
     [isHostBased("usb:/dev/usb/lp0", usb), isHostBased("usb:/dev/usb/lp1", usb)],
     [true, false],
   );
-  await assert.rejects(device.capabilities(soon()), trouble("printer-needs-driver"));
+  await assert.rejects(device.capabilities(testTimeout()), hasTrouble("printer-needs-driver"));
   assert.deepEqual(pluggedInPrinters(usb), [
     {
       name: "Example LaserPrinter 400",

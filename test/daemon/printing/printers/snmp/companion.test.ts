@@ -1,4 +1,4 @@
-// Tests a printer's SNMP agent beside its driver: with a real agent, Debian's snmpd.
+// Tests supplementing a printer's driver with SNMP data, against Debian's snmpd.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Capabilities } from "../../../../../daemon/domain/printing.ts";
@@ -6,15 +6,15 @@ import type {
   PrinterDevice,
   PrinterStatus,
 } from "../../../../../daemon/printing/printers/drivers/contract.ts";
-import { besideSnmp } from "../../../../../daemon/printing/printers/snmp/companion.ts";
+import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/companion.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { type PlayedPrinter, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
+import { type FakePrinterMib, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
 import { needs } from "../../../../setup/tools.ts";
 
 const skip = needs("snmpd");
 
-async function agentOf(t: TestContext, printer: PlayedPrinter) {
+async function agentOf(t: TestContext, printer: FakePrinterMib) {
   const agent = await startSnmpAgent(printer);
   t.after(() => agent.close());
   const deps = {
@@ -22,18 +22,18 @@ async function agentOf(t: TestContext, printer: PlayedPrinter) {
     random: systemRandom,
     access: { community: "public", port: agent.port },
   };
-  const beside = (told: PrinterStatus, tellsState = false): PrinterDevice => {
+  const beside = (fromDriver: PrinterStatus, tellsState = false): PrinterDevice => {
     const able = { makeModel: "", duplex: true } as Capabilities;
     const driver = {
-      status: async () => told,
+      status: async () => fromDriver,
       capabilities: async () => able,
     } as Partial<PrinterDevice> as PrinterDevice;
-    return besideSnmp(driver, { host: "127.0.0.1", tellsState }, deps);
+    return withSnmpAgent(driver, { host: "127.0.0.1", tellsState }, deps);
   };
-  const askAll = (told: PrinterStatus, tellsState?: boolean) =>
-    beside(told, tellsState).status(AbortSignal.timeout(10_000));
-  const ask = async (...asked: Parameters<typeof askAll>) => {
-    const { lifeCount: _, ...rest } = await askAll(...asked);
+  const askAll = (fromDriver: PrinterStatus, tellsState?: boolean) =>
+    beside(fromDriver, tellsState).status(AbortSignal.timeout(10_000));
+  const ask = async (...args: Parameters<typeof askAll>) => {
+    const { lifeCount: _, ...rest } = await askAll(...args);
     return rest;
   };
   return { agent, beside, ask, askAll };
@@ -57,7 +57,7 @@ test("toner, and why it stands still, come from the agent where the driver knows
     supplies,
     alerts: [[3, 9999, "Staples gone"]],
   });
-  const told = [
+  const fromDriver = [
     { name: "Black cartridge", level: 9, low: true, colors: ["#000000"] },
     { name: "Cyan cartridge", some: true, colors: ["#00ffff"] },
     { name: "Drum", colors: [] },
@@ -66,9 +66,13 @@ test("toner, and why it stands still, come from the agent where the driver knows
   assert.deepEqual(await ask(idle), {
     state: "stopped",
     reasons: ["media-empty", "media-jam", "Staples gone"],
-    supplies: told,
+    supplies: fromDriver,
   });
-  assert.deepEqual(await ask(idle, true), { ...idle, supplies: told }, "IPP knows better how the printer is");
+  assert.deepEqual(
+    await ask(idle, true),
+    { ...idle, supplies: fromDriver },
+    "IPP knows better how the printer is",
+  );
   await agent.play({ status: 4, supplies: [] });
   assert.deepEqual(await ask(idle), { state: "processing", reasons: [], supplies: [] });
 });
@@ -77,12 +81,12 @@ test("a driver that tells of toner is believed alone, and a silent agent takes n
   skip,
 }, async (t) => {
   const { agent, ask } = await agentOf(t, { supplies: [{ name: "Black", level: 50 }] });
-  const told: PrinterStatus = {
+  const fromDriver: PrinterStatus = {
     state: "idle",
     reasons: ["toner-low"],
     supplies: [{ name: "Noir", level: 3, colors: [] }],
   };
-  assert.deepEqual(await ask(told), told);
+  assert.deepEqual(await ask(fromDriver), fromDriver);
   await agent.close();
   assert.deepEqual(await ask(idle), idle);
 });
@@ -99,12 +103,12 @@ test("its life count is told between jobs, with the colours where its maker is k
   const { askAll } = await agentOf(t, { count: 900, color: 40 });
   const lifeCount = { unit: "impressions", count: 900, color: 40 };
   assert.deepEqual((await askAll(idle)).lifeCount, lifeCount);
-  const told: PrinterStatus = {
+  const fromDriver: PrinterStatus = {
     state: "idle",
     reasons: [],
     supplies: [{ name: "Noir", level: 3, colors: [] }],
   };
-  assert.deepEqual(await askAll(told), { ...told, lifeCount });
+  assert.deepEqual(await askAll(fromDriver), { ...fromDriver, lifeCount });
 });
 
 test("paper in trays is read by its unit, and a code is never taken for a level", { skip }, async (t) => {
@@ -152,7 +156,8 @@ test("Brother's toner comes from its own records, also beside an IPP driver that
     { name: "Cyan Toner Cartridge", level: -3, most: -2, color: "cyan" },
     { name: "Black Drum Unit", level: -2 },
   ];
-  // A status of one byte, the drum, black at 64 %, cyan at 7 %, and black again in steps of ten.
+  // Brother's records: a one-byte status, the drum, black at 64 %, cyan at 7 %, and black again in steps of
+  // ten.
   const brotherRecords =
     "31 01 01 01 41 01 04 00 00 22 60 6f 01 04 00 00 19 00 70 01 04 00 00 02 bc 81 01 04 00 00 00 46 ff";
   const { agent, ask } = await agentOf(t, { supplies, brotherRecords });

@@ -1,19 +1,20 @@
-// Tests what is charged by a life count, however it runs: a printer puts out a side each second, and jams after any of them.
+// Tests charging by a printer's lifetime counter, for each way of counting. The simulated printer prints one
+// side per second and may jam after any side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ExpectedPages, judge } from "../../../../../daemon/domain/evidence.ts";
+import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
 import type { LifeCount } from "../../../../../daemon/domain/printing.ts";
 import { LifeCountEvidence } from "../../../../../daemon/printing/printers/snmp/page-evidence.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 
 interface Counter {
   readonly unit: LifeCount["unit"];
-  /** Counts for the front of a sheet, its printed back, and its blank back. */
+  /** Amounts that the counter adds for a sheet's front, a printed back and a blank back. */
   readonly adds: readonly [front: number, back: number, blank: number];
   readonly a3: 1 | 2;
 }
 
-/** The count after each printed side. */
+/** Returns the counter's value after each printed side. */
 function countsOf(
   { adds: [front, back, blank], a3 }: Counter,
   { impressions, copies, duplex, large }: ExpectedPages,
@@ -28,7 +29,7 @@ function countsOf(
   });
 }
 
-/** A printer behind port 9100, whose driver calls every job complete once it is sent. */
+/** Simulates a printer on port 9100, whose driver reports every job complete as soon as it is sent. */
 function printerWith(counter: Counter) {
   let seconds = 0;
   let paper = { counts: [0], isJammed: false };
@@ -55,7 +56,7 @@ function printerWith(counter: Counter) {
       progress: () => undefined,
       signal: new AbortController().signal,
     };
-    return judge(
+    return judgeEvidence(
       await lifeCount.addPages({ source: "quote", final: "completed", sent: true }, job),
       expected,
       undefined,

@@ -1,44 +1,48 @@
-// Tests the life count as evidence for a job whose driver has no number. The agent is Debian's snmpd; driver and paper are simulated.
+// Tests using the lifetime counter as evidence when the driver reports no count. The agent is Debian's snmpd;
+// the driver and the paper are simulated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Evidence } from "../../../../../daemon/domain/evidence.ts";
 import type { PrinterDevice } from "../../../../../daemon/printing/printers/drivers/contract.ts";
-import { besideSnmp } from "../../../../../daemon/printing/printers/snmp/companion.ts";
+import { withSnmpAgent } from "../../../../../daemon/printing/printers/snmp/companion.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
-import { type PlayedPrinter, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
+import { type FakePrinterMib, startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
 import { needs } from "../../../../setup/tools.ts";
-import { fast, follow, orderOf } from "../drivers/setting.ts";
+import { buildPrintOrder, createFastClock, createRecordingWatcher } from "../drivers/driver-fixture.ts";
 
 const skip = needs("snmpd");
 const silent: Evidence = { source: "quote", final: "completed", sent: true };
 
-/** A printer whose driver hears nothing; what its count shows after each job is the test's to say. */
-async function printerOf(t: TestContext, first: PlayedPrinter = {}) {
+/** Sets up a printer whose driver reports no count. The test sets the SNMP counter after each job. */
+async function printerOf(t: TestContext, first: FakePrinterMib = {}) {
   const agent = await startSnmpAgent({ count: 1000, ...first });
   t.after(() => agent.close());
-  const clock = fast(10);
-  let told = silent;
+  const clock = createFastClock(10);
+  let driverEvidence = silent;
   let came: () => Promise<void> = async () => undefined;
   const driver: Partial<PrinterDevice> = {
     status: async () => ({ state: "idle", reasons: [] }),
     async print(_, { started }) {
       await started("");
       await came();
-      return told;
+      return driverEvidence;
     },
   };
-  // Its limits on the wire are the wall's: only the patience with paper is ten times as quick.
-  const deps = { clock: { ...clock, timeout: fast(1).timeout, after: fast(1).after }, random: systemRandom };
-  const device = besideSnmp(
+  // Network timeouts run in real time; only the wait for paper is ten times faster.
+  const deps = {
+    clock: { ...clock, timeout: createFastClock(1).timeout, after: createFastClock(1).after },
+    random: systemRandom,
+  };
+  const device = withSnmpAgent(
     driver as PrinterDevice,
     { host: "127.0.0.1", tellsState: false },
     { ...deps, access: { community: "public", port: agent.port } },
   );
   const look = () => device.status(AbortSignal.timeout(10_000));
   const print = (pages: number, count: number, evidence = silent, ticket = {}): Promise<Evidence> => {
-    told = evidence;
+    driverEvidence = evidence;
     came = () => agent.play({ ...first, count });
-    return device.print(orderOf(pages, { ticket }), follow());
+    return device.print(buildPrintOrder(pages, { ticket }), createRecordingWatcher());
   };
   await look();
   return { agent, look, print, play: (count: number) => agent.play({ ...first, count }) };

@@ -1,16 +1,17 @@
-// Tests printers that speak SNMP version 3 only, with Debian's snmpd: allowed users can read, others are told why not.
+// Tests SNMPv3-only printers with Debian's snmpd: authorised users can read, and the others get the reason
+// for the failure.
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { type TestContext, test } from "node:test";
 import type { LifeCount } from "../../../../../daemon/domain/printing.ts";
-import { Agent } from "../../../../../daemon/printing/printers/snmp/agent.ts";
-import { versions } from "../../../../../daemon/printing/printers/snmp/codec.ts";
-import { SnmpLine } from "../../../../../daemon/printing/printers/snmp/line.ts";
+import { SnmpAgent } from "../../../../../daemon/printing/printers/snmp/agent.ts";
+import { snmpVersions } from "../../../../../daemon/printing/printers/snmp/codec.ts";
+import { SnmpConnection } from "../../../../../daemon/printing/printers/snmp/connection.ts";
 import { readCounters } from "../../../../../daemon/printing/printers/snmp/reader.ts";
 import { SnmpSession } from "../../../../../daemon/printing/printers/snmp/session.ts";
-import { type SnmpPasswords, snmpUser } from "../../../../../daemon/printing/printers/snmp/user.ts";
-import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { deriveSnmpUser, type SnmpPasswords } from "../../../../../daemon/printing/printers/snmp/user.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import { startSnmpAgent } from "../../../../fakes/snmp-agent.ts";
 import { needs } from "../../../../setup/tools.ts";
@@ -36,20 +37,24 @@ async function agentOf(t: TestContext) {
     random: systemRandom,
     access: { community: "public", port: agent.port },
   };
-  /** Answers the count, or why there is none. */
+  /** Returns a function that reads the page count, or the reason why it cannot. */
   const reader =
-    (who: SnmpPasswords, session = new SnmpSession(snmpUser(who), deps)) =>
+    (who: SnmpPasswords, session = new SnmpSession(deriveSnmpUser(who), deps)) =>
     (): Promise<LifeCount | undefined | string> =>
-      SnmpLine.withConnection("127.0.0.1", { ...deps, session }, AbortSignal.timeout(10_000), readCounters).catch(
-        (error: unknown) => {
-          if (!isFault(error)) throw error;
-          return error.trouble ?? "";
-        },
-      );
+      SnmpConnection.withConnection(
+        "127.0.0.1",
+        { ...deps, session },
+        AbortSignal.timeout(10_000),
+        readCounters,
+      ).catch((error: unknown) => {
+        if (!isFault(error)) throw error;
+        return error.trouble ?? "";
+      });
   return {
     agent,
     reader,
-    byCommunity: () => SnmpLine.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters),
+    byCommunity: () =>
+      SnmpConnection.withConnection("127.0.0.1", deps, AbortSignal.timeout(10_000), readCounters),
   };
 }
 
@@ -86,14 +91,19 @@ test("an old print server that knows version 1 alone is read beside a user of th
   let asker = 0;
   door.on("message", (bytes, { port }) => {
     asker = port;
-    if (bytes[bytes.indexOf(2) + 2] === versions.v1) behind.send(bytes, old.port, "127.0.0.1");
+    if (bytes[bytes.indexOf(2) + 2] === snmpVersions.v1) behind.send(bytes, old.port, "127.0.0.1");
   });
   behind.on("message", (bytes) => door.send(bytes, asker, "127.0.0.1"));
   await new Promise<void>((resolve) => door.bind(0, "127.0.0.1", resolve));
   let later = 0;
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + later };
   const access = { community: "public", port: door.address().port };
-  const agent = new Agent("127.0.0.1", { clock, random: systemRandom, access, user: snmpUser(quoin) });
+  const agent = new SnmpAgent("127.0.0.1", {
+    clock,
+    random: systemRandom,
+    access,
+    user: deriveSnmpUser(quoin),
+  });
   assert.equal(await agent.moment(), undefined);
   later = 4 * 60_000;
   assert.deepEqual((await agent.moment())?.count, counted);

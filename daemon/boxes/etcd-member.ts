@@ -1,0 +1,33 @@
+// Builds the configuration of this box's etcd member from its role and settings.
+import { join } from "node:path";
+import { type VoterOptions, votersDnsName } from "../../cluster/index.ts";
+import type { Config } from "../../config/index.ts";
+import { findOwnHost } from "./addresses.ts";
+import { clusterFiles, type StoredRole } from "./box-role.ts";
+
+/** Address at which the other members reach this etcd. */
+export function peerUrlOf(config: Config): string {
+  const { etcdAddress, etcdPeers } = config.cluster;
+  return `https://${etcdAddress ?? `${findOwnHost(config)}:${etcdPeers.port}`}`;
+}
+
+/** Describes this box's etcd member: its directory, addresses, first members and certificates. */
+export function buildEtcdMember(
+  data: string,
+  config: Config,
+  { node, etcd, step }: StoredRole,
+): VoterOptions["member"] {
+  const { ca, own: ownCertificate, crl } = clusterFiles(data);
+  const { etcdClient, etcdPeers } = config.cluster;
+  return {
+    name: node,
+    directory: join(data, "etcd"),
+    client: `https://127.0.0.1:${etcdClient}`,
+    peer: { listen: `https://${etcdPeers.host}:${etcdPeers.port}`, advertised: peerUrlOf(config) },
+    members: etcd?.members ?? { [node]: peerUrlOf(config) },
+    joins: etcd?.joins ?? false,
+    token: etcd?.token ?? node,
+    alone: step === "alone",
+    tls: { ca, certificate: ownCertificate, key: ownCertificate, peersName: votersDnsName, crl },
+  };
+}

@@ -1,0 +1,73 @@
+// Records how much regular grant a user has received for which days, so that a new plan only tops up the
+// difference.
+import { daysBetween, firstDayOfNextSpan, firstDayOfSpan, type Span } from "./calendar.ts";
+import { currencyUnit, type Money, money } from "./money.ts";
+
+/** A range of days, from `from` (inclusive) to `next` (exclusive). */
+export interface DayRange {
+  readonly from: string;
+  readonly next: string;
+}
+
+export interface GrantedDays extends DayRange {
+  /** Amount granted per `span` in this range, or for the whole range if there is no span. */
+  readonly amount: Money;
+  readonly span?: Span;
+  /**
+   * The part of the amount that the user kept when their plan changed; it is attributed to the earliest days.
+   * Defaults to the whole amount.
+   */
+  readonly kept?: Money;
+}
+
+/** Maximum entries per record; beyond that the oldest two are merged. An unchanged plan needs only one. */
+const maxEntries = 24;
+const cent = currencyUnit / 100;
+
+const earlierOf = (a: string, b: string): string => (daysBetween(a, b) > 0 ? a : b);
+const laterOf = (a: string, b: string): string => (daysBetween(a, b) > 0 ? b : a);
+
+/** Sums the money granted for these days. Partial periods are prorated by day, in whole cents. */
+export function sumGrantedForDays(record: readonly GrantedDays[], days: DayRange): Money {
+  let sum = 0;
+  for (const entry of record) {
+    const { span, amount, kept = amount } = entry;
+    const end = earlierOf(entry.next, days.next);
+    for (let day = laterOf(entry.from, days.from); day < end; ) {
+      const from = span ? firstDayOfSpan(span, day) : entry.from;
+      const next = span ? firstDayOfNextSpan(span, from) : entry.next;
+      const grantedUntil = (date: string): number =>
+        Math.min(kept, Math.ceil((amount * daysBetween(from, date)) / daysBetween(from, next) / cent) * cent);
+      sum += grantedUntil(earlierOf(next, end)) - grantedUntil(day);
+      day = next;
+    }
+  }
+  return money(sum);
+}
+
+/** Adds an entry to a record, and drops the entries that ended before any period containing `today`. */
+export function addGrantedDays(
+  record: readonly GrantedDays[],
+  entry: GrantedDays,
+  today: string,
+): readonly GrantedDays[] {
+  const last = record.at(-1);
+  const isWhole = last?.kept === undefined && entry.kept === undefined;
+  const continues =
+    last !== undefined &&
+    isWhole &&
+    entry.span !== undefined &&
+    last.next === entry.from &&
+    last.span === entry.span &&
+    last.amount === entry.amount;
+  const all = continues ? [...record.slice(0, -1), { ...last, next: entry.next }] : [...record, entry];
+  const earliest = firstDayOfSpan("week", firstDayOfSpan("year", today));
+  const needed = all.filter(({ next, kept }) => next > earliest && kept !== 0);
+  const [first, second, ...rest] = needed;
+  return first && second && needed.length > maxEntries ? [mergeEntries(first, second), ...rest] : needed;
+}
+
+function mergeEntries(a: GrantedDays, b: GrantedDays): GrantedDays {
+  const days = { from: earlierOf(a.from, b.from), next: laterOf(a.next, b.next) };
+  return { ...days, amount: sumGrantedForDays([a, b], days) };
+}

@@ -1,0 +1,32 @@
+// Normalises text for searching: capitals and accents do not matter.
+
+const foldText = (text: string): string =>
+  text
+    .normalize("NFD")
+    .replaceAll(/\p{Diacritic}/gu, "")
+    .toLowerCase();
+
+/**
+ * Cache of normalised texts, mainly group names, which every release compares with those in prices, rights
+ * and rules.
+ */
+const cache = new Map<string, string>();
+const maxCachedLookups = 10_000;
+const maxCachedLength = 100;
+
+/** Removes accents and capitals, so that "amelie" matches "Amélie". */
+export function foldForSearch(text: string): string {
+  if (text.length > maxCachedLength) return foldText(text);
+  const cached = cache.get(text);
+  if (cached !== undefined) return cached;
+  if (cache.size >= maxCachedLookups) cache.clear();
+  const folded = foldText(text);
+  cache.set(text, folded);
+  return folded;
+}
+
+/** Splits a search text into normalised words. A match must contain all of them. */
+export const splitSearchWords = (search: string): readonly string[] =>
+  foldForSearch(search)
+    .split(/\s+/)
+    .filter((word) => word !== "");

@@ -1,0 +1,16 @@
+// Detects a document sent twice by mistake: a user who sees nothing come out prints again, and would pay for
+// both.
+import type { Job } from "./job.ts";
+
+/** After this time, sending the same document again counts as an intended second print. */
+export const duplicateWindowMs = 30_000;
+
+/** Key that is equal for two submissions of one print: owner or address, document, title and options. */
+export function sameDocumentKey({ sender, document, title, ticket, activity }: Job): string {
+  const owner = sender.user === undefined ? ["address", sender.address] : ["user", sender.user];
+  const options = Object.entries(ticket).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return JSON.stringify([...owner, document?.hash, title, activity, options]);
+}
+
+/** Says whether a job's document was marked as sent twice. */
+export const isSentTwice = ({ document }: Job): boolean => document?.sentTwice === true;

@@ -1,0 +1,58 @@
+// Works out which user session at a copier can have made the pages counted between two readings. Pure.
+import type { UserId } from "../../domain/ids.ts";
+
+export interface CopierSession {
+  readonly user: UserId;
+  readonly activity?: string;
+  /** When the session began, in ms since 1970. */
+  readonly from: number;
+  /** When the session ended. Absent while the user is still signed in. */
+  readonly to?: number;
+}
+
+export interface ReadingInterval {
+  /** The times of the two readings, in ms since 1970. */
+  readonly since: number;
+  readonly until: number;
+  /** How long the copier's counters may lag behind the printed pages. */
+  readonly lateMs: number;
+  /** True where only people who are signed in can copy. */
+  readonly isLocked: boolean;
+}
+
+/**
+ * Finds the only session that can have made the pages. Returns "nobody" if none can, and "two" if several
+ * users or someone not signed in could have.
+ */
+export function findSessionForPages(
+  sessions: readonly CopierSession[],
+  interval: ReadingInterval,
+): CopierSession | "nobody" | "two" {
+  const { since, until, lateMs, isLocked } = interval;
+  const candidates = sessions.filter(
+    ({ from, to = Number.POSITIVE_INFINITY }) => from < until && to + lateMs > since,
+  );
+  const [first, ...others] = candidates;
+  if (!first) return "nobody";
+  if (others.some(({ user }) => user !== first.user)) return "two";
+  return isLocked || isCovered(candidates, interval) ? (candidates.at(-1) ?? first) : "two";
+}
+
+/**
+ * Says whether sessions cover the whole interval, in which case nobody can have copied without signing in.
+ */
+function isCovered(sessions: readonly CopierSession[], { since, until, lateMs }: ReadingInterval): boolean {
+  let covered = since;
+  for (const { from, to = Number.POSITIVE_INFINITY } of sessions.toSorted((a, b) => a.from - b.from)) {
+    if (from > covered) return false;
+    covered = Math.max(covered, to + lateMs);
+  }
+  return covered >= until;
+}
+
+/** Returns the sessions whose pages may still appear in the counters after `since`. */
+export const filterUnsettledSessions = (
+  sessions: readonly CopierSession[],
+  since: number,
+  lateMs: number,
+): readonly CopierSession[] => sessions.filter(({ to = Number.POSITIVE_INFINITY }) => to + lateMs > since);

@@ -1,0 +1,15 @@
+// Runs the steps of an import with bounded concurrency.
+
+/** Concurrent commands are committed in one batch; run sequentially, each would wait for the disk. */
+const concurrency = 64;
+
+export async function forEachConcurrently<T>(
+  items: readonly T[],
+  action: (item: T) => Promise<void>,
+): Promise<void> {
+  const waiting = items.values();
+  const worker = async (): Promise<void> => {
+    for (const item of waiting) await action(item);
+  };
+  await Promise.all(Array.from({ length: concurrency }, worker));
+}

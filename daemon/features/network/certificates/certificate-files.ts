@@ -1,0 +1,103 @@
+// Stores certificates and their keys in the box's secrets directory. Files are written atomically and only
+// the box can read them.
+import { mkdir, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { Fault } from "../../../runtime/faults.ts";
+import { replaceFile } from "../../../runtime/files.ts";
+import type { AcmeProblem, AcmeSettings } from "./acme.ts";
+import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle } from "./bundle.ts";
+
+/** own: signed by the box. uploaded: imported. acme: ordered at a server. */
+export const certificateSources = ["own", "uploaded", "acme"] as const;
+export type CertificateSource = (typeof certificateSources)[number];
+
+export interface AcmeAccount {
+  readonly settings: AcmeSettings;
+  readonly accountKey: string;
+  /** Consecutive failed orders since the last success. */
+  readonly failures: number;
+  readonly triedAt?: number;
+  readonly problem?: AcmeProblem;
+}
+
+/**
+ * Where the active certificate comes from. `acme` is set as soon as ACME is configured, but `source` changes
+ * only when its certificate arrives.
+ */
+export interface CertificateChoice {
+  readonly source: CertificateSource;
+  readonly acme?: AcmeAccount;
+}
+
+export type BundleName = CertificateSource | "authority";
+
+/**
+ * Says whether a file is one of the TLS files included in backups, so that devices still trust the box after
+ * a restore on other hardware.
+ */
+export const isCertificateFile = (name: string): boolean =>
+  /^secrets\/tls\/((own|uploaded|acme|authority)\.pem|chosen\.json)$/.test(name);
+
+/** Reads and writes the files in `secrets/tls` of the data directory. */
+export class CertificateFiles {
+  readonly #directory: string;
+
+  constructor(data: string) {
+    this.#directory = join(data, "secrets", "tls");
+  }
+
+  async open(): Promise<void> {
+    await mkdir(this.#directory, { recursive: true, mode: 0o700 });
+  }
+
+  /**
+   * Reads a bundle, or returns undefined if it does not exist. Throws a data-damaged Fault if it is
+   * unreadable.
+   */
+  async bundle(name: BundleName): Promise<CertificateBundle | undefined> {
+    const text = await this.#read(`${name}.pem`);
+    if (text === undefined) return undefined;
+    try {
+      return parseCertificateBundle(text);
+    } catch (cause) {
+      throw this.#damagedFault(`${name}.pem`, cause);
+    }
+  }
+
+  async chosen(): Promise<CertificateChoice> {
+    const text = await this.#read("chosen.json");
+    try {
+      return text === undefined ? { source: "own" } : (JSON.parse(text) as CertificateChoice);
+    } catch (cause) {
+      throw this.#damagedFault("chosen.json", cause);
+    }
+  }
+
+  saveBundle(name: BundleName, bundle: CertificateBundle): Promise<void> {
+    return replaceFile(this.#path(`${name}.pem`), formatCertificateBundle(bundle));
+  }
+
+  saveChoice(chosen: CertificateChoice): Promise<void> {
+    return replaceFile(this.#path("chosen.json"), JSON.stringify(chosen));
+  }
+
+  deleteBundle(name: BundleName): Promise<void> {
+    return rm(this.#path(`${name}.pem`), { force: true });
+  }
+
+  #path(file: string): string {
+    return join(this.#directory, file);
+  }
+
+  #read(file: string): Promise<string | undefined> {
+    return readFile(this.#path(file), "utf8").catch((error: NodeJS.ErrnoException) => {
+      if (error.code === "ENOENT") return undefined;
+      throw error;
+    });
+  }
+
+  #damagedFault(file: string, cause: unknown): Fault {
+    const message = `${this.#path(file)} is damaged. Put it back from a backup, or delete it: the box then makes a new one`;
+    return new Fault("data-damaged", message, { retry: "never", cause });
+  }
+}

@@ -1,0 +1,75 @@
+// Pays out coins: debits the credit first, runs the hoppers, then re-credits whatever they did not dispense.
+// Hoppers keep a lifetime coin count, so after a crash the box can tell how many coins came out.
+import type { Hopper } from "../../../../devices/index.ts";
+import type { Accounting } from "../../../accounting.ts";
+import type { CommandId, TillName } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { CashMovement, HopperOrder } from "./cash-record.ts";
+
+export interface CoinPayOutParts {
+  readonly accounting: Pick<Accounting, "execute">;
+  readonly till: TillName;
+  readonly title: string;
+  readonly by: Actor;
+  /** The id stored in the device's cash file, used in command ids. */
+  readonly file: string;
+  readonly hoppers: readonly Hopper[];
+}
+
+/** The most coins one hopper is asked for at a time. */
+const maxCoinsPerHopper = 50;
+
+/** Splits an amount across the hoppers, largest coins first. Unresponsive hoppers are skipped. */
+export async function planHopperOrders(
+  hoppers: readonly Hopper[],
+  cents: number,
+): Promise<readonly HopperOrder[]> {
+  const orders: HopperOrder[] = [];
+  let rest = cents;
+  for (const hopper of hoppers.toSorted((a, b) => b.cents - a.cents)) {
+    const coins = Math.min(maxCoinsPerHopper, Math.floor(rest / hopper.cents));
+    const before = coins > 0 ? await hopper.countDispensed().catch(() => undefined) : undefined;
+    if (before === undefined) continue;
+    orders.push({ hopper: hopper.name, cents: hopper.cents, coins, before });
+    rest -= coins * hopper.cents;
+  }
+  return orders;
+}
+
+/**
+ * Pays out coins and returns the amount dispensed. If `shouldDispense` is false, it only counts what an
+ * interrupted pay-out dispensed.
+ */
+export async function payOutCoins(
+  { accounting, till, title, by, file, hoppers }: CoinPayOutParts,
+  { n, user, amount, orders }: Extract<CashMovement, { kind: "back" }>,
+  shouldDispense: boolean,
+): Promise<Money> {
+  const id = `coin.${file}.${n}` as CommandId;
+  const debit = await accounting.execute({ name: "pay-out-cash", by, id, till, user, amount, reason: title });
+  if (isRefusal(debit)) return zero;
+  let dispensedCents = 0;
+  for (const { hopper: name, cents, coins, before } of orders) {
+    const hopper = hoppers.find((each) => each.name === name);
+    if (!hopper) throw new Error(`${name} is not there`);
+    if (shouldDispense) await hopper.give(coins);
+    dispensedCents += Math.min(coins, Math.max(0, (await hopper.countDispensed()) - before)) * cents;
+  }
+  const rest = money(amount - (dispensedCents * currencyUnit) / 100);
+  if (rest > 0) {
+    const refund = await accounting.execute({
+      name: "top-up",
+      by,
+      id: `${id}.rest` as CommandId,
+      user,
+      amount: rest,
+      reason: title,
+      till: { name: till, form: "cash" },
+    });
+    if (isRefusal(refund))
+      throw new Error(`coins that did not come out cannot be credited: ${refund.refused}`);
+  }
+  return money(amount - rest);
+}

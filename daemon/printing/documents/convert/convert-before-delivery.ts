@@ -1,0 +1,113 @@
+// Converts a document before delivery if its printer needs that. Nothing is sent or recorded until conversion
+// is complete, so after a failure the job stays held and is not charged. The result waits in an unlinked
+// file, encrypted with a key that only this process has.
+import type { Accounting } from "../../../accounting.ts";
+import {
+  type ConversionSpec,
+  isRasterRewrite,
+  listRequiredEngines,
+  type PrintPlan,
+  planPrint,
+} from "../../../domain/conversion.ts";
+import { defined } from "../../../domain/defined.ts";
+import { copiesOf, passThroughFormats } from "../../../domain/document.ts";
+import type { Evidence } from "../../../domain/evidence.ts";
+import { trustedCapabilities } from "../../../domain/format-support.ts";
+import type { Log } from "../../../runtime/log.ts";
+import type { Delivery } from "../../jobs/delivery.ts";
+import type { Deliver } from "../../jobs/release.ts";
+import type { PrintOrder } from "../../printers/drivers/contract.ts";
+import type { Inspection } from "../inspect/inspection.ts";
+import type { Conversion } from "./conversion.ts";
+import { withPdf } from "./printable.ts";
+
+export interface ConversionDeps {
+  readonly accounting: Pick<Accounting, "query">;
+  readonly conversion: Pick<Conversion, "make" | "order">;
+  readonly toPdf: Inspection["toPdf"];
+  readonly log: Pick<Log, "info">;
+}
+
+type Rest = [Parameters<Deliver>[1], Parameters<Deliver>[2], Parameters<Deliver>[3]];
+
+/** Wraps `deliver`, so that a document is converted first where its printer needs that. */
+export function withConversion(
+  { accounting, conversion, toPdf, log }: ConversionDeps,
+  deliver: Delivery["deliver"],
+): Deliver {
+  /** Converts `source` (a PDF or a raster), then delivers the result with the settings in `order`. */
+  const convertAndDeliver = async (
+    conversionOrder: ConversionSpec,
+    source: PrintOrder,
+    order: PrintOrder,
+    ...rest: Rest
+  ): Promise<Evidence> => {
+    const [job, { printer }, { signal }] = rest;
+    const converted = await conversion.make(conversionOrder, source, signal);
+    log.info("made for the printer", {
+      job: job.id,
+      printer,
+      target: conversionOrder.target,
+      bytes: converted.bytes,
+    });
+    try {
+      const repeated = conversionOrder.copies > 1 ? { repeated: true as const } : {};
+      return await deliver(
+        { ...order, ...repeated, bytes: converted.bytes, document: () => converted.read() },
+        ...rest,
+      );
+    } finally {
+      await converted.close();
+    }
+  };
+  /**
+   * Delivers a format that only printers can render (PCL). It is sent unchanged except for its commands for
+   * sides, copies and paper.
+   */
+  const rewriteAndDeliver = async (
+    { ticket, told }: PrintPlan,
+    order: Parameters<Deliver>[0],
+    ...rest: Rest
+  ): Promise<Evidence> => {
+    const [, { facts }] = rest;
+    const copies = copiesOf(facts, ticket);
+    const ownSides = facts.ownSides ?? "one-sided";
+    const converted = await conversion.order(order.format, order, {
+      ...(told.copies === copies ? {} : { copies }),
+      ...(ticket.sides === ownSides ? {} : { sides: ticket.sides }),
+      ...defined({ media: ticket.media, usualMedia: facts.mediaInside }),
+    });
+    try {
+      return await deliver(
+        { ...order, ticket: told, bytes: converted.bytes, document: () => converted.read() },
+        ...rest,
+      );
+    } finally {
+      await converted.close();
+    }
+  };
+  return (order, ...rest) => {
+    const [, reservation, { signal }] = rest;
+    const { ticket, facts, printer } = reservation;
+    const capabilities = trustedCapabilities(accounting.query({ name: "printer", printer }));
+    const plan = planPrint(ticket, facts, order.format, capabilities, accounting.query({ name: "engines" }));
+    if (!("lacks" in plan) && passThroughFormats.includes(order.format))
+      return rewriteAndDeliver(plan, order, ...rest);
+    // The driver checks the printer's current capabilities once more
+    // (`daemon/printing/printers/drivers/ipp.ts`).
+    if ("lacks" in plan || !plan.making) return deliver(order, ...rest);
+    const { making: conversionOrder, told, format } = plan;
+    if (isRasterRewrite(conversionOrder, order.format))
+      return convertAndDeliver(conversionOrder, order, { ...order, ticket: told, format }, ...rest);
+    const engines = listRequiredEngines(conversionOrder, order.format);
+    const deliverPdf = (pdf: PrintOrder): Promise<Evidence> => {
+      const printerOrder = { ...pdf, ticket: told, format };
+      return engines.includes("ghostscript")
+        ? convertAndDeliver(conversionOrder, pdf, printerOrder, ...rest)
+        : deliver(printerOrder, ...rest);
+    };
+    const needsPdf =
+      engines.includes("rasters") || (facts.needsCorrection && order.format === "application/pdf");
+    return needsPdf ? withPdf(order, reservation, toPdf, signal, deliverPdf) : deliverPdf(order);
+  };
+}

@@ -1,0 +1,63 @@
+// Runs an external converter program in a second sandbox, nested inside the inspector's own.
+import { once } from "node:events";
+import type { Readable } from "node:stream";
+import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
+import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
+import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+
+export interface ConverterLimits {
+  readonly mostBytes: number;
+  /** CPU time limit, which stops documents crafted to exhaust the converter. */
+  readonly cpuSeconds: number;
+  readonly addressBytes?: number;
+  /** Called with the end of the program's stderr, if the program succeeded. */
+  readonly hear?: (stderrTail: string) => void;
+}
+
+const maxStderrChars = 4_096;
+
+/** Enough for Ghostscript on a page with many images, and for the other converters. */
+const defaultAddressBytes = 768 * 1024 * 1024;
+
+const maxOpenFiles = 256;
+
+const firstSignalCode = 128;
+
+/**
+ * Runs the program with the document on file descriptor 3. On success returns its stdout, which the caller
+ * must close. `codes` maps exit codes to refusals.
+ */
+export async function runConverter(
+  sandbox: Sandbox,
+  program: string,
+  args: readonly string[],
+  document: HeldDocument,
+  { mostBytes, cpuSeconds, addressBytes = defaultAddressBytes, hear }: ConverterLimits,
+  codes: Readonly<Record<number, RefusalCode>> = {},
+): Promise<HeldDocument | Refusal> {
+  const child = startConfined(sandbox, program, args, {
+    limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: mostBytes },
+    stdio: ["ignore", "pipe", hear ? "pipe" : "ignore", document.file()],
+    nested: true,
+  });
+  let stderrTail = "";
+  child.stderr
+    ?.setEncoding("latin1")
+    .on("data", (text: string) => (stderrTail = `${stderrTail}${text}`.slice(-maxStderrChars)));
+  const ended = once(child, hear ? "close" : "exit").catch(() => [undefined]);
+  const output = await holdDocument(child.stdout as Readable, { mostBytes, directory: tmpfsDirectory });
+  if (isRefusal(output)) {
+    killGroup(child);
+    return output;
+  }
+  const [code] = await ended;
+  if (code === 0) hear?.(stderrTail);
+  if (code === 0) return output;
+  output.close();
+  // An ordinary exit code means the document is damaged. A limit or a crash kills the program with a signal,
+  // which a shell reports as a code of 128 or more.
+  return refuse(
+    codes[code] ??
+      (typeof code === "number" && code < firstSignalCode ? "document-damaged" : "document-unreadable"),
+  );
+}

@@ -1,0 +1,85 @@
+// Finds the programs and files on this machine that conversion to PDF needs. It is separate from the
+// conversion code, which only inspector processes load.
+import { constants, existsSync, realpathSync } from "node:fs";
+import { access } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { type DocumentFormat, officeFormats } from "../../../domain/document.ts";
+import { findProgram, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
+
+/** Font of Debian's fonts-dejavu-core. */
+export const textFont = "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf";
+
+/** Converters of this machine by format, as full paths. JSON-safe. */
+export interface PdfConverters {
+  readonly sandbox: Sandbox;
+  readonly found: Readonly<Partial<Record<DocumentFormat, string>>>;
+}
+
+interface Requirements {
+  /** A format needs an external `program`, a data `file`, or neither. */
+  readonly program?: string;
+  readonly file?: string;
+  /** A file that must be in the program's folder. */
+  readonly part?: string;
+  /**
+   * The program opens files that a document names, so it may run only in a sandbox that hides the box's
+   * files.
+   */
+  readonly curious?: true;
+}
+
+/** The library in LibreOffice's program folder that reads a format. Debian packages each one separately. */
+const libreOfficeLibraryFor = (format: DocumentFormat): string =>
+  /spreadsheet/.test(format) ? "libsclo.so" : /presentation/.test(format) ? "libsdlo.so" : "libswlo.so";
+
+/**
+ * Says whether a LibreOffice library is installed, by following the program's symlink to its folder. With any
+ * other packaging, all are assumed to be present.
+ */
+function hasLibreOfficeLibrary(program: string, part: string): boolean {
+  const folder = dirname(realpathSync(program));
+  return existsSync(join(folder, part)) || !existsSync(join(folder, "soffice.bin"));
+}
+
+const requirementsByFormat: Readonly<Partial<Record<DocumentFormat, Requirements>>> = {
+  ...Object.fromEntries(
+    officeFormats.map((format) => [
+      format,
+      { program: "soffice", curious: true, part: libreOfficeLibraryFor(format) } as const,
+    ]),
+  ),
+  "application/postscript": { program: "gs" },
+  "image/tiff": { program: "tiff2pdf" },
+  "image/heic": { program: "heif-convert" },
+  // Formats below are converted only for printers that do not take them.
+  "image/jpeg": {},
+  "image/pwg-raster": {},
+  "image/urf": {},
+  "image/png": {},
+  "text/plain": { file: textFont },
+};
+
+/**
+ * Finds the programs and files that convert each format to PDF. Programs are used only if the sandbox can
+ * limit their temporary files.
+ */
+export async function findPdfConverters(sandbox: Sandbox): Promise<PdfConverters> {
+  const find = async ({ program, file, part, curious }: Requirements): Promise<string | undefined> => {
+    if (curious && sandbox.bubblewrap === undefined) return undefined;
+    if (program !== undefined) {
+      const path = hasScratch(sandbox) ? await findProgram(program) : undefined;
+      return path !== undefined && part !== undefined && !hasLibreOfficeLibrary(path, part)
+        ? undefined
+        : path;
+    }
+    if (file === undefined) return "";
+    return access(file, constants.R_OK).then(
+      () => file,
+      () => undefined,
+    );
+  };
+  const found = await Promise.all(
+    Object.entries(requirementsByFormat).map(async ([format, each]) => [format, await find(each)] as const),
+  );
+  return { sandbox, found: Object.fromEntries(found.filter(([, path]) => path !== undefined)) };
+}

@@ -1,0 +1,65 @@
+// Converts test pages and calibration prints, which are PDFs, for printers that do not accept PDF.
+import { type ConversionEngine, type PrintPlan, planPrint } from "../../../domain/conversion.ts";
+import type { PackedFacts } from "../../../domain/document.ts";
+import { capabilitiesForFormat, type FormatSupport } from "../../../domain/format-support.ts";
+import type { Capabilities } from "../../../domain/printing.ts";
+import type { PrinterDevice, PrintOrder } from "../../printers/drivers/contract.ts";
+import type { Conversion } from "./conversion.ts";
+
+const pdf = "application/pdf";
+
+/** Describes a test print as A4 colour pages, as many as one copy has. */
+const factsOf = ({ expected }: Pick<PrintOrder, "expected">): PackedFacts => ({
+  pages: "A".repeat(expected.impressions / expected.copies),
+  copiesInside: 1,
+  engine: "own",
+});
+
+/** A test page can have as many copies as the printer supports for the format that it actually receives. */
+const supportOf = (capabilities: Capabilities, format: string): FormatSupport => ({
+  copies: capabilitiesForFormat(capabilities, format).copies,
+});
+
+/** Wraps a printer so that it appears to accept PDF, if this box can convert PDF for it. */
+export function withPdfSupport(
+  device: PrinterDevice,
+  conversion: Pick<Conversion, "make">,
+  engines: readonly ConversionEngine[],
+): PrinterDevice {
+  const planFor = (
+    { ticket, expected }: Pick<PrintOrder, "ticket" | "expected">,
+    capabilities: Capabilities,
+  ): PrintPlan | undefined => {
+    const plan = planPrint(ticket, factsOf({ expected }), pdf, capabilities, engines);
+    return "lacks" in plan ? undefined : plan;
+  };
+  return {
+    ...device,
+    async capabilities(signal) {
+      const capabilities = await device.capabilities(signal);
+      const ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 } as const;
+      const plan = planFor({ ticket, expected: { impressions: 1, copies: 1, duplex: false } }, capabilities);
+      return plan?.making
+        ? {
+            ...capabilities,
+            formats: [...capabilities.formats, pdf],
+            byFormat: { ...capabilities.byFormat, [pdf]: supportOf(capabilities, plan.format) },
+          }
+        : capabilities;
+    },
+    async print(order, following) {
+      const plan = planFor(order, await device.capabilities(following.signal));
+      if (!plan?.making) return device.print(order, following);
+      const converted = await conversion.make(plan.making, order, following.signal);
+      const { told: ticket, format } = plan;
+      try {
+        return await device.print(
+          { ...order, ticket, format, bytes: converted.bytes, document: () => converted.read() },
+          following,
+        );
+      } finally {
+        await converted.close();
+      }
+    },
+  };
+}

@@ -1,0 +1,251 @@
+// Sends SNMP requests to one agent over UDP, one at a time. Lost packets are retried, and the number of
+// requests is bounded whatever the agent returns.
+import { createSocket, type Socket } from "node:dgram";
+import { lookup } from "node:dns/promises";
+import type { Clock } from "../../../runtime/clock.ts";
+import { createUnreachableFault, Fault, type PrinterTrouble } from "../../../runtime/faults.ts";
+import type { Guard } from "../../../runtime/outgoing/guard.ts";
+import type { Random } from "../../../runtime/random.ts";
+import type { SnmpValue } from "./ber.ts";
+import {
+  type Binding,
+  decodeSnmpResponse,
+  encodeGetNext,
+  type SnmpResponse,
+  type SnmpRows,
+  type SnmpVersion,
+  snmpVersions,
+} from "./codec.ts";
+import { SnmpSession } from "./session.ts";
+
+/** The community string and port for SNMP agents. */
+export interface SnmpAccess {
+  /** The password of SNMP v1 and v2c. Never logged. */
+  readonly community: string;
+  readonly port: number;
+}
+
+export interface SnmpDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly access: SnmpAccess;
+  readonly guard?: Guard;
+  /** The v3 session with this agent. If omitted, the community string is used. */
+  readonly session?: SnmpSession;
+  /** Overrides the limit on requests per connection, for reading long tables. */
+  readonly maxQuestions?: number;
+}
+
+/**
+ * The timeout of each attempt. There are two because packets get lost, and a sleeping printer answers only
+ * the second request.
+ */
+const attemptTimeoutsMs = [400, 800];
+/** Timeout for the v3 probe, short because the agent has already had time to wake up. */
+const v3ProbeTimeoutMs = 200;
+/**
+ * Enough v3 round trips to learn the agent's engine id and clock, to relearn both if the device was replaced,
+ * and for two lost packets.
+ */
+const maxV3Attempts = 6;
+/** Enough requests for any real agent, while still ending an endless table. */
+const defaultMaxRequests = 200;
+
+/** A UDP socket to one agent, used for the requests of one operation. */
+export class SnmpConnection {
+  readonly #deps: SnmpDeps;
+  readonly #socket: Socket;
+  readonly #signal: AbortSignal;
+  #version: SnmpVersion = snmpVersions.v2c;
+  #requestCount = 0;
+  #hasResponded = false;
+
+  private constructor(socket: Socket, deps: SnmpDeps, signal: AbortSignal) {
+    this.#socket = socket;
+    this.#deps = deps;
+    this.#signal = signal;
+  }
+
+  /**
+   * Runs `action` with a connection to this host, then closes it. Throws Fault printer-failed if nothing
+   * responds, and any error from `action`.
+   */
+  static async withConnection<T>(
+    host: string,
+    deps: SnmpDeps,
+    signal: AbortSignal,
+    action: (connection: SnmpConnection) => Promise<T>,
+  ): Promise<T> {
+    const { address, family } = await lookup(host.replace(/^\[|\]$/g, "")).catch((cause: unknown) => {
+      throw noResponseFault(cause);
+    });
+    const socket = createSocket({
+      type: family === 6 ? "udp6" : "udp4",
+      sendBlockList: deps.guard?.at(deps.access.port),
+    });
+    // This listener is never removed, because an error without a listener would crash the process.
+    socket.on("error", () => undefined);
+    try {
+      // A connected UDP socket receives only from this host, and learns at once if the port is closed.
+      await new Promise<void>((resolve, reject) => {
+        socket.connect(deps.access.port, address, (error?: Error) => (error ? reject(error) : resolve()));
+      }).catch((cause: unknown) => {
+        throw noResponseFault(cause);
+      });
+      return await action(new SnmpConnection(socket, deps, signal));
+    } finally {
+      socket.close();
+    }
+  }
+
+  /**
+   * Reads up to `maxRows` rows of the given columns of one table, tolerating empty cells. `after` is the
+   * index of the row to start after.
+   */
+  async rows(columns: readonly string[], maxRows: number, after?: string): Promise<SnmpRows> {
+    const rows = new Map<string, SnmpValue[]>();
+    let openColumns = columns.map((column, place) => ({
+      column,
+      place,
+      at: after === undefined ? column : `${column}.${after}`,
+    }));
+    for (let n = 0; n < maxRows && openColumns.length > 0; n++) {
+      const bindings = await this.#getNext(openColumns.map(({ at }) => at));
+      openColumns = openColumns.flatMap((cursor, i) => {
+        const { oid, value } = bindings[i] ?? { oid: "" };
+        // Each OID must be greater than the last, or the walk would never end.
+        if (value === undefined || !oid.startsWith(`${cursor.column}.`) || !isAfter(oid, cursor.at))
+          return [];
+        const index = oid.slice(cursor.column.length + 1);
+        const row = rows.get(index) ?? columns.map(() => undefined);
+        row[cursor.place] = value;
+        rows.set(index, row);
+        return [{ ...cursor, at: oid }];
+      });
+    }
+    return rows;
+  }
+
+  /** Reads the values of single instances, in the order of `oids`. */
+  async values(oids: readonly string[]): Promise<readonly SnmpValue[]> {
+    const bindings = await this.#getNext(oids.map(precedingOid));
+    return oids.map((oid, i) => (bindings[i]?.oid === oid ? bindings[i].value : undefined));
+  }
+
+  async #getNext(oids: readonly string[]): Promise<readonly Binding[]> {
+    if (++this.#requestCount > (this.#deps.maxQuestions ?? defaultMaxRequests))
+      throw new Fault("printer-failed", "SNMP answers without end", { retry: "never" });
+    const { error, bindings } = await this.#request(oids);
+    if (error === 0) return bindings.length === oids.length ? bindings : [];
+    // v1 rejects the whole request if one column has ended, so ask for each OID separately.
+    if (oids.length === 1) return [];
+    const singles: Binding[] = [];
+    for (const oid of oids) singles.push((await this.#getNext([oid]))[0] ?? { oid, value: undefined });
+    return singles;
+  }
+
+  /**
+   * Sends one GetNext, trying v2c and then v1, because old print servers ignore v2c. New ones may support
+   * only v3.
+   */
+  async #request(oids: readonly string[]): Promise<SnmpResponse> {
+    if (this.#deps.session) return this.#requestV3(this.#deps.session, oids);
+    for (const version of this.#hasResponded ? [this.#version] : [snmpVersions.v2c, snmpVersions.v1]) {
+      for (const wait of attemptTimeoutsMs) {
+        const id = this.#newId();
+        const request = encodeGetNext(version, this.#deps.access.community, id, oids);
+        const isOurs = (response?: SnmpResponse): SnmpResponse | undefined =>
+          response?.requestId === id ? response : undefined;
+        const response = await this.#exchange(request, (bytes) => isOurs(decodeSnmpResponse(bytes)), wait);
+        if (response === undefined) continue;
+        this.#hasResponded = true;
+        this.#version = version;
+        return response;
+      }
+      if (version === snmpVersions.v2c && !this.#hasResponded && (await this.#requiresV3()))
+        throw refusedFault("snmp-locked");
+    }
+    throw noResponseFault();
+  }
+
+  async #requiresV3(): Promise<boolean> {
+    const id = this.#newId();
+    const session = new SnmpSession({ name: "" }, this.#deps);
+    return (
+      (await this.#exchange(
+        session.buildRequest(id, []),
+        (bytes) => session.hear(bytes, id),
+        v3ProbeTimeoutMs,
+      )) === "again"
+    );
+  }
+
+  /** Sends one GetNext over v3, which first needs round trips to learn the agent's engine id and time. */
+  async #requestV3(session: SnmpSession, oids: readonly string[]): Promise<SnmpResponse> {
+    for (let tries = 0, silences = 0; tries < maxV3Attempts && silences < attemptTimeoutsMs.length; tries++) {
+      const id = this.#newId();
+      const result = await this.#exchange(
+        session.buildRequest(id, oids),
+        (bytes) => session.hear(bytes, id),
+        attemptTimeoutsMs[silences] ?? 0,
+      );
+      if (result === undefined) silences++;
+      else if (typeof result === "object") return result;
+      else if (result !== "again") throw refusedFault(result);
+    }
+    throw session.silence ? refusedFault(session.silence) : noResponseFault();
+  }
+
+  #newId(): number {
+    return new DataView(Uint8Array.from(this.#deps.random.bytes(4)).buffer).getUint32(0) >>> 1;
+  }
+
+  /** Sends one packet and waits for a response that `parse` accepts; undefined on timeout. */
+  #exchange<T>(
+    request: Uint8Array,
+    parse: (bytes: Uint8Array) => T | undefined,
+    waitMs: number,
+  ): Promise<T | undefined> {
+    const finished = new AbortController();
+    return new Promise<T | undefined>((resolve, reject) => {
+      const onMessage = (bytes: Uint8Array): void => {
+        const response = parse(bytes);
+        if (response !== undefined) resolve(response);
+      };
+      const fail = (cause: unknown): void => reject(noResponseFault(cause));
+      const onAbort = (): void => fail(this.#signal.reason);
+      this.#socket.on("message", onMessage).on("error", fail);
+      this.#signal.addEventListener("abort", onAbort);
+      const stopTimer = this.#deps.clock.after(waitMs, () => resolve(undefined));
+      finished.signal.addEventListener("abort", () => {
+        stopTimer();
+        this.#socket.off("message", onMessage).off("error", fail);
+        this.#signal.removeEventListener("abort", onAbort);
+      });
+      if (this.#signal.aborted) onAbort();
+      else this.#socket.send(request, (error) => error && fail(error));
+    }).finally(() => finished.abort());
+  }
+}
+
+const refusedFault = (trouble: PrinterTrouble): Fault =>
+  new Fault("printer-failed", `SNMP is refused: ${trouble}`, { retry: "later", trouble });
+
+const noResponseFault = (cause?: unknown): Fault => createUnreachableFault("SNMP is not answered", cause);
+
+/** The OID whose GetNext returns this instance: 1.7 for 1.7.0, and 1.7.2 for 1.7.3. */
+const precedingOid = (oid: string): string => {
+  const parent = oid.slice(0, oid.lastIndexOf("."));
+  const last = Number(oid.slice(oid.lastIndexOf(".") + 1));
+  return last === 0 ? parent : `${parent}.${last - 1}`;
+};
+
+function isAfter(oid: string, other: string): boolean {
+  const a = oid.split(".");
+  const b = other.split(".");
+  for (let i = 0; i < a.length; i++) {
+    if (b[i] === undefined) return true;
+    if (a[i] !== b[i]) return Number(a[i]) > Number(b[i]);
+  }
+  return false;
+}

@@ -1,2 +1,0 @@
-// Lets everything else that waits have its turn, amid long work on the main thread.
-export const othersTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

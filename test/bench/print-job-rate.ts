@@ -1,0 +1,64 @@
+// Benchmarks Print-Job on a real box against a minimal Node server that syncs the same bytes, and against
+// cupsd if it is installed. Each server has its own process, and they take turns within one run.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
+import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import type { Figure } from "./figure.ts";
+import { boxPeer, cupsPeer, fillServer, measureInTurns, rateFigure, roomyConfig } from "./print-job.ts";
+
+/**
+ * Files are removed only after all measurements: for a minute ext4 skips over recently freed inodes, which
+ * would slow the following turns.
+ */
+export async function runBenchmarks(): Promise<Figure[]> {
+  const left: string[] = [];
+  try {
+    return [...(await printJobFigures(1, left)), ...(await printJobFigures(8, left))];
+  } finally {
+    await Promise.all(left.map(removeDirectory));
+  }
+}
+
+/** Measures freshly started, empty servers. Their directories are added to `left`, to be removed later. */
+async function printJobFigures(connections: number, left: string[]): Promise<Figure[]> {
+  const folder = await newDirectory();
+  const box = await startBoxProcess({ config: roomyConfig });
+  left.push(folder, box.data);
+  const sink = await startSink(folder);
+  const cupsd = noCupsd() === false ? await startCupsd() : undefined;
+  try {
+    await furnishBox(box, `folder:${folder}`);
+    const mine = boxPeer(box);
+    const peers = [
+      mine,
+      { ...mine, url: sink.url, pid: sink.child.pid ?? 0 },
+      ...(cupsd ? [cupsPeer(cupsd)] : []),
+    ];
+    for (const peer of peers) await fillServer(peer);
+    const [rate = 0, plain = 0, cups] = await measureInTurns(peers, connections);
+    const name = `Print-Job, durable, ${connections} connection${connections > 1 ? "s" : ""}`;
+    const figures = [rateFigure(name, rate, plain, "a Node HTTP sink that fsyncs the same bytes")];
+    if (cups !== undefined)
+      figures.push(
+        rateFigure(`${name}, beside cupsd`, rate, cups, "cupsd holding the same jobs, without fsync"),
+      );
+    return figures;
+  } finally {
+    sink.child.kill();
+    await cupsd?.close();
+    await box.stop();
+  }
+}
+
+async function startSink(folder: string): Promise<{ child: ChildProcess; url: string }> {
+  const child = spawn(process.execPath, [join(import.meta.dirname, "sink-main.ts"), folder], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const [url] = (await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line")) as [
+    string,
+  ];
+  return { child, url };
+}

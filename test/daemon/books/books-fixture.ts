@@ -1,0 +1,81 @@
+// Opens a store, its accounting and its ledger in one directory, wired together as in a real box.
+import { join } from "node:path";
+import {
+  createExecutor,
+  type EmbeddedStore,
+  followProjection,
+  openEmbeddedStore,
+} from "../../../cluster/index.ts";
+import { BoxAccounting } from "../../../daemon/accounting.ts";
+import { anonymizeActionId, type Books, openBooks } from "../../../daemon/books/index.ts";
+import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../daemon/domain/ledger.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import { newSalt, systemRandom } from "../../../daemon/runtime/random.ts";
+import type { Command, Outcome } from "../../../daemon/state/commands.ts";
+import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
+import type { Stamp } from "../../../daemon/state/view.ts";
+
+export const incarnation = "i-1";
+export const ann = "u-ann" as UserId;
+const box = "box" as BoxId;
+const by: Actor = { kind: "operator", name: "test" };
+
+export interface BooksFixture {
+  readonly store: EmbeddedStore;
+  readonly accounting: BoxAccounting;
+  readonly books: Books;
+  topUp(id: string, amount: number): Promise<void>;
+  close(): Promise<void>;
+}
+
+const secrecy = { salt: () => newSalt(systemRandom), namelessAct: anonymizeActionId };
+
+/**
+ * Opens the fixture; the user Ann is created on the first opening. `passedMs` returns an offset that is added
+ * to the time of commands.
+ */
+export async function openBooksFixture(
+  directory: string,
+  passedMs: () => number = () => 0,
+): Promise<BooksFixture> {
+  const store = await openEmbeddedStore({ directory: join(directory, "store") });
+  const books = openBooks(join(directory, "books.sqlite"));
+  let at = 1_750_000_000_000;
+  const executor = createExecutor<Command, Outcome, Stamp>({
+    store,
+    projection: store.projection,
+    decide: (command, read, stamp) => decideOnKeys(command, read, { ...stamp, secrecy }, books.findCommand),
+    stamp: (order) => ({ at: at++ + passedMs(), box, order }),
+  });
+  const replica = followProjection({ store, projection: store.projection });
+  const accounting = new BoxAccounting({
+    now: Date.now,
+    store,
+    replica,
+    propose: (command) => executor.decided(command),
+  });
+  const must = async (command: Command): Promise<void> => {
+    const outcome = await accounting.execute(command);
+    if (isRefusal(outcome)) throw new Error(`${command.name} was refused: ${outcome.refused}`);
+  };
+  if (accounting.query({ name: "user", id: ann }) === undefined) {
+    await must({ name: "init-box", by, box, boxName: "box", incarnation, currency: "EUR" });
+    // The display name contains U+2028, which some parsers treat as a line break.
+    await must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann\u2028", limited: true });
+  }
+  return {
+    store,
+    accounting,
+    books,
+    topUp: (id, amount) =>
+      must({ name: "top-up", by, id: id as CommandId, user: ann, amount: money(amount), reason: "cash" }),
+    close: async () => {
+      accounting.close();
+      await replica.close();
+      books.close();
+      await store.close();
+    },
+  };
+}

@@ -1,0 +1,84 @@
+// Tests that a join token expires after fifteen minutes, even if the clock is changed or the issuing box
+// restarts.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Accounting } from "../../../daemon/accounting.ts";
+import { createJoinTokenExpiry } from "../../../daemon/boxes/join-token-expiry.ts";
+import { type BoxRecord, invitationMs, joinTokenMs } from "../../../daemon/domain/box.ts";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../daemon/domain/ledger.ts";
+import type { Command } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { answerQuery } from "../../../daemon/state/queries.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+import { box, World } from "../state/world.ts";
+
+const by: Actor = { kind: "operator", name: "ann" };
+
+function setUp() {
+  const world = new World();
+  world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
+  const accounting = {
+    ask: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    propose: async (command: Command) => world.execute(command),
+  } as unknown as Pick<Accounting, "query" | "execute">;
+  const clock = new ManualClock();
+  const start = () => createJoinTokenExpiry({ box, accounting, clock, log: { warn: () => undefined } });
+  const joins = (): BoxRecord =>
+    world.execute({
+      name: "join-box",
+      by,
+      hash: "h",
+      box: "b" as BoxId,
+      boxName: "b",
+      fingerprint: "f",
+      serial: "1",
+      addresses: [],
+      version: "1",
+      level: ownFeatureLevel,
+    }) as BoxRecord;
+  return { world, clock, start, joins };
+}
+
+test("the box that made it counts its time, while its clock is set back", async () => {
+  const { world, clock, start, joins } = setUp();
+  const tokens = start();
+  tokens.scheduleExpiry("h", by);
+  world.must({ name: "add-join-token", by, hash: "h" });
+  await tokens.endStaleTokens();
+  assert.ok(world.get("/q/join/h"), "one of this life stays");
+  clock.advance(joinTokenMs);
+  assert.deepEqual(joins(), { refused: "join-token-unknown" });
+});
+
+test("after a start it ends what it made before, and nothing that another box made", async () => {
+  const { world, start, joins } = setUp();
+  start().scheduleExpiry("h", by);
+  world.must({ name: "add-join-token", by, hash: "h" });
+  world.from = "box-9" as BoxId;
+  world.must({ name: "add-join-token", by, hash: "other" });
+  world.from = box;
+  await start().endStaleTokens();
+  assert.deepEqual(joins(), { refused: "join-token-unknown" });
+  assert.ok(world.get("/q/join/other"));
+});
+
+test("a token of a box from a list outlives a start, and ends after thirty days", async () => {
+  const { world, clock, start, joins } = setUp();
+  world.now = clock.now();
+  world.must({ name: "add-join-token", by, hash: "h", invited: { name: "library", place: "Rue du Port" } });
+  clock.advance(invitationMs - 1);
+  await start().endStaleTokens();
+  assert.ok(world.get("/q/join/h"));
+  clock.advance(1);
+  await start().endStaleTokens();
+  assert.deepEqual(joins(), { refused: "join-token-unknown" });
+});
+
+test("a box from a list comes in under the name and at the place that stand there", () => {
+  const { world, joins } = setUp();
+  world.must({ name: "add-join-token", by, hash: "h", invited: { name: "library", place: "Rue du Port" } });
+  const record = joins();
+  assert.deepEqual([record.name, record.place], ["library", "Rue du Port"]);
+  assert.deepEqual(joins(), { refused: "join-token-unknown" }, "once");
+});

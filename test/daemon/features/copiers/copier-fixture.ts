@@ -1,0 +1,154 @@
+// Fixture with a box's real API, state and copier service, on a clock that the test advances.
+import type { TestContext } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
+import type { CopierName, PrinterName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../../daemon/domain/ledger.ts";
+import type { CopierSessionHandle } from "../../../../daemon/features/copiers/copier-point.ts";
+import { Copiers } from "../../../../daemon/features/copiers/copiers.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { startCopier } from "../../../fakes/copier.ts";
+import type { layouts } from "../../../fakes/copier-layouts.ts";
+import { DeadlineError } from "../../../runner/deadline.ts";
+import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
+
+/** Name of the copier in these tests. */
+export const library = "library" as CopierName;
+/** Result of a trial in which all copies were counted correctly. */
+export const goodTrial = { at: 0, made: 3, counted: 3 } as const;
+const patienceMs = 60_000;
+
+/**
+ * A manual clock whose timeouts never fire, because test time passes faster than a real SNMP agent answers.
+ */
+class NoTimeoutClock extends ManualClock {
+  override timeout(): AbortSignal {
+    return new AbortController().signal;
+  }
+}
+
+/**
+ * Starts a furnished box with a copier at its terminal, and stops it when the test ends. `snmpPort` is the
+ * port of the simulated copier.
+ */
+export async function startCopierBox(t: TestContext, copier: Partial<Copier>, snmpPort = 0) {
+  const it = await startFurnishedApi();
+  const { deps, world } = it.box;
+  const clock = new NoTimeoutClock(systemClock.now());
+  const { execute: propose } = deps.accounting;
+  const telling: Accounting["execute"] = async (command) => {
+    const outcome = await propose(command);
+    if (command.name === "set-copier") it.box.tell({ kind: "config", revision: world.revision });
+    return outcome;
+  };
+  Object.assign(deps.accounting, { propose: telling });
+  let number = 0;
+  const copiers = new Copiers({
+    data: it.data,
+    accounting: deps.accounting,
+    box: deps.box,
+    clock,
+    random: systemRandom,
+    log: deps.log,
+    guard: new Guard(),
+    simulated: true,
+    titleOf: (service) => service,
+    nextNumber: async () => ++number,
+    snmp: { clock: systemClock, random: systemRandom, access: { community: "public", port: snmpPort } },
+  });
+  Object.assign(deps, { copiers, clock });
+  t.after(async () => {
+    await during(copiers.close());
+    await it[Symbol.asyncDispose]();
+  });
+
+  /** Advances the clock until the condition holds. */
+  async function passUntil(what: string, isSo: () => boolean): Promise<void> {
+    for (const start = systemClock.monotonic(); !isSo(); await systemClock.sleep(1)) {
+      if (systemClock.monotonic() - start > patienceMs) throw new DeadlineError(`waited for ${what}`);
+      clock.advance(250);
+    }
+  }
+  /** Advances the clock until the promise settles. */
+  async function during<T>(act: Promise<T>): Promise<T> {
+    let isOver = false;
+    void Promise.allSettled([act]).then(() => (isOver = true));
+    await passUntil("an answer", () => isOver);
+    return act;
+  }
+  const record = (): CopierRecord | undefined => copiers.point(library)?.record;
+  const jobs = (): readonly JobRow[] => world.rows.filter((row) => row.kind === "job");
+
+  const by = { kind: "operator", name: "test" } as const;
+  await telling({
+    name: "set-copier",
+    by,
+    copier: { name: library, address: "127.0.0.1", terminal: "hall" as TerminalName, ...copier },
+  });
+  await passUntil("the first look", () => record()?.look !== undefined);
+  const ann = deps.accounting.query({ name: "user-by-login", login: "ann" })?.id as UserId;
+  return {
+    it,
+    world,
+    by,
+    clock,
+    copiers,
+    ann,
+    passUntil,
+    during,
+    record,
+    jobs,
+    /** Sends an API request; `path` is relative to `/api/v1/`. */
+    call: (method: string, path: string, body?: unknown) =>
+      requestApi(it.web, method, `/api/v1/${path}`, { body }),
+    /** Signs Ann in at the copier. */
+    async signIn(): Promise<CopierSessionHandle | undefined> {
+      let isBegun = false;
+      const copied = (): void =>
+        void (isBegun ||= record()?.visits.some(({ to }) => to === undefined) === true);
+      const visit = copiers.visit("hall" as TerminalName, { user: ann, copied });
+      await passUntil("the visit", () => isBegun);
+      return visit;
+    },
+    /**
+     * Waits until the ledger has `rows` rows and no page is left to book. Returns each row's title, pages,
+     * login, charge and review reason.
+     */
+    async booked(rows: number): Promise<readonly unknown[]> {
+      await passUntil(`${rows} rows`, () => jobs().length >= rows && record()?.unbooked.length === 0);
+      return jobs().map(({ title, impressions, login, charged, review }) => [
+        title,
+        impressions,
+        login,
+        charged,
+        review,
+      ]);
+    },
+  };
+}
+
+/**
+ * Starts a box whose hall printer is a simulated vendor's copier behind `snmpd`, counted by the profile that
+ * has the layout's name.
+ */
+export async function startSnmpCopierBox(
+  t: TestContext,
+  layout: keyof typeof layouts,
+  more: Partial<Copier> = {},
+) {
+  const machine = await startCopier(layout);
+  const copier = {
+    interface: "counters",
+    profile: layout,
+    printer: "hall" as PrinterName,
+    trial: goodTrial,
+    ...more,
+  } as const;
+  const place = await startCopierBox(t, copier, machine.port).finally(() => t.after(() => machine.close()));
+  const status = async () => (await place.call("GET", "copiers")).json.copiers[0];
+  return { ...place, machine, status };
+}

@@ -1,0 +1,101 @@
+// Tests the network diagnostics against a real DNS server, time server and proxy on loopback, and against
+// silent ones.
+import assert from "node:assert/strict";
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { type TestContext, test } from "node:test";
+import {
+  testBoxName,
+  testNameLookup,
+  testProxy,
+  testTimeServer,
+} from "../../../../daemon/features/network/connectivity-tests.ts";
+import { buildNtpRequest, parseNtpResponse } from "../../../../daemon/features/network/sntp.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { parseHostAndPort } from "../../../../daemon/runtime/network-test.ts";
+import { startNameServer, startTimeServer } from "../../../fakes/site-servers.ts";
+
+test("a name server that knows a name, one that does not, and one that is silent", async (t) => {
+  const server = await startNameServer({ "printer.school.example": "192.0.2.7" });
+  t.after(() => server.close());
+  assert.deepEqual(await testNameLookup("printer.school.example", server.at), {
+    ok: true,
+    said: "name-found",
+    facts: { name: "printer.school.example", address: "192.0.2.7" },
+  });
+  assert.equal((await testNameLookup("nobody.school.example", server.at)).said, "name-unknown");
+  server.close();
+  assert.equal((await testNameLookup("printer.school.example", server.at)).said, "name-silent");
+  assert.equal((await testNameLookup("localhost", undefined)).said, "name-found", "by the machine's own");
+});
+
+test("the name of the boxes has to lead to one of them", async () => {
+  assert.equal((await testBoxName("localhost", ["192.0.2.7", "127.0.0.1"])).said, "name-of-box");
+  assert.equal((await testBoxName("localhost", ["192.0.2.7"])).said, "name-elsewhere");
+});
+
+test("a time server's answer says how far this clock is from it", async (t) => {
+  const answers = async (offsetMs: number, more = {}) => {
+    const server = await startTimeServer({ offsetMs, ...more });
+    t.after(() => server.close());
+    return testTimeServer(server.at, systemClock);
+  };
+  assert.equal((await answers(0)).said, "time-right");
+  const off = await answers(-90_000);
+  assert.equal(off.said, "time-off");
+  assert.ok(Math.abs(Number(off.facts?.["offset"]) + 90_000) < 2_000, String(off.facts?.["offset"]));
+  assert.equal((await answers(0, { stratum: 0 })).said, "time-refuses");
+  assert.equal((await answers(0, { stratum: 16 })).said, "time-unsynchronised");
+  assert.equal(
+    (await answers(0, { origin: false })).said,
+    "time-silent",
+    "an answer to another's question is none",
+  );
+  assert.equal((await testTimeServer("no.such.host.invalid", systemClock)).said, "host-unknown");
+});
+
+test("past 2036 the seconds of NTP begin anew and the offset is right all the same", () => {
+  const sentAt = Date.UTC(2036, 1, 7, 6, 30);
+  const request = buildNtpRequest(sentAt);
+  const reply = Buffer.alloc(48);
+  reply[0] = 0x24;
+  reply[1] = 2;
+  request.copy(reply, 24, 40, 48);
+  buildNtpRequest(sentAt + 1_000).copy(reply, 32, 40, 48);
+  buildNtpRequest(sentAt + 1_000).copy(reply, 40, 40, 48);
+  assert.deepEqual(parseNtpResponse(reply, request, sentAt, sentAt), { offsetMs: 1_000, stratum: 2 });
+});
+
+const startProxyWithStatus = async (t: TestContext, status: number): Promise<string> => {
+  const server = createServer((request, response) => {
+    response.statusCode = request.url?.startsWith("http://") ? status : 418;
+    response.end();
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  t.after(() => server.close());
+  return `127.0.0.1:${(server.address() as { port: number }).port}`;
+};
+
+test("a proxy that answers, wants a password, is a web server, or is not there", async (t) => {
+  const probeWith = async (status: number) =>
+    (await testProxy(await startProxyWithStatus(t, status), "example.org", systemClock)).said;
+  assert.equal(await probeWith(200), "proxy-answers");
+  assert.equal(await probeWith(502), "proxy-answers", "a page it cannot reach is no fault of the proxy's");
+  assert.equal(await probeWith(407), "proxy-password");
+  assert.equal(await probeWith(400), "proxy-refuses");
+  const closed = createSocket("udp4").bind(0, "127.0.0.1");
+  await once(closed, "listening");
+  t.after(() => closed.close());
+  assert.equal(
+    (await testProxy(`127.0.0.1:${closed.address().port}`, "example.org", systemClock)).said,
+    "proxy-silent",
+  );
+});
+
+test("hosts and ports as people write them", () => {
+  assert.deepEqual(parseHostAndPort(" ntp.example ", 123), { host: "ntp.example", port: 123 });
+  assert.deepEqual(parseHostAndPort("ntp.example:1123", 123), { host: "ntp.example", port: 1123 });
+  assert.deepEqual(parseHostAndPort("2001:db8::1", 123), { host: "2001:db8::1", port: 123 });
+  assert.deepEqual(parseHostAndPort("[2001:db8::1]:99", 123), { host: "2001:db8::1", port: 99 });
+});

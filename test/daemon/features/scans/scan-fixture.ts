@@ -1,0 +1,132 @@
+// Fixture for the scan service: a real scan store, two users, and a mail server that records what it
+// receives.
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import type { ScannerName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import type { Rights } from "../../../../daemon/domain/right.ts";
+import { noScanning, type Scanning } from "../../../../daemon/domain/scan.ts";
+import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
+import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
+import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { Mail, MailFailure } from "../../../../daemon/runtime/mail/smtp.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
+import { DeadlineError } from "../../../runner/deadline.ts";
+
+export const amelie = "u-amelie" as UserId;
+export const hugo = "u-hugo" as UserId;
+export const hall = "hall" as TerminalName;
+export const scanner = "copier" as ScannerName;
+export const marker = "a line that no disk may hold";
+export const pdf = Buffer.from(`%PDF-1.4\n${marker}\n%%EOF\n`);
+export const people = new Map(
+  [amelie, hugo].map((id) => [
+    id,
+    {
+      id,
+      login: id.slice(2),
+      name: id,
+      groups: id === hugo ? ["guests"] : [],
+      email: `${id}@school.example`,
+    },
+  ]),
+);
+
+export interface ScanFixture {
+  readonly scans: Scans;
+  readonly visits: TerminalSessionLog;
+  readonly directory: string;
+  readonly mails: Mail[];
+  scanning: Scanning;
+  rights: Rights;
+  mailFails: MailFailure | undefined;
+  /** The scan store opened by the latest start. */
+  store: ScanStore;
+  /** If true, counting a scan's pages hangs until the box stops. */
+  isCountStuck: boolean;
+  isTiffDamaged: boolean;
+  again(): Promise<Scans>;
+}
+
+export async function createScanFixture(
+  t: TestContext,
+  clock: Clock = systemClock,
+  documentBytes = 1e6,
+): Promise<ScanFixture> {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
+  const visits = new TerminalSessionLog(clock);
+  const log = createLog({ level: "error", sink: { write: () => undefined } });
+  const open: Scans[] = [];
+  const start = async (): Promise<Scans> => {
+    const store = await ScanStore.open({
+      directory,
+      boxKey: new Uint8Array(32).fill(7),
+      clock,
+      random: systemRandom,
+      log,
+      limits: { documentBytes, totalBytes: 2e6, keepFreeBytes: 0 },
+    });
+    made.store = store;
+    const ask = ({ name, id }: { readonly name: string; readonly id?: UserId }): unknown =>
+      name === "scanning"
+        ? made.scanning
+        : name === "copiers"
+          ? []
+          : name === "rights"
+            ? made.rights
+            : id && people.get(id);
+    const scans = new Scans({
+      store,
+      visits,
+      clock,
+      log,
+      zone: "Europe/Paris",
+      language: () => "en",
+      keepDays: () => 14,
+      accounting: { ask } as unknown as ScansParts["accounting"],
+      secrets: { unseal: (text) => text },
+      mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
+      inspect: async (format, _open, _bytes, signal) => {
+        if (made.isCountStuck) await once(signal, "abort");
+        signal.throwIfAborted();
+        if (format === "image/tiff" && made.isTiffDamaged) return refuse("document-damaged");
+        return { pages: [{ color: false, size: "A4" }], copies: 1 } as never;
+      },
+    });
+    open.push(scans);
+    return scans;
+  };
+  const made = {
+    directory,
+    visits,
+    mails: [] as Mail[],
+    rights: {} as Rights,
+    mailFails: undefined as MailFailure | undefined,
+    again: start,
+    scanning: { ...noScanning, scanners: [{ name: scanner, terminal: hall }] } as Scanning,
+    scans: undefined as unknown as Scans,
+    store: undefined as unknown as ScanStore,
+    isCountStuck: false,
+    isTiffDamaged: false,
+  };
+  made.scans = await start();
+  t.after(async () => {
+    for (const scans of open) await scans.close();
+    await rm(directory, { recursive: true, force: true });
+  });
+  return made;
+}
+
+export async function until<T>(poll: () => T | undefined | false): Promise<T> {
+  for (let tries = 0; tries < 600; tries++) {
+    const found = poll();
+    if (found) return found;
+    await systemClock.sleep(50);
+  }
+  throw new DeadlineError("it never came");
+}

@@ -1,0 +1,155 @@
+// Fixture: a terminal with a payment device, on a manual clock. Its disk, the state and the adapter survive
+// simulated restarts of the box.
+
+import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
+import { money } from "../../../../../daemon/domain/money.ts";
+import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
+import type { CashlessParts } from "../../../../../daemon/features/tills/devices/interrupted.ts";
+import type { Closable, Driver, Timers } from "../../../../../devices/contract.ts";
+import type { DeviceFault } from "../../../../../devices/faults.ts";
+import { fakeBox } from "../../../../fakes/api-box.ts";
+import { ManualClock } from "../../../../fakes/clock.ts";
+import type { MdbAdapter } from "../../../../fakes/mdb-adapter.ts";
+
+export const user = "u-amelie" as UserId;
+const by = { kind: "operator", name: "test" } as const;
+const till = "coins-hall" as TillName;
+const never = (): Promise<never> => new Promise(() => undefined);
+
+export class PaymentTerminal {
+  readonly clock = new ManualClock();
+  readonly box = fakeBox(this.clock);
+  readonly faults: string[] = [];
+  disk: CashRecord = { id: "file", next: 1, waiting: [] };
+  device: Closable | undefined;
+  /** If false, the adapter's messages do not reach the box. */
+  isHeard = true;
+  /** Number of writes (to the disk, the state or the serial line) left before the simulated kill. */
+  stepsLeft = Number.POSITIVE_INFINITY;
+  /** If true, commands throw, as they do when the box is cut off. */
+  isCutOff = false;
+  readonly #adapter: MdbAdapter | undefined;
+  #generation = 0;
+  #commands = 0;
+
+  constructor(adapter?: MdbAdapter) {
+    this.#adapter = adapter;
+    const { world, deps } = this.box;
+    world.must({ name: "add-user", by, user, login: "amelie", displayName: "Amélie", limited: true });
+    world.must({
+      name: "set-till",
+      by,
+      till: { name: till, box: deps.box, mostADay: money(1_000_000), automatic: true, zone: "UTC" },
+    });
+  }
+
+  /** Simulates a kill, and returns the dependencies for the restarted program. */
+  restart(): CashlessParts {
+    this.kill();
+    this.stepsLeft = Number.POSITIVE_INFINITY;
+    const step = this.#createWriteGuard();
+    const { accounting, log } = this.box.deps;
+    const hall = this;
+    const file = {
+      get record() {
+        return hall.disk;
+      },
+      change: (change: (record: CashRecord) => CashRecord) =>
+        step(() => void (hall.disk = structuredClone(change(hall.disk)))),
+    };
+    const propose = (command: never) =>
+      step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.execute(command)));
+    return {
+      file: file as never,
+      accounting: { ask: accounting.query.bind(accounting), propose } as never,
+      by: { kind: "box", name: "box-1" },
+      till,
+      title: "Hall",
+      clock: this.clock,
+      log: log as never,
+      hasTill: async () => true,
+    };
+  }
+
+  kill(): void {
+    this.#generation++;
+  }
+
+  get isKilled(): boolean {
+    return this.stepsLeft < 0;
+  }
+
+  /** Opens the driver, and lets `ms` pass. */
+  async open(driver: Driver, reports: object, ms = 200): Promise<void> {
+    const life = this.#generation;
+    const step = this.#createWriteGuard();
+    const lives = (): boolean => life === this.#generation && !this.isKilled;
+    const port = {
+      open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => {
+        const reply = (bytes: Uint8Array): void => {
+          if (this.isHeard) this.clock.after(1, () => lives() && onData(bytes));
+        };
+        return {
+          write: (bytes: Uint8Array) => step(() => this.#adapter?.hear(bytes, reply)),
+          close: async () => undefined,
+        };
+      },
+    };
+    const lost = ({ code }: DeviceFault): void => {
+      this.faults.push(code);
+      void this.device?.close();
+    };
+    const timers: Timers = {
+      monotonic: () => this.clock.monotonic(),
+      after: (wait, act) => this.clock.after(wait, () => lives() && act()),
+    };
+    const prepared = driver.prepare({});
+    if (!("open" in prepared)) throw new Error(String(prepared.problems));
+    prepared
+      .open({ serial: async () => port } as never, { [driver.kind]: { ...reports, lost } } as never, timers)
+      .then((device) => (this.device = device), lost);
+    await this.pass(ms);
+  }
+
+  async pass(ms: number): Promise<void> {
+    const stepMs = ms <= 1_000 ? 10 : 100;
+    for (let left = ms; left > 0; left -= stepMs) {
+      await new Promise((resolve) => setImmediate(resolve));
+      this.clock.advance(stepMs);
+    }
+  }
+
+  /** The user's credit, in cents. */
+  get credit(): number {
+    return (this.box.deps.accounting.query({ name: "user-credit", user })?.spendable ?? 0) / 100;
+  }
+
+  /** Amounts in cents of the payments that are listed for comparison with the device's own report. */
+  get listed(): readonly number[] {
+    return (this.box.deps.accounting.query({ name: "till", till })?.state?.unclaimed ?? []).map(
+      ({ amount = 0 }) => amount / 100,
+    );
+  }
+
+  adjust(cents: number): void {
+    const id = `test-${this.#commands++}` as CommandId;
+    this.box.world.must({
+      name: "adjust",
+      by,
+      id,
+      user,
+      amount: money(cents * 100),
+      reason: "test",
+      own: true,
+    });
+  }
+
+  /**
+   * Returns a wrapper for each write; once the program is killed, the wrapper never runs the write and never
+   * resolves.
+   */
+  #createWriteGuard(): <T>(act: () => T | Promise<T>) => Promise<T> {
+    const life = this.#generation;
+    return async (act) => (life !== this.#generation || this.stepsLeft-- <= 0 ? never() : act());
+  }
+}

@@ -1,0 +1,233 @@
+// A small test cluster: an executor, and boxes whose links a test can cut. The journals are real and on disk;
+// time stands still until a test advances it.
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { defaultConfig } from "../../../config/index.ts";
+import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import type { Allowance } from "../../../daemon/domain/allowance.ts";
+import type { BoxId, CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
+import type { Job } from "../../../daemon/domain/job.ts";
+import { type Money, money } from "../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
+import type { Changes, ProposalAnswer } from "../../../daemon/offline/copy.ts";
+import {
+  type Offline,
+  type OfflineOptions,
+  offlinePolicy,
+  openOffline,
+} from "../../../daemon/offline/index.ts";
+import { Fault } from "../../../daemon/runtime/faults.ts";
+import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
+import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
+import { keys } from "../../../daemon/state/keys.ts";
+import { DeadlineError } from "../../runner/deadline.ts";
+import {
+  amelie,
+  asAmelie,
+  buildDocumentFacts,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../state/school.ts";
+import { type Cluster, creditAccount, TestCopy } from "./cluster.ts";
+import { newDirectory, silentLog } from "./journals.ts";
+
+export { amelie, asAmelie, operator } from "../state/school.ts";
+export { Cluster, creditAccount } from "./cluster.ts";
+
+/**
+ * State of a box's link. cut: commands fail as unavailable. mute: they are executed but fail as ambiguous.
+ * lost: they are not executed and fail as ambiguous. deaf: they are executed and never answered.
+ */
+type Link = "up" | "cut" | "mute" | "lost" | "deaf";
+
+interface PlaceParts {
+  readonly cluster: Cluster;
+  readonly box: BoxId;
+  readonly directory: string;
+  readonly copy: TestCopy;
+  readonly more: Partial<OfflineOptions>;
+  readonly t: TestContext;
+}
+
+export class OfflineBox {
+  readonly box: BoxId;
+  readonly cluster: Cluster;
+  readonly directory: string;
+  readonly copy: TestCopy;
+  readonly told: Changes[] = [];
+  link: Link = "up";
+  offline!: Offline;
+  readonly #parts: PlaceParts;
+
+  private constructor(parts: PlaceParts) {
+    this.#parts = parts;
+    this.cluster = parts.cluster;
+    this.box = parts.box;
+    this.directory = parts.directory;
+    this.copy = parts.copy;
+    this.cluster.boxes.push(this);
+  }
+
+  static async open(
+    t: TestContext,
+    cluster: Cluster,
+    name = "box-1",
+    more: Partial<OfflineOptions> = {},
+  ): Promise<OfflineBox> {
+    const box = name as BoxId;
+    if (!cluster.durable.keys.has(keys.epoch(box)))
+      await cluster.must(
+        { name: "init-box", by: operator, box, boxName: name, incarnation: "i-1", currency: "EUR" },
+        box,
+      );
+    const place = new OfflineBox({
+      cluster,
+      box,
+      directory: join(newDirectory(t), "journal"),
+      copy: new TestCopy(cluster.durable),
+      more,
+      t,
+    });
+    await place.start();
+    return place;
+  }
+
+  /** Starts or restarts the box from its own data directory, or from `directory` if given. */
+  async start(directory = this.directory): Promise<void> {
+    const commandsBefore = this.cluster.heard.length;
+    const offline = await openOffline({
+      directory,
+      box: this.box,
+      online: (command) => this.#online(command),
+      copy: this.copy,
+      decide: decideOnKeys,
+      policy: offlinePolicy(defaultConfig.cutOff),
+      clock: this.cluster.clock,
+      log: silentLog,
+      wanted: () => money(0),
+      ...this.#parts.more,
+    });
+    this.offline = offline;
+    this.#parts.t.after(() => offline.close());
+    offline.replica.follow((changes) => void this.told.push(changes));
+    await this.until(() =>
+      this.link === "cut"
+        ? offline.status.cutOff
+        : this.cluster.heard.length > commandsBefore ||
+          this.link !== "up" ||
+          offline.status.works === "nothing",
+    );
+  }
+
+  async #online(command: Command): Promise<ProposalAnswer> {
+    const link = this.link;
+    if (link === "cut") throw new Fault("store-unavailable", "cut", { retry: "later" });
+    if (link === "lost") throw new Fault("store-ambiguous", "lost", { retry: "later" });
+    const answer = await this.cluster.decide(this.box, command);
+    if (link === "deaf") await new Promise(() => {});
+    if (link === "mute") throw new Fault("store-ambiguous", "mute", { retry: "later" });
+    return answer;
+  }
+
+  /** Runs pending callbacks and advances the clock by `ms`, repeatedly, until the condition holds. */
+  async until(isMet: () => boolean, ms = 0): Promise<void> {
+    const deadline = performance.now() + 10_000;
+    for (let step = 0; step < 1 || !isMet(); step++) {
+      if (performance.now() > deadline) throw new DeadlineError(`waited in vain: ${isMet}`);
+      for (let i = 0; i < 20; i++) await new Promise((resolve) => setImmediate(resolve));
+      this.cluster.clock.advance(ms);
+    }
+  }
+
+  async ask<N extends CommandName>(command: Command<N>): Promise<Outcome<N>> {
+    return (await this.offline.propose(command)).outcome as Outcome<N>;
+  }
+
+  async must<N extends CommandName>(command: Command<N>): Promise<Exclude<Outcome<N>, { refused: unknown }>> {
+    const outcome = await this.ask(command);
+    if (isRefusal(outcome)) throw new Error(`${command.name} refused: ${JSON.stringify(outcome)}`);
+    return outcome as Exclude<Outcome<N>, { refused: unknown }>;
+  }
+
+  async cut(): Promise<void> {
+    this.link = "cut";
+    this.copy.holds = true;
+  }
+
+  async heal(): Promise<void> {
+    this.link = "up";
+    this.copy.goOn();
+    await this.until(() => !this.offline.status.cutOff && this.offline.status.undrained === 0, 300);
+  }
+
+  accept(id: string, sides = 3, user: UserId = amelie): Promise<Job> {
+    return this.must({
+      name: "accept-job",
+      by: { kind: "box", name: this.box },
+      job: { ...jobOf(id, buildDocumentFacts(sides), "named", user), spoolBox: this.box },
+    });
+  }
+
+  release(id: string): Promise<Outcome<"reserve">> {
+    return this.ask({ name: "reserve", by: asAmelie, job: id as JobId, printer: hall, settler: this.box });
+  }
+
+  async reserve(id: string): Promise<ReservationAnswer> {
+    const outcome = await this.release(id);
+    if (isRefusal(outcome)) throw new Error(JSON.stringify(outcome));
+    return outcome;
+  }
+
+  settle({ id }: ReservationAnswer, sides: number): Promise<SettlementAnswer> {
+    return this.must({
+      name: "settle",
+      by: asAmelie,
+      reservation: id,
+      evidence: printedEvidence(sides, "aborted"),
+    });
+  }
+
+  pay(id: string, amount: number): Promise<{ balance: Money }> {
+    return this.must({
+      name: "top-up",
+      by: operator,
+      id: id as CommandId,
+      user: amelie,
+      amount: money(amount),
+      reason: "cash",
+    });
+  }
+
+  /** Amélie's account as this box shows it. */
+  get seen(): Account {
+    return JSON.parse(this.offline.replica.get(keys.account(creditAccount))?.value as string) as Account;
+  }
+
+  get spendable(): number {
+    return availableCredit(this.seen);
+  }
+
+  job(id: string): Job | undefined {
+    const found = this.offline.replica.get(keys.job(id as JobId));
+    return found && (JSON.parse(found.value) as Job);
+  }
+
+  get allowance(): Allowance | undefined {
+    const found = this.cluster.durable.keys.get(keys.allowance(this.box, creditAccount));
+    return found && (JSON.parse(found.value) as Allowance);
+  }
+
+  /** Simulates Amélie at this box's terminal, and waits until the box has requested an allowance for her. */
+  async showPresence(): Promise<void> {
+    const asks = (): number =>
+      this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
+    const before = asks();
+    this.offline.notePresence(amelie);
+    await this.until(() => asks() > before);
+    await this.until(() => true);
+  }
+}

@@ -1,0 +1,140 @@
+// Fixture for jobs that print on arrival, without a card: real decisions, a simulated printer and inspector,
+// and a manual clock.
+import assert from "node:assert/strict";
+import type { Accounting } from "../../../daemon/accounting.ts";
+import { type DocumentFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import type { Evidence } from "../../../daemon/domain/evidence.ts";
+import type { CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type { Job } from "../../../daemon/domain/job.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
+import { Arrivals } from "../../../daemon/printing/jobs/accepted-jobs.ts";
+import { Releases } from "../../../daemon/printing/jobs/release.ts";
+import { Fault } from "../../../daemon/runtime/faults.ts";
+import { fakeBox } from "../../fakes/api-box.ts";
+import { ManualClock } from "../../fakes/clock.ts";
+import { box } from "../state/world.ts";
+import { discardingLog } from "./spool-fixture.ts";
+
+export const operator = { kind: "operator", name: "test" } as const;
+export const byBox = { kind: "box", name: box } as const;
+export const ann = "u-ann" as UserId;
+export const hall = "hall" as PrinterName;
+export const main = "main" as QueueName;
+export const second = 1_000;
+export const minute = 60_000;
+export const onePage: DocumentFacts = {
+  pages: [{ color: false, size: "a4" }],
+  copiesInside: 1,
+  engine: "test",
+};
+export const onePagePrinted: Evidence = {
+  source: "paper-log",
+  final: "completed",
+  impressions: 1,
+  sent: true,
+};
+export const unreadable: Refusal = { refused: "document-unreadable" };
+export const printerOffFault = new Fault("printer-failed", "no answer", { retry: "later" });
+
+/**
+ * Creates the fixture. `deliveries` and `inspections` are the results of successive deliveries and
+ * inspections; the last delivery result repeats.
+ */
+export function createArrivalsFixture(
+  mode: "direct" | "tracked" | "pull",
+  deliveries: readonly (Evidence | Fault)[],
+  inspections: readonly (DocumentFacts | Refusal | Fault)[] = [onePage],
+  marksTwice = false,
+) {
+  const clock = new ManualClock();
+  const { deps, world } = fakeBox(clock);
+  const { accounting } = deps;
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} },
+  });
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/paper" });
+  const queue = { name: main, mode, printers: [hall], leastStrength: "named", tell: "auto" } as const;
+  world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
+  world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as CommandId,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
+  const printer = { answers: true };
+  const leaving = new Set<JobId>();
+  const tried: number[] = [];
+  const releases = new Releases({
+    accounting,
+    spool: { read: () => assert.fail("the driver is played"), clearDelivery: async () => undefined },
+    deliver: async () => {
+      tried.push(clock.monotonic());
+      const play = deliveries[Math.min(tried.length, deliveries.length) - 1];
+      if (play === undefined || play instanceof Fault) throw play;
+      return play;
+    },
+    clock,
+    log: discardingLog,
+    box,
+  });
+  let looks = 0;
+  const begin = (): Arrivals =>
+    new Arrivals({
+      accounting,
+      spool: { read: () => assert.fail("the inspector is played"), keepPicture: async () => undefined },
+      inspect: async () => {
+        const found = inspections[Math.min(looks++, inspections.length - 1)];
+        if (found === undefined || found instanceof Fault) throw found;
+        return found;
+      },
+      releases,
+      answers: () => printer.answers,
+      recorded: () => undefined,
+      clock,
+      log: discardingLog,
+      box,
+      marksTwice: () => marksTwice,
+      isLeaving: (id) => leaving.has(id),
+      zone: "UTC",
+    });
+  const job: Job = {
+    id: "j1" as JobId,
+    number: 1,
+    queue: main,
+    title: "letter",
+    ticket: plainTicket,
+    spoolBox: box,
+    attempt: 0,
+    resolved: [],
+    sender: { strength: "proven", user: ann, named: "ann", address: "192.0.2.7" },
+    state: "pending-held",
+    reasons: [],
+    createdAt: clock.now(),
+    heldByClient: false,
+    document: { format: "application/pdf", bytes: 1, hash: "00" },
+  };
+  /** Advances the clock by `ms`, running a round every five seconds. */
+  const runFor = async (arrivals: Arrivals, ms: number): Promise<void> => {
+    for (let passed = 0; passed < ms; passed += 5 * second) {
+      clock.advance(5 * second);
+      arrivals.round();
+      for (let turns = 0; turns < 30; turns++) {
+        await new Promise((resolve) => setImmediate(resolve));
+        clock.advance(turns < 5 ? 50 : 0);
+      }
+    }
+  };
+  const still = () => accounting.query({ name: "job", id: job.id });
+  const act: Accounting["execute"] = async (command) => {
+    const outcome = await accounting.execute(command);
+    assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
+    return outcome;
+  };
+  return { accounting, act, printer, leaving, tried, begin, job, live: runFor, still, clock };
+}

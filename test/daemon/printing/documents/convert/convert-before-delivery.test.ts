@@ -1,0 +1,136 @@
+// Tests the conversion step between release and delivery: the document that the printer gets, and the charge
+// if it fails.
+import assert from "node:assert/strict";
+import { createReadStream, statSync } from "node:fs";
+import { test } from "node:test";
+import type { ConversionEngine } from "../../../../../daemon/domain/conversion.ts";
+import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts";
+import type { Evidence } from "../../../../../daemon/domain/evidence.ts";
+import type { PrinterName, QueueName, UserId } from "../../../../../daemon/domain/ids.ts";
+import { money } from "../../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import type { Conversion } from "../../../../../daemon/printing/documents/convert/conversion.ts";
+import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { Releases } from "../../../../../daemon/printing/jobs/release.ts";
+import type { PrintOrder } from "../../../../../daemon/printing/printers/drivers/contract.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { Fault } from "../../../../../daemon/runtime/faults.ts";
+import { reasonSentence } from "../../../../../daemon/words/reasons.ts";
+import { fakeBox } from "../../../../fakes/api-box.ts";
+import { ManualClock } from "../../../../fakes/clock.ts";
+import { fixture } from "../../../../fixtures/make.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { box } from "../../../state/world.ts";
+import { buildPrintOrder, createRecordingWatcher } from "../../printers/drivers/driver-fixture.ts";
+import { discardingLog } from "../../spool-fixture.ts";
+import { quietLog } from "../inspect/inspection-fixture.ts";
+import { createTestConversion } from "./conversion-fixture.ts";
+
+const able = { makeModel: "", color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
+const sent: Evidence = { source: "ipp", final: "completed", impressions: 2, sent: true };
+
+test("an iPhone's raster comes out of a printer of PCL, and of one of PDF without Ghostscript", {
+  skip: needs("gs"),
+}, async (t) => {
+  const inspection = createInspection({ clock: systemClock, log: quietLog });
+  t.after(() => inspection.close());
+  const conversion = await createTestConversion(t);
+  const { path, facts } = await fixture("color.urf");
+  assert.ok(facts);
+  const came: { order: PrintOrder; start: string }[] = [];
+  const print = async (
+    formats: string[],
+    engines: readonly ConversionEngine[],
+    color: "auto" | "monochrome",
+  ) => {
+    const ask = ({ name }: { name: string }) =>
+      name === "engines" ? engines : { capabilities: { ...able, formats } };
+    const deliver = withConversion(
+      { accounting: { query: ask as never }, conversion, toPdf: inspection.toPdf, log: quietLog },
+      async (order) => {
+        for await (const piece of order.document()) {
+          came.push({ order, start: Buffer.from(piece).toString("latin1", 0, 8) });
+          break;
+        }
+        return sent;
+      },
+    );
+    const order = {
+      ...buildPrintOrder(2),
+      format: "image/urf" as const,
+      bytes: statSync(path).size,
+      document: () => createReadStream(path),
+    };
+    const reservation = { ticket: { ...plainTicket, color }, facts: packFacts(facts), printer: "hall" };
+    return deliver(order, { id: "j" } as never, reservation as never, {
+      ...createRecordingWatcher(),
+      left: new AbortController().signal,
+    });
+  };
+  await print(["application/vnd.hp-PCL"], ["rasters", "ghostscript"], "monochrome");
+  await print(["application/pdf"], ["rasters"], "auto");
+  const [pcl, pdf] = came;
+  assert.deepEqual([pcl?.order.format, pcl?.start.slice(0, 2)], ["application/vnd.hp-PCL", "\x1bE"]);
+  assert.deepEqual([pdf?.order.format, pdf?.start], ["application/pdf", "%PDF-1.7"]);
+});
+
+test("a document that cannot be made leaves its job held and its owner's money alone, and says why in their language", async () => {
+  const { world, hold, deps } = fakeBox(new ManualClock());
+  const operator = { kind: "operator", name: "test" } as const;
+  const ann = "u-ann" as UserId;
+  const hall = "hall" as PrinterName;
+  world.must({
+    name: "set-price",
+    by: operator,
+    profile: { name: "default" as never, mono: money(500), color: money(2000), sizes: {} },
+  });
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://hall/ipp/print" });
+  const capabilities = { ...able, formats: ["image/pwg-raster"] };
+  world.must({ name: "report-printer", by: { kind: "box", name: box }, printer: hall, capabilities });
+  const queue = {
+    name: "main" as QueueName,
+    mode: "pull",
+    printers: [hall],
+    leastStrength: "named",
+    tell: "auto",
+  } as const;
+  world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
+  world.must({ name: "add-user", by: operator, user: ann, login: "ann", displayName: "Ann", limited: true });
+  world.must({
+    name: "top-up",
+    by: operator,
+    id: "c-1" as never,
+    user: ann,
+    amount: money(50_000),
+    reason: "cash",
+  });
+  const job = hold("letter", ann);
+
+  const accounting: typeof deps.accounting = {
+    ...deps.accounting,
+    query: ((query: { name: string }) =>
+      query.name === "engines" ? ["ghostscript"] : deps.accounting.query(query as never)) as never,
+    execute: deps.accounting.execute,
+  };
+  const conversion: Conversion = {
+    make: () => Promise.reject(new Fault("engine-failed", "it broke", { retry: "later" })),
+    order: () => assert.fail("it is no document in a printer's own language"),
+    keep: () => assert.fail("it is no driver's file"),
+    close: async () => {},
+  };
+  const deliver = withConversion(
+    { accounting, conversion, toPdf: () => assert.fail(), log: discardingLog },
+    () => assert.fail("nothing is sent"),
+  );
+  const spool = { read: () => assert.fail("nothing is read"), clearDelivery: async () => undefined } as never;
+  const releases = new Releases({ accounting, spool, deliver, clock: deps.clock, log: discardingLog, box });
+  const running = await releases.release({ job: job.id, printer: hall, ticket: plainTicket, by: operator });
+  assert.ok(!isRefusal(running), JSON.stringify(running));
+  const settled = await running.done;
+  assert.equal(settled.heldAgain, true);
+  const userCredit = accounting.query({ name: "user-credit", user: ann });
+  assert.deepEqual([userCredit?.balance, userCredit?.reserved], [50_000, 0]);
+  assert.match(reasonSentence("en", "engine-failed") ?? "", /couldn't be converted/);
+  assert.match(reasonSentence("fr", "engine-failed") ?? "", /converti/);
+});

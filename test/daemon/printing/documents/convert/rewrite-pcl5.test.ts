@@ -1,0 +1,55 @@
+// Tests rewriting a PCL 5 document so that it requests the ordered options once and is otherwise unchanged.
+import assert from "node:assert/strict";
+import { Readable } from "node:stream";
+import { test } from "node:test";
+import { type PclOrder, rewritePcl5 } from "../../../../../daemon/printing/documents/convert/rewrite-pcl5.ts";
+
+async function applyOrder(document: string, order: PclOrder, pieceBytes = 1_000): Promise<string> {
+  const pieces: Buffer[] = [];
+  for (let at = 0; at < document.length; at += pieceBytes)
+    pieces.push(Buffer.from(document.slice(at, at + pieceBytes), "latin1"));
+  const parts: Uint8Array[] = [];
+  for await (const part of rewritePcl5(Readable.from(pieces), order)) parts.push(part);
+  return Buffer.concat(parts).toString("latin1");
+}
+
+const a4 = "iso_a4_210x297mm";
+const long = "a word ".repeat(50);
+const table: readonly (readonly [what: string, document: string, order: PclOrder, expected: string])[] = [
+  ["copies are left to the job", "\x1bE\x1b&l3Xone\f\x1bE", {}, "\x1bEone\f\x1bE"],
+  ["copies are the document's", "\x1bE\x1b&l1Xone\f\x1bE", { copies: 12 }, "\x1bE\x1b&l12Xone\f\x1bE"],
+  [
+    "amid others of one escape",
+    "\x1bE\x1b&l26a2x1S\x1b(s12H",
+    { sides: "one-sided" },
+    "\x1bE\x1b&l0S\x1b&l26A\x1b&l0S\x1b(s12H",
+  ],
+  ["its own sides stay", "\x1bE\x1b&l2Sone", {}, "\x1bE\x1b&l2Sone"],
+  ["without a reset", long, { sides: "two-sided-long-edge" }, `\x1b&l1S${long}`],
+  ["data is no command", "\x1b*b9W\x1b&l3X\x1bEXx\x1b&l3X", {}, "\x1b*b9W\x1b&l3X\x1bEXx"],
+  ["another paper", "\x1bE\x1b&l1x2Aone\f\x1bE", { media: a4 }, "\x1bE\x1b&l26A\x1b&l26A\x1b&l60Fone\f\x1bE"],
+  [
+    "another paper, with lines of its own",
+    "\x1b&l8D\x1b&l2Aone",
+    { media: a4 },
+    "\x1b&l26A\x1b&l8D\x1b&l26Aone",
+  ],
+  [
+    "paper that PJL named",
+    "\x1bEone\f\x1b&l2Atwo",
+    { usualMedia: "iso_a3_297x420mm" },
+    "\x1bE\x1b&l27Aone\f\x1b&l2Atwo",
+  ],
+  [
+    "joined",
+    "\x1bE\x1b&l26Aa\f\x1bE\x1b&l26Ab\f\x1bE\x1b&l27Ac",
+    { isJoined: true },
+    "\x1bE\x1b&l26Aa\fb\f\x1b&l27Ac\x1bE",
+  ],
+];
+for (const [what, document, order, expected] of table) {
+  test(`what PCL 5 says of the job: ${what}`, async () => {
+    for (const pieceBytes of [1_000, 7, 1])
+      assert.equal(await applyOrder(document, order, pieceBytes), expected);
+  });
+}

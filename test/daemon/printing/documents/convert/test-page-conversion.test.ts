@@ -1,0 +1,29 @@
+// Tests calibrating a printer that accepts only Apple raster.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
+import { withPdfSupport } from "../../../../../daemon/printing/documents/convert/test-page-conversion.ts";
+import { sniffFormat } from "../../../../../daemon/printing/documents/sniff.ts";
+import { calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
+import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { startFakePrinter } from "../../../../fakes/printer.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { createTestConversion } from "./conversion-fixture.ts";
+
+test("a printer that takes no PDF learns the box how it counts", { skip: needs("gs") }, async (t) => {
+  const printer = await startFakePrinter({
+    formats: ["image/urf"],
+    urf: ["CP99"],
+    quirks: { counts: "copy" },
+  });
+  t.after(() => printer.close());
+  const device = createIppPrinter(printer.uri, { clock: systemClock, trust: { accept: async () => true } });
+  const following = { progress: () => undefined, signal: systemClock.timeout(60_000) };
+  const parts = { clock: systemClock, reference: () => "calibration.1" as ReservationId };
+  assert.deepEqual((await calibrate({ ...parts, device }, following)).lacks, ["document-format"]);
+  const taking = withPdfSupport(device, await createTestConversion(t), ["ghostscript"]);
+  const { profile } = await calibrate({ ...parts, device: taking }, following);
+  assert.equal(profile?.perCopy, true);
+  assert.deepEqual([...new Set(printer.documents.map(sniffFormat))], ["image/urf"]);
+});

@@ -1,0 +1,80 @@
+// Tests a terminal's texts for an unreachable printer or an unknown print result: they give the reason, and
+// claim no more than is known.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
+import type { PrinterName } from "../../../daemon/domain/ids.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import type { EndedView, Screen } from "../../../daemon/terminals/screen.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import type { Viewer } from "../../../daemon/terminals/viewer.ts";
+
+const reader: Viewer = { language: "en", currency: "EUR" };
+const printer = "hall" as PrinterName;
+const person = { person: "Ann" };
+const screenText = (screen: Screen): string => drawTextScreen(screen, reader).join(" ").replace(/\s+/g, " ");
+const twoLineText = (screen: Screen): string =>
+  drawTwoLinePages(screen, reader).flat().join(" ").replace(/\s+/g, " ");
+
+const waitingScreen = (ahead: number | undefined, reasons: readonly string[]): Screen => ({
+  state: "releasing",
+  title: "Report",
+  printer,
+  place: 1,
+  of: 1,
+  expected: 3,
+  reasons,
+  stopping: false,
+  progress: "waiting",
+  ...defined({ ahead }),
+  ...person,
+});
+
+test("who waits hears how many come before them, and why nothing moves", () => {
+  assert.match(screenText(waitingScreen(1, [])), /You're next/);
+  assert.match(screenText(waitingScreen(50, [])), /50 documents before yours/);
+  assert.doesNotMatch(screenText(waitingScreen(50, [])), /You're next|has stopped/);
+  assert.match(
+    screenText(waitingScreen(2, ["media-jam-error"])),
+    /2 documents before yours\. The printer has stopped: the paper is jammed/,
+  );
+  assert.match(twoLineText(waitingScreen(2, ["media-jam-error"])), /2 before you .*the paper is jammed/);
+  assert.match(screenText(waitingScreen(1, ["none"])), /has stopped: unknown reason/);
+});
+
+const resultScreen = (...ended: readonly Partial<EndedView>[]): Screen => ({
+  state: "result",
+  ended: ended.map((each) => ({
+    title: "Report",
+    printer,
+    expected: 3,
+    waits: false,
+    impressions: 0,
+    charged: money(0),
+    ...each,
+  })),
+  impressions: 0,
+  charged: money(0),
+  refunded: money(1500),
+  waiting: 0,
+  ...person,
+});
+
+for (const review of ["printer-lost", "stopped-without-count"]) {
+  test(`${review}: nothing was charged, and nobody says that nothing was printed`, () => {
+    const screen = resultScreen({ review, refunded: money(1500) });
+    for (const text of [screenText(screen), twoLineText(screen)]) {
+      assert.match(text, /The printer didn't confirm your document\. Nothing was charged\./);
+      assert.doesNotMatch(text, /Nothing was printed|Nothing printed|0 ?\/ ?3|didn't get|[Rr]efunded/);
+    }
+  });
+}
+
+test("a job that waits again says why nothing came out, where there are words for it", () => {
+  const silent = resultScreen({ waits: true, reasons: ["printer-unreachable"], refunded: money(1500) });
+  for (const text of [screenText(silent), twoLineText(silent)])
+    assert.match(text, /hall: it does not answer\./);
+  assert.match(screenText(silent), /Nothing was printed or charged/);
+  assert.doesNotMatch(screenText(resultScreen({ waits: true, reasons: ["job-canceled-by-user"] })), /hall:/);
+});

@@ -1,0 +1,84 @@
+// Types and builders for the users, printers and jobs of the in-memory terminal service.
+import { defined } from "../../../daemon/domain/defined.ts";
+import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import type { BoxId, JobId, QueueName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
+import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
+import type { Money } from "../../../daemon/domain/money.ts";
+import type { Quote } from "../../../daemon/domain/price.ts";
+import type { ReleaseMode } from "../../../daemon/domain/user.ts";
+import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
+import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
+
+export const terminalName = (name: string): TerminalName => name as TerminalName;
+
+export interface NewUser {
+  readonly login: string;
+  readonly name?: string;
+  readonly card?: string;
+  readonly code?: string;
+  readonly pin?: string;
+  /** The user's credit; unlimited if undefined. */
+  readonly credit?: Money;
+  readonly release?: ReleaseMode;
+  readonly titlesHidden?: boolean;
+  readonly moreTime?: boolean;
+}
+
+export interface NewJob {
+  readonly owner: string;
+  readonly title: string;
+  /**
+   * One letter per page, upper case for colour (domain/document.ts). Empty if the document is not inspected
+   * yet.
+   */
+  readonly pages: string;
+  readonly strength?: IdentityStrength;
+  readonly ticket?: Partial<Ticket>;
+  /** The only printers that accept the job; a refusal names the first. */
+  readonly only?: readonly string[];
+  readonly sentTwice?: true;
+  /** Password of the document; `pages` describes it once it is unlocked. */
+  readonly password?: string;
+  /** PIN that was sent with the job. */
+  readonly pin?: string;
+}
+
+export interface PrintingNow {
+  readonly request: ReleaseRequest;
+  readonly quote: Quote;
+  readonly tell: (progress: Progress) => void;
+  /** Ends the job at the printer, with `impressions` sides printed. */
+  readonly end: (impressions: number, review?: string) => void;
+  stopped: boolean;
+  left: boolean;
+}
+
+export function jobOf(
+  number: number,
+  { owner, title, pages, strength = "proven", ticket, sentTwice, password, pin }: NewJob,
+): Job {
+  const facts: PackedFacts = { pages, copiesInside: 1, engine: "test" };
+  return {
+    id: `j-${number}` as JobId,
+    number,
+    queue: "pull" as QueueName,
+    title,
+    state: "pending-held",
+    reasons: ["job-release-wait"],
+    sender: { strength, user: `u-${owner}` as UserId, named: owner, address: "192.0.2.1" },
+    ticket: { ...plainTicket, ...ticket },
+    document: {
+      format: "application/pdf",
+      bytes: 1000,
+      hash: "00",
+      ...(password === undefined ? (pages === "" ? {} : { facts }) : { problem: "document-password-error" }),
+      ...(sentTwice ? { sentTwice } : {}),
+    },
+    ...defined({ pin }),
+    spoolBox: "box" as BoxId,
+    attempt: 0,
+    createdAt: number * 1000,
+    heldByClient: false,
+    resolved: [],
+  };
+}

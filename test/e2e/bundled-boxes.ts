@@ -1,0 +1,15 @@
+// Prepares the bundled program from which all boxes of a test run or benchmark start.
+import { boxProgramEnv, bundleTestBox } from "../runner/box-program.ts";
+import { removeDirectory, startBoxProcess } from "./box-process.ts";
+
+/**
+ * Returns the environment for processes that start boxes. It first starts and stops one box, because Node
+ * saves its compile cache only on a clean exit.
+ */
+export async function prepareBundledBoxes(root: string): Promise<Readonly<Record<string, string>>> {
+  const program = await bundleTestBox(root);
+  const box = await startBoxProcess({ program });
+  await box.stop();
+  await removeDirectory(box.data);
+  return boxProgramEnv(program);
+}

@@ -1,0 +1,113 @@
+// Tests the job state that the box reports to a print server for a held job, which must not block the next
+// job. Sends two jobs in a row through a real CUPS.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { test } from "node:test";
+import { attribute, integer, keyword, numberOf } from "../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
+import { writeSimplePdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { sendIpp } from "../daemon/ipp/ipp-client.ts";
+import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
+import { needs } from "../setup/tools.ts";
+import { printJob, until } from "./box-process.ts";
+import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+
+const pages = (count: number): Uint8Array =>
+  writeSimplePdf(Array.from({ length: count }, (_, i) => `BT /F 24 Tf 72 720 Td (page ${i + 1}) Tj ET`));
+/** Options that print pages three and four of eight on one side. */
+const bothOnOne = [
+  integer("number-up", 2),
+  attribute("page-ranges", tags.rangeOfInteger, { from: 3, to: 4 }),
+];
+
+test("two chosen pages on a side, sent by a print server: they come out, on one side, at its price", {
+  skip: noCupsd(),
+  timeout: 120_000,
+}, async (t) => {
+  const { box, printer } = await startHall(t, { printer: { pages: 8 } });
+  const cups = await startCupsd(`${box.ready.ipp}/school`);
+  t.after(() => cups.close());
+  await printJob(cups.uri, pages(8), "amelie", "Essay", bothOnOne);
+  assert.deepEqual(
+    (await waitForPricedJobs(box, 1)).map(({ price, impressions }) => [price, impressions]),
+    [[500, 1]],
+  );
+  await releaseWithCard(box);
+  const [row] = await waitForEndedJobs(box);
+  assert.deepEqual([row?.ended, row?.charged], ["completed", 500]);
+  assert.deepEqual(
+    printer.paper.map((side) => side.pages),
+    [[3, 4]],
+  );
+});
+
+test("two chosen pages on a side, at the printer of a print server: the same, where it would choose among the sides", {
+  skip: noCupsd() || needs("gs"),
+  timeout: 120_000,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const cups = await startCupsd(undefined, "drv:///sample.drv/generic.ppd");
+  t.after(() => cups.close());
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" as never },
+    body: { uri: cups.uri },
+  });
+  await printJob(box.ready.ipp, pages(8), "amelie", "Essay", bothOnOne);
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box);
+  const [row] = await waitForEndedJobs(box);
+  assert.deepEqual([row?.ended, row?.charged], ["completed", 500]);
+  const drawn = () =>
+    execFileSync("gs", ["-q", "-dBATCH", "-dNOPAUSE", "-sDEVICE=txtwrite", "-o", "-", "-"], {
+      input: cups.paper(),
+    }).toString();
+  const text = await until("the paper", async () => (cups.paper().includes("%%EOF") ? drawn() : undefined));
+  assert.deepEqual(text.match(/page \d/g)?.toSorted(), ["page 3", "page 4"]);
+});
+
+/** IPP's job-state "completed". */
+const completed = 9;
+
+for (const tell of ["held", "completed"] as const) {
+  test(`two jobs in a row through cupsd to a queue that tells ${tell}: both leave cupsd, both wait at the box`, {
+    skip: noCupsd(),
+    timeout: 120_000,
+  }, async (t) => {
+    const { box, printer } = await startHall(t);
+    const body = { mode: "pull" as const, printers: ["hall" as never], tell };
+    await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: tell as never }, body });
+    const cups = await startCupsd(`${box.ready.ipp}/${tell}`);
+    t.after(() => cups.close());
+    const port = Number(new URL(cups.uri.replace(/^ipp:/, "http:")).port);
+    const states = async (): Promise<readonly (number | undefined)[]> => {
+      const operation = [
+        keyword("which-jobs", "all"),
+        keyword("requested-attributes", "job-id", "job-state"),
+      ];
+      const { jobs } = await sendIpp(port, {
+        code: operations.getJobs,
+        printer: "/printers/queue",
+        path: "/printers/queue",
+        operation,
+      });
+      return jobs.map((job) => numberOf(job, "job-state"));
+    };
+    for (const title of ["First", "Second"])
+      await printJob(cups.uri, buildCalibrationPdf(title), "amelie", title);
+    await until("cupsd to be done with both", async () => {
+      const now = await states();
+      return (now.length === 2 && now.every((state) => state === completed)) || undefined;
+    });
+    const waiting = await waitForPricedJobs(box, 2);
+    assert.deepEqual(
+      waiting.map(({ title, login, held }) => [title, login, held]),
+      [
+        ["First", "amelie", true],
+        ["Second", "amelie", true],
+      ],
+    );
+    assert.equal(printer.paper.length, 0, "nothing prints before the card");
+  });
+}

@@ -1,0 +1,60 @@
+// Generates the reference sections of the manual (commands and settings), which follow a chapter's
+// {#reference} heading.
+import { formatSettingValue, type Setting, settings } from "../../config/index.ts";
+import type { Language } from "../../daemon/words/index.ts";
+import { settingText, settingValueText } from "../../daemon/words/settings.ts";
+import type { ChapterId } from "../../webui/help/chapters.ts";
+import { commandReference } from "./commands.ts";
+
+export const referenceGenerators: Readonly<
+  Partial<Record<ChapterId, (language: Language) => Promise<string>>>
+> = {
+  commands: commandReference,
+  settings: async (language) => settingsReference(language),
+};
+
+const referenceHeading = /^## .*\{#reference\}$/m;
+
+/** Returns the chapter with its reference section regenerated, or unchanged if it has none. */
+export async function withReference(
+  text: string,
+  language: Language,
+  make: (language: Language) => Promise<string>,
+): Promise<string> {
+  const found = referenceHeading.exec(text);
+  return found ? `${text.slice(0, found.index)}${found[0]}\n\n${await make(language)}` : text;
+}
+
+const heads = {
+  fr: "| Réglage | Par défaut | Ce qu'il fait |\n|---|---|---|",
+  en: "| Setting | Default | What it does |\n|---|---|---|",
+} as const;
+
+/** Lists every setting with the explanation that the console's form shows. */
+function settingsReference(language: Language): string {
+  const sections = [...Map.groupBy(settings, (setting) => textOf(setting, language).section)];
+  const tables = sections.map(([title, all]) => {
+    const id = all.find(({ section }) => section !== "" && section !== "box")?.section ?? "general";
+    return [
+      `### ${title} {#settings-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(".", "-")}}`,
+      "",
+      heads[language],
+      ...all.map((one) => row(one, language)),
+    ];
+  });
+  return `${tables.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+}
+
+function row(setting: Setting, language: Language): string {
+  const { label, what } = textOf(setting, language);
+  const standard = settingValueText(language, setting.entry.kind, setting.standard);
+  return `| ${label} (\`${setting.name}\`) | ${standard === "" ? "–" : `\`${standard}\``} | ${what.replaceAll("|", "\\|")} |`;
+}
+
+function textOf(setting: Setting, language: Language): ReturnType<typeof settingText> {
+  const { entry } = setting;
+  const bound = (n: number): string => settingValueText(language, entry.kind, formatSettingValue(n, entry));
+  const bounds =
+    "least" in entry ? { least: bound(entry.least), most: bound(entry.most) } : { least: "", most: "" };
+  return settingText(language, setting, bounds);
+}

@@ -1,0 +1,73 @@
+// Builds a simulated next version as a separate checkout: one feature level higher, with a command and a
+// field that this version does not know.
+
+import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";
+import { type Checkout, createPatchedCheckout, type Replacement } from "../checkout.ts";
+
+export interface NextVersion extends Checkout {
+  readonly version: string;
+  readonly level: number;
+}
+
+const next = { version: "99.0.0", level: ownFeatureLevel + 1 } as const;
+
+const routeKeys = `summary: { en: "", fr: "" }, subject: "printers", who: "operator", permission: "printers.change",
+  freshProof: "never", approval: "never", repeat: "runs-again"`;
+
+const changes: readonly Replacement[] = [
+  ["package.json", '"version": "', `"version": "${next.version}", "former": "`],
+  ["daemon/state/levels.ts", `ownLevel = ${ownFeatureLevel};`, `ownLevel = ${next.level};`],
+  [
+    "daemon/state/decide/printers.ts",
+    "export interface PrinterCommands {",
+    `export interface PrinterCommands {
+  "place-printer": { input: { printer: PrinterName; place: string }; answer: { done: true } };`,
+  ],
+  [
+    "daemon/state/decide/printers.ts",
+    "CommandTable<PrinterCommands> = {",
+    `CommandTable<PrinterCommands> = {
+  "place-printer": {
+    decide: ({ printer, place }, view) => {
+      const before = view.get(keys.printer(printer));
+      if (!before) return refuse("no-such-thing", { kind: "printer", name: printer });
+      view.put(keys.printer(printer), { ...before, place } as never);
+      return { done: true };
+    },
+    level: ${next.level},
+    observer: "nothing",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },`,
+  ],
+  [
+    "daemon/features/cluster/routes/cluster.ts",
+    '  "GET /api/v1/cluster": {',
+    `  "PUT /api/v1/places/{printer}": { ${routeKeys}, params: z.object({ printer: text }), body: z.strictObject({ place: text }), answer: done },
+  "GET /api/v1/places/{printer}": { ${routeKeys}, params: z.object({ printer: text }), answer: z.object({ place: z.string() }) },
+  "GET /api/v1/cluster": {`,
+  ],
+  [
+    "daemon/features/cluster/handlers/cluster.ts",
+    '  "GET /api/v1/cluster": ',
+    `  "PUT /api/v1/places/{printer}": ({ accounting }, { params, body, by }) =>
+    accounting.execute({ name: "place-printer", by, printer: params.printer as never, place: body.place }),
+  "GET /api/v1/places/{printer}": ({ accounting }, { params }) =>
+    ({ place: (accounting.query({ name: "printer", printer: params.printer as never }) as { place?: string } | undefined)?.place ?? "" }),
+  "GET /api/v1/cluster": `,
+  ],
+  // Shorten the ten minutes in which a downgrade is still possible.
+  ["daemon/boxes/feature-upgrade.ts", "rollbackWindowMs = 10 * 60_000;", "rollbackWindowMs = 2_000;"],
+  ["daemon/boxes/engine-start.ts", 'upkeepIntervalMs,\n    "look whether', '1_000,\n    "look whether'],
+];
+
+export async function createNextVersion(): Promise<NextVersion> {
+  const checkout = await createPatchedCheckout(changes);
+  // Start it once, so that Node's compile cache is warm before the test waits for it.
+  const box = await startBoxProcess({ program: checkout.program });
+  await box.stop();
+  await removeDirectory(box.data);
+  return { ...next, ...checkout };
+}

@@ -1,0 +1,58 @@
+// Checks what every box shows of an upgrade: the boxes still awaited, the new features once all are upgraded,
+// and that no downgrade is possible then. Each check returns its problems.
+import { type Site, until } from "../site.ts";
+import { printerName } from "../workload.ts";
+import type { NextVersion } from "./next-version.ts";
+
+const setPrinterPlace = (site: Site, i: number, where: string) =>
+  site.sendRequest(i, "PUT", `places/${printerName}`, { body: { place: where } });
+
+/** Checks that, while versions are mixed, new features are refused and the awaited boxes are shown. */
+export async function checkMixedVersions(
+  site: Site,
+  upgraded: number,
+  { version }: NextVersion,
+): Promise<string[]> {
+  const wrong: string[] = [];
+  const { fate, code } = await setPrinterPlace(site, upgraded, "too early");
+  if (code !== "upgrade-under-way")
+    wrong.push(`a new command should be refused while old boxes are there; it was ${fate} (${code})`);
+  for (const [i, { name }] of site.stations.entries()) {
+    let message = "";
+    // Poll, because a box that has just started reports its version a moment later.
+    const waits = async (): Promise<boolean> => {
+      const view = await site.view(i);
+      const late = view?.boxes.filter((box) => box.late).map((box) => box.name) ?? [];
+      const old = view?.boxes.filter((box) => box.version !== version).map((box) => box.name) ?? [];
+      message = `${name} should say that the upgrade waits for ${old.join(", ")}; it says ${late.join(", ")}: ${view?.upgrade}`;
+      return late.length > 0 && late.join() === old.join() && view?.upgrade !== undefined;
+    };
+    await until(waits, "the upgrade waits").catch(() => wrong.push(message));
+  }
+  return wrong;
+}
+
+/** Checks that the new command succeeds and that every box shows its field. */
+export async function checkNewFeatures(site: Site): Promise<string[]> {
+  const { fate, code } = await setPrinterPlace(site, 1, "by the stairs");
+  if (fate !== "done") return [`a new command should be done once all can; it was ${fate} (${code})`];
+  const read = site.stations.map((_, i) =>
+    until(
+      async () =>
+        (await site.sendRequest(i, "GET", `places/${printerName}`)).body?.["place"] === "by the stairs",
+      "the new field is there",
+    ),
+  );
+  await Promise.all(read);
+  return [];
+}
+
+/** Checks that the old version does not touch data that the new one wrote. */
+export async function checkNoDowngrade(site: Site, { program }: NextVersion): Promise<string[]> {
+  await site.stop(0);
+  const message = await site.restart(0).then(() => "it starts", String);
+  if (site.at(0).box === undefined) await site.restart(0, program);
+  return /written by a newer version/.test(message)
+    ? []
+    : [`the former version should refuse the ledger with a sentence; ${message}`];
+}

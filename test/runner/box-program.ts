@@ -1,0 +1,33 @@
+// Selects the program that test boxes run: in a whole run a bundle, as in the Debian package, and otherwise
+// the sources.
+import { writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { bundleProgram } from "../../image/joined-program.ts";
+
+const variable = "QUOIN_TEST_BOX";
+
+const hostSource = join(import.meta.dirname, "../e2e/box-host.ts");
+
+/** Returns the entry point of a box and of its command line. */
+export const boxProgram = (): string =>
+  process.env[variable] ?? join(import.meta.dirname, "../../daemon/main.ts");
+
+/** Returns the entry point of the process that hosts several boxes. */
+export const hostProgram = (): string => {
+  const program = process.env[variable];
+  return program === undefined ? hostSource : join(dirname(program), "host.js");
+};
+
+/** Returns the environment that makes test processes start their boxes from `program`. */
+export const boxProgramEnv = (program: string): Readonly<Record<string, string>> => ({ [variable]: program });
+
+/**
+ * Bundles the program and returns its path. It adds a package.json, without which Node parses each file twice
+ * to detect that it is a module.
+ */
+export async function bundleTestBox(root: string): Promise<string> {
+  const folder = join(root, "node_modules/.cache/joined-box");
+  const program = await bundleProgram(root, "daemon/main.ts", folder, { host: hostSource });
+  writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
+  return program;
+}

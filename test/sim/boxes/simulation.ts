@@ -1,0 +1,280 @@
+// One seeded simulation of a cluster. Users pay, send and print at all boxes while links are cut, boxes
+// crash, messages are lost, delayed and duplicated, and sometimes a disk is copied. Then everything heals,
+// and every cent and sheet must be accounted for.
+import type { BoxId, CommandId, UserId } from "../../../daemon/domain/ids.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
+import { SimTime } from "../clock.ts";
+import { removeQuotaCommands, setQuotaCommands } from "../quotas.ts";
+import { Chance } from "../random.ts";
+import { type Bug, type BugReplacements, bugs } from "./bugs.ts";
+import { SimCluster } from "./cluster.ts";
+import { desk, SimClusterBox, type SimClusterWorld } from "./cluster-box.ts";
+import { hall, pages, people, price, sidePrice, Wallets } from "./wallets.ts";
+
+export interface ClusterSimulationOptions {
+  readonly seed: number;
+  readonly bug?: Bug;
+  readonly deeds?: number;
+  /** If true, one box's disk is copied during the run. */
+  readonly copies?: boolean;
+}
+
+export interface ClusterSimulationOutcome {
+  readonly violations: readonly string[];
+  readonly crashes: number;
+  readonly cuts: number;
+  readonly sides: number;
+  /** Number of journal entries that were booked. */
+  readonly drained: number;
+  /** Number of disk copies that were detected. */
+  readonly quarantined: number;
+}
+
+const by = { kind: "operator", name: "sim" } as const;
+
+export class ClusterSimulation {
+  readonly #chance: Chance;
+  readonly #time = new SimTime();
+  readonly #town: SimClusterWorld;
+  readonly #branches: SimClusterBox[];
+  readonly #options: ClusterSimulationOptions;
+  readonly #violations: string[] = [];
+  readonly #payments: {
+    readonly id: CommandId;
+    readonly user: (typeof people)[number];
+    readonly amount: number;
+    readonly at: SimClusterBox;
+  }[] = [];
+  #copied = false;
+  #cuts = 0;
+
+  constructor(options: ClusterSimulationOptions) {
+    this.#options = options;
+    this.#chance = new Chance(options.seed);
+    const bug: BugReplacements = options.bug === undefined ? {} : bugs[options.bug];
+    const cluster = new SimCluster(this.#time, this.#chance, bug.decide?.(decideOnKeys) ?? decideOnKeys);
+    this.#town = {
+      time: this.#time,
+      chance: this.#chance,
+      cluster,
+      wallets: new Wallets(),
+      bug,
+      calm: false,
+    };
+    this.#town.wallets.hasQuotas = options.seed % 2 === 0;
+    const names = ["north", "south", "west"].slice(0, 2 + this.#chance.below(2));
+    this.#branches = names.map((name) => new SimClusterBox(this.#town, name as BoxId, name));
+  }
+
+  async run(): Promise<ClusterSimulationOutcome> {
+    await this.#setUp();
+    const { cluster, wallets } = this.#town;
+    for (let i = 0; i < (this.#options.deeds ?? 40) && this.#violations.length === 0; i++) {
+      this.#deed();
+      await this.#time.pass(this.#chance.below(2_500));
+      this.#check(wallets.checkInvariants(cluster.durable, this.#copied));
+    }
+    await this.#heal();
+    return {
+      violations: this.#violations,
+      crashes: this.#branches.reduce((sum, { crashes }) => sum + crashes, 0),
+      cuts: this.#cuts,
+      sides: wallets.sides,
+      drained: this.#drained(),
+      quarantined: this.#branches.filter(({ offline }) => offline?.status.quarantine).length,
+    };
+  }
+
+  async #setUp(): Promise<void> {
+    const { cluster } = this.#town;
+    const [first] = this.#branches as [SimClusterBox];
+    cluster.calm = true;
+    const say = (command: Parameters<SimCluster["decide"]>[1]): void =>
+      void cluster.decide(first.box, command);
+    for (const { box } of this.#branches)
+      say({ name: "init-box", by, box, boxName: box, incarnation: "i", currency: "EUR" });
+    say({
+      name: "set-price",
+      by,
+      profile: { name: price, mono: money(sidePrice), color: money(2_000), sizes: {} },
+    });
+    say({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
+    const queue = {
+      name: pages,
+      mode: "pull",
+      printers: [hall],
+      leastStrength: "named",
+      tell: "auto",
+    } as const;
+    say({ name: "set-queue", by, makeDefault: true, queue });
+    // Set up a cashier's session, with which the observer proves that it may take payments too.
+    const observer = this.#branches.at(-1) as SimClusterBox;
+    say({ name: "claim-box", by, user: "u-desk" as UserId, login: desk, displayName: desk, password: "-" });
+    say({ name: "open-session", by, user: "u-desk" as UserId, hash: desk, address: "", agent: "" });
+    say({ name: "report-box", by, box: observer.box, role: "observer" });
+    for (const user of people)
+      say({ name: "add-user", by, user, login: user.slice(2), displayName: user, limited: true });
+    if (this.#options.seed % 2 === 0) for (const command of setQuotaCommands(people)) say(command);
+    await this.#time.pass(200);
+    for (const branch of this.#branches) void branch.start();
+    await this.#time.pass(2_000);
+    cluster.calm = false;
+  }
+
+  #deed(): void {
+    const { cluster } = this.#town;
+    const branch = this.#chance.pick(this.#branches);
+    const user = this.#chance.pick(people);
+    const which = this.#chance.next();
+    if (which < 0.15) this.#pay(branch);
+    else if (which < 0.32) void branch.accept(user, 1 + this.#chance.below(5));
+    else if (which < 0.37) void branch.keepCopies();
+    else if (which < 0.7) this.#release(branch);
+    else if (which < 0.73) this.#cancel(branch);
+    else if (which < 0.77) branch.offline?.notePresence(user);
+    else if (which < 0.87) {
+      branch.link.up = !branch.link.up;
+      this.#cuts += branch.link.up ? 0 : 1;
+    } else if (which < 0.9) this.#crash(branch);
+    else if (which < 0.93) void this.#spendEverywhere();
+    else if (which < 0.94 && this.#options.copies && !this.#copied) this.#copy(branch);
+    else if (cluster.history.length > 0) this.#backUp(branch);
+  }
+
+  /** Records a backup that contains the box's journal, which allows the journal to be trimmed. */
+  #backUp({ box }: SimClusterBox): void {
+    const held = this.#chance.below(10);
+    this.#town.cluster
+      .decide(box, { name: "record-backup", by, boxes: [{ box, held, safe: held }] })
+      .catch(() => {});
+  }
+
+  #pay(branch: SimClusterBox): void {
+    const { wallets } = this.#town;
+    // Sometimes repeat a payment with the same id, possibly after a restart. Only at the same box, because
+    // two cut-off boxes cannot detect a repeat.
+    const before = this.#payments.filter(({ at }) => at === branch);
+    const again = before.length > 0 && this.#chance.is(0.3) ? this.#chance.pick(before) : undefined;
+    const payment = again ?? {
+      id: `c-${this.#payments.length}` as CommandId,
+      user: this.#chance.pick(people),
+      amount: sidePrice * (1 + this.#chance.below(5)),
+      at: branch,
+    };
+    if (!again) {
+      this.#payments.push(payment);
+      wallets.asksFor(payment.id, payment.user, payment.amount);
+    }
+    void branch.pay(payment.id, payment.user, payment.amount);
+  }
+
+  #release(branch: SimClusterBox): void {
+    const waiting = branch.waiting();
+    if (waiting.length === 0) return;
+    const job = this.#chance.pick(waiting);
+    void branch.release(job);
+    if (this.#chance.is(0.1)) void branch.release(job); // release the same job twice
+  }
+
+  #cancel(branch: SimClusterBox): void {
+    const waiting = branch.waiting();
+    if (waiting.length > 0) void branch.cancel(this.#chance.pick(waiting));
+  }
+
+  /** Spends from the same account at all boxes at once. */
+  async #spendEverywhere(): Promise<void> {
+    const user = this.#chance.pick(people);
+    for (const branch of this.#branches) {
+      await branch.accept(user, 3);
+      for (const job of branch.waiting()) if (job.sender.user === user) void branch.release(job);
+    }
+  }
+
+  #crash(branch: SimClusterBox): void {
+    if (!branch.life.alive) return;
+    branch.crash();
+    this.#time.at(500 + this.#chance.below(20_000), () => void branch.start());
+  }
+
+  #copy(branch: SimClusterBox): void {
+    this.#copied = true;
+    const copy = branch.clone(`${branch.box}-copy`);
+    this.#branches.push(copy);
+    void copy.start();
+  }
+
+  async #heal(): Promise<void> {
+    const { cluster, wallets } = this.#town;
+    this.#town.calm = true;
+    cluster.calm = true;
+    for (const { link } of this.#branches) link.up = true;
+    await this.#time.pass(180_000);
+    this.#check(wallets.atRest(cluster.durable, this.#copied));
+    this.#check(this.#checkLinked());
+    if (this.#violations.length === 0 && !this.#copied) await this.#everybodyPrints();
+  }
+
+  /** Checks that each box has booked its journal and matches the cluster, unless it is a quarantined copy. */
+  *#checkLinked(): Generator<string> {
+    const { durable } = this.#town.cluster;
+    for (const { offline, box, link } of this.#branches) {
+      if (!offline) yield `${box} never came back`;
+      const status = offline?.status;
+      if (status?.quarantine && this.#copied) continue;
+      if (status?.works !== "everything" || status.undrained > 0)
+        yield `${box} is not linked: ${JSON.stringify(status)} ${link.up}`;
+      for (const [key, { value }] of durable.keys)
+        if (!key.startsWith("/q/account/") && offline?.replica.get(key)?.value !== value)
+          yield `${box} shows ${key} as ${offline?.replica.get(key)?.value}`;
+      for (const { key } of offline?.replica.scan("") ?? [])
+        if (!durable.keys.has(key)) yield `${box} shows ${key}, which is gone`;
+    }
+  }
+
+  /** Checks that users can spend all their credit, whichever box it was set aside for. */
+  async #everybodyPrints(): Promise<void> {
+    const { wallets, cluster } = this.#town;
+    if (wallets.hasQuotas)
+      for (const command of removeQuotaCommands())
+        void cluster.decide((this.#branches[0] as SimClusterBox).box, command);
+    wallets.hasQuotas = false;
+    await this.#time.pass(2_000);
+    for (const user of people) {
+      const payment = `c-last-${user}` as CommandId;
+      wallets.asksFor(payment, user, 1_500);
+      const [first] = this.#branches as [SimClusterBox];
+      await this.#waitFor(first.pay(payment, user, 1_500));
+      const branch = this.#chance.pick(this.#branches);
+      const id = await this.#waitFor(branch.accept(user, 3));
+      const job = branch.waiting().find((one) => one.id === id);
+      const before = wallets.sides;
+      const refused = job && (await this.#waitFor(branch.release(job)));
+      if (wallets.sides !== before + 3 && wallets.sides === before)
+        this.#violations.push(`${user} paid and cannot print: ${JSON.stringify(refused)}`);
+    }
+    await this.#time.pass(20_000);
+    this.#check(wallets.atRest(cluster.durable, false));
+  }
+
+  /** Advances the time until the promise settles. */
+  async #waitFor<T>(act: Promise<T>): Promise<T | undefined> {
+    let done: { readonly value: T } | undefined;
+    void act.then((value) => {
+      done = { value };
+    });
+    for (let i = 0; i < 60 && !done; i++) await this.#time.pass(500);
+    return done?.value;
+  }
+
+  #drained(): number {
+    const { durable } = this.#town.cluster;
+    return [...durable.keys]
+      .filter(([key]) => key.startsWith("/q/epoch/"))
+      .reduce((sum, [, { value }]) => sum + ((JSON.parse(value) as { drained?: number }).drained ?? 0), 0);
+  }
+
+  #check(found: Iterable<string>): void {
+    for (const each of found) this.#violations.push(each);
+  }
+}

@@ -1,0 +1,192 @@
+// One seeded simulation of a school's money. On working days, people pay, print and change groups while links
+// are cut and boxes crash; days to months pass between them. The auditor observes everything, and queries the
+// product whenever all boxes are linked.
+import type { UserId } from "../../../daemon/domain/ids.ts";
+import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
+import type { Action, Scene } from "./actions/action.ts";
+import { creditActions, setGrantPlan, setVat, transfer } from "./actions/credit.ts";
+import { paymentActions } from "./actions/payments.ts";
+import { enrol, peopleActions, signIn } from "./actions/people.ts";
+import { printingActions } from "./actions/printing.ts";
+import { quotaActions, setQuota, sharedOwners } from "./actions/quotas.ts";
+import { refundActions } from "./actions/refunds.ts";
+import { tillActions } from "./actions/tills.ts";
+import { dayMs, hourMs, periodAt } from "./audit/calendar.ts";
+import type { SiteBox } from "./box.ts";
+import { type MoneyBug, moneyBugs } from "./bugs.ts";
+import type { EventCounts } from "./events.ts";
+import { admin, groups, setupCommands } from "./school.ts";
+import { Site } from "./site.ts";
+import { clearJobs, runUpkeep } from "./upkeep.ts";
+
+export interface MoneySimulationOptions {
+  readonly seed: number;
+  readonly bug?: MoneyBug;
+}
+
+export interface MoneyOutcome {
+  readonly violations: readonly string[];
+  readonly events: EventCounts;
+}
+
+const workingDays = 7;
+const actionsPerDay = 30;
+/** Possible numbers of days between two working days. */
+const gaps = [1, 1, 1, 2, 3, 8, 20, 35, 75, 130];
+
+async function toggleLine({ site, box }: Scene): Promise<void> {
+  box.link.up = !box.link.up;
+  box.feed();
+  if (box.link.up) return;
+  site.events.count("cut");
+  if (site.chance.is(0.6)) site.time.at(site.chance.below(20_000), () => mendLine(box));
+}
+
+function mendLine(box: SiteBox): void {
+  box.link.up = true;
+  box.feed();
+}
+
+const faults: readonly Action[] = [
+  { weight: 5, run: toggleLine },
+  { weight: 1, run: async ({ box }) => box.crash() },
+];
+
+const weightedActions = [
+  ...creditActions,
+  ...tillActions,
+  ...printingActions,
+  ...refundActions,
+  ...quotaActions,
+  ...peopleActions,
+  ...paymentActions,
+  ...faults,
+].flatMap((action) => Array.from({ length: action.weight }, () => action.run));
+
+export class MoneySimulation {
+  readonly site: Site;
+  /** Number of actions in progress. */
+  #running = 0;
+
+  constructor({ seed, bug }: MoneySimulationOptions) {
+    this.site = new Site(seed, bug === undefined ? decideOnKeys : moneyBugs[bug].plant(decideOnKeys));
+  }
+
+  async run(): Promise<MoneyOutcome> {
+    const { auditor, events, chance } = this.site;
+    this.#skipDays(1 + chance.below(365));
+    await this.#finish(() => this.#found());
+    for (let day = 1; day <= workingDays && auditor.findings.size === 0; day++) {
+      await this.#work();
+      const isLast = day === workingDays;
+      await this.#endDay(isLast || chance.is(0.75));
+      this.#skipDays(chance.pick(gaps));
+      await this.#audit();
+    }
+    return { violations: [...auditor.findings], events };
+  }
+
+  async #found(): Promise<void> {
+    const { site } = this;
+    site.cluster.calm = true;
+    for (const command of setupCommands(
+      site.chance,
+      site.boxes.map(({ id }) => id),
+      site.boxes[2].id,
+    ))
+      await site.execute(command);
+    await setVat({ site });
+    for (const owner of sharedOwners) if (site.chance.is(0.7)) await setQuota(site, owner);
+    for (const group of groups) if (site.chance.is(0.6)) await setGrantPlan({ site }, group);
+    for (const traits of [{}, {}, {}, { neverPays: true as const }]) await enrol(site, traits);
+    await Promise.all(site.boxes.map((box) => box.start()));
+  }
+
+  async #work(): Promise<void> {
+    const { site } = this;
+    await this.#finish(async () => {
+      for (const person of [{ id: "u-admin" as UserId, login: admin.name }, ...site.people])
+        await signIn(site, person);
+    });
+    site.cluster.calm = false;
+    for (let i = 0; i < actionsPerDay; i++) {
+      const action = site.chance.pick(weightedActions);
+      this.#begin(() => action(this.#scene()));
+      await site.time.pass(site.chance.below(2_500));
+    }
+    site.cluster.calm = true;
+  }
+
+  /**
+   * Waits for all actions to finish. Unless `mendsLines` is set, a cut-off box stays cut off until the next
+   * working day.
+   */
+  async #endDay(mendsLines: boolean): Promise<void> {
+    const { site } = this;
+    if (mendsLines) for (const box of site.boxes) mendLine(box);
+    await this.#settle();
+    site.cluster.dropMessages();
+    await this.#settle();
+    await this.#finish(() => Promise.all(site.boxes.map(clearJobs)));
+    await this.#settle();
+    if (!site.boxes.every(({ link }) => link.up)) return site.events.count("box cut off overnight");
+    // Skip far enough for the boxes to retry the requests that the provider did not answer.
+    site.time.skip(hourMs / 4);
+    await this.#audit();
+    site.isQuiet = true;
+    await this.#finish(() => transfer(this.#scene()));
+    site.isQuiet = false;
+  }
+
+  async #audit(): Promise<void> {
+    const { site } = this;
+    await this.#settle();
+    await this.#finish(() => runUpkeep(site));
+    await this.#settle();
+    if (site.boxes.every((box) => box.isLinked)) site.auditor.audit((query) => site.office.query(query));
+  }
+
+  /** Skips to eight in the morning, `days` days later. */
+  #skipDays(days: number): void {
+    const { site } = this;
+    const before = site.now;
+    site.time.skip(periodAt("day", before).start + days * dayMs + 8 * hourMs - before);
+    if (periodAt("month", before).end <= site.now) site.events.count("month that passed");
+  }
+
+  #scene(): Scene {
+    const { site } = this;
+    return { site, box: site.chance.pick(site.boxes), person: site.chance.pick(site.people) };
+  }
+
+  #begin(action: () => Promise<unknown>): void {
+    this.#running += 1;
+    void action()
+      .catch((error: unknown) => this.site.auditor.reportError(error))
+      .finally(() => {
+        this.#running -= 1;
+      });
+  }
+
+  /** Runs an action, and advances the time until it and all others have ended. */
+  async #finish(action: () => Promise<unknown>): Promise<void> {
+    this.#begin(action);
+    await this.#waitUntil("an action never ends", () => this.#running === 0);
+  }
+
+  /** Advances the time until every action has ended and every box whose link is up has caught up. */
+  #settle(): Promise<void> {
+    const { boxes, provider } = this.site;
+    const isSettled = (): boolean =>
+      this.#running === 0 && provider.isIdle && boxes.every((box) => (box.link.up ? box.isLinked : box.run));
+    return this.#waitUntil("a box never books its journal", isSettled);
+  }
+
+  async #waitUntil(failure: string, condition: () => boolean): Promise<void> {
+    for (let rounds = 0; rounds < 600; rounds++) {
+      await this.site.time.pass(250);
+      if (condition()) return;
+    }
+    this.site.auditor.reportError(failure);
+  }
+}

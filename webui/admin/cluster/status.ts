@@ -1,0 +1,43 @@
+// Helpers that derive and describe the status of a box and of its cluster.
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import type { Key } from "../../../daemon/words/index.ts";
+import type { Tone } from "../../shared/theme.ts";
+import type { Words } from "../../shared/words.tsx";
+
+type BoxStatus = "reached" | "silent" | "unheard" | "removed" | "waiting" | "cut-off";
+
+/** Returns the status to display for a box. Only for this box itself can the page know that it is cut off. */
+export function boxStatusOf(box: ClusterBoxView, { cutOffSince }: ClusterView): BoxStatus {
+  if (box.here && cutOffSince !== undefined) return "cut-off";
+  if (box.state === "silent" && box.seenAt === undefined) return "unheard";
+  return box.state === "reached" && (box.undrained ?? 0) > 0 ? "waiting" : box.state;
+}
+
+export const boxStatusTones: Readonly<Record<BoxStatus, Tone>> = {
+  reached: "ready",
+  waiting: "waiting",
+  "cut-off": "cutoff",
+  silent: "cutoff",
+  unheard: "unknown",
+  removed: "unknown",
+};
+/** Returns the translation key for a box's status. */
+export const boxStatusKeyOf = (state: BoxStatus): Extract<Key, `boxes.state.${string}`> =>
+  `boxes.state.${state}`;
+
+/** Says whether a box still belongs to the cluster: it was not removed. */
+export const isMember = ({ state }: ClusterBoxView): boolean => state !== "removed";
+/** Counts the voters that were not removed. */
+export const countVoters = ({ boxes }: ClusterView): number =>
+  boxes.filter((box) => isMember(box) && box.role === "voter").length;
+/** Returns the credit tied up by a box, which would be freed if the box were removed. */
+export const heldCreditOf = ({ setAside = 0, open = 0 }: ClusterBoxView): number => setAside + open;
+/** Returns how many of `voters` may fail without losing the majority. */
+export const countTolerableFailures = (voters: number): number => Math.max(0, Math.floor((voters - 1) / 2));
+
+/** Describes how many failures a cluster with this many voters would tolerate. */
+export function describeFaultTolerance({ say }: Pick<Words, "say">, voters: number): string {
+  const then = say("boxes.then", { n: voters });
+  const n = countTolerableFailures(voters);
+  return n === 0 ? say("boxes.then.none", { then }) : say("boxes.then.fail", { then, n });
+}

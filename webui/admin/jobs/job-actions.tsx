@@ -1,0 +1,287 @@
+// Bulk actions on jobs: release, assign, move and delete. A toast reports the result.
+import { Button, Menu, Select, Stack, Text, TextInput } from "@mantine/core";
+import { IconChevronDown, IconPrinter, IconRoute, IconTrash, IconUser } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { JobAct } from "../../../daemon/features/jobs/routes/acts.ts";
+import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import type { BulkResultView } from "../../../daemon/http/schemas/acts.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Aside } from "../parts/aside.tsx";
+import { describeOutcome, describeUndoFailures } from "../parts/outcome.ts";
+import { usePermissions } from "../parts/permissions.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
+import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
+import { queuesQuery } from "../printers/queries.ts";
+import { DeleteJobsForm, undoWithinS } from "./job-delete.tsx";
+
+interface Props {
+  readonly chosen: readonly JobView[];
+  readonly done: () => void;
+  /** The jobs have no owner, so assigning is the only action offered. */
+  readonly unclaimed?: boolean;
+}
+
+type Form = "release" | "assign" | "move" | "delete";
+
+/** Menu and buttons for the selected jobs. Each action opens its form in a drawer. */
+export function JobActions({ chosen, done, unclaimed = false }: Props) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const [form, setForm] = useState<Form>();
+  const n = chosen.length;
+  const act = useJobAction(chosen, () => {
+    setForm(undefined);
+    done();
+  });
+  const items = [
+    { form: "release", permission: "jobs.release", Icon: IconPrinter },
+    { form: "assign", permission: "jobs.change", Icon: IconUser },
+    { form: "move", permission: "jobs.change", Icon: IconRoute },
+  ] as const;
+  return (
+    <>
+      <Menu position="bottom-end" withinPortal={false}>
+        <Menu.Target>
+          <Button
+            variant="default"
+            disabled={n === 0}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
+            {say("acts.menu")}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {items
+            .filter(({ form, permission }) => may(permission) && (form === "assign" || !unclaimed))
+            .map(({ form, Icon }) => (
+              <Menu.Item
+                key={form}
+                leftSection={<Icon size={18} aria-hidden />}
+                onClick={() => setForm(form)}
+              >
+                {say(`acts.jobs.${form}`, { n })}
+              </Menu.Item>
+            ))}
+        </Menu.Dropdown>
+      </Menu>
+      {!unclaimed && (
+        <Button
+          variant="default"
+          {...(n > 0 ? { c: "var(--quoin-danger)" } : {})}
+          leftSection={<IconTrash size={18} aria-hidden />}
+          disabled={n === 0}
+          onClick={() => setForm("delete")}
+        >
+          {n === 0 ? say("portal.delete") : say("admin.jobs.delete", { n })}
+        </Button>
+      )}
+      <Aside
+        title={
+          form === undefined
+            ? ""
+            : form === "delete"
+              ? say("admin.jobs.delete", { n })
+              : say(`acts.jobs.${form}`, { n })
+        }
+        opened={form !== undefined}
+        close={() => setForm(undefined)}
+      >
+        {form === "release" && <BulkReleaseForm chosen={chosen} act={act} />}
+        {form === "assign" && <BulkAssignForm act={act} />}
+        {form === "move" && <BulkMoveForm act={act} />}
+        {form === "delete" && (
+          <DeleteJobsForm
+            jobs={chosen}
+            remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })}
+            focus
+            {...act}
+          />
+        )}
+      </Aside>
+      {form === undefined && <ProblemNotice error={act.error} />}
+    </>
+  );
+}
+
+/**
+ * Runs a bulk action and offers an undo where possible: for a change of owner or queue, and for a few seconds
+ * after a deletion, but never for a release.
+ */
+export function useJobAction(jobs: readonly JobView[], done: () => void) {
+  const words = useWords();
+  const { say, money, printerName } = words;
+  const showToast = useToast();
+  return useIdempotentAction(
+    (action: JobAct, key) =>
+      callApi("POST /api/v1/jobs/acts", { body: { jobs: jobs.map(({ id }) => id), what: action }, key }),
+    (result, action) => {
+      const affectedJobs = jobs.filter(({ id }) => result.done.includes(id));
+      const sentenceOf: Record<JobAct["act"], (n: number) => string> = {
+        delete: (n) => say("acts.jobs.deleted", { n }),
+        keep: (n) => say("acts.jobs.kept", { n }),
+        release: (n) =>
+          say("acts.jobs.released", {
+            n,
+            printer: action.act === "release" ? printerName(action.printer) : "",
+            amount: money(result.reserved ?? 0),
+          }),
+        assign: (n) => say("acts.jobs.assigned", { n, login: action.act === "assign" ? action.login : "" }),
+        move: (n) => say("acts.jobs.moved", { n, queue: action.act === "move" ? action.queue : "" }),
+      };
+      const undoRequests =
+        action.act === "delete"
+          ? buildDeletionUndo(result)
+          : action.act === "assign" || action.act === "move"
+            ? buildReassignmentUndo(affectedJobs, action.act, say("acts.undone"))
+            : [];
+      showToast({
+        sentence: describeOutcome(words, result, sentenceOf[action.act]),
+        undo: undoRequests.length === 0 ? undefined : () => undoAll(words, undoRequests),
+        ...(action.act === "delete" && undoRequests.length > 0 ? { withinMs: undoWithinS * 1_000 } : {}),
+      });
+      done();
+    },
+  );
+}
+
+interface PendingUndo {
+  readonly jobs: string[];
+  readonly what: JobAct;
+}
+
+/**
+ * Builds the undo of a deletion. Jobs that were stopped at a printer or deleted immediately cannot be
+ * restored.
+ */
+const buildDeletionUndo = ({ pending = [] }: BulkResultView): PendingUndo[] =>
+  pending.length === 0 ? [] : [{ jobs: pending, what: { act: "keep" } }];
+
+/** Sends the undo requests. Throws a Problem that names the jobs that could not be restored. */
+async function undoAll(words: Words, undoRequests: readonly PendingUndo[]): Promise<void> {
+  const responses = await Promise.all(
+    undoRequests.map((body) => callApi("POST /api/v1/jobs/acts", { body, key: newIdempotencyKey() })),
+  );
+  const detail = describeUndoFailures(words, responses);
+  if (detail !== undefined) throw new Problem({ code: "job-not-possible", status: 409, detail });
+}
+
+/** Builds the undo of an assignment or move: one request per previous owner or queue. */
+function buildReassignmentUndo(
+  jobs: readonly JobView[],
+  act: "assign" | "move",
+  reason: string,
+): PendingUndo[] {
+  const jobsByOrigin = Map.groupBy(jobs, ({ login, queue }) => (act === "assign" ? login : queue));
+  return [...jobsByOrigin].flatMap(([origin, group]) => {
+    if (origin === undefined) return [];
+    const action = act === "assign" ? { act, login: origin, reason } : { act, queue: origin };
+    return [{ jobs: group.map(({ id }) => id), what: action as JobAct }];
+  });
+}
+
+interface JobActControls {
+  readonly act: {
+    mutate: (action: JobAct) => void;
+    readonly error: unknown;
+    readonly isPending: boolean;
+    readonly data?: BulkResultView | undefined;
+  };
+}
+
+function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">) {
+  const { say, printerName } = useWords();
+  const choice = usePrinterChoice(chosen[0]?.queue);
+  const printer = choice.printer?.name;
+  return (
+    <Stack>
+      <Text>{say("acts.jobs.release.hint")}</Text>
+      <PrinterChoice {...choice} />
+      <ProblemNotice error={act.error} />
+      <Button
+        loading={act.isPending}
+        disabled={printer === undefined}
+        onClick={() => printer !== undefined && act.mutate({ act: "release", printer: printer as never })}
+      >
+        {say("acts.jobs.release.act", { n: chosen.length, printer: printerName(printer ?? "") })}
+      </Button>
+    </Stack>
+  );
+}
+
+function BulkAssignForm({ act }: JobActControls) {
+  const { say } = useWords();
+  const [login, setLogin] = useState<string>();
+  const [reason, setReason] = useState("");
+  const ready = login !== undefined && reason.trim() !== "";
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (ready) act.mutate({ act: "assign", login, reason });
+      }}
+    >
+      <Stack>
+        <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={setLogin} />
+        <TextInput
+          label={say("admin.job.assign.reason")}
+          value={reason}
+          onChange={(event) => setReason(event.currentTarget.value)}
+          maxLength={200}
+        />
+        <ProblemNotice error={act.error} />
+        <Button type="submit" loading={act.isPending} disabled={!ready}>
+          {say("admin.job.assign")}
+        </Button>
+      </Stack>
+    </form>
+  );
+}
+
+function BulkMoveForm({ act }: JobActControls) {
+  const { say } = useWords();
+  const [queue, setQueue] = useState<string>();
+  return (
+    <Stack>
+      <QueueSelect chosen={queue} choose={setQueue} />
+      <ProblemNotice error={act.error} />
+      <Button
+        loading={act.isPending}
+        disabled={queue === undefined}
+        onClick={() => queue !== undefined && act.mutate({ act: "move", queue: queue as never })}
+      >
+        {queue === undefined ? say("acts.job.other-queue") : say("acts.job.move", { queue })}
+      </Button>
+    </Stack>
+  );
+}
+
+interface QueueProps {
+  readonly chosen: string | undefined;
+  readonly choose: (queue: string | undefined) => void;
+}
+
+/** Queue picker. It omits tracked queues, which only record jobs and do not charge unknown users. */
+function QueueSelect({ chosen, choose }: QueueProps) {
+  const { say, printerName } = useWords();
+  const { data: queues = [] } = useQuery(queuesQuery);
+  return (
+    <Select
+      label={say("admin.job.queue")}
+      description={say("acts.job.queue.hint")}
+      value={chosen ?? null}
+      onChange={(queue) => choose(queue ?? undefined)}
+      data={queues
+        .filter(({ mode }) => mode !== "tracked")
+        .map(({ name, printers }) => ({
+          value: name,
+          label: `${name} · ${printers.map(printerName).join(", ")}`,
+        }))}
+      nothingFoundMessage={say("table.none")}
+    />
+  );
+}

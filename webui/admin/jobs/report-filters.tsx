@@ -1,0 +1,107 @@
+// Filters the job history down to the jobs behind one figure of a report: by dates, by attributes such as
+// department, and by kind of saving.
+import { Group, Pill } from "@mantine/core";
+import { useSearchParams } from "wouter";
+import type { SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
+import { fill, isKey } from "../../../daemon/words/index.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useWords, useZone, type Words } from "../../shared/words.tsx";
+import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
+
+const jobAttributes = ["department", "activity", "group", "format", "source"] as const;
+const filterNames = [...jobAttributes, "user", "saved"] as const;
+
+export interface ReportFilterQuery
+  extends Partial<Readonly<Record<(typeof jobAttributes)[number] | "user", string>>> {
+  readonly saved?: SavingFilter;
+  readonly from?: number;
+  readonly to?: number;
+}
+
+interface ReportFilters {
+  /** The URL's query parameters, by name. */
+  readonly texts: Readonly<Record<string, string>>;
+  readonly clear: (names: readonly string[]) => void;
+  readonly query: ReportFilterQuery;
+}
+
+const isDay = (text: string | undefined): text is string =>
+  text !== undefined && /^\d{4}-\d\d-\d\d$/.test(text);
+
+/**
+ * Reads a report's filters from the URL; returns their raw values, the API query, and a function that clears
+ * them.
+ */
+export function useReportFilters(): ReportFilters {
+  const zone = useZone();
+  const [search, setSearch] = useSearchParams();
+  const texts: Readonly<Record<string, string>> = Object.fromEntries(search);
+  const { from, to } = texts;
+  return {
+    texts,
+    clear: (names) =>
+      setSearch((previous) => {
+        const params = new URLSearchParams(previous);
+        for (const name of names) params.delete(name);
+        return params;
+      }),
+    query: {
+      ...Object.fromEntries(
+        filterNames.flatMap((name) => (texts[name] === undefined ? [] : [[name, texts[name]]])),
+      ),
+      ...omitUndefined({ from: parseLocalTime(zone, from ?? ""), to: startOfNextDay(zone, to ?? "") }),
+    },
+  };
+}
+
+function describeFilter(
+  { say, language }: Words,
+  subject: (typeof filterNames)[number],
+  value: string,
+): string {
+  if (subject === "saved")
+    return say("report.only", {
+      name: say(`report.column.${value === "any" ? "saved" : (value as "black")}`),
+    });
+  if (value === "" && subject !== "user") return say(`report.without.${subject}`);
+  const key = `report.${subject}.${value}`;
+  return say("report.only", { name: isKey(key) ? fill(language, key, {}) : value });
+}
+
+/** Shows each active filter as a pill with a remove button. */
+export function ReportFilterPills({ narrowing: { texts, clear } }: { readonly narrowing: ReportFilters }) {
+  const words = useWords();
+  const { language, say } = words;
+  const formatDate = (day: string): string => formatDay(language, Date.parse(day), "UTC");
+  const { from, to } = texts;
+  const pills = [
+    ...filterNames.flatMap((name) =>
+      texts[name] === undefined ? [] : [{ names: [name], text: describeFilter(words, name, texts[name]) }],
+    ),
+    ...(isDay(from) && isDay(to)
+      ? [
+          {
+            names: ["from", "to"],
+            text: say("report.period", { from: formatDate(from), to: formatDate(to) }),
+          },
+        ]
+      : []),
+  ];
+  if (pills.length === 0) return null;
+  return (
+    <Group gap="xs" my="xs">
+      {pills.map(({ names, text }) => (
+        <Pill
+          key={text}
+          size="md"
+          withRemoveButton
+          removeButtonProps={{ "aria-label": say("admin.clear"), "aria-hidden": false, tabIndex: 0 }}
+          onRemove={() => clear(names)}
+        >
+          {text}
+        </Pill>
+      ))}
+    </Group>
+  );
+}

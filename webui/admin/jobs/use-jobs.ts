@@ -1,0 +1,40 @@
+// Loads the jobs for a list. Up to 1,000 are loaded at once; if there are more, searching moves to the box.
+import { useDebouncedValue } from "@mantine/hooks";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { callApi } from "../../shared/api.ts";
+import { useTableView } from "../../shared/table-view.ts";
+import type { FilterChoices, JobEnd } from "./filters.tsx";
+import type { ReportFilterQuery } from "./report-filters.tsx";
+
+const maxJobs = 1000;
+const debounceMs = 150;
+const listQueries = {
+  waiting: { held: true },
+  printing: { held: false },
+  unclaimed: { unclaimed: true },
+  ended: { ended: true },
+  review: { review: true },
+} as const;
+
+/** Queries one list of jobs. `filters` narrows the job history. */
+export function useJobs(
+  list: keyof typeof listQueries,
+  filters: FilterChoices<JobEnd>["query"] & ReportFilterQuery = {},
+) {
+  const { filter } = useTableView();
+  const [typed] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
+  const [isCapped, setCapped] = useState(false);
+  const search = isCapped ? typed : "";
+  const result = useQuery({
+    queryKey: ["jobs", list, search, filters],
+    queryFn: ({ signal }) =>
+      callApi("GET /api/v1/jobs", {
+        query: { limit: maxJobs, ...listQueries[list], ...filters, ...(search === "" ? {} : { search }) },
+        signal,
+      }),
+    placeholderData: keepPreviousData,
+  });
+  if (!isCapped && (result.data?.total ?? 0) > maxJobs) setCapped(true);
+  return result;
+}

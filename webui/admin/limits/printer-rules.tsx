@@ -1,0 +1,59 @@
+// Lists the print rules that can apply at one printer, in order, each with an on/off switch.
+import { Anchor, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
+
+export function PrinterRules({ printer }: { readonly printer: string }) {
+  const words = useWords();
+  const { say } = words;
+  const { data } = useQuery({ queryKey: ["rules"], queryFn: () => callApi("GET /api/v1/rules") });
+  const { mutate, error } = useAction((rules: readonly Rule[]) =>
+    callApi("PUT /api/v1/rules", { body: { rules: rules as never, version: data?.now.version ?? 0 } }),
+  );
+  if (!data) return <Skeleton h={120} />;
+  const { rules } = data.now;
+  const applicable = rules.filter(
+    ({ when }) => when.printers === undefined || when.printers.includes(printer),
+  );
+  const toggleRule = (rule: Rule): void => {
+    const { off, ...enabledRule } = rule;
+    mutate(rules.map((each) => (each.id === rule.id ? (off ? enabledRule : { ...rule, off: true }) : each)));
+  };
+  return (
+    <Stack>
+      {applicable.length === 0 && <Text c="dimmed">{say("printer.rules.none")}</Text>}
+      {applicable.map((rule) => {
+        const sentence = say("rule.sentence", {
+          when: describeConditions(words, rule),
+          act: describeRuleAction(words, rule),
+        });
+        return (
+          <Group key={rule.id} justify="space-between" wrap="nowrap">
+            <Anchor
+              component={Link}
+              href={`/admin/rules?open=${encodeURIComponent(rule.id)}`}
+              c="inherit"
+              style={{ overflowWrap: "anywhere" }}
+            >
+              {rule.title ?? sentence}
+            </Anchor>
+            <Switch
+              aria-label={say("rule.on", { name: rule.title ?? sentence })}
+              checked={!rule.off}
+              onChange={() => toggleRule(rule)}
+            />
+          </Group>
+        );
+      })}
+      <ProblemNotice error={error} />
+      <Anchor component={Link} href="/admin/rules?add=1">
+        {say("rule.add")}
+      </Anchor>
+    </Stack>
+  );
+}

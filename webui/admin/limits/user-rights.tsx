@@ -1,0 +1,46 @@
+// Lists the printer functions that a user may or may not use, each with the group that decides it.
+import { Anchor, Group, Skeleton, Text } from "@mantine/core";
+import { IconCheck, IconX } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import { callApi } from "../../shared/api.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+
+export function UserRights({ login }: { readonly login: string }) {
+  const { say } = useWords();
+  const { data } = useQuery({
+    queryKey: ["rights", login],
+    queryFn: () => callApi("GET /api/v1/users/{login}/rights", { params: { login }, query: {} }),
+  });
+  // Hide the section if no group sets any of this user's rights.
+  if (data?.rights.every(({ group }) => group === undefined)) return null;
+  return (
+    <Section title={say("right.of")}>
+      {!data && <Skeleton h={80} />}
+      {data?.rights
+        .filter(({ group }) => group !== undefined)
+        .map(({ function: name, allowed, group = "" }) => (
+          <Group key={name} gap="xs" wrap="nowrap">
+            {allowed ? (
+              <IconCheck size={18} color="var(--mantine-color-teal-text)" aria-label={say("right.yes")} />
+            ) : (
+              <IconX size={18} color="var(--mantine-color-red-text)" aria-label={say("right.no")} />
+            )}
+            <Text size="sm">
+              {say("right.by", {
+                right: say(`right.${name}`),
+                group: group === "*" ? say("right.everybody") : group,
+              })}
+            </Text>
+          </Group>
+        ))}
+      <Allowed to="prices.change">
+        <Anchor component={Link} href="/admin/rights" size="sm">
+          {say("admin.page.rights")}
+        </Anchor>
+      </Allowed>
+    </Section>
+  );
+}

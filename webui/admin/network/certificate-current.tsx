@@ -1,0 +1,103 @@
+// Shows the certificate in use, with its issuer and expiry, and the host names of the box.
+import { Group, Stack, Text } from "@mantine/core";
+import type { ReactNode } from "react";
+import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
+import { Fingerprint } from "../../shared/fingerprint.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
+import type { Tone } from "../../shared/theme.ts";
+import { dayMs } from "../../shared/time-units.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+
+/** A certificate expires "soon" within this many days, the same threshold as in the box's own warnings. */
+const soonDays = 30;
+
+/** Shows the certificate in use: its source, names, issuer, expiry and fingerprint. */
+export function CurrentCertificate({ view: { inForce, source } }: { readonly view: CertificateView }) {
+  const { say, when } = useWords();
+  if (!inForce) return <Text>{say("admin.certificate.no-tls")}</Text>;
+  const days = Math.floor((inForce.until - Date.now()) / dayMs);
+  const renews = source !== "uploaded";
+  const tone: Tone = days < 0 ? "needs" : source === "own" || inForce.end === "self" ? "waiting" : "ready";
+  return (
+    <Stack gap="sm">
+      <div>
+        <StatusBadge tone={tone}>{say(`admin.certificate.${source}`)}</StatusBadge>
+        <Text size="sm" c="dimmed" mt={4}>
+          {source === "own"
+            ? say("admin.certificate.own.told")
+            : say(`admin.certificate.end.${inForce.end}`, { issuer: inForce.issuer })}
+        </Text>
+      </div>
+      <Facts
+        facts={[
+          [say("certificate.for"), inForce.names.join(", ")],
+          [say("certificate.issuer"), inForce.issuer],
+          [
+            say("certificate.until"),
+            <Group key="until" gap="xs">
+              {when(inForce.until)}
+              {renews && days >= 0 ? (
+                <Text span size="sm" c="dimmed">
+                  {say("admin.certificate.renews")}
+                </Text>
+              ) : (
+                <StatusBadge tone={days < 0 ? "needs" : days < soonDays ? "waiting" : "ready"}>
+                  {days < 0 ? say("admin.certificate.over") : say("admin.certificate.days", { n: days })}
+                </StatusBadge>
+              )}
+            </Group>,
+          ],
+          [say("certificate.fingerprint"), <Fingerprint key="print" of={inForce.fingerprint} />],
+        ]}
+      />
+    </Stack>
+  );
+}
+
+/** Lists the box's host names and marks those that the current certificate does not cover. */
+export function HostNames({ view: { names, local, inForce } }: { readonly view: CertificateView }) {
+  const { say } = useWords();
+  const isUncovered = (name: string): boolean => inForce !== undefined && !coversName(inForce.names, name);
+  return (
+    <Stack gap="sm">
+      {names.length === 0 && <Text>{say("admin.certificate.names.none")}</Text>}
+      {names.map((name, index) => (
+        <HostName key={name} name={name} told={index === 0 ? say("admin.certificate.names.first") : ""}>
+          {isUncovered(name) && (
+            <StatusBadge tone="needs">{say("admin.certificate.names.missing")}</StatusBadge>
+          )}
+        </HostName>
+      ))}
+      {local !== undefined && <HostName name={local} told={say("admin.certificate.names.local")} />}
+    </Stack>
+  );
+}
+
+function HostName({
+  name,
+  told,
+  children,
+}: {
+  readonly name: string;
+  readonly told: string;
+  readonly children?: ReactNode;
+}) {
+  return (
+    <Group justify="space-between">
+      <div style={{ minWidth: 0 }}>
+        <Text fw={550} style={{ overflowWrap: "anywhere" }}>
+          {name}
+        </Text>
+        <Text size="sm" c="dimmed">
+          {told}
+        </Text>
+      </div>
+      {children}
+    </Group>
+  );
+}
+
+/** Matches a host name as browsers do: exactly, or by a wildcard for the first label. */
+const coversName = (names: readonly string[], name: string): boolean =>
+  names.includes(name) || names.includes(name.replace(/^[^.]+/, "*"));

@@ -1,0 +1,78 @@
+// Form that uploads a certificate: its files as they were issued, and the passphrase of the key.
+import { Alert, Button, FileInput, Group, PasswordInput, Stack, Text } from "@mantine/core";
+import { IconCertificate, IconCircleCheck } from "@tabler/icons-react";
+import { useState } from "react";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+/** Largest total file size that fits in one request once it is encoded as base64. */
+const maxBytes = 44_000;
+
+export function CertificateUploadForm() {
+  const { say } = useWords();
+  const [files, setFiles] = useState<File[]>([]);
+  const [passphrase, setPassphrase] = useState("");
+  const isTooLarge = files.reduce((sum, { size }) => sum + size, 0) > maxBytes;
+  const { mutate, isPending, error, isSuccess } = useAction(
+    async () =>
+      callApi("PUT /api/v1/certificate", {
+        body: { files: await Promise.all(files.map(readAsBase64)), passphrase },
+      }),
+    () => {
+      setFiles([]);
+      setPassphrase("");
+    },
+  );
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate();
+      }}
+    >
+      <Stack>
+        <Text>{say("admin.certificate.bring.what")}</Text>
+        <FileInput
+          multiple
+          clearable
+          label={say("admin.certificate.bring.files")}
+          placeholder={say("admin.certificate.bring.choose")}
+          leftSection={<IconCertificate size={18} aria-hidden />}
+          clearButtonProps={{ "aria-label": say("page.close") }}
+          accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
+          styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
+          value={files}
+          onChange={setFiles}
+          error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
+        />
+        <PasswordInput
+          label={say("admin.certificate.bring.passphrase")}
+          value={passphrase}
+          onChange={(event) => setPassphrase(event.currentTarget.value)}
+          autoComplete="off"
+        />
+        <ProblemNotice error={error} />
+        {isSuccess && files.length === 0 && (
+          <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
+            {say("admin.certificate.bring.done")}
+          </Alert>
+        )}
+        <Group>
+          <Button type="submit" loading={isPending} disabled={files.length === 0 || isTooLarge}>
+            {say("admin.certificate.bring.act")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+const readAsBase64 = (file: File): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ""));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });

@@ -1,0 +1,86 @@
+// Input for a list to import: a dropped or chosen file, or rows pasted from a spreadsheet.
+import { Button, Card, FileButton, Group, Stack, Text, Textarea } from "@mantine/core";
+import { IconUpload } from "@tabler/icons-react";
+import { useState } from "react";
+import { sendFile } from "../../shared/send-file.ts";
+import { useWords } from "../../shared/words.tsx";
+
+/** Uploads a list as plain bytes, and returns the box's answer. */
+export const uploadList = (
+  url: string,
+  list: Blob,
+  query: Readonly<Record<string, string>>,
+): Promise<unknown> =>
+  sendFile(new XMLHttpRequest(), `${url}?${new URLSearchParams(query)}`, list, () => undefined, {
+    "content-type": "application/octet-stream",
+  });
+
+interface Props {
+  readonly bring: (list: Blob) => void;
+  /** File types that the file picker offers. */
+  readonly accept?: string;
+  /** Custom hint for the drop area, for files that are not spreadsheets. Setting it hides the paste field. */
+  readonly drop?: string;
+}
+
+/** Area that takes a list: a dropped or chosen file, or pasted rows. */
+export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", drop }: Props) {
+  const { say } = useWords();
+  const [isDraggingOver, setDraggingOver] = useState(false);
+  return (
+    <>
+      <Card
+        bg={isDraggingOver ? "var(--mantine-color-teal-light)" : "var(--quoin-card)"}
+        withBorder
+        style={{ borderStyle: "dashed" }}
+        onDragOver={(event) => {
+          event.preventDefault();
+          setDraggingOver(true);
+        }}
+        onDragLeave={() => setDraggingOver(false)}
+        onDrop={(event) => {
+          event.preventDefault();
+          setDraggingOver(false);
+          const [file] = event.dataTransfer.files;
+          if (file) bring(file);
+        }}
+      >
+        <Stack align="center" gap="xs">
+          <FileButton onChange={(file) => file && bring(file)} accept={accept}>
+            {(props) => (
+              <Button {...props} leftSection={<IconUpload size={18} aria-hidden />}>
+                {say("import.choose")}
+              </Button>
+            )}
+          </FileButton>
+          <Text c="dimmed">{drop ?? say("import.drop")}</Text>
+        </Stack>
+      </Card>
+      {drop === undefined && <PastedList bring={bring} />}
+    </>
+  );
+}
+
+function PastedList({ bring }: Pick<Props, "bring">) {
+  const { say } = useWords();
+  const [pasted, setPasted] = useState("");
+  return (
+    <>
+      <Textarea
+        label={say("import.paste")}
+        description={say("import.paste.hint")}
+        value={pasted}
+        onChange={(event) => setPasted(event.currentTarget.value)}
+        minRows={4}
+        autosize
+        maxRows={12}
+        spellCheck={false}
+      />
+      <Group>
+        <Button variant="default" disabled={pasted.trim() === ""} onClick={() => bring(new Blob([pasted]))}>
+          {say("import.read")}
+        </Button>
+      </Group>
+    </>
+  );
+}

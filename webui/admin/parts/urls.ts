@@ -1,0 +1,24 @@
+// Builds the URLs of records in the admin console.
+export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
+/** Returns the URL that opens a printer's drawer over the printer list. */
+export const printerUrl = (name: string): string => `/admin/printers?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens the drawer of a user source, such as a directory. */
+export const sourceUrl = (name: string): string => `/admin/sources?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens a waiting or printing job, by its number. */
+export const jobUrl = (number: string): string => `/admin/jobs?open=${number}`;
+/** Returns the URL that opens an ended job, by its id. */
+export const endedJobUrl = (id: string): string => `/admin/jobs/ended?open=${id}`;
+/** Returns the URL that opens a queue's drawer over the queue list. */
+export const queueUrl = (name: string): string => `/admin/queues?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens a terminal's drawer over the terminal list. */
+export const terminalUrl = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
+/** Returns the address that opens a copier beside its list. */
+export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
+/** Returns the URL of the settings page, with a search for this setting. */
+export const settingUrl = (name: string): string => `/admin/settings?q=${encodeURIComponent(name)}`;
+
+/** Returns the URL of the jobs that ended in a date range and match a report's filters. */
+export const reportJobsUrl = (
+  filters: Readonly<Record<string, string>>,
+  days: { readonly from: string; readonly to: string },
+): string => `/admin/jobs/ended?${new URLSearchParams({ ...filters, ...days })}`;

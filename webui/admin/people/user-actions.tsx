@@ -1,0 +1,284 @@
+// Bulk actions on users: add or correct credit, set the department, groups or limit, and close accounts.
+import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
+import { IconChevronDown, IconCoins } from "@tabler/icons-react";
+import { useState } from "react";
+import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside } from "../parts/aside.tsx";
+import { describeOutcome } from "../parts/outcome.ts";
+import { type Permission, usePermissions } from "../parts/permissions.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
+
+const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "close"] as const;
+type ActionKind = (typeof actionKinds)[number];
+
+const permissionFor = (form: ActionKind): Permission =>
+  form === "top-up" ? "money.add" : form === "adjust" ? "money.correct" : "people.change";
+
+interface Props {
+  readonly chosen: readonly UserView[];
+  readonly done: () => void;
+}
+
+export function UserActions({ chosen, done }: Props) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const [form, setForm] = useState<ActionKind>();
+  const n = chosen.length;
+  const { mutate, error, isPending } = useUserAction(chosen, () => {
+    setForm(undefined);
+    done();
+  });
+  return (
+    <>
+      {n > 0 && (
+        <Button leftSection={<IconCoins size={18} aria-hidden />} onClick={() => setForm("top-up")}>
+          {say("people.credit")}
+        </Button>
+      )}
+      <Menu position="bottom-end" withinPortal={false}>
+        <Menu.Target>
+          <Button
+            variant="default"
+            disabled={n === 0}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
+            {say("acts.menu")}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {actionKinds
+            .filter((each) => may(permissionFor(each)))
+            .map((each) => (
+              <Menu.Item
+                key={each}
+                {...(each === "close" ? { c: "var(--quoin-danger)" } : {})}
+                onClick={() => setForm(each)}
+              >
+                {say(`acts.users.${each}`, { n })}
+              </Menu.Item>
+            ))}
+        </Menu.Dropdown>
+      </Menu>
+      <Aside
+        title={form === undefined ? "" : say(`acts.users.${form}`, { n })}
+        opened={form !== undefined}
+        close={() => setForm(undefined)}
+      >
+        {form !== undefined && (
+          <ActionForm key={form} form={form} n={n} act={mutate} error={error} isPending={isPending} />
+        )}
+      </Aside>
+    </>
+  );
+}
+
+function useUserAction(users: readonly UserView[], done: () => void) {
+  const words = useWords();
+  const { say, money } = words;
+  const showToast = useToast();
+  const describeResult = (action: UserAct, n: number): string => {
+    switch (action.act) {
+      case "close":
+        return say("acts.users.closed", { n });
+      case "department":
+        return action.department === ""
+          ? say("acts.users.no-department", { n })
+          : say("acts.users.moved", { n, department: action.department });
+      case "groups":
+        return say("acts.users.grouped", { n, groups: action.groups.join(", ") || "–" });
+      case "join":
+      case "leave":
+        return say(action.act === "join" ? "unit.joined" : "unit.left", { n, unit: action.unit });
+      case "limit":
+        return say(action.limited ? "acts.users.limited" : "acts.users.unlimited", { n });
+      case "top-up":
+        return say("acts.users.topped-up", { n, amount: money(action.amount) });
+      case "adjust":
+        return say("acts.users.adjusted", { n, amount: money(action.amount) });
+    }
+  };
+  return useIdempotentAction(
+    (action: UserAct, key) =>
+      callApi("POST /api/v1/users/acts", { body: { users: users.map(({ id }) => id), what: action }, key }),
+    (result, action) => {
+      const undoBodies = buildUndoRequests(
+        users.filter(({ id }) => result.done.includes(id)),
+        action,
+        say("acts.undone"),
+      );
+      // Give each undo request a fixed idempotency key, so that a double click or a retry undoes only once.
+      const undoRequests = undoBodies.map((body) => ({ body, key: newIdempotencyKey() }));
+      showToast({
+        sentence: describeOutcome(words, result, (n) => describeResult(action, n)),
+        undo:
+          undoRequests.length === 0
+            ? undefined
+            : () => Promise.all(undoRequests.map((request) => callApi("POST /api/v1/users/acts", request))),
+      });
+      done();
+    },
+  );
+}
+
+/** Builds the undo requests, one per previous value. Closing an account cannot be undone. */
+function buildUndoRequests(
+  users: readonly UserView[],
+  action: UserAct,
+  reason: string,
+): { users: string[]; what: UserAct }[] {
+  if (action.act === "close" || action.act === "join" || action.act === "leave" || users.length === 0)
+    return [];
+  if (action.act === "top-up" || action.act === "adjust") {
+    const amount = -action.amount as typeof action.amount;
+    return [{ users: users.map(({ id }) => id), what: { act: "adjust", amount, reason } }];
+  }
+  const restoringActionOf = ({ department = "", groups, limited }: UserView): UserAct =>
+    action.act === "department"
+      ? { act: "department", department }
+      : action.act === "groups"
+        ? { act: "groups", groups }
+        : { act: "limit", limited };
+  return [...Map.groupBy(users, (user) => JSON.stringify(restoringActionOf(user))).values()].flatMap(
+    (group) =>
+      group.slice(0, 1).map((user) => ({ users: group.map(({ id }) => id), what: restoringActionOf(user) })),
+  );
+}
+
+interface ActionFormProps {
+  readonly form: ActionKind;
+  readonly n: number;
+  readonly act: (action: UserAct) => void;
+  readonly error: unknown;
+  readonly isPending: boolean;
+}
+
+function ActionForm({ form, n, act, error, isPending }: ActionFormProps) {
+  const { say, money } = useWords();
+  const [amount, setAmount] = useState<number>();
+  const [text, setText] = useState(form === "top-up" ? say("people.credit.reason") : "");
+  const [typed, setTyped] = useState("");
+  const [limited, setLimited] = useState(true);
+  const [groups, setGroups] = useState<string[]>([]);
+  const action = buildAction(form, {
+    amount,
+    text: text.trim(),
+    limited,
+    groups,
+    isSure: typed.trim() === String(n),
+  });
+  const isMoney = form === "top-up" || form === "adjust";
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (action) act(action);
+      }}
+    >
+      <Stack>
+        {isMoney && (
+          <MoneyInput
+            label={say("admin.credit.amount")}
+            description={`${say(`admin.credit.${form === "top-up" ? "top-up" : "adjustment"}.amount`)}, ${say("acts.users.each")}`}
+            onAmount={setAmount}
+            data-autofocus
+          />
+        )}
+        {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
+        {form === "groups" ? (
+          <UnitsInput kind="group" words={groups} change={setGroups} />
+        ) : form === "department" ? (
+          <UnitInput
+            kind="department"
+            value={text}
+            change={setText}
+            description={say("acts.users.department.hint")}
+          />
+        ) : form === "limit" ? (
+          <LimitSwitch limited={limited} change={setLimited} />
+        ) : (
+          <TextInput
+            label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
+            value={text}
+            onChange={(event) => setText(event.currentTarget.value)}
+            maxLength={200}
+          />
+        )}
+        {form === "close" && (
+          <TextInput
+            label={say("acts.users.typed", { n })}
+            value={typed}
+            onChange={(event) => setTyped(event.currentTarget.value)}
+            inputMode="numeric"
+            autoComplete="off"
+          />
+        )}
+        <ProblemNotice error={error} />
+        <Button
+          type="submit"
+          loading={isPending}
+          disabled={!action}
+          {...(form === "close" ? { color: "red" } : {})}
+        >
+          {`${say(`acts.users.${form}`, { n })}${isMoney && amount !== undefined ? ` · ${money(amount)}` : ""}`}
+        </Button>
+      </Stack>
+    </form>
+  );
+}
+
+function LimitSwitch({
+  limited,
+  change,
+}: {
+  readonly limited: boolean;
+  readonly change: (limited: boolean) => void;
+}) {
+  const { say } = useWords();
+  return (
+    <SegmentedControl
+      aria-label={say("admin.account.limited")}
+      value={String(limited)}
+      onChange={(value) => change(value === "true")}
+      data={[
+        { value: "true", label: say("admin.account.limited") },
+        { value: "false", label: say("portal.unlimited") },
+      ]}
+    />
+  );
+}
+
+interface ActionFormValues {
+  readonly amount: number | undefined;
+  readonly text: string;
+  readonly limited: boolean;
+  readonly groups: string[];
+  readonly isSure: boolean;
+}
+
+/** Builds the action from the form's values. Returns undefined if a required value is missing. */
+function buildAction(
+  form: ActionKind,
+  { amount = 0, text, limited, groups, isSure }: ActionFormValues,
+): UserAct | undefined {
+  switch (form) {
+    case "department":
+      return { act: "department", department: text };
+    case "groups":
+      return { act: "groups", groups };
+    case "limit":
+      return { act: "limit", limited };
+    case "close":
+      return isSure ? { act: "close", ...(text === "" ? {} : { reason: text }) } : undefined;
+    default:
+      return text === "" || amount === 0 || (form === "top-up" && amount < 0)
+        ? undefined
+        : { act: form, amount: amount as never, reason: text };
+  }
+}

@@ -1,0 +1,62 @@
+// Lets the administrator enter the capabilities of a printer that reports none. They are stored as parameters
+// of its URI.
+import { Checkbox, Fieldset, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { useWords } from "../../shared/words.tsx";
+
+const languages = [
+  { value: "PDF", label: "PDF" },
+  { value: "POSTSCRIPT", label: "PostScript" },
+  { value: "PCLXL", label: "PCL 6 (PCL XL)" },
+  { value: "PCL", label: "PCL 5" },
+] as const;
+
+/**
+ * Says whether a printer cannot report its capabilities because it uses a raw socket or LPD. Other printers
+ * report them over the network or their cable.
+ */
+export const reportsNoCapabilities = ({ uri, askedAt, formats }: PrinterView): boolean =>
+  askedAt === undefined && formats !== undefined && /^(?:socket|lpd):\/\/(?!localhost\b)/.test(uri);
+
+/** Fields for format, colour and sides; each changes a parameter of the printer's URI. */
+export function CapabilityFields({
+  uri,
+  change,
+}: {
+  readonly uri: string;
+  readonly change: (uri: string) => void;
+}) {
+  const { say } = useWords();
+  if (!URL.canParse(uri)) return null;
+  const url = new URL(uri);
+  const setParam = (name: string, value: string | undefined): void => {
+    if (value === undefined) url.searchParams.delete(name);
+    else url.searchParams.set(name, value);
+    change(url.href);
+  };
+  const renderCheckbox = (name: "color" | "duplex", label: string) => (
+    <Checkbox
+      label={label}
+      checked={url.searchParams.get(name) !== "no"}
+      onChange={(event) => setParam(name, event.currentTarget.checked ? undefined : "no")}
+    />
+  );
+  return (
+    <Fieldset legend={say("mute.head")}>
+      <Stack gap="sm">
+        <Text size="sm">{say("mute.hint")}</Text>
+        <NativeSelect
+          label={say("mute.takes")}
+          data={languages}
+          value={url.searchParams.get("takes") ?? "PDF"}
+          onChange={({ currentTarget: { value } }) => setParam("takes", value === "PDF" ? undefined : value)}
+        />
+        <Group>
+          {renderCheckbox("color", say("portal.in-color"))}
+          {/* LPD has no way to request two-sided printing. */}
+          {url.protocol === "socket:" && renderCheckbox("duplex", say("portal.two-sided"))}
+        </Group>
+      </Stack>
+    </Fieldset>
+  );
+}

@@ -1,0 +1,51 @@
+// Picker that filters a report to one department, printer, activity or group. The filter is kept in the URL.
+import { Select } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useWords } from "../../shared/words.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { printersQuery } from "../parts/queries.ts";
+import { useUnitNames } from "../parts/unit-input.tsx";
+
+const kinds = ["department", "activity", "group"] as const;
+
+interface Props {
+  readonly put: (change: Readonly<Record<string, string>>) => void;
+}
+
+export function ReportFilterSelect({ put }: Props) {
+  const { say, printerName } = useWords();
+  const may = usePermissions();
+  const units = {
+    department: useUnitNames("department"),
+    activity: useUnitNames("activity"),
+    group: useUnitNames("group"),
+  };
+  const { data: printers = [] } = useQuery({ ...printersQuery, enabled: may("printers.see") });
+  const data = [
+    { kind: "printer", items: printers.map(({ name }) => ({ name, label: printerName(name) })) } as const,
+    ...kinds.map((kind) => ({
+      kind,
+      items: units[kind].choices.map((label) => ({ name: units[kind].wordOf(label), label })),
+    })),
+  ];
+  return (
+    <Select
+      label={say("report.narrow")}
+      placeholder={say("report.narrow.hint")}
+      value={null}
+      onChange={(chosen) => {
+        const [kind = "", ...name] = chosen?.split(" ") ?? [];
+        if (kind !== "") put({ [kind]: name.join(" ") });
+      }}
+      data={data
+        .filter(({ items }) => items.length > 0)
+        .map(({ kind, items }) => ({
+          group: say(`report.column.${kind}`),
+          items: items.map(({ name, label }) => ({ value: `${kind} ${name}`, label })),
+        }))}
+      searchable
+      limit={50}
+      nothingFoundMessage={say("report.narrow.none")}
+    />
+  );
+}

@@ -1,0 +1,25 @@
+// Waits for the box to restart: until it responds again after it stopped responding, or after it has had time
+// to stop.
+import { callApi, UnreachableError } from "../../../shared/api.ts";
+
+const pollMs = 300;
+/** The box stops within this time after it has announced a restart. */
+const stopWithinMs = 3_000;
+/** Timeout for the restart. A small box with a large ledger needs several seconds to start. */
+const timeoutMs = 60_000;
+
+export async function waitForRestart(): Promise<void> {
+  const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, pollMs));
+  const startedAt = performance.now();
+  let wasDown = false;
+  while (performance.now() - startedAt < timeoutMs) {
+    await pause();
+    const isUp = await callApi("GET /api/v1/setup").then(
+      () => true,
+      (error: unknown) => !(error instanceof UnreachableError),
+    );
+    if (!isUp) wasDown = true;
+    else if (wasDown || performance.now() - startedAt > stopWithinMs) return;
+  }
+  throw new UnreachableError("the box did not come back");
+}

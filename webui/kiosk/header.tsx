@@ -1,0 +1,159 @@
+// Header of the kiosk: the user and their credit (or the printer's name), and the language switch for this
+// session.
+import { UnstyledButton } from "@mantine/core";
+import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
+import { callApi } from "../shared/api.ts";
+import { languageNames } from "../shared/language-names.ts";
+import { Logo } from "../shared/logo.tsx";
+import { languages } from "../shared/words.tsx";
+import { keepFocusProps } from "./controls.tsx";
+import head from "./head.module.css";
+import { type HelpState, HelpToggle } from "./help.tsx";
+import { PrinterStates } from "./printers.tsx";
+import type { KioskScreen, KioskView } from "./screens.ts";
+import type { SimulationState } from "./simulation.tsx";
+import { sanitizeText, useWording } from "./wording.ts";
+
+export function KioskHeader({
+  screen,
+  view,
+  simulation,
+  help,
+}: {
+  readonly screen: KioskScreen;
+  readonly view: KioskView;
+  readonly simulation: SimulationState | undefined;
+  readonly help: HelpState;
+}) {
+  const { say } = useWording();
+  return (
+    <header className={head.head}>
+      <span className={head.mark}>
+        <Logo size={32} />
+      </span>
+      {"person" in screen ? (
+        <UserSummary screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} />
+      ) : (
+        <TerminalSummary view={view} />
+      )}
+      <div className={head.tools}>
+        {"coins" in screen && <CoinReturnButton coins={screen.coins} />}
+        <HelpToggle state={help} />
+        <LanguageButtons />
+        {simulation && (
+          <UnstyledButton
+            {...keepFocusProps}
+            className={head.tool}
+            aria-label={say("kiosk.simulation")}
+            aria-expanded={simulation.open}
+            onClick={simulation.toggle}
+          >
+            <IconFlask aria-hidden />
+          </UnstyledButton>
+        )}
+      </div>
+    </header>
+  );
+}
+
+/** An empty job list shows the copy count itself, so the header must not repeat it. */
+const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "list" && screen.jobs === 0;
+
+type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
+
+function UserSummary({
+  screen: { person, credit, coins, copied },
+}: {
+  readonly screen: Pick<SignedInScreen, "person" | "credit" | "coins"> & {
+    readonly copied?: SignedInScreen["copied"] | undefined;
+  };
+}) {
+  const { say, money } = useWording();
+  return (
+    <>
+      <span className={head.who} dir="auto">
+        {sanitizeText(person)}
+      </span>
+      {(credit !== undefined || coins || copied) && (
+        <span className={head.credit} role="status">
+          {credit !== undefined && <Credit credit={money(credit)} />}{" "}
+          {coins && (
+            <b className={head.coins} title={say("screen.coins", { amount: money(coins.amount) })}>
+              +{money(coins.amount)}
+            </b>
+          )}{" "}
+          {copied && (
+            <span className={head.copied}>
+              {copied.pages === 0
+                ? say("screen.copier-open")
+                : say("screen.copied", { n: copied.pages, amount: money(copied.amount) })}
+            </span>
+          )}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** Shows the user's credit. Small screens show only the amount. */
+function Credit({ credit }: { readonly credit: string }) {
+  const { say } = useWording();
+  return (
+    <>
+      <span className={head.wording}>{say("screen.credit", { credit })}</span>
+      <span className={head.bare} aria-hidden>
+        {credit}
+      </span>
+    </>
+  );
+}
+
+/** Button that returns the coins inserted in this session, if the coin device can pay out. */
+function CoinReturnButton({ coins }: Pick<SignedInScreen, "coins">) {
+  const { say } = useWording();
+  if (!coins?.returnable) return undefined;
+  return (
+    <UnstyledButton
+      {...keepFocusProps}
+      className={head.tool}
+      aria-label={say("kiosk.coins.return")}
+      title={say("kiosk.coins.return")}
+      onClick={() => void callApi("POST /api/v1/kiosk/coins/return").catch(() => undefined)}
+    >
+      <IconCoins className={head.wording} aria-hidden />
+      <IconArrowBackUp aria-hidden />
+    </UnstyledButton>
+  );
+}
+
+function TerminalSummary({ view }: { readonly view: KioskView }) {
+  const { printerName } = useWording();
+  const names = view.printers.map(({ name }) => printerName(name));
+  return (
+    <>
+      <span className={`${head.who} ${head.place}`}>{names.length === 1 ? names[0] : view.terminal}</span>
+      <div className={names.length > 1 ? head.printers : undefined}>
+        <PrinterStates named={names.length > 1} />
+      </div>
+    </>
+  );
+}
+
+/** Switches the language for this session only. The default returns for the next user. */
+function LanguageButtons() {
+  const { language, lend } = useWording();
+  return languages
+    .filter((each) => each !== language)
+    .map((each) => (
+      <UnstyledButton
+        {...keepFocusProps}
+        key={each}
+        className={head.tool}
+        lang={each}
+        onClick={() => lend(each)}
+      >
+        <span className={head.whole}>{languageNames[each]}</span>
+        <span className={head.short}>{each.toUpperCase()}</span>
+      </UnstyledButton>
+    ));
+}

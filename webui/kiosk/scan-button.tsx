@@ -1,0 +1,49 @@
+// Scan button, shown at terminals that have a scanner.
+import { IconScan } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { callApi } from "../shared/api.ts";
+import { lazyComponent } from "../shared/lazy-component.tsx";
+import { KeyButton } from "./controls.tsx";
+import { useWording } from "./wording.ts";
+
+const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
+const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.CutUploadPanel));
+
+/** Polling interval while the scan panel is open, to update its page count. */
+const refreshMs = 1_000;
+/** Polling interval for noticing an interrupted upload from a scanner that is operated from its own panel. */
+const uploadRefreshMs = 4_000;
+
+/**
+ * The last interrupted upload that the user dismissed. It is module state because the button is remounted
+ * with the list.
+ */
+let dismissedUpload: string | undefined;
+
+export function ScanButton() {
+  const { say } = useWording();
+  const [isOpen, setOpen] = useState(false);
+  const [dismissed, setDismissed] = useState(dismissedUpload);
+  const { data } = useQuery({
+    queryKey: ["kiosk", "scan"],
+    queryFn: () => callApi("GET /api/v1/kiosk/scan"),
+    refetchInterval: ({ state }) => (isOpen ? refreshMs : state.data?.uploads ? uploadRefreshMs : false),
+    gcTime: 0,
+    networkMode: "always",
+  });
+  if (!data) return null;
+  const showsCutUpload = !isOpen && data.cutUpload !== undefined && data.cutUpload !== dismissed;
+  const dismiss = (): void => {
+    dismissedUpload = data.cutUpload;
+    setDismissed(data.cutUpload);
+  };
+  const canScan = data.scanners.length > 0 && data.targets.length > 0;
+  return (
+    <>
+      {canScan && <KeyButton keys="" icon={IconScan} label={say("kiosk.scan")} act={() => setOpen(true)} />}
+      {canScan && isOpen && <ScanPanel scan={data} close={() => setOpen(false)} />}
+      {showsCutUpload && <CutUploadPanel close={dismiss} />}
+    </>
+  );
+}

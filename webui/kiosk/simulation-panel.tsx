@@ -1,0 +1,220 @@
+// The demo's simulation panel: named cards, a keypad, printer controls and the printed pages. It exists only
+// where devices are simulated.
+import { TextInput, UnstyledButton } from "@mantine/core";
+import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice } from "../shared/states.tsx";
+import { keepFocusProps } from "./controls.tsx";
+import { usePress } from "./keys.ts";
+import { OutputTray } from "./paper.tsx";
+import css from "./strip.module.css";
+import { useWording } from "./wording.ts";
+
+/** Poll quickly, so that each page appears as it is printed. */
+const refreshMs = 400;
+
+export default function SimulationPanel({ acted }: { readonly acted: () => void }) {
+  const { say } = useWording();
+  const { data, error } = useQuery({
+    queryKey: ["simulation"],
+    queryFn: () => callApi("GET /api/v1/kiosk/simulation"),
+    refetchInterval: refreshMs,
+    networkMode: "always",
+  });
+  const printers = data?.printers ?? [];
+  return (
+    <section className={css.strip} data-strip aria-label={say("kiosk.simulation")}>
+      <SimulatedCards cards={data?.cards ?? []} acted={acted} />
+      <SimulatedKeypad />
+      {data?.coins && <SimulatedCoins />}
+      {data?.copier && <SimulatedCopier />}
+      {printers.length > 0 && <SimulatedPrinters printers={printers} />}
+      {printers.length > 0 && <OutputTray printers={printers} />}
+      {error && <p className={css.lost}>{say("kiosk.simulation.lost")}</p>}
+    </section>
+  );
+}
+
+function SimulatedCards({
+  cards,
+  acted,
+}: {
+  readonly cards: SimulationView["cards"];
+  readonly acted: () => void;
+}) {
+  const { say } = useWording();
+  const [number, setNumber] = useState("");
+  const { mutate, error } = useMutation({
+    mutationFn: (card: string) => callApi("POST /api/v1/kiosk/card", { body: { number: card } }),
+    onSuccess: acted,
+  });
+  const presentCard = (card: string): void => {
+    // Release the focus, so that key presses go to the terminal again.
+    (document.activeElement as HTMLElement | null)?.blur();
+    mutate(card);
+  };
+  return (
+    <fieldset className={css.part}>
+      <legend>{say("kiosk.simulation.cards")}</legend>
+      <div className={css.cards}>
+        {cards.map((card) => (
+          <UnstyledButton
+            {...keepFocusProps}
+            key={card.number}
+            className={css.chip}
+            onClick={() => presentCard(card.number)}
+          >
+            {card.name}
+          </UnstyledButton>
+        ))}
+        <form
+          className={css.other}
+          onSubmit={(event) => {
+            event.preventDefault();
+            presentCard(number);
+          }}
+        >
+          <TextInput
+            aria-label={say("kiosk.simulation.card")}
+            placeholder={say("kiosk.simulation.card")}
+            classNames={{ input: css.field ?? "" }}
+            value={number}
+            onChange={(event) => setNumber(event.currentTarget.value)}
+            autoComplete="off"
+            autoCapitalize="characters"
+            spellCheck={false}
+            required
+          />
+          <UnstyledButton
+            {...keepFocusProps}
+            type="submit"
+            className={css.chip}
+            aria-label={say("kiosk.simulation.hold")}
+          >
+            <IconId aria-hidden />
+          </UnstyledButton>
+        </form>
+      </div>
+      <ProblemNotice error={error} />
+    </fieldset>
+  );
+}
+
+function SimulatedKeypad() {
+  const { say } = useWording();
+  const press = usePress();
+  return (
+    <fieldset className={css.part}>
+      <legend>{say("kiosk.simulation.keys")}</legend>
+      <div className={css.keys}>
+        {[..."123456789*0#"].map((key) => (
+          <UnstyledButton {...keepFocusProps} key={key} className={css.chip} onClick={() => press(key)}>
+            {key}
+          </UnstyledButton>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+/** Values of the simulated coins, in ten-thousandths of the currency unit. */
+const coins = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
+
+function SimulatedCoins() {
+  const { say, money } = useWording();
+  const { mutate, error } = useMutation({
+    mutationFn: (amount: number) => callApi("POST /api/v1/kiosk/coins", { body: { amount } }),
+  });
+  return (
+    <fieldset className={css.part}>
+      <legend>{say("kiosk.simulation.coins")}</legend>
+      <div className={css.coins}>
+        {coins.map((coin) => (
+          <UnstyledButton {...keepFocusProps} key={coin} className={css.chip} onClick={() => mutate(coin)}>
+            {money(coin)}
+          </UnstyledButton>
+        ))}
+      </div>
+      <ProblemNotice error={error} />
+    </fieldset>
+  );
+}
+
+const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
+
+/** Buttons of the simulated copier. Each press makes one page. */
+function SimulatedCopier() {
+  const { say } = useWording();
+  const { mutate, error } = useMutation({
+    mutationFn: (pressed: (typeof copierFunctions)[number]) =>
+      callApi("POST /api/v1/kiosk/copies", { body: { function: pressed, pages: 1 } }),
+  });
+  return (
+    <fieldset className={css.part}>
+      <legend>{say("kiosk.simulation.copier")}</legend>
+      <div className={css.cards}>
+        {copierFunctions.map((each) => (
+          <UnstyledButton {...keepFocusProps} key={each} className={css.chip} onClick={() => mutate(each)}>
+            {say(`kiosk.simulation.copier.${each}`)}
+          </UnstyledButton>
+        ))}
+      </div>
+      <ProblemNotice error={error} />
+    </fieldset>
+  );
+}
+
+type Printer = SimulationView["printers"][number];
+
+const states = [
+  { trouble: undefined, word: "kiosk.simulation.mended", icon: IconCheck },
+  { trouble: "jam", word: "kiosk.simulation.jam", icon: IconFileAlert },
+  { trouble: "empty", word: "kiosk.simulation.empty", icon: IconFileOff },
+  { trouble: "off", word: "kiosk.simulation.off", icon: IconPower },
+] as const satisfies readonly { trouble: Printer["trouble"] | undefined; word: string; icon: Icon }[];
+
+function SimulatedPrinters({ printers }: { readonly printers: readonly Printer[] }) {
+  const { say } = useWording();
+  return (
+    <fieldset className={css.part}>
+      <legend>{say("kiosk.simulation.printers")}</legend>
+      {printers.map((printer) => (
+        <PrinterFaultButtons key={printer.name} printer={printer} />
+      ))}
+    </fieldset>
+  );
+}
+
+function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer: Printer }) {
+  const { say } = useWording();
+  const client = useQueryClient();
+  const { mutate } = useMutation({
+    mutationFn: (newTrouble: Printer["trouble"]) =>
+      callApi("PUT /api/v1/kiosk/simulation/printers/{printer}", {
+        params: { printer: name },
+        body: newTrouble === undefined ? {} : { trouble: newTrouble },
+      }),
+    onSettled: () => client.invalidateQueries(),
+  });
+  return (
+    <fieldset className={css.printer} aria-label={name}>
+      <span className={css.name}>{name}</span>
+      {states.map(({ trouble: newTrouble, word, icon: Icon }) => (
+        <UnstyledButton
+          {...keepFocusProps}
+          key={word}
+          className={css.chip}
+          aria-pressed={trouble === newTrouble}
+          title={say(word)}
+          aria-label={`${name} : ${say(word)}`}
+          onClick={() => mutate(newTrouble)}
+        >
+          <Icon aria-hidden /> <span className={css.word}>{say(word)}</span>
+        </UnstyledButton>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,152 @@
+// Prints several jobs with one button, on one printer, for a total that the box calculates. Each job is still
+// released and reported separately.
+import { ActionIcon, Button, Group, NativeSelect, Paper, Stack, Text } from "@mantine/core";
+import { IconTrash } from "@tabler/icons-react";
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useRef } from "react";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import { effectText } from "../../daemon/words/rule-effect.ts";
+import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
+import { ErrorAlert, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
+import {
+  choosePrinter,
+  scannedCodeOf,
+  toKnownPrinterState,
+  useChosenPrinter,
+  wrappingButtonProps,
+} from "./printer-choice.tsx";
+import classes from "./together.module.css";
+
+interface Props {
+  readonly jobs: readonly MyJobView[];
+  readonly remove: () => void;
+  readonly done: () => void;
+}
+
+export function BulkPrintBar({ jobs, remove, done }: Props) {
+  const { say, money, printerName } = useWords();
+  const client = useQueryClient();
+  const selectedPrinter = useChosenPrinter();
+  const { data } = useQuote(jobs);
+  // One idempotency key per job and price, so that a retry after a lost response resumes without printing
+  // anything twice.
+  const keys = useRef(new Map<string, string>());
+  const place = data?.places.find(({ printer }) => printer === selectedPrinter);
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: async (quote: NonNullable<typeof place>) => {
+      let firstRefusal: Problem | undefined;
+      for (const { id, price, effect = "none" } of quote.jobs) {
+        const releaseId = `${id} ${quote.printer} ${price} ${effect}`;
+        const key = keys.current.get(releaseId) ?? newIdempotencyKey();
+        keys.current.set(releaseId, key);
+        const body = { printer: quote.printer, shown: price, effect, ...scannedCodeOf(quote.printer) };
+        await callApi("POST /api/v1/me/jobs/{job}/release", {
+          params: { job: id },
+          body: body as never,
+          key,
+        }).catch((error) => {
+          if (!(error instanceof Problem)) throw error;
+          keys.current.delete(releaseId);
+          const title = jobs.find((job) => job.id === id)?.title ?? "";
+          firstRefusal ??= new Problem({
+            ...error,
+            detail: say("portal.together.refused", { title, why: error.message }),
+          });
+        });
+      }
+      if (firstRefusal) throw firstRefusal; // The other jobs are printed, and the refused one stays selected.
+    },
+    onSuccess: done,
+    onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
+  });
+  return (
+    <Paper
+      className={classes.bar}
+      p="sm"
+      withBorder
+      shadow="sm"
+      component="section"
+      aria-label={say("portal.together", { n: jobs.length })}
+    >
+      <Stack gap="xs">
+        <ProblemNotice error={error} />
+        <Group wrap="nowrap" gap="sm">
+          <NativeSelect
+            aria-label={say("portal.where")}
+            flex={1}
+            value={place?.printer ?? ""}
+            onChange={(event) => choosePrinter(event.currentTarget.value)}
+            data={[
+              ...(place ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
+              ...(data?.places.map(({ printer, total }) => ({
+                value: printer,
+                label: `${printerName(printer)} · ${money(total)}`,
+              })) ?? []),
+            ]}
+          />
+          {place && (
+            <StatusBadge tone={toneOfPrinter(place.state)}>
+              {say(`printer.${toKnownPrinterState(place.state)}`)}
+            </StatusBadge>
+          )}
+          <DeleteButton label={say("portal.together.delete", { n: jobs.length })} remove={remove} />
+        </Group>
+        {place && place.jobs.length < jobs.length && (
+          <Text size="sm">{say("portal.together.not-there", { n: jobs.length - place.jobs.length })}</Text>
+        )}
+        {place && <RuleEffects effects={place.jobs.flatMap(({ effect }) => effect ?? [])} />}
+        {place?.missing === undefined ? (
+          <Button
+            {...wrappingButtonProps}
+            size="lg"
+            className="figures"
+            disabled={!place}
+            loading={isPending}
+            onClick={() => place && mutate(place)}
+          >
+            {place
+              ? say("portal.together.print", {
+                  n: place.jobs.length,
+                  printer: printerName(place.printer),
+                  price: money(place.total),
+                })
+              : say(data ? "portal.printer.choose" : "job.checking")}
+          </Button>
+        ) : (
+          <ErrorAlert>{say("portal.missing", { missing: money(place.missing) })}</ErrorAlert>
+        )}
+      </Stack>
+    </Paper>
+  );
+}
+
+/** Fetches the total price of these jobs, and refetches it when one of their prices changes. */
+function useQuote(jobs: readonly MyJobView[]) {
+  const ids = jobs.map(({ id }) => id).join(",");
+  const prices = jobs.map(({ price }) => price).join(",");
+  return useQuery({
+    queryKey: ["me", "jobs", "quote", ids, prices],
+    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: ids } }),
+    placeholderData: keepPreviousData,
+  });
+}
+
+/** Describes what print rules do to the selected jobs, one line per effect. */
+function RuleEffects({ effects }: { readonly effects: readonly string[] }) {
+  const { say, language } = useWords();
+  return [...new Set(effects)].map((effect) => (
+    <Text key={effect} size="sm">
+      {say("portal.together.ruled", {
+        n: effects.filter((each) => each === effect).length,
+        effect: effectText(language, effect),
+      })}
+    </Text>
+  ));
+}
+
+const DeleteButton = ({ label, remove }: { readonly label: string; readonly remove: () => void }) => (
+  <ActionIcon variant="subtle" color="red" size={44} aria-label={label} title={label} onClick={remove}>
+    <IconTrash aria-hidden />
+  </ActionIcon>
+);

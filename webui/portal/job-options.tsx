@@ -1,0 +1,272 @@
+// Print options of a waiting job. Each change is saved and repriced immediately.
+import {
+  Input,
+  NumberInput,
+  SegmentedControl,
+  Select,
+  SimpleGrid,
+  Stack,
+  Switch,
+  TextInput,
+  UnstyledButton,
+} from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
+import { JobFields } from "./job-fields.tsx";
+import { formatPageRanges, parsePageRanges } from "./page-ranges.ts";
+import { hasFinishPositions, type OptionValues, PrintOptions } from "./print-options.tsx";
+import classes from "./waiting.module.css";
+
+type JobChange = Partial<Pick<MyJobView, "color" | "sides" | "layout" | "finishing" | "pages">> & {
+  copies?: number;
+  options?: OptionValues;
+  confidential?: boolean;
+  paper?: Exclude<MyJobView["paper"], "other">;
+};
+
+export function JobOptions({ job }: { readonly job: MyJobView }) {
+  const { say } = useWords();
+  const client = useQueryClient();
+  /** The copies field's text while it is being edited. If it is left empty, the saved value returns. */
+  const [typed, setTyped] = useState<number | string>();
+  const { mutate, error } = useMutation({
+    mutationFn: (body: JobChange) =>
+      callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
+    onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
+    // Send a job's changes one at a time, so that the later of two quick taps wins.
+    scope: { id: job.id },
+  });
+  return (
+    <Stack gap="sm">
+      {(job.documentPages ?? 1) > 1 && <PagePicker job={job} set={(pages) => mutate({ pages })} />}
+      <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="md">
+        <NumberInput
+          label={say("portal.copies")}
+          value={typed ?? job.copies ?? 1}
+          min={1}
+          max={999}
+          allowDecimal={false}
+          hideControls
+          clampBehavior="strict"
+          onChange={(copies) => {
+            setTyped(copies);
+            if (typeof copies === "number" && copies >= 1) mutate({ copies });
+          }}
+          onBlur={() => setTyped(undefined)}
+        />
+        {job.colored && <ColorSwitch job={job} choose={(color) => mutate({ color })} />}
+        <SidesSelect job={job} choose={(sides) => mutate({ sides })} />
+        {(job.documentPages ?? 1) > 1 && (
+          <ValueSelect
+            label={say("ticket.layout")}
+            value={job.layout}
+            options={{
+              1: "1",
+              2: "2",
+              4: "4",
+              6: "6",
+              9: "9",
+              16: "16",
+              booklet: say("ticket.layout.booklet"),
+            }}
+            choose={(layout) => mutate({ layout })}
+          />
+        )}
+        {job.papers.length > 1 && (
+          <PaperSelect job={job} choose={(paper) => paper !== "other" && mutate({ paper })} />
+        )}
+        {job.finishings.length > 1 && !hasFinishPositions(job) && (
+          <FinishingSelect job={job} choose={(finishing) => mutate({ finishing })} />
+        )}
+      </SimpleGrid>
+      <PrintOptions job={job} onChange={(options) => mutate({ options })} />
+      {job.extras && !job.asked?.fields && <JobFields job={job} />}
+      <Switch
+        label={say("delegation.confidential")}
+        styles={{ body: { alignItems: "center" }, label: { paddingBlock: 12 } }}
+        checked={job.confidential ?? false}
+        onChange={(event) => mutate({ confidential: event.currentTarget.checked })}
+      />
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}
+
+function SidesSelect({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (sides: MyJobView["sides"]) => void;
+}) {
+  const { say } = useWords();
+  const options = {
+    "one-sided": say("portal.one-sided"),
+    "two-sided-long-edge": say("portal.two-sided"),
+    "two-sided-short-edge": say("portal.two-sided-short"),
+  };
+  return (
+    <ValueSelect
+      label={say("portal.sides")}
+      value={job.sides}
+      disabled={job.layout === "booklet"}
+      options={options}
+      choose={choose}
+    />
+  );
+}
+
+function FinishingSelect({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (finishing: MyJobView["finishing"]) => void;
+}) {
+  const { say } = useWords();
+  const options = {
+    none: say("ticket.finishing.none"),
+    staple: say("ticket.finishing.staple"),
+    punch: say("ticket.finishing.punch"),
+    "staple-punch": say("ticket.finishing.staple-punch"),
+  };
+  return (
+    <ValueSelect
+      label={say("ticket.finishing")}
+      value={job.finishing}
+      options={options}
+      offered={job.finishings}
+      choose={choose}
+    />
+  );
+}
+
+interface ValueSelectProps<Value extends string> {
+  readonly label: string;
+  readonly value: Value;
+  readonly options: Readonly<Record<Value, string>>;
+  /** The values to offer. Defaults to all of `options`. */
+  readonly offered?: readonly Value[];
+  readonly disabled?: boolean;
+  choose(value: Value): void;
+}
+
+function ValueSelect<Value extends string>({ options, offered, choose, ...props }: ValueSelectProps<Value>) {
+  const data = Object.entries<string>(options)
+    .filter(([value]) => offered?.includes(value as Value) ?? true)
+    .map(([value, label]) => ({ value, label }));
+  return (
+    <Select
+      {...props}
+      data={data}
+      allowDeselect={false}
+      onChange={(value) => value !== null && choose(value as Value)}
+    />
+  );
+}
+
+/** Colour or black. With only two choices, a segmented control needs one tap where a select needs two. */
+function ColorSwitch({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (color: "auto" | "monochrome") => void;
+}) {
+  const { say } = useWords();
+  return (
+    <Input.Wrapper size="md" label={say("portal.color")} labelElement="div">
+      <SegmentedControl
+        fullWidth
+        aria-label={say("portal.color")}
+        value={job.color === "monochrome" ? "monochrome" : "auto"}
+        data={[
+          { value: "auto", label: say("portal.in-color") },
+          { value: "monochrome", label: say("portal.in-black") },
+        ]}
+        onChange={(color) => choose(color as "auto" | "monochrome")}
+      />
+    </Input.Wrapper>
+  );
+}
+
+function PaperSelect({
+  job,
+  choose,
+}: {
+  readonly job: MyJobView;
+  readonly choose: (paper: MyJobView["paper"]) => void;
+}) {
+  const { say } = useWords();
+  const names = { a5: "A5", a4: "A4", a3: "A3", letter: "Letter", legal: "Legal", ledger: "Tabloid" };
+  const options = { own: say("portal.paper.own"), ...names, other: say("portal.paper.other") };
+  return (
+    <ValueSelect
+      label={say("portal.paper")}
+      value={job.paper}
+      options={options}
+      offered={job.papers}
+      choose={choose}
+    />
+  );
+}
+
+/**
+ * Documents with more pages than this get no tiles, only the text field: nobody searches among hundreds of
+ * tiles.
+ */
+const maxTiles = 48;
+
+/**
+ * Selects pages by tile or as typed ranges; no selection means all pages. Typed text is saved only on blur or
+ * Enter, because a half-typed range is invalid.
+ */
+function PagePicker({ job, set }: { readonly job: MyJobView; readonly set: (pages: string) => void }) {
+  const { say } = useWords();
+  const total = job.documentPages ?? 1;
+  const [typed, setTyped] = useState(job.pages);
+  const selectedPages = parsePageRanges(typed, total);
+  const togglePage = (page: number): void => {
+    const next = new Set(selectedPages);
+    if (!next.delete(page)) next.add(page);
+    const pages = formatPageRanges(next, total);
+    setTyped(pages);
+    set(pages);
+  };
+  const saveTyped = (): void => {
+    if (typed.trim() !== job.pages) set(typed);
+  };
+  return (
+    <>
+      {total <= maxTiles && (
+        <fieldset className={classes.pages}>
+          <legend>{say("portal.pages.tap")}</legend>
+          {Array.from({ length: total }, (_, i) => i + 1).map((page) => (
+            <UnstyledButton
+              key={page}
+              className={`${classes.leaf} figures`}
+              aria-label={say("portal.pages.one", { page })}
+              aria-pressed={selectedPages.has(page)}
+              onClick={() => togglePage(page)}
+            >
+              {page}
+            </UnstyledButton>
+          ))}
+        </fieldset>
+      )}
+      <TextInput
+        label={say("portal.which-pages", { n: total })}
+        placeholder={say("ticket.pages.all")}
+        value={typed}
+        maxLength={400}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+        onBlur={saveTyped}
+        onKeyDown={(event) => event.key === "Enter" && saveTyped()}
+      />
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+// Itemises a waiting job's price, so that its owner can check it and see what would lower it.
+import { Skeleton } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import { callApi } from "../shared/api.ts";
+import { PriceLines } from "../shared/price-lines.tsx";
+
+interface Props {
+  readonly job: MyJobView;
+  readonly printer: string;
+  /** The price shown on the print button. */
+  readonly price: number;
+}
+
+/**
+ * Fetches the breakdown once per job and price. Otherwise every live event would refetch it for each listed
+ * job.
+ */
+export function PriceBreakdown({ job: { places: _, ...job }, printer, price }: Props) {
+  const { data, isPending } = useQuery({
+    queryKey: ["why", job, price],
+    queryFn: () => callApi("GET /api/v1/me/quote", { query: { jobs: job.id } }),
+    staleTime: "static",
+  });
+  if (isPending) return <Skeleton h={22} />;
+  const lines = data?.places.find((place) => place.printer === printer)?.jobs[0]?.lines;
+  return lines && lines.length > 0 ? (
+    <div>
+      <PriceLines lines={lines} refunded={undefined} />
+    </div>
+  ) : null;
+}

@@ -1,0 +1,93 @@
+// Shows how print rules and rights affect a job, and offers to keep its colour, to print it in black, or to
+// use a cheaper printer.
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
+import type { PrinterPlace } from "./printer-choice.tsx";
+
+interface Props {
+  readonly job: MyJobView;
+  readonly place: PrinterPlace;
+  /** Prints at the cheaper printer. */
+  readonly move: (cheaper: NonNullable<PrinterPlace["cheaper"]>) => void;
+}
+
+/** Returns a mutation that changes a waiting job's colour mode. */
+function useColorChange(
+  { id }: MyJobView,
+  body: { readonly asSent: true } | { readonly color: "monochrome" },
+) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: () => callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: id }, body }),
+    onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
+  });
+}
+
+/** Explains why colour is refused at this printer, and offers to print the job in black. */
+export function PrintInBlackOffer({
+  job,
+  sentence,
+  price,
+}: {
+  readonly job: MyJobView;
+  readonly sentence: string | undefined;
+  readonly price: number;
+}) {
+  const { say, money } = useWords();
+  const { mutate, isPending, error } = useColorChange(job, { color: "monochrome" });
+  return (
+    <Stack gap="sm">
+      <Text size="sm">{sentence}</Text>
+      <ProblemNotice error={error} />
+      <Button size="lg" variant="default" className="figures" loading={isPending} onClick={() => mutate()}>
+        {say("rule.in-black", { price: money(price) })}
+      </Button>
+    </Stack>
+  );
+}
+
+/**
+ * Lists what the rules change in a job at a printer, with buttons to keep its colour or to use a cheaper
+ * printer.
+ */
+export function RuleNotices({ job, place, move }: Props) {
+  const { say, money, printerName } = useWords();
+  const keepColor = useColorChange(job, { asSent: true });
+  const { ruled = [], ruledActivity, keepsColor, cheaper, price = 0 } = place;
+  return (
+    <>
+      {ruled.map((change) => (
+        <Group key={change} gap="sm">
+          <Text size="sm">{say(`rule.becomes.${change}`)}</Text>
+          {change === "black" && keepsColor && (
+            <Button
+              size="compact-md"
+              variant="default"
+              loading={keepColor.isPending}
+              onClick={() => keepColor.mutate()}
+            >
+              {say("rule.keep-color")}
+            </Button>
+          )}
+        </Group>
+      ))}
+      {ruledActivity !== undefined && (
+        <Text size="sm">{say("rule.becomes.activity", { activity: ruledActivity })}</Text>
+      )}
+      {cheaper && (
+        <Group gap="sm">
+          <Button variant="default" className="figures" onClick={() => move(cheaper)}>
+            {say("rule.cheaper", { printer: printerName(cheaper.printer), price: money(cheaper.price) })}
+          </Button>
+          <Text size="sm" className="figures">
+            {say("rule.cheaper.hint", { amount: money(price - cheaper.price) })}
+          </Text>
+        </Group>
+      )}
+    </>
+  );
+}

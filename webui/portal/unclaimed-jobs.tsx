@@ -1,0 +1,35 @@
+// Lists unclaimed jobs that were sent from this device, so that the signed-in user can claim them.
+import { Button, Card, Group, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
+
+export function UnclaimedJobs() {
+  const { say, when } = useWords();
+  const { data } = useQuery({
+    queryKey: ["me", "unclaimed"],
+    queryFn: () => callApi("GET /api/v1/me/unclaimed"),
+  });
+  const claim = useAction((job: string) => callApi("POST /api/v1/me/unclaimed/{job}", { params: { job } }));
+  return (
+    <>
+      {data?.jobs.map(({ id, createdAt, impressions }) => (
+        <Card key={id} bg="var(--quoin-card)" p="sm" withBorder>
+          <Group justify="space-between" wrap="nowrap">
+            <Text>
+              {impressions === undefined
+                ? say("portal.from-here.unread", { at: when(createdAt) })
+                : say("portal.from-here", { n: impressions, at: when(createdAt) })}
+            </Text>
+            <Button flex="none" loading={claim.isPending} onClick={() => claim.mutate(id)}>
+              {say("portal.from-here.mine")}
+            </Button>
+          </Group>
+        </Card>
+      ))}
+      <ProblemNotice error={claim.error} />
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+// Shows the itemised lines of a price or a charge.
+import { Text } from "@mantine/core";
+import type { PriceLineView } from "../../daemon/http/schemas/price-line.ts";
+import { formatCount } from "../../daemon/words/format.ts";
+import type { Language } from "../../daemon/words/index.ts";
+import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
+import { useWords, type Words } from "./words.tsx";
+
+const sizes: Readonly<Record<string, string>> = {
+  a0: "A0",
+  a1: "A1",
+  a2: "A2",
+  a3: "A3",
+  a4: "A4",
+  a5: "A5",
+  letter: "Letter",
+  legal: "Legal",
+  ledger: "Tabloid",
+};
+
+const formatFactor = (language: Language, permille: number): string[] =>
+  permille === 1000 ? [] : [formatCount(language, permille / 1000)];
+
+function describeLine({ say, money, language }: Words, line: PriceLineView): string {
+  const {
+    color,
+    size,
+    impressions,
+    unitPrice,
+    permille,
+    duplex = 1000,
+    sheets,
+    paperType,
+    finished,
+    finish,
+    group,
+  } = line;
+  const amount = money(line.amount);
+  const price = [
+    money(unitPrice),
+    ...formatFactor(language, permille),
+    ...formatFactor(language, duplex),
+  ].join(" × ");
+  if (group !== undefined)
+    return say("portal.line.group", { group, price, total: money(unitPrice + line.amount), amount });
+  if (paperType !== undefined)
+    return say("portal.line.paper-type", {
+      paper: optionValueLabel(language, "paperType", paperType),
+      n: sheets ?? 0,
+      price,
+      amount,
+    });
+  if (finish !== undefined)
+    return say("portal.line.finish", {
+      finish: optionLabel(language, finish),
+      n: finished ?? 0,
+      price,
+      amount,
+    });
+  if (sheets !== undefined) return say("portal.line.paper", { n: sheets, price, amount });
+  if (finished !== undefined) return say("portal.line.finished", { n: finished, price, amount });
+  return say("portal.line", {
+    pages: say(color ? "portal.use.color" : "portal.use.black", { n: impressions }),
+    size: sizes[size] ?? say("portal.line.other-size"),
+    price,
+    amount,
+  });
+}
+
+interface Props {
+  readonly lines: readonly PriceLineView[];
+  readonly refunded: number | undefined;
+}
+
+export function PriceLines({ lines, refunded }: Props) {
+  const words = useWords();
+  return (
+    <>
+      {lines.map((line) => (
+        <Text
+          key={`${line.color} ${line.size} ${line.sheets} ${line.paperType} ${line.finished} ${line.finish} ${line.group}`}
+          size="sm"
+          className="figures"
+        >
+          {describeLine(words, line)}
+        </Text>
+      ))}
+      {refunded !== undefined && (
+        <Text size="sm" className="figures">
+          {words.say("portal.line.refunded", { amount: words.money(refunded) })}
+        </Text>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,26 @@
+// Shows a time in relative form, such as "3 min ago", on one line. Its tooltip gives the exact time.
+import { Text } from "@mantine/core";
+import { useSyncExternalStore } from "react";
+import { formatRecent } from "../../daemon/words/recent.ts";
+import { minuteMs } from "./time-units.ts";
+import { useWords, useZone } from "./words.tsx";
+
+export function RelativeTime({ at }: { readonly at: number }) {
+  const { date, language } = useWords();
+  const now = useSyncExternalStore(subscribe, currentMinute);
+  return (
+    <Text className="figures" title={date(at)} style={{ whiteSpace: "nowrap" }}>
+      {formatRecent(language, at, Math.max(now, at), useZone())}
+    </Text>
+  );
+}
+
+/**
+ * The current time rounded down to the minute, so that "3 min ago" is re-rendered when it stops being true.
+ */
+const currentMinute = (): number => Math.floor(Date.now() / minuteMs) * minuteMs;
+
+function subscribe(onChange: () => void): () => void {
+  const timer = setInterval(onChange, minuteMs / 2);
+  return () => clearInterval(timer);
+}
